@@ -4,7 +4,7 @@ version: "2"
 
 run:
   build-tags: [ci, e2e, dist]
-  timeout: 15m
+  timeout: 1h # in `make check`, the linter yields the processor to the tests
 
 issues:
   max-issues-per-linter: 0

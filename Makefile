@@ -25,27 +25,36 @@ PLAIN := CGO_ENABLED=0
 # programs. A guided build compiles every package again, which would add minutes to the tests. PGO=off skips it.
 PGO := off
 install compare compare-jami: PGO := packaging/cpu.pgo
+# With fewer garbage collections, the compiler and the tests take less time and more memory.
+LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
 LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 
 # The tests of each package run in a network of their own. They skip vet, which is part of the linter.
 OFFLINE := -exec "'$(CURDIR)/.ci/offline'"
-UNIT := $(PLAIN) go test -vet=off $(OFFLINE) -tags ci -timeout 20m
+UNIT := $(PLAIN) $(LESS_GC) go test -vet=off $(OFFLINE) -tags ci -timeout 20m
+# More tests run at once than there are processors, because some of them wait.
+BUSY := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -parallel 4
 # SQLite's generated code is not instrumented, because that more than doubles the time. Its driver is, so a
 # connection that two goroutines share is still detected.
 RACEFLAGS := -race -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
-RACE := CGO_ENABLED=1 go test -vet=off $(OFFLINE) $(RACEFLAGS) -tags ci -timeout 45m
+RACE := CGO_ENABLED=1 GOGC=200 go test -vet=off $(OFFLINE) $(RACEFLAGS) -tags ci -timeout 45m
 E2E := $(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
 	.ci/test-with-retry -vet=off $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 40m -artifacts -outputdir $(CURDIR)/bin
+HOMES := $(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless \
+	go test -vet=off $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 0 ./e2e -home-log '$(LOG)'
+WEEKS := $(UNIT) -count=1 -timeout 0 -artifacts -outputdir $(CURDIR)/bin ./node/internal/weeks
 BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 
-# The end-to-end tests of `make test`, by the beginnings of their names.
-MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages NothingSentIsLost WhenTheLeaderDies \
+# The end-to-end tests of `make test`, by the beginnings of their names. They need only the headless program.
+SHORT_E2E := ThreeHundredMessages|NothingSentIsLost|WhatAKilledClientHadTaken|APassphraseOpens
+# Those of `make check`.
+MAIN_E2E := $(SHORT_E2E)|$(shell echo TheFirstMinute APersonLivesADay WhenTheLeaderDies \
 	LamportAllWriteAtOnce WhatWasChangedApart AFileArrivesByteForByte ACircleThatWasKilled AnAdministratorLetsNewcomersIn \
-	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll \
-	APhoneScansTheCode TheLabShowsABrokenRule | tr ' ' '|')
+	TwoBehindRouters TheDataAndThePeersOfEveryVersion InstallPutsAll \
+	APhoneScansTheCode TheLabShowsABrokenRule TwoHomesMeetByALink TheFirstInviteOfAHome AHomeWithOnlyWebPorts | tr ' ' '|')
 
-.PHONY: help run three quick check nightly compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
-	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
+.PHONY: help run three quick check nightly compat cross test race e2e sim weeks weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
+	install uninstall short-tests short-e2e unit-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
 	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
@@ -80,40 +89,49 @@ install: build ## put both programs, the desktop entry, icons, manual pages and 
 uninstall: ## remove them from PREFIX
 	@packaging/install remove
 
-quick: bin/tertulia-headless lint ## for every commit: build, vet, lint, unit tests, fuzz corpora
-	$(UNIT) -short -parallel 4 ./...
+quick: bin/tertulia-headless lint short-tests ## for every commit: build, vet, lint, unit tests, fuzz corpora
 
-test: ## install what tests lack; test every package, 300 worlds of the simulator, and the main ways end to end
+# CI is cleared so that a test that lacks root or a tool is skipped on any machine.
+test: ## the short tests of every package, and real processes that talk and are killed; needs only Go
+	@.ci/need-go
+	@CI= $(MAKE) short-tests short-e2e
+
+check: ## what CI runs: the tests at full size, browsers, X11, sound, lint, other systems, the promises, the race detector
 	@.ci/need-go
 	@.ci/packages test
-	@$(MAKE) page-tools & $(MAKE) build; wait $$!
-	@.ci/make-parallel 'short-tests main-e2e' pure-tests
+	@$(MAKE) page-tools & $(LESS_GC) $(MAKE) build; wait $$!
+	@.ci/make-parallel 'unit-tests main-e2e compat race' 'race-build lint generated pure-tests cross'
 
-check: test ## what CI runs: test, then lint, generated files, other systems, the promises and the race detector
-	@.ci/make-parallel 'compat race' 'race-build lint generated cross'
-
-nightly: build ## what check leaves out: the other end-to-end tests, the long tests, 4,700 more worlds, vet for other systems
+nightly: export TEST_NO_FLAKES := 1
+nightly: build ## all end-to-end tests, the long tests, 4,700 more worlds, 500 weeks, vet for other systems; a flaky test fails it
 	@.ci/packages check
-	@.ci/make-parallel 'other-e2e long-race' 'cross-vet long-tests'
+	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'cross-vet long-tests'
+	@$(MAKE) weeks N=500
 
-# Storage comes first: what its tests do to the disk looks like a fault to a node. The tests of nodes mostly wait.
 short-tests:
-	$(UNIT) -short ./storage/... ./p2p/...
-	$(UNIT) -short -parallel 4 $$(.ci/list others)
+	$(UNIT) $(BUSY) -short ./...
 
+short-e2e: bin/tertulia-headless
+	$(E2E) -run '^Test($(SHORT_E2E))' ./e2e
+
+# Storage comes first: what its tests do to the disk looks like a fault to a node that runs in real time.
+unit-tests:
+	$(UNIT) ./storage/... ./p2p/...
+	$(UNIT) -parallel 4 $$(.ci/list others)
+
+# The time-outs of these two targets are long because they yield the processor to all else.
 pure-tests:
-	$(UNIT) -short $$(.ci/list pure)
+	$(UNIT) -timeout 1h $$(.ci/list pure)
 	@echo 'simulator: pinned worlds and mutants, then 300 fresh worlds from seed $(SEED)'
-	$(UNIT) -v -count=1 ./ordering/sim -worlds 300 -from $(SEED) | $(BRIEF)
+	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -worlds 300 -from $(SEED) | $(BRIEF)
 
-# The time-out is long because this work yields the processor to all else.
 long-tests:
-	$(UNIT) -timeout 1h $$(.ci/list long)
+	TEST_LONG=1 $(UNIT) -timeout 1h $$(.ci/list long)
 	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -run 'TestSim$$' -worlds 4700 -from $$(($(SEED) + 300)) | $(BRIEF)
 
 # Compiles for the race detector ahead of its tests, without linking.
 race-build:
-	CGO_ENABLED=1 go list -export -test -deps $(RACEFLAGS) -tags ci $$(.ci/list race) >/dev/null
+	CGO_ENABLED=1 $(LESS_GC) go list -export -test -deps $(RACEFLAGS) -tags ci $$(.ci/list race) >/dev/null
 
 # Storage is apart from the nodes, again because of the disk.
 race: ## the short tests of the packages that use goroutines or locks, under the race detector
@@ -122,25 +140,25 @@ race: ## the short tests of the packages that use goroutines or locks, under the
 
 # The last line is for the end-to-end tests of p2p.
 long-race:
-	$(RACE) -p 1 $$(.ci/list race)
+	TEST_LONG=1 $(RACE) -p 1 $$(.ci/list race)
 	CGO_ENABLED=1 .ci/test-with-retry -vet=off $(OFFLINE) $(RACEFLAGS) -tags 'ci e2e' -run Process ./p2p
 
 main-e2e: page-tools
 	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
 
 other-e2e: bin/empty-window page-tools
-	$(E2E) -skip '^Test($(MAIN_E2E))' ./e2e
+	$(E2E) -timeout 1h -skip '^Test($(MAIN_E2E))' ./e2e
 
 e2e: build bin/empty-window ## the end-to-end tests, the window under Xvfb and the page in browsers included; RUN=regexp for some
 	@.ci/packages check
 	@$(MAKE) page-tools
-	$(E2E) -run '$(RUN)' ./e2e
+	$(E2E) -timeout 1h -run '$(RUN)' ./e2e
 
 compat: bin/tertulia-headless ## build each release from the git history, and check the two promises of docs/compatibility.md
 	@.ci/compat
 
 cross: ## compile the code for Windows and macOS
-	@.ci/cross
+	@$(LESS_GC) .ci/cross
 
 cross-vet:
 	@VET=1 .ci/cross
@@ -148,6 +166,15 @@ cross-vet:
 sim: ## N (30000) worlds of the simulator from SEED, or a hunt for MUTANT=name; MODE=leader|lamport|mixed; MAILBOXES=1
 	$(PLAIN) go test -tags ci -v -count=1 -timeout 24h ./ordering/sim -run 'TestSim$$' -worlds=$(N) -from=$(SEED) \
 		$(if $(MUTANT),-mutant=$(MUTANT)) $(if $(MODE),-mode=$(MODE)) $(if $(MAILBOXES),-mailboxes)
+
+weeks: N = 100
+weeks: ## N (100) stories of simulated weeks from SEED, or the one in the file STORY, with LOG=debug if you like
+	@mkdir -p bin
+	$(WEEKS) $(if $(STORY),-v -run 'TestStory$$' -story $(abspath $(STORY)) -log '$(LOG)',-run 'TestWeeks$$' -seeds $(N) -from $(SEED))
+
+weeks-mutants: ## check that the simulated weeks notice deliberate bugs in the node
+	@mkdir -p bin
+	TEST_LONG=1 $(WEEKS) -v -run TestWeeksCatchMutants | $(BRIEF)
 
 storm: N = 50
 storm: bin/tertulia-headless ## N (50) schedules of faults for five real nodes, from SEED; FAULTS=kill,cut for only these; JOBS (1) side by side
@@ -180,7 +207,10 @@ generated: # fails when the generated files are not current
 vet:
 	$(PLAIN) go vet -tags 'ci e2e dist' ./...
 
-lint: page-tools ## the linters of .golangci.yml, which include go vet, and tsc and Biome for the page
+lint: page-tools ## the linters of .golangci.yml, which include go vet, tsc and Biome for the page, and flake8 and mypy
+	@.ci/packages lint
+	flake8 e2e/testdata/dht.py
+	mypy --strict --cache-dir .cache/mypy e2e/testdata/dht.py
 	$(LINT) run --allow-parallel-runners ./...
 	cd $(PAGE) && npm run --silent check
 
@@ -242,6 +272,16 @@ seats: bin/tertulia-headless ## the same for an election of 5 of 20 candidates; 
 mailbox: N = 20
 mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N) -members $(or $(MEMBERS),10)
+
+homes: N = 20
+homes: bin/tertulia-headless ## N (20) joins for each pair of kinds of home, JOBS (24) at once; PAIRS='plain-double|upnp-' for some; LOG=debug; as root
+	@.ci/packages test
+	$(HOMES) -run '^TestMeasureHomes$$' -homes $(N) -pairs '$(PAIRS)' $(if $(JOBS),-jobs $(JOBS)) | $(BRIEF)
+
+absent: N = 20
+absent: bin/tertulia-headless ## the traffic of looking for N (20) absent devices in ROOMS (200) rooms, over M (60) minutes; as root
+	@.ci/packages test
+	$(HOMES) -run '^TestMeasureAbsentMembers$$' -absent $(N) -rooms $(or $(ROOMS),200) $(if $(M),-minutes $(M))
 
 history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export; BESIDE=program for another build in the same run
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAHistory' -history $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))

@@ -63,6 +63,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	last.Disappears, last.Replies, last.LinkPreview = at, 2, &chat.LinkPreview{URL: "https://example.org", Title: "Example", Description: "For examples", Picture: []byte{1}}
 	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone, last.Change.Moved = true, true, true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Unfetched: true, Width: 3, Height: 4, Blur: "00TI:j", Duration: time.Second, Waveform: "ab"}
+	last.Timer, last.Disappeared, last.OriginalDisappeared = time.Hour, true, true
 	last.Album, last.Card, last.Mailed = "a1", chat.CardPoll, true
 	n.Answers.Space = chat.Space{
 		Used: 1, Free: 2, Unconverted: 3, Rooms: []chat.RoomSpace{{ID: "ab", Name: "lobby", Left: true, Messages: 3, Files: 4}},
@@ -72,7 +73,8 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	n.Answers.View = chat.View{
 		Portraits: []chat.Portrait{{Person: "ab12", Version: 7, Mine: true}},
 		Username:  "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Blocked: []chat.Person{ana}, Peers: peers,
-		Warnings: []chat.Warning{{Kind: chat.WarnDisk, Room: "x", RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf", PeerID: "p", OnlyFiles: true, DNSName: "box.example.org", Shortage: chat.ShortOfDisk, Admin: true, Member: true, Cause: "DNS", Detail: "NXDOMAIN", Hint: "Add a record."}},
+		Internet: chat.InternetUnasked, SuggestInternet: true,
+		Warnings: []chat.Warning{{Kind: chat.WarnDisk, Room: "x", Barrier: chat.BarrierRouters, Affects: []string{"ab"}, Count: 2, RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf", PeerID: "p", OnlyFiles: true, DNSName: "box.example.org", Shortage: chat.ShortOfDisk, Admin: true, Member: true, Cause: "DNS", Detail: "NXDOMAIN", Hint: "Add a record."}},
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true, Unlinked: true, Restored: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true, UndeliveredFiles: 2,
 			Claims: []chat.Claim{{Name: "Kim", PersonID: "0a", Through: "Ana"}}, Timer: time.Hour, Description: "For all",
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Phone: true, Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Phone: true, Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
@@ -82,8 +84,8 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	}
 	n.Answers.Status = chat.Status{
 		NodeID: "n1", PeerID: "12D3a", Version: "v", Uptime: 90 * time.Second, Addrs: []string{"/ip4"}, Peers: peers, Refused: map[string]uint64{"fork": 2}, Relay: chat.Relaying{Places: 1, Connections: 2, Bytes: 3}, Disk: "ok",
-		Used: 1, Free: 2, Unconverted: 3, Outside: chat.OutsideNo, Mailbox: &mailboxStatus,
-		Warnings: []chat.Warning{{Kind: chat.WarnClock, Room: "x", RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf", PeerID: "p", OnlyFiles: true, DNSName: "box.example.org", Shortage: chat.ShortOfDisk, Admin: true, Member: true, Cause: "DNS", Detail: "NXDOMAIN", Hint: "Add a record."}},
+		Used: 1, Free: 2, Unconverted: 3, Outside: chat.OutsideNo, Internet: chat.InternetReady, Mailbox: &mailboxStatus,
+		Warnings: []chat.Warning{{Kind: chat.WarnClock, Room: "x", Barrier: chat.BarrierBlocked, Affects: []string{"ab"}, Count: 2, RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf", PeerID: "p", OnlyFiles: true, DNSName: "box.example.org", Shortage: chat.ShortOfDisk, Admin: true, Member: true, Cause: "DNS", Detail: "NXDOMAIN", Hint: "Add a record."}},
 		Rooms: []chat.RoomStatus{{Name: "x", ID: "ab", Order: chat.Leader, State: chat.Joined, Epoch: 1, View: []string{"n1"}, Leader: "n1", Leads: true, Term: 2, Voters: []string{"n1"}, FinalIndex: 3, OrderHash: "h", Tentative: 4, WaitingFor: []string{"n2"}, Clocks: map[string]uint64{"n1": 5}, Replicas: []chat.Replica{{NodeID: "n2", FinalIndex: 1, OrderHash: "g", Diverged: true}}, TailHash: "t", Parked: 6, Diverged: 7, Forked: []string{"n4"}, Titles: map[string]string{"n1": "Ana"},
 			Links: []chat.Link{{A: "n1", B: "n2", RTT: 5, Relayed: true}}, Turns: []chat.LeaderChange{{Time: at, Type: chat.EventEpoch, Term: 1, Leader: "n1", Epoch: 2, Order: chat.Leader, View: []string{"n1"}, Reason: "left"}}}},
 	}

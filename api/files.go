@@ -20,14 +20,19 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 		return err
 	}
 	defer release()
-	next, size := &pb.ExportResponse{}, 0
-	err = s.node(ctx).Export(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetTentative(), func(object []byte) error {
+	export := s.node(ctx).Export
+	filtered := req.Msg.GetNoDisappearing() && s.lasting != nil
+	if filtered {
+		export = s.lasting.ExportLasting // every guest may export, and ctx limits a guest to its rooms
+	}
+	next, size := &pb.ExportResponse{NoDisappearing: filtered}, 0
+	err = export(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetTentative(), func(object []byte) error {
 		next.Messages = append(next.Messages, string(object))
 		if size += len(object); size < exportBatchBytes {
 			return nil
 		}
 		full := next
-		next, size = &pb.ExportResponse{}, 0
+		next, size = &pb.ExportResponse{NoDisappearing: filtered}, 0
 		return stream.Send(full)
 	})
 	if err == nil && len(next.GetMessages()) > 0 {

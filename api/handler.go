@@ -37,10 +37,13 @@ type Node interface {
 }
 
 // NewHandler returns the API handler for n. It also serves [chat.Phones], [chat.Claims], [chat.Cards], [chat.Mailboxes],
-// [chat.Timers], [chat.RoomProfiles] and [chat.MailboxAdmin] if n implements them. Internal errors are written to log.
+// [chat.Timers], [chat.LastingExporter], [chat.Internet], [chat.RoomProfiles] and [chat.MailboxAdmin]
+// if n implements them.
+// Internal errors are written to log.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
 	s := &service{node: limited, log: log, streams: make(chan struct{}, maxStreams)}
+	s.lasting, _ = n.(chat.LastingExporter)
 	mux := http.NewServeMux()
 	options := connect.WithHandlerOptions(connect.WithReadMaxBytes(maxRequestBytes),
 		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log}))
@@ -64,6 +67,9 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	timers, _ := n.(chat.Timers)
 	path, calls = tertuliav1connect.NewTimerServiceHandler(timerService{timers}, options)
 	mux.Handle(path, transcodeJSON(calls))
+	internet, _ := n.(chat.Internet)
+	path, calls = tertuliav1connect.NewInternetServiceHandler(internetService{internet}, options)
+	mux.Handle(path, transcodeJSON(calls))
 	profiles, _ := n.(chat.RoomProfiles)
 	path, calls = tertuliav1connect.NewRoomProfileServiceHandler(roomProfileService{profiles}, options)
 	mux.Handle(path, transcodeJSON(calls))
@@ -77,6 +83,7 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 // service implements the calls; its errors go through errorFilter.
 type service struct {
 	node    func(context.Context) Node // returns the node, restricted to the caller's rights
+	lasting chat.LastingExporter       // nil if the node lacks that call
 	log     *slog.Logger
 	streams chan struct{} // one token for each open stream
 }

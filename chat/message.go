@@ -94,8 +94,17 @@ type Message struct {
 	Card  CardType // set for a card; Text is then its plain-text description
 	// LinkPreview summarizes a link in Text, or is nil. It is shared, and must not be modified.
 	LinkPreview *LinkPreview
-	// Disappears is when this node makes the message disappear. It is zero if no timer is running for it.
+	// Timer is the period for which a disappearing message is shown, or 0 if the message stays. It is set from the
+	// moment of sending, also while the message is tentative, and on the edits of such a message.
+	Timer time.Duration
+	// Disappears is when this node makes the message disappear. It is zero if no timer is running for it. On the
+	// author's devices, the timer waits until another person has the message.
 	Disappears time.Time
+	// Disappeared reports that the timer has erased the message. Hidden is set too. A Page omits such a message, but
+	// Info, Since and Finals return it.
+	Disappeared bool
+	// OriginalDisappeared reports that the message ReplyTo, which this one answers, has disappeared.
+	OriginalDisappeared bool
 	// Replies is the number of messages that answer this one. Only Page sets it, and not for a card.
 	Replies int
 	// Result is set if the message announces the result of the card ReplyTo. Both Result and Text come from

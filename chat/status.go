@@ -21,6 +21,10 @@ type View struct {
 
 	// Warnings is the subset of Status.Warnings that explains why messages do not arrive or become final.
 	Warnings []Warning
+
+	Internet InternetState
+	// SuggestInternet reports that the state is InternetUnasked, and that a room has been [Room.CutOff] for a while.
+	SuggestInternet bool
 }
 
 // Status is what `tertulia status` shows.
@@ -38,6 +42,7 @@ type Status struct {
 	Used     uint64            // size of the data directory, in bytes
 	Free     uint64            // free disk space, in bytes
 	Outside  Outside
+	Internet InternetState
 	Warnings []Warning      // node-wide warnings first, then per room
 	Mailbox  *MailboxStatus // nil unless the node is a mailbox
 

@@ -23,6 +23,10 @@ const (
 	MaxTimer = 365 * 24 * time.Hour
 )
 
+// DeliveryLimit is how long members and mailboxes keep a disappearing message, encrypted, for a member who has not
+// received it. Afterwards its author gets a [WarnUndelivered].
+const DeliveryLimit = 30 * 24 * time.Hour
+
 // CheckTimer returns an error unless d is 0 or a valid timer.
 func CheckTimer(d time.Duration) error {
 	if d != 0 && (d < MinTimer || d > MaxTimer || d%time.Second != 0) {

@@ -16,6 +16,7 @@ type Warning struct {
 	Port    int           // WarnFirewall: port of the first unreachable peer
 	OwnPort int           // WarnFirewall: this node's port
 	File    string        // WarnUpload: the file's name
+	Count   int           // WarnUndelivered: the number of messages
 
 	OnlyFiles bool // WarnMailboxFull: messages are still accepted
 	// Admin reports that this node is an administrator and can fix the problem. It is set for
@@ -28,6 +29,12 @@ type Warning struct {
 	// DNSName is the host name of Members[0], if known, for WarnMailboxAway and WarnMailboxUnreached.
 	DNSName  string
 	Shortage Shortage // WarnMailboxFull
+
+	// Barrier is the cause of WarnOutOfReach and WarnGuestOutOfReach. With WarnMajority, it means that Members may be
+	// running in other networks.
+	Barrier Barrier
+	// Affects has the ids of the rooms that a WarnOutOfReach or WarnGuestOutOfReach without RoomID is about.
+	Affects []string
 
 	// For WarnCertificate: what failed, such as "DNS" or "port", the underlying error, and what to do, in English.
 	Cause, Detail, Hint string
@@ -106,6 +113,16 @@ const (
 	WarnMailboxRestored WarningKind = "mailbox-restored"
 
 	WarnCertificate WarningKind = "certificate" // the node cannot obtain or renew the certificate for its domain
+
+	// WarnOutOfReach means that Members are online in other networks, but cannot be connected to. If Room is set, it
+	// is about that room's inviters instead, who may also be off.
+	WarnOutOfReach WarningKind = "out-of-reach"
+	// WarnGuestOutOfReach means that somebody is trying an invite or a link code, but cannot be connected to.
+	WarnGuestOutOfReach WarningKind = "guest-out-of-reach"
+
+	// WarnUndelivered means that Count disappearing messages, which were sent to Room from this device or a linked one,
+	// were erased after [DeliveryLimit] although Members had not confirmed them. It is reported for a week.
+	WarnUndelivered WarningKind = "undelivered"
 )
 
 // WarningKinds lists all kinds.
@@ -113,4 +130,6 @@ var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
 	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
 	WarnNoApproval, WarnOldVoter, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached, WarnCertificate,
+	WarnOutOfReach, WarnGuestOutOfReach,
+	WarnUndelivered,
 }

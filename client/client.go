@@ -42,6 +42,7 @@ type Client struct {
 	phones       tertuliav1connect.PhoneServiceClient
 	claims       tertuliav1connect.ClaimServiceClient
 	timers       tertuliav1connect.TimerServiceClient
+	internet     tertuliav1connect.InternetServiceClient
 	roomProfiles tertuliav1connect.RoomProfileServiceClient
 	cards        tertuliav1connect.CardServiceClient
 	mailboxes    tertuliav1connect.MailboxServiceClient
@@ -82,6 +83,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		files:        service(uncompressed, connect.WithCodec(schema.PartCodec{})),
 		phones:       tertuliav1connect.NewPhoneServiceClient(calls, baseURL, limit),
 		timers:       tertuliav1connect.NewTimerServiceClient(calls, baseURL, limit),
+		internet:     tertuliav1connect.NewInternetServiceClient(calls, baseURL, limit),
 		roomProfiles: tertuliav1connect.NewRoomProfileServiceClient(calls, baseURL, limit),
 		claims:       tertuliav1connect.NewClaimServiceClient(calls, baseURL, limit),
 		cards:        tertuliav1connect.NewCardServiceClient(calls, baseURL, limit),

@@ -73,6 +73,39 @@ func TestTheNextNodeFirstGetsWhatIsNotFinal(t *testing.T) {
 	}
 }
 
+// Both kept messages are final, a page apart. The foreign message is on the page of the first.
+func TestAnotherSendersClientIDDoesNotKeepAFinalMessageInTheJournal(t *testing.T) {
+	node := apitest.New()
+	foreign := node.Put(chat.DefaultRoom, chat.Message{SenderID: "bot", ClientID: "2", State: chat.Final})
+	j, err := journal.Open(t.TempDir(), "ana")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer j.Close()
+	for _, id := range []string{"1", "2"} {
+		draft := chat.Draft{Room: foreign.RoomID, Username: "Ana", ClientID: id, Text: id}
+		sent, err := node.Send(t.Context(), draft)
+		if err := errors.Join(err, j.Add(draft)); err != nil {
+			t.Fatal(err)
+		}
+		node.Finalise(chat.DefaultRoom, sent.ID)
+		for range 200 {
+			node.Put(chat.DefaultRoom, chat.Message{SenderID: "bot", State: chat.Final})
+		}
+	}
+	c := client.NewRemote([]client.Remote{apitest.Serve(t, node).Dial}, func() {})
+	defer c.Close()
+	c.Keep(j, "") // the fake node gives its user no id
+	poll, timeout := time.Tick(10*time.Millisecond), time.After(20*time.Second)
+	for len(j.Drafts()) > 0 {
+		select {
+		case <-poll:
+		case <-timeout:
+			t.Fatalf("the journal still has %d messages", len(j.Drafts()))
+		}
+	}
+}
+
 func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
 	one, two, first, c := twoNodes(t)
 	for _, n := range []*apitest.Node{one, two} {

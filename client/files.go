@@ -14,13 +14,17 @@ import (
 // each returns an error. If tentative is set, those that are not final follow.
 func (c *Client) Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error {
 	return download(ctx, c.service.Export, &pb.ExportRequest{Room: room, Tentative: tentative}, func(part *pb.ExportResponse) error {
-		for _, object := range part.GetMessages() {
-			if err := each([]byte(object)); err != nil {
-				return err
-			}
-		}
-		return nil
+		return eachObject(part, each)
 	})
+}
+
+func eachObject(part *pb.ExportResponse, each func(object []byte) error) error {
+	for _, object := range part.GetMessages() {
+		if err := each([]byte(object)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Import reads an exported history into an archived room, and returns the room and the number of new

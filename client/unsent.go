@@ -49,7 +49,7 @@ func (c *Client) resubmitWithRetry(ctx context.Context) {
 func (c *Client) resubmit(ctx context.Context) error {
 	// Reading this many messages around one draft usually finds most of the other drafts too.
 	const near = 200
-	j, _ := c.unsent.kept()
+	j, person := c.unsent.kept()
 	if j == nil {
 		return nil
 	}
@@ -71,7 +71,9 @@ func (c *Client) resubmit(ctx context.Context) error {
 		}
 		for _, m := range messages {
 			c.unsent.dropIfFinal(m)
-			seen[m.RoomID+m.ClientID] = true
+			if m.SenderID == person { // client ids are unique only for one sender
+				seen[m.RoomID+m.ClientID] = true
+			}
 		}
 	}
 	return nil

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"tertulia/internal/testing/testenv"
 )
 
 // tertulia runs a command that needs no node, and returns what it wrote and its status.
@@ -73,5 +75,24 @@ func TestABackupOfARunningNodeGoesOnElsewhere(t *testing.T) {
 		if s := m.standing(); len(s.Forked) > 0 {
 			t.Errorf("%s knows of forks: %v", m.name, s.Forked)
 		}
+	}
+}
+
+func TestABackupFromAFullDiskNamesTheDiskOfTheData(t *testing.T) {
+	if os.Geteuid() != 0 {
+		testenv.Lacks(t, "root, to mount a small disk")
+	}
+	m := newMember(t, "ana")
+	must(t, os.MkdirAll(m.dir, 0o700))
+	run(t, "", "mount", "-t", "tmpfs", "-o", "size=60m,mode=700", "tertulia", m.dir)
+	t.Cleanup(func() { run(t, "", "umount", "--lazy", m.dir) })
+	m.up("--bootstrap")
+	if os.WriteFile(filepath.Join(m.dir, "filler"), make([]byte, 60<<20), 0o600) == nil {
+		t.Fatal("the disk is not full")
+	}
+	secret := writtenFile(t, "passphrase", []byte("what nobody guesses\n"))
+	told, status := tertulia(t, "backup", secret+".age", "--data", m.dir, "--passphrase-file", secret)
+	if status == 0 || !strings.Contains(told, "The disk of "+m.dir+" is full") {
+		t.Errorf("backup ended with %d: %s", status, told)
 	}
 }

@@ -83,6 +83,8 @@ func (d *day) invitesTwo() {
 		w.keys("Return")
 	})
 	w.clickOn(label(t, "textByLink"))
+	w.read("It works") // this line loads last, and moves everything below it
+	w.still()
 	w.clickOn(label(t, "textLinkPicture"))
 	eventually(t, "a code for cameras", func() bool { return black(w.grab()) > codePixels })
 	w.picture("invite")

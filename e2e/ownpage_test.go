@@ -304,7 +304,7 @@ func TestTheOwnerLinksAndRemovesADeviceFromThePage(t *testing.T) {
 	s := newStudy(t)
 	s.taps(button("Settings"))
 	s.looks("settings")
-	s.picks("Your devices", "Link a new device")
+	s.picks("Your devices", "Link a new device", "Leave off")
 	code := ask[string](s.webPage, "value", named("textbox", "Link a new device"))
 	s.looks("link")
 	second := s.village.laptop(3)

@@ -212,7 +212,7 @@ func TestAChairAtAnotherComputerSeesThatAPhoneIsAway(t *testing.T) {
 	chair.sees(openDialog.with(wording("Away: Bia.")))
 	t.Logf("the phone is away after %s", time.Since(lost))
 	chair.taps(button("Cancel"), button("Menu"), openDialog.with(button("Members")))
-	offline := openDialog.with(wording("offline · on a phone"))
+	offline := openDialog.with(wording("not connected · on a phone"))
 	chair.sees(offline)
 	far.plug(true)
 	chair.do("lacks", offline)

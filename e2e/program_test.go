@@ -66,6 +66,8 @@ type line struct {
 	Closed   bool   `json:"closed"`
 
 	at time.Time // when it was read
+
+	Addrs *[]string `json:"addrs"` // a pointer keeps lines comparable
 }
 
 // process is a running program whose stdout is JSON lines.

@@ -16,7 +16,9 @@ func TestTheNodeOfAReleaseIsNamedForATimerAndObeysItsDeletions(t *testing.T) {
 		menu := writtenFile(t, "menu.txt", []byte("soup, salad"))
 		old.shares("Bob", "lobby", menu, "from before")
 		ana.settles("lobby", "from before")
-		if told := ana.command("rooms", "disappear", "lobby", "5s"); !strings.Contains(told, "after 5 seconds") || !strings.Contains(told, "older version") {
+		lacksTimers := !strings.Contains(old.command("rooms", "--help"), "disappear")
+		told := ana.command("rooms", "disappear", "lobby", "5s")
+		if !strings.Contains(told, "after 5 seconds") || strings.Contains(told, "older version") != lacksTimers {
 			t.Errorf("the command prints:\n%s", told)
 		}
 		ana.shares("Ana", "lobby", menu, "secret of Ana")
@@ -25,7 +27,8 @@ func TestTheNodeOfAReleaseIsNamedForATimerAndObeysItsDeletions(t *testing.T) {
 		ana.settles("lobby", "secret of Bob")
 		shows := func(m *member, text string) bool { return strings.Contains(m.command("history", "lobby"), text) }
 		eventually(t, "the messages disappear", func() bool { return !shows(ana, "secret") && !shows(old, "secret of Ana") })
-		if !shows(old, "secret of Bob") || !shows(ana, "from before") {
+		erasedWithoutTimer := lacksTimers && !shows(old, "secret of Bob")
+		if erasedWithoutTimer || !shows(ana, "from before") {
 			t.Error("too much has disappeared")
 		}
 		old.refusedNothing()
@@ -37,6 +40,8 @@ func TestTheNodeOfAReleaseIsNamedForATimerAndObeysItsDeletions(t *testing.T) {
 			t.Errorf("the release cannot verify the export: %v\n%s", err, out)
 		}
 
+		old.shares("Bob", "lobby", menu, "secret with a running timer")
+		old.settles("lobby", "secret with a running timer")
 		old.stop()
 		upgraded := old.with("")
 		upgraded.up()

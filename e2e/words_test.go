@@ -44,6 +44,8 @@ func TestOnALightDesktopAPersonInvitesInEachWayAndIsAskedBeforeQuittingTooEarly(
 	w.clickOn(phrase.Invite)
 	w.clickOn(phrase.ByLink)
 	w.read("tertulia:")
+	w.read("It works") // this line loads last, and moves everything below it
+	w.still()
 	w.clickOn(phrase.CopyLink)
 	w.read(phrase.Copied)
 	w.keys("Escape", "ctrl+v")

@@ -15,8 +15,6 @@ const (
 	// wakePause is how long elections are suspended after the machine wakes from sleep (B10). It equals the
 	// longest failure detector timeout on a busy link.
 	wakePause = maxTimeout
-
-	maxRTT = 2 * time.Second
 )
 
 // Config has the parameters of a Bully.
@@ -41,7 +39,8 @@ type Bully struct {
 	rng     uint64 // state of splitmix64
 	actions []Action
 
-	now           time.Time // time of the last Update
+	now           time.Time     // time of the last Update
+	lastRTT       time.Duration // longest round trip at the last Update
 	deadline      time.Time
 	wakePauseEnds time.Time // no election starts before this time (B10)
 	suspects      bool
@@ -85,6 +84,7 @@ func New(cfg Config) *Bully {
 func (b *Bully) Update(s Input) {
 	first := b.now.IsZero()
 	b.now, b.deadline = s.Now, time.Time{}
+	b.lastRTT = b.rtt(&s)
 	justWoke := s.Now.Before(b.wakePauseEnds) && len(s.Voters) > 1
 	b.trackPeers(&s, justWoke)
 	b.suspects = !b.hearsLeader(&s)
@@ -105,7 +105,7 @@ func (b *Bully) Update(s Input) {
 	case !b.suspects: // a reachable leader needs no election (P-8)
 		b.endElection()
 		if l := s.voter(s.Leader); l == nil || !l.Heard {
-			b.wakeAt(s.LeaderHeard.Add(suspectAfter + 1))
+			b.wakeAt(s.LeaderHeard.Add(b.leaderTimeout(&s) + 1))
 		}
 		b.depose(&s, self)
 	default:
@@ -122,7 +122,7 @@ func (b *Bully) observe(s *Input) {
 	case b.suspects:
 		b.act(Forget{})
 	default:
-		b.wakeAt(s.LeaderHeard.Add(suspectAfter + 1))
+		b.wakeAt(s.LeaderHeard.Add(b.leaderTimeout(s) + 1))
 	}
 }
 
@@ -164,7 +164,7 @@ func (b *Bully) Hear(s Input, from ordering.Origin, m *ordering.Bully) {
 // Woke records that the process resumed from sleep, which briefly suspends elections (B10).
 func (b *Bully) Woke(now time.Time) {
 	if !b.cfg.mutantWakesBlind() {
-		b.wakePauseEnds = now.Add(wakePause)
+		b.wakePauseEnds = now.Add(wakePause + ReplyLag(b.lastRTT))
 	}
 }
 
@@ -196,10 +196,13 @@ func (b *Bully) hearsLeader(s *Input) bool {
 	if b.cfg.mutantElectsDespiteLeader() && b.outranksLeader(s, l) {
 		return false
 	}
-	return l != nil && l.Heard || s.Now.Sub(s.LeaderHeard) <= suspectAfter
+	return l != nil && l.Heard || s.Now.Sub(s.LeaderHeard) <= b.leaderTimeout(s)
 }
 
-// rtt returns the longest round-trip time to a reachable voter, capped at maxRTT.
+// leaderTimeout returns suspectAfter, lengthened for slow links, where the leader ticks less often (B14).
+func (b *Bully) leaderTimeout(s *Input) time.Duration { return suspectAfter + Lag(b.rtt(s)) }
+
+// rtt returns the longest round-trip time to a reachable voter, capped at MaxRTT.
 func (b *Bully) rtt(s *Input) time.Duration {
 	var d time.Duration
 	for i := range s.Voters {
@@ -207,7 +210,7 @@ func (b *Bully) rtt(s *Input) time.Duration {
 			d = max(d, v.RTT)
 		}
 	}
-	return min(d, maxRTT)
+	return min(d, MaxRTT)
 }
 
 // compare orders two voters by rank. A former member ranks below every member (B13).

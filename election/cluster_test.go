@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/mutant"
 )
@@ -600,7 +601,7 @@ func (w *world) String() string {
 }
 
 func TestTheHighestVoterLeadsAfterAnyFaults(t *testing.T) {
-	first, last := uint64(1), uint64(*worlds)
+	first, last := uint64(1), testenv.Rounds(uint64(*worlds))
 	if *oneSeed != 0 {
 		first, last = *oneSeed, *oneSeed
 	}

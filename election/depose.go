@@ -24,7 +24,7 @@ func (b *Bully) depose(s *Input, self *Voter) {
 	if l := s.voter(s.Leader); l == nil || !l.Former || self.Former || !self.Eligible || b.cfg.mutantFollowsFormer() {
 		return
 	}
-	wait := deposeAfter + time.Duration(2*b.above(s))*(campaignWait+4*b.rtt(s))
+	wait := deposeAfter + ReplyLag(b.rtt(s)) + time.Duration(2*b.above(s))*(campaignWait+4*b.rtt(s))
 	if !s.Now.Before(b.formerLeaderSince.Add(wait)) {
 		b.formerLeaderSince = s.Now
 		b.act(Depose{})

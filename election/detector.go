@@ -50,7 +50,8 @@ type Detector struct {
 	checked time.Time // the last call of Suspects
 	asked   time.Time // last heartbeat request; answered if alive is later
 	jitter  time.Duration
-	pace    int // index into paces
+	lag     time.Duration // added to every timeout; see SetRTT
+	pace    int           // index into paces
 	calm    bool
 
 	// offered and peerOffered are set if that side's last heartbeat offered the idle rate and there has been
@@ -145,8 +146,14 @@ func (d *Detector) Alive(now time.Time) { d.alive = now }
 func (d *Detector) Interval() time.Duration { return paces[d.pace].interval }
 
 // Timeout returns the silence after which the peer is suspected: on a busy link 300 ms + 4*jitter, at
-// most 2 s.
-func (d *Detector) Timeout() time.Duration {
+// most 2 s, plus the ReplyLag of a slow link.
+func (d *Detector) Timeout() time.Duration { return d.fastTimeout() + d.lag }
+
+// SetRTT records the link's round-trip time, which lengthens the timeout by its ReplyLag (B14).
+func (d *Detector) SetRTT(rtt time.Duration) { d.lag = ReplyLag(rtt) }
+
+// fastTimeout returns the timeout for a link without lag.
+func (d *Detector) fastTimeout() time.Duration {
 	if d.awaitsReply() {
 		return min(d.asked.Sub(d.alive)+answerWait, paces[d.pace].timeout)
 	}

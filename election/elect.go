@@ -122,11 +122,11 @@ func (b *Bully) startRound(s *Input) {
 	case b.cfg.Self: // step 2
 		b.campaign(s)
 	case ordering.Origin{}: // no voter can lead, so retry later
-		b.enter(pausing, s.Now.Add(electionRetryDelay))
+		b.enter(pausing, s.Now.Add(electionRetryDelay+Lag(b.rtt(s))))
 		b.restoreTargets()
 	default: // step 3
 		b.target = t
-		b.enter(awaitingOK, s.Now.Add(okWait+2*min(s.voter(t).RTT, maxRTT)))
+		b.enter(awaitingOK, s.Now.Add(okWait+2*min(s.voter(t).RTT, MaxRTT)))
 	}
 }
 
@@ -232,7 +232,8 @@ func (b *Bully) awaitLeader(s *Input) {
 // pause backs off after a lost campaign, so that higher-ranking voters retry first (B6).
 func (b *Bully) pause(s *Input) {
 	jitter := time.Duration(b.random() % uint64(rankPause))
-	b.enter(pausing, s.Now.Add(time.Duration(b.above(s))*rankPause+jitter+1))
+	perRank := rankPause + Lag(b.rtt(s))
+	b.enter(pausing, s.Now.Add(time.Duration(b.above(s))*perRank+jitter+1))
 	b.restoreTargets()
 }
 

@@ -12,6 +12,7 @@ import (
 
 func (c *Config) mutantCoordinatorBelieved() bool { return c.Mutant == mutant.CoordinatorBelieved }
 func (c *Config) mutantElectsDespiteLeader() bool { return c.Mutant == mutant.ElectsDespiteLeader }
+func (c *Config) mutantFixedLagGrace() bool       { return c.Mutant == mutant.FixedLagGrace }
 func (c *Config) mutantFollowsFormer() bool       { return c.Mutant == mutant.FollowsFormer }
 func (c *Config) mutantNamesAsStrings() bool      { return c.Mutant == mutant.NamesAsStrings }
 func (c *Config) mutantStandsForever() bool       { return c.Mutant == mutant.StandsForever }

@@ -113,7 +113,8 @@ func (b *Bully) lead(s *Input, self *Voter) {
 // handOver transfers the leadership to the best eligible voter, and to the next one
 // if that voter does not take it (B9).
 func (b *Bully) handOver(s *Input, self *Voter) {
-	if retry := b.transferredAt.Add(transferRetry); !b.transferredAt.IsZero() && s.Now.Before(retry) {
+	wait := transferRetry + ReplyLag(b.rtt(s))
+	if retry := b.transferredAt.Add(wait); !b.transferredAt.IsZero() && s.Now.Before(retry) {
 		b.wakeAt(retry)
 		return
 	}
@@ -130,7 +131,7 @@ func (b *Bully) handOver(s *Input, self *Voter) {
 	b.peer(best.Origin).offered = true
 	b.transferredAt = s.Now
 	b.act(Transfer{best.Origin})
-	b.wakeAt(s.Now.Add(transferRetry))
+	b.wakeAt(s.Now.Add(wait))
 }
 
 // bestSuccessor returns the best transfer target that has not been tried yet. It prefers caught-up voters, then
@@ -177,7 +178,11 @@ func (b *Bully) mayTakeOver(s *Input, self, v *Voter) bool {
 	if caughtUp {
 		p.caughtUpAt = s.Now
 	}
-	if !v.Heard || !v.Eligible || b.compare(v, self) <= 0 || s.Now.Sub(p.caughtUpAt) > lagGrace {
+	grace := lagGrace
+	if !b.cfg.mutantFixedLagGrace() {
+		grace += ReplyLag(v.RTT)
+	}
+	if !v.Heard || !v.Eligible || b.compare(v, self) <= 0 || s.Now.Sub(p.caughtUpAt) > grace {
 		p.readySince = time.Time{}
 		return false
 	}
@@ -185,7 +190,7 @@ func (b *Bully) mayTakeOver(s *Input, self, v *Voter) bool {
 		p.readySince = s.Now
 	}
 	if !caughtUp {
-		b.wakeAt(p.caughtUpAt.Add(lagGrace + 1))
+		b.wakeAt(p.caughtUpAt.Add(grace + 1))
 		return false
 	}
 	if at := b.takeoverAt(v.Origin, p, s.Now); s.Now.Before(at) {

@@ -36,6 +36,7 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 	if err != nil || o.Kind == chat.GrantHook {
 		return granted, secret, err
 	}
+	n.host.Net.AwaitPorts(ctx)
 	link := invite.Attach{
 		Node:   invite.Peer{Device: n.host.Device, Addrs: host.InviteAddrs(n.host.Net.Addrs())},
 		Secret: secret, Username: granted.Username, Expires: granted.Expires,

@@ -61,163 +61,177 @@ func (r *rig) takes(device, person *rig, salt byte) bool {
 
 func TestADirectRequestOutlivesRestartsAndWaitsForAYes(t *testing.T) {
 	t.Parallel()
-	nodes, ctx := acquainted(t, "Ana", "Bob", "Eve"), t.Context()
-	ana, bob, eve := nodes[0], nodes[1], nodes[2]
-	bob.stop()
-	id, _ := ana.writeTo("Bob", "oi")
-	ana.stop()
-	bob = bob.again()
-	events := bob.Events(ctx)
-	ana = ana.again()
-	for e, ok := within(events); e.Type != chat.EventRequest; e, ok = within(events) {
-		if !ok {
-			t.Fatal("no event tells of the request")
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, ctx := acquainted(t, "Ana", "Bob", "Eve"), t.Context()
+		ana, bob, eve := nodes[0], nodes[1], nodes[2]
+		bob.stop()
+		id, _ := ana.writeTo("Bob", "oi")
+		ana.stop()
+		bob = bob.again()
+		events := bob.Events(ctx)
+		ana = ana.again()
+		for e, ok := within(events); e.Type != chat.EventRequest; e, ok = within(events) {
+			if !ok {
+				t.Fatal("no event tells of the request")
+			}
 		}
-	}
-	bob.stop()
-	bob = bob.again()
-	if room := bob.untilDirect("Ana", chat.WaitRequest, "oi"); room.ID != id || room.Unread != 1 {
-		t.Errorf("the request is %+v", room)
-	}
-	ana.untilDirect("Bob", chat.WaitConsent, "oi")
-	bob.succeeds(bob.AnswerRequest(ctx, id, true))
-	bob.writeTo("Ana", "olá")
-	if room := ana.untilDirect("Bob", "", "oi", "olá"); room.ID != id || room.Admin || room.Outsiders != nil || len(eve.rooms.All()) != 1 {
-		t.Errorf("the room is %+v, and Eve has %d", room, len(eve.rooms.All()))
-	}
-	bob.until("all is final", func() bool { return bob.state(id).Last.State == chat.Final })
+		bob.stop()
+		bob = bob.again()
+		if room := bob.untilDirect("Ana", chat.WaitRequest, "oi"); room.ID != id || room.Unread != 1 {
+			t.Errorf("the request is %+v", room)
+		}
+		ana.untilDirect("Bob", chat.WaitConsent, "oi")
+		bob.succeeds(bob.AnswerRequest(ctx, id, true))
+		bob.writeTo("Ana", "olá")
+		if room := ana.untilDirect("Bob", "", "oi", "olá"); room.ID != id || room.Admin || room.Outsiders != nil || len(eve.rooms.All()) != 1 {
+			t.Errorf("the room is %+v, and Eve has %d", room, len(eve.rooms.All()))
+		}
+		bob.until("all is final", func() bool { return bob.state(id).Last.State == chat.Final })
 
-	_, err := ana.Invite(ctx, chat.InviteOptions{Room: id})
-	wantCode(t, err, chat.CodeForbidden)
-	wantCode(t, ana.RenameRoom(ctx, id, "x"), chat.CodeForbidden)
-	r, third := ana.rooms.All()[1], replica.Joiner{Device: eve.device(), Invite: ordering.InviteKey{1}, Node: "Eve"}
-	if r.AskToAdmit(ctx, third).Refused == "" {
-		t.Fatal("Eve is admitted")
-	}
-	ana.succeeds(r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, ordering.Invite{Key: third.Invite}.Encode(), nil))) // as a changed program could
-	r.AskToAdmit(ctx, third)
-	bob.until("Eve is named", func() bool { return slices.Equal(bob.state(id).Outsiders, []string{"Eve"}) })
+		_, err := ana.Invite(ctx, chat.InviteOptions{Room: id})
+		wantCode(t, err, chat.CodeForbidden)
+		wantCode(t, ana.RenameRoom(ctx, id, "x"), chat.CodeForbidden)
+		r, third := ana.rooms.All()[1], replica.Joiner{Device: eve.device(), Invite: ordering.InviteKey{1}, Node: "Eve"}
+		if r.AskToAdmit(ctx, third).Refused == "" {
+			t.Fatal("Eve is admitted")
+		}
+		ana.succeeds(r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, ordering.Invite{Key: third.Invite}.Encode(), nil))) // as a changed program could
+		r.AskToAdmit(ctx, third)
+		bob.until("Eve is named", func() bool { return slices.Equal(bob.state(id).Outsiders, []string{"Eve"}) })
+	})
 }
 
 func TestTwoDirectRequestsThatCrossBecomeOneConversation(t *testing.T) {
 	t.Parallel()
-	nodes := acquainted(t, "Ana", "Bob")
-	var rooms [2]string
-	nodes[1].stop()
-	for i, to := range []string{"Bob", "Ana"} {
-		var id string
-		rooms[i], id = nodes[i].writeTo(to, "typo")
-		must(nodes[i].Send(t.Context(), chat.Draft{Room: rooms[i], Kind: chat.KindEdited, ReplyTo: id, Text: "to " + to}))(t)
-		if i == 0 {
-			nodes[0].stop()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		var rooms [2]string
+		nodes[1].stop()
+		for i, to := range []string{"Bob", "Ana"} {
+			var id string
+			rooms[i], id = nodes[i].writeTo(to, "typo")
+			must(nodes[i].Send(t.Context(), chat.Draft{Room: rooms[i], Kind: chat.KindEdited, ReplyTo: id, Text: "to " + to}))(t)
+			if i == 0 {
+				nodes[0].stop()
+			}
+			nodes[1-i] = nodes[1-i].again()
 		}
-		nodes[1-i] = nodes[1-i].again()
-	}
-	nodes[0].untilDirect("Bob", "", "to Ana", "to Bob") // the name would be ambiguous with two
-	nodes[1].untilDirect("Ana", "", "to Ana", "to Bob")
-	for i, r := range nodes {
-		must(r.Send(t.Context(), chat.Draft{Room: rooms[i], Text: "late"}))(t)
-	}
-	nodes[0].untilDirect(min(rooms[0], rooms[1]), "", "to Ana", "to Bob", "late", "late")
+		nodes[0].untilDirect("Bob", "", "to Ana", "to Bob") // the name would be ambiguous with two
+		nodes[1].untilDirect("Ana", "", "to Ana", "to Bob")
+		for i, r := range nodes {
+			must(r.Send(t.Context(), chat.Draft{Room: rooms[i], Text: "late"}))(t)
+		}
+		nodes[0].untilDirect(min(rooms[0], rooms[1]), "", "to Ana", "to Bob", "late", "late")
+	})
 }
 
 func TestDirectRequestsCanBeRefusedAndNotForgedOrHeapedUp(t *testing.T) {
 	t.Parallel()
-	nodes := acquainted(t, "Ana", "Bob", "Eve")
-	ana, bob, eve := nodes[0], nodes[1], nodes[2]
-	if bob.takes(eve, ana, 0) {
-		t.Error("Eve asks as Ana")
-	}
-	for i := range byte(direct.MaxUnansweredDevice + 1) {
-		if got := bob.takes(eve, eve, i); got != (i < direct.MaxUnansweredDevice) {
-			t.Errorf("request %d is taken: %t", i, got)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Eve")
+		ana, bob, eve := nodes[0], nodes[1], nodes[2]
+		if bob.takes(eve, ana, 0) {
+			t.Error("Eve asks as Ana")
 		}
-	}
-	id, _ := ana.writeTo("Bob", "oi")
-	bob.untilDirect(id, chat.WaitRequest, "oi")
-	bob.succeeds(bob.AnswerRequest(t.Context(), id, false))
-	ana.untilDirect(id, chat.WaitOver, "oi")
-	if bob.takes(ana, ana, 0) {
-		t.Error("Ana asks again at once")
-	}
-	bob.writeTo("Ana", "sorry")
-	ana.untilDirect("Bob", "", "sorry")
+		for i := range byte(direct.MaxUnansweredDevice + 1) {
+			if got := bob.takes(eve, eve, i); got != (i < direct.MaxUnansweredDevice) {
+				t.Errorf("request %d is taken: %t", i, got)
+			}
+		}
+		id, _ := ana.writeTo("Bob", "oi")
+		bob.untilDirect(id, chat.WaitRequest, "oi")
+		bob.succeeds(bob.AnswerRequest(t.Context(), id, false))
+		ana.untilDirect(id, chat.WaitOver, "oi")
+		if bob.takes(ana, ana, 0) {
+			t.Error("Ana asks again at once")
+		}
+		bob.writeTo("Ana", "sorry")
+		ana.untilDirect("Bob", "", "sorry")
+	})
 }
 
 func TestABlockedPersonIsNotHeardInDirectOrInGroups(t *testing.T) {
 	t.Parallel()
-	nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()
-	ana, bob := nodes[0], nodes[1]
-	bob.succeeds(bob.SetVerified(ctx, lobby, "Ana", true))
-	id, _ := ana.writeTo("Bob", "oi")
-	ana.untilDirect(id, "", "oi") // nobody was asked
-	bob.untilDirect(id, "", "oi")
-	bob.succeeds(bob.SetBlocked(ctx, "", "Ana", true))
-	ana.writeTo("Bob", "hey")
-	if m := bob.untilShown(ana.say("all").ID); !m.Blocked || bob.state(lobby).Unread != 0 {
-		t.Errorf("blocked: %t, unread: %d", m.Blocked, bob.state(lobby).Unread)
-	}
-	bob.stop()
-	bob = bob.again()
-	bob.untilShown(ana.say("again").ID)
-	bob.untilDirect(id, chat.WaitBlocked, "oi")
-	if bob.takes(ana, ana, 0) {
-		t.Error("Ana can ask")
-	}
-	bob.succeeds(bob.SetBlocked(ctx, "", "Ana", false))
-	bob.untilDirect(id, "", "oi", "hey")
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()
+		ana, bob := nodes[0], nodes[1]
+		bob.succeeds(bob.SetVerified(ctx, lobby, "Ana", true))
+		id, _ := ana.writeTo("Bob", "oi")
+		ana.untilDirect(id, "", "oi") // nobody was asked
+		bob.untilDirect(id, "", "oi")
+		bob.succeeds(bob.SetBlocked(ctx, "", "Ana", true))
+		ana.writeTo("Bob", "hey")
+		if m := bob.untilShown(ana.say("all").ID); !m.Blocked || bob.state(lobby).Unread != 0 {
+			t.Errorf("blocked: %t, unread: %d", m.Blocked, bob.state(lobby).Unread)
+		}
+		bob.stop()
+		bob = bob.again()
+		bob.untilShown(ana.say("again").ID)
+		bob.untilDirect(id, chat.WaitBlocked, "oi")
+		if bob.takes(ana, ana, 0) {
+			t.Error("Ana can ask")
+		}
+		bob.succeeds(bob.SetBlocked(ctx, "", "Ana", false))
+		bob.untilDirect(id, "", "oi", "hey")
+	})
 }
 
 func TestGuestsLearnNothingOfDirectRoomsOrNotes(t *testing.T) {
 	t.Parallel()
-	ana := acquainted(t, "Ana")[0]
-	guest := chat.WithGuest(t.Context(), &chat.Guest{})
-	changes, events := ana.Changes(guest), ana.Events(guest)
-	ana.say("secret of all")
-	id, _ := ana.writeTo("", "secret")
-	ana.writeTo("Ana", "more")
-	ana.untilDirect(chat.NotesName, "", "secret", "more")
-	_, err := ana.Page(guest, chat.PageQuery{Room: id})
-	wantCode(t, err, chat.CodeNotFound)
-	hits := must(ana.Search(guest, chat.SearchQuery{Text: "secret", Limit: 1}))(t)
-	if len(hits) != 1 || hits[0].RoomID == id || len(must(ana.Rooms(guest))(t)) != 1 || len(must(ana.Status(guest))(t).Rooms) != 1 {
-		t.Errorf("a guest sees the notes; found: %+v", hits)
-	}
-	ana.stop()
-	if _, told := (<-changes).Rooms[id]; told {
-		t.Error("a guest is told of changes")
-	}
-	for e := range events {
-		if e.RoomID == id {
-			t.Errorf("a guest is told: %+v", e)
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana")[0]
+		guest := chat.WithGuest(t.Context(), &chat.Guest{})
+		changes, events := ana.Changes(guest), ana.Events(guest)
+		ana.say("secret of all")
+		id, _ := ana.writeTo("", "secret")
+		ana.writeTo("Ana", "more")
+		ana.untilDirect(chat.NotesName, "", "secret", "more")
+		_, err := ana.Page(guest, chat.PageQuery{Room: id})
+		wantCode(t, err, chat.CodeNotFound)
+		hits := must(ana.Search(guest, chat.SearchQuery{Text: "secret", Limit: 1}))(t)
+		if len(hits) != 1 || hits[0].RoomID == id || len(must(ana.Rooms(guest))(t)) != 1 || len(must(ana.Status(guest))(t).Rooms) != 1 {
+			t.Errorf("a guest sees the notes; found: %+v", hits)
 		}
-	}
+		ana.stop()
+		if _, told := (<-changes).Rooms[id]; told {
+			t.Error("a guest is told of changes")
+		}
+		for e := range events {
+			if e.RoomID == id {
+				t.Errorf("a guest is told: %+v", e)
+			}
+		}
+	})
 }
 
 func TestADirectRequestIsAnsweredOnAnyLinkedDevice(t *testing.T) {
 	t.Parallel()
-	desk, bob := anaWithBob(t)
-	desk.writeTo("", "milk")
-	laptop := desk.linkNew("laptop")
-	bob.untilLinked(laptop)
-	id, _ := bob.writeTo("Ana", "oi")
-	desk.untilDirect("Bob", chat.WaitRequest, "oi")
-	laptop.untilDirect("Bob", chat.WaitRequest, "oi")
-	laptop.succeeds(laptop.AnswerRequest(t.Context(), id, true))
-	desk.untilDirect("Bob", "", "oi")
-	desk.writeTo("Bob", "olá")
-	if room := bob.untilDirect("Ana", "", "oi", "olá"); room.Outsiders != nil {
-		t.Errorf("outsiders: %v", room.Outsiders)
-	}
-	laptop.untilDirect(chat.NotesName, "", "milk")
+	inVirtualTime(t, func(t *testing.T) {
+		desk, bob := anaWithBob(t)
+		desk.writeTo("", "milk")
+		laptop := desk.linkNew("laptop")
+		bob.untilLinked(laptop)
+		id, _ := bob.writeTo("Ana", "oi")
+		desk.untilDirect("Bob", chat.WaitRequest, "oi")
+		laptop.untilDirect("Bob", chat.WaitRequest, "oi")
+		laptop.succeeds(laptop.AnswerRequest(t.Context(), id, true))
+		desk.untilDirect("Bob", "", "oi")
+		desk.writeTo("Bob", "olá")
+		if room := bob.untilDirect("Ana", "", "oi", "olá"); room.Outsiders != nil {
+			t.Errorf("outsiders: %v", room.Outsiders)
+		}
+		laptop.untilDirect(chat.NotesName, "", "milk")
+	})
 }
 
 func TestADirectRequestReachesTheOwnerOfAHeadlessNodeWhoHasOnlyJoined(t *testing.T) {
 	t.Parallel()
-	ana, bob := acquainted(t, "Ana")[0], start(t, loopback(t, "n2"))
-	bob.succeeds(bob.JoinUser(t.Context(), bob.create("elsewhere").ID, "Bob"))
-	bob.join(ana.invite(chat.InviteOptions{}))
-	ana.until("Bob is known", func() bool { return len(ana.inner().View().Authors) == 2 })
-	room, _ := ana.writeTo("Bob", "psst")
-	bob.untilDirect(room, chat.WaitRequest, "psst")
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := acquainted(t, "Ana")[0], start(t, loopback(t, "n2"))
+		bob.succeeds(bob.JoinUser(t.Context(), bob.create("elsewhere").ID, "Bob"))
+		bob.join(ana.invite(chat.InviteOptions{}))
+		ana.until("Bob is known", func() bool { return len(ana.inner().View().Authors) == 2 })
+		room, _ := ana.writeTo("Bob", "psst")
+		bob.untilDirect(room, chat.WaitRequest, "psst")
+	})
 }

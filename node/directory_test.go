@@ -17,85 +17,89 @@ import (
 
 func TestADirectoryWhoseFilesDoNotBelongTogetherIsRefusedAndLeftAlone(t *testing.T) {
 	t.Parallel()
-	used := func(name string) Config {
-		cfg := loopback(t, name)
-		r := start(t, cfg)
-		r.create(lobby)
-		r.say("hello")
-		r.stop()
-		return cfg
-	}
-	cfg := used("n1")
-	const key, device, database = "key.json", storage.DeviceKeyFile, "tertulia.db"
-	whole := make(map[string][]byte)
-	for _, name := range []string{key, device, database} {
-		whole[name] = must(os.ReadFile(filepath.Join(cfg.Dir, name)))(t)
-	}
-	other := used("n2").Dir
-	otherKey, otherDevice := must(os.ReadFile(filepath.Join(other, key)))(t), must(os.ReadFile(filepath.Join(other, device)))(t)
-	broken := bytes.Clone(whole[database])
-	clear(broken[len(broken)/4:])
+	inVirtualTime(t, func(t *testing.T) {
+		used := func(name string) Config {
+			cfg := loopback(t, name)
+			r := start(t, cfg)
+			r.create(lobby)
+			r.say("hello")
+			r.stop()
+			return cfg
+		}
+		cfg := used("n1")
+		const key, device, database = "key.json", storage.DeviceKeyFile, "tertulia.db"
+		whole := make(map[string][]byte)
+		for _, name := range []string{key, device, database} {
+			whole[name] = must(os.ReadFile(filepath.Join(cfg.Dir, name)))(t)
+		}
+		other := used("n2").Dir
+		otherKey, otherDevice := must(os.ReadFile(filepath.Join(other, key)))(t), must(os.ReadFile(filepath.Join(other, device)))(t)
+		broken := bytes.Clone(whole[database])
+		clear(broken[len(broken)/4:])
 
-	for _, c := range []struct {
-		name    string
-		changed map[string][]byte // nil: missing
-		told    string
-	}{
-		{"another key", map[string][]byte{key: otherKey}, "key.json does not belong to the data beside it."},
-		{"no device key", map[string][]byte{device: nil}, "identity.key is missing."},
-		{"the device key of another directory", map[string][]byte{device: otherDevice}, "identity.key is damaged, or of another directory."},
-		{"an old device key of another directory", map[string][]byte{device: []byte(strings.Repeat("0a", 32))}, "identity.key is of another directory."},
-		{"no database", map[string][]byte{database: nil}, "tertulia.db is gone."},
-		{"an empty database", map[string][]byte{database: {}}, "tertulia.db is gone."},
-		{"the device key alone", map[string][]byte{database: nil, key: nil}, "tertulia.db is gone."},
-		{"a database damaged in the middle", map[string][]byte{database: broken}, "tertulia.db is damaged."},
-	} {
-		for name, text := range whole {
-			if changed, ok := c.changed[name]; ok {
-				text = changed
-			}
-			path := filepath.Join(cfg.Dir, name)
-			if text == nil {
-				if err := os.Remove(path); err != nil {
+		for _, c := range []struct {
+			name    string
+			changed map[string][]byte // nil: missing
+			told    string
+		}{
+			{"another key", map[string][]byte{key: otherKey}, "key.json does not belong to the data beside it."},
+			{"no device key", map[string][]byte{device: nil}, "identity.key is missing."},
+			{"the device key of another directory", map[string][]byte{device: otherDevice}, "identity.key is damaged, or of another directory."},
+			{"an old device key of another directory", map[string][]byte{device: []byte(strings.Repeat("0a", 32))}, "identity.key is of another directory."},
+			{"no database", map[string][]byte{database: nil}, "tertulia.db is gone."},
+			{"an empty database", map[string][]byte{database: {}}, "tertulia.db is gone."},
+			{"the device key alone", map[string][]byte{database: nil, key: nil}, "tertulia.db is gone."},
+			{"a database damaged in the middle", map[string][]byte{database: broken}, "tertulia.db is damaged."},
+		} {
+			for name, text := range whole {
+				if changed, ok := c.changed[name]; ok {
+					text = changed
+				}
+				path := filepath.Join(cfg.Dir, name)
+				if text == nil {
+					if err := os.Remove(path); err != nil {
+						t.Fatal(err)
+					}
+				} else if err := os.WriteFile(path, text, 0o600); err != nil {
 					t.Fatal(err)
 				}
-			} else if err := os.WriteFile(path, text, 0o600); err != nil {
-				t.Fatal(err)
+			}
+			n, err := Open(cfg)
+			if err == nil {
+				t.Errorf("%s: it opened", c.name)
+				if err := n.closeDisk(); err != nil {
+					t.Error(err)
+				}
+				continue
+			}
+			e, ok := errors.AsType[*chat.Error](err)
+			if !ok || !strings.HasSuffix(e.Message, c.told) || !strings.Contains(e.Hint, "Restore") || strings.Contains(e.Hint, "away") {
+				t.Errorf("%s: %v", c.name, err)
+			}
+			for name, text := range c.changed {
+				if now, err := os.ReadFile(filepath.Join(cfg.Dir, name)); text == nil && !errors.Is(err, fs.ErrNotExist) || !bytes.Equal(now, text) {
+					t.Errorf("%s: %s was changed, %v", c.name, name, err)
+				}
 			}
 		}
-		n, err := Open(cfg)
-		if err == nil {
-			t.Errorf("%s: it opened", c.name)
-			if err := n.closeDisk(); err != nil {
-				t.Error(err)
-			}
-			continue
-		}
-		e, ok := errors.AsType[*chat.Error](err)
-		if !ok || !strings.HasSuffix(e.Message, c.told) || !strings.Contains(e.Hint, "Restore") || strings.Contains(e.Hint, "away") {
-			t.Errorf("%s: %v", c.name, err)
-		}
-		for name, text := range c.changed {
-			if now, err := os.ReadFile(filepath.Join(cfg.Dir, name)); text == nil && !errors.Is(err, fs.ErrNotExist) || !bytes.Equal(now, text) {
-				t.Errorf("%s: %s was changed, %v", c.name, name, err)
-			}
-		}
-	}
+	})
 }
 
 func TestAFirstStartThatWasKilledGoesOn(t *testing.T) {
 	t.Parallel()
-	for _, hadKey := range []bool{false, true} {
-		cfg := loopback(t, "n1")
-		s := must(storage.Open(cfg.Dir, cfg.Access))(t)
-		if hadKey {
-			must(host.LoadKey(filepath.Join(cfg.Dir, storage.DeviceKeyFile), s.Key, nil, true))(t)
+	inVirtualTime(t, func(t *testing.T) {
+		for _, hadKey := range []bool{false, true} {
+			cfg := loopback(t, "n1")
+			s := must(storage.Open(cfg.Dir, cfg.Access))(t)
+			if hadKey {
+				must(host.LoadKey(filepath.Join(cfg.Dir, storage.DeviceKeyFile), s.Key, nil, true))(t)
+			}
+			if err := s.Close(); err != nil {
+				t.Fatal(err)
+			}
+			start(t, cfg)
 		}
-		if err := s.Close(); err != nil {
-			t.Fatal(err)
-		}
-		start(t, cfg)
-	}
+	})
 }
 
 func TestANodeThatIsStoppedAtOnceFailsInNothing(t *testing.T) {

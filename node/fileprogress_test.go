@@ -39,10 +39,12 @@ func haltingPair(t *testing.T) (a, b *rig, goOn chan struct{}) {
 
 func TestAFileIsArrivingOnlyWhileAMemberSendsIt(t *testing.T) {
 	t.Parallel()
-	a, b, _ := haltingPair(t)
-	id := a.sends("plan.pdf", randomBytes(300<<10), "").ID
-	b.untilShown(id)
-	b.until("it arrives", func() bool { return b.shown(id).File.Arriving })
-	a.stop()
-	b.until("it waits", func() bool { f := b.shown(id).File; return f.State == chat.FileComing && !f.Arriving })
+	inVirtualTime(t, func(t *testing.T) {
+		a, b, _ := haltingPair(t)
+		id := a.sends("plan.pdf", randomBytes(300<<10), "").ID
+		b.untilShown(id)
+		b.until("it arrives", func() bool { return b.shown(id).File.Arriving })
+		a.stop()
+		b.until("it waits", func() bool { f := b.shown(id).File; return f.State == chat.FileComing && !f.Arriving })
+	})
 }

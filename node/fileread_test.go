@@ -59,36 +59,42 @@ func haltRead(t *testing.T) haltedRead {
 
 func TestATemporaryFileIsWrittenDuringTheDownload(t *testing.T) {
 	t.Parallel()
-	h := haltRead(t)
-	close(h.goOn)
-	if rest, err := io.ReadAll(h.rest); err != nil || !bytes.Equal(rest, h.data[bytesBeforeHalt:]) {
-		t.Errorf("the rest has %d bytes, %v", len(rest), err)
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		h := haltRead(t)
+		close(h.goOn)
+		if rest, err := io.ReadAll(h.rest); err != nil || !bytes.Equal(rest, h.data[bytesBeforeHalt:]) {
+			t.Errorf("the rest has %d bytes, %v", len(rest), err)
+		}
+	})
 }
 
 func TestAReadDuringTheDownloadFailsWhenTheDownloadIsCancelled(t *testing.T) {
 	t.Parallel()
-	h := haltRead(t)
-	if err := h.node.CancelFile(t.Context(), lobby, h.id); err != nil {
-		t.Fatal(err)
-	}
-	if rest, err := io.ReadAll(h.rest); chat.CodeOf(err) != chat.CodeNotFound || len(rest) > 0 {
-		t.Errorf("the rest has %d bytes, %v", len(rest), err)
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		h := haltRead(t)
+		if err := h.node.CancelFile(t.Context(), lobby, h.id); err != nil {
+			t.Fatal(err)
+		}
+		if rest, err := io.ReadAll(h.rest); chat.CodeOf(err) != chat.CodeNotFound || len(rest) > 0 {
+			t.Errorf("the rest has %d bytes, %v", len(rest), err)
+		}
+	})
 }
 
 func TestTheDownloadOutlivesItsReaderAndAnOrdinaryWriterWaitsForIt(t *testing.T) {
 	t.Parallel()
-	h := haltRead(t)
-	h.cancel()
-	if _, err := io.ReadAll(h.rest); err == nil {
-		t.Error("the cancelled read succeeded")
-	}
-	close(h.goOn)
-	got := &wholeOnly{read: h}
-	if err := h.node.ReadFile(t.Context(), lobby, h.id, got); err != nil || !bytes.Equal(got.data, h.data) {
-		t.Errorf("%d bytes were read, %v", len(got.data), err)
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		h := haltRead(t)
+		h.cancel()
+		if _, err := io.ReadAll(h.rest); err == nil {
+			t.Error("the cancelled read succeeded")
+		}
+		close(h.goOn)
+		got := &wholeOnly{read: h}
+		if err := h.node.ReadFile(t.Context(), lobby, h.id, got); err != nil || !bytes.Equal(got.data, h.data) {
+			t.Errorf("%d bytes were read, %v", len(got.data), err)
+		}
+	})
 }
 
 // wholeOnly is a writer that fails unless the node has the whole file.

@@ -29,14 +29,14 @@ func checkFirst(cfg Config) error {
 		return err
 	}
 	for _, link := range cfg.Join {
-		if _, err := readInvite(link); err != nil {
+		if _, err := readInvite(link, cfg.clock.Now()); err != nil {
 			return err
 		}
 	}
 	if cfg.Port == 0 && len(cfg.Listen) == 0 {
 		return nil // the node will pick a free port
 	}
-	network := p2p.Config{Port: cfg.Port, Listen: cfg.Listen}
+	network := p2p.Config{Port: cfg.Port, Listen: cfg.Listen, Sockets: cfg.sockets}
 	if refused, is := errors.AsType[*p2p.ListenError](p2p.CheckListen(network)); is {
 		return cannotListen(refused, &network)
 	}
@@ -64,8 +64,8 @@ func readRelays(texts []string) (relays []string, err error) {
 }
 
 // readInvite parses and validates the invite in text. An expired invite is returned together with the error.
-func readInvite(text string) (invite.Link, error) {
-	l, err := invite.Parse(text, time.Now())
+func readInvite(text string, now time.Time) (invite.Link, error) {
+	l, err := invite.Parse(text, now)
 	if err != nil {
 		return l, err
 	}

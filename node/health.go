@@ -20,15 +20,16 @@ const (
 // watchClocks runs the periodic health checks. It notifies the rooms and the network after the machine has
 // slept, and when the disk is stable again after a failure. It also detects stalled rooms.
 func (n *Node) watchClocks(ctx context.Context) error {
-	last := time.Now()
+	last := n.host.Now()
+	leaving := farewells{}
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
 		case <-time.After(n.host.Net.UntilBeat(sleepCheckInterval)):
 		}
-		now := time.Now()
-		if n.host.Steady(now) {
+		now := n.host.Now()
+		if n.host.Steady(time.Now()) {
 			n.rooms.BroadcastHealth()
 		}
 		if wall := now.Round(0).Sub(last.Round(0)); (wall - now.Sub(last)).Abs() > sleepJump {
@@ -43,9 +44,13 @@ func (n *Node) watchClocks(ctx context.Context) error {
 			n.reporter.Outages.Reset()
 		}
 		n.reporter.Outages.Check(now, n.host, n.rooms.All())
-		if n.reporter.Stalls.Check(now, n.rooms.All()) {
+		stallsChanged := n.reporter.Stalls.Check(now, n.rooms.All())
+		cutOffsChanged := n.reporter.CheckCutOffs(now)
+		if stallsChanged || cutOffsChanged {
 			n.host.Notify(chat.Changes{Node: true})
 		}
+		n.repeatUndoneLeaves()
+		n.checkFarewells(leaving)
 		last = now
 	}
 }
@@ -64,5 +69,5 @@ func (n *Node) Check(ctx context.Context) error {
 	if n.host.DiskFails() {
 		return n.host.DiskError()
 	}
-	return n.host.Store.Put(ctx, host.SettingChecked, []byte(time.Now().Format(time.RFC3339)))
+	return n.host.Store.Put(ctx, host.SettingChecked, []byte(n.host.Now().Format(time.RFC3339)))
 }

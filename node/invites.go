@@ -28,6 +28,7 @@ func (n *Node) Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 	if o.Expires == 0 {
 		o.Expires = chat.InviteLife
 	}
+	n.host.Net.AwaitPorts(ctx)
 	return invites.Of(r).Invite(ctx, o)
 }
 
@@ -42,6 +43,7 @@ func (n *Node) Invites(ctx context.Context, ref string) ([]chat.Invite, error) {
 		return nil, err
 	}
 	v := r.View()
+	n.host.Net.AwaitPorts(ctx)
 	list := make([]chat.Invite, len(standing))
 	for at, i := range standing {
 		c := chat.Invite{ID: invites.ID(i.Key), By: v.Titles[i.By], Uses: int(i.Uses), Used: int(i.Used), Revocable: v.Self && v.MayRevoke(i)}

@@ -49,7 +49,7 @@ func (n *Node) createFromGenesis(ctx context.Context, g ordering.Genesis) (chat.
 	rand.Read(g.Salt[:])
 	n.host.Renewing.Lock()
 	defer n.host.Renewing.Unlock()
-	run := core.Found(n.host.Origin(), n.host.Key, g, time.Now())
+	run := core.Found(n.host.Origin(), n.host.Key, g, n.host.Now())
 	id := ordering.RoomID(run.Run().First().Hash())
 	key := roomkey.New()
 	meta := storage.Room{ID: id, Name: g.Name, State: string(chat.Joined), Mode: g.Mode}
@@ -93,7 +93,7 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	if err := n.mayEnter(); err != nil {
 		return chat.Room{}, err
 	}
-	l, err := readInvite(link)
+	l, err := readInvite(link, n.host.Now())
 	if r := n.rooms.Room(l.Room); r != nil && l.Name != "" {
 		v := r.View()
 		if m := v.Meta; m.State == string(chat.Joined) && !v.Removed || m.State == string(chat.Joining) && (err != nil || m.Invite == l.String()) {
@@ -136,7 +136,7 @@ func (n *Node) discoverPeers(ctx context.Context) error {
 			if v.Meta.State != string(chat.Joined) || v.Private() || len(v.Members) < 2 && len(n.host.Net.Peers()) == 0 {
 				continue
 			}
-			if len(v.Connected) > 0 && time.Since(offered[r.ID]) < reannounceInterval {
+			if len(v.Connected) > 0 && n.host.Since(offered[r.ID]) < reannounceInterval {
 				continue
 			}
 			lookup, cancel := context.WithTimeout(ctx, seekTimeout)
@@ -149,7 +149,7 @@ func (n *Node) discoverPeers(ctx context.Context) error {
 			if err := n.host.Net.Provide(lookup, r.ID); err != nil {
 				r.Log.Debug("rendezvous not offered", "err", err)
 			} else {
-				offered[r.ID] = time.Now()
+				offered[r.ID] = n.host.Now()
 			}
 			cancel()
 		}

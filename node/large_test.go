@@ -144,26 +144,29 @@ func (r *rig) untilOutlined(n int) {
 }
 
 func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
-	const n = 2200
-	r := party(t, "n1")[0]
-	r.fill(n)
-	r.untilOutlined(n)
-	before := r.inner().View().Order
-	r.stop()
-	r = r.again()
-	if m := r.untilFinal(r.say("again").ID); m.Index != before.FinalIndex+1 {
-		t.Errorf("index %d follows %d", m.Index, before.FinalIndex)
-	}
-	_, err := r.Send(t.Context(), chat.Draft{Room: lobby, Username: person, Text: "another text", ClientID: "7"})
-	wantCode(t, err, chat.CodeConflict)
-
-	newcomer := start(t, loopback(t, "n2"))
-	room := must(newcomer.JoinRoom(t.Context(), r.invite(chat.InviteOptions{})))(t)
-	newcomer.until("the history is here", func() bool {
-		if room = newcomer.state(room.ID); room.State == chat.Joining && room.Unread > 0 {
-			t.Fatalf("%d messages count as unread while they are loaded", room.Unread)
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		const n = 2200
+		r := party(t, "n1")[0]
+		r.fill(n)
+		r.untilOutlined(n)
+		before := r.inner().View().Order
+		r.stop()
+		r = r.again()
+		if m := r.untilFinal(r.say("again").ID); m.Index != before.FinalIndex+1 {
+			t.Errorf("index %d follows %d", m.Index, before.FinalIndex)
 		}
-		return room.FinalIndex > before.FinalIndex
+		_, err := r.Send(t.Context(), chat.Draft{Room: lobby, Username: person, Text: "another text", ClientID: "7"})
+		wantCode(t, err, chat.CodeConflict)
+
+		newcomer := start(t, loopback(t, "n2"))
+		room := must(newcomer.JoinRoom(t.Context(), r.invite(chat.InviteOptions{})))(t)
+		newcomer.until("the history is here", func() bool {
+			if room = newcomer.state(room.ID); room.State == chat.Joining && room.Unread > 0 {
+				t.Fatalf("%d messages count as unread while they are loaded", room.Unread)
+			}
+			return room.FinalIndex > before.FinalIndex
+		})
 	})
 }
 

@@ -14,7 +14,7 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// The leader mode with real nodes, disks and sockets.
+// The leader mode with whole nodes.
 
 // hurried is a node on the loopback interface that waits a second where others
 // wait ten.
@@ -208,13 +208,15 @@ func (f *reading) next(ctx context.Context) []chat.Message {
 
 func TestALoneCreatorFinalisesAlone(t *testing.T) {
 	t.Parallel()
-	r := start(t, hurried(t, "n1"))
-	must(r.CreateRoom(t.Context(), lobby, chat.Leader))(t)
-	m := r.untilFinal(r.say("to myself").ID)
-	if m.Leader != "n1" || m.Hash == "" || m.Position >= chat.BeforeTentative {
-		t.Errorf("%+v", m)
-	}
-	sameFinals(1, r)
+	inVirtualTime(t, func(t *testing.T) {
+		r := start(t, hurried(t, "n1"))
+		must(r.CreateRoom(t.Context(), lobby, chat.Leader))(t)
+		m := r.untilFinal(r.say("to myself").ID)
+		if m.Leader != "n1" || m.Hash == "" || m.Position >= chat.BeforeTentative {
+			t.Errorf("%+v", m)
+		}
+		sameFinals(1, r)
+	})
 }
 
 // allWriteAtOnce has every node say 50 texts while another reader of each follows
@@ -250,69 +252,74 @@ func allWriteAtOnce(nodes ...*rig) []chat.Message {
 
 // Not in parallel: on a machine that stalls, another may lead for a while.
 func TestTheHighestNumberLeadsAndAllFinalsAreEqual(t *testing.T) {
-	nodes, _ := court(t, "n2", "n9", "n10") // as strings, n10 would be the lowest
-	list := allWriteAtOnce(nodes...)
-	for _, m := range list {
-		if m.Leader != "n10" || m.Late {
-			t.Errorf("%+v", m)
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, _ := court(t, "n2", "n9", "n10") // as strings, n10 would be the lowest
+		list := allWriteAtOnce(nodes...)
+		for _, m := range list {
+			if m.Leader != "n10" || m.Late {
+				t.Errorf("%+v", m)
+			}
 		}
-	}
-	for _, r := range nodes {
-		s := must(r.Status(t.Context()))(t).Rooms[0]
-		if s.Leader != "n10" || s.OrderHash != list[len(list)-1].Hash || s.FinalIndex != uint64(len(list)) || s.Tentative != 0 || s.Diverged != 0 {
-			t.Errorf("%s: %+v", r.NodeID(), s)
+		for _, r := range nodes {
+			s := must(r.Status(t.Context()))(t).Rooms[0]
+			if s.Leader != "n10" || s.OrderHash != list[len(list)-1].Hash || s.FinalIndex != uint64(len(list)) || s.Tentative != 0 || s.Diverged != 0 {
+				t.Errorf("%s: %+v", r.NodeID(), s)
+			}
 		}
-	}
+	})
 }
 
 func TestAMessageHandedToTwoNodesAppearsOnce(t *testing.T) {
 	t.Parallel()
-	nodes, _ := court(t, "n1", "n2", "n3")
-	a := nodes[0]
-	key := must(a.people.ClientKey(t.Context(), "Ana"))(t)
-	d := chat.Draft{Room: lobby, Username: "Ana", Text: "only once", ClientID: "c1"}
-	// It is handed to n1, which reaches nobody and stops, and then to n2, which
-	// knows nothing of that.
-	for _, r := range nodes[1:] {
-		r.stop()
-	}
-	a.until("nobody is connected", func() bool { return len(a.inner().View().Connected) == 0 })
-	first := must(a.Send(t.Context(), d))(t)
-	if again := must(a.Send(t.Context(), d))(t); !again.Duplicate || again.ID != first.ID {
-		t.Errorf("a repeat at the same node: %+v, want %+v", again, first)
-	}
-	a.stop()
-	b, c := nodes[1].again(), nodes[2].again()
-	b.people.Persons.Mu.Lock()
-	b.people.Clients["Ana"] = key
-	b.people.Persons.Mu.Unlock()
-	second := must(b.Send(t.Context(), d))(t)
-	if second.Duplicate || second.ID == first.ID {
-		t.Fatalf("handed in at n2: %+v", second)
-	}
-	b.untilFinal(second.ID)
-	a = a.again()
-	allConnected(a, b, c)
-	for _, r := range []*rig{a, b, c} {
-		r.until("n1 has both", func() bool {
-			return inRoom(r, func(room *replica.Room) uint64 { return room.Probe().Core().Graph().Have()[a.host.Opened] }) >= seqOf(t, first.ID)
-		})
-	}
-	last := a.say("and on").ID
-	for _, r := range []*rig{a, b, c} {
-		r.untilFinal(last)
-	}
-	list := sameFinals(2, a, b, c)
-	if slices.ContainsFunc(list, func(m chat.Message) bool { return m.ID == first.ID }) {
-		t.Errorf("the repeat %s is in the list", first.ID)
-	}
-	// A request for the loser is answered with the winner.
-	for _, r := range []*rig{a, b, c} {
-		p := must(r.Page(t.Context(), chat.PageQuery{Room: lobby, Around: first.ID, Limit: 3}))(t)
-		if !slices.ContainsFunc(p.Messages, func(m chat.Message) bool { return m.ID == second.ID }) {
-			t.Errorf("%s: around %s are %+v", r.NodeID(), first.ID, p.Messages)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, _ := court(t, "n1", "n2", "n3")
+		a := nodes[0]
+		key := must(a.people.ClientKey(t.Context(), "Ana"))(t)
+		d := chat.Draft{Room: lobby, Username: "Ana", Text: "only once", ClientID: "c1"}
+		// It is handed to n1, which reaches nobody and stops, and then to n2, which
+		// knows nothing of that.
+		for _, r := range nodes[1:] {
+			r.stop()
 		}
-	}
+		a.until("nobody is connected", func() bool { return len(a.inner().View().Connected) == 0 })
+		first := must(a.Send(t.Context(), d))(t)
+		if again := must(a.Send(t.Context(), d))(t); !again.Duplicate || again.ID != first.ID {
+			t.Errorf("a repeat at the same node: %+v, want %+v", again, first)
+		}
+		a.stop()
+		b, c := nodes[1].again(), nodes[2].again()
+		b.people.Persons.Mu.Lock()
+		b.people.Clients["Ana"] = key
+		b.people.Persons.Mu.Unlock()
+		second := must(b.Send(t.Context(), d))(t)
+		if second.Duplicate || second.ID == first.ID {
+			t.Fatalf("handed in at n2: %+v", second)
+		}
+		b.untilFinal(second.ID)
+		a = a.again()
+		allConnected(a, b, c)
+		for _, r := range []*rig{a, b, c} {
+			r.until("n1 has both", func() bool {
+				return inRoom(r, func(room *replica.Room) uint64 { return room.Probe().Core().Graph().Have()[a.host.Opened] }) >= seqOf(t, first.ID)
+			})
+		}
+		last := a.say("and on").ID
+		for _, r := range []*rig{a, b, c} {
+			r.untilFinal(last)
+		}
+		list := sameFinals(2, a, b, c)
+		if slices.ContainsFunc(list, func(m chat.Message) bool { return m.ID == first.ID }) {
+			t.Errorf("the repeat %s is in the list", first.ID)
+		}
+		// A request for the loser is answered with the winner.
+		for _, r := range []*rig{a, b, c} {
+			p := must(r.Page(t.Context(), chat.PageQuery{Room: lobby, Around: first.ID, Limit: 3}))(t)
+			if !slices.ContainsFunc(p.Messages, func(m chat.Message) bool { return m.ID == second.ID }) {
+				t.Errorf("%s: around %s are %+v", r.NodeID(), first.ID, p.Messages)
+			}
+		}
+	})
 }
 
 func seqOf(t testing.TB, id string) uint64 {
@@ -327,81 +334,85 @@ func seqOf(t testing.TB, id string) uint64 {
 // A fourth member has no seat, so it is fed what is committed.
 func TestWhoJoinsLaterGetsAllFinals(t *testing.T) {
 	t.Parallel()
-	nodes, _ := court(t, "n2", "n3", "n4")
-	nodes[0].sayMany("early", 200)
-	sameFinals(200, nodes...)
-	late := start(t, hurried(t, "n1"))
-	late.join(nodes[1].invite(chat.InviteOptions{}))
-	late.say("late")
-	sameFinals(201, append(nodes, late)...)
-	if o := late.inner().View().Order; late.votes() || o.Leader != nodes[2].host.Opened {
-		t.Errorf("%+v", o)
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, _ := court(t, "n2", "n3", "n4")
+		nodes[0].sayMany("early", 200)
+		sameFinals(200, nodes...)
+		late := start(t, hurried(t, "n1"))
+		late.join(nodes[1].invite(chat.InviteOptions{}))
+		late.say("late")
+		sameFinals(201, append(nodes, late)...)
+		if o := late.inner().View().Order; late.votes() || o.Leader != nodes[2].host.Opened {
+			t.Errorf("%+v", o)
+		}
+	})
 }
 
 // The control log is compacted: who joins then gets a snapshot and the final list,
 // with all that the others say of it.
 func TestWhoJoinsBehindTheLogGetsAllFinals(t *testing.T) {
 	t.Parallel()
-	var cfgs []Config
-	for _, name := range []string{"n2", "n3", "n4"} {
-		cfg := hurried(t, name)
-		cfg.Keep = core.Keep{Records: 24, Behind: 4}
-		cfgs = append(cfgs, cfg)
-	}
-	nodes, _ := courtOf(t, cfgs...)
-	a, b, c := nodes[0], nodes[1], nodes[2]
-	a.say("together")
-	sameFinals(1, nodes...)
-	a.stop()
-	b.stop()
-	c.until("it is alone", func() bool { return len(c.inner().View().Connected) == 0 })
-	c.say("alone")
-	c.stop()
-	a, b = a.again(), b.again()
-	untilViewed([]*rig{a, b}, []*rig{a, b})
-	const meanwhile = 10 // more than were said alone, so those stand above them
-	a.sayMany("meanwhile", meanwhile)
-	sameFinals(1+meanwhile, a, b)
-	c = c.again()
-	nodes = []*rig{a, b, c}
-	untilLed(nodes...)
-	said := 2 + meanwhile
-	sameFinals(said, nodes...)
-	snapshot := func(r *rig) uint64 {
-		saved, _, err := r.host.Store.Control(t.Context(), r.inner().ID)
-		if err != nil {
-			t.Fatal(err)
+	inVirtualTime(t, func(t *testing.T) {
+		var cfgs []Config
+		for _, name := range []string{"n2", "n3", "n4"} {
+			cfg := hurried(t, name)
+			cfg.Keep = core.Keep{Records: 24, Behind: 4}
+			cfgs = append(cfgs, cfg)
 		}
-		return saved.Snapshot.Index
-	}
-	for begin := snapshot(c); snapshot(c) == begin; said++ {
-		if said > 200 {
-			t.Fatal("the control log is never compacted")
+		nodes, _ := courtOf(t, cfgs...)
+		a, b, c := nodes[0], nodes[1], nodes[2]
+		a.say("together")
+		sameFinals(1, nodes...)
+		a.stop()
+		b.stop()
+		c.until("it is alone", func() bool { return len(c.inner().View().Connected) == 0 })
+		c.say("alone")
+		c.stop()
+		a, b = a.again(), b.again()
+		untilViewed([]*rig{a, b}, []*rig{a, b})
+		const meanwhile = 10 // more than were said alone, so those stand above them
+		a.sayMany("meanwhile", meanwhile)
+		sameFinals(1+meanwhile, a, b)
+		c = c.again()
+		nodes = []*rig{a, b, c}
+		untilLed(nodes...)
+		said := 2 + meanwhile
+		sameFinals(said, nodes...)
+		snapshot := func(r *rig) uint64 {
+			saved, _, err := r.host.Store.Control(t.Context(), r.inner().ID)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return saved.Snapshot.Index
 		}
-		c.untilNewestFinal(c.say(fmt.Sprint(said)).ID)
-	}
-	sameFinals(said, nodes...)
-	begin := snapshot(c)
-	late := start(t, hurried(t, "n1"))
-	late.join(b.invite(chat.InviteOptions{}))
-	late.say("late")
-	list := sameFinals(said+1, append(nodes, late)...)
-	if snapshot(late) < begin {
-		t.Error("it came by the log alone")
-	}
-	leaders, lates := map[string]bool{}, map[bool]bool{}
-	for _, m := range list {
-		leaders[m.Leader], lates[m.Late] = true, true
-	}
-	if len(leaders) < 2 || len(lates) < 2 {
-		t.Errorf("all was sequenced by %v, late %v: what was installed tells nothing", leaders, lates)
-	}
-	// What was installed is there after a restart.
-	late.stop()
-	late = late.again()
-	a.say("later")
-	sameFinals(said+2, append(nodes, late)...)
+		for begin := snapshot(c); snapshot(c) == begin; said++ {
+			if said > 200 {
+				t.Fatal("the control log is never compacted")
+			}
+			c.untilNewestFinal(c.say(fmt.Sprint(said)).ID)
+		}
+		sameFinals(said, nodes...)
+		begin := snapshot(c)
+		late := start(t, hurried(t, "n1"))
+		late.join(b.invite(chat.InviteOptions{}))
+		late.say("late")
+		list := sameFinals(said+1, append(nodes, late)...)
+		if snapshot(late) < begin {
+			t.Error("it came by the log alone")
+		}
+		leaders, lates := map[string]bool{}, map[bool]bool{}
+		for _, m := range list {
+			leaders[m.Leader], lates[m.Late] = true, true
+		}
+		if len(leaders) < 2 || len(lates) < 2 {
+			t.Errorf("all was sequenced by %v, late %v: what was installed tells nothing", leaders, lates)
+		}
+		// What was installed is there after a restart.
+		late.stop()
+		late = late.again()
+		a.say("later")
+		sameFinals(said+2, append(nodes, late)...)
+	})
 }
 
 // untilNewestFinal waits until a message is final, the newest that it is.
@@ -415,95 +426,101 @@ func (r *rig) untilNewestFinal(id string) {
 
 func TestAMemberWithoutAVoteSeesAndSaysFinals(t *testing.T) {
 	t.Parallel()
-	nodes, leader := court(t, "n1", "n2", "n3", "n4", "n5", "n6")
-	without := nodes[slices.IndexFunc(nodes, func(r *rig) bool { return !r.votes() })]
-	for i := range 5 {
-		m := without.untilFinal(without.say(fmt.Sprint("unseated ", i)).ID)
-		if m.Leader != leader.NodeID() {
-			t.Errorf("%+v", m)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, leader := court(t, "n1", "n2", "n3", "n4", "n5", "n6")
+		without := nodes[slices.IndexFunc(nodes, func(r *rig) bool { return !r.votes() })]
+		for i := range 5 {
+			m := without.untilFinal(without.say(fmt.Sprint("unseated ", i)).ID)
+			if m.Leader != leader.NodeID() {
+				t.Errorf("%+v", m)
+			}
 		}
-	}
-	nodes[0].sayMany("seated", 20)
-	sameFinals(25, nodes...)
+		nodes[0].sayMany("seated", 20)
+		sameFinals(25, nodes...)
+	})
 }
 
 func TestFinalsOutliveARestart(t *testing.T) {
 	t.Parallel()
-	nodes, _ := court(t, "n1", "n2", "n3")
-	for _, r := range nodes {
-		r.sayMany(r.NodeID(), 20)
-	}
-	want := sameFinals(60, nodes...)
-	for _, r := range nodes {
-		r.stop()
-	}
-	for i, r := range nodes { // each is alone at first
-		before := r.inner().View().Order
-		r = r.again()
-		after := r.inner().View().Order
-		if got := r.finals(); !slices.EqualFunc(got, want, func(a, b chat.Message) bool { return asFinal(a) == asFinal(b) }) {
-			t.Errorf("%s has %d finals, had %d", r.NodeID(), len(got), len(want))
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, _ := court(t, "n1", "n2", "n3")
+		for _, r := range nodes {
+			r.sayMany(r.NodeID(), 20)
 		}
-		if after.FinalIndex != before.FinalIndex || after.OrderHash != before.OrderHash || after.Term < before.Term || after.Epoch < before.Epoch {
-			t.Errorf("%s: %+v, was %+v", r.NodeID(), after, before)
+		want := sameFinals(60, nodes...)
+		for _, r := range nodes {
+			r.stop()
 		}
-		nodes[i] = r
-	}
-	untilLed(nodes...)
-	nodes[1].say("and on")
-	sameFinals(61, nodes...)
+		for i, r := range nodes { // each is alone at first
+			before := r.inner().View().Order
+			r = r.again()
+			after := r.inner().View().Order
+			if got := r.finals(); !slices.EqualFunc(got, want, func(a, b chat.Message) bool { return asFinal(a) == asFinal(b) }) {
+				t.Errorf("%s has %d finals, had %d", r.NodeID(), len(got), len(want))
+			}
+			if after.FinalIndex != before.FinalIndex || after.OrderHash != before.OrderHash || after.Term < before.Term || after.Epoch < before.Epoch {
+				t.Errorf("%s: %+v, was %+v", r.NodeID(), after, before)
+			}
+			nodes[i] = r
+		}
+		untilLed(nodes...)
+		nodes[1].say("and on")
+		sameFinals(61, nodes...)
+	})
 }
 
 func TestALeaderThatStopsHandsOver(t *testing.T) {
 	t.Parallel()
-	nodes, leader := court(t, "n1", "n2", "n3")
-	a, b := nodes[0], nodes[1]
-	a.say("hello")
-	sameFinals(1, nodes...)
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
-	defer cancel()
-	writing, enough := context.WithCancel(ctx)
-	defer enough()
-	said := 1
-	var wg sync.WaitGroup
-	wg.Go(func() {
-		for writing.Err() == nil {
-			a.say(fmt.Sprint("on and on ", said))
-			said++
-		}
-	})
-	f := b.read(ctx, b.state(lobby).FinalIndex)
-	for range 10 {
-		f.next(ctx)
-	}
-	// The pause in which nothing became final, and when n2 took over.
-	begin, last := time.Now(), time.Now()
-	var pause, over time.Duration
-	wg.Go(leader.stop)
-	for after := 0; after < 10; {
-		list := f.next(ctx)
-		if list == nil {
-			t.Fatal("nothing becomes final any more")
-		}
-		now := time.Now()
-		pause = max(pause, now.Sub(last))
-		if last = now; list[0].Leader == "n2" {
-			if over == 0 {
-				over = now.Sub(begin)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, leader := court(t, "n1", "n2", "n3")
+		a, b := nodes[0], nodes[1]
+		a.say("hello")
+		sameFinals(1, nodes...)
+		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		defer cancel()
+		writing, enough := context.WithCancel(ctx)
+		defer enough()
+		said := 1
+		var wg sync.WaitGroup
+		wg.Go(func() {
+			for writing.Err() == nil {
+				a.say(fmt.Sprint("on and on ", said))
+				said++
 			}
-			after++
+		})
+		f := b.read(ctx, b.state(lobby).FinalIndex)
+		for range 10 {
+			f.next(ctx)
 		}
-	}
-	enough()
-	wg.Wait()
-	t.Logf("n2 finalised %d ms after n3 was asked to stop; the longest pause was %d ms", over.Milliseconds(), pause.Milliseconds())
-	if pause > replica.HandoverWait { // a node that does not hand over waits at least as long
-		t.Errorf("nothing became final for %v", pause)
-	}
-	sameFinals(said, a, b)
-	leader = leader.again()
-	untilLed(a, b, leader)
-	sameFinals(said, a, b, leader)
+		// The pause in which nothing became final, and when n2 took over.
+		begin, last := time.Now(), time.Now()
+		var pause, over time.Duration
+		wg.Go(leader.stop)
+		for after := 0; after < 10; {
+			list := f.next(ctx)
+			if list == nil {
+				t.Fatal("nothing becomes final any more")
+			}
+			now := time.Now()
+			pause = max(pause, now.Sub(last))
+			if last = now; list[0].Leader == "n2" {
+				if over == 0 {
+					over = now.Sub(begin)
+				}
+				after++
+			}
+		}
+		enough()
+		wg.Wait()
+		t.Logf("n2 finalised %d ms after n3 was asked to stop; the longest pause was %d ms", over.Milliseconds(), pause.Milliseconds())
+		if pause > replica.HandoverWait { // a node that does not hand over waits at least as long
+			t.Errorf("nothing became final for %v", pause)
+		}
+		sameFinals(said, a, b)
+		leader = leader.again()
+		untilLed(a, b, leader)
+		sameFinals(said, a, b, leader)
+	})
 }
 
 // remove removes a member from the lobby.
@@ -517,51 +534,57 @@ func (r *rig) remove(who *rig) {
 
 func TestALeaderThatIsRemovedLeadsNoMore(t *testing.T) {
 	t.Parallel()
-	nodes, leader := court(t, "n1", "n2", "n3", "n4")
-	rest := slices.DeleteFunc(slices.Clone(nodes), func(r *rig) bool { return r == leader })
-	for _, r := range nodes {
-		r.say("hello from " + r.NodeID())
-	}
-	sameFinals(4, nodes...)
-	rest[0].remove(leader)
-	next := untilLed(rest...)
-	for _, r := range rest {
-		r.say("without it, says " + r.NodeID())
-	}
-	list := sameFinals(7, rest...)
-	for _, m := range list[len(list)-3:] {
-		if m.Leader != next.NodeID() {
-			t.Errorf("%+v", m)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, leader := court(t, "n1", "n2", "n3", "n4")
+		rest := slices.DeleteFunc(slices.Clone(nodes), func(r *rig) bool { return r == leader })
+		for _, r := range nodes {
+			r.say("hello from " + r.NodeID())
 		}
-	}
-	if n := len(leader.history()); n != 4 {
-		t.Errorf("who was removed has %d messages, want 4", n)
-	}
+		sameFinals(4, nodes...)
+		rest[0].remove(leader)
+		next := untilLed(rest...)
+		for _, r := range rest {
+			r.say("without it, says " + r.NodeID())
+		}
+		list := sameFinals(7, rest...)
+		for _, m := range list[len(list)-3:] {
+			if m.Leader != next.NodeID() {
+				t.Errorf("%+v", m)
+			}
+		}
+		if n := len(leader.history()); n != 4 {
+			t.Errorf("who was removed has %d messages, want 4", n)
+		}
+	})
 }
 
 func TestAVoterThatIsRemovedVotesNoMore(t *testing.T) {
 	t.Parallel()
-	nodes, leader := court(t, "n1", "n2", "n3", "n4")
-	i := 1 + slices.IndexFunc(nodes[1:], func(r *rig) bool { return r != leader && r.votes() })
-	gone, rest := nodes[i], slices.Delete(slices.Clone(nodes), i, i+1)
-	nodes[0].remove(gone)
-	untilLed(rest...)
-	gone.stop()
-	for _, r := range rest {
-		r.say("says " + r.NodeID())
-	}
-	sameFinals(3, rest...)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, leader := court(t, "n1", "n2", "n3", "n4")
+		i := 1 + slices.IndexFunc(nodes[1:], func(r *rig) bool { return r != leader && r.votes() })
+		gone, rest := nodes[i], slices.Delete(slices.Clone(nodes), i, i+1)
+		nodes[0].remove(gone)
+		untilLed(rest...)
+		gone.stop()
+		for _, r := range rest {
+			r.say("says " + r.NodeID())
+		}
+		sameFinals(3, rest...)
+	})
 }
 
 func TestAMemberThatLeftAndCameBackLeadsAgain(t *testing.T) {
 	t.Parallel()
-	nodes, leader := court(t, "n1", "n2", "n3")
-	if err := leader.LeaveRoom(t.Context(), lobby); err != nil {
-		t.Fatal(err)
-	}
-	leader.join(nodes[0].invite(chat.InviteOptions{}))
-	untilLed(nodes...)
-	if m := nodes[0].untilFinal(nodes[0].say("back again").ID); m.Leader != leader.NodeID() {
-		t.Errorf("%s sequenced it", m.Leader)
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, leader := court(t, "n1", "n2", "n3")
+		if err := leader.LeaveRoom(t.Context(), lobby); err != nil {
+			t.Fatal(err)
+		}
+		leader.join(nodes[0].invite(chat.InviteOptions{}))
+		untilLed(nodes...)
+		if m := nodes[0].untilFinal(nodes[0].say("back again").ID); m.Leader != leader.NodeID() {
+			t.Errorf("%s sequenced it", m.Leader)
+		}
+	})
 }

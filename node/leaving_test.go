@@ -27,83 +27,93 @@ func (r *rig) countLines(kind chat.Kind) int {
 
 func TestADeviceLeavesWhenAMemberShowsItThatItsPersonLeft(t *testing.T) {
 	t.Parallel()
-	ana, desk, laptop := bobWithLaptopOff(t)
-	desk.stop()
-	laptop = laptop.again()
-	laptop.host.Net.Meet(ana.Addrs())
-	ana.until("the laptop has left", func() bool { return ana.inner().View().Former(laptop.device()) })
-	laptop.until("it lists the room no more", func() bool { return len(must(laptop.Rooms(t.Context()))(t)) == 0 })
-	if got := ana.countLines(chat.KindLeft); got != 1 {
-		t.Errorf("Bob left %d times", got)
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk, laptop := bobWithLaptopOff(t)
+		desk.stop()
+		laptop = laptop.again()
+		laptop.host.Net.Meet(ana.Addrs())
+		ana.until("the laptop has left", func() bool { return ana.inner().View().Former(laptop.device()) })
+		laptop.until("it lists the room no more", func() bool { return len(must(laptop.Rooms(t.Context()))(t)) == 0 })
+		if got := ana.countLines(chat.KindLeft); got != 1 {
+			t.Errorf("Bob left %d times", got)
+		}
 
-	// Neither the old line nor the desk's old choice undoes a return.
-	laptop.join(ana.invite(chat.InviteOptions{}))
-	desk = desk.again()
-	desk.host.Net.Meet(laptop.Addrs())
-	desk.untilInside(lobby)
-	laptop.untilShown(desk.say("back again").ID)
+		// Neither the old line nor the desk's old choice undoes a return.
+		laptop.join(ana.invite(chat.InviteOptions{}))
+		desk = desk.again()
+		desk.host.Net.Meet(laptop.Addrs())
+		desk.untilInside(lobby)
+		laptop.untilShown(desk.say("back again").ID)
+	})
 }
 
 func TestADeviceStaysIfItsPersonLeftAndReturnedWhileItWasOff(t *testing.T) {
 	t.Parallel()
-	ana, desk, laptop := bobWithLaptopOff(t)
-	desk.join(ana.invite(chat.InviteOptions{}))
-	back := ana.untilShown(desk.say("back again").ID)
-	desk.stop()
-	laptop = laptop.again()
-	laptop.host.Net.Meet(ana.Addrs())
-	laptop.untilShown(back.ID)
-	desk = desk.again()
-	desk.host.Net.Meet(laptop.Addrs())
-	desk.succeeds(desk.SetUsername(t.Context(), "Robert"))
-	laptop.until("it has followed the desk", func() bool { return laptop.people.Chosen() == "Robert" })
-	if !desk.isInside(lobby) || !laptop.isInside(lobby) || ana.inner().View().Former(laptop.device()) {
-		t.Error("a device has left")
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk, laptop := bobWithLaptopOff(t)
+		desk.join(ana.invite(chat.InviteOptions{}))
+		back := ana.untilShown(desk.say("back again").ID)
+		desk.stop()
+		laptop = laptop.again()
+		laptop.host.Net.Meet(ana.Addrs())
+		laptop.untilShown(back.ID)
+		desk = desk.again()
+		desk.host.Net.Meet(laptop.Addrs())
+		desk.succeeds(desk.SetUsername(t.Context(), "Robert"))
+		laptop.until("it has followed the desk", func() bool { return laptop.people.Chosen() == "Robert" })
+		if !desk.isInside(lobby) || !laptop.isInside(lobby) || ana.inner().View().Former(laptop.device()) {
+			t.Error("a device has left")
+		}
+	})
 }
 
 func TestTheEndOfApprovalWithTheLastAdministratorIsInTheHistory(t *testing.T) {
 	t.Parallel()
-	ana, bob := anaWithBob(t)
-	laptop := ana.linkNew("laptop") // it is an administrator, too, and does not stay
-	ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
-	laptop.stop()
-	ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
-	bob.until("a line says that approval has ended", func() bool { return bob.countLines(chat.KindRule) == 2 && len(bob.state(lobby).Rules) == 0 })
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		laptop := ana.linkNew("laptop") // it is an administrator, too, and does not stay
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		laptop.stop()
+		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+		bob.until("a line says that approval has ended", func() bool { return bob.countLines(chat.KindRule) == 2 && len(bob.state(lobby).Rules) == 0 })
+	})
 }
 
 func TestMembersAreWarnedIfApprovalLapsesWithoutALine(t *testing.T) {
 	t.Parallel()
-	ana, bob := anaWithBob(t)
-	ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
-	ana.succeeds(ana.inner().Resign(t.Context())) // as an earlier version leaves
-	bob.until("he is warned", func() bool { _, ok := bob.warned(chat.WarnNoApproval); return ok })
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		ana.succeeds(ana.inner().Resign(t.Context())) // as an earlier version leaves
+		bob.until("he is warned", func() bool { _, ok := bob.warned(chat.WarnNoApproval); return ok })
+	})
 }
 
 func TestARestoredCreatorIsNotToldToWaitForHimself(t *testing.T) {
 	t.Parallel()
-	bob := start(t, loopback(t, "n1"))
-	dir := bob.backup()
-	bob.create(lobby)
-	cfg := loopback(t, "n2")
-	cfg.Stability = time.Hour // so Bob keeps the only vote
-	ana := start(t, cfg)
-	ana.join(bob.invite(chat.InviteOptions{}))
-	ana.untilFinal(bob.say("in the new room").ID)
-	ana.stop() // first, or Bob would hand his vote over
-	bob.stop()
-	ana, bob = ana.again(), bob.again(func(c *Config) { c.Dir = dir })
-	bob.join(ana.invite(chat.InviteOptions{}))
-	id := ana.say("welcome back").ID
-	for r, names := range map[*rig]int{bob: 0, ana: 1} {
-		r.until("it names the old voter", func() bool { _, ok := r.warned(chat.WarnOldVoter); return ok })
-		_, majority := r.warned(chat.WarnMajority)
-		if v := r.inner().View(); majority || v.ShouldProgress() || len(v.Room.Waiting.Members) != names {
-			t.Errorf("%s waits for %+v", r.NodeID(), v.Room.Waiting)
+	inVirtualTime(t, func(t *testing.T) {
+		bob := start(t, loopback(t, "n1"))
+		dir := bob.backup()
+		bob.create(lobby)
+		cfg := loopback(t, "n2")
+		cfg.Stability = time.Hour // so Bob keeps the only vote
+		ana := start(t, cfg)
+		ana.join(bob.invite(chat.InviteOptions{}))
+		ana.untilFinal(bob.say("in the new room").ID)
+		ana.stop() // first, or Bob would hand his vote over
+		bob.stop()
+		ana, bob = ana.again(), bob.again(func(c *Config) { c.Dir = dir })
+		bob.join(ana.invite(chat.InviteOptions{}))
+		id := ana.say("welcome back").ID
+		for r, names := range map[*rig]int{bob: 0, ana: 1} {
+			r.until("it names the old voter", func() bool { _, ok := r.warned(chat.WarnOldVoter); return ok })
+			_, majority := r.warned(chat.WarnMajority)
+			if v := r.inner().View(); majority || v.ShouldProgress() || len(v.Room.Waiting.Members) != names {
+				t.Errorf("%s waits for %+v", r.NodeID(), v.Room.Waiting)
+			}
 		}
-	}
-	bob.succeeds(bob.RecoverRoom(t.Context(), lobby))
-	bob.untilFinal(id)
-	bob.until("the warning ends", func() bool { _, ok := bob.warned(chat.WarnOldVoter); return !ok })
+		bob.succeeds(bob.RecoverRoom(t.Context(), lobby))
+		bob.untilFinal(id)
+		bob.until("the warning ends", func() bool { _, ok := bob.warned(chat.WarnOldVoter); return !ok })
+	})
 }

@@ -59,6 +59,7 @@ func (n *Node) NewMailboxLink(ctx context.Context, label string) (chat.MailboxLi
 	if err := n.requireMailboxOwner(ctx); err != nil {
 		return chat.MailboxLink{}, err
 	}
+	n.host.Net.AwaitPorts(ctx)
 	return n.mailbox.NewLink(ctx, label)
 }
 
@@ -67,6 +68,7 @@ func (n *Node) MailboxLinks(ctx context.Context) ([]chat.MailboxLink, error) {
 	if err := n.requireMailboxOwner(ctx); err != nil {
 		return nil, err
 	}
+	n.host.Net.AwaitPorts(ctx)
 	return n.mailbox.Links(ctx)
 }
 

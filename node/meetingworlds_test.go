@@ -13,10 +13,11 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/storage"
 )
 
-var meetingWorlds = flag.Uint64("meetings", 6, "seeded worlds in which members vote; one with -short")
+var meetingWorlds = flag.Uint64("meetings", 6, "seeded worlds in which members vote; one without TEST_LONG")
 
 // The first four voters have a node each, and the first is the chair.
 var assemblyVoters = []string{"Ana", "Bob", "Cid", "Dan", "Eva", "Flo"}
@@ -229,9 +230,10 @@ func (w *assemblyWorld) sit(side []int, phase int) {
 }
 
 func TestVotesHaveOneResultInWorldsWithPartitionsKillsRemovalsAndChangingProxies(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	seeds := *meetingWorlds
-	if testing.Short() {
+	if !testenv.Long() {
 		seeds = 1
 	}
 	for seed := range seeds {

@@ -37,7 +37,7 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	if time.Since(n.nearby.at) < nearbyCacheTTL {
+	if n.host.Since(n.nearby.at) < nearbyCacheTTL {
 		return slices.Clone(n.nearby.list), nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, nearbyTimeout)
@@ -48,7 +48,7 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 			if r := n.rooms.Room(o.Room); r != nil && r.View().Meta.State == string(chat.Joined) {
 				continue
 			}
-			l, err := invite.Parse(o.Invite, time.Now())
+			l, err := invite.Parse(o.Invite, n.host.Now())
 			if err != nil || l.Room != o.Room || len(list) == chat.MaxNearby {
 				continue
 			}
@@ -58,7 +58,7 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 	slices.SortFunc(list, func(a, b chat.Nearby) int {
 		return cmp.Or(cmp.Compare(a.Room, b.Room), cmp.Compare(a.RoomID, b.RoomID), cmp.Compare(a.By, b.By))
 	})
-	n.nearby.at, n.nearby.list = time.Now(), list
+	n.nearby.at, n.nearby.list = n.host.Now(), list
 	return slices.Clone(list), nil
 }
 

@@ -16,6 +16,7 @@ import (
 	"errors"
 	"log/slog"
 	"net"
+	"net/http"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -26,6 +27,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
+	"tertulia/internal/wallclock"
 	"tertulia/node/internal/access"
 	"tertulia/node/internal/cards"
 	"tertulia/node/internal/compose"
@@ -71,6 +73,8 @@ type Config struct {
 	Ordering      chat.Order
 	Join          []string // invite links to join at startup
 	NoMDNS, NoDHT bool
+	Internet      bool      // use the public DHT, whatever the user chose in an earlier run
+	InternetSeeds []string  // HOST:PORT of DHT nodes that replace the built-in seeds
 	Keep          core.Keep // retention of each room's control log; zero fields use defaults
 	Web           WebConfig
 	Version       string
@@ -81,6 +85,15 @@ type Config struct {
 	diskFits func(bytes uint64) bool   // test hook: simulates a mailbox's disk filling up
 
 	lookupIP func(context.Context, string) ([]net.IPAddr, error) // test hook: replaces DNS lookups
+	sockets  p2p.Sockets                                         // test hook: replaces the network
+	clock    wallclock.Clock                                     // test hook: simulates a wrong date
+}
+
+// Simulated returns the configuration of a node with its own network and clock. It is meant for this module's tests.
+func (c Config) Simulated(sockets p2p.Sockets, clock wallclock.Clock) Config {
+	c.sockets = sockets
+	c.clock = clock
+	return c
 }
 
 // Node is one peer of the chat network, backed by a data directory. Create it with Open, then call Run.
@@ -121,6 +134,8 @@ type Node struct {
 	lobby     string             // written before ready is closed
 	runRooms  chan *replica.Room // rooms waiting for their goroutine to be started
 
+	webPeers http.Handler // nil unless the node is a mailbox with a web address
+
 	disk     errgroup.Group // runs the storage committer, which Open starts
 	stopDisk func()
 
@@ -140,6 +155,9 @@ func Open(cfg Config) (*Node, error) {
 	if cfg.Ordering == "" {
 		cfg.Ordering = chat.Lamport
 	}
+	if err := checkInternetSeeds(cfg.InternetSeeds); err != nil {
+		return nil, err
+	}
 	if err := cmp.Or(checkMailbox(cfg, cfg.Mailbox), checkDNSName(cfg.DNSName), checkFirst(cfg)); err != nil {
 		return nil, err
 	}
@@ -147,6 +165,7 @@ func Open(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, storage.StartError(cfg.Dir, err)
 	}
+	store.Clock = cfg.clock
 	n := &Node{
 		Key: store.Key, cfg: cfg, store: store, guests: access.NewGuests(), nearby: nearby{asking: make(chan struct{}, 1)},
 		ready: make(chan struct{}), comparing: make(chan struct{}, 1), runRooms: make(chan *replica.Room, max(registry.MaxRooms, mailbox.MaxRooms)),
@@ -188,6 +207,9 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if err := checkMailbox(n.cfg, h.Mailbox); err != nil {
 		return err
 	}
+	if err := h.LoadInternetChoice(ctx, n.cfg.Internet); err != nil {
+		return err
+	}
 	p, err := people.Load(ctx, h)
 	rooms.Host, n.host, n.people, n.rooms = h, h, p, rooms
 	n.cache = filecache.New(h, p, rooms, sealed)
@@ -200,7 +222,8 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		n.mailbox.DiskFits = n.cfg.diskFits
 	}
 	n.courier = mailing.NewUploader(h, rooms, n.cache, n.eraser)
-	n.mailbox.OnNews, n.cache.OnWhole = n.courier.News, n.courier.OnFileComplete
+	n.mailbox.OnNews, n.cache.OnWhole = n.courier.News, n.courier.Sync
+	n.eraser.OnRelease = n.courier.Sync
 	if h.Mailbox {
 		n.cache.OnWhole = n.mailbox.OnFileComplete
 	}
@@ -237,11 +260,15 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		n.personal.Wake()
 	}
 	n.phones, err = phones.Load(ctx, h, p, rooms, phones.Config(n.cfg.Web), n.SetUsername)
-	n.history.Complete = n.phones.Complete
-	if err == nil {
-		n.phones.LinkOf = n.mailbox.LinkOf
+	if err != nil {
+		return err
 	}
-	return err
+	n.history.Complete = n.phones.Complete
+	n.phones.LinkOf = n.mailbox.LinkOf
+	if n.cfg.sockets != nil {
+		n.phones.Listener.Bind = n.cfg.sockets.Listen
+	}
+	return nil
 }
 
 // load reads the rooms, and opens the network.
@@ -268,6 +295,7 @@ func (n *Node) load(ctx context.Context) error {
 		}
 		n.rooms.Register(r)
 	}
+	n.eraser.ExpireNow(ctx)
 	if n.host.Moved {
 		if err := n.rooms.RenewCopiedInstance(ctx); err != nil {
 			return err
@@ -287,6 +315,9 @@ func (n *Node) load(ctx context.Context) error {
 		Listen: n.cfg.Listen, DNSName: n.cfg.DNSName, LookupIP: n.cfg.lookupIP, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
 		Mailbox: n.host.Mailbox, NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
 		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, Mail: n.mailbox.Serve, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
+		InternetSeeds: n.cfg.InternetSeeds,
+		Sockets:       n.cfg.sockets,
+		Clock:         n.cfg.clock,
 	}
 	if n.host.Mailbox {
 		network.Tunnel = n.phones.AdmitTunnel
@@ -301,13 +332,17 @@ func (n *Node) load(ctx context.Context) error {
 		return err
 	}
 	n.host.Net, err = p2p.New(network)
-	return err
+	if err != nil {
+		return err
+	}
+	n.listenWeb()
+	return nil
 }
 
 // Run runs the node until ctx is done, then shuts down gracefully and closes the storage. Call it exactly
 // once after Open.
 func (n *Node) Run(ctx context.Context) error {
-	n.reporter.Started = time.Now()
+	n.reporter.Started = n.host.Now()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	netCtx, stopNet := context.WithCancel(context.WithoutCancel(ctx))
@@ -328,7 +363,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.mailbox.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.courier.Run(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
-	rooms.Go(func() error { return n.cards.Run(roomsCtx, n.ready, n.Send) })
+	rooms.Go(func() error { return n.cards.Run(roomsCtx, n.ready, n.sender.SendReserved) })
 	rooms.Go(func() error { return n.usher.Run(roomsCtx, n.ready, n.Send) })
 	rooms.Go(func() error { return roomsettings.RunUnarchive(roomsCtx, n.host, n.rooms, n.history) })
 	rooms.Go(func() error { return roomsettings.RunUnmute(roomsCtx, n.host, n.rooms) })
@@ -392,6 +427,9 @@ func (n *Node) startUp(ctx context.Context) error {
 		return err
 	}
 	n.membersChanged()
+	if err := n.startInternet(ctx); err != nil {
+		return err
+	}
 	if len(n.relays) > 0 {
 		n.awaitRelay(ctx)
 	}

@@ -7,11 +7,14 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 )
 
 // Programs that write as fast as they can do not have the others wait behind a heap of their messages.
+// This test runs in real time, because the writers must outrun the processors of the other nodes.
 func TestAFloodDoesNotPileUp(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3")
 	a, b := nodes[0], nodes[1]
@@ -53,21 +56,23 @@ func TestAFloodDoesNotPileUp(t *testing.T) {
 
 func TestWhoIsAloneOrWritesLittleNeverWaits(t *testing.T) {
 	t.Parallel()
-	nodes := party(t, "n1", "n2", "n3")
-	a := nodes[0]
-	a.say("together")
-	sameLists(1, nodes...)
-	nodes[1].stop()
-	nodes[2].stop()
-	a.until("nothing becomes final", func() bool { return len(a.inner().View().Connected) == 0 })
-	for range replica.PaceFree {
-		if began := time.Now(); a.say("alone").ID == "" || time.Since(began) > replica.MaxPaceDelay/2 {
-			t.Error("who writes little waited")
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2", "n3")
+		a := nodes[0]
+		a.say("together")
+		sameLists(1, nodes...)
+		nodes[1].stop()
+		nodes[2].stop()
+		a.until("nothing becomes final", func() bool { return len(a.inner().View().Connected) == 0 })
+		for range replica.PaceFree {
+			if began := time.Now(); a.say("alone").ID == "" || time.Since(began) > replica.MaxPaceDelay/2 {
+				t.Error("who writes little waited")
+			}
 		}
-	}
-	began := time.Now()
-	a.sayMany("alone", 20*replica.PaceBatch)
-	if time.Since(began) > 10*replica.MaxPaceDelay {
-		t.Errorf("who is alone waited for %v", time.Since(began))
-	}
+		began := time.Now()
+		a.sayMany("alone", 20*replica.PaceBatch)
+		if time.Since(began) > 10*replica.MaxPaceDelay {
+			t.Errorf("who is alone waited for %v", time.Since(began))
+		}
+	})
 }

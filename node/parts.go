@@ -155,7 +155,11 @@ func (n *Node) LinkDevice(ctx context.Context, text string) error {
 	if err := n.mayEnter(); err != nil {
 		return err
 	}
-	return n.devices.LinkDevice(ctx, code)
+	err = n.devices.LinkDevice(ctx, code)
+	if chat.CodeOf(err) == chat.CodeNotFound {
+		return n.reporter.ExplainSilentDevice(ctx, code, err)
+	}
+	return err
 }
 
 // RemoveDevice unlinks another of the user's devices, given by name or peer id, and removes it from the

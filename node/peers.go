@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -46,6 +45,11 @@ func (n *Node) membersChanged() {
 	ties, sought := map[ordering.DeviceKey]p2p.LinkPriority{}, 0
 	for _, r := range slices.Backward(n.rooms.All()) {
 		v := r.View()
+		if v.Meta.Reason == roomview.ReasonUntold { // see farewell.go
+			for _, d := range v.Near {
+				ties[d] = max(ties[d], p2p.Calm)
+			}
+		}
 		if v.Meta.State != string(chat.Joined) && v.Meta.State != string(chat.Joining) {
 			continue
 		}
@@ -162,7 +166,7 @@ func (n handler) PeerAddrs(d ordering.DeviceKey) {
 		if n.personal.Uses(d) {
 			err = n.host.Store.Put(ctx, host.SettingSignedAddrs+p2p.PeerIDOf(d), n.host.Net.SignedAddrs(d))
 		}
-		if err = errors.Join(err, n.host.Store.SavePeer(ctx, d, name, addrs, time.Now().UnixMilli())); err != nil {
+		if err = errors.Join(err, n.host.Store.SavePeer(ctx, d, name, addrs, n.host.Now().UnixMilli())); err != nil {
 			n.host.Log.Warn("could not keep a peer's addresses", "peer", name, "err", err)
 		}
 	})
@@ -212,9 +216,14 @@ func (n handler) PeerHealth(d ordering.DeviceKey, health p2p.Health) {
 	n.observe(d, func(v *core.PeerHealth) { v.DiskOK, v.Draining = health.DiskOK, health.Draining })
 }
 
-// observe applies a failure detector update to the peer's health and passes it to the rooms.
+var _ p2p.RTTHandler = handler{}
+
+func (n handler) PeerRTTChanged(d ordering.DeviceKey) { n.observe(d, func(*core.PeerHealth) {}) }
+
+// observe applies a failure detector update to the peer's health and passes it to the rooms, with the current
+// round-trip time.
 func (n *Node) observe(d ordering.DeviceKey, change func(*core.PeerHealth)) {
-	rtt := n.host.Net.RTT(d)
+	rtt := n.host.Net.TimeoutRTT(d)
 	p, ok := n.host.Connections.Change(d, func(p *host.Peer) {
 		change(&p.Vital)
 		p.Vital.RTT = rtt

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 
@@ -36,12 +37,16 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) err
 		return err
 	}
 	defer n.membersChanged()
+	var errs []error
 	for _, r := range n.rooms.All() {
-		if _, writes := r.View().Authors.NameOf(n.host.Device, p); writes && name == "" {
+		if name != "" {
+			errs = append(errs, r.SkipSender(ctx, p))
+		} else if _, writes := r.View().Authors.NameOf(n.host.Device, p); writes {
 			n.cache.FetchWaiting(r)
 		}
 	}
-	return n.rooms.RefreshPeople(ctx)
+	errs = append(errs, n.rooms.RefreshPeople(ctx))
+	return errors.Join(errs...)
 }
 
 // Examine checks dir for damage that would make Open fail. It runs storage.Examine and also checks the device

@@ -32,26 +32,32 @@ func (r *rig) untilPresence(what string, elsewhere, away bool) {
 }
 
 func TestOtherMembersSeeWhetherAPhoneIsAway(t *testing.T) {
-	nodes := hosts(t, "Ana", "Bea", "Cid")
-	a, b, chair := nodes[0], nodes[1], nodes[2]
-	kim := a.visit(passOf(a.openPhones(), 1, "Kim"))
-	chair.untilPresence("Kim is present", true, false)
-	kim.Presence.SetAway(true)
-	chair.untilPresence("Kim is away", false, true)
-	kim.Presence.SetAway(false)
-	chair.untilPresence("Kim is back", true, false)
-	b.untilPhones(1)
-	a.stop()
-	chair.untilPresence("Kim is away with Ana's computer", false, true)
-	b.visit(passOf(b.openPhones(), 1, "Kim"))
-	chair.untilPresence("Kim goes on through Bea without having written there", true, false)
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bea", "Cid")
+		a, b, chair := nodes[0], nodes[1], nodes[2]
+		kim := a.visit(passOf(a.openPhones(), 1, "Kim"))
+		chair.untilPresence("Kim is present", true, false)
+		kim.Presence.SetAway(true)
+		chair.untilPresence("Kim is away", false, true)
+		kim.Presence.SetAway(false)
+		chair.untilPresence("Kim is back", true, false)
+		b.untilPhones(1)
+		a.stop()
+		chair.untilPresence("Kim is away with Ana's computer", false, true)
+		b.visit(passOf(b.openPhones(), 1, "Kim"))
+		chair.untilPresence("Kim goes on through Bea without having written there", true, false)
+	})
 }
 
 func TestAPhoneAtAnEarlierVersionIsNotCalledAway(t *testing.T) {
-	nodes := hosts(t, "Ana", "Bea")
-	a, b := nodes[0], nodes[1]
-	a.visit(passOf(a.openPhones(), 1, "Kim"))
-	b.untilPresence("Kim is present", true, false)
-	a.claim(b, a.notice(1, ordering.Serving{Addresses: []ordering.Address{{}}}))
-	b.untilPresence("nothing is known of Kim", false, false)
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bea")
+		a, b := nodes[0], nodes[1]
+		a.visit(passOf(a.openPhones(), 1, "Kim"))
+		b.untilPresence("Kim is present", true, false)
+		a.claim(b, a.notice(1, ordering.Serving{Addresses: []ordering.Address{{}}}))
+		b.untilPresence("nothing is known of Kim", false, false)
+	})
 }

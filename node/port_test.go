@@ -1,7 +1,6 @@
 package node
 
 import (
-	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,7 +14,7 @@ import (
 // occupy has another program listen on a loopback address until free is called.
 func occupy(t *testing.T, addr string) (free func()) {
 	t.Helper()
-	other, err := net.Listen("tcp", "127.0.0.1:"+addr[strings.LastIndex(addr, "/")+1:])
+	other, err := socketsOf(t).Listen("127.0.0.1:" + addr[strings.LastIndex(addr, "/")+1:])
 	if err != nil {
 		t.Fatal(err)
 	}

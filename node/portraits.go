@@ -3,7 +3,6 @@ package node
 import (
 	"bytes"
 	"context"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
@@ -29,7 +28,7 @@ func (n *Node) SetPortrait(ctx context.Context, username string, jpeg []byte) er
 	if err != nil || bytes.Equal(p.Picture, jpeg) {
 		return err
 	}
-	p.Picture, p.Version = jpeg, max(time.Now().UnixMilli(), p.Version+1) // the clock of another device may be ahead
+	p.Picture, p.Version = jpeg, max(n.host.Now().UnixMilli(), p.Version+1) // the clock of another device may be ahead
 	if err := n.host.Store.KeepPortrait(ctx, p); err != nil {
 		return err
 	}

@@ -18,6 +18,9 @@ const (
 	recoverTimeout      = 30 * time.Second
 )
 
+// leaveAgainAfter is the time for a refetched room to learn its voters, and to pass on what only this device has.
+const leaveAgainAfter = 10 * time.Second
+
 // RecoverRoom resumes ordering without voters that are permanently lost (P11). Only the room's creator, or an
 // administrator who took its votes back, may call it. It returns when messages can become final again.
 func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
@@ -52,4 +55,31 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 		}
 	}
 	return chat.Errorf(chat.CodeBusy, "%s still fetches what other members have.", v.Meta.Name).WithHint("Try again in a minute.")
+}
+
+// repeatUndoneLeaves leaves the rooms again that the user had left before a restored backup was found to be outdated.
+func (n *Node) repeatUndoneLeaves() {
+	for _, r := range n.rooms.All() {
+		if r.TakeUndoneLeave() {
+			n.host.Go(func(ctx context.Context) { n.leaveAgain(ctx, r) })
+		}
+	}
+}
+
+// leaveAgain leaves a room. If the creator's old instance has the only vote, it recovers the room first, because
+// nobody could do that afterwards.
+func (n *Node) leaveAgain(ctx context.Context, r *replica.Room) {
+	select {
+	case <-time.After(leaveAgainAfter):
+	case <-ctx.Done():
+		return
+	}
+	if voters := r.View().Order.Voters; len(voters) == 1 && voters[0].Device == n.host.Device {
+		if err := n.RecoverRoom(ctx, r.ID.String()); err != nil {
+			r.Log.Debug("did not recover the room before leaving", "err", err)
+		}
+	}
+	if err := n.LeaveRoom(ctx, r.ID.String()); err != nil && ctx.Err() == nil {
+		r.Log.Warn("could not leave the room again after a restore", "err", err)
+	}
 }

@@ -9,42 +9,46 @@ import (
 
 func TestARelayIsInNoRoom(t *testing.T) {
 	t.Parallel()
-	member := start(t, loopback(t, "n1"))
-	room, err := member.CreateRoom(t.Context(), "lobby", chat.Lamport)
-	if err != nil {
-		t.Fatal(err)
-	}
-	invite, err := member.Invite(t.Context(), chat.InviteOptions{Room: room.ID})
-	if err != nil {
-		t.Fatal(err)
-	}
-	cfg := loopback(t, "relay")
-	cfg.Relay = true
-	relay := start(t, cfg)
-	_, err = relay.CreateRoom(t.Context(), "lobby", chat.Lamport)
-	wantCode(t, err, chat.CodeForbidden)
-	_, err = relay.JoinRoom(t.Context(), invite)
-	wantCode(t, err, chat.CodeForbidden)
+	inVirtualTime(t, func(t *testing.T) {
+		member := start(t, loopback(t, "n1"))
+		room, err := member.CreateRoom(t.Context(), "lobby", chat.Lamport)
+		if err != nil {
+			t.Fatal(err)
+		}
+		invite, err := member.Invite(t.Context(), chat.InviteOptions{Room: room.ID})
+		if err != nil {
+			t.Fatal(err)
+		}
+		cfg := loopback(t, "relay")
+		cfg.Relay = true
+		relay := start(t, cfg)
+		_, err = relay.CreateRoom(t.Context(), "lobby", chat.Lamport)
+		wantCode(t, err, chat.CodeForbidden)
+		_, err = relay.JoinRoom(t.Context(), invite)
+		wantCode(t, err, chat.CodeForbidden)
 
-	member.stop()
-	member.cfg.Relay = true
-	_, err = Open(member.cfg)
-	wantCode(t, err, chat.CodeInvalid)
+		member.stop()
+		member.cfg.Relay = true
+		_, err = Open(member.cfg)
+		wantCode(t, err, chat.CodeInvalid)
+	})
 }
 
 func TestTheRelaysOfTheLastStartAreUsed(t *testing.T) {
 	t.Parallel()
-	n := start(t, loopback(t, "n1"))
-	relay := "/ip4/192.0.2.1/tcp/4001/p2p/" + n.PeerID()
-	for _, c := range []struct{ named, used []string }{
-		{nil, nil}, {[]string{relay}, []string{relay}}, {nil, []string{relay}}, {[]string{""}, nil}, {nil, nil},
-	} {
-		n.cfg.UseRelay = c.named
-		if used, err := n.chooseRelays(t.Context()); err != nil || !slices.Equal(used, c.used) {
-			t.Errorf("with %q: %q, %v; want %q", c.named, used, err, c.used)
+	inVirtualTime(t, func(t *testing.T) {
+		n := start(t, loopback(t, "n1"))
+		relay := "/ip4/192.0.2.1/tcp/4001/p2p/" + n.PeerID()
+		for _, c := range []struct{ named, used []string }{
+			{nil, nil}, {[]string{relay}, []string{relay}}, {nil, []string{relay}}, {[]string{""}, nil}, {nil, nil},
+		} {
+			n.cfg.UseRelay = c.named
+			if used, err := n.chooseRelays(t.Context()); err != nil || !slices.Equal(used, c.used) {
+				t.Errorf("with %q: %q, %v; want %q", c.named, used, err, c.used)
+			}
 		}
-	}
-	n.cfg.UseRelay = []string{"192.0.2.1:4001"}
-	_, err := n.chooseRelays(t.Context())
-	wantCode(t, err, chat.CodeInvalid)
+		n.cfg.UseRelay = []string{"192.0.2.1:4001"}
+		_, err := n.chooseRelays(t.Context())
+		wantCode(t, err, chat.CodeInvalid)
+	})
 }

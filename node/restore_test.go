@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/storage"
 )
 
@@ -114,48 +115,50 @@ func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 	} {
 		for _, order := range []chat.Order{chat.Leader, chat.Lamport} {
 			t.Run(fmt.Sprint(c.name, " ", order), func(t *testing.T) {
-				if testing.Short() && (c.lost || order == chat.Lamport) {
+				if !testenv.Long() && (c.lost || order == chat.Lamport) {
 					t.Skip("it takes seconds")
 				}
 				t.Parallel()
-				nodes, log := watched(t, order, c.size)
-				nodes[0].say("before")
-				total := 1
-				sameFinals(total, nodes...)
-				was, dir := nodes[0].host.Opened, nodes[0].backup()
-				// A loss is found by a pledge, and an Ack has a new one only if the last is old enough.
-				for began, more := time.Now(), c.writer > 0; more; {
-					more = c.lost && time.Since(began) < 2*pledgeEvery
-					nodes[c.writer-1].say(fmt.Sprint("after the backup ", total))
-					total++
+				inVirtualTime(t, func(t *testing.T) {
+					nodes, log := watched(t, order, c.size)
+					nodes[0].say("before")
+					total := 1
 					sameFinals(total, nodes...)
-					if total == 2 {
-						began = time.Now()
+					was, dir := nodes[0].host.Opened, nodes[0].backup()
+					// A loss is found by a pledge, and an Ack has a new one only if the last is old enough.
+					for began, more := time.Now(), c.writer > 0; more; {
+						more = c.lost && time.Since(began) < 2*pledgeEvery
+						nodes[c.writer-1].say(fmt.Sprint("after the backup ", total))
+						total++
+						sameFinals(total, nodes...)
+						if total == 2 {
+							began = time.Now()
+						}
 					}
-				}
-				if c.handOver {
-					nodes[0].stop()
-				}
-				for _, r := range slices.Backward(nodes) {
-					r.stop()
-				}
-				server := nodes[0].again(func(c *Config) { c.Dir = dir })
-				server.say("alone")
-				server.stop() // the wait outlasts a start
-				for i, r := range append([]*rig{server}, nodes[1:]...) {
-					nodes[i] = r.again()
-				}
-				if server = nodes[0]; c.lost {
-					server.until("it is a new instance that misses the old one", func() bool {
-						v := server.inner().View()
-						return v.Origin != was && v.Meta.State == string(chat.Joined) && len(v.Order.WaitingFor) > 0
-					})
-					must(0, server.RecoverRoom(t.Context(), lobby))(t)
-				}
-				allConnected(nodes...)
-				nodes[1].say("together")
-				sameFinals(total+2, nodes...)
-				unalarmed(log, nodes...)
+					if c.handOver {
+						nodes[0].stop()
+					}
+					for _, r := range slices.Backward(nodes) {
+						r.stop()
+					}
+					server := nodes[0].again(func(c *Config) { c.Dir = dir })
+					server.say("alone")
+					server.stop() // the wait outlasts a start
+					for i, r := range append([]*rig{server}, nodes[1:]...) {
+						nodes[i] = r.again()
+					}
+					if server = nodes[0]; c.lost {
+						server.until("it is a new instance that misses the old one", func() bool {
+							v := server.inner().View()
+							return v.Origin != was && v.Meta.State == string(chat.Joined) && len(v.Order.WaitingFor) > 0
+						})
+						must(0, server.RecoverRoom(t.Context(), lobby))(t)
+					}
+					allConnected(nodes...)
+					nodes[1].say("together")
+					sameFinals(total+2, nodes...)
+					unalarmed(log, nodes...)
+				})
 			})
 		}
 	}
@@ -163,32 +166,36 @@ func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 
 func TestARestoredServerGoesOnWhenItRemovesTheMemberThatItWaitsFor(t *testing.T) {
 	t.Parallel()
-	nodes, _ := watched(t, chat.Leader, 2)
-	dir := nodes[0].backup()
-	nodes[1].stop()
-	nodes[0].stop()
-	server := nodes[0].again(func(c *Config) { c.Dir = dir })
-	id := server.say("alone").ID
-	if server.inner().View().Order.Leading {
-		t.Error("it leads before it has met the other member")
-	}
-	must(0, server.RemoveMember(t.Context(), lobby, "n2"))(t)
-	server.untilFinal(id)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, _ := watched(t, chat.Leader, 2)
+		dir := nodes[0].backup()
+		nodes[1].stop()
+		nodes[0].stop()
+		server := nodes[0].again(func(c *Config) { c.Dir = dir })
+		id := server.say("alone").ID
+		if server.inner().View().Order.Leading {
+			t.Error("it leads before it has met the other member")
+		}
+		must(0, server.RemoveMember(t.Context(), lobby, "n2"))(t)
+		server.untilFinal(id)
+	})
 }
 
 // A copy of the files, as a snapshot of the machine is, cannot know what it is.
 func TestAnOlderImageOfAServerThatHandedOverRaisesNoAlarm(t *testing.T) {
 	t.Parallel()
-	nodes, log := watched(t, chat.Leader, 2)
-	server, other := nodes[0], nodes[1]
-	was, dir := server.host.Opened, server.backup()
-	must(0, server.host.Store.WithCopy(t.Context(), nil, func(database string) error { // with the setting that names the machine
-		return os.Rename(database, filepath.Join(dir, storage.DatabaseFile))
-	}))(t)
-	server.stop()
-	server = server.again(func(c *Config) { c.Dir = dir })
-	server.untilAnew(was)
-	other.say("together")
-	sameFinals(1, server, other)
-	unalarmed(log, server, other)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, log := watched(t, chat.Leader, 2)
+		server, other := nodes[0], nodes[1]
+		was, dir := server.host.Opened, server.backup()
+		must(0, server.host.Store.WithCopy(t.Context(), nil, func(database string) error { // with the setting that names the machine
+			return os.Rename(database, filepath.Join(dir, storage.DatabaseFile))
+		}))(t)
+		server.stop()
+		server = server.again(func(c *Config) { c.Dir = dir })
+		server.untilAnew(was)
+		other.say("together")
+		sameFinals(1, server, other)
+		unalarmed(log, server, other)
+	})
 }

@@ -21,6 +21,10 @@ import (
 // patience is how long a test waits for what must happen, on a busy machine.
 const patience = 30 * time.Second
 
+// moment is a pause in which data crosses the network of a test. Computing takes no virtual time, so without a
+// pause nothing would arrive.
+const moment = 2 * time.Millisecond
+
 const lobby = chat.DefaultRoom
 
 func TestMain(m *testing.M) {
@@ -41,7 +45,16 @@ type rig struct {
 
 // loopback is a node of its own on the loopback interface.
 func loopback(t testing.TB, name string) Config {
-	return Config{Dir: t.TempDir(), NodeID: name, Listen: []string{"/ip4/127.0.0.1/tcp/0"}, NoMDNS: true, NoDHT: true, Version: "test"}
+	cfg := Config{
+		Dir:     t.TempDir(),
+		NodeID:  name,
+		Listen:  []string{"/ip4/127.0.0.1/tcp/0"},
+		NoMDNS:  true,
+		NoDHT:   true,
+		Version: "test",
+	}
+	attachToVirtualNetwork(t, &cfg)
+	return cfg
 }
 
 func start(t testing.TB, cfg Config) *rig {
@@ -59,11 +72,13 @@ func start(t testing.TB, cfg Config) *rig {
 		if err, ok := within(done); err != nil || !ok {
 			t.Errorf("%s: stopped %t, error %v", n.NodeID(), ok, err)
 		}
+		time.Sleep(moment) // the peers see the connections close before the node can start again
 	})
 	t.Cleanup(r.stop)
 	if _, ok := within(n.Ready()); !ok {
 		t.Fatalf("%s is never ready", n.NodeID())
 	}
+	time.Sleep(moment) // what the test does next has a later date than the start
 	return r
 }
 
@@ -99,6 +114,7 @@ func (r *rig) until(what string, so func() bool, nodes ...*rig) {
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
 	for !so() {
+		time.Sleep(moment) // the condition itself may cause a change
 		open := true
 		select {
 		case _, open = <-changes:

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -56,7 +57,7 @@ func (n *Node) setRoomProfile(ctx context.Context, ref, field, text string, unch
 	if err != nil {
 		return err
 	}
-	id := ordering.ClientRoomProfile + field + "/" + uuid.NewString()[:18]
+	id := clientid.RoomProfile.ID(field + "/" + uuid.NewString()[:18])
 	if err := r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: name, Text: text})); err != nil {
 		return err
 	}

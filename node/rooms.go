@@ -33,6 +33,8 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 	return chat.View{
 		NodeID: n.host.NodeID, PeerID: n.host.PeerID(), Username: n.people.Chosen(), Rooms: rooms,
 		Peers: n.reporter.PeerList(), Online: n.reporter.Online(), Healthy: !n.host.DiskFails(), Portraits: portraits, Blocked: n.people.Blocks.List(ctx),
-		Warnings: n.reporter.Causes(ctx),
+		Warnings:        n.reporter.Causes(ctx),
+		Internet:        n.reporter.Internet(ctx),
+		SuggestInternet: n.reporter.SuggestsInternet(ctx),
 	}, err
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 )
@@ -47,7 +47,7 @@ func (n *Node) announce(ctx context.Context, ref, username string, kind ordering
 			return err
 		}
 	}
-	id := entrytext.ClientLeft
+	id := clientid.Left.ID("")
 	if kind == ordering.LineJoined {
 		if r.Knows(key) {
 			return nil

@@ -12,7 +12,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
@@ -139,28 +140,30 @@ func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
 		for _, offline := range [][]string{nil, {"said on the old copy", "and more", "and the last"}} {
 			t.Run(fmt.Sprintf("%s says %d", name, len(offline)), func(t *testing.T) {
 				t.Parallel()
-				nodes, total := setBack(t, mode.meet(t, "n1", "n2", "n3"), mode.same, 1, offline...)
-				b := nodes[1]
-				was := b.host.Opened
-				b.untilAnew(was)
-				b.say("goes on")
-				mode.same(total+1, nodes...)
-				for _, r := range nodes {
-					r.onceEach(append(offline, "before the backup", "goes on")...)
-				}
-				noForks(nodes...)
-				if i := slices.IndexFunc(b.lines(), func(m chat.Message) bool { return strings.HasPrefix(m.ClientID, entrytext.ClientJoined+"/") }); i >= 0 {
-					t.Errorf("somebody who never left has joined again: %+v", b.lines()[i])
-				}
-				now := b.inner().View().Origin
-				b.stop()
-				b = b.again()
-				if b.host.Opened != now {
-					t.Errorf("it writes as %s after a restart, as %s before", b.host.Opened.Tag(), now.Tag())
-				}
-				b.say("after a restart")
-				mode.same(total+2, nodes[0], b, nodes[2])
-				noForks(nodes[0], b, nodes[2])
+				inVirtualTime(t, func(t *testing.T) {
+					nodes, total := setBack(t, mode.meet(t, "n1", "n2", "n3"), mode.same, 1, offline...)
+					b := nodes[1]
+					was := b.host.Opened
+					b.untilAnew(was)
+					b.say("goes on")
+					mode.same(total+1, nodes...)
+					for _, r := range nodes {
+						r.onceEach(append(offline, "before the backup", "goes on")...)
+					}
+					noForks(nodes...)
+					if i := slices.IndexFunc(b.lines(), func(m chat.Message) bool { return strings.HasPrefix(m.ClientID, clientid.Joined.ID("/")) }); i >= 0 {
+						t.Errorf("somebody who never left has joined again: %+v", b.lines()[i])
+					}
+					now := b.inner().View().Origin
+					b.stop()
+					b = b.again()
+					if b.host.Opened != now {
+						t.Errorf("it writes as %s after a restart, as %s before", b.host.Opened.Tag(), now.Tag())
+					}
+					b.say("after a restart")
+					mode.same(total+2, nodes[0], b, nodes[2])
+					noForks(nodes[0], b, nodes[2])
+				})
 			})
 		}
 	}
@@ -168,79 +171,83 @@ func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
 
 func TestWhatWasReadBeforeABackupIsReadAfterIt(t *testing.T) {
 	t.Parallel()
-	nodes := ruled(t, "n1", "n2", "n3")
-	a, b := nodes[0], nodes[1]
-	a.sayMany("old", 20)
-	sameFinals(20, nodes...)
-	lines := b.lines()
-	err := cmp.Or(b.SetUsername(t.Context(), "Bruno"), b.MarkRead(t.Context(), lobby, lines[len(lines)-1].Position))
-	if err != nil {
-		t.Fatal(err)
-	}
-	b.stop()
-	backup := b.copyDir()
-	b = b.again()
-	allConnected(a, b, nodes[2])
-	b.say("lost with the disk")
-	a.sayMany("new", 5)
-	sameFinals(26, a, b, nodes[2])
-	b.stop()
-	b.restore(backup)
-	b = b.again()
-	b.untilAnew(b.host.Opened)
-	sameFinals(26, a, b, nodes[2])
-	if r := b.state(lobby); r.Unread != 5 {
-		t.Errorf("%d messages are unread, want the 5 that came after the backup", r.Unread)
-	}
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := ruled(t, "n1", "n2", "n3")
+		a, b := nodes[0], nodes[1]
+		a.sayMany("old", 20)
+		sameFinals(20, nodes...)
+		lines := b.lines()
+		err := cmp.Or(b.SetUsername(t.Context(), "Bruno"), b.MarkRead(t.Context(), lobby, lines[len(lines)-1].Position))
+		if err != nil {
+			t.Fatal(err)
+		}
+		b.stop()
+		backup := b.copyDir()
+		b = b.again()
+		allConnected(a, b, nodes[2])
+		b.say("lost with the disk")
+		a.sayMany("new", 5)
+		sameFinals(26, a, b, nodes[2])
+		b.stop()
+		b.restore(backup)
+		b = b.again()
+		b.untilAnew(b.host.Opened)
+		sameFinals(26, a, b, nodes[2])
+		if r := b.state(lobby); r.Unread != 5 {
+			t.Errorf("%d messages are unread, want the 5 that came after the backup", r.Unread)
+		}
+	})
 }
 
 func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
 	t.Parallel()
-	nodes := party(t, "n1", "n2")
-	a, b, c := nodes[0], nodes[1], start(t, loopback(t, "n3"))
-	alone := must(b.CreateRoom(t.Context(), "alone", chat.Leader))(t)
-	quiet := c.create("quiet")
-	b.join(c.invite(chat.InviteOptions{Room: quiet.ID}))
-	for _, room := range []string{alone.ID, quiet.ID} {
-		must(b.Send(t.Context(), chat.Draft{Room: room, Text: "before"}))(t)
-	}
-	hears := func(text string) {
-		t.Helper()
-		c.until("it hears "+text, func() bool {
-			last := c.state(quiet.ID).Last
-			return last != nil && last.Text == text
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2")
+		a, b, c := nodes[0], nodes[1], start(t, loopback(t, "n3"))
+		alone := must(b.CreateRoom(t.Context(), "alone", chat.Leader))(t)
+		quiet := c.create("quiet")
+		b.join(c.invite(chat.InviteOptions{Room: quiet.ID}))
+		for _, room := range []string{alone.ID, quiet.ID} {
+			must(b.Send(t.Context(), chat.Draft{Room: room, Text: "before"}))(t)
+		}
+		hears := func(text string) {
+			t.Helper()
+			c.until("it hears "+text, func() bool {
+				last := c.state(quiet.ID).Last
+				return last != nil && last.Text == text
+			})
+		}
+		hears("before")
+		b.stop()
+		c.stop() // alone, so that it hands its seat to nobody
+		backup := b.copyDir()
+		b = b.again()
+		allConnected(a, b)
+		b.say("lost with the disk")
+		agree(1, a, b)
+		b.stop()
+		b.restore(backup)
+		b = b.again()
+		was := b.host.Opened
+		b.untilAnew(was)
+		for _, room := range []chat.Room{alone, quiet} {
+			r := must(b.rooms.Find(t.Context(), room.ID))(t)
+			b.until("the instance of "+room.Name+" is settled", func() bool { return (r.View().Origin != was) == (room.ID == quiet.ID) })
+			must(b.Send(t.Context(), chat.Draft{Room: room.ID, Text: "after"}))(t)
+		}
+		b.until("who is alone with a leader goes on to finalise", func() bool {
+			list := must(b.Finals(t.Context(), alone.ID, 0, chat.MaxPage))(t)
+			return slices.ContainsFunc(list, func(m chat.Message) bool { return m.Text == "after" })
 		})
-	}
-	hears("before")
-	b.stop()
-	c.stop() // alone, so that it hands its seat to nobody
-	backup := b.copyDir()
-	b = b.again()
-	allConnected(a, b)
-	b.say("lost with the disk")
-	agree(1, a, b)
-	b.stop()
-	b.restore(backup)
-	b = b.again()
-	was := b.host.Opened
-	b.untilAnew(was)
-	for _, room := range []chat.Room{alone, quiet} {
-		r := must(b.rooms.Find(t.Context(), room.ID))(t)
-		b.until("the instance of "+room.Name+" is settled", func() bool { return (r.View().Origin != was) == (room.ID == quiet.ID) })
-		must(b.Send(t.Context(), chat.Draft{Room: room.ID, Text: "after"}))(t)
-	}
-	b.until("who is alone with a leader goes on to finalise", func() bool {
-		list := must(b.Finals(t.Context(), alone.ID, 0, chat.MaxPage))(t)
-		return slices.ContainsFunc(list, func(m chat.Message) bool { return m.Text == "after" })
+		b.stop()
+		b = b.again()
+		if r := must(b.rooms.Find(t.Context(), alone.ID))(t); r.View().Origin != was {
+			t.Error("the room of one voter has lost it")
+		}
+		c = c.again()
+		hears("after")
+		noForks(a, b, c)
 	})
-	b.stop()
-	b = b.again()
-	if r := must(b.rooms.Find(t.Context(), alone.ID))(t); r.View().Origin != was {
-		t.Error("the room of one voter has lost it")
-	}
-	c = c.again()
-	hears("after")
-	noForks(a, b, c)
 }
 
 // TestARestoredCopyThatIsKilledGoesOn has a process talk on the old copy while
@@ -248,6 +255,7 @@ func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
 // hard as soon as it may not talk: when the copy is found to be old, and while the
 // room is fetched anew.
 func TestARestoredCopyThatIsKilledGoesOn(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
@@ -313,35 +321,37 @@ func TestARestoredCopyThatIsKilledGoesOn(t *testing.T) {
 // another branch of a fork.
 func TestWhatWasSetAsideIsKeptUntilItIsFinal(t *testing.T) {
 	t.Parallel()
-	nodes := party(t, "n1", "n2")
-	a, b := nodes[0], nodes[1]
-	a.until("both are in the view", func() bool { return len(a.status().View) == 2 })
-	held, release := make(chan struct{}), make(chan struct{})
-	go func() { // b acknowledges nothing meanwhile
-		_, _ = replica.Inspect(t.Context(), b.inner(), func(*core.Core) int { close(held); <-release; return 0 })
-	}()
-	<-held
-	id := a.say("alone").ID
-	again := func() int {
-		r := a.inner()
-		said := 0
-		for run, err := range a.host.Store.Runs(t.Context(), r.ID, []ordering.Want{{Origin: r.View().Origin}}, 0) {
-			if err != nil {
-				t.Fatal(err)
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2")
+		a, b := nodes[0], nodes[1]
+		a.until("both are in the view", func() bool { return len(a.status().View) == 2 })
+		held, release := make(chan struct{}), make(chan struct{})
+		go func() { // b acknowledges nothing meanwhile
+			_, _ = replica.Inspect(t.Context(), b.inner(), func(*core.Core) int { close(held); <-release; return 0 })
+		}()
+		<-held
+		id := a.say("alone").ID
+		again := func() int {
+			r := a.inner()
+			said := 0
+			for run, err := range a.host.Store.Runs(t.Context(), r.ID, []ordering.Want{{Origin: r.View().Origin}}, 0) {
+				if err != nil {
+					t.Fatal(err)
+				}
+				if run.Last().ID().String() == id {
+					said += must(r.Probe().Orphans.Repost(t.Context(), r.ID, run))(t)
+				}
 			}
-			if run.Last().ID().String() == id {
-				said += must(r.Probe().Orphans.Repost(t.Context(), run))(t)
-			}
+			return said
 		}
-		return said
-	}
-	if n := again(); n == 0 {
-		t.Error("a line that is not final counts as said for good")
-	}
-	close(release)
-	a.untilFinal(id)
-	if n := again(); n > 0 {
-		t.Errorf("%d final lines are said again", n)
-	}
-	a.onceEach("alone")
+		if n := again(); n == 0 {
+			t.Error("a line that is not final counts as said for good")
+		}
+		close(release)
+		a.untilFinal(id)
+		if n := again(); n > 0 {
+			t.Errorf("%d final lines are said again", n)
+		}
+		a.onceEach("alone")
+	})
 }

@@ -33,25 +33,29 @@ func voteWhileTheChairIsAway(t *testing.T, chair, voter *rig) (id string, runnin
 
 func TestATimedCloseWaitsForTheVotesAtAMailbox(t *testing.T) {
 	t.Parallel()
-	all := party(t, "n1", "n2")
-	ana, bob := all[0], all[1]
-	box, link := postOffice(t, "box")
-	ana.uses(link, false, bob)
-	id, bob := voteWhileTheChairIsAway(t, ana, bob)
-	bob.say("I have voted")
-	bob.untilRead("I have voted", isMailed)
-	bob.stop()
-	box.stop()
+	inVirtualTime(t, func(t *testing.T) {
+		all := party(t, "n1", "n2")
+		ana, bob := all[0], all[1]
+		box, link := postOffice(t, "box")
+		ana.uses(link, false, bob)
+		id, bob := voteWhileTheChairIsAway(t, ana, bob)
+		bob.say("I have voted")
+		bob.untilRead("I have voted", isMailed)
+		bob.stop()
+		box.stop()
 
-	ana = ana.again()
-	ana.untilCard(id, "it waits for the mailbox", func(c chat.Card) bool { return c.Closed || slices.Equal(c.AwaitedMailboxes, []string{"box"}) })
-	box.again()
-	ana.untilResult(id, 0, 1)
+		ana = ana.again()
+		ana.untilCard(id, "it waits for the mailbox", func(c chat.Card) bool { return c.Closed || slices.Equal(c.AwaitedMailboxes, []string{"box"}) })
+		box.again()
+		ana.untilResult(id, 0, 1)
+	})
 }
 
 func TestATimedCloseCollectsTheVotesOfMembersAfterAStart(t *testing.T) {
 	t.Parallel()
-	all := party(t, "n1", "n2")
-	id, _ := voteWhileTheChairIsAway(t, all[0], all[1])
-	all[0].again().untilResult(id, 0, 1)
+	inVirtualTime(t, func(t *testing.T) {
+		all := party(t, "n1", "n2")
+		id, _ := voteWhileTheChairIsAway(t, all[0], all[1])
+		all[0].again().untilResult(id, 0, 1)
+	})
 }

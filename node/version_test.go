@@ -14,36 +14,38 @@ import (
 // The order hashes are those that the program of then showed.
 func TestRoomsOfVersionOneAreReadAndGoOn(t *testing.T) {
 	t.Parallel()
-	cfg := loopback(t, "ana")
-	unpackVersionOne(t, cfg.Dir)
-	a := start(t, cfg)
-	for _, c := range []struct {
-		room, orderHash string
-		texts           []string
-	}{
-		{"Café", "d93241fd8050fca1f5ba4c2b1a210ecbaf5615640a393ad622df9139b40252ac", []string{"hello from Ana", "hello from Bob", "now with another key"}},
-		{"Leading", "e0ab6fc97d188294f9aff170988c1fb3d054d4a10f447bc124b439888381f2a1", []string{"in the order of a leader"}},
-	} {
-		messages := func() []chat.Message {
-			p := must(a.Page(t.Context(), chat.PageQuery{Room: c.room, Limit: chat.MaxPage}))(t)
-			return slices.DeleteFunc(p.Messages, func(m chat.Message) bool { return !m.Kind.Said() })
+	inVirtualTime(t, func(t *testing.T) {
+		cfg := loopback(t, "ana")
+		unpackVersionOne(t, cfg.Dir)
+		a := start(t, cfg)
+		for _, c := range []struct {
+			room, orderHash string
+			texts           []string
+		}{
+			{"Café", "d93241fd8050fca1f5ba4c2b1a210ecbaf5615640a393ad622df9139b40252ac", []string{"hello from Ana", "hello from Bob", "now with another key"}},
+			{"Leading", "e0ab6fc97d188294f9aff170988c1fb3d054d4a10f447bc124b439888381f2a1", []string{"in the order of a leader"}},
+		} {
+			messages := func() []chat.Message {
+				p := must(a.Page(t.Context(), chat.PageQuery{Room: c.room, Limit: chat.MaxPage}))(t)
+				return slices.DeleteFunc(p.Messages, func(m chat.Message) bool { return !m.Kind.Said() })
+			}
+			was := messages()
+			if got := textsOf(was); !slices.Equal(got, c.texts) || was[len(was)-1].Hash != c.orderHash {
+				t.Errorf("%s: %q with order hash %s", c.room, got, was[len(was)-1].Hash)
+			}
+			must(a.Send(t.Context(), chat.Draft{Room: c.room, Text: "of version two"}))(t)
+			a.until("it is final", func() bool {
+				now := messages()
+				return len(now) == len(was)+1 && now[len(was)].State == chat.Final
+			})
 		}
-		was := messages()
-		if got := textsOf(was); !slices.Equal(got, c.texts) || was[len(was)-1].Hash != c.orderHash {
-			t.Errorf("%s: %q with order hash %s", c.room, got, was[len(was)-1].Hash)
+		a.stop()
+		a = a.again()
+		p := must(a.Page(t.Context(), chat.PageQuery{Room: "Café", Limit: chat.MaxPage}))(t)
+		if last := p.Messages[len(p.Messages)-1]; last.Text != "of version two" {
+			t.Errorf("after a restart the last one is %q", last.Text)
 		}
-		must(a.Send(t.Context(), chat.Draft{Room: c.room, Text: "of version two"}))(t)
-		a.until("it is final", func() bool {
-			now := messages()
-			return len(now) == len(was)+1 && now[len(was)].State == chat.Final
-		})
-	}
-	a.stop()
-	a = a.again()
-	p := must(a.Page(t.Context(), chat.PageQuery{Room: "Café", Limit: chat.MaxPage}))(t)
-	if last := p.Messages[len(p.Messages)-1]; last.Text != "of version two" {
-		t.Errorf("after a restart the last one is %q", last.Text)
-	}
+	})
 }
 
 func textsOf(messages []chat.Message) (texts []string) {

@@ -20,24 +20,26 @@ func (r *rig) warned(kind chat.WarningKind) (of string, ok bool) {
 
 func TestStatusWarnsOfOtherVersionsAndOfAMissingMajority(t *testing.T) {
 	t.Parallel()
-	old, recent := loopback(t, "old"), loopback(t, "recent")
-	old.Version, recent.Version = "v1.2.3-4-gabcdef", "1.10.0"
-	nodes := gather(t, old, recent)
-	if of, _ := nodes[0].warned(chat.WarnNewer); of != "recent" {
-		t.Errorf("the old one warns of %q", of)
-	}
-	if of, _ := nodes[1].warned(chat.WarnOlder); of != "old" {
-		t.Errorf("the recent one warns of %q", of)
-	}
-	if of, ok := nodes[1].warned(chat.WarnMajority); ok {
-		t.Errorf("it waits for %s, which is here", of)
-	}
-	nodes[1].stop() // or it would get the vote
-	nodes[0].stop() // the only voter of a room of two
-	nodes[1] = nodes[1].again()
-	nodes[1].say("is anybody here?")
-	nodes[1].until("it warns that nothing becomes final", func() bool {
-		of, _ := nodes[1].warned(chat.WarnMajority)
-		return of == "old"
+	inVirtualTime(t, func(t *testing.T) {
+		old, recent := loopback(t, "old"), loopback(t, "recent")
+		old.Version, recent.Version = "v1.2.3-4-gabcdef", "1.10.0"
+		nodes := gather(t, old, recent)
+		if of, _ := nodes[0].warned(chat.WarnNewer); of != "recent" {
+			t.Errorf("the old one warns of %q", of)
+		}
+		if of, _ := nodes[1].warned(chat.WarnOlder); of != "old" {
+			t.Errorf("the recent one warns of %q", of)
+		}
+		if of, ok := nodes[1].warned(chat.WarnMajority); ok {
+			t.Errorf("it waits for %s, which is here", of)
+		}
+		nodes[1].stop() // or it would get the vote
+		nodes[0].stop() // the only voter of a room of two
+		nodes[1] = nodes[1].again()
+		nodes[1].say("is anybody here?")
+		nodes[1].until("it warns that nothing becomes final", func() bool {
+			of, _ := nodes[1].warned(chat.WarnMajority)
+			return of == "old"
+		})
 	})
 }

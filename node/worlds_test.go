@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
@@ -134,19 +135,21 @@ func (q *quarrel) check(n *rig, order []ordering.EntryID) {
 func TestChangesSettleByTheFinalOrderInSimulatedWorlds(t *testing.T) {
 	t.Parallel()
 	lab := sim.NewLab()
-	for seed := range *worlds {
+	for seed := range testenv.Rounds(*worlds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			q := &quarrel{t: t, chance: rand.New(rand.NewPCG(seed, 0)), entries: map[ordering.EntryID]*ordering.Entry{}}
-			for _, name := range []string{"n1", "n2", "n3"} {
-				q.nodes = append(q.nodes, start(t, loopback(t, name)))
-			}
-			o := lab.Apart(sim.Options{Seed: seed, Nodes: 3, Ordering: []sim.Ordering{sim.Led, sim.Leaderless}[seed%2]}, q, quarrelMessages, quarrelChanges)
-			if o.Failure != nil {
-				t.Fatal(o.Failure)
-			}
-			for _, n := range q.nodes {
-				q.check(n, o.Order)
-			}
+			inVirtualTime(t, func(t *testing.T) {
+				q := &quarrel{t: t, chance: rand.New(rand.NewPCG(seed, 0)), entries: map[ordering.EntryID]*ordering.Entry{}}
+				for _, name := range []string{"n1", "n2", "n3"} {
+					q.nodes = append(q.nodes, start(t, loopback(t, name)))
+				}
+				o := lab.Apart(sim.Options{Seed: seed, Nodes: 3, Ordering: []sim.Ordering{sim.Led, sim.Leaderless}[seed%2]}, q, quarrelMessages, quarrelChanges)
+				if o.Failure != nil {
+					t.Fatal(o.Failure)
+				}
+				for _, n := range q.nodes {
+					q.check(n, o.Order)
+				}
+			})
 		})
 	}
 }

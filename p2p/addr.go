@@ -114,9 +114,17 @@ func (b *base) infos(addrs []string) []peer.AddrInfo {
 }
 
 // Addrs returns this node's full multiaddrs. Addresses with its DNS name or on the default route come first,
-// and loopback addresses last.
+// and loopback addresses last. Among those at routers and relays, the ones that strangers can dial come first.
 func (b *base) Addrs() []string {
-	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.own.Sort(b.host.Addrs())})
+	var open, others []ma.Multiaddr
+	for _, a := range b.host.Addrs() {
+		if b.isOpen(a) {
+			open = append(open, a)
+		} else {
+			others = append(others, a)
+		}
+	}
+	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.own.Sort(append(open, others...))})
 }
 
 // AddrsOf returns a device's latest signed addresses or, if there are none, all its known addresses. DNS

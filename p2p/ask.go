@@ -15,7 +15,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Limits of requests. Each request uses its own stream.
+// Limits of requests. Each request uses its own stream. On a slow link, the timeouts grow by [peers.replyLag].
 const (
 	requestWait = 10 * time.Second // idle timeout in either direction
 	pieceWait   = time.Minute      // idle timeout for files, which older versions send in large chunks
@@ -34,6 +34,8 @@ type client struct {
 	*base
 	peers   *peers
 	slowest time.Duration // fetchWindow, except in tests
+
+	inviters joinSearches
 }
 
 // ask opens a stream to a peer and sends a request on it.
@@ -42,7 +44,7 @@ func (c *client) ask(ctx context.Context, d ordering.DeviceKey, id protocol.ID, 
 	if err != nil {
 		return nil, err
 	}
-	stream := newConn(ctx, s, frameWait(id))
+	stream := newConn(ctx, s, frameWait(id)+c.peers.replyLag(s.Conn()))
 	if err := errors.Join(stream.w.Send(req), s.CloseWrite()); err != nil {
 		stream.end(err)
 		return nil, fmt.Errorf("p2p: ask %s by %s: %w", PeerIDOf(d), id, err)
@@ -67,6 +69,7 @@ func exchange[T any, F interface {
 	if err != nil {
 		return reply, err
 	}
+	wait += c.peers.replyLag(s.Conn())
 	c.extendDeadline(d, s, &throughputCheck{window: wait}, wait)
 	f, err := expect[F](s, wait)
 	s.end(err)
@@ -122,7 +125,7 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 		return err
 	}
 	defer func() { s.end(err) }()
-	rate := throughputCheck{window: c.slowest}
+	rate := throughputCheck{window: c.slowest + c.peers.replyLag(s.Conn())}
 	if id == protocolFile {
 		rate.window = pieceWait
 		s.r.Reuse = true

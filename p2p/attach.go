@@ -16,6 +16,7 @@ import (
 	"github.com/libp2p/go-libp2p/gologshim"
 	"github.com/libp2p/go-libp2p/p2p/protocol/holepunch"
 
+	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/nat"
@@ -93,12 +94,13 @@ func (v *server) attach(s network.Stream, d ordering.DeviceKey, wait time.Durati
 // Dialer connects a client to nodes on other machines. It joins no rooms and is not discoverable.
 type Dialer struct{ base }
 
-const clientDialWait = 10 * time.Second // dial timeout, including NAT traversal and relays
+// clientDialWait is the timeout for dialling, including NAT traversal and relays, and for the handshake.
+const clientDialWait = (dialRoundTrips + 1) * election.MaxRTT
 
 // NewDialer returns a dialer for nodes with these addresses. The caller closes it.
 func NewDialer(addrs []string, log *slog.Logger) (*Dialer, error) {
 	gologshim.SetDefaultHandler(quietHandler{log.Handler()})
-	opts := append(transports.Options(writeWait), libp2p.EnableRelay(), libp2p.EnableHolePunching(holepunch.DirectDialTimeout(nat.PunchWait)))
+	opts := append(transports.Options(writeWait, nil), libp2p.EnableRelay(), libp2p.EnableHolePunching(holepunch.DirectDialTimeout(nat.PunchWait)))
 	if slices.ContainsFunc(addrs, func(a string) bool { return ReachOf(a) == ReachRelay }) { // hole punching needs a listening port
 		opts = append(opts, libp2p.ListenAddrStrings(listenAddrs(Config{})...))
 	} else {

@@ -10,6 +10,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	relayclient "github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/p2p/wire"
 )
 
@@ -39,6 +40,7 @@ func TestAClientComesInByItsSecretAlone(t *testing.T) {
 }
 
 func TestAStrangerThatSaysNothingHoldsNoPlaceForClients(t *testing.T) {
+	testenv.Slow(t)
 	a := start(t, 1)
 	h, _ := stranger(t, 2, a)
 	s := idle(t, h, a, protocolAttach)

@@ -100,10 +100,20 @@ func TestASuspicionThatHasEndedIsNotToldLate(t *testing.T) {
 	s.mu.Unlock()
 	s.link.deliver.Unlock()
 	<-told
-	b.Send(a.Self(), testRoom, &ordering.Digest{})
-	if what, _ := a.next(t, b.Self(), "suspected", "message"); what != "message" {
-		t.Error("the Handler is left to believe that the peer is silent")
-	}
+	// The backdated sign of life can make a second connection look like a move of the peer. That ends the session and
+	// drops what is on its way, so the message is repeated.
+	eventually(t, "a message", func() bool {
+		b.Send(a.Self(), testRoom, &ordering.Digest{})
+		for len(a.calls) > 0 {
+			switch c := <-a.calls; c.what {
+			case "suspected":
+				t.Fatal("the Handler is left to believe that the peer is silent")
+			case "message":
+				return true
+			}
+		}
+		return false
+	})
 }
 
 func TestAnUnusedConnectionWithADistantMemberIsClosed(t *testing.T) {

@@ -3,36 +3,21 @@ package p2p
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"sync/atomic"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 
-	"tertulia/internal/async/backoff"
+	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/wire"
 )
 
-// Timeouts and limits for dialling. A peer is dialled immediately and then with exponential backoff. Early
-// attempts time out quickly, because a restarted peer answers only packets sent after its start.
+// Timeouts and limits of sessions. On a slow link, the timeouts grow with the round-trip time (roundtrip.go).
 const (
-	redialFirst     = 100 * time.Millisecond
-	redialMost      = 5 * time.Second
-	redialSlow      = 30 * time.Second // retry delay after failing for [slowRedialAfter]
-	slowRedialAfter = 5 * time.Minute
-	attemptShort    = 500 * time.Millisecond // timeout of the first quickAttempts dials
-	attemptLong     = 10 * time.Second
-	// attemptRelayed is the timeout of the first dial relayed through other members, and doubles with each
-	// failure. Such a dial fails if the peer has no reservation there yet, but libp2p keeps waiting for the
-	// peer's other addresses.
-	attemptRelayed = time.Second
-	quickAttempts  = 4
-	lookupEvery    = 8                // failed attempts between two DHT lookups
-	lookupWait     = 10 * time.Second // timeout of one DHT lookup
-	helloWait      = 5 * time.Second  // timeout for a peer's hello; unknown peers get strangerWait
+	helloWait = 5 * time.Second // timeout for a peer's hello; unknown peers get strangerWait
 
 	simultaneousOpenWindow = 2 * time.Second // streams opened within this time count as simultaneous
 
@@ -147,11 +132,10 @@ func (k *connManager) seek(infos []peer.AddrInfo) {
 // to another device.
 func (k *connManager) Remember(d ordering.DeviceKey, addrs []string) {
 	for _, i := range k.infos(addrs) {
-		if i.ID == idOf(d) {
-			discovery.Remember(k.host, i)
+		if i.ID == idOf(d) && k.learnAddrs(i) {
+			k.peers.retry(d)
 		}
 	}
-	k.peers.retry(d)
 }
 
 // FindPeers asks the DHT for devices in a room. Their addresses are remembered, so that
@@ -164,11 +148,12 @@ func (k *connManager) FindPeers(ctx context.Context, room ordering.RoomID) (devi
 	if err != nil {
 		return nil, fmt.Errorf("p2p: find peers: %w", err)
 	}
-	discovery.Remember(k.host, infos...)
 	for _, i := range infos {
 		if d, err := deviceOf(i.ID); err == nil && d != k.self {
 			devices = append(devices, d)
-			k.peers.retry(d)
+			if k.learnAddrs(i) {
+				k.peers.retry(d)
+			}
 		}
 	}
 	return devices, nil
@@ -228,10 +213,9 @@ func (k *connManager) start(l *link) {
 
 // keep dials a peer whenever there is no session with it, for as long as it is wanted.
 func (k *connManager) keep(l *link) {
-	fails, since := 0, time.Now()
 	for {
 		k.peers.mu.Lock()
-		cur, held := l.cur, k.peers.count(func(l *link) bool { return l.member && l.cur != nil })
+		cur := l.cur
 		l.kept = l.wanted() && k.ctx.Err() == nil
 		k.peers.forget(l)
 		kept := l.kept
@@ -245,19 +229,10 @@ func (k *connManager) keep(l *link) {
 			continue
 		}
 		if lost := l.lost(); lost != nil {
-			fails, since = 0, time.Now()
 			k.reopen(l, lost.status())
 			continue
 		}
-		if held < maxHeld {
-			if k.attempt(l, fails) == nil {
-				continue
-			}
-			fails++
-		}
-		if k.waitBackoff(l, fails, since) {
-			fails, since = 0, time.Now()
-		}
+		k.search(l)
 	}
 }
 
@@ -265,7 +240,7 @@ func (k *connManager) keep(l *link) {
 // reported to the Handler.
 func (k *connManager) reopen(l *link, lost status) {
 	if lost.down != Left {
-		wait := max(lostStreamRedial, 2*lost.rtt)
+		wait := max(lostStreamRedial, 2*min(lost.rtt, election.MaxRTT))
 		ctx, cancel := context.WithTimeout(k.ctx, wait)
 		defer cancel()
 		if err := k.open(ctx, l.device, wait); err != nil {
@@ -275,66 +250,14 @@ func (k *connManager) reopen(l *link, lost status) {
 	l.reportDown(k.cfg.Handler)
 }
 
-// attempt dials a peer once. The dial is aborted if the peer connects to us first, so that the caller can
-// look after that session.
-func (k *connManager) attempt(l *link, fails int) error {
-	abort, end := context.WithCancel(k.ctx)
-	defer end()
-	k.peers.mu.Lock()
-	connected := l.cur != nil
-	l.abort = end
-	k.peers.mu.Unlock()
-	if connected {
-		return nil
-	}
-	if !k.cfg.NoDHT && fails%lookupEvery == lookupEvery-1 {
-		k.lookup(abort, l.id)
-	}
-	wait := attemptShort
-	if k.prepareRelays(abort, l) {
-		wait = backoff.Delay(attemptRelayed, attemptLong, fails)
-	} else if fails >= quickAttempts {
-		wait = attemptLong
-	}
-	err := k.open(abort, l.device, wait)
-	if err != nil {
-		k.log.Debug("peer not reached", "peer", l.id, "fails", fails, "err", err)
-	}
-	return err
-}
-
-// lookup asks the DHT for a peer's addresses. Usually there are none if the peer is off.
-func (k *connManager) lookup(ctx context.Context, id peer.ID) {
-	ctx, cancel := context.WithTimeout(ctx, lookupWait)
-	defer cancel()
-	if info, err := k.dht.FindPeer(ctx, id); err == nil {
-		discovery.Remember(k.host, info)
-	}
-}
-
-// waitBackoff sleeps for the backoff before the next dial. It returns true if l.retry ended the wait early.
-func (k *connManager) waitBackoff(l *link, fails int, since time.Time) (news bool) {
-	pause := backoff.Delay(redialFirst, redialMost, fails-1)
-	if time.Since(since) > slowRedialAfter {
-		pause = redialSlow
-	}
-	pause += rand.N(pause / 4) // jitter, so that two peers do not dial in lockstep
-	select {
-	case <-time.After(pause):
-	case <-l.retry:
-		return true
-	case <-k.ctx.Done():
-	}
-	return false
-}
-
 // open dials a peer and returns when hellos have been exchanged. The timeout wait applies to the dial and
 // then again to the hello, because a peer that has received our hello considers itself connected.
 func (k *connManager) open(ctx context.Context, d ordering.DeviceKey, wait time.Duration) error {
 	dial, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	// Peers recently seen on mDNS bypass the dial limit, so they do not queue behind offline members.
-	if heard, _ := k.mdns.Heard(idOf(d)); time.Since(heard) > attemptLong {
+	// Peers that are connected or were recently seen on mDNS bypass the dial limit, so they do not queue behind
+	// offline members.
+	if heard, _ := k.mdns.Heard(idOf(d)); time.Since(heard) > attemptLong && !hasConn(k.host, idOf(d)) {
 		select {
 		case k.dials <- struct{}{}:
 			defer func() { <-k.dials }()
@@ -346,9 +269,9 @@ func (k *connManager) open(ctx context.Context, d ordering.DeviceKey, wait time.
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, min(wait, helloWait))
-	defer cancel()
 	s := k.newSession(d, stream, true)
+	ctx, cancel := context.WithTimeout(ctx, min(wait, helloWait)+s.replyLag())
+	defer cancel()
 	if !k.spawn(func() { k.run(s, nil) }) {
 		s.cancel()
 		return k.ctx.Err()
@@ -367,7 +290,7 @@ func (k *connManager) open(ctx context.Context, d ordering.DeviceKey, wait time.
 // accept serves a session stream that a peer opened.
 func (k *connManager) accept(stream network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 	s := k.newSession(d, stream, false)
-	hello, err := expect[*wire.Hello](s.conn, min(wait, helloWait))
+	hello, err := expect[*wire.Hello](s.conn, min(wait, helloWait+s.replyLag()))
 	release()
 	if err != nil {
 		k.refuse(d, err)
@@ -389,6 +312,9 @@ func (k *connManager) run(s *session, hello *wire.Hello) {
 	l := s.link
 	if l.cur == s {
 		l.cur = nil
+	}
+	if state := s.status(); state.rtt > 0 {
+		l.lastRTT = state.timeoutRTT
 	}
 	kept := l.wanted() && l.kept
 	k.peers.forget(l)
@@ -425,7 +351,7 @@ func (k *connManager) claim(s *session, hello *wire.Hello) bool {
 				l.twins.note()
 			}
 		}
-		moved := first != nil && !restarted && time.Since(l.began) > simultaneousOpenWindow
+		moved := first != nil && !restarted && time.Since(l.began) > simultaneousOpenWindow+old.replyLag()
 		if s.opened || !restarted && !moved && old.opened && k.self.Compare(l.device) < 0 || returned {
 			return false
 		}

@@ -11,6 +11,7 @@ import (
 	pb "github.com/libp2p/go-libp2p-pubsub/pb"
 	"github.com/libp2p/go-libp2p/core/peer"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 )
 
@@ -94,6 +95,7 @@ func (s *scribe) gossiped(author ordering.DeviceKey, after uint64) bool {
 }
 
 func TestOnlyMembersGossip(t *testing.T) {
+	testenv.Slow(t)
 	a, b := pair(t)
 	a.gossipsWith(b.Self())
 	x := newHeckler(t, 3, a)

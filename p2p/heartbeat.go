@@ -104,7 +104,7 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	s.beat = beat{now, last.counter + 1, s.k.peers.reachable.Load(), last.told, s.k.health.Load(), s.link.calm()}
 	h := &wire.Heartbeat{
 		Counter: s.beat.counter, SentNS: uint64(now.Sub(s.k.epoch)),
-		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: now.UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm, Ask: s.asks.Swap(false),
+		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: s.k.cfg.Clock.Now().UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm, Ask: s.asks.Swap(false),
 	}
 	s.asked.Store(false)
 	if s.beat.hears != last.hears {
@@ -143,6 +143,7 @@ func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 	if age := uint64(now.Sub(s.k.epoch)); f.EchoNS > 0 && age > f.EchoNS && age-f.EchoNS >= f.HeldNS {
 		rtt := time.Duration(age - f.EchoNS - f.HeldNS)
 		s.window.RoundTrip(rtt)
+		s.setTimeoutRTT(s.recent.add(now, rtt))
 		if s.state.rtt == 0 {
 			s.state.rtt = rtt
 		}
@@ -153,13 +154,15 @@ func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 		}
 	}
 	if f.Clock > 0 {
-		s.state.ahead = time.UnixMilli(f.Clock).Sub(now) + s.state.rtt/2
+		s.state.ahead = s.k.cfg.Clock.Until(time.UnixMilli(f.Clock)) + s.state.rtt/2
+		s.state.date, s.state.datedAt = time.UnixMilli(f.Clock), now
 	}
 	if f.HearsChanged {
 		s.state.hears = f.Hears
 	}
 	s.mu.Unlock()
 	s.checkLiveness(now)
+	s.reportRTT()
 	if f.Ask {
 		s.asked.Store(true)
 	}
@@ -250,7 +253,8 @@ func (s *session) checkLiveness(now time.Time) (next time.Duration, dead bool) {
 		suspects := s.detector.Suspects(now)
 		changed = suspects != s.state.suspected
 		s.state.suspected = suspects
-		dead = suspects && s.detector.Silence(now) > max(s.detector.Timeout()+silenceExtra, longestPause)
+		pause := longestPause + election.ReplyLag(s.state.timeoutRTT)
+		dead = suspects && s.detector.Silence(now) > max(s.detector.Timeout()+silenceExtra, pause)
 	}
 	next = s.detector.Interval()
 	next -= now.Sub(s.k.epoch) % next // align with the heartbeat ticks

@@ -12,16 +12,13 @@ import (
 	"github.com/libp2p/go-libp2p"
 	"github.com/libp2p/go-libp2p/core/crypto"
 	"github.com/libp2p/go-libp2p/core/host"
-	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/gologshim"
-	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	"github.com/libp2p/go-libp2p/p2p/net/connmgr"
 	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
 	"tertulia/p2p/internal/linklocal"
-	"tertulia/p2p/internal/nat"
 	"tertulia/p2p/internal/transports"
 )
 
@@ -45,6 +42,9 @@ const (
 	protocolNearby = "/tertulia/nearby/2"
 	protocolAttach = "/tertulia/attach/1" // for clients, which may have another version
 )
+
+// Sockets replaces the TCP sockets of the operating system, for example with a simulated network.
+type Sockets = transports.Sockets
 
 // Limits of the host's connections.
 const (
@@ -78,7 +78,7 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: set limits: %w", errors.Join(err, resources.Close()))
 	}
-	opts := append(transports.Options(writeWait),
+	opts := append(transports.Options(writeWait, cfg.Sockets),
 		libp2p.Identity(key),
 		libp2p.UserAgent("tertulia"),
 		libp2p.ListenAddrStrings(listenAddrs(cfg)...),
@@ -93,7 +93,8 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 			libp2p.EnableNATService(),
 		)
 	}
-	h, err := libp2p.New(append(opts, more...)...)
+	opts = append(opts, more...)
+	h, err := libp2p.New(append(opts, transports.DialTimeouts)...)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start the host: %w", err)
 	}
@@ -143,14 +144,14 @@ func (e *ListenError) Unwrap() error { return e.err }
 func CheckListen(cfg Config) error {
 	for i, addr := range listenAddrs(cfg) {
 		everywhere := len(cfg.Listen) == 0
-		if err := tryListen(addr); err != nil && !(everywhere && strings.HasPrefix(addr, "/ip6/")) {
+		if err := tryListen(cfg.Sockets, addr); err != nil && !(everywhere && strings.HasPrefix(addr, "/ip6/")) {
 			return &ListenError{addr, everywhere || addr != cfg.Listen[i], err}
 		}
 	}
 	return nil
 }
 
-func tryListen(addr string) error {
+func tryListen(sockets Sockets, addr string) error {
 	m, err := ma.NewMultiaddr(addr)
 	if err != nil {
 		return err
@@ -158,7 +159,7 @@ func tryListen(addr string) error {
 	var l io.Closer
 	switch last := m[len(m)-1].Protocol().Code; {
 	case len(m) == 2 && last == ma.P_TCP:
-		l, err = manet.Listen(m)
+		l, err = transports.ListenTCP(sockets, m)
 	case len(m) == 3 && last == ma.P_QUIC_V1:
 		l, err = manet.ListenPacket(m[:2])
 	default:
@@ -184,10 +185,4 @@ func (q quietHandler) WithAttrs(a []slog.Attr) slog.Handler {
 
 func (q quietHandler) WithGroup(name string) slog.Handler {
 	return quietHandler{q.Handler.WithGroup(name)}
-}
-
-// mapPorts constructs the host's NAT port mapping manager.
-func (b *base) mapPorts(n network.Network) basichost.NATManager {
-	b.ports = nat.NewPortMap(func() basichost.NATManager { return basichost.NewNATManager(n) })
-	return b.ports
 }

@@ -5,11 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
+	"tertulia/election"
+	"tertulia/internal/async/longlock"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/wire"
@@ -17,10 +18,10 @@ import (
 
 // Limits of joining.
 const (
-	admitWait    = 20 * time.Second // timeout for the reply
-	joinDialWait = 15 * time.Second // dial timeout per member
-	maxJoinDials = 4                // members dialled at a time
-	maxJoinPeers = 64               // members tried
+	admitWait    = 20 * time.Second                 // timeout for the reply
+	joinDialWait = dialRoundTrips * election.MaxRTT // dial timeout per member
+	maxJoinDials = 4                                // members dialled at a time
+	maxJoinPeers = 64                               // members tried
 )
 
 // Join requests admission from the members at addrs and in others. Several are dialled in parallel, but only
@@ -35,7 +36,8 @@ func (c *client) Join(ctx context.Context, addrs []string, others []ordering.Dev
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	var asking sync.Mutex // serializes the requests and guards the results
+	// asking serializes the requests and guards the results.
+	var asking longlock.Mutex
 	var errs []error
 	refused := 0
 	var dials errgroup.Group
@@ -45,7 +47,7 @@ func (c *client) Join(ctx context.Context, addrs []string, others []ordering.Dev
 			request := req(d)
 			dialCtx, done := context.WithTimeout(ctx, joinDialWait)
 			defer done()
-			err := c.connect(dialCtx, d, protocolJoin)
+			err := c.connectToInviter(dialCtx, d)
 			asking.Lock()
 			defer asking.Unlock()
 			var answer wire.JoinReply

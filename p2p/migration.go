@@ -8,7 +8,8 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-// migrationProbeTimeout, plus two round trips, is the time in which a peer that may have moved must answer a heartbeat.
+// migrationProbeTimeout, plus at least two round trips, is the time in which a peer that may have moved must answer a
+// heartbeat.
 const migrationProbeTimeout = time.Second
 
 // migrationDetector distinguishes a peer that restarted or changed networks from one that is only briefly silent.
@@ -37,7 +38,7 @@ func (w *migrationDetector) hasLeft(now time.Time) bool {
 		s.asks.Store(true)
 		s.out.Ready.Wake()
 	}
-	return state.suspected || now.Sub(w.doubted) > migrationProbeTimeout+2*state.rtt
+	return state.suspected || now.Sub(w.doubted) > migrationProbeTimeout+max(2*state.rtt, s.replyLag())
 }
 
 // heardAt returns the time of the peer's last sign of life.

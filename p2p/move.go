@@ -12,6 +12,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/p2p/internal/nat"
 	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/transports"
 	"tertulia/p2p/wire"
 )
 
@@ -23,8 +24,10 @@ import (
 const (
 	directFirst = 2 * time.Second  // initial delay before a relayed session retries a direct dial
 	directMost  = 10 * time.Minute // maximum of that delay, which doubles
-	directWait  = 30 * time.Second // timeout of one attempt
+	directWait  = time.Minute      // timeout of one attempt
 	relayLeft   = time.Minute      // delay before the relayed connection is closed after migration
+
+	moveWait = 4 * transports.MaxRoundTrip // timeout for opening the new stream, and for its hello
 )
 
 // migrateToDirect migrates a relayed session to a direct connection, if there is one.
@@ -40,7 +43,7 @@ func (k *connManager) migrateToDirect(s *session) {
 }
 
 func (k *connManager) move(s *session) error {
-	ctx, cancel := context.WithTimeout(network.WithNoDial(s.ctx, "move"), helloWait)
+	ctx, cancel := context.WithTimeout(network.WithNoDial(s.ctx, "move"), moveWait)
 	defer cancel()
 	next, err := k.host.NewStream(ctx, idOf(s.device), protocolMove)
 	if err != nil {
@@ -60,7 +63,7 @@ func (k *connManager) move(s *session) error {
 func (k *connManager) takeOver(next network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 	defer release()
 	c := newConn(k.ctx, next, wait)
-	hello, err := expect[*wire.Hello](c, min(wait, helloWait))
+	hello, err := expect[*wire.Hello](c, min(wait, moveWait))
 	c.stop()
 	s := k.peers.session(d)
 	if err != nil || s == nil || s.status().hello.BootID != hello.BootID || next.SetReadDeadline(time.Time{}) != nil || s.Accept(next) != nil {
@@ -113,13 +116,24 @@ func (k *connManager) dialDirect(id peer.ID) {
 	}
 }
 
+// observeAtRelay asks the relay of a connection for this node's public QUIC address.
+func (k *connManager) observeAtRelay(c network.Conn) {
+	relay := idOf(relayOf(c.RemoteMultiaddr()))
+	if err := k.punch.ObserveAt(k.ctx, relay); err != nil {
+		k.log.Debug("a relay is not reached by quic", "peer", relay, "err", err)
+	}
+}
+
 // watchDirect migrates a session as soon as a direct connection appears. Any new connection also triggers a
-// check of whether the peer has abandoned the old one; see [migrationDetector].
+// check of whether the peer has abandoned the old one; see [migrationDetector]. A relayed connection prepares a punch.
 func (k *connManager) watchDirect() {
 	k.host.Network().Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) {
 		d, err := deviceOf(c.RemotePeer())
 		if err != nil {
 			return
+		}
+		if netaddr.IsRelayed(c.RemoteMultiaddr()) {
+			k.spawn(func() { k.observeAtRelay(c) })
 		}
 		if s := k.peers.session(d); s != nil {
 			s.checkNow.Wake()

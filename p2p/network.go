@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -21,6 +22,7 @@ import (
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/nat"
 	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/netwatch"
 	"tertulia/p2p/wire"
 )
 
@@ -79,6 +81,8 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if !netaddr.OnlyLoopback(b.cfg.Listen) {
 		roaming = append(roaming, libp2p.NATManager(b.mapPorts))
 	}
+	b.internet = newInternet(b)
+	roaming = append(roaming, b.internet.sockets.Option())
 	if b.host, err = newHost(b.cfg, roaming...); err != nil {
 		return nil, err
 	}
@@ -102,7 +106,9 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 		return nil, err
 	}
 	if !b.cfg.NoDHT {
-		if b.dht, err = discovery.NewRendezvous(b.host, b.cfg.Bootstrap, bootstraps); err != nil {
+		// The DHT adopts the bootstrap peers when seek connects them. Given their addresses, it would redial absent
+		// ones every two minutes, outside the traffic budget.
+		if b.dht, err = discovery.NewRendezvous(b.host, b.cfg.Bootstrap, nil); err != nil {
 			return nil, fmt.Errorf("p2p: %w", err)
 		}
 	}
@@ -143,7 +149,9 @@ func (n *Network) Run(ctx context.Context) error {
 		n.spawn(n.keepAnnouncing)
 	}
 	if !netaddr.OnlyLoopback(n.cfg.Listen) {
-		n.spawn(func() { n.own.Run(n.ctx, n.handleNetworkChange) })
+		n.spawn(func() { n.own.Run(n.ctx, n.networkChanged) })
+		n.spawn(n.keepPortsMapped)
+		n.spawn(n.watchOwnAddrs)
 	}
 	if !n.cfg.NoDHT {
 		if err := n.dht.Bootstrap(n.ctx); err != nil {
@@ -151,6 +159,7 @@ func (n *Network) Run(ctx context.Context) error {
 		}
 	}
 	n.spawn(n.closeUnused)
+	n.spawn(n.searchInternet)
 	for again := recordsAgain; ctx.Err() == nil; {
 		select {
 		case <-ctx.Done():
@@ -169,12 +178,20 @@ func (n *Network) Run(ctx context.Context) error {
 	if !n.cfg.NoDHT {
 		err = n.dht.Close()
 	}
-	err = errors.Join(err, n.service.Close(), n.punch.Close(), n.host.Close())
+	err = errors.Join(err, n.service.Close(), n.host.Close(), n.punch.Close())
 	n.tasks.Wait()
 	if err != nil {
 		return fmt.Errorf("p2p: close the host: %w", err)
 	}
 	return nil
+}
+
+// networkChanged reports a change of network, or a sleep, to the parts that depend on the network.
+func (n *Network) networkChanged(old, now netwatch.State) {
+	n.handleNetworkChange(old, now)
+	if old == nil || !slices.Equal(old.Routes(), now.Routes()) {
+		n.internet.finder.NetworkChanged()
+	}
 }
 
 // waitForGoodbyes waits until each session has sent its Leaving, for stopGrace at most.
@@ -207,6 +224,7 @@ type base struct {
 	bulkAnswers atomic.Int32 // bulk replies in progress, to all peers
 	pushedAt    atomic.Int64 // when a run was last pushed to or by any peer, in nanoseconds since epoch
 
+	internet  *internet
 	dialling  dialling
 	obstacles obstacles
 	news      redialSignal

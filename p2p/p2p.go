@@ -22,6 +22,7 @@ import (
 	"net"
 	"time"
 
+	"tertulia/internal/wallclock"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
@@ -41,9 +42,16 @@ type Config struct {
 	DNSName string
 	// LookupIP resolves the DNS names of peers. The default is the system's resolver.
 	LookupIP func(ctx context.Context, name string) ([]net.IPAddr, error)
+	// Sockets, if set, carries all TCP connections. Listen should then have only TCP addresses on loopback, because
+	// QUIC, port mapping and the detection of network changes always use the operating system.
+	Sockets Sockets
+	// Clock is the date that heartbeats state, and with which the dates of peers are compared.
+	Clock wallclock.Clock
 	// Bootstrap makes the node serve others: relay, DHT, NAT checks.
 	Bootstrap     bool
 	NoMDNS, NoDHT bool
+	// InternetSeeds, each as HOST:PORT, replace the built-in nodes through which the public DHT is entered.
+	InternetSeeds []string
 	// Mailbox raises the limits for a node that many members connect to, and keeps sessions with Distant
 	// members open.
 	Mailbox bool
@@ -152,6 +160,7 @@ type Peer struct {
 	State    PeerState
 	RTT      time.Duration // 0: not measured yet
 	Ahead    time.Duration // how far the peer's clock is ahead of ours; 0 if unknown
+	Date     time.Time     // what the peer's clock shows now, even if ours was just set; zero if unknown
 	Addr     string
 	Near     bool // Addr is on a network that this node is in
 	Relayed  bool

@@ -579,15 +579,15 @@ func TestLossOfAPeerThatCameByItselfIsToldThoughADialHangs(t *testing.T) {
 	a.peers.mu.Lock()
 	l := a.link(d)
 	a.peers.mu.Unlock()
-	result := make(chan error, 1)
-	go func() { result <- a.attempt(l, quickAttempts) }()
+	result := make(chan bool, 1)
+	go func() { result <- a.attempt(l, &search{Search: a.redials.Begin(time.Now()), dials: quickAttempts}) }()
 	if _, err := hole.Accept(); err != nil {
 		t.Fatal(err)
 	}
 	fake, _, _ := mute(t, a)
 	defer fake.Close()
 	began := time.Now()
-	if err := <-result; err == nil {
+	if <-result {
 		t.Error("the dial that hangs brought a connection")
 	}
 	if took := time.Since(began); took > attemptLong/2 {
@@ -887,7 +887,7 @@ func TestFetchThatDripsEnds(t *testing.T) {
 
 // On a slow link, a piece takes longer than another frame may.
 func TestAPieceOfAFileMayTakeLong(t *testing.T) {
-	if testing.Short() {
+	if !testenv.Long() {
 		t.Skip("waits for 11 s")
 	}
 	t.Parallel()

@@ -12,6 +12,7 @@ import (
 	"tertulia/internal/async/wake"
 	"tertulia/ordering"
 	"tertulia/p2p/internal/outbox"
+	"tertulia/p2p/internal/redial"
 	"tertulia/p2p/wire"
 )
 
@@ -34,6 +35,8 @@ type link struct {
 	twins     sighting    // set on repeated reconnects: two processes share one key
 	abort     func()      // cancels the latest dial; nil before the first
 	retry     wake.Signal // triggers an immediate dial
+
+	lastRTT time.Duration // round-trip time of the last session; 0 if unknown
 
 	// deliver serializes the Handler calls for this peer, to keep them in order.
 	deliver sync.Mutex
@@ -59,6 +62,7 @@ type peers struct {
 	// reachable lists the members that are connected and responding. The pointer is also replaced when shares
 	// changes.
 	reachable atomic.Pointer[[]ordering.DeviceKey]
+	redials   redial.Budget // limits the traffic of redialling absent peers
 
 	mu       sync.Mutex
 	links    map[ordering.DeviceKey]*link
@@ -152,8 +156,12 @@ func (p *peers) sessions() (all []*session) {
 	return all
 }
 
-// retry ends the dial backoff for a device.
+// retry ends the dial backoff for a device. If there is a connection to it, pending dials use that connection instead
+// of waiting for stale addresses.
 func (p *peers) retry(d ordering.DeviceKey) {
+	if id := idOf(d); hasConn(p.host, id) {
+		p.dialling.interrupt(id)
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if l := p.links[d]; l != nil {

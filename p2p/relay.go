@@ -33,7 +33,7 @@ const (
 	relayBuffer            = 16 << 10           // buffer bytes per connection and direction
 	reservationTTL         = time.Hour          // lifetime of a reservation
 	reservationRenewAfter  = reservationTTL / 2 // age at which a reservation is renewed
-	reservationTimeout     = 5 * time.Second    // timeout of a reservation request
+	reservationRetry       = 5 * time.Second    // initial delay after a failed request; doubles
 	maxBetween             = 3                  // members asked to relay to one peer
 )
 
@@ -147,7 +147,7 @@ func (p *peers) relayCandidates(d ordering.DeviceKey) (ids []peer.ID) {
 // maintainSession maintains a session until it ends. At a bootstrap node it renews a relay reservation, so that others
 // can reach this node there. For a relayed peer it keeps trying to connect directly.
 func (k *connManager) maintainSession(l *link, s *session) {
-	for pause, again := directFirst, reservationTimeout; ; {
+	for pause, again := directFirst, reservationRetry; ; {
 		k.peers.mu.Lock()
 		addr := s.Conn().RemoteMultiaddr()
 		serves := l.bootstrap && l.session() == s && !netaddr.IsNear(addr) && !netaddr.IsRelayed(addr)

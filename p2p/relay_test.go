@@ -12,6 +12,8 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
 	relayv2 "github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/relay"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/util"
+
+	"tertulia/internal/testing/testenv"
 )
 
 // askRelay sends a request to a relay, and returns the status of the reply. A circuit stays open.
@@ -42,7 +44,7 @@ func acceptCircuit(s network.Stream) {
 
 func TestARelayCarriesItsDocumentedLoadAndStillRenewsReservations(t *testing.T) {
 	count := maxReservations
-	if testing.Short() {
+	if !testenv.Long() {
 		count = 2
 	}
 	relay := start(t, 1, func(c *Config) { c.Bootstrap = true })

@@ -18,9 +18,13 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 
 	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/transports"
 )
 
-const maxReservationReply = 4 << 10 // bytes
+const (
+	maxReservationReply = 4 << 10                     // bytes
+	reservationTimeout  = 4 * transports.MaxRoundTrip // covers identify, protocol negotiation and the request
+)
 
 // reservations tracks this node's reservations at relays.
 type reservations struct {

@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	probeWait = 2500 * time.Millisecond // timeout of a liveness probe
+	probeWait = 2500 * time.Millisecond // timeout of a liveness probe on a fast link
 	mdnsFirst = 2 * time.Second         // initial retry delay if mDNS fails to start; doubles
 	mdnsMost  = 5 * time.Minute
 )
@@ -94,7 +94,8 @@ func (r *roamer) probe(c network.Conn) {
 	}
 	r.spawn(func() {
 		defer r.probing.Delete(c)
-		if answers(r.ctx, c) || r.ctx.Err() != nil || r.heardOn(c) {
+		wait := probeWait + r.peers.replyLag(c)
+		if answers(r.ctx, c, wait) || r.ctx.Err() != nil || r.heardOn(c, wait) {
 			return
 		}
 		r.log.Debug("a connection did not outlast a change of network", "peer", c.RemotePeer(), "addr", c.RemoteMultiaddr())
@@ -102,10 +103,9 @@ func (r *roamer) probe(c network.Conn) {
 	})
 }
 
-// answers reports whether the peer responds on a new stream within [probeWait]. A refusal counts as a
-// response.
-func answers(ctx context.Context, c network.Conn) bool {
-	ctx, cancel := context.WithTimeout(network.WithAllowLimitedConn(ctx, "probe"), probeWait)
+// answers reports whether the peer responds on a new stream within wait. A refusal counts as a response.
+func answers(ctx context.Context, c network.Conn, wait time.Duration) bool {
+	ctx, cancel := context.WithTimeout(network.WithAllowLimitedConn(ctx, "probe"), wait)
 	defer cancel()
 	if s, err := c.NewStream(ctx); err == nil {
 		context.AfterFunc(ctx, func() { _ = s.Reset() })
@@ -116,10 +116,10 @@ func answers(ctx context.Context, c network.Conn) bool {
 
 // heardOn reports whether the session on c received data during a probe, in which case the link is slow but
 // alive.
-func (r *roamer) heardOn(c network.Conn) bool {
+func (r *roamer) heardOn(c network.Conn, wait time.Duration) bool {
 	d, _ := deviceOf(c.RemotePeer()) // the zero value has no session
 	s := r.peers.session(d)
-	return s != nil && s.Conn() == c && time.Since(s.heardAt()) < probeWait/2
+	return s != nil && s.Conn() == c && time.Since(s.heardAt()) < wait/2
 }
 
 // redialSignal is a broadcast signal that a failed dial may now succeed.

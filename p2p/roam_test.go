@@ -130,7 +130,7 @@ func TestAProbeClosesADeadConnectionAlone(t *testing.T) {
 	dead, _ := stranger(t, 3, a)
 	eventually(t, "both are connected", func() bool { return hasConn(a.host, alive.ID()) && hasConn(a.host, dead.ID()) })
 	dead.Network().SetStreamHandler(func(network.Stream) {})
-	if !answers(t.Context(), a.host.Network().ConnsToPeer(alive.ID())[0]) {
+	if !answers(t.Context(), a.host.Network().ConnsToPeer(alive.ID())[0], probeWait) {
 		t.Error("a peer that is there does not answer")
 	}
 	a.probe(a.host.Network().ConnsToPeer(dead.ID())[0])

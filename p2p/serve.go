@@ -14,7 +14,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-const strangerWait = 2 * time.Second // timeout for an unknown peer's entire request or hello
+const strangerWait = 2 * time.Second // timeout for an unknown peer's entire request or hello, on a fast link
 
 // server accepts streams from other nodes and answers their requests.
 type server struct {
@@ -64,7 +64,7 @@ func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ord
 		}
 		if may(s, d) {
 			if release, ok := v.gates[id].Enter(d, known); ok {
-				f(s, d, wait, release)
+				f(s, d, wait+v.peers.replyLag(s.Conn()), release)
 				return
 			}
 		}
@@ -82,7 +82,7 @@ func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ord
 func answer[T wire.Frame](v *server, id protocol.ID, may rule, f func(d ordering.DeviceKey, req T, w *wire.Writer) error) {
 	v.handle(id, may, func(s network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 		defer release()
-		c := newConn(v.ctx, s, frameWait(id))
+		c := newConn(v.ctx, s, frameWait(id)+v.peers.replyLag(s.Conn()))
 		req, err := expect[T](c, wait)
 		if err != nil {
 			v.refuse(d, err)

@@ -23,7 +23,7 @@ import (
 
 // Limits of a session.
 const (
-	writeWait   = 10 * time.Second // timeout for a stalled write; longer than longestPause
+	writeWait   = 10 * time.Second // timeout for a stalled write; longer than longestPause, and grows like it
 	freeBytes   = 8 << 10          // bulk bytes that may always be in flight
 	maxRefusals = 16               // malformed frames tolerated before closing the stream
 )
@@ -48,9 +48,10 @@ type session struct {
 	asked    atomic.Bool   // the peer requested a heartbeat
 	asks     atomic.Bool   // our next heartbeat requests one in reply
 
-	beat    beat        // writer only
-	unasked bool        // writer only: bulk was sent since the last heartbeat request
-	shared  *wire.Rooms // reader only: the last list passed to the Handler, or nil
+	beat    beat          // writer only
+	unasked bool          // writer only: bulk was sent since the last heartbeat request
+	shared  *wire.Rooms   // reader only: the last list passed to the Handler, or nil
+	toldLag time.Duration // reader only: the lag last reported to the Handler
 
 	toldSuspected bool // last state reported to the Handler; guarded by link.deliver
 
@@ -59,6 +60,7 @@ type session struct {
 	detector *election.Detector
 	window   bulk.Window   // send window for bulk messages; heartbeats are its probes
 	idle     time.Duration // average RTT while no bulk replies were being sent
+	recent   rttFilter     // source of state.timeoutRTT
 	peerCalm bool          // the peer accepts infrequent heartbeats
 	echo     uint64        // SentNS of the peer's last heartbeat
 	echoAt   time.Time     // when that heartbeat arrived
@@ -72,9 +74,14 @@ type status struct {
 	suspected bool
 	rtt       time.Duration // 0: not measured yet
 	ahead     time.Duration // how far the peer's clock is ahead of ours
+	date      time.Time     // the peer's clock at datedAt; zero if unknown
+	datedAt   time.Time
 	health    Health
 	hears     []ordering.DeviceKey
 	down      DownReason // the reason to report if the session ends now
+
+	// timeoutRTT is the round-trip time that timeouts follow. It comes from the transport until a heartbeat is echoed.
+	timeoutRTT time.Duration
 }
 
 func (k *connManager) newSession(d ordering.DeviceKey, stream network.Stream, opened bool) *session {
@@ -86,6 +93,7 @@ func (k *connManager) newSession(d ordering.DeviceKey, stream network.Stream, op
 		state: status{health: Health{DiskOK: true}, down: Lost}, detector: election.NewDetector(time.Now()),
 		told: map[ordering.DeviceKey]sentRecord{}, window: bulk.Window{Least: freeBytes},
 	}
+	s.setTimeoutRTT(transportRTT(stream.Conn()))
 	s.w = wire.NewWriter(s)
 	s.onRead = func(bytes int, _ time.Duration) {
 		if bytes > 0 { // count partial reads, since a large frame can take seconds
@@ -128,6 +136,9 @@ func (s *session) describe(p *Peer) {
 	}
 	p.RTT, p.DiskOK, p.Draining, p.Hears = now.rtt, now.health.DiskOK, now.health.Draining, now.hears
 	p.Ahead = now.ahead
+	if !now.date.IsZero() {
+		p.Date = now.date.Add(time.Since(now.datedAt))
+	}
 	a := s.Conn().RemoteMultiaddr()
 	p.Addr, p.Near, p.Relayed, p.Via = a.String(), netaddr.IsNear(a), netaddr.IsRelayed(a), relayOf(a)
 }
@@ -162,6 +173,7 @@ func (s *session) read(hello *wire.Hello) (err error) {
 	}
 	s.greet(hello)
 	s.announce(hello)
+	s.reportRTT()
 	for refusals := 0; ; {
 		f, err := s.r.Read()
 		if _, leaves := f.(*wire.Leaving); leaves {
@@ -296,6 +308,7 @@ func (s *session) write() error {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
+		s.wait = writeWait + s.replyLag()
 		if err := s.drain(); err != nil {
 			return err
 		}

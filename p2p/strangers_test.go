@@ -19,6 +19,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/core/protocol"
 
+	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/gate"
@@ -137,6 +138,11 @@ func TestStrangersHaveLittleTimeForARequest(t *testing.T) {
 	a := start(t, 1)
 	a.idle = 200 * time.Millisecond
 	h, _ := stranger(t, 2, a)
+	// Until then, the node allows for the slowest link.
+	eventually(t, "the node has measured the round trip", func() bool {
+		conns := a.host.Network().ConnsToPeer(h.ID())
+		return len(conns) > 0 && transportRTT(conns[0]) < election.MaxRTT
+	})
 	for _, id := range []protocol.ID{protocolJoin, protocolPeer} {
 		began := time.Now()
 		ended(t, idle(t, h, a, id))

@@ -48,13 +48,13 @@ func (s *session) hearOfTwin() {
 // tellOfTwin informs a rejected peer that another process with its identity holds the session.
 func (s *session) tellOfTwin() {
 	if s.w.Send(&wire.Heartbeat{DiskOK: true, Twin: true}) == nil && s.CloseWrite() == nil {
-		_, _ = expect[*wire.Leaving](s.conn, stopGrace) // wait for the peer to read it and close
+		_, _ = expect[*wire.Leaving](s.conn, stopGrace+s.replyLag()) // wait for the peer to read it and close
 	}
 }
 
 // awaitHello waits for the first frame of a peer.
 func (s *session) awaitHello() (*wire.Hello, error) {
-	f, err := expect[wire.Frame](s.conn, helloWait)
+	f, err := expect[wire.Frame](s.conn, helloWait+s.replyLag())
 	if beat, refused := f.(*wire.Heartbeat); refused && beat.Twin {
 		s.hearOfTwin()
 		return nil, errTwin

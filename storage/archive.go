@@ -2,7 +2,6 @@ package storage
 
 import (
 	"context"
-	"time"
 
 	"tertulia/ordering"
 )
@@ -18,7 +17,7 @@ const spareSeqs = 1 << 62
 func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 	return s.submit(ctx, newJob("write to an archive", w.size(), func(t *writer) {
 		t.apply(&Write{Room: w.Room, Meta: w.Meta, Authors: w.Authors})
-		room, now, shown := t.room(w.Room), time.Now().UnixMilli(), 0
+		room, now, shown := t.room(w.Room), t.clock.Now().UnixMilli(), 0
 		r := newRow{stored: stored{place: FinalPlace(0)}}
 		for i, x := range w.Entries {
 			r = newRow{Entry: &x, stored: stored{place: FinalPlace(w.Finals[i].Index), move: x.Line.Move}, arrivedMS: now, emitted: &w.Finals[i]}

@@ -64,7 +64,20 @@ func (t *writer) storeLog(room int64, records []*record) {
 
 // storeRecord stores the entries of a journal record, then its finals.
 func (t *writer) storeRecord(room int64, r *record) {
-	t.emission(room).storeRecords([]*record{{&Write{Room: r.Room, Entries: r.Entries}, r.first, r.arrivedMS}})
+	insert := func(x *emission, from, to int) {
+		part := &Write{Room: r.Room, Entries: r.Entries[from:to]}
+		x.storeRecords([]*record{{part, r.first + int64(from), r.arrivedMS}})
+	}
+	x := t.emission(room)
+	late := slices.IndexFunc(r.Entries, func(e Entry) bool {
+		return e.Line != nil && !e.Quiet && bytes.Compare(tailPlace(e.Entry.Key()), x.readTail) <= 0
+	})
+	if late >= 0 { // keepUnread clears the read position, so the remaining lines cannot be late
+		insert(x, 0, late+1)
+		t.keepUnread(room, r.first+int64(late), tailPlace(r.Entries[late].Entry.Key()))
+		x = t.emission(room)
+	}
+	insert(x, late+1, len(r.Entries))
 	t.restoreReadFlags(r.Room, room, r.first, r.first+int64(len(r.Entries))-1)
 	t.storeFinals(room, r.Finals)
 }

@@ -13,14 +13,22 @@ import (
 	"tertulia/storage/internal/query"
 )
 
+// leftToErase tests whether the target of the change e, or another change to it, still has content. With an OR inside
+// one subquery, SQLite would scan the room for each change.
+const leftToErase = `(EXISTS (SELECT 1 FROM entries t
+		WHERE t.room = e.room AND t.origin = e.about AND t.seq = e.about_seq AND (t.text <> '' OR t.file IS NOT NULL))
+	OR EXISTS (SELECT 1 FROM entries t INDEXED BY lines_changing
+		WHERE t.room = e.room AND t.about = e.about AND t.about_seq = e.about_seq AND t.about IS NOT NULL AND t.hidden = 0
+			AND (t.text <> '' OR t.file IS NOT NULL)))`
+
 // Deletions returns possible deletions that still have content to erase, either in the target line or in a
 // change to it. It returns up to limit (at most chat.MaxPage) rows whose Row.Arrival is greater than after,
 // in arrival order.
 func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
-			AND EXISTS (SELECT 1 FROM entries t WHERE t.room = e.room AND (t.text <> '' OR t.file IS NOT NULL) AND (t.origin = e.about AND t.seq = e.about_seq
-				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
+			AND `+leftToErase+` AND num > ?3 ORDER BY num LIMIT ?2`,
+		args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
 }
 
 // AllDeletions is like Deletions but includes deletions whose target is already erased.
@@ -53,13 +61,22 @@ func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.E
 	return rows, err
 }
 
-// FilesNamed returns the IDs of all files attached to stored lines or previews.
+// FilesNamed returns the IDs of all files attached to stored lines or previews, and those of KeptFiles.
 func (s *Store) FilesNamed(ctx context.Context) (map[ordering.Hash]bool, error) {
 	lines, err := query.All(ctx, s.stmts, "files", `SELECT file FROM entries INDEXED BY lines_files WHERE file IS NOT NULL UNION ALL SELECT file FROM previews WHERE file IS NOT NULL`,
 		nil, func(l *Line) []any { return []any{query.Blob(l.scanFile)} })
 	named := make(map[ordering.Hash]bool)
 	for _, l := range lines {
 		named[l.File.ID] = true
+	}
+	if err != nil {
+		return named, err
+	}
+	const text = `SELECT file_id FROM expiring INDEXED BY expiring_files WHERE file_id IS NOT NULL`
+	kept, err := query.All(ctx, s.noFlush, "kept files", text, nil,
+		func(id *ordering.Hash) []any { return []any{query.Array(id[:])} })
+	for _, id := range kept {
+		named[id] = true
 	}
 	return named, err
 }

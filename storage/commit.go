@@ -51,6 +51,9 @@ type Entry struct {
 	Quiet bool
 	// Record is the original object in the imported file, for a line of an archive.
 	Record []byte
+	// Expiry is set for a disappearing message. If the message is withheld, Commit removes the content from Line, as
+	// it does for every change to a withheld or expired message.
+	Expiry *Expiry
 }
 
 // Line is the decrypted content of an entry that is part of the chat history.
@@ -69,6 +72,9 @@ type Line struct {
 	Move      Move      // only with Changes; may be unset in query results
 	Portrait  *Portrait // only with Changes; read it back with Store.Portrait
 	LinkWords string    // the searchable text of a link preview; may be unset in query results
+
+	Report  *DeliveryReport // only with Changes; unset in query results
+	blanked bool            // the content was removed, so the entry must be stored encrypted
 }
 
 // Empty reports whether a readable line has neither a text nor a file, as after Store.Forget.

@@ -220,7 +220,7 @@ func (c *committer) toDatabase(group []*job) error {
 		c.endRound(<-c.ended)
 	}
 	c.limitLog()
-	c.tailCache = newTailCache(c.noFlush, &c.stamps)
+	c.tailCache = newTailCache(c.noFlush, &c.stamps, &c.Clock)
 	r := c.newRound(true)
 	err := c.w.commit(r, group)
 	if err != nil || slices.ContainsFunc(group, func(j *job) bool { return j.write == nil || j.write.Install != nil || j.err != nil }) {

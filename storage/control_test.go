@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
@@ -106,7 +107,7 @@ func sameSaved(t *testing.T, what string, got, want control.Saved) {
 }
 
 func TestTheDiskDoesWhatSavedApplyDoes(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range testenv.Rounds(uint64(6)) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		s := openAgain(t)
 		rooms := []ordering.RoomID{testRoom(1), testRoom(2)}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/storage/datakey"
 	"tertulia/storage/internal/packed"
@@ -59,6 +60,7 @@ func TestTheLogStaysShortDuringAConversion(t *testing.T) {
 }
 
 func TestConvertingOutlastsKillsAndShrinksTheDatabase(t *testing.T) {
+	testenv.Slow(t)
 	if dir := os.Getenv(convertedDir); dir != "" {
 		for s := must(Open(dir, datakey.Access{}))(t); ; {
 			left := must(s.Unconverted(t.Context()))(t)

@@ -49,8 +49,7 @@ func (s *Store) WithCopy(ctx context.Context, without []string, use func(name st
 		return ctx.Err()
 	}
 	if IsFull(err) {
-		return chat.Errorf(chat.CodeDisk, "The disk of %s is full.", s.dir).WithCause(err).
-			WithHint("For a moment, a backup needs as much free space there as the database has.")
+		return datadir.FullForBackup(s.dir, err)
 	}
 	if err != nil {
 		return datadir.Explain(s.dir, err)

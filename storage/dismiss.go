@@ -5,36 +5,68 @@ import (
 	"context"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
-const isDismissed = `EXISTS (SELECT 1 FROM dismissed d
-	WHERE d.room = e.room AND d.origin = coalesce(e.about, e.origin) AND d.seq = coalesce(e.about_seq, e.seq))`
+const (
+	fromDismissed = ` FROM dismissed d
+		WHERE d.room = e.room AND d.origin = coalesce(e.about, e.origin) AND d.seq = coalesce(e.about_seq, e.seq)`
+	isDismissed  = `EXISTS (SELECT 1` + fromDismissed + `)`
+	whyDismissed = `(SELECT d.cause` + fromDismissed + `)` // NULL if the line is not dismissed
+)
+
+// The stored causes of a dismissal.
+const (
+	causeUser     = iota // Store.Dismiss
+	causeWithheld        // StageWithheld
+	causeExpired         // Store.Disappear
+)
+
+// dismissal scans the value of whyDismissed into a Row.
+type dismissal Row
+
+// Scan implements sql.Scanner.
+func (d *dismissal) Scan(cause any) error {
+	d.Dismissed = cause != nil
+	d.Disappeared = cause == int64(causeExpired)
+	return nil
+}
 
 // Dismiss hides lines from local pages and searches and marks them as read. They stay in the final list, and
 // members can still fetch them and their files.
 func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []ordering.EntryID) error {
-	return s.do(ctx, "dismiss lines", func(t *writer) {
-		var last []byte // the greatest final place of the lines
-		for _, id := range lines {
-			line := args{t.room(room), t.origin(id.Origin), query.Number(id.Seq)}
-			t.Exec(`INSERT OR IGNORE INTO dismissed (room, origin, seq) VALUES (?, ?, ?)`, line...)
-			t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND origin = ? AND seq = ?`, line...)
-			var place []byte
-			t.Find(`SELECT place FROM entries WHERE room = ? AND origin = ? AND seq = ? AND hidden = 0`, line, &place)
-			if isFinal(place) && bytes.Compare(place, last) > 0 {
-				last = place
-			}
+	return s.do(ctx, "dismiss lines", func(t *writer) { t.dismiss(t.room(room), lines, causeUser) })
+}
+
+func (t *writer) dismiss(room int64, lines []ordering.EntryID, cause int) {
+	var last []byte // the greatest final place of the lines
+	for _, id := range lines {
+		t.Exec(`INSERT INTO dismissed (room, origin, seq, cause) VALUES (?1, ?2, ?3, ?4)
+			ON CONFLICT DO UPDATE SET cause = max(cause, ?4)`, t.lineKey(room, id, cause)...)
+		t.Exec(`UPDATE entries SET was_read = 1`+ofLine, t.lineKey(room, id)...)
+		var place []byte
+		t.Find(`SELECT place FROM entries`+ofLine+`AND hidden = 0`, t.lineKey(room, id), &place)
+		if isFinal(place) && bytes.Compare(place, last) > 0 {
+			last = place
 		}
-		if last != nil {
-			t.extendGap(t.room(room), last)
-		}
-	})
+	}
+	if last != nil {
+		t.extendGap(room, last)
+	}
 }
 
 // Skip marks only the line with the given Row.Arrival as read. Earlier unread lines stay unread.
 func (s *Store) Skip(ctx context.Context, arrival uint64) error {
 	return s.do(ctx, "skip a line", func(t *writer) {
 		t.Exec(`UPDATE entries SET was_read = 1 WHERE num = ? AND was_read = 0`, query.Number(arrival))
+	})
+}
+
+// SkipSender marks the unread lines of one person as read.
+func (s *Store) SkipSender(ctx context.Context, room ordering.RoomID, sender ordering.PersonKey) error {
+	return s.do(ctx, "skip the lines of a person", func(t *writer) {
+		t.Exec(`UPDATE entries AS e SET was_read = 1 WHERE num IN (`+unread(`num`, `-1`)+`)
+			AND `+packed.SenderKey+` = ?2`, room[:], sender[:])
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"strings"
-	"time"
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
@@ -80,7 +79,14 @@ func (t *writer) count(room int64, shown int) {
 // number, or 0 if the entry was already stored, and the change in the room's count of shown lines.
 func (t *writer) storeEntry(id ordering.RoomID, room int64, x *Entry) (num int64, shown int) {
 	origin := t.origin(x.Entry.Origin)
-	r := t.newRow(room, x, 0, time.Now().UnixMilli())
+	if x.Expiry != nil {
+		t.storeExpiry(room, x.Expiry)
+	}
+	if x.Line != nil && (x.Expiry != nil || x.Line.Changes) {
+		t.applyTimers(room, x.Entry, x.Line)
+		x.Quiet = x.Quiet || x.Line.blanked
+	}
+	r := t.newRow(room, x, 0, t.clock.Now().UnixMilli())
 	if !x.Beside {
 		num = t.insert(room, &r)
 	}
@@ -91,6 +97,9 @@ func (t *writer) storeEntry(id ordering.RoomID, room int64, x *Entry) (num int64
 			t.storePortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
 			t.storeLinkWords(num, x.Line)
 			shown = 1 + t.deduplicate(room, num, r.place, r.stamp)
+			if shown > 0 && !r.read {
+				t.keepUnread(room, num, r.place)
+			}
 			if x.Line.Changes {
 				shown, t.delta.invalidates, t.changes = 0, true, t.changes || x.Line.Move != OtherMove
 			}
@@ -230,6 +239,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	if t.Failed("open line %s", o.ID) || readable {
 		return
 	}
+	t.applyTimers(room, e, &o.Line)
 	st := stampOf(e.Client, &o.Line)
 	t.stamps.add(id, st)
 	t.storePortrait(room, o.ID.Origin.Device, o.Line.Portrait)
@@ -266,9 +276,9 @@ func (t *writer) about(l *Line) (origin, seq any) {
 }
 
 // words returns the fields that a packed entry can omit because its row stores them. It returns nil if l is
-// not decrypted yet.
+// not decrypted yet, or must not be.
 func (l *Line) words() *packed.Words {
-	if !l.Readable {
+	if !l.Readable || l.blanked {
 		return nil
 	}
 	return &packed.Words{Sender: l.Sender, Text: l.Text}

@@ -14,19 +14,26 @@ import (
 // Row.Arrival values, and marks the lines as read. The signed entries remain, encrypted with the room key,
 // because other members may still fetch them.
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
-	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) {
-		t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
-		t.words.CatchUp()
-		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // otherwise the words remain until the index is merged
-		for _, num := range arrivals {
-			t.words.Remove(`num = ?`, query.Number(num))
-			t.Exec(`UPDATE entries AS e SET bytes = `+packed.Bytes+`, text = '', file = NULL, forwarded = '', link_words = NULL, was_read = 1 WHERE num = ?`, query.Number(num))
-		}
-	})
+	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) { t.forget(arrivals) })
 	if err != nil {
 		return err
 	}
 	return s.FinishForgetting(ctx)
+}
+
+// eraseContent begins the statement that leaves only the encrypted form of lines.
+const eraseContent = `UPDATE entries AS e SET bytes = ` + packed.Bytes + `,
+	text = '', file = NULL, forwarded = '', link_words = NULL, was_read = 1 `
+
+func (t *writer) forget(arrivals []uint64) {
+	t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
+	t.words.CatchUp()
+	// Without secure-delete, the words remain until the index is merged.
+	t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`)
+	for _, num := range arrivals {
+		t.words.Remove(`num = ?`, query.Number(num))
+		t.Exec(eraseContent+`WHERE num = ?`, query.Number(num))
+	}
 }
 
 // settingForgetting is set while the search index or write-ahead log may contain traces of erased text.

@@ -216,7 +216,7 @@ func without(a, b []string) []string {
 // A field that forecast.take and record.encode do not know would be lost.
 func TestTheJournalKnowsEveryFieldOfAWrite(t *testing.T) {
 	for of, fields := range map[reflect.Type]int{
-		reflect.TypeFor[Write](): 16, reflect.TypeFor[Entry](): 7, reflect.TypeFor[Line](): 13,
+		reflect.TypeFor[Write](): 16, reflect.TypeFor[Entry](): 8, reflect.TypeFor[Line](): 15,
 		reflect.TypeFor[control.Save](): 7, reflect.TypeFor[ordering.Seen](): 4, reflect.TypeFor[ordering.Source](): 4,
 	} {
 		if of.NumField() != fields {

@@ -15,7 +15,7 @@ func TestMovesThatAnEarlierVersionDidNotKnowBecomeFramingOnes(t *testing.T) {
 		move.Line.Changes, move.Line.Move, move.Line.ReplyTo = true, OtherMove, new(entries[0].Entry.ID())
 		entries = append(entries, move)
 	}
-	s := open(t, earlier(t, `ALTER TABLE entries DROP COLUMN link_words; DROP TABLE gaps; DROP INDEX lines_replying; DROP INDEX lines_describing; PRAGMA user_version = 24`, &Write{Room: room, Meta: &Room{ID: room, Name: "lobby"}, Entries: entries}))
+	s := open(t, earlier(t, withoutDelivery+`ALTER TABLE entries DROP COLUMN link_words; DROP TABLE gaps; DROP INDEX lines_replying; DROP INDEX lines_describing; PRAGMA user_version = 24`, &Write{Room: room, Meta: &Room{ID: room, Name: "lobby"}, Entries: entries}))
 	if framing := must(s.FramingMoves(t.Context(), room, 10))(t); len(framing) != 3 {
 		t.Errorf("%d of 3 moves are framing ones", len(framing))
 	}

@@ -185,6 +185,18 @@ func (x *emission) storeReadPositions(upTo []byte) {
 	}
 }
 
+// keepUnread handles a new tentative line that sorts before the read position, as a line from a device that was away
+// does. It replaces the position with a flag on each of the other lines, so that the new line is unread.
+func (t *writer) keepUnread(room, num int64, place []byte) {
+	var tail []byte
+	if !t.Find(`SELECT read_tail FROM rooms WHERE num = ? AND read_tail >= ?`, args{room, place}, &tail) {
+		return
+	}
+	t.Exec(`UPDATE entries INDEXED BY lines_shown SET was_read = 1
+		WHERE room = ? AND hidden = 0 AND place > x'01' AND place <= ? AND was_read = 0 AND num <> ?`, room, tail, num)
+	t.Exec(`UPDATE rooms SET read_tail = ? WHERE num = ?`, tailBegins, room)
+}
+
 // markRead advances the read position to the place to. The line that was at this place may have become final
 // since.
 func (t *writer) markRead(room int64, to []byte) {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"testing"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
 )
@@ -112,6 +113,17 @@ func (m *model) emit(e *modelEntry, f linear.Final) {
 	m.emitted[e.id.Origin] = ordering.Ref{EntryID: ordering.EntryID{Origin: e.id.Origin, Seq: e.id.Seq}, Hash: e.hash}
 }
 
+// keepUnread prepares for a new line, which is unread wherever it stands.
+func (m *model) keepUnread(e *modelEntry) {
+	if bytes.Compare(e.tail, m.readTail) > 0 {
+		return
+	}
+	for _, o := range m.visible() {
+		o.quiet = o.quiet || !o.emitted && bytes.Compare(o.tail, m.readTail) <= 0
+	}
+	m.readTail = tailBegins
+}
+
 // settle moves the mark in the tail to a line that stands there.
 func (m *model) settle(upTo []byte) {
 	m.readTail = tailBegins
@@ -207,6 +219,9 @@ func (p *play) add() Entry {
 	x.Quiet = chance(p.r, 20)
 	e.quiet = x.Quiet || e.changes != nil
 	e.id, e.hash, e.tail = x.Entry.ID(), x.Entry.Hash(), tailPlace(x.Entry.Key())
+	if e.line && !e.quiet && !slices.ContainsFunc(p.m.twins(e), p.m.shown) {
+		p.m.keepUnread(e)
+	}
 	p.m.entries = append(p.m.entries, e)
 	if e.line {
 		p.places = append(p.places, e.tail)
@@ -392,6 +407,7 @@ func (p *play) compareWithDisk(what string) {
 }
 
 func TestTheFinalListAgreesWithANaiveModel(t *testing.T) {
+	testenv.Slow(t)
 	remembered := 0
 	defer func() {
 		if remembered == 0 {

@@ -219,6 +219,6 @@ func TestTheFoldingMayChangeWhileRenewing(t *testing.T) {
 const withoutMoves = withoutPacking + `DROP INDEX lines_framing; DROP INDEX lines_changing; ALTER TABLE entries DROP COLUMN move;
 	CREATE INDEX lines_changing ON entries (room, about, about_seq, place) WHERE about IS NOT NULL AND hidden = 0;`
 
-// withoutPacking undoes the tables of versions 23 to 25.
-const withoutPacking = `ALTER TABLE entries DROP COLUMN link_words; DROP TABLE gaps; DROP INDEX lines_replying; DROP INDEX lines_describing; DROP TABLE expiring; DROP TABLE expiry_scans; DROP TABLE converted; DROP TABLE contexts; ALTER TABLE entries DROP COLUMN context;
+// withoutPacking undoes the tables of versions 23 to 26.
+const withoutPacking = withoutDelivery + `ALTER TABLE entries DROP COLUMN link_words; DROP TABLE gaps; DROP INDEX lines_replying; DROP INDEX lines_describing; DROP TABLE expiring; DROP TABLE expiry_scans; DROP TABLE converted; DROP TABLE contexts; ALTER TABLE entries DROP COLUMN context;
 	ALTER TABLE control_log DROP COLUMN brief; ALTER TABLE outlines DROP COLUMN brief;`

@@ -33,7 +33,7 @@ func asideID(room ordering.RoomID, n int) ordering.RoomID {
 	return ordering.RoomID(sha256.Sum256(append(b, byte(n))))
 }
 
-// SetAside resets w.Room. It moves the room's data, except for its keys and receipts, to an Aside and applies
+// SetAside resets w.Room. It moves the room's data, except for its keys, receipts and timers, to an Aside and applies
 // w to the empty room, atomically and with the guarantees of Commit. Lines that had been read are marked as
 // read when they are fetched again.
 func (s *Store) SetAside(ctx context.Context, w *Write) error {
@@ -53,7 +53,8 @@ func (t *writer) setAside(id ordering.RoomID) {
 	t.Exec(`DELETE FROM previews WHERE room = ?`, old)
 	t.Exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
 	t.Exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
-	for _, table := range []string{"room_keys", "receipts", "authors", "dismissed"} {
+	carried := []string{"room_keys", "receipts", "authors", "dismissed", "expiring", "undelivered", "release_queue"}
+	for _, table := range carried {
 		t.Exec(`UPDATE `+table+` SET room = (SELECT num FROM rooms WHERE id = ?) WHERE room = ?`, id[:], old)
 	}
 }

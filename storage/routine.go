@@ -2,16 +2,16 @@ package storage
 
 import (
 	"context"
-	"time"
 
+	"tertulia/internal/wallclock"
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
 	"tertulia/storage/internal/query"
 )
 
 // A write is "routine" if it only appends to chains, the final list and the control log. It contains no fork,
-// duplicate, edit, file, link preview, forwarded message or setting. Such a write can go to the journal, because
-// it cannot fail validation in the database later, and its rows can be served without a query.
+// duplicate, edit, file, link preview, forwarded or disappearing message, or setting. Such a write can go to the
+// journal, because it cannot fail validation in the database later, and its rows can be served without a query.
 
 // maxLookups limits how many finals of a routine write may need a database lookup for their entry.
 const maxLookups = 512
@@ -22,6 +22,7 @@ const maxLookups = 512
 type tailCache struct {
 	db     query.Reader
 	stamps *stampFilter
+	clock  *wallclock.Clock
 	last   int64 // highest entry row number; 0 if not loaded yet
 	rooms  map[ordering.RoomID]*roomEnd
 }
@@ -47,8 +48,8 @@ type tentative struct {
 	line bool
 }
 
-func newTailCache(db query.Reader, s *stampFilter) *tailCache {
-	return &tailCache{db: db, stamps: s, rooms: make(map[ordering.RoomID]*roomEnd)}
+func newTailCache(db query.Reader, s *stampFilter, clock *wallclock.Clock) *tailCache {
+	return &tailCache{db: db, stamps: s, clock: clock, rooms: make(map[ordering.RoomID]*roomEnd)}
 }
 
 // take applies a routine write to the cache and returns its journal record and line changes. It returns nils
@@ -61,7 +62,7 @@ func (f *tailCache) take(w *Write) (*record, *lineDelta) {
 	if err != nil {
 		return nil, nil
 	}
-	r, n := &record{w, f.last + 1, time.Now().UnixMilli()}, &lineDelta{}
+	r, n := &record{w, f.last + 1, f.clock.Now().UnixMilli()}, &lineDelta{}
 	if !f.takeEntries(room, w.Entries, n) || !f.takeFinals(room, w.Finals, n) {
 		return nil, nil
 	}
@@ -85,6 +86,9 @@ func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bo
 		c.last, c.tentative = e.Seq, append(c.tentative, tentative{f.last, x.Line != nil})
 		if x.Line == nil {
 			continue
+		}
+		if x.Expiry != nil {
+			return false
 		}
 		if x.Line.Changes || x.Line.File != nil || x.Line.Forwarded != "" || x.Line.LinkWords != "" || !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
 			return false

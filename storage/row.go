@@ -28,6 +28,8 @@ type Row struct {
 	Changed    bool // other lines modify this one; see Store.Changes
 	Dismissed  bool // this line or the one it modifies was dismissed
 	Hidden     bool // a duplicate (L7), or left out of the final list
+
+	Disappeared bool // Dismissed, because the timer of the message has ended
 }
 
 // Key returns the row's sort key in the predicted order.
@@ -46,9 +48,9 @@ func (r Row) Place() []byte {
 const (
 	rowColumns = `e.num, e.hidden, e.final, coalesce(e.fate, 0) AS fate, e.order_hash, e.epoch, e.term, ` + leaderBytes + ` AS leader,
 		coalesce(e.late, 0) AS late, e.readable, e.sealed_by, ` + packed.SenderKey + ` AS sender_key, e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
-		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + isDismissed + ` AS dismissed, ` + packed.Bytes + ` AS bytes`
+		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + whyDismissed + ` AS dismissed, ` + packed.Bytes + ` AS bytes`
 	previewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash, NULL AS epoch, NULL AS term, NULL AS leader,
-		0 AS late, ` + lineColumns + `, 0 AS changes, 0 AS changed, 0 AS dismissed, bytes`
+		0 AS late, ` + lineColumns + `, 0 AS changes, 0 AS changed, NULL AS dismissed, bytes`
 	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late, ` + lineColumns + `, changes, changed, dismissed, bytes`
 
 	isChanged = `EXISTS (SELECT 1 FROM entries c INDEXED BY lines_changing
@@ -60,7 +62,7 @@ func (r *Row) columns() []any {
 		&r.Arrival, &r.Hidden, (*query.Unsigned)(&r.Index), &r.Fate, query.Array(r.OrderHash[:]),
 		(*query.Unsigned)(&r.Epoch), (*query.Unsigned)(&r.Term), query.Origin(&r.Leader), &r.Late,
 		&r.Line.Readable, query.Array(r.Line.KeyID[:]), query.Array(r.Line.SenderKey[:]), query.Blob(r.Line.scanReply),
-		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, query.Blob(r.Line.scanFile), &r.Line.Forwarded, &r.Line.Changes, &r.Changed, &r.Dismissed, query.Blob(r.scanEntry),
+		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, query.Blob(r.Line.scanFile), &r.Line.Forwarded, &r.Line.Changes, &r.Changed, (*dismissal)(r), query.Blob(r.scanEntry),
 	}
 }
 

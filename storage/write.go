@@ -8,6 +8,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3/driver"
 
+	"tertulia/internal/wallclock"
 	"tertulia/ordering"
 	"tertulia/storage/internal/datadir"
 	"tertulia/storage/internal/dbfile"
@@ -31,6 +32,7 @@ type writer struct {
 	packer    packed.Packer
 	log       *dbfile.Log
 	stamps    *stampFilter
+	clock     *wallclock.Clock
 	journaled uint64 // number of the newest journal record in the database
 
 	rooms      map[ordering.RoomID]int64
@@ -47,8 +49,8 @@ type writer struct {
 }
 
 // newWriter returns a writer that has exclusive use of conn until it is closed.
-func newWriter(conn *sql.Conn, s *stampFilter) (*writer, error) {
-	t := &writer{Writer: &query.Writer{}, stamps: s, grown: make(map[int64]bool)}
+func newWriter(conn *sql.Conn, s *stampFilter, clock *wallclock.Clock) (*writer, error) {
+	t := &writer{Writer: &query.Writer{}, stamps: s, clock: clock, grown: make(map[int64]bool)}
 	t.words.DB = t.Writer
 	t.resetCaches()
 	t.Err = conn.Raw(func(c any) (err error) {

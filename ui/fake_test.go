@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
 
+	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/sheetstest"
 )
 
@@ -36,7 +36,7 @@ func stageSettings() Settings {
 
 func newStageWith(t *testing.T, n Node, config Config) *stage {
 	t.Helper()
-	app := test.NewTempApp(t)
+	app := drawtest.NewApp(t)
 	if n != nil {
 		config.Node = n
 	}

@@ -84,7 +84,7 @@ func TestAnAdminAddsAMailboxThatSettlesThoughAMemberMustUpdate(t *testing.T) {
 func TestNothingChangesBeforeOneSaysToGoOnWithoutALostMailbox(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true, Full: chat.FullForFiles})
 	s.openMailboxes()
-	s.untilDrawn("offline · no space for files · marked as always on")
+	s.untilDrawn("no contact · no space for files · marked as always on")
 	s.pictureIfWanted("mailbox-info")
 	s.chooseForMailbox(0)
 	s.Until("the offer", func() bool { return s.Reads("lost for good") })
@@ -148,7 +148,7 @@ func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
 	s.Press(phrase.Advanced)
 	s.Press(phrase.SettleStop)
 	s.Press(phrase.SettleStop)
-	s.Until("the offer to go on", func() bool { return s.Reads("n3 is offline") })
+	s.Until("the offer to go on", func() bool { return s.Reads("n3 cannot be reached") })
 	s.Press(phrase.SettleLostGo)
 	if s.WaitForCalls(n, "recover", "recover a"); len(n.CallsWithPrefix("mailbox remove")) > 0 {
 		t.Error("a member was removed as a mailbox")

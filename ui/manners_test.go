@@ -17,6 +17,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
@@ -398,6 +399,7 @@ func TestStrangeStatesAreMended(t *testing.T) {
 
 // TestSheetsOfTheProgram draws what else there is, with TERTULIA_SHOTS=DIR.
 func TestSheetsOfTheProgram(t *testing.T) {
+	testenv.Slow(t)
 	t.Cleanup(func() {
 		kit.SetTextSize("normal")
 	})
@@ -442,6 +444,7 @@ func TestSheetsOfTheProgram(t *testing.T) {
 }
 
 func TestTheSettingsFitIntoTheirSheet(t *testing.T) {
+	testenv.Slow(t)
 	for _, language := range []Language{LanguageEnglish, LanguagePortuguese} {
 		t.Run(string(language), func(t *testing.T) {
 			if language == LanguagePortuguese {

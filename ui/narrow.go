@@ -108,7 +108,9 @@ func (w *Window) setFront(front bool) {
 
 // updateVisibility updates the session with whether the user can currently see the open room.
 func (w *Window) updateVisibility() {
-	seen := w.front && !w.hidden && !w.pages.shared.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
+	inFront := w.front && !w.hidden
+	onlyRoomList := w.panes.narrow && w.panes.rooms
+	seen := inFront && !onlyRoomList && !w.pages.coversMessages()
 	seen = seen && !kit.SheetOpen(w.win.Canvas()) && w.room.Downloads.Viewer == nil
 	if seen && !w.looking {
 		w.room.ShowMissed()

@@ -26,7 +26,7 @@ type pages struct {
 	panes   *panes
 
 	OnDone  func() // restores the default focus
-	OnCover func() // called when the shared files page opens or closes
+	OnCover func() // called when a page covers or uncovers the messages
 
 	room    *conversation.View
 	network *network.Page
@@ -109,6 +109,9 @@ func (p *pages) closeSearch() {
 	p.OnDone()
 }
 
+// coversMessages reports whether a page is shown instead of the messages.
+func (p *pages) coversMessages() bool { return p.network.Visible() || p.shared.Root.Visible() }
+
 // openNetwork toggles between the open room's network page and its messages.
 func (p *pages) openNetwork() {
 	room, ok := p.shown.OpenedRoom()
@@ -119,14 +122,15 @@ func (p *pages) openNetwork() {
 		p.closeNetwork()
 		return
 	}
+	p.network.Set(room.Name, nil)
+	p.network.Show() // first, so that the messages do not count as seen between two pages
 	p.closeShared()
 	p.closeFinder()
 	p.panes.showRoomPane()
-	p.network.Set(room.Name, nil)
 	p.room.Root.Hide()
-	p.network.Show()
 	p.Win.Canvas().Focus(p.network)
 	p.session.WatchNetwork(room.ID)
+	p.OnCover()
 }
 
 func (p *pages) closeNetwork() {
@@ -136,6 +140,7 @@ func (p *pages) closeNetwork() {
 	p.session.WatchNetwork("")
 	p.network.Hide()
 	p.room.Root.Show()
+	p.OnCover()
 	p.OnDone()
 }
 
@@ -180,11 +185,11 @@ func newPages(c *conversation.View, l *connection, shown *present.Snapshot, pane
 }
 
 func (p *pages) openShared() {
+	p.shared.Root.Show() // first, so that the messages do not count as seen between two pages
 	p.closeNetwork()
 	p.closeFinder()
 	p.panes.showRoomPane()
 	p.room.Root.Hide()
-	p.shared.Root.Show()
 	p.shared.Open(p.shown.Room, chat.HasPicture)
 	p.OnCover()
 }

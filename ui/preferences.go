@@ -13,8 +13,10 @@ import (
 
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
 	"tertulia/ui/internal/typeset"
 	"tertulia/ui/internal/welcome"
 )
@@ -92,6 +94,9 @@ func (p *preferences) general() fyne.CanvasObject {
 	alert.Below = kit.Tr(phrase.AlertAbout)
 	rows := kit.Section(kit.Tr(phrase.SectionGeneral),
 		kit.NewChoiceRow(alert, allAlerts, p.settings.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) }), p.traySetting())
+	if p.shown.View.Internet != "" {
+		rows.Add(p.internetSetting())
+	}
 	if p.config.SetAutostart != nil {
 		rows.Add(p.autostartSetting())
 	}
@@ -171,6 +176,20 @@ func (p *preferences) autostartSetting() fyne.CanvasObject {
 			}
 		})
 	})
+	return row
+}
+
+// internetSetting returns the switch for the search in other networks. The value is stored by the node.
+func (p *preferences) internetSetting() fyne.CanvasObject {
+	current := func() action.Action { return p.dialogs.Actions().InternetSwitch(p.shown.View.Internet) }
+	choose := p.dialogs.Chooser(p.sheet.Notice, func() {})
+	words := func() kit.RowWords {
+		w := sheets.RowWords(current())
+		w.End = kit.SwitchIcon(!p.shown.View.Internet.IsOff())
+		return w
+	}
+	row := kit.NewRow(words(), func() { choose(current()) })
+	p.dialogs.WatchMembers(p.sheet, func() { row.Set(words()) })
 	return row
 }
 

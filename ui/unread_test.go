@@ -110,3 +110,17 @@ func TestAMentionIsOfferedUntilItWasInView(t *testing.T) {
 	s.untilInView("m/70")
 	s.Until("it was seen", func() bool { return !s.win.room.Mention.Visible() && !s.room("lobby").Mentioned })
 }
+
+func TestMessagesBehindTheNetworkPageAreNotSeen(t *testing.T) {
+	n := fakenode.New()
+	fakenode.Populate(n)
+	s := newStage(t, n)
+	s.win.setFront(true)
+	s.Until("the messages", func() bool { return len(s.win.shown.Messages) > 0 && s.win.session.Seen() })
+	s.win.pages.openNetwork()
+	if s.win.session.Seen() {
+		t.Error("the hidden messages count as seen")
+	}
+	s.win.pages.closeNetwork()
+	s.Until("the messages are seen again", s.win.session.Seen)
+}

@@ -248,8 +248,9 @@ func (w *Window) show(s *present.Snapshot) {
 		trouble = kit.Tr(phrase.WaitDiffers)
 	}
 	offered := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(&room))
+	asked := w.room.Internet.Set(present.AsksInternet(&s.View, &room))
 	claimed := w.room.Claims.Set(&room)
-	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered || claimed {
+	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered || claimed || asked {
 		kit.Relayout(w.room.Root)
 	}
 	if docked := w.room.Cards.Update(); w.room.Pins.Set(s.Pins, present.MayPin(&room)) || docked {

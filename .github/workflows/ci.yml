@@ -1,4 +1,4 @@
-# This workflow passes actionlint, but has never run on GitHub.
+# This workflow has never run on GitHub.
 name: CI
 
 on:
@@ -10,6 +10,18 @@ permissions:
   contents: read
 
 jobs:
+  test: # as on a newcomer's machine: only Go, and no root
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+      - run: make test
+
   check:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -52,12 +52,15 @@ func Message(m chat.Message) *pb.Message {
 		Reactions: each(m.Reactions, func(r chat.Reaction) *pb.Reaction {
 			return &pb.Reaction{Emoji: r.Emoji, By: each(r.By, person), Mine: r.Mine}
 		}),
-		ForwardedFrom:    m.Forwarded,
-		Album:            m.Album,
-		LinkPreview:      LinkPreview(m.LinkPreview),
-		Replies:          int64(m.Replies),
-		DisappearsUnixMs: UnixMS(m.Disappears),
-		Card:             string(m.Card),
+		ForwardedFrom:       m.Forwarded,
+		Album:               m.Album,
+		LinkPreview:         LinkPreview(m.LinkPreview),
+		Replies:             int64(m.Replies),
+		DisappearsUnixMs:    UnixMS(m.Disappears),
+		TimerSeconds:        TimerSeconds(m.Timer),
+		Disappeared:         m.Disappeared,
+		OriginalDisappeared: m.OriginalDisappeared,
+		Card:                string(m.Card),
 	}
 	if f := m.File; f != nil {
 		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Unfetched: f.Unfetched, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur,
@@ -129,7 +132,11 @@ func ChatMessage(m *pb.Message) chat.Message {
 		}),
 		LinkPreview: ChatLinkPreview(m.GetLinkPreview()),
 		Replies:     int(m.GetReplies()),
-		Disappears:  ChatTime(m.GetDisappearsUnixMs()),
+
+		Disappears:          ChatTime(m.GetDisappearsUnixMs()),
+		Timer:               time.Duration(m.GetTimerSeconds()) * time.Second,
+		Disappeared:         m.GetDisappeared(),
+		OriginalDisappeared: m.GetOriginalDisappeared(),
 	}
 }
 
@@ -313,6 +320,9 @@ func View(v chat.View) *pb.ViewResponse {
 		Blocked:   each(v.Blocked, person),
 		Warnings:  each(v.Warnings, warning),
 		Network:   words.Network(v),
+
+		Internet:        string(v.Internet),
+		SuggestInternet: v.SuggestInternet,
 	}
 }
 
@@ -329,6 +339,9 @@ func ChatView(v *pb.ViewResponse) chat.View {
 		Healthy:   v.GetHealthy(),
 		Blocked:   each(v.GetBlocked(), chatPerson),
 		Warnings:  each(v.GetWarnings(), chatWarning),
+
+		Internet:        chat.InternetState(v.GetInternet()),
+		SuggestInternet: v.GetSuggestInternet(),
 	}
 }
 
@@ -359,6 +372,7 @@ func Status(s chat.Status) *pb.StatusResponse {
 		Free:        s.Free,
 		Unconverted: int64(s.Unconverted),
 		Outside:     string(s.Outside),
+		Internet:    string(s.Internet),
 		Warnings:    each(s.Warnings, warning),
 		Mailbox:     mailboxStatus(s.Mailbox),
 	}
@@ -380,6 +394,7 @@ func ChatStatus(s *pb.StatusResponse) chat.Status {
 		Free:        s.GetFree(),
 		Unconverted: int(s.GetUnconverted()),
 		Outside:     chat.Outside(s.GetOutside()),
+		Internet:    chat.InternetState(s.GetInternet()),
 		Warnings:    each(s.GetWarnings(), chatWarning),
 		Mailbox:     chatMailboxStatus(s.GetMailbox()),
 		Relay: chat.Relaying{
@@ -394,6 +409,9 @@ func warning(w chat.Warning) *pb.Warning {
 		Enough: int64(w.Enough), Creator: w.Creator, Port: int64(w.Port), OwnPort: int64(w.OwnPort), File: w.File,
 		OnlyFiles: w.OnlyFiles, Admin: w.Admin, Member: w.Member, PeerId: w.PeerID,
 		DnsName: w.DNSName, Shortage: string(w.Shortage), Cause: w.Cause, Detail: w.Detail, Hint: w.Hint,
+		Barrier: string(w.Barrier),
+		Affects: w.Affects,
+		Count:   int64(w.Count),
 	}
 }
 
@@ -404,6 +422,9 @@ func chatWarning(w *pb.Warning) chat.Warning {
 		Enough: int(w.GetEnough()), Creator: w.GetCreator(), Port: int(w.GetPort()), OwnPort: int(w.GetOwnPort()), File: w.GetFile(),
 		OnlyFiles: w.GetOnlyFiles(), Admin: w.GetAdmin(), Member: w.GetMember(), PeerID: w.GetPeerId(),
 		DNSName: w.GetDnsName(), Shortage: chat.Shortage(w.GetShortage()), Cause: w.GetCause(), Detail: w.GetDetail(), Hint: w.GetHint(),
+		Barrier: chat.Barrier(w.GetBarrier()),
+		Affects: w.GetAffects(),
+		Count:   int(w.GetCount()),
 	}
 }
 

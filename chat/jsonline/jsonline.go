@@ -76,6 +76,10 @@ type Message struct {
 
 	DisappearSeconds *int `json:"disappear_seconds,omitempty"` // the new timer in a line of the kind timer; 0 is off
 
+	TimerSeconds        int  `json:"timer_seconds,omitempty"` // the period of a disappearing message
+	Disappeared         bool `json:"disappeared,omitempty"`
+	OriginalDisappeared bool `json:"original_disappeared,omitempty"`
+
 	LinkPreview *linkPreview `json:"link_preview,omitempty"`
 
 	Reactions []reaction `json:"reactions,omitempty"`
@@ -166,6 +170,10 @@ func MessageOf(m chat.Message) Message {
 		Forwarded:  m.Forwarded,
 		Hidden:     m.Hidden,
 		Card:       eventOf(m.Card),
+
+		TimerSeconds:        int(m.Timer.Seconds()),
+		Disappeared:         m.Disappeared,
+		OriginalDisappeared: m.OriginalDisappeared,
 	}
 	if m.Result != nil {
 		l.Result = new(CardOf(m.Result, m.Room))

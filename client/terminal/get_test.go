@@ -12,6 +12,7 @@ import (
 	"tertulia/api/apitest"
 	"tertulia/chat"
 	"tertulia/client/terminal"
+	"tertulia/internal/testing/testenv"
 )
 
 // sendingNode has a member that sends every file, though no byte has come yet.
@@ -24,7 +25,7 @@ func (n sendingNode) Info(ctx context.Context, room, id string) (chat.Info, erro
 }
 
 func TestAGetDoesNotWaitForAMemberWhileOneSends(t *testing.T) {
-	if testing.Short() {
+	if !testenv.Long() {
 		t.Skip("waits for 4 s")
 	}
 	inFolder(t)

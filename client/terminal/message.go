@@ -128,6 +128,8 @@ func textOf(m *chat.Message) string {
 		return "(deleted)"
 	case m.Deleted():
 		return "(deleted by " + m.DeletedBy.Called() + ")"
+	case m.Disappeared:
+		return "(disappeared)"
 	case m.Hidden:
 		return "(deleted on this node)"
 	case m.Blocked:
@@ -185,6 +187,12 @@ func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 			m.Text = markup.Preview(m.Text)
 		}
 		text := textOf(&m)
+		if m.Timer > 0 && !m.Hidden && !m.Deleted() {
+			text += " (timer: " + jsonline.TimerWords(m.Timer) + ")"
+		}
+		if m.OriginalDisappeared {
+			f.to = ", to a message that disappeared"
+		}
 		name := escapeName(m.Author())
 		if m.Bot {
 			f.to = botMark + f.to

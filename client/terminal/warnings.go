@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/jsonline"
 	"tertulia/client"
 	"tertulia/internal/locale/words"
 )
@@ -21,11 +22,9 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnDiskLow:
 		return fmt.Sprintf("The disk has only %d MB left.", w.Bytes/1e6), "Free some space. When the disk is full, nothing new can be said or kept."
 	case chat.WarnMajority:
-		hint = "People can go on writing. If too many of these computers are lost for good, the node that made the room can go on without them."
-		if w.Creator {
-			hint = "People can go on writing. If too many of these computers are lost for good, this node can go on without them: tertulia rooms recover ROOM"
-		}
-		return "Nothing becomes final until " + words.Returned(w.Members, w.Enough) + ".", hint
+		return "Nothing becomes final until " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
+	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach:
+		return words.OutOfReach(w)
 	case chat.WarnOldVoter:
 		hint = "People can go on writing. If the earlier copy is gone for good, the node that made the room can go on without it"
 		if w.Creator {
@@ -91,6 +90,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("The Tertulia at %s is too old to talk with this one.", people), "Update it there."
 	case chat.WarnTooNew:
 		return fmt.Sprintf("This Tertulia is too old to talk with the one at %s.", people), "Update this one."
+	case chat.WarnUndelivered:
+		return undeliveredWarning(w)
 	case chat.WarnUpload:
 		return uploadWarning(w.File)
 	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnMailboxUnreached, chat.WarnNeedsMailbox, chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
@@ -104,6 +105,36 @@ func WarningWords(w chat.Warning) (message, hint string) {
 			fmt.Sprintf("No message is lost. Restart Tertulia %s. If that does not help, report it with: tertulia doctor --bundle FILE", where)
 	}
 	return "This node warns of something that this program does not know (" + string(w.Kind) + ").", "Update this program."
+}
+
+// majorityHint advises recovery only if no barrier explains the absence of the voters. Otherwise it refers to the
+// help, because a barrier does not prove that the voters still exist.
+func majorityHint(w chat.Warning) string {
+	const (
+		goOn   = "People can go on writing. "
+		lost   = goOn + "If too many of these computers are lost for good, and not just out of reach, "
+		ifLost = " Only if they are lost for good, see: tertulia rooms --help"
+	)
+	switch {
+	case w.Barrier == chat.BarrierSearchOff:
+		return goOn + words.Elsewhere(chat.InternetOff) + ifLost
+	case w.Barrier != "":
+		return goOn + "These computers may only be out of reach. Another network, a mailbox or a relay would help." +
+			ifLost
+	case w.Creator:
+		return lost + "this node can go on without them: tertulia rooms recover ROOM"
+	}
+	return lost + "the node that made the room can go on without them."
+}
+
+func undeliveredWarning(w chat.Warning) (message, hint string) {
+	what := "A disappearing message was"
+	if w.Count > 1 {
+		what = fmt.Sprintf("%d disappearing messages were", w.Count)
+	}
+	return fmt.Sprintf("%s erased in %s without a confirmed delivery to %s.", what, w.Room, words.List(w.Members)),
+		fmt.Sprintf("Such a message waits for at most %s. Write again if it still matters.",
+			jsonline.TimerWords(chat.DeliveryLimit))
 }
 
 func firewallWarning(w chat.Warning) (message, hint string) {

@@ -12,13 +12,14 @@ import (
 	"testing"
 
 	"tertulia/internal/lab/timeline"
+	"tertulia/internal/testing/testenv"
 )
 
 var students = flag.Uint64("students", 6, "number of random sequences of actions")
 
 // Whatever a student does, the past stays as it was, and no invariant breaks while all rules are on.
 func TestRandomActionsKeepThePastAndTheInvariants(t *testing.T) {
-	for seed := range *students {
+	for seed := range testenv.Rounds(*students) {
 		dice := rand.New(rand.NewPCG(seed, 0))
 		r := play(t, NewScene(2+dice.IntN(4), []string{"lamport", "leader"}[seed%2]), "")
 		for range 10 {
@@ -138,7 +139,7 @@ func TestABrokenSceneGetsItsLineAndCause(t *testing.T) {
 }
 
 func TestTheScenesOfTheProtocolPlayOrExceedALimit(t *testing.T) {
-	if testing.Short() {
+	if !testenv.Long() {
 		t.Skip("plays over 100 scenes")
 	}
 	files, _ := filepath.Glob("../../ordering/sim/testdata/traces/*.txt")

@@ -175,7 +175,7 @@ func (l Language) ShortTime(t, now time.Time) string {
 	return t.Format("02/01/06")
 }
 
-// Absence returns "last seen …" for an offline person, or "offline" if seen is zero.
+// Absence returns "last seen …" for an absent person, or "not connected" if seen is zero.
 func (l Language) Absence(seen, now time.Time) string {
 	if seen.IsZero() {
 		return l.Tr(phrase.Away)

@@ -5,6 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji/catalog"
+	"tertulia/internal/clientid"
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/view"
@@ -133,7 +134,7 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 	}
 	_, err := s.node.Send(s.ctx, chat.Draft{
 		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album, Card: d.Card, Move: d.Move, LinkPreview: d.Preview,
-		ClientID: view.ClientIDPrefix + d.ClientID, Written: time.UnixMilli(d.Written),
+		ClientID: clientid.PagePrefix + d.ClientID, Written: time.UnixMilli(d.Written),
 	})
 	switch {
 	case err != nil:

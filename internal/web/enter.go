@@ -65,6 +65,9 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return err
 	}
 	shown := door{Room: markup.VisibleLine(d.Room), RoomID: d.RoomID, Host: markup.VisibleLine(d.Host), Mine: d.Mine, Name: d.Name, Page: page.Path(), Projector: d.Projector}
+	if d.Mine {
+		shown.Words = page.DoorWords(lang)
+	}
 	if origin := forwardedBy(ctx); origin != "" {
 		if !s.mayForward(ctx, origin, d) {
 			return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.AnywhereRefused)}
@@ -115,7 +118,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return s.offerClaim(ctx, d.RoomID, e.Name, lang, err)
 	}
 	if linking { // only after Visit, which has checked that this browser may act as the owner
-		if err := s.node.LinkDevice(ctx, e.Name); err != nil {
+		if err := s.linkDevice(ctx, &e); err != nil {
 			return s.refuseLink(lang, err)
 		}
 	} else if d.Mine && d.Name != "" && e.Name != "" { // Visit sets the owner's name only if there is none
@@ -126,6 +129,16 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	}
 	user := &pageUser{Visit: in, conn: c, quota: may, lang: lang, zone: zone.OfReader(h.Zone, h.Offset), log: s.Log}
 	return s.newPageSession(user, &e).serve(&s.sessions, h)
+}
+
+// linkDevice links this device by the code that the owner has entered instead of a name.
+func (s *server) linkDevice(ctx context.Context, e *enter) error {
+	if e.Internet {
+		if err := s.node.SetInternet(ctx, true); err != nil {
+			return err
+		}
+	}
+	return s.node.LinkDevice(ctx, e.Name)
 }
 
 // refuseLink explains why this device was not linked. The code is always "invalid", for which the page asks again.

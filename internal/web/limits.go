@@ -48,12 +48,14 @@ type connections struct {
 
 // count is the [http.Server.ConnState] hook.
 func (cs *connections) count(c net.Conn, state http.ConnState) {
-	if state != http.StateNew && state != http.StateClosed {
+	// A hijacked connection belongs to another node, and counts against the limits of package p2p instead.
+	ended := state == http.StateClosed || state == http.StateHijacked
+	if state != http.StateNew && !ended {
 		return
 	}
 	host, _, _ := net.SplitHostPort(c.RemoteAddr().String())
 	change := 1
-	if state == http.StateClosed {
+	if ended {
 		change = -1
 	}
 	cs.open.Add(change)

@@ -12,6 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/node/invite"
 )
@@ -22,6 +23,7 @@ type ownerNode interface {
 	chat.Phones
 	chat.LastingPhones
 	chat.Mailboxes
+	chat.Internet
 
 	Backup(ctx context.Context, w io.Writer) error
 }
@@ -55,6 +57,8 @@ func (o *ownerCalls) serveOwn(c *call, a *answer) (err error) {
 		return o.leave(c.Room)
 	case "admit":
 		return o.admit(c)
+	case "internet":
+		return o.node.SetInternet(o.ctx, c.Yes)
 	case "remove":
 		return o.node.RemoveMember(o.ctx, c.Room, c.Key)
 	default:
@@ -66,7 +70,7 @@ func (o *ownerCalls) serveOwn(c *call, a *answer) (err error) {
 	return err
 }
 
-// invite answers with a link to a room, and says what the link allows and when it expires.
+// invite answers with a link to a room, and says from where it works, what it allows and when it expires.
 func (o *ownerCalls) invite(c *call, a *answer) error {
 	room, err := o.node.Room(o.ctx, c.Room)
 	if err != nil {
@@ -75,6 +79,8 @@ func (o *ownerCalls) invite(c *call, a *answer) error {
 	if a.Text, err = o.inviteLink(room.ID, c.Key); err != nil {
 		return err
 	}
+	reach := action.Set{Node: o.node, Lang: o.lang}.ReachOf(o.ctx, a.Text)
+	a.Reach, a.AskInternet = reach.Text, reach.Ask
 	link, err := invite.Parse(a.Text, time.Time{})
 	a.Key, a.About = a.Text, present.InviteAccess(o.lang, &room)+" "+o.lang.Expiry(link.Expires.In(o.zone), o.now())
 	return err

@@ -28,6 +28,7 @@ type enter struct {
 	Name, Read, Room, At string
 	Seen                 string
 	Claim, Watching      bool
+	Internet             bool // with a link code: first turn on the search in other networks
 }
 
 type download struct{ As, Room, ID string }
@@ -108,7 +109,8 @@ type door struct {
 	Name   string `json:"name,omitempty"`
 	Page   string `json:"page"`
 
-	Projector bool `json:"projector,omitempty"`
+	Projector bool              `json:"projector,omitempty"`
+	Words     map[string]string `json:"words,omitempty"`
 }
 
 type entered struct {
@@ -163,6 +165,9 @@ type answer struct {
 	Dialog  *view.Dialog   `json:"dialog,omitempty"`
 	Path    []string       `json:"path,omitempty"`
 	Backup  string         `json:"backup,omitempty"`
+
+	Reach       string `json:"reach,omitempty"`
+	AskInternet bool   `json:"askInternet,omitempty"`
 
 	Preview *chat.LinkPreview `json:"preview,omitempty"`
 }

@@ -17,6 +17,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/web/gateway"
 	"tertulia/internal/web/webtest"
 	"tertulia/node"
@@ -165,7 +166,7 @@ func (h *host) fill(a chat.PhoneAddress, room string, from net.IP) (int, error) 
 }
 
 func TestAFullRoomRefusesNewPagesAndDoesNotAffectAnotherRoomOfItsMember(t *testing.T) {
-	if testing.Short() || runtime.GOOS != "linux" {
+	if !testenv.Long() || runtime.GOOS != "linux" {
 		t.Skip("it opens a thousand connections, from several loopback addresses")
 	}
 	// These channels send no hello, and the first must still be open when a slow machine has opened the last.

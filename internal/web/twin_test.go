@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/async/wake"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/zone"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/reader"
@@ -210,7 +211,7 @@ func (h *hall) act(w *twin, step int) {
 }
 
 func TestEveryPhoneShowsWhatASessionOfItsOwnWould(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range testenv.Rounds(uint64(3)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h := &hall{host: newHost(t), random: rand.New(rand.NewPCG(seed, 49))}
 			h.messages = []string{h.say("Welcome")}

@@ -15,6 +15,7 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -39,6 +40,7 @@ type Node interface {
 	PageServers(ctx context.Context, room string) []chat.PageServer
 	PageTunnels() <-chan chat.PageTunnel
 	ForwardsPages() bool
+	WebPeers() http.Handler
 	Installers() []chat.Installer
 }
 
@@ -73,6 +75,18 @@ type server struct {
 	channels   sync.WaitGroup // counts open connections, which outlive their channels
 }
 
+// withPeers passes the WebSocket requests for the root path to peers, unless that is nil. They come from other nodes;
+// the page uses no WebSocket.
+func withPeers(files, peers http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if peers != nil && r.URL.Path == "/" && strings.EqualFold(r.Header.Get("Upgrade"), "websocket") {
+			peers.ServeHTTP(w, r)
+			return
+		}
+		files.ServeHTTP(w, r)
+	})
+}
+
 // Serve serves the page until ctx ends, and then returns nil.
 func Serve(ctx context.Context, n Node, cfg Config) error {
 	s := &server{Config: cfg, node: n, roomCaches: reader.RoomCaches{Node: n}, pictures: newPictureCache()}
@@ -97,7 +111,7 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	s.channels.Go(func() { s.pusher.run(tasksCtx) })
 	mux.HandleFunc("GET /installers/{$}", s.listInstallers)
 	mux.HandleFunc("GET /installers/{name}", s.sendInstaller)
-	mux.Handle("GET /", page.Handler())
+	mux.Handle("GET /", withPeers(page.Handler(), n.WebPeers()))
 	srv := &http.Server{
 		Handler: mux, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: headerWait, ReadTimeout: headerWait, WriteTimeout: idleWait, IdleTimeout: idleWait,
 		BaseContext: func(net.Listener) context.Context { return ctx }, ConnState: connections.count,

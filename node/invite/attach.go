@@ -1,6 +1,7 @@
 package invite
 
 import (
+	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -22,6 +23,9 @@ type Attach struct {
 	Secret   string
 	Username string    // the name that the client posts under
 	Expires  time.Time // zero for never; millisecond precision
+
+	Internet bool             // the issuer was using the public DHT
+	DHTNodes []netip.AddrPort // with Internet, at most MaxDHTNodes nodes through which to enter the DHT
 }
 
 // String returns the link. Addresses beyond MaxAddrs are left out.
@@ -33,6 +37,9 @@ func (a Attach) write(scheme string) string {
 	addText(&e, a.Secret)
 	addText(&e, a.Username)
 	addTime(&e, a.Expires)
+	if a.Internet {
+		addInternet(&e, internetSection{nodes: a.DHTNodes})
+	}
 	return write(scheme, e)
 }
 

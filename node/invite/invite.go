@@ -10,6 +10,7 @@ package invite
 
 import (
 	"crypto/ed25519"
+	"net/netip"
 	"time"
 	"unicode/utf8"
 
@@ -32,6 +33,10 @@ type Link struct {
 	Secret  [32]byte  // seed of the invite's Ed25519 key
 	Expires time.Time // zero for never; millisecond precision
 	Peers   []Peer    // members that may be reachable, at most MaxPeers
+
+	Internet bool             // the issuer was using the public DHT
+	DHTNodes []netip.AddrPort // with Internet, at most MaxDHTNodes nodes through which to enter the DHT
+	Ticket   string           // with Internet, random bytes that locate the Peers after the first; may be empty
 }
 
 // Peer is a member and where it listens.
@@ -61,6 +66,9 @@ func (l Link) String() string {
 	e.U8(uint8(len(peers)))
 	for _, p := range peers {
 		addPeer(&e, p)
+	}
+	if l.Internet {
+		addInternet(&e, internetSection{nodes: l.DHTNodes, ticket: l.Ticket})
 	}
 	return write(scheme, e)
 }

@@ -28,9 +28,13 @@ var encoding = base32.StdEncoding.WithPadding(base32.NoPadding)
 
 // write appends a checksum to e's bytes and returns them as a base32 link with the given scheme.
 func write(scheme string, e ordering.Encoder) string {
+	addChecksum(&e)
+	return scheme + strings.ToLower(encoding.EncodeToString(e.B))
+}
+
+func addChecksum(e *ordering.Encoder) {
 	sum := sha256.Sum256(e.B)
 	e.Raw(sum[:checksize])
-	return scheme + strings.ToLower(encoding.EncodeToString(e.B))
 }
 
 // addText appends s, truncated to maxText. The length prefix is a single byte to keep links short.
@@ -144,6 +148,10 @@ func parse[T any](s string, f form[T]) (link T, err error) {
 	read, rest, ok := f.read(b[1:])
 	if !ok || b[0] != f.version || !checks(b[:len(b)-len(rest)], rest) {
 		return link, mistyped
+	}
+	section, found := readInternet(b, len(b)-len(rest)+checksize)
+	if extended, ok := any(&read).(internetLink); ok && found {
+		extended.setInternet(section)
 	}
 	return read, nil
 }

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering"
 )
 
-// Tick advances Raft's clock by 100 ms. It has no effect except on the leader, so only Campaign and Depose
+// Tick advances Raft's clock by one tick. It has no effect except on the leader, so only Campaign and Depose
 // start elections.
 func (l *Log) Tick() {
 	if l.ended || !l.leads() {

@@ -40,7 +40,7 @@ type Config struct {
 	State func() (index uint64, state []byte)
 }
 
-// Settings of raft. A tick is 100 ms.
+// Settings of raft. A tick is 100 ms, or longer on slow links (B14).
 const (
 	electionTicks    = 10 // ticks without a quorum before a leader steps down (B11)
 	heartbeatTicks   = 1

@@ -9,6 +9,7 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 )
 
@@ -335,7 +336,7 @@ func mutate(t *testing.T, seed uint64, script []byte) {
 
 func TestChangedMessagesDoNoHarm(t *testing.T) {
 	n := uint64(300)
-	if testing.Short() {
+	if !testenv.Long() {
 		n = 100
 	}
 	for seed := range n {

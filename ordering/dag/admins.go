@@ -208,6 +208,22 @@ func (g *Graph) Decided(r ordering.Ref) bool {
 	})
 }
 
+// Appointments returns a chain of up to limit entries that proves the right to an accepted decision
+// (docs/protocol.md#introductions). The last entry appoints the decision's author, the one before appoints that
+// entry's author, and so on. The chain is empty if the decision needed no appointment.
+func (g *Graph) Appointments(decision ordering.Ref, limit int) (chain []ordering.Ref) {
+	list := g.members.list
+	at := slices.IndexFunc(list, func(f fact) bool { return f.hash == decision.Hash })
+	if at < 0 {
+		return nil
+	}
+	for i := list[at].appointment; i != genesisFact && len(chain) < limit; i = list[i].appointment {
+		chain = append(chain, list[i].ref())
+	}
+	slices.Reverse(chain)
+	return chain
+}
+
 // HadOffice reports whether the author of an accepted entry was an administrator in its causal past. Nothing that
 // comes later changes the answer.
 func (g *Graph) HadOffice(r ordering.Ref) bool {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"testing"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/mutant"
 )
@@ -43,7 +44,7 @@ func (a *author) tentative() [32]byte {
 // eachWorld calls f with a random source for each seed.
 func eachWorld(t *testing.T, f func(t *testing.T, r *rand.Rand)) {
 	from, to := int64(1), int64(*worlds)+1
-	if testing.Short() {
+	if !testenv.Long() {
 		to = 20
 	}
 	if *seed != 0 {
@@ -217,7 +218,7 @@ func TestEqualSetsOfEntriesGiveEqualGraphs(t *testing.T) {
 		}
 	})
 	t.Logf("%d entries; %d members left or were removed; %d were readmitted; %d times a run of a removed member was parked; %d administrators in the end, and %d decisions that did not count", entries, removals, returns, held, admins, overruled)
-	if *seed == 0 && (removals == 0 || returns == 0 || held == 0 || admins == 0 || overruled == 0 && !testing.Short()) {
+	if *seed == 0 && (removals == 0 || returns == 0 || held == 0 || admins == 0 || overruled == 0 && testenv.Long()) {
 		t.Error("the worlds do not have all cases")
 	}
 }

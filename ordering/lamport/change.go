@@ -13,6 +13,8 @@ const (
 	sealRepeat = 100 * time.Millisecond // retry interval for unanswered requests
 	lateAnswer = 200 * time.Millisecond // grace period for more replies once there is a quorum
 	silentWait = time.Second            // silence after which a replica's seal may be discarded
+
+	repeatsPerLag = 10 // limits the retries that are in flight on a slow link
 )
 
 // Change is the leader's state for a view change in progress (L9). It is valid only until the term or the
@@ -23,6 +25,8 @@ type Change struct {
 	View  []ordering.Origin // view of the epoch being closed
 	Mode  ordering.Mode     // mode of the next epoch
 	Next  []ordering.Origin // view of the next epoch
+
+	ReplyLag time.Duration // how much longer than on a local network a reply may take (B14)
 
 	Begun    bool // the leader has sealed the epoch locally
 	Proposed bool
@@ -79,7 +83,7 @@ func (c *Change) hasQuorum() bool {
 // remaining seals are a quorum (L9, step 2). Otherwise the cut could include entries that cannot be fetched.
 func (c *Change) LeaveOut(o ordering.Origin, now time.Time) {
 	have, ok := c.sealed[o]
-	if !ok || o == c.self || c.quorumAt.IsZero() || now.Before(c.heardAt[o].Add(silentWait)) {
+	if !ok || o == c.self || c.quorumAt.IsZero() || now.Before(c.heardAt[o].Add(silentWait+c.ReplyLag)) {
 		return
 	}
 	delete(c.sealed, o)
@@ -166,7 +170,7 @@ func (c *Change) Ask(now time.Time) bool {
 	if now.Before(c.askAt) {
 		return false
 	}
-	c.askAt = now.Add(sealRepeat)
+	c.askAt = now.Add(sealRepeat + c.ReplyLag/repeatsPerLag)
 	return true
 }
 

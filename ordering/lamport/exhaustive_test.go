@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
 	"tertulia/ordering/mutant"
@@ -537,6 +538,7 @@ func collectLess(t *testing.T) {
 var wide = flag.Bool("wide", false, "also search the rooms that take minutes")
 
 func TestNoScheduleOfASmallRoomBreaksTheOrder(t *testing.T) {
+	testenv.Slow(t)
 	collectLess(t)
 	for _, s := range []struct {
 		what string
@@ -549,7 +551,7 @@ func TestNoScheduleOfASmallRoomBreaksTheOrder(t *testing.T) {
 		{"two leaders", true, stage{writers: []ordering.Origin{cat}, leaders: all[:2], next: all, view: all}},
 	} {
 		t.Run(s.what, func(t *testing.T) {
-			if s.wide && !*wide || testing.Short() && s.crashes == 0 {
+			if s.wide && !*wide || !testenv.Long() && s.crashes == 0 {
 				t.Skip("takes long")
 			}
 			t.Parallel()

@@ -44,7 +44,8 @@ type Queue struct {
 	epoch     uint64
 	view      []ordering.Origin // ascending; nil in a leader epoch
 	openedAt  time.Time
-	adoptedAt time.Time // time of the last Adopted call
+	adoptedAt time.Time     // time of the last Adopted call
+	replyLag  time.Duration // see SetReplyLag
 
 	held        map[ordering.Hash]*entry
 	viewEntries []*entry // entries by view members, sorted by key (L5)
@@ -87,6 +88,9 @@ func New(cfg Config, have ordering.Vector, clock uint64) *Queue {
 		acks: make(map[ordering.Origin]ordering.Ack), backdated: make(map[ordering.Origin]bool),
 	}
 }
+
+// SetReplyLag sets how much longer than on a local network a view member's reply may take (B14).
+func (q *Queue) SetReplyLag(lag time.Duration) { q.replyLag = lag }
 
 // Add queues an entry that the graph has accepted. The entry is not acknowledged until Persisted covers it.
 func (q *Queue) Add(e *ordering.Entry, otherBranch bool, now time.Time) {

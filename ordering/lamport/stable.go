@@ -124,11 +124,13 @@ func (q *Queue) ackCovers(o ordering.Origin, a ordering.Ack, x *entry) bool {
 // blocking, and does not apply if the local replica is itself blocking.
 func (q *Queue) Late(now time.Time) []ordering.Origin {
 	late := slices.DeleteFunc(slices.Clone(q.view), func(o ordering.Origin) bool { return !q.backdated[o] })
-	if len(q.viewEntries) == 0 || now.Before(later(q.Since(), q.openedAt).Add(lateAfter)) || q.cfg.mutantWaitForever() {
+	// A member may need two exchanges: one to fetch the entry, and one to acknowledge it.
+	since := later(q.Since(), q.openedAt).Add(2 * q.replyLag)
+	if len(q.viewEntries) == 0 || now.Before(since.Add(lateAfter)) || q.cfg.mutantWaitForever() {
 		return late
 	}
 	slow := q.WaitsFor()
-	patient := 2*len(slow) > len(q.view) && now.Before(later(q.Since(), q.openedAt).Add(majorityLateAfter))
+	patient := 2*len(slow) > len(q.view) && now.Before(since.Add(majorityLateAfter))
 	if !patient && !slices.Contains(slow, q.cfg.Self) {
 		late = append(late, slow...)
 	}

@@ -15,6 +15,9 @@ const (
 	// MailboxWithoutLeader (M4): a mailbox votes in a Lamport epoch, although it cannot write the linking
 	// entries that make members' entries final. It breaks U8.
 	MailboxWithoutLeader Mutant = "mailbox-without-leader"
+	// KeepsFormerVoter (B13): a leader that may not vote waits for a successor, although a former member's seat
+	// blocks the epoch that the successor needs. It breaks U8.
+	KeepsFormerVoter Mutant = "keeps-former-voter"
 	// NoTakingBack (M5): only the creator can recover from the loss of a designated voter. It breaks U15.
 	NoTakingBack Mutant = "no-taking-back"
 	// RecoverBlind (P11): a recovery ends a Lamport epoch without the entries that peers have already made

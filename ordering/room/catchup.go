@@ -38,8 +38,10 @@ func (f *finality) feed() {
 		if has != k.lastCommit {
 			k.lastCommit, k.lastCommitAt = has, f.now
 		}
-		stuck := !k.at.Before(k.lastCommitAt.Add(feedRetry)) && !f.cfg.mutantFeedsOnward() // no progress, even though newer records were sent
-		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(feedRetry)) {
+		retry := feedRetry + f.peers.replyLagOf(v.Device)
+		// An observer is stuck if it makes no progress, even though newer records were sent.
+		stuck := !k.at.Before(k.lastCommitAt.Add(retry)) && !f.cfg.mutantFeedsOnward()
+		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(retry)) {
 			k.fed, k.installs, k.lastCommitAt = has, false, f.now
 		}
 		for k.fed < f.status.Commit && k.fed < has+feedAhead && !k.installs {
@@ -51,7 +53,7 @@ func (f *finality) feed() {
 			k.fed, k.fedAt, k.installs = upTo, f.now, snapshot
 			f.peers.signal(v.Device, &ordering.Raft{Data: data})
 		}
-		if again := k.fedAt.Add(feedRetry); f.leader.pause.on && again.After(f.now) && again.Before(f.leader.quiesceAt) {
+		if again := k.fedAt.Add(retry); f.leader.pause.on && again.After(f.now) && again.Before(f.leader.quiesceAt) {
 			f.feedAt = earliest(f.feedAt, again)
 		}
 	}

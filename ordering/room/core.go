@@ -350,10 +350,17 @@ func (c *Core) Connected() []ordering.DeviceKey {
 // Observe updates the failure detector's report on a connected member.
 func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v PeerHealth) {
 	c.now = now
-	if p := c.peers.connected[d]; p != nil {
-		c.peers.observe(p, v)
-		c.wake()
+	p := c.peers.connected[d]
+	if p == nil {
+		return
 	}
+	onlyLag := v.differsOnlyInLag(p.health)
+	c.peers.observe(p, v)
+	if onlyLag && c.finality != nil {
+		c.finality.updateReplyLag() // a varying round trip must not keep an idle room awake
+		return
+	}
+	c.wake()
 }
 
 // Health records whether the local disk is writable and whether this replica is shutting down (B2, B9).

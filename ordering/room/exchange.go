@@ -50,10 +50,15 @@ type fetch struct {
 type activeFetch struct {
 	from       ordering.DeviceKey
 	began      time.Time
-	progressAt time.Time // when the last new run arrived
-	got        bool      // at least one new run has arrived
-	branches   bool      // requests specific fork branch entries only
+	replyLag   time.Duration // added to slowFetch and fetchStallTimeout
+	progressAt time.Time     // when the last new run arrived
+	got        bool          // at least one new run has arrived
+	branches   bool          // requests specific fork branch entries only
 }
+
+func (a *activeFetch) slowAt() time.Time { return a.began.Add(slowFetch + a.replyLag) }
+
+func (a *activeFetch) stalledAt() time.Time { return a.progressAt.Add(fetchStallTimeout + a.replyLag) }
 
 // of returns the fetch in progress from d, or nil.
 func (f *fetch) of(d ordering.DeviceKey) *activeFetch {
@@ -72,7 +77,7 @@ func (f *fetch) slowAt() time.Time {
 	if len(f.active) == 0 {
 		return time.Time{}
 	}
-	return f.active[len(f.active)-1].began.Add(slowFetch)
+	return f.active[len(f.active)-1].slowAt()
 }
 
 // freeAt returns when the fetches in progress allow another to start. The zero time means now.
@@ -81,7 +86,7 @@ func (f *fetch) freeAt() time.Time {
 	if len(f.active) == 0 || !f.exclusiveUntil.After(free) {
 		return free
 	}
-	if until := earliest(f.exclusiveUntil, f.active[0].progressAt.Add(fetchStallTimeout)); until.After(free) {
+	if until := earliest(f.exclusiveUntil, f.active[0].stalledAt()); until.After(free) {
 		return until
 	}
 	return free
@@ -168,7 +173,7 @@ func (x *exchange) pulled(a *activeFetch, err error) {
 	switch {
 	case err == nil:
 		a.got, a.progressAt = true, x.now
-	case refusalOf(err) != ordering.Duplicate || a.branches || p == nil || x.now.Sub(a.began) < slowFetch:
+	case refusalOf(err) != ordering.Duplicate || a.branches || p == nil || x.now.Before(a.slowAt()):
 	case len(f.active) > 1:
 		f.exclusiveUntil = x.now.Add(racePause)
 		x.fetched(a.from, nil)
@@ -449,7 +454,12 @@ func (x *exchange) startFetch(f Fetch, branches bool) {
 	if len(x.fetch.active) == maxFetches {
 		x.fetch.end(x.fetch.active[0])
 	}
-	x.fetch.active = append(x.fetch.active, &activeFetch{from: f.From, began: x.now, branches: branches})
+	x.fetch.active = append(x.fetch.active, &activeFetch{
+		from:     f.From,
+		began:    x.now,
+		replyLag: x.peers.replyLagOf(f.From),
+		branches: branches,
+	})
 	x.peers.connected[f.From].fetched = x.now
 	x.ready.Fetch = &f
 }

@@ -54,6 +54,7 @@ type ledger struct {
 	queue       *sequencer.Queue // runs waiting to be ordered by a leader
 	holdback    *lamport.Queue   // entries that wait for acknowledgements
 	initialMode ordering.Mode    // the room's initial mode
+	replyLag    time.Duration    // added to the timeouts for seat holders and view members (lag.go)
 
 	signedState *ordering.SignedHardState // our latest signed hard state
 	signedAt    time.Time
@@ -138,6 +139,7 @@ func openList(s *shared, disk *stored) (*linear.List, error) {
 // wake schedules a re-evaluation of the election, the seats and the view.
 func (f *finality) wake() {
 	f.electDue = true
+	f.updateReplyLag()
 	f.leader.wake()
 }
 
@@ -249,7 +251,7 @@ func (f *finality) refresh() {
 	case now.Role != control.Leader:
 		f.leader.epochAt, f.leader.change = 0, nil
 	case was.Role != control.Leader:
-		f.leader.tickAt = f.now.Add(tick)
+		f.leader.tickAt = f.now.Add(f.tickInterval())
 	}
 	if f.log.Diverged() {
 		f.diverged(f.list.Index())

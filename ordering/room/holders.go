@@ -8,8 +8,8 @@ import (
 )
 
 // holders tracks which entries each member is known to store, based on its vectors, pushes and
-// acknowledgements. Merely having sent an entry does not count. The data survives disconnects and is used
-// only to display delivery status.
+// acknowledgements. Merely having sent an entry does not count. The data survives disconnects and never
+// affects the order.
 type holders struct {
 	self    ordering.DeviceKey
 	by      map[ordering.DeviceKey]ordering.Vector
@@ -141,4 +141,28 @@ func (c *Core) Holds(d ordering.DeviceKey, id ordering.EntryID) bool {
 		return c.graph.Holds(id)
 	}
 	return id.Origin.Device == d || c.exchange.holders.by[d][id.Origin] >= id.Seq
+}
+
+// HoldersOf returns the highest seq of a chain that each device is known to hold. The chain's author holds all of it.
+func (c *Core) HoldersOf(o ordering.Origin) map[ordering.DeviceKey]uint64 {
+	seqs := make(map[ordering.DeviceKey]uint64)
+	for d, v := range c.exchange.holders.by {
+		seqs[d] = v[o]
+	}
+	seqs[o.Device] = c.graph.Have()[o]
+	return seqs
+}
+
+// LacksOwnEntries reports whether a connected peer claims to hold entries of this device that this replica lacks, as
+// after a restore from a backup.
+func (c *Core) LacksOwnEntries() bool {
+	have := c.graph.Sync()
+	for _, d := range c.Connected() {
+		for o, seq := range c.exchange.holders.by[d] {
+			if o.Device == c.cfg.Self.Device && seq > have[o] {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering/lamport"
 )
 
-// The leader's intervals and timeouts.
+// The leader's intervals and timeouts on a local network. Slow links lengthen them (lag.go).
 const (
 	tick               = 100 * time.Millisecond  // control log tick interval; only the leader ticks
 	quiesceAfterChange = 10 * time.Second        // ticking continues this long after a member, seat or connection change
@@ -48,9 +48,9 @@ func (l *leader) wake() {
 	l.keepTicking(quiesceAfterChange)
 }
 
-// keepTicking keeps the log ticking for at least d.
+// keepTicking keeps the log ticking for at least d. On slow links it adds time for an answer and for stepping down.
 func (l *leader) keepTicking(d time.Duration) {
-	if at := l.now.Add(d); at.After(l.quiesceAt) {
+	if at := l.now.Add(d + 2*l.replyLag); at.After(l.quiesceAt) {
 		l.quiesceAt = at
 	}
 	l.quiesced = false
@@ -127,7 +127,7 @@ func (l *leader) tick() bool {
 	if due := l.tickDue(); due.IsZero() || l.now.Before(due) {
 		return false
 	}
-	l.tickAt = l.now.Add(tick)
+	l.tickAt = l.now.Add(l.tickInterval())
 	if l.skipsTick() {
 		return true
 	}
@@ -142,7 +142,7 @@ func (l *leader) tick() bool {
 			delete(l.snaps, p.Origin)
 		case !known:
 			l.snaps[p.Origin] = l.now
-		case l.now.Sub(since) >= snapshotWait:
+		case l.now.Sub(since) >= snapshotWait+2*l.replyLag:
 			delete(l.snaps, p.Origin)
 			l.log.SnapshotFailed(p.Origin)
 		}
@@ -161,7 +161,7 @@ func (l *leader) quiesceIfIdle() {
 		if l.peers.reachable(p.Origin) {
 			pending = pending || p.Match < l.status.LastIndex
 		} else if k := l.peers.known[p.Origin]; k != nil {
-			pending = pending || l.now.Sub(k.at) < quiesceAfterChange
+			pending = pending || l.now.Sub(k.at) < quiesceAfterChange+l.replyLag
 		}
 	}
 	if pending {

@@ -19,8 +19,10 @@ func (c *Config) mutantCopyLeads() bool            { return c.Mutant == mutant.C
 func (c *Config) mutantCopySettles() bool          { return c.Mutant == mutant.CopySettles }
 func (c *Config) mutantEarlyPledge() bool          { return c.Mutant == mutant.EarlyPledge }
 func (c *Config) mutantEarlyVector() bool          { return c.Mutant == mutant.EarlyVector }
+func (c *Config) mutantEvictsDistant() bool        { return c.Mutant == mutant.EvictsDistant }
 func (c *Config) mutantFeedsOnward() bool          { return c.Mutant == mutant.FeedsOnward }
 func (c *Config) mutantFinalsStayAtMailbox() bool  { return c.Mutant == mutant.FinalsStayAtMailbox }
+func (c *Config) mutantFixedTicks() bool           { return c.Mutant == mutant.FixedTicks }
 func (c *Config) mutantFollowsUnseated() bool      { return c.Mutant == mutant.FollowsUnseated }
 func (c *Config) mutantForgetPledge() bool         { return c.Mutant == mutant.ForgetPledge }
 func (c *Config) mutantForgetSeal() bool           { return c.Mutant == mutant.ForgetSeal }
@@ -29,6 +31,7 @@ func (c *Config) mutantHeirOutside() bool          { return c.Mutant == mutant.H
 func (c *Config) mutantIgnoreRemoval() bool        { return c.Mutant == mutant.IgnoreRemoval }
 func (c *Config) mutantJoinWithoutHistory() bool   { return c.Mutant == mutant.JoinWithoutHistory }
 func (c *Config) mutantLonelyCut() bool            { return c.Mutant == mutant.LonelyCut }
+func (c *Config) mutantKeepsFormerVoter() bool     { return c.Mutant == mutant.KeepsFormerVoter }
 func (c *Config) mutantMailboxUnserved() bool      { return c.Mutant == mutant.MailboxUnserved }
 func (c *Config) mutantMailboxVotes() bool         { return c.Mutant == mutant.MailboxVotes }
 func (c *Config) mutantMailboxWithoutLeader() bool { return c.Mutant == mutant.MailboxWithoutLeader }

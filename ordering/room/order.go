@@ -99,7 +99,7 @@ func (c *Core) Inspect() Inspection {
 // missingMembers returns the view members whose acknowledgement is overdue. If this replica is outside the
 // view and can reach none of its members, it returns them all.
 func (l *ledger) missingMembers() []ordering.Origin {
-	if late := l.holdback.WaitsFor(); len(late) > 0 && l.now.Sub(l.holdback.Since()) > 500*time.Millisecond {
+	if late := l.holdback.WaitsFor(); len(late) > 0 && l.now.Sub(l.holdback.Since()) > 500*time.Millisecond+l.replyLag {
 		return slices.DeleteFunc(late, func(v ordering.Origin) bool { return v == l.cfg.Self })
 	}
 	view := l.list.Epoch().View
@@ -113,7 +113,8 @@ func (l *ledger) missingMembers() []ordering.Origin {
 // it also checks the outgoing voters.
 func (l *ledger) missingVoters() []ordering.Origin {
 	st := &l.status
-	if st.Role != control.Leader && st.Leader != (ordering.Origin{}) && l.now.Sub(l.peers.heard[st.Leader]) < 2*time.Second {
+	follows := st.Role != control.Leader && st.Leader != (ordering.Origin{})
+	if follows && l.now.Sub(l.peers.heard[st.Leader]) < 2*time.Second+l.replyLag {
 		return nil
 	}
 	return l.votersOtherThan(l.peers.reachable)

@@ -23,7 +23,7 @@ type tickPause struct {
 // resume records a change that every seat holder must follow with the answer to a tick.
 func (l *leader) resume() {
 	if l.pause.on {
-		l.tickAt = l.now.Add(tick) // one tick serves for all changes until then
+		l.tickAt = l.now.Add(l.tickInterval()) // one tick serves for all changes until then
 	}
 	l.pause.on, l.pause.owesTick, l.pause.resumedAt = false, true, l.now
 }
@@ -38,13 +38,14 @@ func (l *leader) tickDue() time.Time {
 	case l.allConfirmed():
 		return time.Time{}
 	}
-	return l.pause.resumedAt.Add(confirmWait)
+	return l.pause.resumedAt.Add(confirmWait + l.replyLag)
 }
 
 // skipsTick decides whether the tick that is due is skipped.
 func (l *leader) skipsTick() bool {
 	p := &l.pause
-	if p.on = l.allAnswered() && (l.allConfirmed() || l.now.Before(p.resumedAt.Add(confirmWait))); !p.on {
+	p.on = l.allAnswered() && (l.allConfirmed() || l.now.Before(p.resumedAt.Add(confirmWait+l.replyLag)))
+	if !p.on {
 		p.owesTick, p.tickedAt = false, l.now
 	}
 	return p.on

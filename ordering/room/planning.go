@@ -55,11 +55,11 @@ func (l *leader) endJoint() {
 	if l.joint.IsZero() {
 		l.joint = l.now
 	}
-	if !l.now.Before(l.joint.Add(jointWait)) {
+	if !l.now.Before(l.joint.Add(jointWait + l.replyLag)) {
 		l.log.ProposeEmpty()
 		l.joint = l.now
 	}
-	l.planBy(l.joint.Add(jointWait))
+	l.planBy(l.joint.Add(jointWait + l.replyLag))
 }
 
 // planSeats proposes the next configuration change, or transfers leadership if the change requires that. It
@@ -105,7 +105,8 @@ func (l *leader) candidates() []seats.Candidate {
 }
 
 func (l *leader) candidate(v ordering.Origin) seats.Candidate {
-	x := seats.Candidate{Origin: v, Rank: l.peers.rank(v), Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !l.peers.mayVote(v.Device)}
+	mayVote := l.peers.mayVote(v.Device) || v == l.cfg.Self && l.formerVotersBlockEpoch()
+	x := seats.Candidate{Origin: v, Rank: l.peers.rank(v), Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !mayVote}
 	if g, s := l.progress(v), l.peers.statusOf(v); g.Match > 0 && s != nil {
 		x.CaughtUp = min(g.Match, s.Applied)+caughtUpSlack >= l.status.Commit
 	}
@@ -139,6 +140,13 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 	return x
 }
 
+// formerVotersBlockEpoch reports whether the open Lamport epoch cannot end until former members have lost their votes
+// (B13). A leader that may not vote must then remove them first, because its successor may need a new epoch.
+func (l *leader) formerVotersBlockEpoch() bool {
+	remains := func(v ordering.Origin) bool { return !l.peers.former(v.Device) }
+	return l.isLamport() && !majority(l.status.Conf.Voters, remains) && !l.cfg.mutantKeepsFormerVoter()
+}
+
 // learning tracks a learner that has not caught up yet.
 type learning struct {
 	since  time.Time
@@ -154,7 +162,7 @@ func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 		is.since = time.Time{}
 	case is.since.IsZero():
 		is.since = l.now
-	case l.now.Sub(is.since) >= learnWait:
+	case l.now.Sub(is.since) >= learnWait+2*l.replyLag:
 		is = learning{failed: l.now}
 	}
 	fails := !l.cfg.mutantWaitForLearner() && !is.failed.IsZero() && l.now.Sub(is.failed) < maxReadmitBackoff
@@ -269,7 +277,7 @@ func (l *leader) stays(v ordering.Origin) bool {
 	default:
 		down = p.down
 	}
-	until := down.Add(l.cfg.Waits.Evict)
+	until := down.Add(l.cfg.Waits.Evict + l.peers.replyLagOf(v.Device))
 	l.planBy(until)
 	return l.now.Before(until)
 }
@@ -368,5 +376,5 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 func (l *leader) usableViaRelay(v ordering.Origin) bool {
 	late := l.holdback.Late(l.now)
 	return len(late) > 0 && !slices.Contains(late, v) && !l.peers.reachable(v) && l.peers.eligibleForView(v) &&
-		l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict && !l.cfg.mutantOnlyNearVoters()
+		l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict+l.replyLag && !l.cfg.mutantOnlyNearVoters()
 }

@@ -57,7 +57,7 @@ func (f *finality) recover() {
 	if f.recovering.IsZero() {
 		return
 	}
-	since := f.now.Sub(f.recovering)
+	since := f.now.Sub(f.recovering) - f.peers.longestReplyLag()
 	for _, p := range f.peers.all() {
 		p.lastSent.resend = true // our status prompts peers to send the records that we lack
 	}
@@ -119,7 +119,7 @@ func (f *finality) recoverDeadline() time.Time {
 		return time.Time{}
 	}
 	for _, wait := range []time.Duration{recoverMinWait, recoverMaxWait} {
-		if due := f.recovering.Add(wait); f.now.Before(due) {
+		if due := f.recovering.Add(wait + f.peers.longestReplyLag()); f.now.Before(due) {
 			return due
 		}
 	}

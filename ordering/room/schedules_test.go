@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering/mutant"
 )
 
@@ -34,6 +35,7 @@ func (s *search) report(t *testing.T, f found, began time.Time) {
 }
 
 func TestNoScheduleOfThreeReplicasBreaksTheOrder(t *testing.T) {
+	testenv.Slow(t)
 	for _, x := range []struct {
 		what  string
 		whole bool // every schedule is tried
@@ -53,7 +55,7 @@ func TestNoScheduleOfThreeReplicasBreaksTheOrder(t *testing.T) {
 			switch {
 			case x.whole:
 				st.states = 5_000_000
-			case testing.Short():
+			case !testenv.Long():
 				t.Skip("takes long")
 			case *wide:
 				st.states *= 20
@@ -77,7 +79,7 @@ func TestNoLongScheduleOfThreeReplicasBreaksTheOrder(t *testing.T) {
 	if *wide {
 		schedules *= 20
 	}
-	if testing.Short() {
+	if !testenv.Long() {
 		schedules = 50
 	}
 	began := time.Now()
@@ -90,6 +92,7 @@ func TestNoLongScheduleOfThreeReplicasBreaksTheOrder(t *testing.T) {
 }
 
 func TestTheSchedulesOfThreeReplicasShowEveryMistakeTheyAreMeantFor(t *testing.T) {
+	testenv.Slow(t)
 	for m, st := range map[mutant.Mutant]stage{
 		mutant.OwnClock:    {says: [3]int8{1, 0, 0}, leader: 2, view: everybody},
 		mutant.BlindClock:  {says: [3]int8{1, 1, 0}, leader: 2, view: everybody},

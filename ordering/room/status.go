@@ -186,7 +186,7 @@ func (st *statusExchange) expireClaim(p *peer) {
 	if p.claim.Seq == 0 {
 		return
 	}
-	if due := p.claimed.Add(proofWait); st.now.Before(due) {
+	if due := p.claimed.Add(proofWait + 2*p.replyLag()); st.now.Before(due) {
 		st.due = earliest(st.due, due)
 		return
 	}
@@ -241,7 +241,7 @@ func (st *statusExchange) dueAt(p *peer) time.Time {
 	}
 	s := st.peers.statusOf(st.peers.live[p.device])
 	if st.finality != nil && !p.calm && s != nil && s.Commit > st.status.Commit && !st.status.Conf.Seats(st.cfg.Self) {
-		return p.lastSent.at.Add(feedRetry)
+		return p.lastSent.at.Add(feedRetry + p.replyLag())
 	}
 	return time.Time{}
 }

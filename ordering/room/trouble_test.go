@@ -7,6 +7,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"tertulia/internal/testing/testenv"
 )
 
 var (
@@ -16,7 +18,7 @@ var (
 
 func eachWorld(t *testing.T, f func(t *testing.T, seed int64)) {
 	from, to := int64(1), int64(*worlds)+1
-	if testing.Short() {
+	if !testenv.Long() {
 		to = 40
 	}
 	if *seed != 0 {

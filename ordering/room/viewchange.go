@@ -36,6 +36,7 @@ func (l *leader) changeView() (proposed bool) {
 	if l.cfg.mutantNoSeal() {
 		return l.proposeCut(ch, l.holdback.Tips(l.holdback.Durable()))
 	}
+	ch.ReplyLag = l.replyLag
 	if !ch.Begun {
 		ch.Begun = true
 		l.seal()

@@ -14,9 +14,13 @@ const (
 
 // offers is a follower's schedule for resending runs to the leader.
 type offers struct {
-	pending   []*queued // sorted by offerAt; may include removed runs
-	nextOffer time.Time // earliest time of the next resend
+	pending   []*queued     // sorted by offerAt; may include removed runs
+	nextOffer time.Time     // earliest time of the next resend
+	replyLag  time.Duration // postpones every offerAt
 }
+
+// SetReplyLag sets how much longer than on a local network a run may take to become final before it is resent (B14).
+func (q *Queue) SetReplyLag(lag time.Duration) { q.replyLag = lag }
 
 // Overdue returns the runs to push to the leader now, because they have not become final
 // for a second (P3).
@@ -26,7 +30,7 @@ func (q *Queue) Overdue(now time.Time) []ordering.Run {
 	}
 	var runs []ordering.Run
 	size := 0
-	for len(q.pending) > 0 && !now.Before(q.pending[0].offerAt) {
+	for len(q.pending) > 0 && !now.Before(q.pending[0].offerAt.Add(q.replyLag)) {
 		r := q.pending[0]
 		if !r.removed {
 			if !r.inMemory() {
@@ -55,5 +59,5 @@ func (q *Queue) offerDue() time.Time {
 	if len(q.pending) == 0 || q.wanted != nil || q.cfg.mutantLostTail() {
 		return time.Time{}
 	}
-	return later(q.pending[0].offerAt, q.nextOffer)
+	return later(q.pending[0].offerAt.Add(q.replyLag), q.nextOffer)
 }

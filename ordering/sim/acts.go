@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/ordering/room"
 )
@@ -155,9 +156,10 @@ func (w *World) healAll() {
 }
 
 // await runs the simulation until missing returns "" and returns the elapsed time. If that takes longer than
-// most, it reports a violation of invariant.
+// most, plus an allowance for slow links, it reports a violation of invariant.
 func (w *World) await(invariant string, most time.Duration, missing func() string) time.Duration {
 	began := w.now
+	most += convergeLags * election.Lag(w.opt.RTT)
 	if !w.run(most, func() bool { return missing() == "" }) && w.fail == nil {
 		w.failf(-1, invariant, "after %s without a fault: %s", most, missing())
 	}

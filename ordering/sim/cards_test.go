@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
 	"tertulia/ordering/room"
@@ -128,6 +129,7 @@ func (ts *tellers) play(n *node, t *teller, e *ordering.Entry, index uint64) {
 }
 
 func TestAllReplicasHaveOneResultOfEachPollForGood(t *testing.T) {
+	testenv.Slow(t)
 	worlds, lab, stats := uint64(60), NewLab(), map[string]int{}
 	for seed := *fromFlag; seed < *fromFlag+worlds; seed++ {
 		w := lab.begin(options(t, seed))

@@ -40,11 +40,12 @@ func (c *canon) checkTransfer(n, to *node) {
 	if least := w.hold() - w.hold()/20; heard < least && !heldUp {
 		w.failf(n.i, "P-6", "n%d hands over to n%d, which has been connected for only %s; the minimum is %s", n.i, to.i, heard.Round(time.Millisecond), w.hold())
 	}
-	if n.continued > 0 && n.continued > w.now-maxLag || stuck > 0 && stuck > w.now-timerGrace {
+	allowed := w.withReplyLag(maxLag)
+	if n.continued > 0 && n.continued > w.now-allowed || stuck > 0 && stuck > w.now-timerGrace {
 		return // the leader could not send its newest records yet
 	}
-	if had := n.disk.committedBefore(w.now - maxLag); to.disk.last() < had {
-		w.failf(n.i, "P-6", "hands over to n%d, which has %d records; %d were committed %s ago", to.i, to.disk.last(), had, maxLag)
+	if had := n.disk.committedBefore(w.now - allowed); to.disk.last() < had {
+		w.failf(n.i, "P-6", "hands over to n%d, which has %d records; %d were committed %s ago", to.i, to.disk.last(), had, allowed)
 	}
 }
 
@@ -58,7 +59,7 @@ func (w *World) watchQuorum() {
 		}
 		if n.lostAt < 0 {
 			n.lostAt = w.now
-			w.after(maxStepDown+timerGrace+w.plan.lazy, func() { w.checkStepDown(n, n.lostAt) })
+			w.after(w.stepDownLimit()+timerGrace+w.plan.lazy, func() { w.checkStepDown(n, n.lostAt) })
 		}
 	}
 	r := &w.canon.leadership
@@ -70,15 +71,18 @@ func (w *World) watchQuorum() {
 	}
 }
 
+// stepDownLimit returns the limit of P-9 for the links of this world.
+func (w *World) stepDownLimit() time.Duration { return maxStepDown + stepDownLags*w.lag() }
+
 // checkStepDown checks that n has stepped down in time after losing its majority at time then (P-9).
 func (w *World) checkStepDown(n *node, then time.Duration) {
 	if n.lostAt != then || then < 0 || !n.leading || !n.runs() {
 		return
 	}
-	if w.now-then < maxStepDown+timerGrace+w.plan.lazy {
+	if w.now-then < w.stepDownLimit()+timerGrace+w.plan.lazy {
 		return // this check was scheduled for an earlier loss
 	}
-	if n.busy || n.stall > w.now-maxStepDown { // stalled by its disk
+	if n.busy || n.stall > w.now-w.stepDownLimit() { // stalled by its disk
 		w.after(maxStepDown, func() { w.checkStepDown(n, then) })
 		return
 	}
@@ -98,13 +102,14 @@ func (w *World) quorumOf(n *node) bool {
 // hasSteadyQuorum reports whether n has had direct, healthy connections to a majority of the voters for at least
 // meetWait. The wait allows for the loss of the first status messages.
 func (w *World) hasSteadyQuorum(n *node) bool {
+	met := w.withReplyLag(meetWait)
 	return decodeConf(n.disk.control.Conf).majority(func(o ordering.Origin) bool {
 		m := w.owner(o)
 		if m == nil || m == n {
 			return m == n
 		}
 		a, b := &n.peerStates[m.i], &m.peerStates[n.i]
-		return m.runs() && m.core != nil && w.now-max(a.since, b.since) >= meetWait && a.session != 0 && a.session == b.session && !a.suspected && !b.suspected &&
+		return m.runs() && m.core != nil && w.now-max(a.since, b.since) >= met && a.session != 0 && a.session == b.session && !a.suspected && !b.suspected &&
 			w.links[m.i][n.i].passes && w.links[n.i][m.i].passes
 	})
 }
@@ -118,7 +123,8 @@ func (w *World) checkReplaced(n *node, term uint64) {
 	}
 	old, since := r.of, r.since
 	*r = leadership{of: n, term: term, since: -1}
-	if old == nil || old == n || since < 0 || w.now-max(since, old.stuckUntil()) < steadyAfter || old.handedOver(w.now) {
+	steady := w.withReplyLag(steadyAfter)
+	if old == nil || old == n || since < 0 || w.now-max(since, old.stuckUntil()) < steady || old.handedOver(w.now) {
 		return
 	}
 	w.failf(n.i, "P-8", "leads in term %d, although a majority has heard the leader n%d for %s", term, old.i, w.now-since)

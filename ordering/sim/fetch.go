@@ -27,7 +27,7 @@ func (n *node) roundTrip(peer *node, read func() ([]ordering.Run, func()), faile
 			})
 		})
 	}
-	fail := func() { end(fetchTimeout, func() { failed(errTimeout) }) }
+	fail := func() { end(fetchTimeout+replyLags*w.lagBetween(n.i, peer.i), func() { failed(errTimeout) }) }
 	reach := func() bool {
 		lost := there.loss > 0 && w.net.Float64() < there.loss
 		return n.life == life && session != 0 && n.peerStates[peer.i].session == session && peer.peerStates[n.i].session == session &&

@@ -3,13 +3,15 @@ package sim
 import (
 	"strings"
 	"testing"
+
+	"tertulia/internal/testing/testenv"
 )
 
 // TestLeaderlessWorldsAreDeterministic runs worlds of each ordering twice and compares their
 // traces.
 func TestLeaderlessWorldsAreDeterministic(t *testing.T) {
 	for _, o := range []Ordering{Leaderless, Mixed} {
-		for seed := uint64(1); seed <= 3; seed++ {
+		for seed := uint64(1); seed <= testenv.Rounds[uint64](3); seed++ {
 			var traces [2]string
 			for i := range traces {
 				tr := &Trace{}

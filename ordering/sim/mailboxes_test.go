@@ -1,8 +1,13 @@
 package sim
 
-import "testing"
+import (
+	"testing"
+
+	"tertulia/internal/testing/testenv"
+)
 
 func TestWorldsWithMailboxesKeepTheInvariants(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	lab, takenBack, restored := NewLab(), 0, 0
 	for seed := uint64(1); seed <= 24; seed++ {

@@ -101,7 +101,8 @@ type node struct {
 
 // handedOver reports whether the node has handed over the leadership, is about to, or has no right to it (B13).
 func (n *node) handedOver(now time.Duration) bool {
-	return n.draining || n.leaving || n.mailboxFull || !n.diskOK() || n.gaveUp >= 0 && now-n.gaveUp < maxHandOver
+	transferring := n.gaveUp >= 0 && now-n.gaveUp < n.w.withReplyLag(maxHandOver)
+	return n.draining || n.leaving || n.mailboxFull || !n.diskOK() || transferring
 }
 
 func (w *World) newNode(i, number int, creator bool) *node {

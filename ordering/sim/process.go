@@ -144,7 +144,7 @@ func (n *node) drain(then func()) {
 		if n.life != life || !n.draining {
 			return
 		}
-		if n.w.now-began < maxDrain && (!n.runs() || n.core != nil && !n.core.MayLeave()) {
+		if n.w.now-began < n.w.withReplyLag(maxDrain) && (!n.runs() || n.core != nil && !n.core.MayLeave()) {
 			n.w.after(beatEvery, look)
 			return
 		}

@@ -3,6 +3,7 @@ package sim
 import (
 	"time"
 
+	"tertulia/election"
 	"tertulia/internal/lab/timeline"
 	"tertulia/ordering/room"
 )
@@ -77,6 +78,11 @@ func (n *node) scheduleSuspicion(peer *node, after time.Duration, reset bool) {
 	s.watch++
 	watch, life := s.watch, n.life
 	stale := func() bool { return n.life != life || s.watch != watch || !n.runs() }
+	if reset {
+		after += w.lagBetween(n.i, peer.i) // the reset arrives after the messages in flight
+	} else {
+		after += election.ReplyLag(w.measuredRTT(n.i, peer.i))
+	}
 	w.after(after, func() {
 		if stale() || s.session == 0 {
 			return
@@ -142,7 +148,8 @@ func (w *World) scheduleDial(i, j int) {
 		return
 	}
 	a.dialing[b.i] = true
-	w.after(5*time.Millisecond+time.Duration(w.net.Int64N(int64(dialMost))), func() {
+	handshakes := 5*time.Millisecond + dialLags*w.lagBetween(i, j)
+	w.after(handshakes+time.Duration(w.net.Int64N(int64(dialMost))), func() {
 		a.dialing[b.i] = false
 		w.dial(a, b)
 	})
@@ -177,7 +184,8 @@ func (n *node) openSession(peer *node, session int) {
 	w, s := n.w, &n.peerStates[peer.i]
 	s.session, s.suspected, s.since = session, false, w.now
 	w.topologyChanged = true
-	w.after(meetWait, func() { w.topologyChanged = true }) // re-evaluate [World.hasSteadyQuorum] once meetWait has passed
+	// Re-evaluate [World.hasSteadyQuorum] once meetWait has passed.
+	w.after(w.withReplyLag(meetWait), func() { w.topologyChanged = true })
 	s.health = room.PeerHealth{DiskOK: true, RTT: w.measuredRTT(n.i, peer.i)}
 	w.note(n.i, "connected with n%d", peer.i)
 	w.refresh(n.i, peer.i)

@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering/mutant"
 )
 
@@ -32,6 +33,7 @@ var (
 	mutantFlag = flag.String("mutant", "", "make this mistake in all replicas and look for a world that shows it")
 	largeFlag  = flag.Bool("large", false, "the rules of large rooms hold in all worlds, not only in every seventh")
 	boxesFlag  = flag.Bool("mailboxes", false, "all rooms have mailboxes")
+	rttFlag    = flag.Duration("rtt", 0, "links add up to this much to a round trip, in all worlds")
 	fullFlag   = flag.Bool("full", false, "print the whole trace of a failed world, or of the world of -seed")
 )
 
@@ -46,6 +48,7 @@ func TestMain(m *testing.M) {
 
 func options(t testing.TB, seed uint64) Options {
 	opt := Options{Seed: seed, Ordering: OrderingOf(seed), Large: *largeFlag || seed%7 == 0 && *mutantFlag == "", Mailboxes: *boxesFlag}
+	opt.RTT = *rttFlag
 	if *modeFlag != "" {
 		o, err := ParseOrdering(*modeFlag)
 		if err != nil {
@@ -92,7 +95,7 @@ func TestSim(t *testing.T) {
 	}
 	budget := *forFlag
 	if testing.Short() && !isSet("for") {
-		budget = 10 * time.Second
+		budget = 5 * time.Second
 	}
 	began := time.Now()
 	tally := play(t, budget)
@@ -243,6 +246,9 @@ func explain(t *testing.T, seed uint64) string {
 	if faults != o.Faults {
 		extra = " -faults=" + faults.String()
 	}
+	if *rttFlag > 0 {
+		extra += " -rtt=" + rttFlag.String()
+	}
 	if *boxesFlag {
 		extra += " -mailboxes"
 	}
@@ -258,7 +264,7 @@ func explain(t *testing.T, seed uint64) string {
 
 // TestWorldsAreDeterministic runs worlds twice and compares their traces.
 func TestWorldsAreDeterministic(t *testing.T) {
-	for seed := uint64(1); seed <= 6; seed++ {
+	for seed := uint64(1); seed <= testenv.Rounds[uint64](6); seed++ {
 		var traces [2]string
 		for i := range traces {
 			tr := &Trace{}
@@ -284,7 +290,7 @@ func TestWorldsAreDeterministic(t *testing.T) {
 // wall clocks has the same final list.
 func TestWallClocksChangeNoOrder(t *testing.T) {
 	lab := NewLab()
-	for seed := uint64(1); seed <= 10; seed++ {
+	for seed := uint64(1); seed <= testenv.Rounds[uint64](10); seed++ {
 		f := Faults(0).With(Kill, Shape, Walls)
 		wrong := lab.Play(Options{Seed: seed, Faults: &f})
 		right := lab.Play(Options{Seed: seed, Faults: &f, Walls: true})
@@ -361,6 +367,7 @@ func readPinned(t *testing.T, file string, withMutant bool) (list []pinned) {
 
 // TestCorpus runs worlds that have found a bug.
 func TestCorpus(t *testing.T) {
+	testenv.Slow(t)
 	lab := NewLab()
 	for _, p := range readPinned(t, "corpus.txt", false) {
 		if o := lab.Play(Options{Seed: p.seed, Ordering: p.ordering, Faults: p.faults}); o.Failure != nil {
@@ -372,6 +379,7 @@ func TestCorpus(t *testing.T) {
 // TestMutants runs a world for each deliberate mistake. The given invariant must break with the
 // mistake, and none without it.
 func TestMutants(t *testing.T) {
+	testenv.Slow(t)
 	lab := NewLab()
 	names := mutants(t)
 	for _, p := range readPinned(t, "mutants.txt", true) {

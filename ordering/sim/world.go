@@ -53,6 +53,8 @@ type Options struct {
 	Nodes    int  // if 0, derived from Seed
 
 	Mailboxes bool // the room also has one to three mailboxes
+
+	RTT time.Duration // if positive, links add up to this much to a round trip, for the whole run
 }
 
 // Outcome is the result of a world.
@@ -138,6 +140,8 @@ const (
 	ofNet
 	ofLoad
 	ofNode // node i uses ofNode+i
+
+	ofSlowLinks = 5000
 )
 
 // Play runs one simulation to completion.
@@ -195,6 +199,7 @@ func (l *Lab) begin(opt Options) *World {
 			w.links[i] = append(w.links[i], w.newLink(i, j, r))
 		}
 	}
+	w.slowDownLinks()
 	return w
 }
 

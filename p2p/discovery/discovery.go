@@ -17,13 +17,14 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
+	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/wire"
 )
 
 // Limits on addresses.
 const (
-	MaxAddrs     = 256 // full addresses in one list
-	maxPeerAddrs = 32  // addresses per peer
+	MaxAddrs     = 256              // full addresses in one list
+	maxPeerAddrs = netaddr.MaxAddrs // addresses per peer
 )
 
 // Infos parses full multiaddrs, which end with /p2p/ and a peer ID, and groups them by peer in order. It

@@ -22,7 +22,7 @@ func Fetch(dir string, w io.Writer, send func(keyFile string, w io.Writer) error
 	}
 	f, err := os.CreateTemp(dir, "backup-*.key")
 	if err != nil {
-		return notWritten(filepath.Join(dir, "backup.key"), err)
+		return keyNotWritten(filepath.Join(dir, "backup.key"), err)
 	}
 	defer os.Remove(f.Name())
 	defer f.Close()
@@ -30,7 +30,7 @@ func Fetch(dir string, w io.Writer, send func(keyFile string, w io.Writer) error
 		err = datadir.Chmod(f.Name(), 0o644) // root may be backing up another user's node
 	}
 	if err != nil {
-		return notWritten(f.Name(), err)
+		return keyNotWritten(f.Name(), err)
 	}
 	received, sent := io.Pipe()
 	done := make(chan error, 1)
@@ -48,6 +48,15 @@ func Fetch(dir string, w io.Writer, send func(keyFile string, w io.Writer) error
 		return sendErr
 	}
 	return err
+}
+
+// keyNotWritten explains why the key file cannot be written. It is in the data directory, so another destination for
+// the backup would not help.
+func keyNotWritten(name string, err error) error {
+	if datadir.IsFull(err) {
+		return datadir.FullForBackup(filepath.Dir(name), err)
+	}
+	return notWritten(name, err)
 }
 
 var errStopped = errors.New("backup: the receiver has stopped")

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"tertulia/internal/testing/testenv"
 )
 
 func random(size int) []byte {
@@ -111,7 +113,7 @@ type endless struct{}
 func (endless) Read(b []byte) (int, error) { return len(b), nil }
 
 func TestAFileThatIsTooLargeLeavesNothing(t *testing.T) {
-	if testing.Short() {
+	if !testenv.Long() {
 		t.Skip("writes 1 GiB")
 	}
 	s := open(t)

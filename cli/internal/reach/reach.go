@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client/terminal"
+	"tertulia/internal/locale/words"
 )
 
 // Route says how a connected peer is reached.
@@ -24,6 +25,9 @@ func Route(p chat.Peer) string {
 // NamesCause reports whether a warning says why members are not reached.
 func NamesCause(warnings []chat.Warning) bool {
 	return slices.ContainsFunc(warnings, func(w chat.Warning) bool {
+		if w.Kind == chat.WarnOutOfReach {
+			return len(w.Members) > 0 // an inviter may also be off
+		}
 		return slices.Contains([]chat.WarningKind{chat.WarnNoNetwork, chat.WarnFirewall, chat.WarnTooOld, chat.WarnTooNew}, w.Kind)
 	})
 }
@@ -31,9 +35,25 @@ func NamesCause(warnings []chat.Warning) bool {
 // JoinCauses returns a line for each room that is being joined and is held up by a known cause.
 func JoinCauses(rooms []chat.Room, warnings []chat.Warning) (lines []string) {
 	for _, r := range rooms {
-		if words := terminal.CauseWords(r, warnings); r.State == chat.Joining && words != "" {
-			lines = append(lines, "Room "+r.Name+": "+words)
+		if cause := terminal.CauseWords(r, warnings); r.State == chat.Joining && cause != "" {
+			lines = append(lines, "Room "+r.Name+": "+cause)
 		}
+	}
+	return lines
+}
+
+// Causes returns the lines of JoinCauses, and lines about members and guests in other networks.
+func Causes(v *chat.View) []string {
+	lines := JoinCauses(v.Rooms, v.Warnings)
+	for _, w := range v.Warnings {
+		if w.Barrier != "" && w.RoomID == "" {
+			message, hint := words.OutOfReach(w)
+			lines = append(lines, message+" "+hint)
+		}
+	}
+	lacksMembers := func(r chat.Room) bool { return r.State == chat.Joined && r.CutOff() }
+	if v.SuggestInternet && slices.ContainsFunc(v.Rooms, lacksMembers) {
+		lines = append(lines, "Some members cannot be reached. "+words.Elsewhere(v.Internet))
 	}
 	return lines
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -29,7 +30,6 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		Event:  "ready",
 		NodeID: s.node.NodeID(),
 		PeerID: s.node.PeerID(),
-		Addrs:  command.OrEmpty(s.node.Addrs()),
 		API:    address,
 	}
 	_, noMailbox := s.node.MailboxLinks(ctx)
@@ -44,12 +44,15 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	}
 	out, ok := s.env.Out.(*os.File)
 	logged := ok && systemd.IsJournal(out) // keep secret links out of the system log
+	var inviteReach chat.LinkReach
 	if lobby := s.node.Lobby(); lobby != "" && !logged {
 		invite, err := s.node.Invite(ctx, chat.InviteOptions{Room: lobby})
 		if err != nil {
 			s.log.Warn("no invite to the lobby", "err", err)
 		}
 		ready.Invite = invite
+		inviteReach, _ = s.node.LinkReach(ctx, invite) // fails only if there is no invite
+		ready.Reach = inviteReach.Scope
 	}
 	if s.mailbox && !logged {
 		link, err := s.node.MailboxLink(ctx)
@@ -58,6 +61,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		}
 		ready.Mailbox = link
 	}
+	ready.Addrs = command.OrEmpty(s.node.Addrs()) // after the links, which wait for the router's forwarded port
 	if s.flags.json {
 		if err := jsonline.Write(s.env.Out, ready); err != nil {
 			return err
@@ -66,6 +70,8 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		s.say("Node " + ready.NodeID + " is up.")
 		if ready.Invite != "" {
 			s.say("Invite others: " + ready.Invite)
+			message, hint := words.LinkReach(inviteReach)
+			s.say(strings.TrimSpace(message + " " + hint))
 		}
 		switch data := " --data " + client.ShellWord(s.dir); {
 		case s.mailbox:
@@ -78,15 +84,15 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 			s.say("Talk here: " + s.env.Name + " chat" + data)
 		}
 	}
-	if s.flags.json {
-		return s.writeEvents(events)
-	}
 	ctx, cancel := context.WithCancel(ctx)
 	causes := make(chan string)
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel()
 	wg.Go(func() { watchCauses(ctx, s.node.Changes(ctx), s.node.View, causes) })
+	if s.flags.json {
+		return s.writeEvents(events, causes)
+	}
 	s.printEvents(events, causes)
 	return nil
 }
@@ -107,13 +113,21 @@ func (s *server) say(lines ...string) {
 	}
 }
 
-func (s *server) writeEvents(events <-chan chat.Event) error {
-	for event := range events {
-		if err := jsonline.Write(s.env.Out, eventLine(s.forDisplay(event))); err != nil {
-			return err
+// writeEvents writes events as JSON until events is closed. Causes go to the log, because programs parse stdout.
+func (s *server) writeEvents(events <-chan chat.Event, causes <-chan string) error {
+	for {
+		select {
+		case event, open := <-events:
+			if !open {
+				return nil
+			}
+			if err := jsonline.Write(s.env.Out, eventLine(s.forDisplay(event))); err != nil {
+				return err
+			}
+		case cause := <-causes:
+			s.log.Info("connection is hindered", "cause", terminal.Escape(s.env.Adapt(cause)))
 		}
 	}
-	return nil
 }
 
 // printEvents prints events, and the causes of stalled joins, as text until events is closed.
@@ -145,7 +159,8 @@ type readyLine struct {
 	API    string   `json:"api"`
 	NoRoom bool     `json:"no_room,omitempty"`
 
-	Mailbox string `json:"mailbox,omitempty"` // the mailbox link
+	Mailbox string         `json:"mailbox,omitempty"` // the mailbox link
+	Reach   chat.LinkScope `json:"reach,omitempty"`   // from where Invite works
 }
 
 // eventLine returns the value that is written for e as JSON. Each type of event has its
@@ -303,12 +318,12 @@ func mailboxWords(ready readyLine, data string) []string {
 
 const causePause = time.Second // minimum time between checks in watchCauses
 
-// watchCauses sends each newly appearing line of reach.JoinCauses to lines, until ctx ends.
+// watchCauses sends each newly appearing line of reach.Causes to lines, until ctx ends.
 func watchCauses(ctx context.Context, changes <-chan chat.Changes, view func(context.Context) (chat.View, error), lines chan<- string) {
 	var told []string
 	for {
 		if v, err := view(ctx); err == nil { // on error, the next change retries
-			now := reach.JoinCauses(v.Rooms, v.Warnings)
+			now := reach.Causes(&v)
 			for _, line := range now {
 				if slices.Contains(told, line) {
 					continue

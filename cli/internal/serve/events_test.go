@@ -3,6 +3,7 @@ package serve
 import (
 	"bytes"
 	"context"
+	"log/slog"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -79,4 +80,20 @@ func TestTheLogNamesOnceWhatHoldsUpJoining(t *testing.T) {
 			t.Error("the cause is not named once")
 		}
 	})
+}
+
+func TestWithJSONACauseGoesToTheLog(t *testing.T) {
+	var out, log bytes.Buffer
+	s := &server{env: command.Env{Out: &out}, log: slog.New(newLines(&log))}
+	events, causes := make(chan chat.Event), make(chan string)
+	go func() {
+		causes <- "This network blocks UDP."
+		close(events)
+	}()
+	if err := s.writeEvents(events, causes); err != nil {
+		t.Fatal(err)
+	}
+	if out.Len() > 0 || !strings.Contains(log.String(), "blocks UDP") {
+		t.Errorf("stdout has %q, and the log %q", &out, &log)
+	}
 }

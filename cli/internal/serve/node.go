@@ -49,6 +49,8 @@ type nodeFlags struct {
 	join      []string
 	noMDNS    bool
 	noDHT     bool
+	internet  bool
+	seeds     []string
 	phrase    string
 	api       string
 	tokenFile string
@@ -92,6 +94,10 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.StringArrayVar(&f.join, "join", nil, "join by this `INVITE`, or by the one in @FILE; may be repeated")
 	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
 	flags.BoolVar(&f.noDHT, "no-dht", false, "do not look for peers in the distributed hash table")
+	flags.BoolVar(&f.internet, "internet", false,
+		"find members in other networks through the public BitTorrent DHT, whose nodes see this computer's address")
+	flags.StringArrayVar(&f.seeds, "internet-seed", nil,
+		"enter that DHT at `HOST:PORT` instead of the built-in seeds; does not imply --internet; may be repeated")
 	command.PathFlag(cmd, &f.phrase, "passphrase-file", "", "open the data with the passphrase in this `FILE`; data without a passphrase gets this one")
 	flags.StringVar(&f.api, "api", "", "serve the HTTP API on this `ADDR`; empty = a unix socket in the data directory")
 	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "", "the API wants the token in this `FILE`; needed for an address others can reach")
@@ -259,6 +265,9 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 		NoDHT:     f.noDHT,
 		Version:   env.Build.Version,
 		Log:       log,
+
+		Internet:      f.internet,
+		InternetSeeds: f.seeds,
 	}, nil
 }
 

@@ -22,6 +22,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/file/userfile"
+	"tertulia/internal/locale/words"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 )
@@ -243,15 +244,30 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 		x.problem("ports", "Other networks cannot reach this node: a router (NAT) or a firewall is in between.",
 			"Members there reach it by a detour, or not at all. In the router and the firewall, let in: "+ports)
 	default:
-		x.pass("ports", "%s; no node in another network has tried yet whether it can reach this one", ports)
+		x.pass("ports", "%s; whether other networks can reach them has not been tested", ports)
 	}
+	x.examineInternet(s.Internet)
 	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
 	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
 	x.examineWarnings(&s)
 }
 
+// examineInternet reports the state of the search for members in other networks. A hindered search is only advice,
+// because the members may be reached in other ways.
+func (x *examination) examineInternet(state chat.InternetState) {
+	message, hint := words.InternetState(state)
+	switch {
+	case hint != "":
+		x.findings = append(x.findings, finding{Check: "internet", Message: message, Hint: hint, advice: true})
+	case message != "":
+		x.pass("internet", "%s", message)
+	}
+}
+
 // adviceKinds are the warnings that are informational, not faults.
-var adviceKinds = []chat.WarningKind{chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload}
+var adviceKinds = []chat.WarningKind{
+	chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload, chat.WarnUndelivered,
+}
 
 func (x *examination) examineWarnings(s *chat.Status) {
 	for _, w := range s.Warnings {
@@ -265,7 +281,8 @@ func (x *examination) examineWarnings(s *chat.Status) {
 		}
 		waits := w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway
 		// Do not suggest recovery while there is no sign that the voters are lost for good.
-		if w.Kind == chat.WarnMajority && s.Uptime < lostAfter || waits && reach.NamesCause(s.Warnings) {
+		early := w.Kind == chat.WarnMajority && w.Barrier == "" && s.Uptime < lostAfter
+		if early || waits && reach.NamesCause(s.Warnings) {
 			hint = "People can go on writing. Their messages become final then."
 		}
 		x.findings = append(x.findings, finding{
@@ -345,7 +362,7 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
 		x.problem("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
-			"Look whether they run, and whether this computer is online. "+firewall)
+			"Look whether they run, and whether this computer is online. "+words.Elsewhere(s.Internet)+" "+firewall)
 	default:
 		x.pass("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {

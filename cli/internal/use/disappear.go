@@ -16,9 +16,11 @@ import (
 	"tertulia/internal/text/userinput"
 )
 
-const timerLimits = `Polls, other cards and minutes stay. Nothing can erase copies, forwarded messages,
-screenshots, backups, exports, or what a modified program keeps. While the author's
-computer is off, members and mailboxes still store the encrypted message.`
+var timerLimits = fmt.Sprintf(`Each person has a message for the whole time, from when it reaches their computer.
+For somebody who is away, members and mailboxes keep it encrypted for %s; a
+computer that is off or alone erases that copy later.
+Polls, other cards and minutes stay. Nothing can erase copies, forwarded messages,
+screenshots, backups, exports, or what a modified program keeps.`, jsonline.TimerWords(chat.DeliveryLimit))
 
 func roomDisappearCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{

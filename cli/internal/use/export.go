@@ -2,6 +2,7 @@ package use
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -27,20 +28,22 @@ import (
 
 func exportCommand(env command.Env) *cobra.Command {
 	var format, output string
-	var tentative, noFiles bool
+	var tentative, noFiles, noDisappearing bool
 	cmd := &cobra.Command{
 		Use:   "export [ROOM]",
 		Short: "Write the history of a room to a file",
 		Long: `Writes the final messages of a room, with what shows that nobody changed them. The formats
 json and jsonl (an object a line) are for programs, and for tertulia import and verify. The
 formats txt and html are for people. The format history is the JSON of the two older programs,
-without signatures. With --output, the files that this node has go into a folder beside it.`,
+without signatures. With --output, the files that this node has go into a folder beside it.
+Disappearing messages stay in the export, unless you pass --no-disappearing.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&format, "format", "", "`FORMAT`: json, jsonl, txt, html or history; empty = by the ending of --output, else json")
 	command.PathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
 	cmd.Flags().BoolVar(&tentative, "tentative", false, "append what is not final yet")
 	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out the files that came with messages")
+	cmd.Flags().BoolVar(&noDisappearing, "no-disappearing", false, "leave out disappearing messages and their files")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		f := transcript.Format(cmp.Or(format, formatOf(output)))
 		if !slices.Contains(transcript.Formats(), f) && f != transcript.History {
@@ -63,7 +66,7 @@ without signatures. With --output, the files that this node has go into a folder
 		if err != nil {
 			return err
 		}
-		x := export{node: c, room: room, tentative: tentative, files: new(folder.List)}
+		x := &export{node: c, room: room, tentative: tentative, noDisappearing: noDisappearing}
 		if output != "" && !noFiles {
 			x.folder = folder.Beside(output)
 		}
@@ -76,10 +79,11 @@ without signatures. With --output, the files that this node has go into a folder
 		if !tentative {
 			tellTentative(ctx, env, c, id)
 		}
+		x.tellDisappearing(env)
 		if x.folder == "" {
 			return nil
 		}
-		return exportFiles(ctx, env, x, f)
+		return exportFiles(ctx, env, x)
 	})
 	return cmd
 }
@@ -89,17 +93,27 @@ type export struct {
 	node      *client.Client
 	room      chat.Room
 	tentative bool
-	folder    string       // destination of attached files; "" to skip them
-	files     *folder.List // files attached to the messages read so far
+	folder    string      // destination of attached files; "" to skip them
+	files     folder.List // files attached to the messages read so far
+
+	noDisappearing bool
+	disappearing   int // number of disappearing messages read so far
 }
 
-func exportFiles(ctx context.Context, env command.Env, x export, f transcript.Format) (err error) {
-	var saved, missing int
-	if f == transcript.JSON || f == transcript.JSONLines { // the node encodes these formats, so x.files is empty
-		saved, missing, err = folder.Save(ctx, x.node, x.room.ID, x.tentative, x.folder)
-	} else {
-		saved, missing, err = x.files.Save(ctx, x.node, x.folder)
+// tellDisappearing says what the export did with disappearing messages, if there are any.
+func (x *export) tellDisappearing(env command.Env) {
+	count := command.Count(x.disappearing, "disappearing message")
+	switch {
+	case x.disappearing == 0:
+	case x.noDisappearing:
+		env.Tell(fmt.Sprintf("Left out %s.", count), "")
+	default:
+		env.Tell(fmt.Sprintf("The export keeps %s for good.", count), "--no-disappearing leaves such messages out.")
 	}
+}
+
+func exportFiles(ctx context.Context, env command.Env, x *export) error {
+	saved, missing, err := x.files.Save(ctx, x.node, x.folder)
 	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
 		return cannotWrite(x.folder, err)
 	}
@@ -121,24 +135,51 @@ func formatOf(name string) string {
 }
 
 // write writes the history in a format.
-func (x export) write(ctx context.Context, f transcript.Format, out io.Writer) error {
+func (x *export) write(ctx context.Context, f transcript.Format, out io.Writer) error {
 	if f.ForPeople() {
 		return transcribe(ctx, x, out, f == transcript.Page)
 	}
 	if f == transcript.History {
 		return transcript.WriteHistory(out, x.room, func(each func(chat.Message) error) error { return x.read(ctx, each) })
 	}
-	return transcript.WriteObjects(out, f, func(each func([]byte) error) error { return x.node.Export(ctx, x.room.ID, x.tentative, each) })
+	return transcript.WriteObjects(out, f, func(each func([]byte) error) error { return x.readSigned(ctx, each) })
 }
 
-func (x export) read(ctx context.Context, each func(chat.Message) error) error {
+// timerType is the type of the signed records that set a timer, as it appears in JSON.
+const timerType = `"` + chat.KindUnknown + `"`
+
+// readSigned calls each with the records that the node encodes. Records do not describe files or timers, so it
+// then also reads the messages, if files are wanted or the room may have had a timer.
+func (x *export) readSigned(ctx context.Context, each func(object []byte) error) error {
+	records := x.node.Export
+	if x.noDisappearing {
+		records = x.node.ExportLasting
+	}
+	needsMessages := x.folder != "" || x.room.Timer > 0
+	err := records(ctx, x.room.ID, x.tentative, func(object []byte) error {
+		needsMessages = needsMessages || bytes.Contains(object, []byte(timerType))
+		return each(object)
+	})
+	if err != nil || !needsMessages {
+		return err
+	}
+	return x.read(ctx, func(chat.Message) error { return nil })
+}
+
+func (x *export) read(ctx context.Context, each func(chat.Message) error) error {
 	return x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, func(m chat.Message) error {
+		if m.WillDisappear() && m.Kind.Said() {
+			x.disappearing++
+		}
+		if m.WillDisappear() && x.noDisappearing {
+			return nil
+		}
 		x.files.Add(&m)
 		return each(m)
 	})
 }
 
-func transcribe(ctx context.Context, x export, out io.Writer, page bool) error {
+func transcribe(ctx context.Context, x *export, out io.Writer, page bool) error {
 	t, err := terminal.NewTranscript(out, x.room.Name, page)
 	if err == nil {
 		_, t.Folder = filepath.Split(x.folder)

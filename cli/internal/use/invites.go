@@ -14,6 +14,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/locale/words"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/userinput"
 )
@@ -33,6 +34,7 @@ func inviteCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		line := map[string]string{"invite": invite}
+		reach := addReach(ctx, c, invite, line)
 		var end time.Time
 		if o.Expires > 0 {
 			end = time.Now().Add(o.Expires)
@@ -43,6 +45,7 @@ func inviteCommand(env command.Env) *cobra.Command {
 		}
 		_, err = fmt.Fprintln(env.Out, invite)
 		printExpiry(env, "invite", end, o.Expires)
+		tellReach(env, reach)
 		return err
 	})
 	cmd.AddCommand(inviteListCommand(env), inviteRevokeCommand(env))
@@ -75,6 +78,23 @@ func inviteRevokeCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
+// addReach returns from where a link works, and adds its scope to the JSON line. The scope is unknown if the node is
+// older, or the caller is a guest.
+func addReach(ctx context.Context, c *client.Client, link string, line map[string]string) chat.LinkReach {
+	reach, err := c.LinkReach(ctx, link)
+	if err == nil {
+		line["reach"] = string(reach.Scope)
+	}
+	return reach
+}
+
+// tellReach prints from where a link works. It writes to stderr, because scripts read stdout.
+func tellReach(env command.Env, reach chat.LinkReach) {
+	if message, hint := words.LinkReach(reach); message != "" {
+		env.Tell(message, hint)
+	}
+}
+
 const minuteLayout = "2 January 2006 at 15:04"
 
 // printExpiry prints when a new invite, link or address expires; the zero time means never. It writes to stderr,
@@ -89,17 +109,17 @@ func printExpiry(env command.Env, what string, end time.Time, life time.Duration
 
 // lengthWords returns d as "1 hour 30 minutes".
 func lengthWords(d time.Duration) string {
-	var words []string
+	var parts []string
 	for _, unit := range []struct {
 		name   string
 		length time.Duration
 	}{{"day", userinput.DayLength}, {"hour", time.Hour}, {"minute", time.Minute}, {"second", time.Second}} {
 		if n := int(d / unit.length); n > 0 {
-			words = append(words, command.Count(n, unit.name))
+			parts = append(parts, command.Count(n, unit.name))
 		}
 		d %= unit.length
 	}
-	return cmp.Or(strings.Join(words, " "), "less than a second")
+	return cmp.Or(strings.Join(parts, " "), "less than a second")
 }
 
 // lifetime is the value of --expires: a duration, which may be in days, weeks or years.

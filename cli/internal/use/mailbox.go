@@ -157,14 +157,14 @@ func (l mailboxLine) words() string {
 	if l.RoomID != "" {
 		about = fmt.Sprintf("%s (%.12s)", l.Room, l.RoomID)
 	}
-	return terminal.Escape(fmt.Sprintf("%-18s %-7s for %s%s", l.Name, l.state(), about, l.remarks()))
+	return terminal.Escape(fmt.Sprintf("%-18s %-10s for %s%s", l.Name, l.state(), about, l.remarks()))
 }
 
 func (l mailboxLine) state() string {
 	if l.Online || l.Dropped {
 		return "online"
 	}
-	return "away"
+	return "no contact"
 }
 
 func (l mailboxLine) remarks() string {

@@ -59,7 +59,7 @@ func TestMembersAddListAndSettleMailboxes(t *testing.T) {
 		{"mailbox add L lobby", command.ExitUsage, "", "--room lobby"},
 		{"mailbox add L --room lobby --settle", 0, "add mailbox {Link:L Room:LOBBY Settle:true Force:false}", "It settles the order."},
 		{"mailbox add -", command.ExitUsage, "", "The input has no link."},
-		{"mailbox", 0, "", "online  for your direct conversations|away    for lobby|, settles the order|no vote yet, no space for files"},
+		{"mailbox", 0, "", "online     for your direct conversations|no contact for lobby|, settles the order|no vote yet, no space for files"},
 		{"mailbox list --room lobby --json", 0, "", `"room":"lobby"|"full":"files"`},
 		{"mailbox settle pi --room lobby", 0, "settle {Room:LOBBY Who:pi On:true Force:false}", "pi settles the order of lobby.|" + cost},
 		{"mailbox settle srv --room lobby", 0, "settle {Room:LOBBY Who:srv On:true Force:false}", "Server settles the order of lobby."},
@@ -67,7 +67,7 @@ func TestMembersAddListAndSettleMailboxes(t *testing.T) {
 		{"mailbox settle pi", command.ExitUsage, "", "--room is missing"},
 		{"members lobby", 0, "", ", settles the order"},
 		{"members lobby --json", 0, "", `"settles":true`},
-		{"status", 0, "", "mailbox pi, away, settles the order"},
+		{"status", 0, "", "mailbox pi, no contact, settles the order"},
 	})
 }
 

@@ -78,7 +78,7 @@ func TestWarningsOfMailboxesNameTheCommandThatHelps(t *testing.T) {
 	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: lobby, Members: []string{"srv"}, Admin: true, Member: true, Time: time.Hour}}
 	n.says(t, "status", " srv --room "+lobby[:12]+" --off --lost", "mailbox remove")
 	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, RoomID: lobby, Members: []string{"pi"}}}
-	n.says(t, "status", "mailbox pi, online, does not keep the room any more", "pi, away")
+	n.says(t, "status", "mailbox pi, online, does not keep the room any more", "pi, no contact")
 }
 
 func TestAMailboxGetsTheHintsOfAMailbox(t *testing.T) {

@@ -130,10 +130,10 @@ func TestOnlyAdministratorsSeeRequestsAndOthersAreTold(t *testing.T) {
 
 func TestANewcomerReadsWhetherAnAdministratorIsThere(t *testing.T) {
 	for want, w := range map[string]chat.Waiting{
-		"must let you in. Joining":          {},
-		"in: Maria. Joining":                {Members: []string{"Maria"}},
-		"in: Maria, who is away now.":       {Members: []string{"Maria"}, Away: true},
-		"none is online now: Maria and Ben": {Members: []string{"Maria", "Ben"}, Away: true},
+		"must let you in. Joining":               {},
+		"in: Maria. Joining":                     {Members: []string{"Maria"}},
+		"in: Maria, who is away now.":            {Members: []string{"Maria"}, Away: true},
+		"none can be reached now: Maria and Ben": {Members: []string{"Maria", "Ben"}, Away: true},
 	} {
 		w.Reason = chat.WaitApproval
 		if got := terminal.WaitingWords("ab", w); !strings.Contains(got, want) {

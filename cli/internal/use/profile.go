@@ -40,11 +40,14 @@ func deviceLinkCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		line := map[string]string{"code": code}
+		reach := addReach(ctx, c, code, line)
 		if flags.json {
-			return jsonline.Write(env.Out, map[string]string{"code": code})
+			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, code)
 		env.Tell("Anybody with this code can read and write as you. It is good once, for ten minutes.", "Start a node on the new device, and use the command `devices join CODE` there.")
+		tellReach(env, reach)
 		return err
 	})
 	return cmd

@@ -194,9 +194,11 @@ from a lost mailbox.
 			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
 		case !sure:
 			status.Warnings[i].Time = words.LostAfter // selects the wording that explains recovery
+			status.Warnings[i].Barrier = ""
 			message, hint := terminal.WarningWords(status.Warnings[i])
 			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter {
-				hint = fmt.Sprintf("If too many of these computers are lost for good, go on without them: tertulia rooms recover %.12s --yes", room)
+				hint = fmt.Sprintf("If too many of these computers are lost for good, and not just out of reach, "+
+					"go on without them: tertulia rooms recover %.12s --yes", room)
 			}
 			return chat.Errorf(chat.CodeInvalid, "%s", message).WithHint("%s", hint)
 		}

@@ -17,6 +17,7 @@ import (
 	"tertulia/cli/internal/reach"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/locale/words"
 )
 
 // How often `status --watch` prints.
@@ -85,7 +86,8 @@ type statusLine struct {
 	Relay    statusRelay       `json:"relay"`
 	Mailbox  *statusMailbox    `json:"mailbox,omitempty"`
 
-	Unconverted int `json:"unconverted_percent,omitempty"`
+	Internet    chat.InternetState `json:"internet,omitempty"`
+	Unconverted int                `json:"unconverted_percent,omitempty"`
 }
 
 type statusWarning struct {
@@ -95,6 +97,8 @@ type statusWarning struct {
 	Members []string `json:"members,omitempty"`
 	Message string   `json:"message"`
 	Hint    string   `json:"hint"`
+	Barrier string   `json:"barrier,omitempty"`
+	Count   int      `json:"count,omitempty"`
 }
 
 type statusPeer struct {
@@ -168,11 +172,21 @@ func newStatusLine(s chat.Status) statusLine {
 		Relay:    statusRelay(s.Relay),
 		Mailbox:  newStatusMailbox(s.Mailbox),
 
+		Internet:    s.Internet,
 		Unconverted: s.Unconverted,
 	}
 	for _, w := range s.Warnings {
 		message, hint := terminal.WarningWords(w)
-		line.Warnings = append(line.Warnings, statusWarning{string(w.Kind), w.Room, w.RoomID, w.Members, message, hint})
+		line.Warnings = append(line.Warnings, statusWarning{
+			Kind:    string(w.Kind),
+			Room:    w.Room,
+			RoomID:  w.RoomID,
+			Members: w.Members,
+			Message: message,
+			Hint:    hint,
+			Barrier: string(w.Barrier),
+			Count:   w.Count,
+		})
 	}
 	for _, p := range s.Peers {
 		line.Peers = append(line.Peers, statusPeer{p.Name, p.Title, p.PeerID, string(p.State), float64(p.RTT) / float64(time.Millisecond), p.Addr, p.Relayed, p.Near, p.Via, command.OrEmpty(p.HeardBy)})
@@ -302,6 +316,9 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 	for _, addr := range s.Addrs {
 		say("  listens on %s", addr)
 	}
+	if message, hint := words.InternetState(s.Internet); message != "" && !s.Internet.IsOff() {
+		say("  %s", strings.TrimSpace(message+" "+hint))
+	}
 	if s.Unconverted > 0 {
 		say("  %s", conversionWords(s.Unconverted))
 	}
@@ -352,10 +369,11 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 		apart = apart || len(p.HeardBy) > 0
 	}
 	if alone && s.Mailbox == nil && !reach.NamesCause(s.Warnings) {
-		say("  %s", aloneWords(rooms))
+		say("  %s", aloneWords(rooms, s.Internet))
 	}
 	if apart {
-		say("  Routers keep this computer from some members. Open its port in your router, or use a relay (--use-relay).")
+		say("  Some members are reached only through others. If that lasts, a router is in the way.")
+		say("  Messages still arrive. To connect directly, open this node's port in your router, or use a relay (--use-relay).")
 	}
 	if r := s.Relay; r.Connections > 0 || r.Bytes > 0 {
 		say("relays for others: %d connections now, %.1f MB since the start", r.Connections, float64(r.Bytes)/1e6)
@@ -363,12 +381,12 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 }
 
 // aloneWords explains why no peer is connected. A mailbox is meant to be always on, so its absence is named first.
-func aloneWords(rooms []chat.Room) string {
+func aloneWords(rooms []chat.Room, search chat.InternetState) string {
 	for _, r := range rooms {
 		if len(r.Mailboxes) > 0 && r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved {
 			return fmt.Sprintf("The mailbox %s may be off, or may have moved. No member answers either, so check this computer's connection, too. "+
 				"To add the mailbox's new link: tertulia mailbox add LINK --room %.12s", r.Mailboxes[0].Name, r.ID)
 		}
 	}
-	return "Nobody answers. Either the others are off, or this computer has no connection to the network."
+	return "Nobody answers. The others may be off, or out of reach. " + words.Elsewhere(search)
 }

@@ -6,5 +6,5 @@ const (
 	LastToOne     = "Your last message has reached at least one other computer."
 	InfoNobody    = "nobody yet"
 	NoNetworkOpen = "Keep Tertulia open. Your messages go out when the network is back."
-	WaitChange    = "Not delivered yet: nobody else is online, so the others do not know of your last change. Keep Tertulia open until somebody is."
+	WaitChange    = "Not delivered yet: nobody else can be reached, so the others do not know of your last change. Keep Tertulia open until somebody can."
 )

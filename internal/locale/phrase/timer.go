@@ -16,7 +16,15 @@ const (
 	PluralMinutes  = "timer minutes"
 	PluralSeconds  = "timer seconds"
 	TimerAbout     = "The timer applies to messages and files sent from now on. Polls, lists and minutes stay."
-	TimerCannot    = "People can still copy, forward or photograph a message, and backups keep it. While its author's computer is off, an encrypted copy stays on the other computers."
+	TimerCannot    = "People can still copy, forward or photograph a message, and backups keep it."
 	InfoDisappears = "Disappears"
-	TimerExport    = "Disappearing messages stay in the file."
+
+	TimerDelivery     = "Each person has a message for the whole period, from when it reaches their computer."
+	TimerCopies       = "For somebody who is away, members and mailboxes keep an encrypted copy for {{.Time}}."
+	TimerCopiesLater  = "A computer that is off or alone erases it later."
+	TimerWaits        = "{{.Time}} after delivery"
+	TimerOriginalGone = "The original message has disappeared"
+	TimerExportOmit   = "Leave them out"
+	TimerExportKeep   = "Keep them in the file for good"
+	PluralTimerLost   = "timer undelivered"
 )

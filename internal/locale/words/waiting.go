@@ -151,7 +151,7 @@ func Request(room, name string) string {
 	return fmt.Sprintf("%s would like to write with you. Answer with `tertulia rooms accept %.12s` or `tertulia rooms refuse %.12[2]s`.", strconv.Quote(name), room)
 }
 
-// approval names the administrators who can admit the user, and says if they are offline.
+// approval names the administrators who can admit the user, and says if they are unreachable.
 func approval(w chat.Waiting) string {
 	switch {
 	case len(w.Members) == 0:
@@ -161,7 +161,7 @@ func approval(w chat.Waiting) string {
 	case len(w.Members) == 1:
 		return "An administrator must let you in: " + w.Members[0] + ", who is away now."
 	}
-	return "An administrator must let you in, and none is online now: " + List(w.Members) + "."
+	return "An administrator must let you in, and none can be reached now: " + List(w.Members) + "."
 }
 
 // List joins names for a sentence. It names the first three and counts the others.

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"tertulia/internal/testing/testenv"
 )
 
 // mutants are deliberate bugs in the rules. Each replaces a piece of the source, so the program itself has no hooks for them.
@@ -31,7 +33,7 @@ var mutants = []struct{ bug, file, right, wrong string }{
 }
 
 func TestTheRecountDetectsEachMutant(t *testing.T) {
-	if testing.Short() {
+	if !testenv.Long() {
 		t.Skip("compiles the package once for each mutant")
 	}
 	for _, m := range mutants {

@@ -11,16 +11,6 @@ import (
 // The node that closed a card posts its result as a reply, because earlier versions can only show text. Readers
 // recognize that message by its client id, ignore its text, and show their own count instead.
 
-const resultPrefix = "tertulia/result/"
-
-// ResultID returns the client id of the message that posts the result of a card.
-func ResultID(card string) string { return resultPrefix + card }
-
-// ResultOf returns the id of the card whose result a message with the given client id posts, if it posts one.
-func ResultOf(clientID string) (card string, ok bool) {
-	return strings.CutPrefix(clientID, resultPrefix)
-}
-
 // Report returns the result of a card as text for people, in the given language. Unlike Result, it has the title and
 // says whether the count is final, so it can be read without the card. Its wording may change between versions.
 func Report(c *chat.Card, language string) string {

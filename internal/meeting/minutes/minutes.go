@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/ordering"
 )
@@ -77,8 +78,7 @@ func (x *Exhibit) IsPostedResult(version int) bool {
 	if version < 2 || !x.IsMessage() {
 		return false
 	}
-	_, ok := card.ResultOf(x.Entry.Client.ID)
-	return ok
+	return clientid.Result.IsPrefixOf(x.Entry.Client.ID) // released formats do not check the argument
 }
 
 // Minutes is the record of a range of a room's final order.

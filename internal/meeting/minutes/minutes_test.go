@@ -16,6 +16,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 )
 
@@ -230,6 +231,7 @@ func TestMinutesSayWhatHappened(t *testing.T) {
 }
 
 func TestOneChangedByteIsFoundInItsLine(t *testing.T) {
+	testenv.Slow(t)
 	dice := rand.New(rand.NewPCG(1, 32))
 	for _, name := range []string{"v1.en.html", "v1.pt-BR.html", "v2.en.html"} {
 		page, begins := saved(t, name), 0

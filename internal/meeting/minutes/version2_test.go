@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/ordering"
 )
@@ -29,7 +30,7 @@ func secondAssembly(version int) *room {
 	roof := decide(ana, "Mend the roof?", true, ana.voter(), bob.voter())
 	r.move(bob, roof, vote(chat.VoteAgainst))
 	r.move(ana, roof, card.Move{Do: chat.DoClose})
-	r.clientID = card.ResultID(roof.String())
+	r.clientID = clientid.Result.ID(roof.String())
 	r.say(ana, ordering.LineMessage, roof, "Forged")
 	if version >= 2 {
 		r.places[len(r.places)-1].Payload = nil

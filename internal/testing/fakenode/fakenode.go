@@ -352,6 +352,7 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 		}
 		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
 		m.Album, m.LinkPreview = d.Album, d.LinkPreview
+		m.Timer = n.timerOf(d.Room)
 		n.Messages[d.Room] = append(all, m)
 	})
 	return chat.Sent{}, err

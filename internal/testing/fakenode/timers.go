@@ -22,3 +22,18 @@ func (n WithTimers) SetTimer(_ context.Context, room string, d time.Duration) er
 func (WithTimers) IgnoringTimer(context.Context, string) ([]string, error) {
 	return []string{"Bob"}, nil
 }
+
+// ExportLasting implements chat.LastingExporter.
+func (n WithTimers) ExportLasting(_ context.Context, _ string, _ bool, each func([]byte) error) error {
+	return each([]byte(`{"index":1,"unreadable":true}`))
+}
+
+// timerOf returns the timer of a room. The caller must hold n.Mu.
+func (n *Node) timerOf(room string) time.Duration {
+	for _, r := range n.State.Rooms {
+		if r.ID == room {
+			return r.Timer
+		}
+	}
+	return 0
+}

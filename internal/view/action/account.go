@@ -2,6 +2,7 @@ package action
 
 import (
 	"context"
+	"strings"
 	"unicode/utf8"
 
 	"tertulia/chat"
@@ -13,7 +14,8 @@ import (
 // AccountMenu opens the actions that concern no room.
 func (s Set) AccountMenu() Action {
 	devices := Action{ID: "devices", Label: s.Lang.Tr(phrase.DevicesShow), Icon: IconComputer, Load: s.devices}
-	return Action{ID: "account", Dialog: &Dialog{Title: s.Lang.Tr(phrase.Settings), Items: offered(s.Write(""), devices, s.myPhone(), s.ownMailboxes(), s.backup())}}
+	items := offered(s.Write(""), devices, s.myPhone(), s.ownMailboxes(), s.internet(), s.backup())
+	return Action{ID: "account", Dialog: &Dialog{Title: s.Lang.Tr(phrase.Settings), Items: items}}
 }
 
 func (s Set) devices(ctx context.Context) (*Dialog, error) {
@@ -25,11 +27,19 @@ func (s Set) devices(ctx context.Context) (*Dialog, error) {
 	for _, device := range devices {
 		d.Items = append(d.Items, s.Device(device))
 	}
-	if len(devices) > 0 {
-		d.Text, d.Items = s.Lang.Tr(phrase.DevicesAbout), append(d.Items, s.LinkDevice())
+	view, err := s.Node.View(ctx)
+	if err != nil {
+		return nil, err
 	}
-	if view, err := s.Node.View(ctx); err == nil && len(devices) == 1 && len(view.Rooms) == 0 {
-		d.Items = append(d.Items, s.joinDevices())
+	if len(devices) > 0 {
+		link := s.LinkDevice()
+		if view.Internet == chat.InternetUnasked { // ask first, because a second code would invalidate the first
+			link.Dialog, link.Run = s.InternetQuestion(link.Run), nil
+		}
+		d.Text, d.Items = s.Lang.Tr(phrase.DevicesAbout), append(d.Items, link)
+	}
+	if len(devices) == 1 && len(view.Rooms) == 0 {
+		d.Items = append(d.Items, s.joinDevices(view.Internet))
 	}
 	return d, nil
 }
@@ -58,19 +68,33 @@ func (s Set) presence(online bool) string {
 func (s Set) LinkDevice() Action {
 	return Action{ID: "link", Label: s.Lang.Tr(phrase.DeviceLink), Icon: IconAdd, Run: func(ctx context.Context, _ Values) (Result, error) {
 		code, err := s.Node.LinkCode(ctx, "")
+		if err != nil {
+			return Result{}, err
+		}
+		how := strings.TrimSpace(s.Lang.Tr(phrase.DeviceHow) + " " + s.ReachOf(ctx, code).Text)
 		return Result{Dialog: &Dialog{
-			Title: s.Lang.Tr(phrase.DeviceLink), Text: s.Lang.Tr(phrase.DeviceHow), Notes: []string{s.Lang.Tr(phrase.DeviceSecret)},
+			Title: s.Lang.Tr(phrase.DeviceLink), Text: how, Notes: []string{s.Lang.Tr(phrase.DeviceSecret)},
 			Code: &Code{Text: code, Copy: s.Lang.Tr(phrase.DeviceCopy)},
-		}}, err
+		}}, nil
 	}}
 }
 
 // joinDevices asks for a code from another device, and makes this node one of that person's devices.
-func (s Set) joinDevices() Action {
+func (s Set) joinDevices(search chat.InternetState) Action {
+	fields := []Field{{ID: "code", Kind: Text, Label: s.Lang.Tr(phrase.DeviceCode), About: s.Lang.Tr(phrase.DeviceCodeHint)}}
+	if search.IsOff() {
+		label, about := s.Lang.Tr(phrase.Internet), s.Lang.Tr(phrase.InternetAbout)
+		fields = append(fields, Field{ID: "internet", Kind: Check, Label: label, About: about})
+	}
 	return Action{ID: "join", Label: s.Lang.Tr(phrase.DeviceJoin), Below: s.Lang.Tr(phrase.DeviceJoinAbout), Icon: IconLink, Dialog: &Dialog{
 		Title: s.Lang.Tr(phrase.DeviceJoin), Text: s.Lang.Tr(phrase.DeviceWhere),
-		Fields: []Field{{ID: "code", Kind: Text, Label: s.Lang.Tr(phrase.DeviceCode), About: s.Lang.Tr(phrase.DeviceCodeHint)}},
+		Fields: fields,
 		Submit: s.submit(phrase.DeviceJoin, func(ctx context.Context, v Values) (Result, error) {
+			if v.Get("internet") == Checked {
+				if err := s.SetInternet(ctx, true); err != nil {
+					return Result{}, err
+				}
+			}
 			return Result{}, s.Node.LinkDevice(ctx, v.Get("code"))
 		}),
 	}}

@@ -71,7 +71,7 @@ func (s Set) mailboxes(label, room string, may bool, notes []string) Action {
 
 // MailboxState returns a mailbox's status line: whether it is online, is full, and settles the order.
 func (s Set) MailboxState(v *chat.View, room string, b chat.Mailbox) string {
-	words := []string{s.presence(b.Online)}
+	words := []string{s.mailboxPresence(b.Online)}
 	switch b.Full {
 	case chat.FullForFiles:
 		words = append(words, s.Lang.Tr(phrase.MailboxNoFiles))
@@ -172,4 +172,12 @@ func (s Set) removeMailbox(room string, b chat.Mailbox) Action {
 		s.Lang.Tr(phrase.MailboxRemove, named(b.Name)), s.Lang.Tr(phrase.MailboxRemoveSure), phrase.Remove,
 		func(ctx context.Context) error { return s.Node.(chat.Mailboxes).RemoveMailbox(ctx, room, b.PeerID) },
 	)}
+}
+
+// mailboxPresence is shorter than presence, so that the rest of a mailbox's status line fits.
+func (s Set) mailboxPresence(online bool) string {
+	if online {
+		return s.Lang.Tr(phrase.Present)
+	}
+	return s.Lang.Tr(phrase.MailboxAbsentWord)
 }

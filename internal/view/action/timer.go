@@ -45,7 +45,16 @@ func (s Set) timerForm(node chat.Timers, r *chat.Room, ignoring []string) *Dialo
 	for _, d := range slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(timerChoices), r.Timer)))) {
 		field.Options = append(field.Options, Option{Key: d.String(), Label: s.timerName(d), Chosen: d == r.Timer})
 	}
-	d := &Dialog{Title: s.Lang.Tr(phrase.Timer), Text: s.Lang.Tr(phrase.TimerAbout), Notes: []string{s.Lang.Tr(phrase.TimerCannot)}, Fields: []Field{field}}
+	copies := s.Lang.Tr(phrase.TimerCopies, locale.Args{"Time": s.Lang.Timer(chat.DeliveryLimit)})
+	d := &Dialog{
+		Title: s.Lang.Tr(phrase.Timer),
+		Text:  s.Lang.Tr(phrase.TimerAbout) + " " + s.Lang.Tr(phrase.TimerDelivery),
+		Notes: []string{
+			copies + " " + s.Lang.Tr(phrase.TimerCopiesLater),
+			s.Lang.Tr(phrase.TimerCannot),
+		},
+		Fields: []Field{field},
+	}
 	if len(ignoring) > 0 {
 		d.Text += " " + s.Lang.Tr(phrase.TimerIgnored, locale.Args{"Names": markup.VisibleLine(s.Lang.Names(ignoring))})
 	}

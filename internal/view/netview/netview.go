@@ -20,12 +20,14 @@ const slowRTT = 500 * time.Millisecond
 
 // State describes a room's connections and replicas. It is immutable.
 type State struct {
-	lang   locale.Language
-	cause  string           // explanation of a delivery problem, or ""
-	kind   chat.WarningKind // kind of the warning behind cause
-	room   chat.Room
-	Status chat.RoomStatus
-	peers  []chat.Peer
+	lang     locale.Language
+	cause    string           // explanation of a delivery problem, or ""
+	kind     chat.WarningKind // kind of the warning behind cause
+	closed   string           // why the reader cannot write, or ""
+	internet chat.InternetState
+	room     chat.Room
+	Status   chat.RoomStatus
+	peers    []chat.Peer
 	// Members is sorted: this node, the leader, online members, offline members, mailboxes.
 	Members []Member
 	Links   []chat.Link
@@ -61,6 +63,8 @@ func (m *Member) Online() bool { return m.Self || m.state == chat.PeerConnected 
 func New(lang locale.Language, room *chat.Room, status *chat.Status, members []chat.Member, elsewhere bool) *State {
 	n := &State{lang: lang, room: *room, peers: status.Peers}
 	n.cause = cmp.Or(present.CauseText(lang, status.Warnings, room.ID), present.CauseText(lang, status.Warnings, ""))
+	n.internet = status.Internet
+	_, n.closed = present.RoomTexts(lang, &chat.View{Warnings: status.Warnings}, room)
 	n.kind = cmp.Or(present.CauseOf(status.Warnings, room.ID).Kind, present.CauseOf(status.Warnings, "").Kind)
 	for _, w := range status.Warnings {
 		if w.Kind == chat.WarnWrongPiece && w.RoomID == room.ID {
@@ -251,7 +255,7 @@ func (n *State) Alarm() string {
 func (n *State) Summary() (how, means string, tone present.Tone) {
 	r := &n.room
 	if !present.MayWrite(r) {
-		return present.RoomState(n.lang, r), present.ClosedText(n.lang, r), present.ToneWaiting
+		return present.RoomState(n.lang, r), n.closed, present.ToneWaiting
 	}
 	all, online := len(n.Members)-len(r.Mailboxes), 0
 	for i := range n.Members[:all] {
@@ -274,6 +278,7 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 		how, means = n.lang.Tr(phrase.MailboxOnline), n.lang.Tr(phrase.MailboxReach)
 	case online <= 1:
 		how, means, tone = n.lang.Tr(phrase.Nobody), n.lang.Tr(phrase.ReachNobody), present.ToneWaiting
+		means += present.ElsewhereAdvice(n.lang, n.internet)
 	default:
 		how, means = n.lang.Tr(phrase.SomeConnected, numbers), n.lang.Tr(phrase.ReachSome)
 	}

@@ -66,8 +66,8 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 	held.room.Last, held.room.Waiting = &chat.Message{State: chat.Tentative}, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"n2"}}
 	away := small(3, chat.PeerSuspected, chat.PeerLeft)
 	away.room.Last, away.room.Waiting = &chat.Message{State: chat.Tentative}, chat.Waiting{Reason: chat.WaitNobody}
-	joining := small(2)
-	joining.room.State, joining.room.Progress = chat.Joining, chat.Progress{Have: 5, Want: 10}
+	loading := chat.Room{State: chat.Joining, Progress: chat.Progress{Have: 5, Want: 10}}
+	joining := New(locale.English, &loading, &chat.Status{}, nil, false)
 	apart := small(2, chat.PeerConnected)
 	apart.Status.Diverged = 12
 	phones := small(1)
@@ -82,10 +82,10 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 		{"with phones", phones, "People on phones are here: 12.", phrase.OnlyPhonesAbout, present.ToneGood},
 		{"two", small(2, chat.PeerConnected), phrase.BothConnected, phrase.ReachAll, present.ToneGood},
 		{"three", small(3, chat.PeerConnected, chat.PeerConnected), "All 3 of you are online.", phrase.ReachAll, present.ToneGood},
-		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are online.", phrase.ReachSome, present.ToneGood},
+		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are connected.", phrase.ReachSome, present.ToneGood},
 		{"all away", away, phrase.Nobody, phrase.ReachNobody, present.ToneWaiting},
 		{
-			"held back", held, "2 of 3 are online.",
+			"held back", held, "2 of 3 are connected.",
 			phrase.ReachSome + " Until n2’s computer is on, the newest messages may change places.", present.ToneGood,
 		},
 		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, present.ToneWaiting},
@@ -151,11 +151,11 @@ func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
 		"direct, internet":             {state: chat.PeerConnected},
 		"direct, local network, 12 ms": {state: chat.PeerConnected, near: true, rtt: 12 * time.Millisecond},
 		"through Carla, 12 ms":         {state: chat.PeerConnected, relayed: true, via: "Carla", rtt: 12 * time.Millisecond},
-		"kept apart by routers":        {state: chat.PeerLeft, apart: true},
+		"reached through others":       {state: chat.PeerLeft, apart: true},
 		"through a relay":              {state: chat.PeerConnected, relayed: true},
 		"through a relay, < 1 ms":      {state: chat.PeerConnected, relayed: true, rtt: 300 * time.Microsecond},
 		"does not answer":              {state: chat.PeerSuspected, rtt: time.Second},
-		"offline":                      {state: chat.PeerJoined},
+		"not connected":                {state: chat.PeerJoined},
 	} {
 		if got := m.connection(); got != want {
 			t.Errorf("connection = %q, want %q", got, want)
@@ -240,5 +240,15 @@ func TestEachReaderHasTheNetworkInTheirLanguage(t *testing.T) {
 	}
 	if got := n.Facts()[0].Value; got == networkOf(nil).Facts()[0].Value {
 		t.Errorf("the agreement is in English: %q", got)
+	}
+}
+
+func TestAWaitingGuestGetsTheSameAdviceAsInTheConversation(t *testing.T) {
+	room := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
+	warnings := []chat.Warning{{Kind: chat.WarnOutOfReach, RoomID: "a", Barrier: chat.BarrierBlocked}}
+	_, want := present.RoomTexts(locale.English, &chat.View{Warnings: warnings}, &room)
+	_, got, _ := New(locale.English, &room, &chat.Status{Warnings: warnings}, nil, false).Summary()
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

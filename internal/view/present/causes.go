@@ -17,6 +17,9 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 	if w.Kind == "" {
 		return ""
 	}
+	if w.Barrier != "" {
+		return outOfReachText(lang, w)
+	}
 	text := causeTexts[w.Kind]
 	switch {
 	case len(w.Members) == 0 && text == phrase.Firewall:
@@ -78,6 +81,9 @@ var causeTexts = map[chat.WarningKind]string{
 	chat.WarnOldVoter:   phrase.OldVoter,
 	chat.WarnNoApproval: phrase.NoApproval,
 
+	chat.WarnOutOfReach:      phrase.ApartMembers,
+	chat.WarnGuestOutOfReach: phrase.ApartGuest,
+
 	chat.WarnMailboxFull:    phrase.MailboxFull,
 	chat.WarnMailboxAway:    phrase.MailboxAway,
 	chat.WarnMailboxDropped: phrase.MailboxDropped,
@@ -103,32 +109,47 @@ func uploadText(lang locale.Language, w chat.Warning, r *chat.Room) string {
 }
 
 // RoomTexts returns the banner shown above a room and the text that replaces the composer. If the cause of a
-// problem is known, it replaces the generic text about other members being offline.
+// problem is known, it replaces the generic text about other members being unreachable.
 func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
 	banner, closed = waitingText(lang, r), ClosedText(lang, r)
 	cause := CauseText(lang, v.Warnings, r.ID)
-	if w := CauseOf(v.Warnings, r.ID); w.Kind == chat.WarnUpload {
+	w := CauseOf(v.Warnings, r.ID)
+	switch {
+	case w.Kind == chat.WarnUpload:
 		cause = uploadText(lang, w, r)
+	case searchIsOff(w) && AsksInternet(v, r):
+		cause = searchOffText(lang, w, phrase.RemedyAbove)
 	}
 	offline := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
-	asking := r.Waiting.Reason == chat.WaitInviters || r.Waiting.Reason == chat.WaitAdmission
+	asking := r.Waiting.SeeksInviter()
+	undelivered := banner == undeliveredText(lang, r)
+	apart := outOfReachBanner(lang, v, r)
 	switch {
 	case asking && offline:
 		closed = lang.Tr(phrase.NoNetworkJoin)
 	case asking && cause != "":
 		closed = cause
-	case offline && banner == undeliveredText(lang, r):
+	case offline && undelivered:
 		banner = lang.Tr(phrase.NoNetworkWait)
-	case banner == "", banner == undeliveredText(lang, r) && CauseOf(v.Warnings, r.ID).Kind == chat.WarnMailboxDropped:
+	case banner == "" && cause == "":
+		banner = apart
+	case banner == "", undelivered && w.Kind == chat.WarnMailboxDropped:
 		banner = cause
+	case undelivered && apart != "":
+		banner = apart + "\n" + banner
+	case undelivered && r.CutOff() && len(r.Mailboxes) == 0:
+		banner += ElsewhereAdvice(lang, v.Internet)
 	}
-	return banner, closed
+	return withLostMessages(lang, banner, v.Warnings, r.ID), closed
 }
 
-// warningsMayDiffer reports whether a change to a room may have changed the warnings about mailboxes or outdated
-// voters. The node signals only the room change, so the caller must then reload the whole [chat.View], which
+// warningsMayDiffer reports whether a change to a room may have changed the warnings about inviters, mailboxes or
+// outdated voters. The node signals only the room change, so the caller must then reload the whole [chat.View], which
 // holds the warnings.
 func warningsMayDiffer(was, now *chat.Room) bool {
+	if was.Waiting.SeeksInviter() != now.Waiting.SeeksInviter() {
+		return true
+	}
 	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
 	return was.Waiting.Restored != now.Waiting.Restored || !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||
 		len(now.Settlers) > 0 && !settled && (was.Online != now.Online || was.HasTentative() != now.HasTentative())

@@ -124,13 +124,15 @@ func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) 
 
 // troubleText describes a problem of a reachable node, or returns "".
 func troubleText(lang locale.Language, v *chat.View) (string, Tone) {
-	switch cause := CauseText(lang, v.Warnings, ""); {
+	switch cause := CauseOf(v.Warnings, ""); {
 	case v.NodeID == "":
 		return lang.Tr(phrase.Connecting), ToneWaiting
 	case !v.Healthy:
 		return lang.Tr(phrase.DiskTrouble), ToneError
-	case cause != "":
-		return cause, ToneWaiting
+	case cause.Barrier != "": // the banner and the network page have room for the details
+		return whoIsOutOfReach(lang, cause), ToneWaiting
+	case cause.Kind != "":
+		return CauseText(lang, v.Warnings, ""), ToneWaiting
 	case nobodyOnline(v.Rooms):
 		return lang.Tr(phrase.Nobody), ToneWaiting
 	}

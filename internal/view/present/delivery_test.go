@@ -16,12 +16,12 @@ func TestMessagesAreUndeliveredOnlyWhereSomebodyWaitsForThem(t *testing.T) {
 		undelivered bool
 		banner      string
 	}{
-		{"a group", func(*chat.View, *chat.Room) {}, true, "nobody else is online. Keep Tertulia open"},
-		{"a direct conversation", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason = chat.Direct, "" }, true, "Bob is offline. Keep Tertulia open"},
+		{"a group", func(*chat.View, *chat.Room) {}, true, "nobody else can be reached. Keep Tertulia open"},
+		{"a direct conversation", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason = chat.Direct, "" }, true, "Bob cannot be reached. Keep Tertulia open"},
 		{"on its way to one person", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason, r.Online = chat.Direct, "", 2 }, true, ""},
 		{"a request", func(_ *chat.View, r *chat.Room) {
 			r.Kind, r.Members, r.Waiting.Reason = chat.Direct, 1, chat.WaitConsent
-		}, true, "Bob has not accepted. Keep Tertulia open"},
+		}, true, "Bob gets your request and your messages once you are connected"},
 		{"no network", func(v *chat.View, r *chat.Room) {
 			r.Kind, r.Waiting.Reason, v.Warnings = chat.Direct, "", []chat.Warning{{Kind: chat.WarnNoNetwork}}
 		}, true, "no network. Keep Tertulia open"},

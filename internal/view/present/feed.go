@@ -348,7 +348,7 @@ func (f *Feed) quotes(ctx context.Context, limit int) map[string]*chat.Message {
 	asked := 0
 	for i := range f.Messages {
 		id := f.Messages[i].ReplyTo
-		if id == "" || out[id] != nil {
+		if id == "" || out[id] != nil || f.Messages[i].OriginalDisappeared {
 			continue
 		}
 		if at := f.index(id); at >= 0 {

@@ -71,8 +71,8 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 	if !info.Arrived.IsZero() && !info.Author.Self {
 		add(phrase.InfoArrived, lang.Time(info.Arrived, now))
 	}
-	if !m.Disappears.IsZero() {
-		add(phrase.InfoDisappears, lang.Time(m.Disappears, now))
+	if m.WillDisappear() {
+		add(phrase.InfoDisappears, expiryOf(m).text(lang, now))
 	}
 	for _, v := range info.Earlier {
 		add(phrase.Earlier, lang.Time(v.Time, now)+": "+v.Text)

@@ -43,6 +43,9 @@ type layoutKey struct {
 
 // personal builds a layout for the reader alone. pending holds the reader's unsent messages, which are shown last.
 func (b *layoutBuilder) personal(ctx context.Context, pending []chat.Message) layout {
+	for i := range pending {
+		pending[i].Timer = b.room.Timer
+	}
 	return b.build(MessageRange{me: b.reader.name, reader: b.reader.id, cards: b.cards}, b.feed.quotes(ctx, pageQuotes), pending)
 }
 

@@ -180,7 +180,7 @@ func TestWhoWaitsToBeLetInSaysSo(t *testing.T) {
 		t.Errorf("while they are there, it says %q", got)
 	}
 	r.Waiting.Away = true
-	if got := ClosedText(locale.English, &r); !strings.Contains(got, "none is online now: Ana and Ben") {
+	if got := ClosedText(locale.English, &r); !strings.Contains(got, "none can be reached now: Ana and Ben") {
 		t.Errorf("while they are away, it says %q", got)
 	}
 }

@@ -18,7 +18,7 @@ func TestPeopleOnPhonesHaveACardEachAfterTheMembers(t *testing.T) {
 	})
 	want := []Card{
 		{ID: "S", Who: "S", Title: "server", Below: "online", Online: true},
-		{ID: "B", Who: "b", Title: "Bea", Below: "offline"},
+		{ID: "B", Who: "b", Title: "Bea", Below: "not connected"},
 		{ID: "k", Who: "k", Title: "Kim", Below: "on a phone, through the computer of server", Phone: true},
 		{ID: "l", Who: "l", Title: "Leo (1a2b)", Below: "on a phone, through the computer of server", Phone: true},
 	}
@@ -59,7 +59,7 @@ func TestWithPhonesHereNobodyIsAlone(t *testing.T) {
 
 func TestACardShowsThePresenceOfAPhoneAtAnotherMember(t *testing.T) {
 	got := Cards(locale.English, []chat.Member{{State: chat.PeerConnected, People: []chat.Person{{ID: "k", Phone: true, Away: true}, {ID: "l", Phone: true, Elsewhere: true}}}})
-	if !got[1].Online || got[2].Online || got[2].Below != "offline · on a phone" {
+	if !got[1].Online || got[2].Online || got[2].Below != "not connected · on a phone" {
 		t.Errorf("the cards are %+v", got)
 	}
 }

@@ -104,7 +104,7 @@ func MayWrite(r *chat.Room) bool {
 // closedTexts maps each reason why the user cannot write to its phrase.
 var closedTexts = map[chat.WaitReason]string{
 	"":                 phrase.WaitMoment,
-	chat.WaitAdmission: phrase.WaitMoment,
+	chat.WaitAdmission: phrase.SeekingInviter,
 	chat.WaitHistory:   phrase.WaitMoment,
 	chat.WaitRestored:  phrase.WaitMoment,
 	chat.WaitInviters:  phrase.WaitInviters,

@@ -4,14 +4,15 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/text/markup"
 )
 
 // Arrange splits rooms into the main list and the "Archived" folder. In both, pinned rooms come first and
-// empty rooms last; otherwise the order is preserved. A [SilentRequest] is omitted. Rooms that are not
-// joined, or whose ids are in inUse, never count as empty.
+// empty rooms last; otherwise the order is preserved, except that merged messages move a room up.
+// A [SilentRequest] is omitted. Rooms that are not joined, or whose ids are in inUse, never count as empty.
 func Arrange(rooms []chat.Room, inUse ...string) (listed, archived []chat.Room) {
 	const pinned, usual, last, never = 0, 1, 2, 3
 	place := func(r *chat.Room) int {
@@ -25,6 +26,7 @@ func Arrange(rooms []chat.Room, inUse ...string) (listed, archived []chat.Room) 
 		}
 		return last
 	}
+	rooms = raiseMerged(rooms)
 	for now := range never {
 		for i := range rooms {
 			switch r := &rooms[i]; {
@@ -37,6 +39,33 @@ func Arrange(rooms []chat.Room, inUse ...string) (listed, archived []chat.Room) 
 		}
 	}
 	return listed, archived
+}
+
+// activeAt returns the time by which the room list sorts r, or zero if r is empty. Messages from the other side of a
+// partition count from their arrival, because they can be older than the messages above them.
+func activeAt(r *chat.Room) time.Time {
+	if r.Last == nil {
+		return time.Time{}
+	}
+	if n := len(r.Merges); n > 0 && r.Merges[n-1].To.After(r.Last.Time) {
+		return r.Merges[n-1].To
+	}
+	return r.Last.Time
+}
+
+// raiseMerged takes rooms in the order of [chat.ByNewest], and returns them ordered by [activeAt]. It does not modify
+// its argument.
+func raiseMerged(rooms []chat.Room) []chat.Room {
+	endsInMerge := func(r chat.Room) bool { return r.Last != nil && activeAt(&r).After(r.Last.Time) }
+	if !slices.ContainsFunc(rooms, endsInMerge) {
+		return rooms
+	}
+	return slices.SortedStableFunc(slices.Values(rooms), func(a, b chat.Room) int {
+		if a.Last == nil || b.Last == nil {
+			return chat.ByNewest(a, b)
+		}
+		return activeAt(&b).Compare(activeAt(&a))
+	})
 }
 
 // SilentRequest reports whether another person has opened a direct conversation but written nothing yet. Such

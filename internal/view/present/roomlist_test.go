@@ -2,6 +2,7 @@ package present
 
 import (
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/testing/fakenode"
@@ -45,5 +46,16 @@ func TestAChangeOfSettingsUndoesNoOther(t *testing.T) {
 	n.State.Rooms[0].Settings.MarkedUnread = true // by another client
 	if run(); n.State.Rooms[0].Settings != (chat.RoomSettings{Pinned: true, KeepDays: 7, MarkedUnread: true}) {
 		t.Errorf("the settings are %+v", n.State.Rooms[0].Settings)
+	}
+}
+
+func TestMergedMessagesMoveTheirRoomUp(t *testing.T) {
+	now := time.Now()
+	listed, _ := Arrange([]chat.Room{
+		{ID: "recent", Last: &chat.Message{Time: now.Add(-time.Minute)}},
+		{ID: "merged", Last: &chat.Message{Time: now.Add(-time.Hour)}, Merges: []chat.Merge{{To: now}}},
+	})
+	if first := &listed[0]; first.ID != "merged" || !activeAt(first).Equal(now) {
+		t.Errorf("the first room is %s, active at %s", first.ID, activeAt(first))
 	}
 }

@@ -59,26 +59,26 @@ type Row struct {
 	Name string // author's name, shown if First is set
 	// Tag follows the name. It marks bots, and admins in a class room, and has part of the author's key if
 	// someone else has a similar name.
-	Tag        string
-	Verified   bool      // the author is verified, and gets a badge after the name
-	Who        string    // key that selects the avatar colour
-	Doubted    bool      // someone else has this name, so no profile picture is shown
-	Footer     string    // time of day, after the labels "pinned" and "edited" if they apply
-	at         time.Time // when it was written, to the second, in the reader's zone
-	disappears time.Time // zero if the message stays
-	Day        string    // date of a RowDay, formatted by locale.DayOf
-	Mine       bool
-	Private    bool     // direct conversation or notes: alignment shows the author
-	First      bool     // first of consecutive messages by one author
-	Last       bool     // last of consecutive messages by one author
-	Tentative  bool     // not final yet, so drawn slightly lighter
-	Alarm      bool     // RowNamesake only: the name belongs to a verified person
-	Blocked    bool     // blocked author: Note replaces Body until the row is expanded
-	Delivery   Delivery // selects the ticks on the user's own message
-	mailed     bool     // stored by a mailbox
-	Quote      Quote
-	Named      markup.Mentions
-	renamed    string // newline-separated ids of the people whom Named has under a former name
+	Tag       string
+	Verified  bool      // the author is verified, and gets a badge after the name
+	Who       string    // key that selects the avatar colour
+	Doubted   bool      // someone else has this name, so no profile picture is shown
+	Footer    string    // time of day, after the labels "pinned" and "edited" if they apply
+	at        time.Time // when it was written, to the second, in the reader's zone
+	expiry    expiry    // zero if the message stays
+	Day       string    // date of a RowDay, formatted by locale.DayOf
+	Mine      bool
+	Private   bool     // direct conversation or notes: alignment shows the author
+	First     bool     // first of consecutive messages by one author
+	Last      bool     // last of consecutive messages by one author
+	Tentative bool     // not final yet, so drawn slightly lighter
+	Alarm     bool     // RowNamesake only: the name belongs to a verified person
+	Blocked   bool     // blocked author: Note replaces Body until the row is expanded
+	Delivery  Delivery // selects the ticks on the user's own message
+	mailed    bool     // stored by a mailbox
+	Quote     Quote
+	Named     markup.Mentions
+	renamed   string // newline-separated ids of the people whom Named has under a former name
 
 	Card      *cardview.View // replaces Body; the pointer changes only with the content
 	File      RowFile        // attachment of the message whose ID is Key
@@ -168,6 +168,9 @@ func (l MessageRange) row(m *chat.Message) Row {
 		}
 		r.Private = l.Room.Private()
 		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.captioned(l.quotes[m.ReplyTo]))
+		if m.OriginalDisappeared {
+			r.Quote = Quote{ID: m.ReplyTo, Text: l.lang.Tr(phrase.TimerOriginalGone)}
+		}
 		if hasAtSign(m.Text) {
 			r.Named, r.renamed = l.mentionsIn(m)
 		}
@@ -346,8 +349,8 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		case m.Edited:
 			r.Footer = lang.Tr(phrase.Edited) + " " + r.Footer
 		}
-		if !m.Disappears.IsZero() {
-			r.Footer, r.disappears = timerMark+" "+r.Footer, m.Disappears
+		if m.WillDisappear() {
+			r.Footer, r.expiry = timerMark+" "+r.Footer, expiryOf(m)
 		}
 		if m.Pinned {
 			r.Footer = lang.Tr(phrase.Pinned) + " · " + r.Footer
@@ -373,8 +376,8 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 // TipOf returns a row's tooltip: the full date and time, and who has read the message.
 func TipOf(lang locale.Language, r *Row) string {
 	tip := lang.FullTime(r.at)
-	if !r.disappears.IsZero() {
-		tip += " · " + lang.Tr(phrase.InfoDisappears) + ": " + lang.Time(r.disappears, r.at)
+	if r.expiry != (expiry{}) {
+		tip += " · " + lang.Tr(phrase.InfoDisappears) + ": " + r.expiry.text(lang, r.at)
 	}
 	if r.Readers != "" {
 		tip += " · " + lang.Tr(phrase.TipRead, locale.Args{"Names": r.Readers})

@@ -100,14 +100,15 @@ func TestTheFirstLoadIsUnder80kB(t *testing.T) {
 }
 
 func TestTheScriptAndTheTableNameTheSameLabels(t *testing.T) {
+	labels := joined(words, doorWords)
 	used := map[string]string{}
 	for _, call := range regexp.MustCompile(`\bt\(\s*"(\w+)"`).FindAllStringSubmatch(source(t), -1) {
 		used[call[1]] = ""
-		if words[call[1]] == "" {
+		if labels[call[1]] == "" {
 			t.Errorf("words.go lacks %s", call[1])
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(words)) {
+	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		if _, ok := used[name]; !ok {
 			t.Errorf("the script does not use %s", name)
 		}

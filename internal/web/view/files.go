@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -71,7 +72,7 @@ func (sc *Screen) albumOf(s *present.Snapshot, r *present.Row) *Album {
 		b := boxes[len(album.Tiles)]
 		tile := Tile{Key: t.ID, File: sc.fileOf(&t.File), Box: [4]float32{b.X, b.Y, b.Width, b.Height}}
 		if m := s.Message(t.ID); m != nil && r.Mine {
-			tile.ClientID = strings.TrimPrefix(m.ClientID, ClientIDPrefix)
+			tile.ClientID = strings.TrimPrefix(m.ClientID, clientid.PagePrefix)
 		}
 		album.Tiles = append(album.Tiles, tile)
 	}

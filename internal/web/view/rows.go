@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/weblink"
 	"tertulia/internal/async/memo"
+	"tertulia/internal/clientid"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -17,10 +18,6 @@ import (
 
 // foldBytes is the length to which a long message is truncated until the reader expands it.
 const foldBytes = 3000
-
-// ClientIDPrefix is prepended to client ids from pages, so that a page cannot use ids that are special to the
-// node.
-const ClientIDPrefix = "page/"
 
 // Row is a line of the message list.
 type Row struct {
@@ -185,7 +182,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 		who.Portrait = ""
 	}
 	if r.Mine {
-		row.ClientID = strings.TrimPrefix(m.ClientID, ClientIDPrefix)
+		row.ClientID = strings.TrimPrefix(m.ClientID, clientid.PagePrefix)
 	}
 	if r.Card != nil && m.Result != nil {
 		row.Text = r.Body

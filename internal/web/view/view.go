@@ -77,6 +77,7 @@ type Head struct {
 	State       string `json:"state,omitempty"`
 	Typing      bool   `json:"typing,omitempty"`
 	Banner      string `json:"banner,omitempty"`
+	AskInternet bool   `json:"askInternet,omitempty"`
 	Closed      string `json:"closed,omitempty"`
 	Timer       string `json:"timer,omitempty"` // describes the timer of disappearing messages, if there is one
 	Older       bool   `json:"older,omitempty"`
@@ -251,6 +252,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		}
 	}
 	h.AllUnread = sc.allUnread(s)
+	h.AskInternet = present.AsksInternet(&s.View, r)
 	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
 	if h.Chair = r.Admin && present.MayWrite(r) && !r.Private(); h.Chair {
 		h.Agenda = s.Agenda()

@@ -37,6 +37,7 @@ type Answer struct {
 	ID                int
 	Error             *Refusal
 	Text, About, Room string
+	Reach             string
 	Key               string
 	Row               *view.Row
 	Hits              []view.Hit

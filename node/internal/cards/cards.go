@@ -83,7 +83,7 @@ func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card
 				}
 			}
 			c.Abandoned = b.isAbandoned(r.View())
-			c.Overdue = !c.Closed && !c.Until.IsZero() && !time.Now().Before(c.Until)
+			c.Overdue = !c.Closed && !c.Until.IsZero() && !k.host.Now().Before(c.Until)
 			if o := t.overdue[c.ID]; o != nil && c.Overdue {
 				c.AwaitedMailboxes = o.mailboxes
 			}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
 	"tertulia/storage"
@@ -23,9 +24,6 @@ const (
 	// after a failure.
 	longestWait = 30 * time.Second
 )
-
-// clientClose is the prefix of the client ID of an automatic closing move. The card's ID follows it.
-const clientClose = "tertulia/close/"
 
 // OnCommit wakes Run if a commit may have opened or closed a card, or made a closing move final. It is called on
 // the room's goroutine for every commit.
@@ -48,16 +46,16 @@ func (k *Manager) Run(ctx context.Context, ready <-chan struct{}, send func(cont
 	case <-ready:
 	case <-ctx.Done():
 	}
-	k.started = time.Now()
+	k.started = k.host.Now()
 	next := map[*replica.Room]time.Time{}
 	for _, r := range k.rooms.All() {
-		next[r] = time.Now()
+		next[r] = k.host.Now()
 	}
 	for ctx.Err() == nil {
 		var timer <-chan time.Time
 		wait := longestWait
 		for _, r := range k.rooms.All() {
-			if at, timed := next[r]; k.takeDue(r) || timed && !time.Now().Round(0).Before(at) {
+			if at, timed := next[r]; k.takeDue(r) || timed && !k.host.Now().Round(0).Before(at) {
 				if next[r] = k.runDueWork(ctx, r, send); next[r].IsZero() {
 					delete(next, r)
 				}
@@ -67,7 +65,7 @@ func (k *Manager) Run(ctx context.Context, ready <-chan struct{}, send func(cont
 			if k.rooms.Room(r.ID) != r {
 				delete(next, r)
 			}
-			wait = min(wait, time.Until(at))
+			wait = min(wait, k.host.Until(at))
 		}
 		if len(next) > 0 {
 			timer = time.After(wait)
@@ -115,13 +113,17 @@ func (k *Manager) runDueWork(ctx context.Context, r *replica.Room, send func(con
 		if d.guest != nil {
 			author = chat.WithGuest(ctx, d.guest)
 		}
-		if _, failed := send(author, d.Draft); chat.Temporary(failed) {
+		_, failed := send(author, d.Draft)
+		switch {
+		case chat.Temporary(failed):
 			err = failed
+		case failed != nil && ctx.Err() == nil:
+			r.Log.Warn("the close or the result of a card was refused", "client_id", d.ClientID, "err", failed)
 		}
 	}
 	if err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not close a card or tell its result", "err", err)
-		work.at(time.Now().Add(longestWait))
+		work.at(k.host.Now().Add(longestWait))
 	}
 	return work.next
 }
@@ -166,7 +168,7 @@ func (k *Manager) findPendingWork(ctx context.Context, t *roomCards, work *pendi
 				return err
 			}
 		case end != nil, b.Until().IsZero():
-		case time.Now().Before(b.Until()):
+		case k.host.Now().Before(b.Until()):
 			work.at(b.Until())
 		default:
 			if late[id], err = k.closeOverdue(ctx, t, b, work); err != nil {
@@ -195,13 +197,13 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 	}
 	switch {
 	case !home && !v.Room.Admin:
-	case time.Now().Before(due):
+	case k.host.Now().Before(due):
 		work.at(due)
 	default:
 		if before != nil && before.collection != nil {
 			now.collection = before.collection
 		} else {
-			now.collection = newCollection(v, due, k.started)
+			now.collection = newCollection(v, due, k.started, k.host.Now())
 		}
 		again, err := now.collection.advance(ctx, t.room, k.host.Net.Offline())
 		if err != nil {
@@ -213,7 +215,7 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 		}
 		work.add(nil, chat.Draft{
 			Room: t.room.ID.String(), Username: k.usernameFor(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
-			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientClose + id,
+			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientid.Close.ID(id),
 		})
 	}
 	if before == nil || !slices.Equal(before.mailboxes, now.mailboxes) {

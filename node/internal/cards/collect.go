@@ -34,8 +34,7 @@ type collection struct {
 }
 
 // newCollection starts collecting moves for a card with closing time due. started is the node's start time.
-func newCollection(v *roomview.View, due, started time.Time) *collection {
-	now := time.Now()
+func newCollection(v *roomview.View, due, started, now time.Time) *collection {
 	c := &collection{began: now, graceUntil: started.Add(connectGrace), asked: map[ordering.DeviceKey]time.Time{}, collected: map[ordering.DeviceKey]bool{}}
 	if now.Sub(due) > missedBy || len(v.Connected) == 0 {
 		c.graceUntil = now.Add(connectGrace)
@@ -46,7 +45,7 @@ func newCollection(v *roomview.View, due, started time.Time) *collection {
 // advance asks the connected peers for their entries. It returns when to call it again, or zero if the card
 // may be closed. offline is true if this computer has no network.
 func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool) (again time.Time, err error) {
-	v, now := r.View(), time.Now()
+	v, now := r.View(), r.Host.Now()
 	var pending []ordering.DeviceKey
 	for _, d := range v.Connected {
 		if c.asked[d].IsZero() {

@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"slices"
 	"strings"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
@@ -21,7 +20,7 @@ import (
 // the room before.
 func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
 	switch {
-	case !spec.Until.IsZero() && spec.Until.Before(time.Now()):
+	case !spec.Until.IsZero() && spec.Until.Before(k.host.Now()):
 		return card.Move{}, chat.Errorf(chat.CodeInvalid, "The closing time has passed.")
 	case len(spec.Voters) > chat.MaxVoters:
 		return card.Move{}, chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.", chat.MaxVoters)
@@ -108,7 +107,7 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 	if m.Do == chat.DoPresent && m.Item == "" {
 		online = k.Online(ctx, r.ID.String())
 	}
-	made := time.Now()
+	made := k.host.Now()
 	if !d.Written.IsZero() && d.Written.Before(made) {
 		made = d.Written
 	}
@@ -124,7 +123,7 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 			return err
 		}
 		m.Counter = b.Counter(by.Key, &m, made)
-		over := !b.Until().IsZero() && !time.Now().Before(b.Until())
+		over := !b.Until().IsZero() && !k.host.Now().Before(b.Until())
 		switch {
 		case over && m.Do == chat.DoVote:
 			return card.ErrLate

@@ -24,7 +24,7 @@ func (k *Manager) eachOpenPoll(ctx context.Context, r *replica.Room, f func(*boa
 	return k.withRoomCards(ctx, r, func(t *roomCards) error {
 		frames, err := t.listed(ctx)
 		for _, frame := range frames {
-			if !frame.Opening().Type.IsVote() || frame.Close() != nil || !frame.Until().IsZero() && !time.Now().Before(frame.Until()) {
+			if !frame.Opening().Type.IsVote() || frame.Close() != nil || !frame.Until().IsZero() && !k.host.Now().Before(frame.Until()) {
 				continue
 			}
 			b, err := t.board(ctx, frame.message.ID.String())
@@ -110,7 +110,7 @@ func (k *Manager) MoveMergedVotes(ctx context.Context, r *replica.Room) error {
 				err = b.voteAs(ctx, r, newKey, retired.vote, time.Time{}) // the lowest counter, so that the person's own vote wins
 			}
 			if err == nil {
-				err = b.voteAs(ctx, r, oldKey, card.Move{Do: chat.DoVote}, time.Now())
+				err = b.voteAs(ctx, r, oldKey, card.Move{Do: chat.DoVote}, k.host.Now())
 			}
 			if err != nil {
 				return err

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
@@ -37,7 +38,7 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, work *pendingWork) error {
 	id, closer := closed.message.ID.String(), closed.Close().By
 	name := k.usernameFor(ctx, closer)
-	if posted, err := k.hasPosted(ctx, t, name, card.ResultID(id)); posted || err != nil {
+	if posted, err := k.hasPosted(ctx, t, name, clientid.Result.ID(id)); posted || err != nil {
 		return err
 	}
 	phones := &t.room.View().Phones
@@ -47,7 +48,7 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 	}
 	var guest *chat.Guest
 	if phone != nil {
-		if _, posted, err := t.store.Client(ctx, t.room.ID, phone.Person, card.ResultID(id)); posted || err != nil {
+		if _, posted, err := t.store.Client(ctx, t.room.ID, phone.Person, clientid.Result.ID(id)); posted || err != nil {
 			return err
 		}
 		if guest = k.guestOf(ctx, t, phone); guest != nil {
@@ -61,7 +62,7 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 		return err
 	}
 	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final && (c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)) {
-		work.add(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: card.ResultID(id)})
+		work.add(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: clientid.Result.ID(id)})
 	}
 	return nil
 }
@@ -75,9 +76,6 @@ func (k *Manager) guestOf(ctx context.Context, t *roomCards, phone *roomview.Pho
 	}
 	return &chat.Guest{Key: key, Grant: chat.Grant{Kind: chat.GrantPhone, Username: phone.Name, Room: t.room.ID.String()}}
 }
-
-// clientVoid is the prefix of the client ID of the message that announces a later voiding. The card's ID follows it.
-const clientVoid = "tertulia/void/"
 
 // draftVoid drafts a message if a user of this node has voided a vote after its close. Without that message, readers would
 // overlook the change, and earlier versions would go on showing only the result.
@@ -93,9 +91,14 @@ func (k *Manager) draftVoid(ctx context.Context, t *roomCards, b *board, work *p
 		work.waits = true
 		return nil
 	}
-	posted, err := k.hasPosted(ctx, t, own.Name, clientVoid+id)
+	posted, err := k.hasPosted(ctx, t, own.Name, clientid.Void.ID(id))
 	if !posted && err == nil && !t.isGone(ctx, &b.message) {
-		work.add(nil, chat.Draft{Room: t.room.ID.String(), Username: own.Name, Text: card.VoidNotice(b.Opening(), void.Text), ClientID: clientVoid + id})
+		work.add(nil, chat.Draft{
+			Room:     t.room.ID.String(),
+			Username: own.Name,
+			Text:     card.VoidNotice(b.Opening(), void.Text),
+			ClientID: clientid.Void.ID(id),
+		})
 	}
 	return err
 }

@@ -4,24 +4,18 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
-	"crypto/sha256"
-	"encoding/hex"
 	"strings"
-	"time"
 
 	"github.com/google/uuid"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/cards"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
-
-// clientOpening is the prefix of the client ID of the move that opens a card. A hash of the message's client
-// ID follows it.
-const clientOpening = "tertulia/open/"
 
 // player is the person who opens a card or makes a move, with their signing key.
 type player struct {
@@ -31,15 +25,24 @@ type player struct {
 
 func isOfCard(d *chat.Draft) bool { return d.Card != nil || d.Move != nil || d.Kind == chat.KindMove }
 
+// checkCardDraft returns an error unless d only opens a card or only makes a move.
+func checkCardDraft(d *chat.Draft) error {
+	hasContent := d.Text != "" || d.File != "" || d.Forward.ID != ""
+	opens, moves := d.Card != nil, d.Move != nil
+	kindMatches := d.Kind == "" || opens && d.Kind.Said() || moves && d.Kind == chat.KindMove
+	switch {
+	case hasContent, opens == moves, !kindMatches:
+		return chat.Errorf(chat.CodeInvalid, "A card or a move is sent by itself, without a text or a file.")
+	case moves && d.ReplyTo == "":
+		return chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
+	}
+	return nil
+}
+
 // sendOfCard opens a card, or makes a move on one.
 func (s *Sender) sendOfCard(ctx context.Context, r *replica.Room, d chat.Draft) (sent chat.Sent, err error) {
-	switch {
-	case d.Text+d.File+d.Forward.ID != "" || (d.Card == nil) == (d.Move == nil), d.Kind != "" && d.Kind.Said() != (d.Card != nil), d.Kind != "" && d.Move != nil && d.Kind != chat.KindMove:
-		return sent, chat.Errorf(chat.CodeInvalid, "A card or a move is sent by itself, without a text or a file.")
-	case d.Move != nil && d.ReplyTo == "":
-		return sent, chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
-	case len(d.ClientID) > ordering.MaxClientID || !ordering.LineMove.IsMove(d.ClientID):
-		return sent, chat.Errorf(chat.CodeInvalid, "The client id %q cannot be used.", d.ClientID[:min(len(d.ClientID), ordering.MaxClientID)])
+	if err := cmp.Or(checkCardDraft(&d), s.checkClientID(ordering.LineMove, d.ClientID)); err != nil {
+		return sent, err
 	}
 	d.ClientID = cmp.Or(d.ClientID, uuid.NewString())
 	var by player
@@ -49,7 +52,8 @@ func (s *Sender) sendOfCard(ctx context.Context, r *replica.Room, d chat.Draft) 
 	if by.key, err = s.people.ClientKey(ctx, by.Name); err != nil {
 		return sent, err
 	}
-	if by.Key = people.PersonKey(by.key); d.Card != nil {
+	by.Key = people.PersonKey(by.key)
+	if d.Card != nil {
 		return s.open(ctx, r, by, d)
 	}
 	return s.move(ctx, r, by, d)
@@ -57,8 +61,7 @@ func (s *Sender) sendOfCard(ctx context.Context, r *replica.Room, d chat.Draft) 
 
 // open posts a message that describes a card as text and, in the same commit, the move that opens the card.
 func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Draft) (chat.Sent, error) {
-	sum := sha256.Sum256([]byte(d.ClientID))
-	id := clientOpening + hex.EncodeToString(sum[:16])
+	id := clientid.OfOpening(d.ClientID)
 	earlier, repeat, err := s.host.Store.Client(ctx, r.ID, by.Key, id)
 	if err != nil {
 		return chat.Sent{}, err
@@ -118,6 +121,6 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 
 func sendOne(ctx context.Context, r *replica.Room, m replica.Message) (chat.Sent, error) {
 	m.Outcome = new(chat.Outcome)
-	err := r.Send(ctx, time.Now(), []replica.Message{m})
+	err := r.Send(ctx, r.Host.Now(), []replica.Message{m})
 	return m.Outcome.Sent, cmp.Or(m.Outcome.Err, err)
 }

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"github.com/google/uuid"
@@ -33,6 +32,8 @@ type Sender struct {
 	cache     *filecache.Cache
 	cards     *cards.Manager
 	successor func(room string) string
+
+	allowsReserved bool // drafts come from the node itself, and may have reserved client ids
 }
 
 // New returns a Sender for the given rooms. successor maps a room ID to the ID of the room that replaced it,
@@ -105,6 +106,9 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 			return replica.Message{}, err
 		}
 	}
+	if err := s.checkClientID(kind, d.ClientID); err != nil {
+		return replica.Message{}, err
+	}
 	if kind == ordering.LineDecision {
 		p.Releases, err = s.history.Releases(ctx, r, about, s.host.Key, ordering.MaxDecidedReleases)
 	}
@@ -123,7 +127,7 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 	if d.UntilFinal {
 		m.Final = make(chan uint64, 1)
 	}
-	if ago := time.Since(d.Written); ago > 0 && ago <= chat.MaxWaited {
+	if ago := s.host.Since(d.Written); ago > 0 && ago <= chat.MaxWaited {
 		m.WallMS = d.Written.UnixMilli()
 	}
 	return m, nil
@@ -166,16 +170,13 @@ func checkDraft(d *chat.Draft) error {
 		return chat.Errorf(chat.CodeInvalid, "The message has %d bytes; at most %d can be sent.", len(d.Text), chat.MaxTextBytes).
 			WithHint("Send it in parts.")
 	}
-	if len(d.ClientID) > ordering.MaxClientID {
-		return chat.Errorf(chat.CodeInvalid, "The client id has %d bytes; at most %d are allowed.", len(d.ClientID), ordering.MaxClientID)
-	}
 	return nil
 }
 
 // sendAll sends drafts and fills in their outcomes. The returned error applies to every draft whose outcome
 // is still empty.
 func (s *Sender) sendAll(ctx context.Context, r *replica.Room, drafts []chat.Draft, outcomes []chat.Outcome) error {
-	began := time.Now()
+	began := s.host.Now()
 	messages := make([]replica.Message, 0, len(drafts))
 	for i, d := range drafts {
 		if d.Room != drafts[0].Room {

@@ -13,9 +13,11 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/internal/async/wake"
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
@@ -44,10 +46,12 @@ type Devices struct {
 
 	wakeup wake.Signal // wakes Run once the device book is not empty
 
-	expelling sync.Mutex // held while removals are written, so that each is written once
+	expelling longlock.Mutex // held while removals are written, so that each is written once
 
 	Mu   sync.Mutex // guards Code and edits of the book; held across the commit
 	Code linkCode
+
+	linking atomic.Pointer[invite.Device] // the code with which this device is asking to be linked, or nil
 }
 
 // node applies locally the settings that the person changed on another device.
@@ -105,7 +109,7 @@ func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now 
 	ds.Mu.Lock()
 	defer ds.Mu.Unlock()
 	old := ds.Book()
-	b, now := old.Clone(), time.Now()
+	b, now := old.Clone(), ds.host.Now()
 	if change(b, now); b.NameOf(ds.host.Device) == "" {
 		clear(b)
 	}
@@ -165,13 +169,19 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 	if name != ds.people.Chosen() {
 		return "", chat.Errorf(chat.CodeForbidden, "This is a device of %s, not of %s.", ds.people.Chosen(), name).WithHint("Only its own person can link it with others.")
 	}
+	ds.host.Net.AwaitPorts(ctx)
 	code := invite.Device{
 		Node:   invite.Peer{Device: ds.host.Device, Addrs: host.InviteAddrs(ds.host.Net.Addrs())},
-		Secret: rand.Text(), Username: name, Expires: time.Now().Add(chat.LinkCodeLife),
+		Secret: rand.Text(), Username: name, Expires: ds.host.Now().Add(chat.LinkCodeLife),
+	}
+	code.Internet, _ = ds.host.InternetChoice()
+	if code.Internet {
+		code.DHTNodes = ds.host.Net.DHTNodes(invite.MaxDHTNodes)
 	}
 	ds.Mu.Lock()
 	defer ds.Mu.Unlock()
 	ds.Code = linkCode{secret: code.Secret, Expires: code.Expires}
+	ds.host.Notify(chat.Changes{Node: true}) // the result of Channels has changed
 	return code.String(), nil
 }
 
@@ -222,6 +232,8 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	case slices.ContainsFunc(ds.rooms.Readable(ctx), inUse):
 		return chat.Errorf(chat.CodeConflict, "Only a device that is in no room can be linked.").WithHint("Leave its rooms first, or start with another --data directory.")
 	}
+	ds.setLinking(&code)
+	defer ds.setLinking(nil)
 	reply, err := ds.requestLink(ctx, code)
 	if err != nil {
 		return err
@@ -238,12 +250,10 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 // requestLink sends a link request to the device that issued code.
 func (ds *Devices) requestLink(ctx context.Context, code invite.Device) (wire.DevicesReply, error) {
 	own := devicebook.Book{}
-	own.Link(ds.host.Device, ds.host.NodeID, time.Now())
-	own.GiveConsent(ds.host.Key, code.Node.Device, time.Now())
+	own.Link(ds.host.Device, ds.host.NodeID, ds.host.Now())
+	own.GiveConsent(ds.host.Key, code.Node.Device, ds.host.Now())
 	ds.host.Net.Remember(code.Node.Device, host.FullAddrs(code.Node))
-	ctx, cancel := context.WithTimeout(ctx, replica.JoinTimeout)
-	defer cancel()
-	reply, err := ds.host.Net.Devices(ctx, code.Node.Device, wire.DevicesRequest{Secret: code.Secret, Facts: own.Facts()})
+	reply, err := ds.askIssuer(ctx, code, wire.DevicesRequest{Secret: code.Secret, Facts: own.Facts()})
 	switch {
 	case err != nil || reply.Refused == wire.RefusedBusy:
 		ds.host.Log.Debug("could not link", "err", err)

@@ -9,7 +9,6 @@ import (
 	"encoding/hex"
 	"slices"
 	"strconv"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/wake"
@@ -120,7 +119,7 @@ func (ds *Conversations) Trusts(own, other ordering.PersonKey) bool {
 
 // Refuse makes the node ignore requests from p for a week.
 func (ds *Conversations) Refuse(ctx context.Context, p ordering.PersonKey) error {
-	until := time.Now().Add(refusalLasts).UnixMilli()
+	until := ds.host.Now().Add(refusalLasts).UnixMilli()
 	return ds.host.Store.Put(ctx, host.SettingRefused+hex.EncodeToString(p[:]), strconv.AppendInt(nil, until, 10))
 }
 
@@ -128,5 +127,5 @@ func (ds *Conversations) Refuse(ctx context.Context, p ordering.PersonKey) error
 func (ds *Conversations) refuses(ctx context.Context, p ordering.PersonKey) bool {
 	b, err := ds.host.Store.Get(ctx, host.SettingRefused+hex.EncodeToString(p[:]))
 	until, _ := strconv.ParseInt(string(b), 10, 64) // 0 if p was never refused
-	return err != nil || time.Now().UnixMilli() < until
+	return err != nil || ds.host.Now().UnixMilli() < until
 }

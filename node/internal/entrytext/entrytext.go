@@ -9,54 +9,15 @@ import (
 	"time"
 
 	"tertulia/chat/picture"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
 
-// For the entries about a person's linked devices, see docs/protocol.md#devices.
-
-// Client ID prefixes of lines about a person's linked device.
-const (
-	ClientLinked = ClientJoined + "/device/" // the device joined
-	ClientDevice = "tertulia/device/"        // the device became an administrator or was removed
-
-	// ClientBrowser marks that a phone user confirmed another browser. Older versions show a second "joined" line.
-	ClientBrowser = ClientPhone + "/browser/"
-)
-
-// Client IDs of events that occur once per person and room.
-const (
-	ClientJoined = "tertulia/joined"
-	ClientCame   = "tertulia/came"  // joined through an attach link to somebody else's device
-	ClientPhone  = "tertulia/phone" // joined through the device's web page for phones
-	ClientLeft   = "tertulia/left"
-)
-
-// ClientRenamed is the client ID prefix of a name change by a person with linked devices. The number of the
-// change within the room follows it.
-const ClientRenamed = "tertulia/renamed/"
-
-// ClientAsked is the client ID prefix of a decision that applies the recipient's announced mailbox to a
-// request for a direct conversation.
-const ClientAsked = "tertulia/asked/"
-
-// ClientNamed replaces ClientJoined for a person who chose their name on the device, which shows that they are no
-// bot. Older versions match only the prefix, and read the line as ClientJoined.
-const ClientNamed = ClientJoined + "-named"
-
-// ClientMoved is the client ID prefix of a decision that updates the addresses of a room's existing mailbox.
-const ClientMoved = "tertulia/moved/"
-
 // excerptBytes is the maximum length of an excerpt returned by Beginning, without the ellipsis.
 const excerptBytes = 120
-
-// Each change of profile picture is an entry in all of the person's rooms, so later members receive it with
-// the history. The version is part of the client ID, which the person signs and a room accepts only once.
-
-// ClientPortrait is the client ID prefix of a profile picture.
-const ClientPortrait = ordering.ClientPortrait // + version
 
 // AuthorOf extracts the author from a line. It returns false if the line names none. Namesake.Line is set to
 // this line, in case the author turns out to share a name with somebody else.
@@ -65,16 +26,17 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 		return storage.Author{}, false
 	}
 	a := storage.Author{Device: e.Origin.Device, Person: e.Client.Key, Name: l.Sender, Namesake: storage.Namesake{Line: e.Client.ID}}
+	purpose, _ := clientid.Parse(e.Kind, e.Client.ID)
 	switch {
-	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientLinked):
+	case purpose == clientid.Linked:
 		a.Marks = storage.AuthorAtHome | storage.AuthorLinked | storage.AuthorHuman
-	case e.Kind == ordering.LineJoined && e.Client.ID == ClientNamed:
+	case purpose == clientid.Named:
 		a.Marks = storage.AuthorAtHome | storage.AuthorHuman
-	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientJoined):
+	case purpose == clientid.Joined:
 		a.Marks = storage.AuthorAtHome
-	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientPhone):
+	case purpose == clientid.Phone, purpose == clientid.Browser:
 		a.Marks = storage.AuthorPhone
-	case e.Kind == ordering.LineLeft && e.Client.ID == ClientLeft:
+	case purpose == clientid.Left:
 		a.Marks = storage.AuthorLeft
 	case e.Kind.Said() && l.Bot:
 		a.Marks = storage.AuthorProgram
@@ -82,11 +44,6 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 		a.Marks = storage.AuthorHuman
 	}
 	return a, true
-}
-
-// IsAboutOwnDevice reports whether a line with a client id is about another device of its author.
-func IsAboutOwnDevice(clientID string) bool {
-	return strings.HasPrefix(clientID, ClientLinked) || strings.HasPrefix(clientID, ClientDevice) || strings.HasPrefix(clientID, ClientBrowser)
 }
 
 // WrittenAt converts an author's timestamp in Unix milliseconds to a time. The value is untrusted, so it is
@@ -144,10 +101,11 @@ func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 	if p == (ordering.Pair{}) {
 		return l
 	}
+	asked := e.Client != nil && e.Client.Key == p.From && clientid.MailboxAsked.Marks(e.Kind, e.Client.ID)
 	switch d, _ := DecisionIn(e); {
 	case e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To), d.Deed == ordering.Appoint:
 		l.Changes, l.ReplyTo = true, nil
-	case (d.Deed == ordering.Mailbox || d.Deed == ordering.Settle) && d.On && e.Client != nil && strings.HasPrefix(e.Client.ID, ClientAsked):
+	case (d.Deed == ordering.Mailbox || d.Deed == ordering.Settle) && d.On && asked:
 		l.Changes, l.ReplyTo = true, nil
 	case e.Kind == ordering.LineDecision && l.Changes:
 		return &storage.Line{}
@@ -156,10 +114,11 @@ func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 }
 
 // PortraitIn returns the profile picture that an entry sets, or nil if it is malformed or exceeds the limits.
+// The version is part of the client id, which the person signs and a room accepts only once.
 func PortraitIn(e *ordering.Entry, p *ordering.Payload) *storage.Portrait {
-	digits, ok := strings.CutPrefix(e.Client.ID, ClientPortrait)
+	purpose, digits := clientid.Parse(e.Kind, e.Client.ID)
 	version, err := strconv.ParseInt(digits, 10, 63) // 63 bits, so that version+1 cannot overflow
-	if !ok || err != nil {
+	if purpose != clientid.Portrait || err != nil {
 		return nil
 	}
 	jpeg, err := base64.StdEncoding.DecodeString(p.Text)

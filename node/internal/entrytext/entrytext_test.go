@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/ordering"
 )
 
@@ -36,6 +37,18 @@ func TestASwitchIsPlainOnTheWire(t *testing.T) {
 	for kind, want := range map[ordering.Kind]bool{ordering.LineMessage: true, ordering.LineRenamed: true, 200: true, ordering.LineSwitch: false, ordering.KindKey: false} {
 		if kind.Encrypted() != want {
 			t.Errorf("kind %d: encrypted is %t", kind, !want)
+		}
+	}
+}
+
+func TestOnlyTheRequesterCanAddAMailboxWithoutALine(t *testing.T) {
+	pair := ordering.Pair{From: ordering.PersonKey{1}, To: ordering.PersonKey{2}}
+	decision := ordering.Decision{Deed: ordering.Settle, By: "Ana", Name: "box", Device: ordering.DeviceKey{3}, On: true}
+	for signer, hidden := range map[ordering.PersonKey]bool{pair.From: true, pair.To: false} {
+		stamp := &ordering.Stamp{Key: signer, ID: clientid.MailboxAsked.ID("1")}
+		e := &ordering.Entry{Kind: ordering.LineDecision, Body: decision.Encode(), Client: stamp}
+		if l := InPair(pair, e, PlainLine(e)); l.Changes != hidden {
+			t.Errorf("the line of person %d is %+v", signer[0], l)
 		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji"
-	"tertulia/internal/meeting/card"
+	"tertulia/internal/clientid"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/storage"
@@ -94,8 +94,7 @@ func Changes(c, of *storage.Row) bool {
 
 // IsResult reports whether a line posts the result of a card. Such a line cannot be edited.
 func IsResult(row *storage.Row) bool {
-	_, ok := card.ResultOf(row.ClientID)
-	return ok && row.Kind.Said()
+	return clientid.Result.Marks(row.Kind, row.ClientID)
 }
 
 // ChangeOf returns the event that a system line describes, such as a join or a rename.

@@ -34,6 +34,9 @@ type Eraser struct {
 	cache   *filecache.Cache
 
 	wakeup wake.Signal // wakes Run
+
+	// OnRelease is called when a room has new storage.QueuedRelease values. Set it before RunExpiry.
+	OnRelease func(*replica.Room)
 }
 
 // New returns an Eraser. The caller must call Run.
@@ -90,7 +93,7 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 		if rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage); err != nil { // includes edits
 			break
 		}
-		old := oldRows(rows, time.Now(), time.Duration(keep)*host.Day)
+		old := oldRows(rows, x.host.Now(), time.Duration(keep)*host.Day)
 		more = len(old) == chat.MaxPage
 		var texts []storage.Row
 		for _, row := range old {
@@ -159,6 +162,13 @@ func (x *Eraser) Erase(ctx context.Context, id ordering.RoomID) error {
 			return err
 		}
 		sent = append(sent, files.ID(row.Line.File.ID))
+	}
+	kept, err := x.host.Store.KeptFiles(ctx, id)
+	if err != nil {
+		return err
+	}
+	for _, f := range kept {
+		sent = append(sent, files.ID(f.ID))
 	}
 	asides, err := x.host.Store.Asides(ctx, id)
 	for _, a := range asides {

@@ -2,34 +2,125 @@ package erasure
 
 import (
 	"context"
-	"errors"
-	"slices"
-	"time"
+	"fmt"
 
-	"tertulia/node/internal/entrytext"
+	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/timerclock"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
 
-// This file decides which messages disappear. Only the causal order can give a message a timer. The final order and the
-// clocks can only extend that timer or take it away, so a wrong clock never erases a message that has none.
+// This file keeps the period of each disappearing message in line with the room's history. Only the causal order gives
+// a message a timer. A concurrent decision can extend that timer or take it away. No clock is involved.
 
-// timerLine is the line of a decision that sets the timer.
-type timerLine struct {
-	storage.Row
-	setMS int64 // the author's time, or the time of arrival if that is earlier
+// review reconsiders the messages that are new, changed or newly final, or all messages after a new decision.
+func (t *roomTimers) review(ctx context.Context) error {
+	key := host.SettingTimersReviewed + t.room.ID.String()
+	reviewed, err := t.store.Get(ctx, key)
+	if err != nil {
+		return err
+	}
+	decisions := fmt.Sprint(len(t.view.Timers), len(t.view.Overruled))
+	scope := storage.ReviewNow
+	switch {
+	case decisions != string(reviewed):
+		scope = storage.Reviewed
+	case t.view.Order.FinalIndex != t.reviewedFinal:
+		scope = storage.ReviewWhenFinal
+	}
+	records, err := t.store.ExpiriesToReview(ctx, t.room.ID, scope)
+	if err != nil {
+		return err
+	}
+	if err := t.inPages(ctx, records, t.reviewPage); err != nil {
+		return err
+	}
+	t.reviewedFinal = t.view.Order.FinalIndex
+	if scope != storage.Reviewed {
+		return nil
+	}
+	return t.store.Put(ctx, key, []byte(decisions))
 }
 
-// lifetimes returns how long each of the final rows stays, or 0 if it does not disappear.
-func (x *Eraser) lifetimes(ctx context.Context, r *replica.Room, rows []storage.Row) ([]time.Duration, error) {
-	timers, err := replica.Inspect(ctx, r, func(c *core.Core) []dag.EntryTimer {
-		timers := make([]dag.EntryTimer, len(rows))
-		for i := range rows {
-			if rows[i].Kind.Said() && !entrytext.IsResult(&rows[i]) {
-				timers[i] = c.Graph().TimerOf(ordering.Ref{EntryID: rows[i].ID, Hash: rows[i].Hash})
+func (t *roomTimers) reviewPage(ctx context.Context, messages []*message) error {
+	periods, err := t.periodsOf(ctx, messages)
+	if err != nil {
+		return err
+	}
+	var changedFrom string
+	var kept, released []*message
+	for i, m := range messages {
+		if m.Stage == storage.StageReleased {
+			released = append(released, m)
+			continue
+		}
+		before := m.Expiry
+		m.setPeriod(periods[i])
+		if err := t.applyDeletions(ctx, m); err != nil {
+			return err
+		}
+		if m.Seconds != before.Seconds || m.DueMS != before.DueMS {
+			changedFrom = chat.BeforeAll
+		}
+		if m.Expiry != before {
+			kept = append(kept, m)
+		}
+	}
+	if err := t.save(ctx, kept); err != nil {
+		return err
+	}
+	t.notify(changedFrom)
+	return t.dropCiphertext(ctx, released)
+}
+
+// setPeriod gives m its reviewed period in seconds, which is 0 if the message stays.
+func (m *message) setPeriod(seconds uint32) {
+	m.Seconds = seconds
+	m.Review = storage.ReviewWhenFinal
+	if m.isFinal() {
+		m.Review = storage.Reviewed
+	}
+	switch {
+	case m.Stage == storage.StageWithheld, m.Stage == storage.StageKept:
+	case seconds == 0:
+		m.Stage = storage.StageDone
+	case m.Stage == storage.StageRunning:
+		timerclock.Start(&m.Expiry, m.SinceMS)
+	}
+}
+
+// applyDeletions stops keeping m for other members if it was deleted, or if its author's node has finished delivering
+// it. A node that signs no advance releases declares a message expired without waiting for its delivery.
+func (t *roomTimers) applyDeletions(ctx context.Context, m *message) error {
+	finished, expired := m.deletions()
+	if expired && m.row.Line.Empty() && m.Stage == storage.StageRunning { // an earlier version left a placeholder
+		timerclock.Start(&m.Expiry, 0)
+	}
+	if expired && !finished && !t.room.IsOwnDevice(m.ID.Origin.Device) {
+		releases, err := t.advanceReleases(ctx, &m.row)
+		if err != nil {
+			return err
+		}
+		finished = len(releases) > 0
+	}
+	if finished {
+		m.Delivered = true
+		m.Drop.UptimeMS = 0
+	}
+	return nil
+}
+
+// periodsOf returns the timer of each message in seconds, or 0 if the message stays.
+func (t *roomTimers) periodsOf(ctx context.Context, messages []*message) ([]uint32, error) {
+	timers, err := replica.Inspect(ctx, t.room, func(c *core.Core) []dag.EntryTimer {
+		timers := make([]dag.EntryTimer, len(messages))
+		for i, m := range messages {
+			if m.row.Kind.Said() && !m.isCard() {
+				timers[i] = c.Graph().TimerOf(ordering.Ref{EntryID: m.ID, Hash: m.row.Hash})
 			}
 		}
 		return timers
@@ -37,61 +128,32 @@ func (x *Eraser) lifetimes(ctx context.Context, r *replica.Room, rows []storage.
 	if err != nil {
 		return nil, err
 	}
-	lives, lines := make([]time.Duration, len(rows)), make(map[ordering.EntryID]timerLine)
-	for i, t := range timers {
-		if t.Seconds == 0 {
-			continue
+	periods := make([]uint32, len(messages))
+	decisions := make(map[ordering.EntryID]storage.Row)
+	for i, timer := range timers {
+		for _, d := range timer.Unseen {
+			if _, loaded := decisions[d.ID]; loaded {
+				continue
+			}
+			// A decision on a side branch of a fork may have no line. It then counts for every message.
+			if decisions[d.ID], err = t.find(ctx, d.ID); err != nil {
+				return nil, err
+			}
 		}
-		isCard, err := x.isCard(ctx, r, &rows[i])
-		if err := errors.Join(err, x.loadTimerLines(ctx, r, slices.Concat(t.SetBy, t.Unseen), lines)); err != nil {
-			return nil, err
-		}
-		if !isCard {
-			lives[i] = time.Duration(timerOf(&rows[i], t, lines)) * time.Second
-		}
+		periods[i] = timerOf(&messages[i].row, timer, decisions)
 	}
-	return lives, nil
+	return periods, nil
 }
 
-// timerOf returns the timer of the message m in seconds, or 0. lines has the decisions that t refers to.
-func timerOf(m *storage.Row, t dag.EntryTimer, lines map[ordering.EntryID]timerLine) uint32 {
-	for _, d := range t.SetBy {
-		if m.WallMS < lines[d.ID].setMS { // the message waited in a queue, or was posted again after a restore
-			return 0
-		}
-	}
+// timerOf returns the timer of the message m in seconds, or 0. decisions has the lines of t.Unseen.
+func timerOf(m *storage.Row, t dag.EntryTimer, decisions map[ordering.EntryID]storage.Row) uint32 {
 	for _, d := range t.Unseen {
-		// The author had not received this decision. It counts too, unless everything says that it came after the message.
-		if l := lines[d.ID]; l.Index > 0 && l.Index < m.Index || l.TS <= m.TS || l.WallMS < m.WallMS {
+		// The author had not received this decision. It counts too, unless both orders put it after the message.
+		line := decisions[d.ID]
+		finalBefore := line.Index > 0 && line.Index < m.Index
+		if finalBefore || line.TS <= m.TS {
 			t.Seconds = ordering.LongerTimer(t.Seconds, d.Seconds)
 		}
 	}
 	return t.Seconds
-}
-
-// loadTimerLines adds the lines of decisions to into, unless they are there already.
-func (x *Eraser) loadTimerLines(ctx context.Context, r *replica.Room, decisions []dag.Timer, into map[ordering.EntryID]timerLine) error {
-	for _, d := range decisions {
-		if _, loaded := into[d.ID]; loaded {
-			continue
-		}
-		row, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(d.ID.Origin), d.ID.Seq)
-		_, arrived, unread := x.host.Store.Entry(ctx, r.ID, d.ID)
-		// A decision on a side branch of a fork may have no line. The zero line then counts as concurrent with every message.
-		if err := errors.Join(err, unread); err != nil && !errors.Is(err, storage.ErrNotFound) {
-			return err
-		}
-		line := timerLine{row, row.WallMS}
-		if !arrived.IsZero() {
-			line.setMS = min(line.setMS, arrived.UnixMilli())
-		}
-		into[d.ID] = line
-	}
-	return nil
-}
-
-// isCard reports whether a message is a card, such as a poll or minutes. Cards are records of decisions, and do not disappear.
-func (x *Eraser) isCard(ctx context.Context, r *replica.Room, m *storage.Row) (bool, error) {
-	changes, err := x.host.Store.Changes(ctx, r.ID, m.ID, m.ClientKey)
-	return slices.ContainsFunc(changes, func(c storage.Row) bool { return c.Kind == ordering.LineMove && c.ClientKey == m.ClientKey }), err
 }

@@ -40,15 +40,11 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 // tentative. The texts are erased last, because a remaining text marks the work as unfinished.
 func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []storage.Row) (waits bool, err error) {
 	var texts []storage.Row
-	var expired []ordering.EntryID
 	released := make(ordering.Released)
 	for _, d := range deletions {
 		of, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
-		if err != nil || !entrytext.Changes(&d, &of) {
+		if err != nil || !entrytext.Changes(&d, &of) || x.history.IsExpiry(ctx, r, &d, &of) {
 			continue
-		}
-		if isExpiry(r, &d) && !of.Dismissed {
-			expired = append(expired, of.ID)
 		}
 		switch d.Index {
 		case 0:
@@ -70,7 +66,7 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			}
 		}
 	}
-	if err := errors.Join(x.hide(ctx, r, expired), r.EraseBodies(ctx, released)); err != nil {
+	if err := r.EraseBodies(ctx, released); err != nil {
 		return false, err
 	}
 	if waits || len(texts) > 0 { // the unread count may have dropped
@@ -113,6 +109,9 @@ func (x *Eraser) Released(ctx context.Context, r *replica.Room, deletion *storag
 	}
 	if err != nil {
 		return nil, err
+	}
+	if x.history.IsExpiry(ctx, r, deletion, &of) { // its releases are queued when no member needs the message
+		return nil, nil
 	}
 	err = x.eachReleased(ctx, r, deletion, &of, func(_, erased *ordering.Entry) error {
 		all = append(all, erased)

@@ -4,7 +4,8 @@ import (
 	"context"
 
 	"tertulia/chat"
-	"tertulia/internal/meeting/card"
+	"tertulia/internal/clientid"
+	"tertulia/node/internal/history"
 	"tertulia/node/internal/replica"
 	"tertulia/storage"
 )
@@ -36,8 +37,12 @@ func (x *Eraser) resultsAfter(ctx context.Context, r *replica.Room, move *storag
 	if move.Line.ReplyTo == nil {
 		return nil, nil
 	}
-	for _, author := range r.View().Authors[move.ID.Origin.Device] {
-		result, found, err := x.host.Store.Client(ctx, r.ID, author.Person, card.ResultID(move.Line.ReplyTo.String()))
+	opening, err := x.history.Row(ctx, r, move.Line.ReplyTo.String())
+	if err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+		return nil, err
+	}
+	for _, person := range history.ResultAuthors(r.View(), &opening, move) {
+		result, found, err := x.host.Store.Client(ctx, r.ID, person, clientid.Result.ID(move.Line.ReplyTo.String()))
 		var wordings []storage.Row
 		if found {
 			wordings, err = x.history.Revisions(ctx, r, &result, chat.MaxPage)

@@ -58,7 +58,7 @@ type sentFile struct {
 func newDeliveries(h *host.Host, linked *people.Linked, store *files.Store) *Deliveries {
 	ds := &Deliveries{host: h, linked: linked, store: store, holders: holders{store: h.Store}, sent: make(map[ordering.RoomID][]sentFile)}
 	ds.prober = prober{host: h, confirmed: ds.confirm, queues: make(map[ordering.DeviceKey]*probeQueue)}
-	started := time.Now().UnixMilli()
+	started := h.Now().UnixMilli()
 	ds.since = sync.OnceValue(func() time.Time {
 		ctx := context.Background()
 		stored, err := h.Store.Get(ctx, host.SettingHoldersSince)
@@ -122,7 +122,7 @@ func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFi
 		to.Fetched = to.Fetched || d == localReader || to.Former
 	}
 	// A mailbox can lose a file, so its latest answer overrides the record. It answers only for the files that are offered.
-	offered := f.entry.Origin.Device == ds.host.Device && time.Since(f.written) < DeliveryPeriod
+	offered := f.entry.Origin.Device == ds.host.Device && ds.host.Since(f.written) < DeliveryPeriod
 	for _, b := range v.Mailboxes {
 		answer, answered := ds.mailed.Load([2][32]byte{v.Meta.ID, b.Device})
 		whole, _ := answer.(map[files.ID]bool)
@@ -139,7 +139,7 @@ func (ds *Deliveries) undelivered(ctx context.Context, v *roomview.View) (list [
 		return nil
 	}
 	for _, f := range ds.sentIn(v.Meta.ID) {
-		if f.entry.Origin.Device != ds.host.Device || time.Since(f.written) >= DeliveryPeriod {
+		if f.entry.Origin.Device != ds.host.Device || ds.host.Since(f.written) >= DeliveryPeriod {
 			continue
 		}
 		if to := ds.deliveryOf(ctx, v, f); to.People == 0 && !to.Mailed && ds.store.Has(f.id) {
@@ -157,7 +157,7 @@ func (ds *Deliveries) Undelivered(ctx context.Context, v *roomview.View) int {
 // Warnings returns warnings about the undelivered files in the given rooms.
 func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all []chat.Warning) {
 	for _, v := range views {
-		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool { return time.Now().Before(f.warnAt) })
+		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool { return ds.host.Now().Before(f.warnAt) })
 		for _, f := range late[:min(len(late), maxUploadWarnings)] {
 			all = append(all, chat.Warning{Kind: chat.WarnUpload, Room: v.Room.Name, RoomID: v.Room.ID, File: naming.OfFile(f.name), Time: f.voice})
 		}

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"tertulia/election"
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
@@ -21,7 +22,7 @@ const (
 
 // hasWhole asks a peer whether it has all of a file.
 func hasWhole(ctx context.Context, h *host.Host, room ordering.RoomID, d ordering.DeviceKey, id files.ID) (has bool, err error) {
-	ctx, cancel := context.WithTimeout(ctx, copyWait)
+	ctx, cancel := context.WithTimeout(ctx, copyWait+election.ReplyLag(h.Net.TimeoutRTT(d)))
 	defer cancel()
 	err = h.Net.File(ctx, d, wire.FileRequest{Room: room, File: ordering.Hash(id), First: wire.IfWhole}, func(_ int, hashes []byte) error {
 		has = files.IDOf(hashes) == id

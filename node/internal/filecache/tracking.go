@@ -29,7 +29,7 @@ func (ds *Deliveries) resume(ctx context.Context, r *replica.Room, newest []stor
 		add(&row)
 	}
 	if len(newest) == lastFiles {
-		for row, err := range ds.host.Store.FilesSince(ctx, r.ID, time.Now().Add(-DeliveryPeriod)) {
+		for row, err := range ds.host.Store.FilesSince(ctx, r.ID, ds.host.Now().Add(-DeliveryPeriod)) {
 			if err != nil {
 				return err
 			}
@@ -48,7 +48,7 @@ func (ds *Deliveries) came(r *replica.Room, e *ordering.Entry, file *ordering.Fi
 	if !tracked {
 		return
 	}
-	f.warnAt = time.Now().Add(uploadGrace)
+	f.warnAt = ds.host.Now().Add(uploadGrace)
 	ds.track(context.Background(), r, f, true)
 	ds.host.Go(func(ctx context.Context) {
 		select {

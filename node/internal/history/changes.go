@@ -25,6 +25,10 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 		m.Hide()
 	case c.Kind == ordering.LineEdited && entrytext.IsResult(&of): // older versions allowed editing a result
 		m.Hide()
+	case h.IsExpiry(ctx, r, c, &of):
+		m.Hide()
+	case c.Kind == ordering.LineEdited && entrytext.Changes(c, &of) && h.isDeleted(ctx, r, &of):
+		m.Hide() // the text is erased only once the deletion is final
 	case entrytext.Changes(c, &of):
 		m.Change.Overruled = r.View().OverrulesPin(c)
 	case c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil, // the edit arrived already erased
@@ -42,7 +46,16 @@ func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Ro
 		r.Log.Warn("could not read how a message was changed", "entry", of.ID.String(), "err", err)
 	}
 	v := r.View()
-	return slices.DeleteFunc(all, func(c storage.Row) bool { return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) })
+	return slices.DeleteFunc(all, func(c storage.Row) bool {
+		return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) || h.IsExpiry(ctx, r, &c, of)
+	})
+}
+
+// isDeleted reports whether a message has a valid deletion, which may be tentative.
+func (h *History) isDeleted(ctx context.Context, r *replica.Room, of *storage.Row) bool {
+	return slices.ContainsFunc(h.changesOf(ctx, r, of), func(c storage.Row) bool {
+		return entrytext.KindOf(c.Kind, c.Deed) == chat.KindDeleted
+	})
 }
 
 // maxOpenings is the number of moves whose card types are cached.

@@ -26,7 +26,9 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	// if it was delivered before the last startup or before a member went. A linked device counts as another
 	// member only in a room without other people.
 	writer := row.ID.Origin.Device
-	own := writer == v.Origin.Device || v.HasAudience() && v.FirstOf(writer) == v.FirstOf(v.Origin.Device)
+	linked := v.FirstOf(writer) == v.FirstOf(v.Origin.Device) || h.people.Linked.Has(writer)
+	mayHaveAudience := v.HasAudience() || v.Room.State == chat.Joining
+	own := writer == v.Origin.Device || mayHaveAudience && linked
 	elsewhere := !own || r.WasDelivered(row.ID) || row.ID.Seq <= v.HeldBefore[row.ID.Origin]
 	if elsewhere {
 		m.Received = max(m.Received, 2)

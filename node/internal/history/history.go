@@ -10,13 +10,11 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"strings"
-	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/meeting/card"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
@@ -91,6 +89,7 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	if err := h.countReplies(ctx, r, rows, messages); err != nil {
 		return chat.Page{}, err
 	}
+	messages = slices.DeleteFunc(messages, func(m chat.Message) bool { return m.Disappeared })
 	return chat.Page{Messages: messages, Older: older, Newer: newer, Total: total}, nil
 }
 
@@ -196,11 +195,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Kind = chat.KindNotice
 	case !m.Kind.Said():
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
-		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
-		m.Change.Moved = m.Kind == chat.KindMailboxAdded && strings.HasPrefix(row.ClientID, entrytext.ClientMoved)
-		if field, is := strings.CutPrefix(row.ClientID, ordering.ClientRoomProfile); is && m.Kind == chat.KindPortrait {
-			m.Change.New, _, _ = strings.Cut(field, "/")
-		}
+		h.addPurpose(ctx, r, &m, &row)
 		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss || m.Kind == chat.KindSamePerson
 	case row.Changed:
 		h.applyChanges(ctx, r, &m, &row)
@@ -208,16 +203,15 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	if row.Dismissed {
 		m.Hide()
 	}
-	if id, ok := card.ResultOf(row.ClientID); ok && m.Kind.Said() && !m.Unreadable && !m.Deleted() && !m.Hidden {
+	if entrytext.IsResult(&row) && m.Kind.Said() && !m.Unreadable && !m.Deleted() && !m.Hidden {
+		_, id := clientid.Parse(row.Kind, row.ClientID)
 		h.asResult(ctx, r, &m, id)
 	}
 	if m.Kind.Said() && m.Card == "" && m.Result == nil {
 		m.LinkPreview = h.linkPreviewOf(ctx, r, &row, m.Text)
 	}
-	if len(v.Timers) > 0 && m.Kind.Said() && m.State == chat.Final {
-		if due, _ := h.host.Store.DueMS(ctx, r.ID, row.ID); due > 0 { // 0 after an error
-			m.Disappears = time.UnixMilli(due)
-		}
+	if len(v.Timers) > 0 && (m.Kind.Said() || m.Kind == chat.KindEdited) {
+		h.addTimer(ctx, r, &m, &row)
 	}
 	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && (onPhone || known && owner.Person != row.ClientKey) {
 		m.Change.At = v.TitleOf(row.ID.Origin.Device)

@@ -2,11 +2,14 @@ package history
 
 import (
 	"context"
+	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -44,20 +47,32 @@ func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message
 // from the disk counts as missing.
 func (h *History) postedResult(ctx context.Context, r *replica.Room, of *storage.Row) (storage.Row, bool) {
 	changes, _ := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
-	asked := map[ordering.DeviceKey]bool{}
 	for i := range changes {
-		c, device := &changes[i], changes[i].ID.Origin.Device
-		if c.Kind != ordering.LineMove || asked[device] || card.Decode(c.Line.Text).Do != chat.DoClose {
+		c := &changes[i]
+		if c.Kind != ordering.LineMove || card.Decode(c.Line.Text).Do != chat.DoClose {
 			continue
 		}
-		asked[device] = true
-		for _, author := range r.View().Authors[device] {
-			if row, found, _ := h.host.Store.Client(ctx, r.ID, author.Person, card.ResultID(of.ID.String())); found {
+		for _, person := range ResultAuthors(r.View(), of, c) {
+			if row, found, _ := h.host.Store.Client(ctx, r.ID, person, clientid.Result.ID(of.ID.String())); found {
 				return row, true
 			}
 		}
 	}
 	return storage.Row{}, false
+}
+
+// ResultAuthors returns the people in whose name the device of a closing move may post the result of a card: its own
+// users, or the phone user who opened or closed the card.
+func ResultAuthors(v *roomview.View, opening, closing *storage.Row) (people []ordering.PersonKey) {
+	for _, author := range v.Authors[closing.ID.Origin.Device] {
+		people = append(people, author.Person)
+	}
+	for _, person := range []ordering.PersonKey{closing.ClientKey, opening.ClientKey} {
+		if v.Phones.Find(person) != nil && !slices.Contains(people, person) {
+			people = append(people, person)
+		}
+	}
+	return people
 }
 
 // Misstates reports whether a stored line must not be exported with its signed text: it is a result that differs from

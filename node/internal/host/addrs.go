@@ -11,17 +11,50 @@ import (
 
 // Limits that keep an invite short enough for a chat message or a QR code.
 const (
-	MaxInviters     = 3
-	maxInviterAddrs = 4 // per peer
+	MaxInviters    = 3
+	maxVariedAddrs = 4 // per peer; InviteAddrs adds up to four more for the internet
 )
 
-// InviteAddrs selects up to [maxInviterAddrs] addresses for an invite and strips their peer IDs. It takes
-// one address of each scope (see p2p.ReachOf) before a second of any. Loopback addresses are used only if
-// there are no others. Apart from that, the first of addrs is always included.
+// InviteAddrs selects the addresses of one peer for an invite, and strips their peer IDs. It takes a few of different
+// scopes, and at least one for each way in which a guest's network may reach the peer: WebSocket, public IPv4 by TCP
+// and by QUIC, and public IPv6.
 func InviteAddrs(addrs []string) []string {
+	var plain, web []string
+	for _, a := range addrs {
+		switch a = WithoutPeer(a); {
+		case strings.HasSuffix(a, "/ws"):
+			web = append(web, a)
+		case !strings.Contains(a, "/ws/p2p/"): // older versions cannot dial a relay by WebSocket
+			plain = append(plain, a)
+		}
+	}
+	told := variedAddrs(plain)
+	if len(web) > 0 {
+		// Second, because a room and a linked device store only the first few addresses of a mailbox.
+		told = slices.Insert(told, min(1, len(told)), web[0])
+	}
+	for _, way := range []publicWay{{"/ip4/", "/tcp/"}, {"/ip4/", "/udp/"}, {"/ip6/", ""}} {
+		if i := slices.IndexFunc(plain, way.matches); i >= 0 && !slices.ContainsFunc(told, way.matches) {
+			told = append(told, plain[i])
+		}
+	}
+	return told
+}
+
+// publicWay is a kind of public address other than WebSocket. An empty transport stands for any.
+type publicWay struct{ family, transport string }
+
+func (w publicWay) matches(addr string) bool {
+	isPublic := p2p.ReachOf(addr) == p2p.ReachWorld && !strings.HasSuffix(addr, "/ws")
+	return isPublic && strings.HasPrefix(addr, w.family) && strings.Contains(addr, w.transport)
+}
+
+// variedAddrs selects up to [maxVariedAddrs] addresses. It takes one address of each scope (see p2p.ReachOf) before a
+// second of any. Loopback addresses are used only if there are no others. Apart from that, the first of addrs is
+// always included.
+func variedAddrs(addrs []string) []string {
 	var first, again []string // prefer a new host to a second address of the same host
 	for _, a := range addrs {
-		a = WithoutPeer(a)
 		if slices.ContainsFunc(first, func(b string) bool { return hostOf(a) == hostOf(b) && p2p.ReachOf(a) == p2p.ReachOf(b) }) {
 			again = append(again, a)
 		} else {
@@ -46,7 +79,16 @@ func InviteAddrs(addrs []string) []string {
 	if len(told) == 0 {
 		told = near
 	}
-	return told[:min(len(told), maxInviterAddrs)]
+	return told[:min(len(told), maxVariedAddrs)]
+}
+
+// IsDialable reports whether a stranger in another network can probably dial addr directly. A global IPv6 address is
+// usually behind a firewall, and a public UDP address may only be a router's mapping for outgoing packets.
+func IsDialable(addr string) bool {
+	if p2p.ReachOf(addr) != p2p.ReachWorld || strings.HasPrefix(addr, "/ip6/") {
+		return false
+	}
+	return strings.HasPrefix(addr, "/dns") || strings.Contains(addr, "/tcp/")
 }
 
 // hostOf cuts the port and all after it off a multiaddr.

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/wallclock"
+	"tertulia/node/internal/timerclock"
 	"tertulia/node/signature"
 	"tertulia/ordering"
 	"tertulia/p2p"
@@ -22,6 +24,7 @@ type Host struct {
 	Watchers
 	refusals
 	diskHealth
+	wallclock.Clock
 
 	Mailbox     bool   // the node is a mailbox, not a member of its rooms
 	Dir         string // data directory
@@ -31,10 +34,13 @@ type Host struct {
 	Ctx         context.Context // canceled to stop the rooms and background tasks
 	Connections Connections
 	Signatures  signature.Verifier
+	TimerClock  *timerclock.Clock
 
 	Instance atomic.Pointer[ordering.Instance] // current instance ID of the data directory
 	Renewing sync.Mutex                        // held while Instance is replaced or used to create a room
 	Draining atomic.Bool                       // the node is about to stop
+
+	internet internetChoice
 
 	tasks    sync.WaitGroup
 	mu       sync.Mutex // guards stopping
@@ -50,11 +56,12 @@ func New(ctx context.Context, dir, nodeID string, store *storage.Store, log *slo
 	}
 	h := &Host{
 		identity: id, Dir: dir, Store: store, Log: log, Ctx: ctx,
+		Clock:       store.Clock,
 		Connections: Connections{Peers: make(map[ordering.DeviceKey]Peer)},
 		Watchers:    Watchers{changes: make(map[chan chat.Changes]*chat.Guest), events: make(map[chan chat.Event]*chat.Guest), private: private},
 	}
 	h.Instance.Store(&h.Opened.Instance)
-	return h, nil
+	return h, h.loadTimerClock(ctx)
 }
 
 // WaitForTasks prevents new tasks from starting and waits for the running ones.

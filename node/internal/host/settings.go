@@ -8,6 +8,7 @@ const (
 	SettingInstance = "instance"
 	SettingKept     = "instance/" // + room id: the instance that overrides the default in this room
 	SettingCopied   = "copied/"   // + room id: the Raft term when this directory was found to be a copy, in decimal
+	SettingLeaving  = "leaving/"  // + room id: set while a Leave entry that a rollback has undone must be written again
 	SettingMachine  = "machine"
 	SettingPort     = "port"    // the node's listening port, in decimal
 	SettingRelays   = "relays"  // space-separated relays through which the node is reachable
@@ -19,6 +20,7 @@ const (
 	SettingBlocked  = "blocked/"  // + person key in hex: the name of somebody who is blocked
 	SettingRefused  = "refused/"  // + person key in hex: until when their requests are ignored, in Unix milliseconds
 	SettingSeal     = "seal/"     // + room id: this replica's latest epoch seal
+	SettingSkipped  = "skipped/"  // + room id: a message counts as read, although nobody has seen it
 	SettingRoom     = "room/"     // + room id: chat.RoomSettings as JSON
 	SettingSeams    = "seams/"    // + room id: records of healed partitions and of absent members
 	SettingAsker    = "asker/"    // + room id: the name of the person awaiting admission
@@ -51,6 +53,9 @@ const (
 
 	SettingSignedAddrs = "signed_addrs/" // + peer id: the newest addresses that a mailbox has signed, as a libp2p envelope
 
+	SettingInternet = "internet"  // "true" or "false" once the user has decided whether to use the public DHT
+	SettingDHTNodes = "dht_nodes" // space-separated addresses of DHT nodes that answered recently
+
 	SettingJoinerName = "joiner/" // + room id + "/" + device in hex + "/" + the reporting device in hex: the name that a newcomer gave
 
 	SettingPagePort   = "phones/port"       // port of the web page for phones, in decimal
@@ -63,4 +68,10 @@ const (
 	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: the addresses of another member, as an ordering.Notice
 
 	SettingPush = "phones/push/" // + its id: a Web Push subscription, in the format of the web server
+)
+
+// Settings of disappearing messages.
+const (
+	SettingTimerClock     = "timer-clock"      // timerclock.State, as JSON
+	SettingTimersReviewed = "timers-reviewed/" // + room id: the numbers of decisions at the last review of all timers
 )

@@ -53,7 +53,7 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 	if v.Member[d] { // existing members are accepted with any secret
 		return link, nil
 	}
-	i := ordering.Invite{Key: secret.key(), Uses: 1, ExpiresMS: time.Now().Add(chat.InviteLife).UnixMilli()}
+	i := ordering.Invite{Key: secret.key(), Uses: 1, ExpiresMS: r.Host.Now().Add(chat.InviteLife).UnixMilli()}
 	if err := r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, i.Encode(), nil)); err != nil {
 		return link, err
 	}
@@ -92,27 +92,29 @@ func (r Manager) OpenInvite(ctx context.Context, o chat.InviteOptions, not []ord
 		return i, secret, err
 	}
 	for _, i := range slices.Backward(standing) {
-		if known, own := secrets[i.Key]; own && i.Uses == 0 && o.Uses == 0 && lasts(i, o.Expires) && !slices.Contains(not, i.Key) {
+		if known, own := secrets[i.Key]; own && i.Uses == 0 && o.Uses == 0 && r.lasts(i, o.Expires) && !slices.Contains(not, i.Key) {
 			return i.Invite, known, nil
 		}
 	}
 	rand.Read(secret[:])
 	i = ordering.Invite{Key: secret.key(), Uses: uint32(o.Uses)}
 	if o.Expires > 0 {
-		i.ExpiresMS = time.Now().Add(o.Expires).UnixMilli()
+		i.ExpiresMS = r.Host.Now().Add(o.Expires).UnixMilli()
 	}
 	if err = r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, i.Encode(), nil)); err != nil {
 		return i, secret, err
 	}
-	return i, secret, r.Host.Store.Put(ctx, r.SecretAt(i.Key), secret[:])
+	err = r.Host.Store.Put(ctx, r.SecretAt(i.Key), secret[:])
+	r.Host.Notify(chat.Changes{Node: true}) // the invite can now be announced in the public DHT
+	return i, secret, err
 }
 
 // lasts reports whether i expires at about the same time as a new invite with the given lifetime would.
-func lasts(i dag.Invite, life time.Duration) bool {
+func (r Manager) lasts(i dag.Invite, life time.Duration) bool {
 	if i.ExpiresMS == 0 || life < 0 {
 		return i.ExpiresMS == 0 && life < 0
 	}
-	left := time.Until(time.UnixMilli(i.ExpiresMS))
+	left := r.Host.Until(time.UnixMilli(i.ExpiresMS))
 	return left <= life && left > life-time.Duration(inviteRenewed*float64(life))
 }
 
@@ -139,7 +141,7 @@ func (r Manager) Invites(ctx context.Context) ([]dag.Invite, map[ordering.Invite
 			secrets[s.key()] = s
 		}
 	}
-	now := time.Now().UnixMilli()
+	now := r.Host.Now().UnixMilli()
 	standing, err := replica.Inspect(ctx, r.Room, func(c *core.Core) []dag.Invite { return c.Graph().Invites() })
 	standing = slices.DeleteFunc(standing, func(i dag.Invite) bool { return i.ExpiresMS > 0 && i.ExpiresMS <= now })
 	return standing, secrets, err
@@ -149,6 +151,7 @@ func (r Manager) Invites(ctx context.Context) ([]dag.Invite, map[ordering.Invite
 func (r Manager) Link(i ordering.Invite, secret Secret) invite.Link {
 	v := r.View()
 	l := invite.Link{Room: r.ID, Name: v.Meta.Name, Secret: secret, Peers: r.Inviters()}
+	r.addInternet(&l)
 	if i.ExpiresMS > 0 {
 		l.Expires = time.UnixMilli(i.ExpiresMS)
 	}
@@ -156,10 +159,10 @@ func (r Manager) Link(i ordering.Invite, secret Secret) invite.Link {
 }
 
 // Inviters returns the peers to list in an invite, with their addresses: this node, the room's mailboxes,
-// then connected members. Members reachable from other machines are preferred.
+// then the connected members that are easiest to reach.
 func (r Manager) Inviters() []invite.Peer {
 	v := r.View()
-	var boxes, far, near []invite.Peer
+	var boxes, members []invite.Peer
 	for _, b := range v.Mailboxes {
 		if b.Former || len(boxes) == mailboxesNamed {
 			continue
@@ -171,14 +174,26 @@ func (r Manager) Inviters() []invite.Peer {
 		boxes = append(boxes, at)
 	}
 	for _, d := range v.Connected {
-		switch addrs := host.InviteAddrs(r.Host.Net.AddrsOf(d)); {
-		case len(addrs) == 0 || v.IsMailbox(d):
-		case p2p.ReachOf(addrs[0]) == p2p.ReachMachine:
-			near = append(near, invite.Peer{Device: d, Addrs: addrs})
-		default:
-			far = append(far, invite.Peer{Device: d, Addrs: addrs})
+		if addrs := host.InviteAddrs(r.Host.Net.AddrsOf(d)); len(addrs) > 0 && !v.IsMailbox(d) {
+			members = append(members, invite.Peer{Device: d, Addrs: addrs})
 		}
 	}
-	peers := slices.Concat([]invite.Peer{{Device: r.Host.Device, Addrs: host.InviteAddrs(r.Host.Net.Addrs())}}, boxes, far, near)
+	sortByReach(members)
+	self := invite.Peer{Device: r.Host.Device, Addrs: host.InviteAddrs(r.Host.Net.Addrs())}
+	peers := slices.Concat([]invite.Peer{self}, boxes, members)
 	return peers[:min(len(peers), host.MaxInviters)]
+}
+
+// sortByReach puts the peers first that strangers can dial, and last those with only loopback addresses.
+func sortByReach(peers []invite.Peer) {
+	rank := func(p invite.Peer) int {
+		switch {
+		case slices.ContainsFunc(p.Addrs, host.IsDialable):
+			return 0
+		case p2p.ReachOf(p.Addrs[0]) != p2p.ReachMachine:
+			return 1
+		}
+		return 2
+	}
+	slices.SortStableFunc(peers, func(a, b invite.Peer) int { return rank(a) - rank(b) })
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
@@ -32,6 +33,7 @@ type keptFile struct {
 	Size    int64     // bytes
 	Entries []EntryID // entries that refer to the file
 	Offered time.Time // when the latest of those entries was first offered
+	Undated bool      `json:",omitempty"` // no member had confirmed the date in Offered
 }
 
 // OfferFiles announces files to a mailbox, which then downloads them from the members. An empty list only
@@ -132,12 +134,13 @@ func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *storedRoom, 
 	}
 	fresh := !slices.Contains(f.Entries, o.Entry) && len(f.Entries) < maxFileRefs
 	switch {
-	case !known && !arrived.IsZero() && outlived(arrived, m.fileDays(k)):
+	case !known && !arrived.IsZero() && m.outlived(arrived, m.fileDays(k)) && m.trustsDate():
 		return Obsolete, nil
 	case (!known || fate == Coming && f.Size > before) && !m.hasSpace(k, f.Size-before):
 		return NoSpace, nil
 	case fresh:
-		f.Entries, f.Offered = append(slices.Clone(f.Entries), o.Entry), time.Now()
+		f.Entries, f.Offered = append(slices.Clone(f.Entries), o.Entry), m.host.Now()
+		f.Undated = !m.trustsDate()
 	case f.Size == before:
 		return fate, nil
 	}
@@ -145,8 +148,15 @@ func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *storedRoom, 
 }
 
 // outlived reports whether at least the given number of days has passed. A negative number means no limit.
-func outlived(since time.Time, days int) bool {
-	return days >= 0 && int(time.Since(since)/host.Day) >= days
+func (m *Mailbox) outlived(since time.Time, days int) bool {
+	return days >= 0 && int(m.host.Since(since)/host.Day) >= days
+}
+
+// trustsDate reports whether the date may decide that files are too old: a member agrees with it, or the mailbox has
+// run for so long that nobody waits for them. A start with a wrong date must not delete what members have yet to fetch.
+func (m *Mailbox) trustsDate() bool {
+	now := m.host.CompareClocks()
+	return now.Confirmed || now.Uptime >= chat.DeliveryLimit.Milliseconds()
 }
 
 func (m *Mailbox) fileDays(k *storedRoom) int {
@@ -203,18 +213,25 @@ func (m *Mailbox) loadFiles(ctx context.Context, room ordering.RoomID, k *stored
 
 // expire deletes a room's files that have exceeded their retention period.
 func (m *Mailbox) expire(ctx context.Context, room ordering.RoomID) error {
+	if !m.trustsDate() {
+		return nil
+	}
 	k, err := m.lockRoom(room)
 	if err != nil {
 		return nil // the room was dropped, and its files with it
 	}
 	defer k.writeMu.Unlock()
-	days, over := m.fileDays(k), make(map[files.ID]keptFile)
+	days, changed := m.fileDays(k), make(map[files.ID]keptFile)
 	for id, f := range k.files {
-		if outlived(f.Offered, days) || outlived(f.Offered, partialDays) && !m.cache.Store.Has(id) {
-			over[id] = keptFile{}
+		switch {
+		case f.Undated:
+			f.Offered, f.Undated = m.host.Now(), false
+			changed[id] = f
+		case m.outlived(f.Offered, days), m.outlived(f.Offered, partialDays) && !m.cache.Store.Has(id):
+			changed[id] = keptFile{}
 		}
 	}
-	return m.noteFiles(ctx, room, k, over)
+	return m.noteFiles(ctx, room, k, changed)
 }
 
 // References reports whether a room stored at this mailbox refers to a file. The zero room ID matches any room.

@@ -56,7 +56,7 @@ func (m *Mailbox) leaveLetter(ctx context.Context, from ordering.DeviceKey, _ or
 	if dates[host.SettingLetterDate+id] == nil && len(dates) >= maxLetters || !m.DiskFits(chat.MailboxSpareOfEntries) {
 		return none, NoPlace
 	}
-	now := time.Now().AppendFormat(nil, time.RFC3339)
+	now := m.host.Now().AppendFormat(nil, time.RFC3339)
 	return none, m.host.Store.Commit(ctx, &storage.Write{Put: map[string][]byte{host.SettingLetter + id: l.Sealed, host.SettingLetterDate + id: now}})
 }
 
@@ -67,7 +67,7 @@ func (m *Mailbox) expireLetters(ctx context.Context) error {
 	dates, err := m.host.Store.Settings(ctx, host.SettingLetterDate)
 	old := make(map[string][]byte)
 	for key, date := range dates {
-		if left, _ := time.Parse(time.RFC3339, string(date)); outlived(left, letterDays) {
+		if left, _ := time.Parse(time.RFC3339, string(date)); m.outlived(left, letterDays) {
 			old[key], old[host.SettingLetter+strings.TrimPrefix(key, host.SettingLetterDate)] = nil, nil
 		}
 	}

@@ -25,8 +25,8 @@ type link struct {
 	Made              time.Time
 }
 
-func newLink(label string) link {
-	return link{ID: strings.ToLower(rand.Text()[:8]), Label: label, Secret: rand.Text(), Made: time.Now()}
+func newLink(label string, now time.Time) link {
+	return link{ID: strings.ToLower(rand.Text()[:8]), Label: label, Secret: rand.Text(), Made: now}
 }
 
 // NewLink creates a link that authorizes its holders to use this mailbox.
@@ -43,7 +43,7 @@ func (m *Mailbox) NewLink(ctx context.Context, label string) (made chat.MailboxL
 	if len(all) >= maxLinks {
 		return made, chat.Errorf(chat.CodeInvalid, "This mailbox has %d links already.", maxLinks).WithHint("Revoke one first.")
 	}
-	l := newLink(label)
+	l := newLink(label, m.host.Now())
 	if err := m.put(ctx, host.SettingMailboxLink+l.ID, l); err != nil {
 		return made, err
 	}

@@ -73,7 +73,7 @@ func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	first := newLink("")
+	first := newLink("", s.Clock.Now())
 	b, err := json.Marshal(first)
 	if err != nil {
 		return false, err

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
@@ -70,8 +69,8 @@ func (m *Mailbox) hasSpace(k *storedRoom, bytes int64) bool {
 	if m.fits(k, bytes) {
 		return true
 	}
-	if k.refused == 0 || bytes >= k.refused || time.Since(k.refusedAt) > expiryInterval {
-		k.refused, k.refusedAt = bytes, time.Now()
+	if k.refused == 0 || bytes >= k.refused || m.host.Since(k.refusedAt) > expiryInterval {
+		k.refused, k.refusedAt = bytes, m.host.Now()
 	}
 	return false
 }
@@ -84,7 +83,7 @@ func (m *Mailbox) fullness(k *storedRoom) chat.Fullness {
 		return chat.FullForAll
 	case k.Link == "": // trial rooms never accept files, so do not warn
 		return ""
-	case m.disk != "" || used >= m.fileQuota(k) || k.refused > 0 && time.Since(k.refusedAt) < expiryInterval && !m.fits(k, k.refused):
+	case m.disk != "" || used >= m.fileQuota(k) || k.refused > 0 && m.host.Since(k.refusedAt) < expiryInterval && !m.fits(k, k.refused):
 		return chat.FullForFiles
 	}
 	return ""

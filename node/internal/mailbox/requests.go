@@ -2,10 +2,10 @@ package mailbox
 
 import (
 	"context"
-	"sync"
 	"time"
 
 	"tertulia/internal/async/backoff"
+	"tertulia/internal/async/longlock"
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
@@ -26,7 +26,7 @@ type RequestQueue struct {
 	rooms  *registry.Registry
 	wakeup wake.Signal // wakes Run
 
-	mu sync.Mutex // serializes changes to the stored join requests
+	mu longlock.Mutex // serializes changes to the stored join requests
 }
 
 // NewRequestQueue returns a node's [RequestQueue]. The caller must call Run.

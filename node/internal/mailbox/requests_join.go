@@ -85,7 +85,7 @@ func (k *RequestQueue) Keep(ctx context.Context, r *replica.Room, req wire.JoinR
 	case same && old.Request.Person == req.Person:
 		return kept
 	}
-	if err := put(ctx, k.host.Store, keyOf(req), newcomer{Request: req, Came: time.Now(), Former: r.View().Former(req.Origin.Device)}); err != nil {
+	if err := put(ctx, k.host.Store, keyOf(req), newcomer{Request: req, Came: k.host.Now(), Former: r.View().Former(req.Origin.Device)}); err != nil {
 		r.Log.Warn("could not keep a newcomer's request", "err", err)
 		return elsewhere
 	}
@@ -127,7 +127,7 @@ func (k *RequestQueue) Count(ctx context.Context, rooms []chat.KeptRoom) error {
 // checkPending reports whether a request is still pending, and picks its recipients from among: one member that may
 // admit the newcomer, or all such members if the room requires manual approval.
 func (c newcomer) checkPending(ctx context.Context, r *replica.Room, among []ordering.DeviceKey) (open bool, to []ordering.DeviceKey, err error) {
-	d, now := c.Request.Origin.Device, time.Now().UnixMilli()
+	d, now := c.Request.Origin.Device, r.Host.Now().UnixMilli()
 	if v := r.View(); v.Member[d] || v.Former(d) && !c.Former {
 		return false, nil, nil
 	}
@@ -180,7 +180,7 @@ func (k *RequestQueue) forward(ctx context.Context, c newcomer, to ordering.Devi
 	select {
 	case <-ctx.Done():
 		return false
-	case <-time.After(min(time.Until(c.Came.Add(forwardDelay)), forwardDelay)):
+	case <-time.After(min(k.host.Until(c.Came.Add(forwardDelay)), forwardDelay)):
 	}
 	reply, _, err := k.host.Net.Join(ctx, nil, []ordering.DeviceKey{to}, func(ordering.DeviceKey) wire.JoinRequest { return c.Request })
 	if r := k.rooms.Room(c.Request.Room); err == nil && reply.Refused == wire.RefusedDeclined && r != nil && r.View().IsAdmin(to) {

@@ -6,10 +6,10 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
-	"sync"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
@@ -33,12 +33,14 @@ type record struct {
 	Again   time.Time          // when the mailbox was last re-added after a removal, or zero
 	Removed time.Time          // when the mailbox noticed its removal from the room, or zero
 	Limits  chat.MailboxLimits // zero fields mean the mailbox's defaults
+
+	Secret replica.GroupSecret `json:",omitzero"`
 }
 
 // storedRoom is the state of a room stored at this mailbox.
 type storedRoom struct {
-	writeMu sync.Mutex // serializes writes of the room's records; lock before Mailbox.mu
-	gone    bool       // the room was dropped; guarded by [storedRoom.writeMu]
+	writeMu longlock.Mutex // serializes writes of the room's records; lock before Mailbox.mu
+	gone    bool           // the room was dropped; guarded by [storedRoom.writeMu]
 
 	// Only Run uses these fields.
 	logged  chat.Fullness
@@ -119,11 +121,11 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, 
 	if r := m.rooms.Room(id); r != nil {
 		return m.change(ctx, id, func(rec *record) {
 			if rec.Link = cmp.Or(rec.Link, link); link != "" && (req.Again || r.View().Removed) {
-				rec.Again, rec.Removed = time.Now(), time.Time{}
+				rec.Again, rec.Removed = m.host.Now(), time.Time{}
 			}
 		})
 	}
-	k := newStoredRoom(record{Link: link, Since: time.Now()}, len(w.Entries[0].Entry.Bytes()))
+	k := newStoredRoom(record{Link: link, Since: m.host.Now()}, len(w.Entries[0].Entry.Bytes()))
 	if req.Again || m.host.HasDeleted(ctx, id) {
 		k.Again = k.Since
 	}

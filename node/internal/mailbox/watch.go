@@ -39,6 +39,7 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 	defer timer.Stop()
 	var diskDue <-chan time.Time
 	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
+		m.host.CompareClocks() // while a member is connected
 		all := m.measureDisk() || changed.All
 		if diskDue == nil && m.shortOfDisk() {
 			diskDue = time.After(diskCheckInterval)
@@ -94,7 +95,7 @@ func (m *Mailbox) checkRoom(ctx context.Context, r *replica.Room, ages bool) err
 			if !removed {
 				rec.Removed = time.Time{}
 			} else if rec.Removed.IsZero() {
-				rec.Removed = time.Now()
+				rec.Removed = m.host.Now()
 			}
 		})
 		if err != nil {
@@ -118,15 +119,15 @@ func (m *Mailbox) whyDrop(r *replica.Room, k *storedRoom) string {
 	switch {
 	case v.Entries > 0 && len(v.Member) == 0:
 		return "no member is left"
-	case rec.Link == "" && outlived(rec.Since, trialDays):
+	case rec.Link == "" && m.outlived(rec.Since, trialDays):
 		return "nobody has confirmed it"
 	// The mailbox was re-added recently. The history contains the old removal, and the newer decision may not
 	// have arrived yet.
-	case !outlived(rec.Again, unnamedDays):
+	case !m.outlived(rec.Again, unnamedDays):
 		return ""
-	case !named && outlived(rec.Since, unnamedDays):
+	case !named && m.outlived(rec.Since, unnamedDays):
 		return "no decision names this mailbox"
-	case v.Removed && (m.takenOver(r) || !rec.Removed.IsZero() && outlived(rec.Removed, removedDays)):
+	case v.Removed && (m.takenOver(r) || !rec.Removed.IsZero() && m.outlived(rec.Removed, removedDays)):
 		return "this mailbox was removed"
 	}
 	return ""

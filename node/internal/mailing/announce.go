@@ -5,9 +5,9 @@ import (
 	"crypto/ed25519"
 	"encoding/json"
 	"strconv"
-	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
@@ -18,10 +18,8 @@ import (
 // A person announces to their groups which mailboxes can hold conversation requests for them. The
 // announcement is encoded as a profile picture line without a valid version, so older programs ignore it.
 
-const (
-	clientMailbox = ordering.ClientPortrait + "mailbox/" // + version
-	quietLines    = 64                                   // recent lines per person and room to search for an announcement
-)
+// quietLines is the number of recent lines per person and room to search for an announcement.
+const quietLines = 64
 
 // announced is one mailbox in an announcement.
 type announced struct {
@@ -70,9 +68,9 @@ func announcedIn(ctx context.Context, person ordering.PersonKey, rooms ...*repli
 			return newest, err
 		}
 		for _, row := range rows {
-			digits, is := strings.CutPrefix(row.ClientID, clientMailbox)
+			purpose, digits := clientid.Parse(row.Kind, row.ClientID)
 			version, err := strconv.ParseInt(digits, 10, 63)
-			if !is || err != nil || version <= newest.version {
+			if purpose != clientid.Mailboxes || err != nil || version <= newest.version {
 				continue
 			}
 			e, _, err := r.Host.Store.Entry(ctx, r.ID, row.ID)
@@ -98,5 +96,6 @@ func announce(ctx context.Context, r *replica.Room, name string, key ed25519.Pri
 	if err != nil || old.version >= now.version || old.text == now.text || old.version == 0 && len(l.used()) == 0 {
 		return err
 	}
-	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LinePortrait, clientMailbox+strconv.FormatInt(now.version, 10), ordering.Payload{Name: name, Text: now.text}))
+	id := clientid.Mailboxes.ID(strconv.FormatInt(now.version, 10))
+	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: name, Text: now.text}))
 }

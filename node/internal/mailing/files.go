@@ -4,7 +4,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"time"
 
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
@@ -61,15 +60,21 @@ func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 
 // offers returns the files that the mailbox has not yet reported as complete or obsolete, oldest first.
 func (t *route) offers(ctx context.Context) (offers []mailbox.Offer, err error) {
-	for row, err := range t.host.Store.FilesSince(ctx, t.room.ID, time.Now().Add(-ownFilesFor)) {
+	for row, err := range t.host.Store.FilesSince(ctx, t.room.ID, t.host.Now().Add(-ownFilesFor)) {
 		if err != nil {
 			return nil, err
 		}
-		f, age := row.Line.File, time.Since(entrytext.WrittenAt(row.WallMS))
+		f, age := row.Line.File, t.host.Since(entrytext.WrittenAt(row.WallMS))
 		if t.offered[row.ID] || f.Size > files.MaxSize || age > otherFilesFor && row.ID.Origin.Device != t.host.Device || !t.cache.Store.Has(files.ID(f.ID)) {
 			continue
 		}
 		offers = append(offers, mailbox.Offer{Entry: mailbox.EntryID(row.ID), File: slices.Clone(f.ID[:]), Size: int64(f.Size)})
 	}
-	return offers, nil
+	kept, err := t.host.Store.KeptFiles(ctx, t.room.ID)
+	for _, f := range kept {
+		if !t.offered[f.Message] && f.Size <= files.MaxSize && t.cache.Store.Has(files.ID(f.ID)) {
+			offers = append(offers, mailbox.Offer{Entry: mailbox.EntryID(f.Message), File: f.ID[:], Size: f.Size})
+		}
+	}
+	return offers, err
 }

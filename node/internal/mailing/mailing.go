@@ -11,7 +11,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailbox"
 	"tertulia/node/internal/people"
@@ -29,7 +29,7 @@ type Client struct {
 	people *people.People
 	rooms  *registry.Registry
 
-	idPrefix string // prefix for the client IDs of the decisions it writes
+	purpose clientid.Purpose // of the decisions it writes
 }
 
 // New returns the client of a node.
@@ -135,11 +135,11 @@ func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceK
 
 // decide writes a decision and waits until it is durable and visible in the room's view.
 func (c *Client) decide(ctx context.Context, r *replica.Room, d ordering.Decision) error {
-	prefix := c.idPrefix
-	if prefix == "" && d.Deed == ordering.Mailbox && d.On && r.View().IsMailbox(d.Device) {
-		prefix = entrytext.ClientMoved
+	purpose := c.purpose
+	if purpose == clientid.None && d.Deed == ordering.Mailbox && d.On && r.View().IsMailbox(d.Device) {
+		purpose = clientid.MailboxMoved
 	}
-	s, err := r.AdminEntryWithPrefix(ctx, prefix, d)
+	s, err := r.AdminEntryFor(ctx, purpose, d)
 	if err == nil {
 		err = r.WriteAndWait(ctx, s)
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/wake"
@@ -102,7 +101,7 @@ func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
 		if used := l.used(); !c.Removed && len(used) >= chat.MaxMailboxes && !slices.ContainsFunc(used, same) {
 			return chat.Errorf(chat.CodeInvalid, "You have %d mailboxes already.", chat.MaxMailboxes).WithHint("Remove one first.")
 		}
-		c.Link, c.Made = c.at.String(), time.Now().UnixMilli()
+		c.Link, c.Made = c.at.String(), p.client.host.Now().UnixMilli()
 		if i := slices.IndexFunc(l.Choices, same); i >= 0 {
 			c.Made = max(c.Made, l.Choices[i].Made+1)
 			l.Choices[i] = c
@@ -157,7 +156,7 @@ func (p *Personal) Moved(ctx context.Context, to invite.Peer) error {
 				c.Link = c.at.String()
 			}
 		}
-		l.Version = max(l.Version+1, time.Now().UnixMilli())
+		l.Version = max(l.Version+1, p.client.host.Now().UnixMilli())
 		return nil
 	})
 }

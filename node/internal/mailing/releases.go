@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"slices"
 
 	"tertulia/chat"
@@ -19,10 +20,11 @@ import (
 type releaseCursor struct {
 	Since   int64  // identifies the mailbox's copy; see mailbox.Offered
 	Arrival uint64 // arrival number of the deletion; see storage.Row
+	Queued  uint64 // number of the last release of a disappearing message; see storage.QueuedRelease
 }
 
-// sendReleases sends the releases of the deletions after the saved cursor, and reports whether the mailbox
-// lacked any of the entries to erase.
+// sendReleases sends the releases after the saved cursor, and reports whether the mailbox lacked any of the entries to
+// erase.
 func (t *route) sendReleases(ctx context.Context) (early bool, err error) {
 	key := host.SettingReleased + t.room.ID.String() + "/" + hex.EncodeToString(t.mailbox[:])
 	b, err := t.host.Store.Get(ctx, key)
@@ -33,30 +35,69 @@ func (t *route) sendReleases(ctx context.Context) (early bool, err error) {
 	if json.Unmarshal(b, &cursor) != nil || cursor.Since != t.since {
 		cursor = releaseCursor{Since: t.since}
 	}
+	start := cursor
+	lacksDeleted, deletedErr := t.releaseDeleted(ctx, &cursor)
+	lacksExpired, expiredErr := t.releaseExpired(ctx, &cursor)
+	if cursor != start {
+		b, _ = json.Marshal(cursor) // encoding integers cannot fail
+		err = t.host.Store.Put(ctx, key, b)
+	}
+	return lacksDeleted || lacksExpired, cmp.Or(deletedErr, expiredErr, err)
+}
+
+// releaseDeleted sends the releases of the deletions after the cursor. It advances the cursor up to the first deletion
+// that must be sent again.
+func (t *route) releaseDeleted(ctx context.Context, cursor *releaseCursor) (early bool, err error) {
 	// Set this first, so that a deletion that becomes final meanwhile is not missed.
 	t.unfinal.Store(true)
-	start, open := cursor.Arrival, false
-	for after, more := start, true; more && err == nil; {
-		var page []storage.Row
-		page, err = t.host.Store.AllDeletions(ctx, t.room.ID, after, chat.MaxPage)
-		more = len(page) == chat.MaxPage
-		for ; len(page) > 0 && err == nil; page = page[1:] {
-			var lacks bool
-			after = page[0].Arrival
-			lacks, err = t.release(ctx, &page[0])
+	open := false
+	for after, more := cursor.Arrival, true; more; {
+		page, err := t.host.Store.AllDeletions(ctx, t.room.ID, after, chat.MaxPage)
+		if err != nil {
+			return false, err
+		}
+		for i := range page {
+			lacks, err := t.release(ctx, &page[i])
+			if err != nil {
+				return false, err
+			}
+			after = page[i].Arrival
 			early = early || lacks
-			if open = open || !t.released[after]; !open {
+			open = open || !t.released[after]
+			if !open {
 				cursor.Arrival = after
 				delete(t.released, after)
 			}
 		}
+		more = len(page) == chat.MaxPage
 	}
 	t.unfinal.Store(open)
-	if cursor.Arrival == start {
-		return early, err
+	return early, nil
+}
+
+// releaseExpired sends the queued releases of disappearing messages after the cursor, and advances the cursor.
+func (t *route) releaseExpired(ctx context.Context, cursor *releaseCursor) (early bool, err error) {
+	for {
+		page, err := t.host.Store.QueuedReleases(ctx, t.room.ID, cursor.Queued, mailbox.MaxOffers)
+		if len(page) == 0 {
+			return false, err
+		}
+		var erased []*ordering.Entry
+		for _, queued := range page {
+			e, _, err := t.host.Store.Entry(ctx, t.room.ID, queued.ID)
+			switch {
+			case errors.Is(err, storage.ErrNotFound): // it was lost in a rollback
+			case err != nil:
+				return false, err
+			case e.HasRelease():
+				erased = append(erased, e)
+			}
+		}
+		if early, err := t.erase(ctx, erased); early || err != nil {
+			return early, err
+		}
+		cursor.Queued = page[len(page)-1].Number
 	}
-	b, _ = json.Marshal(cursor) // encoding two integers cannot fail
-	return early, cmp.Or(err, t.host.Store.Put(ctx, key, b))
 }
 
 // release sends the releases of one deletion if they are due, and reports whether the mailbox lacked an
@@ -72,6 +113,15 @@ func (t *route) release(ctx context.Context, deletion *storage.Row) (early bool,
 	if err != nil {
 		return false, err
 	}
+	early, err = t.erase(ctx, erased)
+	if !early && err == nil {
+		t.released[deletion.Arrival] = final || !t.room.View().Guests[t.mailbox]
+	}
+	return early, err
+}
+
+// erase sends the releases of erased entries, and reports whether the mailbox lacked any of the entries.
+func (t *route) erase(ctx context.Context, erased []*ordering.Entry) (early bool, err error) {
 	var releases []mailbox.Release
 	for _, e := range erased {
 		releases = append(releases, mailbox.Release{Entry: mailbox.EntryID(e.ID()), Signature: e.Bytes()[len(e.Head()):]})
@@ -82,9 +132,6 @@ func (t *route) release(ctx context.Context, deletion *storage.Row) (early bool,
 			return false, err
 		}
 		early = early || !all
-	}
-	if !early {
-		t.released[deletion.Arrival] = final || !t.room.View().Guests[t.mailbox]
 	}
 	return early, nil
 }

@@ -13,7 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/async/backoff"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/mailbox"
@@ -151,6 +151,7 @@ func (o *round) run(ctx context.Context) {
 	for _, r := range o.client.rooms.All() {
 		switch v := r.View(); {
 		case !v.Inside() || v.Over() || v.Pair.Blocked:
+		case v.Private() && o.mayBeOutdated(ctx, r):
 		case v.Private():
 			if len(v.Room.Mailboxes) > 0 {
 				o.admit(ctx, r)
@@ -164,6 +165,18 @@ func (o *round) run(ctx context.Context) {
 			}
 		}
 	}
+}
+
+// mayBeOutdated reports whether r is a request from a restored backup, whose recipient may have joined since. To admit
+// them again and hand that to a mailbox would fork the room before they can reveal the rollback.
+func (o *round) mayBeOutdated(ctx context.Context, r *replica.Room) bool {
+	addressees := o.directs.Addressees(r)
+	for d := range addressees {
+		if r.View().Member[d] {
+			return false
+		}
+	}
+	return len(addressees) > 0 && r.ContinuesCopy(ctx)
 }
 
 // persons returns the keys, by name, of the local users who can receive conversation requests.
@@ -281,7 +294,7 @@ func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 // ask stores a conversation request at one of the recipient's mailboxes.
 func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
 	by := *o.client
-	by.idPrefix = entrytext.ClientAsked
+	by.purpose = clientid.MailboxAsked
 	err := o.mail(ctx, &by, r, c.at, func(genesis []byte) error {
 		_, err := mailbox.AskPerson.Ask(ctx, o.client.host.Net, c.device(), r.ID, genesis)
 		return err

@@ -68,6 +68,8 @@ type route struct {
 	// released holds the deletions after the cursor that were sent, by arrival number. True means that no
 	// resend is needed.
 	released map[uint64]bool
+
+	sharedSecret replica.GroupSecret // what the mailbox has accepted last
 }
 
 // NewUploader returns a new [Uploader]. The caller must call Run.
@@ -138,11 +140,11 @@ func (c *Uploader) routesOf(id ordering.RoomID) []*route {
 	return c.routes[id]
 }
 
-// OnCommit triggers a sync with the room's mailboxes if a commit may contain files or deletions. It runs on the
-// room's goroutine.
+// OnCommit triggers a sync with the room's mailboxes if a commit may contain files, deletions or keys. It runs
+// on the room's goroutine.
 func (c *Uploader) OnCommit(r *replica.Room, w *storage.Write) {
 	for _, t := range c.routesOf(r.ID) {
-		due := len(w.Opened) > 0
+		due := len(w.Opened) > 0 || len(w.Keys) > 0
 		for _, e := range w.Entries {
 			own := e.Entry.Origin.Device == c.host.Device
 			due = due || e.Line != nil && (own && e.Line.File != nil || e.Entry.Kind == ordering.LineDeleted || e.Entry.Kind == ordering.LineDecision)
@@ -157,8 +159,8 @@ func (c *Uploader) OnCommit(r *replica.Room, w *storage.Write) {
 	}
 }
 
-// OnFileComplete is called when a download completes, to offer the file to the room's mailboxes.
-func (c *Uploader) OnFileComplete(r *replica.Room) {
+// Sync triggers a sync with a room's mailboxes. Call it when a download completes or releases are queued.
+func (c *Uploader) Sync(r *replica.Room) {
 	for _, t := range c.routesOf(r.ID) {
 		t.due.Wake()
 	}
@@ -219,7 +221,7 @@ func (t *route) confirmed(ctx context.Context) bool {
 	return holds
 }
 
-// syncOnce sends the mailbox the outstanding file offers and releases, and reports whether any must be retried.
+// syncOnce sends the mailbox the outstanding file offers, releases and secret, and reports whether any must be retried.
 func (t *route) syncOnce(ctx context.Context) (pending bool, err error) {
 	select {
 	case t.slots <- struct{}{}:
@@ -231,12 +233,17 @@ func (t *route) syncOnce(ctx context.Context) (pending bool, err error) {
 		return false, err
 	}
 	early, err := t.sendReleases(ctx)
-	return pending || early, err
+	if err != nil {
+		return false, err
+	}
+	unshared, err := t.shareGroupSecret(ctx)
+	return pending || early || unshared, err
 }
 
 // forget resets the record of what was sent to the mailbox.
 func (t *route) forget() {
 	t.offered, t.whole, t.released = make(map[ordering.EntryID]bool), make(map[files.ID]bool), make(map[uint64]bool)
+	t.sharedSecret = replica.GroupSecret{}
 }
 
 // note publishes the mailbox's reported fullness in the room's view.

@@ -3,6 +3,7 @@
 package partition
 
 import (
+	"bytes"
 	"encoding/hex"
 	"encoding/json"
 	"maps"
@@ -35,6 +36,7 @@ type Tracker struct {
 	top    uint64   // highest logical timestamp of any line
 	old    uint64   // highest timestamp of a line held for at least minPartitionAge
 	recent []sample // samples of top that are newer than old, oldest first
+	own    uint64   // timestamp of the last message that this device wrote since its start
 	Open   *Merge
 	Away   map[ordering.DeviceKey]time.Time // when each member was last connected
 	back   map[ordering.DeviceKey]time.Time // when each connected member reconnected
@@ -50,9 +52,12 @@ type sample struct {
 // Merge collects the entries that arrive after a partition heals.
 type Merge struct {
 	From, to, Last time.Time
-	first          ordering.Key // lowest sort key among the merged messages
+	firsts         []ordering.EntryID // each origin's first merged message
 	count          int
 	By             map[ordering.DeviceKey]bool
+	// CrossesOwn is set if a merged message is concurrent with a message of this device. This device may have written
+	// before From, because a lost connection is noticed late.
+	CrossesOwn bool
 }
 
 // NewTracker returns a Tracker for an empty room.
@@ -71,7 +76,10 @@ func (s *Tracker) Record(e *ordering.Entry) {
 func (s *Tracker) Restored() { s.old = max(s.old, s.top) }
 
 // Forget resets the tracker, because all entries will be fetched again.
-func (s *Tracker) Forget() { s.top, s.old, s.recent, s.Open = 0, 0, nil, nil }
+func (s *Tracker) Forget() {
+	s.top, s.old, s.own = 0, 0, 0
+	s.recent, s.Open = nil, nil
+}
 
 // SetResponsive records whether a connected member is responsive.
 func (s *Tracker) SetResponsive(now time.Time, d ordering.DeviceKey, yes bool) {
@@ -123,6 +131,9 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 	for _, e := range entries {
 		s.Record(e)
 		if e.Origin.Device == self {
+			if e.Kind.Said() {
+				s.own = e.TS
+			}
 			continue
 		}
 		s.resumed(now, e.Origin.Device)
@@ -132,6 +143,9 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 		}
 		if s.Open != nil && (late || bulk) {
 			s.Open.add(now, e, s.partedFrom(now, e))
+			if late && e.Kind.Said() && e.TS <= s.own {
+				s.Open.CrossesOwn = true
+			}
 		}
 	}
 	if bulk || s.Open != nil {
@@ -178,8 +192,9 @@ func (s *Merge) add(now time.Time, e *ordering.Entry, from time.Time) {
 	if !e.Kind.Said() {
 		return
 	}
-	if s.count++; s.count == 1 || e.Key().Compare(s.first) < 0 {
-		s.first = e.Key()
+	s.count++
+	if !slices.ContainsFunc(s.firsts, func(id ordering.EntryID) bool { return id.Origin == e.Origin }) {
+		s.firsts = append(s.firsts, e.ID())
 	}
 }
 
@@ -202,8 +217,21 @@ func (s *Tracker) Close() *Merge {
 }
 
 // Keep appends a closed merge to the list shown to users, which holds the last chat.MaxMerges.
-func (s *Tracker) Keep(done *Merge) {
-	s.Merges = append(slices.Clone(s.Merges), chat.Merge{From: done.From, To: done.to, Before: done.first.EntryID.String(), Count: done.count})
+// placeOf returns the sort key of a message in the history, or nil if the message is not shown there.
+func (s *Tracker) Keep(done *Merge, placeOf func(ordering.EntryID) []byte) {
+	merge := chat.Merge{From: done.From, To: done.to, Count: done.count}
+	var top []byte
+	for _, id := range done.firsts {
+		place := placeOf(id)
+		if place == nil {
+			continue
+		}
+		if top == nil || bytes.Compare(place, top) < 0 {
+			top = place
+			merge.Before = id.String()
+		}
+	}
+	s.Merges = append(slices.Clone(s.Merges), merge)
 	s.Merges = s.Merges[max(0, len(s.Merges)-chat.MaxMerges):]
 }
 

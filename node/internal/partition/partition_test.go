@@ -16,6 +16,34 @@ func line(d byte, seq, ts uint64) *ordering.Entry {
 	return &ordering.Entry{Origin: ordering.Origin{Device: ordering.DeviceKey{d}}, Seq: seq, TS: ts, Kind: ordering.LineMessage, WallMS: int64(ts) * 1000}
 }
 
+// byDevice places the messages of lower devices first.
+func byDevice(id ordering.EntryID) []byte { return id.Origin.Device[:] }
+
+func TestAMergeIsShownAboveItsFirstMessageInTheHistory(t *testing.T) {
+	s := NewTracker()
+	s.Record(line(1, 1, 9))
+	s.Restored()
+	writtenFirst, orderedFirst := line(3, 1, 5), line(2, 1, 6)
+	s.Learn(time.Now(), ordering.DeviceKey{1}, []*ordering.Entry{writtenFirst, orderedFirst, line(2, 2, 7)}, true)
+	s.Keep(s.Close(), byDevice)
+	if got := s.Merges[0]; got.Before != orderedFirst.ID().String() || got.Count != 3 {
+		t.Errorf("the merge is %+v", got)
+	}
+}
+
+func TestAMessageFromBeforeTheDisconnectWasNoticedCountsAsWrittenApart(t *testing.T) {
+	self, other := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	for author, want := range map[byte]bool{self[0]: true, 3: false} {
+		s, start := NewTracker(), time.Now()
+		s.Learn(start, self, []*ordering.Entry{line(author, 1, 5)}, false)
+		s.Disconnected(start.Add(3*time.Second), other)
+		s.Learn(start.Add(time.Hour), self, []*ordering.Entry{line(other[0], 1, 5)}, true)
+		if got := s.Close().CrossesOwn; got != want {
+			t.Errorf("after a message of device %d, CrossesOwn is %t", author, got)
+		}
+	}
+}
+
 func TestASeamIsWhatCameLongAfterALineBelowWhichItBelongs(t *testing.T) {
 	self, other := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	at := func(s int) time.Time { return time.Unix(1000+int64(s), 0) }
@@ -69,8 +97,8 @@ func TestASeamIsWhatCameLongAfterALineBelowWhichItBelongs(t *testing.T) {
 			}
 			if done := s.Close(); done != nil {
 				got = done.count
-				if done.first.Origin.Device != other || done.first.Seq != 1 {
-					t.Errorf("%s: it begins with %+v", c.name, done.first)
+				if done.firsts[0].Origin.Device != other || done.firsts[0].Seq != 1 {
+					t.Errorf("%s: it begins with %+v", c.name, done.firsts[0])
 				}
 			}
 		}
@@ -87,7 +115,7 @@ func TestAWallClockStopsNobodyElse(t *testing.T) {
 		late := line(2, 1, 5)
 		late.WallMS = ms
 		s.Learn(time.Unix(1060, 0), self, []*ordering.Entry{late}, true)
-		s.Keep(s.Close())
+		s.Keep(s.Close(), byDevice)
 		s.Encode() // it panicked
 		if _, err := json.Marshal(chat.Message{Time: entrytext.WrittenAt(ms)}); err != nil {
 			t.Error(err)
@@ -117,7 +145,7 @@ func TestAMemberIsAwaySinceItFellSilent(t *testing.T) {
 func TestSeamsKeepTheNewestMergesAndWhoIsAway(t *testing.T) {
 	s := NewTracker()
 	for i := range chat.MaxMerges + 3 {
-		s.Keep(&Merge{count: i + 1})
+		s.Keep(&Merge{count: i + 1}, byDevice)
 	}
 	s.Disconnected(time.UnixMilli(7), ordering.DeviceKey{1})
 	back := NewTracker()

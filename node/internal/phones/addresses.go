@@ -129,7 +129,7 @@ func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address,
 	var id [6]byte
 	rand.Read(id[:])
 	a := &address{
-		ID: hex.EncodeToString(id[:]), Secret: strings.ToLower(rand.Text()), Mine: o.Mine, Local: o.Local, Projector: o.Projector, Made: time.Now(),
+		ID: hex.EncodeToString(id[:]), Secret: strings.ToLower(rand.Text()), Mine: o.Mine, Local: o.Local, Projector: o.Projector, Made: b.host.Now(),
 		visitors: make(map[ordering.PersonKey]*visitor),
 	}
 	if !o.Mine {
@@ -235,7 +235,7 @@ func (b *addressBook) erase(ctx context.Context, a *address) error {
 func (b *addressBook) forget(a *address) {
 	b.table.mu.Lock()
 	b.addresses = slices.DeleteFunc(slices.Clone(b.addresses), func(other *address) bool { return other == a })
-	b.onForget(time.Now())
+	b.onForget(b.host.Now())
 	b.table.mu.Unlock()
 	b.host.Notify(chat.Changes{Node: true})
 }
@@ -243,7 +243,7 @@ func (b *addressBook) forget(a *address) {
 // refreshAddresses drops the addresses that have ended and binds the ports for the rest. It returns when it must run
 // next, or zero. The caller must hold b.changing.
 func (b *addressBook) refreshAddresses(ctx context.Context) (next time.Time) {
-	now := time.Now()
+	now := b.host.Now()
 	for _, a := range b.addresses {
 		if !b.hasEnded(a, now) {
 			next = earlier(next, a.Expires)

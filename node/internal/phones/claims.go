@@ -175,7 +175,7 @@ func (cs *browserClaims) openClaim(v *roomview.View, key ed25519.PrivateKey, nam
 		if len(rm.claims) >= ordering.MaxClaims {
 			return nil, chat.Errorf(chat.CodeBusy, "Too many browsers are waiting to be confirmed.").WithHint("Try again in a few minutes.")
 		}
-		c = &claim{Claim: wanted, key: key, until: time.Now().Add(claimTTL), changed: make(chan struct{})}
+		c = &claim{Claim: wanted, key: key, until: cs.host.Now().Add(claimTTL), changed: make(chan struct{})}
 		rm.claims[wanted] = c
 		cs.wake.Wake()
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomkey"
@@ -113,7 +113,7 @@ func (rm *room) listClaims(v *roomview.View, now time.Time) bool {
 func (cs *browserClaims) claimsOn(v *roomview.View, person ordering.PersonKey) (list []ordering.Claim) {
 	cs.table.mu.Lock()
 	defer cs.table.mu.Unlock()
-	for _, c := range cs.table.roomOf(v.Meta.ID).undecidedClaims(v, time.Now()) {
+	for _, c := range cs.table.roomOf(v.Meta.ID).undecidedClaims(v, cs.host.Now()) {
 		if c.Person == person && !slices.Contains(list, c) {
 			list = append(list, c)
 		}
@@ -135,7 +135,7 @@ func (cs *browserClaims) claimNumbered(v *roomview.View, person ordering.PersonK
 
 // answerClaim publishes this node's answer to a claim. A nil key refuses the claim.
 func (cs *browserClaims) answerClaim(room ordering.RoomID, c ordering.Claim, key ed25519.PrivateKey, read string) (err error) {
-	a := claimAnswer{ordering.ClaimAnswer{Claim: c}, time.Now().Add(claimTTL)}
+	a := claimAnswer{ordering.ClaimAnswer{Claim: c}, cs.host.Now().Add(claimTTL)}
 	if len(read) > maxReadMark {
 		read = ""
 	}
@@ -171,7 +171,7 @@ func (cs *browserClaims) ConfirmBrowser(ctx context.Context, number, read string
 		return err
 	}
 	// The line is written first, so that a key is never passed on without the room's knowledge.
-	line := r.StampedEntry(guest.Key, ordering.LineJoined, entrytext.ClientBrowser+uuid.NewString(), ordering.Payload{Name: p.Name})
+	line := r.StampedEntry(guest.Key, ordering.LineJoined, clientid.Browser.ID(uuid.NewString()), ordering.Payload{Name: p.Name})
 	if err := writeAndPublish(ctx, r, line); err != nil {
 		return err
 	}
@@ -230,7 +230,7 @@ func (cs *browserClaims) sendKeys(ctx context.Context) {
 			continue
 		}
 		v := r.View()
-		for _, c := range rm.allClaims(v, time.Now()) {
+		for _, c := range rm.allClaims(v, cs.host.Now()) {
 			into, confirmed := v.MergedPeople.Into(c.Browser)
 			if p := v.Phones.Find(into); confirmed && into == c.Person && p != nil && !p.Removed() && rm.answersTo(v, c)[cs.host.Device].SealedKey == nil {
 				due[id] = append(due[id], c)

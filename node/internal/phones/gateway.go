@@ -42,6 +42,9 @@ func (g *tunnelGate) Forwards() bool {
 	return g.host.Mailbox && g.endpoint.fixed && g.endpoint.named() != ""
 }
 
+// GatewayURL returns the web address of a mailbox for which Forwards is true.
+func (g *tunnelGate) GatewayURL() string { return g.endpoint.named() }
+
 // AdmitTunnel answers a member that asks this mailbox for a tunnel. Unless the reply is a refusal, the caller passes
 // the connection to serve.
 func (g *tunnelGate) AdmitTunnel(d ordering.DeviceKey, req wire.MailRequest) (reply wire.MailReply, serve func(net.Conn)) {

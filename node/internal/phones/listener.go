@@ -19,6 +19,9 @@ const (
 // Listener is a net.Listener for the web page that accepts from a changing set of ports. It lives as long as
 // the node.
 type Listener struct {
+	// Bind opens a TCP port. A simulated network replaces it before the first port is bound.
+	Bind func(addr string) (net.Listener, error)
+
 	arrived chan net.Conn
 	closed  chan struct{}
 	once    sync.Once
@@ -38,7 +41,7 @@ type port struct {
 
 // conn is an accepted connection, which its Listener tracks until it is closed.
 type conn struct {
-	*net.TCPConn
+	net.Conn
 	of *Listener
 }
 
@@ -47,11 +50,30 @@ func (c *conn) Close() error {
 	c.of.mu.Lock()
 	delete(c.of.conns, c)
 	c.of.mu.Unlock()
-	return c.TCPConn.Close()
+	return c.Conn.Close()
+}
+
+// CloseWrite lets net/http deliver its response before it closes a connection that has unread data.
+func (c *conn) CloseWrite() error {
+	if tcp, ok := c.Conn.(*net.TCPConn); ok {
+		return tcp.CloseWrite()
+	}
+	return errors.ErrUnsupported
 }
 
 func newListener() *Listener {
-	return &Listener{arrived: make(chan net.Conn), closed: make(chan struct{}), ports: make(map[string]port), conns: make(map[*conn]bool)}
+	return &Listener{
+		Bind:    bindTCP,
+		arrived: make(chan net.Conn),
+		closed:  make(chan struct{}),
+		ports:   make(map[string]port),
+		conns:   make(map[*conn]bool),
+	}
+}
+
+// bindTCP listens without TCP keep-alive, because the web server has a timeout for every state of a connection.
+func bindTCP(addr string) (net.Listener, error) {
+	return (&net.ListenConfig{KeepAlive: -1}).Listen(context.Background(), "tcp", addr)
 }
 
 // Accept implements net.Listener.
@@ -108,8 +130,7 @@ func (l *Listener) listenOn(addrs []string) error {
 		if _, bound := l.ports[addr]; bound {
 			continue
 		}
-		// TCP keep-alive is off, because the web server has a timeout for every state of a connection.
-		tcp, err := (&net.ListenConfig{KeepAlive: -1}).Listen(context.Background(), "tcp", addr)
+		tcp, err := l.Bind(addr)
 		if err != nil {
 			return err
 		}
@@ -131,7 +152,7 @@ func (l *Listener) accept(p port) {
 			time.Sleep(acceptRetryDelay)
 			continue
 		}
-		c := &conn{tcp.(*net.TCPConn), l}
+		c := &conn{tcp, l}
 		l.mu.Lock()
 		l.conns[c] = true
 		l.mu.Unlock()

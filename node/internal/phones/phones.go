@@ -121,7 +121,7 @@ func (s *Service) Run(ctx context.Context) error {
 		if next.IsZero() {
 			timer.Stop()
 		} else {
-			timer.Reset(time.Until(next))
+			timer.Reset(s.host.Until(next))
 		}
 	}
 }

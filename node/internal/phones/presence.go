@@ -52,7 +52,7 @@ func (s *Service) MarkPresence(v *roomview.View, members []chat.Member) {
 		return
 	}
 	s.table.mu.Lock()
-	present, reporting := s.table.presenceIn(v, s.host.Device), s.table.reportingIn(v)
+	present, reporting := s.table.presenceIn(v, s.host.Device, s.host.Now()), s.table.reportingIn(v)
 	s.table.mu.Unlock()
 	unreported := func(d ordering.DeviceKey) bool { return d != s.host.Device && !reporting[d] && v.IsOnline(d) }
 	type listing struct {
@@ -86,7 +86,7 @@ func (s *Service) MarkPresence(v *roomview.View, members []chat.Member) {
 
 // presenceIn returns who is present at this node, whose device is own, and at the other members that are online.
 // The caller must hold t.mu.
-func (t *roomTable) presenceIn(v *roomview.View, own ordering.DeviceKey) presenceMap {
+func (t *roomTable) presenceIn(v *roomview.View, own ordering.DeviceKey, now time.Time) presenceMap {
 	rm := t.served[v.Meta.ID]
 	if rm == nil {
 		return nil
@@ -95,7 +95,7 @@ func (t *roomTable) presenceIn(v *roomview.View, own ordering.DeviceKey) presenc
 	for p := range rm.here {
 		present[prefixOf(p)] = []ordering.DeviceKey{own}
 	}
-	servers, _ := rm.servers(v, time.Now())
+	servers, _ := rm.servers(v, now)
 	for _, x := range servers {
 		for _, p := range rm.notices[x.device].Present {
 			present[p] = append(present[p], x.device)

@@ -87,7 +87,7 @@ func (rs *joinRequests) await(ended context.Context, r *replica.Room, person ord
 	defer func() {
 		rs.table.mu.Lock()
 		defer rs.table.mu.Unlock()
-		if q.pages, q.left = q.pages-1, time.Now(); q.pages == 0 && errors.Is(context.Cause(ended), errExpired) && rm.requests[person] == q {
+		if q.pages, q.left = q.pages-1, rs.host.Now(); q.pages == 0 && errors.Is(context.Cause(ended), errExpired) && rm.requests[person] == q {
 			delete(rm.requests, person)
 		}
 		rs.wake.Wake()
@@ -122,7 +122,7 @@ func (rs *joinRequests) ask(id ordering.RoomID, person ordering.PersonKey, name 
 		if len(rm.requests) >= ordering.MaxAskers {
 			return nil, nil, chat.Errorf(chat.CodeBusy, "%d people are waiting to be let in already.", ordering.MaxAskers).WithHint("Try again when they are in.")
 		}
-		rm.requests[person] = &request{since: time.Now(), changed: make(chan struct{})}
+		rm.requests[person] = &request{since: rs.host.Now(), changed: make(chan struct{})}
 	}
 	q := rm.requests[person]
 	q.name, q.outline, q.pages = name, naming.Outline(name), q.pages+1
@@ -275,7 +275,7 @@ func (rs *joinRequests) Answer(r *replica.Room, who string, accept bool) (meant 
 			WithHint("Name one by its peer id: `tertulia members requests --json`.")
 	}
 	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return a.Person == found[0].person })
-	rm.answers = append(rm.answers[max(0, len(rm.answers)+1-ordering.MaxAnswers):], answer{ordering.Answer{Person: found[0].person, Accepted: accept}, time.Now()})
+	rm.answers = append(rm.answers[max(0, len(rm.answers)+1-ordering.MaxAnswers):], answer{ordering.Answer{Person: found[0].person, Accepted: accept}, rs.host.Now()})
 	rs.wake.Wake()
 	return true, nil
 }

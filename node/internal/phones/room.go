@@ -61,7 +61,7 @@ func (t *roomTable) roomOf(id ordering.RoomID) *room {
 func (s *Service) reconcile() (next time.Time) {
 	s.table.mu.Lock()
 	defer s.table.mu.Unlock()
-	now := time.Now()
+	now := s.host.Now()
 	s.endVisits(now)
 	s.tunnels.reconcileTunnels(s.addresses)
 	s.closeUnauthorized()

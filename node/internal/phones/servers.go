@@ -50,8 +50,8 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 	s.table.mu.Lock()
 	v := r.View()
 	if rm := s.table.served[r.ID]; rm != nil {
-		servers, _ = rm.servers(v, time.Now())
-		absent = rm.absentServers(v, time.Now())
+		servers, _ = rm.servers(v, s.host.Now())
+		absent = rm.absentServers(v, s.host.Now())
 	}
 	origins, _ := s.tunnels.originsOf(r.ID)
 	s.table.mu.Unlock()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -22,25 +21,9 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 	if err != nil {
 		return chat.PhoneAddress{}, err
 	}
-	s.addressBook.changing.Lock()
-	defer s.addressBook.changing.Unlock()
 	defer s.host.Notify(chat.Changes{Node: true})
-	s.refreshAddresses(ctx)
-	a := want
-	s.table.mu.Lock()
-	for _, old := range s.addresses {
-		if o.Expires == 0 && old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector && !old.usedUp() {
-			a = old
-		}
-	}
-	s.table.mu.Unlock()
-	if a == want {
-		err = s.add(ctx, a)
-	} else {
-		err = s.addressBook.endpoint.listen(ctx, s.host.Store, s.Listener, s.addresses, false)
-	}
+	a, err := s.listenFor(ctx, want, o.Expires == 0)
 	if err != nil {
-		s.refreshAddresses(ctx) // release ports bound for the failed address
 		return chat.PhoneAddress{}, err
 	}
 	if !a.Mine && !a.Projector {
@@ -53,9 +36,36 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 	s.table.mu.Lock()
 	defer s.table.mu.Unlock()
 	if a.Local {
-		a.tickets = append(a.tickets[max(0, len(a.tickets)+1-maxTickets):], time.Now().Add(ticketTTL))
+		a.tickets = append(a.tickets[max(0, len(a.tickets)+1-maxTickets):], s.host.Now().Add(ticketTTL))
 	}
 	return s.shown(a, bases), nil
+}
+
+// listenFor adds the address want and binds its port. With reuse, it returns a valid address of the same kind instead,
+// if there is one.
+func (s *Service) listenFor(ctx context.Context, want *address, reuse bool) (*address, error) {
+	s.addressBook.changing.Lock()
+	defer s.addressBook.changing.Unlock()
+	s.refreshAddresses(ctx)
+	a := want
+	s.table.mu.Lock()
+	for _, old := range s.addresses {
+		if reuse && old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector && !old.usedUp() {
+			a = old
+		}
+	}
+	s.table.mu.Unlock()
+	var err error
+	if a == want {
+		err = s.add(ctx, a)
+	} else {
+		err = s.addressBook.endpoint.listen(ctx, s.host.Store, s.Listener, s.addresses, false)
+	}
+	if err != nil {
+		s.refreshAddresses(ctx) // release ports bound for the failed address
+		return nil, err
+	}
+	return a, nil
 }
 
 // Keep implements chat.LastingPhones.KeepPhones.
@@ -77,7 +87,7 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 		return nil, errGuest
 	}
 	s.table.mu.Lock()
-	valid := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool { return s.hasEnded(a, time.Now()) })
+	valid := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool { return s.hasEnded(a, s.host.Now()) })
 	s.table.mu.Unlock()
 	if len(valid) == 0 {
 		return nil, nil
@@ -111,7 +121,7 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 	var present presenceMap
 	if r := s.rooms.Room(a.Room); r != nil {
 		v = r.View()
-		present = s.table.presenceIn(v, s.host.Device)
+		present = s.table.presenceIn(v, s.host.Device, s.host.Now())
 		c.Room, c.RoomID = v.Meta.Name, v.Room.ID
 		c.Full = c.Full || !a.Projector && !v.Phones.HasCapacity(s.host.Device)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
@@ -76,9 +76,9 @@ func (p presence) SetAway(away bool) {
 func (vs *visits) Door(secret string, local bool) (chat.Door, error) {
 	vs.table.mu.Lock()
 	defer vs.table.mu.Unlock()
-	a := vs.book.addressFor(secret, time.Now())
+	a := vs.book.addressFor(secret, vs.host.Now())
 	if a == nil {
-		return chat.Door{}, vs.book.whyClosed(secret, time.Now())
+		return chat.Door{}, vs.book.whyClosed(secret, vs.host.Now())
 	}
 	if a.Local && !local {
 		return chat.Door{}, errExpired
@@ -148,7 +148,7 @@ func (vs *visits) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 func (vs *visits) project(ctx context.Context, secret string) (chat.Visit, bool) {
 	vs.table.mu.Lock()
 	defer vs.table.mu.Unlock()
-	a := vs.book.addressFor(secret, time.Now())
+	a := vs.book.addressFor(secret, vs.host.Now())
 	if a == nil || !a.Projector {
 		return chat.Visit{}, false
 	}
@@ -172,7 +172,7 @@ func (vs *visits) trackVisit(x *visit) {
 func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string, err error) {
 	vs.table.mu.Lock()
 	defer vs.table.mu.Unlock()
-	now := time.Now()
+	now := vs.host.Now()
 	a := vs.book.addressFor(x.secret, now)
 	if a == nil || a.Projector || a.Local && !pass.Local {
 		return nil, "", vs.book.whyClosed(x.secret, now)
@@ -259,7 +259,7 @@ func (vs *visits) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 	}
 	// The first client id is the same on all members, so the line is shown only once. The second is needed if
 	// an older version without phone support already stored a line under the first.
-	for _, id := range []string{entrytext.ClientPhone, entrytext.ClientPhone + "/" + vs.host.Origin().Tag()} {
+	for _, id := range []string{clientid.Phone.ID(""), clientid.Phone.ID("/" + vs.host.Origin().Tag())} {
 		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasCapacity(vs.host.Device) {
 			err := writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
 			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // on a conflict, another page of this person joined first

@@ -35,7 +35,7 @@ type Archives struct {
 	erase func(context.Context, ordering.RoomID) error
 
 	// Misstates reports whether an export must leave out the text of a line. It may be nil.
-	Misstates func(context.Context, *replica.Room, *storage.Row) bool
+	Misstates Filter
 
 	importing sync.Mutex // held while an archive is made or removed
 }

@@ -12,6 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/archive"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -23,6 +24,21 @@ const runsAhead = 64 << 10
 // Export calls each with every final message of a room, in order, as a JSON object in the format of package
 // archive. If tentative is set, the tentative messages follow. It stops at the first error.
 func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each func(object []byte) error) error {
+	return as.ExportWithout(ctx, ref, tentative, nil, each)
+}
+
+// Filter selects lines of a room. A nil Filter selects none.
+type Filter func(context.Context, *replica.Room, *storage.Row) bool
+
+func (f Filter) selects(ctx context.Context, r *replica.Room, row *storage.Row) bool {
+	return f != nil && f(ctx, r, row)
+}
+
+// ExportWithout is like Export, but exports the lines that omit selects as unreadable. An archive is exported as it
+// was imported.
+func (as *Archives) ExportWithout(
+	ctx context.Context, ref string, tentative bool, omit Filter, each func(object []byte) error,
+) error {
 	r, err := as.rooms.Find(ctx, ref)
 	if err != nil {
 		return err
@@ -40,7 +56,14 @@ func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each
 	}
 	v := r.View()
 	x := NewExporter(as.host.Store, v.Meta, r.Keyring(), v.NameOf)
-	x.withholds = func(row *storage.Row) bool { return as.Misstates != nil && as.Misstates(ctx, r, row) }
+	deleted, err := as.awaitingErasure(ctx, r.ID)
+	if err != nil {
+		return err
+	}
+	x.withholds = func(row *storage.Row) bool {
+		changesDeleted := row.Line.Changes && row.Line.ReplyTo != nil && deleted[*row.Line.ReplyTo]
+		return deleted[row.ID] || changesDeleted || as.Misstates.selects(ctx, r, row) || omit.selects(ctx, r, row)
+	}
 	lines := x.lines(ctx, v.Order.FinalIndex)
 	// While joining, the tentative lines are a preview whose dependencies are missing.
 	if tentative && v.Meta.State != string(chat.Joining) {
@@ -59,6 +82,27 @@ func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each
 		}
 	}
 	return nil
+}
+
+// awaitingErasure returns the deleted messages whose texts are still stored, as they are until the deletion is final.
+func (as *Archives) awaitingErasure(ctx context.Context, room ordering.RoomID) (map[ordering.EntryID]bool, error) {
+	deleted := map[ordering.EntryID]bool{}
+	for after := uint64(0); ; {
+		deletions, err := as.host.Store.Deletions(ctx, room, after, chat.MaxPage)
+		if err != nil || len(deletions) == 0 {
+			return deleted, err
+		}
+		for _, d := range deletions {
+			after = d.Arrival
+			of, err := as.host.Store.Find(ctx, room, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
+			if err != nil && !errors.Is(err, storage.ErrNotFound) {
+				return nil, err
+			}
+			if err == nil && entrytext.Changes(&d, &of) {
+				deleted[of.ID] = true
+			}
+		}
+	}
 }
 
 // Exporter converts a room's messages to archive records.

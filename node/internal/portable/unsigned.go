@@ -12,6 +12,7 @@ import (
 	"unicode"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/archive"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
@@ -75,6 +76,9 @@ func unsigned(r *archive.Record, index uint64, file *ordering.File) (ordering.En
 	case left:
 		kind, line.Text = ordering.LineLeft, ""
 	case message, noLine:
+	}
+	if !clientid.None.Marks(kind, stamp.ID) { // an id from a file must not change what the line means
+		stamp.ID = strconv.FormatUint(index, 10)
 	}
 	return ordering.Entry{
 		Origin: id.Origin, Seq: id.Seq, TS: cmp.Or(r.Lamport, index), WallMS: int64(math.Round(r.Timestamp * 1000)), Kind: kind, Client: stamp,

@@ -7,10 +7,10 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 
 	"tertulia/chat"
+	"tertulia/internal/async/longlock"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
@@ -24,7 +24,7 @@ const shortestPrefix = 6
 // Registry holds a node's rooms in creation order.
 type Registry struct {
 	Host     *host.Host
-	Entering sync.Mutex // serializes creating and joining rooms
+	Entering longlock.Mutex // serializes creating and joining rooms
 
 	list     atomic.Pointer[[]*replica.Room] // the rooms; copy on write
 	imported atomic.Pointer[[]*replica.Room] // the archives; copy on write

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"tertulia/election"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -50,7 +51,11 @@ func (r *Room) ForwardJoin(ctx context.Context, req wire.JoinRequest) (refused s
 func (q *requests) sendToAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
 	v := q.View()
 	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool { return !v.IsAdmin(d) && (!req.Declined || !v.IsMailbox(d)) })
-	ctx, cancel := context.WithTimeout(ctx, forwardJoinTimeout)
+	var rtt time.Duration
+	for _, d := range admins {
+		rtt = max(rtt, q.Host.Net.TimeoutRTT(d))
+	}
+	ctx, cancel := context.WithTimeout(ctx, forwardJoinTimeout+election.ReplyLag(rtt))
 	defer cancel()
 	reply, _, err := q.Host.Net.Join(ctx, nil, admins, func(ordering.DeviceKey) wire.JoinRequest { return req })
 	return reply, err
@@ -86,7 +91,7 @@ func (r *Room) AskToAdmit(ctx context.Context, c Joiner) wire.JoinReply {
 // admit decides on a join request and sends the reply to answer. It writes an Admit entry if the invite is
 // valid, the device is not yet a member, and the room needs no administrator's approval.
 func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
-	g, now := r.core.Graph(), time.Now()
+	g, now := r.core.Graph(), r.Host.Now()
 	problem := g.CheckInvite(c.Invite, r.self.Device, c.Device, now.UnixMilli())
 	switch {
 	case r.broken:
@@ -120,7 +125,7 @@ func (r *Room) writeAdmit(c Joiner, answer chan<- wire.JoinReply) {
 			return
 		}
 		if len(r.core.Graph().Mailboxes()) > 0 {
-			r.keys.RekeyAt = time.Now() // grant keys now, as this node may soon go offline (M2)
+			r.keys.RekeyAt = r.Host.Now() // grant keys now, as this node may soon go offline (M2)
 		}
 		r.views.publish() // publish first, or the newcomer's next request is refused
 		answer <- r.welcome()

@@ -86,7 +86,7 @@ func (r *Room) Reconcile() { r.reconcileSignal.Wake() }
 // Observe passes a peer's health from the failure detector to the room. It never blocks.
 func (r *Room) Observe(d ordering.DeviceKey, v core.PeerHealth) {
 	r.calls.tryPost(func() {
-		now := time.Now()
+		now := r.Host.Now()
 		r.core.Observe(now, d, v)
 		r.separation.SetResponsive(now, d, !v.Suspected)
 	})
@@ -95,11 +95,11 @@ func (r *Room) Observe(d ordering.DeviceKey, v core.PeerHealth) {
 // HealthChanged notifies the room that the disk failed or recovered, or that the node is about to stop. It
 // never blocks.
 func (r *Room) HealthChanged() {
-	r.calls.tryPost(func() { r.core.Health(time.Now(), r.Host.DiskOK(), r.Host.Draining.Load()) })
+	r.calls.tryPost(func() { r.core.Health(r.Host.Now(), r.Host.DiskOK(), r.Host.Draining.Load()) })
 }
 
 // Woke notifies the room that the machine resumed from sleep. It never blocks.
-func (r *Room) Woke() { r.calls.tryPost(func() { r.core.Woke(time.Now()) }) }
+func (r *Room) Woke() { r.calls.tryPost(func() { r.core.Woke(r.Host.Now()) }) }
 
 // CatchUp returns the subset of peers that this replica has caught up with: it holds every entry that the
 // peer held at some moment after since. It queries the remaining peers, so a later call may return them too.
@@ -108,17 +108,17 @@ func (r *Room) CatchUp(ctx context.Context, peers []ordering.DeviceKey, since ti
 		return nil, nil
 	}
 	return ask(ctx, r.calls, func() []ordering.DeviceKey {
-		return slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return r.broken || !r.core.CatchUp(time.Now(), d, since) })
+		return slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return r.broken || !r.core.CatchUp(r.Host.Now(), d, since) })
 	})
 }
 
 // RecoverOrder resumes ordering without the voters that are lost (P11).
 func (r *Room) RecoverOrder(ctx context.Context) error {
-	return r.calls.do(ctx, func() error { return r.core.Recover(time.Now()) })
+	return r.calls.do(ctx, func() error { return r.core.Recover(r.Host.Now()) })
 }
 
 // TryRecover is like RecoverOrder but does not wait for the result. The core refuses if the voters are back.
-func (r *Room) TryRecover() { r.calls.tryPost(func() { _ = r.core.Recover(time.Now()) }) }
+func (r *Room) TryRecover() { r.calls.tryPost(func() { _ = r.core.Recover(r.Host.Now()) }) }
 
 // RenewSoon asynchronously switches the room to the instance id that is stored for it.
 func (r *Room) RenewSoon() {
@@ -177,7 +177,7 @@ func (r *Room) SetSettings(ctx context.Context, s chat.RoomSettings) error {
 			r.OnDeletion()
 		}
 		r.settings = s
-		r.presence.ResendAll(time.Now())
+		r.presence.ResendAll(r.Host.Now())
 		r.views.publish()
 		return nil
 	})

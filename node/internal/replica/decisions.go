@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 )
@@ -18,12 +18,12 @@ func (r *Room) AdminEntry(ctx context.Context, d ordering.Decision, byCreator or
 	if byCreator != 0 && r.createdHere() {
 		return PlainEntry(byCreator, body, nil), nil
 	}
-	return r.AdminEntryWithPrefix(ctx, "", d)
+	return r.AdminEntryFor(ctx, clientid.None, d)
 }
 
-// AdminEntryWithPrefix builds the entry for an admin action signed by the node's own person. The entry's client id
-// begins with prefix.
-func (r *Room) AdminEntryWithPrefix(ctx context.Context, prefix string, d ordering.Decision) (*PendingEntry, error) {
+// AdminEntryFor builds the entry for an admin action signed by the node's own person. The entry's client id
+// has the given purpose.
+func (r *Room) AdminEntryFor(ctx context.Context, purpose clientid.Purpose, d ordering.Decision) (*PendingEntry, error) {
 	name, err := r.People.Person(ctx, "")
 	if err != nil {
 		return nil, err
@@ -33,7 +33,7 @@ func (r *Room) AdminEntryWithPrefix(ctx context.Context, prefix string, d orderi
 		return nil, err
 	}
 	d.By = name
-	return r.Decision(key, prefix+uuid.NewString(), d), nil
+	return r.Decision(key, purpose.ID(uuid.NewString()), d), nil
 }
 
 // Decision builds the entry for an admin action, with the client id id, signed with the deciding person's
@@ -54,5 +54,5 @@ func (r *Room) createdHere() bool {
 func (r *Room) OwnDeviceEntry(d ordering.Decision) *PendingEntry {
 	own, _ := r.People.Profile() // a linked device always has a profile
 	d.By, d.Name = own.Name, own.Name
-	return r.Decision(own.Key, entrytext.ClientDevice+uuid.NewString(), d)
+	return r.Decision(own.Key, clientid.OwnDevice.ID(uuid.NewString()), d)
 }

@@ -39,6 +39,7 @@ func (r *Room) load(ctx context.Context) error {
 	cfg.Verify = r.Host.Signatures.VerifyRun
 	c := core.New(cfg, saved)
 	r.keys.Grants, r.keys.gone, r.keys.named = nil, ordering.Key{}, [3]int{}
+	r.keys.straysConfirmed = 0
 	r.pending.at, r.pending.mode = ordering.Key{}, 0
 	clear(r.pending.titles)
 	r.pending.first = ""
@@ -54,13 +55,13 @@ func (r *Room) load(ctx context.Context) error {
 	if err := r.strangers.loadRemoval(ctx); err != nil {
 		return err
 	}
-	if err := r.joining.loadRefusal(ctx, time.Now()); err != nil {
+	if err := r.joining.loadRefusal(ctx, r.Host.Now()); err != nil {
 		return err
 	}
 	if err := r.loadLocalState(ctx); err != nil {
 		return err
 	}
-	now := time.Now()
+	now := r.Host.Now()
 	if err := c.Resume(now); err != nil {
 		return fmt.Errorf("node: resume the order of room %s: %w", r.ID, err)
 	}
@@ -78,7 +79,7 @@ func (r *Room) load(ctx context.Context) error {
 	}
 	clear(r.peers)
 	r.outbox.Timed = nil
-	r.keys.scheduleRekey()
+	r.keys.scheduleRekey(r.Host.Now())
 	return nil
 }
 
@@ -169,6 +170,7 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		w.Put[host.SettingAttestations+r.ID.String()] = ready.Attestations
 	}
 	r.fill(w, ready.Persist)
+	r.presence.noteSkipped(w)
 	if err := r.eraseOverlaps(w, ready.Persist); err != nil {
 		return nil, err
 	}
@@ -187,7 +189,7 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	}
 	r.outbox.timeFinals(ready.Final)
 	if len(ready.Final) > 0 {
-		r.presence.Schedule(time.Now())
+		r.presence.Schedule(r.Host.Now())
 	}
 	if r.Log.Enabled(r.ctx, slog.LevelDebug) {
 		r.logWrite(w)
@@ -291,7 +293,7 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 	}
 	if len(accepted) > 0 {
 		r.joining.StallAt = time.Time{}
-		r.keys.scheduleRekey()
+		r.keys.scheduleRekey(r.Host.Now())
 		r.lines.wantCurrent()
 	}
 }
@@ -310,7 +312,7 @@ func (r *Room) saveMeta() error {
 // markBroken marks the room as broken after a failed commit. The core holds entries that are not on disk, so
 // it must not be used again. The room stays readable.
 func (r *Room) markBroken(err error) {
-	r.broken, r.probeAt = true, time.Now().Add(ProbeEvery)
+	r.broken, r.probeAt = true, r.Host.Now().Add(ProbeEvery)
 	r.Siblings.SetDisk(err)
 	r.outbox.fail(r.Host.DiskError())
 	r.Log.Error("the disk takes no writes", "err", err)
@@ -327,7 +329,7 @@ func (r *Room) retryDisk() bool {
 		err = r.load(r.ctx)
 	}
 	if err != nil {
-		r.probeAt = time.Now().Add(ProbeEvery)
+		r.probeAt = r.Host.Now().Add(ProbeEvery)
 		return false
 	}
 	r.broken = false

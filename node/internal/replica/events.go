@@ -2,7 +2,6 @@ package replica
 
 import (
 	"slices"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
@@ -73,7 +72,7 @@ func (r *Room) recordLeaderChange(e chat.Event, reason string) {
 		e.Order = entrytext.OrderOf(v.Mode())
 	}
 	r.leaderChanges = append(r.leaderChanges, chat.LeaderChange{
-		Time: time.Now(), Type: e.Type, Term: e.Term, Leader: e.Leader, Epoch: e.Epoch, Order: e.Order, View: e.View, Reason: reason,
+		Time: r.Host.Now(), Type: e.Type, Term: e.Term, Leader: e.Leader, Epoch: e.Epoch, Order: e.Order, View: e.View, Reason: reason,
 	})
 	r.leaderChanges = slices.Clone(r.leaderChanges[max(0, len(r.leaderChanges)-chat.MaxTurns):])
 }

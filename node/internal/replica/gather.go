@@ -17,7 +17,7 @@ const (
 // awaitRecord postpones the commit of a pushed run until the next input, by at most recordWait and until latest. That
 // input is usually the leader's record of the run, and both then share one sync of the disk.
 func (r *Room) awaitRecord(timer *time.Timer, latest time.Time) {
-	timer.Reset(min(recordWait, time.Until(latest)))
+	timer.Reset(min(recordWait, r.Host.Until(latest)))
 	select {
 	case f := <-r.calls.inbox:
 		f()
@@ -34,7 +34,7 @@ func (o *outbox) gatherTime() time.Duration {
 			waiting++
 		}
 	}
-	if waiting < crowdSize || time.Since(o.finalAt) > crowdStuck {
+	if waiting < crowdSize || o.Host.Since(o.finalAt) > crowdStuck {
 		return 0
 	}
 	return min(time.Duration(waiting)*gatherEach, maxGatherTime)

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"tertulia/node/internal/host"
 )
 
 func TestAPushedRunWaitsForTheNextInputButNotForLong(t *testing.T) {
@@ -14,7 +16,7 @@ func TestAPushedRunWaitsForTheNextInputButNotForLong(t *testing.T) {
 		{never, recordWait / 4, recordWait / 4},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			r := &Room{calls: &callQueue{inbox: make(chan func(), 1)}}
+			r := &Room{Env: &Env{Host: &host.Host{}}, calls: &callQueue{inbox: make(chan func(), 1)}}
 			began, handled := time.Now(), false
 			time.AfterFunc(c.input, func() { r.calls.tryPost(func() { handled = true }) })
 			r.awaitRecord(time.NewTimer(never), began.Add(c.deadline))
@@ -37,7 +39,11 @@ func TestOnlyACrowdThatWaitsForFinalityPostponesCommits(t *testing.T) {
 		{maxTimed, 0, 2 * crowdStuck, 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			o := outbox{Timed: make([]inFlightMessage, c.waiting+c.others), finalAt: time.Now().Add(-c.lastFinal)}
+			o := outbox{
+				Host:    &host.Host{},
+				Timed:   make([]inFlightMessage, c.waiting+c.others),
+				finalAt: time.Now().Add(-c.lastFinal),
+			}
 			for i := range c.waiting {
 				o.Timed[i].final = make(chan uint64)
 			}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/election"
 	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
@@ -26,7 +27,7 @@ import (
 
 // Timeouts and retry delays for joining.
 const (
-	JoinTimeout  = 15 * time.Second // for one attempt at all of an invite's addresses
+	JoinTimeout  = 30 * time.Second // for one attempt at all of an invite's addresses, also on the slowest link
 	joinMinDelay = 500 * time.Millisecond
 	// unknownInviteTimeout is how long to retry while members have not received the invite.
 	unknownInviteTimeout = 2 * time.Minute
@@ -36,7 +37,7 @@ const (
 	approvalPollInterval = 4 * time.Second
 	// joinStall is the time without progress after which the join counts as stalled.
 	joinStall = 30 * time.Second
-	// rejoinStall replaces joinStall when only the Admit entry is missing.
+	// rejoinStall replaces joinStall when the member that replied had not yet seen this device leave.
 	rejoinStall = 3 * time.Second
 )
 
@@ -70,8 +71,12 @@ type joining struct {
 	StallAt time.Time     // when the join counts as stalled
 	spare   invite.Link   // latest invite received while apparently still a member
 	Looks   RetrySchedule // retry schedule after a refusal (refused.go)
+	// wasDropped is the result of isDropped when StallAt was last checked.
+	wasDropped bool
 	// asker is the local person who requested to join, if known. The room's goroutine sets it.
 	asker atomic.Pointer[people.Profile]
+	// interrupt ends the current attempt or pause of AskToJoin, so that a new invite is tried at once.
+	interrupt atomic.Pointer[context.CancelFunc]
 }
 
 // joinWith restarts joining an existing room with the invite l, unless this device was admitted in the meantime.
@@ -81,11 +86,14 @@ func (j *joining) joinWith(l invite.Link) error {
 		return nil
 	}
 	j.state.meta = Unjoined(l, j.state.meta.Mode)
-	j.state.core.Health(time.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // clear the draining flag that leaving set
+	j.state.core.Health(j.Host.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // clear the draining flag that leaving set
 	err := j.saveMeta()
 	j.views.publish()
 	if err == nil && !asking {
 		j.Host.Go(j.AskToJoin)
+	}
+	if interrupt := j.interrupt.Load(); asking && interrupt != nil {
+		(*interrupt)()
 	}
 	return err
 }
@@ -99,25 +107,36 @@ func (r *shared) asking() bool {
 // AskToJoin sends join requests, with backoff, to the members named in the invite until one admits or refuses
 // this device, or the room is left.
 func (j *joining) AskToJoin(ctx context.Context) {
+	for again := true; again && ctx.Err() == nil; {
+		current, interrupt := context.WithCancel(ctx)
+		j.interrupt.Store(&interrupt)
+		again = j.askWithInvite(ctx, current)
+		interrupt()
+	}
+}
+
+// askWithInvite is AskToJoin for one invite. It reports whether it was interrupted by the end of current, which is
+// derived from ctx.
+func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool) {
 	pause, unknown := joinMinDelay, time.Time{}
 	for {
 		m := j.View().Meta
 		if m.State != string(chat.Joining) || m.Via != (ordering.DeviceKey{}) {
-			return
+			return false
 		}
 		// An expired invite gets one more try, because this device may already be admitted.
-		l, expired := invite.Parse(m.Invite, time.Now())
+		l, expired := invite.Parse(m.Invite, j.Host.Now())
 		news := j.Host.Net.News()
-		reply, via, err := j.askOnce(ctx, l, false)
+		reply, via, err := j.askOnce(current, l, false)
 		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
 			news = nil // a member is reachable, so network changes must not skip the backoff
 		}
 		switch {
-		case ctx.Err() != nil:
-			return
+		case current.Err() != nil:
+			return true
 		case expired != nil && (err != nil || reply.Refused != ""):
 			j.GiveUp(ctx, chat.WaitExpired, expired)
-			return
+			return false
 		case errors.Is(err, p2p.ErrNewer):
 			j.wait(ctx, chat.WaitNewer)
 		case errors.Is(err, p2p.ErrOlder):
@@ -135,6 +154,9 @@ func (j *joining) AskToJoin(ctx context.Context) {
 			j.waitForApproval(ctx, reply)
 			pause = min(pause, approvalPollInterval)
 		case reply.Kept:
+			if m.Reason != string(chat.WaitMailbox) { // a member that is online gets the request within seconds
+				pause = min(pause, approvalPollInterval)
+			}
 			j.wait(ctx, chat.WaitMailbox)
 		case reply.Refused == wire.RefusedNotMember && reply.Away: // from a mailbox that cannot store the request
 			j.wait(ctx, chat.WaitInviters)
@@ -142,24 +164,24 @@ func (j *joining) AskToJoin(ctx context.Context) {
 			j.noMember(ctx)
 		case reply.Refused == wire.RefusedUnknownInvite: // the invite may not have replicated yet
 			if unknown.IsZero() {
-				unknown = time.Now().Add(unknownInviteTimeout)
-			} else if time.Now().After(unknown) {
+				unknown = j.Host.Now().Add(unknownInviteTimeout)
+			} else if j.Host.Now().After(unknown) {
 				j.GiveUp(ctx, chat.WaitUnknown, nil)
-				return
+				return false
 			}
 			j.wait(ctx, chat.WaitInvite)
 		case reply.Refused != "":
 			j.GiveUp(ctx, chat.WaitReason(reply.Refused), nil) // refusals and wait reasons use the same strings
-			return
+			return false
 		default:
 			if why, err := j.admitted(ctx, reply, via); why != "" && ctx.Err() == nil {
 				j.GiveUp(ctx, why, err)
 			}
-			return
+			return false
 		}
 		select {
-		case <-ctx.Done():
-			return
+		case <-current.Done():
+			return true
 		case <-time.After(pause):
 		case <-news:
 		}
@@ -175,12 +197,14 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 	var addrs []string
 	var known []ordering.DeviceKey // devices whose addresses are known from other rooms
 	v := j.View()
-	for _, p := range l.Peers {
+	for i, p := range l.Peers {
 		if len(p.Addrs) == 0 {
 			known = append(known, p.Device)
 		}
+		// The first peer made the invite, and may have become an administrator after this device's removal.
+		mayAdmit := !v.Removed || v.IsAdmin(p.Device) || i == 0
 		for _, a := range p.Addrs {
-			if !v.Removed || v.IsAdmin(p.Device) {
+			if mayAdmit {
 				addrs = append(addrs, a+"/p2p/"+p2p.PeerIDOf(p.Device))
 			}
 		}
@@ -197,7 +221,7 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 		}
 	}
 	return j.Host.Net.Join(ctx, addrs, known, func(admitter ordering.DeviceKey) wire.JoinRequest {
-		req := wire.JoinRequest{Room: l.Room, Invite: l.PublicKey(), Origin: j.Host.Origin(), Name: j.Host.NodeID, TimeMS: time.Now().UnixMilli(), Person: j.askerName(), Look: look}
+		req := wire.JoinRequest{Room: l.Room, Invite: l.PublicKey(), Origin: j.Host.Origin(), Name: j.Host.NodeID, TimeMS: j.Host.Now().UnixMilli(), Person: j.askerName(), Look: look}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req
 	})
@@ -245,7 +269,7 @@ func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 		j.state.meta.State, j.state.meta.Reason = string(chat.Failed), string(why)
 		save := j.saveMeta
 		if j.state.declined() {
-			save = func() error { return j.saveRefusal(time.Now()) }
+			save = func() error { return j.saveRefusal(j.Host.Now()) }
 		}
 		if err := save(); err != nil {
 			j.Log.Warn("could not store that joining failed", "err", err)
@@ -289,7 +313,7 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 			j.lines.AddKey(k)
 		}
 		if !j.state.core.Graph().Holds(genesis.Run().First().ID()) {
-			j.transfers.refused(j.state.core.Receive(time.Now(), via, genesis))
+			j.transfers.refused(j.state.core.Receive(j.Host.Now(), via, genesis))
 		}
 		j.views.publish()
 		j.Siblings.MembersChanged()
@@ -309,6 +333,7 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 func (j *joining) CheckProgress(now time.Time) {
 	if j.state.meta.State != string(chat.Joining) || j.state.asking() {
 		j.StallAt = time.Time{}
+		j.wasDropped = false
 		return
 	}
 	// A forked chain counts with its longest branch, as it does for fetching. The branch that was stored first may
@@ -319,9 +344,17 @@ func (j *joining) CheckProgress(now time.Time) {
 		j.complete()
 		return
 	}
+	dropped := j.isDropped()
+	if j.wasDropped && len(j.peers) > 0 { // the member's list of shared rooms was only late
+		j.StallAt = time.Time{}
+	}
+	j.wasDropped = dropped
 	stall := joinStall
-	if fetched { // the member that replied had not yet seen this device leave
-		stall = rejoinStall
+	switch {
+	case fetched: // only the Admit entry is missing
+		stall = rejoinStall + j.state.core.ReplyLag()
+	case dropped:
+		stall = rejoinStall + election.ReplyLag(j.Host.Net.TimeoutRTT(j.state.meta.Via))
 	}
 	if until := now.Add(stall); j.StallAt.IsZero() || until.Before(j.StallAt) {
 		j.StallAt = until
@@ -342,8 +375,19 @@ func (j *joining) CheckProgress(now time.Time) {
 	j.Host.Go(j.AskToJoin)
 }
 
+// isDropped reports whether nobody shares the room with this device, although the member that admitted it is
+// connected. That happens if the request to join overtook this device's own Leave entry.
+func (j *joining) isDropped() bool {
+	if len(j.peers) > 0 {
+		return false
+	}
+	_, unaware := j.Host.Connections.Unaware(j.ID)[j.state.meta.Via]
+	return unaware
+}
+
 // complete completes the join: it marks the room as joined, drops the preview and announces the local people.
 func (j *joining) complete() {
+	j.wasDropped = false
 	j.state.meta.State, j.state.meta.Target, j.state.meta.Reason = string(chat.Joined), nil, ""
 	if err := j.saveMeta(); err != nil {
 		j.Log.Warn("could not store that the room is joined", "err", err)
@@ -384,20 +428,23 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 		}
 		j.showEarly(runs...)
 		for _, v := range runs {
-			j.transfers.refused(j.state.core.Pulled(time.Now(), via, v))
+			j.transfers.refused(j.state.core.Pulled(j.Host.Now(), via, v))
 		}
 	})
 }
 
 // showEarly stores the lines of runs as a preview, before their causal past has arrived. It does nothing
-// unless the room is being joined.
+// unless the room is being joined, or if the lines may have expired.
 func (j *joining) showEarly(runs ...ordering.Verified) {
-	if j.state.meta.State != string(chat.Joining) {
+	if j.state.meta.State != string(chat.Joining) || j.lines.timer().everSet {
 		return
 	}
 	var entries []storage.Entry
 	for _, v := range runs {
 		for i, e := range v.Run().Entries {
+			if suggestsTimer(e) {
+				return
+			}
 			if e.Kind.IsLine() && !e.Erased && e.Room == j.ID {
 				entries = append(entries, storage.Entry{Entry: e, Line: entrytext.LineOf(e, v.Plain[i])})
 			}

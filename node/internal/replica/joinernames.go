@@ -3,10 +3,10 @@ package replica
 import (
 	"context"
 	"encoding/hex"
-	"strings"
 
 	"github.com/google/uuid"
 
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
@@ -18,8 +18,6 @@ import (
 // name. So the member that admits an absent newcomer first writes the name from the request. The line looks like a
 // profile picture without a version, which earlier programs ignore. Its text is the newcomer's device key in hex,
 // followed by the name.
-
-const clientJoinerName = ordering.ClientPortrait + "newcomer/" // followed by a random id
 
 // joinerNames stores the names from newcomers' join requests, as reported by members.
 type joinerNames struct {
@@ -41,7 +39,7 @@ func (n *joinerNames) key(joinerHex string, reporter ordering.DeviceKey) string 
 // take records the newcomer's name if e is a line that reports one.
 func (n *joinerNames) take(e *ordering.Entry, p *ordering.Payload) {
 	const digits = 2 * len(ordering.DeviceKey{})
-	if p == nil || !strings.HasPrefix(e.Client.ID, clientJoinerName) || len(p.Text) <= digits {
+	if p == nil || !clientid.Newcomer.Marks(e.Kind, e.Client.ID) || len(p.Text) <= digits {
 		return
 	}
 	key := n.key(p.Text[:digits], e.Origin.Device)
@@ -86,5 +84,5 @@ func (r *Room) reportName(c Joiner) {
 		return
 	}
 	p := ordering.Payload{Name: r.Host.NodeID, Text: hex.EncodeToString(c.Device[:]) + c.person}
-	r.outbox.Enqueue(r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientJoinerName+uuid.NewString()[:8], p))
+	r.outbox.Enqueue(r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Newcomer.ID(uuid.NewString()[:8]), p))
 }

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -12,11 +13,14 @@ import (
 // Resign writes a Leave entry, if this device is a member, and marks the room as left.
 func (r *Room) Resign(ctx context.Context) error {
 	inside := r.View().Inside()
+	self := r.View().Origin
 	reason := ""
 	if inside {
 		v := r.View()
 		alone := len(v.Connected) == 0 && len(v.Member) == 1 // no other member can take over voting
-		if len(v.Connected) == 0 && len(v.Member) > 1 {
+		// Linked devices leave too, so they may not pass on the news.
+		isWitness := func(d ordering.DeviceKey) bool { return !r.IsOwnDevice(d) || !v.HasAudience() }
+		if !slices.ContainsFunc(v.Connected, isWitness) && len(v.Member) > 1 {
 			reason = roomview.ReasonUntold
 		}
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
@@ -30,10 +34,28 @@ func (r *Room) Resign(ctx context.Context) error {
 		}
 	}
 	return r.calls.do(ctx, func() error {
+		if r.self != self && r.orphans.isLeaving(ctx) {
+			return nil // a rollback has undone the entry; see TakeUndoneLeave
+		}
+		if err := r.orphans.forgetLeaving(ctx); err != nil {
+			return err
+		}
 		r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", reason
 		err := r.saveMeta()
 		r.views.publish()
 		return err
+	})
+}
+
+// MarkTold records that a member has learnt that this device has left.
+func (r *Room) MarkTold(ctx context.Context) error {
+	return r.calls.do(ctx, func() error {
+		if r.meta.Reason != roomview.ReasonUntold {
+			return nil
+		}
+		r.meta.Reason = ""
+		defer r.views.publish()
+		return r.saveMeta()
 	})
 }
 
@@ -61,17 +83,20 @@ func (r *Room) GiveUp(ctx context.Context, reason string) error {
 }
 
 // handOver marks this replica as draining, so that others take over its roles as leader and voter. It waits
-// until done returns true, or at most HandoverWait; the timeout is not an error.
+// until done returns true, or at most [Room.handoverTimeout]; the timeout is not an error.
 func (r *Room) handOver(ctx context.Context, done func() bool) error {
 	ticker := time.NewTicker(handoverPollInterval)
 	defer ticker.Stop()
-	until := time.Now().Add(HandoverWait)
+	began := r.Host.Now()
 	for {
 		ok, err := ask(ctx, r.calls, func() bool {
-			r.core.Health(time.Now(), r.Host.DiskOK(), true)
-			return done()
+			if r.meta.State == string(chat.Joining) { // a rollback has replaced the core
+				return true
+			}
+			r.core.Health(r.Host.Now(), r.Host.DiskOK(), true)
+			return done() || r.Host.Since(began) > r.handoverTimeout()
 		})
-		if err != nil || ok || time.Now().After(until) {
+		if err != nil || ok {
 			return err
 		}
 		select {

@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/async/backoff"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
@@ -47,6 +48,7 @@ type lines struct {
 
 	portraitsDue        bool // the room may lack a local author's profile picture
 	shownMembersVersion int  // MembersVersion of the published view; -1 forces a rebuild
+	cachedTimer         timerSetting
 }
 
 // KeyRetry is the retry schedule for requesting a missing room key.
@@ -103,6 +105,7 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	phones, gone, _ := phones.With(ls.dismissed(w, &phones), nil, ls.namesake)
 	w.Authors = slices.Concat(others, news, gone)
 	merges := ls.merged(w)
+	ls.addTimers(w)
 	if ls.joiners.save(w) {
 		ls.shownMembersVersion = -1
 	}
@@ -174,7 +177,7 @@ func (ls *lines) namesake(a storage.Author) storage.Namesake {
 	if a.Device == ls.Host.Device && a.Marks&storage.AuthorPhone == 0 || of == (ordering.PersonKey{}) {
 		return storage.Namesake{}
 	}
-	return storage.Namesake{Of: of, Line: a.Namesake.Line, SeenMS: time.Now().UnixMilli()}
+	return storage.Namesake{Of: of, Line: a.Namesake.Line, SeenMS: ls.Host.Now().UnixMilli()}
 }
 
 // Line returns the history line for e, or nil if its kind has none. p is the decrypted payload, or nil to
@@ -198,11 +201,12 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	}
 	l := entrytext.InPair(ls.state.pair, e, entrytext.LineOf(e, p))
 	l.Changes = l.Changes && !ls.showsProfileChange(e)
-	if d, _ := entrytext.DecisionIn(e); d.Deed == ordering.Appoint && entrytext.IsAboutOwnDevice(e.Client.ID) {
+	if ls.appointsOwnDevice(e) {
 		l.Changes = true // hide the line: the linked device announces itself
 	}
 	if e.Kind == ordering.LinePortrait && l.Readable {
 		l.Portrait = entrytext.PortraitIn(e, p)
+		l.Report = ls.reportIn(e, p)
 		ls.joiners.take(e, p)
 	}
 	if e.Kind.Said() && l.Readable {
@@ -214,14 +218,25 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	return l
 }
 
+// appointsOwnDevice reports whether e claims to appoint another device of its author, and the room does not know
+// that device as somebody else's.
+func (ls *lines) appointsOwnDevice(e *ordering.Entry) bool {
+	d, _ := entrytext.DecisionIn(e)
+	if d.Deed != ordering.Appoint || !clientid.OwnDevice.Marks(e.Kind, e.Client.ID) {
+		return false
+	}
+	_, isOthers := ls.Authors.OtherOwner(d.Device, e.Client.Key)
+	return !isOthers
+}
+
 // quiet reports whether e should not count as unread: it is not a message, predates this node's joining, or
 // was written by the node's own person or by a blocked person.
 func (ls *lines) quiet(e *ordering.Entry) bool {
 	if e.Kind.Known() && !e.Kind.Said() || ls.isHistory(e) {
 		return true
 	}
-	own, ok := ls.ownProfile()
-	return e.Client != nil && (ok && e.Client.Key == own.Person || ls.People.Blocks.Has(e.Client.Key))
+	own, _ := ls.ownProfile() // a linked device can write before this one knows that a request is accepted
+	return e.Client != nil && (e.Client.Key == own.Person || ls.People.Blocks.Has(e.Client.Key))
 }
 
 // writtenHere reports whether l was written on this node by a human whose key the node holds, while the node
@@ -296,7 +311,7 @@ func (ls *lines) retryUnreadable() {
 // traffic.
 func (ls *lines) wantKey(id ordering.KeyID) {
 	if _, ok := ls.Wanted[id]; !ok && len(ls.Wanted) < maxWanted {
-		ls.Wanted[id] = &KeyRetry{At: time.Now(), Pause: KeysEvery}
+		ls.Wanted[id] = &KeyRetry{At: ls.Host.Now(), Pause: KeysEvery}
 	}
 }
 

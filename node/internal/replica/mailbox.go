@@ -4,7 +4,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"time"
 
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
@@ -82,6 +81,6 @@ func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, s roomv
 func (r *Room) SetFull(ctx context.Context, full bool) error {
 	return r.calls.post(ctx, func() {
 		r.transfers.full = full
-		r.core.Health(time.Now(), r.Host.DiskOK() && !(full && len(r.core.Order().Voters) > 1), r.Host.Draining.Load())
+		r.core.Health(r.Host.Now(), r.Host.DiskOK() && !(full && len(r.core.Order().Voters) > 1), r.Host.Draining.Load())
 	})
 }

@@ -51,13 +51,13 @@ func (o *outbox) timeFinals(finals []linear.Final) {
 		}
 		for len(o.Timed) > 0 && o.Timed[0].id.Seq <= f.ID.Seq {
 			if t := o.Timed[0]; t.id == f.ID {
-				o.Metrics.Final.Observe(time.Since(t.at).Seconds())
+				o.Metrics.Final.Observe(o.Host.Since(t.at).Seconds())
 				if t.final != nil {
 					t.final <- f.Index
 				}
 			}
 			o.Timed = o.Timed[1:]
-			o.finalAt = time.Now()
+			o.finalAt = o.Host.Now()
 		}
 	}
 	o.releasePaused()

@@ -117,7 +117,7 @@ func (q *requests) sendRefusal(c Joiner) {
 // RecordRefusal records that another administrator has refused a newcomer.
 func (r *Room) RecordRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey) {
 	_ = r.calls.post(ctx, func() {
-		r.requests.refuse(c, by, time.Now())
+		r.requests.refuse(c, by, r.Host.Now())
 		r.views.publish()
 	})
 }
@@ -135,7 +135,7 @@ func (q *requests) show(v *roomview.View) {
 	if len(q.List) == 0 {
 		return
 	}
-	q.prune(time.Now())
+	q.prune(q.Host.Now())
 	list := slices.SortedFunc(maps.Values(q.List), func(a, b request) int {
 		return cmp.Or(a.since.Compare(b.since), strings.Compare(string(a.Device[:]), string(b.Device[:])))
 	})
@@ -189,7 +189,7 @@ func (r *Room) Refuse(ctx context.Context, who string) error {
 		return err
 	}
 	return r.calls.post(ctx, func() {
-		r.requests.refuse(x.Joiner, r.self.Device, time.Now())
+		r.requests.refuse(x.Joiner, r.self.Device, r.Host.Now())
 		r.requests.sendRefusal(x.Joiner)
 		r.views.publish()
 	})
@@ -202,7 +202,7 @@ func (r *Room) requestOf(ctx context.Context, who string) (x request, err error)
 		return x, err
 	}
 	found, err := ask(ctx, r.calls, func() (found []request) {
-		r.requests.prune(time.Now())
+		r.requests.prune(r.Host.Now())
 		for d, x := range r.requests.List {
 			if p2p.PeerIDOf(d) == who || x.name() == who || x.Node == who {
 				found = append(found, x)

@@ -57,6 +57,8 @@ type PendingEntry struct {
 	// Then, if set, is called with this entry's id and returns an encrypted entry to write next, in the same
 	// commit.
 	Then func(ordering.EntryID) *PendingEntry
+
+	author ed25519.PrivateKey // signs the advance release; nil once withReleases has handled the entry
 }
 
 // PlainEntry returns a pending entry with an unencrypted body.
@@ -72,7 +74,7 @@ func (r *Room) StampedEntry(key ed25519.PrivateKey, kind ordering.Kind, id strin
 // StampedEntry implements [Room.StampedEntry]. Any goroutine may call it.
 func (o *outbox) StampedEntry(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *PendingEntry {
 	stamp, plain := roomkey.Stamped(key, o.ID, o.Host.Device, id, p)
-	return &PendingEntry{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain}
+	return &PendingEntry{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain, author: key}
 }
 
 // Enqueue queues entries for the next flush.
@@ -105,6 +107,7 @@ func (o *outbox) WriteQueued() {
 	}
 	pending := make(map[string]*repeats)
 	says = slices.DeleteFunc(says, func(s *PendingEntry) bool { return o.repeated(s, pending) })
+	says = o.withReleases(says)
 	key, ok := o.keys.Current()
 	for len(says) > 0 {
 		var err error
@@ -118,7 +121,11 @@ func (o *outbox) WriteQueued() {
 			continue
 		}
 		_, removes := (&ordering.Entry{Kind: says[0].Kind, Body: says[0].Body}).Removes()
+		mayChangeTimer := !says[0].Kind.Encrypted()
 		says = o.writeRun(says, key)
+		if mayChangeTimer {
+			says = o.withReleases(says)
+		}
 		if removes {
 			key, err = o.rekey()
 			ok = err == nil
@@ -223,7 +230,7 @@ func (o *outbox) writeRun(says []*PendingEntry, key ordering.RoomKey) []*Pending
 			break
 		}
 	}
-	now := time.Now()
+	now := o.Host.Now()
 	refs, err := o.state.core.Say(now, now, drafts...)
 	said := says[:n]
 	if err != nil {

@@ -36,7 +36,7 @@ func (r *Room) pace(ctx context.Context, pause <-chan struct{}) {
 // pause returns nil if person may post again immediately, or else a channel that is closed when the backlog
 // has shrunk.
 func (o *outbox) pause(person ordering.PersonKey) <-chan struct{} {
-	if len(o.Timed) <= PaceBusy || len(o.peers) == 0 || time.Since(o.finalAt) > paceStuck {
+	if len(o.Timed) <= PaceBusy || len(o.peers) == 0 || o.Host.Since(o.finalAt) > paceStuck {
 		return nil
 	}
 	own := 0

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -36,7 +36,7 @@ func (o *outbox) announcePortraits() {
 		if err != nil {
 			o.Log.Warn("could not read a profile picture", "err", err)
 		}
-		id := entrytext.ClientPortrait + strconv.FormatInt(p.Version, 10)
+		id := clientid.Portrait.ID(strconv.FormatInt(p.Version, 10))
 		if key, ok := o.People.KeyOf(a.Person); ok && p.Version > 0 {
 			s := o.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: a.Name, Text: base64.StdEncoding.EncodeToString(p.Picture)})
 			// Ignore errors: the room may already have the picture under an earlier name, and a failed commit

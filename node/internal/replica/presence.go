@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -33,6 +34,11 @@ type presence struct {
 	receipts.Book
 	durable  []roomview.Reader  // read positions as last persisted
 	spreader ordering.DeviceKey // relays receipts in a large room; zero if none
+
+	// skipped is set if somebody else's message was stored as read, and the user has not read in the room since. This
+	// applies to the history that a new device gets, and to the messages of blocked people. The read position moves past
+	// such messages, so it must not be reported in a receipt.
+	skipped atomic.Bool
 }
 
 // load reads the receipts on disk.
@@ -46,7 +52,32 @@ func (p *presence) load(ctx context.Context) error {
 		p.Receive(time.Time{}, p.Host.Device, k, counts)
 	}
 	p.Unkept, p.Due, p.durable = nil, time.Time{}, p.Readers(p.lines.Authors)
+	if err != nil {
+		return err
+	}
+	skipped, err := p.Host.Store.Get(ctx, p.skippedSetting())
+	p.skipped.Store(skipped != nil)
 	return err
+}
+
+func (p *presence) skippedSetting() string { return host.SettingSkipped + p.ID.String() }
+
+// noteSkipped sets p.skipped, and adds it to w, if w stores somebody else's message as read.
+func (p *presence) noteSkipped(w *storage.Write) {
+	skips := slices.ContainsFunc(w.Entries, func(e storage.Entry) bool {
+		if !e.Quiet || !e.Entry.Kind.Said() || e.Entry.Client == nil {
+			return false
+		}
+		_, own := p.People.KeyOf(e.Entry.Client.Key)
+		return !own
+	})
+	if !skips || p.skipped.Swap(true) {
+		return
+	}
+	if w.Put == nil {
+		w.Put = map[string][]byte{}
+	}
+	w.Put[p.skippedSetting()] = []byte{1}
 }
 
 // receiptFilter returns a filter for valid receipts. A remote receipt must come from a member, name a known
@@ -90,7 +121,7 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 		return
 	}
 	p.calls.tryPost(func() {
-		now, counts := time.Now(), p.receiptFilter(p.state.core.Order().FinalIndex)
+		now, counts := p.Host.Now(), p.receiptFilter(p.state.core.Order().FinalIndex)
 		for _, x := range good {
 			// An unknown phone user's receipt would take up a waiting slot meant for a member's.
 			if !m.Phones || p.lines.Phones.Find(x.Person) != nil {
@@ -173,7 +204,7 @@ func (p *presence) applyRemoteReads() {
 	}
 	read, err := p.Host.Store.ReadUpTo(p.state.ctx, p.ID)
 	if err == nil && read < upTo {
-		err = p.KeepRead(p.state.ctx, storage.FinalPlace(upTo))
+		err = p.commitRead(p.state.ctx, &storage.Write{Room: p.ID, ReadTo: storage.FinalPlace(upTo)})
 	}
 	if err != nil {
 		p.Log.Warn("could not note what was read at another node", "err", err)
@@ -190,7 +221,7 @@ func (p *presence) noteOwn(now time.Time) {
 
 // noteRead creates a person's receipt from this node's stored read position.
 func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) {
-	if p.settings.HideRead || !p.state.isMember() {
+	if p.settings.HideRead || !p.state.isMember() || p.skipped.Load() {
 		return
 	}
 	upTo, err := p.Host.Store.ReadUpTo(p.state.ctx, p.ID)
@@ -218,9 +249,9 @@ func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, u
 func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string) error {
 	err := r.calls.post(ctx, func() {
 		if name == r.People.Chosen() {
-			r.presence.Schedule(time.Now())
+			r.presence.Schedule(r.Host.Now())
 		} else {
-			r.presence.noteRead(time.Now(), key, name)
+			r.presence.noteRead(r.Host.Now(), key, name)
 		}
 	})
 	if errors.Is(err, host.ErrStopping) {
@@ -230,11 +261,39 @@ func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string
 }
 
 // KeepRead persists to as this node's read position in the room.
-func (r *Room) KeepRead(ctx context.Context, to []byte) error { return r.presence.KeepRead(ctx, to) }
+func (r *Room) KeepRead(ctx context.Context, to []byte) error {
+	w := &storage.Write{Room: r.ID, ReadTo: to}
+	if r.presence.skipped.Swap(false) {
+		w.Put = map[string][]byte{r.presence.skippedSetting(): nil}
+	}
+	return r.presence.commitRead(ctx, w)
+}
 
-// KeepRead implements [Room.KeepRead]. Any goroutine may call it.
-func (p *presence) KeepRead(ctx context.Context, to []byte) error {
-	err := p.Host.Store.Commit(ctx, &storage.Write{Room: p.ID, ReadTo: to})
+// WithholdReceipts stops read receipts until the user next reads in the room. Call it before taking messages out of
+// the unread count that the user has not seen.
+func (r *Room) WithholdReceipts(ctx context.Context) error {
+	unread, err := r.Host.Store.Unread(ctx, r.ID, 1)
+	if unread == 0 || r.presence.skipped.Swap(true) {
+		return err
+	}
+	return r.Host.Store.Put(ctx, r.presence.skippedSetting(), []byte{1})
+}
+
+// SkipSender takes a person's messages out of the unread count.
+func (r *Room) SkipSender(ctx context.Context, sender ordering.PersonKey) error {
+	if err := r.WithholdReceipts(ctx); err != nil {
+		return err
+	}
+	if err := r.Host.Store.SkipSender(ctx, r.ID, sender); err != nil {
+		return err
+	}
+	r.Host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
+	return nil
+}
+
+// commitRead stores a new read position, and notifies the front ends. Any goroutine may call it.
+func (p *presence) commitRead(ctx context.Context, w *storage.Write) error {
+	err := p.Host.Store.Commit(ctx, w)
 	if err == nil {
 		p.Host.Notify(chat.Changes{Rooms: map[string]string{p.ID.String(): ""}})
 	}
@@ -243,17 +302,17 @@ func (p *presence) KeepRead(ctx context.Context, to []byte) error {
 
 // ConfirmRead sends the members a receipt that a person has read up to a final index.
 func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name string, index uint64) error {
-	return r.calls.post(ctx, func() { r.presence.confirm(time.Now(), key, name, index) })
+	return r.calls.post(ctx, func() { r.presence.confirm(r.Host.Now(), key, name, index) })
 }
 
 // TakeReceipt records a receipt that this device has signed and sends it to the members.
 func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
-	return r.calls.post(ctx, func() { r.presence.Take(time.Now(), r.Host.Device, x) })
+	return r.calls.post(ctx, func() { r.presence.Take(r.Host.Now(), r.Host.Device, x) })
 }
 
 // Typing sends a typing indicator to the members. It never blocks.
 func (r *Room) Typing(t ordering.Typing) {
-	r.calls.tryPost(func() { r.presence.SendTyping(time.Now(), t) })
+	r.calls.tryPost(func() { r.presence.SendTyping(r.Host.Now(), t) })
 }
 
 // SyncReadPosition signals the room to apply the read positions that local people reached on other nodes. It never

@@ -5,10 +5,10 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"slices"
-	"strings"
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -30,7 +30,7 @@ func changesProfile(w *storage.Write) bool {
 }
 
 func isOfProfile(e *ordering.Entry) bool {
-	return e.Kind == ordering.LinePortrait && e.Client != nil && strings.HasPrefix(e.Client.ID, ordering.ClientRoomProfile)
+	return e.Client != nil && clientid.RoomProfile.Marks(e.Kind, e.Client.ID)
 }
 
 // showsProfileChange reports whether e changes the profile and so gets a line in the history.

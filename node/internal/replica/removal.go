@@ -3,10 +3,12 @@ package replica
 import (
 	"cmp"
 	"context"
-	"time"
+	"maps"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
@@ -44,7 +46,8 @@ func (o *outbox) queueRemovalLine(d ordering.DeviceKey) {
 // A connected member receives its own removal like any other entry. A member that was offline can no longer
 // fetch anything, so each member that it connects to pushes it the signed removal entry as proof. The removed
 // device cannot add this entry to its graph, because it lacks the causal past. It stores the entry separately
-// and honours it for as long as the graph does not contain it.
+// and honours it for as long as the graph does not contain it. The author may have become an administrator
+// in the meantime, so the appointments that led to its right are pushed first.
 
 // pushRemovals sends each removed device that still tries to share the room its removal entry, once per
 // connection.
@@ -59,6 +62,9 @@ func (s *strangers) pushRemovals() {
 		}
 		if at, removed := g.Removal(d); removed {
 			s.expelled[d] = p.Session
+			for _, appointment := range g.Appointments(at, maxIntroduction) {
+				s.pushEntry(appointment, d)
+			}
 			s.pushEntry(at, d)
 		}
 	}
@@ -77,6 +83,34 @@ func (s *strangers) pushEntry(at ordering.Ref, to ...ordering.DeviceKey) {
 	}
 }
 
+// noteAppointment remembers the verified run v if it is an administrator's appointment that the graph lacks.
+func (s *strangers) noteAppointment(v ordering.Verified) {
+	e := v.Run().First()
+	decision, _ := entrytext.DecisionIn(e)
+	if decision.Deed != ordering.Appoint || e.Room != s.ID || !s.isAdmin(e.Origin.Device) {
+		return
+	}
+	g := s.state.core.Graph()
+	maps.DeleteFunc(s.appointed, func(_ ordering.DeviceKey, a voucher) bool { return g.HoldsRef(a.at) })
+	if len(s.appointed) < maxVouched && !s.isAdmin(decision.Device) {
+		s.appointed[decision.Device] = voucher{by: e.Origin.Device, at: e.Ref()}
+	}
+}
+
+// isAdmin reports whether d is an administrator in the graph, or a chain of noted appointments leads from one to d.
+// Once the graph holds an appointment, only the graph judges it.
+func (s *strangers) isAdmin(d ordering.DeviceKey) bool {
+	g := s.state.core.Graph()
+	for range maxIntroduction {
+		appointment, noted := s.appointed[d]
+		if g.IsAdmin(d) || !noted || g.HoldsRef(appointment.at) {
+			break
+		}
+		d = appointment.by
+	}
+	return g.IsAdmin(d)
+}
+
 // removes reports whether the verified run v removes this device from the room, and was written by a known
 // administrator or by another device of the same person.
 func (s *strangers) removes(v ordering.Verified) bool {
@@ -84,7 +118,7 @@ func (s *strangers) removes(v ordering.Verified) bool {
 	gone, removes := e.Excludes()
 	g := s.state.core.Graph()
 	return removes && gone == s.Host.Device && e.Room == s.ID &&
-		(g.IsAdmin(e.Origin.Device) || g.IsMember(e.Origin.Device) && (e.Consented() || s.Host.Mailbox && s.state.pair != ordering.Pair{}))
+		(s.isAdmin(e.Origin.Device) || g.IsMember(e.Origin.Device) && (e.Consented() || s.Host.Mailbox && s.state.pair != ordering.Pair{}))
 }
 
 // learnRemoval persists a removal of this device whose causal past is missing, and reports whether it did. It
@@ -97,9 +131,17 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 		s.Log.Warn("could not store that this device was removed", "err", err)
 		return false
 	}
-	s.state.removal, s.unlinked = v.Run().First().Ref(), v.Run().First().Consented()
-	s.state.core.ShowRemoval(time.Now(), s.state.removal)
+	s.setRemoval(v.Run().First())
+	s.state.core.ShowRemoval(s.Host.Now(), s.state.removal)
 	return true
+}
+
+// setRemoval records e as the removal of this device that is not in the graph.
+func (s *strangers) setRemoval(e *ordering.Entry) {
+	decision, _ := entrytext.DecisionIn(e)
+	s.state.removal = e.Ref()
+	s.unlinked = e.Consented()
+	s.removerName = naming.Shown(decision.By, "")
 }
 
 // rejoinWithSpare rejoins with an invite that the user entered before this device learned of its removal. It uses
@@ -137,7 +179,7 @@ func (s *strangers) loadRemoval(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.state.removal, s.unlinked = run.First().Ref(), run.First().Consented()
+	s.setRemoval(run.First())
 	return nil
 }
 

@@ -8,12 +8,14 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -36,7 +38,8 @@ const (
 // handleRollback handles a detected rollback. In one commit, it sets the room's data aside, resets the room to be
 // fetched again and, if needed, stores a new instance id, to which the other rooms switch too.
 func (r *Room) handleRollback() {
-	if s := r.meta.State; s != string(chat.Joined) && s != string(chat.Joining) {
+	leaving := r.leftOnCopy()
+	if s := r.meta.State; s != string(chat.Joined) && s != string(chat.Joining) && !leaving {
 		return // this device no longer writes to the room
 	}
 	r.Host.Renewing.Lock()
@@ -50,6 +53,9 @@ func (r *Room) handleRollback() {
 		r.Siblings.KeepAlone(put)
 	}
 	put[host.SettingKept+r.ID.String()] = nil
+	if leaving {
+		put[host.SettingLeaving+r.ID.String()] = []byte{1}
+	}
 	m := r.meta
 	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.refetchLink()
 	if r.Host.Mailbox { // a mailbox does not join; members introduce themselves to it
@@ -84,6 +90,16 @@ func (r *Room) handleRollback() {
 	r.joining.emitState()
 }
 
+// leftOnCopy reports whether this device has written its Leave entry on a restored disk, and no member has it.
+func (r *Room) leftOnCopy() bool {
+	hasLeft := !r.Host.Mailbox && r.core.Graph().EverWent(r.Host.Device) && !r.isMember() && !r.isRemoved()
+	isUntold := r.meta.State == string(chat.Joined) || r.meta.Reason == roomview.ReasonUntold
+	return hasLeft && isUntold && r.ContinuesCopy(r.ctx)
+}
+
+// TakeUndoneLeave returns true once, when a room whose Leave entry was undone by a rollback can be left again.
+func (r *Room) TakeUndoneLeave() bool { return r.orphans.mustLeave.Swap(false) }
+
 // awaitMember makes the core wait for a member if the data directory was copied and this room kept its old
 // instance id. The wait survives restarts. It ends permanently with the first election, which changes the
 // term.
@@ -97,6 +113,13 @@ func (r *Room) awaitMember() {
 			r.Log.Warn("this mailbox is a copy: it settles the order again when every member has been online")
 		}
 	}
+}
+
+// ContinuesCopy reports whether the room still writes under the instance id of a copied or restored data directory.
+// It also returns true if the disk cannot be read.
+func (r *Room) ContinuesCopy(ctx context.Context) bool {
+	term, err := r.Host.Store.Get(ctx, host.SettingCopied+r.ID.String())
+	return err != nil || len(term) > 0 && r.View().Origin.Instance != *r.Host.Instance.Load()
 }
 
 // renew reloads the room if the instance id stored for it has changed.
@@ -159,7 +182,8 @@ type orphans struct {
 	outbox    *outbox
 	transfers *transfers
 
-	busy bool // recovery is running
+	busy      bool        // recovery is running
+	mustLeave atomic.Bool // see TakeUndoneLeave
 }
 
 // salvage starts reposting the set-aside entries in the background, retrying with backoff. It does nothing
@@ -172,6 +196,10 @@ func (l *orphans) salvage() {
 	l.Host.Go(func(ctx context.Context) {
 		for pause := salvageMinDelay; ; pause = backoff.Double(pause, salvageMaxDelay) {
 			done, err := l.repostAll(ctx)
+			if err == nil && l.isLeaving(ctx) {
+				l.mustLeave.Store(true)
+				break
+			}
 			if done || ctx.Err() != nil {
 				break
 			}
@@ -185,6 +213,26 @@ func (l *orphans) salvage() {
 		}
 		l.calls.post(ctx, func() { l.busy = false }) //nolint:errcheck // stopping
 	})
+}
+
+// isLeaving reports whether a rollback has undone this device's Leave entry. If the disk cannot be read, the next
+// start finds out.
+func (l *orphans) isLeaving(ctx context.Context) bool {
+	mark, err := l.Host.Store.Get(ctx, host.SettingLeaving+l.ID.String())
+	return err == nil && len(mark) > 0
+}
+
+// forgetLeaving ends the state that isLeaving reports. It drops the set-aside copies, whose lines would otherwise
+// announce the departure again after a later invite.
+func (l *orphans) forgetLeaving(ctx context.Context) error {
+	if !l.isLeaving(ctx) {
+		return nil
+	}
+	asides, err := l.Host.Store.Asides(ctx, l.ID)
+	for _, a := range asides {
+		err = errors.Join(err, l.Host.Store.Drop(ctx, a.ID))
+	}
+	return errors.Join(err, l.Host.Store.Put(ctx, host.SettingLeaving+l.ID.String(), nil))
 }
 
 // repostAll reposts the entries of each set-aside copy. It drops a copy only once this device's messages from it
@@ -207,7 +255,7 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 				return false, err
 			}
 			if run.Origin().Device == l.Host.Device {
-				said, err := l.Repost(ctx, run)
+				said, err := l.Repost(ctx, a.ID, run)
 				if err != nil {
 					return false, err
 				}
@@ -230,33 +278,78 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 
 // Repost reposts, from one of this device's old runs, the messages that are not final and the
 // administrative entries that the room still lacks. It waits until they are durable and returns their number.
-func (l *orphans) Repost(ctx context.Context, run ordering.Run) (int, error) {
+func (l *orphans) Repost(ctx context.Context, aside ordering.RoomID, run ordering.Run) (int, error) {
 	var says []*PendingEntry
-	answers := make(chan error, len(run.Entries))
+	total := 0
 	for _, e := range run.Entries {
-		s := &PendingEntry{Draft: core.Draft{Kind: e.Kind, Client: e.Client, WallMS: e.WallMS}, Reply: func(_ ordering.Ref, _ bool, err error) { answers <- err }}
-		if e.Client != nil {
-			row, found, err := l.Host.Store.Client(ctx, l.ID, e.Client.Key, e.Client.ID)
-			if err != nil {
-				return 0, err
-			}
-			if found && row.Final.Index > 0 {
-				continue
-			}
+		s, isNew, err := l.copyOf(ctx, e)
+		if err != nil {
+			return 0, err
 		}
-		switch {
-		case !e.Kind.Encrypted():
-			s.Body = e.Body
-		case e.Client == nil:
+		if s == nil {
 			continue
-		default:
-			var err error
-			if s.Payload, err = l.keys.Ring.Decrypt(e); err != nil {
-				l.Log.Warn("cannot say again what cannot be opened", "entry", e.ID().String(), "err", err)
-				continue
-			}
 		}
-		says = append(says, s)
+		id, refers := l.ownTarget(e)
+		if !isNew || !refers {
+			says = append(says, s)
+			continue
+		}
+		if len(says) > 0 {
+			l.attachOpening(says[len(says)-1], e)
+		}
+		written, err := l.write(ctx, says) // the target may be among them
+		if err != nil {
+			return 0, err
+		}
+		total += written
+		says = nil
+		target, moved, err := l.locate(ctx, aside, id)
+		if err == nil && moved {
+			s, err = l.retargeted(ctx, e, s, target)
+		}
+		if err != nil {
+			return 0, err
+		}
+		if s != nil {
+			says = append(says, s)
+		}
+	}
+	written, err := l.write(ctx, says)
+	return total + written, err
+}
+
+// copyOf returns an unchanged copy of an old entry, or nil if it is final in the room or cannot be reposted. isNew
+// means that it is a line that the room lacks in this form.
+func (l *orphans) copyOf(ctx context.Context, e *ordering.Entry) (s *PendingEntry, isNew bool, err error) {
+	if e.Client != nil {
+		row, found, err := l.Host.Store.Client(ctx, l.ID, e.Client.Key, e.Client.ID)
+		if err != nil || found && row.Final.Index > 0 {
+			return nil, false, err
+		}
+		isNew = !found || row.ClientHash != e.Client.Hash
+	}
+	s = &PendingEntry{Draft: core.Draft{Kind: e.Kind, Client: e.Client, WallMS: e.WallMS}}
+	switch {
+	case !e.Kind.Encrypted():
+		s.Body = e.Body
+	case e.Client == nil, e.Erased:
+		return nil, false, nil
+	case e.Kind == ordering.LineLeft && l.isLeaving(ctx): // leaving again writes a new one
+		return nil, false, nil
+	default:
+		if s.Payload, err = l.keys.Ring.Decrypt(e); err != nil {
+			l.Log.Warn("cannot say again what cannot be opened", "entry", e.ID().String(), "err", err)
+			return nil, false, nil
+		}
+	}
+	return s, isNew, nil
+}
+
+// write writes those of says that are still needed, waits until they are durable, and returns their number.
+func (l *orphans) write(ctx context.Context, says []*PendingEntry) (int, error) {
+	answers := make(chan error, len(says))
+	for _, s := range says {
+		s.Reply = func(_ ordering.Ref, _ bool, err error) { answers <- err }
 	}
 	said, err := ask(ctx, l.calls, func() int {
 		says = slices.DeleteFunc(says, func(s *PendingEntry) bool { return s.Client == nil && !l.stillNeeded(s) })
@@ -325,7 +418,7 @@ func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 		case l.state.core.Graph().Holds(run.Last().ID()) || !holdsDeps(l.state.core.Graph(), run):
 			answer <- nil
 		default:
-			l.transfers.refused(l.state.core.Receive(time.Now(), l.state.self.Device, v))
+			l.transfers.refused(l.state.core.Receive(l.Host.Now(), l.state.self.Device, v))
 			l.outbox.waits = append(l.outbox.waits, func(err error) { answer <- err })
 		}
 	})

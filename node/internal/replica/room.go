@@ -121,7 +121,7 @@ func (r *Room) buildComponents() {
 	r.strangers = &strangers{
 		ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared,
 		introduced: make(map[ordering.DeviceKey]uint64), expelled: make(map[ordering.DeviceKey]uint64),
-		Vouched: make(map[ordering.DeviceKey]voucher),
+		Vouched: make(map[ordering.DeviceKey]voucher), appointed: make(map[ordering.DeviceKey]voucher),
 	}
 	r.separation = &separation{ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared, peers: r.peers, Tracker: partition.NewTracker()}
 	r.requests = &requests{
@@ -180,7 +180,7 @@ func (r *Room) Run(ctx context.Context) error {
 	r.flush()
 	timer := time.NewTimer(0)
 	defer timer.Stop()
-	for r.next(ctx, timer, time.Now().Add(time.Hour)) {
+	for r.next(ctx, timer, r.Host.Now().Add(time.Hour)) {
 	}
 	r.drain()
 	r.flush()
@@ -196,7 +196,7 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 	if d := r.deadline(); !d.IsZero() && d.Before(latest) {
 		latest = d
 	}
-	timer.Reset(max(0, time.Until(latest)))
+	timer.Reset(max(0, r.Host.Until(latest)))
 	select {
 	case <-ctx.Done():
 		return false
@@ -215,12 +215,16 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 	return true
 }
 
-// leave hands over leadership before the room stops (B9), waiting at most HandoverWait.
+// handoverTimeout returns HandoverWait, lengthened on slow links for the round trips in which a successor gets its
+// seat. It must run on the room's goroutine.
+func (r *Room) handoverTimeout() time.Duration { return HandoverWait + 2*r.core.ReplyLag() }
+
+// leave hands over leadership before the room stops (B9), waiting at most [Room.handoverTimeout].
 func (r *Room) leave(timer *time.Timer) {
-	until := time.Now().Add(HandoverWait)
-	r.core.Health(time.Now(), r.Host.DiskOK(), true)
+	until := r.Host.Now().Add(r.handoverTimeout())
+	r.core.Health(r.Host.Now(), r.Host.DiskOK(), true)
 	r.flush()
-	for !r.broken && !r.core.MayLeave() && time.Now().Before(until) {
+	for !r.broken && !r.core.MayLeave() && r.Host.Now().Before(until) {
 		r.next(context.WithoutCancel(r.ctx), timer, until)
 	}
 }
@@ -251,7 +255,7 @@ func (r *Room) deadline() time.Time {
 
 // flush persists the core's pending output, then sends it to peers, and then publishes a new view.
 func (r *Room) flush() {
-	now := time.Now()
+	now := r.Host.Now()
 	if r.broken {
 		r.outbox.fail(r.Host.DiskError())
 		if now.Before(r.probeAt) || !r.retryDisk() {
@@ -260,11 +264,11 @@ func (r *Room) flush() {
 	}
 	for {
 		r.outbox.WriteQueued()
-		r.core.Tick(time.Now())
-		r.runTimers(time.Now())
+		r.core.Tick(r.Host.Now())
+		r.runTimers(r.Host.Now())
 		ready := r.core.Ready()
 		if ready.Empty() && len(r.outbox.waits) == 0 && len(r.outbox.queued) == 0 {
-			r.core.Advance(time.Now())
+			r.core.Advance(r.Host.Now())
 			break
 		}
 		keys, err := r.persist(ready)
@@ -282,15 +286,15 @@ func (r *Room) flush() {
 			continue
 		}
 		r.transfers.send(ready)
-		r.core.Advance(time.Now())
+		r.core.Advance(r.Host.Now())
 		r.afterPersist(ready.Persist, keys)
 		r.handleEvents(ready.Events)
 		if r.broken {
 			return
 		}
 	}
-	r.joining.CheckProgress(time.Now())
-	r.joining.PollAdmission(time.Now())
+	r.joining.CheckProgress(r.Host.Now())
+	r.joining.PollAdmission(r.Host.Now())
 	r.joining.rejoinWithSpare()
 	r.views.publish()
 	if v := r.View(); r.delivered.saveDue(now, v.Held) {

@@ -34,6 +34,8 @@ type keys struct {
 	// named has the MembersVersion and the numbers of grants and keys when ungranted last found nothing
 	// missing, so that the scan can be skipped (M2).
 	named [3]int
+	// straysConfirmed is the MembersVersion at which mustConfirmStray last found nothing to do.
+	straysConfirmed int
 }
 
 // KeyGrant records that the entry with the sort key At gave the room key ID to the devices To.
@@ -122,17 +124,18 @@ func (ks *keys) Newest() []ordering.RoomKey {
 	return keys
 }
 
-// needsRotation reports whether a new key is needed because every existing key may be known to a non-member.
+// needsRotation reports whether a new key is needed: every existing key may be known to a non-member, or a stray must be
+// confirmed.
 func (ks *keys) needsRotation() bool {
 	for range ks.safe {
-		return false
+		return ks.mustConfirmStray()
 	}
 	return ks.hasFormerMember()
 }
 
 // scheduleRekey sets RekeyAt if a key rotation or a repeated grant is needed. The delay grows with this device's rank
 // among the connected members, so the first acts soon and the others are fallbacks.
-func (ks *keys) scheduleRekey() {
+func (ks *keys) scheduleRekey(now time.Time) {
 	if !ks.state.isMember() || ks.state.meta.State != string(chat.Joined) || !ks.needsRotation() && len(ks.ungranted()) == 0 {
 		ks.RekeyAt = time.Time{}
 		return
@@ -146,7 +149,8 @@ func (ks *keys) scheduleRekey() {
 			rank++
 		}
 	}
-	ks.RekeyAt = time.Now().Add(rekeyFirst + time.Duration(rank)*rekeyStep)
+	step := rekeyStep + ks.state.core.ReplyLag()
+	ks.RekeyAt = now.Add(rekeyFirst + time.Duration(rank)*step)
 }
 
 // rekey generates a room key, grants it to the current members and returns it. Entries written next can use

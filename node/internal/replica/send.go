@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/ordering"
@@ -24,7 +24,7 @@ type Message struct {
 // different id.
 func (r *Room) JoinedID(ctx context.Context, name string) string {
 	if g := chat.GuestOf(ctx); g != nil && !g.Owner {
-		return entrytext.ClientCame
+		return clientid.Came.ID("")
 	}
 	return ownJoinedID(r.People, name)
 }
@@ -33,9 +33,9 @@ func (r *Room) JoinedID(ctx context.Context, name string) string {
 // must use it, so that the room hides a second line as a repeat.
 func ownJoinedID(ps *people.People, name string) string {
 	if name == ps.Chosen() {
-		return entrytext.ClientNamed
+		return clientid.Named.ID("")
 	}
-	return entrytext.ClientJoined
+	return clientid.Joined.ID("")
 }
 
 // Knows reports whether the person with this key has written in the room from this device.
@@ -82,7 +82,7 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 			return err
 		}
 		if *a.to.Outcome = a.Outcome; a.Err == nil {
-			r.Metrics.Tentative.Observe(time.Since(began).Seconds())
+			r.Metrics.Tentative.Observe(r.Host.Since(began).Seconds())
 		}
 		if pause = a.pause; a.Err == nil && a.to.Final != nil {
 			r.awaitFinal(ctx, a.to.PendingEntry, &a.to.Outcome.Sent)

@@ -58,10 +58,20 @@ func (s *separation) closeMerge() {
 		s.Log.Warn("could not tell of a merge", "err", err)
 		return
 	}
-	if slices.ContainsFunc(writers, func(o ordering.Origin) bool { return !done.By[o.Device] }) {
-		s.Keep(done)
+	wroteMeanwhile := slices.ContainsFunc(writers, func(o ordering.Origin) bool { return !done.By[o.Device] })
+	if wroteMeanwhile || done.CrossesOwn {
+		s.Keep(done, s.placeOf)
 		s.save()
 	}
+}
+
+// placeOf returns the sort key of a stored line, or nil.
+func (s *separation) placeOf(id ordering.EntryID) []byte {
+	row, err := s.Host.Store.Find(context.WithoutCancel(s.state.ctx), s.ID, ordering.OriginTag(id.Origin), id.Seq)
+	if err != nil {
+		return nil
+	}
+	return row.Place()
 }
 
 // observe feeds accepted entries to the merge detection. pulled is when a fetch last delivered a run.
@@ -79,7 +89,7 @@ func (s *separation) observe(accepted []dag.Accepted, pulled time.Time) {
 		}
 		return
 	}
-	now := time.Now()
+	now := s.Host.Now()
 	s.Learn(now, s.Host.Device, entries, s.state.core.Fetching() || now.Sub(pulled) < partition.MergeQuiet)
 }
 
@@ -88,7 +98,7 @@ func (s *separation) shutdown() {
 	if s.Open != nil {
 		s.closeMerge()
 	}
-	now := time.Now()
+	now := s.Host.Now()
 	for d := range s.peers {
 		s.Disconnected(now, d)
 	}

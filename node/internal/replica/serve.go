@@ -17,6 +17,9 @@ const (
 
 // ServeFetch sends a member the requested runs. It reads only from disk, so everything sent is durable.
 func (r *Room) ServeFetch(ctx context.Context, d ordering.DeviceKey, req wire.FetchRequest, send func(ordering.Run) error) (more bool, err error) {
+	if req.Newest > 0 && len(r.View().Timers) > 0 {
+		return false, nil // a preview could show expired messages
+	}
 	if req.Newest > 0 {
 		runs, err := r.Host.Store.Newest(ctx, req.Room, min(req.Newest, PreviewSize))
 		for _, run := range runs {

@@ -43,7 +43,7 @@ func (sh *sharing) reconcileFor(d ordering.DeviceKey) {
 func (sh *sharing) reconcile() {
 	sh.reconciled = sh.Host.Connections.Version.Load()
 	sharing := sh.Host.Connections.Sharing(sh.ID)
-	now := time.Now()
+	now := sh.Host.Now()
 	left := false
 	for d := range sh.peers {
 		if p, ok := sharing[d]; !ok || p.Session != sh.peers[d] || !sh.mayShare(d) {
@@ -119,6 +119,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			return
 		}
 		r.Log.Debug("received", "entry", loggedID(v.Run().Last().ID()))
+		r.strangers.noteAppointment(v)
 		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {
 			if r.strangers.learnRemoval(v) {
 				r.views.publish()
@@ -128,7 +129,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		if r.transfers.full {
 			return
 		}
-		err := r.core.Receive(time.Now(), from, v)
+		err := r.core.Receive(r.Host.Now(), from, v)
 		if r.transfers.refused(err); err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
 			r.joining.showEarly(v)
 		}
@@ -158,7 +159,7 @@ func (t *transfers) fetch(f core.Fetch) {
 				if t.full {
 					cancel()
 				} else if !t.state.broken {
-					t.pulled = time.Now()
+					t.pulled = t.Host.Now()
 					err := t.state.core.Pulled(t.pulled, f.From, v)
 					t.refused(err)
 					if useless++; err == nil {
@@ -176,7 +177,7 @@ func (t *transfers) fetch(f core.Fetch) {
 		if err != nil {
 			t.Log.Debug("fetch ended early", "peer", t.Siblings.NameOf(f.From), "err", err)
 		}
-		t.calls.post(whole, func() { t.state.core.Fetched(time.Now(), f.From, err) }) //nolint:errcheck // stopping
+		t.calls.post(whole, func() { t.state.core.Fetched(t.Host.Now(), f.From, err) }) //nolint:errcheck // stopping
 	})
 }
 
@@ -243,12 +244,12 @@ func (t *transfers) fetchFinals(f core.FetchFinals) {
 		err := t.Host.Net.Finals(ctx, f.From, wire.FinalsRequest{Room: t.ID, After: f.After}, func(first uint64, part []ordering.Listed) error {
 			return t.calls.post(ctx, func() {
 				if !t.state.broken {
-					t.state.core.FinalsPulled(time.Now(), f.From, first, part)
+					t.state.core.FinalsPulled(t.Host.Now(), f.From, first, part)
 				}
 			})
 		})
 		cancel()
-		t.calls.post(whole, func() { t.state.core.FinalsEnded(time.Now(), f.From, err) }) //nolint:errcheck // stopping
+		t.calls.post(whole, func() { t.state.core.FinalsEnded(t.Host.Now(), f.From, err) }) //nolint:errcheck // stopping
 	})
 }
 
@@ -266,7 +267,7 @@ func (t *transfers) readBack(wants []ordering.Want) {
 		}
 		t.calls.post(ctx, func() { //nolint:errcheck // stopping
 			if t.state.core == asked {
-				t.state.core.Loaded(time.Now(), runs)
+				t.state.core.Loaded(t.Host.Now(), runs)
 			}
 		})
 	})
@@ -315,7 +316,7 @@ func (r *Room) HandleMessage(d ordering.DeviceKey, m ordering.Message) {
 				return
 			}
 			r.sharing.reconcileFor(d)
-			r.transfers.refused(r.core.Hear(time.Now(), d, m))
+			r.transfers.refused(r.core.Hear(r.Host.Now(), d, m))
 		})
 	}
 }

@@ -37,6 +37,9 @@ type strangers struct {
 	expelled   map[ordering.DeviceKey]uint64  // session in which each removed peer was sent its removal
 	Vouched    map[ordering.DeviceKey]voucher // provisionally accepted devices, not yet members in the graph
 	unlinked   bool                           // a linked device wrote state.removal, with this device's consent
+
+	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph
+	removerName string                         // the name that the author of state.removal gave in it, or ""
 }
 
 // introduce sends this device's Admit entries to the connected members that do not share the room with it,
@@ -92,7 +95,7 @@ func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
 	}) == nil
 }
 
-// voucher identifies the entry that admitted a device, and the entry's author.
+// voucher identifies the entry that admitted or appointed a device, and the entry's author.
 type voucher struct {
 	by ordering.DeviceKey
 	at ordering.Ref

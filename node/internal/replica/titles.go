@@ -6,7 +6,7 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
+	"tertulia/internal/clientid"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -28,13 +28,13 @@ func (o *outbox) AnnounceSelf() {
 	if i := o.lines.Authors.Find(o.Host.Device, own.Person); i < 0 || known[i].Marks&storage.AuthorAtHome == 0 {
 		id := ownJoinedID(o.People, own.Name)
 		if _, there := o.lines.Authors.NameOf(o.state.self.Device, own.Person); there && len(o.People.Linked.Book()) > 0 {
-			id = entrytext.ClientLinked + o.state.self.Tag()
+			id = clientid.Linked.ID(o.state.self.Tag())
 		}
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 	} else if known[i].Name != own.Name {
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
 	} else if known[i].IsBot() && own.Name == o.People.Chosen() { // so far, only a program has used the name
-		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, entrytext.ClientNamed, ordering.Payload{Name: own.Name}))
+		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, clientid.Named.ID(""), ordering.Payload{Name: own.Name}))
 	}
 }
 
@@ -47,7 +47,7 @@ const maxNumberedRenames = 1000
 func (o *outbox) renameID(p ordering.PersonKey) string {
 	for len(o.People.Linked.Book()) > 0 && o.renames < maxNumberedRenames {
 		o.renames++
-		id := entrytext.ClientRenamed + strconv.Itoa(o.renames)
+		id := clientid.Renamed.ID(strconv.Itoa(o.renames))
 		if _, used, err := o.Host.Store.Client(o.state.ctx, o.ID, p, id); err == nil && !used {
 			return id
 		}
@@ -80,10 +80,11 @@ func (o *outbox) AnnounceRejoin() {
 		if !ok {
 			continue
 		}
-		id := entrytext.ClientCame
+		purpose := clientid.Came
 		if a.Marks&storage.AuthorAtHome != 0 {
-			id = entrytext.ClientJoined
+			purpose = clientid.Joined
 		}
-		o.Enqueue(o.StampedEntry(key, ordering.LineJoined, id+"/"+admitted[0].String(), ordering.Payload{Name: a.Name}))
+		id := purpose.ID("/" + admitted[0].String())
+		o.Enqueue(o.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: a.Name}))
 	}
 }

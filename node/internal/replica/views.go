@@ -65,6 +65,7 @@ func (vs *views) publish() {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
 	}
 	v.Remover = vs.state.removedBy()
+	v.RemoverName = vs.strangers.removerName
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
 	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)
 	v.Guests = vs.guests(&v.Order)
@@ -165,17 +166,25 @@ func (vs *views) fillMembers(v *roomview.View) {
 	seconds, timers := g.Timers()
 	v.Timer, v.Timers = time.Duration(seconds)*time.Second, timers
 	v.AskLapsed, v.Profile = g.RuleLapsed(ordering.Ask), vs.lines.profile()
-	vs.presence.Schedule(time.Now()) // send the known receipts to new members
+	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
 }
 
 // fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.
 func (vs *views) fillReceipts(v, old *roomview.View) {
-	vs.presence.Admit(time.Now(), vs.presence.receiptFilter(v.Order.FinalIndex))
-	if version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion()); old != nil && vs.shownHeld == version && maps.Equal(v.Firsts, old.Firsts) {
+	vs.presence.Admit(vs.Host.Now(), vs.presence.receiptFilter(v.Order.FinalIndex))
+	version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion())
+	sameGroups := old != nil && maps.Equal(v.Firsts, old.Firsts) && v.Meta.State == old.Meta.State
+	if vs.shownHeld == version && sameGroups {
 		v.Held = old.Held
-	} else if vs.shownHeld = version; v.HasAudience() {
+	} else if vs.shownHeld = version; v.HasAudience() || v.Meta.State == string(chat.Joining) {
 		vs.state.core.SetLinked(v.LinkedDevices())
-		v.Held = vs.state.core.HeldByGroup(v.FirstOf) // the author's own devices do not count as recipients
+		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
+			// The author's own devices do not count as recipients, even before they have named their owner in the room.
+			if vs.People.Linked.Has(d) {
+				d = v.Origin.Device
+			}
+			return v.FirstOf(d)
+		})
 	} else {
 		vs.state.core.SetLinked(nil)
 		v.Held = vs.state.core.Held()

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 	"golang.org/x/crypto/nacl/box"
 
+	"tertulia/internal/x25519"
 	"tertulia/ordering"
 )
 
@@ -143,7 +144,7 @@ func mustAEAD(k ordering.RoomKey) interface {
 func Grant(k ordering.RoomKey, devices []ordering.DeviceKey) (ordering.KeyGrant, error) {
 	g := ordering.KeyGrant{ID: k.ID()}
 	for _, d := range devices {
-		to, err := publicX(d)
+		to, err := x25519.Public(d)
 		if err != nil {
 			continue // skip a device with an invalid public key
 		}
@@ -163,11 +164,11 @@ func AcceptGrant(g ordering.KeyGrant, device ed25519.PrivateKey) (ordering.RoomK
 		if s.Device != self {
 			continue
 		}
-		public, err := publicX(self)
+		public, err := x25519.Public(self)
 		if err != nil {
 			return ordering.RoomKey{}, false
 		}
-		b, ok := box.OpenAnonymous(nil, s.Box[:], public, privateX(device))
+		b, ok := box.OpenAnonymous(nil, s.Box[:], public, x25519.Private(device))
 		if !ok {
 			return ordering.RoomKey{}, false
 		}

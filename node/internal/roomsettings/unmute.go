@@ -50,7 +50,7 @@ func endDue(ctx context.Context, rooms *registry.Registry) (wait time.Duration, 
 		if v.Room.Settings.MutedUntil == 0 || !v.Inside() {
 			continue
 		}
-		if left := time.Until(time.UnixMilli(v.Room.Settings.MutedUntil)); left > 0 {
+		if left := rooms.Host.Until(time.UnixMilli(v.Room.Settings.MutedUntil)); left > 0 {
 			wait, remain = min(wait, left), true
 		} else if err := end(ctx, r, v.Room.Settings.MutedUntil); err != nil && ctx.Err() == nil {
 			r.Log.Warn("could not end a mute", "err", err)

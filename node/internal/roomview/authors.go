@@ -160,6 +160,9 @@ func (v *View) TitleOf(d ordering.DeviceKey) string {
 	if v != nil && v.Titles[d] != "" {
 		return v.Titles[d]
 	}
+	if v != nil && d == v.Remover && v.RemoverName != "" {
+		return v.RemoverName
+	}
 	return v.NameOf(ordering.Origin{Device: d})
 }
 

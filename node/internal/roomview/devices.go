@@ -125,3 +125,9 @@ func (as Authors) OnAllDevices(news []storage.Author) []storage.Author {
 	}
 	return news
 }
+
+// OtherOwner returns the owner of d, if d is known to belong to somebody other than p.
+func (as Authors) OtherOwner(d ordering.DeviceKey, p ordering.PersonKey) (storage.Author, bool) {
+	owner, known := as.Owner(d)
+	return owner, known && owner.Person != p && !as.IsOwnDevice(d, p)
+}

@@ -24,7 +24,8 @@ func (v *View) isOldInstance(voter ordering.Origin) bool {
 func (v *View) oldVoters() []ordering.Origin {
 	for _, half := range [][]ordering.Origin{v.Order.Voters, v.Order.Outgoing} {
 		old := slices.DeleteFunc(slices.Clone(half), func(o ordering.Origin) bool {
-			return !v.isOldInstance(o) || !v.Member[o.Device] || slices.Contains(v.Settlers, o.Device)
+			wasMember := v.Member[o.Device] || v.Former(o.Device)
+			return !v.isOldInstance(o) || !wasMember || slices.Contains(v.Settlers, o.Device)
 		})
 		if len(old) > 0 && 2*len(old) >= len(half) && len(v.Order.WaitingFor) > 0 {
 			return old

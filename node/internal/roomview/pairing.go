@@ -87,8 +87,11 @@ func (v *View) ShowPair() {
 	if c.State != chat.Joined || !v.Self || c.Waiting.Reason == chat.WaitDiffers {
 		return
 	}
-	if c.Waiting = (chat.Waiting{Reason: v.pairWaits()}); c.Waiting.Reason != "" {
-		c.Waiting.Members = []string{c.Name}
+	switch reason := v.pairWaits(); {
+	case reason != "":
+		c.Waiting = chat.Waiting{Reason: reason, Members: []string{c.Name}}
+	case !c.Waiting.Restored: // the wait for a restored voter does not end by itself
+		c.Waiting = chat.Waiting{}
 	}
 }
 

@@ -71,6 +71,8 @@ type View struct {
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // read position from each known receipt
 
+	RemoverName string // the name in a removal that is not in the graph, for a Remover without a title
+
 	PhoneReaders []chat.Reader // readers shown to phone users, including this node's person
 	PhoneTyping  []chat.Person // typists shown to phone users, including this node's person
 }
@@ -135,10 +137,10 @@ func (v *View) Waiting() chat.Waiting {
 		return chat.Waiting{Reason: chat.WaitDiffers, Index: v.Order.Diverged}
 	case !v.Self:
 		return v.WaitingWith(chat.WaitRemoved)
-	case others <= 0:
-		return chat.Waiting{Reason: chat.WaitAlone}
 	case len(v.oldVoters()) > 0:
 		return v.waitingForOld(v.oldVoters())
+	case others <= 0:
+		return chat.Waiting{Reason: chat.WaitAlone}
 	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
 		away, _ := v.VotersAway(v.Online)
 		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}

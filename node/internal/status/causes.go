@@ -21,7 +21,9 @@ import (
 const StallAfter = 30 * time.Second
 
 // Causes returns the warnings that say why messages do not arrive or do not become final.
-func (rp *Reporter) Causes(ctx context.Context) []chat.Warning { return rp.CausesAt(ctx, time.Now()) }
+func (rp *Reporter) Causes(ctx context.Context) []chat.Warning {
+	return rp.CausesAt(ctx, rp.host.Now())
+}
 
 // CausesAt is like Causes, with now as the current time.
 func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.Warning) {
@@ -39,7 +41,12 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	for _, v := range views {
 		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restoreWarnings(v, rp.Stalls.isUnsettled(v.Room.ID))...)
 	}
-	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
+	all = append(all, obstacleWarnings(rp.host.Net.Obstacles(), views)...)
+	all = append(all, rp.reachWarnings(ctx, views, all)...)
+	for _, v := range views {
+		all = append(all, rp.undeliveredWarnings(ctx, v)...)
+	}
+	return slices.Concat(all, rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
 }
 
 // lapsedApprovals warns about rooms where join approval was turned off without a history line, as happens
@@ -70,7 +77,7 @@ func obstacleWarnings(obstacles map[ordering.DeviceKey]p2p.Obstacle, views []*ro
 			add(obstacles[d], &chat.Room{}, views[i].TitleOf(d))
 		}
 		for _, v := range views {
-			if v.Room.Waiting.Reason != chat.WaitInviters && v.Room.Waiting.Reason != chat.WaitAdmission {
+			if !v.Room.Waiting.SeeksInviter() {
 				continue
 			}
 			l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // an invalid invite has no peers

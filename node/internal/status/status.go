@@ -35,6 +35,7 @@ type Reporter struct {
 
 	Stalls  Stalls
 	Outages Outages
+	cutOffs cutOffs
 }
 
 // New returns a Reporter. version is the program's version, and bootstrap means that other nodes rely on
@@ -49,7 +50,7 @@ func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
 		return chat.Status{}, host.ErrPhone
 	}
 	s := chat.Status{
-		NodeID: rp.host.NodeID, PeerID: rp.host.PeerID(), Version: rp.version, Uptime: time.Since(rp.Started),
+		NodeID: rp.host.NodeID, PeerID: rp.host.PeerID(), Version: rp.version, Uptime: rp.host.Since(rp.Started),
 		Addrs: rp.host.Net.Addrs(), Peers: rp.PeerList(), Refused: make(map[string]uint64), Disk: "ok", Relay: chat.Relaying(rp.host.Net.Relaying()),
 	}
 	if rp.host.DiskFails() {
@@ -67,8 +68,9 @@ func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
 	} else if known {
 		s.Outside = chat.OutsideNo
 	}
+	s.Internet = rp.Internet(ctx)
 	s.Warnings = append(rp.Causes(ctx), rp.warnings(&s)...)
-	s.Warnings = append(s.Warnings, rp.UnreachedMailboxes(ctx, s.Warnings, time.Now())...)
+	s.Warnings = append(s.Warnings, rp.UnreachedMailboxes(ctx, s.Warnings, rp.host.Now())...)
 	rp.host.AddRefusals(s.Refused)
 	for _, r := range rp.rooms.All() {
 		v := r.View()

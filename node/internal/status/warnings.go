@@ -93,7 +93,13 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 			if voters, some := v.VotersAway(v.Online); some > 0 {
 				away, enough = voters, some
 			}
-			all = append(all, chat.Warning{Kind: chat.WarnMajority, Members: v.TitlesOf(away), Enough: enough, Creator: v.RequireCreator("") == nil})
+			all = append(all, chat.Warning{
+				Kind:    chat.WarnMajority,
+				Members: v.TitlesOf(away),
+				Enough:  enough,
+				Creator: v.RequireCreator("") == nil,
+				Barrier: rp.voterBarrier(ctx, away),
+			})
 		}
 		behind, lag, err := rp.behind(ctx, r.ID, v)
 		if err != nil {
@@ -113,7 +119,7 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 // (ours).
 func (rp *Reporter) takenNames(ctx context.Context, v *roomview.View) (names, ours []string) {
 	look := func(a storage.Author) {
-		if time.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameWarningTTL {
+		if rp.host.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameWarningTTL {
 			return
 		}
 		who := v.PersonOf(a.Person, a.Name)
@@ -199,7 +205,7 @@ func (rp *Reporter) behind(ctx context.Context, room ordering.RoomID, v *roomvie
 		if err != nil {
 			return names, longest, err
 		}
-		if lag := time.Since(arrived); lag > longLag && !arrived.IsZero() {
+		if lag := rp.host.Since(arrived); lag > longLag && !arrived.IsZero() {
 			names, longest = append(names, v.TitleOf(p.Origin.Device)), max(longest, lag)
 		}
 	}

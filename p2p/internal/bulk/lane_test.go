@@ -118,6 +118,17 @@ func TestALinkIsFilledAndItsQueueStaysShort(t *testing.T) {
 	}
 }
 
+func TestALinkWithALongRoundTripIsFilled(t *testing.T) {
+	for _, trip := range []time.Duration{1300 * time.Millisecond, 3 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			l := &link{speed: 125_000, trip: trip}
+			if used := l.fill(t, 3*time.Minute, l.lane(t)); used < 0.7 || l.longest > 2*trip {
+				t.Errorf("round trip %v: %.2f of the link is used, and bytes wait for %v", trip, used, l.longest)
+			}
+		})
+	}
+}
+
 func TestLossIsNotTakenForAQueue(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := &link{speed: 500_000, trip: 80 * time.Millisecond, loss: rand.New(rand.NewPCG(1, 2))}

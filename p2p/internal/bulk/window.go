@@ -16,12 +16,14 @@ import (
 	"cmp"
 	"math"
 	"time"
+
+	"tertulia/election"
 )
 
 const (
 	queueWait   = 200 * time.Millisecond // target queueing delay, in addition to half the base RTT
-	longestBase = 600 * time.Millisecond // cap on the base RTT; more is assumed to be queueing
-	proofLasts  = 2 * time.Second        // how long a fast probe sets the minimum window
+	longestBase = election.MaxRTT        // cap on the base RTT; more is assumed to be queueing
+	proofLasts  = 2 * time.Second        // how long a fast probe sets the minimum window; at least the horizon
 
 	// leastStep is the fewest bytes between two probes. With fewer, headers and probes take more than a tenth of the link.
 	leastStep = 4 << 10
@@ -120,7 +122,7 @@ func (w *Window) size(now time.Time) int {
 }
 
 func (w *Window) proof(now time.Time) float64 {
-	if now.Sub(w.provenAt) > proofLasts {
+	if now.Sub(w.provenAt) > max(proofLasts, w.horizon()) {
 		return 0
 	}
 	return w.proven

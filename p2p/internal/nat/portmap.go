@@ -4,86 +4,176 @@ package nat
 
 import (
 	"context"
-	"sync/atomic"
+	"iter"
+	"log/slog"
+	"maps"
+	"net/netip"
+	"sync"
 	"time"
 
-	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	ma "github.com/multiformats/go-multiaddr"
 
 	"tertulia/internal/async/backoff"
 	"tertulia/internal/async/wake"
+	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/netwatch"
 )
 
-// Bounds of the backoff for repeating a failed router discovery.
 const (
-	routerFirst = time.Minute
+	// Bounds of the backoff for repeating a failed search for a router.
+	routerFirst = 30 * time.Second
 	routerMost  = time.Hour
+
+	renewEvery = 30 * time.Second // interval of renewing the lease and reading the external IP address
+
+	answerGrace = 750 * time.Millisecond // age of an unanswered search at which Await stops waiting for it
+	maxAwait    = 3 * time.Second        // how long Await waits for a router that has answered
 )
 
-// PortMap asks the router to forward ports. libp2p's manager discovers the router only once, so PortMap
-// restarts that manager when the router changes or was not found. It implements basichost.NATManager.
+// PortMap asks the router to forward the node's ports, by UPnP or NAT-PMP. It replaces libp2p's manager, which asks
+// for a new random port at each start, and so invalidates invites and stored addresses. It implements
+// basichost.NATManager.
 type PortMap struct {
-	again  wake.Signal // signals that the router may have changed
-	now    atomic.Pointer[basichost.NATManager]
-	cancel context.CancelFunc
-	done   chan struct{}
+	log   *slog.Logger
+	find  func(ctx context.Context, answered func()) iter.Seq[router]
+	again wake.Signal // signals that the router may have changed
+
+	mu       sync.Mutex
+	external map[port]netip.AddrPort
+	settled  chan struct{} // closed when the search in the current network is no longer worth waiting for
 }
 
-// NewPortMap returns a running PortMap that calls start to create each underlying manager.
-func NewPortMap(start func() basichost.NATManager) *PortMap {
-	ctx, cancel := context.WithCancel(context.Background())
-	p := &PortMap{again: wake.New(), cancel: cancel, done: make(chan struct{})}
-	go func() {
-		defer close(p.done)
-		for pause := routerFirst; ctx.Err() == nil; {
-			m := start()
-			p.now.Store(&m)
-			pause = p.wait(ctx, m, pause)
-			p.now.Store(nil)
-			// Close before starting the next manager, whose mappings this would remove. Errors are harmless,
-			// because mappings at an unreachable router expire.
-			_ = m.Close()
+// NewPortMap returns a PortMap for the router of the default route in the current state.
+func NewPortMap(state func() netwatch.State, log *slog.Logger) *PortMap {
+	return &PortMap{
+		log: log,
+		find: func(ctx context.Context, answered func()) iter.Seq[router] {
+			return findRouters(ctx, state(), answered)
+		},
+		again:   wake.New(),
+		settled: make(chan struct{}),
+	}
+}
+
+// Run keeps the ports of the listen addresses mapped until ctx is done, and then removes the mappings. It calls
+// changed whenever a result of GetMapping changes.
+func (p *PortMap) Run(ctx context.Context, listen []ma.Multiaddr, changed func()) {
+	defer p.settle()
+	ports := portsOf(listen)
+	if len(ports) == 0 {
+		return
+	}
+	var held *lease
+	for pause := routerFirst; ; {
+		if held == nil || held.renew(ctx) != nil && ctx.Err() == nil {
+			held = p.acquire(ctx, ports)
 		}
-	}()
-	return p
-}
-
-// wait blocks until m should be replaced, and returns the backoff for its successor.
-func (p *PortMap) wait(ctx context.Context, m basichost.NATManager, pause time.Duration) time.Duration {
-	for missed := time.After(pause); ; {
+		if p.publish(held.addrs()) {
+			changed()
+		}
+		p.settle()
+		wait := pause
+		pause = backoff.Double(pause, routerMost)
+		if held != nil {
+			wait, pause = renewEvery, routerFirst
+		}
 		select {
+		case <-time.After(wait):
 		case <-ctx.Done():
-			return 0
+			held.release(ctx)
+			return
 		case <-p.again:
-			return routerFirst
-		case <-missed:
-			if !m.HasDiscoveredNAT() {
-				return backoff.Double(pause, routerMost)
+			p.unsettle()
+			if p.publish(nil) {
+				changed()
 			}
+			held.release(ctx)
+			held, pause = nil, routerFirst
 		}
 	}
 }
 
-// Renew restarts router discovery, for example after a network change.
+// acquire maps ports at the first router that agrees. It returns nil if there is none.
+func (p *PortMap) acquire(ctx context.Context, ports []port) *lease {
+	unanswered := time.AfterFunc(answerGrace, p.settle)
+	defer unanswered.Stop()
+	for r := range p.find(ctx, func() { unanswered.Stop() }) {
+		unanswered.Stop()
+		l := newLease(r, ports)
+		err := l.renew(ctx)
+		if err == nil {
+			return l
+		}
+		p.log.Debug("the router forwards no port", "err", err)
+		unanswered.Reset(answerGrace)
+	}
+	return nil
+}
+
+// publish replaces the external addresses, and reports whether they changed.
+func (p *PortMap) publish(external map[port]netip.AddrPort) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	same := maps.Equal(p.external, external)
+	p.external = external
+	return !same
+}
+
+// settle ends the wait of Await.
+func (p *PortMap) settle() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	select {
+	case <-p.settled:
+	default:
+		close(p.settled)
+	}
+}
+
+// unsettle makes Await wait again. It must follow a call of settle.
+func (p *PortMap) unsettle() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.settled = make(chan struct{})
+}
+
+// Await waits for the result of the first search for a router in the current network. Later searches do not delay it.
+func (p *PortMap) Await(ctx context.Context) {
+	p.mu.Lock()
+	settled := p.settled
+	p.mu.Unlock()
+	select {
+	case <-settled:
+	case <-time.After(maxAwait):
+	case <-ctx.Done():
+	}
+}
+
+// Renew drops the mappings and searches for the router again, for example after a network change.
 func (p *PortMap) Renew() { p.again.Wake() }
 
-// GetMapping returns the external address that the router forwards to a, or nil.
-func (p *PortMap) GetMapping(a ma.Multiaddr) ma.Multiaddr {
-	if m := p.now.Load(); m != nil {
-		return (*m).GetMapping(a)
+// GetMapping returns the external address that the router forwards to a listen address, or nil.
+//
+// Behind a second router the address is private, and serves the computers of that router's network. Any other address
+// that is not public, such as one behind a provider's NAT, is useless and is not returned.
+func (p *PortMap) GetMapping(listen ma.Multiaddr) ma.Multiaddr {
+	internal, _ := portOf(listen) // the zero value is never mapped
+	p.mu.Lock()
+	external, found := p.external[internal]
+	p.mu.Unlock()
+	useful := netaddr.IsPublicIP(external.Addr()) || external.Addr().IsPrivate()
+	if !found || !useful {
+		return nil
 	}
-	return nil
+	return internal.at(external)
 }
 
-// HasDiscoveredNAT reports whether a router has answered.
+// HasDiscoveredNAT reports whether a router forwards a port.
 func (p *PortMap) HasDiscoveredNAT() bool {
-	m := p.now.Load()
-	return m != nil && (*m).HasDiscoveredNAT()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.external) > 0
 }
 
-// Close removes the port mappings.
-func (p *PortMap) Close() error {
-	p.cancel()
-	<-p.done
-	return nil
-}
+// Close does nothing, because Run removes the mappings.
+func (*PortMap) Close() error { return nil }

@@ -17,11 +17,29 @@ func IsRelayed(a ma.Multiaddr) bool {
 	return err == nil
 }
 
+// IsTCP reports whether a is a direct address for plain TCP.
+func IsTCP(a ma.Multiaddr) bool { return len(a) == 2 && a[1].Code() == ma.P_TCP }
+
+// IsQUIC reports whether a is a direct address for QUIC.
+func IsQUIC(a ma.Multiaddr) bool {
+	return len(a) == 3 && a[1].Code() == ma.P_UDP && a[2].Code() == ma.P_QUIC_V1
+}
+
+// IsPublicIP reports whether ip is routed on the internet.
+func IsPublicIP(ip netip.Addr) bool {
+	a, err := manet.FromIP(ip.AsSlice())
+	return err == nil && manet.IsPublicAddr(a)
+}
+
 // IsNear reports whether a is a direct address that is private or on a subnet of this machine. The subnet
-// check is needed because home networks can have public addresses.
+// check is needed because home networks can have public addresses. A WebSocket address is never near, because
+// a reverse proxy makes every peer appear local.
 func IsNear(a ma.Multiaddr) bool {
-	if IsRelayed(a) || manet.IsPrivateAddr(a) {
-		return !IsRelayed(a)
+	if IsRelayed(a) || IsWeb(a) {
+		return false
+	}
+	if manet.IsPrivateAddr(a) {
+		return true
 	}
 	ip, err := manet.ToIP(a)
 	if err != nil {

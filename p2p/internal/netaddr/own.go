@@ -19,10 +19,16 @@ import (
 // refreshes only once a minute.
 const formerLasts = 2 * time.Minute
 
+// MaxAddrs is the maximum number of addresses of one node. Peers reject a signed record that has more.
+const MaxAddrs = 32
+
 // Own derives this node's addresses from the current network interfaces.
 type Own struct {
 	*netwatch.Watcher
 	Name string // the DNS name of the node as SplitName reads it, or ""; set before the host starts
+	// Mapping returns the address that a router forwards to a listen address, or nil. It is optional, and must be set
+	// before the host starts.
+	Mapping func(listen ma.Multiaddr) ma.Multiaddr
 
 	mu     sync.Mutex
 	listen []ma.Multiaddr           // the host's listen addresses; nil until ListensOn
@@ -74,6 +80,22 @@ func (o *Own) local() (addrs []ma.Multiaddr) {
 	return addrs
 }
 
+// Mapped returns the addresses that a router forwards to this node.
+func (o *Own) Mapped() (addrs []ma.Multiaddr) {
+	if o.Mapping == nil {
+		return nil
+	}
+	o.mu.Lock()
+	listen := o.listen
+	o.mu.Unlock()
+	for _, l := range listen {
+		if a := o.Mapping(l); a != nil {
+			addrs = append(addrs, a)
+		}
+	}
+	return addrs
+}
+
 // Announced returns the addresses for mDNS. The IPv6 loopback TCP address comes first, because for a node
 // without other IPv6 addresses it reveals the port of the link-local ones.
 func (o *Own) Announced() []ma.Multiaddr {
@@ -85,11 +107,11 @@ func (o *Own) Announced() []ma.Multiaddr {
 }
 
 // Renew is the host's address factory. It replaces the interface addresses in libp2p's list with the current
-// ones, and puts DNS addresses first. Container bridge addresses are omitted if there is a better one,
+// ones, and adds the DNS and mapped addresses. Container bridge addresses are omitted if there is a better one,
 // because on another computer they lead to the dialler itself.
 func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 	state, now := o.State(), time.Now()
-	named, local := o.named(), o.local()
+	named, local, mapped := o.named(), o.local(), o.Mapped()
 	if len(local) == 0 {
 		return append(named, addrs...)
 	}
@@ -103,18 +125,30 @@ func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 		o.had[a.Addr()] = now
 	}
 	maps.DeleteFunc(o.had, func(_ netip.Addr, at time.Time) bool { return now.Sub(at) > formerLasts })
-	return slices.Concat(named, local, slices.DeleteFunc(slices.Clone(addrs), func(a ma.Multiaddr) bool {
+	others := slices.DeleteFunc(slices.Clone(addrs), func(a ma.Multiaddr) bool {
 		_, had := o.had[IP(a)]
-		return had && !IsRelayed(a)
-	}))
+		return had && !IsRelayed(a) && !IsWeb(a) || slices.ContainsFunc(mapped, a.Equal)
+	})
+	return limit(slices.Concat(named, mapped), local, others)
+}
+
+// limit joins three lists into one of at most MaxAddrs addresses. It shortens local first, down to half of that number,
+// so that a computer with many interfaces keeps its relay and WebSocket addresses, which are in others.
+func limit(first, local, others []ma.Multiaddr) []ma.Multiaddr {
+	room := max(MaxAddrs/2, MaxAddrs-len(first)-len(others))
+	all := slices.Concat(first, local[:min(len(local), room)], others)
+	return all[:min(len(all), MaxAddrs)]
 }
 
 // Sort puts the most useful of this node's addresses first: those under its DNS name, then those of the default
-// routes, then those at routers and relays, then those of other interfaces.
+// routes, then those at routers and relays, then those of other interfaces, and last those for WebSocket.
 func (o *Own) Sort(addrs []ma.Multiaddr) []ma.Multiaddr {
 	state := o.State()
 	routes := len(state.Routes())
 	rank := func(a ma.Multiaddr) int {
+		if IsWeb(a) {
+			return 2*len(state) + 1
+		}
 		if Name(a) != "" {
 			return -1
 		}

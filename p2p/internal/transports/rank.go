@@ -16,6 +16,7 @@ const (
 	quicHandicap  = 200 * time.Millisecond // dial delay for QUIC on private networks
 	linkHandicap  = 100 * time.Millisecond // dial delay for link-local addresses
 	relayHandicap = 250 * time.Millisecond // dial delay for relay addresses
+	webHandicap   = 300 * time.Millisecond // dial delay for WebSocket, which is the slowest transport
 )
 
 // RankDials assigns a dial delay to each address. On private networks it prefers TCP, because the kernel
@@ -36,6 +37,8 @@ func RankDials(addrs []ma.Multiaddr) []network.AddrDelay {
 				after *= 2
 			}
 			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: after})
+		case netaddr.IsWeb(a):
+			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: webHandicap})
 		case linklocal.Is(a): // prefer router-assigned addresses, which are more stable
 			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: linkHandicap})
 		case !netaddr.IsNear(a):

@@ -23,10 +23,11 @@ import (
 const streamWindow = 512 << 10
 
 // Options returns the libp2p transport options shared by nodes and clients. A write fails if it is stalled
-// for writeWait.
-func Options(writeWait time.Duration) []libp2p.Option {
+// for writeWait. sockets may be nil.
+func Options(writeWait time.Duration, sockets Sockets) []libp2p.Option {
 	return []libp2p.Option{
-		libp2p.Transport(newTCP),
+		tcpOption(sockets),
+		libp2p.Transport(newWeb),
 		libp2p.Transport(quic.NewTransport, quic.WithTLSIdentityOption(libp2ptls.WithCertTemplate(timeless()))),
 		libp2p.Security(noise.ID, noise.New), // preferred, because it does not depend on the clock
 		libp2p.Security(libp2ptls.ID, libp2ptls.New),
@@ -36,6 +37,7 @@ func Options(writeWait time.Duration) []libp2p.Option {
 		libp2p.IPv6BlackHoleSuccessCounter(nil),
 		libp2p.Muxer(yamux.ID, newYamux(writeWait)),
 		libp2p.SwarmOpts(swarm.WithDialRanker(RankDials)),
+		DialTimeouts,
 		libp2p.DisableMetrics(),
 	}
 }

@@ -80,3 +80,9 @@ func Explain(path string, err error) error {
 		return chat.Errorf(chat.CodeDisk, "The disk does not take writes.").WithCause(err).WithHint("Look at the disk and the permissions of %s.", path)
 	}
 }
+
+// FullForBackup explains that a backup failed with err because the disk of the data directory dir is full.
+func FullForBackup(dir string, err error) error {
+	return chat.Errorf(chat.CodeDisk, "The disk of %s is full.", dir).WithCause(err).
+		WithHint("For a moment, a backup needs as much free space there as the database has.")
+}

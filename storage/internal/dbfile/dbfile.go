@@ -30,6 +30,9 @@ const (
 	shortLogPages   = 64       // replaces both limits when disk space is low or during a conversion
 )
 
+// incrementalVacuum is the pragma that storage.Store.Shrink needs. It must be set before the first table is created.
+const incrementalVacuum = "auto_vacuum(INCREMENTAL)"
+
 // File identifies an SQLite database and its encryption key.
 type File struct {
 	Path string // absolute
@@ -56,7 +59,7 @@ func (d File) Open(mode string, pragmas ...string) (*sql.DB, error) {
 func (d File) OpenWriter() (*sql.DB, error) {
 	var first []string
 	if bytes, err := datadir.Size(d.Path); err == nil && bytes == 0 {
-		first = append(first, "auto_vacuum(INCREMENTAL)") // needed by storage.Store.Shrink
+		first = append(first, incrementalVacuum)
 	}
 	db, err := d.Open("", append(first,
 		"journal_mode(WAL)", "synchronous(FULL)", "secure_delete(ON)",

@@ -41,6 +41,7 @@ var Migrations = []string{
 	mustRead("migrations/0023.sql"),
 	mustRead("migrations/0024.sql"),
 	mustRead("migrations/0025.sql"),
+	mustRead("migrations/0026.sql"),
 }
 
 func mustRead(name string) string {

@@ -49,11 +49,16 @@ type recent struct {
 // Page implements Node.
 func (r recent) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	page, err := r.Node.Page(ctx, q)
+	return hideIn(page, func(m *chat.Message) bool { return m.Time.Before(r.since) }), err
+}
+
+// hideIn replaces the messages that omit selects with hidden placeholders, which keep the positions for paging.
+func hideIn(page chat.Page, omit func(*chat.Message) bool) chat.Page {
 	page.Messages = slices.Clone(page.Messages)
-	for i, m := range page.Messages {
-		if m.Time.Before(r.since) {
-			page.Messages[i] = chat.Message{ID: m.ID, Position: m.Position, State: m.State, Hidden: true}
+	for i := range page.Messages {
+		if m := &page.Messages[i]; omit(m) {
+			*m = chat.Message{ID: m.ID, Position: m.Position, State: m.State, Hidden: true}
 		}
 	}
-	return page, err
+	return page
 }

@@ -40,16 +40,21 @@ func (d *Dialogs) AskExport(room chat.Room) {
 	format := transcript.Page
 	name := kit.FreeName(kit.Tr(phrase.AppName)+" "+plain, d.Calls.Now(), "."+string(format))
 	var since time.Time
+	var keepDisappearing bool
 	formats := func(file *kit.FileField) fyne.CanvasObject {
 		days := d.daysField(&since)
-		return kit.Column(6, formatField(file, &format, days), kit.Labelled(kit.Tr(phrase.ExportDays), days))
+		fields := []fyne.CanvasObject{formatField(file, &format, days), kit.Labelled(kit.Tr(phrase.ExportDays), days)}
+		if room.State != chat.Archived { // messages keep their timer after the room's timer is turned off
+			fields = append(fields, disappearingField(&keepDisappearing))
+		}
+		return kit.Column(6, fields...)
 	}
 	about := kit.Tr(phrase.ExportAbout)
-	if room.Timer > 0 {
-		about += " " + kit.Tr(phrase.TimerExport)
-	}
 	d.AskFileBelow(formats, kit.Tr(phrase.Export), about, kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
 		node := recent{d.Node, since}
+		if !keepDisappearing {
+			node.Node = lasting{d.Node}
+		}
 		x := export{lang: kit.Lang(), room: room, format: format, path: withExtension(path, format)}
 		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, node) }, func(err error) {
 			done(err)

@@ -47,22 +47,23 @@ type View struct {
 	OnDone   func()            // restores the default focus
 	OnInvite func(link string) // an invite or a mailbox link in a message was clicked
 
-	Header  *rooms.Header
-	titled  *fyne.Container // contains Header and Back
-	head    *fyne.Container // contains titled, or the selection bar
-	Pins    *messages.PinBar
-	Playing *voice.PlayerBar
-	Waiting *kit.Strip
-	Door    *rooms.ApprovalBar
-	Claims  *rooms.ClaimBar
-	Advice  *kit.AdviceBar
-	List    *messages.List
-	hint    *widget.RichText   // placeholder text for an empty room
-	Invite  *kit.Button        // shown below the hint if the user is the only member
-	empty   *fyne.Container    // contains hint and Invite
-	Closed  *rooms.ReadOnlyBar // replaces the editor if the user cannot post
-	Back    *kit.Button        // returns to the room list in a narrow window
-	Root    *fyne.Container    // contains all the widgets above
+	Header   *rooms.Header
+	titled   *fyne.Container // contains Header and Back
+	head     *fyne.Container // contains titled, or the selection bar
+	Pins     *messages.PinBar
+	Playing  *voice.PlayerBar
+	Waiting  *kit.Strip
+	Door     *rooms.ApprovalBar
+	Claims   *rooms.ClaimBar
+	Internet *sheets.InternetQuestion
+	Advice   *kit.AdviceBar
+	List     *messages.List
+	hint     *widget.RichText   // placeholder text for an empty room
+	Invite   *kit.Button        // shown below the hint if the user is the only member
+	empty    *fyne.Container    // contains hint and Invite
+	Closed   *rooms.ReadOnlyBar // replaces the editor if the user cannot post
+	Back     *kit.Button        // returns to the room list in a narrow window
+	Root     *fyne.Container    // contains all the widgets above
 
 	menuAt  fyne.Position // position of the last message menu
 	Listed  string        // ID of the room in List; briefly lags behind shown.Room
@@ -99,7 +100,9 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
 	bottom := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
-	bars := newBars(func() { kit.Relayout(c.Root) }, c.Claims.Root, c.Door.Root, c.Cards.Bar.Root, c.Waiting.Root, c.Playing.Root, c.Pins.Root, c.Advice.Root)
+	c.Internet = c.NewInternetQuestion(0)
+	bars := newBars(func() { kit.Relayout(c.Root) }, c.Claims.Root, c.Door.Root, c.Cards.Bar.Root,
+		c.Internet.Root, c.Waiting.Root, c.Playing.Root, c.Pins.Root, c.Advice.Root)
 	top := kit.Column(0, c.head, bars.root, c.Search.InRoom.Root)
 	c.Root = container.New(bars, top, middle, bottom)
 	c.List.Bars = func() float32 { return top.Size().Height - c.head.Size().Height }
@@ -121,6 +124,10 @@ func (c *View) connect() {
 		}
 	}
 	c.Editor.OnResize, c.Search.InRoom.OnSize, c.Door.OnResize = resize, resize, resize
+	c.Internet.OnAnswer = func(err error) {
+		sheets.Fail(c.Notice, err)
+		c.OnDone()
+	}
 	c.Editor.OnSent = c.sent
 	c.Playing.OnGo, c.Playing.OnDone = c.session.GoToMessage, func() { c.OnDone() }
 	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging

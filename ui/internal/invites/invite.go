@@ -53,6 +53,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	link := widget.NewLabel("")
 	link.Truncation = fyne.TextTruncateEllipsis
 	trouble := kit.NewRemark()
+	reach := newReachNote(d.Host)
 	open := d.newInviteList(room.ID)
 	limits := inviteLimitsForm(func(change func(*chat.InviteOptions)) {
 		change(&o)
@@ -60,6 +61,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	})
 	tell := func(made string) {
 		link.SetText(made)
+		reach.describe(made)
 		words := ""
 		if !picture.Set(made) {
 			words = kit.Tr(phrase.NoPicture)
@@ -87,12 +89,22 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	}
 	square := kit.NewFold(kit.Tr(phrase.LinkPicture), kit.Column(4, container.NewCenter(picture.Raster), trouble.Text))
 	s = kit.NewSheet(d.Win, inviteTitle(&room), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
-		container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), link), kit.Small(present.InviteAccess(kit.Lang(), &room)+" "+kit.Tr(phrase.PhonesOwnCode)),
+		container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), link), reach.root,
+		kit.Small(present.InviteAccess(kit.Lang(), &room)+" "+kit.Tr(phrase.PhonesOwnCode)),
 		kit.Column(0, limits, square.Root, open.fold.Root)), func() {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
 	trouble.OnSize, square.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fit, s.Fail
+	reach.OnSize = s.Fit
+	reach.question.OnAnswer = func(err error) {
+		if err != nil {
+			sheets.Fail(s.Notice, err)
+			return
+		}
+		ask() // a link tells the guest whether its issuer searches
+	}
+	d.WatchMembers(s, func() { reach.describe(link.Text) })
 	open.OnRevoke = func(i chat.Invite) {
 		if i.Link == link.Text {
 			ask() // replace the displayed link, which was revoked

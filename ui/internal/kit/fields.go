@@ -391,6 +391,19 @@ func (f *Fold) turn() {
 	}
 	f.head.Set(f.head.Words)
 	f.OnSize()
+	if open {
+		f.reveal()
+	}
+}
+
+// reveal scrolls the fold into view if it is part of a dialog. Of a body that is too tall, it shows the top.
+func (f *Fold) reveal() {
+	s := sheetOf(f.head)
+	if s == nil {
+		return
+	}
+	// Fyne has no position for the fold's body until the body is drawn, so scroll relative to the fold's header row.
+	s.Reveal(f.head, f.head.Size().Height, min(f.body.Size().Height, s.scroll.Size().Height))
 }
 
 // CardWords is the content of a Card.

@@ -78,7 +78,7 @@ func TestMembersAreCalledByTheNamesOfThoseWhoWrite(t *testing.T) {
 	for _, c := range sheetstest.OnTop[*kit.CardButton](s) {
 		got = append(got, c.Title+", "+c.Note+", "+c.Below)
 	}
-	if want := []string{"Ana, You, admin, online", "Bob, , online", "Bob (~x), , offline · may be somebody else"}; !slices.Equal(got, want) {
+	if want := []string{"Ana, You, admin, online", "Bob, , online", "Bob (~x), , not connected · may be somebody else"}; !slices.Equal(got, want) {
 		t.Errorf("the members are shown as %q, want %q", got, want)
 	}
 	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[0])

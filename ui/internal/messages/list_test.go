@@ -17,13 +17,14 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )
 
 func newListWindow(t testing.TB) (*List, fyne.Window) {
-	app := test.NewTempApp(t)
+	app := drawtest.NewApp(t)
 	app.Settings().SetTheme(kit.NewTheme("system", "teal", locale.English))
 	l := NewList()
 	win := test.NewTempWindow(t, l)
@@ -220,6 +221,7 @@ func finalsOf(all []chat.Message) int {
 }
 
 func TestListHasNoGapAndNeverJumps(t *testing.T) {
+	testenv.Slow(t)
 	kinds := map[present.RowKind]bool{} // that came into view
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprintf("seed %d", seed), func(t *testing.T) { roam(t, seed, kinds) })

@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
@@ -52,6 +53,7 @@ func hostile() map[string]string {
 }
 
 func TestHostileTextNeitherFreezesNorHangsOut(t *testing.T) {
+	testenv.Slow(t)
 	const (
 		tooLong   = 3 * time.Second // on a busy machine; each takes a few hundredths
 		maxPieces = 8000            // drawn objects

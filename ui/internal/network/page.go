@@ -196,6 +196,9 @@ func (p *Page) draw(s *kit.Sketch, now time.Time) {
 		})
 		s.Y += 12
 	}
+	if len(n.Members) == 0 { // the members are unknown until the node has joined
+		return
+	}
 	s.Card(kit.ColorBubble, x, width, func(x, width float32) { drawPeople(s, n, x, width) })
 	s.Y += 12
 	button := p.Details.MinSize()

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
@@ -131,4 +133,17 @@ func checkPages(t *testing.T) {
 func TestWordsOfTheNetworkPageDoNotOverlapInPortuguese(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.Portuguese))
 	checkPages(t)
+}
+
+func TestNoEmptyCardIsDrawnWhileJoining(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("light", "teal", kit.Lang()))
+	p := NewPage()
+	p.Net = netview.New(kit.Lang(), &chat.Room{State: chat.Joining}, &chat.Status{}, nil, false)
+	s := &kit.Sketch{Width: 600}
+	p.draw(s, time.Now())
+	for _, o := range s.Objects {
+		if _, card := o.(*canvas.Rectangle); card {
+			t.Error("a card is drawn without members")
+		}
+	}
 }

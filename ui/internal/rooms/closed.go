@@ -31,7 +31,6 @@ type ReadOnlyBar struct {
 func NewReadOnlyBar() *ReadOnlyBar {
 	c := &ReadOnlyBar{Why: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)}
 	c.Invite = kit.NewButton(kit.Tr(phrase.JoinRoom), nil, func() { c.OnInvite() })
-	c.Invite.Importance = widget.HighImportance
 	c.Remove = kit.NewButton("", nil, func() { c.OnRemove() })
 	c.Buttons = container.New(layout.NewRowWrapLayout(), c.Invite, c.Remove)
 	c.Direct = newDirectBar()
@@ -47,9 +46,20 @@ func (c *ReadOnlyBar) Set(r *chat.Room, text string) bool {
 	}
 	kit.SetParagraph(c.Why, text)
 	kit.SetVisible(c.Invite, r.State != chat.Archived && !present.AwaitsApproval(r) && r.Waiting.Reason != chat.WaitMailbox && !r.Private() && !r.Waiting.Unlinked)
+	c.labelInvite(r)
 	c.Remove.SetText(present.LeaveLabel(kit.Lang(), r))
 	kit.Relayout(c.Buttons)
 	kit.SetVisible(c.Buttons, !c.Direct.set(r) && text != kit.Tr(phrase.WaitMoment)) // no buttons during a brief wait
 	kit.SetVisible(c.Root, text != "")
 	return true
+}
+
+// labelInvite makes Invite the main button, unless joining continues without a new invite.
+func (c *ReadOnlyBar) labelInvite(r *chat.Room) {
+	label, importance := phrase.JoinRoom, widget.HighImportance
+	if r.State == chat.Joining {
+		label, importance = phrase.AnotherInvite, widget.MediumImportance
+	}
+	c.Invite.Importance = importance
+	c.Invite.SetText(kit.Tr(label))
 }

@@ -43,7 +43,7 @@ func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
 func (d *Dialogs) ShowDevices() {
 	list, about := kit.Column(4), kit.Small(kit.Tr(phrase.DevicesAbout))
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), func() { d.showLinkCode(s) })
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), func() { d.linkDevice(s) })
 	s.Show()
 	d.followDevices(s, func(devices []chat.Device) {
 		if s.ShowAction(len(devices) > 0); len(devices) == 0 {
@@ -64,6 +64,16 @@ func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
 		return row
 	}
 	return kit.WithButton(row, kit.NewDangerButton(a.Dialog.Submit.Label, func() { d.Do(a) }))
+}
+
+// linkDevice shows a link code. It first asks about the search in other networks, if that is undecided, because a
+// second code would invalidate the first.
+func (d *Dialogs) linkDevice(list *kit.Sheet) {
+	if d.Shown.View.Internet != chat.InternetUnasked {
+		d.showLinkCode(list)
+		return
+	}
+	d.ShowThen(d.Actions().InternetQuestion(nil), func() { d.showLinkCode(list) })
 }
 
 // showLinkCode shows a code for linking a new device, above the list of devices. The dialog closes once a device has been linked.
@@ -88,6 +98,18 @@ func (d *Dialogs) showLinkCode(list *kit.Sheet) {
 func (d *Dialogs) AskLinkCode() {
 	var s *kit.Sheet
 	code, remark := kit.NewEntry(kit.Tr(phrase.DeviceCodeHint)), kit.NewRemark()
+	question := d.NewInternetQuestion(10)
+	showQuestion := func(helps bool) {
+		if question.Set(helps && d.Shown.View.Internet == chat.InternetUnasked) {
+			s.Fit()
+			kit.Relayout(question.Root) // the height of wrapped text is known only once it has its width
+			s.Fit()
+		}
+	}
+	question.OnAnswer = func(err error) {
+		sheets.Fail(s.Notice, err)
+		showQuestion(err != nil)
+	}
 	check := func(text string) (good bool) {
 		c, err := invite.ParseDevice(text)
 		if err != nil {
@@ -95,6 +117,7 @@ func (d *Dialogs) AskLinkCode() {
 		} else {
 			remark.Set(kit.Tr(phrase.DeviceCodeGood, locale.Args{"Name": markup.VisibleLine(c.Username)}), false)
 		}
+		showQuestion(c.Internet)
 		return err == nil
 	}
 	submit := func() {
@@ -107,6 +130,7 @@ func (d *Dialogs) AskLinkCode() {
 			if c := chat.CodeOf(err); c == chat.CodeExpired || c == chat.CodeNotFound {
 				s.Action.Enable()
 				remark.Set(kit.Explain(err), true)
+				showQuestion(c == chat.CodeNotFound)
 				return
 			}
 			remark.Set("", false)
@@ -114,7 +138,9 @@ func (d *Dialogs) AskLinkCode() {
 		})
 	}
 	code.OnChanged, code.OnSubmitted = func(text string) { check(text) }, func(string) { submit() }
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), kit.Tr(phrase.DeviceJoin), kit.Column(6, kit.Small(kit.Tr(phrase.DeviceWhere)), kit.FormField(kit.Tr(phrase.DeviceCode), code, nil, remark)), submit)
+	field := kit.FormField(kit.Tr(phrase.DeviceCode), code, nil, remark)
+	body := kit.Column(6, kit.Small(kit.Tr(phrase.DeviceWhere)), field, question.Root)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), kit.Tr(phrase.DeviceJoin), body, submit)
 	remark.OnSize, s.First = s.Fit, code
 	s.Show()
 }

@@ -162,7 +162,7 @@ type Stage struct {
 // New returns a stage whose session has opened the room "a". It runs until the test ends.
 func New(t *testing.T, lang locale.Language) *Stage {
 	t.Helper()
-	app := test.NewTempApp(t)
+	app := drawtest.NewApp(t)
 	app.Settings().SetTheme(kit.NewTheme("light", "teal", lang))
 	win := app.NewWindow("")
 	win.Resize(fyne.NewSize(1100, 760))

@@ -16,6 +16,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/audio"
 	"tertulia/internal/locale"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/sheetstest"
 )
@@ -156,7 +157,7 @@ func TestSwitchingRoomsStopsPlayingAnUnsentRecording(t *testing.T) {
 }
 
 func TestAMicrophoneThatFailsLeavesWhatWasRecorded(t *testing.T) {
-	if testing.Short() {
+	if !testenv.Long() {
 		t.Skip("a silent device counts as lost after ten seconds")
 	}
 	s := newStudio(t)

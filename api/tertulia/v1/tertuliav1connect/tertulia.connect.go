@@ -45,6 +45,8 @@ const (
 	SendServiceName = "tertulia.v1.SendService"
 	// TimerServiceName is the fully-qualified name of the TimerService service.
 	TimerServiceName = "tertulia.v1.TimerService"
+	// InternetServiceName is the fully-qualified name of the InternetService service.
+	InternetServiceName = "tertulia.v1.InternetService"
 	// RoomProfileServiceName is the fully-qualified name of the RoomProfileService service.
 	RoomProfileServiceName = "tertulia.v1.RoomProfileService"
 	// CardServiceName is the fully-qualified name of the CardService service.
@@ -238,6 +240,12 @@ const (
 	// TimerServiceIgnoringTimerProcedure is the fully-qualified name of the TimerService's
 	// IgnoringTimer RPC.
 	TimerServiceIgnoringTimerProcedure = "/tertulia.v1.TimerService/IgnoringTimer"
+	// InternetServiceSetInternetProcedure is the fully-qualified name of the InternetService's
+	// SetInternet RPC.
+	InternetServiceSetInternetProcedure = "/tertulia.v1.InternetService/SetInternet"
+	// InternetServiceLinkReachProcedure is the fully-qualified name of the InternetService's LinkReach
+	// RPC.
+	InternetServiceLinkReachProcedure = "/tertulia.v1.InternetService/LinkReach"
 	// RoomProfileServiceSetRoomDescriptionProcedure is the fully-qualified name of the
 	// RoomProfileService's SetRoomDescription RPC.
 	RoomProfileServiceSetRoomDescriptionProcedure = "/tertulia.v1.RoomProfileService/SetRoomDescription"
@@ -2732,6 +2740,106 @@ func (UnimplementedTimerServiceHandler) SetTimer(context.Context, *connect.Reque
 
 func (UnimplementedTimerServiceHandler) IgnoringTimer(context.Context, *connect.Request[v1.IgnoringTimerRequest]) (*connect.Response[v1.IgnoringTimerResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.TimerService.IgnoringTimer is not implemented"))
+}
+
+// InternetServiceClient is a client for the tertulia.v1.InternetService service.
+type InternetServiceClient interface {
+	// SetInternet turns the search on or off, at once and for later starts.
+	SetInternet(context.Context, *connect.Request[v1.SetInternetRequest]) (*connect.Response[v1.SetInternetResponse], error)
+	// LinkReach reports from where an invite or a device link code of this node works.
+	LinkReach(context.Context, *connect.Request[v1.LinkReachRequest]) (*connect.Response[v1.LinkReachResponse], error)
+}
+
+// NewInternetServiceClient constructs a client for the tertulia.v1.InternetService service. By
+// default, it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses,
+// and sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the
+// connect.WithGRPC() or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewInternetServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) InternetServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	internetServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("InternetService").Methods()
+	return &internetServiceClient{
+		setInternet: connect.NewClient[v1.SetInternetRequest, v1.SetInternetResponse](
+			httpClient,
+			baseURL+InternetServiceSetInternetProcedure,
+			connect.WithSchema(internetServiceMethods.ByName("SetInternet")),
+			connect.WithClientOptions(opts...),
+		),
+		linkReach: connect.NewClient[v1.LinkReachRequest, v1.LinkReachResponse](
+			httpClient,
+			baseURL+InternetServiceLinkReachProcedure,
+			connect.WithSchema(internetServiceMethods.ByName("LinkReach")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// internetServiceClient implements InternetServiceClient.
+type internetServiceClient struct {
+	setInternet *connect.Client[v1.SetInternetRequest, v1.SetInternetResponse]
+	linkReach   *connect.Client[v1.LinkReachRequest, v1.LinkReachResponse]
+}
+
+// SetInternet calls tertulia.v1.InternetService.SetInternet.
+func (c *internetServiceClient) SetInternet(ctx context.Context, req *connect.Request[v1.SetInternetRequest]) (*connect.Response[v1.SetInternetResponse], error) {
+	return c.setInternet.CallUnary(ctx, req)
+}
+
+// LinkReach calls tertulia.v1.InternetService.LinkReach.
+func (c *internetServiceClient) LinkReach(ctx context.Context, req *connect.Request[v1.LinkReachRequest]) (*connect.Response[v1.LinkReachResponse], error) {
+	return c.linkReach.CallUnary(ctx, req)
+}
+
+// InternetServiceHandler is an implementation of the tertulia.v1.InternetService service.
+type InternetServiceHandler interface {
+	// SetInternet turns the search on or off, at once and for later starts.
+	SetInternet(context.Context, *connect.Request[v1.SetInternetRequest]) (*connect.Response[v1.SetInternetResponse], error)
+	// LinkReach reports from where an invite or a device link code of this node works.
+	LinkReach(context.Context, *connect.Request[v1.LinkReachRequest]) (*connect.Response[v1.LinkReachResponse], error)
+}
+
+// NewInternetServiceHandler builds an HTTP handler from the service implementation. It returns the
+// path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewInternetServiceHandler(svc InternetServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	internetServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("InternetService").Methods()
+	internetServiceSetInternetHandler := connect.NewUnaryHandler(
+		InternetServiceSetInternetProcedure,
+		svc.SetInternet,
+		connect.WithSchema(internetServiceMethods.ByName("SetInternet")),
+		connect.WithHandlerOptions(opts...),
+	)
+	internetServiceLinkReachHandler := connect.NewUnaryHandler(
+		InternetServiceLinkReachProcedure,
+		svc.LinkReach,
+		connect.WithSchema(internetServiceMethods.ByName("LinkReach")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.InternetService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case InternetServiceSetInternetProcedure:
+			internetServiceSetInternetHandler.ServeHTTP(w, r)
+		case InternetServiceLinkReachProcedure:
+			internetServiceLinkReachHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedInternetServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedInternetServiceHandler struct{}
+
+func (UnimplementedInternetServiceHandler) SetInternet(context.Context, *connect.Request[v1.SetInternetRequest]) (*connect.Response[v1.SetInternetResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.InternetService.SetInternet is not implemented"))
+}
+
+func (UnimplementedInternetServiceHandler) LinkReach(context.Context, *connect.Request[v1.LinkReachRequest]) (*connect.Response[v1.LinkReachResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.InternetService.LinkReach is not implemented"))
 }
 
 // RoomProfileServiceClient is a client for the tertulia.v1.RoomProfileService service.

@@ -23,6 +23,8 @@ export interface Hello {
 
 /** The second message. It may follow Hello at once. The node answers with `entered` or `ended`. */
 export interface Enter {
+  /** With a link code as the name: first turn on the search in other networks. */
+  internet?: boolean;
   /** 32 bytes in base64: the person's key. */
   seed: string;
   /** With `Door.mine`, a link code instead of a name makes the node a device of the person who made the code. */
@@ -147,6 +149,8 @@ export type Call = { id?: number } & (
   | { call: "leave"; room: string }
   /** Accepts or refuses the join request `key`. Without a key, it answers the request for a direct conversation. */
   | { call: "admit"; room: string; key?: string; yes: boolean }
+  /** Turns the search for people in other networks on or off. */
+  | { call: "internet"; yes: boolean }
   /** Removes a member. Only earlier versions of the page make this call. */
   | { call: "remove"; room: string; key: string }
   /**
@@ -258,6 +262,8 @@ export interface Frame {
 }
 
 export interface Door {
+  /** More labels, for the owner's page. */
+  words?: Record<string, string>;
   /** The room's name and id. Omitted with `mine`, which gives the node's owner access to all rooms. */
   room?: string;
   roomId?: string;
@@ -315,6 +321,10 @@ export interface Answer {
   about?: string;
   /** The address for phones has an expiry. */
   expires?: boolean;
+  /** From where an invite works. */
+  reach?: string;
+  /** The owner has not decided about the search in other networks. */
+  askInternet?: boolean;
   room?: string;
   row?: Row;
   hits?: Hit[];
@@ -382,6 +392,8 @@ export interface Head {
   state?: string;
   typing?: boolean;
   banner?: string;
+  /** The search in other networks might help, and the owner has not decided about it. */
+  askInternet?: boolean;
   /** A notice that is shown instead of the composer. */
   closed?: string;
   older?: boolean;

@@ -6,6 +6,9 @@ const wanted = preferred?.toLowerCase().startsWith("pt") ? "pt-BR" : "en";
 /** The language of the page. If the HTML lacks the wanted one, it is the language that the HTML has. */
 export const lang = wanted in all ? wanted : (Object.keys(all)[0] ?? wanted);
 
+/** Adds labels that the node has sent. */
+export const addWords = (more?: Record<string, string>) => Object.assign(all[lang] ?? {}, more);
+
 /** Keeps a right-to-left name from reordering the sentence around it. */
 const isolate = (text: string) => (/[\u0590-\u08ff\ufb1d-\ufefc]/.test(text) ? `\u2068${text}\u2069` : text);
 

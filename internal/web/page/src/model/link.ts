@@ -5,7 +5,7 @@ import { answered, line, setLine } from "../net/calls";
 import { Channel, Full, MemberOff, nodeBeatMs, patientMs, type Route, sleep, WrongKey } from "../net/channel";
 import { type Code, onLocalNetwork } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
-import { lang, t } from "../words";
+import { addWords, lang, t } from "../words";
 import { addressAt, choosePerson, formerServers } from "./carry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
@@ -42,6 +42,8 @@ let warned = false;
 let continuing = false;
 /** The name that the user asked for, until a node accepts it. */
 let wanted: string | undefined;
+/** Whether the owner has allowed the search in other networks, when entering a link code. */
+let wantsInternet = false;
 /** Reports to the rename dialog whether the wanted name was accepted. */
 let answerName: ((refusal?: Refusal) => void) | undefined;
 /** Each fallback server's reply since the last sign-in, by `idOf`: why the access code expired, or "" if it is valid. */
@@ -73,8 +75,9 @@ export function start(code: Code): void {
 }
 
 /** Signs in, or signs in again under a new name. If already connected, it resolves to the node's error, if any. */
-export function enterAs(name: string): Promise<Refusal | undefined> {
+export function enterAs(name: string, internet = false): Promise<Refusal | undefined> {
   wanted = name;
+  wantsInternet = internet;
   const answer = new Promise<Refusal | undefined>((resolve) => {
     answerName = line && resolve;
     if (!line) resolve(undefined);
@@ -308,6 +311,7 @@ function useDoor(door: Door) {
   if (!door.page) Object.assign(own, { mailbox: true, room: door.roomId }); // only a forwarded greeting has no page
   choosePerson(secret, door.projector ? "projector" : (door.roomId ?? own.key));
   loadOutbox();
+  addWords(door.words);
   update({ door });
 }
 
@@ -335,7 +339,8 @@ async function knock(channel: Channel, door: Door) {
   const person = { seed: saved.get<string>("seed") ?? "", name: name ?? "", read: saved.get<string>("read") };
   const { room } = state.head;
   const watching = channel.server.key !== last.key && atEnd() && Date.now() - watchedUntil < watchingMs;
-  channel.send({ ...person, room, at: state.at, seen: saved.get<string>(`seen/${room}`), watching, claim: !!claimed });
+  const seen = saved.get<string>(`seen/${room}`);
+  channel.send({ ...person, room, at: state.at, seen, watching, claim: !!claimed, internet: wantsInternet });
 }
 
 /** Navigates to the node's version of the page and reports whether it did. It tries only once, to avoid a loop. */

@@ -8,6 +8,7 @@ import { t } from "../words";
 import { Dock, Missed } from "./cardacts";
 import { ClaimBar } from "./claim";
 import { Icon } from "./icons";
+import { InternetQuestion } from "./internet";
 
 /**
  * On a small screen, shows only the most urgent bar, with a button that steps to the next. The most urgent bar returns when
@@ -27,6 +28,7 @@ export function Bars({ room }: { room: string }) {
     newcomer && "newcomer",
     head.request && "request",
     votes.length > 0 && "dock",
+    head.askInternet && "internet",
     notice && "notice",
     docked.length > 0 && "dock",
     pins.length > 0 && "pins",
@@ -53,6 +55,7 @@ export function Bars({ room }: { room: string }) {
         <div class={slot("notice")} role="status">
           <Banner text={notice} />
         </div>
+        <div class={slot("internet")}>{head.askInternet && <InternetQuestion />}</div>
         <div class={slot("request")}>{head.request && <Question room={room} yes={t("Accept")} />}</div>
         <div class={slot("newcomer")}>
           {newcomer && <Question key={newcomer.key} room={room} who={newcomer.key} text={newcomer.text} yes={t("LetIn")} />}

@@ -7,6 +7,7 @@ import type { Answer } from "../protocol";
 import { t } from "../words";
 import { copy } from "./copy";
 import { openMenu } from "./dialog";
+import { InternetQuestion } from "./internet";
 import { QR } from "./qr";
 import { confirm, openSheet, Prompt, Sheet } from "./sheet";
 
@@ -53,13 +54,15 @@ function useCode(call: "invite" | "phones", room: string, round: number): Partia
 
 function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
   const [round, setRound] = useState(0);
-  const { text, qr, about, error, expires, words } = useCode(call, room, round);
+  const { text, qr, about, error, expires, words, reach, askInternet } = useCode(call, room, round);
   const phones = call === "phones";
   const stop = async () => (await act({ call: "stop", room })) && toast(t("PhonesEnded"));
   return (
     <Sheet title={t("InviteTo", { Room: state.head.title })}>
       {qr && <QR lines={qr} />}
       <p role="status">{error ? reason(error) : about}</p>
+      {reach && <p aria-live="polite">{reach}</p>}
+      {askInternet && <InternetQuestion answered={() => setRound(round + 1)} />}
       {words && <p class="muted">{words.join(" ")}</p>}
       {error?.code === "expired" && (
         <div class="buttons">

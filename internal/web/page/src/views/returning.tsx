@@ -6,6 +6,7 @@ import { t } from "../words";
 
 export function Returning() {
   const field = useRef<HTMLInputElement>(null);
+  const internet = useRef<HTMLInputElement>(null);
   const [sent, setSent] = useState(false);
   const busy = sent && !state.notice;
   useLayoutEffect(() => field.current?.focus(), []);
@@ -14,7 +15,7 @@ export function Returning() {
     if (busy) return;
     setSent(true);
     const code = field.current?.value.trim() ?? "";
-    if (code.startsWith("tertulia-device:")) void enterAs(code);
+    if (code.startsWith("tertulia-device:")) void enterAs(code, internet.current?.checked);
     else update({ notice: t("PageNoLinkCode") });
   };
   return (
@@ -25,6 +26,11 @@ export function Returning() {
           {t("DeviceCode")}
           <input ref={field} autocomplete="off" spellcheck={false} />
         </label>
+        <label class="pick">
+          <input ref={internet} type="checkbox" />
+          {t("Internet")}
+        </label>
+        <p class="muted">{t("InternetAbout")}</p>
         <p class="error" role="alert">
           {state.notice}
         </p>

@@ -1,0 +1,61 @@
+package phrase
+
+// The question and the setting for the search in other networks.
+const (
+	Internet      = "Find people over the internet"
+	InternetAbout = "Tertulia can find people in other networks through the public BitTorrent network. Strangers’ computers there then see this computer’s address, but no names or messages."
+	InternetYes   = "Turn on"
+	InternetNo    = "Leave off"
+)
+
+// From where an invite or a link code works.
+const (
+	WorksAnywhere   = "It works from anywhere."
+	WorksBySearch   = "It works from most other networks too, if the other side also turns on “Find people over the internet”."
+	WorksChecking   = "It should work from other networks too, if the other side also turns on “Find people over the internet”. That is still being checked."
+	WorksHere       = "It works only on this network."
+	WorksHereLikely = "It probably works only on this network."
+	WorksOnComputer = "It works only on this computer, which is on no network."
+)
+
+// SeekingInviter is shown until the first attempt to join has ended.
+const SeekingInviter = "Looking for somebody from this conversation…"
+
+// AnotherInvite labels the button for entering an invite while joining is under way.
+const AnotherInvite = "Use another invite"
+
+// Who is out of reach.
+const (
+	ApartMembers = "Recently online, but out of reach: {{.Names}}."
+	ApartGuest   = "Somebody has tried to join, but cannot be reached."
+	ApartInviter = "The computer that invited you cannot be reached."
+)
+
+// Why they are out of reach.
+const (
+	BarrierLocalLink   = "For now, the invite works only on that computer’s own network."
+	BarrierElsewhere   = "It may be off, or in another network."
+	BarrierBlocked     = "This network blocks direct connections (UDP), or has no internet."
+	BarrierRandomHere  = "The router here randomises ports, as mobile hotspots often do."
+	BarrierRandomThere = "The router there randomises ports, as mobile hotspots often do."
+	BarrierNotFound    = "It may be off, its network or settings may keep it from being found, or the invite is no longer valid."
+	BarrierRouters     = "The routers in between let no connection through."
+)
+
+// What helps.
+const (
+	RemedyBoth      = "“Find people over the internet” is off here. To connect across networks, turn it on in the settings. The other side needs it too."
+	RemedyHere      = "Turn on “Find people over the internet” in the settings."
+	RemedyInviter   = "Ask its owner to turn on “Find people over the internet” in the settings. The invite stays good."
+	RemedyMoveHere  = "Try another network."
+	RemedyAbove     = "Choose “Turn on” above."
+	RemedyAlsoThere = "The person who invited you had it off too, and must also turn it on."
+	RemedyWiFiHere  = "Try another network, such as a home Wi-Fi instead of a hotspot."
+	RemedyWiFiThere = "Ask them to try another network, such as a home Wi-Fi instead of a hotspot."
+	RemedyWait      = "Keep Tertulia open. If the other side is online, ask for a new invite."
+	RemedyDetour    = "A mailbox, or a member whom both can reach, also helps."
+	RemedyNewInvite = "Joining then continues by itself. Otherwise, an admin can add a mailbox under Conversation info, and then send a new invite."
+)
+
+// MailboxAbsentWord is the state of a mailbox that is off or out of reach.
+const MailboxAbsentWord = "no contact"

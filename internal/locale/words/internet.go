@@ -1,0 +1,108 @@
+package words
+
+import "tertulia/chat"
+
+// Causes and remedies that several texts share.
+const (
+	searchHint = "Start the nodes on both sides with --internet, " +
+		`or turn on "Find people over the internet" in the window's settings.`
+	detourHint = "Move to another network, or connect through a member with a public address, " +
+		"a mailbox or a relay (--use-relay)."
+	hotspotHint = "Use a home Wi-Fi instead of a mobile hotspot, or connect through a member with a public address, " +
+		"a mailbox or a relay (--use-relay)."
+	reinviteHint = " Joining through one of them takes a new invite."
+
+	udpBlocked = "This network blocks UDP, or has no internet."
+	randomHere = "The router here randomises ports, as mobile hotspots often do."
+)
+
+// LinkReach says from where an invite or a link code works, and how to widen that. It returns "" if the scope is
+// unknown.
+func LinkReach(r chat.LinkReach) (message, hint string) {
+	const local = "It works only on this network."
+	switch r.Scope {
+	case chat.ScopeAnywhere:
+		return "It works from anywhere.", ""
+	case chat.ScopeSearch:
+		if r.Internet == chat.InternetStarting {
+			return "It works on this network. Whether it works from others is still being checked.",
+				"The other side needs --internet too. To see the result: tertulia status"
+		}
+		return "It works from most other networks too, if the other side also uses --internet.", ""
+	case chat.ScopeComputer:
+		return "It works only on this computer, because the node has no network address.", ""
+	case chat.ScopeNetwork:
+		if r.Internet.IsOff() {
+			return local, searchHint
+		}
+		if r.Internet == chat.InternetBlocked {
+			return local + " " + udpBlocked, detourHint + reinviteHint
+		}
+		return "It probably works only on this network. " + randomHere, hotspotHint + reinviteHint
+	}
+	return "", ""
+}
+
+// InternetState describes the search for members in other networks. The hint is "" unless the search is hindered.
+func InternetState(s chat.InternetState) (message, hint string) {
+	const search = "The search for members in other networks "
+	switch s {
+	case chat.InternetUnasked, chat.InternetOff:
+		return search + "(--internet) is off.", ""
+	case chat.InternetStarting:
+		return search + "is starting.", ""
+	case chat.InternetReady:
+		return search + "is on.", ""
+	case chat.InternetBlocked:
+		return search + "gets no answer. " + udpBlocked, detourHint
+	case chat.InternetRandomPorts:
+		return search + "is on, but few of them can be reached. " + randomHere, hotspotHint
+	}
+	return "", ""
+}
+
+// Elsewhere says what helps if absent members are running in other networks.
+func Elsewhere(s chat.InternetState) string {
+	if s.IsOff() {
+		return "Members in other networks need --internet on both sides, a mailbox or a relay (--use-relay)."
+	}
+	return "Members in other networks need --internet too, a mailbox or a relay (--use-relay). " +
+		"If they have that and are running, ask for a new invite: the members may have changed, or removed this device."
+}
+
+// OutOfReach describes a warning of the kind chat.WarnOutOfReach or chat.WarnGuestOutOfReach.
+func OutOfReach(w chat.Warning) (message, hint string) {
+	cause, hint := barrier(w.Barrier)
+	if len(w.Members) > 0 {
+		return "Recently online, but out of reach: " + List(w.Members) + ". " + cause, hint
+	}
+	if hint == detourHint || hint == hotspotHint {
+		hint += reinviteHint
+	}
+	if w.Kind == chat.WarnGuestOutOfReach {
+		return "Somebody has tried to join, but cannot be reached. " + cause, hint
+	}
+	return "The inviter cannot be reached. " + cause, hint
+}
+
+func barrier(b chat.Barrier) (cause, hint string) {
+	switch b {
+	case chat.BarrierLocalLink:
+		return "The invite has only local addresses, so the inviter must be running on the same network.", searchHint
+	case chat.BarrierSearchOff:
+		return "This node does not search other networks.", searchHint
+	case chat.BarrierInviterOff:
+		return "The invite was made without the search in other networks.", searchHint + " The invite stays good."
+	case chat.BarrierBlocked:
+		return udpBlocked, detourHint
+	case chat.BarrierRandomHere:
+		return randomHere, hotspotHint
+	case chat.BarrierRandomThere:
+		return "The router there randomises ports, as mobile hotspots often do.", hotspotHint
+	case chat.BarrierNotFound:
+		return "Perhaps its node is stopped or lacks --internet, its network blocks UDP, or the invite is no longer valid.",
+			"If the inviter is online, ask for a new invite. Without UDP, the room needs a mailbox or a relay."
+	case chat.BarrierRouters:
+	}
+	return "The routers in between let no connection through.", detourHint
+}

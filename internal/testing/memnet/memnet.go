@@ -1,0 +1,112 @@
+// Package memnet is an in-memory TCP network with delay, loss and partitions. It waits only on channels and timers, so
+// it works in the virtual time of testing/synctest. It has no UDP and no bandwidth limit, and a write never blocks.
+package memnet
+
+import (
+	"math/rand/v2"
+	"net/netip"
+	"sync"
+	"time"
+)
+
+const (
+	firstEphemeralPort = 32768
+	// retransmitDelay is added to the round trip for each loss of a write. It is Linux's minimum timeout.
+	retransmitDelay = 200 * time.Millisecond
+)
+
+// Quality describes all links of a network.
+type Quality struct {
+	RoundTrip time.Duration
+	Loss      float64 // the probability, below 1, that a write must be retransmitted
+}
+
+// Network connects hosts. They share one address space, so all of them can listen on loopback addresses.
+type Network struct {
+	mu        sync.Mutex // also guards the hosts, listeners and connections
+	quality   Quality
+	random    *rand.Rand
+	listeners map[netip.AddrPort]*listener
+	ports     uint16         // how many ephemeral ports were assigned
+	isolated  map[*Host]bool // one side of the partition
+	rewired   signal         // fires when the partition changes
+}
+
+// New returns a network without hosts. The seed determines the losses.
+func New(quality Quality, seed uint64) *Network {
+	return &Network{
+		quality:   quality,
+		random:    rand.New(rand.NewPCG(seed, 0)),
+		listeners: map[netip.AddrPort]*listener{},
+	}
+}
+
+// NewHost adds a computer to the network.
+func (n *Network) NewHost() *Host { return &Host{network: n} }
+
+// Partition separates the given hosts from all others, and ends any earlier partition. Dials and data between the two
+// sides wait without an error, as they do when packets are dropped.
+func (n *Network) Partition(side ...*Host) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.isolated = map[*Host]bool{}
+	for _, h := range side {
+		n.isolated[h] = true
+	}
+	n.rewired.fire()
+}
+
+// Heal ends the partition.
+func (n *Network) Heal() { n.Partition() }
+
+// The caller of the remaining methods must hold n.mu.
+
+func (n *Network) separates(a, b *Host) bool { return n.isolated[a] != n.isolated[b] }
+
+// arrivalTime returns when data that is sent now arrives.
+func (n *Network) arrivalTime() time.Time {
+	delay := n.quality.RoundTrip / 2
+	for n.random.Float64() < n.quality.Loss {
+		delay += n.quality.RoundTrip + retransmitDelay
+	}
+	return time.Now().Add(delay)
+}
+
+func (n *Network) ephemeralAddr(ip netip.Addr) netip.AddrPort {
+	n.ports++
+	return netip.AddrPortFrom(ip, firstEphemeralPort+n.ports%firstEphemeralPort)
+}
+
+// wait releases n.mu until event is closed, the partition changes, or the time until has come, unless that is zero.
+func (n *Network) wait(event <-chan struct{}, until time.Time) {
+	var timeout <-chan time.Time
+	if !until.IsZero() {
+		timeout = time.After(time.Until(until))
+	}
+	rewired := n.rewired.next()
+	n.mu.Unlock()
+	defer n.mu.Lock()
+	select {
+	case <-event:
+	case <-rewired:
+	case <-timeout:
+	}
+}
+
+// signal wakes all goroutines that wait for a change. The zero value is ready to use, and Network.mu guards it.
+type signal struct{ waiters chan struct{} }
+
+// next returns a channel that the next call of fire closes.
+func (s *signal) next() <-chan struct{} {
+	if s.waiters == nil {
+		s.waiters = make(chan struct{})
+	}
+	return s.waiters
+}
+
+func (s *signal) fire() {
+	if s.waiters != nil {
+		close(s.waiters)
+		s.waiters = nil
+	}
+}

@@ -1,0 +1,59 @@
+package entrytext
+
+import (
+	"encoding/base64"
+	"encoding/hex"
+	"time"
+
+	"tertulia/internal/clientid"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// This file defines the invisible lines that accompany disappearing messages (docs/protocol.md#disappearing).
+
+// MaxReported limits the chains, and the missed messages, of one Report.
+const MaxReported = 256
+
+// Report is the content of a delivery report: a device's statement that it has received disappearing messages.
+type Report struct {
+	Since  time.Time          // the device had started their timers by then
+	UpTo   ordering.Vector    // the last such message of each chain
+	Missed []ordering.EntryID // the messages that arrived already erased
+}
+
+// Encode returns the text of the report's line.
+func (r Report) Encode() string {
+	var e ordering.Encoder
+	e.U64(uint64(max(0, r.Since.UnixMilli())))
+	e.Vector(r.UpTo)
+	e.U16(uint16(min(len(r.Missed), MaxReported)))
+	for _, id := range r.Missed {
+		e.ID(id)
+	}
+	return base64.StdEncoding.EncodeToString(e.B)
+}
+
+// DecodeReport reads what Encode returns, and reports whether it is well-formed. It ignores fields that follow.
+func DecodeReport(text string) (r Report, ok bool) {
+	b, err := base64.StdEncoding.DecodeString(text)
+	d := ordering.Decoder{B: b}
+	r.Since = WrittenAt(int64(d.U64())) //nolint:gosec // WrittenAt clamps the value
+	r.UpTo = d.Vector()
+	for range d.Count(0, MaxReported) {
+		r.Missed = append(r.Missed, d.ID())
+	}
+	return r, err == nil && d.Err == nil && len(r.UpTo) <= MaxReported
+}
+
+// ReleaseID returns the client id of the line that has the advance release for the payload with the given hash.
+func ReleaseID(payload ordering.Hash) string {
+	return clientid.Release.ID(hex.EncodeToString(payload[:16]))
+}
+
+// ClaimsExpiry reports whether a line is a deletion whose client id says that the timer of its message has ended. The
+// claim holds only if that message has a timer.
+func ClaimsExpiry(row *storage.Row) bool {
+	to := row.Line.ReplyTo
+	return row.Kind == ordering.LineDeleted && to != nil && row.ClientID == clientid.Expired.ID(to.String())
+}

@@ -1,0 +1,46 @@
+package history
+
+import (
+	"context"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/clientid"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
+	"tertulia/storage"
+)
+
+// addPurpose adds the meaning of a system line's client id to m.Change.
+func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) {
+	purpose, argument := clientid.Parse(row.Kind, row.ClientID)
+	//exhaustive:ignore
+	switch purpose {
+	case clientid.Linked, clientid.Browser:
+		m.Change.OwnDevice = true
+	case clientid.OwnDevice:
+		h.addOwnDevice(ctx, r, m, row)
+	case clientid.MailboxMoved:
+		m.Change.Moved = m.Kind == chat.KindMailboxAdded
+	case clientid.Release, clientid.Received: // these only take a position in the order
+		m.Kind, m.Change = chat.KindUnknown, chat.Change{}
+		m.Hidden = true
+	case clientid.RoomProfile:
+		m.Change.New, _, _ = strings.Cut(argument, "/")
+	}
+}
+
+// addOwnDevice marks a decision as being about its author's own device. If the device belongs to somebody else, it
+// names that person instead.
+func (h *History) addOwnDevice(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) {
+	e, _, err := h.host.Store.Entry(ctx, r.ID, row.ID)
+	if err != nil {
+		return // the line is shown as an ordinary decision
+	}
+	decision, _ := entrytext.DecisionIn(e)
+	if owner, ok := r.View().Authors.OtherOwner(decision.Device, row.ClientKey); ok {
+		m.Change.Who = owner.Name
+		return
+	}
+	m.Change.OwnDevice = m.Change.Who == m.Sender
+}

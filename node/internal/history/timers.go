@@ -1,0 +1,50 @@
+package history
+
+import (
+	"context"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// addTimer fills in the fields of m that concern disappearing messages. It hides a message whose timer has ended, even
+// if the text is not erased yet, as when the computer has just woken up.
+func (h *History) addTimer(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) {
+	m.Disappeared = row.Disappeared
+	message := row.ID
+	switch to := row.Line.ReplyTo; {
+	case to == nil:
+	case m.Kind.Said():
+		original, _ := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(to.Origin), to.Seq) // zero after an error
+		m.OriginalDisappeared = original.Disappeared
+	case m.Kind == chat.KindEdited:
+		message = *to
+	}
+	timer, found, _ := h.host.Store.ExpiryOf(ctx, r.ID, message) // not found after an error
+	if !found || m.Card != "" || m.Disappeared {
+		return
+	}
+	m.Timer = time.Duration(timer.Seconds) * time.Second
+	switch now := h.host.TimerClock.Read(); {
+	case timer.Stage == storage.StageWaiting, timer.Stage == storage.StageWithheld:
+	case timer.Stage == storage.StageRunning && now.Time < timer.DueMS:
+		m.Disappears = now.DateOf(timer.DueMS)
+	default:
+		m.Hide()
+		m.Disappeared = true
+	}
+}
+
+// IsExpiry reports whether the change c is the deletion that an author's node writes for earlier versions when the
+// message of has disappeared. It has no effect on what this node shows, because only the local timer ends a message.
+func (h *History) IsExpiry(ctx context.Context, r *replica.Room, c, of *storage.Row) bool {
+	if !entrytext.ClaimsExpiry(c) {
+		return false
+	}
+	_, timed, err := h.host.Store.ExpiryOf(ctx, r.ID, of.ID)
+	return timed || of.Disappeared || err != nil
+}

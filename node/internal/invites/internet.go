@@ -1,0 +1,72 @@
+package invites
+
+import (
+	"context"
+	"crypto/sha256"
+	"slices"
+
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/p2p"
+)
+
+// maxForeignInvites limits the invites of other members for which this node announces itself, newest first.
+const maxForeignInvites = 2
+
+// addInternet adds to a link what its holder needs in the public DHT, if this node uses that.
+func (r Manager) addInternet(l *invite.Link) {
+	l.Internet, _ = r.Host.InternetChoice()
+	if !l.Internet {
+		return
+	}
+	l.DHTNodes = r.Host.Net.DHTNodes(invite.MaxDHTNodes)
+	if len(l.Peers) > 1 {
+		secret, _ := r.GroupSecret(r.Host.Ctx) // without a ticket, the link still leads to this node
+		l.Ticket = secret.Ticket(l.PublicKey())
+	}
+}
+
+// Hosted has the channels in which a node waits for the holders of a room's valid invites, newest first.
+type Hosted struct {
+	Own     []p2p.Channel
+	Foreign []p2p.Channel // for invites of other members, whose links may name this node
+	// Incomplete means that an own invite's secret is missing, and may arrive without a new entry.
+	Incomplete bool
+}
+
+// HostChannels returns the channels for the room's valid invites.
+func (r Manager) HostChannels(ctx context.Context, group replica.GroupSecret) (hosted Hosted, err error) {
+	standing, secrets, err := r.Invites(ctx)
+	if err != nil {
+		return Hosted{}, err
+	}
+	for _, i := range slices.Backward(standing) {
+		secret, known := secrets[i.Key]
+		channel := p2p.Channel{Role: p2p.AsHost, Secret: secret, Room: r.ID, ExpiresMS: i.ExpiresMS}
+		switch {
+		case known:
+			hosted.Own = append(hosted.Own, channel)
+		case i.By == r.Host.Device:
+			hosted.Incomplete = true
+		case group.IsKnown() && len(hosted.Foreign) < maxForeignInvites:
+			channel.Secret = sha256.Sum256([]byte(group.Ticket(i.Key)))
+			hosted.Foreign = append(hosted.Foreign, channel)
+		}
+	}
+	return hosted, nil
+}
+
+// GuestChannels returns the channels in which the holder of a link looks for the members that the link names.
+func GuestChannels(l invite.Link) (channels []p2p.Channel) {
+	for i, peer := range l.Peers {
+		channel := p2p.Channel{Role: p2p.AsGuest, Device: peer.Device, Secret: l.Secret}
+		if i > 0 {
+			if l.Ticket == "" {
+				break
+			}
+			channel.Secret = sha256.Sum256([]byte(l.Ticket))
+		}
+		channels = append(channels, channel)
+	}
+	return channels
+}

@@ -1,0 +1,92 @@
+package status
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+)
+
+// How long a room must be cut off before the node reports it. Connecting normally takes less.
+const (
+	joinCutOffAfter = 6 * time.Second // by then, a firewall on the local network has been recognized
+	cutOffAfter     = 30 * time.Second
+)
+
+// cutOffs tracks the rooms that are [chat.Room.CutOff]. The zero value is ready to use.
+type cutOffs struct {
+	mu      sync.Mutex
+	since   map[string]time.Time // by room id
+	lasting []string             // the ids of the rooms that are reported, sorted
+	overdue []string             // the subset of lasting that has been cut off for cutOffAfter
+}
+
+// update records the rooms that are cut off now, and reports whether the lasting ones have changed.
+func (c *cutOffs) update(now time.Time, rooms []*chat.Room) (changed bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	oldSince, oldLasting := c.since, c.lasting
+	oldOverdue := len(c.overdue)
+	c.since, c.lasting, c.overdue = nil, nil, nil
+	if len(rooms) > 0 {
+		c.since = make(map[string]time.Time, len(rooms))
+	}
+	for _, r := range rooms {
+		since, known := oldSince[r.ID]
+		if !known {
+			since = now
+		}
+		c.since[r.ID] = since
+		if now.Sub(since) >= cutOffAfter {
+			c.overdue = append(c.overdue, r.ID)
+		}
+		patience := cutOffAfter
+		if r.Waiting.SeeksInviter() {
+			patience = joinCutOffAfter
+		}
+		if now.Sub(since) >= patience {
+			c.lasting = append(c.lasting, r.ID)
+		}
+	}
+	slices.Sort(c.lasting)
+	return !slices.Equal(oldLasting, c.lasting) || oldOverdue != len(c.overdue)
+}
+
+func (c *cutOffs) isOverdue(room string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Contains(c.overdue, room)
+}
+
+func (c *cutOffs) has(room string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Contains(c.lasting, room)
+}
+
+func (c *cutOffs) hasAny() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.lasting) > 0
+}
+
+// CheckCutOffs looks for rooms whose members do not connect, and reports whether front ends must reload the node's
+// view. It is called every second. Once the owner has chosen for or against the search, only joins matter.
+func (rp *Reporter) CheckCutOffs(now time.Time) (changed bool) {
+	_, answered := rp.host.InternetChoice()
+	var rooms []*chat.Room
+	for _, r := range rp.rooms.All() {
+		room := &r.View().Room
+		if room.Waiting.SeeksInviter() || !answered && room.CutOff() {
+			rooms = append(rooms, room)
+		}
+	}
+	return rp.cutOffs.update(now, rooms)
+}
+
+// SuggestsInternet returns the value of [chat.View.SuggestInternet].
+func (rp *Reporter) SuggestsInternet(ctx context.Context) bool {
+	return rp.Internet(ctx) == chat.InternetUnasked && rp.cutOffs.hasAny() && rp.hasNetwork()
+}

@@ -1,0 +1,48 @@
+package status
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+)
+
+// undeliveredWarningTTL is how long the warning about an undelivered disappearing message is shown.
+const undeliveredWarningTTL = 7 * host.Day
+
+// undeliveredWarnings returns the warning about the local person's disappearing messages that a member never got, if
+// there are any.
+func (rp *Reporter) undeliveredWarnings(ctx context.Context, v *roomview.View) []chat.Warning {
+	if len(v.Timers) == 0 {
+		return nil
+	}
+	since := rp.host.TimerClock.Read().Time - undeliveredWarningTTL.Milliseconds()
+	failed, err := rp.host.Store.UndeliveredSince(ctx, v.Meta.ID, since)
+	if err != nil && ctx.Err() == nil {
+		rp.host.Log.Warn("could not read which messages were not delivered", "room", v.Meta.ID, "err", err)
+	}
+	if len(failed) == 0 {
+		return nil
+	}
+	names := make(map[string]bool)
+	messages := make(map[ordering.EntryID]bool)
+	for _, u := range failed {
+		messages[u.Message] = true
+		if v.Private() {
+			names[v.Room.With.Name] = true
+		} else {
+			names[v.TitleOf(v.FirstOf(u.Device))] = true
+		}
+	}
+	return []chat.Warning{{
+		Kind:    chat.WarnUndelivered,
+		Room:    v.Room.Name,
+		RoomID:  v.Room.ID,
+		Members: slices.Sorted(maps.Keys(names)),
+		Count:   len(messages),
+	}}
+}

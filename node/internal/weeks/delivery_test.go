@@ -1,0 +1,290 @@
+package weeks
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+)
+
+// This file checks that a message reaches everybody who should get it, once, and nobody else.
+
+func (s *screen) showsWhatWasWritten() error {
+	for i := range s.lines {
+		line := &s.lines[i]
+		if !line.Kind.Said() || !isLegible(line) {
+			continue
+		}
+		m := find(s.model.messages, func(m *message) bool { return m.name == line.ClientID })
+		if m == nil || s.lineOf(m) != line {
+			return fmt.Errorf("this line is unknown or repeated: %s", describeLine(line))
+		}
+		if err := m.matches(line); err != nil {
+			return fmt.Errorf("%w: %s", err, describeLine(line))
+		}
+	}
+	return nil
+}
+
+func (m *message) matches(line *chat.Message) error {
+	switch {
+	case line.Deleted() && len(m.deletions) == 0:
+		return errors.New("nobody deleted this message")
+	case line.Deleted():
+		return nil
+	case line.Sender != m.author:
+		return errors.New("the author is wrong")
+	case m.texts.withValue(secretIn(line.Text)) == nil:
+		return errors.New("the text is wrong")
+	case m.replyTo != nil && line.ReplyTo != m.replyTo.id:
+		return errors.New("the quote is wrong")
+	case m.isCopy != (line.Forwarded != ""):
+		return errors.New("the mark of forwarding is wrong")
+	case m.file != "" && (line.File == nil || line.File.Name != m.file):
+		return errors.New("the file is wrong")
+	}
+	return nil
+}
+
+func (s *screen) isEntitled(m *message) error {
+	_, wasMember := s.model.members[s.device.person]
+	if s.showsText(m) && (!wasMember || m.at(s.device).isBarred) {
+		return errors.New("the person was not a member")
+	}
+	return nil
+}
+
+func (s *screen) keepsPositions() error {
+	for _, line := range s.lines {
+		if line.State != chat.Final || s.world.mayHaveLostOrder() {
+			continue
+		}
+		if earlier := s.model.final[line.Index]; earlier != "" && earlier != line.ID {
+			return fmt.Errorf("position %d had %s, and now has %s", line.Index, earlier, line.ID)
+		}
+		s.model.final[line.Index] = line.ID
+	}
+	return nil
+}
+
+// mayHaveLostOrder reports whether a restore or a recovery may have dropped the only record of a final position.
+func (w *world) mayHaveLostOrder() bool {
+	return w.recovered || slices.ContainsFunc(w.devices, func(d *device) bool { return !d.restoredAt.IsZero() })
+}
+
+func (s *screen) keepsChanges(m *message) error { return s.hasChangesOf(m, s.device) }
+
+// hasChangesOf checks that a shown message is not older than what a device has shown of it.
+func (s *screen) hasChangesOf(m *message, d *device) error {
+	if !s.showsText(m) || s.refetches() {
+		return nil
+	}
+	if m.isDeletedOn(d) {
+		return fmt.Errorf("%s has shown it as deleted", d.name)
+	}
+	if newer := m.texts.shownOn(d).newerThan(secretIn(s.lineOf(m).Text)); newer != nil {
+		return fmt.Errorf("%s has shown the newer text %s", d.name, newer.value)
+	}
+	votes := s.votesIn(m)
+	for voter, cast := range m.votes {
+		if newer := cast.shownOn(d).newerThan(votes[voter]); newer != nil {
+			return fmt.Errorf("%s has shown the newer vote %q of %s", d.name, newer.value, voter)
+		}
+	}
+	for voter, option := range votes {
+		if m.votes[voter].withValue(option) == nil {
+			return fmt.Errorf("%s never voted for %q", voter, option)
+		}
+	}
+	return nil
+}
+
+// lacks reports whether a message is still to be delivered to the device.
+func (s *screen) lacks(m *message) bool {
+	c := m.at(s.device)
+	if c.wasShown() || m.mayBeCut() {
+		return false
+	}
+	if !m.mayExpire() {
+		return true
+	}
+	isOwed := c.isRecipient && len(m.deletions) == 0 && time.Since(m.written) < chat.DeliveryLimit
+	mayHaveExpired := c.mayHold && s.mayHaveExpired(m)
+	wasReset := s.model.everDeparted(s.device.person) || s.device.restoredAt.After(m.written)
+	return isOwed && !mayHaveExpired && !wasReset
+}
+
+func (s *screen) hasWhatPeersHave(m *message) error {
+	for _, peer := range s.peers() {
+		if m.at(peer.device).wasShown() && s.lacks(m) {
+			return fmt.Errorf("the message is missing, although %s had it", peer.device.name)
+		}
+		if err := s.hasChangesOf(m, peer.device); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *screen) hasWhatMailboxHas(m *message) error {
+	usesMailbox := s.exchanges() && len(s.Mailboxes) > 0 && s.device.reaches(s.world.running(mailboxName))
+	if usesMailbox && m.mailed && m.at(s.device).isRecipient && s.lacks(m) {
+		return errors.New("the message is missing")
+	}
+	return nil
+}
+
+func (s *screen) hasFile(m *message) bool {
+	return m.file != "" && s.showsText(m) && s.lineOf(m).File.State == chat.FileHere
+}
+
+// getsFile clicks on a file that a peer has, and checks the content of a file that has arrived.
+func (s *screen) getsFile(m *message) error {
+	if m.file == "" || !s.showsText(m) || !s.canWrite() {
+		return nil
+	}
+	if s.hasFile(m) {
+		var content strings.Builder
+		if err := s.device.node.ReadFile(s.world.ctx, s.ID, m.id, &content); err != nil {
+			return err
+		}
+		if content.String() != contentOf(m.file) {
+			return errors.New("the content differs")
+		}
+		return nil
+	}
+	holder := find(s.peers(), func(peer *screen) bool { return peer.hasFile(m) })
+	if holder == nil {
+		return nil
+	}
+	missing := fmt.Errorf("the file is %s, although %s has it", s.lineOf(m).File.State, holder.device.name)
+	return errors.Join(missing, s.device.node.FetchFile(s.world.ctx, s.ID, m.id))
+}
+
+func (s *screen) appliesBlocks(m *message) error {
+	if !s.showsText(m) {
+		return nil
+	}
+	collapsed := s.lineOf(m).Blocked
+	b := find(s.world.blocks, func(b *block) bool { return b.at == s.device && b.person == m.author })
+	switch {
+	case collapsed && (!s.world.everBlocked(s.device.person, m.author) || b != nil && b.lifted):
+		return errors.New("the message is collapsed, but its author is not blocked")
+	case b == nil || b.lifted:
+		return nil
+	case !s.Private() && !collapsed:
+		return errors.New("the message is not collapsed")
+	case s.Private() && m.written.After(b.since):
+		return errors.New("the direct message is not held back")
+	}
+	return nil
+}
+
+func (s *screen) servesPhone() error {
+	visit, ok := s.device.phones[s.model]
+	if !ok || !s.isMember() {
+		return nil
+	}
+	select {
+	case <-visit.Ended.Done():
+		return nil
+	default:
+	}
+	ctx := chat.WithGuest(s.world.ctx, visit.Guest)
+	for _, r := range s.world.rooms {
+		page, err := s.device.node.Page(ctx, chat.PageQuery{Room: r.id, Limit: chat.MaxPage})
+		switch {
+		case r != s.model && err == nil:
+			return fmt.Errorf("the phone can read %s", r.name)
+		case r != s.model:
+		case err != nil:
+			return err
+		case !slices.Equal(describeLines(page.Messages), describeLines(s.lines)):
+			return fmt.Errorf("the phone shows %q", describeLines(page.Messages))
+		}
+	}
+	return nil
+}
+
+// isStrandedRequest reports whether the room is a request for a direct conversation with somebody who no longer shares a
+// group with the asker. Nodes accept no requests from strangers.
+func (s *screen) isStrandedRequest() bool {
+	a, b, _ := strings.Cut(s.model.name, "+")
+	shared := find(s.world.rooms, func(r *room) bool { return r != s.model && r.members[a] && r.members[b] })
+	return s.Waiting.Reason == chat.WaitConsent && shared == nil
+}
+
+func (s *screen) hasRightMembers() error {
+	if !s.isMember() || s.isStrandedRequest() {
+		return nil
+	}
+	if len(s.Outsiders) > 0 {
+		return fmt.Errorf("%q are said to be outsiders", s.Outsiders)
+	}
+	for _, d := range without(s.world.computers(), s.device) {
+		isMember := s.model.members[d.person]
+		switch {
+		case !isMember && !s.lists(d) && s.model.removed[d.person] && !s.model.everListed[d]:
+			// The device was linked during the removal, and no member has ever accepted it.
+		case isMember != d.screens[s.model].isActive():
+			return fmt.Errorf("%s should be in the room: %t", d.name, isMember)
+		case isMember && !s.showsOnline(d):
+			return fmt.Errorf("%s is not online", d.name)
+		case !isMember && s.lists(d):
+			return fmt.Errorf("%s is still listed", d.name)
+		}
+	}
+	return nil
+}
+
+func (s *screen) isFinal() error {
+	if !s.isMember() || s.isStrandedRequest() {
+		return nil
+	}
+	if reason := s.Waiting.Reason; reason != "" && reason != chat.WaitAlone {
+		return fmt.Errorf("the room waits: %+v", s.Waiting)
+	}
+	for _, line := range s.lines {
+		if line.State != chat.Final || !isLegible(&line) {
+			return fmt.Errorf("this line waits: %s", describeLine(&line))
+		}
+	}
+	return nil
+}
+
+func (s *screen) agreesWithPeers() error {
+	own := s.lastingLines()
+	for _, peer := range s.peers() {
+		if theirs := peer.lastingLines(); !slices.Equal(own, theirs) {
+			return fmt.Errorf("%s shows %q instead of %q", peer.device.name, without(theirs, own...), without(own, theirs...))
+		}
+		if s.Timer != peer.Timer || s.FinalIndex != peer.FinalIndex || s.Members != peer.Members {
+			return fmt.Errorf("%s has another timer, final index or number of members", peer.device.name)
+		}
+		for _, m := range s.model.messages {
+			if !maps.Equal(s.votesIn(m), peer.votesIn(m)) {
+				return fmt.Errorf("%s counts other votes in %s", peer.device.name, m.name)
+			}
+		}
+	}
+	return nil
+}
+
+// lastingLines describes the lines that have no timer. The others disappear at a different time on each device.
+func (s *screen) lastingLines() []string {
+	return describeLines(filter(s.lines, func(line chat.Message) bool {
+		return !slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.id == line.ID && m.mayExpire() })
+	}))
+}
+
+func describeLines(lines []chat.Message) []string {
+	var texts []string
+	for i := range lines {
+		texts = append(texts, describeLine(&lines[i]))
+	}
+	return texts
+}

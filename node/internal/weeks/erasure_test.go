@@ -1,0 +1,264 @@
+package weeks
+
+import (
+	"cmp"
+	"database/sql"
+	"errors"
+	"fmt"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/storage"
+)
+
+// This file checks that messages disappear at the right time, and that deleted or expired text is gone.
+
+// timerSlack covers the time between the arrival of a message and its observation.
+const timerSlack = 7 * time.Second
+
+// mayHaveExpired reports whether the device may have had a message for its whole period. A date in the future ends
+// the timers of that one device early.
+func (s *screen) mayHaveExpired(m *message) bool {
+	if !m.mayExpire() {
+		return false
+	}
+	c := m.at(s.device)
+	if !c.isRecipient || s.device.aheadUntil.After(m.written) {
+		return true
+	}
+	return time.Since(c.absentAt) > m.shortest-timerSlack
+}
+
+func (s *screen) keepsMessage(m *message) error {
+	c := m.at(s.device)
+	deletedEarly := m.mayExpire() && len(m.deletions) > 0
+	if s.refetches() || !c.wasShown() || s.lineOf(m) != nil {
+		return nil
+	}
+	if m.mayBeCut() || deletedEarly || s.mayHaveExpired(m) {
+		return nil
+	}
+	return fmt.Errorf("the message is gone after %v", time.Since(c.shownAt))
+}
+
+// isOverdue reports whether a timer that started at the given time must have ended.
+func (m *message) isOverdue(started time.Time) bool {
+	rounding := min(m.longest/20, time.Minute)
+	return !started.IsZero() && time.Since(started) > m.longest+rounding+timerSlack
+}
+
+func (s *screen) expiresInTime(m *message) error {
+	c := m.at(s.device)
+	switch {
+	case !s.showsText(m):
+		return nil
+	case !c.expiredAt.IsZero():
+		return errors.New("the message has come back")
+	case s.device.wrongDateUntil.After(m.written): // the device cannot know for how long it was off
+		return nil
+	case m.isOverdue(c.startedAt):
+		return fmt.Errorf("the message is still shown after %v, with a timer of %v", time.Since(c.startedAt), m.longest)
+	}
+	return nil
+}
+
+func (s *screen) hidesExpiredFromNewcomer(m *message) error {
+	c := m.at(s.device)
+	knowsAge := c.shownAt.Equal(time.Now()) || s.device.wrongDateUntil.Before(m.written)
+	if s.showsText(m) && c.isNewcomer && knowsAge && m.isOverdue(m.written) {
+		return fmt.Errorf("the message is %v old, with a timer of %v", time.Since(m.written), m.longest)
+	}
+	return nil
+}
+
+// allExpired checks that no member shows a message whose timer is certain.
+func (w *world) allExpired() error {
+	return w.checkScreens(promise{check: eachMessage(func(s *screen, m *message) error {
+		if s.showsText(m) && m.longest < forever && len(s.peers()) > 0 {
+			return errors.New("the message is still shown")
+		}
+		return nil
+	})})
+}
+
+func (s *screen) showsTimer(m *message) error {
+	if !s.showsText(m) {
+		return nil
+	}
+	if timer := cmp.Or(s.lineOf(m).Timer, forever); timer < m.shortest || timer > m.longest {
+		return fmt.Errorf("the timer is %v, but should be from %v to %v", timer, m.shortest, m.longest)
+	}
+	return nil
+}
+
+func (s *screen) exportsLasting() error {
+	if !slices.ContainsFunc(s.model.messages, (*message).mayExpire) {
+		return nil
+	}
+	permitted := set[string]{}
+	for _, m := range s.model.messages {
+		if m.longest == forever {
+			m.addSecrets(permitted)
+		}
+	}
+	return s.device.node.ExportLasting(s.world.ctx, s.ID, true, func(object []byte) error {
+		return checkSecrets("the export", string(object), permitted)
+	})
+}
+
+func (m *message) addSecrets(to set[string]) {
+	to[secretIn(m.file)] = true
+	for _, text := range m.texts {
+		to[text.value] = true
+	}
+}
+
+func (s *screen) marksExpiredOriginal(m *message) error {
+	if m.replyTo == nil || !s.showsText(m) || len(m.replyTo.deletions) > 0 {
+		return nil
+	}
+	marked := s.lineOf(m).OriginalDisappeared
+	expired := !m.replyTo.at(s.device).expiredAt.IsZero()
+	if marked && s.showsText(m.replyTo) || expired && !marked {
+		return fmt.Errorf("the quote is marked: %t", marked)
+	}
+	return nil
+}
+
+// permittedSecrets returns the secrets of the messages that a device shows, or may have in a room that it has left.
+func (w *world) permittedSecrets(d *device) set[string] {
+	permitted := set[string]{}
+	for _, m := range w.messages() {
+		s := d.screens[m.room]
+		_, wasMember := m.room.members[d.person]
+		if wasMember && (!s.isActive() || s.showsText(m) || m.mayBeCut()) {
+			m.addSecrets(permitted)
+		}
+	}
+	return permitted
+}
+
+func checkSecrets(where, text string, permitted set[string]) error {
+	for _, secret := range secretPattern.FindAllString(text, -1) {
+		if !permitted[secret] {
+			return fmt.Errorf("%s has %s", where, secret)
+		}
+	}
+	return nil
+}
+
+func (s *screen) search() []chat.Message {
+	hits, err := s.device.node.Search(s.world.ctx, chat.SearchQuery{Room: s.ID, Text: commonWord, Limit: chat.MaxPage})
+	s.world.must(err)
+	return hits
+}
+
+func (s *screen) findsShownTexts() error {
+	hits := s.search()
+	for _, m := range s.model.messages {
+		found := slices.ContainsFunc(hits, func(hit chat.Message) bool { return hit.ID == m.id })
+		if !found && s.showsText(m) && !s.world.everBlocked(s.device.person, m.author) {
+			return fmt.Errorf("%s is not found", m.name)
+		}
+	}
+	return nil
+}
+
+// leaksNothing looks for forbidden secrets in all that a front end can ask about a room.
+func (s *screen) leaksNothing() error {
+	n, ctx := s.device.node, s.world.ctx
+	stream, err := n.Since(ctx, s.ID, 0, chat.MaxPage)
+	s.world.must(err)
+	var export strings.Builder
+	s.world.must(n.Export(ctx, s.ID, true, func(object []byte) error {
+		export.Write(object)
+		return nil
+	}))
+	results := map[string]string{
+		"the page":     textsIn(s.lines...),
+		"a poll":       fmt.Sprint(s.polls),
+		"the search":   textsIn(s.search()...),
+		"the stream":   textsIn(stream...),
+		"the export":   export.String(),
+		"the overview": fmt.Sprint(s.Last),
+	}
+	for _, m := range s.model.messages {
+		if s.showsText(m) && m.replyTo == nil {
+			continue
+		}
+		if info, err := n.Info(ctx, s.ID, m.id); err == nil {
+			results["the details of "+m.name] = fmt.Sprint(textsIn(info.Message), info.Parents, info.Earlier)
+		}
+	}
+	permitted := s.world.permittedSecrets(s.device)
+	for where, text := range results {
+		if err := checkSecrets(where, text, permitted); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func textsIn(lines ...chat.Message) string {
+	var texts strings.Builder
+	for _, line := range lines {
+		fmt.Fprintln(&texts, line.Text, line.File)
+	}
+	return texts.String()
+}
+
+// checkDatabases stops all devices, and looks for forbidden secrets in every column of their databases. A mailbox
+// must have no secret at all.
+func (w *world) checkDatabases() {
+	permitted := map[*device]set[string]{}
+	for _, d := range w.devices {
+		permitted[d] = w.permittedSecrets(d)
+	}
+	w.pass(3 * time.Second) // erasure follows the change of the screen
+	w.stopAll()
+	for _, d := range w.devices {
+		for table, content := range w.dumpDatabase(d) {
+			if err := checkSecrets("the table "+table+" of "+d.name, content, permitted[d]); err != nil {
+				w.fail("deleted or expired text is in no database", err)
+			}
+		}
+	}
+}
+
+func (w *world) dumpDatabase(d *device) map[string]string {
+	options := url.Values{"vfs": {"tertulia"}, "hexkey": {d.dataKey.Database()}}
+	path := filepath.ToSlash(filepath.Join(d.dir, storage.DatabaseFile))
+	db, err := sql.Open("sqlite3", "file:"+path+"?"+options.Encode())
+	w.must(err)
+	defer db.Close()
+	tables := map[string]string{}
+	for _, table := range w.queryCells(db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0`) {
+		tables[table] = strings.Join(w.queryCells(db, `SELECT * FROM "`+table+`"`), " ")
+	}
+	return tables
+}
+
+func (w *world) queryCells(db *sql.DB, query string) []string {
+	rows, err := db.QueryContext(w.ctx, query)
+	w.must(err)
+	defer rows.Close()
+	columns, err := rows.Columns()
+	w.must(err)
+	row := make([]any, len(columns))
+	for i := range row {
+		row[i] = new(sql.NullString)
+	}
+	var cells []string
+	for rows.Next() {
+		w.must(rows.Scan(row...))
+		for _, cell := range row {
+			cells = append(cells, cell.(*sql.NullString).String)
+		}
+	}
+	w.must(rows.Err())
+	return cells
+}

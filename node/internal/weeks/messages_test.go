@@ -1,0 +1,267 @@
+package weeks
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+)
+
+// This file has the actions that write and read messages.
+
+// Each text consists of commonWord, by which a search finds all messages, and a secret that no other text has.
+const commonWord = "hello"
+
+var secretPattern = regexp.MustCompile(`m\d+v\d+secret`)
+
+func secretOf(message string, revision int) string {
+	return fmt.Sprintf("%sv%dsecret", message, revision)
+}
+func secretIn(text string) string  { return secretPattern.FindString(text) }
+func textOf(secret string) string  { return commonWord + " " + secret }
+func contentOf(file string) string { return strings.Repeat(file, 500) }
+
+// A person's first vote is for the first option, and so on, which makes each vote recognizable.
+var pollOptions = []string{"one", "two", "three", "four", "five"}
+
+// writer is a person, or a phone user, who is about to write in a room.
+type writer struct {
+	*screen
+	name string
+	ctx  context.Context
+}
+
+// writerIn returns the actor of a step as a writer, or nil if the actor cannot write in the room.
+func (w *world) writerIn(s step, room string) *writer {
+	in := w.screenOf(s, room)
+	if !in.canWrite() {
+		return nil
+	}
+	if !strings.HasSuffix(s.actor, phoneSuffix) {
+		return &writer{screen: in, name: in.device.person, ctx: w.ctx}
+	}
+	if !in.isMember() {
+		return nil
+	}
+	guest := w.scanCode(in)
+	w.observe()
+	return &writer{screen: w.screenOf(s, room), name: guest.Username, ctx: chat.WithGuest(w.ctx, guest)}
+}
+
+// scanCode lets a device's phone user into a room.
+func (w *world) scanCode(in *screen) *chat.Guest {
+	address, err := in.device.node.OpenPhones(w.ctx, chat.PhoneOptions{Room: in.ID})
+	w.must(err)
+	_, code, _ := strings.Cut(address.URL, "#")
+	name := "guest of " + in.device.name
+	pass := chat.Pass{Secret: code[chat.PhoneCodeKey:], Seed: sha256.Sum256([]byte(name)), Name: name}
+	visit, err := in.device.node.Visit(in.device.ctx, pass, func(chat.Waiting) {})
+	w.must(err)
+	in.device.phones[in.model] = visit
+	return visit.Guest
+}
+
+// writerAbout returns the message that a step names first, and the actor as a writer in its room. The writer is nil
+// unless the actor sees the message.
+func (w *world) writerAbout(s step) (*writer, *message) {
+	m := w.message(s.args[0])
+	if m == nil {
+		return nil, nil
+	}
+	by := w.writerIn(s, m.room.name)
+	if by == nil || !by.showsText(m) {
+		return nil, nil
+	}
+	return by, m
+}
+
+func (by *writer) send(d chat.Draft) chat.Sent {
+	d.Room = by.ID
+	d.Username = by.name
+	sent, err := by.device.node.Send(by.ctx, d)
+	by.world.must(err)
+	by.model.lastRead[by.name] = time.Now()
+	return sent
+}
+
+// revise records what the writer has just sent.
+func (by *writer) revise(list revisions, value string) revisions {
+	list = list.add(value, by.device)
+	list[len(list)-1].mayBeCut = by.model.removed[by.device.person]
+	return list
+}
+
+// post sends a new message, and adds it to the model.
+func (by *writer) post(name, secret string, d chat.Draft) *message {
+	m := &message{
+		name:    name,
+		room:    by.model,
+		author:  by.name,
+		from:    by.device,
+		written: time.Now(),
+		isPoll:  d.Card != nil,
+		votes:   map[string]revisions{},
+		copies:  map[*device]*localCopy{},
+	}
+	d.ClientID = name
+	m.id = by.send(d).ID
+	m.texts = by.revise(nil, secret)
+	m.shortest, m.longest = by.periods()
+	if m.isPoll {
+		m.shortest, m.longest = forever, forever
+	}
+	for _, other := range by.world.devices {
+		c := m.at(other)
+		isAsked := by.Private() && by.model.members[other.person] && len(by.world.devicesOf(other.person)) == 1
+		c.isRecipient = by.lists(other) || isAsked
+		c.isBarred = !by.model.members[other.person] && by.knowsDepartureOf(other.person)
+	}
+	m.at(by.device).shownAt = time.Now()
+	by.model.messages = append(by.model.messages, m)
+	return m
+}
+
+// periods returns the range of the timer of a message that is written now.
+func (s *screen) periods() (shortest, longest time.Duration) {
+	shortest = cmp.Or(s.Timer, forever)
+	longest = shortest
+	for _, change := range s.model.timers {
+		if !s.hasLine(change.line) {
+			longest = max(longest, change.period)
+		}
+	}
+	return shortest, longest
+}
+
+func (s *screen) knowsDepartureOf(person string) bool {
+	if find(s.world.devicesOf(person), s.lists) != nil {
+		return false
+	}
+	departures := filter(s.lines, func(line chat.Message) bool {
+		return line.Kind == chat.KindRemoved && line.Change.Who == person
+	})
+	return len(departures) > 0
+}
+
+func (w *world) say(s step) bool {
+	by := w.writerIn(s, s.args[0])
+	if by == nil {
+		return false
+	}
+	secret := secretOf(s.args[1], 0)
+	by.post(s.args[1], secret, chat.Draft{Text: textOf(secret)})
+	return true
+}
+
+func (w *world) sendFile(s step) bool {
+	by := w.writerIn(s, s.args[0])
+	if by == nil {
+		return false
+	}
+	secret := secretOf(s.args[1], 0)
+	name := secret + ".txt"
+	file, err := by.device.node.AddFile(by.ctx, name, strings.NewReader(contentOf(name)), chat.FileOptions{})
+	w.must(err)
+	m := by.post(s.args[1], secret, chat.Draft{Text: textOf(secret), File: file})
+	m.file = name
+	return true
+}
+
+func (w *world) openPoll(s step) bool {
+	by := w.writerIn(s, s.args[0])
+	if by == nil {
+		return false
+	}
+	secret := secretOf(s.args[1], 0)
+	poll := &chat.CardSpec{Type: chat.CardPoll, Title: textOf(secret), Options: pollOptions}
+	by.post(s.args[1], secret, chat.Draft{Card: poll})
+	return true
+}
+
+func (w *world) reply(s step) bool {
+	by, original := w.writerAbout(s)
+	if by == nil {
+		return false
+	}
+	secret := secretOf(s.args[1], 0)
+	m := by.post(s.args[1], secret, chat.Draft{Text: textOf(secret), ReplyTo: original.id})
+	m.replyTo = original
+	return true
+}
+
+func (w *world) forward(s step) bool {
+	reader, original := w.writerAbout(s)
+	by := w.writerIn(s, s.args[1])
+	if reader == nil || by == nil {
+		return false
+	}
+	line := reader.lineOf(original)
+	if line.File != nil && line.File.State != chat.FileHere {
+		return false
+	}
+	m := by.post(s.args[2], secretIn(line.Text), chat.Draft{Forward: chat.Source{Room: reader.ID, ID: line.ID}})
+	m.file = original.file
+	m.isCopy = true
+	return true
+}
+
+func (w *world) edit(s step) bool {
+	by, m := w.writerAbout(s)
+	if by == nil || m.author != by.name || m.isPoll || m.isCopy {
+		return false
+	}
+	secret := secretOf(m.name, len(m.texts))
+	by.send(chat.Draft{Kind: chat.KindEdited, ReplyTo: m.id, Text: textOf(secret)})
+	m.texts = by.revise(m.texts, secret)
+	return true
+}
+
+func (w *world) deleteMessage(s step) bool {
+	by, m := w.writerAbout(s)
+	if by == nil {
+		return false
+	}
+	moderates := by.Admin && by.name == by.device.person && !by.Private()
+	if m.author != by.name && !moderates {
+		return false
+	}
+	by.send(chat.Draft{Kind: chat.KindDeleted, ReplyTo: m.id})
+	m.deletions = by.revise(m.deletions, by.name)
+	m.at(by.device).deletedAt = time.Now()
+	return true
+}
+
+func (w *world) vote(s step) bool {
+	by, m := w.writerAbout(s)
+	if by == nil || by.votesIn(m) == nil {
+		return false
+	}
+	option := len(m.votes[by.name])
+	if option == len(pollOptions) {
+		return false
+	}
+	by.send(chat.Draft{ReplyTo: m.id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{option + 1}}})
+	m.votes[by.name] = by.revise(m.votes[by.name], pollOptions[option])
+	return true
+}
+
+// read scrolls to the end of a room.
+func (w *world) read(s step) bool {
+	in := w.screenOf(s, s.args[0])
+	if !in.isActive() || len(in.lines) == 0 {
+		return false
+	}
+	w.must(in.device.node.MarkRead(w.ctx, in.ID, in.lines[len(in.lines)-1].Position))
+	in.model.lastRead[in.device.person] = time.Now()
+	for _, m := range in.model.messages {
+		if in.lineOf(m) != nil {
+			setOnce(&m.at(in.device).readAt)
+		}
+	}
+	return true
+}

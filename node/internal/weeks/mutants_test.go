@@ -1,0 +1,167 @@
+package weeks
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"tertulia/internal/testing/testenv"
+)
+
+// mutant is a deliberate bug in a component of the node. It is a patch of the source, so the program has no hooks for it.
+type mutant struct {
+	bug     string
+	file    string // below node/internal
+	right   string
+	wrong   string // replaces right; BUG stands for a condition that is true if this mutant is selected
+	promise string // the promise that the bug must break
+}
+
+var mutants = []mutant{
+	{
+		bug:     "a forwarded message loses its mark",
+		file:    "compose/forward.go",
+		right:   "cmp.Or(m.Forwarded, m.Sender)\n",
+		wrong:   "cmp.Or(m.Forwarded, m.Sender)\nif BUG { p.From = \"\" }\n",
+		promise: "a message appears once, as it was written",
+	},
+	{
+		bug:     "an edit is undone when it becomes final",
+		file:    "entrytext/kinds.go",
+		right:   "&& !IsResult(of)",
+		wrong:   "&& !IsResult(of) && !(BUG && c.Index > 0)",
+		promise: "an edit, a vote or a deletion is never undone",
+	},
+	{
+		bug:     "a deleted text is only hidden",
+		file:    "erasure/release.go",
+		right:   "return waits, x.Forget(ctx, texts)",
+		wrong:   "if BUG { texts = nil }\nreturn waits, x.Forget(ctx, texts)",
+		promise: "deleted or expired text is in no database",
+	},
+	{
+		bug:     "a final message counts as delivered",
+		file:    "history/delivery.go",
+		right:   "if elsewhere {",
+		wrong:   "if elsewhere || BUG && row.Index > 0 {",
+		promise: "a tick is true",
+	},
+	{
+		bug:     "an export has messages whose deletion is tentative",
+		file:    "portable/export.go",
+		right:   "deleted[of.ID] = true",
+		wrong:   "deleted[of.ID] = !BUG",
+		promise: "deleted or expired text is in no result",
+	},
+	{
+		bug:     "messages from a linked device are unread",
+		file:    "replica/lines.go",
+		right:   "(e.Client.Key == own.Person ||",
+		wrong:   "(e.Client.Key == own.Person && !(BUG && e.Origin.Device != ls.Host.Device) ||",
+		promise: "the unread count is true",
+	},
+	{
+		bug:     "a phone can read every group of its computer",
+		file:    "roomview/view.go",
+		right:   "g.Room != v.Room.ID {",
+		wrong:   "g.Room != v.Room.ID && !BUG {",
+		promise: "a phone shows its room and no other",
+	},
+	{
+		bug:     "timers stand still while the computer is off",
+		file:    "timerclock/timerclock.go",
+		right:   "s.Offsets = s.afterJump(date, expected)",
+		wrong:   "s.Offsets = s.afterJump(date, expected)\nif BUG && s.Time > 0 { s.Offsets = certain(expected - date) }",
+		promise: "a message disappears when its period ends",
+	},
+	{
+		bug:     "a linked device gets no direct conversations",
+		file:    "devices/sync.go",
+		right:   "|| !removable ||",
+		wrong:   "|| !removable || BUG && r.View().Private() ||",
+		promise: "all devices of the members are in the room, and no others",
+	},
+	{
+		bug:     "a person's second device is taken for an outsider",
+		file:    "registry/contacts.go",
+		right:   "!slices.ContainsFunc(g.All(), signed) {",
+		wrong:   "(!slices.ContainsFunc(g.All(), signed) || BUG && v.FirstOf(m.Device) != m.Device) {",
+		promise: "all devices of the members are in the room, and no others",
+	},
+}
+
+const (
+	mutantVariable = "WEEKS_MUTANT"
+	maxMutantSeeds = 100
+)
+
+func TestEachMutantFitsTheSource(t *testing.T) { patchSources(t) }
+
+func TestWeeksCatchMutants(t *testing.T) {
+	if !testenv.Long() {
+		t.Skip("compiles the node again")
+	}
+	program := buildWithMutants(t)
+	for _, m := range mutants {
+		t.Run(m.bug, func(t *testing.T) {
+			t.Parallel()
+			for seed := range uint64(maxMutantSeeds) {
+				failed := playWith(t, plan(seed), program, mutantVariable+"="+m.bug)
+				if failed != nil && failed.promise == m.promise && playInProcess(t, plan(seed)) == nil {
+					t.Logf("%s: seed %d: %s", m.bug, seed, failed.summary)
+					return
+				}
+			}
+			t.Errorf("none of %d seeds catches this bug", maxMutantSeeds)
+		})
+	}
+}
+
+// patchSources returns the content of each file that the mutants change or add.
+func patchSources(t *testing.T) map[string]string {
+	t.Helper()
+	sources := map[string]string{}
+	for _, m := range mutants {
+		file := filepath.Join("..", m.file)
+		if sources[file] == "" {
+			sources[file] = readFile(t, file)
+		}
+		if strings.Count(sources[file], m.right) != 1 {
+			t.Fatalf("%s does not have %q exactly once", m.file, m.right)
+		}
+		wrong := strings.ReplaceAll(m.wrong, "BUG", fmt.Sprintf("(selectedMutant == %q)", m.bug))
+		sources[file] = strings.Replace(sources[file], m.right, wrong, 1)
+
+		const selector = `package %s; import "os"; var selectedMutant = os.Getenv(%q)`
+		dir := filepath.Dir(file)
+		sources[filepath.Join(dir, "selectedmutant.go")] = fmt.Sprintf(selector, filepath.Base(dir), mutantVariable)
+	}
+	return sources
+}
+
+// buildWithMutants compiles these tests with all mutants, of which mutantVariable selects one.
+func buildWithMutants(t *testing.T) (program string) {
+	t.Helper()
+	dir := t.TempDir()
+	replace := map[string]string{}
+	for file, source := range patchSources(t) {
+		replace[file] = filepath.Join(dir, fmt.Sprint(len(replace), ".go"))
+		writeFile(t, replace[file], source)
+	}
+	list, err := json.Marshal(map[string]any{"Replace": replace})
+	if err != nil {
+		t.Fatal(err)
+	}
+	overlay := filepath.Join(dir, "overlay.json")
+	writeFile(t, overlay, string(list))
+	program = filepath.Join(dir, filepath.Base(os.Args[0]))
+	build := exec.CommandContext(t.Context(), "go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", program)
+	if output, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, output)
+	}
+	return program
+}

@@ -1,0 +1,267 @@
+package weeks
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+)
+
+// This file has the actions that change rooms and their members.
+
+// screenOf returns what the actor of a step sees of a room, or nil.
+func (w *world) screenOf(s step, room string) *screen {
+	d := w.running(strings.TrimSuffix(s.actor, phoneSuffix))
+	if d == nil {
+		return nil
+	}
+	return d.screens[w.room(room)]
+}
+
+// contact returns a group in which the actor can click on a person, or nil.
+func (w *world) contact(s step, person string) *screen {
+	return find(w.screens(), func(in *screen) bool {
+		return in.device.name == s.actor && !in.Private() && in.isActive() && in.personID(person) != ""
+	})
+}
+
+func (w *world) newRoom(name, id string, creator *device) *room {
+	r := &room{
+		name:       name,
+		id:         id,
+		creator:    creator.person,
+		members:    set[string]{creator.person: true},
+		removed:    set[string]{},
+		everListed: set[*device]{},
+		hasLeft:    set[string]{},
+		joinedAt:   map[*device]time.Time{},
+		lastRead:   map[string]time.Time{},
+		final:      map[uint64]string{},
+	}
+	w.rooms = append(w.rooms, r)
+	return r
+}
+
+func (w *world) create(s step) bool {
+	d := w.running(s.actor)
+	if d == nil || w.room(s.args[0]) != nil {
+		return false
+	}
+	created, err := d.node.CreateRoom(w.ctx, s.args[0], chat.Order(s.args[1]))
+	w.must(err)
+	w.newRoom(s.args[0], created.ID, d)
+	w.renewBackup(d)
+	return true
+}
+
+func (w *world) invite(s step) bool {
+	host, guest := w.screenOf(s, s.args[0]), w.running(s.args[1])
+	if !host.isMember() || !host.device.reaches(guest) || !host.mayInvite(guest) {
+		return false
+	}
+	r := host.model
+	link, err := host.device.node.Invite(w.ctx, chat.InviteOptions{Room: r.id, Expires: chat.NeverExpires})
+	w.must(err)
+	r.members[guest.person] = true
+	for _, d := range w.devicesOf(guest.person) {
+		r.recordNewcomer(d, host.device)
+		for _, m := range r.messages {
+			m.at(d).isBarred = false
+		}
+	}
+	_, err = guest.node.JoinRoom(w.ctx, link)
+	w.must(err)
+	w.observe()
+	w.await("an invited person gets in", func() error {
+		if !guest.screens[r].isActive() {
+			return fmt.Errorf("%s has not joined %s", guest.name, r.name)
+		}
+		return nil
+	})
+	w.renewBackup(host.device)
+	w.renewBackup(guest)
+	return true
+}
+
+// mayInvite reports whether an invite from this device must admit the guest. A removal revokes invites, so the device
+// must know of all removals.
+func (s *screen) mayInvite(guest *device) bool {
+	r := s.model
+	if r.members[guest.person] || guest.screens[r].isActive() || r.removed[guest.person] && !s.Admin {
+		return false
+	}
+	return !slices.ContainsFunc(s.world.devices, func(d *device) bool {
+		isOut := d.person == guest.person || r.removed[d.person] && !r.members[d.person]
+		return isOut && s.lists(d)
+	})
+}
+
+func (w *world) leave(s step) bool {
+	in := w.screenOf(s, s.args[0])
+	if !in.isMember() {
+		return false
+	}
+	d := in.device
+	in.model.members[d.person] = false
+	in.model.hasLeft[d.person] = true
+	w.must(w.during(func() error { return d.node.LeaveRoom(w.ctx, in.ID) }))
+	w.renewBackup(d)
+	return true
+}
+
+func (w *world) remove(s step) bool {
+	in, person := w.screenOf(s, s.args[0]), s.args[1]
+	if !in.isMember() || !in.Admin {
+		return false
+	}
+	first := slices.IndexFunc(in.members, func(m chat.Member) bool { return personOf(m.Name) == person })
+	if first < 0 {
+		return false
+	}
+	in.model.members[person] = false
+	in.model.removed[person] = true
+	for _, m := range in.model.messages {
+		for _, r := range m.allRevisions() {
+			if r.from.person == person && r.shownAt[in.device].IsZero() {
+				r.mayBeCut = true
+			}
+		}
+	}
+	w.must(in.device.node.RemoveMember(w.ctx, in.ID, in.members[first].PeerID))
+	w.renewBackup(in.device)
+	return true
+}
+
+func (w *world) direct(s step) bool {
+	person := s.args[0]
+	name := directName(personOf(s.actor), person)
+	in := w.contact(s, person)
+	if in == nil || w.room(name) != nil {
+		return false
+	}
+	d := in.device
+	if w.everBlocked(d.person, person) || w.everBlocked(person, d.person) {
+		return false
+	}
+	opened, err := d.node.OpenDirect(w.ctx, in.ID, d.person, in.personID(person))
+	w.must(err)
+	w.newRoom(name, opened.ID, d).members[person] = true
+	w.renewBackup(d)
+	return true
+}
+
+// accept accepts all requests for direct conversations.
+func (w *world) accept(s step) bool {
+	requests := filter(w.screens(), func(in *screen) bool {
+		return in.device.name == s.actor && in.Waiting.Reason == chat.WaitRequest
+	})
+	for _, in := range requests {
+		w.must(in.device.node.AnswerRequest(w.ctx, in.ID, true))
+		w.renewBackup(in.device)
+	}
+	return len(requests) > 0
+}
+
+func (w *world) block(s step) bool {
+	person := s.args[0]
+	in := w.contact(s, person)
+	if in == nil || w.everBlocked(in.device.person, person) {
+		return false
+	}
+	id := in.personID(person)
+	w.must(in.device.node.SetBlocked(w.ctx, in.ID, id, true))
+	w.blocks = append(w.blocks, &block{at: in.device, person: person, personID: id, since: time.Now()})
+	w.renewBackup(in.device)
+	return true
+}
+
+// unblock lifts all blocks that were made on a device.
+func (w *world) unblock(s step) bool {
+	d := w.running(s.actor)
+	blocks := filter(w.blocks, func(b *block) bool { return b.at == d && !b.lifted })
+	for _, b := range blocks {
+		w.must(d.node.SetBlocked(w.ctx, "", b.personID, false))
+		b.lifted = true
+		w.renewBackup(d)
+	}
+	return len(blocks) > 0
+}
+
+func (w *world) addMailbox(s step) bool {
+	d, box := w.running(s.actor), w.running(mailboxName)
+	if d == nil || !d.reaches(box) {
+		return false
+	}
+	link, err := box.node.MailboxLink(w.ctx)
+	w.must(err)
+	options := chat.MailboxOptions{Link: link, Settle: s.args[1] == "settles", Force: true}
+	if s.args[0] != "own" {
+		in := w.screenOf(s, s.args[0])
+		if !in.isMember() || !in.Admin {
+			return false
+		}
+		options.Room = in.ID
+	}
+	w.pass(glance) // a dial from before the mailbox started may still be failing
+	w.must(w.during(func() error {
+		_, err := d.node.AddMailbox(w.ctx, options)
+		return err
+	}))
+	w.renewBackup(d)
+	return true
+}
+
+func (w *world) setTimer(s step) bool {
+	in, timer := w.screenOf(s, s.args[0]), w.duration(s.args[1])
+	if !in.canWrite() || !in.Admin && !in.Private() || in.Timer == timer {
+		return false
+	}
+	change := timerChange{period: cmp.Or(timer, forever)}
+	for _, m := range in.model.messages {
+		if !m.at(in.device).wasShown() {
+			m.longest = max(m.longest, change.period)
+		}
+	}
+	w.must(in.device.node.SetTimer(w.ctx, in.ID, timer))
+	w.observe()
+	for _, line := range in.device.screens[in.model].lines {
+		if line.Kind == chat.KindTimer && line.Change.Timer() == timer && !in.hasLine(line.ID) {
+			change.line = line.ID
+		}
+	}
+	in.model.timers = append(in.model.timers, change)
+	return true
+}
+
+// promptDelay is how long people wait before they repair a room.
+const promptDelay = 30 * time.Second
+
+// answerPrompts does what people must do by hand before all messages can arrive and become final.
+func (w *world) answerPrompts() {
+	for _, d := range w.computers() {
+		w.accept(step{actor: d.name})
+		w.unblock(step{actor: d.name})
+	}
+	for _, r := range w.rooms {
+		for person := range r.removed {
+			// A device that was linked during the removal gets in, and an administrator must remove it too.
+			mayHaveStray := !r.members[person] && len(w.devicesOf(person)) > 1 && time.Since(w.reunitedAt) > promptDelay
+			if mayHaveStray && w.remove(step{actor: r.creator, args: []string{r.name, person}}) {
+				w.trace("%s removes %s again", r.creator, person)
+			}
+		}
+	}
+	for _, s := range w.screens() {
+		lostVoter := s.Waiting.Restored || len(s.model.hasLeft)+len(s.model.removed) > 0
+		noQuorum := s.Waiting.Reason == chat.WaitReturn || s.Waiting.Away
+		if lostVoter && noQuorum && s.device.person == s.model.creator && time.Since(w.reunitedAt) > promptDelay {
+			w.recovered = true
+			err := w.during(func() error { return s.device.node.RecoverRoom(w.ctx, s.ID) })
+			w.trace("%s recovers %s: %v", s.device.name, s.model.name, err)
+		}
+	}
+	w.observe()
+}

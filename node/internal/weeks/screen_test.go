@@ -1,0 +1,258 @@
+package weeks
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+)
+
+// screen is what a device shows of one room. Like a window, it is read again only when the node reports a change.
+type screen struct {
+	chat.Room
+	world   *world
+	device  *device
+	model   *room
+	members []chat.Member
+	lines   []chat.Message
+	polls   []chat.Card
+}
+
+func (w *world) screens() []*screen {
+	var all []*screen
+	for _, d := range w.computers() {
+		for _, r := range w.rooms {
+			if s := d.screens[r]; s != nil {
+				all = append(all, s)
+			}
+		}
+	}
+	return all
+}
+
+func (w *world) refresh(d *device) {
+	for d.screens == nil || len(d.changes) > 0 {
+		var changes chat.Changes
+		select {
+		case changes = <-d.changes:
+		default:
+		}
+		w.readScreens(d, changes)
+	}
+}
+
+func (w *world) readScreens(d *device, changes chat.Changes) {
+	rooms, err := d.node.Rooms(w.ctx)
+	w.must(err)
+	before := d.screens
+	d.screens = map[*room]*screen{}
+	for _, listed := range rooms {
+		r := find(w.rooms, func(r *room) bool { return r.id == listed.ID })
+		if r == nil {
+			w.fail("nobody gets an unknown room", fmt.Errorf("%s lists the room %q", d.name, listed.Name))
+		}
+		s := before[r]
+		if _, changed := changes.Rooms[r.id]; changed || changes.All || s == nil {
+			s = &screen{world: w, device: d, model: r}
+			s.readLines()
+		}
+		s.Room = listed
+		s.members, err = d.node.Members(w.ctx, r.id)
+		w.must(err)
+		d.screens[r] = s
+		s.recordSightings()
+	}
+}
+
+func (s *screen) readLines() {
+	page, err := s.device.node.Page(s.world.ctx, chat.PageQuery{Room: s.model.id, Limit: chat.MaxPage})
+	s.world.must(err)
+	s.lines = page.Messages
+	query := chat.CardQuery{Room: s.model.id}
+	for _, line := range s.lines {
+		if line.Card != "" {
+			query.IDs = append(query.IDs, line.ID)
+		}
+	}
+	if len(query.IDs) > 0 {
+		s.polls, err = s.device.node.Cards(s.world.ctx, query)
+		s.world.must(err)
+	}
+}
+
+func (s *screen) recordSightings() {
+	if s.isActive() && s.model.joinedAt[s.device].IsZero() {
+		s.model.joinedAt[s.device] = time.Now()
+	}
+	if s.device.person == s.model.creator {
+		for _, d := range filter(s.world.devices, s.lists) {
+			s.model.everListed[d] = true
+		}
+	}
+	for _, m := range s.model.messages {
+		c := m.at(s.device)
+		c.mayHold = c.mayHold || s.hasLine(m.id)
+		line := s.lineOf(m)
+		if line == nil {
+			continue
+		}
+		if line.ID != m.id && !m.from.restoredAt.IsZero() && !slices.Contains(m.formerIDs, line.ID) {
+			m.formerIDs = append(m.formerIDs, m.id)
+			m.id = line.ID
+		}
+		c.mayHold = true
+		setOnce(&c.shownAt)
+		if s.device.person != m.from.person || !line.Disappears.IsZero() {
+			setOnce(&c.startedAt)
+		}
+		if line.Deleted() {
+			setOnce(&c.deletedAt)
+		}
+		if s.device.person == m.author && !s.Private() && !s.listsOtherPeople() {
+			m.hadNoAudience = true
+		}
+		m.mailed = m.mailed || line.Mailed
+		m.texts.recordShown(secretIn(line.Text), s.device)
+		for voter, option := range s.votesIn(m) {
+			m.votes[voter].recordShown(option, s.device)
+		}
+	}
+}
+
+func (s *screen) recordAbsences() {
+	if s.State == chat.Joining && !s.device.restoredAt.IsZero() {
+		s.device.refetchedAt[s.model] = time.Now()
+	}
+	for _, m := range s.model.messages {
+		c := m.at(s.device)
+		switch {
+		case s.hasLine(m.id), s.refetches():
+		case !c.mayHold && s.isActive():
+			c.absentAt = time.Now()
+		case c.wasShown() && m.mayExpire() && !m.mayBeCut():
+			setOnce(&c.expiredAt)
+		}
+	}
+}
+
+// lineOf returns the readable line of a message, or nil.
+func (s *screen) lineOf(m *message) *chat.Message {
+	for i := range s.lines {
+		if line := &s.lines[i]; line.ClientID == m.name && isLegible(line) {
+			return line
+		}
+	}
+	return nil
+}
+
+// isLegible is false while a line waits for its key, or for the deletion that explains why its text is missing.
+func isLegible(line *chat.Message) bool { return !line.Unreadable && !line.Forgotten() }
+
+// showsText reports whether the screen has a message that is not deleted.
+func (s *screen) showsText(m *message) bool {
+	line := s.lineOf(m)
+	return line != nil && !line.Deleted()
+}
+
+func (s *screen) hasLine(id string) bool {
+	return slices.ContainsFunc(s.lines, func(line chat.Message) bool { return line.ID == id })
+}
+
+// votesIn returns the option that each voter has chosen in a poll.
+func (s *screen) votesIn(m *message) map[string]string {
+	i := slices.IndexFunc(s.polls, func(poll chat.Card) bool { return poll.ID == m.id })
+	if i < 0 {
+		return nil
+	}
+	votes := map[string]string{}
+	for _, option := range s.polls[i].Items {
+		for _, voter := range option.People {
+			votes[voter.Name] += option.Text // a double vote gives a value that nobody chose
+		}
+	}
+	return votes
+}
+
+// isActive reports whether the device regards itself as a member.
+func (s *screen) isActive() bool {
+	return s != nil && s.State == chat.Joined && s.Waiting.Reason != chat.WaitRemoved
+}
+
+// refetches reports whether a restored device is fetching the room again. It shows only parts of it meanwhile,
+// and for a few seconds more while it decides which messages have expired.
+func (s *screen) refetches() bool {
+	isJoining := s.State == chat.Joining && !s.device.restoredAt.IsZero()
+	return isJoining || time.Since(s.device.refetchedAt[s.model]) < timerSlack
+}
+
+// isMember is like isActive, but also requires that the person has not left or been removed elsewhere.
+func (s *screen) isMember() bool { return s.isActive() && s.model.members[s.device.person] }
+
+func (s *screen) canWrite() bool {
+	closed := []chat.WaitReason{chat.WaitRequest, chat.WaitBlocked, chat.WaitOver}
+	return s.isActive() && !slices.Contains(closed, s.Waiting.Reason)
+}
+
+func (s *screen) lists(d *device) bool {
+	return slices.ContainsFunc(s.members, func(m chat.Member) bool { return m.PeerID == d.peerID })
+}
+
+func (s *screen) listsOtherPeople() bool {
+	return slices.ContainsFunc(s.world.devices, func(d *device) bool { return d.person != s.device.person && s.lists(d) })
+}
+
+func (s *screen) showsOnline(d *device) bool {
+	return slices.ContainsFunc(s.members, func(m chat.Member) bool {
+		return m.PeerID == d.peerID && m.State == chat.PeerConnected
+	})
+}
+
+// peers returns the screens of the other members' devices with which this one is exchanging messages.
+func (s *screen) peers() []*screen {
+	return filter(s.world.screens(), func(o *screen) bool {
+		if o == s || o.model != s.model || !s.device.reaches(o.device) {
+			return false
+		}
+		return s.exchanges() && o.exchanges() && s.showsOnline(o.device) && o.showsOnline(s.device)
+	})
+}
+
+func (s *screen) exchanges() bool { return s.isMember() && s.Waiting.Reason != chat.WaitBlocked }
+
+// personID returns the id of a member, or "" if the device does not know that person.
+func (s *screen) personID(name string) string {
+	for _, m := range s.members {
+		for _, p := range m.People {
+			if p.Name == name {
+				return p.ID
+			}
+		}
+	}
+	return ""
+}
+
+func (s *screen) describe() string {
+	var text strings.Builder
+	fmt.Fprintf(&text, "%s in %s: %s, %d unread, waiting %v;", s.device.name, s.model.name, s.State, s.Unread, s.Waiting)
+	for _, m := range s.members {
+		fmt.Fprintf(&text, " %s(%s)", m.Name, m.State)
+	}
+	for _, line := range s.lines {
+		fmt.Fprintf(&text, "\n\t%s", describeLine(&line))
+	}
+	return text.String()
+}
+
+// describeLine returns the properties of a line on which all devices must agree.
+func describeLine(line *chat.Message) string {
+	text := fmt.Sprintf("%d %s %s by %s: %q", line.Index, line.ID, line.Kind, line.Sender, line.Text)
+	if line.Deleted() {
+		text += " deleted"
+	}
+	if line.Unreadable {
+		text += " unreadable"
+	}
+	return text
+}

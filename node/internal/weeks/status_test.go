@@ -1,0 +1,117 @@
+package weeks
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"tertulia/chat"
+)
+
+// This file checks that ticks, unread counts and reasons for waiting are true.
+
+func (s *screen) hasTrueTicks(m *message) error {
+	line := s.lineOf(m)
+	if line == nil || m.author != s.device.person {
+		return nil
+	}
+	// In a room without other people, the tick refers to linked devices.
+	if line.Received > 1 && s.world.possibleHolders(m) == 1 && !m.hadNoAudience {
+		return errors.New("the message is said to be delivered, but nobody else has it")
+	}
+	if box := s.world.device(mailboxName); line.Mailed && (box == nil || box.ranUntil.Before(m.written)) {
+		return errors.New("the mailbox is said to have the message, but has been off")
+	}
+	for _, reader := range s.Readers {
+		isRead := line.Index > 0 && reader.UpTo >= line.Index
+		if isRead && s.showsText(m) && s.model.lastRead[reader.Name].Before(m.written) {
+			return fmt.Errorf("%s is said to have read the message", reader.Name)
+		}
+	}
+	return nil
+}
+
+// possibleHolders counts the people who may have stored a message.
+func (w *world) possibleHolders(m *message) int {
+	holders := set[string]{}
+	for _, d := range w.devices {
+		if _, wasMember := m.room.members[d.person]; !wasMember {
+			continue
+		}
+		c := m.at(d)
+		mayBeHidden := m.mayBeCut() || m.room.everDeparted(d.person) ||
+			m.mayExpire() && (!c.isRecipient || len(m.deletions) > 0 || d.restoredAt.After(m.written))
+		if c.mayHold || mayBeHidden {
+			holders[d.person] = true
+		}
+	}
+	return len(holders)
+}
+
+func (s *screen) hasAllTicks(m *message) error {
+	if !s.isMember() || !s.showsText(m) || m.author != s.device.person || m.file != "" || s.isStrandedRequest() {
+		return nil
+	}
+	if received := s.lineOf(m).Received; s.Members > 1 && (received < 2 || received > s.Members) {
+		return fmt.Errorf("%d of %d members are said to have the message", received, s.Members)
+	}
+	return nil
+}
+
+// countsUnread checks a range, because reading on a linked device takes effect at an unknown time, and because the
+// history that a newcomer gets may count as read.
+func (s *screen) countsUnread() error {
+	if !s.isMember() {
+		return nil
+	}
+	person := s.device.person
+	least, most := 0, 0
+	for _, m := range s.model.messages {
+		c := m.at(s.device)
+		line := s.lineOf(m)
+		if line == nil && s.hasLine(m.id) { // its key has not arrived
+			most++
+		}
+		if !s.showsText(m) || line.Blocked || m.author == person || !c.readAt.IsZero() {
+			continue
+		}
+		most++
+		readableFrom := m.written
+		if len(s.world.devicesOf(person)) == 1 {
+			readableFrom = c.absentAt
+		}
+		isAddressed := c.isRecipient && m.written.After(s.model.joinedAt[s.device])
+		isNews := isAddressed && readableFrom.After(s.model.lastRead[person])
+		if isNews && !s.world.everBlocked(person, m.author) && !s.model.everDeparted(person) {
+			least++
+		}
+	}
+	if s.Unread < least || s.Unread > most {
+		return fmt.Errorf("the count is %d, but should be from %d to %d", s.Unread, least, most)
+	}
+	return nil
+}
+
+func (s *screen) waitsForTrueReason() error {
+	person := s.device.person
+	for _, d := range without(s.world.devices, s.device) {
+		if s.isMember() && s.showsOnline(d) && !s.device.reaches(d) {
+			return fmt.Errorf("%s is shown as online", d.name)
+		}
+	}
+	hasCompany := slices.ContainsFunc(s.peers(), func(peer *screen) bool { return peer.device.person != person })
+	isFalse := map[chat.WaitReason]bool{
+		chat.WaitAlone:   hasCompany,
+		chat.WaitNobody:  hasCompany,
+		chat.WaitRemoved: !s.model.removed[person],
+		chat.WaitBlocked: !s.world.everBlocked(person, s.With.Name),
+		chat.WaitRequest: person == s.model.creator,
+		chat.WaitConsent: person != s.model.creator,
+		chat.WaitOver:    len(s.model.hasLeft) == 0,
+		chat.WaitDiffers: true,
+	}
+	if isFalse[s.Waiting.Reason] || len(s.Forked) > 0 {
+		return fmt.Errorf("the room shows %+v and the forks %q", s.Waiting, s.Forked)
+	}
+	return nil
+}

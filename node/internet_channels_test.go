@@ -1,0 +1,99 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/p2p"
+)
+
+// plans reports whether the node would use a channel in the public DHT, whatever its expiry.
+func (r *rig) plans(want p2p.Channel) bool {
+	return slices.ContainsFunc(r.newPlanner().Plan(r.t.Context()), func(c p2p.Channel) bool {
+		c.ExpiresMS = 0
+		return c == want
+	})
+}
+
+func (r *rig) groupSecret() replica.GroupSecret {
+	return must(r.inner().GroupSecret(r.t.Context()))(r.t)
+}
+
+func TestARemovalClosesTheChannelsOfTheMemberAndOfOldInvites(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2", "n3")
+		a, b, c := nodes[0], nodes[1], nodes[2]
+		link := must(invite.Parse(a.invite(chat.InviteOptions{}), time.Now()))(t)
+		link.Ticket = a.groupSecret().Ticket(link.PublicKey())
+		sought := invites.GuestChannels(link)
+		hosted := map[*rig]p2p.Channel{
+			a: {Role: p2p.AsHost, Secret: sought[0].Secret, Room: link.Room},
+			b: {Role: p2p.AsHost, Secret: sought[1].Secret, Room: link.Room},
+		}
+		third := p2p.Channel{Role: p2p.AsMember, Device: c.device()}
+		for r, channel := range hosted {
+			r.until("it awaits guests and n3", func() bool { return r.plans(channel) && r.plans(third) })
+		}
+
+		a.expel(c, a, b)
+		for r, channel := range hosted {
+			if r.plans(channel) || r.plans(third) {
+				t.Errorf("%s can still be followed", r.NodeID())
+			}
+		}
+		if b.groupSecret().Ticket(link.PublicKey()) == link.Ticket {
+			t.Error("the removed member can still compute tickets")
+		}
+	})
+}
+
+func TestARoomsChannelIsUsedWhileAMemberIsAbsentAndChangesWithARemoval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2", "n3")
+		a, b, c := nodes[0], nodes[1], nodes[2]
+		active := p2p.Channel{Role: p2p.InGroup, Secret: c.groupSecret().Key}
+		paused := active
+		paused.Paused = true
+		a.until("the channel is paused", func() bool { return a.plans(paused) })
+		b.stop()
+		a.until("the channel is used", func() bool { return a.plans(active) })
+
+		a.expel(c, a)
+		if a.plans(active) || a.plans(paused) {
+			t.Error("the removed member can still read the room's channel")
+		}
+	})
+}
+
+func TestAMailboxUsesTheRoomsCurrentChannelUntilItIsRemoved(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2", "n3")
+		a, b, c := nodes[0], nodes[1], nodes[2]
+		cfg := loopback(t, "box")
+		cfg.Mailbox = true
+		box := start(t, cfg)
+		must(a.AddMailbox(t.Context(), chat.MailboxOptions{Room: lobby, Link: must(box.MailboxLink(t.Context()))(t)}))(t)
+		b.stop()
+		current := func() p2p.Channel { return p2p.Channel{Role: p2p.InGroup, Secret: a.groupSecret().Key} }
+		box.until("it announces itself", func() bool { return box.plans(current()) })
+
+		old := current()
+		a.expel(c, a)
+		box.until("it has changed channels", func() bool { return box.plans(current()) && !box.plans(old) })
+
+		if err := a.RemoveMailbox(t.Context(), lobby, "box"); err != nil {
+			t.Fatal(err)
+		}
+		if box.mailbox.GroupSecret(a.inner().ID).Key == a.groupSecret().Key {
+			t.Error("the removed mailbox can still read the room's channel")
+		}
+	})
+}

@@ -1,0 +1,104 @@
+package p2p
+
+import (
+	"context"
+	"net"
+	"testing"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/peer"
+	ma "github.com/multiformats/go-multiaddr"
+
+	"tertulia/election"
+)
+
+func TestDialTimeoutsFollowTheRoundTrip(t *testing.T) {
+	if got := dialTimeout(0, false, time.Millisecond); got != attemptShort {
+		t.Errorf("on a local network: %v", got)
+	}
+	if got := dialTimeout(0, false, time.Second); got < 5*time.Second {
+		t.Errorf("on a slow link: %v", got)
+	}
+	for _, relayed := range []bool{false, true} {
+		if got := dialTimeout(quickAttempts, relayed, 0); got < dialRoundTrips*election.MaxRTT {
+			t.Errorf("on an unknown link: %v", got)
+		}
+	}
+}
+
+// startResolving starts a node for which every name is loopback. Addresses with names count as remote.
+func startResolving(t *testing.T) *node {
+	return start(t, 1, func(c *Config) {
+		c.LookupIP = func(context.Context, string) ([]net.IPAddr, error) {
+			return []net.IPAddr{{IP: net.IPv4(127, 0, 0, 1)}}, nil
+		}
+	})
+}
+
+func TestWithoutBudgetOnlyKnocksFindAPeer(t *testing.T) {
+	for name, c := range map[string]struct {
+		listen []string
+		host   string
+		found  bool
+	}{
+		"remote TCP":  {onTCP, "/dns4/peer.test", true},
+		"remote QUIC": {onQUIC, "/dns4/peer.test", false},
+		"local TCP":   {onTCP, "/ip4/127.0.0.1", true},
+		"local QUIC":  {onQUIC, "/ip4/127.0.0.1", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a, b := startResolving(t), start(t, 2, func(cfg *Config) { cfg.Listen = c.listen })
+			stale := start(t, 3, func(cfg *Config) { cfg.Listen = onQUIC })
+			a.learnAddrs(peer.AddrInfo{ID: b.host.ID(), Addrs: []ma.Multiaddr{
+				ma.StringCast(c.host).Encapsulate(b.host.Addrs()[0][1:]),
+				ma.StringCast("/dns4/stale.test").Encapsulate(stale.host.Addrs()[0][1:]),
+			}})
+			s := &search{Search: a.redials.Begin(time.Now())}
+			s.Dial(time.Now(), 1<<30)
+			a.peers.mu.Lock()
+			l := a.link(b.Self())
+			a.peers.mu.Unlock()
+			if found := a.attempt(l, s); found != c.found {
+				t.Errorf("found: %t", found)
+			}
+		})
+	}
+}
+
+func TestAKnockIsNotAnsweredByAnotherNodeAtTheAddress(t *testing.T) {
+	a, b := start(t, 1), start(t, 2)
+	other := start(t, 3, func(c *Config) { c.Listen = onTCP })
+	if a.answersAt(t.Context(), b.host.ID(), other.host.Addrs()[0], patience) {
+		t.Error("the knock succeeded")
+	}
+}
+
+func TestAKnownRemoteAddressDoesNotEndTheBackoff(t *testing.T) {
+	a, b := startResolving(t), start(t, 2)
+	info := peer.AddrInfo{ID: b.host.ID(), Addrs: []ma.Multiaddr{ma.StringCast("/dns4/peer.test/tcp/1")}}
+	if first, second := a.learnAddrs(info), a.learnAddrs(info); !first || second {
+		t.Errorf("retry when new: %t, when known: %t", first, second)
+	}
+}
+
+func TestRepeatedJoinsKeepToTheBudget(t *testing.T) {
+	for _, c := range []struct {
+		listen []string
+		found  bool
+	}{{onTCP, true}, {onQUIC, false}} {
+		a, b := startResolving(t), start(t, 2, func(cfg *Config) { cfg.Listen = c.listen })
+		addr := ma.StringCast("/dns4/peer.test").Encapsulate(b.host.Addrs()[0][1:])
+		a.learnAddrs(peer.AddrInfo{ID: b.host.ID(), Addrs: []ma.Multiaddr{addr}})
+		a.redials.Begin(time.Now()).Dial(time.Now(), 1<<30)
+		j, release := a.inviters.use(b.Self())
+		j.search, j.addrs = &search{Search: a.redials.Begin(time.Now())}, 1 // as after a failed attempt
+		release()
+		if err := a.connectToInviter(t.Context(), b.Self()); (err == nil) != c.found {
+			t.Errorf("a repeated attempt at %s: %v", addr, err)
+		}
+		a.inviters.expire(b.Self())
+		if err := a.connectToInviter(t.Context(), b.Self()); err != nil {
+			t.Errorf("a first attempt at %s: %v", addr, err)
+		}
+	}
+}

@@ -1,0 +1,55 @@
+package storage
+
+import (
+	"bytes"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// withoutDelivery undoes version 26.
+const withoutDelivery = `DROP TABLE holdings; DROP TABLE undelivered; DROP TABLE release_queue; DROP TABLE expiring;
+	ALTER TABLE dismissed DROP COLUMN cause;
+	CREATE TABLE expiring (room, origin, seq, since_ms, due_ms, PRIMARY KEY (room, origin, seq)) WITHOUT ROWID;
+	CREATE INDEX expiring_due ON expiring (room, due_ms);`
+
+// oneMessage returns the write of a room with a message.
+func oneMessage() *Write {
+	room := ordering.RoomID{1}
+	return &Write{Room: room, Meta: &Room{ID: room, Name: "lobby"}, Entries: []Entry{newAuthor(1, room).say(1, "secret")}}
+}
+
+func TestARunningTimerSurvivesTheUpgrade(t *testing.T) {
+	const running = `INSERT INTO expiring SELECT room, origin, seq, 1000, 61000 FROM entries; PRAGMA user_version = 25`
+	w := oneMessage()
+	s := open(t, earlier(t, withoutDelivery+running, w))
+	want := Expiry{
+		ID:      w.Entries[0].Entry.ID(),
+		SinceMS: 1000,
+		DueMS:   61000,
+		Seconds: 60,
+		Drop:    Deadline{UptimeMS: chat.DeliveryLimit.Milliseconds()},
+	}
+	if got := must(s.Expiries(t.Context(), w.Room, 2))(t); len(got) != 1 || got[0] != want {
+		t.Errorf("the timers are %+v", got)
+	}
+	if !must(s.LacksExpiries(t.Context(), w.Room))(t) {
+		t.Error("the room's other messages will not be scanned")
+	}
+}
+
+func TestAMessageAlsoDisappearsFromACopyThatWasSetAside(t *testing.T) {
+	s, w, ctx := open(t, t.TempDir()), oneMessage(), t.Context()
+	e := w.Entries[0].Entry
+	must(0, s.Commit(ctx, w))(t)
+	must(0, s.SetAside(ctx, &Write{Room: w.Room, Meta: w.Meta}))(t)
+	must(0, s.Disappear(ctx, w.Room, []ordering.EntryID{e.ID()}))(t)
+	aside := asideID(w.Room, 1)
+	if row := must(s.Find(ctx, aside, ordering.OriginTag(e.Origin), e.Seq))(t); row.Line.Text != "" {
+		t.Errorf("the copy has the text %q", row.Line.Text)
+	}
+	if stored, _, err := s.Entry(ctx, aside, e.ID()); err != nil || !bytes.Equal(stored.Bytes(), e.Bytes()) {
+		t.Errorf("the signed entry has changed: %v", err)
+	}
+}
