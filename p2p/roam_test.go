@@ -22,6 +22,7 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 
 	"tertulia/internal/async/wake"
+	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/netaddr"
@@ -109,7 +110,8 @@ func TestAPeerThatLostItsStreamGetsANewOne(t *testing.T) {
 	a.await(t, "up", b.Self())
 	old := a.session(b.Self())
 	a.peers.mu.Lock()
-	old.link.began = old.link.began.Add(-simultaneousOpenWindow)
+	longestWindow := simultaneousOpenWindow + election.ReplyLag(election.MaxRTT) // the round trip may be unmeasured
+	old.link.began = old.link.began.Add(-longestWindow)
 	a.peers.mu.Unlock()
 	s, err := b.dial(t.Context(), a.Self(), protocolPeer)
 	if err != nil {
