@@ -291,7 +291,7 @@ func (x *exchange) sendVector(p *peer, answer bool) {
 
 func (x *exchange) handleDigest(p *peer, m *ordering.Digest) {
 	if p.differs = m.Hash != x.graph.Sync().Hash(); !p.differs {
-		x.holders.linkedUpTo(p.device, x.graph.Sync())
+		x.holders.ownUpTo(p.device, x.graph.Sync())
 	} else if x.opens(p) {
 		x.sendVector(p, true)
 	}

@@ -32,14 +32,12 @@ func (h *holders) noteDeps(e *ordering.Entry) {
 	}
 }
 
-// linkedUpTo notes that a device holds the chains of the linked devices as far as v has them. Members confirm an
-// entry only to the device that wrote it, so for these chains their digests and final lists serve as evidence.
-func (h *holders) linkedUpTo(d ordering.DeviceKey, v ordering.Vector) {
-	if len(h.linked) == 0 {
-		return
-	}
+// ownUpTo notes that a device holds the chains of this device's person as far as v has them. Members confirm an entry
+// only to the instance that wrote it. For the chains of linked devices and of earlier instances, their digests and
+// final lists serve as evidence instead.
+func (h *holders) ownUpTo(d ordering.DeviceKey, v ordering.Vector) {
 	for o, seq := range v {
-		if slices.Contains(h.linked, o.Device) {
+		if h.isOwn(o) {
 			h.upTo(d, o, seq)
 		}
 	}
@@ -54,7 +52,7 @@ func (c *Core) noteFinalHolders() {
 	list := c.finality.list
 	for _, o := range c.peers.instances() {
 		if s := c.peers.statusOf(o); s != nil && !s.Diverged && s.FinalIndex >= list.Index() {
-			h.linkedUpTo(o.Device, list.Emitted())
+			h.ownUpTo(o.Device, list.Emitted())
 		}
 	}
 }
@@ -105,7 +103,10 @@ func (h Held) By(seq uint64) int {
 }
 
 // HeldVersion returns a counter that changes whenever the results of Held or Holds may have changed.
-func (c *Core) HeldVersion() uint64 { return c.exchange.holders.version }
+func (c *Core) HeldVersion() uint64 {
+	chains := len(c.graph.Have()) // a peer may have reported a chain before it arrived here
+	return c.exchange.holders.version + uint64(chains)
+}
 
 // Held returns who holds how much of each chain of this device.
 func (c *Core) Held() []Held {
