@@ -18,6 +18,9 @@ const (
 	// KeepsFormerVoter (B13): a leader that may not vote waits for a successor, although a former member's seat
 	// blocks the epoch that the successor needs. It breaks U8.
 	KeepsFormerVoter Mutant = "keeps-former-voter"
+	// ReplacesFormerVoters (B13): the leader takes the seats of former members only after a view change, which cannot
+	// end while they are the majority. It breaks U8.
+	ReplacesFormerVoters Mutant = "replaces-former-voters"
 	// NoTakingBack (M5): only the creator can recover from the loss of a designated voter. It breaks U15.
 	NoTakingBack Mutant = "no-taking-back"
 	// RecoverBlind (P11): a recovery ends a Lamport epoch without the entries that peers have already made

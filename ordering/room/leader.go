@@ -36,6 +36,8 @@ type leader struct {
 	reportedLate []ordering.Origin // view members that other voters report as blocking finality
 	mustEndEpoch bool              // the epoch must end because a non-voter reports being blocked
 	endedAt      time.Time
+
+	formerVotersSince time.Time // since when needsFormerVoters is true; zero if it is not
 }
 
 func newLeader(l *ledger) *leader {

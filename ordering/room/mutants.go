@@ -31,6 +31,7 @@ func (c *Config) mutantHeirOutside() bool          { return c.Mutant == mutant.H
 func (c *Config) mutantIgnoreRemoval() bool        { return c.Mutant == mutant.IgnoreRemoval }
 func (c *Config) mutantJoinWithoutHistory() bool   { return c.Mutant == mutant.JoinWithoutHistory }
 func (c *Config) mutantLonelyCut() bool            { return c.Mutant == mutant.LonelyCut }
+func (c *Config) mutantReplacesFormerVoters() bool { return c.Mutant == mutant.ReplacesFormerVoters }
 func (c *Config) mutantKeepsFormerVoter() bool     { return c.Mutant == mutant.KeepsFormerVoter }
 func (c *Config) mutantMailboxUnserved() bool      { return c.Mutant == mutant.MailboxUnserved }
 func (c *Config) mutantMailboxVotes() bool         { return c.Mutant == mutant.MailboxVotes }

@@ -36,6 +36,9 @@ func (l *leader) plan() (proposed bool) {
 		return false // wake is called when the pending change is applied
 	}
 	l.joint = time.Time{}
+	if l.dropFormerVoters() {
+		return true
+	}
 	if l.planView() {
 		return l.epochAt > 0
 	}
@@ -65,8 +68,8 @@ func (l *leader) endJoint() {
 // planSeats proposes the next configuration change, or transfers leadership if the change requires that. It
 // reports whether it did either.
 func (l *leader) planSeats() bool {
-	conf, waits := l.status.Conf, l.cfg.Waits
-	plan, ok := seats.Next(conf.Voters, conf.Learners, l.cfg.Self, l.candidates(), seats.Waits{Stable: waits.Stable, Replace: waits.Replace, Drop: waits.Stable})
+	conf := l.status.Conf
+	plan, ok := seats.Next(conf.Voters, conf.Learners, l.cfg.Self, l.candidates(), l.seatWaits())
 	if !ok {
 		return false
 	}
@@ -81,6 +84,11 @@ func (l *leader) planSeats() bool {
 	}
 	l.keepTicking(quiesceAfterChange)
 	return true
+}
+
+func (l *leader) seatWaits() seats.Waits {
+	waits := l.cfg.Waits
+	return seats.Waits{Stable: waits.Stable, Replace: waits.Replace, Drop: waits.Stable}
 }
 
 // viewHasQuorumAfter reports whether the current view would contain a majority of the voters after ch.
@@ -138,13 +146,6 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 		x.Draining = true // drop it: it may be stalling to keep others from voting
 	}
 	return x
-}
-
-// formerVotersBlockEpoch reports whether the open Lamport epoch cannot end until former members have lost their votes
-// (B13). A leader that may not vote must then remove them first, because its successor may need a new epoch.
-func (l *leader) formerVotersBlockEpoch() bool {
-	remains := func(v ordering.Origin) bool { return !l.peers.former(v.Device) }
-	return l.isLamport() && !majority(l.status.Conf.Voters, remains) && !l.cfg.mutantKeepsFormerVoter()
 }
 
 // learning tracks a learner that has not caught up yet.

@@ -260,6 +260,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"power-cut":        scripted("p11_power_cut", "P-3"),
 	"newcomer-cut":     scripted("h06_newcomer_in_the_cut", "U8"),
 	"removed-voter":    scripted("42_removed_only_voter", "U8"),
+	"former-majority":  scripted("b13_former_majority", "U8"),
 	"former-voter":     scripted("b13_former_voter_and_mailbox", "U8"),
 	"sealed-parked":    scripted("h06_parked_in_a_seal", "U8"),
 	"removed-seal":     scripted("h06_seal_of_the_removed", "H6"),
