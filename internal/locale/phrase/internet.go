@@ -46,7 +46,7 @@ const (
 const (
 	RemedyBoth      = "“Find people over the internet” is off here. To connect across networks, turn it on in the settings. The other side needs it too."
 	RemedyHere      = "Turn on “Find people over the internet” in the settings."
-	RemedyInviter   = "Ask its owner to turn on “Find people over the internet” in the settings. The invite stays good."
+	RemedyInviter   = "Ask its owner to turn on “Find people over the internet” in the settings. The invite stays good. If it is on already, ask for a new invite."
 	RemedyMoveHere  = "Try another network."
 	RemedyAbove     = "Choose “Turn on” above."
 	RemedyAlsoThere = "The person who invited you had it off too, and must also turn it on."
@@ -54,7 +54,7 @@ const (
 	RemedyWiFiThere = "Ask them to try another network, such as a home Wi-Fi instead of a hotspot."
 	RemedyWait      = "Keep Tertulia open. If the other side is online, ask for a new invite."
 	RemedyDetour    = "A mailbox, or a member whom both can reach, also helps."
-	RemedyNewInvite = "Joining then continues by itself. Otherwise, an admin can add a mailbox under Conversation info, and then send a new invite."
+	RemedyNewInvite = "Joining then continues by itself, if the other computer is on. Otherwise, an admin can add a mailbox under Conversation info, and then send a new invite."
 )
 
 // MailboxAbsentWord is the state of a mailbox that is off or out of reach.

@@ -92,7 +92,8 @@ func barrier(b chat.Barrier) (cause, hint string) {
 	case chat.BarrierSearchOff:
 		return "This node does not search other networks.", searchHint
 	case chat.BarrierInviterOff:
-		return "The invite was made without the search in other networks.", searchHint + " The invite stays good."
+		return "The invite was made without the search in other networks.",
+			searchHint + " The invite stays good. If they have the search on already, ask for a new invite."
 	case chat.BarrierBlocked:
 		return udpBlocked, detourHint
 	case chat.BarrierRandomHere:
