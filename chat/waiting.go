@@ -35,6 +35,10 @@ const (
 	WaitBlocked WaitReason = "blocked" // the other person is blocked here
 )
 
+// WaitUnaccepted is the reason in a Joined room whose members do not accept this device, because Members, who let it
+// in, were removed before the others had learnt of it. Writing is allowed; a new invite gets the messages delivered.
+const WaitUnaccepted WaitReason = "unaccepted"
+
 // WaitArchive is the reason in a room that is Archived: nobody can write there.
 const WaitArchive WaitReason = "archive"
 

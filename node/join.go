@@ -96,7 +96,9 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	l, err := readInvite(link, n.host.Now())
 	if r := n.rooms.Room(l.Room); r != nil && l.Name != "" {
 		v := r.View()
-		if m := v.Meta; m.State == string(chat.Joined) && !v.Removed || m.State == string(chat.Joining) && (err != nil || m.Invite == l.String()) {
+		isMember := v.Meta.State == string(chat.Joined) && !v.Removed && !v.Unaccepted()
+		hasNewInvite := err == nil && v.Meta.Invite != l.String()
+		if isMember || v.Meta.State == string(chat.Joining) && !hasNewInvite {
 			if err == nil {
 				r.KeepInvite(l)
 			}

@@ -355,3 +355,37 @@ func TestWhatWasSetAsideIsKeptUntilItIsFinal(t *testing.T) {
 		a.onceEach("alone")
 	})
 }
+
+func TestDeleteForMeFollowsAMessageThatIsPostedAgain(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n2", "n1") // the creator has the only vote, so it keeps its instance after a restore
+		restored, other := nodes[0], nodes[1]
+		restored.say("before the backup")
+		sameLists(1, nodes...)
+		other.stop()
+		restored.stop()
+		backup := restored.copyDir()
+		restored, other = restored.again(), other.again()
+		kept := restored.say("after the backup")
+		other.untilFinal(kept.ID)
+		other.stop()
+		restored.stop()
+		restored.restore(backup)
+		restored = restored.again()
+		hidden := restored.say("on the old copy")
+		if hidden.ID != kept.ID {
+			t.Fatalf("the ids %s and %s do not collide", hidden.ID, kept.ID)
+		}
+		must(0, restored.Hide(t.Context(), "lobby", []string{hidden.ID}))(t)
+
+		other = other.again()
+		shows := func(r *rig, text string) bool {
+			return slices.ContainsFunc(r.history(), func(m chat.Message) bool { return m.Text == text })
+		}
+		other.until("the message is posted again", func() bool { return shows(other, "on the old copy") })
+		restored.until("only the deleted message is hidden", func() bool {
+			return shows(restored, "after the backup") && !shows(restored, "on the old copy")
+		})
+	})
+}

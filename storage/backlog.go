@@ -78,7 +78,7 @@ func (t *writer) storeRecord(room int64, r *record) {
 		x = t.emission(room)
 	}
 	insert(x, late+1, len(r.Entries))
-	t.restoreReadFlags(r.Room, room, r.first, r.first+int64(len(r.Entries))-1)
+	t.reconcileWithAsides(r.Room, room, r.first, r.first+int64(len(r.Entries))-1)
 	t.storeFinals(room, r.Finals)
 }
 

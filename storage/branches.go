@@ -21,7 +21,7 @@ type stored struct {
 	seq    uint64
 	place  []byte
 	hidden bool
-	read   bool
+	read   readFlag
 	stamp  stamp
 	final  sql.NullInt64
 	branch int64
@@ -37,7 +37,7 @@ func (x *emission) at(origin int64, seq uint64) []stored { return x.between(orig
 func (x *emission) between(origin int64, first, last uint64) []stored {
 	return query.FindAll(x.Writer, `SELECT num, seq, place, hidden, was_read, stamp, payload, final, branch, about IS NULL, move
 		FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ? ORDER BY seq, branch`, args{x.room, origin, query.Number(first), query.Number(last)}, func(e *stored) []any {
-		return []any{&e.num, &e.seq, &e.place, &e.hidden, &e.read, &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines, (*int)(&e.move)}
+		return []any{&e.num, &e.seq, &e.place, &e.hidden, (*int)(&e.read), &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines, (*int)(&e.move)}
 	})
 }
 

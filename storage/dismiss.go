@@ -39,6 +39,19 @@ func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []order
 	return s.do(ctx, "dismiss lines", func(t *writer) { t.dismiss(t.room(room), lines, causeUser) })
 }
 
+// MoveDismissal applies the user's dismissal of the line from, if there is one, to the line to instead. It is for a
+// message that has a new id after a rollback.
+func (s *Store) MoveDismissal(ctx context.Context, room ordering.RoomID, from, to ordering.EntryID) error {
+	return s.do(ctx, "move a dismissal", func(t *writer) {
+		num := t.room(room)
+		deleted, _ := t.Exec(`DELETE FROM dismissed`+ofLine+`AND cause = ?4`, t.lineKey(num, from, causeUser)...)
+		if deleted > 0 {
+			t.Exec(`DELETE FROM gaps WHERE room = ?`, num) // a gap may cover the line that has the old id now
+			t.dismiss(num, []ordering.EntryID{to}, causeUser)
+		}
+	})
+}
+
 func (t *writer) dismiss(room int64, lines []ordering.EntryID, cause int) {
 	var last []byte // the greatest final place of the lines
 	for _, id := range lines {
@@ -59,7 +72,7 @@ func (t *writer) dismiss(room int64, lines []ordering.EntryID, cause int) {
 // Skip marks only the line with the given Row.Arrival as read. Earlier unread lines stay unread.
 func (s *Store) Skip(ctx context.Context, arrival uint64) error {
 	return s.do(ctx, "skip a line", func(t *writer) {
-		t.Exec(`UPDATE entries SET was_read = 1 WHERE num = ? AND was_read = 0`, query.Number(arrival))
+		t.Exec(`UPDATE entries SET was_read = 1 WHERE num = ?`, query.Number(arrival))
 	})
 }
 

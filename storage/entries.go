@@ -63,7 +63,7 @@ func (t *writer) storeEntries(room int64, w *Write) {
 	}
 	t.words.Unindexed += text
 	if first > 0 {
-		t.restoreReadFlags(w.Room, room, first, last)
+		t.reconcileWithAsides(w.Room, room, first, last)
 	}
 	t.count(room, shown)
 }
@@ -84,7 +84,6 @@ func (t *writer) storeEntry(id ordering.RoomID, room int64, x *Entry) (num int64
 	}
 	if x.Line != nil && (x.Expiry != nil || x.Line.Changes) {
 		t.applyTimers(room, x.Entry, x.Line)
-		x.Quiet = x.Quiet || x.Line.blanked
 	}
 	r := t.newRow(room, x, 0, t.clock.Now().UnixMilli())
 	if !x.Beside {
@@ -97,7 +96,7 @@ func (t *writer) storeEntry(id ordering.RoomID, room int64, x *Entry) (num int64
 			t.storePortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
 			t.storeLinkWords(num, x.Line)
 			shown = 1 + t.deduplicate(room, num, r.place, r.stamp)
-			if shown > 0 && !r.read {
+			if shown > 0 && r.read.mayBeUnread() {
 				t.keepUnread(room, num, r.place)
 			}
 			if x.Line.Changes {
@@ -124,13 +123,13 @@ type newRow struct {
 
 // newRow returns the row of a tentative entry, and removes the previews that it replaces.
 func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
-	r := newRow{Entry: x, stored: stored{num: num, read: x.Quiet, lines: 1}, arrivedMS: arrivedMS}
+	r := newRow{Entry: x, stored: stored{num: num, read: firstFlag(x), lines: 1}, arrivedMS: arrivedMS}
 	if x.Line == nil {
 		return r
 	}
 	r.place, r.stamp = tailPlace(x.Entry.Key()), stampOf(x.Entry.Client, x.Line)
 	if x.Line.Changes {
-		r.read, r.lines, r.move = true, 0, x.Line.Move
+		r.read, r.lines, r.move = flagIgnored, 0, x.Line.Move
 	}
 	t.dropPreviewsOf(room, r.place, r.stamp)
 	return r
@@ -176,7 +175,7 @@ func (t *writer) appendRow(values args, room int64, r *newRow) args {
 		line.SenderKey = [32]byte{}
 	}
 	values = append(values, nullIfZero(r.num), nullIfZero(context), room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, signed, r.place, r.stamp.client, r.stamp.payload,
-		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq, pinOf(e.Kind), int(r.move))
+		r.arrivedMS, r.branch, r.hidden, int(r.read), r.Record, about, aboutSeq, pinOf(e.Kind), int(r.move))
 	return t.appendFinal(appendLine(values, line), r.emitted)
 }
 

@@ -10,7 +10,7 @@ import (
 
 // withoutDelivery undoes version 26.
 const withoutDelivery = `DROP TABLE holdings; DROP TABLE undelivered; DROP TABLE release_queue; DROP TABLE expiring;
-	ALTER TABLE dismissed DROP COLUMN cause;
+	ALTER TABLE dismissed DROP COLUMN cause; ALTER TABLE rooms DROP COLUMN seen_final;
 	CREATE TABLE expiring (room, origin, seq, since_ms, due_ms, PRIMARY KEY (room, origin, seq)) WITHOUT ROWID;
 	CREATE INDEX expiring_due ON expiring (room, due_ms);`
 
@@ -52,4 +52,17 @@ func TestAMessageAlsoDisappearsFromACopyThatWasSetAside(t *testing.T) {
 	if stored, _, err := s.Entry(ctx, aside, e.ID()); err != nil || !bytes.Equal(stored.Bytes(), e.Bytes()) {
 		t.Errorf("the signed entry has changed: %v", err)
 	}
+}
+
+func TestAWithheldMessageIsUnreadOnceItIsRevealed(t *testing.T) {
+	s, w, ctx := open(t, t.TempDir()), oneMessage(), t.Context()
+	message := &w.Entries[0]
+	id := message.Entry.ID()
+	content := Opened{ID: id, Line: *message.Line}
+	message.Expiry = &Expiry{ID: id, Seconds: 60, Stage: StageWithheld}
+	w.Finals = finals(0, ordering.Hash(w.Room), *message)
+	keep(t, s, w)
+	wantUnread(t, s, w.Room, "withheld", 0)
+	must(0, s.Reveal(ctx, w.Room, []Opened{content}, []ordering.EntryID{id}))(t)
+	wantUnread(t, s, w.Room, "revealed", 1)
 }

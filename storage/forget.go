@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"tertulia/ordering"
 	"tertulia/storage/internal/dbfile"
 	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
@@ -26,14 +27,25 @@ const eraseContent = `UPDATE entries AS e SET bytes = ` + packed.Bytes + `,
 	text = '', file = NULL, forwarded = '', link_words = NULL, was_read = 1 `
 
 func (t *writer) forget(arrivals []uint64) {
-	t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
+	t.markForgetting()
 	t.words.CatchUp()
 	// Without secure-delete, the words remain until the index is merged.
 	t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`)
 	for _, num := range arrivals {
 		t.words.Remove(`num = ?`, query.Number(num))
 		t.Exec(eraseContent+`WHERE num = ?`, query.Number(num))
+		var id ordering.RoomID
+		var room int64
+		const roomOfLine = `SELECT r.id, r.num FROM entries e JOIN rooms r ON r.num = e.room WHERE e.num = ?`
+		if t.Find(roomOfLine, args{query.Number(num)}, query.Array(id[:]), &room) {
+			t.eraseAsideCopies(id, room, `n.num = ?3`, query.Number(num))
+		}
 	}
+}
+
+// markForgetting gives FinishForgetting work to do.
+func (t *writer) markForgetting() {
+	t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
 }
 
 // settingForgetting is set while the search index or write-ahead log may contain traces of erased text.

@@ -2,7 +2,6 @@ package storage
 
 import (
 	"bytes"
-	"database/sql"
 	"errors"
 	"fmt"
 
@@ -13,16 +12,14 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// emission appends entries to a room's final list within one transaction.
-//
-// It preserves each line's read state. A final line counts as read if it is at or before readFinal, or if its
-// own was_read flag is set. The flag is needed when a line that is already read becomes final after an unread
-// line.
+// emission appends entries to a room's final list within one transaction. It preserves each line's read state
+// (readstate.go).
 type emission struct {
 	*writer
 	room      int64
 	head      uint64 // last index of the final list
 	readFinal []byte // read position in the final list
+	seenFinal []byte // the last final line that the user has seen
 	readTail  []byte // read position among the tentative lines
 	moved     bool   // a read position has changed
 	shown     int    // change in the count of shown lines
@@ -38,7 +35,8 @@ func (t *writer) emission(room int64) *emission {
 		WHERE room = ? AND hidden = 0 AND place < x'01' ORDER BY place DESC LIMIT 1`, args{room}, &place) {
 		x.head = indexAt(place)
 	}
-	t.Find(`SELECT read_final, read_tail FROM rooms WHERE num = ?`, args{room}, &x.readFinal, &x.readTail)
+	t.Find(`SELECT read_final, seen_final, read_tail FROM rooms WHERE num = ?`, args{room},
+		&x.readFinal, &x.seenFinal, &x.readTail)
 	return x
 }
 
@@ -100,19 +98,15 @@ func (x *emission) show(f *linear.Final, e *stored) {
 		}
 	}
 	x.head = f.Index
-	place := FinalPlace(f.Index)
-	read := e.read || bytes.Compare(was, x.readTail) <= 0
-	if read && (f.Index == 1 || bytes.Equal(x.readFinal, FinalPlace(f.Index-1))) {
-		x.readFinal, x.moved, read = place, true, false
-	}
-	x.put(f, e, place, false, read)
+	read := x.carryReadState(was, e.read, f.Index)
+	x.put(f, e, FinalPlace(f.Index), false, read)
 	x.delta.finals = append(x.delta.finals, finalLine{uint64(e.num), f}) //nolint:gosec // SQLite counts from 1
 }
 
 // consume emits an entry without an index and hides its line, if any. If that leaves no copy of the message
 // shown, a tentative duplicate is unhidden.
 func (x *emission) consume(f *linear.Final, e *stored) {
-	x.put(f, e, e.place, e.place != nil, false)
+	x.put(f, e, e.place, e.place != nil, flagNone)
 	x.delta.invalidates = x.delta.invalidates || e.place != nil
 	if e.place == nil || e.hidden {
 		return
@@ -127,13 +121,13 @@ func (x *emission) consume(f *linear.Final, e *stored) {
 	}
 }
 
-func (x *emission) put(f *linear.Final, e *stored, place []byte, hidden, read bool) {
+func (x *emission) put(f *linear.Final, e *stored, place []byte, hidden bool, read readFlag) {
 	if r := x.fresh[f.ID]; r != nil {
 		r.emitted, r.place, r.hidden, r.read = f, place, hidden, read
 		return
 	}
 	x.Exec(`UPDATE entries SET (place, was_read, `+finalColumns+`) = (?2, ?3, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?1`,
-		x.appendFinal(append(make(args, 0, 10), e.num, place, read), f)...)
+		x.appendFinal(append(make(args, 0, 10), e.num, place, int(read)), f)...)
 	if hidden != e.hidden { // updated separately: SQLite rewrites every index on an assigned column
 		x.hide(e.num, hidden)
 	}
@@ -169,68 +163,6 @@ func (x *emission) end() {
 	}
 	x.count(x.room, x.shown)
 	x.storeReadPositions(x.readTail)
-}
-
-// storeReadPositions stores the read positions. The tail position is lowered to the last tentative line at or before
-// upTo, so a line that later arrives in that range is unread, even if all the others have become final.
-func (x *emission) storeReadPositions(upTo []byte) {
-	tail := tailBegins
-	if !bytes.Equal(upTo, tailBegins) {
-		x.Find(`SELECT coalesce((SELECT place FROM entries INDEXED BY lines_shown
-			WHERE room = ? AND hidden = 0 AND place > x'01' AND place <= ? ORDER BY place DESC LIMIT 1), x'01')`,
-			args{x.room, upTo}, &tail)
-	}
-	if x.moved || !bytes.Equal(tail, x.readTail) {
-		x.Exec(`UPDATE rooms SET read_final = ?, read_tail = ? WHERE num = ?`, x.readFinal, tail, x.room)
-	}
-}
-
-// keepUnread handles a new tentative line that sorts before the read position, as a line from a device that was away
-// does. It replaces the position with a flag on each of the other lines, so that the new line is unread.
-func (t *writer) keepUnread(room, num int64, place []byte) {
-	var tail []byte
-	if !t.Find(`SELECT read_tail FROM rooms WHERE num = ? AND read_tail >= ?`, args{room, place}, &tail) {
-		return
-	}
-	t.Exec(`UPDATE entries INDEXED BY lines_shown SET was_read = 1
-		WHERE room = ? AND hidden = 0 AND place > x'01' AND place <= ? AND was_read = 0 AND num <> ?`, room, tail, num)
-	t.Exec(`UPDATE rooms SET read_tail = ? WHERE num = ?`, tailBegins, room)
-}
-
-// markRead advances the read position to the place to. The line that was at this place may have become final
-// since.
-func (t *writer) markRead(room int64, to []byte) {
-	if !IsPlace(to) {
-		t.Fail(errors.New("not a place"))
-		return
-	}
-	x := t.emission(room)
-	var index uint64
-	tail := x.readTail
-	if isFinal(to) {
-		index = indexAt(to)
-	} else {
-		index = x.indexOf(idAt(to))
-		if bytes.Compare(to, tail) > 0 {
-			tail = to
-		}
-	}
-	if final := FinalPlace(min(index, x.head)); index > 0 && bytes.Compare(final, x.readFinal) > 0 {
-		x.readFinal, x.moved = final, true
-	}
-	x.storeReadPositions(tail)
-}
-
-// indexOf returns the final index of a line that was tentative, or 0 if it was emitted without one. For a
-// line that is still tentative it returns x.head, since the whole final list precedes that line.
-func (x *emission) indexOf(id ordering.EntryID) uint64 {
-	var final sql.NullInt64
-	x.Find(`SELECT final FROM entries WHERE room = ? AND origin = (`+findOrigin+`) AND seq = ? ORDER BY branch`,
-		args{x.room, id.Origin.Bytes(), query.Number(id.Seq)}, &final)
-	if !final.Valid {
-		return x.head
-	}
-	return uint64(final.Int64)
 }
 
 const installEntries = 64 // entries that install reads at a time; at most 5 MiB

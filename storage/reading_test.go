@@ -193,3 +193,24 @@ func TestAPageIsOfOneMomentWhileLinesBecomeFinal(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyReadingAdvancesTheReceipt(t *testing.T) {
+	s, room := open(t, t.TempDir()), testRoom(1)
+	a := newAuthor(1, room)
+	ignored, read, readEarly, late := a.say(1, "blocked"), a.say(2, "read"), a.say(5, "read early"), newAuthor(2, room).say(4, "late")
+	ignored.Quiet = true
+	wantSeen := func(what string, want uint64) {
+		t.Helper()
+		if got := must(s.SeenUpTo(t.Context(), room))(t); got != want {
+			t.Errorf("%s: seen up to %d, want %d", what, got, want)
+		}
+	}
+	all := finals(0, ordering.Hash(room), ignored, read, readEarly, late)
+	keep(t, s, &Write{Room: room, Entries: []Entry{ignored, read, readEarly}, Finals: all[:2]})
+	wantSeen("after a line that does not count", 0)
+	keep(t, s, &Write{Room: room, ReadTo: tailPlace(readEarly.Entry.Key())})
+	wantSeen("after reading", 2)
+	commit(t, s, room, late)
+	keep(t, s, &Write{Room: room, Finals: all[2:]})
+	wantSeen("after the tentative lines became final", 3)
+}

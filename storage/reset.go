@@ -50,6 +50,7 @@ func (t *writer) setAside(id ordering.RoomID) {
 	t.words.CatchUp()
 	t.resetCaches() // the ID is about to refer to a different row
 	t.words.Remove(`room = ?`, old)
+	t.markForgetting() // the index has traces of these words, and some of the messages may have been deleted since
 	t.Exec(`DELETE FROM previews WHERE room = ?`, old)
 	t.Exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
 	t.Exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
@@ -74,6 +75,14 @@ func (t *writer) asidesOf(id ordering.RoomID, room int64) []int64 {
 	return asides
 }
 
+// reconcileWithAsides handles the new entries in rows first to last that a set-aside copy of the room has too. They get
+// their read state back, and the copy loses the text of a message that has arrived erased.
+func (t *writer) reconcileWithAsides(id ordering.RoomID, room, first, last int64) {
+	t.restoreReadFlags(id, room, first, last)
+	const arrivedErased = `n.num BETWEEN ?3 AND ?4 AND n.readable AND n.sender = '' AND n.text = '' AND n.file IS NULL`
+	t.eraseAsideCopies(id, room, arrivedErased, first, last)
+}
+
 // restoreReadFlags marks the entries in rows first to last as read if they were read in a set-aside copy of the
 // room.
 func (t *writer) restoreReadFlags(id ordering.RoomID, room, first, last int64) {
@@ -81,7 +90,18 @@ func (t *writer) restoreReadFlags(id ordering.RoomID, room, first, last int64) {
 		t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
 			SELECT 1 FROM entries old JOIN rooms r ON r.num = old.room
 				WHERE old.room = ? AND old.origin = entries.origin AND old.seq = entries.seq
-				AND (old.was_read = 1 OR old.place <= CASE WHEN old.place < x'01' THEN r.read_final ELSE r.read_tail END))`, room, first, last, aside)
+				AND (old.was_read IN (?, ?) OR old.place <= CASE WHEN old.place < x'01' THEN r.read_final ELSE r.read_tail END))`,
+			room, first, last, aside, flagIgnored, flagSeen)
+	}
+}
+
+// eraseAsideCopies erases the content of the set-aside copies of some lines. lines is a condition on the room's entries
+// n, with parameters from ?3 on. A copy is found by its client id, because a reposted line has another entry id.
+func (t *writer) eraseAsideCopies(id ordering.RoomID, room int64, lines string, values ...any) {
+	for _, aside := range t.asidesOf(id, room) {
+		t.Exec(eraseContent+`WHERE num IN (SELECT old.num FROM entries n
+			CROSS JOIN entries old INDEXED BY lines_stamp ON old.room = ?1 AND old.stamp = n.stamp AND old.hidden = 0
+			WHERE +n.room = ?2 AND n.stamp IS NOT NULL AND `+lines+`)`, append(args{aside, room}, values...)...)
 	}
 }
 

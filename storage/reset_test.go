@@ -246,3 +246,17 @@ func TestWordsOfVersionFourAreFoundByRoom(t *testing.T) {
 		}
 	}
 }
+
+func TestForgettingALineAlsoErasesItsSetAsideCopy(t *testing.T) {
+	s, w, ctx := open(t, t.TempDir()), oneMessage(), t.Context()
+	w.Entries[0] = newAuthor(1, w.Room).handed(1, seed(50), "id", "secret")
+	e := w.Entries[0].Entry
+	find := func(room ordering.RoomID) Row { return must(s.Find(ctx, room, ordering.OriginTag(e.Origin), e.Seq))(t) }
+	keep(t, s, w)
+	must(0, s.SetAside(ctx, &Write{Room: w.Room, Meta: w.Meta}))(t)
+	keep(t, s, w)
+	must(0, s.Forget(ctx, []uint64{find(w.Room).Arrival}))(t)
+	if text := find(asideID(w.Room, 1)).Line.Text; text != "" {
+		t.Errorf("the copy has the text %q", text)
+	}
+}

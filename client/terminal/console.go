@@ -158,7 +158,10 @@ func (c *console) showRecent(r recent) {
 // warn prints, on entering a room, why messages cannot be delivered or become final, and who is asking to
 // join. It does not mention members that are merely away.
 func (c *console) warn() {
-	grave := []chat.WaitReason{chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved, chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked}
+	grave := []chat.WaitReason{
+		chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved, chat.WaitUnaccepted,
+		chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked,
+	}
 	if slices.Contains(grave, c.room.Waiting.Reason) && !hasPhones(&c.room) {
 		c.print.status(WaitingWords(c.room.ID, c.room.Waiting))
 	}

@@ -370,6 +370,7 @@ const (
 	Forked        = "Somebody may be pretending to be {{.Names}}. Check with them in person."
 	WaitRemoved   = "You were removed from this conversation. To come back, ask an admin for a new invite."
 	WaitRemovedBy = "{{.Names}} removed you from this conversation. To come back, ask {{.Names}} for a new invite."
+	Unaccepted    = "The others do not get your messages, because {{.Names}} let you in and was removed before they learned of you. Ask one of them for a new invite."
 	WaitCreator   = "An admin has to let you in again: {{.Names}}. You can write here as soon as one is online."
 	WaitApproval  = "An admin has to let you in. You can write here as soon as somebody does."
 	WaitAdmins    = "An admin has to let you in: {{.Names}}. You can write here as soon as somebody does."

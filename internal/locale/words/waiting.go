@@ -46,6 +46,9 @@ func Waiting(room string, w chat.Waiting) string {
 			return "You were removed from this room. To come back, ask an administrator for a new invite."
 		}
 		return List(w.Members) + " removed you from this room. To come back, ask " + List(w.Members) + " for a new invite."
+	case chat.WaitUnaccepted:
+		return "The others do not get your messages, because " + List(w.Members) +
+			" let you in and was removed before they learned of you. Ask one of them for a new invite."
 	case chat.WaitAdmission:
 		return "Asking a member to let this computer in."
 	case chat.WaitInviters:

@@ -80,6 +80,7 @@ func (t *roomTimers) dropCiphertext(ctx context.Context, messages []*message) er
 		if err := t.collectReleases(ctx, m, periods[i] > 0, released); err != nil {
 			return err
 		}
+		t.room.Log.Debug("erasing the ciphertext", "entry", m.ID.String(), "delivered", m.Delivered)
 		ids[m.ID] = true
 		m.Stage = storage.StageReleased
 		m.Review = storage.ReviewWhenFinal

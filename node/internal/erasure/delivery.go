@@ -46,12 +46,10 @@ func (t *roomTimers) holdersOf(ctx context.Context, chain ordering.Origin) (hold
 	return held, nil
 }
 
-// others returns the members apart from this device, or none if this device is no member any more. The zero key stands
-// for the asked person of a direct conversation until one of their devices is admitted.
+// others returns the members apart from this device. A device that has left waits for them too, because they may still
+// fetch from it, and would take an erased message for the only form that is left. The zero key stands for the asked
+// person of a direct conversation until one of their devices is admitted.
 func (t *roomTimers) others() (list []ordering.DeviceKey) {
-	if !t.view.Inside() {
-		return nil
-	}
 	for d := range t.view.Member {
 		if d != t.x.host.Device {
 			list = append(list, d)
@@ -65,8 +63,12 @@ func (t *roomTimers) others() (list []ordering.DeviceKey) {
 
 func (t *roomTimers) isOtherPerson(d ordering.DeviceKey) bool { return !t.room.IsOwnDevice(d) }
 
-// readersOf returns the devices of other people to which a message is addressed.
+// readersOf returns the devices of other people to which a message is addressed. It returns none if this device is no
+// member any more, because it then learns nothing about deliveries.
 func (t *roomTimers) readersOf(ctx context.Context, id ordering.EntryID) ([]ordering.DeviceKey, error) {
+	if !t.view.Inside() {
+		return nil, nil
+	}
 	readers := slices.DeleteFunc(t.others(), t.room.IsOwnDevice)
 	if t.view.Private() {
 		return readers, nil

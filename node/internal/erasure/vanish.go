@@ -51,6 +51,7 @@ func (t *roomTimers) vanish(ctx context.Context, ids []ordering.EntryID) error {
 	if err := t.store.Disappear(ctx, t.room.ID, ids); err != nil {
 		return err
 	}
+	t.room.Log.Debug("messages disappeared", "entries", ids)
 	t.notify(chat.BeforeAll)
 	t.x.Wake() // to erase duplicates, and the traces in the search index
 	return nil

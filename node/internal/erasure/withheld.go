@@ -45,13 +45,13 @@ func (t *roomTimers) judgeWithheld(ctx context.Context) error {
 }
 
 // verdict is the decision about a withheld message.
-type verdict int
+type verdict string
 
 const (
-	showAsNew  verdict = iota // show it for the whole period
-	showAsRead                // show it for the rest of its period
-	expired
-	missed // it was erased before the local person got it
+	showAsNew  verdict = "new"     // show it, as unread unless the person has read it
+	showAsRead verdict = "history" // show it as read
+	expired    verdict = "expired"
+	missed     verdict = "missed" // it was erased before the local person got it
 )
 
 func (t *roomTimers) judgePage(ctx context.Context, messages []*message) error {
@@ -66,6 +66,7 @@ func (t *roomTimers) judgePage(ctx context.Context, messages []*message) error {
 		if err != nil {
 			return err
 		}
+		t.room.Log.Debug("judged a withheld message", "entry", m.ID.String(), "verdict", v)
 		switch v {
 		case missed:
 			lost = append(lost, m.ID)
@@ -127,7 +128,7 @@ func (t *roomTimers) judge(ctx context.Context, m *message) (verdict, error) {
 			return expired, nil
 		}
 	}
-	if isNew && !deleted {
+	if !isNewcomer && !deleted {
 		return showAsNew, nil
 	}
 	return showAsRead, nil

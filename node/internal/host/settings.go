@@ -20,7 +20,6 @@ const (
 	SettingBlocked  = "blocked/"  // + person key in hex: the name of somebody who is blocked
 	SettingRefused  = "refused/"  // + person key in hex: until when their requests are ignored, in Unix milliseconds
 	SettingSeal     = "seal/"     // + room id: this replica's latest epoch seal
-	SettingSkipped  = "skipped/"  // + room id: a message counts as read, although nobody has seen it
 	SettingRoom     = "room/"     // + room id: chat.RoomSettings as JSON
 	SettingSeams    = "seams/"    // + room id: records of healed partitions and of absent members
 	SettingAsker    = "asker/"    // + room id: the name of the person awaiting admission

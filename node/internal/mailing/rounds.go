@@ -151,7 +151,7 @@ func (o *round) run(ctx context.Context) {
 	for _, r := range o.client.rooms.All() {
 		switch v := r.View(); {
 		case !v.Inside() || v.Over() || v.Pair.Blocked:
-		case v.Private() && o.mayBeOutdated(ctx, r):
+		case v.Private() && mayBeOutdated(ctx, r):
 		case v.Private():
 			if len(v.Room.Mailboxes) > 0 {
 				o.admit(ctx, r)
@@ -167,16 +167,12 @@ func (o *round) run(ctx context.Context) {
 	}
 }
 
-// mayBeOutdated reports whether r is a request from a restored backup, whose recipient may have joined since. To admit
-// them again and hand that to a mailbox would fork the room before they can reveal the rollback.
-func (o *round) mayBeOutdated(ctx context.Context, r *replica.Room) bool {
-	addressees := o.directs.Addressees(r)
-	for d := range addressees {
-		if r.View().Member[d] {
-			return false
-		}
-	}
-	return len(addressees) > 0 && r.ContinuesCopy(ctx)
+// mayBeOutdated reports whether the private room r is from a restored backup, and the other person may have more of
+// it. To hand the room to a new mailbox would spread a fork before that person can reveal the rollback.
+func mayBeOutdated(ctx context.Context, r *replica.Room) bool {
+	v := r.View()
+	isUnchecked := len(v.Order.Awaited) > 0 || v.LacksOtherPerson()
+	return isUnchecked && r.ContinuesCopy(ctx)
 }
 
 // persons returns the keys, by name, of the local users who can receive conversation requests.

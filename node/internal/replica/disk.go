@@ -170,7 +170,6 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		w.Put[host.SettingAttestations+r.ID.String()] = ready.Attestations
 	}
 	r.fill(w, ready.Persist)
-	r.presence.noteSkipped(w)
 	if err := r.eraseOverlaps(w, ready.Persist); err != nil {
 		return nil, err
 	}

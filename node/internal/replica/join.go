@@ -66,6 +66,7 @@ type joining struct {
 	transfers      *transfers
 	orphans        *orphans
 	sharing        *sharing
+	strangers      *strangers
 	views          *views
 
 	StallAt time.Time     // when the join counts as stalled
@@ -323,7 +324,9 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 	if err != nil {
 		return chat.WaitDisk, err
 	}
-	j.preview(ctx, via)
+	if !j.View().Bars(via) { // the user may have blocked the person who sent this request
+		j.preview(ctx, via)
+	}
 	return "", nil
 }
 

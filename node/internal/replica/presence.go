@@ -6,7 +6,6 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -34,11 +33,6 @@ type presence struct {
 	receipts.Book
 	durable  []roomview.Reader  // read positions as last persisted
 	spreader ordering.DeviceKey // relays receipts in a large room; zero if none
-
-	// skipped is set if somebody else's message was stored as read, and the user has not read in the room since. This
-	// applies to the history that a new device gets, and to the messages of blocked people. The read position moves past
-	// such messages, so it must not be reported in a receipt.
-	skipped atomic.Bool
 }
 
 // load reads the receipts on disk.
@@ -52,32 +46,7 @@ func (p *presence) load(ctx context.Context) error {
 		p.Receive(time.Time{}, p.Host.Device, k, counts)
 	}
 	p.Unkept, p.Due, p.durable = nil, time.Time{}, p.Readers(p.lines.Authors)
-	if err != nil {
-		return err
-	}
-	skipped, err := p.Host.Store.Get(ctx, p.skippedSetting())
-	p.skipped.Store(skipped != nil)
 	return err
-}
-
-func (p *presence) skippedSetting() string { return host.SettingSkipped + p.ID.String() }
-
-// noteSkipped sets p.skipped, and adds it to w, if w stores somebody else's message as read.
-func (p *presence) noteSkipped(w *storage.Write) {
-	skips := slices.ContainsFunc(w.Entries, func(e storage.Entry) bool {
-		if !e.Quiet || !e.Entry.Kind.Said() || e.Entry.Client == nil {
-			return false
-		}
-		_, own := p.People.KeyOf(e.Entry.Client.Key)
-		return !own
-	})
-	if !skips || p.skipped.Swap(true) {
-		return
-	}
-	if w.Put == nil {
-		w.Put = map[string][]byte{}
-	}
-	w.Put[p.skippedSetting()] = []byte{1}
 }
 
 // receiptFilter returns a filter for valid receipts. A remote receipt must come from a member, name a known
@@ -221,10 +190,10 @@ func (p *presence) noteOwn(now time.Time) {
 
 // noteRead creates a person's receipt from this node's stored read position.
 func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) {
-	if p.settings.HideRead || !p.state.isMember() || p.skipped.Load() {
+	if p.settings.HideRead || !p.state.isMember() {
 		return
 	}
-	upTo, err := p.Host.Store.ReadUpTo(p.state.ctx, p.ID)
+	upTo, err := p.Host.Store.SeenUpTo(p.state.ctx, p.ID)
 	if err != nil {
 		if p.state.ctx.Err() == nil {
 			p.Log.Warn("could not read how far was read", "err", err)
@@ -262,28 +231,11 @@ func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string
 
 // KeepRead persists to as this node's read position in the room.
 func (r *Room) KeepRead(ctx context.Context, to []byte) error {
-	w := &storage.Write{Room: r.ID, ReadTo: to}
-	if r.presence.skipped.Swap(false) {
-		w.Put = map[string][]byte{r.presence.skippedSetting(): nil}
-	}
-	return r.presence.commitRead(ctx, w)
-}
-
-// WithholdReceipts stops read receipts until the user next reads in the room. Call it before taking messages out of
-// the unread count that the user has not seen.
-func (r *Room) WithholdReceipts(ctx context.Context) error {
-	unread, err := r.Host.Store.Unread(ctx, r.ID, 1)
-	if unread == 0 || r.presence.skipped.Swap(true) {
-		return err
-	}
-	return r.Host.Store.Put(ctx, r.presence.skippedSetting(), []byte{1})
+	return r.presence.commitRead(ctx, &storage.Write{Room: r.ID, ReadTo: to})
 }
 
 // SkipSender takes a person's messages out of the unread count.
 func (r *Room) SkipSender(ctx context.Context, sender ordering.PersonKey) error {
-	if err := r.WithholdReceipts(ctx); err != nil {
-		return err
-	}
 	if err := r.Host.Store.SkipSender(ctx, r.ID, sender); err != nil {
 		return err
 	}

@@ -62,12 +62,17 @@ func (s *strangers) pushRemovals() {
 		}
 		if at, removed := g.Removal(d); removed {
 			s.expelled[d] = p.Session
-			for _, appointment := range g.Appointments(at, maxIntroduction) {
-				s.pushEntry(appointment, d)
-			}
-			s.pushEntry(at, d)
+			s.pushRemoval(at, d)
 		}
 	}
+}
+
+// pushRemoval pushes a removal to a device, after the appointments that gave its author the right to it.
+func (s *strangers) pushRemoval(removal ordering.Ref, to ordering.DeviceKey) {
+	for _, appointment := range s.state.core.Graph().Appointments(removal, maxIntroduction) {
+		s.pushEntry(appointment, to)
+	}
+	s.pushEntry(removal, to)
 }
 
 // pushEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
@@ -116,9 +121,21 @@ func (s *strangers) isAdmin(d ordering.DeviceKey) bool {
 func (s *strangers) removes(v ordering.Verified) bool {
 	e := v.Run().First()
 	gone, removes := e.Excludes()
-	g := s.state.core.Graph()
-	return removes && gone == s.Host.Device && e.Room == s.ID &&
-		(s.isAdmin(e.Origin.Device) || g.IsMember(e.Origin.Device) && (e.Consented() || s.Host.Mailbox && s.state.pair != ordering.Pair{}))
+	return removes && gone == s.Host.Device && s.mayRemove(e)
+}
+
+// mayRemove reports whether the author of the removal e has the right to it, as far as this device can tell without
+// the entry's causal past.
+func (s *strangers) mayRemove(e *ordering.Entry) bool {
+	author := e.Origin.Device
+	switch {
+	case e.Room != s.ID:
+		return false
+	case s.isAdmin(author):
+		return true
+	}
+	isMailboxOfPair := s.Host.Mailbox && s.state.pair != ordering.Pair{}
+	return s.state.core.Graph().IsMember(author) && (e.Consented() || isMailboxOfPair)
 }
 
 // learnRemoval persists a removal of this device whose causal past is missing, and reports whether it did. It
@@ -144,11 +161,15 @@ func (s *strangers) setRemoval(e *ordering.Entry) {
 	s.removerName = naming.Shown(decision.By, "")
 }
 
-// rejoinWithSpare rejoins with an invite that the user entered before this device learned of its removal. It uses
-// only an invite that is missing from the graph, since those in the graph predate the removal.
+// rejoinWithSpare rejoins with an invite that the user entered before this device learned of its removal, or of that
+// of its admitter. It uses only an invite that is missing from the graph, since those in the graph predate the removal.
 func (j *joining) rejoinWithSpare() {
 	l := j.spare
-	if l.Name == "" || j.state.meta.State != string(chat.Joined) || !j.state.isRemoved() {
+	if l.Name == "" || j.state.meta.State != string(chat.Joined) {
+		return
+	}
+	isRejected := j.strangers.removedAdmitter() != ordering.DeviceKey{}
+	if !isRejected && !j.state.isRemoved() {
 		return
 	}
 	j.spare = invite.Link{}

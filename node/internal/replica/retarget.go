@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"errors"
 
+	"tertulia/chat"
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/ordering"
@@ -72,6 +73,23 @@ func (l *orphans) retargeted(ctx context.Context, e *ordering.Entry, unchanged *
 		}
 	}
 	return l.signAgain(key, e, p, &target.ID), nil
+}
+
+// moveDismissals makes "delete for me" follow reposted messages from their old ids to their new ones.
+func (l *orphans) moveDismissals(ctx context.Context, reposted []*ordering.Entry) error {
+	for _, old := range reposted {
+		row, found, err := l.Host.Store.Client(ctx, l.ID, old.Client.Key, old.Client.ID)
+		if found {
+			err = l.Host.Store.MoveDismissal(ctx, l.ID, old.ID(), row.ID)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if len(reposted) > 0 {
+		l.Host.Notify(chat.Changes{Rooms: map[string]string{l.ID.String(): chat.BeforeAll}})
+	}
+	return nil
 }
 
 // attachOpening makes e follow message in the same commit, if e is the move that makes a card of it.

@@ -280,6 +280,7 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 // administrative entries that the room still lacks. It waits until they are durable and returns their number.
 func (l *orphans) Repost(ctx context.Context, aside ordering.RoomID, run ordering.Run) (int, error) {
 	var says []*PendingEntry
+	var reposted []*ordering.Entry // the messages that get a new id
 	total := 0
 	for _, e := range run.Entries {
 		s, isNew, err := l.copyOf(ctx, e)
@@ -288,6 +289,9 @@ func (l *orphans) Repost(ctx context.Context, aside ordering.RoomID, run orderin
 		}
 		if s == nil {
 			continue
+		}
+		if isNew && e.Kind.Said() {
+			reposted = append(reposted, e)
 		}
 		id, refers := l.ownTarget(e)
 		if !isNew || !refers {
@@ -315,7 +319,10 @@ func (l *orphans) Repost(ctx context.Context, aside ordering.RoomID, run orderin
 		}
 	}
 	written, err := l.write(ctx, says)
-	return total + written, err
+	if err != nil {
+		return 0, err
+	}
+	return total + written, l.moveDismissals(ctx, reposted)
 }
 
 // copyOf returns an unchanged copy of an old entry, or nil if it is final in the room or cannot be reposted. isNew

@@ -122,6 +122,7 @@ func (r *Room) buildComponents() {
 		ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared,
 		introduced: make(map[ordering.DeviceKey]uint64), expelled: make(map[ordering.DeviceKey]uint64),
 		Vouched: make(map[ordering.DeviceKey]voucher), appointed: make(map[ordering.DeviceKey]voucher),
+		rejections: make(map[ordering.DeviceKey]rejection),
 	}
 	r.separation = &separation{ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared, peers: r.peers, Tracker: partition.NewTracker()}
 	r.requests = &requests{
@@ -163,6 +164,7 @@ func (r *Room) buildComponents() {
 		ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
 		View: r.View, Knows: r.Knows, saveMeta: r.saveMeta, dropIfReplaced: func(ctx context.Context) bool { return r.Directs.DropIfReplaced(ctx, r) },
 		lines: r.lines, pending: r.pending, outbox: r.outbox, transfers: r.transfers, orphans: r.orphans, sharing: r.sharing, views: r.views,
+		strangers: r.strangers,
 	}
 }
 

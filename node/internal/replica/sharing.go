@@ -120,6 +120,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		}
 		r.Log.Debug("received", "entry", loggedID(v.Run().Last().ID()))
 		r.strangers.noteAppointment(v)
+		r.strangers.noteRejection(from, v)
 		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {
 			if r.strangers.learnRemoval(v) {
 				r.views.publish()

@@ -3,7 +3,6 @@ package replica
 import (
 	"context"
 	"log/slog"
-	"maps"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -40,6 +39,8 @@ type strangers struct {
 
 	appointed   map[ordering.DeviceKey]voucher // administrators whose appointment was pushed, but is not in the graph
 	removerName string                         // the name that the author of state.removal gave in it, or ""
+
+	rejections map[ordering.DeviceKey]rejection // by the member that does not accept this device (unaccepted.go)
 }
 
 // introduce sends this device's Admit entries to the connected members that do not share the room with it,
@@ -89,8 +90,11 @@ func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
 		return true
 	}
 	return r.calls.post(r.Host.Ctx, func() {
-		if r.strangers.vouch(device, voucher{v.Run().Origin().Device, v.Run().First().Ref()}) {
+		admission := voucher{by: v.Run().Origin().Device, at: v.Run().First().Ref()}
+		if r.strangers.vouch(device, admission) {
 			r.views.publish()
+		} else {
+			r.strangers.reject(d, device, admission)
 		}
 	}) == nil
 }
@@ -115,7 +119,12 @@ func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
 func (s *strangers) endVouching() {
 	for before := -1; before != len(s.Vouched); {
 		before = len(s.Vouched)
-		maps.DeleteFunc(s.Vouched, func(d ordering.DeviceKey, v voucher) bool { return !s.isNewAdmission(d, v) })
+		for d, v := range s.Vouched {
+			if !s.isNewAdmission(d, v) {
+				delete(s.Vouched, d)
+				s.reject(d, d, v)
+			}
+		}
 	}
 }
 

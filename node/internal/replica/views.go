@@ -66,6 +66,7 @@ func (vs *views) publish() {
 	}
 	v.Remover = vs.state.removedBy()
 	v.RemoverName = vs.strangers.removerName
+	v.RemovedAdmitter = vs.strangers.removedAdmitter()
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
 	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)
 	v.Guests = vs.guests(&v.Order)
@@ -177,7 +178,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	if vs.shownHeld == version && sameGroups {
 		v.Held = old.Held
 	} else if vs.shownHeld = version; v.HasAudience() || v.Meta.State == string(chat.Joining) {
-		vs.state.core.SetLinked(v.LinkedDevices())
+		vs.state.core.SetLinked(v.LinkedDevices(vs.People.Linked.Has))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.
 			if vs.People.Linked.Has(d) {

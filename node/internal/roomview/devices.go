@@ -74,13 +74,17 @@ func (v *View) DevicesWith(d ordering.DeviceKey) (list []ordering.DeviceKey) {
 	return list
 }
 
-// LinkedDevices returns the members that are other devices of this device's person.
-func (v *View) LinkedDevices() []ordering.DeviceKey {
-	if len(v.Firsts) == 0 {
-		return nil
+// LinkedDevices returns the members that are other devices of this device's person. isLinked identifies those that
+// have not named their owner in the room.
+func (v *View) LinkedDevices(isLinked func(ordering.DeviceKey) bool) (list []ordering.DeviceKey) {
+	self := v.Origin.Device
+	for _, m := range v.Members {
+		isOwn := v.FirstOf(m.Device) == v.FirstOf(self) || isLinked(m.Device)
+		if isOwn && !m.Former && m.Device != self {
+			list = append(list, m.Device)
+		}
 	}
-	all := v.DevicesWith(v.Origin.Device)
-	return all[:len(all)-1]
+	return list
 }
 
 // HasAudience reports whether the room's messages are meant for another person. In a direct conversation

@@ -63,6 +63,12 @@ func (v *View) Over() bool {
 	return v.Pair.Kind == chat.Direct && theirs(true) && !theirs(false)
 }
 
+// LacksOtherPerson reports whether the room is a direct conversation without any device of the other person.
+func (v *View) LacksOtherPerson() bool {
+	isTheirs := func(m dag.Member) bool { return !m.Former && !v.Ours(m.Device) }
+	return v.Pair.Kind == chat.Direct && !slices.ContainsFunc(v.Members, isTheirs)
+}
+
 // ShowPair adapts v.Room for a private room: it uses the other person's name and clears the fields for
 // groups. The other person being offline is not reported as a waiting reason.
 func (v *View) ShowPair() {

@@ -73,6 +73,9 @@ type View struct {
 
 	RemoverName string // the name in a removal that is not in the graph, for a Remover without a title
 
+	// RemovedAdmitter is the removed device through which this one came in, while a member rejects it for that reason.
+	RemovedAdmitter ordering.DeviceKey
+
 	PhoneReaders []chat.Reader // readers shown to phone users, including this node's person
 	PhoneTyping  []chat.Person // typists shown to phone users, including this node's person
 }
@@ -137,10 +140,12 @@ func (v *View) Waiting() chat.Waiting {
 		return chat.Waiting{Reason: chat.WaitDiffers, Index: v.Order.Diverged}
 	case !v.Self:
 		return v.WaitingWith(chat.WaitRemoved)
+	case v.Unaccepted():
+		return chat.Waiting{Reason: chat.WaitUnaccepted, Members: []string{v.TitleOf(v.RemovedAdmitter)}}
 	case len(v.oldVoters()) > 0:
 		return v.waitingForOld(v.oldVoters())
 	case others <= 0:
-		return chat.Waiting{Reason: chat.WaitAlone}
+		return v.waitingAlone()
 	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
 		away, _ := v.VotersAway(v.Online)
 		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}
@@ -152,6 +157,20 @@ func (v *View) Waiting() chat.Waiting {
 	}
 	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.TitlesOf(v.Order.WaitingFor)}
 }
+
+// waitingAlone returns the status of a room without other people. Messages still wait there if a former member has
+// gone with the vote, and only a recovery ends that wait.
+func (v *View) waitingAlone() chat.Waiting {
+	away, enough := v.VotersAway(v.Online)
+	isFormer := func(voter ordering.Origin) bool { return v.Former(voter.Device) }
+	if v.Order.Tentative > 0 && slices.ContainsFunc(away, isFormer) {
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: enough}
+	}
+	return chat.Waiting{Reason: chat.WaitAlone}
+}
+
+// Unaccepted reports whether a member rejects this device because its admitter was removed.
+func (v *View) Unaccepted() bool { return v.RemovedAdmitter != ordering.DeviceKey{} }
 
 // VotersAway returns the unreachable voters if there is no quorum without them, and how many of them must
 // return. reached lists the reachable devices. Absent non-voters do not matter, because ordering soon

@@ -52,7 +52,10 @@ func (m *message) matches(line *chat.Message) error {
 
 func (s *screen) isEntitled(m *message) error {
 	_, wasMember := s.model.members[s.device.person]
-	if s.showsText(m) && (!wasMember || m.at(s.device).isBarred) {
+	// The members accept a device that a removed person has linked without knowing of the removal, if it gets into the
+	// order first. An administrator must then remove it too.
+	isBarred := m.at(s.device).isBarred && !s.model.strays[s.device]
+	if s.showsText(m) && (!wasMember || isBarred) {
 		return errors.New("the person was not a member")
 	}
 	return nil
@@ -73,7 +76,7 @@ func (s *screen) keepsPositions() error {
 
 // mayHaveLostOrder reports whether a restore or a recovery may have dropped the only record of a final position.
 func (w *world) mayHaveLostOrder() bool {
-	return w.recovered || slices.ContainsFunc(w.devices, func(d *device) bool { return !d.restoredAt.IsZero() })
+	return w.recovered || slices.ContainsFunc(w.devices, func(d *device) bool { return d.wasRestored() })
 }
 
 func (s *screen) keepsChanges(m *message) error { return s.hasChangesOf(m, s.device) }
@@ -106,7 +109,7 @@ func (s *screen) hasChangesOf(m *message, d *device) error {
 // lacks reports whether a message is still to be delivered to the device.
 func (s *screen) lacks(m *message) bool {
 	c := m.at(s.device)
-	if c.wasShown() || m.mayBeCut() {
+	if c.wasShown() || m.mayBeCut() || m.mayBeDropped() {
 		return false
 	}
 	if !m.mayExpire() {
@@ -228,8 +231,8 @@ func (s *screen) hasRightMembers() error {
 	for _, d := range without(s.world.computers(), s.device) {
 		isMember := s.model.members[d.person]
 		switch {
-		case !isMember && !s.lists(d) && s.model.removed[d.person] && !s.model.everListed[d]:
-			// The device was linked during the removal, and no member has ever accepted it.
+		case !isMember && !s.lists(d) && d.screens[s.model].isUnaccepted():
+			// The device was linked during the removal, and says that the members do not accept it.
 		case isMember != d.screens[s.model].isActive():
 			return fmt.Errorf("%s should be in the room: %t", d.name, isMember)
 		case isMember && !s.showsOnline(d):

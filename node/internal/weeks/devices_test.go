@@ -51,6 +51,7 @@ type session struct {
 	host       *memnet.Host
 	clockError time.Duration
 	changes    <-chan chat.Changes
+	events     <-chan chat.Event
 	phones     map[*room]chat.Visit
 	screens    map[*room]*screen // nil if they must be read again
 }
@@ -85,6 +86,8 @@ func (w *world) devicesOf(person string) []*device {
 func (d *device) reaches(other *device) bool {
 	return other != nil && other.node != nil && other.isCut == d.isCut
 }
+
+func (d *device) wasRestored() bool { return !d.restoredAt.IsZero() }
 
 func (w *world) newDevice(name string) *device {
 	d := &device{
@@ -144,9 +147,15 @@ func (w *world) boot(d *device, clockError time.Duration) {
 	d.dataKey = n.Key
 	d.clockError = clockError
 	d.changes = n.Changes(ctx)
+	d.events = n.Events(ctx)
 	d.stop = func() error {
 		cancel()
 		return <-done
+	}
+	for r, at := range d.refetchedAt {
+		if d.ranUntil.Sub(at) < timerSlack { // the device stopped before it had shown all of the room again
+			d.refetchedAt[r] = time.Now()
+		}
 	}
 	d.runsUntil(farFuture)
 	w.observe()
@@ -305,6 +314,7 @@ func (w *world) link(s step) bool {
 	second.isCut = first.isCut
 	for _, r := range w.rooms {
 		r.recordNewcomer(second, first)
+		r.strays[second] = r.removed[first.person] && !r.members[first.person]
 	}
 	w.boot(second, 0)
 	code, err := first.node.LinkCode(w.ctx, first.person)

@@ -39,7 +39,7 @@ func (s *screen) keepsMessage(m *message) error {
 	if s.refetches() || !c.wasShown() || s.lineOf(m) != nil {
 		return nil
 	}
-	if m.mayBeCut() || deletedEarly || s.mayHaveExpired(m) {
+	if m.mayBeCut() || m.mayBeDropped() || deletedEarly || s.mayHaveExpired(m) {
 		return nil
 	}
 	return fmt.Errorf("the message is gone after %v", time.Since(c.shownAt))

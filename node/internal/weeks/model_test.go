@@ -11,17 +11,18 @@ import (
 const forever = 50 * 365 * day
 
 type room struct {
-	name, id   string
-	creator    string
-	members    set[string]  // has a key for each person who was ever a member
-	removed    set[string]  // the people who were ever removed
-	hasLeft    set[string]  // the people who have ever left
-	everListed set[*device] // the devices that a device of the creator has listed as members
-	messages   []*message
-	timers     []timerChange
-	final      map[uint64]string     // the id of the line that was shown at each final position
-	joinedAt   map[*device]time.Time // when each device first showed the room as joined
-	lastRead   map[string]time.Time  // when each person last read or wrote in the room
+	name, id string
+	creator  string
+	members  set[string]       // has a key for each person who was ever a member
+	removed  set[string]       // the people who were ever removed
+	hasLeft  set[string]       // the people who have ever left
+	inviters map[string]string // the person whose invite each person used last
+	strays   set[*device]      // linked devices that the creator had not listed when removing their owner
+	messages []*message
+	timers   []timerChange
+	final    map[uint64]string     // the id of the line that was shown at each final position
+	joinedAt map[*device]time.Time // when each device first showed the room as joined
+	lastRead map[string]time.Time  // when each person last read or wrote in the room
 }
 
 type timerChange struct {
@@ -137,6 +138,10 @@ func (m *message) allRevisions() revisions {
 func (m *message) mayExpire() bool { return m.shortest < forever }
 func (m *message) mayBeCut() bool  { return m.texts[0].mayBeCut }
 
+// mayBeDropped reports whether a message may vanish without a placeholder. A device does not post a message again after
+// a restore if it has erased the text in the meantime.
+func (m *message) mayBeDropped() bool { return m.from.wasRestored() && len(m.deletions) > 0 }
+
 // isDeletedOn reports whether a device has shown a deletion that no removal can undo.
 func (m *message) isDeletedOn(d *device) bool {
 	doubtful := slices.ContainsFunc(m.deletions, func(r *revision) bool { return r.mayBeCut })
@@ -179,6 +184,11 @@ func (w *world) everBlocked(by, person string) bool {
 
 // everDeparted reports whether a person has left the room or was removed, even if they are back.
 func (r *room) everDeparted(person string) bool { return r.hasLeft[person] || r.removed[person] }
+
+func (r *room) joinedBefore(d *device, t time.Time) bool {
+	joined := r.joinedAt[d]
+	return !joined.IsZero() && joined.Before(t)
+}
 
 // recordNewcomer notes which messages precede the admission of a device.
 func (r *room) recordNewcomer(d, admittedBy *device) {

@@ -30,16 +30,17 @@ func (w *world) contact(s step, person string) *screen {
 
 func (w *world) newRoom(name, id string, creator *device) *room {
 	r := &room{
-		name:       name,
-		id:         id,
-		creator:    creator.person,
-		members:    set[string]{creator.person: true},
-		removed:    set[string]{},
-		everListed: set[*device]{},
-		hasLeft:    set[string]{},
-		joinedAt:   map[*device]time.Time{},
-		lastRead:   map[string]time.Time{},
-		final:      map[uint64]string{},
+		name:     name,
+		id:       id,
+		creator:  creator.person,
+		members:  set[string]{creator.person: true},
+		removed:  set[string]{},
+		inviters: map[string]string{},
+		strays:   set[*device]{},
+		hasLeft:  set[string]{},
+		joinedAt: map[*device]time.Time{},
+		lastRead: map[string]time.Time{},
+		final:    map[uint64]string{},
 	}
 	w.rooms = append(w.rooms, r)
 	return r
@@ -66,6 +67,7 @@ func (w *world) invite(s step) bool {
 	link, err := host.device.node.Invite(w.ctx, chat.InviteOptions{Room: r.id, Expires: chat.NeverExpires})
 	w.must(err)
 	r.members[guest.person] = true
+	r.inviters[guest.person] = host.device.person
 	for _, d := range w.devicesOf(guest.person) {
 		r.recordNewcomer(d, host.device)
 		for _, m := range r.messages {
@@ -123,6 +125,9 @@ func (w *world) remove(s step) bool {
 	}
 	in.model.members[person] = false
 	in.model.removed[person] = true
+	for _, d := range w.devicesOf(person) {
+		in.model.strays[d] = in.model.strays[d] || !in.lists(d)
+	}
 	for _, m := range in.model.messages {
 		for _, r := range m.allRevisions() {
 			if r.from.person == person && r.shownAt[in.device].IsZero() {
@@ -255,6 +260,11 @@ func (w *world) answerPrompts() {
 		}
 	}
 	for _, s := range w.screens() {
+		// The stories have no mDNS or DHT, so the inviter may have been the only one who knew a newcomer's address.
+		isCutOff := s.model.everDeparted(s.model.inviters[s.device.person]) && s.Waiting.Reason == chat.WaitNobody
+		if s.isMember() && (s.isUnaccepted() || isCutOff) && time.Since(w.reunitedAt) > promptDelay {
+			w.inviteAgain(s)
+		}
 		lostVoter := s.Waiting.Restored || len(s.model.hasLeft)+len(s.model.removed) > 0
 		noQuorum := s.Waiting.Reason == chat.WaitReturn || s.Waiting.Away
 		if lostVoter && noQuorum && s.device.person == s.model.creator && time.Since(w.reunitedAt) > promptDelay {
@@ -264,4 +274,17 @@ func (w *world) answerPrompts() {
 		}
 	}
 	w.observe()
+}
+
+// inviteAgain gives a device that has lost contact with the members a new invite from the room's creator.
+func (w *world) inviteAgain(guest *screen) {
+	host := w.screenOf(step{actor: guest.model.creator}, guest.model.name)
+	if !host.isMember() {
+		return
+	}
+	w.trace("%s invites %s again", host.device.name, guest.device.name)
+	link, err := host.device.node.Invite(w.ctx, chat.InviteOptions{Room: host.ID, Expires: chat.NeverExpires})
+	w.must(err)
+	_, err = guest.device.node.JoinRoom(w.ctx, link)
+	w.must(err)
 }

@@ -33,6 +33,7 @@ func (w *world) screens() []*screen {
 }
 
 func (w *world) refresh(d *device) {
+	w.recordRefetches(d)
 	for d.screens == nil || len(d.changes) > 0 {
 		var changes chat.Changes
 		select {
@@ -40,6 +41,17 @@ func (w *world) refresh(d *device) {
 		default:
 		}
 		w.readScreens(d, changes)
+	}
+}
+
+// recordRefetches notes the rooms that a restored device has begun to fetch again. That may end between two glances.
+func (w *world) recordRefetches(d *device) {
+	for len(d.events) > 0 {
+		event := <-d.events
+		if d.wasRestored() && event.Waiting.Reason == chat.WaitRestored {
+			r := find(w.rooms, func(r *room) bool { return r.id == event.RoomID })
+			d.refetchedAt[r] = time.Now()
+		}
 	}
 }
 
@@ -86,11 +98,6 @@ func (s *screen) recordSightings() {
 	if s.isActive() && s.model.joinedAt[s.device].IsZero() {
 		s.model.joinedAt[s.device] = time.Now()
 	}
-	if s.device.person == s.model.creator {
-		for _, d := range filter(s.world.devices, s.lists) {
-			s.model.everListed[d] = true
-		}
-	}
 	for _, m := range s.model.messages {
 		c := m.at(s.device)
 		c.mayHold = c.mayHold || s.hasLine(m.id)
@@ -98,7 +105,7 @@ func (s *screen) recordSightings() {
 		if line == nil {
 			continue
 		}
-		if line.ID != m.id && !m.from.restoredAt.IsZero() && !slices.Contains(m.formerIDs, line.ID) {
+		if line.ID != m.id && m.from.wasRestored() && !slices.Contains(m.formerIDs, line.ID) {
 			m.formerIDs = append(m.formerIDs, m.id)
 			m.id = line.ID
 		}
@@ -122,7 +129,7 @@ func (s *screen) recordSightings() {
 }
 
 func (s *screen) recordAbsences() {
-	if s.State == chat.Joining && !s.device.restoredAt.IsZero() {
+	if s.State == chat.Joining && s.device.wasRestored() {
 		s.device.refetchedAt[s.model] = time.Now()
 	}
 	for _, m := range s.model.messages {
@@ -180,10 +187,12 @@ func (s *screen) isActive() bool {
 	return s != nil && s.State == chat.Joined && s.Waiting.Reason != chat.WaitRemoved
 }
 
+func (s *screen) isUnaccepted() bool { return s != nil && s.Waiting.Reason == chat.WaitUnaccepted }
+
 // refetches reports whether a restored device is fetching the room again. It shows only parts of it meanwhile,
 // and for a few seconds more while it decides which messages have expired.
 func (s *screen) refetches() bool {
-	isJoining := s.State == chat.Joining && !s.device.restoredAt.IsZero()
+	isJoining := s.State == chat.Joining && s.device.wasRestored()
 	return isJoining || time.Since(s.device.refetchedAt[s.model]) < timerSlack
 }
 
@@ -238,6 +247,12 @@ func (s *screen) describe() string {
 	fmt.Fprintf(&text, "%s in %s: %s, %d unread, waiting %v;", s.device.name, s.model.name, s.State, s.Unread, s.Waiting)
 	for _, m := range s.members {
 		fmt.Fprintf(&text, " %s(%s)", m.Name, m.State)
+	}
+	status, _ := s.device.node.Status(s.world.ctx) // empty after an error
+	for _, r := range status.Rooms {
+		if r.ID == s.ID {
+			fmt.Fprintf(&text, "; term %d of %s, epoch %d, view %v, voters %v", r.Term, r.Leader, r.Epoch, r.View, r.Voters)
+		}
 	}
 	for _, line := range s.lines {
 		fmt.Fprintf(&text, "\n\t%s", describeLine(&line))

@@ -40,8 +40,10 @@ func (w *world) possibleHolders(m *message) int {
 		}
 		c := m.at(d)
 		mayBeHidden := m.mayBeCut() || m.room.everDeparted(d.person) ||
-			m.mayExpire() && (!c.isRecipient || len(m.deletions) > 0 || d.restoredAt.After(m.written))
-		if c.mayHold || mayBeHidden {
+			m.mayExpire() && (!c.isRecipient || len(m.deletions) > 0 || d.wasRestored())
+		// In a room with timers, a device stores a message from before its admission for some seconds before it shows it.
+		isWithheld := len(m.room.timers) > 0 && d.screens[m.room] != nil && !m.room.joinedBefore(d, m.written)
+		if c.mayHold || mayBeHidden || isWithheld {
 			holders[d.person] = true
 		}
 	}
@@ -109,9 +111,17 @@ func (s *screen) waitsForTrueReason() error {
 		chat.WaitConsent: person != s.model.creator,
 		chat.WaitOver:    len(s.model.hasLeft) == 0,
 		chat.WaitDiffers: true,
+
+		chat.WaitUnaccepted: len(s.model.removed) == 0,
 	}
-	if isFalse[s.Waiting.Reason] || len(s.Forked) > 0 {
-		return fmt.Errorf("the room shows %+v and the forks %q", s.Waiting, s.Forked)
+	if isFalse[s.Waiting.Reason] {
+		return fmt.Errorf("the room shows %+v", s.Waiting)
+	}
+	// A restored device forks its chain if it writes before it meets a member that remembers more.
+	for _, name := range s.Forked {
+		if !slices.ContainsFunc(s.world.devicesOf(personOf(name)), (*device).wasRestored) {
+			return fmt.Errorf("%s is said to have forked", name)
+		}
 	}
 	return nil
 }

@@ -24,6 +24,10 @@ CREATE INDEX expiring_files       ON expiring (room) WHERE file_id IS NOT NULL;
 
 ALTER TABLE dismissed ADD COLUMN cause INTEGER NOT NULL DEFAULT 0; -- 0: the user; 1: withheld; 2: disappeared
 
+-- The place of the last final line that the user has seen. Read receipts go no further.
+ALTER TABLE rooms ADD COLUMN seen_final BLOB NOT NULL DEFAULT x'00';
+UPDATE rooms SET seen_final = read_final;
+
 -- From now on a timer is stored with its message. expiry_scans lists the rooms whose older messages may lack one.
 INSERT OR IGNORE INTO expiry_scans (room, up_to) SELECT num, 0 FROM rooms;
 

@@ -1,0 +1,145 @@
+package storage
+
+import (
+	"bytes"
+	"context"
+	"database/sql"
+	"errors"
+
+	"tertulia/ordering"
+	"tertulia/storage/internal/query"
+)
+
+// This file keeps track of which lines are unread, and of how far the user has read.
+//
+// A line is not unread if it is at or before the room's read position (read_final, or read_tail for a tentative line),
+// or if it has a readFlag. The position in the final list moves past flagged lines by itself, so it does not show that
+// anybody has seen them. Only seen_final does.
+
+// readFlag is the column was_read. It takes a line after the read position out of the unread count.
+type readFlag int
+
+// The values of readFlag are stored.
+const (
+	flagNone     readFlag = iota
+	flagIgnored           // the line does not count, for example because it is our own, blocked or erased
+	flagSeen              // the user has seen this tentative line
+	flagWithheld          // the line is hidden for now, and may become unread (Store.Reveal)
+)
+
+// firstFlag returns the flag with which an entry is stored.
+func firstFlag(x *Entry) readFlag {
+	switch {
+	case x.Quiet:
+		return flagIgnored
+	case x.Line != nil && x.Line.blanked:
+		return flagWithheld
+	}
+	return flagNone
+}
+
+// mayBeUnread reports whether a line with this flag is unread, now or later, unless the user reads past it.
+func (f readFlag) mayBeUnread() bool { return f == flagNone || f == flagWithheld }
+
+// SeenUpTo returns the final index for a read receipt, or 0. The user has seen that line or a later one, and no line
+// up to it is unread.
+func (s *Store) SeenUpTo(ctx context.Context, room ordering.RoomID) (uint64, error) {
+	const text = `SELECT min(read_final, seen_final) FROM rooms WHERE id = ?`
+	place, err := query.First(ctx, s.stmts, "how far a room was seen", text, args{room[:]}, query.OneColumn[[]byte])
+	if len(place) != finalPlaceSize {
+		return 0, err
+	}
+	return indexAt(place), err
+}
+
+// carryReadState updates the read positions for a line that moves from the tentative place was to the given index. It
+// returns the line's new flag.
+func (x *emission) carryReadState(was []byte, flag readFlag, index uint64) readFlag {
+	place := FinalPlace(index)
+	isSeen := flag == flagSeen || bytes.Compare(was, x.readTail) <= 0
+	if isSeen {
+		x.advance(&x.seenFinal, place)
+	}
+	if !isSeen && flag.mayBeUnread() {
+		return flag
+	}
+	if index > 1 && !bytes.Equal(x.readFinal, FinalPlace(index-1)) { // an earlier line may be unread
+		return flagIgnored
+	}
+	x.advance(&x.readFinal, place)
+	return flagNone
+}
+
+// advance moves one of the emission's positions in the final list forward to place.
+func (x *emission) advance(position *[]byte, place []byte) {
+	if bytes.Compare(place, *position) > 0 {
+		*position = place
+		x.moved = true
+	}
+}
+
+// storeReadPositions stores the read positions. The tail position is lowered to the last tentative line at or before
+// upTo, so a line that later arrives in that range is unread, even if all the others have become final.
+func (x *emission) storeReadPositions(upTo []byte) {
+	tail := tailBegins
+	if !bytes.Equal(upTo, tailBegins) {
+		x.Find(`SELECT coalesce((SELECT place FROM entries INDEXED BY lines_shown
+			WHERE room = ? AND hidden = 0 AND place > x'01' AND place <= ? ORDER BY place DESC LIMIT 1), x'01')`,
+			args{x.room, upTo}, &tail)
+	}
+	if x.moved || !bytes.Equal(tail, x.readTail) {
+		x.Exec(`UPDATE rooms SET read_final = ?, seen_final = ?, read_tail = ? WHERE num = ?`,
+			x.readFinal, x.seenFinal, tail, x.room)
+	}
+}
+
+// keepUnread handles a new tentative line that sorts before the read position, as a line from a device that was away
+// does. It replaces the position with a flag on each of the other lines, so that the new line is unread.
+func (t *writer) keepUnread(room, num int64, place []byte) {
+	var tail []byte
+	if !t.Find(`SELECT read_tail FROM rooms WHERE num = ? AND read_tail >= ?`, args{room, place}, &tail) {
+		return
+	}
+	t.Exec(`UPDATE entries INDEXED BY lines_shown SET was_read = ?
+		WHERE room = ? AND hidden = 0 AND place > x'01' AND place <= ? AND was_read = 0 AND num <> ?`,
+		flagSeen, room, tail, num)
+	t.Exec(`UPDATE rooms SET read_tail = ? WHERE num = ?`, tailBegins, room)
+}
+
+// markRead advances the read position to the place to. The line that was at this place may have become final
+// since.
+func (t *writer) markRead(room int64, to []byte) {
+	if !IsPlace(to) {
+		t.Fail(errors.New("not a place"))
+		return
+	}
+	x := t.emission(room)
+	var index uint64
+	tail := x.readTail
+	if isFinal(to) {
+		index = indexAt(to)
+	} else {
+		index = x.indexOf(idAt(to))
+		if bytes.Compare(to, tail) > 0 {
+			tail = to
+		}
+	}
+	if index > 0 {
+		final := FinalPlace(min(index, x.head))
+		x.advance(&x.readFinal, final)
+		x.advance(&x.seenFinal, final)
+	}
+	x.storeReadPositions(tail)
+}
+
+// indexOf returns the final index of a line that was tentative, or 0 if it was emitted without one. For a
+// line that is still tentative it returns x.head, since the whole final list precedes that line.
+func (x *emission) indexOf(id ordering.EntryID) uint64 {
+	var final sql.NullInt64
+	x.Find(`SELECT final FROM entries WHERE room = ? AND origin = (`+findOrigin+`) AND seq = ? ORDER BY branch`,
+		args{x.room, id.Origin.Bytes(), query.Number(id.Seq)}, &final)
+	if !final.Valid {
+		return x.head
+	}
+	return uint64(final.Int64)
+}
