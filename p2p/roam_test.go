@@ -21,8 +21,8 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
-	"tertulia/internal/async/wake"
 	"tertulia/election"
+	"tertulia/internal/async/wake"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/netaddr"
