@@ -48,8 +48,9 @@ func (t *writer) storeReport(room int64, by ordering.DeviceKey, r *DeliveryRepor
 	for origin, seq := range r.UpTo {
 		upTo := ordering.EntryID{Origin: origin, Seq: seq}
 		switch r.By {
-		case ThisInstance:
-			t.Exec(update+`reported = 1`+unreported, t.lineKey(room, upTo)...)
+		case ThisInstance: // the report says nothing about timers that have not started
+			t.Exec(update+`reported = 1`+unreported+`AND stage NOT IN (?4, ?5)`,
+				t.lineKey(room, upTo, StageWithheld, StageWaiting)...)
 		case FormerInstance: // the timers keep their first start
 			t.Exec(update+`reported = 1, review = ?4, since_ms = iif(stage = ?5, ?6, min(since_ms, ?6))`+unreported,
 				t.lineKey(room, upTo, ReviewNow, StageWaiting, r.SinceMS)...)

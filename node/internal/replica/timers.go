@@ -59,10 +59,18 @@ func (ls *lines) addTimers(w *storage.Write) {
 	}
 }
 
-// opensCard reports whether next is the move that makes a card of message.
+// opensCard reports whether next is the move that makes a card of message. Until the room key arrives, only the client
+// id shows that.
 func opensCard(next *storage.Entry, message *ordering.Entry) bool {
-	l := next.Line
-	if l == nil || l.Move != storage.FramingMove || l.ReplyTo == nil || message.Client == nil {
+	l, stamp := next.Line, next.Entry.Client
+	if l == nil || stamp == nil || message.Client == nil {
+		return false
+	}
+	if !l.Readable {
+		isMove := next.Entry.Kind == ordering.LineMove
+		return isMove && stamp.Key == message.Client.Key && stamp.ID == clientid.OfOpening(message.Client.ID)
+	}
+	if l.Move != storage.FramingMove || l.ReplyTo == nil {
 		return false
 	}
 	return *l.ReplyTo == message.ID() && l.SenderKey == message.Client.Key

@@ -83,6 +83,11 @@ func (o Offsets) afterJump(date, expected int64) Offsets {
 		switch {
 		case date+offset < expected-tolerance.Milliseconds():
 		case offset == o.Offset:
+			// The peers' clocks may have been somewhat wrong too, so that the corrected date seems to lie in the past.
+			behind, ahead := expected-(date+o.Corrected), date+o.Offset-expected
+			if behind > 0 && behind < ahead {
+				o.Offset = expected - date
+			}
 			return o
 		case o.Pinned:
 			return certain(expected - date)

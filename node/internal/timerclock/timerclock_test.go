@@ -30,7 +30,8 @@ func TestTimerTimeAcrossStarts(t *testing.T) {
 		"ahead, then behind":  {{year, nil, year + day}, {0, nil, 0}, {-year, nil, 0}, {0, nil, 2 * day}},
 		"the peer is ahead":   {{0, []time.Duration{year}, day}, {0, nil, day}},
 		"the peer is behind":  {{0, []time.Duration{-year}, day}, {0, nil, day}},
-		"one of two is wrong": {{0, []time.Duration{time.Hour, 0}, day}, {0, nil, day}},
+		"behind, with a peer that is two days ahead": {{-year, []time.Duration{2 * day}, 3 * day}, {0, nil, 0}},
+		"one of two is wrong":                        {{0, []time.Duration{time.Hour, 0}, day}, {0, nil, day}},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			saved := New(time.Now, State{}).Read().State
