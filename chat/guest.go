@@ -9,6 +9,9 @@ import (
 type Guest struct {
 	Grant
 	Key ed25519.PrivateKey // the guest's signing key
+	// LastMissed is the Arrival of the newest disappearing message that had expired for newcomers when this phone user
+	// joined, or 0 if the node shows no such message. Phone users with the same value see the same messages.
+	LastMissed uint64
 }
 
 type guestKey struct{}

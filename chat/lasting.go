@@ -14,3 +14,14 @@ type LastingExporter interface {
 func (m *Message) WillDisappear() bool {
 	return !m.Hidden && (m.Timer > 0 || !m.Disappears.IsZero())
 }
+
+// AwaitsReader reports whether the message has a timer that has not started, because none of the computers to which it
+// was written has it yet.
+func (m *Message) AwaitsReader() bool { return m.Timer > 0 && m.Disappears.IsZero() && !m.Hidden }
+
+// WasReadBy reports whether a read receipt covers the message. While the message awaits its reader, a receipt from
+// another computer can only come from a newcomer, who may never have been shown the message.
+func (m *Message) WasReadBy(r *Reader) bool {
+	covers := m.Index > 0 && r.UpTo >= m.Index && r.ID != m.SenderID
+	return covers && (r.Phone || !m.AwaitsReader())
+}

@@ -66,7 +66,11 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	holds, err := replica.Inspect(ctx, r, func(c *core.Core) map[ordering.DeviceKey]bool {
 		holds := make(map[ordering.DeviceKey]bool)
 		for d := range v.Member {
-			holds[d] = c.Holds(d, row.ID)
+			// A later member may store a disappearing message without ever showing it.
+			isLater := info.Message.Timer > 0 && !v.Private() && c.Graph().Predates(row.ID, d)
+			if !isLater || d == n.host.Device {
+				holds[d] = c.Holds(d, row.ID)
+			}
 		}
 		return holds
 	})

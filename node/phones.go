@@ -64,7 +64,12 @@ func (n *Node) Door(_ context.Context, secret string, local bool) (chat.Door, er
 // Visit starts a web page's session, which lasts until ctx is done. While an administrator's approval is
 // pending, it calls waiting with each new status. It returns once the person's "joined" line is durable.
 func (n *Node) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
-	return n.phones.Visit(ctx, pass, waiting)
+	visit, err := n.phones.Visit(ctx, pass, waiting)
+	if err != nil || visit.Guest == nil || visit.Projector {
+		return visit, err
+	}
+	visit.Guest.LastMissed, err = n.history.LastMissed(ctx, visit.Guest)
+	return visit, err
 }
 
 // PageServers returns the other members that currently serve a room to phones. Changes.Node signals when the

@@ -23,6 +23,9 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 		return err
 	}
 	if g := host.PhoneOf(ctx); g != nil { // a phone user must not move the host's read position
+		if n.history.ShowsMissed(ctx, r.ID, g) { // the receipt would also cover that message
+			return nil
+		}
 		return phones.MarkRead(ctx, r, g, to)
 	}
 	if err := r.KeepRead(ctx, to); err != nil {

@@ -460,3 +460,62 @@ func TestTimerErasesExpiredTextBeforeTheNodeRuns(t *testing.T) {
 		noError(t, opened.Run(ctx))
 	})
 }
+
+func TestTimerHidesAWaitingMessageFromNewcomersWhoGiveItNoTick(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := hosts(t, "n1", "n2")
+		ana, bob := nodes[0], nodes[1]
+		ana.setsTimer(timerPeriod, bob)
+		bob.stop()
+		address := ana.openPhones()
+		ana.visit(passOf(address, 1, "Kim"))
+		secret := ana.say("secret").ID
+		time.Sleep(timerPeriod + timerSlack)
+		ana.say("recent")
+		cid := start(t, loopback(t, "n3"))
+		cid.join(ana.invite(chat.InviteOptions{}))
+		kim, lee := ana.visit(passOf(address, 1, "Kim")), ana.visit(passOf(address, 2, "Lee"))
+		time.Sleep(timerSlack)
+
+		for guest, want := range map[*phone][]string{kim: {"secret", "recent"}, lee: {"recent"}} {
+			page := must(ana.Page(guest.ctx, chat.PageQuery{Room: lobby}))(t).Messages
+			var shown []string
+			for _, m := range page {
+				if m.Kind.Said() {
+					shown = append(shown, m.Text)
+				}
+			}
+			hits := must(ana.Search(guest.ctx, chat.SearchQuery{Room: lobby, Text: "secret"}))(t)
+			if !slices.Equal(shown, want) || len(hits) != len(want)-1 {
+				t.Errorf("%s sees %q and finds %d, want %q", guest.Person.Name, shown, len(hits), want)
+			}
+			noError(t, ana.MarkRead(guest.ctx, lobby, page[len(page)-1].Position))
+		}
+		time.Sleep(timerSlack)
+		info := must(ana.Info(t.Context(), lobby, secret))(t)
+		if info.Message.Received != 1 || len(info.Holders) != 1 || len(info.Missing) != 1 {
+			t.Errorf("%d have the message: %q, but not %q", info.Message.Received, info.Holders, info.Missing)
+		}
+		if len(info.Readers) != 1 || info.Readers[0].Name != "Kim" {
+			t.Errorf("the message was read by %+v", info.Readers)
+		}
+	})
+}
+
+func TestTimerEndsTheWarningAboutAFileThatNobodyFetched(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := timedParty(t, "n1", "n2", "n3")
+		ana, bob, eva := nodes[0], nodes[1], nodes[2]
+		bob.fetchesBelow(1)
+		eva.stop() // so the file stays
+		ana.sends("secret.bin", randomBytes(1000), "")
+		time.Sleep(timerSlack)
+		if !ana.warnsOfUpload("secret.bin") {
+			t.Error("there is no warning")
+		}
+		time.Sleep(timerPeriod + timerSlack)
+		if ana.warnsOfUpload("secret.bin") {
+			t.Error("the warning names a file that has disappeared")
+		}
+	})
+}

@@ -274,7 +274,7 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 		return notOwn
 	case m.File != nil && m.File.Unfetched:
 		return ownStored
-	case slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.Index > 0 && r.UpTo >= m.Index && r.ID != m.SenderID }):
+	case slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.WasReadBy(&r) }):
 		return ownRead
 	case m.Received > 1 || m.Mailed:
 		return ownReceived

@@ -33,7 +33,12 @@ func (p *Printer) reply(to string, room chat.Room, r reply) {
 }
 
 func (p *Printer) replyHistory(room chat.Room, page chat.Page, readers []chat.Reader) {
-	p.replyMessages("history", room, page.Messages, false, readers, fmt.Sprintf("%d of %d messages in %s", len(page.Messages), page.Total, room.Name))
+	total := page.Total
+	if !page.Older && !page.Newer { // Total also counts the messages that have disappeared
+		total = uint64(len(page.Messages))
+	}
+	summary := fmt.Sprintf("%d of %d messages in %s", len(page.Messages), total, room.Name)
+	p.replyMessages("history", room, page.Messages, false, readers, summary)
 }
 
 func (p *Printer) replySearch(room chat.Room, text, words string, found []chat.Message, more bool, readers []chat.Reader) {

@@ -168,7 +168,7 @@ func (x *export) readSigned(ctx context.Context, each func(object []byte) error)
 
 func (x *export) read(ctx context.Context, each func(chat.Message) error) error {
 	return x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, func(m chat.Message) error {
-		if m.WillDisappear() && m.Kind.Said() {
+		if m.WillDisappear() && m.Kind.Said() && !m.Deleted() {
 			x.disappearing++
 		}
 		if m.WillDisappear() && x.noDisappearing {

@@ -254,7 +254,7 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	var names []string
 	more := 0
 	for i := range l.Room.Readers {
-		if reader := &l.Room.Readers[i]; reader.UpTo >= m.Index && reader.ID != m.SenderID {
+		if reader := &l.Room.Readers[i]; m.WasReadBy(reader) {
 			if len(names) < named {
 				names = append(names, markup.VisibleLine(reader.Called()))
 			} else {

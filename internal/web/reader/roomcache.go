@@ -23,9 +23,15 @@ type RoomCaches struct {
 
 	sessions turns.Queue // runs the viewers of all guests
 
-	mu     sync.Mutex // guards the fields below, and the readers and tabs fields of each cache
-	byRoom map[string]*roomCache
-	copies *rate.Limiter
+	mu         sync.Mutex // guards the fields below, and the readers and tabs fields of each cache
+	byAudience map[audience]*roomCache
+	copies     *rate.Limiter
+}
+
+// audience identifies the phones that see the same messages. Most rooms have only one.
+type audience struct {
+	room       string
+	lastMissed uint64 // see [chat.Guest.LastMissed]
 }
 
 // roomCache caches the node's query results for one room, so that all phones share a single read. Callers must
@@ -71,18 +77,23 @@ func (as *RoomCaches) Watch(ctx context.Context, room string) <-chan chat.Change
 	return sub.changes
 }
 
-// join subscribes a reader to a room until ctx is done.
+// join subscribes the guest of ctx to a room until ctx is done.
 func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, *subscription) {
 	as.mu.Lock()
 	defer as.mu.Unlock()
-	a := as.byRoom[room]
+	key := audience{room: room}
+	if guest := chat.GuestOf(ctx); guest != nil {
+		key.lastMissed = guest.LastMissed
+	}
+	a := as.byAudience[key]
 	if a == nil {
 		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[*subscription]bool), tabs: make(map[string][]*Phone)}
-		a.ctx, a.end = context.WithCancel(chat.WithGuest(context.Background(), &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}}))
-		if as.byRoom == nil {
-			as.byRoom = make(map[string]*roomCache)
+		anybody := &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}, LastMissed: key.lastMissed}
+		a.ctx, a.end = context.WithCancel(chat.WithGuest(context.Background(), anybody))
+		if as.byAudience == nil {
+			as.byAudience = make(map[audience]*roomCache)
 		}
-		as.byRoom[room] = a
+		as.byAudience[key] = a
 		go a.follow(as.Node.Changes(a.ctx))
 	}
 	sub := &subscription{changes: make(chan chat.Changes, 1)}
@@ -91,7 +102,7 @@ func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, *subsc
 		as.mu.Lock()
 		defer as.mu.Unlock()
 		if delete(a.readers, sub); len(a.readers) == 0 {
-			delete(as.byRoom, room)
+			delete(as.byAudience, key)
 			a.end()
 		}
 	})

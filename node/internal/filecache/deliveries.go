@@ -142,11 +142,18 @@ func (ds *Deliveries) undelivered(ctx context.Context, v *roomview.View) (list [
 		if f.entry.Origin.Device != ds.host.Device || ds.host.Since(f.written) >= DeliveryPeriod {
 			continue
 		}
-		if to := ds.deliveryOf(ctx, v, f); to.People == 0 && !to.Mailed && ds.store.Has(f.id) {
+		if to := ds.deliveryOf(ctx, v, f); to.People == 0 && !to.Mailed && ds.isOnOffer(ctx, v.Meta.ID, f) {
 			list = append(list, f)
 		}
 	}
 	return list
+}
+
+// isOnOffer reports whether this node has a file and still shows its message. The file of a message that has
+// disappeared may stay for absent members, but its name must not be shown any more.
+func (ds *Deliveries) isOnOffer(ctx context.Context, room ordering.RoomID, f sentFile) bool {
+	row, err := ds.host.Store.Find(ctx, room, ordering.OriginTag(f.entry.Origin), f.entry.Seq)
+	return err == nil && row.Line.File != nil && ds.store.Has(f.id)
 }
 
 // Undelivered counts the recent files that the members of a room can get only while this node is online.

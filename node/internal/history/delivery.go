@@ -33,6 +33,9 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	if elsewhere {
 		m.Received = max(m.Received, 2)
 	}
+	if m.AwaitsReader() {
+		m.Received = 1
+	}
 	if m.File == nil {
 		return
 	}

@@ -89,7 +89,7 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 		}
 		for _, row := range slices.Backward(rows) {
 			m := h.MessageOf(ctx, r, row)
-			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice && !m.Deleted() {
+			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice && !m.Deleted() && !m.Disappeared {
 				return &m, h.caption(ctx, r, &m)
 			}
 			last = cmp.Or(last, &m)

@@ -20,7 +20,7 @@ func (h *History) addTimer(ctx context.Context, r *replica.Room, m *chat.Message
 	case to == nil:
 	case m.Kind.Said():
 		original, _ := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(to.Origin), to.Seq) // zero after an error
-		m.OriginalDisappeared = original.Disappeared
+		m.OriginalDisappeared = original.Disappeared || h.missedOriginal(ctx, r.ID, *to)
 	case m.Kind == chat.KindEdited:
 		message = *to
 	}
@@ -30,6 +30,9 @@ func (h *History) addTimer(ctx context.Context, r *replica.Room, m *chat.Message
 	}
 	m.Timer = time.Duration(timer.Seconds) * time.Second
 	switch now := h.host.TimerClock.Read(); {
+	case h.isMissed(ctx, r.ID, &timer):
+		m.Hide()
+		m.Disappeared = true
 	case timer.Stage == storage.StageWaiting, timer.Stage == storage.StageWithheld:
 	case timer.Stage == storage.StageRunning && now.Time < timer.DueMS:
 		m.Disappears = now.DateOf(timer.DueMS)

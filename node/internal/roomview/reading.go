@@ -35,7 +35,7 @@ func (v *View) ReadersBut(one ordering.PersonKey) []chat.Reader {
 func ReadersOf(v *View, m chat.Message) []chat.Person {
 	var list []chat.Person
 	for _, x := range v.Readers {
-		if m.Index > 0 && x.UpTo >= m.Index && x.ID != m.SenderID && v.name(&x) {
+		if v.name(&x) && m.WasReadBy(&x.Reader) {
 			list = append(list, x.Person)
 		}
 	}
