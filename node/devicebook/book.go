@@ -68,6 +68,14 @@ func (b Book) Settle(key string, e Entry) {
 	}
 }
 
+// Reopen marks an entry as pending again, because applying it has failed after all.
+func (b Book) Reopen(key string) {
+	if e, found := b[key]; found {
+		e.Pending = true
+		b[key] = e
+	}
+}
+
 // Facts returns the book's contents, sorted by key, for another device to merge.
 func (b Book) Facts() (list []wire.Fact) {
 	for _, key := range slices.Sorted(maps.Keys(b)) {

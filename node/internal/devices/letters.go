@@ -121,6 +121,11 @@ func (ds *Devices) write(ctx context.Context, at route, secret string, b deviceb
 		}
 		l.Invites = append(l.Invites, link.String())
 	}
+	for _, r := range ds.rooms.All() {
+		if link := linkToLeave(ctx, r, at.device); link != "" {
+			l.Invites = append(l.Invites, link)
+		}
+	}
 	text, err := json.Marshal(l)
 	if err == nil {
 		text, err = roomkey.EncryptLetter(text, ds.host.Key, at.device)
@@ -144,7 +149,7 @@ func (ds *Devices) read(ctx context.Context, at route) error {
 		return err
 	}
 	b := ds.Book()
-	wanted := WantedRooms(b)
+	wanted := ds.askedRooms(ctx, b)
 	return ds.join(ctx, b, slices.DeleteFunc(l.Invites, func(link string) bool {
 		to, err := invite.Parse(link, time.Time{})
 		return err != nil || !slices.Contains(wanted, to.Room)

@@ -71,6 +71,7 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 			}
 		}
 	}
+	ds.reopenLostInvites(b)
 	verified := make(map[ordering.PersonKey]string)
 	for _, p := range ds.people.AllVerified() {
 		verified[p] = people.Chosen
@@ -78,6 +79,19 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	observeAll(b, people.ChoiceVerified, verified, now)
 	observeAll(b, people.ChoiceBlocked, ds.people.Blocks.All(), now)
 	observeAll(b, people.ChoiceMailbox, ds.node.MailboxFacts(), now)
+}
+
+// reopenLostInvites makes this device ask again for the person's rooms whose invites no member knows. The device that
+// wrote such an invite was restored from a backup before it had passed the invite on.
+func (ds *Devices) reopenLostInvites(b devicebook.Book) {
+	for _, r := range ds.rooms.All() {
+		meta := r.View().Meta
+		key := people.ChoiceOf(people.ChoiceRoom, r.ID)
+		isLost := meta.State == string(chat.Failed) && meta.Reason == string(chat.WaitUnknown)
+		if isLost && b[key].Value == people.Chosen {
+			b.Reopen(key)
+		}
+	}
 }
 
 // observeAll records a setting's value for each ID in chosen, and clears the setting for all other IDs.
@@ -142,6 +156,8 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 		return true, ds.node.SetRoomSettings(ctx, about, s)
 	case kind == people.ChoiceRoom && value == people.Chosen:
 		return inside, nil // [Devices.syncWith] requests the invite
+	case kind == people.ChoiceRoom && r != nil && mustJoinToLeave(r.View()):
+		return false, nil // only a device that has the history can write its Leave entry
 	case kind == people.ChoiceRoom && r != nil && r.View().Meta.State != roomview.StateLeft:
 		return true, ds.node.LeaveRoom(ctx, about)
 	}
@@ -200,7 +216,7 @@ func (ds *Devices) syncConnected(ctx context.Context, talks map[ordering.DeviceK
 
 // syncWith exchanges device books with d, and joins the rooms for which d returns invites.
 func (ds *Devices) syncWith(ctx context.Context, d ordering.DeviceKey, told devicebook.Book) error {
-	reply, err := ds.host.Net.Devices(ctx, d, wire.DevicesRequest{Facts: told.Facts(), Wanted: WantedRooms(told)})
+	reply, err := ds.host.Net.Devices(ctx, d, wire.DevicesRequest{Facts: told.Facts(), Wanted: ds.askedRooms(ctx, told)})
 	switch {
 	case err != nil || !ds.Has(d):
 		return err
@@ -212,15 +228,21 @@ func (ds *Devices) syncWith(ctx context.Context, d ordering.DeviceKey, told devi
 	return errors.Join(ds.merge(ctx, d, reply.Facts), ds.join(ctx, told, reply.Invites))
 }
 
-// join joins the rooms of the invite links and marks them as applied in the device book.
+// join joins the rooms of the invite links and marks them as applied in the device book. A room that the person has left
+// becomes pending instead, so that this device leaves it too.
 func (ds *Devices) join(ctx context.Context, told devicebook.Book, links []string) (errs error) {
 	for _, link := range links {
 		l, err := invite.Parse(link, time.Time{})
 		if err == nil {
 			_, err = ds.node.JoinRoom(ctx, link)
 		}
-		if key := people.ChoiceOf(people.ChoiceRoom, l.Room); err == nil {
+		key := people.ChoiceOf(people.ChoiceRoom, l.Room)
+		switch {
+		case err != nil:
+		case told[key].Value == people.Chosen:
 			err = ds.settle(ctx, key, told[key])
+		default:
+			err = ds.Edit(ctx, func(b devicebook.Book, _ time.Time) { b.Reopen(key) })
 		}
 		errs = errors.Join(errs, err)
 	}
@@ -252,6 +274,9 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 	_, removable := b.Consent(d, ds.host.Device)
 	for _, id := range req.Wanted {
 		r := ds.rooms.Room(id)
+		if link := linkToLeave(ctx, r, d); link != "" && len(reply.Invites) < wire.MaxInvites {
+			reply.Invites = append(reply.Invites, link)
+		}
 		if r == nil || !r.View().Inside() || !removable || len(reply.Invites) == wire.MaxInvites {
 			continue
 		}

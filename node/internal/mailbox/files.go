@@ -152,7 +152,7 @@ func (m *Mailbox) outlived(since time.Time, days int) bool {
 	return days >= 0 && int(m.host.Since(since)/host.Day) >= days
 }
 
-// trustsDate reports whether the date may decide that files are too old: a member agrees with it, or the mailbox has
+// trustsDate reports whether the date may decide that files or rooms are too old: a member agrees with it, or the mailbox has
 // run for so long that nobody waits for them. A start with a wrong date must not delete what members have yet to fetch.
 func (m *Mailbox) trustsDate() bool {
 	now := m.host.CompareClocks()

@@ -116,16 +116,18 @@ func (m *Mailbox) whyDrop(r *replica.Room, k *storedRoom) string {
 	m.mu.Unlock()
 	v := r.View()
 	named := slices.ContainsFunc(v.Mailboxes, func(b dag.Mailbox) bool { return b.Device == m.host.Device })
+	// Members would wait for good for a mailbox that has dropped a room in which it has a seat.
+	hasSeat := votes(v, m.host.Device) || slices.Contains(v.Order.Learners, v.Origin)
 	switch {
 	case v.Entries > 0 && len(v.Member) == 0:
 		return "no member is left"
-	case rec.Link == "" && m.outlived(rec.Since, trialDays):
+	case rec.Link == "" && m.outlived(rec.Since, trialDays) && m.trustsDate():
 		return "nobody has confirmed it"
 	// The mailbox was re-added recently. The history contains the old removal, and the newer decision may not
 	// have arrived yet.
 	case !m.outlived(rec.Again, unnamedDays):
 		return ""
-	case !named && m.outlived(rec.Since, unnamedDays):
+	case !named && !hasSeat && m.outlived(rec.Since, unnamedDays):
 		return "no decision names this mailbox"
 	case v.Removed && (m.takenOver(r) || !rec.Removed.IsZero() && m.outlived(rec.Removed, removedDays)):
 		return "this mailbox was removed"

@@ -87,7 +87,6 @@ func (j *joining) joinWith(l invite.Link) error {
 		return nil
 	}
 	j.state.meta = Unjoined(l, j.state.meta.Mode)
-	j.state.core.Health(j.Host.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // clear the draining flag that leaving set
 	err := j.saveMeta()
 	j.views.publish()
 	if err == nil && !asking {

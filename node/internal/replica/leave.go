@@ -16,6 +16,7 @@ func (r *Room) Resign(ctx context.Context) error {
 	self := r.View().Origin
 	reason := ""
 	if inside {
+		defer r.endHandOver(ctx)
 		v := r.View()
 		alone := len(v.Connected) == 0 && len(v.Member) == 1 // no other member can take over voting
 		// Linked devices leave too, so they may not pass on the news.
@@ -105,4 +106,12 @@ func (r *Room) handOver(ctx context.Context, done func() bool) error {
 			return ctx.Err()
 		}
 	}
+}
+
+// endHandOver ends the draining that [Room.handOver] began. A former member that still has a vote must be able to win
+// an election, because it may have the only complete log (B13).
+func (r *Room) endHandOver(ctx context.Context) {
+	r.calls.post(ctx, func() { //nolint:errcheck // stopping
+		r.core.Health(r.Host.Now(), r.Host.DiskOK(), r.Host.Draining.Load())
+	})
 }

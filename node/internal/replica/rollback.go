@@ -149,6 +149,11 @@ func (r *Room) genesis() (run ordering.Run, ok bool) {
 	return run, false
 }
 
+// MembersLink returns a link with the members' addresses, by which a device that is a member can fetch the room.
+func (r *Room) MembersLink(ctx context.Context) (string, error) {
+	return ask(ctx, r.calls, r.refetchLink)
+}
+
 // refetchLink returns an invite link with members' addresses, which this device uses to fetch the room again. The
 // secret is random and grants nothing; the device is already a member.
 func (r *Room) refetchLink() string {

@@ -1,0 +1,60 @@
+package devices
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/node/devicebook"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+// A device admits its linked devices to a room in advance. If the person leaves before such a device has come, the
+// members would list it, and keep messages for it, for good. Only the device itself can write its Leave entry, so it
+// joins the room and then leaves.
+
+// askedRooms returns the rooms for which this device asks a linked one for invites: the wanted ones, and those that the
+// person has left and this device has not joined yet.
+func (ds *Devices) askedRooms(ctx context.Context, b devicebook.Book) []ordering.RoomID {
+	rooms := WantedRooms(b)
+	for key, e := range b {
+		about, isRoom := strings.CutPrefix(key, people.ChoiceRoom+"/")
+		if !isRoom || e.Value != "" || len(rooms) == wire.MaxWanted {
+			continue
+		}
+		id, _ := devicebook.ID(about)
+		r := ds.rooms.Room(id)
+		isUnseen := r == nil && !ds.host.HasDeleted(ctx, id)
+		if isUnseen || r != nil && mustJoinToLeave(r.View()) { // the first invite may name only the device that has left
+			rooms = append(rooms, id)
+		}
+	}
+	return rooms
+}
+
+// linkToLeave returns a link to a group that this device has left while the linked device d was still a member, or "".
+// r may be nil.
+func linkToLeave(ctx context.Context, r *replica.Room, d ordering.DeviceKey) string {
+	if r == nil {
+		return ""
+	}
+	v := r.View()
+	hasOtherMembers := len(v.Member) > 1
+	if v.Meta.State != roomview.StateLeft || v.Private() || !v.Member[d] || !hasOtherMembers {
+		return ""
+	}
+	link, _ := r.MembersLink(ctx) // empty if the node is stopping
+	return link
+}
+
+// mustJoinToLeave reports whether a room is being joined, and this device may have been admitted already.
+func mustJoinToLeave(v *roomview.View) bool {
+	notAdmitted := []chat.WaitReason{chat.WaitApproval, chat.WaitCreator}
+	isJoining := v.Meta.State == string(chat.Joining)
+	return isJoining && !v.Private() && !slices.Contains(notAdmitted, v.Room.Waiting.Reason)
+}
