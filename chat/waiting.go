@@ -39,6 +39,11 @@ const (
 // in, were removed before the others had learnt of it. Writing is allowed; a new invite gets the messages delivered.
 const WaitUnaccepted WaitReason = "unaccepted"
 
+// WaitSplit is the reason in a Joined room whose members have made messages final in two different orders, because a
+// restored computer went on without the members that knew more. Members lists those on the other side, as far as
+// known. Writing is allowed, and the room's creator repairs it with RecoverRoom.
+const WaitSplit WaitReason = "split"
+
 // WaitArchive is the reason in a room that is Archived: nobody can write there.
 const WaitArchive WaitReason = "archive"
 

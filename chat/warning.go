@@ -9,7 +9,7 @@ type Warning struct {
 	RoomID  string
 	Members []string      // display names
 	Enough  int           // WarnMajority: how many of Members have to return; 0 = all
-	Creator bool          // WarnMajority, WarnOldVoter: this node created the room and can recover it
+	Creator bool          // WarnMajority, WarnOldVoter, WarnSplit: this node created the room and can recover it
 	Bytes   uint64        // WarnDiskLow: free space
 	Index   uint64        // WarnOrder: the first position at which the orders differ
 	Time    time.Duration // for WarnUpload, the duration of a voice message
@@ -70,6 +70,8 @@ const (
 	WarnLoneAdmin   WarningKind = "lone-admin"  // this node is a room's only administrator; see Room.LoneAdmin
 	WarnNewcomer    WarningKind = "newcomer"    // Members ask to join a room: see Room.Newcomers
 	WarnNoApproval  WarningKind = "no-approval" // a room lost its last administrator, so joins need no approval
+	// WarnSplit means that the room waits for the reason [WaitSplit], with the same Members.
+	WarnSplit WarningKind = "split"
 	// WarnOldVoter means that Members (or this node, if there are none) were restored or moved, and their old
 	// instances are still the voters.
 	WarnOldVoter  WarningKind = "old-voter"
@@ -129,7 +131,7 @@ const (
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
 	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
-	WarnNoApproval, WarnOldVoter, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached, WarnCertificate,
+	WarnNoApproval, WarnOldVoter, WarnSplit, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached, WarnCertificate,
 	WarnOutOfReach, WarnGuestOutOfReach,
 	WarnUndelivered,
 }

@@ -21,8 +21,8 @@ const (
 // leaveAgainAfter is the time for a refetched room to learn its voters, and to pass on what only this device has.
 const leaveAgainAfter = 10 * time.Second
 
-// RecoverRoom resumes ordering without voters that are permanently lost (P11). Only the room's creator, or an
-// administrator who took its votes back, may call it. It returns when messages can become final again.
+// RecoverRoom resumes ordering without voters that are permanently lost, or ends a split of the order (P11). Only
+// the room's creator, or an administrator who took its votes back, may call it. It returns when messages can become final again.
 func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -43,7 +43,8 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	for time.Now().Before(until) {
 		done, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
 			o := c.Order()
-			return o.Leading || o.Leader != n.host.Opened && slices.Contains(o.Voters, o.Leader) && c.Graph().IsMember(o.Leader.Device) // or the lost voters have returned
+			votersAreBack := o.Leader != n.host.Opened && slices.Contains(o.Voters, o.Leader) && c.Graph().IsMember(o.Leader.Device)
+			return (o.Leading || votersAreBack) && !o.Split && len(o.Lost) == 0
 		})
 		if err != nil || done {
 			return err

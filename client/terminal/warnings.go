@@ -25,6 +25,12 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return "Nothing becomes final until " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
 	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach:
 		return words.OutOfReach(w)
+	case chat.WarnSplit:
+		hint = "People can go on writing. The node that made the room can give everybody its own order"
+		if w.Creator {
+			hint = "People can go on writing. To give everybody the order of this node"
+		}
+		return words.Split, fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
 	case chat.WarnOldVoter:
 		hint = "People can go on writing. If the earlier copy is gone for good, the node that made the room can go on without it"
 		if w.Creator {

@@ -74,19 +74,20 @@ type Log struct {
 	proposed    uint64 // records proposed since the last Ready
 	hard        Hard   // as of the last Ready
 
-	current  *raft.Ready // the outstanding Ready; nil after Advance
-	pending  Save        // changes queued for the next Ready, such as a compaction
-	backlog  []Committed
-	held     *Snapshot
-	heldFrom source
-	answers  map[ordering.Origin]answer
-	ticks    uint64 // ticks received while leader
-	ledTerm  uint64 // the term of the last tick
-	ledSince uint64 // the first tick of that term
-	diverged bool
-	recovery VoterCertificate // newest recovery reported by a peer; may not be in our log (P11)
-	replaced bool             // see Replaced
-	ended    bool             // set by Installed; the Log is closed
+	current    *raft.Ready // the outstanding Ready; nil after Advance
+	pending    Save        // changes queued for the next Ready, such as a compaction
+	backlog    []Committed
+	held       *Snapshot
+	heldFrom   source
+	answers    map[ordering.Origin]answer
+	ticks      uint64 // ticks received while leader
+	ledTerm    uint64 // the term of the last tick
+	ledSince   uint64 // the first tick of that term
+	diverged   bool
+	conflictAt uint64           // the commit index at the last conflict
+	recovery   VoterCertificate // newest recovery reported by a peer; may not be in our log (P11)
+	replaced   bool             // see Replaced
+	ended      bool             // set by Installed; the Log is closed
 }
 
 // source says who supplied a snapshot. A snapshot from a later source replaces one from an earlier source, even if
@@ -323,3 +324,9 @@ func (l *Log) Size() (records, bytes int) { return len(l.store.entries), l.store
 // Diverged reports whether a peer was found to have a conflicting committed record, which means that one of
 // the two replicas was rolled back or is malicious.
 func (l *Log) Diverged() bool { return l.diverged }
+
+// Blocked reports whether the log has committed nothing since it last refused a conflicting committed record. A leader
+// is never blocked, because it needs no records from others.
+func (l *Log) Blocked() bool {
+	return l.diverged && !l.leads() && l.node.BasicStatus().GetCommit() == l.conflictAt
+}

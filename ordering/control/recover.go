@@ -108,12 +108,26 @@ func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 	if !conf.Seats(self) && !change(Change{Learn: []ordering.Origin{self}}) {
 		return nil, false
 	}
+	// The certificate needs a change of seats to carry it. An only voter, which recovers a split log, has none to make.
+	// So it removes a learner, which it adds first if necessary.
+	isOnlyVoter := slices.Equal(conf.Voters, []ordering.Origin{self})
+	if isOnlyVoter && len(conf.Learners) == 0 {
+		placeholder := self
+		placeholder.Instance[0] ^= 1
+		if !change(Change{Learn: []ordering.Origin{placeholder}}) {
+			return nil, false
+		}
+	}
 	alone := Change{Warrants: []VoterCertificate{l.issueCertificate(self, at+1)}}
 	if !conf.Votes(self) {
 		alone.Promote = []ordering.Origin{self}
 	}
 	alone.Remove = slices.DeleteFunc(slices.Clone(conf.Voters), func(o ordering.Origin) bool { return o == self })
-	return records, change(alone) && (!conf.Joint() || change(Change{}))
+	if isOnlyVoter {
+		alone.Remove = conf.Learners[:1]
+	}
+	ok = change(alone) && (!conf.Joint() || change(Change{}))
+	return records, ok
 }
 
 // latestRecovery returns the certificate of the latest recovery: the newest one that a device entitled to recover
@@ -161,3 +175,12 @@ func (l *Log) Outdated() bool { return l.supersedes(l.recovery, l.latestRecovery
 // Replaced reports whether a recovery elsewhere has overwritten records that are committed locally (P11). If
 // so, this replica must start over as a new instance.
 func (l *Log) Replaced() bool { return l.replaced || l.Outdated() && l.recovery.Index <= l.applied }
+
+// RecoveredBy reports whether the latest known recovery is that of the peer o.
+func (l *Log) RecoveredBy(o ordering.Origin) bool {
+	latest := l.latestRecovery(l.conf.Warrants)
+	if l.Outdated() {
+		latest = l.recovery
+	}
+	return latest.Index > 0 && latest.Seat == o
+}

@@ -180,6 +180,7 @@ func (l *Log) handleConflict() ordering.Reason {
 		return ""
 	}
 	l.diverged = true
+	l.conflictAt = l.node.BasicStatus().GetCommit()
 	return ordering.Fork
 }
 

@@ -23,6 +23,12 @@ const (
 	ReplacesFormerVoters Mutant = "replaces-former-voters"
 	// NoTakingBack (M5): only the creator can recover from the loss of a designated voter. It breaks U15.
 	NoTakingBack Mutant = "no-taking-back"
+	// KeepsSplitOrder (P11): a replica keeps an order that differs from that of the device that has recovered the room.
+	// It breaks P11.
+	KeepsSplitOrder Mutant = "keeps-split-order"
+	// OffersRemoved (P3): a member only goes on offering the entry of a removed device that the leader refuses. It
+	// breaks U8.
+	OffersRemoved Mutant = "offers-removed"
 	// RecoverBlind (P11): a recovery ends a Lamport epoch without the entries that peers have already made
 	// final. It breaks L-4.
 	RecoverBlind Mutant = "recover-blind"

@@ -25,13 +25,14 @@ type finality struct {
 
 	attestations *attestations
 
-	electDue    bool   // the election's input has changed
-	feedDue     bool   // an observer may lack committed records
-	inReady     bool   // the current Ready includes a Ready of the control log
-	durable     int    // number of hold-back queue entries that the current Ready persists
-	listChanged bool   // the list changed since the last Ready
-	loading     bool   // a Ready.Load request is outstanding
-	differs     uint64 // index of the divergence reported to the user, or 0
+	electDue    bool            // the election's input has changed
+	feedDue     bool            // an observer may lack committed records
+	inReady     bool            // the current Ready includes a Ready of the control log
+	durable     int             // number of hold-back queue entries that the current Ready persists
+	listChanged bool            // the list changed since the last Ready
+	loading     bool            // a Ready.Load request is outstanding
+	differs     uint64          // index of the divergence reported to the user, or 0
+	differsAt   ordering.Origin // the last peer that reported another order, or zero
 
 	ackedAll ordering.Ack // the last Ack that went to all members
 
@@ -253,7 +254,7 @@ func (f *finality) refresh() {
 	case was.Role != control.Leader:
 		f.leader.tickAt = f.now.Add(f.tickInterval())
 	}
-	if f.log.Diverged() {
+	if f.log.Blocked() {
 		f.diverged(f.list.Index())
 	}
 	if f.log.Replaced() {
@@ -487,7 +488,21 @@ func (f *finality) offerOverdue() {
 	for _, run := range f.queue.Overdue(f.now) {
 		if p != nil && p.handshakeDone && !f.install.covers(run) {
 			f.send(p.device, &ordering.Push{Run: run})
+			f.adoptIfRemoved(run.Origin())
 		}
+	}
+}
+
+// adoptIfRemoved links an empty entry to the chain of a removed device, unless an entry already does. The leader refuses
+// that chain otherwise (H6), so its last entries would stay tentative here, and be offered for good.
+func (f *finality) adoptIfRemoved(author ordering.Origin) {
+	_, removed := f.graph.Removal(author.Device)
+	if !removed || !f.graph.IsMember(f.cfg.Self.Device) || f.cfg.mutantOffersRemoved() {
+		return
+	}
+	isOfAuthor := func(head ordering.Ref) bool { return head.Origin == author }
+	if slices.ContainsFunc(f.graph.Next(f.cfg.Self).Deps, isOfAuthor) {
+		f.writeEmpty()
 	}
 }
 

@@ -230,6 +230,11 @@ func (f *finality) adopt() {
 		return
 	}
 	f.holdback.Adopted(f.now)
+	f.writeEmpty()
+}
+
+// writeEmpty writes an entry whose only purpose is to link to the heads of the graph.
+func (f *finality) writeEmpty() {
 	if _, accepted, err := f.exchange.write(time.UnixMilli(0), Draft{Kind: ordering.KindNull}); err == nil {
 		f.add(accepted)
 	}

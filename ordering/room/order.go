@@ -34,6 +34,10 @@ type Order struct {
 	Transferring ordering.Origin   // target of the current leadership transfer, or zero
 
 	Awaited []ordering.DeviceKey // members that AwaitMember is still waiting for
+
+	Lost      []ordering.Origin // the voters that a recovery would go on without, or nil if the others are a majority
+	Split     bool              // the control log has split, which only a recovery repairs
+	OtherSide []ordering.Origin // the connected replicas on the other side of that split
 }
 
 // Replica is a peer's reported progress in the final list.
@@ -67,6 +71,9 @@ func (c *Core) Order() Order {
 	v.Tentative = c.finality.holdback.Len()
 	v.Diverged, _ = list.Diverged()
 	v.Differs = c.finality.differs
+	v.Lost = c.finality.lostVoters()
+	v.OtherSide = c.finality.otherSide()
+	v.Split = len(v.OtherSide) > 0 || c.finality.log.Blocked()
 	if checked := c.finality.checkedBy; checked != nil {
 		for _, m := range c.graph.Members() {
 			if p := c.peers.connected[m.Device]; m.Device != c.cfg.Self.Device && !checked[m.Device] && (p == nil || !p.handshakeDone) {
@@ -120,10 +127,12 @@ func (l *ledger) missingVoters() []ordering.Origin {
 	return l.votersOtherThan(l.peers.reachable)
 }
 
-// lostVoters is like missingVoters, but for deciding on a recovery (P11). Unless a current member leads, it
-// also counts reachable former members as lost.
+// lostVoters is like missingVoters, but for deciding on a recovery (P11). It also counts reachable former
+// members as lost, because they may be unable to elect a leader or to close a Lamport epoch (B13).
 func (l *ledger) lostVoters() []ordering.Origin {
-	if !l.peers.former(l.status.Leader.Device) && l.status.Leader != (ordering.Origin{}) {
+	memberLeads := !l.peers.former(l.status.Leader.Device) && l.status.Leader != (ordering.Origin{})
+	hasFormerVoter := slices.ContainsFunc(l.voters(), func(v ordering.Origin) bool { return l.peers.former(v.Device) })
+	if memberLeads && (!hasFormerVoter || !l.isLamport()) {
 		return l.missingVoters()
 	}
 	return l.votersOtherThan(func(v ordering.Origin) bool { return l.peers.reachable(v) && !l.peers.former(v.Device) })

@@ -16,14 +16,17 @@ const (
 	maxTermHeard   = 1 << 20          // a peer whose term is this far ahead of ours is ignored
 )
 
+// foundingIndex is the commit index of a new control log. No record has it, so the final list never applies it.
+const foundingIndex = 1
+
 // Errors of Recover.
 var (
 	ErrNotCreator = errors.New("room: only the device that made the room may do this")
 	ErrNotLost    = errors.New("room: a majority of the voters is here")
 )
 
-// Recover starts making this replica the only voter after a majority of the voters is lost (P11). It is
-// allowed on the creator's device, and on a device that revoked the lost designated voters (M5). The loss
+// Recover starts making this replica the only voter after a majority of the voters is lost, or the log has split (P11).
+// It is allowed on the creator's device, and on a device that revoked the lost designated voters (M5). The loss
 // should be permanent: voters that return must start over as new instances.
 func (c *Core) Recover(now time.Time) error {
 	c.now = now
@@ -32,7 +35,7 @@ func (c *Core) Recover(now time.Time) error {
 		return ErrSetBack
 	case f == nil || !c.graph.MayRecover(c.cfg.Self.Device, f.lostVoters()):
 		return ErrNotCreator
-	case len(f.lostVoters()) == 0:
+	case !f.needsRecovery():
 		return ErrNotLost
 	case f.recovering.IsZero():
 		f.recovering = now
@@ -65,11 +68,13 @@ func (f *finality) recover() {
 		return
 	}
 	// Give up if the quorum is back, the recovery timed out, or we are no longer entitled to it.
-	if len(f.lostVoters()) == 0 || since > recoverTimeout || !f.graph.MayRecover(f.cfg.Self.Device, f.lostVoters()) {
+	if !f.needsRecovery() || since > recoverTimeout || !f.graph.MayRecover(f.cfg.Self.Device, f.lostVoters()) {
 		f.recovering = time.Time{}
 		return
 	}
-	term, behind := f.status.Term, len(f.waiting) > 0 || f.list.Applied() < f.status.Commit
+	term := f.status.Term
+	applied := max(f.list.Applied(), foundingIndex)
+	behind := len(f.waiting) > 0 || applied < f.status.Commit
 	for _, v := range f.peers.instances() {
 		if k := f.peers.known[v]; k != nil && k.status != nil && k.status.Term < f.status.Term+maxTermHeard {
 			term = max(term, k.status.Term)

@@ -45,7 +45,8 @@ func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
 		s.FinalIndex, s.OrderHash = list.Index(), list.OrderHash()
 		s.CheckIndex = s.FinalIndex - s.FinalIndex%ordering.CheckpointEvery
 		s.CheckHash, _ = list.HashAt(s.CheckIndex)
-		s.Diverged, s.Seat = st.finality.frozen(), st.finality.log.Proof()
+		s.Diverged = st.finality.frozen() || st.finality.log.Blocked()
+		s.Seat = st.finality.log.Proof()
 	}
 	return s
 }
@@ -285,10 +286,16 @@ func (ps *peers) learn(s *ordering.ReplicaStatus, direct bool) (first, ok bool) 
 // that it lacks.
 func (f *finality) handleStatus(s *ordering.ReplicaStatus, news bool) {
 	seated := f.learnSeat(s) && !f.log.Outdated()
-	for _, at := range []ordering.Checkpoint{{Index: s.FinalIndex, Hash: s.OrderHash}, {Index: s.CheckIndex, Hash: s.CheckHash}} {
-		if own, kept := f.list.HashAt(at.Index); seated && at.Index > 0 && kept && own != at.Hash {
-			f.diverged(at.Index) // only warn, since either side may be wrong
-		}
+	if f.lostToRecovery(s) {
+		f.markRolledBack()
+		return
+	}
+	if s.Origin.Device == f.differsAt.Device && s.Origin != f.differsAt { // that peer has started over
+		f.differs, f.differsAt = 0, ordering.Origin{}
+	}
+	if index, differs := f.differsFrom(s); differs && seated {
+		f.diverged(index) // only warn, since either side may be wrong
+		f.differsAt = s.Origin
 	}
 	if s.FinalIndex >= f.install.state.Index && !s.Diverged {
 		f.install.wake()

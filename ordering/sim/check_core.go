@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"tertulia/ordering/dag"
 	"tertulia/ordering/room"
 )
@@ -33,7 +35,9 @@ func (c *canon) event(n *node, e room.Event) {
 		w.note(n.i, "epoch %d with %s", e.Epoch, w.whoAll(e.View))
 		w.checkView(n, e)
 	case room.Diverged:
-		w.failf(n.i, "U6", "reports that replicas differ at %d", e.Index)
+		if !slices.ContainsFunc(w.nodes, func(m *node) bool { return m.doomed != nil }) {
+			w.failf(n.i, "U6", "reports that replicas differ at %d", e.Index)
+		}
 	case room.Forked:
 		w.note(n.i, "%s has forked", w.who(e.Origin))
 		if !w.mayFork(e.Origin) && !w.find(e.Origin.Device).lies {
@@ -68,7 +72,7 @@ func (c *canon) checkCore(n *node) {
 	n.leading, n.term = o.Leading, o.Term
 	w.note(n.i, "leads: %t, term %d", n.leading, n.term)
 	if n.leading {
-		if other := c.leaders[o.Term]; other != nil && other != n {
+		if other := c.leaders[o.Term]; other != nil && other != n && other.doomed == n.doomed {
 			w.failf(n.i, "P-1", "leads in term %d, as n%d does", o.Term, other.i)
 		}
 		if c.leaders[o.Term] == nil && n.doomed == nil {

@@ -242,6 +242,8 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"unseated":         scripted("b04_unseated_leader", "U8"),
 	"recover-blind":    scripted("p11_missed_entry", "L-4"),
 	"lost-mailbox":     scripted("46_lost_mailbox", "U15"),
+	"split-log":        scripted("p11_split_log", "P11"),
+	"removed-offer":    scripted("p03_entry_of_the_removed", "U8"),
 	"two-recover":      scripted("47_two_recoveries", "P11"),
 	"claim":            scripted("28_bare_claim", "U12"),
 	"forged":           scripted("29_forged_record", "P-3"),

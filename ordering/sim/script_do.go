@@ -207,6 +207,7 @@ func (s *script) replace(n *node, d *disk) {
 	n.kill()
 	s.w.faults = s.w.faults.With(OldImage)
 	n.disk, n.rolledBack = d, true
+	n.doomed = nil // the old disk is from before the partition
 	s.shown[n.i].index = d.index
 	n.revive()
 }

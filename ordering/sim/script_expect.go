@@ -25,7 +25,7 @@ func conditions() map[string]func(s *script, args []string) (holds, error) {
 		"final": (*script).isFinal, "news": (*script).isNews, "once": (*script).isOnce, "all": (*script).isAll, "late": (*script).isLate, "order": (*script).isOrder, "last": (*script).isLast,
 		"finals": (*script).isFinals, "shown": (*script).isShown, "waits": (*script).isWaits, "voters": (*script).isVoters, "joint": (*script).isJoint,
 		"instance": (*script).isInstance, "installs": (*script).isInstalls, "dead": (*script).isDead, "clock": (*script).isClock, "epoch": (*script).isEpoch, "admins": (*script).isAdmins, "members": (*script).isMembers,
-		"caughtup": (*script).isCaughtUp, "forks": (*script).isForks, "sent": (*script).isSent,
+		"caughtup": (*script).isCaughtUp, "settled": (*script).isSettled, "forks": (*script).isForks, "sent": (*script).isSent,
 	}
 }
 
@@ -323,6 +323,18 @@ func (s *script) isLast(args []string) (holds, error) {
 		}
 		return ""
 	}, err
+}
+
+// isSettled implements "settled": no running node has an entry that waits for its place.
+func (s *script) isSettled([]string) (holds, error) {
+	return func() string {
+		for _, n := range s.up() {
+			if waiting := n.core.Order().Tentative; waiting > 0 {
+				return fmt.Sprintf("%s has %d tentative entries", n.title(), waiting)
+			}
+		}
+		return ""
+	}, nil
 }
 
 // isFinals implements "finals equal": all running nodes have the whole final list.

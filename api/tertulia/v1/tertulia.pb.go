@@ -2202,7 +2202,7 @@ func (x *Change) GetMoved() bool {
 type Waiting struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Empty if nothing is wrong. The possible values depend on RoomInfo.state:
-	//   - joined: alone, nobody, return, answer, differs, removed, unaccepted
+	//   - joined: alone, nobody, return, answer, differs, removed, unaccepted, split
 	//   - joined, in a direct conversation: request, consent, over, blocked
 	//   - joining: admission, inviters, member, invite, older, newer, creator, approval, mailbox,
 	//     history, restored

@@ -175,7 +175,8 @@ func roomRecoverCommand(env command.Env) *cobra.Command {
 		Long: `Messages only become final while most of the computers that vote can be reached.
 If too many of them are lost for good, this lets the room go on without them.
 Only the room's creator can do it, or an administrator who took the votes back
-from a lost mailbox.
+from a lost mailbox. The creator can also give everybody one order again, if a
+restored backup has left the members with two.
 
 ` + recoveryRisk,
 	}
@@ -186,9 +187,7 @@ from a lost mailbox.
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool {
-			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnOldVoter || w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxRestored || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && w.RoomID == room
-		})
+		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool { return w.RoomID == room && callsForRecovery(&w) })
 		switch {
 		case i < 0:
 			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
@@ -196,7 +195,7 @@ from a lost mailbox.
 			status.Warnings[i].Time = words.LostAfter // selects the wording that explains recovery
 			status.Warnings[i].Barrier = ""
 			message, hint := terminal.WarningWords(status.Warnings[i])
-			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter {
+			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter && w.Kind != chat.WarnSplit {
 				hint = fmt.Sprintf("If too many of these computers are lost for good, and not just out of reach, "+
 					"go on without them: tertulia rooms recover %.12s --yes", room)
 			}
@@ -204,6 +203,10 @@ from a lost mailbox.
 		}
 		if err := c.RecoverRoom(ctx, room); err != nil {
 			return err
+		}
+		if status.Warnings[i].Kind == chat.WarnSplit {
+			env.Tell("Everybody takes over the order of this node.", "")
+			return nil
 		}
 		lost := strings.Join(status.Warnings[i].Members, ", ")
 		if status.Warnings[i].Kind == chat.WarnOldVoter {
@@ -213,6 +216,12 @@ from a lost mailbox.
 		return nil
 	})
 	return cmd
+}
+
+// callsForRecovery reports whether a recovery can end the problem that a warning describes.
+func callsForRecovery(w *chat.Warning) bool {
+	kinds := []chat.WarningKind{chat.WarnMajority, chat.WarnOldVoter, chat.WarnSplit, chat.WarnMailboxAway, chat.WarnMailboxRestored}
+	return slices.Contains(kinds, w.Kind) || w.Kind == chat.WarnMailboxDropped && w.Enough > 0
 }
 
 func roomRenameCommand(env command.Env) *cobra.Command {

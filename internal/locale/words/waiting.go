@@ -32,6 +32,8 @@ func Waiting(room string, w chat.Waiting) string {
 		return "Messages become final when " + Returned(w.Members, w.Enough) + "."
 	case chat.WaitAnswer:
 		return "Messages become final after an answer from " + List(w.Members) + "."
+	case chat.WaitSplit:
+		return Split + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
 	case chat.WaitDiffers:
 		return fmt.Sprintf("From message %d on, the order here differs from that of another member. Nothing more becomes final here. To see the difference, export the room on both computers and compare: tertulia verify FILE OTHER", w.Index)
 	case chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked:
@@ -195,3 +197,6 @@ func Returned(names []string, enough int) string {
 	}
 	return List(names) + " are back"
 }
+
+// Split describes [chat.WaitSplit].
+const Split = "The members do not all have the same final order. That can happen after a backup was restored."

@@ -66,6 +66,8 @@ func waitingText(lang locale.Language, r *chat.Room) string {
 		return "" // ClosedText explains this case
 	case r.Waiting.Reason == chat.WaitDiffers:
 		return lang.Tr(phrase.WaitDiffers)
+	case r.Waiting.Reason == chat.WaitSplit:
+		return lang.Tr(phrase.Split)
 	case r.Waiting.Reason == chat.WaitUnaccepted:
 		return lang.Tr(phrase.Unaccepted, locale.Args{"Names": lang.Names(r.Waiting.Members)})
 	case len(r.Forked) > 0:

@@ -43,3 +43,24 @@ func (v *View) waitingForOld(old []ordering.Origin) chat.Waiting {
 	}
 	return w
 }
+
+// NeedsFormerVoters reports whether messages wait, and the voters have no quorum without former members. These may be
+// connected and still be unable to help (B13).
+func (v *View) NeedsFormerVoters() bool {
+	isFormer := func(voter ordering.Origin) bool { return v.Former(voter.Device) }
+	return len(v.Order.WaitingFor) > 0 && slices.ContainsFunc(v.Order.Lost, isFormer)
+}
+
+// waitingForLost returns the status of a room in which NeedsFormerVoters is true.
+func (v *View) waitingForLost() chat.Waiting {
+	var old []ordering.Origin
+	for _, voter := range v.Order.Lost {
+		if v.isOldInstance(voter) {
+			old = append(old, voter)
+		}
+	}
+	if len(old) > 0 {
+		return v.waitingForOld(old)
+	}
+	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(v.Order.Lost)}
+}

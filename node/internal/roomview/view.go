@@ -114,7 +114,8 @@ func (v *View) SameStatus(o *View) bool {
 	return v.Entries == o.Entries && v.Parked == o.Parked && maps.Equal(v.Refused, o.Refused) &&
 		a.Epoch == b.Epoch && a.Term == b.Term && a.Leader == b.Leader && a.OrderHash == b.OrderHash && a.Diverged == b.Diverged &&
 		slices.Equal(a.View, b.View) && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
-		slices.Equal(a.WaitingFor, b.WaitingFor) && slices.Equal(a.Forks, b.Forks) && slices.Equal(a.Replicas, b.Replicas) && slices.Equal(a.Awaited, b.Awaited)
+		slices.Equal(a.WaitingFor, b.WaitingFor) && slices.Equal(a.Forks, b.Forks) && slices.Equal(a.Replicas, b.Replicas) && slices.Equal(a.Awaited, b.Awaited) &&
+		a.Split == b.Split && slices.Equal(a.Lost, b.Lost)
 }
 
 // Waiting returns what the room is waiting for or why it is blocked, or the zero value if all is well.
@@ -142,6 +143,8 @@ func (v *View) Waiting() chat.Waiting {
 		return v.WaitingWith(chat.WaitRemoved)
 	case v.Unaccepted():
 		return chat.Waiting{Reason: chat.WaitUnaccepted, Members: []string{v.TitleOf(v.RemovedAdmitter)}}
+	case v.Order.Split:
+		return chat.Waiting{Reason: chat.WaitSplit, Members: v.TitlesOf(v.Order.OtherSide)}
 	case len(v.oldVoters()) > 0:
 		return v.waitingForOld(v.oldVoters())
 	case others <= 0:
@@ -154,6 +157,9 @@ func (v *View) Waiting() chat.Waiting {
 	}
 	if away, enough := v.VotersAway(v.Online); len(away) > 0 {
 		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: enough}
+	}
+	if v.NeedsFormerVoters() {
+		return v.waitingForLost()
 	}
 	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.TitlesOf(v.Order.WaitingFor)}
 }

@@ -48,6 +48,9 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 	if at := cmp.Or(v.Order.Diverged, v.Order.Differs); at > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnOrder, Index: at})
 	}
+	if w := v.Room.Waiting; w.Reason == chat.WaitSplit {
+		all = append(all, chat.Warning{Kind: chat.WarnSplit, Members: w.Members, Creator: v.RequireCreator("") == nil})
+	}
 	if len(v.Order.Forks) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnFork, Members: v.TitlesOf(v.Order.Forks)})
 	}
@@ -87,6 +90,9 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		away := slices.DeleteFunc(slices.Clone(v.Order.WaitingFor), func(o ordering.Origin) bool {
 			return o.Device == v.Origin.Device || slices.Contains(v.Online, o.Device)
 		})
+		if len(away) == 0 && v.NeedsFormerVoters() {
+			away = v.Order.Lost
+		}
 		// The absent members may be connected to a running copy of this node instead.
 		if len(away) > 0 && !v.Room.Waiting.Restored && !settlersAre(v, away) && (!v.Private() || v.Stranded()) && !rp.host.Net.HasTwin() {
 			enough := 0

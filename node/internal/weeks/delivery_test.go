@@ -109,7 +109,7 @@ func (s *screen) hasChangesOf(m *message, d *device) error {
 // lacks reports whether a message is still to be delivered to the device.
 func (s *screen) lacks(m *message) bool {
 	c := m.at(s.device)
-	if c.wasShown() || m.mayBeCut() || m.mayBeDropped() {
+	if c.wasShown() || m.mayBeCut() || m.mayBeDropped() || m.hasDoubtfulDeletion() {
 		return false
 	}
 	if !m.mayExpire() {
@@ -206,9 +206,33 @@ func (s *screen) servesPhone() error {
 		case r != s.model:
 		case err != nil:
 			return err
-		case !slices.Equal(describeLines(page.Messages), describeLines(s.lines)):
-			return fmt.Errorf("the phone shows %q", describeLines(page.Messages))
+		default:
+			if err := s.matchesPhone(page.Messages); err != nil {
+				return err
+			}
 		}
+	}
+	return nil
+}
+
+// matchesPhone checks that a phone shows the lines of its computer, except those that had expired when its user joined.
+func (s *screen) matchesPhone(onPhone []chat.Message) error {
+	expected := s.lines
+	joined := s.model.phoneJoinedAt[s.device]
+	for _, m := range s.model.messages {
+		isShown := slices.ContainsFunc(onPhone, func(line chat.Message) bool { return line.ID == m.id })
+		isEarlier := m.mayExpire() && m.written.Before(joined)
+		hasRightDates := m.from.wrongDateUntil.IsZero() && s.device.wrongDateUntil.IsZero()
+		wasHere := m.at(s.device).shownAt.Before(joined) && !s.device.wasRestored() && len(m.formerIDs) == 0
+		if isShown && hasRightDates && wasHere && joined.Sub(m.written) > m.longest {
+			return fmt.Errorf("the phone shows %s, which had expired when it joined", m.name)
+		}
+		if isEarlier && !isShown && (!hasRightDates || time.Since(m.written) >= m.shortest) {
+			expected = filter(expected, func(line chat.Message) bool { return line.ID != m.id })
+		}
+	}
+	if !slices.Equal(describeLines(onPhone), describeLines(expected)) {
+		return fmt.Errorf("the phone shows %q", describeLines(onPhone))
 	}
 	return nil
 }
@@ -252,7 +276,7 @@ func (s *screen) isFinal() error {
 		return fmt.Errorf("the room waits: %+v", s.Waiting)
 	}
 	for _, line := range s.lines {
-		if line.State != chat.Final || !isLegible(&line) {
+		if line.State != chat.Final || !isLegible(&line) && !s.model.mayBeBlank(&line) {
 			return fmt.Errorf("this line waits: %s", describeLine(&line))
 		}
 	}
@@ -280,7 +304,8 @@ func (s *screen) agreesWithPeers() error {
 // lastingLines describes the lines that have no timer. The others disappear at a different time on each device.
 func (s *screen) lastingLines() []string {
 	return describeLines(filter(s.lines, func(line chat.Message) bool {
-		return !slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.id == line.ID && m.mayExpire() })
+		mayExpire := slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.id == line.ID && m.mayExpire() })
+		return !mayExpire && !s.model.mayBeBlank(&line)
 	}))
 }
 

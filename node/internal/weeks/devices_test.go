@@ -57,9 +57,10 @@ type session struct {
 }
 
 type savedBackup struct {
-	at     time.Time
-	data   bytes.Buffer
-	secret string
+	at       time.Time
+	isBehind bool // the device's date was in the past
+	data     bytes.Buffer
+	secret   string
 }
 
 // farFuture stands for the end of a period that has not ended yet.
@@ -95,6 +96,8 @@ func (w *world) newDevice(name string) *device {
 		person: personOf(name),
 		dir:    filepath.Join(w.t.TempDir(), name),
 		port:   4001 + len(w.devices),
+
+		refetchedAt: map[*room]time.Time{},
 	}
 	w.devices = append(w.devices, d)
 	return d
@@ -271,7 +274,7 @@ func (w *world) backup(s step) bool {
 	}
 	key, err := age.GenerateX25519Identity()
 	w.must(err)
-	d.backup = &savedBackup{at: time.Now(), secret: key.String()}
+	d.backup = &savedBackup{at: time.Now(), isBehind: d.clockError < 0, secret: key.String()}
 	lock := backup.Lock{Recipients: []string{key.Recipient().String()}}
 	w.must(lock.Encrypt(&d.backup.data, func(to io.Writer) error { return d.node.Backup(w.ctx, to) }))
 	return true
@@ -299,6 +302,9 @@ func (w *world) restore(s step) bool {
 		r.rollBack(d, d.backup.at)
 	}
 	d.restoredAt = time.Now()
+	if d.backup.isBehind { // the backup may not know that, and then takes the right date for one in the future
+		d.aheadUntil = time.Now()
+	}
 	d.refetchedAt = map[*room]time.Time{}
 	d.backup = nil
 	return true

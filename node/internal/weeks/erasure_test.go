@@ -39,7 +39,7 @@ func (s *screen) keepsMessage(m *message) error {
 	if s.refetches() || !c.wasShown() || s.lineOf(m) != nil {
 		return nil
 	}
-	if m.mayBeCut() || m.mayBeDropped() || deletedEarly || s.mayHaveExpired(m) {
+	if m.mayBeCut() || m.mayBeDropped() || deletedEarly || m.hasDoubtfulDeletion() || s.mayHaveExpired(m) {
 		return nil
 	}
 	return fmt.Errorf("the message is gone after %v", time.Since(c.shownAt))
@@ -158,6 +158,9 @@ func (s *screen) search() []chat.Message {
 }
 
 func (s *screen) findsShownTexts() error {
+	if s.State == chat.Joining { // the preview of the newest messages is not searched
+		return nil
+	}
 	hits := s.search()
 	for _, m := range s.model.messages {
 		found := slices.ContainsFunc(hits, func(hit chat.Message) bool { return hit.ID == m.id })

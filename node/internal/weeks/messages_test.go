@@ -48,22 +48,33 @@ func (w *world) writerIn(s step, room string) *writer {
 	if !in.isMember() {
 		return nil
 	}
-	guest := w.scanCode(in)
+	guest, err := w.scanCode(in)
 	w.observe()
+	if !w.screenOf(s, room).isMember() { // a restored device has just begun to fetch the room again
+		return nil
+	}
+	w.must(err)
 	return &writer{screen: w.screenOf(s, room), name: guest.Username, ctx: chat.WithGuest(w.ctx, guest)}
 }
 
 // scanCode lets a device's phone user into a room.
-func (w *world) scanCode(in *screen) *chat.Guest {
+func (w *world) scanCode(in *screen) (*chat.Guest, error) {
 	address, err := in.device.node.OpenPhones(w.ctx, chat.PhoneOptions{Room: in.ID})
-	w.must(err)
+	if err != nil {
+		return nil, err
+	}
 	_, code, _ := strings.Cut(address.URL, "#")
 	name := "guest of " + in.device.name
 	pass := chat.Pass{Secret: code[chat.PhoneCodeKey:], Seed: sha256.Sum256([]byte(name)), Name: name}
 	visit, err := in.device.node.Visit(in.device.ctx, pass, func(chat.Waiting) {})
-	w.must(err)
+	if err != nil {
+		return nil, err
+	}
 	in.device.phones[in.model] = visit
-	return visit.Guest
+	if in.model.phoneJoinedAt[in.device].IsZero() || in.device.wasRestored() {
+		in.model.phoneJoinedAt[in.device] = time.Now()
+	}
+	return visit.Guest, nil
 }
 
 // writerAbout returns the message that a step names first, and the actor as a writer in its room. The writer is nil
@@ -76,6 +87,9 @@ func (w *world) writerAbout(s step) (*writer, *message) {
 	by := w.writerIn(s, m.room.name)
 	if by == nil || !by.showsText(m) {
 		return nil, nil
+	}
+	if info, err := by.device.node.Info(by.ctx, by.ID, m.id); err == nil && info.Message.Disappeared {
+		return nil, nil // the phone user joined too late for it
 	}
 	return by, m
 }

@@ -3,6 +3,8 @@ package weeks
 import (
 	"slices"
 	"time"
+
+	"tertulia/chat"
 )
 
 // This file is the model: what people did, and what each device has shown. Its times are true times.
@@ -23,6 +25,8 @@ type room struct {
 	final    map[uint64]string     // the id of the line that was shown at each final position
 	joinedAt map[*device]time.Time // when each device first showed the room as joined
 	lastRead map[string]time.Time  // when each person last read or wrote in the room
+
+	phoneJoinedAt map[*device]time.Time // when each device's phone user joined, or joined again after a restore
 }
 
 type timerChange struct {
@@ -144,8 +148,18 @@ func (m *message) mayBeDropped() bool { return m.from.wasRestored() && len(m.del
 
 // isDeletedOn reports whether a device has shown a deletion that no removal can undo.
 func (m *message) isDeletedOn(d *device) bool {
-	doubtful := slices.ContainsFunc(m.deletions, func(r *revision) bool { return r.mayBeCut })
-	return !m.at(d).deletedAt.IsZero() && !doubtful
+	return !m.at(d).deletedAt.IsZero() && !m.hasDoubtfulDeletion()
+}
+
+// hasDoubtfulDeletion reports whether a removal may undo a deletion of the message. The text then stays erased on the
+// devices that got it only after the deletion.
+func (m *message) hasDoubtfulDeletion() bool {
+	return slices.ContainsFunc(m.deletions, func(r *revision) bool { return r.mayBeCut })
+}
+
+// mayBeBlank reports whether a line is that of a message with a doubtful deletion.
+func (r *room) mayBeBlank(line *chat.Message) bool {
+	return slices.ContainsFunc(r.messages, func(m *message) bool { return m.id == line.ID && m.hasDoubtfulDeletion() })
 }
 
 func (c *localCopy) wasShown() bool { return !c.shownAt.IsZero() }

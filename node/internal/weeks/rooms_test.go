@@ -41,6 +41,8 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		joinedAt: map[*device]time.Time{},
 		lastRead: map[string]time.Time{},
 		final:    map[uint64]string{},
+
+		phoneJoinedAt: map[*device]time.Time{},
 	}
 	w.rooms = append(w.rooms, r)
 	return r
@@ -262,12 +264,16 @@ func (w *world) answerPrompts() {
 	for _, s := range w.screens() {
 		// The stories have no mDNS or DHT, so the inviter may have been the only one who knew a newcomer's address.
 		isCutOff := s.model.everDeparted(s.model.inviters[s.device.person]) && s.Waiting.Reason == chat.WaitNobody
-		if s.isMember() && (s.isUnaccepted() || isCutOff) && time.Since(w.reunitedAt) > promptDelay {
+		// Each removed computer of a person needs an invite to come back.
+		isLeftOut := s.model.members[s.device.person] && s.Waiting.Reason == chat.WaitRemoved
+		needsInvite := isLeftOut || s.isMember() && (s.isUnaccepted() || isCutOff)
+		if needsInvite && time.Since(w.reunitedAt) > promptDelay {
 			w.inviteAgain(s)
 		}
 		lostVoter := s.Waiting.Restored || len(s.model.hasLeft)+len(s.model.removed) > 0
 		noQuorum := s.Waiting.Reason == chat.WaitReturn || s.Waiting.Away
-		if lostVoter && noQuorum && s.device.person == s.model.creator && time.Since(w.reunitedAt) > promptDelay {
+		needsRecovery := lostVoter && noQuorum || s.Waiting.Reason == chat.WaitSplit
+		if needsRecovery && s.device.person == s.model.creator && time.Since(w.reunitedAt) > promptDelay {
 			w.recovered = true
 			err := w.during(func() error { return s.device.node.RecoverRoom(w.ctx, s.ID) })
 			w.trace("%s recovers %s: %v", s.device.name, s.model.name, err)

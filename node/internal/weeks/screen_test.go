@@ -44,11 +44,15 @@ func (w *world) refresh(d *device) {
 	}
 }
 
-// recordRefetches notes the rooms that a restored device has begun to fetch again. That may end between two glances.
+// mayRefetch reports whether a device has a reason to fetch a room again. A recovery makes those do it whose log is on
+// the losing side.
+func (w *world) mayRefetch(d *device) bool { return d.wasRestored() || w.recovered }
+
+// recordRefetches notes the rooms that a device has begun to fetch again. That may end between two glances.
 func (w *world) recordRefetches(d *device) {
 	for len(d.events) > 0 {
 		event := <-d.events
-		if d.wasRestored() && event.Waiting.Reason == chat.WaitRestored {
+		if w.mayRefetch(d) && event.Waiting.Reason == chat.WaitRestored {
 			r := find(w.rooms, func(r *room) bool { return r.id == event.RoomID })
 			d.refetchedAt[r] = time.Now()
 		}
@@ -108,6 +112,10 @@ func (s *screen) recordSightings() {
 		if line.ID != m.id && m.from.wasRestored() && !slices.Contains(m.formerIDs, line.ID) {
 			m.formerIDs = append(m.formerIDs, m.id)
 			m.id = line.ID
+			for _, change := range s.model.timers { // the message gets the timer that is set when it is posted again
+				m.shortest = min(m.shortest, change.period)
+				m.longest = max(m.longest, change.period)
+			}
 		}
 		c.mayHold = true
 		setOnce(&c.shownAt)
@@ -129,7 +137,7 @@ func (s *screen) recordSightings() {
 }
 
 func (s *screen) recordAbsences() {
-	if s.State == chat.Joining && s.device.wasRestored() {
+	if s.State == chat.Joining && s.world.mayRefetch(s.device) {
 		s.device.refetchedAt[s.model] = time.Now()
 	}
 	for _, m := range s.model.messages {
@@ -189,10 +197,10 @@ func (s *screen) isActive() bool {
 
 func (s *screen) isUnaccepted() bool { return s != nil && s.Waiting.Reason == chat.WaitUnaccepted }
 
-// refetches reports whether a restored device is fetching the room again. It shows only parts of it meanwhile,
+// refetches reports whether a device is fetching the room again. It shows only parts of it meanwhile,
 // and for a few seconds more while it decides which messages have expired.
 func (s *screen) refetches() bool {
-	isJoining := s.State == chat.Joining && s.device.wasRestored()
+	isJoining := s.State == chat.Joining && s.world.mayRefetch(s.device)
 	return isJoining || time.Since(s.device.refetchedAt[s.model]) < timerSlack
 }
 

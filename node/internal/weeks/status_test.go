@@ -24,11 +24,21 @@ func (s *screen) hasTrueTicks(m *message) error {
 	}
 	for _, reader := range s.Readers {
 		isRead := line.Index > 0 && reader.UpTo >= line.Index
-		if isRead && s.showsText(m) && s.model.lastRead[reader.Name].Before(m.written) {
+		if isRead && s.showsText(m) && s.model.lastRead[reader.Name].Before(m.written) && !s.isReadPast(m, reader.Name) {
 			return fmt.Errorf("%s is said to have read the message", reader.Name)
 		}
 	}
 	return nil
+}
+
+// isReadPast reports whether a person who has blocked a message's author may have read a line that now follows the
+// message. A receipt names one position, so it cannot leave out a collapsed message.
+func (s *screen) isReadPast(m *message, person string) bool {
+	follows := func(other *message) bool {
+		line := s.lineOf(other)
+		return line != nil && line.Index > s.lineOf(m).Index && other.written.Before(s.model.lastRead[person])
+	}
+	return s.world.everBlocked(person, m.author) && slices.ContainsFunc(s.model.messages, follows)
 }
 
 // possibleHolders counts the people who may have stored a message.
@@ -112,6 +122,7 @@ func (s *screen) waitsForTrueReason() error {
 		chat.WaitOver:    len(s.model.hasLeft) == 0,
 		chat.WaitDiffers: true,
 
+		chat.WaitSplit:      !s.world.mayHaveLostOrder(),
 		chat.WaitUnaccepted: len(s.model.removed) == 0,
 	}
 	if isFalse[s.Waiting.Reason] {

@@ -139,7 +139,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	creator := slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self })
 	if !room.Private() {
 		rare = kit.Column(0, rare, d.orderSection(s, room, creator))
-	} else if creator && room.Waiting.Restored {
+	} else if creator && (room.Waiting.Restored || room.Waiting.Reason == chat.WaitSplit) {
 		add(d.recoverRow(s, room, "", true))
 	}
 	fold(phrase.Advanced, rare)

@@ -22,7 +22,7 @@ func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.
 	if rules {
 		rows.Add(kit.NewStepRow(theme.ViewRefreshIcon(), kit.Tr(phrase.Switch), "", instead(s, room, d.AskSwitch)))
 	}
-	if stuck(&room) {
+	if stuck(&room) || room.Waiting.Reason == chat.WaitSplit {
 		names, _ := kit.Lang().AwaitedNames(&room.Waiting)
 		rows.Add(d.recoverRow(s, room, names, rules && creator))
 	}
@@ -31,14 +31,12 @@ func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.
 
 // recoverRow says that room waits for the named members. If may is set, it offers to go on without them.
 func (d *Dialogs) recoverRow(s *kit.Sheet, room chat.Room, names string, may bool) fyne.CanvasObject {
-	why := kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": names})
-	if room.Waiting.Restored {
-		why = kit.Tr(phrase.RecoverOldNeeds)
-	}
+	title, why, _ := recoveryPhrases(&room.Waiting)
+	why = kit.Tr(why, locale.Args{"Names": names})
 	if !may {
 		return kit.Small(why)
 	}
-	return kit.NewRow(kit.RowWords{Icon: theme.WarningIcon(), Title: kit.Tr(phrase.Recover), Below: why, Danger: true}, instead(s, room, d.askRecover))
+	return kit.NewRow(kit.RowWords{Icon: theme.WarningIcon(), Title: kit.Tr(title), Below: why, Danger: true}, instead(s, room, d.askRecover))
 }
 
 // AskSwitch explains the other ordering mode and asks whether to switch to it.
@@ -74,12 +72,21 @@ func waitsForFormer(r *chat.Room, members []chat.Member) bool {
 // askRecover offers to recover the room without the members whose computers are lost, so that messages become
 // final again.
 func (d *Dialogs) askRecover(room chat.Room) {
-	about := phrase.RecoverAbout
-	if room.Waiting.Restored {
-		about = phrase.RecoverOldAbout
-	}
-	d.Confirm(kit.Tr(phrase.Recover), kit.Tr(about, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)}), kit.Tr(phrase.Recover), func(s *kit.Sheet) {
+	title, _, about := recoveryPhrases(&room.Waiting)
+	about = kit.Tr(about, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)})
+	d.Confirm(kit.Tr(title), about, kit.Tr(title), func(s *kit.Sheet) {
 		s.Action.Disable()
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.RecoverRoom(ctx, room.ID) }, s.Done)
 	})
+}
+
+// recoveryPhrases returns the name of the recovery that ends a wait, the reason for it, and its consequences.
+func recoveryPhrases(w *chat.Waiting) (title, why, about string) {
+	switch {
+	case w.Reason == chat.WaitSplit:
+		return phrase.RepairOrder, phrase.RepairOrderNeeds, phrase.RepairOrderAbout
+	case w.Restored:
+		return phrase.Recover, phrase.RecoverOldNeeds, phrase.RecoverOldAbout
+	}
+	return phrase.Recover, phrase.RecoverNeeds, phrase.RecoverAbout
 }
