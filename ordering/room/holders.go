@@ -51,7 +51,11 @@ func (c *Core) noteFinalHolders() {
 	}
 	list := c.finality.list
 	for _, o := range c.peers.instances() {
-		if s := c.peers.statusOf(o); s != nil && !s.Diverged && s.FinalIndex >= list.Index() {
+		s := c.peers.statusOf(o)
+		if s == nil || s.Diverged || s.FinalIndex < list.Index() {
+			continue
+		}
+		if _, differs := c.finality.differsFrom(s); !differs {
 			h.ownUpTo(o.Device, list.Emitted())
 		}
 	}

@@ -48,7 +48,11 @@ func (v *View) waitingForOld(old []ordering.Origin) chat.Waiting {
 // connected and still be unable to help (B13).
 func (v *View) NeedsFormerVoters() bool {
 	isFormer := func(voter ordering.Origin) bool { return v.Former(voter.Device) }
-	return len(v.Order.WaitingFor) > 0 && slices.ContainsFunc(v.Order.Lost, isFormer)
+	isMember := func(o ordering.Origin) bool { return v.Member[o.Device] }
+	// Former members get no entries, so nobody adopts a message while the view has only them (L8).
+	isStranded := v.Order.Tentative > 0 && v.Mode() == ordering.Lamport && !slices.ContainsFunc(v.Order.View, isMember)
+	waits := len(v.Order.WaitingFor) > 0 || isStranded
+	return waits && slices.ContainsFunc(v.Order.Lost, isFormer)
 }
 
 // waitingForLost returns the status of a room in which NeedsFormerVoters is true.

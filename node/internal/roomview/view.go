@@ -152,7 +152,7 @@ func (v *View) Waiting() chat.Waiting {
 	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
 		away, _ := v.VotersAway(v.Online)
 		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}
-	case len(v.Order.WaitingFor) == 0:
+	case len(v.Order.WaitingFor) == 0 && !v.NeedsFormerVoters():
 		return chat.Waiting{}
 	}
 	if away, enough := v.VotersAway(v.Online); len(away) > 0 {
