@@ -17,11 +17,13 @@ func (l *ledger) differsFrom(s *ordering.ReplicaStatus) (index uint64, differs b
 	return 0, false
 }
 
-// otherSide returns the connected members and mailboxes that have another order, or cannot follow the control log.
+// otherSide returns the connected members and seat holders that have another order, or cannot follow the control log.
+// Nobody reads the order of a mailbox without a seat.
 func (l *ledger) otherSide() (others []ordering.Origin) {
 	for _, o := range l.peers.instances() {
 		s := l.peers.statusOf(o)
-		if s == nil || !l.graph.Keeps(o.Device) {
+		hasSeat := l.graph.Keeps(o.Device) && l.status.Conf.Seats(o)
+		if s == nil || !l.graph.IsMember(o.Device) && !hasSeat {
 			continue
 		}
 		if _, differs := l.differsFrom(s); differs || s.Diverged {

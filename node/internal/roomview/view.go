@@ -172,6 +172,9 @@ func (v *View) waitingAlone() chat.Waiting {
 	if v.Order.Tentative > 0 && slices.ContainsFunc(away, isFormer) {
 		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: enough}
 	}
+	if v.NeedsFormerVoters() {
+		return v.waitingForLost()
+	}
 	return chat.Waiting{Reason: chat.WaitAlone}
 }
 

@@ -213,10 +213,14 @@ func (w *world) addMailbox(s step) bool {
 		options.Room = in.ID
 	}
 	w.pass(glance) // a dial from before the mailbox started may still be failing
-	w.must(w.during(func() error {
+	err = w.during(func() error {
 		_, err := d.node.AddMailbox(w.ctx, options)
 		return err
-	}))
+	})
+	if in := w.screenOf(s, s.args[0]); err != nil && in != nil && in.refetches() {
+		return false // a restored device has begun to fetch the room again meanwhile
+	}
+	w.must(err)
 	w.renewBackup(d)
 	return true
 }

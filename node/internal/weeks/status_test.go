@@ -36,7 +36,7 @@ func (s *screen) hasTrueTicks(m *message) error {
 func (s *screen) isReadPast(m *message, person string) bool {
 	follows := func(other *message) bool {
 		line := s.lineOf(other)
-		return line != nil && line.Index > s.lineOf(m).Index && other.written.Before(s.model.lastRead[person])
+		return line != nil && line.Index > s.lineOf(m).Index && !other.written.After(s.model.lastRead[person])
 	}
 	return s.world.everBlocked(person, m.author) && slices.ContainsFunc(s.model.messages, follows)
 }
