@@ -17,3 +17,7 @@ func Lock(f *os.File) error {
 	}
 	return err
 }
+
+// Unlock releases the lock on f. Closing f may release it only later, because a child process that is just starting
+// shares the open file until it executes its program.
+func Unlock(f *os.File) error { return syscall.Flock(int(f.Fd()), syscall.LOCK_UN) }

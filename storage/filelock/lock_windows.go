@@ -17,3 +17,8 @@ func Lock(f *os.File) error {
 	}
 	return err
 }
+
+// Unlock releases the lock on f. Closing f may release it only later.
+func Unlock(f *os.File) error {
+	return windows.UnlockFileEx(windows.Handle(f.Fd()), 0, 1, 0, new(windows.Overlapped))
+}

@@ -3,6 +3,7 @@ package datadir
 import (
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"time"
@@ -22,12 +23,21 @@ func InUse(dir string) bool {
 	if err != nil {
 		return false
 	}
-	defer f.Close()
+	defer heldLock{f}.Close()
 	return errors.Is(filelock.Lock(f), filelock.ErrLocked)
 }
 
-// Lock locks dir until the returned file is closed. It fails with chat.CodeBusy if dir is in use.
-func Lock(dir string) (*os.File, error) {
+// heldLock is an open lock file.
+type heldLock struct{ file *os.File }
+
+// Close releases the lock at once, and closes the file.
+func (l heldLock) Close() error {
+	_ = filelock.Unlock(l.file) // closing the file releases the lock too
+	return l.file.Close()
+}
+
+// Lock locks dir until the result is closed. It fails with chat.CodeBusy if dir is in use.
+func Lock(dir string) (io.Closer, error) {
 	path := filepath.Join(dir, lockName)
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
@@ -39,7 +49,7 @@ func Lock(dir string) (*os.File, error) {
 		err = filelock.Lock(f)
 	}
 	if err == nil {
-		return f, nil
+		return heldLock{f}, nil
 	}
 	f.Close()
 	if errors.Is(err, filelock.ErrLocked) {
