@@ -179,10 +179,11 @@ func TestABackupIsEncryptedAndCanBeDownloadedOnceByThePageThatAskedForIt(t *test
 	if !strings.HasSuffix(got.File.Name, ".age") || !bytes.HasPrefix(got.Bytes, []byte("age-encryption.org/v1\n-> scrypt")) {
 		t.Errorf("%q begins with %.40q", got.File.Name, got.Bytes)
 	}
-	h.ok(backup.Restore(h.ctx, t.TempDir(), bytes.NewReader(got.Bytes), "what nobody guesses", datakey.Access{}))
 	if _, err := fetch(own); codeOf(err) != chat.CodeForbidden {
 		t.Errorf("a second download gives %v", err)
 	}
+	// This comes last, because under the race detector scrypt can outlast the idle page's session.
+	h.ok(backup.Restore(h.ctx, t.TempDir(), bytes.NewReader(got.Bytes), "what nobody guesses", datakey.Access{}))
 }
 
 func TestALimitedWriterFailsBeyondItsLimit(t *testing.T) {
