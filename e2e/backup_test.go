@@ -96,3 +96,25 @@ func TestABackupFromAFullDiskNamesTheDiskOfTheData(t *testing.T) {
 		t.Errorf("backup ended with %d: %s", status, told)
 	}
 }
+
+func TestTheNodeOfAReleaseFollowsARestoredOnlyVoter(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		lost, old := newMember(t, "ana"), newMember(t, "old").with(release)
+		old.up("--join", lost.up("--bootstrap").Invite)
+		secret := writtenFile(t, "passphrase", []byte("what nobody guesses\n"))
+		file := filepath.Join(t.TempDir(), "ana.age")
+		old.say("bob", "before the backup", 1, "--until", "final")
+		lost.command("backup", file, "--passphrase-file", secret)
+		lost.say("ana", "after the backup", 1, "--until", "final")
+		old.settles("lobby", "after the backup 0")
+		lost.kill()
+
+		restored := newMember(t, lost.name)
+		restored.command("restore", file, "--passphrase-file", secret)
+		restored.up()
+		restored.say("ana", "after the restore", 1, "--until", "final", "--wait", "60s")
+		old.say("bob", "an answer", 1, "--until", "final", "--wait", "60s")
+		restored.settles("lobby", "after the backup 0")
+		sameFinals(t, []*member{restored, old})
+	})
+}

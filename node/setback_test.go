@@ -389,3 +389,20 @@ func TestDeleteForMeFollowsAMessageThatIsPostedAgain(t *testing.T) {
 		})
 	})
 }
+
+func TestLeavingDuringARefetchReachesTheMembers(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes, _ := setBack(t, party(t, "n1", "n2", "n3"), agree, 1)
+		ana, bob := nodes[0], nodes[1]
+		var told error
+		for range bob.Changes(t.Context()) {
+			if bob.state(lobby).State == chat.Joining {
+				told = bob.LeaveRoom(t.Context(), lobby)
+				break
+			}
+		}
+		wantCode(t, told, chat.CodeBusy)
+		ana.until("bob has left", func() bool { return ana.state(lobby).Members == 2 })
+	})
+}

@@ -23,19 +23,30 @@ const recoverTerms = 1 << 16
 // Ready is outstanding or committed records are unapplied. The first call may itself commit more records and
 // so need a retry.
 func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
+	certify := func(index uint64) []VoterCertificate {
+		return []VoterCertificate{l.issueCertificate(l.cfg.Self, index)}
+	}
+	return l.mayRecover(l.cfg.Self.Device) && l.seize(heard, l.termOffset(), certify, next)
+}
+
+// certifier returns the certificates for the seat that this replica gives itself with the record at index.
+type certifier func(index uint64) []VoterCertificate
+
+// seize implements Recover and Inherit. offset is added to the new term.
+func (l *Log) seize(heard, offset uint64, certify certifier, next *ordering.Epoch) bool {
 	st := l.node.BasicStatus()
-	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() || !l.mayRecover(l.cfg.Self.Device) {
+	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() {
 		return false
 	}
 	if end := l.maybeCommitted(); end > st.GetCommit() && !l.cfg.mutantForgetTail() {
 		l.restartRaft(Hard{Term: st.GetTerm(), Vote: l.hard.Vote, Commit: end})
 		return false
 	}
-	term := max(heard, st.GetTerm()) + recoverTerms + l.termOffset()
+	term := max(heard, st.GetTerm()) + recoverTerms + offset
 	if l.cfg.mutantRecoverInTerm() {
 		term = max(heard, st.GetTerm())
 	}
-	records, ok := l.takeover(term)
+	records, ok := l.takeover(term, certify)
 	if !ok {
 		return false
 	}
@@ -90,7 +101,7 @@ func (l *Log) restartRaft(h Hard) {
 }
 
 // takeover returns the configuration changes that make this replica the only voter.
-func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
+func (l *Log) takeover(term uint64, certify certifier) (records []*raftpb.Entry, ok bool) {
 	self, conf, at := l.cfg.Self, l.conf, l.applied
 	change := func(ch Change) bool {
 		next, err := conf.next(l.cfg, ch)
@@ -118,7 +129,7 @@ func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 			return nil, false
 		}
 	}
-	alone := Change{Warrants: []VoterCertificate{l.issueCertificate(self, at+1)}}
+	alone := Change{Warrants: certify(at + 1)}
 	if !conf.Votes(self) {
 		alone.Promote = []ordering.Origin{self}
 	}

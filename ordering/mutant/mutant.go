@@ -25,7 +25,7 @@ func All() []Mutant {
 		FedIsFollowing, FeedUncommitted, FeedsOnward, FinalsStayAtMailbox, FollowsFormer, FollowsUnseated, ForgetPledge,
 		ForgetSeal, ForgetTail, ForgetTerm, ForgetVote, ForgetWindow, ForkWins, FormerSeals, ForwardAndForget, HeirOutside,
 		HiddenAdmit, IgnoreCheckpoint, IgnoreDecisions, IgnoreDeps, IgnoreRemoval, InstallAtOnce, InviteOutlives,
-		JoinWithoutHistory, KeepProposed, KeepRemoved, KeepsFormerVoter, KeepsSplitOrder,
+		InheritsBehind, JoinWithoutHistory, KeepProposed, KeepRemoved, KeepsFormerVoter, KeepsInheritance, KeepsSplitOrder,
 		LonelyCut, LostTail, MailboxUnserved, MailboxVotes,
 		MailboxWithoutLeader, MembersVote, NamesAsStrings, NoAdoption, NoFreeze, NoHeir, NoQuorum, NoReturn, NoSeal,
 		NoSpreading, NoTakingBack, NoViewMember, OffersRemoved,

@@ -11,4 +11,10 @@ const (
 	// CopyLeads lets a replica whose disk is known to be a copy become leader before the rollback check. It
 	// breaks P-1.
 	CopyLeads Mutant = "copy-leads"
+	// InheritsBehind lets a new instance inherit the only vote although a member has committed more records. It breaks
+	// P-3.
+	InheritsBehind Mutant = "inherits-behind"
+	// KeepsInheritance lets a new instance keep an inherited vote although a member knows more of the old instance. It
+	// breaks P14.
+	KeepsInheritance Mutant = "keeps-inheritance"
 )

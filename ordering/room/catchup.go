@@ -67,8 +67,9 @@ func (f *finality) feeds(v ordering.Origin, k *replicaInfo) bool {
 	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.isReplica(v.Device) {
 		return false
 	}
-	if f.graph.IsFounder(v.Device) && f.peers.reachable(v) && len(f.lostVoters()) > 0 {
-		return true // v may have to recover the room and needs every record (P11)
+	mayTakeOver := f.graph.IsFounder(v.Device) || f.mayInherit(v)
+	if mayTakeOver && f.peers.reachable(v) && len(f.lostVoters()) > 0 {
+		return true // v needs every record to recover the room (P11), or to inherit its vote (P14)
 	}
 	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && f.cfg.Self != f.graph.Creator() {
 		return false

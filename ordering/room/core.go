@@ -56,6 +56,10 @@ type Config struct {
 	Small    int                // overrides SmallRoom in tests; zero means SmallRoom
 	Mutant   mutant.Mutant      // None except in tests
 
+	// Predecessor is set on a disk that was copied or restored. It is the earlier instance of this device. If that has
+	// the only vote, Self inherits it (P14).
+	Predecessor ordering.Origin
+
 	Verify func(ordering.Run) (ordering.Verified, error) // optional faster replacement for ordering.VerifyRun
 }
 

@@ -41,7 +41,8 @@ type finality struct {
 	recovering time.Time // start of the recovery in progress (P11), or zero
 	// checkedBy holds the peers that completed the status handshake. It is non-nil only during the wait of
 	// [Core.AwaitMember].
-	checkedBy map[ordering.DeviceKey]bool
+	checkedBy   map[ordering.DeviceKey]bool
+	inheritance inheritance
 }
 
 // ledger groups the control log, the final list derived from it, and the queues of entries that are not final
@@ -118,6 +119,7 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 	f := &finality{
 		ledger: l, leader: newLeader(l), install: &install{ledger: l}, waiting: log.Backlog(), listChanged: isNew,
 		attestations: loadAttestations(l, disk.Attestations),
+		inheritance:  inheritance{since: s.now, witnesses: make(map[ordering.DeviceKey]bool)},
 		bully:        election.New(election.Config{Self: s.cfg.Self, Hold: s.cfg.Waits.Hold, Seed: s.cfg.Seed, Mutant: s.cfg.Mutant}),
 	}
 	s.status = log.Status()
@@ -172,6 +174,7 @@ func (f *finality) add(accepted []dag.Accepted) {
 // makeReady runs every ordering step that can make progress and adds the results to the Ready.
 func (f *finality) makeReady() {
 	f.recover()
+	f.inherit()
 	if f.log.Held() != nil && !f.install.done && !f.cfg.mutantParkSnapshot() { // the snapshot may cover parked entries of a removed member (H6)
 		f.acceptNamed(f.install.state.Emitted)
 	}
@@ -445,7 +448,8 @@ func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 }
 
 func (f *finality) handleRaft(d ordering.DeviceKey, m *ordering.Raft) error {
-	if !f.log.MayHaveSeat(d) && f.recovering.IsZero() && !f.cfg.mutantBelieveFeed() {
+	isTrusted := f.log.MayHaveSeat(d) || !f.recovering.IsZero() || f.maySupplyInheritance(d)
+	if !isTrusted && !f.cfg.mutantBelieveFeed() {
 		return nil // the sender has no seat (P9); not an error, since observers reply to feeds
 	}
 	if err := f.log.Step(d, m.Data); err != nil {
@@ -512,7 +516,7 @@ func (f *finality) deadline() time.Time {
 		return time.Time{}
 	}
 	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline(),
-		f.attestations.due, f.feedAt)
+		f.inheritDeadline(), f.attestations.due, f.feedAt)
 }
 
 // queueDeadline returns when a run is next to be proposed, or offered to the leader.

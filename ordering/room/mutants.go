@@ -32,6 +32,8 @@ func (c *Config) mutantIgnoreRemoval() bool        { return c.Mutant == mutant.I
 func (c *Config) mutantJoinWithoutHistory() bool   { return c.Mutant == mutant.JoinWithoutHistory }
 func (c *Config) mutantLonelyCut() bool            { return c.Mutant == mutant.LonelyCut }
 func (c *Config) mutantReplacesFormerVoters() bool { return c.Mutant == mutant.ReplacesFormerVoters }
+func (c *Config) mutantInheritsBehind() bool       { return c.Mutant == mutant.InheritsBehind }
+func (c *Config) mutantKeepsInheritance() bool     { return c.Mutant == mutant.KeepsInheritance }
 func (c *Config) mutantKeepsSplitOrder() bool      { return c.Mutant == mutant.KeepsSplitOrder }
 func (c *Config) mutantOffersRemoved() bool        { return c.Mutant == mutant.OffersRemoved }
 func (c *Config) mutantKeepsFormerVoter() bool     { return c.Mutant == mutant.KeepsFormerVoter }

@@ -33,7 +33,8 @@ type Order struct {
 	Forks        []ordering.Origin // origins that may not vote, lead or join the Lamport view for forking or voting twice
 	Transferring ordering.Origin   // target of the current leadership transfer, or zero
 
-	Awaited []ordering.DeviceKey // members that AwaitMember is still waiting for
+	Awaited    []ordering.DeviceKey // members that AwaitMember or an inheritance is still waiting for
+	Inheriting bool                 // this replica expects to inherit the only vote (P14)
 
 	Lost      []ordering.Origin // the voters that a recovery would go on without, or nil if the others are a majority
 	Split     bool              // the control log has split, which only a recovery repairs
@@ -80,6 +81,10 @@ func (c *Core) Order() Order {
 				v.Awaited = append(v.Awaited, m.Device)
 			}
 		}
+	}
+	if c.finality.awaitsInheritance() && !c.finality.inheritanceIsStuck() {
+		v.Inheriting = true
+		v.Awaited = c.finality.awaitedWitnesses()
 	}
 	if v.WaitingFor = c.finality.missingVoters(); e.Mode == ordering.Lamport {
 		v.WaitingFor = c.finality.missingMembers()

@@ -113,6 +113,10 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 	if p != nil && p.ahead == 0 {
 		p.ahead, p.farAhead = s.Clock, s.Clock > st.graph.Clock()+longHistory
 	}
+	if direct && st.finality != nil && st.finality.inheritedTooEarly(s) {
+		st.markRolledBack()
+		return nil
+	}
 	if s.Seen.Origin == st.cfg.Self {
 		st.exchange.holders.upTo(d, st.cfg.Self, s.Seen.Seq)
 		switch {

@@ -86,6 +86,7 @@ type node struct {
 	decided        time.Duration      // when the core made the newest Ready
 	leaving        bool               // has left or been removed, or is about to be
 	lingers        bool               // removed, but keeps running until healAll
+	predecessor    ordering.Origin    // the instance whose only vote it inherits, or zero
 	copied         bool               // on its next start, it treats its disk as a restored copy
 	ignoresRemoval bool               // ignores its own removal
 	forge          bool               // will fork with its next run
@@ -96,7 +97,7 @@ type node struct {
 	mute           uint32             // bit set of the nodes from which it withholds Acks
 	rolledBack     bool               // rolled back or forked, and has not detected that yet
 	doomed         *canon             // separate history of a partition that a recovery will discard, or nil
-	recovers       bool               // is recovering the room without the lost voters (P11)
+	recovers       bool               // is recovering the room without the lost voters (P11), or inheriting (P14)
 }
 
 // handedOver reports whether the node has handed over the leadership, is about to, or has no right to it (B13).

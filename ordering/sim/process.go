@@ -47,6 +47,7 @@ func (n *node) reload() {
 	n.core = room.New(room.Config{
 		Room: w.room, Self: n.self, Key: w.lab.devices[n.i], Priority: n.priority,
 		Seed: uint64(n.i)<<32 | uint64(n.life), Waits: w.plan.waits, Keep: w.plan.keep, Small: w.small(), Mutant: n.injectedBug(),
+		Predecessor: n.predecessor,
 	}, n.disk.saved(n.history()))
 	n.generation++
 	n.membersVersion = -1
@@ -125,6 +126,7 @@ func (n *node) renew() {
 	n.instance++
 	n.self = n.w.lab.origin(n.i, n.instance)
 	n.disk, n.doomed = newDisk(), nil
+	n.recovers = n.predecessor != ordering.Origin{}
 	n.w.after(100*time.Millisecond, n.start)
 }
 

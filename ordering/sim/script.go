@@ -137,14 +137,15 @@ func splitWords(line string) (words []string, openQuote bool) {
 
 // script is the state of a running script.
 type script struct {
-	lab    *Lab
-	w      *World
-	errs   []error
-	texts  map[ordering.Hash]string // display text by entry hash
-	images map[*node]*disk
-	marked mark
-	heals  int           // how often heal was called
-	lastAt time.Duration // the argument of the last at command
+	lab          *Lab
+	w            *World
+	errs         []error
+	texts        map[ordering.Hash]string // display text by entry hash
+	images       map[*node]*disk
+	imageHistory *canon // the history at the last image
+	marked       mark
+	heals        int           // how often heal was called
+	lastAt       time.Duration // the argument of the last at command
 	scriptTrace
 
 	rec         *recorder                // set only by Record
@@ -172,7 +173,7 @@ func commands() map[string]func(s *script, args []string) error {
 		"kill": (*script).kill, "restart": each((*node).revive), "freeze": each((*node).freeze), "thaw": each((*node).thaw),
 		"sleep": each((*node).sleep), "wake": (*script).wake, "drain": each(func(n *node) { n.drain(func() {}) }), "nervous": (*script).nervous,
 		"full": each(func(n *node) { n.setDisk(true, true) }), "low": each(func(n *node) { n.setDisk(false, true) }), "free": each(func(n *node) { n.setDisk(false, false) }),
-		"image": (*script).image, "restore": (*script).restore, "wipe": (*script).wipe, "wall": (*script).wall,
+		"image": (*script).image, "restore": (*script).restore, "inherit": (*script).inherit, "wipe": (*script).wipe, "wall": (*script).wall,
 		"join": (*script).join, "invite": (*script).invite, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
 		"appoint": decides(ordering.Appoint), "withdraw": decides(ordering.Withdraw), "expel": decides(ordering.Expel), "unlink": (*script).unlink,
 		"copied":   each(func(n *node) { n.copied = true }),

@@ -176,6 +176,7 @@ func (s *script) image(args []string) error {
 	n, err := s.one(args, 0)
 	if err == nil {
 		s.images[n] = n.disk.image()
+		s.imageHistory = s.w.canon.branch()
 	}
 	return err
 }
@@ -191,6 +192,25 @@ func (s *script) restore(args []string) error {
 	}
 	s.replace(n, s.images[n].image())
 	return nil
+}
+
+// inherit restores a node's image as a new instance, which inherits the vote of the old one (P14).
+// With "inherit n1 doomed", the node is checked against the history of the image until it starts over.
+func (s *script) inherit(args []string) error {
+	n, err := s.one(args, 0)
+	if err != nil {
+		return err
+	}
+	n.kill()
+	n.predecessor = n.self
+	n.recovers = true
+	n.instance++
+	n.self = s.w.lab.origin(n.i, n.instance)
+	err = s.restore(args)
+	if args[len(args)-1] == "doomed" {
+		n.doomed = s.imageHistory
+	}
+	return err
 }
 
 // wipe empties a disk and restarts the node, as the same instance.

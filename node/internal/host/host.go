@@ -101,6 +101,15 @@ func (h *Host) OriginIn(ctx context.Context, id ordering.RoomID) (ordering.Origi
 	return o, err
 }
 
+// PredecessorIn returns the earlier instance whose vote this node may inherit in a room (P14), or zero.
+func (h *Host) PredecessorIn(ctx context.Context, id ordering.RoomID) (ordering.Origin, error) {
+	instance, err := h.Store.Get(ctx, SettingHeirOf+id.String())
+	if len(instance) != ordering.InstanceSize {
+		return ordering.Origin{}, err
+	}
+	return ordering.Origin{Device: h.Device, Instance: ordering.Instance(instance)}, nil
+}
+
 // HasDeleted reports whether this device has ever deleted a room. On a read error it returns true, which is
 // the safe answer.
 func (h *Host) HasDeleted(ctx context.Context, room ordering.RoomID) bool {

@@ -8,7 +8,8 @@ const (
 	SettingInstance = "instance"
 	SettingKept     = "instance/" // + room id: the instance that overrides the default in this room
 	SettingCopied   = "copied/"   // + room id: the Raft term when this directory was found to be a copy, in decimal
-	SettingLeaving  = "leaving/"  // + room id: set while a Leave entry that a rollback has undone must be written again
+	SettingHeirOf   = "heir/"     // + room id: the instance of the original of this copied directory
+	SettingLeaving  = "leaving/"  // + room id: set while a Leave entry that a restore has undone or delayed must be written
 	SettingMachine  = "machine"
 	SettingPort     = "port"    // the node's listening port, in decimal
 	SettingRelays   = "relays"  // space-separated relays through which the node is reachable

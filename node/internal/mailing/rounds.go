@@ -168,11 +168,11 @@ func (o *round) run(ctx context.Context) {
 }
 
 // mayBeOutdated reports whether the private room r is from a restored backup, and the other person may have more of
-// it. To hand the room to a new mailbox would spread a fork before that person can reveal the rollback.
+// it. To hand the room to a new mailbox could split its order before that person can reveal the rollback.
 func mayBeOutdated(ctx context.Context, r *replica.Room) bool {
 	v := r.View()
 	isUnchecked := len(v.Order.Awaited) > 0 || v.LacksOtherPerson()
-	return isUnchecked && r.ContinuesCopy(ctx)
+	return isUnchecked && r.IsHeir(ctx)
 }
 
 // persons returns the keys, by name, of the local users who can receive conversation requests.

@@ -51,12 +51,19 @@ func (g *Registry) RenewCopiedInstance(ctx context.Context) error {
 	rand.Read(instance[:])
 	put := map[string][]byte{host.SettingInstance: instance[:], host.SettingMachine: []byte(host.MachineID())}
 	for _, r := range g.All() {
-		put[host.SettingKept+r.ID.String()] = nil
-	}
-	g.KeepAlone(put)
-	for _, r := range g.All() {
-		if put[host.SettingKept+r.ID.String()] != nil {
-			put[host.SettingCopied+r.ID.String()] = fmt.Append(nil, r.View().Order.Term)
+		v, id := r.View(), r.ID.String()
+		put[host.SettingKept+id] = nil
+		put[host.SettingCopied+id] = nil
+		voter, isOnly := v.OnlyVoter()
+		switch {
+		case g.Host.Mailbox && isOnly && voter == v.Origin: // a mailbox writes no entries, so it keeps its instance (M13)
+			put[host.SettingKept+id] = voter.Instance[:]
+			put[host.SettingCopied+id] = fmt.Append(nil, v.Order.Term)
+		case g.Host.Mailbox:
+		case isOnly && voter.Device == g.Host.Device: // the copy may be of an heir that was still waiting
+			put[host.SettingHeirOf+id] = voter.Instance[:]
+		default: // the original may have become the only voter since
+			put[host.SettingHeirOf+id] = v.Origin.Instance[:]
 		}
 	}
 	if err := g.Host.Store.Commit(ctx, &storage.Write{Put: put}); err != nil {
@@ -77,7 +84,7 @@ func (g *Registry) RenewCopiedInstance(ctx context.Context) error {
 func (g *Registry) KeepAlone(put map[string][]byte) {
 	for _, r := range g.All() {
 		v := r.View()
-		if len(v.Order.Voters) == 1 && v.Order.Voters[0] == v.Origin && len(v.Order.Outgoing) == 0 {
+		if voter, isOnly := v.OnlyVoter(); isOnly && voter == v.Origin {
 			put[host.SettingKept+r.ID.String()] = v.Origin.Instance[:]
 		}
 	}

@@ -36,6 +36,9 @@ func (r *Room) load(ctx context.Context) error {
 	}
 	cfg := r.Order
 	cfg.Room, cfg.Self, cfg.Key, cfg.Seed = r.ID, self, r.Host.Key, rand.Uint64()
+	if cfg.Predecessor, err = r.Host.PredecessorIn(ctx, r.ID); err != nil {
+		return err
+	}
 	cfg.Verify = r.Host.Signatures.VerifyRun
 	c := core.New(cfg, saved)
 	r.keys.Grants, r.keys.gone, r.keys.named = nil, ordering.Key{}, [3]int{}

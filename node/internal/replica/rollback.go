@@ -94,7 +94,7 @@ func (r *Room) handleRollback() {
 func (r *Room) leftOnCopy() bool {
 	hasLeft := !r.Host.Mailbox && r.core.Graph().EverWent(r.Host.Device) && !r.isMember() && !r.isRemoved()
 	isUntold := r.meta.State == string(chat.Joined) || r.meta.Reason == roomview.ReasonUntold
-	return hasLeft && isUntold && r.ContinuesCopy(r.ctx)
+	return hasLeft && isUntold && r.IsHeir(r.ctx)
 }
 
 // TakeUndoneLeave returns true once, when a room whose Leave entry was undone by a rollback can be left again.
@@ -115,11 +115,11 @@ func (r *Room) awaitMember() {
 	}
 }
 
-// ContinuesCopy reports whether the room still writes under the instance id of a copied or restored data directory.
+// IsHeir reports whether the room is from a data directory that was copied or restored (P14).
 // It also returns true if the disk cannot be read.
-func (r *Room) ContinuesCopy(ctx context.Context) bool {
-	term, err := r.Host.Store.Get(ctx, host.SettingCopied+r.ID.String())
-	return err != nil || len(term) > 0 && r.View().Origin.Instance != *r.Host.Instance.Load()
+func (r *Room) IsHeir(ctx context.Context) bool {
+	predecessor, err := r.Host.PredecessorIn(ctx, r.ID)
+	return err != nil || predecessor != ordering.Origin{}
 }
 
 // renew reloads the room if the instance id stored for it has changed.

@@ -11,6 +11,14 @@ import (
 // A vote belongs to one instance of a device. A device that was restored from a backup, or moved, may return as a
 // new instance. It then seems to be online, but its old instance still has the vote and never answers.
 
+// OnlyVoter returns the voter of a room that has exactly one.
+func (v *View) OnlyVoter() (voter ordering.Origin, ok bool) {
+	if len(v.Order.Voters) != 1 || len(v.Order.Outgoing) > 0 {
+		return ordering.Origin{}, false
+	}
+	return v.Order.Voters[0], true
+}
+
 // isOldInstance reports whether a voter's device has returned as another instance that has no vote.
 func (v *View) isOldInstance(voter ordering.Origin) bool {
 	replaces := func(o ordering.Origin) bool {
@@ -22,12 +30,17 @@ func (v *View) isOldInstance(voter ordering.Origin) bool {
 // oldVoters returns the voters that are old instances, if there is no quorum without them. Only a recovery
 // (P11) helps then. Settlers (designated voters) are excluded, because they are repaired differently (M13).
 func (v *View) oldVoters() []ordering.Origin {
+	if v.Order.Inheriting {
+		return nil
+	}
 	for _, half := range [][]ordering.Origin{v.Order.Voters, v.Order.Outgoing} {
 		old := slices.DeleteFunc(slices.Clone(half), func(o ordering.Origin) bool {
 			wasMember := v.Member[o.Device] || v.Former(o.Device)
 			return !v.isOldInstance(o) || !wasMember || slices.Contains(v.Settlers, o.Device)
 		})
-		if len(old) > 0 && 2*len(old) >= len(half) && len(v.Order.WaitingFor) > 0 {
+		isInView := func(o ordering.Origin) bool { return slices.Contains(v.Order.View, o) }
+		blocks := len(v.Order.WaitingFor) > 0 || slices.ContainsFunc(old, isInView)
+		if len(old) > 0 && 2*len(old) >= len(half) && blocks {
 			return old
 		}
 	}
@@ -42,6 +55,24 @@ func (v *View) waitingForOld(old []ordering.Origin) chat.Waiting {
 		w.Members = v.TitlesOf(old)
 	}
 	return w
+}
+
+// waitingForWitnesses returns the status of a room whose only vote this device has not inherited yet (P14).
+func (v *View) waitingForWitnesses() chat.Waiting {
+	var away []ordering.Origin
+	for _, d := range v.Order.Awaited {
+		if !slices.Contains(v.Connected, d) {
+			away = append(away, ordering.Origin{Device: d})
+		}
+	}
+	if len(away) == 0 || len(away) < len(v.Order.Awaited) {
+		return chat.Waiting{}
+	}
+	enough := 1
+	if slices.Contains(v.Settlers, v.Origin.Device) {
+		enough = len(away)
+	}
+	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: enough}
 }
 
 // NeedsFormerVoters reports whether messages wait, and the voters have no quorum without former members. These may be

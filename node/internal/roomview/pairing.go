@@ -96,7 +96,7 @@ func (v *View) ShowPair() {
 	switch reason := v.pairWaits(); {
 	case reason != "":
 		c.Waiting = chat.Waiting{Reason: reason, Members: []string{c.Name}}
-	case !c.Waiting.Restored: // the wait for a restored voter does not end by itself
+	case !c.Waiting.Restored && c.Waiting.Reason != chat.WaitSplit: // these two waits do not end by themselves
 		c.Waiting = chat.Waiting{}
 	}
 }

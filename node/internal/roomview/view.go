@@ -115,7 +115,7 @@ func (v *View) SameStatus(o *View) bool {
 		a.Epoch == b.Epoch && a.Term == b.Term && a.Leader == b.Leader && a.OrderHash == b.OrderHash && a.Diverged == b.Diverged &&
 		slices.Equal(a.View, b.View) && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
 		slices.Equal(a.WaitingFor, b.WaitingFor) && slices.Equal(a.Forks, b.Forks) && slices.Equal(a.Replicas, b.Replicas) && slices.Equal(a.Awaited, b.Awaited) &&
-		a.Split == b.Split && slices.Equal(a.Lost, b.Lost)
+		a.Split == b.Split && a.Inheriting == b.Inheriting && slices.Equal(a.Lost, b.Lost)
 }
 
 // Waiting returns what the room is waiting for or why it is blocked, or the zero value if all is well.
@@ -152,6 +152,8 @@ func (v *View) Waiting() chat.Waiting {
 	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
 		away, _ := v.VotersAway(v.Online)
 		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}
+	case v.Order.Inheriting:
+		return v.waitingForWitnesses()
 	case len(v.Order.WaitingFor) == 0 && !v.NeedsFormerVoters():
 		return chat.Waiting{}
 	}

@@ -185,3 +185,18 @@ func TestARoomGoesOnWithoutComputersThatAreLost(t *testing.T) {
 	s.Press(phrase.Recover)
 	s.WaitForCalls(n, "recover", "recover a")
 }
+
+func TestTheCreatorRepairsASplitOrder(t *testing.T) {
+	n, s := open(t)
+	room := *s.Room("a")
+	room.Waiting = chat.Waiting{Reason: chat.WaitSplit, Members: []string{"Carla"}}
+	s.dialogs.ShowRoom(room)
+	s.Until("the room's sheet", s.SheetOpen)
+	s.Press(phrase.Advanced)
+	s.Press(phrase.RepairOrder)
+	if s.Host.Win.Canvas().Focused() != s.Button(phrase.Cancel) {
+		t.Error("Enter alone replaces the order of others")
+	}
+	s.Press(phrase.RepairOrder)
+	s.WaitForCalls(n, "recover", "recover a")
+}
