@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 )
 
 // secureHall is a hall whose page is served over HTTPS.
@@ -267,4 +268,21 @@ func TestThePageStoresNoMessagesOverPlainHTTP(t *testing.T) {
 		t.Errorf("the browser has stored %s", stored)
 	}
 	p.do("holds", `indexedDB.databases().then((all) => all.length === 0)`)
+}
+
+func TestAPageWithoutAConnectionHidesExpiredMessages(t *testing.T) {
+	t.Parallel()
+	h := newSecureHall(t)
+	p := h.joins(h.address, "Bia")
+	h.ana.writes("Here to stay")
+	h.host.command("rooms", "disappear", "lobby", "15s")
+	h.ana.writes("Soon gone")
+	p.sees(row("Soon gone"))
+	p.stores("disappear after")
+	p.erases("Soon gone")
+	h.stop(p)
+	p.sees(noAnswer)
+	time.Sleep(15 * time.Second)
+	p.do("lacks", row("Soon gone"))
+	p.sees(row("Here to stay"))
 }

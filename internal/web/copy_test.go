@@ -3,7 +3,9 @@ package web
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/web/reader"
@@ -115,5 +117,25 @@ func TestCopiesForGuestsAreRateLimitedButNotThoseForTheOwner(t *testing.T) {
 	}
 	if got := answers(own, map[chat.Code]int{}); got[""] != calls {
 		t.Errorf("the owner gets the answers %v", got)
+	}
+}
+
+func TestACopyLeavesOutDisappearingMessagesAndTheScreenSaysWhenTheyEnd(t *testing.T) {
+	h := newHost(t)
+	p := h.phone("Bia")
+	h.say("lasting")
+	h.ok(h.SetTimer(h.ctx, h.room.ID, time.Hour))
+	h.say("secret")
+	p.until("the row has its expiry", func() bool {
+		return slices.ContainsFunc(p.Rows, func(r view.Row) bool {
+			return r.Text == "secret" && time.Until(time.UnixMilli(r.Until)).Round(time.Hour) == time.Hour
+		})
+	})
+	rows, _ := p.copyOf(h.room.ID, nil)
+	has := func(text string) bool {
+		return slices.ContainsFunc(rows, func(r view.Row) bool { return r.Text == text })
+	}
+	if has("secret") || !has("lasting") {
+		t.Errorf("the copy is %+v", rows)
 	}
 }

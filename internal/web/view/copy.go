@@ -24,6 +24,9 @@ func (sc *Screen) CopyOf(s *present.Snapshot, stored []string) *Copy {
 	c := &Copy{Head: Head{Room: h.Room, Title: h.Title, Face: h.Face, Closed: h.Closed, Timer: h.Timer}}
 	for i := range s.Rows {
 		row := sc.rowOf(s, &s.Rows[i], foldBytes)
+		if row.Until != 0 { // a page could not erase a stored message while it is closed
+			continue
+		}
 		sum := fnv.New64a()
 		_ = json.NewEncoder(sum).Encode(row) // a row always encodes, and a hash does not fail
 		if row.Sum = strconv.FormatUint(sum.Sum64(), 36); slices.Contains(stored, row.Sum) {

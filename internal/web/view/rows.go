@@ -26,6 +26,7 @@ type Row struct {
 	Text       string         `json:"text,omitempty"`
 	Date       string         `json:"date,omitempty"`
 	Sum        string         `json:"sum,omitempty"`
+	Until      int64          `json:"until,omitempty"`
 	Body       []Passage      `json:"body,omitempty"`
 	More       string         `json:"more,omitempty"`
 	Note       string         `json:"note,omitempty"`
@@ -176,6 +177,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	}
 	row.Note, row.Blocked, row.Name, row.Tag, row.Clock, row.Forwarded = r.Note, r.Blocked, r.Name, r.Tag, r.Footer, r.Forwarded
 	row.Mine, row.First, row.Last, row.Tail, row.Stand, row.Pinned = r.Mine, r.First, r.Last, r.Tentative, int(r.Delivery), m.Pinned
+	row.Until = rowExpiry(s, r, sc.Now())
 	row.Tip, row.Replies = present.TipOf(sc.Lang, r), r.Replies
 	who := FaceOf(s, r.Who, r.Name)
 	if row.Face = &who; r.Doubted {

@@ -118,6 +118,7 @@ type Room struct {
 	Face      Face   `json:"face"`
 	Who       string `json:"who,omitempty"`
 	Preview   string `json:"preview,omitempty"`
+	Until     int64  `json:"until,omitempty"` // when the message in Preview can disappear, in Unix milliseconds
 	Clock     string `json:"clock,omitempty"`
 	Date      string `json:"date,omitempty"`
 	Unread    string `json:"unread,omitempty"`
@@ -303,6 +304,7 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 		}
 		if line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r); r.Last != nil {
 			line.Clock, line.Date = sc.Lang.ShortTime(r.Last.Time, sc.Now()), sc.Lang.ShortTime(r.Last.Time, time.Time{})
+			line.Until = expiryOf(r.Last, r.Last.Time) // not from now, which would change the list at every update
 		}
 		rooms = append(rooms, line)
 	}

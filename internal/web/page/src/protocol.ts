@@ -430,6 +430,8 @@ export interface Room {
   face: Face;
   who?: string;
   preview?: string;
+  /** When the message in `preview` can disappear, by the node's clock. */
+  until?: number;
   clock?: string;
   /** Replaces `clock` in a list that was stored on an earlier day. */
   date?: string;
@@ -455,6 +457,8 @@ export interface Row {
   date?: string;
   /** In a Copy: a checksum of the other fields. */
   sum?: string;
+  /** When the message, or the one that it quotes, can disappear, by the node's clock. Such a row is never stored. */
+  until?: number;
   key: string;
   kind: "message" | "system" | "day" | "unread" | "merge" | "namesake";
   /** For a message, the source text for copying and editing. For other kinds, the text to display. */

@@ -5,6 +5,7 @@ import { sleep } from "../net/channel";
 import type { Copy, Head, Room, Row, View } from "../protocol";
 import { copies } from "./blobs";
 import { joined, newest, shown } from "./copyrows";
+import { withoutPreview } from "./expiry";
 import { settle } from "./outbox";
 import { saved } from "./saved";
 import { onEachUpdate, state, update } from "./state";
@@ -122,7 +123,7 @@ export function noteView(view: View): void {
   if (sync.on !== line) sync = { on: line, fresh: new Set(), running: false };
   if (view.rows) noteRows();
   if (view.rooms) {
-    unsavedList = { day: today(), rooms: state.rooms };
+    unsavedList = { day: today(), rooms: state.rooms.map((room) => (room.until ? withoutPreview(room) : room)) };
     saveTimer ||= setTimeout(save, saveMs);
   }
   for (const room of view.outdated ?? []) sync.fresh.delete(room);

@@ -7,9 +7,9 @@ const maxMessages = 200;
 
 const isMessage = (row: Row) => row.kind === "message" || row.kind === "system";
 
-/** Returns the rows of the newest messages. It omits the separators that would not stay true on a later day. */
+/** Returns the rows of the newest lasting messages. It omits the separators that would not stay true on a later day. */
 export function newest(all: Row[]): Row[] {
-  const rows = all.filter((row) => isMessage(row) || row.kind === "namesake" || row.date);
+  const rows = all.filter((row) => !row.until && (isMessage(row) || row.kind === "namesake" || row.date));
   const start = rows.indexOf(rows.filter(isMessage).slice(-maxMessages)[0] as Row);
   const days = rows.slice(0, start).filter((row) => row.date);
   return start < 0 ? [] : [...days.slice(-1), ...rows.slice(start)];

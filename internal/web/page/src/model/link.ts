@@ -7,6 +7,7 @@ import { type Code, onLocalNetwork } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { addWords, lang, t } from "../words";
 import { addressAt, choosePerson, formerServers } from "./carry";
+import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
 import { allTaken, dropAll, loadOutbox, sending, unsent } from "./outbox";
@@ -196,6 +197,7 @@ async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
   if (pauseMs) await sleep(pauseMs);
   const since = Date.now();
   for (let failures = 0; !signal.aborted; failures++) {
+    expireOffline();
     const channel = new Channel(server, signal, () => (others().length > 0 || state.stage === "wall" ? silentMs : patientMs));
     const began = Date.now();
     let notice: string;
