@@ -268,7 +268,7 @@ type Info struct {
 	Parents []Parent  // the newest messages the author had when writing, at most 20
 	Arrived time.Time // when this node stored it; zero if that is not known
 	Holders []string  // members known to have it, by Member.Title
-	Missing []string  // the other members
+	Missing []string  // the other members; for a disappearing message, also the phone users who have not read it
 	Readers []Person  // people who are known to have read it
 	Earlier []Version // versions before edits, oldest first
 	Signed  bool      // signed by the author; false only if imported from another program

@@ -123,7 +123,8 @@ const (
 	WarnGuestOutOfReach WarningKind = "guest-out-of-reach"
 
 	// WarnUndelivered means that Count disappearing messages, which were sent to Room from this device or a linked one,
-	// were erased after [DeliveryLimit] although Members had not confirmed them. It is reported for a week.
+	// were erased although Members had not confirmed them: after [DeliveryLimit], or for a phone user when their timer
+	// ended. It is reported for a week.
 	WarnUndelivered WarningKind = "undelivered"
 )
 

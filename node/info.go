@@ -92,6 +92,16 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 			info.Missing = append(info.Missing, v.Titles[d])
 		}
 	}
+	if info.Message.Timer > 0 { // a phone user who stays away misses such a message for good
+		phones, err := n.history.PhonesBehind(ctx, r, &row)
+		if err != nil {
+			return info, err
+		}
+		for _, phone := range phones {
+			person := v.PersonOf(phone.Person, phone.Name)
+			info.Missing = append(info.Missing, person.Called())
+		}
+	}
 	slices.Sort(info.Holders)
 	slices.Sort(info.Missing)
 	return info, nil

@@ -513,7 +513,7 @@ func TestTimerEndsTheWarningAboutAFileThatNobodyFetched(t *testing.T) {
 		if !ana.warnsOfUpload("secret.bin") {
 			t.Error("there is no warning")
 		}
-		time.Sleep(timerPeriod + timerSlack)
+		time.Sleep(timerPeriod + 3*timerSlack) // the timer first gives bob time to fetch the file
 		if ana.warnsOfUpload("secret.bin") {
 			t.Error("the warning names a file that has disappeared")
 		}

@@ -38,13 +38,15 @@ func (s *Store) AllDeletions(ctx context.Context, room ordering.RoomID, after ui
 			AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
 }
 
-// RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden duplicates that still have their text or
-// file although the original line was erased.
+// RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden lines that still have their text or file although
+// their message was erased: its duplicates, and void changes to it.
 func (s *Store) RepeatsOfErased(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "repeats", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_twins
 		WHERE room = `+roomNum+` AND hidden = 1 AND stamp IS NOT NULL AND (text <> '' OR file IS NOT NULL)
-			AND EXISTS (SELECT 1 FROM entries t INDEXED BY lines_stamp WHERE t.room = e.room AND t.stamp = e.stamp AND t.payload = e.payload
-				AND t.hidden = 0 AND t.text = '' AND t.file IS NULL) LIMIT ?2`, args{room[:], clampLimit(limit)}, (*Row).columns)
+			AND (EXISTS (SELECT 1 FROM entries t INDEXED BY lines_stamp WHERE t.room = e.room AND t.stamp = e.stamp AND t.payload = e.payload
+					AND t.hidden = 0 AND t.text = '' AND t.file IS NULL)
+				OR EXISTS (SELECT 1 FROM entries t WHERE t.room = e.room AND t.origin = e.about AND t.seq = e.about_seq
+					AND t.readable = 1 AND t.text = '' AND t.file IS NULL)) LIMIT ?2`, args{room[:], clampLimit(limit)}, (*Row).columns)
 }
 
 // maxChanges limits how many changes to one line are considered.

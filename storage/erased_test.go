@@ -12,6 +12,8 @@ import (
 	"tertulia/storage/internal/datadir"
 	"tertulia/storage/internal/dbfile"
 	"tertulia/storage/internal/journal"
+
+	"tertulia/ordering/linear"
 )
 
 // plainBytes returns the database without its encryption, and with its free pages.
@@ -102,6 +104,22 @@ func TestTheRepeatOfAnErasedLineIsFound(t *testing.T) {
 	must(0, s.Forget(t.Context(), []uint64{1}))(t)
 	rows, err := s.RepeatsOfErased(t.Context(), room, 10)
 	wantTexts(t, "repeats", rows, err, "secret")
+}
+
+func TestTheVoidEditOfAnErasedLineIsFound(t *testing.T) {
+	s, room := open(t, t.TempDir()), testRoom(1)
+	a := newAuthor(1, room)
+	for i, text := range []string{"secret", "kept"} {
+		message := a.handed(uint64(2*i+1), seed(9), text, text)
+		edit := a.handed(uint64(2*i+2), seed(9), "edit of "+text, "edit of "+text)
+		edit.Line.Changes, edit.Line.ReplyTo = true, new(message.Entry.ID())
+		commit(t, s, room, message, edit)
+		void := linear.Final{ID: edit.Entry.ID(), Hash: edit.Entry.Hash(), Fate: linear.Void}
+		check(t, s.Commit(t.Context(), &Write{Room: room, Finals: []linear.Final{void}}))
+	}
+	check(t, s.Forget(t.Context(), []uint64{1}))
+	rows, err := s.RepeatsOfErased(t.Context(), room, 10)
+	wantTexts(t, "void edits", rows, err, "edit of secret")
 }
 
 // Members may write many lines that delete nothing. They hide none that does.

@@ -312,6 +312,9 @@ func changed(m *chat.Message) string {
 		}
 	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
+	if m.Hidden {
+		return "this line is not meant to be shown"
+	}
 	return "this line needs a newer version"
 }
 

@@ -139,7 +139,7 @@ func undeliveredWarning(w chat.Warning) (message, hint string) {
 		what = fmt.Sprintf("%d disappearing messages were", w.Count)
 	}
 	return fmt.Sprintf("%s erased in %s without a confirmed delivery to %s.", what, w.Room, words.List(w.Members)),
-		fmt.Sprintf("Such a message waits for at most %s. Write again if it still matters.",
+		fmt.Sprintf("Such a message waits %s for a computer, and only its own time for a phone. Write again if it still matters.",
 			jsonline.TimerWords(chat.DeliveryLimit))
 }
 

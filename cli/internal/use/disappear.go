@@ -17,7 +17,8 @@ import (
 )
 
 var timerLimits = fmt.Sprintf(`Each person has a message for the whole time, from when it reaches their computer.
-For somebody who is away, members and mailboxes keep it encrypted for %s; a
+A phone shows it only during that time; you are warned if its user missed it.
+For a computer that is away, members and mailboxes keep it encrypted for %s; a
 computer that is off or alone erases that copy later.
 Polls, other cards and minutes stay. Nothing can erase copies, forwarded messages,
 screenshots, backups, exports, or what a modified program keeps.`, jsonline.TimerWords(chat.DeliveryLimit))

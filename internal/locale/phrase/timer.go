@@ -20,7 +20,8 @@ const (
 	InfoDisappears = "Disappears"
 
 	TimerDelivery     = "Each person has a message for the whole period, from when it reaches their computer."
-	TimerCopies       = "For somebody who is away, members and mailboxes keep an encrypted copy for {{.Time}}."
+	TimerPhones       = "A phone shows it only during that period."
+	TimerCopies       = "For a computer that is away, members and mailboxes keep an encrypted copy for {{.Time}}."
 	TimerCopiesLater  = "A computer that is off or alone erases it later."
 	TimerWaits        = "{{.Time}} after delivery"
 	TimerOriginalGone = "The original message has disappeared"

@@ -48,7 +48,7 @@ func (s Set) timerForm(node chat.Timers, r *chat.Room, ignoring []string) *Dialo
 	copies := s.Lang.Tr(phrase.TimerCopies, locale.Args{"Time": s.Lang.Timer(chat.DeliveryLimit)})
 	d := &Dialog{
 		Title: s.Lang.Tr(phrase.Timer),
-		Text:  s.Lang.Tr(phrase.TimerAbout) + " " + s.Lang.Tr(phrase.TimerDelivery),
+		Text:  s.Lang.Tr(phrase.TimerAbout) + " " + s.Lang.Tr(phrase.TimerDelivery) + " " + s.Lang.Tr(phrase.TimerPhones),
 		Notes: []string{
 			copies + " " + s.Lang.Tr(phrase.TimerCopiesLater),
 			s.Lang.Tr(phrase.TimerCannot),

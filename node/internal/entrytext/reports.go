@@ -12,14 +12,17 @@ import (
 
 // This file defines the invisible lines that accompany disappearing messages (docs/protocol.md#disappearing).
 
-// MaxReported limits the chains, and the missed messages, of one Report.
+// MaxReported limits the length of each list in a Report.
 const MaxReported = 256
 
 // Report is the content of a delivery report: a device's statement that it has received disappearing messages.
 type Report struct {
 	Since  time.Time          // the device had started their timers by then
 	UpTo   ordering.Vector    // the last such message of each chain
-	Missed []ordering.EntryID // the messages that arrived already erased
+	Missed []ordering.EntryID // the messages that arrived already erased, or whose files never arrived
+
+	Unread []ordering.EntryID   // messages that disappeared from the device before Phones had read them
+	Phones []ordering.PersonKey // phone users of the device
 }
 
 // Encode returns the text of the report's line.
@@ -30,6 +33,16 @@ func (r Report) Encode() string {
 	e.U16(uint16(min(len(r.Missed), MaxReported)))
 	for _, id := range r.Missed {
 		e.ID(id)
+	}
+	if len(r.Phones) > 0 {
+		e.U16(uint16(min(len(r.Unread), MaxReported)))
+		for _, id := range r.Unread {
+			e.ID(id)
+		}
+		e.U16(uint16(min(len(r.Phones), MaxReported)))
+		for _, phone := range r.Phones {
+			e.Raw(phone[:])
+		}
 	}
 	return base64.StdEncoding.EncodeToString(e.B)
 }
@@ -42,6 +55,15 @@ func DecodeReport(text string) (r Report, ok bool) {
 	r.UpTo = d.Vector()
 	for range d.Count(0, MaxReported) {
 		r.Missed = append(r.Missed, d.ID())
+	}
+	if len(d.B) > 0 {
+		for range d.Count(0, MaxReported) {
+			r.Unread = append(r.Unread, d.ID())
+		}
+		r.Phones = make([]ordering.PersonKey, d.Count(0, MaxReported))
+		for i := range r.Phones {
+			d.Fill(r.Phones[i][:])
+		}
 	}
 	return r, err == nil && d.Err == nil && len(r.UpTo) <= MaxReported
 }

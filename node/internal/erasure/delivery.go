@@ -119,6 +119,13 @@ func (t *roomTimers) markDelivered(ctx context.Context) error {
 			return err
 		}
 		for _, record := range records {
+			lacksFile, err := t.recordAwaitsFile(ctx, &record)
+			if err != nil {
+				return err
+			}
+			if lacksFile {
+				continue
+			}
 			record.Delivered = true
 			record.Drop = t.now.After(time.Duration(record.Seconds) * time.Second)
 			if len(t.others()) == 0 {
@@ -143,6 +150,10 @@ func (t *roomTimers) startWaiting(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		lacksFile, err := t.awaitsFile(ctx, &row)
+		if err != nil {
+			return err
+		}
 		awaited, err := t.awaitsReader(ctx, record.ID)
 		own := t.room.IsOwnDevice(record.ID.Origin.Device)
 		overdue := t.now.Until(record.Drop) <= 0
@@ -151,10 +162,15 @@ func (t *roomTimers) startWaiting(ctx context.Context) error {
 			return err
 		case own && record.Reported: // the timer started before a restore
 			timerclock.Start(&record, record.SinceMS)
-		case row.Line.Readable && !awaited:
+		case row.Line.Readable && !awaited && !lacksFile:
 			timerclock.Start(&record, t.x.host.TimerClock.StartTime())
 		case overdue && !row.Line.Readable: // the key may still come
 			record.Drop = t.now.After(chat.DeliveryLimit)
+		case overdue && lacksFile:
+			if err := t.giveUpFile(ctx, record.ID); err != nil {
+				return err
+			}
+			timerclock.Start(&record, record.SinceMS)
 		case overdue:
 			timerclock.Start(&record, record.SinceMS)
 		default:

@@ -35,13 +35,23 @@ type Eraser struct {
 
 	wakeup wake.Signal // wakes Run
 
+	// unreadReports holds the reports about phone users that are not written yet. ExpireNow and then RunExpiry use it.
+	unreadReports map[ordering.RoomID][]entrytext.Report
+
 	// OnRelease is called when a room has new storage.QueuedRelease values. Set it before RunExpiry.
 	OnRelease func(*replica.Room)
 }
 
 // New returns an Eraser. The caller must call Run.
 func New(h *host.Host, rooms *registry.Registry, lines *history.History, cache *filecache.Cache) *Eraser {
-	return &Eraser{host: h, rooms: rooms, history: lines, cache: cache, wakeup: wake.New()}
+	return &Eraser{
+		host:          h,
+		rooms:         rooms,
+		history:       lines,
+		cache:         cache,
+		wakeup:        wake.New(),
+		unreadReports: make(map[ordering.RoomID][]entrytext.Report),
+	}
 }
 
 // Run erases expired and deleted messages at startup, once a day, and after each call of

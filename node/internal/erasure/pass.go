@@ -34,6 +34,10 @@ type roomTimers struct {
 	reportedAt    time.Time // when this device last wrote a delivery report
 	withheldSince time.Time // when the current withheld messages were found; zero if there are none
 
+	// offered holds, for each own message whose file waits, since when a reader has been connected. Each pass rebuilds
+	// it from offeredBefore.
+	offered, offeredBefore map[ordering.EntryID]time.Time
+
 	// The remaining fields are valid during one pass.
 	view     *roomview.View
 	now      timerclock.Reading
@@ -43,9 +47,9 @@ type roomTimers struct {
 
 // progress summarizes everything that can give a pass new work, apart from time.
 type progress struct {
-	entries, final, held, changes uint64
-	connected                     int
-	inside, confirmed             bool
+	entries, final, held, changes, files uint64
+	connected                            int
+	inside, confirmed                    bool
 }
 
 func (t *roomTimers) progress() progress {
@@ -53,6 +57,7 @@ func (t *roomTimers) progress() progress {
 		entries:   t.view.Entries,
 		final:     t.view.Order.FinalIndex,
 		changes:   t.room.Deletes.Load(), // also counts lines whose key has arrived
+		files:     t.x.cache.Arrivals(),
 		connected: len(t.view.Connected),
 		inside:    t.view.Inside(),
 		confirmed: t.now.Confirmed,
@@ -77,11 +82,13 @@ func (t *roomTimers) passIfNeeded(ctx context.Context) bool {
 	t.seen = t.progress()
 	t.nextMS = never
 	t.failed = false
+	t.offeredBefore = t.offered
+	t.offered = make(map[ordering.EntryID]time.Time)
 	t.holdings = make(map[ordering.Origin]holders)
 
 	steps := []func(context.Context) error{
 		t.adoptOld, t.review, t.judgeWithheld, t.markDelivered, t.startWaiting, t.dateDeadlines,
-		t.expire, t.reportIfDue, t.dropOverdue, t.scheduleDrops,
+		t.expire, t.reportUnread, t.reportIfDue, t.dropOverdue, t.scheduleDrops,
 	}
 	if t.view.Meta.State == string(chat.Joining) { // the other steps need the whole history
 		steps = []func(context.Context) error{t.expire}

@@ -40,6 +40,9 @@ func (t *roomTimers) expirePage(ctx context.Context, messages []*message) error 
 	if err := t.save(ctx, cards); err != nil {
 		return err
 	}
+	if err := t.noteUnread(ctx, messages); err != nil {
+		return err
+	}
 	return t.vanish(ctx, ids)
 }
 
@@ -53,6 +56,7 @@ func (t *roomTimers) vanish(ctx context.Context, ids []ordering.EntryID) error {
 	}
 	t.room.Log.Debug("messages disappeared", "entries", ids)
 	t.notify(chat.BeforeAll)
-	t.x.Wake() // to erase duplicates, and the traces in the search index
+	t.x.host.Notify(chat.Changes{Node: true}) // a warning may name one of their files
+	t.x.Wake()                                // to erase duplicates, and the traces in the search index
 	return nil
 }

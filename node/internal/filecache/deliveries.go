@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -41,6 +42,8 @@ type Deliveries struct {
 	prober  prober
 	since   func() time.Time // when this data directory began to record holders
 	mailed  sync.Map         // by room and mailbox: the set of files that the mailbox has reported as complete
+
+	arrivals atomic.Uint64 // see [Cache.Arrivals]
 
 	mu   sync.Mutex
 	sent map[ordering.RoomID][]sentFile // the files for which peers are probed; elements are never modified
@@ -208,6 +211,8 @@ func (ds *Deliveries) confirm(ctx context.Context, id files.ID, d ordering.Devic
 	if !added {
 		return
 	}
+	ds.arrivals.Add(1)
+	ds.host.Notify(chat.Changes{Node: true})
 	for room, list := range ds.allSent() {
 		if slices.ContainsFunc(list, func(f sentFile) bool { return f.id == id }) {
 			ds.notify(room)

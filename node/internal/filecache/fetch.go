@@ -85,7 +85,7 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 		err := c.download(ctx, x)
 		switch {
 		case wanted.Err() != nil:
-			x.err = chat.Errorf(chat.CodeNotFound, "The file was cancelled, or its message was deleted.")
+			x.err = chat.Errorf(chat.CodeNotFound, "The download was cancelled, or its message was deleted or has disappeared.")
 		case ctx.Err() != nil:
 			x.err = host.ErrStopping
 		case err != nil:
@@ -115,6 +115,7 @@ func (c *Cache) end(x *Fetch) {
 	}
 	c.mu.Unlock()
 	close(x.ended)
+	c.Deliveries.arrivals.Add(1)
 	c.ScheduleLimitCheck()
 	c.notifyRooms(x)
 	for _, cl := range c.claimsOf(x) {

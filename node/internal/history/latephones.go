@@ -9,6 +9,8 @@ import (
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -51,6 +53,29 @@ func (h *History) ShowsMissed(ctx context.Context, room ordering.RoomID, guest *
 	}
 	rows, _ := h.host.Store.Since(ctx, room, guest.LastMissed-1, 1) // none after an error
 	return len(rows) > 0 && !rows[0].Disappeared
+}
+
+// PhonesBehind returns the phone users who had joined before a message arrived, and are not known to have read it.
+func (h *History) PhonesBehind(ctx context.Context, r *replica.Room, message *storage.Row) ([]*roomview.Phone, error) {
+	v := r.View()
+	hasRead := make(map[ordering.PersonKey]bool)
+	for _, reader := range v.Readers {
+		hasRead[reader.Key] = message.Index > 0 && reader.UpTo >= message.Index
+	}
+	var behind []*roomview.Phone
+	for _, phone := range v.Phones.List {
+		if hasRead[phone.Person] || phone.Removed() || phone.Person == message.ClientKey {
+			continue
+		}
+		joined, found, err := h.host.Store.Client(ctx, r.ID, phone.Person, clientid.Phone.ID(""))
+		if err != nil {
+			return nil, err
+		}
+		if found && joined.Arrival < message.Arrival {
+			behind = append(behind, phone)
+		}
+	}
+	return behind, nil
 }
 
 // isMissed reports whether the caller is a phone user who joined too late for a disappearing message.

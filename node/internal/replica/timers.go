@@ -98,7 +98,7 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 		x.SinceMS = now.TimeOf(written)
 	case e.Erased, refetching, e.Origin.Device == ls.Host.Device, ls.Host.Moved && looksExpired:
 		x.Stage = storage.StageWithheld
-	case !message.Line.Readable, ls.isOwnDevice(e.Origin.Device):
+	case !message.Line.Readable, message.Line.File != nil, ls.isOwnDevice(e.Origin.Device):
 		x.Stage = storage.StageWaiting
 	default:
 		timerclock.Start(x, ls.Host.TimerClock.StartTime())
@@ -135,7 +135,24 @@ func (ls *lines) reportIn(e *ordering.Entry, p *ordering.Payload) *storage.Deliv
 			report.Missed = append(report.Missed, missed)
 		}
 	}
+	report.Missed = append(report.Missed, ls.unreadOnPhones(&said, e.Origin.Device, now.Time)...)
 	return report
+}
+
+// unreadOnPhones returns the local person's messages that phone users of a device have missed, by its report. The key
+// of a phone user takes the place of a device.
+func (ls *lines) unreadOnPhones(said *entrytext.Report, by ordering.DeviceKey, nowMS int64) (list []storage.Undelivered) {
+	for _, key := range said.Phones {
+		if phone := ls.Phones.Find(key); phone == nil || !phone.At(by) {
+			continue
+		}
+		for _, id := range said.Unread {
+			if ls.state.core.Graph().Holds(id) && ls.isOwnDevice(id.Origin.Device) {
+				list = append(list, storage.Undelivered{Message: id, Device: ordering.DeviceKey(key), NotedMS: nowMS})
+			}
+		}
+	}
+	return list
 }
 
 // suggestsTimer reports whether an entry, whose causal past may be missing, shows that its room has had a timer.

@@ -162,7 +162,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 			v.Member[m.Device] = true
 		}
 	}
-	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(), g.Founder(), v.CountPhones()
+	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(vs.People.Linked.Has), g.Founder(), v.CountPhones()
 	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
 	seconds, timers := g.Timers()
 	v.Timer, v.Timers = time.Duration(seconds)*time.Second, timers

@@ -1,6 +1,7 @@
 package roomview
 
 import (
+	"cmp"
 	"slices"
 
 	"tertulia/chat"
@@ -36,8 +37,9 @@ func (v *View) wasUnlinked(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Unlinked && m.Device == d })
 }
 
-// FirstDevices maps each additional linked device among the members to its owner's first device.
-func (v *View) FirstDevices() map[ordering.DeviceKey]ordering.DeviceKey {
+// FirstDevices maps each additional linked device among the members to its owner's first device. isLinked
+// identifies the local person's devices that have not named their owner in the room.
+func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering.DeviceKey]ordering.DeviceKey {
 	firsts, byPerson := make(map[ordering.DeviceKey]ordering.DeviceKey), make(map[ordering.PersonKey]storage.Author)
 	for _, m := range v.Members {
 		owner, known := v.Authors.Owner(m.Device)
@@ -47,6 +49,13 @@ func (v *View) FirstDevices() map[ordering.DeviceKey]ordering.DeviceKey {
 			byPerson[owner.Person] = owner
 		case (owner.Marks|first.Marks)&storage.AuthorLinked != 0:
 			firsts[m.Device] = first.Device
+		}
+	}
+	ownFirst := cmp.Or(firsts[v.Origin.Device], v.Origin.Device)
+	for _, m := range v.Members {
+		_, known := v.Authors.Owner(m.Device)
+		if !known && !m.Former && m.Device != v.Origin.Device && v.Member[ownFirst] && isLinked(m.Device) {
+			firsts[m.Device] = ownFirst
 		}
 	}
 	return firsts

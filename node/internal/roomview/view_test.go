@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
@@ -128,4 +129,23 @@ func oneOf(size, self int) *View {
 		v.Order.Voters = append(v.Order.Voters, ordering.Origin{Device: ordering.DeviceKey{byte(i)}})
 	}
 	return v
+}
+
+func TestALinkedDeviceThatHasNotComeYetIsNoAudience(t *testing.T) {
+	v := oneOf(2, 0)
+	v.Members = []dag.Member{{Device: v.Origin.Device}, {Device: ordering.DeviceKey{1}}}
+	v.Firsts = v.FirstDevices(func(d ordering.DeviceKey) bool { return d != v.Origin.Device })
+	if v.HasAudience() {
+		t.Error("the person's own device counts as another member")
+	}
+}
+
+func TestADirectConversationShowsASplitOrder(t *testing.T) {
+	v := oneOf(2, 0)
+	v.Self, v.Pair.Kind, v.Pair.Agreed = true, chat.Direct, true
+	v.Room = chat.Room{State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitSplit}}
+	v.ShowPair()
+	if v.Room.Waiting.Reason != chat.WaitSplit {
+		t.Errorf("it waits for %+v", v.Room.Waiting)
+	}
 }

@@ -32,9 +32,13 @@ func (rp *Reporter) undeliveredWarnings(ctx context.Context, v *roomview.View) [
 	messages := make(map[ordering.EntryID]bool)
 	for _, u := range failed {
 		messages[u.Message] = true
-		if v.Private() {
+		switch phone := v.Phones.Find(ordering.PersonKey(u.Device)); {
+		case phone != nil:
+			person := v.PersonOf(phone.Person, phone.Name)
+			names[person.Called()] = true
+		case v.Private():
 			names[v.Room.With.Name] = true
-		} else {
+		default:
 			names[v.TitleOf(v.FirstOf(u.Device))] = true
 		}
 	}

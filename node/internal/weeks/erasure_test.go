@@ -66,6 +66,20 @@ func (s *screen) expiresInTime(m *message) error {
 	return nil
 }
 
+// waitsForFile checks that the timer of a recipient does not run while the file is still on its way.
+func (s *screen) waitsForFile(m *message) error {
+	line := s.lineOf(m)
+	if line == nil || line.File == nil || !s.isMember() || s.device.person == m.from.person {
+		return nil
+	}
+	isFirstCopy := m.at(s.device).isRecipient && !s.world.mayRefetch(s.device) && !s.model.everDeparted(s.device.person)
+	isFirstTry := s.Kind == chat.Group && !s.world.everBlocked(s.device.person, m.author)
+	if isFirstCopy && isFirstTry && line.File.State == chat.FileComing && !line.Disappears.IsZero() {
+		return errors.New("the timer runs without the file")
+	}
+	return nil
+}
+
 func (s *screen) hidesExpiredFromNewcomer(m *message) error {
 	c := m.at(s.device)
 	knowsAge := c.shownAt.Equal(time.Now()) || s.device.wrongDateUntil.Before(m.written)

@@ -18,6 +18,7 @@ var promisesAtAllTimes = []promise{
 	{"an edit, a vote or a deletion is never undone", eachMessage((*screen).keepsChanges)},
 	{"a message disappears when its period ends", eachMessage((*screen).expiresInTime)},
 	{"an expired message reaches no newcomer", eachMessage((*screen).hidesExpiredFromNewcomer)},
+	{"a timer waits for the file", eachMessage((*screen).waitsForFile)},
 	{"a final position never changes", (*screen).keepsPositions},
 	{"a tick is true", eachMessage((*screen).hasTrueTicks)},
 	{"a blocked person is not heard", eachMessage((*screen).appliesBlocks)},

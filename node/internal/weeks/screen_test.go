@@ -119,7 +119,8 @@ func (s *screen) recordSightings() {
 		}
 		c.mayHold = true
 		setOnce(&c.shownAt)
-		if s.device.person != m.from.person || !line.Disappears.IsZero() {
+		hasAll := line.File == nil || line.File.State == chat.FileHere
+		if s.device.person != m.from.person && hasAll || !line.Disappears.IsZero() {
 			setOnce(&c.startedAt)
 		}
 		if line.Deleted() {

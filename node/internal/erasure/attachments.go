@@ -1,0 +1,84 @@
+package erasure
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// A message can arrive without its file, because the file is fetched separately. Its timer therefore waits for the
+// file too.
+
+// offerTime is how long a reader must be connected without fetching a file, for its author to conclude that the reader
+// downloads it only on request.
+const offerTime = 30 * time.Second
+
+// awaitsFile reports whether a message's file has yet to reach this device, or to leave it if it was sent here.
+func (t *roomTimers) awaitsFile(ctx context.Context, row *storage.Row) (bool, error) {
+	author, file := row.ID.Origin.Device, row.Line.File
+	switch {
+	case file == nil || !t.view.Inside():
+		return false, nil
+	case !t.room.IsOwnDevice(author):
+		return !t.x.cache.IsWithinReach(ctx, t.room, author, file), nil
+	case author != t.x.host.Device:
+		return false, nil
+	}
+	delivery, tracked := t.x.cache.Deliveries.Of(ctx, t.room, row)
+	if !tracked || slices.ContainsFunc(delivery.Holders, t.isOtherPerson) { // a mailbox counts too
+		return false, nil
+	}
+	readers, err := t.readersOf(ctx, row.ID)
+	return len(readers) > 0 && !t.wasOffered(row.ID, readers), err
+}
+
+// wasOffered reports whether one of the readers of a message has been connected for offerTime.
+func (t *roomTimers) wasOffered(id ordering.EntryID, readers []ordering.DeviceKey) bool {
+	isConnected := func(d ordering.DeviceKey) bool { return slices.Contains(t.view.Connected, d) }
+	if !slices.ContainsFunc(readers, isConnected) {
+		return false
+	}
+	since, isOffered := t.offeredBefore[id]
+	if !isOffered {
+		since = time.Now()
+	}
+	t.offered[id] = since
+	left := offerTime - time.Since(since)
+	if left > 0 {
+		t.wakeIn(left + time.Millisecond)
+	}
+	return left <= 0
+}
+
+// recordAwaitsFile is like awaitsFile, for a record at any stage.
+func (t *roomTimers) recordAwaitsFile(ctx context.Context, record *storage.Expiry) (bool, error) {
+	if record.Stage != storage.StageWaiting {
+		return false, nil
+	}
+	row, err := t.find(ctx, record.ID)
+	if err != nil {
+		return false, err
+	}
+	return t.awaitsFile(ctx, &row)
+}
+
+// giveUpFile makes sure that the author is warned about a file that was never delivered.
+func (t *roomTimers) giveUpFile(ctx context.Context, id ordering.EntryID) error {
+	if id.Origin.Device != t.x.host.Device {
+		return t.reportMissed(ctx, []ordering.EntryID{id})
+	}
+	readers, err := t.readersOf(ctx, id)
+	if err != nil {
+		return err
+	}
+	failed := make([]storage.Undelivered, len(readers))
+	for i, reader := range readers {
+		failed[i] = storage.Undelivered{Message: id, Device: reader, NotedMS: t.now.Time}
+	}
+	defer t.x.host.Notify(chat.Changes{Node: true})
+	return t.store.NoteUndelivered(ctx, t.room.ID, failed)
+}

@@ -1,0 +1,103 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/storage/files"
+)
+
+// sendsWithoutFile delivers a message to reader, but not its file, and stops the author. It returns the message's id.
+func sendsWithoutFile(author, relay, reader *rig, data []byte) (id string, _ *rig) {
+	relay.fetchesBelow(1)
+	reader.stop()
+	id = author.sends("plan.bin", data, "secret").ID
+	relay.untilShown(id)
+	author.stop()
+	reader = reader.again()
+	reader.untilShown(id)
+	return id, reader
+}
+
+func TestTimerWaitsForTheFile(t *testing.T) {
+	t.Parallel()
+	for name, fetchBelow := range map[string]int64{"automatic download": chat.DefaultFetchBelow, "on request": 1} {
+		t.Run(name, func(t *testing.T) {
+			timerTest(t, func(t *testing.T) {
+				nodes := timedParty(t, "n1", "n2", "n3")
+				ana, bob, eva := nodes[0], nodes[1], nodes[2]
+				eva.fetchesBelow(fetchBelow)
+				data := randomBytes(1000)
+				id, eva := sendsWithoutFile(ana, bob, eva, data)
+				time.Sleep(3 * timerPeriod)
+				eva.wantOnPage("secret")
+				ana = ana.again()
+				time.Sleep(timerPeriod - timerSlack)
+				eva.receives(id, data)
+				time.Sleep(6 * timerSlack)
+				eva.wantOnPage()
+				ana.wantOnPage()
+			})
+		})
+	}
+}
+
+func TestTimerWarnsOfAFileThatNeverArrived(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := timedParty(t, "n1", "n2", "n3")
+		ana, bob, eva := nodes[0], nodes[1], nodes[2]
+		_, eva = sendsWithoutFile(ana, bob, eva, randomBytes(1000))
+		file := files.ID(eva.rowSaying("secret").Line.File.ID)
+		eva.say("an answer") // tells ana that eva has the message
+		bob.untilRead("an answer", func(chat.Message) bool { return true })
+		eva.stop()
+		ana = ana.again()
+		time.Sleep(3 * timerPeriod)
+		if ana.cache.Store.Has(file) {
+			t.Fatal("the file has stayed")
+		}
+		eva = eva.again()
+		if w := ana.untilWarned(chat.WarnUndelivered); !slices.Equal(w.Members, []string{"n3"}) {
+			t.Errorf("the warning is %+v", w)
+		}
+		time.Sleep(timerPeriod + timerSlack)
+		eva.wantOnPage()
+	})
+}
+
+func TestTimerWarnsOfAPhoneUserWhoWasAway(t *testing.T) {
+	t.Parallel()
+	for name, hostIsOff := range map[string]bool{"host runs": false, "host is off": true} {
+		t.Run(name, func(t *testing.T) {
+			timerTest(t, func(t *testing.T) {
+				nodes := hosts(t, "n1", "n2")
+				ana, bob := nodes[0], nodes[1]
+				ana.setsTimer(timerPeriod, bob)
+				address := bob.openPhones()
+				kim := bob.visit(passOf(address, 1, "Kim"))
+				bob.visit(passOf(address, 2, "Lee")).close()
+				ana.untilPhones(2)
+				id := ana.say("secret").ID
+				bob.untilRead("secret", isFinal)
+				noError(t, bob.MarkRead(kim.ctx, lobby, bob.untilShown(id).Position))
+				bob.visit(passOf(address, 3, "Newcomer")).close()
+				time.Sleep(timerSlack)
+				if info := must(ana.Info(t.Context(), lobby, id))(t); !slices.Equal(info.Missing, []string{"Lee"}) {
+					t.Errorf("the message is missing at %q", info.Missing)
+				}
+				if hostIsOff {
+					bob.stop()
+				}
+				time.Sleep(timerPeriod)
+				if hostIsOff {
+					bob.again()
+				}
+				if w := ana.untilWarned(chat.WarnUndelivered); w.Count != 1 || !slices.Equal(w.Members, []string{"Lee"}) {
+					t.Errorf("the warning is %+v", w)
+				}
+			})
+		})
+	}
+}
