@@ -27,7 +27,8 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	// member only in a room without other people.
 	writer := row.ID.Origin.Device
 	linked := v.FirstOf(writer) == v.FirstOf(v.Origin.Device) || h.people.Linked.Has(writer)
-	mayHaveAudience := v.HasAudience() || v.Room.State == chat.Joining
+	isOutside := !v.Self && len(v.Member) > 0 // this device has gone, so even one member may be another person
+	mayHaveAudience := v.HasAudience() || isOutside || v.Room.State == chat.Joining
 	own := writer == v.Origin.Device || mayHaveAudience && linked
 	elsewhere := !own || r.WasDelivered(row.ID) || row.ID.Seq <= v.HeldBefore[row.ID.Origin]
 	if elsewhere {
