@@ -19,9 +19,11 @@ func (m *Message) WillDisappear() bool {
 // was written has it yet.
 func (m *Message) AwaitsReader() bool { return m.Timer > 0 && m.Disappears.IsZero() && !m.Hidden }
 
-// WasReadBy reports whether a read receipt covers the message. While the message awaits its reader, a receipt from
-// another computer can only come from a newcomer, who may never have been shown the message.
+// WasReadBy reports whether a read receipt covers the message. For a disappearing message, a newcomer's receipt does
+// not count, because the newcomer may never have been shown the message. While the message awaits its reader, a receipt
+// from another computer can only be a newcomer's.
 func (m *Message) WasReadBy(r *Reader) bool {
 	covers := m.Index > 0 && r.UpTo >= m.Index && r.ID != m.SenderID
-	return covers && (r.Phone || !m.AwaitsReader())
+	isNewcomer := m.Timer > 0 && r.Joined > m.Lamport
+	return covers && !isNewcomer && (r.Phone || !m.AwaitsReader())
 }

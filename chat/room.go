@@ -81,6 +81,8 @@ type Progress struct{ Have, Want uint64 }
 type Reader struct {
 	Person
 	UpTo uint64 // index of the last final message that the person has read
+	// Joined is the Lamport time at which the person was admitted to a group. It is 0 if that is unknown.
+	Joined uint64
 }
 
 // RoomSettings are this node's own settings of a room.

@@ -8,11 +8,13 @@ import (
 )
 
 // Reader converts r to its protobuf form.
-func Reader(r chat.Reader) *pb.Reader { return &pb.Reader{Person: person(r.Person), UpTo: r.UpTo} }
+func Reader(r chat.Reader) *pb.Reader {
+	return &pb.Reader{Person: person(r.Person), UpTo: r.UpTo, Joined: r.Joined}
+}
 
 // ChatReader is the inverse of Reader.
 func ChatReader(r *pb.Reader) chat.Reader {
-	return chat.Reader{Person: chatPerson(r.GetPerson()), UpTo: r.GetUpTo()}
+	return chat.Reader{Person: chatPerson(r.GetPerson()), UpTo: r.GetUpTo(), Joined: r.GetJoined()}
 }
 
 // Readers converts rs to protobuf form.

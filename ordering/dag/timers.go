@@ -81,3 +81,15 @@ func (g *Graph) Predates(id ordering.EntryID, d ordering.DeviceKey) bool {
 	admits, _ := m.admits(m.all, d)
 	return !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].at.TS <= v.ts })
 }
+
+// AdmittedAt returns the Lamport timestamp at which the current membership of d began, or 0 if d is no member.
+func (g *Graph) AdmittedAt(d ordering.DeviceKey) (ts uint64) {
+	m := &g.members
+	admits, _ := m.admits(m.all, d)
+	for _, i := range admits {
+		if at := m.list[i].at.TS; ts == 0 || at < ts {
+			ts = at
+		}
+	}
+	return ts
+}

@@ -236,17 +236,25 @@ func (r *receipt) isNewsTo(d ordering.DeviceKey, hears []ordering.DeviceKey, sel
 }
 
 // Readers returns each person's read position, sorted by name. It prefers the name in as to the name in the
-// receipt.
-func (p *Book) Readers(as roomview.Authors) []roomview.Reader {
+// receipt. admittedAt returns the Lamport time of a device's admission.
+func (p *Book) Readers(as roomview.Authors, admittedAt func(ordering.DeviceKey) uint64) []roomview.Reader {
 	var list []roomview.Reader
+	joined := make(map[ordering.PersonKey]uint64) // by the person's earliest device
 	for k, r := range p.Receipts {
 		name := r.Name
 		if !r.phone { // the view supplies phone users' names
 			if written, known := as.NameOf(k.Device, k.Person); known {
 				name = written
 			}
+			at := admittedAt(k.Device)
+			if earlier, met := joined[k.Person]; !met || at < earlier {
+				joined[k.Person] = at
+			}
 		}
 		list = append(list, roomview.Reader{Key: k.Person, Reader: chat.Reader{Person: people.PersonOf(k.Person, name), UpTo: r.UpTo}})
+	}
+	for i := range list {
+		list[i].Joined = joined[list[i].Key]
 	}
 	return roomview.OnePerPerson(list)
 }

@@ -179,7 +179,7 @@ func TestAPersonWhoReadOnTwoDevicesUnderTwoNamesIsOneReader(t *testing.T) {
 	} {
 		p.Take(time.Unix(1, 0), r.Device, r)
 	}
-	if got := p.Readers(nil); len(got) != 2 || got[1].Name != "Aninha" || got[1].UpTo != 5 {
+	if got := p.Readers(nil, func(ordering.DeviceKey) uint64 { return 0 }); len(got) != 2 || got[1].Name != "Aninha" || got[1].UpTo != 5 {
 		t.Errorf("the readers are %+v", got)
 	}
 }

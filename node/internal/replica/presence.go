@@ -45,8 +45,17 @@ func (p *presence) load(ctx context.Context) error {
 	for _, k := range kept {
 		p.Receive(time.Time{}, p.Host.Device, k, counts)
 	}
-	p.Unkept, p.Due, p.durable = nil, time.Time{}, p.Readers(p.lines.Authors)
+	p.Unkept, p.Due, p.durable = nil, time.Time{}, p.Readers(p.lines.Authors, p.admittedAt)
 	return err
+}
+
+// admittedAt returns the Lamport time of a device's admission to a group. It returns 0 in a private room, where earlier
+// messages are addressed to the device's person too.
+func (p *presence) admittedAt(d ordering.DeviceKey) uint64 {
+	if p.state.pair != (ordering.Pair{}) {
+		return 0
+	}
+	return p.state.core.Graph().AdmittedAt(d)
 }
 
 // receiptFilter returns a filter for valid receipts. A remote receipt must come from a member, name a known
@@ -129,7 +138,7 @@ func (p *presence) SendDue(now time.Time) {
 			return
 		}
 		p.Unkept = nil
-		p.durable = p.Readers(p.lines.Authors)
+		p.durable = p.Readers(p.lines.Authors, p.admittedAt)
 	}
 	hidden := func(*ordering.Receipt) bool { return false }
 	if own, ok := p.People.Profile(); ok && p.settings.HideRead {

@@ -126,6 +126,9 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 	m.id = by.send(d).ID
 	m.texts = by.revise(nil, secret)
 	m.shortest, m.longest = by.periods()
+	if now, err := by.device.node.Room(by.world.ctx, by.ID); err == nil { // a new timer may have arrived during the call
+		m.shortest = min(m.shortest, cmp.Or(now.Timer, forever))
+	}
 	if m.isPoll {
 		m.shortest, m.longest = forever, forever
 	}

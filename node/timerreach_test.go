@@ -101,3 +101,26 @@ func TestTimerWarnsOfAPhoneUserWhoWasAway(t *testing.T) {
 		})
 	}
 }
+
+func TestTimerTakesNoReadReceiptFromANewcomer(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := hosts(t, "n1", "n2")
+		ana, bob := nodes[0], nodes[1]
+		ana.setsTimer(timerPeriod, bob)
+		early := ana.say("secret").ID
+		bob.untilShown(early)
+		cid := start(t, loopback(t, "n3"))
+		noError(t, cid.SetUsername(t.Context(), "Cid"))
+		cid.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(timerSlack)
+		late := ana.say("welcome").ID
+		cid.untilRead("welcome", isFinal)
+		noError(t, cid.MarkRead(t.Context(), lobby, cid.untilShown(late).Position))
+		time.Sleep(timerSlack)
+		for id, want := range map[string]int{early: 0, late: 1} {
+			if readers := must(ana.Info(t.Context(), lobby, id))(t).Readers; len(readers) != want {
+				t.Errorf("%s is read by %+v", id, readers)
+			}
+		}
+	})
+}
