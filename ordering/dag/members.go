@@ -67,6 +67,19 @@ func (g *Graph) EverWent(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(g.members.about[d], func(i int) bool { return g.members.list[i].removes() || g.members.list[i].kind == ordering.KindLeave })
 }
 
+// Departure returns the last Leave entry of a device that is no member; false if there is none.
+func (g *Graph) Departure(d ordering.DeviceKey) (at ordering.Ref, left bool) {
+	if g.IsMember(d) {
+		return at, false
+	}
+	for _, i := range slices.Backward(g.members.about[d]) {
+		if f := &g.members.list[i]; f.kind == ordering.KindLeave {
+			return f.ref(), true
+		}
+	}
+	return at, false
+}
+
 // Removal returns the entry that removed a member or a mailbox; false if there is none, or the device was
 // readmitted.
 func (g *Graph) Removal(d ordering.DeviceKey) (at ordering.Ref, removed bool) {

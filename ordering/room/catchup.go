@@ -71,10 +71,11 @@ func (f *finality) feeds(v ordering.Origin, k *replicaInfo) bool {
 	if mayTakeOver && f.peers.reachable(v) && len(f.lostVoters()) > 0 {
 		return true // v needs every record to recover the room (P11), or to inherit its vote (P14)
 	}
-	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && f.cfg.Self != f.graph.Creator() {
+	isCreator := f.cfg.Self.Device == f.graph.Creator().Device // also as a new instance
+	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && !isCreator {
 		return false
 	}
-	lost := s.Leader == (ordering.Origin{}) && f.cfg.Self == f.graph.Creator()
+	lost := s.Leader == (ordering.Origin{}) && isCreator
 	p, leads := f.peers.connected[v.Device], f.status.Role == control.Leader
 	if p == nil {
 		return leads && !k.direct // only if v's status arrived through a relay

@@ -172,6 +172,8 @@ start the old data directory again.`,
 			return command.InFile(err)
 		}
 		fmt.Fprintf(env.Out, "The data is in %s. Start Tertulia with it, and never again with the data that the backup was made of.\n", dir)
+		env.Tell("It does not know who was removed since the backup, until it has met a member who does.",
+			"Ask for a new invite to each group that you joined or made since.")
 		if place, err := datakey.Where(dir); err == nil && place == datakey.Passphrase {
 			fmt.Fprintln(env.Out, "It opens with the passphrase that it had there.")
 		}

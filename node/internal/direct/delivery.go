@@ -42,6 +42,7 @@ type delivery struct {
 	room    *replica.Room
 	device  ordering.DeviceKey
 	session uint64
+	delay   time.Duration // before the first attempt
 }
 
 // Wake signals Run to check the rooms again.
@@ -71,9 +72,10 @@ func (ds *Conversations) Run(ctx context.Context) error {
 			}
 			for d := range ds.Addressees(r) {
 				if p, ok := ds.host.Connections.Where(func(p host.Peer) bool { return p.Rooms != nil })[d]; ok {
-					due = append(due, delivery{r, d, p.Session})
+					due = append(due, delivery{room: r, device: d, session: p.Session})
 				}
 			}
+			due = append(due, ds.reoffers(r)...)
 		}
 		for e, end := range underWay {
 			if !slices.Contains(due, e) {
@@ -107,17 +109,17 @@ func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 	if err != nil || len(genesis.Entries) == 0 {
 		return
 	}
-	for pause := minRetryDelay; ; pause = backoff.Double(pause, maxRetryDelay) {
-		reply, err := ds.host.Net.Direct(ctx, e.device, wire.DirectRequest{Genesis: genesis})
-		if reply.Taken {
-			return
-		}
-		r.Log.Debug("a request was not taken", "peer", ds.rooms.NameOf(e.device), "err", err)
+	for pause := e.delay; ; pause = max(minRetryDelay, backoff.Double(pause, maxRetryDelay)) {
 		select {
 		case <-ctx.Done():
 			return
 		case <-time.After(pause):
 		}
+		reply, err := ds.host.Net.Direct(ctx, e.device, wire.DirectRequest{Genesis: genesis})
+		if reply.Taken {
+			return
+		}
+		r.Log.Debug("a request was not taken", "peer", ds.rooms.NameOf(e.device), "err", err)
 	}
 }
 
@@ -145,6 +147,9 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 			return wire.DirectReply{} // the mailbox may still offer an abandoned room
 		}
 		d = maker
+	}
+	if _, own := ds.people.KeyOf(g.Pair.From); own && (maker == self || ds.people.Linked.Has(maker)) {
+		return wire.DirectReply{Taken: ds.takeBack(ctx, d, run, g, l)}
 	}
 	// The creating device may have been removed since.
 	wasHome := func(r *replica.Room) bool { return r.View().Authors.IsOwnDevice(maker, g.Pair.From) }

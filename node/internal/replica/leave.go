@@ -97,6 +97,23 @@ func (r *Room) resumeDelayedLeave() {
 	r.orphans.salvage()
 }
 
+// learnDeparture marks the room as left if e is a Leave entry that this device wrote after its backup, and reports
+// whether it did. If a member shares the room, the device may have returned since, and fetches the whole story.
+func (r *Room) learnDeparture(e *ordering.Entry) bool {
+	isOwnLeave := e.Kind == ordering.KindLeave && e.Room == r.ID && e.Origin.Device == r.Host.Device
+	if !isOwnLeave || r.meta.State != string(chat.Joined) || len(r.peers) > 0 || r.core.Graph().HoldsRef(e.Ref()) {
+		return false
+	}
+	r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", ""
+	if err := r.saveMeta(); err != nil { // a member sends the entry again after the next start
+		r.Log.Warn("could not store that this device has left", "err", err)
+	}
+	r.Log.Info("this device left the room after its backup was made")
+	r.views.publish()
+	r.Siblings.MembersChanged()
+	return true
+}
+
 // MarkTold records that a member has learnt that this device has left.
 func (r *Room) MarkTold(ctx context.Context) error {
 	return r.calls.do(ctx, func() error {

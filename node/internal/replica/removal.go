@@ -50,7 +50,7 @@ func (o *outbox) queueRemovalLine(d ordering.DeviceKey) {
 // in the meantime, so the appointments that led to its right are pushed first.
 
 // pushRemovals sends each removed device that still tries to share the room its removal entry, once per
-// connection.
+// connection. A device that has left gets its Leave entry, which a restored backup may lack.
 func (s *strangers) pushRemovals() {
 	if s.state.meta.State != string(chat.Joined) {
 		return
@@ -63,6 +63,9 @@ func (s *strangers) pushRemovals() {
 		if at, removed := g.Removal(d); removed {
 			s.expelled[d] = p.Session
 			s.pushRemoval(at, d)
+		} else if at, left := g.Departure(d); left {
+			s.expelled[d] = p.Session
+			s.pushEntry(at, d)
 		}
 	}
 }

@@ -119,6 +119,9 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			return
 		}
 		r.Log.Debug("received", "entry", loggedID(v.Run().Last().ID()))
+		if r.learnDeparture(v.Run().First()) {
+			return
+		}
 		r.strangers.noteAppointment(v)
 		r.strangers.noteRejection(from, v)
 		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {

@@ -1,0 +1,50 @@
+package direct
+
+import (
+	"context"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+)
+
+// A device that is restored from a backup lacks the conversations that began later, and nobody can invite it to them.
+// So the other person's node sends it the genesis entry again.
+
+// reofferDelay is how long a connected device must lack a room. Its list of rooms may just be late.
+const reofferDelay = 10 * time.Second
+
+// reoffers returns the deliveries to connected devices of the other person that have had the room r, and lack it now.
+func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
+	v := r.View()
+	if v.Pair.Kind != chat.Direct || !v.Inside() || v.Pair.Blocked {
+		return nil
+	}
+	lacksRoom := func(p host.Peer) bool { return p.Rooms != nil && !p.Rooms[r.ID] }
+	for d, p := range ds.host.Connections.Where(lacksRoom) {
+		if v.Member[d] && v.Authors.IsOwnDevice(d, v.Pair.Other) {
+			due = append(due, delivery{room: r, device: d, session: p.Session, delay: reofferDelay})
+		}
+	}
+	return due
+}
+
+// takeBack starts joining a room that this device created, if it comes from the person who was asked.
+func (ds *Conversations) takeBack(ctx context.Context, from ordering.DeviceKey, genesis ordering.Run, g ordering.Genesis,
+	l invite.Link,
+) bool {
+	l.Name = ds.rooms.DevicesOf(g.Pair.To)[from]
+	if l.Name == "" {
+		return false
+	}
+	if creator := genesis.Origin(); creator.Device == ds.host.Device && ds.rooms.Room(l.Room) == nil {
+		// The lost instance probably still has the only vote (P14).
+		if err := ds.host.Store.Put(ctx, host.SettingHeirOf+l.Room.String(), creator.Instance[:]); err != nil {
+			return false
+		}
+	}
+	return ds.takeOwn(ctx, genesis, g, l)
+}

@@ -1,0 +1,61 @@
+package node
+
+import (
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+// restoredFrom stops a node, and starts it again from a directory that rig.backup has returned.
+func (r *rig) restoredFrom(backup string) *rig {
+	r.t.Helper()
+	r.stop()
+	r.restore(backup)
+	return r.again()
+}
+
+func TestADirectConversationThatBeganAfterTheBackupComesBack(t *testing.T) {
+	t.Parallel()
+	for name, restored := range map[string]int{"the asker": 0, "the asked": 1} {
+		t.Run(name, func(t *testing.T) {
+			timerTest(t, func(t *testing.T) {
+				nodes := acquainted(t, "Ana", "Bob")
+				backup := nodes[restored].backup()
+				room, _ := nodes[0].writeTo("Bob", "hello")
+				nodes[1].untilDirect(room, chat.WaitRequest, "hello")
+				noError(t, nodes[1].AnswerRequest(t.Context(), room, true))
+				nodes[0].untilDirect(room, "", "hello")
+
+				nodes[restored] = nodes[restored].restoredFrom(backup)
+				must(nodes[1-restored].Send(t.Context(), chat.Draft{Room: room, Text: "still there?"}))(t)
+				time.Sleep(2 * timerSlack)
+				nodes[restored].untilDirect(room, "", "hello", "still there?")
+				must(nodes[restored].Send(t.Context(), chat.Draft{Room: room, Text: "yes"}))(t)
+				for _, r := range nodes {
+					r.untilDirect(room, "", "hello", "still there?", "yes")
+					r.until("all is final", func() bool {
+						state := r.state(room)
+						return !state.HasTentative()
+					})
+				}
+			})
+		})
+	}
+}
+
+func TestARestoredDeviceLearnsThatItHasLeft(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Eva")
+		ana, eva := nodes[0], nodes[2]
+		backup := eva.backup()
+		eva.say("goodbye")
+		noError(t, eva.LeaveRoom(t.Context(), lobby))
+		ana.until("Eva has left", func() bool { return ana.state(lobby).Members == 2 })
+
+		eva = eva.restoredFrom(backup)
+		eva.until("it has left", func() bool { return !eva.isInside(lobby) })
+		eva.join(ana.invite(chat.InviteOptions{}))
+		ana.untilShown(eva.say("back again").ID)
+	})
+}
