@@ -124,3 +124,18 @@ func TestTimerTakesNoReadReceiptFromANewcomer(t *testing.T) {
 		}
 	})
 }
+
+func TestTimerKeepsAMessageForAMemberWhoReturnedUnknownToItsAuthor(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := timedParty(t, "n1", "n2", "n3")
+		ana, bob, eva := nodes[0], nodes[1], nodes[2]
+		bob.stop()
+		noError(t, eva.LeaveRoom(t.Context(), lobby))
+		ana.until("n3 has left", func() bool { return ana.state(lobby).Members == 2 })
+		eva.join(ana.invite(chat.InviteOptions{}))
+		stopNodes(ana, eva)
+		bob.again().say("secret")
+		ana.again().showsForAPeriod("secret")
+		eva.again().showsForAPeriod("secret")
+	})
+}

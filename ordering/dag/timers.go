@@ -73,12 +73,16 @@ func (g *Graph) TimerOf(r ordering.Ref) (t EntryTimer) {
 }
 
 // Predates reports whether an accepted entry may be older than the current membership of d. It is false if the entry's
-// Lamport timestamp shows that an admission of d does not depend on the entry, and true if d is no member.
+// Lamport timestamp shows that an admission of d does not depend on the entry, or if the author still took a member who
+// has returned since for a member. It is true if d is no member.
 func (g *Graph) Predates(id ordering.EntryID, d ordering.DeviceKey) bool {
 	hash, _ := g.HashOf(id)
 	v, _ := g.find(ordering.Ref{EntryID: id, Hash: hash})
 	m := &g.members
 	admits, _ := m.admits(m.all, d)
+	if len(admits) > 0 && v.past != nil && m.isMember(v.past, d) {
+		return false
+	}
 	return !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].at.TS <= v.ts })
 }
 

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/storage"
+	"tertulia/storage/files"
 )
 
 // A message can arrive without its file, because the file is fetched separately. Its timer therefore waits for the
@@ -23,6 +24,8 @@ func (t *roomTimers) awaitsFile(ctx context.Context, row *storage.Row) (bool, er
 	switch {
 	case file == nil || !t.view.Inside():
 		return false, nil
+	case !t.room.IsOwnDevice(author) && t.view.Room.Waiting.Reason == chat.WaitRequest:
+		return !t.x.cache.Store.Has(files.ID(file.ID)), nil // downloads begin when the request is accepted
 	case !t.room.IsOwnDevice(author):
 		return !t.x.cache.IsWithinReach(ctx, t.room, author, file), nil
 	case author != t.x.host.Device:
@@ -39,7 +42,7 @@ func (t *roomTimers) awaitsFile(ctx context.Context, row *storage.Row) (bool, er
 // wasOffered reports whether one of the readers of a message has been connected for offerTime.
 func (t *roomTimers) wasOffered(id ordering.EntryID, readers []ordering.DeviceKey) bool {
 	isConnected := func(d ordering.DeviceKey) bool { return slices.Contains(t.view.Connected, d) }
-	if !slices.ContainsFunc(readers, isConnected) {
+	if !slices.ContainsFunc(readers, isConnected) || t.view.Room.Waiting.Reason == chat.WaitConsent {
 		return false
 	}
 	since, isOffered := t.offeredBefore[id]

@@ -66,9 +66,7 @@ func (x *Eraser) RunExpiry(ctx context.Context, ready <-chan struct{}) error {
 		case <-due:
 		}
 	}
-	if len(s.rooms) > 0 {
-		s.saveClock(context.WithoutCancel(ctx), 0)
-	}
+	s.saveClock(context.WithoutCancel(ctx), 0) // also without timers, so that the next start notices a wrong date
 	return nil
 }
 

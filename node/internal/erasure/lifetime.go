@@ -150,7 +150,8 @@ func timerOf(m *storage.Row, t dag.EntryTimer, decisions map[ordering.EntryID]st
 	for _, d := range t.Unseen {
 		// The author had not received this decision. It counts too, unless both orders put it after the message.
 		line := decisions[d.ID]
-		finalBefore := line.Index > 0 && line.Index < m.Index
+		isTentative := m.Index == 0 // it can only become final behind the lines that are final already
+		finalBefore := line.Index > 0 && (isTentative || line.Index < m.Index)
 		if finalBefore || line.TS <= m.TS {
 			t.Seconds = ordering.LongerTimer(t.Seconds, d.Seconds)
 		}

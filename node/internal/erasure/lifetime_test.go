@@ -32,3 +32,12 @@ func TestOnlyAConcurrentDecisionExtendsATimer(t *testing.T) {
 		}
 	}
 }
+
+func TestAFinalDecisionPrecedesATentativeMessage(t *testing.T) {
+	off := ordering.EntryID{Seq: 2}
+	decisions := map[ordering.EntryID]storage.Row{off: {Final: linear.Final{Index: 9}, TS: 20}}
+	timer := dag.EntryTimer{Seconds: 60, Unseen: []dag.Timer{{ID: off}}}
+	if got := timerOf(&storage.Row{TS: 10}, timer, decisions); got != 0 {
+		t.Errorf("the timer is %d seconds", got)
+	}
+}

@@ -58,7 +58,7 @@ func (t *roomTimers) report(ctx context.Context) error {
 		for len(records) > 0 && records[0].SinceMS <= untilMS && len(report.UpTo) < entrytext.MaxReported {
 			id := records[0].ID
 			report.UpTo[id.Origin] = max(report.UpTo[id.Origin], id.Seq)
-			report.Since = t.now.DateOf(records[0].SinceMS)
+			report.Since = t.now.LatestDateOf(records[0].SinceMS) // an early date would hide the message from newcomers
 			records = records[1:]
 		}
 		if err := t.writeReport(ctx, report); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/timerclock"
 	"tertulia/ordering"
@@ -51,7 +52,8 @@ const (
 	showAsNew  verdict = "new"     // show it, as unread unless the person has read it
 	showAsRead verdict = "history" // show it as read
 	expired    verdict = "expired"
-	missed     verdict = "missed" // it was erased before the local person got it
+	undecided  verdict = "undecided" // it stays withheld until a peer confirms the date
+	missed     verdict = "missed"    // it was erased before the local person got it
 )
 
 func (t *roomTimers) judgePage(ctx context.Context, messages []*message) error {
@@ -68,6 +70,7 @@ func (t *roomTimers) judgePage(ctx context.Context, messages []*message) error {
 		}
 		t.room.Log.Debug("judged a withheld message", "entry", m.ID.String(), "verdict", v)
 		switch v {
+		case undecided:
 		case missed:
 			lost = append(lost, m.ID)
 			gone = append(gone, m.ID)
@@ -122,10 +125,16 @@ func (t *roomTimers) judge(ctx context.Context, m *message) (verdict, error) {
 		m.Stage = storage.StageWaiting
 		m.SinceMS = t.now.Time
 	default:
-		doubtful := isNewcomer && !t.now.Confirmed || t.now.IsFuture(m.SinceMS)
+		if isNewcomer { // the date may have been corrected since the message arrived
+			m.SinceMS = min(m.SinceMS, t.now.TimeOf(entrytext.WrittenAt(m.row.WallMS)))
+		}
 		timerclock.Start(&m.Expiry, m.SinceMS)
-		if doubtful || m.DueMS <= t.now.Time {
+		if t.now.IsFuture(m.SinceMS) || m.DueMS <= t.now.Time {
 			return expired, nil
+		}
+		if isNewcomer && !t.now.Confirmed {
+			t.wakeIn(time.Duration(m.DueMS-t.now.Time) * time.Millisecond)
+			return undecided, nil
 		}
 	}
 	if !isNewcomer && !deleted {

@@ -89,6 +89,7 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 	written := entrytext.WrittenAt(e.WallMS)
 	looksExpired := ls.Host.Since(written) >= time.Duration(seconds)*time.Second
 	joins := ls.state.meta.State == string(chat.Joining) || g.EverWent(ls.Host.Device)
+	isFromEarlierMembership := joins && e.TS < g.AdmittedAt(ls.Host.Device)
 	switch {
 	case e.Origin == ls.state.self:
 		x.Stage = storage.StageWaiting
@@ -96,7 +97,7 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 		x.Stage = storage.StageWithheld
 		x.Predates = true
 		x.SinceMS = now.TimeOf(written)
-	case e.Erased, refetching, e.Origin.Device == ls.Host.Device, ls.Host.Moved && looksExpired:
+	case e.Erased, refetching, isFromEarlierMembership, e.Origin.Device == ls.Host.Device, ls.Host.Moved && looksExpired:
 		x.Stage = storage.StageWithheld
 	case !message.Line.Readable, message.Line.File != nil, ls.isOwnDevice(e.Origin.Device):
 		x.Stage = storage.StageWaiting

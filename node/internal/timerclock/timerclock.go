@@ -168,6 +168,11 @@ func (c *Clock) Read() Reading {
 // DateOf converts timer time to a date.
 func (r Reading) DateOf(timerMS int64) time.Time { return time.UnixMilli(timerMS - r.Offset) }
 
+// LatestDateOf is like DateOf, but disregards that the date went back, until a peer has confirmed the new date.
+func (r Reading) LatestDateOf(timerMS int64) time.Time {
+	return time.UnixMilli(timerMS - min(r.Offset, r.Previous))
+}
+
 // TimeOf converts a date to timer time.
 func (r Reading) TimeOf(date time.Time) int64 { return date.UnixMilli() + r.Offset }
 

@@ -30,6 +30,10 @@ func (s *screen) mayHaveExpired(m *message) bool {
 	if !c.isRecipient || s.device.aheadUntil.After(m.written) {
 		return true
 	}
+	hadWrongDate := func(d *device) bool { return d.wrongDateUntil.After(m.written) }
+	if hadWrongDate(s.device) && slices.ContainsFunc(without(s.world.devices, s.device), hadWrongDate) {
+		return true // a device whose date went back relies on its peers
+	}
 	return time.Since(c.absentAt) > m.shortest-timerSlack
 }
 
@@ -73,7 +77,7 @@ func (s *screen) waitsForFile(m *message) error {
 		return nil
 	}
 	isFirstCopy := m.at(s.device).isRecipient && !s.world.mayRefetch(s.device) && !s.model.everDeparted(s.device.person)
-	isFirstTry := s.Kind == chat.Group && !s.world.everBlocked(s.device.person, m.author)
+	isFirstTry := s.Kind == chat.Group && !s.world.everBlocked(s.device.person, m.from.person)
 	if isFirstCopy && isFirstTry && line.File.State == chat.FileComing && !line.Disappears.IsZero() {
 		return errors.New("the timer runs without the file")
 	}
@@ -92,11 +96,18 @@ func (s *screen) hidesExpiredFromNewcomer(m *message) error {
 // allExpired checks that no member shows a message whose timer is certain.
 func (w *world) allExpired() error {
 	return w.checkScreens(promise{check: eachMessage(func(s *screen, m *message) error {
-		if s.showsText(m) && m.longest < forever && len(s.peers()) > 0 {
+		if s.showsText(m) && m.longest < forever && len(s.peers()) > 0 && !s.isFileUndelivered(m) {
 			return errors.New("the message is still shown")
 		}
 		return nil
 	})})
+}
+
+// isFileUndelivered reports whether a message has a file that is not here, or that no other person has.
+func (s *screen) isFileUndelivered(m *message) bool {
+	isReader := func(peer *screen) bool { return peer.device.person != s.device.person && peer.hasFile(m) }
+	isAuthor := s.device.person == m.from.person
+	return m.file != "" && (!s.hasFile(m) || isAuthor && s.lineOf(m).File.Unfetched && find(s.peers(), isReader) == nil)
 }
 
 func (s *screen) showsTimer(m *message) error {

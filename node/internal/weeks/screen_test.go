@@ -119,8 +119,7 @@ func (s *screen) recordSightings() {
 		}
 		c.mayHold = true
 		setOnce(&c.shownAt)
-		hasAll := line.File == nil || line.File.State == chat.FileHere
-		if s.device.person != m.from.person && hasAll || !line.Disappears.IsZero() {
+		if s.device.person != m.from.person && line.File == nil || !line.Disappears.IsZero() {
 			setOnce(&c.startedAt)
 		}
 		if line.Deleted() {
