@@ -139,3 +139,40 @@ func TestTimerKeepsAMessageForAMemberWhoReturnedUnknownToItsAuthor(t *testing.T)
 		eva.again().showsForAPeriod("secret")
 	})
 }
+
+func TestTimerHidesAnExpiredMessageFromTheGuestOfAMemberWhoWasAway(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := timedParty(t, "n1", "n2", "n3")
+		ana, bob, eva := nodes[0], nodes[1], nodes[2]
+		eva.stop()
+		ana.sayMany("raises the clock", 10)
+		ana.say("secret")
+		time.Sleep(timerPeriod + timerSlack)
+		stopNodes(ana, bob)
+		eva = eva.again()
+		cid := start(t, loopback(t, "n4"))
+		cid.join(eva.invite(chat.InviteOptions{}))
+		cid.neverStores("secret", func() {
+			ana.again()
+			eva.untilRead("secret", func(chat.Message) bool { return true })
+		})
+	})
+}
+
+func TestTimerWarnsOfAnEditThatCameTooLate(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		ana, bob, _, _ := mailboxOfTwo(t, true)
+		ana.setsTimer(timerPeriod, bob)
+		bob.stop()
+		id := ana.say("at five").ID
+		ana.untilRead("at five", isFinal)
+		ana.stop()
+		bob = bob.again()
+		bob.showsForAPeriod("at five")
+		ana = ana.again()
+		ana.does(chat.KindEdited, id, "at seven")
+		if w := ana.untilWarned(chat.WarnUndelivered); w.Count != 1 {
+			t.Errorf("the warning is %+v", w)
+		}
+	})
+}

@@ -161,7 +161,11 @@ func (p *Printer) replyConfirmations(room chat.Room, list []chat.Confirmation) {
 	}
 	for _, c := range list {
 		readers := cmp.Or(strings.Join(chat.NamesOf(c.Readers), ", "), "nobody yet")
-		p.status(fmt.Sprintf("“%s”: %s", excerpt(c.Message.Text), readers))
+		text := c.Message.Text
+		if text == "" && c.Message.File != nil {
+			text = c.Message.File.Name
+		}
+		p.status(fmt.Sprintf("“%s”: %s", excerpt(text), readers))
 	}
 	if len(list) == 0 {
 		p.status("nobody has read your messages here yet")

@@ -38,6 +38,7 @@ type membership struct {
 type fact struct {
 	at          ordering.Key
 	hash        ordering.Hash // distinguishes fork branches that have the same key
+	wallMS      int64         // the author's clock, which never affects membership
 	kind        ordering.Kind
 	author      ordering.DeviceKey
 	device      ordering.DeviceKey   // the affected device
@@ -154,7 +155,7 @@ func (m *membership) checkBy(seen *facts, e *ordering.Entry) ordering.Reason {
 
 // read decodes e into a fact. For every unencrypted kind, it also reports whether the body is well-formed.
 func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
-	f := fact{at: e.Key(), hash: e.Hash(), kind: e.Kind, author: e.Origin.Device, device: e.Origin.Device, past: seen}
+	f := fact{at: e.Key(), hash: e.Hash(), wallMS: e.WallMS, kind: e.Kind, author: e.Origin.Device, device: e.Origin.Device, past: seen}
 	var err error
 	switch e.Kind {
 	case ordering.KindGenesis:

@@ -86,6 +86,19 @@ func (g *Graph) Predates(id ordering.EntryID, d ordering.DeviceKey) bool {
 	return !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].at.TS <= v.ts })
 }
 
+// SeemsOlder reports whether an accepted entry, written at wallMS, is older than the current membership of d by the
+// clocks of their authors. It is false if the entry's author took d for a member.
+func (g *Graph) SeemsOlder(id ordering.EntryID, wallMS int64, d ordering.DeviceKey) bool {
+	hash, _ := g.HashOf(id)
+	v, _ := g.find(ordering.Ref{EntryID: id, Hash: hash})
+	m := &g.members
+	if v.past == nil || m.isMember(v.past, d) {
+		return false
+	}
+	admits, _ := m.admits(m.all, d)
+	return !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].wallMS <= wallMS })
+}
+
 // AdmittedAt returns the Lamport timestamp at which the current membership of d began, or 0 if d is no member.
 func (g *Graph) AdmittedAt(d ordering.DeviceKey) (ts uint64) {
 	m := &g.members

@@ -89,12 +89,6 @@ func (c *Core) Order() Order {
 	if v.WaitingFor = c.finality.missingVoters(); e.Mode == ordering.Lamport {
 		v.WaitingFor = c.finality.missingMembers()
 	}
-	if v.Inheriting { // the predecessor is not expected to answer
-		v.WaitingFor = nil
-		for _, d := range v.Awaited {
-			v.WaitingFor = append(v.WaitingFor, c.statuses.newestOrigin(d))
-		}
-	}
 	return v
 }
 

@@ -173,7 +173,7 @@ start the old data directory again.`,
 		}
 		fmt.Fprintf(env.Out, "The data is in %s. Start Tertulia with it, and never again with the data that the backup was made of.\n", dir)
 		env.Tell("It does not know who was removed since the backup, until it has met a member who does.",
-			"Ask for a new invite to each group that you joined or made since.")
+			"Ask for a new invite to each group that you joined or made since. Notes that you began since are not restored.")
 		if place, err := datakey.Where(dir); err == nil && place == datakey.Passphrase {
 			fmt.Fprintln(env.Out, "It opens with the passphrase that it had there.")
 		}

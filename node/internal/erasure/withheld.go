@@ -104,11 +104,9 @@ func (t *roomTimers) judge(ctx context.Context, m *message) (verdict, error) {
 		return expired, err
 	}
 	personHasIt := t.room.IsOwnDevice(m.ID.Origin.Device) || held.any(m.ID, t.room.IsOwnDevice)
-	predates, err := replica.Inspect(ctx, t.room, func(c *core.Core) bool {
-		return m.Predates && c.Graph().Predates(m.ID, t.x.host.Device) // the admission arrived after the message
-	})
+	predates, err := t.room.Predates(ctx, &m.row) // the admission may have arrived after the message
 	// A direct conversation is addressed to the asked person even before their first device is admitted.
-	isNewcomer := predates && (!t.view.Private() || personHasIt)
+	isNewcomer := m.Predates && predates && (!t.view.Private() || personHasIt)
 	isNew := !isNewcomer && !m.Reported
 	deleted, _ := m.deletions()
 	erased := m.row.Line.Readable && m.row.Line.Sender == "" && !deleted

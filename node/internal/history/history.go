@@ -227,7 +227,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Change.By, m.Change.Overruled = row.Line.Sender, slices.Contains(v.Overruled, row.ID)
 		if !row.Line.Readable { // the decision is malformed or unauthorized
 			m.Kind, m.Change, m.Unreadable = chat.KindUnknown, chat.Change{}, false
-			m.Hidden = row.Deed == ordering.Mailbox || row.Deed == ordering.Settle // it may merely repeat the previous decision
+			// A known action has no effect, often because it repeats a decision. A newer version would show no more.
+			m.Hidden = entrytext.KindOf(row.Kind, row.Deed) != chat.KindUnknown
 		}
 	}
 	// Some admin actions have no personal signature, so the device decides whether they are ours.

@@ -38,7 +38,7 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 	}
 	var list []chat.Confirmation
 	for _, m := range h.messagesOf(ctx, r, rows) {
-		if m.Mine && m.Sender == name && m.Kind.Said() {
+		if m.Mine && m.Sender == name && m.Kind.Said() && !m.Disappeared {
 			list = append(list, chat.Confirmation{Message: m, Readers: roomview.ReadersOf(r.View(), m)})
 		}
 	}

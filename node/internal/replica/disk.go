@@ -279,6 +279,7 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 		r.lines.AddKey(k)
 	}
 	r.separation.observe(accepted, r.transfers.pulled)
+	r.reportLateEdits(accepted)
 	for _, a := range accepted {
 		for _, e := range a.Entries() {
 			if (e.Kind.Said() || e.Kind == ordering.LineEdited) && e.Client != nil {

@@ -93,7 +93,7 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 	switch {
 	case e.Origin == ls.state.self:
 		x.Stage = storage.StageWaiting
-	case joins && g.Predates(e.ID(), ls.Host.Device):
+	case joins && g.Predates(e.ID(), ls.Host.Device), g.SeemsOlder(e.ID(), e.WallMS, ls.Host.Device):
 		x.Stage = storage.StageWithheld
 		x.Predates = true
 		x.SinceMS = now.TimeOf(written)
@@ -105,6 +105,18 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 		timerclock.Start(x, ls.Host.TimerClock.StartTime())
 	}
 	return x
+}
+
+// predates reports whether a message may be from before this device's admission. The causal order cannot tell if the
+// admitting member had been away, so the clocks decide then.
+func (ls *lines) predates(id ordering.EntryID, wallMS int64) bool {
+	g, self := ls.state.core.Graph(), ls.Host.Device
+	return g.Predates(id, self) || g.SeemsOlder(id, wallMS, self)
+}
+
+// Predates reports whether a stored message may be from before this device's admission.
+func (r *Room) Predates(ctx context.Context, message *storage.Row) (bool, error) {
+	return ask(ctx, r.calls, func() bool { return r.lines.predates(message.ID, message.WallMS) })
 }
 
 // reportIn returns the delivery report that e carries, or nil. Only a device's own key can report for it.

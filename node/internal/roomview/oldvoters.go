@@ -57,6 +57,19 @@ func (v *View) waitingForOld(old []ordering.Origin) chat.Waiting {
 	return w
 }
 
+// AwaitedNames returns the sorted names of the replicas that keep messages from becoming final. An heir waits for its
+// witnesses, not for its own old instance.
+func (v *View) AwaitedNames() []string {
+	if !v.Order.Inheriting {
+		return v.NamesOf(v.Order.WaitingFor)
+	}
+	witnesses := make([]ordering.Origin, len(v.Order.Awaited))
+	for i, d := range v.Order.Awaited {
+		witnesses[i].Device = d
+	}
+	return v.NamesOf(witnesses)
+}
+
 // waitingForWitnesses returns the status of a room whose only vote this device has not inherited yet (P14).
 func (v *View) waitingForWitnesses() chat.Waiting {
 	var away []ordering.Origin

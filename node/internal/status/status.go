@@ -105,7 +105,7 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 		Epoch: v.Order.Epoch, Term: v.Order.Term, FinalIndex: v.Order.FinalIndex,
 		OrderHash: r.ID.String(), // the hash of an empty final list is the room id
 		Tentative: tentative, Clocks: make(map[string]uint64), Parked: v.Parked, Diverged: v.Order.Diverged,
-		View: v.NamesOf(v.Order.View), Voters: v.NamesOf(v.Order.Voters), WaitingFor: v.NamesOf(v.Order.WaitingFor),
+		View: v.NamesOf(v.Order.View), Voters: v.NamesOf(v.Order.Voters), WaitingFor: v.AwaitedNames(),
 		Forked: v.NamesOf(v.Order.Forks), Titles: make(map[string]string),
 	}
 	for d, name := range v.Names {

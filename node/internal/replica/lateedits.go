@@ -1,0 +1,51 @@
+package replica
+
+import (
+	"crypto/rand"
+	"slices"
+
+	"tertulia/internal/clientid"
+	"tertulia/node/internal/entrytext"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+)
+
+// The author of a disappearing message may still have it when a reader's copy has gone. That reader never sees an edit,
+// and reports it as missed, so that the author is warned.
+
+// reportLateEdits queues a delivery report for the edits among newly stored runs whose messages have disappeared.
+func (r *Room) reportLateEdits(accepted []dag.Accepted) {
+	if r.Host.Mailbox || !r.lines.timer().everSet || !r.View().Inside() || r.core.LacksOwnEntries() {
+		return
+	}
+	var missed []ordering.EntryID
+	for _, a := range accepted {
+		for _, e := range a.Entries() {
+			if r.isLateEdit(e) {
+				missed = append(missed, e.ID())
+			}
+		}
+	}
+	for some := range slices.Chunk(missed, entrytext.MaxReported) {
+		p := ordering.Payload{Name: r.Host.NodeID, Text: entrytext.Report{Missed: some}.Encode()}
+		r.outbox.Enqueue(r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Received.ID(rand.Text()), p))
+	}
+}
+
+// isLateEdit reports whether e is another person's edit of a message that has disappeared from this device, and no
+// linked device may have shown the edit.
+func (r *Room) isLateEdit(e *ordering.Entry) bool {
+	if e.Kind != ordering.LineEdited || r.IsOwnDevice(e.Origin.Device) {
+		return false
+	}
+	p, err := r.keys.Ring.Read(e)
+	if err != nil || p.ReplyTo == nil {
+		return false
+	}
+	original, err := r.Host.Store.Find(r.ctx, r.ID, ordering.OriginTag(p.ReplyTo.Origin), p.ReplyTo.Seq)
+	if err != nil || !original.Disappeared || r.lines.predates(original.ID, original.WallMS) {
+		return false
+	}
+	holdsEdit := func(d ordering.DeviceKey) bool { return r.core.Holds(d, e.ID()) }
+	return !slices.ContainsFunc(r.View().LinkedDevices(r.People.Linked.Has), holdsEdit)
+}
