@@ -50,6 +50,7 @@ func (f *finality) inherit() {
 	term := f.status.Term
 	isBehind := len(f.waiting) > 0
 	for _, p := range f.peers.all() {
+		f.requestVector(p)
 		s := f.peers.statusOf(f.peers.live[p.device])
 		switch {
 		case !f.isReplica(p.device) || p.health.Suspected:
@@ -68,6 +69,14 @@ func (f *finality) inherit() {
 	if f.log.Inherit(f.cfg.Predecessor, term, f.epochAlone()) {
 		f.refresh()
 		f.wake()
+	}
+}
+
+// requestVector asks p for its vector, once. A peer that was connected before this replica started sends none by itself.
+func (l *ledger) requestVector(p *peer) {
+	if p.handshakeDone && p.vectorAt.IsZero() && !p.vectorRequested {
+		p.vectorRequested = true
+		l.exchange.sendVector(p, true)
 	}
 }
 
@@ -107,13 +116,13 @@ func (f *finality) awaitedWitnesses() (awaited []ordering.DeviceKey) {
 	return awaited
 }
 
-// inheritanceIsStuck reports whether a connected member has long been ahead. Such a member cannot supply the
-// missing records, so only a recovery helps.
+// inheritanceIsStuck reports whether a member has long been connected without becoming a witness. It cannot supply what
+// it is ahead by, so only a recovery helps.
 func (f *finality) inheritanceIsStuck() bool {
 	return slices.ContainsFunc(f.peers.all(), func(p *peer) bool {
 		isOverdue := f.now.After(p.since.Add(recoverMaxWait + p.replyLag()))
 		s := f.peers.statusOf(f.peers.live[p.device])
-		return isOverdue && s != nil && s.Commit > f.status.Commit && f.ordersAlong(s)
+		return isOverdue && s != nil && f.ordersAlong(s) && !f.inheritance.witnesses[p.device]
 	})
 }
 

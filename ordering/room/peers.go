@@ -70,6 +70,8 @@ type peer struct {
 	vectorDeferred bool            // our vector is deferred until the status handshake completes
 	failed         time.Time       // end of the backoff after a failed fetch
 
+	vectorRequested bool // an heir has asked for its vector (P14)
+
 	vectorAt time.Time // when its last vector arrived
 	fetched  time.Time // when the last fetch from it began
 	failures int       // consecutive failed or empty fetches

@@ -20,6 +20,8 @@ const (
 	// catchUpTime is how long after its confirmation a date begins to end deadlines. A node that was off first
 	// fetches what happened meanwhile.
 	catchUpTime = 30 * time.Second
+	// maxPeerError is how wrong the peers may have been, when a later date is taken for a correction towards theirs.
+	maxPeerError = 3 * 24 * time.Hour
 	// maxRounding is the maximum delay by which the ends of timers are batched.
 	maxRounding = time.Minute
 )
@@ -85,7 +87,7 @@ func (o Offsets) afterJump(date, expected int64) Offsets {
 		case offset == o.Offset:
 			// The peers' clocks may have been somewhat wrong too, so that the corrected date seems to lie in the past.
 			behind, ahead := expected-(date+o.Corrected), date+o.Offset-expected
-			if behind > 0 && behind < ahead {
+			if behind > 0 && behind < min(ahead, maxPeerError.Milliseconds()) {
 				o.Offset = expected - date
 			}
 			return o

@@ -181,6 +181,8 @@ func (s *screen) appliesBlocks(m *message) error {
 		return nil
 	case !s.Private() && !collapsed:
 		return errors.New("the message is not collapsed")
+	case s.Private() && len(s.world.devicesOf(s.device.person)) > 1:
+		return nil // a linked device may have accepted the message before it knew of the block
 	case s.Private() && m.written.After(b.since):
 		return errors.New("the direct message is not held back")
 	}
