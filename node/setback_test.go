@@ -3,6 +3,7 @@ package node
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
@@ -396,7 +398,9 @@ func TestLeavingDuringARefetchReachesTheMembers(t *testing.T) {
 		nodes, _ := setBack(t, party(t, "n1", "n2", "n3"), agree, 1)
 		ana, bob := nodes[0], nodes[1]
 		var told error
-		for range bob.Changes(t.Context()) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		for range bob.Changes(ctx) {
 			if bob.state(lobby).State == chat.Joining {
 				told = bob.LeaveRoom(t.Context(), lobby)
 				break

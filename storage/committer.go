@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
+	"tertulia/internal/async/longlock"
 	"tertulia/ordering"
 	"tertulia/storage/internal/datadir"
 	"tertulia/storage/internal/dbfile"
@@ -35,7 +35,7 @@ const minFreeBytes = 16 * journal.MaxBytes
 // journal's backlog. The fields are guarded by turn.
 type committer struct {
 	*Store
-	turn      sync.Mutex // held by Run except while it sleeps
+	turn      longlock.Mutex // held by Run except while it sleeps; a commit may wait for SQLite's readers
 	asleep    bool
 	w         *writer // owned by the flush goroutine during a flush
 	journal   *journal.File

@@ -14,9 +14,22 @@ type Mutex struct {
 
 // Lock waits until the mutex is free, and takes it.
 func (m *Mutex) Lock() {
-	m.once.Do(func() { m.held = make(chan struct{}, 1) })
+	m.once.Do(m.init)
 	m.held <- struct{}{}
 }
+
+// TryLock takes the mutex if it is free, and reports whether it did.
+func (m *Mutex) TryLock() bool {
+	m.once.Do(m.init)
+	select {
+	case m.held <- struct{}{}:
+		return true
+	default:
+		return false
+	}
+}
+
+func (m *Mutex) init() { m.held = make(chan struct{}, 1) }
 
 // Unlock frees the mutex. It panics if the mutex is not locked.
 func (m *Mutex) Unlock() {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"tertulia/internal/async/longlock"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -18,8 +19,8 @@ var localReader ordering.DeviceKey
 // holders stores which devices have confirmed a complete copy of a file. A device stays listed if it clears the file later.
 type holders struct {
 	store  *storage.Store
-	cache  sync.Map   // files.ID to []ordering.DeviceKey; a stored slice is never modified
-	adding sync.Mutex // serializes add, across its commit
+	cache  sync.Map       // files.ID to []ordering.DeviceKey; a stored slice is never modified
+	adding longlock.Mutex // serializes add, across its commit
 }
 
 // of returns the holders of a file. After a read error it returns none.
