@@ -243,7 +243,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"recover-blind":    scripted("p11_missed_entry", "L-4"),
 	"lost-mailbox":     scripted("46_lost_mailbox", "U15"),
 	"split-log":        scripted("p11_split_log", "P11"),
-	"inherit":          scripted("p14_inherited_vote", "P-3"),
+	"inherit":          scripted("p14_pupil_is_ahead", "P-3"),
 	"early-heir":       scripted("p14_inherited_too_early", "P14"),
 	"removed-offer":    scripted("p03_entry_of_the_removed", "U8"),
 	"two-recover":      scripted("47_two_recoveries", "P11"),
