@@ -57,7 +57,7 @@ func (f *finality) inherit() {
 		case s == nil || !f.holdsEntriesOf(p):
 			isBehind = true
 		case s.Commit > f.status.Commit && !f.cfg.mutantInheritsBehind():
-			isBehind = isBehind || f.ordersAlong(s)
+			isBehind = isBehind || f.orderMatters(s)
 		case s.Term < f.status.Term+maxTermHeard:
 			f.inheritance.witnesses[p.device] = true
 			term = max(term, s.Term)
@@ -95,8 +95,9 @@ func (l *ledger) holdsEntriesOf(p *peer) bool {
 	return true
 }
 
-// ordersAlong reports whether the order of a peer matters. Nobody reads the order of a mailbox without a seat.
-func (l *ledger) ordersAlong(s *ordering.ReplicaStatus) bool {
+// orderMatters reports whether a peer's final order must be preserved. That is not so for a former member, or for a
+// mailbox without a seat, because no member depends on their lists.
+func (l *ledger) orderMatters(s *ordering.ReplicaStatus) bool {
 	device := s.Origin.Device
 	return !l.peers.former(device) && (!l.graph.IsMailbox(device) || s.Seat != "")
 }
@@ -116,13 +117,13 @@ func (f *finality) awaitedWitnesses() (awaited []ordering.DeviceKey) {
 	return awaited
 }
 
-// inheritanceIsStuck reports whether a member has long been connected without becoming a witness. It cannot supply what
-// it is ahead by, so only a recovery helps.
+// inheritanceIsStuck reports whether a member has long been connected without becoming a witness. The missing records
+// or entries will then not arrive, and only a recovery helps.
 func (f *finality) inheritanceIsStuck() bool {
 	return slices.ContainsFunc(f.peers.all(), func(p *peer) bool {
 		isOverdue := f.now.After(p.since.Add(recoverMaxWait + p.replyLag()))
 		s := f.peers.statusOf(f.peers.live[p.device])
-		return isOverdue && s != nil && f.ordersAlong(s) && !f.inheritance.witnesses[p.device]
+		return isOverdue && s != nil && f.orderMatters(s) && !f.inheritance.witnesses[p.device]
 	})
 }
 
@@ -139,7 +140,7 @@ func (f *finality) inheritDeadline() time.Time {
 // when it inherited the vote. This replica must then start over, before it sends the peer anything. It keeps its order
 // if that is the longer one, and third members may share it.
 func (l *ledger) inheritedTooEarly(s *ordering.ReplicaStatus) bool {
-	if l.cfg.Predecessor == (ordering.Origin{}) || !l.ordersAlong(s) || l.cfg.mutantKeepsInheritance() {
+	if l.cfg.Predecessor == (ordering.Origin{}) || !l.orderMatters(s) || l.cfg.mutantKeepsInheritance() {
 		return false
 	}
 	_, hasOtherOrder := l.differsFrom(s)

@@ -41,7 +41,7 @@ func (ds *Conversations) takeBack(ctx context.Context, from ordering.DeviceKey, 
 		return false
 	}
 	if creator := genesis.Origin(); creator.Device == ds.host.Device && ds.rooms.Room(l.Room) == nil {
-		// The lost instance probably still has the only vote (P14).
+		// The instance that created the room is gone, but is usually its only voter. Let the new instance inherit (P14).
 		if err := ds.host.Store.Put(ctx, host.SettingHeirOf+l.Room.String(), creator.Instance[:]); err != nil {
 			return false
 		}

@@ -57,7 +57,7 @@ func (t *roomTimers) wasOffered(id ordering.EntryID, readers []ordering.DeviceKe
 	return left <= 0
 }
 
-// recordAwaitsFile is like awaitsFile, for a record at any stage.
+// recordAwaitsFile reports whether the timer of a message has not started because its file is still undelivered.
 func (t *roomTimers) recordAwaitsFile(ctx context.Context, record *storage.Expiry) (bool, error) {
 	if record.Stage != storage.StageWaiting {
 		return false, nil

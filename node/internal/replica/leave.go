@@ -76,8 +76,9 @@ func (r *Room) leaveAfterRefetch(ctx context.Context) error {
 // could not do that any more (P14). The room then only seems to be left until [Room.resumeDelayedLeave].
 func (r *Room) mustDelayLeave(ctx context.Context) bool {
 	v := r.View()
-	hasHadItsTime := len(v.Connected) > 0 && r.orphans.isLeaving(ctx)
-	return v.Inside() && v.Order.Inheriting && len(v.Member) > 1 && !hasHadItsTime
+	othersNeedVote := v.Inside() && v.Order.Inheriting && len(v.Member) > 1
+	wasDelayedAlready := len(v.Connected) > 0 && r.orphans.isLeaving(ctx)
+	return othersNeedVote && !wasDelayedAlready
 }
 
 // resumeDelayedLeave reopens a room whose Leave entry was delayed, once a peer is connected. The node then leaves it
@@ -98,7 +99,7 @@ func (r *Room) resumeDelayedLeave() {
 }
 
 // learnDeparture marks the room as left if e is a Leave entry that this device wrote after its backup, and reports
-// whether it did. If a member shares the room, the device may have returned since, and fetches the whole story.
+// whether it did. If a member shares the room, the device may have returned since, and fetches the missing entries.
 func (r *Room) learnDeparture(e *ordering.Entry) bool {
 	isOwnLeave := e.Kind == ordering.KindLeave && e.Room == r.ID && e.Origin.Device == r.Host.Device
 	if !isOwnLeave || r.meta.State != string(chat.Joined) || len(r.peers) > 0 || r.core.Graph().HoldsRef(e.Ref()) {

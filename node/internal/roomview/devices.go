@@ -54,7 +54,9 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 	ownFirst := cmp.Or(firsts[v.Origin.Device], v.Origin.Device)
 	for _, m := range v.Members {
 		_, known := v.Authors.Owner(m.Device)
-		if !known && !m.Former && m.Device != v.Origin.Device && v.Member[ownFirst] && isLinked(m.Device) {
+		isOtherOwnDevice := m.Device != v.Origin.Device && isLinked(m.Device)
+		areBothMembers := !m.Former && v.Member[ownFirst]
+		if !known && isOtherOwnDevice && areBothMembers {
 			firsts[m.Device] = ownFirst
 		}
 	}
