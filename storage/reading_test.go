@@ -214,3 +214,17 @@ func TestOnlyReadingAdvancesTheReceipt(t *testing.T) {
 	keep(t, s, &Write{Room: room, Finals: all[2:]})
 	wantSeen("after the tentative lines became final", 3)
 }
+
+func TestALateIgnoredLineDoesNotAdvanceTheReceipt(t *testing.T) {
+	s, room := open(t, t.TempDir()), testRoom(1)
+	a := newAuthor(1, room)
+	read, blocked, late := a.say(5, "read"), a.say(6, "blocked"), newAuthor(2, room).say(1, "a report")
+	blocked.Quiet, late.Quiet = true, true
+	keep(t, s, &Write{Room: room, Entries: []Entry{read}})
+	keep(t, s, &Write{Room: room, ReadTo: tailPlace(read.Entry.Key())})
+	keep(t, s, &Write{Room: room, Entries: []Entry{blocked, late}})
+	keep(t, s, &Write{Room: room, Finals: finals(0, ordering.Hash(room), read, blocked, late)})
+	if got := must(s.SeenUpTo(t.Context(), room))(t); got != 1 {
+		t.Errorf("seen up to %d, want 1", got)
+	}
+}

@@ -56,7 +56,8 @@ func (s *Store) SeenUpTo(ctx context.Context, room ordering.RoomID) (uint64, err
 // returns the line's new flag.
 func (x *emission) carryReadState(was []byte, flag readFlag, index uint64) readFlag {
 	place := FinalPlace(index)
-	isSeen := flag == flagSeen || bytes.Compare(was, x.readTail) <= 0
+	// An ignored line can arrive behind the read position, and so does not show how far the user has read.
+	isSeen := flag == flagSeen || flag != flagIgnored && bytes.Compare(was, x.readTail) <= 0
 	if isSeen {
 		x.advance(&x.seenFinal, place)
 	}
