@@ -549,6 +549,7 @@ func TestGoodbyeIsTold(t *testing.T) {
 }
 
 func TestSilentPeerIsSuspectedThenDown(t *testing.T) {
+	testenv.Slow(t)
 	a := start(t, 1)
 	began := time.Now() // before the last heartbeat, so that no delay of the test shortens the silence
 	fake, d, _ := mute(t, a)
@@ -868,6 +869,7 @@ func TestFetchThatDripsEnds(t *testing.T) {
 	b := start(t, 2)
 	b.slowest = 1500 * time.Millisecond
 	fake, d := stranger(t, 1, b)
+	untilMeasured(t, b, fake)
 	fake.SetStreamHandler(protocolFetch, func(s network.Stream) {
 		w := wire.NewWriter(s)
 		for range time.Tick(b.slowest / 15) { // 15 runs in the window

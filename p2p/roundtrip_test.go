@@ -9,6 +9,7 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 
 	"tertulia/election"
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 )
 
@@ -68,6 +69,7 @@ type rttScribe struct{ *scribe }
 func (s rttScribe) PeerRTTChanged(d ordering.DeviceKey) { s.calls <- said{"rtt", d, nil} }
 
 func TestASessionOverASlowLinkFollowsItsRoundTrip(t *testing.T) {
+	testenv.Slow(t)
 	const rtt = 2 * attemptShort
 	a := start(t, 1, func(c *Config) { c.Handler = rttScribe{c.Handler.(*scribe)} })
 	b := start(t, 2, func(c *Config) { c.Listen = onTCP })

@@ -263,6 +263,7 @@ func TestFinalsThatDripEnd(t *testing.T) {
 	b := start(t, 2)
 	b.slowest = 1500 * time.Millisecond
 	fake, d := stranger(t, 1, b)
+	untilMeasured(t, b, fake)
 	fake.SetStreamHandler(protocolFinals, func(s network.Stream) {
 		w := wire.NewWriter(s)
 		first := uint64(1)

@@ -46,6 +46,15 @@ func stranger(t *testing.T, seed byte, to *node) (host.Host, ordering.DeviceKey)
 	return h, d
 }
 
+// untilMeasured waits until n knows the round-trip time to h. Before that, its timeouts allow for the slowest link.
+func untilMeasured(t *testing.T, n *node, h host.Host) {
+	t.Helper()
+	eventually(t, "the round trip is measured", func() bool {
+		conns := n.host.Network().ConnsToPeer(h.ID())
+		return len(conns) > 0 && transportRTT(conns[0]) < time.Second
+	})
+}
+
 // idle opens a stream on which a frame begins and does not go on.
 func idle(t *testing.T, h host.Host, to *node, id protocol.ID) network.Stream {
 	t.Helper()
