@@ -97,3 +97,15 @@ func TestThePagesHeaderMarksAConversationWhoseMessagesDisappear(t *testing.T) {
 	h.host.command("rooms", "disappear", room, "off")
 	bia.do("lacks", mark)
 }
+
+func TestThePageKeepsTheTextOfAnEditWhoseMessageHasDisappeared(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	bia := h.joins(h.address, "Bia")
+	h.host.command("rooms", "disappear", "lobby", "10s")
+	bia.writes("Bring spades")
+	bia.acts("Bring spades", "Edit")
+	bia.do("fill", composer, "Bring spades and the key")
+	bia.sees(wording("The message that you were editing is gone"))
+	bia.do("holds", `document.querySelector("textarea")?.value === "Bring spades and the key"`)
+}

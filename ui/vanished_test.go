@@ -36,3 +36,28 @@ func TestTheQuoteOfAReplyDisappearsWithItsMessage(t *testing.T) {
 		t.Errorf("the draft is %q", e.Field.Text)
 	}
 }
+
+func TestOnlyAChangedEditSurvivesItsMessage(t *testing.T) {
+	for _, typed := range []string{"", " and more"} {
+		n := fakenode.New()
+		fakenode.Lobby(n, 5)
+		s := newStage(t, n)
+		s.Until("the messages", func() bool { return len(s.win.shown.Messages) == 5 })
+		e, secret := s.win.room.Editor, s.win.shown.Messages[2]
+		test.Type(e.Field, "draft")
+		e.StartEdit(&secret)
+		test.Type(e.Field, typed)
+		if err := n.Hide(t.Context(), s.win.shown.Room, []string{secret.ID}); err != nil {
+			t.Fatal(err)
+		}
+		chat.Changes{Rooms: map[string]string{s.win.shown.Room: chat.BeforeAll}}.Tell(n.Changed)
+		s.Until("the edit has ended", func() bool { return e.Reply.To.ID == "" })
+		want := "draft"
+		if typed != "" {
+			want += "\n" + secret.Text + typed
+		}
+		if e.Field.Text != want {
+			t.Errorf("the draft is %q, want %q", e.Field.Text, want)
+		}
+	}
+}

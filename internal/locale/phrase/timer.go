@@ -28,4 +28,7 @@ const (
 	TimerExportOmit   = "Leave them out"
 	TimerExportKeep   = "Keep them in the file for good"
 	PluralTimerLost   = "timer undelivered"
+
+	PluralTimerLateEdit = "timer late edit"
+	EditOriginalGone    = "The message that you were editing is gone. Your text would now be sent as a new message."
 )

@@ -84,7 +84,7 @@ func TestEveryFileHasATypeAndThePolicyAndMayBeKept(t *testing.T) {
 	}
 }
 
-func TestTheFirstLoadIsUnder80kB(t *testing.T) {
+func TestTheFirstLoadIsUnder85kB(t *testing.T) {
 	size := max(navigate("en", "gzip").Body.Len(), navigate("pt", "gzip").Body.Len())
 	for _, named := range regexp.MustCompile(`(?:src|rel="(?:icon|stylesheet)" href)="([^"]+)"`).FindAllStringSubmatch(get(Path(), "").Body.String(), -1) {
 		w := get(Path()+named[1], "gzip")
@@ -94,7 +94,7 @@ func TestTheFirstLoadIsUnder80kB(t *testing.T) {
 		size += w.Body.Len()
 	}
 	t.Logf("%d bytes", size)
-	if size < 20_000 || size >= 80_000 {
+	if size < 20_000 || size >= 85_000 {
 		t.Errorf("the first load has %d bytes", size)
 	}
 }

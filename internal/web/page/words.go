@@ -190,6 +190,7 @@ var commonWords = map[string]string{
 	"Start":             phrase.Start,
 	"SwitchHint":        phrase.SwitchHint,
 	"TakesLong":         phrase.TakesLong,
+	"EditOriginalGone":  phrase.EditOriginalGone,
 	"TooLong":           phrase.TooLong,
 	"TooLongHint":       phrase.TooLongHint,
 	"Unpin":             phrase.Unpin,

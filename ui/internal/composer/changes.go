@@ -39,7 +39,7 @@ func (e *Editor) StartEdit(m *chat.Message) {
 	to := present.QuoteOf(kit.Lang(), m.ID, m)
 	to.Edits = true
 	e.SetReply(to)
-	e.before = before
+	e.before, e.unedited = before, m.Text
 	e.Field.Fill(m.Text)
 	e.Win.Canvas().Focus(e.Field)
 }

@@ -73,13 +73,25 @@ func (e *Editor) CheckReply() {
 		switch {
 		case e.Reply.To.ID != id:
 		case chat.CodeOf(err) == chat.CodeNotFound, found && page.Messages[0].Deleted():
-			e.SetReply(present.Quote{})
+			e.loseOriginal()
 		case found && e.Reply.To.Name == "":
 			to := present.QuoteOf(kit.Lang(), id, &page.Messages[0])
 			to.Edits = e.Reply.To.Edits
 			e.SetReply(to)
 		}
 	})
+}
+
+// loseOriginal ends the reply or the edit whose message is gone. The text of an edit stays if the user has changed it.
+func (e *Editor) loseOriginal() {
+	typed := e.Field.Text
+	if !e.Reply.To.Edits || typed == "" || typed == e.unedited {
+		e.SetReply(present.Quote{})
+		return
+	}
+	e.before = strings.TrimLeft(e.before+"\n"+typed, "\n")
+	e.SetReply(present.Quote{})
+	e.Notice.Warn(kit.Tr(phrase.EditOriginalGone), "")
 }
 
 // Send sends text to the open room, as a new message or as the edit in progress.
@@ -151,7 +163,7 @@ func (e *Editor) SetReply(to present.Quote) {
 	}
 	if edited {
 		e.Field.Fill(e.before)
-		e.before = ""
+		e.before, e.unedited = "", ""
 	}
 	e.OnChange()
 }
@@ -198,9 +210,10 @@ type Editor struct {
 
 	Buttons *fyne.Container // the buttons after the field
 
-	before  string     // the draft to restore after an edit
-	checked replyCheck // what CheckReply read last
-	speller *speller   // nil if the spell check is off
+	before   string     // the draft to restore after an edit
+	unedited string     // the text with which the last edit began
+	checked  replyCheck // what CheckReply read last
+	speller  *speller   // nil if the spell check is off
 }
 
 // Node is the part of a node that the editor uses.

@@ -1,7 +1,8 @@
 // The composer's unsent text, which is saved per room.
 import type { Row } from "../protocol";
+import { t } from "../words";
 import { saved, savedInTab } from "./saved";
-import { state, update } from "./state";
+import { state, toast, update } from "./state";
 
 export const savedText = (room?: string) => savedInTab.get<string>(`text/${room}`) ?? saved.get<string>(`text/${room}`) ?? "";
 
@@ -19,6 +20,16 @@ export function setText(text: string): void {
 /** Starts replying to or editing `row`. Without a row, it returns to composing an ordinary message. */
 export function setAbout(row?: Row, edit?: boolean): void {
   update({ about: row && { row, edit }, text: edit ? (row?.text ?? "") : savedText(state.head.room) });
+}
+
+/** Ends the reply or the edit whose message is gone. The text of an edit stays if the user has changed it. */
+export function loseOriginal(): void {
+  const { about, text, head } = state;
+  if (about?.edit && text && text !== about.row.text) {
+    saveText(head.room, `${savedText(head.room)}\n${text}`.trimStart());
+    toast(t("EditOriginalGone"));
+  }
+  setAbout();
 }
 
 /** Returns rejected text to the room's composer, in front of any text already there. */

@@ -2,7 +2,7 @@
 import { ask } from "../net/calls";
 import type { Answer, Call, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
-import { savedText, setAbout } from "./compose";
+import { loseOriginal, savedText } from "./compose";
 import { noteView, showCopy, takeCopy } from "./copy";
 import { expireMissed, miss } from "./missed";
 import { flush, settle } from "./outbox";
@@ -47,7 +47,7 @@ function applyChanges(view: View) {
     const rows = view.rows.flatMap((row) => (Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : row));
     if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
     update({ rows });
-    if (state.about && hasVanished(state.about.row.key, before)) setAbout();
+    if (state.about && hasVanished(state.about.row.key, before)) loseOriginal();
   }
   if (view.docked)
     update({ docked: (view.docked.list ?? []).flatMap((card) => (typeof card === "string" ? (cardOf(card) ?? []) : card)) });
