@@ -16,7 +16,7 @@ type Warning struct {
 	Port    int           // WarnFirewall: port of the first unreachable peer
 	OwnPort int           // WarnFirewall: this node's port
 	File    string        // WarnUpload: the file's name
-	Count   int           // WarnUndelivered: the number of messages
+	Count   int           // WarnUndelivered and WarnEditUndelivered: the number of messages or edits
 
 	OnlyFiles bool // WarnMailboxFull: messages are still accepted
 	// Admin reports that this node is an administrator and can fix the problem. It is set for
@@ -126,6 +126,9 @@ const (
 	// were erased although Members had not confirmed them: after [DeliveryLimit], or for a phone user when their timer
 	// ended. It is reported for a week.
 	WarnUndelivered WarningKind = "undelivered"
+	// WarnEditUndelivered means that Count edits of such messages reached Members only after the messages had
+	// disappeared there. It is reported for a week.
+	WarnEditUndelivered WarningKind = "edit-undelivered"
 )
 
 // WarningKinds lists all kinds.
@@ -134,5 +137,5 @@ var WarningKinds = []WarningKind{
 	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
 	WarnNoApproval, WarnOldVoter, WarnSplit, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached, WarnCertificate,
 	WarnOutOfReach, WarnGuestOutOfReach,
-	WarnUndelivered,
+	WarnUndelivered, WarnEditUndelivered,
 }

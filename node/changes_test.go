@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 )
 
 // does sends a change of a message.
@@ -92,6 +93,7 @@ func TestADeletedMessageIsGoneFromEveryDisk(t *testing.T) {
 
 // What three members change while they are apart reads the same everywhere once they meet.
 func TestChangesOfMembersThatWereApartSettleAlike(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

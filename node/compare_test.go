@@ -26,6 +26,7 @@ func (r *rig) person(name string) chat.Person {
 }
 
 func TestAVerifiedPersonStaysSoHereAlone(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

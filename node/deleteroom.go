@@ -10,7 +10,6 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
-	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -30,7 +29,7 @@ func (n *Node) DeleteRoom(ctx context.Context, ref string, force bool) error {
 func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
-	left := slices.DeleteFunc(slices.Clone(n.rooms.All()), func(r *replica.Room) bool { return r.View().Meta.State != roomview.StateLeft })
+	left := slices.DeleteFunc(slices.Clone(n.rooms.All()), func(r *replica.Room) bool { return !r.View().IsLeft() })
 	r, err := registry.FindAmong(left, ref)
 	if chat.CodeOf(err) == chat.CodeNotFound {
 		err = chat.Errorf(chat.CodeNotFound, "This node has left no room %q.", ref).
@@ -56,7 +55,12 @@ func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 	n.history.ForgetRoom(r)
 	n.membersChanged()
 	return n.host.Store.Commit(ctx, &storage.Write{
-		Room: r.ID, Meta: &storage.Room{ID: r.ID, State: storage.StateDropped}, Put: map[string][]byte{host.SettingDeleted + r.ID.String(): {1}},
+		Room: r.ID,
+		Meta: &storage.Room{ID: r.ID, State: storage.StateDropped},
+		Put: map[string][]byte{
+			host.SettingDeleted + r.ID.String(): {1},
+			host.SettingLeaving + r.ID.String(): nil,
+		},
 	})
 }
 

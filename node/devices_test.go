@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/devices"
 	"tertulia/node/internal/people"
 	"tertulia/node/invite"
@@ -79,6 +80,7 @@ func TestALinkedDeviceHasTheHistoryAndSpeaksAsTheSamePerson(t *testing.T) {
 }
 
 func TestWhatIsChosenOnOneDeviceReachesOneThatWasOff(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ctx := t.Context()
@@ -250,6 +252,7 @@ func TestAMistypedNameDoesNotBecomeTheOwnerOfADevice(t *testing.T) {
 }
 
 func TestADirectConversationGoesOnAfterTheDeviceThatOrderedItIsLost(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ctx := t.Context()

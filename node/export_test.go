@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/archive"
 	"tertulia/node/internal/portable"
 	"tertulia/storage/datakey"
@@ -85,6 +86,7 @@ func conversation(t *testing.T) (ana, bob *rig, room string) {
 }
 
 func TestAnExportIsSoundAndEveryChangeOfItIsFound(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, room := conversation(t)

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/p2p/wire"
 	"tertulia/storage/files"
 )
@@ -45,6 +46,7 @@ func (r *rig) receives(id string, want []byte) {
 }
 
 func TestASmallFileComesByItselfAndALargeOneWhenSomebodyAsks(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -79,6 +81,7 @@ func TestASmallFileComesByItselfAndALargeOneWhenSomebodyAsks(t *testing.T) {
 
 // Five members have a part each: more than are asked at a time. Together they have the file.
 func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3", "n4", "n5", "n6", "n7")

@@ -47,6 +47,7 @@ func (r *rig) fillDisk() int {
 }
 
 func TestAFullDiskStopsWritingAndNotReading(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		disk, free := smallDisk(t, 32, 28)

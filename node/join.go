@@ -95,10 +95,14 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	}
 	l, err := readInvite(link, n.host.Now())
 	if r := n.rooms.Room(l.Room); r != nil && l.Name != "" {
+		if err == nil {
+			err = r.CancelPendingLeave(ctx)
+		}
 		v := r.View()
 		isMember := v.Meta.State == string(chat.Joined) && !v.Removed && !v.Unaccepted()
 		hasNewInvite := err == nil && v.Meta.Invite != l.String()
-		if isMember || v.Meta.State == string(chat.Joining) && !hasNewInvite {
+		isJoining := v.Meta.State == string(chat.Joining) && !hasNewInvite
+		if (isMember || isJoining) && !v.Leaving {
 			if err == nil {
 				r.KeepInvite(l)
 			}
@@ -171,7 +175,11 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	if r.IsArchive() {
 		return n.archives.DropArchive(ctx, r)
 	}
-	ctx = n.host.Ctx // leaving takes several steps, which must finish even if the caller does not wait
+	return n.leave(r)
+}
+
+func (n *Node) leave(r *replica.Room) error {
+	ctx := n.host.Ctx // leaving takes several steps, which must finish even if the caller does not wait
 	inside := r.View().Inside()
 	leaving := r.View().DevicesWith(n.host.Device)
 	if inside {
@@ -180,7 +188,7 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 		}
 	}
 	n.endRules(ctx, r, leaving)
-	err = r.Resign(ctx)
+	err := r.Resign(ctx)
 	n.membersChanged()
 	if err == nil && inside {
 		err = n.devices.Left(ctx, r.ID)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
@@ -224,6 +225,7 @@ func TestAnyMemberAdmits(t *testing.T) {
 }
 
 func TestALateJoinerSeesTheNewestFirstAndThenAll(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		const count = 3000

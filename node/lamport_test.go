@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/status"
 )
 
@@ -71,6 +72,7 @@ func TestALoneCreatorNeedsNobodyToFinalise(t *testing.T) {
 }
 
 func TestWithoutALeaderAllWriteAtOnceAndAllFinalsAreEqual(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := round(t, "n1", "n2", "n3")
@@ -190,6 +192,7 @@ func (r *rig) untilOrder(order chat.Order) {
 }
 
 func TestTheOrderIsSwitchedThereAndBackWhileAllWrite(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := round(t, "n1", "n2", "n3")

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
@@ -144,6 +145,7 @@ func (r *rig) untilOutlined(n int) {
 }
 
 func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		const n = 2200

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 	core "tertulia/ordering/room"
 )
 
 func TestALeaderWithAFullDiskLeadsNoMore(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		disk, free := smallDisk(t, 32, 27) // catching up needs several MiB

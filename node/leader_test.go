@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
@@ -351,6 +352,7 @@ func TestWhoJoinsLaterGetsAllFinals(t *testing.T) {
 // The control log is compacted: who joins then gets a snapshot and the final list,
 // with all that the others say of it.
 func TestWhoJoinsBehindTheLogGetsAllFinals(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		var cfgs []Config
@@ -425,6 +427,7 @@ func (r *rig) untilNewestFinal(id string) {
 }
 
 func TestAMemberWithoutAVoteSeesAndSaysFinals(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, leader := court(t, "n1", "n2", "n3", "n4", "n5", "n6")
@@ -470,6 +473,7 @@ func TestFinalsOutliveARestart(t *testing.T) {
 }
 
 func TestALeaderThatStopsHandsOver(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, leader := court(t, "n1", "n2", "n3")

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/mailbox"
 	"tertulia/node/internal/replica"
@@ -124,6 +125,7 @@ func TestARequestAtAGroupsMailboxCanBeRefused(t *testing.T) {
 }
 
 func TestRequestsThatCrossAtAMailboxBecomeOneConversation(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := acquainted(t, "Ana", "Bob")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -72,6 +73,7 @@ func TestAMessageWaitsAtAMailboxThatCannotReadIt(t *testing.T) {
 }
 
 func TestASettlingMailboxMakesFinalWhatIsWrittenAlone(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2", "n3")
@@ -146,6 +148,7 @@ func TestARoomThatWaitsForADayIsToldOfMailboxes(t *testing.T) {
 }
 
 func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2", "n3")
@@ -254,6 +257,7 @@ func TestAMailboxKeepsAnAttestationThatItHandlesAfterTheSignerHasGone(t *testing
 }
 
 func TestAMessageStillWaitsAtTheMailboxAfterItsAuthorRestarts(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		for _, settle := range []bool{false, true} {

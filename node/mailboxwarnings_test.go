@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/host"
 )
 
@@ -106,6 +107,7 @@ func TestTheWarningOfASettlerThatIsAwaySaysThatItIsAMember(t *testing.T) {
 }
 
 func TestAMailboxThatLostARoomGetsItAgainFromAMemberOtherThanItsCreator(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")

@@ -15,6 +15,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/meeting/minutes"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -59,6 +60,7 @@ func payloadsIn(t *testing.T, page []byte) (all string) {
 }
 
 func TestMinutesAreTheSameForEverybodyAndOutliveDeletions(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)
@@ -152,6 +154,7 @@ func BenchmarkMinutes(b *testing.B) {
 }
 
 func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, _ := meeting(t)

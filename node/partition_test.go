@@ -4,10 +4,12 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 )
 
 func TestTwoPartsThatTalkedSeparatelyAreToldOf(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

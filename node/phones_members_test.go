@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -250,6 +251,7 @@ func TestAnAdministratorElsewhereAnswersAPhone(t *testing.T) {
 }
 
 func TestAClassWaitsAtOnceAndMoreAreRefused(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")

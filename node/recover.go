@@ -28,8 +28,12 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	if err != nil {
 		return err
 	}
+	return n.recoverOrder(ctx, r)
+}
+
+func (n *Node) recoverOrder(ctx context.Context, r *replica.Room) error {
 	v := r.View()
-	err = r.RecoverOrder(ctx)
+	err := r.RecoverOrder(ctx)
 	switch {
 	case errors.Is(err, core.ErrNotCreator):
 		return cmp.Or(v.RequireCreator("go on without the others"), err)
@@ -61,7 +65,7 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 // repeatUndoneLeaves leaves the rooms again that the user had left before a restored backup was found to be outdated.
 func (n *Node) repeatUndoneLeaves() {
 	for _, r := range n.rooms.All() {
-		if r.TakeUndoneLeave() {
+		if r.TakeDueLeave() {
 			n.host.Go(func(ctx context.Context) { n.leaveAgain(ctx, r) })
 		}
 	}
@@ -75,12 +79,15 @@ func (n *Node) leaveAgain(ctx context.Context, r *replica.Room) {
 	case <-ctx.Done():
 		return
 	}
+	if !r.HasPendingLeave() { // the user has joined again
+		return
+	}
 	if voters := r.View().Order.Voters; len(voters) == 1 && voters[0].Device == n.host.Device {
-		if err := n.RecoverRoom(ctx, r.ID.String()); err != nil {
+		if err := n.recoverOrder(ctx, r); err != nil {
 			r.Log.Debug("did not recover the room before leaving", "err", err)
 		}
 	}
-	if err := n.LeaveRoom(ctx, r.ID.String()); err != nil && ctx.Err() == nil {
+	if err := n.leave(r); err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not leave the room again after a restore", "err", err)
 	}
 }

@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 )
 
 // A creator whose room has lost most of its voters goes on without them. When they return
 // after all, having gone on by themselves, there is one order again, and all that was said is in it.
 func TestTheCreatorGoesOnWithoutVotersThatAreLost(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := court(t, "n1", "n2", "n3", "n4", "n5")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/status"
 	"tertulia/ordering"
@@ -24,6 +25,7 @@ func (r *rig) expel(who *rig, others ...*rig) {
 }
 
 func TestAMemberThatWasRemovedWhileAwayIsShownIt(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -334,6 +336,7 @@ func TestTheHistorySaysThatARemovedMemberIsBack(t *testing.T) {
 }
 
 func TestWhomARemovedMemberLetInWhileApartCanWrite(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

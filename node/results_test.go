@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/minutes"
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -186,6 +187,7 @@ func TestAPhoneUsersResultIsFoundByItsQuestionAndErasedWithItsPoll(t *testing.T)
 }
 
 func TestADecisionIsOfficialOnlyIfAnAdministratorOpenedIt(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid, eve := meetingWithAPhone(t)
@@ -210,6 +212,7 @@ func TestADecisionIsOfficialOnlyIfAnAdministratorOpenedIt(t *testing.T) {
 }
 
 func TestARemovedPersonsBallotCountsAndTheirHandIsLowered(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid, eve := meetingWithAPhone(t)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
 	"tertulia/ordering"
@@ -36,6 +37,7 @@ func (r *rig) grants() int {
 
 // Nobody has written a new key yet when the others write on.
 func TestNobodySealsWithAKeyOfOneWhoLeft(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3", "n4")
@@ -76,6 +78,7 @@ func TestNobodySealsWithAKeyOfOneWhoLeft(t *testing.T) {
 // Scene 37: b admits carol while a removes x. When carol meets a, x could read carol: both have the
 // key that b handed out.
 func TestOneWhoWasRemovedCannotReadANewcomer(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "a", "b", "x")

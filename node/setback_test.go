@@ -172,6 +172,7 @@ func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
 }
 
 func TestWhatWasReadBeforeABackupIsReadAfterIt(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := ruled(t, "n1", "n2", "n3")
@@ -202,6 +203,7 @@ func TestWhatWasReadBeforeABackupIsReadAfterIt(t *testing.T) {
 }
 
 func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -393,6 +395,7 @@ func TestDeleteForMeFollowsAMessageThatIsPostedAgain(t *testing.T) {
 }
 
 func TestLeavingDuringARefetchReachesTheMembers(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := setBack(t, party(t, "n1", "n2", "n3"), agree, 1)

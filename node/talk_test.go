@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
@@ -60,6 +61,7 @@ func TestAllSpeakAtOnceAndTheListsAreEqual(t *testing.T) {
 }
 
 func TestTheyTalkOverQUIC(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	var cfgs []Config
 	for _, name := range []string{"n1", "n2"} {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/storage/files"
 )
 
@@ -34,6 +35,7 @@ func (r *rig) untilOnly(ids ...string) {
 }
 
 func TestOnlyMessagesWrittenUnderATimerDisappearWithTheirFilesAndWords(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		ana, bob, box, _ := mailboxOfTwo(t, false)
 		ctx := t.Context()
@@ -102,6 +104,7 @@ func TestOnlyMessagesWrittenUnderATimerDisappearWithTheirFilesAndWords(t *testin
 }
 
 func TestAMessageDisappearsAcrossARestartWhileItsAuthorIsAway(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]
@@ -156,6 +159,7 @@ func TestAMessageWrittenInAPartitionStaysIfTheTimerChangedMeanwhile(t *testing.T
 }
 
 func TestEitherPersonOfADirectConversationSetsItsTimer(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()
 		ana, bob := nodes[0], nodes[1]

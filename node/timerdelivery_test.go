@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/storage/files"
@@ -225,6 +226,7 @@ func TestTimerTellsTheAuthorOfAnUndeliveredMessage(t *testing.T) {
 }
 
 func TestTimerOfAFastClockErasesNothingForOthers(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]
@@ -274,6 +276,7 @@ func TestTimerKeepsItsPeriodWhenTheDateIsCorrected(t *testing.T) {
 }
 
 func TestTimerShowsNewcomersOnlyWhatHasNotExpired(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob", "Eva")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]
@@ -307,6 +310,7 @@ func TestTimerShowsNewcomersOnlyWhatHasNotExpired(t *testing.T) {
 }
 
 func TestTimerGivesTheAskedPersonAWholePeriod(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob")
 		ana, bob := nodes[0], nodes[1]
@@ -380,6 +384,7 @@ func TestTimerIgnoresAnEarlyOrFalseExpiry(t *testing.T) {
 }
 
 func TestTimerErasesALateEditAndThenWritesNothing(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		ana, bob, _, _ := mailboxOfTwo(t, true)
 		ana.setsTimer(timerPeriod, bob)
@@ -428,6 +433,7 @@ func TestTimerErasesMoreThanAPageOfMessages(t *testing.T) {
 }
 
 func TestTimerDoesNotCountALinkedDeviceAsAReader(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob")
 		ana, bob := nodes[0], nodes[1]
@@ -503,6 +509,7 @@ func TestTimerHidesAWaitingMessageFromNewcomersWhoGiveItNoTick(t *testing.T) {
 }
 
 func TestTimerEndsTheWarningAboutAFileThatNobodyFetched(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/storage/files"
 )
 
@@ -45,6 +46,7 @@ func TestTimerWaitsForTheFile(t *testing.T) {
 }
 
 func TestTimerWarnsOfAFileThatNeverArrived(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]
@@ -103,6 +105,7 @@ func TestTimerWarnsOfAPhoneUserWhoWasAway(t *testing.T) {
 }
 
 func TestTimerTakesNoReadReceiptFromANewcomer(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := hosts(t, "n1", "n2")
 		ana, bob := nodes[0], nodes[1]
@@ -126,6 +129,7 @@ func TestTimerTakesNoReadReceiptFromANewcomer(t *testing.T) {
 }
 
 func TestTimerKeepsAMessageForAMemberWhoReturnedUnknownToItsAuthor(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]
@@ -141,6 +145,7 @@ func TestTimerKeepsAMessageForAMemberWhoReturnedUnknownToItsAuthor(t *testing.T)
 }
 
 func TestTimerHidesAnExpiredMessageFromTheGuestOfAMemberWhoWasAway(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]
@@ -160,6 +165,7 @@ func TestTimerHidesAnExpiredMessageFromTheGuestOfAMemberWhoWasAway(t *testing.T)
 }
 
 func TestTimerWarnsOfAnEditThatCameTooLate(t *testing.T) {
+	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		ana, bob, _, _ := mailboxOfTwo(t, true)
 		ana.setsTimer(timerPeriod, bob)
@@ -171,7 +177,7 @@ func TestTimerWarnsOfAnEditThatCameTooLate(t *testing.T) {
 		bob.showsForAPeriod("at five")
 		ana = ana.again()
 		ana.does(chat.KindEdited, id, "at seven")
-		if w := ana.untilWarned(chat.WarnUndelivered); w.Count != 1 {
+		if w := ana.untilWarned(chat.WarnEditUndelivered); w.Count != 1 {
 			t.Errorf("the warning is %+v", w)
 		}
 	})

@@ -4,9 +4,11 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestGuestOfARemovedMemberIsToldToAskForANewInvite(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 )
 
 // fetchesOnRequest makes every file of the lobby wait until somebody asks for it, as a large file does.
@@ -44,6 +45,7 @@ func TestASenderIsWarnedUntilAMemberHasAllOfTheFile(t *testing.T) {
 }
 
 func TestAFileIsDeliveredOnlyToThoseWhoFetchedIt(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -77,6 +79,7 @@ func TestAFileIsDeliveredOnlyToThoseWhoFetchedIt(t *testing.T) {
 }
 
 func TestASenderLearnsOfADownloadThatHappenedWhileItWasAway(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, box, _ := mailboxOfTwo(t, false)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/internal/testing/memnet"
+	"tertulia/internal/testing/testenv"
 	"tertulia/p2p"
 )
 
@@ -61,6 +62,7 @@ type realSockets struct{ net.Dialer }
 func (*realSockets) Listen(address string) (net.Listener, error) { return net.Listen("tcp", address) }
 
 func TestARoomAgreesAfterAPartitionAndAWeekOffOnALossyNetwork(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	shaky := memnet.Quality{RoundTrip: 100 * time.Millisecond, Loss: 0.02}
 	onVirtualNetwork(t, shaky, func(t *testing.T, network *memnet.Network) {

@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/audio"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestAVoiceMessageKeepsItsDurationAndWaveformWhenReceivedAndForwarded(t *testing.T) {
@@ -44,6 +45,7 @@ func TestAVoiceMessageKeepsItsDurationAndWaveformWhenReceivedAndForwarded(t *tes
 }
 
 func TestAWaitingVoiceMessageIsDownloadedOnAcceptingAndOnUnblocking(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()

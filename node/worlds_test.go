@@ -133,6 +133,7 @@ func (q *quarrel) check(n *rig, order []ordering.EntryID) {
 }
 
 func TestChangesSettleByTheFinalOrderInSimulatedWorlds(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	lab := sim.NewLab()
 	for seed := range testenv.Rounds(*worlds) {

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/storage/datakey"
@@ -157,6 +158,7 @@ func nextSave(r *rand.Rand, log *control.Saved) *control.Save {
 }
 
 func TestTheJournalKeepsWhatTransactionsWouldThroughKillsAndPowerCuts(t *testing.T) {
+	testenv.Slow(t)
 	journaled, lost := 0, 0
 	for seed := range uint64(*journalWorlds) {
 		p, m, plain := newPlay(t, seed), openMortal(t, t.TempDir()), openMortal(t, t.TempDir())

@@ -13,7 +13,8 @@ import (
 // chat.View. It returns "" if no warning applies.
 func CauseWords(room chat.Room, warnings []chat.Warning) string {
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
-		if w.Kind == chat.WarnGuestOutOfReach || w.Kind == chat.WarnUndelivered { // these delay no message
+		isAboutPast := w.Kind == chat.WarnUndelivered || w.Kind == chat.WarnEditUndelivered
+		if isAboutPast || w.Kind == chat.WarnGuestOutOfReach { // these delay no message
 			return false
 		}
 		return w.Kind == chat.WarnNoNetwork || w.RoomID == room.ID || w.RoomID == "" && room.State == chat.Joined

@@ -98,6 +98,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("This Tertulia is too old to talk with the one at %s.", people), "Update this one."
 	case chat.WarnUndelivered:
 		return undeliveredWarning(w)
+	case chat.WarnEditUndelivered:
+		return lateEditWarning(w)
 	case chat.WarnUpload:
 		return uploadWarning(w.File)
 	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnMailboxUnreached, chat.WarnNeedsMailbox, chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
@@ -134,9 +136,9 @@ func majorityHint(w chat.Warning) string {
 }
 
 func undeliveredWarning(w chat.Warning) (message, hint string) {
-	what := "A disappearing message was"
+	what := "A disappearing message or its file was"
 	if w.Count > 1 {
-		what = fmt.Sprintf("%d disappearing messages were", w.Count)
+		what = fmt.Sprintf("%d disappearing messages or their files were", w.Count)
 	}
 	return fmt.Sprintf("%s erased in %s without a confirmed delivery to %s.", what, w.Room, words.List(w.Members)),
 		fmt.Sprintf("Such a message waits %s for a computer, and only its own time for a phone. Write again if it still matters.",
@@ -192,4 +194,13 @@ func formatDuration(d time.Duration) string {
 		return fmt.Sprintf("%.0f hours", d.Hours())
 	}
 	return fmt.Sprintf("%.0f days", d.Hours()/24)
+}
+
+func lateEditWarning(w chat.Warning) (message, hint string) {
+	what := "An edit"
+	if w.Count > 1 {
+		what = fmt.Sprintf("%d edits", w.Count)
+	}
+	return fmt.Sprintf("%s in %s came too late for %s: the message had disappeared there.", what, w.Room, words.List(w.Members)),
+		"They may have read the earlier text. Write the correction as a new message."
 }

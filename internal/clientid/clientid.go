@@ -46,12 +46,13 @@ const (
 // Purposes of the lines that earlier versions take for profile pictures. Package ordering exports two of the
 // prefixes, because it tells these lines from moves.
 const (
-	Portrait    Purpose = ordering.ClientPortrait    // a profile picture
-	RoomProfile Purpose = ordering.ClientRoomProfile // the room's picture or description
-	Newcomer    Purpose = Portrait + "newcomer/"     // the name of a newcomer who is offline
-	Mailboxes   Purpose = Portrait + "mailbox/"      // the mailboxes that hold requests for a person
-	Release     Purpose = Portrait + "release/"      // the advance release of a disappearing message or its edit
-	Received    Purpose = Portrait + "received/"     // a device's delivery report for disappearing messages
+	Portrait     Purpose = ordering.ClientPortrait    // a profile picture
+	RoomProfile  Purpose = ordering.ClientRoomProfile // the room's picture or description
+	Newcomer     Purpose = Portrait + "newcomer/"     // the name of a newcomer who is offline
+	AbsentDevice Purpose = Portrait + "device/"       // a linked device of the author that has not named its owner yet
+	Mailboxes    Purpose = Portrait + "mailbox/"      // the mailboxes that hold requests for a person
+	Release      Purpose = Portrait + "release/"      // the advance release of a disappearing message or its edit
+	Received     Purpose = Portrait + "received/"     // a device's delivery report for disappearing messages
 )
 
 // Purposes of the lines about a message. Except for Open, the argument is the id of that message.
@@ -88,6 +89,7 @@ var rules = []rule{
 	{MailboxMoved, ordering.LineDecision, isAny},
 	{RoomProfile, ordering.LinePortrait, isAny},
 	{Newcomer, ordering.LinePortrait, isAny},
+	{AbsentDevice, ordering.LinePortrait, isAny},
 	{Mailboxes, ordering.LinePortrait, isAny},
 	{Release, ordering.LinePortrait, isDigest},
 	{Received, ordering.LinePortrait, isAny},

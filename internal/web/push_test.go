@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/web/webpush/pushtest"
 	"tertulia/internal/web/webtest"
 	"tertulia/node"
@@ -118,6 +119,7 @@ func (h *pushHost) stores(n int) {
 }
 
 func TestAPhoneIsPushedMentionsRepliesAndVotesButNotTheRest(t *testing.T) {
+	testenv.Slow(t)
 	h := newPushHost(t)
 	h.phone("Bia Lima")
 	h.say("@Bia, before she asked")
@@ -154,6 +156,7 @@ func TestABurstIsOnePushAndDoesNotReplaceAMention(t *testing.T) {
 }
 
 func TestAVisiblePageGetsNoPushUnlessItHasFallenSilent(t *testing.T) {
+	testenv.Slow(t)
 	h := newPushHost(t)
 	bia, caio := h.subscribe("Bia", levelImportant), h.subscribe("Caio", levelImportant)
 	h.ok(bia.tell("visible", true))
@@ -180,6 +183,7 @@ func TestASubscriptionSurvivesARestartAndNothingIsRepeated(t *testing.T) {
 }
 
 func TestABusyServiceIsRetriedAndAGoneSubscriptionIsDeleted(t *testing.T) {
+	testenv.Slow(t)
 	h := newPushHost(t)
 	bia := h.subscribe("Bia", levelImportant)
 	bia.Answers <- pushtest.Status(http.StatusTooManyRequests, "Retry-After", "2")
@@ -292,6 +296,7 @@ func TestABrowserHasOneSubscriptionAndAPersonALimitedNumber(t *testing.T) {
 }
 
 func TestTheOwnerIsPushedDirectMessagesButNotMutedOrReadRooms(t *testing.T) {
+	testenv.Slow(t)
 	h := newPushHost(t)
 	bruno := startNode(t, node.Config{NodeID: "laptop"})
 	h.ok(bruno.SetUsername(h.ctx, "Bruno"))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/ordering/mutant"
 )
@@ -600,6 +601,7 @@ func TestOneMemberCannotUseUpTheRoomForParkedRuns(t *testing.T) {
 }
 
 func TestParkedRunsHaveLimits(t *testing.T) {
+	testenv.Slow(t)
 	s, ana, bob, _ := trio(t)
 	for _, size := range []int{0, 32 << 10} {
 		at := s.author(9)

@@ -10313,7 +10313,7 @@ type Warning struct {
 	Barrier string `protobuf:"bytes,35,opt,name=barrier,proto3" json:"barrier,omitempty"`
 	// For kinds `out-of-reach` and `guest-out-of-reach` without a room: the ids of the rooms that the warning is about.
 	Affects []string `protobuf:"bytes,36,rep,name=affects,proto3" json:"affects,omitempty"`
-	// For kind `undelivered`: the number of messages.
+	// For the kinds `undelivered` and `edit-undelivered`: the number of messages or edits.
 	Count         int64 `protobuf:"varint,37,opt,name=count,proto3" json:"count,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

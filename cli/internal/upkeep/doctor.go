@@ -266,7 +266,7 @@ func (x *examination) examineInternet(state chat.InternetState) {
 
 // adviceKinds are the warnings that are informational, not faults.
 var adviceKinds = []chat.WarningKind{
-	chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload, chat.WarnUndelivered,
+	chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload, chat.WarnUndelivered, chat.WarnEditUndelivered,
 }
 
 func (x *examination) examineWarnings(s *chat.Status) {

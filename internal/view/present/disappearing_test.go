@@ -32,7 +32,7 @@ func TestOnlyItsOwnRoomReportsUndeliveredMessagesBesideOtherCauses(t *testing.T)
 		{Kind: chat.WarnUndelivered, RoomID: "a", Members: []string{"Bob"}, Count: 2},
 		{Kind: chat.WarnUpload, RoomID: "a", File: "plan.pdf"},
 	}}
-	const want = "\n2 disappearing messages were erased without a confirmed delivery to Bob."
+	const want = "\n2 disappearing messages or their files were erased without a confirmed delivery to Bob."
 	banner, _ := RoomTexts(locale.English, &v, &chat.Room{ID: "a", State: chat.Joined})
 	if !strings.Contains(banner, "plan.pdf") || !strings.HasSuffix(banner, want) {
 		t.Errorf("the banner is %q", banner)

@@ -41,14 +41,20 @@ func (e expiry) text(lang locale.Language, now time.Time) string {
 	return lang.Time(e.at, now)
 }
 
+var lossPhrases = map[chat.WarningKind]string{
+	chat.WarnUndelivered:     phrase.PluralTimerLost,
+	chat.WarnEditUndelivered: phrase.PluralTimerLateEdit,
+}
+
 // withLostMessages adds a line to a room's banner if disappearing messages were erased before their delivery. The
 // line is added to any other text, because a room whose members are away usually has a banner already.
 func withLostMessages(lang locale.Language, banner string, warnings []chat.Warning, room string) string {
 	for _, w := range warnings {
-		if w.Kind != chat.WarnUndelivered || w.RoomID != room {
+		text, isLoss := lossPhrases[w.Kind]
+		if !isLoss || w.RoomID != room {
 			continue
 		}
-		banner += "\n" + lang.Plural(phrase.PluralTimerLost, w.Count, locale.Args{
+		banner += "\n" + lang.Plural(text, w.Count, locale.Args{
 			"Count": lang.Number(uint64(max(w.Count, 0))),
 			"Names": markup.VisibleLine(lang.Names(w.Members)),
 		})

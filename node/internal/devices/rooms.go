@@ -26,6 +26,25 @@ func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
 	return errs
 }
 
+// claimAbsent tells each room about the linked devices among its members that are off and have never named their owner.
+// Another member or an earlier version has admitted those, because this device claims the ones that it admits.
+func (ds *Devices) claimAbsent(ctx context.Context) (errs error) {
+	for _, linked := range ds.Book().Linked() {
+		if linked.Key == ds.host.Device || !ds.host.Connections.Silent(linked.Key) {
+			continue
+		}
+		for _, r := range ds.groups() {
+			if !r.View().Member[linked.Key] {
+				continue
+			}
+			if claim := r.ClaimEntries(linked.Key); len(claim) > 0 {
+				errs = errors.Join(errs, r.WriteAndWait(ctx, claim...), r.Refresh(ctx))
+			}
+		}
+	}
+	return errs
+}
+
 // recoverStranded starts recovery (P11) in rooms that have lost their quorum because voters were removed. It
 // waits until all members are connected, so that no member's final messages are missed.
 func (ds *Devices) recoverStranded() {

@@ -39,7 +39,14 @@ func (ds *Devices) Run(ctx context.Context) {
 	}
 	changes, talks, posts := ds.host.Changes(ctx), make(map[ordering.DeviceKey]syncState), make(map[route]routeState)
 	for ctx.Err() == nil {
-		if err := errors.Join(ds.Edit(ctx, ds.observe), ds.recordLeftRooms(ctx), ds.applyPending(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
+		err := errors.Join(
+			ds.Edit(ctx, ds.observe),
+			ds.recordLeftRooms(ctx),
+			ds.applyPending(ctx),
+			ds.expelRemoved(ctx),
+			ds.claimAbsent(ctx),
+		)
+		if err != nil && ctx.Err() == nil {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
 		}
 		ds.recoverStranded()

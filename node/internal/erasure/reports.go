@@ -3,11 +3,9 @@ package erasure
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"slices"
 	"time"
 
-	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
@@ -84,10 +82,6 @@ func (t *roomTimers) reportMissed(ctx context.Context, ids []ordering.EntryID) e
 	return nil
 }
 
-// writeReport writes a report's line. The device key signs it, because a server node may have no person.
 func (t *roomTimers) writeReport(ctx context.Context, report entrytext.Report) error {
-	h := t.x.host
-	p := ordering.Payload{Name: h.NodeID, Text: report.Encode()}
-	line := t.room.StampedEntry(h.Key, ordering.LinePortrait, clientid.Received.ID(rand.Text()), p)
-	return t.room.WriteAndWait(ctx, line)
+	return t.room.WriteAndWait(ctx, t.room.ReportEntry(report))
 }

@@ -9,7 +9,6 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
-	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/files"
@@ -56,7 +55,7 @@ func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space,
 	var largest []keptFile
 	for _, r := range slices.Concat(c.rooms.All(), c.rooms.Archives()) {
 		meta := r.View().Meta
-		room := chat.RoomSpace{ID: r.ID.String(), Name: meta.Name, Left: meta.State == roomview.StateLeft}
+		room := chat.RoomSpace{ID: r.ID.String(), Name: meta.Name, Left: r.View().IsLeft()}
 		if room.Messages, err = c.host.Store.Estimate(ctx, r.ID); err != nil {
 			return s, err
 		}

@@ -56,7 +56,8 @@ const (
 	SettingInternet = "internet"  // "true" or "false" once the user has decided whether to use the public DHT
 	SettingDHTNodes = "dht_nodes" // space-separated addresses of DHT nodes that answered recently
 
-	SettingJoinerName = "joiner/" // + room id + "/" + device in hex + "/" + the reporting device in hex: the name that a newcomer gave
+	SettingJoinerName  = "joiner/"       // + room id + "/" + device in hex + "/" + the reporting device in hex: the name that a newcomer gave
+	SettingDeviceClaim = "device-claim/" // + room id, "/" and a device key: that key, and the key of a linked device that claimed it
 
 	SettingPagePort   = "phones/port"       // port of the web page for phones, in decimal
 	SettingInstallers = "phones/installers" // the folder whose installers the page offers

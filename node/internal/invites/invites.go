@@ -61,7 +61,8 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 	if !may {
 		return link, err
 	}
-	says := []*replica.PendingEntry{replica.PlainEntry(ordering.KindAdmit, ordering.Admit{Device: d, Invite: i.Key, Name: name}.Encode(), nil)}
+	admit := ordering.Admit{Device: d, Invite: i.Key, Name: name}
+	says := append(r.ClaimEntries(d), replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil))
 	if admin {
 		says = append(says, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
 	}

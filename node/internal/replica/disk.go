@@ -150,6 +150,9 @@ func (r *Room) loadLocalState(ctx context.Context) error {
 		return err
 	}
 	r.separation.Decode(b)
+	if err := r.leaving.load(ctx); err != nil {
+		return err
+	}
 	return r.joining.loadAsker(ctx)
 }
 
@@ -279,8 +282,8 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 		r.lines.AddKey(k)
 	}
 	r.separation.observe(accepted, r.transfers.pulled)
-	r.reportLateEdits(accepted)
 	for _, a := range accepted {
+		r.reportLateEdits(a.Entries())
 		for _, e := range a.Entries() {
 			if (e.Kind.Said() || e.Kind == ordering.LineEdited) && e.Client != nil {
 				r.presence.ClearTyping(e.Origin.Device, ordering.PersonKey(e.Client.Key))

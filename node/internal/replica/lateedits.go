@@ -7,29 +7,31 @@ import (
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/ordering"
-	"tertulia/ordering/dag"
 )
 
 // The author of a disappearing message may still have it when a reader's copy has gone. That reader never sees an edit,
 // and reports it as missed, so that the author is warned.
 
-// reportLateEdits queues a delivery report for the edits among newly stored runs whose messages have disappeared.
-func (r *Room) reportLateEdits(accepted []dag.Accepted) {
+// reportLateEdits queues a delivery report for the edits among newly readable entries whose messages have disappeared.
+func (r *Room) reportLateEdits(entries []*ordering.Entry) {
 	if r.Host.Mailbox || !r.lines.timer().everSet || !r.View().Inside() || r.core.LacksOwnEntries() {
 		return
 	}
 	var missed []ordering.EntryID
-	for _, a := range accepted {
-		for _, e := range a.Entries() {
-			if r.isLateEdit(e) {
-				missed = append(missed, e.ID())
-			}
+	for _, e := range entries {
+		if r.isLateEdit(e) {
+			missed = append(missed, e.ID())
 		}
 	}
 	for some := range slices.Chunk(missed, entrytext.MaxReported) {
-		p := ordering.Payload{Name: r.Host.NodeID, Text: entrytext.Report{Missed: some}.Encode()}
-		r.outbox.Enqueue(r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Received.ID(rand.Text()), p))
+		r.outbox.Enqueue(r.ReportEntry(entrytext.Report{Missed: some}))
 	}
+}
+
+// ReportEntry returns the line of a delivery report. The device key signs it, because a server node may have no person.
+func (r *Room) ReportEntry(report entrytext.Report) *PendingEntry {
+	p := ordering.Payload{Name: r.Host.NodeID, Text: report.Encode()}
+	return r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Received.ID(rand.Text()), p)
 }
 
 // isLateEdit reports whether e is another person's edit of a message that has disappeared from this device, and no

@@ -6,18 +6,16 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
-	"tertulia/storage"
 )
 
 // Resign writes a Leave entry, if this device is a member, and marks the room as left.
 func (r *Room) Resign(ctx context.Context) error {
-	if r.mustDelayLeave(ctx) {
+	if r.mustDelayLeave() {
 		return r.GiveUp(ctx, roomview.ReasonUntold)
 	}
-	if r.isRefetching(ctx) && !r.orphans.isLeaving(ctx) {
+	if r.isRefetching(ctx) && !r.leaving.exists() {
 		return r.leaveAfterRefetch(ctx)
 	}
 	inside := r.View().Inside()
@@ -43,10 +41,10 @@ func (r *Room) Resign(ctx context.Context) error {
 		}
 	}
 	return r.calls.do(ctx, func() error {
-		if r.self != self && r.orphans.isLeaving(ctx) {
-			return nil // a rollback has undone the entry; see TakeUndoneLeave
+		if r.self != self && r.leaving.exists() {
+			return nil // a rollback has undone the entry; see pendingleave.go
 		}
-		if err := r.orphans.forgetLeaving(ctx); err != nil {
+		if err := r.leaving.finish(ctx); err != nil {
 			return err
 		}
 		r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", reason
@@ -54,48 +52,6 @@ func (r *Room) Resign(ctx context.Context) error {
 		r.views.publish()
 		return err
 	})
-}
-
-// isRefetching reports whether the room is being fetched again after a rollback. The device is a member then, but
-// cannot write.
-func (r *Room) isRefetching(ctx context.Context) bool {
-	asides, _ := r.Host.Store.Asides(ctx, r.ID) // none after an error
-	return len(asides) > 0 && r.View().Meta.State == string(chat.Joining)
-}
-
-// leaveAfterRefetch makes the node leave the room once it is fetched, and returns an error that says so.
-func (r *Room) leaveAfterRefetch(ctx context.Context) error {
-	if err := r.Host.Store.Put(ctx, host.SettingLeaving+r.ID.String(), []byte{1}); err != nil {
-		return err
-	}
-	return chat.Errorf(chat.CodeBusy, "%s is being fetched again after a restore. You will leave it when that is done.", r.View().Meta.Name).
-		WithHint("To stop at once, leave it again. The members then go on listing you.")
-}
-
-// mustDelayLeave reports whether this device has yet to inherit the only vote. A former member gets no entries, so it
-// could not do that any more (P14). The room then only seems to be left until [Room.resumeDelayedLeave].
-func (r *Room) mustDelayLeave(ctx context.Context) bool {
-	v := r.View()
-	othersNeedVote := v.Inside() && v.Order.Inheriting && len(v.Member) > 1
-	wasDelayedAlready := len(v.Connected) > 0 && r.orphans.isLeaving(ctx)
-	return othersNeedVote && !wasDelayedAlready
-}
-
-// resumeDelayedLeave reopens a room whose Leave entry was delayed, once a peer is connected. The node then leaves it
-// again; see [Room.TakeUndoneLeave].
-func (r *Room) resumeDelayedLeave() {
-	if r.meta.Reason != roomview.ReasonUntold || len(r.peers) == 0 || !r.isMember() {
-		return
-	}
-	meta := r.meta
-	meta.State, meta.Reason = string(chat.Joined), ""
-	put := map[string][]byte{host.SettingLeaving + r.ID.String(): {1}}
-	if err := r.Host.Store.Commit(r.ctx, &storage.Write{Room: r.ID, Meta: &meta, Put: put}); err != nil {
-		r.Log.Warn("could not go on leaving the room", "err", err) // the next flush tries again
-		return
-	}
-	r.meta = meta
-	r.orphans.salvage()
 }
 
 // learnDeparture marks the room as left if e is a Leave entry that this device wrote after its backup, and reports

@@ -33,13 +33,15 @@ type lines struct {
 	calls     *callQueue
 	peers     peerSessions
 	View      func() *roomview.View
-	committed func(*storage.Write) // called after each successful commit
+	committed func(*storage.Write)    // called after each successful commit
+	decrypted func([]*ordering.Entry) // called for stored entries whose key has arrived
 	keys      *keys
 
 	Authors              roomview.Authors
 	Phones               roomview.Phones
 	MergedPeople         roomview.MergedPeople
 	joiners              joinerNames
+	claims               deviceClaims
 	description, picture profileField
 	changedFrom          string // earliest position changed since readers were last notified
 	Wanted               map[ordering.KeyID]*KeyRetry
@@ -81,6 +83,9 @@ func (ls *lines) load(ctx context.Context) error {
 	if err := ls.joiners.load(ctx, ls.Host.Store, ls.ID); err != nil {
 		return err
 	}
+	if err := ls.claims.load(ctx, ls.Host.Store, ls.ID); err != nil {
+		return err
+	}
 	if err := ls.loadMerges(ctx); err != nil {
 		return err
 	}
@@ -106,7 +111,8 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	w.Authors = slices.Concat(others, news, gone)
 	merges := ls.merged(w)
 	ls.addTimers(w)
-	if ls.joiners.save(w) {
+	hasNewNames, hasNewClaims := ls.joiners.save(w), ls.claims.save(w)
+	if hasNewNames || hasNewClaims {
 		ls.shownMembersVersion = -1
 	}
 	if err := ls.Host.Store.Commit(ctx, w); err != nil {
@@ -208,6 +214,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.Portrait = entrytext.PortraitIn(e, p)
 		l.Report = ls.reportIn(e, p)
 		ls.joiners.take(e, p)
+		ls.claims.take(e, p)
 	}
 	if e.Kind.Said() && l.Readable {
 		l.LinkWords = entrytext.LinkPreviewIn(p).Words()
@@ -285,6 +292,7 @@ func (ls *lines) decryptWaiting(id ordering.KeyID) {
 			ls.Log.Warn("could not store opened messages", "err", err)
 			return
 		}
+		ls.decrypted(sealed)
 	}
 }
 

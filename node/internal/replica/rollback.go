@@ -8,14 +8,12 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
-	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -53,9 +51,6 @@ func (r *Room) handleRollback() {
 		r.Siblings.KeepAlone(put)
 	}
 	put[host.SettingKept+r.ID.String()] = nil
-	if leaving {
-		put[host.SettingLeaving+r.ID.String()] = []byte{1}
-	}
 	m := r.meta
 	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.refetchLink()
 	if r.Host.Mailbox { // a mailbox does not join; members introduce themselves to it
@@ -65,8 +60,7 @@ func (r *Room) handleRollback() {
 	if run, ok := r.genesis(); ok {
 		entries = []storage.Entry{{Entry: run.First(), Run: 1, Sig: run.Sig}}
 	}
-	err := r.Host.Store.SetAside(context.WithoutCancel(r.ctx), &storage.Write{Room: r.ID, Meta: &m, Entries: entries, Put: put})
-	if err != nil {
+	if err := r.setAside(&storage.Write{Room: r.ID, Meta: &m, Entries: entries, Put: put}, leaving); err != nil {
 		r.markBroken(err)
 		return
 	}
@@ -90,15 +84,14 @@ func (r *Room) handleRollback() {
 	r.joining.emitState()
 }
 
-// leftOnCopy reports whether this device has written its Leave entry on a restored disk, and no member has it.
-func (r *Room) leftOnCopy() bool {
-	hasLeft := !r.Host.Mailbox && r.core.Graph().EverWent(r.Host.Device) && !r.isMember() && !r.isRemoved()
-	isUntold := r.meta.State == string(chat.Joined) || r.meta.Reason == roomview.ReasonUntold
-	return hasLeft && isUntold && r.IsHeir(r.ctx)
+// setAside replaces the room's data with w. If undoesLeave is set, the leave becomes pending in the same commit.
+func (r *Room) setAside(w *storage.Write, undoesLeave bool) error {
+	ctx := context.WithoutCancel(r.ctx)
+	if undoesLeave {
+		return r.leaving.commit(ctx, leaveHidden, w, r.Host.Store.SetAside)
+	}
+	return r.Host.Store.SetAside(ctx, w)
 }
-
-// TakeUndoneLeave returns true once, when a room whose Leave entry was undone by a rollback can be left again.
-func (r *Room) TakeUndoneLeave() bool { return r.orphans.mustLeave.Swap(false) }
 
 // awaitMember makes the core wait for a member if the data directory was copied and this room kept its old
 // instance id. The wait survives restarts. It ends permanently with the first election, which changes the
@@ -186,9 +179,9 @@ type orphans struct {
 	pending   *pendingChanges
 	outbox    *outbox
 	transfers *transfers
+	leaving   *pendingLeave
 
-	busy      bool        // recovery is running
-	mustLeave atomic.Bool // see TakeUndoneLeave
+	busy bool // recovery is running
 }
 
 // salvage starts reposting the set-aside entries in the background, retrying with backoff. It does nothing
@@ -201,8 +194,8 @@ func (l *orphans) salvage() {
 	l.Host.Go(func(ctx context.Context) {
 		for pause := salvageMinDelay; ; pause = backoff.Double(pause, salvageMaxDelay) {
 			done, err := l.repostAll(ctx)
-			if err == nil && l.isLeaving(ctx) {
-				l.mustLeave.Store(true)
+			if err == nil && l.leaving.exists() {
+				l.leaving.isDue.Store(true)
 				break
 			}
 			if done || ctx.Err() != nil {
@@ -218,26 +211,6 @@ func (l *orphans) salvage() {
 		}
 		l.calls.post(ctx, func() { l.busy = false }) //nolint:errcheck // stopping
 	})
-}
-
-// isLeaving reports whether a rollback has undone this device's Leave entry. If the disk cannot be read, the next
-// start finds out.
-func (l *orphans) isLeaving(ctx context.Context) bool {
-	mark, err := l.Host.Store.Get(ctx, host.SettingLeaving+l.ID.String())
-	return err == nil && len(mark) > 0
-}
-
-// forgetLeaving ends the state that isLeaving reports. It drops the set-aside copies, whose lines would otherwise
-// announce the departure again after a later invite.
-func (l *orphans) forgetLeaving(ctx context.Context) error {
-	if !l.isLeaving(ctx) {
-		return nil
-	}
-	asides, err := l.Host.Store.Asides(ctx, l.ID)
-	for _, a := range asides {
-		err = errors.Join(err, l.Host.Store.Drop(ctx, a.ID))
-	}
-	return errors.Join(err, l.Host.Store.Put(ctx, host.SettingLeaving+l.ID.String(), nil))
 }
 
 // repostAll reposts the entries of each set-aside copy. It drops a copy only once this device's messages from it
@@ -346,7 +319,7 @@ func (l *orphans) copyOf(ctx context.Context, e *ordering.Entry) (s *PendingEntr
 		s.Body = e.Body
 	case e.Client == nil, e.Erased:
 		return nil, false, nil
-	case e.Kind == ordering.LineLeft && l.isLeaving(ctx): // leaving again writes a new one
+	case e.Kind == ordering.LineLeft && l.leaving.exists(): // leaving again writes a new one
 		return nil, false, nil
 	default:
 		if s.Payload, err = l.keys.Ring.Decrypt(e); err != nil {

@@ -66,6 +66,7 @@ type Room struct {
 	presence   *presence           // read receipts and typing indicators (presence.go)
 	separation *separation         // detects healed network partitions (separation.go)
 	orphans    *orphans            // recovers entries after a rollback (rollback.go)
+	leaving    *pendingLeave       // a Leave entry that must still be written (pendingleave.go)
 	sharing    *sharing            // the peers that currently share the room (sharing.go)
 	views      *views              // publishes snapshots (views.go)
 	joining    *joining            // this device's admission and first sync (join.go)
@@ -131,7 +132,7 @@ func (r *Room) buildComponents() {
 	}
 	r.lines = &lines{
 		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
-		View: r.View, committed: r.committed,
+		View: r.View, committed: r.committed, decrypted: r.reportLateEdits,
 		keys:   r.keys,
 		Wanted: make(map[ordering.KeyID]*KeyRetry), shownMembersVersion: -1,
 	}
@@ -146,9 +147,10 @@ func (r *Room) buildComponents() {
 		keys: r.keys, lines: r.lines,
 	}
 	r.transfers = &transfers{ID: r.ID, Host: r.Host, Siblings: r.Siblings, Log: r.Log, state: r.shared, calls: r.calls, keys: r.keys}
+	r.leaving = &pendingLeave{ID: r.ID, store: r.Host.Store}
 	r.orphans = &orphans{
 		ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared, calls: r.calls,
-		keys: r.keys, pending: r.pending, outbox: r.outbox, transfers: r.transfers,
+		keys: r.keys, pending: r.pending, outbox: r.outbox, transfers: r.transfers, leaving: r.leaving,
 	}
 	r.sharing = &sharing{
 		ID: r.ID, Host: r.Host, state: r.shared, peers: r.peers, View: r.View,
@@ -157,7 +159,7 @@ func (r *Room) buildComponents() {
 	r.views = &views{
 		onAgreed: r.agreed, ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Directs: r.Directs, state: r.shared, settings: &r.settings,
 		view:  &r.view,
-		lines: r.lines, strangers: r.strangers, presence: r.presence, separation: r.separation, requests: r.requests,
+		lines: r.lines, strangers: r.strangers, presence: r.presence, separation: r.separation, requests: r.requests, leaving: r.leaving,
 		fullAt: make(map[ordering.DeviceKey]roomview.Space),
 	}
 	r.joining = &joining{

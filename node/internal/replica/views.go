@@ -40,6 +40,7 @@ type views struct {
 	presence   *presence
 	separation *separation
 	requests   *requests
+	leaving    *pendingLeave
 	onAgreed   func() // called when a direct conversation has been accepted
 
 	shownHeld     uint64                                // HeldVersion in the last snapshot
@@ -64,6 +65,7 @@ func (vs *views) publish() {
 	if v.Entries == 0 {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
 	}
+	v.Leaving = vs.leaving.kind.Load() == leaveHidden
 	v.Remover = vs.state.removedBy()
 	v.RemoverName = vs.strangers.removerName
 	v.RemovedAdmitter = vs.strangers.removedAdmitter()
@@ -75,6 +77,7 @@ func (vs *views) publish() {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
 		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
 		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
+		v.Claimants = old.Claimants
 		v.MergedPeople, v.Timer, v.Timers, v.Profile = old.MergedPeople, old.Timer, old.Timers, old.Profile
 	} else {
 		vs.fillMembers(v)
@@ -153,6 +156,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Authors, v.Phones, v.MergedPeople = maps.Clone(vs.lines.Authors), vs.lines.Phones, vs.lines.MergedPeople
 	v.NameOwners = v.AssignNames(vs.state.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
+	v.Claimants = maps.Clone(vs.lines.claims.claimant)
 	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string { return vs.lines.joiners.of(g, d) })
 	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
 	v.NameMailboxes()

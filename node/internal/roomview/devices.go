@@ -51,6 +51,12 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 			firsts[m.Device] = first.Device
 		}
 	}
+	for absent := range v.Claimants {
+		owner, isAbsent := v.ownerOfAbsent(absent)
+		if first, isMember := byPerson[owner.Person]; isAbsent && isMember && v.Member[absent] {
+			firsts[absent] = first.Device
+		}
+	}
 	ownFirst := cmp.Or(firsts[v.Origin.Device], v.Origin.Device)
 	for _, m := range v.Members {
 		_, known := v.Authors.Owner(m.Device)
@@ -61,6 +67,15 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 		}
 	}
 	return firsts
+}
+
+// ownerOfAbsent returns the owner of a device that has not named its owner, if a linked device has claimed it.
+func (v *View) ownerOfAbsent(d ordering.DeviceKey) (owner storage.Author, known bool) {
+	claimant, isClaimed := v.Claimants[d]
+	if _, hasNamedOwner := v.Authors.Owner(d); hasNamedOwner || !isClaimed {
+		return owner, false
+	}
+	return v.Authors.Owner(claimant)
 }
 
 // FirstOf returns the first device of d's owner, which represents all of that person's devices.

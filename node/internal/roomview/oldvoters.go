@@ -78,14 +78,15 @@ func (v *View) waitingForWitnesses() chat.Waiting {
 			away = append(away, ordering.Origin{Device: d})
 		}
 	}
-	if len(away) == 0 || len(away) < len(v.Order.Awaited) {
+	needed := 1
+	if slices.Contains(v.Settlers, v.Origin.Device) {
+		needed = len(v.Order.Awaited)
+	}
+	connected := len(v.Order.Awaited) - len(away)
+	if len(away) == 0 || connected >= needed {
 		return chat.Waiting{}
 	}
-	enough := 1
-	if slices.Contains(v.Settlers, v.Origin.Device) {
-		enough = len(away)
-	}
-	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: enough}
+	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: needed - connected}
 }
 
 // NeedsFormerVoters reports whether messages wait, and the voters have no quorum without former members. These may be

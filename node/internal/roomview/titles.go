@@ -24,7 +24,11 @@ func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.
 		title := cmp.Or(given(m.Device), v.Names[m.Device])
 		keeper, named := v.NameOwners[naming.Outline(title)]
 		named = named && !v.Authors.IsProgramOf(m.Device, keeper)
-		if owner, known := v.Authors.Owner(m.Device); known {
+		owner, known := v.Authors.Owner(m.Device)
+		if !known {
+			owner, known = v.ownerOfAbsent(m.Device)
+		}
+		if known {
 			title, named = chat.Called(owner.Name, v.NameOwners.TagOf(owner.Person, owner.Name)), false
 		}
 		if named || taken[naming.Outline(title)] {

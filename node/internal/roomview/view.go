@@ -37,6 +37,7 @@ type View struct {
 	Unknown    bool // from a linked device; may be private, as the genesis is missing
 	Member     map[ordering.DeviceKey]bool
 	Firsts     map[ordering.DeviceKey]ordering.DeviceKey // maps a person's additional devices to the first one
+	Claimants  map[ordering.DeviceKey]ordering.DeviceKey // maps a device that was admitted while absent to a linked one
 	AskLapsed  bool                                      // join approval is off only because no administrator is left
 	Overruled  []ordering.EntryID                        // admin actions that have no effect
 	Near       []ordering.DeviceKey                      // members with whom this device stays connected, sorted
@@ -59,6 +60,7 @@ type View struct {
 	Refused    map[ordering.Reason]uint64 // rejections by the graph since the room was loaded
 	Self       bool                       // this device may write
 	Kept       bool                       // this node is a mailbox
+	Leaving    bool                       // the user has left, but the Leave entry has yet to be written
 	Removed    bool                       // this device was removed
 	Remover    ordering.DeviceKey         // the administrator that removed this device, or zero
 	Consented  bool                       // this device was unlinked by an entry that is not in the graph
@@ -300,15 +302,22 @@ func (v *View) ShouldProgress() bool {
 // StillNeeded reports whether the members of a room that this device has left may still need its entries or
 // its vote. They keep sharing the room with it while it is a voter.
 func (v *View) StillNeeded() bool {
-	return v.Meta.Reason == ReasonUntold || len(v.Connected) > 0 && slices.Contains(v.Order.Voters, v.Origin)
+	isUntold := v.Leaving || v.Meta.Reason == ReasonUntold
+	return isUntold || len(v.Connected) > 0 && slices.Contains(v.Order.Voters, v.Origin)
 }
+
+// IsLeft reports whether the user has left the room. The device may still be a member.
+func (v *View) IsLeft() bool { return v.Meta.State == StateLeft || v.Leaving }
 
 // ShownTo reports whether the room is visible to the caller in ctx.
 func (v *View) ShownTo(ctx context.Context) bool {
 	if g := host.PhoneOf(ctx); g != nil && g.Room != v.Room.ID {
 		return false
 	}
-	return !v.Kept && v.Meta.State != StateLeft && (!v.HiddenFromGuests() || host.IsOwner(ctx))
+	if v.Kept || v.IsLeft() {
+		return false
+	}
+	return !v.HiddenFromGuests() || host.IsOwner(ctx)
 }
 
 // HiddenFromGuests reports whether the room is hidden from guests because it is or may be private. That

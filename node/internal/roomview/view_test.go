@@ -149,3 +149,21 @@ func TestADirectConversationShowsASplitOrder(t *testing.T) {
 		t.Errorf("it waits for %+v", v.Room.Waiting)
 	}
 }
+
+func TestAnHeirWaitsForTheWitnessesThatItNeeds(t *testing.T) {
+	self, near, away := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}
+	v := &View{
+		Origin:    ordering.Origin{Device: self},
+		Titles:    map[ordering.DeviceKey]string{near: "Bob", away: "Cai"},
+		Connected: []ordering.DeviceKey{near},
+		Order:     core.Order{Inheriting: true, Awaited: []ordering.DeviceKey{near, away}},
+	}
+	if got := v.waitingForWitnesses(); got.Reason != "" {
+		t.Errorf("one witness is enough, but the room shows %+v", got)
+	}
+	v.Settlers = []ordering.DeviceKey{self}
+	want := chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Cai"}, Enough: 1}
+	if got := v.waitingForWitnesses(); !reflect.DeepEqual(got, want) {
+		t.Errorf("a designated voter shows %+v, want %+v", got, want)
+	}
+}

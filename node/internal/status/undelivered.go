@@ -9,13 +9,14 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // undeliveredWarningTTL is how long the warning about an undelivered disappearing message is shown.
 const undeliveredWarningTTL = 7 * host.Day
 
-// undeliveredWarnings returns the warning about the local person's disappearing messages that a member never got, if
-// there are any.
+// undeliveredWarnings returns the warnings about the local person's disappearing messages and their edits that a
+// member never got.
 func (rp *Reporter) undeliveredWarnings(ctx context.Context, v *roomview.View) []chat.Warning {
 	if len(v.Timers) == 0 {
 		return nil
@@ -25,6 +26,20 @@ func (rp *Reporter) undeliveredWarnings(ctx context.Context, v *roomview.View) [
 	if err != nil && ctx.Err() == nil {
 		rp.host.Log.Warn("could not read which messages were not delivered", "room", v.Meta.ID, "err", err)
 	}
+	var messages, edits []storage.Undelivered
+	for _, u := range failed {
+		row, err := rp.host.Store.Find(ctx, v.Meta.ID, ordering.OriginTag(u.Message.Origin), u.Message.Seq)
+		if err == nil && row.Kind == ordering.LineEdited {
+			edits = append(edits, u)
+		} else {
+			messages = append(messages, u)
+		}
+	}
+	return slices.Concat(warnOfLoss(v, chat.WarnUndelivered, messages), warnOfLoss(v, chat.WarnEditUndelivered, edits))
+}
+
+// warnOfLoss returns one warning of the given kind about the failed deliveries, if there are any.
+func warnOfLoss(v *roomview.View, kind chat.WarningKind, failed []storage.Undelivered) []chat.Warning {
 	if len(failed) == 0 {
 		return nil
 	}
@@ -43,7 +58,7 @@ func (rp *Reporter) undeliveredWarnings(ctx context.Context, v *roomview.View) [
 		}
 	}
 	return []chat.Warning{{
-		Kind:    chat.WarnUndelivered,
+		Kind:    kind,
 		Room:    v.Room.Name,
 		RoomID:  v.Room.ID,
 		Members: slices.Sorted(maps.Keys(names)),

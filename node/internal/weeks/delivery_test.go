@@ -61,6 +61,13 @@ func (s *screen) isEntitled(m *message) error {
 	return nil
 }
 
+func (s *screen) isNotLeft() error {
+	if s.model.leftOn[s.device] {
+		return errors.New("the room is listed")
+	}
+	return nil
+}
+
 func (s *screen) keepsPositions() error {
 	for _, line := range s.lines {
 		if line.State != chat.Final || s.world.mayHaveLostOrder() {

@@ -18,6 +18,7 @@ type room struct {
 	members  set[string]       // has a key for each person who was ever a member
 	removed  set[string]       // the people who were ever removed
 	hasLeft  set[string]       // the people who have ever left
+	leftOn   set[*device]      // the devices on which a person has left, until the next invite
 	inviters map[string]string // the person whose invite each person used last
 	strays   set[*device]      // linked devices that the creator had not listed when removing their owner
 	messages []*message
@@ -198,6 +199,12 @@ func (w *world) everBlocked(by, person string) bool {
 
 // everDeparted reports whether a person has left the room or was removed, even if they are back.
 func (r *room) everDeparted(person string) bool { return r.hasLeft[person] || r.removed[person] }
+
+// mayBeStray reports whether a removed person's device was unknown to the administrator, or was linked later.
+func (r *room) mayBeStray(d *device) bool {
+	wasUnknown, existed := r.strays[d]
+	return wasUnknown || !existed
+}
 
 func (r *room) joinedBefore(d *device, t time.Time) bool {
 	joined := r.joinedAt[d]

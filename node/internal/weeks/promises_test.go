@@ -14,6 +14,7 @@ type promise struct {
 var promisesAtAllTimes = []promise{
 	{"a message appears once, as it was written", (*screen).showsWhatWasWritten},
 	{"only members get a message", eachMessage((*screen).isEntitled)},
+	{"a room that was left stays out of the list", (*screen).isNotLeft},
 	{"a message stays for its whole period", eachMessage((*screen).keepsMessage)},
 	{"an edit, a vote or a deletion is never undone", eachMessage((*screen).keepsChanges)},
 	{"a message disappears when its period ends", eachMessage((*screen).expiresInTime)},
@@ -29,6 +30,7 @@ var promisesAtRest = []promise{
 	{"a message reaches every connected member", eachMessage((*screen).hasWhatPeersHave)},
 	{"a mailbox passes on what it has confirmed", eachMessage((*screen).hasWhatMailboxHas)},
 	{"a file arrives intact", eachMessage((*screen).getsFile)},
+	{"a person counts as one member", (*screen).countsPeopleOnce},
 	{"the unread count is true", (*screen).countsUnread},
 	{"the reason for waiting is true", (*screen).waitsForTrueReason},
 	{"a search finds what is shown", (*screen).findsShownTexts},

@@ -38,6 +38,7 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		inviters: map[string]string{},
 		strays:   set[*device]{},
 		hasLeft:  set[string]{},
+		leftOn:   set[*device]{},
 		joinedAt: map[*device]time.Time{},
 		lastRead: map[string]time.Time{},
 		final:    map[uint64]string{},
@@ -71,6 +72,7 @@ func (w *world) invite(s step) bool {
 	r.members[guest.person] = true
 	r.inviters[guest.person] = host.device.person
 	for _, d := range w.devicesOf(guest.person) {
+		delete(r.leftOn, d)
 		r.recordNewcomer(d, host.device)
 		for _, m := range r.messages {
 			m.at(d).isBarred = false
@@ -112,6 +114,7 @@ func (w *world) leave(s step) bool {
 	in.model.members[d.person] = false
 	in.model.hasLeft[d.person] = true
 	w.must(w.during(func() error { return d.node.LeaveRoom(w.ctx, in.ID) }))
+	in.model.leftOn[d] = true
 	w.renewBackup(d)
 	return true
 }
@@ -259,8 +262,8 @@ func (w *world) answerPrompts() {
 	for _, r := range w.rooms {
 		for person := range r.removed {
 			// A device that was linked during the removal gets in, and an administrator must remove it too.
-			mayHaveStray := !r.members[person] && len(w.devicesOf(person)) > 1 && time.Since(w.reunitedAt) > promptDelay
-			if mayHaveStray && w.remove(step{actor: r.creator, args: []string{r.name, person}}) {
+			mayHaveStray := !r.members[person] && slices.ContainsFunc(w.devicesOf(person), r.mayBeStray)
+			if mayHaveStray && time.Since(w.reunitedAt) > promptDelay && w.remove(step{actor: r.creator, args: []string{r.name, person}}) {
 				w.trace("%s removes %s again", r.creator, person)
 			}
 		}

@@ -70,6 +70,18 @@ func (s *screen) hasAllTicks(m *message) error {
 	return nil
 }
 
+// countsPeopleOnce checks that a linked device is not shown as another person.
+func (s *screen) countsPeopleOnce() error {
+	people := set[string]{}
+	for _, d := range filter(s.world.devices, s.lists) {
+		people[d.person] = true
+	}
+	if s.isMember() && !s.Private() && s.Members > len(people) {
+		return fmt.Errorf("%d people are shown as %d members", len(people), s.Members)
+	}
+	return nil
+}
+
 // countsUnread checks a range, because reading on a linked device takes effect at an unknown time, and because the
 // history that a newcomer gets may count as read.
 func (s *screen) countsUnread() error {

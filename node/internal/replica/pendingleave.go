@@ -1,0 +1,149 @@
+package replica
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"sync/atomic"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// A restored device cannot always write its Leave entry when the user leaves:
+//
+//   - The room is being fetched again, so the device cannot write.
+//   - The device has yet to inherit the only vote. A former member gets no entries, so it could not do that later (P14).
+//   - The device wrote the entry on the outdated disk, and the rollback has undone it.
+//
+// The leave is then pending. The device stays a member until it has caught up, and the node leaves the room again.
+
+// leaveKind says whether a leave is pending, and how the room appears until then. Its values are stored.
+type leaveKind = uint32
+
+const (
+	leaveNone   leaveKind = iota
+	leaveHidden           // the user was told that the room is left
+	leaveListed           // the user was told that the room will be left
+)
+
+// pendingLeave remembers, across restarts, that a Leave entry must still be written. It is safe for concurrent use.
+type pendingLeave struct {
+	ID    ordering.RoomID
+	store *storage.Store
+
+	kind  atomic.Uint32
+	isDue atomic.Bool // the device has caught up; see [Room.TakeDueLeave]
+}
+
+func (p *pendingLeave) setting() string { return host.SettingLeaving + p.ID.String() }
+
+func (p *pendingLeave) exists() bool { return p.kind.Load() != leaveNone }
+
+func (p *pendingLeave) load(ctx context.Context) error {
+	stored, err := p.store.Get(ctx, p.setting())
+	if len(stored) > 0 {
+		p.kind.Store(leaveKind(stored[0]))
+	}
+	return err
+}
+
+// commit makes a leave pending, in one transaction with the changes in w. write is the method of the store that applies w.
+func (p *pendingLeave) commit(ctx context.Context, kind leaveKind, w *storage.Write, write func(context.Context, *storage.Write) error) error {
+	put := map[string][]byte{p.setting(): {byte(kind)}}
+	maps.Copy(put, w.Put)
+	w.Put = put
+	if err := write(ctx, w); err != nil {
+		return err
+	}
+	p.kind.Store(kind)
+	return nil
+}
+
+// cancel forgets the pending leave.
+func (p *pendingLeave) cancel(ctx context.Context) error {
+	if err := p.store.Put(ctx, p.setting(), nil); err != nil {
+		return err
+	}
+	p.kind.Store(leaveNone)
+	return nil
+}
+
+// finish ends a pending leave, if there is one. It drops the set-aside copies of the room, whose lines would otherwise
+// announce the departure again after a later invite.
+func (p *pendingLeave) finish(ctx context.Context) error {
+	if !p.exists() {
+		return nil
+	}
+	asides, err := p.store.Asides(ctx, p.ID)
+	for _, a := range asides {
+		err = errors.Join(err, p.store.Drop(ctx, a.ID))
+	}
+	return errors.Join(err, p.cancel(ctx))
+}
+
+// TakeDueLeave returns true once, when the device has caught up and a pending leave can be carried out.
+func (r *Room) TakeDueLeave() bool { return r.leaving.isDue.Swap(false) }
+
+// HasPendingLeave reports whether the user has left the room, and the Leave entry has yet to be written.
+func (r *Room) HasPendingLeave() bool { return r.leaving.exists() }
+
+// CancelPendingLeave keeps this device in a room that the user has left, if the Leave entry has yet to be written.
+func (r *Room) CancelPendingLeave(ctx context.Context) error {
+	if !r.leaving.exists() {
+		return nil
+	}
+	return r.calls.do(ctx, func() error {
+		defer r.views.publish()
+		return r.leaving.cancel(ctx)
+	})
+}
+
+// isRefetching reports whether the room is being fetched again after a rollback.
+func (r *Room) isRefetching(ctx context.Context) bool {
+	asides, _ := r.Host.Store.Asides(ctx, r.ID) // none after an error
+	return len(asides) > 0 && r.View().Meta.State == string(chat.Joining)
+}
+
+// leaveAfterRefetch makes the node leave the room once it is fetched, and returns an error that says so.
+func (r *Room) leaveAfterRefetch(ctx context.Context) error {
+	if err := r.leaving.commit(ctx, leaveListed, &storage.Write{Room: r.ID}, r.Host.Store.Commit); err != nil {
+		return err
+	}
+	return chat.Errorf(chat.CodeBusy, "%s is being fetched again after a restore. You will leave it when that is done.", r.View().Meta.Name).
+		WithHint("To stop at once, leave it again. The members then go on listing you.")
+}
+
+// mustDelayLeave reports whether this device has yet to inherit the only vote. The room is then marked as left, without
+// a Leave entry, until [Room.resumeDelayedLeave].
+func (r *Room) mustDelayLeave() bool {
+	v := r.View()
+	othersNeedVote := v.Inside() && v.Order.Inheriting && len(v.Member) > 1
+	wasDelayedAlready := len(v.Connected) > 0 && r.leaving.exists()
+	return othersNeedVote && !wasDelayedAlready
+}
+
+// resumeDelayedLeave turns a delayed leave into a pending one, once a peer is connected.
+func (r *Room) resumeDelayedLeave() {
+	if r.meta.Reason != roomview.ReasonUntold || len(r.peers) == 0 || !r.isMember() {
+		return
+	}
+	meta := r.meta
+	meta.State, meta.Reason = string(chat.Joined), ""
+	if err := r.leaving.commit(r.ctx, leaveHidden, &storage.Write{Room: r.ID, Meta: &meta}, r.Host.Store.Commit); err != nil {
+		r.Log.Warn("could not go on leaving the room", "err", err) // the next flush tries again
+		return
+	}
+	r.meta = meta
+	r.orphans.salvage()
+}
+
+// leftOnCopy reports whether this device has written its Leave entry on a restored disk, and no member has it.
+func (r *Room) leftOnCopy() bool {
+	hasLeft := !r.Host.Mailbox && r.core.Graph().EverWent(r.Host.Device) && !r.isMember() && !r.isRemoved()
+	isUntold := r.meta.State == string(chat.Joined) || r.meta.Reason == roomview.ReasonUntold
+	return hasLeft && isUntold && r.IsHeir(r.ctx)
+}
