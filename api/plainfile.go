@@ -136,6 +136,9 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if info.Message.Disappeared {
+		return chat.ErrDisappeared
+	}
 	f := info.Message.File
 	if f == nil {
 		return chat.Errorf(chat.CodeNotFound, "No file comes with this message.")

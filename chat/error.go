@@ -99,5 +99,8 @@ func Temporary(err error) bool {
 	return code == CodeUnreachable || code == CodeBusy
 }
 
+// ErrDisappeared is returned when the file of a message is requested after its timer has ended.
+var ErrDisappeared error = Errorf(CodeNotFound, "The message has disappeared.")
+
 // ErrDeleted is returned when the text or file of a deleted message is requested.
 var ErrDeleted error = Errorf(CodeNotFound, "The message was deleted.")

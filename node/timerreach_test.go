@@ -1,11 +1,13 @@
 package node
 
 import (
+	"errors"
 	"slices"
 	"testing"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/memnet"
 	"tertulia/internal/testing/testenv"
 	"tertulia/storage/files"
 )
@@ -180,5 +182,65 @@ func TestTimerWarnsOfAnEditThatCameTooLate(t *testing.T) {
 		if w := ana.untilWarned(chat.WarnEditUndelivered); w.Count != 1 {
 			t.Errorf("the warning is %+v", w)
 		}
+	})
+}
+
+func TestTimerWaitsForADownloadThatTheReaderHasStarted(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const period = 5 * time.Second
+	onVirtualNetwork(t, memnet.Quality{RoundTrip: 2 * time.Second}, func(t *testing.T, _ *memnet.Network) {
+		nodes := party(t, "n1", "n2")
+		ana, bob := nodes[0], nodes[1]
+		ana.setsTimer(period, bob)
+		data := randomBytes(40 << 20)
+		id := ana.sends("video.bin", data, "secret").ID
+		bob.untilShown(id)
+		began := time.Now()
+		noError(t, bob.FetchFile(t.Context(), lobby, id))
+		for must(bob.Info(t.Context(), lobby, id))(t).Message.File.State != chat.FileHere {
+			time.Sleep(time.Second / 2)
+			bob.wantOnPage("secret")
+			if t.Failed() {
+				t.Fatalf("the message has gone after %s", time.Since(began))
+			}
+		}
+		if took := time.Since(began); took < 40*time.Second {
+			t.Fatalf("the download took only %s, so the author had no reason to erase the file", took)
+		}
+		time.Sleep(period - time.Second)
+		bob.receives(id, data)
+		time.Sleep(2 * period)
+		if err := bob.FetchFile(t.Context(), lobby, id); !errors.Is(err, chat.ErrDisappeared) {
+			t.Errorf("after the period, the file gives %v", err)
+		}
+	})
+}
+
+func TestAWrongDateEndsNeitherACodeForPhonesNorAWarningForGood(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		ana := hosts(t, "n1")[0]
+		ana.setsTimer(timerPeriod)
+		address := ana.openPhones()
+		ana.visit(passOf(address, 1, "Kim")).close()
+		ana.untilPhones(1)
+		time.Sleep(time.Second)
+		ana.say("secret")
+		time.Sleep(timerPeriod)
+		ana.untilWarned(chat.WarnUndelivered)
+		ana.stop()
+
+		dateOffBy(40 * 24 * time.Hour)(&ana.cfg)
+		ana = ana.again()
+		time.Sleep(time.Minute)
+		if listed := must(ana.PhoneAddresses(t.Context()))(t); len(listed) > 0 {
+			t.Errorf("by the wrong date, %+v is valid", listed)
+		}
+		ana.stop()
+
+		dateOffBy(0)(&ana.cfg)
+		ana = ana.again()
+		ana.visit(passOf(address, 1, "Kim"))
+		ana.untilWarned(chat.WarnUndelivered)
 	})
 }

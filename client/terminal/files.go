@@ -156,6 +156,9 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 		return nil, err
 	}
 	f := info.Message.File
+	if info.Message.Disappeared {
+		return nil, chat.ErrDisappeared
+	}
 	if info.Message.Deleted() {
 		return nil, chat.ErrDeleted
 	}

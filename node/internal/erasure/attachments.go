@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/timerclock"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/files"
@@ -84,4 +85,52 @@ func (t *roomTimers) giveUpFile(ctx context.Context, id ordering.EntryID) error 
 	}
 	defer t.x.host.Notify(chat.Changes{Node: true})
 	return t.store.NoteUndelivered(ctx, t.room.ID, failed)
+}
+
+// extendForDownload restarts the timer of a message whose file is arriving, or arrived less than a period ago. It
+// reports whether it did.
+func (t *roomTimers) extendForDownload(m *message) bool {
+	if m.row.Line.File == nil {
+		return false
+	}
+	ago, wasDownloaded := t.x.cache.SinceDownload(files.ID(m.row.Line.File.ID))
+	left := time.Duration(m.Seconds)*time.Second - ago
+	if !wasDownloaded || left < time.Second {
+		return false
+	}
+	timerclock.Start(&m.Expiry, t.now.Time-ago.Milliseconds())
+	return true
+}
+
+// missesFile reports whether the user has asked for the file of another person's message, and has not got it.
+func (t *roomTimers) missesFile(m *message) bool {
+	file := m.row.Line.File
+	return file != nil && t.isOtherPerson(m.ID.Origin.Device) && t.x.cache.IsPending(files.ID(file.ID))
+}
+
+// servedGrace is how much longer a file is kept when a member is found to be downloading it.
+const servedGrace = 30 * time.Second
+
+// postponeServed returns the messages whose ciphertext can go. It keeps the others a little longer, because a member is
+// downloading their files.
+func (t *roomTimers) postponeServed(ctx context.Context, messages []*message) ([]*message, error) {
+	kept, err := t.store.KeptFiles(ctx, t.room.ID)
+	if err != nil {
+		return nil, err
+	}
+	isServed := make(map[ordering.EntryID]bool)
+	for _, f := range kept {
+		isServed[f.Message] = t.x.cache.IsBeingServed(files.ID(f.ID))
+	}
+	var due, postponed []*message
+	for _, m := range messages {
+		isDeleted, _ := m.deletions()
+		if isServed[m.ID] && !isDeleted {
+			m.Drop = t.now.After(servedGrace)
+			postponed = append(postponed, m)
+		} else {
+			due = append(due, m)
+		}
+	}
+	return due, t.save(ctx, postponed)
 }

@@ -54,6 +54,10 @@ func (t *roomTimers) dropOverdue(ctx context.Context) error {
 		return t.report(ctx) // the others still wait for it; the next pass continues here
 	}
 	return t.inPages(ctx, records, func(ctx context.Context, messages []*message) error {
+		messages, err := t.postponeServed(ctx, messages)
+		if err != nil {
+			return err
+		}
 		if err := t.noteUndelivered(ctx, messages); err != nil {
 			return err
 		}

@@ -2,6 +2,7 @@ package erasure
 
 import (
 	"context"
+	"encoding/hex"
 
 	"tertulia/chat"
 	"tertulia/ordering"
@@ -10,7 +11,8 @@ import (
 
 // This file erases the texts of expired messages on this node. That has no effect on other members.
 
-// expire makes the messages whose timers have ended disappear. It does not need the room's goroutine.
+// expire makes the messages whose timers have ended disappear. It needs the room's goroutine only afterwards,
+// to report missed files.
 func (t *roomTimers) expire(ctx context.Context) error {
 	due, err := t.store.DueExpiries(ctx, t.room.ID, t.now.Time)
 	if err != nil {
@@ -27,23 +29,34 @@ func (t *roomTimers) expire(ctx context.Context) error {
 }
 
 func (t *roomTimers) expirePage(ctx context.Context, messages []*message) error {
-	var ids []ordering.EntryID
-	var cards []*message
+	var ids, withoutFile []ordering.EntryID
+	var staying, going []*message
 	for _, m := range messages {
-		if m.isCard() { // the node stopped before it reviewed the message
+		switch {
+		case m.isCard(): // the node stopped before it reviewed the message
 			m.Stage = storage.StageDone
-			cards = append(cards, m)
-		} else {
+			staying = append(staying, m)
+		case t.extendForDownload(m):
+			t.notify(hex.EncodeToString(m.row.Place()))
+			staying = append(staying, m)
+		default:
+			if t.missesFile(m) {
+				withoutFile = append(withoutFile, m.ID)
+			}
 			ids = append(ids, m.ID)
+			going = append(going, m)
 		}
 	}
-	if err := t.save(ctx, cards); err != nil {
+	if err := t.save(ctx, staying); err != nil {
 		return err
 	}
-	if err := t.noteUnread(ctx, messages); err != nil {
+	if err := t.noteUnread(ctx, going); err != nil {
 		return err
 	}
-	return t.vanish(ctx, ids)
+	if err := t.vanish(ctx, ids); err != nil {
+		return err
+	}
+	return t.reportMissed(ctx, withoutFile)
 }
 
 // vanish removes messages from pages, searches and the unread count, and erases their texts, changes and file keys.

@@ -50,6 +50,8 @@ type Cache struct {
 	Deliveries  *Deliveries
 	WrongPieces wrongPieces
 
+	slowDownloads, served recentFiles // see transfers.go
+
 	changed  wake.Signal // signals that the limits may be exceeded
 	Clearing sync.Map    // set of IDs of files being evicted
 

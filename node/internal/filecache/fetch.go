@@ -34,6 +34,7 @@ var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.
 // Fetch is the download of one file.
 type Fetch struct {
 	id       files.ID
+	began    time.Time
 	claims   []claim       // guarded by Cache.mu
 	several  chan struct{} // closed when there is more than one claim
 	part     *files.File   // the partial file; nil before the first attempt
@@ -74,7 +75,7 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 		return x
 	}
 	wanted, cancel := context.WithCancel(context.Background())
-	x = &Fetch{id: id, claims: []claim{cl}, several: make(chan struct{}), ended: make(chan struct{}), cancel: cancel, again: wake.New()}
+	x = &Fetch{id: id, began: time.Now(), claims: []claim{cl}, several: make(chan struct{}), ended: make(chan struct{}), cancel: cancel, again: wake.New()}
 	c.fetches[id] = x
 	delete(c.failed, id)
 	c.host.Go(func(ctx context.Context) {
@@ -241,6 +242,9 @@ func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err e
 	}
 	if f.Hashes() == nil || p.count() > 0 {
 		return false, nil
+	}
+	if time.Since(x.began) >= slowDownload {
+		c.slowDownloads.note(x.id)
 	}
 	return true, f.Finish()
 }

@@ -232,6 +232,7 @@ func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileReques
 	for i := req.First; i < req.First+min(req.Count, piecesAsked); i++ {
 		piece, err := f.Piece(i)
 		if err == nil && piece != nil {
+			c.served.note(files.ID(req.File))
 			err = send(&wire.FilePiece{Index: i, Data: piece})
 		}
 		if err != nil {

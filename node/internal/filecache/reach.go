@@ -13,13 +13,10 @@ import (
 // pending. If no peer is known to have the file, it asks the connected ones, and [Cache.Arrivals] counts a positive answer.
 func (c *Cache) IsWithinReach(ctx context.Context, r *replica.Room, author ordering.DeviceKey, f *ordering.File) bool {
 	id, connected := files.ID(f.ID), r.View().Connected
-	c.mu.Lock()
-	isPending := c.fetches[id] != nil
-	c.mu.Unlock()
 	switch {
 	case c.Store.Has(id):
 		return true
-	case isPending:
+	case c.IsPending(id):
 		return false
 	case slices.Contains(connected, author), len(c.Deliveries.holders.of(ctx, id)) > 0:
 		return true

@@ -270,9 +270,12 @@ func (h *History) FileIn(ctx context.Context, ref, id string) (*replica.Room, st
 	if err != nil {
 		return r, row, err
 	}
-	if m := h.MessageOf(ctx, r, row); m.Deleted() {
+	switch m := h.MessageOf(ctx, r, row); {
+	case m.Disappeared:
+		err = chat.ErrDisappeared
+	case m.Deleted():
 		err = chat.ErrDeleted
-	} else if m.File == nil {
+	case m.File == nil:
 		err = chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
 	}
 	return r, row, err

@@ -87,6 +87,9 @@ type addressBook struct {
 	changing sync.Mutex
 	// addresses is sorted oldest first. Writing it needs both locks, and reading it needs either.
 	addresses []*address
+	// lapsed has the addresses that have expired by a date that may be wrong, oldest first. They stay on the disk, and
+	// return if the date goes back. It needs changing.
+	lapsed []*address
 }
 
 func (b *addressBook) loadAddresses(ctx context.Context) error {
@@ -112,9 +115,13 @@ func (b *addressBook) loadAddresses(ctx context.Context) error {
 		}
 		b.addresses = append(b.addresses, a)
 	}
-	slices.SortFunc(b.addresses, func(a, b *address) int { return a.Made.Compare(b.Made) })
+	slices.SortFunc(b.addresses, byAge)
+	excess := max(0, len(b.addresses)-MaxAddresses)
+	b.lapsed, b.addresses = slices.Clone(b.addresses[:excess]), b.addresses[excess:]
 	return nil
 }
+
+func byAge(a, b *address) int { return a.Made.Compare(b.Made) }
 
 var errGuest = chat.Errorf(chat.CodeForbidden, "Only the person who runs this node can do that.")
 
@@ -244,16 +251,20 @@ func (b *addressBook) forget(a *address) {
 // next, or zero. The caller must hold b.changing.
 func (b *addressBook) refreshAddresses(ctx context.Context) (next time.Time) {
 	now := b.host.Now()
+	b.reviveLapsed(now)
 	for _, a := range b.addresses {
 		if !b.hasEnded(a, now) {
 			next = earlier(next, a.Expires)
 			continue
 		}
-		if err := b.erase(ctx, a); err != nil { // retried after the next start
-			b.host.Log.Warn("could not erase an address for phones", "err", err)
+		if a.expired(now) {
+			b.lapsed = append(b.lapsed, a)
+		} else {
+			b.discard(ctx, a)
 		}
 		b.forget(a)
 	}
+	b.pruneLapsed(ctx)
 	err := b.listener.listenOn(b.endpoint.toBind(b.addresses))
 	if err != nil && !b.endpoint.failing {
 		b.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", b.endpoint.port.Load())
@@ -264,11 +275,53 @@ func (b *addressBook) refreshAddresses(ctx context.Context) (next time.Time) {
 	return next
 }
 
-// hasEnded reports whether an address is permanently invalid. A room that is being refetched keeps its
+// reviveLapsed makes the addresses valid again that had expired by a wrong date.
+func (b *addressBook) reviveLapsed(now time.Time) {
+	for _, a := range slices.Clone(b.lapsed) {
+		if a.expired(now) || len(b.addresses) >= MaxAddresses {
+			continue
+		}
+		b.lapsed = slices.DeleteFunc(b.lapsed, func(other *address) bool { return other == a })
+		b.table.mu.Lock()
+		b.addresses = slices.SortedFunc(slices.Values(append(slices.Clone(b.addresses), a)), byAge)
+		b.table.mu.Unlock()
+		b.host.Notify(chat.Changes{Node: true})
+	}
+}
+
+// pruneLapsed erases all expired addresses once a peer has confirmed the date, and until then the oldest ones and
+// those without a room.
+func (b *addressBook) pruneLapsed(ctx context.Context) {
+	kept := MaxAddresses
+	if len(b.lapsed) > 0 && b.host.TimerClock.Read().Confirmed {
+		kept = 0
+	}
+	var left []*address
+	for i, a := range b.lapsed {
+		if i < len(b.lapsed)-kept || b.hasLostRoom(a) {
+			b.discard(ctx, a)
+		} else {
+			left = append(left, a)
+		}
+	}
+	b.lapsed = left
+}
+
+func (b *addressBook) discard(ctx context.Context, a *address) {
+	if err := b.erase(ctx, a); err != nil { // retried after the next start
+		b.host.Log.Warn("could not erase an address for phones", "err", err)
+	}
+}
+
+// hasEnded reports whether an address has expired or lost its room. A room that is being refetched keeps its
 // addresses.
 func (b *addressBook) hasEnded(a *address, now time.Time) bool {
-	if a.Mine || a.expired(now) {
-		return a.expired(now)
+	return a.expired(now) || b.hasLostRoom(a)
+}
+
+func (b *addressBook) hasLostRoom(a *address) bool {
+	if a.Mine {
+		return false
 	}
 	r := b.rooms.Room(a.Room)
 	if r == nil {

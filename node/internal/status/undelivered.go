@@ -21,8 +21,11 @@ func (rp *Reporter) undeliveredWarnings(ctx context.Context, v *roomview.View) [
 	if len(v.Timers) == 0 {
 		return nil
 	}
-	since := rp.host.TimerClock.Read().Time - undeliveredWarningTTL.Milliseconds()
-	failed, err := rp.host.Store.UndeliveredSince(ctx, v.Meta.ID, since)
+	// Timer time stays ahead after a wrong date in the future, so a warning also lasts for a week by the date.
+	timerTime, date := rp.host.TimerClock.Read().Time, rp.host.Now().UnixMilli()
+	ttl := undeliveredWarningTTL.Milliseconds()
+	failed, err := rp.host.Store.UndeliveredSince(ctx, v.Meta.ID, min(timerTime, date)-ttl)
+	failed = slices.DeleteFunc(failed, func(u storage.Undelivered) bool { return u.NotedMS > date && u.NotedMS < timerTime-ttl })
 	if err != nil && ctx.Err() == nil {
 		rp.host.Log.Warn("could not read which messages were not delivered", "room", v.Meta.ID, "err", err)
 	}
