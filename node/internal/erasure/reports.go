@@ -71,7 +71,7 @@ const maxReports = 4
 
 // reportMissed writes a delivery report for messages that arrived already erased, so that their authors are warned.
 func (t *roomTimers) reportMissed(ctx context.Context, ids []ordering.EntryID) error {
-	if !t.view.Inside() {
+	if len(ids) == 0 || !t.view.Inside() { // there is no view while the node loads
 		return nil
 	}
 	for some := range slices.Chunk(ids, entrytext.MaxReported) {
