@@ -297,3 +297,79 @@ func BenchmarkAMinuteOfSpeech(b *testing.B) {
 	b.ReportMetric(waited.Seconds()*1000/float64(b.N), "ms-after-stop")
 	b.ReportMetric(float64(size)/1000, "kB")
 }
+
+// toneWith returns a second of a tone as an Ogg file, whose last page end writes.
+func toneWith(t *testing.T, gain int16, end func(w *oggWriter, granule int)) *Clip {
+	t.Helper()
+	e, err := newEncoder()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range Rate {
+		e.write([]float32{float32(math.Sin(float64(i)/20)) / 2})
+	}
+	c, _ := e.finish()
+	var w oggWriter
+	binary.LittleEndian.PutUint16(c.head[atGain:], uint16(gain))
+	w.add(c.head)
+	w.flush(firstPage, 0)
+	w.add([]byte("OpusTags"))
+	for _, p := range c.packets {
+		w.add(p.data)
+	}
+	end(&w, c.skip+c.samples)
+	if c, err = Convert(bytes.NewReader(w.file)); err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+func TestOggFilesOfOtherRecordersAreAccepted(t *testing.T) {
+	for name, end := range map[string]func(*oggWriter, int){
+		"no end flag": func(w *oggWriter, granule int) { w.flush(0, granule) },
+		"an empty last packet": func(w *oggWriter, granule int) {
+			w.add(nil)
+			w.flush(lastPage, granule)
+		},
+		"an empty last page": func(w *oggWriter, granule int) {
+			w.flush(0, granule)
+			w.flush(lastPage, -1)
+		},
+		"padding": func(w *oggWriter, granule int) {
+			w.flush(lastPage, granule)
+			w.file = append(w.file, make([]byte, 128)...)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if got := toneWith(t, 0, end).Duration(); got != time.Second {
+				t.Errorf("the clip lasts %s", got)
+			}
+		})
+	}
+}
+
+func TestTheOutputGainIsApplied(t *testing.T) {
+	peak := func(decibels int16) float32 {
+		block, err := toneWith(t, decibels*256, func(w *oggWriter, granule int) { w.flush(lastPage, granule) }).from(Rate / 2)()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return slices.Max(block)
+	}
+	if ratio := peak(-12) / peak(0); ratio < 0.24 || ratio > 0.26 {
+		t.Errorf("-12 dB gives %.2f of the level", ratio)
+	}
+}
+
+func TestAMicrophoneThatDeliversOnlyZerosIsReported(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	refused := Device(func(_ bool, exchange func([]float32)) (func(), error) {
+		exchange(make([]float32, Rate))
+		stop()
+		return func() {}, nil
+	})
+	clip, err := refused.Record(ctx, func(time.Duration, float32) {})
+	if clip == nil || err == nil || !strings.Contains(err.Error(), "only silence") {
+		t.Errorf("the recording gives %v", err)
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"io"
+	"math"
 	"time"
 
 	"tertulia/chat"
@@ -25,6 +26,7 @@ const (
 	maxPacketSamples = Rate * 120 / 1000 // set by RFC 6716
 	maxPacketBytes   = 61440             // set by RFC 7845
 	headBytes        = 19                // of an identification header for one or two channels
+	atGain           = 16                // offset in that header
 )
 
 // The errors for files that cannot be voice messages.
@@ -54,6 +56,15 @@ type packet struct {
 func (c *Clip) Duration() time.Duration { return durationOf(c.samples) }
 
 func durationOf(samples int) time.Duration { return time.Duration(samples) * time.Second / Rate }
+
+// gain returns the factor by which the header asks players to amplify the audio. It is stored in 1/256 dB.
+func (c *Clip) gain() float32 {
+	if len(c.head) < atGain+2 { // the zero Clip has no header
+		return 1
+	}
+	decibels := float64(int16(binary.LittleEndian.Uint16(c.head[atGain:]))) / 256
+	return float32(math.Pow(10, decibels/20))
+}
 
 // startOf returns the number of samples in the packets before the ith.
 func (c *Clip) startOf(i int) int {
@@ -92,6 +103,8 @@ func Load(write func(io.Writer) error) (*Clip, error) {
 			return c.setHead(data)
 		case !tagged: // the comment header is dropped, because it can name people and places
 			tagged = true
+			return nil
+		case len(data) == 0: // some recorders end with an empty packet
 			return nil
 		}
 		return c.add(data)

@@ -22,6 +22,7 @@ func (c *Clip) from(sample int) source {
 	start, end := c.skip+sample, c.skip+c.samples
 	i := sort.Search(len(c.packets), func(i int) bool { return c.packets[i].end > start-preRoll })
 	decoder, failure := opus.NewDecoderWithOutput(Rate, 1)
+	gain := c.gain()
 	block := make([]float32, maxPacketSamples)
 	return func() (samples []float32, err error) {
 		defer func() {
@@ -38,7 +39,7 @@ func (c *Clip) from(sample int) source {
 			samples, i = block[min(max(start-at, 0), to):to], i+1
 		}
 		for j, v := range samples {
-			samples[j] = clamp(v)
+			samples[j] = clamp(v * gain)
 		}
 		return samples, failure
 	}

@@ -26,6 +26,9 @@ var (
 
 	errNoMicrophone = chat.Errorf(chat.CodeNotFound, "No microphone was found, or Tertulia may not use it.").WithHint("Check the sound settings of this computer.")
 
+	// macOS opens a microphone that the program may not use, and delivers zeros.
+	errSilence error = chat.Errorf(chat.CodeNotFound, "The microphone has recorded only silence.").WithHint("Check that it is not muted, and that Tertulia may use it.")
+
 	errMicrophoneLost error = chat.Errorf(chat.CodeNotFound, "The microphone has stopped working.").WithHint("Check the sound settings of this computer.")
 )
 
@@ -80,7 +83,8 @@ func (open Device) Play(ctx context.Context, c *Clip, from time.Duration, speed 
 }
 
 // Record records and encodes until ctx is done or [MaxDuration] is reached. It periodically reports the length so far,
-// and the peak level since the last report. If the microphone fails midway, Record returns both a clip and an error.
+// and the peak level since the last report. If the microphone fails midway, or delivers
+// only zeros, Record returns both a clip and an error.
 func (open Device) Record(ctx context.Context, progress func(length time.Duration, peak float32)) (*Clip, error) {
 	e, err := newEncoder()
 	if err != nil {
@@ -107,6 +111,7 @@ func (open Device) Record(ctx context.Context, progress func(length time.Duratio
 func (e *encoder) record(ctx context.Context, blocks <-chan []float32, progress func(time.Duration, float32)) error {
 	var peak float32
 	var reported time.Duration
+	isSilent := true
 	for e.clip.samples < maxSamples && (ctx.Err() == nil || len(blocks) > 0) {
 		select {
 		case <-ctx.Done():
@@ -118,12 +123,16 @@ func (e *encoder) record(ctx context.Context, blocks <-chan []float32, progress 
 			}
 			for _, v := range block {
 				peak = max(peak, clamp(v))
+				isSilent = isSilent && v == 0
 			}
 			if length := e.clip.Duration(); length-reported >= progressEvery {
 				progress(length, peak)
 				reported, peak = length, 0
 			}
 		}
+	}
+	if isSilent && e.clip.samples >= Rate/2 { // a working microphone may begin with zeros
+		return errSilence
 	}
 	return nil
 }

@@ -34,25 +34,58 @@ func checksum(page []byte) uint32 {
 	return bits.Reverse32(^crc32.Update(^uint32(0), crc32.IEEETable, mirrored))
 }
 
-// readOgg calls each for every packet of a file with one stream, and returns the granule position of the last page.
-func readOgg(file []byte, each func(packet []byte) error) (int64, error) {
+// page is one page of an Ogg file.
+type page struct {
+	flags    byte
+	granule  int64 // negative if no packet ends on the page
+	sequence uint32
+	sizes    []byte // of the segments
+	body     []byte
+}
+
+// cutPage parses the first page of file, and returns the bytes after it.
+func cutPage(file []byte) (p page, rest []byte, err error) {
+	if len(file) < pageHeader || !bytes.HasPrefix(file, []byte(pageMagic)) {
+		return p, nil, ErrDamaged
+	}
+	bodyAt := pageHeader + int(file[pageHeader-1])
+	if bodyAt > len(file) {
+		return p, nil, ErrDamaged
+	}
+	end := bodyAt
+	for _, size := range file[pageHeader:bodyAt] {
+		end += int(size)
+	}
 	le := binary.LittleEndian
+	if end > len(file) || checksum(file[:end]) != le.Uint32(file[atChecksum:]) {
+		return p, nil, ErrDamaged
+	}
+	return page{
+		flags:    file[atFlags],
+		granule:  int64(le.Uint64(file[atGranule:])),
+		sequence: le.Uint32(file[atSequence:]),
+		sizes:    file[pageHeader:bodyAt],
+		body:     file[bodyAt:end],
+	}, file[end:], nil
+}
+
+// readOgg calls each for every packet of a file with one stream, and returns the last granule position. Recorders that
+// write while they record often leave out the flag of the last page, so a file may end after any page.
+func readOgg(file []byte, each func(packet []byte) error) (granule int64, err error) {
 	var packet []byte
-	for n := uint32(0); ; n++ {
-		if len(file) < pageHeader || !bytes.HasPrefix(file, []byte(pageMagic)) || len(file) < pageHeader+int(file[pageHeader-1]) {
+	var p page
+	for n := 0; len(file) > 0 && p.flags&lastPage == 0; n++ {
+		next := p.sequence + 1
+		if p, file, err = cutPage(file); err != nil {
+			return 0, err
+		}
+		if n > 0 && p.sequence != next {
 			return 0, ErrDamaged
 		}
-		sizes := file[pageHeader:][:file[pageHeader-1]]
-		at := pageHeader + len(sizes)
-		end := at
-		for _, size := range sizes {
-			end += int(size)
-		}
-		if end > len(file) || checksum(file[:end]) != le.Uint32(file[atChecksum:]) || le.Uint32(file[atSequence:]) != n {
-			return 0, ErrDamaged
-		}
-		for _, size := range sizes {
-			packet, at = append(packet, file[at:][:size]...), at+int(size)
+		granule = max(granule, p.granule)
+		for _, size := range p.sizes {
+			packet = append(packet, p.body[:size]...)
+			p.body = p.body[size:]
 			if size == segmentBytes {
 				continue
 			}
@@ -61,15 +94,11 @@ func readOgg(file []byte, each func(packet []byte) error) (int64, error) {
 			}
 			packet = nil
 		}
-		if file[atFlags]&lastPage == 0 {
-			file = file[end:]
-			continue
-		}
-		if end < len(file) { // playing only the first of several chained streams would lose the others
-			return 0, ErrFormat
-		}
-		return int64(le.Uint64(file[atGranule:]) & (1<<62 - 1)), nil //nolint:gosec // masked
 	}
+	if bytes.HasPrefix(file, []byte(pageMagic)) { // playing only the first of several chained streams would lose the others
+		return 0, ErrFormat
+	}
+	return granule, nil
 }
 
 // Ogg returns the clip as an Ogg Opus file. A page holds a second of audio, so page headers add about 1%.

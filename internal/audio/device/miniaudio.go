@@ -23,18 +23,54 @@ const (
 var backends = []malgo.Backend{malgo.BackendWasapi, malgo.BackendDsound, malgo.BackendCoreaudio, malgo.BackendPulseaudio, malgo.BackendAlsa, malgo.BackendSndio, malgo.BackendOss}
 
 // System returns the system's default devices. Nothing is connected to the sound server while no device is open.
-func System() audio.Device { return open }
+func System() audio.Device { return WithMicrophone("") }
+
+// WithMicrophone is like System, but records from the microphone with the given name while that is plugged in.
+func WithMicrophone(name string) audio.Device {
+	return func(capture bool, exchange func([]float32)) (func(), error) { return open(name, capture, exchange) }
+}
+
+// Microphones returns the names of the system's microphones. It may block.
+func Microphones() (names []string) {
+	runtime.LockOSThread() // Windows initializes COM for each thread
+	defer runtime.UnlockOSThread()
+	system, err := malgo.InitContext(backends, malgo.ContextConfig{}, nil)
+	if err != nil {
+		return nil
+	}
+	defer system.Free()
+	found, _ := system.Devices(malgo.Capture) // none after an error
+	for i := range found {
+		names = append(names, found[i].Name())
+	}
+	_ = system.Uninit() // fails only for an invalid context
+	return names
+}
+
+// idOf returns the id of the microphone with the given name, or nil for the default one.
+func idOf(system *malgo.AllocatedContext, name string) *malgo.DeviceID {
+	if name == "" {
+		return nil
+	}
+	found, _ := system.Devices(malgo.Capture) // none after an error
+	for i := range found {
+		if found[i].Name() == name {
+			return new(found[i].ID)
+		}
+	}
+	return nil
+}
 
 // open runs the device on a goroutine of its own. Closing waits for the sound server, which may hang, and the caller must
 // still be able to keep its recording.
-func open(capture bool, exchange func([]float32)) (release func(), err error) {
+func open(microphone string, capture bool, exchange func([]float32)) (release func(), err error) {
 	var mu sync.Mutex // guards exchange, which is nil after the release
 	opened, released, closed := make(chan error), make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(closed)
 		runtime.LockOSThread() // Windows initializes COM for each thread
 		defer runtime.UnlockOSThread()
-		stop, err := start(capture, func(samples []float32) {
+		stop, err := start(microphone, capture, func(samples []float32) {
 			mu.Lock()
 			defer mu.Unlock()
 			if exchange != nil {
@@ -61,7 +97,7 @@ func open(capture bool, exchange func([]float32)) (release func(), err error) {
 	}, nil
 }
 
-func start(capture bool, exchange func([]float32)) (release func(), err error) {
+func start(microphone string, capture bool, exchange func([]float32)) (release func(), err error) {
 	system, err := malgo.InitContext(backends, malgo.ContextConfig{}, nil)
 	if err != nil {
 		return nil, err
@@ -80,6 +116,12 @@ func start(capture bool, exchange func([]float32)) (release func(), err error) {
 	config := malgo.DefaultDeviceConfig(malgo.Playback)
 	if capture {
 		config.DeviceType = malgo.Capture
+		if id := idOf(system, microphone); id != nil {
+			var pinner runtime.Pinner // the library copies the id while it opens the device
+			pinner.Pin(id)
+			defer pinner.Unpin()
+			config.Capture.DeviceID = unsafe.Pointer(id)
+		}
 	}
 	config.SampleRate, config.PeriodSizeInMilliseconds = audio.Rate, periodMS
 	config.Playback.Format, config.Playback.Channels = malgo.FormatF32, 1
