@@ -55,13 +55,13 @@ func Fetch(ctx context.Context, link string) (*chat.LinkPreview, error) {
 	tags := tagsOf(got.text())
 	p := &chat.LinkPreview{
 		URL:         link,
-		Title:       oneLine(tags.first("og:title", "twitter:title", "title"), chat.MaxPreviewTitle),
-		Description: oneLine(tags.first("og:description", "twitter:description", "description"), chat.MaxPreviewDescription),
+		Title:       oneLine(tags.text("og:title", "twitter:title", "title"), chat.MaxPreviewTitle),
+		Description: oneLine(tags.text("og:description", "twitter:description", "description"), chat.MaxPreviewDescription),
 	}
 	if p.Title == "" {
 		return nil, errNoTitle
 	}
-	if image := tags.first("og:image", "twitter:image"); image != "" {
+	if image := tags.first("og:image", "og:image:url", "og:image:secure_url", "twitter:image", "twitter:image:src"); image != "" {
 		p.Picture = thumbnail(ctx, got.url, image)
 	}
 	return p, nil
@@ -101,7 +101,7 @@ func get(ctx context.Context, link string, wait time.Duration) (*response, error
 	if err != nil {
 		return nil, fmt.Errorf("linkpreview: %w", err)
 	}
-	request.Header.Set("User-Agent", "Tertulia link preview")
+	request.Header.Set("User-Agent", "Tertulia link preview bot") // some sites give their tags only to bots
 	request.Header.Set("Accept", "text/html, application/xhtml+xml, image/jpeg, image/png, image/webp, image/gif")
 	answer, err := client.Do(request)
 	if err != nil {
@@ -124,11 +124,16 @@ func get(ctx context.Context, link string, wait time.Duration) (*response, error
 }
 
 // text returns the page in UTF-8. The library examines only the first kilobyte of a page whose header names no character
-// set, so a page that is valid UTF-8 as a whole is taken as such.
+// set, so a page that is valid UTF-8 as a whole is taken as such, and any other is searched for a later declaration.
 func (r *response) text() io.Reader {
 	encoding, _, certain := charset.DetermineEncoding(r.body, r.contentType)
 	if !certain && utf8.Valid(r.body[:bytes.LastIndexByte(r.body, '>')+1]) { // the limit may have cut the last character
 		return bytes.NewReader(r.body)
+	}
+	if !certain {
+		if declared, _ := charset.Lookup(tagsOf(bytes.NewReader(r.body)).charset()); declared != nil {
+			encoding = declared
+		}
 	}
 	return encoding.NewDecoder().Reader(bytes.NewReader(r.body))
 }

@@ -27,7 +27,10 @@ const site = "http://" + testenv.PublicHost
 func serve(t *testing.T, contentType, page string) *http.ServeMux {
 	t.Helper()
 	mux := http.NewServeMux()
-	mux.HandleFunc("/page", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("/page", func(w http.ResponseWriter, r *http.Request) {
+		if !strings.Contains(r.UserAgent(), "bot") { // as some sites do
+			return
+		}
 		w.Header().Set("Content-Type", contentType)
 		io.WriteString(w, page)
 	})
@@ -53,6 +56,10 @@ func TestAPreviewHasThePagesTitleDescriptionAndPicture(t *testing.T) {
 		{"Latin-1 by the header", "text/html; charset=iso-8859-1", "<title>Reuni\xe3o</title>", "Reunião", "", false},
 		{"Shift JIS by a tag", "text/html", "<meta charset=shift_jis><title>\x93\xfa\x96\x7b</title>", "日本", "", false},
 		{"late UTF-8", "text/html", strings.Repeat(" ", 2000) + "<title>Reunião</title>", "Reunião", "", false},
+		{"a late tag", "text/html", strings.Repeat(" ", 2000) + "<meta charset=koi8-r><title>\xc4\xc1</title>", "да", "", false},
+		{"a late header tag", "text/html", strings.Repeat(" ", 2000) + `<meta http-equiv=Content-Type content="text/html; charset=koi8-r">` + "<title>\xc4\xc1</title>", "да", "", false},
+		{"escaped twice", "text/html", `<title>Joe&amp;#39;s</title><meta name=description content="a&amp;amp;b ?x&amp;copy=1">`, "Joe's", "a&b ?x&copy=1", false},
+		{"an older picture tag", "text/html", `<title>T</title><meta name="twitter:image:src" content="/photo.png">`, "T", "", true},
 		{"a long title", "text/html", "<title>" + strings.Repeat("é", 999) + "</title>", strings.Repeat("é", 126) + "…", "", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -1,7 +1,10 @@
 package linkpreview
 
 import (
+	"cmp"
 	"io"
+	"mime"
+	"regexp"
 	"strings"
 
 	"golang.org/x/net/html"
@@ -29,7 +32,8 @@ func tagsOf(page io.Reader) tags {
 			for _, a := range t.Attr {
 				attributes.add(a.Key, a.Val)
 			}
-			found.add(strings.ToLower(attributes.first("property", "name")), attributes["content"])
+			found.add(strings.ToLower(attributes.first("property", "name", "http-equiv")), attributes["content"])
+			found.add("charset", attributes["charset"])
 		}
 	}
 }
@@ -48,4 +52,18 @@ func (t tags) first(names ...string) string {
 		}
 	}
 	return ""
+}
+
+// text is like first, but decodes entities once more, because many sites escape their texts twice.
+func (t tags) text(names ...string) string {
+	return entityPattern.ReplaceAllStringFunc(t.first(names...), html.UnescapeString)
+}
+
+// entityPattern requires the semicolon, so that a text such as "a&copy=1" stays as it is.
+var entityPattern = regexp.MustCompile(`&#?\w+;`)
+
+// charset returns the character set that the page declares, or "".
+func (t tags) charset() string {
+	_, parameters, _ := mime.ParseMediaType(t["content-type"]) // nil if it is malformed
+	return cmp.Or(t["charset"], parameters["charset"])
 }
