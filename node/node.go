@@ -264,6 +264,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		return err
 	}
 	n.history.Complete = n.phones.Complete
+	n.eraser.HasServed = n.phones.HasServed
 	n.phones.LinkOf = n.mailbox.LinkOf
 	if n.cfg.sockets != nil {
 		n.phones.Listener.Bind = n.cfg.sockets.Listen

@@ -106,6 +106,29 @@ func TestTimerWarnsOfAPhoneUserWhoWasAway(t *testing.T) {
 	}
 }
 
+func TestTimerWarnsOfAPhoneUserWhoLeftBeforeAnEdit(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := hosts(t, "n1", "n2")
+		ana, bob := nodes[0], nodes[1]
+		ana.setsTimer(timerPeriod, bob)
+		address := bob.openPhones()
+		kim, lee := bob.visit(passOf(address, 1, "Kim")), bob.visit(passOf(address, 2, "Lee"))
+		ana.untilPhones(2)
+		id := ana.say("secret").ID
+		bob.untilRead("secret", isFinal)
+		noError(t, bob.MarkRead(kim.ctx, lobby, bob.untilShown(id).Position))
+		noError(t, bob.MarkRead(lee.ctx, lobby, bob.untilShown(id).Position))
+		lee.close()
+		ana.does(chat.KindEdited, id, "another secret")
+		time.Sleep(timerSlack)
+		kim.close()
+		time.Sleep(timerPeriod)
+		if w := ana.untilWarned(chat.WarnEditUndelivered); w.Count != 1 || !slices.Equal(w.Members, []string{"Lee"}) {
+			t.Errorf("the warning is %+v", w)
+		}
+	})
+}
+
 func TestTimerTakesNoReadReceiptFromANewcomer(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {

@@ -40,6 +40,8 @@ type Eraser struct {
 
 	// OnRelease is called when a room has new storage.QueuedRelease values. Set it before RunExpiry.
 	OnRelease func(*replica.Room)
+	// HasServed reports whether a phone user has been sent the line with a final index. While it is nil, none has.
+	HasServed func(room ordering.RoomID, phone ordering.PersonKey, index uint64) bool
 }
 
 // New returns an Eraser. The caller must call Run.

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/node/internal/entrytext"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // A phone has no copy of its own, so its user misses a message that disappears from the serving computer in the
@@ -29,6 +30,21 @@ func (t *roomTimers) noteUnread(ctx context.Context, messages []*message) error 
 				unread[phone.Person] = append(unread[phone.Person], m.ID)
 			}
 		}
+		edit := m.lastEdit()
+		if edit == nil {
+			continue
+		}
+		behindEdit, err := t.x.history.PhonesBehind(ctx, t.room, edit)
+		if err != nil {
+			return err
+		}
+		for _, phone := range behindEdit {
+			// An edit has no read receipt of its own, so it is enough that the page has got it.
+			wasServed := t.x.HasServed != nil && t.x.HasServed(t.room.ID, phone.Person, edit.Index)
+			if phone.At(t.x.host.Device) && !wasServed && !slices.Contains(unread[phone.Person], m.ID) {
+				unread[phone.Person] = append(unread[phone.Person], edit.ID)
+			}
+		}
 	}
 	reports := t.x.unreadReports[t.room.ID]
 	for _, phone := range v.Phones.List {
@@ -38,6 +54,16 @@ func (t *roomTimers) noteUnread(ctx context.Context, messages []*message) error 
 	}
 	if len(reports) > 0 {
 		t.x.unreadReports[t.room.ID] = reports
+	}
+	return nil
+}
+
+// lastEdit returns the latest valid edit of m, or nil.
+func (m *message) lastEdit() *storage.Row {
+	for i := len(m.changes) - 1; i >= 0; i-- {
+		if c := &m.changes[i]; c.Kind == ordering.LineEdited && entrytext.Changes(c, &m.row) {
+			return c
+		}
 	}
 	return nil
 }

@@ -15,8 +15,9 @@ import (
 // room is the state of one room's phone users that is not part of the room's history.
 type room struct {
 	id      ordering.RoomID
-	here    map[ordering.PersonKey]int // number of active sessions per person
-	removed int                        // count of removed people when sessions were last checked
+	here    map[ordering.PersonKey]int    // number of active sessions per person
+	leftAt  map[ordering.PersonKey]uint64 // the final index when each person's last session ended
+	removed int                           // count of removed people when sessions were last checked
 
 	notices     map[ordering.DeviceKey]*notice
 	noticePeers map[ordering.DeviceKey]*noticePeer
@@ -50,6 +51,7 @@ func (t *roomTable) roomOf(id ordering.RoomID) *room {
 	if t.served[id] == nil {
 		t.served[id] = &room{
 			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request), claims: make(map[ordering.Claim]*claim),
+			leftAt:  make(map[ordering.PersonKey]uint64),
 			notices: make(map[ordering.DeviceKey]*notice), noticePeers: make(map[ordering.DeviceKey]*noticePeer), missed: make(map[ordering.DeviceKey]membershipStamp),
 		}
 	}
@@ -106,6 +108,15 @@ func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.
 	rm.pendingEvents = nil
 	next := earlier(earlier(lapses, expires), rm.reportPresence(now))
 	return earlier(next, s.sendNotices(rm, v, now))
+}
+
+// HasServed reports whether a phone user was connected to this node while a room had the line with a final index, or is
+// connected now. index is 0 for a tentative line. It knows only the visits since the node started.
+func (s *Service) HasServed(id ordering.RoomID, person ordering.PersonKey, index uint64) bool {
+	s.table.mu.Lock()
+	defer s.table.mu.Unlock()
+	rm := s.table.served[id]
+	return rm != nil && (rm.here[person] > 0 || index > 0 && rm.leftAt[person] >= index)
 }
 
 // Complete adds the phone data that the room's view lacks to c: the number of users present and, for

@@ -349,6 +349,9 @@ func (vs *visits) setOnline(x *visit, online bool) {
 		rm := vs.table.roomOf(x.address.Room)
 		if rm.here[x.person] += by; rm.here[x.person] == 0 {
 			delete(rm.here, x.person)
+			if r := vs.rooms.Room(rm.id); r != nil {
+				rm.leftAt[x.person] = r.View().Order.FinalIndex
+			}
 		}
 		rm.reportDue = true
 		changed.Rooms = map[string]string{x.address.Room.String(): ""}

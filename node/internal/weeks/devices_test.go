@@ -36,9 +36,12 @@ type device struct {
 	// These times are zero if the event has never happened.
 	ranUntil       time.Time
 	wrongDateUntil time.Time
-	aheadUntil     time.Time // like wrongDateUntil, but only for dates in the future
-	restoredAt     time.Time
-	refetchedAt    map[*room]time.Time
+	// doubtUntil is the end of the run that followed a wrong date. Until then, the device may not know which date was right.
+	doubtUntil       time.Time
+	followsWrongDate bool
+	aheadUntil       time.Time // like wrongDateUntil, but only for dates in the future
+	restoredAt       time.Time
+	refetchedAt      map[*room]time.Time
 
 	session // zero while the device is off
 }
@@ -148,6 +151,7 @@ func (w *world) boot(d *device, clockError time.Duration) {
 	d.phones = map[*room]chat.Visit{}
 	d.peerID = n.PeerID()
 	d.dataKey = n.Key
+	d.followsWrongDate = d.clockError != 0
 	d.clockError = clockError
 	d.changes = n.Changes(ctx)
 	d.events = n.Events(ctx)
@@ -177,6 +181,9 @@ func (d *device) runsUntil(end time.Time) {
 	d.ranUntil = end
 	if d.clockError != 0 {
 		d.wrongDateUntil = end
+	}
+	if d.clockError != 0 || d.followsWrongDate {
+		d.doubtUntil = end
 	}
 	if d.clockError > 0 {
 		d.aheadUntil = end

@@ -57,12 +57,15 @@ func (m *message) isOverdue(started time.Time) bool {
 
 func (s *screen) expiresInTime(m *message) error {
 	c := m.at(s.device)
+	doubtsDate := func(d *device) bool { return d.doubtUntil.After(m.written) }
 	switch {
 	case !s.showsText(m):
 		return nil
 	case !c.expiredAt.IsZero():
 		return errors.New("the message has come back")
 	case s.device.wrongDateUntil.After(m.written): // the device cannot know for how long it was off
+		return nil
+	case len(s.model.members) == 1 && slices.ContainsFunc(s.world.devices, doubtsDate): // no member says which date is right
 		return nil
 	case m.isOverdue(c.startedAt):
 		return fmt.Errorf("the message is still shown after %v, with a timer of %v", time.Since(c.startedAt), m.longest)
