@@ -145,7 +145,8 @@ type line struct {
 	ReplyTo        string // id of the message being replied to
 	Quote          string
 	File, FileLink string // relative path and URL of the attachment
-	Picture        bool   // show the attachment inline in HTML
+	FileName       string
+	Picture        bool // show the attachment inline in HTML
 }
 
 func (w *Writer) line(m *chat.Message) line {
@@ -163,6 +164,7 @@ func (w *Writer) line(m *chat.Message) line {
 	}
 	if w.Folder != "" && m.File != nil && m.File.State == chat.FileHere {
 		l.File = w.Folder + "/" + folder.Name(m)
+		l.FileName = m.File.Name
 		l.FileLink = (&url.URL{Path: l.File}).String()
 		l.Picture = !m.Blocked && slices.Contains(pictureTypes, m.File.Type)
 	}
