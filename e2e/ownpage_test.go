@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 
 	"tertulia/chat"
@@ -465,4 +466,33 @@ func TestTheOwnerMovesBetweenConversationsByKeyboard(t *testing.T) {
 	s.sees(saying("heading", "lobby"))
 	s.do("press", "Alt+ArrowDown")
 	s.sees(saying("heading", "Choir"))
+}
+
+func TestWhatIsTypedOnThePageReachesTheChosenConversationWhileTheNodeIsStalled(t *testing.T) {
+	s := newStudy(t)
+	node := s.host.client()
+	choir, err := node.CreateRoom(t.Context(), "Choir", chat.Lamport)
+	must(t, err)
+	rooms, composer := named("navigation", "Conversations"), named("textbox", "Write a message…")
+	s.sees(rooms.with(saying("button", "Choir")))
+
+	s.host.cmd.Process.Signal(syscall.SIGSTOP)
+	s.taps(rooms.with(saying("button", "Choir")))
+	s.do("fill", composer, "Sopranos first")
+	s.do("press", "Enter")
+	s.do("fill", composer, "and then")
+	s.host.cmd.Process.Signal(syscall.SIGCONT)
+
+	eventually(t, "the message is in the choir", func() bool {
+		room, err := node.Room(t.Context(), choir.ID)
+		return err == nil && room.Last != nil && room.Last.Text == "Sopranos first"
+	})
+	s.sees(saying("heading", "Choir"), row("Sopranos first"))
+	s.do("holds", `document.querySelector(".composer textarea").value === "and then"`)
+
+	// The pointer rests on the list, so a new message moves no row.
+	s.his.writes("Anybody there?")
+	s.sees(rooms.with(saying("button", "Anybody there?")))
+	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("Choir")`)
+	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("lobby")`)
 }

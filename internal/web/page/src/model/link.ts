@@ -7,6 +7,7 @@ import { type Code, onLocalNetwork } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { addWords, lang, t } from "../words";
 import { addressAt, choosePerson, formerServers } from "./carry";
+import { endChoice } from "./choice";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
@@ -122,6 +123,7 @@ function continueAs({ seed, name, read }: NonNullable<Frame["continued"]>) {
 export function forget(): void {
   stop();
   dropAll();
+  endChoice();
   setHead({});
   const servers = saved.get("others");
   const copies = new Set(formerServers().flatMap(({ origin }) => (origin === own.origin ? [] : origin.replace(/^\w+:../, ""))));

@@ -1,7 +1,8 @@
 // Applies the node's view updates to the state, and opens rooms.
-import { ask } from "../net/calls";
+import { ask, line, temporary } from "../net/calls";
 import type { Answer, Call, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
+import { beginChoice, type Choice, choice, endChoice, hasArrived, hold } from "./choice";
 import { loseOriginal, savedText } from "./compose";
 import { noteView, showCopy, takeCopy } from "./copy";
 import { expireMissed, miss } from "./missed";
@@ -11,19 +12,15 @@ import { reason, state, toast, update } from "./state";
 
 const maxNews = 5;
 const newsMs = 4000;
+const retryMs = 1000;
 let newsTimer = 0;
-/** The room that the user asked to open, until the node sends its Head. */
-let opening: string | undefined;
-/** The room that the user opened without a connection. A sign-in that was already under way opens the previous room. */
-let openedOffline: string | undefined;
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
     update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false, rows: [], docked: [] });
     saved.set("room", head.room);
   }
-  if (!head.room || head.room === opening) update({ listing: !head.room });
-  if (head.room === opening) opening = undefined;
+  if (!head.room) update({ listing: true });
   update({ head });
 }
 
@@ -37,7 +34,25 @@ function hasVanished(key: string, before: Row[]): boolean {
 
 export function applyView(view: View): void {
   if (view.copy) takeCopy(view.copy);
-  else applyChanges(view);
+  else if (!choice) applyChanges(view);
+  else {
+    hold(choice, view);
+    // A sign-in that was already under way opens the previous room.
+    if (choice.askedOn !== line && !hasArrived(choice)) void askFor(choice);
+    if (hasArrived(choice)) applyHeld(choice);
+  }
+}
+
+/** Ends the choice and applies the updates that were held back. They share one render, so no other room is drawn. */
+function applyHeld({ room, base, held }: Choice) {
+  const { listing, text, about } = state;
+  endChoice();
+  if (base) {
+    setHead(base.head);
+    update(base);
+  }
+  held.forEach(applyChanges);
+  if (state.head.room === room) update({ listing, text, about });
 }
 
 function applyChanges(view: View) {
@@ -59,9 +74,6 @@ function applyChanges(view: View) {
   settle();
   flush();
   noteView(view);
-  const wanted = openedOffline;
-  openedOffline = undefined;
-  if (wanted && wanted !== state.head.room && !state.listing && state.rooms.some(({ id }) => id === wanted)) go(wanted);
 }
 
 /** Announces to screen readers the incoming messages that were appended to the list. */
@@ -82,30 +94,39 @@ export async function act(call: Call): Promise<Answer | undefined> {
   toast(reason(answer.error));
 }
 
-/** Shows a room instead of the list of conversations, as soon as the node has opened it. */
-export function reveal(room?: string): void {
-  opening = room;
-  setHead(state.head);
+/** Shows a room instead of the list of conversations. The node must be opening that room already. */
+export function reveal(room: string): void {
+  update({ listing: false });
+  if (room === state.head.room) return;
+  beginChoice(room);
+  const listed = state.rooms.find(({ id }) => id === room);
+  setHead({ room, title: listed?.title, face: listed?.face });
 }
 
+/** Opens a room, at the message `key` if one is given. */
 export function go(room: string, key?: string): void {
+  const changes = room !== state.head.room;
   update({ seeksEnd: false });
   reveal(room);
-  if (!state.online && goOffline(room, key)) return;
-  if (key || room !== state.head.room) void act({ call: "go", room, key });
+  if (changes && !state.online) showCopy();
+  const isLoaded = state.rows.some((row) => row.key === key);
+  if (key && isLoaded && !state.online) update({ aim: { jump: 0, kind: "message", key } });
+  else if (choice) void askFor(choice, key);
+  else if (key) void act({ call: "go", room, key });
 }
 
-/** Goes to a loaded message, or opens the stored copy of a room. Returns false if that takes a connection. */
-function goOffline(room: string, key?: string): boolean {
-  if (key) {
-    const loaded = room === state.head.room && state.rows.some((row) => row.key === key);
-    if (loaded) update({ aim: { jump: 0, kind: "message", key } });
-    return loaded;
-  }
-  const listed = state.rooms.find(({ id }) => id === room);
-  if (!listed || room === state.head.room) return false;
-  openedOffline = room;
-  setHead({ room, title: listed.title, face: listed.face });
-  showCopy();
-  return true;
+/** Asks the node for the chosen room. If the room is gone, the page returns to the one that the node shows. */
+async function askFor(pending: Choice, key?: string): Promise<void> {
+  const { room } = pending;
+  pending.askedOn = line;
+  pending.unanswered++;
+  const { error } = await ask({ call: "go", room, key });
+  pending.unanswered--;
+  if (pending !== choice) return;
+  const fails = error && room === pending.room;
+  if (fails && (key || !temporary(error))) toast(reason(error));
+  if (fails && key) await askFor(pending);
+  else if (fails && !temporary(error)) applyHeld(pending);
+  else if (hasArrived(pending)) applyHeld(pending);
+  else if (fails && line) setTimeout(() => pending === choice && askFor(pending), retryMs);
 }

@@ -42,8 +42,9 @@ const uncut = async (row: Row) => (row.more ? (await act({ call: "whole", key: r
 
 export async function edit(row: Row): Promise<void> {
   closeSheet(composerField());
+  const { room } = state.head;
   const whole = await uncut(withChanges(row));
-  if (whole) setAbout(whole, true);
+  if (whole && room === state.head.room) setAbout(whole, true);
 }
 
 async function copyText(row: Row) {

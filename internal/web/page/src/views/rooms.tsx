@@ -15,6 +15,7 @@ import { onRoomKey } from "./roomkeys";
 import { Hits, useAnswer } from "./search";
 import { SearchField } from "./searchfield";
 import { below, openSheet } from "./sheet";
+import { useSteadyRooms } from "./steady";
 
 const maxDraftChars = 100;
 
@@ -28,7 +29,8 @@ export function Rooms() {
   // The open room stays, because reading it would otherwise remove it under the pointer.
   const passes = (room: Room) =>
     wanted || !unreadOnly || room.unread || room.marked || (wide.matches && room.id === state.head.room);
-  const rooms = state.rooms.filter((room) => passes(room) && room.title.toLowerCase().includes(wanted));
+  const { rooms: ordered, ...pointerHandlers } = useSteadyRooms();
+  const rooms = ordered.filter((room) => passes(room) && room.title.toLowerCase().includes(wanted));
   const archived = wanted || unreadOnly ? [] : rooms.filter((room) => room.archived);
   const viewOf = (room: Room) => <RoomView key={room.id} room={room} onOpen={() => setText("")} />;
   const nav = useRef<HTMLElement>(null);
@@ -60,7 +62,7 @@ export function Rooms() {
         answer={answer}
         found={rooms.length + hits.length}
       />
-      <ul class="scrolls">
+      <ul class="scrolls" {...pointerHandlers}>
         {archived.length > 0 && (
           <li>
             <details>

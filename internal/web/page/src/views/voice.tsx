@@ -9,13 +9,18 @@ import { IconButton } from "./icons";
 
 export const player = new Audio();
 /** The message in the player. `loading` is set while its file is downloaded. */
-let current: { id: string; redraw(): void; loading?: AbortController } | undefined;
+let current: { id: string; redraw(): void; loading?: AbortController; retry?(): void } | undefined;
+/** Whether to ask for Ogg. Some browsers claim to play it and then fail, so a failure switches to WAV for good. */
+let playsOgg = player.canPlayType('audio/ogg; codecs="opus"') !== "";
 
 player.ontimeupdate = player.onplay = player.onpause = player.onratechange = () => current?.redraw();
 player.onended = stop;
 player.onerror = () => {
+  const retry = playsOgg && current?.retry;
   stop();
-  toast(t("VoiceFailed"));
+  if (!retry) return toast(t("VoiceFailed"));
+  playsOgg = false;
+  retry();
 };
 
 function stop() {
@@ -47,14 +52,14 @@ export function Voice({ room, id, file }: { room: string; id: string; file: Atta
     const redraw = () => setDrawn({});
     current = { id, redraw, loading };
     redraw();
-    const as = player.canPlayType('audio/ogg; codecs="opus"') ? "ogg" : "wav";
+    const as = playsOgg ? "ogg" : "wav";
     const got = await download({ as, room, id }, loading.signal);
     if (loading.signal.aborted) return;
     if (!(got instanceof File)) {
       stop();
       return toast(reason(got));
     }
-    current = { id, redraw };
+    current = { id, redraw, retry: () => void start(from) };
     player.src = URL.createObjectURL(new Blob([got], { type: `audio/${as}` }));
     player.currentTime = from;
     void resume();
