@@ -129,3 +129,46 @@ func measureLabSteps(t *testing.T, nodes, messages, intervalMs int) {
 		t.Logf("%s in a run of %d events: %s", key, events, percentiles(took))
 	}
 }
+
+// labFaults steps through the open lesson, and lists what a student would miss or be confused by.
+const labFaults = `(async (isFirst) => {
+	const faults = new Set();
+	const slider = document.querySelector("[type=range]");
+	const scrolls = (box) => box.scrollHeight > box.clientHeight + 1;
+	for (let step = 0; step <= Number(slider.max); step++) {
+		const text = document.querySelector("main").textContent;
+		if (!document.querySelector(".caption .reason")?.textContent) faults.add("no reason in step " + step);
+		if (/\b(U|L-|P-)\d+\b/.test(document.querySelector("main").innerText)) faults.add("a code");
+		if (isFirst && /leader|follower|\bterm |Raft|Bully/.test(text)) faults.add("leaders in the first lesson");
+		if (document.querySelector(".mark.bully .count")) faults.add("a clock in an election");
+		if (document.body.scrollHeight > innerHeight) faults.add("the page needs " + document.body.scrollHeight + " px");
+		for (const name of [".caption", ".cards"]) if (scrolls(document.querySelector(name))) faults.add(name + " is cut off");
+		dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight" }));
+		await new Promise((resolve) => setTimeout(resolve));
+	}
+	return [...faults];
+})(%t)`
+
+func TestEachStepOfALessonGivesItsReasonAndFitsALaptop(t *testing.T) {
+	p := openLab(t, "lamport")
+	p.do("resize", 1366, 640)
+	for i := 1; i <= labLessons; i++ {
+		for _, open := range []part{labLesson(i), labSwitch} {
+			p.clicks(open)
+			for _, fault := range ask[[]string](p.webPage, "evaluate", fmt.Sprintf(labFaults, i == 1)) {
+				t.Errorf("lesson %d, after %v: %s", i, open, fault)
+			}
+		}
+	}
+}
+
+func TestTheLabShowsTheTextbooksClockTimeoutsAndThePacketThatMadeAMessageFinal(t *testing.T) {
+	p := openLab(t, "lamport")
+	p.stepsTo(labCaption("receive A from"))
+	p.sees(labCaption("clock is 4; the textbook's is max(own 3, received 4) + 1 = 5"), labCard("n2").with(wording("textbook 5")))
+	p.clicks(labLesson(5))
+	p.stepsTo(labCaption("becomes final"))
+	p.sees(labCaption("receive APPEND from n3"))
+	p.stepsTo(labCaption("A timer runs out"))
+	p.do("holds", `document.querySelector(".drawing .wait") && document.querySelector(".mark.timeout")`)
+}

@@ -26,7 +26,7 @@ var (
 	labWhy     = named("region", "Why is this not final yet?")
 	labFlights = named("region", "Packets in flight")
 	labJump    = buttonFrom("This run breaks")
-	labSound   = wording("No invariant breaks")
+	labSound   = wording("No promise breaks")
 	labSwitch  = named("switch", "")
 )
 

@@ -63,6 +63,11 @@ export function Drawing({ at, layout, left, width, height, selection }: Props) {
             />
           );
         })}
+      {layout.waits
+        .filter((wait) => wait.step <= step && inView(wait.left, wait.right))
+        .map((wait) => (
+          <path key={wait.node + wait.right} class="wait" d={`M${wait.left} ${y(wait.node) + 6}H${wait.right}`} />
+        ))}
       <path class="now" d={`M${now} ${axisHeight}V${height}`} />
       <text class="time" x={now + 5} y={height - 5}>
         {words().now}
@@ -81,7 +86,7 @@ export function Drawing({ at, layout, left, width, height, selection }: Props) {
           <text class="name" y={6}>
             {node}
           </text>
-          {selection && role === "leader" && (
+          {selection && role === "leader" && replay.involvesLeader && (
             <text class="crown" y={-12}>
               ★ {words().roles.leader}
             </text>
@@ -111,7 +116,9 @@ function Times({ column: { left, time, gap }, height }: { column: Column; height
   );
 }
 
-const radiusOf = (mark?: Mark) => (mark && ["write", "message", "bully"].includes(mark.kind) ? 10 : 3);
+/** Reports whether a mark shows the node's clock. Clocks decide nothing in an election, or under a leader. */
+const showsClock = (mark: Mark, replay: Replay) => replay.run.ordering === "lamport" && ["write", "message"].includes(mark.kind);
+const radiusOf = (mark: Mark, replay: Replay) => (showsClock(mark, replay) ? 10 : 3);
 
 /** Returns where an arrow ends: at its receiver, just short of it if lost, or on the "now" line while in flight. */
 function tipOf({ packet, source, target, endX, ended }: Arrow, { step, now, y }: Frame) {
@@ -130,7 +137,7 @@ function shapesOf(arrow: Arrow, frame: Frame): [string, string][] {
   const point = (back: number, aside = 0) =>
     `${(tip.x - (back * dx + aside * dy) / length).toFixed(1)} ${(tip.y - (back * dy - aside * dx) / length).toFixed(1)}`;
   const isFlying = arrow.ended > frame.step;
-  const inset = isFlying || !target ? 0 : radiusOf(target) + 1;
+  const inset = isFlying || !target ? 0 : radiusOf(target, frame.replay) + 1;
   const size = source.kind === "light" ? 3 : 5;
   const head = `M${point(inset)}L${point(inset + 2 * size, size)} ${point(inset + 2 * size, -size)}z`;
   return [
@@ -189,7 +196,9 @@ function FlightLabels({ arrows, frame }: { arrows: Arrow[]; frame: Frame }) {
 
 function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; frame: Frame }) {
   const { node, kind, label, entry, width, events } = mark;
-  const radius = radiusOf(mark);
+  const radius = radiusOf(mark, replay);
+  const [event] = events;
+  const textbook = event && replay.textbook.ticks.get(event)?.after;
   const description = useMemo(() => caption(events), [events]);
   if (kind === "light" && !label) return <circle class="head light" cx={mark.x} cy={y(node)} r={radius} />;
   const control = entry &&
@@ -229,7 +238,12 @@ function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; fram
       </g>{" "}
       {radius > 3 && (
         <text class="count" y={4}>
-          {events[0]?.clock}
+          {event?.clock}
+        </text>
+      )}
+      {radius > 3 && textbook && textbook !== event?.clock && (
+        <text class="textbook" x={20} y={side > 0 ? 1 : 12}>
+          ({textbook})
         </text>
       )}
     </g>

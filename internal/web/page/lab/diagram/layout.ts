@@ -2,10 +2,10 @@
 // a node gets a slot as wide as its label, so labels cannot overlap.
 import { type Flight, groupOf, type Replay, type Shown } from "../model/replay";
 import type { Entry, NodeState, Packet, RunEvent } from "../model/types";
-import { duration, entryName, packetName, words } from "../words/words";
+import { duration, entryName, packetName, promiseName, words } from "../words/words";
 
 type Look = {
-  kind: "write" | "message" | "final" | "bully" | "light" | "note" | "leader" | "fault";
+  kind: "write" | "message" | "final" | "bully" | "light" | "note" | "leader" | "fault" | "timeout";
   label: string;
   entry?: Entry;
 };
@@ -16,7 +16,9 @@ export type Column = { step: number; left: number; right: number; marks: Mark[];
 export type Arrow = Flight & { source: Mark; target?: Mark; endX: number };
 /** A part of a node's line during which a condition holds. */
 export type Span = { node: string; kind: string; left: number; right: number };
-export type Layout = { columns: Column[]; arrows: Arrow[]; spans: Span[] };
+/** A part of a node's line that ends with a timeout in a step. */
+export type Wait = { node: string; step: number; left: number; right: number };
+export type Layout = { columns: Column[]; arrows: Arrow[]; spans: Span[]; waits: Wait[] };
 
 export const namesWidth = 62;
 export const gapWidth = 64;
@@ -24,6 +26,8 @@ export const gapWidth = 64;
 export const tailWidth = 150;
 export const fontFamily = "Helvetica, Arial, sans-serif";
 const longGapMs = 200;
+/** Leaves room for the textbook's clock beside a circle. */
+const clockMarkWidth = 42;
 const minArrowWidth = 48;
 /** A steeper arrow would have its head behind the label at the receiver. */
 const minMessageArrowWidth = 96;
@@ -61,6 +65,8 @@ function lookOf(e: RunEvent): Look | undefined {
     case "crash":
     case "freeze":
       return { kind: "fault", label: marks[e.event] };
+    case "timeout":
+      return { kind: "timeout", label: marks.timeout };
     case "restart":
     case "thaw":
       return { kind: "note", label: marks[e.event] };
@@ -74,7 +80,7 @@ function lookOf(e: RunEvent): Look | undefined {
       if (e.role === "candidate") return { kind: "note", label: `${roles.candidate}, ${term} ${e.term}` };
       return e.role === "leader" ? { kind: "leader", label: `★ ${roles.leader}` } : { kind: "note", label: roles[e.role] };
     case "violation":
-      return { kind: "fault", label: `⚠ ${e.invariant}` };
+      return { kind: "fault", label: `⚠ ${promiseName(e.invariant)}` };
   }
 }
 
@@ -93,7 +99,8 @@ function addMark(column: Column, node: string, e: RunEvent, minX: number): Mark 
   let mark = e.event === "send" ? broadcastOf(earlier, look) : undefined;
   if (!mark) {
     const isPlain = look.kind === "light" || look.kind === "note";
-    const width = isPlain ? textWidth(look.label, "12px") + 6 : Math.max(26, textWidth(look.label, "bold 13px") + 12);
+    const leastWidth = look.kind === "message" || look.kind === "write" ? clockMarkWidth : 26;
+    const width = isPlain ? textWidth(look.label, "12px") + 6 : Math.max(leastWidth, textWidth(look.label, "bold 13px") + 12);
     const last = earlier.pop();
     const x = Math.max(minX, (last ? last.x + last.width / 2 : column.left) + 3 + width / 2);
     mark = { ...look, node, x, width, events: [] };
@@ -131,7 +138,8 @@ const conditions: [kind: string, holds: (state: NodeState) => boolean, causes: R
 ];
 
 function spansOf(replay: Replay, columns: Column[], node: string): Span[] {
-  return conditions.flatMap(([kind, holds, causes]) => {
+  const drawn = conditions.filter(([kind]) => kind !== "leads" || replay.involvesLeader);
+  return drawn.flatMap(([kind, holds, causes]) => {
     const edges: number[] = [];
     for (const { step, marks, left } of columns) {
       const isOpen = edges.length % 2 === 1;
@@ -140,6 +148,14 @@ function spansOf(replay: Replay, columns: Column[], node: string): Span[] {
     }
     return edges.flatMap((left, i) => (i % 2 ? [] : { node, kind, left, right: edges[i + 1] ?? Infinity }));
   });
+}
+
+/** Returns the waits of a node that ended in a timeout. Each begins at the node's previous mark. */
+function waitsOf(columns: Column[], node: string): Wait[] {
+  const marks = columns.flatMap(({ step, marks }) => marks.filter((mark) => mark.node === node).map((mark) => ({ step, mark })));
+  return marks.flatMap(({ step, mark }, i) =>
+    mark.kind === "timeout" ? { node, step, left: marks[i - 1]?.mark.x ?? namesWidth, right: mark.x } : [],
+  );
 }
 
 export function layOut(replay: Replay, shown: Shown): Layout {
@@ -161,7 +177,9 @@ export function layOut(replay: Replay, shown: Shown): Layout {
     columns.push(column);
     previous = { time, right: column.right };
   });
-  return { columns, arrows: [...arrows.values()], spans: replay.run.nodes.flatMap((node) => spansOf(replay, columns, node)) };
+  const spans = replay.run.nodes.flatMap((node) => spansOf(replay, columns, node));
+  const waits = replay.run.nodes.flatMap((node) => waitsOf(columns, node));
+  return { columns, arrows: [...arrows.values()], spans, waits };
 }
 
 /** Returns the x of the "now" line after a step. */

@@ -1,4 +1,6 @@
 // Indexes recorded runs, so that the page can show any step without asking the server.
+import { TextbookClocks } from "./textbook";
+import { withTimeouts } from "./timeouts";
 import type { Entry, Layer, NodeState, Packet, Run, RunEvent, Violation } from "./types";
 
 /** A group of packets that can be hidden. The groups are the layers, with ACKs separated from the chat layer. */
@@ -15,6 +17,11 @@ export class Replay {
   readonly flights = new Map<number, Flight>();
   readonly late = new Set<string>();
   readonly violations: Violation[] = [];
+  readonly textbook: TextbookClocks;
+  /** Whether leaders and terms play a part. In a Lamport run without faults, they would only distract. */
+  readonly involvesLeader: boolean;
+  /** The IDs of the packets that are shown even if their layer is hidden, because they made a message final. */
+  private readonly decisive = new Set<number>();
   /** The state of every node after each step. */
   private readonly states: NodeState[][] = [];
 
@@ -24,8 +31,25 @@ export class Replay {
       for (const state of step.states ?? []) latest.set(state.node, state);
       this.states.push(run.nodes.flatMap((node) => latest.get(node) ?? []));
       for (const event of step.events ?? []) this.index(event);
+      this.findDecisive(step.events ?? []);
+    }
+    const events = run.steps.flatMap((step) => step.events ?? []);
+    const concernsLeader = (e: RunEvent) =>
+      e.event === "role" || e.event === "view" || ("packet" in e && e.packet.layer === "bully");
+    this.involvesLeader = run.ordering === "leader" || events.some(concernsLeader);
+    this.textbook = new TextbookClocks(run);
+  }
+
+  private findDecisive(events: RunEvent[]) {
+    const lastReceived = new Map<string | undefined, Packet>();
+    for (const e of events) {
+      if (e.event === "receive" && e.packet.layer !== "background") lastReceived.set(e.node, e.packet);
+      const cause = e.event === "final" && lastReceived.get(e.node);
+      if (cause && cause.layer === "raft") this.decisive.add(cause.id);
     }
   }
+
+  shows = (packet: Packet, shown: Shown) => shown[groupOf(packet)] || this.decisive.has(packet.id);
 
   private index(e: RunEvent) {
     if (e.event === "write") this.entries.set(e.entry.id, { ...e.entry, step: e.step });
@@ -46,7 +70,7 @@ export class Replay {
   colour = (node: string) => `c${this.run.nodes.indexOf(node)}`;
 
   eventsAt(step: number, shown: Shown): RunEvent[] {
-    return (this.run.steps[step]?.events ?? []).filter((e) => !("packet" in e) || shown[groupOf(e.packet)]);
+    return (this.run.steps[step]?.events ?? []).filter((e) => !("packet" in e) || this.shows(e.packet, shown));
   }
 
   /** Reports whether a step has a visible event or changes a final list. */
@@ -71,7 +95,7 @@ export type Moment = Position[];
 export function momentsOf(runs: Run[]): Moment[] {
   const moments: Moment[] = [];
   const next = ({ replay, step }: Position) => replay.run.steps[step + 1];
-  let moment = runs.map((run) => ({ replay: new Replay(run), step: 0, moved: true }));
+  let moment = runs.map((run) => ({ replay: new Replay(withTimeouts(run)), step: 0, moved: true }));
   for (;;) {
     moments.push(moment);
     const [first] = moment.flatMap((at) => next(at) ?? []).sort((a, b) => a.time - b.time || a.line - b.line);

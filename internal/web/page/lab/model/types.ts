@@ -21,6 +21,7 @@ export type Violation = Extract<RunEvent, { event: "violation" }>;
 
 export type RunEvent = { step: number; node?: string; clock?: number } & (
   | { event: "waited" | "end" | "crash" | "restart" | "freeze" | "thaw" }
+  | { event: "timeout" } // added by the page
   | { event: "write"; entry: Entry }
   | { event: "final"; entry: Entry; position?: number; late?: boolean }
   | { event: "send" | "receive" | "hold" | "lose"; packet: Packet }

@@ -200,6 +200,8 @@ function Glossary() {
         <dd>{legend.final}</dd>
         <dt>⟶</dt>
         <dd>{legend.arrow}</dd>
+        <dt>┄◇</dt>
+        <dd>{legend.timeout}</dd>
         <dt>━ ┅</dt>
         <dd>{legend.lane}</dd>
       </dl>

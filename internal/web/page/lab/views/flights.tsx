@@ -1,5 +1,5 @@
 import { act } from "../model/commands";
-import { groupOf, type Position } from "../model/replay";
+import type { Position } from "../model/replay";
 import { state } from "../model/state";
 import { packetName, words } from "../words/words";
 import { Button } from "./button";
@@ -8,7 +8,7 @@ import { Button } from "./button";
 export function Flights({ at: { replay, step } }: { at: Position }) {
   const w = words();
   const all = replay.sentBy(step).filter((flight) => flight.ended > step);
-  const shown = all.filter(({ packet, held }) => state.shown[groupOf(packet)] || (held <= step && !packet.fixed));
+  const shown = all.filter(({ packet, held }) => replay.shows(packet, state.shown) || (held <= step && !packet.fixed));
   return (
     <section class="flights panel" aria-label={w.inFlight} tabIndex={0}>
       <h2>

@@ -45,6 +45,7 @@ type Props = { at: Position; node: NodeState };
 
 function Card({ at, node }: Props) {
   const w = words();
+  const { involvesLeader, run, textbook } = at.replay;
   const diverged = at.replay
     .violationsBy(at.step)
     .flatMap(({ divergence: d }) => d?.entries.filter((_, i) => d.nodes[i] === node.node) ?? [])
@@ -73,18 +74,23 @@ function Card({ at, node }: Props) {
       <div class="row">
         <h2>{node.node}</h2>
         <span class="status">{w.statuses[node.status]}</span>
-        {node.role && (
+        {involvesLeader && node.role && (
           <span class={`role ${node.role}`}>
             {node.role === "leader" && "★ "}
             {w.roles[node.role]}
           </span>
         )}
-        <span class="muted">
-          {w.term} {node.term}
-        </span>
-        <span class="last">
-          {w.clock} <b class="dial">{node.clock}</b>
-        </span>
+        {involvesLeader && (
+          <span class="muted">
+            {w.term} {node.term}
+          </span>
+        )}
+        {run.ordering === "lamport" && (
+          <span class="last">
+            {w.clock} <b class="dial">{node.clock}</b>
+            {!involvesLeader && <span class="muted">{` ${w.textbook} ${textbook.at(at.step, node.node)}`}</span>}
+          </span>
+        )}
       </div>
       <div class="row facts">
         {node.acks && <span class="muted">{w.acks}</span>}

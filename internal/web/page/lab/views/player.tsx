@@ -3,7 +3,8 @@ import { useLayoutEffect } from "preact/hooks";
 import { Diagram } from "../diagram/diagram";
 import { groups, type Position } from "../model/replay";
 import { advancePlayback, back, findMoment, forward, lastMoment, now, seek, state, togglePlayback, update } from "../model/state";
-import { caption, duration, words } from "../words/words";
+import { reason } from "../words/reasons";
+import { caption, duration, promiseName, words } from "../words/words";
 import { Button, Icon } from "./button";
 
 const stepMs = 1200;
@@ -42,25 +43,24 @@ function onClick({ detail: clicks }: MouseEvent) {
 export function Player({ at }: { at: Position }) {
   const w = words();
   const { shown } = state;
-  const describe = ({ replay, step, moved }: Position) => (moved && caption(replay.eventsAt(step, shown))) || w.quietStep;
+  const involvesLeader = now().some(({ replay }) => replay.involvesLeader);
+  const offered = groups.filter((group) => group !== "chat" && (involvesLeader || (group !== "bully" && group !== "raft")));
   return (
     <div class="player panel">
       <div class="bar">
         {now().length === 1 && <h2>{w.orderings[at.replay.run.ordering]}</h2>}
         <div class="row grow" role="group" aria-label={w.show}>
           <span class="muted">{w.show}:</span>
-          {groups
-            .filter((group) => group !== "chat")
-            .map((group) => (
-              <label key={group}>
-                <input
-                  type="checkbox"
-                  checked={shown[group]}
-                  onChange={() => update({ shown: { ...shown, [group]: !shown[group] } })}
-                />
-                {w.groups[group]}
-              </label>
-            ))}
+          {offered.map((group) => (
+            <label key={group}>
+              <input
+                type="checkbox"
+                checked={shown[group]}
+                onChange={() => update({ shown: { ...shown, [group]: !shown[group] } })}
+              />
+              {w.groups[group]}
+            </label>
+          ))}
         </div>
         <Verdict />
       </div>
@@ -71,11 +71,22 @@ export function Player({ at }: { at: Position }) {
       </div>
       <div class="columns caption" role="status" aria-live="polite" tabIndex={0}>
         {now().map((position, run) => (
-          <p key={run}>{describe(position)}</p>
+          <Caption key={run} at={position} />
         ))}
       </div>
       <Transport />
     </div>
+  );
+}
+
+/** Says what happens in a step, and why. */
+function Caption({ at: { replay, step, moved } }: { at: Position }) {
+  if (!moved || !replay.isVisible(step, state.shown)) return <p>{words().quietStep}</p>;
+  const events = replay.eventsAt(step, state.shown);
+  return (
+    <p>
+      {caption(events)} <span class="reason">{reason(events, replay)}</span>
+    </p>
   );
 }
 
@@ -87,7 +98,7 @@ function Verdict() {
   const jump = () => update({ run, cursor: findMoment(state.moments, run, violation.step), playing: false, selected: undefined });
   return (
     <Button class="danger" onClick={jump}>
-      {words().unsound(violation.invariant)}
+      {words().unsound(promiseName(violation.invariant))}
     </Button>
   );
 }

@@ -3,7 +3,7 @@ import type { Position } from "../model/replay";
 import { state } from "../model/state";
 import type { Entry, NodeState, Reason, Violation } from "../model/types";
 import type { en } from "../words/en";
-import { list, translated, words } from "../words/words";
+import { list, promiseName, translated, words } from "../words/words";
 
 const lamportSection = "what-tertulia-does";
 const leaderSection = "what-tertulia-does-1";
@@ -91,7 +91,7 @@ function Broken({ violation: { invariant, detail, divergence } }: { violation: V
   );
   return (
     <>
-      <h2 class="warning">⚠ {w.says.violation(invariant)}</h2>
+      <h2 class="warning">⚠ {w.says.violation(promiseName(invariant))}</h2>
       {promise && (
         <p>
           {w.promise} {translated(promise)}

@@ -1,4 +1,5 @@
 import { subject, type WaitFacts, type Who } from "./grammar";
+import { reasonsEn } from "./reasons.en";
 
 export const en = {
   title: "Tertulia lab",
@@ -71,6 +72,7 @@ export const en = {
     observer: "observer",
   },
   clock: "clock",
+  textbook: "textbook",
   term: "term",
   acks: "ACKs",
   arrived: "Arrived",
@@ -96,6 +98,7 @@ export const en = {
     restart: "restart",
     freeze: "❄ freeze",
     thaw: "thaw",
+    timeout: "timeout",
     cut: "cut off from",
     mend: "reaches",
     suspect: "suspects",
@@ -105,8 +108,18 @@ export const en = {
   inFlight: "Packets in flight",
   noneInFlight: "No visible packet is in flight.",
   hidden: (count: number) => `${count} hidden`,
-  sound: "No invariant breaks in this run",
-  unsound: (name: string) => `This run breaks ${name}: jump there`,
+  sound: "No promise breaks in this run",
+  unsound: (name: string) => `This run breaks “${name}”: jump there`,
+  promises: {
+    U1: "same order",
+    U6: "final is final",
+    U8: "progress",
+    "L-3": "timestamp order",
+    "L-4": "nothing lost",
+    "L-6": "stored by all",
+    "P-6": "stable leader",
+  } as Record<string, string>,
+  reasons: reasonsEn,
   holds: (position: number, node: string, text: string, author: string) =>
     `Position ${position} at ${node} is “${text}”, written by ${author}.`,
   finding: "The checker found:",
@@ -149,7 +162,7 @@ export const en = {
     saving: () => "nothing is missing, and the node is writing to its disk.",
   },
   says: {
-    start: "The nodes are ready. Creating the room has already advanced the clocks and the term. Press Play, or → for one step.",
+    start: "The nodes are ready. Creating the room has already advanced the clocks. Press Play, or → for one step.",
     end: "The scene ends here.",
     waited: "The waiting time has passed.",
     observers: (nodes: string) => `Only 1, 3 or 5 nodes vote, so ${nodes} can neither vote nor lead.`,
@@ -164,6 +177,7 @@ export const en = {
     crash: (who: Who) => `${subject(who, "crashes", "crash")}.`,
     restart: (who: Who) => `${subject(who, "restarts", "restart")}.`,
     freeze: (who: Who) => `${subject(who, "freezes", "freeze")}.`,
+    timeout: (who: Who) => `A timer runs out at ${who.names}.`,
     thaw: (who: Who) => `${subject(who, "thaws", "thaw")}.`,
     cut: (who: Who, peers: string) => `${who.names} can no longer reach ${peers}.`,
     mend: (who: Who, peers: string) => `${who.names} can reach ${peers} again.`,
@@ -171,7 +185,7 @@ export const en = {
     trust: (who: Who, peers: string) => `${subject(who, "hears", "hear")} ${peers} again.`,
     view: (who: Who, peers: string) => `At ${who.names}, the view now consists of ${peers}.`,
     role: (who: Who, role: string, term: number) => `${subject(who, "takes", "take")} the role of ${role} in term ${term}.`,
-    violation: (name: string) => `The invariant ${name} is broken.`,
+    violation: (name: string) => `The promise “${name}” is broken.`,
   },
   bursts: {
     send: (count: number, type: string) => `${count} ${type} packets are sent.`,
@@ -179,17 +193,19 @@ export const en = {
     lose: (count: number, type: string) => `${count} ${type} packets are lost.`,
   },
   legend: {
-    event: "An event, with the node's Lamport clock after it. Time runs to the right, not to scale.",
+    event:
+      "An event, with the node's Lamport clock after it. The textbook's clock is in brackets where it differs. Time runs to the right, not to scale.",
     message: "A message with its timestamp, in its author's colour. It is not final yet.",
     final: "The message is final at this node.",
     arrow: "A packet, labelled where it is sent. A dashed one is in flight, and ✕ marks a lost one.",
+    timeout: "The node has waited since its last event, and a timer has run out.",
     lane: "A node's line is thick while it leads, broken while it is crashed or frozen, and shaded during a partition.",
   },
   glossary: {
     "Node, room": "A node is one computer. A room is the chat that the nodes share.",
     "Scene, run": "A scene is a script of messages and faults. A run is what the real protocol does with it.",
     "Clock, timestamp":
-      "A node's clock is the highest timestamp that it has stored; a new message gets one more. Clocks do not start at 0, because creating the room used the first timestamps.",
+      "A node's clock is the highest timestamp that it has stored; a new message gets one more. Clocks do not start at 0, because creating the room used the first timestamps. The textbook also adds one for each message received; the lab counts that clock too, without ACKs.",
     "Hold-back queue, final":
       "A message that has arrived waits in the queue until its position can no longer change. Then it is final; textbooks say “delivered”.",
     "Lamport order, leader order":
@@ -209,7 +225,7 @@ export const en = {
     Late: "A message that missed its place in the timestamp order, usually because its author was cut off.",
     Raft: "A consensus algorithm: a majority elects a leader and stores its log, the list of its decisions.",
     "Keys N, P": "They move the focus to the nodes, and to the packets in flight.",
-    Invariant: "A promise that must always hold. The simulator checks the invariants throughout a run.",
+    Promise: "A property that must always hold; textbooks say “invariant”. The simulator checks the promises throughout a run.",
     "MESSAGE, ACK":
       "A MESSAGE carries a chat message, and is labelled with its text. An ACK (acknowledgement) states the sender's clock and what it has stored; its label omits messages that are final in the whole view.",
     "FETCH, FETCHED": "A request for missing messages, and its answer.",

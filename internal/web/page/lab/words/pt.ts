@@ -1,5 +1,6 @@
 import type { en } from "./en";
 import { subject } from "./grammar";
+import { reasonsPt } from "./reasons.pt";
 
 export const pt: typeof en = {
   title: "Laboratório Tertulia",
@@ -79,6 +80,7 @@ export const pt: typeof en = {
     observer: "observador",
   },
   clock: "relógio",
+  textbook: "livro",
   term: "mandato",
   acks: "ACKs",
   arrived: "Chegada",
@@ -106,6 +108,7 @@ export const pt: typeof en = {
     thaw: "descongela",
     cut: "isolado de",
     mend: "alcança",
+    timeout: "tempo esgotado",
     suspect: "suspeita de",
     trust: "ouve",
     view: "visão",
@@ -113,11 +116,21 @@ export const pt: typeof en = {
   inFlight: "Pacotes em trânsito",
   noneInFlight: "Nenhum pacote visível está em trânsito.",
   hidden: (count) => `ocultos: ${count}`,
-  sound: "Nenhum invariante é violado",
-  unsound: (name) => `Esta execução viola ${name}: ver onde`,
+  sound: "Nenhuma promessa é quebrada",
+  unsound: (name) => `Esta execução quebra “${name}”: ver onde`,
+  promises: {
+    U1: "mesma ordem",
+    U6: "definitiva não muda",
+    U8: "progresso",
+    "L-3": "ordem dos carimbos",
+    "L-4": "nada se perde",
+    "L-6": "gravada por todos",
+    "P-6": "líder estável",
+  },
+  reasons: reasonsPt,
   holds: (position, node, text, author) => `A posição ${position} em ${node} é “${text}”, escrita por ${author}.`,
   finding: "O verificador informa, em inglês:",
-  promise: "Ele promete:",
+  promise: "Ela promete:",
   stopped: "A execução para aqui. Volte para tentar outra coisa.",
   why: "Por que ainda não é definitiva?",
   whyHint: "Clique em uma mensagem no diagrama ou no cartão de um nó.",
@@ -155,7 +168,7 @@ export const pt: typeof en = {
     saving: () => "não falta nada, e o nó está gravando no disco.",
   },
   says: {
-    start: "Os nós estão prontos. Criar a sala já adiantou os relógios e o mandato. Aperte Reproduzir, ou → para dar um passo.",
+    start: "Os nós estão prontos. Criar a sala já adiantou os relógios. Aperte Reproduzir, ou → para dar um passo.",
     end: "A cena termina aqui.",
     waited: "O tempo de espera passou.",
     observers: (nodes) => `Só 1, 3 ou 5 nós votam. Sem votar nem liderar: ${nodes}.`,
@@ -169,6 +182,7 @@ export const pt: typeof en = {
     crash: (who) => `${subject(who, "cai", "caem")}.`,
     restart: (who) => `${subject(who, "reinicia", "reiniciam")}.`,
     freeze: (who) => `${subject(who, "congela", "congelam")}.`,
+    timeout: (who) => `Um temporizador se esgota em ${who.names}.`,
     thaw: (who) => `${subject(who, "descongela", "descongelam")}.`,
     cut: (who, peers) => `${subject(who, "deixa", "deixam")} de alcançar ${peers}.`,
     mend: (who, peers) => `${subject(who, "volta", "voltam")} a alcançar ${peers}.`,
@@ -176,7 +190,7 @@ export const pt: typeof en = {
     trust: (who, peers) => `${subject(who, "volta", "voltam")} a ouvir ${peers}.`,
     view: (who, peers) => `Em ${who.names}, a visão agora é formada por ${peers}.`,
     role: (who, role, term) => `${subject(who, "assume", "assumem")} o papel de ${role} no mandato ${term}.`,
-    violation: (name) => `O invariante ${name} foi violado.`,
+    violation: (name) => `A promessa “${name}” foi quebrada.`,
   },
   bursts: {
     send: (count, type) => `${count} pacotes ${type} são enviados.`,
@@ -184,17 +198,19 @@ export const pt: typeof en = {
     lose: (count, type) => `${count} pacotes ${type} se perdem.`,
   },
   legend: {
-    event: "Um evento, com o relógio de Lamport do nó depois dele. O tempo corre para a direita, fora de escala.",
+    event:
+      "Um evento, com o relógio de Lamport do nó depois dele. O relógio do livro aparece entre parênteses quando difere. O tempo corre para a direita, fora de escala.",
     message: "Uma mensagem com seu carimbo, na cor do autor. Ainda não é definitiva.",
     final: "A mensagem é definitiva neste nó.",
     arrow: "Um pacote, rotulado onde é enviado. Tracejado, está em trânsito; ✕ marca uma perda.",
+    timeout: "O nó esperou desde seu último evento, e um temporizador se esgotou.",
     lane: "A linha de um nó é grossa enquanto ele lidera, interrompida se caiu ou congelou, e sombreada durante uma partição.",
   },
   glossary: {
     "Nó, sala": "Um nó é um computador. A sala é a conversa que os nós compartilham.",
     "Cena, execução": "A cena é um roteiro de mensagens e falhas. A execução é o que o protocolo real faz com ela.",
     "Relógio, carimbo":
-      "O relógio de um nó é o maior carimbo de tempo que ele gravou; uma mensagem nova recebe um a mais. Os relógios não começam em 0 porque a criação da sala usou os primeiros carimbos.",
+      "O relógio de um nó é o maior carimbo de tempo que ele gravou; uma mensagem nova recebe um a mais. Os relógios não começam em 0 porque a criação da sala usou os primeiros carimbos. O livro também soma um a cada mensagem recebida; o laboratório conta esse relógio também, sem os ACKs.",
     "Fila de espera, definitiva":
       "Uma mensagem que chegou espera na fila até que sua posição não possa mais mudar. Então é definitiva; os livros dizem “entregue”.",
     "Ordem de Lamport, ordem por líder": "Ou cada nó ordena por carimbo e autor, ou um líder numera as mensagens no seu log.",
@@ -213,7 +229,8 @@ export const pt: typeof en = {
     Atrasada: "Uma mensagem que perdeu seu lugar na ordem dos timestamps, em geral porque seu autor estava isolado.",
     Raft: "Um algoritmo de consenso: a maioria elege um líder e grava seu log, a lista de suas decisões.",
     "Teclas N, P": "Levam o foco aos nós e aos pacotes em trânsito.",
-    Invariante: "Uma promessa que deve valer sempre. O simulador verifica os invariantes durante toda a execução.",
+    Promessa:
+      "Uma propriedade que deve valer sempre; os livros dizem “invariante”. O simulador verifica as promessas durante toda a execução.",
     "MESSAGE, ACK":
       "MESSAGE leva uma mensagem e tem o texto dela como rótulo. Um ACK (confirmação) informa o relógio do remetente e o que ele gravou; seu rótulo omite as mensagens que já são finais em toda a visão.",
     "FETCH, FETCHED": "Um pedido de mensagens que faltam, e a resposta.",

@@ -20,6 +20,9 @@ export function shorten(text: string, length = 14): string {
   return characters.length > length ? `${characters.slice(0, length - 6).join("")}…${characters.slice(-5).join("")}` : text;
 }
 
+/** Names an invariant in words. One that no lesson can break keeps its code from the protocol. */
+export const promiseName = (invariant: string) => words().promises[invariant] ?? invariant;
+
 export const entryName = (entry: Entry) => shorten(entry.text ?? words().linkEntry);
 
 /** Names the last three entries, and counts the others. */
@@ -43,6 +46,7 @@ function sentence(e: RunEvent, nodes: string[]): string {
     case "waited":
     case "end":
       return says[e.event];
+    case "timeout":
     case "crash":
     case "restart":
     case "freeze":
@@ -66,7 +70,7 @@ function sentence(e: RunEvent, nodes: string[]): string {
     case "role":
       return says.role(who, roles[e.role], e.term ?? 0);
     case "violation":
-      return says.violation(e.invariant);
+      return says.violation(promiseName(e.invariant));
   }
 }
 
