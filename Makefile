@@ -51,7 +51,7 @@ SHORT_E2E := ThreeHundredMessages|NothingSentIsLost|WhatAKilledClientHadTaken|AP
 MAIN_E2E := $(SHORT_E2E)|$(shell echo TheFirstMinute APersonLivesADay WhenTheLeaderDies \
 	LamportAllWriteAtOnce WhatWasChangedApart AFileArrivesByteForByte ACircleThatWasKilled AnAdministratorLetsNewcomersIn \
 	TwoBehindRouters TheDataAndThePeersOfEveryVersion InstallPutsAll \
-	APhoneScansTheCode TheLabShowsABrokenRule TwoHomesMeetByALink TheFirstInviteOfAHome AHomeWithOnlyWebPorts | tr ' ' '|')
+	APhoneScansTheCode InputMethod WhatIsTypedAfterAClick TheLabShowsABrokenRule TwoHomesMeetByALink TheFirstInviteOfAHome AHomeWithOnlyWebPorts | tr ' ' '|')
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim weeks weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests short-e2e unit-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \

@@ -25,6 +25,7 @@ import (
 	"tertulia/desktop"
 	"tertulia/desktop/clipboard"
 	"tertulia/internal/audio/device"
+	"tertulia/internal/inputmethod/hook"
 	"tertulia/internal/linkpreview"
 	"tertulia/internal/shell"
 	"tertulia/storage/backup"
@@ -114,12 +115,16 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		Commit:  w.Commit,
 		Dir:     w.Dir,
 
-		OpenFile:     desktop.OpenFile,
-		ShowInFolder: desktop.ShowInFolder,
-		Audio:        device.System(),
-		OpenLab:      cli.LabOpener(),
-		FetchPreview: linkpreview.Fetch,
-		Dictionaries: desktop.DictionaryFolders(),
+		OpenFile:      desktop.OpenFile,
+		ShowInFolder:  desktop.ShowInFolder,
+		Audio:         device.System(),
+		Microphones:   device.Microphones,
+		UseMicrophone: device.WithMicrophone,
+		OpenLab:       cli.LabOpener(),
+		FetchPreview:  linkpreview.Fetch,
+		Dictionaries:  desktop.DictionaryFolders(),
+
+		AttachInputMethod: hook.Prepare(),
 	}
 	if runtime.GOOS != "darwin" {
 		config.Paste = clipboard.Paste

@@ -37,7 +37,8 @@ var reserved = []struct {
 	places  []string
 }{
 	{"a Fyne application", []string{"fyne.io/fyne/v2/app"}, []string{"gui.go"}},
-	{"Fyne", []string{"fyne.io/", "github.com/dweymouth/fyne-tooltip"}, []string{"ui/...", "gui.go", "internal/shell"}},
+	{"Fyne", []string{"fyne.io/", "github.com/dweymouth/fyne-tooltip"}, []string{"ui/...", "gui.go", "internal/shell", "internal/inputmethod/hook"}},
+	{"GLFW", []string{"github.com/go-gl/"}, []string{"internal/inputmethod/hook"}},
 	{"libp2p", []string{"github.com/libp2p/", "github.com/multiformats/", "github.com/ipfs/"}, []string{"p2p/..."}},
 	{"SQLite", []string{"github.com/ncruces/go-sqlite3"}, []string{"storage", "storage/internal/..."}},
 	{"age", []string{"filippo.io/age"}, []string{"storage/backup"}},
@@ -50,8 +51,8 @@ var reserved = []struct {
 	{"Connect", []string{"connectrpc.com/"}, []string{"api/...", "client"}},
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
 	{"the command line", []string{"github.com/spf13/"}, []string{"cli/...", "packaging/generate"}},
-	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop", "bench/jami"}},
-	{"calling system libraries without cgo", []string{"github.com/ebitengine/purego"}, []string{"internal/shell", "ui/internal/spelling"}},
+	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop", "internal/inputmethod/ibus", "bench/jami"}},
+	{"calling system libraries without cgo", []string{"github.com/ebitengine/purego"}, []string{"internal/shell", "internal/inputmethod/hook", "ui/internal/spelling"}},
 	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop", "desktop/desktoptest", "desktop/clipboard"}},
 }
 

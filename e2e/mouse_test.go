@@ -110,7 +110,7 @@ func (o *tour) opensViews() {
 		{open: func() { w.choose(more, leftButton, o.say("textMembers")) }, shows: o.say("textAdmin"), leave: shut},
 		{open: func() { w.choose(more, leftButton, o.say("textAbout")) }, shows: o.say("textWhoJoins"), leave: shut},
 		{open: func() { w.clickOn(o.say("textSettings")) }, shows: o.say("textLook"), leave: shut},
-		{open: func() { w.clickOn(o.say("textJoinRoom")) }, shows: o.say("textInviteLink"), leave: func() { w.clickOn(o.say("textCancel")) }},
+		{open: func() { w.clickOn(o.say("textJoin")) }, shows: o.say("textInviteLink"), leave: func() { w.clickOn(o.say("textCancel")) }},
 	})
 }
 

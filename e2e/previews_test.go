@@ -103,39 +103,39 @@ func TestAConversationGetsADescriptionAndAPictureWithTheMouse(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(w.home, "sunset.jpg"), photo, 0o600))
 	info := func() { w.opens("the conversation info", func() { w.choose(phrase.More, leftButton, phrase.About) }) }
 	info()
-	w.clickOn(phrase.Edit)
-	w.read(phrase.DescriptionAdd)
+	w.read(phrase.EditRoom)
 	w.still()
-	w.opens("the form", func() { w.clickOn(phrase.DescriptionAdd) })
-	w.read(phrase.DescriptionField)
+	w.clickOn(phrase.EditRoom)
+	w.read(phrase.PictureChoose)
+	w.keys("Tab")
 	w.write("We meet on Sundays")
+	w.clickOn(phrase.PictureChoose)
+	w.clickOn("sunset")
+	w.read("Drag the picture")
+	w.still()
+	w.picture("form")
 	w.clickOn(phrase.Save)
-	eventually(t, "the witness has the description", func() bool {
-		return strings.TrimSpace(witness.command("rooms", "describe", "lobby")) == "We meet on Sundays"
-	})
-	w.gone(phrase.DescriptionField)
-
 	room, _ := w.room("lobby")
 	c := witness.client()
 	hasPicture := func() bool {
 		jpeg, _ := c.Portrait(t.Context(), room.ID)
 		return jpeg != nil
 	}
+	eventually(t, "the witness has the description and the picture", func() bool {
+		return hasPicture() && strings.TrimSpace(witness.command("rooms", "describe", "lobby")) == "We meet on Sundays"
+	})
+	w.gone(phrase.PictureChoose)
+
 	info()
 	w.read("We meet on Sundays")
-	w.clickOn(phrase.Edit)
-	w.read(phrase.RoomPicture)
 	w.still()
-	w.clickOn(phrase.RoomPicture)
-	w.clickOn("sunset")
-	eventually(t, "the witness has the picture", hasPicture)
+	w.clickOn(phrase.EditRoom)
 	w.read(phrase.Remove)
 	w.still()
-	w.picture("info")
 	w.clickOn(phrase.Remove)
+	w.clickOn(phrase.Save)
 	eventually(t, "the picture is gone", func() bool { return !hasPicture() })
-	w.do("mousemove", "--window", w.id, "20", "400", "click", leftButton) // beside the dialog
-	w.gone(phrase.RoomPicture)
+	w.gone(phrase.PictureChoose)
 	w.still()
 	w.close()
 }

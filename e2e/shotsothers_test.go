@@ -68,7 +68,7 @@ func (o shoot) ofTheRoom() {
 
 func (o shoot) ofTheList() {
 	o.view("new", 1, phrase.NewRoom)
-	o.view("join", 1, phrase.JoinRoom)
+	o.view("join", 1, phrase.Join)
 	o.press(roomGarden, rightButton)
 	o.view("room-menu", 1)
 	o.strike("ctrl+k")

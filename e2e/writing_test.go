@@ -4,8 +4,10 @@ package e2e
 
 import (
 	"fmt"
+	"syscall"
 	"testing"
 
+	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 )
 
@@ -76,4 +78,23 @@ func TestAPersonWritesHebrewEmojiAndFormats(t *testing.T) {
 	w.keys("Return")
 	witness.has("lobby", marked)
 	w.close()
+}
+
+func TestWhatIsTypedAfterAClickInAStalledWindowReachesTheClickedConversation(t *testing.T) {
+	w, _ := lobbyWithWitness(t)
+	if _, err := w.node.CreateRoom(t.Context(), "Garden", chat.Lamport); err != nil {
+		t.Fatal(err)
+	}
+	w.read("Garden")
+	w.still()
+	at := w.read("Garden")
+	w.cmd.Process.Signal(syscall.SIGSTOP)
+	w.do("mousemove", "--window", w.id, fmt.Sprint(at.X), fmt.Sprint(at.Y), "click", leftButton)
+	w.write("seeds")
+	w.keys("Return", "alt+Down")
+	w.write("rain")
+	w.keys("Return")
+	w.cmd.Process.Signal(syscall.SIGCONT)
+	w.has("Garden", "seeds")
+	w.has("lobby", "rain")
 }

@@ -140,7 +140,7 @@ func TestAReadableExportCanBeOpenedAndItsDialogTakesTheFocusRing(t *testing.T) {
 
 func TestACaptionLeavesTheDraftOfAConversationThatIsNoLongerOpen(t *testing.T) {
 	s := newStage(t, longRooms())
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	s.win.room.Editor.Field.SetText("Look")
 	_, sent := s.win.room.Caption()
 	s.visit("b")

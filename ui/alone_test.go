@@ -30,7 +30,7 @@ func TestTheOfferToInviteStaysUntilSomethingIsSaid(t *testing.T) {
 	offer := s.win.room.Invite
 	s.Until("the room in the list", func() bool { return len(s.win.shown.View.Rooms) == 2 })
 	s.win.openRoom(room.ID)
-	if s.Until("the line of the creator", func() bool { return s.win.shown.Room == room.ID && len(s.win.shown.Messages) == 1 }); !offer.Visible() {
+	if s.Until("the line of the creator", func() bool { return s.loadedRoom() == room.ID && len(s.win.shown.Messages) == 1 }); !offer.Visible() {
 		t.Fatal("the line hides the offer")
 	}
 	s.pictureIfWanted("alone")

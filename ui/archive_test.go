@@ -44,7 +44,7 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	}
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText(`"book.jsonl"`)
 	s.Press(phrase.ImportDo)
-	s.Until("the archive", func() bool { return s.win.shown.Room == "archive" && s.Reads(phrase.ImportMade) })
+	s.Until("the archive", func() bool { return s.loadedRoom() == "archive" && s.Reads(phrase.ImportMade) })
 	s.WaitForCalls(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
 }
 
@@ -61,7 +61,7 @@ func TestANewcomerImportsFromTheFirstScreenAndUnderThePlus(t *testing.T) {
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText(path)
 	s.Press(phrase.ImportDo)
 	s.Until("the archive", func() bool {
-		return s.win.shown.Room == "archive" && s.win.main.Visible() && s.Reads(phrase.ImportMade)
+		return s.loadedRoom() == "archive" && s.win.main.Visible() && s.Reads(phrase.ImportMade)
 	})
 	s.closeSheets()
 

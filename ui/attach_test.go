@@ -115,19 +115,43 @@ func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 	}
 }
 
-func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
+// untilPlaceholder waits for the row of an unsent file, and returns its key.
+func (s *stage) untilPlaceholder(name string, fits func(*chat.File) bool) (key string) {
+	s.t.Helper()
+	s.Until("the placeholder of "+name, func() bool {
+		for _, row := range s.win.shown.Rows {
+			if row.File.Name == name && s.win.shown.Message(row.Key) == nil && fits(&row.File.File) {
+				key = row.Key
+			}
+		}
+		return key != ""
+	})
+	return key
+}
+
+func isNotSent(f *chat.File) bool  { return f.State == chat.FileFailed }
+func isUploaded(f *chat.File) bool { return f.State == chat.FileComing && f.Here == f.Size }
+
+func TestAFailedFileCanBeReviewedAndCancelReturnsTheCaption(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	test.Type(s.win.room.Editor.Field, "look")
 	gone := tempFile(t, "gone")
 	s.win.uploads.AttachPaths([]string{gone, tempFile(t, "slow")})
-	sheet := s.untilAttached(2)
+	s.untilAttached(2)
 	os.Remove(gone)
 	s.Press(phrase.Send)
-	s.Until("the reason", func() bool { return strings.Contains(s.Words(), "There is no file or directory") })
+	failed := s.untilPlaceholder("gone", isNotSent)
+	if s.SheetOpen() {
+		t.Fatal("the dialog came back by itself, and would take what is being typed")
+	}
+	s.win.room.List.OnFile(failed)
+	sheet := s.untilAttached(2)
+	if !s.Reads("There is no file or directory") {
+		t.Errorf("the dialog says %q", s.Words())
+	}
 	sheet.Remove(sheet.Files[0])
 	s.Press(phrase.Send)
-	s.Until("the progress", func() bool { return sheet.Progress.Value == 1 })
-	s.Press(phrase.Cancel)
+	s.win.room.List.OnFile(s.untilPlaceholder("slow", isUploaded))
 	s.WaitForCalls(n, "stopped", "stopped")
 	press(s.win.room.Editor.Field, fyne.KeyReturn)
 	s.WaitForCalls(n, "send", "send look")
@@ -141,6 +165,7 @@ func TestNoFileOfABatchIsSentBeforeADamagedOneIsWarnedOf(t *testing.T) {
 	s.win.uploads.AttachPaths([]string{tempFile(t, "whole"), tempFile(t, "cut")})
 	s.untilAttached(2)
 	s.Press(phrase.Send)
+	s.win.room.List.OnFile(s.untilPlaceholder("cut", isNotSent))
 	s.Until("the warning", func() bool { return strings.Contains(s.Words(), phrase.KeepsPlaceDamaged) })
 	if sent := n.CallsWithPrefix("send"); len(sent) > 0 {
 		t.Errorf("before the warning it sent %q", sent)

@@ -49,7 +49,7 @@ func TestARemovedMemberIsToldSoInPlaceOfTheComposer(t *testing.T) {
 	n.ChangeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{Reason: chat.WaitRemoved} })
 	n.Mu.Unlock()
 	n.Signal()
-	s.Until("the next room", func() bool { return s.win.shown.Room == "b" && s.win.room.Closed.Root.Visible() })
+	s.Until("the next room", func() bool { return s.loadedRoom() == "b" && s.win.room.Closed.Root.Visible() })
 	n.Mu.Lock()
 	n.ChangeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{} })
 	n.Mu.Unlock()
@@ -76,7 +76,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 		t.Error("one can write, or is asked for an invite, or the header does not say what it is")
 	}
 	for _, item := range s.win.menu.items(*s.room("a"), false) {
-		if !slices.Contains([]string{phrase.About, phrase.Search, phrase.SharedPage, "", phrase.Export, phrase.DeleteArchive, phrase.ArchiveRoom, phrase.PinRoom, phrase.MarkUnread}, item.Label) {
+		if !slices.Contains([]string{phrase.About, phrase.Search, phrase.SharedPage, "", phrase.Export, phrase.DeleteArchive, phrase.ArchiveRoom, phrase.PinRoom, phrase.MarkUnread, phrase.FolderAdd}, item.Label) {
 			t.Errorf("its menu offers %q", item.Label)
 		}
 	}
@@ -116,5 +116,5 @@ func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
 	}
 	test.Tap(s.win.room.Closed.Remove)
 	s.WaitForCalls(n, "leave", "leave room d")
-	s.Until("another room", func() bool { return s.win.shown.Room == "a" && s.win.room.Editor.Root.Visible() })
+	s.Until("another room", func() bool { return s.loadedRoom() == "a" && s.win.room.Editor.Root.Visible() })
 }

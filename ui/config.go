@@ -5,10 +5,14 @@ import (
 	"maps"
 	"slices"
 
+	"fyne.io/fyne/v2"
+
 	"tertulia/chat"
 	"tertulia/internal/audio"
+	"tertulia/internal/inputmethod"
 	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/rooms"
 )
 
 // Limits on the window state that is saved across restarts.
@@ -46,6 +50,10 @@ type Config struct {
 	OpenFile, ShowInFolder func(ctx context.Context, path string) error
 
 	Audio audio.Device // opens the microphone or the speaker; it may block
+	// Microphones lists the microphones by name, and may block. UseMicrophone returns a replacement for Audio that records
+	// from one of them. Both may be nil.
+	Microphones   func() []string
+	UseMicrophone func(name string) audio.Device
 
 	// OpenLab shows the lab, a simulator of the ordering algorithms, in the browser. It may block. If only the
 	// browser fails, it returns the address along with the error.
@@ -74,6 +82,8 @@ type Config struct {
 	// Dictionaries lists the folders that are searched for Hunspell dictionaries. If it is nil, there is no
 	// spell check.
 	Dictionaries []string
+	// AttachInputMethod is called when the window first gets the focus. field describes the focused text field. It may be nil.
+	AttachInputMethod func(win fyne.Window, field func(startsText bool) *inputmethod.Field)
 
 	Version string // the program's version
 	Commit  string
@@ -165,6 +175,9 @@ type Settings struct {
 	NoSpellCheck bool `toml:"no_spell_check,omitempty"`
 	// LinkPreviews is "on" or "off". While it is neither, the window asks when the user writes a link.
 	LinkPreviews string `toml:"link_previews,omitempty"`
+	// SpellLanguages lists dictionaries, such as "en_GB:pt_BR". If it is empty, the languages of the system and the window count.
+	SpellLanguages string `toml:"spell_languages,omitempty"`
+	Microphone     string `toml:"microphone,omitempty"` // its name; "" is the system's default
 }
 
 // DefaultSettings returns the settings of a new installation.
@@ -206,6 +219,14 @@ type State struct {
 	Words []string `toml:"words,omitempty"` // added to the spelling dictionary, oldest first
 
 	Played []string `toml:"played,omitempty"` // IDs of the voice messages that were played last, oldest first
+
+	Folders []Folder `toml:"folders,omitempty"` // in the order of their tabs
+}
+
+// Folder is a named set of conversations, which the window lists under a tab.
+type Folder struct {
+	Name  string   `toml:"name"`
+	Rooms []string `toml:"rooms"` // room IDs
 }
 
 // RoomState is the saved state of one room's view.
@@ -224,6 +245,9 @@ type RoomState struct {
 	AdvisedClass bool `toml:"advised_class"` // the advice to restrict inviting was dismissed
 
 	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // the advice to add a mailbox was dismissed
+
+	Reacted string `toml:"reacted,omitempty"` // space-separated IDs of the user's messages with unseen reactions
+	Scanned uint64 `toml:"scanned,omitempty"` // the arrival number up to which Reacted is complete
 }
 
 // Mend resets or truncates out-of-range values in s and reports whether it changed anything.
@@ -248,6 +272,9 @@ func (s *State) Mend() bool {
 			r.Bottom, mended = 0, true
 			s.Rooms[id] = r
 		}
+	}
+	if len(s.Folders) > rooms.MaxFolders {
+		s.Folders, mended = s.Folders[:rooms.MaxFolders], true
 	}
 	if len(s.Rooms) > maxSavedRooms {
 		mended = true

@@ -22,7 +22,7 @@ func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
 	s.Until("the question is gone", func() bool { return !s.SheetOpen() })
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
 	s.Press(phrase.WriteTo)
-	s.Until("it is open", func() bool { return s.win.shown.Room == "with-bob" && !s.SheetOpen() })
+	s.Until("it is open", func() bool { return s.loadedRoom() == "with-bob" && !s.SheetOpen() })
 	if s.win.room.Header.Invite.Visible() {
 		t.Error("one can invite there")
 	}

@@ -98,7 +98,7 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 		s.Until(told, func() bool { return s.Reads(told) })
 	}
 	s.Press(kit.Tr(phrase.ElsewhereUse))
-	s.Until("the conversations elsewhere", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Until("the conversations elsewhere", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
 	if said := s.connection(); said != "Connected to n1." {
 		t.Errorf("the window says %q", said)
 	}
@@ -114,7 +114,7 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
 	n := newAbroad()
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	s.Until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Until("a room", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
 	n.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
 	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
 	if room, _ := s.win.shown.OpenedRoom(); room.Online != 0 {
@@ -157,7 +157,7 @@ func TestTheWindowWaitsForANodeElsewhere(t *testing.T) {
 		s.Until(told, func() bool { return s.win.connecting.Title.String() == kit.Tr(told) })
 	}
 	n.lose(nil)
-	s.Until("a room", func() bool { return s.win.shown.Room == "a" && !s.win.connecting.Root.Visible() })
+	s.Until("a room", func() bool { return s.loadedRoom() == "a" && !s.win.connecting.Root.Visible() })
 }
 
 func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
@@ -167,7 +167,7 @@ func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
 		all[i].State, all[i].Index, all[i].Hash = chat.Final, uint64(i)+1, "one"
 	}
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	s.Until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Until("a room", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
 	move := func(peer, hash string) {
 		n.lose(chat.Errorf(chat.CodeUnreachable, "silent")) // so that no look at the old node is under way
 		s.Until("the node is lost", func() bool { return strings.Contains(s.connection(), "does not answer") })
@@ -195,7 +195,7 @@ func TestAFurtherLinkIsAddedWhileTheNodeIsSilent(t *testing.T) {
 		used = links
 		return second.source(), nil
 	}})
-	s.Until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Until("a room", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
 	first.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
 	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
 	s.win.room.Editor.Send("waiting")

@@ -66,3 +66,11 @@ func (s *stage) stateNow() State {
 	w.viewState.places[w.shown.Room] = w.room.List.Place()
 	return w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Unsent())
 }
+
+// loadedRoom returns the ID of the open room, or "" while its messages are being loaded.
+func (s *stage) loadedRoom() string {
+	if s.win.shown.Opening {
+		return ""
+	}
+	return s.win.shown.Room
+}

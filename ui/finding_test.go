@@ -52,9 +52,9 @@ func TestRoomsArePinnedAndArchivedAndTheKeysFollowTheList(t *testing.T) {
 	s.chooseFor("b", phrase.ArchiveRoom)
 	s.lists("eacd")
 	s.key(fyne.Key1, kit.Ctrl)
-	s.Until("the pinned room", func() bool { return s.win.shown.Room == "e" })
+	s.Until("the pinned room", func() bool { return s.loadedRoom() == "e" })
 	s.key(fyne.KeyDown, kit.Alt)
-	s.Until("the room below", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room below", func() bool { return s.loadedRoom() == "a" })
 	s.key(fyne.KeyA, kit.Ctrl|kit.Shift)
 	s.lists("ecd")
 	s.win.rooms.List.Select(0)
@@ -89,7 +89,7 @@ func TestAPersonIsFoundByNameAndThenOnlyTheirConversation(t *testing.T) {
 	p := s.win.rooms.Search
 	test.Type(p.Entry, "zo")
 	press(p.Entry, fyne.KeyReturn) // before the people are known
-	s.Until("the conversation with her", func() bool { return s.win.shown.Room == "with-zoe" })
+	s.Until("the conversation with her", func() bool { return s.loadedRoom() == "with-zoe" })
 	test.Type(p.Entry, "zoe")
 	s.Until("that alone", func() bool { return p.None.Hidden && len(p.Items) == 1 && p.Items[0].Key == "with-zoe" })
 }
@@ -108,7 +108,7 @@ func TestAMessageIsForwardedToAPersonWithoutAConversation(t *testing.T) {
 	}
 	s.win.openRoom("with-zoe")
 	s.Until("the message there", func() bool {
-		return s.win.shown.Room == "with-zoe" && len(s.win.shown.Messages) == 1 && s.win.shown.Messages[0].Text == "plan"
+		return s.loadedRoom() == "with-zoe" && len(s.win.shown.Messages) == 1 && s.win.shown.Messages[0].Text == "plan"
 	})
 	s.WaitForCalls(n, "direct", "direct zoe")
 }

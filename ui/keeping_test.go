@@ -11,26 +11,21 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/ui/internal/kit"
 )
 
-func TestFilesThatArePastedWhileOthersAreSentWaitTheirTurn(t *testing.T) {
-	_, s := inGallery(t, 3, nil, nil)
-	s.win.uploads.AttachPaths([]string{tempFile(t, "slow")})
-	first := s.untilAttached(1)
-	s.Press(phrase.Send)
-	more := []string{tempFile(t, "a"), tempFile(t, "b")}
-	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return more, nil, nil }
-	focused, ok := s.win.win.Canvas().Focused().(fyne.Shortcutable)
-	if !ok {
-		t.Fatal("nothing takes a paste")
+func TestFilesThatAreSentWhileOthersAreUploadedWaitTheirTurn(t *testing.T) {
+	n, s := inGallery(t, 3, nil, nil)
+	for _, name := range []string{"slow", "next"} {
+		s.win.uploads.AttachPaths([]string{tempFile(t, name)})
+		s.untilAttached(1).Caption.SetText(name)
+		s.Press(phrase.Send)
 	}
-	focused.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{}})
-	s.Until("they are counted", func() bool { return strings.Contains(s.Words(), "wait for their turn: 2") })
-	s.Press(phrase.Cancel)
-	if s.untilAttached(2) == first {
-		t.Error("they were added to those that were being sent")
+	slow := s.untilPlaceholder("slow", isUploaded)
+	if sent := n.CallsWithPrefix("send"); len(sent) > 0 {
+		t.Fatalf("%q has overtaken the first file", sent)
 	}
+	s.win.room.List.OnFile(slow)
+	s.WaitForCalls(n, "send", "send next")
 }
 
 func TestFilesThatCannotBeSentNowAreRefusedWithAWord(t *testing.T) {

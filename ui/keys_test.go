@@ -24,7 +24,7 @@ func (s *stage) sheets() map[string]func() {
 		"the invite":         func() { w.dialogs.invites.ShowInvite(room) },
 		"the room":           func() { w.dialogs.rooms.ShowRoom(room) },
 		"the members":        func() { w.dialogs.members.ShowMembers(room) },
-		"another name":       func() { w.dialogs.rooms.AskRename(room) },
+		"another name":       func() { w.dialogs.rooms.AskEdit(room) },
 		"another order":      func() { w.dialogs.rooms.AskSwitch(room) },
 		"leaving":            func() { w.dialogs.rooms.AskLeave(room) },
 		"the settings":       w.showSettings,
@@ -120,7 +120,7 @@ func TestShortcutsGoToConversations(t *testing.T) {
 		{fyne.Key2, fyne.KeyModifierShortcutDefault, "b"},
 	} {
 		s.key(step.key, step.modifier)
-		s.Until(fmt.Sprintf("room %s in step %d", step.want, i), func() bool { return s.win.shown.Room == step.want })
+		s.Until(fmt.Sprintf("room %s in step %d", step.want, i), func() bool { return s.loadedRoom() == step.want })
 	}
 	s.key(fyne.Key9, fyne.KeyModifierShortcutDefault) // there are five
 	if s.win.shown.Room != "b" {

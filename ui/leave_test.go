@@ -17,7 +17,7 @@ func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.Until("a question", s.SheetOpen)
 	s.Press(phrase.LeaveConfirm)
-	s.Until("the next one", func() bool { return len(n.CallsWithPrefix("leaving")) == 1 && s.win.shown.Room == "b" })
+	s.Until("the next one", func() bool { return len(n.CallsWithPrefix("leaving")) == 1 && s.loadedRoom() == "b" })
 	if s.SheetOpen() || s.win.room.Closed.Root.Visible() || present.HasRoom(s.win.shown.View.Rooms, "a") {
 		t.Error("what is being left is still shown")
 	}
@@ -45,7 +45,7 @@ func TestWhoLeavesAConversationInANarrowWindowSeesTheList(t *testing.T) {
 		t.Errorf("the question is %q", s.Words())
 	}
 	s.Press(phrase.LeaveConfirm)
-	s.Until("another room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("another room", func() bool { return s.loadedRoom() == "b" })
 	if !s.win.rooms.Root.Visible() || s.win.panes.room.Visible() || s.win.win.Canvas().Focused() != s.win.rooms.List {
 		t.Error("another conversation is open")
 	}

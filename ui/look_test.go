@@ -138,7 +138,7 @@ func TestKeysGoFromRoomToRoom(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	s := newStage(t, n)
-	in := func(room string) func() bool { return func() bool { return s.win.shown.Room == room } }
+	in := func(room string) func() bool { return func() bool { return s.loadedRoom() == room } }
 	s.Until("the first room", in("a"))
 	s.key(fyne.KeyDown, fyne.KeyModifierAlt)
 	s.Until("the second room", in("b"))
@@ -161,7 +161,7 @@ func TestKeysGoFromRoomToRoom(t *testing.T) {
 	test.Type(e, "harbour")
 	s.Until("what was said elsewhere", func() bool { return len(e.Picker.Items) == 1 })
 	press(e, fyne.KeyReturn)
-	s.Until("the message in the first room", func() bool { return s.win.shown.Room == "a" && s.win.room.List.Lit == "m/2" })
+	s.Until("the message in the first room", func() bool { return s.loadedRoom() == "a" && s.win.room.List.Lit == "m/2" })
 }
 
 func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
@@ -186,9 +186,9 @@ func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 		n.Signal()
 		s.Until("a message", func() bool { return s.win.shown.Message(fakenode.Message(i, "").ID) != nil })
 	}
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	s.win.openRoom("b")
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) == 40 })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" && len(s.win.shown.Messages) == 40 })
 	if got := line(); got != "m/37" {
 		t.Errorf("the line is above %q, want m/37", got)
 	}
@@ -249,12 +249,12 @@ func TestADraftIsGoneOnWithAtItsEnd(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	test.Type(s.win.room.Editor.Field, "half a thought")
 	s.key(fyne.KeyDown, fyne.KeyModifierAlt)
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" })
 	s.key(fyne.KeyUp, fyne.KeyModifierAlt)
-	s.Until("the first room again", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room again", func() bool { return s.loadedRoom() == "a" })
 	test.Type(s.win.room.Editor.Field, ", the other half")
 	if got := s.win.room.Editor.Field.Text; got != "half a thought, the other half" {
 		t.Errorf("the composer holds %q", got)
@@ -265,7 +265,7 @@ func TestTheKeyboardLeavesTheComposerAndComesBackFromASheet(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 	c := s.win.win.Canvas()
 	if s.win.room.Editor.Field.AcceptsTab() {
 		t.Error("Tab does not lead out of the composer")
@@ -283,7 +283,7 @@ func TestWhatIsTypedAfterAClickGoesIntoTheComposer(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 	c := s.win.win.Canvas()
 	test.Tap(s.win.room.Header.Invite)
 	s.Until("the invite", func() bool { return c.Overlays().Top() != nil })

@@ -26,7 +26,7 @@ func withMailboxes(t *testing.T, boxes ...chat.Mailbox) (*stage, *fakenode.Node)
 	fakenode.Populate(n)
 	n.People, n.State.Rooms[0].Admin, n.State.Rooms[0].Mailboxes = fakenode.ThreeMembers(), true, boxes
 	s := newStage(t, n)
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 	return s, n
 }
 
@@ -190,7 +190,7 @@ func TestAMailboxIsSuggestedOnceInAConversation(t *testing.T) {
 	s.Until("the warning", func() bool { return len(s.win.shown.View.Warnings) > 0 })
 	visit := func(room string) {
 		s.win.openRoom(room)
-		s.Until(room, func() bool { return s.win.shown.Room == room })
+		s.Until(room, func() bool { return s.loadedRoom() == room })
 	}
 	bar := s.win.notice.Advice
 	if visit("b"); bar.Text.String() != phrase.MailboxNeeded {
@@ -215,7 +215,7 @@ func TestTheWindowClosesOnceAMailboxHasTheMessage(t *testing.T) {
 		s.node.Messages["b"][0].Mailed, s.node.State.Rooms[1].Mailboxes = true, []chat.Mailbox{{Name: "attic", Online: true}}
 	})
 	s.win.openRoom("b")
-	s.Until("the mailbox", func() bool { return s.win.shown.Room == "b" && s.room("b").Last.Mailed })
+	s.Until("the mailbox", func() bool { return s.loadedRoom() == "b" && s.room("b").Last.Mailed })
 	if header := drawtest.WordsIn(s.win.room.Header.Root); !strings.Contains(header, phrase.MailboxKeeps) {
 		t.Errorf("the header reads %q", header)
 	}

@@ -50,7 +50,7 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 	n, d := fakenode.New(), &drawer{}
 	fakenode.TwoRooms(n)
 	s := newStageWith(t, n, d.config())
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" && len(s.win.room.List.Rows) > 0 })
 	s.win.win.Resize(fyne.NewSize(900, 620))
 	s.win.room.Editor.StartReply(s.win.shown.Message("m/399"))
 	s.win.room.Editor.Field.SetText("half a thought")
@@ -60,7 +60,7 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 		t.Fatal("the list is not in the history")
 	}
 	s.win.openRoom("b")
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" && len(s.win.room.List.Rows) > 0 })
 	s.win.room.Editor.Field.SetText("for the garden")
 	want := State{Width: 900, Height: 620, Room: "b", Rooms: map[string]RoomState{
 		"a": {Draft: "half a thought", ReplyTo: "m/399", Top: at.ID, Bottom: at.Bottom}, "b": {Draft: "for the garden"},
@@ -96,7 +96,7 @@ func TestARestartWhereTheMessageAtTheTopIsGoneOpensTheEnd(t *testing.T) {
 	config := d.config()
 	config.State = State{Room: "a", Rooms: map[string]RoomState{"a": {Top: "gone"}}}
 	s := newStageWith(t, n, config)
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" && len(s.win.room.List.Rows) > 0 })
 	if !s.win.room.List.Stuck || s.win.notice.Root.Visible() {
 		t.Errorf("at the end %t, complaint %t", s.win.room.List.Stuck, s.win.notice.Root.Visible())
 	}
@@ -170,7 +170,7 @@ func TestANarrowWindowShowsOnePaneWithAWayBack(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" && len(s.win.room.List.Rows) > 0 })
 	side, room := s.win.rooms.Root, s.win.panes.room
 	visible := func(what string, rooms, open, back bool) {
 		t.Helper()
@@ -200,7 +200,7 @@ func TestANarrowWindowShowsOnePaneWithAWayBack(t *testing.T) {
 	visible("wide again", true, true, false)
 	s.win.win.Resize(fyne.NewSize(500, 600))
 	s.win.openRoom("b")
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" })
 	visible("another room", false, true, true)
 	if !s.win.shortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}) {
 		t.Error("Alt+Left does nothing")
@@ -215,7 +215,7 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 	n, d := fakenode.New(), &drawer{}
 	fakenode.TwoRooms(n)
 	s := newStageWith(t, n, d.config())
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" && len(s.win.room.List.Rows) > 0 })
 	s.win.room.Editor.Field.SetText("half written")
 	s.win.room.List.Jump(20)
 	at := s.win.room.List.Place()
@@ -309,7 +309,7 @@ func TestDiagnosticsHaveNothingPrivate(t *testing.T) {
 		}},
 	}
 	s := newStageWith(t, n, d.config())
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" && len(s.win.room.List.Rows) > 0 })
 	s.win.room.Editor.Field.SetText("swordfish")
 	text := ""
 	s.win.dialogs.settings.Diagnose(func(got string, err error) {
@@ -344,7 +344,7 @@ func TestClosingGoesToTheTrayOnlyWhereThereIsOne(t *testing.T) {
 		}
 	}
 	s := newStageWith(t, n, config)
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 	s.win.close()
 	s.win.Raise()
 	s.win.close()
@@ -365,7 +365,7 @@ func TestAnIconSaysWhatItDoesUnderThePointer(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 	s.win.win.Resize(fyne.NewSize(500, 600))
 	s.win.room.Back.MouseIn(&desktop.MouseEvent{})
 	tip := s.win.room.Back.Tip
@@ -409,10 +409,10 @@ func TestSheetsOfTheProgram(t *testing.T) {
 		size fyne.Size
 		tray bool
 	}{
-		{"en-light", Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(1100, 760), true},
-		{"pt-dark", Settings{LanguagePortuguese, LookDark, TextNormal, AccentViolet, AlertMentions, true, false, false, ""}, fyne.NewSize(1100, 760), false},
-		{"pt-light-large", Settings{LanguagePortuguese, LookLight, TextLargest, AccentRose, AlertMentions, true, false, false, ""}, fyne.NewSize(1100, 760), true},
-		{"en-dark-narrow", Settings{LanguageEnglish, LookDark, TextNormal, AccentAmber, AlertAll, false, false, false, ""}, fyne.NewSize(460, 600), true},
+		{"en-light", Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, "", "", ""}, fyne.NewSize(1100, 760), true},
+		{"pt-dark", Settings{LanguagePortuguese, LookDark, TextNormal, AccentViolet, AlertMentions, true, false, false, "", "", ""}, fyne.NewSize(1100, 760), false},
+		{"pt-light-large", Settings{LanguagePortuguese, LookLight, TextLargest, AccentRose, AlertMentions, true, false, false, "", "", ""}, fyne.NewSize(1100, 760), true},
+		{"en-dark-narrow", Settings{LanguageEnglish, LookDark, TextNormal, AccentAmber, AlertAll, false, false, false, "", "", ""}, fyne.NewSize(460, 600), true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := fakenode.New()

@@ -15,7 +15,7 @@ func TestTheInfoOfAConversationListsItsMembers(t *testing.T) {
 	s.win.room.Header.OnAbout()
 	s.Until("the members", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 3 && s.Reads("3 members") })
 	s.Press(phrase.WhoJoins)
-	if s.Press(phrase.Edit); s.Button(phrase.Rename) == nil || s.Button(phrase.Approve) == nil {
+	if s.Button(phrase.EditRoom) == nil || s.Button(phrase.Approve) == nil {
 		t.Error("an admin cannot set what only admins can")
 	}
 	n.Mu.Lock()
@@ -26,7 +26,7 @@ func TestTheInfoOfAConversationListsItsMembers(t *testing.T) {
 	s.Until("one is gone", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 2 && s.Reads("2 members") })
 	s.Until("it says so above, too", func() bool { return strings.HasPrefix(sheetstest.OnTop[*kit.Card](s)[0].Below, "2 members") })
 	s.Press(phrase.WhoJoins)
-	if s.Button(phrase.Edit) != nil || s.Button(phrase.Approve) != nil || s.Button(phrase.Offer) == nil {
+	if s.Button(phrase.EditRoom) != nil || s.Button(phrase.Approve) != nil || s.Button(phrase.Offer) == nil {
 		t.Error("who is no admin any more can still set what only admins can")
 	}
 }

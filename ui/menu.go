@@ -17,6 +17,7 @@ import (
 type roomMenus struct {
 	dialogs *dialogs
 	pages   *pages
+	folders *rooms.Folders
 	shown   *present.Snapshot // the currently displayed snapshot
 	at      fyne.Position     // position of the last opened menu
 }
@@ -68,6 +69,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 		shared(actions.Pin(&room), kit.PinIcon)
 		shared(actions.Read(&room), theme.ConfirmIcon())
 		shared(actions.Mute(&room), sound)
+		add(true, phrase.FolderAdd, theme.FolderNewIcon(), func() { kit.PopMenu(m.dialogs.Win.Canvas(), m.at, m.folders.ItemsFor(room.ID)...) })
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
 	add(true, phrase.About, theme.InfoIcon(), func() { m.dialogs.rooms.ShowRoom(room) })
@@ -85,7 +87,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 		shared(actions.Mute(&room), sound)
 	}
 	shared(actions.BlockOther(&room), theme.CancelIcon())
-	add(actions.Rename(&room).Offered(), phrase.Rename, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskRename(room) })
+	add(actions.Rename(&room).Offered(), phrase.EditRoom, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskEdit(room) })
 	add(room.Total > 0, phrase.Export, theme.DownloadIcon(), func() { m.dialogs.archive.AskExport(room) })
 	return append(items, kit.DangerItem(rooms.LeaveLabel(&room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
 }

@@ -58,8 +58,8 @@ func TestEscapeDoesNotSkipUnreadMessages(t *testing.T) {
 func TestAnEmptyConversationIsOnTopOnlyUntilItIsLeft(t *testing.T) {
 	_, s := knowing(t)
 	first := func() string { return s.win.rooms.Rooms[0].ID }
-	s.win.dialogs.members.OpenDirect("zoe", s.win.notice.Fail)
-	s.Until("it is open", func() bool { return s.win.shown.Room == "with-zoe" })
+	s.win.dialogs.members.OpenDirect("zoe", "Zoe")
+	s.Until("it is open", func() bool { return s.loadedRoom() == "with-zoe" })
 	place := func() int {
 		return slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID == "with-zoe" })
 	}
@@ -68,17 +68,17 @@ func TestAnEmptyConversationIsOnTopOnlyUntilItIsLeft(t *testing.T) {
 	if place() > slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.Last != nil }) {
 		t.Errorf("while it is open, it is at %d", place())
 	}
-	s.win.shown.Room = "a"
-	if s.win.listRooms(); first() == "with-zoe" || place() < slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.Last != nil }) {
-		t.Errorf("after it was left, it is at %d", place())
-	}
+	s.win.openRoom("a")
+	s.Until("it has moved down", func() bool {
+		return first() != "with-zoe" && place() > slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.Last != nil })
+	})
 }
 
 func TestADraftInTheListHasNoMarksAndHidesNoRemoval(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Editor.Field.SetText("one **two**")
 	s.win.openRoom("b")
-	s.Until("the draft", func() bool { return s.win.shown.Room == "b" && s.says("one two") })
+	s.Until("the draft", func() bool { return s.loadedRoom() == "b" && s.says("one two") })
 	s.change(n, func(r *chat.Room) { r.Waiting.Reason, r.Unread = chat.WaitRemoved, 0; r.Members++ })
 	if s.says("one two") || !s.says(phrase.Removed) {
 		t.Error("the draft hides the removal")

@@ -97,6 +97,12 @@ func (p *panes) switchPane(rooms bool) {
 func (w *Window) panesChanged() {
 	w.room.Search.InRoom.SetNarrow(w.panes.narrow)
 	w.room.Header.SetNarrow(w.panes.narrow)
+	if room, isOpen := w.shown.OpenedRoom(); isOpen && w.isOffline() {
+		banner, _ := w.roomTexts(&room)
+		if w.room.Waiting.Set(banner) {
+			kit.Relayout(w.room.Root)
+		}
+	}
 	w.listRooms()
 	w.updateVisibility()
 }
@@ -115,7 +121,7 @@ func (w *Window) updateVisibility() {
 	if seen && !w.looking {
 		w.room.ShowMissed()
 	}
-	w.looking, seen = seen, seen && !w.room.Seeking
-	w.session.SetSeen(seen)
+	w.looking = seen
+	w.session.SetSeen(seen && !w.room.Seeking && !w.showsStandIn()) // behind a stand-in, the session has another room open
 	w.room.SetFront(w.front && !w.hidden)
 }

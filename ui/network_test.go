@@ -47,7 +47,7 @@ func TestTheNetworkOpensInPlaceOfTheMessagesAndFollowsChanges(t *testing.T) {
 	}
 	s.win.pages.openNetwork()
 	s.win.openRoom("b")
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" })
 	if page.Visible() {
 		t.Error("the network of the room before hides the one that was opened")
 	}

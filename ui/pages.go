@@ -35,7 +35,9 @@ type pages struct {
 
 // connectSearch wires up the in-room and global search fields, so that results appear in list and choosing a
 // result navigates to it.
-func (p *pages) connectSearch(list *rooms.List, shortcut func(fyne.Shortcut) bool, openRoom, openPerson func(id string)) {
+func (p *pages) connectSearch(list *rooms.List, shortcut func(fyne.Shortcut) bool, openRoom func(id string),
+	openMessage func(room, id string), openPerson func(id, name string),
+) {
 	c, s := p.room, p.room.Search
 	list.SetResults(s.InRoom.Results)
 	s.InRoom.OnResults, s.InRoom.ShowResults.OnTapped = list.UpdateBody, p.panes.showRooms
@@ -51,14 +53,11 @@ func (p *pages) connectSearch(list *rooms.List, shortcut func(fyne.Shortcut) boo
 		p.closeSearch()
 		openRoom(room)
 	}
-	s.OnPerson = func(id string) {
+	s.OnPerson = func(id, name string) {
 		p.closeSearch()
-		openPerson(id)
+		openPerson(id, name)
 	}
-	s.OnMessage = func(room, id string) {
-		p.panes.showRoomPane()
-		p.session.GoToMessage(room, id)
-	}
+	s.OnMessage = openMessage
 }
 
 func (p *pages) openFinder() {

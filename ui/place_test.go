@@ -88,7 +88,7 @@ func TestARoomOpensWhereItWasLeft(t *testing.T) {
 	n.State.Rooms[1].FirstUnread = ""
 	s := newStage(t, n)
 	in := func(room string) func() bool {
-		return func() bool { return s.win.shown.Room == room && len(s.win.room.List.Rows) > 0 }
+		return func() bool { return s.loadedRoom() == room && len(s.win.room.List.Rows) > 0 }
 	}
 	s.Until("the first room", in("a"))
 	s.win.room.GoTo("m/300")
@@ -221,9 +221,9 @@ func TestWhatWasSeenOfOneRoomIsNotReadInAnother(t *testing.T) {
 	n.Messages["a"], n.Messages["b"] = fakenode.Messages(60), fakenode.Messages(60)
 	n.State.Rooms[1].Unread, n.State.Rooms[1].FirstUnread = 59, "m/1"
 	s := newStage(t, n)
-	s.Until("the end of the first room", func() bool { return s.win.shown.Room == "a" && s.win.room.List.Stuck && len(s.win.room.List.Rows) > 0 })
+	s.Until("the end of the first room", func() bool { return s.loadedRoom() == "a" && s.win.room.List.Stuck && len(s.win.room.List.Rows) > 0 })
 	s.win.openRoom("b")
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" && len(s.win.room.List.Rows) > 0 })
 	s.elsewhere(n)
 	if last := n.Messages["b"][59].Position; slices.Contains(n.CallsWithPrefix("read"), "read b "+last) {
 		t.Error("what is far below the view counts as read")

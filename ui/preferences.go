@@ -103,6 +103,9 @@ func (p *preferences) general() fyne.CanvasObject {
 	if p.config.Dictionaries != nil {
 		rows.Add(p.spellingSetting())
 	}
+	if p.config.Audio != nil && p.config.Microphones != nil {
+		rows.Add(p.microphoneSetting())
+	}
 	if p.config.FetchPreview != nil {
 		rows.Add(p.previewsSetting())
 	}
@@ -155,6 +158,28 @@ func (p *preferences) traySetting() fyne.CanvasObject {
 	return kit.NewChoiceRow(words, []bool{true, false}, p.settings.CloseToTray, name, func(keep bool) {
 		p.OnChange(func(s *Settings) { s.CloseToTray = keep })
 	})
+}
+
+// microphoneSetting returns the row for the microphone. Its choices appear once the system has listed them.
+func (p *preferences) microphoneSetting() fyne.CanvasObject {
+	nameOf := func(microphone string) string {
+		if microphone == "" {
+			return kit.Tr(phrase.AsSystem)
+		}
+		return typeset.CutLine(markup.VisibleLine(microphone), 20*kit.TextSizeBody, kit.TextSizeBody, false)
+	}
+	row := func(found []string) fyne.CanvasObject {
+		choose := func(name string) { p.OnChange(func(s *Settings) { s.Microphone = name }) }
+		words := titled(theme.MediaRecordIcon(), phrase.Microphone)
+		return kit.NewChoiceRow(words, append([]string{""}, found...), p.settings.Microphone, nameOf, choose)
+	}
+	place := container.NewStack(row(nil))
+	list := func(context.Context) ([]string, error) { return p.config.Microphones(), nil }
+	present.Fetch(p.dialogs.Calls, list, func(found []string, _ error) {
+		place.Objects[0] = row(found)
+		place.Refresh()
+	})
+	return place
 }
 
 // autostartSetting returns the switch for starting at login. The value is stored by the desktop, not in
@@ -356,7 +381,8 @@ type preferences struct {
 	hasTray  func() bool
 	setName  func(ctx context.Context, name string) error
 
-	spellingSetting, previewsSetting func() *kit.Row
+	spellingSetting func() fyne.CanvasObject
+	previewsSetting func() *kit.Row
 
 	OnChange  func(change func(*Settings))
 	OnRebuild func() // recreates all widgets, including this dialog

@@ -20,10 +20,11 @@ import (
 type quitDialog struct {
 	OnQuit, OnTray func()
 
-	shown    *present.Snapshot   // the currently displayed snapshot
-	unsent   func() []chat.Draft // drafts that no remote node has accepted yet
-	hasTray  func() bool
-	recorded func() []string // IDs of the rooms with an unsent recording
+	shown     *present.Snapshot   // the currently displayed snapshot
+	unsent    func() []chat.Draft // drafts that no remote node has accepted yet
+	hasTray   func() bool
+	recorded  func() []string // IDs of the rooms with an unsent recording
+	uploading func() []string // IDs of the rooms with files that the node does not have yet
 
 	sheet    *kit.Sheet // nil unless the dialog is open
 	words    *widget.RichText
@@ -33,11 +34,12 @@ type quitDialog struct {
 // stakes is what quitting would lose or interrupt. Rooms are given by their quoted names.
 type stakes struct {
 	recorded    []string            // rooms with an unsent recording
+	uploading   []string            // rooms with files that the node does not have yet
 	undelivered map[string][]string // rooms, by the phrase that says what is undelivered
 	phones      int                 // people connected by phone
 }
 
-func (s stakes) none() bool { return len(s.recorded)+len(s.undelivered)+s.phones == 0 }
+func (s stakes) none() bool { return len(s.recorded)+len(s.uploading)+len(s.undelivered)+s.phones == 0 }
 
 // atStake returns what quitting now would affect. A remote node keeps running without the window, so in that case
 // only recordings, and drafts that it has not accepted, count.
@@ -49,6 +51,9 @@ func (f *quitDialog) atStake() stakes {
 		r := &v.Rooms[i]
 		if slices.Contains(recorded, r.ID) {
 			s.recorded = append(s.recorded, present.QuotedName(r.Name))
+		}
+		if slices.Contains(f.uploading(), r.ID) {
+			s.uploading = append(s.uploading, present.QuotedName(r.Name))
 		}
 		if !f.shown.Link.Elsewhere {
 			s.phones += r.PhonesHere
@@ -86,10 +91,10 @@ func (f *quitDialog) ask(win fyne.Window) {
 	at, title := f.atStake(), phrase.QuitPhonesTitle
 	if len(at.recorded) > 0 {
 		title = phrase.QuitRecordingTitle
-	} else if len(at.undelivered) > 0 {
+	} else if len(at.undelivered)+len(at.uploading) > 0 {
 		title = phrase.QuitEarly
 	}
-	f.words, f.autoQuit = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false), at.phones+len(at.recorded) == 0
+	f.words, f.autoQuit = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false), at.phones+len(at.recorded)+len(at.uploading) == 0
 	body := kit.Column(-6, f.words)
 	if f.autoQuit {
 		body.Add(kit.Small(kit.Tr(phrase.QuitLater)))
@@ -134,6 +139,7 @@ func (s stakes) warning() string {
 		}
 	}
 	add(phrase.QuitRecording, s.recorded)
+	add(phrase.QuitUploading, s.uploading)
 	for _, what := range []string{phrase.QuitMessage, phrase.QuitPhoneMessage, phrase.QuitFile, phrase.QuitChange} {
 		add(what, s.undelivered[what])
 	}

@@ -82,7 +82,7 @@ func TestTheQuestionOffersTheTray(t *testing.T) {
 func TestOnlyMessagesThatNoNodeElsewhereHasAreAtStake(t *testing.T) {
 	s := withUndelivered(t, false)
 	s.win.shown.Link.Elsewhere = true
-	f := quitDialog{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }, recorded: func() []string { return nil }}
+	f := quitDialog{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }, recorded: func() []string { return nil }, uploading: func() []string { return nil }}
 	if rooms := f.atStake().undelivered[phrase.QuitMessage]; len(rooms) != 1 || rooms[0] != "“Book circle”" {
 		t.Errorf("at stake: %q", rooms)
 	}

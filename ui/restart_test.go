@@ -33,8 +33,8 @@ func TestARefusedJoinLeavesSkippedMessagesUnread(t *testing.T) {
 				s.Until(string(state), func() bool { return s.room("a").State == state })
 			}
 			become(chat.Joining, 0, "") // a node counts nothing as unread during a join
-			s.win.entered("a")
-			s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+			s.win.entered(chat.Room{ID: "a"})
+			s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 			become(chat.Failed, 994, "m/6")
 			s.untilInView("m/600")
 			if !s.win.room.Skipped.Visible() {

@@ -18,7 +18,7 @@ import (
 func (s *stage) visit(room string) {
 	s.t.Helper()
 	s.win.openRoom(room)
-	s.Until("the room "+room, func() bool { return s.win.shown.Room == room })
+	s.Until("the room "+room, func() bool { return s.loadedRoom() == room })
 }
 
 // reopen looks at the room b, and returns to the room a.
@@ -44,7 +44,7 @@ func longRooms() *fakenode.Node {
 
 func (s *stage) goTo(id string) {
 	s.t.Helper()
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	s.win.room.GoTo(id)
 	s.Until(id, func() bool { return s.win.room.List.Lit == id })
 }

@@ -20,12 +20,12 @@ func TestADraftIsMarkedInTheListWhileAnotherConversationIsOpen(t *testing.T) {
 	_, s := inRooms(t)
 	test.Type(s.win.room.Editor.Field, "half a thought")
 	s.win.openRoom("b")
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" })
 	if words := drawtest.WordsIn(s.win.rooms.Root); !strings.Contains(words, "Draft:  half a thought") {
 		t.Errorf("the list says %q", words)
 	}
 	s.win.openRoom("a")
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	if words := drawtest.WordsIn(s.win.rooms.Root); strings.Contains(words, "Draft:") {
 		t.Errorf("the list marks the draft of the open room: %q", words)
 	}
@@ -51,7 +51,7 @@ func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 			s.win.changeSettings(func(s *Settings) { s.TextSize = TextLargest })
 			s.win.rebuild()
 			s.win.win.Resize(fyne.NewSize(600, 600))
-			s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+			s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 			if cut := cutIn(s.win.room.Header.Root); len(cut) > 0 {
 				t.Errorf("the header is cut after %q", cut)
 			}

@@ -28,7 +28,7 @@ func inRooms(t *testing.T) (*fakenode.Node, *stage) {
 	fakenode.Populate(n)
 	n.People = fakenode.ThreeMembers()
 	s := newStage(t, n)
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	return n, s
 }
 
@@ -44,14 +44,14 @@ func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 			for _, item := range s.win.menu.items(room, rules) {
 				labels = append(labels, item.Label)
 			}
-			if slices.Contains(labels, phrase.Rename) != rules || !slices.Contains(labels, phrase.Leave) {
+			if slices.Contains(labels, phrase.EditRoom) != rules || !slices.Contains(labels, phrase.Leave) {
 				t.Errorf("menu = %q", labels)
 			}
 			s.win.dialogs.rooms.ShowRoom(room)
 			s.Until("the room's sheet", s.SheetOpen)
 			s.Press(phrase.Advanced)
-			if (s.Button(phrase.Edit) != nil) != rules || (s.Button(phrase.Switch) != nil) != rules {
-				t.Errorf("to edit: %v, to switch: %v", s.Button(phrase.Edit), s.Button(phrase.Switch))
+			if (s.Button(phrase.EditRoom) != nil) != rules || (s.Button(phrase.Switch) != nil) != rules {
+				t.Errorf("to edit: %v, to switch: %v", s.Button(phrase.EditRoom), s.Button(phrase.Switch))
 			}
 			s.closeSheets()
 			s.win.dialogs.members.ShowMembers(room)
@@ -95,7 +95,7 @@ func TestTheOrderIsSwitchedAfterAnExplanation(t *testing.T) {
 
 func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.dialogs.rooms.AskRename(*s.room("a"))
+	s.win.dialogs.rooms.AskEdit(*s.room("a"))
 	name, ok := s.win.win.Canvas().Focused().(*kit.Entry)
 	if !ok || name.SelectedText() != "Book circle" {
 		t.Fatal("the name is not there to be typed over")
@@ -128,7 +128,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	s.Until("the question", s.SheetOpen)
 	s.Press(phrase.LeaveConfirm)
 	s.WaitForCalls(n, "leave", "leave room a")
-	s.Until("another room", func() bool { return s.win.shown.Room == "b" && !s.SheetOpen() })
+	s.Until("another room", func() bool { return s.loadedRoom() == "b" && !s.SheetOpen() })
 }
 
 func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
@@ -518,7 +518,7 @@ func TestALinkAsksOnceAndOpensARoomThatOneIsIn(t *testing.T) {
 	fakenode.TwoRooms(n)
 	link := fakenode.SomeInvite(time.Time{})
 	s := newStage(t, n)
-	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.loadedRoom() == "a" })
 	s.win.OpenInvite(link)
 	s.win.OpenInvite(link)
 	if sheets := len(s.win.win.Canvas().Overlays().List()); sheets != 1 {

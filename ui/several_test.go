@@ -63,7 +63,7 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 	s.Until("the notice", func() bool { return strings.Contains(s.win.notice.Text.String(), "Forwarded to "+s.room("b").Name) })
 	s.win.openRoom("b")
 	s.Until("both are there", func() bool {
-		return s.win.shown.Room == "b" && len(l.Rows) > 1 && l.Rows[len(l.Rows)-1].Body == "third"
+		return s.loadedRoom() == "b" && len(l.Rows) > 1 && l.Rows[len(l.Rows)-1].Body == "third"
 	})
 	if r := l.Rows[len(l.Rows)-2]; r.Body != "first" || r.Forwarded != "Forwarded from Ana" || l.Several.Active() {
 		t.Errorf("the row is %+v; still selected: %t", r, l.Several.Active())

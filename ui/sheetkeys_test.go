@@ -61,17 +61,28 @@ func TestAChoiceOfTheSettingsObeysTheKeys(t *testing.T) {
 	}
 }
 
-func TestTheSheetKeepsItsFilesAndCaptionWhileTheyAreSent(t *testing.T) {
-	_, s := inGallery(t, 3, nil, nil)
-	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "slow"), tempFile(t, "b"), tempFile(t, "c")})
-	sheet := s.untilAttached(4)
-	test.Type(sheet.Caption, "look")
-	s.Press(phrase.Send)
-	s.Until("half is sent", func() bool { return sheet.Progress.Value == 0.5 })
-	if !s.Reads("Send 4 files") || sheet.Caption.Text != "look" {
-		t.Errorf("the sheet says %q, with the caption %q", s.Words(), sheet.Caption.Text)
+func TestTheSheetClosesAtOnceAndTheNextMessageFollowsTheFiles(t *testing.T) {
+	n, s := inGallery(t, 3, nil, nil)
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "b")})
+	s.untilAttached(2)
+	s.typeKeys("look\nnext\nmore")
+	if s.SheetOpen() || s.win.room.Editor.Field.Text != "more" {
+		t.Errorf("the composer has %q", s.win.room.Editor.Field.Text)
 	}
-	s.Press(phrase.Cancel)
+	s.WaitForCalls(n, "send", "send ", "send look", "send next")
+}
+
+func TestQuittingAsksWhileAFileIsUploaded(t *testing.T) {
+	n, s := inGallery(t, 3, nil, nil)
+	s.win.uploads.AttachPaths([]string{tempFile(t, "slow")})
+	s.untilAttached(1)
+	s.typeKeys("\nnext\n")
+	s.untilPlaceholder("slow", isUploaded)
+	s.win.quit()
+	if !s.Reads("you must attach them again") {
+		t.Errorf("the dialog says %q", s.Words())
+	}
+	s.WaitForCalls(n, "send", "send next")
 }
 
 func TestAFailureLeavesOnlyWhatWasNotSent(t *testing.T) {
@@ -79,6 +90,7 @@ func TestAFailureLeavesOnlyWhatWasNotSent(t *testing.T) {
 	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "busy")})
 	test.Type(s.untilAttached(2).Caption, "look")
 	s.Press(phrase.Send)
+	s.win.room.List.OnFile(s.untilPlaceholder("busy", isNotSent))
 	s.untilAttached(1)
 	s.Press(phrase.Send)
 	s.Until("the sheet is gone", func() bool { return !s.win.covered() })

@@ -38,11 +38,11 @@ func TestPicturesOfRooms(t *testing.T) {
 		set  Settings
 		size fyne.Size
 	}{
-		"light":     {Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(1100, 760)},
-		"dark":      {Settings{LanguagePortuguese, LookDark, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(1100, 760)},
-		"large":     {Settings{LanguageEnglish, LookLight, TextLargest, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(600, 600)},
-		"large-pt":  {Settings{LanguagePortuguese, LookDark, TextLargest, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(600, 600)},
-		"narrow-pt": {Settings{LanguagePortuguese, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(460, 600)},
+		"light":     {Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, "", "", ""}, fyne.NewSize(1100, 760)},
+		"dark":      {Settings{LanguagePortuguese, LookDark, TextNormal, AccentTeal, AlertAll, true, false, false, "", "", ""}, fyne.NewSize(1100, 760)},
+		"large":     {Settings{LanguageEnglish, LookLight, TextLargest, AccentTeal, AlertAll, true, false, false, "", "", ""}, fyne.NewSize(600, 600)},
+		"large-pt":  {Settings{LanguagePortuguese, LookDark, TextLargest, AccentTeal, AlertAll, true, false, false, "", "", ""}, fyne.NewSize(600, 600)},
+		"narrow-pt": {Settings{LanguagePortuguese, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, "", "", ""}, fyne.NewSize(460, 600)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := fakenode.New()
@@ -82,7 +82,7 @@ func TestPicturesOfRooms(t *testing.T) {
 			for what, open := range map[string]func(){
 				"r3-about":    func() { s.win.dialogs.rooms.ShowRoom(room) },
 				"r4-switch":   func() { s.win.dialogs.rooms.AskSwitch(room) },
-				"r5-rename":   func() { s.win.dialogs.rooms.AskRename(room) },
+				"r5-rename":   func() { s.win.dialogs.rooms.AskEdit(room) },
 				"r6-leave":    func() { s.win.dialogs.rooms.AskLeave(room) },
 				"r7-invite":   func() { s.win.dialogs.invites.ShowLink(room) },
 				"r8-join":     func() { s.win.dialogs.invites.AskJoin(fakenode.SomeInvite(time.Now().Add(48 * time.Hour))) },

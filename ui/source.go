@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/view/present"
+	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/invites"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
@@ -35,6 +36,13 @@ type connection struct {
 	source Source
 	saved  atomic.Pointer[State] // the state last passed to source.KeepState
 
+	files *files.Queue
+
+	received *present.Snapshot   // the session's last snapshot, or nil
+	chosen   *choice             // nil once the chosen room is loaded
+	standIns map[string]*standIn // by the ID under which they are shown
+	left     []string            // the rooms that the user has left in this window
+
 	nearbyEvery time.Duration
 }
 
@@ -45,6 +53,8 @@ func (w *Window) connect(s Source) {
 		post, every = w.session.Post, w.session.nearbyEvery
 	}
 	l := &connection{Session: present.Open(s.Node, s.Hold, kit.Lang(), post), source: s, nearbyEvery: every}
+	l.standIns = make(map[string]*standIn)
+	l.files = w.newFileQueue(l)
 	l.SetAlert(w.settings.Alert.level())
 	if notify := w.config.Notify; notify != nil {
 		l.OnNotify = func(n present.Notification) { notify(Notification(n)) }
@@ -61,7 +71,7 @@ func (w *Window) connect(s Source) {
 	l.OnNetwork = func(g *present.NetworkStatus, err error) { w.pages.showNetworkStatus(g, err) }
 	l.OnSnapshot = func(s *present.Snapshot) {
 		if l == w.session {
-			w.show(s)
+			w.receive(s)
 		}
 	}
 	w.session, w.shown = l, present.Snapshot{Link: present.Link{Elsewhere: s.Hold != nil}}
@@ -75,6 +85,22 @@ func (w *Window) connect(s Source) {
 	l.saved.Store(&s.State)
 }
 
+func (w *Window) newFileQueue(l *connection) *files.Queue {
+	return &files.Queue{
+		Calls:     l.Calls,
+		Node:      l.source.Node,
+		Later:     l.later,
+		OnChange:  l.SetPlaceholders,
+		OnPause:   func(b *files.Batch) { w.uploads.Paused(w.listedRoom(b.Draft.Room).Name) },
+		OnCaption: func(room, text string) { w.room.Editor.AddToDraft(room, text) },
+		OnText: func(d chat.Draft) {
+			if !l.Send(d) {
+				l.OnRefused(d, present.Busy())
+			}
+		},
+	}
+}
+
 // use switches the window to another source.
 func (w *Window) use(s Source) {
 	w.pages.closeShared()
@@ -85,6 +111,7 @@ func (w *Window) use(s Source) {
 	}
 	w.saveState()
 	was := w.session
+	was.files.ReleaseTexts()
 	w.connect(s)
 	if w.isRemote() {
 		w.session.Inherit(was.Waiting())
@@ -114,4 +141,9 @@ func (w *Window) Run(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// later runs do on the toolkit's goroutine after wait.
+func (c *connection) later(wait time.Duration, do func()) {
+	time.AfterFunc(wait, func() { c.Post(do) })
 }

@@ -138,7 +138,20 @@ func TestWithoutADictionaryTheSettingSaysWhatToInstall(t *testing.T) {
 	}
 	s.win.win.Resize(fyne.NewSize(1100, 1100))
 	s.picture("spelling-missing")
-	if note := spellingNote(newChecker([]string{debianDictionaries}).Dictionaries(), false); !strings.HasPrefix(note, phrase.NoDictionary+" Install hunspell with") {
+	if note := spellingNote(spelling.Installed([]string{debianDictionaries}), false); !strings.HasPrefix(note, phrase.NoDictionary+" Install hunspell with") {
 		t.Errorf("without the library, the note is %q", note)
 	}
+}
+
+func TestTheSpellingLanguagesAreChosenInTheSettings(t *testing.T) {
+	s, field := spellingStage(t, debianDictionaries, State{})
+	test.Type(field, "coração heart wrng ")
+	s.untilUnderlined("wrng")
+	s.win.showSettings()
+	s.Press(phrase.SpellLanguages)
+	s.Press("Português (BR)")
+	if s.win.settings.SpellLanguages != "en_US" {
+		t.Errorf("the setting is %q", s.win.settings.SpellLanguages)
+	}
+	s.untilUnderlined("coração", "wrng")
 }

@@ -12,7 +12,9 @@ import (
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/rooms"
 )
 
 // viewState holds the per-room view state that is saved across restarts.
@@ -22,6 +24,8 @@ type viewState struct {
 	dismissed map[string]dismissedAdvice // dismissed advice, by room ID
 	played    []string                   // see [State.Played]
 	advice    string                     // the text of the advice that is shown
+	folders   []rooms.Folder
+	reactions map[string]conversation.UnseenReactions // by room ID
 
 	OnMembers, OnAbout func() // open the dialogs that the advice bar links to
 	OnMailbox          func() // opens the add-mailbox dialog; nil without mailbox support
@@ -30,7 +34,12 @@ type viewState struct {
 // restoreViewState restores a [viewState] from the saved state s.
 func restoreViewState(s *State) *viewState {
 	m := &viewState{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji, AddedWords: s.Words}, played: s.Played, places: map[string]present.Place{}, dismissed: map[string]dismissedAdvice{}}
+	for _, folder := range s.Folders {
+		m.folders = append(m.folders, rooms.Folder(folder))
+	}
+	m.reactions = map[string]conversation.UnseenReactions{}
 	for id, r := range s.Rooms {
+		m.reactions[id] = conversation.UnseenReactions{Scanned: r.Scanned, Messages: strings.Fields(r.Reacted)}
 		if r.Draft != "" || r.ReplyTo != "" {
 			to := present.QuoteOf(kit.Lang(), r.ReplyTo, nil)
 			to.Edits = r.Edits
@@ -52,15 +61,22 @@ func (w *Window) saveState() {
 	if keep == nil || w.shown.Room == "" {
 		return
 	}
-	w.viewState.places[w.shown.Room] = w.room.List.Place()
+	w.keepPlace()
 	s := w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Unsent())
 	s.ListWidth = w.panes.width
-	if was := w.session.saved.Load(); s.Width == was.Width && s.Height == was.Height && s.ListWidth == was.ListWidth && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
-		slices.Equal(s.Emoji, was.Emoji) && slices.Equal(s.Words, was.Words) && slices.Equal(s.Played, was.Played) {
+	if isSameState(&s, w.session.saved.Load()) {
 		return
 	}
 	w.session.saved.Store(&s)
 	keep(s)
+}
+
+func isSameState(a, b *State) bool {
+	sameFolder := func(a, b Folder) bool { return a.Name == b.Name && slices.Equal(a.Rooms, b.Rooms) }
+	sameSizes := a.Width == b.Width && a.Height == b.Height && a.ListWidth == b.ListWidth
+	sameRooms := a.Room == b.Room && maps.Equal(a.Rooms, b.Rooms) && slices.EqualFunc(a.Folders, b.Folders, sameFolder)
+	sameLists := slices.Equal(a.Emoji, b.Emoji) && slices.Equal(a.Words, b.Words) && slices.Equal(a.Played, b.Played)
+	return sameSizes && sameRooms && sameLists
 }
 
 // stateNow returns the State to save for the given snapshot, window size and current draft.
@@ -75,6 +91,16 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		r := s.Rooms[id]
 		r.Advised, r.AdvisedClass, r.AdvisedMailbox = a.admin, a.class, a.mailbox
 		s.Rooms[id] = r
+	}
+	for _, folder := range m.folders {
+		s.Folders = append(s.Folders, Folder(folder))
+	}
+	for id, unseen := range m.reactions {
+		if unseen.Scanned > 0 {
+			r := s.Rooms[id]
+			r.Scanned, r.Reacted = unseen.Scanned, strings.Join(unseen.Messages, " ")
+			s.Rooms[id] = r
+		}
 	}
 	for id, passed := range shown.Passed {
 		r := s.Rooms[id]

@@ -79,6 +79,8 @@ func (t *tray) build() {
 func (w *Window) quit() {
 	w.room.Editor.Previews.Flush()
 	w.room.Downloads.Voice.Finish()
+	w.session.files.ReleaseTexts()
+	w.quitDialog.uploading = w.session.files.Rooms
 	w.quitDialog.unsent, w.quitDialog.recorded = w.session.Waiting, w.room.Downloads.Voice.Rooms
 	if w.quitDialog.atStake().none() {
 		w.end()

@@ -45,7 +45,7 @@ func withVoice(t *testing.T) *voiceStage {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	clip, err := audio.Device(func(_ bool, exchange func([]float32)) (func(), error) {
-		exchange(make([]float32, 5*audio.Rate))
+		exchange(hum(5 * audio.Rate))
 		return func() {}, nil
 	}).Record(ctx, func(time.Duration, float32) { stop() })
 	if err != nil {
@@ -57,7 +57,7 @@ func withVoice(t *testing.T) *voiceStage {
 	s.node.Messages["a"], s.node.Messages["b"] = []chat.Message{s.voice}, nil
 	s.stage = newStageWith(t, s.node, Config{Settings: stageSettings(), HasTray: func() bool { return true }, Audio: func(_ bool, exchange func([]float32)) (func(), error) {
 		s.exchange.Store(exchange)
-		exchange(make([]float32, audio.Rate/2))
+		exchange(hum(audio.Rate / 2))
 		s.devices.Add(1)
 		return func() { s.devices.Add(-1) }, nil
 	}})
@@ -70,7 +70,7 @@ func withVoice(t *testing.T) *voiceStage {
 
 func (s *voiceStage) switchTo(room string) {
 	s.win.openRoom(room)
-	s.Until("the room", func() bool { return s.win.shown.Room == room })
+	s.Until("the room", func() bool { return s.loadedRoom() == room })
 }
 
 func (s *voiceStage) holds(devices int32) {
@@ -169,5 +169,28 @@ func TestAVoiceMessageStopsInAnotherRoomWhenItEndsOrIsGone(t *testing.T) {
 				t.Errorf("the window says %q", s.Words())
 			}
 		})
+	}
+}
+
+// hum returns samples that a working microphone could deliver.
+func hum(samples int) []float32 { return slices.Repeat([]float32{0.01}, samples) }
+
+func TestTheMicrophoneIsChosenInTheSettings(t *testing.T) {
+	s := withVoice(t)
+	used := make(chan string, 1)
+	s.win.config.Microphones = func() []string { return []string{"Built in", "Headset"} }
+	s.win.config.UseMicrophone = func(name string) audio.Device {
+		used <- name
+		return s.win.config.Audio
+	}
+	s.win.rebuild()
+	s.win.showSettings()
+	unlisted := s.Row(phrase.Microphone)
+	s.Until("the microphones", func() bool { return s.Row(phrase.Microphone) != unlisted })
+	s.Choose(phrase.Microphone, 2)
+	s.closeSheets()
+	s.win.room.Editor.ToggleRecording()
+	if name := <-used; name != "Headset" {
+		t.Errorf("the window records from %q", name)
 	}
 }

@@ -99,7 +99,10 @@ func New(app fyne.App, config Config) (*Window, error) {
 	w.connect(config.Source)
 	w.build()
 	w.addShortcuts()
-	app.Lifecycle().SetOnEnteredForeground(func() { w.setFront(true) })
+	app.Lifecycle().SetOnEnteredForeground(func() {
+		w.attachInputMethod()
+		w.setFront(true)
+	})
 	app.Lifecycle().SetOnExitedForeground(func() { w.setFront(false) })
 	if config.Trouble != nil {
 		w.notice.Info(kit.Tr(phrase.Reset), "")
@@ -113,7 +116,7 @@ func (w *Window) build() {
 	was := cmp.Or(w.panes, &panes{width: w.config.State.ListWidth})
 	w.panes = &panes{OnChange: w.panesChanged, OnTurn: w.restoreFocus, rooms: was.rooms, width: was.width}
 	w.dialogs = newDialogs(w)
-	w.rooms = rooms.NewList()
+	w.rooms = rooms.NewList(w.session.later)
 	w.buildChat()
 	w.dialogs.ChoosePicture = w.uploads.ChoosePicture
 	w.buildMain()
@@ -137,7 +140,8 @@ func (w *Window) rebuild() {
 	w.room.Editor.Previews.Flush()
 	was := w.shown
 	at := w.room.List.Place()
-	w.viewState.work.Drafts[was.Room], w.viewState.places[was.Room] = w.room.Editor.Draft(), at
+	w.viewState.work.Drafts[was.Room] = w.room.Editor.Draft()
+	w.keepPlace()
 	typed := w.onboarding
 	w.build()
 	w.onboarding.Name.Entry.SetText(typed.Name.Entry.Text)
@@ -175,15 +179,22 @@ func (w *Window) Show() { w.win.Show() }
 func (w *Window) buildMain() {
 	w.pages = newPages(w.room, w.session, &w.shown, w.panes)
 	w.pages.OnDone, w.pages.OnCover, w.pages.network.OnShortcut = w.restoreFocus, w.updateVisibility, w.shortcut
-	w.pages.connectSearch(w.rooms, w.shortcut, w.openRoom, func(person string) { w.dialogs.members.OpenDirect(person, w.notice.Fail) })
-	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
+	w.pages.connectSearch(w.rooms, w.shortcut, w.openRoom, w.openMessage, w.dialogs.members.OpenDirect)
+	w.room.Playing.OnGo = w.openMessage
+	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, folders: w.rooms.Folders, shown: &w.shown}
 	w.room.Header.OnMenu, w.room.Header.OnPhones = w.menu.showForOpen, w.forOpen(w.dialogs.invites.OnPhones)
 	if d := w.dialogs; d.phones != nil { // from the invite dialog, unlike from the header, "back" returns to that dialog
 		d.invites.OnPhones = func(room chat.Room) { d.phones.ShowStep(room, func() { d.invites.ShowInvite(room) }) }
 	}
 
-	w.rooms.OnOpen = w.openRoom
-	w.rooms.OnNotes = func() { w.dialogs.members.OpenDirect("", w.notice.Fail) }
+	w.rooms.Folders.Win = w.win
+	w.rooms.Folders.Restore(w.viewState.folders)
+	w.rooms.Folders.OnChange = func(all []rooms.Folder) {
+		w.viewState.folders = all
+		w.saveState()
+	}
+	w.rooms.OnOpen, w.rooms.OnNearby = w.openRoom, w.dialogs.invites.ShowNearbyRooms
+	w.rooms.OnNotes = func() { w.dialogs.members.OpenDirect("", kit.Tr(phrase.Notes)) }
 	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.rooms.AskNewRoom, func() { w.dialogs.invites.AskJoin("") }
 	w.rooms.OnMenu, w.rooms.OnSettings = w.menu.show, w.showSettings
 
@@ -199,8 +210,8 @@ func (w *Window) buildMain() {
 // show updates every widget from the snapshot s.
 func (w *Window) show(s *present.Snapshot) {
 	before := w.shown
-	if s.Room != before.Room { // save the scroll position before the new room's bars shift the list
-		w.viewState.places[before.Room] = w.room.List.Place()
+	if s.Room != before.Room { // before the new room's bars shift the list
+		w.keepPlace()
 	}
 	w.shown = *s
 	pictures.Portraits.Set(s.View.Portraits)
@@ -243,10 +254,7 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	w.room.Header.Set(room, s.Phones)
 	w.pages.network.SetDelivery(present.DeliveryText(kit.Lang(), s))
-	trouble, whyClosed := present.RoomTexts(kit.Lang(), &s.View, &room)
-	if s.Link.Differs == room.ID {
-		trouble = kit.Tr(phrase.WaitDiffers)
-	}
+	trouble, whyClosed := w.roomTexts(&room)
 	offered := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(&room))
 	asked := w.room.Internet.Set(present.AsksInternet(&s.View, &room))
 	claimed := w.room.Claims.Set(&room)
@@ -257,9 +265,11 @@ func (w *Window) show(s *present.Snapshot) {
 		kit.Relayout(w.room.Root)
 	}
 	w.room.Listed = s.Room
-	if s.Room != before.Room {
+	if s.Room != before.Room || before.Opening {
 		w.room.List.Several.Clear()
 		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.ScrollToEnd)
+	}
+	if s.Room != before.Room {
 		if s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
 			w.viewState.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
 		}
@@ -267,7 +277,8 @@ func (w *Window) show(s *present.Snapshot) {
 		w.pages.closeFinder()
 	}
 	w.listRooms()
-	if s.Room != before.Room || s.Jumps != before.Jumps {
+	hasJumped := s.Jumps != before.Jumps && !before.Opening // the user may have opened a page while the room was loading
+	if s.Room != before.Room || hasJumped {
 		w.pages.closeNetwork()
 	}
 	if s.Room == before.Room && s.Jumps == before.Jumps && s.Newer && w.room.List.Stuck {
@@ -279,14 +290,17 @@ func (w *Window) show(s *present.Snapshot) {
 	w.viewState.advise(w.notice.Advice, &room, s.View.Warnings, entered, trouble != "")
 	writesAgain := w.room.AllowWriting(&room, whyClosed)
 	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
-	if s.Room != before.Room || s.Jumps != before.Jumps && s.Aim.Kind == present.ScrollToMessage {
+	if s.Room != before.Room || hasJumped && s.Aim.Kind == present.ScrollToMessage {
 		w.pages.closeShared()
 	}
 	w.pages.shared.Reload()
 	w.room.UpdateUnreadCounts(&room)
+	if !s.Opening && (s.Room != before.Room || before.Opening || s.Revisions != before.Revisions) {
+		w.room.FindReactions()
+	}
 	w.room.SetAtEnd(w.room.List.Stuck)
 	onlyCreated := len(s.Rows) <= 2 && len(s.Messages) == 1 && s.Messages[0].Kind == chat.KindJoined && room.Members == 1 // a day, and "You created…"
-	w.room.ShowHint(&room, len(s.Rows) == 0 || onlyCreated)
+	w.room.ShowHint(&room, !s.Opening && len(s.Rows) == 0 || onlyCreated)
 	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); writesAgain && !searches {
 		w.win.Canvas().Focus(w.room.Editor.Field)
 	}
@@ -299,6 +313,29 @@ func (w *Window) show(s *present.Snapshot) {
 		w.welcome(false)
 	}
 	w.saveState()
+}
+
+// roomTexts returns the banner of the open room, and the reason why the user cannot write there.
+func (w *Window) roomTexts(room *chat.Room) (banner, whyClosed string) {
+	banner, whyClosed = present.RoomTexts(kit.Lang(), &w.shown.View, room)
+	switch {
+	case w.shown.Link.Differs == room.ID:
+		banner = kit.Tr(phrase.WaitDiffers)
+	case banner == "" && w.isOffline() && w.panes.narrow: // the room list, which says so otherwise, is hidden
+		banner = kit.Tr(phrase.NoNetwork)
+	}
+	return banner, whyClosed
+}
+
+func (w *Window) isOffline() bool {
+	return slices.ContainsFunc(w.shown.View.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
+}
+
+// keepPlace remembers how far the open room is scrolled.
+func (w *Window) keepPlace() {
+	if !w.shown.Opening {
+		w.viewState.places[w.shown.Room] = w.room.List.Place()
+	}
 }
 
 // hasRooms reports whether there is a room to show.
@@ -327,18 +364,6 @@ func (w *Window) listRooms() {
 	w.rooms.Set(&w.shown, open, drafts)
 }
 
-func (w *Window) openRoom(room string) {
-	w.panes.showRoomPane()
-	if room == w.shown.Room {
-		w.pages.closeShared()
-		w.pages.closeNetwork()
-		w.restoreFocus()
-		return
-	}
-	w.notice.Hide()
-	w.session.OpenRoom(room, w.viewState.places[room])
-}
-
 // restoreFocus focuses the composer, or the view that replaces it.
 func (w *Window) restoreFocus() {
 	w.room.List.Animate()
@@ -357,13 +382,6 @@ func (w *Window) restoreFocus() {
 		to = w.room.List
 	}
 	w.win.Canvas().Focus(to)
-}
-
-// entered opens a newly created or joined room.
-func (w *Window) entered(room string) {
-	w.panes.showRoomPane()
-	w.rooms.Lift(room)
-	w.session.OpenRoom(room, w.viewState.places[room]) // a former member has a place
 }
 
 // forOpen returns a function that calls show with the open room, if there is one.

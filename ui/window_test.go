@@ -139,15 +139,15 @@ func TestWhatIsBeingWrittenStaysWithItsRoom(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	s := newStage(t, n)
-	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	test.Type(s.win.room.Editor.Field, "for a")
 	s.win.openRoom("b")
-	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.loadedRoom() == "b" })
 	if s.win.room.Editor.Field.Text != "" {
 		t.Errorf("room b's composer holds %q", s.win.room.Editor.Field.Text)
 	}
 	s.win.openRoom("a")
-	s.Until("the first room again", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room again", func() bool { return s.loadedRoom() == "a" })
 	if s.win.room.Editor.Field.Text != "for a" {
 		t.Errorf("room a's composer holds %q, want what was written", s.win.room.Editor.Field.Text)
 	}

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/audio"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/archive"
 	"tertulia/ui/internal/cards"
@@ -44,7 +45,7 @@ type dialogs struct {
 func newDialogs(w *Window) *dialogs {
 	l, node, c := w.session, w.session.source.Node, &w.config
 	h := &sheets.Host{
-		OnEnter: w.entered, Rooms: func() []chat.Room { return w.shown.View.Rooms },
+		OnEnter: w.entered, OnAwait: w.awaitRoom, Rooms: func() []chat.Room { return w.shown.View.Rooms },
 		App: w.app, Win: w.win, Calls: l.Calls, Notice: w.notice,
 		Actor: node, Settings: &present.Settings{Calls: l.Calls, Node: node}, MarkRead: l.MarkRoomRead,
 	}
@@ -54,7 +55,7 @@ func newDialogs(w *Window) *dialogs {
 	d.archive = &archive.Dialogs{Host: h, Node: node}
 	d.rooms = &rooms.Dialogs{
 		Host: h, Node: node, Members: d.members, OnImport: d.archive.AskImport,
-		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
+		Leave: l.leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
 	}
 	d.invites.OnPeople = d.rooms.AskPeople
 	if serving, ok := node.(chat.Phones); ok {
@@ -64,7 +65,7 @@ func newDialogs(w *Window) *dialogs {
 	if mailing, ok := node.(chat.Mailboxes); ok {
 		d.mailboxes = &mailboxes.Dialogs{
 			Host: h, Node: mailing, Warnings: func() []chat.Warning { return w.shown.View.Warnings }, OnLongOutage: l.LookAgain,
-			Later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { l.Post(do) }) },
+			Later: l.later,
 		}
 		d.rooms.MailboxPart, d.members.OnSettle = d.mailboxes.Section, d.mailboxes.AskMember
 		d.invites.OnMailbox = func(link string) *kit.Sheet { return d.mailboxes.AskWhere(link, w.shown.Room) }
@@ -87,7 +88,7 @@ func newDialogs(w *Window) *dialogs {
 // buildChat creates the views of the open room and connects their callbacks to the window.
 func (w *Window) buildChat() {
 	d, node := w.dialogs, w.session.source.Node
-	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.viewState.work)
+	e := composer.New(d.Host, node, &w.shown, w.session.send, w.viewState.work)
 	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.saveState, w.listRooms, w.restoreFocus
 	w.setUpSpelling(e)
 	w.setUpPreviews(e.Previews)
@@ -97,6 +98,9 @@ func (w *Window) buildChat() {
 	desk.Hidden = func() bool { return w.hidden || w.room.Cards != desk || !w.roomShown() }
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
 	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.saveState, w.updateVisibility, w.restoreFocus
+	c.IsStandIn = w.showsStandIn
+	c.Arrivals, _ = node.(conversation.ArrivalsNode)
+	c.Reactions = w.viewState.reactions
 	c.OnInvite = func(link string) {
 		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) && present.IsInvite(link) { // an invite from an accepted contact needs no confirmation
 			d.invites.JoinRoom(link, w.notice.Fail)
@@ -107,9 +111,11 @@ func (w *Window) buildChat() {
 	previous := w.room
 	w.room = c
 	w.uploads = &files.Uploads{
-		Host: d.Host, Node: node, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
-		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() },
+		Host: d.Host, Queue: w.session.files, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
+		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() && !w.showsStandIn() },
+		Room:    func() string { return w.shown.Room }, OnLateText: e.AddToDraft,
 	}
+	c.OnPlaceholder = w.uploads.ClickPlaceholder
 	e.Clip.OnTapped, e.Field.OnPaste = w.uploads.ChooseFile, w.uploads.Paste
 	w.win.SetOnDropped(d.archive.OnDropped(w.uploads.Dropped))
 
@@ -163,6 +169,9 @@ func (w *Window) addVoice(previous *conversation.View) {
 	c := w.room
 	r = voice.NewRecorder(w.dialogs.Host, w.config.Audio, w.session.source.Node, &w.shown, c.ShowPlayback, r)
 	r.Draft, r.Hidden = c.Caption, func() bool { return w.hidden || !w.roomShown() }
+	if use := w.config.UseMicrophone; use != nil {
+		r.Microphone = func() audio.Device { return use(w.settings.Microphone) }
+	}
 	c.Downloads.Voice, c.List.Player = r, r.Player
 	r.Player.Played, r.Player.OnPlayed = &w.viewState.played, w.saveState
 	r.OnGone, w.rooms.Recorded = w.listRooms, r.Rooms

@@ -27,7 +27,7 @@ func TestWhatIsReadInTheWindowIsWhereItCanBeClicked(t *testing.T) {
 		test.TapCanvas(s.win.win.Canvas(), fyne.NewPos(float32(at.X), float32(at.Y)))
 	}
 	tap("Garden")
-	s.Until("the garden", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the garden", func() bool { return s.loadedRoom() == "b" })
 	tap(phrase.NewRoom) // the name of a button without words
 	if !s.SheetOpen() {
 		t.Fatal("no sheet")

@@ -2,7 +2,6 @@ package phrase
 
 // Texts for queued files, albums, the list of pins and the date range of an export.
 const (
-	FilesNext        = "Files that wait for their turn: {{.Count}}"
 	FilesNotHere     = "The files were not sent."
 	FilesNotHereHint = "Open a conversation where you can write, close what covers it, and try again."
 	PictureOf        = "Photo {{.Some}} of {{.All}}"

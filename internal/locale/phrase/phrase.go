@@ -126,7 +126,7 @@ const (
 	OfferAsk         = "People on the same network can ask to join. An admin then lets them in."
 	OfferStart       = "Make visible"
 	OfferStop        = "Hide again"
-	OfferShown       = "“{{.Room}}” is visible on this network. Ask the others to open Tertulia and click Join under “On your network”. Those who already have conversations find that list in “Join with an invite”."
+	OfferShown       = "“{{.Room}}” is visible on this network. Ask the others to open Tertulia and click Join under “On your network”. Those who already have conversations find that list under “Nearby”."
 	TellRead         = "Read receipts"
 	Notify           = "Notifications"
 	AllMessages      = "All messages"

@@ -30,7 +30,11 @@ func TestAMessageDoesNotWaitForAMemberThatIsGone(t *testing.T) {
 	}
 	ms[1].Kind = chat.KindRemoved
 	rows := MessageRange{Messages: ms, Room: chat.Room{Members: 1, State: chat.Joined}}.Rows()
-	if before, after := rows[1].Delivery, rows[3].Delivery; before != DeliveryNone || after != DeliveryLocal {
+	if before, after := rows[1].Delivery, rows[3].Delivery; before != DeliveryNone || after != DeliveryNone {
 		t.Errorf("before the removal it stands at %d, and after it at %d", before, after)
+	}
+	rows = MessageRange{Messages: ms, Room: chat.Room{Members: 1, Phones: 1, State: chat.Joined}}.Rows()
+	if after := rows[3].Delivery; after != DeliveryLocal {
+		t.Errorf("with a phone user in the room, it stands at %d", after)
 	}
 }

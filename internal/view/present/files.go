@@ -32,6 +32,9 @@ func IsPicture(f *chat.File) bool {
 	return f != nil && f.Size <= picture.MaxBytes && slices.Contains([]string{"image/jpeg", "image/png", "image/gif", "image/webp"}, f.Type)
 }
 
+// FileNotSent is the failure of a placeholder's file; see [Session.SetPlaceholders].
+const FileNotSent chat.FileFailure = "not-sent"
+
 // FileStatus describes a file's size, its download progress, or why the download failed.
 func FileStatus(lang locale.Language, f *chat.File) string {
 	size := lang.FileSize(f.Size)
@@ -42,6 +45,8 @@ func FileStatus(lang locale.Language, f *chat.File) string {
 		return lang.FileSize(f.Here) + " / " + size
 	case f.State != chat.FileFailed:
 		return size
+	case f.Failure == FileNotSent:
+		return lang.Tr(phrase.FileNotSent)
 	case f.Failure == chat.FileDiskFull:
 		return lang.Tr(phrase.FileDiskFull)
 	case f.Failure == chat.FileInvalid:

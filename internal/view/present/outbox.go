@@ -138,8 +138,15 @@ func (s *Session) sendWithRetry(ctx, last context.Context, d chat.Draft) (err er
 	return err
 }
 
-// pendingMessages returns placeholder messages for the open room's outbox entries that are not in the feed yet. They
-// are displayed at the end of the list.
+// SetPlaceholders sets the messages that stand for files which the front end is still handing to the node. They are
+// displayed at the end of their rooms, until the feed has a message with the same client id.
+func (s *Session) SetPlaceholders(list []chat.Message) {
+	s.placeholders.Store(&list)
+	s.LookAgain()
+}
+
+// pendingMessages returns the open room's outbox entries and placeholders that are not in the feed yet. They are
+// displayed at the end of the list.
 func (s *Session) pendingMessages() []chat.Message {
 	held := s.feed.Messages
 	if s.feed.Newer {
@@ -147,15 +154,26 @@ func (s *Session) pendingMessages() []chat.Message {
 	}
 	var coming []chat.Message
 	for _, d := range s.outbox.in(s.feed.room) {
-		if d.Kind.Changes() || d.Card != nil || d.Forward.ID != "" || slices.ContainsFunc(held, func(m chat.Message) bool { return m.ClientID == d.ClientID }) {
-			continue
+		if !d.Kind.Changes() && d.Card == nil && d.Forward.ID == "" {
+			m := sendretry.Tentative(d.Draft)
+			m.ID, m.RoomID = d.ClientID, d.Room
+			coming = append(coming, m)
 		}
-		m := sendretry.Tentative(d.Draft)
-		m.ID = d.ClientID
-		if i := slices.IndexFunc(held, func(m chat.Message) bool { return Own(&m) }); i >= 0 {
-			m.SenderID = held[i].SenderID
+	}
+	if list := s.placeholders.Load(); list != nil {
+		coming = append(coming, *list...)
+	}
+	coming = slices.DeleteFunc(coming, func(m chat.Message) bool {
+		isSame := func(loaded chat.Message) bool { return loaded.ClientID == m.ClientID }
+		return m.RoomID != s.feed.room || slices.ContainsFunc(held, isSame)
+	})
+	if len(coming) == 0 {
+		return nil
+	}
+	if own := slices.IndexFunc(held, func(m chat.Message) bool { return Own(&m) }); own >= 0 {
+		for i := range coming {
+			coming[i].SenderID = held[own].SenderID
 		}
-		coming = append(coming, m)
 	}
 	return coming
 }

@@ -271,11 +271,14 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	}
 }
 
-// deserted reports whether the last other member has left since m was written. In that case m has no pending
-// recipient.
+// deserted reports whether m has no pending recipient: the user is alone in a group, or the last other member has left
+// since m was written.
 func (l MessageRange) deserted(m *chat.Message) bool {
 	if l.Room.Members != 1 || m.State != chat.Final {
 		return false
+	}
+	if l.Room.Phones == 0 && l.Room.Kind != chat.Direct {
+		return true
 	}
 	for i := len(l.Messages) - 1; i >= 0 && l.Messages[i].ID != m.ID; i-- {
 		if k := l.Messages[i].Kind; k == chat.KindRemoved || k == chat.KindLeft {

@@ -52,6 +52,8 @@ type request struct {
 	id   string // message ID, for reqMessage
 	at   Place  // saved scroll position, for reqRoom
 	page chat.PageQuery
+
+	choice int // for reqChoice; see Session.Choose
 }
 
 type requestKind int
@@ -69,6 +71,7 @@ const (
 	reqUnread  // go to the first unread message
 	reqAllRead // mark a whole room as read
 	reqCards   // read the cards again, to show the reader's move or to flag an undelivered vote
+	reqChoice  // open a room, perhaps at a message
 )
 
 // Session connects one reader to a node. It delivers snapshots to the reader and forwards the reader's
@@ -93,6 +96,7 @@ type Session struct {
 	scrollTarget ScrollTarget
 	newest       int // last observed value of feed.newest
 	notifier     notifier
+	servedChoice int     // see Snapshot.Choice
 	begin        request // initial room and position; zero lets the session choose
 
 	requests  chan *request
@@ -111,6 +115,10 @@ type Session struct {
 	watch     *watch
 	typing    chan string // id of the room in which the user is typing
 	leaving   sync.Map    // ids of the rooms being left, which snapshots omit
+
+	placeholders atomic.Pointer[[]chat.Message]
+	choices      atomic.Int64 // counts the calls of Choose
+	lastChoice   atomic.Pointer[request]
 
 	over context.Context // cancelled by End
 	End  context.CancelFunc
@@ -217,6 +225,9 @@ func (s *Session) serveRequests(ctx context.Context) {
 			}
 		case w := <-s.requests:
 			err = s.serve(ctx, *w)
+		}
+		if err == nil {
+			err = s.catchUpWithChoice(ctx)
 		}
 		s.report(ctx, err)
 	}
@@ -502,6 +513,8 @@ func (s *Session) serve(ctx context.Context, w request) error {
 	switch w.kind {
 	case reqRoom:
 		err = s.serveRoom(ctx, w.room, w.at)
+	case reqChoice:
+		err = s.serveChoice(ctx, w)
 	case reqOlder:
 		if s.follows() && !s.feed.Newer && s.feed.leadingJoins() > 0 {
 			err = s.feed.fillScreen(ctx)
@@ -604,6 +617,7 @@ func (s *Session) publish(ctx context.Context) {
 		Looks: s.viewReloads, Room: f.room, Rows: l.rows, Messages: l.messages, Shared: l.shared, Link: s.link,
 		Older: f.Older && !f.crowded, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(room), Names: book, Members: f.members,
 		Phones: remotePhonesOf(f.members, s.latest.Load(), s.shared),
+		Choice: s.servedChoice,
 	})
 }
 

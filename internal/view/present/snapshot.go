@@ -40,6 +40,8 @@ type Snapshot struct {
 	View         chat.View
 	Looks        int    // incremented when members may have changed
 	Room         string // id of the open room, "" = none
+	Choice       int    // the number of the last choice that has taken effect; see Session.Choose
+	Opening      bool   // the open room is not loaded yet; see OpeningOf
 	Rows         []Row
 	Messages     []chat.Message
 	Shared       bool // other sessions may have the same Rows and Messages; see OpenViewer

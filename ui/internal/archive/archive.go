@@ -127,7 +127,7 @@ func (s *importSheet) end(doubt *chatexport.DateAmbiguity, report chatexport.Rep
 		s.askOrder(doubt)
 	case len(report.Archives) > 0:
 		s.Hide()
-		s.dialogs.OnEnter(report.Archives[0].Room.ID)
+		s.dialogs.OnEnter(report.Archives[0].Room)
 		s.dialogs.showImported(report, err)
 	case chat.CodeOf(err) == chat.CodeInvalid:
 		s.file.Refuse(kit.Explain(err))

@@ -48,7 +48,7 @@ func dropping(t *testing.T, lang locale.Language, files map[string]string) (s *s
 			t.Fatal(err)
 		}
 	}
-	s.dialogs.Node, s.dialogs.OnEnter = importer{node, streams}, func(string) {}
+	s.dialogs.Node, s.dialogs.OnEnter = importer{node, streams}, func(chat.Room) {}
 	passed := 0
 	drop := s.dialogs.OnDropped(func(fyne.Position, []fyne.URI) { passed++ })
 	drop(fyne.Position{}, []fyne.URI{storage.NewFileURI(dir)})

@@ -39,6 +39,32 @@ func (e *Editor) SwapDraft(from, to string) {
 	e.CheckReply()
 }
 
+// AddToDraft appends text to the draft of a room, which need not be open.
+func (e *Editor) AddToDraft(room, text string) {
+	joined := func(draft string) string {
+		if draft == "" {
+			return text
+		}
+		return draft + "\n" + text
+	}
+	switch d := e.Drafts[room]; {
+	case text == "":
+		return
+	case room == e.shown.Room && e.Reply.To.Edits:
+		e.before = joined(e.before)
+	case room == e.shown.Room:
+		e.Field.Fill(joined(e.Field.Text))
+	case d.Reply.Edits:
+		d.Before = joined(d.Before)
+		e.Drafts[room] = d
+	default:
+		d.Text = joined(d.Text)
+		e.Drafts[room] = d
+	}
+	e.OnOtherDraft()
+	e.OnChange()
+}
+
 // Draft returns the open room's current draft.
 func (e *Editor) Draft() Draft { return Draft{e.Field.Text, e.Reply.To, e.before} }
 
@@ -53,7 +79,7 @@ func (e *Editor) Unsent() Draft {
 
 // replyCheck identifies a message and a value of present.Snapshot.Revisions.
 type replyCheck struct {
-	id        string
+	room, id  string
 	revisions int
 }
 
@@ -61,7 +87,7 @@ type replyCheck struct {
 // and fills in the quote of a restored draft, of which only the ID is saved.
 func (e *Editor) CheckReply() {
 	room, id := e.shown.Room, e.Reply.To.ID
-	now := replyCheck{id, e.shown.Revisions}
+	now := replyCheck{room, id, e.shown.Revisions}
 	if id == "" || now == e.checked {
 		return
 	}
@@ -71,7 +97,7 @@ func (e *Editor) CheckReply() {
 	}, func(page chat.Page, err error) {
 		found := err == nil && len(page.Messages) == 1
 		switch {
-		case e.Reply.To.ID != id:
+		case e.shown.Room != room || e.Reply.To.ID != id: // IDs repeat across rooms
 		case chat.CodeOf(err) == chat.CodeNotFound, found && page.Messages[0].Deleted():
 			e.loseOriginal()
 		case found && e.Reply.To.Name == "":
@@ -101,6 +127,9 @@ func (e *Editor) Send(text string) {
 		d.Kind = chat.KindEdited
 	}
 	e.SetReply(present.Quote{})
+	if strings.Contains(e.Notice.Text.String(), kit.Tr(phrase.EditOriginalGone)) {
+		e.Notice.Hide()
+	}
 	if d.Kind.Changes() {
 		e.queue(d)
 		return

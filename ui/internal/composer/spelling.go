@@ -75,8 +75,8 @@ func (s *speller) update() {
 	var wrong []kit.Range
 	unknown := map[string]bool{}
 	for _, w := range s.words {
-		if misspelt, cached := s.misspelt[w.Text]; !cached {
-			unknown[w.Text] = false
+		if misspelt, cached := s.misspelt[w.Checked()]; !cached {
+			unknown[w.Checked()] = false
 		} else if misspelt && !slices.Contains(s.editor.AddedWords, strings.ToLower(w.Text)) {
 			wrong = append(wrong, kit.Range{From: w.From, To: w.To})
 		}
@@ -104,7 +104,7 @@ func (s *speller) update() {
 func (s *speller) corrections(at int, show func([]*fyne.MenuItem)) {
 	s.menus++
 	e, text, request := s.editor, s.editor.Field.Text, s.menus
-	i := slices.IndexFunc(s.words, func(w spelling.Word) bool { return w.From <= at && at <= w.To && s.misspelt[w.Text] })
+	i := slices.IndexFunc(s.words, func(w spelling.Word) bool { return w.From <= at && at <= w.To && s.misspelt[w.Checked()] })
 	if i < 0 {
 		show(nil)
 		return

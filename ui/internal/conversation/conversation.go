@@ -33,6 +33,7 @@ import (
 type View struct {
 	*sheets.Host
 	navButtons
+	reactionFinder
 	Editor    *composer.Editor
 	Search    *finder.Search
 	Downloads *files.Downloads
@@ -41,11 +42,13 @@ type View struct {
 	shown     *present.Snapshot // the currently displayed snapshot
 	dialogs   *messages.Dialogs
 
-	InSight  func() bool       // reports whether nothing covers the messages
-	OnChange func()            // the set of visible messages has changed
-	OnJump   func()            // the list has scrolled to the snapshot's target
-	OnDone   func()            // restores the default focus
-	OnInvite func(link string) // an invite or a mailbox link in a message was clicked
+	InSight       func() bool       // reports whether nothing covers the messages
+	OnPlaceholder func(id string)   // the placeholder of an unsent file was clicked
+	IsStandIn     func() bool       // reports whether the open room stands in for one that the node is still creating
+	OnChange      func()            // the set of visible messages has changed
+	OnJump        func()            // the list has scrolled to the snapshot's target
+	OnDone        func()            // restores the default focus
+	OnInvite      func(link string) // an invite or a mailbox link in a message was clicked
 
 	Header   *rooms.Header
 	titled   *fyne.Container // contains Header and Back
@@ -129,7 +132,7 @@ func (c *View) connect() {
 		c.OnDone()
 	}
 	c.Editor.OnSent = c.sent
-	c.Playing.OnGo, c.Playing.OnDone = c.session.GoToMessage, func() { c.OnDone() }
+	c.Playing.OnDone = func() { c.OnDone() }
 	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging
 	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
 	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
@@ -150,7 +153,10 @@ func (c *View) connect() {
 	c.List.OnStuck, c.List.OnView = c.SetAtEnd, c.viewed
 	c.List.OnMenu, c.List.OnQuote, c.List.OnReact = c.MessageMenu, c.GoTo, c.Editor.React
 	c.List.OnFile = func(id string) {
-		if m := c.shown.Message(id); m != nil && m.File != nil {
+		switch m := c.shown.Message(id); {
+		case m == nil:
+			c.OnPlaceholder(id)
+		case m.File != nil:
 			c.Downloads.OpenFile(m)
 		}
 	}
@@ -189,8 +195,8 @@ func (c *View) SetFront(front bool) {
 	c.Cards.Redraw()
 }
 
-// Caption returns the draft to send files with, and a function to call after each file is sent. The
-// composer's text becomes the caption, and is cleared only once a file is sent.
+// Caption returns the draft to send files with, and a function to call once they are on their way. The
+// composer's text becomes the caption, and that function clears it.
 func (c *View) Caption() (d chat.Draft, sent func()) {
 	was := c.Editor.Draft()
 	d = chat.Draft{Room: c.shown.Room, Username: c.shown.View.Username}
@@ -258,6 +264,9 @@ func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
 
 // sent scrolls to the message that the user just sent, unless the user has jumped past unread messages.
 func (c *View) sent() {
+	if c.IsStandIn() {
+		return
+	}
 	c.session.NoteAnswer()
 	if !c.shown.Skipped {
 		c.ToNewest()
@@ -275,7 +284,7 @@ func (c *View) ToNewest() {
 }
 
 func (c *View) toEnd() {
-	if c.shown.Newer || c.shown.Skipped {
+	if c.shown.Newer || c.shown.Skipped || c.shown.Opening {
 		c.session.GoToNewest()
 		return
 	}

@@ -16,11 +16,12 @@ import (
 
 // navButtons holds the floating buttons that navigate to unread messages.
 type navButtons struct {
-	Newest  *kit.Round
-	Skipped *kit.Round // returns to unread messages that a jump skipped
-	Mention *kit.Round
-	corner  fyne.CanvasObject // container of the buttons
-	jumping bool              // the list has a jump's rows, but has not scrolled yet
+	Newest   *kit.Round
+	Skipped  *kit.Round // returns to unread messages that a jump skipped
+	Mention  *kit.Round
+	Reaction *kit.Round
+	corner   fyne.CanvasObject // container of the buttons
+	jumping  bool              // the list has a jump's rows, but has not scrolled yet
 	// Seeking is set during a jump to the first unread message. Nothing is marked as read meanwhile.
 	Seeking bool
 }
@@ -28,7 +29,8 @@ type navButtons struct {
 func (c *View) buildNavButtons() {
 	c.Newest, c.Skipped, c.Mention = kit.NewRound(theme.MoveDownIcon(), c.toNew), kit.NewRound(theme.MoveUpIcon(), c.toSkipped), kit.NewRound(nil, c.ToMention)
 	c.Newest.Label = kit.Tr(phrase.NewMessages)
-	c.corner = container.New(cornerLayout{}, c.Mention, c.Skipped, c.Newest)
+	c.Reaction = kit.NewRound(heartIcon, c.toReaction)
+	c.corner = container.New(cornerLayout{}, c.Reaction, c.Mention, c.Skipped, c.Newest)
 }
 
 // cornerLayout stacks buttons in the bottom right corner, the last one lowest. Buttons that would reach above the
@@ -70,6 +72,7 @@ func (c *View) UpdateUnreadCounts(r *chat.Room) {
 	}, true) {
 		c.corner.Refresh()
 	}
+	c.showReactions()
 }
 
 // showNavButton shows or hides a button and reports whether its visibility changed. A hidden button loses the
@@ -111,12 +114,15 @@ func (c *View) viewed(keys []string) {
 	if c.isSteady() {
 		c.session.SetInView(c.Listed, keys)
 	}
+	c.showReactions()
 	c.explainBoxes(keys)
 	c.OnChange()
 }
 
 // isSteady reports whether no jump is in progress, so that the list's position is what the user really sees.
-func (c *View) isSteady() bool { return !c.jumping && !c.session.HasJumped(c.shown) }
+func (c *View) isSteady() bool {
+	return !c.jumping && !c.shown.Opening && !c.session.HasJumped(c.shown)
+}
 
 // SetAtEnd records whether the list is pinned to the newest message.
 func (c *View) SetAtEnd(stuck bool) {
@@ -127,7 +133,7 @@ func (c *View) SetAtEnd(stuck bool) {
 	if c.isSteady() && c.session.Follow(room) != room && stuck {
 		c.session.LookAgain()
 	}
-	if c.showNavButton(c.Newest, !stuck) {
+	if c.showNavButton(c.Newest, !stuck && !c.shown.Opening) {
 		c.corner.Refresh()
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
@@ -94,6 +95,7 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 	}
 	var paths []string
 	var picture []byte
+	room := a.Room()
 	a.Calls.Do(func(context.Context) (err error) {
 		paths, picture, err = a.ReadClipboard()
 		return err
@@ -103,9 +105,11 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 			slog.Warn("clipboard not read", "err", err)
 			a.Notice.Warn(kit.Tr(phrase.PasteFailed), kit.Tr(phrase.TryAgain))
 		case len(paths) > 0:
-			a.AttachPaths(paths)
+			a.attachPaths(room, paths)
 		case len(picture) > 0:
-			a.attach([]*Upload{pastedUpload(picture, a.Calls.Now())}, nil)
+			a.attach(room, []*Upload{pastedUpload(picture, a.Calls.Now())}, nil)
+		case room != a.Room():
+			a.OnLateText(room, text)
 		default:
 			asText()
 		}
@@ -113,7 +117,9 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 }
 
 // AttachPaths adds local files to the send dialog.
-func (a *Uploads) AttachPaths(paths []string) {
+func (a *Uploads) AttachPaths(paths []string) { a.attachPaths(a.Room(), paths) }
+
+func (a *Uploads) attachPaths(room string, paths []string) {
 	present.Fetch(a.Calls, func(context.Context) (files []*Upload, refused error) { // in the background, since the disk may be slow
 		for _, path := range paths[:min(len(paths), maxUploads+1)] {
 			u, err := fileUpload(path)
@@ -122,13 +128,18 @@ func (a *Uploads) AttachPaths(paths []string) {
 			}
 		}
 		return files, refused
-	}, a.attach)
+	}, func(files []*Upload, refused error) { a.attach(room, files, refused) })
 }
 
 func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
 
-// attach adds files to the send dialog, opening it if needed, and shows the error for any refused files.
-func (a *Uploads) attach(files []*Upload, refused error) {
+// attach adds files to the send dialog, opening it if needed, and shows the error for any refused files. room is the
+// room that was open when the user chose the files.
+func (a *Uploads) attach(room string, files []*Upload, refused error) {
+	if room != a.Room() {
+		a.Notice.Warn(kit.Tr(phrase.FilesOtherRoom), "")
+		return
+	}
 	if !a.takesFiles() {
 		a.Notice.Warn(kit.Tr(phrase.FilesNotHere), kit.Tr(phrase.FilesNotHereHint))
 		return
@@ -143,29 +154,65 @@ func (a *Uploads) attach(files []*Upload, refused error) {
 	a.Sending.add(files, refused)
 }
 
-// beginSending opens the send dialog. Files attached while it is sending get a new dialog afterwards.
+// beginSending opens the send dialog for new files. The composer's text becomes their caption.
 func (a *Uploads) beginSending() {
 	d, sent := a.Draft()
-	s := newSendSheet(a.Win, a.Calls, a.Node, d)
-	s.more.OnTapped, s.Caption.OnPaste, s.OnSent = a.ChooseFile, a.Paste, sent
+	b := &Batch{Draft: d}
+	a.showSheet(b, func() {
+		a.Sending.Hide()
+		sent()
+		a.Queue.Add(b)
+	})
+}
+
+// ClickPlaceholder cancels a file that is being sent, or opens the dialog again for files that could not be sent.
+func (a *Uploads) ClickPlaceholder(id string) {
+	b := a.Queue.Click(id)
+	if b == nil {
+		return
+	}
+	a.Notice.Hide()
+	isSent := false
+	s := a.showSheet(b, func() {
+		isSent = true
+		a.Sending.Hide()
+		a.Queue.Add(b)
+	})
 	s.OnHide = func() {
-		s.stop()
-		if a.Sending = nil; len(s.next) > 0 || s.refused != nil {
-			a.attach(s.next, s.refused)
+		a.Sending = nil
+		if !isSent {
+			a.Queue.OnCaption(b.Draft.Room, s.Caption.Text)
 		}
 	}
+	s.add(b.Files, b.Err)
+}
+
+func (a *Uploads) showSheet(b *Batch, send func()) *SendSheet {
+	s := newSendSheet(a.Win, a.Calls, b, send)
+	s.more.OnTapped, s.Caption.OnPaste = a.ChooseFile, a.Paste
+	s.OnHide = func() { a.Sending = nil }
 	a.Sending = s
 	s.Show()
+	return s
+}
+
+// Paused tells the user that a batch was not sent to the room with the given name.
+func (a *Uploads) Paused(room string) {
+	a.Notice.Warn(kit.Tr(phrase.FilesNotSent, locale.Args{"Name": present.QuotedName(room)}), kit.Tr(phrase.FilesNotSentHint))
 }
 
 // Uploads gathers the files that are about to be sent, and sends them.
 type Uploads struct {
 	*sheets.Host
-	Node Node
+	Queue *Queue
 
 	// Accepts reports whether files can be sent to the open room now.
 	Accepts func() bool
-	// Draft returns the caption and the reply for the files, and a function to call once the caption is sent.
+	// Room returns the ID of the open room.
+	Room func() string
+	// OnLateText takes pasted text that was read only after the user had opened another room.
+	OnLateText func(room, text string)
+	// Draft returns the caption and the reply for the files, and a function to call once they are queued.
 	Draft func() (d chat.Draft, sent func())
 	// ChooseFiles opens the desktop's file chooser and blocks until it closes. It may be nil.
 	ChooseFiles func(ctx context.Context, title string) ([]string, error)

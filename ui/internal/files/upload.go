@@ -32,6 +32,11 @@ type Upload struct {
 
 	added      string // the node's name for the file, once uploaded
 	addedWhole bool   // uploaded with its metadata intact
+
+	clientID      string // of the file's message and of its placeholder
+	uploaded      int64  // bytes that the node has taken
+	hasNewWarning bool   // Uncleaned was set after the user had seen the dialog
+	isPosting     bool   // the message is being sent
 }
 
 // fileUpload checks that the file at path can be sent, and detects its media type.

@@ -65,7 +65,7 @@ func (e *globalSearch) fill() {
 	}
 	for _, c := range e.contacts {
 		if e.text != "" && !e.reading && c.Direct == "" && kit.Matches(c.Called(), e.text) {
-			add(kit.Tr(phrase.FoundPeople), rooms.ContactItem(&c), func() { e.OnPerson(c.ID) })
+			add(kit.Tr(phrase.FoundPeople), rooms.ContactItem(&c), func() { e.OnPerson(c.ID, c.Called()) })
 		}
 	}
 	if !e.reading { // wait for contacts, which would shift the messages under the pointer

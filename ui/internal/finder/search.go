@@ -31,7 +31,7 @@ type Search struct {
 	shown *present.Snapshot // the currently displayed snapshot
 
 	OnRoom    func(room string)     // a room was picked
-	OnPerson  func(id string)       // a person without a direct chat was picked
+	OnPerson  func(id, name string) // a person without a direct chat was picked
 	OnMessage func(room, id string) // a message of any room was picked
 	OnHit     func(id string)       // the person went to a hit in the open room
 	OnWords   func(text string)     // the words to highlight in the open room have changed; may be nil

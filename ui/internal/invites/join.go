@@ -76,6 +76,27 @@ func (d *Dialogs) AskJoin(link string) *kit.Sheet {
 	return s
 }
 
+// ShowNearbyRooms opens the list of the rooms on the local network that the user can join.
+func (d *Dialogs) ShowNearbyRooms() {
+	near := NewNearbyList(6)
+	none := kit.Paragraph(kit.Tr(phrase.NoneNearby), theme.SizeNameText, kit.ColorMuted, false)
+	s := kit.NewSheet(d.Win, kit.Tr(phrase.NearbyButton), kit.Tr(phrase.Close), "", kit.Column(6, near.Root, none), nil)
+	near.OnJoin = func(link string) {
+		near.SetBusy(true)
+		d.JoinRoom(link, func(err error) {
+			near.SetBusy(false)
+			s.Done(err)
+		})
+	}
+	s.OnHide = d.WatchNearby(func(rooms []chat.Nearby) {
+		if near.Set(rooms) {
+			none.Hidden = len(rooms) > 0
+			s.Fit()
+		}
+	})
+	s.Show()
+}
+
 // WatchNearby calls show with the rooms on the local network that this node has not joined, immediately and
 // then every NearbyEvery until stop is called.
 func (d *Dialogs) WatchNearby(show func([]chat.Nearby)) (stop func()) {

@@ -40,6 +40,7 @@ type Area struct {
 	pointer           areaPointer
 	swapped           swap // the last emoticon replacement; zero after any other edit or move
 	misspelt          []Range
+	composition       composition
 	dialog            *Popup // the last dialog that opened while the area had the focus
 
 	ruler     *typeset.Ruler
@@ -137,7 +138,8 @@ func (a *Area) scrollTo(top int) {
 // lines returns the text wrapped to the current width.
 func (a *Area) lines() *typeset.Draft {
 	const unplaced = 1 << 12 // assumed width before the first layout
-	now := layoutKey{a.Text, TextSizeBody, a.Size().Width - 2*theme.InnerPadding()}
+	text, _ := a.shownText()
+	now := layoutKey{text, TextSizeBody, a.Size().Width - 2*theme.InnerPadding()}
 	if now.room <= 0 {
 		now.room = unplaced
 	}
@@ -151,7 +153,8 @@ func (a *Area) lines() *typeset.Draft {
 }
 
 func (a *Area) caret() (line int, x float32) {
-	return a.lines().Place(typeset.Caret{At: a.buffer.Caret(), Behind: a.behind})
+	_, at := a.shownText()
+	return a.lines().Place(typeset.Caret{At: at, Behind: a.behind})
 }
 
 // MinSize implements fyne.CanvasObject.
@@ -208,7 +211,7 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 	if a.disabled {
 		hint.Color = theme.ColorNameDisabled
 	}
-	if a.Text == "" {
+	if a.Text == "" && a.composition.text == "" {
 		s.Label(a.PlaceHolder, hint, pad+hintGap, pad, size.Width-2*pad-hintGap)
 	}
 	underlined := a.Underlined()
@@ -230,6 +233,9 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 func (a *Area) drawLine(s *Sketch, l *typeset.Line, underlined []Range, x, y float32) {
 	size, base := fyne.CurrentApp().Driver().RenderedTextSize("M", TextSizeBody, fyne.TextStyle{}, nil)
 	from, to := a.Selection()
+	if a.composition.text != "" { // it replaces the selection, and shifts the misspelt words
+		to, underlined = from, nil
+	}
 	for i := range l.Runs {
 		r := &l.Runs[i]
 		if r.Manner == markup.MannerCode || r.Emphasis&markup.Spoiler != 0 {
@@ -242,6 +248,7 @@ func (a *Area) drawLine(s *Sketch, l *typeset.Line, underlined []Range, x, y flo
 		t.TextStyle = r.Style()
 		s.Add(t, x+r.X, y+base-r.Base, r.Width, r.Height)
 		a.underline(s, r, underlined, x, y+base)
+		a.underlineComposition(s, r, x, y+base)
 	}
 }
 

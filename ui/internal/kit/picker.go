@@ -55,12 +55,13 @@ type Picker struct {
 	Limit       string // why Items may be incomplete; shown in None
 	Items       []PickItem
 	chosen      int
-	noHighlight bool // no item is highlighted, because Enter picks none
-	First       int  // the item that Rewind highlights
-	Most        int  // items visible without scrolling
-	stale       bool // the matches are not known yet
-	more        bool // a call of OnMore is scheduled
-	pickPending bool // Enter was pressed while stale; pick once results arrive
+	noHighlight bool      // no item is highlighted, because Enter picks none
+	First       int       // the item that Rewind highlights
+	Most        int       // items visible without scrolling
+	stale       bool      // the matches are not known yet
+	more        bool      // a call of OnMore is scheduled
+	pickPending bool      // Enter was pressed while stale; pick once results arrive
+	ahead       typeahead // what was typed after that Enter
 }
 
 // PickHeight is the height of an item of a Picker.
@@ -142,6 +143,7 @@ func (p *Picker) Update(items []PickItem, asked bool) {
 	p.stale = len(items) == 0 && !asked
 	if p.pickPending && !p.stale {
 		p.pick()
+		p.ahead.replay(p.Entry.focused())
 	}
 }
 
@@ -207,11 +209,16 @@ func (t *FixedHeight) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSi
 type PickerEntry struct {
 	widget.Entry
 	Picker *Picker
+	window fyne.Canvas // nil until the field gets the focus
 }
 
 // TypedKey implements fyne.Focusable.
 func (e *PickerEntry) TypedKey(k *fyne.KeyEvent) {
 	p := e.Picker
+	if p.pickPending && k.Name != fyne.KeyEscape {
+		p.ahead.addKey(k)
+		return
+	}
 	if p.OnKey != nil && p.OnKey(k) {
 		return
 	}
@@ -231,14 +238,52 @@ func (e *PickerEntry) TypedKey(k *fyne.KeyEvent) {
 	case fyne.KeyReturn, fyne.KeyEnter:
 		p.pick()
 	case fyne.KeyEscape:
+		p.ahead = nil
 		p.OnClose()
 	default:
 		TypeKey(&e.Entry, k)
 	}
 }
 
+// TypedRune implements fyne.Focusable.
+func (e *PickerEntry) TypedRune(r rune) {
+	if e.Picker.pickPending {
+		e.Picker.ahead.addRune(r)
+		return
+	}
+	e.Entry.TypedRune(r)
+}
+
+// FocusLost implements fyne.Focusable. If the user turns to something else, a pending pick must not undo that later.
+// The text that was typed after Enter then stays in the field.
+func (e *PickerEntry) FocusLost() {
+	e.Entry.FocusLost()
+	if p := e.Picker; p.pickPending {
+		p.pickPending = false
+		e.Append(p.ahead.takeText())
+	}
+}
+
+// focused returns a function that returns the focused widget of the field's window, or nil.
+func (e *PickerEntry) focused() func() fyne.Focusable {
+	if e.window == nil {
+		return func() fyne.Focusable { return e }
+	}
+	return e.window.Focused
+}
+
+// FocusGained implements fyne.Focusable.
+func (e *PickerEntry) FocusGained() {
+	e.window = fyne.CurrentApp().Driver().CanvasForObject(e)
+	e.Entry.FocusGained()
+}
+
 // TypedShortcut implements fyne.Shortcutable.
 func (e *PickerEntry) TypedShortcut(s fyne.Shortcut) {
+	if e.Picker.pickPending {
+		e.Picker.ahead.addShortcut(s)
+		return
+	}
 	if e.Picker.OnShortcut == nil || !e.Picker.OnShortcut(s) {
 		e.Entry.TypedShortcut(s)
 	}

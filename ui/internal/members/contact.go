@@ -15,20 +15,23 @@ import (
 )
 
 // OpenDirect opens the direct chat with the person who has the given ID, or the user's notes if the ID is
-// empty.
-func (d *Dialogs) OpenDirect(person string, done func(error)) {
-	d.Run(d.Actions().Write(person), nil, done)
+// empty. name is its title until the node has answered.
+func (d *Dialogs) OpenDirect(person, name string) {
+	d.Write(d.Actions().Write(person), name)
 }
 
 // addActions adds a member's rows to the body of the dialog s. The action that writes to the member comes first, as the primary
 // action, then identify, and the destructive actions come last.
-func (d *Dialogs) addActions(s *kit.Sheet, body *fyne.Container, identify *kit.Row, all []action.Action) {
+func (d *Dialogs) addActions(s *kit.Sheet, body *fyne.Container, name string, identify *kit.Row, all []action.Action) {
 	usual, destructive := []fyne.CanvasObject{identify}, []fyne.CanvasObject{}
 	for _, a := range all {
 		switch {
 		case a.Icon == action.IconWrite:
 			a.Primary = true
-			body.Add(kit.Padded(2, 6, 0, 0, kit.NewRow(sheets.RowWords(a), func() { d.Run(a, nil, s.Fail) })))
+			body.Add(kit.Padded(2, 6, 0, 0, kit.NewRow(sheets.RowWords(a), func() {
+				s.Hide()
+				d.Write(a, name)
+			})))
 		case a.Danger:
 			destructive = append(destructive, d.Row(s, a))
 		default:

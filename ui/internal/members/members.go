@@ -139,7 +139,7 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	if i := slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID }); i >= 0 {
 		whole = members[i]
 	}
-	d.addActions(s, body, sure, append(d.Actions().Contact(&room, m), d.Actions().Manage(&room, members, &whole)...))
+	d.addActions(s, body, m.Title, sure, append(d.Actions().Contact(&room, m), d.Actions().Manage(&room, members, &whole)...))
 	if d.OnSettle != nil && present.IsAdmin(members) && present.MayWrite(&room) && !room.Private() {
 		body.Add(d.advanced(s, room, &whole))
 	}

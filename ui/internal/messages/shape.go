@@ -105,10 +105,13 @@ func shapeOf(r present.Row, width float32, m Metrics, open bool) Shape {
 	return s
 }
 
+// bubbleRight is the margin to the right of all bubbles. The jump buttons float there, and so cover no text.
+const bubbleRight = kit.PadEdge + 48
+
 // measureMessage measures a message, whose bubble is as wide as the widest of its parts.
 func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 	r := &s.row
-	room := min(width-BubbleLeft-kit.PadEdge-48, kit.MaxBubbleWidth) - 2*kit.PadBubbleSide
+	room := min(width-BubbleLeft-bubbleRight, kit.MaxBubbleWidth) - 2*kit.PadBubbleSide
 	room = max(room, 60)
 	var widest float32
 	if present.IsPicture(&r.File.File) {
@@ -168,7 +171,7 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 	}
 	s.Top.X = BubbleLeft
 	if r.Mine {
-		s.Top.X = width - kit.PadEdge - s.Bubble.Width
+		s.Top.X = width - bubbleRight - s.Bubble.Width
 	}
 	s.Height = s.Top.Y + s.Bubble.Height
 }

@@ -1,7 +1,6 @@
 package rooms
 
 import (
-	"context"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -10,10 +9,8 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/sheets"
 )
 
 // ShowRoom shows the details and the settings of a room.
@@ -114,14 +111,9 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 		timer.SetValue(a.Below)
 		add(timer)
 	}
-	if a := d.Actions().Rename(&room); a.Offered() {
-		edits := []fyne.CanvasObject{kit.NewRow(sheets.RowWords(a), instead(s, room, d.AskRename))}
-		if a := d.Actions().Describe(&room); a.Offered() {
-			node := d.Actor.(chat.RoomProfiles) // the action is offered only by such a node
-			edits = append(edits, d.Row(s, a), d.PictureRow(kit.Tr(phrase.RoomPicture), func() string { return room.ID }, false, s.Notice,
-				func(ctx context.Context, jpeg []byte) error { return node.SetRoomPicture(ctx, room.ID, jpeg) }))
-		}
-		fold(phrase.Edit, edits...)
+	if d.Actions().Rename(&room).Offered() {
+		edit := func() { instead(s, d.roomNow(room, members), d.AskEdit)() }
+		add(kit.NewStepRow(theme.DocumentCreateIcon(), kit.Tr(phrase.EditRoom), "", edit))
 	}
 	switch {
 	case present.MayInvite(&room):
@@ -158,14 +150,4 @@ func otherPerson(room *chat.Room, members []chat.Member) *chat.Member {
 		}
 	}
 	return nil
-}
-
-// AskRename asks for a new name for the room.
-func (d *Dialogs) AskRename(room chat.Room) {
-	form := d.Actions().RenameForm(&room)
-	field := form.Fields[0]
-	d.AskName(field.Label, kit.Tr(phrase.RoomNameHint), field.Value, func(ctx context.Context, name string) error {
-		_, err := form.Submit.Run(ctx, action.Values{field.ID: {name}})
-		return err
-	})
 }

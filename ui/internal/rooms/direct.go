@@ -65,5 +65,5 @@ func (b *DirectBar) Connect(d *Dialogs, forOpen func(func(chat.Room)) func()) {
 	b.Accept.OnTapped, b.refuse.OnTapped = answer(true), answer(false)
 	b.block.OnTapped = forOpen(func(r chat.Room) { d.Members.ToggleBlock(r.With) })
 	b.unblock.OnTapped, b.remove.OnTapped = b.block.OnTapped, forOpen(d.AskLeave)
-	b.again.OnTapped = forOpen(func(r chat.Room) { d.Members.OpenDirect(r.With.ID, d.Notice.Fail) })
+	b.again.OnTapped = forOpen(func(r chat.Room) { d.Members.OpenDirect(r.With.ID, r.Name) })
 }

@@ -172,6 +172,9 @@ func (h *Header) about() (string, fyne.ThemeColorName) {
 
 // state returns the subtitle shown while nobody is typing.
 func (h *Header) state() string {
+	if h.Room.State == chat.Joined && h.Room.Members == 0 && present.MayWrite(&h.Room) { // the node has not described the room yet
+		return ""
+	}
 	if h.toPhones() {
 		return h.remote.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
 	}

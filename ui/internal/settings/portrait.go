@@ -13,7 +13,7 @@ import (
 // PortraitSetting returns the row that chooses the user's profile picture. Errors are shown in notice.
 func (d *Dialogs) PortraitSetting(notice *kit.Notice) fyne.CanvasObject {
 	node, name := d.Node, d.Shown.View.Username
-	return d.PictureRow(kit.Tr(phrase.Portrait), pictures.Portraits.Own, true, notice, func(ctx context.Context, jpeg []byte) error {
+	return d.PictureRow(kit.Tr(phrase.Portrait), pictures.Portraits.Own, notice, func(ctx context.Context, jpeg []byte) error {
 		return node.SetPortrait(ctx, name, jpeg)
 	})
 }

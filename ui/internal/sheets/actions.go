@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
+	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
@@ -55,11 +56,25 @@ func (d *Host) Run(a action.Action, values action.Values, done func(error)) {
 		}
 		if r.Room != "" {
 			d.HideMembers()
-			d.OnEnter(r.Room)
+			d.OnEnter(chat.Room{ID: r.Room})
 		}
 		if r.Dialog != nil {
 			d.Show(r.Dialog)
 		}
+	})
+}
+
+// Write runs a, which must result in a private room with the given name. The user can type there before a has finished.
+func (d *Host) Write(a action.Action, name string) {
+	d.HideMembers()
+	arrive := d.OnAwait(name)
+	present.Fetch(d.Calls, func(ctx context.Context) (action.Result, error) { return a.Run(ctx, nil) }, func(r action.Result, err error) {
+		if err != nil {
+			arrive("")
+			Fail(d.Notice, err)
+			return
+		}
+		arrive(r.Room)
 	})
 }
 

@@ -40,6 +40,9 @@ func NewNameField(label, hint string) *NameField {
 	return f
 }
 
+// SelectAll selects the name, so that typing replaces it.
+func (f *NameField) SelectAll() { f.Entry.TypedShortcut(&fyne.ShortcutSelectAll{}) }
+
 // IsMailboxLink reports whether text has a mailbox link in it.
 func IsMailboxLink(text string) bool {
 	_, err := invite.ParseMailbox(text)

@@ -15,10 +15,10 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// PictureRow returns a row that chooses the picture of a person or a room, and passes it to save as a JPEG. While there is a
-// picture, the row has a button that removes it, and shows the picture if preview is set. id returns the picture's owner if
-// that has one. Errors are shown in notice.
-func (d *Host) PictureRow(title string, id func() string, preview bool, notice *kit.Notice, save func(ctx context.Context, jpeg []byte) error) fyne.CanvasObject {
+// PictureRow returns a row that chooses the picture of a person, and passes it to save as a JPEG. While there is a
+// picture, the row shows it, with a button that removes it. id returns the picture's owner if that has one.
+// Errors are shown in notice.
+func (d *Host) PictureRow(title string, id func() string, notice *kit.Notice, save func(ctx context.Context, jpeg []byte) error) fyne.CanvasObject {
 	var end, root *fyne.Container
 	set := func(path string) {
 		d.Calls.Do(func(ctx context.Context) error {
@@ -47,7 +47,6 @@ func (d *Host) PictureRow(title string, id func() string, preview bool, notice *
 		return nil
 	}}
 	shown.ExtendBaseWidget(shown)
-	shown.Hidden = !preview
 	end = container.NewHBox(shown, kit.NewIconButton(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { set("") }))
 	kit.SetVisible(end, pictures.Portraits.Has(id()))
 	root = container.NewBorder(nil, nil, nil, end, kit.NewRow(kit.RowWords{Icon: theme.MediaPhotoIcon(), Title: title}, func() { d.ChoosePicture(set) }))

@@ -49,8 +49,10 @@ func (d *Host) Confirm(title, words, act string, do func(*kit.Sheet), more ...fy
 
 // Host opens dialogs over a window. All views share one Host.
 type Host struct {
-	// OnEnter is called with the ID of a room that was made or joined.
-	OnEnter func(room string)
+	// OnEnter is called with a room that was made or joined. Only its ID is required.
+	OnEnter func(chat.Room)
+	// OnAwait opens a room with the given name that the node is still creating. arrive takes its ID, or "" after a failure.
+	OnAwait func(name string) (arrive func(room string))
 	// OnChair shows the chair's panel of the open room.
 	OnChair func()
 	// ChoosePicture lets the person choose a picture file.
@@ -108,7 +110,7 @@ func (d *Host) Enter(call func(context.Context) (chat.Room, error), done func(er
 	present.Fetch(d.Calls, call, func(room chat.Room, err error) {
 		done(err)
 		if err == nil {
-			d.OnEnter(room.ID)
+			d.OnEnter(room)
 		}
 	})
 }

@@ -130,21 +130,23 @@ func (s *Screen) Reads(text string) bool { return strings.Contains(s.Words(), te
 func (s *Screen) Selects() []*kit.Dropdown { return OnTop[*kit.Dropdown](s) }
 
 // OnTop returns the visible objects of type T in the topmost dialog.
-func OnTop[T fyne.CanvasObject](s interface{ Top() fyne.CanvasObject }) (found []T) {
-	var walk func(fyne.CanvasObject)
-	walk = func(o fyne.CanvasObject) {
-		if !o.Visible() {
-			return
-		}
-		if o, ok := o.(T); ok {
-			found = append(found, o)
-		}
-		for _, c := range drawtest.Children(o) {
-			walk(c)
-		}
-	}
+func OnTop[T fyne.CanvasObject](s interface{ Top() fyne.CanvasObject }) []T {
 	if top := s.Top(); top != nil {
-		walk(top)
+		return Find[T](top)
+	}
+	return nil
+}
+
+// Find returns the visible objects of type T in the tree below root.
+func Find[T fyne.CanvasObject](root fyne.CanvasObject) (found []T) {
+	if !root.Visible() {
+		return nil
+	}
+	if o, ok := root.(T); ok {
+		found = append(found, o)
+	}
+	for _, child := range drawtest.Children(root) {
+		found = append(found, Find[T](child)...)
 	}
 	return found
 }
@@ -173,8 +175,11 @@ func New(t *testing.T, lang locale.Language) *Stage {
 	s.Host = &sheets.Host{
 		App: app, Win: win, Calls: s.Session.Calls, Notice: kit.NewNotice(),
 		Actor: s.Node, Settings: &present.Settings{Calls: s.Session.Calls, Node: s.Node}, MarkRead: s.Session.MarkRoomRead,
-		OnEnter: func(room string) { s.entered = append(s.entered, room) },
-		Rooms:   func() []chat.Room { return s.Shown.View.Rooms },
+		OnEnter: func(room chat.Room) { s.entered = append(s.entered, room.ID) },
+		OnAwait: func(string) func(string) {
+			return func(room string) { s.entered = append(s.entered, room) }
+		},
+		Rooms: func() []chat.Room { return s.Shown.View.Rooms },
 	}
 	s.Session.OnFailure = s.Host.Notice.Fail
 	s.Session.OnSnapshot = func(now *present.Snapshot) {

@@ -27,12 +27,45 @@ type Dictionary struct {
 // Installed reports whether the dictionary's files were found.
 func (d Dictionary) Installed() bool { return d.path != "" }
 
-// Package returns the usual name of the dictionary's package in Debian and Ubuntu.
+// The dictionaries of Debian 12, by the prefix of their packages. A language with regions has its main one first.
+var packages = map[string][]string{
+	"hunspell-": strings.Fields(`af an ar be bg bn bo br bs ca cs da de-de de-at de-ch dz el en-us en-au en-ca en-gb en-za es eu fr gd
+		gl gu he hi hr hu id is it kk ko lt lv ml mn ne nl no oc pl pt-pt pt-br ro ru si sk sl sr sv sw te tr uk uz vi`),
+	"myspell-": strings.Fields(`eo et fa fo ga gv hy sq tl`),
+}
+
+// Package returns the name of the dictionary's package in Debian and Ubuntu, or "" if there is none.
 func (d Dictionary) Package() string {
-	if slices.Contains([]string{"en", "pt", "de"}, d.Language) {
-		return strings.ToLower("hunspell-" + d.Language + "-" + d.Region)
+	code := d.Language
+	if code == "nb" || code == "nn" {
+		code = "no"
 	}
-	return "hunspell-" + d.Language
+	for prefix, names := range packages {
+		if regional := strings.ToLower(code + "-" + d.Region); slices.Contains(names, regional) {
+			return prefix + regional
+		}
+		isLanguage := func(name string) bool { return name == code || strings.HasPrefix(name, code+"-") }
+		if i := slices.IndexFunc(names, isLanguage); i >= 0 {
+			return prefix + names[i]
+		}
+	}
+	return ""
+}
+
+// Name returns the name under which [New] finds the dictionary, such as "pt_BR".
+func (d Dictionary) Name() string { return strings.TrimSuffix(d.Language+"_"+d.Region, "_") }
+
+// Installed returns the usable dictionaries in folders, sorted by name.
+func Installed(folders []string) (all []Dictionary) {
+	for _, folder := range folders {
+		files, _ := filepath.Glob(filepath.Join(folder, "*.dic")) // a malformed pattern matches nothing
+		for _, file := range files {
+			all = append(all, find(folders, []string{strings.TrimSuffix(filepath.Base(file), ".dic")})...)
+		}
+	}
+	all = slices.DeleteFunc(all, func(d Dictionary) bool { return !d.Installed() })
+	slices.SortFunc(all, func(a, b Dictionary) int { return strings.Compare(a.Name(), b.Name()) })
+	return slices.CompactFunc(all, func(a, b Dictionary) bool { return a.Name() == b.Name() })
 }
 
 // covers reports whether all letters of word belong to the dictionary's script.

@@ -42,7 +42,7 @@ func New(folders, languages []string) *Checker {
 // Misspelt reports whether word is missing from all dictionaries of its script. Without such a dictionary,
 // every word is correct. The first call may take a second.
 func (c *Checker) Misspelt(word string) (wrong bool) {
-	if strings.EqualFold(word, "ok") { // common in every language, but dictionaries have at most "OK"
+	if strings.EqualFold(strings.TrimSuffix(word, "."), "ok") { // common in every language, but dictionaries have at most "OK"
 		return false
 	}
 	word = normalize(word)

@@ -73,6 +73,7 @@ func TestEachLanguageGetsTheNearestUsableDictionary(t *testing.T) {
 	folders := folderWith(t, files)
 	for languages, want := range map[string]string{
 		"en_GB.UTF-8:en": "en_GB", "en_IN": "en_US", "C.UTF-8::POSIX:../x:ja_JP:es_MX": "es_", "fr_FR:pt-BR": "hunspell-fr hunspell-pt-br",
+		"nb_NO:fa_IR:de_LU:fi_FI": "hunspell-no myspell-fa hunspell-de-de ",
 	} {
 		var got []string
 		for _, d := range New(folders, strings.Split(languages, ":")).Dictionaries() {
@@ -88,6 +89,20 @@ func TestEachLanguageGetsTheNearestUsableDictionary(t *testing.T) {
 	}
 	if New(folders, []string{"pt-BR"}).Misspelt("qqq") {
 		t.Error("a word is misspelt without a dictionary")
+	}
+}
+
+func TestAbbreviationsAndWordsWithAMiddleDotAreRight(t *testing.T) {
+	debian(t)
+	c := New(folderWith(t, map[string]string{"ca.aff": "SET UTF-8\n", "ca.dic": "3\nDra.\ncol·legi\nfi\n"}), []string{"ca"})
+	var wrong []string
+	for _, w := range Words("Dra. col·legi fi. Dra fii.", nil) {
+		if c.Misspelt(w.Checked()) {
+			wrong = append(wrong, w.Text)
+		}
+	}
+	if !slices.Equal(wrong, []string{"Dra", "fii"}) {
+		t.Errorf("%q are taken for misspelt", wrong)
 	}
 }
 

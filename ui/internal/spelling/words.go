@@ -13,7 +13,7 @@ const maxWordBytes = 80
 
 var (
 	fieldPattern = regexp.MustCompile(`[^\s\pZ]+`)
-	wordPattern  = regexp.MustCompile(`\pL[\pL\p{Mn}\p{Mc}]*(?:['’-]\pL[\pL\p{Mn}\p{Mc}]*)*`)
+	wordPattern  = regexp.MustCompile(`\pL[\pL\p{Mn}\p{Mc}]*(?:['’·׳״-]\pL[\pL\p{Mn}\p{Mc}]*)*`)
 	// technical matches numbers, addresses, tags, identifiers, paths, file names and emoji shortcodes.
 	technical = regexp.MustCompile(`[\pN@#_\\]|^[/:]|/.*/|\pL\.\pL`)
 )
@@ -22,6 +22,15 @@ var (
 type Word struct {
 	Text     string
 	From, To int
+	hasDot   bool // a full stop follows
+}
+
+// Checked returns the form to pass to [Checker.Misspelt]. It has the following full stop, which an abbreviation needs.
+func (w Word) Checked() string {
+	if w.hasDot {
+		return w.Text + "."
+	}
+	return w.Text
 }
 
 // Words returns the words of a message that should be checked. It omits links, code, mentions of the given
@@ -48,7 +57,12 @@ func appendWords(words []Word, s markup.Span) []Word {
 		for _, w := range wordPattern.FindAllStringIndex(field, -1) {
 			word := strings.TrimRight(field[w[0]:w[1]], "\ufe0f") // the selector makes an emoji of a letter such as U+2139
 			if len(word) <= maxWordBytes && utf8.RuneCountInString(word) > 1 {
-				words = append(words, Word{word, at + w[0], at + w[0] + len(word)})
+				words = append(words, Word{
+					Text:   word,
+					From:   at + w[0],
+					To:     at + w[0] + len(word),
+					hasDot: strings.HasPrefix(field[w[1]:], "."),
+				})
 			}
 		}
 	}

@@ -55,6 +55,8 @@ type Recorder struct {
 
 	// Draft returns the message to send the recording with, and a function to call once it is sent.
 	Draft func() (d chat.Draft, sent func())
+	// Microphone returns the device to record from. If it is nil, that is the player's.
+	Microphone func() audio.Device
 	// Hidden reports whether the window is hidden, which ends a recording.
 	Hidden func() bool
 	// OnChange is called when the open room gains or loses its recording.
@@ -122,6 +124,9 @@ func (r *Recorder) Start() {
 	r.Player.Pause()
 	stopped, stop := context.WithCancel(context.Background())
 	room, t, calls, device := r.shown.Room, &take{stop: stop, clientID: rand.Text()}, r.Calls, r.Player.Device
+	if r.Microphone != nil {
+		device = r.Microphone()
+	}
 	r.takes[room] = t
 	r.show()
 	var clip *audio.Clip

@@ -1,0 +1,70 @@
+package kit
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+)
+
+// typeahead holds keyboard input while it is unknown which widget must get it.
+type typeahead []keystroke
+
+// keystroke has exactly one field set.
+type keystroke struct {
+	char     rune
+	key      *fyne.KeyEvent
+	shortcut fyne.Shortcut
+}
+
+func (t *typeahead) addRune(r rune) { *t = append(*t, keystroke{char: r}) }
+
+func (t *typeahead) addShortcut(s fyne.Shortcut) { *t = append(*t, keystroke{shortcut: s}) }
+
+// addKey adds a key. Shift+Enter becomes a line break, because Shift is not held any more when the key is replayed.
+func (t *typeahead) addKey(e *fyne.KeyEvent) {
+	driver, isDesktop := fyne.CurrentApp().Driver().(desktop.Driver)
+	if isEnter(e) && isDesktop && driver.CurrentKeyModifiers()&fyne.KeyModifierShift != 0 {
+		t.addRune('\n')
+		return
+	}
+	*t = append(*t, keystroke{key: e})
+}
+
+func isEnter(e *fyne.KeyEvent) bool { return e.Name == fyne.KeyReturn || e.Name == fyne.KeyEnter }
+
+// replay empties t, and passes each keystroke to the widget that has the focus at that moment.
+func (t *typeahead) replay(focused func() fyne.Focusable) {
+	all := *t
+	*t = nil
+	for _, k := range all {
+		to := focused()
+		takesShortcuts, _ := to.(fyne.Shortcutable)
+		switch {
+		case to == nil:
+		case k.key != nil:
+			to.TypedKey(k.key)
+		case k.shortcut == nil:
+			to.TypedRune(k.char)
+		case takesShortcuts != nil:
+			takesShortcuts.TypedShortcut(k.shortcut)
+		}
+	}
+}
+
+// takeText empties t, and returns its characters as one line that begins with a space.
+func (t *typeahead) takeText() string {
+	var text strings.Builder
+	for _, k := range *t {
+		if k.char != 0 {
+			text.WriteRune(k.char)
+		} else if k.key != nil && isEnter(k.key) {
+			text.WriteByte(' ')
+		}
+	}
+	*t = nil
+	if text.Len() == 0 {
+		return ""
+	}
+	return " " + strings.Join(strings.Fields(text.String()), " ")
+}

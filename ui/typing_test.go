@@ -1,0 +1,292 @@
+package ui
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/testing/testenv"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/rooms"
+	"tertulia/ui/internal/sheetstest"
+)
+
+// lateNode is a node that answers only while its gate is open.
+type lateNode struct {
+	*fakenode.Node
+	gate   sync.RWMutex
+	isShut bool
+}
+
+func (n *lateNode) setShut(shut bool) {
+	switch {
+	case shut == n.isShut:
+	case shut:
+		n.gate.Lock()
+	default:
+		n.gate.Unlock()
+	}
+	n.isShut = shut
+}
+
+func (n *lateNode) wait() {
+	n.gate.RLock()
+	defer n.gate.RUnlock()
+}
+
+func (n *lateNode) View(ctx context.Context) (chat.View, error) {
+	n.wait()
+	return n.Node.View(ctx)
+}
+
+func (n *lateNode) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
+	n.wait()
+	return n.Node.Page(ctx, q)
+}
+
+func (n *lateNode) Members(ctx context.Context, room string) ([]chat.Member, error) {
+	n.wait()
+	return n.Node.Members(ctx, room)
+}
+
+func (n *lateNode) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
+	n.wait()
+	return n.Node.Send(ctx, d)
+}
+
+func (n *lateNode) OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error) {
+	n.wait()
+	if known, err := n.Room(ctx, "with-"+person); err == nil {
+		return known, nil
+	}
+	return n.Node.OpenDirect(ctx, room, username, person)
+}
+
+// sentTo returns the texts that the window has sent to a room.
+func (n *lateNode) sentTo(room string) (texts []string) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	for _, m := range n.Messages[room] {
+		if strings.HasPrefix(m.ID, "sent/") {
+			texts = append(texts, m.Text)
+		}
+	}
+	return texts
+}
+
+var typingRooms = []string{"apples", "beans", "corn", "dates"}
+
+func newLateStage(t *testing.T) (*stage, *lateNode) {
+	t.Helper()
+	n := &lateNode{Node: fakenode.New()}
+	n.State.Username = "Ana"
+	for _, id := range typingRooms {
+		n.State.Rooms = append(n.State.Rooms, chat.Room{ID: id, Name: id, State: chat.Joined, Members: 3})
+		n.Messages[id] = fakenode.Messages(3)
+	}
+	s := newStage(t, n)
+	t.Cleanup(func() { n.setShut(false) })
+	s.Until("the first room", func() bool { return len(s.win.shown.Messages) > 0 })
+	return s, n
+}
+
+// typeKeys types like a keyboard: each character goes to whatever has the focus by then, and "\n" is Enter.
+func (s *stage) typeKeys(text string) {
+	canvas := s.win.win.Canvas()
+	for _, r := range text {
+		switch to := canvas.Focused(); {
+		case to == nil:
+			canvas.OnTypedRune()(r)
+		case r == '\n':
+			to.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+		default:
+			to.TypedRune(r)
+		}
+	}
+}
+
+func (s *stage) pressShortcut(key fyne.KeyName, modifier fyne.KeyModifier) {
+	s.win.win.Canvas().Focused().(fyne.Shortcutable).TypedShortcut(&desktop.CustomShortcut{KeyName: key, Modifier: modifier})
+}
+
+func (s *stage) cellOf(room string) *rooms.RoomCell {
+	s.t.Helper()
+	for _, cell := range sheetstest.Find[*rooms.RoomCell](s.win.rooms.List) {
+		if cell.Room.ID == room {
+			return cell
+		}
+	}
+	s.t.Fatalf("%s is not listed", room)
+	return nil
+}
+
+func (s *stage) draftOf(room string) string {
+	if room == s.win.shown.Room {
+		return s.win.room.Editor.Field.Text
+	}
+	return s.win.viewState.work.Drafts[room].Text
+}
+
+// runPosts runs the functions that are waiting for the toolkit's goroutine.
+func (s *stage) runPosts() {
+	for range len(s.Posts) {
+		(<-s.Posts)()
+	}
+}
+
+// chooseAtRandom opens a room in one of the ways that the window offers, and returns its ID.
+func (s *stage) chooseAtRandom(random *rand.Rand) string {
+	listed := s.win.rooms.Rooms
+	i := random.IntN(min(len(listed), len(typingRooms)))
+	target := typingRooms[i]
+	switch random.IntN(6) {
+	case 0:
+		test.Tap(s.cellOf(target))
+	case 1:
+		target = listed[i].ID
+		s.pressShortcut(fyne.KeyName(fmt.Sprint(i+1)), kit.Ctrl)
+	case 2:
+		target = present.NextRoom(listed, s.win.shown.Room, 1, anyRoom)
+		s.pressShortcut(fyne.KeyDown, kit.Alt)
+	case 3:
+		s.pressShortcut(fyne.KeyK, kit.Ctrl)
+		s.typeKeys(target + "\n")
+	case 4:
+		s.win.room.Search.OnMessage(target, "m/1")
+	case 5:
+		person := fmt.Sprint("p", random.IntN(3))
+		s.win.room.Search.OnPerson(person, person)
+		return "with-" + person
+	}
+	return target
+}
+
+func TestEveryCharacterOfABurstReachesTheChosenConversation(t *testing.T) {
+	for seed := range testenv.Rounds(uint64(8)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			s, n := newLateStage(t)
+			random := rand.New(rand.NewPCG(seed, 0))
+			typed := map[string]string{} // by room, without the Enter keys
+			room := s.win.shown.Room
+			for step := range 40 {
+				switch random.IntN(8) {
+				case 0:
+					n.setShut(!n.isShut)
+				case 1:
+					s.runPosts()
+				case 2, 3:
+					room = s.chooseAtRandom(random)
+				case 4:
+					s.typeKeys("\n")
+				default:
+					word := fmt.Sprintf("w%d.", step)
+					s.typeKeys(word)
+					typed[room] += word
+				}
+			}
+			n.setShut(false)
+			s.Until("the chosen room", func() bool { return s.loadedRoom() == room })
+			for room, want := range typed {
+				s.Until(fmt.Sprintf("%q in %s", want, room), func() bool {
+					got := strings.Join(n.sentTo(room), "") + s.draftOf(room)
+					return slices.Equal(sortedWords(got), sortedWords(want))
+				})
+			}
+		})
+	}
+}
+
+// sortedWords ignores the order of words, because a stand-in's message overtakes a draft that its room has.
+func sortedWords(text string) []string {
+	return slices.Sorted(strings.SplitSeq(strings.ReplaceAll(text, "\n", ""), "."))
+}
+
+func TestTextTypedAfterAnEarlyEnterInTheSearchGoesToTheResult(t *testing.T) {
+	s, n := newLateStage(t)
+	n.Mu.Lock()
+	n.People = fakenode.Circle()
+	n.People[1].People = []chat.Person{{Name: "Zoe", ID: "zoe", Owner: true}}
+	n.Mu.Unlock()
+	n.setShut(true)
+	s.pressShortcut(fyne.KeyK, kit.Ctrl)
+	s.typeKeys("zoe\nhello\nmore")
+	n.setShut(false)
+	s.Until("the message", func() bool { return slices.Equal(n.sentTo("with-zoe"), []string{"hello"}) })
+	s.Until("the draft", func() bool { return s.draftOf("with-zoe") == "more" })
+}
+
+func TestTextForAConversationThatCannotBeOpenedIsNotSent(t *testing.T) {
+	s, n := newLateStage(t)
+	first := s.win.shown.Room
+	n.Mu.Lock()
+	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
+	n.Mu.Unlock()
+	s.win.room.Search.OnPerson("zoe", "Zoe")
+	s.typeKeys("one\ntwo")
+	s.Until("the text is back", func() bool { return s.win.shown.Room == first && s.draftOf(first) == "one\ntwo" })
+	if sent := n.CallsWithPrefix("send"); len(sent) > 0 {
+		t.Errorf("the window has made the calls %q", sent)
+	}
+}
+
+func TestTypingDoesNotRunOnIntoAnotherConversationWhenItsOwnGoes(t *testing.T) {
+	s, n := newLateStage(t)
+	first := s.win.shown.Room
+	s.typeKeys("for this ")
+	n.Mu.Lock()
+	n.State.Rooms = slices.DeleteFunc(slices.Clone(n.State.Rooms), func(r chat.Room) bool { return r.ID == first })
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("another room", func() bool { return s.win.shown.Room != first })
+	s.typeKeys("group only\n")
+	if areas := sheetstest.OnTop[*kit.Area](s.Screen); !s.Reads(phrase.RoomGoneDraft) || areas[0].Text != "for this group only\n" {
+		t.Errorf("the dialog says %q", s.Words())
+	}
+}
+
+func TestTheListKeepsItsOrderUnderThePointer(t *testing.T) {
+	s, n := newLateStage(t)
+	last := s.win.rooms.Rooms[len(typingRooms)-1].ID
+	cell := s.cellOf(last)
+	cell.MouseIn(&desktop.MouseEvent{})
+	n.Mu.Lock()
+	news := fakenode.Message(3, "Bob")
+	news.Text, news.Time = "news", time.Now()
+	n.Messages[last] = append(n.Messages[last], news)
+	slices.Reverse(n.State.Rooms)
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("the preview", func() bool { return s.cellOf(last).Room.Last.Text == "news" })
+	if s.win.rooms.Rooms[0].ID == last {
+		t.Fatal("the row has moved under the pointer")
+	}
+	cell.MouseOut()
+	s.Until("the new order", func() bool { return s.win.rooms.Rooms[0].ID == last })
+}
+
+func TestALatePasteStaysWithItsConversation(t *testing.T) {
+	s, _ := newLateStage(t)
+	first := s.win.shown.Room
+	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return nil, nil, nil }
+	s.win.room.Editor.Field.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{Text: "/no/file"}})
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a.txt")})
+	s.pressShortcut(fyne.KeyDown, kit.Alt)
+	s.Until("the text", func() bool { return s.draftOf(first) == "/no/file" })
+	s.Until("the notice", s.win.notice.Root.Visible)
+	if s.SheetOpen() || s.win.room.Editor.Field.Text != "" {
+		t.Error("the other conversation has got something")
+	}
+}
