@@ -58,7 +58,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyDown, kit.Alt | kit.Shift, func() { w.stepRoom(1, present.IsUnread) }},
 		{fyne.KeyUp, kit.Alt | kit.Shift, func() { w.stepRoom(-1, present.IsUnread) }},
 		{fyne.KeyLeft, kit.Alt, w.panes.showRooms},
-		{fyne.KeyUp, kit.Ctrl, func() { w.room.StepMessage(-1) }},
+		{fyne.KeyUp, kit.Ctrl, func() { w.room.Editor.WhenCurrent(func() { w.room.StepMessage(-1) }) }},
 		{fyne.KeyDown, kit.Ctrl, func() { w.room.StepMessage(1) }},
 		{fyne.KeyUp, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(-1) }},
 		{fyne.KeyDown, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(1) }},

@@ -283,10 +283,45 @@ func TestALatePasteStaysWithItsConversation(t *testing.T) {
 	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return nil, nil, nil }
 	s.win.room.Editor.Field.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{Text: "/no/file"}})
 	s.win.uploads.AttachPaths([]string{tempFile(t, "a.txt")})
-	s.pressShortcut(fyne.KeyDown, kit.Alt)
+	s.win.openRoom(s.win.rooms.Rooms[1].ID)
 	s.Until("the text", func() bool { return s.draftOf(first) == "/no/file" })
 	s.Until("the notice", s.win.notice.Root.Visible)
 	if s.SheetOpen() || s.win.room.Editor.Field.Text != "" {
 		t.Error("the other conversation has got something")
 	}
+}
+
+func TestUpEditsTheMessageThatWasJustSent(t *testing.T) {
+	s, n := newLateStage(t)
+	room := s.win.shown.Room
+	field := s.win.room.Editor.Field
+	s.typeKeys("older\n")
+	s.Until("the older message", func() bool { return s.win.shown.Messages[len(s.win.shown.Messages)-1].Text == "older" })
+	n.setShut(true)
+	s.typeKeys("typo\n")
+	press(field, fyne.KeyUp)
+	s.typeKeys(" fixed")
+	n.setShut(false)
+	s.Until("the edit", func() bool { return field.Text == "typo fixed" && s.win.room.Editor.Reply.To.Edits })
+	press(field, fyne.KeyEscape)
+
+	s.win.openRoom(s.win.rooms.Rooms[slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID != room })].ID)
+	s.Until("the other room", func() bool { return s.loadedRoom() != room && s.loadedRoom() != "" })
+	n.setShut(true)
+	s.win.openRoom(room)
+	s.pressShortcut(fyne.KeyUp, kit.Ctrl)
+	s.typeKeys("answer")
+	n.setShut(false)
+	s.Until("the reply", func() bool { return field.Text == "answer" && s.win.room.Editor.Reply.To.Text == "typo" })
+}
+
+func TestWhatIsTypedWhileAFileIsReadBecomesItsCaption(t *testing.T) {
+	s, _ := newLateStage(t)
+	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return []string{tempFile(t, "a.txt")}, nil, nil }
+	s.win.room.Editor.Field.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{}})
+	s.typeKeys("caption\nnext")
+	s.Until("the file and the next text", func() bool {
+		isFile := func(m chat.Message) bool { return m.File != nil && m.Text == "caption" }
+		return slices.ContainsFunc(s.win.shown.Messages, isFile) && s.win.room.Editor.Field.Text == "next"
+	})
 }

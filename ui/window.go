@@ -270,7 +270,8 @@ func (w *Window) show(s *present.Snapshot) {
 		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.ScrollToEnd)
 	}
 	if s.Room != before.Room {
-		if s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
+		wasStandIn := w.session.standIns[before.Room] != nil // replaceStandIn moves its draft
+		if !wasStandIn && s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
 			w.viewState.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
 		}
 		w.room.Editor.SwapDraft(before.Room, s.Room)
@@ -312,6 +313,7 @@ func (w *Window) show(s *present.Snapshot) {
 		w.restoreFocus()
 		w.welcome(false)
 	}
+	w.room.Editor.MessagesChanged()
 	w.saveState()
 }
 

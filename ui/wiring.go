@@ -113,7 +113,7 @@ func (w *Window) buildChat() {
 	w.uploads = &files.Uploads{
 		Host: d.Host, Queue: w.session.files, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
 		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() && !w.showsStandIn() },
-		Room:    func() string { return w.shown.Room }, OnLateText: e.AddToDraft,
+		Room:    func() string { return w.shown.Room }, OnLateText: e.AddToDraft, HoldKeys: e.HoldKeys,
 	}
 	c.OnPlaceholder = w.uploads.ClickPlaceholder
 	e.Clip.OnTapped, e.Field.OnPaste = w.uploads.ChooseFile, w.uploads.Paste

@@ -16,6 +16,7 @@
 package present
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -688,7 +689,7 @@ func (s *Session) Typing(room string) {
 // Send queues a draft. It returns false if the queue is full.
 func (s *Session) Send(d chat.Draft) bool {
 	if s.persist != nil {
-		d.ClientID, d.Written = rand.Text(), s.Now()
+		d.ClientID, d.Written = cmp.Or(d.ClientID, rand.Text()), s.Now()
 	}
 	select {
 	case s.drafts <- d:

@@ -46,6 +46,9 @@ type Field struct {
 	record        func()      // starts or stops a voice recording; may be nil
 	sendRecording func() bool // sends the room's voice recording, if it has one; may be nil
 	sending       bool        // the text is being removed in order to be sent
+
+	isHolding bool // keys go to held; see Editor.HoldKeys
+	held      kit.Typeahead
 }
 
 // newField returns an empty field.
@@ -59,6 +62,10 @@ func newField() *Field {
 
 // TypedKey implements fyne.Focusable.
 func (c *Field) TypedKey(e *fyne.KeyEvent) {
+	if c.isHolding {
+		c.held.AddKey(e)
+		return
+	}
 	if (c.Modifiers() == 0 || e.Name == fyne.KeyTab) && c.Completion.List.handleKey(e.Name) {
 		return
 	}
@@ -94,6 +101,10 @@ func (c *Field) AcceptsTab() bool { return c.Completion.List.Visible() }
 
 // TypedRune implements fyne.Focusable.
 func (c *Field) TypedRune(r rune) {
+	if c.isHolding {
+		c.held.AddRune(r)
+		return
+	}
 	c.Area.TypedRune(r)
 	c.Completion.typed(r)
 	if c.OnTyped != nil {
@@ -103,6 +114,10 @@ func (c *Field) TypedRune(r rune) {
 
 // TypedShortcut implements fyne.Shortcutable.
 func (c *Field) TypedShortcut(s fyne.Shortcut) {
+	if c.isHolding {
+		c.held.AddShortcut(s)
+		return
+	}
 	key, ok := s.(*desktop.CustomShortcut)
 	if from, _ := c.Selection(); ok && key.KeyName == fyne.KeyEnd && from < len(c.Text) { // move to the end of the text before scrolling the list
 		c.Area.TypedShortcut(s)

@@ -4,7 +4,9 @@ package composer
 
 import (
 	"context"
+	"crypto/rand"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -30,6 +32,7 @@ type Draft struct {
 // SwapDraft saves the current draft for the room from and loads the draft of the room to.
 func (e *Editor) SwapDraft(from, to string) {
 	e.Previews.Flush()
+	e.abandonWaits()
 	e.Drafts[from] = e.Draft()
 	e.before = ""
 	e.SetReply(e.Drafts[to].Reply)
@@ -139,6 +142,8 @@ func (e *Editor) Send(text string) {
 
 // queue hands a message or an edit to the session.
 func (e *Editor) queue(d chat.Draft) {
+	d.ClientID = rand.Text()
+	e.lastSent = sentDraft{d, time.Now()}
 	if !e.enqueue(d) {
 		e.RestoreUnsent(d, present.Busy())
 		return
@@ -152,6 +157,7 @@ func (e *Editor) queue(d chat.Draft) {
 // RestoreUnsent shows err and puts the text of the failed message back into its room's draft.
 func (e *Editor) RestoreUnsent(d chat.Draft, err error) {
 	e.Notice.Fail(err)
+	e.lastSent = sentDraft{}
 	if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" || d.Card != nil {
 		return
 	}
@@ -243,6 +249,8 @@ type Editor struct {
 	unedited string     // the text with which the last edit began
 	checked  replyCheck // what CheckReply read last
 	speller  *speller   // nil if the spell check is off
+	lastSent sentDraft
+	waits    []*keyWait
 }
 
 // Node is the part of a node that the editor uses.
@@ -265,7 +273,8 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	e.Root = kit.Column(6, e.Reply.Root, e.Previews.Root, write, e.Left.Root)
 
 	e.Reply.OnCancel = func() { e.SetReply(present.Quote{}) }
-	e.Field.OnSend, e.Field.OnEditLast, e.Field.OnLink = e.Send, e.editLast, e.askLink
+	e.Field.OnSend, e.Field.OnLink = e.Send, e.askLink
+	e.Field.OnEditLast = func() { e.WhenCurrent(e.editLast) }
 	e.Field.OnGrow = func() { e.OnResize() }
 	e.Field.OnTooLong = func() {
 		e.Notice.Warn(kit.Tr(phrase.TooLong), kit.Tr(phrase.TooLongHint, locale.Args{"Size": kit.Lang().Size(MaxComposerBytes)}))

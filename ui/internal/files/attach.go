@@ -96,10 +96,12 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 	var paths []string
 	var picture []byte
 	room := a.Room()
+	release := a.HoldKeys()
 	a.Calls.Do(func(context.Context) (err error) {
 		paths, picture, err = a.ReadClipboard()
 		return err
 	}, func(err error) {
+		defer release()
 		switch {
 		case err != nil && text == "":
 			slog.Warn("clipboard not read", "err", err)
@@ -120,6 +122,7 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 func (a *Uploads) AttachPaths(paths []string) { a.attachPaths(a.Room(), paths) }
 
 func (a *Uploads) attachPaths(room string, paths []string) {
+	release := a.HoldKeys()
 	present.Fetch(a.Calls, func(context.Context) (files []*Upload, refused error) { // in the background, since the disk may be slow
 		for _, path := range paths[:min(len(paths), maxUploads+1)] {
 			u, err := fileUpload(path)
@@ -128,7 +131,10 @@ func (a *Uploads) attachPaths(room string, paths []string) {
 			}
 		}
 		return files, refused
-	}, func(files []*Upload, refused error) { a.attach(room, files, refused) })
+	}, func(files []*Upload, refused error) {
+		a.attach(room, files, refused)
+		release()
+	})
 }
 
 func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
@@ -210,6 +216,8 @@ type Uploads struct {
 	Accepts func() bool
 	// Room returns the ID of the open room.
 	Room func() string
+	// HoldKeys holds back what is typed in the composer until release is called, so that it reaches the send dialog.
+	HoldKeys func() (release func())
 	// OnLateText takes pasted text that was read only after the user had opened another room.
 	OnLateText func(room, text string)
 	// Draft returns the caption and the reply for the files, and a function to call once they are queued.

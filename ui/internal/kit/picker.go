@@ -61,7 +61,7 @@ type Picker struct {
 	stale       bool      // the matches are not known yet
 	more        bool      // a call of OnMore is scheduled
 	pickPending bool      // Enter was pressed while stale; pick once results arrive
-	ahead       typeahead // what was typed after that Enter
+	ahead       Typeahead // what was typed after that Enter
 }
 
 // PickHeight is the height of an item of a Picker.
@@ -143,7 +143,7 @@ func (p *Picker) Update(items []PickItem, asked bool) {
 	p.stale = len(items) == 0 && !asked
 	if p.pickPending && !p.stale {
 		p.pick()
-		p.ahead.replay(p.Entry.focused())
+		p.ahead.Replay(p.Entry.focused())
 	}
 }
 
@@ -216,7 +216,7 @@ type PickerEntry struct {
 func (e *PickerEntry) TypedKey(k *fyne.KeyEvent) {
 	p := e.Picker
 	if p.pickPending && k.Name != fyne.KeyEscape {
-		p.ahead.addKey(k)
+		p.ahead.AddKey(k)
 		return
 	}
 	if p.OnKey != nil && p.OnKey(k) {
@@ -248,7 +248,7 @@ func (e *PickerEntry) TypedKey(k *fyne.KeyEvent) {
 // TypedRune implements fyne.Focusable.
 func (e *PickerEntry) TypedRune(r rune) {
 	if e.Picker.pickPending {
-		e.Picker.ahead.addRune(r)
+		e.Picker.ahead.AddRune(r)
 		return
 	}
 	e.Entry.TypedRune(r)
@@ -260,7 +260,7 @@ func (e *PickerEntry) FocusLost() {
 	e.Entry.FocusLost()
 	if p := e.Picker; p.pickPending {
 		p.pickPending = false
-		e.Append(p.ahead.takeText())
+		e.Append(p.ahead.TakeText())
 	}
 }
 
@@ -281,7 +281,7 @@ func (e *PickerEntry) FocusGained() {
 // TypedShortcut implements fyne.Shortcutable.
 func (e *PickerEntry) TypedShortcut(s fyne.Shortcut) {
 	if e.Picker.pickPending {
-		e.Picker.ahead.addShortcut(s)
+		e.Picker.ahead.AddShortcut(s)
 		return
 	}
 	if e.Picker.OnShortcut == nil || !e.Picker.OnShortcut(s) {

@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 )
 
-// typeahead holds keyboard input while it is unknown which widget must get it.
-type typeahead []keystroke
+// Typeahead holds keyboard input while it is unknown which widget must get it.
+type Typeahead []keystroke
 
 // keystroke has exactly one field set.
 type keystroke struct {
@@ -17,15 +17,17 @@ type keystroke struct {
 	shortcut fyne.Shortcut
 }
 
-func (t *typeahead) addRune(r rune) { *t = append(*t, keystroke{char: r}) }
+// AddRune adds a character.
+func (t *Typeahead) AddRune(r rune) { *t = append(*t, keystroke{char: r}) }
 
-func (t *typeahead) addShortcut(s fyne.Shortcut) { *t = append(*t, keystroke{shortcut: s}) }
+// AddShortcut adds a shortcut.
+func (t *Typeahead) AddShortcut(s fyne.Shortcut) { *t = append(*t, keystroke{shortcut: s}) }
 
-// addKey adds a key. Shift+Enter becomes a line break, because Shift is not held any more when the key is replayed.
-func (t *typeahead) addKey(e *fyne.KeyEvent) {
+// AddKey adds a key. Shift+Enter becomes a line break, because Shift is not held any more when the key is replayed.
+func (t *Typeahead) AddKey(e *fyne.KeyEvent) {
 	driver, isDesktop := fyne.CurrentApp().Driver().(desktop.Driver)
 	if isEnter(e) && isDesktop && driver.CurrentKeyModifiers()&fyne.KeyModifierShift != 0 {
-		t.addRune('\n')
+		t.AddRune('\n')
 		return
 	}
 	*t = append(*t, keystroke{key: e})
@@ -33,8 +35,8 @@ func (t *typeahead) addKey(e *fyne.KeyEvent) {
 
 func isEnter(e *fyne.KeyEvent) bool { return e.Name == fyne.KeyReturn || e.Name == fyne.KeyEnter }
 
-// replay empties t, and passes each keystroke to the widget that has the focus at that moment.
-func (t *typeahead) replay(focused func() fyne.Focusable) {
+// Replay empties t, and passes each keystroke to the widget that has the focus at that moment.
+func (t *Typeahead) Replay(focused func() fyne.Focusable) {
 	all := *t
 	*t = nil
 	for _, k := range all {
@@ -52,8 +54,8 @@ func (t *typeahead) replay(focused func() fyne.Focusable) {
 	}
 }
 
-// takeText empties t, and returns its characters as one line that begins with a space.
-func (t *typeahead) takeText() string {
+// TakeText empties t, and returns its characters as one line that begins with a space.
+func (t *Typeahead) TakeText() string {
 	var text strings.Builder
 	for _, k := range *t {
 		if k.char != 0 {

@@ -143,10 +143,11 @@ func (f *Folders) toggle(i int, room string) {
 	f.change(func(all []Folder) []Folder {
 		rooms := slices.Clone(all[i].Rooms)
 		if at := slices.Index(rooms, room); at >= 0 {
-			all[i].Rooms = slices.Delete(rooms, at, at+1)
+			rooms = slices.Delete(rooms, at, at+1)
 		} else {
-			all[i].Rooms = append(rooms, room)
+			rooms = append(rooms, room)
 		}
+		all[i].Rooms = rooms
 		return all
 	})
 }

@@ -46,7 +46,8 @@ function reasonFor(e: RunEvent, replay: Replay): string {
     case "start":
       return byOrder.start;
     case "end":
-      return replay.violations.length > 0 ? reasons.violation : reasons.end;
+      if (replay.violations.length > 0) return reasons.violation;
+      return replay.statesAt(e.step).some(({ status, queue }) => status === "running" && queue) ? reasons.stuck : reasons.end;
     case "final":
       // The usual reason would be untrue if the rule that is switched off is the one that makes a message final.
       if (replay.run.rule) return reasons.finalWithoutRule;

@@ -1,7 +1,7 @@
 // The input area for writing messages.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { giveBack, setAbout, setText } from "../model/compose";
-import { post } from "../model/outbox";
+import { post, unsent } from "../model/outbox";
 import { state, touch, update } from "../model/state";
 import { tell } from "../net/calls";
 import type { LinkPreview } from "../protocol";
@@ -84,7 +84,8 @@ export function Composer({ room }: { room: string }) {
     const { key } = event;
     // Safari ends an IME composition before the keydown that confirms it, so only keyCode 229 identifies that key.
     if (event.isComposing || event.keyCode === 229 || event.shiftKey) return;
-    const own = key === "ArrowUp" && !text && state.rows.filter((row) => row.mine && row.mayEdit).pop();
+    // While a message is on its way, the last row is an older one, which the user does not mean.
+    const own = key === "ArrowUp" && !text && unsent().length === 0 && state.rows.filter((row) => row.mine && row.mayEdit).pop();
     if (names.length > 0 && (key === "Enter" || key === "Tab")) complete(names[active]);
     else if (names.length > 0 && key === "ArrowDown") setChosen(active + 1);
     else if (names.length > 0 && key === "ArrowUp") setChosen(active + names.length - 1);
