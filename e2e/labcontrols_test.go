@@ -137,7 +137,7 @@ func TestTheLabSavesAndOpens(t *testing.T) {
 	for _, layer := range []struct {
 		name, packet string
 		shown        bool // after the click
-	}{{"Raft", "APPEND", true}, {"Background", "HEARTBEAT", true}, {"Bully", "COORDINATOR", false}} {
+	}{{"Raft", "PREVOTE", true}, {"Background", "HEARTBEAT", true}, {"Bully", "COORDINATOR", false}} {
 		p.clicks(button("Save and open"))
 		_, before := p.download("Save the diagram")
 		p.clicks(button("Close"), named("checkbox", layer.name), button("Save and open"))

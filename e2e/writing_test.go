@@ -98,3 +98,23 @@ func TestWhatIsTypedAfterAClickInAStalledWindowReachesTheClickedConversation(t *
 	w.has("Garden", "seeds")
 	w.has("lobby", "rain")
 }
+
+func TestWhatIsTypedAfterAPasteInAStalledWindowBecomesTheCaption(t *testing.T) {
+	w, _ := lobbyWithWitness(t)
+	if _, err := w.node.CreateRoom(t.Context(), "Garden", chat.Lamport); err != nil {
+		t.Fatal(err)
+	}
+	w.read("Garden")
+	w.copies("text/uri-list", []byte("file://"+sunset(t)+"\r\n"))
+	w.cmd.Process.Signal(syscall.SIGSTOP)
+	w.keys("ctrl+v")
+	w.write("evening")
+	w.keys("Return", "ctrl+k")
+	w.write("Garden")
+	w.keys("Return")
+	w.write("seeds")
+	w.keys("Return")
+	w.cmd.Process.Signal(syscall.SIGCONT)
+	w.has("lobby", "evening")
+	w.has("Garden", "seeds")
+}

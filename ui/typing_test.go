@@ -325,3 +325,17 @@ func TestWhatIsTypedWhileAFileIsReadBecomesItsCaption(t *testing.T) {
 		return slices.ContainsFunc(s.win.shown.Messages, isFile) && s.win.room.Editor.Field.Text == "next"
 	})
 }
+
+func TestUpEditsTheCaptionThatWasJustSent(t *testing.T) {
+	s, n := newLateStage(t)
+	field := s.win.room.Editor.Field
+	s.typeKeys("older\n")
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a.txt")})
+	s.Until("the dialog", s.SheetOpen)
+	n.setShut(true)
+	s.typeKeys("caption\n")
+	press(field, fyne.KeyUp)
+	s.typeKeys(" fixed")
+	n.setShut(false)
+	s.Until("the edit", func() bool { return field.Text == "caption fixed" })
+}

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -113,8 +114,9 @@ func (w *Window) buildChat() {
 	w.uploads = &files.Uploads{
 		Host: d.Host, Queue: w.session.files, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
 		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() && !w.showsStandIn() },
-		Room:    func() string { return w.shown.Room }, OnLateText: e.AddToDraft, HoldKeys: e.HoldKeys,
+		Room:    func() string { return w.shown.Room }, OnLateText: e.AddToDraft, HoldKeys: e.HoldKeys, OnQueued: e.NoteSent,
 	}
+	e.IsSendingFiles = func() bool { return slices.Contains(w.session.files.Rooms(), w.shown.Room) }
 	c.OnPlaceholder = w.uploads.ClickPlaceholder
 	e.Clip.OnTapped, e.Field.OnPaste = w.uploads.ChooseFile, w.uploads.Paste
 	w.win.SetOnDropped(d.archive.OnDropped(w.uploads.Dropped))

@@ -129,7 +129,10 @@ func (e *Engine) ProcessKey(k inputmethod.Key) (isUsed bool) {
 		if ctx.Err() != nil { // each further key would wait as long
 			e.retryAt = time.Now().Add(reconnectPause)
 		}
+		return false
 	}
+	// Fcitx sends the events of a key after its reply. They have arrived once it has answered another call.
+	e.context.CallWithContext(ctx, "org.freedesktop.DBus.Peer.Ping", dbus.FlagNoAutoStart)
 	return isUsed
 }
 

@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/rand"
 	"strings"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -143,7 +142,7 @@ func (e *Editor) Send(text string) {
 // queue hands a message or an edit to the session.
 func (e *Editor) queue(d chat.Draft) {
 	d.ClientID = rand.Text()
-	e.lastSent = sentDraft{d, time.Now()}
+	e.NoteSent(d)
 	if !e.enqueue(d) {
 		e.RestoreUnsent(d, present.Busy())
 		return
@@ -231,6 +230,8 @@ type Editor struct {
 	OnResize     func()      // the editor's height has changed
 	OnSent       func()      // a new message was queued
 	OnDone       func()      // restores the default focus
+	// IsSendingFiles reports whether files for the open room are still being handed to the node. It may be nil.
+	IsSendingFiles func() bool
 
 	Root   *fyne.Container // contains all the widgets below
 	Field  *Field

@@ -54,10 +54,13 @@ func (e *Editor) MessagesChanged() {
 	})
 }
 
+// NoteSent records that a message is on its way to the node.
+func (e *Editor) NoteSent(d chat.Draft) { e.lastSent = sentDraft{d, time.Now()} }
+
 func (e *Editor) isCurrent() bool {
 	sent := &e.lastSent
 	switch {
-	case e.shown.Opening:
+	case e.shown.Opening, e.IsSendingFiles != nil && e.IsSendingFiles():
 		return false
 	case sent.Room != e.shown.Room || time.Since(sent.at) > maxKeyWait:
 		return true

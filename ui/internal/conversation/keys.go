@@ -66,7 +66,7 @@ func (c *View) endStepWith(id string, items []*fyne.MenuItem) {
 func (c *View) Paging(e *fyne.KeyEvent) {
 	switch {
 	case e.Name == desktop.KeyMenu, e.Name == fyne.KeyF10 && kit.CurrentModifiers() == fyne.KeyModifierShift:
-		c.chosenMenu()
+		c.Editor.WhenCurrent(c.chosenMenu)
 	case e.Name != fyne.KeyF10:
 		c.List.TypedKey(e)
 	}

@@ -167,7 +167,9 @@ func (a *Uploads) beginSending() {
 	a.showSheet(b, func() {
 		a.Sending.Hide()
 		sent()
+		last := b.Files[len(b.Files)-1]
 		a.Queue.Add(b)
+		a.OnQueued(chat.Draft{Room: d.Room, ClientID: last.clientID})
 	})
 }
 
@@ -218,6 +220,8 @@ type Uploads struct {
 	Room func() string
 	// HoldKeys holds back what is typed in the composer until release is called, so that it reaches the send dialog.
 	HoldKeys func() (release func())
+	// OnQueued gets the room and the client id of the last file that the user has sent.
+	OnQueued func(chat.Draft)
 	// OnLateText takes pasted text that was read only after the user had opened another room.
 	OnLateText func(room, text string)
 	// Draft returns the caption and the reply for the files, and a function to call once they are queued.

@@ -21,13 +21,28 @@ import (
 
 // ForwardKey forwards a key event to the window that contains from.
 func ForwardKey(from fyne.CanvasObject, e *fyne.KeyEvent) {
-	c := fyne.CurrentApp().Driver().CanvasForObject(from)
+	c := keyCanvasOf(from)
 	if c == nil {
 		return
 	}
 	if typed := c.OnTypedKey(); typed != nil {
 		typed(e)
 	}
+}
+
+// keyCanvasOf returns the canvas of a widget that has got a key, or nil. The toolkit knows a widget's canvas only once it
+// has drawn the widget, and a fast typist reaches a new dialog before that.
+func keyCanvasOf(o fyne.CanvasObject) fyne.Canvas {
+	driver := fyne.CurrentApp().Driver()
+	if c := driver.CanvasForObject(o); c != nil {
+		return c
+	}
+	for _, win := range driver.AllWindows() {
+		if focused, _ := win.Canvas().Focused().(fyne.CanvasObject); focused == o {
+			return win.Canvas()
+		}
+	}
+	return nil
 }
 
 // Entry is a single-line text field.

@@ -274,7 +274,7 @@ func (e *PickerEntry) focused() func() fyne.Focusable {
 
 // FocusGained implements fyne.Focusable.
 func (e *PickerEntry) FocusGained() {
-	e.window = fyne.CurrentApp().Driver().CanvasForObject(e)
+	e.window = keyCanvasOf(e)
 	e.Entry.FocusGained()
 }
 
