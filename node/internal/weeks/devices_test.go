@@ -151,7 +151,7 @@ func (w *world) boot(d *device, clockError time.Duration) {
 	d.phones = map[*room]chat.Visit{}
 	d.peerID = n.PeerID()
 	d.dataKey = n.Key
-	d.followsWrongDate = d.clockError != 0
+	d.followsWrongDate = !d.ranUntil.IsZero() && d.wrongDateUntil.Equal(d.ranUntil)
 	d.clockError = clockError
 	d.changes = n.Changes(ctx)
 	d.events = n.Events(ctx)

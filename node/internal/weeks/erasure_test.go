@@ -57,7 +57,7 @@ func (m *message) isOverdue(started time.Time) bool {
 
 func (s *screen) expiresInTime(m *message) error {
 	c := m.at(s.device)
-	doubtsDate := func(d *device) bool { return d.doubtUntil.After(m.written) }
+	doubtsDate := func(d *device) bool { return !d.doubtUntil.Before(m.written) }
 	switch {
 	case !s.showsText(m):
 		return nil
