@@ -146,6 +146,8 @@ func TestTimerKeepsTextEditAndFileForALateMemberWithoutTheAuthor(t *testing.T) {
 		eva.wantOnPage("another secret")
 		eva.receives(id, data)
 		time.Sleep(2 * timerSlack)
+		eva.wantOnPage()
+		time.Sleep(time.Minute) // a member that has just served the file keeps it a little longer
 		for _, r := range []*rig{ana, eva} {
 			if r.storesText("secret") || r.decrypts("secret") || r.cache.Store.Has(file) {
 				t.Errorf("%s still has the message or its file", r.NodeID())
