@@ -57,6 +57,7 @@ func TestOnlyMessagesWrittenUnderATimerDisappearWithTheirFilesAndWords(t *testin
 		box.until("the mailbox has the file", func() bool { return box.cache.Store.Has(file) })
 		ana.setsTimer(0, bob)
 		after := bob.say("after").ID
+		time.Sleep(time.Minute) // a member that has just served the file keeps it a little longer
 
 		for _, r := range []*rig{ana, bob} {
 			r.untilOnly(before, slow, poll, after)
