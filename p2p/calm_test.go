@@ -79,21 +79,32 @@ func TestAnAuthorGetsAHeartbeatOnACalmLink(t *testing.T) {
 
 func TestASuspicionThatHasEndedIsNotToldLate(t *testing.T) {
 	a, b := calmPair(t)
-	s, told := a.session(b.Self()), make(chan struct{})
-	s.link.deliver.Lock()
-	for len(a.calls) > 0 {
-		<-a.calls
-	}
-	s.mu.Lock()
-	s.detector.Alive(time.Now().Add(-s.detector.Timeout()))
-	s.mu.Unlock()
-	go func() {
-		defer close(told)
-		for next := time.Hour; next > silenceExtra; { // it judges nothing while the reader is busy
-			next, _ = s.checkLiveness(time.Now())
+	s := a.session(b.Self())
+	var told chan struct{}
+	// A heartbeat or a busy reader can prevent the suspicion. The attempt is then repeated.
+	eventually(t, "the suspicion", func() bool {
+		s.link.deliver.Lock()
+		for len(a.calls) > 0 {
+			<-a.calls
 		}
-	}()
-	eventually(t, "the suspicion", func() bool { return s.status().suspected })
+		s.mu.Lock()
+		s.detector.Alive(time.Now().Add(-s.detector.Timeout()))
+		s.mu.Unlock()
+		told = make(chan struct{})
+		go func() {
+			defer close(told)
+			s.checkLiveness(time.Now())
+		}()
+		for range 100 {
+			if s.status().suspected {
+				return true
+			}
+			time.Sleep(time.Millisecond)
+		}
+		s.link.deliver.Unlock()
+		<-told
+		return false
+	})
 	s.mu.Lock() // as the reader does, which overtakes
 	s.detector.Alive(time.Now())
 	s.state.suspected = false
