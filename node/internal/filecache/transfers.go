@@ -49,7 +49,11 @@ func (r *recentFiles) since(id files.ID) (time.Duration, bool) {
 // whether either is the case.
 func (c *Cache) SinceDownload(id files.ID) (time.Duration, bool) {
 	if x := c.pendingFetch(id); x != nil {
-		return 0, c.arriving(x)
+		if c.arriving(x) {
+			c.slowDownloads.note(id)
+		}
+		ago, hasProgressed := c.slowDownloads.since(id)
+		return 0, hasProgressed && ago < servingPause // a short stall does not end a download
 	}
 	return c.slowDownloads.since(id)
 }
