@@ -223,9 +223,9 @@ func TestTimerWaitsForADownloadThatTheReaderHasStarted(t *testing.T) {
 		noError(t, bob.FetchFile(t.Context(), lobby, id))
 		for must(bob.Info(t.Context(), lobby, id))(t).Message.File.State != chat.FileHere {
 			time.Sleep(time.Second / 2)
-			if len(bob.history()) == 0 {
-				time.Sleep(time.Second) // a page hides a message that is due until the next pass has extended its timer
-				bob.wantOnPage("secret")
+			bob.wantOnPage("secret")
+			if t.Failed() {
+				t.Fatalf("the message has gone after %s", time.Since(began))
 			}
 		}
 		if took := time.Since(began); took < 40*time.Second {

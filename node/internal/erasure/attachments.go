@@ -93,9 +93,9 @@ func (t *roomTimers) extendForDownload(m *message) bool {
 	if m.row.Line.File == nil {
 		return false
 	}
-	ago, wasDownloaded := t.x.cache.SinceDownload(files.ID(m.row.Line.File.ID))
-	left := time.Duration(m.Seconds)*time.Second - ago
-	if !wasDownloaded || left < time.Second {
+	period := time.Duration(m.Seconds) * time.Second
+	ago, isHeld := t.x.cache.HoldsTimer(files.ID(m.row.Line.File.ID), period)
+	if !isHeld {
 		return false
 	}
 	timerclock.Start(&m.Expiry, t.now.Time-ago.Milliseconds())

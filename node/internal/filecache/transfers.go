@@ -45,9 +45,16 @@ func (r *recentFiles) since(id files.ID) (time.Duration, bool) {
 	return time.Since(at), isNoted
 }
 
-// SinceDownload returns 0 while a file is arriving, and afterwards the time since a slow download ended. It reports
-// whether either is the case.
-func (c *Cache) SinceDownload(id files.ID) (time.Duration, bool) {
+// HoldsTimer reports whether a download keeps a timer with the given period from ending, because the file is arriving, or
+// a slow download ended less than a period ago. ago is the time since then.
+func (c *Cache) HoldsTimer(id files.ID, period time.Duration) (ago time.Duration, holds bool) {
+	ago, wasDownloaded := c.sinceDownload(id)
+	return ago, wasDownloaded && period-ago >= time.Second
+}
+
+// sinceDownload returns 0 while a file is arriving, and afterwards the time since a slow download ended. It reports
+// whether either is the case. A download that it finds active counts as slow, and as arriving for another servingPause.
+func (c *Cache) sinceDownload(id files.ID) (time.Duration, bool) {
 	if x := c.pendingFetch(id); x != nil {
 		if c.arriving(x) {
 			c.slowDownloads.note(id)

@@ -9,6 +9,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
+	"tertulia/storage/files"
 )
 
 // addTimer fills in the fields of m that concern disappearing messages. It hides a message whose timer has ended, even
@@ -36,10 +37,21 @@ func (h *History) addTimer(ctx context.Context, r *replica.Room, m *chat.Message
 	case timer.Stage == storage.StageWaiting, timer.Stage == storage.StageWithheld:
 	case timer.Stage == storage.StageRunning && now.Time < timer.DueMS:
 		m.Disappears = now.DateOf(timer.DueMS)
+	case timer.Stage == storage.StageRunning && h.isHeldByDownload(ctx, r.ID, &timer): // the timer is about to be extended
 	default:
 		m.Hide()
 		m.Disappeared = true
 	}
+}
+
+// isHeldByDownload reports whether the download of a message's file keeps its timer from ending.
+func (h *History) isHeldByDownload(ctx context.Context, room ordering.RoomID, timer *storage.Expiry) bool {
+	row, err := h.host.Store.Find(ctx, room, ordering.OriginTag(timer.ID.Origin), timer.ID.Seq)
+	if err != nil || row.Line.File == nil {
+		return false
+	}
+	_, isHeld := h.cache.HoldsTimer(files.ID(row.Line.File.ID), time.Duration(timer.Seconds)*time.Second)
+	return isHeld
 }
 
 // IsExpiry reports whether the change c is the deletion that an author's node writes for earlier versions when the
