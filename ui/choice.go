@@ -160,7 +160,9 @@ func (w *Window) rescueDraft(s *present.Snapshot) *kit.Sheet {
 	was, wasOpen := w.shown.OpenedRoom()
 	text := w.room.Editor.Field.Text
 	isKept := present.HasRoom(s.View.Rooms, was.ID) || present.SuccessorOf(was.ID, w.shown.View.Rooms, s.View.Rooms) != ""
-	if !wasOpen || isKept || strings.TrimSpace(text) == "" || slices.Contains(w.session.left, was.ID) {
+	isLeftByUser := slices.Contains(w.session.left, was.ID)
+	isGone := wasOpen && !isKept && !isLeftByUser
+	if !isGone || strings.TrimSpace(text) == "" {
 		return nil
 	}
 	var area kit.Area

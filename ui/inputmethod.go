@@ -34,7 +34,8 @@ func (w *Window) attachInputMethod() {
 func (w *Window) textField(startsText bool) *inputmethod.Field {
 	canvas := w.win.Canvas()
 	typesIntoComposer := canvas.Focused() == nil || canvas.Focused() == w.room.List
-	if startsText && typesIntoComposer && w.atRoom() && !w.room.Editor.Field.Disabled() {
+	mayWrite := w.atRoom() && !w.room.Editor.Field.Disabled()
+	if startsText && typesIntoComposer && mayWrite {
 		canvas.Focus(w.room.Editor.Field)
 	}
 	switch focused := canvas.Focused().(type) {

@@ -94,7 +94,8 @@ func (f *quitDialog) ask(win fyne.Window) {
 	} else if len(at.undelivered)+len(at.uploading) > 0 {
 		title = phrase.QuitEarly
 	}
-	f.words, f.autoQuit = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false), at.phones+len(at.recorded)+len(at.uploading) == 0
+	f.words = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false)
+	f.autoQuit = at.phones+len(at.recorded)+len(at.uploading) == 0
 	body := kit.Column(-6, f.words)
 	if f.autoQuit {
 		body.Add(kit.Small(kit.Tr(phrase.QuitLater)))

@@ -296,7 +296,9 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	w.pages.shared.Reload()
 	w.room.UpdateUnreadCounts(&room)
-	if !s.Opening && (s.Room != before.Room || before.Opening || s.Revisions != before.Revisions) {
+	isJustLoaded := s.Room != before.Room || before.Opening
+	mayHaveReactions := isJustLoaded || s.Revisions != before.Revisions
+	if !s.Opening && mayHaveReactions {
 		w.room.FindReactions()
 	}
 	w.room.SetAtEnd(w.room.List.Stuck)

@@ -52,7 +52,10 @@ func (c *RoomCell) set(r chat.Room, open bool, draft string) {
 	if r.Last != nil {
 		when = kit.Lang().ShortTime(zone.Local(r.Last.Time), time.Now())
 	}
-	if c.archive == nil && c.open == open && c.draft == draft && c.when == when && c.faces == pictures.Portraits.Redraws && c.Room.Equal(&r) {
+	isSameRoom := c.archive == nil && c.Room.Equal(&r)
+	isSameText := c.draft == draft && c.when == when
+	isSameLook := c.open == open && c.faces == pictures.Portraits.Redraws
+	if isSameRoom && isSameText && isSameLook {
 		return
 	}
 	c.Room, c.open, c.draft, c.when, c.faces = r, open, draft, when, pictures.Portraits.Redraws
