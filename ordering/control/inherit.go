@@ -21,7 +21,7 @@ func (l *Log) Inherit(predecessor ordering.Origin, heard uint64, next *ordering.
 	// Two replicas that were restored from the same backup must not lead the same term.
 	offset := uint64(binary.BigEndian.Uint16(l.cfg.Self.Instance[:]))
 	certify := func(index uint64) []VoterCertificate { return l.inheritedCertificates(predecessor, index) }
-	return l.seize(heard, offset, certify, next)
+	return l.seize(seizure{heard: heard, offset: offset, certify: certify, next: next})
 }
 
 // VotesAlone reports whether o is the only voter, and no change of voters is under way.

@@ -23,17 +23,45 @@ const recoverTerms = 1 << 16
 // Ready is outstanding or committed records are unapplied. The first call may itself commit more records and
 // so need a retry.
 func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
-	certify := func(index uint64) []VoterCertificate {
+	return l.recover(seizure{heard: heard, next: next})
+}
+
+// RecoverWithoutUnapplied works like [Log.Recover], and also voids the committed records that the final list has not
+// applied, because the entries that they need are lost. It returns those records as they are afterwards. Replicas that
+// have committed one of them must start over.
+func (l *Log) RecoverWithoutUnapplied(heard uint64, next *ordering.Epoch) (voided []Committed, ok bool) {
+	l.held = nil
+	if !l.recover(seizure{heard: heard, next: next, voidsUnapplied: true}) {
+		return nil, false
+	}
+	for index := l.listApplied + 1; index <= l.applied; index++ {
+		voided = append(voided, committed(l.store.at(index)))
+	}
+	return voided, true
+}
+
+func (l *Log) recover(s seizure) bool {
+	s.offset = l.termOffset()
+	s.certify = func(index uint64) []VoterCertificate {
 		return []VoterCertificate{l.issueCertificate(l.cfg.Self, index)}
 	}
-	return l.mayRecover(l.cfg.Self.Device) && l.seize(heard, l.termOffset(), certify, next)
+	return l.mayRecover(l.cfg.Self.Device) && l.seize(s)
 }
 
 // certifier returns the certificates for the seat that this replica gives itself with the record at index.
 type certifier func(index uint64) []VoterCertificate
 
-// seize implements Recover and Inherit. offset is added to the new term.
-func (l *Log) seize(heard, offset uint64, certify certifier, next *ordering.Epoch) bool {
+// seizure describes how a replica makes itself the only voter.
+type seizure struct {
+	heard          uint64 // the highest term that peers have reported
+	offset         uint64 // added to the new term
+	certify        certifier
+	next           *ordering.Epoch // an Epoch to open at once, or nil
+	voidsUnapplied bool
+}
+
+// seize implements Recover and Inherit.
+func (l *Log) seize(s seizure) bool {
 	st := l.node.BasicStatus()
 	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() {
 		return false
@@ -42,21 +70,39 @@ func (l *Log) seize(heard, offset uint64, certify certifier, next *ordering.Epoc
 		l.restartRaft(Hard{Term: st.GetTerm(), Vote: l.hard.Vote, Commit: end})
 		return false
 	}
-	term := max(heard, st.GetTerm()) + recoverTerms + offset
+	term := max(s.heard, st.GetTerm()) + recoverTerms + s.offset
 	if l.cfg.mutantRecoverInTerm() {
-		term = max(heard, st.GetTerm())
+		term = max(s.heard, st.GetTerm())
 	}
-	records, ok := l.takeover(term, certify)
+	records, ok := l.takeover(term, s.certify)
 	if !ok {
 		return false
 	}
-	if next != nil {
+	if s.next != nil {
 		at := l.applied + uint64(len(records)) + 1
-		records = append(records, entryOf(Record{Index: at, Term: term, Kind: KindNormal, Data: ordering.EncodeCommand(next)}))
+		records = append(records, entryOf(Record{Index: at, Term: term, Kind: KindNormal, Data: ordering.EncodeCommand(s.next)}))
+	}
+	if s.voidsUnapplied {
+		records = append(l.voidUnapplied(term), records...)
 	}
 	l.append(records, &l.pending)
 	l.restartRaft(Hard{Term: term, Vote: l.self, Commit: l.store.last()})
 	return true
+}
+
+// voidUnapplied returns replacements for the committed records that the final list has not applied. Commands become
+// empty records. Changes of seats stay, because they have taken effect (P12). All get the new term, by which other
+// replicas notice the difference.
+func (l *Log) voidUnapplied(term uint64) (records []*raftpb.Entry) {
+	for index := l.listApplied + 1; index <= l.applied; index++ {
+		record := recordOf(l.store.at(index))
+		record.Term = term
+		if record.Kind == KindNormal {
+			record.Data = nil
+		}
+		records = append(records, entryOf(record))
+	}
+	return records
 }
 
 // termOffset returns a device-specific term offset, so that two devices that recover concurrently are unlikely

@@ -151,3 +151,31 @@ func sorted(list []ordering.Origin) []ordering.Origin {
 	slices.SortFunc(list, ordering.Origin.Compare)
 	return list
 }
+
+func TestARecoveryVoidsUnappliedCommandsAndReplacesTheLogsThatHaveThem(t *testing.T) {
+	c := newCluster(t, 1)
+	five := c.signers(5)
+	creator, survivor := five[0], five[1]
+	c.elect(five[2])
+	five[2].log.Propose(command(1))
+	c.run()
+	c.tick(1)
+	for _, r := range five {
+		c.cut[r.self] = true
+	}
+	last := creator.log.Status().Commit
+	creator.log.listApplied = last - 1 // the command waits for its entries
+
+	voided, ok := creator.log.RecoverWithoutUnapplied(0, nil)
+	want := []Committed{{Index: last, Term: creator.log.Status().Term}}
+	if !ok || !slices.Equal(voided, want) {
+		t.Fatalf("voided %+v (%t), want %+v", voided, ok, want)
+	}
+	c.canon = map[uint64][]byte{} // the logs differ from here on
+	c.run()
+	survivor.log.Learn(creator.self, creator.log.Proof())
+	survivor.log.Step(creator.self.Device, fed(creator.log, last))
+	if !survivor.log.Replaced() || survivor.log.Diverged() {
+		t.Errorf("the survivor: replaced %t, diverged %t", survivor.log.Replaced(), survivor.log.Diverged())
+	}
+}

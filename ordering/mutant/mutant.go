@@ -18,8 +18,8 @@ const None Mutant = ""
 func All() []Mutant {
 	return []Mutant{
 		AckEarly, AckOfDevice, AckUncommitted, AnyAck, AnyBase, AnyBranch, AnyConsent, AnyEpoch, AnyRelease, AnyoneAdmits,
-		AnyoneLeads, AnyoneReadmits, ApartForEver, ApplyAgain, AsksLate, AsksOnce, Backdate, BelieveClaim, BelieveFeed,
-		BelieveSeal, BlindClock, BothRecover, CompactUnapplied, CoordinatorBelieved, CopyLeads, CopySettles,
+		AnyoneLeads, AnyoneReadmits, ApartForEver, ApplyAgain, AsksLate, AsksOnce, AwaitsLostEntries, Backdate,
+		BelieveClaim, BelieveFeed, BelieveSeal, BlindClock, BothRecover, CompactUnapplied, CoordinatorBelieved, CopyLeads, CopySettles,
 		CountUnapplied, DeliverGaps, DropAcknowledged, EarlyPledge, EarlyVector, ElectsDespiteLeader, EmitTwice,
 		EvictsDistant, FixedLagGrace, FixedTicks,
 		FedIsFollowing, FeedUncommitted, FeedsOnward, FinalsStayAtMailbox, FollowsFormer, FollowsUnseated, ForgetPledge,

@@ -11,6 +11,9 @@ const (
 	// CopyLeads lets a replica whose disk is known to be a copy become leader before the rollback check. It
 	// breaks P-1.
 	CopyLeads Mutant = "copy-leads"
+	// AwaitsLostEntries lets a recovery wait for the entries of a committed record, although nobody has them. It breaks
+	// U15.
+	AwaitsLostEntries Mutant = "awaits-lost-entries"
 	// InheritsBehind lets a new instance inherit the only vote although a member has committed more records. It breaks
 	// P-3.
 	InheritsBehind Mutant = "inherits-behind"

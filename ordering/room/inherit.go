@@ -117,13 +117,15 @@ func (f *finality) awaitedWitnesses() (awaited []ordering.DeviceKey) {
 	return awaited
 }
 
-// inheritanceIsStuck reports whether a member has long been connected without becoming a witness. The missing records
-// or entries will then not arrive, and only a recovery helps.
+// inheritanceIsStuck reports whether a member has long been connected without becoming a witness, or without supplying
+// the entries that a record needs. They will then not arrive, and only a recovery helps.
 func (f *finality) inheritanceIsStuck() bool {
+	entriesAreLost := f.awaitsLostEntries()
 	return slices.ContainsFunc(f.peers.all(), func(p *peer) bool {
 		isOverdue := f.now.After(p.since.Add(recoverMaxWait + p.replyLag()))
 		s := f.peers.statusOf(f.peers.live[p.device])
-		return isOverdue && s != nil && f.orderMatters(s) && !f.inheritance.witnesses[p.device]
+		isOfNoHelp := entriesAreLost || !f.inheritance.witnesses[p.device]
+		return isOverdue && s != nil && f.orderMatters(s) && isOfNoHelp
 	})
 }
 

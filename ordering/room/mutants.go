@@ -13,6 +13,7 @@ import (
 func (c *Config) mutantAnyoneLeads() bool          { return c.Mutant == mutant.AnyoneLeads }
 func (c *Config) mutantApartForEver() bool         { return c.Mutant == mutant.ApartForEver }
 func (c *Config) mutantAsksLate() bool             { return c.Mutant == mutant.AsksLate }
+func (c *Config) mutantAwaitsLostEntries() bool    { return c.Mutant == mutant.AwaitsLostEntries }
 func (c *Config) mutantBelieveClaim() bool         { return c.Mutant == mutant.BelieveClaim }
 func (c *Config) mutantBelieveFeed() bool          { return c.Mutant == mutant.BelieveFeed }
 func (c *Config) mutantCopyLeads() bool            { return c.Mutant == mutant.CopyLeads }

@@ -73,19 +73,62 @@ func (f *finality) recover() {
 		return
 	}
 	term := f.status.Term
-	applied := max(f.list.Applied(), foundingIndex)
-	behind := len(f.waiting) > 0 || applied < f.status.Commit
+	behind := false
 	for _, v := range f.peers.instances() {
 		if k := f.peers.known[v]; k != nil && k.status != nil && k.status.Term < f.status.Term+maxTermHeard {
 			term = max(term, k.status.Term)
 			behind = behind || k.status.Commit > f.status.Commit && since < recoverMaxWait
 		}
 	}
-	if !behind && f.log.Recover(term, f.epochAlone()) {
+	if !behind && f.becomeOnlyVoter(term, since) {
 		f.recovering = time.Time{}
 		f.refresh()
 		f.wake()
 	}
+}
+
+// becomeOnlyVoter takes the last step of a recovery that has lasted for waited, and reports whether that was possible.
+func (f *finality) becomeOnlyVoter(term uint64, waited time.Duration) bool {
+	if !f.awaitsEntries() {
+		isApplied := max(f.list.Applied(), foundingIndex) >= f.status.Commit
+		return isApplied && f.log.Recover(term, f.epochAlone())
+	}
+	for _, p := range f.peers.all() {
+		f.requestVector(p)
+	}
+	if waited < recoverMaxWait || !f.awaitsLostEntries() || f.cfg.mutantAwaitsLostEntries() {
+		return false
+	}
+	voided, ok := f.log.RecoverWithoutUnapplied(term, f.epochAlone())
+	if ok {
+		f.waiting = voided
+	}
+	return ok
+}
+
+// awaitsEntries reports whether a committed record or a snapshot needs entries that this replica lacks (P8, P12).
+func (f *finality) awaitsEntries() bool {
+	return len(f.waiting) > 0 || f.log.Held() != nil
+}
+
+// awaitsLostEntries reports whether this replica awaits entries that no connected peer can supply. Records travel apart
+// from the entries that they name, so the records of a lost voter can outlive its entries.
+func (f *finality) awaitsLostEntries() bool {
+	return f.awaitsEntries() && !f.install.busy && !slices.ContainsFunc(f.peers.all(), f.maySupplyEntries)
+}
+
+// maySupplyEntries reports whether p may have entries that this replica lacks, or has applied more records.
+func (f *finality) maySupplyEntries(p *peer) bool {
+	if !f.isReplica(p.device) || p.health.Suspected {
+		return false
+	}
+	s := f.peers.statusOf(f.peers.live[p.device])
+	if s == nil || !f.holdsEntriesOf(p) {
+		return true
+	}
+	hasLaterEpoch := s.Epoch > f.list.Epoch().N
+	hasLaterBatch := !f.isLamport() && s.FinalIndex > f.list.Index()
+	return (hasLaterEpoch || hasLaterBatch) && f.orderMatters(s)
 }
 
 // learnFounders re-checks the voter certificates of connected peers, because the entry that authorized a

@@ -3,6 +3,7 @@ package sim
 import (
 	"bytes"
 	"cmp"
+	"maps"
 	"slices"
 
 	"tertulia/ordering"
@@ -33,11 +34,11 @@ type confAt struct {
 // checkLog checks the control log changes s that n has just persisted.
 func (c *canon) checkLog(n *node, s *control.Save) {
 	w, d := n.w, n.disk
+	recovery := n.recovers && len(s.Append) > 0 && s.Hard != nil && s.Hard.Commit == s.Append[len(s.Append)-1].Index
 	if len(s.Append) > 0 && s.Append[0].Index <= d.agreed {
-		w.failf(n.i, "P-2", "overwrites record %d, which was committed", s.Append[0].Index)
+		c.checkOverwrite(n, s.Append[0].Index, recovery)
 	}
 	mine := c.bit(n.self)
-	recovery := n.recovers && len(s.Append) > 0 && s.Hard != nil && s.Hard.Commit == s.Append[len(s.Append)-1].Index
 	n.recovers = n.recovers && !recovery
 	for i := range s.Append {
 		r := &s.Append[i]
@@ -83,6 +84,19 @@ func (c *canon) checkLog(n *node, s *control.Save) {
 		c.checkCommitted(n, logPos{i, log[k].Term})
 	}
 	d.agreed = max(d.agreed, d.control.Hard.Commit)
+}
+
+// checkOverwrite checks that n may replace its committed records from index on, and forgets them. Only a recovery may
+// do that, and only if no replica that goes on has applied them (P11).
+func (c *canon) checkOverwrite(n *node, index uint64, isRecovery bool) {
+	hasApplied := func(m *node) bool {
+		return m != n && m.history() == c && m.core != nil && m.core.Order().Applied >= index
+	}
+	if !isRecovery || slices.ContainsFunc(n.w.nodes, hasApplied) {
+		n.w.failf(n.i, "P-2", "overwrites record %d, which was committed", index)
+	}
+	maps.DeleteFunc(c.committed, func(i uint64, _ *record) bool { return i >= index })
+	n.disk.agreed = index - 1
 }
 
 // checkProposal checks that a leader proposes a batch only after a record of its term is

@@ -240,6 +240,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"park-snapshot":    scripted("h06_parked_in_a_snapshot", "U8"),
 	"apart":            scripted("l11_only_a_former_member", "U8"),
 	"unseated":         scripted("b04_unseated_leader", "U8"),
+	"lost-entries":     scripted("p11_lost_entries", "U15"),
 	"recover-blind":    scripted("p11_missed_entry", "L-4"),
 	"lost-mailbox":     scripted("46_lost_mailbox", "U15"),
 	"split-log":        scripted("p11_split_log", "P11"),
