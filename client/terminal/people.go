@@ -24,7 +24,7 @@ func withPerson(in input, room chat.Room, f func(where string) error) error {
 }
 
 func (c *commands) block(in input, room chat.Room) (show func(), err error) {
-	blocked, words := in.command == "/block", " is not blocked any more"
+	blocked, words := in.command == "/block", " is not blocked"
 	if blocked {
 		words = " is blocked; /unblock ends that"
 	}

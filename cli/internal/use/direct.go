@@ -81,7 +81,7 @@ func blockCommands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
 		list,
 		blockCommand(env, "block PERSON", "Get no direct messages from a person, and hide what they write in groups", "%s is blocked.\n", true),
-		blockCommand(env, "unblock PERSON", "Hear from a blocked person again", "%s is not blocked any more.\n", false),
+		blockCommand(env, "unblock PERSON", "Hear from a blocked person again", "%s is not blocked.\n", false),
 	}
 }
 
