@@ -43,7 +43,7 @@ func TestAFolderListsItsRoomsCountsTheUnreadAndSurvivesARestart(t *testing.T) {
 	if folders.Root.Visible() {
 		t.Error("there are tabs without folders")
 	}
-	folders.ItemsFor("b")[0].Action()
+	folders.AskFor("b", fyne.Position{})
 	s.enterName("Work")
 	folders.ItemsFor("a")[1].Action()
 	s.enterName("work")

@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
@@ -130,9 +131,18 @@ func (w *Window) typedKey(e *fyne.KeyEvent) {
 
 // typedRune passes a typed character to the composer of the open room.
 func (w *Window) typedRune(r rune) {
-	if w.atRoom() && !w.room.Editor.Field.Disabled() {
-		w.win.Canvas().Focus(w.room.Editor.Field)
-		w.room.Editor.Field.TypedRune(r)
+	field := w.room.Editor.Field
+	room, _ := w.shown.OpenedRoom()
+	switch {
+	case !w.atRoom():
+	case !field.Disabled():
+		w.win.Canvas().Focus(field)
+		field.TypedRune(r)
+	case room.Waiting.Reason == chat.WaitRequest:
+		field.Fill(field.Text + string(r))
+		w.notice.InfoBriefly(kit.Tr(phrase.TypedIsDraft), "", w.session.Post)
+	default:
+		w.notice.InfoBriefly(kit.Tr(phrase.CannotWriteHere), "", w.session.Post)
 	}
 }
 

@@ -69,7 +69,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 		shared(actions.Pin(&room), kit.PinIcon)
 		shared(actions.Read(&room), theme.ConfirmIcon())
 		shared(actions.Mute(&room), sound)
-		add(true, phrase.FolderAdd, theme.FolderNewIcon(), func() { kit.PopMenu(m.dialogs.Win.Canvas(), m.at, m.folders.ItemsFor(room.ID)...) })
+		add(true, phrase.FolderAdd, theme.FolderNewIcon(), func() { m.folders.AskFor(room.ID, m.at) })
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
 	add(true, phrase.About, theme.InfoIcon(), func() { m.dialogs.rooms.ShowRoom(room) })

@@ -278,7 +278,7 @@ func TestTheListKeepsItsOrderUnderThePointer(t *testing.T) {
 }
 
 func TestALatePasteStaysWithItsConversation(t *testing.T) {
-	s, _ := newLateStage(t)
+	s, n := newLateStage(t)
 	first := s.win.shown.Room
 	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return nil, nil, nil }
 	s.win.room.Editor.Field.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{Text: "/no/file"}})
@@ -288,6 +288,38 @@ func TestALatePasteStaysWithItsConversation(t *testing.T) {
 	s.Until("the notice", s.win.notice.Root.Visible)
 	if s.SheetOpen() || s.win.room.Editor.Field.Text != "" {
 		t.Error("the other conversation has got something")
+	}
+
+	s.win.openRoom(first)
+	s.win.room.List.OnFile(s.untilPlaceholder("a.txt", isNotSent))
+	s.typeKeys("caption\n")
+	s.Until("the sent file", func() bool { return slices.Equal(n.sentTo(first), []string{"caption"}) })
+}
+
+func TestEscapeReturnsACaptionToTheComposerWithoutAQuestion(t *testing.T) {
+	s, _ := newLateStage(t)
+	s.typeKeys("begun")
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a.txt")})
+	s.Until("the dialog", s.SheetOpen)
+	s.typeKeys(" and continued")
+	s.escape()
+	if text := s.win.room.Editor.Field.Text; s.SheetOpen() || text != "begun and continued" {
+		t.Errorf("a dialog is open: %t; the composer has %q", s.SheetOpen(), text)
+	}
+}
+
+func TestWhatIsTypedInARequestBecomesItsDraft(t *testing.T) {
+	s, n := newLateStage(t)
+	n.Mu.Lock()
+	request := chat.Room{ID: "request", Name: "Bruno", Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitRequest}}
+	n.State.Rooms = append(n.State.Rooms, request)
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("the request", func() bool { return present.HasRoom(s.win.shown.View.Rooms, "request") })
+	s.win.openRoom("request")
+	s.typeKeys("hello there")
+	if draft := s.draftOf("request"); draft != "hello there" || !s.win.notice.Root.Visible() {
+		t.Errorf("the draft is %q; a notice is shown: %t", draft, s.win.notice.Root.Visible())
 	}
 }
 

@@ -115,6 +115,7 @@ func (w *Window) buildChat() {
 		Host: d.Host, Queue: w.session.files, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
 		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() && !w.showsStandIn() },
 		Room:    func() string { return w.shown.Room }, OnLateText: e.AddToDraft, HoldKeys: e.HoldKeys, OnQueued: e.NoteSent,
+		OnCancel: e.ReturnCaption,
 	}
 	e.IsSendingFiles = func() bool { return slices.Contains(w.session.files.Rooms(), w.shown.Room) }
 	c.OnPlaceholder = w.uploads.ClickPlaceholder

@@ -119,7 +119,7 @@ const (
 	InviteGood       = "An invite to “{{.Room}}”"
 	Expires          = "Expires: {{.When}}"
 	Nearby           = "On your network"
-	NoneNearby       = "Conversations that are visible on your network appear here."
+	NoneNearby       = "No conversation has been found on your network. An administrator can make one visible, under “Who can join”."
 	OfferedBy        = "From {{.Name}}"
 	Offer            = "Visible on this network"
 	OfferAbout       = "People on the same network can join without an invite."

@@ -2,15 +2,20 @@ package phrase
 
 // Texts about input whose conversation is not open any more.
 const (
-	RoomGone       = "{{.Name}} is no longer on this computer"
-	RoomGoneDraft  = "This text was not sent."
-	FilesOtherRoom = "The files were not attached, because you opened another conversation."
+	RoomGone      = "{{.Name}} is no longer on this computer"
+	RoomGoneDraft = "This text was not sent."
 )
 
 // Texts about files that the node does not have yet.
 const (
-	FileNotSent      = "Not sent. Click to see why"
+	FileNotSent      = "Not sent. Click to review"
 	FilesNotSent     = "Some files were not sent to {{.Name}}."
-	FilesNotSentHint = "Click one of them to see why, and to send them again."
+	FilesNotSentHint = "Click one of them there to review and send them."
 	QuitUploading    = "Files for {{.Rooms}} are not sent yet. If you quit, you must attach them again."
+)
+
+// Texts about typing in a conversation that has no composer.
+const (
+	CannotWriteHere = "You cannot write in this conversation now."
+	TypedIsDraft    = "What you type is kept as a draft. Accept the request to send it."
 )

@@ -67,6 +67,17 @@ func (e *Editor) AddToDraft(room, text string) {
 	e.OnChange()
 }
 
+// ReturnCaption puts the caption of a cancelled send dialog into the draft, in place of the text with which it began.
+func (e *Editor) ReturnCaption(opened chat.Draft, caption string) {
+	switch {
+	case caption == opened.Text:
+	case opened.Room == e.shown.Room && !e.Reply.To.Edits && e.Field.Text == opened.Text:
+		e.Field.Fill(caption)
+	default:
+		e.AddToDraft(opened.Room, caption)
+	}
+}
+
 // Draft returns the open room's current draft.
 func (e *Editor) Draft() Draft { return Draft{e.Field.Text, e.Reply.To, e.before} }
 

@@ -95,7 +95,7 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 	}
 	var paths []string
 	var picture []byte
-	room := a.Room()
+	to := a.destination()
 	release := a.HoldKeys()
 	a.Calls.Do(func(context.Context) (err error) {
 		paths, picture, err = a.ReadClipboard()
@@ -107,11 +107,11 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 			slog.Warn("clipboard not read", "err", err)
 			a.Notice.Warn(kit.Tr(phrase.PasteFailed), kit.Tr(phrase.TryAgain))
 		case len(paths) > 0:
-			a.attachPaths(room, paths)
+			a.attachPaths(to, paths)
 		case len(picture) > 0:
-			a.attach(room, []*Upload{pastedUpload(picture, a.Calls.Now())}, nil)
-		case room != a.Room():
-			a.OnLateText(room, text)
+			a.attach(to, []*Upload{pastedUpload(picture, a.Calls.Now())}, nil)
+		case to.room != a.Room():
+			a.OnLateText(to.room, text)
 		default:
 			asText()
 		}
@@ -119,9 +119,17 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 }
 
 // AttachPaths adds local files to the send dialog.
-func (a *Uploads) AttachPaths(paths []string) { a.attachPaths(a.Room(), paths) }
+func (a *Uploads) AttachPaths(paths []string) { a.attachPaths(a.destination(), paths) }
 
-func (a *Uploads) attachPaths(room string, paths []string) {
+// destination is the room that was open when the user chose files.
+type destination struct {
+	room       string
+	takesFiles bool
+}
+
+func (a *Uploads) destination() destination { return destination{a.Room(), a.takesFiles()} }
+
+func (a *Uploads) attachPaths(to destination, paths []string) {
 	release := a.HoldKeys()
 	present.Fetch(a.Calls, func(context.Context) (files []*Upload, refused error) { // in the background, since the disk may be slow
 		for _, path := range paths[:min(len(paths), maxUploads+1)] {
@@ -132,26 +140,31 @@ func (a *Uploads) attachPaths(room string, paths []string) {
 		}
 		return files, refused
 	}, func(files []*Upload, refused error) {
-		a.attach(room, files, refused)
+		a.attach(to, files, refused)
 		release()
 	})
 }
 
 func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
 
-// attach adds files to the send dialog, opening it if needed, and shows the error for any refused files. room is the
-// room that was open when the user chose the files.
-func (a *Uploads) attach(room string, files []*Upload, refused error) {
-	if room != a.Room() {
-		a.Notice.Warn(kit.Tr(phrase.FilesOtherRoom), "")
-		return
+// attach adds files to the send dialog, opening it if needed, and shows the error for any refused files. If the user has
+// opened another room meanwhile, the files wait in their own room as unsent.
+func (a *Uploads) attach(to destination, files []*Upload, refused error) {
+	isOpen := to.room == a.Room()
+	if isOpen {
+		to.takesFiles = a.takesFiles()
 	}
-	if !a.takesFiles() {
+	if !to.takesFiles {
 		a.Notice.Warn(kit.Tr(phrase.FilesNotHere), kit.Tr(phrase.FilesNotHereHint))
 		return
 	}
-	if a.Sending == nil && len(files) == 0 {
+	if len(files) == 0 && (a.Sending == nil || !isOpen) {
 		a.Notice.Fail(sheets.ReadError(refused))
+		return
+	}
+	if !isOpen {
+		d, _ := a.Draft()
+		a.Queue.Keep(&Batch{Draft: chat.Draft{Room: to.room, Username: d.Username}, Files: files, Err: refused})
 		return
 	}
 	if a.Sending == nil {
@@ -160,12 +173,12 @@ func (a *Uploads) attach(room string, files []*Upload, refused error) {
 	a.Sending.add(files, refused)
 }
 
-// beginSending opens the send dialog for new files. The composer's text becomes their caption.
+// beginSending opens the send dialog for new files. The composer's text becomes their caption, and returns to the composer
+// if the dialog is cancelled.
 func (a *Uploads) beginSending() {
 	d, sent := a.Draft()
 	b := &Batch{Draft: d}
-	a.showSheet(b, func() {
-		a.Sending.Hide()
+	a.showSheet(b, func(caption string) { a.OnCancel(d, caption) }, func() {
 		sent()
 		last := b.Files[len(b.Files)-1]
 		a.Queue.Add(b)
@@ -180,25 +193,26 @@ func (a *Uploads) ClickPlaceholder(id string) {
 		return
 	}
 	a.Notice.Hide()
-	isSent := false
-	s := a.showSheet(b, func() {
-		isSent = true
-		a.Sending.Hide()
-		a.Queue.Add(b)
-	})
-	s.OnHide = func() {
-		a.Sending = nil
-		if !isSent {
-			a.Queue.OnCaption(b.Draft.Room, s.Caption.Text)
-		}
-	}
+	s := a.showSheet(b, func(caption string) { a.Queue.OnCaption(b.Draft.Room, caption) }, func() { a.Queue.Add(b) })
 	s.add(b.Files, b.Err)
 }
 
-func (a *Uploads) showSheet(b *Batch, send func()) *SendSheet {
-	s := newSendSheet(a.Win, a.Calls, b, send)
+// showSheet opens the send dialog for b. After the dialog has closed, it calls either cancelled or send.
+func (a *Uploads) showSheet(b *Batch, cancelled func(caption string), send func()) *SendSheet {
+	isSent := false
+	s := newSendSheet(a.Win, a.Calls, b, func() {
+		isSent = true
+		a.Sending.Hide()
+		send()
+	})
 	s.more.OnTapped, s.Caption.OnPaste = a.ChooseFile, a.Paste
-	s.OnHide = func() { a.Sending = nil }
+	s.KeepsText = true
+	s.OnHide = func() {
+		a.Sending = nil
+		if !isSent {
+			cancelled(s.Caption.Text)
+		}
+	}
 	a.Sending = s
 	s.Show()
 	return s
@@ -224,6 +238,8 @@ type Uploads struct {
 	OnQueued func(chat.Draft)
 	// OnLateText takes pasted text that was read only after the user had opened another room.
 	OnLateText func(room, text string)
+	// OnCancel gets the draft with which a cancelled send dialog opened, and the caption with which it closed.
+	OnCancel func(opened chat.Draft, caption string)
 	// Draft returns the caption and the reply for the files, and a function to call once they are queued.
 	Draft func() (d chat.Draft, sent func())
 	// ChooseFiles opens the desktop's file chooser and blocks until it closes. It may be nil.

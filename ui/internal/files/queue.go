@@ -21,7 +21,7 @@ type Batch struct {
 	Draft        chat.Draft // the room, the caption and the reply
 	Files        []*Upload  // those that are not sent yet
 	KeepMetadata bool
-	Err          error // why the batch is paused; nil if it is paused for a new warning
+	Err          error // why the batch is paused; nil if it waits for the user to confirm it
 
 	id        string // begins the IDs of the placeholders of followUps
 	isPaused  bool
@@ -49,16 +49,28 @@ type Queue struct {
 // Add queues a batch.
 func (q *Queue) Add(b *Batch) {
 	b.Err, b.isPaused, b.takesText = nil, false, true
-	b.id, b.Draft.Written = rand.Text(), q.Calls.Now()
-	for _, u := range b.Files {
-		u.clientID, u.hasNewWarning = rand.Text(), false
-	}
-	q.batches = append(q.batches, b)
+	q.insert(b)
 	q.Later(followUpWait, func() {
 		q.release(b)
 		q.changed()
 	})
 	q.advance()
+}
+
+// Keep adds a batch that is paused from the start, because the user has not confirmed it.
+func (q *Queue) Keep(b *Batch) {
+	b.isPaused = true
+	q.insert(b)
+	q.OnPause(b)
+	q.changed()
+}
+
+func (q *Queue) insert(b *Batch) {
+	b.id, b.Draft.Written = rand.Text(), q.Calls.Now()
+	for _, u := range b.Files {
+		u.clientID, u.hasNewWarning = rand.Text(), false
+	}
+	q.batches = append(q.batches, b)
 }
 
 // Hold makes a text wait for files that were just sent to its room, and reports whether there are any.

@@ -37,7 +37,8 @@ func (a *Area) written() string { return a.Text }
 // escape closes the dialog. If the dialog is a form with text that was entered since it opened, escape asks first. It does not
 // ask while Action is disabled, so that Escape cancels a running action at once.
 func (s *Sheet) escape() {
-	if s.Action != nil && !s.Action.Disabled() && s.edited() {
+	isForm := s.Action != nil && !s.Action.Disabled()
+	if isForm && !s.KeepsText && s.edited() {
 		s.askDiscard()
 		return
 	}

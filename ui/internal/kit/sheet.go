@@ -19,6 +19,7 @@ type Sheet struct {
 	width          float32
 	OnHide         func() // called after the dialog closes; may be nil
 	Stays          bool   // a click beside the dialog does not close it
+	KeepsText      bool   // the caller saves the text of a cancelled dialog, so Escape asks nothing
 	busyIfDisabled bool   // whether a disabled Action means that the action is running, rather than that input is missing
 
 	Title          *widget.RichText

@@ -125,6 +125,15 @@ func (f *Folders) change(edit func([]Folder) []Folder) {
 	f.rearrange()
 }
 
+// AskFor opens the menu of ItemsFor at a position. If there is no folder yet, it asks for the name of the first.
+func (f *Folders) AskFor(room string, at fyne.Position) {
+	if len(f.all) == 0 {
+		f.askNew(room)
+		return
+	}
+	kit.PopMenu(f.Win.Canvas(), at, f.ItemsFor(room)...)
+}
+
 // ItemsFor returns the menu that puts a room into folders and takes it out of them.
 func (f *Folders) ItemsFor(room string) []*fyne.MenuItem {
 	var items []*fyne.MenuItem

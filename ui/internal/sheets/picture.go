@@ -58,13 +58,18 @@ func portraitFrom(path string) ([]byte, error) {
 	if path == "" {
 		return nil, nil
 	}
-	if err := userfile.NoFolder(path); err != nil {
-		return nil, err
-	}
-	file, err := os.Open(path)
+	file, err := openFile(path)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
 	return picture.Portrait(file)
+}
+
+// openFile opens a file that the user has chosen, and refuses a folder.
+func openFile(path string) (*os.File, error) {
+	if err := userfile.NoFolder(path); err != nil {
+		return nil, err
+	}
+	return os.Open(path)
 }

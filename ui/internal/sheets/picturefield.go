@@ -6,7 +6,6 @@ import (
 	"image"
 	"image/png"
 	"io"
-	"os"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -15,7 +14,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/file/userfile"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
@@ -110,10 +108,7 @@ func (f *PictureField) Change() func() ([]byte, error) {
 }
 
 func readPicture(path string) (*image.RGBA, error) {
-	if err := userfile.NoFolder(path); err != nil {
-		return nil, err
-	}
-	file, err := os.Open(path)
+	file, err := openFile(path)
 	if err != nil {
 		return nil, err
 	}
