@@ -496,3 +496,18 @@ func TestWhatIsTypedOnThePageReachesTheChosenConversationWhileTheNodeIsStalled(t
 	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("Choir")`)
 	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("lobby")`)
 }
+
+func TestUpOnThePageEditsAMessageThatIsStillOnItsWay(t *testing.T) {
+	s := newStudy(t)
+	composer := named("textbox", "Write a message…")
+	s.do("fill", composer, "older")
+	s.do("press", "Enter")
+	s.sees(row("older"))
+
+	s.host.cmd.Process.Signal(syscall.SIGSTOP)
+	s.do("fill", composer, "typo")
+	s.do("press", "Enter")
+	s.do("press", "ArrowUp")
+	s.host.cmd.Process.Signal(syscall.SIGCONT)
+	s.do("holds", `document.querySelector(".composer textarea").value === "typo" && !!document.querySelector("#about")`)
+}

@@ -50,6 +50,7 @@ function Card({ at, node }: Props) {
     .violationsBy(at.step)
     .flatMap(({ divergence: d }) => d?.entries.filter((_, i) => d.nodes[i] === node.node) ?? [])
     .map((entry) => entry.id);
+  const textbookClock = `${w.textbook} ${textbook.at(at.step, node.node)}`;
   const [expanded, setExpanded] = useState(false);
   const canFold = (name: string, ids: string[]) => name !== "queue" && diverged.length === 0 && ids.length > recentMessages + 1;
   const messages = (name: "arrived" | "queue" | "final", ids: string[] = []) => (
@@ -88,7 +89,7 @@ function Card({ at, node }: Props) {
         {run.ordering === "lamport" && (
           <span class="last">
             {w.clock} <b class="dial">{node.clock}</b>
-            {!involvesLeader && <span class="muted">{` ${w.textbook} ${textbook.at(at.step, node.node)}`}</span>}
+            {!involvesLeader && <span class="muted">{` ${textbookClock}`}</span>}
           </span>
         )}
       </div>
@@ -110,6 +111,7 @@ function Card({ at, node }: Props) {
             {w.marks.suspect} {list(node.suspects)}
           </span>
         )}
+        {run.ordering === "lamport" && involvesLeader && <span class="last muted">{textbookClock}</span>}
       </div>
       <div class="lists">
         {messages("arrived", node.arrived)}

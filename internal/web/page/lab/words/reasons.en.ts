@@ -5,13 +5,14 @@ export const reasonsEn = {
   lamport: {
     start: "Messages arrive in different orders, so each needs a number by which all nodes can sort it.",
     write: "The timestamp is the author's clock plus one, so the message sorts after everything that its author has seen.",
-    final:
-      "Every node that counts has stored it and reached its timestamp, and writes only higher ones. So no earlier message can still come.",
+    final: (node: string, message: string) =>
+      `${node} has all the ACKs that it needs: their senders have stored ${message} and will write only higher timestamps. So no earlier message can still come.`,
   },
   leader: {
     start: "Messages arrive in different orders, so one node, the leader, gives each its position.",
     write: "The message must wait in the queue, because only the leader can give it a position.",
-    final: "A majority, counting the leader, has stored its position, so every future leader will keep it.",
+    final: (node: string, message: string) =>
+      `${node} knows that a majority has stored the position of ${message}, so every future leader will keep it.`,
   },
   clock: (node: string, ours: number, { before, timestamp, after }: Tick) =>
     `${node}'s clock is ${ours}; the textbook's is max(own ${before}, received ${timestamp}) + 1 = ${after}. We add one only on writing. That is as sound, because a reply still gets a higher timestamp.`,
@@ -35,6 +36,17 @@ export const reasonsEn = {
   hold: "Networks can delay any packet, so no rule may depend on how fast one arrives.",
   lose: "The sender is not told, so it cannot rely on any single packet. What matters is repeated or fetched later.",
   suspect: "Nothing was heard for too long. A timeout is the only sign of a failure, and it can be wrong.",
+  skipsOK: (node: string) => `${node} has heard no higher node for too long, so it tries to lead without waiting for an OK.`,
+  lacksAck: (node: string, message: string, others: string) =>
+    `${message} still waits at ${node}, because no ACK from ${others} covers it yet.`,
+  lacksMessage: (node: string, message: string, others: string) =>
+    `${message} still waits at ${node}, because the ACKs of ${others} mention a message that has not arrived there.`,
+  tooLong: (node: string, others: string) =>
+    `${node} has waited too long for an ACK from ${others}. So it starts to change the view, the nodes whose ACKs count.`,
+  leftOut: (others: string) =>
+    `A majority has agreed not to wait for the ACKs of ${others} any more, so that a silent node stops nobody.`,
+  takenIn: (others: string) =>
+    `A majority has agreed to count the ACKs of ${others} again, because every connected node gets another chance.`,
   trust: "A suspicion is only a guess, so it ends with the first sign of life.",
   view: "A majority has agreed on whose ACKs count from now on. A silent node is left out so that it stops nobody, and gets another chance later.",
   roles: {

@@ -4,13 +4,13 @@ export const reasonsPt: typeof reasonsEn = {
   lamport: {
     start: "As mensagens chegam em ordens diferentes; por isso cada uma precisa de um número pelo qual todos a ordenem.",
     write: "O carimbo é o relógio do autor mais um; assim a mensagem fica depois de tudo o que o autor já viu.",
-    final:
-      "Todo nó que conta já a gravou e alcançou seu carimbo, e só escreve maiores. Logo, nenhuma mensagem anterior pode mais chegar.",
+    final: (node, message) =>
+      `${node} tem todos os ACKs de que precisa: quem os enviou gravou ${message} e só escreverá carimbos maiores. Logo, nenhuma mensagem anterior pode mais chegar.`,
   },
   leader: {
     start: "As mensagens chegam em ordens diferentes; por isso um nó, o líder, dá a cada uma sua posição.",
     write: "A mensagem precisa esperar na fila, porque só o líder pode lhe dar uma posição.",
-    final: "A maioria, contando o líder, gravou sua posição; logo, todo líder futuro a manterá.",
+    final: (node, message) => `${node} sabe que a maioria gravou a posição de ${message}; logo, todo líder futuro a manterá.`,
   },
   clock: (node, ours, { before, timestamp, after }) =>
     `O relógio de ${node} é ${ours}; o do livro, max(próprio ${before}, recebido ${timestamp}) + 1 = ${after}. Só somamos um ao escrever. Isso basta, pois uma resposta ainda recebe um carimbo maior.`,
@@ -34,6 +34,14 @@ export const reasonsPt: typeof reasonsEn = {
   hold: "A rede pode atrasar qualquer pacote; por isso nenhuma regra pode depender da rapidez dele.",
   lose: "Quem enviou não fica sabendo; por isso não pode contar com um só pacote. O que importa é repetido ou buscado depois.",
   suspect: "Nada foi ouvido por tempo demais. O tempo esgotado é o único sinal de falha, e pode enganar.",
+  skipsOK: (node) => `${node} não ouve nenhum nó maior há tempo demais; por isso tenta liderar sem esperar um OK.`,
+  lacksAck: (node, message, others) => `${message} ainda espera em ${node}, pois nenhum ACK de ${others} a cobre por enquanto.`,
+  lacksMessage: (node, message, others) =>
+    `${message} ainda espera em ${node}, pois os ACKs de ${others} mencionam uma mensagem que não chegou lá.`,
+  tooLong: (node, others) =>
+    `${node} esperou demais por um ACK de ${others}. Por isso começa a trocar a visão, os nós cujos ACKs contam.`,
+  leftOut: (others) => `A maioria decidiu não esperar mais os ACKs de ${others}, para que um nó silencioso não pare ninguém.`,
+  takenIn: (others) => `A maioria decidiu contar de novo os ACKs de ${others}, pois todo nó conectado ganha outra chance.`,
   trust: "Uma suspeita é só um palpite; por isso termina ao primeiro sinal de vida.",
   view: "A maioria decidiu de quem os ACKs contam daqui em diante. Um nó silencioso sai para não parar ninguém, e ganha outra chance depois.",
   roles: {

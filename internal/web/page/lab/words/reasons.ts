@@ -1,7 +1,7 @@
 // Chooses the sentence that says why a step happens.
 import type { Replay } from "../model/replay";
-import type { Packet, RunEvent } from "../model/types";
-import { words } from "./words";
+import type { Packet, Reason, RunEvent } from "../model/types";
+import { entryName, list, words } from "./words";
 
 /** The kinds of events, the one that best explains a step first. */
 const significance: RunEvent["event"][] = [
@@ -41,6 +41,7 @@ function reasonFor(e: RunEvent, replay: Replay): string {
   const { reasons } = words();
   const isLamport = replay.run.ordering === "lamport";
   const byOrder = reasons[replay.run.ordering];
+  const node = e.node ?? "";
   const tick = replay.textbook.ticks.get(e);
   switch (e.event) {
     case "start":
@@ -51,27 +52,79 @@ function reasonFor(e: RunEvent, replay: Replay): string {
     case "final":
       // The usual reason would be untrue if the rule that is switched off is the one that makes a message final.
       if (replay.run.rule) return reasons.finalWithoutRule;
-      return e.late && isLamport ? reasons.late : byOrder.final;
+      return e.late && isLamport ? reasons.late : byOrder.final(node, entryName(e.entry));
     case "write":
       return e.entry.text ? byOrder.write : reasons.link;
     case "receive":
-      if (tick && isLamport) return reasons.clock(e.node ?? "", e.clock ?? 0, tick);
+      if (tick && isLamport) return reasons.clock(node, e.clock ?? 0, tick);
+      if (e.packet.type === "ACK") return ackReason(node, e.step, replay);
       return packetReason(e.packet, false, isLamport);
     case "send":
       return packetReason(e.packet, true, isLamport);
     case "role":
       return reasons.roles[e.role];
     case "timeout":
-      return timeoutReason(e.node, replay.run.steps[e.step]?.events ?? [], isLamport);
+      return timeoutReason(node, e.step, replay);
+    case "suspect":
+      return suspicionReason(e.step, replay);
+    case "view":
+      return viewReason(node, e.step, e.peers ?? [], replay);
     default:
       return reasons[e.event];
   }
 }
 
+const stateOf = (node: string, step: number, replay: Replay) => replay.statesAt(step).find((state) => state.node === node);
+
+/** Returns the first message of a node's queue and the nodes that it waits for, if it waits for one of the given reasons. */
+function firstWait(node: string, step: number, replay: Replay, reasons: Reason[]) {
+  const [first] = stateOf(node, step, replay)?.queue ?? [];
+  const entry = first && replay.entries.get(first.id);
+  const wait = first?.waits.find(({ reason }) => reasons.includes(reason));
+  return entry && wait && { message: entryName(entry), others: list(wait.nodes) };
+}
+
+/** Says what the receiver of an ACK still lacks. */
+function ackReason(node: string, step: number, replay: Replay): string {
+  const { reasons } = words();
+  const gap = firstWait(node, step, replay, ["gap"]);
+  if (gap) return reasons.lacksMessage(node, gap.message, gap.others);
+  const ack = firstWait(node, step, replay, ["clock", "stored"]);
+  return ack ? reasons.lacksAck(node, ack.message, ack.others) : (reasons.received.ACK ?? "");
+}
+
 /** Explains a timeout by the packet that it has caused, which is hidden. */
-function timeoutReason(node: string | undefined, events: RunEvent[], isLamport: boolean): string {
+function timeoutReason(node: string, step: number, replay: Replay): string {
+  const { reasons } = words();
+  const events = replay.run.steps[step]?.events ?? [];
   const sent = events.find((e) => e.event === "send" && e.node === node && e.packet.layer !== "background");
-  return sent?.event === "send" ? packetReason(sent.packet, true, isLamport) : words().reasons.suspect;
+  if (sent?.event !== "send") return reasons.suspect;
+  const overdue = firstWait(node, step - 1, replay, ["clock", "stored"]);
+  if (sent.packet.type === "SEAL" && overdue) return reasons.tooLong(node, overdue.others);
+  return packetReason(sent.packet, true, replay.run.ordering === "lamport");
+}
+
+/** Explains a suspicion, and why the highest node that is left tries to lead at once. */
+function suspicionReason(step: number, replay: Replay): string {
+  const { reasons } = words();
+  const events = replay.run.steps[step]?.events ?? [];
+  const node = events.find((e) => e.event === "role" && e.role === "pre-candidate")?.node;
+  if (!node) return reasons.suspect;
+  const higher = replay.run.nodes.slice(replay.run.nodes.indexOf(node) + 1);
+  const suspects = stateOf(node, step, replay)?.suspects ?? [];
+  const suspectsAllHigher = higher.length > 0 && higher.every((other) => suspects.includes(other));
+  return suspectsAllHigher ? reasons.skipsOK(node) : reasons.suspect;
+}
+
+/** Names the nodes that have left or entered a node's view. */
+function viewReason(node: string, step: number, view: string[], replay: Replay): string {
+  const { reasons } = words();
+  const before = stateOf(node, step - 1, replay)?.acks?.map((ack) => ack.node);
+  if (!before) return reasons.view;
+  const left = before.filter((member) => !view.includes(member));
+  const entered = view.filter((member) => !before.includes(member));
+  if (left.length > 0) return reasons.leftOut(list(left));
+  return entered.length > 0 ? reasons.takenIn(list(entered)) : reasons.view;
 }
 
 /** Returns the reason for the most significant of a step's visible events. */

@@ -40,6 +40,7 @@ export function Composer({ room }: { room: string }) {
   const { text, about } = state;
   const field = useRef<HTMLTextAreaElement>(null);
   const typed = useRef(0);
+  const awaitsEdit = useRef(false);
   /** The caret position after the last input. Setting it to 0 closes the suggestions. */
   const [caret, setCaret] = useState(0);
   const [chosen, setChosen] = useState(0);
@@ -60,6 +61,19 @@ export function Composer({ room }: { room: string }) {
     if (!touch || state.arrived) field.current?.focus();
     update({ arrived: false });
   }, []);
+
+  // Up means the last own message. While that is on its way, the last row is an older one, so the key waits.
+  const editLast = () => {
+    awaitsEdit.current = unsent().length > 0;
+    const last = state.rows.filter((row) => row.mine && row.mayEdit).pop();
+    if (last && !awaitsEdit.current) void edit(last);
+  };
+  useLayoutEffect(() => {
+    awaitsEdit.current = false;
+  }, [room, text]);
+  useLayoutEffect(() => {
+    if (awaitsEdit.current) editLast();
+  });
 
   const complete = (name = "") => {
     const input = field.current;
@@ -84,14 +98,12 @@ export function Composer({ room }: { room: string }) {
     const { key } = event;
     // Safari ends an IME composition before the keydown that confirms it, so only keyCode 229 identifies that key.
     if (event.isComposing || event.keyCode === 229 || event.shiftKey) return;
-    // While a message is on its way, the last row is an older one, which the user does not mean.
-    const own = key === "ArrowUp" && !text && unsent().length === 0 && state.rows.filter((row) => row.mine && row.mayEdit).pop();
     if (names.length > 0 && (key === "Enter" || key === "Tab")) complete(names[active]);
     else if (names.length > 0 && key === "ArrowDown") setChosen(active + 1);
     else if (names.length > 0 && key === "ArrowUp") setChosen(active + names.length - 1);
     else if (key === "Escape") names.length > 0 ? setCaret(0) : setAbout();
     else if (key === "Enter" && (!touch || event.ctrlKey || event.metaKey)) submit(event);
-    else if (own) void edit(own);
+    else if (key === "ArrowUp" && !text) editLast();
     else return;
     event.preventDefault();
   };
