@@ -208,6 +208,45 @@ func TestTimerWarnsOfAnEditThatCameTooLate(t *testing.T) {
 	})
 }
 
+func TestTimerWarnsOfAnEditThatWasErasedBeforeItsReaderReturned(t *testing.T) {
+	testenv.Slow(t)
+	timerTest(t, func(t *testing.T) {
+		nodes := timedParty(t, "n1", "n2", "n3")
+		ana, bob := nodes[0], nodes[1]
+		id := ana.say("at five").ID
+		bob.untilShown(id)
+		time.Sleep(timerSlack)
+		bob.stop()
+		ana.does(chat.KindEdited, id, "at seven")
+		time.Sleep(3 * timerPeriod)
+		bob.again()
+		if w := ana.untilWarned(chat.WarnEditUndelivered); !slices.Equal(w.Members, []string{"n2"}) {
+			t.Errorf("the warning is %+v", w)
+		}
+	})
+}
+
+func TestALinkedDeviceHidesAMessageWhoseEditItHasMissed(t *testing.T) {
+	testenv.Slow(t)
+	timerTest(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		laptop := ana.linkNew("laptop")
+		ana.setsTimer(timerPeriod, bob, laptop)
+		bob.stop()
+		id := ana.say("secret at five").ID
+		laptop.untilShown(id)
+		time.Sleep(timerSlack)
+		laptop.stop()
+		ana.does(chat.KindEdited, id, "secret at seven")
+		bob.again()
+		time.Sleep(3 * timerPeriod)
+		laptop = laptop.again()
+		time.Sleep(2 * timerSlack)
+		laptop.wantOnPage()
+	})
+}
+
 func TestTimerWaitsForADownloadThatTheReaderHasStarted(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

@@ -4,24 +4,36 @@ import (
 	"crypto/rand"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/timerclock"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // The author of a disappearing message may still have it when a reader's copy has gone. That reader never sees an edit,
-// and reports it as missed, so that the author is warned.
+// and reports it as missed, so that the author is warned. The edit's body may even be erased by the time it arrives.
 
-// reportLateEdits queues a delivery report for the edits among newly readable entries whose messages have disappeared.
-func (r *Room) reportLateEdits(entries []*ordering.Entry) {
-	if r.Host.Mailbox || !r.lines.timer().everSet || !r.View().Inside() || r.core.LacksOwnEntries() {
+// handleLateEdits finds the edits among newly readable entries that this device cannot show. It queues a delivery
+// report for those of other people.
+func (r *Room) handleLateEdits(entries []*ordering.Entry) {
+	if r.Host.Mailbox || !r.lines.timer().everSet {
 		return
 	}
 	var missed []ordering.EntryID
 	for _, e := range entries {
-		if r.isLateEdit(e) {
-			missed = append(missed, e.ID())
+		edit, original := r.lateEditOf(e)
+		switch {
+		case edit == nil:
+		case r.IsOwnDevice(edit.Origin.Device):
+			r.endTimer(original.ID) // or this device would show its owner's outdated text for a whole period
+		case r.hasMissed(edit, &original):
+			missed = append(missed, edit.ID())
 		}
+	}
+	if !r.View().Inside() || r.core.LacksOwnEntries() {
+		return
 	}
 	for some := range slices.Chunk(missed, entrytext.MaxReported) {
 		r.outbox.Enqueue(r.ReportEntry(entrytext.Report{Missed: some}))
@@ -34,20 +46,77 @@ func (r *Room) ReportEntry(report entrytext.Report) *PendingEntry {
 	return r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientid.Received.ID(rand.Text()), p)
 }
 
-// isLateEdit reports whether e is another person's edit of a message that has disappeared from this device, and no
-// linked device may have shown the edit.
-func (r *Room) isLateEdit(e *ordering.Entry) bool {
-	if e.Kind != ordering.LineEdited || r.IsOwnDevice(e.Origin.Device) {
-		return false
+// lateEditOf returns an edit that cannot be shown and its message, or nil. e is either an edit of a message that has
+// disappeared, or the advance release of an edit that has arrived erased.
+func (r *Room) lateEditOf(e *ordering.Entry) (edit *ordering.Entry, original storage.Row) {
+	isRelease := e.Client != nil && clientid.Release.Marks(e.Kind, e.Client.ID)
+	if !isRelease && e.Kind != ordering.LineEdited {
+		return nil, original
 	}
 	p, err := r.keys.Ring.Read(e)
-	if err != nil || p.ReplyTo == nil {
+	switch {
+	case err != nil:
+	case isRelease:
+		return r.erasedEditAfter(e, p.Text)
+	case p.ReplyTo != nil:
+		original, err = r.Host.Store.Find(r.ctx, r.ID, ordering.OriginTag(p.ReplyTo.Origin), p.ReplyTo.Seq)
+		if err == nil && original.Disappeared {
+			return e, original
+		}
+	}
+	return nil, original
+}
+
+// erasedEditAfter returns the edit that follows an advance release, and the message with the given id. The edit is nil
+// unless it is erased, and its author has not deleted the message.
+func (r *Room) erasedEditAfter(release *ordering.Entry, message string) (edit *ordering.Entry, original storage.Row) {
+	tag, seq, err := ordering.ParseEntryID(message)
+	if err != nil {
+		return nil, original
+	}
+	store := r.Host.Store
+	edit, _, err = store.Entry(r.ctx, r.ID, ordering.EntryID{Origin: release.Origin, Seq: release.Seq + 1})
+	if err != nil || edit.Kind != ordering.LineEdited || !edit.Erased {
+		return nil, original
+	}
+	original, err = store.Find(r.ctx, r.ID, tag, seq)
+	wasReadable := original.Line.Sender != ""
+	if err != nil || !wasReadable || original.ClientKey != release.Client.Key {
+		return nil, original
+	}
+	changes, err := store.Changes(r.ctx, r.ID, original.ID, original.ClientKey)
+	isDeletion := func(c storage.Row) bool {
+		return entrytext.KindOf(c.Kind, c.Deed) == chat.KindDeleted && !entrytext.ClaimsExpiry(&c)
+	}
+	if err != nil || slices.ContainsFunc(changes, isDeletion) {
+		return nil, original
+	}
+	return edit, original
+}
+
+// hasMissed reports whether the local person was to read a message, and none of their devices can have shown its edit.
+func (r *Room) hasMissed(edit *ordering.Entry, original *storage.Row) bool {
+	if r.lines.predates(original.ID, original.WallMS) {
 		return false
 	}
-	original, err := r.Host.Store.Find(r.ctx, r.ID, ordering.OriginTag(p.ReplyTo.Origin), p.ReplyTo.Seq)
-	if err != nil || !original.Disappeared || r.lines.predates(original.ID, original.WallMS) {
-		return false
+	if edit.Erased { // this device may have shown the edit before it was restored from a backup
+		first, _, err := r.Host.Store.Entry(r.ctx, r.ID, ordering.EntryID{Origin: r.self, Seq: 1})
+		if err != nil || first.WallMS > edit.WallMS {
+			return false
+		}
 	}
-	holdsEdit := func(d ordering.DeviceKey) bool { return r.core.Holds(d, e.ID()) }
+	holdsEdit := func(d ordering.DeviceKey) bool { return r.core.Holds(d, edit.ID()) }
 	return !slices.ContainsFunc(r.View().LinkedDevices(r.People.Linked.Has), holdsEdit)
+}
+
+// endTimer makes a message that is still shown disappear with the next pass of the eraser.
+func (r *Room) endTimer(message ordering.EntryID) {
+	timer, found, err := r.Host.Store.ExpiryOf(r.ctx, r.ID, message)
+	if found && (timer.Stage == storage.StageWaiting || timer.Stage == storage.StageRunning) {
+		timerclock.Start(&timer, 0)
+		err = r.Host.Store.UpdateExpiries(r.ctx, r.ID, []storage.Expiry{timer})
+	}
+	if err != nil {
+		r.Log.Warn("could not make an outdated message disappear", "err", err)
+	}
 }

@@ -132,7 +132,7 @@ func (r *Room) buildComponents() {
 	}
 	r.lines = &lines{
 		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
-		View: r.View, committed: r.committed, decrypted: r.reportLateEdits,
+		View: r.View, committed: r.committed, decrypted: r.handleLateEdits,
 		keys:   r.keys,
 		Wanted: make(map[ordering.KeyID]*KeyRetry), shownMembersVersion: -1,
 	}

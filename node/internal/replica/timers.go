@@ -194,6 +194,9 @@ func (o *outbox) withReleases(says []*PendingEntry) []*PendingEntry {
 		if s.author != nil && o.willDisappear(s) {
 			release := ordering.SignRelease(s.author, o.ID, s.Client.Key, s.Client.Hash)
 			p := ordering.Payload{Name: s.Plain.Name, Releases: []ordering.Release{release}}
+			if s.Kind == ordering.LineEdited { // an erased edit does not say which message it changed
+				p.Text = s.Plain.ReplyTo.String()
+			}
 			line := o.StampedEntry(s.author, ordering.LinePortrait, entrytext.ReleaseID(s.Client.Hash), p)
 			line.WallMS = s.WallMS
 			line.Reply = func(ordering.Ref, bool, error) {} // the message's outcome covers the release too
