@@ -89,6 +89,24 @@ func TestMembersAreWarnedIfApprovalLapsesWithoutALine(t *testing.T) {
 	})
 }
 
+func TestARestoredDeviceNamesTheLinkedDeviceThatItWaitsFor(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := acquainted(t, "Ana")[0]
+		ana.linkNew("laptop").stop()
+		ana.untilFinal(ana.say("before").ID)
+		dir := ana.backup()
+		ana.stop()
+		ana = ana.again(func(c *Config) { c.Dir = dir })
+		ana.say("after")
+		time.Sleep(time.Minute)
+		waiting := ana.state(lobby).Waiting
+		if _, stalled := ana.warned(chat.WarnStalled); stalled || waiting.Reason != chat.WaitReturn || len(waiting.Members) != 1 {
+			t.Errorf("it waits for %+v, and calls that a stall: %t", waiting, stalled)
+		}
+	})
+}
+
 func TestARestoredCreatorIsNotToldToWaitForHimself(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -89,6 +89,11 @@ func (v *View) waitingForWitnesses() chat.Waiting {
 	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: needed - connected}
 }
 
+// lacksWitnesses reports whether this device is an heir that must wait for devices that are away.
+func (v *View) lacksWitnesses() bool {
+	return v.Order.Inheriting && v.waitingForWitnesses().Reason == chat.WaitReturn
+}
+
 // NeedsFormerVoters reports whether messages wait, and the voters have no quorum without former members. These may be
 // connected and still be unable to help (B13).
 func (v *View) NeedsFormerVoters() bool {

@@ -168,9 +168,12 @@ func (v *View) Waiting() chat.Waiting {
 	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.TitlesOf(v.Order.WaitingFor)}
 }
 
-// waitingAlone returns the status of a room without other people. Messages still wait there if a former member has
-// gone with the vote, and only a recovery ends that wait.
+// waitingAlone returns the status of a room without other people. Messages still wait there if an heir needs a linked
+// device as its witness, or if a former member has gone with the vote.
 func (v *View) waitingAlone() chat.Waiting {
+	if v.Order.Tentative > 0 && v.lacksWitnesses() {
+		return v.waitingForWitnesses()
+	}
 	away, enough := v.VotersAway(v.Online)
 	isFormer := func(voter ordering.Origin) bool { return v.Former(voter.Device) }
 	if v.Order.Tentative > 0 && slices.ContainsFunc(away, isFormer) {
@@ -290,6 +293,9 @@ type Reader struct {
 // final.
 func (v *View) ShouldProgress() bool {
 	if v.Order.Tentative == 0 || !v.Self || v.Room.State != chat.Joined || v.Order.Diverged > 0 || v.Room.Waiting.Restored {
+		return false
+	}
+	if v.lacksWitnesses() {
 		return false
 	}
 	full := func(d ordering.DeviceKey) bool {
