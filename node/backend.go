@@ -18,6 +18,10 @@ type backend struct {
 
 func (b backend) MembersChanged() { b.membersChanged() }
 
+func (b backend) UseInvite(ctx context.Context, link string) (chat.Room, error) {
+	return b.useInvite(ctx, link)
+}
+
 func (b backend) Open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 	return b.open(ctx, w)
 }

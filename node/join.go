@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/devicebook"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
@@ -88,6 +89,16 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 // retries until it is admitted or refused. If the device is already a member, JoinRoom returns the existing
 // room.
 func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
+	room, err := n.useInvite(ctx, link)
+	if err != nil {
+		return room, err
+	}
+	id, _ := devicebook.ID(room.ID)
+	return room, n.devices.Rejoined(ctx, id)
+}
+
+// useInvite joins a room without recording that as a choice of the person, as when following a linked device.
+func (n *Node) useInvite(ctx context.Context, link string) (chat.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
 	if err := n.mayEnter(); err != nil {

@@ -122,6 +122,16 @@ func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
 	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now) })
 }
 
+// Rejoined records that the person asks to join a room that they have left. Otherwise a linked device that still
+// reports the leaving would take this device out again.
+func (ds *Devices) Rejoined(ctx context.Context, room ordering.RoomID) error {
+	key := people.ChoiceOf(people.ChoiceRoom, room)
+	if e, known := ds.Book()[key]; !known || e.Value != "" {
+		return nil
+	}
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Set(key, people.Chosen, now) })
+}
+
 // applyPending applies the pending setting changes made on other devices.
 func (ds *Devices) applyPending(ctx context.Context) (errs error) {
 	for key, e := range ds.Book() {
@@ -241,7 +251,7 @@ func (ds *Devices) join(ctx context.Context, told devicebook.Book, links []strin
 	for _, link := range links {
 		l, err := invite.Parse(link, time.Time{})
 		if err == nil {
-			_, err = ds.node.JoinRoom(ctx, link)
+			_, err = ds.node.UseInvite(ctx, link)
 		}
 		key := people.ChoiceOf(people.ChoiceRoom, l.Room)
 		switch {
