@@ -24,15 +24,25 @@ const significance: RunEvent["event"][] = [
   "receive",
 ];
 
-function rank(e: RunEvent): number {
-  const movesClock = e.event === "receive" && e.packet.entries;
-  if (movesClock) return significance.indexOf("write") + 0.5;
+function rank(e: RunEvent, replay: Replay): number {
+  const bringsMessage = e.event === "receive" && e.packet.entries;
+  const outranks = replay.run.ordering === "lamport" ? "suspect" : "crash"; // only a Lamport clock needs explaining
+  if (bringsMessage) return significance.indexOf(outranks) - 0.5;
   return significance.includes(e.event) ? significance.indexOf(e.event) : significance.length;
 }
 
-function packetReason({ type }: Packet, isSent: boolean, isLamport: boolean): string {
+/** Reports whether a packet's message had been sent in an earlier step. */
+function isResent({ id, entries = [] }: Packet, replay: Replay): boolean {
+  const sent = replay.flights.get(id)?.sent ?? 0;
+  const hasMessage = (other: Packet) => other.entries?.some((entry) => entry.id === entries[0]?.id);
+  return replay.sentBy(sent - 1).some((flight) => hasMessage(flight.packet));
+}
+
+function packetReason(packet: Packet, isSent: boolean, replay: Replay): string {
   const { reasons } = words();
-  if (type === "MESSAGE") return isLamport ? reasons.broadcast : reasons.copies;
+  const { type } = packet;
+  if (type === "MESSAGE" && isResent(packet, replay)) return reasons.resent;
+  if (type === "MESSAGE") return replay.run.ordering === "lamport" ? reasons.broadcast : reasons.copies;
   const known = (isSent ? reasons.sent : reasons.received)[type] ?? reasons.sent[type.replace(/-(OK|NO)$/, "")];
   return known ?? reasons.background;
 }
@@ -58,11 +68,12 @@ function reasonFor(e: RunEvent, replay: Replay): string {
     case "receive":
       if (tick && isLamport) return reasons.clock(node, e.clock ?? 0, tick);
       if (e.packet.type === "ACK") return ackReason(node, e.step, replay);
-      return packetReason(e.packet, false, isLamport);
+      if (e.packet.type === "ELECTION" && !answers(node, e.step, replay)) return reasons.cannotLead(node);
+      return packetReason(e.packet, false, replay);
     case "send":
-      return packetReason(e.packet, true, isLamport);
+      return packetReason(e.packet, true, replay);
     case "role":
-      return reasons.roles[e.role];
+      return e.role === "follower" ? followerReason(node, e.step, replay) : reasons.roles[e.role];
     case "timeout":
       return timeoutReason(node, e.step, replay);
     case "suspect":
@@ -84,6 +95,23 @@ function firstWait(node: string, step: number, replay: Replay, reasons: Reason[]
   return entry && wait && { message: entryName(entry), others: list(wait.nodes) };
 }
 
+/** Reports whether a node sends OK in a step. */
+function answers(node: string, step: number, replay: Replay): boolean {
+  const events = replay.run.steps[step]?.events ?? [];
+  return events.some((e) => e.event === "send" && e.node === node && e.packet.type === "OK");
+}
+
+/** Says why a node has become a follower. */
+function followerReason(node: string, step: number, replay: Replay): string {
+  const { reasons } = words();
+  const before = stateOf(node, step - 1, replay);
+  const after = stateOf(node, step, replay);
+  if (before?.status === "crashed") return reasons.restart;
+  if (before && after && after.term > before.term) return reasons.higherTerm(node);
+  if (before?.role === "observer") return reasons.becomesVoter;
+  return before?.role === "leader" ? reasons.noMajority(node) : reasons.roles.follower;
+}
+
 /** Says what the receiver of an ACK still lacks. */
 function ackReason(node: string, step: number, replay: Replay): string {
   const { reasons } = words();
@@ -101,7 +129,7 @@ function timeoutReason(node: string, step: number, replay: Replay): string {
   if (sent?.event !== "send") return reasons.suspect;
   const overdue = firstWait(node, step - 1, replay, ["clock", "stored"]);
   if (sent.packet.type === "SEAL" && overdue) return reasons.tooLong(node, overdue.others);
-  return packetReason(sent.packet, true, replay.run.ordering === "lamport");
+  return packetReason(sent.packet, true, replay);
 }
 
 /** Explains a suspicion, and why the highest node that is left tries to lead at once. */
@@ -129,6 +157,6 @@ function viewReason(node: string, step: number, view: string[], replay: Replay):
 
 /** Returns the reason for the most significant of a step's visible events. */
 export function reason(events: RunEvent[], replay: Replay): string {
-  const [main] = [...events].sort((a, b) => rank(a) - rank(b) || (a.node ?? "").localeCompare(b.node ?? ""));
+  const [main] = [...events].sort((a, b) => rank(a, replay) - rank(b, replay) || (a.node ?? "").localeCompare(b.node ?? ""));
   return main ? reasonFor(main, replay) : words().reasons.hidden;
 }
