@@ -362,6 +362,26 @@ func TestTimerSurvivesARestore(t *testing.T) {
 	}
 }
 
+func TestAShortTimerSurvivesARestoreThatFollowsAtOnce(t *testing.T) {
+	testenv.Slow(t)
+	timerTest(t, func(t *testing.T) {
+		const period = 5 * time.Second // much shorter than the interval between reports
+		nodes := party(t, "n1", "n2", "n3", "n4", "n5")
+		ana, bob := nodes[0], nodes[1]
+		ana.setsTimer(period, nodes[1:]...)
+		nodes[4].stop() // so the ciphertext stays
+		saved := bob.backup()
+		bob.untilShown(ana.say("first secret").ID)
+		time.Sleep(2 * time.Second)
+		bob.untilShown(ana.say("second secret").ID)
+		time.Sleep(2 * period)
+		bob.stop()
+		bob.restore(saved)
+		bob = bob.again()
+		bob.neverStores("secret", func() { time.Sleep(timerSlack) })
+	})
+}
+
 func TestTimerIgnoresAnEarlyOrFalseExpiry(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

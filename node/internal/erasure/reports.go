@@ -21,13 +21,19 @@ func reportInterval(members int) time.Duration {
 	return min(time.Duration(members*members)*time.Second, host.Day)
 }
 
-// reportIfDue reports the messages whose timers have started, unless the last report is too recent.
+// reportIfDue reports the messages whose timers have started, unless the last report is too recent. A message that has
+// disappeared is reported at once, or a restore would show it again. That happens at most once in a period.
 func (t *roomTimers) reportIfDue(ctx context.Context) error {
-	if wait := time.Until(t.reportedAt.Add(reportInterval(len(t.view.Member)))); wait > 0 {
-		t.wakeIn(wait)
-		return nil
+	wait := time.Until(t.reportedAt.Add(reportInterval(len(t.view.Member))))
+	if wait <= 0 {
+		return t.report(ctx)
 	}
-	return t.report(ctx)
+	records, err := t.store.UnreportedExpiries(ctx, t.room.ID)
+	if slices.ContainsFunc(records, func(x storage.Expiry) bool { return x.Stage == storage.StageKept }) {
+		return t.report(ctx)
+	}
+	t.wakeIn(wait)
+	return err
 }
 
 // report reports the messages whose timers have started. A report has only one time, so timers that started far apart
