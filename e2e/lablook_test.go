@@ -165,7 +165,7 @@ func TestEachStepOfALessonGivesItsReasonAndFitsALaptop(t *testing.T) {
 func TestTheLabShowsTheTextbooksClockTimeoutsAndThePacketThatMadeAMessageFinal(t *testing.T) {
 	p := openLab(t, "lamport")
 	p.stepsTo(labCaption("receive A from"))
-	p.sees(labCaption("clock is 4; the textbook's is max(own 3, textbook timestamp 4) + 1 = 5"), labCard("n2").with(wording("textbook 5")))
+	p.sees(labCaption("clock is 4; with the textbook's numbers it is max(3, 4) + 1 = 5"), labCard("n2").with(wording("textbook 5")))
 	p.clicks(labLesson(5))
 	p.stepsTo(labCaption("becomes final"))
 	p.sees(labCaption("receive APPEND from n3"))

@@ -15,7 +15,7 @@ export const reasonsEn = {
       `${node} knows that a majority has stored the position of ${message}, so every future leader will keep it.`,
   },
   clock: (node: string, ours: number, { before, timestamp, after }: Tick) =>
-    `${node}'s clock is ${ours}; the textbook's is max(own ${before}, textbook timestamp ${timestamp}) + 1 = ${after}. We add one only on writing. That is as sound, because a reply still gets a higher timestamp.`,
+    `${node}'s clock is ${ours}; with the textbook's numbers it is max(${before}, ${timestamp}) + 1 = ${after}. We add one only on writing. That is as sound, as a reply still gets a higher timestamp.`,
   broadcast: "Every node keeps its own list, so every node needs the message.",
   copies: "The text goes straight to every node, so that the leader has to send only its position.",
   resent: "A message is sent again while it is not final, because its holder cannot know whether the receiver has it.",

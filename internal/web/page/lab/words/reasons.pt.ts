@@ -13,7 +13,7 @@ export const reasonsPt: typeof reasonsEn = {
     final: (node, message) => `${node} sabe que a maioria gravou a posição de ${message}; logo, todo líder futuro a manterá.`,
   },
   clock: (node, ours, { before, timestamp, after }) =>
-    `O relógio de ${node} é ${ours}; o do livro, max(próprio ${before}, carimbo do livro ${timestamp}) + 1 = ${after}. Só somamos um ao escrever. Isso basta, pois uma resposta ainda recebe um carimbo maior.`,
+    `O relógio de ${node} é ${ours}; com os números do livro, max(${before}, ${timestamp}) + 1 = ${after}. Só somamos um ao escrever. Isso basta, pois uma resposta ainda recebe um carimbo maior.`,
   broadcast: "Cada nó mantém sua própria lista; por isso todos precisam da mensagem.",
   copies: "O texto vai direto a todos os nós, para que o líder só precise enviar a posição.",
   resent: "Uma mensagem é reenviada enquanto não é final, pois quem a guarda não sabe se o destinatário a tem.",
