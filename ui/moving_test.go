@@ -63,8 +63,6 @@ func TestAnEmptyConversationIsOnTopOnlyUntilItIsLeft(t *testing.T) {
 	place := func() int {
 		return slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID == "with-zoe" })
 	}
-	s.win.shown.View.Rooms = slices.SortedStableFunc(slices.Values(s.win.shown.View.Rooms), chat.ByNewest)
-	s.win.listRooms()
 	if place() > slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.Last != nil }) {
 		t.Errorf("while it is open, it is at %d", place())
 	}

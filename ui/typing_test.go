@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -73,6 +74,11 @@ func (n *lateNode) OpenDirect(ctx context.Context, room, username, person string
 		return known, nil
 	}
 	return n.Node.OpenDirect(ctx, room, username, person)
+}
+
+func (n *lateNode) CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error) {
+	n.wait()
+	return n.Node.CreateRoom(ctx, name, order)
 }
 
 // sentTo returns the texts that the window has sent to a room.
@@ -370,4 +376,70 @@ func TestUpEditsTheCaptionThatWasJustSent(t *testing.T) {
 	s.typeKeys(" fixed")
 	n.setShut(false)
 	s.Until("the edit", func() bool { return field.Text == "caption fixed" })
+}
+
+func TestWhatIsTypedWhileAConversationIsCreatedGoesThere(t *testing.T) {
+	s, n := newLateStage(t)
+	before := s.win.shown.Room
+	s.win.dialogs.rooms.AskNewRoom()
+	n.setShut(true)
+	s.typeKeys("Lake\n\nfirst words\nmore")
+	n.setShut(false)
+	s.Until("the message and the draft", func() bool {
+		room := s.win.shown.Room
+		return room != before && slices.Equal(n.sentTo(room), []string{"first words"}) && s.draftOf(room) == "more"
+	})
+}
+
+func TestWhatIsTypedBeforeTheBuiltInChooserOpensReachesIt(t *testing.T) {
+	s, n := newLateStage(t)
+	s.win.uploads.ChooseFiles = func(context.Context, string) ([]string, error) { return nil, errors.New("no chooser") }
+	s.win.uploads.ChooseFile()
+	s.typeKeys(tempFile(t, "a.txt") + "\ncaption\n")
+	s.Until("the file", func() bool {
+		return slices.ContainsFunc(s.win.shown.Messages, func(m chat.Message) bool { return m.File != nil && m.Text == "caption" })
+	})
+	if sent := n.sentTo(s.win.shown.Room); len(sent) != 1 {
+		t.Errorf("sent %q", sent)
+	}
+}
+
+func TestAMentionIsCompletedInAConversationThatIsStillOpening(t *testing.T) {
+	s, n := newLateStage(t)
+	name := s.win.shown.People()[0].Name
+	other := s.win.rooms.Rooms[slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID != s.win.shown.Room })].ID
+	n.setShut(true)
+	s.win.openRoom(other)
+	s.typeKeys("ask @" + name[:2] + "\nfirst\n")
+	n.setShut(false)
+	s.Until("one message", func() bool { return slices.Equal(n.sentTo(other), []string{"ask @" + name + " first"}) })
+}
+
+func TestAConversationThatWasAnsweredInPassingIsRead(t *testing.T) {
+	s, n := newLateStage(t)
+	first := s.win.shown.Room
+	other := s.win.rooms.Rooms[slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID != first })].ID
+	n.Mu.Lock()
+	n.Arrive(other, "Bruno", "news", "")
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("the count", func() bool { return s.win.listedRoom(other).Unread > 0 })
+	n.setShut(true)
+	s.win.openRoom(other)
+	s.typeKeys("answer\n")
+	s.win.openRoom(first)
+	n.setShut(false)
+	s.Until("the read mark", func() bool { return len(n.CallsWithPrefix("read "+other)) > 0 })
+}
+
+func TestEnterSavesAFormAfterAnotherDialogHasCoveredIt(t *testing.T) {
+	s, _ := newLateStage(t)
+	s.win.dialogs.rooms.AskNewRoom()
+	field := s.win.win.Canvas().Focused()
+	s.win.win.Canvas().Unfocus() // as after a click on a button
+	s.win.uploads.ChoosePicture(func(string) {})
+	s.escape()
+	if focused := s.win.win.Canvas().Focused(); focused != field {
+		t.Errorf("%T has the focus", focused)
+	}
 }

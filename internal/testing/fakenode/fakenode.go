@@ -209,7 +209,7 @@ func (n *Node) RemoveDevice(_ context.Context, device string) error {
 // OpenDirect implements chat.Interactive.
 func (n *Node) OpenDirect(_ context.Context, _, _, person string) (chat.Room, error) {
 	r := chat.Room{ID: "with-" + person, Name: person, Kind: chat.Direct, State: chat.Joined, With: chat.Person{ID: person}}
-	return r, n.Do("direct "+person, func() { n.State.Rooms = append(n.State.Rooms, r) })
+	return r, n.Do("direct "+person, func() { n.State.Rooms = slices.Concat([]chat.Room{r}, n.State.Rooms) }) // the newest first
 }
 
 // AnswerRequest implements chat.Interactive.

@@ -245,6 +245,7 @@ func (d *Controller) submit(s *kit.Sheet, draft chat.Draft, then func()) {
 	if !s.Begin() {
 		return
 	}
+	s.HoldKeys()
 	d.Calls.Do(func(ctx context.Context) error {
 		_, err := d.node.Send(ctx, draft)
 		return err

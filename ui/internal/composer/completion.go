@@ -103,5 +103,10 @@ func (e *Editor) buildCompletion() {
 		}
 		e.OnDone()
 	}
+	e.Field.onMention = func() {
+		if e.shown.Opening { // the names are not known yet, so Enter would send instead of completing
+			e.WhenCurrent(func() { c.List.set(c.suggest(c.word)) })
+		}
+	}
 	e.Smiley.OnTapped = e.WriteEmoji
 }

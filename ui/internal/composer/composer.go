@@ -43,6 +43,7 @@ type Field struct {
 
 	Completion *completion
 
+	onMention     func()      // called after "@" was typed; may be nil
 	record        func()      // starts or stops a voice recording; may be nil
 	sendRecording func() bool // sends the room's voice recording, if it has one; may be nil
 	sending       bool        // the text is being removed in order to be sent
@@ -107,6 +108,9 @@ func (c *Field) TypedRune(r rune) {
 	}
 	c.Area.TypedRune(r)
 	c.Completion.typed(r)
+	if r == '@' && c.onMention != nil {
+		c.onMention()
+	}
 	if c.OnTyped != nil {
 		c.OnTyped()
 	}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"io"
 	"log/slog"
-	"path/filepath"
 	"strings"
 	"unicode/utf8"
 
@@ -51,12 +50,16 @@ func (a *Uploads) choose(onePicture bool, chosen func(paths []string)) {
 	wait := kit.NewSheet(a.Win, title, kit.Tr(phrase.Cancel), "", kit.Small(kit.Tr(there)), nil) // modal, so that the open room cannot change
 	wait.Stays = true
 	wait.Show()
+	wait.HoldKeys() // for the built-in chooser
 	wait.OnHide = a.Calls.Try(func(ctx context.Context) (err error) {
 		paths, err = a.ChooseFiles(ctx, title)
 		return err
 	}, func(err error) {
-		if wait.Hide(); err != nil {
+		keys := wait.TakeKeys()
+		wait.Hide()
+		if err != nil {
 			a.showChooser(onePicture, chosen)
+			keys.Replay(wait.Canvas.Focused)
 			return
 		}
 		chosen(paths)
@@ -66,7 +69,7 @@ func (a *Uploads) choose(onePicture bool, chosen func(paths []string)) {
 // showChooser opens the built-in chooser in the folder where it was last closed.
 func (a *Uploads) showChooser(onePicture bool, chosen func(paths []string)) {
 	c := ShowChooser(a.Win, a.Calls, onePicture, chosen)
-	c.OnHide = func() { a.lastFolder, _ = filepath.Split(c.Picker.Entry.Text) }
+	c.OnHide = func() { a.lastFolder = c.listed }
 	if a.lastFolder != "" {
 		c.Enter(a.lastFolder)
 	}

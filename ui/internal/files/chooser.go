@@ -29,9 +29,11 @@ type Chooser struct {
 	calls  *present.Calls
 	Picker *kit.Picker
 	Paths  []string // one per list item; folders end with Separator
+	listed string   // the last folder that had matching files, as it is typed
 	ticked []string
 	enter  bool // the next pick comes from Enter rather than from a click
 
+	isReading  bool // a folder is being read
 	onePicture bool // only pictures are listed, and picking one ends the dialog
 	chosen     func(paths []string)
 	thumbnails pictures.Cache[string] // by path
@@ -82,39 +84,56 @@ func (c *Chooser) Enter(folder string) {
 	c.Picker.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
 }
 
+// list reads the folder that the field names. Only one read runs at a time, so that fast typing builds no backlog.
 func (c *Chooser) list(typed string) {
+	if c.isReading {
+		return
+	}
+	c.isReading = true
 	folder, words := filepath.Split(typed)
 	if i := strings.LastIndex(folder, "//"); i >= 0 { // an absolute path was typed after the existing text
 		folder = folder[i+1:]
 	}
 	folder = kit.FromHome(filepath.Clean(folder))
-	present.Fetch(c.calls, func(context.Context) ([]os.FileInfo, error) { return filesIn(folder, words), nil }, func(files []os.FileInfo, err error) {
-		if c.Fail(err); typed != strings.TrimSpace(c.Picker.Entry.Text) {
+	read := func(context.Context) ([]os.FileInfo, error) { return filesIn(folder, words), nil }
+	present.Fetch(c.calls, read, func(files []os.FileInfo, err error) {
+		c.isReading = false
+		c.Fail(err)
+		if now := strings.TrimSpace(c.Picker.Entry.Text); now != typed {
+			c.list(now)
 			return
 		}
-		var items []kit.PickItem
-		if c.Paths = nil; words == "" && filepath.Dir(folder) != folder {
-			up := strings.TrimSuffix(filepath.Dir(folder), Separator) + Separator
-			c.Paths, items = []string{up}, []kit.PickItem{{Icon: theme.IconNameFolder, Title: "..", Text: markup.VisibleLine(up)}}
-		}
-		c.Picker.First = len(items) // the item after ".."
-		for _, f := range files {
-			if c.onePicture && !f.IsDir() && !namesPicture(f.Name()) {
-				continue
-			}
-			if f.Name() == words {
-				c.Picker.First = len(items)
-			}
-			path := filepath.Join(folder, f.Name())
-			item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now())}
-			item.Tickable, item.Ticked = !f.IsDir() && !c.onePicture, slices.Contains(c.ticked, path)
-			if f.IsDir() {
-				path, item.Icon, item.Text = path+Separator, theme.IconNameFolder, ""
-			}
-			c.Paths, items = append(c.Paths, path), append(items, item)
-		}
-		c.Picker.Set(items, true)
+		c.show(folder, words, files)
 	})
+}
+
+// show lists the files of a folder that match words.
+func (c *Chooser) show(folder, words string, files []os.FileInfo) {
+	if len(files) > 0 {
+		c.listed = typedFolder(folder)
+	}
+	var items []kit.PickItem
+	if c.Paths = nil; words == "" && filepath.Dir(folder) != folder {
+		up := strings.TrimSuffix(filepath.Dir(folder), Separator) + Separator
+		c.Paths, items = []string{up}, []kit.PickItem{{Icon: theme.IconNameFolder, Title: "..", Text: markup.VisibleLine(up)}}
+	}
+	c.Picker.First = len(items) // the item after ".."
+	for _, f := range files {
+		if c.onePicture && !f.IsDir() && !namesPicture(f.Name()) {
+			continue
+		}
+		if f.Name() == words {
+			c.Picker.First = len(items)
+		}
+		path := filepath.Join(folder, f.Name())
+		item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now())}
+		item.Tickable, item.Ticked = !f.IsDir() && !c.onePicture, slices.Contains(c.ticked, path)
+		if f.IsDir() {
+			path, item.Icon, item.Text = path+Separator, theme.IconNameFolder, ""
+		}
+		c.Paths, items = append(c.Paths, path), append(items, item)
+	}
+	c.Picker.Set(items, true)
 }
 
 // pick enters a folder or toggles a file. Enter on a file whose whole name was typed opens it with the ticked files.
@@ -124,7 +143,7 @@ func (c *Chooser) pick(i int) {
 	c.enter = false
 	c.Canvas.Focus(c.Picker.Entry)
 	if strings.HasSuffix(path, Separator) {
-		c.Enter(strings.TrimSuffix(kit.ToHome(path), Separator) + Separator)
+		c.Enter(typedFolder(path))
 		return
 	}
 	if c.onePicture || named {
@@ -144,6 +163,11 @@ func (c *Chooser) pick(i int) {
 	c.Picker.List.RefreshItem(i)
 	kit.SetParagraph(c.Title, kit.Tr(phrase.Selected, locale.Args{"Count": len(c.ticked)}))
 	kit.SetEnabled(c.Action, len(c.ticked) > 0)
+}
+
+// typedFolder returns the text with which the field names a folder.
+func typedFolder(path string) string {
+	return strings.TrimSuffix(kit.ToHome(path), Separator) + Separator
 }
 
 // namesPicture reports whether a file name has the extension of a picture that can be decoded.

@@ -34,6 +34,7 @@ type Sheet struct {
 	Buttons        *fyne.Container
 	Canvas         fyne.Canvas
 	prevKeyHandler func(*fyne.KeyEvent) // the key handler to restore on close
+	holder         *keyHolder           // nil until HoldKeys is called
 	behind         coverable            // the text area that had the focus before the dialog opened; may be nil
 }
 
@@ -205,15 +206,25 @@ func (s *Sheet) Fit() {
 	}
 }
 
-// keepFocus focuses Dismiss if the dialog is on top and none of its visible widgets has the focus.
+// keepFocus gives the focus to First, or else to Dismiss, if the dialog is on top and none of its visible widgets has it.
 func (s *Sheet) keepFocus() {
 	if popupIn[s.Canvas.Overlays().Top()] != s.Popup {
 		return
 	}
-	focused, _ := s.Canvas.Focused().(fyne.CanvasObject)
-	if !walkVisible(s.Content, func(o fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return o == focused }, nil) {
+	first, _ := s.First.(fyne.Disableable)
+	switch {
+	case s.shows(s.Canvas.Focused()):
+	case s.shows(s.First) && (first == nil || !first.Disabled()):
+		s.Canvas.Focus(s.First)
+	default:
 		s.Canvas.Focus(s.Dismiss)
 	}
+}
+
+// shows reports whether a widget is a visible part of the dialog.
+func (s *Sheet) shows(widget fyne.Focusable) bool {
+	wanted, _ := widget.(fyne.CanvasObject)
+	return walkVisible(s.Content, func(o fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return o == wanted }, nil)
 }
 
 // walkVisible visits the visible objects under o, and reports whether a visit returned true.
@@ -291,6 +302,7 @@ func (s *Sheet) Hide() {
 	coverTop(s.Canvas, false)
 	s.Canvas.SetOnTypedKey(s.prevKeyHandler)
 	OverlayClosed(s.Canvas)
+	s.typeHeldText()
 	if s.OnHide != nil {
 		s.OnHide()
 	}
@@ -320,10 +332,13 @@ func (s *Sheet) Begin() bool {
 func (s *Sheet) Done(err error) {
 	s.Action.Enable()
 	if err != nil {
+		s.StopHolding()
 		s.Fail(err)
 		return
 	}
+	keys := s.TakeKeys()
 	s.Hide()
+	keys.Replay(s.Canvas.Focused)
 }
 
 // Fail shows err in the dialog, unless err is nil.

@@ -49,6 +49,7 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 		if forAll.Checked {
 			ended(d.deleteForAll(room.ID, username, ids))
 		} else if s.Begin() {
+			s.HoldKeys()
 			d.Calls.Do(func(ctx context.Context) error { return d.Node.Hide(ctx, room.ID, ids) }, ended)
 		}
 	})

@@ -29,6 +29,8 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) { field(&fyne.ShortcutPaste{Clipboard: from}) }
 	actions := d.Actions()
 	send := func(drafts []chat.Draft, names []string) {
+		keys := s.TakeKeys()
+		defer keys.Replay(s.Canvas.Focused)
 		s.Hide()
 		done()
 		for _, draft := range drafts {
@@ -43,11 +45,15 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		if !s.Begin() {
 			return
 		}
+		s.HoldKeys()
 		keys, names := to.ticked()
 		f := action.Forwarding{From: from, Messages: messages, Username: username, Comment: comment.Text, To: keys}
 		present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Draft, error) { return actions.Drafts(ctx, f) }, func(drafts []chat.Draft, err error) {
 			kit.SetEnabled(s.Action, len(to.Ticked) > 0)
-			if sheets.Fail(s.Notice, err); err == nil && s.Popup.Visible() {
+			if err != nil {
+				s.StopHolding()
+				sheets.Fail(s.Notice, err)
+			} else if s.Popup.Visible() {
 				send(drafts, names)
 			}
 		})

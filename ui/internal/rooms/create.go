@@ -76,12 +76,14 @@ func (d *Dialogs) AskNewRoom() {
 		if !ok || !s.Begin() {
 			return
 		}
-		var room chat.Room
-		d.Enter(func(ctx context.Context) (_ chat.Room, err error) {
-			room, err = d.Node.CreateRoom(ctx, name, order)
-			return room, err
-		}, func(err error) {
-			if s.Done(err); err == nil && len(people) > 0 {
+		s.HoldKeys()
+		create := func(ctx context.Context) (chat.Room, error) { return d.Node.CreateRoom(ctx, name, order) }
+		present.Fetch(d.Calls, create, func(room chat.Room, err error) {
+			if err == nil {
+				d.OnEnter(room) // before the held keys are typed
+			}
+			s.Done(err)
+			if err == nil && len(people) > 0 {
 				d.invite(room.ID, people)
 			}
 		})

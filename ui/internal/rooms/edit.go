@@ -33,6 +33,7 @@ func (d *Dialogs) AskEdit(room chat.Room) {
 		if !s.Begin() {
 			return
 		}
+		s.HoldKeys()
 		edit := profileEdit{name: to, description: strings.TrimSpace(description.Text), picture: picture.Change()}
 		d.Calls.Do(func(ctx context.Context) error { return d.saveProfile(ctx, &room, edit) }, s.Done)
 	}

@@ -158,6 +158,7 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 		}
 	}
 	v := &s.View
+	isJustLifted := l.opened != s.Room && l.lifted == s.Room
 	switch {
 	case l.opened == s.Room:
 	case l.drafts[s.Room] != "":
@@ -177,7 +178,7 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	if isNewRoom {
 		l.Folders.selected = ""
 	}
-	isAskedFor := isNewRoom || len(l.Rooms) == 0 || !isFiledAlike(l.all, v.Rooms)
+	isAskedFor := isNewRoom || isJustLifted || len(l.Rooms) == 0 || !isFiledAlike(l.all, v.Rooms)
 	shown := l.Rooms
 	l.all, l.open, l.drafts = v.Rooms, open, drafts
 	l.sort()

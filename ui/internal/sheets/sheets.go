@@ -27,6 +27,7 @@ func (d *Host) AskName(label, hint, now string, save func(ctx context.Context, n
 	name.Remark.OnSize = s.Fit
 	name.OnSubmit = func(to string) {
 		if s.Begin() {
+			s.HoldKeys()
 			d.Calls.Do(func(ctx context.Context) error { return save(ctx, to) }, s.Done)
 		}
 	}

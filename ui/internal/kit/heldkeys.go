@@ -1,0 +1,85 @@
+package kit
+
+import (
+	"fyne.io/fyne/v2"
+)
+
+// A fast typist goes on while a dialog still waits for the node. Those keys are meant for what follows the dialog.
+
+// keyHolder is an invisible widget that has the focus during such a wait.
+type keyHolder struct {
+	Paint
+	held   Typeahead
+	before fyne.Focusable // had the focus before the wait
+}
+
+// HoldKeys holds back the keyboard input, apart from Escape, until [Sheet.Done] or [Sheet.TakeKeys]. If the dialog is
+// cancelled instead, the characters are typed behind it. So a dialog that asks for a secret must not call HoldKeys.
+func (s *Sheet) HoldKeys() {
+	if s.holder == nil {
+		s.holder = &keyHolder{}
+		s.holder.Place = func(fyne.Size) []fyne.CanvasObject { return nil }
+		s.holder.ExtendBaseWidget(s.holder)
+		s.Buttons.Objects = append([]fyne.CanvasObject{s.holder}, s.Buttons.Objects...)
+	}
+	s.holder.before = s.Canvas.Focused()
+	s.holder.Show()
+	s.Canvas.Focus(s.holder)
+}
+
+// TakeKeys returns the input that was held back, and forgets it.
+func (s *Sheet) TakeKeys() Typeahead {
+	if s.holder == nil {
+		return nil
+	}
+	keys := s.holder.held
+	s.holder.held = nil
+	return keys
+}
+
+// StopHolding gives the keyboard back to a dialog that stays open.
+func (s *Sheet) StopHolding() {
+	if s.holder == nil || !s.holder.Visible() {
+		return
+	}
+	hadFocus := s.Canvas.Focused() == s.holder
+	s.holder.Hide()
+	if hadFocus && s.holder.before != nil {
+		s.Canvas.Focus(s.holder.before)
+	}
+	s.keepFocus()
+}
+
+// typeHeldText types the held characters into whatever has the focus, without a key that could send them.
+func (s *Sheet) typeHeldText() {
+	keys := s.TakeKeys()
+	text := keys.TakeText()
+	if to := s.Canvas.Focused(); to != nil {
+		for _, r := range text {
+			to.TypedRune(r)
+		}
+	}
+}
+
+// FocusGained implements fyne.Focusable.
+func (*keyHolder) FocusGained() {}
+
+// FocusLost implements fyne.Focusable.
+func (*keyHolder) FocusLost() {}
+
+// TypedRune implements fyne.Focusable.
+func (h *keyHolder) TypedRune(r rune) { h.held.AddRune(r) }
+
+// TypedShortcut implements fyne.Shortcutable.
+func (h *keyHolder) TypedShortcut(s fyne.Shortcut) { h.held.AddShortcut(s) }
+
+// TypedKey implements fyne.Focusable.
+func (h *keyHolder) TypedKey(e *fyne.KeyEvent) {
+	switch {
+	case e.Name == fyne.KeyEscape:
+		ForwardKey(h, e)
+	case isEnter(e) && len(h.held) == 0: // an impatient second Enter must not send the draft behind the dialog
+	default:
+		h.held.AddKey(e)
+	}
+}
