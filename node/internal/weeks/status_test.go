@@ -22,6 +22,9 @@ func (s *screen) hasTrueTicks(m *message) error {
 	if box := s.world.device(mailboxName); line.Mailed && (box == nil || box.ranUntil.Before(m.written)) {
 		return errors.New("the mailbox is said to have the message, but has been off")
 	}
+	if s.world.recovered { // a receipt names a position, and a recovery may have given that to another message
+		return nil
+	}
 	for _, reader := range s.Readers {
 		isRead := line.Index > 0 && reader.UpTo >= line.Index
 		if isRead && s.showsText(m) && s.model.lastRead[reader.Name].Before(m.written) && !s.isReadPast(m, reader.Name) {
