@@ -113,6 +113,9 @@ func (s *screen) countsUnread() error {
 			least++
 		}
 	}
+	if s.world.recovered && len(s.world.devicesOf(person)) > 1 { // see hasTrueTicks; a linked device's receipt marks messages as read
+		least = 0
+	}
 	if s.Unread < least || s.Unread > most {
 		return fmt.Errorf("the count is %d, but should be from %d to %d", s.Unread, least, most)
 	}
