@@ -75,7 +75,17 @@ const load = (body: () => object, lesson?: string) =>
 export const openLesson = ({ scene, name }: Lesson) => load(() => ({ scene }), name);
 export const openFile = (file: File) => load(() => file, "");
 export const newRun = (nodes: number, ordering: string) => load(() => ({ nodes, ordering }), "");
-export const editScene = (scene: string) => load(() => ({ scene }));
+
+/** Plays an edited scene. It stays a variation of the lesson only if at most one line has changed. */
+export function editScene(scene: string) {
+  const linesOf = (text: string) => text.trim().split("\n");
+  const before = linesOf(state.scene);
+  const after = linesOf(scene);
+  const changed = after.filter((line, i) => line !== before[i]);
+  const isVariation = after.length === before.length && changed.length <= 1;
+  load(() => ({ scene }), isVariation ? undefined : "");
+}
+
 /** Switches one rule off. The empty name switches all rules on. */
 export const switchOff = (rule: string) => load(() => ({ scene: state.scene, rule }));
 

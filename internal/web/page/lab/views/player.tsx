@@ -3,6 +3,7 @@ import { useLayoutEffect } from "preact/hooks";
 import { Diagram } from "../diagram/diagram";
 import { groups, type Position } from "../model/replay";
 import { advancePlayback, back, findMoment, forward, lastMoment, now, seek, state, togglePlayback, update } from "../model/state";
+import type { RunEvent } from "../model/types";
 import { reason } from "../words/reasons";
 import { caption, duration, promiseName, words } from "../words/words";
 import { Button, Icon } from "./button";
@@ -82,7 +83,8 @@ export function Player({ at }: { at: Position }) {
 /** Says what happens in a step, and why. */
 function Caption({ at: { replay, step, moved } }: { at: Position }) {
   if (!moved || !replay.isVisible(step, state.shown)) return <p>{words().quietStep}</p>;
-  const events = replay.eventsAt(step, state.shown);
+  const withoutVoters = (e: RunEvent) => (e.event === "start" && !replay.involvesLeader ? { ...e, peers: undefined } : e);
+  const events = replay.eventsAt(step, state.shown).map(withoutVoters);
   return (
     <p>
       {caption(events)} <span class="reason">{reason(events, replay)}</span>

@@ -15,7 +15,7 @@ export const reasonsEn = {
       `${node} knows that a majority has stored the position of ${message}, so every future leader will keep it.`,
   },
   clock: (node: string, ours: number, { before, timestamp, after }: Tick) =>
-    `${node}'s clock is ${ours}; with the textbook's numbers it is max(${before}, ${timestamp}) + 1 = ${after}. We add one only on writing. That is as sound, as a reply still gets a higher timestamp.`,
+    `${node}'s clock is ${ours}; with the textbook's numbers it is max(${before}, ${timestamp}) + 1 = ${after}. We add one only on writing. That is enough: a reply still gets a higher timestamp.`,
   broadcast: "Every node keeps its own list, so every node needs the message.",
   copies: "The text goes straight to every node, so that the leader has to send only its position.",
   resent: "A message is sent again while it is not final, because its holder cannot know whether the receiver has it.",
@@ -24,10 +24,12 @@ export const reasonsEn = {
   higherTerm: (node: string) => `${node} has seen a higher term, so what it knew is outdated. It steps back and follows.`,
   noMajority: (node: string) => `${node} has not heard a majority for too long, so it steps down. Another leader may exist.`,
   becomesVoter: "It now votes, so that the room has enough working voters.",
+  tie: (first: string, second: string) =>
+    `${first} and ${second} have the same timestamp, so every node puts the one with the lower author first.`,
   link: "Only messages of view members can become final, so a member vouches for the others.",
   late: "It missed its place in the timestamp order. Final messages never move, so it goes after them.",
   finalWithoutRule: "One rule is switched off. If this order depends on it, the position may not be safe, so compare the lists.",
-  violation: "The nodes ignore a rule, and this promise depended on it.",
+  violation: "The nodes ignore a rule, and the promise on the red button depended on it.",
   end: "All lists agree as far as they go, because a position became final only when it could no longer change.",
   stuck: "Some messages are still waiting. Click one in a queue to see what it needs.",
   waited: "Timers run only while time passes, and a silent node can be noticed only by a timer.",

@@ -1,6 +1,6 @@
 // Chooses the sentence that says why a step happens.
 import type { Replay } from "../model/replay";
-import type { Packet, Reason, RunEvent } from "../model/types";
+import type { Entry, Packet, Reason, RunEvent } from "../model/types";
 import { entryName, list, words } from "./words";
 
 /** The kinds of events, the one that best explains a step first. */
@@ -62,7 +62,8 @@ function reasonFor(e: RunEvent, replay: Replay): string {
     case "final":
       // The usual reason would be untrue if the rule that is switched off is the one that makes a message final.
       if (replay.run.rule) return reasons.finalWithoutRule;
-      return e.late && isLamport ? reasons.late : byOrder.final(node, entryName(e.entry));
+      if (!isLamport) return byOrder.final(node, entryName(e.entry));
+      return e.late ? reasons.late : (tieReason(node, e.entry, e.step, replay) ?? byOrder.final(node, entryName(e.entry)));
     case "write":
       return e.entry.text ? byOrder.write : reasons.link;
     case "receive":
@@ -93,6 +94,16 @@ function firstWait(node: string, step: number, replay: Replay, reasons: Reason[]
   const entry = first && replay.entries.get(first.id);
   const wait = first?.waits.find(({ reason }) => reasons.includes(reason));
   return entry && wait && { message: entryName(entry), others: list(wait.nodes) };
+}
+
+/** Explains the order of a message and a later one with its timestamp, once an earlier step has said why it is final. */
+function tieReason(node: string, entry: Entry, step: number, replay: Replay): string | undefined {
+  const isFinalElsewhere = replay.statesAt(step - 1).some((state) => state.final?.includes(entry.id));
+  const finals = (replay.run.steps[step]?.events ?? []).flatMap((e) =>
+    e.event === "final" && e.node === node && !e.late ? e.entry : [],
+  );
+  const tied = finals.find((other) => other.timestamp === entry.timestamp && other.author > entry.author);
+  return isFinalElsewhere && tied ? words().reasons.tie(entryName(entry), entryName(tied)) : undefined;
 }
 
 /** Reports whether a node sends OK in a step. */
