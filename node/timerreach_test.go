@@ -47,6 +47,25 @@ func TestTimerWaitsForTheFile(t *testing.T) {
 	}
 }
 
+func TestTimerWaitsForAFileThatTheAuthorsOtherDeviceLacks(t *testing.T) {
+	testenv.Slow(t)
+	timerTest(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Eva")
+		ana, bob, eva := nodes[0], nodes[1], nodes[2]
+		laptop := ana.linkNew("laptop")
+		ana.setsTimer(timerPeriod, bob, eva, laptop)
+		laptop.stop()
+		data := randomBytes(1000)
+		id, eva := sendsWithoutFile(ana, bob, eva, data)
+		laptop.again()
+		time.Sleep(4 * timerPeriod)
+		eva.wantOnPage("secret")
+		ana.again()
+		time.Sleep(timerSlack)
+		eva.receives(id, data)
+	})
+}
+
 func TestTimerWarnsOfAFileThatNeverArrived(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {

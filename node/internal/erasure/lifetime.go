@@ -3,8 +3,10 @@ package erasure
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/timerclock"
@@ -100,7 +102,7 @@ func (t *roomTimers) applyDeletions(ctx context.Context, m *message) error {
 	if expired && m.row.Line.Empty() && m.Stage == storage.StageRunning { // an earlier version left a placeholder
 		timerclock.Start(&m.Expiry, 0)
 	}
-	if expired && !finished && !t.room.IsOwnDevice(m.ID.Origin.Device) {
+	if expired && !finished && !t.room.IsOwnDevice(m.ID.Origin.Device) && !m.mayStillGetFile() {
 		releases, err := t.advanceReleases(ctx, &m.row)
 		if err != nil {
 			return err
@@ -112,6 +114,14 @@ func (t *roomTimers) applyDeletions(ctx context.Context, m *message) error {
 		m.Drop.UptimeMS = 0
 	}
 	return nil
+}
+
+// mayStillGetFile reports whether m waits for its file, and the device that sent the file has not declared m expired. A
+// linked device may declare that without ever having had the file.
+func (m *message) mayStillGetFile() bool {
+	isBySender := func(c storage.Row) bool { return entrytext.ClaimsExpiry(&c) && c.ID.Origin.Device == m.ID.Origin.Device }
+	awaitsFile := m.Stage == storage.StageWaiting && m.row.Line.File != nil
+	return awaitsFile && !slices.ContainsFunc(m.changes, isBySender)
 }
 
 // periodsOf returns the timer of each message in seconds, or 0 if the message stays.
