@@ -74,6 +74,17 @@ func (w *Window) openRoom(room string) {
 	w.showChosen(choice{w.listedRoom(room), w.session.Choose(room, w.viewState.places[room])})
 }
 
+// openClickedRoom opens a room of the list, after the keys that were typed before the click have taken effect.
+func (w *Window) openClickedRoom(room string) {
+	w.room.Editor.Field.AfterHeldKeys(func() {
+		unsent := w.uploads.TakeUnconfirmed() // the held keys may have ended in the send dialog
+		w.openRoom(room)
+		if unsent != nil {
+			w.uploads.Queue.Keep(unsent)
+		}
+	})
+}
+
 // openMessage opens a room at one of its messages.
 func (w *Window) openMessage(room, id string) {
 	if room == w.shown.Room {

@@ -75,6 +75,10 @@ func TestAShortWindowShowsOneBarAndStepsThroughTheOthers(t *testing.T) {
 	if view.Advice.Set(kit.Advice{Text: "News", Action: "Act"}); !shows("News") {
 		t.Error("a new bar does not come to the front")
 	}
+	view.Advice.Set(kit.Advice{})
+	if view.Advice.Set(kit.Advice{Text: "More", Action: "Act"}); !shows("Trouble") {
+		t.Error("a new bar hides the trouble")
+	}
 }
 
 func TestAMemberHasOnePrimaryActionAndTheDestructiveOnesComeLast(t *testing.T) {

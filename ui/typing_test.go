@@ -443,3 +443,39 @@ func TestEnterSavesAFormAfterAnotherDialogHasCoveredIt(t *testing.T) {
 		t.Errorf("%T has the focus", focused)
 	}
 }
+
+func TestAClickWaitsForAReplyThatWasTypedBeforeIt(t *testing.T) {
+	s, n := newLateStage(t)
+	first := s.win.shown.Room
+	other := s.win.rooms.Rooms[slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID != first })].ID
+	n.setShut(true)
+	s.typeKeys("question\n")
+	s.pressShortcut(fyne.KeyUp, kit.Ctrl)
+	s.typeKeys("answer\n")
+	s.win.rooms.OnOpen(other)
+	s.typeKeys("elsewhere\n")
+	n.setShut(false)
+	s.Until("each text in its conversation", func() bool {
+		return slices.Equal(n.sentTo(first), []string{"question", "answer"}) && slices.Equal(n.sentTo(other), []string{"elsewhere"})
+	})
+}
+
+func TestUpEditsTheLastOwnMessageThatIsNotLoaded(t *testing.T) {
+	s, n := newLateStage(t)
+	room := s.win.shown.Room
+	other := s.win.rooms.Rooms[slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID != room })].ID
+	n.Mu.Lock()
+	n.Arrive(other, "Ana", "long ago", "")
+	n.Messages[other][3].SenderID = "Ana" // the fake node searches by id only
+	for range 3 * present.PageMessages {
+		n.Arrive(other, "Bruno", "later", "")
+	}
+	n.Mu.Unlock()
+	s.win.openRoom(other)
+	s.win.room.ToNewest()
+	s.Until("the newest messages", func() bool { return s.loadedRoom() == other && s.win.shown.Older && !s.win.shown.Newer })
+	field := s.win.room.Editor.Field
+	press(field, fyne.KeyUp)
+	s.typeKeys(" fixed")
+	s.Until("the edit", func() bool { return field.Text == "long ago fixed" && s.win.room.Editor.Reply.To.Edits })
+}

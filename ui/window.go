@@ -193,7 +193,7 @@ func (w *Window) buildMain() {
 		w.viewState.folders = all
 		w.saveState()
 	}
-	w.rooms.OnOpen, w.rooms.OnNearby = w.openRoom, w.dialogs.invites.ShowNearbyRooms
+	w.rooms.OnOpen, w.rooms.OnNearby = w.openClickedRoom, w.dialogs.invites.ShowNearbyRooms
 	w.rooms.OnNotes = func() { w.dialogs.members.OpenDirect("", kit.Tr(phrase.Notes)) }
 	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.rooms.AskNewRoom, func() { w.dialogs.invites.AskJoin("") }
 	w.rooms.OnMenu, w.rooms.OnSettings = w.menu.show, w.showSettings

@@ -1,6 +1,7 @@
 package composer
 
 import (
+	"context"
 	"slices"
 
 	"tertulia/chat"
@@ -44,12 +45,29 @@ func (e *Editor) StartEdit(m *chat.Message) {
 	e.Win.Canvas().Focus(e.Field)
 }
 
-// editLast starts editing the user's most recent editable message.
+// editLast starts editing the user's most recent editable message. It asks the node if that may not be loaded.
 func (e *Editor) editLast() {
 	for i := range slices.Backward(e.shown.Messages) {
-		if m := &e.shown.Messages[i]; present.MayEdit(m) {
+		if m := &e.shown.Messages[i]; present.MayEdit(m) && !e.shown.Newer {
 			e.StartEdit(m)
 			return
 		}
 	}
+	if !e.shown.Newer && !e.shown.Older {
+		return
+	}
+	wait := &keyWait{}
+	e.beginWait(wait)
+	own := chat.SearchQuery{Room: e.shown.Room, From: e.shown.View.Username, Limit: present.PageMessages}
+	search := func(ctx context.Context) ([]chat.Message, error) { return e.node.Search(ctx, own) }
+	present.Fetch(e.Calls, search, func(newestFirst []chat.Message, err error) {
+		i := slices.IndexFunc(newestFirst, func(m chat.Message) bool { return present.MayEdit(&m) })
+		if i < 0 || !slices.Contains(e.waits, wait) {
+			e.Notice.Fail(err)
+			e.giveUp(wait)
+			return
+		}
+		e.StartEdit(&newestFirst[i])
+		e.endWait(wait)
+	})
 }

@@ -268,6 +268,7 @@ type Editor struct {
 // Node is the part of a node that the editor uses.
 type Node interface {
 	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
+	Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error)
 }
 
 // New returns an editor for the room that is open in shown. The caller must set its callbacks.

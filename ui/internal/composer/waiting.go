@@ -29,7 +29,7 @@ type sentDraft struct {
 func (e *Editor) HoldKeys() (release func()) { return e.beginWait(&keyWait{}) }
 
 // WhenCurrent calls do as soon as the open room is loaded and shows what the user has sent. It holds back the keyboard input
-// meanwhile. If that takes too long, do is not called.
+// meanwhile. If that takes too long, do is not called, and the held text becomes a draft.
 func (e *Editor) WhenCurrent(do func()) {
 	e.Previews.Flush()
 	if e.isCurrent() {
@@ -41,8 +41,14 @@ func (e *Editor) WhenCurrent(do func()) {
 
 // MessagesChanged must be called after a snapshot has been drawn.
 func (e *Editor) MessagesChanged() {
+	if !e.isCurrent() {
+		return
+	}
+	if e.lastSent.Room == e.shown.Room {
+		e.lastSent = sentDraft{} // it has been shown, and may scroll out of the loaded messages now
+	}
 	i := slices.IndexFunc(e.waits, func(w *keyWait) bool { return w.whenCurrent != nil })
-	if i < 0 || !e.isCurrent() {
+	if i < 0 {
 		return
 	}
 	wait := e.waits[i]
@@ -77,9 +83,27 @@ func (e *Editor) isCurrent() bool {
 func (e *Editor) beginWait(wait *keyWait) (end func()) {
 	e.waits = append(e.waits, wait)
 	e.Field.isHolding = true
-	end = func() { e.endWait(wait) }
-	time.AfterFunc(maxKeyWait, func() { e.Calls.Post(end) })
-	return end
+	time.AfterFunc(maxKeyWait, func() {
+		e.Calls.Post(func() { e.giveUp(wait) })
+	})
+	return func() { e.endWait(wait) }
+}
+
+// giveUp ends a wait that has failed or lasted too long. The held text was meant for something else, so it is not sent.
+func (e *Editor) giveUp(wait *keyWait) {
+	if slices.Contains(e.waits, wait) {
+		e.keepHeldText()
+		e.endWait(wait)
+	}
+}
+
+// AfterHeldKeys implements [kit.ClickHolder].
+func (c *Field) AfterHeldKeys(do func()) {
+	if c.isHolding && len(c.held) > 0 {
+		c.held.AddClick(do)
+		return
+	}
+	do()
 }
 
 func (e *Editor) endWait(wait *keyWait) {
@@ -94,10 +118,17 @@ func (e *Editor) endWait(wait *keyWait) {
 	}
 }
 
-// abandonWaits puts the held text into the draft, because the user has opened another room with the mouse.
+// abandonWaits puts all held text into the draft, because another room has opened without waiting for the keys.
 func (e *Editor) abandonWaits() {
 	e.waits = nil
 	e.Field.isHolding = false
+	for e.keepHeldText(); len(e.Field.held) > 0; e.keepHeldText() {
+		e.Field.held = e.Field.held[1:] // a click, which the other room has overruled
+	}
+}
+
+// keepHeldText puts the text that is held before the first click into the draft.
+func (e *Editor) keepHeldText() {
 	if text := e.Field.held.TakeText(); text != "" {
 		e.Field.Fill(strings.TrimLeft(e.Field.Text+text, " "))
 	}

@@ -18,7 +18,7 @@ import (
 const minStackHeight = 560
 
 // bars holds the bars between the header and the messages, and is the layout of the whole view. A short view shows only one bar,
-// with a button that steps to the next. A bar that has just appeared comes to the front.
+// with a button that steps to the next. A bar that has just appeared comes to the front, unless it would hide trouble.
 type bars struct {
 	kit.Frame
 	root, column *fyne.Container
@@ -27,6 +27,7 @@ type bars struct {
 	slots        []*fyne.Container // each wraps one bar, so that hiding it leaves the bar's own visibility alone
 	open         []*fyne.Container // the slots whose bars are visible
 	front        *fyne.Container
+	trouble      fyne.CanvasObject // the bar that says why messages wait
 }
 
 // newBars takes the bars, the most urgent first. relayout must lay out the view again.
@@ -49,9 +50,12 @@ func newBars(relayout func(), all ...fyne.CanvasObject) *bars {
 // Layout implements fyne.Layout.
 func (b *bars) Layout(o []fyne.CanvasObject, size fyne.Size) {
 	open := slices.DeleteFunc(slices.Clone(b.slots), func(slot *fyne.Container) bool { return !slot.Objects[0].Visible() })
-	if i := slices.IndexFunc(open, func(slot *fyne.Container) bool { return !slices.Contains(b.open, slot) }); i >= 0 {
-		b.front = open[i]
-	} else if len(open) > 0 && !slices.Contains(open, b.front) {
+	appeared := slices.IndexFunc(open, func(slot *fyne.Container) bool { return !slices.Contains(b.open, slot) })
+	front := slices.Index(open, b.front)
+	wouldHideTrouble := front >= 0 && front < appeared && b.front.Objects[0] == b.trouble
+	if appeared >= 0 && !wouldHideTrouble {
+		b.front = open[appeared]
+	} else if len(open) > 0 && front < 0 {
 		b.front = open[0]
 	}
 	b.open = open

@@ -106,6 +106,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	c.Internet = c.NewInternetQuestion(0)
 	bars := newBars(func() { kit.Relayout(c.Root) }, c.Claims.Root, c.Door.Root, c.Cards.Bar.Root,
 		c.Internet.Root, c.Waiting.Root, c.Playing.Root, c.Pins.Root, c.Advice.Root)
+	bars.trouble = c.Waiting.Root
 	top := kit.Column(0, c.head, bars.root, c.Search.InRoom.Root)
 	c.Root = container.New(bars, top, middle, bottom)
 	c.List.Bars = func() float32 { return top.Size().Height - c.head.Size().Height }

@@ -189,6 +189,17 @@ func (a *Uploads) beginSending() {
 	})
 }
 
+// TakeUnconfirmed closes the send dialog and returns its files, or nil if it is not open. The caption becomes a draft.
+func (a *Uploads) TakeUnconfirmed() *Batch {
+	s := a.Sending
+	if s == nil {
+		return nil
+	}
+	d, _ := a.Draft()
+	s.Hide()
+	return &Batch{Draft: chat.Draft{Room: d.Room, Username: d.Username}, Files: s.Files}
+}
+
 // ClickPlaceholder cancels a file that is being sent, or opens the dialog again for files that could not be sent.
 func (a *Uploads) ClickPlaceholder(id string) {
 	b := a.Queue.Click(id)

@@ -15,6 +15,7 @@ type keystroke struct {
 	char     rune
 	key      *fyne.KeyEvent
 	shortcut fyne.Shortcut
+	click    func()
 }
 
 // AddRune adds a character.
@@ -22,6 +23,15 @@ func (t *Typeahead) AddRune(r rune) { *t = append(*t, keystroke{char: r}) }
 
 // AddShortcut adds a shortcut.
 func (t *Typeahead) AddShortcut(s fyne.Shortcut) { *t = append(*t, keystroke{shortcut: s}) }
+
+// AddClick adds what a click of the mouse does, so that it takes effect after the keys that came before it.
+func (t *Typeahead) AddClick(do func()) { *t = append(*t, keystroke{click: do}) }
+
+// ClickHolder is a widget that may be holding back input.
+type ClickHolder interface {
+	// AfterHeldKeys calls do once the held input has been handled, or at once if there is none.
+	AfterHeldKeys(do func())
+}
 
 // AddKey adds a key. Shift+Enter becomes a line break, because Shift is not held any more when the key is replayed.
 func (t *Typeahead) AddKey(e *fyne.KeyEvent) {
@@ -42,7 +52,12 @@ func (t *Typeahead) Replay(focused func() fyne.Focusable) {
 	for _, k := range all {
 		to := focused()
 		takesShortcuts, _ := to.(fyne.Shortcutable)
+		holder, _ := to.(ClickHolder)
 		switch {
+		case k.click != nil && holder != nil:
+			holder.AfterHeldKeys(k.click)
+		case k.click != nil:
+			k.click()
 		case to == nil:
 		case k.key != nil:
 			to.TypedKey(k.key)
@@ -54,17 +69,18 @@ func (t *Typeahead) Replay(focused func() fyne.Focusable) {
 	}
 }
 
-// TakeText empties t, and returns its characters as one line that begins with a space.
+// TakeText removes the input before the first click, and returns its characters as one line that begins with a space.
 func (t *Typeahead) TakeText() string {
 	var text strings.Builder
-	for _, k := range *t {
+	for len(*t) > 0 && (*t)[0].click == nil {
+		k := (*t)[0]
+		*t = (*t)[1:]
 		if k.char != 0 {
 			text.WriteRune(k.char)
 		} else if k.key != nil && isEnter(k.key) {
 			text.WriteByte(' ')
 		}
 	}
-	*t = nil
 	if text.Len() == 0 {
 		return ""
 	}
