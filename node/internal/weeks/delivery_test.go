@@ -270,6 +270,7 @@ func (s *screen) hasRightMembers() error {
 			return fmt.Errorf("%s should be in the room: %t", d.name, isMember)
 		case isMember && !s.showsOnline(d):
 			return fmt.Errorf("%s is not online", d.name)
+		case s.cannotLearnOfLeaving(d):
 		case !isMember && s.lists(d):
 			return fmt.Errorf("%s is still listed", d.name)
 		}
@@ -277,11 +278,20 @@ func (s *screen) hasRightMembers() error {
 	return nil
 }
 
+// cannotLearnOfLeaving reports whether s lists a device that has left, and has no way to reach it. The stories have no
+// mDNS or DHT, and the only device that knew both addresses may have left too.
+func (s *screen) cannotLearnOfLeaving(d *device) bool {
+	hasLeft := !s.model.members[d.person] && s.model.everDeparted(d.person)
+	return hasLeft && s.lists(d) && len(s.peers()) == 0 && !s.world.ranTogether[[2]*device{s.device, d}]
+}
+
 func (s *screen) isFinal() error {
 	if !s.isMember() || s.isStrandedRequest() {
 		return nil
 	}
-	if reason := s.Waiting.Reason; reason != "" && reason != chat.WaitAlone {
+	reason := s.Waiting.Reason
+	isAlone := reason == chat.WaitAlone || reason == chat.WaitNobody && slices.ContainsFunc(s.world.devices, s.cannotLearnOfLeaving)
+	if reason != "" && !isAlone {
 		return fmt.Errorf("the room waits: %+v", s.Waiting)
 	}
 	for _, line := range s.lines {

@@ -32,6 +32,8 @@ type world struct {
 
 	reunitedAt time.Time
 	recovered  bool // somebody has recovered a room that had lost its voters
+
+	ranTogether set[[2]*device] // the pairs of computers that have been on at the same time
 }
 
 func newWorld(t *testing.T) *world {
@@ -39,6 +41,8 @@ func newWorld(t *testing.T) *world {
 		t:       t,
 		ctx:     t.Context(),
 		network: memnet.New(memnet.Quality{RoundTrip: 2 * time.Millisecond}, 1),
+
+		ranTogether: set[[2]*device]{},
 	}
 }
 
@@ -139,6 +143,11 @@ func (w *world) observe() {
 	observations.Add(1)
 	for _, d := range w.computers() {
 		w.refresh(d)
+		for _, other := range w.computers() {
+			if w.reunitedAt.IsZero() {
+				w.ranTogether[[2]*device{d, other}] = true
+			}
+		}
 	}
 	for _, p := range promisesAtAllTimes {
 		if err := w.checkScreens(p); err != nil {
