@@ -34,6 +34,9 @@ func (s *screen) mayHaveExpired(m *message) bool {
 	if hadWrongDate(s.device) && slices.ContainsFunc(without(s.world.devices, s.device), hadWrongDate) {
 		return true // a device whose date went back relies on its peers
 	}
+	if hadWrongDate(s.device) && s.device.wasRestored() {
+		return true // its earlier report seems to be from the future, so it cannot tell how long the timer has run
+	}
 	return time.Since(c.absentAt) > m.shortest-timerSlack
 }
 
