@@ -101,6 +101,24 @@ func TestEachLessonAgreesAndBreaksWithoutItsRule(t *testing.T) {
 	}
 }
 
+func TestABrokenRunShowsEachArrivedMessageAsQueuedOrFinal(t *testing.T) {
+	for _, l := range Load().Lessons {
+		run := play(t, l.Scene, l.Rule).Runs[0]
+		for _, node := range run.Nodes {
+			s := stateAt(run, node, atEnd)
+			for _, id := range s.Arrived {
+				isQueued := slices.ContainsFunc(s.Queue, func(q timeline.Queued) bool { return q.ID == id })
+				// A wrong rule may have given the position of a final message to another one.
+				isFinal := func(e timeline.Event) bool { return e.Node == node && e.Entry.ID == id }
+				wasFinal := slices.ContainsFunc(eventsOf(run, timeline.Final), isFinal)
+				if s.Status == "running" && isQueued == wasFinal {
+					t.Errorf("%s: at %s, %s is queued: %t, and final: %t", l.Name, node, id, isQueued, wasFinal)
+				}
+			}
+		}
+	}
+}
+
 func TestTheAnswersAreTrue(t *testing.T) {
 	run := func(name string) timeline.Run { return play(t, lesson(name), "").Runs[0] }
 	lamport, silent, returns, partition, both := run("lamport"), run("silent"), run("return"), run("partition"), play(t, lesson("compare"), "").Runs

@@ -131,7 +131,24 @@ func (r *recorder) stateOf(n *node, logs leaderLogs) timeline.State {
 	for i, x := range in.Queue.Entries {
 		s.Queue = append(s.Queue, timeline.Queued{ID: r.entry(x.Entry).ID, Waits: n.waits(&o, &in, i, logs)})
 	}
+	if w.fail != nil {
+		s.Queue = append(unsaved(&r.nodes[n.i].state, &s), s.Queue...)
+	}
 	return s
+}
+
+// unsaved returns the messages that have left the queue and are not final on the disk yet. A broken invariant can stop
+// a run at that moment.
+func unsaved(before, now *timeline.State) (list []timeline.Queued) {
+	for _, id := range now.Arrived {
+		isIt := func(q timeline.Queued) bool { return q.ID == id }
+		wasWaiting := slices.ContainsFunc(before.Queue, isIt) || !slices.Contains(before.Arrived, id)
+		isListed := slices.ContainsFunc(now.Queue, isIt) || slices.Contains(now.Final, id)
+		if wasWaiting && !isListed {
+			list = append(list, timeline.Queued{ID: id, Waits: []timeline.Wait{{Reason: timeline.Saving}}})
+		}
+	}
+	return list
 }
 
 // finalList returns n's final list. A snapshot or a replaced disk changes the list without Final events.

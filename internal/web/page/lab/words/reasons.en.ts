@@ -26,10 +26,11 @@ export const reasonsEn = {
   becomesVoter: "It now votes, so that the room has enough working voters.",
   tie: (first: string, second: string) =>
     `${first} and ${second} have the same timestamp, so every node puts the one with the lower author first.`,
+  brokenEnd: "A promise was broken on the way, because a rule is switched off.",
   link: "Only messages of view members can become final, so a member vouches for the others.",
   late: "It missed its place in the timestamp order. Final messages never move, so it goes after them.",
   finalWithoutRule: "One rule is switched off. If this order depends on it, the position may not be safe, so compare the lists.",
-  violation: "The nodes ignore a rule, and the promise on the red button depended on it.",
+  violation: (mistake?: string) => (mistake ? `The cause is the wrong rule “${mistake}”.` : "The nodes have ignored a rule."),
   end: "All lists agree as far as they go, because a position became final only when it could no longer change.",
   stuck: "Some messages are still waiting. Click one in a queue to see what it needs.",
   waited: "Timers run only while time passes, and a silent node can be noticed only by a timer.",
@@ -46,7 +47,7 @@ export const reasonsEn = {
   suspect: "The connection is gone, or nothing was heard for too long. Either can also happen to a node that is alive.",
   skipsOK: (node: string) => `${node} suspects every higher node, so it tries to lead without waiting for an OK.`,
   lacksAck: (node: string, message: string, others: string) =>
-    `${message} still waits at ${node}, because no ACK from ${others} covers it yet.`,
+    `${message} still waits at ${node}, because no ACK from ${others} lists it yet.`,
   lacksMessage: (node: string, message: string, others: string) =>
     `${message} still waits at ${node}, because the ACKs of ${others} mention a message that has not arrived there.`,
   tooLong: (node: string, others: string) =>

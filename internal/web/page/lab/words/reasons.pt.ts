@@ -22,10 +22,11 @@ export const reasonsPt: typeof reasonsEn = {
   noMajority: (node) => `${node} não ouve a maioria há tempo demais; por isso renuncia. Pode haver outro líder.`,
   becomesVoter: "Agora ele vota, para que a sala tenha votantes ativos suficientes.",
   tie: (first, second) => `${first} e ${second} têm o mesmo carimbo; por isso todo nó põe primeiro a do autor menor.`,
+  brokenEnd: "Uma promessa foi quebrada no caminho, pois uma regra está desligada.",
   link: "Só mensagens de membros da visão podem ser definitivas; por isso um membro responde pelas outras.",
   late: "Ela perdeu seu lugar na ordem dos carimbos. Mensagens definitivas nunca se movem; por isso ela fica depois.",
   finalWithoutRule: "Uma regra está desligada. Se esta ordem depende dela, a posição pode não ser segura; compare as listas.",
-  violation: "Os nós ignoram uma regra, e a promessa do botão vermelho dependia dela.",
+  violation: (mistake) => (mistake ? `A causa é a regra errada “${mistake}”.` : "Os nós ignoraram uma regra."),
   end: "As listas concordam até onde vão, porque uma posição só se tornou definitiva quando não podia mais mudar.",
   stuck: "Algumas mensagens ainda esperam. Clique em uma na fila para ver do que ela precisa.",
   waited: "Os temporizadores só correm com o tempo, e só um temporizador percebe um nó silencioso.",
@@ -41,7 +42,7 @@ export const reasonsPt: typeof reasonsEn = {
   lose: "Quem enviou não fica sabendo; por isso não pode contar com um só pacote. O que importa é repetido ou buscado depois.",
   suspect: "A conexão acabou, ou nada foi ouvido por tempo demais. Isso também pode acontecer com um nó vivo.",
   skipsOK: (node) => `${node} suspeita de todos os nós maiores; por isso tenta liderar sem esperar um OK.`,
-  lacksAck: (node, message, others) => `${message} ainda espera em ${node}, pois nenhum ACK de ${others} a cobre por enquanto.`,
+  lacksAck: (node, message, others) => `${message} ainda espera em ${node}, pois nenhum ACK de ${others} a lista por enquanto.`,
   lacksMessage: (node, message, others) =>
     `${message} ainda espera em ${node}, pois os ACKs de ${others} mencionam uma mensagem que não chegou lá.`,
   tooLong: (node, others) =>

@@ -1,7 +1,8 @@
 // Chooses the sentence that says why a step happens.
 import type { Replay } from "../model/replay";
+import { state } from "../model/state";
 import type { Entry, Packet, Reason, RunEvent } from "../model/types";
-import { entryName, list, words } from "./words";
+import { entryName, list, translated, words } from "./words";
 
 /** The kinds of events, the one that best explains a step first. */
 const significance: RunEvent["event"][] = [
@@ -57,7 +58,7 @@ function reasonFor(e: RunEvent, replay: Replay): string {
     case "start":
       return byOrder.start;
     case "end":
-      if (replay.violations.length > 0) return reasons.violation;
+      if (replay.violations.length > 0) return reasons.brokenEnd;
       return replay.statesAt(e.step).some(({ status, queue }) => status === "running" && queue) ? reasons.stuck : reasons.end;
     case "final":
       // The usual reason would be untrue if the rule that is switched off is the one that makes a message final.
@@ -77,6 +78,10 @@ function reasonFor(e: RunEvent, replay: Replay): string {
       return e.role === "follower" ? followerReason(node, e.step, replay) : reasons.roles[e.role];
     case "timeout":
       return timeoutReason(node, e.step, replay);
+    case "violation": {
+      const rule = state.start?.catalog.rules.find(({ name }) => name === replay.run.rule);
+      return reasons.violation(rule && translated(rule.title));
+    }
     case "suspect":
       return suspicionReason(e.step, replay);
     case "view":
@@ -86,7 +91,7 @@ function reasonFor(e: RunEvent, replay: Replay): string {
   }
 }
 
-const stateOf = (node: string, step: number, replay: Replay) => replay.statesAt(step).find((state) => state.node === node);
+const stateOf = (node: string, step: number, replay: Replay) => replay.statesAt(step).find((s) => s.node === node);
 
 /** Returns the first message of a node's queue and the nodes that it waits for, if it waits for one of the given reasons. */
 function firstWait(node: string, step: number, replay: Replay, reasons: Reason[]) {
@@ -98,7 +103,7 @@ function firstWait(node: string, step: number, replay: Replay, reasons: Reason[]
 
 /** Explains the order of a message and a later one with its timestamp, once an earlier step has said why it is final. */
 function tieReason(node: string, entry: Entry, step: number, replay: Replay): string | undefined {
-  const isFinalElsewhere = replay.statesAt(step - 1).some((state) => state.final?.includes(entry.id));
+  const isFinalElsewhere = replay.statesAt(step - 1).some((s) => s.final?.includes(entry.id));
   const finals = (replay.run.steps[step]?.events ?? []).flatMap((e) =>
     e.event === "final" && e.node === node && !e.late ? e.entry : [],
   );
@@ -128,7 +133,7 @@ function ackReason(node: string, step: number, replay: Replay): string {
   const { reasons } = words();
   const gap = firstWait(node, step, replay, ["gap"]);
   if (gap) return reasons.lacksMessage(node, gap.message, gap.others);
-  const ack = firstWait(node, step, replay, ["clock", "stored"]);
+  const ack = firstWait(node, step, replay, ["stored"]);
   return ack ? reasons.lacksAck(node, ack.message, ack.others) : (reasons.received.ACK ?? "");
 }
 
