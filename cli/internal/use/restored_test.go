@@ -67,6 +67,8 @@ func TestARequestSaysWhetherItsMessagesWaitAtAMailbox(t *testing.T) {
 		"if one of you has one":      {},
 		"goes to the mailbox pi":     {Mailboxes: pi},
 		"not reached the mailbox pi": {Mailboxes: pi, Last: &chat.Message{Kind: chat.KindText}},
+		"has been delivered":         {Mailboxes: pi, Last: &chat.Message{Kind: chat.KindText, Mailed: true, Received: 2}},
+		"What you write goes":        {Mailboxes: pi, Last: &chat.Message{Kind: chat.KindTimer, Mailed: true}},
 		"wait at the mailbox pi":     {Mailboxes: pi, Last: &chat.Message{Kind: chat.KindText, Mailed: true}},
 	} {
 		r.Waiting = chat.Waiting{Reason: chat.WaitConsent, Members: []string{"Cy"}}

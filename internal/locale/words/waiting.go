@@ -124,12 +124,15 @@ func RoomWaiting(r *chat.Room) string {
 		names = append(names, b.Name)
 	}
 	text := List(r.Waiting.Members) + " has not accepted yet. "
+	hasMessage := r.Last != nil && r.Last.Kind.Said()
 	switch {
+	case hasMessage && r.Last.Received > 1:
+		return text + "Your last message has been delivered."
 	case len(names) == 0:
 		return text + "Your messages are saved, and sent when you are both online, or through a mailbox if one of you has one."
-	case r.Last != nil && r.Last.Mailed:
+	case hasMessage && r.Last.Mailed:
 		return text + "Your messages wait at the mailbox " + List(names) + "."
-	case r.Last != nil && r.Last.Kind.Said():
+	case hasMessage:
 		return text + "Your last message is saved, and has not reached the mailbox " + List(names) + " yet."
 	}
 	return text + "What you write goes to the mailbox " + List(names) + "."
