@@ -99,7 +99,9 @@ func (p *pages) closeFinder() {
 func (p *pages) openSearch() {
 	p.closeFinder()
 	p.panes.showRooms()
-	p.Win.Canvas().Focus(p.room.Search.Everywhere.Entry)
+	field := p.room.Search.Everywhere.Entry
+	p.Win.Canvas().Focus(field)
+	field.Entry.TypedShortcut(&fyne.ShortcutSelectAll{}) // a new search replaces the last one
 }
 
 // closeSearch clears the global search, which shows the room list again.

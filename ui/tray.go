@@ -77,6 +77,9 @@ func (t *tray) build() {
 
 // quit exits the program. It asks for confirmation if that would lose or interrupt something.
 func (w *Window) quit() {
+	if unsent := w.uploads.TakeUnconfirmed(); unsent != nil {
+		w.uploads.Queue.Keep(unsent)
+	}
 	w.room.Editor.Previews.Flush()
 	w.room.Downloads.Voice.Finish()
 	w.session.files.ReleaseTexts()

@@ -428,6 +428,7 @@ func TestAConversationThatWasAnsweredInPassingIsRead(t *testing.T) {
 	s.win.openRoom(other)
 	s.typeKeys("answer\n")
 	s.win.openRoom(first)
+	s.win.session.SetSeen(false)
 	n.setShut(false)
 	s.Until("the read mark", func() bool { return len(n.CallsWithPrefix("read "+other)) > 0 })
 }
@@ -478,4 +479,29 @@ func TestUpEditsTheLastOwnMessageThatIsNotLoaded(t *testing.T) {
 	press(field, fyne.KeyUp)
 	s.typeKeys(" fixed")
 	s.Until("the edit", func() bool { return field.Text == "long ago fixed" && s.win.room.Editor.Reply.To.Edits })
+}
+
+func TestAnEscapeThatIsTypedAheadDoesNotCancelANewConversation(t *testing.T) {
+	s, n := newLateStage(t)
+	before := s.win.shown.Room
+	s.win.dialogs.rooms.AskNewRoom()
+	n.setShut(true)
+	s.typeKeys("Surprise\nfirst\n")
+	s.win.win.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
+	s.typeKeys("second\n")
+	n.setShut(false)
+	s.Until("both messages", func() bool {
+		return s.win.shown.Room != before && slices.Equal(n.sentTo(s.win.shown.Room), []string{"first", "second"})
+	})
+}
+
+func TestQuittingKeepsACaptionAndAsksAboutItsFile(t *testing.T) {
+	s, _ := newLateStage(t)
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a.txt")})
+	s.Until("the dialog", s.SheetOpen)
+	s.typeKeys("caption")
+	s.win.quit()
+	if draft := s.win.room.Editor.Field.Text; draft != "caption" || !s.Reads(phrase.QuitEarly) {
+		t.Errorf("the draft is %q, and the window says %v", draft, s.Words())
+	}
 }

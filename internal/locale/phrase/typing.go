@@ -19,3 +19,8 @@ const (
 	CannotWriteHere = "You cannot write in this conversation now."
 	TypedIsDraft    = "What you type is kept as a draft. Accept the request to send it."
 )
+
+// Texts of the list of keyboard shortcuts.
+const (
+	KeysNeedNoDialog = "While a dialog or a menu is open, close it first with Esc."
+)

@@ -36,6 +36,9 @@ func (s *Session) serveChoice(ctx context.Context, w request) error {
 	if w.choice <= s.servedChoice {
 		return nil
 	}
+	if s.read.answered { // no snapshot has been made since
+		s.markRead(ctx)
+	}
 	if err := s.reloadView(ctx); err != nil { // the room may be new
 		return err
 	}

@@ -13,7 +13,8 @@ type readState struct {
 	upTo     uint64 // arrival number of the newest read message
 	reported mark   // last mark sent to the node
 
-	skipped bool // see Snapshot.Skipped
+	skipped  bool // see Snapshot.Skipped
+	answered bool // the user has sent a message, and the node has not been told of the reading yet
 
 	line   bool   // whether the unread divider is shown
 	lineID string // the divider is above this message, if it is loaded
@@ -63,6 +64,7 @@ func (r *readState) miss(messages []chat.Message) {
 func (r *readState) answer(messages []chat.Message) {
 	if !r.skipped {
 		r.line, r.upTo = false, max(r.upTo, newestArrival(messages))
+		r.answered = true
 	}
 }
 
@@ -122,6 +124,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.skipped = room.FirstUnread != "" && (top < 0 || top > f.index(room.FirstUnread))
 	}
 	read, looks, atEnd := f.Messages, s.Seen() && !s.read.skipped, !f.Newer && s.follows()
+	if s.read.answered && !f.Newer { // the reader may have turned to another room already
+		looks, atEnd, s.read.answered = true, true, false
+	}
 	if !looks || !atEnd {
 		s.read.miss(f.Messages)
 	}

@@ -531,9 +531,6 @@ func (s *Session) serve(ctx context.Context, w request) error {
 		s.read.skipped = false
 		err = s.feed.LoadNewest(ctx)
 		s.goToEnd()
-		if len(s.requests) > 0 && s.markRead(ctx) { // the next request may open another room before a snapshot is made
-			err = errors.Join(err, s.reloadRooms(ctx, slices.Values([]string{s.feed.room})))
-		}
 	case reqMessage:
 		err = s.serveMessage(ctx, w.room, w.id)
 	case reqUnread:

@@ -1,19 +1,26 @@
 package kit
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 )
 
 // A fast typist goes on while a dialog still waits for the node. Those keys are meant for what follows the dialog.
 
+// escapeAfter is how long a wait must have lasted for Escape to cancel it. An earlier Escape was typed ahead, and keeps
+// its place among the held keys.
+const escapeAfter = 2 * time.Second
+
 // keyHolder is an invisible widget that has the focus during such a wait.
 type keyHolder struct {
 	Paint
 	held   Typeahead
+	since  time.Time
 	before fyne.Focusable // had the focus before the wait
 }
 
-// HoldKeys holds back the keyboard input, apart from Escape, until [Sheet.Done] or [Sheet.TakeKeys]. If the dialog is
+// HoldKeys holds back the keyboard input until [Sheet.Done] or [Sheet.TakeKeys]. If the dialog is
 // cancelled instead, the characters are typed behind it. So a dialog that asks for a secret must not call HoldKeys.
 func (s *Sheet) HoldKeys() {
 	if s.holder == nil {
@@ -23,6 +30,7 @@ func (s *Sheet) HoldKeys() {
 		s.Buttons.Objects = append([]fyne.CanvasObject{s.holder}, s.Buttons.Objects...)
 	}
 	s.holder.before = s.Canvas.Focused()
+	s.holder.since = time.Now()
 	s.holder.Show()
 	s.Canvas.Focus(s.holder)
 }
@@ -76,7 +84,7 @@ func (h *keyHolder) TypedShortcut(s fyne.Shortcut) { h.held.AddShortcut(s) }
 // TypedKey implements fyne.Focusable.
 func (h *keyHolder) TypedKey(e *fyne.KeyEvent) {
 	switch {
-	case e.Name == fyne.KeyEscape:
+	case e.Name == fyne.KeyEscape && time.Since(h.since) > escapeAfter:
 		ForwardKey(h, e)
 	case isEnter(e) && len(h.held) == 0: // an impatient second Enter must not send the draft behind the dialog
 	default:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"image"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -61,6 +62,7 @@ type Picker struct {
 	stale       bool      // the matches are not known yet
 	more        bool      // a call of OnMore is scheduled
 	pickPending bool      // Enter was pressed while stale; pick once results arrive
+	pickedAt    time.Time // when that Enter was pressed
 	ahead       Typeahead // what was typed after that Enter
 }
 
@@ -186,7 +188,7 @@ func (p *Picker) Choose(i int) {
 
 // pick calls OnPick for the highlighted item, or defers that until the results arrive.
 func (p *Picker) pick() {
-	p.pickPending = p.stale
+	p.pickPending, p.pickedAt = p.stale, time.Now()
 	if !p.stale && p.chosen < len(p.Items) {
 		p.OnPick(p.chosen)
 	}
@@ -215,7 +217,8 @@ type PickerEntry struct {
 // TypedKey implements fyne.Focusable.
 func (e *PickerEntry) TypedKey(k *fyne.KeyEvent) {
 	p := e.Picker
-	if p.pickPending && k.Name != fyne.KeyEscape {
+	cancels := k.Name == fyne.KeyEscape && (len(p.ahead) == 0 || time.Since(p.pickedAt) > escapeAfter)
+	if p.pickPending && !cancels {
 		p.ahead.AddKey(k)
 		return
 	}

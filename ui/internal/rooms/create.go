@@ -79,7 +79,7 @@ func (d *Dialogs) AskNewRoom() {
 		s.HoldKeys()
 		create := func(ctx context.Context) (chat.Room, error) { return d.Node.CreateRoom(ctx, name, order) }
 		present.Fetch(d.Calls, create, func(room chat.Room, err error) {
-			if err == nil {
+			if err == nil && s.Popup.Visible() { // after Cancel, the user may be typing elsewhere
 				d.OnEnter(room) // before the held keys are typed
 			}
 			s.Done(err)

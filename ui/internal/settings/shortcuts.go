@@ -60,7 +60,8 @@ var allKeyHelp = []keyHelp{
 
 // ShowShortcuts opens a dialog that lists the keyboard shortcuts.
 func (d *Dialogs) ShowShortcuts() {
-	kit.NewSheet(d.Win, kit.Tr(phrase.KeyHelp), kit.Tr(phrase.Close), "", kit.Padded(0, 0, 9, 0, kit.NewBoard(drawKeyHelp)), nil).Show()
+	body := kit.Column(0, kit.Padded(0, 0, 9, 0, kit.NewBoard(drawKeyHelp)), kit.Small(kit.Tr(phrase.KeysNeedNoDialog)))
+	kit.NewSheet(d.Win, kit.Tr(phrase.KeyHelp), kit.Tr(phrase.Close), "", body, nil).Show()
 }
 
 func drawKeyHelp(s *kit.Sketch) {
