@@ -61,6 +61,7 @@ func (m *message) isOverdue(started time.Time) bool {
 func (s *screen) expiresInTime(m *message) error {
 	c := m.at(s.device)
 	doubtsDate := func(d *device) bool { return !d.doubtUntil.Before(m.written) }
+	isWrongPeer := func(d *device) bool { return s.model.members[d.person] && d.aheadUntil.After(m.written) }
 	switch {
 	case !s.showsText(m):
 		return nil
@@ -70,6 +71,8 @@ func (s *screen) expiresInTime(m *message) error {
 		return nil
 	case len(s.model.members) == 1 && slices.ContainsFunc(s.world.devices, doubtsDate): // no member says which date is right
 		return nil
+	case len(s.model.members) == 2 && slices.ContainsFunc(s.world.devices, isWrongPeer):
+		return nil // time off looks like a correction towards the date of the only other person
 	case m.isOverdue(c.startedAt):
 		return fmt.Errorf("the message is still shown after %v, with a timer of %v", time.Since(c.startedAt), m.longest)
 	}
