@@ -119,7 +119,9 @@ func (t *roomTimers) applyDeletions(ctx context.Context, m *message) error {
 // mayStillGetFile reports whether m waits for its file, and the device that sent the file has not declared m expired. A
 // linked device may declare that without ever having had the file.
 func (m *message) mayStillGetFile() bool {
-	isBySender := func(c storage.Row) bool { return entrytext.ClaimsExpiry(&c) && c.ID.Origin.Device == m.ID.Origin.Device }
+	isBySender := func(c storage.Row) bool {
+		return entrytext.ClaimsExpiry(&c) && c.ID.Origin.Device == m.ID.Origin.Device
+	}
 	awaitsFile := m.Stage == storage.StageWaiting && m.row.Line.File != nil
 	return awaitsFile && !slices.ContainsFunc(m.changes, isBySender)
 }
