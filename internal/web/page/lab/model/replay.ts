@@ -22,6 +22,8 @@ export class Replay {
   readonly involvesLeader: boolean;
   /** The IDs of the packets that are shown even if their layer is hidden, because they made a message final. */
   private readonly decisive = new Set<number>();
+  /** For each leader, the APPEND-OKs since its last APPEND. A larger majority needs several of them. */
+  private readonly confirmations = new Map<string | undefined, number[]>();
   /** The state of every node after each step. */
   private readonly states: NodeState[][] = [];
 
@@ -46,6 +48,9 @@ export class Replay {
       if (e.event === "receive" && e.packet.layer !== "background") lastReceived.set(e.node, e.packet);
       const cause = e.event === "final" && lastReceived.get(e.node);
       if (cause && cause.layer === "raft") this.decisive.add(cause.id);
+      if (e.event === "send" && e.packet.type === "APPEND") this.confirmations.set(e.node, []);
+      if (e.event === "receive" && e.packet.type === "APPEND-OK") this.confirmations.get(e.node)?.push(e.packet.id);
+      if (cause && cause.type === "APPEND-OK") for (const id of this.confirmations.get(e.node) ?? []) this.decisive.add(id);
     }
   }
 

@@ -10,7 +10,7 @@ export const reasonsEn = {
   },
   leader: {
     start: "Messages arrive in different orders, so one node, the leader, gives each its position.",
-    write: "The message must wait in the queue, because only the leader can give it a position.",
+    write: "The message waits in the queue until a majority has stored its position.",
     final: (node: string, message: string) =>
       `${node} knows that a majority has stored the position of ${message}, so every future leader will keep it.`,
   },
@@ -27,6 +27,8 @@ export const reasonsEn = {
   tie: (first: string, second: string) =>
     `${first} and ${second} have the same timestamp, so every node puts the one with the lower author first.`,
   brokenEnd: "A promise was broken on the way, because a rule is switched off.",
+  goesOn: (node: string, higher: string) =>
+    `Unlike in the textbook, ${node} goes on despite the OK, because the log of ${higher} is behind or ${higher} did not win in time.`,
   link: "Only messages of view members can become final, so a member vouches for the others.",
   late: "It missed its place in the timestamp order. Final messages never move, so it goes after them.",
   finalWithoutRule: "One rule is switched off. If this order depends on it, the position may not be safe, so compare the lists.",
@@ -56,7 +58,7 @@ export const reasonsEn = {
     `A majority has agreed not to wait for the ACKs of ${others} any more, so that a silent node stops nobody.`,
   takenIn: (others: string) =>
     `A majority has agreed to count the ACKs of ${others} again, because every connected node gets another chance.`,
-  trust: "A suspicion is only a guess, so it ends with the first sign of life.",
+  trust: "A suspicion is only a guess, so it ends when heartbeats arrive again.",
   view: "A majority has agreed on whose ACKs count from now on. A silent node is left out so that it stops nobody, and gets another chance later.",
   roles: {
     "pre-candidate": "It first asks whether it could win, so that a hopeless attempt disturbs no working leader.",
@@ -71,7 +73,7 @@ export const reasonsEn = {
     FETCHED: "Any node that has a message can supply it, whether or not it is the author.",
     ELECTION:
       "The highest working node should lead, so a node asks the higher ones to which it has a connection, until it has a leader.",
-    OK: "OK says that a higher node is alive and will try to lead. Whether it can also depends on its log, which the votes check.",
+    OK: "OK says only that a higher node is alive and hears a majority. That node tries to lead only if its log is not behind.",
     COORDINATOR: "The winner announces itself, so that the others stop the election and know whom to follow.",
     ALIVE: "ALIVE answers an ELECTION whose sender has no need for one, because a leader is known. An old ELECTION gets it too.",
     HANDOVER: "A higher node has caught up and stayed connected long enough, so the leader passes on its role.",
@@ -87,7 +89,7 @@ export const reasonsEn = {
   received: {
     ACK: "The receiver notes the sender's clock. A message waits for such ACKs from all, and for every message that they mention.",
     ELECTION: "The receiver is higher than the sender, so it is now the one who must find a leader.",
-    OK: "A higher node is alive and gets the first chance. If it does not win in time, as with an outdated log, the receiver tries again.",
-    COORDINATOR: "The receiver now knows the leader, so its own election is over.",
+    OK: "The receiver waits for a higher node, unless that one's log is behind or it does not win in time.",
+    COORDINATOR: "The receiver now knows whom to follow, so it needs no election.",
   } as Record<string, string>,
 };

@@ -9,7 +9,7 @@ export const reasonsPt: typeof reasonsEn = {
   },
   leader: {
     start: "As mensagens chegam em ordens diferentes; por isso um nó, o líder, dá a cada uma sua posição.",
-    write: "A mensagem precisa esperar na fila, porque só o líder pode lhe dar uma posição.",
+    write: "A mensagem espera na fila até a maioria gravar sua posição.",
     final: (node, message) => `${node} sabe que a maioria gravou a posição de ${message}; logo, todo líder futuro a manterá.`,
   },
   clock: (node, ours, { before, timestamp, after }) =>
@@ -23,6 +23,8 @@ export const reasonsPt: typeof reasonsEn = {
   becomesVoter: "Agora ele vota, para que a sala tenha votantes ativos suficientes.",
   tie: (first, second) => `${first} e ${second} têm o mesmo carimbo; por isso todo nó põe primeiro a do autor menor.`,
   brokenEnd: "Uma promessa foi quebrada no caminho, pois uma regra está desligada.",
+  goesOn: (node, higher) =>
+    `Ao contrário do livro, ${node} continua apesar do OK, pois o log de ${higher} está atrasado ou ${higher} não venceu a tempo.`,
   link: "Só mensagens de membros da visão podem ser definitivas; por isso um membro responde pelas outras.",
   late: "Ela perdeu seu lugar na ordem dos carimbos. Mensagens definitivas nunca se movem; por isso ela fica depois.",
   finalWithoutRule: "Uma regra está desligada. Se esta ordem depende dela, a posição pode não ser segura; compare as listas.",
@@ -49,7 +51,7 @@ export const reasonsPt: typeof reasonsEn = {
     `${node} esperou demais por um ACK de ${others}. Por isso começa a trocar a visão, os nós cujos ACKs contam.`,
   leftOut: (others) => `A maioria decidiu não esperar mais os ACKs de ${others}, para que um nó silencioso não pare ninguém.`,
   takenIn: (others) => `A maioria decidiu contar de novo os ACKs de ${others}, pois todo nó conectado ganha outra chance.`,
-  trust: "Uma suspeita é só um palpite; por isso termina ao primeiro sinal de vida.",
+  trust: "Uma suspeita é só um palpite; termina quando os heartbeats voltam a chegar.",
   view: "A maioria decidiu de quem os ACKs contam daqui em diante. Um nó silencioso sai para não parar ninguém, e ganha outra chance depois.",
   roles: {
     "pre-candidate": "Ele primeiro pergunta se poderia vencer, para que uma tentativa inútil não atrapalhe um líder ativo.",
@@ -63,7 +65,7 @@ export const reasonsPt: typeof reasonsEn = {
     FETCH: "O nó soube de uma mensagem que não tem; por isso a pede.",
     FETCHED: "Qualquer nó que tenha a mensagem pode fornecê-la, seja ou não o autor.",
     ELECTION: "O maior nó ativo deve liderar; por isso um nó pergunta aos maiores com que tem conexão, até ter um líder.",
-    OK: "O OK diz que um nó maior está vivo e tentará liderar. Se ele pode depende também do seu log, que os votos conferem.",
+    OK: "O OK só diz que um nó maior está vivo e ouve a maioria. Esse nó só tenta liderar se seu log não estiver atrasado.",
     COORDINATOR: "O vencedor se anuncia, para que os outros encerrem a eleição e saibam a quem seguir.",
     ALIVE: "ALIVE responde a um ELECTION desnecessário, porque já se conhece um líder. Um ELECTION antigo também o recebe.",
     HANDOVER: "Um nó maior está em dia e conectado há tempo suficiente; por isso o líder lhe passa o papel.",
@@ -79,7 +81,7 @@ export const reasonsPt: typeof reasonsEn = {
   received: {
     ACK: "O destinatário anota o relógio de quem enviou. A mensagem espera esses ACKs de todos, e toda mensagem que eles mencionam.",
     ELECTION: "O destinatário é maior que o remetente; agora cabe a ele achar um líder.",
-    OK: "Um nó maior está vivo e tem a primeira chance. Se não vencer a tempo, como com um log atrasado, o destinatário tenta de novo.",
-    COORDINATOR: "O destinatário agora conhece o líder; por isso sua eleição terminou.",
+    OK: "O destinatário espera por um nó maior, a menos que o log dele esteja atrasado ou ele não vença a tempo.",
+    COORDINATOR: "O destinatário agora sabe a quem seguir; por isso não precisa de eleição.",
   },
 };

@@ -70,6 +70,8 @@ function reasonFor(e: RunEvent, replay: Replay): string {
     case "receive":
       if (tick && isLamport) return reasons.clock(node, e.clock ?? 0, tick);
       if (e.packet.type === "ACK") return ackReason(node, e.step, replay);
+      if (e.packet.type === "OK" && stateOf(node, e.step, replay)?.role?.endsWith("candidate"))
+        return reasons.goesOn(node, e.packet.from);
       if (e.packet.type === "ELECTION" && !answers(node, e.step, replay)) return reasons.cannotLead(node);
       return packetReason(e.packet, false, replay);
     case "send":
