@@ -90,6 +90,7 @@ func (w *Window) openMessage(room, id string) {
 	if room == w.shown.Room {
 		w.panes.showRoomPane()
 		w.session.GoToMessage(room, id)
+		w.restoreFocus()
 		return
 	}
 	w.showChosen(choice{w.listedRoom(room), w.session.ChooseMessage(room, id)})

@@ -505,3 +505,24 @@ func TestQuittingKeepsACaptionAndAsksAboutItsFile(t *testing.T) {
 		t.Errorf("the draft is %q, and the window says %v", draft, s.Words())
 	}
 }
+
+func TestAClickBesideAWaitingDialogKeepsItsPlaceAmongTheKeys(t *testing.T) {
+	s, n := newLateStage(t)
+	var corn fyne.Position
+	for _, word := range s.win.Words() {
+		if word.Text == "corn" {
+			corn = fyne.NewPos(float32(word.X), float32(word.Y))
+		}
+	}
+	s.win.dialogs.rooms.AskNewRoom()
+	n.setShut(true)
+	s.typeKeys("Pots\nfirst\n")
+	test.TapCanvas(s.win.win.Canvas(), corn)
+	s.typeKeys("second\n")
+	n.setShut(false)
+	s.Until("each text in its conversation", func() bool {
+		rooms := s.win.shown.View.Rooms
+		pots := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Name == "Pots" })
+		return pots >= 0 && slices.Equal(n.sentTo(rooms[pots].ID), []string{"first"}) && slices.Equal(n.sentTo("corn"), []string{"second"})
+	})
+}

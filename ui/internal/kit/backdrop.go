@@ -26,8 +26,10 @@ func (s *Sheet) addBackdrop() {
 }
 
 // Tapped acts like Escape, unless the dialog demands an answer or its action is running.
-func (b *backdrop) Tapped(*fyne.PointEvent) {
+func (b *backdrop) Tapped(e *fyne.PointEvent) {
 	switch s := b.sheet; {
+	case s.isHolding():
+		s.holdClick(e.AbsolutePosition)
 	case s.Stays, s.Dismiss.Disabled(), !s.Dismiss.Visible():
 	case s.Action == nil:
 		s.Hide()

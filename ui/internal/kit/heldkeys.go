@@ -45,9 +45,44 @@ func (s *Sheet) TakeKeys() Typeahead {
 	return keys
 }
 
+func (s *Sheet) isHolding() bool { return s.holder != nil && s.holder.Visible() }
+
+// ClickTarget is a widget whose meaning can change before a held click takes effect, such as a row of a list.
+type ClickTarget interface {
+	// ClickAction returns what a click would do now.
+	ClickAction() func()
+}
+
+// holdClick holds back a click on the window behind the dialog, because the user takes the dialog for closed.
+func (s *Sheet) holdClick(at fyne.Position) {
+	var action func()
+	walkVisible(s.Canvas.Content(), func(o fyne.CanvasObject, pos, clipPos fyne.Position, clipSize fyne.Size) bool {
+		if !contains(pos, o.Size(), at) || !contains(clipPos, clipSize, at) {
+			return false
+		}
+		switch target := o.(type) {
+		case ClickTarget:
+			action = target.ClickAction()
+		case *Button:
+			action = func() { target.Tapped(&fyne.PointEvent{}) }
+		}
+		return false
+	}, nil)
+	if action != nil {
+		s.holder.held.AddClick(action)
+	}
+	s.Canvas.Focus(s.holder) // the click has taken the focus away
+}
+
+func contains(corner fyne.Position, size fyne.Size, p fyne.Position) bool {
+	inWidth := p.X >= corner.X && p.X < corner.X+size.Width
+	inHeight := p.Y >= corner.Y && p.Y < corner.Y+size.Height
+	return inWidth && inHeight
+}
+
 // StopHolding gives the keyboard back to a dialog that stays open.
 func (s *Sheet) StopHolding() {
-	if s.holder == nil || !s.holder.Visible() {
+	if !s.isHolding() {
 		return
 	}
 	hadFocus := s.Canvas.Focused() == s.holder
@@ -67,6 +102,7 @@ func (s *Sheet) typeHeldText() {
 			to.TypedRune(r)
 		}
 	}
+	keys.Replay(s.Canvas.Focused) // what followed a click was meant for the target of that click
 }
 
 // FocusGained implements fyne.Focusable.

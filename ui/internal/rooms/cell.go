@@ -47,6 +47,15 @@ func NewRoomCell(list *List) *RoomCell {
 	return c
 }
 
+// ClickAction implements [kit.ClickTarget].
+func (c *RoomCell) ClickAction() func() {
+	if c.archive != nil {
+		return nil
+	}
+	room := c.Room
+	return func() { c.list.choose(room) }
+}
+
 func (c *RoomCell) set(r chat.Room, open bool, draft string) {
 	when := ""
 	if r.Last != nil {
