@@ -119,6 +119,20 @@ func TestABrokenRunShowsEachArrivedMessageAsQueuedOrFinal(t *testing.T) {
 	}
 }
 
+func TestAStoppedRunKeepsTheOrderOfAQueue(t *testing.T) {
+	run := play(t, lesson("hold-back"), "blind-clock").Runs[0]
+	var ids []string
+	for _, q := range stateAt(run, "n2", atEnd).Queue {
+		ids = append(ids, q.ID)
+		if q.Waits[0].Reason != timeline.RunStopped {
+			t.Errorf("%s waits for %+v", q.ID, q.Waits)
+		}
+	}
+	if queue := texts(run, ids); queue != "AB" {
+		t.Errorf("the queue is %q", queue)
+	}
+}
+
 func TestTheAnswersAreTrue(t *testing.T) {
 	run := func(name string) timeline.Run { return play(t, lesson(name), "").Runs[0] }
 	lamport, silent, returns, partition, both := run("lamport"), run("silent"), run("return"), run("partition"), play(t, lesson("compare"), "").Runs

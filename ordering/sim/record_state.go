@@ -140,12 +140,19 @@ func (r *recorder) stateOf(n *node, logs leaderLogs) timeline.State {
 // unsaved returns the messages that have left the queue and are not final on the disk yet. A broken invariant can stop
 // a run at that moment.
 func unsaved(before, now *timeline.State) (list []timeline.Queued) {
+	var waiting []string
+	for _, q := range before.Queue {
+		waiting = append(waiting, q.ID)
+	}
 	for _, id := range now.Arrived {
-		isIt := func(q timeline.Queued) bool { return q.ID == id }
-		wasWaiting := slices.ContainsFunc(before.Queue, isIt) || !slices.Contains(before.Arrived, id)
-		isListed := slices.ContainsFunc(now.Queue, isIt) || slices.Contains(now.Final, id)
-		if wasWaiting && !isListed {
-			list = append(list, timeline.Queued{ID: id, Waits: []timeline.Wait{{Reason: timeline.Saving}}})
+		if !slices.Contains(before.Arrived, id) {
+			waiting = append(waiting, id)
+		}
+	}
+	for _, id := range waiting {
+		isQueued := slices.ContainsFunc(now.Queue, func(q timeline.Queued) bool { return q.ID == id })
+		if slices.Contains(now.Arrived, id) && !isQueued && !slices.Contains(now.Final, id) {
+			list = append(list, timeline.Queued{ID: id, Waits: []timeline.Wait{{Reason: timeline.RunStopped}}})
 		}
 	}
 	return list

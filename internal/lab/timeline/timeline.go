@@ -163,8 +163,8 @@ type Wait struct {
 // Reason names the rule that holds an entry back.
 type Reason string
 
-// The first six reasons belong to the Lamport order, and the next five to the leader order. NoMajority and
-// Saving occur in both.
+// The first six reasons belong to the Lamport order, and the next five to the leader order. The others
+// occur in both.
 const (
 	LowClock    Reason = "clock"       // Nodes have not acknowledged a clock at or above the entry's timestamp
 	Gap         Reason = "gap"         // the acknowledgements of Nodes mention messages that have not arrived here
@@ -179,4 +179,5 @@ const (
 	NotTold     Reason = "commit"      // a majority has stored the entry, but the notice from Leader has not arrived
 	NoMajority  Reason = "no-majority" // without the unreachable voters Nodes, there is no majority
 	Saving      Reason = "saving"      // nothing is missing, and the node is writing to its disk
+	RunStopped  Reason = "stopped"     // nothing is missing, but a broken invariant has stopped the run
 )

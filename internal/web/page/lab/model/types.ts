@@ -61,7 +61,7 @@ export type NodeState = {
 
 type LamportReason = "clock" | "gap" | "stored" | "behind" | "outside" | "view-change";
 type LeaderReason = "no-leader" | "votes" | "propose" | "replicate" | "commit";
-export type Reason = LamportReason | LeaderReason | "no-majority" | "saving";
+export type Reason = LamportReason | LeaderReason | "no-majority" | "saving" | "stopped";
 export type Wait = { reason: Reason; nodes?: string[]; leader?: string; need?: number };
 
 export type Action =

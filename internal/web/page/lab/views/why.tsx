@@ -22,6 +22,7 @@ const sources: Record<Reason, [keyof typeof en.rules, string]> = {
   replicate: ["majority", leaderSection],
   commit: ["majority", leaderSection],
   "no-majority": ["majority", leaderSection],
+  stopped: ["order", "the-textbook-rules"],
   saving: ["storage", lamportSection],
 };
 

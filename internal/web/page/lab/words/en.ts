@@ -159,6 +159,7 @@ export const en = {
       `${w.leader} has no confirmation from ${w.nodes} that the message is stored, and needs ${w.need} more.`,
     commit: (w: WaitFacts) => `a majority has stored it, but the notice from ${w.leader} has not arrived.`,
     "no-majority": (w: WaitFacts) => `there is no majority without ${w.nodes}, which this node cannot reach.`,
+    stopped: () => "nothing is missing, but the run stopped before this node could make it final.",
     saving: () => "nothing is missing, and the node is writing to its disk.",
   },
   says: {

@@ -165,6 +165,7 @@ export const pt: typeof en = {
       `${w.leader} não tem a confirmação de ${w.nodes} de que a mensagem foi gravada, e precisa de mais ${w.need}.`,
     commit: (w) => `a maioria já a gravou, mas o aviso de ${w.leader} não chegou.`,
     "no-majority": (w) => `não há maioria sem ${w.nodes}, que este nó não alcança.`,
+    stopped: () => "não falta nada, mas a execução parou antes de este nó torná-la final.",
     saving: () => "não falta nada, e o nó está gravando no disco.",
   },
   says: {
