@@ -511,3 +511,16 @@ func TestUpOnThePageEditsAMessageThatIsStillOnItsWay(t *testing.T) {
 	s.host.cmd.Process.Signal(syscall.SIGCONT)
 	s.do("holds", `document.querySelector(".composer textarea").value === "typo" && !!document.querySelector("#about")`)
 }
+
+func TestUpOnThePageStartsNoEditLongAfterItWasPressed(t *testing.T) {
+	s := newStudy(t)
+	s.host.cmd.Process.Signal(syscall.SIGSTOP)
+	s.do("fill", named("textbox", "Write a message…"), "typo")
+	s.do("press", "Enter")
+	s.do("press", "ArrowUp")
+	s.do("holds", `(window.later ??= Date.now() + 5500) < Date.now()`)
+	s.host.cmd.Process.Signal(syscall.SIGCONT)
+	s.his.writes("an answer")
+	s.sees(row("an answer"))
+	s.do("holds", `document.querySelector(".composer textarea").value === "" && !document.querySelector("#about")`)
+}

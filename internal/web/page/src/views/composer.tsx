@@ -19,6 +19,8 @@ import { below, openSheet } from "./sheet";
 
 const typingMs = 2000;
 const maxNames = 5;
+/** How long Up waits for a message that is on its way. A later edit would surprise the user. */
+const editWaitMs = 5000;
 
 async function send(room: string, preview?: LinkPreview) {
   const { about } = state;
@@ -40,7 +42,7 @@ export function Composer({ room }: { room: string }) {
   const { text, about } = state;
   const field = useRef<HTMLTextAreaElement>(null);
   const typed = useRef(0);
-  const awaitsEdit = useRef(false);
+  const editWantedUntil = useRef(0);
   /** The caret position after the last input. Setting it to 0 closes the suggestions. */
   const [caret, setCaret] = useState(0);
   const [chosen, setChosen] = useState(0);
@@ -63,17 +65,20 @@ export function Composer({ room }: { room: string }) {
   }, []);
 
   // Up means the last own message. While that is on its way, the last row is an older one, so the key waits.
-  const editLast = () => {
-    awaitsEdit.current = unsent().length > 0;
+  const editLastIfWanted = () => {
+    if (Date.now() > editWantedUntil.current || unsent().length > 0) return;
+    editWantedUntil.current = 0;
     const last = state.rows.filter((row) => row.mine && row.mayEdit).pop();
-    if (last && !awaitsEdit.current) void edit(last);
+    if (last) void edit(last);
+  };
+  const editLast = () => {
+    editWantedUntil.current = Date.now() + editWaitMs;
+    editLastIfWanted();
   };
   useLayoutEffect(() => {
-    awaitsEdit.current = false;
+    editWantedUntil.current = 0;
   }, [room, text]);
-  useLayoutEffect(() => {
-    if (awaitsEdit.current) editLast();
-  });
+  useLayoutEffect(editLastIfWanted);
 
   const complete = (name = "") => {
     const input = field.current;
