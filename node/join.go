@@ -97,7 +97,8 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	return room, n.devices.Rejoined(ctx, id)
 }
 
-// useInvite joins a room without recording that as a choice of the person, as when following a linked device.
+// useInvite implements JoinRoom, but tells the linked devices nothing. A device that follows them into a room calls it
+// directly.
 func (n *Node) useInvite(ctx context.Context, link string) (chat.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()

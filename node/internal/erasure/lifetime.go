@@ -102,7 +102,8 @@ func (t *roomTimers) applyDeletions(ctx context.Context, m *message) error {
 	if expired && m.row.Line.Empty() && m.Stage == storage.StageRunning { // an earlier version left a placeholder
 		timerclock.Start(&m.Expiry, 0)
 	}
-	if expired && !finished && !t.room.IsOwnDevice(m.ID.Origin.Device) && !m.mayStillGetFile() {
+	authorHasStopped := expired && t.isOtherPerson(m.ID.Origin.Device) && !m.mayStillGetFile()
+	if authorHasStopped && !finished {
 		releases, err := t.advanceReleases(ctx, &m.row)
 		if err != nil {
 			return err

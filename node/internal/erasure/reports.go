@@ -22,7 +22,7 @@ func reportInterval(members int) time.Duration {
 }
 
 // reportIfDue reports the messages whose timers have started, unless the last report is too recent. A message that has
-// disappeared is reported at once, or a restore would show it again. That happens at most once in a period.
+// disappeared is reported at once, because a restored backup would show an unreported message again.
 func (t *roomTimers) reportIfDue(ctx context.Context) error {
 	wait := time.Until(t.reportedAt.Add(reportInterval(len(t.view.Member))))
 	if wait <= 0 {

@@ -18,7 +18,8 @@ import (
 const minStackHeight = 560
 
 // bars holds the bars between the header and the messages, and is the layout of the whole view. A short view shows only one bar,
-// with a button that steps to the next. A bar that has just appeared comes to the front, unless it would hide trouble.
+// with a button that steps to the next. A bar that has just appeared comes to the front,
+// unless it would replace the more urgent bar that says why messages wait.
 type bars struct {
 	kit.Frame
 	root, column *fyne.Container

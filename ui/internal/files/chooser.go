@@ -126,7 +126,12 @@ func (c *Chooser) show(folder, words string, files []os.FileInfo) {
 			c.Picker.First = len(items)
 		}
 		path := filepath.Join(folder, f.Name())
-		item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now())}
+		item := kit.PickItem{
+			Icon:  kit.FileIcon(path),
+			Title: markup.VisibleLine(f.Name()),
+			Text:  kit.Lang().FileSize(f.Size()),
+			When:  kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now()),
+		}
 		item.Tickable, item.Ticked = !f.IsDir() && !c.onePicture, slices.Contains(c.ticked, path)
 		if f.IsDir() {
 			path, item.Icon, item.Text = path+Separator, theme.IconNameFolder, ""

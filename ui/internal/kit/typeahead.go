@@ -27,7 +27,7 @@ func (t *Typeahead) AddShortcut(s fyne.Shortcut) { *t = append(*t, keystroke{sho
 // AddClick adds what a click of the mouse does, so that it takes effect after the keys that came before it.
 func (t *Typeahead) AddClick(do func()) { *t = append(*t, keystroke{click: do}) }
 
-// ClickHolder is a widget that may be holding back input.
+// ClickHolder is a widget that can delay its keys, such as the composer. A click must then wait behind those keys.
 type ClickHolder interface {
 	// AfterHeldKeys calls do once the held input has been handled, or at once if there is none.
 	AfterHeldKeys(do func())
@@ -69,7 +69,8 @@ func (t *Typeahead) Replay(focused func() fyne.Focusable) {
 	}
 }
 
-// TakeText removes the input before the first click, and returns its characters as one line that begins with a space.
+// TakeText removes the keystrokes up to the first click. It returns their text as one line, with a leading space so that
+// the caller can append it to other text.
 func (t *Typeahead) TakeText() string {
 	var text strings.Builder
 	for len(*t) > 0 && (*t)[0].click == nil {

@@ -178,11 +178,12 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	if isNewRoom {
 		l.Folders.selected = ""
 	}
-	isAskedFor := isNewRoom || isJustLifted || len(l.Rooms) == 0 || !isFiledAlike(l.all, v.Rooms)
+	userHasMovedRoom := isNewRoom || isJustLifted || !isFiledAlike(l.all, v.Rooms)
+	mayReorder := userHasMovedRoom || len(l.Rooms) == 0
 	shown := l.Rooms
 	l.all, l.open, l.drafts = v.Rooms, open, drafts
 	l.sort()
-	if !isAskedFor {
+	if !mayReorder {
 		l.Rooms = l.steady.keep(shown, l.Rooms, l.all)
 	}
 	l.draw(marked.ID)
