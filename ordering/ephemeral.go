@@ -3,6 +3,8 @@ package ordering
 import (
 	"bytes"
 	"crypto/ed25519"
+	"encoding/binary"
+	"slices"
 )
 
 // MaxReceipts is the maximum number of receipts in an Ephemeral.
@@ -36,7 +38,13 @@ type Receipt struct {
 	UpTo   uint64                      // the index of the last message that was read, from 1
 	Signed [ed25519.SignatureSize]byte // the person's signature
 	Sig    [ed25519.SignatureSize]byte // the device's signature
+	// Order identifies the final order in which UpTo is an index (see [OrderTag]). It is not signed, and is 0 if the
+	// receipt comes from or through an older version.
+	Order uint32
 }
+
+// OrderTag returns the value of Receipt.Order for the order hash at the index Receipt.UpTo.
+func OrderTag(orderHash Hash) uint32 { return binary.BigEndian.Uint32(orderHash[:]) }
 
 // Typing identifies a person who is typing on the sending device.
 type Typing struct {
@@ -45,6 +53,9 @@ type Typing struct {
 }
 
 func (*Ephemeral) message() {}
+
+// orderTagSize is the encoded size of Receipt.Order, in bytes.
+const orderTagSize = 4
 
 const receiptDomain = "tertulia receipt v1\x00"
 
@@ -99,6 +110,12 @@ func EncodeEphemeral(m *Ephemeral) []byte {
 		e.Raw(m.Typing.Person[:])
 		e.Str(m.Typing.Name)
 	}
+	// The order tags come last, where older versions ignore them.
+	if slices.ContainsFunc(m.Receipts, func(r Receipt) bool { return r.Order != 0 }) {
+		for i := range m.Receipts {
+			e.U32(m.Receipts[i].Order)
+		}
+	}
 	return e.B
 }
 
@@ -126,6 +143,11 @@ func DecodeEphemeral(b []byte) (*Ephemeral, error) {
 	}
 	if d.Flag() {
 		m.Typing = &Typing{Person: PersonKey(d.Hash()), Name: d.Name()}
+	}
+	if len(d.B) >= n*orderTagSize {
+		for i := range m.Receipts {
+			m.Receipts[i].Order = d.U32()
+		}
 	}
 	if d.Err != nil {
 		return nil, d.Err

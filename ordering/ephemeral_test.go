@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/ed25519"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -86,5 +87,18 @@ func TestAReceiptNeedsBothSignatures(t *testing.T) {
 	forged.Person = good.Person
 	if forged.Verify(room) {
 		t.Error("a device speaks for a person of another")
+	}
+}
+
+func TestOrderTagsFollowWhatOlderVersionsRead(t *testing.T) {
+	m := &Ephemeral{Receipts: slices.Repeat([]Receipt{{Name: strings.Repeat("n", MaxName), UpTo: 1}}, MaxReceipts)}
+	untagged := EncodeEphemeral(m)
+	m.Receipts[1].Order = 7
+	tagged := EncodeEphemeral(m)
+	if !bytes.HasPrefix(tagged, untagged) {
+		t.Error("a tag changes what older versions read")
+	}
+	if got, err := DecodeEphemeral(tagged); err != nil || !reflect.DeepEqual(got, m) {
+		t.Errorf("read %+v, %v", got, err)
 	}
 }

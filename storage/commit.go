@@ -31,7 +31,7 @@ type Write struct {
 	Install *control.Install   // snapshot to install after all of the above
 	ReadTo  []byte             // advances the read position to this place; never rewinds
 	Keys    []ordering.RoomKey // room keys to store
-	Read    []ordering.Receipt // each replaces a lower receipt of that person and device
+	Read    []ordering.Receipt // each replaces that person's and device's receipt; without an Order, only a lower one
 	Authors []Author           // inserts or updates which person writes from which device
 	Put     map[string][]byte  // settings; a nil value deletes
 

@@ -8,8 +8,9 @@ import (
 	"tertulia/ordering"
 )
 
-// withoutDelivery undoes version 26.
-const withoutDelivery = `DROP TABLE holdings; DROP TABLE undelivered; DROP TABLE release_queue; DROP TABLE expiring;
+// withoutDelivery undoes versions 26 and 27.
+const withoutDelivery = `ALTER TABLE receipts DROP COLUMN order_tag;
+	DROP TABLE holdings; DROP TABLE undelivered; DROP TABLE release_queue; DROP TABLE expiring;
 	ALTER TABLE dismissed DROP COLUMN cause; ALTER TABLE rooms DROP COLUMN seen_final;
 	CREATE TABLE expiring (room, origin, seq, since_ms, due_ms, PRIMARY KEY (room, origin, seq)) WITHOUT ROWID;
 	CREATE INDEX expiring_due ON expiring (room, due_ms);`

@@ -79,9 +79,9 @@ func (s *Store) Authors(ctx context.Context, room ordering.RoomID) ([]Author, er
 
 // Receipts returns the room's stored read receipts.
 func (s *Store) Receipts(ctx context.Context, room ordering.RoomID) ([]ordering.Receipt, error) {
-	return query.All(ctx, s.stmts, "receipts", `SELECT device, person, name, up_to, signed, sig FROM receipts
+	return query.All(ctx, s.stmts, "receipts", `SELECT device, person, name, up_to, signed, sig, order_tag FROM receipts
 		WHERE room = `+roomNum+` ORDER BY device, person LIMIT ?2`, args{room[:], MaxReceipts + MaxPhoneReceipts}, func(r *ordering.Receipt) []any {
-		return []any{query.Array(r.Device[:]), query.Array(r.Person[:]), &r.Name, &r.UpTo, query.Array(r.Signed[:]), query.Array(r.Sig[:])}
+		return []any{query.Array(r.Device[:]), query.Array(r.Person[:]), &r.Name, &r.UpTo, query.Array(r.Signed[:]), query.Array(r.Sig[:]), &r.Order}
 	})
 }
 

@@ -144,3 +144,16 @@ func (x *emission) indexOf(id ordering.EntryID) uint64 {
 	}
 	return uint64(final.Int64)
 }
+
+// ForgetSeen keeps the tentative lines that the user has seen as read, but no longer lets them advance the read
+// receipt. Call it before storing a history that counts as read, because that history may be ordered before them.
+func (s *Store) ForgetSeen(ctx context.Context, id ordering.RoomID) error {
+	return s.do(ctx, "forget what was seen in room "+id.String(), func(t *writer) {
+		room := t.room(id)
+		t.Exec(`UPDATE entries INDEXED BY lines_shown SET was_read = ?1
+			WHERE room = ?3 AND hidden = 0 AND place > x'01'
+			AND (was_read = ?2 OR was_read = 0 AND place <= (SELECT read_tail FROM rooms WHERE num = ?3))`,
+			flagIgnored, flagSeen, room)
+		t.Exec(`UPDATE rooms SET read_tail = ? WHERE num = ?`, tailBegins, room)
+	})
+}

@@ -165,9 +165,11 @@ func (t *writer) apply(w *Write) {
 	}
 	for i := range w.Read {
 		r := &w.Read[i]
-		t.Exec(`INSERT INTO receipts (room, device, person, name, up_to, signed, sig) VALUES (?, ?, ?, ?, ?, ?, ?)
-			ON CONFLICT DO UPDATE SET name = excluded.name, up_to = excluded.up_to, signed = excluded.signed, sig = excluded.sig
-			WHERE excluded.up_to > up_to`, room, r.Device[:], r.Person[:], r.Name, query.Number(r.UpTo), r.Signed[:], r.Sig[:])
+		t.Exec(`INSERT INTO receipts (room, device, person, name, up_to, signed, sig, order_tag) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+			ON CONFLICT DO UPDATE SET name = excluded.name, up_to = excluded.up_to,
+				signed = excluded.signed, sig = excluded.sig, order_tag = excluded.order_tag
+			WHERE excluded.up_to > up_to OR excluded.order_tag <> 0`,
+			room, r.Device[:], r.Person[:], r.Name, query.Number(r.UpTo), r.Signed[:], r.Sig[:], int64(r.Order))
 	}
 	for _, a := range w.Authors {
 		t.Exec(`INSERT INTO authors (room, device, person, name, marks, namesake, namesake_line, namesake_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?)

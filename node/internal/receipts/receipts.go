@@ -130,6 +130,23 @@ func (p *Book) Admit(now time.Time, counts func(ordering.Receipt) bool) {
 	}
 }
 
+// HoldBackTagged holds back the recorded receipts that name a final order, so that Admit checks them again. Call it
+// when the local order may have been replaced.
+func (p *Book) HoldBackTagged() {
+	for key, r := range p.Receipts {
+		if r.Order == 0 {
+			continue
+		}
+		delete(p.Receipts, key)
+		if r.phone {
+			p.phones--
+			p.byVersion = nil
+		}
+		p.Version++
+		p.hold(r.from, r.Receipt)
+	}
+}
+
 func (p *Book) hasPlace(d ordering.DeviceKey, phone bool) bool {
 	if phone {
 		return p.phones < maxPhoneReaders

@@ -302,6 +302,11 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 		if !j.state.asking() && !j.state.declined() {
 			return nil
 		}
+		if j.state.core.Graph().Holds(genesis.Run().First().ID()) { // this device is admitted again
+			if err := j.Host.Store.ForgetSeen(ctx, j.ID); err != nil {
+				return err
+			}
+		}
 		m := j.state.meta
 		m.State = string(chat.Joining)
 		m.Name, m.Mode, m.Via, m.Target, m.Reason = cmp.Or(j.pending.name(j.state.core.Graph()), naming.OfRoom(g.Name, j.ID)), g.Mode, via, reply.Heads, ""

@@ -31,9 +31,13 @@ type presence struct {
 	lines    *lines
 
 	receipts.Book
-	durable  []roomview.Reader  // read positions as last persisted
-	spreader ordering.DeviceKey // relays receipts in a large room; zero if none
+	durable   []roomview.Reader  // read positions as last persisted
+	spreader  ordering.DeviceKey // relays receipts in a large room; zero if none
+	orderTags map[uint64]uint32  // cache of orderTag, by final index
 }
+
+// maxOrderTags is the size at which presence.orderTags is emptied.
+const maxOrderTags = 1024
 
 // load reads the receipts on disk.
 func (p *presence) load(ctx context.Context) error {
@@ -49,6 +53,13 @@ func (p *presence) load(ctx context.Context) error {
 	return err
 }
 
+// forgetOrder holds back the receipts until the room, which starts over, has an order to check them against.
+func (p *presence) forgetOrder() {
+	p.orderTags = nil
+	p.HoldBackTagged()
+	p.durable = p.Readers(p.lines.Authors, p.admittedAt)
+}
+
 // admittedAt returns the Lamport time of a device's admission to a group. It returns 0 in a private room, where earlier
 // messages are addressed to the device's person too.
 func (p *presence) admittedAt(d ordering.DeviceKey) uint64 {
@@ -60,15 +71,43 @@ func (p *presence) admittedAt(d ordering.DeviceKey) uint64 {
 
 // receiptFilter returns a filter for valid receipts. A remote receipt must come from a member, name a known
 // author, and not exceed the index final. Otherwise a member could claim that messages not yet written have
-// been read.
+// been read. A receipt from the other side of a recovery (P11) is not valid, because its index means another message.
 func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
 	return func(r ordering.Receipt) bool {
+		if r.Order != 0 && (r.UpTo > final || r.Order != p.orderTag(r.UpTo)) {
+			return false
+		}
 		known := p.lines.Phones.Find(r.Person) != nil
 		if !known {
 			_, known = p.lines.Authors.NameOf(r.Device, r.Person)
 		}
 		return r.Device == p.Host.Device || known && r.UpTo <= final && p.state.core.Graph().IsMember(r.Device)
 	}
+}
+
+// orderTag returns the tag of the local final order up to an index, or 0 if that line is not stored yet.
+func (p *presence) orderTag(index uint64) uint32 {
+	if tag, ok := p.orderTags[index]; ok {
+		return tag
+	}
+	rows, err := p.Host.Store.Finals(context.WithoutCancel(p.state.ctx), p.ID, index-1, 1)
+	if err != nil {
+		p.Log.Warn("could not read an order hash", "err", err)
+	}
+	if len(rows) == 0 || rows[0].Final.Index != index {
+		return 0
+	}
+	if p.orderTags == nil || len(p.orderTags) == maxOrderTags {
+		p.orderTags = make(map[uint64]uint32)
+	}
+	p.orderTags[index] = ordering.OrderTag(rows[0].Final.OrderHash)
+	return p.orderTags[index]
+}
+
+// takeOwn records a receipt that this device has signed.
+func (p *presence) takeOwn(now time.Time, r ordering.Receipt) {
+	r.Order = p.orderTag(r.UpTo)
+	p.Take(now, p.Host.Device, r)
 }
 
 // HandleEphemeral handles read receipts and typing indicators from the peer d. It runs on the peer's goroutine, and
@@ -219,7 +258,7 @@ func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, u
 	}
 	device := p.Host.Device
 	if upTo > p.Receipts[roomview.ReaderKey{Device: device, Person: people.PersonKey(key)}].UpTo {
-		p.Take(now, device, ordering.SignReceipt(p.Host.Key, key, p.ID, name, upTo))
+		p.takeOwn(now, ordering.SignReceipt(p.Host.Key, key, p.ID, name, upTo))
 	}
 }
 
@@ -268,7 +307,7 @@ func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name str
 
 // TakeReceipt records a receipt that this device has signed and sends it to the members.
 func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
-	return r.calls.post(ctx, func() { r.presence.Take(r.Host.Now(), r.Host.Device, x) })
+	return r.calls.post(ctx, func() { r.presence.takeOwn(r.Host.Now(), x) })
 }
 
 // Typing sends a typing indicator to the members. It never blocks.

@@ -68,6 +68,7 @@ func (r *Room) handleRollback() {
 		"was", r.self.Tag(), "is", ordering.Origin{Device: r.self.Device, Instance: instance}.Tag())
 	r.meta, r.joining.StallAt, r.keys.RekeyAt, r.lines.changedFrom = m, time.Time{}, time.Time{}, chat.BeforeAll
 	r.separation.Forget()
+	r.presence.forgetOrder()
 	if drawn {
 		r.Host.Instance.Store(&instance)
 		r.Siblings.RenewOthers(r)

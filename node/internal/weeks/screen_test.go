@@ -144,6 +144,7 @@ func (s *screen) recordAbsences() {
 		c := m.at(s.device)
 		switch {
 		case s.hasLine(m.id), s.refetches():
+		case s.lineOf(m) != nil: // the line from before the message was posted again
 		case !c.mayHold && s.isActive():
 			c.absentAt = time.Now()
 		case c.wasShown() && m.mayExpire() && !m.mayBeCut():

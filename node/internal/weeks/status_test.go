@@ -22,9 +22,6 @@ func (s *screen) hasTrueTicks(m *message) error {
 	if box := s.world.device(mailboxName); line.Mailed && (box == nil || box.ranUntil.Before(m.written)) {
 		return errors.New("the mailbox is said to have the message, but has been off")
 	}
-	if s.world.recovered { // a receipt names a position, and a recovery may have given that to another message
-		return nil
-	}
 	for _, reader := range s.Readers {
 		isRead := line.Index > 0 && reader.UpTo >= line.Index
 		if isRead && s.showsText(m) && s.model.lastRead[reader.Name].Before(m.written) && !s.isReadPast(m, reader.Name) {
@@ -112,9 +109,6 @@ func (s *screen) countsUnread() error {
 		if isNews && !s.world.everBlocked(person, m.author) && !s.model.everDeparted(person) {
 			least++
 		}
-	}
-	if s.world.recovered && len(s.world.devicesOf(person)) > 1 { // see hasTrueTicks; a linked device's receipt marks messages as read
-		least = 0
 	}
 	if s.Unread < least || s.Unread > most {
 		return fmt.Errorf("the count is %d, but should be from %d to %d", s.Unread, least, most)

@@ -42,6 +42,7 @@ var Migrations = []string{
 	mustRead("migrations/0024.sql"),
 	mustRead("migrations/0025.sql"),
 	mustRead("migrations/0026.sql"),
+	mustRead("migrations/0027.sql"),
 }
 
 func mustRead(name string) string {
