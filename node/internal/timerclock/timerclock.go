@@ -97,7 +97,9 @@ func (o Offsets) afterJump(date, expected int64) Offsets {
 			return certain(offset)
 		}
 	}
-	next := Offsets{Offset: expected - date, Corrected: o.Offset, Previous: o.Offset, WentBack: true}
+	// The date may have been wrong before it went back. If the peers said that it was slow, their offset still applies.
+	corrected := min(o.Offset, o.Corrected)
+	next := Offsets{Offset: expected - date, Corrected: corrected, Previous: o.Offset, WentBack: true}
 	if o.WentBack { // as on a computer that always starts with the same date
 		next.Corrected = o.Corrected
 		next.Pinned = o.Pinned

@@ -86,3 +86,19 @@ func TestACorrectedDateDoesNotCutANewTimerShort(t *testing.T) {
 		}
 	})
 }
+
+func TestTwoDifferentSlowDatesAddNoTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		saved := New(time.Now, State{}).Read().State
+		slow := New(wallclock.Clock{Offset: -10 * day}.Now, saved)
+		start := slow.StartTime()
+		slow.Compare([]time.Duration{10 * day})
+		saved = slow.Read().State
+		time.Sleep(time.Hour)
+		saved = New(wallclock.Clock{Offset: -year}.Now, saved).Read().State
+		passed := time.Duration(New(time.Now, saved).Read().Time-start) * time.Millisecond
+		if passed != time.Hour {
+			t.Errorf("%s have passed, want an hour", passed)
+		}
+	})
+}
