@@ -59,7 +59,9 @@ type CardSpec struct {
 	// sees them.
 	Answer []int
 
-	Majority Majority // if set, the poll is a decision (a formal vote)
+	// Majority makes a poll a decision (a formal vote). In an election, it is what each candidate needs; a returned Card has
+	// that in Tally.Majority.
+	Majority Majority
 	// Voters lists who may vote in a decision, by name or ID. Empty means everyone in the room. It is not set
 	// in a returned Card.
 	Voters []string
@@ -81,6 +83,9 @@ type CardSpec struct {
 	// returned Card.
 	Tellers []string
 	ByHands bool // the motion or election is a show of hands, whose totals the chair enters
+	// Excluded names the entries of the roll that have no vote in this motion or election, because of a conflict of
+	// interest. They still count towards the quorum.
+	Excluded []string
 
 	Place, ChairName, Secretary string // for minutes
 	Conversation                bool   // the minutes include the messages
@@ -150,6 +155,7 @@ type Move struct {
 	For     string      // with DoVote: the entry of the roll whose proxy the voter holds, or whose ballot the chair enters
 	Abstain bool        // with DoVote, instead of Choices: abstain in a motion or an election
 	Roll    []RollEntry // with DoEnrol
+	Replace bool        // with DoEnrol: Present and Proxy replace the stored values even if they are false or empty
 	Totals  []Weight    // of a paper ballot: the votes for each option, with the abstentions last
 	Cast    Weight      // of a paper ballot: all ballots; needed only if there are several seats
 
@@ -220,6 +226,8 @@ type Card struct {
 	Roll  *Roll  // of a roll, a motion or an election
 	Tally *Tally // of a motion or an election
 	Shown string // of an agenda: what the chair has put on the projector; see DoShow
+
+	ReplacedBy string // of minutes: the ID of later minutes that correct them
 }
 
 // CardItem is an option, a speaker, a question or a signature.

@@ -98,18 +98,20 @@ type Roll struct {
 	QuorumRule string      // as set by DoQuorum
 	Weighted   bool        // an entry has another weight than OneVote
 	Holder     string      // the entry that votes for the viewer, if the viewer has given a proxy
+	Excluded   Weight      // of the entries that would take part in a vote, but are in CardSpec.Excluded
 }
 
 // Eligible returns the weight that takes part in a vote: that of the attending entries, or of all if the chair has marked
-// nobody as present.
-func (r *Roll) Eligible() Weight { return cmp.Or(r.Attending, r.Total) }
+// nobody as present. Excluded entries do not count.
+func (r *Roll) Eligible() Weight { return cmp.Or(r.Attending, r.Total) - r.Excluded }
 
 // Turnout returns the weight that is measured against the quorum in a vote in which cast has been cast: the attendance, or
 // else cast if the chair has marked nobody as present.
 func (r *Roll) Turnout(cast Weight) Weight { return cmp.Or(r.Attending, cast) }
 
 // Tally is the state of a motion or an election beyond that of a poll. The card's Items are its options. Those of an
-// election are the candidates, followed by an item for abstentions.
+// election are the candidates, followed by an item for votes against all of them if Majority is set, and by an item for
+// abstentions.
 type Tally struct {
 	Cast    Weight   // of all ballots, including abstentions
 	Ballots []Ballot // the ballots that the viewer casts: their own first, and then their proxies
@@ -123,14 +125,24 @@ type Tally struct {
 	// Elected and Tied hold the numbers of candidates, counting from 1, once an election is closed. The tied candidates
 	// compete for the seats that the elected ones leave.
 	Elected, Tied []int
+	// Majority is what a candidate needs to be elected. If it is empty, those with the most votes are elected.
+	Majority Majority
 
 	Tellers []Teller // of a paper ballot
 	Entered bool     // the totals of a paper ballot or a show of hands have been entered
+	Blank   Weight   // of the entered ballots that no total accounts for; with several seats, there may be more
 
 	// The chair who opened the vote enters the ballots of those who attend without a device. Deviceless lists these ballots,
-	// for that chair only. ByChair is the number of them that have been entered.
+	// for that chair only.
 	Deviceless []Ballot
+	// Enterable lists the other ballots that this chair may enter, for example because a phone has failed: those that their
+	// owners have not cast themselves. It is empty if the vote was opened so that earlier versions can take part.
+	Enterable []Ballot
+	// ByChair is the number of ballots that the chair has entered, and EnteredFor names their entries.
 	ByChair    int
+	EnteredFor []string
+
+	ViewerExcluded bool // the viewer's entry is in CardSpec.Excluded
 
 	VoidReason string
 	VoidedBy   Person
@@ -142,6 +154,7 @@ type Ballot struct {
 	Weight    Weight
 	Choices   []int // as for Move.Choices
 	Abstained bool  // in an election
+	ByChair   bool  // the chair has entered it
 }
 
 // Teller is a person who counts a paper ballot.

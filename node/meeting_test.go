@@ -63,11 +63,11 @@ func TestADecisionTakesTheRollAsItStandsAtItsOpening(t *testing.T) {
 			t.Fatalf("Bob has %+v", c.Tally)
 		}
 		wantCode(t, cid.move(id, chat.Move{Do: chat.DoVote, Choices: []int{1}}), chat.CodeForbidden)
-		wantCode(t, ana.move(id, chat.Move{Do: chat.DoVote, Choices: []int{1}, For: "Dora"}), chat.CodeForbidden)
 		ana.vote(id, chat.VoteAgainst)
 		bob.vote(id, chat.VoteAgainst)
 		bob.moves(id, chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteFor}, For: "Dora"})
 		ana.untilCard(id, "all have voted", func(c chat.Card) bool { return c.Voted == 3 })
+		wantCode(t, ana.move(id, chat.Move{Do: chat.DoVote, Choices: []int{1}, For: "Dora"}), chat.CodeForbidden)
 		ana.moves(id, chat.Move{Do: chat.DoClose})
 		cid.stop()
 		for _, r := range []*rig{ana, bob, cid.again()} {

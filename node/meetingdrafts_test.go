@@ -103,12 +103,14 @@ func TestTheChairEntersTheBallotsOfThosePresentWithoutADevice(t *testing.T) {
 			return chat.Move{Do: chat.DoVote, Choices: []int{choice}, For: name}
 		}
 		wantCode(t, bob.move(id, as("Dora", chat.VoteFor)), chat.CodeForbidden)
+		bob.vote(id, chat.VoteAbstain)
+		caughtUp(ana, bob)
 		wantCode(t, ana.move(id, as("Bob", chat.VoteFor)), chat.CodeForbidden)
 		wantCode(t, ana.move(id, as("Flo", chat.VoteFor)), chat.CodeForbidden)
 		ana.moves(id, as("Dora", chat.VoteAgainst), as("Dora", chat.VoteFor), as("Eva", chat.VoteFor), as("", chat.VoteAgainst), chat.Move{Do: chat.DoClose})
 		cid.stop()
 		for _, r := range []*rig{bob, cid.again()} {
-			if c := r.finalCard(id); weightsOf(c) != "2 1 0" || c.Tally.ByChair != 2 {
+			if c := r.finalCard(id); weightsOf(c) != "2 1 1" || c.Tally.ByChair != 2 {
 				t.Errorf("the result is %s, with %+v", weightsOf(c), c.Tally)
 			}
 		}

@@ -38,7 +38,8 @@ const (
 	protocolFile   = "/tertulia/file/1"
 	protocolMail   = "/tertulia/mail/1"
 	protocolTunnel = "/tertulia/tunnel/1"
-	protocolTimer  = "/tertulia/timer/1" // has no streams; it only announces support for disappearing messages
+	protocolTimer  = "/tertulia/timer/1"  // has no streams; it only announces support for disappearing messages
+	protocolBallot = "/tertulia/ballot/2" // has no streams; it only announces support for revised votes
 	protocolNearby = "/tertulia/nearby/2"
 	protocolAttach = "/tertulia/attach/1" // for clients, which may have another version
 )

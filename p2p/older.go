@@ -3,6 +3,8 @@ package p2p
 import (
 	"slices"
 
+	"github.com/libp2p/go-libp2p/core/protocol"
+
 	"tertulia/ordering"
 )
 
@@ -16,7 +18,12 @@ func (b *base) LacksMailboxes(d ordering.DeviceKey) bool {
 
 // LacksTimers reports whether a device is known to run a version without disappearing messages. It returns false if
 // the device's protocols are unknown.
-func (b *base) LacksTimers(d ordering.DeviceKey) bool {
+func (b *base) LacksTimers(d ordering.DeviceKey) bool { return b.lacks(d, protocolTimer) }
+
+// LacksRevisedVotes is like LacksTimers for revised votes, and for minutes of version 4.
+func (b *base) LacksRevisedVotes(d ordering.DeviceKey) bool { return b.lacks(d, protocolBallot) }
+
+func (b *base) lacks(d ordering.DeviceKey, feature protocol.ID) bool {
 	protocols, _ := b.host.Peerstore().GetProtocols(idOf(d)) // nil if nothing is known
-	return slices.Contains(protocols, protocolPeer) && !slices.Contains(protocols, protocolTimer)
+	return slices.Contains(protocols, protocolPeer) && !slices.Contains(protocols, feature)
 }

@@ -31,6 +31,7 @@ func newServer(b *base, p *peers) *server {
 		s.gates[id] = gate.New()
 	}
 	b.host.SetStreamHandler(protocolTimer, func(s network.Stream) { _ = s.Reset() })
+	b.host.SetStreamHandler(protocolBallot, func(s network.Stream) { _ = s.Reset() })
 	s.gates[protocolJoin].Seldom, s.gates[protocolNearby].Seldom = true, true
 	s.gates[protocolDevice].Seldom, s.gates[protocolDirect].Seldom = true, true
 	return s

@@ -20,6 +20,7 @@ func CardSpec(s *chat.CardSpec) *pb.CardSpec {
 		Majority: string(s.Majority), Voters: s.Voters, Quorum: int64(s.Quorum), First: s.First, Last: s.Last,
 		Entries: each(s.Entries, rollEntry), QuorumRule: s.QuorumRule, Text: s.Text, Draft: s.Draft, Seats: int64(s.Seats), Tellers: s.Tellers,
 		Place: s.Place, ChairName: s.ChairName, Secretary: s.Secretary, Conversation: s.Conversation, ByHands: s.ByHands,
+		Excluded: s.Excluded,
 	}
 }
 
@@ -38,6 +39,7 @@ func chatCardSpec(s *pb.CardSpec) chat.CardSpec {
 		Majority: chat.Majority(s.GetMajority()), Voters: s.GetVoters(), Quorum: int(s.GetQuorum()), First: s.GetFirst(), Last: s.GetLast(),
 		Entries: each(s.GetEntries(), chatRollEntry), QuorumRule: s.GetQuorumRule(), Text: s.GetText(), Draft: s.GetDraft(), Seats: int(s.GetSeats()), Tellers: s.GetTellers(),
 		Place: s.GetPlace(), ChairName: s.GetChairName(), Secretary: s.GetSecretary(), Conversation: s.GetConversation(), ByHands: s.GetByHands(),
+		Excluded: s.GetExcluded(),
 	}
 }
 
@@ -49,7 +51,7 @@ func Move(m *chat.Move) *pb.Move {
 	return &pb.Move{
 		Do: string(m.Do), Choices: numbers[int64](m.Choices), Item: m.Item, Text: m.Text, Seconds: int64(m.Seconds),
 		ProxyFor: m.For, Abstain: m.Abstain, Roll: each(m.Roll, rollEntry), Totals: numbers[int64](m.Totals), Cast: int64(m.Cast),
-		Mover: m.Mover, Seconder: m.Seconder, Seats: int64(m.Seats), Majority: string(m.Majority),
+		Mover: m.Mover, Seconder: m.Seconder, Seats: int64(m.Seats), Majority: string(m.Majority), Replace: m.Replace,
 	}
 }
 
@@ -61,7 +63,7 @@ func ChatMove(m *pb.Move) *chat.Move {
 	return &chat.Move{
 		Do: chat.Action(m.GetDo()), Choices: numbers[int](m.GetChoices()), Item: m.GetItem(), Text: m.GetText(), Seconds: int(m.GetSeconds()),
 		For: m.GetProxyFor(), Abstain: m.GetAbstain(), Roll: each(m.GetRoll(), chatRollEntry), Totals: numbers[chat.Weight](m.GetTotals()), Cast: chat.Weight(m.GetCast()),
-		Mover: m.GetMover(), Seconder: m.GetSeconder(), Seats: int(m.GetSeats()), Majority: chat.Majority(m.GetMajority()),
+		Mover: m.GetMover(), Seconder: m.GetSeconder(), Seats: int(m.GetSeats()), Majority: chat.Majority(m.GetMajority()), Replace: m.GetReplace(),
 	}
 }
 
@@ -79,6 +81,7 @@ func card(c chat.Card) *pb.Card {
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late,
 		Listed: int64(c.Listed), Missing: each(c.Missing, person), Verdict: string(c.Verdict), Seconds: int64(c.Seconds),
 		Topic: c.Topic, Roll: roll(c.Roll), Tally: tally(c.Tally), Shown: c.Shown, ClosedAtUnixMs: UnixMS(c.ClosedAt),
+		ReplacedBy: c.ReplacedBy,
 		Items: each(c.Items, func(i chat.CardItem) *pb.CardItem {
 			return &pb.CardItem{
 				Id: i.ID, Text: i.Text, By: optionalPerson(i.By), TimeUnixMs: UnixMS(i.Time), Count: int64(i.Count), People: each(i.People, person),
@@ -99,6 +102,7 @@ func chatCard(c *pb.Card) chat.Card {
 		Chair: c.GetChair(), Barred: c.GetBarred(), Late: c.GetLate(),
 		Listed: int(c.GetListed()), Missing: each(c.GetMissing(), chatPerson), Verdict: chat.Verdict(c.GetVerdict()), Seconds: int(c.GetSeconds()),
 		Topic: c.GetTopic(), Roll: chatRoll(c.GetRoll()), Tally: chatTally(c.GetTally()), Shown: c.GetShown(), ClosedAt: ChatTime(c.GetClosedAtUnixMs()),
+		ReplacedBy: c.GetReplacedBy(),
 		Items: each(c.GetItems(), func(i *pb.CardItem) chat.CardItem {
 			return chat.CardItem{
 				ID: i.GetId(), Text: i.GetText(), By: chatPerson(i.GetBy()), Time: ChatTime(i.GetTimeUnixMs()), Count: int(i.GetCount()), People: each(i.GetPeople(), chatPerson),

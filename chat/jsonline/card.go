@@ -81,7 +81,7 @@ func CardOf(c *chat.Card, room string) Card {
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
 		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned, ClosedAt: timeOrNone(c.ClosedAt),
 	}
-	l.Topic, l.Shown = c.Topic, c.Shown
+	l.Topic, l.Shown, l.ReplacedBy = c.Topic, c.Shown, c.ReplacedBy
 	l.Place, l.ChairName, l.Secretary, l.Conversation = c.Place, c.ChairName, c.Secretary, c.Conversation
 	switch {
 	case c.Type == chat.CardPoll:

@@ -42,12 +42,16 @@ type meeting struct {
 	Candidates []string `json:"candidates,omitempty"`
 	Seats      int      `json:"seats,omitempty"`
 	Abstained  *int     `json:"abstained,omitempty"`
-	Elected    []int    `json:"elected,omitzero"` // not nil once an election is closed
+	Against    *int     `json:"against,omitempty"` // the votes against all candidates, if the election needs a majority
+	Elected    []int    `json:"elected,omitzero"`  // not nil once an election is closed
 	Tied       []int    `json:"tied,omitzero"`
 
 	Ballots    []ballot `json:"ballots,omitempty"`
 	Deviceless []ballot `json:"deviceless,omitempty"`
 	ByChair    int      `json:"by_chair,omitempty"`
+	Enterable  []ballot `json:"enterable,omitempty"`
+	EnteredFor []string `json:"entered_for,omitempty"`
+	Excluded   []string `json:"excluded,omitempty"`
 	ByHands    bool     `json:"by_hands,omitempty"`
 	Tellers    []teller `json:"tellers,omitempty"`
 	VoidReason string   `json:"void_reason,omitempty"`
@@ -57,12 +61,16 @@ type meeting struct {
 	ChairName    string `json:"chair_name,omitempty"`
 	Secretary    string `json:"secretary,omitempty"`
 	Conversation bool   `json:"conversation,omitempty"`
+	ReplacedBy   string `json:"replaced_by,omitempty"`
 }
 
 // weights holds the weighted totals. Each field has the name of the field that counts ballots.
 type weights struct {
 	Counts    []chat.Weight `json:"counts,omitempty"`
 	Abstained *chat.Weight  `json:"abstained,omitempty"`
+	Against   *chat.Weight  `json:"against,omitempty"`
+	Blank     chat.Weight   `json:"blank,omitempty"`
+	Excluded  chat.Weight   `json:"excluded,omitempty"`
 	Voted     *chat.Weight  `json:"voted,omitempty"`
 	Attending *chat.Weight  `json:"attending,omitempty"`
 	Listed    chat.Weight   `json:"listed"`
@@ -82,6 +90,7 @@ type ballot struct {
 	Weight  chat.Weight `json:"weight"`
 	Choices []int       `json:"choices,omitempty"`
 	Abstain bool        `json:"abstain,omitempty"`
+	ByChair bool        `json:"by_chair,omitempty"`
 }
 
 type teller struct {
@@ -123,7 +132,7 @@ func pointOf(item *chat.CardItem) point {
 
 func ballotsOf(all []chat.Ballot) (list []ballot) {
 	for _, b := range all {
-		list = append(list, ballot{b.For, b.Weight, b.Choices, b.Abstained})
+		list = append(list, ballot{b.For, b.Weight, b.Choices, b.Abstained, b.ByChair})
 	}
 	return list
 }
@@ -150,11 +159,13 @@ func (l *Card) roll(c *chat.Card) {
 func (l *Card) tally(c *chat.Card) {
 	t := c.Tally
 	l.poll(c)
-	l.summary(c, t.Cast)
+	l.summary(c, c.Roll.Turnout(t.Cast))
 	l.Missing, l.Verdict, l.VoidReason, l.VoidedBy = namesOf(c.Missing), c.Verdict, t.VoidReason, t.VoidedBy.Name
 	l.Motion, l.Wording, l.Draft, l.Amends, l.Amended = c.Type == chat.CardMotion, c.Text, c.Draft, t.Amends, t.Amended
 	l.Mover, l.Seconder, l.ByHands = t.Mover, t.Seconder, c.ByHands
 	l.Ballots, l.Deviceless, l.ByChair = ballotsOf(t.Ballots), ballotsOf(t.Deviceless), t.ByChair
+	l.Enterable, l.EnteredFor, l.Excluded = ballotsOf(t.Enterable), t.EnteredFor, c.Excluded
+	l.Weights.Blank, l.Weights.Excluded = t.Blank, c.Roll.Excluded
 	for _, x := range t.Tellers {
 		l.Tellers = append(l.Tellers, teller{x.Person.Name, x.Person.ID, x.Confirmed, x.Own})
 	}
@@ -183,23 +194,34 @@ func (l *Card) paper() {
 	}
 }
 
-// election separates the abstentions, which are the last option, from the candidates.
+// election separates the candidates from the votes against them and the abstentions, which are the last options.
 func (l *Card) election(c *chat.Card) {
-	last, w := len(c.Items)-1, l.Weights
-	l.Candidates, l.Options, l.Seats, l.Several = l.Options[:last], nil, c.Seats, false
-	l.Chosen = slices.DeleteFunc(l.Chosen, func(n int) bool { return n > last })
+	abstention, w := len(c.Items)-1, l.Weights
+	candidates := card.CountCandidates(c)
+	l.Candidates, l.Options, l.Seats, l.Several = l.Options[:candidates], nil, c.Seats, false
+	l.Majority = c.Tally.Majority
+	l.Chosen = slices.DeleteFunc(l.Chosen, func(n int) bool { return n > abstention })
 	if l.Counts != nil {
-		l.Counts, l.Abstained = l.Counts[:last], &l.Counts[last]
+		l.Counts, l.Against, l.Abstained = splitCounts(l.Counts, candidates)
 	}
 	if w.Counts != nil {
-		w.Counts, w.Abstained = w.Counts[:last], &w.Counts[last]
+		w.Counts, w.Against, w.Abstained = splitCounts(w.Counts, candidates)
 	}
 	if l.Names != nil {
-		l.Names = l.Names[:last]
+		l.Names = l.Names[:candidates]
 	}
 	if c.Closed {
 		l.Elected, l.Tied = append([]int{}, c.Tally.Elected...), append([]int{}, c.Tally.Tied...)
 	}
+}
+
+// splitCounts splits the counts of an election's options. against is nil if the election has no such option.
+func splitCounts[T any](all []T, candidates int) (counts []T, against, abstained *T) {
+	last := len(all) - 1
+	if last > candidates {
+		against = &all[candidates]
+	}
+	return all[:candidates], against, &all[last]
 }
 
 // quorumRule is a quorum in a request: a number, or a string such as "2/3".

@@ -23,7 +23,7 @@ type verb struct {
 const (
 	anyLine = "client_id clientId username until" // fields of the plain API, allowed on any line
 	anyCard = "closes_in language reply_to replyTo"
-	anyVote = "voters quorum hide_counts hide_names tellers by_hands"
+	anyVote = "voters quorum hide_counts hide_names tellers by_hands excluded"
 )
 
 // firstVerbs are the verbs that count even beside a message field. The list must not grow, because programs may send
@@ -43,7 +43,7 @@ var verbs = func() map[string]verb {
 		"poll":     {chat.CardPoll, "options", "several hide_counts hide_names answer"},
 		"decision": {chat.CardPoll, "", anyVote + " majority wording"},
 		"motion":   {chat.CardMotion, "", anyVote + " majority wording draft"},
-		"election": {chat.CardElection, "candidates", anyVote + " seats draft"},
+		"election": {chat.CardElection, "candidates", anyVote + " seats draft majority"},
 		"roll":     {chat.CardRoll, "", "voters quorum"},
 		"agenda":   {chat.CardAgenda, "", "items"},
 		"minutes":  {opens: chat.CardMinutes, takes: "first last place chair secretary conversation"},
@@ -106,6 +106,7 @@ func (o object) move(name string) (*chat.Draft, *chat.Error) {
 		name: &d.ReplyTo, "choices": &m.Choices, "item": &m.Item, cmp.Or(textFields[m.Do], "text"): &m.Text, "seconds": &m.Seconds,
 		"for": &m.For, "abstain": &m.Abstain, "voters": (*entries)(&m.Roll), "totals": &m.Totals, "cast": &m.Cast, "wording": &wording,
 		"mover": &m.Mover, "seconder": &m.Seconder, "majority": &m.Majority, "seats": &m.Seats, "candidates": &candidates,
+		"replace": &m.Replace,
 	}
 	if m.Do == chat.DoQuorum {
 		into["rule"] = (*quorumRule)(&m.Text)
@@ -145,6 +146,7 @@ func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Dra
 		"answer": &s.Answer, "majority": (*string)(&s.Majority), "voters": &s.Voters, "quorum": (*quorumRule)(&s.QuorumRule), "first": &s.First, "last": &s.Last,
 		"candidates": &s.Options, "items": &s.Options, "seats": &s.Seats, "wording": &s.Text, "draft": &s.Draft, "tellers": &s.Tellers,
 		"place": &s.Place, "chair": &s.ChairName, "secretary": &s.Secretary, "conversation": &s.Conversation, "by_hands": &s.ByHands,
+		"excluded": &s.Excluded,
 	}
 	if of == chat.CardRoll {
 		into["voters"] = (*entries)(&s.Entries)

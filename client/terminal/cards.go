@@ -150,9 +150,14 @@ func (s *session) cardCommand(c *cards.Command, in input, room chat.Room) (show 
 		case err != nil:
 			s.refuse(in, err)
 		case a.Draft != nil:
-			line := inputOfCard(a.Draft, uuid.NewString())
-			line.written = in.written
-			s.queue = slices.Insert(s.queue, 0, line)
+			if !s.cfg.JSON {
+				s.print.statusLines(a.Words)
+			}
+			for i, d := range append([]*chat.Draft{a.Draft}, a.Then...) {
+				line := inputOfCard(d, uuid.NewString())
+				line.written = in.written
+				s.queue = slices.Insert(s.queue, i, line)
+			}
 		case !s.cfg.JSON:
 			s.print.statusLines(a.Words)
 		case a.Cards == nil:

@@ -60,6 +60,7 @@ const (
 	Open    Purpose = "tertulia/open/"    // the move that opens a card; see [OfOpening]
 	Close   Purpose = "tertulia/close/"   // the move that closes a card at its deadline
 	Result  Purpose = "tertulia/result/"  // a card's result; readers replace its text with their own count
+	Outcome Purpose = "tertulia/outcome/" // like Result, for a revised vote; released versions show its text
 	Void    Purpose = "tertulia/void/"    // the notice that a closed vote was voided
 	Expired Purpose = "tertulia/expired/" // the deletion of a message whose timer has ended
 )
@@ -97,6 +98,7 @@ var rules = []rule{
 	{Open, ordering.LineMove, isDigest},
 	{Close, ordering.LineMove, isEntryID},
 	{Result, ordering.LineMessage, isEntryID},
+	{Outcome, ordering.LineMessage, isEntryID},
 	{Void, ordering.LineMessage, isEntryID},
 	{Expired, ordering.LineDeleted, isEntryID},
 }
@@ -146,6 +148,15 @@ func Parse(kind ordering.Kind, id string) (purpose Purpose, argument string) {
 	}
 	return None, ""
 }
+
+// IsResult reports whether a line with the given kind and client id posts the result of a card.
+func IsResult(kind ordering.Kind, id string) bool {
+	purpose, _ := Parse(kind, id)
+	return purpose == Result || purpose == Outcome
+}
+
+// OfResult returns the ids that the posted result of a card can have.
+func OfResult(card string) []string { return []string{Result.ID(card), Outcome.ID(card)} }
 
 // digestBytes is the length of the hash in the id of an opening move.
 const digestBytes = 16

@@ -16,7 +16,7 @@ var misread = map[ordering.Kind]Purpose{
 
 // neededLater lists the purposes whose ids a caller can predict, and for which the node has no second choice. A
 // person can use an id only once, so a caller that took such an id would keep the node from writing its line.
-var neededLater = []Purpose{Named, Left, Open, Close, Result, Void, Expired}
+var neededLater = []Purpose{Named, Left, Open, Close, Result, Outcome, Void, Expired}
 
 // IsReserved reports whether a caller must not choose id for a line of the given kind. Harmless ids that begin with
 // "tertulia/" are not reserved, because released clients may use them.

@@ -13071,7 +13071,7 @@ type CardSpec struct {
 	// them.
 	Answer []int64 `protobuf:"varint,9,rep,packed,name=answer,proto3" json:"answer,omitempty"`
 	// The required majority: simple, two-thirds, absolute or unanimous. Setting it turns a poll into a
-	// decision.
+	// decision. In an election, it is what each candidate needs, and is returned in Tally.majority.
 	Majority string `protobuf:"bytes,10,opt,name=majority,proto3" json:"majority,omitempty"`
 	// Who may vote in a decision, by name or id; empty = everyone in the room. Not returned in Card.spec.
 	Voters []string `protobuf:"bytes,11,rep,name=voters,proto3" json:"voters,omitempty"`
@@ -13102,7 +13102,9 @@ type CardSpec struct {
 	// The minutes include the messages.
 	Conversation bool `protobuf:"varint,24,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	// Makes a motion or an election a show of hands, whose totals the chair enters.
-	ByHands       bool `protobuf:"varint,25,opt,name=by_hands,json=byHands,proto3" json:"by_hands,omitempty"`
+	ByHands bool `protobuf:"varint,25,opt,name=by_hands,json=byHands,proto3" json:"by_hands,omitempty"`
+	// The entries of the roll that have no vote in this motion or election, because of a conflict of interest.
+	Excluded      []string `protobuf:"bytes,26,rep,name=excluded,proto3" json:"excluded,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13312,6 +13314,13 @@ func (x *CardSpec) GetByHands() bool {
 	return false
 }
 
+func (x *CardSpec) GetExcluded() []string {
+	if x != nil {
+		return x.Excluded
+	}
+	return nil
+}
+
 // RollEntry is somebody on a voter roll. All weights are in millionths of a vote.
 type RollEntry struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -13406,7 +13415,9 @@ type Roll struct {
 	// An entry has another weight than one vote.
 	Weighted bool `protobuf:"varint,6,opt,name=weighted,proto3" json:"weighted,omitempty"`
 	// The entry that votes for the reader, if the reader has given a proxy.
-	Holder        string `protobuf:"bytes,7,opt,name=holder,proto3" json:"holder,omitempty"`
+	Holder string `protobuf:"bytes,7,opt,name=holder,proto3" json:"holder,omitempty"`
+	// The weight that would take part in a vote, but is excluded from it.
+	Excluded      int64 `protobuf:"varint,8,opt,name=excluded,proto3" json:"excluded,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13490,6 +13501,13 @@ func (x *Roll) GetHolder() string {
 	return ""
 }
 
+func (x *Roll) GetExcluded() int64 {
+	if x != nil {
+		return x.Excluded
+	}
+	return 0
+}
+
 // Tally is the state of a motion or an election beyond that of a poll.
 type Tally struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -13515,12 +13533,22 @@ type Tally struct {
 	Seconder string `protobuf:"bytes,12,opt,name=seconder,proto3" json:"seconder,omitempty"`
 	// The ballots of those who attend without a device. Set only for the chair who opened the vote and enters them.
 	Deviceless []*Ballot `protobuf:"bytes,13,rep,name=deviceless,proto3" json:"deviceless,omitempty"`
-	// The number of those ballots that have been entered.
+	// The number of ballots that the chair has entered.
 	ByChair int64 `protobuf:"varint,14,opt,name=by_chair,json=byChair,proto3" json:"by_chair,omitempty"`
 	// The title and wording of a motion's draft, if the chair has worked the amendments into them.
-	Original      string `protobuf:"bytes,15,opt,name=original,proto3" json:"original,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Original string `protobuf:"bytes,15,opt,name=original,proto3" json:"original,omitempty"`
+	// What a candidate needs. If it is set, the item before the abstention is the vote against all candidates.
+	Majority string `protobuf:"bytes,16,opt,name=majority,proto3" json:"majority,omitempty"`
+	// The weight of the entered ballots that no total accounts for.
+	Blank int64 `protobuf:"varint,17,opt,name=blank,proto3" json:"blank,omitempty"`
+	// The ballots of people with a device that the chair may enter. Set only for the chair who opened the vote.
+	Enterable []*Ballot `protobuf:"bytes,18,rep,name=enterable,proto3" json:"enterable,omitempty"`
+	// The entries whose ballots the chair has entered.
+	EnteredFor []string `protobuf:"bytes,19,rep,name=entered_for,json=enteredFor,proto3" json:"entered_for,omitempty"`
+	// The reader's entry is in CardSpec.excluded.
+	ViewerExcluded bool `protobuf:"varint,20,opt,name=viewer_excluded,json=viewerExcluded,proto3" json:"viewer_excluded,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Tally) Reset() {
@@ -13658,14 +13686,51 @@ func (x *Tally) GetOriginal() string {
 	return ""
 }
 
+func (x *Tally) GetMajority() string {
+	if x != nil {
+		return x.Majority
+	}
+	return ""
+}
+
+func (x *Tally) GetBlank() int64 {
+	if x != nil {
+		return x.Blank
+	}
+	return 0
+}
+
+func (x *Tally) GetEnterable() []*Ballot {
+	if x != nil {
+		return x.Enterable
+	}
+	return nil
+}
+
+func (x *Tally) GetEnteredFor() []string {
+	if x != nil {
+		return x.EnteredFor
+	}
+	return nil
+}
+
+func (x *Tally) GetViewerExcluded() bool {
+	if x != nil {
+		return x.ViewerExcluded
+	}
+	return false
+}
+
 // Ballot is a vote that the reader may cast.
 type Ballot struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The entry that the ballot belongs to; empty for the reader's own ballot.
-	ProxyFor      string  `protobuf:"bytes,1,opt,name=proxy_for,json=proxyFor,proto3" json:"proxy_for,omitempty"`
-	Weight        int64   `protobuf:"varint,2,opt,name=weight,proto3" json:"weight,omitempty"`
-	Choices       []int64 `protobuf:"varint,3,rep,packed,name=choices,proto3" json:"choices,omitempty"`
-	Abstained     bool    `protobuf:"varint,4,opt,name=abstained,proto3" json:"abstained,omitempty"`
+	ProxyFor  string  `protobuf:"bytes,1,opt,name=proxy_for,json=proxyFor,proto3" json:"proxy_for,omitempty"`
+	Weight    int64   `protobuf:"varint,2,opt,name=weight,proto3" json:"weight,omitempty"`
+	Choices   []int64 `protobuf:"varint,3,rep,packed,name=choices,proto3" json:"choices,omitempty"`
+	Abstained bool    `protobuf:"varint,4,opt,name=abstained,proto3" json:"abstained,omitempty"`
+	// The chair has entered the ballot.
+	ByChair       bool `protobuf:"varint,5,opt,name=by_chair,json=byChair,proto3" json:"by_chair,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13724,6 +13789,13 @@ func (x *Ballot) GetChoices() []int64 {
 func (x *Ballot) GetAbstained() bool {
 	if x != nil {
 		return x.Abstained
+	}
+	return false
+}
+
+func (x *Ballot) GetByChair() bool {
+	if x != nil {
+		return x.ByChair
 	}
 	return false
 }
@@ -13825,7 +13897,9 @@ type Move struct {
 	// of `text` after the title.
 	Seats int64 `protobuf:"varint,13,opt,name=seats,proto3" json:"seats,omitempty"`
 	// For `add` and `revise`: the majority that a motion needs, as in CardSpec.
-	Majority      string `protobuf:"bytes,14,opt,name=majority,proto3" json:"majority,omitempty"`
+	Majority string `protobuf:"bytes,14,opt,name=majority,proto3" json:"majority,omitempty"`
+	// For `enrol`: `present` and `proxy` replace the stored values even if they are false or empty.
+	Replace       bool `protobuf:"varint,15,opt,name=replace,proto3" json:"replace,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13958,6 +14032,13 @@ func (x *Move) GetMajority() string {
 	return ""
 }
 
+func (x *Move) GetReplace() bool {
+	if x != nil {
+		return x.Replace
+	}
+	return false
+}
+
 // Card is the current state of a card as seen by one person, the reader.
 type Card struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -14011,8 +14092,10 @@ type Card struct {
 	Shown string `protobuf:"bytes,25,opt,name=shown,proto3" json:"shown,omitempty"`
 	// When the card was closed, by the clock of the closing node.
 	ClosedAtUnixMs int64 `protobuf:"varint,26,opt,name=closed_at_unix_ms,json=closedAtUnixMs,proto3" json:"closed_at_unix_ms,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// For minutes: the id of later minutes that correct them.
+	ReplacedBy    string `protobuf:"bytes,27,opt,name=replaced_by,json=replacedBy,proto3" json:"replaced_by,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Card) Reset() {
@@ -14239,6 +14322,13 @@ func (x *Card) GetClosedAtUnixMs() int64 {
 		return x.ClosedAtUnixMs
 	}
 	return 0
+}
+
+func (x *Card) GetReplacedBy() string {
+	if x != nil {
+		return x.ReplacedBy
+	}
+	return ""
 }
 
 type CardItem struct {
@@ -16905,7 +16995,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x16OfferInstallersRequest\x12\x16\n" +
 	"\x06folder\x18\x01 \x01(\tR\x06folder\"/\n" +
 	"\x17OfferInstallersResponse\x12\x14\n" +
-	"\x05names\x18\x01 \x03(\tR\x05names\"\xb5\x05\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\"\xd1\x05\n" +
 	"\bCardSpec\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12\"\n" +
@@ -16936,13 +17026,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"chair_name\x18\x16 \x01(\tR\tchairName\x12\x1c\n" +
 	"\tsecretary\x18\x17 \x01(\tR\tsecretary\x12\"\n" +
 	"\fconversation\x18\x18 \x01(\bR\fconversation\x12\x19\n" +
-	"\bby_hands\x18\x19 \x01(\bR\abyHands\"\x94\x01\n" +
+	"\bby_hands\x18\x19 \x01(\bR\abyHands\x12\x1a\n" +
+	"\bexcluded\x18\x1a \x03(\tR\bexcluded\"\x94\x01\n" +
 	"\tRollEntry\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12+\n" +
 	"\x06person\x18\x03 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x18\n" +
 	"\apresent\x18\x04 \x01(\bR\apresent\x12\x14\n" +
-	"\x05proxy\x18\x05 \x01(\tR\x05proxy\"\xd9\x01\n" +
+	"\x05proxy\x18\x05 \x01(\tR\x05proxy\"\xf5\x01\n" +
 	"\x04Roll\x120\n" +
 	"\aentries\x18\x01 \x03(\v2\x16.tertulia.v1.RollEntryR\aentries\x12\x14\n" +
 	"\x05total\x18\x02 \x01(\x03R\x05total\x12\x1c\n" +
@@ -16951,7 +17042,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vquorum_rule\x18\x05 \x01(\tR\n" +
 	"quorumRule\x12\x1a\n" +
 	"\bweighted\x18\x06 \x01(\bR\bweighted\x12\x16\n" +
-	"\x06holder\x18\a \x01(\tR\x06holder\"\xe4\x03\n" +
+	"\x06holder\x18\a \x01(\tR\x06holder\x12\x1a\n" +
+	"\bexcluded\x18\b \x01(\x03R\bexcluded\"\x93\x05\n" +
 	"\x05Tally\x12\x12\n" +
 	"\x04cast\x18\x01 \x01(\x03R\x04cast\x12-\n" +
 	"\aballots\x18\x02 \x03(\v2\x13.tertulia.v1.BallotR\aballots\x12\x16\n" +
@@ -16971,16 +17063,23 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"deviceless\x18\r \x03(\v2\x13.tertulia.v1.BallotR\n" +
 	"deviceless\x12\x19\n" +
 	"\bby_chair\x18\x0e \x01(\x03R\abyChair\x12\x1a\n" +
-	"\boriginal\x18\x0f \x01(\tR\boriginal\"u\n" +
+	"\boriginal\x18\x0f \x01(\tR\boriginal\x12\x1a\n" +
+	"\bmajority\x18\x10 \x01(\tR\bmajority\x12\x14\n" +
+	"\x05blank\x18\x11 \x01(\x03R\x05blank\x121\n" +
+	"\tenterable\x18\x12 \x03(\v2\x13.tertulia.v1.BallotR\tenterable\x12\x1f\n" +
+	"\ventered_for\x18\x13 \x03(\tR\n" +
+	"enteredFor\x12'\n" +
+	"\x0fviewer_excluded\x18\x14 \x01(\bR\x0eviewerExcluded\"\x90\x01\n" +
 	"\x06Ballot\x12\x1b\n" +
 	"\tproxy_for\x18\x01 \x01(\tR\bproxyFor\x12\x16\n" +
 	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12\x18\n" +
 	"\achoices\x18\x03 \x03(\x03R\achoices\x12\x1c\n" +
-	"\tabstained\x18\x04 \x01(\bR\tabstained\"e\n" +
+	"\tabstained\x18\x04 \x01(\bR\tabstained\x12\x19\n" +
+	"\bby_chair\x18\x05 \x01(\bR\abyChair\"e\n" +
 	"\x06Teller\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x1c\n" +
 	"\tconfirmed\x18\x02 \x01(\bR\tconfirmed\x12\x10\n" +
-	"\x03own\x18\x03 \x01(\bR\x03own\"\xe5\x02\n" +
+	"\x03own\x18\x03 \x01(\bR\x03own\"\xff\x02\n" +
 	"\x04Move\x12\x0e\n" +
 	"\x02do\x18\x01 \x01(\tR\x02do\x12\x18\n" +
 	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
@@ -16996,7 +17095,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05mover\x18\v \x01(\tR\x05mover\x12\x1a\n" +
 	"\bseconder\x18\f \x01(\tR\bseconder\x12\x14\n" +
 	"\x05seats\x18\r \x01(\x03R\x05seats\x12\x1a\n" +
-	"\bmajority\x18\x0e \x01(\tR\bmajority\"\xe0\x06\n" +
+	"\bmajority\x18\x0e \x01(\tR\bmajority\x12\x18\n" +
+	"\areplace\x18\x0f \x01(\bR\areplace\"\x81\a\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -17029,7 +17129,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04roll\x18\x17 \x01(\v2\x11.tertulia.v1.RollR\x04roll\x12(\n" +
 	"\x05tally\x18\x18 \x01(\v2\x12.tertulia.v1.TallyR\x05tally\x12\x14\n" +
 	"\x05shown\x18\x19 \x01(\tR\x05shown\x12)\n" +
-	"\x11closed_at_unix_ms\x18\x1a \x01(\x03R\x0eclosedAtUnixMs\"\xcc\x04\n" +
+	"\x11closed_at_unix_ms\x18\x1a \x01(\x03R\x0eclosedAtUnixMs\x12\x1f\n" +
+	"\vreplaced_by\x18\x1b \x01(\tR\n" +
+	"replacedBy\"\xcc\x04\n" +
 	"\bCardItem\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12#\n" +
@@ -17629,217 +17731,218 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	211, // 99: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
 	32,  // 100: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
 	210, // 101: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
-	32,  // 102: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	207, // 103: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	206, // 104: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	32,  // 105: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	214, // 106: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	32,  // 107: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	32,  // 108: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	208, // 109: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	209, // 110: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
-	32,  // 111: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	32,  // 112: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	213, // 113: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	219, // 114: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	219, // 115: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	229, // 116: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	231, // 117: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	229, // 118: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	228, // 119: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	228, // 120: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	229, // 121: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	43,  // 122: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	45,  // 123: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	47,  // 124: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	5,   // 125: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	7,   // 126: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	9,   // 127: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	23,  // 128: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	53,  // 129: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	57,  // 130: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	59,  // 131: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	61,  // 132: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	63,  // 133: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	66,  // 134: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	84,  // 135: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	96,  // 136: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	86,  // 137: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	94,  // 138: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	88,  // 139: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	90,  // 140: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	92,  // 141: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	98,  // 142: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	100, // 143: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	102, // 144: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	104, // 145: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	106, // 146: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	11,  // 147: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	13,  // 148: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	19,  // 149: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	21,  // 150: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	108, // 151: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	110, // 152: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	112, // 153: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	114, // 154: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	116, // 155: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	118, // 156: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	132, // 157: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	134, // 158: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	136, // 159: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	139, // 160: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	141, // 161: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	144, // 162: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	146, // 163: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	148, // 164: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	150, // 165: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	153, // 166: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	155, // 167: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	157, // 168: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	159, // 169: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	162, // 170: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	164, // 171: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	166, // 172: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	168, // 173: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	170, // 174: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	172, // 175: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	174, // 176: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	176, // 177: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	179, // 178: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	73,  // 179: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	69,  // 180: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	71,  // 181: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	75,  // 182: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	77,  // 183: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	79,  // 184: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	82,  // 185: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	187, // 186: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	181, // 187: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	183, // 188: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	185, // 189: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	191, // 190: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	193, // 191: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	195, // 192: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	204, // 193: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	198, // 194: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	200, // 195: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	202, // 196: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	49,  // 197: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
-	124, // 198: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
-	130, // 199: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
-	126, // 200: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
-	128, // 201: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
-	120, // 202: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
-	122, // 203: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
-	215, // 204: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	217, // 205: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	220, // 206: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	222, // 207: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	224, // 208: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	226, // 209: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	232, // 210: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	234, // 211: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	236, // 212: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	238, // 213: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	240, // 214: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	44,  // 215: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	46,  // 216: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	48,  // 217: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	6,   // 218: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	8,   // 219: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	10,  // 220: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	24,  // 221: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	56,  // 222: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	58,  // 223: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	60,  // 224: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	62,  // 225: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	65,  // 226: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	67,  // 227: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	85,  // 228: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	97,  // 229: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	87,  // 230: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	95,  // 231: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	89,  // 232: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	91,  // 233: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	93,  // 234: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	99,  // 235: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	101, // 236: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	103, // 237: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	105, // 238: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	107, // 239: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	12,  // 240: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	14,  // 241: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	20,  // 242: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	22,  // 243: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	109, // 244: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	111, // 245: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	113, // 246: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	115, // 247: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	117, // 248: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	119, // 249: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	133, // 250: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	135, // 251: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	137, // 252: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	140, // 253: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	142, // 254: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	145, // 255: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	147, // 256: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	149, // 257: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	151, // 258: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	154, // 259: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	156, // 260: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	158, // 261: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	160, // 262: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	163, // 263: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	165, // 264: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	167, // 265: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	169, // 266: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	171, // 267: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	173, // 268: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	175, // 269: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	177, // 270: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	180, // 271: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	74,  // 272: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	70,  // 273: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	72,  // 274: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	76,  // 275: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	78,  // 276: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	80,  // 277: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	83,  // 278: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	188, // 279: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	182, // 280: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	184, // 281: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	186, // 282: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	192, // 283: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	194, // 284: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	196, // 285: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	205, // 286: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	199, // 287: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	201, // 288: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	203, // 289: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	50,  // 290: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
-	125, // 291: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
-	131, // 292: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
-	127, // 293: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
-	129, // 294: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
-	121, // 295: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
-	123, // 296: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
-	216, // 297: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	218, // 298: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	221, // 299: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	223, // 300: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	225, // 301: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	227, // 302: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	233, // 303: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	235, // 304: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	237, // 305: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	239, // 306: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	241, // 307: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	215, // [215:308] is the sub-list for method output_type
-	122, // [122:215] is the sub-list for method input_type
-	122, // [122:122] is the sub-list for extension type_name
-	122, // [122:122] is the sub-list for extension extendee
-	0,   // [0:122] is the sub-list for field type_name
+	210, // 102: tertulia.v1.Tally.enterable:type_name -> tertulia.v1.Ballot
+	32,  // 103: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	207, // 104: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	206, // 105: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	32,  // 106: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	214, // 107: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	32,  // 108: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	32,  // 109: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	208, // 110: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	209, // 111: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	32,  // 112: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	32,  // 113: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	213, // 114: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	219, // 115: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	219, // 116: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	229, // 117: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	231, // 118: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	229, // 119: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	228, // 120: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	228, // 121: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	229, // 122: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	43,  // 123: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	45,  // 124: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	47,  // 125: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	5,   // 126: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	7,   // 127: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	9,   // 128: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	23,  // 129: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	53,  // 130: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	57,  // 131: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	59,  // 132: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	61,  // 133: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	63,  // 134: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	66,  // 135: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	84,  // 136: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	96,  // 137: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	86,  // 138: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	94,  // 139: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	88,  // 140: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	90,  // 141: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	92,  // 142: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	98,  // 143: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	100, // 144: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	102, // 145: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	104, // 146: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	106, // 147: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	11,  // 148: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	13,  // 149: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	19,  // 150: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	21,  // 151: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	108, // 152: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	110, // 153: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	112, // 154: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	114, // 155: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	116, // 156: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	118, // 157: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	132, // 158: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	134, // 159: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	136, // 160: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	139, // 161: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	141, // 162: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	144, // 163: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	146, // 164: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	148, // 165: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	150, // 166: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	153, // 167: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	155, // 168: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	157, // 169: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	159, // 170: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	162, // 171: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	164, // 172: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	166, // 173: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	168, // 174: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	170, // 175: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	172, // 176: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	174, // 177: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	176, // 178: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	179, // 179: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	73,  // 180: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	69,  // 181: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	71,  // 182: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	75,  // 183: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	77,  // 184: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	79,  // 185: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	82,  // 186: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	187, // 187: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	181, // 188: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	183, // 189: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	185, // 190: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	191, // 191: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	193, // 192: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	195, // 193: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	204, // 194: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	198, // 195: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	200, // 196: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	202, // 197: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	49,  // 198: tertulia.v1.SendService.SendStream:input_type -> tertulia.v1.SendStreamRequest
+	124, // 199: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
+	130, // 200: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
+	126, // 201: tertulia.v1.InternetService.SetInternet:input_type -> tertulia.v1.SetInternetRequest
+	128, // 202: tertulia.v1.InternetService.LinkReach:input_type -> tertulia.v1.LinkReachRequest
+	120, // 203: tertulia.v1.RoomProfileService.SetRoomDescription:input_type -> tertulia.v1.SetRoomDescriptionRequest
+	122, // 204: tertulia.v1.RoomProfileService.SetRoomPicture:input_type -> tertulia.v1.SetRoomPictureRequest
+	215, // 205: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	217, // 206: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	220, // 207: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	222, // 208: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	224, // 209: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	226, // 210: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	232, // 211: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	234, // 212: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	236, // 213: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	238, // 214: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	240, // 215: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	44,  // 216: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	46,  // 217: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	48,  // 218: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	6,   // 219: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	8,   // 220: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	10,  // 221: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	24,  // 222: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	56,  // 223: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	58,  // 224: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	60,  // 225: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	62,  // 226: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	65,  // 227: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	67,  // 228: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	85,  // 229: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	97,  // 230: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	87,  // 231: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	95,  // 232: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	89,  // 233: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	91,  // 234: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	93,  // 235: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	99,  // 236: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	101, // 237: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	103, // 238: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	105, // 239: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	107, // 240: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	12,  // 241: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	14,  // 242: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	20,  // 243: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	22,  // 244: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	109, // 245: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	111, // 246: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	113, // 247: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	115, // 248: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	117, // 249: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	119, // 250: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	133, // 251: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	135, // 252: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	137, // 253: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	140, // 254: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	142, // 255: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	145, // 256: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	147, // 257: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	149, // 258: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	151, // 259: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	154, // 260: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	156, // 261: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	158, // 262: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	160, // 263: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	163, // 264: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	165, // 265: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	167, // 266: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	169, // 267: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	171, // 268: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	173, // 269: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	175, // 270: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	177, // 271: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	180, // 272: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	74,  // 273: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	70,  // 274: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	72,  // 275: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	76,  // 276: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	78,  // 277: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	80,  // 278: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	83,  // 279: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	188, // 280: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	182, // 281: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	184, // 282: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	186, // 283: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	192, // 284: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	194, // 285: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	196, // 286: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	205, // 287: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	199, // 288: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	201, // 289: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	203, // 290: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	50,  // 291: tertulia.v1.SendService.SendStream:output_type -> tertulia.v1.SendStreamResponse
+	125, // 292: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
+	131, // 293: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
+	127, // 294: tertulia.v1.InternetService.SetInternet:output_type -> tertulia.v1.SetInternetResponse
+	129, // 295: tertulia.v1.InternetService.LinkReach:output_type -> tertulia.v1.LinkReachResponse
+	121, // 296: tertulia.v1.RoomProfileService.SetRoomDescription:output_type -> tertulia.v1.SetRoomDescriptionResponse
+	123, // 297: tertulia.v1.RoomProfileService.SetRoomPicture:output_type -> tertulia.v1.SetRoomPictureResponse
+	216, // 298: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	218, // 299: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	221, // 300: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	223, // 301: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	225, // 302: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	227, // 303: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	233, // 304: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	235, // 305: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	237, // 306: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	239, // 307: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	241, // 308: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	216, // [216:309] is the sub-list for method output_type
+	123, // [123:216] is the sub-list for method input_type
+	123, // [123:123] is the sub-list for extension type_name
+	123, // [123:123] is the sub-list for extension extendee
+	0,   // [0:123] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }

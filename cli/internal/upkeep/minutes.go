@@ -3,6 +3,7 @@ package upkeep
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -72,9 +73,16 @@ func verifyMinutes(env command.Env, path string, asJSON bool) error {
 	if len(m.Signers) > 0 {
 		signed = "Signed with " + command.Count(len(m.Signers), "key") + "."
 	}
-	fmt.Fprintf(env.Out, "%s: the minutes are sound, and the votes were counted again. %s\n\n", terminal.Escape(path), signed)
+	verdict := "the minutes are sound, and the votes were counted again."
+	if len(warningsAbout(m)) > 0 {
+		verdict = "the minutes are unaltered, and the votes were counted again, but see the warning below."
+	}
+	fmt.Fprintf(env.Out, "%s: %s %s\n\n", terminal.Escape(path), verdict, signed)
 	for line := range strings.SplitSeq(m.Summary(), "\n") {
 		fmt.Fprintln(env.Out, terminal.Escape(line))
+	}
+	for _, warning := range warningsAbout(m) {
+		fmt.Fprintln(env.Out, terminal.Escape("Warning: "+warning))
 	}
 	if m.Later > 0 {
 		fmt.Fprintf(env.Out, "Deleted later, by the author or an administrator: %s.\n", command.Count(m.Later, "message"))
@@ -84,6 +92,21 @@ func verifyMinutes(env command.Env, path string, asJSON bool) error {
 	}
 	fmt.Fprintln(env.Out, "Keys are not passports: anybody can make minutes with new keys under these names.\nAsk the people for the digits of their keys, and compare them.")
 	return nil
+}
+
+// warningsAbout returns what the evidence of unaltered minutes has and their page, in an earlier format, does not say.
+func warningsAbout(m *minutes.Minutes) (warnings []string) {
+	var names []string
+	for _, e := range m.Unlisted() {
+		names = append(names, e.Name)
+	}
+	if len(names) > 0 && m.Opening.Stretch.Version < 4 {
+		warnings = append(warnings, "The attendance is not that of the meeting. It leaves out people who attended a vote: "+strings.Join(names, ", ")+".")
+	}
+	if m.Uncounted > 0 {
+		warnings = append(warnings, "An earlier version drew up these minutes, and left out "+command.Count(m.Uncounted, "vote")+".")
+	}
+	return warnings
 }
 
 // faultLine is a minutes.Fault as JSON.
@@ -122,6 +145,8 @@ type minutesLine struct {
 	Attendance   *rollLine `json:"attendance,omitempty"`
 	Opened       time.Time `json:"opened"`
 	Ended        time.Time `json:"ended"`
+	Replaces     []string  `json:"replaces,omitempty"` // the digests of earlier minutes
+	Warnings     []string  `json:"warnings,omitempty"`
 }
 
 type rollLine struct {
@@ -187,7 +212,10 @@ type resultLine struct {
 	Mover      string        `json:"mover,omitempty"`
 	Seconder   string        `json:"seconder,omitempty"`
 	ByHands    bool          `json:"by_hands,omitempty"`
-	ByChair    int           `json:"by_chair,omitempty"` // ballots that the chair entered for people without a device
+	ByChair    int           `json:"by_chair,omitempty"` // ballots that the chair entered
+	EnteredFor []string      `json:"entered_for,omitempty"`
+	Excluded   []string      `json:"excluded,omitempty"`
+	Blank      chat.Weight   `json:"blank,omitempty"`
 }
 
 // addTally adds what a motion or an election has beyond a poll.
@@ -195,6 +223,8 @@ func (r *resultLine) addTally(c *chat.Card) {
 	t := c.Tally
 	r.Text, r.Amends, r.Cast, r.Seats, r.VoidReason, r.Roll = c.Text, t.Amends, t.Cast, c.Seats, t.VoidReason, lineOfRoll(c.Roll)
 	r.Mover, r.Seconder, r.ByHands, r.ByChair = t.Mover, t.Seconder, c.ByHands, t.ByChair
+	r.EnteredFor, r.Excluded, r.Blank = t.EnteredFor, c.Excluded, t.Blank
+	r.Majority = cmp.Or(r.Majority, t.Majority)
 	if !c.Unofficial {
 		r.Elected, r.Tied = t.Elected, t.Tied
 	}
@@ -224,6 +254,12 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 			l.Agenda, l.Notes = append(l.Agenda, item.Topic), append(l.Notes, item.Note)
 		}
 	}
+	if s.Version >= 4 {
+		for _, earlier := range m.Opening.Terms.Added.Replaces {
+			l.Replaces = append(l.Replaces, earlier.Digest)
+		}
+	}
+	l.Warnings = warningsAbout(m)
 	for _, v := range m.Present {
 		l.Present = append(l.Present, keyLine{Name: v.Name, Key: hex.EncodeToString(v.Key[:])})
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/meeting/card"
 )
 
 // This file parses the arguments of the commands that act on an agenda.
@@ -123,6 +124,10 @@ func putDraft(s *chat.CardSpec, agenda *chat.Card, number string) error {
 		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.").WithHint("Write /admit %s first.", number)
 	case p.Point == chat.PointElection:
 		s.Type = chat.CardElection
+		_, wording := card.SplitMotion(p.Text)
+		if candidates := card.CandidatesIn(wording); len(candidates) == 1 && !p.Done { // see card.LetOpposeSoleCandidate
+			s.Options = candidates
+		}
 	}
 	s.Draft = p.ID
 	return nil

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/meeting/rolltext"
 	"tertulia/internal/text/fold"
 	"tertulia/internal/text/userinput"
 	"tertulia/internal/view/cardview"
@@ -30,7 +32,7 @@ type Command struct {
 var Commands = slices.Concat([]Command{
 	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", cardType: chat.CardPoll, fillSpec: options},
 	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", cardType: chat.CardPoll, fillSpec: voters},
-	{Usage: "/vote NUMBERS", What: "vote; also /vote abstain, /vote none to take it back, and /vote 2 as NAME for a proxy or a person without a device", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: ballot},
+	{Usage: "/vote NUMBERS", What: "vote; also /vote abstain, /vote none to take it back, and /vote 2 as NAME for a proxy, or as the chair for a person without a working device", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: ballot},
 	{Usage: "/close", What: "end a poll or a list", do: chat.DoClose},
 }, listCommands(), meetingCommands, []Command{
 	{Usage: "/minutes TITLE", What: `make the minutes of the meeting, or else of today; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`, cardType: chat.CardMinutes, fillSpec: titled},
@@ -88,7 +90,8 @@ type Asked struct {
 	argument string
 	cards    []chat.Card // cards to show, or candidates for the move
 	minutes  string
-	entries  []chat.RollEntry // for /roll and /enrol
+	entries  []chat.RollEntry  // for /enrol
+	table    *rolltext.Reading // for /roll PATH
 }
 
 // Ask fetches the data that the command needs, and may be called on any goroutine. q supplies the room and
@@ -165,7 +168,7 @@ func (c *Command) appliesTo(card *chat.Card) bool {
 }
 
 // mayMean reports whether a card can be the command's implicit target. Minutes stay open forever, so they are
-// excluded for /close and once the user has signed them. /close also spares the agenda, which lasts all meeting.
+// excluded for /close and once they are replaced or signed by the user. /close also spares the agenda, which lasts all meeting.
 func (c *Command) mayMean(card *chat.Card) bool {
 	switch {
 	case card.Type == chat.CardAgenda:
@@ -174,7 +177,7 @@ func (c *Command) mayMean(card *chat.Card) bool {
 		return card.IsEntered()
 	}
 	signed := slices.ContainsFunc(card.Items, func(i chat.CardItem) bool { return i.Own })
-	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed
+	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed && card.ReplacedBy == ""
 }
 
 func (c *Command) noun() string {
@@ -186,18 +189,24 @@ func (c *Command) noun() string {
 
 // Answer is the result of a command: a draft to send, or output to show.
 type Answer struct {
-	Draft *chat.Draft // without its room and its author
-	Cards []chat.Card // for JSON output
-	Words []string    // text output; also used for JSON if Cards is nil
+	Draft *chat.Draft   // without its room and its author
+	Then  []*chat.Draft // further drafts, which follow Draft
+	Cards []chat.Card   // for JSON output
+	Words []string      // text output; also used for JSON if Cards is nil
 }
 
 // Answer carries out a command.
 func (w *Watch) Answer(a *Asked) (Answer, error) {
 	switch shows := a.do == "" && a.opens == nil; {
+	case a.table != nil:
+		return a.importTable()
 	case a.entries != nil:
 		return Answer{Draft: a.enrolment()}, nil
 	case a.fillSpec != nil && len(a.cards) == 0 && a.argument+a.title != "":
 		spec, err := a.spec()
+		if err == nil {
+			card.LetOpposeSoleCandidate(spec)
+		}
 		return Answer{Draft: &chat.Draft{Card: spec}}, err
 	case len(a.cards) == 0 && missing[a.cardType] != nil:
 		return Answer{}, missing[a.cardType]
@@ -227,6 +236,9 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 		spec, err := a.derived(c, chat.CardMotion)
 		if err == nil && spec.Type == chat.CardElection && c.Type == chat.CardAgenda { // only the draft tells which defaults apply
 			spec, err = a.derived(c, chat.CardElection)
+		}
+		if err == nil {
+			card.LetOpposeSoleCandidate(spec)
 		}
 		return Answer{Draft: &chat.Draft{Card: spec}}, err
 	}

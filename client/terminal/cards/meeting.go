@@ -3,19 +3,17 @@ package cards
 import (
 	"cmp"
 	"context"
-	"os"
 	"slices"
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/file/userfile"
-	"tertulia/internal/meeting/rolltext"
+	"tertulia/internal/meeting/card"
 )
 
 // This file has the commands of a formal meeting.
 
 var meetingCommands = []Command{
-	{Usage: "/roll [PATH]", What: "show the voter roll, or add the names and weights of a spreadsheet's CSV file", cardType: chat.CardRoll},
+	{Usage: "/roll [PATH]", What: "show the voter roll, or add the names and weights of an .xlsx or CSV file; before the path: --names=2 --votes=3 --skip=1,9 --keep=4", cardType: chat.CardRoll},
 	{Usage: "/enrol NAME[=VOTES] | …", What: "add people to the roll, or change their weights", cardType: chat.CardRoll, do: chat.DoEnrol, parseArgument: text},
 	{Usage: "/strike NAME", What: "take somebody off the roll", cardType: chat.CardRoll, do: chat.DoStrike, parseArgument: entry},
 	{Usage: "/present [NAME [| PERSON]]", What: "mark somebody as present, or all who are online; PERSON is their name in the room", cardType: chat.CardRoll, do: chat.DoPresent, parseArgument: entry},
@@ -36,9 +34,9 @@ var meetingCommands = []Command{
 	{Usage: "/show [NUMBER]", What: "put an item or a draft on the projector; also /show roll, agenda, speakers or questions", cardType: chat.CardAgenda, do: chat.DoShow, parseArgument: shown},
 
 	{Usage: "/put NUMBER", What: "put a draft to the vote, with the switches of /motion", cardType: chat.CardAgenda, opens: putDraft},
-	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, and --by-hands a show of hands", cardType: chat.CardMotion, fillSpec: worded},
-	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --quorum=50% --tellers=Ana,Bo --by-hands", cardType: chat.CardElection, fillSpec: options},
-	{Usage: "/runoff [SWITCHES]", What: "open an election between the tied candidates", cardType: chat.CardElection, opens: runoff},
+	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, --by-hands a show of hands, and --exclude=Ana,Bo records a conflict of interest", cardType: chat.CardMotion, fillSpec: worded},
+	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --majority=simple --quorum=50% --exclude=Ana --tellers=Ana,Bo --by-hands", cardType: chat.CardElection, fillSpec: options},
+	{Usage: "/runoff [SWITCHES]", What: "open an election between the tied candidates, or the strongest without a majority", cardType: chat.CardElection, opens: runoff},
 	{Usage: "/tally TOTALS", What: "enter the count of paper or hands, abstentions last: 7 4 1; with several seats, add the ballots: 9 7 4 1 of 12", cardType: chat.CardMotion, do: chat.DoTally, parseArgument: totals},
 	{Usage: "/attest TOTALS", What: "confirm that count as a teller", cardType: chat.CardMotion, do: chat.DoAttest, parseArgument: totals},
 	{Usage: "/void REASON", What: "void the open motion or election, or a closed one as in /void #12 REASON", cardType: chat.CardMotion, do: chat.DoVoid, parseArgument: text},
@@ -85,7 +83,7 @@ func (a *Asked) prepare(found []chat.Card) (err error) {
 	case a.do == chat.DoEnrol:
 		a.entries, err = typedEntries(a.argument)
 	case a.do == "" && a.cardType == chat.CardRoll && a.argument != "":
-		a.entries, err = entriesIn(userfile.Typed(a.argument))
+		a.table, err = tableIn(a.argument)
 	case a.do == chat.DoShow:
 		for _, c := range slices.Backward(found) {
 			if string(c.Type) == a.argument {
@@ -94,22 +92,6 @@ func (a *Asked) prepare(found []chat.Card) (err error) {
 		}
 	}
 	return err
-}
-
-func entriesIn(path string) ([]chat.RollEntry, error) {
-	if err := userfile.NoFolder(path); err != nil {
-		return nil, err
-	}
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, chat.Errorf(chat.CodeNotFound, "The file %s cannot be read.", path).WithHint("To type the names, write /enrol Ana | Bo.").WithCause(err)
-	}
-	defer file.Close()
-	entries, err := rolltext.Read(file)
-	if err == nil && len(entries) == 0 {
-		err = chat.Errorf(chat.CodeInvalid, "The file %s has no names.", path)
-	}
-	return entries, err
 }
 
 func typedEntries(argument string) (entries []chat.RollEntry, err error) {
@@ -158,15 +140,20 @@ func worded(s *chat.CardSpec, parts []string) {
 
 // runoff keeps the settings of the election, so that a secret vote stays on paper.
 func runoff(s *chat.CardSpec, c *chat.Card, rest string) error {
+	candidates, seats := card.SecondRound(c)
 	switch {
-	case len(c.Tally.Tied) == 0 || c.Verdict != "":
+	case len(candidates) == 0:
 		return errNoTie
 	case rest != "":
 		return chat.Errorf(chat.CodeInvalid, "/runoff takes only switches.").WithHint("Name an election as in /runoff #12.")
 	}
-	s.Type, s.Title, s.Seats, s.Language = chat.CardElection, c.Title+" (run-off)", c.Seats-len(c.Tally.Elected), c.Language
+	s.Type, s.Title, s.Seats, s.Language = chat.CardElection, c.Title+" (run-off)", seats, c.Language
 	s.HideCounts, s.HideNames, s.QuorumRule = s.HideCounts || c.HideCounts, s.HideNames || c.HideNames, cmp.Or(s.QuorumRule, c.Roll.QuorumRule)
-	for _, n := range c.Tally.Tied {
+	s.Majority = cmp.Or(s.Majority, c.Tally.Majority)
+	if s.Excluded == nil {
+		s.Excluded = c.Excluded
+	}
+	for _, n := range candidates {
 		s.Options = append(s.Options, c.Options[n-1])
 	}
 	if s.Draft = c.Draft; s.Tellers == nil && !s.ByHands {
@@ -207,7 +194,7 @@ func ballot(m *chat.Move, c *chat.Card, n numbers, argument string) error {
 	if byProxy && m.For == "" {
 		return chat.Errorf(chat.CodeInvalid, "A name is missing after the |.")
 	}
-	for _, b := range slices.Concat(c.Tally.Ballots, c.Tally.Deviceless) {
+	for _, b := range slices.Concat(c.Tally.Ballots, c.Tally.Deviceless, c.Tally.Enterable) {
 		if strings.EqualFold(b.For, m.For) {
 			m.For = b.For
 		}

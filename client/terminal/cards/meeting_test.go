@@ -72,7 +72,7 @@ func TestPeopleAreToldOfANewItemACountAndAVoidVote(t *testing.T) {
 	a.Items[1].Now = true
 	told(a, "2. Building ← now", 2)
 	e.Tally.Entered, e.Tally.Cast, e.Items[0].Weight = true, 7*chat.OneVote, 7*chat.OneVote
-	told(e, "1. Eva — 7", 7)
+	told(e, "1. Eva — 7", 8)
 	e.Closed, e.State, e.Tally.Elected = true, chat.Final, []int{1}
 	told(e, "Elected: Eva · Counted on paper", 4)
 	e.Verdict, e.Tally.VoidReason = chat.Voided, "Miscounted"

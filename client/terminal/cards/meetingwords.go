@@ -116,6 +116,8 @@ func how(c *chat.Card) string {
 		example += " of BALLOTS"
 	}
 	switch {
+	case !t.Entered && t.Majority != "":
+		return "the chair enters the count with /tally " + example + ": the candidates, the votes against, and the abstentions"
 	case !t.Entered:
 		return "the chair enters the count with /tally " + example + ", the abstentions last"
 	case c.ByHands:

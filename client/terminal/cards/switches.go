@@ -15,7 +15,7 @@ import (
 
 const (
 	anySwitch   = `--[^\s=|]*(?:="[^"]*"|=[^\s|]*)?`
-	knownSwitch = `--(?:several|hide-counts|hide-names|live|by-hands|conversation|majority|answer|closes-in|quorum|seats|tellers|place|chair|secretary)`
+	knownSwitch = `--(?:several|hide-counts|hide-names|live|by-hands|conversation|majority|answer|closes-in|quorum|seats|tellers|exclude|place|chair|secretary)`
 	lastSwitch  = `\s(` + knownSwitch + `(?:="[^"]*"|=[^\s|]*)?)\s*`
 )
 
@@ -83,13 +83,24 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 		s.Until = time.Now().Add(d)
 	case value != "" && name == "--tellers":
 		s.Tellers = trimmed(strings.Split(value, ","))
+	case value != "" && name == "--exclude":
+		s.Excluded = append(s.Excluded, namesIn(word)...)
 	case name == "--seats" && number > 0:
 		s.Seats = number
 	default:
 		return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint("There are --several, --hide-counts, --hide-names, --live, --answer=2, --closes-in=5m, " +
-			`--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --by-hands, --place="Town hall", --chair=Ana, --secretary=Bo and --conversation.`)
+			`--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --exclude=Ana,Bo, --by-hands, --place="Town hall", --chair=Ana, --secretary=Bo and --conversation.`)
 	}
 	return err
+}
+
+// namesIn returns the names in the value of a switch. A value in quotation marks is one name, which may have a comma.
+func namesIn(word string) []string {
+	_, value, _ := strings.Cut(word, "=")
+	if strings.HasPrefix(value, `"`) {
+		return []string{strings.Trim(value, `"`)}
+	}
+	return trimmed(strings.Split(value, ","))
 }
 
 func trimmed(parts []string) []string {

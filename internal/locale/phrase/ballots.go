@@ -69,7 +69,6 @@ const (
 	HandsKind             = "by a show of hands"
 	HandsRaise            = "Raise your hand when the chair asks"
 	HandsCounted          = "The chair has counted the hands"
-	BallotByChair         = "Ballots that the chair entered for people without a device: {{.Count}}"
 	AgendaEnded           = "The meeting has ended"
 	AgendaAwaitsChair     = "Your proposal waits for the chair"
 	AgendaRead            = "Read the full texts"
@@ -88,4 +87,28 @@ const (
 	QuorumOfPresent       = "{{.Text}}, with {{.Count}} present or represented"
 	PaperSure             = "Are these the totals that you counted? If not, cancel and tell the chair."
 	BallotBarred          = "You can talk, but not vote on this: when it began, you were not marked as present on the voter roll. If you belong on it, tell the chair before the next vote."
+)
+
+// The rules of a vote, as they are applied.
+const (
+	MajorityPresent      = "More than half of the votes present or represented"
+	RuleOfPresent        = "More than half of the {{.Count}} votes that are present or represented, and may be cast"
+	RuleOfRoll           = "More than half of the {{.Count}} votes on the roll that may be cast"
+	RuleMostVotes        = "Those with the most votes are elected"
+	RuleHalfOfValid      = "More than half of the valid votes, without abstentions"
+	RuleTwoThirdsOfValid = "Two thirds of the valid votes, without abstentions"
+	RuleAllValid         = "All valid votes, without abstentions"
+	MotionShareOfPresent = "{{.Count}}% of the votes present or represented are in favour"
+	BallotWeighted       = "weighted votes, not people"
+	BallotBlank          = "Blank or invalid: {{.Count}}"
+	BallotBlankAtLeast   = "Blank or invalid: at least {{.Count}}"
+	BallotUnaccounted    = "The totals account for at most {{.Some}} of the {{.All}} votes cast. The others count as blank or invalid."
+	BallotUncounted      = "The count has {{.Some}} of the {{.All}} votes that are present or represented."
+	BallotEnteredFor     = "The chair entered the ballots of: {{.Names}}"
+	BallotEnteredOwn     = "The chair has entered this ballot for you. To replace it, vote yourself."
+	BallotExcluded       = "Excluded because of a conflict of interest: {{.Names}}"
+	BallotExcludedOwn    = "The chair has excluded you from this vote because of a conflict of interest."
+	BallotDetails        = "Details of the vote"
+	NoQuorumAnyRule      = "Not carried: no quorum"
+	MinutesReplaced      = "Replaced by corrected minutes"
 )

@@ -3,6 +3,7 @@ package card
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/ordering"
@@ -13,14 +14,18 @@ import (
 type ballotBox struct {
 	*Terms
 	journal  *undoLog
+	added    AddedTerms // see Opening.AddedTerms
 	summary  chat.Roll
 	seats    int           // options that one ballot may choose
 	casts    map[Key][]int // for each person, the entries for which they vote, their own first
 	eligible []eligibleEntry
 	// deviceless lists the entries whose ballots Terms.Recorder enters: those that attend, but whose caster has no key.
 	deviceless []int
+	// enterable lists the entries whose ballots Terms.Recorder may enter until their casters vote (C15).
+	enterable []int
 
 	ballots [][]int // for each entry, its choices; the last option abstains
+	byChair []bool  // for each entry, whether the chair has entered its ballot
 	counts  []int   // ballots for each option
 	weights []chat.Weight
 	voted   int
@@ -36,63 +41,133 @@ type eligibleEntry struct {
 }
 
 // newBallotBox validates the roll and the tellers of a vote with a number of options, including the abstention.
-func newBallotBox(t *Terms, j *undoLog, options, seats int) (*ballotBox, error) {
+func newBallotBox(o *Opening, j *undoLog, options, seats int) (*ballotBox, error) {
+	t := &o.Terms
 	summary, err := SummaryOf(t.Roll, t.Quorum)
+	added := o.AddedTerms()
+	needsRoll := !t.isEntered() || t.Majority == chat.MajorityAbsolute || added.Majority == chat.MajorityAbsolute
 	switch {
 	case err != nil:
 		return nil, err
-	case len(t.Roll) == 0 && (!t.isEntered() || t.Majority == chat.MajorityAbsolute):
+	case added.Malformed:
+		return nil, errNoSuchMove
+	case len(t.Roll) == 0 && needsRoll:
 		return nil, chat.Errorf(chat.CodeInvalid, "Nobody is on the roll.")
 	case t.ByHands && len(t.Tellers) > 0:
 		return nil, chat.Errorf(chat.CodeInvalid, "A vote is either on paper or by a show of hands.")
 	}
 	b := &ballotBox{
-		Terms: t, journal: j, summary: summary, seats: seats, casts: map[Key][]int{},
-		ballots: make([][]int, len(t.Roll)), counts: make([]int, options), weights: make([]chat.Weight, options),
+		Terms:   t,
+		journal: j,
+		added:   added,
+		summary: summary,
+		seats:   seats,
+		casts:   map[Key][]int{},
+		ballots: make([][]int, len(t.Roll)),
+		byChair: make([]bool, len(t.Roll)),
+		counts:  make([]int, options),
+		weights: make([]chat.Weight, options),
 	}
-	at := indexByName(t.Roll)
+	if err := b.handOutBallots(o.Revised); err != nil {
+		return nil, err
+	}
+	return b, checkTellers(t.Tellers)
+}
+
+// handOutBallots decides which entries have a ballot, and who may cast it (C10, C15, C16).
+func (b *ballotBox) handOutBallots(revised bool) error {
+	t, at := b.Terms, indexByName(b.Roll)
+	excluded := map[string]bool{}
+	for _, name := range b.added.Excluded {
+		if _, isOnRoll := at[name]; !isOnRoll {
+			return chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name)
+		}
+		excluded[name] = true
+	}
+	hasRecorder := t.Recorder != Key{}
 	for i, e := range t.Roll {
 		caster := e
 		if e.Proxy != "" {
 			caster = t.Roll[at[e.Proxy]]
 		}
-		if !caster.Present && summary.Attending > 0 {
+		if !caster.Present && b.summary.Attending > 0 {
 			continue
+		}
+		if excluded[e.Name] {
+			b.summary.Excluded += e.Weight
+			continue
+		}
+		if excluded[caster.Name] { // the person who gave the proxy keeps their vote, and instructs the chair
+			caster.Key, caster.Present = Key{}, true
 		}
 		b.eligible = append(b.eligible, eligibleEntry{i, caster.Key})
 		switch {
-		case caster.Key == Key{} && caster.Present && t.Recorder != Key{}:
+		case caster.Key == Key{} && caster.Present && hasRecorder:
 			b.deviceless = append(b.deviceless, i)
+			continue
 		case caster.Key == Key{}:
+			continue
 		case e.Proxy == "":
 			b.casts[caster.Key] = slices.Insert(b.casts[caster.Key], 0, i)
 		default:
 			b.casts[caster.Key] = append(b.casts[caster.Key], i)
 		}
+		if revised && hasRecorder && caster.Key != t.Recorder {
+			b.enterable = append(b.enterable, i)
+		}
 	}
-	return b, checkTellers(t.Tellers)
+	if len(excluded) > 0 && len(b.eligible) == 0 {
+		return chat.Errorf(chat.CodeInvalid, "Everybody who could vote is excluded.")
+	}
+	return nil
 }
 
 // topicOf keeps the counter of each ballot separate, so that a vote for one entry never replaces a vote for another.
 func (b *ballotBox) topicOf(m *Move) string { return m.Details.For }
 
-// entryOf returns the index of the entry for which a person votes with the given Details.For.
-func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (int, error) {
+// entryOf returns the index of the entry for which a person votes with the given Details.For, and whether the person
+// enters that ballot as the chair.
+func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (entry int, byChair bool, err error) {
 	for _, i := range b.casts[Key(person)] {
 		if e := &b.Roll[i]; proxyFor == "" && e.Key == Key(person) || e.Name == proxyFor && e.Proxy != "" {
-			return i, nil
+			return i, false, nil
 		}
 	}
+	isNamed := func(i int) bool { return b.Roll[i].Name == proxyFor }
 	if Key(person) == b.Recorder {
-		if at := slices.IndexFunc(b.deviceless, func(i int) bool { return b.Roll[i].Name == proxyFor }); at >= 0 {
-			return b.deviceless[at], nil
+		if at := slices.IndexFunc(b.deviceless, isNamed); at >= 0 {
+			return b.deviceless[at], true, nil
+		}
+		if at := slices.IndexFunc(b.enterable, isNamed); at >= 0 {
+			return b.enterable[at], true, nil
 		}
 	}
-	if proxyFor != "" {
-		return 0, chat.Errorf(chat.CodeForbidden, "You cast no ballot for %q in this vote.", proxyFor).
-			WithHint("That needs their proxy. The chair can also enter the ballot of somebody who was present without a device when the vote began.")
+	switch {
+	case slices.Contains(b.added.Excluded, proxyFor):
+		err = chat.Errorf(chat.CodeForbidden, "%q is excluded from this vote.", proxyFor)
+	case b.isExcluded(person):
+		err = chat.Errorf(chat.CodeForbidden, "The chair has excluded you from this vote because of a conflict of interest.")
+	case proxyFor != "":
+		err = chat.Errorf(chat.CodeForbidden, "You cast no ballot for %q in this vote.", proxyFor).
+			WithHint("That needs their proxy. The chair who opened the vote can also enter the ballots of those who were present then.")
+	default:
+		err = errNotListed
 	}
-	return 0, errNotListed
+	return 0, false, err
+}
+
+// isExcluded reports whether a person's own entry is excluded from the vote.
+func (b *ballotBox) isExcluded(person ordering.PersonKey) bool {
+	if len(b.added.Excluded) == 0 || person == (ordering.PersonKey{}) {
+		return false
+	}
+	i := slices.IndexFunc(b.Roll, func(e Entry) bool { return e.Key == Key(person) })
+	return i >= 0 && slices.Contains(b.added.Excluded, b.Roll[i].Name)
+}
+
+// isCastByOwner reports whether an entry has a ballot that the chair has not entered.
+func (b *ballotBox) isCastByOwner(entry int) bool {
+	return len(b.ballots[entry]) > 0 && !b.byChair[entry]
 }
 
 func (b *ballotBox) play(m *Played) error {
@@ -102,9 +177,12 @@ func (b *ballotBox) play(m *Played) error {
 	case m.Do != chat.DoVote:
 		return errNoSuchMove
 	}
-	entry, err := b.entryOf(m.By.Key, m.Details.For)
+	entry, byChair, err := b.entryOf(m.By.Key, m.Details.For)
 	if err != nil {
 		return err
+	}
+	if byChair && b.isCastByOwner(entry) {
+		return chat.Errorf(chat.CodeForbidden, "The ballot of %q has been cast already, and the chair cannot change it.", m.Details.For)
 	}
 	choices, err := b.choicesOf(&m.Move)
 	if err != nil {
@@ -112,8 +190,17 @@ func (b *ballotBox) play(m *Played) error {
 	}
 	b.count(entry, -1)
 	set(b.journal, &b.ballots[entry], choices)
+	set(b.journal, &b.byChair[entry], byChair && len(choices) > 0)
 	b.count(entry, 1)
 	return nil
+}
+
+// againstOption returns the number of the option that votes against all candidates, or 0 if there is none.
+func (b *ballotBox) againstOption() int {
+	if b.added.Majority == "" {
+		return 0
+	}
+	return len(b.Items) + 1
 }
 
 // choicesOf validates a vote, and returns its options. The choices of a motion include the abstention, while an election
@@ -123,6 +210,7 @@ func (b *ballotBox) choicesOf(m *Move) ([]int, error) {
 	if b.Majority == "" {
 		numbered--
 	}
+	against := b.againstOption()
 	switch {
 	case m.Details.Abstain && len(m.Choices) > 0:
 		return nil, chat.Errorf(chat.CodeInvalid, "A ballot that abstains has no ticks.")
@@ -132,6 +220,8 @@ func (b *ballotBox) choicesOf(m *Move) ([]int, error) {
 		return nil, errOnlyOne
 	case len(m.Choices) > b.seats:
 		return nil, chat.Errorf(chat.CodeInvalid, "The ballot has %d ticks, but there are only %d seats.", len(m.Choices), b.seats)
+	case against > 0 && len(m.Choices) > 1 && slices.Contains(m.Choices, against):
+		return nil, chat.Errorf(chat.CodeInvalid, "A ballot against all candidates has no other ticks.")
 	}
 	return m.Choices, checkNumbers(m.Choices, numbered)
 }
@@ -158,7 +248,8 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 		summary.Entries = to.Shown(b.Roll)
 	}
 	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended, Original: b.Original, Mover: b.Mover, Seconder: b.Seconder}
-	c.Draft = b.Draft
+	c.Draft, c.Excluded = b.Draft, b.added.Excluded
+	c.Tally.Majority, c.Tally.ViewerExcluded = b.added.Majority, b.isExcluded(to.Key)
 	c.HideCounts, c.Voted, c.Listed, c.Barred = b.HideCounts, b.voted, len(b.eligible), len(own) == 0 || b.isEntered()
 	counted := c.Closed || !b.HideCounts || b.isEntered()
 	for i, text := range options {
@@ -178,22 +269,39 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 			c.Items[choice-1].Chosen = c.Items[choice-1].Chosen || b.Roll[i].Proxy == ""
 		}
 	}
-	for _, i := range b.deviceless {
-		if len(b.ballots[i]) > 0 {
-			c.Tally.ByChair++
-		}
-		if Key(to.Key) == b.Recorder {
-			ballot := b.ballotOf(i)
-			ballot.For = b.Roll[i].Name
-			c.Tally.Deviceless = append(c.Tally.Deviceless, ballot)
+	b.showEntered(c.Tally, to)
+	b.showNames(c, to, counted && !c.HideNames && (b.voted <= chat.MaxNamed || to.Names))
+}
+
+// showEntered names the entries whose ballots the chair has entered. For that chair, it lists the ballots that can be entered.
+func (b *ballotBox) showEntered(t *chat.Tally, to *Reader) {
+	for i, byChair := range b.byChair {
+		if byChair {
+			t.EnteredFor = append(t.EnteredFor, b.Roll[i].Name)
 		}
 	}
-	b.showNames(c, to, counted && !c.HideNames && (b.voted <= chat.MaxNamed || to.Names))
+	t.ByChair = len(t.EnteredFor)
+	if Key(to.Key) != b.Recorder {
+		return
+	}
+	named := func(entry int) chat.Ballot {
+		ballot := b.ballotOf(entry)
+		ballot.For = b.Roll[entry].Name
+		return ballot
+	}
+	for _, i := range b.deviceless {
+		t.Deviceless = append(t.Deviceless, named(i))
+	}
+	for _, i := range b.enterable {
+		if !b.isCastByOwner(i) {
+			t.Enterable = append(t.Enterable, named(i))
+		}
+	}
 }
 
 func (b *ballotBox) ballotOf(entry int) chat.Ballot {
 	e := &b.Roll[entry]
-	ballot := chat.Ballot{For: pick(e.Proxy != "", e.Name, ""), Weight: e.Weight, Choices: b.ballots[entry]}
+	ballot := chat.Ballot{For: pick(e.Proxy != "", e.Name, ""), Weight: e.Weight, Choices: b.ballots[entry], ByChair: b.byChair[entry]}
 	if b.Majority == "" && slices.Contains(ballot.Choices, len(b.counts)) {
 		ballot.Choices, ballot.Abstained = nil, true
 	}
@@ -235,6 +343,10 @@ func ballotTable(c *chat.Card, say Translator, result func(option int) string) [
 	absent := WeightIn(c.Roll.Eligible()-c.Tally.Cast, c.Language)
 	if c.Listed > 0 {
 		rows = append(rows, []string{c.Title, say("Did not vote", "Não votaram"), absent, namesCell(c.Missing), ""})
+	}
+	if len(c.Excluded) > 0 {
+		excluded := WeightIn(c.Roll.Excluded, c.Language)
+		rows = append(rows, []string{c.Title, say("Excluded", "Impedidos"), excluded, strings.Join(c.Excluded, ", "), ""})
 	}
 	return rows
 }

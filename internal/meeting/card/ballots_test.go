@@ -2,6 +2,7 @@ package card
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"reflect"
@@ -14,6 +15,8 @@ import (
 // referee recounts a motion or an election from the text of the rules, without the code of a Board.
 type referee struct {
 	terms     Terms
+	revised   bool
+	entered   map[string]bool  // the ballots that the chair has entered
 	ballots   map[string][]int // by the entry's name; the last option abstains
 	counters  map[string]int64
 	totals    []chat.Weight // of a paper ballot or a show of hands
@@ -54,6 +57,49 @@ func anyTerms(r *rand.Rand) (chat.CardType, Terms) {
 	return of, t
 }
 
+// revise adds what only a revised vote has.
+func revise(r *rand.Rand, t *Terms) {
+	if r.IntN(2) == 0 {
+		t.Added.Excluded = []string{person(1 + r.IntN(3)).Name}
+	}
+	if t.Seats > 0 && r.IntN(3) > 0 {
+		t.Added.Majority = []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute}[r.IntN(3)]
+	}
+}
+
+func (ref *referee) excludes(name string) bool {
+	return slices.Contains(ref.terms.Added.Excluded, name)
+}
+
+// eligible returns the weight that has ballots.
+func (ref *referee) eligible() (sum chat.Weight) {
+	for _, e := range ref.terms.Roll {
+		if (ref.attends(e) || ref.attending() == 0) && !ref.excludes(e.Name) {
+			sum += e.Weight
+		}
+	}
+	return sum
+}
+
+// mayEnter reports whether a person enters the ballot of e as the chair, although its caster has a device.
+func (ref *referee) mayEnter(by int, proxyFor string, e Entry) bool {
+	caster := ref.casterOf(e)
+	isChair := ref.revised && ref.terms.Recorder == Key(person(by).Key) && caster.Key != ref.terms.Recorder
+	hasDevice := caster.Key != Key{} || ref.excludes(caster.Name)
+	isFree := len(ref.ballots[e.Name]) == 0 || ref.entered[e.Name]
+	return isChair && proxyFor == e.Name && hasDevice && (caster.Present || ref.attending() == 0) && isFree
+}
+
+func (ref *referee) casterOf(e Entry) Entry {
+	return ref.terms.Roll[slices.IndexFunc(ref.terms.Roll, func(x Entry) bool { return x.Name == cmp.Or(e.Proxy, e.Name) })]
+}
+
+func hasMajority(m chat.Majority, yes, no, all chat.Weight) bool {
+	return yes > 0 && map[chat.Majority]bool{
+		chat.MajoritySimple: yes > no, chat.MajorityTwoThirds: 3*yes >= 2*(yes+no), chat.MajorityAbsolute: 2*yes > all, chat.MajorityUnanimous: no == 0,
+	}[m]
+}
+
 func (ref *referee) attends(e Entry) bool {
 	return slices.ContainsFunc(ref.terms.Roll, func(x Entry) bool { return x.Name == cmp.Or(e.Proxy, e.Name) && x.Present })
 }
@@ -71,14 +117,22 @@ func (ref *referee) takesTotals() bool { return ref.terms.ByHands || len(ref.ter
 
 // mayCast reports whether a person casts the ballot of e in a vote with the given Details.For.
 func (ref *referee) mayCast(by int, proxyFor string, e Entry) bool {
-	caster := ref.terms.Roll[slices.IndexFunc(ref.terms.Roll, func(x Entry) bool { return x.Name == cmp.Or(e.Proxy, e.Name) })]
+	caster := ref.casterOf(e)
+	if ref.excludes(caster.Name) {
+		return false
+	}
 	if caster.Key == (Key{}) {
 		return caster.Present && proxyFor == e.Name && ref.terms.Recorder == Key(person(by).Key)
 	}
 	return caster.Name == person(by).Name && (e.Proxy == "") == (proxyFor == "") && (caster.Present || ref.attending() == 0)
 }
 
-func (ref *referee) options() int { return cmp.Or(len(ref.terms.Items), 2) + 1 }
+func (ref *referee) options() int {
+	if ref.terms.Added.Majority != "" {
+		return len(ref.terms.Items) + 2
+	}
+	return cmp.Or(len(ref.terms.Items), 2) + 1
+}
 
 func (ref *referee) anyMove(r *rand.Rand) (by int, m Move) {
 	switch by, n := r.IntN(people), r.IntN(40); {
@@ -113,7 +167,7 @@ func (ref *referee) play(by int, m Move) {
 	case ref.closed:
 	case m.Do == chat.DoClose:
 		ref.closed = by == 0 && len(ref.confirmed) == len(ref.terms.Tellers) && (!ref.terms.ByHands || ref.totals != nil)
-	case m.Do == chat.DoTally && by == 0 && (ref.attending() == 0 || ref.attending() >= 4*chat.OneVote):
+	case m.Do == chat.DoTally && by == 0 && ref.eligible() >= 4*chat.OneVote:
 		ref.totals, ref.confirmed = m.Details.Totals, map[int]bool{}
 	case m.Do == chat.DoAttest && by > 0 && !ref.terms.ByHands && slices.Equal(m.Details.Totals, ref.totals):
 		ref.confirmed[by] = true
@@ -124,14 +178,23 @@ func (ref *referee) play(by int, m Move) {
 
 func (ref *referee) vote(by int, m Move) {
 	name := cmp.Or(m.Details.For, person(by).Name)
-	entitled := slices.ContainsFunc(ref.terms.Roll, func(e Entry) bool {
-		return e.Name == name && ref.mayCast(by, m.Details.For, e)
-	})
-	inRange := !slices.ContainsFunc(m.Choices, func(c int) bool { return c > cmp.Or(len(ref.terms.Items), 3) })
-	if !entitled || !inRange || len(m.Choices) > max(ref.terms.Seats, 1) || m.Details.Abstain && len(m.Choices) > 0 || m.Counter < ref.counters[name] {
+	i := slices.IndexFunc(ref.terms.Roll, func(e Entry) bool { return e.Name == name })
+	if i < 0 || ref.excludes(name) {
 		return
 	}
-	if ref.ballots[name], ref.counters[name] = m.Choices, m.Counter; m.Details.Abstain {
+	enters := ref.mayEnter(by, m.Details.For, ref.terms.Roll[i])
+	entitled := enters || ref.mayCast(by, m.Details.For, ref.terms.Roll[i])
+	numbered := 3
+	if ref.terms.Seats > 0 {
+		numbered = ref.options() - 1
+	}
+	inRange := !slices.ContainsFunc(m.Choices, func(c int) bool { return c > numbered || c > len(ref.terms.Items) && len(m.Choices) > 1 })
+	counter := fmt.Sprint(by, name)
+	if !entitled || !inRange || len(m.Choices) > max(ref.terms.Seats, 1) || m.Details.Abstain && len(m.Choices) > 0 || m.Counter < ref.counters[counter] {
+		return
+	}
+	ref.entered[name] = enters
+	if ref.ballots[name], ref.counters[counter] = m.Choices, m.Counter; m.Details.Abstain {
 		ref.ballots[name] = []int{ref.options()}
 	}
 }
@@ -158,6 +221,7 @@ func (ref *referee) outcome() outcome {
 	if ref.totals != nil {
 		o.Weights, cast = ref.totals, 4*chat.OneVote
 	}
+	valid := cast - o.Weights[ref.options()-1]
 	if ref.attending() > 0 {
 		cast = ref.attending()
 	}
@@ -169,10 +233,14 @@ func (ref *referee) outcome() outcome {
 	case ref.terms.Quorum == "2" && cast < 2*chat.OneVote, ref.terms.Quorum == ">50%" && 2*cast <= total:
 		o.Verdict = chat.NoQuorum
 	case ref.terms.Majority == "":
-		o.Elected, o.Tied = seat(o.Weights[:len(ref.terms.Items)], ref.terms.Seats)
-	case yes > 0 && map[chat.Majority]bool{
-		chat.MajoritySimple: yes > no, chat.MajorityTwoThirds: 3*yes >= 2*(yes+no), chat.MajorityAbsolute: 2*yes > cmp.Or(ref.attending(), total), chat.MajorityUnanimous: no == 0,
-	}[ref.terms.Majority]:
+		votes := slices.Clone(o.Weights[:len(ref.terms.Items)])
+		for i, own := range votes {
+			if needed := ref.terms.Added.Majority; needed != "" && !hasMajority(needed, own, valid-own, ref.eligible()) {
+				votes[i] = 0
+			}
+		}
+		o.Elected, o.Tied = seat(votes, ref.terms.Seats)
+	case hasMajority(ref.terms.Majority, yes, no, ref.eligible()):
 		o.Verdict = chat.Carried
 	default:
 		o.Verdict = chat.NotCarried
@@ -208,7 +276,15 @@ func outcomeOn(b *Board) outcome {
 func recount(t *testing.T, seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 47))
 	of, terms := anyTerms(r)
-	b, ref := board(t, of, terms), &referee{terms: terms, ballots: map[string][]int{}, counters: map[string]int64{}}
+	ref := &referee{terms: terms, revised: seed%2 == 1, entered: map[string]bool{}, ballots: map[string][]int{}, counters: map[string]int64{}}
+	revise(r, &terms) // a vote that is not revised must ignore these terms
+	if ref.revised {
+		ref.terms = terms
+	}
+	if ref.eligible() == 0 {
+		return ""
+	}
+	b := opened(t, Opening{Type: of, Terms: terms, Revised: ref.revised})
 	for index := range uint64(60) {
 		for range r.IntN(3) {
 			by, m := ref.anyMove(r)
@@ -224,12 +300,36 @@ func recount(t *testing.T, seed uint64) string {
 	return ""
 }
 
-const recounts = 400
+const recounts = 800
 
 func TestEveryBallotOfTheRollCountsOnceWhateverWasSeenTentatively(t *testing.T) {
 	for seed := range uint64(recounts) {
 		if difference := recount(t, seed); difference != "" {
 			t.Fatal(difference)
+		}
+	}
+}
+
+func TestAReleasedVersionSeesNoCardInARevisedVote(t *testing.T) {
+	o := Opening{Type: chat.CardMotion, Title: "Roof", Revised: true, Terms: Terms{Majority: chat.MajoritySimple, Roll: []Entry{entry(1, 1)}}}
+	opening, err := o.Move()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var asReleased Move
+	if err := json.Unmarshal([]byte(opening.Encode()), &asReleased); err != nil || asReleased.Opens() != "" {
+		t.Errorf("a released version opens %q: %v", asReleased.Opens(), err)
+	}
+	if m := Decode(opening.Encode()); m.Opens() != chat.CardMotion || !m.Card.Revised || m.OpensIn(3) != "" {
+		t.Errorf("this version reads %+v", m.Card)
+	}
+}
+
+func TestMalformedAddedTermsAffectOnlyARevisedVote(t *testing.T) {
+	for of, want := range map[string]chat.CardType{"motion": chat.CardMotion, "motion/2": ""} {
+		m := Decode(`{"do":"open","card":{"type":"` + of + `","title":"T","terms":{"majority":"simple","by_hands":true,"added":{"excluded":7}}}}`)
+		if m.Opens() != want {
+			t.Errorf("%s opens %q", of, m.Opens())
 		}
 	}
 }

@@ -29,25 +29,98 @@ func newElection(o *Opening, j *undoLog) (rules, error) {
 	case t.Seats < 1 || t.Seats > len(t.Items):
 		return nil, chat.Errorf(chat.CodeInvalid, "An election with %d candidates has 1 to %d seats.", len(t.Items), len(t.Items))
 	case t.Majority != "":
-		return nil, chat.Errorf(chat.CodeInvalid, "An election has no majority rule: those with the most votes are elected.")
+		return nil, errNoSuchMove // its majority is among the added terms
 	}
 	if err := checkOptions(t.Items); err != nil {
 		return nil, err
 	}
-	box, err := newBallotBox(t, j, len(t.Items)+1, t.Seats)
+	options := len(t.Items) + 1
+	if majority := o.AddedTerms().Majority; majority != "" {
+		if err := checkMajority(majority); err != nil {
+			return nil, err
+		}
+		options++
+	}
+	box, err := newBallotBox(o, j, options, t.Seats)
 	return election{box}, err
 }
 
 func (e election) show(c *chat.Card, to *Reader) {
 	c.Options, c.Seats, c.Several = e.Items, e.Seats, e.Seats > 1
-	e.showOptions(c, to, append(slices.Clip(e.Items), wordsOf(c.Language).choices[chat.VoteAbstain-1]))
+	options := slices.Clone(e.Items)
+	if e.againstOption() > 0 {
+		options = append(options, Against(len(e.Items), c.Language))
+	}
+	e.showOptions(c, to, append(options, wordsOf(c.Language).choices[chat.VoteAbstain-1]))
 	switch {
 	case !c.Closed:
 	case !e.hasQuorum():
 		c.Verdict = chat.NoQuorum
 	default:
-		c.Tally.Elected, c.Tally.Tied = elect(e.weights[:len(e.Items)], e.Seats)
+		c.Tally.Elected, c.Tally.Tied = elect(e.qualifyingVotes(), e.Seats)
 	}
+}
+
+// qualifyingVotes returns the votes of each candidate, or 0 for a candidate who lacks the required majority (C17).
+func (e election) qualifyingVotes() []chat.Weight {
+	votes := slices.Clone(e.weights[:len(e.Items)])
+	if e.added.Majority == "" {
+		return votes
+	}
+	valid := e.cast - e.weights[len(e.weights)-1] - e.blank()
+	for i, own := range votes {
+		if verdictOf(e.added.Majority, int64(own), int64(valid-own), int64(e.summary.Eligible())) != chat.Carried {
+			votes[i] = 0
+		}
+	}
+	return votes
+}
+
+// CountCandidates returns how many of the items of an election are candidates.
+func CountCandidates(c *chat.Card) int {
+	if c.Tally.Majority != "" {
+		return len(c.Items) - 2
+	}
+	return len(c.Items) - 1
+}
+
+// Against returns the text of the option that votes against all of an election's candidates.
+func Against(candidates int, language string) string {
+	if candidates == 1 {
+		return wordsOf(language).choices[chat.VoteAgainst-1]
+	}
+	return In(language)("None of them", "Nenhum deles")
+}
+
+// SecondRound returns the candidates and the seats of the vote that follows a closed election, or nil if it needs none.
+// These are the tied candidates. If seats are left for lack of a majority, they are the strongest of the others: twice as
+// many as there are seats left, and those who tie with the last of them.
+func SecondRound(c *chat.Card) (candidates []int, seats int) {
+	if c.Type != chat.CardElection || c.Verdict != "" {
+		return nil, 0
+	}
+	t := c.Tally
+	seats = c.Seats - len(t.Elected)
+	if len(t.Tied) > 0 || t.Majority == "" {
+		return t.Tied, seats
+	}
+	if !c.Closed || seats == 0 || len(c.Options) <= c.Seats { // without a rival, the voters have rejected the candidate
+		return nil, 0
+	}
+	var votes []chat.Weight
+	for i := range c.Options {
+		if !slices.Contains(t.Elected, i+1) {
+			votes = append(votes, c.Items[i].Weight)
+		}
+	}
+	slices.Sort(votes)
+	least := max(votes[max(len(votes)-2*seats, 0)], 1)
+	for i := range c.Options {
+		if !slices.Contains(t.Elected, i+1) && c.Items[i].Weight >= least {
+			candidates = append(candidates, i+1)
+		}
+	}
+	return candidates, min(seats, len(candidates))
 }
 
 // elect returns the numbers of the elected candidates, and of those who tie for the remaining seats. A candidate without
@@ -77,12 +150,21 @@ func electionTable(c *chat.Card, say Translator) [][]string {
 	return ballotTable(c, say, func(option int) string {
 		switch {
 		case c.Verdict != "":
-			return outcomeOf(c)[0]
+			return Verdict(c, c.Language)[0]
 		case slices.Contains(c.Tally.Elected, option):
 			return say("Elected", "Eleito(a)")
 		case slices.Contains(c.Tally.Tied, option):
 			return say("Tied", "Empate")
 		}
-		return pick(option < len(c.Items), say("Not elected", "Não eleito(a)"), "")
+		return pick(option <= len(c.Options), say("Not elected", "Não eleito(a)"), "")
 	})
+}
+
+// LetOpposeSoleCandidate makes an election with one candidate, whose totals the chair enters, require a majority. Its count
+// then has the votes against. A node does the same for a vote with ballots, but not for totals that a program may send.
+func LetOpposeSoleCandidate(s *chat.CardSpec) {
+	isEntered := s.ByHands || len(s.Tellers) > 0
+	if s.Type == chat.CardElection && isEntered && len(s.Options) == 1 && s.Majority == "" {
+		s.Majority = chat.MajoritySimple
+	}
 }

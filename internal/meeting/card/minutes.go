@@ -27,6 +27,12 @@ type MinutesRange struct {
 	Digest  string `json:"digest"` // hash of the minutes' content
 }
 
+// Corrects reports whether minutes with the range s take the place of earlier ones: they cover all that the
+// earlier ones do.
+func (s *MinutesRange) Corrects(earlier *MinutesRange) bool {
+	return s.First <= earlier.First && s.Last >= earlier.Last
+}
+
 // Signature returns the move that signs the minutes.
 func (s *MinutesRange) Signature() Move {
 	return Move{Do: chat.DoSign, Digest: s.Digest, Order: s.Order}

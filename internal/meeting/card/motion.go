@@ -37,7 +37,10 @@ func newMotion(o *Opening, j *undoLog) (rules, error) {
 	if err := checkMovers(t.Mover, t.Seconder); err != nil {
 		return nil, err
 	}
-	box, err := newBallotBox(t, j, chat.VoteAbstain, 1)
+	if o.AddedTerms().Majority != "" {
+		return nil, errNoSuchMove
+	}
+	box, err := newBallotBox(o, j, chat.VoteAbstain, 1)
 	return motion{box}, err
 }
 

@@ -50,7 +50,14 @@ type Opening struct {
 	Quorum     int           `json:"quorum,omitempty"`
 	Stretch    *MinutesRange `json:"stretch,omitempty"`
 	Terms      Terms         `json:"terms,omitzero"`
+
+	// Revised marks a motion or an election that follows the rules C15 to C17. It is stored as a suffix of the type, so that
+	// released versions see no card, and cannot count another result.
+	Revised bool `json:"-"`
 }
+
+// revisedSuffix follows the stored type of a revised vote.
+const revisedSuffix = "/2"
 
 // Voter is a person who has made a move or is eligible to vote.
 type Voter struct {
@@ -89,6 +96,9 @@ func OpeningOf(s *chat.CardSpec) *Opening {
 		o.Terms = Terms{Quorum: s.QuorumRule, Items: o.Options, Majority: s.Majority, Text: strings.TrimSpace(s.Text), Seats: s.Seats, HideCounts: s.HideCounts, ByHands: s.ByHands}
 		if s.Quorum != 0 {
 			o.Terms.Quorum = strconv.Itoa(s.Quorum)
+		}
+		if s.Type == chat.CardElection {
+			o.Terms.Majority, o.Terms.Added.Majority = "", s.Majority
 		}
 		o.Options, o.Majority, o.HideCounts, o.Quorum = nil, "", false, 0
 	}
@@ -150,10 +160,15 @@ func checkText(s string, limit int) error {
 
 // Encode returns the text of the move's entry.
 func (m *Move) Encode() string {
+	stored := *m
+	if m.Card != nil && m.Card.Revised {
+		stored.Card = new(*m.Card)
+		stored.Card.Type += revisedSuffix
+	}
 	var text strings.Builder
 	e := json.NewEncoder(&text)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(m) // all fields can be encoded
+	_ = e.Encode(&stored) // all fields can be encoded
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
@@ -164,6 +179,10 @@ func Decode(text string) (m Move) {
 	}
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
 		m.Item = ""
+	}
+	if o := m.Card; o != nil && (o.Type == chat.CardMotion+revisedSuffix || o.Type == chat.CardElection+revisedSuffix) {
+		o.Type = o.Type[:len(o.Type)-len(revisedSuffix)]
+		o.Revised = true
 	}
 	return m
 }
@@ -180,12 +199,25 @@ func (m *Move) Opens() chat.CardType {
 	return m.Card.Type
 }
 
-// OpensIn is like Opens for minutes of a format version. The versions before 3 do not know the cards of a meeting.
+// OpensIn is like Opens for minutes of a format version. The versions before 3 do not know the cards of a meeting, and
+// those before 4 do not know revised votes.
 func (m *Move) OpensIn(version int) chat.CardType {
-	if t := m.Opens(); version >= 3 || !Types[t].meeting {
-		return t
+	t := m.Opens()
+	switch {
+	case t == "":
+		return ""
+	case version < 3 && Types[t].meeting, version < 4 && m.Card.Revised:
+		return ""
 	}
-	return ""
+	return t
+}
+
+// AddedTerms returns the added terms that apply to a vote. There are none unless the vote is revised.
+func (o *Opening) AddedTerms() AddedTerms {
+	if !o.Revised {
+		return AddedTerms{}
+	}
+	return o.Terms.Added
 }
 
 // OpeningPrefix returns the beginning of the text of the moves with which a node opens cards of a type.

@@ -20,7 +20,7 @@ var mutants = []struct{ bug, file, right, wrong string }{
 	{"C10: an absent deviceless entry gets a ballot", "ballots.go", "Key{} && caster.Present &&", "Key{} &&"},
 	{"C13: a show of hands closes without a count", "paper.go", "b.ByHands && !b.paper.entered", "false"},
 	{"C10: an entry that gave a proxy can vote itself", "ballots.go", `caster = t.Roll[at[e.Proxy]]`, `b.casts[e.Key], caster = append(b.casts[e.Key], i), t.Roll[at[e.Proxy]]`},
-	{"C10: an absent entry can vote", "ballots.go", "!caster.Present && summary.Attending > 0", "false"},
+	{"C10: an absent entry can vote", "ballots.go", "!caster.Present && b.summary.Attending > 0", "false"},
 	{"C10: the quorum ignores the attendance", "ballots.go", "b.summary.Turnout(b.cast)", "b.cast"},
 	{"C10: the ballots of one person share a counter", "ballots.go", `string { return m.Details.For }`, `string { return "" }`},
 	{"C10: a replaced ballot still counts", "ballots.go", "b.count(entry, -1)", ""},
@@ -30,6 +30,13 @@ var mutants = []struct{ bug, file, right, wrong string }{
 	{"C12: all who tie for the last seat are elected", "election.go", "case ahead+level <= seats:", "case level > 0:"},
 	{"C13: a confirmation outlasts a change of the totals", "paper.go", "paperCount{entered: true}", "paperCount{true, b.paper.confirmed}"},
 	{"C14: anybody can void a vote", "card.go", "case !m.chair:", "case false:"},
+	{"C15: the chair replaces a voter's own ballot", "ballots.go", "byChair && b.isCastByOwner(entry)", "false"},
+	{"C15: the chair enters ballots in a vote that is not revised", "ballots.go", "revised && hasRecorder", "hasRecorder"},
+	{"C16: an excluded entry votes", "ballots.go", "if excluded[e.Name] {", "if false {"},
+	{"C16: an excluded person votes as a proxy", "ballots.go", "if excluded[caster.Name] {", "if false {"},
+	{"C16: excluded weight counts for an absolute majority", "ballots.go", "b.summary.Excluded += e.Weight", ""},
+	{"C17: a candidate is elected without the majority", "election.go", "votes[i] = 0", "votes[i] = own"},
+	{"C17: abstentions count against a candidate", "election.go", "e.cast - e.weights[len(e.weights)-1] -", "e.cast -"},
 }
 
 func TestTheRecountDetectsEachMutant(t *testing.T) {

@@ -32,6 +32,8 @@ func outcomeOf(c *chat.Card) (lines []string) {
 		if len(t.Tied) > 0 {
 			seats := pick(open == 1, say("the last seat", "a última vaga"), fmt.Sprintf(say("the last %d seats", "as últimas %d vagas"), open))
 			lines = append(lines, fmt.Sprintf(say("Tie for %s: %s", "Empate para %s: %s"), seats, names(t.Tied)))
+		} else if open > 0 && t.Majority != "" {
+			lines = append(lines, fmt.Sprintf(say("Seats not filled, for lack of the required majority: %d", "Vagas não preenchidas, por falta da maioria exigida: %d"), open))
 		} else if open > 0 {
 			lines = append(lines, fmt.Sprintf(say("Seats not filled: %d", "Vagas não preenchidas: %d"), open))
 		}
@@ -50,6 +52,21 @@ func Outcome(c *chat.Card, language string) []string {
 	translated := *c
 	translated.Language = language
 	return outcomeOf(&translated)
+}
+
+// Verdict is like [Outcome], but says that too few were present if the quorum was measured against the attendance. Minutes
+// print it from version 4 on.
+func Verdict(c *chat.Card, language string) []string {
+	lines := Outcome(c, language)
+	if c.Verdict != chat.NoQuorum || c.Roll.Attending == 0 {
+		return lines
+	}
+	say := In(language)
+	lines[0] = say("Not carried: too few were present", "Não aprovada: faltou quórum de presença")
+	if c.Type == chat.CardElection {
+		lines[0] = say("Nobody is elected: too few were present", "Ninguém foi eleito: faltou quórum de presença")
+	}
+	return lines
 }
 
 // VoidNotice returns the message that announces that a vote was voided after its close.

@@ -41,6 +41,9 @@ func (b *ballotBox) playPaper(m *Played) error {
 // castOf validates the totals of a move, and returns the weight of all ballots. A ballot with one tick counts for one
 // option, so only an election with several seats needs Details.Cast.
 func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
+	if len(d.Totals) != len(b.weights) && b.againstOption() > 0 {
+		return 0, chat.Errorf(chat.CodeInvalid, "A count has %d totals: one for each candidate, then the votes against, and the abstentions last.", len(b.weights))
+	}
 	if len(d.Totals) != len(b.weights) {
 		return 0, chat.Errorf(chat.CodeInvalid, "A count has %d totals: one for each option, with the abstentions last.", len(b.weights))
 	}
@@ -52,7 +55,7 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	if slices.Max(d.Totals) > limit || d.Cast > limit {
 		return 0, errOverRoll
 	}
-	abstained, ticks := d.Totals[len(d.Totals)-1], d.Totals[:len(d.Totals)-1]
+	ticks, unticked := b.splitTotals(d.Totals)
 	// The ticks need this many ballots if each ballot has as many as it may. The sum is divided piecewise, so that it cannot overflow.
 	var whole, rest chat.Weight
 	for _, t := range ticks {
@@ -61,7 +64,7 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 			return 0, errOverRoll
 		}
 	}
-	least := abstained + max(slices.Max(ticks), whole+(rest+chat.Weight(b.seats)-1)/chat.Weight(b.seats))
+	least := unticked + max(slices.Max(ticks), whole+(rest+chat.Weight(b.seats)-1)/chat.Weight(b.seats))
 	switch {
 	case d.Cast == 0 && b.seats > 1 && least > 0:
 		return 0, chat.Errorf(chat.CodeInvalid, "With several seats, a count must also say how many ballots were cast.")
@@ -71,6 +74,25 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 		return 0, errOverRoll
 	}
 	return max(d.Cast, least), nil
+}
+
+// splitTotals returns the totals of the options that share a ballot, and the sum of those that take a whole ballot: the
+// abstentions, and the votes against all candidates.
+func (b *ballotBox) splitTotals(totals []chat.Weight) (ticks []chat.Weight, unticked chat.Weight) {
+	last := len(totals) - 1
+	if b.againstOption() > 0 {
+		return totals[:last-1], totals[last-1] + totals[last]
+	}
+	return totals[:last], totals[last]
+}
+
+// blank returns the least weight of the entered ballots that are in no total.
+func (b *ballotBox) blank() chat.Weight {
+	rest := b.cast
+	for _, total := range b.weights {
+		rest = max(rest-total, 0)
+	}
+	return rest
 }
 
 var errNotEntered = chat.Errorf(chat.CodeInvalid, "The chair has not entered the count yet.")
@@ -119,6 +141,7 @@ func (b *ballotBox) mayClose() error {
 
 func (b *ballotBox) showPaper(c *chat.Card, to *Reader) {
 	c.Tally.Entered, c.ByHands, c.HideCounts = b.paper.entered, b.ByHands, false
+	c.Tally.Blank = b.blank()
 	for _, t := range b.Tellers {
 		c.Tally.Tellers = append(c.Tally.Tellers, chat.Teller{Person: to.Person(t), Confirmed: slices.Contains(b.paper.confirmed, t.Key), Own: t.Key == to.Key})
 	}

@@ -32,6 +32,9 @@ func Report(c *chat.Card, language string) string {
 		translated.Items[i].Text = oneLine(translated.Items[i].Text) // so that an option cannot fake a verdict line
 	}
 	lines := strings.Split(Result(&translated), "\n")
+	if c.Tally != nil {
+		lines = append(lines[:1+len(c.Items)], Verdict(c, language)...)
+	}
 	if (c.Verdict != "" || c.Tally != nil) && c.Unofficial {
 		head += say(" (unofficial)", " (não oficial)") // quotes and previews cut off the last line
 		lines = append(lines, fmt.Sprintf(say("Opened by %s, not by an administrator.", "Aberta por %s, não por um administrador."), c.Author.Called()))
@@ -45,6 +48,9 @@ func itemsIn(c *chat.Card, language string) []chat.CardItem {
 	items := slices.Clone(c.Items)
 	if c.Type == chat.CardElection && len(items) > 0 {
 		items[len(items)-1].Text = wordsOf(language).choices[chat.VoteAbstain-1]
+	}
+	if c.Tally != nil && c.Tally.Majority != "" {
+		items[len(c.Options)].Text = Against(len(c.Options), language)
 	}
 	if c.Majority != "" {
 		for i := range min(len(items), chat.VoteAbstain) {

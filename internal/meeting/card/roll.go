@@ -14,7 +14,7 @@ func init() {
 		text: func(o *Opening) string { return numberedLines(namesOf(o.Terms.Roll)) },
 		// A node turns present, absent and proxy into enrol, which replaces whole entries.
 		Moves: map[chat.Action]Fields{
-			chat.DoEnrol: {Needs: "voters"}, chat.DoStrike: {Needs: "item"}, chat.DoQuorum: {Takes: "text"},
+			chat.DoEnrol: {Needs: "voters", Takes: "replace"}, chat.DoStrike: {Needs: "item"}, chat.DoQuorum: {Takes: "text"},
 			chat.DoPresent: {Takes: "item text"}, chat.DoAbsent: {Takes: "item"}, chat.DoProxy: {Needs: "item", Takes: "text"},
 		},
 	}

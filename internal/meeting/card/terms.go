@@ -35,6 +35,8 @@ type Terms struct {
 	Mover      string        `json:"mover,omitempty"`
 	Seconder   string        `json:"seconder,omitempty"`
 
+	Added AddedTerms `json:"added,omitzero"`
+
 	// The following fields are those of minutes.
 	Place        string       `json:"place,omitempty"`
 	Chair        string       `json:"chair,omitempty"`
@@ -43,6 +45,31 @@ type Terms struct {
 	Agenda       []AgendaItem `json:"agenda,omitempty"`
 	EndedMS      int64        `json:"ended,omitempty"`   // when the chair ended the meeting, or 0
 	Writers      []Voter      `json:"writers,omitempty"` // those who only wrote messages, if the minutes leave the conversation out
+}
+
+// AddedTerms holds the terms that only revised votes and minutes of version 4 have. Released versions ignore them, so a
+// malformed value must not affect the other terms.
+type AddedTerms struct {
+	Majority chat.Majority     `json:"majority,omitempty"` // what a candidate needs
+	Excluded []string          `json:"excluded,omitempty"` // the names of the entries that have no ballot
+	Replaces []ReplacedMinutes `json:"replaces,omitempty"`
+
+	Malformed bool `json:"-"`
+}
+
+// ReplacedMinutes identifies minutes that newer ones correct.
+type ReplacedMinutes struct {
+	Digest  string `json:"digest"`
+	DrawnMS int64  `json:"drawn"`
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (a *AddedTerms) UnmarshalJSON(text []byte) error {
+	type plain AddedTerms
+	if json.Unmarshal(text, (*plain)(a)) != nil {
+		*a = AddedTerms{Malformed: true}
+	}
+	return nil
 }
 
 // isEntered reports whether the chair enters the totals of a vote, which then takes no ballots.

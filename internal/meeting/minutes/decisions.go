@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/meeting/card"
 )
 
 // maxSummaryWording is the number of bytes of an adopted wording that the summary shows.
@@ -37,11 +36,13 @@ func (m *Minutes) decisions(w *words, x *meetingWords) []block {
 		if !c.Closed {
 			outcome = w.open
 		} else if c.Type == chat.CardElection {
-			lines := card.Outcome(&c, w.language)
+			lines := m.outcome(w, &c)
 			if c.IsEntered() {
 				lines = lines[:len(lines)-1] // how it was counted
 			}
 			outcome = notes(lines...)
+		} else if m.version() >= 4 && c.Tally != nil && c.Verdict == chat.NoQuorum {
+			outcome = m.outcome(w, &c)[0]
 		}
 		item, voided := m.itemOf(&c)+1, slices.Contains(m.earlierVerdicts(&c), chat.Voided)
 		list = append(list, block{shape: group, label: notes(when(item > 0, fmt.Sprintf(x.item, item)), c.Title), text: outcome, note: when(voided, x.afterVoid)})

@@ -69,6 +69,7 @@ func (m *Minutes) meetingHeading(w *words, x *meetingWords) []block {
 		{shape: fact, label: x.secretary, text: t.Secretary},
 		{shape: fact, label: w.author, text: when(t.Secretary == "", m.nameOf(m.Author)), note: when(m.isShared(m.Author), Digits(m.Author.Key))},
 	}, func(b block) bool { return b.text == "" })
+	head = append(head, m.replaced()...)
 	head = append(head, m.warnings()...)
 	if !HasConversation(m.Opening) && m.Unshown > 0 {
 		head = append(head, block{shape: warning, text: fmt.Sprintf(x.unshown, m.Unshown)})
@@ -97,6 +98,11 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 		here[e.Name] = e.Present
 	}
 	attended, alias := m.entriesInVotes()
+	if m.version() >= 4 {
+		for _, e := range m.attendeesOfVotes() {
+			attended[e.Name] = true
+		}
+	}
 	var present, represented, partly, absent []string
 	for _, e := range r.Entries {
 		weight := when(e.Weight != chat.OneVote, fmt.Sprintf(x.votes, m.weight(e.Weight)))
@@ -119,8 +125,13 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 		list = append(list, block{shape: group, label: label, text: joined(late[label])})
 	}
 	add(x.partly, partly)
+	add(m.unlistedGroup())
 	add(x.absent, absent)
-	add(x.guests, m.participants(r.Entries))
+	named := r.Entries
+	if m.version() >= 4 {
+		named = slices.Concat(named, m.Unlisted())
+	}
+	add(x.guests, m.participants(named))
 	text := fmt.Sprintf(x.attending, m.weight(r.Attending), m.weight(r.Total))
 	if r.Quorum > 0 {
 		text += " " + fmt.Sprintf(cmp.Or(when(r.Attending >= r.Quorum, x.quorate), x.inquorate), m.quorum(r))
@@ -304,8 +315,8 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	list = append(list, block{shape: paragraph, text: sentences(
 		when(c.Seats > 0, fmt.Sprintf(x.seats, c.Seats)),
 		m.turnout(c), m.share(c),
-		when(c.Majority != "", fmt.Sprintf(w.needs, w.majorities[c.Majority])),
-		when(t.ByChair > 0, fmt.Sprintf(x.byChair, t.ByChair)),
+		m.majorityRule(w, c),
+		m.chairsPart(c),
 		state,
 		when(c.HideCounts && !c.Closed, w.hidden),
 		when(len(latecomers) > 0, fmt.Sprintf(x.late, cmp.Or(when(namesVoters(c), m.displayNames(latecomers...)), fmt.Sprint(len(latecomers))))),
@@ -324,7 +335,7 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	if !c.Closed || c.Unofficial && c.Verdict != chat.Voided {
 		return list
 	}
-	outcome := card.Outcome(c, w.language)
+	outcome := m.outcome(w, c)
 	if c.IsEntered() && c.Verdict != chat.Voided {
 		outcome = outcome[:len(outcome)-1] // the remark has said how it was counted
 	}
@@ -372,8 +383,11 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 	}
 	items := slices.Clone(c.Items)
 	if c.Type == chat.CardElection {
-		slices.SortStableFunc(items[:len(items)-1], func(a, b chat.CardItem) int { return cmp.Compare(b.Weight, a.Weight) })
+		slices.SortStableFunc(items[:len(c.Options)], func(a, b chat.CardItem) int { return cmp.Compare(b.Weight, a.Weight) })
 		items[len(items)-1].Text = w.choices[chat.VoteAbstain-1]
+		if c.Tally.Majority != "" {
+			items[len(c.Options)].Text = card.Against(len(c.Options), w.language)
+		}
 	}
 	counted := (c.Closed || !c.HideCounts) && (!c.IsEntered() || c.Tally.Entered)
 	for i, item := range items {
@@ -384,6 +398,7 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 		}
 		rows = append(rows, block{shape: count, label: item.Text, text: when(counted, m.weight(item.Weight)), note: notes(ballots, voters(item.People))})
 	}
+	rows = append(rows, m.blankRow(c)...)
 	if len(c.Missing) > 0 {
 		rows = append(rows, block{shape: count, label: w.missing, text: m.weight(c.Roll.Eligible() - c.Tally.Cast), note: voters(c.Missing)})
 	}

@@ -26,7 +26,10 @@ import (
 // formatting of messages, and omits posted results.
 //
 // Version 3 adds motions, elections, the attendance and the agenda, and can leave out the conversation.
-const Version = 3
+//
+// Version 4 adds revised votes, the ballots that no total accounts for, and the minutes that are replaced. It names all who
+// attended a vote, and words each rule as it was applied.
+const Version = 4
 
 // Role is the purpose of an [Exhibit] in the evidence.
 type Role string
@@ -78,6 +81,9 @@ func (x *Exhibit) IsPostedResult(version int) bool {
 	if version < 2 || !x.IsMessage() {
 		return false
 	}
+	if version >= 4 && clientid.Outcome.Marks(x.Entry.Kind, x.Entry.Client.ID) {
+		return true
+	}
 	return clientid.Result.IsPrefixOf(x.Entry.Client.ID) // released formats do not check the argument
 }
 
@@ -99,6 +105,8 @@ type Minutes struct {
 	Signers []Signer
 	Later   int // number of messages deleted after the range
 	Unshown int // number of messages, edits and moves omitted for other reasons
+	// Uncounted is the number of revised votes in minutes of version 3, which takes them for messages.
+	Uncounted int
 
 	strays     int // number of votes on polls opened before the range
 	evidence   []Exhibit
@@ -239,7 +247,15 @@ func (r *reading) addMessage(s *recordedMessage) {
 func (r *reading) play(of *recordedMessage, x *Exhibit, by card.Voter, text string) {
 	move := card.Decode(text)
 	if of.board == nil {
-		if since := card.Types[move.Opens()].Since; of.Entry.Client.Key != by.Key || since == 0 || since > r.version() {
+		since := card.Types[move.Opens()].Since
+		if of.Entry.Client.Key != by.Key || since == 0 {
+			return
+		}
+		if move.Card.Revised && r.version() == 3 {
+			r.Uncounted++
+			return
+		}
+		if since > r.version() {
 			return
 		}
 		of.board, of.official = card.New(of.Entry.ID().String(), by.Key), x.Admin
@@ -322,6 +338,9 @@ func (m *Minutes) digest() string {
 	}
 	if s.Version >= 3 {
 		m.digestTerms(h)
+	}
+	if s.Version >= 4 {
+		m.digestAddedTerms(h)
 	}
 	return hex.EncodeToString(h.Sum(nil))
 }

@@ -24,7 +24,7 @@ func (m *Minutes) meetingClosingParts(w *words) []part {
 		{shape: fact, label: x.digest, text: m.Digest},
 	}, func(b block) bool { return b.text == "" })
 	proof := []block{{shape: section, text: w.proof}}
-	for _, text := range append(slices.Clip(x.proves[footerParagraphs:]), cmp.Or(when(HasConversation(m.Opening), x.withMessages), x.withoutMessages)) {
+	for _, text := range append(m.laterProofs(x), cmp.Or(when(HasConversation(m.Opening), x.withMessages), x.withoutMessages)) {
 		proof = append(proof, block{shape: paragraph, text: text})
 	}
 	proof = append(proof, m.rangeFacts(w)...)

@@ -46,6 +46,8 @@ func (m *Minutes) checkTerms() error {
 		return opening.fault("Its place, chair or secretary is too long.")
 	case t.EndedMS < 0 || len(t.Agenda) > chat.MaxAgendaItems || slices.ContainsFunc(t.Agenda, badItem):
 		return opening.fault("Its agenda is malformed.")
+	case m.version() >= 4 && !areWellFormed(&t.Added):
+		return opening.fault("Its list of replaced minutes is malformed.")
 	}
 	if len(t.Roll) > 0 {
 		roll.Entries = new(card.Reader{Person: personOf}).Shown(t.Roll)

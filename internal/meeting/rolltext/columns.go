@@ -1,223 +1,199 @@
 package rolltext
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
-
-	"golang.org/x/text/unicode/norm"
 
 	"tertulia/chat"
 )
 
 // This file decides what each column holds.
 
-// layout holds the indexes of the columns, or -1 for those that a table lacks.
-type layout struct {
-	name                   []int
-	joint                  string // between the parts of a name
-	weight, present, proxy int
-	decimal                string // the decimal mark, if the header implies it
+// chooseColumns returns the likeliest columns, and the doubt about those that choices leaves open.
+func (t *table) chooseColumns(choices Choices) (Columns, error) {
+	c := Columns{Present: t.header.find(presentHeading), Proxy: t.header.find(proxyHeading)}
+	var nameDoubt, weightDoubt error
+	c.Name, nameDoubt = t.nameColumns(c)
+	if choices.Name != nil {
+		c.Name, nameDoubt = choices.Name, nil
+	}
+	c.Weight, weightDoubt = t.weightColumn(c)
+	if choices.Weight != nil {
+		c.Weight, weightDoubt = *choices.Weight, nil
+	}
+	return c, cmp.Or(nameDoubt, weightDoubt)
 }
 
-func (l *layout) nameIn(r row) string {
-	var parts []string
-	for _, column := range l.name {
-		if part := r.cell(column); part != "" {
-			parts = append(parts, part)
+// missingColumn returns a column of c that the table does not have, or None.
+func (t *table) missingColumn(c Columns) int {
+	last := max(slices.Max(c.Name), c.Weight)
+	if last >= max(t.width(), 1) {
+		return last
+	}
+	return None
+}
+
+func (t *table) hasHeadings() bool { return len(t.header.cells) > 1 }
+
+// nameColumns returns at least one column.
+func (t *table) nameColumns(c Columns) ([]int, error) {
+	var candidates []int
+	for column := range t.width() {
+		if typeIn(t.rows, column) == words && column != c.Present && column != c.Proxy {
+			candidates = append(candidates, column)
 		}
 	}
-	return strings.Join(parts, l.joint)
-}
-
-func oneOf(words string) *regexp.Regexp { return regexp.MustCompile("^(" + words + ")$") }
-
-// Headings, in the form that plain returns.
-var (
-	nameHeading   = oneOf(`((full|member|owner|voter)s? )?names?|nomes?( completo| d[oa] \w+)?`)
-	personHeading = oneOf(`(member|owner|voter|person|shareholder|membro|socio|associado|cooperado|condomino|proprietario|eleitor|titular)s?`)
-	firstHeading  = oneOf(`(first|given|fore) ?names?|first|primeiro nome|prenome|nome proprio`)
-	lastHeading   = oneOf(`(last|family|sur) ?names?|last|sobrenome|apelidos|ultimo nome`)
-	weightHeading = oneOf(`%|((number|no|n|numero|qtd|quantidade|total) (of |de )?|voting |vote )?` +
-		`(vote|weight|share|percent|percentage|voto|peso|cota|quota|acoe|fracao|fracao ideal|permilagem|percentual|porcentagem)s?( d[eo] voto)?( %)?`)
-	presentHeading = oneOf(`presente?`)
-	proxyHeading   = oneOf(`represented by|proxy|representad[oa] por|procurador`)
-	// otherHeading matches the columns whose numbers are certainly not weights.
-	otherHeading = oneOf(`#|no?|nr|number|numero|((no?|numero) d[aeo] )?(id|member|membership|flat|apartment|apt|unit|house|lot|block|floor|room|phone|telephone|` +
-		`mobile|zip|postcode|year|age|apto?|ap|apartamento|unidade|casa|lote|bloco|andar|sala|tel|telefone|celular|cpf|cnpj|rg|nif|cep|matricula|codigo|ano|idade)( (no|nr|number|id|#))?`)
-	totalRow = oneOf(`(grand |sub)?totals?|total geral|totais|sum|soma`)
-
-	remark  = regexp.MustCompile(`\(.*\)`)
-	numeric = regexp.MustCompile(`(?i)^[-+]?[.,]?\d[\d.,' ]*(/\d+|e[-+]?\d+)? ?(%|votes?|votos?|shares?|cotas?)?$`)
-	small   = regexp.MustCompile(`^[1-9]\d?$`)
-)
-
-// exports maps the headers that card.CSV writes to their decimal marks.
-var exports = map[string]string{"Name,Votes,Present,Represented by": ".", "Nome,Votos,Presente,Representado por": ","}
-
-// plain returns the words of a heading in lower case, without accents, punctuation and remarks in brackets.
-func plain(heading string) string {
-	return strings.Join(strings.Fields(strings.Map(func(r rune) rune {
-		switch {
-		case unicode.Is(unicode.Mn, r):
-			return -1
-		case unicode.IsLetter(r) || unicode.IsDigit(r) || r == '%' || r == '#':
-			return unicode.ToLower(r)
+	switch {
+	case len(t.rows) == 0, t.isExport():
+		return []int{0}, nil
+	case len(candidates) == 0 && t.header.find(nameHeading) >= 0:
+		return []int{t.header.find(nameHeading)}, nil
+	case len(candidates) == 0:
+		return []int{0}, chat.Errorf(chat.CodeInvalid, "No column has names. The first has %q.", t.rows[0].cell(0))
+	case t.hasHeadings():
+		if known := t.knownNameColumns(candidates); known != nil {
+			return known, nil
 		}
-		return ' '
-	}, norm.NFKD.String(remark.ReplaceAllString(heading, "")))), " ")
+	}
+	return t.inferNameColumns(candidates)
 }
 
-func (r row) find(heading *regexp.Regexp) int {
-	return slices.IndexFunc(r.cells, func(cell string) bool { return heading.MatchString(plain(cell)) })
-}
-
-// isHeader reports whether r is a header. A word such as "Owner" or "Cota" can also be a role or a surname.
-func (r row) isHeader() bool {
-	named := r.find(nameHeading) >= 0 || r.find(firstHeading) >= 0 && r.find(lastHeading) >= 0 || r.find(personHeading) == 0
-	return !slices.ContainsFunc(r.cells, numeric.MatchString) && (named || r.find(weightHeading) >= 0 && r.find(personHeading) >= 0)
-}
-
-// maxTitleRows limits the rows above a header.
-const maxTitleRows = 5
-
-// layout finds the columns, and removes the rows that are not entries: titles, headers and totals.
-func (t *table) layout() (*layout, error) {
-	l := &layout{joint: " ", weight: -1, present: -1, proxy: -1}
-	t.rows = slices.DeleteFunc(t.rows, func(r row) bool {
-		first := slices.IndexFunc(r.cells, func(cell string) bool { return cell != "" })
-		return totalRow.MatchString(plain(r.cells[first]))
-	})
-	for i, r := range t.rows[:min(len(t.rows), maxTitleRows+1)] {
-		weighted := r.find(weightHeading)
-		if (r.isHeader() || weighted >= 0 && t.numbersIn(weighted) != nil) && (i == 0 || len(r.cells) > 1) {
-			t.rows = slices.DeleteFunc(t.rows[i+1:], func(other row) bool { return slices.Equal(other.cells, r.cells) })
-			if len(r.cells) == 1 { // the rows may still read "Silva, Ana"
-				break
+// knownNameColumns returns the candidates whose headings say that they hold names, or nil.
+func (t *table) knownNameColumns(candidates []int) []int {
+	headed := func(heading *regexp.Regexp) int {
+		for _, column := range candidates {
+			if heading.MatchString(plain(t.header.cell(column))) {
+				return column
 			}
-			return l, t.readHeader(l, r)
 		}
-		if slices.ContainsFunc(r.cells[1:], numeric.MatchString) { // an entry, not a title
-			break
-		}
+		return None
 	}
-	return l, t.inferColumns(l)
+	first, name, last := headed(firstHeading), headed(nameHeading), headed(lastHeading)
+	switch {
+	case first >= 0 && last >= 0:
+		return []int{first, last}
+	case first >= 0 && name >= 0 && t.mostlyHas(name, isFullName):
+		return []int{name}
+	case first >= 0 && name >= 0: // the name is the surname
+		return []int{first, name}
+	case name >= 0 && last >= 0:
+		return []int{name, last}
+	case max(first, name, last) >= 0:
+		return []int{max(first, name, last)}
+	case headed(personHeading) >= 0:
+		return []int{headed(personHeading)}
+	}
+	return nil
 }
 
-func (t *table) readHeader(l *layout, header row) error {
-	l.weight, l.present, l.proxy = header.find(weightHeading), header.find(presentHeading), header.find(proxyHeading)
-	l.decimal = exports[strings.Join(header.cells, ",")]
-	for _, heading := range []*regexp.Regexp{firstHeading, nameHeading, personHeading} {
-		if column := header.find(heading); column >= 0 && l.name == nil {
-			l.name = []int{column}
+// inferNameColumns chooses among the columns of words by their content.
+func (t *table) inferNameColumns(candidates []int) ([]int, error) {
+	if len(candidates) == 1 {
+		return candidates, nil
+	}
+	first, second := candidates[0], candidates[1]
+	if !t.hasHeadings() && second == first+1 && (t.typed || !t.mostlyHas(first, isFullName)) && !t.isLabelColumn(first) && !t.isLabelColumn(second) {
+		return []int{first, second}, nil // as in "Silva, Ana"
+	}
+	personal := slices.DeleteFunc(slices.Clone(candidates), t.isLabelColumn)
+	if len(personal) > 1 {
+		full := slices.DeleteFunc(slices.Clone(personal), func(column int) bool { return !t.mostlyHas(column, isFullName) })
+		if len(full) == 1 {
+			return full, nil
 		}
 	}
-	if last := header.find(lastHeading); last >= 0 {
-		l.name = append(l.name, last)
+	if len(personal) == 1 {
+		return personal, nil
 	}
-	if l.name == nil {
-		l.name = []int{slices.IndexFunc(header.cells, func(cell string) bool { return cell != "" && !weightHeading.MatchString(plain(cell)) })}
-	}
-	for _, r := range t.rows {
-		if len(r.cells) > len(header.cells) {
-			return chat.Errorf(chat.CodeInvalid, "Row %d has more cells than the header.", r.number).WithHint("Name every column, and put quotation marks around a cell that has a comma.")
+	labels := t.labels()
+	return []int{first}, chat.Errorf(chat.CodeInvalid, "It is not clear whether the names are in column %d (%q) or %d (%q).", first+1, labels[first], second+1, labels[second])
+}
+
+// isLabelColumn reports whether a column of words has labels such as "Flat 12" or roles that repeat, instead of names.
+func (t *table) isLabelColumn(column int) bool {
+	cells := cellsIn(t.rows, column, words)
+	return t.mostlyHas(column, hasDigit) || 2*countDistinct(cells) <= len(cells)
+}
+
+// mostlyHas reports whether more than half of the words in a column have a property.
+func (t *table) mostlyHas(column int, has func(string) bool) bool {
+	cells := cellsIn(t.rows, column, words)
+	return 2*count(cells, has) > len(cells)
+}
+
+func count[T any](all []T, has func(T) bool) (n int) {
+	for _, one := range all {
+		if has(one) {
+			n++
 		}
 	}
-	for column, cell := range header.cells {
-		switch heading := plain(cell); {
-		case column == l.weight || column == l.present || column == l.proxy || slices.Contains(l.name, column):
+	return n
+}
+
+// weightColumn returns the column of the weights, or None.
+func (t *table) weightColumn(c Columns) (int, error) {
+	var known, unknown []int
+	for column := range t.width() {
+		heading := plain(t.header.cell(column))
+		switch {
+		case slices.Contains(c.Name, column), column == c.Present, column == c.Proxy:
 		case weightHeading.MatchString(heading):
-			return chat.Errorf(chat.CodeInvalid, "Row %d names two columns of votes: %q and %q.", header.number, header.cells[l.weight], cell).WithHint("Rename or remove one of them.")
-		case l.weight < 0 && !otherHeading.MatchString(heading) && t.numbersIn(column) != nil:
-			return chat.Errorf(chat.CodeInvalid, "It is not clear whether the column %q holds votes.", cell).WithHint("If it does, call it Votes. If not, call it ID.")
-		}
-	}
-	return nil
-}
-
-// inferColumns finds the columns of a table without a header.
-func (t *table) inferColumns(l *layout) error {
-	width := 0
-	for _, r := range t.rows {
-		width = max(width, len(r.cells))
-	}
-	if t.typed {
-		l.joint = ", "
-	}
-	for column := range width {
-		numbers := t.numbersIn(column)
-		switch {
-		case numbers == nil:
-			if t.namesIn(column, l.name == nil) && (l.name == nil || l.name[len(l.name)-1] == column-1 && (t.typed || len(l.name) == 1)) {
-				l.name = append(l.name, column)
-			}
-		case column == 0 && (width == 1 || countsRows(numbers)):
-		case l.weight >= 0 || !areWeights(numbers):
-			return t.unclear(column)
+			known = append(known, column)
+		case typeIn(t.rows, column) != number, otherHeading.MatchString(heading):
+		case column < c.Name[0] && isNumbering(cellsIn(t.rows, column, number)):
 		default:
-			l.weight = column
+			unknown = append(unknown, column)
 		}
 	}
-	if l.name == nil && l.weight != 0 {
-		l.name = []int{0}
+	switch {
+	case len(known) > 1:
+		return known[0], chat.Errorf(chat.CodeInvalid, "Row %d names two columns of votes: %q and %q.", t.header.number, t.header.cells[known[0]], t.header.cells[known[1]])
+	case len(known) == 1:
+		return known[0], nil
+	case len(unknown) == 0:
+		return None, nil
 	}
-	if len(t.rows) == 1 && t.typed && len(l.name) > 2 && l.weight < 0 { // "Ana, Bo, Cy"
-		only := t.rows[0]
-		t.rows, l.name = nil, []int{0}
-		for _, name := range only.cells {
-			t.rows = append(t.rows, row{only.number, []string{name}})
+	// Without a heading, a column is taken for weights only if its numbers could be nothing else.
+	doubtful := unknown[0]
+	if numbers := cellsIn(t.rows, doubtful, number); areShares(numbers) || !t.hasHeadings() && areWeights(numbers) {
+		if len(unknown) == 1 {
+			return doubtful, nil
 		}
+		doubtful = unknown[1]
 	}
-	return nil
+	if heading := t.header.cell(doubtful); t.hasHeadings() && heading != "" {
+		return None, chat.Errorf(chat.CodeInvalid, "It is not clear whether the column %q holds votes.", heading)
+	}
+	r := t.rows[slices.IndexFunc(t.rows, func(r row) bool { return typeOf(r.cell(doubtful)) == number })]
+	return None, chat.Errorf(chat.CodeInvalid, "It is not clear whether %q in row %d is a number of votes.", r.cell(doubtful), r.number)
 }
 
-func (t *table) unclear(column int) error {
-	r := t.rows[slices.IndexFunc(t.rows, func(r row) bool { return numeric.MatchString(r.cell(column)) })]
-	return chat.Errorf(chat.CodeInvalid, "It is not clear whether %q in row %d is a number of votes.", r.cell(column), r.number).
-		WithHint("Name the columns in a first row, such as: Name, Votes. Call a column of other numbers ID.")
-}
-
-// numbersIn returns the numbers in a column, or nil if most of its filled cells are something else.
-func (t *table) numbersIn(column int) (numbers []string) {
-	others := 0
-	for _, r := range t.rows {
-		if cell := r.cell(column); numeric.MatchString(cell) {
-			numbers = append(numbers, cell)
-		} else if cell != "" {
-			others++
-		}
-	}
-	if others > len(numbers) {
-		return nil
-	}
-	return numbers
-}
-
-// namesIn reports whether most filled cells of a column can be names. Only the first part of a name may have digits.
-func (t *table) namesIn(column int, first bool) bool {
-	balance := 0
-	for _, r := range t.rows {
-		switch cell := r.cell(column); {
-		case cell == "":
-		case strings.Contains(cell, "@") || !strings.ContainsFunc(cell, unicode.IsLetter) || strings.ContainsFunc(cell, unicode.IsDigit) && (!first || unicode.IsDigit(rune(cell[0]))):
-			balance--
-		default:
-			balance++
-		}
-	}
-	return balance > 0
-}
-
-// countsRows reports whether numbers are whole and increasing, as the numbers of rows or flats are.
-func countsRows(numbers []string) bool {
-	for i, n := range numbers {
-		if strings.Trim(n, "0123456789") != "" || i > 0 && (len(n) < len(numbers[i-1]) || len(n) == len(numbers[i-1]) && n <= numbers[i-1]) {
+// isNumbering reports whether numbers are whole and increasing, as the numbers of rows or flats are.
+func isNumbering(numbers []string) bool {
+	var before string
+	for _, n := range numbers {
+		n = strings.TrimSuffix(n, ".")
+		isGreater := len(n) > len(before) || len(n) == len(before) && n > before
+		if strings.Trim(n, "0123456789") != "" || !isGreater {
 			return false
 		}
+		before = n
 	}
 	return len(numbers) > 1
 }
+
+// areShares reports whether all numbers are per mille, or fractions of the same round whole such as 1000.
+func areShares(numbers []string) bool {
+	_, whole, _ := strings.Cut(numbers[0], "/")
+	isShare := func(n string) bool {
+		return strings.HasSuffix(n, "‰") || strings.HasSuffix(whole, "000") && strings.HasSuffix(n, "/"+whole)
+	}
+	return count(numbers, isShare) == len(numbers)
+}
+
+var small = regexp.MustCompile(`^[1-9]\d?$`)
 
 // areWeights reports whether numbers without a heading cannot be flat or membership numbers: one has decimals or a percent
 // sign, or they are small and not all different.
@@ -225,6 +201,19 @@ func areWeights(numbers []string) bool {
 	if slices.ContainsFunc(numbers, func(n string) bool { return strings.ContainsAny(n, ".,%") }) {
 		return true
 	}
-	repeated := len(slices.Compact(slices.Sorted(slices.Values(numbers)))) < len(numbers)
-	return repeated && !slices.ContainsFunc(numbers, func(n string) bool { return !small.MatchString(n) })
+	return countDistinct(numbers) < len(numbers) && count(numbers, small.MatchString) == len(numbers)
+}
+
+// nameIn joins the parts of the name in a row.
+func (t *table) nameIn(r row, c Columns) string {
+	var parts []string
+	for _, column := range c.Name {
+		if part := r.cell(column); part != "" {
+			parts = append(parts, part)
+		}
+	}
+	if t.typed && !t.hasHeadings() {
+		return strings.Join(parts, ", ")
+	}
+	return strings.Join(parts, " ")
 }

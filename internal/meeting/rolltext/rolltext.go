@@ -1,21 +1,16 @@
-// Package rolltext reads the entries of a voter roll from text that was typed, pasted from a spreadsheet, or saved as CSV.
+// Package rolltext reads the entries of a voter roll from text that was typed or pasted, from a CSV file, or from an Excel
+// workbook.
 //
-// It never guesses where a wrong guess would change a weight. It returns an error that names the row instead.
+// It decides by the structure of the table: the type of each column, and the rows that differ from the others. Known
+// headings and words only support that. Where a wrong guess would add a voter or change a weight, it reports a doubt, which
+// the chair settles with [Choices].
 package rolltext
 
 import (
-	"encoding/csv"
-	"errors"
-	"io"
-	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/unicode/norm"
 
 	"tertulia/chat"
-	"tertulia/internal/text/charset"
 )
 
 // MaxBytes limits the size of a text or a file.
@@ -23,151 +18,139 @@ const MaxBytes = 1 << 20
 
 var errTooLong = chat.Errorf(chat.CodeInvalid, "A roll has at most %d entries.", chat.MaxRoll)
 
-// Read is like [Parse] for a file in UTF-8, UTF-16 or Latin-1, in which Excel saves Western European names by default.
-func Read(file io.Reader) ([]chat.RollEntry, error) {
-	raw, err := io.ReadAll(io.LimitReader(file, MaxBytes+1))
-	if err != nil {
-		return nil, err
-	}
-	if len(raw) > MaxBytes {
-		return nil, errTooLong
-	}
-	text, err := charset.Decode(raw)
-	if err != nil {
-		var ok bool
-		if text, ok = latin1(raw); !ok {
-			return nil, err
-		}
-	}
-	return Parse(text)
+// None stands for a column that a table lacks.
+const None = -1
+
+// Columns says which columns of a table are used. It holds their indexes, counting from 0, or None.
+type Columns struct {
+	Name                   []int // the parts of a name, in the order in which they are joined
+	Weight, Present, Proxy int
 }
 
-// latin1 decodes raw, unless it looks like damaged UTF-8 or another encoding: it has control codes, or a run of
-// letters that are all outside of ASCII, as Cyrillic and Greek names do.
-func latin1(raw []byte) (string, bool) {
-	const maxRun = 3
-	text, run := make([]rune, len(raw)), 0
-	for i, b := range raw {
-		if run++; b < utf8.RuneSelf {
-			run = 0
-		}
-		if _, size := utf8.DecodeRune(raw[i:]); size > 1 || b == 0 || b >= 0x80 && b < 0xa0 || run > maxRun {
-			return "", false
-		}
-		text[i] = rune(b)
-	}
-	return string(text), true
+// Choices overrides what [Read] would infer. Its zero value overrides nothing.
+type Choices struct {
+	Name   []int        // as in Columns
+	Weight *int         // as in Columns
+	Voters map[int]bool // whether a row is a voter, by the row's number
 }
 
-// Parse returns one entry for each row of text, or none if text is blank. The weights are 0 if text has none.
-//
-// Cells are separated by tabs, semicolons or commas. A header row in English or Portuguese says which columns hold names,
-// weights, attendance and proxies; other columns are skipped. A header is required if the numbers in a column could be
-// something other than weights, such as flat numbers.
-func Parse(text string) (entries []chat.RollEntry, err error) {
+// Reason says why a row is not taken for a voter.
+type Reason string
+
+// The reasons.
+const (
+	Title   Reason = "title"   // the row stands above the header, or by itself above the names
+	Header  Reason = "header"  // the row names the columns
+	Total   Reason = "total"   // the row adds up other rows
+	Unusual Reason = "unusual" // the row differs from the others, as a heading or a remark does
+	Chosen  Reason = "chosen"  // Choices leaves out a row that would be a voter
+)
+
+// Remark is about a row that is not plainly a voter.
+type Remark struct {
+	Row      int // counting from 1
+	Text     string
+	Reason   Reason
+	Doubtful bool // the row could also be a voter, and Choices does not say
+	Kept     bool // Choices makes the row a voter all the same
+}
+
+// Reading is what was understood of a table.
+type Reading struct {
+	Entries []chat.RollEntry // the weights are 0 if the table has none
+	Labels  []string         // for each column its heading, or else its first cell
+	Columns Columns
+	Remarks []Remark
+
+	// IsExport reports that the table has the header of an exported roll, and so stands for the whole roll.
+	IsExport bool
+	// ColumnDoubt says why Columns may be wrong. It is nil if they are certain.
+	ColumnDoubt error
+	// Fault says why the rows cannot be read with Columns. Entries is empty then.
+	Fault error
+}
+
+// Read reads a table with one voter in each row. Cells are separated by tabs, semicolons or commas. It returns an error only
+// if text is no table; see [Reading.Problem].
+func Read(text string, choices Choices) (*Reading, error) {
 	if len(text) > MaxBytes {
 		return nil, errTooLong
 	}
 	t, err := split(text)
-	if err != nil || len(t.rows) == 0 {
-		return nil, err
-	}
-	columns, err := t.layout()
 	if err != nil {
 		return nil, err
 	}
-	if len(t.rows) > chat.MaxRoll {
+	if len(t.rows) > maxRows {
 		return nil, errTooLong
 	}
-	weights, err := t.weights(columns)
+	r := new(Reading)
+	t.findHeader(choices)
+	t.splitSingleLine()
+	r.Labels, r.IsExport = t.labels(), t.isExport()
+	r.Columns, r.ColumnDoubt = t.chooseColumns(choices)
+	if column := t.missingColumn(r.Columns); column >= 0 {
+		return nil, chat.Errorf(chat.CodeInvalid, "The table has no column %d.", column+1)
+	}
+	var voters []row
+	voters, r.Remarks = t.sortRows(r.Columns, choices)
+	r.Entries, r.Fault = t.entries(voters, r.Columns)
+	return r, nil
+}
+
+// Problem returns the first doubt or the fault of a reading, or nil if it can be used without asking.
+func (r *Reading) Problem() error {
+	if r.ColumnDoubt != nil {
+		return r.ColumnDoubt
+	}
+	i := slices.IndexFunc(r.Remarks, func(remark Remark) bool { return remark.Doubtful })
+	switch {
+	case i < 0:
+		return r.Fault
+	case r.Remarks[i].Reason == Total:
+		return chat.Errorf(chat.CodeInvalid, "It is not clear whether row %d (%q) is a voter or a total.", r.Remarks[i].Row, r.Remarks[i].Text)
+	}
+	return chat.Errorf(chat.CodeInvalid, "It is not clear whether row %d (%q) is a voter or a heading.", r.Remarks[i].Row, r.Remarks[i].Text)
+}
+
+// entries converts the rows of the voters.
+func (t *table) entries(voters []row, c Columns) (entries []chat.RollEntry, err error) {
+	if len(voters) > chat.MaxRoll {
+		return nil, errTooLong
+	}
+	weights, err := weightsOf(voters, c.Weight, t.decimalMark())
 	if err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
-	for i, r := range t.rows {
-		e := chat.RollEntry{Name: columns.nameIn(r), Weight: weights[i], Present: yes.MatchString(r.cell(columns.present)), Proxy: r.cell(columns.proxy)}
-		switch key := strings.ToLower(e.Name); {
+	for i, r := range voters {
+		if err := t.checkWidth(r); err != nil {
+			return nil, err
+		}
+		e := chat.RollEntry{Name: t.nameIn(r, c), Weight: weights[i], Proxy: r.cell(c.Proxy)}
+		mark := r.cell(c.Present)
+		e.Present = yes.MatchString(mark)
+		key := strings.ToLower(e.Name)
+		switch {
 		case e.Name == "":
 			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has no name.", r.number)
 		case seen[key]:
 			return nil, chat.Errorf(chat.CodeInvalid, "Row %d repeats the name %q.", r.number, e.Name).WithHint("Make the names differ, or add up their votes in one row.")
-		default:
-			seen[key], entries = true, append(entries, e)
+		case !e.Present && !no.MatchString(mark):
+			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has %q instead of yes or no for the attendance.", r.number, mark)
+		case e.Present && e.Proxy != "":
+			return nil, chat.Errorf(chat.CodeInvalid, "Row %d says that %q is both present and represented.", r.number, e.Name).WithHint("Clear one of the two cells.")
 		}
+		seen[key] = true
+		entries = append(entries, e)
 	}
 	return entries, nil
 }
 
-// row is a row that is not blank.
-type row struct {
-	number int      // of its first line, counting from 1
-	cells  []string // without the blank cells at the end
-}
-
-// cell returns "" for a column that the row does not have.
-func (r row) cell(column int) string {
-	if column < 0 || column >= len(r.cells) {
-		return ""
+// checkWidth refuses a row with more cells than the header, because a comma may have split one of them.
+func (t *table) checkWidth(r row) error {
+	if len(t.header.cells) < 2 || len(r.cells) <= len(t.header.cells) || t.separator != ',' {
+		return nil
 	}
-	return r.cells[column]
-}
-
-type table struct {
-	rows  []row
-	typed bool // the cells are separated by a comma and a space, as in "Silva, Ana"
-}
-
-var (
-	yes           = regexp.MustCompile(`(?i)^(✓|✔|x|y|yes|s|sim|true|verdadeiro|1|presente?)$`)
-	quoted        = regexp.MustCompile(`"[^"]*"`)
-	separatorLine = regexp.MustCompile(`^"?sep=."?\n`)        // Excel's hint
-	guardedSign   = regexp.MustCompile(`(^|[;,] ?)'([-=+@])`) // see card.CSV
-	plainText     = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\uFEFF", "", "\u200B", "")
-)
-
-func split(text string) (t table, err error) {
-	text = separatorLine.ReplaceAllString(norm.NFC.String(plainText.Replace(text)), "\n")
-	separator, bare := ',', quoted.ReplaceAllString(text, "")
-	for _, other := range ";\t" {
-		// A tab at the end of a typed line separates nothing.
-		if slices.ContainsFunc(strings.Split(bare, "\n"), func(line string) bool {
-			return strings.ContainsRune(strings.TrimSpace(line), other) || strings.Contains(text, `"`+string(other))
-		}) {
-			separator = other
-		}
-	}
-	t.typed = separator == ',' && strings.Contains(bare, ", ")
-	if t.rows, err = readRows(text, separator, false); errors.Is(err, csv.ErrBareQuote) { // as in: Ana "Aninha" Silva
-		t.rows, err = readRows(text, separator, true)
-	}
-	if bad, ok := errors.AsType[*csv.ParseError](err); ok {
-		err = chat.Errorf(chat.CodeInvalid, "Row %d has a quotation mark that does not enclose a whole cell.", bad.StartLine)
-	}
-	return t, err
-}
-
-func readRows(text string, separator rune, lazy bool) (rows []row, err error) {
-	in := csv.NewReader(strings.NewReader(text))
-	in.Comma, in.FieldsPerRecord, in.LazyQuotes, in.TrimLeadingSpace = separator, -1, lazy, separator != '\t'
-	for {
-		cells, err := in.Read()
-		if errors.Is(err, io.EOF) {
-			return rows, nil
-		} else if err != nil {
-			return nil, err
-		}
-		var r row
-		r.number, _ = in.FieldPos(0)
-		for i, cell := range cells {
-			if lazy && strings.Contains(cell, "\n") { // an open quotation mark has swallowed the following rows
-				return nil, &csv.ParseError{StartLine: r.number, Err: csv.ErrQuote}
-			}
-			if cells[i] = guardedSign.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2"); cells[i] != "" {
-				r.cells = cells[:i+1]
-			}
-		}
-		if len(r.cells) > 0 {
-			rows = append(rows, r)
-		}
-	}
+	return chat.Errorf(chat.CodeInvalid, "Row %d has more cells than the header.", r.number).
+		WithHint("Name every column, and put quotation marks around a cell that has a comma.")
 }

@@ -151,11 +151,15 @@ const (
 	Text   FieldKind = "text"
 	Lines  FieldKind = "lines"  // a text of several lines
 	Hidden FieldKind = "hidden" // not drawn; its value is submitted unchanged
+	File   FieldKind = "file"   // the content of a file of at most MaxFileBytes, in base64; or "" for none
 	Secret FieldKind = "password"
 	Check  FieldKind = "checkbox"
 	One    FieldKind = "one"  // exactly one of the options
 	Many   FieldKind = "many" // at least one of the options
 )
+
+// MaxFileBytes limits the file in a field. The page sends it in one call.
+const MaxFileBytes = 256 << 10
 
 // Checked is the value of a Check field that is ticked.
 const Checked = "on"

@@ -110,7 +110,7 @@ func (m agendaActions) nextItem() Action {
 	return a
 }
 
-// putAtOnce opens the vote on a motion with one click. An election and an amended motion need the chair's review first,
+// putAtOnce opens the vote on a motion with one click. An election, a repeated vote and an amended motion need the chair's review first,
 // and so do the proposals that would change the draft.
 func (m agendaActions) putAtOnce(p *chat.CardItem) Action {
 	if waiting := m.pointsWhere(func(other *chat.CardItem) bool { return other.Proposed && other.Parent == p.ID }); len(waiting) > 0 {
@@ -119,12 +119,12 @@ func (m agendaActions) putAtOnce(p *chat.CardItem) Action {
 		return a
 	}
 	a := m.put("put "+p.ID, p)
-	if a.Below = titleOf(p); p.Point == chat.PointElection || len(m.carriedAmendments(p)) > 0 {
+	if a.Below = titleOf(p); p.Point == chat.PointElection || p.Card != "" || len(m.carriedAmendments(p)) > 0 {
 		return a
 	}
 	once := newOnce()
 	return Action{
-		ID: a.ID, Label: m.tr(phrase.ChairPut), Below: joined(a.Below, m.tr(cardview.Majorities[cmp.Or(p.Majority, chat.MajoritySimple)])), Icon: IconVote,
+		ID: a.ID, Label: m.tr(phrase.ChairPut), Below: joined(a.Below, m.tr(cardview.MotionMajorities[cmp.Or(p.Majority, chat.MajoritySimple)])), Icon: IconVote,
 		Run: effect(func(ctx context.Context) error {
 			return m.votes.start(ctx, once, chat.CardSpec{Type: chat.CardMotion, Draft: p.ID})
 		}),

@@ -136,7 +136,20 @@ func (f cardForms) people(ctx context.Context) (list []chat.Person, err error) {
 func (f cardForms) majorityField(chosen chat.Majority) Field {
 	field := f.field("majority", One, phrase.MeetMajority, "")
 	for _, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
-		field.Options = append(field.Options, Option{Key: string(key), Label: f.tr(cardview.Majorities[key]), Chosen: key == cmp.Or(chosen, chat.MajoritySimple)})
+		field.Options = append(field.Options, Option{Key: string(key), Label: f.tr(cardview.MotionMajorities[key]), Chosen: key == cmp.Or(chosen, chat.MajoritySimple)})
+	}
+	return field
+}
+
+// mostVotes is the key of the option that elects without a majority.
+const mostVotes = "most"
+
+// candidateMajorityField asks what a candidate needs. chosen is empty for the most votes.
+func (f cardForms) candidateMajorityField(chosen chat.Majority) Field {
+	field := f.field("majority", One, phrase.ChairElectedBy, "")
+	field.Options = []Option{{Key: mostVotes, Label: f.tr(phrase.ChairMostVotes), Chosen: chosen == ""}}
+	for _, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
+		field.Options = append(field.Options, Option{Key: string(key), Label: f.tr(cardview.CandidateMajorities[key]), Chosen: key == chosen})
 	}
 	return field
 }

@@ -88,7 +88,7 @@ func (m *meeting) newest(t chat.CardType) *chat.Card {
 func (m *meeting) rollActions() rollActions { return rollActions{m.cardForms, m.members} }
 
 func (m *meeting) voteActions() voteActions {
-	return voteActions{m.cardForms, m.members, m.agenda, m.speakers}
+	return voteActions{m.cardForms, m.members, m.roll, m.agenda, m.speakers}
 }
 
 func (m *meeting) agendaActions(c *chat.Card) agendaActions {

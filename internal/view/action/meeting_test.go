@@ -322,7 +322,7 @@ func TestPeopleWithoutADeviceVoteThroughTheChairOrByHand(t *testing.T) {
 	c.enrols("names", "Cy\nDi")
 	c.picks("Present or", "Cy")
 	c.fills(c.picks("New election"), "title", "Board", "candidates", "Ed\nFay")
-	c.reads(c.picks("Ballots of people", "Cy", "Fay"), "Cy: Fay")
+	c.reads(c.picks("Enter somebody", "Cy", "Fay"), "Cy: Fay")
 	c.reads(c.picks("Close the vote"), "Elected: Fay")
 
 	c.fills(c.picks("New election"), "title", "Auditor", "candidates", "Ed\nFay", "way", "hands")

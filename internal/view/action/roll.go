@@ -3,15 +3,12 @@ package action
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"slices"
 	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/meeting/rolltext"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 )
@@ -21,9 +18,6 @@ type rollActions struct {
 	cardForms
 	members []chat.Member
 }
-
-// maxPreviewed is how many entries the form for new names repeats.
-const maxPreviewed = 30
 
 // attendance returns the panel's lines about the roll c, which may be nil.
 func (m rollActions) attendance(c *chat.Card) []Action {
@@ -156,84 +150,4 @@ func (m rollActions) quorumRule(v Values) string {
 		return strings.ReplaceAll(rule, ",", ".")
 	}
 	return rule
-}
-
-// enrol asks for names to add to the roll c, or for a new roll if c is nil. Its button first shows the form again with what was
-// understood, and saves only entries that have been shown in this way.
-func (m rollActions) enrol(c *chat.Card) Action {
-	title, fields := phrase.ChairAddNames, []Field{m.field("names", Lines, phrase.ChairNames, ""), m.field("everybody", Check, phrase.ChairEverybody, "")}
-	var listed []chat.RollEntry
-	if c == nil {
-		title, fields = phrase.ChairNewRoll, append(fields, m.quorumField(""))
-	} else {
-		listed = c.Roll.Entries
-	}
-	a := m.form("enrol", title, IconAdd, phrase.Continue, fields, nil)
-	a.Dialog.Text = m.tr(phrase.ChairNamesAbout)
-	a.Dialog.Submit.Run = func(ctx context.Context, v Values) (Result, error) {
-		entries, err := m.entriesOf(ctx, v, listed)
-		if err != nil {
-			return Result{}, err
-		}
-		switch text, lines, digest := m.preview(entries); {
-		case v.Get("shown") != digest:
-			again := *a.Dialog
-			again.Text, again.Notes, again.Submit.Label, again.Fields = text, []string{lines}, m.tr(phrase.Save), nil
-			for _, f := range a.Dialog.Fields {
-				f.Value = v.Get(f.ID)
-				again.Fields = append(again.Fields, f)
-			}
-			again.Fields = append(again.Fields, Field{ID: "shown", Kind: Hidden, Value: digest})
-			return Result{Dialog: &again}, nil
-		case c == nil:
-			return Result{}, m.open(ctx, v, chat.CardSpec{Type: chat.CardRoll, Title: m.tr(phrase.CardRoll), Entries: entries, QuorumRule: m.quorumRule(v)})
-		}
-		return Result{}, m.play(ctx, v, c, chat.Move{Do: chat.DoEnrol, Roll: entries})
-	}
-	return a
-}
-
-// entriesOf returns the entries that the form of enrol asks for. "Everybody" omits the people who are already listed.
-func (m rollActions) entriesOf(ctx context.Context, v Values, listed []chat.RollEntry) (entries []chat.RollEntry, err error) {
-	if text := v.Get("names"); strings.TrimSpace(text) != "" {
-		if entries, err = rolltext.Parse(text); err != nil {
-			return nil, err
-		}
-	}
-	if v.Get("everybody") == Checked {
-		people, err := m.people(ctx)
-		if err != nil {
-			return nil, err
-		}
-		listed = slices.Concat(listed, entries)
-		for _, p := range people {
-			if !isLinked(listed, p) && !slices.ContainsFunc(listed, func(e chat.RollEntry) bool { return strings.EqualFold(e.Name, p.Called()) }) {
-				entries = append(entries, chat.RollEntry{Name: p.Called(), Person: p})
-			}
-		}
-	}
-	if len(entries) == 0 {
-		return nil, m.invalid(phrase.ChairNeedsNames)
-	}
-	return entries, nil
-}
-
-// preview returns the totals of entries, a list of the first ones, and a digest of all.
-func (m rollActions) preview(entries []chat.RollEntry) (totals, list, digest string) {
-	var (
-		total chat.Weight
-		lines []string
-	)
-	for _, e := range entries {
-		line := markup.VisibleLine(e.Name)
-		if total += cmp.Or(e.Weight, chat.OneVote); e.Weight != 0 {
-			line += " (" + m.weight(e.Weight) + ")"
-		}
-		lines = append(lines, line)
-	}
-	digest = fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(lines, "\n"))))
-	if more := len(lines) - maxPreviewed; more > 0 {
-		lines = append(lines[:maxPreviewed], m.tr(phrase.MeetMore, locale.Args{"Count": more}))
-	}
-	return m.tr(phrase.ChairUnderstood, locale.Args{"Count": len(entries), "All": m.weight(total)}), joined(lines...), digest
 }

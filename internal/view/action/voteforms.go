@@ -39,7 +39,8 @@ const (
 func (m voteActions) openVote(id string, form voteForm) Action {
 	return Action{ID: id, Label: m.tr(form.label), Icon: IconVote, Load: func(ctx context.Context) (*Dialog, error) {
 		people, err := m.people(ctx)
-		fields := slices.Concat(form.fields, m.wayFields(cmp.Or(form.like, &chat.Card{Tally: &chat.Tally{}}), people))
+		like := cmp.Or(form.like, &chat.Card{Tally: &chat.Tally{}})
+		fields := slices.Concat(form.fields, m.wayFields(like, people), m.exclusionFields(like))
 		d := m.form(id, form.label, IconVote, phrase.ChairOpenVote, fields, func(ctx context.Context, v Values) error {
 			spec, err := form.spec(v)
 			switch v.Get("way") {
@@ -54,6 +55,13 @@ func (m voteActions) openVote(id string, form voteForm) Action {
 			if err != nil {
 				return err
 			}
+			if v.Get("exclude") == Checked {
+				spec.Excluded = v["excluded"]
+				if len(spec.Excluded) == 0 {
+					return m.invalid(phrase.ActionChoose)
+				}
+			}
+			card.LetOpposeSoleCandidate(&spec)
 			return m.start(ctx, v, spec)
 		}).Dialog
 		d.Text = form.text
@@ -82,6 +90,39 @@ func (m voteActions) wayFields(like *chat.Card, people []chat.Person) []Field {
 	return []Field{way, hide, unnamed, tellers}
 }
 
+// exclusionFields asks who has a conflict of interest. Those who were excluded from the vote like are chosen in advance.
+func (m voteActions) exclusionFields(like *chat.Card) []Field {
+	if m.roll == nil {
+		return nil
+	}
+	exclude := m.check("exclude", phrase.ChairExclude, len(like.Excluded) > 0)
+	exclude.About = m.tr(phrase.ChairExcludeAbout)
+	excluded := m.field("excluded", Many, phrase.ChairExcluded, "")
+	excluded.Needs = exclude.ID
+	for _, e := range m.roll.Roll.Entries {
+		excluded.Options = append(excluded.Options, Option{Key: e.Name, Label: markup.VisibleLine(e.Name), Chosen: slices.Contains(like.Excluded, e.Name)})
+	}
+	return []Field{exclude, excluded}
+}
+
+// repeating returns the action that open builds for the draft p. It passes the draft's last vote, which was void or missed
+// the quorum, or else nil.
+func (m voteActions) repeating(p *chat.CardItem, open func(failed *chat.Card) Action) Action {
+	a := open(nil)
+	node, ok := m.Node.(chat.Cards)
+	if p.Card == "" || !ok {
+		return a
+	}
+	a.Load = func(ctx context.Context) (*Dialog, error) {
+		found, err := node.Cards(ctx, chat.CardQuery{Room: m.room.ID, IDs: []string{p.Card}})
+		if err != nil || len(found) == 0 || found[0].Tally == nil {
+			return nil, cmp.Or(err, m.gone())
+		}
+		return open(&found[0]).Load(ctx)
+	}
+	return a
+}
+
 // checkTellers refuses a paper ballot without tellers, or with a teller who has the name of a candidate.
 func (m voteActions) checkTellers(spec *chat.CardSpec, people []chat.Person) error {
 	if len(spec.Tellers) == 0 {
@@ -106,9 +147,22 @@ func (m voteActions) start(ctx context.Context, v Values, spec chat.CardSpec) er
 
 // putMotion asks how the draft p is voted on. If amendments were carried, the chair also works them into its wording.
 func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.CardItem) Action {
+	return m.repeating(p, func(failed *chat.Card) Action { return m.openVote(id, m.motionForm(p, carried, failed)) })
+}
+
+// motionForm returns the form of putMotion. It begins with the wording and the settings of the vote failed, unless that is nil.
+func (m voteActions) motionForm(p *chat.CardItem, carried []*chat.CardItem, failed *chat.Card) voteForm {
 	majority := m.majorityField(p.Majority)
 	title, wording := card.SplitMotion(p.Text)
-	form := voteForm{label: phrase.ChairPutHow, text: titleOf(p), fields: []Field{majority}}
+	amendedTitle, unchanged := title, false
+	if failed != nil {
+		majority = m.majorityField(failed.Majority)
+		if failed.Tally.Original == p.Text {
+			amendedTitle, wording = failed.Title, failed.Text
+		}
+		unchanged = failed.Tally.Original == "" && len(failed.Tally.Amended) == len(carried)
+	}
+	form := voteForm{label: phrase.ChairPutHow, text: titleOf(p), fields: []Field{majority}, like: failed}
 	if len(carried) > 0 {
 		lines := []string{m.tr(phrase.ChairWorkIn, named(title))}
 		for _, amendment := range carried {
@@ -116,7 +170,7 @@ func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.Card
 		}
 		form.label, form.text = phrase.ChairPutAmended, strings.Join(lines, "\n\n")
 		form.fields = []Field{
-			m.field("title", Text, phrase.MeetTitle, title), m.field("wording", Lines, phrase.ChairAmendedWording, wording), m.check("unchanged", phrase.ChairKeepWording, false), majority,
+			m.field("title", Text, phrase.MeetTitle, amendedTitle), m.field("wording", Lines, phrase.ChairAmendedWording, wording), m.check("unchanged", phrase.ChairKeepWording, unchanged), majority,
 		}
 	}
 	form.spec = func(v Values) (chat.CardSpec, error) {
@@ -126,7 +180,7 @@ func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.Card
 		}
 		return spec, nil
 	}
-	return m.openVote(id, form)
+	return form
 }
 
 // discreet has the default settings of an election, because a vote on people is not usually followed live or printed by name.
@@ -139,15 +193,18 @@ func (m voteActions) newElection() Action {
 // putElection lets the chair review the draft p of an election, and opens it.
 func (m voteActions) putElection(id string, p *chat.CardItem) Action {
 	title, wording := card.SplitMotion(p.Text)
-	return m.election(id, phrase.ChairPutElection, chat.CardSpec{Title: title, Options: card.CandidatesIn(wording), Seats: p.Seats, Draft: p.ID}, discreet)
+	spec := chat.CardSpec{Title: title, Options: card.CandidatesIn(wording), Seats: p.Seats, Draft: p.ID}
+	return m.repeating(p, func(failed *chat.Card) Action {
+		return m.election(id, phrase.ChairPutElection, spec, cmp.Or(failed, discreet))
+	})
 }
 
-// runOff opens an election between the tied candidates of c, for the seats that are left. If c is void or missed the quorum, it repeats c.
+// runOff opens the second round of the election c, for the seats that are left. If c is void or missed the quorum, it repeats c.
 func (m voteActions) runOff(c *chat.Card) Action {
 	spec, label := chat.CardSpec{Title: c.Title, Options: c.Options, Seats: c.Seats, Draft: c.Draft}, phrase.ChairRepeat
-	switch {
-	case len(c.Tally.Tied) > 0:
-		spec.Options, spec.Seats, label = candidates(c, c.Tally.Tied), c.Seats-len(c.Tally.Elected), phrase.ElectionRunoff
+	switch next, seats := card.SecondRound(c); {
+	case len(next) > 0:
+		spec.Options, spec.Seats, label = candidates(c, next), seats, phrase.ElectionRunoff
 		spec.Title = m.tr(phrase.ChairRunOffOf, locale.Args{"Title": c.Title})
 	case c.Type != chat.CardElection || c.Verdict == "":
 		return Action{}
@@ -160,9 +217,14 @@ func (m voteActions) election(id, label string, spec chat.CardSpec, like *chat.C
 	fields := []Field{
 		m.field("title", Text, phrase.MeetTitle, spec.Title), m.field("candidates", Lines, phrase.ChairCandidates, strings.Join(spec.Options, "\n")),
 		m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(spec.Seats)),
+		m.candidateMajorityField(like.Tally.Majority),
 	}
 	return m.openVote(id, voteForm{label: label, fields: fields, like: like, spec: func(v Values) (chat.CardSpec, error) {
 		seats, err := m.parseSeats(v.Get("seats"))
-		return chat.CardSpec{Type: chat.CardElection, Title: v.Get("title"), Options: linesOf(v.Get("candidates")), Seats: seats, Draft: spec.Draft}, err
+		chosen := chat.CardSpec{Type: chat.CardElection, Title: v.Get("title"), Options: linesOf(v.Get("candidates")), Seats: seats, Draft: spec.Draft}
+		if majority := v.Get("majority"); majority != mostVotes {
+			chosen.Majority = chat.Majority(majority)
+		}
+		return chosen, err
 	}})
 }

@@ -18,8 +18,8 @@ import (
 // voteActions creates the chair's actions for motions and elections.
 type voteActions struct {
 	cardForms
-	members          []chat.Member
-	agenda, speakers *chat.Card // nil if the room has none
+	members                []chat.Member
+	roll, agenda, speakers *chat.Card // nil if the room has none
 }
 
 var verdicts = map[chat.Verdict]string{
@@ -53,7 +53,7 @@ func (m voteActions) progress(c *chat.Card) string {
 		final.State = chat.Final
 		return joined(m.progress(&final), m.tr(phrase.CardProvisional))
 	case c.Verdict == chat.NoQuorum:
-		return card.Outcome(c, string(m.Lang))[0]
+		return card.Verdict(c, string(m.Lang))[0]
 	case c.Verdict != "":
 		return m.tr(verdicts[c.Verdict])
 	case c.Closed:
@@ -97,7 +97,7 @@ func (m voteActions) finish(c *chat.Card) Action {
 	id := "close " + c.ID
 	return Action{ID: id, Label: m.tr(phrase.PollEnd), Icon: IconTick, Run: func(ctx context.Context, v Values) (Result, error) {
 		closes := m.plays(c, chat.Move{Do: chat.DoClose})
-		if v.Get("sure") != "" || c.IsEntered() && !cardview.LooksLikeHeads(c) || c.Listed > 0 && c.Voted == c.Listed {
+		if v.Get("sure") != "" || c.IsEntered() && cardview.DoubtAboutCount(c, m.Lang) == "" || c.Listed > 0 && c.Voted == c.Listed {
 			return closes(ctx, nil)
 		}
 		// The question's button has the same ID, so that it still works after the last vote has arrived.
@@ -166,23 +166,34 @@ func (m voteActions) weightsOf(roll *chat.Roll) string {
 			list = append(list, markup.VisibleLine(e.Name)+" ("+m.weight(e.Weight)+")")
 		}
 	}
-	if more := len(list) - maxPreviewed; more > 0 {
-		list = append(list[:maxPreviewed], m.tr(phrase.MeetMore, locale.Args{"Count": more}))
-	}
-	return joined(list...)
+	return m.firstOf(list)
 }
 
-// deviceless lists those who attend a vote without a device. The chair enters their ballots.
+// deviceless lists the ballots that the chair can enter: first those of the people without a device, and then those whose
+// owners have not voted themselves.
 func (m voteActions) deviceless(id string, c *chat.Card) Action {
-	if c.Tally == nil || c.Closed || len(c.Tally.Deviceless) == 0 {
+	if c.Tally == nil || c.Closed || len(c.Tally.Deviceless)+len(c.Tally.Enterable) == 0 {
 		return Action{}
 	}
-	d := &Dialog{Title: m.tr(phrase.ChairDeviceless), Text: m.tr(phrase.ChairDevicelessAbout), Live: true}
+	d := &Dialog{Title: m.tr(phrase.ChairEnterBallots), Text: m.tr(phrase.ChairEnterAbout), Live: true}
+	entered := 0
 	for _, b := range c.Tally.Deviceless {
 		d.Items = append(d.Items, m.enterBallot(c, b))
+		if b.Abstained || len(b.Choices) > 0 {
+			entered++
+		}
 	}
-	below := m.tr(phrase.PollVotedOf, locale.Args{"Some": c.Tally.ByChair, "All": len(c.Tally.Deviceless)})
-	return Action{ID: id, Label: d.Title, Below: below, Icon: IconEdit, Dialog: d}
+	var others []Action
+	for _, b := range c.Tally.Enterable {
+		others = append(others, m.enterBallot(c, b))
+	}
+	a := Action{ID: id, Label: d.Title, Icon: IconEdit, Dialog: d}
+	if len(d.Items) > 0 {
+		a.Below = m.tr(phrase.PollVotedOf, locale.Args{"Some": entered, "All": len(d.Items)})
+		others = m.section(phrase.ChairHaveDevice, others...)
+	}
+	d.Items = append(d.Items, others...)
+	return a
 }
 
 // enterBallot asks for the choices of the ballot b. A single choice takes one click, and none is made in advance.

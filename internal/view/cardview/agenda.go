@@ -133,11 +133,13 @@ func DraftState(point *chat.CardItem, lang locale.Language) string {
 		kind = join(kind, r.count(phrase.PluralSeats, point.Seats))
 	}
 	if point.Majority != "" && point.Majority != chat.MajoritySimple {
-		kind = join(kind, r.tr(Majorities[point.Majority]))
+		kind = join(kind, r.tr(MotionMajorities[point.Majority]))
 	}
 	switch {
 	case point.Proposed:
 		return join(kind, r.tr(phrase.ProposedBy, locale.Args{"Name": nameOf(&point.By)}))
+	case point.Verdict == chat.NoQuorum: // the draft does not tell how its quorum was measured
+		return join(kind, r.tr(phrase.NoQuorumAnyRule))
 	case point.Verdict != "":
 		return join(kind, r.tr(verdicts[point.Verdict]))
 	case point.Done:

@@ -75,11 +75,10 @@ func drawMotion(v *View, c *chat.Card, r Reader, open bool) {
 		titles := Excerpt(markup.VisibleLine(strings.Join(c.Tally.Amended, "; ")))
 		v.Text = strings.TrimSpace(v.Text + "\n\n" + r.tr(phrase.MotionAmended, locale.Args{"Titles": titles}))
 	}
-	v.Notes = []string{r.tr(phrase.PollNeeds, locale.Args{"Majority": r.tr(Majorities[c.Majority])})}
-	if movers := Movers(c.Tally.Mover, c.Tally.Seconder, r.Lang); movers != "" {
-		v.Notes = append([]string{movers}, v.Notes...)
-	}
 	drawTally(v, c, r, open)
+	if movers := Movers(c.Tally.Mover, c.Tally.Seconder, r.Lang); movers != "" {
+		v.Notes = append(v.Notes, movers)
+	}
 }
 
 // Movers returns the line that names the mover and the seconder of a motion, or "" if it has neither.
@@ -112,20 +111,21 @@ func drawElection(v *View, c *chat.Card, r Reader, open bool) {
 	for _, item := range c.Items {
 		weights[item.ID] = item.Weight
 	}
-	slices.SortStableFunc(v.Items[:len(v.Items)-1], func(a, b Item) int { return cmp.Compare(weights[b.ID], weights[a.ID]) })
-	if len(c.Tally.Tied) > 0 && r.chairs(c) {
+	slices.SortStableFunc(v.Items[:card.CountCandidates(c)], func(a, b Item) int { return cmp.Compare(weights[b.ID], weights[a.ID]) })
+	if next, _ := card.SecondRound(c); len(next) > 0 && r.chairs(c) {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.ElectionRunoff), Needs: NeedsDialog, Path: []string{"runoff"}, Primary: true})
 	}
 }
 
 // withoutHeldRunOff returns the view v of c without its button for a run-off, if one of the later cards is that run-off.
 func withoutHeldRunOff(v *View, c *chat.Card, later []chat.Card) *View {
-	if v == nil || len(v.Actions) == 0 || c.Tally == nil || len(c.Tally.Tied) == 0 {
+	next, _ := card.SecondRound(c)
+	if v == nil || len(v.Actions) == 0 || len(next) == 0 {
 		return v
 	}
-	tied := c.Options[c.Tally.Tied[0]-1]
+	candidate := c.Options[next[0]-1]
 	if !slices.ContainsFunc(later, func(other chat.Card) bool {
-		return other.Type == chat.CardElection && slices.Contains(other.Options, tied)
+		return other.Type == chat.CardElection && slices.Contains(other.Options, candidate)
 	}) {
 		return v
 	}
@@ -141,6 +141,11 @@ func drawTally(v *View, c *chat.Card, r Reader, open bool) {
 	for i := range c.Items {
 		v.Items = append(v.Items, weightedOption(c, i, r, votes))
 	}
+	if c.Roll.Weighted {
+		v.Kind = join(v.Kind, r.tr(phrase.BallotWeighted))
+	}
+	v.Notes = mainNotes(c, r)
+	v.MainNotes = len(v.Notes)
 	if totals := totalsNote(c, r); totals != "" {
 		v.Notes = append(v.Notes, totals)
 	}
@@ -151,26 +156,55 @@ func drawTally(v *View, c *chat.Card, r Reader, open bool) {
 		drawBallots(v, c, r, votes)
 	}
 	if t.ByChair > 0 {
-		v.Notes = append(v.Notes, r.tr(phrase.BallotByChair, locale.Args{"Count": r.number(t.ByChair)}))
+		v.Notes = append(v.Notes, r.tr(phrase.BallotEnteredFor, locale.Args{"Names": r.entryNames(t.EnteredFor, t.ByChair)}))
 	}
-	if open && r.chairs(c) && len(t.Deviceless) > 0 {
-		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.ChairDeviceless), Needs: NeedsDialog, Path: []string{"deviceless"}})
+	if open && r.chairs(c) && len(t.Deviceless)+len(t.Enterable) > 0 {
+		enter := Action{Label: r.tr(phrase.ChairEnterBallots), Needs: NeedsDialog, Path: []string{"deviceless"}}
+		if len(t.Deviceless) > 0 {
+			v.Actions = append(v.Actions, enter)
+		} else {
+			v.More = append(v.More, enter)
+		}
 	}
 	drawUnofficial(v, c, r)
 	drawProgress(v, c, r, open, slices.ContainsFunc(t.Ballots, isCast))
 	if c.Closed {
 		var lines []string
-		for _, line := range card.Outcome(c, string(r.Lang)) {
+		for _, line := range card.Verdict(c, string(r.Lang)) {
 			lines = append(lines, markup.VisibleLine(line))
-		}
-		if share := shareInFavour(c, r); share != "" {
-			v.Notes = append([]string{share}, v.Notes...)
 		}
 		v.Verdict, v.Carried = strings.Join(lines, "\n"), c.Verdict == chat.Carried || c.Verdict == "" && len(t.Elected) > 0
 	}
 	if r.chairs(c) && c.Verdict != chat.Voided {
 		v.More = append(v.More, Action{Label: r.tr(phrase.BallotVoid), Needs: NeedsDialog, Path: []string{"void"}})
 	}
+}
+
+// mainNotes returns the notes without which the numbers of a vote could be misread.
+func mainNotes(c *chat.Card, r Reader) []string {
+	var notes []string
+	if share := shareInFavour(c, r); share != "" {
+		notes = append(notes, share)
+	}
+	notes = append(notes, ruleOf(c, r))
+	if blank := (locale.Args{"Count": r.weight(c.Tally.Blank)}); c.Tally.Blank > 0 && c.Seats > 1 {
+		notes = append(notes, r.tr(phrase.BallotBlankAtLeast, blank))
+	} else if c.Tally.Blank > 0 {
+		notes = append(notes, r.tr(phrase.BallotBlank, blank))
+	}
+	if len(c.Excluded) > 0 {
+		notes = append(notes, r.tr(phrase.BallotExcluded, locale.Args{"Names": r.entryNames(c.Excluded, len(c.Excluded))}))
+	}
+	return notes
+}
+
+// entryNames is like names for entries of a roll.
+func (r Reader) entryNames(names []string, all int) string {
+	people := make([]chat.Person, len(names))
+	for i, name := range names {
+		people[i].Name = name
+	}
+	return r.names(people, all)
 }
 
 // shareInFavour states the percentage that the majority rule of a decided motion looks at, rounded down to a tenth.
@@ -182,6 +216,9 @@ func shareInFavour(c *chat.Card, r Reader) string {
 	text, base := phrase.MotionShare, inFavour+c.Items[chat.VoteAgainst-1].Weight
 	if c.Majority == chat.MajorityAbsolute {
 		text, base = phrase.MotionShareOfAll, c.Roll.Eligible()
+		if c.Roll.Attending > 0 && c.Roll.Excluded == 0 {
+			text = phrase.MotionShareOfPresent
+		}
 	}
 	if base == 0 {
 		return ""
@@ -200,6 +237,8 @@ func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
 		item.Text = r.tr(choices[i])
 	case i == len(c.Items)-1:
 		item.Text, vote.Choices, vote.Abstain = r.tr(phrase.PollAbstain), nil, true
+	case i == card.CountCandidates(c):
+		item.Text = card.Against(len(c.Options), string(r.Lang))
 	case c.Several:
 		item.Mark, vote = MarkCheck, nil
 	}
@@ -280,8 +319,14 @@ func isCast(b chat.Ballot) bool { return b.Abstained || len(b.Choices) > 0 }
 // drawBallots shows the reader's ballots, and reminds the holder of proxies of those that are missing.
 func drawBallots(v *View, c *chat.Card, r Reader, votes bool) {
 	own := c.Tally.Ballots
-	if c.Barred && r.Plays && !c.Closed {
+	switch {
+	case !r.Plays || c.Closed:
+	case c.Tally.ViewerExcluded:
+		v.Warning = r.tr(phrase.BallotExcludedOwn)
+	case c.Barred:
 		v.Warning = r.voteless(c.Roll, phrase.BallotBarred)
+	case slices.ContainsFunc(own, func(b chat.Ballot) bool { return b.ByChair }):
+		v.Warning = r.tr(phrase.BallotEnteredOwn)
 	}
 	v.Due = votes && slices.ContainsFunc(own, func(b chat.Ballot) bool { return !isCast(b) })
 	if len(own) == 1 && own[0].For == "" {

@@ -19,8 +19,8 @@ func closeQuestion(c *chat.Card, r Reader) string {
 	if c.Voted < c.Listed && !c.IsEntered() {
 		question = r.tr(phrase.MeetNotVoted, locale.Args{"Some": r.number(c.Listed - c.Voted), "All": r.number(c.Listed)}) + " " + missingVotes(c, r) + question
 	}
-	if LooksLikeHeads(c) {
-		question = r.tr(phrase.BallotHeads, locale.Args{"Some": r.weight(c.Tally.Cast), "All": r.weight(c.Roll.Eligible())}) + " " + question
+	if doubt := DoubtAboutCount(c, r.Lang); doubt != "" {
+		question = doubt + " " + question
 	}
 	if c.Tally != nil && c.Roll.Turnout(c.Tally.Cast) < c.Roll.Quorum {
 		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.weight(c.Roll.Turnout(c.Tally.Cast)), "All": QuorumText(r.Lang, c.Roll)}) + " " + question
@@ -42,8 +42,26 @@ func missingVotes(c *chat.Card, r Reader) string {
 	return r.tr(phrase.BallotMissingNames, locale.Args{"Names": names}) + " "
 }
 
-// LooksLikeHeads reports whether the totals that the chair has entered for a weighted vote may count people instead of their
-// weights: they are whole numbers, and cover less than half of the weight that could vote.
-func LooksLikeHeads(c *chat.Card) bool {
-	return c.IsEntered() && c.Roll.Weighted && c.Tally.Cast%chat.OneVote == 0 && c.Tally.Cast < c.Roll.Eligible()/2
+// DoubtAboutCount says why the totals that the chair has entered may be mistyped or incomplete. It returns "" if they add up.
+func DoubtAboutCount(c *chat.Card, lang locale.Language) string {
+	if !c.IsEntered() || !c.Tally.Entered {
+		return ""
+	}
+	r, t := Reader{Lang: lang}, c.Tally
+	ofEligible := locale.Args{"Some": r.weight(t.Cast), "All": r.weight(c.Roll.Eligible())}
+	switch {
+	case looksLikeHeads(c):
+		return r.tr(phrase.BallotHeads, ofEligible)
+	case t.Blank > 0:
+		return r.tr(phrase.BallotUnaccounted, locale.Args{"Some": r.weight(t.Cast - t.Blank), "All": r.weight(t.Cast)})
+	case c.Roll.Attending > 0 && t.Cast < c.Roll.Eligible():
+		return r.tr(phrase.BallotUncounted, ofEligible)
+	}
+	return ""
+}
+
+// looksLikeHeads reports whether the totals of a weighted vote may count people instead of their weights: they are whole
+// numbers, and cover less than half of the weight that could vote.
+func looksLikeHeads(c *chat.Card) bool {
+	return c.Roll.Weighted && c.Tally.Cast%chat.OneVote == 0 && c.Tally.Cast < c.Roll.Eligible()/2
 }

@@ -30,7 +30,7 @@ func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
 		v.Status, v.Notes = r.count(phrase.PluralSignatures, len(signers)), []string{r.names(signers, len(signers))}
 	}
 	read := Action{Label: r.tr(phrase.MinutesRead), Needs: NeedsReading}
-	if open && !slices.ContainsFunc(c.Items, func(s chat.CardItem) bool { return s.Own }) {
+	if open && c.ReplacedBy == "" && !slices.ContainsFunc(c.Items, func(s chat.CardItem) bool { return s.Own }) {
 		read.Label, read.Do, read.Primary, v.Due = r.tr(phrase.MinutesReadSign), chat.DoSign, true, true
 		read.Submit = r.tr(phrase.MinutesSign)
 	}

@@ -20,6 +20,9 @@ func drawPaper(v *View, c *chat.Card, r Reader, open bool) {
 	default:
 		v.Kind, v.Status = join(v.Kind, r.tr(phrase.HandsKind)), r.tr(phrase.HandsRaise)
 	}
+	if c.Chair && open {
+		v.Warning = DoubtAboutCount(c, r.Lang)
+	}
 	switch tally := (Action{Label: r.tr(phrase.PaperEnter), Needs: NeedsDialog, Path: []string{"tally"}}); {
 	case !open || !r.chairs(c):
 	case c.Tally.Entered:

@@ -98,6 +98,9 @@ func resultOf(m *chat.Message, r Reader) *View {
 		if len(figures) > 0 {
 			v.Notes = []string{join(figures...)}
 		}
+		if len(figures) > 0 && c.Tally != nil && c.Roll.Weighted {
+			v.Notes[0] = join(v.Notes[0], r.tr(phrase.BallotWeighted))
+		}
 	}
 	if c.Unofficial && whole.Verdict != "" {
 		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))

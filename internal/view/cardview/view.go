@@ -33,6 +33,9 @@ type View struct {
 	Actions []Action      `json:"actions,omitempty"` // buttons
 	More    []Action      `json:"more,omitempty"`    // overflow menu
 
+	// MainNotes is the number of Notes that a small screen shows before it folds the others away. If it is 0, none are folded.
+	MainNotes int `json:"mainNotes,omitempty"`
+
 	Unofficial bool `json:"unofficial,omitempty"` // no administrator opened the card
 	Closed     bool `json:"closed,omitempty"`
 	Final      bool `json:"final,omitempty"`
@@ -171,7 +174,10 @@ func Of(c *chat.Card, r Reader) *View {
 		v.Status = join(v.Status, r.tr(phrase.CardCloses, locale.Args{"When": r.Lang.Time(c.Until, r.Now)}))
 		v.ClosesMS = c.Until.UnixMilli()
 	}
-	if open && c.Chair && !c.Type.IsVote() && (c.Type != chat.CardAgenda || !r.Owner || c.Unofficial) { // the owner ends a meeting in a dialog
+	if c.ReplacedBy != "" {
+		v.Status = join(r.tr(phrase.MinutesReplaced), v.Status)
+	}
+	if open && c.Chair && c.ReplacedBy == "" && !c.Type.IsVote() && (c.Type != chat.CardAgenda || !r.Owner || c.Unofficial) { // the owner ends a meeting in a dialog
 		v.More = append(v.More, Action{Label: r.tr(phrase.CardEnd), Do: chat.DoClose, Sure: r.tr(phrase.CardEndSure)})
 	}
 	return v

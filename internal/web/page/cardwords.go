@@ -4,6 +4,9 @@ import "tertulia/internal/locale/phrase"
 
 // cardWords are the labels for the cards of a formal meeting.
 var cardWords = map[string]string{
+	"BallotDetails":    phrase.BallotDetails,
+	"MajorityPresent":  phrase.MajorityPresent,
+	"WebTooLarge":      phrase.WebTooLarge,
 	"ElectionChosen":   phrase.ElectionChosen,
 	"MeetChair":        phrase.MeetChair,
 	"MeetConversation": phrase.MeetConversation,

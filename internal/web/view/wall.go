@@ -193,21 +193,22 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	if v.Items = cutOff(v.Items, lines, r); !c.Type.IsVote() {
 		v.Notes = nil
 	}
-	v.Notes = mainNotes(v.Notes, c, r)
+	v.Notes = mainNotes(v.Notes, max(v.MainNotes, 1), c, r)
+	v.MainNotes = 0 // nobody can unfold a projector
 	if c.Unofficial {
 		v.Kind += " · " + markup.VisibleLine(c.Author.Called())
 	}
 	return v
 }
 
-// mainNotes returns the first of the notes of c, and the note that the quorum is not met. More small print would crowd the result.
-func mainNotes(notes []string, c *chat.Card, r cardview.Reader) []string {
-	kept := notes[:min(len(notes), 1)]
+// mainNotes returns the first main notes of c, and the note that the quorum is not met. More small print would crowd the result.
+func mainNotes(notes []string, main int, c *chat.Card, r cardview.Reader) []string {
+	kept := notes[:min(len(notes), main)]
 	if c.Roll == nil {
 		return kept
 	}
 	missed := r.Lang.Tr(phrase.QuorumMissed, locale.Args{"Count": cardview.QuorumText(r.Lang, c.Roll)})
-	if i := slices.IndexFunc(notes, func(note string) bool { return strings.Contains(note, missed) }); i > 0 {
+	if i := slices.IndexFunc(notes, func(note string) bool { return strings.Contains(note, missed) }); i >= main {
 		return append(kept, notes[i])
 	}
 	return kept

@@ -77,6 +77,14 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 			t.Amended = append(t.Amended, strings.TrimSuffix(name+": "+strings.Join(strings.Fields(wording), " "), ": "))
 		}
 	}
+	if earlier := m.failed[draft.ID]; o.Title+t.Text == "" && earlier != nil {
+		// A repeated vote keeps the wording into which the chair has worked the amendments, unless these have changed.
+		if earlier.Terms.Original == draft.Text && slices.Equal(earlier.Terms.Amended, t.Amended) {
+			o.Title, t.Text = earlier.Title, earlier.Terms.Text
+			t.Original = draft.Text
+			return nil
+		}
+	}
 	title, wording := card.SplitMotion(draft.Text)
 	if o.Title, t.Text = cmp.Or(o.Title, title), cmp.Or(t.Text, wording); o.Title == title && t.Text == wording {
 		return nil

@@ -82,6 +82,11 @@ func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card
 					return err
 				}
 			}
+			if c.Type == chat.CardMinutes {
+				if c.ReplacedBy, err = t.replacementOf(ctx, b); err != nil {
+					return err
+				}
+			}
 			c.Abandoned = b.isAbandoned(r.View())
 			c.Overdue = !c.Closed && !c.Until.IsZero() && !k.host.Now().Before(c.Until)
 			if o := t.overdue[c.ID]; o != nil && c.Overdue {

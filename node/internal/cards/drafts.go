@@ -60,19 +60,19 @@ func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter,
 	switch o.Type {
 	case chat.CardRoll:
 		editor := newRollEditor(v, by, nil)
-		err = editor.enrol(spec.Entries)
+		err = editor.enrol(spec.Entries, false)
 		o.Terms.Roll = editor.entries
 	case chat.CardAgenda:
 		o.Terms.Items = withoutNumbers(o.Terms.Items)
 	case chat.CardMinutes:
-		err = m.completeMinutes(o, &spec)
+		err = completeMinutes(o, &spec)
 	case chat.CardMotion, chat.CardElection:
 		o.Terms.Topic = m.topic("")
 		err = m.completeVote(o, &spec, v, by, voters)
-		lacksDevice := func(e card.Entry) bool { return e.Present && e.Key == card.Key{} }
-		if v.Room.Admin && host.IsOwner(ctx) && !spec.ByHands && len(spec.Tellers) == 0 && slices.ContainsFunc(o.Terms.Roll, lacksDevice) {
-			o.Terms.Recorder = card.Key(by.Key)
+		if err == nil {
+			err = exclude(o, spec.Excluded)
 		}
+		k.chooseRules(o, v, by, v.Room.Admin && host.IsOwner(ctx))
 	case chat.CardPoll, chat.CardSpeakers, chat.CardQuestions:
 		if o.Terms.Topic, o.Voters = m.topic(""), voters; spec.Majority != "" && len(voters) == 0 {
 			o.Voters = everybody(v, by)
@@ -120,6 +120,9 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 			return err
 		}
 		if err := t.checkUndecided(ctx, b, &m); err != nil {
+			return err
+		}
+		if err := checkEnterable(b.Opening(), by, &m); err != nil {
 			return err
 		}
 		m.Counter = b.Counter(by.Key, &m, made)

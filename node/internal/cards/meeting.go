@@ -47,6 +47,25 @@ func (t *roomCards) newestOfficial(ctx context.Context, of chat.CardType) (*boar
 	return nil, err
 }
 
+// newestOfType returns the newest cards of a type, newest first.
+func (t *roomCards) newestOfType(ctx context.Context, of chat.CardType) (list []*board, err error) {
+	rows, err := t.store.MovesBeginning(ctx, t.room.ID, card.OpeningPrefix(of), maxStandingLookup)
+	for _, row := range rows {
+		if row.Line.ReplyTo == nil {
+			continue
+		}
+		b, err := t.board(ctx, row.Line.ReplyTo.String())
+		switch {
+		case chat.CodeOf(err) == chat.CodeNotFound:
+		case err != nil:
+			return nil, err
+		case b.Opening().Type == of && !slices.Contains(list, b):
+			list = append(list, b)
+		}
+	}
+	return list, err
+}
+
 // addVotes sets the newest official vote, and its verdict, on each draft of an agenda. An amended motion gets the
 // wording that was put to the vote.
 func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
@@ -79,6 +98,8 @@ type meeting struct {
 	entries []card.Entry
 	quorum  string
 	agenda  chat.Card // without items if the room has none
+	// failed has the opening of each draft's newest vote, by the draft's id, if that vote is void or missed the quorum.
+	failed map[string]*card.Opening
 }
 
 func (t *roomCards) meeting(ctx context.Context) (m meeting, err error) {
@@ -95,7 +116,21 @@ func (t *roomCards) meeting(ctx context.Context) (m meeting, err error) {
 		return m, err
 	}
 	m.agenda, _ = agenda.Show(card.Reader{})
-	return m, t.addVotes(ctx, &m.agenda)
+	if err := t.addVotes(ctx, &m.agenda); err != nil {
+		return m, err
+	}
+	m.failed = map[string]*card.Opening{}
+	for _, draft := range m.agenda.Items {
+		if draft.Verdict != chat.Voided && draft.Verdict != chat.NoQuorum {
+			continue
+		}
+		vote, err := t.board(ctx, draft.Card)
+		if err != nil {
+			return m, err
+		}
+		m.failed[draft.ID] = vote.Opening()
+	}
+	return m, nil
 }
 
 // topic returns the name of the agenda item that has the given point, or of the current item if point is "".
@@ -115,6 +150,7 @@ func (m *meeting) topic(point string) (topic string) {
 // typeOf returns the type of card that spec opens. A decision becomes a motion if it needs what only a motion has.
 func (m *meeting) typeOf(spec *chat.CardSpec) chat.CardType {
 	formal := m.hasRoll && len(spec.Voters) == 0 || len(spec.Tellers) > 0 || spec.ByHands || spec.Text != "" || spec.QuorumRule != ""
+	formal = formal || len(spec.Excluded) > 0
 	if spec.Type == chat.CardPoll && spec.Majority != "" && formal {
 		return chat.CardMotion
 	}
@@ -151,26 +187,12 @@ func (m *meeting) completeVote(o *card.Opening, spec *chat.CardSpec, v *roomview
 	return nil
 }
 
-// completeMinutes records the attendance and the agenda in the opening of minutes, because both may have been set before
-// the range that the minutes cover.
-func (m *meeting) completeMinutes(o *card.Opening, spec *chat.CardSpec) error {
+// completeMinutes records the heading of minutes in their opening.
+func completeMinutes(o *card.Opening, spec *chat.CardSpec) error {
 	t := &o.Terms
 	t.Place, t.Chair, t.Secretary, t.Conversation = strings.TrimSpace(spec.Place), strings.TrimSpace(spec.ChairName), strings.TrimSpace(spec.Secretary), spec.Conversation
 	if size := max(len(t.Place), len(t.Chair), len(t.Secretary)); size > chat.MaxOptionText {
 		return chat.Errorf(chat.CodeInvalid, "A text has %d bytes; at most %d are allowed here.", size, chat.MaxOptionText).WithHint("Make it shorter.")
-	}
-	t.Roll, t.Quorum = slices.Clone(m.entries), m.quorum
-	for i := range t.Roll {
-		t.Roll[i].Key = card.Key{} // attendance needs no keys
-	}
-	for i := range m.agenda.Items {
-		if item := &m.agenda.Items[i]; item.Parent == "" {
-			recorded := card.AgendaItem{Topic: card.TopicOf(item), Note: item.Note}
-			if !item.Time.IsZero() {
-				recorded.BeganMS = item.Time.UnixMilli()
-			}
-			t.Agenda = append(t.Agenda, recorded)
-		}
 	}
 	return nil
 }
@@ -192,7 +214,7 @@ func checkFields(spec *chat.CardSpec) error {
 	motion, election := spec.Type == chat.CardMotion, spec.Type == chat.CardElection
 	votes := motion || election
 	if len(spec.Entries) > 0 && spec.Type != chat.CardRoll || spec.QuorumRule != "" && !votes && spec.Type != chat.CardRoll ||
-		spec.Text != "" && !motion || spec.Seats != 0 && !election || (len(spec.Tellers) > 0 || spec.ByHands || spec.Draft != "") && !votes ||
+		spec.Text != "" && !motion || spec.Seats != 0 && !election || (len(spec.Tellers) > 0 || spec.ByHands || spec.Draft != "" || len(spec.Excluded) > 0) && !votes ||
 		(spec.Place+spec.ChairName+spec.Secretary != "" || spec.Conversation) && spec.Type != chat.CardMinutes ||
 		len(spec.Options) > 0 && spec.Type == chat.CardRoll || len(spec.Voters) > 0 && !spec.Type.IsVote() {
 		return chat.Errorf(chat.CodeInvalid, "A setting does not go with a card of the type %q.", spec.Type)

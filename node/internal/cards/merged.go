@@ -75,7 +75,7 @@ func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into 
 		case retired.proxies || retired.mayVote && !b.ballotOf(into).mayVote:
 			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", b.Opening().Title).
 				WithHint("Merge them the other way round, or after the vote has closed.")
-		case retired.mayVote && (o.Majority == chat.MajorityAbsolute || o.Terms.Majority == chat.MajorityAbsolute):
+		case retired.mayVote && slices.Contains([]chat.Majority{o.Majority, o.Terms.Majority, o.AddedTerms().Majority}, chat.MajorityAbsolute):
 			return chat.Errorf(chat.CodeInvalid, "%q needs more than half of a list that has this person twice.", b.Opening().Title).
 				WithHint("Delete that decision, merge the entries, and open it again.")
 		}

@@ -38,7 +38,11 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, work *pendingWork) error {
 	id, closer := closed.message.ID.String(), closed.Close().By
 	name := k.usernameFor(ctx, closer)
-	if posted, err := k.hasPosted(ctx, t, name, clientid.Result.ID(id)); posted || err != nil {
+	clientID := clientid.Result.ID(id)
+	if closed.Opening().Revised {
+		clientID = clientid.Outcome.ID(id)
+	}
+	if posted, err := k.hasPosted(ctx, t, name, clientID); posted || err != nil {
 		return err
 	}
 	phones := &t.room.View().Phones
@@ -48,7 +52,7 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 	}
 	var guest *chat.Guest
 	if phone != nil {
-		if _, posted, err := t.store.Client(ctx, t.room.ID, phone.Person, clientid.Result.ID(id)); posted || err != nil {
+		if _, posted, err := t.store.Client(ctx, t.room.ID, phone.Person, clientID); posted || err != nil {
 			return err
 		}
 		if guest = k.guestOf(ctx, t, phone); guest != nil {
@@ -62,7 +66,7 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 		return err
 	}
 	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final && (c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)) {
-		work.add(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: clientid.Result.ID(id)})
+		work.add(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: clientID})
 	}
 	return nil
 }

@@ -90,11 +90,13 @@ func newRollEditor(v *roomview.View, by card.Voter, stored []card.Entry) *rollEd
 	return e
 }
 
-// find returns the index of the entry with a name, preferring an exact match to one in another case.
-func (e *rollEditor) find(name string) (int, error) {
-	i := slices.IndexFunc(e.entries, func(x card.Entry) bool { return x.Name == name })
+func (e *rollEditor) find(name string) (int, error) { return findEntry(e.entries, name) }
+
+// findEntry returns the index of the entry with a name, preferring an exact match to one in another case.
+func findEntry(entries []card.Entry, name string) (int, error) {
+	i := slices.IndexFunc(entries, func(x card.Entry) bool { return x.Name == name })
 	if i < 0 {
-		i = slices.IndexFunc(e.entries, func(x card.Entry) bool { return strings.EqualFold(x.Name, name) })
+		i = slices.IndexFunc(entries, func(x card.Entry) bool { return strings.EqualFold(x.Name, name) })
 	}
 	if i < 0 {
 		return 0, chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name)
@@ -128,8 +130,8 @@ func (e *rollEditor) link(i int, ref string) error {
 	return nil
 }
 
-// enrol adds entries, or updates those that have their names.
-func (e *rollEditor) enrol(wanted []chat.RollEntry) error {
+// enrol adds entries, or updates those that have their names. See chat.Move.Replace for replace.
+func (e *rollEditor) enrol(wanted []chat.RollEntry, replace bool) error {
 	if len(wanted) > chat.MaxRoll {
 		return chat.Errorf(chat.CodeInvalid, "A roll has at most %d entries.", chat.MaxRoll)
 	}
@@ -145,6 +147,9 @@ func (e *rollEditor) enrol(wanted []chat.RollEntry) error {
 		}
 		named[i] = true
 		e.update(i, func(entry *card.Entry) {
+			if replace {
+				entry.Present, entry.Proxy = false, ""
+			}
 			entry.Weight, entry.Present = cmp.Or(w.Weight, entry.Weight, chat.OneVote), entry.Present || w.Present
 			entry.Proxy = cmp.Or(strings.TrimSpace(w.Proxy), entry.Proxy)
 		})
@@ -159,7 +164,7 @@ func (e *rollEditor) enrol(wanted []chat.RollEntry) error {
 func (e *rollEditor) apply(m *chat.Move, online map[string]bool) error {
 	switch {
 	case m.Do == chat.DoEnrol:
-		return e.enrol(m.Roll)
+		return e.enrol(m.Roll, m.Replace)
 	case m.Item == "" && m.Do != chat.DoProxy:
 		for i := range e.entries {
 			e.update(i, func(entry *card.Entry) {

@@ -94,7 +94,7 @@ func Changes(c, of *storage.Row) bool {
 
 // IsResult reports whether a line posts the result of a card. Such a line cannot be edited.
 func IsResult(row *storage.Row) bool {
-	return clientid.Result.Marks(row.Kind, row.ClientID)
+	return clientid.IsResult(row.Kind, row.ClientID)
 }
 
 // ChangeOf returns the event that a system line describes, such as a join or a rename.

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"tertulia/chat"
-	"tertulia/internal/clientid"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/replica"
 	"tertulia/storage"
@@ -42,7 +41,7 @@ func (x *Eraser) resultsAfter(ctx context.Context, r *replica.Room, move *storag
 		return nil, err
 	}
 	for _, person := range history.ResultAuthors(r.View(), &opening, move) {
-		result, found, err := x.host.Store.Client(ctx, r.ID, person, clientid.Result.ID(move.Line.ReplyTo.String()))
+		result, found, err := x.history.ResultBy(ctx, r, person, *move.Line.ReplyTo)
 		var wordings []storage.Row
 		if found {
 			wordings, err = x.history.Revisions(ctx, r, &result, chat.MaxPage)

@@ -53,12 +53,22 @@ func (h *History) postedResult(ctx context.Context, r *replica.Room, of *storage
 			continue
 		}
 		for _, person := range ResultAuthors(r.View(), of, c) {
-			if row, found, _ := h.host.Store.Client(ctx, r.ID, person, clientid.Result.ID(of.ID.String())); found {
+			if row, found, _ := h.ResultBy(ctx, r, person, of.ID); found {
 				return row, true
 			}
 		}
 	}
 	return storage.Row{}, false
+}
+
+// ResultBy returns the line in which a person has posted the result of a card.
+func (h *History) ResultBy(ctx context.Context, r *replica.Room, person ordering.PersonKey, of ordering.EntryID) (storage.Row, bool, error) {
+	for _, id := range clientid.OfResult(of.String()) {
+		if row, found, err := h.host.Store.Client(ctx, r.ID, person, id); found || err != nil {
+			return row, found, err
+		}
+	}
+	return storage.Row{}, false, nil
 }
 
 // ResultAuthors returns the people in whose name the device of a closing move may post the result of a card: its own

@@ -33,6 +33,12 @@ type Builder struct {
 	Admin   func(ctx context.Context, move *storage.Row) (bool, error)            // whether an administrator made the move
 	// Official reports whether an administrator wrote the message of a card.
 	Official func(ctx context.Context, message *storage.Row) (bool, error)
+	// RollAt returns the roll that the room used at a final index. The caller must not modify the entries.
+	RollAt func(ctx context.Context, index uint64) (entries []card.Entry, quorum string, err error)
+	// Corrected returns the minutes that a person's new minutes with the range s replace.
+	Corrected func(ctx context.Context, by ordering.PersonKey, s *card.MinutesRange) ([]card.ReplacedMinutes, error)
+	// HasOlderMember reports that a member could not sign minutes of version 4.
+	HasOlderMember bool
 }
 
 var (
@@ -56,6 +62,11 @@ func (c *Builder) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Ope
 	o.Stretch = s
 	if err := c.settleTerms(ctx, o); err != nil {
 		return err
+	}
+	if s.Version >= 4 {
+		if o.Terms.Added.Replaces, err = c.Corrected(ctx, by, s); err != nil {
+			return err
+		}
 	}
 	f, err := c.gather(ctx, s)
 	if err != nil {
@@ -216,13 +227,17 @@ func (c *Builder) finals(ctx context.Context, first, last uint64) (rows []storag
 }
 
 // Check recomputes a card's minutes from the local history, and returns an error if they differ from the
-// card.
+// card, or leave out a vote.
 func (c *Builder) Check(ctx context.Context, id string) error {
-	_, err := c.read(ctx, id, false)
+	m, err := c.read(ctx, id, false)
+	if err == nil && m.Uncounted > 0 {
+		return chat.Errorf(chat.CodeInvalid, "These minutes leave out a vote, because an earlier version of Tertulia has drawn them up.").
+			WithHint("Ask for new minutes.")
+	}
 	return err
 }
 
-// Write writes the minutes of a card, or nothing if Check fails.
+// Write writes the minutes of a card, or nothing if they differ from the local history.
 func (c *Builder) Write(ctx context.Context, id string, form chat.MinutesForm, w io.Writer) error {
 	if form != chat.MinutesPage && form != chat.MinutesText && form != chat.MinutesBlocks {
 		return chat.Errorf(chat.CodeInvalid, "Minutes are written as html or as text.")

@@ -25,6 +25,7 @@ type meeting struct {
 	agenda chat.Card
 	first  storage.Row // the move that began the first item, or the message of an earlier vote on a draft
 	lastMS int64       // the time of the chair's last step
+	last   uint64      // final index of that step
 	end    uint64      // final index of the agenda's close, or 0
 }
 
@@ -85,6 +86,7 @@ func (c *Builder) meetingIn(ctx context.Context, cards []officialCard, first, la
 		}
 		slices.SortFunc(steps, func(a, b storage.Row) int { return cmp.Compare(a.Index, b.Index) })
 		m.first, m.lastMS = steps[0], steps[len(steps)-1].WallMS
+		m.last = steps[len(steps)-1].Index
 		if m.end > last {
 			m.end = 0
 		}

@@ -16,8 +16,8 @@ import (
 // writers by their keys.
 const maxWriters = 100
 
-// settleTerms chooses the agenda and the format version of new minutes. It chooses version 2 if that loses nothing,
-// because earlier releases cannot sign version 3.
+// settleTerms records the agenda and the attendance of new minutes, because both may have been set before the range that the
+// minutes cover. It also chooses the format version.
 func (c *Builder) settleTerms(ctx context.Context, o *card.Opening) error {
 	rows, err := c.finals(ctx, o.Stretch.First, o.Stretch.Last)
 	if err != nil {
@@ -32,18 +32,71 @@ func (c *Builder) settleTerms(ctx context.Context, o *card.Opening) error {
 	if err != nil {
 		return err
 	}
-	if t.Agenda = nil; m != nil {
+	roll, quorum, err := c.RollAt(ctx, attendanceIndex(rows, m, cards))
+	if err != nil {
+		return err
+	}
+	t.Roll, t.Quorum = roll, quorum
+	if m != nil {
 		m.record(t, rows)
 		restoreAttendance(t, cards)
 	}
-	opensNewCard := func(row storage.Row) bool {
-		move := moveOf(&row)
-		return move.Opens() != move.OpensIn(2)
+	t.Roll = slices.Clone(t.Roll)
+	for i := range t.Roll {
+		t.Roll[i].Key = card.Key{} // attendance needs no keys
 	}
-	if t.Conversation && t.Place+t.Chair+t.Secretary == "" && len(t.Roll)+len(t.Agenda) == 0 && !slices.ContainsFunc(rows, opensNewCard) {
-		o.Stretch.Version, o.Terms = 2, card.Terms{}
+	o.Stretch.Version = c.versionFor(t, rows)
+	if o.Stretch.Version == 2 {
+		o.Terms = card.Terms{}
 	}
 	return nil
+}
+
+// versionFor returns the format version of minutes with the terms t. It chooses an older version if that loses nothing, or
+// lets a member with an earlier release sign.
+func (c *Builder) versionFor(t *card.Terms, rows []storage.Row) int {
+	knowsAllCards := func(version int) bool {
+		return !slices.ContainsFunc(rows, func(row storage.Row) bool {
+			move := moveOf(&row)
+			return move.Opens() != move.OpensIn(version)
+		})
+	}
+	hasTerms := !t.Conversation || t.Place+t.Chair+t.Secretary != "" || len(t.Roll)+len(t.Agenda) > 0
+	switch {
+	case !hasTerms && knowsAllCards(2):
+		return 2
+	case c.HasOlderMember && knowsAllCards(3):
+		return 3
+	}
+	return minutes.Version
+}
+
+// attendanceIndex returns the final index at which the roll has the attendance of the meeting in rows, so that later changes
+// of the roll do not affect the minutes. m is nil if no agenda was used.
+func attendanceIndex(rows []storage.Row, m *meeting, cards []officialCard) uint64 {
+	if m != nil && m.end > 0 {
+		return m.end
+	}
+	var lastVote *storage.Row
+	for i := range cards {
+		if cards[i].Type.IsVote() && len(cards[i].Terms.Roll) > 0 {
+			lastVote = &cards[i].message
+		}
+	}
+	var last int // the position in rows of the meeting's last line, or -1 for the end of rows
+	switch {
+	case m != nil: // the chair has not ended the meeting, so it lasts until a long pause
+		isLater := func(row storage.Row) bool { return row.Index > m.last && row.WallMS > m.lastMS+maxPause.Milliseconds() }
+		last = max(slices.IndexFunc(rows, isLater)-1, -1)
+	case lastVote != nil:
+		last = slices.IndexFunc(rows, func(row storage.Row) bool { return isClose(&row) && *row.Line.ReplyTo == lastVote.ID })
+	default:
+		last = -1
+	}
+	if last < 0 {
+		last = len(rows) - 1
+	}
+	return rows[last].Index
 }
 
 // moveOf returns the move in a row, or the zero Move.
@@ -82,9 +135,6 @@ func restoreAttendance(t *card.Terms, cards []officialCard) {
 		vote := &cards[i].Terms
 		if _, err := card.SummaryOf(vote.Roll, vote.Quorum); err == nil && cards[i].Type.IsVote() && slices.ContainsFunc(vote.Roll, present) {
 			t.Roll, t.Quorum = vote.Roll, vote.Quorum
-			for j := range t.Roll {
-				t.Roll[j].Key = card.Key{}
-			}
 		}
 	}
 }
@@ -140,7 +190,7 @@ func (f *evidenceCollector) omitConversation() (writers []card.Voter) {
 func (f *evidenceCollector) confirmsWriters(writers []card.Voter) bool {
 	wrote := map[card.Voter]bool{}
 	for _, x := range f.places {
-		if x.IsMessage() && !x.IsPostedResult(minutes.Version) {
+		if x.IsMessage() && !x.IsPostedResult(f.stretch.Version) {
 			p, _ := ordering.DecodePayload(x.Payload)
 			wrote[card.Voter{Key: x.Entry.Client.Key, Name: p.Name}] = true
 		}

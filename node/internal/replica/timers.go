@@ -53,7 +53,7 @@ func (ls *lines) addTimers(w *storage.Write) {
 	for i := range w.Entries {
 		x := &w.Entries[i]
 		isCard := i+1 < len(w.Entries) && opensCard(&w.Entries[i+1], x.Entry)
-		if x.Entry.Kind.Said() && !isCard && !clientid.Result.Marks(x.Entry.Kind, x.Entry.Client.ID) {
+		if x.Entry.Kind.Said() && !isCard && !clientid.IsResult(x.Entry.Kind, x.Entry.Client.ID) {
 			x.Expiry = ls.expiryOf(x, refetching)
 		}
 	}
@@ -215,7 +215,7 @@ func (o *outbox) willDisappear(s *PendingEntry) bool {
 		_, timed, _ := o.Host.Store.ExpiryOf(o.state.ctx, o.ID, *s.Plain.ReplyTo)
 		return timed
 	}
-	isCard := s.Then != nil || clientid.Result.Marks(s.Kind, s.Client.ID)
+	isCard := s.Then != nil || clientid.IsResult(s.Kind, s.Client.ID)
 	return s.Kind.Said() && !isCard && o.lines.timer().on
 }
 

@@ -39,7 +39,11 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 	people, silent := votersOf(members, d.shown.View.Username)
 	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
 	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Set("", false) }, func(string) { f.Action.OnTapped() }, f.fit
-	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(cardview.Majorities[m]) }, func(m chat.Majority) { f.spec.Majority = m })
+	labels := cardview.Majorities
+	if rollNote != "" {
+		labels = cardview.MotionMajorities
+	}
+	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(labels[m]) }, func(m chat.Majority) { f.spec.Majority = m })
 	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority))
 	if rollNote != "" {
 		f.add(kit.Small(rollNote))

@@ -101,7 +101,7 @@ func (d *Host) Show(dialog *action.Dialog) *kit.Sheet { return d.ShowThen(dialog
 // ShowThen is like Show, and calls then after an action of the dialog has succeeded.
 func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	var s *kit.Sheet
-	fields := &form{values: action.Values{}, fit: func() {}, changed: func() {}}
+	fields := &form{win: d.Win, values: action.Values{}, fit: func() {}, changed: func() {}}
 	run := func(a action.Action) {
 		d.Run(a, maps.Clone(fields.values), func(err error) {
 			if s.Action != nil {

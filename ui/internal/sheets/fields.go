@@ -19,6 +19,7 @@ const radioOptions = 6
 
 // form draws the fields of a dialog, and collects their values.
 type form struct {
+	win     fyne.Window
 	values  action.Values
 	first   fyne.Focusable // the first field for text, or nil
 	submit  func()
@@ -96,6 +97,8 @@ func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
 			return tick
 		}
 		return kit.Column(2, tick, kit.Padded(-8, 0, 28, 0, kit.Small(f.About)))
+	case action.File:
+		return m.fileField(f.Label, set)
 	case action.Hidden:
 	}
 	return nil

@@ -189,7 +189,7 @@ export interface Dialog {
 export interface Field {
   id: string;
   /** A ticked checkbox has the value "on". "one" and "many" have the ids of the chosen `options` as values. */
-  kind: "text" | "lines" | "hidden" | "password" | "checkbox" | "one" | "many";
+  kind: "text" | "lines" | "file" | "hidden" | "password" | "checkbox" | "one" | "many";
   label: string;
   about?: string;
   value?: string;
@@ -592,6 +592,8 @@ export interface Card {
   status: string;
   warning?: string;
   notes?: string[];
+  /** How many of the notes stay in sight. The others are folded away. */
+  mainNotes?: number;
   actions?: Action[];
   more?: Action[];
   closed?: boolean;

@@ -26,6 +26,17 @@ export function unopenedBallot(): string | undefined {
   return due.find(({ id, unofficial }) => !unofficial && !waitsOn(id) && !opened().includes(id))?.id;
 }
 
+/** Returns the newest official motion or election, if it is newer than the card with this id. */
+export function voteAfter(id: string): string | undefined {
+  // A posted result has the type of its vote, but no items.
+  const isVote = (card?: Card): card is Card => !!card?.items && isFormal(card) && !card.unofficial;
+  const loaded = state.rows.map((row) => row.card).filter(isVote);
+  const open = state.docked.filter((card) => isVote(card) && !card.closed);
+  const isLoaded = loaded.some((card) => card.id === id);
+  const newest = open[0] ?? (isLoaded ? loaded[loaded.length - 1] : undefined);
+  return newest?.id === id ? undefined : newest?.id;
+}
+
 const maxUnsent = 100;
 /** The ticks that have not been sent, by card and ballot. All places that draw a card share them. */
 const unsent = new Map<string, string[]>();

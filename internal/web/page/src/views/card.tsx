@@ -219,7 +219,11 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
           {waits ? t("VotingUnsent") : voted && receipt}
         </p>
       )}
-      {brief ? card.notes?.includes(t("PollNotSecret")) && <small>{t("PollNotSecret")}</small> : <Outcome card={card} />}
+      {brief ? (
+        card.notes?.includes(t("PollNotSecret")) && <small>{t("PollNotSecret")}</small>
+      ) : (
+        <Outcome card={card} tabIndex={tabIndex} />
+      )}
       <p class="warning" role="status">
         {state.refused[card.id] ?? card.warning ?? (!options && !state.online && waits && t("PageWaits"))}
       </p>
@@ -245,17 +249,23 @@ export const Wording = ({ card }: { card: Card }) =>
     </p>
   ) : null;
 
-export const Outcome = ({ card }: { card: Card }) => (
+export const Outcome = ({ card, tabIndex }: { card: Card; tabIndex?: number }) => (
   <div class="outcome">
     {card.verdict && <p class={card.carried ? "verdict accent" : "verdict error"}>{card.verdict}</p>}
     <p class="status">
       {card.status} {card.closes && <Closing at={card.closes} />}
     </p>
-    {card.notes?.map((note) => (
-      <small key={note}>{note}</small>
-    ))}
+    {lines(card.notes?.slice(0, card.mainNotes))}
+    {card.mainNotes && (card.notes?.length ?? 0) > card.mainNotes && (
+      <details>
+        <summary tabIndex={tabIndex}>{t("BallotDetails")}</summary>
+        {lines(card.notes?.slice(card.mainNotes))}
+      </details>
+    )}
   </div>
 );
+
+const lines = (notes?: string[]) => notes?.map((note) => <small key={note}>{note}</small>);
 
 interface ItemProps {
   item: CardItem;

@@ -171,9 +171,27 @@ function Alert({ text }: { text: string }) {
   );
 }
 
+/** Shows the list of speakers in one line, with the button that raises or lowers the user's hand. */
+function Floor({ room }: { room: string }) {
+  const isOwnHand = (action: Action) => action.do === "hand" || (action.do === "lower" && !action.item);
+  const list = state.docked.find((card) => card.actions?.some(isOwnHand));
+  const action = list?.actions?.find(isOwnHand);
+  if (!list || !action) return null;
+  return (
+    <div class="listed floorline">
+      <small class={list.alert ? "grows accent" : "grows"} role="status">
+        {list.alert ?? list.status}
+      </small>
+      <button type="button" class="button" onClick={() => perform(room, list, action)}>
+        {action.label}
+      </button>
+    </div>
+  );
+}
+
 /** Shows the most urgent card that needs or allows an action by the user. A tap opens all docked cards. */
 export function Dock({ room }: { room: string }) {
-  useDueBallot((card) => <CardView room={room} card={card} />);
+  useDueBallot({ card: (card) => <CardView room={room} card={card} />, meeting: () => <Floor room={room} /> });
   const { docked } = state;
   const card = docked.find((card) => card.due || card.actions?.some(direct)) ?? docked[0];
   if (!card) return null;

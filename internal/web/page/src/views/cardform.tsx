@@ -182,7 +182,7 @@ function Decision() {
         <select onChange={(event) => change({ majority: event.currentTarget.value })}>
           <option value="simple">{t("MajoritySimple")}</option>
           <option value="two-thirds">{t("MajorityTwoThirds")}</option>
-          <option value="absolute">{t("MajorityAbsolute")}</option>
+          <option value="absolute">{people?.text ? t("MajorityPresent") : t("MajorityAbsolute")}</option>
           <option value="unanimous">{t("MajorityUnanimous")}</option>
         </select>
       </label>

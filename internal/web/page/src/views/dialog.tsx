@@ -60,6 +60,23 @@ export function useLive({ of, path }: Way, live: boolean | undefined, use: (dial
   }, [version, state.online]);
 }
 
+/** The largest file in a form. Matches `MaxFileBytes` in internal/view/action. */
+const maxFileBytes = 256 << 10;
+
+/** Returns the content of a file in base64. It is empty if the file cannot be read, or if none was chosen. */
+async function encoded(file: File): Promise<string> {
+  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => []));
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+}
+
+async function valuesOf(form: FormData, fields: Field[]): Promise<Record<string, string[]>> {
+  const values: Record<string, string[]> = {};
+  for (const { id } of fields) {
+    values[id] = await Promise.all(form.getAll(id).map((value) => (value instanceof File ? encoded(value) : value)));
+  }
+  return values;
+}
+
 function DialogView({ way, first }: { way: Way; first: Dialog }) {
   const [dialog, setDialog] = useState(first);
   const [status, setStatus] = useState<{ busy?: boolean; error?: string }>({});
@@ -70,8 +87,10 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
   const choose = async (id: string, form?: FormData) => {
     if (status.busy) return;
     const { sheet } = state;
-    const values = form && Object.fromEntries((fields ?? []).map((field) => [field.id, form.getAll(field.id) as string[]]));
+    const tooLarge = form && [...form.values()].some((value) => value instanceof File && value.size > maxFileBytes);
+    if (tooLarge) return setStatus({ error: t("WebTooLarge", { Size: `${maxFileBytes >> 10} KiB` }) });
     setStatus({ busy: true });
+    const values = form && (await valuesOf(form, fields ?? []));
     const answer = await ask({ call: "act", ...of, path: [...path, id], values });
     const backup = answer.backup ? await download({ as: "backup", id: answer.backup }, new AbortController().signal) : undefined;
     const error = answer.error ?? (backup instanceof File ? undefined : backup);
@@ -226,6 +245,18 @@ function Input({ field, focus }: { field: Field; focus: boolean }) {
   const { id, kind, label, about, value } = field;
   if (kind === "one" || kind === "many") return <Options field={field} />;
   if (kind === "hidden") return <input hidden name={id} value={value} />;
+  if (kind === "file") {
+    return (
+      <label>
+        {label}
+        <input
+          type="file"
+          name={id}
+          onChange={(event) => event.currentTarget.form?.querySelector<HTMLElement>("[type=submit]")?.click()}
+        />
+      </label>
+    );
+  }
   if (kind === "checkbox") {
     return (
       <label class="pick">

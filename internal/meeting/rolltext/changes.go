@@ -1,0 +1,75 @@
+package rolltext
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// Changes is what a table changes in an existing roll.
+type Changes struct {
+	Enrol  []chat.RollEntry // the new and the changed entries, for a move with chat.Move.Replace
+	Strike []string         // the entries that an exported roll no longer has
+}
+
+// ChangesTo returns how the roll with the entries current becomes what the table says. A column that the table lacks changes
+// nothing.
+func (r *Reading) ChangesTo(current []chat.RollEntry) (Changes, error) {
+	var changes Changes
+	kept := current
+	if r.IsExport {
+		kept = nil
+		for _, e := range current {
+			if indexOf(r.Entries, e.Name) < 0 {
+				changes.Strike = append(changes.Strike, e.Name)
+			}
+		}
+	}
+	for _, e := range r.Entries {
+		if e.Proxy != "" {
+			holders := slices.Concat(kept, r.Entries)
+			i := indexOf(holders, e.Proxy)
+			if i < 0 {
+				return Changes{}, chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", e.Proxy)
+			}
+			e.Proxy = holders[i].Name
+			if stored := indexOf(current, e.Proxy); stored >= 0 {
+				e.Proxy = current[stored].Name
+			}
+		}
+		i := indexOf(current, e.Name)
+		if i < 0 {
+			changes.Enrol = append(changes.Enrol, e)
+			continue
+		}
+		was := current[i]
+		if r.Columns.Present == None {
+			e.Present = was.Present && e.Proxy == ""
+		}
+		if r.Columns.Proxy == None && (r.Columns.Present == None || !e.Present) {
+			e.Proxy = was.Proxy
+		}
+		if e.Present != was.Present || e.Proxy != was.Proxy || cmp.Or(e.Weight, was.Weight) != was.Weight {
+			changes.Enrol = append(changes.Enrol, e)
+		}
+	}
+	return changes, nil
+}
+
+// Moves returns the moves that make the changes. The additions come first, so that nothing is lost if they are refused.
+func (c Changes) Moves() (moves []chat.Move) {
+	if len(c.Enrol) > 0 {
+		moves = append(moves, chat.Move{Do: chat.DoEnrol, Roll: c.Enrol, Replace: true})
+	}
+	for _, name := range c.Strike {
+		moves = append(moves, chat.Move{Do: chat.DoStrike, Item: name})
+	}
+	return moves
+}
+
+// indexOf finds an entry by name, in any case.
+func indexOf(entries []chat.RollEntry, name string) int {
+	return slices.IndexFunc(entries, func(e chat.RollEntry) bool { return strings.EqualFold(e.Name, name) })
+}

@@ -1,0 +1,72 @@
+package cards
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+	"tertulia/node/internal/roomview"
+)
+
+// This file decides whether a new motion or election follows the revised rules (C15 to C17). Released versions show such a
+// vote only as text, so their users cannot take part.
+
+// hasOlderMember reports whether a member is known to run a version without revised votes.
+func (k *Manager) hasOlderMember(v *roomview.View) bool {
+	for device := range v.Member {
+		if k.host.Net.LacksRevisedVotes(device) {
+			return true
+		}
+	}
+	return false
+}
+
+// chooseRules marks a vote as revised if its terms need that, or if no member is kept from voting. It names the author as the
+// recorder of an official vote.
+func (k *Manager) chooseRules(o *card.Opening, v *roomview.View, by card.Voter, official bool) {
+	t := &o.Terms
+	takesBallots := !t.ByHands && len(t.Tellers) == 0
+	hasSoleCandidate := o.Type == chat.CardElection && len(t.Items) == 1
+	isRequired := t.Added.Majority != "" || len(t.Added.Excluded) > 0
+	isUseful := takesBallots && (official || hasSoleCandidate)
+	o.Revised = isRequired || isUseful && !k.hasOlderMember(v)
+	// The result stays the same unless somebody votes against. Entered totals would need one more number, which programs do
+	// not send, so the front ends ask for the majority there.
+	if o.Revised && takesBallots && hasSoleCandidate && t.Added.Majority == "" {
+		t.Added.Majority = chat.MajoritySimple
+	}
+	lacksDevice := func(e card.Entry) bool { return e.Present && e.Key == card.Key{} }
+	if official && takesBallots && (o.Revised || slices.ContainsFunc(t.Roll, lacksDevice)) {
+		t.Recorder = card.Key(by.Key)
+	}
+}
+
+// exclude adds the entries with the given names to those that have no ballot in a vote.
+func exclude(o *card.Opening, names []string) error {
+	t := &o.Terms
+	for _, name := range names {
+		i, err := findEntry(t.Roll, strings.TrimSpace(name))
+		if err != nil {
+			return err
+		}
+		if !slices.Contains(t.Added.Excluded, t.Roll[i].Name) {
+			t.Added.Excluded = append(t.Added.Excluded, t.Roll[i].Name)
+		}
+	}
+	return nil
+}
+
+// checkEnterable explains why the author of a vote that is not revised cannot enter the ballot of somebody with a device.
+func checkEnterable(o *card.Opening, by card.Voter, m *card.Move) error {
+	t := &o.Terms
+	if o.Revised || m.Do != chat.DoVote || t.Recorder != card.Key(by.Key) {
+		return nil
+	}
+	i := slices.IndexFunc(t.Roll, func(e card.Entry) bool { return e.Name == m.Details.For })
+	if i < 0 || t.Roll[i].Proxy != "" || t.Roll[i].Key == (card.Key{}) {
+		return nil
+	}
+	return chat.Errorf(chat.CodeForbidden, "You cannot enter the ballot of %q, because a member had an earlier version when this vote began.", m.Details.For).
+		WithHint("Void the vote, and repeat it by a show of hands or on paper.")
+}
