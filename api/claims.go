@@ -35,3 +35,16 @@ func (s claimService) MergePeople(ctx context.Context, req *connect.Request[pb.M
 	}
 	return connect.NewResponse(&pb.MergePeopleResponse{}), s.node.MergePeople(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetPerson(), req.Msg.GetInto())
 }
+
+// signOutService implements the call for lost phones.
+type signOutService struct {
+	node chat.SignOuts // nil if the node lacks the call
+}
+
+func (s signOutService) SignOut(ctx context.Context, req *connect.Request[pb.SignOutRequest]) (*connect.Response[pb.SignOutResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrNoSignOuts
+	}
+	err := s.node.SignOut(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetPerson(), req.Msg.GetNumber())
+	return connect.NewResponse(&pb.SignOutResponse{}), err
+}

@@ -34,4 +34,17 @@ type PhoneIdentity struct {
 	Seed []byte // of the person's key
 	Name string
 	Read string // the read mark of the browser that confirmed, or ""
+	// Proof is what the browser must present as Pass.Proof from now on. It is nil if the browser needs none.
+	Proof []byte
 }
+
+// SignOuts lets an administrator sign out a lost phone. A [Node] may implement it.
+type SignOuts interface {
+	// SignOut signs out all browsers of the phone user person, who keeps their name, messages and votes. They continue
+	// in a browser that an administrator confirms afterwards. If number is not "", it confirms the browser that shows it.
+	SignOut(ctx context.Context, room, person, number string) error
+}
+
+// ErrSignedOut refuses a browser that an administrator has signed out.
+var ErrSignedOut = Errorf(CodeForbidden, "An administrator has signed this browser out.").
+	WithHint("To continue as the same person, sign in again, enter your name, and choose “That is me”.")

@@ -35,6 +35,7 @@ const (
 
 	KindMailboxAdded   Kind = "mailbox-added"   // an administrator added the mailbox Change.Who
 	KindMailboxRemoved Kind = "mailbox-removed" // an administrator removed the mailbox Change.Who
+	KindSignedOut      Kind = "signed-out"      // an administrator signed out the browsers of the phone user Change.Who
 	KindSamePerson     Kind = "same-person"     // an administrator merged the entry Change.Old, or else a new browser, into Change.Who
 	KindSettles        Kind = "settles"         // Change.Who was designated as a voter; see SettleOptions
 	KindUnsettled      Kind = "unsettled"       // Change.Who is no longer a designated voter

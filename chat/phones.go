@@ -88,6 +88,8 @@ type Pass struct {
 	Seed   [ed25519.SeedSize]byte // seed of the person's key; on the owner's own page, only identifies the browser
 	Name   string                 // a new value renames the person; "" keeps the name
 	Local  bool                   // the page runs on the node's computer
+
+	Proof [ed25519.SeedSize]byte // from PhoneIdentity; needed once an administrator has signed the person out
 }
 
 // Door describes what a PhoneCode's secret gives access to.
@@ -114,6 +116,8 @@ type Visit struct {
 	Presence Presence
 	// Expires is when the code that the page has used ends. It is zero if the code does not end, or is another member's.
 	Expires time.Time
+	// SignOut identifies the person's latest sign-out before this visit, and is 0 if there was none.
+	SignOut uint64
 }
 
 // Presence records whether the page of a [Visit] can be reached.
@@ -148,4 +152,23 @@ type Installer struct {
 	Name string
 	Path string
 	Size int64
+}
+
+// SharedPush describes a room whose members stand in for each other's notifications, under [RulePhones].
+type SharedPush struct {
+	Members []MemberPush
+	// ConnectedFor is the time since a member or a mailbox last came online. Messages that were written before that
+	// are history that this node catches up on.
+	ConnectedFor time.Duration
+}
+
+// MemberPush has the push subscriptions of another member.
+type MemberPush struct {
+	PeerID string
+	Data   []byte // in the format of the web server
+	IsDue  bool   // the member is offline, and this node is the one that stands in
+
+	// HeardAt is the last sign of life of the member or, if it is offline, of its stand-in. It is zero if that device is
+	// not connected to this node.
+	HeardAt time.Time
 }

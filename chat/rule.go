@@ -9,6 +9,8 @@ type Rule string
 const (
 	RuleAsk   Rule = "ask"   // joining needs an administrator's approval
 	RuleClass Rule = "class" // only administrators invite people and vote on the order
+
+	RulePhones Rule = "phones" // every member's computer serves the phones that have a valid code
 )
 
 // ManyMembers is the room size at which RuleClass is recommended.

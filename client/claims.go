@@ -30,6 +30,15 @@ func (c *Client) MergePeople(ctx context.Context, room, person, into string) err
 	return orNoClaims(err)
 }
 
+// SignOut signs out all browsers of the phone user person. If number is not "", it confirms the browser that shows it.
+func (c *Client) SignOut(ctx context.Context, room, person, number string) error {
+	_, err := call(ctx, c.signOuts.SignOut, &pb.SignOutRequest{Room: room, Person: person, Number: number})
+	if connect.CodeOf(err) == connect.CodeUnimplemented {
+		return schema.ErrNoSignOuts
+	}
+	return err
+}
+
 // orNoClaims returns schema.ErrNoClaims if the node is too old to implement the call, and err otherwise.
 func orNoClaims(err error) error {
 	if connect.CodeOf(err) == connect.CodeUnimplemented {

@@ -41,6 +41,7 @@ type Client struct {
 	files        tertuliav1connect.ChatServiceClient
 	phones       tertuliav1connect.PhoneServiceClient
 	claims       tertuliav1connect.ClaimServiceClient
+	signOuts     tertuliav1connect.SignOutServiceClient
 	timers       tertuliav1connect.TimerServiceClient
 	internet     tertuliav1connect.InternetServiceClient
 	roomProfiles tertuliav1connect.RoomProfileServiceClient
@@ -86,6 +87,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		internet:     tertuliav1connect.NewInternetServiceClient(calls, baseURL, limit),
 		roomProfiles: tertuliav1connect.NewRoomProfileServiceClient(calls, baseURL, limit),
 		claims:       tertuliav1connect.NewClaimServiceClient(calls, baseURL, limit),
+		signOuts:     tertuliav1connect.NewSignOutServiceClient(calls, baseURL, limit),
 		cards:        tertuliav1connect.NewCardServiceClient(calls, baseURL, limit),
 		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, baseURL, limit),
 		mailboxAdmin: tertuliav1connect.NewMailboxAdminServiceClient(calls, baseURL, limit),

@@ -117,7 +117,7 @@ func (p *webPage) mayAsk(address string) {
 	p.hosts = append(p.hosts, u.Host)
 }
 
-var pagePaths = regexp.MustCompile(`^/($|p/\w+/($|page\.|icon\.|(wall|later)\.css|(worker|record)\.js|manifest\.json)|tertulia/v1/|installers/)`)
+var pagePaths = regexp.MustCompile(`^/($|p/\w+/($|page\.|icon\.|(wall|later)\.css|(worker|record|chunk|later)\.js|manifest(-ios)?\.json)|tertulia/v1/|installers/)`)
 
 func (p *webPage) behaved() {
 	if p.t.Failed() {

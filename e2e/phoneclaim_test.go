@@ -43,7 +43,11 @@ func TestAnAdministratorConfirmsAPersonWhoseBrowserIsLostAndMergesTwoEntries(t *
 	t.Parallel()
 	h := newHall(t, "chromium")
 	h.joins(h.address, "Dora").writes("From the lost phone")
-	twin := h.joins(h.address, "Dora 2")
+	twin := h.opens(h.address, device{})
+	twin.givesName("Dora 2")
+	twin.sees(saying("alert", "Somebody here is called Dora. Is that you?"))
+	twin.givesName("Dora 2")
+	twin.sees(composer)
 
 	browser := h.opens(h.address, device{})
 	browser.givesName("Dora")

@@ -56,3 +56,13 @@ func (n *Node) MergePeople(ctx context.Context, room, person, into string) error
 	}
 	return n.cards.MoveMergedVotes(ctx, merged)
 }
+
+// SignOut implements chat.SignOuts.
+func (n *Node) SignOut(ctx context.Context, room, person, number string) error {
+	return n.phones.SignOut(ctx, room, person, number)
+}
+
+// SimilarPhoneUser returns the one phone user whom a new browser may mean by pass.Name, although the name is free.
+func (n *Node) SimilarPhoneUser(ctx context.Context, roomID string, pass chat.Pass) (chat.Person, bool) {
+	return n.phones.Similar(ctx, roomID, pass)
+}

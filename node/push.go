@@ -46,3 +46,29 @@ func (n *Node) PhoneUsers(ctx context.Context, roomID string) (map[string]chat.P
 	}
 	return users, nil
 }
+
+// PhoneSignOuts returns, by Person.ID, the value that Visit.SignOut has for a browser that is still signed in. It omits
+// the phone users who were never signed out.
+func (n *Node) PhoneSignOuts(ctx context.Context, roomID string) (map[string]uint64, error) {
+	r, err := n.rooms.Find(ctx, roomID)
+	if err != nil || r.View().SignOuts.Count == 0 {
+		return nil, err
+	}
+	v := r.View()
+	signOuts := make(map[string]uint64)
+	for _, p := range v.Phones.List {
+		if at := v.SignedOutAt(p.Person); at > 0 {
+			signOuts[v.PersonOf(p.Person, p.Name).ID] = at
+		}
+	}
+	return signOuts, nil
+}
+
+// SharePush sets the data with which other members can send this node's notifications for a room, under
+// chat.RulePhones. The node does not store it.
+func (n *Node) SharePush(ctx context.Context, roomID string, data []byte) {
+	n.phones.SharePush(ctx, roomID, data)
+}
+
+// SharedPush describes the rooms that have chat.RulePhones, by id. Changes signals when the result may have changed.
+func (n *Node) SharedPush() map[string]chat.SharedPush { return n.phones.SharedPush() }

@@ -19,6 +19,9 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 	if err != nil {
 		return err
 	}
+	if rule == chat.RulePhones {
+		return n.phones.SetSharing(ctx, r, on)
+	}
 	for known, name := range entrytext.Rules {
 		if name != rule {
 			continue

@@ -47,6 +47,7 @@ const (
 	MaxAskers    = 512
 	MaxAnswers   = 1024
 	MaxPresent   = 8192
+	MaxPush      = 128 << 10 // bytes of Serving.Push
 )
 
 // Notice is a device's signed announcement of how it serves a room to phone users. It is not an entry: each
@@ -93,6 +94,9 @@ type Serving struct {
 
 	Claims       []Claim
 	ClaimAnswers []ClaimAnswer
+
+	StandsIn bool   // the device sends the notifications of members that are offline
+	Push     []byte // with StandsIn: what the others need to send this device's notifications
 }
 
 // PersonPrefix is the beginning of a PersonKey.
@@ -151,11 +155,22 @@ func (s *Serving) Encode() []byte {
 		for _, p := range s.Present {
 			e.Raw(p[:])
 		}
-		if len(s.Claims)+len(s.ClaimAnswers) > 0 {
+		if s.StandsIn || len(s.Claims)+len(s.ClaimAnswers) > 0 {
 			s.encodeClaims(&e)
+		}
+		if s.StandsIn {
+			s.encodePush(&e)
 		}
 	}
 	return e.B
+}
+
+// encodePush writes Push, unless the notice would be too long.
+func (s *Serving) encodePush(e *Encoder) {
+	const lengthBytes = 4
+	if len(s.Push) <= MaxPush && len(e.B)+lengthBytes+len(s.Push) <= MaxNotice {
+		e.Bytes(s.Push)
+	}
 }
 
 // DecodeServing reads what Encode returns. It ignores fields that a later version has added.
@@ -184,5 +199,9 @@ func DecodeServing(b []byte) (s Serving, err error) {
 	}
 	s.HasPresent = d.Err == nil
 	s.decodeClaims(&d)
+	if push := d.Bytes(MaxPush); d.Err == nil {
+		s.StandsIn = true
+		s.Push = push
+	}
 	return s, nil
 }

@@ -87,6 +87,15 @@ func (p *peers) TimeoutRTT(d ordering.DeviceKey) time.Duration {
 	return max(state.timeoutRTT, min(state.rtt, election.FastRTT))
 }
 
+// Silence returns the time since a device's last sign of life. It reports false if the device is not connected.
+func (p *peers) Silence(d ordering.DeviceKey) (time.Duration, bool) {
+	s := p.session(d)
+	if s == nil {
+		return 0, false
+	}
+	return time.Since(s.heardAt()), true
+}
+
 // expectedRTT returns the round-trip time of a connection to a peer or, without one, of the last session. It
 // returns 0 if there was none.
 func (p *peers) expectedRTT(l *link) time.Duration {

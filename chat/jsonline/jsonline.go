@@ -269,6 +269,8 @@ func changed(m *chat.Message) string {
 		return who + " changed their profile picture"
 	case chat.KindRemoved:
 		return by + " removed " + c.Who
+	case chat.KindSignedOut:
+		return by + " signed out the browsers of " + c.Who
 	case chat.KindSamePerson:
 		if c.Old == "" {
 			return by + " confirmed that a new browser belongs to " + c.Who
@@ -343,6 +345,8 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 var ruleWords = map[chat.Rule]struct{ on, off string }{
 	chat.RuleAsk:   {"an administrator lets newcomers in", "every member may let newcomers in"},
 	chat.RuleClass: {"only administrators invite people", "every member may invite people"},
+
+	chat.RulePhones: {"every member's computer serves phones", "only computers with a code serve phones"},
 }
 
 // Attached is the event that starts a stream of a room's messages.

@@ -218,7 +218,7 @@ type RoomLine struct {
 	FinalIndex uint64 `json:"final_index"`
 	Waiting    string `json:"waiting,omitempty"`
 
-	Rules []chat.Rule `json:"rules,omitempty"` // "ask" or "class"
+	Rules []chat.Rule `json:"rules,omitempty"` // "ask", "class" or "phones"
 
 	DisappearSeconds int `json:"disappear_seconds,omitempty"` // the timer of new messages
 

@@ -18,6 +18,7 @@ type claimNode interface {
 	chat.Claims
 
 	PhoneCalled(ctx context.Context, room, name string) (chat.Person, bool)
+	SimilarPhoneUser(ctx context.Context, room string, pass chat.Pass) (chat.Person, bool)
 	IsMerged(ctx context.Context, room string, pass chat.Pass) bool
 	Claim(ctx context.Context, room string, pass chat.Pass, waiting func(chat.ClaimStatus)) (chat.PhoneIdentity, error)
 	ConfirmBrowser(ctx context.Context, number, read string) error
@@ -31,7 +32,7 @@ func (s *server) serveClaim(ctx context.Context, conn *sealed.Conn, room string,
 	if err != nil {
 		return err
 	}
-	return conn.Send(frame{Continued: &continued{Seed: who.Seed, Name: who.Name, Read: who.Read}})
+	return conn.Send(frame{Continued: &continued{Seed: who.Seed, Name: who.Name, Read: who.Read, Proof: who.Proof}})
 }
 
 func claimFrame(lang locale.Language, status chat.ClaimStatus) frame {
@@ -57,6 +58,12 @@ func (s *server) offerClaim(ctx context.Context, room, name string, lang locale.
 		r.Holder = person.Name
 	}
 	return r
+}
+
+// similarNameError asks a new browser whether it belongs to the phone user called holder.
+func similarNameError(lang locale.Language, holder string) error {
+	text := lang.Tr(phrase.ClaimSimilar, locale.Args{"Name": markup.VisibleLine(holder)})
+	return &refusal{Code: chat.CodeInvalid, Text: text, Holder: holder}
 }
 
 // confirmClaim passes the person's key to the browser that shows the typed number. read is the person's read mark.

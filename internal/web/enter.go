@@ -73,6 +73,8 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 			return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.AnywhereRefused)}
 		}
 		shown.Page = "" // the mailbox serves its own version of the page
+	} else if !d.Mine && !d.Projector {
+		shown.Mailbox = s.mailboxOf(ctx, d.RoomID)
 	}
 	if err := c.Send(frame{Door: &shown}); err != nil {
 		return err
@@ -88,6 +90,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
 	}
 	pass.Seed, pass.Name = [len(pass.Seed)]byte(e.Seed), e.Name
+	copy(pass.Proof[:], e.Proof)
 	may := s.quotas.of(sha256.Sum256(e.Seed))
 	if !may.pages.tryAcquire() {
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.WebManyPages)}
@@ -98,6 +101,11 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	}
 	if !d.Mine && (e.Claim || s.node.IsMerged(ctx, d.RoomID, pass)) {
 		return s.serveClaim(ctx, c, d.RoomID, pass, lang)
+	}
+	if e.AskSimilar && !d.Mine {
+		if person, found := s.node.SimilarPhoneUser(ctx, d.RoomID, pass); found {
+			return similarNameError(lang, person.Name)
+		}
 	}
 	linking := d.Mine && strings.HasPrefix(e.Name, linkCodePrefix)
 	if linking {
@@ -159,7 +167,7 @@ func explain(log *slog.Logger, lang locale.Language, err error) *refusal {
 	if r, ok := errors.AsType[*refusal](err); ok {
 		return r
 	}
-	r := &refusal{Code: chat.CodeOf(err)}
+	r := &refusal{Code: chat.CodeOf(err), SignedOut: errors.Is(err, chat.ErrSignedOut)}
 	if r.Text, r.Hint = lang.Explain(err); r.Code == chat.CodeInternal {
 		log.Debug("page not served", "err", err)
 	}

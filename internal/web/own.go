@@ -138,7 +138,7 @@ func (o *ownerCalls) openPhones(c *call, a *answer) error {
 	if address.Full {
 		return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.PhonesFull)}
 	}
-	if a.Key, a.Text = address.ID, cmp.Or(address.Anywhere, address.URL); a.Text == "" {
+	if a.Key, a.Text = address.ID, present.PhoneURL(&address); a.Text == "" {
 		a.About = lang.Tr(phrase.NoNetwork) // not an error, because the page needs the key to ask again
 		return nil
 	}
@@ -147,8 +147,17 @@ func (o *ownerCalls) openPhones(c *call, a *answer) error {
 		a.About += " " + lang.Tr(phrase.WebCodeCame, locale.Args{"Count": lang.Number(uint64(len(address.People)))})
 	}
 	a.About += " " + present.PhoneExpiry(lang, &address, o.now())
-	if a.Expires = !address.Expires.IsZero(); address.Anywhere == "" {
+	a.Expires = !address.Expires.IsZero()
+	switch {
+	case address.Anywhere == "":
 		a.Words = []string{lang.Tr(phrase.PhonesFromHome)}
+	case a.Text != address.Anywhere:
+		a.Words = []string{lang.Tr(phrase.AnywhereLocal)}
+	case address.AnywhereDown:
+		a.Words = []string{lang.Tr(phrase.AnywhereDown)}
+	}
+	if present.SuggestsSharing(&room, &address) {
+		a.Sharing = lang.Tr(phrase.SharedPhonesSuggest)
 	}
 	return nil
 }

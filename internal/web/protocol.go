@@ -24,10 +24,11 @@ type hello struct {
 }
 
 type enter struct {
-	Seed                 []byte
+	Seed, Proof          []byte
 	Name, Read, Room, At string
 	Seen                 string
 	Claim, Watching      bool
+	AskSimilar           bool // refuse a name that resembles a phone user's, so that the page can offer a claim
 	Internet             bool // with a link code: first turn on the search in other networks
 }
 
@@ -93,6 +94,8 @@ type continued struct {
 	Seed []byte `json:"seed"`
 	Name string `json:"name"`
 	Read string `json:"read,omitempty"`
+
+	Proof []byte `json:"proof,omitempty"`
 }
 
 // missed identifies the card on which a move was rejected.
@@ -111,6 +114,7 @@ type door struct {
 
 	Projector bool              `json:"projector,omitempty"`
 	Words     map[string]string `json:"words,omitempty"`
+	Mailbox   string            `json:"mailbox,omitempty"`
 }
 
 type entered struct {
@@ -129,7 +133,8 @@ type refusal struct {
 	Text string    `json:"text"`
 	Hint string    `json:"hint,omitempty"`
 
-	Holder string `json:"holder,omitempty"`
+	Holder    string `json:"holder,omitempty"`
+	SignedOut bool   `json:"signedOut,omitempty"`
 }
 
 func (r *refusal) Error() string { return r.Text }
@@ -166,6 +171,7 @@ type answer struct {
 	Path    []string       `json:"path,omitempty"`
 	Backup  string         `json:"backup,omitempty"`
 
+	Sharing     string `json:"sharing,omitempty"`
 	Reach       string `json:"reach,omitempty"`
 	AskInternet bool   `json:"askInternet,omitempty"`
 

@@ -4,7 +4,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
-	"strings"
+	"net/url"
+	"regexp"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
@@ -76,7 +77,7 @@ func (p *pushCalls) servePush(r *pushRequest, a *answer) error {
 	}
 	err = p.pusher.subscribe(p.ctx, id, to, pushRecord{
 		Subscription: *r.Subscription, Room: p.RoomID, Person: p.Person.ID, All: r.Level == levelAll, Lang: lang,
-		Secret: r.Secret, Local: p.loopback, Origin: r.Origin, Browser: r.Browser,
+		Secret: r.Secret, Local: p.loopback, Origin: r.Origin, Browser: r.Browser, SignOut: p.SignOut,
 	})
 	if errors.Is(err, errPushFull) {
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.PushFull)}
@@ -84,11 +85,15 @@ func (p *pushCalls) servePush(r *pushRequest, a *answer) error {
 	return err
 }
 
+// privateName matches IP addresses, names without a dot, and the top-level domains of private networks.
+var privateName = regexp.MustCompile(`^[^.]*$|^[\d.]+$|:|\.(local|localhost|lan|home|internal|corp|arpa|test|invalid)$`)
+
 // contactAt returns the contact for VAPID tokens. A node has no mail address, so the page's own address stands in for
-// one. A page on localhost has none either, and gets a placeholder, because Apple requires a contact.
+// one. A page without a public name gets a placeholder, because Apple refuses both a private name and no contact.
 func contactAt(origin string) string {
-	if strings.HasPrefix(origin, "https://") {
-		return origin
+	u, err := url.Parse(origin)
+	if err != nil || u.Scheme != "https" || privateName.MatchString(u.Hostname()) {
+		return "mailto:nobody@example.org"
 	}
-	return "mailto:nobody@example.org"
+	return origin
 }

@@ -141,7 +141,8 @@ func TestAPhoneIsPushedMentionsRepliesAndVotesButNotTheRest(t *testing.T) {
 
 func TestABurstIsOnePushAndDoesNotReplaceAMention(t *testing.T) {
 	h := newPushHost(t)
-	bia := h.subscribe("Bia", levelAll)
+	bia := h.browserOf(h.phone("Bia"), h.address, "updates.push.services.mozilla.com", levelAll)
+	h.ok(bia.tell())
 	drafts := make([]chat.Draft, 30)
 	for i := range drafts {
 		drafts[i] = chat.Draft{Room: h.room.ID, Text: fmt.Sprint("Note ", i)}
@@ -150,7 +151,7 @@ func TestABurstIsOnePushAndDoesNotReplaceAMention(t *testing.T) {
 	ordinary := bia.gets("Garden (30 new)", "Ana: Note 29").Header
 	h.say("Held back by the interval")
 	h.say("@Bia " + strings.Repeat("<", chat.MaxTextBytes-10)) // JSON expands this character sixfold
-	if mention := bia.gets("Garden", "Ana: @Bia <<<").Header; ordinary.Get("Urgency") != "" || ordinary.Get("Topic") == mention.Get("Topic") {
+	if mention := bia.gets("Garden", "Ana: @Bia <<<").Header; ordinary.Get("Topic") == mention.Get("Topic") {
 		t.Errorf("the headers are %v and %v", ordinary, mention)
 	}
 }
@@ -406,5 +407,20 @@ func TestAllSubscriptionsOfAFullNodeShareOneReadAndLeaveNoTimer(t *testing.T) {
 	go func() { (<-p.calls)() }()
 	if err := p.subscribe(h.ctx, "one more", nil, pushRecord{Room: h.room.ID, Person: "another"}); !errors.Is(err, errPushFull) {
 		t.Errorf("a subscription above the limit: %v", err)
+	}
+}
+
+func TestOnlyAPublicNameIsGivenAsTheContact(t *testing.T) {
+	for origin, isPublic := range map[string]bool{
+		"https://chat.example.org:8443": true,
+		"https://192.168.1.7:8443":      false,
+		"https://[2001:db8::1]":         false,
+		"https://box.local":             false,
+		"https://box":                   false,
+		"http://localhost:8080":         false,
+	} {
+		if contact := contactAt(origin); (contact == origin) != isPublic {
+			t.Errorf("the contact of %s is %s", origin, contact)
+		}
 	}
 }

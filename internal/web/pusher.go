@@ -19,6 +19,9 @@ type pushNode interface {
 	PushSubscriptions(ctx context.Context) (map[string][]byte, error)
 	SavePushSubscriptions(ctx context.Context, records map[string][]byte) error
 	PhoneUsers(ctx context.Context, roomID string) (map[string]chat.Person, error)
+	PhoneSignOuts(ctx context.Context, roomID string) (map[string]uint64, error)
+	SharePush(ctx context.Context, roomID string, data []byte)
+	SharedPush() map[string]chat.SharedPush
 }
 
 // pusher notifies browsers by Web Push. One goroutine, in run, owns the subscriptions (pushstore.go), reads each new
@@ -26,7 +29,7 @@ type pushNode interface {
 // service, and has no timer while nothing is pending.
 //
 // A browser has one subscription per room, which is bound to the VAPID key of one node. When the page fails over, it
-// replaces the subscription, so only the node that it used last can notify it.
+// replaces the subscription, so only the node that it used last can notify it, or a stand-in for that node (pushshare.go).
 type pusher struct {
 	node   Node
 	log    *slog.Logger
@@ -39,6 +42,10 @@ type pusher struct {
 	followsOwner  bool                    // feeds has had all rooms of the owner, so a missing room is a new one
 	posting       map[webpush.Service]int // requests in flight
 	posts         sync.WaitGroup
+
+	shared    map[string]chat.SharedPush // by room, as of the last check
+	standIns  map[standInKey]*standIn
+	published map[string]bool // the shared rooms for which the node has the current own subscriptions
 }
 
 // newPusher loads the subscriptions. The messages that the node has now count as history.
@@ -54,6 +61,7 @@ func newPusher(ctx context.Context, n Node, cfg Config, sessions *sync.Map) (*pu
 	p := &pusher{
 		node: n, log: cfg.Log, sender: sender, pages: openPages{sessions: sessions}, calls: make(chan func()),
 		subscriptions: make(map[string]*subscription), feeds: make(map[feedKey]*pushFeed), posting: make(map[webpush.Service]int),
+		standIns: make(map[standInKey]*standIn), published: make(map[string]bool),
 	}
 	if err := p.load(ctx); err != nil && ctx.Err() == nil {
 		return nil, err
@@ -78,7 +86,7 @@ func (p *pusher) run(ctx context.Context) {
 		case c, open := <-changes:
 			if !open {
 				changes = nil // the node has stopped; ctx ends next
-			} else if len(p.subscriptions) > 0 {
+			} else if check != nil || p.mayHaveWork() {
 				if changed = changed.And(c); check == nil {
 					check = time.After(pushPause)
 				}
@@ -96,6 +104,11 @@ func (p *pusher) run(ctx context.Context) {
 			due = time.After(time.Until(next))
 		}
 	}
+}
+
+// mayHaveWork reports whether a change at the node can concern a subscription.
+func (p *pusher) mayHaveWork() bool {
+	return len(p.subscriptions)+len(p.shared) > 0 || len(p.node.SharedPush()) > 0
 }
 
 // do calls f on the goroutine of run, and returns its error.

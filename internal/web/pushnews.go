@@ -37,7 +37,9 @@ type pushFeed struct {
 // readNews queues notifications for the new messages in the rooms that c names. It also starts and stops feeds, so that
 // exactly the rooms with subscribers have one.
 func (p *pusher) readNews(ctx context.Context, c chat.Changes) {
+	p.followMembers()
 	audiences := p.audiences(ctx)
+	p.shareSubscriptions(ctx)
 	for room, a := range audiences {
 		key := feedKey{room: room}
 		if _, changed := c.Rooms[room]; room != "" && (changed || c.All || p.feeds[key] == nil) {
@@ -102,7 +104,9 @@ func (p *pusher) readRoom(ctx context.Context, key feedKey, a *audience) {
 		}
 		for i := range messages {
 			m := &messages[i]
-			if f.arrival = m.Arrival; f.live && !muted && isNews(m, key.owner) {
+			f.arrival = m.Arrival
+			isSentElsewhere := !key.owner && p.isCatchingUp(r.ID, m)
+			if f.live && !muted && !isSentElsewhere && isNews(m, key.owner) {
 				news.addMessage(ctx, m)
 				f.announced = true
 			}

@@ -45,6 +45,7 @@ type pendingPush struct {
 	newest time.Time // when the last of those messages was queued
 
 	notBefore time.Time
+	isOwed    bool // false while the notification is left to the member that owns the subscription
 }
 
 // pushQueue holds the unsent notifications of one browser, at most one per topic.
@@ -56,15 +57,19 @@ type pushQueue struct {
 }
 
 // add merges a message into the pending notification of its topic.
-func (q *pushQueue) add(topic pushTopic, text func(locale.Language, int) present.Notification, now time.Time) {
-	if q.pending == nil {
-		q.pending = make(map[pushTopic]*pendingPush)
+func (s *subscription) add(topic pushTopic, text func(locale.Language, int) present.Notification, now time.Time) {
+	if s.pending == nil {
+		s.pending = make(map[pushTopic]*pendingPush)
 	}
-	n := q.pending[topic]
+	n := s.pending[topic]
 	if n == nil {
 		n = &pendingPush{}
-		q.pending[topic] = n
+		s.pending[topic] = n
 	}
+	if !n.isOwed {
+		n.count = 0 // the owner has had the time to send the earlier messages
+	}
+	n.isOwed = n.isOwed || s.isOwed()
 	if n.count == 0 {
 		n.notBefore = later(n.notBefore, now.Add(pushDelay))
 	}
@@ -81,6 +86,9 @@ func later(a, b time.Time) time.Time {
 // postDue starts the requests that are due. It returns when it must be called again, or zero. The end of a request
 // also leads to a call.
 func (p *pusher) postDue(ctx context.Context, now time.Time) (next time.Time) {
+	if len(p.standIns) > 0 {
+		p.followMembers()
+	}
 	watching := sync.OnceValue(p.pages.watching)
 	for _, s := range p.subscriptions {
 		for topic, n := range s.pending {
@@ -88,7 +96,14 @@ func (p *pusher) postDue(ctx context.Context, now time.Time) (next time.Time) {
 				continue
 			}
 			at := later(n.notBefore, s.retryAt)
-			if !at.After(now) {
+			n.isOwed = n.isOwed || s.isOwed()
+			switch {
+			case !n.isOwed && s.standIn.hasSent(n.newest, now):
+				*n = pendingPush{}
+				continue
+			case !n.isOwed:
+				at = now.Add(pushDelay) // to look for a sign of life again
+			case !at.After(now):
 				heard, visible := watching()[s.subscriber()]
 				switch {
 				case heard.After(n.newest) || s.Room == "" && p.ownerHasRead(ctx, topic.room):
@@ -130,15 +145,15 @@ func (p *pusher) post(ctx context.Context, s *subscription, topic pushTopic, now
 		tag, interval = tag+"!", importantInterval
 	}
 	*n = pendingPush{notBefore: now.Add(interval)}
-	to, lang := s.to, s.Lang
-	m := webpush.Message{TTL: pushTTL, Topic: tag, Urgent: topic.important, Contact: contactAt(s.Origin)}
+	to, lang, sender := s.to, s.Lang, p.senderFor(s)
+	m := webpush.Message{TTL: pushTTL, Topic: tag, Contact: contactAt(s.Origin)}
 	s.inFlight = true
 	p.posting[to.Service()]++
 	p.posts.Go(func() {
 		note := sent.text(lang, sent.count)
 		// Encoding strings cannot fail.
 		m.Payload, _ = json.Marshal(pushPayload{notification{Room: topic.room, Title: markup.Cut(note.Title, maxTitleBytes), Text: note.Text}, tag})
-		err := p.sender.Send(ctx, to, m)
+		err := sender.Send(ctx, to, m)
 		_ = p.do(ctx, func() error { // fails only if the server is stopping
 			s.inFlight = false
 			p.posting[to.Service()]--

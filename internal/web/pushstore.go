@@ -36,6 +36,8 @@ type pushRecord struct {
 	// Origin and Browser are the page's origin and user agent. A browser has separate subscriptions at each origin, so
 	// these fields recognize one that has moved to another address and would be notified twice.
 	Origin, Browser string
+
+	SignOut uint64 `json:",omitempty"` // Visit.SignOut; the subscription ends with a later sign-out
 }
 
 func (r *pushRecord) subscriber() subscriber { return subscriber{r.Room, r.Person} }
@@ -46,6 +48,8 @@ type subscription struct {
 	pushQueue
 	id string
 	to *webpush.Recipient
+
+	standIn *standIn // set if the subscription is another member's, and so not stored here
 }
 
 // load reads the stored subscriptions. It validates them again, because a later version may drop a push service.
@@ -78,7 +82,7 @@ func (p *pusher) subscribe(ctx context.Context, id string, to *webpush.Recipient
 			return nil
 		}
 		replaced := p.replacedBy(id, &r)
-		if s.to == nil && len(p.subscriptions)-len(replaced) >= maxSubscriptions {
+		if s.to == nil && p.countOwn()-len(replaced) >= maxSubscriptions {
 			return errPushFull
 		}
 		record, err := json.Marshal(r)
@@ -94,12 +98,26 @@ func (p *pusher) subscribe(ctx context.Context, id string, to *webpush.Recipient
 	})
 }
 
+// countOwn returns the number of stored subscriptions.
+func (p *pusher) countOwn() int {
+	if len(p.standIns) == 0 {
+		return len(p.subscriptions)
+	}
+	count := 0
+	for _, s := range p.subscriptions {
+		if s.standIn == nil {
+			count++
+		}
+	}
+	return count
+}
+
 // replacedBy returns the ids of the subscriber's other subscriptions that r makes obsolete or pushes over the limit.
 func (p *pusher) replacedBy(id string, r *pushRecord) (ids []string) {
 	var others []*subscription
 	for _, s := range p.subscriptions {
 		switch {
-		case s.id == id || s.subscriber() != r.subscriber():
+		case s.id == id || s.standIn != nil || s.subscriber() != r.subscriber():
 		case s.Browser == r.Browser && s.Origin != r.Origin:
 			ids = append(ids, s.id)
 		default:
@@ -118,13 +136,16 @@ func (p *pusher) unsubscribe(ctx context.Context, id string) error {
 		if p.subscriptions[id] == nil {
 			return nil
 		}
-		return p.save(context.WithoutCancel(ctx), map[string][]byte{}, []string{id})
+		whole := chat.WithGuest(context.WithoutCancel(ctx), nil)
+		defer p.shareSubscriptions(whole)
+		return p.save(whole, map[string][]byte{}, []string{id})
 	})
 }
 
 // save stores records and deletes the subscriptions with the ids in deleted, in one commit. It then removes the deleted
 // subscriptions from memory.
 func (p *pusher) save(ctx context.Context, records map[string][]byte, deleted []string) error {
+	clear(p.published)
 	for _, id := range deleted {
 		records[id] = nil
 	}
@@ -151,25 +172,35 @@ func (p *pusher) discard(ctx context.Context, ids ...string) {
 type audience struct {
 	subscriptions []*subscription
 	users         map[string]chat.Person // the room's phone users, by id
+	signOuts      map[string]uint64
 }
 
-// audiences deletes the subscriptions whose code has ended or whose person was removed. It returns the others by
+// includes reports whether the browser of a phone user's subscription is still signed in.
+func (a *audience) includes(s *subscription) bool {
+	_, isPresent := a.users[s.Person]
+	return isPresent && s.SignOut >= a.signOuts[s.Person]
+}
+
+// audiences deletes the subscriptions whose code has ended, or whose person was removed or signed out. It returns the others by
 // pushRecord.Room.
 func (p *pusher) audiences(ctx context.Context) map[string]*audience {
 	type pass struct {
 		secret string
 		local  bool
 	}
-	byRoom, open := make(map[string]*audience), make(map[pass]bool)
+	byRoom, refusals := make(map[string]*audience), make(map[pass]error)
 	var ended []string
 	for _, s := range p.subscriptions {
 		key := pass{s.Secret, s.Local}
-		if _, known := open[key]; !known {
-			_, err := p.node.Door(ctx, s.Secret, s.Local)
-			open[key] = chat.CodeOf(err) != chat.CodeExpired
+		refusal, known := refusals[key]
+		if !known {
+			_, refusal = p.node.Door(ctx, s.Secret, s.Local)
+			refusals[key] = refusal
 		}
-		if !open[key] {
-			ended = append(ended, s.id)
+		if chat.CodeOf(refusal) == chat.CodeExpired {
+			if s.standIn == nil { // for another member's subscription, the code may only be unknown here so far
+				ended = append(ended, s.id)
+			}
 			continue
 		}
 		a := byRoom[s.Room]
@@ -177,12 +208,16 @@ func (p *pusher) audiences(ctx context.Context) map[string]*audience {
 			a = &audience{}
 			if byRoom[s.Room] = a; s.Room != "" {
 				a.users, _ = p.node.PhoneUsers(ctx, s.Room) // fails only if the room is gone, which ends its subscriptions
+				a.signOuts, _ = p.node.PhoneSignOuts(ctx, s.Room)
 			}
 		}
-		if _, present := a.users[s.Person]; present || s.Room == "" {
+		switch {
+		case s.Room == "" || a.includes(s):
 			a.subscriptions = append(a.subscriptions, s)
-		} else {
+		case s.standIn == nil:
 			ended = append(ended, s.id)
+		default: // the person's line may not have arrived yet
+			clear(s.pending)
 		}
 	}
 	p.discard(ctx, ended...)

@@ -101,3 +101,13 @@ func (s *server) mayForward(ctx context.Context, origin string, d chat.Door) boo
 		return x.Mailbox && x.Origin == origin
 	})
 }
+
+// mailboxOf returns the web address of a room's mailbox, or "" if it has none.
+func (s *server) mailboxOf(ctx context.Context, room string) string {
+	for _, x := range s.node.PageServers(ctx, room) {
+		if x.Mailbox {
+			return x.Origin
+		}
+	}
+	return ""
+}

@@ -24,11 +24,22 @@ func claimCommands(env command.Env) []*cobra.Command {
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
 				return "No new browser continues as " + args[0] + ".", c.RefuseClaim(ctx, room, args[0])
 			}),
+		claimCommand(env, "sign-out ROOM NAME [NUMBER]", "Sign out the lost phone of a person, who stays; NUMBER confirms their new browser", signOut),
 		claimCommand(env, "merge ROOM NAME INTO", "Merge a person on a phone into their other entry; this cannot be undone",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
 				return args[0] + " is merged into " + args[1] + ". Closed results do not change.", c.MergePeople(ctx, room, args[0], args[1])
 			}),
 	}
+}
+
+func signOut(ctx context.Context, c *client.Client, room string, args []string) (done string, err error) {
+	name := args[0]
+	if len(args) > 1 {
+		done = "That browser continues as " + name + ". Their other browsers are signed out."
+		return done, c.SignOut(ctx, room, name, args[1])
+	}
+	done = "The browsers of " + name + " are signed out. In a new one, they enter their name and choose “That is me”, and an administrator confirms it."
+	return done, c.SignOut(ctx, room, name, "")
 }
 
 // claimCommand returns a command that runs decide, and prints its message if it succeeds.

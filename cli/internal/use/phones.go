@@ -159,6 +159,9 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if printExpiry(env, "address", a.Expires, left); !a.Expires.IsZero() && !a.Mine && !a.Projector {
 		env.Tell("Everybody who uses it then needs a new one. To let them stay, add --keep.", "")
 	}
+	if a.Expires.IsZero() && !a.Mine && !a.Projector {
+		env.Tell("To serve phones also while this computer is off, see: tertulia rooms phones --help", "")
+	}
 	return nil
 }
 

@@ -46,7 +46,7 @@ func roomsCommand(env command.Env) *cobra.Command {
 	list := &cobra.Command{Use: "list", Short: "List the rooms", RunE: cmd.RunE}
 	flags.add(list)
 	cmd.AddCommand(roomFetchCommand(env), roomDeleteCommand(env), roomDisappearCommand(env), roomDescribeCommand(env), roomPictureCommand(env))
-	cmd.AddCommand(list, roomCreateCommand(env), roomJoinCommand(env), roomLeaveCommand(env), roomRenameCommand(env), roomKeepCommand(env), roomSwitchCommand(env), roomAskCommand(env), roomClassCommand(env), roomRecoverCommand(env))
+	cmd.AddCommand(list, roomCreateCommand(env), roomJoinCommand(env), roomLeaveCommand(env), roomRenameCommand(env), roomKeepCommand(env), roomSwitchCommand(env), roomAskCommand(env), roomClassCommand(env), roomPhonesCommand(env), roomRecoverCommand(env))
 	cmd.AddCommand(directCommands(env)...)
 	return cmd
 }
@@ -298,6 +298,18 @@ Messages become final while a computer of an administrator is on. With "off", al
 members invite, and the order does not depend on a single computer. Only an
 administrator can change this.`,
 		on: "Only administrators invite people to %s.", off: "Every member of %s may invite people.",
+	})
+}
+
+func roomPhonesCommand(env command.Env) *cobra.Command {
+	return ruleCommand(env, chat.RulePhones, ruleWords{
+		short: "Let every member's computer serve phones, or say whether that is so",
+		long: `With "on", phones keep working and get their notifications while any member's computer
+is on. That trusts every member: the computer that serves a phone stores its key, and
+could write and vote as that person. With "off", only computers that have made a code
+serve phones. Only an administrator can change this.`,
+		on:  "Every member's computer serves the phones of %s, and could write and vote as the people whom it has served.",
+		off: "Only computers that have made a code serve the phones of %s.",
 	})
 }
 

@@ -112,3 +112,8 @@ const (
 	NoQuorumAnyRule      = "Not carried: no quorum"
 	MinutesReplaced      = "Replaced by corrected minutes"
 )
+
+// A poll without a winner.
+const (
+	PollTie = "Tie: {{.Names}}"
+)

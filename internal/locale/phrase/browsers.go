@@ -7,17 +7,16 @@ const (
 
 	AnywhereOpen    = "Anyone who has the code can join from anywhere, and read the whole conversation."
 	AnywhereAsk     = "Anyone who has the code can ask to join from anywhere. An admin then lets them in."
-	AnywhereAdvice  = "Phones reach this computer through the mailbox, so they need the internet. This computer must stay on."
+	AnywhereAdvice  = "Phones reach this computer through the mailbox, so they need the internet. A computer that serves them must stay on."
 	AnywhereScan    = "Scan with the Camera app"
 	AnywherePoster  = "No app and no account are needed, only a connection to the internet."
 	AnywhereChoose  = "The mailbox’s address works from anywhere. This computer’s own address works only on its network, but needs no internet."
-	AnywhereDown    = "The mailbox cannot be reached, so this code does not work now. You can choose this computer’s address under “Network and installers”."
+	AnywhereDown    = "The mailbox cannot be reached, so this code does not work now."
 	AnywhereOffline = "There is no connection to {{.Address}}. This page keeps trying."
 	AnywhereRefused = "This code does not work at this address."
 	AnywhereNobody  = "The computer behind this code is off, or has stopped the code. This page keeps trying. Another member’s code may work."
 	AnywhereMove    = "Use from anywhere"
 	AnywhereAbout   = "This address works only on this Wi-Fi. At {{.Address}}, you stay the same person and can also write from home. The owner of that mailbox supplies the page, and could change it to read and write as you."
-	AnywhereHint    = "To write from home too, choose “Use from anywhere” in the menu."
 
 	ClaimOffer        = "If you are that person, continue as them, with the same messages and one vote. If not, add your surname or an initial."
 	ClaimThatIsMe     = "That is me"
@@ -50,12 +49,62 @@ const (
 	JoinLocal         = "You can join with this code only on this Wi-Fi, while that computer is on."
 	AnywhereHostOff   = "The computer of {{.Name}} is off, or has stopped the code. This page keeps trying. Another member’s code may work."
 	AnywhereAway      = "No member’s computer can be reached, on the Wi-Fi or through the mailbox. This page keeps trying."
-	ClaimAdminOld     = "The old browser stays signed in. If a stranger may have it, refuse this request and remove {{.Name}}, who can then join anew."
 	ClaimOwnLine      = "You confirmed another browser as your own"
 	MergeVotes        = "Closed results do not change. In open polls, the vote of {{.Name}} stops counting, so check that the remaining entry has voted. A fixed list of voters still shows {{.Name}}, as not having voted."
 	PhonesEndForAll   = "People who have joined with the code then need a new one, and stay the same person."
 	PageCodeEnds      = "This code ends soon ({{.When}}). To go on after that, ask {{.Name}} for a new one."
 	PhonesKeep        = "Keep this code for good"
 	PageReturn        = "Return to {{.Room}}"
-	PhonesFromHome    = "To write from home and get notifications, phones need a mailbox with a web address. This computer must stay on in either case."
+	PhonesFromHome    = "To write from home and get notifications, phones need a mailbox with a web address."
+)
+
+// A lost phone, and a name that resembles another.
+const (
+	SignOutAction     = "Sign out a lost phone…"
+	SignOutTitle      = "Sign out the browsers of {{.Name}}?"
+	SignOutAbout      = "They can no longer read, write, vote or get notifications. {{.Name}} keeps their name, messages and place on the roll. On a new phone, {{.Name}} enters that name and chooses “That is me”, and an admin confirms it."
+	SignOutCode       = "Whoever has the phone could still join under another name while the code for phones is valid. To prevent that, have newcomers approved, under Conversation info."
+	SignOutButton     = "Sign out"
+	SignOutOthers     = "Sign out the other browsers of {{.Name}}"
+	SignOutOthersWhy  = "Choose this if a phone is lost. Otherwise they stay signed in."
+	SignedOutLine     = "{{.By}} signed out the browsers of {{.Name}}"
+	YouSignedOut      = "You signed out the browsers of {{.Name}}"
+	SignInAgain       = "Sign in again"
+	ClaimSimilar      = "Somebody here is called {{.Name}}. Is that you?"
+	ClaimOfferSimilar = "If so, continue as that person, with the same messages and one vote. If not, choose “Join”."
+)
+
+// Every member's computer serves phones.
+const (
+	SharedPhones        = "Every member’s computer serves phones"
+	SharedPhonesAbout   = "Phones keep working and get their notifications while any member’s computer is on."
+	SharedPhonesTrust   = "This trusts every member who has a computer. The computer that serves a phone stores its key, so its owner could write and vote as that person. Members also learn where notifications are sent."
+	SharedPhonesSuggest = "Recommended for a lasting group. Otherwise phones stop when this computer is off."
+	SharedPhonesButton  = "Turn on"
+	SharedPhonesOn      = "{{.By}} decided that every member’s computer serves phones"
+	SharedPhonesOff     = "{{.By}} decided that only computers with a code serve phones"
+	YouSharedPhonesOn   = "You decided that every member’s computer serves phones"
+	YouSharedPhonesOff  = "You decided that only computers with a code serve phones"
+)
+
+// A hall without internet.
+const (
+	AnywhereLocal     = "The mailbox cannot be reached, so this is the code for this Wi-Fi. People who usually write through the mailbox scan it too, and stay who they are."
+	AnywhereOffer     = "This address works only on this Wi-Fi. You can also write from home."
+	AnywhereNotNow    = "Not now"
+	HallScan          = "At a meeting without internet, join its Wi-Fi and scan the code that is shown there."
+	HallKnown         = "I already write here from this phone"
+	HallContinue      = "Continue as {{.Name}}"
+	HallAbout         = "The computer at {{.Address}} on this Wi-Fi will be able to write and vote as you. Continue only if you have just scanned its code."
+	HallNobody        = "This browser has not written in that conversation at this address. Go back, and enter your name."
+	HallAwaitsMailbox = "Results wait for the mailbox {{.Names}}"
+	HallAwaitsMembers = "Results wait for {{.Names}}"
+	HallGoOn          = "You can hold the meeting. Results stay provisional for now."
+	HallMailboxAbout  = "{{.Names}} makes results final, and cannot be reached. As soon as this computer has the internet, for example through a phone’s hotspot, they become final. Do not remove the mailbox for this."
+	HallMembersAbout  = "Results become final when more of these computers can be reached: {{.Names}}."
+	HallProvisional   = "Meanwhile people vote, and you close votes and go on as usual. Every ballot that you see at the close counts. Only one that is still on its way from another computer can be added. Draw up the minutes afterwards."
+	HallPrepare       = "Prepare a meeting without internet"
+	HallPrepareAbout  = "This computer will make results final in place of {{.Name}}, so it needs no internet for that. Until you undo this here, no message is confirmed while this computer is off."
+	HallEnd           = "Let {{.Name}} confirm messages again"
+	HallEndAbout      = "{{.Name}} will be marked as always on in place of this computer, so messages are confirmed also while this computer is off."
 )

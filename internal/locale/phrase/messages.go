@@ -3,7 +3,7 @@ package phrase
 // Texts of the message list, translated in ../translations/messages.LANGUAGE.json.
 const (
 	ManyJoined      = "{{.Names}} joined"
-	ManyJoinedPhone = "{{.Names}} joined on their phones"
+	ManyJoinedPhone = "{{.Names}} joined in their browsers"
 	AskOpenLink     = "Open this link?"
 	OpenTheLink     = "Open link"
 )

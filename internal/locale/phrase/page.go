@@ -26,7 +26,7 @@ const (
 	PageDelivered     = "Delivered"
 	PageRead          = "Read"
 	PageUnsend        = "Cancel sending"
-	PageMaybeSent     = "It may have been sent already. If so, this page will delete it."
+	PageMaybeSent     = "It may have been sent already. If it appears while this page is open, it is deleted."
 	PageMoreEmoji     = "More emoji"
 	PageCopyFailed    = "This browser does not let the page copy."
 	PageCamera        = "Camera"
@@ -49,4 +49,14 @@ const (
 	PageOpenAgain     = "This address is not valid any more. Each address lets one browser in. Run Tertulia’s command “open” again for a new one."
 	PageSettingsOff   = "The other settings need a connection to Tertulia."
 	PageNoLinkCode    = "This is not a link code. A link code begins with “tertulia-device:”."
+)
+
+// The changes to a message that wait for a connection.
+const (
+	WaitingReaction   = "Adding {{.Emoji}}"
+	WaitingUnreaction = "Removing {{.Emoji}}"
+	WaitingEdit       = "Edit not sent yet"
+	WaitingDeletion   = "Deletion not sent yet"
+	WaitingPin        = "Will be pinned"
+	WaitingUnpin      = "Will be unpinned"
 )

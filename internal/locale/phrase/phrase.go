@@ -723,8 +723,8 @@ const (
 const (
 	OnPhone          = "on a phone"
 	OnPhoneAt        = "on a phone, through the computer of {{.Owner}}"
-	JoinedPhone      = "{{.Name}} joined on a phone"
-	JoinedPhoneAt    = "{{.Name}} joined on a phone, through the computer of {{.Owner}}"
+	JoinedPhone      = "{{.Name}} joined in a browser"
+	JoinedPhoneAt    = "{{.Name}} joined in a browser, through the computer of {{.Owner}}"
 	WouldJoinPhone   = "{{.Name}} would like to join on a phone."
 	WouldJoinPhoneAt = "{{.Name}} would like to join on a phone, through the computer of {{.By}}."
 	PhoneWrites      = "{{.Name}} writes on a phone, through the computer of {{.Owner}}. That computer could also write under this name."

@@ -90,7 +90,7 @@ func TestTheActionsOfAMemberDependOnWhoOutranksWhom(t *testing.T) {
 	bob, bia := r.MemberMenu("a", "peer-n2"), r.MemberMenu("a", "bia")
 	r.offers(r.MemberMenu("a", "peer-n1"), "fingerprint")
 	r.offers(bob, "write block compare promote remove")
-	r.offers(bia, "merge block remove")
+	r.offers(bia, "sign-out merge block remove")
 	r.follow(bob, nil, "promote", "submit")
 	r.offers(bob, "write block compare demote remove")
 

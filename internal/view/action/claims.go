@@ -29,17 +29,42 @@ func (s Set) AnswerClaim(r *chat.Room, person string) (confirm, refuse Action) {
 		return Action{}, Action{}
 	}
 	name := named(r.Claims[i].Name)
+	signOuts, canSignOut := s.Node.(chat.SignOuts)
 	confirm = Action{ID: "confirm-claim", Label: s.Lang.Tr(phrase.ClaimAdminConfirm), Icon: IconTick, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.ClaimAdminTitle, name), Text: s.Lang.Tr(phrase.ClaimAdminAbout, name), Notes: []string{s.Lang.Tr(phrase.ClaimAdminOld, name)},
+		Title: s.Lang.Tr(phrase.ClaimAdminTitle, name), Text: s.Lang.Tr(phrase.ClaimAdminAbout, name),
 		Fields: []Field{{ID: "number", Kind: Text, Label: s.Lang.Tr(phrase.ClaimAdminNumber)}},
 		Submit: s.submit(phrase.ClaimButton, func(ctx context.Context, v Values) (Result, error) {
-			return Result{}, node.ConfirmClaim(ctx, room, person, v.Get("number"))
+			number := v.Get("number")
+			if v.Get("sign out") == Checked && number != "" { // without a number, SignOut would confirm nobody
+				return Result{}, signOuts.SignOut(ctx, room, person, number)
+			}
+			return Result{}, node.ConfirmClaim(ctx, room, person, number)
 		}),
 	}}
+	if canSignOut {
+		others := Field{ID: "sign out", Kind: Check, Label: s.Lang.Tr(phrase.SignOutOthers, name), About: s.Lang.Tr(phrase.SignOutOthersWhy)}
+		confirm.Dialog.Fields = append(confirm.Dialog.Fields, others)
+	}
 	refuse = Action{ID: "refuse-claim", Label: s.Lang.Tr(phrase.ClaimAdminRefuse), Icon: IconBlock, Run: effect(func(ctx context.Context) error {
 		return node.RefuseClaim(ctx, room, person)
 	})}
 	return confirm, refuse
+}
+
+// signOut signs out all browsers of p, for example because a phone is lost.
+func (s Set) signOut(r *chat.Room, p *present.OnPhone) Action {
+	node, ok := s.Node.(chat.SignOuts)
+	if !ok || !mayGovern(r) {
+		return Action{}
+	}
+	room, person, name := r.ID, p.ID, named(p.Called())
+	d := s.confirm(s.Lang.Tr(phrase.SignOutTitle, name), s.Lang.Tr(phrase.SignOutAbout, name), phrase.SignOutButton, func(ctx context.Context) error {
+		return node.SignOut(ctx, room, person, "")
+	})
+	if !slices.Contains(r.Rules, chat.RuleAsk) {
+		d.Notes = []string{s.Lang.Tr(phrase.SignOutCode)}
+	}
+	return Action{ID: "sign-out", Label: s.Lang.Tr(phrase.SignOutAction), Icon: IconBlock, Dialog: d}
 }
 
 // merge asks which other entry belongs to the same person as p, and retires p.

@@ -1,7 +1,6 @@
 package action
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -57,11 +56,11 @@ func (s Set) print(r *chat.Room) Action {
 		if err != nil {
 			return nil, err
 		}
-		address := cmp.Or(a.Anywhere, a.URL)
+		address := present.PhoneURL(&a)
 		if address == "" {
 			return nil, s.invalid(phrase.NoNetwork)
 		}
-		return Poster(s.Lang, name, address, a.Anywhere != "", a.Expires.In(s.Now().Location())), nil
+		return Poster(s.Lang, name, address, address == a.Anywhere, a.Expires.In(s.Now().Location())), nil
 	}}
 }
 

@@ -18,7 +18,7 @@ func (s Set) whoJoins(r *chat.Room) Action {
 	if !mayGovern(r) {
 		return Action{}
 	}
-	d := &Dialog{Title: s.Lang.Tr(phrase.WhoJoins), Live: true, Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.admitAll(r))}
+	d := &Dialog{Title: s.Lang.Tr(phrase.WhoJoins), Live: true, Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.Rule(r, chat.RulePhones), s.admitAll(r))}
 	for _, who := range r.Newcomers {
 		text := present.NewcomerText(s.Lang, &who)
 		d.Items = append(d.Items, Action{ID: who.PeerID, Label: text, Icon: IconAdd, Dialog: s.Newcomer(r, who)})
@@ -29,20 +29,34 @@ func (s Set) whoJoins(r *chat.Room) Action {
 	return Action{ID: "joins", Label: d.Title, Icon: IconPeople, Dialog: d}
 }
 
-// Rule is the switch that turns a rule of r on or off. It asks first if that would admit people who are waiting.
+// ruleWords has the label of each rule's switch, and the text below it.
+var ruleWords = map[chat.Rule]struct{ label, below string }{
+	chat.RuleAsk:    {phrase.Approve, phrase.ApproveAbout},
+	chat.RuleClass:  {phrase.Class, phrase.ClassAbout},
+	chat.RulePhones: {phrase.SharedPhones, phrase.SharedPhonesAbout},
+}
+
+// Rule is the switch that turns a rule of r on or off. It asks first if that would admit people who are waiting, or
+// trust the members with the keys of phone users.
 func (s Set) Rule(r *chat.Room, rule chat.Rule) Action {
 	room, on := r.ID, slices.Contains(r.Rules, rule)
-	a := Action{ID: string(rule) + " on", Label: s.Lang.Tr(phrase.Class), Below: s.Lang.Tr(phrase.ClassAbout), On: &on}
+	words := ruleWords[rule]
+	a := Action{ID: string(rule) + " on", Label: s.Lang.Tr(words.label), Below: s.Lang.Tr(words.below), On: &on}
 	if on {
 		a.ID = string(rule) + " off"
 	}
-	if rule == chat.RuleAsk {
-		a.Label, a.Below = s.Lang.Tr(phrase.Approve), s.Lang.Tr(phrase.ApproveAbout)
-	}
 	set := func(ctx context.Context) error { return s.Node.SetRule(ctx, room, rule, !on) }
-	if rule == chat.RuleAsk && on && len(r.Newcomers) > 0 {
+	switch {
+	case rule == chat.RuleAsk && on && len(r.Newcomers) > 0:
 		a.Dialog = s.confirm(a.Label, s.Lang.Tr(phrase.ApproveOff, locale.Args{"Names": s.Lang.Names(present.QuotedNames(r.Newcomers))}), phrase.LetIn, set)
-	} else {
+	case rule == chat.RulePhones && !on:
+		a.Dialog = &Dialog{
+			Title:  a.Label,
+			Text:   a.Below,
+			Notes:  []string{s.Lang.Tr(phrase.SharedPhonesTrust)},
+			Submit: s.submit(phrase.SharedPhonesButton, effect(set)),
+		}
+	default:
 		a.Run = effect(set)
 	}
 	return a

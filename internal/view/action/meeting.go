@@ -107,13 +107,13 @@ func (s Set) MeetingMenu(room string) Action {
 		}
 		agenda := m.agendaActions(m.agenda)
 		return &Dialog{Title: m.tr(phrase.ChairPanel), Live: true, Items: slices.Concat(
-			m.section(phrase.ChairNow, m.now()...),
+			m.section(phrase.ChairNow, append(m.now(), m.awaited())...),
 			m.section(phrase.ChairNotes, m.lateNotes()...),
 			m.section(phrase.ChairProposals, agenda.proposals()...),
 			m.section(phrase.ChairSpeakers, m.nextSpeaker(), m.nextQuestion()),
 			m.section(phrase.CardRoll, m.rollActions().attendance(m.roll)...),
 			m.section(phrase.ChairProjector, m.projector()),
-			m.section(phrase.CardAgenda, append(agenda.points(), m.voteActions().newElection(), m.minutes("minutes"), m.end("end"))...),
+			m.section(phrase.CardAgenda, append(agenda.points(), m.voteActions().newElection(), m.minutes("minutes"), m.hall(), m.end("end"))...),
 		)}
 	})
 }

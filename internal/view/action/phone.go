@@ -15,7 +15,7 @@ import (
 // compare and no rights of an administrator.
 func (s Set) OfPhone(r *chat.Room, members []chat.Member, p *present.OnPhone) []Action {
 	confirm, refuse := s.AnswerClaim(r, p.ID)
-	return offered(confirm, refuse, s.merge(r, members, p), s.Block(&p.Person), s.removePhone(r, members, p))
+	return offered(confirm, refuse, s.signOut(r, p), s.merge(r, members, p), s.Block(&p.Person), s.removePhone(r, members, p))
 }
 
 // PhoneText says through whose computer p writes.

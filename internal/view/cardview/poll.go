@@ -41,10 +41,30 @@ func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
 	if c.Majority != "" {
 		drawDecision(v, c, r)
 	}
+	if tied := tiedOptions(c); len(tied) > 1 {
+		v.Verdict = r.tr(phrase.PollTie, locale.Args{"Names": r.Lang.Names(tied)})
+	}
 	if c.Several {
 		v.Kind = join(v.Kind, r.tr(phrase.CardSeveral))
 	}
 	drawProgress(v, c, r, open, voted)
+}
+
+// tiedOptions returns the options that have the most votes in a closed poll. A quiz and a decision have none.
+func tiedOptions(c *chat.Card) (texts []string) {
+	if !c.Closed || c.Quiz || c.Majority != "" {
+		return nil
+	}
+	most := 1
+	for i := range c.Items {
+		most = max(most, c.Items[i].Count)
+	}
+	for i := range c.Items {
+		if c.Items[i].Count == most {
+			texts = append(texts, markup.VisibleLine(c.Items[i].Text))
+		}
+	}
+	return texts
 }
 
 // drawProgress adds what all votes share: the notes on secrecy and finality, and the actions.

@@ -98,7 +98,7 @@ func TestPhonesThatJoinThroughDifferentComputersAreOneLineThatNamesNoComputer(t 
 	if got := grouped(ms); got != "0+1+2+3" {
 		t.Errorf("rows %q", got)
 	}
-	if got := rowsOf(ms)[1].Text; !strings.HasSuffix(got, " joined on their phones") {
+	if got := rowsOf(ms)[1].Text; !strings.HasSuffix(got, " joined in their browsers") {
 		t.Errorf("the line reads %q", got)
 	}
 }

@@ -32,8 +32,8 @@ func TestLinesSayThatSomebodyIsOnAPhone(t *testing.T) {
 		return RowOf(locale.English, &chat.Message{Kind: chat.KindJoined, Change: chat.Change{Who: "Kim", At: at, Phone: true}}).Text
 	}
 	for want, got := range map[string]string{
-		"Kim joined on a phone, through the computer of Ana":                joined("Ana"),
-		"Kim joined on a phone":                                             joined(""),
+		"Kim joined in a browser, through the computer of Ana":              joined("Ana"),
+		"Kim joined in a browser":                                           joined(""),
 		"“Kim” would like to join on a phone, through the computer of Ana.": NewcomerText(locale.English, &chat.Newcomer{Name: "Kim", InvitedBy: "Ana", Phone: true}),
 		"“Kim” would like to join on a phone.":                              NewcomerText(locale.English, &chat.Newcomer{Name: "Kim", Phone: true}),
 	} {

@@ -1,6 +1,7 @@
 package present
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -30,4 +31,18 @@ func PhoneAccess(lang locale.Language, room *chat.Room, a *chat.PhoneAddress) st
 		return lang.Tr(phrase.WebCodeAsk)
 	}
 	return lang.Tr(phrase.WebCodeOpen)
+}
+
+// PhoneURL returns the URL to offer for an address: that of the mailbox, unless only this computer's own works now.
+func PhoneURL(a *chat.PhoneAddress) string {
+	if a.AnywhereDown {
+		return cmp.Or(a.URL, a.Anywhere)
+	}
+	return cmp.Or(a.Anywhere, a.URL)
+}
+
+// SuggestsSharing reports whether to suggest chat.RulePhones to the reader, because a is the code of a lasting group.
+func SuggestsSharing(room *chat.Room, a *chat.PhoneAddress) bool {
+	isLasting := a.ID != "" && (a.Expires.IsZero() || a.Anywhere != "")
+	return isLasting && room.Admin && room.Members > 1 && !slices.Contains(room.Rules, chat.RulePhones)
 }

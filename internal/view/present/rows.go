@@ -365,7 +365,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 			return foldBlocked(lang, &r)
 		}
 	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
-		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson, chat.KindTimer:
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson, chat.KindSignedOut, chat.KindTimer:
 		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
@@ -419,6 +419,8 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return tr(cmp.Or(profileTexts[c.New], phrase.PortraitLine), locale.Args{"Name": author})
 	case chat.KindRemoved:
 		return tr(phrase.RemovedLine, who)
+	case chat.KindSignedOut:
+		return tr(phrase.SignedOutLine, who)
 	case chat.KindSamePerson:
 		if who["Old"] = markup.VisibleLine(c.Old); c.Old == "" {
 			return tr(phrase.ClaimAdminLine, who)
@@ -493,6 +495,8 @@ var profileTexts = map[string]string{chat.RoomPicture: phrase.RoomPictureLine, c
 var ruleTexts = map[chat.Rule]struct{ on, off string }{
 	chat.RuleAsk:   {phrase.AskOn, phrase.AskOff},
 	chat.RuleClass: {phrase.ClassOn, phrase.ClassOff},
+
+	chat.RulePhones: {phrase.SharedPhonesOn, phrase.SharedPhonesOff},
 }
 
 // Own reports whether the local user wrote m. Messages of local bots do not count.

@@ -33,6 +33,9 @@ const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src
 	"connect-src 'self' http://*:*/tertulia/v1/ https://*:*/tertulia/v1/; manifest-src 'self'; worker-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types worker"
 
+// matching lists the files that work only with those of the same version.
+var matching = []string{"index.html", "page.js", "chunk.js", "later.js"}
+
 // types maps file extensions to MIME types. It is hard-coded because package mime's results depend on the
 // system.
 var types = map[string]string{
@@ -108,7 +111,14 @@ var version = sync.OnceValue(func() string {
 // Path returns the URL path of the page. It contains a content hash, so browsers can cache the page forever.
 func Path() string { return prefix + version() + "/" }
 
-// Handler serves the page. It redirects the root and the paths of other versions to [Path].
+// worker returns the service worker with the page's path in it. The worker cannot take that from its own URL, because a
+// browser keeps asking for it at the path of the version that has registered it.
+var worker = sync.OnceValue(func() file {
+	return newFile(bytes.Replace(site()["worker.js"].plain, []byte("PAGE_PATH"), []byte(Path()), 1))
+})
+
+// Handler serves the page. It redirects the root and the pages of other versions to [Path]. The files that such a page
+// loads later are answered with the current ones, so that its service worker is replaced.
 func Handler() http.Handler { return http.HandlerFunc(serve) }
 
 func serve(w http.ResponseWriter, r *http.Request) {
@@ -117,6 +127,7 @@ func serve(w http.ResponseWriter, r *http.Request) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("Cache-Control", "no-store")
+	h.Set("Tertulia-Page", Path())
 
 	dir, name := path.Split(r.URL.Path)
 	isPage := name == "" && (dir == "/" || strings.HasPrefix(dir, prefix))
@@ -129,9 +140,12 @@ func serve(w http.ResponseWriter, r *http.Request) {
 		h.Set("Allow", "GET, HEAD")
 		http.Error(w, "method not allowed", http.StatusMethodNotAllowed)
 	case known && dir == Path():
+		h.Set("Cache-Control", "max-age=31536000, immutable")
 		send(w, r, name, f)
 	case isPage:
 		http.Redirect(w, r, Path(), http.StatusFound) // the browser keeps the fragment
+	case known && strings.HasPrefix(dir, prefix) && !slices.Contains(matching, name):
+		send(w, r, name, f)
 	default:
 		http.NotFound(w, r)
 	}
@@ -140,7 +154,6 @@ func serve(w http.ResponseWriter, r *http.Request) {
 func send(w http.ResponseWriter, r *http.Request, name string, f file) {
 	h := w.Header()
 	h.Set("Content-Type", types[path.Ext(name)])
-	h.Set("Cache-Control", "max-age=31536000, immutable")
 	h.Set("Vary", "Accept-Encoding")
 	if name == "index.html" {
 		h.Set("Vary", "Accept-Encoding, Accept, Accept-Language")
@@ -148,6 +161,7 @@ func send(w http.ResponseWriter, r *http.Request, name string, f file) {
 	}
 	if name == "worker.js" {
 		h.Set("Service-Worker-Allowed", "/")
+		f = worker()
 	}
 	data := f.plain
 	if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {

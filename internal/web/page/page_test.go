@@ -66,9 +66,20 @@ func TestTheRootAndOtherVersionsLeadToThePage(t *testing.T) {
 	}
 }
 
+func TestTheWorkerOfAnotherVersionIsReplaced(t *testing.T) {
+	w := get(prefix+"000000000000/worker.js", "")
+	h := w.Header()
+	if !strings.Contains(w.Body.String(), Path()) || h.Get("Cache-Control") != "no-store" || h.Get("Service-Worker-Allowed") != "/" {
+		t.Errorf("status %d, %v", w.Code, h)
+	}
+}
+
 func TestEveryFileHasATypeAndThePolicyAndMayBeKept(t *testing.T) {
 	for name, f := range site() {
 		w := get(Path()+name, "gzip, br")
+		if name == "worker.js" {
+			f = worker()
+		}
 		h := w.Header()
 		if h.Get("Content-Type") == "" || !strings.Contains(h.Get("Cache-Control"), "immutable") ||
 			!strings.HasPrefix(h.Get("Content-Security-Policy"), "default-src 'none'") || h.Get("X-Content-Type-Options") != "nosniff" {
@@ -86,7 +97,7 @@ func TestEveryFileHasATypeAndThePolicyAndMayBeKept(t *testing.T) {
 
 func TestTheFirstLoadIsUnder85kB(t *testing.T) {
 	size := max(navigate("en", "gzip").Body.Len(), navigate("pt", "gzip").Body.Len())
-	for _, named := range regexp.MustCompile(`(?:src|rel="(?:icon|stylesheet)" href)="([^"]+)"`).FindAllStringSubmatch(get(Path(), "").Body.String(), -1) {
+	for _, named := range regexp.MustCompile(`(?:src|rel="(?:icon|stylesheet|modulepreload)" href)="([^"]+)"`).FindAllStringSubmatch(get(Path(), "").Body.String(), -1) {
 		w := get(Path()+named[1], "gzip")
 		if w.Code != http.StatusOK {
 			t.Errorf("%s: status %d", named[1], w.Code)

@@ -36,7 +36,6 @@ type Message struct {
 	Payload []byte        // at most MaxPayload bytes
 	TTL     time.Duration // how long the service keeps the message for a browser that is offline
 	Topic   string        // the message replaces an undelivered one with the same topic; the service sees only a keyed hash
-	Urgent  bool          // the service may wake a phone that saves power
 	Contact string        // an https or mailto URL of the sender; Apple refuses messages without one
 }
 
@@ -54,6 +53,18 @@ func NewSender(secret []byte, transport http.RoundTripper) (*Sender, error) {
 
 // PublicKey returns the applicationServerKey with which a browser must subscribe, in base64url.
 func (s *Sender) PublicKey() string { return s.signer.public }
+
+// PrivateKey returns the key with which [Sender.WithKey] can send in the place of s.
+func (s *Sender) PrivateKey() []byte {
+	key, _ := s.signer.key.Bytes() // the key has been validated
+	return key
+}
+
+// WithKey returns a Sender that shares the connections of s, and has the private key of another Sender.
+func (s *Sender) WithKey(key []byte) (*Sender, error) {
+	other, err := signerOf(key)
+	return &Sender{signer: other, transport: s.transport}, err
+}
 
 // Send posts m once. An error other than [ErrGone] or a [*TemporaryError] means that a retry would not help. No error
 // contains the endpoint's path, which is a secret.
@@ -79,10 +90,14 @@ func (s *Sender) Send(ctx context.Context, to *Recipient, m Message) error {
 		return nil
 	case status == http.StatusNotFound || status == http.StatusGone:
 		return ErrGone
-	case status == http.StatusTooManyRequests || status/100 == 5:
+	case isThrottled(to.service, status) || status/100 == 5:
 		return &TemporaryError{Cause: err, RetryAfter: retryAfter(response.Header.Get("Retry-After"))}
 	}
 	return err
+}
+
+func isThrottled(service Service, status int) bool {
+	return status == http.StatusTooManyRequests || service == Microsoft && status == http.StatusNotAcceptable
 }
 
 // request builds the request of RFC 8030, section 5.
@@ -105,11 +120,10 @@ func (s *Sender) request(ctx context.Context, to *Recipient, m Message) (*http.R
 	h.Set("Content-Encoding", "aes128gcm")
 	h.Set("Content-Type", "application/octet-stream")
 	h.Set("TTL", strconv.Itoa(int(m.TTL.Seconds())))
-	if m.Urgent {
-		h.Set("Urgency", "high")
-	}
-	// Apple is reported to refuse topics that the RFC allows, and a refusal would lose the message.
-	if m.Topic != "" && to.service != Apple {
+	h.Set("Urgency", "high") // otherwise Android defers the message while the phone dozes
+	// Apple is reported to refuse topics that the RFC allows. After 20 messages with a topic, Google delivers only one
+	// every three minutes.
+	if m.Topic != "" && to.service != Apple && to.service != Google {
 		mac := hmac.New(sha256.New, to.auth)
 		mac.Write([]byte(m.Topic))
 		h.Set("Topic", base64url.EncodeToString(mac.Sum(nil)[:24])) // 32 characters, the most that is allowed

@@ -43,11 +43,20 @@ func newSigner(secret []byte) (*signer, error) {
 		if err != nil {
 			return nil, err
 		}
-		if key, err := ecdsa.ParseRawPrivateKey(elliptic.P256(), scalar); err == nil {
-			public, err := key.PublicKey.Bytes()
-			return &signer{key: key, public: base64url.EncodeToString(public)}, err
+		if s, err := signerOf(scalar); err == nil {
+			return s, nil
 		}
 	}
+}
+
+// signerOf returns the signer with a private P-256 key.
+func signerOf(scalar []byte) (*signer, error) {
+	key, err := ecdsa.ParseRawPrivateKey(elliptic.P256(), scalar)
+	if err != nil {
+		return nil, err
+	}
+	public, err := key.PublicKey.Bytes()
+	return &signer{key: key, public: base64url.EncodeToString(public)}, err
 }
 
 // authorization returns the Authorization header for the push service whose origin is audience.

@@ -118,9 +118,9 @@ func TestABrowserDecryptsPayloadsUpToTheLimit(t *testing.T) {
 }
 
 func TestTheHeadersHaveTheLifeTheUrgencyAndAHashOfTheTopic(t *testing.T) {
-	for host, topicLength := range map[string]int{"fcm.googleapis.com": 32, "web.push.apple.com": 0} {
+	for host, topicLength := range map[string]int{"updates.push.services.mozilla.com": 32, "fcm.googleapis.com": 0, "web.push.apple.com": 0} {
 		b, send := subscribe(t, host)
-		if err := send(t.Context(), Message{TTL: time.Hour, Topic: "garden", Urgent: true}); err != nil {
+		if err := send(t.Context(), Message{TTL: time.Hour, Topic: "garden"}); err != nil {
 			t.Fatal(err)
 		}
 		if h := (<-b.Pushes).Header; h.Get("TTL") != "3600" || h.Get("Urgency") != "high" || len(h.Get("Topic")) != topicLength {
@@ -142,6 +142,15 @@ func TestTheStatusDecidesBetweenDeletingRetryingAndGivingUp(t *testing.T) {
 		if <-b.Pushes; err == nil || got != want || len(b.Pushes) > 0 {
 			t.Errorf("status %d: %v, and %d more requests", status, err, len(b.Pushes))
 		}
+	}
+}
+
+func TestTheStatusWithWhichWindowsThrottlesIsRetried(t *testing.T) {
+	b, send := subscribe(t, "db5.notify.windows.com")
+	b.Answers <- pushtest.Status(http.StatusNotAcceptable)
+	err := send(t.Context(), Message{})
+	if _, ok := errors.AsType[*TemporaryError](err); !ok {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -195,8 +195,12 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 	if !home {
 		due = due.Add(adminCloseDelay)
 	}
+	var author *chat.Guest // a phone user who has also been served here
+	if phone := v.Phones.Find(b.message.ClientKey); phone != nil && !home && !v.Room.Admin {
+		author = k.guestOf(ctx, t, phone)
+	}
 	switch {
-	case !home && !v.Room.Admin:
+	case !home && !v.Room.Admin && author == nil:
 	case k.host.Now().Before(due):
 		work.at(due)
 	default:
@@ -213,8 +217,12 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 			work.at(again)
 			break
 		}
-		work.add(nil, chat.Draft{
-			Room: t.room.ID.String(), Username: k.usernameFor(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
+		username := k.usernameFor(ctx, card.Voter{Key: b.message.ClientKey})
+		if author != nil {
+			username = author.Username
+		}
+		work.add(author, chat.Draft{
+			Room: t.room.ID.String(), Username: username, Kind: chat.KindMove, ReplyTo: id,
 			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientid.Close.ID(id),
 		})
 	}

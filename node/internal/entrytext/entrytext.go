@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/chat/picture"
 	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
@@ -169,6 +170,23 @@ func MergeLine(e *ordering.Entry, m ordering.Merge) *storage.Line {
 		retired = naming.Shown(m.Name, "?")
 	}
 	return &storage.Line{Readable: true, Sender: naming.Shown(m.By, e.Origin.Tag()), Text: retired + mergeSeparator + naming.Shown(m.IntoName, "?")}
+}
+
+// PhoneDecisionLine returns the history line for an authorized sign-out or choice of who serves phones. It returns nil if
+// e is neither.
+func PhoneDecisionLine(e *ordering.Entry) *storage.Line {
+	if s, ok := e.SignOut(); ok {
+		return &storage.Line{Readable: true, Sender: naming.Shown(s.By, e.Origin.Tag()), Text: naming.Shown(s.Name, "?")}
+	}
+	s, ok := e.PhoneSharing()
+	if !ok {
+		return nil
+	}
+	text := string(chat.RulePhones) + ruleOff
+	if s.On {
+		text = string(chat.RulePhones) + ruleOn
+	}
+	return &storage.Line{Readable: true, Sender: naming.Shown(s.By, e.Origin.Tag()), Text: text}
 }
 
 // PlainLine returns the history line for an unencrypted entry. Its text names the subject, such as a person,

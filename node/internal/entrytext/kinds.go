@@ -61,6 +61,9 @@ var actionKinds = map[ordering.AdminAction]chat.Kind{
 	ordering.Mailbox:   chat.KindMailboxAdded,
 	ordering.Settle:    chat.KindSettles,
 	ordering.SetTimer:  chat.KindTimer,
+
+	ordering.SignOutAction:      chat.KindSignedOut,
+	ordering.PhoneSharingAction: chat.KindRule,
 }
 
 // Rules maps the room rules, which administrators turn on and off, to their user-facing names.
@@ -104,7 +107,7 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 		return chat.Change{Who: l.Sender}
 	case chat.KindRenamed:
 		return chat.Change{Who: l.Sender, Old: l.Text, New: l.Sender}
-	case chat.KindRemoved, chat.KindPromoted, chat.KindDemoted:
+	case chat.KindRemoved, chat.KindPromoted, chat.KindDemoted, chat.KindSignedOut:
 		return chat.Change{Who: l.Text}
 	case chat.KindSamePerson:
 		retired, who, _ := strings.Cut(l.Text, mergeSeparator)

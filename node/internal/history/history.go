@@ -196,7 +196,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	case !m.Kind.Said():
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
 		h.addPurpose(ctx, r, &m, &row)
-		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss || m.Kind == chat.KindSamePerson
+		isAboutPhone := row.Deed == ordering.Dismiss || m.Kind == chat.KindSamePerson || m.Kind == chat.KindSignedOut
+		m.Change.Phone = isAboutPhone || onPhone && row.Kind.Encrypted()
 	case row.Changed:
 		h.applyChanges(ctx, r, &m, &row)
 	}

@@ -45,6 +45,9 @@ type address struct {
 	Expires time.Time // zero: never
 
 	Projector bool `json:",omitempty"` // if set, the address is not announced to other members
+	// Shared marks the address that lists the visitors with another member's code, under chat.RulePhones. Nobody
+	// learns its own secret.
+	Shared bool `json:",omitempty"`
 
 	visitors map[ordering.PersonKey]*visitor
 	// tickets has the expiry times of a local address's tickets. Each admits one browser.
@@ -65,6 +68,14 @@ func (a *address) expired(now time.Time) bool { return !a.Expires.IsZero() && !n
 
 // usedUp reports whether an address has admitted as many people as it can. The caller must hold roomTable.mu.
 func (a *address) usedUp() bool { return len(a.visitors) >= chat.MaxPhonePeople }
+
+// announced returns the address as a notice lists it. A shared address has no hash, because it is not a code.
+func (a *address) announced() ordering.Address {
+	if a.Shared {
+		return ordering.Address{}
+	}
+	return ordering.Address{Hash: hashIn(a.Room, a.Secret), ExpiresMS: uint64(max(0, a.Expires.UnixMilli()))}
+}
 
 func (a *address) visitorsKey() string { return host.SettingVisitor + a.ID + "/" }
 
@@ -125,6 +136,17 @@ func byAge(a, b *address) int { return a.Made.Compare(b.Made) }
 
 var errGuest = chat.Errorf(chat.CodeForbidden, "Only the person who runs this node can do that.")
 
+func newAddress(now time.Time) *address {
+	var id [6]byte
+	rand.Read(id[:])
+	return &address{
+		ID:       hex.EncodeToString(id[:]),
+		Secret:   strings.ToLower(rand.Text()),
+		Made:     now,
+		visitors: make(map[ordering.PersonKey]*visitor),
+	}
+}
+
 // draft checks the options and the caller's rights, and returns a new address that is not stored yet.
 func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address, error) {
 	switch {
@@ -133,12 +155,8 @@ func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address,
 	case o.Mine == (o.Room != ""), o.Local && !o.Mine, o.Projector && o.Mine:
 		return nil, chat.Errorf(chat.CodeInvalid, "An address opens either one room or all of your own.")
 	}
-	var id [6]byte
-	rand.Read(id[:])
-	a := &address{
-		ID: hex.EncodeToString(id[:]), Secret: strings.ToLower(rand.Text()), Mine: o.Mine, Local: o.Local, Projector: o.Projector, Made: b.host.Now(),
-		visitors: make(map[ordering.PersonKey]*visitor),
-	}
+	a := newAddress(b.host.Now())
+	a.Mine, a.Local, a.Projector = o.Mine, o.Local, o.Projector
 	if !o.Mine {
 		r, err := b.rooms.FindOpen(ctx, o.Room)
 		if err != nil {
@@ -265,6 +283,7 @@ func (b *addressBook) refreshAddresses(ctx context.Context) (next time.Time) {
 		b.forget(a)
 	}
 	b.pruneLapsed(ctx)
+	next = earlier(next, b.refreshShared(ctx, now))
 	err := b.listener.listenOn(b.endpoint.toBind(b.addresses))
 	if err != nil && !b.endpoint.failing {
 		b.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", b.endpoint.port.Load())
@@ -328,7 +347,11 @@ func (b *addressBook) hasLostRoom(a *address) bool {
 		return true
 	}
 	v := r.View()
-	return v.Removed || v.Room.State != chat.Joining && (!v.Inside() || !v.Room.MayInvite())
+	mayServe := v.Room.MayInvite()
+	if a.Shared {
+		mayServe = v.SharesPhones()
+	}
+	return v.Removed || v.Room.State != chat.Joining && (!v.Inside() || !mayServe)
 }
 
 func encodeKeyName(name [10]byte) string {
@@ -384,7 +407,7 @@ func (b *addressBook) announced(room ordering.RoomID) (page ordering.Page, list 
 	for _, a := range b.addresses {
 		if a.Room == room && !a.Projector {
 			page = ordering.Page{Key: b.keyName, Port: uint16(b.endpoint.port.Load()), TLS: b.endpoint.scheme == "https", URL: b.endpoint.named()} //nolint:gosec // a port
-			list = append(list, ordering.Address{Hash: hashIn(room, a.Secret), ExpiresMS: uint64(max(0, a.Expires.UnixMilli()))})
+			list = append(list, a.announced())
 		}
 	}
 	return page, list

@@ -110,7 +110,14 @@ func (cs *browserClaims) Claim(ctx context.Context, room string, pass chat.Pass,
 	if err != nil {
 		return chat.PhoneIdentity{}, err
 	}
-	c, err := cs.openClaim(r.View(), ed25519.NewKeyFromSeed(pass.Seed[:]), pass.Name)
+	seed := pass.Seed
+	if r.View().SignedOutAt(keyOfSeed(seed)) > 0 { // only the proof can still ask for a key
+		if isSignedOut(r.View(), keyOfSeed(seed), pass.Proof) {
+			return chat.PhoneIdentity{}, chat.ErrSignedOut
+		}
+		seed = pass.Proof
+	}
+	c, err := cs.openClaim(r.View(), ed25519.NewKeyFromSeed(seed[:]), pass.Name)
 	if err != nil {
 		return chat.PhoneIdentity{}, err
 	}
@@ -234,6 +241,9 @@ func (rm *room) settle(v *roomview.View, c *claim) {
 	p := v.Phones.Find(c.Person)
 	into, confirmed := v.MergedPeople.Into(c.Browser)
 	switch {
+	case v.SignedOutAt(c.Browser) > 0:
+		c.err = chat.ErrSignedOut
+		return
 	case confirmed && into != c.Person: // the person was merged in turn
 		c.err = errMerged
 		return
@@ -250,10 +260,16 @@ func (rm *room) settle(v *roomview.View, c *claim) {
 	}
 	for by, a := range rm.answersTo(v, c.Claim) {
 		text, err := roomkey.DecryptLetter(a.SealedKey, by, c.key)
-		if err == nil && len(text) >= ed25519.SeedSize && people.PersonKey(ed25519.NewKeyFromSeed(text[:ed25519.SeedSize])) == c.Person {
-			c.identity = chat.PhoneIdentity{Seed: text[:ed25519.SeedSize], Name: p.Name, Read: string(text[ed25519.SeedSize:])}
-			return
+		identity, isRight := decodeIdentity(text, c.Person)
+		if err != nil || !isRight {
+			continue
 		}
+		identity.Name = p.Name
+		if confirmed {
+			identity.Proof = c.key.Seed()
+		}
+		c.identity = identity
+		return
 	}
 	if !confirmed && rm.isRefused(v, c.Claim) {
 		c.err = errClaimRefused

@@ -134,13 +134,13 @@ func (cs *browserClaims) claimNumbered(v *roomview.View, person ordering.PersonK
 }
 
 // answerClaim publishes this node's answer to a claim. A nil key refuses the claim.
-func (cs *browserClaims) answerClaim(room ordering.RoomID, c ordering.Claim, key ed25519.PrivateKey, read string) (err error) {
+func (cs *browserClaims) answerClaim(room ordering.RoomID, c ordering.Claim, key ed25519.PrivateKey, read string, p proof) (err error) {
 	a := claimAnswer{ordering.ClaimAnswer{Claim: c}, cs.host.Now().Add(claimTTL)}
-	if len(read) > maxReadMark {
+	if len(read) > maxReadMark || strings.Contains(read, proofSeparator) {
 		read = ""
 	}
 	if key != nil {
-		if a.SealedKey, err = roomkey.EncryptLetter(append(key.Seed(), read...), cs.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
+		if a.SealedKey, err = roomkey.EncryptLetter(encodeIdentity(key, read, p), cs.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
 			return err
 		}
 	}
@@ -176,7 +176,10 @@ func (cs *browserClaims) ConfirmBrowser(ctx context.Context, number, read string
 		return err
 	}
 	defer cs.wake.Wake()
-	return cs.answerClaim(r.ID, c, guest.Key, read)
+	cs.table.mu.Lock()
+	ownProof := cs.table.roomOf(r.ID).proofs[p.Person]
+	cs.table.mu.Unlock()
+	return cs.answerClaim(r.ID, c, guest.Key, read, ownProof)
 }
 
 // ConfirmClaim implements chat.Claims.
@@ -185,22 +188,30 @@ func (cs *browserClaims) ConfirmClaim(ctx context.Context, room, person, number 
 	if err != nil {
 		return err
 	}
-	v := r.View()
+	body, err := cs.confirmation(ctx, r.View(), p, number)
+	if err != nil {
+		return err
+	}
+	return cs.decisions.decide(ctx, r, body)
+}
+
+// confirmation checks that the browser which shows number can continue as p, and returns the body of that decision.
+func (cs *browserClaims) confirmation(ctx context.Context, v *roomview.View, p *roomview.Phone, number string) (func(by string) []byte, error) {
 	c, err := cs.claimNumbered(v, p.Person, number)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	key, err := cs.host.PhoneKey(ctx, r.ID, p.Person)
+	key, err := cs.host.PhoneKey(ctx, v.Meta.ID, p.Person)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if key == nil && !slices.ContainsFunc(keyHolders(v, p), func(d ordering.DeviceKey) bool { return d != cs.host.Device }) {
-		return chat.Errorf(chat.CodeInvalid, "No member's computer stores the key of %s.", p.Name).
+		return nil, chat.Errorf(chat.CodeInvalid, "No member's computer stores the key of %s.", p.Name).
 			WithHint("Remove that entry, so that the person does not count twice when they join again.")
 	}
-	return cs.decisions.decide(ctx, r, func(by string) []byte {
+	return func(by string) []byte {
 		return ordering.Merge{Dismissal: ordering.Dismissal{By: by, Person: c.Browser}, Into: p.Person, IntoName: nameInLine(v, p.Person, p.Name)}.Encode()
-	})
+	}, nil
 }
 
 // RefuseClaim implements chat.Claims.
@@ -215,7 +226,7 @@ func (cs *browserClaims) RefuseClaim(ctx context.Context, room, person string) e
 	}
 	defer cs.reconcile()
 	for _, c := range claims {
-		err = cmp.Or(err, cs.answerClaim(r.ID, c, nil, ""))
+		err = cmp.Or(err, cs.answerClaim(r.ID, c, nil, "", proof{}))
 	}
 	return err
 }
@@ -232,7 +243,9 @@ func (cs *browserClaims) sendKeys(ctx context.Context) {
 		v := r.View()
 		for _, c := range rm.allClaims(v, cs.host.Now()) {
 			into, confirmed := v.MergedPeople.Into(c.Browser)
-			if p := v.Phones.Find(into); confirmed && into == c.Person && p != nil && !p.Removed() && rm.answersTo(v, c)[cs.host.Device].SealedKey == nil {
+			isEntitled := confirmed && into == c.Person && v.SignedOutAt(c.Browser) == 0
+			p := v.Phones.Find(into)
+			if isEntitled && p != nil && !p.Removed() && rm.answersTo(v, c)[cs.host.Device].SealedKey == nil {
 				due[id] = append(due[id], c)
 			}
 		}
@@ -242,7 +255,7 @@ func (cs *browserClaims) sendKeys(ctx context.Context) {
 		for _, c := range claims {
 			key, err := cs.host.PhoneKey(ctx, id, c.Person)
 			if key != nil {
-				err = cs.answerClaim(id, c, key, "")
+				err = cs.answerClaim(id, c, key, "", proof{})
 			}
 			if err != nil {
 				cs.host.Log.Debug("could not send a key to a confirmed browser", "err", err)

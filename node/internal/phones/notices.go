@@ -65,9 +65,9 @@ func endOf(a ordering.Address) (end time.Time) {
 
 func isOpen(a ordering.Address, now time.Time) bool { return a.ExpiresMS == 0 || now.Before(endOf(a)) }
 
-// serves reports whether the notice's author has an unexpired address and the right to invite.
+// serves reports whether the notice's author has an unexpired address and the right to serve phones.
 func (n *notice) serves(v *roomview.View, now time.Time) bool {
-	return v.MayInviteAt(n.Device) && slices.ContainsFunc(n.Addresses, func(a ordering.Address) bool { return isOpen(a, now) })
+	return v.MayServeAt(n.Device) && slices.ContainsFunc(n.Addresses, func(a ordering.Address) bool { return isOpen(a, now) })
 }
 
 // opensElsewhere reports whether secret belongs to a valid address of another member.
@@ -132,13 +132,22 @@ func (e *noticeExchange) HandleNotice(from ordering.DeviceKey, id ordering.RoomI
 	// A notice by this device predates its restart. Store it too, so that a replacement gets a higher
 	// version.
 	rm.notices[m.Device] = n
-	if old == nil || old.HasPresent != n.HasPresent || !slices.Equal(old.Present, n.Present) {
+	hasNewPush := old == nil || old.StandsIn != n.StandsIn || !bytes.Equal(old.Push, n.Push)
+	if hasNewPush || old.HasPresent != n.HasPresent || !slices.Equal(old.Present, n.Present) {
 		e.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{id.String(): ""}})
 	}
-	if m.Device != e.host.Device && (old == nil && len(n.Addresses) > 0 || old != nil && (old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses))) {
+	if m.Device != e.host.Device && n.mustReplaceStored(old) {
 		frame, _ := wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: m arrived in such a frame
 		e.unsaved.put(noticeKey(id, m.Device), frame)
 	}
+}
+
+// mustReplaceStored reports whether n differs from old, which may be nil, in what this node needs after a restart.
+func (n *notice) mustReplaceStored(old *notice) bool {
+	if old == nil {
+		return len(n.Addresses) > 0
+	}
+	return old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses) || !bytes.Equal(old.Push, n.Push)
 }
 
 // wants records that the peer has m, and reports whether m is acceptable and newer than the stored notice.
@@ -192,7 +201,7 @@ func (e *noticeExchange) dropNotices(rm *room, match func(ordering.DeviceKey) bo
 
 // sign signs a new notice for this device if the content has changed. A device that never had an address or
 // answer has no notice. The caller must hold e.table.mu.
-func (e *noticeExchange) sign(rm *room, now time.Time) {
+func (e *noticeExchange) sign(rm *room, v *roomview.View, now time.Time) {
 	says := ordering.Serving{Askers: rm.askers(), HasPresent: true, Present: rm.reported, Claims: rm.openClaims()}
 	for _, a := range rm.claimAnswers {
 		says.ClaimAnswers = append(says.ClaimAnswers, a.ClaimAnswer)
@@ -201,6 +210,10 @@ func (e *noticeExchange) sign(rm *room, now time.Time) {
 		says.Answers = append(says.Answers, a.Answer)
 	}
 	says.Page, says.Addresses = e.announced(rm.id)
+	if v.SharesPhones() && len(says.Addresses) > 0 {
+		says.StandsIn = true
+		says.Push = rm.push
+	}
 	old, data, version := rm.notices[e.host.Device], says.Encode(), uint64(max(1, now.UnixMilli()))
 	if old == nil && len(says.Addresses)+len(says.Answers)+len(says.ClaimAnswers) == 0 || old != nil && bytes.Equal(old.Data, data) {
 		return
@@ -223,7 +236,7 @@ func (e *noticeExchange) sendNotices(rm *room, v *roomview.View, now time.Time) 
 	if now.Before(rm.quiet) {
 		return rm.quiet
 	}
-	e.sign(rm, now)
+	e.sign(rm, v, now)
 	if len(rm.notices) == 0 {
 		return time.Time{}
 	}

@@ -14,10 +14,12 @@ import (
 
 // room is the state of one room's phone users that is not part of the room's history.
 type room struct {
-	id      ordering.RoomID
-	here    map[ordering.PersonKey]int    // number of active sessions per person
-	leftAt  map[ordering.PersonKey]uint64 // the final index when each person's last session ended
-	removed int                           // count of removed people when sessions were last checked
+	id       ordering.RoomID
+	here     map[ordering.PersonKey]int    // number of active sessions per person
+	leftAt   map[ordering.PersonKey]uint64 // the final index when each person's last session ended
+	removed  int                           // count of removed people when sessions were last checked
+	signOuts int                           // likewise, of sign-outs
+	proofs   map[ordering.PersonKey]proof  // with which each person who was signed out has last entered
 
 	notices     map[ordering.DeviceKey]*notice
 	noticePeers map[ordering.DeviceKey]*noticePeer
@@ -28,6 +30,10 @@ type room struct {
 	reported    []ordering.PersonPrefix // who is present according to this device's notice, sorted
 	reportAfter time.Time               // until then, reported does not change
 	reportDue   bool                    // here has changed since the last report
+
+	push        []byte               // see Service.SharePush
+	online      []ordering.DeviceKey // see noteConnections
+	connectedAt time.Time
 
 	requests      map[ordering.PersonKey]*request
 	answers       []answer // oldest first
@@ -51,6 +57,7 @@ func (t *roomTable) roomOf(id ordering.RoomID) *room {
 	if t.served[id] == nil {
 		t.served[id] = &room{
 			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request), claims: make(map[ordering.Claim]*claim),
+			proofs:  make(map[ordering.PersonKey]proof),
 			leftAt:  make(map[ordering.PersonKey]uint64),
 			notices: make(map[ordering.DeviceKey]*notice), noticePeers: make(map[ordering.DeviceKey]*noticePeer), missed: make(map[ordering.DeviceKey]membershipStamp),
 		}
@@ -88,8 +95,9 @@ func (s *Service) reconcile() (next time.Time) {
 
 // reconcileRoom does the work of [Service.reconcile] for one joined room. The caller must hold s.table.mu.
 func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.Time {
-	if rm.removed != v.Phones.Removed {
+	if rm.removed != v.Phones.Removed || rm.signOuts != v.SignOuts.Count {
 		rm.removed = v.Phones.Removed
+		rm.signOuts = v.SignOuts.Count
 		s.endRemoved(v)
 	}
 	s.dropNotices(rm, func(d ordering.DeviceKey) bool { return !v.Member[d] })

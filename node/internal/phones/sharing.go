@@ -50,7 +50,8 @@ func (s *Service) listenFor(ctx context.Context, want *address, reuse bool) (*ad
 	a := want
 	s.table.mu.Lock()
 	for _, old := range s.addresses {
-		if reuse && old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector && !old.usedUp() {
+		hasSamePurpose := old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector
+		if reuse && hasSamePurpose && !old.Shared && !old.usedUp() {
 			a = old
 		}
 	}
@@ -87,7 +88,7 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 		return nil, errGuest
 	}
 	s.table.mu.Lock()
-	valid := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool { return s.hasEnded(a, s.host.Now()) })
+	valid := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool { return a.Shared || s.hasEnded(a, s.host.Now()) })
 	s.table.mu.Unlock()
 	if len(valid) == 0 {
 		return nil, nil

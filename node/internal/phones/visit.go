@@ -40,6 +40,8 @@ type visit struct {
 	address *address // the local address that lists this person
 	visitor *visitor // nil for a projector
 	person  ordering.PersonKey
+	proof   proof
+	signOut uint64 // see chat.Visit
 	end     context.CancelCauseFunc
 	online  bool // the session counts as present
 	left    bool // the session has ended and cannot go online again
@@ -103,7 +105,7 @@ func (vs *visits) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 	}
 	key := ed25519.NewKeyFromSeed(pass.Seed[:])
 	ended, end := context.WithCancelCause(ctx)
-	x := &visit{secret: pass.Secret, person: people.PersonKey(key), end: end}
+	x := &visit{secret: pass.Secret, person: people.PersonKey(key), proof: pass.Proof, end: end}
 	r, name, err := vs.arrive(x, pass)
 	if err != nil {
 		end(err)
@@ -139,6 +141,7 @@ func (vs *visits) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 	vs.table.mu.Unlock()
 	if r != nil {
 		in.Person = r.View().PersonOf(x.person, name)
+		in.SignOut = x.signOut
 		in.Guest = &chat.Guest{Key: key, Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()}}
 	}
 	return in, nil
@@ -179,7 +182,7 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	}
 	switch r = vs.rooms.Room(a.Room); {
 	case r != nil:
-		name, err = vs.nameIn(r.View(), x.person, pass.Name)
+		name, err = vs.admit(r.View(), x, pass.Name)
 	case !a.Mine: // the room was deleted just now
 		err = errExpired
 	case vs.people.Chosen() == "":
@@ -212,6 +215,21 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	x.visitor.visits++
 	vs.trackVisit(x)
 	return r, name, nil
+}
+
+// admit refuses a browser that was signed out, and otherwise returns the result of nameIn. The caller must hold
+// vs.table.mu.
+func (vs *visits) admit(v *roomview.View, x *visit, wanted string) (name string, err error) {
+	known := v.Phones.Find(x.person)
+	isRemoved := known != nil && known.Removed()
+	if !isRemoved && isSignedOut(v, x.person, x.proof) {
+		return "", chat.ErrSignedOut
+	}
+	x.signOut = v.SignedOutAt(x.person)
+	if x.signOut > 0 {
+		vs.table.roomOf(v.Meta.ID).proofs[x.person] = x.proof
+	}
+	return vs.nameIn(v, x.person, wanted)
 }
 
 // nameIn checks that person may enter the room under the name wanted, and returns the name to use. The caller
@@ -372,17 +390,31 @@ func (vs *visits) endVisits(now time.Time) {
 	}
 }
 
-// endRemoved ends the sessions of people who were removed or merged. The caller must hold vs.table.mu.
+// endRemoved ends the sessions of people who were removed, merged or signed out. The caller must hold vs.table.mu.
 func (vs *visits) endRemoved(v *roomview.View) {
 	for _, open := range vs.bySecret {
 		for x := range open {
-			if p := v.Phones.Find(x.person); x.address.Room == v.Meta.ID && p != nil && p.Removed() {
-				why := roomview.ErrDismissed
-				if _, merged := v.MergedPeople.Into(x.person); merged {
-					why = errMerged
-				}
+			if why := x.whyRemoved(v); why != nil {
 				x.end(why)
 			}
 		}
 	}
+}
+
+// whyRemoved returns the error that ends a session in the room of v, or nil if the session may continue.
+func (x *visit) whyRemoved(v *roomview.View) error {
+	p := v.Phones.Find(x.person)
+	if x.address.Room != v.Meta.ID || p == nil {
+		return nil
+	}
+	_, isMerged := v.MergedPeople.Into(x.person)
+	switch {
+	case p.Removed() && isMerged:
+		return errMerged
+	case p.Removed():
+		return roomview.ErrDismissed
+	case isSignedOut(v, x.person, x.proof):
+		return chat.ErrSignedOut
+	}
+	return nil
 }

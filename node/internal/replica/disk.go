@@ -46,6 +46,7 @@ func (r *Room) load(ctx context.Context) error {
 	r.pending.at, r.pending.mode = ordering.Key{}, 0
 	clear(r.pending.titles)
 	r.pending.first = ""
+	r.lines.phoneDecisions = phoneDecisions{}
 	if err := r.restore(ctx, c); err != nil {
 		return err
 	}
@@ -92,6 +93,7 @@ func (r *Room) restore(ctx context.Context, c *core.Core) error {
 		r.separation.Record(e)
 		r.keys.take(e, c.Graph())
 		r.pending.take(e, c.Graph())
+		r.lines.takePhoneDecision(e, c.Graph())
 	}
 	var outlined uint64
 	for o, err := range r.Host.Store.Outlines(ctx, r.ID) {
@@ -289,6 +291,7 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 				r.presence.ClearTyping(e.Origin.Device, ordering.PersonKey(e.Client.Key))
 			}
 			r.keys.take(e, r.core.Graph())
+			r.lines.takePhoneDecision(e, r.core.Graph())
 			if e.Kind == ordering.KindAdmit {
 				if m, err := ordering.DecodeAdmit(e.Body); err == nil && m.Device != r.Host.Device {
 					title := cmp.Or(r.lines.joiners.of(r.core.Graph(), m.Device), m.Name)

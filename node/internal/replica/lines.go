@@ -40,6 +40,7 @@ type lines struct {
 	Authors              roomview.Authors
 	Phones               roomview.Phones
 	MergedPeople         roomview.MergedPeople
+	phoneDecisions       phoneDecisions
 	joiners              joinerNames
 	claims               deviceClaims
 	description, picture profileField
@@ -193,7 +194,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		return nil
 	}
 	if e.Kind == ordering.LineDecision && !ls.state.core.Graph().Decided(e.Ref()) {
-		return &storage.Line{} // unauthorized, or a phone user's removal or merge, which commit checks
+		return ls.undecidedLine(e)
 	}
 	if p == nil && e.Kind.Encrypted() {
 		var err error

@@ -78,6 +78,7 @@ func (vs *views) publish() {
 		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
 		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
 		v.Claimants = old.Claimants
+		v.SignOuts = old.SignOuts
 		v.MergedPeople, v.Timer, v.Timers, v.Profile = old.MergedPeople, old.Timer, old.Timers, old.Profile
 	} else {
 		vs.fillMembers(v)
@@ -168,6 +169,10 @@ func (vs *views) fillMembers(v *roomview.View) {
 	}
 	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(vs.People.Linked.Has), g.Founder(), v.CountPhones()
 	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
+	if vs.lines.phoneDecisions.isShared {
+		v.Rules = append(v.Rules, chat.RulePhones)
+	}
+	v.SignOuts = vs.lines.phoneDecisions.signOuts.Clone()
 	seconds, timers := g.Timers()
 	v.Timer, v.Timers = time.Duration(seconds)*time.Second, timers
 	v.AskLapsed, v.Profile = g.RuleLapsed(ordering.Ask), vs.lines.profile()

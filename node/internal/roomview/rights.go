@@ -113,3 +113,11 @@ func (v *View) MayInvite() error {
 func (v *View) MayInviteAt(d ordering.DeviceKey) bool {
 	return v.Member[d] && (!slices.Contains(v.Rules, chat.RuleClass) || v.IsAdmin(d))
 }
+
+// SharesPhones reports whether every member serves the room's phones.
+func (v *View) SharesPhones() bool { return !v.Private() && slices.Contains(v.Rules, chat.RulePhones) }
+
+// MayServeAt reports whether a device may serve the room to phones.
+func (v *View) MayServeAt(d ordering.DeviceKey) bool {
+	return v.MayInviteAt(d) || v.Member[d] && v.SharesPhones()
+}

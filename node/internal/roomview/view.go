@@ -31,6 +31,7 @@ type View struct {
 	Phones  Phones // phone users, who are not in Authors
 
 	MergedPeople MergedPeople
+	SignOuts     SignOuts
 
 	NameOwners NameOwners
 	Pair       Pairing

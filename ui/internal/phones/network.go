@@ -53,14 +53,16 @@ func newNetwork(d *Dialogs, installers bool) *network {
 	return n
 }
 
-// set shows the details of a. It returns the URL for the selected host, or else the first URL, or "" if there
+// set shows the details of a. It returns the URL for the selected host, or else the one to offer, or "" if there
 // is none.
 func (n *network) set(a *chat.PhoneAddress) (link string) {
-	at := &url.URL{}
+	at, isChosen := &url.URL{}, false
 	n.hosts, n.folder = nil, a.Installers
 	for _, other := range slices.Concat([]string{a.Anywhere, a.URL}, a.Others) {
 		if u, err := url.Parse(other); err == nil && u.Host != "" {
-			if n.hosts = append(n.hosts, u.Host); link == "" || u.Host == n.chosen {
+			n.hosts = append(n.hosts, u.Host)
+			isChosen = isChosen || u.Host == n.chosen
+			if u.Host == n.chosen || !isChosen && other == present.PhoneURL(a) {
 				link, at = other, u
 			}
 		}

@@ -104,6 +104,7 @@ type view struct {
 	expiry     *widget.RichText
 	advice     *widget.RichText // says which network the phones need
 	limit      *fyne.Container
+	sharing    *kit.Row // suggests chat.RulePhones
 	body       fyne.CanvasObject
 	stop       *kit.Button
 	network    *network
@@ -140,6 +141,8 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	if !v.mine {
 		words.Add(kit.NewStepRow(theme.ComputerIcon(), kit.Tr(phrase.MeetWall), "", func() { d.project(room, v.network.chosen, v.Notice) }))
 	}
+	v.sharing = kit.NewStepRow(theme.AccountIcon(), kit.Tr(phrase.SharedPhones), kit.Tr(phrase.SharedPhonesSuggest), v.askShare)
+	words.Add(v.sharing)
 	v.top, v.words = container.NewStack(), words
 	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // leave room for the scroll bar
 	v.Sheet = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, v.body, v.print)
@@ -260,9 +263,12 @@ func (v *view) draw() {
 		v.code.withhold(kit.Tr(phrase.PhonesNoNetwork), "")
 	case link == a.Anywhere && a.AnywhereDown:
 		v.code.show(link, kit.Tr(phrase.AnywhereDown))
+	case a.AnywhereDown:
+		v.code.show(link, kit.Tr(phrase.AnywhereLocal))
 	default:
 		v.code.show(link, v.moved(a, link))
 	}
+	kit.SetVisible(v.sharing, !v.mine && present.SuggestsSharing(&room, a))
 	if !v.mine {
 		v.access.Set(present.PhoneAccess(kit.Lang(), &room, a), false)
 	}
@@ -309,6 +315,12 @@ func layOut(o fyne.CanvasObject) {
 // beside puts a button at the right of a text.
 func beside(text fyne.CanvasObject, b *kit.Button) *fyne.Container {
 	return container.NewBorder(nil, nil, nil, container.NewCenter(b), container.NewVBox(layout.NewSpacer(), text, layout.NewSpacer()))
+}
+
+// askShare offers to let every member's computer serve the room's phones.
+func (v *view) askShare() {
+	room := chat.Room{ID: v.room.ID} // the row is shown only while the rule is off
+	v.dialogs.ShowThen(v.dialogs.Actions().Rule(&room, chat.RulePhones).Dialog, v.reload)
 }
 
 // keep removes the expiry of the room's codes.

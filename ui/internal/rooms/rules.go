@@ -16,7 +16,12 @@ import (
 func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(error)) fyne.CanvasObject {
 	switch {
 	case present.IsAdmin(members):
-		return kit.Column(0, d.ruleRow(room, chat.RuleAsk, theme.ConfirmIcon(), fail), d.refusedForm(room, fail), d.ruleRow(room, chat.RuleClass, theme.AccountIcon(), fail))
+		return kit.Column(0,
+			d.ruleRow(room, chat.RuleAsk, theme.ConfirmIcon(), fail),
+			d.refusedForm(room, fail),
+			d.ruleRow(room, chat.RuleClass, theme.AccountIcon(), fail),
+			d.ruleRow(room, chat.RulePhones, theme.ComputerIcon(), fail),
+		)
 	case room.MayInvite():
 		return kit.Column(0)
 	}

@@ -41,6 +41,8 @@ const (
 	PhoneServiceName = "tertulia.v1.PhoneService"
 	// ClaimServiceName is the fully-qualified name of the ClaimService service.
 	ClaimServiceName = "tertulia.v1.ClaimService"
+	// SignOutServiceName is the fully-qualified name of the SignOutService service.
+	SignOutServiceName = "tertulia.v1.SignOutService"
 	// SendServiceName is the fully-qualified name of the SendService service.
 	SendServiceName = "tertulia.v1.SendService"
 	// TimerServiceName is the fully-qualified name of the TimerService service.
@@ -233,6 +235,8 @@ const (
 	// ClaimServiceMergePeopleProcedure is the fully-qualified name of the ClaimService's MergePeople
 	// RPC.
 	ClaimServiceMergePeopleProcedure = "/tertulia.v1.ClaimService/MergePeople"
+	// SignOutServiceSignOutProcedure is the fully-qualified name of the SignOutService's SignOut RPC.
+	SignOutServiceSignOutProcedure = "/tertulia.v1.SignOutService/SignOut"
 	// SendServiceSendStreamProcedure is the fully-qualified name of the SendService's SendStream RPC.
 	SendServiceSendStreamProcedure = "/tertulia.v1.SendService/SendStream"
 	// TimerServiceSetTimerProcedure is the fully-qualified name of the TimerService's SetTimer RPC.
@@ -2562,6 +2566,80 @@ func (UnimplementedClaimServiceHandler) RefuseClaim(context.Context, *connect.Re
 
 func (UnimplementedClaimServiceHandler) MergePeople(context.Context, *connect.Request[v1.MergePeopleRequest]) (*connect.Response[v1.MergePeopleResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ClaimService.MergePeople is not implemented"))
+}
+
+// SignOutServiceClient is a client for the tertulia.v1.SignOutService service.
+type SignOutServiceClient interface {
+	// SignOut signs out all browsers of a phone user, who keeps their name, messages and votes. They
+	// continue in a browser that an administrator confirms afterwards.
+	SignOut(context.Context, *connect.Request[v1.SignOutRequest]) (*connect.Response[v1.SignOutResponse], error)
+}
+
+// NewSignOutServiceClient constructs a client for the tertulia.v1.SignOutService service. By
+// default, it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses,
+// and sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the
+// connect.WithGRPC() or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewSignOutServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) SignOutServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	signOutServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("SignOutService").Methods()
+	return &signOutServiceClient{
+		signOut: connect.NewClient[v1.SignOutRequest, v1.SignOutResponse](
+			httpClient,
+			baseURL+SignOutServiceSignOutProcedure,
+			connect.WithSchema(signOutServiceMethods.ByName("SignOut")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// signOutServiceClient implements SignOutServiceClient.
+type signOutServiceClient struct {
+	signOut *connect.Client[v1.SignOutRequest, v1.SignOutResponse]
+}
+
+// SignOut calls tertulia.v1.SignOutService.SignOut.
+func (c *signOutServiceClient) SignOut(ctx context.Context, req *connect.Request[v1.SignOutRequest]) (*connect.Response[v1.SignOutResponse], error) {
+	return c.signOut.CallUnary(ctx, req)
+}
+
+// SignOutServiceHandler is an implementation of the tertulia.v1.SignOutService service.
+type SignOutServiceHandler interface {
+	// SignOut signs out all browsers of a phone user, who keeps their name, messages and votes. They
+	// continue in a browser that an administrator confirms afterwards.
+	SignOut(context.Context, *connect.Request[v1.SignOutRequest]) (*connect.Response[v1.SignOutResponse], error)
+}
+
+// NewSignOutServiceHandler builds an HTTP handler from the service implementation. It returns the
+// path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewSignOutServiceHandler(svc SignOutServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	signOutServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("SignOutService").Methods()
+	signOutServiceSignOutHandler := connect.NewUnaryHandler(
+		SignOutServiceSignOutProcedure,
+		svc.SignOut,
+		connect.WithSchema(signOutServiceMethods.ByName("SignOut")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.SignOutService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case SignOutServiceSignOutProcedure:
+			signOutServiceSignOutHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedSignOutServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedSignOutServiceHandler struct{}
+
+func (UnimplementedSignOutServiceHandler) SignOut(context.Context, *connect.Request[v1.SignOutRequest]) (*connect.Response[v1.SignOutResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.SignOutService.SignOut is not implemented"))
 }
 
 // SendServiceClient is a client for the tertulia.v1.SendService service.

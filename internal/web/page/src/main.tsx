@@ -2,6 +2,7 @@
 import { render } from "preact";
 import { unpack } from "./model/carry";
 import { startCopies } from "./model/copy";
+import { parseHandover } from "./model/hall";
 import { start } from "./model/link";
 import { install } from "./model/notify";
 import { common } from "./model/saved";
@@ -9,8 +10,10 @@ import { onUpdate, standalone, update, wide } from "./model/state";
 import { parseCode } from "./net/code";
 import { App } from "./views/app";
 import { syncHistory } from "./views/back";
+import { setLaterSource } from "./views/lazy";
 import { lang, t } from "./words";
 
+setLaterSource(() => import("./views/later"));
 document.documentElement.lang = lang;
 const root = document.body.appendChild(document.createElement("div"));
 root.id = "page";
@@ -22,12 +25,14 @@ onUpdate(() => {
 // The manifest's start URL has no access code, so a launch from the home screen reuses the last code that worked.
 const lastCode = common.get<string>("code");
 if (!location.hash && lastCode && standalone) history.replaceState(null, "", lastCode);
+const handover = parseHandover();
 // The service worker appends the room of a tapped notification to the URL.
 const [fragment = "", tapped] = location.hash.split("?room=");
-if (tapped) history.replaceState(null, "", fragment);
-unpack();
+if (tapped && !handover) history.replaceState(null, "", fragment);
+if (!handover) unpack();
 const code = parseCode(location.hash);
-if (code) {
+if (handover) update({ stage: "ended", handover });
+else if (code) {
   start(code);
   startCopies();
   void install(tapped);

@@ -27,6 +27,8 @@ export interface Enter {
   internet?: boolean;
   /** 32 bytes in base64: the person's key. */
   seed: string;
+  /** From `Frame.continued`. It is needed once an administrator has signed the person out. */
+  proof?: string;
   /** With `Door.mine`, a link code instead of a name makes the node a device of the person who made the code. */
   name: string;
   /** The last `View.read` that was rendered. */
@@ -40,6 +42,8 @@ export interface Enter {
   watching?: boolean;
   /** Asks to continue as the person called `name`. The node answers with `claimNumber`, and later `continued` or `ended`. */
   claim?: boolean;
+  /** If a phone user has a similar name, the node refuses with that `holder`, and without a hint. */
+  askSimilar?: boolean;
 }
 
 /** The page's only message on a file transfer channel. For an upload, the file's bytes follow. */
@@ -229,7 +233,7 @@ export interface Frame {
   /** With `waiting`: an administrator has confirmed or merged this browser, and no computer with the person's key is on. */
   awaitsKey?: boolean;
   /** The claim is confirmed, or an administrator has merged this browser into another person. The page signs in with this identity. */
-  continued?: { seed: string; name?: string; read?: string };
+  continued?: { seed: string; name?: string; read?: string; proof?: string };
   /** Why the node is closing the channel. */
   ended?: Refusal;
   view?: View;
@@ -276,6 +280,8 @@ export interface Door {
   page: string;
   /** Read-only projector mode: the page sends no Enter, receives `wall`, and may make no calls. */
   projector?: boolean;
+  /** The origin of the room's mailbox, at which this browser may have a person. Unset if that mailbox forwards this page. */
+  mailbox?: string;
 }
 
 export interface Entered {
@@ -300,6 +306,8 @@ export interface Refusal {
   hint?: string;
   /** The name of the phone user who holds a refused name. The page may claim to be that person. */
   holder?: string;
+  /** An administrator has signed this browser out. It can start again, and claim to be the same person. */
+  signedOut?: boolean;
 }
 
 export interface Server {
@@ -323,6 +331,8 @@ export interface Answer {
   expires?: boolean;
   /** From where an invite works. */
   reach?: string;
+  /** Suggests that every member's computer serves phones. */
+  sharing?: string;
   /** The owner has not decided about the search in other networks. */
   askInternet?: boolean;
   room?: string;

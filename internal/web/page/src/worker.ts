@@ -9,12 +9,18 @@ interface WorkerEvent {
   waitUntil(work: Promise<unknown>): void;
   respondWith(response: Response | Promise<Response>): void;
 }
+interface WindowClient {
+  url: string;
+  focus(): Promise<unknown>;
+  navigate(url: string): Promise<unknown>;
+  postMessage(room: string): void;
+}
 declare const self: {
   addEventListener(type: string, listener: (event: WorkerEvent) => void): void;
   registration: ServiceWorkerRegistration;
   skipWaiting(): Promise<void>;
   clients: {
-    matchAll(options: object): Promise<{ url: string; focus(): Promise<unknown>; postMessage(room: string): void }[]>;
+    matchAll(options: object): Promise<WindowClient[]>;
     openWindow(url: string): Promise<unknown>;
   };
 };
@@ -28,15 +34,35 @@ interface Note {
 }
 
 const { registration } = self;
-const page = new URL(".", location.href).pathname;
-const shell = ["", "page.js", "page.css", "later.css", "icon.svg"].map((name) => page + name);
+/** The server replaces this with the path of the page, which may be newer than the worker's own URL. */
+const page = "PAGE_PATH";
+const servesPage = registration.scope === `${location.origin}/`;
+/** How long another version of the page may take to load before the stored one is shown. */
+const networkMs = 3000;
+const shell = ["", "page.js", "chunk.js", "later.js", "page.css", "later.css", "icon.svg"].map((name) => page + name);
 
 async function store() {
-  if (registration.scope === `${location.origin}/`) {
+  if (servesPage) {
     await (await caches.open(page)).addAll(shell);
     for (const name of await caches.keys()) if (name !== page && name !== "push") await caches.delete(name);
   }
   await self.skipWaiting();
+}
+
+/** Moves the open pages of other versions to this one. They have stored their drafts and unsent messages. */
+async function replacePages() {
+  for (const client of servesPage ? await self.clients.matchAll({ type: "window" }) : []) {
+    const { pathname, hash } = new URL(client.url);
+    // The result is not awaited, because the navigation waits until this worker is active.
+    if (pathname !== page) client.navigate(page + hash.split("?")[0]).catch(() => {});
+  }
+}
+
+/** Loads another version of the page past the browser's cache, so that the server can redirect to its current one. */
+function otherVersion(url: string): Promise<Response> {
+  const stored = () => Response.redirect(page);
+  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(stored()), networkMs));
+  return Promise.race([fetch(url, { cache: "no-store", redirect: "manual" }).catch(stored), late]);
 }
 
 /**
@@ -48,7 +74,7 @@ async function notify(note?: Note) {
   const { room = "", title = "", text, tag = "ended", url = "/" } = { ...home, ...note };
   // Some browsers ignore the tag, and others replace a notification without a sound.
   for (const shown of await registration.getNotifications({ tag })) shown.close();
-  await registration.showNotification(title, { body: text, tag, icon: "icon.png", data: { room, url } });
+  await registration.showNotification(title, { body: text, tag, icon: `${page}icon.png`, data: { room, url } });
 }
 
 /** Focuses a window that has the access code of `url`, or opens one, and makes it show the room. */
@@ -61,6 +87,7 @@ async function show({ room, url }: { room: string; url: string }) {
 }
 
 self.addEventListener("install", (event) => event.waitUntil(store()));
+self.addEventListener("activate", (event) => event.waitUntil(replacePages()));
 
 self.addEventListener("fetch", (event) => {
   const { origin, pathname } = new URL(event.request.url);
@@ -68,7 +95,8 @@ self.addEventListener("fetch", (event) => {
   if (pathname === "/") event.respondWith(Response.redirect(page));
   else if (shell.includes(pathname)) {
     event.respondWith(caches.match(pathname, { ignoreVary: true }).then((stored) => stored ?? fetch(event.request)));
-  }
+  } else if (event.request.mode === "navigate" && /^\/p\/\w+\/$/.test(pathname))
+    event.respondWith(otherVersion(event.request.url));
 });
 
 // One push at a time, so that the later of two with the same tag stays.

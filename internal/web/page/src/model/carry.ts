@@ -7,6 +7,8 @@ import { chooseShelf, common, saved } from "./saved";
 import { state } from "./state";
 
 const maxFormer = 4;
+/** The stored values that make up a person. */
+const identity = ["seed", "proof", "name", "read"];
 
 /** Returns the servers between which the page has moved. Their origins have a copy of the identity. */
 export const formerServers = () => saved.get<Server[]>("former") ?? [];
@@ -33,7 +35,7 @@ function parseFormer(text: string | null): Server[] {
 /** Records a move, and returns the URL for continuing at `server`. The identity is in the fragment, which browsers never send. */
 export function addressAt(server: Server, secret: string, from: Server): string {
   addFormer([from, server]);
-  const person = new URLSearchParams(["seed", "name", "read"].map((name) => [name, saved.get<string>(name) ?? ""]));
+  const person = new URLSearchParams(identity.map((name) => [name, saved.get<string>(name) ?? ""]));
   person.set("draft", savedText(state.head.room));
   person.set("former", JSON.stringify(formerServers()));
   return `${server.origin}/#${server.key}${secret}?${person}`;
@@ -60,7 +62,7 @@ export function choosePerson(secret: string, room: string): void {
     const apart = (saved.get("seed") ?? seed) === seed ? undefined : `${room}+${keyName(utf8ToBytes(seed))}`;
     common.set(`shelf/${secret}`, apart);
     chooseShelf(apart ?? room);
-    for (const name of ["seed", "name", "read"]) saved.set(name, carried.get(name) || undefined);
+    for (const name of identity) saved.set(name, carried.get(name) || undefined);
     const draft = carried.get("draft");
     if (draft) saveText(room, draft);
     addFormer(parseFormer(carried.get("former")));

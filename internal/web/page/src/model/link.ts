@@ -30,6 +30,8 @@ const moveMs = () => common.get<number>("moveMs") ?? 15_000;
 const watchingMs = 10_000;
 const maxRetryMs = 4000;
 const maxOthers = 8;
+/** How long one group of fallback servers is tried. */
+const turnMs = 10_000;
 
 let secret: string;
 let own: Route;
@@ -44,6 +46,10 @@ let warned = false;
 let continuing = false;
 /** The name that the user asked for, until a node accepts it. */
 let wanted: string | undefined;
+/** The name for which the user has been offered to continue as somebody else. Entering it again joins as a new person. */
+let doubtedName: string | undefined;
+/** The position in the list of fallback servers from which they are tried, if there are too many to try at once. */
+let firstOther = 0;
 /** Whether the owner has allowed the search in other networks, when entering a link code. */
 let wantsInternet = false;
 /** Reports to the rename dialog whether the wanted name was accepted. */
@@ -105,9 +111,10 @@ export function cancelClaim(): void {
 }
 
 /** Takes over the identity that a confirmed claim has delivered, and signs in with it. */
-function continueAs({ seed, name, read }: NonNullable<Frame["continued"]>) {
+function continueAs({ seed, name, read, proof }: NonNullable<Frame["continued"]>) {
   continuing = state.stage !== "in";
   saved.set("seed", seed);
+  saved.set("proof", proof);
   saved.set("read", read);
   saved.set("name", name ?? saved.get("claim"));
   wanted = undefined;
@@ -132,7 +139,16 @@ export function forget(): void {
   savedInTab.clear();
   saved.set("others", servers);
   wanted = undefined;
-  update({ stage: "name", name: "", notice, expired: undefined, read: undefined, news: [] });
+  update({
+    stage: "name",
+    name: "",
+    notice,
+    expired: undefined,
+    declined: undefined,
+    signedOut: undefined,
+    read: undefined,
+    news: [],
+  });
 }
 
 const atEnd = () => !document.hidden && !state.at;
@@ -164,20 +180,23 @@ export function moveTo(server: Server): void {
   else toast(t("PageOffline"));
 }
 
-/** Stores the fallback servers. The first time that one is a mailbox, it tells the user how to keep the page at hand. */
+/** Stores the fallback servers. The first time that the page is at a mailbox, it tells the user how to keep the page at hand. */
 function keepOthers(servers: Server[]) {
   const listed = last === own || servers.some((server) => idOf(server) === idOf(last));
   saved.set("others", [...(listed ? [] : [last]), ...servers]);
-  if (saved.get("toldAnywhere") || standalone || !touch || !servers.some((server) => server.mailbox)) return;
+  update();
+  if (saved.get("toldAnywhere") || standalone || !touch || anywhere() || !servers.some((server) => server.mailbox)) return;
   saved.set("toldAnywhere", true);
-  toast(anywhere() ? t("AnywhereHint") : t("AnywhereHome"));
+  toast(t("AnywhereHome"));
 }
 
 /** Returns the fallback servers. They include those that the page has moved from, which may be offline and so not listed. */
 function others(): Route[] {
   const usable = (server: Server) =>
     idOf(server) !== idOf(own) && (own.origin.startsWith("http:") || server.origin.startsWith("https:"));
-  const listed = state.door ? (saved.get<Server[]>("others") ?? []).filter(usable).slice(0, maxOthers) : [];
+  const all = state.door ? (saved.get<Server[]>("others") ?? []).filter(usable) : [];
+  const first = all.length > maxOthers ? firstOther % all.length : 0;
+  const listed = [...all.slice(first), ...all.slice(0, first)].slice(0, maxOthers);
   const former = state.door ? formerServers().filter((server) => usable(server) && !listed.map(idOf).includes(idOf(server))) : [];
   return [...listed, ...former].map((server) => ({ ...server, room: server.mailbox ? state.door?.roomId : undefined }));
 }
@@ -193,6 +212,15 @@ function connect(pauseMs = 0) {
     void keepTrying(server, controller.signal, pauseMs + (idOf(server) === idOf(last) ? 0 : headStartMs));
     return controller;
   });
+  if ((saved.get<Server[]>("others")?.length ?? 0) > maxOthers) void tryFurtherServers(running[0]);
+}
+
+/** Moves on to the next fallback servers, unless the attempt has ended or a server has answered by then. */
+async function tryFurtherServers(attempt?: AbortController) {
+  await sleep(turnMs);
+  if (!attempt || attempt.signal.aborted || line || state.stage !== "in") return;
+  firstOther += maxOthers;
+  connect();
 }
 
 async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
@@ -259,7 +287,8 @@ async function ownMailboxAnswers(): Promise<boolean> {
 /** Returns the error text for an unreachable node. Advice about the Wi-Fi helps only on a local network. */
 function noAnswer(): string {
   if (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname)) return t("PageNotRunning");
-  return onLocalNetwork ? t("PageNoAnswer") : t("AnywhereOffline", { Address: location.hostname });
+  const hall = own.mailbox ? ` ${t("HallScan")}` : "";
+  return (onLocalNetwork && !own.mailbox ? t("PageNoAnswer") : t("AnywhereOffline", { Address: location.hostname })) + hall;
 }
 
 /** Returns why the access code expired, if the last used server or all responding fallback servers rejected it. */
@@ -325,6 +354,7 @@ async function knock(channel: Channel, door: Door) {
     common.set(`door/${secret}`, door);
     useDoor(door);
     if (movedTo(door.page)) return stop();
+    if (!door.page) void followMailbox();
     if (door.projector) return;
   } else if (door.roomId !== state.door?.roomId) throw new Error("another room");
   else verdicts.set(idOf(channel.server), "");
@@ -340,11 +370,20 @@ async function knock(channel: Channel, door: Door) {
   nextEnter = Date.now() + Math.max(wait, 0) + enterGapMs;
   if (wait > 0) await sleep(wait);
   if (!saved.get("seed")) saved.set("seed", btoa(String.fromCharCode(...randomBytes(32))));
-  const person = { seed: saved.get<string>("seed") ?? "", name: name ?? "", read: saved.get<string>("read") };
+  const proof = saved.get<string>("proof");
+  const person = { seed: saved.get<string>("seed") ?? "", proof, name: name ?? "", read: saved.get<string>("read") };
+  const askSimilar = !!wanted && wanted !== doubtedName && !saved.get("entered");
   const { room } = state.head;
   const watching = channel.server.key !== last.key && atEnd() && Date.now() - watchedUntil < watchingMs;
   const seen = saved.get<string>(`seen/${room}`);
-  channel.send({ ...person, room, at: state.at, seen, watching, claim: !!claimed, internet: wantsInternet });
+  channel.send({ ...person, room, at: state.at, seen, watching, claim: !!claimed, askSimilar, internet: wantsInternet });
+}
+
+/** Navigates to the mailbox's version of the page, if the mailbox has been upgraded. */
+async function followMailbox() {
+  const response = await fetch("worker.js", { method: "HEAD", cache: "no-store" }).catch(() => undefined);
+  const page = response?.headers.get("Tertulia-Page");
+  if (page && movedTo(page)) stop();
 }
 
 /** Navigates to the node's version of the page and reports whether it did. It tries only once, to avoid a loop. */
@@ -365,6 +404,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   wanted = undefined;
   answerName?.();
   verdicts.clear();
+  firstOther = 0;
   saved.set("entered", true);
   common.set("code", location.hash);
   last = channel.server;
@@ -415,7 +455,8 @@ function refused(refusal: Refusal, server: Server): boolean {
   if (refusal.code === "forbidden" || (refusal.code === "expired" && server === own)) {
     saved.set("entered");
     saved.set("claim");
-    update({ stage: "ended", notice: reason(refusal), declined: refusal.code === "forbidden", sheet: undefined });
+    const { signedOut } = refusal;
+    update({ stage: "ended", notice: reason(refusal), declined: refusal.code === "forbidden", signedOut, sheet: undefined });
     stop();
   } else if (refusal.code === "invalid" && wanted && state.stage === "in") {
     wanted = undefined;
@@ -426,7 +467,9 @@ function refused(refusal: Refusal, server: Server): boolean {
     // A browser that is already somebody in the room is not offered a claim, which would discard its key.
     const holder = saved.get("entered") ? undefined : refusal.holder;
     saved.set("claim");
-    update({ stage: "name", notice: holder ? refusal.text : reason(refusal), holder, claimNumber: undefined });
+    const isSimilar = !!holder && !refusal.hint; // for a name that is taken, the hint says what to do instead
+    if (isSimilar) doubtedName = wanted;
+    update({ stage: "name", notice: holder ? refusal.text : reason(refusal), holder, isSimilar, claimNumber: undefined });
     stop();
   } else if (refusal.code === "expired") verdicts.set(idOf(server), reason(refusal));
   return ["forbidden", "expired", "invalid"].includes(refusal.code);

@@ -22,10 +22,10 @@ export async function install(tapped?: string): Promise<void> {
   if (!isSecureContext) return;
   const add = (tag: string, attributes: object) => document.head.append(Object.assign(document.createElement(tag), attributes));
   add("link", { rel: "apple-touch-icon", href: "icon.png" });
-  // On iOS a home screen app has separate storage, so it must launch the URL with the access code. A manifest would override
-  // that URL.
+  // On iOS a home screen app has separate storage, so it must launch the URL with the access code. Its manifest therefore
+  // has no start URL.
   if (onIOS) add("meta", { name: "apple-mobile-web-app-capable", content: "yes" });
-  else add("link", { rel: "manifest", href: "manifest.json" });
+  add("link", { rel: "manifest", href: onIOS ? "manifest-ios.json" : "manifest.json" });
   addEventListener("beforeinstallprompt", (event) => (homeDialog = event as Event & { prompt(): void }));
   try {
     navigator.serviceWorker.onmessage = ({ data }) => {

@@ -79,6 +79,18 @@ addEventListener("storage", ({ key, newValue }) => {
   if (item && !newValue && !item.taken) drop(item);
 });
 
+const opposites: Partial<Record<Draft["kind"], Draft["kind"]>> = {
+  reacted: "unreacted",
+  unreacted: "reacted",
+  pinned: "unpinned",
+  unpinned: "pinned",
+};
+
+/** Reports whether a change takes back an earlier one. */
+function undoes(change: Omit<Draft, "clientId" | "written">, earlier: Draft): boolean {
+  return opposites[change.kind] === earlier.kind && change.replyTo === earlier.replyTo && change.text === earlier.text;
+}
+
 /** Stores, shows and sends a draft. Returns false if the outbox is full or the access code has expired. */
 export async function post(
   what: Omit<Draft, "clientId" | "written">,
@@ -89,6 +101,11 @@ export async function post(
   if (state.expired || items.filter((item) => !item.taken).length >= maxWaiting) {
     toast(state.expired ?? t("PageOutboxFull"));
     return false;
+  }
+  const undone = items.find((item) => !item.tried && undoes(what, item.draft));
+  if (undone) {
+    drop(undone);
+    return true;
   }
   lastWritten = Math.max(Date.now(), lastWritten + 1);
   const draft = { clientId: newId(), ...what, written: lastWritten };

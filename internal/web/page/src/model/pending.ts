@@ -11,7 +11,7 @@ export const plainBody = (text?: string): Row["body"] =>
 export function withChanges(row: Row): Row {
   let shown = row;
   for (const { kind, text } of waitingOn(row.key)) {
-    if (kind === "edited") shown = { ...shown, text, body: plainBody(text), more: undefined };
+    if (kind === "edited") shown = { ...shown, text, body: plainBody(text), more: undefined, stand: 0, tip: undefined }; // nobody has read this text
     if (kind === "pinned" || kind === "unpinned") shown = { ...shown, pinned: kind === "pinned" };
   }
   return shown;
@@ -31,12 +31,12 @@ export function changesOn(row: Row): string {
   const names = new Map<string, string>();
   for (const { kind, text = "" } of waitingOn(row.key)) {
     const changes: Partial<Record<Draft["kind"], [subject: string, name: string]>> = {
-      reacted: [text, text],
-      unreacted: [text, `−${text}`],
-      edited: [kind, t("Edit")],
-      deleted: [kind, t("Delete")],
-      pinned: ["pin", t("Pin")],
-      unpinned: ["pin", t("Unpin")],
+      reacted: [text, t("WaitingReaction", { Emoji: text })],
+      unreacted: [text, t("WaitingUnreaction", { Emoji: text })],
+      edited: [kind, t("WaitingEdit")],
+      deleted: [kind, t("WaitingDeletion")],
+      pinned: ["pin", t("WaitingPin")],
+      unpinned: ["pin", t("WaitingUnpin")],
     };
     const change = changes[kind];
     if (change) names.set(...change);

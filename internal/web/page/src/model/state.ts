@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import type { Aim, Card, Door, Head, Refusal, Room, Row, Wall } from "../protocol";
 import { t } from "../words";
+import type { Handover } from "./hall";
 
 const toastMs = 6000;
 /** Display time per character of a long toast. */
@@ -16,6 +17,10 @@ export interface State {
   declined?: boolean;
   /** The phone user who holds the name that was just refused. */
   holder?: string;
+  /** The name of `holder` only resembles the one that was entered. */
+  isSimilar?: boolean;
+  signedOut?: boolean;
+  handover?: Handover;
   /** The number with which the person can confirm this browser, while it claims to be them. */
   claimNumber?: string;
   /** An administrator has confirmed this browser, and the person's key has not arrived yet. */
@@ -127,9 +132,13 @@ export const reason = (refusal: Refusal) => `${refusal.text} ${refusal.hint ?? "
 
 export const touch = matchMedia("(pointer: coarse)").matches;
 /** The page was opened from an icon on the home screen. */
-export const standalone = matchMedia("(display-mode: standalone)").matches;
+export const standalone =
+  matchMedia("(display-mode: standalone)").matches || ("standalone" in navigator && !!navigator.standalone);
 /** Must match the breakpoint in the style sheet. */
 export const wide = matchMedia("(min-width: 720px)");
 
 /** Reports whether the open conversation is on screen. */
 export const chatShown = () => !state.door?.mine || !state.listing || wide.matches;
+
+/** Reports whether a toast gets its own place above the messages. Elsewhere it floats over the screen. */
+export const toastIsInChat = () => state.stage === "in" && !!state.head.room && chatShown() && !state.sheet;

@@ -21,5 +21,7 @@ export function keyName(publicKey: Uint8Array): string {
 /** Private and link-local IP addresses, and the names of local networks. */
 const localHost = /^(10\.|192\.168\.|169\.254\.|172\.(1[6-9]|2\d|3[01])\.)[\d.]+$|^\[f[cde]|\.(local|lan|internal|home\.arpa)$/;
 
+export const isLocalHost = (name: string) => localHost.test(name);
+
 /** The address of the page can be reached only from its own network. */
-export const onLocalNetwork = localHost.test(location.hostname);
+export const onLocalNetwork = isLocalHost(location.hostname);

@@ -1,15 +1,13 @@
 // The root component: the current screen, with dialogs and toasts on top.
 import { useLayoutEffect } from "preact/hooks";
 import { panelShown } from "../model/panel";
-import { chatShown, state, wide } from "../model/state";
+import { chatShown, state, toastIsInChat, wide } from "../model/state";
 import { t } from "../words";
 import { Chat } from "./chat";
-import { Door } from "./door";
-import { Panel } from "./panel";
-import { Rooms } from "./rooms";
+import { Door, HandoverQuestion } from "./door";
+import { later, loadLater } from "./lazy";
 import { signature } from "./row";
 import { restoreFocus } from "./sheet";
-import { WallView } from "./wall";
 
 export function App() {
   const { stage, door, head, sheet } = state;
@@ -21,17 +19,23 @@ export function App() {
   useLayoutEffect(() => {
     if (!sheet) restoreFocus();
   }, [sheet]);
+  // A visitor's page loads the further views once it is connected, so that they are there if its member goes off.
+  const needsLater = door?.mine || door?.projector || state.online;
+  useLayoutEffect(() => {
+    if (needsLater) void loadLater();
+  }, [needsLater, state.online]);
+  if (state.handover) return <HandoverQuestion {...state.handover} />;
   return (
     <>
       <div class="screens" inert={!!sheet} aria-hidden={!!sheet || undefined}>
-        {stage === "in" && door?.mine && (wide.matches || !chatShown()) && <Rooms />}
-        {stage === "in" ? <Chat /> : stage === "wall" && state.wall ? <WallView wall={state.wall} /> : <Door />}
-        {stage === "in" && head.room && panelShown() && <Panel key={head.room} room={head.room} />}
+        {stage === "in" && door?.mine && (wide.matches || !chatShown()) && later && <later.Rooms />}
+        {stage === "in" ? <Chat /> : stage === "wall" && state.wall && later ? <later.WallView wall={state.wall} /> : <Door />}
+        {stage === "in" && head.room && panelShown() && later && <later.Panel key={head.room} room={head.room} />}
       </div>
       {sheet}
       {(stage === "in" || sheet) && <link rel="stylesheet" href="later.css" />}
       <div class="toast" role="status">
-        {state.toast && <p dir="auto">{state.toast}</p>}
+        {state.toast && !toastIsInChat() && <p dir="auto">{state.toast}</p>}
       </div>
       <div class="unseen" aria-live="polite">
         {state.news.map((row) => (

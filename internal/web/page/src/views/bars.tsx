@@ -1,7 +1,9 @@
 // The bars between the header and the messages: questions, open cards, notices and pins.
 import { useState } from "preact/hooks";
+import { anywhere } from "../model/link";
 import { missedIn } from "../model/missed";
-import { openVotes, state } from "../model/state";
+import { saved } from "../model/saved";
+import { openVotes, state, toastIsInChat, update } from "../model/state";
 import { act, go } from "../model/view";
 import type { Head } from "../protocol";
 import { t } from "../words";
@@ -9,6 +11,7 @@ import { Dock, Missed } from "./cardacts";
 import { ClaimBar } from "./claim";
 import { Icon } from "./icons";
 import { InternetQuestion } from "./internet";
+import { offerMailbox } from "./notify";
 
 /**
  * On a small screen, shows only the most urgent bar, with a button that steps to the next. The most urgent bar returns when
@@ -20,6 +23,7 @@ export function Bars({ room }: { room: string }) {
   const newcomer = head.newcomers?.[0];
   const notice = state.online ? head.banner : state.expired ? "" : state.notice;
   const votes = openVotes().map(({ id }) => id);
+  const offersMailbox = state.online && !state.door?.mine && !!anywhere() && !saved.get("answeredAnywhere");
   const urgentFirst = [
     !state.online && notice && "notice", // it explains why the other bars do not respond
     missedIn(room).length > 0 && "missed",
@@ -31,6 +35,7 @@ export function Bars({ room }: { room: string }) {
     head.askInternet && "internet",
     notice && "notice",
     docked.length > 0 && "dock",
+    offersMailbox && "anywhere",
     pins.length > 0 && "pins",
   ];
   const open = [...new Set(urgentFirst.filter(Boolean))];
@@ -41,39 +46,71 @@ export function Bars({ room }: { room: string }) {
   // Covered bars stay mounted: the dock opens ballots, and screen readers announce a notice.
   const slot = (name: string) => (name === open[index] ? undefined : "covered");
   return (
-    <div class="bars">
-      <div class="grows">
-        <div class={slot("pins")}>
-          <Pins room={room} pins={pins} />
+    <>
+      <div class="bars">
+        <div class="grows">
+          <div class={slot("pins")}>
+            <Pins room={room} pins={pins} />
+          </div>
+          <div class={slot("dock")}>
+            <Dock room={room} />
+          </div>
+          <div class={slot("missed")}>
+            <Missed room={room} />
+          </div>
+          <div class={slot("notice")} role="status">
+            <Banner text={notice} />
+          </div>
+          <div class={slot("anywhere")}>{offersMailbox && <MailboxOffer />}</div>
+          <div class={slot("internet")}>{head.askInternet && <InternetQuestion />}</div>
+          <div class={slot("request")}>{head.request && <Question room={room} yes={t("Accept")} />}</div>
+          <div class={slot("newcomer")}>
+            {newcomer && <Question key={newcomer.key} room={room} who={newcomer.key} text={newcomer.text} yes={t("LetIn")} />}
+          </div>
+          <div class={slot("claim")}>{claim && <ClaimBar room={room} person={claim.key} text={claim.text} />}</div>
         </div>
-        <div class={slot("dock")}>
-          <Dock room={room} />
-        </div>
-        <div class={slot("missed")}>
-          <Missed room={room} />
-        </div>
-        <div class={slot("notice")} role="status">
-          <Banner text={notice} />
-        </div>
-        <div class={slot("internet")}>{head.askInternet && <InternetQuestion />}</div>
-        <div class={slot("request")}>{head.request && <Question room={room} yes={t("Accept")} />}</div>
-        <div class={slot("newcomer")}>
-          {newcomer && <Question key={newcomer.key} room={room} who={newcomer.key} text={newcomer.text} yes={t("LetIn")} />}
-        </div>
-        <div class={slot("claim")}>{claim && <ClaimBar room={room} person={claim.key} text={claim.text} />}</div>
+        {open.length > 1 && (
+          <button
+            type="button"
+            class="step accent"
+            title={t("NextBar")}
+            onClick={() => choose({ situation, index: (index + 1) % open.length })}
+          >
+            {votes.length > 0 && slot("dock") && <Icon name="poll" />}
+            <span class="unseen">{t("NextBar")} </span>
+            {index + 1}/{open.length}
+            <Icon name="M9 6l6 6-6 6" />
+          </button>
+        )}
       </div>
-      {open.length > 1 && (
-        <button type="button" class="step accent" onClick={() => choose({ situation, index: (index + 1) % open.length })}>
-          {votes.length > 0 && slot("dock") && <Icon name="poll" />}
-          <span class="unseen">{t("NextBar")} </span>
-          {index + 1}/{open.length}
-        </button>
-      )}
-    </div>
+      <div class="toast placed" role="status">
+        {state.toast && toastIsInChat() && <p dir="auto">{state.toast}</p>}
+      </div>
+    </>
   );
 }
 
 export const Banner = ({ text }: { text?: string }) => (text ? <p class="banner">{text}</p> : null);
+
+/** Offers once to continue at the room's mailbox. The menu keeps the offer. */
+function MailboxOffer() {
+  const answer = (yes: boolean) => () => {
+    saved.set("answeredAnywhere", true);
+    if (yes) offerMailbox();
+    update();
+  };
+  return (
+    <div class="banner buttons">
+      <span class="grows">{t("AnywhereOffer")}</span>
+      <button type="button" class="button primary" onClick={answer(true)}>
+        {t("AnywhereMove")}
+      </button>
+      <button type="button" class="button" onClick={answer(false)}>
+        {t("AnywhereNotNow")}
+      </button>
+    </div>
+  );
+}
 
 /** Shows a pinned message, initially the newest. A tap jumps to that message and shows the next older pin. */
 function Pins({ room, pins }: { room: string; pins: NonNullable<Head["pins"]> }) {

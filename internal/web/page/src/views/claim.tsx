@@ -7,7 +7,7 @@ import { state, toast } from "../model/state";
 import { ask } from "../net/calls";
 import type { Refusal } from "../protocol";
 import { t } from "../words";
-import { openMenu } from "./dialog";
+import { openMenu } from "./lazy";
 import { openSheet, Prompt } from "./sheet";
 
 /** Shows the number of this browser's claim, and how to confirm it. */

@@ -8,9 +8,9 @@ import type { LinkPreview } from "../protocol";
 import { t } from "../words";
 import { edit } from "./actions";
 import { AttachMenu } from "./attach";
-import { MeetingMenu } from "./cardform";
 import { answering, fits, summary } from "./draft";
 import { IconButton } from "./icons";
+import { withLater } from "./lazy";
 import { toEnd } from "./list";
 import { usePreview } from "./preview";
 import { mayRecord, Recorder, startRecording, takes } from "./recorder";
@@ -157,7 +157,10 @@ export function Composer({ room }: { room: string }) {
             <IconButton
               icon="poll"
               label={t("MeetMenu")}
-              onClick={(event) => openSheet(<MeetingMenu room={room} at={below(event)} />)}
+              onClick={(event) => {
+                const at = below(event);
+                void withLater(({ MeetingMenu }) => openSheet(<MeetingMenu room={room} at={at} />));
+              }}
             />
           )}
           <div class="field grows" data-text={text}>

@@ -1,5 +1,6 @@
 // The entry screen, which asks for a name or explains why the user cannot enter.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { type Handover, handoverAddress } from "../model/hall";
 import { claim, enterAs, forget } from "../model/link";
 import { common, saved } from "../model/saved";
 import { state, update } from "../model/state";
@@ -8,7 +9,7 @@ import type { Door as DoorFrame } from "../protocol";
 import { t } from "../words";
 import { ClaimSteps } from "./claim";
 import { Installers, useInstallers } from "./installers";
-import { Returning } from "./returning";
+import { later } from "./lazy";
 
 /** Says from where the code works. */
 const reach = () => (onLocalNetwork ? t("JoinLocal") : t("JoinPublic", { Address: location.hostname }));
@@ -21,6 +22,7 @@ export function Door() {
   const { stage, door } = state;
   const [returning, setReturning] = useState(false);
   const notice = stage === "ended" && !state.declined && openedHere() ? t("PageOpenAgain") : state.notice;
+  const mailbox = stage === "name" && !saved.get("entered") ? door?.mailbox : undefined;
   const toggle = () => {
     update({ notice: undefined });
     setReturning(!returning);
@@ -34,7 +36,12 @@ export function Door() {
         <h1 dir="auto">{door?.room ?? (stage === "name" ? t("Welcome") : t("AppName"))}</h1>
         {door?.host && !door.mine && stage !== "ended" && <p class="muted">{t("PageHost", { Name: state.host || door.host })}</p>}
         {stage === "name" && door?.host && !door.mine && <p class="muted">{reach()}</p>}
-        {stage === "name" && (returning ? <Returning /> : <NameForm />)}
+        {stage === "name" && (returning ? later && <later.Returning /> : <NameForm />)}
+        {mailbox && (
+          <a class="button" href={handoverAddress(mailbox, door?.roomId ?? "")}>
+            {t("HallKnown")}
+          </a>
+        )}
         {stage === "name" && door?.mine && (
           <button type="button" class="button" onClick={toggle}>
             {returning ? t("Back") : t("DeviceHave")}
@@ -51,12 +58,38 @@ export function Door() {
             {t("ClaimStartOver")}
           </button>
         )}
+        {stage === "ended" && state.signedOut && (
+          <button type="button" class="button" onClick={forget}>
+            {t("SignInAgain")}
+          </button>
+        )}
         {installers.length > 0 && (
           <section>
             <h2>{t("PageInstall")}</h2>
             <Installers list={installers} />
           </section>
         )}
+      </div>
+    </main>
+  );
+}
+
+/** Asks before the person of this origin continues at a member's computer. */
+export function HandoverQuestion({ name, address, accept }: Handover) {
+  return (
+    <main class="door">
+      <div>
+        <img src="icon.svg" alt="" width={72} height={72} />
+        <h1>{t("AppName")}</h1>
+        <p>{name ? t("HallAbout", { Address: address }) : t("HallNobody")}</p>
+        {name && (
+          <button type="button" class="button primary" onClick={accept}>
+            {t("HallContinue", { Name: name })}
+          </button>
+        )}
+        <button type="button" class="button" onClick={() => history.back()}>
+          {t("Back")}
+        </button>
       </div>
     </main>
   );
@@ -107,7 +140,7 @@ function NameForm() {
       <p class="error" role="alert">
         {tried && !name.trim() ? t("NameNeeded") : state.notice}
       </p>
-      {holder && <p class="muted">{t("ClaimOffer")}</p>}
+      {holder && <p class="muted">{state.isSimilar ? t("ClaimOfferSimilar") : t("ClaimOffer")}</p>}
       {holder && (
         <button type="button" class="button primary" onClick={() => claim(holder)}>
           {t("ClaimThatIsMe")}

@@ -54,7 +54,7 @@ function useCode(call: "invite" | "phones", room: string, round: number): Partia
 
 function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
   const [round, setRound] = useState(0);
-  const { text, qr, about, error, expires, words, reach, askInternet } = useCode(call, room, round);
+  const { text, qr, about, error, expires, words, reach, askInternet, sharing } = useCode(call, room, round);
   const phones = call === "phones";
   const stop = async () => (await act({ call: "stop", room })) && toast(t("PhonesEnded"));
   return (
@@ -64,6 +64,14 @@ function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
       {reach && <p aria-live="polite">{reach}</p>}
       {askInternet && <InternetQuestion answered={() => setRound(round + 1)} />}
       {words && <p class="muted">{words.join(" ")}</p>}
+      {sharing && (
+        <div class="buttons">
+          <span class="grows muted">{sharing}</span>
+          <button type="button" class="button" onClick={() => openMenu({ menu: "room", room }, { path: ["joins", "phones on"] })}>
+            {t("SharedPhones")}
+          </button>
+        </div>
+      )}
       {error?.code === "expired" && (
         <div class="buttons">
           <button type="button" class="button primary" onClick={() => setRound(round + 1)}>

@@ -8,7 +8,7 @@ import { line, tell } from "../net/calls";
 import type { Aim, Row } from "../protocol";
 import { lang, sizeInWords, t } from "../words";
 import { IconButton } from "./icons";
-import { invite } from "./invite";
+import { invite } from "./lazy";
 import { report } from "./report";
 import { RowView } from "./row";
 import { Scroller } from "./scroller";

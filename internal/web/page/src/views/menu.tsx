@@ -6,12 +6,10 @@ import { act } from "../model/view";
 import { line } from "../net/calls";
 import { t } from "../words";
 import { confirmBrowser } from "./claim";
-import { Item, openMenu } from "./dialog";
 import { Installers, useInstallers } from "./installers";
-import { invite } from "./invite";
+import { invite, later, openMenu, withLater } from "./lazy";
 import { Members } from "./members";
 import { NotifyChoices, offerMailbox } from "./notify";
-import { openPanel } from "./panel";
 import { allowPreviews, wantsPreviews } from "./preview";
 import { Choice, confirm, openSheet, type Point, Prompt, Sheet } from "./sheet";
 
@@ -48,7 +46,9 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
     <Sheet title={t("PageMenu")} at={at}>
       {installers.length > 0 && <Choice icon="save" label={t("PageInstall")} run={offer} />}
       {room && door?.mine && <Choice icon="info" label={t("About")} run={() => openMenu({ menu: "room", room })} />}
-      {room && head.chair && <Choice icon="poll" label={t("ChairPanel")} run={() => openPanel(room)} />}
+      {room && head.chair && (
+        <Choice icon="poll" label={t("ChairPanel")} run={() => withLater((views) => views.openPanel(room))} />
+      )}
       {room && <Choice icon="people" label={t("Members")} run={() => openSheet(<Members room={room} />)} />}
       {room && door?.mine && head.mayInvite && (
         <>
@@ -57,9 +57,10 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         </>
       )}
       {general &&
-        line?.entered.menu?.map((item) => (
-          <Item key={item.id} item={item} choose={(id) => openMenu({ menu: "account" }, { path: [id] })} />
-        ))}
+        line?.entered.menu?.map(
+          (item) =>
+            later && <later.Item key={item.id} item={item} choose={(id) => openMenu({ menu: "account" }, { path: [id] })} />,
+        )}
       {general && !line && <p class="facts">{t("PageSettingsOff")}</p>}
       <Choice icon="edit" label={t("PageRename")} run={rename} />
       {anywhere() && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox()} />}

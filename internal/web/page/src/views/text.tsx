@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { state } from "../model/state";
 import type { Passage, Span } from "../protocol";
 import { t } from "../words";
-import { askToJoin } from "./invite";
+import { withLater } from "./lazy";
 import { closeSheet, openSheet, Sheet } from "./sheet";
 
 /** Shows a link's URL for confirmation, for links whose text hides the destination. */
@@ -53,7 +53,7 @@ function SpanView({ span }: { span: Span }) {
   }
   if (span.invite && state.door?.mine) {
     return (
-      <button type="button" class="link" tabIndex={-1} onClick={() => askToJoin(span.invite)}>
+      <button type="button" class="link" tabIndex={-1} onClick={() => withLater((views) => views.askToJoin(span.invite))}>
         {view}
       </button>
     );
