@@ -3,7 +3,7 @@ package weeks
 // action is something that people or their computers do.
 type action struct {
 	args   string // the names of the arguments
-	weight int    // how often the planner chooses the action; 0 if only the frame of a story uses it
+	weight int    // how often the planner chooses the action; 0 if it comes only with other steps
 
 	// plan adds a step for the given running device to the story, if one is possible.
 	plan func(p *planner, device, verb string)
@@ -45,4 +45,9 @@ var actions = map[string]action{
 	"delete":  {"MESSAGE", 4, (*planner).change, (*world).deleteMessage},
 	"vote":    {"MESSAGE", 5, (*planner).vote, (*world).vote},
 	"read":    {"ROOM", 5, (*planner).inRoom, (*world).read},
+
+	"convene":     {"ROOM", 4, (*planner).meeting, (*world).convene},
+	"ballot":      {"ROOM", 0, nil, (*world).castBallot},
+	"adjourn":     {"ROOM", 0, nil, (*world).adjourn},
+	"change-roll": {"ROOM", 3, (*planner).inOwnGroup, (*world).changeRoll},
 }

@@ -16,7 +16,7 @@ import (
 func (s *screen) showsWhatWasWritten() error {
 	for i := range s.lines {
 		line := &s.lines[i]
-		if !line.Kind.Said() || !isLegible(line) {
+		if !line.Kind.Said() || !isLegible(line) || isAboutMeeting(line) {
 			continue
 		}
 		m := find(s.model.messages, func(m *message) bool { return m.name == line.ClientID })

@@ -64,6 +64,7 @@ type savedBackup struct {
 	isBehind bool // the device's date was in the past
 	data     bytes.Buffer
 	secret   string
+	rooms    set[*room] // the rooms of which the backup has more than a preview
 }
 
 // farFuture stands for the end of a period that has not ended yet.
@@ -282,6 +283,10 @@ func (w *world) backup(s step) bool {
 	key, err := age.GenerateX25519Identity()
 	w.must(err)
 	d.backup = &savedBackup{at: time.Now(), isBehind: d.clockError < 0, secret: key.String()}
+	d.backup.rooms = set[*room]{}
+	for r, in := range d.screens {
+		d.backup.rooms[r] = !in.showsPreview()
+	}
 	lock := backup.Lock{Recipients: []string{key.Recipient().String()}}
 	w.must(lock.Encrypt(&d.backup.data, func(to io.Writer) error { return d.node.Backup(w.ctx, to) }))
 	return true
@@ -306,7 +311,12 @@ func (w *world) restore(s step) bool {
 	w.must(os.RemoveAll(d.dir))
 	w.must(backup.Restore(w.ctx, d.dir, &d.backup.data, d.backup.secret, datakey.Access{}))
 	for _, r := range w.rooms {
-		r.rollBack(d, d.backup.at)
+		if d.backup.rooms[r] {
+			r.rollBack(d, d.backup.at)
+			continue
+		}
+		r.rollBack(d, time.Time{})
+		r.forgottenBy[d] = true
 	}
 	d.restoredAt = time.Now()
 	if d.backup.isBehind { // the backup may not know that, and then takes the right date for one in the future

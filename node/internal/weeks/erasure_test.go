@@ -61,7 +61,10 @@ func (m *message) isOverdue(started time.Time) bool {
 func (s *screen) expiresInTime(m *message) error {
 	c := m.at(s.device)
 	doubtsDate := func(d *device) bool { return !d.doubtUntil.Before(m.written) }
-	isWrongPeer := func(d *device) bool { return s.model.members[d.person] && d.aheadUntil.After(m.written) }
+	isWrongPeer := func(d *device) bool {
+		_, wasMember := s.model.members[d.person]
+		return wasMember && d.aheadUntil.After(m.written)
+	}
 	switch {
 	case !s.showsText(m):
 		return nil
@@ -192,7 +195,7 @@ func (s *screen) search() []chat.Message {
 }
 
 func (s *screen) findsShownTexts() error {
-	if s.State == chat.Joining { // the preview of the newest messages is not searched
+	if s.showsPreview() { // the preview is not searched
 		return nil
 	}
 	hits := s.search()
@@ -217,7 +220,7 @@ func (s *screen) leaksNothing() error {
 	}))
 	results := map[string]string{
 		"the page":     textsIn(s.lines...),
-		"a poll":       fmt.Sprint(s.polls),
+		"a poll":       fmt.Sprint(s.cards),
 		"the search":   textsIn(s.search()...),
 		"the stream":   textsIn(stream...),
 		"the export":   export.String(),

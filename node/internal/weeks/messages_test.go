@@ -64,7 +64,7 @@ func (w *world) scanCode(in *screen) (*chat.Guest, error) {
 		return nil, err
 	}
 	_, code, _ := strings.Cut(address.URL, "#")
-	name := "guest of " + in.device.name
+	name := guestPrefix + in.device.name
 	pass := chat.Pass{Secret: code[chat.PhoneCodeKey:], Seed: sha256.Sum256([]byte(name)), Name: name}
 	visit, err := in.device.node.Visit(in.device.ctx, pass, func(chat.Waiting) {})
 	if err != nil {

@@ -22,12 +22,14 @@ type room struct {
 	inviters map[string]string // the person whose invite each person used last
 	strays   set[*device]      // linked devices that the creator had not listed when removing their owner
 	messages []*message
+	meetings []*meeting
 	timers   []timerChange
 	final    map[uint64]string     // the id of the line that was shown at each final position
 	joinedAt map[*device]time.Time // when each device first showed the room as joined
 	lastRead map[string]time.Time  // when each person last read or wrote in the room
 
 	phoneJoinedAt map[*device]time.Time // when each device's phone user joined, or joined again after a restore
+	forgottenBy   set[*device]          // the devices that were restored from a backup without the room
 }
 
 type timerChange struct {

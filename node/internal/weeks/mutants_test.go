@@ -92,6 +92,13 @@ var mutants = []mutant{
 		wrong:   "(!slices.ContainsFunc(g.All(), signed) || BUG && v.FirstOf(m.Device) != m.Device) {",
 		promise: "all devices of the members are in the room, and no others",
 	},
+	{
+		bug:     "minutes have the roll of the day on which they are drawn up",
+		file:    "minutes/terms.go",
+		right:   "c.RollAt(ctx, attendanceIndex(rows, m, cards))",
+		wrong:   "c.RollAt(ctx, map[bool]uint64{false: attendanceIndex(rows, m, cards), true: 1 << 40}[BUG])",
+		promise: "minutes have the attendance and the results of the meeting",
+	},
 }
 
 const (

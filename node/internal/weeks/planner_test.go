@@ -24,6 +24,8 @@ type planner struct {
 	backedUp set[string]
 	members  map[string][]string // the people of each room, beginning with its creator
 	posts    []plannedPost
+
+	inSession set[string] // the rooms whose meeting has not ended
 }
 
 type plannedPost struct{ name, verb, actor, room string }
@@ -35,6 +37,8 @@ func plan(seed uint64) story {
 		running:  set[string]{},
 		backedUp: set[string]{},
 		members:  map[string][]string{},
+
+		inSession: set[string]{},
 	}
 	// Each story omits some actions, so that the remaining ones meet more often.
 	for _, verb := range sortedKeys(actions) {

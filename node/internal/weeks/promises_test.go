@@ -21,6 +21,7 @@ var promisesAtAllTimes = []promise{
 	{"an expired message reaches no newcomer", eachMessage((*screen).hidesExpiredFromNewcomer)},
 	{"a timer waits for the file", eachMessage((*screen).waitsForFile)},
 	{"a final position never changes", (*screen).keepsPositions},
+	{"a final result never changes", (*screen).keepsResults},
 	{"a tick is true", eachMessage((*screen).hasTrueTicks)},
 	{"a blocked person is not heard", eachMessage((*screen).appliesBlocks)},
 }

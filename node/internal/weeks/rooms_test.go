@@ -44,6 +44,7 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		final:    map[uint64]string{},
 
 		phoneJoinedAt: map[*device]time.Time{},
+		forgottenBy:   set[*device]{},
 	}
 	w.rooms = append(w.rooms, r)
 	return r

@@ -17,7 +17,7 @@ type screen struct {
 	model   *room
 	members []chat.Member
 	lines   []chat.Message
-	polls   []chat.Card
+	cards   []chat.Card
 }
 
 func (w *world) screens() []*screen {
@@ -93,7 +93,7 @@ func (s *screen) readLines() {
 		}
 	}
 	if len(query.IDs) > 0 {
-		s.polls, err = s.device.node.Cards(s.world.ctx, query)
+		s.cards, err = s.device.node.Cards(s.world.ctx, query)
 		s.world.must(err)
 	}
 }
@@ -106,7 +106,8 @@ func (s *screen) recordSightings() {
 		c := m.at(s.device)
 		c.mayHold = c.mayHold || s.hasLine(m.id)
 		line := s.lineOf(m)
-		if line == nil {
+		mayBeLost := s.showsPreview() && m.from.wasRestored() // a preview may be all that two restores have left of it
+		if line == nil || mayBeLost {
 			continue
 		}
 		if line.ID != m.id && m.from.wasRestored() && !slices.Contains(m.formerIDs, line.ID) {
@@ -178,12 +179,12 @@ func (s *screen) hasLine(id string) bool {
 
 // votesIn returns the option that each voter has chosen in a poll.
 func (s *screen) votesIn(m *message) map[string]string {
-	i := slices.IndexFunc(s.polls, func(poll chat.Card) bool { return poll.ID == m.id })
+	i := slices.IndexFunc(s.cards, func(poll chat.Card) bool { return poll.ID == m.id })
 	if i < 0 {
 		return nil
 	}
 	votes := map[string]string{}
-	for _, option := range s.polls[i].Items {
+	for _, option := range s.cards[i].Items {
 		for _, voter := range option.People {
 			votes[voter.Name] += option.Text // a double vote gives a value that nobody chose
 		}
@@ -194,6 +195,11 @@ func (s *screen) votesIn(m *message) map[string]string {
 // isActive reports whether the device regards itself as a member.
 func (s *screen) isActive() bool {
 	return s != nil && s.State == chat.Joined && s.Waiting.Reason != chat.WaitRemoved
+}
+
+// showsPreview reports whether the lines may be only a preview of the newest messages, as during an unfinished join.
+func (s *screen) showsPreview() bool {
+	return s != nil && (s.State == chat.Joining || s.State == chat.Failed)
 }
 
 func (s *screen) isUnaccepted() bool { return s != nil && s.Waiting.Reason == chat.WaitUnaccepted }

@@ -83,13 +83,14 @@ func (s *screen) countsPeopleOnce() error {
 }
 
 // countsUnread checks a range, because reading on a linked device takes effect at an unknown time, and because the
-// history that a newcomer gets may count as read.
+// history that a newcomer gets may count as read. A device that lost the room in a restore is a newcomer again.
 func (s *screen) countsUnread() error {
 	if !s.isMember() {
 		return nil
 	}
 	person := s.device.person
-	least, most := 0, 0
+	least := 0
+	most := len(filter(s.lines, func(line chat.Message) bool { return s.model.mayBeAboutMeeting(&line) }))
 	for _, m := range s.model.messages {
 		c := m.at(s.device)
 		line := s.lineOf(m)
@@ -104,7 +105,7 @@ func (s *screen) countsUnread() error {
 		if len(s.world.devicesOf(person)) == 1 {
 			readableFrom = c.absentAt
 		}
-		isAddressed := c.isRecipient && m.written.After(s.model.joinedAt[s.device])
+		isAddressed := c.isRecipient && m.written.After(s.model.joinedAt[s.device]) && !s.model.forgottenBy[s.device]
 		isNews := isAddressed && readableFrom.After(s.model.lastRead[person])
 		if isNews && !s.world.everBlocked(person, m.author) && !s.model.everDeparted(person) {
 			least++

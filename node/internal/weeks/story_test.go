@@ -16,8 +16,9 @@ type step struct {
 const (
 	everybody    = "all"
 	mailboxName  = "box"
-	phoneSuffix  = "/phone" // "ana/phone" is a guest who uses the page of the device "ana"
-	linkedSuffix = "2"      // "ana2" is the second device of the person "ana"
+	phoneSuffix  = "/phone"    // "ana/phone" is a guest who uses the page of the device "ana"
+	guestPrefix  = "guest of " // the name of that guest is "guest of ana"
+	linkedSuffix = "2"         // "ana2" is the second device of the person "ana"
 )
 
 func (s step) String() string {

@@ -64,6 +64,7 @@ func (w *world) play(s story) {
 		w.reunite()
 		w.await("expired messages disappear everywhere", w.allExpired)
 	}
+	w.checkMinutes()
 	w.checkDatabases()
 }
 
