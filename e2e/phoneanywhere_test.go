@@ -99,7 +99,7 @@ func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
 	late := chromium.joins(second.phoneAddress("lobby").Anywhere, "Lia")
 	late.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("Ana"))`)
 	second.stop()
-	p.sees(saying("status", "The computer of Ana is off"))
+	p.sees(saying("status", "The computers that serve this conversation are off"))
 	p.writes("While nobody was on")
 	p.do("holds", `navigator.serviceWorker.getRegistration().then((r) => r?.active?.state === "activated")`)
 	box.kill()

@@ -181,7 +181,7 @@ func TestInASmallWindowTheChairFindsOneOf500AndOpensAPaperBallot(t *testing.T) {
 	s.shows(phrase.ChairSeats)
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText("Board")
 	sheetstest.OnTop[*kit.LinesEntry](s)[0].SetText("Di\nEd")
-	sheetstest.OnTop[*kit.Dropdown](s)[0].SetSelectedIndex(2)
+	sheetstest.OnTop[*kit.Dropdown](s)[1].SetSelectedIndex(2) // the first one is the majority
 	s.Press(phrase.ChairOpenVote)
 	s.shows(phrase.ChairNeedsTellers)
 	s.pictureIfWanted("chair-small-election")

@@ -18,7 +18,9 @@ import (
 type shelf []chat.Card
 
 func (s shelf) Cards(_ context.Context, q chat.CardQuery) ([]chat.Card, error) {
-	return slices.DeleteFunc(slices.Clone(s), func(c chat.Card) bool { return (!q.Open || c.Closed) && !slices.Contains(q.IDs, c.ID) }), nil
+	return slices.DeleteFunc(slices.Clone(s), func(c chat.Card) bool {
+		return q.Newest == 0 && (!q.Open || c.Closed) && !slices.Contains(q.IDs, c.ID)
+	}), nil
 }
 
 func (s shelf) Minutes(_ context.Context, _, _ string, _ chat.MinutesForm, w io.Writer) error {

@@ -90,6 +90,7 @@ type Asked struct {
 	argument string
 	cards    []chat.Card // cards to show, or candidates for the move
 	minutes  string
+	recent   []chat.Card       // for /put: the newest cards, which may have an earlier vote on the draft
 	entries  []chat.RollEntry  // for /enrol
 	table    *rolltext.Reading // for /roll PATH
 }
@@ -118,6 +119,7 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 		q.Newest = chat.MaxCards
 	default:
 		q.Open, q.Roll = true, c.do == chat.DoShow
+		q.Agenda = c.do == chat.DoNote // notes can be corrected after the meeting
 	}
 	found, err := Read(ctx, node, q)
 	if err != nil {
@@ -129,6 +131,9 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool { return !c.appliesTo(&card) || id == "" && !c.mayMean(&card) })
 	if c.cardType == chat.CardAgenda || c.cardType == chat.CardElection {
 		a.cards = newest(a.cards)
+	}
+	if err := a.readClosedVotes(ctx, node, q, id != ""); err != nil {
+		return nil, err
 	}
 	if id != "" && len(a.cards) == 0 {
 		return nil, chat.Errorf(chat.CodeNotFound, "That message is no %s.", c.noun()).WithHint("/cards lists the open ones.")
@@ -238,6 +243,7 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 			spec, err = a.derived(c, chat.CardElection)
 		}
 		if err == nil {
+			a.keepRulesOfRepeatedVote(spec)
 			card.LetOpposeSoleCandidate(spec)
 		}
 		return Answer{Draft: &chat.Draft{Card: spec}}, err

@@ -33,7 +33,7 @@ var meetingCommands = []Command{
 	{Usage: "/begin [NUMBER]", What: "go to an item, or to the next one", cardType: chat.CardAgenda, do: chat.DoBegin, parseArgument: point},
 	{Usage: "/show [NUMBER]", What: "put an item or a draft on the projector; also /show roll, agenda, speakers or questions", cardType: chat.CardAgenda, do: chat.DoShow, parseArgument: shown},
 
-	{Usage: "/put NUMBER", What: "put a draft to the vote, with the switches of /motion", cardType: chat.CardAgenda, opens: putDraft},
+	{Usage: "/put NUMBER", What: "put a draft to the vote, with the switches of /motion; a repeat keeps the earlier rules", cardType: chat.CardAgenda, opens: putDraft},
 	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, --by-hands a show of hands, and --exclude=Ana,Bo records a conflict of interest", cardType: chat.CardMotion, fillSpec: worded},
 	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --majority=simple --quorum=50% --exclude=Ana --tellers=Ana,Bo --by-hands", cardType: chat.CardElection, fillSpec: options},
 	{Usage: "/runoff [SWITCHES]", What: "open an election between the tied candidates, or the strongest without a majority", cardType: chat.CardElection, opens: runoff},
@@ -45,7 +45,7 @@ var meetingCommands = []Command{
 // missing holds the errors for commands that find no card of their type.
 var missing = map[chat.CardType]error{
 	chat.CardRoll:     chat.Errorf(chat.CodeNotFound, "The room has no voter roll.").WithHint("An administrator starts one with /roll PATH or /enrol Ana | Bo."),
-	chat.CardAgenda:   chat.Errorf(chat.CodeNotFound, "The room has no agenda.").WithHint("Start one with /agenda TITLE | ITEM | ITEM."),
+	chat.CardAgenda:   chat.Errorf(chat.CodeNotFound, "The room has no open agenda.").WithHint("Start one with /agenda TITLE | ITEM | ITEM."),
 	chat.CardMotion:   chat.Errorf(chat.CodeNotFound, "No such motion or election is open.").WithHint("Name a closed one by its message, as in /void #12 REASON."),
 	chat.CardElection: errNoTie,
 }
@@ -148,19 +148,11 @@ func runoff(s *chat.CardSpec, c *chat.Card, rest string) error {
 		return chat.Errorf(chat.CodeInvalid, "/runoff takes only switches.").WithHint("Name an election as in /runoff #12.")
 	}
 	s.Type, s.Title, s.Seats, s.Language = chat.CardElection, c.Title+" (run-off)", seats, c.Language
-	s.HideCounts, s.HideNames, s.QuorumRule = s.HideCounts || c.HideCounts, s.HideNames || c.HideNames, cmp.Or(s.QuorumRule, c.Roll.QuorumRule)
-	s.Majority = cmp.Or(s.Majority, c.Tally.Majority)
-	if s.Excluded == nil {
-		s.Excluded = c.Excluded
-	}
+	s.Draft = c.Draft
+	s.QuorumRule = cmp.Or(s.QuorumRule, c.Roll.QuorumRule)
+	keepRules(s, c)
 	for _, n := range candidates {
 		s.Options = append(s.Options, c.Options[n-1])
-	}
-	if s.Draft = c.Draft; s.Tellers == nil && !s.ByHands {
-		s.ByHands = c.ByHands
-		for _, t := range c.Tally.Tellers {
-			s.Tellers = append(s.Tellers, t.Person.ID)
-		}
 	}
 	return nil
 }

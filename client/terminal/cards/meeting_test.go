@@ -88,3 +88,18 @@ func TestAnElectionHidesItsCountsUnlessItIsLive(t *testing.T) {
 		}
 	}
 }
+
+func TestARepeatedVoteKeepsItsMajorityAndItsExclusions(t *testing.T) {
+	voided := board()
+	voided.Type, voided.Draft, voided.Closed, voided.Verdict = chat.CardMotion, "m", true, chat.Voided
+	voided.Majority, voided.Excluded = chat.MajorityTwoThirds, []string{"Olek"}
+	s := shelf{agenda(), voided}
+	a, err := s.run(t, watch(), "/put 2.1")
+	if err != nil || a.Draft.Card.Majority != chat.MajorityTwoThirds || len(a.Draft.Card.Excluded) != 1 {
+		t.Errorf("%+v, %v", a.Draft, err)
+	}
+	a, err = s.run(t, watch(), "/put 2.1 --majority=simple --exclude=none")
+	if err != nil || a.Draft.Card.Majority != chat.MajoritySimple || len(a.Draft.Card.Excluded) != 0 {
+		t.Errorf("%+v, %v", a.Draft, err)
+	}
+}

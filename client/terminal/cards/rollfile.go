@@ -94,7 +94,7 @@ func withSwitchHint(table *rolltext.Reading) error {
 		for i, label := range table.Labels {
 			columns = append(columns, fmt.Sprintf("%d %q", i+1, label))
 		}
-		return problem.WithHint("Choose as in /roll --names=1 --votes=2 PATH, or with --votes=none. The columns are %s.", strings.Join(columns, ", "))
+		return problem.WithHint("Choose as in /roll %s PATH, or with --votes=none. The columns are %s.", switchesFor(table), strings.Join(columns, ", "))
 	}
 	var rows []string
 	for _, remark := range table.Remarks {
@@ -107,6 +107,19 @@ func withSwitchHint(table *rolltext.Reading) error {
 	}
 	doubtful := strings.Join(rows, ",")
 	return problem.WithHint("Write /roll --skip=%s PATH to leave out the doubtful rows, or --keep=%s to enrol them.", doubtful, doubtful)
+}
+
+// switchesFor returns the switches that choose the likeliest columns of a table.
+func switchesFor(table *rolltext.Reading) string {
+	var names []string
+	for _, column := range table.Columns.Name {
+		names = append(names, fmt.Sprint(column+1))
+	}
+	votes := "COLUMN"
+	if table.Columns.Weight != rolltext.None {
+		votes = fmt.Sprint(table.Columns.Weight + 1)
+	}
+	return "--names=" + cmp.Or(strings.Join(names, ","), "COLUMN") + " --votes=" + votes
 }
 
 // importTable returns the drafts that make the room's roll agree with a.table, and says what was understood.

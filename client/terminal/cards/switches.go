@@ -56,7 +56,7 @@ func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string,
 		}
 	}
 	if stray := straySwitch.FindStringSubmatch(text); stray != nil {
-		return nil, "", chat.Errorf(chat.CodeInvalid, "%s stands inside a text.", stray[1]).WithHint("Put switches before the title, with = before a value, as in --quorum=5.")
+		return nil, "", chat.Errorf(chat.CodeInvalid, "%s stands inside a text.", stray[1]).WithHint("Put switches before the title, with = before a value, as in --quorum=5. A value with spaces needs quotation marks.")
 	}
 	return s, strings.TrimSpace(text), nil
 }
@@ -83,6 +83,8 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 		s.Until = time.Now().Add(d)
 	case value != "" && name == "--tellers":
 		s.Tellers = trimmed(strings.Split(value, ","))
+	case word == "--exclude=none":
+		s.Excluded = []string{} // unlike nil, it overrides an earlier vote
 	case value != "" && name == "--exclude":
 		s.Excluded = append(s.Excluded, namesIn(word)...)
 	case name == "--seats" && number > 0:

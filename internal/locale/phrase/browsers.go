@@ -108,3 +108,8 @@ const (
 	HallEnd           = "Let {{.Name}} confirm messages again"
 	HallEndAbout      = "{{.Name}} will be marked as always on in place of this computer, so messages are confirmed also while this computer is off."
 )
+
+// No computer serves a page.
+const (
+	AnywhereAllOff = "The computers that serve this conversation are off. This page keeps trying."
+)

@@ -44,8 +44,8 @@ func (m *Minutes) decisions(w *words, x *meetingWords) []block {
 		} else if m.version() >= 4 && c.Tally != nil && c.Verdict == chat.NoQuorum {
 			outcome = m.outcome(w, &c)[0]
 		}
-		item, voided := m.itemOf(&c)+1, slices.Contains(m.earlierVerdicts(&c), chat.Voided)
-		list = append(list, block{shape: group, label: notes(when(item > 0, fmt.Sprintf(x.item, item)), c.Title), text: outcome, note: when(voided, x.afterVoid)})
+		item := m.itemOf(&c) + 1
+		list = append(list, block{shape: group, label: notes(when(item > 0, fmt.Sprintf(x.item, item)), c.Title), text: outcome, note: m.earlierVoids(&c)})
 		if c.Verdict == chat.Carried && c.Tally != nil && c.Text != "" {
 			text := sentences(when(c.Tally.Original == "", x.amendments(&c)), c.Text)
 			if len(text) > maxSummaryWording {

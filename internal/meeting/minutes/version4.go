@@ -146,6 +146,15 @@ func (m *Minutes) chairsPart(c *chat.Card) string {
 	)
 }
 
+// earlierVoids says that earlier votes on the same draft were voided, if any were.
+func (m *Minutes) earlierVoids(c *chat.Card) string {
+	voided := slices.DeleteFunc(m.earlierVerdicts(c), func(v chat.Verdict) bool { return v != chat.Voided })
+	if len(voided) > 1 && m.version() >= 4 {
+		return fmt.Sprintf(m.say("%d earlier votes were voided", "%d votações anteriores foram anuladas"), len(voided))
+	}
+	return when(len(voided) > 0, m.meetingWords().afterVoid)
+}
+
 // blankRow returns the row of the entered ballots that are in no total, from version 4 on.
 func (m *Minutes) blankRow(c *chat.Card) []block {
 	if m.version() < 4 || c.Tally.Blank == 0 {

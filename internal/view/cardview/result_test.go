@@ -66,3 +66,17 @@ func TestThePostedResultOfAMotionHasItsFigures(t *testing.T) {
 		t.Errorf("the result has the notes %q", notes)
 	}
 }
+
+func TestAClosedPollWithoutAWinnerIsCalledATie(t *testing.T) {
+	c := chat.Card{
+		CardSpec: chat.CardSpec{Type: chat.CardPoll}, Voted: 5, Closed: true,
+		Items: []chat.CardItem{{Text: "Soup", Count: 2}, {Text: "Pie", Count: 1}, {Text: "Salad", Count: 2}},
+	}
+	if got := Of(&c, Reader{}).Verdict; got != "Tie: Soup and Salad" {
+		t.Errorf("the verdict is %q", got)
+	}
+	c.Items[0].Count++
+	if got := Of(&c, Reader{}).Verdict; got != "" {
+		t.Errorf("with a winner, the verdict is %q", got)
+	}
+}

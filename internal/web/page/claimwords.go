@@ -11,6 +11,7 @@ var claimWords = map[string]string{
 	"ClaimConfirmed":    phrase.ClaimConfirmed,
 	"ClaimLost":         phrase.ClaimLost,
 	"ClaimNumber":       phrase.ClaimNumber,
+	"AnywhereAllOff":    phrase.AnywhereAllOff,
 	"AnywhereNotNow":    phrase.AnywhereNotNow,
 	"AnywhereOffer":     phrase.AnywhereOffer,
 	"ClaimOfferSimilar": phrase.ClaimOfferSimilar,

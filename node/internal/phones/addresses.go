@@ -366,19 +366,26 @@ func ownBrowser(all *people.People, key ordering.PersonKey) chat.Person {
 }
 
 // addressFor returns the valid address with this secret, or nil. For the secret of another member's address, it
-// returns this node's newest address for the same room. The caller must hold b.table.mu.
+// returns this node's shared address for the same room, or else its newest. The caller must hold b.table.mu.
 func (b *addressBook) addressFor(secret string, now time.Time) *address {
 	for _, a := range b.addresses {
 		if subtle.ConstantTimeCompare([]byte(a.Secret), []byte(secret)) == 1 && !b.hasEnded(a, now) {
 			return a
 		}
 	}
-	for _, a := range slices.Backward(b.addresses) {
-		if r, rm := b.rooms.Room(a.Room), b.table.served[a.Room]; r != nil && rm != nil && !a.Projector && !b.hasEnded(a, now) && rm.opensElsewhere(r.View(), secret, now) {
+	var found *address
+	for _, a := range b.addresses {
+		r, rm := b.rooms.Room(a.Room), b.table.served[a.Room]
+		isUsable := r != nil && rm != nil && !a.Projector && !b.hasEnded(a, now)
+		if !isUsable || !rm.opensElsewhere(r.View(), secret, now) {
+			continue
+		}
+		if a.Shared {
 			return a
 		}
+		found = a
 	}
-	return nil
+	return found
 }
 
 // whyClosed returns the error for a secret that addressFor rejects. The secret has not expired if it is still valid

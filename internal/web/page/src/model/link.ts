@@ -269,6 +269,7 @@ async function explain(error: unknown): Promise<string> {
 }
 
 function memberOff(): string {
+  if (others().length > 0) return t("AnywhereAllOff");
   const host = state.door?.host;
   return host ? t("AnywhereHostOff", { Name: host }) : t("AnywhereNobody");
 }
