@@ -131,3 +131,28 @@ func TestARepeatedVoteKeepsTheAmendedWording(t *testing.T) {
 		}
 	})
 }
+
+func TestAVoidRunOffLeavesTheFirstRoundAndItsSeats(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, _ := meeting(t)
+		agenda := ana.openCard(chat.CardSpec{Type: chat.CardAgenda, Title: "Spring", Options: []string{"Elections"}})
+		ana.moves(agenda, chat.Move{Do: chat.DoAdd, Item: "1", Text: "Auditors\nPia\nQuin\nRos", Seats: 2})
+		draft := ana.card(agenda).Items[1].ID
+		first := ana.openCard(chat.CardSpec{Type: chat.CardElection, Draft: draft})
+		bob.card(first)
+		ana.vote(first, 1, 2)
+		bob.vote(first, 1, 3)
+		caughtUp(ana, bob)
+		ana.moves(first, chat.Move{Do: chat.DoClose})
+		runOff := chat.CardSpec{Type: chat.CardElection, Draft: draft, Options: []string{"Quin", "Ros"}, Seats: 1}
+		ana.moves(ana.openCard(runOff), chat.Move{Do: chat.DoVoid, Text: "Too early"})
+		if item := ana.card(agenda).Items[1]; item.Card != first || item.Verdict != "" {
+			t.Errorf("the agenda has %+v", item)
+		}
+		again := chat.CardSpec{Type: chat.CardElection, Draft: draft, Options: []string{"Quin", "Ros"}, Seats: 2}
+		_, err := ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &again})
+		wantCode(t, err, chat.CodeInvalid)
+		ana.openCard(runOff)
+	})
+}

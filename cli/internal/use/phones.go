@@ -142,7 +142,7 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if a.Projector {
 		env.Tell("Open it in a browser on the projector's computer. It shows the code by which anybody can join. The node must keep running.", "")
 	} else if !a.Mine {
-		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must keep running.", "")
+		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must be running when they join.", "")
 	}
 	if a.AnywhereDown {
 		env.Tell("The room's mailbox cannot be reached, so its address does not work now: "+a.Anywhere, "See why: tertulia status")
@@ -160,7 +160,7 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 		env.Tell("Everybody who uses it then needs a new one. To let them stay, add --keep.", "")
 	}
 	if a.Expires.IsZero() && !a.Mine && !a.Projector {
-		env.Tell("To serve phones also while this computer is off, see: tertulia rooms phones --help", "")
+		env.Tell("Whether phones also work while this computer is off is a setting of the room; see: tertulia rooms phones --help", "")
 	}
 	return nil
 }

@@ -178,6 +178,8 @@ func (c *Command) mayMean(card *chat.Card) bool {
 	switch {
 	case card.Type == chat.CardAgenda:
 		return c.do != chat.DoClose
+	case c.cardType == chat.CardElection && c.opens != nil: // a run-off follows the last round that stands
+		return card.Verdict == ""
 	case c.do == chat.DoTally || c.do == chat.DoAttest:
 		return card.IsEntered()
 	}

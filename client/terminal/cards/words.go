@@ -53,7 +53,8 @@ func head(c *chat.Card, v *cardview.View, name string) string {
 	if v == nil {
 		return name + " needs a newer version: " + strings.Join(strings.Fields(c.Title), " ")
 	}
-	return strings.TrimSuffix(fmt.Sprintf("%s “%s” · %s · %s · %s", name, v.Title, v.Kind, v.Status, strings.ReplaceAll(v.Verdict, "\n", " · ")), " · ")
+	parts := []string{fmt.Sprintf("%s “%s”", name, v.Title), v.Kind, v.Status, strings.ReplaceAll(v.Verdict, "\n", " · ")}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " · ")
 }
 
 func items(all []cardview.Item, n numbers) (lines []string) {

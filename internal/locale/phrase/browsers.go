@@ -3,7 +3,7 @@ package phrase
 // Texts about joining from a browser and continuing in another, translated in
 // ../translations/browsers.LANGUAGE.json.
 const (
-	JoinPublic = "This code works wherever {{.Address}} can be reached, while that computer is on."
+	JoinPublic = "You can join with this code wherever {{.Address}} can be reached, while that computer is on."
 
 	AnywhereOpen    = "Anyone who has the code can join from anywhere, and read the whole conversation."
 	AnywhereAsk     = "Anyone who has the code can ask to join from anywhere. An admin then lets them in."
@@ -96,7 +96,7 @@ const (
 	HallKnown         = "I already write here from this phone"
 	HallContinue      = "Continue as {{.Name}}"
 	HallAbout         = "The computer at {{.Address}} on this Wi-Fi will be able to write and vote as you. Continue only if you have just scanned its code."
-	HallNobody        = "This browser has not written in that conversation at this address. Go back, and enter your name."
+	HallNobody        = "This browser is not signed in to that conversation at this address. Go back, and enter your name."
 	HallAwaitsMailbox = "Results wait for the mailbox {{.Names}}"
 	HallAwaitsMembers = "Results wait for {{.Names}}"
 	HallGoOn          = "You can hold the meeting. Results stay provisional for now."
@@ -112,4 +112,9 @@ const (
 // No computer serves a page.
 const (
 	AnywhereAllOff = "The computers that serve this conversation are off. This page keeps trying."
+)
+
+// Messages that stay behind in a hall.
+const (
+	HallUnsent = "What you wrote without a connection stays at {{.Address}}. It is sent when you open that address with the internet."
 )

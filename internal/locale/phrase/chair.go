@@ -157,3 +157,8 @@ const (
 const (
 	FileNoneChosen = "No file chosen"
 )
+
+// A roll whose review has changed.
+const (
+	ChairRollChanged = "Nothing is saved yet, because the list has changed. Check it, and save again."
+)

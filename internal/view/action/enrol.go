@@ -204,6 +204,9 @@ func (m rollActions) review(form *Dialog, v Values, e enrolment) *Dialog {
 	d := *form
 	d.Submit.Label = m.tr(phrase.Save)
 	d.Text, d.Notes = m.understood(e)
+	if v.Get(shownField) != "" {
+		d.Text = m.tr(phrase.ChairRollChanged) + " " + d.Text
+	}
 	d.Fields = m.columnFields(e)
 	reasons := map[rolltext.Reason]string{rolltext.Title: phrase.ChairRollTitle, rolltext.Total: phrase.ChairRollTotal}
 	for _, remark := range doubtfulRows(e.inferred) {

@@ -18,12 +18,15 @@ import (
 // now returns the main button, which comes first so that it stays in one place, and then what the button refers to.
 func (m *meeting) now() (list []Action) {
 	votes, agenda := m.voteActions(), m.agendaActions(m.agenda)
+	current := agenda.current()
+	isOnCurrentItem := func(c *chat.Card) bool { return m.agenda == nil || current != nil && c.Topic == card.TopicOf(current) }
 	var last *chat.Card
 	for _, c := range m.cards {
 		switch {
 		case !c.Type.IsVote() || c.Unofficial:
-		case c.Closed:
+		case c.Closed && isOnCurrentItem(c):
 			last = c
+		case c.Closed:
 		default:
 			list = append(list, primary(votes.finish(c)), votes.line(c), votes.deviceless("deviceless "+c.ID, c))
 		}
@@ -31,11 +34,11 @@ func (m *meeting) now() (list []Action) {
 	if len(list) > 0 {
 		return list
 	}
-	current := agenda.current()
 	list = []Action{primary(m.nextStep())}
-	if last != nil && last.Tally != nil && (m.agenda == nil || current != nil && last.Topic == card.TopicOf(current)) {
+	if last != nil && last.Tally != nil {
 		if runOff := votes.runOff(last); runOff.Offered() {
-			if list[0].Primary = false; last.Verdict != "" && last.Draft != "" { // the next step would repeat the election too
+			list[0].Primary = false
+			if last.Verdict != "" && last.Draft != "" { // the next step would repeat the election too, or pass over it
 				list = nil
 			}
 			list = append([]Action{primary(runOff)}, list...)

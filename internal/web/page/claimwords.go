@@ -19,6 +19,7 @@ var claimWords = map[string]string{
 	"HallContinue":      phrase.HallContinue,
 	"HallKnown":         phrase.HallKnown,
 	"HallNobody":        phrase.HallNobody,
+	"HallUnsent":        phrase.HallUnsent,
 	"HallScan":          phrase.HallScan,
 	"SharedPhones":      phrase.SharedPhones,
 	"SignInAgain":       phrase.SignInAgain,

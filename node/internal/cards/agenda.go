@@ -13,9 +13,11 @@ import (
 // This file connects the drafts on an agenda with their votes.
 
 // point returns the point below an item that has the given id, or nil.
-func (m *meeting) point(id string) *chat.CardItem {
-	if i := slices.IndexFunc(m.agenda.Items, func(p chat.CardItem) bool { return p.ID == id && p.Parent != "" }); i >= 0 {
-		return &m.agenda.Items[i]
+func (m *meeting) point(id string) *chat.CardItem { return draftOn(&m.agenda, id) }
+
+func draftOn(agenda *chat.Card, id string) *chat.CardItem {
+	if i := slices.IndexFunc(agenda.Items, func(p chat.CardItem) bool { return p.ID == id && p.Parent != "" }); i >= 0 {
+		return &agenda.Items[i]
 	}
 	return nil
 }
@@ -33,14 +35,14 @@ func (m *meeting) takeDraft(o *card.Opening, id string) error {
 	}
 	o.Terms.Draft, o.Terms.Topic = id, m.topic(id)
 	if o.Type == chat.CardElection {
-		return takeElection(o, draft)
+		return m.takeElection(o, draft)
 	}
 	return m.takeMotion(o, draft)
 }
 
 // takeElection fills in what the opening of an election leaves out. A run-off names its own candidates, and may therefore follow
 // an election that has a result.
-func takeElection(o *card.Opening, draft *chat.CardItem) error {
+func (m *meeting) takeElection(o *card.Opening, draft *chat.CardItem) error {
 	t := &o.Terms
 	if isBeingVotedOn(draft) || draft.Done && draft.Verdict == "" && len(t.Items) == 0 {
 		return errVoted(draft)
@@ -50,6 +52,28 @@ func takeElection(o *card.Opening, draft *chat.CardItem) error {
 		t.Items = card.CandidatesIn(wording)
 	}
 	o.Title, t.Seats = cmp.Or(o.Title, title), cmp.Or(t.Seats, draft.Seats)
+	return m.checkRound(t, draft)
+}
+
+// checkRound refuses a further round of an election that would fill more seats than are left, or elect somebody twice.
+func (m *meeting) checkRound(t *card.Terms, draft *chat.CardItem) error {
+	var elected []string
+	seats := 0 // of the first valid round
+	for i := range m.votes {
+		round := &m.votes[i]
+		if round.Draft != draft.ID || hasFailed(round.Verdict) {
+			continue
+		}
+		seats = cmp.Or(seats, round.Seats)
+		for _, n := range round.Tally.Elected {
+			elected = append(elected, round.Options[n-1])
+		}
+	}
+	isElected := func(name string) bool { return slices.Contains(elected, name) }
+	if len(elected) > 0 && (len(elected)+t.Seats > seats || slices.ContainsFunc(t.Items, isElected)) {
+		return chat.Errorf(chat.CodeInvalid, "%d of %d seats are filled already, by %s.", len(elected), seats, strings.Join(elected, ", ")).
+			WithHint("Hold a run-off among the others, or void the earlier rounds first.")
+	}
 	return nil
 }
 

@@ -66,38 +66,61 @@ func (t *roomCards) newestOfType(ctx context.Context, of chat.CardType) (list []
 	return list, err
 }
 
-// addVotes sets the newest official vote, and its verdict, on each draft of an agenda. An amended motion gets the
-// wording that was put to the vote.
-func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
+// votesOn returns the official votes on the drafts of an agenda, oldest first.
+func (t *roomCards) votesOn(ctx context.Context, agenda *chat.Card) (votes []chat.Card, err error) {
 	frames, err := t.listed(ctx)
 	for _, frame := range frames {
 		o := frame.Opening()
-		i := slices.IndexFunc(agenda.Items, func(item chat.CardItem) bool { return item.Parent != "" && item.ID == o.Terms.Draft })
-		if i < 0 || o.Type != chat.CardMotion && o.Type != chat.CardElection {
+		isVote := o.Type == chat.CardMotion || o.Type == chat.CardElection
+		if !isVote || draftOn(agenda, o.Terms.Draft) == nil {
 			continue
 		}
 		b, err := t.board(ctx, frame.message.ID.String())
 		if chat.CodeOf(err) == chat.CodeNotFound { // the vote was deleted
 			continue
 		} else if err != nil {
-			return err
+			return nil, err
 		}
 		if c := b.show(t.room, card.Reader{}); !c.Unofficial {
-			agenda.Items[i].Card, agenda.Items[i].Verdict, agenda.Items[i].Done = c.ID, c.Verdict, c.Closed
-			if c.Tally.Original != "" && c.Verdict != chat.Voided && c.Verdict != chat.NoQuorum {
-				agenda.Items[i].Text = c.Title + "\n" + c.Text
-			}
+			votes = append(votes, c)
 		}
 	}
+	return votes, err
+}
+
+// addVotes sets the newest official vote, and its verdict, on each draft of an agenda.
+func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
+	votes, err := t.votesOn(ctx, agenda)
+	setVotes(agenda, votes)
 	return err
 }
+
+// setVotes does the work of addVotes. An amended motion gets the wording that was put to the vote. A run-off that has
+// failed is passed over, because the round before it stands.
+func setVotes(agenda *chat.Card, votes []chat.Card) {
+	for i := range votes {
+		c := &votes[i]
+		draft := draftOn(agenda, c.Draft)
+		hasValidRound := c.Type == chat.CardElection && draft.Done && draft.Card != "" && draft.Verdict == ""
+		if hasValidRound && hasFailed(c.Verdict) {
+			continue
+		}
+		draft.Card, draft.Verdict, draft.Done = c.ID, c.Verdict, c.Closed
+		if c.Tally.Original != "" && !hasFailed(c.Verdict) {
+			draft.Text = c.Title + "\n" + c.Text
+		}
+	}
+}
+
+func hasFailed(v chat.Verdict) bool { return v == chat.Voided || v == chat.NoQuorum }
 
 // meeting is what a new card takes from the room's roll and agenda.
 type meeting struct {
 	hasRoll bool
 	entries []card.Entry
 	quorum  string
-	agenda  chat.Card // without items if the room has none
+	agenda  chat.Card   // without items if the room has none
+	votes   []chat.Card // on the drafts of the agenda
 	// failed has the opening of each draft's newest vote, by the draft's id, if that vote is void or missed the quorum.
 	failed map[string]*card.Opening
 }
@@ -116,12 +139,14 @@ func (t *roomCards) meeting(ctx context.Context) (m meeting, err error) {
 		return m, err
 	}
 	m.agenda, _ = agenda.Show(card.Reader{})
-	if err := t.addVotes(ctx, &m.agenda); err != nil {
+	m.votes, err = t.votesOn(ctx, &m.agenda)
+	if err != nil {
 		return m, err
 	}
+	setVotes(&m.agenda, m.votes)
 	m.failed = map[string]*card.Opening{}
 	for _, draft := range m.agenda.Items {
-		if draft.Verdict != chat.Voided && draft.Verdict != chat.NoQuorum {
+		if !hasFailed(draft.Verdict) {
 			continue
 		}
 		vote, err := t.board(ctx, draft.Card)

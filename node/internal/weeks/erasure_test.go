@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"maps"
 	"net/url"
 	"path/filepath"
 	"slices"
@@ -72,7 +73,7 @@ func (s *screen) expiresInTime(m *message) error {
 		return errors.New("the message has come back")
 	case s.device.wrongDateUntil.After(m.written): // the device cannot know for how long it was off
 		return nil
-	case len(s.model.members) == 1 && slices.ContainsFunc(s.world.devices, doubtsDate): // no member says which date is right
+	case !s.listsOtherPeople() && slices.ContainsFunc(s.world.devices, doubtsDate): // no member says which date is right
 		return nil
 	case len(s.model.members) == 2 && slices.ContainsFunc(s.world.devices, isWrongPeer):
 		return nil // time off looks like a correction towards the date of the only other person
@@ -259,6 +260,9 @@ func (w *world) checkDatabases() {
 		permitted[d] = w.permittedSecrets(d)
 	}
 	w.pass(3 * time.Second) // erasure follows the change of the screen
+	for _, d := range w.devices {
+		maps.Copy(permitted[d], w.permittedSecrets(d)) // a restored device may have fetched a message meanwhile
+	}
 	w.stopAll()
 	for _, d := range w.devices {
 		for table, content := range w.dumpDatabase(d) {

@@ -14,6 +14,8 @@ export interface Handover {
   address: string;
   /** Unset if this browser has nobody in the room. */
   name?: string;
+  /** Messages wait in the outbox of this origin. */
+  hasUnsent: boolean;
   /** Returns to the member's page as that person. */
   accept(): void;
 }
@@ -39,6 +41,7 @@ export function parseHandover(): Handover | undefined {
   return {
     address: new URL(origin).host,
     name: saved.get("entered") ? saved.get<string>("name") : undefined,
+    hasUnsent: saved.all<{ taken?: number }>("out/").some((item) => !item.taken),
     accept: () => location.replace(addressAt({ origin, key: code.key, host: "" }, code.secret, mailbox)),
   };
 }

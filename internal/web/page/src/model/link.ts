@@ -79,6 +79,9 @@ export function start(code: Code): void {
   addEventListener("pageshow", (event) => event.persisted && wake());
   addEventListener("pagehide", stop);
   addEventListener("online", wake);
+  addEventListener("storage", ({ key, newValue }) => {
+    if (key === `${saved.prefix}seed` && !newValue) location.reload(); // another tab has forgotten the person
+  });
   connect();
 }
 

@@ -52,7 +52,7 @@ export function Door() {
           <p class="muted">{t("PageYouAre", { Name: state.name })}</p>
         )}
         {((stage === "opening" && !notice) || (stage === "waiting" && !state.declined && !number)) && <span class="spinner" />}
-        {stage === "ended" && !location.hash && <Return />}
+        {((stage === "ended" && !location.hash) || (stage === "opening" && notice)) && <Return />}
         {stage === "waiting" && state.awaitsKey && (
           <button type="button" class="button" onClick={forget}>
             {t("ClaimStartOver")}
@@ -75,13 +75,14 @@ export function Door() {
 }
 
 /** Asks before the person of this origin continues at a member's computer. */
-export function HandoverQuestion({ name, address, accept }: Handover) {
+export function HandoverQuestion({ name, address, hasUnsent, accept }: Handover) {
   return (
     <main class="door">
       <div>
         <img src="icon.svg" alt="" width={72} height={72} />
         <h1>{t("AppName")}</h1>
         <p>{name ? t("HallAbout", { Address: address }) : t("HallNobody")}</p>
+        {name && hasUnsent && <p class="muted">{t("HallUnsent", { Address: location.host })}</p>}
         {name && (
           <button type="button" class="button primary" onClick={accept}>
             {t("HallContinue", { Name: name })}
@@ -95,11 +96,11 @@ export function HandoverQuestion({ name, address, accept }: Handover) {
   );
 }
 
-/** Leads from the bare address to the conversation that this browser has used last, if it still has a person there. */
+/** Leads from the bare address, or from a code that nobody answers, to the conversation that this browser has used last, if it still has a person there. */
 function Return() {
   const code = common.get<string>("code") ?? "";
   const door = common.get<DoorFrame>(`door/${parseCode(code)?.secret}`);
-  if (!door?.room || !common.get(`${door.roomId}/entered`)) return null;
+  if (code === location.hash || !door?.room || !common.get(`${door.roomId}/entered`)) return null;
   return (
     <a class="button primary" href={code}>
       {t("PageReturn", { Room: door.room })}
