@@ -80,6 +80,7 @@ func TestASmallPhoneKeepsTheCurrentBusinessInSight(t *testing.T) {
 	bia.do("holds", inSight)
 	bia.taps(choice("radio", "For"))
 	bia.sees(wording("1 ballot left"))
+	bia.taps(button("Next: Proxy for Dora"))
 	bia.do("holds", `document.querySelector(".ballots [aria-pressed=true]").textContent === "Proxy for Dora"`)
 	bia.picture("proxy-voted")
 	bia.do("holds", inSight)

@@ -65,6 +65,15 @@ func (a *association) joinsAndSubscribes(name string) (*webPage, *pushtest.Brows
 	return p, p.subscribes(a.push)
 }
 
+func (m *member) addressAtMailbox() (a phoneAddress) {
+	m.t.Helper()
+	eventually(m.t, "a tunnel to the mailbox", func() bool {
+		a = m.phoneAddress("lobby")
+		return a.Anywhere != ""
+	})
+	return a
+}
+
 func (p *webPage) knowsServers(names ...string) {
 	p.t.Helper()
 	for _, name := range names {
@@ -85,7 +94,7 @@ func getsNoPush(t *testing.T, b *pushtest.Browser) {
 func TestPhonesGoOnAndAreNotifiedOnceWhileTheChairIsOff(t *testing.T) {
 	t.Parallel()
 	a := newAssociation(t, "")
-	_, bruno := a.admits("Bruno")
+	second, bruno := a.admits("Bruno")
 	a.admits("Carla")
 	p, subscription := a.joinsAndSubscribes("Bia")
 	a.chair.command("rooms", "phones", "lobby", "on")
@@ -108,6 +117,16 @@ func TestPhonesGoOnAndAreNotifiedOnceWhileTheChairIsOff(t *testing.T) {
 	p.do("open", a.address)
 	p.writes("Through another member")
 	bruno.hearsFrom("Bia", "Through another member")
+
+	// A code that she has scanned later ends, and the page returns to the first one.
+	later := second.addressAtMailbox()
+	p.reopens(later.Anywhere)
+	p.writes("With Bruno's code")
+	bruno.hearsFrom("Bia", "With Bruno's code")
+	second.command("phones", "revoke", later.ID)
+	p.do("holds", fmt.Sprintf(`%q.endsWith(location.hash)`, a.address))
+	p.writes("With Ana's code again")
+	bruno.hearsFrom("Bia", "With Ana's code again")
 }
 
 func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
@@ -120,7 +139,7 @@ func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	lost.knowsServers("Bruno")
 	lost.do("close")
 
-	phone := a.chromium.opens(a.address, device{})
+	phone := a.chromium.opens(second.addressAtMailbox().Anywhere, device{})
 	phone.givesName("bia")
 	phone.sees(saying("alert", "Somebody here is called Bia Costa. Is that you?"))
 	phone.taps(button("That is me"))
@@ -130,7 +149,6 @@ func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	phone.sees(wording("Ana signed out the browsers of Bia Costa"))
 	phone.acts("From the lost phone", "Edit")
 	phone.do("press", "Escape")
-	phone.knowsServers("Bruno")
 	phone.do("close")
 	eventually(t, "Bruno knows of the sign-out", func() bool { return strings.Contains(second.command("history", "lobby"), "signed out") })
 	bruno.writes("@Bia Costa, a secret")
@@ -140,7 +158,7 @@ func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	lost.do("open", a.address)
 	lost.sees(saying("status", "An admin has signed this browser out."), button("Sign in again"))
 	lost.erases("From the lost phone")
-	phone.do("open", a.address)
+	phone.do("open", second.addressAtMailbox().Anywhere)
 	phone.writes("From the new phone")
 	bruno.hearsFrom("Bia Costa", "From the new phone")
 	second.oneAuthor("From the lost phone", "From the new phone")

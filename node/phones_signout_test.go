@@ -178,3 +178,34 @@ func TestAPhoneUsersPollClosesAtAnotherComputerThatHasServedThem(t *testing.T) {
 		b.until("the poll is closed", func() bool { return b.card(id).Closed })
 	})
 }
+
+func TestABrowserThatIsConfirmedAtAnotherComputerGetsItsProof(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bea", "Cai")
+		a, b, c := nodes[0], nodes[1], nodes[2]
+		lost := passOf(a.openPhones(), 1, "Kim")
+		a.visit(lost)
+		b.untilPhones(1)
+		noError(t, a.SignOut(t.Context(), lobby, "Kim", ""))
+		c.untilSignOuts(1)
+		behind := c.openPhones()
+		c.stop()
+
+		fresh := passOf(b.openPhones(), 2, "Kim")
+		browser := b.claims(fresh)
+		number := browser.shows().Number
+		a.untilClaims(1)
+		noError(t, a.SignOut(t.Context(), lobby, "Kim", number))
+		browser.becomes(lost)
+		b.untilSamePerson(chat.Change{Who: "Kim", By: "Ana", Phone: true})
+		b.visit(browser.pass(fresh))
+
+		// A member that has missed the confirmation must not tell the browser that it is signed out.
+		a.stop()
+		b.stop()
+		c = c.again()
+		_, err := c.Visit(t.Context(), browser.pass(passOf(behind, 2, "Kim")), func(chat.Waiting) {})
+		wantCode(t, err, chat.CodeBusy)
+	})
+}

@@ -253,9 +253,9 @@ func changed(m *chat.Message) string {
 	case chat.KindJoined:
 		switch {
 		case c.Phone && c.At != "":
-			return who + " joined on a phone, through the computer of " + c.At
+			return who + " joined in a browser, through the computer of " + c.At
 		case c.Phone:
-			return who + " joined on a phone"
+			return who + " joined in a browser"
 		case c.At != "":
 			return who + " now writes at the computer of " + c.At
 		}

@@ -15,8 +15,8 @@ func TestALineTellsPeopleOfOneNameApart(t *testing.T) {
 	}{
 		{chat.KindJoined, chat.Change{Who: "Ana"}, "Ana (00ff 1234) joined"},
 		{chat.KindJoined, chat.Change{Who: "Ana", At: "Bob"}, "Ana (00ff 1234) now writes at the computer of Bob"},
-		{chat.KindJoined, chat.Change{Who: "Ana", At: "Bob", Phone: true}, "Ana (00ff 1234) joined on a phone, through the computer of Bob"},
-		{chat.KindJoined, chat.Change{Who: "Ana", Phone: true}, "Ana (00ff 1234) joined on a phone"},
+		{chat.KindJoined, chat.Change{Who: "Ana", At: "Bob", Phone: true}, "Ana (00ff 1234) joined in a browser, through the computer of Bob"},
+		{chat.KindJoined, chat.Change{Who: "Ana", Phone: true}, "Ana (00ff 1234) joined in a browser"},
 		{chat.KindLeft, chat.Change{Who: "Ana"}, "Ana (00ff 1234) left"},
 		{chat.KindPromoted, chat.Change{Who: "Eva", By: "Ana"}, "Ana (00ff 1234) made Eva an administrator"},
 		{chat.KindRenamed, chat.Change{Who: "Ana", Old: "Eva", New: "Ana"}, "Eva is now Ana (00ff 1234)"},

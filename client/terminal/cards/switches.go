@@ -56,7 +56,7 @@ func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string,
 		}
 	}
 	if stray := straySwitch.FindStringSubmatch(text); stray != nil {
-		return nil, "", chat.Errorf(chat.CodeInvalid, "%s stands inside a text.", stray[1]).WithHint("Put switches before the title, with = before a value, as in --quorum=5. A value with spaces needs quotation marks.")
+		return nil, "", chat.Errorf(chat.CodeInvalid, "%s stands inside a text.", stray[1]).WithHint("Put switches before the title, with = before a value, as in --quorum=5. A value with spaces needs quotation marks, and --exclude can be repeated.")
 	}
 	return s, strings.TrimSpace(text), nil
 }

@@ -117,3 +117,8 @@ const (
 const (
 	PollTie = "Tie: {{.Names}}"
 )
+
+// The button that leads a proxy holder on.
+const (
+	BallotNext = "Next: {{.Name}}"
+)

@@ -166,12 +166,12 @@ func (m *Minutes) entriesInVotes() (attended map[string]bool, alias map[string]s
 func (m *Minutes) arrivals(x *meetingWords) (labels []string, names map[string][]string) {
 	names = map[string][]string{}
 	missed, came := map[string]string{}, map[string]bool{} // missed has the item of the last vote that an entry missed
-	compare := func(r *chat.Roll, item string) {
+	compare := func(r *chat.Roll, item, clock string) {
 		for _, e := range r.Entries {
 			if before, late := missed[e.Name]; !e.Present {
 				missed[e.Name] = item
 			} else if late && !came[e.Name] {
-				label := cmp.Or(when(item == "", x.arrived), when(item == before, fmt.Sprintf(x.arrivedDuring, item)), fmt.Sprintf(x.arrivedBy, item))
+				label := cmp.Or(when(item == "", x.arrived), when(item == before, fmt.Sprintf(x.arrivedDuring, item)), annotated(fmt.Sprintf(x.arrivedBy, item), clock))
 				if names[label] = append(names[label], e.Name); len(names[label]) == 1 {
 					labels = append(labels, label)
 				}
@@ -182,10 +182,10 @@ func (m *Minutes) arrivals(x *meetingWords) (labels []string, names map[string][
 	for _, c := range m.Cards {
 		if c.Roll != nil && !c.Unofficial && c.Roll.Attending > 0 {
 			i := m.itemOf(&c)
-			compare(c.Roll, when(i >= 0, strconv.Itoa(i+1)))
+			compare(c.Roll, when(i >= 0, strconv.Itoa(i+1)), m.arrivalClock(&c))
 		}
 	}
-	compare(m.Roll, "")
+	compare(m.Roll, "", "")
 	return labels, names
 }
 
@@ -232,8 +232,11 @@ func (m *Minutes) agenda(w *words) (items, rest []block) {
 					c.Items = append(c.Items, turn)
 				}
 			}
-			if c.Topic = ""; len(c.Items) == 0 { // a list may serve many items, so its remainder belongs to none
+			if len(c.Items) == 0 {
 				continue
+			}
+			if !m.servedOneItem(&m.Cards[s.card]) { // the remainder of a list for many items belongs to none
+				c.Topic = ""
 			}
 		}
 		i := m.itemOf(&c)
@@ -370,14 +373,11 @@ func namesVoters(c *chat.Card) bool { return !c.HideNames && c.Type != chat.Card
 // ballotCounts returns a row for each option of a motion or an election. Candidates are sorted by their votes.
 func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 	x := m.meetingWords()
-	proxies := map[string]string{}
-	for _, e := range c.Roll.Entries {
-		proxies[e.Name] = when(e.Proxy != "", fmt.Sprintf(x.by, e.Proxy))
-	}
+	casters := m.casterNotes(c)
 	voters := func(people []chat.Person) string {
 		var names []string
 		for _, p := range people {
-			names = append(names, annotated(p.Name, proxies[p.Name]))
+			names = append(names, annotated(p.Name, casters[p.Name]))
 		}
 		return when(namesVoters(c), joined(names))
 	}

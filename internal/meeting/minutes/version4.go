@@ -102,7 +102,7 @@ func (m *Minutes) unlistedGroup() (label string, names []string) {
 	for _, e := range m.Unlisted() {
 		names = append(names, e.Name)
 	}
-	return m.say("Attended a vote, and were then taken off the roll", "Presentes em votação, depois retirados da lista"), names
+	return m.say("Attended a vote, and were then taken off the roll", "Presentes em votação, depois retirados da lista"), names //nolint:misspell // it is not English
 }
 
 // majorityRule returns the sentence that says what a motion or a candidate needs.
@@ -111,7 +111,7 @@ func (m *Minutes) majorityRule(w *words, c *chat.Card) string {
 		return when(c.Majority != "", fmt.Sprintf(w.needs, w.majorities[c.Majority]))
 	}
 	ofEligible := m.say("more than half of the %s votes of those present or represented who may vote",
-		"mais da metade dos %s votos dos presentes ou representados que podem votar")
+		"mais da metade dos %s votos dos presentes ou representados que podem votar") //nolint:misspell // it is not English
 	if c.Roll.Attending == 0 {
 		ofEligible = m.say("more than half of the %s votes of those on the roll who may vote",
 			"mais da metade dos %s votos de quem está na lista e pode votar")
@@ -153,6 +153,33 @@ func (m *Minutes) earlierVoids(c *chat.Card) string {
 		return fmt.Sprintf(m.say("%d earlier votes were voided", "%d votações anteriores foram anuladas"), len(voided))
 	}
 	return when(len(voided) > 0, m.meetingWords().afterVoid)
+}
+
+// casterNotes returns, by the name of an entry, who cast its ballot in its place. Version 3 always names the proxy.
+func (m *Minutes) casterNotes(c *chat.Card) map[string]string {
+	casters := map[string]string{}
+	for _, e := range c.Roll.Entries {
+		holderHasNoBallot := m.version() >= 4 && slices.Contains(c.Excluded, e.Proxy)
+		casters[e.Name] = when(e.Proxy != "" && !holderHasNoBallot, fmt.Sprintf(m.meetingWords().by, e.Proxy))
+	}
+	if m.version() >= 4 {
+		for _, name := range c.Tally.EnteredFor {
+			casters[name] = m.say("entered by the chair", "registrado pela mesa")
+		}
+	}
+	return casters
+}
+
+// arrivalClock returns, from version 4 on, when the vote opened that a latecomer first attended. The number of its item
+// is not enough, because the chair can take the items in any order.
+func (m *Minutes) arrivalClock(vote *chat.Card) string {
+	return when(m.version() >= 4, m.local(vote.Time.UnixMilli()).Format("15:04"))
+}
+
+// servedOneItem reports, from version 4 on, whether all who spoke from a list did so during the item at which it was opened.
+func (m *Minutes) servedOneItem(list *chat.Card) bool {
+	spokeElsewhere := func(turn chat.CardItem) bool { return (turn.Done || turn.Now) && m.itemAt(turn.Time) != m.itemOf(list) }
+	return m.version() >= 4 && !slices.ContainsFunc(list.Items, spokeElsewhere)
 }
 
 // blankRow returns the row of the entered ballots that are in no total, from version 4 on.

@@ -54,7 +54,7 @@ func correctedMeeting(language string) *room {
 
 // People keep such pages for years. Never write these files anew: a change needs a new Version.
 func TestPagesOfVersion4StayAsTheyAre(t *testing.T) {
-	for language, title := range map[string]string{"en": "Spring meeting", "pt-BR": "Assembleia de primavera"} { //nolint:misspell // it is not English
+	for language, title := range map[string]string{"en": "Spring meeting", "pt-BR": "Assembleia de primavera"} {
 		name := "v4." + language + ".html"
 		drawn := pageOf(correctedMeeting(language).drawUp(t, title, language, ana, cid))
 		page := saved(t, name)
@@ -71,7 +71,19 @@ func TestMinutesOfVersion4StateTheAppliedRules(t *testing.T) {
 	wantInOrder(t, correctedMeeting("en").text(t),
 		"These minutes replace", "5a5a5a5a5a5a5a5a",
 		"then taken off the roll (1): Eve",
-		"For: 2", "more than half of the 3 votes of those present", "entered the ballots of: Bob.", "conflict of interest: Cid.", "Carried",
+		"For: 2 (Ana, Bob (entered by the chair))", "more than half of the 3 votes of those present", "entered the ballots of: Bob.", "conflict of interest: Cid.", "Carried",
 		"Bob: 1", "Against: 2", "more than half of the valid votes",
 		"Buy a bell")
+}
+
+func TestSpeakersWhoWereNotCalledStayWithTheirItem(t *testing.T) {
+	r := newRoom()
+	r.version = 4
+	r.begin("Water")
+	list := r.official(card.Opening{Type: chat.CardSpeakers, Title: "Discussion", Terms: card.Terms{Topic: "1. Water"}})
+	r.move(bob, list, card.Move{Do: chat.DoHand})
+	r.move(cid, list, card.Move{Do: chat.DoHand})
+	r.move(ana, list, card.Move{Do: chat.DoNext})
+	r.begin("Fence")
+	wantInOrder(t, r.text(t), "1. WATER", "Cid (was not called)", "2. FENCE")
 }

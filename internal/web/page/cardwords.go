@@ -4,6 +4,7 @@ import "tertulia/internal/locale/phrase"
 
 // cardWords are the labels for the cards of a formal meeting.
 var cardWords = map[string]string{
+	"BallotNext":       phrase.BallotNext,
 	"BallotDetails":    phrase.BallotDetails,
 	"MajorityPresent":  phrase.MajorityPresent,
 	"WebTooLarge":      phrase.WebTooLarge,

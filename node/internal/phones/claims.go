@@ -112,8 +112,8 @@ func (cs *browserClaims) Claim(ctx context.Context, room string, pass chat.Pass,
 	}
 	seed := pass.Seed
 	if r.View().SignedOutAt(keyOfSeed(seed)) > 0 { // only the proof can still ask for a key
-		if isSignedOut(r.View(), keyOfSeed(seed), pass.Proof) {
-			return chat.PhoneIdentity{}, chat.ErrSignedOut
+		if err := checkSignedIn(r.View(), keyOfSeed(seed), pass.Proof); err != nil {
+			return chat.PhoneIdentity{}, err
 		}
 		seed = pass.Proof
 	}
@@ -260,7 +260,7 @@ func (rm *room) settle(v *roomview.View, c *claim) {
 	}
 	for by, a := range rm.answersTo(v, c.Claim) {
 		text, err := roomkey.DecryptLetter(a.SealedKey, by, c.key)
-		identity, isRight := decodeIdentity(text, c.Person)
+		identity, isRight := c.identityIn(text)
 		if err != nil || !isRight {
 			continue
 		}

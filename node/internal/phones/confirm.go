@@ -134,19 +134,19 @@ func (cs *browserClaims) claimNumbered(v *roomview.View, person ordering.PersonK
 }
 
 // answerClaim publishes this node's answer to a claim. A nil key refuses the claim.
-func (cs *browserClaims) answerClaim(room ordering.RoomID, c ordering.Claim, key ed25519.PrivateKey, read string, p proof) (err error) {
+func (cs *browserClaims) answerClaim(v *roomview.View, c ordering.Claim, key ed25519.PrivateKey, read string, p proof) (err error) {
 	a := claimAnswer{ordering.ClaimAnswer{Claim: c}, cs.host.Now().Add(claimTTL)}
 	if len(read) > maxReadMark || strings.Contains(read, proofSeparator) {
 		read = ""
 	}
 	if key != nil {
-		if a.SealedKey, err = roomkey.EncryptLetter(encodeIdentity(key, read, p), cs.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
+		if a.SealedKey, err = roomkey.EncryptLetter(encodeIdentity(v, key, read, p), cs.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
 			return err
 		}
 	}
 	cs.table.mu.Lock()
 	defer cs.table.mu.Unlock()
-	rm := cs.table.roomOf(room)
+	rm := cs.table.roomOf(v.Meta.ID)
 	rm.claimAnswers = slices.DeleteFunc(rm.claimAnswers, func(old claimAnswer) bool { return old.Claim == c })
 	rm.claimAnswers = append(rm.claimAnswers[max(0, len(rm.claimAnswers)+1-ordering.MaxClaimAnswers):], a)
 	return nil
@@ -179,7 +179,7 @@ func (cs *browserClaims) ConfirmBrowser(ctx context.Context, number, read string
 	cs.table.mu.Lock()
 	ownProof := cs.table.roomOf(r.ID).proofs[p.Person]
 	cs.table.mu.Unlock()
-	return cs.answerClaim(r.ID, c, guest.Key, read, ownProof)
+	return cs.answerClaim(r.View(), c, guest.Key, read, ownProof)
 }
 
 // ConfirmClaim implements chat.Claims.
@@ -226,7 +226,7 @@ func (cs *browserClaims) RefuseClaim(ctx context.Context, room, person string) e
 	}
 	defer cs.reconcile()
 	for _, c := range claims {
-		err = cmp.Or(err, cs.answerClaim(r.ID, c, nil, "", proof{}))
+		err = cmp.Or(err, cs.answerClaim(r.View(), c, nil, "", proof{}))
 	}
 	return err
 }
@@ -254,8 +254,8 @@ func (cs *browserClaims) sendKeys(ctx context.Context) {
 	for id, claims := range due {
 		for _, c := range claims {
 			key, err := cs.host.PhoneKey(ctx, id, c.Person)
-			if key != nil {
-				err = cs.answerClaim(id, c, key, "", proof{})
+			if r := cs.rooms.Room(id); r != nil && key != nil {
+				err = cs.answerClaim(r.View(), c, key, "", proof{})
 			}
 			if err != nil {
 				cs.host.Log.Debug("could not send a key to a confirmed browser", "err", err)

@@ -21,9 +21,22 @@ func keyOfSeed(seed [ed25519.SeedSize]byte) ordering.PersonKey {
 	return people.PersonKey(ed25519.NewKeyFromSeed(seed[:]))
 }
 
-// isSignedOut reports whether a browser that presents the key of person and the proof p is refused.
-func isSignedOut(v *roomview.View, person ordering.PersonKey, p proof) bool {
-	return v.SignedOutAt(person) > 0 && v.IsSignedOut(person, keyOfSeed(p)) // deriving the key is slow, and rarely needed
+// errProofUnknown is temporary, so the page keeps its person and tries again.
+var errProofUnknown = chat.Errorf(chat.CodeBusy, "This computer has not learned yet that this browser was confirmed.")
+
+// checkSignedIn returns why a browser that presents the key of person and the proof p is refused, or nil.
+func checkSignedIn(v *roomview.View, person ordering.PersonKey, p proof) error {
+	if v.SignedOutAt(person) == 0 {
+		return nil
+	}
+	browser := keyOfSeed(p)
+	if _, isConfirmed := v.MergedPeople[browser]; !isConfirmed && p != (proof{}) {
+		return errProofUnknown
+	}
+	if v.IsSignedOut(person, browser) {
+		return chat.ErrSignedOut
+	}
+	return nil
 }
 
 // SignOut implements chat.SignOuts.
@@ -49,26 +62,34 @@ func (cs *browserClaims) SignOut(ctx context.Context, room, person, number strin
 	return cs.decisions.decide(ctx, r, confirmation)
 }
 
-// proofSeparator precedes the proof in an answer to a claim. A read mark never contains it.
+// proofSeparator follows the read mark in an answer to a claim, if the person has been signed out. The proof comes
+// next. If there is none, the browser's own key is the proof. A read mark never contains the separator.
 const proofSeparator = "\x00"
 
 // encodeIdentity returns the plaintext of an answer to a claim.
-func encodeIdentity(key ed25519.PrivateKey, read string, p proof) []byte {
+func encodeIdentity(v *roomview.View, key ed25519.PrivateKey, read string, p proof) []byte {
 	text := append(key.Seed(), read...)
-	if p == (proof{}) {
+	if v.SignedOutAt(people.PersonKey(key)) == 0 {
 		return text
 	}
 	text = append(text, proofSeparator...)
+	if p == (proof{}) {
+		return text
+	}
 	return append(text, p[:]...)
 }
 
-// decodeIdentity reads what encodeIdentity returns, and reports whether it has the key of person.
-func decodeIdentity(text []byte, person ordering.PersonKey) (chat.PhoneIdentity, bool) {
+// identityIn reads what encodeIdentity returns, and reports whether it has the key that c asks for. The answer can
+// arrive before the decisions that led to it.
+func (c *claim) identityIn(text []byte) (chat.PhoneIdentity, bool) {
 	if len(text) < ed25519.SeedSize {
 		return chat.PhoneIdentity{}, false
 	}
 	seed := text[:ed25519.SeedSize]
-	read, p, _ := bytes.Cut(text[ed25519.SeedSize:], []byte(proofSeparator))
+	read, p, needsProof := bytes.Cut(text[ed25519.SeedSize:], []byte(proofSeparator))
+	if needsProof && len(p) == 0 {
+		p = c.key.Seed()
+	}
 	identity := chat.PhoneIdentity{Seed: seed, Read: string(read), Proof: p}
-	return identity, keyOfSeed([ed25519.SeedSize]byte(seed)) == person
+	return identity, keyOfSeed([ed25519.SeedSize]byte(seed)) == c.Person
 }

@@ -222,8 +222,8 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 func (vs *visits) admit(v *roomview.View, x *visit, wanted string) (name string, err error) {
 	known := v.Phones.Find(x.person)
 	isRemoved := known != nil && known.Removed()
-	if !isRemoved && isSignedOut(v, x.person, x.proof) {
-		return "", chat.ErrSignedOut
+	if err := checkSignedIn(v, x.person, x.proof); err != nil && !isRemoved {
+		return "", err
 	}
 	x.signOut = v.SignedOutAt(x.person)
 	if x.signOut > 0 {
@@ -413,8 +413,6 @@ func (x *visit) whyRemoved(v *roomview.View) error {
 		return errMerged
 	case p.Removed():
 		return roomview.ErrDismissed
-	case isSignedOut(v, x.person, x.proof):
-		return chat.ErrSignedOut
 	}
-	return nil
+	return checkSignedIn(v, x.person, x.proof)
 }

@@ -144,23 +144,6 @@ func (d *Controller) showBallot(v *cardview.View, i int) {
 	}
 }
 
-// castPause is how long a ballot stays on screen after it was cast. The second click of a double click still lands on it.
-const castPause = 900 * time.Millisecond
-
-// moveOn shows the next ballot that is not cast after castPause, unless the user has left the ballot at by then.
-func (d *Controller) moveOn(v *cardview.View, at int) {
-	for i, b := range v.Ballots {
-		if i != at && len(b.Chosen) == 0 {
-			d.later(castPause, func() {
-				if d.ballots[v.ID] == at {
-					d.showBallot(v, i)
-				}
-			})
-			return
-		}
-	}
-}
-
 // showDue opens v in a dialog, at the first ballot that the user has not cast.
 func (d *Controller) showDue(v *cardview.View) {
 	d.showBallot(v, max(slices.IndexFunc(v.Ballots, func(b cardview.Ballot) bool { return len(b.Chosen) == 0 }), 0))
@@ -173,9 +156,6 @@ func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 	at := d.ballots[v.ID]
 	if a.Do == chat.DoVote && at < len(v.Ballots) {
 		move.Move.For = v.Ballots[at].For
-	}
-	if a.Do == chat.DoVote && a.Sure == "" && (a.Abstain || len(a.Choices) > 0 || v.Seats > 0 && a.Needs != "" && d.LocalState(v).ticks != 0) {
-		d.moveOn(v, at)
 	}
 	if a.Do == chat.DoVote && a.Needs == "" { // abstaining or retracting replaces the ticks
 		delete(d.ticks, d.shownBallot(v))

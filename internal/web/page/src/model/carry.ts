@@ -1,12 +1,13 @@
 // Carries the user's identity and unsent draft to another server in the URL, because browser storage is separate for each origin.
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { keyName, parseCode } from "../net/code";
-import type { Server } from "../protocol";
+import type { Door, Server } from "../protocol";
 import { savedText, saveText } from "./compose";
 import { chooseShelf, common, saved } from "./saved";
 import { state } from "./state";
 
 const maxFormer = 4;
+const isSeed = (text: string | null) => /^[A-Za-z0-9+/]{43}=$/.test(text ?? "");
 /** The stored values that make up a person. */
 const identity = ["seed", "proof", "name", "read"];
 
@@ -21,8 +22,8 @@ function addFormer(servers: Server[]) {
   saved.set("former", distinct);
 }
 
-/** Parses the former servers in a URL, and drops what is malformed. */
-function parseFormer(text: string | null): Server[] {
+/** Parses the servers in a URL, and drops what is malformed. */
+function parseServers(text: string | null): Server[] {
   try {
     return (JSON.parse(text ?? "") as Server[]).filter(({ origin, key }) =>
       /^https?:\/\/[^/?#]+ [a-z2-7]{16}$/.test(`${origin} ${key}`),
@@ -38,6 +39,10 @@ export function addressAt(server: Server, secret: string, from: Server): string 
   const person = new URLSearchParams(identity.map((name) => [name, saved.get<string>(name) ?? ""]));
   person.set("draft", savedText(state.head.room));
   person.set("former", JSON.stringify(formerServers()));
+  person.set("others", JSON.stringify(saved.get("others") ?? []));
+  person.set("roomId", state.door?.roomId ?? "");
+  person.set("room", state.door?.room ?? "");
+  if (server.mailbox) person.set("mailbox", "1");
   return `${server.origin}/#${server.key}${secret}?${person}`;
 }
 
@@ -50,6 +55,14 @@ export function unpack(): void {
   history.replaceState(null, "", fragment);
 }
 
+/** Returns what a carried identity says about its room, so that other members can be tried if the first does not answer. */
+export function carriedDoor(secret: string): Door | undefined {
+  const carried = new URLSearchParams(common.get<string>(`carried/${secret}`));
+  const roomId = carried.get("roomId") ?? "";
+  if (!isSeed(carried.get("seed")) || !/^[\da-f]+$/.test(roomId)) return undefined;
+  return { roomId, room: carried.get("room") ?? "", page: carried.has("mailbox") ? "" : location.pathname };
+}
+
 /**
  * Selects the stored identity to use with a secret. A carried identity gets separate storage if this browser already has a
  * different identity for the room.
@@ -57,7 +70,7 @@ export function unpack(): void {
 export function choosePerson(secret: string, room: string): void {
   const carried = new URLSearchParams(common.get<string>(`carried/${secret}`));
   const seed = carried.get("seed") ?? "";
-  if (/^[A-Za-z0-9+/]{43}=$/.test(seed)) {
+  if (isSeed(seed)) {
     chooseShelf(room);
     const apart = (saved.get("seed") ?? seed) === seed ? undefined : `${room}+${keyName(utf8ToBytes(seed))}`;
     common.set(`shelf/${secret}`, apart);
@@ -65,7 +78,8 @@ export function choosePerson(secret: string, room: string): void {
     for (const name of identity) saved.set(name, carried.get(name) || undefined);
     const draft = carried.get("draft");
     if (draft) saveText(room, draft);
-    addFormer(parseFormer(carried.get("former")));
+    addFormer(parseServers(carried.get("former")));
+    if (!saved.get("others")) saved.set("others", parseServers(carried.get("others")));
   } else chooseShelf(common.get(`shelf/${secret}`) ?? room);
   common.set(`carried/${secret}`);
 }

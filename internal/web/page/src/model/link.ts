@@ -6,8 +6,9 @@ import { Channel, Full, MemberOff, nodeBeatMs, patientMs, type Route, sleep, Wro
 import { type Code, onLocalNetwork } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { addWords, lang, t } from "../words";
-import { addressAt, choosePerson, formerServers } from "./carry";
+import { addressAt, carriedDoor, choosePerson, formerServers } from "./carry";
 import { endChoice } from "./choice";
+import { keepCode, switchCode } from "./codes";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
@@ -62,8 +63,11 @@ const limits = new Map<string, string>();
 export function start(code: Code): void {
   secret = code.secret;
   own = last = { origin: location.origin, key: code.key, host: "" };
-  const door = common.get<Door>(`door/${secret}`);
-  if (door) useDoor(door);
+  const door = common.get<Door>(`door/${secret}`) ?? carriedDoor(secret);
+  if (door) {
+    common.set(`door/${secret}`, door);
+    useDoor(door);
+  }
   if (door && saved.get("entered")) {
     // Let a returning user write before any node has responded.
     update({ stage: "in", name: saved.get("name") ?? "" });
@@ -256,6 +260,7 @@ async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
     if (silent) notice = [...limits.values()][0] ?? notice; // a server that answers with a limit explains more
     if (server === own && (full || Date.now() - since > quietMs || state.stage !== "in")) {
       const expired = (silent && endedElsewhere()) || undefined;
+      if (expired && switchCode()) return stop();
       update({ notice: expired ?? notice, expired });
     }
     await sleep(Math.min(250 * 2 ** failures, maxRetryMs) * (0.75 + Math.random() / 2));
@@ -411,6 +416,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   firstOther = 0;
   saved.set("entered", true);
   common.set("code", location.hash);
+  if (!state.door?.mine) keepCode();
   last = channel.server;
   setLine({ channel, entered });
   if (entered.notice && !warned) toast(entered.notice);
@@ -456,7 +462,9 @@ async function answers(server: Route): Promise<boolean> {
 
 /** Acts on a refusal. Returns true if this server is not to be tried again. */
 function refused(refusal: Refusal, server: Server): boolean {
-  if (refusal.code === "forbidden" || (refusal.code === "expired" && server === own)) {
+  const hasExpired = refusal.code === "expired" && server === own;
+  if (hasExpired && switchCode()) stop();
+  else if (refusal.code === "forbidden" || hasExpired) {
     saved.set("entered");
     saved.set("claim");
     const { signedOut } = refusal;

@@ -14,9 +14,6 @@ const rowItems = 5;
 const minFolded = 3;
 /** How long before a card closes its countdown appears. Matches `Countdown` in internal/view/cardview. */
 const countdownMs = 600_000;
-/** How long a ballot stays on screen after it was cast. The second tap of a double tap still lands on it. */
-const castPauseMs = 900;
-
 /** Re-renders the component on every state update, even if its row or dialog has not changed. */
 export function useUpdates(): void {
   const [, setCount] = useState(0);
@@ -73,12 +70,6 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const [menu, setMenu] = useState<string>();
   const { items = [], more = [], ballots, seats } = card;
   const [at, setAt] = useState(() => firstBallot(card));
-  // Each tap that casts a ballot restarts the pause, after which the next ballot appears.
-  const [next, setNext] = useState<{ at: number }>();
-  useEffect(() => {
-    const timer = next && setTimeout(() => setAt(next.at), castPauseMs);
-    return () => clearTimeout(timer);
-  }, [next]);
   const box = useTopInSight(inRow && !!seats && card.due);
   const ticks = ticksOn(card, at);
   const setTicks = (next?: string[]) => setTicksOn(card, at, next);
@@ -94,15 +85,15 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const voted = sent.length > 0 && !card.warning && !state.refused[card.id];
   // A formal vote counts only once the node has stopped asking for it.
   const receipt = isFormal(card) ? !card.due && !ticks && t("VotingSent") : t("PollYouVoted");
+  // Only a tap leads to the next ballot. If it appeared by itself, a tap could land on another ballot than was meant.
+  const uncast = ballots?.findIndex((_, i) => i !== at && !chosenIn(card, i).length) ?? -1;
+  const nextBallot = voted && !card.closed ? ballots?.[uncast] : undefined;
   const shown = inRow && !options ? folded(items) : items;
   // With the tabs of proxies, the question fits on a small screen only without the counts' small print. The dialog has it all.
   const brief = inRow && ballots && !card.closed;
   const run = (action: Action) => {
     onAction(action, action.do === "vote" ? ballots?.[at]?.for : undefined);
     if (action.do === "vote") setTicks(undefined);
-    const uncast = ballots?.findIndex((_, i) => i !== at && !chosenIn(card, i).length) ?? -1;
-    const casts = action.do === "vote" && !action.sure && (action.abstain || action.choices?.length) && (seats || !vote);
-    setNext(casts && uncast >= 0 ? { at: uncast } : undefined);
     setMenu(undefined);
   };
   // Read the current choices again, because a second tap may arrive before the first is rendered.
@@ -157,10 +148,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
               class={i === at ? "button primary" : "button"}
               aria-pressed={i === at}
               tabIndex={tabIndex}
-              onClick={() => {
-                setNext(undefined);
-                setAt(i);
-              }}
+              onClick={() => setAt(i)}
             >
               {chosenIn(card, i).length > 0 && "✓ "}
               {label}
@@ -172,7 +160,6 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
       <div
         role={items[0]?.mark === "radio" ? "radiogroup" : "group"}
         aria-label={card.title || card.kind}
-        class={next?.at === at ? "turned" : undefined}
         hidden={!items.length}
         onKeyDown={stepOptions}
       >
@@ -213,6 +200,11 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
             {!ticks && sent.length > 0 && !waits ? t("PollYouVoted") : vote.label}
           </button>
         </div>
+      )}
+      {nextBallot && (
+        <button type="button" class="button primary" tabIndex={tabIndex} onClick={() => setAt(uncast)}>
+          {t("BallotNext", { Name: nextBallot.label })}
+        </button>
       )}
       {options && !card.closed && (
         <p class="own" aria-live="polite">
