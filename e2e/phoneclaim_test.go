@@ -39,15 +39,22 @@ func TestAPersonContinuesInAnotherBrowser(t *testing.T) {
 	second.acts("From the first", "Edit")
 }
 
+// joinsBesideDora joins as "Dora 2", although the page asks whether that is Dora.
+func (h *hall) joinsBesideDora() *webPage {
+	h.t.Helper()
+	p := h.opens(h.address, device{})
+	p.givesName("Dora 2")
+	p.sees(saying("alert", "Somebody here is called Dora. Is that you?"))
+	p.givesName("Dora 2")
+	p.sees(composer)
+	return p
+}
+
 func TestAnAdministratorConfirmsAPersonWhoseBrowserIsLostAndMergesTwoEntries(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	h.joins(h.address, "Dora").writes("From the lost phone")
-	twin := h.opens(h.address, device{})
-	twin.givesName("Dora 2")
-	twin.sees(saying("alert", "Somebody here is called Dora. Is that you?"))
-	twin.givesName("Dora 2")
-	twin.sees(composer)
+	twin := h.joinsBesideDora()
 
 	browser := h.opens(h.address, device{})
 	browser.givesName("Dora")
@@ -73,7 +80,7 @@ func TestAnAdministratorAnswersClaimsAndMergesOnTheirOwnPage(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	h.joins(h.address, "Dora").writes("From the lost phone")
-	h.joins(h.address, "Dora 2")
+	h.joinsBesideDora()
 	admin := h.opens(h.host.phoneAddress("--mine").URL, device{Desktop: true})
 	admin.do("resize", 1280, 800)
 	claims := func() *webPage {

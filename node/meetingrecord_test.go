@@ -156,3 +156,13 @@ func TestAVoidRunOffLeavesTheFirstRoundAndItsSeats(t *testing.T) {
 		ana.openCard(runOff)
 	})
 }
+
+func TestCorrectedMinutesKeepTheirHeading(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := hosts(t, "Ana")[0]
+		ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Sprnig", Place: "The shed", Secretary: "Tom"})
+		_, corrected := ana.drawUp("Spring")
+		wantInMinutes(t, corrected, "Place: The shed", "Secretary: Tom")
+	})
+}

@@ -59,7 +59,7 @@ func (k *Manager) minutesBuilder(r *replica.Room) *minutes.Builder {
 			})
 			return entries, quorum, err
 		},
-		Corrected: func(ctx context.Context, by ordering.PersonKey, s *card.MinutesRange) (list []card.ReplacedMinutes, err error) {
+		Corrected: func(ctx context.Context, by ordering.PersonKey, s *card.MinutesRange) (list []minutes.Earlier, err error) {
 			official := r.View().Room.Admin && host.IsOwner(ctx)
 			err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 				list, err = t.correctedBy(ctx, s, by, official)
@@ -142,12 +142,12 @@ func (t *roomCards) checkNotReplaced(ctx context.Context, b *board) error {
 }
 
 // correctedBy returns the minutes that new ones with the range s replace, oldest first.
-func (t *roomCards) correctedBy(ctx context.Context, s *card.MinutesRange, author ordering.PersonKey, official bool) ([]card.ReplacedMinutes, error) {
+func (t *roomCards) correctedBy(ctx context.Context, s *card.MinutesRange, author ordering.PersonKey, official bool) ([]minutes.Earlier, error) {
 	all, err := t.newestOfType(ctx, chat.CardMinutes)
-	var list []card.ReplacedMinutes
+	var list []minutes.Earlier
 	for _, b := range slices.Backward(all) {
 		if b.isCorrectedBy(s, author, official) {
-			list = append(list, card.ReplacedMinutes{Digest: b.Opening().Stretch.Digest, DrawnMS: max(b.message.WallMS, 0)})
+			list = append(list, minutes.Earlier{Opening: b.Opening(), DrawnMS: max(b.message.WallMS, 0)})
 		}
 	}
 	return list, err

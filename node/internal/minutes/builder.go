@@ -36,7 +36,7 @@ type Builder struct {
 	// RollAt returns the roll that the room used at a final index. The caller must not modify the entries.
 	RollAt func(ctx context.Context, index uint64) (entries []card.Entry, quorum string, err error)
 	// Corrected returns the minutes that a person's new minutes with the range s replace.
-	Corrected func(ctx context.Context, by ordering.PersonKey, s *card.MinutesRange) ([]card.ReplacedMinutes, error)
+	Corrected func(ctx context.Context, by ordering.PersonKey, s *card.MinutesRange) ([]Earlier, error)
 	// HasOlderMember reports that a member could not sign minutes of version 4.
 	HasOlderMember bool
 }
@@ -60,13 +60,16 @@ func (c *Builder) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Ope
 		return err
 	}
 	o.Stretch = s
+	corrected, err := c.Corrected(ctx, by, s)
+	if err != nil {
+		return err
+	}
+	keepHeading(&o.Terms, corrected)
 	if err := c.settleTerms(ctx, o); err != nil {
 		return err
 	}
 	if s.Version >= 4 {
-		if o.Terms.Added.Replaces, err = c.Corrected(ctx, by, s); err != nil {
-			return err
-		}
+		o.Terms.Added.Replaces = asReplaced(corrected)
 	}
 	f, err := c.gather(ctx, s)
 	if err != nil {

@@ -297,7 +297,8 @@ async function ownMailboxAnswers(): Promise<boolean> {
 function noAnswer(): string {
   if (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname)) return t("PageNotRunning");
   const hall = own.mailbox ? ` ${t("HallScan")}` : "";
-  return (onLocalNetwork && !own.mailbox ? t("PageNoAnswer") : t("AnywhereOffline", { Address: location.hostname })) + hall;
+  const isMember = state.door ? !own.mailbox : location.protocol === "http:";
+  return (onLocalNetwork && isMember ? t("PageNoAnswer") : t("AnywhereOffline", { Address: location.hostname })) + hall;
 }
 
 /** Returns why the access code expired, if the last used server or all responding fallback servers rejected it. */

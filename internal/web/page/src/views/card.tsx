@@ -87,7 +87,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const receipt = isFormal(card) ? !card.due && !ticks && t("VotingSent") : t("PollYouVoted");
   // Only a tap leads to the next ballot. If it appeared by itself, a tap could land on another ballot than was meant.
   const uncast = ballots?.findIndex((_, i) => i !== at && !chosenIn(card, i).length) ?? -1;
-  const nextBallot = voted && !card.closed ? ballots?.[uncast] : undefined;
+  const nextBallot = sent.length > 0 && !card.closed ? ballots?.[uncast] : undefined;
   const shown = inRow && !options ? folded(items) : items;
   // With the tabs of proxies, the question fits on a small screen only without the counts' small print. The dialog has it all.
   const brief = inRow && ballots && !card.closed;
