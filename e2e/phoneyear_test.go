@@ -235,7 +235,7 @@ func TestAMeetingIsHeldInAHallWithoutInternet(t *testing.T) {
 	p.do("press", "Escape")
 
 	chair.pipes("Ana", "/enrol Ana | Bia\n/present\n/motion Mend the roof")
-	p.taps(choice("radio", "For"))
+	p.taps(dueBallot.with(choice("radio", "For")))
 	eventually(t, "the vote", func() bool { return strings.Contains(chair.command("cards", "lobby", "--json"), `"counts":[1,0,0]`) })
 	chair.pipes("Ana", "/close")
 	p.sees(wording("Provisional"))

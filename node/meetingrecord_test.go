@@ -162,7 +162,8 @@ func TestCorrectedMinutesKeepTheirHeading(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T) {
 		ana := hosts(t, "Ana")[0]
 		ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Sprnig", Place: "The shed", Secretary: "Tom"})
+		ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Sprnig", ChairName: "Rita"})
 		_, corrected := ana.drawUp("Spring")
-		wantInMinutes(t, corrected, "Place: The shed", "Secretary: Tom")
+		wantInMinutes(t, corrected, "Place: The shed", "Chair: Rita", "Secretary: Tom")
 	})
 }

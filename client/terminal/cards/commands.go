@@ -136,7 +136,8 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 		return nil, err
 	}
 	if id != "" && len(a.cards) == 0 {
-		return nil, chat.Errorf(chat.CodeNotFound, "That message is no %s.", c.noun()).WithHint("/cards lists the open ones.")
+		return nil, chat.Errorf(chat.CodeNotFound, "No %s has that number or id.", c.noun()).
+			WithHint("/cards lists the open ones. In piped input, give the whole id.")
 	}
 	if c.do == chat.DoVote {
 		a.chooseByOption()

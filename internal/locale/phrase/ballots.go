@@ -122,3 +122,8 @@ const (
 const (
 	BallotNext = "Next: {{.Name}}"
 )
+
+// The ballots of a proxy holder that the chair has cast.
+const (
+	BallotEnteredSome = "Entered by the chair: {{.Names}}"
+)

@@ -335,7 +335,7 @@ func drawBallots(v *View, c *chat.Card, r Reader, votes bool) {
 		}
 		return
 	}
-	var missing []string
+	var missing, entered []string
 	for _, b := range own {
 		shown := Ballot{For: b.For, Label: r.tr(phrase.BallotOwn)}
 		if b.For != "" {
@@ -343,6 +343,9 @@ func drawBallots(v *View, c *chat.Card, r Reader, votes bool) {
 		}
 		if !isCast(b) {
 			missing = append(missing, shown.Label)
+		}
+		if b.ByChair {
+			entered = append(entered, shown.Label)
 		}
 		if c.Roll.Weighted {
 			shown.Label += " (" + r.weight(b.Weight) + ")"
@@ -358,5 +361,8 @@ func drawBallots(v *View, c *chat.Card, r Reader, votes bool) {
 	if v.Due {
 		v.Status = join(r.count(phrase.PluralBallots, len(missing)), v.Status)
 		v.Warning = r.tr(phrase.BallotMissing, locale.Args{"Names": join(missing...)})
+	}
+	if v.Due && len(entered) > 0 {
+		v.Warning = join(v.Warning, r.tr(phrase.BallotEnteredSome, locale.Args{"Names": join(entered...)}))
 	}
 }

@@ -1,6 +1,10 @@
 package minutes
 
-import "tertulia/internal/meeting/card"
+import (
+	"cmp"
+
+	"tertulia/internal/meeting/card"
+)
 
 // Earlier describes minutes that new ones correct.
 type Earlier struct {
@@ -8,13 +12,15 @@ type Earlier struct {
 	DrawnMS int64
 }
 
-// keepHeading gives new minutes the place, chair and secretary of the last ones that they correct, unless t has any of these.
+// keepHeading fills in a missing place, chair or secretary from the last minutes that are corrected.
 func keepHeading(t *card.Terms, corrected []Earlier) {
-	if len(corrected) == 0 || t.Place+t.Chair+t.Secretary != "" {
+	if len(corrected) == 0 {
 		return
 	}
 	last := &corrected[len(corrected)-1].Opening.Terms
-	t.Place, t.Chair, t.Secretary = last.Place, last.Chair, last.Secretary
+	t.Place = cmp.Or(t.Place, last.Place)
+	t.Chair = cmp.Or(t.Chair, last.Chair)
+	t.Secretary = cmp.Or(t.Secretary, last.Secretary)
 }
 
 func asReplaced(corrected []Earlier) (list []card.ReplacedMinutes) {

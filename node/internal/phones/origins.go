@@ -49,7 +49,7 @@ func (k *tunnelKeeper) originsOf(room ordering.RoomID) (origins []string, reacha
 		origin, t := k.origins[b.Device], k.tunnels[route{b.Device, room}]
 		switch {
 		case b.Former || origin == "" || slices.Contains(origins, origin):
-		case t != nil && t.open && !k.host.Connections.Silent(b.Device): // a tunnel notices a silent mailbox late
+		case k.isUsable(t, b.Device):
 			origins = slices.Insert(origins, reachable, origin)
 			reachable++
 		default:

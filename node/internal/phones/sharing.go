@@ -31,6 +31,7 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 		s.tunnels.reconcileTunnels(s.addresses)
 		s.table.mu.Unlock()
 		s.tunnels.awaitTunnels(ctx)
+		s.tunnels.probeMailboxes(ctx, a.Room)
 	}
 	bases := s.addressBook.endpoint.bases()
 	s.table.mu.Lock()

@@ -82,6 +82,8 @@ type tunnel struct {
 	stop    context.CancelFunc
 	tried   chan struct{} // closed after the first attempt
 	open    bool          // guarded by tunnelKeeper.mu
+	// unansweredAt is when the mailbox last failed to answer a probe. It is guarded by tunnelKeeper.mu.
+	unansweredAt time.Time
 }
 
 // tunnelKeeper keeps a member's tunnels open, and remembers the web addresses of the mailboxes.
