@@ -14,7 +14,7 @@ func TestAPersonContinuesInAnotherBrowser(t *testing.T) {
 	first.writes("From the first")
 
 	second := h.opens(h.address, device{})
-	second.sees(wording("You can join with this code only on this Wi-Fi"))
+	second.sees(wording("You can join at this address only on this Wi-Fi"))
 	second.givesName("dora")
 	second.taps(button("That is me"), button("Back"))
 	second.givesName("dora")

@@ -46,7 +46,7 @@ const (
 	MergeAbout        = "{{.Name}} leaves the member list, and only the entry that you choose remains. If that entry is on a phone, both browsers then write and vote as it. This cannot be undone."
 	MergeInto         = "Entry that remains"
 	MergeButton       = "Merge"
-	JoinLocal         = "You can join with this code only on this Wi-Fi, while that computer is on."
+	JoinLocal         = "You can join at this address only on this Wi-Fi, while that computer is on."
 	AnywhereHostOff   = "The computer of {{.Name}} is off, or has stopped the code. This page keeps trying. Another member’s code may work."
 	AnywhereAway      = "No member’s computer can be reached, on the Wi-Fi or through the mailbox. This page keeps trying."
 	ClaimOwnLine      = "You confirmed another browser as your own"
@@ -116,5 +116,5 @@ const (
 
 // Messages that stay behind in a hall.
 const (
-	HallUnsent = "What you wrote without a connection stays at {{.Address}}. It is sent when you open that address with the internet."
+	HallUnsent = "What you wrote without a connection stays at {{.Address}}. It is sent when you open the conversation there with the internet."
 )

@@ -12,8 +12,7 @@ import { Installers, useInstallers } from "./installers";
 import { later } from "./lazy";
 
 /** Says from where the code works. */
-const reach = () =>
-  onLocalNetwork && state.door?.page && !state.door.mailbox ? t("JoinLocal") : t("JoinPublic", { Address: location.hostname });
+const reach = () => (onLocalNetwork && state.door?.page ? t("JoinLocal") : t("JoinPublic", { Address: location.hostname }));
 
 /** Reports whether the page has an address of the command `open`, which nobody else can replace. */
 const openedHere = () =>
