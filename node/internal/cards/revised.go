@@ -15,7 +15,7 @@ import (
 // hasOlderMember reports whether a member is known to run a version without revised votes.
 func (k *Manager) hasOlderMember(v *roomview.View) bool {
 	for device := range v.Member {
-		if k.host.Net.LacksRevisedVotes(device) {
+		if device != k.host.Device && k.host.Net.LacksRevisedVotes(device) {
 			return true
 		}
 	}

@@ -58,10 +58,10 @@ func TestMinutesKeepVersion2IfThatLosesNothing(t *testing.T) {
 		}
 	}
 	wantVersion(2, chat.CardSpec{Conversation: true})
-	wantVersion(3, chat.CardSpec{})
-	wantVersion(3, chat.CardSpec{Conversation: true, Secretary: "Ana"})
+	wantVersion(4, chat.CardSpec{})
+	wantVersion(4, chat.CardSpec{Conversation: true, Secretary: "Ana"})
 	ana.openCard(chat.CardSpec{Type: chat.CardElection, Title: "Board", Options: []string{"Eva"}})
-	wantVersion(3, chat.CardSpec{Conversation: true})
+	wantVersion(4, chat.CardSpec{Conversation: true})
 	first = ana.says(chat.Draft{Text: "Good night."})
 	wantVersion(2, chat.CardSpec{Conversation: true})
 }

@@ -59,7 +59,7 @@ func TestARefusalGoesByItself(t *testing.T) {
 	}
 }
 
-func TestTheNextBallotAppearsAfterAPauseThatOutlastsADoubleClick(t *testing.T) {
+func TestAVoteGoesToTheBallotThatTheUserHasChosen(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	v := &cardview.View{ID: "c", Ballots: []cardview.Ballot{{}, {For: "Dora"}}}
 	s.Shown.Cards.ByID = map[string]*cardview.View{"c": v}
@@ -68,8 +68,9 @@ func TestTheNextBallotAppearsAfterAPauseThatOutlastsADoubleClick(t *testing.T) {
 	d.later = func(_ time.Duration, do func()) { pass = do }
 	vote := &cardview.Action{Do: chat.DoVote, Choices: []int{1}}
 	d.do(v, vote)
-	d.do(v, vote)
 	pass()
+	d.do(v, vote)
+	d.showBallot(v, 1)
 	d.do(v, vote)
 	if got := strings.Join(givers, ","); got != ",,Dora" {
 		t.Errorf("the ballots were cast for %q", got)

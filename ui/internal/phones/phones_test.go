@@ -261,16 +261,22 @@ func TestWhoAsksForOpenRoomsDuringAReadGetsTheNext(t *testing.T) {
 	s.Until("both answers", func() bool { return len(first) == 1 && len(second) == 1 })
 }
 
-func TestTheCodeOfAMailboxComesFirstAndWarnsWhileThatIsOutOfReach(t *testing.T) {
+func TestTheCodeOfAMailboxComesFirstUnlessThatIsOutOfReach(t *testing.T) {
 	s, v := openRoom(t)
 	const anywhere = "https://box.example.org/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pga"
-	s.change(func(n *fakenode.Node) { n.Addresses[0].Anywhere, n.Addresses[0].AnywhereDown = anywhere, true })
+	s.change(func(n *fakenode.Node) { n.Addresses[0].Anywhere = anywhere })
 	s.says(phrase.AnywhereOpen)
 	s.says(phrase.AnywhereAdvice)
-	s.says(phrase.AnywhereDown)
 	if v.code.link != anywhere {
 		t.Errorf("the code is %q", v.code.link)
 	}
+	s.change(func(n *fakenode.Node) { n.Addresses[0].AnywhereDown = true })
+	s.says(phrase.AnywhereLocal)
+	if v.code.link == anywhere {
+		t.Error("the code leads to a mailbox that is out of reach")
+	}
+	v.network.choices()[0].Action()
+	s.says(phrase.AnywhereDown)
 	v.network.choices()[1].Action()
 	s.says(phrase.PhonesAdvice)
 	if s.Reads(phrase.AnywhereDown) || !s.Reads(phrase.AnywhereOpen) {
