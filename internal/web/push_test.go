@@ -128,7 +128,7 @@ func TestAPhoneIsPushedMentionsRepliesAndVotesButNotTheRest(t *testing.T) {
 	h.say("Nothing special")
 	h.say("Hello @Bia Lima")
 	h.say("Hello @Bia")
-	if header := bia.gets("Garden", "Ana: Hello @Bia").Header; header.Get("Urgency") != "high" || header.Get("TTL") != "86400" || header.Get("Topic") == "" {
+	if header := bia.gets("Garden", "Ana: Hello @Bia").Header; header.Get("Urgency") != "high" || header.Get("TTL") != "86400" || header.Get("Topic") != "" {
 		t.Errorf("the headers are %v", header)
 	}
 	must(h.Send(h.ctx, chat.Draft{Room: h.room.ID, Text: "Indeed", ReplyTo: bia.final("I am @Bia").Key}))
