@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"sync"
 	"testing"
 	"time"
 
@@ -16,6 +17,8 @@ type stage struct {
 	*sheetstest.Screen
 	t   *testing.T
 	win *Window
+
+	stop func() // ends the session of the window, and waits for it
 }
 
 func newStage(t *testing.T, n Node) *stage {
@@ -51,12 +54,13 @@ func newStageWith(t *testing.T, n Node, config Config) *stage {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- w.Run(ctx) }()
-	t.Cleanup(func() {
+	s.stop = sync.OnceFunc(func() {
 		cancel()
 		if err := <-done; err != nil {
 			t.Errorf("Run = %v, want nil", err)
 		}
 	})
+	t.Cleanup(s.stop)
 	return s
 }
 

@@ -12,7 +12,7 @@ func (s *stage) restart(n *fakenode.Node) *stage {
 	s.t.Helper()
 	config := Config{Settings: stageSettings()}
 	config.State = s.stateNow()
-	s.win.session.End() // the fake node signals a change to only one window
+	s.stop() // the fake node signals a change to only one window
 	return newStageWith(s.t, n, config)
 }
 
