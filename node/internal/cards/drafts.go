@@ -87,9 +87,15 @@ func (t *roomCards) hidesNothingUpTo(ctx context.Context, index uint64) error {
 	list, err := t.listed(ctx)
 	for _, b := range list {
 		o, at := b.Opening(), b.message.Index
-		if b.Close() == nil && (o.HideCounts || o.Terms.HideCounts || len(o.Answer) > 0) && at > 0 && at <= index && !t.isGone(ctx, &b.message) && !b.isAbandoned(t.room.View()) {
-			return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.", o.Title).WithHint("Close the poll first.")
+		hides := b.Close() == nil && (o.HideCounts || o.Terms.HideCounts || len(o.Answer) > 0)
+		isCovered := at > 0 && at <= index
+		if !hides || !isCovered || t.isGone(ctx, &b.message) || b.isAbandoned(t.room.View()) {
+			continue
 		}
+		if o.Type != chat.CardPoll {
+			return chat.Errorf(chat.CodeInvalid, "The vote %q is still open, and minutes would show its hidden counts.", o.Title).WithHint("Close the vote first.")
+		}
+		return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.", o.Title).WithHint("Close the poll first.")
 	}
 	return err
 }
