@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/internal/web/webpush/pushtest"
 )
 
@@ -233,6 +234,9 @@ func TestAMeetingIsHeldInAHallWithoutInternet(t *testing.T) {
 	ana.hearsFrom("Bia", "In the hall")
 	p.acts("From home", "Edit")
 	p.do("press", "Escape")
+	p.taps(button("Menu"), button("Use from anywhere"))
+	p.sees(wording("The mailbox cannot be reached now"))
+	p.do("press", "Escape")
 
 	chair.pipes("Ana", "/enrol Ana | Bia\n/present\n/motion Mend the roof")
 	p.taps(dueBallot.with(choice("radio", "For")))
@@ -242,4 +246,18 @@ func TestAMeetingIsHeldInAHallWithoutInternet(t *testing.T) {
 	box.up(boxFlags...)
 	eventually(t, "the final result", func() bool { return strings.Contains(chair.command("history", "lobby"), "Carried") })
 	chair.oneAuthor("From home", "In the hall")
+
+	// Before the next meeting, the chair takes over from the mailbox.
+	own.taps(part{{Role: "button", Begins: "Prepare a meeting without internet"}}, button("Continue"))
+	chair.untilRoom("lobby", "the handover", func(r chat.Room) bool { return !r.Mailboxes[0].Settles && !r.Mailboxes[0].Votes })
+	stands(t, "the chair votes alone", "lobby", []*member{chair.member}, func(s standing) bool { return len(s.Voters) == 1 })
+	box.kill()
+	chair.pipes("Ana", "/motion Paint the gate")
+	p.taps(dueBallot.with(choice("radio", "Against")))
+	eventually(t, "the second vote", func() bool { return strings.Contains(chair.command("cards", "lobby", "--json"), `"counts":[0,1,0]`) })
+	chair.pipes("Ana", "/close")
+	eventually(t, "a result without the mailbox", func() bool { return strings.Contains(chair.command("history", "lobby"), "Not carried") })
+	box.up(boxFlags...)
+	own.taps(part{{Role: "button", Begins: "Let box confirm messages again"}}, button("Continue"))
+	chair.untilRoom("lobby", "the mailbox is the voter again", func(r chat.Room) bool { return r.Mailboxes[0].Votes })
 }

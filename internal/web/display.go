@@ -29,6 +29,8 @@ type display struct {
 	looks  int // Snapshot.Looks when others was last refreshed
 	others []chat.PageServer
 
+	mailboxAway bool // as last sent with others
+
 	adaptsBeats bool          // the page supports a change of the heartbeat interval
 	crowd       int           // see [minCrowd]
 	heartbeat   time.Duration // the heartbeat interval last sent to the page, or 0
@@ -90,7 +92,7 @@ func (d *display) draw(s *present.Snapshot) {
 		d.sendUpdate(u)
 	}
 	if !d.Mine && s.Looks != d.looks {
-		d.sendFailoverServers()
+		d.sendFailoverServers(s.OpenedRoomRef().Mailboxes)
 		d.adaptHeartbeat(s)
 		d.looks = s.Looks
 	}
@@ -131,14 +133,17 @@ func (d *display) sendUpdate(u *view.Update) {
 }
 
 // sendFailoverServers sends the page the list of servers that it can fail over to, initially and whenever the list
-// changes.
-func (d *display) sendFailoverServers() {
+// or the state of the mailboxes changes.
+func (d *display) sendFailoverServers(mailboxes []chat.Mailbox) {
 	servers := d.node.PageServers(d.ctx, d.RoomID)
-	if d.looks > 0 && slices.Equal(servers, d.others) {
+	isOnline := func(m chat.Mailbox) bool { return m.Online }
+	mailboxAway := len(mailboxes) > 0 && !slices.ContainsFunc(mailboxes, isOnline)
+	if d.looks > 0 && slices.Equal(servers, d.others) && mailboxAway == d.mailboxAway {
 		return
 	}
 	d.others = servers
-	var list others
+	d.mailboxAway = mailboxAway
+	list := others{MailboxAway: mailboxAway}
 	for _, s := range servers {
 		list.Servers = append(list.Servers, otherServer{Origin: s.Origin, Key: s.Key, Host: markup.VisibleLine(s.Host), Mailbox: s.Mailbox})
 	}

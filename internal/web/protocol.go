@@ -141,6 +141,8 @@ func (r *refusal) Error() string { return r.Text }
 
 type others struct {
 	Servers []otherServer `json:"servers,omitempty"`
+
+	MailboxAway bool `json:"mailboxAway,omitempty"` // the room has mailboxes, and none of them is online
 }
 
 type otherServer struct {

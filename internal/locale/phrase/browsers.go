@@ -91,6 +91,7 @@ const (
 const (
 	AnywhereLocal     = "The mailbox cannot be reached, so this is the code for this Wi-Fi. People who usually write through the mailbox scan it too, and stay who they are."
 	AnywhereOffer     = "This address works only on this Wi-Fi. You can also write from home."
+	AnywhereLater     = "The mailbox cannot be reached now. Try again later."
 	AnywhereNotNow    = "Not now"
 	HallScan          = "At a meeting without internet, join its Wi-Fi and scan the code that is shown there."
 	HallKnown         = "I already write here from this phone"

@@ -12,6 +12,7 @@ var claimWords = map[string]string{
 	"ClaimLost":         phrase.ClaimLost,
 	"ClaimNumber":       phrase.ClaimNumber,
 	"AnywhereAllOff":    phrase.AnywhereAllOff,
+	"AnywhereLater":     phrase.AnywhereLater,
 	"AnywhereNotNow":    phrase.AnywhereNotNow,
 	"AnywhereOffer":     phrase.AnywhereOffer,
 	"ClaimOfferSimilar": phrase.ClaimOfferSimilar,

@@ -239,7 +239,7 @@ export interface Frame {
   view?: View;
   answer?: Answer;
   /** All other members that serve the room. It replaces the last list. */
-  others?: { servers?: Server[] };
+  others?: { servers?: Server[]; mailboxAway?: boolean };
   /** A notification of new messages, sent while `seen` is false. Without `text`, it removes the room's notification. */
   notify?: { room: string; title?: string; text?: string };
   /** Starts a download. `type` is the MIME type of a validated picture, or else "application/octet-stream". */

@@ -188,10 +188,10 @@ export function moveTo(server: Server): void {
 }
 
 /** Stores the fallback servers. The first time that the page is at a mailbox, it tells the user how to keep the page at hand. */
-function keepOthers(servers: Server[]) {
+function keepOthers(servers: Server[], mailboxAway?: boolean) {
   const listed = last === own || servers.some((server) => idOf(server) === idOf(last));
   saved.set("others", [...(listed ? [] : [last]), ...servers]);
-  update();
+  update({ mailboxAway });
   if (saved.get("toldAnywhere") || standalone || !touch || anywhere() || !servers.some((server) => server.mailbox)) return;
   saved.set("toldAnywhere", true);
   toast(t("AnywhereHome"));
@@ -345,7 +345,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     else if (frame.beatMs) channel.beatMs = frame.beatMs;
     else if (frame.stale) update({ membersVersion: state.membersVersion + 1 });
     else if (frame.notify) void showNotification(frame.notify);
-    else if (frame.others) keepOthers(frame.others.servers ?? []);
+    else if (frame.others) keepOthers(frame.others.servers ?? [], frame.others.mailboxAway);
     else rest();
   }
 }

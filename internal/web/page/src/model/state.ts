@@ -15,6 +15,8 @@ export interface State {
   notice?: string;
   /** An administrator has refused or removed the person. */
   declined?: boolean;
+  /** The member that serves the page reaches none of the room's mailboxes. */
+  mailboxAway?: boolean;
   /** The phone user who holds the name that was just refused. */
   holder?: string;
   /** The name of `holder` only resembles the one that was entered. */

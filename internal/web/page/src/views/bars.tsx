@@ -23,7 +23,8 @@ export function Bars({ room }: { room: string }) {
   const newcomer = head.newcomers?.[0];
   const notice = state.online ? head.banner : state.expired ? "" : state.notice;
   const votes = openVotes().map(({ id }) => id);
-  const offersMailbox = state.online && !state.door?.mine && !!anywhere() && !saved.get("answeredAnywhere");
+  const canMove = state.online && !state.mailboxAway && !!anywhere();
+  const offersMailbox = canMove && !state.door?.mine && !saved.get("answeredAnywhere");
   const urgentFirst = [
     !state.online && notice && "notice", // it explains why the other bars do not respond
     missedIn(room).length > 0 && "missed",

@@ -50,8 +50,9 @@ export function offerMailbox(why?: string): boolean {
     <Sheet title={t("AnywhereMove")}>
       {why && <p>{why}</p>}
       <p>{t("AnywhereAbout", { Address: new URL(server.origin).host })}</p>
+      {state.mailboxAway && <p>{t("AnywhereLater")}</p>}
       <div class="buttons">
-        <button type="button" class="button primary" onClick={() => moveTo(server)}>
+        <button type="button" class="button primary" disabled={state.mailboxAway} onClick={() => moveTo(server)}>
           {t("Continue")}
         </button>
       </div>
