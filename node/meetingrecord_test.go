@@ -123,6 +123,11 @@ func TestARepeatedVoteKeepsTheAmendedWording(t *testing.T) {
 		amendment := ana.openCard(chat.CardSpec{Type: chat.CardMotion, Draft: ana.card(agenda).Items[2].ID})
 		ana.vote(amendment, chat.VoteFor)
 		ana.moves(amendment, chat.Move{Do: chat.DoClose})
+		err := ana.move(agenda, chat.Move{Do: chat.DoRevise, Item: draft, Text: "Roof\nSpend 600."})
+		if err == nil || !strings.Contains(err.Error(), "original wording") {
+			t.Errorf("a revision of the amended motion: %v", err)
+		}
+		ana.moves(agenda, chat.Move{Do: chat.DoRevise, Item: draft, Text: "Roof\nSpend 900.", Seconder: "Bob"})
 		first := ana.openCard(chat.CardSpec{Type: chat.CardMotion, Draft: draft, Text: "Spend 600."})
 		ana.moves(first, chat.Move{Do: chat.DoVoid, Text: "Too early"})
 		c := ana.card(ana.openCard(chat.CardSpec{Type: chat.CardMotion, Draft: draft}))

@@ -115,13 +115,18 @@ func shown(m *chat.Move, c *chat.Card, n numbers, argument string) error {
 	return point(m, c, n, argument)
 }
 
-func putDraft(s *chat.CardSpec, agenda *chat.Card, number string) error {
+func putDraft(s *chat.CardSpec, agenda *chat.Card, argument string) error {
+	number, amended, _ := strings.Cut(argument, " ")
 	p, err := pointNumbered(agenda, number)
 	switch {
 	case err != nil:
 		return err
 	case p.Proposed:
 		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.").WithHint("Write /admit %s first.", number)
+	case amended != "" && p.Point == chat.PointElection:
+		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").WithHint("Correct its text instead.")
+	case amended != "":
+		s.Title, s.Text = card.SplitMotion(paragraphs(amended))
 	case p.Point == chat.PointElection:
 		s.Type = chat.CardElection
 		_, wording := card.SplitMotion(p.Text)

@@ -33,7 +33,7 @@ var meetingCommands = []Command{
 	{Usage: "/begin [NUMBER]", What: "go to an item, or to the next one", cardType: chat.CardAgenda, do: chat.DoBegin, parseArgument: point},
 	{Usage: "/show [NUMBER]", What: "put an item or a draft on the projector; also /show roll, agenda, speakers or questions", cardType: chat.CardAgenda, do: chat.DoShow, parseArgument: shown},
 
-	{Usage: "/put NUMBER", What: "put a draft to the vote, with the switches of /motion; a repeat keeps the earlier rules", cardType: chat.CardAgenda, opens: putDraft},
+	{Usage: "/put NUMBER [TITLE | TEXT]", What: "put a draft to the vote, with the switches of /motion; TITLE and TEXT are a motion with its carried amendments worked in; a repeat keeps the earlier rules", cardType: chat.CardAgenda, opens: putDraft},
 	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, --by-hands a show of hands, and --exclude=Ana,Bo records a conflict of interest", cardType: chat.CardMotion, fillSpec: worded},
 	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --majority=simple --quorum=50% --exclude=Ana --tellers=Ana,Bo --by-hands", cardType: chat.CardElection, fillSpec: options},
 	{Usage: "/runoff [SWITCHES]", What: "open an election between the tied candidates, or the strongest without a majority", cardType: chat.CardElection, opens: runoff},

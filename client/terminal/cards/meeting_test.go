@@ -103,3 +103,18 @@ func TestARepeatedVoteKeepsItsMajorityAndItsExclusions(t *testing.T) {
 		t.Errorf("%+v, %v", a.Draft, err)
 	}
 }
+
+func TestAMotionIsPutWithItsAmendmentsWorkedIn(t *testing.T) {
+	s := shelf{agenda()}
+	a, err := s.run(t, watch(), "/put 2.1 --majority=simple Dues | Dues are 60 euros. | From May.")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if c := a.Draft.Card; c.Title != "Dues" || c.Text != "Dues are 60 euros.\nFrom May." || c.Majority != chat.MajoritySimple {
+		t.Errorf("the motion is %+v", c)
+	}
+	s[0].Items[2].Point = chat.PointElection
+	if _, err := s.run(t, watch(), "/put 2.1 Board | Eva"); chat.CodeOf(err) != chat.CodeInvalid {
+		t.Errorf("an election with another wording: %v", err)
+	}
+}

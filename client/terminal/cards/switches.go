@@ -20,9 +20,14 @@ const (
 )
 
 var (
-	// switchPlaces match a switch before the title, after the title, and at the end of the line.
-	switchPlaces = []*regexp.Regexp{regexp.MustCompile(`^\s*(` + anySwitch + `)`), regexp.MustCompile(`^[^|]*` + lastSwitch + `\|`), regexp.MustCompile(lastSwitch + `$`)}
-	straySwitch  = regexp.MustCompile(`[^|\s]\s+(` + knownSwitch + `)(=|\s|$)`)
+	// switchPlaces match the places in a line at which a switch may stand.
+	switchPlaces = []*regexp.Regexp{
+		regexp.MustCompile(`^\s*(` + anySwitch + `)`),                // before the title
+		regexp.MustCompile(`^\s*\d+\.[\d.]+\s*` + lastSwitch + `\s`), // after the number of a draft
+		regexp.MustCompile(`^[^|]*` + lastSwitch + `\|`),             // after the title
+		regexp.MustCompile(lastSwitch + `$`),                         // at the end of the line
+	}
+	straySwitch = regexp.MustCompile(`[^|\s]\s+(` + knownSwitch + `)(=|\s|$)`)
 )
 
 // spec parses the switches and the |-separated parts of a new card.

@@ -121,8 +121,10 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 }
 
 // checkUndecided refuses a move that would amend a draft on the agenda b, or add a candidate, after the draft was put to the vote.
+// It also refuses a new wording for a motion that has been amended.
 func (t *roomCards) checkUndecided(ctx context.Context, b *board, move *card.Move) error {
-	if b.Opening().Type != chat.CardAgenda || move.Do != chat.DoAdd && move.Do != chat.DoPropose && move.Do != chat.DoAdmit {
+	changesDraft := slices.Contains([]chat.Action{chat.DoAdd, chat.DoPropose, chat.DoAdmit, chat.DoRevise}, move.Do)
+	if b.Opening().Type != chat.CardAgenda || !changesDraft {
 		return nil
 	}
 	var m meeting
@@ -131,6 +133,9 @@ func (t *roomCards) checkUndecided(ctx context.Context, b *board, move *card.Mov
 		return err
 	}
 	draft := m.point(move.Item)
+	if move.Do == chat.DoRevise {
+		return m.checkRevision(draft, move.Text)
+	}
 	if draft != nil && move.Do == chat.DoAdmit {
 		draft = m.point(draft.Parent)
 	}
@@ -138,6 +143,19 @@ func (t *roomCards) checkUndecided(ctx context.Context, b *board, move *card.Mov
 		return errVoted(draft)
 	}
 	return nil
+}
+
+// checkRevision refuses to replace the wording to which a carried amendment refers, because the minutes need it. draft may be nil.
+func (m *meeting) checkRevision(draft *chat.CardItem, text string) error {
+	if draft == nil || draft.Text == text {
+		return nil
+	}
+	amendsDraft := func(p chat.CardItem) bool { return p.Parent == draft.ID && p.Verdict == chat.Carried }
+	if !slices.ContainsFunc(m.agenda.Items, amendsDraft) {
+		return nil
+	}
+	return chat.Errorf(chat.CodeInvalid, "%q has been amended, so the minutes need its original wording.", titleOf(draft)).
+		WithHint("Give the new wording when you put the motion to the vote.")
 }
 
 func isDecided(p *chat.CardItem) bool {
