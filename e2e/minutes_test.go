@@ -25,10 +25,13 @@ func TestASecretaryDrawsUpSignsAndVerifiesMinutes(t *testing.T) {
 	for flag, hasMessages := range map[string]bool{"--conversation=false": false, "--conversation": true} {
 		id := strings.Fields(n1.command("minutes", "new", "lobby", "Assembly", "--place", "Hall", "--chair", "Bo", "--secretary", "Cy", flag))[0]
 		page := filepath.Join(t.TempDir(), "minutes.html")
-		n1.command("minutes", "sign", "lobby", id)
+		_, digits, _ := strings.Cut(run("", "minutes", "sign", "lobby", id, "--data", n1.dir), "the digits of your key: ")
+		if digits = strings.TrimSpace(digits); len(digits) != len("1160 caed 908f 3776") {
+			t.Errorf("the signer is given the digits %q", digits)
+		}
 		n1.command("minutes", "save", "lobby", id, "--output", page)
 		out := run("", "verify", page)
-		for _, want := range []string{"Signed with 1 key.", "Place: Hall\nChair: Bo\nSecretary: Cy\n", "\nCarried\n"} {
+		for _, want := range []string{"Signed with 1 key.", "Place: Hall\nChair: Bo\nSecretary: Cy\n", "\nCarried\n", digits} {
 			if !strings.Contains(out, want) {
 				t.Errorf("%q is not in:\n%s", want, out)
 			}

@@ -3,6 +3,7 @@ package use
 import (
 	"bytes"
 	"context"
+	"encoding/hex"
 	"fmt"
 	"io"
 	"slices"
@@ -16,7 +17,9 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/locale"
+	"tertulia/internal/meeting/minutes"
 	"tertulia/internal/view/cardview"
+	"tertulia/ordering"
 )
 
 func minutesCommand(env command.Env) *cobra.Command {
@@ -146,9 +149,29 @@ func minutesSignCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, minutesLine{ID: m.ID})
 		}
 		fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("%s has signed “%s”.", name, m.Title)))
+		if digits := ownDigits(ctx, c, m.RoomID, name); digits != "" {
+			env.Tell("Whoever checks the minutes may ask you for the digits of your key: "+digits, "")
+		}
 		return nil
 	})
 	return cmd
+}
+
+// ownDigits returns the digits that minutes print for the key of a person who writes on this node, or "" if they are not known.
+func ownDigits(ctx context.Context, c *client.Client, room, name string) string {
+	members, _ := c.Members(ctx, room) // the minutes are signed, whether or not this fails
+	for _, m := range members {
+		i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.Name == name && !p.Phone })
+		if !m.Self || i < 0 {
+			continue
+		}
+		var key ordering.PersonKey // a person's id is the part of the key that the digits show
+		if start, err := hex.DecodeString(m.People[i].ID); err == nil {
+			copy(key[:], start)
+			return minutes.Digits(key)
+		}
+	}
+	return ""
 }
 
 func minutesSaveCommand(env command.Env) *cobra.Command {

@@ -206,6 +206,6 @@ func (m *Minutes) laterProofs(x *meetingWords) []string {
 	if m.version() < 4 {
 		return proofs
 	}
-	return append(proofs, m.say("A ballot that the chair entered counts only as long as its owner has cast none.",
-		"Um voto registrado pela mesa só conta enquanto seu titular não vota por conta própria."))
+	return append(proofs, m.say("A ballot that the chair entered counts unless a ballot of its owner arrived before the close.",
+		"Um voto registrado pela mesa conta, a menos que um voto do próprio titular tenha chegado antes do encerramento."))
 }
