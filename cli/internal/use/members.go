@@ -36,6 +36,9 @@ func membersCommand(env command.Env) *cobra.Command {
 		} else if err == nil && r.State == chat.Failed && len(members) == 0 {
 			env.Tell(terminal.Escape(fmt.Sprintf("%s could not be joined, so its members are not known. %s", r.Name, terminal.WaitingWords(id, r.Waiting))), "")
 		}
+		if !flags.json {
+			members = withPhoneUsersOnce(members)
+		}
 		return printAll(env, flags.json, members, terminal.MemberWords, terminal.MemberLines)
 	})
 	flags.add(list)
@@ -53,6 +56,18 @@ func membersCommand(env command.Env) *cobra.Command {
 	cmd.AddCommand(claimCommands(env)...)
 	cmd.AddCommand(blockCommands(env)...)
 	return cmd
+}
+
+// withPhoneUsersOnce keeps each phone user only at the first of the members that have served that person.
+func withPhoneUsersOnce(members []chat.Member) []chat.Member {
+	listed := make(map[string]bool)
+	for i := range members {
+		members[i].People = slices.DeleteFunc(members[i].People, func(p chat.Person) bool { return p.Phone && listed[p.ID] })
+		for _, p := range members[i].People {
+			listed[p.ID] = p.Phone
+		}
+	}
+	return members
 }
 
 // memberCommand returns a command that applies the admin action decide to a member. done is the format of the
