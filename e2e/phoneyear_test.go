@@ -130,6 +130,23 @@ func TestPhonesGoOnAndAreNotifiedOnceWhileTheChairIsOff(t *testing.T) {
 	bruno.hearsFrom("Bia", "With Ana's code again")
 }
 
+func TestACodeThatAnotherMemberHasNeverSeenIsNotCalledInvalid(t *testing.T) {
+	t.Parallel()
+	a := newAssociation(t, "")
+	second, _ := a.admits("Bruno")
+	a.chair.command("rooms", "phones", "lobby", "on")
+	a.chromium.joins(a.address, "Eva").knowsServers("Bruno") // so Bruno knows of Ana's code
+	a.chair.stop()
+	p := a.chromium.joins(second.addressAtMailbox().Anywhere, "Bia")
+	p.knowsServers("Ana")
+	second.stop()
+	a.chair.up()
+	p.sees(saying("status", "The computer of Bruno is off, or has stopped the code"))
+	p.writes("While Bruno is off")
+	second.up()
+	a.chair.has("lobby", "While Bruno is off")
+}
+
 func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	t.Parallel()
 	a := newAssociation(t, "")

@@ -10,6 +10,7 @@ const (
 	PageNotRunning    = "Tertulia is not running on this computer. Run its command “open” again."
 	PageInviteNeeds   = "This link and its code need Tertulia on a computer."
 	PageFull          = "Too many people are connected to this computer. The page keeps trying."
+	PageOfflineCard   = "There is no connection, so this may have changed."
 	PageOffline       = "There is no connection. Try again in a moment."
 	PageLater         = "This is sent as soon as there is a connection."
 	PageOutboxFull    = "Too many messages are waiting. Send this one when they have gone."

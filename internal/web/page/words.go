@@ -139,6 +139,7 @@ var commonWords = map[string]string{
 	"PageNoAnswer":      phrase.PageNoAnswer,
 	"PageNotRunning":    phrase.PageNotRunning,
 	"PageOffline":       phrase.PageOffline,
+	"PageOfflineCard":   phrase.PageOfflineCard,
 	"PageOutboxFull":    phrase.PageOutboxFull,
 	"PagePhones":        phrase.PagePhones,
 	"PagePhonesAddress": phrase.PagePhonesAddress,

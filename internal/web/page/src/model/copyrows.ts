@@ -34,6 +34,6 @@ export const shown = (row: Row): Row => ({ ...row, text: row.date ?? row.text, c
 /** Removes a card's controls and countdowns. An open card says that there is no connection, because it may have closed. */
 function frozen({ id, type, kind, title, items, verdict, carried, status, notes, closed }: Card): Card {
   const still = items?.map((item) => ({ ...item, tap: undefined, more: undefined, ends: undefined }));
-  const result = closed ? { status, notes } : { status: t("PageOffline") };
+  const result = closed ? { status, notes } : { status: t("PageOfflineCard") };
   return { id, type, kind, title, verdict, carried, closed, items: still, ...result };
 }

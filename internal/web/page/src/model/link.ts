@@ -259,8 +259,10 @@ async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
     else limits.delete(idOf(server));
     if (silent) notice = [...limits.values()][0] ?? notice; // a server that answers with a limit explains more
     if (server === own && (full || Date.now() - since > quietMs || state.stage !== "in")) {
-      const expired = (silent && endedElsewhere()) || undefined;
-      if (expired && switchCode()) return stop();
+      const expired = (silent && verdicts.get(idOf(last))) || undefined;
+      const isUnknown = silent && isRejectedByAll();
+      if ((expired || isUnknown) && switchCode()) return stop();
+      if (isUnknown) notice = hostOff();
       update({ notice: expired ?? notice, expired });
     }
     await sleep(Math.min(250 * 2 ** failures, maxRetryMs) * (0.75 + Math.random() / 2));
@@ -277,7 +279,10 @@ async function explain(error: unknown): Promise<string> {
 }
 
 function memberOff(): string {
-  if (others().length > 0) return t("AnywhereAllOff");
+  return others().length > 0 ? t("AnywhereAllOff") : hostOff();
+}
+
+function hostOff(): string {
   const host = state.door?.host;
   return host ? t("AnywhereHostOff", { Name: host }) : t("AnywhereNobody");
 }
@@ -301,10 +306,13 @@ function noAnswer(): string {
   return (onLocalNetwork && isMember ? t("PageNoAnswer") : t("AnywhereOffline", { Address: location.hostname })) + hall;
 }
 
-/** Returns why the access code expired, if the last used server or all responding fallback servers rejected it. */
-function endedElsewhere(): string | undefined {
+/**
+ * Reports whether all responding fallback servers rejected the access code. The code may still be valid, because a
+ * server also rejects a code of which it has never heard.
+ */
+function isRejectedByAll(): boolean {
   const all = [...verdicts.values()];
-  return verdicts.get(idOf(last)) || (all.every(Boolean) ? all[0] : undefined);
+  return all.length > 0 && all.every(Boolean);
 }
 
 /** Opens a channel and handles its frames until it ends. Returns the node's reason for ending it. */

@@ -29,7 +29,7 @@ export interface State {
   awaitsKey?: boolean;
   /** The user has just entered a name, so the composer should get the focus. */
   arrived?: boolean;
-  /** Why sending is disabled: the original node is unreachable, and fallback servers report an expired access code. */
+  /** Why sending is disabled: the original node is unreachable, and the fallback server in use reports an expired access code. */
   expired?: string;
   door?: Door;
   online: boolean;
