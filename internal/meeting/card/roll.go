@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/text/fold"
 	"tertulia/ordering"
 )
 
@@ -194,3 +195,15 @@ func WeightIn(w chat.Weight, language string) string {
 	}
 	return strings.Replace(w.String(), ".", ",", 1)
 }
+
+// plainApostrophes replaces the characters that keyboards and spreadsheets write for an apostrophe.
+var plainApostrophes = strings.NewReplacer("’", "'", "‘", "'", "ʼ", "'", "´", "'", "`", "'")
+
+// IsSameName reports whether two spellings name the same entry of a roll. Case and the shape of an apostrophe do not
+// matter. Accents do, because some names differ in nothing else.
+func IsSameName(a, b string) bool {
+	return strings.EqualFold(plainApostrophes.Replace(a), plainApostrophes.Replace(b))
+}
+
+// NameKey returns a name without case and accents, and with plain apostrophes. Similar spellings have the same key.
+func NameKey(name string) string { return fold.String(plainApostrophes.Replace(name)) }

@@ -3,9 +3,9 @@ package rolltext
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/meeting/card"
 )
 
 // Changes is what a table changes in an existing roll.
@@ -55,6 +55,9 @@ func (r *Reading) ChangesTo(current []chat.RollEntry) (Changes, error) {
 			changes.Enrol = append(changes.Enrol, e)
 		}
 	}
+	if err := r.checkAccents(kept, changes.Enrol); err != nil {
+		return Changes{}, err
+	}
 	return changes, nil
 }
 
@@ -69,7 +72,26 @@ func (c Changes) Moves() (moves []chat.Move) {
 	return moves
 }
 
-// indexOf finds an entry by name, in any case.
+// checkAccents refuses the new entries of a table if one differs only in its accents from an entry that the table leaves
+// out. The two may be one person, who would then have two votes.
+func (r *Reading) checkAccents(kept, enrolled []chat.RollEntry) error {
+	omitted := make(map[string]string)
+	for _, e := range kept {
+		if indexOf(r.Entries, e.Name) < 0 {
+			omitted[card.NameKey(e.Name)] = e.Name
+		}
+	}
+	for _, e := range enrolled {
+		similar, found := omitted[card.NameKey(e.Name)]
+		if found && indexOf(kept, e.Name) < 0 {
+			return chat.Errorf(chat.CodeInvalid, "%q may be %q, who is on the roll already.", e.Name, similar).
+				WithHint("Spell the name as on the roll. If they are two people, list both.")
+		}
+	}
+	return nil
+}
+
+// indexOf finds an entry by name, as card.IsSameName compares names.
 func indexOf(entries []chat.RollEntry, name string) int {
-	return slices.IndexFunc(entries, func(e chat.RollEntry) bool { return strings.EqualFold(e.Name, name) })
+	return slices.IndexFunc(entries, func(e chat.RollEntry) bool { return card.IsSameName(e.Name, name) })
 }

@@ -168,3 +168,23 @@ func TestAnUnusableWorkbookIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherSpellingOfANameAddsNoVoterUnnoticed(t *testing.T) {
+	current := []chat.RollEntry{{Name: "Siobhán O’Neill", Weight: chat.OneVote}, {Name: "José Núñez", Weight: chat.OneVote}}
+	changesTo := func(text string) (Changes, error) {
+		r, _ := Read(text, Choices{})
+		return r.ChangesTo(current)
+	}
+	if got, err := changesTo("Name,Votes\nSiobhán O'Neill,1\nJosé Núñez,1"); err != nil || got.Enrol != nil {
+		t.Errorf("another apostrophe: %+v, %v", got, err)
+	}
+	if got, err := changesTo("Name,Votes\nJose Nunez,2\nPia,1"); chat.CodeOf(err) != chat.CodeInvalid {
+		t.Errorf("no accents: %+v, %v", got, err)
+	}
+	if got, err := changesTo("Name,Votes\nJose Nunez,2\nJosé Núñez,1"); err != nil || len(got.Enrol) != 1 {
+		t.Errorf("both spellings: %+v, %v", got, err)
+	}
+	if got, err := changesTo("Name,Votes,Present,Represented by\nJose Nunez,1,,\nSiobhán O’Neill,1,,"); err != nil || len(got.Strike) != 1 {
+		t.Errorf("a corrected export: %+v, %v", got, err)
+	}
+}

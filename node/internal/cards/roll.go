@@ -7,7 +7,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
-	"tertulia/internal/text/fold"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -81,7 +80,7 @@ func newRollEditor(v *roomview.View, by card.Voter, stored []card.Entry) *rollEd
 		}
 	}
 	for _, person := range everybody(v, by) {
-		name := fold.String(person.Name)
+		name := card.NameKey(person.Name)
 		if _, shared := e.free[name]; shared || listed[card.Key(person.Key)] {
 			person.Key = ordering.PersonKey{}
 		}
@@ -92,11 +91,11 @@ func newRollEditor(v *roomview.View, by card.Voter, stored []card.Entry) *rollEd
 
 func (e *rollEditor) find(name string) (int, error) { return findEntry(e.entries, name) }
 
-// findEntry returns the index of the entry with a name, preferring an exact match to one in another case.
+// findEntry returns the index of the entry with a name, preferring an exact match to another spelling.
 func findEntry(entries []card.Entry, name string) (int, error) {
 	i := slices.IndexFunc(entries, func(x card.Entry) bool { return x.Name == name })
 	if i < 0 {
-		i = slices.IndexFunc(entries, func(x card.Entry) bool { return strings.EqualFold(x.Name, name) })
+		i = slices.IndexFunc(entries, func(x card.Entry) bool { return card.IsSameName(x.Name, name) })
 	}
 	if i < 0 {
 		return 0, chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name)
@@ -113,7 +112,7 @@ func (e *rollEditor) update(i int, change func(*card.Entry)) {
 
 // keyOf returns the key of an entry, or else that of the person in the room who has its name.
 func (e *rollEditor) keyOf(entry *card.Entry) card.Key {
-	return cmp.Or(entry.Key, card.Key(e.free[fold.String(entry.Name)]))
+	return cmp.Or(entry.Key, card.Key(e.free[card.NameKey(entry.Name)]))
 }
 
 // link links entry i to the person with the name or id ref. Without ref, it uses keyOf.
