@@ -159,3 +159,14 @@ func TestClosingAnAbandonedPollSaysWhyNobodyCan(t *testing.T) {
 		t.Errorf("voting: %v", err)
 	}
 }
+
+func TestTotalsArePrintedAgainIfTheFinalResultDiffersFromTheProvisionalOne(t *testing.T) {
+	w, c := watch(), lunch("p")
+	moved(w, c)
+	c.Closed, c.Voted, c.Items[0].Count, c.Items[1].Count = true, 3, 2, 1
+	moved(w, c)
+	c.State, c.Voted, c.Items[1].Count = chat.Final, 2, 0
+	if news := moved(w, c); len(news) != 1 || !slices.Contains(news[0].Words, "  2. salad — 0") {
+		t.Errorf("the final result is told as %+v", news)
+	}
+}

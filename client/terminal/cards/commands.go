@@ -33,7 +33,7 @@ var Commands = slices.Concat([]Command{
 	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", cardType: chat.CardPoll, fillSpec: options},
 	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", cardType: chat.CardPoll, fillSpec: voters},
 	{Usage: "/vote NUMBERS", What: "vote; also /vote abstain, /vote none to take it back, and /vote 2 as NAME for a proxy, or as the chair for a person without a working device", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: ballot},
-	{Usage: "/close", What: "end a poll or a list", do: chat.DoClose},
+	{Usage: "/close", What: "end a vote or a list; with the number of the agenda's message, as in /close #12, end the meeting", do: chat.DoClose},
 }, listCommands(), meetingCommands, []Command{
 	{Usage: "/minutes TITLE", What: `make the minutes of the meeting, or else of today; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`, cardType: chat.CardMinutes, fillSpec: titled},
 	{Usage: "/sign", What: "read minutes; a second /sign signs them", cardType: chat.CardMinutes, do: chat.DoSign},

@@ -97,6 +97,7 @@ type gist struct {
 	kind, verdict string
 	closed, final bool
 	due           bool
+	totals        string           // of a closed vote; they can change until the close is final
 	items         map[string]marks // omits items without marks
 }
 
@@ -106,6 +107,9 @@ func gistOf(v *cardview.View) gist {
 		if m := (marks{item.Strong, item.Chosen, item.Faint, item.Mark == cardview.MarkUpvote}); m != (marks{}) {
 			g.items[item.ID] = m
 		}
+		if v.Closed && item.Bar {
+			g.totals += item.Count + "\n"
+		}
 	}
 	return g
 }
@@ -113,9 +117,10 @@ func gistOf(v *cardview.View) gist {
 // news compares g with the earlier state was. It returns the items to print, and whether the card should be
 // printed at all.
 func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth bool) {
+	hasNewTotals := g.closed && (!was.closed || g.totals != was.totals)
 	for _, item := range v.Items {
 		m, marked := g.items[item.ID]
-		if marked && m != was.items[item.ID] || g.closed && !was.closed && item.Bar {
+		if marked && m != was.items[item.ID] || hasNewTotals && item.Bar {
 			if item.Heading = ""; item.Faint {
 				item.Text += " ✓"
 			}
