@@ -38,7 +38,8 @@ func signOut(ctx context.Context, c *client.Client, room string, args []string) 
 		done = "That browser continues as " + name + ". Their other browsers are signed out."
 		return done, c.SignOut(ctx, room, name, args[1])
 	}
-	done = "The browsers of " + name + " are signed out. In a new one, they enter their name and choose “That is me”, and an administrator confirms it."
+	done = "The browsers of " + name + " are signed out. In a new one, they enter their name and choose “That is me”, and an administrator confirms it." +
+		" Whoever has the lost phone can still join under another name, unless newcomers need approval or you revoke the code."
 	return done, c.SignOut(ctx, room, name, "")
 }
 

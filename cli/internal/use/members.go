@@ -15,6 +15,7 @@ import (
 	"tertulia/client/terminal"
 	"tertulia/internal/locale"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 )
 
 func membersCommand(env command.Env) *cobra.Command {
@@ -58,16 +59,18 @@ func membersCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// withPhoneUsersOnce keeps each phone user only at the first of the members that have served that person.
+// withPhoneUsersOnce lists each phone user under one of the members that have served that person, as the window does.
 func withPhoneUsersOnce(members []chat.Member) []chat.Member {
-	listed := make(map[string]bool)
-	for i := range members {
-		members[i].People = slices.DeleteFunc(members[i].People, func(p chat.Person) bool { return p.Phone && listed[p.ID] })
-		for _, p := range members[i].People {
-			listed[p.ID] = p.Phone
-		}
+	served := make(map[*chat.Member][]chat.Person)
+	for _, p := range present.OnPhones(members) {
+		served[p.Host] = append(served[p.Host], p.Person)
 	}
-	return members
+	list := make([]chat.Member, len(members))
+	for i := range members {
+		list[i] = *present.WithoutPhones(&members[i])
+		list[i].People = append(list[i].People, served[&members[i]]...)
+	}
+	return list
 }
 
 // memberCommand returns a command that applies the admin action decide to a member. done is the format of the

@@ -153,10 +153,10 @@ func TestMembersSaysWhyItListsNobody(t *testing.T) {
 }
 
 func TestAPhoneUserIsListedOnceAlthoughSeveralMembersHaveServedThem(t *testing.T) {
-	bia, dora := chat.Person{ID: "b", Phone: true}, chat.Person{ID: "d", Phone: true}
+	before, now := chat.Person{ID: "b", Phone: true}, chat.Person{ID: "b", Phone: true, Here: true}
 	owner := chat.Person{ID: "a", Owner: true}
-	got := withPhoneUsersOnce([]chat.Member{{People: []chat.Person{owner, bia}}, {People: []chat.Person{owner, bia, dora}}})
-	if len(got[0].People) != 2 || len(got[1].People) != 2 || got[1].People[1].ID != dora.ID {
+	got := withPhoneUsersOnce([]chat.Member{{People: []chat.Person{owner, before}}, {Self: true, People: []chat.Person{owner, now}}})
+	if len(got[0].People) != 1 || len(got[1].People) != 2 || got[1].People[1] != now {
 		t.Errorf("the members are %+v", got)
 	}
 }

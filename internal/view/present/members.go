@@ -33,6 +33,10 @@ func Cards(lang locale.Language, members []chat.Member) []Card {
 	}
 	below := map[*chat.Member]string{} // cached, because hundreds of people may share a host
 	for _, p := range OnPhones(members) {
+		if p.isServedByAnother() {
+			cards = append(cards, p.card(lang, lang.Tr(phrase.OnPhone)))
+			continue
+		}
 		if below[p.Host] == "" {
 			below[p.Host] = throughText(lang, p.Host)
 		}

@@ -76,6 +76,18 @@ func remotePhonesOf(members []chat.Member, last *Snapshot, shared *memo.Cache) R
 	return memo.Get(shared, key{memo.IDOf(members)}, func() RemotePhones { return CountRemotePhones(members) })
 }
 
+// isServedByAnother reports whether the person's page is open, but cannot be open at Host. The person has then moved to a
+// member through which they have not written yet.
+func (p *OnPhone) isServedByAnother() bool {
+	if p.Host.Self {
+		return p.Elsewhere && !p.Here
+	}
+	if p.Elsewhere {
+		return p.Host.State != chat.PeerConnected
+	}
+	return p.Here
+}
+
 // Card returns the person's card without the host's name, for places that name the host separately.
 func (p *OnPhone) Card(lang locale.Language) Card {
 	if p.Here || p.Elsewhere {

@@ -94,3 +94,12 @@ func TestTheOnlineCountIsALowerBoundWhileAComputerDoesNotReportItsPhones(t *test
 		}
 	}
 }
+
+func TestAPhoneThatIsOnlineIsNotSaidToWriteThroughAComputerThatIsOff(t *testing.T) {
+	for _, kim := range []chat.Person{{ID: "k", Name: "Kim", Phone: true, Here: true}, {ID: "k", Name: "Kim", Phone: true, Elsewhere: true}} {
+		cards := Cards(locale.English, []chat.Member{{PeerID: "off", Title: "Rosa", People: []chat.Person{kim}}})
+		if cards[0].Title != "Kim" || cards[0].Below != "on a phone" {
+			t.Errorf("the card is %+v", cards[0])
+		}
+	}
+}

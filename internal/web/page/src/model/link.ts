@@ -477,6 +477,8 @@ function refused(refusal: Refusal, server: Server): boolean {
     saved.set("entered");
     saved.set("claim");
     const { signedOut } = refusal;
+    last = server; // the next sign-in names this server, and tries it first
+    update({ host: server.host });
     update({ stage: "ended", notice: reason(refusal), declined: refusal.code === "forbidden", signedOut, sheet: undefined });
     stop();
   } else if (refusal.code === "invalid" && wanted && state.stage === "in") {
