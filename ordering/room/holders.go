@@ -43,7 +43,8 @@ func (h *holders) ownUpTo(d ordering.DeviceKey, v ordering.Vector) {
 	}
 }
 
-// noteFinalHolders notes that the peers whose final list is at least as long as ours hold the entries of our list.
+// noteFinalHolders notes that the peers whose final list equals ours hold its entries. A longer list proves nothing,
+// because its hash cannot be checked, and it may come from the other side of a split.
 func (c *Core) noteFinalHolders() {
 	h := &c.exchange.holders
 	if len(h.linked) == 0 || c.finality == nil {
@@ -52,7 +53,7 @@ func (c *Core) noteFinalHolders() {
 	list := c.finality.list
 	for _, o := range c.peers.instances() {
 		s := c.peers.statusOf(o)
-		if s == nil || s.Diverged || s.FinalIndex < list.Index() {
+		if s == nil || s.Diverged || s.FinalIndex != list.Index() {
 			continue
 		}
 		if _, differs := c.finality.differsFrom(s); !differs {
