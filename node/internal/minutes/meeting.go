@@ -137,7 +137,11 @@ func (c *Builder) coverMeeting(ctx context.Context, s *card.MinutesRange, toEnd 
 		return false, err
 	}
 	later := max(m.lastMS+maxPause.Milliseconds(), midnight().UnixMilli())
-	if slices.ContainsFunc(cards, func(o officialCard) bool { return o.Type.IsVote() && o.message.WallMS > later }) {
+	isLaterVote := func(o officialCard) bool {
+		followsMeeting := o.message.Index > m.last // an earlier vote may have a wrong date
+		return o.Type.IsVote() && followsMeeting && o.message.WallMS > later
+	}
+	if slices.ContainsFunc(cards, isLaterVote) {
 		return false, nil
 	}
 	first, last := m.first.Index, cmp.Or(m.end, s.Last)
