@@ -98,12 +98,8 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 		here[e.Name] = e.Present
 	}
 	attended, alias := m.entriesInVotes()
-	if m.version() >= 4 {
-		for _, e := range m.attendeesOfVotes() {
-			attended[e.Name] = true
-		}
-	}
-	var present, represented, partly, absent []string
+	endedProxies := m.proxiesInVotes(x)
+	var present, represented, partly, partlyRepresented, absent []string
 	for _, e := range r.Entries {
 		weight := when(e.Weight != chat.OneVote, fmt.Sprintf(x.votes, m.weight(e.Weight)))
 		as := when(alias[e.Name] != "", fmt.Sprintf(x.as, alias[e.Name]))
@@ -114,6 +110,8 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 			represented = append(represented, annotated(e.Name, weight, fmt.Sprintf(x.by, e.Proxy)))
 		case attended[e.Name]:
 			partly = append(partly, annotated(e.Name, as, weight))
+		case endedProxies[e.Name] != "":
+			partlyRepresented = append(partlyRepresented, endedProxies[e.Name])
 		default:
 			absent = append(absent, annotated(e.Name, weight))
 		}
@@ -125,6 +123,7 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 		list = append(list, block{shape: group, label: label, text: joined(late[label])})
 	}
 	add(x.partly, partly)
+	add(m.say("By proxy for part of the meeting", "Por procuração em parte da reunião"), partlyRepresented)
 	add(m.unlistedGroup())
 	add(x.absent, absent)
 	named := r.Entries
@@ -136,7 +135,7 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 	if r.Quorum > 0 {
 		text += " " + fmt.Sprintf(cmp.Or(when(r.Attending >= r.Quorum, x.quorate), x.inquorate), m.quorum(r))
 	}
-	return append(list, block{shape: paragraph, text: text})
+	return append(list, block{shape: paragraph, text: sentences(text, m.changedAttendance())})
 }
 
 // entriesInVotes returns the names of the entries that were present at the opening of an official vote, and for each entry

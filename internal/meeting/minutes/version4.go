@@ -81,6 +81,33 @@ func (m *Minutes) attendeesOfVotes() (list []chat.RollEntry) {
 	return list
 }
 
+// proxiesInVotes describes, from version 4 on, each entry that was represented at the first official vote that it attended.
+func (m *Minutes) proxiesInVotes(x *meetingWords) map[string]string {
+	if m.version() < 4 {
+		return nil
+	}
+	described := map[string]string{}
+	for _, e := range m.attendeesOfVotes() {
+		if e.Proxy != "" {
+			weight := when(e.Weight != chat.OneVote, fmt.Sprintf(x.votes, m.weight(e.Weight)))
+			described[e.Name] = annotated(e.Name, weight, fmt.Sprintf(x.by, e.Proxy))
+		}
+	}
+	return described
+}
+
+// changedAttendance says, from version 4 on, that the figures of the attendance are not those of every vote, if that is so.
+func (m *Minutes) changedAttendance() string {
+	differs := func(c chat.Card) bool {
+		return c.Roll != nil && !c.Unofficial && (c.Roll.Attending != m.Roll.Attending || c.Roll.Total != m.Roll.Total)
+	}
+	if m.version() < 4 || !slices.ContainsFunc(m.Cards, differs) {
+		return ""
+	}
+	return m.say("These are the last figures of the meeting. Each vote was judged by the attendance at its opening.",
+		"Estes são os últimos números da reunião. Cada votação considerou a presença em sua abertura.")
+}
+
 // Unlisted returns the entries that attended an official vote, but are not on the roll that the author recorded. Version 4
 // names them in the attendance. Version 3 leaves them out.
 func (m *Minutes) Unlisted() []chat.RollEntry {

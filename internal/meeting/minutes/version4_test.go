@@ -87,3 +87,11 @@ func TestSpeakersWhoWereNotCalledStayWithTheirItem(t *testing.T) {
 	r.begin("Fence")
 	wantInOrder(t, r.text(t), "1. WATER", "Cid (was not called)", "2. FENCE")
 }
+
+func TestSomebodyWhoWasOnlyRepresentedIsNotSaidToHaveLeft(t *testing.T) {
+	r := cooperative("en")
+	r.version = 4
+	r.terms.Roll[1].Present = false // Bob, who holds a proxy
+	text := r.text(t)
+	wantInOrder(t, text, "Left before the end (1): Bob Hale", "By proxy for part of the meeting (1): ", "by Bob Hale", "These are the last figures of the meeting.")
+}
