@@ -126,7 +126,7 @@ func entry(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 		name, m.Text, _ = strings.Cut(argument, "|")
 	}
 	name, m.Text = strings.TrimSpace(name), strings.TrimSpace(m.Text)
-	i := slices.IndexFunc(c.Roll.Entries, func(e chat.RollEntry) bool { return strings.EqualFold(e.Name, name) })
+	i := slices.IndexFunc(c.Roll.Entries, func(e chat.RollEntry) bool { return card.IsSameName(e.Name, name) })
 	if i < 0 {
 		return chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name).WithHint("/roll shows it. Two names are separated by |.")
 	}
@@ -187,7 +187,7 @@ func ballot(m *chat.Move, c *chat.Card, n numbers, argument string) error {
 		return chat.Errorf(chat.CodeInvalid, "A name is missing after the |.")
 	}
 	for _, b := range slices.Concat(c.Tally.Ballots, c.Tally.Deviceless, c.Tally.Enterable) {
-		if strings.EqualFold(b.For, m.For) {
+		if card.IsSameName(b.For, m.For) {
 			m.For = b.For
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
 	"tertulia/internal/meeting/rolltext"
 	"tertulia/internal/text/markup"
 )
@@ -155,7 +156,7 @@ func (m rollActions) tableIn(v Values) (string, error) {
 func (m rollActions) unlistedPeople(ctx context.Context, listed []chat.RollEntry) (entries []chat.RollEntry, err error) {
 	people, err := m.people(ctx)
 	for _, p := range people {
-		hasName := func(e chat.RollEntry) bool { return strings.EqualFold(e.Name, p.Called()) }
+		hasName := func(e chat.RollEntry) bool { return card.IsSameName(e.Name, p.Called()) }
 		if !isLinked(listed, p) && !slices.ContainsFunc(listed, hasName) {
 			entries = append(entries, chat.RollEntry{Name: p.Called(), Person: p})
 		}

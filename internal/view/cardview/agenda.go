@@ -12,7 +12,7 @@ import (
 
 func init() {
 	TypeSpecs[chat.CardAgenda] = TypeSpec{
-		draw: drawAgenda, Noun: "agenda", How: "/begin [NUMBER], /add TEXT, /draft NUMBER TITLE | TEXT, /put NUMBER, /propose NUMBER TEXT",
+		draw: drawAgenda, Noun: "agenda", How: "/begin [NUMBER], /add TEXT, /draft NUMBER TITLE | TEXT, /put NUMBER, /propose NUMBER TEXT; /close with the #number of this card ends the meeting",
 		Icon: "M4 5h3v3H4z M9 5.5h11v2H9z M4 10.5h3v3H4z M9 11h11v2H9z M4 16h3v3H4z M9 16.5h11v2H9z",
 	}
 }
