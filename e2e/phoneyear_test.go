@@ -128,6 +128,12 @@ func TestPhonesGoOnAndAreNotifiedOnceWhileTheChairIsOff(t *testing.T) {
 	p.do("holds", fmt.Sprintf(`%q.endsWith(location.hash)`, a.address))
 	p.writes("With Ana's code again")
 	bruno.hearsFrom("Bia", "With Ana's code again")
+
+	p.stores("Through another member")
+	a.chair.up()
+	a.chair.command("phones", "revoke", a.chair.phoneAddress("lobby").ID)
+	p.sees(saying("status", "This address is not valid any more."))
+	p.erases("Through another member")
 }
 
 func TestACodeThatAnotherMemberHasNeverSeenIsNotCalledInvalid(t *testing.T) {

@@ -62,7 +62,11 @@ func membersCommand(env command.Env) *cobra.Command {
 // withPhoneUsersOnce lists each phone user under one of the members that have served that person, as the window does.
 func withPhoneUsersOnce(members []chat.Member) []chat.Member {
 	served := make(map[*chat.Member][]chat.Person)
+	self := slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })
 	for _, p := range present.OnPhones(members) {
+		if p.Here && self >= 0 { // the person may not have written through this node yet
+			p.Host = &members[self]
+		}
 		served[p.Host] = append(served[p.Host], p.Person)
 	}
 	list := make([]chat.Member, len(members))

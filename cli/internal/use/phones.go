@@ -197,7 +197,11 @@ func phonesRevokeCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "revoke ID", Short: "End an address for phones, and the pages that came by it"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
-		return c.RevokePhones(ctx, args[0])
+		if err := c.RevokePhones(ctx, args[0]); err != nil || flags.json {
+			return err
+		}
+		env.Tell("The code has ended. A member's computer that is off now accepts it until that computer meets one that knows.", "")
+		return nil
 	})
 	return cmd
 }

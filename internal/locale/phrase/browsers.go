@@ -112,7 +112,8 @@ const (
 
 // No computer serves a page.
 const (
-	AnywhereAllOff = "The computers that serve this conversation are off. This page keeps trying."
+	SignedOutUnsent = "Messages that this browser had not sent yet are discarded."
+	AnywhereAllOff  = "The computers that serve this conversation are off, or have stopped the code. This page keeps trying."
 )
 
 // Messages that stay behind in a hall.

@@ -52,7 +52,8 @@ function inTurn<T>(work: () => Promise<T>): Promise<T | undefined> {
 }
 
 const today = () => new Date().toDateString();
-const admitted = () => state.stage === "in" && !!saved.get("entered"); // another tab may have forgotten the person
+const isInside = () => state.stage === "in" && !state.expired;
+const admitted = () => isInside() && !!saved.get("entered"); // another tab may have forgotten the person
 const keyOf = (room = "") => `${saved.prefix}room/${room}`;
 const listKey = () => `${saved.prefix}list`;
 const under = (prefix: string) => IDBKeyRange.bound(prefix, `${prefix}\uffff`);
@@ -70,7 +71,7 @@ export function startCopies(): void {
   let erased = "";
   onEachUpdate(() => {
     const { prefix } = saved;
-    if (state.stage === "in") erased = "";
+    if (isInside()) erased = "";
     else if (state.door && erased !== prefix) {
       erased = prefix;
       unsaved.clear();
