@@ -34,7 +34,17 @@ type record struct {
 	Removed time.Time          // when the mailbox noticed its removal from the room, or zero
 	Limits  chat.MailboxLimits // zero fields mean the mailbox's defaults
 
-	Secret replica.GroupSecret `json:",omitzero"`
+	Founded time.Time           `json:",omitzero"` // the date in the room's genesis entry
+	Secret  replica.GroupSecret `json:",omitzero"`
+}
+
+// trialStart returns when the trial of a room began. A room is not older than its genesis, so a date that was too early
+// when the room arrived does not shorten the trial. A genesis cannot extend the trial by a date in the future.
+func (rec *record) trialStart(now time.Time) time.Time {
+	if rec.Founded.After(rec.Since) && rec.Founded.Before(now) {
+		return rec.Founded
+	}
+	return rec.Since
 }
 
 // storedRoom is the state of a room stored at this mailbox.
@@ -109,6 +119,15 @@ func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.Ro
 	return none, m.open(ctx, id, req, l.ID)
 }
 
+// foundedAt returns the date in a genesis entry, or zero if JSON cannot hold that date.
+func foundedAt(genesis *ordering.Entry) time.Time {
+	date := time.UnixMilli(genesis.WallMS).UTC()
+	if _, err := date.MarshalJSON(); err != nil {
+		return time.Time{}
+	}
+	return date
+}
+
 // open starts storing a room under the given link ID. Without a link it is a trial room, which has a small
 // quota and accepts no files. An existing room is kept, but a link ends its trial.
 func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, link string) error {
@@ -125,7 +144,8 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, 
 			}
 		})
 	}
-	k := newStoredRoom(record{Link: link, Since: m.host.Now()}, len(w.Entries[0].Entry.Bytes()))
+	genesis := w.Entries[0].Entry
+	k := newStoredRoom(record{Link: link, Since: m.host.Now(), Founded: foundedAt(genesis)}, len(genesis.Bytes()))
 	if req.Again || m.host.HasDeleted(ctx, id) {
 		k.Again = k.Since
 	}

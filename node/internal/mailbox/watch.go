@@ -121,7 +121,7 @@ func (m *Mailbox) whyDrop(r *replica.Room, k *storedRoom) string {
 	switch {
 	case v.Entries > 0 && len(v.Member) == 0:
 		return "no member is left"
-	case rec.Link == "" && m.outlived(rec.Since, trialDays) && m.trustsDate():
+	case rec.Link == "" && m.outlived(rec.trialStart(m.host.Now()), trialDays) && m.trustsDate():
 		return "nobody has confirmed it"
 	// The mailbox was re-added recently. The history contains the old removal, and the newer decision may not
 	// have arrived yet.
