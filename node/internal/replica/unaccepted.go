@@ -48,14 +48,16 @@ func (s *strangers) noteRejection(from ordering.DeviceKey, v ordering.Verified) 
 }
 
 // removedAdmitter returns the removed device because of which a connected member rejects this device, or the zero key.
-// A rejection ends with its connection, or when the member shares the room after all.
+// A rejection ends with its connection, when the member shares the room after all, or when it has gone from the room itself.
 func (s *strangers) removedAdmitter() (admitter ordering.DeviceKey) {
 	if len(s.rejections) == 0 {
 		return admitter
 	}
 	unaware := s.Host.Connections.Unaware(s.ID)
+	g := s.state.core.Graph()
 	for member, r := range s.rejections {
-		if peer, ok := unaware[member]; ok && peer.Session == r.session {
+		hasGone := g.EverWent(member) && !g.IsMember(member)
+		if peer, ok := unaware[member]; ok && peer.Session == r.session && !hasGone {
 			admitter = r.admitter
 		} else {
 			delete(s.rejections, member)
