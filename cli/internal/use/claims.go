@@ -18,7 +18,7 @@ func claimCommands(env command.Env) []*cobra.Command {
 		claimsCommand(env),
 		claimCommand(env, "confirm ROOM NAME NUMBER", "Let a new browser continue as a person on a phone, by the number that it shows",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
-				return "That browser continues as " + args[0] + ".", c.ConfirmClaim(ctx, room, args[0], args[1])
+				return continuesAs(args[0]), c.ConfirmClaim(ctx, room, args[0], args[1])
 			}),
 		claimCommand(env, "deny ROOM NAME", "Refuse the browsers that ask to continue as a person on a phone",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
@@ -32,10 +32,14 @@ func claimCommands(env command.Env) []*cobra.Command {
 	}
 }
 
+func continuesAs(name string) string {
+	return "That browser continues as " + name + ". It waits for their key if all computers through which they have written are off."
+}
+
 func signOut(ctx context.Context, c *client.Client, room string, args []string) (done string, err error) {
 	name := args[0]
 	if len(args) > 1 {
-		done = "That browser continues as " + name + ". Their other browsers are signed out."
+		done = continuesAs(name) + " Their other browsers are signed out."
 		return done, c.SignOut(ctx, room, name, args[1])
 	}
 	done = "The browsers of " + name + " are signed out. In a new one, they enter their name and choose “That is me”, and an administrator confirms it." +

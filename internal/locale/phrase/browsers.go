@@ -28,7 +28,7 @@ const (
 	ClaimConfirmed    = "You can now continue in your other browser."
 	ClaimLine         = "{{.Name}} confirmed another browser as their own"
 	ClaimLost         = "If you no longer have that browser, show this number to an admin of the conversation, who can confirm it too."
-	ClaimAwaitsKey    = "An admin has confirmed that you are {{.Name}}. You can continue as soon as a computer is on that you have written through before: {{.Members}}."
+	ClaimAwaitsKey    = "An admin has confirmed that you are {{.Name}}. Your key is on the computer of {{.Members}}. You can continue once that computer and the one behind this code are on together, or with a code of that computer."
 	ClaimKeyLost      = "An admin has confirmed that you are {{.Name}}, but no member’s computer stores that person’s key. Ask the admin to remove {{.Name}}, and join as a new person."
 	ClaimStartOver    = "Join as a new person"
 	ClaimAdminLine    = "{{.By}} confirmed that a new browser belongs to {{.Name}}"
