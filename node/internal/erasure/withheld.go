@@ -103,10 +103,13 @@ func (t *roomTimers) judge(ctx context.Context, m *message) (verdict, error) {
 	if err != nil {
 		return expired, err
 	}
-	personHasIt := t.room.IsOwnDevice(m.ID.Origin.Device) || held.any(m.ID, t.room.IsOwnDevice)
+	isOwn := t.room.IsOwnDevice(m.ID.Origin.Device)
+	personHasIt := isOwn || held.any(m.ID, t.room.IsOwnDevice)
 	predates, err := t.room.Predates(ctx, &m.row) // the admission may have arrived after the message
-	// A direct conversation is addressed to the asked person even before their first device is admitted.
-	isNewcomer := m.Predates && predates && (!t.view.Private() || personHasIt)
+	// A direct conversation is addressed to the asked person even before their first device is admitted. If several of
+	// their devices get the message together, only the earliest shows it. Otherwise each would leave it to the others.
+	isAsked := t.view.Private() && !isOwn && !held.any(m.ID, t.isEarlierOwnDevice)
+	isNewcomer := m.Predates && predates && !isAsked
 	isNew := !isNewcomer && !m.Reported
 	deleted, _ := m.deletions()
 	erased := m.row.Line.Readable && m.row.Line.Sender == "" && !deleted
@@ -139,4 +142,17 @@ func (t *roomTimers) judge(ctx context.Context, m *message) (verdict, error) {
 		return showAsNew, nil
 	}
 	return showAsRead, nil
+}
+
+// isEarlierOwnDevice reports whether a device belongs to the local person, and was admitted before this one.
+func (t *roomTimers) isEarlierOwnDevice(d ordering.DeviceKey) bool {
+	for _, m := range t.view.Members {
+		switch m.Device {
+		case t.view.Origin.Device:
+			return false
+		case d:
+			return t.room.IsOwnDevice(d)
+		}
+	}
+	return false
 }

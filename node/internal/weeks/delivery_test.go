@@ -122,6 +122,10 @@ func (s *screen) lacks(m *message) bool {
 	if !m.mayExpire() {
 		return true
 	}
+	hasShown := func(d *device) bool { return m.at(d).wasShown() }
+	if c.isOnlyAsked && slices.ContainsFunc(s.world.devicesOf(s.device.person), hasShown) {
+		return false // a device that was linked later has taken the request first
+	}
 	isOwed := c.isRecipient && len(m.deletions) == 0 && time.Since(m.written) < chat.DeliveryLimit
 	mayHaveExpired := c.mayHold && s.mayHaveExpired(m)
 	wasReset := s.model.everDeparted(s.device.person) || s.device.restoredAt.After(m.written)

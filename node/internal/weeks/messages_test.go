@@ -136,6 +136,7 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 		c := m.at(other)
 		isAsked := by.Private() && by.model.members[other.person] && len(by.world.devicesOf(other.person)) == 1
 		c.isRecipient = by.lists(other) || isAsked
+		c.isOnlyAsked = isAsked && !by.lists(other)
 		c.isBarred = !by.model.members[other.person] && by.knowsDepartureOf(other.person)
 	}
 	m.at(by.device).shownAt = time.Now()

@@ -74,6 +74,7 @@ type message struct {
 // localCopy is the history of a message on one device. Its times are zero until the event happens.
 type localCopy struct {
 	isRecipient bool // the author's device listed this device as a member
+	isOnlyAsked bool // the device is a recipient as the target of a request, but was not in the room yet
 	isNewcomer  bool // the device was admitted by one that had the message already
 	isBarred    bool // the author's device knew that this device was out of the room
 	mayHold     bool // the device has shown the message, or may have stored it without showing it
