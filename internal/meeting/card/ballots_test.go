@@ -300,7 +300,7 @@ func recount(t *testing.T, seed uint64) string {
 	return ""
 }
 
-const recounts = 800
+const recounts = 1600
 
 func TestEveryBallotOfTheRollCountsOnceWhateverWasSeenTentatively(t *testing.T) {
 	for seed := range uint64(recounts) {
