@@ -200,7 +200,7 @@ func phonesRevokeCommand(env command.Env) *cobra.Command {
 		if err := c.RevokePhones(ctx, args[0]); err != nil || flags.json {
 			return err
 		}
-		env.Tell("The code has ended. A member's computer that is off now accepts it until that computer meets one that knows.", "")
+		env.Tell("The code has ended here. If other members serve it, their computers accept it until they have heard of this.", "")
 		return nil
 	})
 	return cmd
