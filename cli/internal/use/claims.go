@@ -42,8 +42,11 @@ func signOut(ctx context.Context, c *client.Client, room string, args []string) 
 		done = continuesAs(name) + " Their other browsers are signed out."
 		return done, c.SignOut(ctx, room, name, args[1])
 	}
-	done = "The browsers of " + name + " are signed out. In a new one, they enter their name and choose “That is me”, and an administrator confirms it." +
-		" Whoever has the lost phone can still join under another name, unless newcomers need approval or you revoke the code."
+	const (
+		howToReturn = "In a new one, they enter their name and choose “That is me”, and an administrator confirms it."
+		finderRisk  = "Whoever has the lost phone can still join under another name, unless newcomers need approval or you revoke the code."
+	)
+	done = fmt.Sprintf("The browsers of %s are signed out. %s %s", name, howToReturn, finderRisk)
 	return done, c.SignOut(ctx, room, name, "")
 }
 

@@ -186,7 +186,8 @@ func minutesSaveCommand(env command.Env) *cobra.Command {
 		}
 		err := writeTo(env, output, func(out io.Writer) error { _, err := page.WriteTo(out); return err })
 		if err == nil && m.ReplacedBy != "" {
-			env.Tell("Corrected minutes have replaced these, and the file does not say so.", fmt.Sprintf("tertulia minutes save %.12s %s", m.RoomID, m.ReplacedBy))
+			saveCorrected := fmt.Sprintf("tertulia minutes save %.12s %s", m.RoomID, m.ReplacedBy)
+			env.Tell("Corrected minutes have replaced these, and the file does not say so.", saveCorrected)
 		} else if err == nil && len(m.Items) == 0 {
 			env.Tell("Nobody has signed these minutes yet.", "Save them again when they are signed.")
 		}

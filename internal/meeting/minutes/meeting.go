@@ -170,8 +170,9 @@ func (m *Minutes) arrivals(x *meetingWords) (labels []string, names map[string][
 			if before, late := missed[e.Name]; !e.Present {
 				missed[e.Name] = item
 			} else if late && !came[e.Name] {
-				label := cmp.Or(when(item == "", x.arrived), when(item == before, fmt.Sprintf(x.arrivedDuring, item)), annotated(fmt.Sprintf(x.arrivedBy, item), clock))
-				if names[label] = append(names[label], e.Name); len(names[label]) == 1 {
+				label := x.arrival(before, item, clock)
+				names[label] = append(names[label], e.Name)
+				if len(names[label]) == 1 {
 					labels = append(labels, label)
 				}
 			}
@@ -186,6 +187,17 @@ func (m *Minutes) arrivals(x *meetingWords) (labels []string, names map[string][
 	}
 	compare(m.Roll, "", "")
 	return labels, names
+}
+
+// arrival labels an arrival by the items of the last missed vote and of the first attended one, which opened at clock.
+func (x *meetingWords) arrival(missedItem, attendedItem, clock string) string {
+	switch attendedItem {
+	case "":
+		return x.arrived
+	case missedItem:
+		return fmt.Sprintf(x.arrivedDuring, attendedItem)
+	}
+	return annotated(fmt.Sprintf(x.arrivedBy, attendedItem), clock)
 }
 
 // participants returns the names of those who took part and are not among the entries. The entries have no keys, so a
