@@ -52,12 +52,15 @@ func (s *Store) RepeatsOfErased(ctx context.Context, room ordering.RoomID, limit
 // maxChanges limits how many changes to one line are considered.
 const maxChanges = 4096
 
+// fromChanges selects the changes to one line. Its parameters are the room, and the origin and seq of the line.
+const fromChanges = `FROM entries e INDEXED BY lines_changing
+	WHERE room = ` + roomNum + ` AND about = ` + originNum + ` AND about_seq = ?3 AND move <= 0 AND about IS NOT NULL AND hidden = 0`
+
 // Changes returns the lines that modify line id (edits, reactions and so on), in room order. If there are
 // more than maxChanges, it prefers administrators' decisions, then changes by author, then the newest of the
 // rest.
 func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.EntryID, author [32]byte) ([]Row, error) {
-	rows, err := query.All(ctx, s.stmts, "changes", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
-		WHERE room = `+roomNum+` AND about = `+originNum+` AND about_seq = ?3 AND move <= 0 AND about IS NOT NULL AND hidden = 0
+	rows, err := query.All(ctx, s.stmts, "changes", `SELECT `+rowColumns+` `+fromChanges+`
 		ORDER BY `+packed.SenderKey+` IS NULL DESC, `+packed.SenderKey+` = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq), author[:], maxChanges}, (*Row).columns)
 	slices.SortFunc(rows, func(a, b Row) int { return bytes.Compare(a.Place(), b.Place()) })
 	return rows, err

@@ -36,11 +36,14 @@ func (s *Store) Moves(ctx context.Context, room ordering.RoomID, card ordering.E
 		args{room[:], card.Origin.Bytes(), query.Number(card.Seq), after}, (*Row).columns)
 }
 
+// fromFramingMoves selects the newest framing moves. Its parameters are the room and the limit.
+const fromFramingMoves = `FROM entries e INDEXED BY lines_framing
+	WHERE room = ` + roomNum + ` AND move = -1 AND hidden = 0 ORDER BY place DESC LIMIT ?2`
+
 // FramingMoves returns up to limit (at most chat.MaxPage) of a room's moves that may open or close a card,
 // newest first.
 func (s *Store) FramingMoves(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
-	return query.All(ctx, s.stmts, "framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
-		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 ORDER BY place DESC LIMIT ?2`, args{room[:], clampLimit(limit)}, (*Row).columns)
+	return query.All(ctx, s.stmts, "framing moves", `SELECT `+rowColumns+` `+fromFramingMoves, args{room[:], clampLimit(limit)}, (*Row).columns)
 }
 
 // ErasedFramingMoves returns the framing moves whose text was erased along with their card. It returns up to

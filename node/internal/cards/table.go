@@ -17,6 +17,9 @@ import (
 // maxBoards limits the cached cards per room. It is the most that a single query can ask for.
 const maxBoards = 3 * chat.MaxCards
 
+// maxFramingMoves is the number of moves from which the newest cards are listed: an opening and a close for each.
+const maxFramingMoves = 2 * chat.MaxCards
+
 // roomCards caches the cards of one room. The channel turn acts as its mutex.
 type roomCards struct {
 	room    *replica.Room
@@ -28,8 +31,9 @@ type roomCards struct {
 	// frames caches the newest cards, oldest first, with only their opening and closing moves applied.
 	frames []*board
 	framed uint64 // the edition at which frames was loaded
-	// frameRows are the moves that frames was built from. framesWhole is set if the messages of all their cards were final then.
-	frameRows   []storage.Row
+	// framing is the revision of the moves that frames was built from. framesWhole is set if the messages of all their
+	// cards were final then.
+	framing     storage.Revision
 	framesWhole bool
 
 	overdue map[string]*overdue // keyed by card ID
@@ -172,16 +176,17 @@ func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 	if t.framed == edition {
 		return t.frames, nil
 	}
-	rows, err := t.store.FramingMoves(ctx, t.room.ID, 2*chat.MaxCards)
+	revision, err := t.store.FramingRevision(ctx, t.room.ID, maxFramingMoves)
 	if err != nil {
 		return nil, err
 	}
-	same := func(a, b storage.Row) bool {
-		return a.Hash == b.Hash && a.Index == b.Index && a.Line.Text == b.Line.Text
-	}
-	if t.framesWhole && slices.EqualFunc(rows, t.frameRows, same) { // decoding the openings again would be most of the work
+	if t.framesWhole && revision == t.framing { // reading the openings again would be most of the work
 		t.framed = edition
 		return t.frames, nil
+	}
+	rows, err := t.store.FramingMoves(ctx, t.room.ID, maxFramingMoves)
+	if err != nil {
+		return nil, err
 	}
 	whole := true
 	var list []*board
@@ -206,7 +211,7 @@ func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 		}
 	}
 	t.frames, t.framed = slices.DeleteFunc(list, func(b *board) bool { return b.Opening() == nil }), edition
-	t.frameRows, t.framesWhole = rows, whole
+	t.framing, t.framesWhole = revision, whole
 	return t.frames, nil
 }
 

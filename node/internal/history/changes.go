@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -41,7 +40,7 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 
 // changesOf returns the valid edits, deletions, reactions and other changes to a message, in room order.
 func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Row) []storage.Row {
-	all, err := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
+	all, err := h.storedChanges(ctx, r, of)
 	if err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not read how a message was changed", "entry", of.ID.String(), "err", err)
 	}
@@ -56,22 +55,6 @@ func (h *History) isDeleted(ctx context.Context, r *replica.Room, of *storage.Ro
 	return slices.ContainsFunc(h.changesOf(ctx, r, of), func(c storage.Row) bool {
 		return entrytext.KindOf(c.Kind, c.Deed) == chat.KindDeleted
 	})
-}
-
-// maxOpenings is the number of moves whose card types are cached.
-const maxOpenings = 256
-
-// typeOpenedBy returns the type of card that a move opens, or "". The result is cached, because an opening may hold a
-// whole voter roll, and is needed for every page that has the card.
-func (h *History) typeOpenedBy(move *storage.Row) chat.CardType {
-	of, known := h.openings.Get(move.Hash)
-	if !known || move.Line.Text == "" {
-		decoded := card.Decode(move.Line.Text)
-		if of = decoded.Opens(); of != "" {
-			h.openings.Add(move.Hash, of)
-		}
-	}
-	return of
 }
 
 // applyChanges applies all valid changes to m.

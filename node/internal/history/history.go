@@ -35,6 +35,7 @@ type History struct {
 
 	mentions     mentions
 	openings     *lru.Cache[ordering.Hash, chat.CardType]
+	cardChanges  *lru.Cache[ordering.Hash, cardChanges]       // by the hash of the card's message
 	linkPreviews *lru.Cache[ordering.Hash, *chat.LinkPreview] // nil for a message without a valid preview
 
 	// Complete, if set, fills in the fields of a chat.Room that other packages own.
@@ -47,8 +48,17 @@ type History struct {
 // New returns a History for the given rooms.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache) *History {
 	openings, _ := lru.New[ordering.Hash, chat.CardType](maxOpenings) // fails only if the size is not positive
+	changes, _ := lru.New[ordering.Hash, cardChanges](maxCachedCards)
 	linkPreviews, _ := lru.New[ordering.Hash, *chat.LinkPreview](maxLinkPreviews)
-	return &History{host: h, people: p, rooms: rooms, cache: cache, openings: openings, linkPreviews: linkPreviews}
+	return &History{
+		host:         h,
+		people:       p,
+		rooms:        rooms,
+		cache:        cache,
+		openings:     openings,
+		cardChanges:  changes,
+		linkPreviews: linkPreviews,
+	}
 }
 
 // Page returns a page of a room's messages. Tentative messages appear in their predicted order.

@@ -46,10 +46,10 @@ func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message
 // postedResult returns the line with which the device that closed a card posted its result. A line that cannot be read
 // from the disk counts as missing.
 func (h *History) postedResult(ctx context.Context, r *replica.Room, of *storage.Row) (storage.Row, bool) {
-	changes, _ := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
+	changes, _ := h.storedChanges(ctx, r, of)
 	for i := range changes {
 		c := &changes[i]
-		if c.Kind != ordering.LineMove || card.Decode(c.Line.Text).Do != chat.DoClose {
+		if !h.closesCard(c) {
 			continue
 		}
 		for _, person := range ResultAuthors(r.View(), of, c) {
