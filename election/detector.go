@@ -17,19 +17,35 @@ const (
 	quietAfter = 3 * time.Minute
 )
 
-// paces lists the heartbeat interval and the failure timeout for busy, idle, quiet and calm links, in that
-// order.
+// An idle link slows down much sooner if both ends detect failures on demand; see [Detector.OnDemand].
+const (
+	quietOnDemandAfter = 4 * time.Second
+	restAfter          = idleAfter
+)
+
+// pace is a heartbeat rate. A greater pace is slower.
+type pace int
+
+const (
+	busyPace pace = iota
+	idlePace
+	quietPace
+	calmPace // also that of a link that rests
+)
+
+// paces lists the heartbeat interval and the failure timeout of each pace. The longest interval is below the 30 s
+// after which some routers forget a path.
 var paces = [...]struct{ interval, timeout time.Duration }{
-	{Interval, 0}, // the timeout is computed from the jitter
-	{time.Second, 3 * time.Second},
-	{5 * time.Second, 12 * time.Second},
-	{20 * time.Second, 45 * time.Second},
+	busyPace:  {Interval, 0}, // the timeout is computed from the jitter
+	idlePace:  {time.Second, 3 * time.Second},
+	quietPace: {5 * time.Second, 12 * time.Second},
+	calmPace:  {20 * time.Second, 45 * time.Second},
 }
 
 const (
 	minTimeout = 300 * time.Millisecond
 	maxTimeout = 2 * time.Second
-	answerWait = 3 * time.Second // see Ask
+	answerWait = 3 * time.Second // see Ask and Doubt
 
 	// maxStall is how overdue a call to Suspects may be. A longer delay means that this process was stalled,
 	// so the silence is no evidence that the peer failed.
@@ -41,8 +57,8 @@ const (
 // Detector is a heartbeat-based failure detector for one peer.
 //
 // Both ends of a link see the same traffic, so they change their heartbeat rate together without negotiating.
-// They negotiate only whether to enter the idle rate early, and whether the link is calm, meaning that
-// neither end needs fast failure detection.
+// They negotiate only whether to enter the idle rate early, whether they detect failures on demand, and whether
+// the link is calm, meaning that neither end needs fast failure detection.
 type Detector struct {
 	alive   time.Time // last sign of life, or last restart of the timeout
 	beat    time.Time // the last heartbeat; zero after a change of rate
@@ -51,8 +67,10 @@ type Detector struct {
 	asked   time.Time // last heartbeat request; answered if alive is later
 	jitter  time.Duration
 	lag     time.Duration // added to every timeout; see SetRTT
-	pace    int           // index into paces
+	pace    pace
 	calm    bool
+
+	onDemand bool // see OnDemand
 
 	// offered and peerOffered are set if that side's last heartbeat offered the idle rate and there has been
 	// no traffic since.
@@ -67,7 +85,7 @@ func NewDetector(now time.Time) *Detector {
 // Beat records a heartbeat.
 func (d *Detector) Beat(now time.Time) {
 	d.updateRate(now)
-	if !d.beat.IsZero() && !d.calm { // calm links send heartbeats off schedule
+	if !d.beat.IsZero() && !d.usesRequests() { // a requested heartbeat is off schedule
 		// A gap longer than the timeout is an outage rather than jitter. Cap the sample, so that one outage
 		// does not delay detection of the next. Repeated gaps still raise the average to what the link needs.
 		off := min((now.Sub(d.beat) - d.Interval()).Abs(), d.Timeout())
@@ -137,7 +155,24 @@ func (d *Detector) Ask(now time.Time) bool {
 	return true
 }
 
-func (d *Detector) awaitsReply() bool { return d.calm && d.asked.After(d.alive) }
+// OnDemand records that both ends detect failures on demand. They then count typing as traffic, and call Doubt when
+// there is a reason. In return, the link needs hardly any heartbeats while it is unused.
+func (d *Detector) OnDemand() { d.onDemand = true }
+
+// Doubt is like Ask for a link that has slowed down because its ends detect failures on demand. Call it on any hint
+// that the peer may have failed.
+func (d *Detector) Doubt(now time.Time) bool {
+	if d.calm || !d.usesRequests() || d.awaitsReply() {
+		return false
+	}
+	d.asked = now
+	return true
+}
+
+// usesRequests reports whether the regular heartbeats are so rare that failures are detected by requesting one.
+func (d *Detector) usesRequests() bool { return d.calm || d.onDemand && d.pace >= quietPace }
+
+func (d *Detector) awaitsReply() bool { return d.usesRequests() && d.asked.After(d.alive) }
 
 // Alive records a sign of life that does not change the rate.
 func (d *Detector) Alive(now time.Time) { d.alive = now }
@@ -181,28 +216,42 @@ func (d *Detector) Suspects(now time.Time) bool {
 // Silence returns the time since the last sign of life or the last restart of the timeout.
 func (d *Detector) Silence(now time.Time) time.Duration { return now.Sub(d.alive) }
 
-// updateRate selects the heartbeat rate from the time since the last traffic. A rate change restarts the
-// timeout.
+// updateRate selects the heartbeat rate from the time since the last traffic.
 func (d *Detector) updateRate(now time.Time) { d.setRate(now, d.calm) }
 
 // Calm records whether both sides have agreed on the slowest heartbeat rate.
 func (d *Detector) Calm(now time.Time, calm bool) { d.setRate(now, calm) }
 
+// setRate changes the rate if necessary. A change restarts the timeout, except when a link that detects failures on
+// demand slows down. Its steps follow each other closely, and the restarts would add up.
 func (d *Detector) setRate(now time.Time, calm bool) {
-	pace, silent := 0, now.Sub(d.traffic)
-	if silent >= idleAfter || d.offered && d.peerOffered {
-		pace++
-	}
-	if silent >= quietAfter {
-		pace++
-	}
-	if calm {
-		pace = len(paces) - 1
-	}
 	d.calm = calm
-	if pace != d.pace {
-		d.pace, d.alive, d.beat = pace, now, time.Time{}
+	wanted := d.wantedPace(now)
+	slowsOnDemand := d.onDemand && !calm && wanted > d.pace
+	switch {
+	case wanted == d.pace:
+	case !slowsOnDemand:
+		d.pace, d.alive, d.beat = wanted, now, time.Time{}
+	case d.Silence(now) <= d.Timeout(): // a longer timeout must not end a suspicion
+		d.pace, d.beat = wanted, time.Time{}
 	}
+}
+
+// wantedPace returns the pace that the time since the last traffic calls for.
+func (d *Detector) wantedPace(now time.Time) pace {
+	unused := now.Sub(d.traffic)
+	isIdle := unused >= idleAfter || d.offered && d.peerOffered
+	switch {
+	case d.calm:
+		return calmPace
+	case !isIdle:
+		return busyPace
+	case d.onDemand && unused >= restAfter:
+		return calmPace
+	case d.onDemand && unused >= quietOnDemandAfter, unused >= quietAfter:
+		return quietPace
+	}
+	return idlePace
 }
 
 // Deadline returns when Suspects becomes true if the peer stays silent.

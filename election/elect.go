@@ -1,6 +1,7 @@
 package election
 
 import (
+	"slices"
 	"time"
 
 	"tertulia/ordering"
@@ -15,6 +16,13 @@ const (
 	electionRetryDelay = 500 * time.Millisecond // retry delay when no voter can lead (B4)
 )
 
+// A voter that has found nobody eligible for giveUpAfter stops asking. It asks again when a voter becomes eligible, or
+// after gaveUpRetryDelay as a fallback (B4).
+const (
+	giveUpAfter      = time.Minute
+	gaveUpRetryDelay = time.Hour
+)
+
 // electionState is the state of an election, while there is no leader.
 type electionState struct {
 	phase     phase
@@ -26,6 +34,8 @@ type electionState struct {
 
 	votedTerm uint64    // the last term in which it voted for another replica
 	votedAt   time.Time // time of that vote; reset once a leader is reachable
+
+	noneEligibleSince time.Time // zero while this replica hears an eligible voter, or is one
 }
 
 type phase uint8
@@ -36,6 +46,7 @@ const (
 	awaitingLeader              // got OK or ALIVE: a leader must appear within T_co
 	campaigning                 // requesting votes, for at most T_camp
 	pausing                     // backing off: we lost, voted for a peer, or no voter can lead
+	awaitingVoters              // no voter has been eligible for a long time
 )
 
 // elect advances the election. Call it while no leader is reachable. See startRound for the algorithm.
@@ -49,6 +60,7 @@ func (b *Bully) elect(s *Input) {
 		b.campaignTerm = s.Term
 		b.enter(campaigning, s.Now.Add(campaignWait+4*b.rtt(s)))
 	}
+	b.trackEligible(s)
 	b.advance(s)
 	// Do not campaign against the candidate that we just voted for (B6).
 	if yields := b.votedAt.Add(campaignWait + 4*b.rtt(s)); s.Voted && s.Role == Follower && s.Now.Before(yields) {
@@ -67,6 +79,17 @@ func (b *Bully) trackVote(s *Input, first bool) {
 		b.votedTerm, b.votedAt = s.Term, time.Time{}
 	case s.Voted && s.Term != b.votedTerm:
 		b.votedTerm, b.votedAt = s.Term, s.Now
+	}
+}
+
+// trackEligible records since when no voter is eligible.
+func (b *Bully) trackEligible(s *Input) {
+	isEligible := func(v Voter) bool { return v.Eligible && (v.Heard || v.Origin == b.cfg.Self) }
+	switch {
+	case slices.ContainsFunc(s.Voters, isEligible):
+		b.noneEligibleSince = time.Time{}
+	case b.noneEligibleSince.IsZero():
+		b.noneEligibleSince = s.Now
 	}
 }
 
@@ -93,6 +116,10 @@ func (b *Bully) advance(s *Input) {
 		}
 	case pausing:
 		if over {
+			b.phase = idle
+		}
+	case awaitingVoters:
+		if over || b.noneEligibleSince.IsZero() {
 			b.phase = idle
 		}
 	}
@@ -122,12 +149,21 @@ func (b *Bully) startRound(s *Input) {
 	case b.cfg.Self: // step 2
 		b.campaign(s)
 	case ordering.Origin{}: // no voter can lead, so retry later
-		b.enter(pausing, s.Now.Add(electionRetryDelay+Lag(b.rtt(s))))
-		b.restoreTargets()
+		b.retryLater(s)
 	default: // step 3
 		b.target = t
 		b.enter(awaitingOK, s.Now.Add(okWait+2*min(s.voter(t).RTT, MaxRTT)))
 	}
+}
+
+// retryLater schedules the next round after one in which no voter could lead.
+func (b *Bully) retryLater(s *Input) {
+	b.restoreTargets()
+	if since := b.noneEligibleSince; !since.IsZero() && s.Now.Sub(since) >= giveUpAfter {
+		b.enter(awaitingVoters, s.Now.Add(gaveUpRetryDelay))
+		return
+	}
+	b.enter(pausing, s.Now.Add(electionRetryDelay+Lag(b.rtt(s))))
 }
 
 // campaign asks the control log to request votes, and waits up to T_camp for the result.
@@ -256,7 +292,7 @@ func (b *Bully) restoreTargets() {
 }
 
 func (b *Bully) endElection() {
-	b.phase = idle
+	b.phase, b.noneEligibleSince = idle, time.Time{}
 	for _, p := range b.peers {
 		p.dropped, p.reported = false, false
 	}

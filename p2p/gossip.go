@@ -30,6 +30,11 @@ const (
 	maxSubscriptions   = 4096 // in one frame of a peer
 )
 
+// gossipInterval is the time between two rounds in which GossipSub maintains the mesh of every room. Its default of one
+// second would be most of an idle node's work. A new peer has to wait for a round before it gets gossip from this node;
+// until then it depends on pushes. Tests shorten the interval.
+var gossipInterval = 20 * time.Second
+
 // gossipProtocols excludes FloodSub, which sends to any peer that subscribes.
 var gossipProtocols = []protocol.ID{pubsub.GossipSubID_v13, pubsub.GossipSubID_v12, pubsub.GossipSubID_v11, pubsub.GossipSubID_v10}
 
@@ -75,6 +80,9 @@ func newGossip(b *base) (g *gossip, err error) {
 	}
 	params := pubsub.DefaultGossipSubParams()
 	params.HeartbeatInitialDelay = 0
+	params.HeartbeatInterval = gossipInterval
+	// Runs stay in memory for one round, and are not advertised. The comparison of vectors finds those that were lost.
+	params.HistoryLength, params.HistoryGossip = 1, 0
 	g.ps, err = pubsub.NewGossipSub(b.ctx, b.host, pubsub.WithGossipSubParams(params),
 		// Runs carry their author's signature; a second one adds nothing.
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),
@@ -95,7 +103,7 @@ func newGossip(b *base) (g *gossip, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start gossip: %w", err)
 	}
-	runtime.Gosched()    // lets pubsub start its ticker of one second
+	runtime.Gosched()    // lets pubsub start its ticker
 	b.epoch = time.Now() // our heartbeats take that ticker's phase, so an idle node wakes once for both
 	g.spawn(g.publishQueued)
 	return g, nil

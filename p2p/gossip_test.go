@@ -15,6 +15,8 @@ import (
 	"tertulia/ordering"
 )
 
+func init() { gossipInterval = time.Second }
+
 // heckler gossips in testRoom without our code.
 type heckler struct {
 	*pubsub.Topic

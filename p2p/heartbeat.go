@@ -103,8 +103,15 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	last := s.beat
 	s.beat = beat{now, last.counter + 1, s.k.peers.reachable.Load(), last.told, s.k.health.Load(), s.link.calm()}
 	h := &wire.Heartbeat{
-		Counter: s.beat.counter, SentNS: uint64(now.Sub(s.k.epoch)),
-		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: s.k.cfg.Clock.Now().UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm, Ask: s.asks.Swap(false),
+		Counter:  s.beat.counter,
+		SentNS:   uint64(now.Sub(s.k.epoch)),
+		DiskOK:   s.beat.health.DiskOK,
+		Draining: s.beat.health.Draining,
+		Clock:    s.k.cfg.Clock.Now().UnixMilli(),
+		Twin:     s.link.twins.recent(),
+		Calm:     s.beat.calm,
+		Ask:      s.asks.Swap(false),
+		OnDemand: true,
 	}
 	s.asked.Store(false)
 	if s.beat.hears != last.hears {
@@ -131,7 +138,11 @@ func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 	health := Health{f.DiskOK, f.Draining}
 	s.mu.Lock()
 	s.peerCalm = f.Calm
+	s.onDemand.Store(f.OnDemand)
 	s.update(func(d *election.Detector) {
+		if f.OnDemand {
+			d.OnDemand()
+		}
 		d.Calm(now, s.link.calm() && f.Calm)
 		d.PeerOffersIdle(now, f.Idle)
 	})
@@ -157,6 +168,7 @@ func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 		s.state.ahead = s.k.cfg.Clock.Until(time.UnixMilli(f.Clock)) + s.state.rtt/2
 		s.state.date, s.state.datedAt = time.UnixMilli(f.Clock), now
 	}
+	heardBefore := s.state.hears
 	if f.HearsChanged {
 		s.state.hears = f.Hears
 	}
@@ -177,6 +189,7 @@ func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 	}
 	if f.HearsChanged {
 		s.k.peers.retryMissing(f.Hears)
+		s.k.peers.doubtUnheard(heardBefore, f.Hears)
 		s.callHandlerFromReader(func(h Handler) { h.PeerHears(s.device, f.Hears) })
 	}
 }
@@ -191,12 +204,14 @@ func (s *session) update(change func(*election.Detector)) {
 	}
 }
 
-// traffic reports whether a message indicates activity in a room, unlike those that idle rooms also send.
+// isTraffic reports whether a message indicates activity in a room, unlike those that idle rooms also send.
 // Both ends of a session must classify messages identically.
-func traffic(f *wire.Room) bool {
-	switch f.Msg.(type) {
-	case *ordering.Digest, *ordering.ReplicaStatus, *ordering.Ephemeral:
+func (s *session) isTraffic(f *wire.Room) bool {
+	switch m := f.Msg.(type) {
+	case *ordering.Digest, *ordering.ReplicaStatus:
 		return false
+	case *ordering.Ephemeral:
+		return m.Typing != nil && s.onDemand.Load()
 	}
 	return true
 }
@@ -206,7 +221,7 @@ func (s *session) noteTraffic(f *wire.Room, event func(*election.Detector, time.
 	if _, push := f.Msg.(*ordering.Push); push {
 		s.k.pushedAt.Store(int64(time.Since(s.k.epoch)))
 	}
-	if traffic(f) {
+	if s.isTraffic(f) {
 		s.note(event)
 	}
 }
@@ -247,14 +262,15 @@ func (s *session) watch() {
 // checkLiveness updates whether the peer is suspected of having failed (B1). It returns the time until the next
 // check, and whether the peer has been silent long enough to close the connection.
 func (s *session) checkLiveness(now time.Time) (next time.Duration, dead bool) {
-	changed := false
+	var changed, suspects bool
 	s.mu.Lock()
 	if !s.busy.Load() {
-		suspects := s.detector.Suspects(now)
+		suspects = s.detector.Suspects(now)
 		changed = suspects != s.state.suspected
 		s.state.suspected = suspects
 		pause := longestPause + election.ReplyLag(s.state.timeoutRTT)
-		dead = suspects && s.detector.Silence(now) > max(s.detector.Timeout()+silenceExtra, pause)
+		silentTooLong := s.detector.Silence(now) > max(s.detector.Timeout()+silenceExtra, pause)
+		dead = suspects && silentTooLong && now.Sub(s.doubtedAt) > pause
 	}
 	next = s.detector.Interval()
 	next -= now.Sub(s.k.epoch) % next // align with the heartbeat ticks
@@ -269,6 +285,9 @@ func (s *session) checkLiveness(now time.Time) (next time.Duration, dead bool) {
 		s.k.peers.updateReachable()
 		s.k.peers.mu.Unlock()
 		s.callHandler(s.reportSuspicion)
+	}
+	if changed && suspects {
+		s.k.peers.doubtAll()
 	}
 	return max(next, time.Millisecond), dead
 }

@@ -47,6 +47,7 @@ type session struct {
 	busy     atomic.Bool   // the reader is inside a Handler call
 	asked    atomic.Bool   // the peer requested a heartbeat
 	asks     atomic.Bool   // our next heartbeat requests one in reply
+	onDemand atomic.Bool   // the peer detects failures on demand, as this node does
 
 	beat    beat          // writer only
 	unasked bool          // writer only: bulk was sent since the last heartbeat request
@@ -66,6 +67,8 @@ type session struct {
 	echoAt   time.Time     // when that heartbeat arrived
 	told     map[ordering.DeviceKey]sentRecord
 	toldAt   time.Time // when signed addresses were queued last
+
+	doubtedAt time.Time // when [session.doubt] last requested a heartbeat
 }
 
 // status is a snapshot of a session's information about its peer.

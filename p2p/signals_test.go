@@ -83,9 +83,21 @@ func TestWhatIdleRoomsSayIsNoTraffic(t *testing.T) {
 		{&ordering.Push{}, true}, {&ordering.Have{}, true}, {&ordering.Raft{}, true}, {&ordering.Bully{}, true},
 		{&ordering.Relay{}, true}, {&ordering.Digest{}, false}, {&ordering.ReplicaStatus{}, false},
 	} {
-		if got := traffic(room(x.m)); got != x.want {
+		if got := new(session).isTraffic(room(x.m)); got != x.want {
 			t.Errorf("%T is traffic: %v", x.m, got)
 		}
+	}
+}
+
+func TestTypingIsTrafficOnlyWithAPeerThatCountsItToo(t *testing.T) {
+	var s session
+	typing, receipts := room(&ordering.Ephemeral{Typing: &ordering.Typing{}}), room(&ordering.Ephemeral{})
+	if s.isTraffic(typing) {
+		t.Error("typing is traffic with a released version")
+	}
+	s.onDemand.Store(true)
+	if !s.isTraffic(typing) || s.isTraffic(receipts) {
+		t.Errorf("typing is traffic: %t; receipts are: %t", s.isTraffic(typing), s.isTraffic(receipts))
 	}
 }
 

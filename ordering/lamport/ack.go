@@ -14,6 +14,29 @@ const listenerPause = 250 * time.Microsecond // delay between Acks per recipient
 
 const ackRepeat = time.Second // interval for resending an unchanged Ack while entries wait (L3)
 
+// When nothing has changed for stalledAfter, the entries wait for absent members, which may take days. Acks are then
+// repeated only every stalledRepeat (L3).
+const (
+	stalledAfter  = time.Minute
+	stalledRepeat = 10 * time.Minute
+)
+
+// Changed records a change after which a repeated Ack may get further than the last one, such as a new connection.
+func (q *Queue) Changed(now time.Time) { q.changedAt = now }
+
+// repeatAfter returns when to repeat an Ack that was sent at the given time.
+func (q *Queue) repeatAfter(sent time.Time) time.Time {
+	if sent.Sub(later(q.changedAt, q.Since())) > stalledAfter {
+		return sent.Add(stalledRepeat)
+	}
+	return sent.Add(ackRepeat)
+}
+
+// differs reports whether two Acks of one epoch acknowledge different things.
+func differs(a, b ordering.Ack) bool {
+	return a.Clock != b.Clock || a.Sealed != b.Sealed || !slices.Equal(a.Have, b.Have)
+}
+
 // currentAck returns the local Ack. It covers the entries on disk or, once the epoch is sealed, those that
 // were on disk at that time (L3, L9).
 func (q *Queue) currentAck() ordering.Ack {
@@ -47,6 +70,9 @@ func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 		return ordering.Ack{}, false
 	}
 	a := q.currentAck()
+	if differs(a, q.lastAck) {
+		q.changedAt = now
+	}
 	q.lastAck, q.lastAckAt, q.pause = a, now, AckPause
 	if a.Ask = len(q.viewEntries) > 0 && !now.Before(q.askedAt.Add(ackRepeat)); a.Ask {
 		q.askedAt = now
@@ -69,17 +95,16 @@ func (q *Queue) AckDue() time.Time {
 		if !waits || q.cfg.mutantSilentObserver() {
 			return time.Time{}
 		}
-		return later(q.Since(), q.askedAt).Add(ackRepeat)
+		return q.repeatAfter(later(q.Since(), q.askedAt))
 	}
 	if q.lastAckAt.IsZero() {
 		return time.Unix(0, 1) // the first Ack of an epoch is due at once
 	}
-	a := q.currentAck()
-	if a.Clock != q.lastAck.Clock || a.Sealed != q.lastAck.Sealed || !slices.Equal(a.Have, q.lastAck.Have) {
+	if differs(q.currentAck(), q.lastAck) {
 		return q.lastAckAt.Add(q.pause)
 	}
 	if waits || q.seal != nil {
-		return q.lastAckAt.Add(ackRepeat)
+		return q.repeatAfter(q.lastAckAt)
 	}
 	return time.Time{}
 }

@@ -64,6 +64,7 @@ type Queue struct {
 	lastAckAt time.Time
 	pause     time.Duration // minimum delay after lastAckAt
 	askedAt   time.Time     // the last time that this replica asked for Acks
+	changedAt time.Time     // see Changed
 }
 
 // entry is an entry in the queue.

@@ -336,6 +336,7 @@ func (c *Core) Disconnect(now time.Time, d ordering.DeviceKey) {
 	c.now = now
 	c.peers.disconnect(d)
 	c.exchange.disconnected(d)
+	c.statuses.changedAt = now
 	if v, ok := c.peers.live[d]; ok && c.status.Role == control.Leader {
 		c.finality.log.Unreachable(v) // Raft must be notified of lost peers (P13)
 	}
@@ -364,6 +365,7 @@ func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v PeerHealth) {
 		c.finality.updateReplyLag() // a varying round trip must not keep an idle room awake
 		return
 	}
+	c.statuses.changedAt = now
 	c.wake()
 }
 

@@ -15,6 +15,7 @@ import (
 const (
 	DigestInterval    = 10 * time.Second      // interval between digests to each peer
 	calmInterval      = time.Minute           // digest interval for low-priority peers and idle rooms
+	agreedInterval    = time.Hour             // digest interval once both sides know that they hold the same entries
 	FetchDelay        = 20 * time.Millisecond // delay before a fetch, in case pushes in flight fill the gap
 	FetchRetry        = 2 * time.Second       // retry delay after a failed or empty fetch
 	maxFetch          = 10_000                // cap on a peer's entry count when choosing where to fetch
@@ -290,9 +291,15 @@ func (x *exchange) sendVector(p *peer, answer bool) {
 }
 
 func (x *exchange) handleDigest(p *peer, m *ordering.Digest) {
-	if p.differs = m.Hash != x.graph.Sync().Hash(); !p.differs {
+	p.differs = m.Hash != x.graph.Sync().Hash()
+	if !p.differs {
+		isRepeat := x.now.Sub(p.agreedAt) < 2*calmInterval && p.digest.Before(p.agreedAt)
+		p.agreedAt, p.missedDigest = x.now, isRepeat
 		x.holders.ownUpTo(p.device, x.graph.Sync())
-	} else if x.opens(p) {
+		return
+	}
+	p.agreedAt = time.Time{}
+	if x.opens(p) {
 		x.sendVector(p, true)
 	}
 }
@@ -361,7 +368,7 @@ func (x *exchange) scheduleFetch() {
 func (x *exchange) tick() {
 	for _, p := range x.peers.all() {
 		if p.handshakeDone && !x.now.Before(x.digestDue(p)) {
-			p.digest, p.differs = x.now, false
+			p.digest, p.differs, p.missedDigest = x.now, false, false
 			x.sendDigest(p)
 		}
 	}
@@ -379,10 +386,24 @@ func (x *exchange) digestDue(p *peer) time.Time {
 	if p.differs || !p.calm && p.digest.Before(x.lastAcceptedAt.Add(calmInterval)) {
 		return p.digest.Add(DigestInterval)
 	}
+	interval := calmInterval
+	if x.agrees(p) {
+		interval = agreedInterval
+	}
 	phase := calmInterval * time.Duration(x.cfg.Self.Device[0]) / 256
 	soonest := p.digest.Add(DigestInterval)
-	next := soonest.Add(-phase).Truncate(calmInterval).Add(phase + calmInterval)
+	next := soonest.Add(-phase).Truncate(interval).Add(phase + interval)
 	return soonest.Add(next.Sub(soonest)) // restore the monotonic clock reading that Truncate dropped
+}
+
+// agrees reports whether more digests would tell p nothing: each side has sent one since we last accepted a run, and they
+// matched. A side that accepts another run sends digests again, and a mismatch makes the other side answer.
+func (x *exchange) agrees(p *peer) bool {
+	if p.calm || x.peers.eitherCatchingUp(p.device) {
+		return false // reports of progress wait for a digest
+	}
+	exchanged := p.agreedAt.After(x.lastAcceptedAt) && p.digest.After(x.lastAcceptedAt)
+	return exchanged && !p.missedDigest
 }
 
 // deadline returns when tick next has work to do.

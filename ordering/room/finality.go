@@ -143,6 +143,7 @@ func openList(s *shared, disk *stored) (*linear.List, error) {
 func (f *finality) wake() {
 	f.electDue = true
 	f.updateReplyLag()
+	f.holdback.Changed(f.now)
 	f.leader.wake()
 }
 

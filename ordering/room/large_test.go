@@ -145,10 +145,10 @@ func TestAnIdleRoomComparesSeldomAndAMessageEndsThat(t *testing.T) {
 		w := newNetwork(t, 1, 2)
 		w.shared()
 		w.mesh()
-		w.run(2*calmInterval, nil)
+		w.run(5*calmInterval, nil)
 		frames := w.count()
-		if w.run(5*calmInterval, nil); *frames != 2*5 {
-			t.Errorf("%.0f frames in five minutes", *frames)
+		if w.run(5*agreedInterval, nil); *frames != 2*5 {
+			t.Errorf("%.0f frames in five hours", *frames)
 		}
 		w.lose = func(_, _ int, m ordering.Message) bool {
 			_, signal := m.(ordering.Signal)

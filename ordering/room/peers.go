@@ -67,6 +67,8 @@ type peer struct {
 	holds          ordering.Vector // entries that the peer has or that we sent it
 	digest         time.Time       // when we last sent a digest, or the connect time
 	differs        bool            // the peer has sent a mismatching digest since our last digest
+	agreedAt       time.Time       // when the peer's last digest matched ours; zero if it did not
+	missedDigest   bool            // the peer repeats a matching digest, so it has not received ours
 	vectorDeferred bool            // our vector is deferred until the status handshake completes
 	failed         time.Time       // end of the backoff after a failed fetch
 

@@ -11,6 +11,7 @@ import (
 const (
 	StandingInterval = time.Second     // minimum interval between unrequested statuses to a peer
 	distantInterval  = 5 * time.Second // status interval for voters reachable only by relay
+	searchTime       = time.Minute     // how long after a change we relay statuses to voters that no peer reaches
 	proofWait        = 5 * time.Second // timeout for a peer to produce an entry that it claims we wrote
 )
 
@@ -24,6 +25,8 @@ type statusExchange struct {
 	finality *finality // nil until the genesis entry arrives
 	due      time.Time // when the next status is due, as of the last Ready
 	distant  time.Time // when to next relay our status to unconnected voters
+
+	changedAt time.Time // when a status was last sent or received, or a connection changed
 }
 
 // sentStatus is the last status sent to a peer.
@@ -67,7 +70,7 @@ func (st *statusExchange) send(p *peer, ask bool) {
 	}
 	s := st.of(to)
 	s.Ask = ask || !p.handshakeDone
-	p.lastSent = sentStatus{status: s, at: st.now}
+	p.lastSent, st.changedAt = sentStatus{status: s, at: st.now}, st.now
 	st.shared.send(p.device, st.withHardState(s, p.handshakeDone))
 }
 
@@ -104,6 +107,7 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 	if !ok {
 		return ordering.Refuse(ordering.TooMany, ordering.EntryID{})
 	}
+	st.changedAt = st.now
 	p := st.peers.connected[d]
 	met := p != nil && p.handshakeDone
 	caughtUp := p != nil && p.catchUpClock > 0 && s.Clock >= p.catchUpClock
@@ -255,7 +259,7 @@ func (st *statusExchange) dueAt(p *peer) time.Time {
 // returns when that is next due.
 func (st *statusExchange) relayToVoters() time.Time {
 	voters := slices.DeleteFunc(slices.Clone(st.status.Conf.Voters), func(v ordering.Origin) bool {
-		return v.Device == st.cfg.Self.Device || st.peers.connected[v.Device] != nil
+		return v.Device == st.cfg.Self.Device || st.peers.connected[v.Device] != nil || st.isAbsent(v.Device)
 	})
 	if len(voters) == 0 || len(st.peers.connected) == 0 {
 		return time.Time{}
@@ -267,6 +271,13 @@ func (st *statusExchange) relayToVoters() time.Time {
 		}
 	}
 	return st.distant
+}
+
+// isAbsent reports whether an unconnected device is not worth another relayed status. No peer reaches it, and it has not
+// answered those that were sent since the room last changed.
+func (st *statusExchange) isAbsent(d ordering.DeviceKey) bool {
+	reaches := func(p *peer) bool { return p.reaches[d] }
+	return st.now.Sub(st.changedAt) > searchTime && !slices.ContainsFunc(st.peers.all(), reaches)
 }
 
 // learn stores a replica's status. first reports whether it is the replica's first since startup. ok is false

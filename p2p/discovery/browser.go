@@ -39,6 +39,7 @@ type browser struct {
 	mu    sync.Mutex
 	heard map[peer.ID]*sighting
 	asked time.Time
+	began time.Time // time of the first question
 }
 
 // sighting holds what a node has announced under its current random mDNS name.
@@ -106,7 +107,14 @@ func (b *browser) question(now time.Time) (due, unicast bool) {
 	defer b.mu.Unlock()
 	maps.DeleteFunc(b.heard, func(_ peer.ID, s *sighting) bool { return now.Sub(s.at) > askCrowded+askMost+tellAgain })
 	unicast = b.asked.IsZero() || len(b.heard) >= crowd
-	if due = !unicast || now.Sub(b.asked) >= askCrowded; due {
+	if b.asked.IsZero() {
+		b.began = now
+	}
+	// A node that arrives later announces itself, so further questions only make up for lost packets.
+	isSettled := len(b.heard) > 0 && now.Sub(b.began) >= askMost
+	asksRarely := unicast || isSettled
+	due = !asksRarely || now.Sub(b.asked) >= askCrowded
+	if due {
 		b.asked = now
 	}
 	return due, unicast

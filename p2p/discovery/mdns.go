@@ -18,9 +18,9 @@ import (
 )
 
 // The records are the same as in libp2p's mDNS. But there every node queries each minute and all replies are
-// multicast, so 60 nodes send 240 multicast packets a second. Here, a node in a crowded network queries
-// rarely and requests unicast replies (RFC 6762, section 5.4). In small networks it queries as libp2p does,
-// because a firewall may drop unicast replies.
+// multicast, so 60 nodes send 240 multicast packets a second. Here, a node that has found others queries
+// rarely, and in a crowded network it requests unicast replies (RFC 6762, section 5.4). In small networks the replies
+// are multicast, because a firewall may drop unicast ones.
 
 const (
 	mdnsService = "_tertulia._udp" // keeps our nodes apart from those of other programs

@@ -75,6 +75,7 @@ type Heartbeat struct {
 	Calm         bool  // the sender accepts infrequent heartbeats
 	Ask          bool  // requests an immediate heartbeat in reply
 	Idle         bool  // no recent traffic; the sender accepts one heartbeat a second
+	OnDemand     bool  // the sender detects failures on demand, so an unused link may rest
 }
 
 func (f *Heartbeat) fields(c *coder) {
@@ -100,6 +101,9 @@ func (f *Heartbeat) fields(c *coder) {
 	}
 	if c.out != nil || len(c.in.B) > 0 {
 		c.flag(&f.Idle)
+	}
+	if c.out != nil || len(c.in.B) > 0 {
+		c.flag(&f.OnDemand)
 	}
 	c.pad(minHeartbeat)
 }

@@ -38,7 +38,7 @@ func everyFrame(t testing.TB) []Frame {
 	return []Frame{
 		&Hello{BootID: 1 << 63, Instance: ordering.Instance{1, 2}, Name: "n1", Version: "0.1"},
 		&Heartbeat{Counter: 1, SentNS: 2, EchoNS: 3, HeldNS: 4, DiskOK: true},
-		&Heartbeat{HearsChanged: true, Hears: []ordering.DeviceKey{{1}, {2}}, Draining: true},
+		&Heartbeat{HearsChanged: true, Hears: []ordering.DeviceKey{{1}, {2}}, Draining: true, OnDemand: true},
 		&Leaving{},
 		&Rooms{IDs: []ordering.RoomID{{1}, {2}}, Name: "n1", Version: "v1.2.3"},
 		&Room{Room: ordering.RoomID{1}, Msg: &ordering.Push{Run: run}},

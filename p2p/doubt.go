@@ -1,0 +1,43 @@
+package p2p
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/ordering"
+)
+
+// A link that rests would take most of a minute to notice a failure by its regular heartbeats. This file requests a
+// heartbeat whenever another link gives a hint of a failure (B1).
+
+// doubt requests a heartbeat if the link rests. The peer is suspected unless it answers soon.
+func (s *session) doubt() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := time.Now()
+	if s.detector.Doubt(now) {
+		s.doubtedAt = now
+		s.asks.Store(true)
+		s.out.Ready.Wake()
+		s.checkNow.Wake()
+	}
+}
+
+// doubtAll is called when a peer becomes suspected. The cause may be this node's own network, or a relay.
+func (p *peers) doubtAll() {
+	for _, s := range p.sessions() {
+		s.doubt()
+	}
+}
+
+// doubtUnheard checks the members that a peer could reach before, and cannot reach now.
+func (p *peers) doubtUnheard(before, now []ordering.DeviceKey) {
+	for _, d := range before {
+		if slices.Contains(now, d) {
+			continue
+		}
+		if s := p.session(d); s != nil {
+			s.doubt()
+		}
+	}
+}
