@@ -46,8 +46,9 @@ func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte,
 		key   string
 		value []byte
 	}
-	list, err := query.All(ctx, s.noFlush, "settings", `SELECT key, value FROM settings WHERE substr(key, 1, length(?1)) = ?1 ORDER BY key LIMIT ?2`,
-		args{prefix, MaxSettings}, func(x *setting) []any { return []any{&x.key, &x.value} })
+	end := prefix + "\xff" // sorts after every key with the prefix, because UTF-8 has no such byte
+	list, err := query.All(ctx, s.noFlush, "settings", `SELECT key, value FROM settings WHERE key >= ?1 AND key < ?2 ORDER BY key LIMIT ?3`,
+		args{prefix, end, MaxSettings}, func(x *setting) []any { return []any{&x.key, &x.value} })
 	found := make(map[string][]byte, len(list))
 	for _, x := range list {
 		found[x.key] = x.value
