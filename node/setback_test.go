@@ -299,6 +299,10 @@ func TestARestoredCopyThatIsKilledGoesOn(t *testing.T) {
 		sent += live(-1)
 	}
 	b = b.again()
+	// A slow machine writes more before it notices the old copy, and then needs longer for each message that it reposts.
+	for reposted := uint64(0); reposted < uint64(sent); reposted += 100 {
+		a.until("the reposting makes progress", func() bool { return a.inner().View().Entries >= reposted }, a, b)
+	}
 	b.untilAnew(was)
 	b.say("goes on")
 	agree(len(b.history()), a, b)
