@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"crypto/rand"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -13,6 +14,7 @@ import (
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
@@ -135,8 +137,8 @@ func (n *Node) useInvite(ctx context.Context, link string) (chat.Room, error) {
 	return n.open(ctx, &storage.Write{Room: l.Room, Meta: &meta})
 }
 
-// discoverPeers periodically announces the rooms in the DHT. While a room has no connected member, it also looks up
-// members there, and runs more often.
+// discoverPeers periodically announces in the DHT the rooms with absent members. While a room has no connected member, it
+// also looks up members there, and runs more often.
 func (n *Node) discoverPeers(ctx context.Context) error {
 	if n.cfg.NoDHT {
 		return nil
@@ -154,7 +156,7 @@ func (n *Node) discoverPeers(ctx context.Context) error {
 			if v.Meta.State != string(chat.Joined) || v.Private() || len(v.Members) < 2 && len(n.host.Net.Peers()) == 0 {
 				continue
 			}
-			if len(v.Connected) > 0 && n.host.Since(offered[r.ID]) < reannounceInterval {
+			if len(v.Connected) > 0 && (isComplete(v) || n.host.Since(offered[r.ID]) < reannounceInterval) {
 				continue
 			}
 			lookup, cancel := context.WithTimeout(ctx, seekTimeout)
@@ -172,6 +174,16 @@ func (n *Node) discoverPeers(ctx context.Context) error {
 			cancel()
 		}
 	}
+}
+
+// isComplete reports whether all other members of a room are connected, so that none of them searches the DHT.
+func isComplete(v *roomview.View) bool {
+	for d := range v.Member {
+		if d != v.Origin.Device && !slices.Contains(v.Connected, d) {
+			return false
+		}
+	}
+	return true
 }
 
 // LeaveRoom leaves a room and removes it from the list. The history stays on disk until DeleteRoom. The

@@ -43,6 +43,9 @@ func (h *diskHealth) Steady(now time.Time) bool {
 	return since != nil && now.Sub(*since) >= DiskSteady && h.recoveredAt.CompareAndSwap(since, nil)
 }
 
+// DiskIsRecovering reports whether the disk takes writes again, but Steady has not reported that yet.
+func (h *diskHealth) DiskIsRecovering() bool { return h.recoveredAt.Load() != nil }
+
 // DiskError returns the user-facing error for a disk that cannot be written. It is never nil.
 func (h *diskHealth) DiskError() error {
 	if e := h.diskState.Load(); e != nil {

@@ -143,6 +143,18 @@ func (s *Stalls) Check(now time.Time, rooms []*replica.Room) (changed bool) {
 	return changed || !slices.Equal(oldUnsettled, s.unsettled)
 }
 
+// hasRecent reports whether a room has been stalled for less than StallAfter.
+func (s *Stalls) hasRecent() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, at := range s.rooms {
+		if at.lasts < StallAfter {
+			return true
+		}
+	}
+	return false
+}
+
 // isUnsettled reports whether the room's designated voter was not leading at the last check.
 func (s *Stalls) isUnsettled(room string) bool {
 	s.mu.Lock()

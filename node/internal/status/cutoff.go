@@ -66,6 +66,13 @@ func (c *cutOffs) has(room string) bool {
 	return slices.Contains(c.lasting, room)
 }
 
+// hasRecent reports whether a room is cut off, but not overdue yet.
+func (c *cutOffs) hasRecent() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.since) > len(c.overdue)
+}
+
 func (c *cutOffs) hasAny() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -73,7 +80,7 @@ func (c *cutOffs) hasAny() bool {
 }
 
 // CheckCutOffs looks for rooms whose members do not connect, and reports whether front ends must reload the node's
-// view. It is called every second. Once the owner has chosen for or against the search, only joins matter.
+// view. It is called periodically. Once the owner has chosen for or against the search, only joins matter.
 func (rp *Reporter) CheckCutOffs(now time.Time) (changed bool) {
 	_, answered := rp.host.InternetChoice()
 	var rooms []*chat.Room
@@ -85,6 +92,9 @@ func (rp *Reporter) CheckCutOffs(now time.Time) (changed bool) {
 	}
 	return rp.cutOffs.update(now, rooms)
 }
+
+// AwaitsTimeout reports whether a room is stalled or cut off, but not for long enough to be reported.
+func (rp *Reporter) AwaitsTimeout() bool { return rp.Stalls.hasRecent() || rp.cutOffs.hasRecent() }
 
 // SuggestsInternet returns the value of [chat.View.SuggestInternet].
 func (rp *Reporter) SuggestsInternet(ctx context.Context) bool {

@@ -23,7 +23,7 @@ type Outages struct {
 	since map[ordering.DeviceKey]time.Time
 }
 
-// Check updates the set of unreachable devices. It is called every second.
+// Check updates the set of unreachable devices. It is called periodically.
 func (o *Outages) Check(now time.Time, h *host.Host, rooms []*replica.Room) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
