@@ -20,6 +20,7 @@ import (
 type link struct {
 	device    ordering.DeviceKey
 	id        peer.ID
+	idText    string // id.String(), which is slow
 	member    bool
 	near      bool        // a member that this node keeps connected to
 	quick     atomic.Bool // use fast failure detection
@@ -84,7 +85,8 @@ func newPeers(b *base) *peers {
 func (p *peers) link(d ordering.DeviceKey) *link {
 	l := p.links[d]
 	if l == nil {
-		l = &link{device: d, id: idOf(d), retry: wake.New()}
+		id := idOf(d)
+		l = &link{device: d, id: id, idText: id.String(), retry: wake.New()}
 		p.links[d] = l
 	}
 	return l
@@ -258,7 +260,7 @@ func (p *peers) Peers() []Peer {
 	defer p.mu.Unlock()
 	list := []Peer{}
 	for d, l := range p.links {
-		x := Peer{Device: d, PeerID: l.id.String(), State: Away, Member: l.member, Name: l.last.Name, Version: l.last.Version}
+		x := Peer{Device: d, PeerID: l.idText, State: Away, Member: l.member, Name: l.last.Name, Version: l.last.Version}
 		if s := l.session(); s != nil {
 			s.describe(&x)
 		} else if !l.member {

@@ -36,7 +36,10 @@ func (g *Registry) TitleOf(d ordering.DeviceKey) string {
 		}
 		title = cmp.Or(title, v.Titles[d])
 	}
-	return cmp.Or(former, title, g.NameOf(d))
+	if known := cmp.Or(former, title); known != "" {
+		return known
+	}
+	return g.NameOf(d)
 }
 
 // ContactCalled finds a person by name or id in the room ref, or in all rooms if ref is "".
@@ -144,6 +147,11 @@ func (g *Registry) ReconcileAll() {
 // NameOf returns a device's node id for display. A non-member's self-reported name gets a tag if it could be
 // mistaken for a member's.
 func (g *Registry) NameOf(d ordering.DeviceKey) string {
+	for _, r := range g.All() {
+		if known, ok := r.View().Names[d]; ok {
+			return known
+		}
+	}
 	said := g.Host.Connections.NameOf(d)
 	name := said
 	for _, r := range g.All() {
@@ -151,10 +159,7 @@ func (g *Registry) NameOf(d ordering.DeviceKey) string {
 		if _, named := v.NameOwners[naming.Outline(said)]; named {
 			name = said + "~" + ordering.Origin{Device: d}.Tag()
 		}
-		for member, known := range v.Names {
-			if member == d {
-				return known
-			}
+		for _, known := range v.Names {
 			if known == said {
 				name = said + "~" + ordering.Origin{Device: d}.Tag()
 			}

@@ -155,17 +155,25 @@ func (rp *Reporter) PeerList() []chat.Peer {
 	var list []chat.Peer
 	peers := rp.host.Net.Peers()
 	for _, p := range peers {
-		c := chat.Peer{Name: rp.rooms.NameOf(p.Device), Title: rp.rooms.TitleOf(p.Device), PeerID: p.PeerID, RTT: p.RTT, Addr: p.Addr, Near: p.Near, Relayed: p.Relayed}
-		for _, o := range peers {
-			switch {
-			case o.Member && o.Device == p.Via:
-				c.Via = rp.rooms.TitleOf(o.Device)
-			case p.State == p2p.Away && o.State == p2p.Connected && slices.Contains(o.Hears, p.Device):
-				c.HeardBy = append(c.HeardBy, rp.rooms.TitleOf(o.Device))
-			}
-		}
-		if len(c.HeardBy) > 0 && !slices.ContainsFunc(rp.rooms.All(), func(r *replica.Room) bool { return slices.Contains(r.View().Near, p.Device) }) {
+		hearers := hearersOf(p, peers)
+		isNear := func(r *replica.Room) bool { return slices.Contains(r.View().Near, p.Device) }
+		if len(hearers) > 0 && !slices.ContainsFunc(rp.rooms.All(), isNear) {
 			continue // online via others; a large room needs no direct connection
+		}
+		c := chat.Peer{
+			Name:    rp.rooms.NameOf(p.Device),
+			Title:   rp.rooms.TitleOf(p.Device),
+			PeerID:  p.PeerID,
+			RTT:     p.RTT,
+			Addr:    p.Addr,
+			Near:    p.Near,
+			Relayed: p.Relayed,
+		}
+		if slices.ContainsFunc(peers, func(o p2p.Peer) bool { return o.Member && o.Device == p.Via }) {
+			c.Via = rp.rooms.TitleOf(p.Via)
+		}
+		for _, d := range hearers {
+			c.HeardBy = append(c.HeardBy, rp.rooms.TitleOf(d))
 		}
 		switch p.State {
 		case p2p.Connected:
@@ -182,6 +190,19 @@ func (rp *Reporter) PeerList() []chat.Peer {
 	}
 	slices.SortFunc(list, func(a, b chat.Peer) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.PeerID, b.PeerID)) })
 	return list
+}
+
+// hearersOf returns the connected peers that can reach p, if this node is not connected with p itself.
+func hearersOf(p p2p.Peer, peers []p2p.Peer) (hearers []ordering.DeviceKey) {
+	if p.State != p2p.Away {
+		return nil
+	}
+	for i := range peers {
+		if o := &peers[i]; o.State == p2p.Connected && slices.Contains(o.Hears, p.Device) {
+			hearers = append(hearers, o.Device)
+		}
+	}
+	return hearers
 }
 
 // Members lists the devices that may write in a room.
