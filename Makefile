@@ -55,7 +55,7 @@ MAIN_E2E := $(SHORT_E2E)|$(shell echo TheFirstMinute APersonLivesADay WhenTheLea
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim weeks weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests short-e2e unit-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
-	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom rest phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -239,7 +239,7 @@ profile: ## record packaging/cpu.pgo, which guides the compiler, from three real
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	.ci/offline bin/compare -program bin/tertulia-profiled -profile packaging/cpu.pgo
 
-compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a network of their own, four minutes; needs jami-daemon
+compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a network of their own, six minutes; needs jami-daemon
 	cd bench && $(PLAIN) go build -o ../bin/compare-jami ./jami
 	bin/compare-jami
 
@@ -248,10 +248,15 @@ transfer: bin/tertulia-headless ## N (3) times 1 GiB from node to node, and by s
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run TestTheSpeedOfALargeFile -transfers $(N)
 
 classroom: N = 60
-classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; as root, 25 minutes
+classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; BESIDE=program for another build; as root, 25 minutes
 	@.ci/packages test
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasure' -pupils $(N)
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasure' -pupils $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
 	for n in 100 512; do $(PLAIN) go test -tags ci -v -count=1 ./ordering/room -run TestTheCostOfALargeRoom -members $$n; done
+
+rest: N = 200
+rest: bin/tertulia-headless ## what three idle members cost with one room and with N (200); BESIDE=program for another build in the same run; as root, 9 minutes
+	@.ci/packages test
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 30m ./e2e -run '^TestMeasureRest$$' -idle-rooms $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
 
 phones: N = 300
 phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message; BESIDE=program for another build in the same run

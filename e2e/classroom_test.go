@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -55,9 +56,25 @@ func newClassroom(t *testing.T, size int) *classroom {
 	return c
 }
 
+// measuredPrograms returns our headless program, and the one to measure beside it, if any.
+func measuredPrograms(t *testing.T) []string {
+	programs := []string{built(t, "E2E_HEADLESS")}
+	if *programBeside != "" {
+		programs = append(programs, *programBeside)
+	}
+	return programs
+}
+
+// use chooses the program of all members.
+func (c *classroom) use(program string) {
+	for _, m := range c.members {
+		m.release = program
+	}
+}
+
 // enter starts the node of a member.
 func (c *classroom) enter(m *member, more ...string) {
-	cmd := m.inside(built(c.t, "E2E_HEADLESS"), append([]string{"--headless", "--json", "--data", m.dir, "--node-id", m.name}, more...)...)
+	cmd := m.inside(m.program(), append([]string{"--headless", "--json", "--data", m.dir, "--node-id", m.name}, more...)...)
 	m.process = start(c.t, nil, cmd.Path, cmd.Args[1:]...)
 }
 
@@ -82,7 +99,18 @@ func (c *classroom) check(err error) {
 // usage is what members have sent and spent in some time.
 type usage struct {
 	packets, bytes  float64
+	received        float64 // bytes
 	processor, time time.Duration
+}
+
+// since returns the difference between two readings.
+func (u usage) since(before usage) usage {
+	return usage{
+		packets:   u.packets - before.packets,
+		bytes:     u.bytes - before.bytes,
+		received:  u.received - before.received,
+		processor: u.processor - before.processor,
+	}
 }
 
 func (u usage) String() string {
@@ -96,7 +124,9 @@ func (c *classroom) used(members []*member) (u usage) {
 		devices, err := os.ReadFile(fmt.Sprintf("/proc/%d/net/dev", m.cmd.Process.Pid))
 		c.check(err)
 		_, counters, _ := strings.Cut(string(devices), "air:")
-		var bytes, packets float64
+		var received, bytes, packets float64
+		fmt.Sscan(counters, &received)
+		u.received += received
 		fmt.Sscan(strings.Join(strings.Fields(counters)[8:], " "), &bytes, &packets) // the first eight count what was received
 		u.packets, u.bytes, u.processor = u.packets+packets, u.bytes+bytes, u.processor+spent(c.t, m.cmd.Process.Pid)
 	}
@@ -107,8 +137,9 @@ func (c *classroom) used(members []*member) (u usage) {
 func (c *classroom) during(members []*member, f func()) usage {
 	began, before := time.Now(), c.used(members)
 	f()
-	took, after := time.Since(began), c.used(members)
-	return usage{after.packets - before.packets, after.bytes - before.bytes, after.processor - before.processor, took}
+	u := c.used(members).since(before)
+	u.time = time.Since(began)
+	return u
 }
 
 // settle logs the usage of all members for a short while.
@@ -248,15 +279,18 @@ func skipUnlessMeasuring(t *testing.T) {
 func TestMeasureAClass(t *testing.T) {
 	skipUnlessMeasuring(t)
 	for _, order := range []string{"leader", "lamport"} {
-		t.Run(order, func(t *testing.T) {
-			c := newClassroom(t, *pupilsFlag)
-			c.arrive(order)
-			c.settle()
-			seen, final := c.read()
-			c.talk(seen, final)
-			c.rest(c.members)
-			c.loseLeader(final)
-		})
+		for _, program := range measuredPrograms(t) {
+			t.Run(order+"/"+filepath.Base(program), func(t *testing.T) {
+				c := newClassroom(t, *pupilsFlag)
+				c.use(program)
+				c.arrive(order)
+				c.settle()
+				seen, final := c.read()
+				c.talk(seen, final)
+				c.rest(c.members)
+				c.loseLeader(final)
+			})
+		}
 	}
 }
 

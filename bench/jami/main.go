@@ -18,7 +18,7 @@ import (
 )
 
 // maxRun is the timeout for the whole benchmark.
-const maxRun = 6 * time.Minute
+const maxRun = 9 * time.Minute
 
 func main() {
 	program := flag.String("program", "bin/tertulia-headless", "the `file` of Tertulia")

@@ -19,9 +19,8 @@ const (
 	history = 3 + singles + burst // total messages; setUp and both rests each send one
 	prefix  = "message "
 
-	pause            = 100 * time.Millisecond            // delay before each single message
-	poll             = 20 * time.Millisecond             // retry interval of await
-	restFrom, restTo = 5 * time.Second, 25 * time.Second // window after a message in which idle CPU use is measured
+	pause = 100 * time.Millisecond // delay before each single message
+	poll  = 20 * time.Millisecond  // retry interval of await
 )
 
 // program is a chat system being benchmarked. Its processes are killed when the context is cancelled.
@@ -42,6 +41,9 @@ var steps = []struct {
 }{
 	{fmt.Sprintf("a member of a new room from %v to %v after a message, %% of a core", restFrom, restTo), (*group).rest},
 	{"the same after the next message, % of a core", (*group).rest},
+	{"its traffic in that time, MB a day", (*group).lastTraffic},
+	{fmt.Sprintf("a member from %v to %v after that message, %% of a core", longRestFrom, longRestTo), (*group).longRest},
+	{"its traffic in that time, MB a day", (*group).lastTraffic},
 	{fmt.Sprintf("send to seen, median of %d, ms", singles), (*group).median},
 	{fmt.Sprintf("a burst of %d, ms", burst), func(g *group, ctx context.Context) (float64, error) { return g.deliver(ctx, burst) }},
 	{fmt.Sprintf("a newcomer has %d messages, ms", history), (*group).newcomer},
@@ -55,6 +57,9 @@ type group struct {
 	tasks   sync.WaitGroup
 	members []*member
 	sent    int
+
+	restBegan time.Time // when the message before the current rest was sent
+	traffic   float64   // of the last rest that was measured, in MB for each member and day
 }
 
 // measure returns a figure for each step.
@@ -129,31 +134,6 @@ func (g *group) untilSeen(ctx context.Context, start time.Time, readers ...*memb
 		}
 	}
 	return 1000 * longest.Seconds(), nil
-}
-
-func (g *group) rest(ctx context.Context) (float64, error) {
-	start := time.Now()
-	_, err := g.deliver(ctx, 1)
-	if err != nil {
-		return 0, err
-	}
-	if time.Since(start) > restFrom {
-		return 0, fmt.Errorf("the message took more than %v", restFrom)
-	}
-	var times [2]map[string]time.Duration
-	for i, at := range []time.Duration{restFrom, restTo} {
-		if err := sleep(ctx, at-time.Since(start)); err != nil {
-			return 0, err
-		}
-		if times[i], err = threadTimes(g.members); err != nil {
-			return 0, err
-		}
-	}
-	var used time.Duration
-	for thread, ran := range times[1] {
-		used += ran - times[0][thread]
-	}
-	return 100 * used.Seconds() / (restTo - restFrom).Seconds() / size, nil
 }
 
 func (g *group) median(ctx context.Context) (_ float64, err error) {
