@@ -8,7 +8,7 @@ import (
 )
 
 // A link that rests would take most of a minute to notice a failure by its regular heartbeats. This file requests a
-// heartbeat whenever another link gives a hint of a failure (B1).
+// heartbeat whenever there is a hint of a failure (B1).
 
 // doubt requests a heartbeat if the link rests. The peer is suspected unless it answers soon.
 func (s *session) doubt() {
@@ -23,7 +23,8 @@ func (s *session) doubt() {
 	}
 }
 
-// doubtAll is called when a peer becomes suspected. The cause may be this node's own network, or a relay.
+// doubtAll is called when this node's network has changed, and when a peer becomes suspected. The cause of that may be
+// this node's own network, or a relay.
 func (p *peers) doubtAll() {
 	for _, s := range p.sessions() {
 		s.doubt()

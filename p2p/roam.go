@@ -46,6 +46,7 @@ func (r *roamer) handleNetworkChange(old, now netwatch.State) {
 	r.log.Info("the network changed", "online", now.Online(), "slept", old == nil)
 	r.reservations.refreshAddrs()
 	r.announce.Wake()
+	r.peers.doubtAll()
 	if r.ports != nil && (old == nil || !slices.Equal(old.Routes(), now.Routes())) {
 		r.ports.Renew()
 		r.punch.Forget()
