@@ -23,8 +23,8 @@ func (s *session) doubt() {
 	}
 }
 
-// doubtAll is called when this node's network has changed, and when a peer becomes suspected. The cause of that may be
-// this node's own network, or a relay.
+// doubtAll is called when this node's network has changed, and when a peer becomes suspected. A peer may fall silent
+// because this node's network or a relay has failed, which would affect other links too.
 func (p *peers) doubtAll() {
 	for _, s := range p.sessions() {
 		s.doubt()

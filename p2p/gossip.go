@@ -30,9 +30,9 @@ const (
 	maxSubscriptions   = 4096 // in one frame of a peer
 )
 
-// gossipInterval is the time between two rounds in which GossipSub maintains the mesh of every room. Its default of one
-// second would be most of an idle node's work. A new peer has to wait for a round before it gets gossip from this node;
-// until then it depends on pushes. Tests shorten the interval.
+// gossipInterval is the time between two rounds in which GossipSub maintains the mesh of every room. The default of one
+// second would be most of an idle node's work. A newly connected peer gets no gossip from this node before the next
+// round, but still gets pushed runs. The interval is a variable so that tests can shorten it.
 var gossipInterval = 20 * time.Second
 
 // gossipProtocols excludes FloodSub, which sends to any peer that subscribes.

@@ -189,7 +189,8 @@ func (m *Minutes) arrivals(x *meetingWords) (labels []string, names map[string][
 	return labels, names
 }
 
-// arrival labels an arrival by the items of the last missed vote and of the first attended one, which opened at clock.
+// arrival returns the words for when a latecomer arrived. missedItem is the agenda item of the last vote that the person
+// missed. attendedItem is that of the first vote that the person attended, and clock is the time when that vote opened.
 func (x *meetingWords) arrival(missedItem, attendedItem, clock string) string {
 	switch attendedItem {
 	case "":
