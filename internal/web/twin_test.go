@@ -83,6 +83,13 @@ func (h *host) twin(who webtest.Person) *twin {
 		w.page.Close()
 		running.Wait()
 	})
+	// A session that opens the room after a new message stops at that message, and no front end scrolls it on.
+	w.until(func() string {
+		if w.snapshot == nil || w.snapshot.Room != h.room.ID {
+			return "the session of its own has not opened the room"
+		}
+		return ""
+	})
 	w.setSeen(true)
 	return w
 }
