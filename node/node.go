@@ -278,23 +278,8 @@ func (n *Node) load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for _, m := range metas {
-		if portable.IsHidden(m.State) {
-			continue
-		}
-		if m.State == string(chat.Archived) {
-			r, err := portable.Open(ctx, n.env, m)
-			if err != nil {
-				return err
-			}
-			n.rooms.PutArchive(r)
-			continue
-		}
-		r := replica.New(n.env, m)
-		if err := r.Reopen(ctx); err != nil {
-			return err
-		}
-		n.rooms.Register(r)
+	if err := n.loadRooms(ctx, metas); err != nil {
+		return err
 	}
 	n.eraser.ExpireNow(ctx)
 	if n.host.Moved {
@@ -337,6 +322,33 @@ func (n *Node) load(ctx context.Context) error {
 		return err
 	}
 	n.listenWeb()
+	return nil
+}
+
+// loadRooms reads the rooms and archives from disk, and registers them in the given order.
+func (n *Node) loadRooms(ctx context.Context, metas []storage.Room) error {
+	var rooms []*replica.Room
+	for _, m := range metas {
+		if portable.IsHidden(m.State) {
+			continue
+		}
+		if m.State != string(chat.Archived) {
+			rooms = append(rooms, replica.New(n.env, m))
+			continue
+		}
+		archive, err := portable.Open(ctx, n.env, m)
+		if err != nil {
+			return err
+		}
+		n.rooms.PutArchive(archive)
+	}
+	if err := replica.Load(ctx, rooms); err != nil {
+		return err
+	}
+	for _, r := range rooms {
+		r.Resume()
+		n.rooms.Register(r)
+	}
 	return nil
 }
 

@@ -38,3 +38,22 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 		SuggestInternet: n.reporter.SuggestsInternet(ctx),
 	}, err
 }
+
+// Overview returns the part of [Node.View] that says whether the node is healthy and connected. It reads no messages,
+// so its rooms have no counts and no last message. It lists no peers, portraits or blocked people.
+func (n *Node) Overview(ctx context.Context) (chat.View, error) {
+	if !host.IsOwner(ctx) {
+		return n.View(ctx)
+	}
+	return chat.View{
+		NodeID:          n.host.NodeID,
+		PeerID:          n.host.PeerID(),
+		Username:        n.people.Chosen(),
+		Rooms:           n.history.RoomsWithoutMessages(ctx),
+		Online:          n.reporter.Online(),
+		Healthy:         !n.host.DiskFails(),
+		Warnings:        n.reporter.Causes(ctx),
+		Internet:        n.reporter.Internet(ctx),
+		SuggestInternet: n.reporter.SuggestsInternet(ctx),
+	}, nil
+}

@@ -95,6 +95,8 @@ type ReplicaStatus struct {
 	// (docs/protocol.md#set-back).
 	Seen   Seen
 	Pledge *SignedHardState // the sender's signed hard state
+
+	Bundles bool // the sender reads Ack.Others, and fills it in when it leads a large room (L12)
 }
 
 // Seen is a replica's last known progress, as persisted by one of its peers.
@@ -130,6 +132,14 @@ type Ack struct {
 	Ask      bool   // requests the receiver's Ack in reply
 	Late     uint16 // bitmask of the view members that block finality at the sender (L10)
 	Pledge   *SignedHardState
+	Others   []ForwardedAck // the Acks of the other view members, which the leader of a large room passes on (L12)
+}
+
+// ForwardedAck is what another member of the view has acknowledged in the epoch of the enclosing [Ack].
+type ForwardedAck struct {
+	From  Origin
+	Clock uint64
+	Have  []Tip
 }
 
 // SealAsk asks a replica to seal an epoch, that is, to acknowledge no further entries in it (L9, step 1).
@@ -235,6 +245,9 @@ func EncodeSignal(s Signal) []byte {
 		e.Str(s.Seat)
 		e.signedHardState(s.Seen.Pledge)
 		e.signedHardState(s.Pledge)
+		if s.Bundles {
+			e.Flag(true)
+		}
 	case *Ack:
 		e.Raw(s.Instance[:])
 		e.U64(s.Epoch)
@@ -244,6 +257,7 @@ func EncodeSignal(s Signal) []byte {
 		e.Flag(s.Ask)
 		e.U16(s.Late)
 		e.signedHardState(s.Pledge)
+		e.forwardedAcks(s.Others)
 	case *SealAsk:
 		e.U64(s.Epoch)
 		e.U64(s.Term)
@@ -289,6 +303,32 @@ func (d *Decoder) votes() (list []*SignedHardState) {
 		p := d.signedHardState()
 		d.Check(p != nil)
 		list = append(list, p)
+	}
+	return list
+}
+
+// forwardedAcks encodes nothing for an empty list.
+func (e *Encoder) forwardedAcks(list []ForwardedAck) {
+	if len(list) == 0 {
+		return
+	}
+	e.U8(uint8(len(list)))
+	for _, a := range list {
+		e.Origin(a.From)
+		e.U64(a.Clock)
+		e.tips(a.Have)
+	}
+}
+
+// forwardedAcks decodes an optional list of Acks, which older versions do not send.
+func (d *Decoder) forwardedAcks() (list []ForwardedAck) {
+	if len(d.B) == 0 {
+		return nil
+	}
+	n := int(d.U8())
+	d.Check(n < MaxView)
+	for d.Err == nil && len(list) < n {
+		list = append(list, ForwardedAck{From: d.Origin(), Clock: d.U64(), Have: d.tips()})
 	}
 	return list
 }
@@ -346,9 +386,20 @@ func DecodeSignal(b []byte) (Signal, error) {
 		m.Seat = d.Str(maxSeat)
 		m.Seen.Pledge = d.signedHardState()
 		m.Pledge = d.signedHardState()
+		m.Bundles = len(d.B) > 0 && d.Flag()
 		s = m
 	case signalAck:
-		s = &Ack{Instance: d.Instance(), Epoch: d.U64(), Clock: d.U64(), Have: d.tips(), Sealed: d.Flag(), Ask: d.Flag(), Late: d.U16(), Pledge: d.signedHardState()}
+		s = &Ack{
+			Instance: d.Instance(),
+			Epoch:    d.U64(),
+			Clock:    d.U64(),
+			Have:     d.tips(),
+			Sealed:   d.Flag(),
+			Ask:      d.Flag(),
+			Late:     d.U16(),
+			Pledge:   d.signedHardState(),
+			Others:   d.forwardedAcks(),
+		}
 	case signalSeal:
 		s = &SealAsk{Epoch: d.U64(), Term: d.U64()}
 	case signalSealOK:

@@ -230,6 +230,7 @@ func (k *connManager) keep(l *link) {
 		}
 		if lost := l.lost(); lost != nil {
 			k.reopen(l, lost.status())
+			k.yieldToElection(l)
 			continue
 		}
 		k.search(l)
@@ -241,7 +242,7 @@ func (k *connManager) keep(l *link) {
 func (k *connManager) reopen(l *link, lost status) {
 	if lost.down != Left {
 		wait := max(lostStreamRedial, 2*min(lost.rtt, election.MaxRTT))
-		ctx, cancel := context.WithTimeout(k.ctx, wait)
+		ctx, cancel := context.WithTimeout(context.WithValue(k.ctx, noDialBack{}, true), wait)
 		defer cancel()
 		if err := k.open(ctx, l.device, wait); err != nil {
 			k.log.Debug("peer lost", "peer", l.id, "err", err)

@@ -30,7 +30,8 @@ const (
 var errInterrupted = errors.New("p2p: the dial was overtaken")
 
 // noDialBack is a context key that suppresses the mDNS dial-back request when greeting a discovered node.
-// Otherwise two nodes that cannot reach each other would exchange such requests forever.
+// Otherwise two nodes that cannot reach each other would exchange such requests forever. The redial right after a
+// broken stream suppresses it too, because the peer redials by itself then.
 type noDialBack struct{}
 
 // connect ensures a connection to a device for streams of protocol p. An unreachable LAN peer is asked over

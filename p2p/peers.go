@@ -239,10 +239,22 @@ func (p *peers) updateReachable() {
 // each room are kept, and the oldest pushes and signals are dropped, starting with Raft and Standing
 // messages.
 func (p *peers) Send(to ordering.DeviceKey, room ordering.RoomID, m ordering.Message) {
-	if s := p.session(to); s != nil {
-		if gone := s.out.Put(&wire.Room{Room: room, Msg: m}); gone != (outbox.Dropped{}) {
-			p.log.Debug("peer is too slow for all messages", "peer", s.link.id, "dropped_pushes", gone.Hints, "dropped_signals", gone.Signals)
-		}
+	p.SendAll(to, room, m)
+}
+
+// SendAll is like Send for several messages, which share a packet if they fit.
+func (p *peers) SendAll(to ordering.DeviceKey, room ordering.RoomID, messages ...ordering.Message) {
+	s := p.session(to)
+	if s == nil {
+		return
+	}
+	frames := make([]*wire.Room, len(messages))
+	for i, m := range messages {
+		frames[i] = &wire.Room{Room: room, Msg: m}
+	}
+	gone := s.out.Put(frames...)
+	if gone != (outbox.Dropped{}) {
+		p.log.Debug("peer is too slow for all messages", "peer", s.link.id, "dropped_pushes", gone.Hints, "dropped_signals", gone.Signals)
 	}
 }
 

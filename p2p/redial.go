@@ -9,6 +9,7 @@ import (
 
 	"tertulia/election"
 	"tertulia/internal/async/backoff"
+	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/redial"
 )
@@ -19,6 +20,7 @@ const (
 	redialFirst     = 100 * time.Millisecond
 	redialMost      = 5 * time.Second
 	redialSlow      = 30 * time.Second // retry delay after failing for [slowRedialAfter]
+	crowdPause      = 2 * time.Second  // see [connManager.yieldToElection]; up to the same time is added at random
 	slowRedialAfter = 5 * time.Minute
 	attemptShort    = 500 * time.Millisecond // timeout of the first quickAttempts dials
 	attemptLong     = 10 * time.Second
@@ -62,6 +64,30 @@ func (k *connManager) search(l *link) {
 		case <-k.ctx.Done():
 			return
 		}
+	}
+}
+
+// yieldToElection waits before the search for a calm peer of a large room that was just lost. That peer may have been
+// the leader. If all members searched for it at once, their dials would burden the voters during the election.
+func (k *connManager) yieldToElection(l *link) {
+	k.peers.mu.Lock()
+	isCrowd := k.peers.count(func(other *link) bool { return other.member }) >= ordering.MaxView
+	k.peers.mu.Unlock()
+	isCutOff := len(*k.peers.reachable.Load()) == 0
+	if !isCrowd || isCutOff || !l.calm() {
+		return
+	}
+	select {
+	case <-l.retry: // a signal from the time of the lost session
+	default:
+	}
+	if k.peers.session(l.device) != nil {
+		return
+	}
+	select {
+	case <-time.After(crowdPause + rand.N(crowdPause)):
+	case <-l.retry:
+	case <-k.ctx.Done():
 	}
 }
 

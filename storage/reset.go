@@ -1,8 +1,11 @@
 package storage
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
+	"slices"
+	"strings"
 
 	"tertulia/ordering"
 	"tertulia/storage/internal/query"
@@ -121,16 +124,23 @@ func (t *writer) freeAside(room ordering.RoomID) (id ordering.RoomID) {
 
 // Asides returns the copies of a room that are set aside, the oldest first.
 func (s *Store) Asides(ctx context.Context, room ordering.RoomID) ([]Aside, error) {
+	var ids [maxAside]ordering.RoomID
+	var values args
+	for n := range ids {
+		ids[n] = asideID(room, n+1)
+		values = append(values, ids[n][:])
+	}
+	selectStored := `SELECT id FROM rooms WHERE id IN (?` + strings.Repeat(", ?", maxAside-1) + `)`
+	stored, err := query.All(ctx, s.stmts, "what is set aside", selectStored, values, query.OneColumn[[]byte])
+	if err != nil {
+		return nil, err
+	}
 	var all []Aside
-	for n := range maxAside {
-		a := Aside{ID: asideID(room, n+1)}
-		num, err := query.First(ctx, s.stmts, "what is set aside", `SELECT num FROM rooms WHERE id = ?`, args{a.ID[:]}, query.OneColumn[int64])
-		if err != nil {
-			return nil, err
-		}
-		if num == 0 {
+	for _, id := range ids {
+		if !slices.ContainsFunc(stored, func(b []byte) bool { return bytes.Equal(b, id[:]) }) {
 			continue
 		}
+		a := Aside{ID: id}
 		if a.Origins, err = s.Origins(ctx, a.ID); err != nil {
 			return nil, err
 		}

@@ -158,3 +158,27 @@ func (q *Queue) Hear(from ordering.Origin, a ordering.Ack) (asks bool) {
 	q.acks[from] = a
 	return asks
 }
+
+// Bundle returns the local Ack together with the latest Ack of each other view member. It returns false if this
+// replica is not in the view (L12).
+func (q *Queue) Bundle() (ordering.Ack, bool) {
+	bundle, isMember := q.Answer()
+	if !isMember {
+		return ordering.Ack{}, false
+	}
+	for _, member := range q.view {
+		a, heard := q.acks[member]
+		if member == q.cfg.Self || !heard || a.Epoch != q.epoch {
+			continue
+		}
+		bundle.Others = append(bundle.Others, ordering.ForwardedAck{From: member, Clock: a.Clock, Have: a.Have})
+	}
+	return bundle, true
+}
+
+// HearForwarded records the Acks that the sender of a bundle has passed on.
+func (q *Queue) HearForwarded(bundle ordering.Ack) {
+	for _, other := range bundle.Others {
+		q.Hear(other.From, ordering.Ack{Instance: other.From.Instance, Epoch: bundle.Epoch, Clock: other.Clock, Have: other.Have})
+	}
+}

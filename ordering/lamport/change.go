@@ -38,6 +38,7 @@ type Change struct {
 	have     map[ordering.Origin][]ordering.Tip // what each replica has on disk, as far as known
 	heardAt  map[ordering.Origin]time.Time      // time of each replica's last reply
 	forked   bool                               // see Forget
+	gone     []ordering.Origin                  // see SetGone
 	quorumAt time.Time
 	askAt    time.Time
 }
@@ -119,10 +120,18 @@ func (c *Change) Forget() {
 	}
 }
 
+// SetGone records the voters whose connection has ended. Once there is a quorum, Union does not wait for their seals.
+func (c *Change) SetGone(voters []ordering.Origin) { c.gone = voters }
+
+// expectsSeals reports whether a voter that is not gone has yet to seal the epoch.
+func (c *Change) expectsSeals() bool {
+	return slices.ContainsFunc(c.voters, func(o ordering.Origin) bool { return c.sealed[o] == nil && !slices.Contains(c.gone, o) })
+}
+
 // Union returns the cut at which the epoch ends: the highest sealed tip of each view member's chain (L9, step
 // 3). It returns false while more seals are needed or expected.
 func (c *Change) Union(now time.Time) ([]ordering.Tip, bool) {
-	if c.quorumAt.IsZero() || len(c.sealed) < len(c.Asked()) && now.Before(c.quorumAt.Add(lateAnswer)) {
+	if c.quorumAt.IsZero() || c.expectsSeals() && now.Before(c.quorumAt.Add(lateAnswer)) {
 		return nil, false
 	}
 	cut := make([]ordering.Tip, len(c.View))

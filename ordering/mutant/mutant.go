@@ -18,14 +18,14 @@ const None Mutant = ""
 func All() []Mutant {
 	return []Mutant{
 		AckEarly, AckOfDevice, AckUncommitted, AnyAck, AnyBase, AnyBranch, AnyConsent, AnyEpoch, AnyRelease, AnyoneAdmits,
-		AnyoneLeads, AnyoneReadmits, ApartForEver, ApplyAgain, AsksLate, AsksOnce, AwaitsLostEntries, Backdate,
+		AnyoneLeads, AnyoneReadmits, ApartForEver, ApplyAgain, AsksLate, AsksOnce, AwaitsGoneSeals, AwaitsLostEntries, Backdate,
 		BelieveClaim, BelieveFeed, BelieveSeal, BlindClock, BothRecover, CompactUnapplied, CoordinatorBelieved, CopyLeads, CopySettles,
 		CountUnapplied, DeliverGaps, DropAcknowledged, EarlyPledge, EarlyVector, ElectsDespiteLeader, EmitTwice,
 		EvictsDistant, FixedLagGrace, FixedTicks,
 		FedIsFollowing, FeedUncommitted, FeedsOnward, FinalsStayAtMailbox, FollowsFormer, FollowsUnseated, ForgetPledge,
 		ForgetSeal, ForgetTail, ForgetTerm, ForgetVote, ForgetWindow, ForkWins, FormerSeals, ForwardAndForget, HeirOutside,
 		HiddenAdmit, IgnoreCheckpoint, IgnoreDecisions, IgnoreDeps, IgnoreRemoval, InstallAtOnce, InviteOutlives,
-		InheritsBehind, JoinWithoutHistory, KeepProposed, KeepRemoved, KeepsFormerVoter, KeepsInheritance, KeepsSplitOrder,
+		InheritsBehind, JoinWithoutHistory, KeepProposed, KeepRemoved, KeepsBundles, KeepsFormerVoter, KeepsInheritance, KeepsSplitOrder,
 		LonelyCut, LostTail, MailboxUnserved, MailboxVotes,
 		MailboxWithoutLeader, MembersVote, NamesAsStrings, NoAdoption, NoFreeze, NoHeir, NoQuorum, NoReturn, NoSeal,
 		NoSpreading, NoTakingBack, NoViewMember, OffersRemoved,
@@ -33,7 +33,7 @@ func All() []Mutant {
 		PairOfFive, PausesUnanswered, PromiseLazily, ProposeEarly, RecoverBlind, RecoverInTerm,
 		ReplacesFormerVoters, RestAtOnce, RestartIndex, SeatOfDevice,
 		SeatWithoutHistory, SelfRank, ShowRepeats, SilentObserver, SnapshotAhead, SnapshotBehind, SnapshotOldConf,
-		SparesTheView, StaleAdmission, StaleStanding, StandsForever, TakesOverAtOnce, TakesOverBehind, TiesByArrival,
+		SparesTheView, SpreadsNothingOld, StaleAdmission, StaleStanding, StandsForever, TakesOverAtOnce, TakesOverBehind, TiesByArrival,
 		Uncovered, VoidAdmits, VoteTwice, WaitForLearner, WaitForever, WakesBlind, WideView, YoungerDecides,
 	}
 }

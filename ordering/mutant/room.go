@@ -31,6 +31,10 @@ const StaleStanding Mutant = "stale-standing"
 // It breaks U8.
 const SparesTheView Mutant = "spares-the-view"
 
+// AwaitsGoneSeals (L9): the leader of a large room waits for the seal of a voter whose connection has ended. It
+// breaks U8.
+const AwaitsGoneSeals Mutant = "awaits-gone-seals"
+
 // AsksLate (L12): after fetching a long history, a replica waits the usual second before requesting Acks. It
 // breaks U8.
 const AsksLate Mutant = "asks-late"
@@ -73,6 +77,11 @@ const (
 	// NoSpreading (docs/protocol.md#large-rooms): the leader does not forward entries, although the members
 	// rely on it to. It breaks U8.
 	NoSpreading Mutant = "no-spreading"
+	// SpreadsNothingOld (docs/protocol.md#large-rooms): a new leader does not forward the entries that were written
+	// while there was no leader. It breaks U8.
+	SpreadsNothingOld Mutant = "spreads-nothing-old"
+	// KeepsBundles (L12): the leader does not forward the view's Acks, although the view relies on it to. It breaks U8.
+	KeepsBundles Mutant = "keeps-bundles"
 	// WideView (L12): members without a seat are in the view, so everybody waits for them. It breaks U8.
 	WideView Mutant = "wide-view"
 )

@@ -69,6 +69,7 @@ func (f *finality) handleBully(d ordering.DeviceKey, m *ordering.Bully) {
 // becameLeader announces the new leadership (B7) and requeues all runs that are not final for proposal (P2).
 func (f *finality) becameLeader() {
 	f.queue.Lead()
+	f.inheritUnspread()
 	f.leader.epochAt, f.leader.checked = 0, f.list.Index()
 	for _, p := range f.peers.all() {
 		f.peers.signal(p.device, &ordering.Bully{

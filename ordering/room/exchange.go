@@ -35,6 +35,7 @@ type exchange struct {
 	tips           map[tipOf]bool     // missing entries on fork branches
 	proofs         []ordering.EntryID // fork points that sendProofs has yet to broadcast
 	lastAcceptedAt time.Time          // when the graph last accepted a run
+	unspread       unspread           // what the leader of a large room holds back (spread.go)
 }
 
 // fetch schedules the fetches of missing entries. They run one at a time unless the current one is slow.
@@ -198,6 +199,7 @@ func (x *exchange) accepted(runs []dag.Accepted, pushed bool) {
 	for _, a := range runs {
 		x.ready.Persist, x.lastAcceptedAt = append(x.ready.Persist, a), x.now
 		x.holders.noteDeps(a.Run.Run().First())
+		x.peers.noteReceiptOwed(a.Run.Run())
 		if a.Branch != (ordering.Hash{}) {
 			x.foundFork(a)
 		}
@@ -228,33 +230,55 @@ func (x *exchange) push(a dag.Accepted) {
 	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
 	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol.md#set-back).
 	met := slices.ContainsFunc(all, func(p *peer) bool { return p.handshakeDone })
-	spreader, spreads := x.peers.forwarder()
-	if met && last.Origin.Device == x.cfg.Self.Device && len(all)-x.peers.mailboxes() < members-1 && !spreads {
+	_, isForwarded := x.peers.forwarder()
+	if met && last.Origin.Device == x.cfg.Self.Device && len(all)-x.peers.mailboxes() < members-1 && !isForwarded {
 		x.ready.Publish = append(x.ready.Publish, run)
+	}
+	received := receivedRun{Run: run, from: a.From}
+	isBranch := a.Branch != ordering.Hash{}
+	spreads := x.peers.spreads()
+	if spreads && !isBranch {
+		x.unspread.hold(x.now, received)
+	}
+	needs := func(p *peer) bool {
+		if isBranch {
+			return x.mayPush(p, received)
+		}
+		isHeldBack := spreads && !x.peers.hasSeat(p.device)
+		return !isHeldBack && x.lacks(p, received, spreads)
 	}
 	leader := x.peers.leader().Device
 	for _, first := range []bool{true, false} {
 		for _, p := range all {
-			if (p.device == leader) == first && x.needs(p, a, spreads && spreader == x.cfg.Self.Device) {
-				p.holdsUpTo(last.Origin, last.Seq)
-				x.send(p.device, &ordering.Push{Run: run})
+			if (p.device == leader) == first && needs(p) {
+				x.pushTo(p, run)
 			}
 		}
 	}
 }
 
-// needs reports whether p lacks a run and will not get it from the author, from our sender or from the leader
-// of a large room. spreads is true if this replica is that leader. Fork branches are sent to every peer.
-func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
-	last := a.Run.Run().Last()
-	_, removes := last.Excludes()
-	author, sender := last.Origin.Device, x.peers.connected[a.From]
-	switch {
-	case !p.handshakeDone || p.device == author || p.device == a.From || !x.isReplica(p.device) && !removes:
+func (x *exchange) pushTo(p *peer, run ordering.Run) {
+	p.holdsUpTo(run.Origin(), run.Last().Seq)
+	x.send(p.device, &ordering.Push{Run: run})
+}
+
+// mayPush reports whether p may be sent a run, and is neither its author nor its sender. A former member is sent only
+// removals.
+func (x *exchange) mayPush(p *peer, run receivedRun) bool {
+	if !p.handshakeDone || p.device == run.Origin().Device || p.device == run.from {
 		return false
-	case a.Branch != ordering.Hash{}:
-		return true
-	case p.holds[last.Origin] >= last.Seq:
+	}
+	_, removes := run.Last().Excludes()
+	return removes || x.isReplica(p.device)
+}
+
+// lacks reports whether p lacks a run and will not get it from the author, from our sender or from the leader
+// of a large room. spreads is true if this replica is that leader.
+func (x *exchange) lacks(p *peer, run receivedRun, spreads bool) bool {
+	last := run.Last()
+	author, sender := last.Origin.Device, x.peers.connected[run.from]
+	switch {
+	case !x.mayPush(p, run) || p.holds[last.Origin] >= last.Seq:
 		return false
 	case author == x.cfg.Self.Device:
 		return true

@@ -185,7 +185,7 @@ func (f *finality) makeReady() {
 	f.lead()
 	f.stepLog()
 	f.applyCommitted()
-	f.emitted(f.list.Finalize(f.holdback.Stable(f.graph.Have()))) // finalize fully acknowledged entries (L6)
+	f.finalizeStable()
 	f.adopt()
 	f.acknowledge()
 	f.refresh()
@@ -194,6 +194,7 @@ func (f *finality) makeReady() {
 		f.ready.Mark = f.list.Mark()
 	}
 	f.feed()
+	f.spread()
 	f.install.proceed()
 	f.load()
 	f.durable = f.holdback.Pending()
@@ -517,7 +518,7 @@ func (f *finality) deadline() time.Time {
 		return time.Time{}
 	}
 	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline(),
-		f.inheritDeadline(), f.attestations.due, f.feedAt)
+		f.inheritDeadline(), f.attestations.due, f.feedAt, f.exchange.unspread.deadline())
 }
 
 // queueDeadline returns when a run is next to be proposed, or offered to the leader.

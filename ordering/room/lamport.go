@@ -67,6 +67,15 @@ func (l *ledger) needsSeal(d ordering.DeviceKey) bool {
 	return !l.peers.former(d) || !majority(l.status.Conf.Voters, present) || l.cfg.mutantFormerSeals()
 }
 
+// finalizeStable makes the entries final that the whole view has acknowledged (L6).
+func (f *finality) finalizeStable() {
+	stable := f.holdback.Stable(f.graph.Have())
+	f.emitted(f.list.Finalize(stable))
+	if len(stable) > 0 && f.peers.spreads() {
+		f.exchange.unspread.acks = true
+	}
+}
+
 // acknowledge sends peers an Ack for the entries on the local disk, if one is due (L3). A replica outside the
 // view requests the view members' Acks instead (L12).
 func (f *finality) acknowledge() {
@@ -95,14 +104,13 @@ func (f *finality) acknowledge() {
 	if all {
 		f.ackedAll = a
 	}
-	view := f.list.Epoch().View
 	for _, p := range f.peers.all() {
-		needs := p.catchUpClock == 0 || slices.ContainsFunc(view, func(v ordering.Origin) bool { return v.Device == p.device })
-		if all && needs || f.peers.hasSeat(p.device) {
+		needs := p.catchUpClock == 0 || f.isInView(p.device)
+		if f.peers.hasSeat(p.device) || all && needs && !f.getsAcksFromLeader(p) {
 			f.peers.signal(p.device, &a)
 		}
 	}
-	for _, v := range view {
+	for _, v := range f.list.Epoch().View {
 		if f.peers.connected[v.Device] == nil {
 			f.peers.signal(v.Device, &a)
 		}
@@ -132,6 +140,7 @@ func (f *finality) handleAck(d ordering.DeviceKey, a *ordering.Ack) {
 	from := ordering.Origin{Device: d, Instance: a.Instance}
 	f.mutateAckSender(&from, e.View)
 	f.recordHardState(from, a.Pledge)
+	f.hearBundle(d, a)
 	if f.holdback.Hear(from, *a) {
 		if mine, ok := f.holdback.Answer(); ok {
 			mine.Pledge = f.hardStateUpdate()

@@ -7,17 +7,24 @@ import (
 )
 
 // In a large room, the cost of a message must not grow quadratically with the number of members
-// (docs/protocol.md#large-rooms). The leader therefore forwards entries, only seat holders acknowledge them,
+// (docs/protocol.md#large-rooms). The leader therefore forwards entries (spread.go), only seat holders acknowledge them,
 // and other members report their progress infrequently.
 
 // SmallRoom is the largest room size at which all members connect to each other and may be in the view.
 const SmallRoom = ordering.MaxView
+
+// maxUnconfirmed is the number of records from which an observer confirms them without waiting for more.
+const maxUnconfirmed = feedAhead / 4
 
 // Delays used in large rooms.
 const (
 	adoptPause         = 50 * time.Millisecond  // minimum interval between the leader's empty linking entries (L8)
 	followerAdoptDelay = time.Second            // extra delay for non-leaders; each such entry costs every member work
 	calmFetchDelay     = 250 * time.Millisecond // replaces FetchDelay when the leader forwards entries to us
+
+	// confirmAfter is how long an observer waits for more records before it confirms those that it has. The leader
+	// would send them again after feedRetry.
+	confirmAfter = feedRetry - 500*time.Millisecond
 )
 
 // isLarge reports whether the room has too many members for a full mesh.
@@ -57,4 +64,37 @@ func withoutProgress(s ordering.ReplicaStatus) ordering.ReplicaStatus {
 	s.Commit, s.LastIndex, s.Applied, s.FinalIndex, s.Clock = 0, 0, 0, 0, 0
 	s.OrderHash, s.Seen.Pledge = ordering.Hash{}, nil
 	return s
+}
+
+// noteReceiptOwed records that the author of an accepted run waits to learn of its delivery. Nobody waits for that
+// with an empty entry, which the leader writes for nearly every message (L8).
+func (ps *peers) noteReceiptOwed(run ordering.Run) {
+	author := ps.connected[run.Origin().Device]
+	if author != nil && run.Last().Kind != ordering.KindNull {
+		author.awaitsReceipt = true
+	}
+}
+
+// mayPostpone reports whether our changed status may wait for the next digest. That is so if we are an observer, p is
+// the leader of a large room, and the status reports only progress.
+func (st *statusExchange) mayPostpone(p *peer, now, last ordering.ReplicaStatus) bool {
+	spreader, exists := st.peers.forwarder()
+	if !exists || spreader != p.device || st.peers.hasSeat(st.cfg.Self.Device) {
+		return false
+	}
+	isWithDigest := p.digest.After(p.lastSent.at)
+	if isWithDigest || p.awaitsReceipt || now.Commit >= last.Commit+maxUnconfirmed {
+		return false
+	}
+	now.Seen.Seq, now.Seen.Hash = last.Seen.Seq, last.Seen.Hash
+	return withoutProgress(now) == withoutProgress(last)
+}
+
+// confirmationDue returns when a postponed status must confirm the records that the leader has sent, or zero if there
+// are none.
+func (st *statusExchange) confirmationDue(now, last ordering.ReplicaStatus) time.Time {
+	if now.Commit == last.Commit {
+		return time.Time{}
+	}
+	return st.commitAt.Add(confirmAfter)
 }

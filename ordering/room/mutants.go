@@ -13,6 +13,7 @@ import (
 func (c *Config) mutantAnyoneLeads() bool          { return c.Mutant == mutant.AnyoneLeads }
 func (c *Config) mutantApartForEver() bool         { return c.Mutant == mutant.ApartForEver }
 func (c *Config) mutantAsksLate() bool             { return c.Mutant == mutant.AsksLate }
+func (c *Config) mutantAwaitsGoneSeals() bool      { return c.Mutant == mutant.AwaitsGoneSeals }
 func (c *Config) mutantAwaitsLostEntries() bool    { return c.Mutant == mutant.AwaitsLostEntries }
 func (c *Config) mutantBelieveClaim() bool         { return c.Mutant == mutant.BelieveClaim }
 func (c *Config) mutantBelieveFeed() bool          { return c.Mutant == mutant.BelieveFeed }
@@ -35,6 +36,7 @@ func (c *Config) mutantLonelyCut() bool            { return c.Mutant == mutant.L
 func (c *Config) mutantReplacesFormerVoters() bool { return c.Mutant == mutant.ReplacesFormerVoters }
 func (c *Config) mutantInheritsBehind() bool       { return c.Mutant == mutant.InheritsBehind }
 func (c *Config) mutantKeepsInheritance() bool     { return c.Mutant == mutant.KeepsInheritance }
+func (c *Config) mutantKeepsBundles() bool         { return c.Mutant == mutant.KeepsBundles }
 func (c *Config) mutantKeepsSplitOrder() bool      { return c.Mutant == mutant.KeepsSplitOrder }
 func (c *Config) mutantOffersRemoved() bool        { return c.Mutant == mutant.OffersRemoved }
 func (c *Config) mutantKeepsFormerVoter() bool     { return c.Mutant == mutant.KeepsFormerVoter }
@@ -54,6 +56,7 @@ func (c *Config) mutantRestAtOnce() bool           { return c.Mutant == mutant.R
 func (c *Config) mutantSeatWithoutHistory() bool   { return c.Mutant == mutant.SeatWithoutHistory }
 func (c *Config) mutantSelfRank() bool             { return c.Mutant == mutant.SelfRank }
 func (c *Config) mutantSparesTheView() bool        { return c.Mutant == mutant.SparesTheView }
+func (c *Config) mutantSpreadsNothingOld() bool    { return c.Mutant == mutant.SpreadsNothingOld }
 func (c *Config) mutantStaleStanding() bool        { return c.Mutant == mutant.StaleStanding }
 func (c *Config) mutantVoteTwice() bool            { return c.Mutant == mutant.VoteTwice }
 func (c *Config) mutantWaitForLearner() bool       { return c.Mutant == mutant.WaitForLearner }

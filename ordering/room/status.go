@@ -27,6 +27,9 @@ type statusExchange struct {
 	distant  time.Time // when to next relay our status to unconnected voters
 
 	changedAt time.Time // when a status was last sent or received, or a connection changed
+
+	commit   uint64    // our commit index at the last tick
+	commitAt time.Time // when that index last changed
 }
 
 // sentStatus is the last status sent to a peer.
@@ -41,6 +44,7 @@ func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
 	s := ordering.ReplicaStatus{
 		Origin: st.cfg.Self, Priority: st.cfg.Priority, Clock: st.graph.Clock(), Seen: st.seen(to, st.peers.knownOf(to)),
 		Leader: st.status.Leader, Term: st.status.Term, Commit: st.status.Commit, LastTerm: st.status.LastTerm, LastIndex: st.status.LastIndex,
+		Bundles: true,
 	}
 	if st.finality != nil {
 		list := st.finality.list
@@ -71,6 +75,7 @@ func (st *statusExchange) send(p *peer, ask bool) {
 	s := st.of(to)
 	s.Ask = ask || !p.handshakeDone
 	p.lastSent, st.changedAt = sentStatus{status: s, at: st.now}, st.now
+	p.awaitsReceipt = false
 	st.shared.send(p.device, st.withHardState(s, p.handshakeDone))
 }
 
@@ -209,6 +214,9 @@ func (st *statusExchange) expireClaim(p *peer) {
 // other replicas.
 func (st *statusExchange) tick() {
 	st.due = time.Time{}
+	if st.commit != st.status.Commit {
+		st.commit, st.commitAt = st.status.Commit, st.now
+	}
 	for _, p := range st.peers.all() {
 		st.expireClaim(p)
 		due := st.dueAt(p)
@@ -245,14 +253,23 @@ func (st *statusExchange) dueAt(p *peer) time.Time {
 	if (p.calm || st.peers.eitherCatchingUp(p.device)) && !p.digest.Equal(st.now) {
 		now, last = withoutProgress(now), withoutProgress(last)
 	}
-	if now != last {
-		return p.lastSent.at.Add(StandingInterval)
+	if now == last {
+		return st.reminderDue(p)
 	}
+	if st.mayPostpone(p, now, last) {
+		return earliest(st.confirmationDue(now, last), st.reminderDue(p))
+	}
+	return p.lastSent.at.Add(StandingInterval)
+}
+
+// reminderDue returns when an observer repeats its status because it lacks records that p has committed, or zero.
+func (st *statusExchange) reminderDue(p *peer) time.Time {
 	s := st.peers.statusOf(st.peers.live[p.device])
-	if st.finality != nil && !p.calm && s != nil && s.Commit > st.status.Commit && !st.status.Conf.Seats(st.cfg.Self) {
-		return p.lastSent.at.Add(feedRetry + p.replyLag())
+	isBehind := s != nil && s.Commit > st.status.Commit
+	if st.finality == nil || p.calm || !isBehind || st.status.Conf.Seats(st.cfg.Self) {
+		return time.Time{}
 	}
-	return time.Time{}
+	return p.lastSent.at.Add(feedRetry + p.replyLag())
 }
 
 // relayToVoters relays our status to unconnected voters, so that they send us committed records (P5). It

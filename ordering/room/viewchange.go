@@ -37,6 +37,7 @@ func (l *leader) changeView() (proposed bool) {
 		return l.proposeCut(ch, l.holdback.Tips(l.holdback.Durable()))
 	}
 	ch.ReplyLag = l.replyLag
+	ch.SetGone(l.goneVoters())
 	if !ch.Begun {
 		ch.Begun = true
 		l.seal()
@@ -50,6 +51,22 @@ func (l *leader) changeView() (proposed bool) {
 		return false
 	}
 	return l.proposeCut(ch, cut)
+}
+
+// goneVoters returns the voters whose connection has ended, and that have not been heard through others since. It
+// returns none in a small room, where a voter that is back within the wait keeps its place in the view.
+func (l *leader) goneVoters() (gone []ordering.Origin) {
+	if !l.isLarge() || l.cfg.mutantAwaitsGoneSeals() {
+		return nil
+	}
+	for _, v := range l.status.Conf.Voters {
+		k := l.peers.known[v]
+		isHeard := !l.peers.heard[v].IsZero()
+		if k != nil && k.gone && l.peers.connected[v.Device] == nil && !isHeard {
+			gone = append(gone, v)
+		}
+	}
+	return gone
 }
 
 // ask asks voters to seal the epoch and, once a quorum has, whether they store the cut. It keeps asking the

@@ -69,6 +69,17 @@ func New(cfg Config) *Queue {
 // Len returns the number of runs that are not final.
 func (q *Queue) Len() int { return len(q.runs) - q.removed }
 
+// InMemory returns the runs that are not final, in order of acceptance, except those that are only on disk.
+func (q *Queue) InMemory() []ordering.Run {
+	var runs []ordering.Run
+	for _, r := range q.runs {
+		if r.inMemory() {
+			runs = append(runs, r.run)
+		}
+	}
+	return runs
+}
+
 // Add appends a run that the graph has accepted.
 func (q *Queue) Add(run ordering.Run, now time.Time) {
 	r := &queued{origin: run.Origin(), first: run.First().Seq, last: run.Last().Seq, hash: run.Last().Hash()}

@@ -143,6 +143,9 @@ func (b *browser) handle(now time.Time, from netip.Addr, packet []byte) {
 		if !ok || texts.Hdr.Ttl == 0 || !strings.HasSuffix(texts.Hdr.Name, "."+mdnsName) { // a node that stops sends TTL 0
 			continue
 		}
+		if b.callsAnother(texts.Txt) {
+			continue
+		}
 		for i, text := range texts.Txt {
 			texts.Txt[i] = strings.TrimPrefix(text, addrPrefix)
 		}
@@ -155,6 +158,16 @@ func (b *browser) handle(now time.Time, from netip.Addr, packet []byte) {
 			b.found(n)
 		}
 	}
+}
+
+// callsAnother reports whether a record is a dial-back request for another node. Parsing its addresses would be
+// wasted, and when a node of a crowded network stops, all others send such a request.
+func (b *browser) callsAnother(texts []string) bool {
+	if len(texts) == 0 {
+		return false
+	}
+	called, isCall := strings.CutPrefix(texts[0], callPrefix)
+	return isCall && called != b.self.String()
 }
 
 // note records an announcement, fills in the rest of n, and reports whether n should be passed to the found

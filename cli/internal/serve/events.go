@@ -39,8 +39,8 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	} else if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(mailboxGCPercent)
 	}
-	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 && !s.mailbox {
-		ready.NoRoom = !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State != chat.Archived })
+	if view, err := s.node.Overview(ctx); err == nil && len(s.flags.join) == 0 && !s.mailbox {
+		ready.NoRoom = !slices.ContainsFunc(view.Rooms, func(r chat.Room) bool { return r.State != chat.Archived })
 	}
 	out, ok := s.env.Out.(*os.File)
 	logged := ok && systemd.IsJournal(out) // keep secret links out of the system log
@@ -89,7 +89,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel()
-	wg.Go(func() { watchCauses(ctx, s.node.Changes(ctx), s.node.View, causes) })
+	wg.Go(func() { watchCauses(ctx, s.node.Changes(ctx), s.node.Overview, causes) })
 	if s.flags.json {
 		return s.writeEvents(events, causes)
 	}

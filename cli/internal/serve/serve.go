@@ -161,7 +161,7 @@ func heartbeat(ctx context.Context, every time.Duration, check func(context.Cont
 
 // statusLine returns the one-line status that systemd displays.
 func (s *server) statusLine(ctx context.Context) string {
-	view, err := s.node.View(ctx)
+	view, err := s.node.Overview(ctx)
 	if err != nil {
 		return "The node does not answer."
 	}

@@ -10,6 +10,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
 	"tertulia/storage"
 )
 
@@ -39,16 +40,30 @@ func (h *History) Rooms(ctx context.Context) ([]chat.Room, error) {
 	return list, nil
 }
 
-// RoomOf returns a room's summary for the room list.
-func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error) {
-	v := r.View()
+// RoomsWithoutMessages lists the rooms, newest first, without the fields that are read from their messages.
+func (h *History) RoomsWithoutMessages(ctx context.Context) []chat.Room {
+	var list []chat.Room
+	for _, r := range slices.Backward(h.rooms.Readable(ctx)) {
+		list = append(list, h.withoutMessages(ctx, r.ID, r.View()))
+	}
+	return list
+}
+
+func (h *History) withoutMessages(ctx context.Context, id ordering.RoomID, v *roomview.View) chat.Room {
 	c := v.Room
 	if c.Private() {
 		h.completePair(ctx, v, &c)
 	}
 	if h.Complete != nil {
-		h.Complete(ctx, r.ID, &c)
+		h.Complete(ctx, id, &c)
 	}
+	return c
+}
+
+// RoomOf returns a room's summary for the room list.
+func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error) {
+	v := r.View()
+	c := h.withoutMessages(ctx, r.ID, v)
 	if host.PhoneOf(ctx) != nil {
 		return h.forPhones(ctx, r, v, c)
 	}

@@ -71,8 +71,29 @@ func (w *Watchers) Notify(changed chat.Changes) {
 				continue
 			}
 		}
-		told.Tell(c)
+		tell(c, told)
 	}
+}
+
+// tell is like chat.Changes.Tell, but adds to the map that waits in the channel instead of copying it. A slow receiver
+// may have hundreds of rooms there.
+func tell(to chan chat.Changes, changed chat.Changes) {
+	var waiting chat.Changes
+	select {
+	case waiting = <-to:
+	default:
+	}
+	rooms := waiting.Rooms
+	for id, from := range changed.Rooms {
+		if rooms == nil {
+			rooms = make(map[string]string, len(changed.Rooms))
+		}
+		rooms[id] = chat.FirstOf(rooms[id], from)
+	}
+	waiting.Rooms, changed.Rooms = nil, nil
+	both := waiting.And(changed)
+	both.Rooms = rooms
+	to <- both
 }
 
 // hiddenFrom reports whether a room is hidden from a guest.

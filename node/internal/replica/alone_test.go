@@ -24,7 +24,8 @@ func TestARoomRunsWithoutANodeAndReadsTheSameFromItsDisk(t *testing.T) {
 		t.Errorf("a room that has ended answers %v", err)
 	}
 	again := replica.New(g.Env, was.Meta)
-	Check(t, again.Reopen(t.Context()))
+	Check(t, replica.Load(t.Context(), []*replica.Room{again}))
+	again.Resume()
 	if is := again.View(); is.Order.OrderHash != was.Order.OrderHash {
 		t.Errorf("the order is %s, and was %s", is.Order.OrderHash, was.Order.OrderHash)
 	}

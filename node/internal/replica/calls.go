@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomkey"
@@ -34,15 +36,24 @@ func (r *Room) Open(ctx context.Context) error {
 	return nil
 }
 
-// Reopen is like Open, for a room stored before the node restarted. It also completes an interrupted Resign.
-func (r *Room) Reopen(ctx context.Context) error {
-	if err := r.load(ctx); err != nil {
-		return err
+// loadsAtOnce is the number of rooms that Load reads in parallel. Each may use several of the database's connections.
+const loadsAtOnce = 2
+
+// Load reads rooms that were stored before the node restarted, in parallel. The caller must then call Resume for each of them.
+func Load(ctx context.Context, rooms []*Room) error {
+	loads, ctx := errgroup.WithContext(ctx)
+	loads.SetLimit(loadsAtOnce)
+	for _, r := range rooms {
+		loads.Go(func() error { return r.load(ctx) })
 	}
+	return loads.Wait()
+}
+
+// Resume publishes the first snapshot of a room after Load. It also completes an interrupted Resign.
+func (r *Room) Resume() {
 	r.finishResign()
 	r.separation.Restored()
 	r.views.publish()
-	return nil
 }
 
 // Start marks the room as started. It returns true on the first call only, and the caller must then run the

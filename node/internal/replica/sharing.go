@@ -279,9 +279,7 @@ func (t *transfers) readBack(wants []ordering.Want) {
 
 // send transmits the messages in ready and starts the fetches and disk reads that it requests.
 func (t *transfers) send(ready core.Ready) {
-	for _, m := range ready.Send {
-		t.Host.Net.Send(m.To, t.ID, m.Msg)
-	}
+	t.sendByPeer(ready.Send)
 	for _, run := range ready.Publish {
 		t.Host.Net.Publish(t.ID, run)
 	}
@@ -293,6 +291,21 @@ func (t *transfers) send(ready core.Ready) {
 	}
 	if ready.Load != nil {
 		t.readBack(ready.Load)
+	}
+}
+
+// sendByPeer hands the network all messages for one peer at once. The peers keep the order of their first messages.
+func (t *transfers) sendByPeer(envelopes []core.Envelope) {
+	var recipients []ordering.DeviceKey
+	messages := make(map[ordering.DeviceKey][]ordering.Message)
+	for _, e := range envelopes {
+		if messages[e.To] == nil {
+			recipients = append(recipients, e.To)
+		}
+		messages[e.To] = append(messages[e.To], e.Msg)
+	}
+	for _, d := range recipients {
+		t.Host.Net.SendAll(d, t.ID, messages[d]...)
 	}
 }
 

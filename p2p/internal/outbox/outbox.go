@@ -81,10 +81,19 @@ func New() *Queue {
 	return &Queue{Ready: wake.New(), bytesOf: map[ordering.RoomID]int{}, control: map[controlKey]*list.Element{}}
 }
 
-// Put appends a message.
-func (o *Queue) Put(f *wire.Room) (gone Dropped) {
+// Put appends messages. The sender finds all of them at once, so that they can share a packet.
+func (o *Queue) Put(frames ...*wire.Room) (gone Dropped) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	for _, f := range frames {
+		dropped := o.put(f)
+		gone.Hints += dropped.Hints
+		gone.Signals += dropped.Signals
+	}
+	return gone
+}
+
+func (o *Queue) put(f *wire.Room) (gone Dropped) {
 	switch m := f.Msg.(type) {
 	case *ordering.Push:
 		o.pushes.PushBack(o.queue.PushBack(f))
