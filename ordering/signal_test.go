@@ -3,6 +3,7 @@ package ordering_test
 import (
 	"bytes"
 	"reflect"
+	"slices"
 	"testing"
 
 	. "tertulia/ordering"
@@ -63,6 +64,26 @@ func TestADecodedSignalIsEqual(t *testing.T) {
 		if later, err := DecodeSignal(append(bytes.Clone(b), 0)); err != nil || !reflect.DeepEqual(later, s) {
 			t.Errorf("%s: with a field of a later version: %+v, %v", name, later, err)
 		}
+	}
+}
+
+func TestBundlesAreAppendedToTheFieldsOfEarlierVersions(t *testing.T) {
+	ack := *signals()["ack"].(*Ack)
+	ack.Others = []ForwardedAck{{From: origin(2), Clock: 991, Have: ack.Have}}
+	status := *signals()["standing"].(*ReplicaStatus)
+	status.Bundles = true
+	for name, s := range map[string]Signal{"ack": &ack, "standing": &status} {
+		b := EncodeSignal(s)
+		if !bytes.HasPrefix(b, EncodeSignal(signals()[name])) {
+			t.Errorf("%s: the earlier fields have changed", name)
+		}
+		if got, err := DecodeSignal(b); err != nil || !reflect.DeepEqual(got, s) {
+			t.Errorf("%s: read %+v, %v; wrote %+v", name, got, err, s)
+		}
+	}
+	ack.Others = slices.Repeat(ack.Others, MaxView)
+	if _, err := DecodeSignal(EncodeSignal(&ack)); err == nil {
+		t.Error("a bundle with more Acks than a view has members is taken")
 	}
 }
 

@@ -1,6 +1,7 @@
 // Package gctarget lets the heap grow further between garbage collections while a node stores many entries a second.
 // A node's live heap is small, so by default such a load starts several collections a second. When the load has
-// ended, the usual target returns, and the extra memory goes back to the system.
+// ended, the usual target returns, and the extra memory goes back to the system. The package also spares an idle node
+// the runtime's periodic collections.
 package gctarget
 
 import (
@@ -31,12 +32,16 @@ var (
 	timer   *time.Timer // runs review; nil while the target is the usual one
 )
 
-// Enable lets Stored raise the target, unless the user has set GOGC or GOMEMLIMIT. A program that sets a target of its
-// own must not call it.
+// Enable lets this package change the target, unless the user has set GOGC or GOMEMLIMIT. A program that sets a target
+// of its own must not call it.
 func Enable() {
 	mu.Lock()
 	defer mu.Unlock()
 	enabled = os.Getenv("GOGC") == "" && os.Getenv("GOMEMLIMIT") == ""
+	if enabled && !watching {
+		watching, collectedAt = true, time.Now()
+		watchCollections()
+	}
 }
 
 // Stored records that entries were stored. It sets no timer unless they amount to load.

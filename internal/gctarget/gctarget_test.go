@@ -1,6 +1,7 @@
 package gctarget
 
 import (
+	"math"
 	"runtime/debug"
 	"runtime/metrics"
 	"testing"
@@ -21,6 +22,7 @@ func inFreshProcess(t *testing.T, gogc, limit string, test func(t *testing.T)) {
 	t.Setenv("GOMEMLIMIT", limit)
 	defer debug.SetGCPercent(debug.SetGCPercent(usualPercent))
 	enabled, begun, count = false, time.Time{}, 0
+	watching = true // the tests call afterCollection themselves
 	synctest.Test(t, test)
 }
 
@@ -75,4 +77,37 @@ func TestTheExtraMemoryIsBounded(t *testing.T) {
 			t.Errorf("GOGC is %d for %d live bytes", p, live)
 		}
 	}
+}
+
+func TestAnIdleProcessCollectsOnlyWhenItHasGrown(t *testing.T) {
+	inFreshProcess(t, "", "", func(t *testing.T) {
+		Enable()
+		collectedAt = time.Now()
+		<-time.After(2 * time.Minute)
+		afterCollection(time.Now())
+		room := debug.SetMemoryLimit(-1) - usedBytes()
+		if percent() != math.MaxUint64 || room <= 0 || room > 2*restBytes {
+			t.Errorf("at rest, GOGC is %d, and the limit leaves %d bytes", percent(), room)
+		}
+		<-time.After(time.Second)
+		afterCollection(time.Now())
+		if limit := debug.SetMemoryLimit(-1); percent() != usualPercent || limit != math.MaxInt64 {
+			t.Errorf("after the rest, GOGC is %d, and the limit is %d", percent(), limit)
+		}
+	})
+}
+
+func TestALoadDuringARestKeepsItsTarget(t *testing.T) {
+	inFreshProcess(t, "", "", func(t *testing.T) {
+		Enable()
+		collectedAt = time.Now().Add(-restAfter)
+		afterCollection(time.Now())
+		Stored(busyEntries)
+		raised := percent()
+		afterCollection(time.Now())
+		if limit := debug.SetMemoryLimit(-1); percent() != raised || raised > maxPercent || limit != math.MaxInt64 {
+			t.Errorf("GOGC went from %d to %d, and the limit is %d", raised, percent(), limit)
+		}
+		<-time.After(2 * calmAfter)
+	})
 }

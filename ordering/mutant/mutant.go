@@ -27,7 +27,7 @@ func All() []Mutant {
 		HiddenAdmit, IgnoreCheckpoint, IgnoreDecisions, IgnoreDeps, IgnoreRemoval, InstallAtOnce, InviteOutlives,
 		InheritsBehind, JoinWithoutHistory, KeepProposed, KeepRemoved, KeepsBundles, KeepsFormerVoter, KeepsInheritance, KeepsSplitOrder,
 		LonelyCut, LostTail, MailboxUnserved, MailboxVotes,
-		MailboxWithoutLeader, MembersVote, NamesAsStrings, NoAdoption, NoFreeze, NoHeir, NoQuorum, NoReturn, NoSeal,
+		MailboxWithoutLeader, MembersVote, NamesAsStrings, NeverFloods, NoAdoption, NoFreeze, NoHeir, NoQuorum, NoReturn, NoSeal,
 		NoSpreading, NoTakingBack, NoViewMember, OffersRemoved,
 		OnlyNearVoters, OwnAckMoves, OwnClock, ParkCut, ParkSealed, ParkSnapshot,
 		PairOfFive, PausesUnanswered, PromiseLazily, ProposeEarly, RecoverBlind, RecoverInTerm,

@@ -35,6 +35,9 @@ const SparesTheView Mutant = "spares-the-view"
 // breaks U8.
 const AwaitsGoneSeals Mutant = "awaits-gone-seals"
 
+// NeverFloods (B12): a member that no peer hears counts as cut off, although a longer path may lead to it. It breaks U8.
+const NeverFloods Mutant = "never-floods"
+
 // AsksLate (L12): after fetching a long history, a replica waits the usual second before requesting Acks. It
 // breaks U8.
 const AsksLate Mutant = "asks-late"

@@ -128,7 +128,8 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 	x.RTT = p.health.RTT
 	if g := f.progress(v); g.Origin == v {
 		x.CaughtUp = g.Active && !g.SnapshotPending && g.Match+sequencer.InFlight >= f.status.Commit // Raft replicates the remainder before a transfer
-		x.CaughtUp = x.CaughtUp && !f.peers.catchingUp(v.Device)
+		lacksOldRecords := g.Match < f.status.Commit && x.LastTerm < f.status.Term
+		x.CaughtUp = x.CaughtUp && !lacksOldRecords && !f.peers.catchingUp(v.Device)
 		x.LastTerm, x.LastIndex = f.status.LastTerm, max(x.LastIndex, g.Match)
 	}
 	return x

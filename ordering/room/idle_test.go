@@ -113,3 +113,16 @@ func TestDigestsStopOnlyWhenBothSidesHaveOne(t *testing.T) {
 		}
 	}
 }
+
+func TestALeaderStopsTickingSoonAfterAVoterHasLeft(t *testing.T) {
+	for _, mode := range []ordering.Mode{ordering.Leader, ordering.Lamport} {
+		w := settledRoom(t, 1, 3, mode)
+		w.isolate(w.nodes[0])
+		w.run(2*time.Second, nil)
+		frames := w.count()
+		w.run(quiesceAfterChange, nil)
+		if *frames > 10 {
+			t.Errorf("mode %d: %.0f frames", mode, *frames)
+		}
+	}
+}

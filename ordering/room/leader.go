@@ -162,7 +162,7 @@ func (l *leader) quiesceIfIdle() {
 	for _, p := range l.status.Progress {
 		if l.peers.reachable(p.Origin) {
 			pending = pending || p.Match < l.status.LastIndex
-		} else if k := l.peers.known[p.Origin]; k != nil {
+		} else if k := l.peers.known[p.Origin]; k != nil && !l.peers.isCutOff(p.Origin.Device) {
 			pending = pending || l.now.Sub(k.at) < quiesceAfterChange+l.replyLag
 		}
 	}

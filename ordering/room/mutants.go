@@ -44,6 +44,7 @@ func (c *Config) mutantMailboxUnserved() bool      { return c.Mutant == mutant.M
 func (c *Config) mutantMailboxVotes() bool         { return c.Mutant == mutant.MailboxVotes }
 func (c *Config) mutantMailboxWithoutLeader() bool { return c.Mutant == mutant.MailboxWithoutLeader }
 func (c *Config) mutantMembersVote() bool          { return c.Mutant == mutant.MembersVote }
+func (c *Config) mutantNeverFloods() bool          { return c.Mutant == mutant.NeverFloods }
 func (c *Config) mutantNoSeal() bool               { return c.Mutant == mutant.NoSeal }
 func (c *Config) mutantNoSpreading() bool          { return c.Mutant == mutant.NoSpreading }
 func (c *Config) mutantOnlyNearVoters() bool       { return c.Mutant == mutant.OnlyNearVoters }

@@ -51,8 +51,9 @@ func (l *leader) skipsTick() bool {
 	return p.on
 }
 
-// allAnswered reports whether nothing is pending, and every seat holder is directly reachable, has the whole log and
-// has answered since the last tick.
+// allAnswered reports whether nothing is pending, and every seat holder that can get a tick is directly reachable, has
+// the whole log and has answered since the last tick. These must include a majority of the voters, because a leader
+// needs its ticks to step down (B11).
 func (l *leader) allAnswered() bool {
 	if l.cfg.mutantPausesUnanswered() {
 		return !l.hasWork()
@@ -62,20 +63,26 @@ func (l *leader) allAnswered() bool {
 	}
 	for _, p := range l.status.Progress {
 		answers := l.peers.reachable(p.Origin) && !l.peers.heard[p.Origin].Before(l.pause.tickedAt)
-		if p.Origin != l.cfg.Self && (!answers || p.Match < l.status.LastIndex) {
+		if l.canTick(p.Origin) && (!answers || p.Match < l.status.LastIndex) {
 			return false
 		}
 	}
-	return true
+	return majority(l.voters(), func(v ordering.Origin) bool { return v == l.cfg.Self || l.canTick(v) })
 }
 
-// allConfirmed reports whether the status of every seat holder names this leader and its commit index.
+// canTick reports whether a tick may get to a seat holder other than this replica.
+func (l *leader) canTick(v ordering.Origin) bool {
+	return v != l.cfg.Self && !l.peers.isCutOff(v.Device)
+}
+
+// allConfirmed reports whether the status of every seat holder that can get a tick names this leader and its commit
+// index.
 func (l *leader) allConfirmed() bool {
 	confirms := func(s *ordering.ReplicaStatus) bool {
 		return s != nil && s.Term == l.status.Term && s.Leader == l.cfg.Self && s.Commit == l.status.Commit
 	}
 	for _, p := range l.status.Progress {
-		if p.Origin != l.cfg.Self && !confirms(l.peers.statusOf(p.Origin)) {
+		if l.canTick(p.Origin) && !confirms(l.peers.statusOf(p.Origin)) {
 			return false
 		}
 	}

@@ -111,7 +111,35 @@ func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.
 	if len(near) > 0 || ps.isLarge() {
 		return near[:min(len(near), relayFanout)], false
 	}
+	if ps.isCutOff(to) {
+		return nil, false
+	}
 	return routes, true
+}
+
+// isCutOff reports whether no path leads to a member: we do not hear it, and our peers hear only devices that we hear
+// too. It is false for other devices, because heartbeats may not list them.
+func (ps *peers) isCutOff(d ordering.DeviceKey) bool {
+	if ps.hears(d) || !ps.graph.IsMember(d) {
+		return false
+	}
+	for _, p := range ps.all() {
+		if p.health.Suspected {
+			continue
+		}
+		for other := range p.reaches {
+			if !ps.hears(other) && !ps.cfg.mutantNeverFloods() {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// hears reports whether d is this device, or is connected and not suspected.
+func (ps *peers) hears(d ordering.DeviceKey) bool {
+	p := ps.connected[d]
+	return d == ps.cfg.Self.Device || p != nil && !p.health.Suspected
 }
 
 // handleRelay returns the signal in r if r is addressed to this replica, and otherwise forwards r.

@@ -43,7 +43,7 @@ type sentStatus struct {
 func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
 	s := ordering.ReplicaStatus{
 		Origin: st.cfg.Self, Priority: st.cfg.Priority, Clock: st.graph.Clock(), Seen: st.seen(to, st.peers.knownOf(to)),
-		Leader: st.status.Leader, Term: st.status.Term, Commit: st.status.Commit, LastTerm: st.status.LastTerm, LastIndex: st.status.LastIndex,
+		Leader: st.followedLeader(), Term: st.status.Term, Commit: st.status.Commit, LastTerm: st.status.LastTerm, LastIndex: st.status.LastIndex,
 		Bundles: true,
 	}
 	if st.finality != nil {
@@ -56,6 +56,19 @@ func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
 		s.Seat = st.finality.log.Proof()
 	}
 	return s
+}
+
+// followedLeader returns the leader that our status names. The control log of an observer knows no leader. In a large
+// room, the observer names the one that serves it, so that the creator does not send it the same records (P9).
+func (st *statusExchange) followedLeader() ordering.Origin {
+	if st.status.Leader != (ordering.Origin{}) || st.finality == nil {
+		return st.status.Leader
+	}
+	spreader, exists := st.peers.forwarder()
+	if !exists || !st.finality.log.MayHaveSeat(spreader) {
+		return ordering.Origin{}
+	}
+	return st.peers.leader()
 }
 
 // seen returns our record of v's progress, updated with the current end of its chain.

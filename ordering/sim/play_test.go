@@ -230,6 +230,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"late-standing":    scripted("50_late_standing", "P-7"),
 	"unasked-view":     scripted("l11_view_that_was_behind", "U8"),
 	"long-history":     scripted("l12_after_a_long_history", "U8"),
+	"long-path":        scripted("b12_long_path", "U8"),
 	"distant-voters":   scripted("l10_distant_voters", "U8"),
 	"lost-commit":      scripted("51_lost_commit", "U8"),
 	"pair-of-five":     scripted("p04_pair_of_five", "P-3"),

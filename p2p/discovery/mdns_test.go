@@ -79,6 +79,9 @@ func TestANodeIsCalledUntilItFailsToAnswer(t *testing.T) {
 		if b.handle(now, sender, answer(t, 1, "a."+mdnsName, 1, callPrefix+called.String())); last.Calls != want {
 			t.Errorf("a call to %s is taken for one to this node: %t", called, last.Calls)
 		}
+		if !want && last.ID != "" {
+			t.Error("a call to another node is reported")
+		}
 	}
 	if at, port := b.Heard(nodeID(1)); at != now || port != 4 {
 		t.Errorf("heard at %v, port %d", at, port)

@@ -1,0 +1,61 @@
+package gctarget
+
+import (
+	"math"
+	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
+	"time"
+)
+
+// The Go runtime collects every two minutes even if there is no garbage, unless GOGC is off. That is most of the work of
+// an idle node with many rooms. So a process that rests turns GOGC off, and lets a memory limit start the next collection.
+const (
+	restAfter = 110 * time.Second // time between two collections from which the process counts as resting
+	restBytes = 8 << 20           // growth of the process that is allowed during a rest
+)
+
+// These are guarded by mu.
+var (
+	watching    bool      // afterCollection is called after each collection
+	collectedAt time.Time // time of the last collection
+	resting     bool      // GOGC is off, and a memory limit is set
+)
+
+// watchCollections arranges for afterCollection to run after every garbage collection.
+func watchCollections() {
+	garbage := new(*int) // holds a pointer, so that the runtime allocates it alone
+	runtime.AddCleanup(garbage, func(struct{}) {
+		afterCollection(time.Now())
+		watchCollections()
+	}, struct{}{})
+}
+
+// afterCollection begins or continues a rest if the previous collection was long ago, and ends the rest otherwise.
+func afterCollection(now time.Time) {
+	mu.Lock()
+	defer mu.Unlock()
+	wasResting := resting
+	isRaised := timer != nil
+	resting = enabled && !isRaised && now.Sub(collectedAt) >= restAfter
+	collectedAt = now
+	if resting {
+		debug.SetMemoryLimit(usedBytes() + restBytes)
+		debug.SetGCPercent(-1)
+		return
+	}
+	if !wasResting {
+		return
+	}
+	if !isRaised {
+		debug.SetGCPercent(usualPercent)
+	}
+	debug.SetMemoryLimit(math.MaxInt64)
+}
+
+// usedBytes returns the amount of memory that counts towards the runtime's limit.
+func usedBytes() int64 {
+	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(samples)
+	return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
+}

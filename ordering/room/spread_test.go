@@ -1,0 +1,109 @@
+package room
+
+import (
+	"testing"
+	"time"
+
+	"tertulia/ordering"
+)
+
+// The first five nodes of newLargeRoom have seats, and the last of these leads.
+const (
+	largeLeader   = 4
+	someObserver  = 8
+	otherObserver = 14 // no neighbour of someObserver
+)
+
+// timeUntilFinal returns how long a message of author takes to become final at reader.
+func (w *network) timeUntilFinal(author, reader int) time.Duration {
+	list := w.nodes[reader].core.finality.list
+	before := list.Index()
+	w.nodes[author].say(line)
+	w.nodes[author].drive()
+	return w.rush(5*time.Second, func() bool { return list.Index() > before })
+}
+
+func TestAnObserverExchangesFewFramesForEachMessage(t *testing.T) {
+	const messages = 20
+	// A Batch contains the run. In a Lamport epoch, the run comes with the leader's empty entry and the Acks.
+	for mode, framesEach := range map[ordering.Mode]int{ordering.Leader: 1, ordering.Lamport: 3} {
+		w := newLargeRoom(t, SmallRoom+4, mode)
+		var received, sent int
+		w.lose = func(from, to int, m ordering.Message) bool {
+			switch m.(type) {
+			case *ordering.Push, *ordering.Ack, *ordering.Raft:
+				if to == someObserver {
+					received++
+				}
+			case *ordering.ReplicaStatus:
+				if from == someObserver && to == largeLeader {
+					sent++
+				}
+			}
+			return false
+		}
+		for range messages {
+			took := w.timeUntilFinal(otherObserver, someObserver)
+			w.rush(time.Second-took, nil)
+		}
+		w.rush(2*feedRetry, nil) // the leader must not repeat its records
+		if received != framesEach*messages || sent > 4 {
+			t.Errorf("mode %d: an observer got %d frames, and sent the leader %d statuses", mode, received, sent)
+		}
+	}
+}
+
+func TestTheLeaderLearnsSoonThatItsOwnMessageHasArrived(t *testing.T) {
+	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
+	leader, observer := w.nodes[largeLeader], w.nodes[someObserver]
+	for range 3 {
+		w.timeUntilFinal(largeLeader, someObserver)
+		w.rush(StandingInterval+100*time.Millisecond, nil)
+		if seen := leader.core.peers.statusOf(observer.self).Seen.Seq; seen != leader.core.NextSeq()-1 {
+			t.Fatalf("the observer has confirmed %d of %d entries", seen, leader.core.NextSeq()-1)
+		}
+	}
+}
+
+func TestAnObserverOfAnEarlierVersionGetsItsAcksDirectly(t *testing.T) {
+	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
+	w.lose = func(from, to int, m ordering.Message) bool {
+		if s, ok := m.(*ordering.ReplicaStatus); ok && from == someObserver {
+			s.Bundles = false
+		}
+		a, ok := m.(*ordering.Ack)
+		return ok && to == someObserver && len(a.Others) > 0
+	}
+	w.timeUntilFinal(otherObserver, someObserver)
+	w.rush(2*calmInterval, nil) // the observer sends each peer a status
+	if took := w.timeUntilFinal(otherObserver, someObserver); took > 100*time.Millisecond {
+		t.Errorf("final after %s", took)
+	}
+}
+
+func TestOnlyASeatHolderMayPassOnAcks(t *testing.T) {
+	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
+	var bundle *ordering.Ack
+	w.lose = func(_, to int, m ordering.Message) bool {
+		a, isAck := m.(*ordering.Ack)
+		if isAck && to == someObserver {
+			bundle = a
+		}
+		return isAck && to == someObserver
+	}
+	observer := w.nodes[someObserver]
+	w.timeUntilFinal(otherObserver, largeLeader)
+	w.rush(200*time.Millisecond, nil)
+	leader := w.nodes[largeLeader].self
+	bundle.Others = append(bundle.Others, ordering.ForwardedAck{From: leader, Clock: bundle.Clock, Have: bundle.Have})
+	for _, c := range []struct {
+		sender int
+		finals uint64
+	}{{someObserver + 1, 0}, {largeLeader, 1}} {
+		observer.expect(observer.core.Hear(w.now, w.nodes[c.sender].self.Device, bundle))
+		observer.drive()
+		if got := observer.core.Order().FinalIndex; got != c.finals {
+			t.Errorf("after a bundle from node %d, %d messages are final", c.sender, got)
+		}
+	}
+}
