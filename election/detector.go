@@ -159,10 +159,10 @@ func (d *Detector) Ask(now time.Time) bool {
 // there is a reason. In return, the link needs hardly any heartbeats while it is unused.
 func (d *Detector) OnDemand() { d.onDemand = true }
 
-// Doubt is like Ask for a link that has slowed down because its ends detect failures on demand. Call it on any hint
-// that the peer may have failed.
+// Doubt is like Ask, for a hint that the peer may have failed. It applies to a calm link, and to one that has slowed
+// down because its ends detect failures on demand.
 func (d *Detector) Doubt(now time.Time) bool {
-	if d.calm || !d.usesRequests() || d.awaitsReply() {
+	if !d.usesRequests() || d.awaitsReply() {
 		return false
 	}
 	d.asked = now

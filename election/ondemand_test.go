@@ -90,3 +90,21 @@ func TestADoubtedPeerMustAnswerWithinThreeSeconds(t *testing.T) {
 		t.Errorf("suspected after %s", took)
 	}
 }
+
+func TestADoubtedPeerOfACalmLinkMustAnswerToo(t *testing.T) {
+	now := time.Now()
+	d := NewDetector(now)
+	d.Calm(now, true)
+	now = now.Add(time.Second)
+	if !d.Doubt(now) {
+		t.Fatal("no heartbeat is requested")
+	}
+	suspected := false
+	for range 40 {
+		now = now.Add(Interval)
+		suspected = d.Suspects(now)
+	}
+	if !suspected {
+		t.Error("the peer is not suspected after 4 s")
+	}
+}

@@ -245,9 +245,7 @@ func EncodeSignal(s Signal) []byte {
 		e.Str(s.Seat)
 		e.signedHardState(s.Seen.Pledge)
 		e.signedHardState(s.Pledge)
-		if s.Bundles {
-			e.Flag(true)
-		}
+		e.Flag(s.Bundles)
 	case *Ack:
 		e.Raw(s.Instance[:])
 		e.U64(s.Epoch)
@@ -307,11 +305,7 @@ func (d *Decoder) votes() (list []*SignedHardState) {
 	return list
 }
 
-// forwardedAcks encodes nothing for an empty list.
 func (e *Encoder) forwardedAcks(list []ForwardedAck) {
-	if len(list) == 0 {
-		return
-	}
 	e.U8(uint8(len(list)))
 	for _, a := range list {
 		e.Origin(a.From)

@@ -45,14 +45,18 @@ func TestADecodedSignalIsEqual(t *testing.T) {
 	size := len(EncodePledge(pledge())) // messages of earlier versions end before the pledges
 	for name, s := range signals() {
 		b := EncodeSignal(s)
-		if got := digest(b); got != pinned[name] {
+		released := b
+		if name == "ack" || name == "standing" { // the last byte is for bundles, which no release knows
+			released = b[:len(b)-1]
+		}
+		if got := digest(released); got != pinned[name] {
 			t.Errorf("%s: the encoding of %d bytes has digest %s, pinned %s", name, len(b), got, pinned[name])
 		}
 		got, err := DecodeSignal(b)
 		if err != nil || !reflect.DeepEqual(got, s) {
 			t.Errorf("%s: read %+v, %v; wrote %+v", name, got, err, s)
 		}
-		end := len(b)
+		end := len(released)
 		if r, ok := s.(*Raft); ok { // the votes are newer still
 			end -= 1 + len(r.Votes)*size
 		}
@@ -74,7 +78,8 @@ func TestBundlesAreAppendedToTheFieldsOfEarlierVersions(t *testing.T) {
 	status.Bundles = true
 	for name, s := range map[string]Signal{"ack": &ack, "standing": &status} {
 		b := EncodeSignal(s)
-		if !bytes.HasPrefix(b, EncodeSignal(signals()[name])) {
+		without := EncodeSignal(signals()[name])
+		if !bytes.HasPrefix(b, without[:len(without)-1]) {
 			t.Errorf("%s: the earlier fields have changed", name)
 		}
 		if got, err := DecodeSignal(b); err != nil || !reflect.DeepEqual(got, s) {
@@ -94,7 +99,7 @@ func TestDecodeSignalChecksLimits(t *testing.T) {
 	}
 	standing := EncodeSignal(signals()["standing"])
 	flag := bytes.Clone(standing)
-	flag[len(flag)-2*len(EncodePledge(pledge()))-(4+len("a proof"))-34-OriginSize-8-HashSize-1] = 2
+	flag[len(flag)-1-2*len(EncodePledge(pledge()))-(4+len("a proof"))-34-OriginSize-8-HashSize-1] = 2
 	for name, b := range map[string][]byte{
 		"nothing":            nil,
 		"kind 0":             {0},

@@ -23,11 +23,20 @@ func (s *session) doubt() {
 	}
 }
 
-// doubtAll is called when this node's network has changed, and when a peer becomes suspected. A peer may fall silent
-// because this node's network or a relay has failed, which would affect other links too.
+// doubtAll is called when this node's network has changed.
 func (p *peers) doubtAll() {
 	for _, s := range p.sessions() {
 		s.doubt()
+	}
+}
+
+// doubtQuick is called when a peer becomes suspected. It may have fallen silent because this node's network or a relay
+// has failed, which would affect other links too. Calm links are left out, because a voter of a class has dozens.
+func (p *peers) doubtQuick() {
+	for _, s := range p.sessions() {
+		if !s.link.calm() {
+			s.doubt()
+		}
 	}
 }
 

@@ -287,7 +287,7 @@ func (s *session) checkLiveness(now time.Time) (next time.Duration, dead bool) {
 		s.callHandler(s.reportSuspicion)
 	}
 	if changed && suspects {
-		s.k.peers.doubtAll()
+		s.k.peers.doubtQuick()
 	}
 	return max(next, time.Millisecond), dead
 }

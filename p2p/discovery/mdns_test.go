@@ -96,3 +96,23 @@ func TestANodeIsCalledUntilItFailsToAnswer(t *testing.T) {
 		t.Errorf("%d calls without an answer; it counts as heard at %v", calls, at)
 	}
 }
+
+func TestANodeThatHasFoundOthersAsksRarely(t *testing.T) {
+	for found, want := range map[bool]int{false: 30, true: 3} {
+		b, now := newBrowser(self, func(Neighbour) {}), time.Now()
+		b.question(now)
+		questions := 0
+		for range 30 {
+			now = now.Add(askMost)
+			if found {
+				b.handle(now, sender, answer(t, 1, "a."+mdnsName, 1))
+			}
+			if due, _ := b.question(now); due {
+				questions++
+			}
+		}
+		if questions != want {
+			t.Errorf("with another node %t: %d questions in half an hour, want %d", found, questions, want)
+		}
+	}
+}
