@@ -23,7 +23,7 @@ func (s *session) doubt() {
 	}
 }
 
-// doubtAll is called when this node's network has changed.
+// doubtAll requests a heartbeat on every resting link. It is called when this node's network has changed.
 func (p *peers) doubtAll() {
 	for _, s := range p.sessions() {
 		s.doubt()

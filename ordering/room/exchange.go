@@ -231,7 +231,9 @@ func (x *exchange) push(a dag.Accepted) {
 	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol.md#set-back).
 	met := slices.ContainsFunc(all, func(p *peer) bool { return p.handshakeDone })
 	_, isForwarded := x.peers.forwarder()
-	if met && last.Origin.Device == x.cfg.Self.Device && len(all)-x.peers.mailboxes() < members-1 && !isForwarded {
+	isOwn := last.Origin.Device == x.cfg.Self.Device
+	needsGossip := !isForwarded && len(all)-x.peers.mailboxes() < members-1
+	if met && isOwn && needsGossip {
 		x.ready.Publish = append(x.ready.Publish, run)
 	}
 	received := receivedRun{Run: run, from: a.From}

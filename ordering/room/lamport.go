@@ -106,7 +106,8 @@ func (f *finality) acknowledge() {
 	}
 	for _, p := range f.peers.all() {
 		needs := p.catchUpClock == 0 || f.isInView(p.device)
-		if f.peers.hasSeat(p.device) || all && needs && !f.getsAcksFromLeader(p) {
+		getsBroadcast := all && needs && !f.getsAcksFromLeader(p)
+		if getsBroadcast || f.peers.hasSeat(p.device) {
 			f.peers.signal(p.device, &a)
 		}
 	}

@@ -74,6 +74,7 @@ func (f *finality) spread() {
 		return
 	}
 	bundle, isInView := f.holdback.Bundle()
+	sendsBundle := held.acks && isInView && !f.cfg.mutantKeepsBundles()
 	for _, p := range f.peers.all() {
 		if f.peers.hasSeat(p.device) {
 			continue
@@ -83,7 +84,7 @@ func (f *finality) spread() {
 				f.exchange.pushTo(p, run.Run)
 			}
 		}
-		if held.acks && isInView && f.takesBundles(p) && !f.cfg.mutantKeepsBundles() {
+		if sendsBundle && f.takesBundles(p) {
 			f.peers.signal(p.device, &bundle)
 		}
 	}
@@ -92,8 +93,14 @@ func (f *finality) spread() {
 // wasFed reports whether p has been sent the Batch that contains run (P5).
 func (f *finality) wasFed(p *peer, run ordering.Run) bool {
 	isFinal := f.list.Emitted()[run.Origin()] >= run.Last().Seq
+	if !isFinal || f.isLamport() {
+		return false
+	}
 	k := f.peers.known[f.peers.live[p.device]]
-	return isFinal && !f.isLamport() && k != nil && k.fed >= f.status.Commit && !k.installs
+	if k == nil || k.installs {
+		return false
+	}
+	return k.fed >= f.status.Commit
 }
 
 // isInView reports whether an instance of a device is in the view of the open epoch.

@@ -279,7 +279,8 @@ func (st *statusExchange) dueAt(p *peer) time.Time {
 func (st *statusExchange) reminderDue(p *peer) time.Time {
 	s := st.peers.statusOf(st.peers.live[p.device])
 	isBehind := s != nil && s.Commit > st.status.Commit
-	if st.finality == nil || p.calm || !isBehind || st.status.Conf.Seats(st.cfg.Self) {
+	isObserver := st.finality != nil && !st.status.Conf.Seats(st.cfg.Self)
+	if !isObserver || !isBehind || p.calm {
 		return time.Time{}
 	}
 	return p.lastSent.at.Add(feedRetry + p.replyLag())

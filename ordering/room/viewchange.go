@@ -62,7 +62,8 @@ func (l *leader) goneVoters() (gone []ordering.Origin) {
 	for _, v := range l.status.Conf.Voters {
 		k := l.peers.known[v]
 		isHeard := !l.peers.heard[v].IsZero()
-		if k != nil && k.gone && l.peers.connected[v.Device] == nil && !isHeard {
+		isDisconnected := k != nil && k.gone && l.peers.connected[v.Device] == nil
+		if isDisconnected && !isHeard {
 			gone = append(gone, v)
 		}
 	}
