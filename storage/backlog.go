@@ -20,6 +20,7 @@ func (t *writer) storeBacklog(r *flushRound) {
 	byRoom := make(map[int64][]*record)
 	for _, x := range r.records {
 		room := t.room(x.Room)
+		t.storeAuthors(room, x.Authors)
 		byRoom[room] = append(byRoom[room], x)
 	}
 	for room, records := range byRoom {

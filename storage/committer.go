@@ -18,7 +18,9 @@ import (
 // force an earlier flush.
 const (
 	maxBacklogBytes      = 4 << 20
+	lazyJournalBytes     = 32 << 10              // the journal holds only a few writes below this size
 	maintenanceDelay     = time.Second           // delay from a write until it is flushed and indexed
+	lazyMaintenanceDelay = 4 * time.Second       // the same for a few writes, which then share one transaction
 	maintenanceRetry     = time.Minute           // retry delay after a flush or maintenance failed
 	maintenanceStepPause = 20 * time.Millisecond // pause between outlines when idle, or conversion steps
 	// Outlines and conversion are postponed if at least busyRecords records were journaled since the last
@@ -49,6 +51,7 @@ type committer struct {
 	round            *flushRound // flush in progress, or nil
 	ended            chan error
 	maintenanceTimer <-chan time.Time // maintenance timer; nil if none is scheduled
+	lazyTimer        <-chan time.Time // equals maintenanceTimer while that waits for lazyMaintenanceDelay
 	maintenanceDue   bool
 	maintainedTo     uint64 // newest record number at the last maintenance
 }
@@ -263,14 +266,35 @@ func (c *committer) plan() {
 			c.ended <- c.w.commit(r, r.maintenance)
 			c.wake.Wake()
 		}()
-	case c.maintenanceTimer != nil:
+	case c.maintenanceTimer != nil && !c.mustShortenDelay():
 	case c.mayConvert():
 		c.maintenanceTimer = time.After(maintenanceStepPause)
 	case c.journal.End > 0 || c.w.words.Unindexed > 0 || c.w.scrub:
-		c.maintenanceTimer = time.After(maintenanceDelay)
+		c.scheduleMaintenance()
 	case len(c.w.grown) > 0:
 		c.maintenanceTimer = time.After(maintenanceStepPause)
 	}
+}
+
+// scheduleMaintenance sets the timer for flushing the journal and indexing its lines.
+func (c *committer) scheduleMaintenance() {
+	if c.maintenanceIsUrgent() {
+		c.maintenanceTimer = time.After(maintenanceDelay)
+		return
+	}
+	c.lazyTimer = time.After(lazyMaintenanceDelay)
+	c.maintenanceTimer = c.lazyTimer
+}
+
+// maintenanceIsUrgent reports whether the traces of erased text must be removed, or much was journaled. It must not be
+// called during a flush.
+func (c *committer) maintenanceIsUrgent() bool {
+	return c.w.scrub || c.journal.End >= lazyJournalBytes
+}
+
+// mustShortenDelay reports whether maintenance has become urgent since it was scheduled.
+func (c *committer) mustShortenDelay() bool {
+	return c.maintenanceTimer == c.lazyTimer && c.maintenanceIsUrgent()
 }
 
 // mayConvert reports whether old-format data remains and there is enough disk space to convert it. It must

@@ -117,6 +117,7 @@ func (s *Store) dump(t *testing.T) (all []string) {
 		"entries": `num, @origin, seq, run, sig, bytes, place, stamp, payload, branch, hidden, was_read, @about, about_seq, ` +
 			lineColumns + `, ` + strings.Replace(finalColumns, "leader", "@leader", 1),
 		"rooms":             `id, total, read_final, read_tail`,
+		"authors":           `num, device, person, name, marks, namesake, namesake_line, namesake_ms`,
 		"emitted":           `@origin, seq, hash`,
 		"seen":              `@origin, seq, pledge`,
 		"control":           `term, vote, committed, raft_applied, conf, mark`,
@@ -171,6 +172,7 @@ func TestTheJournalKeepsWhatTransactionsWouldThroughKillsAndPowerCuts(t *testing
 			writes = append(writes, w)
 			w.Control, w.Mark = nextSave(p.r, &log), fmt.Append(nil, len(writes))
 			w.Seen = []ordering.Seen{{Origin: p.authors[p.r.IntN(2)].origin, Seq: p.r.Uint64(), Pledge: &ordering.SignedHardState{Term: p.r.Uint64()}}}
+			w.Authors = someAuthors(len(writes))
 			if w.Follows = chance(p.r, 50); !w.Follows {
 				promised = len(writes)
 			}
@@ -209,6 +211,48 @@ func TestTheJournalKeepsWhatTransactionsWouldThroughKillsAndPowerCuts(t *testing
 	}
 }
 
+// someAuthors returns a new or changed author for every other write.
+func someAuthors(write int) []Author {
+	if write%2 == 0 {
+		return nil
+	}
+	return []Author{{
+		Device:   ordering.DeviceKey{byte(write % 3)},
+		Person:   ordering.PersonKey{byte(write % 7)},
+		Name:     fmt.Sprint("name ", write),
+		Marks:    1 << (write % 5),
+		Namesake: Namesake{Of: ordering.PersonKey{byte(write)}, Line: fmt.Sprint(write), SeenMS: int64(write)},
+	}}
+}
+
+func TestANewAuthorIsJournaledAndSurvivesAKill(t *testing.T) {
+	m := openMortal(t, t.TempDir())
+	w := &Write{Room: ordering.RoomID{1}, Authors: someAuthors(1)}
+	check(t, m.put(w))
+	if len(m.backlog) != 1 {
+		t.Fatal("the write went to the database")
+	}
+	got, err := m.die(nil).Authors(t.Context(), w.Room)
+	if err != nil || !slices.Equal(got, w.Authors) {
+		t.Errorf("the authors are %v (%v)", got, err)
+	}
+}
+
+func TestAnErasureShortensTheDelayOfMaintenance(t *testing.T) {
+	m := openMortal(t, t.TempDir())
+	m.w.scrub = false
+	check(t, m.put(&Write{Room: ordering.RoomID{1}, Mark: []byte("1")}))
+	m.plan()
+	if m.lazyTimer == nil || m.maintenanceTimer != m.lazyTimer {
+		t.Fatal("a single write does not get the long delay")
+	}
+	m.w.scrub = true
+	m.plan()
+	if m.maintenanceTimer == m.lazyTimer {
+		t.Error("erased text waits for the long delay")
+	}
+}
+
 var journalWorlds = flag.Int("worlds", 3, "of kills and power cuts")
 
 func without(a, b []string) []string {
@@ -220,6 +264,7 @@ func TestTheJournalKnowsEveryFieldOfAWrite(t *testing.T) {
 	for of, fields := range map[reflect.Type]int{
 		reflect.TypeFor[Write](): 16, reflect.TypeFor[Entry](): 8, reflect.TypeFor[Line](): 15,
 		reflect.TypeFor[control.Save](): 7, reflect.TypeFor[ordering.Seen](): 4, reflect.TypeFor[ordering.Source](): 4,
+		reflect.TypeFor[Author](): 5, reflect.TypeFor[Namesake](): 3,
 	} {
 		if of.NumField() != fields {
 			t.Errorf("%s has %d fields: add the new one to record.go, or have routine.go refuse it", of, of.NumField())

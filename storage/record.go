@@ -18,7 +18,7 @@ type record struct {
 // size estimates the size of w in bytes.
 func (w *Write) size() int {
 	const small = 256 // allowance for the fixed-size fields of each item
-	n := small*(1+len(w.Entries)+len(w.Finals)+len(w.Seen)) + len(w.Mark)
+	n := small*(1+len(w.Entries)+len(w.Finals)+len(w.Seen)+len(w.Authors)) + len(w.Mark)
 	for i := range w.Entries {
 		n += len(w.Entries[i].Entry.Bytes()) + len(w.Entries[i].Entry.Body) // ciphertext plus plaintext
 	}
@@ -53,6 +53,9 @@ func (r *record) encode(e *ordering.Encoder) {
 	if e.Flag(r.Control != nil); r.Control != nil {
 		encodeControl(e, r.Control)
 	}
+	if len(r.Authors) > 0 {
+		encodeList(e, r.Authors, encodeAuthor)
+	}
 }
 
 func decodeRecord(d *ordering.Decoder) *record {
@@ -66,7 +69,32 @@ func decodeRecord(d *ordering.Decoder) *record {
 	if d.Flag() {
 		r.Control = decodeControl(d)
 	}
+	if len(d.B) > 0 { // the list is omitted if it is empty, as in the records of format 4 and earlier
+		r.Authors = decodeList(d, decodeAuthor)
+	}
 	return r
+}
+
+func encodeAuthor(e *ordering.Encoder, a *Author) {
+	e.Raw(a.Device[:])
+	e.Raw(a.Person[:])
+	e.Str(a.Name)
+	e.U8(uint8(a.Marks))
+	e.Raw(a.Namesake.Of[:])
+	e.Str(a.Namesake.Line)
+	e.U64(uint64(a.Namesake.SeenMS))
+}
+
+func decodeAuthor(d *ordering.Decoder) Author {
+	var a Author
+	d.Fill(a.Device[:])
+	d.Fill(a.Person[:])
+	a.Name = d.Str(journal.MaxBytes)
+	a.Marks = AuthorMarks(d.U8())
+	d.Fill(a.Namesake.Of[:])
+	a.Namesake.Line = d.Str(journal.MaxBytes)
+	a.Namesake.SeenMS = int64(d.U64())
+	return a
 }
 
 func encodeEntry(e *ordering.Encoder, x *Entry) {

@@ -9,7 +9,7 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// A write is "routine" if it only appends to chains, the final list and the control log. It contains no fork,
+// A write is "routine" if it only appends to chains, the final list, the control log and the authors. It contains no fork,
 // duplicate, edit, file, link preview, forwarded or disappearing message, or setting. Such a write can go to the
 // journal, because it cannot fail validation in the database later, and its rows can be served without a query.
 
@@ -55,7 +55,7 @@ func newTailCache(db query.Reader, s *stampFilter, clock *wallclock.Clock) *tail
 // take applies a routine write to the cache and returns its journal record and line changes. It returns nils
 // if w is not routine.
 func (f *tailCache) take(w *Write) (*record, *lineDelta) {
-	if w.Meta != nil || w.Install != nil || w.ReadTo != nil || len(w.Opened)+len(w.Keys)+len(w.Read)+len(w.Authors)+len(w.Put) > 0 {
+	if w.Meta != nil || w.Install != nil || w.ReadTo != nil || len(w.Opened)+len(w.Keys)+len(w.Read)+len(w.Put) > 0 {
 		return nil, nil
 	}
 	room, err := f.room(w.Room)

@@ -171,12 +171,7 @@ func (t *writer) apply(w *Write) {
 			WHERE excluded.up_to > up_to OR excluded.order_tag <> 0`,
 			room, r.Device[:], r.Person[:], r.Name, query.Number(r.UpTo), r.Signed[:], r.Sig[:], int64(r.Order))
 	}
-	for _, a := range w.Authors {
-		t.Exec(`INSERT INTO authors (room, device, person, name, marks, namesake, namesake_line, namesake_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
-			ON CONFLICT DO UPDATE SET name = excluded.name, marks = marks | excluded.marks,
-				namesake = excluded.namesake, namesake_line = excluded.namesake_line, namesake_ms = excluded.namesake_ms`,
-			room, a.Device[:], a.Person[:], a.Name, a.Marks, a.Namesake.Of[:], a.Namesake.Line, a.Namesake.SeenMS)
-	}
+	t.storeAuthors(room, w.Authors)
 	t.storeEntries(room, w)
 	for i := range w.Opened {
 		t.openLine(w.Room, room, &w.Opened[i])
@@ -189,6 +184,15 @@ func (t *writer) apply(w *Write) {
 	}
 	if w.ReadTo != nil {
 		t.markRead(room, w.ReadTo)
+	}
+}
+
+func (t *writer) storeAuthors(room int64, authors []Author) {
+	for _, a := range authors {
+		t.Exec(`INSERT INTO authors (room, device, person, name, marks, namesake, namesake_line, namesake_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+			ON CONFLICT DO UPDATE SET name = excluded.name, marks = marks | excluded.marks,
+				namesake = excluded.namesake, namesake_line = excluded.namesake_line, namesake_ms = excluded.namesake_ms`,
+			room, a.Device[:], a.Person[:], a.Name, a.Marks, a.Namesake.Of[:], a.Namesake.Line, a.Namesake.SeenMS)
 	}
 }
 
