@@ -88,6 +88,8 @@ type Log struct {
 	recovery   VoterCertificate // newest recovery reported by a peer; may not be in our log (P11)
 	replaced   bool             // see Replaced
 	ended      bool             // set by Installed; the Log is closed
+
+	owesReply bool // a message other than a feed has arrived since the last Ready
 }
 
 // source says who supplied a snapshot. A snapshot from a later source replaces one from an earlier source, even if
@@ -119,6 +121,10 @@ type Ready struct {
 	Save      Save
 	Messages  []Envelope
 	Committed []Committed
+
+	// Unrequested is set if no message other than a feed has arrived since the last Ready. The Messages of an observer
+	// are then replies to feeds, which their receivers ignore (P5).
+	Unrequested bool
 }
 
 // Open restores a Log from its saved state. An error means that the state is corrupt.
@@ -189,6 +195,8 @@ func (l *Log) Ready() (Ready, bool) {
 	for !l.ended && l.current == nil && (l.node.HasReady() || !l.pending.Empty()) {
 		r := l.next()
 		if !r.Save.Empty() || len(r.Messages) > 0 || len(r.Committed) > 0 {
+			r.Unrequested = !l.owesReply
+			l.owesReply = false
 			return r, true
 		}
 		l.Advance()

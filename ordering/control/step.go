@@ -46,6 +46,7 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 	if m.GetTo() != l.self && !(m.fed && m.GetTo() == 0) {
 		return "" // addressed to another instance of this device
 	}
+	l.owesReply = l.owesReply || !m.fed
 	st := l.node.BasicStatus()
 	if m.GetTerm() == 0 || m.GetTerm() > st.GetTerm()+maxTermStep {
 		return ordering.Malformed

@@ -33,13 +33,10 @@ func (g *Graph) IsAdmin(d ordering.DeviceKey) bool { return g.members.isAdmin(g.
 
 // MemberCount returns the number of members.
 func (g *Graph) MemberCount() int {
-	n := 0
-	for _, m := range g.members.known() {
-		if !m.Former {
-			n++
-		}
+	if len(g.members.known()) == 0 {
+		return 0
 	}
-	return n
+	return g.members.all.memberCount
 }
 
 // Known returns all devices that were ever admitted, ordered as in Members. The caller must not modify the

@@ -70,6 +70,7 @@ type facts struct {
 	inEffect         map[int]bool                // caches [membership.inEffect]
 	rules            map[ordering.Rule]bool      // caches [membership.hasRule]
 	known            []Member                    // caches [membership.known]
+	memberCount      int                         // the number of current members in known
 	roles            *deviceRoles                // caches [membership.roles]
 	withoutDecisions *facts                      // caches [membership.withoutDecisions]
 	old              bool                        // this set is a result of [membership.withoutDecisions]
@@ -370,6 +371,12 @@ func (m *membership) known() []Member {
 		list[slices.IndexFunc(list, func(x Member) bool { return x.Device == d })].Admin = i + 1
 	}
 	m.all.known = list
+	m.all.memberCount = 0
+	for i := range list {
+		if !list[i].Former {
+			m.all.memberCount++
+		}
+	}
 	return list
 }
 

@@ -11,6 +11,10 @@ import (
 // removed person using a new device.
 func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	m := &g.members
+	limitsAdmission := func(f fact) bool { return f.endsInvites || f.action == ordering.Restrict }
+	if !slices.ContainsFunc(m.list, limitsAdmission) {
+		return nil
+	}
 	for _, d := range m.known() {
 		if admits, _ := m.admits(m.all, d.Device); len(admits) > 0 && !slices.ContainsFunc(admits, func(i int) bool { return !m.racedWithRemoval(i) && !m.racedWithRule(i) }) {
 			list = append(list, d.Device)

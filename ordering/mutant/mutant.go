@@ -17,13 +17,13 @@ const None Mutant = ""
 // All returns every mutant except None.
 func All() []Mutant {
 	return []Mutant{
-		AckEarly, AckOfDevice, AckUncommitted, AnyAck, AnyBase, AnyBranch, AnyConsent, AnyEpoch, AnyRelease, AnyoneAdmits,
-		AnyoneLeads, AnyoneReadmits, ApartForEver, ApplyAgain, AsksLate, AsksOnce, AwaitsGoneSeals, AwaitsLostEntries, Backdate,
+		AckEarly, AckOfDevice, AcksEveryClock, AckUncommitted, AnyAck, AnswersFeeds, AnyBase, AnyBranch, AnyConsent, AnyEpoch, AnyRelease, AnyoneAdmits,
+		AnyoneLeads, AnyoneReadmits, ApartForEver, ApplyAgain, AsksLate, AsksOnce, AwaitsGoneSeals, AwaitsLostEntries, AwaitsNoSuccessor, Backdate,
 		BelieveClaim, BelieveFeed, BelieveSeal, BlindClock, BothRecover, CompactUnapplied, CoordinatorBelieved, CopyLeads, CopySettles,
 		CountUnapplied, DeliverGaps, DropAcknowledged, EarlyPledge, EarlyVector, ElectsDespiteLeader, EmitTwice,
 		EvictsDistant, FixedLagGrace, FixedTicks,
 		FedIsFollowing, FeedUncommitted, FeedsOnward, FinalsStayAtMailbox, FollowsFormer, FollowsUnseated, ForgetPledge,
-		ForgetSeal, ForgetTail, ForgetTerm, ForgetVote, ForgetWindow, ForkWins, FormerSeals, ForwardAndForget, HeirOutside,
+		ForgetSeal, ForgetsUnspread, ForgetTail, ForgetTerm, ForgetVote, ForgetWindow, ForkWins, FormerSeals, ForwardAndForget, HeirOutside,
 		HiddenAdmit, IgnoreCheckpoint, IgnoreDecisions, IgnoreDeps, IgnoreRemoval, InstallAtOnce, InviteOutlives,
 		InheritsBehind, JoinWithoutHistory, KeepProposed, KeepRemoved, KeepsBundles, KeepsFormerVoter, KeepsInheritance, KeepsSplitOrder,
 		LonelyCut, LostTail, MailboxUnserved, MailboxVotes,

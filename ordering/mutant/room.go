@@ -83,6 +83,16 @@ const (
 	// SpreadsNothingOld (docs/protocol.md#large-rooms): a new leader does not forward the entries that were written
 	// while there was no leader. It breaks U8.
 	SpreadsNothingOld Mutant = "spreads-nothing-old"
+	// AwaitsNoSuccessor (docs/protocol.md#large-rooms): all members begin to compare and forward entries as soon as the
+	// leader is lost. It breaks U8.
+	AwaitsNoSuccessor Mutant = "awaits-no-successor"
+	// ForgetsUnspread (docs/protocol.md#large-rooms): if no successor comes, the entries that were written during the
+	// wait are left to the periodic comparison. It breaks U8.
+	ForgetsUnspread Mutant = "forgets-unspread"
+	// AcksEveryClock (L12): the voters of a large room send each other Acks that only raise the clock. It breaks U8.
+	AcksEveryClock Mutant = "acks-every-clock"
+	// AnswersFeeds (P5): the observers of a large room reply to each record. It breaks U8.
+	AnswersFeeds Mutant = "answers-feeds"
 	// KeepsBundles (L12): the leader does not forward the view's Acks, although the view relies on it to. It breaks U8.
 	KeepsBundles Mutant = "keeps-bundles"
 	// WideView (L12): members without a seat are in the view, so everybody waits for them. It breaks U8.

@@ -25,6 +25,10 @@ func (f *finality) feed() {
 	if !f.feedDue && (f.feedAt.IsZero() || f.now.Before(f.feedAt)) {
 		return
 	}
+	if f.peers.awaitsSuccessor() || f.leader.isSettling() {
+		f.feedDue, f.feedAt = true, time.Time{} // feed as soon as the wait ends
+		return
+	}
 	f.feedDue, f.feedAt = false, time.Time{}
 	if f.rolledBack {
 		return

@@ -522,7 +522,7 @@ func (c *Core) Tick(now time.Time) {
 
 // Deadline returns when Tick should next be called. The zero time means never.
 func (c *Core) Deadline() time.Time {
-	due := earliest(c.exchange.deadline(), c.statuses.due)
+	due := earliest(c.exchange.deadline(), c.statuses.due, c.peers.succession.deadline())
 	if c.finality != nil {
 		due = earliest(due, c.finality.deadline())
 	}
@@ -537,6 +537,7 @@ func (c *Core) Ready() Ready {
 	if c.finality != nil {
 		c.finality.makeReady()
 	}
+	c.exchange.followSuccession()
 	c.peers.markCalm()
 	c.statuses.tick()
 	c.noteFinalHolders()

@@ -72,6 +72,9 @@ func (f *finality) becameLeader() {
 	f.inheritUnspread()
 	f.leader.epochAt, f.leader.checked = 0, f.list.Index()
 	for _, p := range f.peers.all() {
+		if f.leader.isSettling() && !f.peers.hasSeat(p.device) {
+			continue // an observer learns of the leader from its status
+		}
 		f.peers.signal(p.device, &ordering.Bully{
 			Kind: ordering.Coordinator, Term: f.status.Term, LastTerm: f.status.LastTerm, LastIndex: f.status.LastIndex, Leader: f.cfg.Self,
 		})

@@ -230,9 +230,8 @@ func (x *exchange) push(a dag.Accepted) {
 	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
 	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol.md#set-back).
 	met := slices.ContainsFunc(all, func(p *peer) bool { return p.handshakeDone })
-	_, isForwarded := x.peers.forwarder()
 	isOwn := last.Origin.Device == x.cfg.Self.Device
-	needsGossip := !isForwarded && len(all)-x.peers.mailboxes() < members-1
+	needsGossip := !x.peers.reliesOnLeader() && len(all)-x.peers.mailboxes() < members-1
 	if met && isOwn && needsGossip {
 		x.ready.Publish = append(x.ready.Publish, run)
 	}

@@ -193,6 +193,7 @@ func (f *finality) makeReady() {
 		f.listChanged = false
 		f.ready.Mark = f.list.Mark()
 	}
+	f.leader.endSettlingIfDone()
 	f.feed()
 	f.spread()
 	f.install.proceed()
@@ -208,8 +209,10 @@ func (f *finality) stepLog() {
 	}
 	f.inReady = true
 	f.ready.Control = f.ready.Control.Then(r.Save)
-	for _, m := range r.Messages {
-		f.sendRaft(m)
+	if !r.Unrequested || f.answersFeeds() {
+		for _, m := range r.Messages {
+			f.sendRaft(m)
+		}
 	}
 	f.waiting = append(f.waiting, r.Committed...)
 }
@@ -258,6 +261,7 @@ func (f *finality) refresh() {
 		f.leader.epochAt, f.leader.change = 0, nil
 	case was.Role != control.Leader:
 		f.leader.tickAt = f.now.Add(f.tickInterval())
+		f.leader.beginSettling()
 	}
 	if f.log.Blocked() {
 		f.diverged(f.list.Index())
@@ -518,7 +522,7 @@ func (f *finality) deadline() time.Time {
 		return time.Time{}
 	}
 	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline(),
-		f.inheritDeadline(), f.attestations.due, f.feedAt, f.exchange.unspread.deadline())
+		f.inheritDeadline(), f.attestations.due, f.feedAt, f.spreadDue())
 }
 
 // queueDeadline returns when a run is next to be proposed, or offered to the leader.

@@ -19,6 +19,7 @@ func (f *finality) openEpoch(seal *lamport.Seal) {
 		view = nil
 	}
 	f.holdback.Open(e.N, view, seal, f.now)
+	f.exchange.unspread.noteEpoch()
 	f.leader.change, f.leader.reportedLate, f.leader.mustEndEpoch = nil, nil, false
 }
 
@@ -95,10 +96,17 @@ func (f *finality) acknowledge() {
 		}
 		return
 	}
+	isThrifty := f.isLarge() && !f.cfg.mutantAcksEveryClock()
+	if isThrifty && f.expectsAcks(&a) {
+		a.Ask = false
+	}
+	if isThrifty && onlyRaisesClock(&a, &f.ackedAll) {
+		f.holdback.Sent(0)
+		return
+	}
 	a.Pledge = f.hardStateUpdate()
 	f.holdback.Sent(f.graph.MemberCount() - 1)
-	// In a large room, do not broadcast an Ack that is a repeat or only raises the clock. A higher clock
-	// alone makes nothing final, and peers re-request lost Acks.
+	// In a large room, only seat holders get an Ack without new entries. Observers re-request lost Acks.
 	old := f.ackedAll
 	all := !f.isLarge() || a.Epoch != old.Epoch || !slices.Equal(a.Have, old.Have)
 	if all {
@@ -116,6 +124,23 @@ func (f *finality) acknowledge() {
 			f.peers.signal(v.Device, &a)
 		}
 	}
+}
+
+// expectsAcks reports whether the other members are about to send their Acks unasked. That is so if a is our first Ack of
+// an entry that has just arrived, and not our first Ack of the epoch.
+func (f *finality) expectsAcks(a *ordering.Ack) bool {
+	earlier := &f.ackedAll
+	hasAcked := earlier.Epoch == a.Epoch && earlier.Have != nil
+	isFresh := f.now.Sub(f.holdback.Since()) < spreadWait
+	return hasAcked && isFresh && !slices.Equal(a.Have, earlier.Have)
+}
+
+// onlyRaisesClock reports whether an Ack adds nothing but a higher clock to an earlier one. Such an Ack makes nothing
+// final, because the earlier clock already covers every acknowledged entry (L12).
+func onlyRaisesClock(a, earlier *ordering.Ack) bool {
+	hasSameEntries := a.Epoch == earlier.Epoch && slices.Equal(a.Have, earlier.Have)
+	needsAction := a.Ask || a.Sealed || a.Late != 0
+	return hasSameEntries && !needsAction && a.Clock > earlier.Clock
 }
 
 // longHistory is how far a peer's Lamport clock must be ahead of ours for catching up to count as a long
@@ -257,10 +282,10 @@ func (f *finality) adoptDue() time.Time {
 	if due.IsZero() {
 		return due
 	}
-	switch spreader, spreads := f.peers.forwarder(); {
-	case !spreads:
+	switch {
+	case !f.peers.reliesOnLeader():
 		return due
-	case spreader == f.cfg.Self.Device:
+	case f.peers.spreads():
 		return f.holdback.AdoptedAt().Add(adoptPause)
 	}
 	return due.Add(followerAdoptDelay)

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/ordering/control"
 )
 
 // In a large room, the cost of a message must not grow quadratically with the number of members
@@ -51,7 +52,11 @@ func (c *Core) Spreader() ordering.DeviceKey {
 
 // markCalm marks the peers that need only infrequent progress updates from us: those that the leader of a
 // large room serves, unless both we and the peer have a seat. The leader itself always gets prompt updates.
+// The marks stay as they are while a successor is awaited.
 func (ps *peers) markCalm() {
+	if ps.awaitsSuccessor() {
+		return
+	}
 	spreader, spreads := ps.forwarder()
 	leads, seated := spreader == ps.cfg.Self.Device, ps.hasSeat(ps.cfg.Self.Device)
 	for _, p := range ps.all() {
@@ -59,11 +64,32 @@ func (ps *peers) markCalm() {
 	}
 }
 
+// answersFeeds reports whether this replica sends Raft's replies to committed records. An observer of a large room does
+// not, because its status confirms many records at once (P5).
+func (l *ledger) answersFeeds() bool {
+	isObserver := l.status.Role == control.Follower && !l.status.Conf.Seats(l.cfg.Self)
+	return !isObserver || !l.isLarge() || l.cfg.mutantAnswersFeeds()
+}
+
 // withoutProgress returns s with the fields that change on every message cleared.
 func withoutProgress(s ordering.ReplicaStatus) ordering.ReplicaStatus {
 	s.Commit, s.LastIndex, s.Applied, s.FinalIndex, s.Clock = 0, 0, 0, 0, 0
 	s.OrderHash, s.Seen.Pledge = ordering.Hash{}, nil
 	return s
+}
+
+// withTermOf returns s with the leader, the term and the epoch of an earlier status. A calm peer learns of these from
+// the leader.
+func withTermOf(s, earlier ordering.ReplicaStatus) ordering.ReplicaStatus {
+	s.Leader = earlier.Leader
+	s.Term, s.LastTerm = earlier.Term, earlier.LastTerm
+	s.Epoch = earlier.Epoch
+	return s
+}
+
+// namesOtherLeader reports whether a status names a leader other than its sender.
+func namesOtherLeader(s *ordering.ReplicaStatus) bool {
+	return s.Leader != ordering.Origin{} && s.Leader != s.Origin
 }
 
 // noteReceiptOwed records that the author of an accepted run waits to learn of its delivery. Nobody waits for that

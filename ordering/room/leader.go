@@ -37,6 +37,7 @@ type leader struct {
 	mustEndEpoch bool              // the epoch must end because a non-voter reports being blocked
 	endedAt      time.Time
 
+	settlesUntil      time.Time // when a new leader must attend to the observers, or zero (succession.go)
 	formerVotersSince time.Time // since when needsFormerVoters is true; zero if it is not
 }
 
@@ -179,7 +180,7 @@ func (l *leader) hasWork() bool {
 
 // deadline returns when the leader's next timer expires, or zero.
 func (l *leader) deadline() time.Time {
-	due := l.tickDue()
+	due := earliest(l.tickDue(), l.settlesUntil)
 	if l.mayPropose() {
 		due = earliest(due, l.planAt, l.changeDeadline())
 	}

@@ -10,11 +10,14 @@ import (
 // This file holds the hooks for the deliberate bugs that package mutant describes. In a real node, every
 // mutantX hook returns false and no mutateX hook has any effect. Keep the hooks small enough to inline.
 
+func (c *Config) mutantAcksEveryClock() bool       { return c.Mutant == mutant.AcksEveryClock }
+func (c *Config) mutantAnswersFeeds() bool         { return c.Mutant == mutant.AnswersFeeds }
 func (c *Config) mutantAnyoneLeads() bool          { return c.Mutant == mutant.AnyoneLeads }
 func (c *Config) mutantApartForEver() bool         { return c.Mutant == mutant.ApartForEver }
 func (c *Config) mutantAsksLate() bool             { return c.Mutant == mutant.AsksLate }
 func (c *Config) mutantAwaitsGoneSeals() bool      { return c.Mutant == mutant.AwaitsGoneSeals }
 func (c *Config) mutantAwaitsLostEntries() bool    { return c.Mutant == mutant.AwaitsLostEntries }
+func (c *Config) mutantAwaitsNoSuccessor() bool    { return c.Mutant == mutant.AwaitsNoSuccessor }
 func (c *Config) mutantBelieveClaim() bool         { return c.Mutant == mutant.BelieveClaim }
 func (c *Config) mutantBelieveFeed() bool          { return c.Mutant == mutant.BelieveFeed }
 func (c *Config) mutantCopyLeads() bool            { return c.Mutant == mutant.CopyLeads }
@@ -28,6 +31,7 @@ func (c *Config) mutantFixedTicks() bool           { return c.Mutant == mutant.F
 func (c *Config) mutantFollowsUnseated() bool      { return c.Mutant == mutant.FollowsUnseated }
 func (c *Config) mutantForgetPledge() bool         { return c.Mutant == mutant.ForgetPledge }
 func (c *Config) mutantForgetSeal() bool           { return c.Mutant == mutant.ForgetSeal }
+func (c *Config) mutantForgetsUnspread() bool      { return c.Mutant == mutant.ForgetsUnspread }
 func (c *Config) mutantFormerSeals() bool          { return c.Mutant == mutant.FormerSeals }
 func (c *Config) mutantHeirOutside() bool          { return c.Mutant == mutant.HeirOutside }
 func (c *Config) mutantIgnoreRemoval() bool        { return c.Mutant == mutant.IgnoreRemoval }

@@ -34,6 +34,7 @@ type peers struct {
 	live         map[ordering.DeviceKey]ordering.Origin // each device's current instance, as it reported
 	heard        map[ordering.Origin]time.Time          // time of each replica's last Raft message
 	relays       relays
+	succession   succession
 	doubleVoters map[ordering.Origin]*ordering.Votes // proofs against replicas that voted twice in a term
 }
 
@@ -300,6 +301,9 @@ func (ps *peers) leader() ordering.Origin {
 	}
 	var best ordering.Origin
 	var term uint64
+	if ps.isLarge() && ps.status.LastTerm > 0 {
+		term = ps.status.LastTerm - 1 // the rare status of a calm follower may name the leader of an earlier term
+	}
 	for _, p := range ps.all() {
 		if k := ps.known[ps.live[p.device]]; k != nil && k.seated && k.status.Term > term && k.status.Leader != (ordering.Origin{}) {
 			best, term = k.status.Leader, k.status.Term

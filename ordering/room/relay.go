@@ -8,10 +8,11 @@ import (
 
 // Limits of relaying (B12).
 const (
-	relaysKept  = 4096             // relay ids kept for deduplication
-	relayFanout = 2                // peers to forward to, among those that can reach the recipient
-	floodFresh  = 10 * time.Second // flooding is not rate-limited for a recipient seen this recently
-	floodPause  = time.Second      // minimum interval between floods for any other recipient
+	relaysKept    = 4096             // relay ids kept for deduplication
+	relayFanout   = 2                // peers to forward to, among those that can reach the recipient
+	floodFresh    = 10 * time.Second // flooding is not rate-limited for a recipient seen this recently
+	calmNewsDelay = 2 * time.Second  // time that a calm peer may take to report a lost member (B1)
+	floodPause    = time.Second      // minimum interval between floods for any other recipient
 )
 
 // relays deduplicates and rate-limits the signals that members forward for each other.
@@ -104,7 +105,8 @@ func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.
 			continue
 		}
 		routes = append(routes, p.device)
-		if p.reaches[to] {
+		mayBeStale := p.calm && ps.hasJustGone(to)
+		if p.reaches[to] && !mayBeStale {
 			near = append(near, p.device)
 		}
 	}
@@ -115,6 +117,16 @@ func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.
 		return nil, false
 	}
 	return routes, true
+}
+
+// hasJustGone reports whether our connection with a member ended so recently that calm peers may still list it as
+// reachable.
+func (ps *peers) hasJustGone(d ordering.DeviceKey) bool {
+	k := ps.known[ps.live[d]]
+	if k == nil || ps.connected[d] != nil {
+		return false
+	}
+	return k.gone && k.direct && ps.now.Sub(k.at) < calmNewsDelay
 }
 
 // isCutOff reports whether no path leads to a member: we do not hear it, and our peers hear only devices that we hear

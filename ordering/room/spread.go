@@ -22,6 +22,10 @@ type unspread struct {
 	runs  []receivedRun
 	since time.Time // when the first of runs was held back
 	acks  bool      // Acks have made entries final since the last bundle
+
+	// spansEpochs is set if an epoch has ended since the first run was held back. The run may then have become final
+	// without a Batch.
+	spansEpochs bool
 }
 
 // receivedRun is a run and the device that it came from.
@@ -37,6 +41,9 @@ func (u *unspread) hold(now time.Time, run receivedRun) {
 	}
 	u.runs = append(u.runs, run)
 }
+
+// noteEpoch records that a new epoch has opened.
+func (u *unspread) noteEpoch() { u.spansEpochs = len(u.runs) > 0 }
 
 // deadline returns when the runs must be sent, even if they are not final. It returns zero if there are none.
 func (u *unspread) deadline() time.Time {
@@ -62,11 +69,21 @@ func (f *finality) inheritUnspread() {
 	}
 }
 
+// spreadDue returns when spread must send the runs that were held back. It returns zero if there are none, or if the end
+// of the settling decides.
+func (f *finality) spreadDue() time.Time {
+	if f.leader.isSettling() {
+		return time.Time{}
+	}
+	return f.exchange.unspread.deadline()
+}
+
 // spread sends the observers what was held back, once every entry is final or the wait is over.
 func (f *finality) spread() {
 	held := f.exchange.unspread
 	mayWait := f.holdback.Len() > 0 && f.now.Before(held.deadline())
-	if mayWait || len(held.runs) == 0 && !held.acks {
+	isEmpty := len(held.runs) == 0 && !held.acks
+	if isEmpty || mayWait || f.leader.isSettling() {
 		return
 	}
 	f.exchange.unspread = unspread{}
@@ -80,7 +97,8 @@ func (f *finality) spread() {
 			continue
 		}
 		for _, run := range held.runs {
-			if f.exchange.lacks(p, run, true) && !f.wasFed(p, run.Run) {
+			hasBatch := !held.spansEpochs && f.wasFed(p, run.Run)
+			if !hasBatch && f.exchange.lacks(p, run, true) {
 				f.exchange.pushTo(p, run.Run)
 			}
 		}

@@ -107,3 +107,23 @@ func TestOnlyASeatHolderMayPassOnAcks(t *testing.T) {
 		}
 	}
 }
+
+func TestARunThatIsHeldBackAcrossEpochsIsPushed(t *testing.T) {
+	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
+	leader, observer := w.nodes[largeLeader], w.nodes[someObserver]
+	w.lose = func(_, _ int, m ordering.Message) bool {
+		_, isAck := m.(*ordering.Ack)
+		return isAck // only the cut of the epoch can make the run final
+	}
+	written := w.nodes[otherObserver].say(line)[0]
+	w.nodes[otherObserver].drive()
+	f := leader.core.finality
+	w.rush(time.Second, func() bool { return len(f.exchange.unspread.runs) > 0 })
+	f.leader.beginSettling() // holds the run back until the next epoch is open
+	f.leader.startChange(ordering.Leader, f.list.Epoch().View)
+	leader.drive()
+	hasRun := func() bool { return observer.core.Graph().HoldsRef(written) }
+	if took := w.rush(time.Second, hasRun); took >= calmFetchDelay {
+		t.Errorf("the observer has the run after %s", took)
+	}
+}

@@ -41,10 +41,23 @@ type sentStatus struct {
 
 // of builds our status for the given replica, including our record of its progress.
 func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
+	s := st.own()
+	s.Seen = st.seen(to, st.peers.knownOf(to))
+	return s
+}
+
+// own builds the part of our status that is the same for all replicas.
+func (st *statusExchange) own() ordering.ReplicaStatus {
 	s := ordering.ReplicaStatus{
-		Origin: st.cfg.Self, Priority: st.cfg.Priority, Clock: st.graph.Clock(), Seen: st.seen(to, st.peers.knownOf(to)),
-		Leader: st.followedLeader(), Term: st.status.Term, Commit: st.status.Commit, LastTerm: st.status.LastTerm, LastIndex: st.status.LastIndex,
-		Bundles: true,
+		Origin:    st.cfg.Self,
+		Priority:  st.cfg.Priority,
+		Clock:     st.graph.Clock(),
+		Leader:    st.followedLeader(),
+		Term:      st.status.Term,
+		Commit:    st.status.Commit,
+		LastTerm:  st.status.LastTerm,
+		LastIndex: st.status.LastIndex,
+		Bundles:   true,
 	}
 	if st.finality != nil {
 		list := st.finality.list
@@ -230,13 +243,14 @@ func (st *statusExchange) tick() {
 	if st.commit != st.status.Commit {
 		st.commit, st.commitAt = st.status.Commit, st.now
 	}
+	own := st.own()
 	for _, p := range st.peers.all() {
 		st.expireClaim(p)
-		due := st.dueAt(p)
+		due := st.dueAt(p, own)
 		if p.regained || p.asked || !due.IsZero() && !st.now.Before(due) {
 			st.send(p, p.regained)
 			p.regained, p.asked = false, false
-			due = st.dueAt(p)
+			due = st.dueAt(p, own)
 		}
 		st.due = earliest(st.due, due)
 	}
@@ -255,15 +269,23 @@ func (st *statusExchange) tick() {
 
 // dueAt returns when to next send p our status, or zero. It is due if it has changed, if the handshake is
 // incomplete, or if we are an observer and lack records that p has committed. If p is low-priority or either
-// side is catching up, mere progress is sent only along with a digest.
-func (st *statusExchange) dueAt(p *peer) time.Time {
+// side is catching up, mere progress is sent only along with a digest. now is the result of own.
+func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 	last := p.lastSent.status
 	last.Ask = false
 	if p.lastSent.resend || !p.handshakeDone {
 		return p.lastSent.at.Add(StandingInterval)
 	}
-	now := st.of(last.Seen.Origin)
-	if (p.calm || st.peers.eitherCatchingUp(p.device)) && !p.digest.Equal(st.now) {
+	if p.calm && st.finality != nil && st.finality.leader.isSettling() {
+		return time.Time{}
+	}
+	now.Seen = st.seen(last.Seen.Origin, st.peers.knownOf(last.Seen.Origin))
+	isWithDigest := p.digest.Equal(st.now)
+	stillFollows := namesOtherLeader(&last) && now.Leader != st.cfg.Self
+	if p.calm && stillFollows && !isWithDigest {
+		now = withTermOf(now, last)
+	}
+	if (p.calm || st.peers.eitherCatchingUp(p.device)) && !isWithDigest {
 		now, last = withoutProgress(now), withoutProgress(last)
 	}
 	if now == last {
@@ -289,6 +311,9 @@ func (st *statusExchange) reminderDue(p *peer) time.Time {
 // relayToVoters relays our status to unconnected voters, so that they send us committed records (P5). It
 // returns when that is next due.
 func (st *statusExchange) relayToVoters() time.Time {
+	if st.peers.reliesOnLeader() && !st.peers.hasSeat(st.cfg.Self.Device) {
+		return time.Time{} // the leader sends the records directly
+	}
 	voters := slices.DeleteFunc(slices.Clone(st.status.Conf.Voters), func(v ordering.Origin) bool {
 		return v.Device == st.cfg.Self.Device || st.peers.connected[v.Device] != nil || st.isAbsent(v.Device)
 	})

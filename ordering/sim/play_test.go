@@ -258,6 +258,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"phantoms":         scripted("32_phantoms", "U8"),
 	"asked":            scripted("h06_ask", "H6"),
 	"backdated":        scripted("33_backdated", "L-1"),
+	"succession":       scripted("l12_succession", "U8"),
 	"large":            scripted("l12_large_room", "U8"),
 	"heir":             scripted("b09_new_heir", "B9"),
 	"lost-device":      scripted("p11_lost_device", "P11"),

@@ -158,10 +158,11 @@ func (l *Lab) newScript() *script {
 
 // mark is the state saved by the "mark" command, as a baseline for later conditions.
 type mark struct {
-	leaders int
-	term    uint64
-	order   int
-	index   []uint64
+	leaders  int
+	messages int
+	term     uint64
+	order    int
+	index    []uint64
 }
 
 // commands returns the commands by name. Args do not include the name.

@@ -90,7 +90,7 @@ func (s *script) runFor(args []string) error {
 
 // mark saves the current state as the baseline for later conditions.
 func (s *script) mark([]string) error {
-	s.marked = mark{leaders: s.w.stats.Leaders, term: s.term(), order: len(s.w.canon.order)}
+	s.marked = mark{leaders: s.w.stats.Leaders, messages: s.w.stats.Messages, term: s.term(), order: len(s.w.canon.order)}
 	for _, n := range s.w.nodes {
 		s.marked.index = append(s.marked.index, n.disk.index)
 	}

@@ -26,6 +26,7 @@ func conditions() map[string]func(s *script, args []string) (holds, error) {
 		"finals": (*script).isFinals, "shown": (*script).isShown, "waits": (*script).isWaits, "voters": (*script).isVoters, "joint": (*script).isJoint,
 		"instance": (*script).isInstance, "installs": (*script).isInstalls, "dead": (*script).isDead, "clock": (*script).isClock, "epoch": (*script).isEpoch, "admins": (*script).isAdmins, "members": (*script).isMembers,
 		"caughtup": (*script).isCaughtUp, "settled": (*script).isSettled, "forks": (*script).isForks, "sent": (*script).isSent,
+		"traffic": (*script).isTraffic,
 	}
 }
 
@@ -168,6 +169,17 @@ func (s *script) isElections(args []string) (holds, error) {
 	return func() string {
 		if got := s.w.stats.Leaders - s.marked.leaders; got != k {
 			return fmt.Sprintf("%d leaders since the mark", got)
+		}
+		return ""
+	}, err
+}
+
+// isTraffic implements "traffic 50": the nodes have sent at most 50 frames since the last "mark".
+func (s *script) isTraffic(args []string) (holds, error) {
+	limit, err := oneNumber(args)
+	return func() string {
+		if got := s.w.stats.Messages - s.marked.messages; got > limit {
+			return fmt.Sprintf("%d frames since the mark", got)
 		}
 		return ""
 	}, err
