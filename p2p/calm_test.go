@@ -192,3 +192,17 @@ func TestALinkIsIdleSoonAfterAMessageAndQuickWithTheNext(t *testing.T) {
 	a.Send(b.Self(), testRoom, &ordering.Push{Run: testRun(1, 1, 1)})
 	eventually(t, "the link is quick", both(100*time.Millisecond))
 }
+
+func TestACalmLinkReportsALostMemberAfterAPause(t *testing.T) {
+	a, b := calmPair(t)
+	s := &session{k: a.connManager, beat: beat{calm: true, told: []ordering.DeviceKey{b.Self()}}}
+	before := time.Now()
+	if s.newsDue().After(before) {
+		t.Error("the report waits although nobody is lost")
+	}
+	s.beat.told = append(s.beat.told, ordering.DeviceKey{3})
+	due := s.newsDue()
+	if due.Before(before.Add(lossPause)) || !s.newsDue().Equal(due) {
+		t.Errorf("the loss is reported after %s, and then after %s", due.Sub(before), s.newsDue().Sub(before))
+	}
+}

@@ -21,6 +21,11 @@ const (
 	// newsPause is the minimum interval between early heartbeats that report a change in reachable members,
 	// on a link with infrequent heartbeats.
 	newsPause = 2 * time.Second
+
+	// lossPause is how long a calm link postpones the report of a lost member. When a class loses its leader, hundreds of
+	// such reports would compete with the election.
+	lossPause = time.Second
+
 	rttWeight = 8 // a new round trip has a weight of 1/8 in the average
 )
 
@@ -32,6 +37,8 @@ type beat struct {
 	told    []ordering.DeviceKey  // the subset of hears that was reported to the peer
 	health  *Health
 	calm    bool
+
+	lossAt time.Time // when a member of told was first found unreachable, or zero
 }
 
 // beatDue returns when the next heartbeat is due. It is due immediately if either side requested one, or if
@@ -45,10 +52,22 @@ func (s *session) beatDue() time.Time {
 	pause := s.detector.Interval()
 	s.mu.Unlock()
 	if pause > newsPause && s.reachableChanged() {
-		return s.beat.at.Add(newsPause)
+		return s.newsDue()
 	}
 	// Align the heartbeats to all peers, so that an idle node wakes up rarely.
 	return s.k.epoch.Add(s.beat.at.Sub(s.k.epoch).Truncate(pause) + pause)
+}
+
+// newsDue returns when a change in the reachable members is reported on a link with infrequent heartbeats.
+func (s *session) newsDue() time.Time {
+	due := s.beat.at.Add(newsPause)
+	if s.beat.calm && s.beat.lossAt.IsZero() && !s.k.peers.reachesAll(s.beat.told) {
+		s.beat.lossAt = time.Now()
+	}
+	if postponed := s.beat.lossAt.Add(lossPause); postponed.After(due) {
+		return postponed
+	}
+	return due
 }
 
 // UntilBeat returns the time until the next heartbeat tick of the given interval. Other periodic work aligns
@@ -61,8 +80,13 @@ func (b *base) UntilBeat(interval time.Duration) time.Duration {
 // peer.
 func (s *session) reachableChanged() bool {
 	hears := s.k.peers.reachable.Load()
-	if hears != s.beat.hears && time.Since(s.beat.at) >= newsPause && slices.Equal(s.k.peers.reachableSharedWith(s.device), s.beat.told) {
+	if hears == s.beat.hears {
+		return false
+	}
+	isDue := !time.Now().Before(s.newsDue())
+	if isDue && slices.Equal(s.k.peers.reachableSharedWith(s.device), s.beat.told) {
 		s.beat.hears = hears
+		s.beat.lossAt = time.Time{}
 	}
 	return hears != s.beat.hears
 }
@@ -101,7 +125,14 @@ func (s *session) sentBulk(bytes int) {
 // heartbeat builds the next heartbeat and records it as sent.
 func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	last := s.beat
-	s.beat = beat{now, last.counter + 1, s.k.peers.reachable.Load(), last.told, s.k.health.Load(), s.link.calm()}
+	s.beat = beat{
+		at:      now,
+		counter: last.counter + 1,
+		hears:   s.k.peers.reachable.Load(),
+		told:    last.told,
+		health:  s.k.health.Load(),
+		calm:    s.link.calm(),
+	}
 	h := &wire.Heartbeat{
 		Counter:  s.beat.counter,
 		SentNS:   uint64(now.Sub(s.k.epoch)),

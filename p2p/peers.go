@@ -217,6 +217,16 @@ func (p *peers) reachableSharedWith(d ordering.DeviceKey) (both []ordering.Devic
 	return both
 }
 
+// reachesAll reports whether all the given members are connected and responding.
+func (p *peers) reachesAll(members []ordering.DeviceKey) bool {
+	for _, d := range members {
+		if _, found := slices.BinarySearchFunc(*p.reachable.Load(), d, ordering.DeviceKey.Compare); !found {
+			return false
+		}
+	}
+	return true
+}
+
 // updateReachable recomputes the list of reachable members that heartbeats report. The caller must hold p.mu.
 func (p *peers) updateReachable() {
 	var hears []ordering.DeviceKey
@@ -270,7 +280,7 @@ func (p *peers) RTT(d ordering.DeviceKey) time.Duration {
 func (p *peers) Peers() []Peer {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	list := []Peer{}
+	list := make([]Peer, 0, len(p.links))
 	for d, l := range p.links {
 		x := Peer{Device: d, PeerID: l.idText, State: Away, Member: l.member, Name: l.last.Name, Version: l.last.Version}
 		if s := l.session(); s != nil {

@@ -36,7 +36,7 @@ func (v *View) Topology() (near, quick []ordering.DeviceKey) {
 			return !hubs[self] && v.Meta.State == string(chat.Joining) || !hubs[d] && slices.Contains(v.catchingUp(), d)
 		})
 	case hubs[self]:
-		return all, slices.DeleteFunc(slices.Clone(all), func(d ordering.DeviceKey) bool { return !hubs[d] })
+		return all, v.watchedHubs(all, hubs)
 	}
 	at, _ := slices.BinarySearchFunc(all, self, ordering.DeviceKey.Compare)
 	for i := range neighbours {
@@ -45,6 +45,15 @@ func (v *View) Topology() (near, quick []ordering.DeviceKey) {
 	near = slices.AppendSeq(near, maps.Keys(hubs))
 	slices.SortFunc(near, ordering.DeviceKey.Compare)
 	return slices.Compact(near), nil
+}
+
+// watchedHubs returns the other members whose failure a hub of a large room must notice at once. A follower watches only
+// the leader, which watches all hubs. Without a leader, every hub watches all the others.
+func (v *View) watchedHubs(others []ordering.DeviceKey, hubs map[ordering.DeviceKey]bool) []ordering.DeviceKey {
+	if leader := v.Order.Leader.Device; slices.Contains(others, leader) {
+		return []ordering.DeviceKey{leader}
+	}
+	return slices.DeleteFunc(slices.Clone(others), func(d ordering.DeviceKey) bool { return !hubs[d] })
 }
 
 // Hubs returns the voters and learners. In Lamport mode it adds the epoch's view, whose acknowledgements all
@@ -76,7 +85,7 @@ func (v *View) catchingUp() (devices []ordering.DeviceKey) {
 func (v *View) SameTopology(old *View) bool {
 	a, b := &v.Order, &old.Order
 	return v.Mode() == old.Mode() && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
-		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.View, b.View) &&
+		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.View, b.View) && a.Leader == b.Leader &&
 		v.Meta.State == old.Meta.State && slices.Equal(v.catchingUp(), old.catchingUp())
 }
 

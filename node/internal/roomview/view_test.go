@@ -167,3 +167,26 @@ func TestAnHeirWaitsForTheWitnessesThatItNeeds(t *testing.T) {
 		t.Errorf("a designated voter shows %+v, want %+v", got, want)
 	}
 }
+
+func TestAFollowerInALargeRoomWatchesOnlyTheLeader(t *testing.T) {
+	member := func(n byte) ordering.Origin { return ordering.Origin{Device: ordering.DeviceKey{n}} }
+	v := View{Origin: member(1), Member: make(map[ordering.DeviceKey]bool)}
+	for n := range byte(SmallRoom + 1) {
+		v.Member[member(n+1).Device] = true
+	}
+	v.Order.Voters = []ordering.Origin{member(1), member(2), member(3)}
+	for _, c := range []struct {
+		leader ordering.Origin
+		want   []ordering.DeviceKey
+	}{
+		{member(3), []ordering.DeviceKey{{3}}},
+		{ordering.Origin{}, []ordering.DeviceKey{{2}, {3}}},
+		{v.Origin, []ordering.DeviceKey{{2}, {3}}},
+	} {
+		old := v
+		v.Order.Leader = c.leader
+		if _, quick := v.Topology(); !slices.Equal(quick, c.want) || v.SameTopology(&old) {
+			t.Errorf("with leader %d, the node watches %v", c.leader.Device[0], quick)
+		}
+	}
+}
