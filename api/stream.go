@@ -129,7 +129,7 @@ func (d *messageStream) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	if err != nil {
 		return chat.Room{}, err
 	}
-	view, err := d.node.View(d.ctx)
+	nodeID, peerID, err := identify(d.ctx, d.node)
 	if err != nil {
 		return chat.Room{}, err
 	}
@@ -148,7 +148,7 @@ func (d *messageStream) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	default:
 		d.index = room.FinalIndex
 	}
-	if resume != nil && resume.GetPeerId() == view.PeerID {
+	if resume != nil && resume.GetPeerId() == peerID {
 		d.mark, d.backlogSent = resume.GetArrival(), resume.GetWalked()
 		if p := string(resume.GetPosition()); p != "" {
 			d.position = p
@@ -157,14 +157,29 @@ func (d *messageStream) attach(req *pb.MessagesRequest) (chat.Room, error) {
 		return chat.Room{}, err
 	}
 	return room, d.out.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_Attached{Attached: &pb.Attached{
-		NodeId:     view.NodeID,
-		PeerId:     view.PeerID,
+		NodeId:     nodeID,
+		PeerId:     peerID,
 		Room:       room.Name,
 		RoomId:     room.ID,
 		FinalIndex: room.FinalIndex,
 		Arrival:    d.mark,
 		Index:      d.index,
 	}}})
+}
+
+// identified is a node that tells its ids without building a view of all its rooms.
+type identified interface {
+	NodeID() string
+	PeerID() string
+}
+
+// identify returns the ids of a node.
+func identify(ctx context.Context, n Node) (nodeID, peerID string, err error) {
+	if local, ok := n.(identified); ok {
+		return local.NodeID(), local.PeerID(), nil
+	}
+	view, err := n.View(ctx)
+	return view.NodeID, view.PeerID, err
 }
 
 // catchUp sends the requested final messages up to index last, then the tentative backlog and the CaughtUp

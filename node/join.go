@@ -176,10 +176,12 @@ func (n *Node) discoverPeers(ctx context.Context) error {
 	}
 }
 
-// isComplete reports whether all other members of a room are connected, so that none of them searches the DHT.
+// isComplete reports whether all other members of a room are online, so that none of them searches the DHT. In a large
+// room, most of them are connected only with peers of this node.
 func isComplete(v *roomview.View) bool {
 	for d := range v.Member {
-		if d != v.Origin.Device && !slices.Contains(v.Connected, d) {
+		isOnline := v.Heard[d] || slices.Contains(v.Connected, d)
+		if d != v.Origin.Device && !isOnline {
 			return false
 		}
 	}

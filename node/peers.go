@@ -281,7 +281,11 @@ func (n *Node) bootstraps() []string {
 		links = append(links, r.View().Meta.Invite)
 	}
 	for _, s := range links {
-		addrs = append(addrs, host.AddrsOf(s)...)
+		for _, addr := range host.AddrsOf(s) {
+			if !slices.Contains(addrs, addr) {
+				addrs = append(addrs, addr)
+			}
+		}
 	}
 	return addrs
 }

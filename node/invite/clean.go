@@ -27,6 +27,9 @@ var (
 // link. The result is lower-case printable ASCII without spaces. The link's checksum catches any damage that
 // cleaning causes.
 func clean(s string) string {
+	if !strings.ContainsFunc(s, needsCleaning) { // a node parses the stored link of each room when it starts
+		return s
+	}
 	for range maxEscapings {
 		before := s
 		s = quotedByte.ReplaceAllStringFunc(breaks.ReplaceAllString(s, ""), unescapeByte)
@@ -38,6 +41,9 @@ func clean(s string) string {
 	}
 	return strings.Map(plain, s)
 }
+
+// needsCleaning reports whether clean changes a character, or whether it may begin an escape or a tag.
+func needsCleaning(r rune) bool { return plain(r) != r || strings.ContainsRune(`=\<&%`, r) }
 
 // orWithoutInitials calls read on s and, if that fails, retries without email quote prefixes such as "AB> ".
 // They are not removed up front, because the end of a wrapped link in angle brackets looks the same.

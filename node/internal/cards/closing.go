@@ -56,6 +56,7 @@ func (k *Manager) Run(ctx context.Context, ready <-chan struct{}, send func(cont
 		wait := longestWait
 		for _, r := range k.rooms.All() {
 			if at, timed := next[r]; k.takeDue(r) || timed && !k.host.Now().Round(0).Before(at) {
+				r.AwaitFirstTurn(ctx)
 				if next[r] = k.runDueWork(ctx, r, send); next[r].IsZero() {
 					delete(next, r)
 				}

@@ -51,6 +51,7 @@ func (u *SpeakerPruner) Run(ctx context.Context, ready <-chan struct{}, send fun
 			if _, due := u.due.LoadAndDelete(r.ID); !due && !first || !r.Running() || u.manager.host.Mailbox {
 				continue
 			}
+			r.AwaitFirstTurn(ctx)
 			if err := u.LowerHands(ctx, r, nil, send); err != nil && ctx.Err() == nil {
 				r.Log.Debug("could not take a removed person off a list of speakers", "err", err)
 			}

@@ -70,6 +70,7 @@ func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 			if !r.Running() {
 				continue
 			}
+			r.AwaitFirstTurn(ctx)
 			if err := errors.Join(x.forgetIn(ctx, r, forgotten), x.EraseDeleted(ctx, r), x.eraseResults(ctx, r), x.eraseRepeats(ctx, r)); err != nil && ctx.Err() == nil {
 				r.Log.Warn("could not erase old texts", "err", err)
 			}

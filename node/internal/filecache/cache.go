@@ -141,6 +141,7 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 // reason to skip them has ended: the conversation was accepted, or an author was unblocked.
 func (c *Cache) FetchWaiting(r *replica.Room) {
 	c.host.Go(func(ctx context.Context) {
+		r.AwaitFirstTurn(ctx)
 		rows, err := c.host.Store.Files(ctx, r.ID, lastFiles)
 		if err != nil && ctx.Err() == nil {
 			r.Log.Warn("could not look for files", "err", err)

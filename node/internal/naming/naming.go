@@ -2,7 +2,6 @@
 package naming
 
 import (
-	"cmp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -10,7 +9,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"tertulia/chat"
-	"tertulia/chat/lookalike"
 	"tertulia/internal/file/savefile"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -93,10 +91,6 @@ func TagOf(d ordering.DeviceKey, have ordering.Vector) string {
 	}
 	return ordering.Origin{Device: d}.Tag()
 }
-
-// Outline returns a comparison key that is equal for lookalike names. A name made only of symbols is its own
-// key.
-func Outline(name string) string { return cmp.Or(lookalike.Outline(name), name) }
 
 // OfNode cleans and validates a user-chosen node id.
 func OfNode(text string) (string, error) {

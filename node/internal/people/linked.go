@@ -46,7 +46,11 @@ func (l *Linked) Book() devicebook.Book { return *l.kept.Load() }
 
 // Has reports whether d is another device of the person.
 func (l *Linked) Has(d ordering.DeviceKey) bool {
-	return d != l.self && l.Book().NameOf(d) != ""
+	book := l.Book()
+	if len(book) == 0 || d == l.self { // NameOf must encode the key
+		return false
+	}
+	return book.NameOf(d) != ""
 }
 
 // LeftElsewhere reports whether the person has left a room on another device.

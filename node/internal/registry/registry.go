@@ -50,6 +50,9 @@ func (g *Registry) All() []*replica.Room {
 	return nil
 }
 
+// RoomCount returns the number of rooms, including those that were left.
+func (g *Registry) RoomCount() int { return len(g.All()) }
+
 // Register adds a room. Calls to Register and Unregister must be serialized.
 func (g *Registry) Register(r *replica.Room) {
 	list := append(slices.Clone(g.All()), r)

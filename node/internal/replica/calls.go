@@ -41,7 +41,7 @@ const loadsAtOnce = 2
 
 // Load reads rooms that were stored before the node restarted, in parallel. The caller must then call Resume for each of them.
 func Load(ctx context.Context, rooms []*Room) error {
-	loads, ctx := errgroup.WithContext(ctx)
+	var loads errgroup.Group // with a context that can be cancelled, each query would start a goroutine
 	loads.SetLimit(loadsAtOnce)
 	for _, r := range rooms {
 		loads.Go(func() error { return r.load(ctx) })
@@ -51,6 +51,7 @@ func Load(ctx context.Context, rooms []*Room) error {
 
 // Resume publishes the first snapshot of a room after Load. It also completes an interrupted Resign.
 func (r *Room) Resume() {
+	r.firstTurn = make(chan struct{})
 	r.finishResign()
 	r.separation.Restored()
 	r.views.publish()
@@ -92,15 +93,11 @@ func (r *Room) LinesChanged(ctx context.Context) error {
 }
 
 // Reconcile signals the room to refresh the set of peers that share it. It never blocks.
-func (r *Room) Reconcile() { r.reconcileSignal.Wake() }
+func (r *Room) Reconcile() { r.news.addReconcile() }
 
 // Observe passes a peer's health from the failure detector to the room. It never blocks.
 func (r *Room) Observe(d ordering.DeviceKey, v core.PeerHealth) {
-	r.calls.tryPost(func() {
-		now := r.Host.Now()
-		r.core.Observe(now, d, v)
-		r.separation.SetResponsive(now, d, !v.Suspected)
-	})
+	r.news.addReport(healthReport{peer: d, health: v})
 }
 
 // HealthChanged notifies the room that the disk failed or recovered, or that the node is about to stop. It

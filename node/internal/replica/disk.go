@@ -301,6 +301,7 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 		}
 	}
 	if len(accepted) > 0 {
+		r.storedAt = time.Now()
 		r.joining.StallAt = time.Time{}
 		r.keys.scheduleRekey(r.Host.Now())
 		r.lines.wantCurrent()

@@ -35,6 +35,8 @@ type siblings interface {
 	KeepAlone(put map[string][]byte)
 	// RenewOthers switches every room except but to the data directory's instance id.
 	RenewOthers(but *Room)
+	// RoomCount returns the number of the node's rooms.
+	RoomCount() int
 	// NameOf returns a device's node id.
 	NameOf(ordering.DeviceKey) string
 	// OwnsDevice reports whether some room lists a person as the owner of this device.

@@ -20,7 +20,7 @@ func (r *Room) awaitRecord(timer *time.Timer, latest time.Time) {
 	timer.Reset(min(recordWait, r.Host.Until(latest)))
 	select {
 	case f := <-r.calls.inbox:
-		f()
+		r.handle(f)
 	case <-timer.C:
 	}
 }

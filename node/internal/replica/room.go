@@ -74,12 +74,14 @@ type Room struct {
 	served     *fetchlimit.Limiter // rate limit for members' fetches (serve.go)
 	delivered  delivered           // delivery status that survives a restart (delivered.go)
 
-	started         atomic.Bool
-	reconcileSignal wake.Signal // signals Reconcile
-	leaderChanges   []chat.LeaderChange
-	awaitsRecord    bool      // the last input was a pushed run that a leader is about to order
-	probeAt         time.Time // when to try the disk again
-	stop            func()    // stops Run; call only on the room's goroutine
+	started       atomic.Bool
+	news          peerNews
+	firstTurn     chan struct{} // closed when a resumed room begins its work; nil for other rooms (stagger.go)
+	storedAt      time.Time     // when the room last stored an entry
+	leaderChanges []chat.LeaderChange
+	awaitsRecord  bool      // the last input was a pushed run that a leader is about to order
+	probeAt       time.Time // when to try the disk again
+	stop          func()    // stops Run; call only on the room's goroutine
 }
 
 // shared holds the core and the other values that are replaced while a room exists, for example when it reloads
@@ -104,11 +106,11 @@ type peerSessions map[ordering.DeviceKey]uint64
 func New(e *Env, meta storage.Room) *Room {
 	r := &Room{
 		Env: e, ID: meta.ID, Log: e.Host.Log.With("room", meta.ID.String()[:8]),
-		shared:          &shared{ctx: context.Background(), meta: meta, device: e.Host.Device},
-		calls:           &callQueue{inbox: make(chan func(), inboxSize), done: make(chan struct{}), count: e.Host.Count},
-		peers:           make(peerSessions),
-		reconcileSignal: wake.New(),
-		served:          &fetchlimit.Limiter{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
+		shared: &shared{ctx: context.Background(), meta: meta, device: e.Host.Device},
+		calls:  &callQueue{inbox: make(chan func(), inboxSize), done: make(chan struct{}), count: e.Host.Count},
+		peers:  make(peerSessions),
+		news:   peerNews{added: wake.New()},
+		served: &fetchlimit.Limiter{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
 	}
 	r.Deletes.Store(1)
 	r.buildComponents()
@@ -176,12 +178,7 @@ func (r *Room) Run(ctx context.Context) error {
 	ctx, r.stop = context.WithCancel(ctx)
 	defer r.stop()
 	r.ctx = ctx
-	r.awaitMember()
-	r.lines.retryUnreadable()
-	r.sharing.reconcile()
-	r.orphans.salvage()
-	r.outbox.AnnounceSelf()
-	r.flush()
+	r.begin(ctx)
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for r.next(ctx, timer, r.Host.Now().Add(time.Hour)) {
@@ -192,6 +189,41 @@ func (r *Room) Run(ctx context.Context) error {
 	r.separation.shutdown()
 	r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, r.View())
 	return nil
+}
+
+// begin does the room's first work. After a restart, an idle room waits for its turn.
+func (r *Room) begin(ctx context.Context) {
+	var call func()
+	if r.firstTurn != nil {
+		call = r.awaitCall(ctx, r.turn())
+		close(r.firstTurn)
+	}
+	r.awaitMember()
+	r.lines.retryUnreadable()
+	r.sharing.reconcile()
+	r.orphans.salvage()
+	r.outbox.AnnounceSelf()
+	r.flush()
+	if call != nil {
+		r.handle(call)
+		r.flush()
+	}
+}
+
+// handle applies the waiting changes of the connections, and then runs call unless it is nil.
+func (r *Room) handle(call func()) {
+	reconcile, reports := r.news.take()
+	for _, report := range reports {
+		now := r.Host.Now()
+		r.core.Observe(now, report.peer, report.health)
+		r.separation.SetResponsive(now, report.peer, !report.health.Suspected)
+	}
+	if reconcile {
+		r.sharing.reconcile()
+	}
+	if call != nil {
+		call()
+	}
 }
 
 // next waits for input or a deadline, at most until latest, and processes it. It returns false once ctx is
@@ -206,13 +238,15 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 		return false
 	case f := <-r.calls.inbox:
 		r.awaitsRecord = false
-		if f(); r.awaitsRecord {
+		r.handle(f)
+		if r.awaitsRecord {
 			r.awaitRecord(timer, latest)
 		}
 		time.Sleep(r.outbox.gatherTime())
 		r.drain()
-	case <-r.reconcileSignal:
-		r.sharing.reconcile()
+	case <-r.news.added:
+		wait := min(r.turn(), r.Host.Until(latest))
+		r.handle(r.awaitCall(ctx, wait))
 	case <-timer.C:
 	}
 	r.flush()
@@ -237,7 +271,7 @@ func (r *Room) drain() {
 	for range maxDrain {
 		select {
 		case f := <-r.calls.inbox:
-			f()
+			r.handle(f)
 		default:
 			return
 		}
@@ -249,7 +283,7 @@ func (r *Room) deadline() time.Time {
 		return r.probeAt
 	}
 	next := r.core.Deadline()
-	for _, t := range []time.Time{r.keys.RekeyAt, r.lines.keysDue(), r.joining.StallAt, r.joining.Looks.Next, r.presence.Deadline(), r.separation.Due(), r.delivered.saveAt} {
+	for _, t := range []time.Time{r.keys.RekeyAt, r.lines.keysDue(), r.joining.StallAt, r.joining.Looks.Next, r.presence.Deadline(), r.separation.Due(), r.separation.saveAt, r.delivered.saveAt} {
 		if !t.IsZero() && (next.IsZero() || t.Before(next)) {
 			next = t
 		}
@@ -320,6 +354,7 @@ func (r *Room) runTimers(now time.Time) {
 	r.presence.SendDue(now)
 	r.outbox.announcePortraits()
 	r.separation.settle(now)
+	r.separation.saveIfDue(now)
 	if due := r.lines.keysDue(); !due.IsZero() && !now.Before(due) {
 		r.lines.AskKeys(now)
 	}

@@ -12,6 +12,7 @@ import (
 	"tertulia/node/internal/partition"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
 )
 
 // separation detects when a network partition heals after both sides wrote messages.
@@ -23,10 +24,32 @@ type separation struct {
 	peers peerSessions
 
 	partition.Tracker
+	saveAt time.Time // when to persist the tracker's state; zero if no save is scheduled
+}
+
+// saveAwayAfter is the delay before the loss of a peer is persisted in a large room. It keeps that commit out of
+// the election that may follow.
+const saveAwayAfter = 2 * time.Second
+
+// saveSoon saves now in a small room, and schedules a save in a large one.
+func (s *separation) saveSoon(now time.Time) {
+	if s.state.core.Graph().MemberCount() <= core.SmallRoom {
+		s.save()
+	} else if s.saveAt.IsZero() {
+		s.saveAt = now.Add(saveAwayAfter)
+	}
+}
+
+// saveIfDue makes the scheduled save once its time has come.
+func (s *separation) saveIfDue(now time.Time) {
+	if !s.saveAt.IsZero() && !now.Before(s.saveAt) {
+		s.save()
+	}
 }
 
 // save persists the tracker's state. A failure is only logged, because it loses no messages.
 func (s *separation) save() {
+	s.saveAt = time.Time{}
 	maps.DeleteFunc(s.Away, func(d ordering.DeviceKey, _ time.Time) bool { return !s.state.core.Graph().IsMember(d) })
 	if err := s.Host.Store.Put(context.WithoutCancel(s.state.ctx), host.SettingSeams+s.ID.String(), s.Encode()); err != nil {
 		s.Log.Debug("could not keep who was away", "err", err)
@@ -102,7 +125,7 @@ func (s *separation) shutdown() {
 	for d := range s.peers {
 		s.Disconnected(now, d)
 	}
-	if len(s.peers) > 0 {
+	if len(s.peers) > 0 || !s.saveAt.IsZero() {
 		s.save()
 	}
 }

@@ -64,7 +64,7 @@ func (sh *sharing) reconcile() {
 		}
 	}
 	if left {
-		sh.separation.save()
+		sh.separation.saveSoon(now)
 	}
 	sh.strangers.introduce()
 	sh.strangers.pushRemovals()
