@@ -101,9 +101,13 @@ func (v *View) OnlineViaPeers(c *host.Connections) map[ordering.DeviceKey]bool {
 		return nil
 	}
 	heard := make(map[ordering.DeviceKey]bool)
-	for _, p := range c.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
+	hubs := v.Hubs()
+	hearsHub := slices.ContainsFunc(v.Connected, func(d ordering.DeviceKey) bool { return hubs[d] })
+	for reporter, p := range c.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
 		for _, d := range p.Vital.Hears {
-			if v.Member[d] {
+			// Hubs soon notice that another hub has failed. An observer of a released version may take 45 s.
+			hasBetterWitness := hubs[d] && !hubs[reporter] && hearsHub
+			if v.Member[d] && !hasBetterWitness {
 				heard[d] = true
 			}
 		}

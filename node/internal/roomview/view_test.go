@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
@@ -188,5 +189,26 @@ func TestAFollowerInALargeRoomWatchesOnlyTheLeader(t *testing.T) {
 		if _, quick := v.Topology(); !slices.Equal(quick, c.want) || v.SameTopology(&old) {
 			t.Errorf("with leader %d, the node watches %v", c.leader.Device[0], quick)
 		}
+	}
+}
+
+func TestAnObserversReportDoesNotKeepALostVoterOnline(t *testing.T) {
+	voter, lost := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	neighbour, distant := ordering.DeviceKey{3}, ordering.DeviceKey{4}
+	v := View{
+		Member:    map[ordering.DeviceKey]bool{voter: true, lost: true, neighbour: true, distant: true},
+		Connected: []ordering.DeviceKey{voter, neighbour},
+	}
+	v.Order.Voters = []ordering.Origin{{Device: voter}, {Device: lost}}
+	connections := &host.Connections{Peers: map[ordering.DeviceKey]host.Peer{
+		voter:     {},
+		neighbour: {Vital: core.PeerHealth{Hears: []ordering.DeviceKey{lost, distant}}},
+	}}
+	if heard := v.OnlineViaPeers(connections); heard[lost] || !heard[distant] {
+		t.Errorf("the voter is online: %t; the observer is online: %t", heard[lost], heard[distant])
+	}
+	v.Connected = []ordering.DeviceKey{neighbour}
+	if !v.OnlineViaPeers(connections)[lost] {
+		t.Error("the report does not count although no voter is connected")
 	}
 }
