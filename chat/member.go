@@ -71,7 +71,7 @@ type PeerState string
 
 // The states of a peer, as in the event `peer`.
 const (
-	PeerJoined    PeerState = "joined"    // admitted to a room, but never connected to this node
+	PeerJoined    PeerState = "joined"    // admitted to a room, but not connected since this node started
 	PeerConnected PeerState = "connected" // its heartbeats arrive
 	PeerSuspected PeerState = "suspected" // its heartbeats have stopped
 	PeerLeft      PeerState = "left"      // it shut down, or the connection was lost

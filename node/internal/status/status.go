@@ -183,7 +183,7 @@ func (rp *Reporter) PeerList() []chat.Peer {
 		case p2p.Away:
 			c.State = chat.PeerLeft
 			if p.Name == "" {
-				c.State = chat.PeerJoined // never connected
+				c.State = chat.PeerJoined // not connected since this node started
 			}
 		}
 		list = append(list, c)
