@@ -112,6 +112,9 @@ func (c *Core) Inspect() Inspection {
 // view and can reach none of its members, it returns them all.
 func (l *ledger) missingMembers() []ordering.Origin {
 	if late := l.holdback.WaitsFor(); len(late) > 0 && l.now.Sub(l.holdback.Since()) > 500*time.Millisecond+l.replyLag {
+		if l.awaitsBundle() {
+			return slices.DeleteFunc(late, l.peers.reachable)
+		}
 		return slices.DeleteFunc(late, func(v ordering.Origin) bool { return v == l.cfg.Self })
 	}
 	view := l.list.Epoch().View
@@ -119,6 +122,16 @@ func (l *ledger) missingMembers() []ordering.Origin {
 		return nil
 	}
 	return slices.Clone(view)
+}
+
+// directAcksAfter is the time by which a waiting observer has asked the view for its Acks, and has had the answers.
+const directAcksAfter = 2 * time.Second
+
+// awaitsBundle reports whether this replica is an observer of a large room that cannot tell yet whose Ack is missing. The
+// leader passes the Acks on only when it has all of them (L12).
+func (l *ledger) awaitsBundle() bool {
+	hasAnswers := l.now.Sub(l.holdback.Since()) > directAcksAfter+l.replyLag
+	return !hasAnswers && !l.holdback.Member() && l.peers.reliesOnLeader()
 }
 
 // missingVoters returns the unreachable voters if there is no quorum without them. In a joint configuration

@@ -127,3 +127,22 @@ func TestARunThatIsHeldBackAcrossEpochsIsPushed(t *testing.T) {
 		t.Errorf("the observer has the run after %s", took)
 	}
 }
+
+func TestAnObserverBlamesOnlyTheVoterThatIsSilent(t *testing.T) {
+	const silent = 1
+	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
+	w.lose = func(from, _ int, _ ordering.Message) bool { return from == silent }
+	w.nodes[otherObserver].say(line)
+	w.nodes[otherObserver].drive()
+	observer := w.nodes[someObserver]
+	var blamed []ordering.Origin
+	w.rush(3*time.Second, func() bool {
+		observer.core.Tick(w.now)
+		observer.drive()
+		blamed = observer.core.Order().WaitingFor
+		return len(blamed) > 0
+	})
+	if len(blamed) != 1 || blamed[0] != w.nodes[silent].self {
+		t.Errorf("the observer waits for %d members", len(blamed))
+	}
+}
