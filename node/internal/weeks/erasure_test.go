@@ -77,6 +77,8 @@ func (s *screen) expiresInTime(m *message) error {
 		return nil
 	case len(s.model.members) == 2 && slices.ContainsFunc(s.world.devices, isWrongPeer):
 		return nil // time off looks like a correction towards the date of the only other person
+	case len(m.online) == 2 && slices.Contains(m.online, s.device) && slices.ContainsFunc(m.online, isWrongPeer):
+		return nil // the same, if the other members were away
 	case s.device.refetchedAt[s.model].After(c.startedAt) && !m.isOverdue(s.device.refetchedAt[s.model]):
 		return nil // a timer that was not reported yet starts again when the room is fetched again
 	case m.isOverdue(c.startedAt):

@@ -52,6 +52,7 @@ type message struct {
 	author   string  // a person, or a phone user
 	from     *device // where the message was written
 	written  time.Time
+	online   []*device // the devices of members that were running then
 	replyTo  *message
 	file     string // the name of the attachment, which also determines its content
 	isPoll   bool
