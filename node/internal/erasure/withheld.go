@@ -127,7 +127,11 @@ func (t *roomTimers) judge(ctx context.Context, m *message) (verdict, error) {
 		m.SinceMS = t.now.Time
 	default:
 		if isNewcomer { // the date may have been corrected since the message arrived
-			m.SinceMS = min(m.SinceMS, t.now.TimeOf(entrytext.WrittenAt(m.row.WallMS)))
+			writtenMS := t.now.TimeOf(entrytext.WrittenAt(m.row.WallMS))
+			if t.now.IsFuture(writtenMS) {
+				return expired, nil // its age is unknown: the only report may come from a member who was long away
+			}
+			m.SinceMS = min(m.SinceMS, writtenMS)
 		}
 		timerclock.Start(&m.Expiry, m.SinceMS)
 		if t.now.IsFuture(m.SinceMS) || m.DueMS <= t.now.Time {

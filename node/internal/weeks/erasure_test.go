@@ -59,8 +59,27 @@ func (m *message) isOverdue(started time.Time) bool {
 	return !started.IsZero() && time.Since(started) > m.longest+rounding+timerSlack
 }
 
+// hasOnlyFuturePeers reports whether other members' devices are running, and all have dates in the future.
+func (s *screen) hasOnlyFuturePeers() bool {
+	found := false
+	for _, d := range s.world.devices {
+		_, isMember := s.model.members[d.person]
+		if !isMember || d == s.device || d.node == nil {
+			continue
+		}
+		if d.clockError <= 0 {
+			return false
+		}
+		found = true
+	}
+	return found
+}
+
 func (s *screen) expiresInTime(m *message) error {
 	c := m.at(s.device)
+	if s.showsText(m) && s.hasOnlyFuturePeers() {
+		c.wasMisled = true
+	}
 	doubtsDate := func(d *device) bool { return !d.doubtUntil.Before(m.written) }
 	isWrongPeer := func(d *device) bool {
 		_, wasMember := s.model.members[d.person]
@@ -77,7 +96,7 @@ func (s *screen) expiresInTime(m *message) error {
 		return nil
 	case len(s.model.members) == 2 && slices.ContainsFunc(s.world.devices, isWrongPeer):
 		return nil // time off looks like a correction towards the date of the only other person
-	case len(m.online) == 2 && slices.Contains(m.online, s.device) && slices.ContainsFunc(m.online, isWrongPeer):
+	case c.wasMisled:
 		return nil // the same, if the other members were away
 	case s.device.refetchedAt[s.model].After(c.startedAt) && !m.isOverdue(s.device.refetchedAt[s.model]):
 		return nil // a timer that was not reported yet starts again when the room is fetched again

@@ -122,11 +122,6 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 		votes:   map[string]revisions{},
 		copies:  map[*device]*localCopy{},
 	}
-	for _, other := range by.world.devices {
-		if _, isMember := by.model.members[other.person]; isMember && other.node != nil {
-			m.online = append(m.online, other)
-		}
-	}
 	d.ClientID = name
 	m.id = by.send(d).ID
 	m.texts = by.revise(nil, secret)

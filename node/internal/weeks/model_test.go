@@ -52,7 +52,6 @@ type message struct {
 	author   string  // a person, or a phone user
 	from     *device // where the message was written
 	written  time.Time
-	online   []*device // the devices of members that were running then
 	replyTo  *message
 	file     string // the name of the attachment, which also determines its content
 	isPoll   bool
@@ -86,6 +85,8 @@ type localCopy struct {
 	readAt    time.Time
 	deletedAt time.Time
 	expiredAt time.Time
+
+	wasMisled bool // while the message was shown, all running peers had dates in the future
 }
 
 // revision is one value of something that people can change: the text of a message, or one person's vote.
