@@ -42,7 +42,7 @@ func clean(s string) string {
 	return strings.Map(plain, s)
 }
 
-// needsCleaning reports whether clean changes a character, or whether it may begin an escape or a tag.
+// needsCleaning reports whether [clean] would change or drop r, or whether r may begin an escape or an HTML tag.
 func needsCleaning(r rune) bool { return plain(r) != r || strings.ContainsRune(`=\<&%`, r) }
 
 // orWithoutInitials calls read on s and, if that fails, retries without email quote prefixes such as "AB> ".

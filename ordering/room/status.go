@@ -269,7 +269,8 @@ func (st *statusExchange) tick() {
 
 // dueAt returns when to next send p our status, or zero. It is due if it has changed, if the handshake is
 // incomplete, or if we are an observer and lack records that p has committed. If p is low-priority or either
-// side is catching up, mere progress is sent only along with a digest. now is the result of own.
+// side is catching up, mere progress is sent only along with a digest.
+// The parameter now is our current status, as [statusExchange.own] returns it.
 func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 	last := p.lastSent.status
 	last.Ask = false

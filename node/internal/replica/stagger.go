@@ -40,7 +40,7 @@ func (r *Room) turn() time.Duration {
 	return turnOf(r.ID, r.Siblings.RoomCount())
 }
 
-// awaitCall waits for a call for at most d. It returns nil if none arrives.
+// awaitCall returns the next function from the room's inbox, or nil if none arrives within d.
 func (r *Room) awaitCall(ctx context.Context, d time.Duration) func() {
 	if d <= 0 {
 		return nil
