@@ -4,12 +4,15 @@ import (
 	"context"
 	"net"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/peer"
 	ma "github.com/multiformats/go-multiaddr"
 
 	"tertulia/election"
+	"tertulia/internal/async/wake"
+	"tertulia/ordering"
 )
 
 func TestDialTimeoutsFollowTheRoundTrip(t *testing.T) {
@@ -23,6 +26,39 @@ func TestDialTimeoutsFollowTheRoundTrip(t *testing.T) {
 		if got := dialTimeout(quickAttempts, relayed, 0); got < dialRoundTrips*election.MaxRTT {
 			t.Errorf("on an unknown link: %v", got)
 		}
+	}
+}
+
+func TestOnlyAConnectedMemberOfACrowdPausesBeforeRedialling(t *testing.T) {
+	others := []ordering.DeviceKey{{1}}
+	for name, c := range map[string]struct {
+		members   int
+		reachable []ordering.DeviceKey
+		isQuick   bool
+		pauses    bool
+	}{
+		"a calm peer":       {members: ordering.MaxView, reachable: others, pauses: true},
+		"a watched peer":    {members: ordering.MaxView, reachable: others, isQuick: true},
+		"all peers lost":    {members: ordering.MaxView},
+		"a few peers known": {members: ordering.MaxView - 1, reachable: others},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			b := &base{ctx: t.Context()}
+			k := &connManager{base: b, peers: newPeers(b)}
+			for i := range c.members {
+				k.peers.links[ordering.DeviceKey{byte(i)}] = &link{member: true, retry: wake.New()}
+			}
+			k.peers.reachable.Store(&c.reachable)
+			lost := k.peers.links[ordering.DeviceKey{}]
+			lost.quick.Store(c.isQuick)
+
+			began := time.Now()
+			k.yieldToElection(lost)
+			took := time.Since(began)
+			if paused := took >= crowdPause; paused != c.pauses || took > 2*crowdPause {
+				t.Errorf("%s: the search begins after %v", name, took)
+			}
+		})
 	}
 }
 
