@@ -278,6 +278,11 @@ func (n *Node) load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	release, err := n.host.Store.PreloadSettings(ctx)
+	if err != nil {
+		return err
+	}
+	defer release()
 	if err := n.loadRooms(ctx, metas); err != nil {
 		return err
 	}

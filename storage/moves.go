@@ -22,8 +22,8 @@ const (
 // so that they are decoded again.
 var ReadAgain = ordering.KeyID([]byte("read these again"))
 
-// Edition returns the number of commits that may have changed a move or a card's message. Cached cards are
-// valid as long as it is unchanged.
+// Edition returns the number of commits that may have changed a move, a card's message or a setting. Cached
+// copies of these are valid as long as it is unchanged.
 func (s *Store) Edition() uint64 { return s.editions.Load() }
 
 // Moves returns the moves on card after the given place, in room order and from one consistent snapshot. It

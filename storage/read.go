@@ -34,33 +34,6 @@ func (s *Store) Rooms(ctx context.Context) ([]Room, error) {
 		})
 }
 
-// Get returns a setting, nil when there is none.
-func (s *Store) Get(ctx context.Context, key string) ([]byte, error) {
-	return query.First(ctx, s.noFlush, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, query.OneColumn[[]byte])
-}
-
-// Settings returns the settings whose key begins with prefix, at most
-// MaxSettings of them.
-func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte, error) {
-	type setting struct {
-		key   string
-		value []byte
-	}
-	end := prefix + "\xff" // sorts after every key with the prefix, because UTF-8 has no such byte
-	list, err := query.All(ctx, s.noFlush, "settings", `SELECT key, value FROM settings WHERE key >= ?1 AND key < ?2 ORDER BY key LIMIT ?3`,
-		args{prefix, end, MaxSettings}, func(x *setting) []any { return []any{&x.key, &x.value} })
-	found := make(map[string][]byte, len(list))
-	for _, x := range list {
-		found[x.key] = x.value
-	}
-	return found, err
-}
-
-// Put makes a setting durable; a nil value deletes it.
-func (s *Store) Put(ctx context.Context, key string, value []byte) error {
-	return s.Commit(ctx, &Write{Put: map[string][]byte{key: value}})
-}
-
 // Keys returns the room's keys, oldest first.
 func (s *Store) Keys(ctx context.Context, room ordering.RoomID) ([]ordering.RoomKey, error) {
 	return query.All(ctx, s.stmts, "room keys", `SELECT key FROM room_keys WHERE room = `+roomNum+` ORDER BY num`,

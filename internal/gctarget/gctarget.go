@@ -1,7 +1,7 @@
 // Package gctarget lets the heap grow further between garbage collections while a node stores many entries a second.
 // A node's live heap is small, so by default such a load starts several collections a second. When the load has
 // ended, the usual target returns, and the extra memory goes back to the system. The package also spares an idle node
-// the runtime's periodic collections.
+// the runtime's periodic collections, and a starting node those that would find little garbage.
 package gctarget
 
 import (

@@ -1,7 +1,10 @@
 package gctarget
 
 import (
+	"errors"
+	"io"
 	"math"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"testing"
@@ -40,6 +43,27 @@ func TestTheTargetIsRaisedWhileTheLoadLasts(t *testing.T) {
 			t.Errorf("after the load, GOGC is %d, or a timer still runs", got)
 		}
 	})
+}
+
+func TestHeadroomRaisesTheTargetOnlyDuringTheLoad(t *testing.T) {
+	liveBytes := func() uint64 {
+		runtime.GC()
+		live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+		metrics.Read(live)
+		return live[0].Value.Uint64()
+	}
+	err := WithHeadroom(func() error {
+		if got := liveBytes(); got < headroomBytes {
+			t.Errorf("during the load, the collector counts %d bytes", got)
+		}
+		return io.EOF
+	})
+	if !errors.Is(err, io.EOF) {
+		t.Errorf("the error of the load became %v", err)
+	}
+	if got := liveBytes(); got >= headroomBytes {
+		t.Errorf("after the load, the collector counts %d bytes", got)
+	}
 }
 
 func TestAConversationIsNoLoad(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
+	"tertulia/internal/gctarget"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
@@ -41,6 +42,13 @@ const loadsAtOnce = 2
 
 // Load reads rooms that were stored before the node restarted, in parallel. The caller must then call Resume for each of them.
 func Load(ctx context.Context, rooms []*Room) error {
+	if len(rooms) <= fewRooms {
+		return loadAll(ctx, rooms)
+	}
+	return gctarget.WithHeadroom(func() error { return loadAll(ctx, rooms) })
+}
+
+func loadAll(ctx context.Context, rooms []*Room) error {
 	var loads errgroup.Group // with a context that can be cancelled, each query would start a goroutine
 	loads.SetLimit(loadsAtOnce)
 	for _, r := range rooms {
