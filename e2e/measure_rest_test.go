@@ -29,11 +29,17 @@ type trio struct {
 	*classroom
 	name  string
 	rooms []string
+
+	orders []chat.Order // rooms[i] has the order orders[i%len(orders)]
 }
 
 // newTrio returns members who have written a message in each room. The rooms take turns in the given orders.
 func newTrio(t *testing.T, program string, rooms int, orders ...chat.Order) *trio {
-	g := &trio{classroom: newClassroom(t, 3), name: fmt.Sprintf("%s, %d %v", filepath.Base(program), rooms, orders)}
+	g := &trio{
+		classroom: newClassroom(t, 3),
+		name:      fmt.Sprintf("%s, %d %v", filepath.Base(program), rooms, orders),
+		orders:    orders,
+	}
 	g.use(program)
 	for _, m := range g.members {
 		g.enter(m)
@@ -101,6 +107,21 @@ func (g *trio) afterRestart(m *member, room string) time.Duration {
 	return time.Since(began)
 }
 
+// logRestarts restarts each member once for each order, and writes in the first, the middle and the last room of that order.
+// The orders are kept apart, because a member that has just returned waits longer in Lamport order (L8).
+func (g *trio) logRestarts() {
+	roomsPerOrder := len(g.rooms) / len(g.orders)
+	for first, order := range g.orders {
+		var took []int64
+		for i, m := range g.members {
+			nth := i * (roomsPerOrder - 1) / 2
+			room := g.rooms[first+nth*len(g.orders)]
+			took = append(took, g.afterRestart(m, room).Milliseconds())
+		}
+		g.t.Logf("%s: from a restart to a final message in %s order, for each member: %v ms", g.name, order, took)
+	}
+}
+
 // TestMeasureRest prints what idle members cost, and how soon a message is final after the rest. All groups rest at
 // the same time, each in a network of its own.
 func TestMeasureRest(t *testing.T) {
@@ -135,11 +156,6 @@ func TestMeasureRest(t *testing.T) {
 		}
 	}
 	for _, g := range groups {
-		var took []int64
-		for i, m := range g.members {
-			room := g.rooms[i*(len(g.rooms)-1)/2] // the first, the middle and the last
-			took = append(took, g.afterRestart(m, room).Milliseconds())
-		}
-		t.Logf("%s: from a restart to a final message, for each member: %v ms", g.name, took)
+		g.logRestarts()
 	}
 }
