@@ -35,7 +35,7 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 			all = append(all, restoreWarnings(v, false)...)
 		}
 	}
-	if rp.host.Net.Offline() && rp.Online() == 0 { // members on this computer need no network
+	if rp.host.Net.Offline() && !anyMemberAnswers(rp.host.Net.Peers()) { // members on this computer need no network
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
 	}
 	for _, v := range views {
@@ -47,6 +47,12 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 		all = append(all, rp.undeliveredWarnings(ctx, v)...)
 	}
 	return slices.Concat(all, rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
+}
+
+// anyMemberAnswers reports whether a member is connected and not suspected. Unlike [Reporter.Online], it allows for no
+// brief silence, so that a lost network is named before the other members are shown as away.
+func anyMemberAnswers(peers []p2p.Peer) bool {
+	return slices.ContainsFunc(peers, func(p p2p.Peer) bool { return p.Member && p.State == p2p.Connected })
 }
 
 // lapsedApprovals warns about rooms where join approval was turned off without a history line, as happens
