@@ -13,8 +13,8 @@ import (
 
 // Limits of spreading.
 const (
-	spreadWait   = 50 * time.Millisecond // the longest time for which the leader holds a run back
-	maxInherited = 64                    // a new leader passes on the runs that are not final, unless they are more
+	spreadWait   = 150 * time.Millisecond // the longest time for which the leader holds a run back
+	maxInherited = 64                     // a new leader passes on the runs that are not final, unless they are more
 )
 
 // unspread is what the leader has yet to send to the observers.

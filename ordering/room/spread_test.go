@@ -53,6 +53,21 @@ func TestAnObserverExchangesFewFramesForEachMessage(t *testing.T) {
 	}
 }
 
+func TestTheLeaderWaitsForSlowVotersButSpreadsBeforeObserversFetch(t *testing.T) {
+	const twoHopsOverWiFi = 100 * time.Millisecond
+	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
+	w.lose = func(_, _ int, m ordering.Message) bool {
+		_, isAck := m.(*ordering.Ack)
+		return isAck
+	}
+	written := w.nodes[otherObserver].say(line)[0]
+	w.nodes[otherObserver].drive()
+	hasRun := func() bool { return w.nodes[someObserver].core.Graph().HoldsRef(written) }
+	if took := w.rush(time.Second, hasRun); took < twoHopsOverWiFi || took >= calmFetchDelay {
+		t.Errorf("the observer has the run after %s", took)
+	}
+}
+
 func TestTheLeaderLearnsSoonThatItsOwnMessageHasArrived(t *testing.T) {
 	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
 	leader, observer := w.nodes[largeLeader], w.nodes[someObserver]
