@@ -26,6 +26,10 @@ const (
 	// such reports would compete with the election.
 	lossPause = time.Second
 
+	// receiptWait is how long an author waits before it requests a heartbeat on a calm link. The peer's receipt for
+	// the message usually arrives sooner, and makes the request unnecessary.
+	receiptWait = 300 * time.Millisecond
+
 	rttWeight = 8 // a new round trip has a weight of 1/8 in the average
 )
 
@@ -50,12 +54,33 @@ func (s *session) beatDue() time.Time {
 	}
 	s.mu.Lock()
 	pause := s.detector.Interval()
+	peerBeatAt := s.echoAt
 	s.mu.Unlock()
 	if pause > newsPause && s.reachableChanged() {
 		return s.newsDue()
 	}
+	if s.answersBeats() {
+		return answerDue(s.beat.at, peerBeatAt, pause)
+	}
 	// Align the heartbeats to all peers, so that an idle node wakes up rarely.
 	return s.k.epoch.Add(s.beat.at.Sub(s.k.epoch).Truncate(pause) + pause)
+}
+
+// answersBeats reports whether this side sends its regular heartbeats in reply to the peer's. The reply then carries
+// the transport's acknowledgement, which saves one packet in four. The side with the higher key replies, but not to a
+// released version.
+func (s *session) answersBeats() bool {
+	return s.onDemand.Load() && s.k.self.Compare(s.device) > 0
+}
+
+// answerDue returns when the side that replies sends its next heartbeat, given when it sent its last one and when the
+// peer's last one arrived. If the peer's heartbeat is late, the reply waits only a tenth of the interval for it.
+func answerDue(sentAt, receivedAt time.Time, interval time.Duration) time.Time {
+	isWorthReply := receivedAt.Sub(sentAt) >= interval/4
+	if isWorthReply {
+		return receivedAt
+	}
+	return sentAt.Add(interval + interval/10)
 }
 
 // newsDue returns when a change in the reachable members is reported on a link with infrequent heartbeats.
@@ -92,7 +117,7 @@ func (s *session) reachableChanged() bool {
 }
 
 // sent records that a message was sent to the peer. If the message is a line written here and the link has
-// infrequent heartbeats, sent requests a heartbeat, so that the author soon learns if nobody is reachable.
+// infrequent heartbeats, the peer must give a sign of life, so that the author soon learns if nobody is reachable.
 func (s *session) sent(f *wire.Room) {
 	s.noteTraffic(f, (*election.Detector).Said)
 	if bytes := outbox.BulkBytes(f); bytes > 0 {
@@ -103,9 +128,18 @@ func (s *session) sent(f *wire.Room) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.detector.Ask(time.Now()) {
-		s.asks.Store(true)
+	now := time.Now()
+	if s.detector.Ask(now) {
 		s.checkNow.Wake()
+		time.AfterFunc(receiptWait, func() { s.askUnlessHeardSince(now) })
+	}
+}
+
+// askUnlessHeardSince requests a heartbeat if the peer has been silent since the given time.
+func (s *session) askUnlessHeardSince(since time.Time) {
+	if s.heardAt().Before(since) {
+		s.asks.Store(true)
+		s.out.Ready.Wake()
 	}
 }
 
@@ -209,7 +243,7 @@ func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 	if f.Ask {
 		s.asked.Store(true)
 	}
-	if f.Ask || confirmed {
+	if f.Ask || confirmed || s.answersBeats() {
 		s.out.Ready.Wake()
 	}
 	if f.Twin {

@@ -329,11 +329,11 @@ func (s *session) write() error {
 	}
 }
 
-// drain sends the queued frames, and a heartbeat whenever one is due.
+// drain sends the queued frames, and a heartbeat whenever one is due. Short frames share one write.
 func (s *session) drain() error {
 	for {
 		if now := time.Now(); !now.Before(s.beatDue()) {
-			if err := s.w.Send(s.heartbeat(now)); err != nil {
+			if err := s.w.Write(s.heartbeat(now)); err != nil {
 				return err
 			}
 		}
