@@ -117,7 +117,7 @@ func (c *Builder) notFinal() error {
 	v := c.Room.View()
 	w := v.Waiting()
 	if away, enough := v.VotersAway(v.Online); w.Reason == chat.WaitNobody && len(away) > 0 {
-		w.Members, w.Enough = v.TitlesOf(away), enough
+		w.Members, w.Enough = v.TitlesOfAwaited(away), enough
 	}
 	switch names := strings.Join(w.Members, ", "); {
 	case w.Restored, !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):

@@ -86,7 +86,7 @@ func (v *View) waitingForWitnesses() chat.Waiting {
 	if len(away) == 0 || connected >= needed {
 		return chat.Waiting{}
 	}
-	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: needed - connected}
+	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(away), Enough: needed - connected}
 }
 
 // lacksWitnesses reports whether this device is an heir that must wait for devices that are away.
@@ -116,5 +116,5 @@ func (v *View) waitingForLost() chat.Waiting {
 	if len(old) > 0 {
 		return v.waitingForOld(old)
 	}
-	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(v.Order.Lost)}
+	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(v.Order.Lost)}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/chat/lookalike"
@@ -42,6 +43,20 @@ func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.
 		titles[m.Device] = title
 	}
 	return titles
+}
+
+// TitlesOfAwaited is like [View.TitlesOf], for devices that the room waits for. If the owner of such a device is online
+// with another one, the title also names the device. The room would otherwise seem to wait for a person who is there.
+func (v *View) TitlesOfAwaited(origins []ordering.Origin) []string {
+	return sorted(origins, func(o ordering.Origin) string {
+		title, name := v.TitleOf(o.Device), v.NameOf(o)
+		suffix := " (" + name + ")"
+		namesDevice := title == name || strings.HasSuffix(title, suffix)
+		if namesDevice || !v.isOnlineElsewhere(o.Device) {
+			return title
+		}
+		return title + suffix
+	})
 }
 
 // claim ranks members that compete for the same display name. The lowest value wins.

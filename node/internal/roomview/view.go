@@ -161,12 +161,12 @@ func (v *View) Waiting() chat.Waiting {
 		return chat.Waiting{}
 	}
 	if away, enough := v.VotersAway(v.Online); len(away) > 0 {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: enough}
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(away), Enough: enough}
 	}
 	if v.NeedsFormerVoters() {
 		return v.waitingForLost()
 	}
-	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.TitlesOf(v.Order.WaitingFor)}
+	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.TitlesOfAwaited(v.Order.WaitingFor)}
 }
 
 // waitingAlone returns the status of a room without other people. Messages still wait there if an heir needs a linked
@@ -178,7 +178,7 @@ func (v *View) waitingAlone() chat.Waiting {
 	away, enough := v.VotersAway(v.Online)
 	isFormer := func(voter ordering.Origin) bool { return v.Former(voter.Device) }
 	if v.Order.Tentative > 0 && slices.ContainsFunc(away, isFormer) {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOf(away), Enough: enough}
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(away), Enough: enough}
 	}
 	if v.NeedsFormerVoters() {
 		return v.waitingForLost()

@@ -101,7 +101,7 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 			}
 			all = append(all, chat.Warning{
 				Kind:    chat.WarnMajority,
-				Members: v.TitlesOf(away),
+				Members: v.TitlesOfAwaited(away),
 				Enough:  enough,
 				Creator: v.RequireCreator("") == nil,
 				Barrier: rp.voterBarrier(ctx, away),

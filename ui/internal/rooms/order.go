@@ -65,7 +65,8 @@ func stuck(r *chat.Room) bool {
 // waitsForFormer reports whether no message can become final until a removed mailbox hands over its votes.
 func waitsForFormer(r *chat.Room, members []chat.Member) bool {
 	return r.Waiting.Reason == chat.WaitReturn && slices.ContainsFunc(r.Waiting.Members, func(name string) bool {
-		return !slices.Contains(r.Settlers, name) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Title == name })
+		isMeant := func(m chat.Member) bool { return name == m.Title || name == m.Title+" ("+m.Name+")" }
+		return !slices.Contains(r.Settlers, name) && !slices.ContainsFunc(members, isMeant)
 	})
 }
 
