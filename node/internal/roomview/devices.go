@@ -119,24 +119,17 @@ func (v *View) HasAudience() bool {
 	return len(v.Member)-len(v.Firsts) > 1 || v.Pair.Kind == chat.Direct && !v.Over()
 }
 
-// isOnline reports whether a device is this one, is connected, or is heard by a peer.
-func (v *View) isOnline(d ordering.DeviceKey) bool {
-	return d == v.Origin.Device || v.Heard[d] || slices.Contains(v.Online, d)
-}
-
-// isOnlineElsewhere reports whether the owner of d is online with another device.
-func (v *View) isOnlineElsewhere(d ordering.DeviceKey) bool {
-	return slices.ContainsFunc(v.DevicesWith(d), func(other ordering.DeviceKey) bool { return other != d && v.isOnline(other) })
-}
-
 // OnlineTwice returns the number of online devices in excess of one per person.
 func (v *View) OnlineTwice() (count int) {
+	online := func(d ordering.DeviceKey) bool {
+		return d == v.Origin.Device || v.Heard[d] || slices.Contains(v.Online, d)
+	}
 	counted := make(map[ordering.DeviceKey]bool)
 	for d, first := range v.Firsts {
-		if !v.isOnline(d) {
+		if !online(d) {
 			continue
 		}
-		if v.isOnline(first) || counted[first] {
+		if online(first) || counted[first] {
 			count++
 		}
 		counted[first] = true

@@ -45,14 +45,15 @@ func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.
 	return titles
 }
 
-// TitlesOfAwaited is like [View.TitlesOf], for devices that the room waits for. If the owner of such a device is online
-// with another one, the title also names the device. The room would otherwise seem to wait for a person who is there.
+// TitlesOfAwaited is like [View.TitlesOf], for devices that the room waits for. If the owner of such a device has several,
+// the title also names the device, because the owner's other devices cannot stand in for it.
 func (v *View) TitlesOfAwaited(origins []ordering.Origin) []string {
 	return sorted(origins, func(o ordering.Origin) string {
 		title, name := v.TitleOf(o.Device), v.NameOf(o)
 		suffix := " (" + name + ")"
 		namesDevice := title == name || strings.HasSuffix(title, suffix)
-		if namesDevice || !v.isOnlineElsewhere(o.Device) {
+		hasSeveral := len(v.DevicesWith(o.Device)) > 1
+		if namesDevice || !hasSeveral {
 			return title
 		}
 		return title + suffix

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering/dag"
 )
 
-func TestARoomNamesTheAwaitedDeviceOfAPersonWhoIsOnline(t *testing.T) {
+func TestARoomNamesTheAwaitedDeviceOfAPersonWithSeveral(t *testing.T) {
 	laptop, desk, bo, cy := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}, ordering.DeviceKey{4}
 	for name, c := range map[string]struct {
 		self, online, awaited ordering.DeviceKey
@@ -18,7 +18,8 @@ func TestARoomNamesTheAwaitedDeviceOfAPersonWhoIsOnline(t *testing.T) {
 		"her second device is online": {self: bo, online: desk, awaited: laptop, want: "Ana (laptop)"},
 		"her second device asks":      {self: desk, online: bo, awaited: laptop, want: "Ana (laptop)"},
 		"her first device is online":  {self: bo, online: laptop, awaited: desk, want: "Ana (desk)"},
-		"all her devices are off":     {self: bo, online: cy, awaited: laptop, want: "Ana"},
+		"all her devices are off":     {self: bo, online: cy, awaited: laptop, want: "Ana (laptop)"},
+		"a person has one device":     {self: bo, online: desk, awaited: cy, want: "Cy"},
 	} {
 		v := &View{
 			Self:   true,
