@@ -66,6 +66,28 @@ func TestHeadroomRaisesTheTargetOnlyDuringTheLoad(t *testing.T) {
 	}
 }
 
+func TestOnlyASmallHeapRestsWithoutACollection(t *testing.T) {
+	inFreshProcess(t, "", "", func(t *testing.T) {
+		Enable()
+		collectedAt = time.Now()
+		<-time.After(restAfter)
+		restIfSmall(smallHeap + 1)
+		if got := percent(); got != usualPercent {
+			t.Errorf("with a large heap, GOGC is %d", got)
+		}
+		restIfSmall(smallHeap)
+		if got := percent(); got != math.MaxUint64 {
+			t.Errorf("with a small heap, GOGC is %d instead of off", got)
+		}
+
+		afterCollection(time.Now())
+		afterCollection(time.Now().Add(time.Second))
+		if got := percent(); got != usualPercent {
+			t.Errorf("once the process is busy again, GOGC is %d", got)
+		}
+	})
+}
+
 func TestAConversationIsNoLoad(t *testing.T) {
 	inFreshProcess(t, "", "", func(t *testing.T) {
 		Enable()

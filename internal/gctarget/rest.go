@@ -13,6 +13,7 @@ import (
 const (
 	restAfter = 110 * time.Second // time between two collections from which the process counts as resting
 	restBytes = 8 << 20           // growth of the process that is allowed during a rest
+	smallHeap = 16 << 20          // up to this size, the heap is not worth collecting before a rest
 )
 
 // These are guarded by mu.
@@ -22,10 +23,13 @@ var (
 	resting     bool      // GOGC is off, and a memory limit is set
 )
 
-// watchCollections arranges for afterCollection to run after every garbage collection.
+// watchCollections arranges for afterCollection to run after every garbage collection, and for restIfSmall to run
+// shortly before the runtime would force the next one.
 func watchCollections() {
+	restTimer := time.AfterFunc(restAfter, func() { restIfSmall(heapBytes()) })
 	garbage := new(*int) // holds a pointer, so that the runtime allocates it alone
 	runtime.AddCleanup(garbage, func(struct{}) {
+		restTimer.Stop()
 		afterCollection(time.Now())
 		watchCollections()
 	}, struct{}{})
@@ -40,8 +44,7 @@ func afterCollection(now time.Time) {
 	resting = enabled && !isRaised && now.Sub(collectedAt) >= restAfter
 	collectedAt = now
 	if resting {
-		debug.SetMemoryLimit(usedBytes() + restBytes)
-		debug.SetGCPercent(-1)
+		collectOnlyAfterGrowth()
 		return
 	}
 	if !wasResting {
@@ -51,6 +54,32 @@ func afterCollection(now time.Time) {
 		debug.SetGCPercent(usualPercent)
 	}
 	debug.SetMemoryLimit(math.MaxInt64)
+}
+
+// restIfSmall begins a rest without a collection, given the size of the heap including its garbage. A larger heap is left to
+// the runtime's forced collection, after which the rest begins.
+func restIfSmall(heap uint64) {
+	mu.Lock()
+	defer mu.Unlock()
+	isRaised := timer != nil
+	if resting || !enabled || isRaised || heap > smallHeap {
+		return
+	}
+	resting = true
+	collectOnlyAfterGrowth()
+}
+
+// collectOnlyAfterGrowth replaces GOGC with a memory limit slightly above the present use.
+func collectOnlyAfterGrowth() {
+	debug.SetMemoryLimit(usedBytes() + restBytes)
+	debug.SetGCPercent(-1)
+}
+
+// heapBytes returns the size of all objects on the heap, live or not.
+func heapBytes() uint64 {
+	objects := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
+	metrics.Read(objects)
+	return objects[0].Value.Uint64()
 }
 
 // usedBytes returns the amount of memory that counts towards the runtime's limit.
