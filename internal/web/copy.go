@@ -13,7 +13,7 @@ const maxSums = 2 * reader.CopyMessages
 
 // sendCopy sends the newest messages of a room, which the page stores for reading without a connection.
 func (l *lookups) sendCopy(shown *present.Snapshot, c *call) error {
-	if !l.Mine && !l.caches.MayCopy() {
+	if !l.Mine && !l.caches.MayCopy(l.copyClock()) {
 		return &refusal{Code: chat.CodeBusy, Text: l.lang.Tr(phrase.TryAgain)}
 	}
 	room, ok := present.FindRoom(shown.View.Rooms, c.Room)

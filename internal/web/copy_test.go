@@ -82,7 +82,11 @@ func TestAGuestGetsNoCopyOfAnotherRoom(t *testing.T) {
 }
 
 func TestCopiesForGuestsAreRateLimitedButNotThoseForTheOwner(t *testing.T) {
-	h := newHost(t)
+	now := time.Now() // the limit's clock stands still, so that a slow machine earns no more copies
+	h := newHost(t, func(n Node, cfg *Config) Node {
+		cfg.copyClock = func() time.Time { return now }
+		return n
+	})
 	// Each of the phones stays within its own limit for calls, and together they exceed that of the node.
 	var phones []phone
 	for i := range 12 {

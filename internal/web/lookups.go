@@ -2,6 +2,7 @@ package web
 
 import (
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/search"
@@ -21,6 +22,8 @@ type lookups struct {
 	screen *view.Screen
 	stale  *staleWatch
 	caches *reader.RoomCaches
+
+	copyClock func() time.Time // the clock of the rate limit for copies
 }
 
 func (l *lookups) search(shown *present.Snapshot, c *call, a *answer) error {

@@ -66,7 +66,15 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 	v.display.shown.Store(&present.Snapshot{})
 	v.configureSession(e)
 	v.drafts = &draftSender{pageUser: u, node: s.node, session: v.session}
-	v.lookups = &lookups{pageUser: u, reader: v.reader, cards: own, screen: screen, stale: stale, caches: &s.roomCaches}
+	v.lookups = &lookups{
+		pageUser:  u,
+		reader:    v.reader,
+		cards:     own,
+		screen:    screen,
+		stale:     stale,
+		caches:    &s.roomCaches,
+		copyClock: s.copyClock,
+	}
 	v.transfers = &transfers{pageUser: u, node: s.node, cards: own, pictures: s.pictures, drafts: v.drafts, backup: backup}
 	v.push = &pushCalls{pageUser: u, node: s.node, pusher: s.pusher, session: v.session, loopback: s.isLocal(u.conn)}
 	v.owner = &ownerCalls{pageUser: u, node: s.node, session: v.session}

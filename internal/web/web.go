@@ -53,6 +53,7 @@ type Config struct {
 	pushTransport http.RoundTripper // test hook: replaces the connections to push services
 	minCrowd      int               // test hook: replaces the constant
 	helloWait     time.Duration     // test hook: replaces the constant
+	copyClock     func() time.Time  // test hook: replaces time.Now in the rate limit for copies
 }
 
 // HTTP server limits.
@@ -89,6 +90,9 @@ func withPeers(files, peers http.Handler) http.Handler {
 
 // Serve serves the page until ctx ends, and then returns nil.
 func Serve(ctx context.Context, n Node, cfg Config) error {
+	if cfg.copyClock == nil {
+		cfg.copyClock = time.Now
+	}
 	s := &server{Config: cfg, node: n, roomCaches: reader.RoomCaches{Node: n}, pictures: newPictureCache()}
 	var err error
 	if s.pusher, err = newPusher(ctx, n, cfg, &s.sessions); err != nil {

@@ -21,14 +21,14 @@ const CopyMessages = 200
 // does not delay joining or voting.
 const copiesPerSecond = 20
 
-// MayCopy reports whether the node has the capacity to prepare a copy for a phone guest now.
-func (as *RoomCaches) MayCopy() bool {
+// MayCopy reports whether the node has the capacity to prepare a copy for a phone guest at the given time.
+func (as *RoomCaches) MayCopy(now time.Time) bool {
 	as.mu.Lock()
 	defer as.mu.Unlock()
 	if as.copies == nil {
 		as.copies = rate.NewLimiter(copiesPerSecond, copiesPerSecond)
 	}
-	return as.copies.Allow()
+	return as.copies.AllowN(now, 1)
 }
 
 // Newest returns a snapshot with the newest [CopyMessages] messages of the room r. It marks nothing as read, and
