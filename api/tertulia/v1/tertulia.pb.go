@@ -2214,7 +2214,7 @@ type Waiting struct {
 	Members []string `protobuf:"bytes,2,rep,name=members,proto3" json:"members,omitempty"`
 	// For reason `differs`: the first index at which the members' final orders differ.
 	Index uint64 `protobuf:"varint,3,opt,name=index,proto3" json:"index,omitempty"`
-	// For reason `return`: how many of `members` must come back online; 0 means all.
+	// For reasons `return` and `answer`: how many of `members` are needed; 0 means all.
 	Enough int64 `protobuf:"varint,4,opt,name=enough,proto3" json:"enough,omitempty"`
 	// For reason `approval`: none of the administrators in `members` is online.
 	// For reason `nobody`: nothing becomes final without the absent members.

@@ -297,6 +297,17 @@ func sayWarnings(say func(format string, args ...any), indent string, warnings [
 	}
 }
 
+// isListedAsAway reports whether the list of peers shows a peer as away. The list does so at once, whereas rooms
+// count a silent peer as online for a grace period.
+func isListedAsAway(peers []chat.Peer, peerID string) bool {
+	for _, p := range peers {
+		if p.PeerID == peerID {
+			return p.State != chat.PeerConnected && len(p.HeardBy) == 0
+		}
+	}
+	return false
+}
+
 // statusWords returns the status as text for people. It needs rooms to know which of
 // them removed this device.
 func statusWords(s chat.Status, rooms []chat.Room) string {
@@ -333,6 +344,9 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 	for _, r := range s.Rooms {
 		roomWords(say, r, waiting[r.ID])
 		for _, b := range mailboxes[r.ID] {
+			if isListedAsAway(s.Peers, b.PeerID) {
+				b.Online = false
+			}
 			say("    mailbox %s, %s%s", b.Name, b.state(), b.remarks())
 		}
 		sayWarnings(say, "    ", s.Warnings, r.ID)

@@ -160,3 +160,16 @@ func TestARemovedDeviceClaimsNoPresence(t *testing.T) {
 		t.Errorf("it says %s", text)
 	}
 }
+
+func TestStatusDoesNotCallAMailboxBothAwayAndOnline(t *testing.T) {
+	rooms := []chat.Room{{ID: "ab", Mailboxes: []chat.Mailbox{{Name: "box", PeerID: "p", Online: true}}}}
+	for state, wantOnline := range map[chat.PeerState]bool{chat.PeerConnected: true, chat.PeerSuspected: false} {
+		text := statusWords(chat.Status{
+			Peers: []chat.Peer{{Name: "box", PeerID: "p", State: state}},
+			Rooms: []chat.RoomStatus{{ID: "ab", State: chat.Joined}},
+		}, rooms)
+		if strings.Contains(text, "mailbox box, online") != wantOnline {
+			t.Errorf("the peer is %s, and the status is:\n%s", state, text)
+		}
+	}
+}

@@ -31,6 +31,9 @@ func Waiting(room string, w chat.Waiting) string {
 		}
 		return "Messages become final when " + Returned(w.Members, w.Enough) + "."
 	case chat.WaitAnswer:
+		if w.Enough > 0 && w.Enough < len(w.Members) {
+			return fmt.Sprintf("Messages become final after an answer from any %d of %s.", w.Enough, List(w.Members))
+		}
 		return "Messages become final after an answer from " + List(w.Members) + "."
 	case chat.WaitSplit:
 		return Split + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)

@@ -166,7 +166,24 @@ func (v *View) Waiting() chat.Waiting {
 	if v.NeedsFormerVoters() {
 		return v.waitingForLost()
 	}
-	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.TitlesOfAwaited(v.Order.WaitingFor)}
+	return chat.Waiting{
+		Reason:  chat.WaitAnswer,
+		Members: v.TitlesOfAwaited(v.Order.WaitingFor),
+		Enough:  v.answersNeeded(),
+	}
+}
+
+// answersNeeded returns how many of the awaited members must answer, or 0 for all. A leader needs only a majority
+// of the voters. During a change of voters, no single number describes both majorities.
+func (v *View) answersNeeded() int {
+	if v.Mode() != ordering.Leader || len(v.Order.Outgoing) > 0 {
+		return 0
+	}
+	dispensable := (len(v.Order.Voters) - 1) / 2
+	if dispensable == 0 {
+		return 0
+	}
+	return max(0, len(v.Order.WaitingFor)-dispensable)
 }
 
 // waitingAlone returns the status of a room without other people. Messages still wait there if an heir needs a linked

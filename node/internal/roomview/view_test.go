@@ -119,6 +119,24 @@ func TestARoomWaitsForThoseWhoVote(t *testing.T) {
 	}
 }
 
+func TestOnlyAMajorityOfVotersMustAnswerALeader(t *testing.T) {
+	t.Parallel()
+	for mode, want := range map[ordering.Mode]int{ordering.Leader: 2, ordering.Lamport: 0} {
+		v := View{Meta: storage.Room{State: string(chat.Joined)}, Self: true, Member: make(map[ordering.DeviceKey]bool)}
+		v.Order.Mode = mode
+		for i := range byte(5) {
+			device := ordering.DeviceKey{i}
+			v.Member[device] = true
+			v.Online = append(v.Online, device)
+			v.Order.Voters = append(v.Order.Voters, ordering.Origin{Device: device})
+		}
+		v.Order.WaitingFor = v.Order.Voters[1:]
+		if got := v.Waiting(); got.Reason != chat.WaitAnswer || got.Enough != want {
+			t.Errorf("%v: %+v, want Enough = %d", mode, got, want)
+		}
+	}
+}
+
 // oneOf returns the view that one of many members has of a room with three hubs.
 func oneOf(size, self int) *View {
 	v := &View{Member: map[ordering.DeviceKey]bool{}, Origin: ordering.Origin{Device: ordering.DeviceKey{byte(self)}}}
