@@ -6,7 +6,7 @@ import (
 	"log"
 	"net"
 	"net/http"
-	_ "net/http/pprof" //nolint:gosec // only in the build that `make profile` measures
+	_ "net/http/pprof"
 	"os"
 )
 
@@ -20,5 +20,5 @@ func init() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	go func() { log.Fatal(http.Serve(l, nil)) }() //nolint:gosec // the only client is the benchmark
+	go func() { log.Fatal(http.Serve(l, nil)) }()
 }

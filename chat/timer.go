@@ -38,7 +38,7 @@ func CheckTimer(d time.Duration) error {
 // Timer returns the timer that a message of KindTimer sets, or 0 if it turns the timer off.
 func (c *Change) Timer() time.Duration {
 	seconds, _ := strconv.ParseUint(c.New, 10, 32) // 0 if New is not a number
-	return time.Duration(seconds) * time.Second    //nolint:gosec // at most 32 bits
+	return time.Duration(seconds) * time.Second
 }
 
 // TimerUnit returns the largest of a week, a day, an hour, a minute and a second of which d is a multiple, and the factor.

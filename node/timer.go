@@ -33,7 +33,7 @@ func (n *Node) SetTimer(ctx context.Context, ref string, d time.Duration) error 
 	if err != nil || v.Timer == d {
 		return err
 	}
-	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.SetTimer, Seconds: uint32(d / time.Second)}, 0, nil) //nolint:gosec // checked above
+	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.SetTimer, Seconds: uint32(d / time.Second)}, 0, nil)
 	if err != nil {
 		return err
 	}

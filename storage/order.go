@@ -100,7 +100,7 @@ func (x *emission) show(f *linear.Final, e *stored) {
 	x.head = f.Index
 	read := x.carryReadState(was, e.read, f.Index)
 	x.put(f, e, FinalPlace(f.Index), false, read)
-	x.delta.finals = append(x.delta.finals, finalLine{uint64(e.num), f}) //nolint:gosec // SQLite counts from 1
+	x.delta.finals = append(x.delta.finals, finalLine{uint64(e.num), f})
 }
 
 // consume emits an entry without an index and hides its line, if any. If that leaves no copy of the message

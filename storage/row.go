@@ -103,7 +103,7 @@ func (r *Row) describe(e *ordering.Entry) {
 
 // rowOf returns the Row that a query would return for the newly stored line x.
 func rowOf(num int64, x *Entry) *Row {
-	r := &Row{Arrival: uint64(num), Line: *x.Line} //nolint:gosec // SQLite counts from 1
+	r := &Row{Arrival: uint64(num), Line: *x.Line}
 	r.describe(x.Entry)
 	if !r.Line.Readable {
 		r.Line.Text = ""

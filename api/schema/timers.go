@@ -11,5 +11,5 @@ var ErrNoTimers = chat.Errorf(chat.CodeInvalid, "This node cannot make messages 
 
 // TimerSeconds converts a timer that [chat.CheckTimer] accepts to its form in the schema.
 func TimerSeconds(d time.Duration) uint32 {
-	return uint32(d / time.Second) //nolint:gosec // at most chat.MaxTimer
+	return uint32(d / time.Second)
 }

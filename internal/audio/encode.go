@@ -31,7 +31,7 @@ func newEncoder() (*encoder, error) {
 		return nil, fmt.Errorf("audio: start the encoder: %w", err)
 	}
 	e := &encoder{opus: opus}
-	head := binary.LittleEndian.AppendUint16([]byte("OpusHead\x01\x01"), uint16(opus.Lookahead())) //nolint:gosec // a few milliseconds
+	head := binary.LittleEndian.AppendUint16([]byte("OpusHead\x01\x01"), uint16(opus.Lookahead()))
 	head = binary.LittleEndian.AppendUint32(head, Rate)
 	return e, e.clip.setHead(append(head, 0, 0, 0))
 }

@@ -132,15 +132,15 @@ type oggWriter struct {
 
 func (w *oggWriter) add(packet []byte) {
 	w.sizes = append(w.sizes, bytes.Repeat([]byte{segmentBytes}, len(packet)/segmentBytes)...)
-	w.sizes = append(w.sizes, byte(len(packet)%segmentBytes)) //nolint:gosec // a remainder
+	w.sizes = append(w.sizes, byte(len(packet)%segmentBytes))
 	w.body = append(w.body, packet...)
 }
 
 func (w *oggWriter) flush(flags byte, granule int) {
 	le, page := binary.LittleEndian, make([]byte, pageHeader)
 	copy(page, pageMagic)
-	page[atFlags], page[pageHeader-1] = flags, byte(len(w.sizes)) //nolint:gosec // at most maxSegments
-	le.PutUint64(page[atGranule:], uint64(granule))               //nolint:gosec // not negative
+	page[atFlags], page[pageHeader-1] = flags, byte(len(w.sizes))
+	le.PutUint64(page[atGranule:], uint64(granule))
 	le.PutUint32(page[atSerial:], 1)
 	le.PutUint32(page[atSequence:], w.pages)
 	page = slices.Concat(page, w.sizes, w.body)

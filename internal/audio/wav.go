@@ -138,8 +138,8 @@ func (c *Clip) WAVSize() int64 { return 44 + int64(c.samples/2*2) }
 
 // WriteWAV decodes the clip to a 16-bit WAV file at half of [Rate], which is enough for speech.
 func (c *Clip) WriteWAV(w io.Writer) error {
-	const batch = 32 << 10                               // bytes per write
-	le, size := binary.LittleEndian, uint32(c.WAVSize()) //nolint:gosec // within MaxDuration
+	const batch = 32 << 10 // bytes per write
+	le, size := binary.LittleEndian, uint32(c.WAVSize())
 	out := append(le.AppendUint32([]byte("RIFF"), size-8), "WAVEfmt \x10\x00\x00\x00\x01\x00\x01\x00"...)
 	out = le.AppendUint32(le.AppendUint32(out, Rate/2), Rate)
 	out = le.AppendUint32(append(out, "\x02\x00\x10\x00data"...), size-44)
@@ -151,7 +151,7 @@ func (c *Clip) WriteWAV(w io.Writer) error {
 		}
 		for _, v := range block {
 			if pair = append(pair, v); len(pair) == 2 {
-				out = le.AppendUint16(out, uint16(int16((pair[0]+pair[1])/2*math.MaxInt16))) //nolint:gosec // two's complement
+				out = le.AppendUint16(out, uint16(int16((pair[0]+pair[1])/2*math.MaxInt16)))
 				pair = pair[:0]
 			}
 		}

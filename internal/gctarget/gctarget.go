@@ -87,5 +87,5 @@ func review() {
 
 // percentFor returns the GOGC under load for a live heap of the given size.
 func percentFor(liveBytes uint64) int {
-	return int(min(maxPercent, usualPercent+100*extraBytes/max(1, liveBytes))) //nolint:gosec // at most maxPercent
+	return int(min(maxPercent, usualPercent+100*extraBytes/max(1, liveBytes)))
 }

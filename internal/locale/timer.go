@@ -14,5 +14,5 @@ var timerUnits = map[time.Duration]string{
 // Timer returns the timer of disappearing messages in words, such as "2 days".
 func (l Language) Timer(d time.Duration) string {
 	count, unit := chat.TimerUnit(d)
-	return l.Plural(timerUnits[unit], count, Args{"Count": l.Number(uint64(count))}) //nolint:gosec // a timer is not negative
+	return l.Plural(timerUnits[unit], count, Args{"Count": l.Number(uint64(count))})
 }

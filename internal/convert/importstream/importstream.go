@@ -110,9 +110,9 @@ func (n *idGenerator) next(m *Message) string {
 	}
 	said := sha256.Sum256([]byte(m.Sender + "\x00" + m.Text))
 	n.counts[said]++
-	_, offset := m.Time.Zone()                                                                                            // use wall-clock time, so ids do not depend on the importer's zone
-	wall := uint64(uint32(m.Time.Unix() + int64(offset)))                                                                 //nolint:gosec // it may wrap
-	return strconv.FormatUint(wall<<hashBits|(binary.BigEndian.Uint64(said[:])+uint64(n.counts[said]))%(1<<hashBits), 10) //nolint:gosec // a count
+	_, offset := m.Time.Zone() // use wall-clock time, so ids do not depend on the importer's zone
+	wall := uint64(uint32(m.Time.Unix() + int64(offset)))
+	return strconv.FormatUint(wall<<hashBits|(binary.BigEndian.Uint64(said[:])+uint64(n.counts[said]))%(1<<hashBits), 10)
 }
 
 // maxAtOneTime is the maximum number of distinct messages tracked for one timestamp.

@@ -18,7 +18,7 @@ func ImportText(lang locale.Language, report *chatexport.Report) string {
 	}
 	added := 0
 	for _, a := range report.Archives {
-		added += int(a.Added) //nolint:gosec // it counts the lines of a file
+		added += int(a.Added)
 	}
 	count(phrase.PluralImportArchives, len(report.Archives))
 	count(phrase.PluralImportAdded, added)

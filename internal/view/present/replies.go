@@ -11,7 +11,7 @@ import (
 
 // RepliesText returns a label such as "2 replies".
 func RepliesText(lang locale.Language, n int) string {
-	return lang.Plural(phrase.PluralReplies, n, locale.Args{"Count": lang.Number(uint64(n))}) //nolint:gosec // a count is not negative
+	return lang.Plural(phrase.PluralReplies, n, locale.Args{"Count": lang.Number(uint64(n))})
 }
 
 // RepliesQuery returns the search for the replies to r, which is a row of the given room.

@@ -51,7 +51,7 @@ func (r Report) Encode() string {
 func DecodeReport(text string) (r Report, ok bool) {
 	b, err := base64.StdEncoding.DecodeString(text)
 	d := ordering.Decoder{B: b}
-	r.Since = WrittenAt(int64(d.U64())) //nolint:gosec // WrittenAt clamps the value
+	r.Since = WrittenAt(int64(d.U64()))
 	r.UpTo = d.Vector()
 	for range d.Count(0, MaxReported) {
 		r.Missed = append(r.Missed, d.ID())

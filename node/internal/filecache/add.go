@@ -77,7 +77,7 @@ type addedFile struct {
 
 func (f *addedFile) add(ctx context.Context, r io.Reader) error {
 	id, key, size, err := f.store.Add(wholeReader{ctx, r})
-	f.ID, f.Key, f.Size = ordering.Hash(id), key, uint64(size) //nolint:gosec // not negative
+	f.ID, f.Key, f.Size = ordering.Hash(id), key, uint64(size)
 	return err
 }
 

@@ -74,7 +74,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 
 // FileOf returns the user-facing description of a file, including its download state.
 func (c *Cache) FileOf(f *ordering.File) *chat.File {
-	file := &chat.File{Name: naming.OfFile(f.Name), Type: f.Type, Size: int64(min(f.Size, files.MaxSize)), ID: f.ID.String(), State: chat.FileElsewhere} //nolint:gosec // within the limit
+	file := &chat.File{Name: naming.OfFile(f.Name), Type: f.Type, Size: int64(min(f.Size, files.MaxSize)), ID: f.ID.String(), State: chat.FileElsewhere}
 	showPicture(file, f)
 	showVoice(file, f)
 	c.mu.Lock()

@@ -214,7 +214,7 @@ func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err e
 		return false, ctx.Err()
 	}
 	x.queued.Store(false)
-	first, size := x.part == nil, int64(min(cl.size, files.MaxSize+1)) //nolint:gosec // within the limit
+	first, size := x.part == nil, int64(min(cl.size, files.MaxSize+1))
 	if first || x.part.Hashes() == nil {
 		x.part, err = c.Store.Fill(x.id, size)
 	} else {

@@ -35,7 +35,7 @@ func (c *Cache) describe(f *ordering.File, blur bool) {
 	if err != nil {
 		return
 	}
-	f.Picture.Width, f.Picture.Height = uint32(size.X), uint32(size.Y) //nolint:gosec // within the limit of pixels
+	f.Picture.Width, f.Picture.Height = uint32(size.X), uint32(size.Y)
 	if !blur {
 		return
 	}

@@ -30,7 +30,7 @@ func (c *Cache) keepVoice(ctx context.Context, name string, r io.Reader) (*order
 		return nil, storage.FileError(c.host.Dir, err)
 	}
 	f.Name, f.Type = naming.OfFile(strings.TrimSuffix(name, path.Ext(name))+".ogg"), audio.MediaType
-	f.Voice = ordering.Voice{DurationMS: uint32(clip.Duration().Milliseconds()), Waveform: waveform} //nolint:gosec // within audio.MaxDuration
+	f.Voice = ordering.Voice{DurationMS: uint32(clip.Duration().Milliseconds()), Waveform: waveform}
 	return &f.File, nil
 }
 

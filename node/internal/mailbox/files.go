@@ -98,7 +98,7 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 			return reply, err
 		}
 		if fate == Coming {
-			m.cache.Fetch(r, d, &ordering.File{ID: ordering.Hash(o.File), Size: uint64(o.Size)}) //nolint:gosec // checked above
+			m.cache.Fetch(r, d, &ordering.File{ID: ordering.Hash(o.File), Size: uint64(o.Size)})
 		}
 		reply.Fates = append(reply.Fates, fate)
 	}

@@ -58,7 +58,7 @@ func (m *Mailbox) fileQuota(k *storedRoom) int64 {
 // fits reports whether a room has space for more bytes of a file. The caller holds mu.
 func (m *Mailbox) fits(k *storedRoom, bytes int64) bool {
 	return len(k.files) < maxFiles && k.entryBytes+k.fileBytes+bytes <= m.fileQuota(k) && m.disk == "" &&
-		m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles) //nolint:gosec // not negative
+		m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles)
 }
 
 // hasSpace is like fits, but locks m.mu and records a refusal. The room is then reported as full for files

@@ -413,7 +413,7 @@ func (b *addressBook) KeepOpen(ctx context.Context) {
 func (b *addressBook) announced(room ordering.RoomID) (page ordering.Page, list []ordering.Address) {
 	for _, a := range b.addresses {
 		if a.Room == room && !a.Projector {
-			page = ordering.Page{Key: b.keyName, Port: uint16(b.endpoint.port.Load()), TLS: b.endpoint.scheme == "https", URL: b.endpoint.named()} //nolint:gosec // a port
+			page = ordering.Page{Key: b.keyName, Port: uint16(b.endpoint.port.Load()), TLS: b.endpoint.scheme == "https", URL: b.endpoint.named()}
 			list = append(list, a.announced())
 		}
 	}

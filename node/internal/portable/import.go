@@ -57,7 +57,7 @@ func (i *importer) run(ctx context.Context) (*replica.Room, error) {
 	var take func(context.Context, *SavedLine) error
 	for l, err := range Check(i.in.Lines) {
 		if err == nil && l.Entry == nil {
-			err = l.CheckLimits(int(l.Index)) //nolint:gosec // it counts the lines of a file
+			err = l.CheckLimits(int(l.Index))
 		}
 		if err != nil {
 			return nil, err

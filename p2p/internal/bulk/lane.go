@@ -110,7 +110,7 @@ func (l *Lane) probeAfterStep() {
 func (l *Lane) probe() {
 	now := time.Now()
 	l.mu.Lock()
-	l.id = max(l.id+1, uint64(now.Sub(l.began))) //nolint:gosec // not negative
+	l.id = max(l.id+1, uint64(now.Sub(l.began)))
 	id := l.id
 	l.window.Probed(now, id)
 	echo := l.echo
@@ -144,7 +144,7 @@ func (l *Lane) read(echo io.ReadWriteCloser) {
 		}
 		now, id := time.Now(), binary.BigEndian.Uint64(b[:])
 		l.mu.Lock()
-		l.window.RoundTrip(now.Sub(l.began) - time.Duration(id)) //nolint:gosec // a false id only misleads the window
+		l.window.RoundTrip(now.Sub(l.began) - time.Duration(id))
 		news := l.window.Answered(now, id)
 		l.mu.Unlock()
 		if news {

@@ -58,7 +58,7 @@ func readBitmap(dib []byte) (b bitmap, ok bool) {
 		return b, false
 	}
 	headBytes, storage, colours := int64(le.Uint32(dib)), le.Uint32(dib[16:]), int64(le.Uint32(dib[32:]))
-	b.width, b.height, b.depth = int(int32(le.Uint32(dib[4:]))), int(int32(le.Uint32(dib[8:]))), int(le.Uint16(dib[14:])) //nolint:gosec // they are signed
+	b.width, b.height, b.depth = int(int32(le.Uint32(dib[4:]))), int(int32(le.Uint32(dib[8:]))), int(le.Uint16(dib[14:]))
 	if b.topDown = b.height < 0; b.topDown {
 		b.height = -b.height
 	}
@@ -140,7 +140,7 @@ func channel(pixel, mask uint32) uint8 {
 		return 0
 	}
 	shift := bits.TrailingZeros32(mask)
-	return uint8(uint64(pixel&mask>>shift) * 0xff / uint64(mask>>shift)) //nolint:gosec // at most 255
+	return uint8(uint64(pixel&mask>>shift) * 0xff / uint64(mask>>shift))
 }
 
 func invisible(p *image.NRGBA) bool {
