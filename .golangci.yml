@@ -1,5 +1,5 @@
 # What the linter asks of this code. `make lint` runs it.
-# Import direction and purity are not here: tidy_test.go has them.
+# Import direction and purity are not here: internal/repocheck has them.
 version: "2"
 
 run:

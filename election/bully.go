@@ -28,7 +28,7 @@ type Config struct {
 }
 
 // Bully decides when one replica of a room should campaign and when it should transfer leadership
-// (docs/protocol.md#election). A wrong decision only costs time, because Raft guarantees at most one leader
+// (docs/protocol/election.md#election). A wrong decision only costs time, because Raft guarantees at most one leader
 // per term.
 //
 // Every call re-evaluates the whole [Input], so a lost message or a refused action only causes a delay (B4).

@@ -1,5 +1,5 @@
 // Package election implements the failure detector (B1) and the Bully algorithm that chooses a room's leader
-// (docs/protocol.md#election). Both are pure state machines: the caller passes in the time, and neither
+// (docs/protocol/election.md#election). Both are pure state machines: the caller passes in the time, and neither
 // starts a goroutine.
 package election
 

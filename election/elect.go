@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-// Election timeouts and delays. The T_ names are those of docs/protocol.md#election.
+// Election timeouts and delays. The T_ names are those of docs/protocol/election.md#election.
 const (
 	okWait             = 50 * time.Millisecond  // T_ok; 2 RTT are added
 	leaderWait         = 100 * time.Millisecond // T_co; 4 RTT are added

@@ -94,7 +94,7 @@ func unalarmed(log *alarms, nodes ...*rig) {
 	}
 }
 
-// pledgeEvery is the pause between two pledges of a member (docs/protocol.md#pledge).
+// pledgeEvery is the pause between two pledges of a member (docs/protocol/entries.md#pledge).
 const pledgeEvery = 100 * time.Millisecond
 
 func TestARestoredServerRaisesNoAlarm(t *testing.T) {

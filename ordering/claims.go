@@ -1,6 +1,6 @@
 package ordering
 
-// This file defines the messages with which a phone user continues in another browser (docs/protocol.md#claims).
+// This file defines the messages with which a phone user continues in another browser (docs/protocol/phones.md#claims).
 // They affect neither the graph nor the order.
 
 // Confirm is the action code of a Merge that retires no person. DecodeDecision rejects it, as older versions do.

@@ -3,7 +3,7 @@ package ordering
 import "crypto/ed25519"
 
 // Consent is a signature by which a device authorizes another device to remove it from any room
-// (docs/protocol.md#devices). A person's linked devices exchange consents.
+// (docs/protocol/members.md#devices). A person's linked devices exchange consents.
 type Consent [ed25519.SignatureSize]byte
 
 // SignConsent authorizes the device "to" to remove the device that owns key.

@@ -99,7 +99,7 @@ func (k Kind) Known() bool {
 	return k >= KindGenesis && k <= KindNull || k >= LineMessage && k <= LinePortrait
 }
 
-// Stamp is a client's signature on a message that it submits to a node (docs/protocol.md#entries). It lets
+// Stamp is a client's signature on a message that it submits to a node (docs/protocol/entries.md#entries). It lets
 // replicas deduplicate a message that was submitted to two nodes.
 type Stamp struct {
 	Key  [ed25519.PublicKeySize]byte

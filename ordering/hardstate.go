@@ -4,7 +4,7 @@ import "crypto/ed25519"
 
 // SignedHardState is a signed summary of a replica's durable state: its Raft term, vote and log position, and its
 // acknowledgements. Peers store the newest one and send it back on reconnecting. A replica whose disk is
-// behind its own signed state has proof that the disk was rolled back (docs/protocol.md#set-back).
+// behind its own signed state has proof that the disk was rolled back (docs/protocol/entries.md#set-back).
 type SignedHardState struct {
 	Origin Origin
 	Term   uint64 // current Raft term

@@ -1,6 +1,6 @@
 package ordering
 
-// This file defines two decisions of an administrator about phone users (docs/protocol.md#sign-out and #shared-phones).
+// This file defines two decisions of an administrator about phone users (docs/protocol/phones.md#sign-out and #shared-phones).
 // They affect neither the graph nor the order.
 
 // Action codes that DecodeDecision rejects, as older versions do.

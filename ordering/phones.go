@@ -6,7 +6,7 @@ import (
 )
 
 // This file defines the messages that members exchange about phone users, who take part through a member's
-// web page (docs/protocol.md#phones). They affect neither the graph nor the order.
+// web page (docs/protocol/phones.md#phones). They affect neither the graph nor the order.
 
 // Dismiss is the action code of a Dismissal. DecodeDecision rejects it, as older versions do.
 const Dismiss = 9

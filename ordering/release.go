@@ -6,7 +6,7 @@ import (
 )
 
 // Release is a signature that authorizes storing and forwarding an entry without its body
-// (docs/protocol.md#erasure). It signs the stamp's key and hash, so it also applies to duplicates of the
+// (docs/protocol/entries.md#erasure). It signs the stamp's key and hash, so it also applies to duplicates of the
 // message.
 type Release [ed25519.SignatureSize]byte
 

@@ -92,7 +92,7 @@ type ReplicaStatus struct {
 	Seat       string // the sender's voter certificates, encoded by package control (P9)
 
 	// Seen is the sender's record of the receiver's progress. The receiver uses it to detect a disk rollback
-	// (docs/protocol.md#set-back).
+	// (docs/protocol/entries.md#set-back).
 	Seen   Seen
 	Pledge *SignedHardState // the sender's signed hard state
 

@@ -1,7 +1,7 @@
 package ordering
 
 // SetTimer is the admin action that sets the timer of disappearing messages to Decision.Seconds, or turns it off
-// (docs/protocol.md#disappearing).
+// (docs/protocol/entries.md#disappearing).
 const SetTimer AdminAction = 12
 
 // Limits of a timer, in seconds. A Decision with any other value except 0 has no effect.

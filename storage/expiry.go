@@ -9,7 +9,7 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// This file stores the state of disappearing messages (docs/protocol.md#disappearing).
+// This file stores the state of disappearing messages (docs/protocol/entries.md#disappearing).
 
 // Stage is the state of a disappearing message on this node. The values are stored.
 type Stage int

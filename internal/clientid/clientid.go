@@ -1,4 +1,4 @@
-// Package clientid defines the client ids that have a meaning in the protocol (docs/protocol.md#client-ids).
+// Package clientid defines the client ids that have a meaning in the protocol (docs/protocol/entries.md#client-ids).
 //
 // A client id is normally a caller's own idempotency key. Nodes also use it to mark lines that they write by
 // themselves, because earlier versions accept any id, but would not show a new kind of line.

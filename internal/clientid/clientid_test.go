@@ -52,7 +52,7 @@ func TestNoRuleShadowsALaterOne(t *testing.T) {
 }
 
 func TestTheProtocolListsExactlyThesePurposes(t *testing.T) {
-	protocol, err := os.ReadFile("../../docs/protocol.md")
+	protocol, err := os.ReadFile("../../docs/protocol/entries.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-// Package control implements a room's control log (docs/protocol.md#control-log) on top of go.etcd.io/raft.
+// Package control implements a room's control log (docs/protocol/control-log.md#control-log) on top of go.etcd.io/raft.
 // The log's records open epochs, order batches of entries and change the set of voters.
 //
 // A [Log] is one replica. It does no I/O and is not safe for concurrent use. The caller passes in messages

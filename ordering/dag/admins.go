@@ -209,7 +209,7 @@ func (g *Graph) Decided(r ordering.Ref) bool {
 }
 
 // Appointments returns a chain of up to limit entries that proves the right to an accepted decision
-// (docs/protocol.md#introductions). The last entry appoints the decision's author, the one before appoints that
+// (docs/protocol/members.md#introductions). The last entry appoints the decision's author, the one before appoints that
 // entry's author, and so on. The chain is empty if the decision needed no appointment.
 func (g *Graph) Appointments(decision ordering.Ref, limit int) (chain []ordering.Ref) {
 	list := g.members.list

@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-// An origin has forked if it wrote two different entries with the same seq (docs/protocol.md#forks). The
+// An origin has forked if it wrote two different entries with the same seq (docs/protocol/entries.md#forks). The
 // branch that was stored first is the main branch and is in [Graph.chains]. The others are side branches, in
 // [Graph.sideEntries].
 

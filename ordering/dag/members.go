@@ -50,7 +50,7 @@ func (g *Graph) Creator() ordering.Origin { return g.members.creator }
 func (g *Graph) MembersVersion() int { return len(g.members.list) }
 
 // Admissions returns a chain of up to limit Admit entries that proves d's membership
-// (docs/protocol.md#introductions). The last entry admits d, the one before admits that entry's author, and
+// (docs/protocol/members.md#introductions). The last entry admits d, the one before admits that entry's author, and
 // so on. The chain is empty for the creator. For a mailbox it ends with the decision that added the mailbox.
 func (g *Graph) Admissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 	if f := g.members.newest(g.members.all, ordering.Mailbox, d); f != nil && g.IsMailbox(d) {

@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-// This file determines which timer of disappearing messages applies to an entry (docs/protocol.md#disappearing).
+// This file determines which timer of disappearing messages applies to an entry (docs/protocol/entries.md#disappearing).
 // It uses only the causal order, and no clock.
 
 // Timer is an authorized decision that sets the timer of disappearing messages.

@@ -1,5 +1,5 @@
 // Package lamport decides which entries are final in a Lamport epoch, which has no leader
-// (docs/protocol.md#lamport, L3 to L9).
+// (docs/protocol/lamport.md#lamport, L3 to L9).
 //
 // Each epoch has a view, the set of members whose acknowledgements count. Their entries, called view entries,
 // wait in a hold-back [Queue] until every view member has stored them and acknowledged their timestamp. Other

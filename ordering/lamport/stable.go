@@ -55,7 +55,7 @@ func (q *Queue) usableAck(i int, have ordering.Vector) (ordering.Ack, bool) {
 }
 
 // forked reports whether a view member acknowledged a branch of a chain that differs from the local one. If
-// so, nothing more becomes final until the view changes (docs/protocol.md#forks).
+// so, nothing more becomes final until the view changes (docs/protocol/entries.md#forks).
 func (q *Queue) forked() bool {
 	for _, from := range q.view {
 		a, ok := q.acks[from]

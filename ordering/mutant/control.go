@@ -3,7 +3,7 @@ package mutant
 // Deliberate bugs in package control. Each comment gives the violated rule and the faulty behavior.
 const (
 	ProposeEarly     Mutant = "propose-early"     // P6: a leader proposes before a record of its own term is applied
-	SeatOfDevice     Mutant = "seat-of-device"    // docs/protocol.md#seats: the Raft id has no instance, so a voter with a wiped disk can vote twice
+	SeatOfDevice     Mutant = "seat-of-device"    // docs/protocol/control-log.md#seats: the Raft id has no instance, so a voter with a wiped disk can vote twice
 	ForgetTerm       Mutant = "forget-term"       // P7: after a restart, the term is that of the last record, and the vote is forgotten
 	ForgetVote       Mutant = "forget-vote"       // P7: after a restart, the vote is forgotten
 	PromiseLazily    Mutant = "promise-lazily"    // P7: the term, vote and records are not synced to disk

@@ -35,10 +35,10 @@ const (
 	// NoQuorum (L9): the view changes although no majority of the voters has answered.
 	// L-4.
 	NoQuorum Mutant = "no-quorum"
-	// ForgetPledge (docs/protocol.md#set-back): replicas do not store their peers' signed hard states, so a
+	// ForgetPledge (docs/protocol/entries.md#set-back): replicas do not store their peers' signed hard states, so a
 	// disk rollback goes undetected. It breaks L-5.
 	ForgetPledge Mutant = "forget-pledge"
-	// ForkWins (docs/protocol.md#forks): the fork branch that arrived first becomes final, even if other
+	// ForkWins (docs/protocol/entries.md#forks): the fork branch that arrived first becomes final, even if other
 	// entries depend on the other branch. It breaks U1.
 	ForkWins Mutant = "fork-wins"
 	// NoAdoption (L8): no view member links to entries from outside the view, so they never become final. It breaks U8.

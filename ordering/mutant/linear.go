@@ -7,7 +7,7 @@ const (
 	DeliverGaps Mutant = "linear-deliver-gaps"
 	// IgnoreDeps (P2): an entry is emitted before one that it depends on. It breaks U5.
 	IgnoreDeps Mutant = "linear-ignore-deps"
-	// AnyBranch (docs/protocol.md#forks): the next entry of a chain may be on another
+	// AnyBranch (docs/protocol/entries.md#forks): the next entry of a chain may be on another
 	// branch than the emitted ones. It breaks U3, U12.
 	AnyBranch Mutant = "linear-any-branch"
 	// AnyEpoch (P2): a Batch that names another epoch is applied. It breaks U1.
@@ -35,7 +35,7 @@ const (
 	StaleAdmission Mutant = "linear-stale-admission"
 	// NoReturn (H6): entries of a readmitted device stay void. It breaks U1.
 	NoReturn Mutant = "linear-no-return"
-	// IgnoreCheckpoint (docs/protocol.md#checkpoints): a replica does not freeze when its order hash differs
+	// IgnoreCheckpoint (docs/protocol/control-log.md#checkpoints): a replica does not freeze when its order hash differs
 	// from a checkpoint. It breaks U6.
 	IgnoreCheckpoint Mutant = "linear-ignore-checkpoint"
 )

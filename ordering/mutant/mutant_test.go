@@ -187,7 +187,7 @@ func violations(t *testing.T, forbidden rule, name, src string) (found []token.P
 }
 
 // checkProgram applies a rule to the module's source, except for tests, the simulator, this package and
-// package lab. The import rules in tidy_test.go keep package lab away from real nodes.
+// package lab. The import rules in internal/repocheck keep package lab away from real nodes.
 func checkProgram(t *testing.T, forbidden rule) {
 	tree, hookFiles := os.DirFS("../.."), 0
 	err := fs.WalkDir(tree, ".", func(name string, d fs.DirEntry, err error) error {

@@ -1,6 +1,6 @@
 package mutant
 
-// Deliberate bugs in a replica whose disk was rolled back (docs/protocol.md#set-back).
+// Deliberate bugs in a replica whose disk was rolled back (docs/protocol/entries.md#set-back).
 const (
 	// EarlyPledge sends the signed hard state before the rollback check, so peers consider the replica
 	// malicious. It breaks U12.

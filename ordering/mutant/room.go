@@ -6,18 +6,18 @@ const (
 	// HeirOutside (B9): the only voter shuts down without adding its successor to the view, so nothing more
 	// becomes final.
 	HeirOutside Mutant = "heir-outside"
-	// BelieveClaim (docs/protocol.md#set-back): a replica accepts a peer's claim that it was rolled back,
+	// BelieveClaim (docs/protocol/entries.md#set-back): a replica accepts a peer's claim that it was rolled back,
 	// without requiring its own signature as proof. It breaks U12.
 	BelieveClaim Mutant = "believe-claim"
 	// BelieveFeed (P9): a device without a seat may send records, ask for votes and claim to lead.
 	// P-3.
 	BelieveFeed Mutant = "believe-feed"
-	// WaitForLearner (docs/protocol.md#seats): a learner that never catches up keeps the others
+	// WaitForLearner (docs/protocol/control-log.md#seats): a learner that never catches up keeps the others
 	// from voting. It breaks U8.
 	WaitForLearner Mutant = "wait-for-learner"
 	// AnyoneLeads (P9): replicas seal an epoch at the request of any device, not just the leader. It breaks U8.
 	AnyoneLeads Mutant = "anyone-leads"
-	// VoteTwice (docs/protocol.md#twice): double votes go undetected. It breaks P-1.
+	// VoteTwice (docs/protocol/control-log.md#twice): double votes go undetected. It breaks P-1.
 	VoteTwice Mutant = "vote-twice"
 )
 
@@ -46,11 +46,11 @@ const AsksLate Mutant = "asks-late"
 // It breaks U8.
 const OnlyNearVoters Mutant = "only-near-voters"
 
-// RestAtOnce (docs/protocol.md#control-log): a leader stops ticking as soon as nothing is pending, so it
+// RestAtOnce (docs/protocol/control-log.md#control-log): a leader stops ticking as soon as nothing is pending, so it
 // never resends its last commit index. It breaks U8.
 const RestAtOnce Mutant = "rest-at-once"
 
-// PausesUnanswered (docs/protocol.md#control-log): a leader skips ticks although its voters do not answer, so it
+// PausesUnanswered (docs/protocol/control-log.md#control-log): a leader skips ticks although its voters do not answer, so it
 // never steps down (B11). It breaks U8.
 const PausesUnanswered Mutant = "pauses-unanswered"
 
@@ -77,16 +77,16 @@ const (
 
 // Deliberate bugs in large rooms.
 const (
-	// NoSpreading (docs/protocol.md#large-rooms): the leader does not forward entries, although the members
+	// NoSpreading (docs/protocol/election.md#large-rooms): the leader does not forward entries, although the members
 	// rely on it to. It breaks U8.
 	NoSpreading Mutant = "no-spreading"
-	// SpreadsNothingOld (docs/protocol.md#large-rooms): a new leader does not forward the entries that were written
+	// SpreadsNothingOld (docs/protocol/election.md#large-rooms): a new leader does not forward the entries that were written
 	// while there was no leader. It breaks U8.
 	SpreadsNothingOld Mutant = "spreads-nothing-old"
-	// AwaitsNoSuccessor (docs/protocol.md#large-rooms): all members begin to compare and forward entries as soon as the
+	// AwaitsNoSuccessor (docs/protocol/election.md#large-rooms): all members begin to compare and forward entries as soon as the
 	// leader is lost. It breaks U8.
 	AwaitsNoSuccessor Mutant = "awaits-no-successor"
-	// ForgetsUnspread (docs/protocol.md#large-rooms): if no successor comes, the entries that were written during the
+	// ForgetsUnspread (docs/protocol/election.md#large-rooms): if no successor comes, the entries that were written during the
 	// wait are left to the periodic comparison. It breaks U8.
 	ForgetsUnspread Mutant = "forgets-unspread"
 	// AcksEveryClock (L12): the voters of a large room send each other Acks that only raise the clock. It breaks U8.

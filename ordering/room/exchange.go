@@ -25,7 +25,7 @@ const (
 	maxFetches        = 2                     // concurrent fetches; a new one replaces the oldest
 )
 
-// exchange replicates every entry to every member (docs/protocol.md#exchange). It adds runs to the graph,
+// exchange replicates every entry to every member (docs/protocol/entries.md#exchange). It adds runs to the graph,
 // pushes them to peers and fetches missing entries.
 type exchange struct {
 	*shared
@@ -187,7 +187,7 @@ func (x *exchange) pulled(a *activeFetch, err error) {
 }
 
 // provesRollback reports whether run was signed by this replica but is missing from its disk, which proves a rollback
-// (docs/protocol.md#set-back).
+// (docs/protocol/entries.md#set-back).
 func (x *exchange) provesRollback(run ordering.Run) bool {
 	last := run.Last()
 	return last.Origin == x.cfg.Self && (last.Room == x.cfg.Room || last.Hash() == ordering.Hash(x.cfg.Room)) && !x.graph.HoldsRef(last.Ref())
@@ -228,7 +228,7 @@ func (p *peer) holdsUpTo(o ordering.Origin, seq uint64) {
 func (x *exchange) push(a dag.Accepted) {
 	run := a.Run.Run()
 	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
-	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol.md#set-back).
+	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol/entries.md#set-back).
 	met := slices.ContainsFunc(all, func(p *peer) bool { return p.handshakeDone })
 	isOwn := last.Origin.Device == x.cfg.Self.Device
 	needsGossip := !x.peers.reliesOnLeader() && len(all)-x.peers.mailboxes() < members-1

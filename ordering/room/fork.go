@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// An origin has forked if it signed two different entries with the same seq (docs/protocol.md#forks). A
+// An origin has forked if it signed two different entries with the same seq (docs/protocol/entries.md#forks). A
 // replica that has both sends them to its peers as proof, and the leader removes the origin from the voters
 // and the view. Only one of the branches becomes final.
 

@@ -54,7 +54,7 @@ func (l *ledger) hardState() ordering.SignedHardState {
 }
 
 // provesRollback reports whether p was signed by this replica but is ahead of its disk, which proves a rollback
-// (docs/protocol.md#set-back).
+// (docs/protocol/entries.md#set-back).
 func (l *ledger) provesRollback(p *ordering.SignedHardState) bool {
 	if p == nil || p.Origin != l.cfg.Self {
 		return false

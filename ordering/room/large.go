@@ -8,7 +8,7 @@ import (
 )
 
 // In a large room, the cost of a message must not grow quadratically with the number of members
-// (docs/protocol.md#large-rooms). The leader therefore forwards entries (spread.go), only seat holders acknowledge them,
+// (docs/protocol/election.md#large-rooms). The leader therefore forwards entries (spread.go), only seat holders acknowledge them,
 // and other members report their progress infrequently.
 
 // SmallRoom is the largest room size at which all members connect to each other and may be in the view.

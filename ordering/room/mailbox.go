@@ -9,7 +9,7 @@ import (
 )
 
 // A mailbox is a replica that stores and forwards entries but writes none. It can be designated as a voter
-// (docs/protocol.md#mailboxes).
+// (docs/protocol/mailboxes.md#mailboxes).
 
 // isReplica reports whether d is a member or mailbox, and so should receive the room's entries and records (M1).
 func (s *shared) isReplica(d ordering.DeviceKey) bool {

@@ -12,7 +12,7 @@ import (
 const confirmWait = StandingInterval + 2*tick
 
 // tickPause is the state by which a leader that does not rest yet skips the ticks that could tell nobody anything new
-// (docs/protocol.md#control-log). Each tick wakes every seat holder, and keeps its link at the fast heartbeat rate.
+// (docs/protocol/control-log.md#control-log). Each tick wakes every seat holder, and keeps its link at the fast heartbeat rate.
 type tickPause struct {
 	on        bool      // the last tick that was due was skipped
 	owesTick  bool      // something has changed since the last tick, so the next one is not skipped

@@ -42,7 +42,7 @@ func (r *relays) remember(id relayID) {
 }
 
 // signal sends s to a member, directly if it is connected and otherwise by relay. Until the status handshake
-// has ruled out a local rollback, a connected peer is sent only our status (docs/protocol.md#set-back).
+// has ruled out a local rollback, a connected peer is sent only our status (docs/protocol/entries.md#set-back).
 func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 	if to == ps.cfg.Self.Device || ps.rolledBack {
 		return

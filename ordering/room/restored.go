@@ -10,7 +10,7 @@ import (
 // AwaitMember marks the disk of a sole voter as a copy that may be out of date. It suits a replica that writes no
 // entries; others take a new instance and set [Config.Predecessor]. The replica then starts no
 // election until a member has reported its record of our progress, unless there is no other member. New terms
-// and epochs would otherwise conceal the rollback (docs/protocol.md#set-back). Call it after Resume and
+// and epochs would otherwise conceal the rollback (docs/protocol/entries.md#set-back). Call it after Resume and
 // before the first Ready.
 func (c *Core) AwaitMember() {
 	if c.finality != nil && !c.cfg.mutantCopyLeads() {

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-// The leader of a large room passes runs and Acks on to the observers (docs/protocol.md#large-rooms). It first waits
+// The leader of a large room passes runs and Acks on to the observers (docs/protocol/election.md#large-rooms). It first waits
 // briefly for a run to become final. Each observer then gets the run and the proof of its place together, and handles
 // both with one wake-up and one commit.
 

@@ -17,7 +17,7 @@ const (
 
 // statusExchange exchanges status messages with peers. Each reports the sender's progress in the control log and
 // final list, and its record of the receiver's progress. The first exchange on a connection is a handshake
-// that detects disk rollbacks (docs/protocol.md#set-back).
+// that detects disk rollbacks (docs/protocol/entries.md#set-back).
 type statusExchange struct {
 	*shared
 	peers    *peers

@@ -8,7 +8,7 @@ import (
 
 // Without a leader, every member of a large room compares and forwards entries by itself. If a whole class began that at
 // once, the traffic would delay the election. So the members first wait briefly for a successor, which then passes on
-// what was written meanwhile (docs/protocol.md#large-rooms).
+// what was written meanwhile (docs/protocol/election.md#large-rooms).
 
 // Timeouts of a change of leader in a large room.
 const (

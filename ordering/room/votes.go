@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-// This file detects double voting (docs/protocol.md#twice). A replica's signed hard state includes its vote.
+// This file detects double voting (docs/protocol/control-log.md#twice). A replica's signed hard state includes its vote.
 // A leader sends out its voters' signed states, and each replica compares them with its own copies. Two
 // different votes in one term prove that the voter is malicious or was rolled back.
 

@@ -1,4 +1,4 @@
-// Package seats plans the Raft configuration of a room's control log (docs/protocol.md#seats). A seat is a
+// Package seats plans the Raft configuration of a room's control log (docs/protocol/control-log.md#seats). A seat is a
 // position as voter or learner. A room starts with the creator as its only voter, and grows to 3 and then 5
 // voters.
 //

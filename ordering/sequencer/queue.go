@@ -128,7 +128,7 @@ func (q *Queue) Emitted(v ordering.Vector) {
 }
 
 // Lost removes the run that ends at last, because another branch of its forked chain became final
-// (docs/protocol.md#forks).
+// (docs/protocol/entries.md#forks).
 func (q *Queue) Lost(last ordering.Ref) {
 	if lost := q.byHash[last.Hash]; lost != nil {
 		q.removeFrom(lost.origin, func(r *queued) bool { return r == lost })

@@ -122,7 +122,7 @@ func chooseFaults(seed uint64, r *rand.Rand) Faults {
 		f = f.With(Fault(r.IntN(int(Fork))))
 	}
 	if f.Has(OldImage) {
-		// A rollback is detected only by reaching a peer that saw the lost state (docs/protocol.md#set-back),
+		// A rollback is detected only by reaching a peer that saw the lost state (docs/protocol/entries.md#set-back),
 		// so exclude the faults that disconnect peers.
 		f &= Faults(0).With(OldImage, Double, Stall, Walls, Drift, Join, Repeat, Unruly)
 	}

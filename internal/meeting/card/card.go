@@ -1,5 +1,5 @@
 // Package card implements the rules of cards: polls, lists of speakers or questions, minutes, and the roll,
-// agenda, motions and elections of a formal meeting (docs/protocol.md#cards). A [Move] is an action on a card, such as a vote, and a card's state is a pure
+// agenda, motions and elections of a formal meeting (docs/protocol/cards.md#cards). A [Move] is an action on a card, such as a vote, and a card's state is a pure
 // function of its moves in room order. A [Board] applies the moves, and can roll back those that are not
 // final. The package uses no disk, network or clock.
 package card

@@ -1,5 +1,5 @@
 // Package minutes builds meeting minutes from signed room entries, called the evidence. It renders them as
-// plain text or as an HTML page that embeds the evidence, and verifies such pages (docs/protocol.md#minutes).
+// plain text or as an HTML page that embeds the evidence, and verifies such pages (docs/protocol/cards.md#minutes).
 // It uses no node, disk or clock.
 //
 // A page is verified by rendering it again from its evidence and comparing the two. The rules, wording and

@@ -1,7 +1,7 @@
 // Package sealed provides a Noise-encrypted message channel between a web page and a node over plain HTTP,
 // which protects against eavesdropping. The node sends on one streamed response, and the page sends
 // sequential POST requests, because WebSockets to a bare IP address hang on some phones.
-// docs/protocol.md#page specifies the format. The package contains no chat logic.
+// docs/protocol/phones.md#page specifies the format. The package contains no chat logic.
 package sealed
 
 import (

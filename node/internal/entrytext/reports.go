@@ -10,7 +10,7 @@ import (
 	"tertulia/storage"
 )
 
-// This file defines the invisible lines that accompany disappearing messages (docs/protocol.md#disappearing).
+// This file defines the invisible lines that accompany disappearing messages (docs/protocol/entries.md#disappearing).
 
 // MaxReported limits the length of each list in a Report.
 const MaxReported = 256

@@ -8,7 +8,7 @@ import (
 	"tertulia/node/internal/timerclock"
 )
 
-// This file schedules the work on disappearing messages (docs/protocol.md#disappearing).
+// This file schedules the work on disappearing messages (docs/protocol/entries.md#disappearing).
 
 const (
 	expiryPause   = 500 * time.Millisecond // minimum time between two passes, so that a burst is handled at once

@@ -97,7 +97,7 @@ func (h *History) Earlier(ctx context.Context, r *replica.Room, of *storage.Row)
 }
 
 // A deletion carries releases: signatures that allow members to erase the encrypted bodies of a message and
-// its edits too (docs/protocol.md#erasure).
+// its edits too (docs/protocol/entries.md#erasure).
 
 // Revisions returns a message followed by its edits, at most limit rows in total.
 func (h *History) Revisions(ctx context.Context, r *replica.Room, of *storage.Row, limit int) ([]storage.Row, error) {

@@ -1,5 +1,5 @@
 // Package mailbox implements the server side of a mailbox: a node that stores rooms' encrypted entries and
-// files for members who are offline (docs/protocol.md#mailboxes). It never has a room key. Ordinary replicas
+// files for members who are offline (docs/protocol/mailboxes.md#mailboxes). It never has a room key. Ordinary replicas
 // run the rooms, and package mailing is the client side.
 //
 // [Mailbox] serves the remote procedures (see [Call]), manages the links that authorize users, and enforces

@@ -24,7 +24,7 @@ import (
 // A browser can claim to be a phone user who is already in the room. The node that serves the browser lists the claim
 // in its notice, and the browser shows a number. The person's other browser, or an administrator, confirms the claim
 // by typing that number. A node that stores the person's key then sends the key to the new browser, so every version
-// of the program keeps seeing one person with one vote (docs/protocol.md#claims).
+// of the program keeps seeing one person with one vote (docs/protocol/phones.md#claims).
 //
 // This file has the side of the claiming browser, and confirm.go has the side of those who answer.
 

@@ -20,7 +20,7 @@ import (
 
 // Each member publishes one signed notice per room. It lists the addresses that the member serves, the phone
 // users who are present or waiting there, and its answers as an administrator. Members relay the newest
-// notice of each device, and check the author's rights each time they use it (docs/protocol.md#phones).
+// notice of each device, and check the author's rights each time they use it (docs/protocol/phones.md#phones).
 
 // Rate limit for sending a room's notices.
 const (

@@ -14,7 +14,7 @@ import (
 )
 
 // Under chat.RulePhones, every member serves the phones that have another member's code, and stands in for the
-// notifications of members that are offline (docs/protocol.md#shared-phones).
+// notifications of members that are offline (docs/protocol/phones.md#shared-phones).
 
 // SetSharing turns chat.RulePhones on or off.
 func (ds *decisions) SetSharing(ctx context.Context, r *replica.Room, on bool) error {

@@ -12,7 +12,7 @@ import (
 )
 
 // A lost phone still has its person's key. After a sign-out, that key is therefore not enough: a browser must also
-// present a proof, which is the key of a browser that an administrator has confirmed since (docs/protocol.md#sign-out).
+// present a proof, which is the key of a browser that an administrator has confirmed since (docs/protocol/phones.md#sign-out).
 
 // proof is the seed of a confirmed browser's key. The zero value is no proof.
 type proof = [ed25519.SeedSize]byte

@@ -20,7 +20,7 @@ import (
 )
 
 // While a room is open to phones, a member keeps a tunnel to each of the room's mailboxes that has a web address.
-// The mailbox forwards the pages' encrypted channels through it (docs/protocol.md#anywhere). Rooms share no tunnel,
+// The mailbox forwards the pages' encrypted channels through it (docs/protocol/phones.md#anywhere). Rooms share no tunnel,
 // so each has its own limits and flow control. This file is the member's side, and gateway.go is the mailbox's.
 
 // Timing of tunnels.

@@ -14,7 +14,7 @@ import (
 )
 
 // Probe exposes a room's internals to whole-node tests, which simulate hostile members and adjust timers.
-// tidy_test.go enforces that nothing else uses it. Except for Do and Post, the fields may be used only on the
+// internal/repocheck enforces that nothing else uses it. Except for Do and Post, the fields may be used only on the
 // room's goroutine.
 type Probe struct {
 	Do   func(context.Context, func() error) error

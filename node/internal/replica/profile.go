@@ -14,7 +14,7 @@ import (
 	"tertulia/storage"
 )
 
-// A group's profile is its picture and its description (docs/protocol.md#profile). Each change is an encrypted line that
+// A group's profile is its picture and its description (docs/protocol/entries.md#profile). Each change is an encrypted line that
 // earlier versions skip. Of the lines that administrators wrote, the one with the greatest Lamport key counts.
 
 // profileField tracks the lines that set one field of the profile.

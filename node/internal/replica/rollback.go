@@ -22,7 +22,7 @@ import (
 )
 
 // This file handles rollback: members have seen more from this replica than its disk holds, typically after a
-// backup was restored (docs/protocol.md#set-back). Anything written since the restore may fork the replica's
+// backup was restored (docs/protocol/entries.md#set-back). Anything written since the restore may fork the replica's
 // chain. So the device takes a new instance id and fetches the room again from the members. Entries that only
 // the old copy has are then reposted under the new instance, with their authors' original signatures. The old
 // copy is kept until that is done (storage.SetAside).

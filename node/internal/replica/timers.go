@@ -15,7 +15,7 @@ import (
 )
 
 // This file has the steps of disappearing messages that must happen in the commit that stores them. Package erasure
-// has the others (docs/protocol.md#disappearing).
+// has the others (docs/protocol/entries.md#disappearing).
 
 // timerSetting caches a room's timer. Unlike the published view, it includes the entries that are being stored.
 type timerSetting struct {

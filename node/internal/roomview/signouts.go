@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-// SignOuts records which browsers an administrator has signed out (docs/protocol.md#sign-out).
+// SignOuts records which browsers an administrator has signed out (docs/protocol/phones.md#sign-out).
 type SignOuts struct {
 	Count int // of the decisions, for detecting a change
 

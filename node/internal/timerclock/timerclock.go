@@ -1,5 +1,5 @@
 // Package timerclock measures the periods of disappearing messages on a computer whose date may be wrong
-// (docs/protocol.md#timer-clock).
+// (docs/protocol/entries.md#timer-clock).
 //
 // It offers two measures. Timer time follows the date, so it includes the time for which the computer was off, but it
 // does not go back. It decides only what this node shows. A [storage.Deadline] counts the time for which the node has

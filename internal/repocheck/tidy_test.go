@@ -1,4 +1,4 @@
-package main
+package repocheck
 
 import (
 	"errors"
@@ -20,13 +20,16 @@ import (
 // The plan of the program: what lies at the top, who may import what, and which
 // packages are pure. These tests read the source of all build tags, without its tests.
 
+// repoRoot is the top of the repository, relative to this package.
+const repoRoot = "../.."
+
 // module is the import path of the root.
 const module = "tertulia"
 
 // topLevel lists what lies at the top, beside hidden files and what .gitignore names.
 var topLevel = strings.Fields(`
 	README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE Makefile FyneApp.toml go.mod go.sum
-	main.go gui.go nogui.go profile.go glshim_linux.go protocol_test.go tidy_test.go
+	main.go gui.go nogui.go profile.go glshim_linux.go
 	api assets bench chat cli client desktop docs e2e election internal node ordering p2p packaging storage ui`)
 
 // reserved names what only some places may import. A place is a folder, a
@@ -150,7 +153,7 @@ var outsideFuncs = map[string][]string{
 }
 
 func TestTidyTree(t *testing.T) {
-	src, err := readSource(os.DirFS("."))
+	src, err := readSource(os.DirFS(repoRoot))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -160,7 +163,7 @@ func TestTidyTree(t *testing.T) {
 		}
 	}
 	for _, name := range topLevel {
-		if _, err := os.Stat(name); err != nil {
+		if _, err := os.Stat(path.Join(repoRoot, name)); err != nil {
 			t.Errorf("topLevel names what is not there: %v", err)
 		}
 	}
