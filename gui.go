@@ -91,7 +91,9 @@ func openWindow(ctx context.Context, w cli.Window) error {
 			return datakey.Access{Keyring: desktop.HasKeyring(), Passphrase: now}.SetPassphrase(w.Dir, next)
 		},
 		Backup: func(ctx context.Context, file, passphrase string) error {
-			_, err := backup.Save(file, false, backup.Lock{Passphrase: passphrase}, func(to io.Writer) error { return w.Node.Backup(ctx, to) })
+			_, err := backup.Save(file, false, backup.Lock{Passphrase: passphrase}, func(to io.Writer) error {
+				return w.Node.Backup(ctx, to)
+			})
 			return err
 		},
 		Restore: func(ctx context.Context, file, passphrase string) error {

@@ -43,7 +43,23 @@ func (s *service) outcome(call string, sent chat.Sent, err error) *pb.Outcome {
 
 func draft(m *pb.SendMessageRequest) chat.Draft {
 	from := chat.Source{Room: m.GetForwardRoom(), ID: m.GetForwardId()}
-	return chat.Draft{Room: roomRef(m.GetRoom()), Forward: from, Username: m.GetUsername(), Kind: chat.Kind(m.GetKind()), Text: m.GetText(), ReplyTo: m.GetReplyTo(), File: m.GetFile(), Album: m.GetAlbum(), LinkPreview: schema.ChatLinkPreview(m.GetLinkPreview()), Card: schema.ChatCardSpec(m.GetCard()), Move: schema.ChatMove(m.GetMove()), ClientID: m.GetClientId(), Bot: m.GetBot(), Written: schema.ChatTime(m.GetWrittenUnixMs()), UntilFinal: m.GetUntilFinal()}
+	return chat.Draft{
+		Room:        roomRef(m.GetRoom()),
+		Forward:     from,
+		Username:    m.GetUsername(),
+		Kind:        chat.Kind(m.GetKind()),
+		Text:        m.GetText(),
+		ReplyTo:     m.GetReplyTo(),
+		File:        m.GetFile(),
+		Album:       m.GetAlbum(),
+		LinkPreview: schema.ChatLinkPreview(m.GetLinkPreview()),
+		Card:        schema.ChatCardSpec(m.GetCard()),
+		Move:        schema.ChatMove(m.GetMove()),
+		ClientID:    m.GetClientId(),
+		Bot:         m.GetBot(),
+		Written:     schema.ChatTime(m.GetWrittenUnixMs()),
+		UntilFinal:  m.GetUntilFinal(),
+	}
 }
 
 func sentMessage(s chat.Sent) *pb.SendMessageResponse {

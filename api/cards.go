@@ -32,7 +32,14 @@ func (s cardService) Cards(ctx context.Context, req *connect.Request[pb.CardsReq
 	}
 	m := req.Msg
 	cards, err := guest.LimitCards(s.node, chat.GuestOf(ctx)).Cards(ctx, chat.CardQuery{
-		Room: roomRef(m.GetRoom()), Username: m.GetUsername(), IDs: m.GetIds(), Open: m.GetOpen(), Newest: int(m.GetNewest()), Names: m.GetNames(), Roll: m.GetRoll(), Agenda: m.GetAgenda(),
+		Room:     roomRef(m.GetRoom()),
+		Username: m.GetUsername(),
+		IDs:      m.GetIds(),
+		Open:     m.GetOpen(),
+		Newest:   int(m.GetNewest()),
+		Names:    m.GetNames(),
+		Roll:     m.GetRoll(),
+		Agenda:   m.GetAgenda(),
 	})
 	return connect.NewResponse(&pb.CardsResponse{Cards: schema.Cards(cards)}), err
 }

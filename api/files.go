@@ -28,7 +28,8 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 	next, size := &pb.ExportResponse{NoDisappearing: filtered}, 0
 	err = export(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetTentative(), func(object []byte) error {
 		next.Messages = append(next.Messages, string(object))
-		if size += len(object); size < exportBatchBytes {
+		size += len(object)
+		if size < exportBatchBytes {
 			return nil
 		}
 		full := next
@@ -50,7 +51,11 @@ func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.Im
 
 func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.AddFileRequest]) (*connect.Response[pb.AddFileResponse], error) {
 	return receiveFile(s, stream, func(r *pb.AddFileRequest) *[]byte { return &r.Data }, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
-		o := chat.FileOptions{KeepMetadata: first.GetKeepMetadata(), Voice: first.GetVoice(), Uncleaned: new(chat.Uncleaned)}
+		o := chat.FileOptions{
+			KeepMetadata: first.GetKeepMetadata(),
+			Voice:        first.GetVoice(),
+			Uncleaned:    new(chat.Uncleaned),
+		}
 		file, err := s.node(ctx).AddFile(ctx, first.GetName(), r, o)
 		return &pb.AddFileResponse{File: file, Uncleaned: string(*o.Uncleaned)}, err
 	})

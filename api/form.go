@@ -44,7 +44,8 @@ func readForm(r *http.Request, body []byte, saying ...string) (f form, err error
 	case kind == formData:
 		f = form{}
 		var file *multipart.Part
-		if file, err = f.readUntilFile(partsOf(r, bytes.NewReader(body)), saying); file != nil {
+		file, err = f.readUntilFile(partsOf(r, bytes.NewReader(body)), saying)
+		if file != nil {
 			err = errFile
 		}
 	case kind == urlencoded && laterField.Match(body):
@@ -111,7 +112,8 @@ func (f form) readUntilFile(parts *multipart.Reader, fields []string) (*multipar
 		if err != nil {
 			return nil, errForm.WithCause(err)
 		}
-		if left -= int64(len(name) + len(value)); left > 0 {
+		left -= int64(len(name) + len(value))
+		if left > 0 {
 			if err := f.add(name, value); err != nil {
 				return nil, err
 			}

@@ -16,7 +16,12 @@ import (
 )
 
 // nodeMethodOfRPC maps an RPC that guests may call to the node method that serves it, where the two names differ.
-var nodeMethodOfRPC = map[string]string{"SendMessage": "Send", "SendMessages": "SendAll", "Messages": "Finals", "History": "Finals"}
+var nodeMethodOfRPC = map[string]string{
+	"SendMessage":  "Send",
+	"SendMessages": "SendAll",
+	"Messages":     "Finals",
+	"History":      "Finals",
+}
 
 // guestGate rejects calls that a guest (a client on another machine) may not make, before reading the request
 // body. That includes the plain HTTP API.

@@ -25,7 +25,9 @@ const (
 // check must return nil if it does; see node.Node.Check.
 func HandleHealth(mux *http.ServeMux, check func(context.Context) error) {
 	h := &health{check: check}
-	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "The process works.") })
+	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprintln(w, "The process works.")
+	})
 	mux.HandleFunc("GET /readyz", h.serveReady)
 	mux.Handle(grpchealth.NewHandler(h, connect.WithReadMaxBytes(maxRequestBytes)))
 }

@@ -53,7 +53,8 @@ func history(ctx context.Context, n Node, req *pb.HistoryRequest) (*pb.HistoryRe
 	}
 	if token := req.GetPageToken(); len(token) > 0 {
 		var err error
-		if at, err = parsePageToken(token); err != nil {
+		at, err = parsePageToken(token)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -83,7 +84,11 @@ func history(ctx context.Context, n Node, req *pb.HistoryRequest) (*pb.HistoryRe
 	if !req.GetTentative() {
 		return resp, nil
 	}
-	page, err := n.Page(ctx, chat.PageQuery{Room: room, After: cmp.Or(at.tail, chat.BeforeTentative), Limit: chat.MaxPage})
+	page, err := n.Page(ctx, chat.PageQuery{
+		Room:  room,
+		After: cmp.Or(at.tail, chat.BeforeTentative),
+		Limit: chat.MaxPage,
+	})
 	if err != nil {
 		return nil, err
 	}

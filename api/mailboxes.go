@@ -19,7 +19,12 @@ func (s mailboxService) AddMailbox(ctx context.Context, req *connect.Request[pb.
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
-	mailbox, err := s.node.AddMailbox(ctx, chat.MailboxOptions{Link: req.Msg.GetLink(), Room: req.Msg.GetRoom(), Settle: req.Msg.GetSettle(), Force: req.Msg.GetForce()})
+	mailbox, err := s.node.AddMailbox(ctx, chat.MailboxOptions{
+		Link:   req.Msg.GetLink(),
+		Room:   req.Msg.GetRoom(),
+		Settle: req.Msg.GetSettle(),
+		Force:  req.Msg.GetForce(),
+	})
 	return connect.NewResponse(&pb.AddMailboxResponse{Mailbox: schema.Mailbox(mailbox)}), err
 }
 
@@ -42,7 +47,12 @@ func (s mailboxService) Settle(ctx context.Context, req *connect.Request[pb.Sett
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
-	return connect.NewResponse(&pb.SettleResponse{}), s.node.Settle(ctx, chat.SettleOptions{Room: req.Msg.GetRoom(), Who: req.Msg.GetWho(), On: req.Msg.GetOn(), Force: req.Msg.GetForce()})
+	return connect.NewResponse(&pb.SettleResponse{}), s.node.Settle(ctx, chat.SettleOptions{
+		Room:  req.Msg.GetRoom(),
+		Who:   req.Msg.GetWho(),
+		On:    req.Msg.GetOn(),
+		Force: req.Msg.GetForce(),
+	})
 }
 
 // mailboxAdminService implements the calls of [chat.MailboxAdmin]. guestGate keeps out guests without an owner's link.

@@ -54,7 +54,8 @@ func (u *upload[T]) Read(b []byte) (int, error) {
 		}
 		part := u.part(&u.request)
 		*part = (*part)[:0] // Connect does not decode an empty message
-		if u.err = u.conn.Receive(&u.request); u.err == nil {
+		u.err = u.conn.Receive(&u.request)
+		if u.err == nil {
 			u.rest = *part
 		}
 	}

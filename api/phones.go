@@ -31,8 +31,11 @@ func (s phoneService) OpenPhones(ctx context.Context, req *connect.Request[pb.Op
 		return nil, schema.ErrNoPhones
 	}
 	o := chat.PhoneOptions{
-		Room: req.Msg.GetRoom(), Mine: req.Msg.GetMine(), Local: req.Msg.GetLocal(), Projector: req.Msg.GetProjector(),
-		Expires: time.Duration(req.Msg.GetExpiresMs()) * time.Millisecond,
+		Room:      req.Msg.GetRoom(),
+		Mine:      req.Msg.GetMine(),
+		Local:     req.Msg.GetLocal(),
+		Projector: req.Msg.GetProjector(),
+		Expires:   time.Duration(req.Msg.GetExpiresMs()) * time.Millisecond,
 	}
 	if o.Local && !isLocalCaller(ctx, req.Peer().Addr) {
 		return nil, errNotLocal

@@ -151,7 +151,12 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 	if err != nil {
 		return chat.Draft{}, err
 	}
-	said := jsonline.Said{Text: string(body), Username: q.Get("username"), ReplyTo: q.Get("reply_to"), ClientID: q.Get("client_id")}
+	said := jsonline.Said{
+		Text:     string(body),
+		Username: q.Get("username"),
+		ReplyTo:  q.Get("reply_to"),
+		ClientID: q.Get("client_id"),
+	}
 	asked := struct {
 		*jsonline.Said
 		Until string `json:"until"`
@@ -175,7 +180,8 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 			return chat.Draft{}, notJSON(err)
 		}
 		var problem *chat.Error
-		if ofCard, problem = jsonline.OfCard(body, time.Now()); problem != nil {
+		ofCard, problem = jsonline.OfCard(body, time.Now())
+		if problem != nil {
 			return chat.Draft{}, problem
 		}
 	}
@@ -197,7 +203,8 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 func botDraft(said jsonline.Said, until string) (chat.Draft, error) {
 	d := said.Draft()
 	d.Username, d.Bot = cmp.Or(d.Username, defaultBotName), true
-	if d.UntilFinal = until == "final"; !d.UntilFinal && cmp.Or(until, "sent") != "sent" {
+	d.UntilFinal = until == "final"
+	if !d.UntilFinal && cmp.Or(until, "sent") != "sent" {
 		return d, chat.Errorf(chat.CodeInvalid, "until is sent or final, not %q.", until)
 	}
 	return d, nil
@@ -303,7 +310,8 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 		req.Resume = &pb.Cursor{Index: index}
 	}
 	if text := q.Get("tentative"); text != "" {
-		if tentative, err = strconv.ParseBool(text); err != nil {
+		tentative, err = strconv.ParseBool(text)
+		if err != nil {
 			return nil, false, chat.Errorf(chat.CodeInvalid, "tentative is true or false, not %q.", text)
 		}
 	}
@@ -335,8 +343,13 @@ func (p plainStream) event(e *pb.MessagesResponse) error {
 		return nil
 	}
 	return p.write(jsonline.Attached{
-		Event: "attached", NodeID: a.GetNodeId(), PeerID: a.GetPeerId(), Room: a.GetRoom(), RoomID: a.GetRoomId(),
-		FinalIndex: a.GetFinalIndex(), Index: a.GetIndex(),
+		Event:      "attached",
+		NodeID:     a.GetNodeId(),
+		PeerID:     a.GetPeerId(),
+		Room:       a.GetRoom(),
+		RoomID:     a.GetRoomId(),
+		FinalIndex: a.GetFinalIndex(),
+		Index:      a.GetIndex(),
 	}, &a.Index)
 }
 

@@ -85,7 +85,8 @@ func openPostedFile(r *http.Request) (*postedFile, error) {
 		}
 		p.file, p.name = file, cmp.Or(p.name, file.FileName())
 	}
-	if p.name = cmp.Or(p.fields.Get("name"), p.name); p.name == "" {
+	p.name = cmp.Or(p.fields.Get("name"), p.name)
+	if p.name == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "The file has no name.").WithHint("Name it in the address: files?name=plan.pdf")
 	}
 	return p, checkFields(url.Values{"name": {p.name}})

@@ -16,7 +16,11 @@ func (s *service) Space(ctx context.Context, _ *connect.Request[pb.SpaceRequest]
 }
 
 func (s *service) ClearFiles(ctx context.Context, req *connect.Request[pb.ClearFilesRequest]) (*connect.Response[pb.ClearFilesResponse], error) {
-	cleared, err := s.node(ctx).ClearFiles(ctx, chat.Clearing{Room: roomRef(req.Msg.GetRoom()), Message: req.Msg.GetId(), Force: req.Msg.GetForce()})
+	cleared, err := s.node(ctx).ClearFiles(ctx, chat.Clearing{
+		Room:    roomRef(req.Msg.GetRoom()),
+		Message: req.Msg.GetId(),
+		Force:   req.Msg.GetForce(),
+	})
 	return connect.NewResponse(&pb.ClearFilesResponse{Cleared: schema.Cleared(cleared)}), err
 }
 

@@ -97,7 +97,8 @@ func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, out receiver,
 		if _, err := out.await(changes); err != nil {
 			return err
 		}
-		if room, err = n.Room(ctx, d.room); err != nil {
+		room, err = n.Room(ctx, d.room)
+		if err != nil {
 			return err
 		}
 	}

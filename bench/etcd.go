@@ -49,7 +49,8 @@ func startEtcd(ctx context.Context, dir string) (cluster, error) {
 	}
 	for i, port := range ports {
 		cfg := clientv3.Config{Endpoints: []string{local(port)}, Logger: zap.NewNop()}
-		if e.clients[i], err = clientv3.New(cfg); err != nil {
+		e.clients[i], err = clientv3.New(cfg)
+		if err != nil {
 			return e, err
 		}
 	}

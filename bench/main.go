@@ -55,7 +55,12 @@ func programs(tertulia string) []program {
 		{"leader-calls", "`leader`, gRPC calls", setup{file: tertulia, order: "leader", client: byCalls}.start},
 		{"leader-json", "`leader`, HTTP with JSON", setup{file: tertulia, order: "leader", client: byJSON}.start},
 		{"lamport", "`lamport`, gRPC stream", setup{file: tertulia, order: "lamport", client: byStream}.start},
-		{"readers", "`leader`, stream, three readers", setup{file: tertulia, order: "leader", client: byStream, attached: true}.start},
+		{"readers", "`leader`, stream, three readers", setup{
+			file:     tertulia,
+			order:    "leader",
+			client:   byStream,
+			attached: true,
+		}.start},
 		{"etcd", "etcd " + version("go.etcd.io/etcd/server/v3"), startEtcd},
 		{"nats", "NATS JetStream " + version("github.com/nats-io/nats-server/v2"), startNATS},
 	}
@@ -113,7 +118,8 @@ func run(ctx context.Context, args []string) error {
 		return err
 	}
 	if *rounds > 0 {
-		if results.Machine, err = thisMachine(*out); err != nil {
+		results.Machine, err = thisMachine(*out)
+		if err != nil {
 			return err
 		}
 	}

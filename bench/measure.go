@@ -69,14 +69,17 @@ func play(ctx context.Context, c cluster) (r round, err error) {
 	if _, err = crowd(ctx, c, fewAuthors, warmUp); err != nil {
 		return r, err
 	}
-	if r.P50, r.P99, err = latency(ctx, c); err != nil {
+	r.P50, r.P99, err = latency(ctx, c)
+	if err != nil {
 		return r, err
 	}
-	if r.Few, err = crowd(ctx, c, fewAuthors, crowded); err != nil {
+	r.Few, err = crowd(ctx, c, fewAuthors, crowded)
+	if err != nil {
 		return r, err
 	}
 	start, nodes, client := time.Now(), c.cpu(), cpuOf(os.Getpid())
-	if r.Many, err = crowd(ctx, c, manyAuthors, crowded); err != nil {
+	r.Many, err = crowd(ctx, c, manyAuthors, crowded)
+	if err != nil {
 		return r, err
 	}
 	messages := r.Many * time.Since(start).Seconds()

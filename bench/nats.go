@@ -24,9 +24,15 @@ type jetStream struct {
 // every two minutes as NATS does by default.
 func serveNATS(number int, dir string, clients, peers []int) error {
 	o := &server.Options{
-		ServerName: "n" + strconv.Itoa(number), Host: "127.0.0.1", Port: clients[number],
-		JetStream: true, StoreDir: dir, SyncAlways: true, NoLog: true, NoSigs: true,
-		Cluster: server.ClusterOpts{Name: "compare", Host: "127.0.0.1", Port: peers[number]},
+		ServerName: "n" + strconv.Itoa(number),
+		Host:       "127.0.0.1",
+		Port:       clients[number],
+		JetStream:  true,
+		StoreDir:   dir,
+		SyncAlways: true,
+		NoLog:      true,
+		NoSigs:     true,
+		Cluster:    server.ClusterOpts{Name: "compare", Host: "127.0.0.1", Port: peers[number]},
 	}
 	for _, port := range peers {
 		o.Routes = append(o.Routes, server.RoutesFromStr("nats://"+local(port))...)
@@ -54,14 +60,20 @@ func startNATS(ctx context.Context, dir string) (cluster, error) {
 		if err != nil {
 			return j, err
 		}
-		if j.clients[i], err = jetstream.New(conn); err != nil {
+		j.clients[i], err = jetstream.New(conn)
+		if err != nil {
 			return j, err
 		}
 	}
 	_, err = j.await(ctx, func(ctx context.Context) (int, error) {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second) // requests get no reply until the cluster has formed
 		defer cancel()
-		cfg := jetstream.StreamConfig{Name: stream, Subjects: []string{stream}, Replicas: size, Storage: jetstream.FileStorage}
+		cfg := jetstream.StreamConfig{
+			Name:     stream,
+			Subjects: []string{stream},
+			Replicas: size,
+			Storage:  jetstream.FileStorage,
+		}
 		_, err := j.clients[0].CreateOrUpdateStream(ctx, cfg)
 		return 0, err
 	})

@@ -34,7 +34,8 @@ func serveNode(ctx context.Context, args []string) error {
 	}
 	var ports [2 * size]int
 	for i := range ports {
-		if ports[i], err = strconv.Atoi(args[3+i]); err != nil {
+		ports[i], err = strconv.Atoi(args[3+i])
+		if err != nil {
 			return err
 		}
 	}
@@ -89,7 +90,8 @@ func (n *nodes) startOwn(kind string) (ports []int, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if ports, err = freePorts(2 * size); err != nil {
+	ports, err = freePorts(2 * size)
+	if err != nil {
 		return nil, err
 	}
 	for i := range size {

@@ -102,13 +102,17 @@ func reduce(p *profile.Profile) {
 	for _, s := range p.Sample {
 		s.Location, s.Label, s.NumLabel = s.Location[:min(2, len(s.Location))], nil, nil
 	}
-	p.Sample = slices.DeleteFunc(p.Sample, func(s *profile.Sample) bool { return slices.ContainsFunc(s.Location, isInHash) })
+	p.Sample = slices.DeleteFunc(p.Sample, func(s *profile.Sample) bool {
+		return slices.ContainsFunc(s.Location, isInHash)
+	})
 }
 
 // isInHash reports whether l is in the standard library's SHA-2. If the compiler inlines more there, the constructors
 // become too large to be inlined themselves, and every hash allocates its state on the heap.
 func isInHash(l *profile.Location) bool {
-	return slices.ContainsFunc(l.Line, func(line profile.Line) bool { return hashPackage.MatchString(line.Function.Name) })
+	return slices.ContainsFunc(l.Line, func(line profile.Line) bool {
+		return hashPackage.MatchString(line.Function.Name)
+	})
 }
 
 var hashPackage = regexp.MustCompile(`^crypto/(internal/fips140/)?sha(256|512)\.`)

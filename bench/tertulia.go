@@ -88,11 +88,13 @@ func (s setup) start(ctx context.Context, dir string) (cluster, error) {
 			return t, err
 		}
 		t.api[i] = "http://" + ready.API
-		if t.grpc[i], err = dialGRPC(ready.API); err != nil {
+		t.grpc[i], err = dialGRPC(ready.API)
+		if err != nil {
 			return t, err
 		}
 		if s.client == byStream {
-			if t.streams[i], err = openStream(ctx, t.grpc[i]); err != nil {
+			t.streams[i], err = openStream(ctx, t.grpc[i])
+			if err != nil {
 				return t, err
 			}
 		}

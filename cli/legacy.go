@@ -20,7 +20,10 @@ var legacyFlags = []string{"--servers", "--node-port", "--id", "--peers"}
 // equivalent commands. It returns nil if none of [legacyFlags] was given.
 func explainLegacyFlags(env command.Env, cmd *cobra.Command) error {
 	given := flagValues(env.Args)
-	i := slices.IndexFunc(legacyFlags, func(name string) bool { _, ok := given[name]; return ok })
+	i := slices.IndexFunc(legacyFlags, func(name string) bool {
+		_, ok := given[name]
+		return ok
+	})
 	if i < 0 || cmd.HasParent() && cmd.Name() != "chat" {
 		return nil
 	}

@@ -158,7 +158,11 @@ func (c *Client) RecoverRoom(ctx context.Context, room string) error {
 
 // Invite creates an invite to a room and returns its link.
 func (c *Client) Invite(ctx context.Context, o chat.InviteOptions) (string, error) {
-	resp, err := call(ctx, c.service.Invite, &pb.InviteRequest{Room: o.Room, ExpiresMs: o.Expires.Milliseconds(), Uses: int64(o.Uses)})
+	resp, err := call(ctx, c.service.Invite, &pb.InviteRequest{
+		Room:      o.Room,
+		ExpiresMs: o.Expires.Milliseconds(),
+		Uses:      int64(o.Uses),
+	})
 	return resp.GetInvite(), err
 }
 
@@ -256,7 +260,23 @@ func (c *Client) sendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 }
 
 func sendRequest(d chat.Draft) *pb.SendMessageRequest {
-	return &pb.SendMessageRequest{Room: d.Room, Username: d.Username, Kind: string(d.Kind), Text: d.Text, ReplyTo: d.ReplyTo, File: d.File, Album: d.Album, LinkPreview: schema.LinkPreview(d.LinkPreview), Card: schema.CardSpec(d.Card), Move: schema.Move(d.Move), ForwardRoom: d.Forward.Room, ForwardId: d.Forward.ID, ClientId: d.ClientID, Bot: d.Bot, WrittenUnixMs: schema.UnixMS(d.Written)}
+	return &pb.SendMessageRequest{
+		Room:          d.Room,
+		Username:      d.Username,
+		Kind:          string(d.Kind),
+		Text:          d.Text,
+		ReplyTo:       d.ReplyTo,
+		File:          d.File,
+		Album:         d.Album,
+		LinkPreview:   schema.LinkPreview(d.LinkPreview),
+		Card:          schema.CardSpec(d.Card),
+		Move:          schema.Move(d.Move),
+		ForwardRoom:   d.Forward.Room,
+		ForwardId:     d.Forward.ID,
+		ClientId:      d.ClientID,
+		Bot:           d.Bot,
+		WrittenUnixMs: schema.UnixMS(d.Written),
+	}
 }
 
 func chatSent(s *pb.SendMessageResponse) chat.Sent {
@@ -320,7 +340,10 @@ func (c *Client) RenameRoom(ctx context.Context, room, name string) error {
 
 // SetRoomSettings replaces the node's own settings of a room.
 func (c *Client) SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error {
-	_, err := call(ctx, c.service.SetRoomSettings, &pb.SetRoomSettingsRequest{Room: room, Settings: schema.RoomSettings(s)})
+	_, err := call(ctx, c.service.SetRoomSettings, &pb.SetRoomSettingsRequest{
+		Room:     room,
+		Settings: schema.RoomSettings(s),
+	})
 	return err
 }
 

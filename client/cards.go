@@ -19,7 +19,16 @@ var _ chat.Cards = (*Client)(nil)
 // Cards returns a room's cards (polls, speaker lists, questions and minutes), oldest first. It fails with
 // chat.CodeLater if the node is too old to support cards.
 func (c *Client) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
-	resp, err := call(ctx, c.cards.Cards, &pb.CardsRequest{Room: q.Room, Username: q.Username, Ids: q.IDs, Open: q.Open, Newest: int64(q.Newest), Names: q.Names, Roll: q.Roll, Agenda: q.Agenda})
+	resp, err := call(ctx, c.cards.Cards, &pb.CardsRequest{
+		Room:     q.Room,
+		Username: q.Username,
+		Ids:      q.IDs,
+		Open:     q.Open,
+		Newest:   int64(q.Newest),
+		Names:    q.Names,
+		Roll:     q.Roll,
+		Agenda:   q.Agenda,
+	})
 	return schema.ChatCards(resp.GetCards()), orNoCards(err)
 }
 

@@ -56,7 +56,14 @@ func (c *Cursor) request() *pb.Cursor {
 	if !c.begun {
 		return nil
 	}
-	return &pb.Cursor{Arrival: c.arrival, Position: []byte(c.position), Walked: c.backlogRead, PeerId: c.peerID, Index: c.index, Verify: c.hash != ""}
+	return &pb.Cursor{
+		Arrival:  c.arrival,
+		Position: []byte(c.position),
+		Walked:   c.backlogRead,
+		PeerId:   c.peerID,
+		Index:    c.index,
+		Verify:   c.hash != "",
+	}
 }
 
 // attach records the starting point of a new stream from the node peerID.

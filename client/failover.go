@@ -151,7 +151,8 @@ func (m *failover) race(ctx context.Context, first int) (*failoverConn, error) {
 			if a.err == nil {
 				return m.register(a.node, a.conn), nil
 			}
-			if failures = append(failures, a.err); len(failures) == len(m.nodes) {
+			failures = append(failures, a.err)
+			if len(failures) == len(m.nodes) {
 				return nil, pickDialError(failures)
 			}
 			ask()

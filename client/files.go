@@ -30,7 +30,9 @@ func eachObject(part *pb.ExportResponse, each func(object []byte) error) error {
 // Import reads an exported history into an archived room, and returns the room and the number of new
 // messages. name is used if the file has no room name.
 func (c *Client) Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error) {
-	resp, err := upload(ctx, c.service.Import, file, func(part []byte) *pb.ImportRequest { return &pb.ImportRequest{Name: name, File: part} })
+	resp, err := upload(ctx, c.service.Import, file, func(part []byte) *pb.ImportRequest {
+		return &pb.ImportRequest{Name: name, File: part}
+	})
 	if err != nil {
 		return room, 0, err
 	}

@@ -12,7 +12,11 @@ import (
 // token.
 func (c *Client) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Grant, secret string, err error) {
 	resp, err := call(ctx, c.service.Grant, &pb.GrantRequest{
-		Kind: string(o.Kind), Username: o.Username, Room: o.Room, Owner: o.Owner, ExpiresMs: o.Expires.Milliseconds(),
+		Kind:      string(o.Kind),
+		Username:  o.Username,
+		Room:      o.Room,
+		Owner:     o.Owner,
+		ExpiresMs: o.Expires.Milliseconds(),
 	})
 	return schema.ChatGrant(resp.GetGrant()), resp.GetSecret(), err
 }

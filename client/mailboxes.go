@@ -17,7 +17,12 @@ var (
 
 // AddMailbox implements [chat.Mailboxes].
 func (c *Client) AddMailbox(ctx context.Context, o chat.MailboxOptions) (chat.Mailbox, error) {
-	resp, err := call(ctx, c.mailboxes.AddMailbox, &pb.AddMailboxRequest{Link: o.Link, Room: o.Room, Settle: o.Settle, Force: o.Force})
+	resp, err := call(ctx, c.mailboxes.AddMailbox, &pb.AddMailboxRequest{
+		Link:   o.Link,
+		Room:   o.Room,
+		Settle: o.Settle,
+		Force:  o.Force,
+	})
 	return schema.ChatMailbox(resp.GetMailbox()), orNoMailboxes(err)
 }
 
@@ -59,7 +64,10 @@ func (c *Client) RevokeMailboxLink(ctx context.Context, id string) error {
 
 // SetMailboxLimits implements [chat.MailboxAdmin].
 func (c *Client) SetMailboxLimits(ctx context.Context, room string, l chat.MailboxLimits) error {
-	_, err := call(ctx, c.mailboxAdmin.SetMailboxLimits, &pb.SetMailboxLimitsRequest{Room: room, Limits: schema.MailboxLimits(l)})
+	_, err := call(ctx, c.mailboxAdmin.SetMailboxLimits, &pb.SetMailboxLimitsRequest{
+		Room:   room,
+		Limits: schema.MailboxLimits(l),
+	})
 	return orNoMailboxes(err)
 }
 

@@ -14,7 +14,13 @@ var _ chat.Phones = (*Client)(nil)
 
 // OpenPhones returns an address at which the node serves its web page for phones.
 func (c *Client) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
-	resp, err := call(ctx, c.phones.OpenPhones, &pb.OpenPhonesRequest{Room: o.Room, Mine: o.Mine, Local: o.Local, Projector: o.Projector, ExpiresMs: o.Expires.Milliseconds()})
+	resp, err := call(ctx, c.phones.OpenPhones, &pb.OpenPhonesRequest{
+		Room:      o.Room,
+		Mine:      o.Mine,
+		Local:     o.Local,
+		Projector: o.Projector,
+		ExpiresMs: o.Expires.Milliseconds(),
+	})
 	if err == nil && o.Projector && !resp.GetAddress().GetProjector() { // an older node ignored the Projector option
 		return chat.PhoneAddress{}, schema.ErrNoCards
 	}

@@ -16,7 +16,11 @@ func (c *Client) Space(ctx context.Context) (chat.Space, error) {
 
 // ClearFiles removes files from the node's disk. They can be fetched again.
 func (c *Client) ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error) {
-	resp, err := call(ctx, c.service.ClearFiles, &pb.ClearFilesRequest{Room: what.Room, Id: what.Message, Force: what.Force})
+	resp, err := call(ctx, c.service.ClearFiles, &pb.ClearFilesRequest{
+		Room:  what.Room,
+		Id:    what.Message,
+		Force: what.Force,
+	})
 	return schema.ChatCleared(resp.GetCleared()), err
 }
 

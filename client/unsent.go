@@ -41,7 +41,9 @@ func (c *Client) Keep(j *journal.Journal, person string) {
 // resubmitWithRetry resubmits the journal's messages, retrying after temporary errors, so that they are delivered even
 // if the user sends nothing more.
 func (c *Client) resubmitWithRetry(ctx context.Context) {
-	sendretry.Retry(ctx, minRedial, maxRedial, func() bool { return ctx.Err() == nil && chat.Temporary(c.resubmit(ctx)) })
+	sendretry.Retry(ctx, minRedial, maxRedial, func() bool {
+		return ctx.Err() == nil && chat.Temporary(c.resubmit(ctx))
+	})
 }
 
 // resubmit resubmits the journal's messages and removes those that are already final, because a stream might

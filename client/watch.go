@@ -27,7 +27,9 @@ func (c *Client) Changes(ctx context.Context) <-chan chat.Changes {
 	changes := make(chan chat.Changes, 1)
 	go func() {
 		defer close(changes)
-		follow(ctx, c.service.Changes, &pb.ChangesRequest{}, func(resp *pb.ChangesResponse) { schema.ChatChanges(resp).Tell(changes) },
+		follow(ctx, c.service.Changes, &pb.ChangesRequest{}, func(resp *pb.ChangesResponse) {
+			schema.ChatChanges(resp).Tell(changes)
+		},
 			func(err error) { chat.Changes{All: true, Lost: err}.Tell(changes) })
 	}()
 	return changes

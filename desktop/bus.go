@@ -65,7 +65,13 @@ func Connect() (*Bus, error) {
 	if err != nil {
 		return nil, fmt.Errorf("desktop: join the session bus: %w", err)
 	}
-	b := &Bus{OnOpen: func(string) {}, OnTray: func(bool) {}, conn: conn, notes: make(chan Note, maxNotes), ids: map[string]uint32{}}
+	b := &Bus{
+		OnOpen: func(string) {},
+		OnTray: func(bool) {},
+		conn:   conn,
+		notes:  make(chan Note, maxNotes),
+		ids:    map[string]uint32{},
+	}
 	if err := b.watch(); err != nil {
 		conn.Close()
 		return nil, fmt.Errorf("desktop: watch the session bus: %w", err)

@@ -97,7 +97,8 @@ func xsetting(data []byte, name string) string {
 		case kind[0] == colour:
 			take(4)
 		case kind[0] == text:
-			if value = take(order.Uint32(value)); key == name {
+			value = take(order.Uint32(value))
+			if key == name {
 				return string(value)
 			}
 		}

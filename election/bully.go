@@ -230,7 +230,8 @@ func (b *Bully) compare(v, w *Voter) int {
 func (b *Bully) send(s *Input, to ordering.Origin, k ordering.BullyKind) {
 	m := &ordering.Bully{Kind: k, Term: s.Term, LastTerm: s.LastTerm, LastIndex: s.LastIndex}
 	if k == ordering.Alive || k == ordering.Coordinator {
-		if m.Leader = s.Leader; s.Role == Leader {
+		m.Leader = s.Leader
+		if s.Role == Leader {
 			m.Leader = b.cfg.Self
 		}
 	}

@@ -197,7 +197,8 @@ func (n *Node) RenameRoom(ctx context.Context, ref, name string) error {
 	if err != nil {
 		return err
 	}
-	if name, err = naming.Clean("The room's name", name); err != nil {
+	name, err = naming.Clean("The room's name", name)
+	if err != nil {
 		return err
 	}
 	v := r.View()

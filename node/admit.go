@@ -39,7 +39,8 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	}
 	shown := req.Invite // may be a nearby offer, which is replaced below
 	if !passedOn {
-		if req, err = n.redeemOffer(ctx, r, req); err != nil {
+		req, err = n.redeemOffer(ctx, r, req)
+		if err != nil {
 			return wire.JoinReply{Refused: wire.RefusedNotMember}
 		}
 	}
@@ -53,7 +54,8 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	case n.host.Mailbox && !passedOn:
 		return n.desk.Keep(ctx, r, req, reply)
 	case reply.Refused == wire.RefusedNeedsCreator && !passedOn:
-		if reply.Refused = r.ForwardJoin(ctx, req); reply.Refused == wire.RefusedNeedsCreator {
+		reply.Refused = r.ForwardJoin(ctx, req)
+		if reply.Refused == wire.RefusedNeedsCreator {
 			reply.Admins, reply.Away = r.View().Approvers()
 		}
 	}

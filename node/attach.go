@@ -14,7 +14,8 @@ import (
 // Grant gives one person remote access to this node. secret is the credential: an attach link or a hook
 // token.
 func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Grant, secret string, err error) {
-	if o.Username, err = n.people.Author(ctx, o.Username); err != nil {
+	o.Username, err = n.people.Author(ctx, o.Username)
+	if err != nil {
 		return granted, "", err
 	}
 	switch o.Kind { //nolint:exhaustive // phones come by OpenPhones
@@ -38,8 +39,10 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 	}
 	n.host.Net.AwaitPorts(ctx)
 	link := invite.Attach{
-		Node:   invite.Peer{Device: n.host.Device, Addrs: host.InviteAddrs(n.host.Net.Addrs())},
-		Secret: secret, Username: granted.Username, Expires: granted.Expires,
+		Node:     invite.Peer{Device: n.host.Device, Addrs: host.InviteAddrs(n.host.Net.Addrs())},
+		Secret:   secret,
+		Username: granted.Username,
+		Expires:  granted.Expires,
 	}
 	return granted, link.String(), nil
 }

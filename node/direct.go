@@ -24,7 +24,8 @@ func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (c
 	}
 	var other registry.Contact
 	if person != "" {
-		if other, err = n.rooms.ContactCalled(ctx, room, person); err != nil {
+		other, err = n.rooms.ContactCalled(ctx, room, person)
+		if err != nil {
 			return chat.Room{}, err
 		}
 	}
@@ -44,7 +45,11 @@ func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (c
 			return chat.Room{}, err
 		}
 	}
-	return n.createFromGenesis(ctx, ordering.Genesis{Name: other.Name, Mode: ordering.Lamport, Pair: ordering.Pair{From: own, To: other.Key}})
+	return n.createFromGenesis(ctx, ordering.Genesis{
+		Name: other.Name,
+		Mode: ordering.Lamport,
+		Pair: ordering.Pair{From: own, To: other.Key},
+	})
 }
 
 // AnswerRequest accepts a request for a direct conversation, or refuses it and leaves the room. After a

@@ -38,7 +38,13 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 		return info, err
 	}
 	peerID := p2p.PeerIDOf(row.ID.Origin.Device)
-	info.Author = chat.Member{Name: info.Message.Origin, Title: v.TitleOf(row.ID.Origin.Device), PeerID: peerID, Fingerprint: row.ID.Origin.Device.Fingerprint(), State: chat.PeerLeft}
+	info.Author = chat.Member{
+		Name:        info.Message.Origin,
+		Title:       v.TitleOf(row.ID.Origin.Device),
+		PeerID:      peerID,
+		Fingerprint: row.ID.Origin.Device.Fingerprint(),
+		State:       chat.PeerLeft,
+	}
 	if i := slices.IndexFunc(members, func(m chat.Member) bool { return m.PeerID == peerID }); i >= 0 {
 		info.Author = members[i]
 	}
@@ -48,11 +54,16 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	case err != nil:
 		return info, err
 	case history.IsUnsigned(r, e):
-		return chat.Info{Message: info.Message, Author: chat.Member{Name: info.Author.Name, Title: info.Author.Title, State: chat.PeerLeft},
-			Arrived: arrived, Readers: roomview.ReadersOf(v, info.Message)}, nil
+		return chat.Info{
+			Message: info.Message,
+			Author:  chat.Member{Name: info.Author.Name, Title: info.Author.Title, State: chat.PeerLeft},
+			Arrived: arrived,
+			Readers: roomview.ReadersOf(v, info.Message),
+		}, nil
 	default:
 		info.Arrived = arrived
-		if info.Parents, err = n.history.Parents(ctx, r, e); err != nil {
+		info.Parents, err = n.history.Parents(ctx, r, e)
+		if err != nil {
 			return info, err
 		}
 	}

@@ -46,7 +46,13 @@ func (n *Node) Invites(ctx context.Context, ref string) ([]chat.Invite, error) {
 	n.host.Net.AwaitPorts(ctx)
 	list := make([]chat.Invite, len(standing))
 	for at, i := range standing {
-		c := chat.Invite{ID: invites.ID(i.Key), By: v.Titles[i.By], Uses: int(i.Uses), Used: int(i.Used), Revocable: v.Self && v.MayRevoke(i)}
+		c := chat.Invite{
+			ID:        invites.ID(i.Key),
+			By:        v.Titles[i.By],
+			Uses:      int(i.Uses),
+			Used:      int(i.Used),
+			Revocable: v.Self && v.MayRevoke(i),
+		}
 		if i.ExpiresMS > 0 {
 			c.Expires = time.UnixMilli(i.ExpiresMS)
 		}
@@ -81,7 +87,8 @@ func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 	key := standing[at].Key
 	s := replica.PlainEntry(ordering.KindRevoke, ordering.Revoke{Key: key}.Encode(), nil)
 	if standing[at].By != n.host.Device {
-		if s, err = r.AdminEntry(ctx, ordering.Decision{Deed: ordering.EndInvite, Invite: key}, s.Kind, s.Body); err != nil {
+		s, err = r.AdminEntry(ctx, ordering.Decision{Deed: ordering.EndInvite, Invite: key}, s.Kind, s.Body)
+		if err != nil {
 			return err
 		}
 	}

@@ -57,7 +57,8 @@ func (n *Node) createFromGenesis(ctx context.Context, g ordering.Genesis) (chat.
 	key := roomkey.New()
 	meta := storage.Room{ID: id, Name: g.Name, State: string(chat.Joined), Mode: g.Mode}
 	return n.open(ctx, &storage.Write{
-		Room: id, Meta: &meta,
+		Room:    id,
+		Meta:    &meta,
 		Entries: []storage.Entry{{Entry: run.Run().First(), Run: 1, Sig: run.Run().Sig}},
 		Keys:    []ordering.RoomKey{key},
 	})
@@ -82,7 +83,13 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 	n.startRoom(r)
 	n.membersChanged()
 	m := r.View().Meta
-	n.host.Emit(chat.Event{Type: chat.EventRoom, Room: m.Name, RoomID: r.ID.String(), State: m.State, Waiting: r.View().Room.Waiting})
+	n.host.Emit(chat.Event{
+		Type:    chat.EventRoom,
+		Room:    m.Name,
+		RoomID:  r.ID.String(),
+		State:   m.State,
+		Waiting: r.View().Room.Waiting,
+	})
 	n.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): chat.BeforeAll}})
 	return n.history.RoomOf(context.Background(), r)
 }

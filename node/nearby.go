@@ -52,7 +52,13 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 			if err != nil || l.Room != o.Room || len(list) == chat.MaxNearby {
 				continue
 			}
-			list = append(list, chat.Nearby{Room: naming.OfRoom(o.Name, o.Room), RoomID: o.Room.String(), By: naming.Shown(reply.By, ""), Invite: l.String(), Node: n.rooms.NameOf(d)})
+			list = append(list, chat.Nearby{
+				Room:   naming.OfRoom(o.Name, o.Room),
+				RoomID: o.Room.String(),
+				By:     naming.Shown(reply.By, ""),
+				Invite: l.String(),
+				Node:   n.rooms.NameOf(d),
+			})
 		}
 	}
 	slices.SortFunc(list, func(a, b chat.Nearby) int {

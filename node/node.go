@@ -167,8 +167,14 @@ func Open(cfg Config) (*Node, error) {
 	}
 	store.Clock = cfg.clock
 	n := &Node{
-		Key: store.Key, cfg: cfg, store: store, guests: access.NewGuests(), nearby: nearby{asking: make(chan struct{}, 1)},
-		ready: make(chan struct{}), comparing: make(chan struct{}, 1), runRooms: make(chan *replica.Room, max(registry.MaxRooms, mailbox.MaxRooms)),
+		Key:       store.Key,
+		cfg:       cfg,
+		store:     store,
+		guests:    access.NewGuests(),
+		nearby:    nearby{asking: make(chan struct{}, 1)},
+		ready:     make(chan struct{}),
+		comparing: make(chan struct{}, 1),
+		runRooms:  make(chan *replica.Room, max(registry.MaxRooms, mailbox.MaxRooms)),
 	}
 	sealed, err := files.Open(filepath.Join(cfg.Dir, files.Dir))
 	if err != nil {
@@ -201,7 +207,8 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if err != nil {
 		return err
 	}
-	if h.Mailbox, err = mailbox.Claim(ctx, n.store, n.cfg.Mailbox); err != nil {
+	h.Mailbox, err = mailbox.Claim(ctx, n.store, n.cfg.Mailbox)
+	if err != nil {
 		return err
 	}
 	if err := checkMailbox(n.cfg, h.Mailbox); err != nil {
@@ -235,8 +242,13 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
 	n.env = &replica.Env{
-		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnDeletion: n.eraser.Wake,
-		OnAgreed: n.cache.FetchWaiting,
+		Host:       h,
+		People:     p,
+		Siblings:   backend{n, rooms},
+		Directs:    n.directs,
+		Metrics:    replica.NewMetrics(),
+		OnDeletion: n.eraser.Wake,
+		OnAgreed:   n.cache.FetchWaiting,
 		OnCommit: func(r *replica.Room, w *storage.Write) {
 			n.cache.OnCommit(r, w)
 			n.cards.OnCommit(r, w)
@@ -244,14 +256,19 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 			n.mailbox.OnCommit(r, w)
 			n.courier.OnCommit(r, w)
 		},
-		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
+		Order: core.Config{
+			Priority: int32(n.cfg.Priority),
+			Waits:    core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold},
+			Keep:     n.cfg.Keep,
+		},
 	}
 	n.archives = portable.NewArchives(n.env, rooms, n.cache, n.eraser.Erase)
 	n.archives.Misstates = n.history.Misstates
 	if err := errors.Join(err, n.grants.LoadGrants(ctx, n.store)); err != nil {
 		return err
 	}
-	if n.personal, err = mailing.LoadPersonal(ctx, n.mailing, n.directs, n.membersChanged); err != nil {
+	n.personal, err = mailing.LoadPersonal(ctx, n.mailing, n.directs, n.membersChanged)
+	if err != nil {
 		return err
 	}
 	n.directs.UsesMailbox = n.personal.Uses
@@ -298,17 +315,30 @@ func (n *Node) load(ctx context.Context) error {
 	if err := n.mailbox.Load(ctx); err != nil {
 		return err
 	}
-	if n.relays, err = n.chooseRelays(ctx); err != nil {
+	n.relays, err = n.chooseRelays(ctx)
+	if err != nil {
 		return err
 	}
 	network := p2p.Config{
-		Key: n.host.Key, Instance: n.host.Opened.Instance, Name: n.host.NodeID, Version: n.cfg.Version,
-		Listen: n.cfg.Listen, DNSName: n.cfg.DNSName, LookupIP: n.cfg.lookupIP, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
-		Mailbox: n.host.Mailbox, NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
-		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, Mail: n.mailbox.Serve, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
-		InternetSeeds: n.cfg.InternetSeeds,
-		Sockets:       n.cfg.sockets,
-		Clock:         n.cfg.clock,
+		Key:            n.host.Key,
+		Instance:       n.host.Opened.Instance,
+		Name:           n.host.NodeID,
+		Version:        n.cfg.Version,
+		Listen:         n.cfg.Listen,
+		DNSName:        n.cfg.DNSName,
+		LookupIP:       n.cfg.lookupIP,
+		Bootstrap:      n.cfg.Bootstrap || n.cfg.Relay,
+		Mailbox:        n.host.Mailbox,
+		NoMDNS:         n.cfg.NoMDNS,
+		NoDHT:          n.cfg.NoDHT,
+		BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
+		Log:            n.cfg.Log.With("pkg", "p2p"),
+		Handler:        handler{n},
+		Mail:           n.mailbox.Serve,
+		CausesChanged:  func() { n.host.Notify(chat.Changes{Node: true}) },
+		InternetSeeds:  n.cfg.InternetSeeds,
+		Sockets:        n.cfg.sockets,
+		Clock:          n.cfg.clock,
 	}
 	if n.host.Mailbox {
 		network.Tunnel = n.phones.AdmitTunnel

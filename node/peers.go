@@ -247,7 +247,8 @@ func (n handler) SharedRooms(d ordering.DeviceKey, rooms []ordering.RoomID, name
 	named := false
 	_, ok := n.host.Connections.Change(d, func(p *host.Peer) {
 		p.Rooms = set
-		if named = name != "" && name != p.Name; named {
+		named = name != "" && name != p.Name
+		if named {
 			p.Name = name
 		}
 	})

@@ -24,7 +24,9 @@ func (n *Node) SetRoomDescription(ctx context.Context, room, text string) error 
 	if !utf8.ValidString(text) || utf8.RuneCountInString(text) > chat.MaxDescriptionRunes {
 		return chat.Errorf(chat.CodeInvalid, "A description is UTF-8 text of at most %d characters.", chat.MaxDescriptionRunes)
 	}
-	return n.setRoomProfile(ctx, room, chat.RoomDescription, text, func(p *roomview.Profile) bool { return p.Description == text })
+	return n.setRoomProfile(ctx, room, chat.RoomDescription, text, func(p *roomview.Profile) bool {
+		return p.Description == text
+	})
 }
 
 // SetRoomPicture implements chat.RoomProfiles.
@@ -33,7 +35,9 @@ func (n *Node) SetRoomPicture(ctx context.Context, room string, jpeg []byte) err
 	if err != nil {
 		return err
 	}
-	return n.setRoomProfile(ctx, room, chat.RoomPicture, base64.StdEncoding.EncodeToString(jpeg), func(p *roomview.Profile) bool { return bytes.Equal(p.Picture, jpeg) })
+	return n.setRoomProfile(ctx, room, chat.RoomPicture, base64.StdEncoding.EncodeToString(jpeg), func(p *roomview.Profile) bool {
+		return bytes.Equal(p.Picture, jpeg)
+	})
 }
 
 // setRoomProfile writes the line that sets a field of a room's profile, unless unchanged reports that the profile has that value.

@@ -24,15 +24,29 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 	}
 	portraits, err := n.history.Portraits(ctx)
 	if g := host.PhoneOf(ctx); g != nil { // omit peers and warnings, which could reveal other rooms
-		v := chat.View{NodeID: n.host.NodeID, PeerID: n.host.PeerID(), Username: g.Username, Rooms: rooms, Healthy: !n.host.DiskFails(), Portraits: portraits}
+		v := chat.View{
+			NodeID:    n.host.NodeID,
+			PeerID:    n.host.PeerID(),
+			Username:  g.Username,
+			Rooms:     rooms,
+			Healthy:   !n.host.DiskFails(),
+			Portraits: portraits,
+		}
 		for i := range rooms {
 			v.Online = max(0, rooms[i].Online-1)
 		}
 		return v, err
 	}
 	return chat.View{
-		NodeID: n.host.NodeID, PeerID: n.host.PeerID(), Username: n.people.Chosen(), Rooms: rooms,
-		Peers: n.reporter.PeerList(), Online: n.reporter.Online(), Healthy: !n.host.DiskFails(), Portraits: portraits, Blocked: n.people.Blocks.List(ctx),
+		NodeID:          n.host.NodeID,
+		PeerID:          n.host.PeerID(),
+		Username:        n.people.Chosen(),
+		Rooms:           rooms,
+		Peers:           n.reporter.PeerList(),
+		Online:          n.reporter.Online(),
+		Healthy:         !n.host.DiskFails(),
+		Portraits:       portraits,
+		Blocked:         n.people.Blocks.List(ctx),
 		Warnings:        n.reporter.Causes(ctx),
 		Internet:        n.reporter.Internet(ctx),
 		SuggestInternet: n.reporter.SuggestsInternet(ctx),

@@ -35,7 +35,8 @@ func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms [
 	}
 	if err == nil && !info.IsDir() { // so that an unreadable file is not reported as corrupt
 		var f *os.File
-		if f, err = os.Open(path); err == nil {
+		f, err = os.Open(path)
+		if err == nil {
 			f.Close()
 		}
 	}
@@ -158,7 +159,8 @@ func (w *walker) step() *archive.Record {
 		return nil
 	}
 	l, err, more := w.next()
-	if w.Err = err; err != nil || !more {
+	w.Err = err
+	if err != nil || !more {
 		return nil
 	}
 	w.Messages++

@@ -8,7 +8,8 @@ func (n *Node) listenWeb() {
 		return
 	}
 	var err error
-	if n.webPeers, err = n.host.Net.ListenWeb(n.phones.GatewayURL()); err != nil {
+	n.webPeers, err = n.host.Net.ListenWeb(n.phones.GatewayURL())
+	if err != nil {
 		n.host.Log.Warn("members cannot reach the mailbox at its web address", "err", err)
 	}
 }

@@ -51,7 +51,8 @@ func (e *Encoder) attestation(a *Attestation) {
 	e.U64(a.FinalIndex)
 	e.Str(a.Seat)
 	e.Bytes(a.Snapshot)
-	if e.Flag(a.Ack != nil); a.Ack != nil {
+	e.Flag(a.Ack != nil)
+	if a.Ack != nil {
 		e.U64(a.Ack.Epoch)
 		e.U64(a.Ack.Clock)
 		e.tips(a.Ack.Have)
@@ -60,7 +61,12 @@ func (e *Encoder) attestation(a *Attestation) {
 
 // attestation reads the signed fields and the signature.
 func (d *Decoder) attestation() *Attestation {
-	a := &Attestation{From: d.Origin(), FinalIndex: d.U64(), Seat: d.Str(maxSeat), Snapshot: bytes.Clone(d.Bytes(MaxAttestedSnapshot))}
+	a := &Attestation{
+		From:       d.Origin(),
+		FinalIndex: d.U64(),
+		Seat:       d.Str(maxSeat),
+		Snapshot:   bytes.Clone(d.Bytes(MaxAttestedSnapshot)),
+	}
 	if d.Flag() {
 		a.Ack = &Ack{Instance: a.From.Instance, Epoch: d.U64(), Clock: d.U64(), Have: d.tips()}
 	}

@@ -201,7 +201,8 @@ func (e *Encoder) picture(p Picture) {
 func (d *Decoder) picture() Picture {
 	ahead := *d
 	p := Picture{Width: ahead.U32(), Height: ahead.U32(), Blur: ahead.Str(MaxBlur)}
-	if ahead.Fill(p.Album[:]); ahead.Err != nil || p == (Picture{}) {
+	ahead.Fill(p.Album[:])
+	if ahead.Err != nil || p == (Picture{}) {
 		return Picture{}
 	}
 	*d = ahead

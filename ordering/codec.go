@@ -46,16 +46,28 @@ func (e *Encoder) Flag(v bool) {
 func (e *Encoder) Raw(v []byte) { e.B = append(e.B, v...) }
 
 // Bytes appends a byte string.
-func (e *Encoder) Bytes(v []byte) { e.U32(uint32(len(v))); e.Raw(v) }
+func (e *Encoder) Bytes(v []byte) {
+	e.U32(uint32(len(v)))
+	e.Raw(v)
+}
 
 // Str appends a string.
-func (e *Encoder) Str(v string) { e.U32(uint32(len(v))); e.B = append(e.B, v...) }
+func (e *Encoder) Str(v string) {
+	e.U32(uint32(len(v)))
+	e.B = append(e.B, v...)
+}
 
 // Origin appends an origin.
-func (e *Encoder) Origin(o Origin) { e.Raw(o.Device[:]); e.Raw(o.Instance[:]) }
+func (e *Encoder) Origin(o Origin) {
+	e.Raw(o.Device[:])
+	e.Raw(o.Instance[:])
+}
 
 // ID appends an origin and a seq.
-func (e *Encoder) ID(id EntryID) { e.Origin(id.Origin); e.U64(id.Seq) }
+func (e *Encoder) ID(id EntryID) {
+	e.Origin(id.Origin)
+	e.U64(id.Seq)
+}
 
 // Decoder reads from B what an Encoder has written. After the first error, which is in
 // Err, it returns zeros. Byte strings are slices of B, not copies.
@@ -138,13 +150,22 @@ func (d *Decoder) Flag() bool {
 }
 
 // Hash returns a hash.
-func (d *Decoder) Hash() (h Hash) { copy(h[:], d.Raw(HashSize)); return h }
+func (d *Decoder) Hash() (h Hash) {
+	copy(h[:], d.Raw(HashSize))
+	return h
+}
 
 // Device returns a device.
-func (d *Decoder) Device() (k DeviceKey) { copy(k[:], d.Raw(DeviceSize)); return k }
+func (d *Decoder) Device() (k DeviceKey) {
+	copy(k[:], d.Raw(DeviceSize))
+	return k
+}
 
 // Instance returns an instance.
-func (d *Decoder) Instance() (i Instance) { copy(i[:], d.Raw(InstanceSize)); return i }
+func (d *Decoder) Instance() (i Instance) {
+	copy(i[:], d.Raw(InstanceSize))
+	return i
+}
 
 // Origin returns an origin.
 func (d *Decoder) Origin() Origin { return Origin{Device: d.Device(), Instance: d.Instance()} }
@@ -168,7 +189,8 @@ func (d *Decoder) Str(max int) string { return string(d.Bytes(max)) }
 // Count reads a 16-bit item count. It fails and returns 0 unless the count is between least and most.
 func (d *Decoder) Count(least, most int) int {
 	n := int(d.U16())
-	if d.Check(n >= least && n <= most); d.Err != nil {
+	d.Check(n >= least && n <= most)
+	if d.Err != nil {
 		return 0
 	}
 	return n
@@ -181,7 +203,8 @@ func (d *Decoder) Items(most, size int) int {
 	if n < 0 || n > most { // negative on a 32-bit machine
 		d.Fail(ErrOversize)
 	}
-	if d.Check(n <= len(d.B)/size); d.Err != nil {
+	d.Check(n <= len(d.B)/size)
+	if d.Err != nil {
 		return 0
 	}
 	return n

@@ -95,7 +95,8 @@ func (d Decision) Encode() []byte {
 	case SetTimer:
 		e.U32(d.Seconds)
 	case Delete:
-		if e.ID(d.Message); len(d.Releases) > 0 {
+		e.ID(d.Message)
+		if len(d.Releases) > 0 {
 			e.releases(d.Releases)
 		}
 	}

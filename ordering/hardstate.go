@@ -71,7 +71,8 @@ func DecodePledge(b []byte) (*SignedHardState, error) {
 }
 
 func (e *Encoder) signedHardState(p *SignedHardState) {
-	if e.Flag(p != nil); p != nil {
+	e.Flag(p != nil)
+	if p != nil {
 		e.hardStateFields(p)
 		e.Raw(p.Sig[:])
 	}
@@ -104,7 +105,8 @@ func (d *Decoder) signedHardState() *SignedHardState {
 	}
 	p.Sealed = d.Flag()
 	n := int(d.U8())
-	if d.Check(n <= MaxView); d.Err != nil {
+	d.Check(n <= MaxView)
+	if d.Err != nil {
 		return nil
 	}
 	for i := range n {

@@ -107,7 +107,8 @@ func OriginTag(o Origin) string { return tag(o.Bytes(), idTagLen) }
 // ParseEntryID reads what EntryID.String returns. The first result is an OriginTag.
 func ParseEntryID(s string) (originTag string, seq uint64, err error) {
 	t, n, ok := strings.Cut(s, "/")
-	if seq, err = strconv.ParseUint(n, 10, 64); !ok || err != nil || len(t) != idTagLen || seq == 0 {
+	seq, err = strconv.ParseUint(n, 10, 64)
+	if !ok || err != nil || len(t) != idTagLen || seq == 0 {
 		return "", 0, errors.New("ordering: not a message id")
 	}
 	return t, seq, nil

@@ -30,7 +30,12 @@ func LinkPreviewIn(later []byte) *LinkPreview {
 	rest, marked := bytes.CutPrefix(later, []byte(sectionsMarker))
 	if d := (Decoder{B: rest}); marked && d.U8() == linkSection {
 		section := Decoder{B: d.Bytes(MaxText)}
-		l := &LinkPreview{URL: section.Str(MaxText), Title: section.Str(MaxText), Description: section.Str(MaxText), Picture: section.Bytes(MaxText)}
+		l := &LinkPreview{
+			URL:         section.Str(MaxText),
+			Title:       section.Str(MaxText),
+			Description: section.Str(MaxText),
+			Picture:     section.Bytes(MaxText),
+		}
 		if section.Err == nil && utf8.ValidString(l.URL) && utf8.ValidString(l.Title) && utf8.ValidString(l.Description) {
 			return l
 		}

@@ -337,7 +337,8 @@ func (e *Encoder) tips(tips []Tip) {
 
 func (d *Decoder) tips() []Tip {
 	n := int(d.U8())
-	if d.Check(n > 0 && n <= MaxView); d.Err != nil {
+	d.Check(n > 0 && n <= MaxView)
+	if d.Err != nil {
 		return nil
 	}
 	tips := make([]Tip, n)

@@ -196,7 +196,8 @@ func phoneIPs(state netwatch.State) (ips []netip.Addr) {
 func (b *base) NearIP(d ordering.DeviceKey) (ip netip.Addr) {
 	for _, c := range b.host.Network().ConnsToPeer(idOf(d)) {
 		if a := c.RemoteMultiaddr(); netaddr.IsNear(a) && netaddr.IP(a).Is4() {
-			if ip = netaddr.IP(a); !ip.IsLoopback() {
+			ip = netaddr.IP(a)
+			if !ip.IsLoopback() {
 				return ip
 			}
 		}

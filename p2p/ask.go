@@ -150,7 +150,8 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 		if err != nil || last {
 			return err
 		}
-		if rate.addFrame(0); rate.left() == 0 {
+		rate.addFrame(0)
+		if rate.left() == 0 {
 			return fmt.Errorf("p2p: ask %s by %s: %w", PeerIDOf(d), id, errSlow)
 		}
 	}
@@ -210,7 +211,9 @@ func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.Fil
 // FileWithProgress is like File, but also calls came, on the same goroutine, with the number of bytes of
 // every read.
 func (c *client) FileWithProgress(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, came func(bytes int), each func(piece int, data []byte) error) error {
-	return c.FilePieces(ctx, from, req, came, func(piece int, data []byte) error { return each(piece, bytes.Clone(data)) })
+	return c.FilePieces(ctx, from, req, came, func(piece int, data []byte) error {
+		return each(piece, bytes.Clone(data))
+	})
 }
 
 // FilePieces is like FileWithProgress, but data is valid only until each returns.

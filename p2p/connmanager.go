@@ -86,7 +86,8 @@ func (k *connManager) Members(ties map[ordering.DeviceKey]LinkPriority) {
 			joined = append(joined, d)
 		}
 		l.member, l.near = true, tie != Distant
-		if l.retry.Wake(); l.near {
+		l.retry.Wake()
+		if l.near {
 			k.start(l)
 		} else if !k.cfg.Mailbox {
 			k.spawn(func() { k.closeIfDistant(l) })
@@ -118,7 +119,8 @@ func (k *connManager) seek(infos []peer.AddrInfo) {
 	for _, i := range infos {
 		if d, err := deviceOf(i.ID); err == nil && d != k.self {
 			l := k.peers.link(d)
-			if l.bootstrap = true; !l.member {
+			l.bootstrap = true
+			if !l.member {
 				// Detect its failure quickly: it may be a relay, and dials through a dead relay hang.
 				l.setQuick(true)
 			}
@@ -348,7 +350,8 @@ func (k *connManager) claim(s *session, hello *wire.Hello) bool {
 		restarted := first != nil && !s.opened && first.BootID != hello.BootID
 		returned := restarted && hello.BootID == l.replaced
 		if returned {
-			if l.returns++; l.returns >= twinReturns {
+			l.returns++
+			if l.returns >= twinReturns {
 				l.twins.note()
 			}
 		}

@@ -75,7 +75,8 @@ func newGossip(b *base) (g *gossip, err error) {
 	g = &gossip{
 		base: b, queue: make(chan published, gossipPublishQueue), topics: map[ordering.RoomID]*topic{},
 	}
-	if g.found, err = b.host.EventBus().Emitter(new(event.EvtPeerProtocolsUpdated)); err != nil {
+	g.found, err = b.host.EventBus().Emitter(new(event.EvtPeerProtocolsUpdated))
+	if err != nil {
 		return nil, fmt.Errorf("p2p: start gossip: %w", err)
 	}
 	params := pubsub.DefaultGossipSubParams()

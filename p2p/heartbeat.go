@@ -191,7 +191,8 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	})
 	s.window.Probed(now, h.SentNS)
 	s.unasked = s.unasked && !h.Ask
-	if h.EchoNS = s.echo; s.echo > 0 {
+	h.EchoNS = s.echo
+	if s.echo > 0 {
 		h.HeldNS = uint64(now.Sub(s.echoAt))
 	}
 	return h
@@ -263,7 +264,8 @@ func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 // watch goroutines so that they reset their timers. The caller must hold s.mu.
 func (s *session) update(change func(*election.Detector)) {
 	rate := s.detector.Interval()
-	if change(s.detector); s.detector.Interval() != rate {
+	change(s.detector)
+	if s.detector.Interval() != rate {
 		s.out.Ready.Wake()
 		s.checkNow.Wake()
 	}

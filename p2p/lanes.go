@@ -59,7 +59,8 @@ func (v *server) keepLane(c network.Conn, l *lane) {
 			return
 		}
 		v.lanes.mu.Lock()
-		if unused = l.answers == 0 && time.Since(l.ended) >= laneKept; unused {
+		unused = l.answers == 0 && time.Since(l.ended) >= laneKept
+		if unused {
 			delete(v.lanes.of, c)
 		}
 		v.lanes.mu.Unlock()

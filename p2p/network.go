@@ -55,7 +55,13 @@ func New(cfg Config) (*Network, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	b := &base{cfg: cfg, log: cfg.Log, own: netaddr.NewOwn(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
+	b := &base{
+		cfg:     cfg,
+		log:     cfg.Log,
+		own:     netaddr.NewOwn(),
+		started: make(chan struct{}),
+		blamed:  map[ordering.DeviceKey]bool{},
+	}
 	copy(b.self[:], cfg.Key.Public().(ed25519.PublicKey))
 	b.ctx, b.cancel = context.WithCancel(context.Background())
 	bootstraps := b.infos(cfg.BootstrapAddrs)
@@ -83,7 +89,8 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	}
 	b.internet = newInternet(b)
 	roaming = append(roaming, b.internet.sockets.Option())
-	if b.host, err = newHost(b.cfg, roaming...); err != nil {
+	b.host, err = newHost(b.cfg, roaming...)
+	if err != nil {
 		return nil, err
 	}
 	b.own.ListensOn(b.host.Network().ListenAddresses())
@@ -92,7 +99,8 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 			err = errors.Join(err, b.host.Close())
 		}
 	}()
-	if b.punch, err = nat.NewPuncher(b.host); err != nil {
+	b.punch, err = nat.NewPuncher(b.host)
+	if err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -108,7 +116,8 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if !b.cfg.NoDHT {
 		// The DHT adopts the bootstrap peers when seek connects them. Given their addresses, it would redial absent
 		// ones every two minutes, outside the traffic budget.
-		if b.dht, err = discovery.NewRendezvous(b.host, b.cfg.Bootstrap, nil); err != nil {
+		b.dht, err = discovery.NewRendezvous(b.host, b.cfg.Bootstrap, nil)
+		if err != nil {
 			return nil, fmt.Errorf("p2p: %w", err)
 		}
 	}
@@ -123,7 +132,14 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 		// Sign the addresses again. The host first did so before the ports for the DNS name were known.
 		held.refreshAddrs()
 	}
-	k := &connManager{base: b, peers: p, records: r, reservations: held, hello: hello, dials: make(chan struct{}, maxDials)}
+	k := &connManager{
+		base:         b,
+		peers:        p,
+		records:      r,
+		reservations: held,
+		hello:        hello,
+		dials:        make(chan struct{}, maxDials),
+	}
 	k.health.Store(&Health{DiskOK: true})
 	s := newServer(b, p)
 	s.handle(protocolPeer, anybody, k.accept)

@@ -74,8 +74,11 @@ type peers struct {
 
 func newPeers(b *base) *peers {
 	p := &peers{
-		base: b, links: map[ordering.DeviceKey]*link{}, shares: map[ordering.DeviceKey][]ordering.RoomID{},
-		welcomed: map[ordering.DeviceKey]bool{}, found: map[ordering.DeviceKey]time.Time{},
+		base:     b,
+		links:    map[ordering.DeviceKey]*link{},
+		shares:   map[ordering.DeviceKey][]ordering.RoomID{},
+		welcomed: map[ordering.DeviceKey]bool{},
+		found:    map[ordering.DeviceKey]time.Time{},
 	}
 	p.updateReachable()
 	return p
@@ -282,7 +285,14 @@ func (p *peers) Peers() []Peer {
 	defer p.mu.Unlock()
 	list := make([]Peer, 0, len(p.links))
 	for d, l := range p.links {
-		x := Peer{Device: d, PeerID: l.idText, State: Away, Member: l.member, Name: l.last.Name, Version: l.last.Version}
+		x := Peer{
+			Device:  d,
+			PeerID:  l.idText,
+			State:   Away,
+			Member:  l.member,
+			Name:    l.last.Name,
+			Version: l.last.Version,
+		}
 		if s := l.session(); s != nil {
 			s.describe(&x)
 		} else if !l.member {
@@ -290,6 +300,8 @@ func (p *peers) Peers() []Peer {
 		}
 		list = append(list, x)
 	}
-	slices.SortFunc(list, func(a, b Peer) int { return cmp.Or(cmp.Compare(a.Name, b.Name), a.Device.Compare(b.Device)) })
+	slices.SortFunc(list, func(a, b Peer) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), a.Device.Compare(b.Device))
+	})
 	return list
 }

@@ -38,7 +38,11 @@ const (
 )
 
 // relayLoad is what the host's resource manager has to allow, so that the limits above are the ones that apply.
-var relayLoad = transports.Relay{Circuits: maxReservations * relayCircuits, CircuitsPerPeer: relayCircuits, BufferBytes: relayBuffer}
+var relayLoad = transports.Relay{
+	Circuits:        maxReservations * relayCircuits,
+	CircuitsPerPeer: relayCircuits,
+	BufferBytes:     relayBuffer,
+}
 
 // relayTag protects connections to relays from libp2p's connection trimming.
 const relayTag = "relay"
@@ -69,9 +73,13 @@ func newRelay(b *base, p *peers) (r *relay, err error) {
 		places = maxMailboxReservations
 	}
 	r.service, err = relayv2.New(b.host, relayv2.WithACL(relayACL{p}), relayv2.WithMetricsTracer(tally{r}), relayv2.WithResources(relayv2.Resources{
-		Limit:          &relayv2.RelayLimit{Duration: relayCircuitLength, Data: relayCircuitBytes},
-		ReservationTTL: reservationTTL, MaxReservations: places, MaxCircuits: relayCircuits, BufferSize: relayBuffer,
-		MaxReservationsPerIP: maxReservations, MaxReservationsPerASN: maxReservations,
+		Limit:                 &relayv2.RelayLimit{Duration: relayCircuitLength, Data: relayCircuitBytes},
+		ReservationTTL:        reservationTTL,
+		MaxReservations:       places,
+		MaxCircuits:           relayCircuits,
+		BufferSize:            relayBuffer,
+		MaxReservationsPerIP:  maxReservations,
+		MaxReservationsPerASN: maxReservations,
 	}))
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start the relay: %w", err)

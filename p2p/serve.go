@@ -26,7 +26,13 @@ type server struct {
 }
 
 func newServer(b *base, p *peers) *server {
-	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate.Gate{}, lanes: lanes{of: map[network.Conn]*lane{}}}
+	s := &server{
+		base:  b,
+		peers: p,
+		idle:  strangerWait,
+		gates: map[protocol.ID]*gate.Gate{},
+		lanes: lanes{of: map[network.Conn]*lane{}},
+	}
 	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolMail, protocolTunnel, protocolNearby, protocolAttach} {
 		s.gates[id] = gate.New()
 	}

@@ -91,10 +91,21 @@ func (k *connManager) newSession(d ordering.DeviceKey, stream network.Stream, op
 	// Do not derive this from Run's context. The session must outlive it to send the Leaving frame.
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &session{
-		conn: newConn(ctx, stream, writeWait), k: k, device: d, opened: opened, out: outbox.New(), ctx: ctx, cancel: cancel,
-		up: make(chan struct{}), ended: make(chan struct{}), checkNow: wake.New(), parting: wake.New(),
-		state: status{health: Health{DiskOK: true}, down: Lost}, detector: election.NewDetector(time.Now()),
-		told: map[ordering.DeviceKey]sentRecord{}, window: bulk.Window{Least: freeBytes},
+		conn:     newConn(ctx, stream, writeWait),
+		k:        k,
+		device:   d,
+		opened:   opened,
+		out:      outbox.New(),
+		ctx:      ctx,
+		cancel:   cancel,
+		up:       make(chan struct{}),
+		ended:    make(chan struct{}),
+		checkNow: wake.New(),
+		parting:  wake.New(),
+		state:    status{health: Health{DiskOK: true}, down: Lost},
+		detector: election.NewDetector(time.Now()),
+		told:     map[ordering.DeviceKey]sentRecord{},
+		window:   bulk.Window{Least: freeBytes},
 	}
 	s.setTimeoutRTT(transportRTT(stream.Conn()))
 	s.w = wire.NewWriter(s)
@@ -167,7 +178,8 @@ func (s *session) serve(hello *wire.Hello) {
 // read handles incoming frames until the stream ends. It returns nil after a Leaving frame.
 func (s *session) read(hello *wire.Hello) (err error) {
 	if hello == nil {
-		if hello, err = s.awaitHello(); err != nil {
+		hello, err = s.awaitHello()
+		if err != nil {
 			return err
 		}
 	}
@@ -296,7 +308,8 @@ func (s *session) Write(b []byte) (written int, err error) {
 	s.mu.Unlock()
 	for part := range slices.Chunk(b, step) {
 		n, err := s.conn.Write(part)
-		if written += n; err != nil {
+		written += n
+		if err != nil {
 			return written, err
 		}
 	}

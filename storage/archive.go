@@ -20,13 +20,19 @@ func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 		room, now, shown := t.room(w.Room), t.clock.Now().UnixMilli(), 0
 		r := newRow{stored: stored{place: FinalPlace(0)}}
 		for i, x := range w.Entries {
-			r = newRow{Entry: &x, stored: stored{place: FinalPlace(w.Finals[i].Index), move: x.Line.Move}, arrivedMS: now, emitted: &w.Finals[i]}
+			r = newRow{
+				Entry:     &x,
+				stored:    stored{place: FinalPlace(w.Finals[i].Index), move: x.Line.Move},
+				arrivedMS: now,
+				emitted:   &w.Finals[i],
+			}
 			for seq := spareSeqs + r.emitted.Index; t.insert(room, &r) == 0 && t.Err == nil; seq++ {
 				e := *x.Entry
 				e.Seq = seq
 				x.Entry = ordering.Seal(e)
 			}
-			if t.words.Unindexed += x.Line.indexedBytes(); !x.Line.Changes {
+			t.words.Unindexed += x.Line.indexedBytes()
+			if !x.Line.Changes {
 				shown++
 			}
 		}

@@ -118,7 +118,8 @@ func (s *Store) filesAfter(ctx context.Context, room ordering.RoomID, arrival ui
 				return
 			}
 			for _, row := range rows {
-				if after = row.Arrival; !yield(row, nil) {
+				after = row.Arrival
+				if !yield(row, nil) {
 					return
 				}
 			}

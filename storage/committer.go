@@ -68,7 +68,8 @@ type flushRound struct {
 // recover replays into the database the records that a killed process left in the journal.
 func (c *committer) recover() (err error) {
 	c.journal.Last = c.w.journaled
-	if c.backlog, err = readRecords(c.journal); err != nil {
+	c.backlog, err = readRecords(c.journal)
+	if err != nil {
 		return err
 	}
 	if err := c.toDatabase(nil); err != nil {
@@ -108,7 +109,8 @@ func (c *committer) sleep(ctx context.Context) {
 	case <-ctx.Done():
 	}
 	c.turn.Lock()
-	if c.asleep = false; due && tidyAt == c.maintenanceTimer {
+	c.asleep = false
+	if due && tidyAt == c.maintenanceTimer {
 		c.maintenanceTimer, c.maintenanceDue = nil, true
 	}
 }
@@ -185,7 +187,8 @@ func (c *committer) toJournal(group []*job) bool {
 		if j.write == nil || j.bytes > maxGroupBytes {
 			return false
 		}
-		if records[i], told[i] = c.tailCache.take(j.write); records[i] == nil {
+		records[i], told[i] = c.tailCache.take(j.write)
+		if records[i] == nil {
 			return false
 		}
 		c.bytes += j.bytes

@@ -76,7 +76,9 @@ func (s *Store) Control(ctx context.Context, room ordering.RoomID) (saved contro
 	}
 	saved, mark = at.Saved, at.mark
 	saved.Snapshot, err = query.First(ctx, now, "control snapshot", `SELECT idx, term, conf, state FROM control_snapshots WHERE room = `+roomNum,
-		args{room[:]}, func(s *control.Snapshot) []any { return []any{&s.Index, (*query.Unsigned)(&s.Term), &s.Conf, &s.State} })
+		args{room[:]}, func(s *control.Snapshot) []any {
+			return []any{&s.Index, (*query.Unsigned)(&s.Term), &s.Conf, &s.State}
+		})
 	if err != nil {
 		return saved, nil, err
 	}
@@ -94,11 +96,14 @@ func readLog(ctx context.Context, q query.Reader, room ordering.RoomID) (log []c
 		brief bool
 	}
 	rows, err := query.All(ctx, q, "control records", `SELECT idx, term, kind, data, brief FROM control_log WHERE room = `+roomNum+` ORDER BY idx`,
-		args{room[:]}, func(r *row) []any { return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data, &r.brief} })
+		args{room[:]}, func(r *row) []any {
+			return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data, &r.brief}
+		})
 	batches := batchReader{q, room, make(map[uint64]signedRow)}
 	for _, r := range rows {
 		if r.brief {
-			if r.Data, err = batches.expand(ctx, r.Data); err != nil {
+			r.Data, err = batches.expand(ctx, r.Data)
+			if err != nil {
 				return nil, err
 			}
 		}

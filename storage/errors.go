@@ -13,7 +13,12 @@ import (
 // of dir. Other errors are returned unchanged.
 func StartError(dir string, err error) error {
 	if IsFull(err) {
-		return &chat.Error{Code: chat.CodeDisk, Message: "The disk is full.", Hint: "Free some space and start again.", Err: err}
+		return &chat.Error{
+			Code:    chat.CodeDisk,
+			Message: "The disk is full.",
+			Hint:    "Free some space and start again.",
+			Err:     err,
+		}
 	}
 	if datadir.IsDisk(err) || errors.Is(err, fs.ErrPermission) {
 		return datadir.Explain(filepath.Join(dir, DatabaseFile), err)

@@ -25,7 +25,8 @@ type Examined struct {
 // Examine checks the key, database and journal in dir and returns the same errors as Open would. It also
 // reads every database page. It changes nothing and is safe to call while a node is running.
 func Examine(ctx context.Context, dir string, access datakey.Access, settings ...string) (x Examined, err error) {
-	if dir, err = filepath.Abs(dir); err != nil {
+	dir, err = filepath.Abs(dir)
+	if err != nil {
 		return x, fmt.Errorf("storage: examine %s: %w", dir, err)
 	}
 	db := dbfile.File{Path: filepath.Join(dir, DatabaseFile)}
@@ -39,7 +40,8 @@ func Examine(ctx context.Context, dir string, access datakey.Access, settings ..
 	}
 	if place, err := datakey.Where(dir); err != nil || place != "" || encrypted {
 		access.ReadOnly = true
-		if x.Key, err = access.Open(dir, false); err != nil {
+		x.Key, err = access.Open(dir, false)
+		if err != nil {
 			return x, fmt.Errorf("%w: %w", ErrKey, err)
 		}
 	}

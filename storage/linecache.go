@@ -77,7 +77,14 @@ func (r *roomLines) markFinal(f finalLine) {
 		r.afterFinal = f.Index - 1
 	}
 	if i, found := r.find(f.arrival); found {
-		r.rows[i].Final = linear.Final{ID: f.ID, Hash: f.Hash, Fate: f.Fate, Index: f.Index, OrderHash: f.OrderHash, Source: f.Source}
+		r.rows[i].Final = linear.Final{
+			ID:        f.ID,
+			Hash:      f.Hash,
+			Fate:      f.Fate,
+			Index:     f.Index,
+			OrderHash: f.OrderHash,
+			Source:    f.Source,
+		}
 		r.finals = append(r.finals, r.rows[i])
 	} else {
 		r.finals, r.afterFinal = nil, f.Index

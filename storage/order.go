@@ -179,7 +179,12 @@ func (t *writer) install(room int64, in *control.Install) {
 	x := t.emission(room)
 	for i, l := range in.Order {
 		x.emit(&linear.Final{
-			ID: l.EntryID, Hash: in.Entries[i], Fate: linear.Shown, Index: in.First + uint64(i), OrderHash: in.Hashes[i], Source: l.Source,
+			ID:        l.EntryID,
+			Hash:      in.Entries[i],
+			Fate:      linear.Shown,
+			Index:     in.First + uint64(i),
+			OrderHash: in.Hashes[i],
+			Source:    l.Source,
 		})
 		if t.Failed("keep final %s", l.EntryID) {
 			return

@@ -36,7 +36,9 @@ func (s *Store) Outlines(ctx context.Context, room ordering.RoomID) iter.Seq2[Ou
 			o, err = query.First(ctx, s.noFlush, "outline", `SELECT up_to, graph, brief, finals FROM outlines JOIN rooms r ON r.num = room
 				WHERE r.id = ? AND up_to > ? AND `+noFork+` ORDER BY up_to LIMIT 1`, args{room[:], query.Number(o.UpTo)}, func(o *Outline) []any {
 				var brief bool
-				return []any{&o.UpTo, &o.Graph, &brief, query.Blob(func(b []byte) error { return o.decodeRecent(b, brief, old) })}
+				return []any{&o.UpTo, &o.Graph, &brief, query.Blob(func(b []byte) error {
+					return o.decodeRecent(b, brief, old)
+				})}
 			})
 			if err == nil && (o.UpTo == 0 || !yield(o, nil)) {
 				return
@@ -87,7 +89,8 @@ func (t *writer) outline(room int64) bool {
 			finals = append(finals, outlinedFinal{uint64(final.Int64), uint64(len(entries)), order})
 		}
 		entries, lastFinal = append(entries, e), max(lastFinal, final.Int64)
-		if size += len(e.Bytes()); size > outlineBytes {
+		size += len(e.Bytes())
+		if size > outlineBytes {
 			break
 		}
 	}

@@ -26,7 +26,8 @@ func encodeFinals(finals []outlinedFinal, entries []*ordering.Entry) []byte {
 	for _, f := range finals {
 		e := entries[f.entry]
 		n := slices.IndexFunc(chains, func(id ordering.EntryID) bool { return id.Origin == e.Origin })
-		if w.Uvarint(uint64(n + 1)); n < 0 {
+		w.Uvarint(uint64(n + 1))
+		if n < 0 {
 			n, chains = len(chains), append(chains, ordering.EntryID{Origin: e.Origin})
 			w.Origin(e.Origin)
 		}
@@ -64,7 +65,8 @@ func (o *Outline) decodeRecent(b []byte, brief bool, after uint64) error {
 	}
 	for len(d.B) > 0 && d.Err == nil {
 		r := next()
-		if d.Fill(r.Stamp[:]); r.Index > after {
+		d.Fill(r.Stamp[:])
+		if r.Index > after {
 			o.Recent = append(o.Recent, r)
 		}
 	}
@@ -78,7 +80,8 @@ func (d *finalsDecoder) long() linear.Recent {
 
 func (d *finalsDecoder) brief() linear.Recent {
 	n := d.Uvarint()
-	if d.Check(n <= uint64(len(d.chains))); n == 0 || d.Err != nil {
+	d.Check(n <= uint64(len(d.chains)))
+	if n == 0 || d.Err != nil {
 		d.chains = append(d.chains, ordering.EntryID{Origin: d.Origin()})
 		n = uint64(len(d.chains))
 	}

@@ -59,7 +59,8 @@ func (p *pager) page(ctx context.Context, q Query) (rows []Row, older, newer boo
 		}
 		return p.around(ctx, at.Place(), limit)
 	case !q.At.IsZero():
-		if q.After, err = p.writtenAt(ctx, q.At); err != nil {
+		q.After, err = p.writtenAt(ctx, q.At)
+		if err != nil {
 			return nil, false, false, err
 		}
 		fallthrough
@@ -125,7 +126,9 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	if err != nil || len(rows) == 0 || rows[0].Final.Index > 0 {
 		return tailBegins, err
 	}
-	earliest, err := bisect(0, min(rows[0].TS, math.MaxInt64)+1, func(ts uint64) (bool, error) { return earlier(inTail(ts + 1)) })
+	earliest, err := bisect(0, min(rows[0].TS, math.MaxInt64)+1, func(ts uint64) (bool, error) {
+		return earlier(inTail(ts + 1))
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -180,8 +183,9 @@ func newSide(lines, gaps, order string, end []byte) side {
 			SELECT * FROM (SELECT ` + rowColumns + `, place` + fromPaged + near + `)
 			UNION ALL SELECT * FROM (SELECT ` + previewColumns + `, place FROM previews WHERE room = ` + roomNum + near + `)
 			) ORDER BY place ` + order + ` LIMIT ?3`,
-		gap: `SELECT low, high FROM gaps WHERE room = ` + roomNum + ` AND ` + gaps + ` ORDER BY low ` + order + ` LIMIT 1`,
-		end: end, backward: order == `DESC`,
+		gap:      `SELECT low, high FROM gaps WHERE room = ` + roomNum + ` AND ` + gaps + ` ORDER BY low ` + order + ` LIMIT 1`,
+		end:      end,
+		backward: order == `DESC`,
 	}
 }
 

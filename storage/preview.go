@@ -41,7 +41,8 @@ func (t *writer) preview(room int64, x *Entry) {
 	e := x.Entry
 	origin := t.origin(e.Origin)
 	var n int
-	if t.Find(countRun, args{room, origin, int64(e.Seq), int64(e.Seq)}, &n); n > 0 {
+	t.Find(countRun, args{room, origin, int64(e.Seq), int64(e.Seq)}, &n)
+	if n > 0 {
 		return
 	}
 	place := tailPlace(e.Key())

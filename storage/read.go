@@ -134,19 +134,25 @@ var (
 // Counts returns the number of shown lines in the room and how many of them are unread. The unread count is
 // capped at MaxUnread.
 func (s *Store) Counts(ctx context.Context, room ordering.RoomID) (total, unread uint64, err error) {
-	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], MaxUnread}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
+	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], MaxUnread}, func(n *[2]uint64) []any {
+		return []any{&n[0], &n[1]}
+	})
 	return n[0], n[1], err
 }
 
 // Unread returns the number of unread lines, capped at limit.
 func (s *Store) Unread(ctx context.Context, room ordering.RoomID, limit int) (uint64, error) {
-	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], limit}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
+	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], limit}, func(n *[2]uint64) []any {
+		return []any{&n[0], &n[1]}
+	})
 	return n[1], err
 }
 
 // Total returns the number of shown lines. It is cheaper than Counts.
 func (s *Store) Total(ctx context.Context, room ordering.RoomID) (uint64, error) {
-	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], 0}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
+	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], 0}, func(n *[2]uint64) []any {
+		return []any{&n[0], &n[1]}
+	})
 	return n[0], err
 }
 

@@ -50,7 +50,8 @@ func (r *record) encode(e *ordering.Encoder) {
 		e.Bytes(ordering.EncodePledge(s.Pledge))
 	})
 	encodeOptional(e, r.Mark)
-	if e.Flag(r.Control != nil); r.Control != nil {
+	e.Flag(r.Control != nil)
+	if r.Control != nil {
 		encodeControl(e, r.Control)
 	}
 	if len(r.Authors) > 0 {
@@ -103,7 +104,8 @@ func encodeEntry(e *ordering.Encoder, x *Entry) {
 	e.Flag(x.Quiet)
 	e.Raw(x.Sig[:])
 	l := x.Line
-	if e.Flag(l != nil); l == nil {
+	e.Flag(l != nil)
+	if l == nil {
 		return
 	}
 	e.Str(l.Sender)
@@ -112,7 +114,8 @@ func encodeEntry(e *ordering.Encoder, x *Entry) {
 	e.Flag(l.Bot)
 	e.Flag(l.Readable)
 	e.Raw(l.KeyID[:])
-	if e.Flag(l.ReplyTo != nil); l.ReplyTo != nil {
+	e.Flag(l.ReplyTo != nil)
+	if l.ReplyTo != nil {
 		e.ID(*l.ReplyTo)
 	}
 }
@@ -123,7 +126,13 @@ func decodeEntry(d *ordering.Decoder) Entry {
 	if !d.Flag() {
 		return x
 	}
-	x.Line = &Line{Sender: d.Str(journal.MaxBytes), SenderKey: d.Hash(), Text: d.Str(journal.MaxBytes), Bot: d.Flag(), Readable: d.Flag()}
+	x.Line = &Line{
+		Sender:    d.Str(journal.MaxBytes),
+		SenderKey: d.Hash(),
+		Text:      d.Str(journal.MaxBytes),
+		Bot:       d.Flag(),
+		Readable:  d.Flag(),
+	}
 	d.Fill(x.Line.KeyID[:])
 	if d.Flag() {
 		x.Line.ReplyTo = new(d.ID())
@@ -145,8 +154,12 @@ func encodeFinal(e *ordering.Encoder, f *linear.Final) {
 
 func decodeFinal(d *ordering.Decoder) linear.Final {
 	return linear.Final{
-		ID: d.ID(), Hash: d.Hash(), Fate: linear.Fate(d.U8()), Index: d.U64(), OrderHash: d.Hash(),
-		Source: ordering.Source{Epoch: d.U64(), Term: d.U64(), Leader: d.Origin(), Late: d.Flag()},
+		ID:        d.ID(),
+		Hash:      d.Hash(),
+		Fate:      linear.Fate(d.U8()),
+		Index:     d.U64(),
+		OrderHash: d.Hash(),
+		Source:    ordering.Source{Epoch: d.U64(), Term: d.U64(), Leader: d.Origin(), Late: d.Flag()},
 	}
 }
 
@@ -160,12 +173,14 @@ func encodeControl(e *ordering.Encoder, c *control.Save) {
 		e.U8(uint8(r.Kind))
 		encodeOptional(e, r.Data)
 	})
-	if e.Flag(c.Hard != nil); c.Hard != nil {
+	e.Flag(c.Hard != nil)
+	if c.Hard != nil {
 		e.U64(c.Hard.Term)
 		e.U64(c.Hard.Vote)
 		e.U64(c.Hard.Commit)
 	}
-	if e.Flag(c.Snapshot != nil); c.Snapshot != nil {
+	e.Flag(c.Snapshot != nil)
+	if c.Snapshot != nil {
 		e.U64(c.Snapshot.Index)
 		e.U64(c.Snapshot.Term)
 		encodeOptional(e, c.Snapshot.Conf)
@@ -203,7 +218,8 @@ func decodeList[T any](d *ordering.Decoder, item func(*ordering.Decoder) T) (lis
 
 // encodeOptional encodes b, preserving the difference between nil and empty.
 func encodeOptional(e *ordering.Encoder, b []byte) {
-	if e.Flag(b != nil); b != nil {
+	e.Flag(b != nil)
+	if b != nil {
 		e.Bytes(b)
 	}
 }

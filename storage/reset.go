@@ -141,7 +141,8 @@ func (s *Store) Asides(ctx context.Context, room ordering.RoomID) ([]Aside, erro
 			continue
 		}
 		a := Aside{ID: id}
-		if a.Origins, err = s.Origins(ctx, a.ID); err != nil {
+		a.Origins, err = s.Origins(ctx, a.ID)
+		if err != nil {
 			return nil, err
 		}
 		all = append(all, a)

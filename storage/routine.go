@@ -77,7 +77,8 @@ func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bo
 		if c == nil || e.Seq != c.last+1 || e.Room != room.id || x.Beside || x.Record != nil || run > 0 && e.Origin != entries[i-1].Entry.Origin {
 			return false
 		}
-		if run++; x.Run == run && run <= ordering.MaxRunEntries {
+		run++
+		if x.Run == run && run <= ordering.MaxRunEntries {
 			run = 0
 		} else if x.Run != 0 {
 			return false
@@ -161,6 +162,8 @@ func (f *tailCache) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 func (f *tailCache) lookUp(room ordering.RoomID, id ordering.EntryID) tentative {
 	e, _ := query.First(context.Background(), f.db, "entry", `SELECT num, place IS NOT NULL FROM entries `+ofOrigin+
 		`AND seq = ?3 AND final IS NULL AND hidden = 0 AND about IS NULL`,
-		args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}, func(e *tentative) []any { return []any{&e.num, &e.line} })
+		args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}, func(e *tentative) []any {
+			return []any{&e.num, &e.line}
+		})
 	return e
 }

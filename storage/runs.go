@@ -265,7 +265,8 @@ func (s *Store) runs(ctx context.Context, room ordering.RoomID, wants []ordering
 		if err != nil {
 			return err
 		}
-		if sent += run.Size(); limitBytes > 0 && sent > limitBytes && sent > run.Size() {
+		sent += run.Size()
+		if limitBytes > 0 && sent > limitBytes && sent > run.Size() {
 			return nil
 		}
 		if !yield(run, nil) {

@@ -119,7 +119,10 @@ func (s *Store) indexed(ctx context.Context) (query.Reader, error) {
 func indexWords(t *writer) { t.words.CatchUp() }
 
 var contentBits = map[chat.Content]int{
-	chat.HasFile: dbfile.ContentPicture | dbfile.ContentDocument, chat.HasPicture: dbfile.ContentPicture, chat.HasDocument: dbfile.ContentDocument, chat.HasLink: dbfile.ContentLink,
+	chat.HasFile:     dbfile.ContentPicture | dbfile.ContentDocument,
+	chat.HasPicture:  dbfile.ContentPicture,
+	chat.HasDocument: dbfile.ContentDocument,
+	chat.HasLink:     dbfile.ContentLink,
 }
 
 // traits returns the values ?4 to ?9 of joinHit.

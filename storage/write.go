@@ -153,7 +153,8 @@ func (t *writer) apply(w *Write) {
 	t.changes = false
 	defer func() { w.changes = t.changes }()
 	room := t.room(w.Room)
-	if t.delta = t.deltas[w.Room]; t.delta == nil {
+	t.delta = t.deltas[w.Room]
+	if t.delta == nil {
 		t.delta = &lineDelta{}
 		t.deltas[w.Room] = t.delta
 	}

@@ -144,7 +144,8 @@ func (w *Window) replaceStandIn(id, room string) {
 	}
 	var unsent []string
 	for _, d := range in.held {
-		if d.Room = room; room == "" || !w.session.Send(d) {
+		d.Room = room
+		if room == "" || !w.session.Send(d) {
 			unsent = append(unsent, d.Text)
 		}
 	}

@@ -183,8 +183,12 @@ type Settings struct {
 // DefaultSettings returns the settings of a new installation.
 func DefaultSettings() Settings {
 	return Settings{
-		Language: LanguageSystem, Look: LookSystem, TextSize: TextNormal,
-		Accent: AccentTeal, Alert: AlertAll, CloseToTray: true,
+		Language:    LanguageSystem,
+		Look:        LookSystem,
+		TextSize:    TextNormal,
+		Accent:      AccentTeal,
+		Alert:       AlertAll,
+		CloseToTray: true,
 	}
 }
 

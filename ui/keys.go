@@ -61,7 +61,9 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyLeft, kit.Alt, w.panes.showRooms},
 		{fyne.KeyUp, kit.Ctrl, func() { w.room.Editor.WhenCurrent(func() { w.room.StepMessage(-1) }) }},
 		{fyne.KeyDown, kit.Ctrl, func() { w.room.StepMessage(1) }},
-		{fyne.KeyUp, kit.Ctrl | kit.Shift, func() { w.room.Editor.WhenCurrent(func() { w.room.List.Several.Extend(-1) }) }},
+		{fyne.KeyUp, kit.Ctrl | kit.Shift, func() {
+			w.room.Editor.WhenCurrent(func() { w.room.List.Several.Extend(-1) })
+		}},
 		{fyne.KeyDown, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(1) }},
 		{fyne.KeyEnd, kit.Ctrl, inRoom(func() { w.room.ToNewest() })},
 		{fyne.KeyM, fyne.KeyModifierControl, inRoom(func() { w.room.ToMention() })}, // Command+M minimizes

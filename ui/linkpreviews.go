@@ -25,7 +25,8 @@ func (w *Window) setUpPreviews(p *composer.Previews) {
 
 func (w *Window) allowPreviews(on bool) {
 	w.changeSettings(func(s *Settings) {
-		if s.LinkPreviews = previewsOff; on {
+		s.LinkPreviews = previewsOff
+		if on {
 			s.LinkPreviews = previewsOn
 		}
 	})
@@ -35,7 +36,12 @@ func (w *Window) allowPreviews(on bool) {
 // previewsSetting returns the row that switches link previews.
 func (w *Window) previewsSetting() *kit.Row {
 	words := func() kit.RowWords {
-		return kit.RowWords{Icon: linkIcon, Title: kit.Tr(phrase.LinkPreviews), Below: kit.Tr(phrase.LinkPreviewsAbout), End: kit.SwitchIcon(w.settings.LinkPreviews == previewsOn)}
+		return kit.RowWords{
+			Icon:  linkIcon,
+			Title: kit.Tr(phrase.LinkPreviews),
+			Below: kit.Tr(phrase.LinkPreviewsAbout),
+			End:   kit.SwitchIcon(w.settings.LinkPreviews == previewsOn),
+		}
 	}
 	var row *kit.Row
 	row = kit.NewRow(words(), func() {

@@ -64,7 +64,8 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	if room.Settings.Notify == chat.NotifyNone {
 		sound = kit.BellIcon
 	}
-	if room.Admin = rules; listed {
+	room.Admin = rules
+	if listed {
 		shared(actions.Archive(&room), rooms.ArchiveIcon)
 		shared(actions.Pin(&room), kit.PinIcon)
 		shared(actions.Read(&room), theme.ConfirmIcon())
@@ -77,19 +78,29 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	add(open, phrase.Search, theme.SearchIcon(), m.pages.openFinder)
 	add(open, phrase.SharedPage, theme.FolderIcon(), m.pages.openShared)
 	desk := m.pages.room.Cards
-	add(open && desk.Offered(&room), phrase.MeetMenu, kit.PollIcon, func() { kit.PopMenu(m.dialogs.Win.Canvas(), m.at, desk.NewItems()...) })
+	add(open && desk.Offered(&room), phrase.MeetMenu, kit.PollIcon, func() {
+		kit.PopMenu(m.dialogs.Win.Canvas(), m.at, desk.NewItems()...)
+	})
 	add(open && actions.MayChair(&room), phrase.ChairPanel, theme.ListIcon(), m.dialogs.OnChair)
-	add(open && actions.Projector(&room).Offered(), phrase.MeetWall, theme.ComputerIcon(), func() { m.dialogs.phones.ShowProjector(room) })
-	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() { m.dialogs.members.ShowMembers(room) })
+	add(open && actions.Projector(&room).Offered(), phrase.MeetWall, theme.ComputerIcon(), func() {
+		m.dialogs.phones.ShowProjector(room)
+	})
+	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() {
+		m.dialogs.members.ShowMembers(room)
+	})
 	add(present.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())
 	if open {
 		shared(actions.Mute(&room), sound)
 	}
 	shared(actions.BlockOther(&room), theme.CancelIcon())
-	add(actions.Rename(&room).Offered(), phrase.EditRoom, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskEdit(room) })
+	add(actions.Rename(&room).Offered(), phrase.EditRoom, theme.DocumentCreateIcon(), func() {
+		m.dialogs.rooms.AskEdit(room)
+	})
 	add(room.Total > 0, phrase.Export, theme.DownloadIcon(), func() { m.dialogs.archive.AskExport(room) })
-	return append(items, kit.DangerItem(rooms.LeaveLabel(&room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
+	return append(items, kit.DangerItem(rooms.LeaveLabel(&room), theme.LogoutIcon(), func() {
+		m.dialogs.rooms.AskLeave(room)
+	}))
 }
 
 // take takes an action. If it only leads to a choice of more actions, they replace the menu, below a heading.

@@ -159,7 +159,15 @@ func (p *pages) showNetworkStatus(g *present.NetworkStatus, err error) {
 
 // newPages creates the pages that can replace the conversation view c.
 func newPages(c *conversation.View, l *connection, shown *present.Snapshot, pane *panes) *pages {
-	p := &pages{Host: c.Host, room: c, session: l, shown: shown, panes: pane, network: network.NewPage(), shared: files.NewSharedPage()}
+	p := &pages{
+		Host:    c.Host,
+		room:    c,
+		session: l,
+		shown:   shown,
+		panes:   pane,
+		network: network.NewPage(),
+		shared:  files.NewSharedPage(),
+	}
 	p.network.OnClose = p.closeNetwork
 	p.network.Hide()
 	c.Header.OnSearch, c.Header.OnShared, c.Header.OnNetwork = p.openFinder, p.openShared, p.openNetwork

@@ -83,9 +83,15 @@ func (p *preferences) appearance() fyne.CanvasObject {
 	now := p.settings
 	accent := newSwatches(now.Accent, func(a Accent) { p.OnChange(func(s *Settings) { s.Accent = a }) })
 	return kit.Section(kit.Tr(phrase.Look),
-		kit.NewChoiceRow(titled(languageIcon, phrase.Language), allLanguages, now.Language, nameOf, func(l Language) { again(func(s *Settings) { s.Language = l }) }),
-		kit.NewChoiceRow(titled(theme.VisibilityIcon(), phrase.Theme), allLooks, now.Look, nameOf, func(l Look) { p.OnChange(func(s *Settings) { s.Look = l }) }),
-		kit.NewChoiceRow(titled(textSizeIcon, phrase.TextSize), allTextSizes, now.TextSize, nameOf, func(t TextSize) { again(func(s *Settings) { s.TextSize = t }) }),
+		kit.NewChoiceRow(titled(languageIcon, phrase.Language), allLanguages, now.Language, nameOf, func(l Language) {
+			again(func(s *Settings) { s.Language = l })
+		}),
+		kit.NewChoiceRow(titled(theme.VisibilityIcon(), phrase.Theme), allLooks, now.Look, nameOf, func(l Look) {
+			p.OnChange(func(s *Settings) { s.Look = l })
+		}),
+		kit.NewChoiceRow(titled(textSizeIcon, phrase.TextSize), allTextSizes, now.TextSize, nameOf, func(t TextSize) {
+			again(func(s *Settings) { s.TextSize = t })
+		}),
 		container.NewBorder(nil, nil, nil, accent, kit.NewRow(titled(theme.ColorPaletteIcon(), phrase.Accent), nil)))
 }
 
@@ -129,14 +135,17 @@ func (p *preferences) advanced() fyne.CanvasObject {
 	rows := kit.Section(kit.Tr(phrase.Advanced))
 	if p.config.Use != nil {
 		remote := p.opens(kit.NetworkIcon, phrase.Elsewhere, p.dialogs.settings.AskRemoteNode)
-		if rows.Add(remote); p.shown.Link.Elsewhere {
+		rows.Add(remote)
+		if p.shown.Link.Elsewhere {
 			remote.Words.Below = kit.Tr(phrase.Node) + ": " + markup.VisibleLine(p.shown.View.NodeID)
 			remote.Set(remote.Words)
 			rows.Add(p.opens(theme.HomeIcon(), phrase.OwnNode, p.OnOwnNode))
 		}
 	}
 	if p.config.OpenLab != nil {
-		rows.Add(kit.NewStepRow(theme.HelpIcon(), kit.Tr(phrase.Lab), kit.Tr(phrase.LabOpen), func() { p.openLab(p.sheet.Notice) }))
+		rows.Add(kit.NewStepRow(theme.HelpIcon(), kit.Tr(phrase.Lab), kit.Tr(phrase.LabOpen), func() {
+			p.openLab(p.sheet.Notice)
+		}))
 	}
 	rows.Add(p.opens(theme.InfoIcon(), phrase.AboutProgram, p.dialogs.settings.ShowAbout))
 	return rows
@@ -186,7 +195,12 @@ func (p *preferences) microphoneSetting() fyne.CanvasObject {
 // Settings.
 func (p *preferences) autostartSetting() fyne.CanvasObject {
 	on := p.config.Autostarts()
-	words := kit.RowWords{Icon: theme.LoginIcon(), Title: kit.Tr(phrase.AutostartOpen), Below: kit.Tr(phrase.Autostart), End: kit.SwitchIcon(on)}
+	words := kit.RowWords{
+		Icon:  theme.LoginIcon(),
+		Title: kit.Tr(phrase.AutostartOpen),
+		Below: kit.Tr(phrase.Autostart),
+		End:   kit.SwitchIcon(on),
+	}
 	if p.hasTray() {
 		words.Title = kit.Tr(phrase.AutostartTray)
 	}
@@ -196,7 +210,8 @@ func (p *preferences) autostartSetting() fyne.CanvasObject {
 		p.dialogs.Calls.Do(func(context.Context) error { return p.config.SetAutostart(to) }, func(err error) {
 			on = p.config.Autostarts()
 			words.End = kit.SwitchIcon(on)
-			if row.Set(words); err != nil {
+			row.Set(words)
+			if err != nil {
 				p.sheet.Notice.Info(kit.Tr(phrase.AutostartFailed), markup.VisibleLine(err.Error()))
 			}
 		})
@@ -256,11 +271,24 @@ func (w *Window) changeSettings(change func(*Settings)) {
 
 // choiceNames maps each setting value to the phrase that labels it.
 var choiceNames = map[any]string{
-	LanguageSystem: phrase.AsSystem, LanguageEnglish: phrase.English, LanguagePortuguese: phrase.Portuguese,
-	LookSystem: phrase.AsSystem, LookLight: phrase.Light, LookDark: phrase.Dark,
-	TextSmall: phrase.Small, TextNormal: phrase.Normal, TextLarge: phrase.Large, TextLargest: phrase.Largest,
-	AccentTeal: phrase.Teal, AccentBlue: phrase.Blue, AccentViolet: phrase.Violet, AccentRose: phrase.Rose, AccentAmber: phrase.Amber,
-	AlertAll: phrase.AllMessages, AlertMentions: phrase.Mentions, AlertNone: phrase.None,
+	LanguageSystem:     phrase.AsSystem,
+	LanguageEnglish:    phrase.English,
+	LanguagePortuguese: phrase.Portuguese,
+	LookSystem:         phrase.AsSystem,
+	LookLight:          phrase.Light,
+	LookDark:           phrase.Dark,
+	TextSmall:          phrase.Small,
+	TextNormal:         phrase.Normal,
+	TextLarge:          phrase.Large,
+	TextLargest:        phrase.Largest,
+	AccentTeal:         phrase.Teal,
+	AccentBlue:         phrase.Blue,
+	AccentViolet:       phrase.Violet,
+	AccentRose:         phrase.Rose,
+	AccentAmber:        phrase.Amber,
+	AlertAll:           phrase.AllMessages,
+	AlertMentions:      phrase.Mentions,
+	AlertNone:          phrase.None,
 }
 
 func nameOf[T any](choice T) string {
@@ -392,9 +420,16 @@ type preferences struct {
 // showSettings opens the settings.
 func (w *Window) showSettings() {
 	p := &preferences{
-		dialogs: w.dialogs, config: &w.config, settings: &w.settings, shown: &w.shown,
-		hasTray: w.tray.available, setName: w.session.source.Node.SetUsername, OnChange: w.changeSettings, OnOwnNode: w.useLocalNode,
-		spellingSetting: w.spellingSetting, previewsSetting: w.previewsSetting,
+		dialogs:         w.dialogs,
+		config:          &w.config,
+		settings:        &w.settings,
+		shown:           &w.shown,
+		hasTray:         w.tray.available,
+		setName:         w.session.source.Node.SetUsername,
+		OnChange:        w.changeSettings,
+		OnOwnNode:       w.useLocalNode,
+		spellingSetting: w.spellingSetting,
+		previewsSetting: w.previewsSetting,
 		OnRebuild: func() {
 			w.rebuild()
 			w.showSettings()

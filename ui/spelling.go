@@ -26,9 +26,26 @@ func (w *Window) newChecker() *spelling.Checker {
 
 // languageNames holds the own names of some languages. The others are shown by their codes.
 var languageNames = map[string]string{
-	"ca": "Català", "cs": "Čeština", "da": "Dansk", "de": "Deutsch", "el": "Ελληνικά", "en": "English", "es": "Español",
-	"eu": "Euskara", "fr": "Français", "gl": "Galego", "it": "Italiano", "nb": "Norsk bokmål", "nl": "Nederlands",
-	"pl": "Polski", "pt": "Português", "ro": "Română", "ru": "Русский", "sv": "Svenska", "tr": "Türkçe", "uk": "Українська",
+	"ca": "Català",
+	"cs": "Čeština",
+	"da": "Dansk",
+	"de": "Deutsch",
+	"el": "Ελληνικά",
+	"en": "English",
+	"es": "Español",
+	"eu": "Euskara",
+	"fr": "Français",
+	"gl": "Galego",
+	"it": "Italiano",
+	"nb": "Norsk bokmål",
+	"nl": "Nederlands",
+	"pl": "Polski",
+	"pt": "Português",
+	"ro": "Română",
+	"ru": "Русский",
+	"sv": "Svenska",
+	"tr": "Türkçe",
+	"uk": "Українська",
 }
 
 func titleOf(d spelling.Dictionary) string {
@@ -46,7 +63,11 @@ func (w *Window) setUpSpelling(e *composer.Editor) {
 
 // spellingSetting returns the rows that switch the spell check and choose its languages.
 func (w *Window) spellingSetting() fyne.CanvasObject {
-	words := kit.RowWords{Icon: theme.ConfirmIcon(), Title: kit.Tr(phrase.SpellCheck), Below: kit.Tr(phrase.SpellingUnsupported)}
+	words := kit.RowWords{
+		Icon:  theme.ConfirmIcon(),
+		Title: kit.Tr(phrase.SpellCheck),
+		Below: kit.Tr(phrase.SpellingUnsupported),
+	}
 	if runtime.GOOS != "linux" {
 		return kit.NewRow(words, nil)
 	}
@@ -70,7 +91,9 @@ func (w *Window) spellingSetting() fyne.CanvasObject {
 func (w *Window) askSpellLanguages(changed func()) {
 	installed := spelling.Installed(w.config.Dictionaries)
 	rows := make([]*kit.Row, len(installed))
-	used := slices.DeleteFunc(slices.Clone(w.newChecker().Dictionaries()), func(d spelling.Dictionary) bool { return !d.Installed() })
+	used := slices.DeleteFunc(slices.Clone(w.newChecker().Dictionaries()), func(d spelling.Dictionary) bool {
+		return !d.Installed()
+	})
 	isUsed := func(d spelling.Dictionary) bool {
 		return slices.ContainsFunc(used, func(other spelling.Dictionary) bool { return other.Name() == d.Name() })
 	}
@@ -87,7 +110,9 @@ func (w *Window) askSpellLanguages(changed func()) {
 				names = append(names, d.Name())
 			}
 		}
-		w.changeSettings(func(s *Settings) { s.SpellLanguages, s.NoSpellCheck = strings.Join(names, ":"), len(names) == 0 })
+		w.changeSettings(func(s *Settings) {
+			s.SpellLanguages, s.NoSpellCheck = strings.Join(names, ":"), len(names) == 0
+		})
 		w.setUpSpelling(w.room.Editor)
 		changed()
 	}

@@ -33,7 +33,12 @@ type viewState struct {
 
 // restoreViewState restores a [viewState] from the saved state s.
 func restoreViewState(s *State) *viewState {
-	m := &viewState{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji, AddedWords: s.Words}, played: s.Played, places: map[string]present.Place{}, dismissed: map[string]dismissedAdvice{}}
+	m := &viewState{
+		work:      &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji, AddedWords: s.Words},
+		played:    s.Played,
+		places:    map[string]present.Place{},
+		dismissed: map[string]dismissedAdvice{},
+	}
 	for _, folder := range s.Folders {
 		m.folders = append(m.folders, rooms.Folder(folder))
 	}
@@ -81,7 +86,15 @@ func isSameState(a, b *State) bool {
 
 // stateNow returns the State to save for the given snapshot, window size and current draft.
 func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing composer.Draft) State {
-	s := State{Width: size.Width, Height: size.Height, Room: shown.Room, Emoji: m.work.LastEmoji, Words: m.work.AddedWords, Played: m.played, Rooms: map[string]RoomState{}}
+	s := State{
+		Width:  size.Width,
+		Height: size.Height,
+		Room:   shown.Room,
+		Emoji:  m.work.LastEmoji,
+		Words:  m.work.AddedWords,
+		Played: m.played,
+		Rooms:  map[string]RoomState{},
+	}
 	for id, at := range m.places {
 		if at != (present.Place{}) {
 			s.Rooms[id] = RoomState{Top: at.ID, Bottom: at.Bottom}
@@ -170,11 +183,18 @@ func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.
 	id, heard := room.ID, m.dismissed[room.ID]
 	note := func() { m.dismissed[id] = heard }
 	var a kit.Advice
-	needy := slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNeedsMailbox && w.RoomID == id })
+	needy := slices.ContainsFunc(warnings, func(w chat.Warning) bool {
+		return w.Kind == chat.WarnNeedsMailbox && w.RoomID == id
+	})
 	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
 	case needy && !heard.mailbox && m.OnMailbox != nil:
 		heard.mailbox = true
-		a = kit.Advice{Text: kit.Tr(phrase.MailboxNeeded), Action: kit.Tr(phrase.MailboxAdd), Do: m.OnMailbox, Heard: note}
+		a = kit.Advice{
+			Text:   kit.Tr(phrase.MailboxNeeded),
+			Action: kit.Tr(phrase.MailboxAdd),
+			Do:     m.OnMailbox,
+			Heard:  note,
+		}
 		if !action.MayChangeMailboxes(room) {
 			a.Text, a.Action, a.Do = a.Text+" "+kit.Tr(phrase.MailboxAskAdmin), kit.Tr(phrase.Members), m.OnMembers
 		}

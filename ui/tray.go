@@ -133,7 +133,11 @@ func (w *Window) hide() {
 	w.updateVisibility() // before Hide, which is slow
 	w.win.Hide()
 	if !w.settings.ToldOfTray && w.config.Notify != nil {
-		w.config.Notify(Notification{Title: kit.Tr(phrase.TrayRuns), Text: kit.Tr(phrase.TrayRunsAbout), Open: kit.Tr(phrase.Open)})
+		w.config.Notify(Notification{
+			Title: kit.Tr(phrase.TrayRuns),
+			Text:  kit.Tr(phrase.TrayRunsAbout),
+			Open:  kit.Tr(phrase.Open),
+		})
 		w.changeSettings(func(s *Settings) { s.ToldOfTray = true })
 	}
 }

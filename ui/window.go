@@ -83,7 +83,14 @@ func New(app fyne.App, config Config) (*Window, error) {
 	if err := config.Settings.apply(app); err != nil {
 		return nil, err
 	}
-	w := &Window{app: app, next: make(chan *connection, 1), config: config, settings: config.Settings, front: true, looking: true}
+	w := &Window{
+		app:      app,
+		next:     make(chan *connection, 1),
+		config:   config,
+		settings: config.Settings,
+		front:    true,
+		looking:  true,
+	}
 	w.tray = tray{OnOpen: w.Raise, OnQuit: w.quit, app: app, exists: config.HasTray}
 	w.quitDialog = quitDialog{OnQuit: w.end, OnTray: w.hide, shown: &w.shown, hasTray: w.tray.available}
 	app.SetIcon(kit.AppIcon())
@@ -122,7 +129,12 @@ func (w *Window) build() {
 	w.buildMain()
 	w.buildOnboarding()
 	w.buildConnecting()
-	root := &kit.RootLayout{Tip: kit.NewTip(), OnSize: func() { w.saveState() }, OnBare: w.restoreFocus, OnCover: w.updateVisibility}
+	root := &kit.RootLayout{
+		Tip:     kit.NewTip(),
+		OnSize:  func() { w.saveState() },
+		OnBare:  w.restoreFocus,
+		OnCover: w.updateVisibility,
+	}
 	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.connecting.Root), w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
 	w.relayout = func() { kit.Relayout(content) }
 	w.notice.OnSize = w.relayout
@@ -344,7 +356,9 @@ func (w *Window) keepPlace() {
 
 // hasRooms reports whether there is a room to show.
 func hasRooms(s *present.Snapshot) bool {
-	return slices.ContainsFunc(s.View.Rooms, func(r chat.Room) bool { return r.ID == s.Room || !present.SilentRequest(r) })
+	return slices.ContainsFunc(s.View.Rooms, func(r chat.Room) bool {
+		return r.ID == s.Room || !present.SilentRequest(r)
+	})
 }
 
 // sameParticipants reports whether two rooms have the same mailboxes, and as many people on phones or waiting to be let in.

@@ -46,36 +46,69 @@ type dialogs struct {
 func newDialogs(w *Window) *dialogs {
 	l, node, c := w.session, w.session.source.Node, &w.config
 	h := &sheets.Host{
-		OnEnter: w.entered, OnAwait: w.awaitRoom, Rooms: func() []chat.Room { return w.shown.View.Rooms },
-		App: w.app, Win: w.win, Calls: l.Calls, Notice: w.notice,
-		Actor: node, Settings: &present.Settings{Calls: l.Calls, Node: node}, MarkRead: l.MarkRoomRead,
+		OnEnter:  w.entered,
+		OnAwait:  w.awaitRoom,
+		Rooms:    func() []chat.Room { return w.shown.View.Rooms },
+		App:      w.app,
+		Win:      w.win,
+		Calls:    l.Calls,
+		Notice:   w.notice,
+		Actor:    node,
+		Settings: &present.Settings{Calls: l.Calls, Node: node},
+		MarkRead: l.MarkRoomRead,
 	}
 	d := &dialogs{Host: h}
 	d.invites = &invites.Dialogs{Host: h, Node: node, NearbyEvery: func() time.Duration { return l.nearbyEvery }}
 	d.members = &members.Dialogs{Host: h, Node: node, OnInvite: d.invites.ShowInvite}
 	d.archive = &archive.Dialogs{Host: h, Node: node}
 	d.rooms = &rooms.Dialogs{
-		Host: h, Node: node, Members: d.members, OnImport: d.archive.AskImport,
-		Leave: l.leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
+		Host:     h,
+		Node:     node,
+		Members:  d.members,
+		OnImport: d.archive.AskImport,
+		Leave:    l.leave,
+		OnLeave:  w.panes.showRooms,
+		OnJoin:   func(invite string) { d.invites.AskJoin(invite) },
 	}
 	d.invites.OnPeople = d.rooms.AskPeople
 	if serving, ok := node.(chat.Phones); ok {
-		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.isRemote(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnWaiting: d.rooms.AskAbout, OnPerson: d.members.ShowAuthor}
+		d.phones = &phones.Dialogs{
+			Host:      h,
+			Node:      serving,
+			Elsewhere: w.isRemote(),
+			Posters:   &w.posters,
+			LetIn:     d.rooms.LetIn,
+			OnWaiting: d.rooms.AskAbout,
+			OnPerson:  d.members.ShowAuthor,
+		}
 		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
 	}
 	if mailing, ok := node.(chat.Mailboxes); ok {
 		d.mailboxes = &mailboxes.Dialogs{
-			Host: h, Node: mailing, Warnings: func() []chat.Warning { return w.shown.View.Warnings }, OnLongOutage: l.LookAgain,
-			Later: l.later,
+			Host:         h,
+			Node:         mailing,
+			Warnings:     func() []chat.Warning { return w.shown.View.Warnings },
+			OnLongOutage: l.LookAgain,
+			Later:        l.later,
 		}
 		d.rooms.MailboxPart, d.members.OnSettle = d.mailboxes.Section, d.mailboxes.AskMember
 		d.invites.OnMailbox = func(link string) *kit.Sheet { return d.mailboxes.AskWhere(link, w.shown.Room) }
 	}
 	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
 	d.settings = &settings.Dialogs{
-		Host: h, Node: node, Shown: &w.shown, Version: c.Version, Commit: c.Commit, Dir: c.Dir,
-		HasPassphrase: c.HasPassphrase, SetPassphrase: c.SetPassphrase, Backup: c.Backup, Restore: c.Restore,
-		Links: c.Links, UseLinks: w.useLinks, DeleteRoom: d.rooms.DeleteRoom,
+		Host:          h,
+		Node:          node,
+		Shown:         &w.shown,
+		Version:       c.Version,
+		Commit:        c.Commit,
+		Dir:           c.Dir,
+		HasPassphrase: c.HasPassphrase,
+		SetPassphrase: c.SetPassphrase,
+		Backup:        c.Backup,
+		Restore:       c.Restore,
+		Links:         c.Links,
+		UseLinks:      w.useLinks,
+		DeleteRoom:    d.rooms.DeleteRoom,
 		Describe: func() string {
 			canvas, s := w.win.Canvas(), &w.settings
 			return fmt.Sprintf("window %.0fx%.0f, scale %.2f, tray %t\nsettings %s %s %s %s notify=%s tray=%t",
@@ -94,7 +127,14 @@ func (w *Window) buildChat() {
 	w.setUpSpelling(e)
 	w.setUpPreviews(e.Previews)
 	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
-	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture, Open: w.config.OpenFile, Reveal: w.config.ShowInFolder}
+	saver := &files.Downloads{
+		Host:           d.Host,
+		Node:           node,
+		Shown:          &w.shown,
+		WriteClipboard: w.config.CopyPicture,
+		Open:           w.config.OpenFile,
+		Reveal:         w.config.ShowInFolder,
+	}
 	desk := cards.New(d.Host, node, &w.shown, w.session.Send)
 	desk.Hidden = func() bool { return w.hidden || w.room.Cards != desk || !w.roomShown() }
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
@@ -112,10 +152,17 @@ func (w *Window) buildChat() {
 	previous := w.room
 	w.room = c
 	w.uploads = &files.Uploads{
-		Host: d.Host, Queue: w.session.files, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
-		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() && !w.showsStandIn() },
-		Room:    func() string { return w.shown.Room }, OnLateText: e.AddToDraft, HoldKeys: e.HoldKeys, OnQueued: e.NoteSent,
-		OnCancel: e.ReturnCaption,
+		Host:          d.Host,
+		Queue:         w.session.files,
+		Draft:         c.Caption,
+		ChooseFiles:   w.config.ChooseFiles,
+		ReadClipboard: w.config.Paste,
+		Accepts:       func() bool { return w.atRoom() && !e.Field.Disabled() && !w.showsStandIn() },
+		Room:          func() string { return w.shown.Room },
+		OnLateText:    e.AddToDraft,
+		HoldKeys:      e.HoldKeys,
+		OnQueued:      e.NoteSent,
+		OnCancel:      e.ReturnCaption,
 	}
 	e.IsSendingFiles = func() bool { return slices.Contains(w.session.files.Rooms(), w.shown.Room) }
 	c.OnPlaceholder = w.uploads.ClickPlaceholder
@@ -137,7 +184,9 @@ func (w *Window) buildChat() {
 			w.notice.Fail(err)
 		})
 	}
-	c.List.OnPerson = func(id, name string) { w.forOpen(func(room chat.Room) { d.members.ShowAuthor(room, id, name) })() }
+	c.List.OnPerson = func(id, name string) {
+		w.forOpen(func(room chat.Room) { d.members.ShowAuthor(room, id, name) })()
+	}
 	c.List.OnEscape, c.List.OnTyped, c.List.OnShortcut = w.escape, w.typedRune, w.typedShortcut
 	e.Field.OnEscape, e.Field.OnShortcut = w.escape, w.shortcut
 	e.Field.OnPage = func(k *fyne.KeyEvent) {

@@ -94,7 +94,11 @@ func (n *Node) AddRoom(name string, state chat.RoomState) {
 	}
 	// The id begins with the room's number, so that prefixes differ.
 	id := fmt.Sprintf("%06x%058x", 0xabc000+len(n.rooms), 0)
-	n.rooms = append(n.rooms, &room{Room: chat.Room{ID: id, Name: name, Order: chat.Lamport, State: state}, fake: n.fake(), sent: make(map[string]chat.Message)})
+	n.rooms = append(n.rooms, &room{
+		Room: chat.Room{ID: id, Name: name, Order: chat.Lamport, State: state},
+		fake: n.fake(),
+		sent: make(map[string]chat.Message),
+	})
 }
 
 // SetWaiting sets the reason why a room is waiting.

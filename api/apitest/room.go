@@ -42,7 +42,9 @@ func (r *room) put(origin string, m chat.Message) chat.Message {
 		r.duplicates = append(r.duplicates, m)
 		return m
 	}
-	at, _ := slices.BinarySearchFunc(r.shown(), m.Position, func(o chat.Message, p string) int { return strings.Compare(o.Position, p) })
+	at, _ := slices.BinarySearchFunc(r.shown(), m.Position, func(o chat.Message, p string) int {
+		return strings.Compare(o.Position, p)
+	})
 	r.fake.Messages[r.ID] = slices.Insert(r.shown(), at, m)
 	if final {
 		return r.finalise(m.ID)

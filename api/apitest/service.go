@@ -143,7 +143,14 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (sent chat.Sent, err error)
 			return chat.Errorf(chat.CodeConflict, "This client_id was used for another text.")
 		}
 		if !repeat {
-			said := chat.Message{Sender: d.Username, Text: d.Text, ReplyTo: d.ReplyTo, Bot: d.Bot, ClientID: d.ClientID, Mine: true}
+			said := chat.Message{
+				Sender:   d.Username,
+				Text:     d.Text,
+				ReplyTo:  d.ReplyTo,
+				Bot:      d.Bot,
+				ClientID: d.ClientID,
+				Mine:     true,
+			}
 			if d.File != "" {
 				said.File = &chat.File{Name: d.File}
 			}
@@ -171,7 +178,10 @@ func (n *Node) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome 
 }
 
 func (n *Node) Room(_ context.Context, ref string) (found chat.Room, err error) {
-	err = n.with(ref, func(r *room) error { found = r.Room; return nil })
+	err = n.with(ref, func(r *room) error {
+		found = r.Room
+		return nil
+	})
 	return found, err
 }
 

@@ -41,8 +41,11 @@ func Detail(err error) *pb.Error {
 		told = chat.Errorf(chat.CodeInternal, "The node could not do it.").WithHint("The node's log says why.")
 	}
 	return &pb.Error{
-		Code: string(told.Code), Message: told.Message, Hint: told.Hint,
-		MessagePhrase: phrase(told.MessagePhrase), HintPhrase: phrase(told.HintPhrase),
+		Code:          string(told.Code),
+		Message:       told.Message,
+		Hint:          told.Hint,
+		MessagePhrase: phrase(told.MessagePhrase),
+		HintPhrase:    phrase(told.HintPhrase),
 	}
 }
 
@@ -67,8 +70,11 @@ func chatPhrase(told *pb.Phrase) *chat.Phrase {
 // ChatDetail is the inverse of Detail.
 func ChatDetail(told *pb.Error) error {
 	return &chat.Error{
-		Code: chat.Code(told.GetCode()), Message: told.GetMessage(), Hint: told.GetHint(),
-		MessagePhrase: chatPhrase(told.GetMessagePhrase()), HintPhrase: chatPhrase(told.GetHintPhrase()),
+		Code:          chat.Code(told.GetCode()),
+		Message:       told.GetMessage(),
+		Hint:          told.GetHint(),
+		MessagePhrase: chatPhrase(told.GetMessagePhrase()),
+		HintPhrase:    chatPhrase(told.GetHintPhrase()),
 	}
 }
 

@@ -9,7 +9,13 @@ import (
 func Invites(is []chat.Invite) []*pb.OpenInvite {
 	return each(is, func(i chat.Invite) *pb.OpenInvite {
 		return &pb.OpenInvite{
-			Id: i.ID, By: i.By, ExpiresUnixMs: UnixMS(i.Expires), Uses: int64(i.Uses), Used: int64(i.Used), Invite: i.Link, Revocable: i.Revocable,
+			Id:            i.ID,
+			By:            i.By,
+			ExpiresUnixMs: UnixMS(i.Expires),
+			Uses:          int64(i.Uses),
+			Used:          int64(i.Used),
+			Invite:        i.Link,
+			Revocable:     i.Revocable,
 		}
 	})
 }
@@ -18,8 +24,13 @@ func Invites(is []chat.Invite) []*pb.OpenInvite {
 func ChatInvites(is []*pb.OpenInvite) []chat.Invite {
 	return each(is, func(i *pb.OpenInvite) chat.Invite {
 		return chat.Invite{
-			ID: i.GetId(), By: i.GetBy(), Expires: ChatTime(i.GetExpiresUnixMs()), Uses: int(i.GetUses()), Used: int(i.GetUsed()),
-			Link: i.GetInvite(), Revocable: i.GetRevocable(),
+			ID:        i.GetId(),
+			By:        i.GetBy(),
+			Expires:   ChatTime(i.GetExpiresUnixMs()),
+			Uses:      int(i.GetUses()),
+			Used:      int(i.GetUsed()),
+			Link:      i.GetInvite(),
+			Revocable: i.GetRevocable(),
 		}
 	})
 }

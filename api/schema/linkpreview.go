@@ -18,5 +18,10 @@ func ChatLinkPreview(p *pb.LinkPreview) *chat.LinkPreview {
 	if p == nil {
 		return nil
 	}
-	return &chat.LinkPreview{URL: p.GetUrl(), Title: p.GetTitle(), Description: p.GetDescription(), Picture: p.GetPicture()}
+	return &chat.LinkPreview{
+		URL:         p.GetUrl(),
+		Title:       p.GetTitle(),
+		Description: p.GetDescription(),
+		Picture:     p.GetPicture(),
+	}
 }

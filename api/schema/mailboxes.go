@@ -11,12 +11,26 @@ var ErrNoMailboxes error = chat.Errorf(chat.CodeLater, "The node that runs does 
 
 // Mailbox converts b to its protobuf form.
 func Mailbox(b chat.Mailbox) *pb.Mailbox {
-	return &pb.Mailbox{Name: b.Name, PeerId: b.PeerID, Online: b.Online, Settles: b.Settles, Votes: b.Votes, Full: string(b.Full)}
+	return &pb.Mailbox{
+		Name:    b.Name,
+		PeerId:  b.PeerID,
+		Online:  b.Online,
+		Settles: b.Settles,
+		Votes:   b.Votes,
+		Full:    string(b.Full),
+	}
 }
 
 // ChatMailbox is the inverse of Mailbox.
 func ChatMailbox(b *pb.Mailbox) chat.Mailbox {
-	return chat.Mailbox{Name: b.GetName(), PeerID: b.GetPeerId(), Online: b.GetOnline(), Settles: b.GetSettles(), Votes: b.GetVotes(), Full: chat.Fullness(b.GetFull())}
+	return chat.Mailbox{
+		Name:    b.GetName(),
+		PeerID:  b.GetPeerId(),
+		Online:  b.GetOnline(),
+		Settles: b.GetSettles(),
+		Votes:   b.GetVotes(),
+		Full:    chat.Fullness(b.GetFull()),
+	}
 }
 
 // Mailboxes converts bs to protobuf form.
@@ -32,7 +46,13 @@ func MailboxLink(l chat.MailboxLink) *pb.MailboxLink {
 
 // ChatMailboxLink is the inverse of MailboxLink.
 func ChatMailboxLink(l *pb.MailboxLink) chat.MailboxLink {
-	return chat.MailboxLink{ID: l.GetId(), Label: l.GetLabel(), Link: l.GetLink(), Made: ChatTime(l.GetMadeUnixMs()), Rooms: int(l.GetRooms())}
+	return chat.MailboxLink{
+		ID:    l.GetId(),
+		Label: l.GetLabel(),
+		Link:  l.GetLink(),
+		Made:  ChatTime(l.GetMadeUnixMs()),
+		Rooms: int(l.GetRooms()),
+	}
 }
 
 // MailboxLinks converts ls to protobuf form.
@@ -67,16 +87,36 @@ func chatMailboxStatus(s *pb.MailboxStatus) *chat.MailboxStatus {
 
 func keptRoom(r chat.KeptRoom) *pb.KeptRoom {
 	return &pb.KeptRoom{
-		Id: r.ID, Name: r.Name, Link: r.Link, Members: int64(r.Members), Online: int64(r.Online),
-		Entries: r.Entries, EntryBytes: r.EntryBytes, Files: int64(r.Files), FileBytes: r.FileBytes,
-		Requests: int64(r.Requests), Limits: MailboxLimits(r.Limits), Full: string(r.Full), Votes: r.Votes,
+		Id:         r.ID,
+		Name:       r.Name,
+		Link:       r.Link,
+		Members:    int64(r.Members),
+		Online:     int64(r.Online),
+		Entries:    r.Entries,
+		EntryBytes: r.EntryBytes,
+		Files:      int64(r.Files),
+		FileBytes:  r.FileBytes,
+		Requests:   int64(r.Requests),
+		Limits:     MailboxLimits(r.Limits),
+		Full:       string(r.Full),
+		Votes:      r.Votes,
 	}
 }
 
 func chatKeptRoom(r *pb.KeptRoom) chat.KeptRoom {
 	return chat.KeptRoom{
-		ID: r.GetId(), Name: r.GetName(), Link: r.GetLink(), Members: int(r.GetMembers()), Online: int(r.GetOnline()),
-		Entries: r.GetEntries(), EntryBytes: r.GetEntryBytes(), Files: int(r.GetFiles()), FileBytes: r.GetFileBytes(),
-		Requests: int(r.GetRequests()), Limits: ChatMailboxLimits(r.GetLimits()), Full: chat.Fullness(r.GetFull()), Votes: r.GetVotes(),
+		ID:         r.GetId(),
+		Name:       r.GetName(),
+		Link:       r.GetLink(),
+		Members:    int(r.GetMembers()),
+		Online:     int(r.GetOnline()),
+		Entries:    r.GetEntries(),
+		EntryBytes: r.GetEntryBytes(),
+		Files:      int(r.GetFiles()),
+		FileBytes:  r.GetFileBytes(),
+		Requests:   int(r.GetRequests()),
+		Limits:     ChatMailboxLimits(r.GetLimits()),
+		Full:       chat.Fullness(r.GetFull()),
+		Votes:      r.GetVotes(),
 	}
 }

@@ -24,11 +24,37 @@ func Readers(rs []chat.Reader) []*pb.Reader { return each(rs, Reader) }
 func ChatReaders(rs []*pb.Reader) []chat.Reader { return each(rs, ChatReader) }
 
 func person(p chat.Person) *pb.Person {
-	return &pb.Person{Name: p.Name, Id: p.ID, Bot: p.Bot, Owner: p.Owner, Verified: p.Verified, Blocked: p.Blocked, Namesake: string(p.Namesake), Tag: p.Tag, Phone: p.Phone, Here: p.Here, Elsewhere: p.Elsewhere, Away: p.Away}
+	return &pb.Person{
+		Name:      p.Name,
+		Id:        p.ID,
+		Bot:       p.Bot,
+		Owner:     p.Owner,
+		Verified:  p.Verified,
+		Blocked:   p.Blocked,
+		Namesake:  string(p.Namesake),
+		Tag:       p.Tag,
+		Phone:     p.Phone,
+		Here:      p.Here,
+		Elsewhere: p.Elsewhere,
+		Away:      p.Away,
+	}
 }
 
 func chatPerson(p *pb.Person) chat.Person {
-	return chat.Person{Name: p.GetName(), ID: p.GetId(), Bot: p.GetBot(), Owner: p.GetOwner(), Verified: p.GetVerified(), Blocked: p.GetBlocked(), Namesake: chat.Namesake(p.GetNamesake()), Tag: p.GetTag(), Phone: p.GetPhone(), Here: p.GetHere(), Elsewhere: p.GetElsewhere(), Away: p.GetAway()}
+	return chat.Person{
+		Name:      p.GetName(),
+		ID:        p.GetId(),
+		Bot:       p.GetBot(),
+		Owner:     p.GetOwner(),
+		Verified:  p.GetVerified(),
+		Blocked:   p.GetBlocked(),
+		Namesake:  chat.Namesake(p.GetNamesake()),
+		Tag:       p.GetTag(),
+		Phone:     p.GetPhone(),
+		Here:      p.GetHere(),
+		Elsewhere: p.GetElsewhere(),
+		Away:      p.GetAway(),
+	}
 }
 
 func portrait(p chat.Portrait) *pb.PortraitInfo {
@@ -52,16 +78,30 @@ func ChatComparison(c *pb.CompareResponse) chat.Comparison {
 // RoomSettings converts s to its protobuf form.
 func RoomSettings(s chat.RoomSettings) *pb.RoomSettings {
 	return &pb.RoomSettings{
-		Notify: string(s.Notify), HideRead: s.HideRead, Nearby: s.Nearby, KeepDays: int64(s.KeepDays), FetchBelow: s.FetchBelow,
-		Pinned: &s.Pinned, Archived: &s.Archived, MarkedUnread: &s.MarkedUnread, MutedUntilUnixMs: &s.MutedUntil,
+		Notify:           string(s.Notify),
+		HideRead:         s.HideRead,
+		Nearby:           s.Nearby,
+		KeepDays:         int64(s.KeepDays),
+		FetchBelow:       s.FetchBelow,
+		Pinned:           &s.Pinned,
+		Archived:         &s.Archived,
+		MarkedUnread:     &s.MarkedUnread,
+		MutedUntilUnixMs: &s.MutedUntil,
 	}
 }
 
 // ChatRoomSettings is the inverse of RoomSettings.
 func ChatRoomSettings(s *pb.RoomSettings) chat.RoomSettings {
 	return chat.RoomSettings{
-		Notify: chat.Notify(s.GetNotify()), HideRead: s.GetHideRead(), Nearby: s.GetNearby(), KeepDays: int(s.GetKeepDays()), FetchBelow: s.GetFetchBelow(),
-		Pinned: s.GetPinned(), Archived: s.GetArchived(), MarkedUnread: s.GetMarkedUnread(), MutedUntil: s.GetMutedUntilUnixMs(),
+		Notify:       chat.Notify(s.GetNotify()),
+		HideRead:     s.GetHideRead(),
+		Nearby:       s.GetNearby(),
+		KeepDays:     int(s.GetKeepDays()),
+		FetchBelow:   s.GetFetchBelow(),
+		Pinned:       s.GetPinned(),
+		Archived:     s.GetArchived(),
+		MarkedUnread: s.GetMarkedUnread(),
+		MutedUntil:   s.GetMutedUntilUnixMs(),
 	}
 }
 
@@ -70,7 +110,12 @@ func merge(m chat.Merge) *pb.Merge {
 }
 
 func chatMerge(m *pb.Merge) chat.Merge {
-	return chat.Merge{From: ChatTime(m.GetFromUnixMs()), To: ChatTime(m.GetToUnixMs()), Before: m.GetBefore(), Count: int(m.GetCount())}
+	return chat.Merge{
+		From:   ChatTime(m.GetFromUnixMs()),
+		To:     ChatTime(m.GetToUnixMs()),
+		Before: m.GetBefore(),
+		Count:  int(m.GetCount()),
+	}
 }
 
 func link(l chat.Link) *pb.Link {
@@ -83,15 +128,27 @@ func chatLink(l *pb.Link) chat.Link {
 
 func turn(t chat.LeaderChange) *pb.Turn {
 	return &pb.Turn{
-		TimeUnixMs: UnixMS(t.Time), Type: string(t.Type), Term: t.Term, Leader: t.Leader,
-		Epoch: t.Epoch, Ordering: string(t.Order), View: t.View, Reason: t.Reason,
+		TimeUnixMs: UnixMS(t.Time),
+		Type:       string(t.Type),
+		Term:       t.Term,
+		Leader:     t.Leader,
+		Epoch:      t.Epoch,
+		Ordering:   string(t.Order),
+		View:       t.View,
+		Reason:     t.Reason,
 	}
 }
 
 func chatTurn(t *pb.Turn) chat.LeaderChange {
 	return chat.LeaderChange{
-		Time: ChatTime(t.GetTimeUnixMs()), Type: chat.EventType(t.GetType()), Term: t.GetTerm(), Leader: t.GetLeader(),
-		Epoch: t.GetEpoch(), Order: chat.Order(t.GetOrdering()), View: t.GetView(), Reason: t.GetReason(),
+		Time:   ChatTime(t.GetTimeUnixMs()),
+		Type:   chat.EventType(t.GetType()),
+		Term:   t.GetTerm(),
+		Leader: t.GetLeader(),
+		Epoch:  t.GetEpoch(),
+		Order:  chat.Order(t.GetOrdering()),
+		View:   t.GetView(),
+		Reason: t.GetReason(),
 	}
 }
 
@@ -161,16 +218,40 @@ func Nearby(rs []chat.Nearby) []*pb.NearbyRoom {
 // ChatNearby is the inverse of Nearby.
 func ChatNearby(rs []*pb.NearbyRoom) []chat.Nearby {
 	return each(rs, func(r *pb.NearbyRoom) chat.Nearby {
-		return chat.Nearby{Room: r.GetRoom(), RoomID: r.GetRoomId(), By: r.GetBy(), Invite: r.GetInvite(), Node: r.GetNode()}
+		return chat.Nearby{
+			Room:   r.GetRoom(),
+			RoomID: r.GetRoomId(),
+			By:     r.GetBy(),
+			Invite: r.GetInvite(),
+			Node:   r.GetNode(),
+		}
 	})
 }
 
 func newcomer(n chat.Newcomer) *pb.Newcomer {
-	return &pb.Newcomer{Name: n.Name, NodeId: n.NodeID, PeerId: n.PeerID, InvitedBy: n.InvitedBy, Namesake: string(n.Namesake), RemovedBy: n.RemovedBy, RefusedBy: n.RefusedBy, Phone: n.Phone}
+	return &pb.Newcomer{
+		Name:      n.Name,
+		NodeId:    n.NodeID,
+		PeerId:    n.PeerID,
+		InvitedBy: n.InvitedBy,
+		Namesake:  string(n.Namesake),
+		RemovedBy: n.RemovedBy,
+		RefusedBy: n.RefusedBy,
+		Phone:     n.Phone,
+	}
 }
 
 func chatNewcomer(n *pb.Newcomer) chat.Newcomer {
-	return chat.Newcomer{Name: n.GetName(), NodeID: n.GetNodeId(), PeerID: n.GetPeerId(), InvitedBy: n.GetInvitedBy(), Namesake: chat.Namesake(n.GetNamesake()), RemovedBy: n.GetRemovedBy(), RefusedBy: n.GetRefusedBy(), Phone: n.GetPhone()}
+	return chat.Newcomer{
+		Name:      n.GetName(),
+		NodeID:    n.GetNodeId(),
+		PeerID:    n.GetPeerId(),
+		InvitedBy: n.GetInvitedBy(),
+		Namesake:  chat.Namesake(n.GetNamesake()),
+		RemovedBy: n.GetRemovedBy(),
+		RefusedBy: n.GetRefusedBy(),
+		Phone:     n.GetPhone(),
+	}
 }
 
 // ErrNoRoomProfiles is the error of a node that does not implement [chat.RoomProfiles].

@@ -14,10 +14,26 @@ var ErrNoPhones error = chat.Errorf(chat.CodeLater, "The node that runs cannot s
 // PhoneAddress converts a to its protobuf form.
 func PhoneAddress(a chat.PhoneAddress) *pb.PhoneAddress {
 	return &pb.PhoneAddress{
-		Id: a.ID, Url: a.URL, Others: a.Others, Room: a.Room, RoomId: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector,
-		ExpiresUnixMs: UnixMS(a.Expires), Installers: fileName(a.Installers), Full: a.Full, Anywhere: a.Anywhere, AnywhereDown: a.AnywhereDown,
+		Id:            a.ID,
+		Url:           a.URL,
+		Others:        a.Others,
+		Room:          a.Room,
+		RoomId:        a.RoomID,
+		Mine:          a.Mine,
+		Local:         a.Local,
+		Projector:     a.Projector,
+		ExpiresUnixMs: UnixMS(a.Expires),
+		Installers:    fileName(a.Installers),
+		Full:          a.Full,
+		Anywhere:      a.Anywhere,
+		AnywhereDown:  a.AnywhereDown,
 		People: each(a.People, func(v chat.Visitor) *pb.Visitor {
-			return &pb.Visitor{Person: person(v.Person), CameUnixMs: UnixMS(v.Came), Online: v.Online, Waiting: v.Waiting}
+			return &pb.Visitor{
+				Person:     person(v.Person),
+				CameUnixMs: UnixMS(v.Came),
+				Online:     v.Online,
+				Waiting:    v.Waiting,
+			}
 		}),
 	}
 }
@@ -25,10 +41,26 @@ func PhoneAddress(a chat.PhoneAddress) *pb.PhoneAddress {
 // ChatPhoneAddress is the inverse of PhoneAddress.
 func ChatPhoneAddress(a *pb.PhoneAddress) chat.PhoneAddress {
 	return chat.PhoneAddress{
-		ID: a.GetId(), URL: a.GetUrl(), Others: a.GetOthers(), Room: a.GetRoom(), RoomID: a.GetRoomId(), Mine: a.GetMine(), Local: a.GetLocal(), Projector: a.GetProjector(),
-		Expires: ChatTime(a.GetExpiresUnixMs()), Installers: a.GetInstallers(), Full: a.GetFull(), Anywhere: a.GetAnywhere(), AnywhereDown: a.GetAnywhereDown(),
+		ID:           a.GetId(),
+		URL:          a.GetUrl(),
+		Others:       a.GetOthers(),
+		Room:         a.GetRoom(),
+		RoomID:       a.GetRoomId(),
+		Mine:         a.GetMine(),
+		Local:        a.GetLocal(),
+		Projector:    a.GetProjector(),
+		Expires:      ChatTime(a.GetExpiresUnixMs()),
+		Installers:   a.GetInstallers(),
+		Full:         a.GetFull(),
+		Anywhere:     a.GetAnywhere(),
+		AnywhereDown: a.GetAnywhereDown(),
 		People: each(a.GetPeople(), func(v *pb.Visitor) chat.Visitor {
-			return chat.Visitor{Person: chatPerson(v.GetPerson()), Came: ChatTime(v.GetCameUnixMs()), Online: v.GetOnline(), Waiting: v.GetWaiting()}
+			return chat.Visitor{
+				Person:  chatPerson(v.GetPerson()),
+				Came:    ChatTime(v.GetCameUnixMs()),
+				Online:  v.GetOnline(),
+				Waiting: v.GetWaiting(),
+			}
 		}),
 	}
 }

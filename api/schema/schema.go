@@ -63,8 +63,22 @@ func Message(m chat.Message) *pb.Message {
 		Card:                string(m.Card),
 	}
 	if f := m.File; f != nil {
-		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Unfetched: f.Unfetched, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur,
-			DurationMs: f.Duration.Milliseconds(), Waveform: []byte(f.Waveform)}
+		sent.File = &pb.File{
+			Name:       f.Name,
+			Type:       f.Type,
+			Size:       f.Size,
+			Id:         f.ID,
+			State:      string(f.State),
+			Here:       f.Here,
+			Failure:    string(f.Failure),
+			Arriving:   f.Arriving,
+			Unfetched:  f.Unfetched,
+			Width:      int64(f.Width),
+			Height:     int64(f.Height),
+			Blur:       f.Blur,
+			DurationMs: f.Duration.Milliseconds(),
+			Waveform:   []byte(f.Waveform),
+		}
 	}
 	if m.Result != nil {
 		sent.Result = card(*m.Result)
@@ -82,8 +96,22 @@ func Message(m chat.Message) *pb.Message {
 func ChatMessage(m *pb.Message) chat.Message {
 	var file *chat.File
 	if f := m.GetFile(); f != nil {
-		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure()), Arriving: f.GetArriving(), Unfetched: f.GetUnfetched(), Width: int(f.GetWidth()), Height: int(f.GetHeight()), Blur: f.GetBlur(),
-			Duration: time.Duration(f.GetDurationMs()) * time.Millisecond, Waveform: string(f.GetWaveform())}
+		file = &chat.File{
+			Name:      f.GetName(),
+			Type:      f.GetType(),
+			Size:      f.GetSize(),
+			ID:        f.GetId(),
+			State:     chat.FileState(f.GetState()),
+			Here:      f.GetHere(),
+			Failure:   chat.FileFailure(f.GetFailure()),
+			Arriving:  f.GetArriving(),
+			Unfetched: f.GetUnfetched(),
+			Width:     int(f.GetWidth()),
+			Height:    int(f.GetHeight()),
+			Blur:      f.GetBlur(),
+			Duration:  time.Duration(f.GetDurationMs()) * time.Millisecond,
+			Waveform:  string(f.GetWaveform()),
+		}
 	}
 	return chat.Message{
 		File:       file,
@@ -111,22 +139,32 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Arrival:    m.GetArrival(),
 		Received:   int(m.GetReceived()),
 		Mailed:     m.GetMailed(),
-		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice(), Phone: m.GetChange().GetPhone(), Moved: m.GetChange().GetMoved()},
-		Bot:        m.GetBot(),
-		Verified:   m.GetVerified(),
-		Blocked:    m.GetBlocked(),
-		Implied:    m.GetImplied(),
-		Namesake:   chat.Namesake(m.GetNamesake()),
-		Tag:        m.GetTag(),
-		Edited:     m.GetEdited(),
-		Pinned:     m.GetPinned(),
-		PinnedBy:   chatPerson(m.GetPinnedBy()),
-		Forwarded:  m.GetForwardedFrom(),
-		Album:      m.GetAlbum(),
-		Card:       chat.CardType(m.GetCard()),
-		Result:     chatResult(m.GetResult()),
-		Hidden:     m.GetHidden(),
-		DeletedBy:  chatPerson(m.GetDeletedBy()),
+		Change: chat.Change{
+			Who:       m.GetChange().GetWho(),
+			Old:       m.GetChange().GetOld(),
+			New:       m.GetChange().GetNew(),
+			By:        m.GetChange().GetBy(),
+			Overruled: m.GetChange().GetOverruled(),
+			At:        m.GetChange().GetAt(),
+			OwnDevice: m.GetChange().GetOwnDevice(),
+			Phone:     m.GetChange().GetPhone(),
+			Moved:     m.GetChange().GetMoved(),
+		},
+		Bot:       m.GetBot(),
+		Verified:  m.GetVerified(),
+		Blocked:   m.GetBlocked(),
+		Implied:   m.GetImplied(),
+		Namesake:  chat.Namesake(m.GetNamesake()),
+		Tag:       m.GetTag(),
+		Edited:    m.GetEdited(),
+		Pinned:    m.GetPinned(),
+		PinnedBy:  chatPerson(m.GetPinnedBy()),
+		Forwarded: m.GetForwardedFrom(),
+		Album:     m.GetAlbum(),
+		Card:      chat.CardType(m.GetCard()),
+		Result:    chatResult(m.GetResult()),
+		Hidden:    m.GetHidden(),
+		DeletedBy: chatPerson(m.GetDeletedBy()),
 		Reactions: each(m.GetReactions(), func(r *pb.Reaction) chat.Reaction {
 			return chat.Reaction{Emoji: r.GetEmoji(), By: each(r.GetBy(), chatPerson), Mine: r.GetMine()}
 		}),
@@ -358,16 +396,20 @@ func ChatChanges(c *pb.ChangesResponse) chat.Changes {
 // Status converts s to its protobuf form.
 func Status(s chat.Status) *pb.StatusResponse {
 	return &pb.StatusResponse{
-		NodeId:      s.NodeID,
-		PeerId:      s.PeerID,
-		Version:     s.Version,
-		UptimeMs:    s.Uptime.Milliseconds(),
-		Addrs:       s.Addrs,
-		Peers:       each(s.Peers, peer),
-		Rooms:       each(s.Rooms, roomStatus),
-		Refused:     s.Refused,
-		Disk:        s.Disk,
-		Relay:       &pb.Relaying{Places: int64(s.Relay.Places), Connections: int64(s.Relay.Connections), Bytes: s.Relay.Bytes},
+		NodeId:   s.NodeID,
+		PeerId:   s.PeerID,
+		Version:  s.Version,
+		UptimeMs: s.Uptime.Milliseconds(),
+		Addrs:    s.Addrs,
+		Peers:    each(s.Peers, peer),
+		Rooms:    each(s.Rooms, roomStatus),
+		Refused:  s.Refused,
+		Disk:     s.Disk,
+		Relay: &pb.Relaying{
+			Places:      int64(s.Relay.Places),
+			Connections: int64(s.Relay.Connections),
+			Bytes:       s.Relay.Bytes,
+		},
 		Used:        s.Used,
 		Free:        s.Free,
 		Unconverted: int64(s.Unconverted),
@@ -398,33 +440,68 @@ func ChatStatus(s *pb.StatusResponse) chat.Status {
 		Warnings:    each(s.GetWarnings(), chatWarning),
 		Mailbox:     chatMailboxStatus(s.GetMailbox()),
 		Relay: chat.Relaying{
-			Places: int(s.GetRelay().GetPlaces()), Connections: int(s.GetRelay().GetConnections()), Bytes: s.GetRelay().GetBytes(),
+			Places:      int(s.GetRelay().GetPlaces()),
+			Connections: int(s.GetRelay().GetConnections()),
+			Bytes:       s.GetRelay().GetBytes(),
 		},
 	}
 }
 
 func warning(w chat.Warning) *pb.Warning {
 	return &pb.Warning{
-		Kind: string(w.Kind), Room: w.Room, RoomId: w.RoomID, Members: w.Members, Bytes: w.Bytes, Index: w.Index, TimeMs: w.Time.Milliseconds(),
-		Enough: int64(w.Enough), Creator: w.Creator, Port: int64(w.Port), OwnPort: int64(w.OwnPort), File: w.File,
-		OnlyFiles: w.OnlyFiles, Admin: w.Admin, Member: w.Member, PeerId: w.PeerID,
-		DnsName: w.DNSName, Shortage: string(w.Shortage), Cause: w.Cause, Detail: w.Detail, Hint: w.Hint,
-		Barrier: string(w.Barrier),
-		Affects: w.Affects,
-		Count:   int64(w.Count),
+		Kind:      string(w.Kind),
+		Room:      w.Room,
+		RoomId:    w.RoomID,
+		Members:   w.Members,
+		Bytes:     w.Bytes,
+		Index:     w.Index,
+		TimeMs:    w.Time.Milliseconds(),
+		Enough:    int64(w.Enough),
+		Creator:   w.Creator,
+		Port:      int64(w.Port),
+		OwnPort:   int64(w.OwnPort),
+		File:      w.File,
+		OnlyFiles: w.OnlyFiles,
+		Admin:     w.Admin,
+		Member:    w.Member,
+		PeerId:    w.PeerID,
+		DnsName:   w.DNSName,
+		Shortage:  string(w.Shortage),
+		Cause:     w.Cause,
+		Detail:    w.Detail,
+		Hint:      w.Hint,
+		Barrier:   string(w.Barrier),
+		Affects:   w.Affects,
+		Count:     int64(w.Count),
 	}
 }
 
 func chatWarning(w *pb.Warning) chat.Warning {
 	return chat.Warning{
-		Kind: chat.WarningKind(w.GetKind()), Room: w.GetRoom(), RoomID: w.GetRoomId(), Members: w.GetMembers(), Bytes: w.GetBytes(),
-		Index: w.GetIndex(), Time: time.Duration(w.GetTimeMs()) * time.Millisecond,
-		Enough: int(w.GetEnough()), Creator: w.GetCreator(), Port: int(w.GetPort()), OwnPort: int(w.GetOwnPort()), File: w.GetFile(),
-		OnlyFiles: w.GetOnlyFiles(), Admin: w.GetAdmin(), Member: w.GetMember(), PeerID: w.GetPeerId(),
-		DNSName: w.GetDnsName(), Shortage: chat.Shortage(w.GetShortage()), Cause: w.GetCause(), Detail: w.GetDetail(), Hint: w.GetHint(),
-		Barrier: chat.Barrier(w.GetBarrier()),
-		Affects: w.GetAffects(),
-		Count:   int(w.GetCount()),
+		Kind:      chat.WarningKind(w.GetKind()),
+		Room:      w.GetRoom(),
+		RoomID:    w.GetRoomId(),
+		Members:   w.GetMembers(),
+		Bytes:     w.GetBytes(),
+		Index:     w.GetIndex(),
+		Time:      time.Duration(w.GetTimeMs()) * time.Millisecond,
+		Enough:    int(w.GetEnough()),
+		Creator:   w.GetCreator(),
+		Port:      int(w.GetPort()),
+		OwnPort:   int(w.GetOwnPort()),
+		File:      w.GetFile(),
+		OnlyFiles: w.GetOnlyFiles(),
+		Admin:     w.GetAdmin(),
+		Member:    w.GetMember(),
+		PeerID:    w.GetPeerId(),
+		DNSName:   w.GetDnsName(),
+		Shortage:  chat.Shortage(w.GetShortage()),
+		Cause:     w.GetCause(),
+		Detail:    w.GetDetail(),
+		Hint:      w.GetHint(),
+		Barrier:   chat.Barrier(w.GetBarrier()),
+		Affects:   w.GetAffects(),
+		Count:     int(w.GetCount()),
 	}
 }
 
@@ -549,7 +626,12 @@ func chatRoomStatus(r *pb.RoomStatus) chat.RoomStatus {
 		WaitingFor: r.GetWaitingFor(),
 		Clocks:     r.GetClocks(),
 		Replicas: each(r.GetReplicas(), func(r *pb.Replica) chat.Replica {
-			return chat.Replica{NodeID: r.GetNodeId(), FinalIndex: r.GetFinalIndex(), OrderHash: r.GetOrderHash(), Diverged: r.GetDiverged()}
+			return chat.Replica{
+				NodeID:     r.GetNodeId(),
+				FinalIndex: r.GetFinalIndex(),
+				OrderHash:  r.GetOrderHash(),
+				Diverged:   r.GetDiverged(),
+			}
 		}),
 		TailHash: r.GetTailHash(),
 		Parked:   int(r.GetParked()),
@@ -566,18 +648,44 @@ func change(c chat.Change) *pb.Change {
 	if c == (chat.Change{}) {
 		return nil
 	}
-	return &pb.Change{Who: c.Who, Old: c.Old, New: c.New, By: c.By, Overruled: c.Overruled, At: c.At, OwnDevice: c.OwnDevice, Phone: c.Phone, Moved: c.Moved}
+	return &pb.Change{
+		Who:       c.Who,
+		Old:       c.Old,
+		New:       c.New,
+		By:        c.By,
+		Overruled: c.Overruled,
+		At:        c.At,
+		OwnDevice: c.OwnDevice,
+		Phone:     c.Phone,
+		Moved:     c.Moved,
+	}
 }
 
 func waiting(w chat.Waiting) *pb.Waiting {
 	if w.Reason == "" {
 		return nil
 	}
-	return &pb.Waiting{Reason: string(w.Reason), Members: w.Members, Index: w.Index, Enough: int64(w.Enough), Away: w.Away, Unlinked: w.Unlinked, Restored: w.Restored}
+	return &pb.Waiting{
+		Reason:   string(w.Reason),
+		Members:  w.Members,
+		Index:    w.Index,
+		Enough:   int64(w.Enough),
+		Away:     w.Away,
+		Unlinked: w.Unlinked,
+		Restored: w.Restored,
+	}
 }
 
 func chatWaiting(w *pb.Waiting) chat.Waiting {
-	return chat.Waiting{Reason: chat.WaitReason(w.GetReason()), Members: w.GetMembers(), Index: w.GetIndex(), Enough: int(w.GetEnough()), Away: w.GetAway(), Unlinked: w.GetUnlinked(), Restored: w.GetRestored()}
+	return chat.Waiting{
+		Reason:   chat.WaitReason(w.GetReason()),
+		Members:  w.GetMembers(),
+		Index:    w.GetIndex(),
+		Enough:   int(w.GetEnough()),
+		Away:     w.GetAway(),
+		Unlinked: w.GetUnlinked(),
+		Restored: w.GetRestored(),
+	}
 }
 
 // each applies turn to every element of list. It returns nil for an empty list, as protobuf decoding does.

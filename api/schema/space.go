@@ -8,7 +8,10 @@ import (
 // Space converts s to its protobuf form.
 func Space(s chat.Space) *pb.SpaceResponse {
 	return &pb.SpaceResponse{
-		Used: s.Used, Free: s.Free, Limits: FileLimits(s.Limits), Unconverted: int64(s.Unconverted),
+		Used:        s.Used,
+		Free:        s.Free,
+		Limits:      FileLimits(s.Limits),
+		Unconverted: int64(s.Unconverted),
 		Rooms: each(s.Rooms, func(r chat.RoomSpace) *pb.RoomSpace {
 			return &pb.RoomSpace{Id: r.ID, Name: r.Name, Left: r.Left, Messages: r.Messages, Files: r.Files}
 		}),
@@ -21,12 +24,27 @@ func Space(s chat.Space) *pb.SpaceResponse {
 // ChatSpace is the inverse of Space.
 func ChatSpace(s *pb.SpaceResponse) chat.Space {
 	return chat.Space{
-		Used: s.GetUsed(), Free: s.GetFree(), Limits: ChatFileLimits(s.GetLimits()), Unconverted: int(s.GetUnconverted()),
+		Used:        s.GetUsed(),
+		Free:        s.GetFree(),
+		Limits:      ChatFileLimits(s.GetLimits()),
+		Unconverted: int(s.GetUnconverted()),
 		Rooms: each(s.GetRooms(), func(r *pb.RoomSpace) chat.RoomSpace {
-			return chat.RoomSpace{ID: r.GetId(), Name: r.GetName(), Left: r.GetLeft(), Messages: r.GetMessages(), Files: r.GetFiles()}
+			return chat.RoomSpace{
+				ID:       r.GetId(),
+				Name:     r.GetName(),
+				Left:     r.GetLeft(),
+				Messages: r.GetMessages(),
+				Files:    r.GetFiles(),
+			}
 		}),
 		Largest: each(s.GetLargest(), func(f *pb.KeptFile) chat.KeptFile {
-			return chat.KeptFile{Room: f.GetRoom(), RoomID: f.GetRoomId(), Message: f.GetId(), Name: f.GetName(), Size: f.GetSize()}
+			return chat.KeptFile{
+				Room:    f.GetRoom(),
+				RoomID:  f.GetRoomId(),
+				Message: f.GetId(),
+				Name:    f.GetName(),
+				Size:    f.GetSize(),
+			}
 		}),
 	}
 }

@@ -72,7 +72,9 @@ func (j *jami) start(ctx context.Context, m *member) error {
 		return err
 	}
 	if m.number > 0 { // the first member has nobody to announce itself to
-		_, err := d.awaitDetail(ctx, "getVolatileAccountDetails", "Account.deviceAnnounced", func(v string) bool { return v == "true" })
+		_, err := d.awaitDetail(ctx, "getVolatileAccountDetails", "Account.deviceAnnounced", func(v string) bool {
+			return v == "true"
+		})
 		return err
 	}
 	return d.call(ctx, "startConversation", d.account).Store(&j.conversation)
@@ -127,7 +129,8 @@ func (d *daemon) start(ctx context.Context, m *member, file string) error {
 	})
 	cmd := m.command(ctx, file, "--console")
 	cmd.Env = append(cmd.Env, "DBUS_SESSION_BUS_ADDRESS="+socket)
-	if m.pid, err = m.start(cmd); err != nil {
+	m.pid, err = m.start(cmd)
+	if err != nil {
 		return err
 	}
 	return await(ctx, func() error { return d.call(ctx, "getAccountList").Err })

@@ -45,7 +45,9 @@ var steps = []struct {
 	{fmt.Sprintf("a member from %v to %v after that message, %% of a core", longRestFrom, longRestTo), (*group).longRest},
 	{"its traffic in that time, MB a day", (*group).lastTraffic},
 	{fmt.Sprintf("send to seen, median of %d, ms", singles), (*group).median},
-	{fmt.Sprintf("a burst of %d, ms", burst), func(g *group, ctx context.Context) (float64, error) { return g.deliver(ctx, burst) }},
+	{fmt.Sprintf("a burst of %d, ms", burst), func(g *group, ctx context.Context) (float64, error) {
+		return g.deliver(ctx, burst)
+	}},
 	{fmt.Sprintf("a newcomer has %d messages, ms", history), (*group).newcomer},
 }
 
@@ -100,7 +102,13 @@ func (g *group) setUp(ctx context.Context) error {
 // add starts the next member.
 func (g *group) add(ctx context.Context) (*member, error) {
 	n := len(g.members)
-	m := &member{number: n, dir: filepath.Join(g.dir, strconv.Itoa(n)), fail: g.fail, tasks: &g.tasks, seen: make(map[string]time.Time)}
+	m := &member{
+		number: n,
+		dir:    filepath.Join(g.dir, strconv.Itoa(n)),
+		fail:   g.fail,
+		tasks:  &g.tasks,
+		seen:   make(map[string]time.Time),
+	}
 	g.members = append(g.members, m)
 	if err := os.MkdirAll(m.dir, 0o700); err != nil {
 		return nil, err
@@ -142,7 +150,8 @@ func (g *group) median(ctx context.Context) (_ float64, err error) {
 		if err := sleep(ctx, pause); err != nil {
 			return 0, err
 		}
-		if took[i], err = g.deliver(ctx, 1); err != nil {
+		took[i], err = g.deliver(ctx, 1)
+		if err != nil {
 			return 0, err
 		}
 	}

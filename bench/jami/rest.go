@@ -64,7 +64,8 @@ func (g *group) usageAt(ctx context.Context, rested time.Duration) (u usage, err
 	if err := sleep(ctx, rested-time.Since(g.restBegan)); err != nil {
 		return u, err
 	}
-	if u.threads, err = threadTimes(g.members); err != nil {
+	u.threads, err = threadTimes(g.members)
+	if err != nil {
 		return u, err
 	}
 	u.bytes, err = trafficBytes()

@@ -30,7 +30,8 @@ func (t *tertulia) start(ctx context.Context, m *member) (err error) {
 	if m.number == 0 {
 		cmd.Args = append(cmd.Args, "--bootstrap")
 	}
-	if m.pid, err = m.start(cmd); err != nil {
+	m.pid, err = m.start(cmd)
+	if err != nil {
 		return err
 	}
 	return await(ctx, func() error {

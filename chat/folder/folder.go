@@ -37,7 +37,8 @@ func Save(ctx context.Context, n Node, room string, tentative bool, dir string) 
 			return 0, 0, err
 		}
 		for _, m := range page.Messages {
-			if q.After = m.Position; tentative || m.State == chat.Final {
+			q.After = m.Position
+			if tentative || m.State == chat.Final {
 				list.Add(&m)
 			}
 		}

@@ -76,10 +76,31 @@ type cardItem struct {
 // CardOf converts c to its JSON form. room is the name of its room.
 func CardOf(c *chat.Card, room string) Card {
 	l := Card{
-		Event: eventOf(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
-		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Unofficial: c.Unofficial, Seconds: c.Seconds, First: c.First, Last: c.Last,
-		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
-		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned, ClosedAt: timeOrNone(c.ClosedAt),
+		Event:            eventOf(c.Type),
+		ID:               c.ID,
+		Room:             room,
+		RoomID:           c.RoomID,
+		Title:            c.Title,
+		Sender:           c.Author.Name,
+		SenderID:         c.Author.ID,
+		Time:             Time(c.Time),
+		Until:            timeOrNone(c.Until),
+		HideNames:        c.HideNames,
+		Unofficial:       c.Unofficial,
+		Seconds:          c.Seconds,
+		First:            c.First,
+		Last:             c.Last,
+		Chair:            c.Chair,
+		Barred:           c.Barred,
+		Late:             c.Late,
+		Closed:           c.Closed,
+		ClosedBy:         c.ClosedBy.Name,
+		CloseIndex:       c.Index,
+		State:            string(c.State),
+		Overdue:          c.Overdue,
+		AwaitedMailboxes: c.AwaitedMailboxes,
+		Abandoned:        c.Abandoned,
+		ClosedAt:         timeOrNone(c.ClosedAt),
 	}
 	l.Topic, l.Shown, l.ReplacedBy = c.Topic, c.Shown, c.ReplacedBy
 	l.Place, l.ChairName, l.Secretary, l.Conversation = c.Place, c.ChairName, c.Secretary, c.Conversation
@@ -96,7 +117,17 @@ func CardOf(c *chat.Card, room string) Card {
 	}
 	l.Items = make([]cardItem, len(c.Items))
 	for i, it := range c.Items {
-		l.Items[i] = cardItem{ID: it.ID, Text: it.Text, By: it.By.Name, ByID: it.By.ID, Time: timeOrNone(it.Time), Chosen: it.Chosen, Own: it.Own, Now: it.Now, Done: it.Done}
+		l.Items[i] = cardItem{
+			ID:     it.ID,
+			Text:   it.Text,
+			By:     it.By.Name,
+			ByID:   it.By.ID,
+			Time:   timeOrNone(it.Time),
+			Chosen: it.Chosen,
+			Own:    it.Own,
+			Now:    it.Now,
+			Done:   it.Done,
+		}
 		if c.Type == chat.CardAgenda {
 			l.Items[i].Text, l.Items[i].point = "", pointOf(&it)
 		} else if it.Text != "" {

@@ -194,7 +194,8 @@ func MessageOf(m chat.Message) Message {
 	if m.Kind.Changes() {
 		l.change(&m)
 	} else if !m.Kind.Said() {
-		if m.Tag = ""; m.Change.At != "" { // omit tags and titles, which differ between nodes
+		m.Tag = ""
+		if m.Change.At != "" { // omit tags and titles, which differ between nodes
 			m.Change.At = m.Origin
 		}
 		l.Event, l.Kind, l.Text, l.Phone = "system", string(m.Kind), ChangeWords(&m), m.Change.Phone
@@ -236,7 +237,9 @@ func ChangeWords(m *chat.Message) string {
 }
 
 var ownDeviceWords = map[chat.Kind]string{
-	chat.KindJoined: "linked another device", chat.KindPromoted: "is an administrator on a new device, too", chat.KindRemoved: "removed one of their devices",
+	chat.KindJoined:   "linked another device",
+	chat.KindPromoted: "is an administrator on a new device, too",
+	chat.KindRemoved:  "removed one of their devices",
 }
 
 func changed(m *chat.Message) string {

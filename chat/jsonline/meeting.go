@@ -121,10 +121,20 @@ type point struct {
 
 func pointOf(item *chat.CardItem) point {
 	p := point{
-		Number: item.Number, Parent: item.Parent, Card: item.Card, Verdict: item.Verdict,
-		Type: item.Point, Note: item.Note, Mover: item.Mover, Seconder: item.Seconder, Majority: item.Majority, Seats: item.Seats, Proposed: item.Proposed,
+		Number:   item.Number,
+		Parent:   item.Parent,
+		Card:     item.Card,
+		Verdict:  item.Verdict,
+		Type:     item.Point,
+		Note:     item.Note,
+		Mover:    item.Mover,
+		Seconder: item.Seconder,
+		Majority: item.Majority,
+		Seats:    item.Seats,
+		Proposed: item.Proposed,
 	}
-	if p.Title, p.Wording = card.SplitMotion(item.Text); item.Point == chat.PointElection {
+	p.Title, p.Wording = card.SplitMotion(item.Text)
+	if item.Point == chat.PointElection {
 		p.Candidates, p.Wording = new(append([]string{}, card.CandidatesIn(p.Wording)...)), ""
 	}
 	return p
@@ -169,7 +179,8 @@ func (l *Card) tally(c *chat.Card) {
 	for _, x := range t.Tellers {
 		l.Tellers = append(l.Tellers, teller{x.Person.Name, x.Person.ID, x.Confirmed, x.Own})
 	}
-	if l.Weights.Voted = new(t.Cast); l.Counts != nil && (t.Entered || !c.IsEntered()) {
+	l.Weights.Voted = new(t.Cast)
+	if l.Counts != nil && (t.Entered || !c.IsEntered()) {
 		for _, item := range c.Items {
 			l.Weights.Counts = append(l.Weights.Counts, item.Weight)
 		}
@@ -185,7 +196,8 @@ func (l *Card) tally(c *chat.Card) {
 // paper derives the numbers of ballots from the totals that the chair has entered, which is possible only without weights.
 func (l *Card) paper() {
 	w := l.Weights
-	if l.Counts, l.Voted = nil, nil; l.Weighted || slices.ContainsFunc(w.Counts, func(n chat.Weight) bool { return n%chat.OneVote != 0 }) {
+	l.Counts, l.Voted = nil, nil
+	if l.Weighted || slices.ContainsFunc(w.Counts, func(n chat.Weight) bool { return n%chat.OneVote != 0 }) {
 		return
 	}
 	l.Voted = new(int(*w.Voted / chat.OneVote))
@@ -258,7 +270,13 @@ func (list *entries) UnmarshalJSON(text []byte) error {
 		if e.Weight == nil {
 			e.Weight = new(chat.Weight)
 		}
-		*list = append(*list, chat.RollEntry{Name: e.Name, Weight: *e.Weight, Person: chat.Person{ID: e.Person}, Present: e.Present, Proxy: e.Proxy})
+		*list = append(*list, chat.RollEntry{
+			Name:    e.Name,
+			Weight:  *e.Weight,
+			Person:  chat.Person{ID: e.Person},
+			Present: e.Present,
+			Proxy:   e.Proxy,
+		})
 	}
 	return nil
 }

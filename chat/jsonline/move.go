@@ -33,8 +33,14 @@ var firstVerbs = strings.Fields("poll decision speakers questions minutes close 
 // textFields names the field that holds chat.Move.Text for the later actions. It cannot be "text", which makes a line
 // a message.
 var textFields = map[chat.Action]string{
-	chat.DoQuorum: "rule", chat.DoPresent: "person", chat.DoProxy: "holder", chat.DoAdd: "title", chat.DoRevise: "title", chat.DoVoid: "reason",
-	chat.DoPropose: "title", chat.DoNote: "summary",
+	chat.DoQuorum:  "rule",
+	chat.DoPresent: "person",
+	chat.DoProxy:   "holder",
+	chat.DoAdd:     "title",
+	chat.DoRevise:  "title",
+	chat.DoVoid:    "reason",
+	chat.DoPropose: "title",
+	chat.DoNote:    "summary",
 }
 
 // verbs maps the name of each card type and action to its verb.
@@ -103,10 +109,23 @@ func (o object) move(name string) (*chat.Draft, *chat.Error) {
 	d := &chat.Draft{Kind: chat.KindMove, Move: m}
 	var candidates []string
 	into := map[string]any{
-		name: &d.ReplyTo, "choices": &m.Choices, "item": &m.Item, cmp.Or(textFields[m.Do], "text"): &m.Text, "seconds": &m.Seconds,
-		"for": &m.For, "abstain": &m.Abstain, "voters": (*entries)(&m.Roll), "totals": &m.Totals, "cast": &m.Cast, "wording": &wording,
-		"mover": &m.Mover, "seconder": &m.Seconder, "majority": &m.Majority, "seats": &m.Seats, "candidates": &candidates,
-		"replace": &m.Replace,
+		name:                             &d.ReplyTo,
+		"choices":                        &m.Choices,
+		"item":                           &m.Item,
+		cmp.Or(textFields[m.Do], "text"): &m.Text,
+		"seconds":                        &m.Seconds,
+		"for":                            &m.For,
+		"abstain":                        &m.Abstain,
+		"voters":                         (*entries)(&m.Roll),
+		"totals":                         &m.Totals,
+		"cast":                           &m.Cast,
+		"wording":                        &wording,
+		"mover":                          &m.Mover,
+		"seconder":                       &m.Seconder,
+		"majority":                       &m.Majority,
+		"seats":                          &m.Seats,
+		"candidates":                     &candidates,
+		"replace":                        &m.Replace,
 	}
 	if m.Do == chat.DoQuorum {
 		into["rule"] = (*quorumRule)(&m.Text)
@@ -142,11 +161,30 @@ func (o object) candidateLines(names []string) (string, *chat.Error) {
 func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Draft, *chat.Error) {
 	s := &chat.CardSpec{Type: of}
 	into := map[string]any{
-		name: &s.Title, "language": &s.Language, "hide_names": &s.HideNames, "options": &s.Options, "several": &s.Several, "hide_counts": &s.HideCounts,
-		"answer": &s.Answer, "majority": (*string)(&s.Majority), "voters": &s.Voters, "quorum": (*quorumRule)(&s.QuorumRule), "first": &s.First, "last": &s.Last,
-		"candidates": &s.Options, "items": &s.Options, "seats": &s.Seats, "wording": &s.Text, "draft": &s.Draft, "tellers": &s.Tellers,
-		"place": &s.Place, "chair": &s.ChairName, "secretary": &s.Secretary, "conversation": &s.Conversation, "by_hands": &s.ByHands,
-		"excluded": &s.Excluded,
+		name:           &s.Title,
+		"language":     &s.Language,
+		"hide_names":   &s.HideNames,
+		"options":      &s.Options,
+		"several":      &s.Several,
+		"hide_counts":  &s.HideCounts,
+		"answer":       &s.Answer,
+		"majority":     (*string)(&s.Majority),
+		"voters":       &s.Voters,
+		"quorum":       (*quorumRule)(&s.QuorumRule),
+		"first":        &s.First,
+		"last":         &s.Last,
+		"candidates":   &s.Options,
+		"items":        &s.Options,
+		"seats":        &s.Seats,
+		"wording":      &s.Text,
+		"draft":        &s.Draft,
+		"tellers":      &s.Tellers,
+		"place":        &s.Place,
+		"chair":        &s.ChairName,
+		"secretary":    &s.Secretary,
+		"conversation": &s.Conversation,
+		"by_hands":     &s.ByHands,
+		"excluded":     &s.Excluded,
 	}
 	if of == chat.CardRoll {
 		into["voters"] = (*entries)(&s.Entries)
@@ -170,7 +208,9 @@ func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Dra
 // message field nor one of those.
 func (o object) verbs() (names []string) {
 	var later []string
-	says := slices.ContainsFunc(strings.Fields("text edit delete react pin forward file voice get hide cancel"), func(name string) bool { return o[name] != nil })
+	says := slices.ContainsFunc(strings.Fields("text edit delete react pin forward file voice get hide cancel"), func(name string) bool {
+		return o[name] != nil
+	})
 	for _, name := range slices.Sorted(maps.Keys(o)) {
 		_, known := verbs[name]
 		foreign := says && (o[name][0] != '"' || string(o[name]) == `""` || name == "time" && o["seconds"] == nil)

@@ -52,12 +52,14 @@ func FilmOf(file []byte) *Film {
 	for at+descriptor < len(file) && (file[at] == gifExtension || file[at] == gifImage) {
 		from := at
 		if file[at] == gifExtension {
-			if at = skipBlocks(file, at+2); file[from+1] == gifControl && at == from+control {
+			at = skipBlocks(file, at+2)
+			if file[from+1] == gifControl && at == from+control {
 				next.control = file[from:at]
 			}
 			continue
 		}
-		if at = skipBlocks(file, at+descriptor+paletteBytes(file[at+descriptor-1])+1); at > len(file) {
+		at = skipBlocks(file, at+descriptor+paletteBytes(file[at+descriptor-1])+1)
+		if at > len(file) {
 			break // truncated file
 		}
 		if len(f.frames) == maxFrames {

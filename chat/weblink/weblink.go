@@ -17,7 +17,8 @@ const InviteScheme = "tertulia:"
 func In(text string) (all []string) {
 	for i := 0; i < len(text); {
 		n, address := At(text, i)
-		if i += n; address != "" {
+		i += n
+		if address != "" {
 			all = append(all, address)
 		}
 	}

@@ -34,8 +34,14 @@ func startGroup(ctx context.Context, program string, nodes int, order chat.Order
 	ctx, fail := context.WithCancelCause(ctx)
 	g := &group{program: program, order: order, fail: fail}
 	var err error
-	if g.dir, err = os.MkdirTemp("", "tertulia-bench-"); err != nil {
-		return g, ctx, &chat.Error{Code: chat.CodeDisk, Message: "There is no place for the data of the nodes.", Hint: "Name a directory in TMPDIR.", Err: err}
+	g.dir, err = os.MkdirTemp("", "tertulia-bench-")
+	if err != nil {
+		return g, ctx, &chat.Error{
+			Code:    chat.CodeDisk,
+			Message: "There is no place for the data of the nodes.",
+			Hint:    "Name a directory in TMPDIR.",
+			Err:     err,
+		}
 	}
 	// With a passphrase of their own, the nodes leave nothing in the person's keyring.
 	if err := os.WriteFile(g.passphrase(), []byte(rand.Text()), 0o600); err != nil {
@@ -54,7 +60,8 @@ func startGroup(ctx context.Context, program string, nodes int, order chat.Order
 		if err != nil {
 			return g, ctx, err
 		}
-		if n.client, err = client.Local(n.dir); err != nil {
+		n.client, err = client.Local(n.dir)
+		if err != nil {
 			return g, ctx, err
 		}
 	}
@@ -89,7 +96,11 @@ func (g *group) await(ctx context.Context, failure string, so func([]chat.RoomSt
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-deadline:
-			return &chat.Error{Code: chat.CodeUnreachable, Message: fmt.Sprintf("%s within %s.", failure, agreeLimit), Err: err}
+			return &chat.Error{
+				Code:    chat.CodeUnreachable,
+				Message: fmt.Sprintf("%s within %s.", failure, agreeLimit),
+				Err:     err,
+			}
 		case <-again.C:
 		}
 	}

@@ -115,7 +115,12 @@ func (u *user) send(ctx context.Context, text string) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, sendLimit, chat.Errorf(chat.CodeBusy, "Node %s did not take a message within %s.", u.node.name, sendLimit))
 	defer cancel()
 	for {
-		_, err := u.node.client.Send(ctx, chat.Draft{Room: chat.DefaultRoom, Username: u.name, Text: text, ClientID: text})
+		_, err := u.node.client.Send(ctx, chat.Draft{
+			Room:     chat.DefaultRoom,
+			Username: u.name,
+			Text:     text,
+			ClientID: text,
+		})
 		if !chat.Temporary(err) || !sendretry.Wait(ctx, retryPause) {
 			return cause(ctx, err)
 		}

@@ -112,7 +112,9 @@ func (j *Journal) read(f *os.File) error {
 }
 
 func (j *Journal) find(d chat.Draft) int {
-	return slices.IndexFunc(j.drafts, func(o chat.Draft) bool { return o.Room == d.Room && o.ClientID == d.ClientID && o.Text == d.Text })
+	return slices.IndexFunc(j.drafts, func(o chat.Draft) bool {
+		return o.Room == d.Room && o.ClientID == d.ClientID && o.Text == d.Text
+	})
 }
 
 func (j *Journal) drop(d chat.Draft) (found bool) {

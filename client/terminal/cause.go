@@ -46,7 +46,8 @@ func (k *deliveryMonitor) explainLater() {
 		k.unstuck()
 		return
 	}
-	if k.again = k.asking; k.asking {
+	k.again = k.asking
+	if k.asking {
 		return
 	}
 	k.asking = true

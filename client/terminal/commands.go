@@ -151,7 +151,8 @@ func (c *commands) pins(room chat.Room) (show func(), err error) {
 func (c *commands) history(argument string, room chat.Room) (show func(), err error) {
 	lines := historyLines
 	if argument != "" {
-		if lines, err = strconv.Atoi(argument); err != nil || lines < 1 || lines > chat.MaxPage {
+		lines, err = strconv.Atoi(argument)
+		if err != nil || lines < 1 || lines > chat.MaxPage {
 			return nil, chat.Errorf(chat.CodeInvalid, "/history takes a number from 1 to %d.", chat.MaxPage)
 		}
 	}

@@ -115,7 +115,8 @@ func (c *console) readRecent(ctx context.Context, room chat.Room) (r recent, err
 		return r, err
 	}
 	r.messages = page.Messages
-	if r.readers, err = c.node.Readers(ctx, room.ID); err != nil {
+	r.readers, err = c.node.Readers(ctx, room.ID)
+	if err != nil {
 		return r, err
 	}
 	members, err := c.node.Members(ctx, room.ID)
@@ -286,7 +287,8 @@ func (c *console) complete(before, word string) []string {
 	var found []string
 	for _, name := range all {
 		fits := strings.HasPrefix(fold.String(name), fold.String(word))
-		if name += " "; fits && (word != "" || before != "") && !slices.Contains(found, name) {
+		name += " "
+		if fits && (word != "" || before != "") && !slices.Contains(found, name) {
 			found = append(found, name)
 		}
 	}

@@ -13,7 +13,15 @@ import (
 // printed before.
 func (p *Printer) attached(a client.Attached, index uint64) {
 	if p.JSON {
-		p.json(jsonline.Attached{Event: "attached", NodeID: a.NodeID, PeerID: a.PeerID, Room: a.Room, RoomID: a.RoomID, FinalIndex: a.FinalIndex, Index: index})
+		p.json(jsonline.Attached{
+			Event:      "attached",
+			NodeID:     a.NodeID,
+			PeerID:     a.PeerID,
+			Room:       a.Room,
+			RoomID:     a.RoomID,
+			FinalIndex: a.FinalIndex,
+			Index:      index,
+		})
 		return
 	}
 	text := "in " + a.Room
@@ -73,7 +81,13 @@ func (p *Printer) read(room chat.Room, r chat.Reader) {
 func (p *Printer) problem(err error, clientID string) {
 	message, hint := Words(err)
 	if p.JSON {
-		p.json(jsonline.Error{Event: "error", Code: string(chat.CodeOf(err)), Message: message, Hint: hint, ClientID: clientID})
+		p.json(jsonline.Error{
+			Event:    "error",
+			Code:     string(chat.CodeOf(err)),
+			Message:  message,
+			Hint:     hint,
+			ClientID: clientID,
+		})
 		return
 	}
 	p.status(message)

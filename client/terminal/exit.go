@@ -55,7 +55,9 @@ func (s *session) unfinished() error {
 	for _, in := range s.background {
 		commands = append(commands, *in)
 	}
-	commands = slices.DeleteFunc(slices.Concat(commands, s.sending, s.queue), func(in input) bool { return in.command == "" })
+	commands = slices.DeleteFunc(slices.Concat(commands, s.sending, s.queue), func(in input) bool {
+		return in.command == ""
+	})
 	var undone []string
 	if len(commands) > 0 {
 		undone = append(undone, "Not known to be done: "+s.names(commands)+".")

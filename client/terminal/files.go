@@ -63,7 +63,11 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	m.upload = true
 	content := bufio.NewReader(io.TeeReader(file, m))
 	var uncleaned chat.Uncleaned
-	o := chat.FileOptions{KeepMetadata: in.command == "/original", Voice: in.command == "/voice", Uncleaned: new(chat.Uncleaned)}
+	o := chat.FileOptions{
+		KeepMetadata: in.command == "/original",
+		Voice:        in.command == "/voice",
+		Uncleaned:    new(chat.Uncleaned),
+	}
 	head, _ := content.Peek(picture.HeadBytes) // any error recurs on Read
 	// Detect formats with unremovable metadata here. That saves waiting for the upload, and older nodes do
 	// not report them.
@@ -80,7 +84,8 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	if err != nil {
 		return nil, err
 	}
-	if uncleaned = cmp.Or(*o.Uncleaned, uncleaned); uncleaned != "" && !t.print.JSON {
+	uncleaned = cmp.Or(*o.Uncleaned, uncleaned)
+	if uncleaned != "" && !t.print.JSON {
 		return nil, notCleaned(path, uncleaned)
 	}
 	d.File, d.Album, d.ClientID = name, in.album, cmp.Or(d.ClientID, uuid.NewString())
@@ -165,7 +170,8 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 	if f == nil {
 		return nil, chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
 	}
-	if path = in.path(strings.TrimSpace(path)); path == "" {
+	path = in.path(strings.TrimSpace(path))
+	if path == "" {
 		path = savefile.Name(f.Name)
 	}
 	if there, err := os.Stat(path); err == nil && there.IsDir() {
@@ -177,7 +183,11 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 	}
 	to, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*.part")
 	if err != nil {
-		return nil, &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The file %s cannot be written.", path), Err: err}
+		return nil, &chat.Error{
+			Code:    chat.CodeDisk,
+			Message: fmt.Sprintf("The file %s cannot be written.", path),
+			Err:     err,
+		}
 	}
 	begun()
 	stop := t.followFile(room.ID, id, f.Here, t.meter(in))

@@ -24,7 +24,14 @@ type GrantLine struct {
 func GrantLines(all []chat.Grant) []GrantLine {
 	lines := make([]GrantLine, len(all))
 	for i, g := range all {
-		lines[i] = GrantLine{ID: g.ID, Username: g.Username, Room: g.Room, Owner: g.Owner, Expires: timeOrNone(g.Expires), Used: timeOrNone(g.Used)}
+		lines[i] = GrantLine{
+			ID:       g.ID,
+			Username: g.Username,
+			Room:     g.Room,
+			Owner:    g.Owner,
+			Expires:  timeOrNone(g.Expires),
+			Used:     timeOrNone(g.Used),
+		}
 	}
 	return lines
 }

@@ -35,7 +35,8 @@ func style(rows []string, lead, text string, hits []markup.Styled) {
 		for len(hits) > 0 && hits[0].From < begin+len(row) {
 			from, to := max(hits[0].From-begin, 0), min(hits[0].To-begin, len(row))
 			marked.WriteString(row[done:from] + hits[0].On + row[from:to] + hits[0].Off)
-			if done = to; hits[0].To > begin+len(row) {
+			done = to
+			if hits[0].To > begin+len(row) {
 				break // the range continues in the next row
 			}
 			hits = hits[1:]

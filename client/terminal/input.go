@@ -50,7 +50,10 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 	line = strings.TrimSuffix(line, "\r")
 	switch {
 	case !utf8.ValidString(line):
-		return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line was not UTF-8 and was not sent.")}, true
+		return input{
+			text:    quote(line),
+			problem: chat.Errorf(chat.CodeInvalid, "A line was not UTF-8 and was not sent."),
+		}, true
 	case strings.TrimSpace(line) == "":
 		return input{}, false
 	case strings.HasPrefix(line, "//"):
@@ -73,8 +76,11 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			KeepMetadata bool   `json:"keep_metadata"`
 		}
 		if err := json.Unmarshal([]byte(line), &said); err != nil {
-			return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
-				WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`)}, true
+			return input{
+				text: quote(line),
+				problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
+					WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`),
+			}, true
 		}
 		if bad, ok := errors.AsType[*chat.Error](charset.CheckJSON([]byte(line))); ok {
 			in = notText(line, bad)
@@ -88,28 +94,61 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		actions := []string{voice, said.Hide, said.Forward, said.File, said.Cancel, said.Get, said.Edit, said.Delete, said.React, said.Pin}
 		switch {
 		case len(slices.DeleteFunc(actions, func(id string) bool { return id == "" })) > 1:
-			return input{text: quote(line), clientID: said.ClientID, problem: chat.Errorf(chat.CodeInvalid, "A JSON line asks for several things, and none was done.").
-				WithHint("Write a line for each.")}, true
+			return input{
+				text:     quote(line),
+				clientID: said.ClientID,
+				problem: chat.Errorf(chat.CodeInvalid, "A JSON line asks for several things, and none was done.").
+					WithHint("Write a line for each."),
+			}, true
 		case said.Hide != "":
 			return input{command: "/hide", argument: said.Hide, clientID: said.ClientID}, true
 		case said.Forward != "":
-			return input{command: "/forward", argument: said.Forward + " " + said.To, text: said.Text, clientID: said.ClientID}, true
+			return input{
+				command:  "/forward",
+				argument: said.Forward + " " + said.To,
+				text:     said.Text,
+				clientID: said.ClientID,
+			}, true
 		case said.File != "":
 			command := "/file"
 			if said.KeepMetadata {
 				command = "/original"
 			}
-			return input{command: command, argument: said.File, exact: true, album: said.Album, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
+			return input{
+				command:  command,
+				argument: said.File,
+				exact:    true,
+				album:    said.Album,
+				text:     said.Text,
+				replyTo:  said.ReplyTo,
+				clientID: said.ClientID,
+			}, true
 		case voice != "":
-			return input{command: "/voice", argument: voice, exact: true, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
+			return input{
+				command:  "/voice",
+				argument: voice,
+				exact:    true,
+				text:     said.Text,
+				replyTo:  said.ReplyTo,
+				clientID: said.ClientID,
+			}, true
 		case said.Cancel != "":
 			return input{command: "/cancel", argument: said.Cancel, clientID: said.ClientID}, true
 		case said.Get != "":
-			return input{command: "/get", argument: strings.TrimSpace(said.Get + " " + said.To), exact: true, clientID: said.ClientID}, true
+			return input{
+				command:  "/get",
+				argument: strings.TrimSpace(said.Get + " " + said.To),
+				exact:    true,
+				clientID: said.ClientID,
+			}, true
 		}
 		d := said.Draft()
 		if strings.TrimSpace(d.Text) == "" && d.Kind != chat.KindDeleted && !d.Kind.Pins() {
-			return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A JSON line has no text and was not sent."), clientID: said.ClientID}, true
+			return input{
+				text:     quote(line),
+				problem:  chat.Errorf(chat.CodeInvalid, "A JSON line has no text and was not sent."),
+				clientID: said.ClientID,
+			}, true
 		}
 		return input{kind: d.Kind, text: d.Text, replyTo: d.ReplyTo, clientID: d.ClientID}, true
 	}
@@ -139,11 +178,17 @@ func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- inp
 		case errors.Is(err, io.EOF):
 			return
 		case errors.Is(err, bufio.ErrTooLong):
-			o.add(line, &input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line longer than %d bytes was not sent.", maxLineBytes)})
+			o.add(line, &input{
+				text:    quote(line),
+				problem: chat.Errorf(chat.CodeInvalid, "A line longer than %d bytes was not sent.", maxLineBytes),
+			})
 		case isBad:
 			o.add(line, new(notText(line+"…", bad)))
 		default: // the line may be cut short
-			o.add("", &input{text: "…", problem: chat.Errorf(chat.CodeDisk, "The rest of the input cannot be read: %v.", err)})
+			o.add("", &input{
+				text:    "…",
+				problem: chat.Errorf(chat.CodeDisk, "The rest of the input cannot be read: %v.", err),
+			})
 			return
 		}
 	}
@@ -151,5 +196,8 @@ func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- inp
 
 // notText returns the error input for a line that is not valid Unicode.
 func notText(line string, why *chat.Error) input {
-	return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "%s The line was not sent.", why.Message).WithHint("%s", why.Hint)}
+	return input{
+		text:    quote(line),
+		problem: chat.Errorf(chat.CodeInvalid, "%s The line was not sent.", why.Message).WithHint("%s", why.Hint),
+	}
 }

@@ -235,7 +235,18 @@ type RoomLine struct {
 func RoomLines(rs []chat.Room) []RoomLine {
 	lines := make([]RoomLine, len(rs))
 	for i, r := range rs {
-		lines[i] = RoomLine{Room: r.Name, RoomID: r.ID, Ordering: string(r.Order), State: string(r.State), Members: r.Members, Online: r.Online, Unread: r.Unread, Total: r.Total, FinalIndex: r.FinalIndex, Rules: r.Rules}
+		lines[i] = RoomLine{
+			Room:       r.Name,
+			RoomID:     r.ID,
+			Ordering:   string(r.Order),
+			State:      string(r.State),
+			Members:    r.Members,
+			Online:     r.Online,
+			Unread:     r.Unread,
+			Total:      r.Total,
+			FinalIndex: r.FinalIndex,
+			Rules:      r.Rules,
+		}
 		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
 		lines[i].Phones, lines[i].PhonesHere, lines[i].DisappearSeconds = r.Phones, r.PhonesHere, int(r.Timer.Seconds())
 		if r.State != chat.Archived {
@@ -297,7 +308,15 @@ type InviteLine struct {
 func InviteLines(all []chat.Invite) []InviteLine {
 	lines := make([]InviteLine, len(all))
 	for i, v := range all {
-		lines[i] = InviteLine{ID: v.ID, By: v.By, Expires: timeOrNone(v.Expires), Uses: v.Uses, Used: v.Used, Invite: v.Link, Revocable: v.Revocable}
+		lines[i] = InviteLine{
+			ID:        v.ID,
+			By:        v.By,
+			Expires:   timeOrNone(v.Expires),
+			Uses:      v.Uses,
+			Used:      v.Used,
+			Invite:    v.Link,
+			Revocable: v.Revocable,
+		}
 	}
 	return lines
 }

@@ -66,7 +66,13 @@ func (l *listener) enter(room chat.Room, replay bool, from uint64) {
 	}
 	l.spawn(func() {
 		defer close(left)
-		l.listen(ctx, room, client.Attach{Room: room.ID, Replay: replay, From: from, Readers: l.cfg.JSON, Resume: cursor})
+		l.listen(ctx, room, client.Attach{
+			Room:    room.ID,
+			Replay:  replay,
+			From:    from,
+			Readers: l.cfg.JSON,
+			Resume:  cursor,
+		})
 	})
 }
 

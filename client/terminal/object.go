@@ -38,7 +38,10 @@ type jsonJoiner struct {
 func (o *jsonJoiner) next(text *charset.Lines) (string, error) {
 	if o.held != nil {
 		refused := make(chan struct{})
-		late := time.AfterFunc(objectPause, func() { o.flush(); close(refused) })
+		late := time.AfterFunc(objectPause, func() {
+			o.flush()
+			close(refused)
+		})
 		defer func() {
 			if !late.Stop() {
 				<-refused
@@ -68,10 +71,14 @@ func (o *jsonJoiner) add(line string, problem *input) {
 		o.send(*problem)
 	case inside && (o.held == nil || len(o.held)+len(line) > maxLineBytes):
 		o.flush()
-		o.send(input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line belongs to a refused JSON object and was not sent.").
-			WithHint("Write each object on one line, of at most %d bytes.", maxLineBytes)})
+		o.send(input{
+			text: quote(line),
+			problem: chat.Errorf(chat.CodeInvalid, "A line belongs to a refused JSON object and was not sent.").
+				WithHint("Write each object on one line, of at most %d bytes.", maxLineBytes),
+		})
 	case o.pretty:
-		if o.held = append(append(o.held, line...), '\n'); o.depth <= 0 {
+		o.held = append(append(o.held, line...), '\n')
+		if o.depth <= 0 {
 			o.flush()
 		}
 	default:

@@ -106,5 +106,7 @@ func (o *ownMessages) settle(l *ownMessage) {
 
 // inOrder returns the tracked messages, oldest first.
 func (o *ownMessages) inOrder() []*ownMessage {
-	return slices.SortedFunc(maps.Values(o.lines), func(a, b *ownMessage) int { return cmp.Compare(a.number, b.number) })
+	return slices.SortedFunc(maps.Values(o.lines), func(a, b *ownMessage) int {
+		return cmp.Compare(a.number, b.number)
+	})
 }

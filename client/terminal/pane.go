@@ -300,7 +300,13 @@ func (p *pane) idOf(number string) (string, *chat.Error) {
 
 // rows returns an item as rows of the screen.
 func (p *pane) rows(i *item, width int) []string {
-	f := frame{lead: fmt.Sprintf(" %3d", i.number), tail: ticks[i.progress], own: i.progress != notOwn, highlighted: i.toMe, query: i.query}
+	f := frame{
+		lead:        fmt.Sprintf(" %3d", i.number),
+		tail:        ticks[i.progress],
+		own:         i.progress != notOwn,
+		highlighted: i.toMe,
+		query:       i.query,
+	}
 	if i.number == 0 {
 		f.lead = strings.Repeat(" ", len(f.lead))
 	}

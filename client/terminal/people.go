@@ -28,7 +28,9 @@ func (c *commands) block(in input, room chat.Room) (show func(), err error) {
 	if blocked {
 		words = " is blocked; /unblock ends that"
 	}
-	err = withPerson(in, room, func(where string) error { return c.node.SetBlocked(c.ctx, where, in.argument, blocked) })
+	err = withPerson(in, room, func(where string) error {
+		return c.node.SetBlocked(c.ctx, where, in.argument, blocked)
+	})
 	return func() { c.print.replyDone(in.command[1:], room, in.argument+words) }, err
 }
 
@@ -47,7 +49,9 @@ func (c *commands) answer(in input, room chat.Room) (show func(), err error) {
 		}
 		if r.ID == room.ID {
 			meant = meant || in.argument == ""
-			knocks = slices.ContainsFunc(r.Newcomers, func(n chat.Newcomer) bool { return strings.EqualFold(n.Name, in.argument) })
+			knocks = slices.ContainsFunc(r.Newcomers, func(n chat.Newcomer) bool {
+				return strings.EqualFold(n.Name, in.argument)
+			})
 		}
 		if meant && r.Waiting.Reason == chat.WaitRequest {
 			requests = append(requests, r)

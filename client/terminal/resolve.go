@@ -25,7 +25,8 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 		}
 	case "/reply":
 		name, text, _ := strings.Cut(in.argument, " ")
-		if text = strings.TrimSpace(text); text == "" {
+		text = strings.TrimSpace(text)
+		if text == "" {
 			return chat.Errorf(chat.CodeInvalid, "/reply needs a message and your answer to it.").WithHint("As in: /reply 12 I agree.")
 		}
 		*in = input{text: text, replyTo: name}
@@ -42,7 +43,8 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 			in.argument, problem = p.withIDs(in.argument)
 		}
 	case "/edit", "/delete", "/react", "/pin", "/unpin":
-		if problem = in.change(); problem != nil {
+		problem = in.change()
+		if problem != nil {
 			return problem
 		}
 	default:
@@ -52,7 +54,8 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 		return problem
 	}
 	// A message that gets here refers to another one, by default the newest. All others must return above.
-	if in.replyTo, problem = p.idOf(in.replyTo); problem == nil && in.kind == chat.KindReacted && p.reacted(in.replyTo, in.text) {
+	in.replyTo, problem = p.idOf(in.replyTo)
+	if problem == nil && in.kind == chat.KindReacted && p.reacted(in.replyTo, in.text) {
 		in.kind = chat.KindUnreacted
 	}
 	if i := p.withID(in.replyTo); i != nil && in.kind == chat.KindDeleted {
@@ -63,8 +66,18 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 
 // namesMessage is the set of commands whose first argument refers to a message.
 var namesMessage = map[string]bool{
-	"/read": true, "/confirmations": true, "/reply": true, "/get": true, "/cancel": true, "/hide": true, "/forward": true,
-	"/edit": true, "/delete": true, "/react": true, "/pin": true, "/unpin": true,
+	"/read":          true,
+	"/confirmations": true,
+	"/reply":         true,
+	"/get":           true,
+	"/cancel":        true,
+	"/hide":          true,
+	"/forward":       true,
+	"/edit":          true,
+	"/delete":        true,
+	"/react":         true,
+	"/pin":           true,
+	"/unpin":         true,
 }
 
 // wordless maps the commands that change a message and take no text to their message kinds.

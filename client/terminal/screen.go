@@ -69,7 +69,8 @@ func (s *screen) find(b *block) int {
 // reflowed its rows.
 func (s *screen) resize(columns, rows int) {
 	s.rows = max(rows, 1)
-	if columns = max(columns, minWidth); columns != s.columns {
+	columns = max(columns, minWidth)
+	if columns != s.columns {
 		s.columns = columns
 		s.redraw()
 	}

@@ -84,13 +84,25 @@ func (s *session) switchPending() bool {
 }
 
 func (s *session) draft(in input, room chat.Room) chat.Draft {
-	return chat.Draft{Room: room.ID, Username: s.cfg.Username, Kind: in.kind, Text: in.text, ReplyTo: in.replyTo, Card: in.card, Move: in.move, ClientID: in.clientID, Bot: s.cfg.Bot, Written: in.written}
+	return chat.Draft{
+		Room:     room.ID,
+		Username: s.cfg.Username,
+		Kind:     in.kind,
+		Text:     in.text,
+		ReplyTo:  in.replyTo,
+		Card:     in.card,
+		Move:     in.move,
+		ClientID: in.clientID,
+		Bot:      s.cfg.Bot,
+		Written:  in.written,
+	}
 }
 
 // refuse prints why a line was rejected, and records it for the exit error.
 func (s *session) refuse(in input, why error) {
 	s.print.problem(why, in.clientID)
-	if s.refusals++; len(s.refused) < maxNamed {
+	s.refusals++
+	if len(s.refused) < maxNamed {
 		s.refused = append(s.refused, s.named(in))
 	}
 }

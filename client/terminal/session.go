@@ -56,11 +56,23 @@ func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printe
 		replaced: print.replaced,
 	}
 	s.commands = commands{ctx: ctx, node: c, print: print, username: cfg.Username, enter: s.enter}
-	s.transfers = transfers{loop: l, node: c, print: print, silence: max(cfg.Wait, cmp.Or(cfg.silence, transferIdleTimeout)), watching: cfg.JSON || cfg.Quiet}
+	s.transfers = transfers{
+		loop:     l,
+		node:     c,
+		print:    print,
+		silence:  max(cfg.Wait, cmp.Or(cfg.silence, transferIdleTimeout)),
+		watching: cfg.JSON || cfg.Quiet,
+	}
 	s.cards = cardReader{loop: l, node: c, print: print, cfg: cfg, refuse: s.refuse}
 	s.listener = listener{
-		loop: l, node: c, print: print, cfg: cfg, onMessage: s.handleMessage, onCaughtUp: func() { s.cards.Attached() },
-		cursors: make(map[string]*client.Cursor), readers: make(map[readerKey]uint64),
+		loop:       l,
+		node:       c,
+		print:      print,
+		cfg:        cfg,
+		onMessage:  s.handleMessage,
+		onCaughtUp: func() { s.cards.Attached() },
+		cursors:    make(map[string]*client.Cursor),
+		readers:    make(map[readerKey]uint64),
 	}
 	if cfg.Console != nil {
 		return s, s.openConsole(cfg.Console)

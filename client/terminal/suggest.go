@@ -79,7 +79,11 @@ func misspelledRoomSwitch(line string) (in input, ok bool) {
 		return input{}, false
 	}
 	name, argument, _ := strings.Cut(start[1:], " ")
-	in = input{command: line[:len(line)-len(start)+1] + name, meant: "/" + strings.ToLower(name), argument: strings.TrimSpace(argument)}
+	in = input{
+		command:  line[:len(line)-len(start)+1] + name,
+		meant:    "/" + strings.ToLower(name),
+		argument: strings.TrimSpace(argument),
+	}
 	return in, slices.Contains(roomCommands, in.meant) && (in.argument == "") == (in.meant == "/notes")
 }
 

@@ -23,9 +23,14 @@ func NewTranscript(out io.Writer, room string, page bool) (*Transcript, error) {
 		format = transcript.Page
 	}
 	w, err := transcript.NewWriter(out, format, room, transcript.Words{
-		Language: "en", Bot: "bot", Earlier: "an earlier message", NotFinal: "not final",
-		Legend: "The messages from here on are not final: their order may still change.",
-		Day:    func(t time.Time) string { return t.Format(dayLayout) }, Tell: transcribed, Escape: Escape,
+		Language: "en",
+		Bot:      "bot",
+		Earlier:  "an earlier message",
+		NotFinal: "not final",
+		Legend:   "The messages from here on are not final: their order may still change.",
+		Day:      func(t time.Time) string { return t.Format(dayLayout) },
+		Tell:     transcribed,
+		Escape:   Escape,
 	})
 	return &Transcript{w: w}, err
 }

@@ -12,14 +12,24 @@ import (
 func (s *session) openConsole(c *Console) error {
 	restore, err := c.Raw()
 	if err != nil {
-		return &chat.Error{Code: chat.CodeInternal, Message: "The terminal does not send single keys.", Hint: "Try: TERM=dumb tertulia chat", Err: err}
+		return &chat.Error{
+			Code:    chat.CodeInternal,
+			Message: "The terminal does not send single keys.",
+			Hint:    "Try: TERM=dumb tertulia chat",
+			Err:     err,
+		}
 	}
 	screen := &screen{out: s.print}
 	screen.columns, screen.rows = c.Size()
 	s.print.pane = &pane{screen: screen, print: s.print, name: s.own.name}
 	s.console = &console{
-		loop: s.loop, node: s.node, print: s.print, pane: s.print.pane, username: s.cfg.Username,
-		delivery: deliveryMonitor{loop: s.loop, node: s.node, print: s.print}, unread: make(map[string]int),
+		loop:     s.loop,
+		node:     s.node,
+		print:    s.print,
+		pane:     s.print.pane,
+		username: s.cfg.Username,
+		delivery: deliveryMonitor{loop: s.loop, node: s.node, print: s.print},
+		unread:   make(map[string]int),
 	}
 	s.listener.console, screen.editor.Complete = s.console, s.console.complete
 	s.print.write("\x1b[?2004h") // enable bracketed paste

@@ -106,7 +106,8 @@ var connection = sync.OnceValues(func() (*display, error) {
 		}
 		x.atoms[name] = reply.Atom
 	}
-	if x.window, err = xproto.NewWindowId(conn); err != nil {
+	x.window, err = xproto.NewWindowId(conn)
+	if err != nil {
 		return nil, fmt.Errorf("clipboard: make a window: %w", err)
 	}
 	xproto.CreateWindow(conn, 0, x.window, xproto.Setup(conn).DefaultScreen(conn).Root, 0, 0, 1, 1, 0,
@@ -152,7 +153,13 @@ func (x *display) serve(e xproto.SelectionRequestEvent) {
 	default:
 		e.Property = xproto.AtomNone
 	}
-	done := xproto.SelectionNotifyEvent{Time: e.Time, Requestor: e.Requestor, Selection: e.Selection, Target: e.Target, Property: e.Property}
+	done := xproto.SelectionNotifyEvent{
+		Time:      e.Time,
+		Requestor: e.Requestor,
+		Selection: e.Selection,
+		Target:    e.Target,
+		Property:  e.Property,
+	}
 	xproto.SendEvent(x.conn, false, e.Requestor, xproto.EventMaskNoEvent, string(done.Bytes()))
 }
 
@@ -177,7 +184,8 @@ func (x *display) read(name string) (all []byte, err error) {
 		case !inParts && part.Type == x.atoms["INCR"]:
 			continue
 		}
-		if all = append(all, part.Value...); !inParts || len(part.Value) == 0 {
+		all = append(all, part.Value...)
+		if !inParts || len(part.Value) == 0 {
 			return all, nil
 		}
 	}

@@ -133,7 +133,8 @@ func readLines(dir fs.FS, name string) (lines []line, err error) {
 			return nil, broken
 		}
 		l := line{place: fmt.Sprintf("%s:%d", name, number)}
-		if broken = json.Unmarshal(scanner.Bytes(), &l); broken != nil {
+		broken = json.Unmarshal(scanner.Bytes(), &l)
+		if broken != nil {
 			broken = fmt.Errorf("%s: %w", l.place, broken)
 			continue
 		}

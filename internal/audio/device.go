@@ -46,7 +46,8 @@ func (open Device) Play(ctx context.Context, c *Clip, from time.Duration, speed 
 	release, err := open(false, func(out []float32) {
 		for len(out) > 0 && silence == 0 {
 			if len(block) == 0 {
-				if block, failure = next(); len(block) == 0 {
+				block, failure = next()
+				if len(block) == 0 {
 					break
 				}
 			}
@@ -55,7 +56,8 @@ func (open Device) Play(ctx context.Context, c *Clip, from time.Duration, speed 
 			played.Add(int64(n))
 		}
 		if silence < drainSamples {
-			if silence += len(out); silence >= drainSamples {
+			silence += len(out)
+			if silence >= drainSamples {
 				ended <- failure
 			}
 		}

@@ -23,7 +23,11 @@ type encoder struct {
 }
 
 func newEncoder() (*encoder, error) {
-	opus, err := gopus.NewEncoder(gopus.EncoderConfig{SampleRate: Rate, Channels: 1, Application: gopus.ApplicationVoIP})
+	opus, err := gopus.NewEncoder(gopus.EncoderConfig{
+		SampleRate:  Rate,
+		Channels:    1,
+		Application: gopus.ApplicationVoIP,
+	})
 	if err == nil {
 		err = opus.SetBitrate(bitrate)
 	}
@@ -40,7 +44,8 @@ func newEncoder() (*encoder, error) {
 func (e *encoder) write(samples []float32) error {
 	e.clip.samples += len(samples)
 	for _, v := range samples {
-		if e.pending = append(e.pending, clamp(v)); len(e.pending) < frameSamples {
+		e.pending = append(e.pending, clamp(v))
+		if len(e.pending) < frameSamples {
 			continue
 		}
 		n, err := e.opus.Encode(e.pending, e.packet[:])

@@ -76,7 +76,8 @@ func readOgg(file []byte, each func(packet []byte) error) (granule int64, err er
 	var p page
 	for n := 0; len(file) > 0 && p.flags&lastPage == 0; n++ {
 		next := p.sequence + 1
-		if p, file, err = cutPage(file); err != nil {
+		p, file, err = cutPage(file)
+		if err != nil {
 			return 0, err
 		}
 		if n > 0 && p.sequence != next {

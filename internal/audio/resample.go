@@ -38,7 +38,8 @@ func (r *resampler) convert(samples []float32, last bool) []float32 {
 	if r.rate == Rate {
 		return samples
 	}
-	if r.in, r.out = append(r.in, samples...), r.out[:0]; last {
+	r.in, r.out = append(r.in, samples...), r.out[:0]
+	if last {
 		r.in = append(r.in, make([]float32, r.reach)...)
 	}
 	for ; r.at/Rate+2*r.reach <= len(r.in); r.at += r.rate {

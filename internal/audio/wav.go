@@ -113,7 +113,8 @@ func encodeWAV(r io.Reader) (*Clip, error) {
 	data, frame, resampler := &io.LimitedReader{R: r, N: size}, f.channels*f.width, newResampler(f.rate)
 	raw, mono := make([]byte, 4096*frame), make([]float32, 4096)
 	for n := len(raw); n == len(raw); {
-		if n, err = io.ReadFull(data, raw); ifEnded(err, nil) != nil {
+		n, err = io.ReadFull(data, raw)
+		if ifEnded(err, nil) != nil {
 			return nil, err
 		}
 		clear(mono)
@@ -150,7 +151,8 @@ func (c *Clip) WriteWAV(w io.Writer) error {
 			return err
 		}
 		for _, v := range block {
-			if pair = append(pair, v); len(pair) == 2 {
+			pair = append(pair, v)
+			if len(pair) == 2 {
 				out = le.AppendUint16(out, uint16(int16((pair[0]+pair[1])/2*math.MaxInt16)))
 				pair = pair[:0]
 			}

@@ -71,7 +71,11 @@ func New(cfg Config) *Manager {
 // TLSConfig returns the configuration for the server on Config.Listen. The server must put its own protocols
 // before those in NextProtos. Until there is a certificate, only the authority's handshakes succeed.
 func (m *Manager) TLSConfig() *tls.Config {
-	return &tls.Config{GetCertificate: m.certificate, NextProtos: []string{acmez.ACMETLS1Protocol}, MinVersion: tls.VersionTLS12}
+	return &tls.Config{
+		GetCertificate: m.certificate,
+		NextProtos:     []string{acmez.ACMETLS1Protocol},
+		MinVersion:     tls.VersionTLS12,
+	}
 }
 
 func (m *Manager) certificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
@@ -183,8 +187,14 @@ func (m *Manager) newMagic() (*certmagic.Config, *certmagic.Cache) {
 	host, digits, _ := net.SplitHostPort(m.cfg.Listen)
 	port, _ := strconv.Atoi(digits)
 	magic.Issuers = []certmagic.Issuer{unattended{certmagic.NewACMEIssuer(magic, certmagic.ACMEIssuer{
-		CA: m.cfg.Authority, TrustedRoots: m.cfg.Roots, Agreed: true, Logger: quiet,
-		ListenHost: host, AltTLSALPNPort: port, DisableHTTPChallenge: true, DisableDistributedSolvers: true,
+		CA:                        m.cfg.Authority,
+		TrustedRoots:              m.cfg.Roots,
+		Agreed:                    true,
+		Logger:                    quiet,
+		ListenHost:                host,
+		AltTLSALPNPort:            port,
+		DisableHTTPChallenge:      true,
+		DisableDistributedSolvers: true,
 	})}}
 	return magic, cache
 }

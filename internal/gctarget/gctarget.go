@@ -55,10 +55,12 @@ func Stored(entries int) {
 	if now.Sub(begun) > window {
 		begun, count = now, 0
 	}
-	if count += entries; count < busyEntries {
+	count += entries
+	if count < busyEntries {
 		return
 	}
-	if busyAt = now; timer == nil {
+	busyAt = now
+	if timer == nil {
 		timer = time.AfterFunc(0, review)
 	}
 }

@@ -42,7 +42,9 @@ func Act(scene string, a Action) (Result, error) {
 		return Result{}, err
 	}
 	lines := append(linesUpTo(old.Scene, run, a.Step), command)
-	comments := slices.DeleteFunc(strings.Split(old.Scene, "\n")[len(lines)-1:], func(line string) bool { return !strings.HasPrefix(strings.TrimSpace(line), "#") })
+	comments := slices.DeleteFunc(strings.Split(old.Scene, "\n")[len(lines)-1:], func(line string) bool {
+		return !strings.HasPrefix(strings.TrimSpace(line), "#")
+	})
 	result, err := Play(strings.Join(slices.Concat(lines, []string{"finish"}, comments), "\n") + "\n")
 	if err != nil {
 		return Result{}, err
@@ -127,7 +129,8 @@ func packetName(steps []timeline.Step, id int) (string, error) {
 	count := make(map[string]int)
 	for _, p := range inFlight(steps) {
 		name := p.From + ">" + p.To + " " + p.Type
-		if count[name]++; count[name] > 1 {
+		count[name]++
+		if count[name] > 1 {
 			name = fmt.Sprint(name, " ", count[name])
 		}
 		if p.ID == id {

@@ -50,7 +50,11 @@ func Fetch(ctx context.Context, link string) (*chat.LinkPreview, error) {
 		if err != nil {
 			return nil, fmt.Errorf("linkpreview: read the picture: %w", err)
 		}
-		return &chat.LinkPreview{URL: link, Title: oneLine(path.Base(got.url.Path), chat.MaxPreviewTitle), Picture: jpeg}, nil
+		return &chat.LinkPreview{
+			URL:     link,
+			Title:   oneLine(path.Base(got.url.Path), chat.MaxPreviewTitle),
+			Picture: jpeg,
+		}, nil
 	}
 	tags := tagsOf(got.text())
 	p := &chat.LinkPreview{
@@ -111,13 +115,15 @@ func get(ctx context.Context, link string, wait time.Duration) (*response, error
 	got := &response{url: answer.Request.URL, contentType: answer.Header.Get("Content-Type")}
 	mediaType, _, _ := mime.ParseMediaType(got.contentType) // "" if it is malformed
 	limit := int64(maxPageBytes)
-	if got.isPicture = strings.HasPrefix(mediaType, "image/"); got.isPicture {
+	got.isPicture = strings.HasPrefix(mediaType, "image/")
+	if got.isPicture {
 		limit = maxPictureBytes
 	}
 	if answer.StatusCode != http.StatusOK || !got.isPicture && mediaType != "text/html" && mediaType != "application/xhtml+xml" {
 		return nil, fmt.Errorf("linkpreview: %s answers %d with the type %q", got.url.Host, answer.StatusCode, mediaType)
 	}
-	if got.body, err = io.ReadAll(io.LimitReader(answer.Body, limit)); err != nil {
+	got.body, err = io.ReadAll(io.LimitReader(answer.Body, limit))
+	if err != nil {
 		return nil, fmt.Errorf("linkpreview: read from %s: %w", got.url.Host, err)
 	}
 	return got, nil
@@ -141,7 +147,8 @@ func (r *response) text() io.Reader {
 // oneLine collapses the white space in text, and shortens the result to at most limit bytes.
 func oneLine(text string, limit int) string {
 	const ellipsis = "…"
-	if text = strings.Join(strings.Fields(strings.ToValidUTF8(text, "")), " "); len(text) > limit {
+	text = strings.Join(strings.Fields(strings.ToValidUTF8(text, "")), " ")
+	if len(text) > limit {
 		return markup.Cut(text, limit-len(ellipsis)) + ellipsis
 	}
 	return text

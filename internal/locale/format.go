@@ -149,7 +149,12 @@ func (l Language) Time(t, now time.Time) string {
 
 // Date formats the date of t, omitting the year if it is the year of now.
 func (l Language) Date(t, now time.Time) string {
-	parts := Args{"Weekday": l.Tr(t.Weekday().String()), "Day": t.Day(), "Month": l.Tr(t.Month().String()), "Year": t.Year()}
+	parts := Args{
+		"Weekday": l.Tr(t.Weekday().String()),
+		"Day":     t.Day(),
+		"Month":   l.Tr(t.Month().String()),
+		"Year":    t.Year(),
+	}
 	if t.Year() != zone.Local(now).Year() {
 		return l.Tr(phrase.DayOfYear, parts)
 	}

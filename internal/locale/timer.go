@@ -8,7 +8,11 @@ import (
 )
 
 var timerUnits = map[time.Duration]string{
-	7 * 24 * time.Hour: phrase.PluralWeeks, 24 * time.Hour: phrase.PluralDays, time.Hour: phrase.PluralHours, time.Minute: phrase.PluralMinutes, time.Second: phrase.PluralSeconds,
+	7 * 24 * time.Hour: phrase.PluralWeeks,
+	24 * time.Hour:     phrase.PluralDays,
+	time.Hour:          phrase.PluralHours,
+	time.Minute:        phrase.PluralMinutes,
+	time.Second:        phrase.PluralSeconds,
 }
 
 // Timer returns the timer of disappearing messages in words, such as "2 days".

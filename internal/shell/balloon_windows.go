@@ -113,7 +113,8 @@ func (b *balloon) attach() error {
 func trayWindow() (window uintptr) {
 	class := windows.StringToUTF16Ptr(trayClass)
 	for {
-		if window, _, _ = findWindowEx.Call(0, window, uintptr(unsafe.Pointer(class)), 0); window == 0 {
+		window, _, _ = findWindowEx.Call(0, window, uintptr(unsafe.Pointer(class)), 0)
+		if window == 0 {
 			return 0
 		}
 		var process uint32

@@ -64,8 +64,12 @@ func (m *ownerMenus) act(ctx context.Context, c *call, a *answer) error {
 	defer cancel()
 	set := m.actions()
 	root, known := map[string]action.Action{
-		"account": set.AccountMenu(), "room": set.RoomMenu(c.Room), "member": set.MemberMenu(c.Room, c.Key), "forward": set.ForwardMenu(c.Room, c.Keys),
-		"meeting": set.MeetingMenu(c.Room), "card": set.CardMenu(c.Room, c.Key),
+		"account": set.AccountMenu(),
+		"room":    set.RoomMenu(c.Room),
+		"member":  set.MemberMenu(c.Room, c.Key),
+		"forward": set.ForwardMenu(c.Room, c.Keys),
+		"meeting": set.MeetingMenu(c.Room),
+		"card":    set.CardMenu(c.Room, c.Key),
 	}[c.Menu]
 	if !known || len(c.Path) > maxActionPath {
 		return &refusal{Code: chat.CodeInvalid, Text: m.lang.Tr(phrase.WebUnknown)}

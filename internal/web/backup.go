@@ -49,7 +49,10 @@ func (t *transfers) sendBackup(ctx context.Context, c *sealed.Conn, id string) e
 		err = out.Flush()
 	}
 	if limited.left < 0 {
-		return &refusal{Code: chat.CodeInvalid, Text: t.lang.Tr(phrase.ActionBackupLarge, locale.Args{"Size": t.lang.FileSize(maxBackup)})}
+		return &refusal{
+			Code: chat.CodeInvalid,
+			Text: t.lang.Tr(phrase.ActionBackupLarge, locale.Args{"Size": t.lang.FileSize(maxBackup)}),
+		}
 	}
 	return err
 }
@@ -61,7 +64,8 @@ type limitedWriter struct {
 }
 
 func (l *limitedWriter) Write(b []byte) (int, error) {
-	if l.left -= int64(len(b)); l.left < 0 {
+	l.left -= int64(len(b))
+	if l.left < 0 {
 		return 0, io.ErrShortWrite
 	}
 	return l.w.Write(b)

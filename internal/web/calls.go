@@ -133,8 +133,17 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 		d.Preview = nil
 	}
 	_, err := s.node.Send(s.ctx, chat.Draft{
-		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album, Card: d.Card, Move: d.Move, LinkPreview: d.Preview,
-		ClientID: clientid.PagePrefix + d.ClientID, Written: time.UnixMilli(d.Written),
+		Room:        d.Room,
+		Kind:        kind,
+		Text:        d.Text,
+		ReplyTo:     d.ReplyTo,
+		File:        file,
+		Album:       d.Album,
+		Card:        d.Card,
+		Move:        d.Move,
+		LinkPreview: d.Preview,
+		ClientID:    clientid.PagePrefix + d.ClientID,
+		Written:     time.UnixMilli(d.Written),
 	})
 	switch {
 	case err != nil:

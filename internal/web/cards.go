@@ -38,7 +38,8 @@ func entriesSize(entries []chat.RollEntry) (n int) {
 // voters answers the call "voters" with the people who can be made eligible for a decision. If the room has a voter roll,
 // it answers with a note that the roll will be used.
 func (l *lookups) voters(c *call, a *answer) error {
-	if a.Text = cardview.RollNote(l.ctx, l.cards, c.Room, l.lang); a.Text != "" {
+	a.Text = cardview.RollNote(l.ctx, l.cards, c.Room, l.lang)
+	if a.Text != "" {
 		return nil
 	}
 	members, err := l.reader.Members(l.ctx, c.Room)

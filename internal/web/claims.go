@@ -43,7 +43,10 @@ func claimFrame(lang locale.Language, status chat.ClaimStatus) frame {
 	if len(status.Holders) == 0 {
 		text = phrase.ClaimKeyLost
 	}
-	names := locale.Args{"Name": markup.VisibleLine(status.Name), "Members": markup.VisibleLine(lang.Names(status.Holders))}
+	names := locale.Args{
+		"Name":    markup.VisibleLine(status.Name),
+		"Members": markup.VisibleLine(lang.Names(status.Holders)),
+	}
 	return frame{Waiting: lang.Tr(text, names), AwaitsKey: true}
 }
 

@@ -145,7 +145,12 @@ func (d *display) sendFailoverServers(mailboxes []chat.Mailbox) {
 	d.mailboxAway = mailboxAway
 	list := others{MailboxAway: mailboxAway}
 	for _, s := range servers {
-		list.Servers = append(list.Servers, otherServer{Origin: s.Origin, Key: s.Key, Host: markup.VisibleLine(s.Host), Mailbox: s.Mailbox})
+		list.Servers = append(list.Servers, otherServer{
+			Origin:  s.Origin,
+			Key:     s.Key,
+			Host:    markup.VisibleLine(s.Host),
+			Mailbox: s.Mailbox,
+		})
 	}
 	d.send(frame{Others: &list})
 }

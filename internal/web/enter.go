@@ -38,7 +38,8 @@ func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 	var h hello
 	soon, cancel := context.WithTimeout(ctx, cmp.Or(s.helloWait, helloWait))
 	err := c.Receive(soon, maxHelloBytes, &h)
-	if cancel(); err != nil {
+	cancel()
+	if err != nil {
 		return
 	}
 	if h.NoTrailers {
@@ -64,7 +65,15 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if err != nil {
 		return err
 	}
-	shown := door{Room: markup.VisibleLine(d.Room), RoomID: d.RoomID, Host: markup.VisibleLine(d.Host), Mine: d.Mine, Name: d.Name, Page: page.Path(), Projector: d.Projector}
+	shown := door{
+		Room:      markup.VisibleLine(d.Room),
+		RoomID:    d.RoomID,
+		Host:      markup.VisibleLine(d.Host),
+		Mine:      d.Mine,
+		Name:      d.Name,
+		Page:      page.Path(),
+		Projector: d.Projector,
+	}
 	if d.Mine {
 		shown.Words = page.DoorWords(lang)
 	}
@@ -117,7 +126,8 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	}
 	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
 		f := frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}
-		if f.Declined = w.Reason == chat.WaitDeclined; f.Declined {
+		f.Declined = w.Reason == chat.WaitDeclined
+		if f.Declined {
 			f.Waiting = lang.Tr(phrase.WebDeclined)
 		}
 		_ = c.Send(f) // a broken connection cancels ctx
@@ -168,7 +178,8 @@ func explain(log *slog.Logger, lang locale.Language, err error) *refusal {
 		return r
 	}
 	r := &refusal{Code: chat.CodeOf(err), SignedOut: errors.Is(err, chat.ErrSignedOut)}
-	if r.Text, r.Hint = lang.Explain(err); r.Code == chat.CodeInternal {
+	r.Text, r.Hint = lang.Explain(err)
+	if r.Code == chat.CodeInternal {
 		log.Debug("page not served", "err", err)
 	}
 	return r

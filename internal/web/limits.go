@@ -64,7 +64,8 @@ func (cs *connections) count(c net.Conn, state http.ConnState) {
 		cs.byHost = make(map[string]int)
 	}
 	cs.all += change
-	if cs.byHost[host] += change; cs.byHost[host] == 0 {
+	cs.byHost[host] += change
+	if cs.byHost[host] == 0 {
 		delete(cs.byHost, host)
 	}
 	full := cs.all > maxConnections || cs.byHost[host] > cs.maxHost
@@ -118,9 +119,11 @@ func (ps *quotaTable) of(seed [32]byte) *quota {
 		ps.known, ps.kept = used, len(used)
 	}
 	a := &quota{
-		messages: rate.NewLimiter(messagesPerSecond, messagesBurst), calls: rate.NewLimiter(callsPerSecond, callsBurst),
-		bytes: rate.NewLimiter(rate.Limit(bytesAnHour/time.Hour.Seconds()), bytesAnHour),
-		pages: make(semaphore, maxPages), transfers: make(semaphore, maxTransfers),
+		messages:  rate.NewLimiter(messagesPerSecond, messagesBurst),
+		calls:     rate.NewLimiter(callsPerSecond, callsBurst),
+		bytes:     rate.NewLimiter(rate.Limit(bytesAnHour/time.Hour.Seconds()), bytesAnHour),
+		pages:     make(semaphore, maxPages),
+		transfers: make(semaphore, maxTransfers),
 	}
 	ps.known[seed] = a
 	return a

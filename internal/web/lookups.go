@@ -51,7 +51,8 @@ func (l *lookups) members(shown *present.Snapshot, c *call, a *answer) error {
 	if !l.Mine {
 		me = l.Person.ID
 	}
-	if a.Members = l.screen.Members(shown, members, me, c.Text); len(a.Members) > maxMembers {
+	a.Members = l.screen.Members(shown, members, me, c.Text)
+	if len(a.Members) > maxMembers {
 		a.Text = l.lang.Tr(phrase.WebMoreMembers, locale.Args{"Count": l.lang.Number(uint64(len(a.Members) - maxMembers))})
 		a.Members = a.Members[:maxMembers]
 	}

@@ -64,7 +64,8 @@ func (o *ownerCalls) serveOwn(c *call, a *answer) (err error) {
 	default:
 		return unknown
 	}
-	if a.Room, a.QR = opened.ID, qrRows(a.Text); a.Room != "" {
+	a.Room, a.QR = opened.ID, qrRows(a.Text)
+	if a.Room != "" {
 		o.session.OpenRoom(a.Room, present.Place{})
 	}
 	return err
@@ -76,7 +77,8 @@ func (o *ownerCalls) invite(c *call, a *answer) error {
 	if err != nil {
 		return err
 	}
-	if a.Text, err = o.inviteLink(room.ID, c.Key); err != nil {
+	a.Text, err = o.inviteLink(room.ID, c.Key)
+	if err != nil {
 		return err
 	}
 	reach := action.Set{Node: o.node, Lang: o.lang}.ReachOf(o.ctx, a.Text)
@@ -138,7 +140,8 @@ func (o *ownerCalls) openPhones(c *call, a *answer) error {
 	if address.Full {
 		return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.PhonesFull)}
 	}
-	if a.Key, a.Text = address.ID, present.PhoneURL(&address); a.Text == "" {
+	a.Key, a.Text = address.ID, present.PhoneURL(&address)
+	if a.Text == "" {
 		a.About = lang.Tr(phrase.NoNetwork) // not an error, because the page needs the key to ask again
 		return nil
 	}
@@ -204,7 +207,8 @@ func qrRows(text string) (lines []string) {
 	for y := range code.Size {
 		line := make([]byte, code.Size)
 		for x := range line {
-			if line[x] = '0'; code.Black(x, y) {
+			line[x] = '0'
+			if code.Black(x, y) {
 				line[x] = '1'
 			}
 		}

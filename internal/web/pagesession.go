@@ -62,7 +62,14 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 		markSeen(u.ctx, phone, e)
 	}
 	stale, backup := &staleWatch{}, &backupOffer{}
-	v.display = &display{pageUser: u, node: s.node, screen: screen, marks: own, stale: stale, crowd: cmp.Or(s.minCrowd, minCrowd)}
+	v.display = &display{
+		pageUser: u,
+		node:     s.node,
+		screen:   screen,
+		marks:    own,
+		stale:    stale,
+		crowd:    cmp.Or(s.minCrowd, minCrowd),
+	}
 	v.display.shown.Store(&present.Snapshot{})
 	v.configureSession(e)
 	v.drafts = &draftSender{pageUser: u, node: s.node, session: v.session}
@@ -75,7 +82,14 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 		caches:    &s.roomCaches,
 		copyClock: s.copyClock,
 	}
-	v.transfers = &transfers{pageUser: u, node: s.node, cards: own, pictures: s.pictures, drafts: v.drafts, backup: backup}
+	v.transfers = &transfers{
+		pageUser: u,
+		node:     s.node,
+		cards:    own,
+		pictures: s.pictures,
+		drafts:   v.drafts,
+		backup:   backup,
+	}
 	v.push = &pushCalls{pageUser: u, node: s.node, pusher: s.pusher, session: v.session, loopback: s.isLocal(u.conn)}
 	v.owner = &ownerCalls{pageUser: u, node: s.node, session: v.session}
 	v.menus = &ownerMenus{pageUser: u, node: s.node, session: v.session, stale: stale, backup: backup}
@@ -100,7 +114,14 @@ func (v *pageSession) serve(sessions *sync.Map, h *hello) error {
 	ticket := rand.Text()
 	sessions.Store(ticket, v)
 	defer sessions.Delete(ticket)
-	in := entered{Name: v.Person.Name, Ticket: ticket, MaxFile: v.uploadLimit(), MaxText: chat.MaxTextBytes, Menu: v.menus.accountMenu(), Notice: v.expiryNotice()}
+	in := entered{
+		Name:    v.Person.Name,
+		Ticket:  ticket,
+		MaxFile: v.uploadLimit(),
+		MaxText: chat.MaxTextBytes,
+		Menu:    v.menus.accountMenu(),
+		Notice:  v.expiryNotice(),
+	}
 	v.send(frame{Entered: &in, Now: time.Now().UnixMilli()})
 	v.display.adaptsBeats = h.SlowBeats
 	if h.FastBeats { // the heartbeats of older pages are too infrequent to detect absence

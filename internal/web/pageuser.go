@@ -39,7 +39,10 @@ func (u *pageUser) expiryNotice() string {
 	if u.Mine || u.Expires.IsZero() || time.Until(u.Expires) > expiryWarning {
 		return ""
 	}
-	return u.lang.Tr(phrase.PageCodeEnds, locale.Args{"When": u.lang.Time(u.Expires.In(u.zone), u.now()), "Name": markup.VisibleLine(u.Host)})
+	return u.lang.Tr(phrase.PageCodeEnds, locale.Args{
+		"When": u.lang.Time(u.Expires.In(u.zone), u.now()),
+		"Name": markup.VisibleLine(u.Host),
+	})
 }
 
 // send sends a frame to the page, and ends the session if that fails.
@@ -61,7 +64,10 @@ func (u *pageUser) spend(bytes int) error {
 }
 
 func (u *pageUser) tooLarge(limit int64) error {
-	return &refusal{Code: chat.CodeInvalid, Text: u.lang.Tr(phrase.WebTooLarge, locale.Args{"Size": u.lang.FileSize(limit)})}
+	return &refusal{
+		Code: chat.CodeInvalid,
+		Text: u.lang.Tr(phrase.WebTooLarge, locale.Args{"Size": u.lang.FileSize(limit)}),
+	}
 }
 
 // uploadLimit returns the size in bytes of the largest file that the page may send.

@@ -101,7 +101,10 @@ func refuseCalls(ctx context.Context, conn *sealed.Conn, may *quota, lang locale
 			err = may.calls.Wait(ctx)
 		}
 		if err == nil && c.ID > 0 {
-			err = conn.Send(frame{Answer: &answer{ID: c.ID, Error: &refusal{Code: chat.CodeForbidden, Text: lang.Tr(phrase.WebUnknown)}}})
+			err = conn.Send(frame{Answer: &answer{
+				ID:    c.ID,
+				Error: &refusal{Code: chat.CodeForbidden, Text: lang.Tr(phrase.WebUnknown)},
+			}})
 		}
 	}
 	return err

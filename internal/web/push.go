@@ -76,8 +76,16 @@ func (p *pushCalls) servePush(r *pushRequest, a *answer) error {
 		return p.codeEnded()
 	}
 	err = p.pusher.subscribe(p.ctx, id, to, pushRecord{
-		Subscription: *r.Subscription, Room: p.RoomID, Person: p.Person.ID, All: r.Level == levelAll, Lang: lang,
-		Secret: r.Secret, Local: p.loopback, Origin: r.Origin, Browser: r.Browser, SignOut: p.SignOut,
+		Subscription: *r.Subscription,
+		Room:         p.RoomID,
+		Person:       p.Person.ID,
+		All:          r.Level == levelAll,
+		Lang:         lang,
+		Secret:       r.Secret,
+		Local:        p.loopback,
+		Origin:       r.Origin,
+		Browser:      r.Browser,
+		SignOut:      p.SignOut,
 	})
 	if errors.Is(err, errPushFull) {
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.PushFull)}

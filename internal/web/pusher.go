@@ -52,16 +52,28 @@ type pusher struct {
 func newPusher(ctx context.Context, n Node, cfg Config, sessions *sync.Map) (*pusher, error) {
 	transport := cfg.pushTransport
 	if transport == nil {
-		transport = &http.Transport{Proxy: http.ProxyFromEnvironment, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: maxPosting, IdleConnTimeout: pushIdle}
+		transport = &http.Transport{
+			Proxy:               http.ProxyFromEnvironment,
+			ForceAttemptHTTP2:   true,
+			MaxIdleConnsPerHost: maxPosting,
+			IdleConnTimeout:     pushIdle,
+		}
 	}
 	sender, err := webpush.NewSender(n.PageKey().Bytes(), transport)
 	if err != nil {
 		return nil, err
 	}
 	p := &pusher{
-		node: n, log: cfg.Log, sender: sender, pages: openPages{sessions: sessions}, calls: make(chan func()),
-		subscriptions: make(map[string]*subscription), feeds: make(map[feedKey]*pushFeed), posting: make(map[webpush.Service]int),
-		standIns: make(map[standInKey]*standIn), published: make(map[string]bool),
+		node:          n,
+		log:           cfg.Log,
+		sender:        sender,
+		pages:         openPages{sessions: sessions},
+		calls:         make(chan func()),
+		subscriptions: make(map[string]*subscription),
+		feeds:         make(map[feedKey]*pushFeed),
+		posting:       make(map[webpush.Service]int),
+		standIns:      make(map[standInKey]*standIn),
+		published:     make(map[string]bool),
 	}
 	if err := p.load(ctx); err != nil && ctx.Err() == nil {
 		return nil, err
@@ -87,7 +99,8 @@ func (p *pusher) run(ctx context.Context) {
 			if !open {
 				changes = nil // the node has stopped; ctx ends next
 			} else if check != nil || p.mayHaveWork() {
-				if changed = changed.And(c); check == nil {
+				changed = changed.And(c)
+				if check == nil {
 					check = time.After(pushPause)
 				}
 			}

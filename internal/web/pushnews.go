@@ -184,7 +184,11 @@ func (n *roomNews) addNewcomer(who chat.Newcomer) {
 	room := n.room
 	for _, s := range n.audience.subscriptions {
 		s.add(pushTopic{room.ID, true}, func(lang locale.Language, _ int) present.Notification {
-			return present.Notification{Room: room.ID, Title: markup.VisibleLine(room.Name), Text: present.NewcomerText(lang, &who)}
+			return present.Notification{
+				Room:  room.ID,
+				Title: markup.VisibleLine(room.Name),
+				Text:  present.NewcomerText(lang, &who),
+			}
 		}, time.Now())
 	}
 }

@@ -152,7 +152,11 @@ func (p *pusher) post(ctx context.Context, s *subscription, topic pushTopic, now
 	p.posts.Go(func() {
 		note := sent.text(lang, sent.count)
 		// Encoding strings cannot fail.
-		m.Payload, _ = json.Marshal(pushPayload{notification{Room: topic.room, Title: markup.Cut(note.Title, maxTitleBytes), Text: note.Text}, tag})
+		m.Payload, _ = json.Marshal(pushPayload{notification{
+			Room:  topic.room,
+			Title: markup.Cut(note.Title, maxTitleBytes),
+			Text:  note.Text,
+		}, tag})
 		err := sender.Send(ctx, to, m)
 		_ = p.do(ctx, func() error { // fails only if the server is stopping
 			s.inFlight = false

@@ -61,7 +61,8 @@ func (p *pusher) load(ctx context.Context) error {
 		if json.Unmarshal(record, &s.pushRecord) == nil {
 			s.to, _ = s.Parse() // nil if invalid
 		}
-		if p.subscriptions[id] = s; s.to == nil {
+		p.subscriptions[id] = s
+		if s.to == nil {
 			invalid = append(invalid, id)
 		}
 	}
@@ -78,7 +79,8 @@ func (p *pusher) subscribe(ctx context.Context, id string, to *webpush.Recipient
 		if s == nil {
 			s = &subscription{id: id, pushRecord: pushRecord{Since: time.Now()}}
 		}
-		if r.Since = s.Since; r == s.pushRecord {
+		r.Since = s.Since
+		if r == s.pushRecord {
 			return nil
 		}
 		replaced := p.replacedBy(id, &r)
@@ -206,7 +208,8 @@ func (p *pusher) audiences(ctx context.Context) map[string]*audience {
 		a := byRoom[s.Room]
 		if a == nil {
 			a = &audience{}
-			if byRoom[s.Room] = a; s.Room != "" {
+			byRoom[s.Room] = a
+			if s.Room != "" {
 				a.users, _ = p.node.PhoneUsers(ctx, s.Room) // fails only if the room is gone, which ends its subscriptions
 				a.signOuts, _ = p.node.PhoneSignOuts(ctx, s.Room)
 			}

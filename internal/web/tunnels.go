@@ -36,14 +36,22 @@ func (s *server) serveTunnels(ctx context.Context, g *gateway.Gateway) {
 func (s *server) answerTunnel(ctx context.Context, t chat.PageTunnel) {
 	ctx, broken := context.WithCancel(context.WithValue(ctx, mailboxOrigin{}, t.Origin))
 	defer broken()
-	channels := &sealed.Server{Key: s.node.PageKey(), Serve: s.serveChannel, Max: maxTunnelChannels, MaxHost: maxTunnelChannels}
+	channels := &sealed.Server{
+		Key:     s.node.PageKey(),
+		Serve:   s.serveChannel,
+		Max:     maxTunnelChannels,
+		MaxHost: maxTunnelChannels,
+	}
 	mux := http.NewServeMux()
 	channels.Handle(mux)
 	srv := &http.Server{
-		Handler: mux, Protocols: gateway.Protocols(), MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: headerWait,
-		HTTP2:       gateway.HTTP2(),
-		BaseContext: func(net.Listener) context.Context { return ctx },
-		ErrorLog:    slog.NewLogLogger(s.Log.Handler(), slog.LevelDebug),
+		Handler:           mux,
+		Protocols:         gateway.Protocols(),
+		MaxHeaderBytes:    maxHeaderBytes,
+		ReadHeaderTimeout: headerWait,
+		HTTP2:             gateway.HTTP2(),
+		BaseContext:       func(net.Listener) context.Context { return ctx },
+		ErrorLog:          slog.NewLogLogger(s.Log.Handler(), slog.LevelDebug),
 	}
 	_ = srv.Serve(&tunnelListener{conn: tunnelConn{t.Conn, broken}, done: ctx.Done()}) // returns once ctx is done
 	t.Conn.Close()

@@ -95,7 +95,8 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	}
 	s := &server{Config: cfg, node: n, roomCaches: reader.RoomCaches{Node: n}, pictures: newPictureCache()}
 	var err error
-	if s.pusher, err = newPusher(ctx, n, cfg, &s.sessions); err != nil {
+	s.pusher, err = newPusher(ctx, n, cfg, &s.sessions)
+	if err != nil {
 		return err
 	}
 	channels := &sealed.Server{Key: n.PageKey(), Serve: s.serveChannel, Max: maxChannels, MaxHost: maxHostChannels}
@@ -117,9 +118,15 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	mux.HandleFunc("GET /installers/{name}", s.sendInstaller)
 	mux.Handle("GET /", withPeers(page.Handler(), n.WebPeers()))
 	srv := &http.Server{
-		Handler: mux, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: headerWait, ReadTimeout: headerWait, WriteTimeout: idleWait, IdleTimeout: idleWait,
-		BaseContext: func(net.Listener) context.Context { return ctx }, ConnState: connections.count,
-		ErrorLog: slog.NewLogLogger(cfg.Log.Handler(), slog.LevelDebug),
+		Handler:           mux,
+		MaxHeaderBytes:    maxHeaderBytes,
+		ReadHeaderTimeout: headerWait,
+		ReadTimeout:       headerWait,
+		WriteTimeout:      idleWait,
+		IdleTimeout:       idleWait,
+		BaseContext:       func(net.Listener) context.Context { return ctx },
+		ConnState:         connections.count,
+		ErrorLog:          slog.NewLogLogger(cfg.Log.Handler(), slog.LevelDebug),
 	}
 	l := n.PageListener()
 	if cfg.TLS != nil {
@@ -130,7 +137,10 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 		only.NextProtos = append([]string{"http/1.1"}, others...)
 		// A mailbox limits requests instead, and saves memory if a page needs one connection instead of two.
 		if n.ForwardsPages() {
-			srv.HTTP2 = &http.HTTP2Config{MaxConcurrentStreams: maxStreams, MaxReceiveBufferPerConnection: maxUnreadBytes}
+			srv.HTTP2 = &http.HTTP2Config{
+				MaxConcurrentStreams:          maxStreams,
+				MaxReceiveBufferPerConnection: maxUnreadBytes,
+			}
 			only.NextProtos = append([]string{"h2"}, only.NextProtos...)
 		}
 		l = tls.NewListener(l, only)

@@ -35,7 +35,8 @@ func Read(file io.Reader) iter.Seq2[Line, error] {
 		r, err := newReader(file)
 		for err == nil {
 			var line Line
-			if line, err = r.next(); err == nil && !yield(line, nil) {
+			line, err = r.next()
+			if err == nil && !yield(line, nil) {
 				return
 			}
 		}

@@ -98,7 +98,8 @@ func (r Record) Encode() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Digest, err = DigestOf(b); err != nil {
+	r.Digest, err = DigestOf(b)
+	if err != nil {
 		return nil, err
 	}
 	return encode(r)

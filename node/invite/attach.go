@@ -46,8 +46,11 @@ func (a Attach) write(scheme string) string {
 // ParseAttach reads the first attach link in s, as Parse reads an invite.
 func ParseAttach(s string, now time.Time) (Attach, error) {
 	a, err := find(s, form[Attach]{
-		scheme: attachScheme, version: attachVersion, name: "attach link", read: readAttach,
-		none: "An attach link begins with %q. On the other computer, make one with: tertulia attach-link",
+		scheme:  attachScheme,
+		version: attachVersion,
+		name:    "attach link",
+		read:    readAttach,
+		none:    "An attach link begins with %q. On the other computer, make one with: tertulia attach-link",
 	})
 	if err == nil {
 		return a, expired("attach link", a.Expires, now)

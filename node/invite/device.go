@@ -18,7 +18,14 @@ func (d Device) String() string { return Attach(d).write(deviceScheme) }
 // device does that.
 func ParseDevice(s string) (Device, error) {
 	const hint = "A link code begins with %q. On your other device, make one with: tertulia devices link"
-	a, err := find(s, form[Attach]{scheme: deviceScheme, version: attachVersion, article: "a", name: "link code", read: readAttach, none: hint})
+	a, err := find(s, form[Attach]{
+		scheme:  deviceScheme,
+		version: attachVersion,
+		article: "a",
+		name:    "link code",
+		read:    readAttach,
+		none:    hint,
+	})
 	if _, wrong := Parse(s, time.Time{}); err != nil && wrong == nil {
 		err = chat.Errorf(chat.CodeInvalid, "This is an invite to a room, not a link code.").WithHint(hint, deviceScheme)
 	}

@@ -78,8 +78,11 @@ func (l Link) String() string {
 // is returned together with the error.
 func Parse(s string, now time.Time) (Link, error) {
 	l, err := find(s, form[Link]{
-		scheme: scheme, version: version, name: "invite", read: read,
-		none: "An invite begins with %q. Ask a member for one.",
+		scheme:  scheme,
+		version: version,
+		name:    "invite",
+		read:    read,
+		none:    "An invite begins with %q. Ask a member for one.",
 	})
 	if err != nil && len(after(attachScheme, s)) > 0 {
 		return l, chat.Errorf(chat.CodeInvalid, "This is an attach link, not an invite: it lets a client use a node on another computer.").

@@ -66,7 +66,8 @@ func addTime(e *ordering.Encoder, t time.Time) {
 
 func readTime(d *ordering.Decoder) time.Time {
 	ms := int64(d.U64())
-	if d.Check(ms >= 0); ms <= 0 {
+	d.Check(ms >= 0)
+	if ms <= 0 {
 		return time.Time{}
 	}
 	return time.UnixMilli(ms)
@@ -109,7 +110,8 @@ func (f form[T]) first(s string) (link T, err error) {
 	const most = 8 // occurrences of the scheme to try
 	texts := after(f.scheme, s)
 	for _, text := range texts[:min(len(texts), most)] {
-		if link, err = parse(text, f); err == nil {
+		link, err = parse(text, f)
+		if err == nil {
 			return link, nil
 		}
 	}
@@ -162,7 +164,8 @@ func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit
 func hasChecksum(b []byte) bool {
 	hash := sha256.New()
 	for i := range len(b) - checksize {
-		if hash.Write(b[i : i+1]); bytes.HasPrefix(b[i+1:], hash.Sum(nil)[:checksize]) {
+		hash.Write(b[i : i+1])
+		if bytes.HasPrefix(b[i+1:], hash.Sum(nil)[:checksize]) {
 			return true
 		}
 	}

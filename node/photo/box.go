@@ -172,7 +172,8 @@ func examineBoxes(p *Plan) error {
 			dropped = append(dropped, b)
 			continue
 		}
-		if end = b.to; c.err == nil {
+		end = b.to
+		if c.err == nil {
 			c.checkpoint()
 		}
 	}
@@ -214,7 +215,8 @@ func (c *container) wipeStores() {
 			s := needed[0]
 			if s.to == untilNext {
 				next, _ := slices.BinarySearch(c.others, s.from+1)
-				if s.to = store.to; next < len(c.others) {
+				s.to = store.to
+				if next < len(c.others) {
 					s.to = min(s.to, c.others[next])
 				}
 				if len(needed) > 1 {

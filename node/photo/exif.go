@@ -154,7 +154,8 @@ func (c *exifCopy) write(to []byte, values []exifValue) []byte {
 			continue
 		}
 		c.order.PutUint32(f[8:], uint32(len(to)))
-		if to = append(to, v.bytes...); v.values != nil {
+		to = append(to, v.bytes...)
+		if v.values != nil {
 			to = c.write(to, v.values)
 		}
 	}

@@ -33,7 +33,8 @@ func examineGIF(p *Plan) error {
 			label := f.next(1)
 			needed := label == gifText || label == gifControl ||
 				label == gifApplication && slices.ContainsFunc(gifApplications, func(first string) bool { return p.file.begins(f.span, first) })
-			if skipBlocks(f); !needed {
+			skipBlocks(f)
+			if !needed {
 				p.replace(span{start, f.from}, nil)
 			}
 		default: // also reached if the file is truncated

@@ -94,7 +94,8 @@ func (p *Plan) conclude(err error) {
 }
 
 func (p *Plan) add(e edit) {
-	if e.to = min(e.to, p.file.size); e.from < e.to && len(p.edits) < maxEdits {
+	e.to = min(e.to, p.file.size)
+	if e.from < e.to && len(p.edits) < maxEdits {
 		p.edits = append(p.edits, e)
 	}
 }
@@ -167,7 +168,8 @@ func (r *edited) Read(b []byte) (int, error) {
 		return 0, io.EOF
 	}
 	n, err := r.file.ReadAt(b[:min(int64(len(b)), next-r.at)], r.at)
-	if r.at += int64(n); r.at == next {
+	r.at += int64(n)
+	if r.at == next {
 		err = nil // ignore io.EOF, as an edit may still follow
 	}
 	return n, err

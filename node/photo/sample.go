@@ -7,7 +7,8 @@ const untilNext = -1
 
 // chunkPlaces returns a track's chunk offset box and the size of each offset in bytes.
 func chunkPlaces(table []box) (places box, size int64) {
-	if places = find(table, "stco"); places.name != "" {
+	places = find(table, "stco")
+	if places.name != "" {
 		return places, 4
 	}
 	return find(table, "co64"), 8
@@ -46,7 +47,8 @@ func (c *container) samples(table []box, sound bool) {
 		if chunk == nextRun {
 			perChunk = runs.next(4)
 			runs.skip(4)
-			if runsLeft--; runsLeft > 0 {
+			runsLeft--
+			if runsLeft > 0 {
 				nextRun = runs.next(4)
 			}
 		}

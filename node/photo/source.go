@@ -52,7 +52,8 @@ const maxNumber = 1 << 48 // so that sums of numbers do not overflow
 
 // next reads an integer of size bytes, at most 8. Once a read has failed, it always returns 0.
 func (f *fields) next(size int64) int64 {
-	if f.skip(size); f.bad || size > 8 {
+	f.skip(size)
+	if f.bad || size > 8 {
 		f.bad = true
 		return 0
 	}
@@ -60,7 +61,8 @@ func (f *fields) next(size int64) int64 {
 	for _, b := range f.file.bytes(f.from-size, size) {
 		n = n<<8 | uint64(b)
 	}
-	if f.bad = n > maxNumber; f.bad {
+	f.bad = n > maxNumber
+	if f.bad {
 		return 0
 	}
 	return int64(n)
@@ -68,14 +70,16 @@ func (f *fields) next(size int64) int64 {
 
 // name reads a four-character code.
 func (f *fields) name() string {
-	if f.skip(4); f.bad {
+	f.skip(4)
+	if f.bad {
 		return ""
 	}
 	return string(f.file.bytes(f.from-4, 4))
 }
 
 func (f *fields) skip(size int64) {
-	if f.bad = f.bad || size > f.to-f.from; !f.bad {
+	f.bad = f.bad || size > f.to-f.from
+	if !f.bad {
 		f.from += size
 	}
 }

@@ -63,7 +63,8 @@ func (w *webp) chunks(parent int64, within span) (shrunk int64, err error) {
 			w.flags = data.from
 		case name == "ANMF" && parent == 0 && size >= frameHead:
 			less, err := w.chunks(at, span{data.from + frameHead, data.to})
-			if shrunk += less; err != nil {
+			shrunk += less
+			if err != nil {
 				return 0, err
 			}
 		default:

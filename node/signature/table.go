@@ -107,7 +107,8 @@ func (t *table) addTimes(sum *point, s *edwards25519.Scalar) {
 	for i, row := range t.rows {
 		at := i * t.bits
 		digit := (int(b[at/8])|int(b[at/8+1])<<8)>>(at%8)&(1<<t.bits-1) + carry
-		if carry = 0; digit > len(row) {
+		carry = 0
+		if digit > len(row) {
 			digit, carry = 1<<t.bits-digit, 1
 		}
 		if digit != 0 {

@@ -89,7 +89,9 @@ func (c Conf) withCertificates(added []VoterCertificate) Conf {
 			}
 		}
 	}
-	slices.SortFunc(c.Warrants, func(a, b VoterCertificate) int { return cmp.Or(cmp.Compare(b.Index, a.Index), a.Seat.Compare(b.Seat)) })
+	slices.SortFunc(c.Warrants, func(a, b VoterCertificate) int {
+		return cmp.Or(cmp.Compare(b.Index, a.Index), a.Seat.Compare(b.Seat))
+	})
 	c.Warrants = c.Warrants[:min(len(c.Warrants), maxCertificates)]
 	return c
 }
@@ -120,7 +122,8 @@ func (l *Log) Proof() string { return l.proof }
 // rebuildProof rebuilds l.proof after a configuration change.
 func (l *Log) rebuildProof() {
 	links := chain(l.conf.Warrants, l.cfg.Self)
-	if l.proof = ""; l.conf.Seats(l.cfg.Self) && len(links) > 0 && len(links) <= maxProof {
+	l.proof = ""
+	if l.conf.Seats(l.cfg.Self) && len(links) > 0 && len(links) <= maxProof {
 		var e ordering.Encoder
 		encodeCertificates(&e, links)
 		l.proof = string(e.B)

@@ -72,7 +72,9 @@ func (c Conf) next(cfg Config, ch Change) (Conf, error) {
 		return !again
 	}
 	taken := func(o ordering.Origin) bool {
-		return slices.ContainsFunc(slices.Concat(c.Voters, c.Learners), func(p ordering.Origin) bool { return cfg.raftID(p) == cfg.raftID(o) })
+		return slices.ContainsFunc(slices.Concat(c.Voters, c.Learners), func(p ordering.Origin) bool {
+			return cfg.raftID(p) == cfg.raftID(o)
+		})
 	}
 	without := func(list []ordering.Origin, o ordering.Origin) []ordering.Origin {
 		return slices.DeleteFunc(list, func(p ordering.Origin) bool { return p == o })
@@ -120,7 +122,12 @@ func (c Conf) state(cfg Config) *raftpb.ConfState {
 		return ids
 	}
 	joint := c.Joint()
-	return &raftpb.ConfState{Voters: ids(c.Voters), VotersOutgoing: ids(c.Outgoing), Learners: ids(c.Learners), AutoLeave: &joint}
+	return &raftpb.ConfState{
+		Voters:         ids(c.Voters),
+		VotersOutgoing: ids(c.Outgoing),
+		Learners:       ids(c.Learners),
+		AutoLeave:      &joint,
+	}
 }
 
 // encodeConf returns the encoding of a Conf; nil for the zero one.
@@ -224,7 +231,8 @@ func decodeChange(cfg Config, data []byte) (Change, error) {
 				if err != nil {
 					return Change{}, err
 				}
-				switch v = rest; f {
+				v = rest
+				switch f {
 				case 1:
 					s.kind = n
 				case 2:
@@ -233,7 +241,8 @@ func decodeChange(cfg Config, data []byte) (Change, error) {
 					return Change{}, errChange
 				}
 			}
-			if singles = append(singles, s); len(singles) > maxChanges {
+			singles = append(singles, s)
+			if len(singles) > maxChanges {
 				return Change{}, errChange
 			}
 		case 3:

@@ -59,7 +59,12 @@ func (l *Log) Campaign() {
 // answer although they follow that leader (B13).
 func (l *Log) Depose() {
 	if st := l.node.BasicStatus(); !l.ended && !l.Outdated() && st.RaftState == raft.StateFollower {
-		l.raftStep(&raftpb.Message{Type: raftpb.MsgTimeoutNow.Enum(), From: &st.Lead, To: &l.self, Term: new(st.GetTerm())})
+		l.raftStep(&raftpb.Message{
+			Type: raftpb.MsgTimeoutNow.Enum(),
+			From: &st.Lead,
+			To:   &l.self,
+			Term: new(st.GetTerm()),
+		})
 	}
 }
 

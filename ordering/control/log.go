@@ -137,8 +137,17 @@ func Open(cfg Config, saved Saved) (*Log, error) {
 		return nil, err
 	}
 	l := &Log{
-		cfg: cfg, self: cfg.raftID(cfg.Self), store: newStore(cfg, saved, conf), seats: cfg.directory(conf),
-		answers: make(map[ordering.Origin]answer), provenSeats: make(map[ordering.DeviceKey]provenSeat), conf: conf, applied: saved.RaftApplied, confApplied: saved.Snapshot.Index, listApplied: saved.LinApplied, hard: saved.Hard,
+		cfg:         cfg,
+		self:        cfg.raftID(cfg.Self),
+		store:       newStore(cfg, saved, conf),
+		seats:       cfg.directory(conf),
+		answers:     make(map[ordering.Origin]answer),
+		provenSeats: make(map[ordering.DeviceKey]provenSeat),
+		conf:        conf,
+		applied:     saved.RaftApplied,
+		confApplied: saved.Snapshot.Index,
+		listApplied: saved.LinApplied,
+		hard:        saved.Hard,
 	}
 	l.store.make = l.snapshot
 	l.rebuildProof()
@@ -146,7 +155,8 @@ func Open(cfg Config, saved Saved) (*Log, error) {
 	l.tail = l.store.tail()
 	for i, e := range l.store.entries {
 		if e.GetType() == raftpb.EntryConfChangeV2 {
-			if l.confLast = e.GetIndex(); e.GetIndex() <= l.applied {
+			l.confLast = e.GetIndex()
+			if e.GetIndex() <= l.applied {
 				l.confApplied = e.GetIndex()
 			}
 		}
@@ -164,11 +174,22 @@ func Open(cfg Config, saved Saved) (*Log, error) {
 // raft returns the settings of raft.
 func (c Config) raft(self uint64, s *store, applied uint64) *raft.Config {
 	return &raft.Config{
-		ID: self, Storage: s, Applied: applied, Logger: nopLogger{},
-		ElectionTick: electionTicks, HeartbeatTick: heartbeatTicks,
-		PreVote: true, CheckQuorum: true, ReadOnlyOption: raft.ReadOnlySafe, DisableProposalForwarding: true, StepDownOnRemoval: true,
-		MaxSizePerMsg: maxMessageBytes, MaxCommittedSizePerReady: maxApplyBytes, MaxUncommittedEntriesSize: maxUncommitted,
-		MaxInflightMsgs: maxInflight, MaxInflightBytes: maxInflightBytes,
+		ID:                        self,
+		Storage:                   s,
+		Applied:                   applied,
+		Logger:                    nopLogger{},
+		ElectionTick:              electionTicks,
+		HeartbeatTick:             heartbeatTicks,
+		PreVote:                   true,
+		CheckQuorum:               true,
+		ReadOnlyOption:            raft.ReadOnlySafe,
+		DisableProposalForwarding: true,
+		StepDownOnRemoval:         true,
+		MaxSizePerMsg:             maxMessageBytes,
+		MaxCommittedSizePerReady:  maxApplyBytes,
+		MaxUncommittedEntriesSize: maxUncommitted,
+		MaxInflightMsgs:           maxInflight,
+		MaxInflightBytes:          maxInflightBytes,
 	}
 }
 

@@ -141,7 +141,14 @@ func (s Saved) Clone() Saved {
 
 // Replace returns the change that turns any state into s.
 func (s Saved) Replace() Save {
-	return Save{Hard: &s.Hard, Snapshot: &s.Snapshot, CompactTo: math.MaxInt64, Append: s.Log, RaftApplied: s.RaftApplied, Conf: s.Conf}
+	return Save{
+		Hard:        &s.Hard,
+		Snapshot:    &s.Snapshot,
+		CompactTo:   math.MaxInt64,
+		Append:      s.Log,
+		RaftApplied: s.RaftApplied,
+		Conf:        s.Conf,
+	}
 }
 
 // Found returns the initial log of a new room: a snapshot at index 1 and term 1, with the creator as the only
@@ -268,7 +275,12 @@ var errSnapshot = errors.New("control: not a snapshot")
 // decodeSnapshot decodes the output of encodeSnapshot. The result does not alias b.
 func decodeSnapshot(b []byte) (Snapshot, error) {
 	d := ordering.Decoder{B: b}
-	s := Snapshot{Index: d.U64(), Term: d.U64(), Conf: slices.Clone(d.Bytes(len(b))), State: slices.Clone(d.Bytes(len(b)))}
+	s := Snapshot{
+		Index: d.U64(),
+		Term:  d.U64(),
+		Conf:  slices.Clone(d.Bytes(len(b))),
+		State: slices.Clone(d.Bytes(len(b))),
+	}
 	if err := d.End(); err != nil {
 		return Snapshot{}, err
 	}

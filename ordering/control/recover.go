@@ -80,7 +80,12 @@ func (l *Log) seize(s seizure) bool {
 	}
 	if s.next != nil {
 		at := l.applied + uint64(len(records)) + 1
-		records = append(records, entryOf(Record{Index: at, Term: term, Kind: KindNormal, Data: ordering.EncodeCommand(s.next)}))
+		records = append(records, entryOf(Record{
+			Index: at,
+			Term:  term,
+			Kind:  KindNormal,
+			Data:  ordering.EncodeCommand(s.next),
+		}))
 	}
 	if s.voidsUnapplied {
 		records = append(l.voidUnapplied(term), records...)

@@ -56,8 +56,14 @@ type Progress struct {
 func (l *Log) Status() Status {
 	st := l.node.BasicStatus()
 	s := Status{
-		Term: st.GetTerm(), Commit: l.commitIndex(), LastIndex: l.store.last(), RaftApplied: l.applied,
-		Vote: st.GetVote(), Leading: l.leading(), Conf: l.conf, ConfPending: l.confPending(),
+		Term:        st.GetTerm(),
+		Commit:      l.commitIndex(),
+		LastIndex:   l.store.last(),
+		RaftApplied: l.applied,
+		Vote:        st.GetVote(),
+		Leading:     l.leading(),
+		Conf:        l.conf,
+		ConfPending: l.confPending(),
 	}
 	s.Voted = s.Vote != raft.None && s.Vote != l.self
 	s.LastTerm, _ = l.store.termOf(s.LastIndex)
@@ -76,8 +82,12 @@ func (l *Log) Status() Status {
 		l.node.WithProgress(func(id uint64, kind raft.ProgressType, p tracker.Progress) {
 			if o, ok := l.seats.owner(id); ok && id != l.self {
 				s.Progress = append(s.Progress, Progress{
-					Origin: o, Match: p.Match, Next: p.Next, Learner: kind == raft.ProgressTypeLearner,
-					Active: p.RecentActive, SnapshotPending: p.State == tracker.StateSnapshot,
+					Origin:          o,
+					Match:           p.Match,
+					Next:            p.Next,
+					Learner:         kind == raft.ProgressTypeLearner,
+					Active:          p.RecentActive,
+					SnapshotPending: p.State == tracker.StateSnapshot,
 				})
 			}
 		})

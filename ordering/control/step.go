@@ -169,7 +169,12 @@ func (l *Log) restoreLeader(before raft.BasicStatus) {
 	case before.Lead == raft.None || now.GetTerm() != before.GetTerm():
 		_ = l.node.ForgetLeader()
 	default:
-		l.raftStep(&raftpb.Message{Type: raftpb.MsgHeartbeat.Enum(), From: &before.Lead, To: &l.self, Term: new(now.GetTerm())})
+		l.raftStep(&raftpb.Message{
+			Type: raftpb.MsgHeartbeat.Enum(),
+			From: &before.Lead,
+			To:   &l.self,
+			Term: new(now.GetTerm()),
+		})
 	}
 }
 
@@ -253,8 +258,13 @@ func (l *Log) trim(m *message, commit uint64) {
 func (l *Log) answerSnap(m *message) {
 	if !m.fed {
 		l.raftStep(&raftpb.Message{
-			Type: raftpb.MsgApp.Enum(), From: m.From, To: m.To, Term: m.Term,
-			Index: &m.snap.Index, LogTerm: &m.snap.Term, Commit: &m.snap.Index,
+			Type:    raftpb.MsgApp.Enum(),
+			From:    m.From,
+			To:      m.To,
+			Term:    m.Term,
+			Index:   &m.snap.Index,
+			LogTerm: &m.snap.Term,
+			Commit:  &m.snap.Index,
 		})
 	}
 }

@@ -32,10 +32,18 @@ const (
 
 // raftTypes has raft's type for each kind.
 var raftTypes = map[wireKind]raftpb.MessageType{
-	wireApp: raftpb.MsgApp, wireAppResp: raftpb.MsgAppResp, wireFeed: raftpb.MsgApp,
-	wireVote: raftpb.MsgVote, wireVoteResp: raftpb.MsgVoteResp, wirePreVote: raftpb.MsgPreVote, wirePreVoteResp: raftpb.MsgPreVoteResp,
-	wireSnap: raftpb.MsgSnap, wireFeedSnap: raftpb.MsgSnap,
-	wireHeartbeat: raftpb.MsgHeartbeat, wireHeartbeatResp: raftpb.MsgHeartbeatResp, wireTimeoutNow: raftpb.MsgTimeoutNow,
+	wireApp:           raftpb.MsgApp,
+	wireAppResp:       raftpb.MsgAppResp,
+	wireFeed:          raftpb.MsgApp,
+	wireVote:          raftpb.MsgVote,
+	wireVoteResp:      raftpb.MsgVoteResp,
+	wirePreVote:       raftpb.MsgPreVote,
+	wirePreVoteResp:   raftpb.MsgPreVoteResp,
+	wireSnap:          raftpb.MsgSnap,
+	wireFeedSnap:      raftpb.MsgSnap,
+	wireHeartbeat:     raftpb.MsgHeartbeat,
+	wireHeartbeatResp: raftpb.MsgHeartbeatResp,
+	wireTimeoutNow:    raftpb.MsgTimeoutNow,
 }
 
 func (k wireKind) fed() bool { return k == wireFeed || k == wireFeedSnap }
@@ -129,7 +137,11 @@ func decodeMessage(cfg Config, device ordering.DeviceKey, data []byte) (*message
 	if !known {
 		return nil, errMessage
 	}
-	m := &message{Message: &raftpb.Message{Type: typ.Enum(), From: &id, To: &to, Term: &term}, from: from, fed: kind.fed()}
+	m := &message{
+		Message: &raftpb.Message{Type: typ.Enum(), From: &id, To: &to, Term: &term},
+		from:    from,
+		fed:     kind.fed(),
+	}
 	switch kind {
 	case wireApp, wireFeed:
 		m.Index, m.LogTerm, m.Commit = new(d.U64()), new(d.U64()), new(d.U64())
@@ -174,7 +186,12 @@ func decodeEntries(cfg Config, d *ordering.Decoder, m *message) error {
 		return errMessage
 	}
 	for i := range uint64(n) {
-		r := Record{Index: m.GetIndex() + 1 + i, Term: d.U64(), Kind: RecordKind(d.U8()), Data: bytes.Clone(d.Bytes(maxRecord))}
+		r := Record{
+			Index: m.GetIndex() + 1 + i,
+			Term:  d.U64(),
+			Kind:  RecordKind(d.U8()),
+			Data:  bytes.Clone(d.Bytes(maxRecord)),
+		}
 		if d.Err != nil {
 			return d.Err
 		}

@@ -122,7 +122,9 @@ func (g *Graph) Forked(o ordering.Origin) bool {
 
 // Forks returns the forked origins, in ascending order.
 func (g *Graph) Forks() []ordering.Origin {
-	return slices.DeleteFunc(slices.SortedFunc(maps.Keys(g.forks), ordering.Origin.Compare), func(o ordering.Origin) bool { return !g.Forked(o) })
+	return slices.DeleteFunc(slices.SortedFunc(maps.Keys(g.forks), ordering.Origin.Compare), func(o ordering.Origin) bool {
+		return !g.Forked(o)
+	})
 }
 
 // Sync returns the vector that replicas exchange to compare their graphs. For a forked origin it uses the

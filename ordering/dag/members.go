@@ -61,7 +61,9 @@ func (g *Graph) Admissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 
 // EverWent reports whether a device has left or was removed at some time.
 func (g *Graph) EverWent(d ordering.DeviceKey) bool {
-	return slices.ContainsFunc(g.members.about[d], func(i int) bool { return g.members.list[i].removes() || g.members.list[i].kind == ordering.KindLeave })
+	return slices.ContainsFunc(g.members.about[d], func(i int) bool {
+		return g.members.list[i].removes() || g.members.list[i].kind == ordering.KindLeave
+	})
 }
 
 // Departure returns the last Leave entry of a device that is no member; false if there is none.

@@ -156,7 +156,15 @@ func (m *membership) checkBy(seen *facts, e *ordering.Entry) ordering.Reason {
 
 // read decodes e into a fact. For every unencrypted kind, it also reports whether the body is well-formed.
 func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
-	f := fact{at: e.Key(), hash: e.Hash(), wallMS: e.WallMS, kind: e.Kind, author: e.Origin.Device, device: e.Origin.Device, past: seen}
+	f := fact{
+		at:     e.Key(),
+		hash:   e.Hash(),
+		wallMS: e.WallMS,
+		kind:   e.Kind,
+		author: e.Origin.Device,
+		device: e.Origin.Device,
+		past:   seen,
+	}
 	var err error
 	switch e.Kind {
 	case ordering.KindGenesis:
@@ -358,7 +366,12 @@ func (m *membership) known() []Member {
 	facts := slices.SortedFunc(maps.Values(byDevice), func(a, b *fact) int { return a.at.Compare(b.at) })
 	list := make([]Member, len(facts))
 	for i, f := range facts {
-		list[i] = Member{Device: f.device, Name: f.name, Creator: f.device == m.creator.Device, Former: !m.isMember(m.all, f.device)}
+		list[i] = Member{
+			Device:  f.device,
+			Name:    f.name,
+			Creator: f.device == m.creator.Device,
+			Former:  !m.isMember(m.all, f.device),
+		}
 		if f.kind == ordering.KindAdmit && m.hasRule(f.past, ordering.Ask) {
 			list[i].LetIn = f.author
 		}

@@ -38,7 +38,8 @@ func Outline(entries []*ordering.Entry) []byte {
 			n = len(numbers)
 			numbers[o] = n
 		}
-		if w.U16(uint16(n)); !named {
+		w.U16(uint16(n))
+		if !named {
 			w.Origin(o)
 		}
 	}
@@ -117,7 +118,8 @@ func (r *outlineReader) next() bool {
 	form := r.U8()
 	if form == formWhole {
 		e, err := ordering.DecodeEntry(slices.Clone(r.Bytes(len(r.B))))
-		if r.Check(err == nil); r.Err == nil {
+		r.Check(err == nil)
+		if r.Err == nil {
 			r.whole, r.hash = e, e.Hash()
 		}
 		return r.Err == nil
@@ -149,7 +151,8 @@ func (r *outlineReader) add() {
 }
 
 func (r *outlineReader) link(v *vertex, chain []vertex, seq uint64) {
-	if r.Check(seq > 0 && seq <= uint64(len(chain))); r.Err == nil {
+	r.Check(seq > 0 && seq <= uint64(len(chain)))
+	if r.Err == nil {
 		to := &chain[seq-1]
 		v.past = r.graph.members.union(to.past, v.past)
 		delete(r.graph.heads, to.hash)

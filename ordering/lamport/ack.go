@@ -41,11 +41,23 @@ func differs(a, b ordering.Ack) bool {
 // were on disk at that time (L3, L9).
 func (q *Queue) currentAck() ordering.Ack {
 	if q.seal != nil && !q.cfg.mutantNoFreeze() {
-		return ordering.Ack{Instance: q.cfg.Self.Instance, Epoch: q.epoch, Clock: q.seal.Clock, Have: q.seal.Have, Sealed: true}
+		return ordering.Ack{
+			Instance: q.cfg.Self.Instance,
+			Epoch:    q.epoch,
+			Clock:    q.seal.Clock,
+			Have:     q.seal.Have,
+			Sealed:   true,
+		}
 	}
 	have, clock := q.have, q.clock
 	q.mutateAcked(&have, &clock)
-	return ordering.Ack{Instance: q.cfg.Self.Instance, Epoch: q.epoch, Clock: clock, Have: q.Tips(have), Sealed: q.seal != nil}
+	return ordering.Ack{
+		Instance: q.cfg.Self.Instance,
+		Epoch:    q.epoch,
+		Clock:    clock,
+		Have:     q.Tips(have),
+		Sealed:   q.seal != nil,
+	}
 }
 
 // Tips returns the ends of the view's chains in v, in the order of the view.
@@ -74,7 +86,8 @@ func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 		q.changedAt = now
 	}
 	q.lastAck, q.lastAckAt, q.pause = a, now, AckPause
-	if a.Ask = len(q.viewEntries) > 0 && !now.Before(q.askedAt.Add(ackRepeat)); a.Ask {
+	a.Ask = len(q.viewEntries) > 0 && !now.Before(q.askedAt.Add(ackRepeat))
+	if a.Ask {
 		q.askedAt = now
 	}
 	for _, o := range q.Late(now) {
@@ -179,6 +192,11 @@ func (q *Queue) Bundle() (ordering.Ack, bool) {
 // HearForwarded records the Acks that the sender of a bundle has passed on.
 func (q *Queue) HearForwarded(bundle ordering.Ack) {
 	for _, other := range bundle.Others {
-		q.Hear(other.From, ordering.Ack{Instance: other.From.Instance, Epoch: bundle.Epoch, Clock: other.Clock, Have: other.Have})
+		q.Hear(other.From, ordering.Ack{
+			Instance: other.From.Instance,
+			Epoch:    bundle.Epoch,
+			Clock:    other.Clock,
+			Have:     other.Have,
+		})
 	}
 }

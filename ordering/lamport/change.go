@@ -125,7 +125,9 @@ func (c *Change) SetGone(voters []ordering.Origin) { c.gone = voters }
 
 // expectsSeals reports whether a voter that is not gone has yet to seal the epoch.
 func (c *Change) expectsSeals() bool {
-	return slices.ContainsFunc(c.voters, func(o ordering.Origin) bool { return c.sealed[o] == nil && !slices.Contains(c.gone, o) })
+	return slices.ContainsFunc(c.voters, func(o ordering.Origin) bool {
+		return c.sealed[o] == nil && !slices.Contains(c.gone, o)
+	})
 }
 
 // Union returns the cut at which the epoch ends: the highest sealed tip of each view member's chain (L9, step
@@ -201,5 +203,7 @@ func (c *Change) Unsealed() []ordering.Origin {
 
 // Lacking returns the voters that do not have the cut on disk, as far as known.
 func (c *Change) Lacking(cut []ordering.Tip) []ordering.Origin {
-	return slices.DeleteFunc(slices.Clone(c.voters), func(o ordering.Origin) bool { return o == c.self || c.HeldBy(o, cut) })
+	return slices.DeleteFunc(slices.Clone(c.voters), func(o ordering.Origin) bool {
+		return o == c.self || c.HeldBy(o, cut)
+	})
 }

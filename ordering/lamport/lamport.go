@@ -85,8 +85,12 @@ type pending struct {
 // New returns an empty queue. have and clock are the chain ends and the highest timestamp already on disk.
 func New(cfg Config, have ordering.Vector, clock uint64) *Queue {
 	return &Queue{
-		cfg: cfg, held: make(map[ordering.Hash]*entry), have: have.Clone(), clock: clock,
-		acks: make(map[ordering.Origin]ordering.Ack), backdated: make(map[ordering.Origin]bool),
+		cfg:       cfg,
+		held:      make(map[ordering.Hash]*entry),
+		have:      have.Clone(),
+		clock:     clock,
+		acks:      make(map[ordering.Origin]ordering.Ack),
+		backdated: make(map[ordering.Origin]bool),
 	}
 }
 
@@ -123,7 +127,9 @@ func (q *Queue) Restore(e *ordering.Entry, otherBranch bool, now time.Time) {
 		q.others = append(q.others, x)
 		return
 	}
-	i, _ := slices.BinarySearchFunc(q.viewEntries, x.Key(), func(y *entry, k ordering.Key) int { return y.Key().Compare(k) })
+	i, _ := slices.BinarySearchFunc(q.viewEntries, x.Key(), func(y *entry, k ordering.Key) int {
+		return y.Key().Compare(k)
+	})
 	q.mutateTie(&i, x)
 	q.viewEntries = slices.Insert(q.viewEntries, i, x)
 }

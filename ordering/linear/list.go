@@ -342,7 +342,8 @@ func (l *List) Passed(e *ordering.Entry) bool {
 
 // skipLost records that e is on a losing fork branch and returns it with fate Lost.
 func (l *List) skipLost(e *ordering.Entry, by ordering.Source) Final {
-	if l.lost[e.Hash()] = e.ID(); len(l.lost) > maxLost {
+	l.lost[e.Hash()] = e.ID()
+	if len(l.lost) > maxLost {
 		l.overflow[e.Origin] = true
 	}
 	if l.overflow[e.Origin] {

@@ -156,7 +156,8 @@ func readMark(d *ordering.Decoder) *List {
 		l.ahead = &ordering.Checkpoint{Index: d.U64(), Hash: d.Hash()}
 		d.Check(l.ahead.Index > l.index && l.ahead.Index%ordering.CheckpointEvery == 0)
 	}
-	if l.frozen = d.Flag(); l.frozen {
+	l.frozen = d.Flag()
+	if l.frozen {
 		l.divergedAt = d.U64()
 		d.Check(l.divergedAt <= l.index)
 	}
@@ -171,7 +172,8 @@ func (l *List) readLost(d *ordering.Decoder) {
 	var last ordering.Hash
 	for i := range d.Count(0, maxLost) {
 		h, id := d.Hash(), ordering.EntryID{Origin: d.Origin(), Seq: d.U64()}
-		if d.Check((i == 0 || compareHashes(last, h) < 0) && id.Seq > 0); d.Err != nil {
+		d.Check((i == 0 || compareHashes(last, h) < 0) && id.Seq > 0)
+		if d.Err != nil {
 			return
 		}
 		l.lost[h], last = id, h
@@ -179,7 +181,8 @@ func (l *List) readLost(d *ordering.Decoder) {
 	var before ordering.Origin
 	for i := range d.Count(0, ordering.MaxOrigins) {
 		o := d.Origin()
-		if d.Check(i == 0 || before.Compare(o) < 0); d.Err != nil {
+		d.Check(i == 0 || before.Compare(o) < 0)
+		if d.Err != nil {
 			return
 		}
 		l.overflow[o], before = true, o
@@ -195,7 +198,14 @@ func ParseState(b []byte) (State, error) {
 	}
 	d := ordering.Decoder{B: b}
 	l := readMark(&d)
-	s := State{Mark: b[:len(b)-len(d.B)], Applied: l.applied, Epoch: l.epoch, Index: l.index, OrderHash: l.order, SourceHash: l.sources}
+	s := State{
+		Mark:       b[:len(b)-len(d.B)],
+		Applied:    l.applied,
+		Epoch:      l.epoch,
+		Index:      l.index,
+		OrderHash:  l.order,
+		SourceHash: l.sources,
+	}
 	n := d.Count(0, ordering.MaxOrigins)
 	for i := range n {
 		if d.Err != nil {
@@ -271,7 +281,8 @@ func decodeDevices(d *ordering.Decoder, into map[ordering.DeviceKey]bool) {
 	var last ordering.DeviceKey
 	for i := range d.Count(0, maxDevices) {
 		k := d.Device()
-		if d.Check(i == 0 || last.Compare(k) < 0); d.Err != nil {
+		d.Check(i == 0 || last.Compare(k) < 0)
+		if d.Err != nil {
 			return
 		}
 		into[k], last = true, k

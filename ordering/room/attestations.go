@@ -57,7 +57,8 @@ func (as *attestations) makeReady() {
 // attest sends an attestation to each mailbox without a seat, after each status message and when the final
 // list has grown. Growth is attested at most once a second, unless this replica is shutting down.
 func (as *attestations) attest() {
-	if as.due = (time.Time{}); as.frozen() || !as.vouches(as.cfg.Self) {
+	as.due = (time.Time{})
+	if as.frozen() || !as.vouches(as.cfg.Self) {
 		return
 	}
 	for _, b := range as.graph.Mailboxes() {

@@ -230,8 +230,13 @@ func (in *install) finish() {
 		return
 	}
 	in.ready.Install = &control.Install{
-		Saved: in.log.Installed(in.Snapshot), Mark: in.state.Mark, First: in.base + 1,
-		Order: in.order, Entries: entries, Hashes: hashes, Emitted: in.state.Emitted,
+		Saved:   in.log.Installed(in.Snapshot),
+		Mark:    in.state.Mark,
+		First:   in.base + 1,
+		Order:   in.order,
+		Entries: entries,
+		Hashes:  hashes,
+		Emitted: in.state.Emitted,
 	}
 	in.done = true
 }

@@ -187,13 +187,24 @@ func New(cfg Config, saved Saved) *Core {
 	for _, e := range saved.Emitted {
 		disk.emitted[e.Origin] = e.Seq
 	}
-	return &Core{shared: s, peers: ps, exchange: x, statuses: &statusExchange{shared: s, peers: ps, exchange: x}, disk: disk}
+	return &Core{
+		shared:   s,
+		peers:    ps,
+		exchange: x,
+		statuses: &statusExchange{shared: s, peers: ps, exchange: x},
+		disk:     disk,
+	}
 }
 
 // Found creates the genesis entry of a new room. The entry's hash is the room's id.
 func Found(self ordering.Origin, key ed25519.PrivateKey, g ordering.Genesis, wall time.Time) ordering.Verified {
 	return ordering.SignRun(key, ordering.Seal(ordering.Entry{
-		Origin: self, Seq: 1, TS: 1, WallMS: wall.UnixMilli(), Kind: ordering.KindGenesis, Body: g.Encode(),
+		Origin: self,
+		Seq:    1,
+		TS:     1,
+		WallMS: wall.UnixMilli(),
+		Kind:   ordering.KindGenesis,
+		Body:   g.Encode(),
 	}))
 }
 
@@ -247,7 +258,8 @@ func (c *Core) begin() (err error) {
 	if c.disk.mode == 0 {
 		return nil
 	}
-	if c.finality, err = newFinality(c.exchange, c.disk); err != nil {
+	c.finality, err = newFinality(c.exchange, c.disk)
+	if err != nil {
 		return err
 	}
 	c.statuses.finality, c.disk = c.finality, nil

@@ -76,7 +76,11 @@ func (f *finality) becameLeader() {
 			continue // an observer learns of the leader from its status
 		}
 		f.peers.signal(p.device, &ordering.Bully{
-			Kind: ordering.Coordinator, Term: f.status.Term, LastTerm: f.status.LastTerm, LastIndex: f.status.LastIndex, Leader: f.cfg.Self,
+			Kind:      ordering.Coordinator,
+			Term:      f.status.Term,
+			LastTerm:  f.status.LastTerm,
+			LastIndex: f.status.LastIndex,
+			Leader:    f.cfg.Self,
 		})
 	}
 	f.wake()
@@ -86,10 +90,17 @@ func (f *finality) becameLeader() {
 func (f *finality) electionInput() election.Input {
 	st := &f.status
 	s := election.Input{
-		Now: f.now, Role: role(st.Role), Term: st.Term, LastTerm: st.LastTerm, LastIndex: st.LastIndex, Voted: st.Voted,
-		Leader: st.Leader, LeaderHeard: f.peers.heard[st.Leader], Leading: st.Leading,
-		Busy:     st.ConfPending || st.Conf.Joint() || f.leader.epochAt > 0 || st.Transferring != ordering.Origin{},
-		Draining: !f.peers.own.DiskOK || f.peers.departs() || f.frozen(),
+		Now:         f.now,
+		Role:        role(st.Role),
+		Term:        st.Term,
+		LastTerm:    st.LastTerm,
+		LastIndex:   st.LastIndex,
+		Voted:       st.Voted,
+		Leader:      st.Leader,
+		LeaderHeard: f.peers.heard[st.Leader],
+		Leading:     st.Leading,
+		Busy:        st.ConfPending || st.Conf.Joint() || f.leader.epochAt > 0 || st.Transferring != ordering.Origin{},
+		Draining:    !f.peers.own.DiskOK || f.peers.departs() || f.frozen(),
 	}
 	voters := f.voters()
 	for _, v := range voters {

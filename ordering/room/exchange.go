@@ -96,7 +96,9 @@ func (f *fetch) freeAt() time.Time {
 
 func newExchange(ps *peers) *exchange {
 	return &exchange{
-		shared: ps.shared, peers: ps, tips: make(map[tipOf]bool),
+		shared:  ps.shared,
+		peers:   ps,
+		tips:    make(map[tipOf]bool),
 		holders: holders{self: ps.cfg.Self.Device, by: make(map[ordering.DeviceKey]ordering.Vector)},
 	}
 }
@@ -309,7 +311,8 @@ func (x *exchange) sendDigest(p *peer) {
 // sendVector sends p our version vector. It is deferred until the status handshake completes: if our disk was
 // rolled back, the peer would fetch entries that fork our chain.
 func (x *exchange) sendVector(p *peer, answer bool) {
-	if p.vectorDeferred = !p.handshakeDone && !x.cfg.mutantEarlyVector(); p.vectorDeferred {
+	p.vectorDeferred = !p.handshakeDone && !x.cfg.mutantEarlyVector()
+	if p.vectorDeferred {
 		return
 	}
 	x.send(p.device, &ordering.Have{Vector: x.graph.Sync().Clone(), Answer: answer})
@@ -348,7 +351,8 @@ func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 func (x *exchange) lacksOnlyFormer(theirs ordering.Vector) (lacks bool) {
 	for o, seq := range x.graph.Have() {
 		if theirs[o] < seq {
-			if lacks = x.peers.former(o.Device); !lacks {
+			lacks = x.peers.former(o.Device)
+			if !lacks {
 				break
 			}
 		}

@@ -97,16 +97,26 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 	}
 	saved.LinApplied = max(list.Applied(), saved.Snapshot.Index)
 	log, err := control.Open(control.Config{
-		Room: s.cfg.Room, Self: s.cfg.Self, Creator: s.graph.Creator(), IsFounder: s.graph.IsFounder, Key: s.cfg.Key, Mutant: s.cfg.Mutant,
-		State: func() (uint64, []byte) { return list.Applied(), list.State() },
+		Room:      s.cfg.Room,
+		Self:      s.cfg.Self,
+		Creator:   s.graph.Creator(),
+		IsFounder: s.graph.IsFounder,
+		Key:       s.cfg.Key,
+		Mutant:    s.cfg.Mutant,
+		State:     func() (uint64, []byte) { return list.Applied(), list.State() },
 	}, saved)
 	if err != nil {
 		return nil, err
 	}
 	l := &ledger{
-		shared: s, peers: x.peers, exchange: x, log: log, list: list, initialMode: disk.mode,
-		queue:    sequencer.New(sequencer.Config{Self: s.cfg.Self, Mutant: s.cfg.Mutant}),
-		holdback: lamport.New(lamport.Config{Self: s.cfg.Self, Chains: s.graph, Mutant: s.cfg.Mutant}, s.graph.Have(), s.graph.Clock()),
+		shared:      s,
+		peers:       x.peers,
+		exchange:    x,
+		log:         log,
+		list:        list,
+		initialMode: disk.mode,
+		queue:       sequencer.New(sequencer.Config{Self: s.cfg.Self, Mutant: s.cfg.Mutant}),
+		holdback:    lamport.New(lamport.Config{Self: s.cfg.Self, Chains: s.graph, Mutant: s.cfg.Mutant}, s.graph.Have(), s.graph.Clock()),
 	}
 	for _, e := range disk.entries {
 		if e.run > 0 {
@@ -117,10 +127,19 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 		}
 	}
 	f := &finality{
-		ledger: l, leader: newLeader(l), install: &install{ledger: l}, waiting: log.Backlog(), listChanged: isNew,
+		ledger:       l,
+		leader:       newLeader(l),
+		install:      &install{ledger: l},
+		waiting:      log.Backlog(),
+		listChanged:  isNew,
 		attestations: loadAttestations(l, disk.Attestations),
 		inheritance:  inheritance{since: s.now, witnesses: make(map[ordering.DeviceKey]bool)},
-		bully:        election.New(election.Config{Self: s.cfg.Self, Hold: s.cfg.Waits.Hold, Seed: s.cfg.Seed, Mutant: s.cfg.Mutant}),
+		bully: election.New(election.Config{
+			Self:   s.cfg.Self,
+			Hold:   s.cfg.Waits.Hold,
+			Seed:   s.cfg.Seed,
+			Mutant: s.cfg.Mutant,
+		}),
 	}
 	s.status = log.Status()
 	f.openEpoch(seal)

@@ -195,7 +195,13 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 	case *ordering.SealAsk:
 		if s.Epoch == e.N && f.mayLead(d, s.Term) {
 			have := f.seal().Have
-			f.peers.signal(d, &ordering.SealOK{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: have, Pledge: f.signedHardState()})
+			f.peers.signal(d, &ordering.SealOK{
+				Instance: f.cfg.Self.Instance,
+				Epoch:    e.N,
+				Term:     s.Term,
+				Have:     have,
+				Pledge:   f.signedHardState(),
+			})
 		}
 	case *ordering.SealOK:
 		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term && f.needsSeal(d) {
@@ -208,7 +214,13 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 		if s.Epoch == e.N && len(s.Cut) == len(e.View) && f.mayLead(d, s.Term) {
 			f.exchange.handleTips(d, e.View, s.Cut)
 			f.acceptSealed(s.Cut)
-			f.peers.signal(d, &ordering.CutHave{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: f.holding(s.Cut), Pledge: f.signedHardState()})
+			f.peers.signal(d, &ordering.CutHave{
+				Instance: f.cfg.Self.Instance,
+				Epoch:    e.N,
+				Term:     s.Term,
+				Have:     f.holding(s.Cut),
+				Pledge:   f.signedHardState(),
+			})
 		}
 	case *ordering.CutHave:
 		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term {

@@ -42,7 +42,13 @@ type leader struct {
 }
 
 func newLeader(l *ledger) *leader {
-	return &leader{ledger: l, tickAt: l.now, snaps: make(map[ordering.Origin]time.Time), flaps: make(map[ordering.Origin]flap), learns: make(map[ordering.Origin]learning)}
+	return &leader{
+		ledger: l,
+		tickAt: l.now,
+		snaps:  make(map[ordering.Origin]time.Time),
+		flaps:  make(map[ordering.Origin]flap),
+		learns: make(map[ordering.Origin]learning),
+	}
 }
 
 // wake resumes ticking and schedules a re-evaluation of the seats and the view.

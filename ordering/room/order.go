@@ -57,7 +57,14 @@ func (c *Core) Order() Order {
 	v.Replicas = slices.Grow(v.Replicas, len(c.peers.connected))
 	for _, o := range c.peers.instances() {
 		if s := c.peers.statusOf(o); s != nil {
-			v.Replicas = append(v.Replicas, Replica{Origin: o, FinalIndex: s.FinalIndex, OrderHash: s.OrderHash, Clock: s.Clock, Diverged: s.Diverged, CatchingUp: c.peers.catchingUp(o.Device)})
+			v.Replicas = append(v.Replicas, Replica{
+				Origin:     o,
+				FinalIndex: s.FinalIndex,
+				OrderHash:  s.OrderHash,
+				Clock:      s.Clock,
+				Diverged:   s.Diverged,
+				CatchingUp: c.peers.catchingUp(o.Device),
+			})
 		}
 	}
 	if c.finality == nil {
@@ -86,7 +93,8 @@ func (c *Core) Order() Order {
 		v.Inheriting = true
 		v.Awaited = c.finality.awaitedWitnesses()
 	}
-	if v.WaitingFor = c.finality.missingVoters(); e.Mode == ordering.Lamport {
+	v.WaitingFor = c.finality.missingVoters()
+	if e.Mode == ordering.Lamport {
 		v.WaitingFor = c.finality.missingMembers()
 	}
 	return v
@@ -161,7 +169,9 @@ func (l *ledger) lostVoters() []ordering.Origin {
 func (l *ledger) votersOtherThan(present func(ordering.Origin) bool) []ordering.Origin {
 	var missing []ordering.Origin
 	for _, half := range [][]ordering.Origin{l.status.Conf.Voters, l.status.Conf.Outgoing} {
-		absent := slices.DeleteFunc(slices.Clone(half), func(v ordering.Origin) bool { return v == l.cfg.Self || present(v) })
+		absent := slices.DeleteFunc(slices.Clone(half), func(v ordering.Origin) bool {
+			return v == l.cfg.Self || present(v)
+		})
 		if 2*len(absent) >= len(half) {
 			missing = append(missing, absent...)
 		}

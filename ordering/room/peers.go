@@ -105,16 +105,26 @@ type replicaInfo struct {
 
 func newPeers(s *shared) *peers {
 	return &peers{
-		shared: s, own: PeerHealth{DiskOK: true}, connected: make(map[ordering.DeviceKey]*peer),
-		known: make(map[ordering.Origin]*replicaInfo), live: make(map[ordering.DeviceKey]ordering.Origin),
-		heard: make(map[ordering.Origin]time.Time), doubleVoters: make(map[ordering.Origin]*ordering.Votes), relays: relays{seen: make(map[relayID]bool), flooded: make(map[ordering.DeviceKey]time.Time)},
+		shared:       s,
+		own:          PeerHealth{DiskOK: true},
+		connected:    make(map[ordering.DeviceKey]*peer),
+		known:        make(map[ordering.Origin]*replicaInfo),
+		live:         make(map[ordering.DeviceKey]ordering.Origin),
+		heard:        make(map[ordering.Origin]time.Time),
+		doubleVoters: make(map[ordering.Origin]*ordering.Votes),
+		relays:       relays{seen: make(map[relayID]bool), flooded: make(map[ordering.DeviceKey]time.Time)},
 	}
 }
 
 func (ps *peers) connect(d ordering.DeviceKey) *peer {
 	p := &peer{
-		device: d, health: PeerHealth{DiskOK: true}, since: ps.now, reaches: make(map[ordering.DeviceKey]bool),
-		holds: make(ordering.Vector), digest: ps.now, catchUpClock: ps.graph.Clock(),
+		device:       d,
+		health:       PeerHealth{DiskOK: true},
+		since:        ps.now,
+		reaches:      make(map[ordering.DeviceKey]bool),
+		holds:        make(ordering.Vector),
+		digest:       ps.now,
+		catchUpClock: ps.graph.Clock(),
 	}
 	ps.connected[d], ps.sorted = p, nil
 	return p
@@ -152,7 +162,9 @@ func (ps *peers) observe(p *peer, v PeerHealth) {
 // all returns the connected peers, sorted by device.
 func (ps *peers) all() []*peer {
 	if ps.sorted == nil {
-		ps.sorted = slices.SortedFunc(maps.Values(ps.connected), func(a, b *peer) int { return a.device.Compare(b.device) })
+		ps.sorted = slices.SortedFunc(maps.Values(ps.connected), func(a, b *peer) int {
+			return a.device.Compare(b.device)
+		})
 	}
 	return ps.sorted
 }

@@ -80,7 +80,11 @@ func (l *leader) planSeats() bool {
 	case l.isLamport() && !l.viewHasQuorumAfter(plan.Change):
 		return false // the view must first include a majority of the new voters (L9)
 	default:
-		l.log.ProposeChange(control.Change{Learn: plan.Change.Learn, Promote: plan.Change.Promote, Remove: plan.Change.Remove})
+		l.log.ProposeChange(control.Change{
+			Learn:   plan.Change.Learn,
+			Promote: plan.Change.Promote,
+			Remove:  plan.Change.Remove,
+		})
 	}
 	l.keepTicking(quiesceAfterChange)
 	return true
@@ -93,7 +97,9 @@ func (l *leader) seatWaits() seats.Waits {
 
 // viewHasQuorumAfter reports whether the current view would contain a majority of the voters after ch.
 func (l *leader) viewHasQuorumAfter(ch seats.Change) bool {
-	voters := slices.DeleteFunc(slices.Concat(l.status.Conf.Voters, ch.Promote), func(v ordering.Origin) bool { return slices.Contains(ch.Remove, v) })
+	voters := slices.DeleteFunc(slices.Concat(l.status.Conf.Voters, ch.Promote), func(v ordering.Origin) bool {
+		return slices.Contains(ch.Remove, v)
+	})
 	return majority(voters, func(v ordering.Origin) bool { return slices.Contains(l.list.Epoch().View, v) })
 }
 
@@ -114,7 +120,11 @@ func (l *leader) candidates() []seats.Candidate {
 
 func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 	mayVote := l.peers.mayVote(v.Device) || v == l.cfg.Self && l.formerVotersBlockEpoch()
-	x := seats.Candidate{Origin: v, Rank: l.peers.rank(v), Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !mayVote}
+	x := seats.Candidate{
+		Origin: v,
+		Rank:   l.peers.rank(v),
+		Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !mayVote,
+	}
 	if g, s := l.progress(v), l.peers.statusOf(v); g.Match > 0 && s != nil {
 		x.CaughtUp = min(g.Match, s.Applied)+caughtUpSlack >= l.status.Commit
 	}

@@ -74,7 +74,8 @@ func (ps *peers) mayFlood(to ordering.DeviceKey) bool {
 	flooded := ps.relays.flooded
 	var heard time.Time
 	if v, ok := ps.live[to]; ok {
-		if heard = ps.known[v].at; ps.heard[v].After(heard) {
+		heard = ps.known[v].at
+		if ps.heard[v].After(heard) {
 			heard = ps.heard[v]
 		}
 	}

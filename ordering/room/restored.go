@@ -31,7 +31,9 @@ func (f *finality) awaitsMember() bool {
 		}
 	}
 	self := f.cfg.Self.Device
-	waits := slices.ContainsFunc(f.graph.Members(), func(m dag.Member) bool { return m.Device != self && !f.checkedBy[m.Device] })
+	waits := slices.ContainsFunc(f.graph.Members(), func(m dag.Member) bool {
+		return m.Device != self && !f.checkedBy[m.Device]
+	})
 	if settles := f.wasMailbox(self) || slices.Contains(f.graph.Settlers(), self); !settles || f.cfg.mutantCopySettles() {
 		waits = waits && len(f.checkedBy) == 0
 	}

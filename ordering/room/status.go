@@ -169,7 +169,8 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 	if direct && (s.Ask || p.lastSent.status.Seen.Origin != s.Origin) {
 		// The peer missed our status, or we addressed the wrong instance. During the handshake, reply at once
 		// so that the status precedes all other messages. Afterwards, reply with the next Ready.
-		if p.asked = met; !met {
+		p.asked = met
+		if !met {
 			st.send(p, false)
 		}
 	}

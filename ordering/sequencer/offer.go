@@ -37,7 +37,8 @@ func (q *Queue) Overdue(now time.Time) []ordering.Run {
 				q.want(r)
 				break
 			}
-			if size += r.size; size > maxOffer && len(runs) > 0 {
+			size += r.size
+			if size > maxOffer && len(runs) > 0 {
 				break
 			}
 			runs = append(runs, r.run)

@@ -81,14 +81,16 @@ func (q *Queue) Next(now time.Time, epoch uint64) (*ordering.Batch, bool) {
 			break
 		}
 		entries, size = entries+len(r.run.Entries), size+r.size
-		if full = entries > ordering.MaxBatchEntries || size > ordering.MaxBatchBytes; full {
+		full = entries > ordering.MaxBatchEntries || size > ordering.MaxBatchBytes
+		if full {
 			break
 		}
 		if len(b.Runs) == 0 {
 			oldest = r.addedAt
 		}
 		b.Runs = append(b.Runs, r.run)
-		if full = entries == ordering.MaxBatchEntries; full {
+		full = entries == ordering.MaxBatchEntries
+		if full {
 			break
 		}
 	}

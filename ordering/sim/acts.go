@@ -101,7 +101,11 @@ func (w *World) postRandom() {
 // draft returns test message number, stamped by a client for submission to n.
 func (w *World) draft(n *node, number int) room.Draft {
 	text := fmt.Sprintf("word %d", number)
-	return room.Draft{Kind: ordering.LineMessage, Body: []byte(text), Client: w.lab.stamp(w.room, n.self.Device, number%3, text)}
+	return room.Draft{
+		Kind:   ordering.LineMessage,
+		Body:   []byte(text),
+		Client: w.lab.stamp(w.room, n.self.Device, number%3, text),
+	}
 }
 
 // healSome is the third phase: it repairs only a majority of the nodes and checks that they converge (U8).
@@ -132,7 +136,9 @@ func (w *World) healSome() {
 		n.post("after", w.draft(n, w.messages))
 	}
 	w.run(100*time.Millisecond, nil)
-	w.stats.Healed = w.await("U8", 30*time.Second+2*w.hold()+2*w.stable(), func() string { return w.disagreement(healed) })
+	w.stats.Healed = w.await("U8", 30*time.Second+2*w.hold()+2*w.stable(), func() string {
+		return w.disagreement(healed)
+	})
 }
 
 // healAll repairs all nodes and links, then checks that the nodes converge and elect the right leader.

@@ -67,7 +67,10 @@ func (n *node) decidesOn(d ordering.Decision) {
 	n.w.messages++
 	d.By = n.name()
 	stamp := n.w.lab.stamp(n.w.room, n.self.Device, 0, fmt.Sprintf("decision %d", n.w.messages))
-	n.post(fmt.Sprintf("decision %d about %s", d.Deed, n.w.who(ordering.Origin{Device: d.Device, Instance: ordering.Instance{1}})),
+	n.post(fmt.Sprintf("decision %d about %s", d.Deed, n.w.who(ordering.Origin{
+		Device:   d.Device,
+		Instance: ordering.Instance{1},
+	})),
 		room.Draft{Kind: ordering.LineDecision, Body: d.Encode(), Client: stamp})
 }
 

@@ -34,11 +34,20 @@ type canon struct {
 
 func newCanon() *canon {
 	return &canon{
-		entries: make(map[ordering.Hash]*ordering.Entry), firstAt: make(map[ordering.EntryID]ordering.Hash), judged: make(map[ordering.Hash]bool),
-		fates: make(map[ordering.EntryID]fate), emitted: make(map[ordering.EntryID]ordering.Hash), lost: make(map[ordering.Hash]bool), stamps: make(map[linear.Digest]ordering.EntryID),
-		records: make(map[logPos]*record), committed: make(map[uint64]*record), origins: make(map[ordering.Origin]int),
-		leaders: make(map[uint64]*node), views: make(map[uint64]string),
-		leadership: leadership{since: -1}, epochs: newEpochHistory(),
+		entries:    make(map[ordering.Hash]*ordering.Entry),
+		firstAt:    make(map[ordering.EntryID]ordering.Hash),
+		judged:     make(map[ordering.Hash]bool),
+		fates:      make(map[ordering.EntryID]fate),
+		emitted:    make(map[ordering.EntryID]ordering.Hash),
+		lost:       make(map[ordering.Hash]bool),
+		stamps:     make(map[linear.Digest]ordering.EntryID),
+		records:    make(map[logPos]*record),
+		committed:  make(map[uint64]*record),
+		origins:    make(map[ordering.Origin]int),
+		leaders:    make(map[uint64]*node),
+		views:      make(map[uint64]string),
+		leadership: leadership{since: -1},
+		epochs:     newEpochHistory(),
 	}
 }
 

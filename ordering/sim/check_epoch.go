@@ -33,8 +33,13 @@ type promise struct{ own, clock uint64 }
 
 func newEpochHistory() epochHistory {
 	return epochHistory{
-		views: make(map[uint64]view), cuts: make(map[uint64]ordering.Vector), read: 1, stable: make(map[uint64]ordering.Vector),
-		on: make(map[ordering.Hash]uint64), promises: make(map[ordering.Origin][]promise), seals: make(map[uint64]map[ordering.Origin]diskSeal),
+		views:    make(map[uint64]view),
+		cuts:     make(map[uint64]ordering.Vector),
+		read:     1,
+		stable:   make(map[uint64]ordering.Vector),
+		on:       make(map[ordering.Hash]uint64),
+		promises: make(map[ordering.Origin][]promise),
+		seals:    make(map[uint64]map[ordering.Origin]diskSeal),
 	}
 }
 

@@ -53,7 +53,9 @@ func (w *World) wrongSeat(all []*node) string {
 // awaitSettlers waits, after all faults are healed, until the voters match the designated settlers (M3).
 func (w *World) awaitSettlers(all []*node) {
 	if w.anySettled() && w.fail == nil {
-		w.await("M3", 60*time.Second+2*w.hold()+2*w.stable(), func() string { return w.wrongSeat(all) + w.disagreement(all) })
+		w.await("M3", 60*time.Second+2*w.hold()+2*w.stable(), func() string {
+			return w.wrongSeat(all) + w.disagreement(all)
+		})
 	}
 }
 

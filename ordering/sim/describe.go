@@ -24,7 +24,13 @@ const (
 
 var raftKinds = []string{"?", "app", "appresp", "vote", "voteresp", "prevote", "prevoteresp", "snap", "heartbeat", "heartbeatresp", "timeoutnow", "feed", "feedsnap"}
 
-var bullyNames = [...]string{ordering.Election: "ELECTION", ordering.OK: "OK", ordering.Alive: "ALIVE", ordering.Coordinator: "COORDINATOR", ordering.Probe: "PROBE"}
+var bullyNames = [...]string{
+	ordering.Election:    "ELECTION",
+	ordering.OK:          "OK",
+	ordering.Alive:       "ALIVE",
+	ordering.Coordinator: "COORDINATOR",
+	ordering.Probe:       "PROBE",
+}
 
 // parseRaftHeader decodes the kind and term of a Raft message. For a response, it also returns the acknowledged
 // index and whether it is a rejection.
@@ -145,7 +151,10 @@ func (w *World) describe(m ordering.Message) string {
 		if s, err := ordering.DecodeSignal(m.Data); err == nil {
 			what = w.describe(s)
 		}
-		return fmt.Sprintf("relay %s to %s, hops %d: %s", w.who(ordering.Origin{Device: m.From, Instance: ordering.Instance{1}}),
+		return fmt.Sprintf("relay %s to %s, hops %d: %s", w.who(ordering.Origin{
+			Device:   m.From,
+			Instance: ordering.Instance{1},
+		}),
 			w.who(ordering.Origin{Device: m.To, Instance: ordering.Instance{1}}), m.Hops, what)
 	}
 	return w.describeEpochMessage(m)

@@ -59,7 +59,11 @@ func (d *disk) committedBefore(t time.Duration) uint64 {
 }
 
 func newDisk() *disk {
-	return &disk{have: make(ordering.Vector), emitted: make(map[ordering.Origin]ordering.Ref), seen: make(map[ordering.Origin]ordering.Seen)}
+	return &disk{
+		have:    make(ordering.Vector),
+		emitted: make(map[ordering.Origin]ordering.Ref),
+		seen:    make(map[ordering.Origin]ordering.Seen),
+	}
 }
 
 // outline returns a dag.Outline of the leading emitted runs, and the remaining runs. As in package storage, a
@@ -147,7 +151,8 @@ func (d *disk) page(wants []ordering.Want, most int) []ordering.Verified {
 		if o := run.Origin(); !asked[o] || run.Last().Seq <= after[o] {
 			continue
 		}
-		if size += run.Size(); len(page) >= most || size > pageBytes {
+		size += run.Size()
+		if len(page) >= most || size > pageBytes {
 			break
 		}
 		page = append(page, a.Run)

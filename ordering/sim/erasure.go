@@ -23,7 +23,9 @@ func (n *node) erased(peer *node, v ordering.Verified) ordering.Verified {
 			n.w.failf(n.i, "L2", "takes %s without its body, which nobody with the right has released", n.w.id(last.ID()))
 		}
 	}
-	person := slices.IndexFunc(n.w.lab.people, func(k ed25519.PrivateKey) bool { return [32]byte(k[ed25519.SeedSize:]) == last.Client.Key })
+	person := slices.IndexFunc(n.w.lab.people, func(k ed25519.PrivateKey) bool {
+		return [32]byte(k[ed25519.SeedSize:]) == last.Client.Key
+	})
 	return releasedBy(n.w.lab.people[person], v)
 }
 

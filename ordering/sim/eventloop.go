@@ -170,7 +170,8 @@ func (n *node) dies(at boundary) bool {
 	if n.dieIn == 0 || n.dieAt != at {
 		return false
 	}
-	if n.dieIn--; n.dieIn > 0 {
+	n.dieIn--
+	if n.dieIn > 0 {
 		return false
 	}
 	n.w.note(n.i, "dies: %s", [boundaries]string{"before the commit", "during the commit", "after the commit", "between two sends", "before it advances"}[at])

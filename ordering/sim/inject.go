@@ -10,8 +10,36 @@ import (
 
 // maxInjections limits how often each fault class is injected in one world.
 var maxInjections = [numFaults]int{
-	Kill: 6, Boundary: 8, Freeze: 4, Sleep: 2, Drain: 3, Cut: 6, Shape: 4, Jam: 5, Loss: 3, Double: 2, Unruly: 2, Slow: 3, Nervous: 8,
-	Stall: 4, Full: 3, OldImage: 1, Wipe: 2, Walls: 5, Drift: 1, Join: 2, Leave: 2, Remove: 2, Repeat: 0, Flap: 1, Fork: 3, Return: 0, Liar: 6, Lose: 0, Admins: 16, Class: 4,
+	Kill:     6,
+	Boundary: 8,
+	Freeze:   4,
+	Sleep:    2,
+	Drain:    3,
+	Cut:      6,
+	Shape:    4,
+	Jam:      5,
+	Loss:     3,
+	Double:   2,
+	Unruly:   2,
+	Slow:     3,
+	Nervous:  8,
+	Stall:    4,
+	Full:     3,
+	OldImage: 1,
+	Wipe:     2,
+	Walls:    5,
+	Drift:    1,
+	Join:     2,
+	Leave:    2,
+	Remove:   2,
+	Repeat:   0,
+	Flap:     1,
+	Fork:     3,
+	Return:   0,
+	Liar:     6,
+	Lose:     0,
+	Admins:   16,
+	Class:    4,
 }
 
 // planFaults schedules the fault injections. The affected nodes are chosen only when a fault fires.

@@ -28,7 +28,12 @@ const farAway = 1 << 40 // an unreachably high seq, clock or index
 
 var lies = []lie{
 	{"claim", func(n, to *node) ordering.Message { // overstates what the receiver has written
-		return &ordering.ReplicaStatus{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, Seen: ordering.Seen{Origin: to.self, Seq: farAway, Hash: ordering.Hash{1}}}
+		return &ordering.ReplicaStatus{
+			Origin:   n.self,
+			Priority: n.priority,
+			Clock:    n.disk.clock,
+			Seen:     ordering.Seen{Origin: to.self, Seq: farAway, Hash: ordering.Hash{1}},
+		}
 	}},
 	{"promise", func(n, to *node) ordering.Message { // overstates the receiver's signed hard state
 		seen := ordering.Seen{Origin: to.self, Seq: to.disk.have[to.self]}
@@ -49,7 +54,14 @@ var lies = []lie{
 		return &ordering.Votes{Pledges: []*ordering.SignedHardState{p}}
 	}},
 	{"order", func(n, _ *node) ordering.Message { // a wrong order hash
-		return &ordering.ReplicaStatus{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, FinalIndex: max(n.disk.index, 1), OrderHash: ordering.Hash{1}, CheckIndex: ordering.CheckpointEvery}
+		return &ordering.ReplicaStatus{
+			Origin:     n.self,
+			Priority:   n.priority,
+			Clock:      n.disk.clock,
+			FinalIndex: max(n.disk.index, 1),
+			OrderHash:  ordering.Hash{1},
+			CheckIndex: ordering.CheckpointEvery,
+		}
 	}},
 	{"feed", func(n, to *node) ordering.Message { return n.forgeRecord(to, raftFeed, 0) }},
 	{"lead", func(n, to *node) ordering.Message { return n.forgeRecord(to, raftApp, 1) }},
@@ -73,7 +85,9 @@ var lies = []lie{
 		return n.forgeAck(to, func(a *ordering.Ack, _ int) { a.Sealed = true })
 	}},
 	{"phantom", func(n, to *node) ordering.Message { // claims own entries that do not exist
-		return n.forgeAck(to, func(a *ordering.Ack, own int) { a.Have[own] = ordering.Tip{Seq: farAway, Hash: [8]byte{1}} })
+		return n.forgeAck(to, func(a *ordering.Ack, own int) {
+			a.Have[own] = ordering.Tip{Seq: farAway, Hash: [8]byte{1}}
+		})
 	}},
 	{"branch", func(n, to *node) ordering.Message { // claims different hashes for the others' entries
 		return n.forgeAck(to, func(a *ordering.Ack, own int) {
@@ -85,7 +99,13 @@ var lies = []lie{
 		})
 	}},
 	{"coordinator", func(n, _ *node) ordering.Message {
-		return &ordering.Bully{Kind: ordering.Coordinator, Term: farAway, LastTerm: farAway, LastIndex: farAway, Leader: n.self}
+		return &ordering.Bully{
+			Kind:      ordering.Coordinator,
+			Term:      farAway,
+			LastTerm:  farAway,
+			LastIndex: farAway,
+			Leader:    n.self,
+		}
 	}},
 }
 
@@ -123,7 +143,13 @@ func (n *node) forgeRecord(to *node, kind uint8, above uint64) ordering.Message 
 		e.U32(1)
 		e.U64(d.control.Hard.Term + above)
 		e.U8(1)
-		e.Bytes(ordering.EncodeCommand(&ordering.Epoch{N: d.open + 1, Base: d.open, Mode: ordering.Leader, View: []ordering.Origin{n.self}, Reason: "lie"}))
+		e.Bytes(ordering.EncodeCommand(&ordering.Epoch{
+			N:      d.open + 1,
+			Base:   d.open,
+			Mode:   ordering.Leader,
+			View:   []ordering.Origin{n.self},
+			Reason: "lie",
+		}))
 	})
 }
 
@@ -144,7 +170,12 @@ func (n *node) forgeAck(to *node, change func(a *ordering.Ack, own int)) orderin
 	// The liar must not hide entries below the clock it acknowledges, since that lie can break the order
 	// (docs/protocol.md#liars).
 	clock := min(n.disk.clock, to.disk.clock)
-	a := &ordering.Ack{Instance: n.self.Instance, Epoch: to.disk.open, Clock: clock, Have: make([]ordering.Tip, len(v.members))}
+	a := &ordering.Ack{
+		Instance: n.self.Instance,
+		Epoch:    to.disk.open,
+		Clock:    clock,
+		Have:     make([]ordering.Tip, len(v.members)),
+	}
 	for i, o := range v.members {
 		id := ordering.EntryID{Origin: o, Seq: to.disk.have[o]}
 		if h, ok := n.w.canon.firstAt[id]; ok {
@@ -164,7 +195,8 @@ func (w *World) chooseLiars() {
 	r := newRand(w.opt.Seed, int(Liar)+1000)
 	for range 1 + len(w.nodes)/6 {
 		if n := w.nodes[r.IntN(len(w.nodes))]; !n.creator {
-			if n.lies = true; r.IntN(4) > 0 {
+			n.lies = true
+			if r.IntN(4) > 0 {
 				n.priority = room.NoSeat
 			}
 		}

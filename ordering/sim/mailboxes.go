@@ -169,7 +169,8 @@ func (n *node) keepsBack(m ordering.Message) bool {
 // might not follow one.
 func (w *World) healMailboxes() {
 	for _, n := range w.nodes {
-		if n.withholdsEntries = false; n.mailboxFull {
+		n.withholdsEntries = false
+		if n.mailboxFull {
 			n.setMailboxFull(false)
 		}
 		if n.older && w.anySettled() {
@@ -190,7 +191,9 @@ func (w *World) takeTurns() {
 	}
 	w.act++
 	w.troubled = true
-	final := !slices.ContainsFunc(w.canon.newestConfs(1)[0].voters, func(o ordering.Origin) bool { return !slices.Contains(mailboxes, w.owner(o)) })
+	final := !slices.ContainsFunc(w.canon.newestConfs(1)[0].voters, func(o ordering.Origin) bool {
+		return !slices.Contains(mailboxes, w.owner(o))
+	})
 	final = final && !slices.ContainsFunc(members, w.creator().settles) // a member may be about to become a voter
 	for _, n := range members {
 		n.kill()
@@ -209,7 +212,8 @@ func (w *World) takeTurns() {
 		} else if w.fail == nil && slices.Equal(n.core.Order().Voters, []ordering.Origin{n.self}) {
 			w.run(3*time.Second, nil)
 			index := n.disk.index
-			if w.run(2*time.Second, nil); n.disk.index == index && mailboxes[0].disk.index == index && n.core.HasSeat(n.self.Device) {
+			w.run(2*time.Second, nil)
+			if n.disk.index == index && mailboxes[0].disk.index == index && n.core.HasSeat(n.self.Device) {
 				attested = index
 			}
 		}

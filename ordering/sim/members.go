@@ -27,7 +27,10 @@ func (n *node) admits(joiner *node) {
 }
 
 func (n *node) admitsBy(key ordering.InviteKey, joiner *node) {
-	n.post("admit", room.Draft{Kind: ordering.KindAdmit, Body: ordering.Admit{Device: joiner.self.Device, Invite: key, Name: joiner.name()}.Encode()})
+	n.post("admit", room.Draft{
+		Kind: ordering.KindAdmit,
+		Body: ordering.Admit{Device: joiner.self.Device, Invite: key, Name: joiner.name()}.Encode(),
+	})
 }
 
 func (n *node) removes(member *node) {

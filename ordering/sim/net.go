@@ -209,12 +209,24 @@ func (w *World) release(l *link) {
 }
 
 // cut cuts the link from i to j. Calls nest, and each is undone by [World.uncut].
-func (w *World) cut(i, j int)   { l := w.links[i][j]; w.change(l, &l.cuts, 1) }
-func (w *World) uncut(i, j int) { l := w.links[i][j]; w.change(l, &l.cuts, -1) }
+func (w *World) cut(i, j int) {
+	l := w.links[i][j]
+	w.change(l, &l.cuts, 1)
+}
+func (w *World) uncut(i, j int) {
+	l := w.links[i][j]
+	w.change(l, &l.cuts, -1)
+}
 
 // jam makes the link from i to j buffer its messages. Calls nest, and each is undone by unjam.
-func (w *World) jam(i, j int)   { l := w.links[i][j]; w.change(l, &l.jams, 1) }
-func (w *World) unjam(i, j int) { l := w.links[i][j]; w.change(l, &l.jams, -1) }
+func (w *World) jam(i, j int) {
+	l := w.links[i][j]
+	w.change(l, &l.jams, 1)
+}
+func (w *World) unjam(i, j int) {
+	l := w.links[i][j]
+	w.change(l, &l.jams, -1)
+}
 
 func (w *World) change(l *link, faults *int, by int) {
 	*faults = max(0, *faults+by)

@@ -108,8 +108,15 @@ func (n *node) handedOver(now time.Duration) bool {
 
 func (w *World) newNode(i, number int, creator bool) *node {
 	n := &node{
-		w: w, i: i, number: number, creator: creator, self: w.lab.origin(i, 0), rng: newRand(w.opt.Seed, ofNode+i),
-		disk: newDisk(), due: -1, base: time.Unix(2_000_000_000, 0),
+		w:       w,
+		i:       i,
+		number:  number,
+		creator: creator,
+		self:    w.lab.origin(i, 0),
+		rng:     newRand(w.opt.Seed, ofNode+i),
+		disk:    newDisk(),
+		due:     -1,
+		base:    time.Unix(2_000_000_000, 0),
 	}
 	n.peerStates, n.dialing = make([]peerState, maxCrowd), make([]bool, maxCrowd)
 	n.lostAt, n.gaveUp = -1, -1

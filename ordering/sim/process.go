@@ -45,8 +45,15 @@ func (n *node) start() {
 func (n *node) reload() {
 	w := n.w
 	n.core = room.New(room.Config{
-		Room: w.room, Self: n.self, Key: w.lab.devices[n.i], Priority: n.priority,
-		Seed: uint64(n.i)<<32 | uint64(n.life), Waits: w.plan.waits, Keep: w.plan.keep, Small: w.small(), Mutant: n.injectedBug(),
+		Room:        w.room,
+		Self:        n.self,
+		Key:         w.lab.devices[n.i],
+		Priority:    n.priority,
+		Seed:        uint64(n.i)<<32 | uint64(n.life),
+		Waits:       w.plan.waits,
+		Keep:        w.plan.keep,
+		Small:       w.small(),
+		Mutant:      n.injectedBug(),
 		Predecessor: n.predecessor,
 	}, n.disk.saved(n.history()))
 	n.generation++
@@ -80,7 +87,8 @@ func (n *node) reload() {
 			w.failf(n.i, "U10", "founding: %v", err)
 		}
 	}
-	if n.unfit, n.wasUnfit = false, false; !n.diskOK() || n.draining || n.mailboxFull {
+	n.unfit, n.wasUnfit = false, false
+	if !n.diskOK() || n.draining || n.mailboxFull {
 		n.tellHealth()
 	}
 	for j, peer := range w.nodes {

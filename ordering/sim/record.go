@@ -177,7 +177,10 @@ func (r *recorder) endStep() {
 
 func (r *recorder) describeEntry(e *ordering.Entry) timeline.Entry {
 	return timeline.Entry{
-		ID: fmt.Sprintf("%s/%d", r.s.name(e.Origin), e.Seq), Author: r.s.w.label(e.Origin), Timestamp: e.TS, Text: r.s.texts[e.Hash()],
+		ID:        fmt.Sprintf("%s/%d", r.s.name(e.Origin), e.Seq),
+		Author:    r.s.w.label(e.Origin),
+		Timestamp: e.TS,
+		Text:      r.s.texts[e.Hash()],
 	}
 }
 
@@ -220,7 +223,11 @@ func (r *recorder) commit(n *node, ready *room.Ready) {
 func (r *recorder) divergence(n *node, x timeline.Entry, position int) *timeline.Divergence {
 	for _, m := range r.s.w.nodes {
 		if list := r.nodes[m.i].final; m != n && m.doomed == n.doomed && len(list) >= position && list[position-1] != x {
-			return &timeline.Divergence{Position: uint64(position), Nodes: [2]string{m.label(), n.label()}, Entries: [2]timeline.Entry{list[position-1], x}}
+			return &timeline.Divergence{
+				Position: uint64(position),
+				Nodes:    [2]string{m.label(), n.label()},
+				Entries:  [2]timeline.Entry{list[position-1], x},
+			}
 		}
 	}
 	return nil

@@ -181,7 +181,8 @@ func headerOf(m ordering.Message, to *node) (p timeline.Packet, content string) 
 		p.Type, p.Layer, p.Clock = "ACK", timeline.Chat, m.Clock
 		content = fmt.Sprint(m.Epoch, m.Clock, m.Have)
 	case *ordering.Bully:
-		if p.Type, p.Term = bullyNames[m.Kind], m.Term; m.Kind != ordering.Probe {
+		p.Type, p.Term = bullyNames[m.Kind], m.Term
+		if m.Kind != ordering.Probe {
 			p.Layer, content = timeline.Bully, fmt.Sprint(p.Type, m.Term)
 		}
 	case *ordering.Raft:

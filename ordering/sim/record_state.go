@@ -38,11 +38,13 @@ func conditionOf(n *node) condition {
 	if n.core == nil {
 		return c
 	}
-	if c.status = "running"; !n.runs() {
+	c.status = "running"
+	if !n.runs() {
 		c.status = "frozen"
 	}
 	o := n.core.Order()
-	switch c.term = o.Term; {
+	c.term = o.Term
+	switch {
 	case o.Role == control.Leader:
 		c.role = "leader"
 	case o.Role == control.PreCandidate:
@@ -107,7 +109,15 @@ func (r *recorder) noteStates() {
 
 func (r *recorder) stateOf(n *node, logs leaderLogs) timeline.State {
 	w, c := n.w, r.nodes[n.i].condition
-	s := timeline.State{Node: n.label(), Status: c.status, Clock: n.lamportClock(), Role: c.role, Term: c.term, Cut: w.labels(c.cut), Suspects: w.labels(c.suspects)}
+	s := timeline.State{
+		Node:     n.label(),
+		Status:   c.status,
+		Clock:    n.lamportClock(),
+		Role:     c.role,
+		Term:     c.term,
+		Cut:      w.labels(c.cut),
+		Suspects: w.labels(c.suspects),
+	}
 	for _, a := range n.disk.runs {
 		for _, e := range a.Entries() {
 			if x := r.entry(e); x.Text != "" {

@@ -15,7 +15,9 @@ func (w *World) loseMost() {
 	}
 	w.act++
 	r, c := newRand(w.opt.Seed, int(Lose)), w.creator()
-	voters := slices.DeleteFunc(slices.Clone(w.canon.newestConfs(1)[0].voters), func(o ordering.Origin) bool { return w.owner(o) == c || w.owner(o) == nil })
+	voters := slices.DeleteFunc(slices.Clone(w.canon.newestConfs(1)[0].voters), func(o ordering.Origin) bool {
+		return w.owner(o) == c || w.owner(o) == nil
+	})
 	if len(voters) < 2 || c.state == gone {
 		return
 	}

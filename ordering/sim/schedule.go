@@ -81,13 +81,15 @@ func (w *World) run(d time.Duration, done func() bool) bool {
 			w.rec.endStep()
 			w.now, ticks = next, 0
 		}
-		if w.stats.Steps++; w.stats.Steps > maxSteps {
+		w.stats.Steps++
+		if w.stats.Steps > maxSteps {
 			w.failf(-1, "U14", "more than %d steps", maxSteps)
 			break
 		}
 		switch {
 		case who != nil:
-			if ticks++; ticks > maxTicks {
+			ticks++
+			if ticks > maxTicks {
 				w.failf(who.i, "U14", "more than %d ticks at one moment", maxTicks)
 				return false
 			}

@@ -173,7 +173,9 @@ func commands() map[string]func(s *script, args []string) error {
 		"isolate": (*script).isolate, "split": (*script).split, "chain": (*script).chain, "heal": (*script).heal, "toggle": (*script).toggle,
 		"kill": (*script).kill, "restart": each((*node).revive), "freeze": each((*node).freeze), "thaw": each((*node).thaw),
 		"sleep": each((*node).sleep), "wake": (*script).wake, "drain": each(func(n *node) { n.drain(func() {}) }), "nervous": (*script).nervous,
-		"full": each(func(n *node) { n.setDisk(true, true) }), "low": each(func(n *node) { n.setDisk(false, true) }), "free": each(func(n *node) { n.setDisk(false, false) }),
+		"full": each(func(n *node) { n.setDisk(true, true) }), "low": each(func(n *node) { n.setDisk(false, true) }), "free": each(func(n *node) {
+			n.setDisk(false, false)
+		}),
 		"image": (*script).image, "restore": (*script).restore, "inherit": (*script).inherit, "wipe": (*script).wipe, "wall": (*script).wall,
 		"join": (*script).join, "invite": (*script).invite, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
 		"appoint": decides(ordering.Appoint), "withdraw": decides(ordering.Withdraw), "expel": decides(ordering.Expel), "unlink": (*script).unlink,

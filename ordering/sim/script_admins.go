@@ -32,7 +32,8 @@ func (s *script) unlink(args []string) error {
 	var n [3]*node
 	for i := range n {
 		var err error
-		if n[i], err = s.one(args, i); err != nil {
+		n[i], err = s.one(args, i)
+		if err != nil {
 			return err
 		}
 	}
@@ -74,7 +75,8 @@ func (s *script) isKnown(args []string, what string, is func(n, m *node) bool) (
 					known = append(known, m.title())
 				}
 			}
-			if slices.Sort(known); strings.Join(known, ",") != args[0] {
+			slices.Sort(known)
+			if strings.Join(known, ",") != args[0] {
 				return fmt.Sprintf("%s knows the %s %s", n.title(), what, strings.Join(known, ","))
 			}
 		}

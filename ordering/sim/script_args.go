@@ -56,7 +56,8 @@ func (o *arguments) number(name string, k *int) error {
 		return nil
 	}
 	var err error
-	if *k, err = strconv.Atoi(v); err != nil || *k < 1 || *k > maxScriptNumber {
+	*k, err = strconv.Atoi(v)
+	if err != nil || *k < 1 || *k > maxScriptNumber {
 		return fmt.Errorf("%s= wants a number from 1 to %d", name, maxScriptNumber)
 	}
 	return nil

@@ -65,7 +65,11 @@ func (s *script) speak(n *node, text string, size int) {
 			id = strconv.Itoa(len(s.texts))
 		}
 		stamp := ordering.SignClient(s.lab.people[0], s.w.room, 0, n.self.Device, id, body)
-		refs, err := n.core.Say(n.clock(), n.wallClock(), room.Draft{Kind: ordering.LineMessage, Body: body, Client: stamp})
+		refs, err := n.core.Say(n.clock(), n.wallClock(), room.Draft{
+			Kind:   ordering.LineMessage,
+			Body:   body,
+			Client: stamp,
+		})
 		if err != nil {
 			s.traceEvent(fmt.Sprintf("cannot say %q: %v", text, err), n.title())
 			return
@@ -90,7 +94,12 @@ func (s *script) runFor(args []string) error {
 
 // mark saves the current state as the baseline for later conditions.
 func (s *script) mark([]string) error {
-	s.marked = mark{leaders: s.w.stats.Leaders, messages: s.w.stats.Messages, term: s.term(), order: len(s.w.canon.order)}
+	s.marked = mark{
+		leaders:  s.w.stats.Leaders,
+		messages: s.w.stats.Messages,
+		term:     s.term(),
+		order:    len(s.w.canon.order),
+	}
 	for _, n := range s.w.nodes {
 		s.marked.index = append(s.marked.index, n.disk.index)
 	}

@@ -21,12 +21,36 @@ type holds func() string
 // conditions returns the conditions by name. Args do not include the name.
 func conditions() map[string]func(s *script, args []string) (holds, error) {
 	return map[string]func(s *script, args []string) (holds, error){
-		"rest": (*script).isRest, "leader": (*script).isLeader, "led": (*script).isLed, "followed": (*script).isFollowed, "elections": (*script).isElections, "term": (*script).isTerm,
-		"final": (*script).isFinal, "news": (*script).isNews, "once": (*script).isOnce, "all": (*script).isAll, "late": (*script).isLate, "order": (*script).isOrder, "last": (*script).isLast,
-		"finals": (*script).isFinals, "shown": (*script).isShown, "waits": (*script).isWaits, "voters": (*script).isVoters, "joint": (*script).isJoint,
-		"instance": (*script).isInstance, "installs": (*script).isInstalls, "dead": (*script).isDead, "clock": (*script).isClock, "epoch": (*script).isEpoch, "admins": (*script).isAdmins, "members": (*script).isMembers,
-		"caughtup": (*script).isCaughtUp, "settled": (*script).isSettled, "forks": (*script).isForks, "sent": (*script).isSent,
-		"traffic": (*script).isTraffic,
+		"rest":      (*script).isRest,
+		"leader":    (*script).isLeader,
+		"led":       (*script).isLed,
+		"followed":  (*script).isFollowed,
+		"elections": (*script).isElections,
+		"term":      (*script).isTerm,
+		"final":     (*script).isFinal,
+		"news":      (*script).isNews,
+		"once":      (*script).isOnce,
+		"all":       (*script).isAll,
+		"late":      (*script).isLate,
+		"order":     (*script).isOrder,
+		"last":      (*script).isLast,
+		"finals":    (*script).isFinals,
+		"shown":     (*script).isShown,
+		"waits":     (*script).isWaits,
+		"voters":    (*script).isVoters,
+		"joint":     (*script).isJoint,
+		"instance":  (*script).isInstance,
+		"installs":  (*script).isInstalls,
+		"dead":      (*script).isDead,
+		"clock":     (*script).isClock,
+		"epoch":     (*script).isEpoch,
+		"admins":    (*script).isAdmins,
+		"members":   (*script).isMembers,
+		"caughtup":  (*script).isCaughtUp,
+		"settled":   (*script).isSettled,
+		"forks":     (*script).isForks,
+		"sent":      (*script).isSent,
+		"traffic":   (*script).isTraffic,
 	}
 }
 
@@ -373,7 +397,9 @@ func (s *script) isShown(args []string) (holds, error) {
 	return func() string {
 		for _, n := range where() {
 			has := func(a dag.Accepted) bool {
-				return slices.ContainsFunc(a.Entries(), func(e *ordering.Entry) bool { return s.texts[e.Hash()] == args[0] })
+				return slices.ContainsFunc(a.Entries(), func(e *ordering.Entry) bool {
+					return s.texts[e.Hash()] == args[0]
+				})
 			}
 			if !slices.ContainsFunc(n.disk.runs, has) {
 				return n.title() + " does not have it"

@@ -32,7 +32,9 @@ func (s *script) nodes(args []string) error {
 		return fmt.Errorf("want a number of nodes from %d to %d", timeline.MinNodes, timeline.MaxNodes)
 	}
 	s.lab = NewLab()
-	slices.SortFunc(s.lab.devices, func(a, b ed25519.PrivateKey) int { return bytes.Compare(a[ed25519.SeedSize:], b[ed25519.SeedSize:]) })
+	slices.SortFunc(s.lab.devices, func(a, b ed25519.PrivateKey) int {
+		return bytes.Compare(a[ed25519.SeedSize:], b[ed25519.SeedSize:])
+	})
 	words := []string{"ordering=lamport", "delay=10ms"}
 	for i := range count {
 		words = append(words, "n"+strconv.Itoa(i+1))
@@ -107,7 +109,8 @@ func (s *script) findPacket(link, name string, nth int) *packet {
 	}
 	for _, p := range s.rec.inFlight {
 		if !p.finished() && !p.Fixed && p.From+">"+p.To == link && strings.EqualFold(p.Type, name) {
-			if nth--; nth == 0 {
+			nth--
+			if nth == 0 {
 				return p
 			}
 		}

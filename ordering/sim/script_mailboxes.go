@@ -28,10 +28,12 @@ func (s *script) settle(args []string) error {
 
 // parseOnOff parses the arguments "ACTOR TARGET on|off".
 func (s *script) parseOnOff(args []string) (n, m *node, on bool, err error) {
-	if n, err = s.one(args, 0); err != nil {
+	n, err = s.one(args, 0)
+	if err != nil {
 		return nil, nil, false, err
 	}
-	if m, err = s.one(args, 1); err != nil || len(args) != 3 || n.core == nil {
+	m, err = s.one(args, 1)
+	if err != nil || len(args) != 3 || n.core == nil {
 		return nil, nil, false, usage(err, "the name of a node that runs, another name, and on or off")
 	}
 	return n, m, args[2] == "on", nil

@@ -26,7 +26,11 @@ type middle struct{}
 // all replicas. The command returns once the voter set is complete and the highest-ranking voter leads.
 func (s *script) room(args []string) error {
 	o := parseArgs(args)
-	p := plan{waits: room.Waits{Stable: time.Second, Hold: 2 * time.Second, Readmit: time.Second}, fsync: 1, delay: time.Millisecond}
+	p := plan{
+		waits: room.Waits{Stable: time.Second, Hold: 2 * time.Second, Readmit: time.Second},
+		fsync: 1,
+		delay: time.Millisecond,
+	}
 	for key, d := range map[string]*time.Duration{
 		"stable": &p.waits.Stable, "hold": &p.waits.Hold, "evict": &p.waits.Evict, "readmit": &p.waits.Readmit, "replace": &p.waits.Replace, "delay": &p.delay,
 	} {
@@ -118,7 +122,9 @@ func (w *World) addNode(number int) {
 
 // up returns the nodes that run and are members.
 func (s *script) up() []*node {
-	return slices.DeleteFunc(slices.Clone(s.w.nodes), func(n *node) bool { return !n.runs() || n.core == nil || n.leaving })
+	return slices.DeleteFunc(slices.Clone(s.w.nodes), func(n *node) bool {
+		return !n.runs() || n.core == nil || n.leaving
+	})
 }
 
 // term returns the highest term of the running nodes.
@@ -154,7 +160,8 @@ func (s *script) unsettled() string {
 		}
 	}
 	want := len(all)
-	if want = min(want, 5); want%2 == 0 {
+	want = min(want, 5)
+	if want%2 == 0 {
 		want--
 	}
 	if f := w.canon.newestConfs(1); len(f) == 0 || len(f[0].voters) < want || len(f[0].outgoing)+len(f[0].learners) > 0 {

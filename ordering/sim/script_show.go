@@ -78,7 +78,8 @@ func (s *script) setFrames(args []string) error {
 		what = electionFrames
 	}
 	var err error
-	if s.frames, err = regexp.Compile(what); err == nil {
+	s.frames, err = regexp.Compile(what)
+	if err == nil {
 		s.w.opt.Trace = &Trace{}
 	}
 	return err

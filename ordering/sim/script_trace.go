@@ -90,7 +90,11 @@ func (s *script) traceNode(n *node, was *nodeView) {
 	}
 	if n.state != was.state {
 		s.traceEvent(map[state]string{
-			running: fmt.Sprintf("runs, with %d finals", n.disk.index), frozen: "is stopped", asleep: "sleeps", dead: "is dead", gone: "is gone",
+			running: fmt.Sprintf("runs, with %d finals", n.disk.index),
+			frozen:  "is stopped",
+			asleep:  "sleeps",
+			dead:    "is dead",
+			gone:    "is gone",
 		}[n.state], me)
 		if n.state == dead || was.state == dead || was.state == notStarted {
 			*was = nodeView{instance: n.instance, core: true, index: n.disk.index, epoch: was.epoch, seats: was.seats}

@@ -205,14 +205,23 @@ func (l *Lab) begin(opt Options) *World {
 
 func (l *Lab) emptyWorld(opt Options, net, load *rand.Rand) *World {
 	return &World{
-		lab: l, opt: opt, canon: newCanon(), net: net, load: load,
-		runs: make(map[ordering.Hash]ordering.Verified), forged: make(map[ordering.Hash]ordering.Verified), forgers: make(map[ordering.Origin]bool),
+		lab:     l,
+		opt:     opt,
+		canon:   newCanon(),
+		net:     net,
+		load:    load,
+		runs:    make(map[ordering.Hash]ordering.Verified),
+		forged:  make(map[ordering.Hash]ordering.Verified),
+		forgers: make(map[ordering.Origin]bool),
 	}
 }
 
 func (w *World) choosePlan(r *rand.Rand) {
 	w.plan = plan{
-		waits:    room.Waits{Stable: within(r, 300*time.Millisecond, 2*time.Second), Hold: within(r, 300*time.Millisecond, 2*time.Second)},
+		waits: room.Waits{
+			Stable: within(r, 300*time.Millisecond, 2*time.Second),
+			Hold:   within(r, 300*time.Millisecond, 2*time.Second),
+		},
 		safety:   within(r, 3*time.Second, 9*time.Second),
 		stream:   r.IntN(3) > 0,
 		delay:    time.Duration(1+r.IntN(10)) * time.Millisecond,

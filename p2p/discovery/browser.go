@@ -183,7 +183,8 @@ func (b *browser) note(now time.Time, from netip.Addr, name string, n *Neighbour
 	if s == nil && len(b.heard) >= maxHeard {
 		return true
 	}
-	if n.Arrived = s == nil || s.name != name; n.Arrived {
+	n.Arrived = s == nil || s.name != name
+	if n.Arrived {
 		s = &sighting{name: name}
 		b.heard[n.ID] = s
 	}
@@ -193,7 +194,8 @@ func (b *browser) note(now time.Time, from netip.Addr, name string, n *Neighbour
 			s.addrs, news = append(s.addrs, a), true
 		}
 	}
-	if s.at, s.unanswered = now, 0; port != 0 {
+	s.at, s.unanswered = now, 0
+	if port != 0 {
 		s.port = port
 	}
 	if news {

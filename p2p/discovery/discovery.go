@@ -36,7 +36,8 @@ func Infos(addrs []string) (infos []peer.AddrInfo, left int, why error) {
 			err = fmt.Errorf("more than %d addresses", MaxAddrs)
 		}
 		if err != nil {
-			if left++; why == nil {
+			left++
+			if why == nil {
 				why = fmt.Errorf("discovery: address %q: %w", a, err)
 			}
 			continue

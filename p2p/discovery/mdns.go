@@ -95,7 +95,10 @@ func (m *MDNS) Start(addrs []ma.Multiaddr) error {
 	m.running.Lock()
 	defer m.running.Unlock()
 	m.sockets = sockets
-	m.record = &dns.TXT{Hdr: dns.RR_Header{Name: name + "." + mdnsName, Rrtype: dns.TypeTXT, Class: dns.ClassINET, Ttl: 1}, Txt: texts}
+	m.record = &dns.TXT{
+		Hdr: dns.RR_Header{Name: name + "." + mdnsName, Rrtype: dns.TypeTXT, Class: dns.ClassINET, Ttl: 1},
+		Txt: texts,
+	}
 	m.stop = func() {
 		server.Shutdown()
 		close(done)
@@ -130,7 +133,10 @@ func (m *MDNS) Call(id peer.ID) {
 	}
 	call := &dns.Msg{
 		Question: []dns.Question{{Name: name, Qtype: dns.TypeTXT, Qclass: dns.ClassINET}},
-		Extra:    []dns.RR{&dns.TXT{Hdr: m.record.Hdr, Txt: append([]string{callPrefix + id.String()}, m.record.Txt...)}},
+		Extra: []dns.RR{&dns.TXT{
+			Hdr: m.record.Hdr,
+			Txt: append([]string{callPrefix + id.String()}, m.record.Txt...),
+		}},
 	}
 	for _, s := range m.sockets {
 		if !s.unicast {

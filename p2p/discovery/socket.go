@@ -74,5 +74,7 @@ func (s socket) send(m *dns.Msg) {
 
 func multicastInterfaces() []net.Interface {
 	all, _ := net.Interfaces()
-	return slices.DeleteFunc(all, func(on net.Interface) bool { return on.Flags&net.FlagUp == 0 || on.Flags&net.FlagMulticast == 0 })
+	return slices.DeleteFunc(all, func(on net.Interface) bool {
+		return on.Flags&net.FlagUp == 0 || on.Flags&net.FlagMulticast == 0
+	})
 }

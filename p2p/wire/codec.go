@@ -154,7 +154,8 @@ func Decode(b []byte) (Frame, error) {
 		return nil, fmt.Errorf("wire: read a frame of kind %d: %w", k, ordering.ErrUnknown)
 	}
 	f := frames[k]()
-	if f.fields(&c); c.in.Err != nil {
+	f.fields(&c)
+	if c.in.Err != nil {
 		return nil, fmt.Errorf("wire: read %T: %w", f, c.in.Err)
 	}
 	return f, nil
@@ -226,12 +227,16 @@ func (c *coder) name(v *string) {
 
 // time encodes or decodes a Unix time in milliseconds.
 func (c *coder) time(v *int64) {
-	field(c, v, func(e *ordering.Encoder, t int64) { e.U64(uint64(t)) }, func(d *ordering.Decoder) int64 { return int64(d.U64()) })
+	field(c, v, func(e *ordering.Encoder, t int64) { e.U64(uint64(t)) }, func(d *ordering.Decoder) int64 {
+		return int64(d.U64())
+	})
 }
 
 // count encodes or decodes a 4-byte number that may not exceed limit.
 func (c *coder) count(v *int, limit int) {
-	field(c, v, func(e *ordering.Encoder, n int) { e.U32(uint32(n)) }, func(d *ordering.Decoder) int { return int(d.U32()) })
+	field(c, v, func(e *ordering.Encoder, n int) { e.U32(uint32(n)) }, func(d *ordering.Decoder) int {
+		return int(d.U32())
+	})
 	if *v < 0 { // overflow on a 32-bit machine
 		c.in.Fail(ordering.ErrOversize)
 	}
@@ -241,7 +246,8 @@ func (c *coder) count(v *int, limit int) {
 // list encodes or decodes a list. width is the minimum encoded size of an item, which bounds the allocation
 // by the size of the input.
 func list[T any](c *coder, v *[]T, limit, width int, item func(*T)) {
-	if c.limit(len(*v), limit); c.out != nil {
+	c.limit(len(*v), limit)
+	if c.out != nil {
 		c.out.U32(uint32(len(*v)))
 	} else if n := c.in.Items(limit, width); n > 0 {
 		*v = make([]T, n)

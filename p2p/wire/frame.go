@@ -85,7 +85,8 @@ func (f *Heartbeat) fields(c *coder) {
 	c.u64(&f.HeldNS)
 	c.flag(&f.DiskOK)
 	c.flag(&f.Draining)
-	if c.flag(&f.HearsChanged); f.HearsChanged {
+	c.flag(&f.HearsChanged)
+	if f.HearsChanged {
 		list(c, &f.Hears, MaxHears, ordering.DeviceSize, func(d *ordering.DeviceKey) { c.fixed(d[:]) })
 	}
 	if c.out != nil || len(c.in.B) >= 8 { // older versions omit this field or send zero padding
@@ -252,7 +253,8 @@ type JoinReply struct {
 }
 
 func (f *JoinReply) fields(c *coder) {
-	if c.text(&f.Refused, MaxRefused); f.Refused != "" {
+	c.text(&f.Refused, MaxRefused)
+	if f.Refused != "" {
 		if c.out != nil || len(c.in.B) > 0 { // older versions omit these fields
 			list(c, &f.Admins, MaxAdmins, 4, func(name *string) { c.text(name, MaxTitle) })
 			c.flag(&f.Away)
@@ -402,7 +404,8 @@ func (f *FinalsPage) fields(c *coder) {
 		c.u64(&source.Term)
 		c.origin(&source.Leader)
 		c.flag(&source.Late)
-		if c.in.Check(n > 0); c.in.Err != nil {
+		c.in.Check(n > 0)
+		if c.in.Err != nil {
 			return
 		}
 		for i := 0; c.out == nil && i < n; i++ {

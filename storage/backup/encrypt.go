@@ -196,6 +196,10 @@ func open(r *bufio.Reader, secret string) (io.Reader, error) {
 }
 
 func damaged(err error) error {
-	return &chat.Error{Code: chat.CodeInvalid, Message: "The backup is damaged or not complete.", Err: err,
-		Hint: "Copy it once more from where it was made, or take another backup. Nothing was restored."}
+	return &chat.Error{
+		Code:    chat.CodeInvalid,
+		Message: "The backup is damaged or not complete.",
+		Err:     err,
+		Hint:    "Copy it once more from where it was made, or take another backup. Nothing was restored.",
+	}
 }

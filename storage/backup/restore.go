@@ -208,8 +208,12 @@ func empty(from, dir string) error {
 
 func notRestored(dir string, err error) error {
 	if storage.IsFull(err) {
-		return &chat.Error{Code: chat.CodeDisk, Message: "The disk is full. Nothing was restored.", Err: err,
-			Hint: "Free some space, or name a directory on another disk with --data."}
+		return &chat.Error{
+			Code:    chat.CodeDisk,
+			Message: "The disk is full. Nothing was restored.",
+			Err:     err,
+			Hint:    "Free some space, or name a directory on another disk with --data.",
+		}
 	}
 	if e, ok := errors.AsType[*chat.Error](err); ok {
 		return e

@@ -161,7 +161,8 @@ func (a Access) SetPassphrase(dir, next string) error {
 	if err != nil {
 		return err
 	}
-	if a.Passphrase = next; strings.TrimSpace(next) == "" {
+	a.Passphrase = next
+	if strings.TrimSpace(next) == "" {
 		a.Passphrase = ""
 	}
 	return a.save(dir, k)

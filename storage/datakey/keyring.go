@@ -35,7 +35,9 @@ func (a Access) fromKeyring(dir string, salt []byte) (Key, error) {
 	if !a.Keyring {
 		return Key{}, keyringFailed(dir, errors.New("datakey: there is no keyring"))
 	}
-	text, err := withTimeout(keyringWait, func() (string, error) { return keyring.Get(service, hex.EncodeToString(salt)) })
+	text, err := withTimeout(keyringWait, func() (string, error) {
+		return keyring.Get(service, hex.EncodeToString(salt))
+	})
 	if err != nil {
 		return Key{}, keyringFailed(dir, err)
 	}

@@ -48,7 +48,8 @@ func (s *Store) encrypt(r io.Reader, key Key, wanted *ID) (id ID, size int64, er
 	syncer := writeback.New(func() error { return writeback.Flush(f) }, f.Sync)
 	defer func() {
 		syncer.Wait()
-		if f.Close(); err != nil {
+		f.Close()
+		if err != nil {
 			os.Remove(f.Name())
 		}
 	}()
@@ -64,7 +65,8 @@ func (s *Store) encrypt(r io.Reader, key Key, wanted *ID) (id ID, size int64, er
 	if _, err = f.WriteAt(hashes, encryptedSize(size)-int64(len(hashes))); err != nil {
 		return id, 0, err
 	}
-	if id = IDOf(hashes); wanted != nil && id != *wanted {
+	id = IDOf(hashes)
+	if wanted != nil && id != *wanted {
 		return id, 0, ErrWrong
 	}
 	if err = errors.Join(syncer.Sync(), f.Close()); err == nil {
@@ -86,10 +88,12 @@ func sealPieces(r io.Reader, key Key, put func(piece int, sealed []byte) error) 
 	for end := false; !end && failed.Err() == nil; {
 		buffer := pieceBuffers.Get().(*[SealedPiece]byte)
 		n, unread := io.ReadFull(r, buffer[:pieceSize])
-		if end = errors.Is(unread, io.EOF) || errors.Is(unread, io.ErrUnexpectedEOF); !end {
+		end = errors.Is(unread, io.EOF) || errors.Is(unread, io.ErrUnexpectedEOF)
+		if !end {
 			err = unread
 		}
-		if size += int64(n); size > MaxSize {
+		size += int64(n)
+		if size > MaxSize {
 			err = cmp.Or(err, ErrTooLarge)
 		}
 		if n == 0 || err != nil {

@@ -58,7 +58,8 @@ func (p *plain) piece(number int) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if piece.text, err = p.aead.Open(piece.text[:0], nonceOf(number), sealed, nil); err != nil {
+		piece.text, err = p.aead.Open(piece.text[:0], nonceOf(number), sealed, nil)
+		if err != nil {
 			return nil, fmt.Errorf("files: open piece %d of %s: %w", number, p.file.id, err)
 		}
 	}

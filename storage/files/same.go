@@ -15,6 +15,8 @@ func (s *Store) Same(id ID, key Key, other ID, otherKey Key) (bool, error) {
 		return false, err
 	}
 	// The ciphertext reuses the nonces of otherKey, so it must never be stored.
-	hashes, _, err := sealPieces(io.NewSectionReader(plain, 0, f.size), otherKey, func(int, []byte) error { return nil })
+	hashes, _, err := sealPieces(io.NewSectionReader(plain, 0, f.size), otherKey, func(int, []byte) error {
+		return nil
+	})
 	return err == nil && IDOf(hashes) == other, err
 }

@@ -45,7 +45,8 @@ func Open(links, data string) (*Remote, error) {
 	if err := r.load(); err != nil {
 		return nil, err
 	}
-	if r.dialer, err = p2p.NewDialer(addrs, slog.New(slog.DiscardHandler)); err != nil {
+	r.dialer, err = p2p.NewDialer(addrs, slog.New(slog.DiscardHandler))
+	if err != nil {
 		return nil, err
 	}
 	r.Client = client.NewRemote(r.nodes, func() {
@@ -60,14 +61,22 @@ func Open(links, data string) (*Remote, error) {
 // dial connects with the node of a link.
 func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error) {
 	for {
-		conn, reply, err := r.dialer.Dial(ctx, link.Node.Device, link.Node.Addrs, wire.AttachRequest{Secret: link.Secret, Person: r.seed()})
+		conn, reply, err := r.dialer.Dial(ctx, link.Node.Device, link.Node.Addrs, wire.AttachRequest{
+			Secret: link.Secret,
+			Person: r.seed(),
+		})
 		switch {
 		case errors.Is(err, p2p.ErrOlder):
 			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has an older Tertulia, which serves no clients.").WithHint("Update it.")
 		case errors.Is(err, p2p.ErrNewer):
 			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has a newer Tertulia.").WithHint("Update this one.")
 		case err != nil:
-			return nil, &chat.Error{Code: chat.CodeUnreachable, Message: "The node of the attach link does not answer.", Hint: "See whether it runs and has a connection.", Err: err}
+			return nil, &chat.Error{
+				Code:    chat.CodeUnreachable,
+				Message: "The node of the attach link does not answer.",
+				Hint:    "See whether it runs and has a connection.",
+				Err:     err,
+			}
 		case reply.Refused == wire.RefusedLink:
 			return nil, chat.Errorf(chat.CodeForbidden, "The node does not accept this attach link any more: it was revoked or has expired.").
 				WithHint("Make a new one on the other computer with: tertulia attach-link")
@@ -89,7 +98,8 @@ func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error)
 // first node contacted assigns.
 func (r *Remote) KeepUnsent() (err error) {
 	id := r.id()
-	if r.unsent, err = journal.Open(r.dir, id); err == nil {
+	r.unsent, err = journal.Open(r.dir, id)
+	if err == nil {
 		r.Keep(r.unsent, id)
 	}
 	return err
@@ -131,7 +141,12 @@ func (r *Remote) check(ctx context.Context) error {
 		case err == nil:
 			answers = true
 		case errors.Is(err, client.ErrOver):
-			return &chat.Error{Code: chat.CodeExpired, Message: "An attach link was revoked or has expired.", Hint: "Make a new one on the other computer.", Err: err}
+			return &chat.Error{
+				Code:    chat.CodeExpired,
+				Message: "An attach link was revoked or has expired.",
+				Hint:    "Make a new one on the other computer.",
+				Err:     err,
+			}
 		case chat.CodeOf(err) != chat.CodeUnreachable:
 			return err
 		}

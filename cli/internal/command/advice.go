@@ -45,7 +45,9 @@ func asksNode(cmd *cobra.Command, text string) (words string, ok bool) {
 	rest := text
 	for {
 		word := commandWord.FindString(rest)
-		i := slices.IndexFunc(cmd.Commands(), func(c *cobra.Command) bool { return c.Name() == strings.TrimSpace(word) })
+		i := slices.IndexFunc(cmd.Commands(), func(c *cobra.Command) bool {
+			return c.Name() == strings.TrimSpace(word)
+		})
 		if i < 0 {
 			break
 		}

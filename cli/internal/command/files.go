@@ -109,7 +109,12 @@ func OpenFile(name string) (*os.File, error) {
 		return nil, chat.Errorf(chat.CodeNotFound, "There is no file %s.", name)
 	}
 	if err != nil {
-		return nil, &chat.Error{Code: chat.CodeForbidden, Message: fmt.Sprintf("%s cannot be read.", name), Hint: ReadHint(err), Err: err}
+		return nil, &chat.Error{
+			Code:    chat.CodeForbidden,
+			Message: fmt.Sprintf("%s cannot be read.", name),
+			Hint:    ReadHint(err),
+			Err:     err,
+		}
 	}
 	if info, err := f.Stat(); err == nil && info.IsDir() {
 		f.Close()
@@ -179,7 +184,8 @@ func readSmall(what, name string, most int64) (string, error) {
 	if errors.Is(err, bounded.ErrTooLarge) {
 		return "", wrong.WithHint("The file has more than %d bytes, so it is another one.", most)
 	}
-	if wrong.Err = err; err != nil {
+	wrong.Err = err
+	if err != nil {
 		return "", wrong.WithHint("%s", ReadHint(err))
 	}
 	return string(text), nil

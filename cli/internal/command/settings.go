@@ -38,7 +38,12 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 	}
 	info, err := os.Stat(name)
 	if err != nil {
-		return &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The file %s cannot be read.", name), Hint: ReadHint(err), Err: err}
+		return &chat.Error{
+			Code:    chat.CodeInvalid,
+			Message: fmt.Sprintf("The file %s cannot be read.", name),
+			Hint:    ReadHint(err),
+			Err:     err,
+		}
 	}
 	if info.Size() > maxConfigBytes {
 		return chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", name, maxConfigBytes)

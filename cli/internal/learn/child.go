@@ -54,14 +54,17 @@ func (l *Launcher) URL(ctx context.Context) (url string, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.child != nil {
-		if url, err = l.child.ask(ctx); err == nil {
+		url, err = l.child.ask(ctx)
+		if err == nil {
 			return url, nil
 		}
 	}
-	if l.child, err = startChild(); err != nil {
+	l.child, err = startChild()
+	if err != nil {
 		return "", fmt.Errorf("start the lab: %w", err)
 	}
-	if url, err = l.child.ask(ctx); err != nil {
+	url, err = l.child.ask(ctx)
+	if err != nil {
 		l.child = nil
 	}
 	return url, err
@@ -81,10 +84,12 @@ func startChild() (*child, error) {
 	}
 	c := &child{cmd: exec.Command(program, "lab", "--"+childFlag)}
 	c.cmd.Stderr = &c.stderr
-	if c.stdin, err = c.cmd.StdinPipe(); err != nil {
+	c.stdin, err = c.cmd.StdinPipe()
+	if err != nil {
 		return nil, err
 	}
-	if c.stdout, err = c.cmd.StdoutPipe(); err != nil {
+	c.stdout, err = c.cmd.StdoutPipe()
+	if err != nil {
 		return nil, err
 	}
 	if err := c.cmd.Start(); err != nil {

@@ -94,7 +94,8 @@ func run(ctx context.Context, env command.Env, f flags, name string) error {
 		return err
 	}
 	if f.rule != "" {
-		if start.Scene, err = lab.WithRule(start.Scene, f.rule); err != nil {
+		start.Scene, err = lab.WithRule(start.Scene, f.rule)
+		if err != nil {
 			return badScene(name, err)
 		}
 	}

@@ -27,12 +27,27 @@ func printCatalog(out io.Writer, json bool) error {
 	catalog, w := lab.Load(), bufio.NewWriter(out)
 	var lines []catalogLine
 	for _, l := range catalog.Lessons {
-		lines = append(lines, catalogLine{Kind: "lesson", Name: l.Name, Title: l.Title["en"], About: l.Question["en"], Rule: l.Rule})
+		lines = append(lines, catalogLine{
+			Kind:  "lesson",
+			Name:  l.Name,
+			Title: l.Title["en"],
+			About: l.Question["en"],
+			Rule:  l.Rule,
+		})
 	}
 	for _, r := range catalog.Rules {
-		lines = append(lines, catalogLine{Kind: "rule", Name: r.Name, Title: r.Title["en"], About: r.About["en"], Ordering: r.Ordering})
+		lines = append(lines, catalogLine{
+			Kind:     "rule",
+			Name:     r.Name,
+			Title:    r.Title["en"],
+			About:    r.About["en"],
+			Ordering: r.Ordering,
+		})
 	}
-	headings := map[int]string{0: "Lessons:\n", len(catalog.Lessons): "\nRules for --break, and what the nodes do instead:\n"}
+	headings := map[int]string{
+		0:                    "Lessons:\n",
+		len(catalog.Lessons): "\nRules for --break, and what the nodes do instead:\n",
+	}
 	for i, line := range lines {
 		if line.Rule != "" && !json {
 			line.Title += " (try --break " + line.Rule + ")"

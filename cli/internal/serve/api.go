@@ -85,7 +85,8 @@ func (s *socket) writeAddress(name, text string) error {
 }
 
 func (s *socket) listenTCP(address string) (err error) {
-	if s.listener, err = listen("--api", address); err == nil {
+	s.listener, err = listen("--api", address)
+	if err == nil {
 		s.address = s.listener.Addr().String()
 	}
 	return err
@@ -245,7 +246,8 @@ func readTokens(file string) (tokens []string, err error) {
 	if wrong == nil {
 		tokens = append(tokens, strings.TrimSpace(text))
 	}
-	if raw = strings.TrimSpace(raw); !strings.ContainsFunc(raw, unicode.IsControl) {
+	raw = strings.TrimSpace(raw)
+	if !strings.ContainsFunc(raw, unicode.IsControl) {
 		tokens = append(tokens, raw)
 	}
 	if e, ok := errors.AsType[*chat.Error](wrong); ok && len(tokens) == 0 {

@@ -53,7 +53,8 @@ func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 		return cfg, chat.Errorf(chat.CodeInvalid, "--domain and --web-url exclude each other.").
 			WithHint("Behind a proxy that has the certificate, leave out --domain. Otherwise leave out --web-url.")
 	}
-	if cfg.Name, err = autotls.ParseName(f.domain); err != nil {
+	cfg.Name, err = autotls.ParseName(f.domain)
+	if err != nil {
 		return cfg, chat.Errorf(chat.CodeInvalid, "--domain %q %v.", f.domain, err).WithHint("Write it as --domain chat.example.org")
 	}
 	host, port, err := splitWeb(f.listen)
@@ -71,7 +72,8 @@ func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 	if err != nil {
 		return cfg, err
 	}
-	if cfg.Roots = x509.NewCertPool(); !cfg.Roots.AppendCertsFromPEM(roots) {
+	cfg.Roots = x509.NewCertPool()
+	if !cfg.Roots.AppendCertsFromPEM(roots) {
 		return cfg, chat.Errorf(chat.CodeInvalid, "%s has no certificate.", f.acmeRoot).WithHint("--acme-root takes the authority's root certificate as PEM.")
 	}
 	return cfg, nil
@@ -89,7 +91,12 @@ func (s *server) openDomain(ctx context.Context) {
 func (s servedNode) Status(ctx context.Context) (chat.Status, error) {
 	status, err := s.Node.Status(ctx)
 	if f, failed := autotls.LastFailure(s.dir); failed && err == nil {
-		status.Warnings = append(status.Warnings, chat.Warning{Kind: chat.WarnCertificate, Cause: string(f.Cause), Detail: f.Detail, Hint: f.Hint})
+		status.Warnings = append(status.Warnings, chat.Warning{
+			Kind:   chat.WarnCertificate,
+			Cause:  string(f.Cause),
+			Detail: f.Detail,
+			Hint:   f.Hint,
+		})
 	}
 	return status, err
 }

@@ -45,7 +45,11 @@ func newLogger(w io.Writer, spec string) (*slog.Logger, error) {
 // newLines returns a human-readable log handler. It is used for both the log and the node's messages on
 // stdout.
 func newLines(w io.Writer) slog.Handler {
-	o := &tint.Options{Level: slog.Level(-1 << 10), TimeFormat: time.DateTime, NoColor: !command.IsTerminal(w) || os.Getenv("NO_COLOR") != ""}
+	o := &tint.Options{
+		Level:      slog.Level(-1 << 10),
+		TimeFormat: time.DateTime,
+		NoColor:    !command.IsTerminal(w) || os.Getenv("NO_COLOR") != "",
+	}
 	f, ok := w.(*os.File)
 	journal := ok && systemd.IsJournal(f)
 	if journal {

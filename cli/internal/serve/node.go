@@ -186,7 +186,17 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		}
 		n, err = node.Open(cfg) // by now a window that was closing has ended
 	}
-	s := &server{env: env, desktop: desktop, flags: f, dir: cfg.Dir, link: link, guard: access, page: page, node: n, log: cfg.Log}
+	s := &server{
+		env:     env,
+		desktop: desktop,
+		flags:   f,
+		dir:     cfg.Dir,
+		link:    link,
+		guard:   access,
+		page:    page,
+		node:    n,
+		log:     cfg.Log,
+	}
 	if err == nil {
 		err = s.run(ctx)
 	}

@@ -44,7 +44,8 @@ func (f webFlags) configs(log *slog.Logger) (place node.WebConfig, page web.Conf
 	if err != nil {
 		return place, page, err
 	}
-	if place.URL, err = publicURL(f.url, f.cert != ""); err != nil {
+	place.URL, err = publicURL(f.url, f.cert != "")
+	if err != nil {
 		return place, page, err
 	}
 	switch {

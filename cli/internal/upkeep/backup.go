@@ -105,7 +105,9 @@ func copyOf(ctx context.Context, env command.Env, dir string) (func(io.Writer) e
 	if err == nil {
 		return func(w io.Writer) error {
 			defer c.Close()
-			return backup.Fetch(dir, w, func(keyFile string, w io.Writer) error { return c.SealedBackup(ctx, keyFile, w) })
+			return backup.Fetch(dir, w, func(keyFile string, w io.Writer) error {
+				return c.SealedBackup(ctx, keyFile, w)
+			})
 		}, nil
 	}
 	if chat.CodeOf(err) != chat.CodeUnreachable {

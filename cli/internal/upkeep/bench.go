@@ -97,7 +97,8 @@ func (f *benchFlags) check(killAsked bool) error {
 // of order.
 func runBench(ctx context.Context, env command.Env, f benchFlags) error {
 	var err error
-	if f.Program, err = os.Executable(); err != nil {
+	f.Program, err = os.Executable()
+	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
 	}
 	about := fmt.Sprintf("%s in one room on this computer (%s/%s, %s). Each client writes %s.", command.Count(f.Nodes, "node"),
@@ -138,7 +139,12 @@ func (f benchFlags) save(results []bench.Result, about string) error {
 			continue
 		}
 		if err := os.WriteFile(name, content, 0o644); err != nil {
-			return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The results cannot be written to %s.", name), Hint: "Name another file.", Err: err}
+			return &chat.Error{
+				Code:    chat.CodeDisk,
+				Message: fmt.Sprintf("The results cannot be written to %s.", name),
+				Hint:    "Name another file.",
+				Err:     err,
+			}
 		}
 	}
 	return nil

@@ -61,9 +61,16 @@ type bundleRoom struct {
 
 func bundleOf(env command.Env, x *examination) bundle {
 	b := bundle{
-		Time: time.Now().UTC().Truncate(time.Second), Version: env.Build.Version, Commit: env.Build.Commit, Build: env.Build.Kind,
-		System: runtime.GOOS + "/" + runtime.GOARCH, Checks: make(map[string]bool),
-		Key: string(x.key), Used: x.used, Free: x.free, Write: milliseconds(x.write),
+		Time:    time.Now().UTC().Truncate(time.Second),
+		Version: env.Build.Version,
+		Commit:  env.Build.Commit,
+		Build:   env.Build.Kind,
+		System:  runtime.GOOS + "/" + runtime.GOARCH,
+		Checks:  make(map[string]bool),
+		Key:     string(x.key),
+		Used:    x.used,
+		Free:    x.free,
+		Write:   milliseconds(x.write),
 	}
 	for _, f := range x.findings {
 		ok, seen := b.Checks[f.Check]
@@ -90,9 +97,20 @@ func bundleOf(env command.Env, x *examination) bundle {
 	}
 	for _, r := range x.status.Rooms {
 		room := bundleRoom{
-			Ordering: string(r.Order), State: string(r.State), Epoch: r.Epoch, Term: r.Term, Leads: r.Leads, Led: r.Leader != "",
-			View: len(r.View), Voters: len(r.Voters), WaitingFor: len(r.WaitingFor), Final: r.FinalIndex, Tentative: r.Tentative,
-			Parked: r.Parked, Diverged: r.Diverged, Forked: len(r.Forked),
+			Ordering:   string(r.Order),
+			State:      string(r.State),
+			Epoch:      r.Epoch,
+			Term:       r.Term,
+			Leads:      r.Leads,
+			Led:        r.Leader != "",
+			View:       len(r.View),
+			Voters:     len(r.Voters),
+			WaitingFor: len(r.WaitingFor),
+			Final:      r.FinalIndex,
+			Tentative:  r.Tentative,
+			Parked:     r.Parked,
+			Diverged:   r.Diverged,
+			Forked:     len(r.Forked),
 		}
 		for _, replica := range r.Replicas {
 			room.Replicas = append(room.Replicas, replica.FinalIndex)

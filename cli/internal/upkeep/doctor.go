@@ -148,11 +148,13 @@ func examine(ctx context.Context, env command.Env, m machine, dir string, access
 // examineDisk measures the disk by writing to it.
 func (x *examination) examineDisk(dir string) {
 	var err error
-	if x.used, x.free, err = storage.Space(dir); err != nil {
+	x.used, x.free, err = storage.Space(dir)
+	if err != nil {
 		x.failed("disk", err)
 		return
 	}
-	if x.write, err = x.machine.durableWrite(dir); err != nil {
+	x.write, err = x.machine.durableWrite(dir)
+	if err != nil {
 		x.problem("disk", fmt.Sprintf("The disk takes no writes: %v.", cmp.Or(errors.Unwrap(err), err)), "Free some space, or look at the permissions of "+dir)
 		return
 	}
@@ -286,7 +288,10 @@ func (x *examination) examineWarnings(s *chat.Status) {
 			hint = "People can go on writing. Their messages become final then."
 		}
 		x.findings = append(x.findings, finding{
-			Check: "warning", Message: strings.TrimSpace(message + " " + inRoom(w)), Hint: hint, advice: slices.Contains(adviceKinds, w.Kind),
+			Check:   "warning",
+			Message: strings.TrimSpace(message + " " + inRoom(w)),
+			Hint:    hint,
+			advice:  slices.Contains(adviceKinds, w.Kind),
 		})
 	}
 }
@@ -319,7 +324,8 @@ func membersAmong(ctx context.Context, c *client.Client, s *chat.Status) (peers 
 		}
 	}
 	for _, b := range mailboxesOf(ctx, c) {
-		if states[b.PeerID] = chat.PeerSuspected; b.Online {
+		states[b.PeerID] = chat.PeerSuspected
+		if b.Online {
 			states[b.PeerID] = chat.PeerConnected
 		}
 	}

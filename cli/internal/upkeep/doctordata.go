@@ -38,8 +38,10 @@ func (x *examination) examineOwner(dir string) bool {
 	switch open := info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows"; {
 	case open && !x.machine.hasPermissions(dir):
 		x.findings = append(x.findings, finding{
-			Check: "data", advice: true, Message: fmt.Sprintf("The file system of %s has no permissions, so others on this computer can look into it.", dir),
-			Hint: "A passphrase keeps them from reading the data: tertulia passphrase --data " + client.ShellWord(dir),
+			Check:   "data",
+			advice:  true,
+			Message: fmt.Sprintf("The file system of %s has no permissions, so others on this computer can look into it.", dir),
+			Hint:    "A passphrase keeps them from reading the data: tertulia passphrase --data " + client.ShellWord(dir),
 		})
 	case open:
 		x.problem("data", fmt.Sprintf("Others on this computer can look into %s.", dir), "Close it: chmod 700 "+client.ShellWord(dir))

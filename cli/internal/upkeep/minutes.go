@@ -242,10 +242,23 @@ func (r *resultLine) addTally(c *chat.Card) {
 func lineOfMinutes(m *minutes.Minutes) minutesLine {
 	s := m.Opening.Stretch
 	l := minutesLine{
-		Sound: true, Version: s.Version, Title: m.Opening.Title, Room: s.Room, RoomID: m.Room.String(), First: s.First, Last: s.Last, OrderHash: s.Order, Digest: m.Digest,
-		Author:  keyLine{Name: m.Author.Name, Key: hex.EncodeToString(m.Author.Key[:])},
-		Present: []keyLine{}, Results: []resultLine{}, Signers: []keyLine{}, Later: m.Later, Unshown: m.Unshown,
-		Conversation: minutes.HasConversation(m.Opening), Attendance: lineOfRoll(m.Roll),
+		Sound:        true,
+		Version:      s.Version,
+		Title:        m.Opening.Title,
+		Room:         s.Room,
+		RoomID:       m.Room.String(),
+		First:        s.First,
+		Last:         s.Last,
+		OrderHash:    s.Order,
+		Digest:       m.Digest,
+		Author:       keyLine{Name: m.Author.Name, Key: hex.EncodeToString(m.Author.Key[:])},
+		Present:      []keyLine{},
+		Results:      []resultLine{},
+		Signers:      []keyLine{},
+		Later:        m.Later,
+		Unshown:      m.Unshown,
+		Conversation: minutes.HasConversation(m.Opening),
+		Attendance:   lineOfRoll(m.Roll),
 	}
 	l.Opened, l.Ended = m.Held()
 	if t := &m.Opening.Terms; s.Version >= 3 { // the digest of earlier versions does not cover terms
@@ -268,8 +281,19 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 	}
 	for _, c := range m.Cards {
 		r := resultLine{
-			ID: c.ID, Type: c.Type, Title: c.Title, Closed: c.Closed, Items: []string{}, Voted: c.Voted, Listed: c.Listed, Quorum: c.Quorum, Majority: c.Majority,
-			Verdict: c.Verdict, Author: keyLine{Name: c.Author.Name, Key: c.Author.ID}, Unofficial: c.Unofficial, Topic: c.Topic,
+			ID:         c.ID,
+			Type:       c.Type,
+			Title:      c.Title,
+			Closed:     c.Closed,
+			Items:      []string{},
+			Voted:      c.Voted,
+			Listed:     c.Listed,
+			Quorum:     c.Quorum,
+			Majority:   c.Majority,
+			Verdict:    c.Verdict,
+			Author:     keyLine{Name: c.Author.Name, Key: c.Author.ID},
+			Unofficial: c.Unofficial,
+			Topic:      c.Topic,
 		}
 		if c.Unofficial {
 			r.Verdict = ""

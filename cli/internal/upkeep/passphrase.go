@@ -47,7 +47,8 @@ func setPassphrase(ctx context.Context, env command.Env, dir string, remove bool
 	}
 	a := datakey.Access{Keyring: env.Build.Keyring}
 	if place == datakey.Passphrase {
-		if a.Passphrase, err = env.ReadPassphrase(ctx, "Passphrase now: "); err != nil {
+		a.Passphrase, err = env.ReadPassphrase(ctx, "Passphrase now: ")
+		if err != nil {
 			return err
 		}
 	}

@@ -66,7 +66,9 @@ func serviceCommand(env command.Env) *cobra.Command {
 	command.PathFlag(install, &f.phrase, "passphrase-file", "", "the passphrase in this `FILE` opens the data")
 	install.Flags().BoolVar(&f.replace, "replace", false, "replace a unit that is there, with all changes made to it")
 	install.Flags().BoolVar(&f.print, "print", false, "print the unit and change nothing")
-	add("uninstall", "Stop the node and remove the unit; the data stays", func(ctx context.Context, s service) error { return s.uninstall(ctx) })
+	add("uninstall", "Stop the node and remove the unit; the data stays", func(ctx context.Context, s service) error {
+		return s.uninstall(ctx)
+	})
 	add("status", "Show what systemd knows of the node, and the end of its log", func(ctx context.Context, s service) error {
 		if s.systemctl(ctx, "status", systemd.Name) != nil {
 			return terminal.ErrRefused // not running; systemctl has printed that
@@ -130,7 +132,12 @@ func (s service) install(ctx context.Context) error {
 		return chat.Errorf(chat.CodeConflict, "%s is there already and says something else.", s.file).
 			WithHint("To replace it, with all changes made to it, add --replace.")
 	case err != nil && !errors.Is(err, os.ErrNotExist):
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be read.", s.file), Hint: command.ReadHint(err), Err: err}
+		return &chat.Error{
+			Code:    chat.CodeDisk,
+			Message: fmt.Sprintf("%s cannot be read.", s.file),
+			Hint:    command.ReadHint(err),
+			Err:     err,
+		}
 	}
 	if err = os.MkdirAll(filepath.Dir(s.file), 0o755); err == nil {
 		err = atomic.WriteFile(s.file, strings.NewReader(text))
@@ -178,11 +185,17 @@ func (s service) unit() (systemd.Unit, error) {
 		if *path == "" {
 			continue
 		}
-		if *path, err = filepath.Abs(*path); err != nil {
+		*path, err = filepath.Abs(*path)
+		if err != nil {
 			return u, err
 		}
 		if _, err := os.Stat(*path); err != nil && path != &s.data {
-			return u, &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("%s cannot be read.", *path), Hint: command.ReadHint(err), Err: err}
+			return u, &chat.Error{
+				Code:    chat.CodeInvalid,
+				Message: fmt.Sprintf("%s cannot be read.", *path),
+				Hint:    command.ReadHint(err),
+				Err:     err,
+			}
 		}
 	}
 	if err := cmp.Or(userfile.NoFolder(s.config), userfile.NoFolder(s.phrase)); err != nil {
@@ -205,7 +218,8 @@ func (s service) unit() (systemd.Unit, error) {
 		} else {
 			u.Data = s.data
 		}
-		if u.Passphrase = s.phrase; s.phrase != "" {
+		u.Passphrase = s.phrase
+		if s.phrase != "" {
 			phrase = systemd.PassphraseCopy
 		}
 	}
@@ -266,7 +280,12 @@ func (s service) systemctl(ctx context.Context, args ...string) error {
 	cmd := exec.CommandContext(ctx, "systemctl", args...)
 	cmd.Stdout, cmd.Stderr = s.env.Out, s.env.Err
 	if err := cmd.Run(); err != nil {
-		return &chat.Error{Code: chat.CodeInternal, Message: fmt.Sprintf("`%s` failed.", line), Hint: "The log says why: " + s.env.Name + " service status", Err: err}
+		return &chat.Error{
+			Code:    chat.CodeInternal,
+			Message: fmt.Sprintf("`%s` failed.", line),
+			Hint:    "The log says why: " + s.env.Name + " service status",
+			Err:     err,
+		}
 	}
 	return nil
 }

@@ -71,7 +71,8 @@ func openSaved(ctx context.Context, env command.Env, path, phrase string) ([]*no
 	info, err := os.Stat(path)
 	isDir := err == nil && info.IsDir()
 	if isDir {
-		if access, err = env.Access(phrase); err != nil {
+		access, err = env.Access(phrase)
+		if err != nil {
 			return nil, nil, err
 		}
 		if opened, err := env.Unlock(ctx, path, &access); !opened || err != nil {

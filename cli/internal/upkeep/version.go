@@ -72,7 +72,12 @@ func checkDownload(env command.Env, file, key string, json bool) error {
 			WithHint("Do not use it. Download it again, with the %s and %s of its version.", release.SumsFile, release.SignatureFile)
 	}
 	if err != nil {
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be read.", file), Hint: command.ReadHint(err), Err: err}
+		return &chat.Error{
+			Code:    chat.CodeDisk,
+			Message: fmt.Sprintf("%s cannot be read.", file),
+			Hint:    command.ReadHint(err),
+			Err:     err,
+		}
 	}
 	if json {
 		return jsonline.Write(env.Out, struct {

@@ -46,7 +46,8 @@ func cardsCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if q.Room = id; one {
+		q.Room = id
+		if one {
 			q.IDs, q.Names = []string{strings.TrimPrefix(args[1], "#")}, true
 		} else {
 			q.Open, q.Roll, q.Newest = true, true, chat.MaxCards

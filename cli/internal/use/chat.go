@@ -51,10 +51,12 @@ func chatCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		defer c.Close()
-		if cfg.Room, err = roomID(ctx, env, c, cfg.Room); err != nil {
+		cfg.Room, err = roomID(ctx, env, c, cfg.Room)
+		if err != nil {
 			return err
 		}
-		if cfg.Username, err = chatUsername(ctx, c, cfg.Room, cfg.Username, cfg.Bot); err != nil {
+		cfg.Username, err = chatUsername(ctx, c, cfg.Room, cfg.Username, cfg.Bot)
+		if err != nil {
 			return err
 		}
 		if flags.remote != nil {

@@ -80,7 +80,10 @@ func claimLines(claims []chat.Claim) (lines []claimLine) {
 
 func claimsCommand(env command.Env) *cobra.Command {
 	var room string
-	cmd := &cobra.Command{Use: "claims", Short: "List the people as whom a new browser asks to continue; only administrators know"}
+	cmd := &cobra.Command{
+		Use:   "claims",
+		Short: "List the people as whom a new browser asks to continue; only administrators know",
+	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
 	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, _ []string) error {

@@ -35,7 +35,8 @@ func openCommand(env command.Env, use, short string, where *string) *cobra.Comma
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		person := ""
 		if len(args) > 0 {
-			if person = args[0]; person == "" {
+			person = args[0]
+			if person == "" {
 				return chat.Errorf(chat.CodeInvalid, "The name of the member is empty.")
 			}
 		}

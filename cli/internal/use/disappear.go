@@ -56,7 +56,10 @@ direct conversation, can change it.
 			return err
 		case flags.json: // a guest or an older node can still tell the setting
 			return jsonline.Write(env.Out, map[string]any{
-				"room": room.Name, "room_id": room.ID, "disappear_seconds": int(room.Timer.Seconds()), "ignored_by": append([]string{}, ignoring...),
+				"room":              room.Name,
+				"room_id":           room.ID,
+				"disappear_seconds": int(room.Timer.Seconds()),
+				"ignored_by":        append([]string{}, ignoring...),
 			})
 		case room.Timer == 0:
 			fmt.Fprintf(env.Out, "New messages in %s do not disappear.\n", terminal.Escape(room.Name))

@@ -140,7 +140,9 @@ func (x *export) write(ctx context.Context, f transcript.Format, out io.Writer) 
 		return transcribe(ctx, x, out, f == transcript.Page)
 	}
 	if f == transcript.History {
-		return transcript.WriteHistory(out, x.room, func(each func(chat.Message) error) error { return x.read(ctx, each) })
+		return transcript.WriteHistory(out, x.room, func(each func(chat.Message) error) error {
+			return x.read(ctx, each)
+		})
 	}
 	return transcript.WriteObjects(out, f, func(each func([]byte) error) error { return x.readSigned(ctx, each) })
 }
@@ -219,5 +221,10 @@ func writeTo(env command.Env, name string, write func(io.Writer) error) error {
 }
 
 func cannotWrite(name string, err error) error {
-	return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Hint: "Look at the directory, its permissions and the space on the disk.", Err: err}
+	return &chat.Error{
+		Code:    chat.CodeDisk,
+		Message: fmt.Sprintf("%s cannot be written.", name),
+		Hint:    "Look at the directory, its permissions and the space on the disk.",
+		Err:     err,
+	}
 }

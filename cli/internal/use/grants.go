@@ -89,7 +89,8 @@ func webhookCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if o.Room, err = roomID(ctx, env, c, o.Room); err != nil {
+		o.Room, err = roomID(ctx, env, c, o.Room)
+		if err != nil {
 			return err
 		}
 		o.Expires = max(0, time.Duration(expires))

@@ -42,12 +42,20 @@ func historyCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		defer c.Close()
-		if q.Room, err = roomID(ctx, env, c, q.Room); err != nil {
+		q.Room, err = roomID(ctx, env, c, q.Room)
+		if err != nil {
 			return err
 		}
 		out := bufio.NewWriter(env.Out)
 		width := terminalWidth(env.Out)
-		print := terminal.Printer{Out: out, JSON: flags.json, Colour: useColour(width), Width: width, Advice: env.Adapt, Days: days || command.IsTerminal(env.Out)}
+		print := terminal.Printer{
+			Out:    out,
+			JSON:   flags.json,
+			Colour: useColour(width),
+			Width:  width,
+			Advice: env.Adapt,
+			Days:   days || command.IsTerminal(env.Out),
+		}
 		tell := func(m chat.Message) error {
 			print.Message(m)
 			return print.Err
@@ -113,7 +121,8 @@ func searchCommand(env command.Env) *cobra.Command {
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		var err error
 		if q.Room != "" {
-			if q.Room, err = roomID(ctx, env, c, q.Room); err != nil {
+			q.Room, err = roomID(ctx, env, c, q.Room)
+			if err != nil {
 				return err
 			}
 		}
@@ -123,7 +132,14 @@ func searchCommand(env command.Env) *cobra.Command {
 		}
 		slices.Reverse(found)
 		width := terminalWidth(env.Out)
-		print := terminal.Printer{Out: env.Out, JSON: flags.json, Colour: useColour(width), Width: width, Advice: env.Adapt, Query: q.Text}
+		print := terminal.Printer{
+			Out:    env.Out,
+			JSON:   flags.json,
+			Colour: useColour(width),
+			Width:  width,
+			Advice: env.Adapt,
+			Query:  q.Text,
+		}
 		print.Found(found)
 		switch {
 		case !q.Until.IsZero() && !q.Since.Before(q.Until):

@@ -54,7 +54,8 @@ Importing again adds what is new. Nobody else sees an archive. To delete it: ter
 		}
 		defer c.Close()
 		if order == "" && x.Doubt != nil && args[0] != "-" && command.IsTerminal(env.In) {
-			if order, err = askOrder(ctx, env, x.Doubt); err != nil {
+			order, err = askOrder(ctx, env, x.Doubt)
+			if err != nil {
 				return err
 			}
 		}
@@ -90,7 +91,12 @@ func openExport(ctx context.Context, env command.Env, name string) (x *chatexpor
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, chat.Errorf(chat.CodeNotFound, "There is no file %s.", name)
 	}
-	return nil, &chat.Error{Code: chat.CodeForbidden, Message: fmt.Sprintf("%s cannot be read.", name), Hint: command.ReadHint(err), Err: err}
+	return nil, &chat.Error{
+		Code:    chat.CodeForbidden,
+		Message: fmt.Sprintf("%s cannot be read.", name),
+		Hint:    command.ReadHint(err),
+		Err:     err,
+	}
 }
 
 // askOrder asks the user to choose between two interpretations of an ambiguous date, until the answer is

@@ -49,7 +49,8 @@ func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.C
 			if err != nil {
 				return err
 			}
-			if m.room, err = c.Room(ctx, id); err != nil {
+			m.room, err = c.Room(ctx, id)
+			if err != nil {
 				return err
 			}
 		}
@@ -132,7 +133,8 @@ func markDropped(lines []mailboxLine, warnings []chat.Warning, rooms []chat.Room
 }
 
 var stoppedWords = map[chat.WarningKind]string{
-	chat.WarnMailboxWaits: ", makes nothing final for now", chat.WarnMailboxRestored: ", was restored from an older backup",
+	chat.WarnMailboxWaits:    ", makes nothing final for now",
+	chat.WarnMailboxRestored: ", was restored from an older backup",
 }
 
 // stopped reports whether a warning shows that the room's settler (the always-on node that holds its votes)
@@ -189,7 +191,10 @@ func (l mailboxLine) remarks() string {
 var fullWords = map[chat.Fullness]string{chat.FullForFiles: ", no space for files", chat.FullForAll: ", full"}
 
 func mailboxListCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "list", Short: "List the mailboxes of a room; without --room, your own and those of all groups"}
+	cmd := &cobra.Command{
+		Use:   "list",
+		Short: "List the mailboxes of a room; without --room, your own and those of all groups",
+	}
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, _ []string) error {
 		boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 		if err != nil {
@@ -197,7 +202,8 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 		}
 		lines, rooms := mailboxLines(&m.room, boxes...), []chat.Room{m.room}
 		if m.room.ID == "" {
-			if rooms, err = m.node.Rooms(ctx); err != nil {
+			rooms, err = m.node.Rooms(ctx)
+			if err != nil {
 				return err
 			}
 			for _, r := range rooms {
@@ -218,7 +224,9 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 		if !m.json {
 			defer tellMoved(env, lines)
 			defer tellStopped(env, view.Warnings, m.room.ID)
-			defer tellSettlers(env, slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Private() && m.room.ID == "" || stopped(view.Warnings, r.ID) }))
+			defer tellSettlers(env, slices.DeleteFunc(rooms, func(r chat.Room) bool {
+				return r.Private() && m.room.ID == "" || stopped(view.Warnings, r.ID)
+			}))
 		}
 		return printAll(env, m.json, lines, mailboxLine.words, slices.Clone[[]mailboxLine])
 	})
@@ -278,16 +286,23 @@ member then find the mailbox too.`,
 		if err != nil {
 			return err
 		}
-		added, err := m.node.AddMailbox(ctx, chat.MailboxOptions{Link: link, Room: m.room.ID, Settle: settle, Force: flags.force})
+		added, err := m.node.AddMailbox(ctx, chat.MailboxOptions{
+			Link:   link,
+			Room:   m.room.ID,
+			Settle: settle,
+			Force:  flags.force,
+		})
 		if err != nil {
 			return err
 		}
 		settles := ""
 		if settle {
-			if added.Votes, err = m.awaitVotes(ctx, added.PeerID, added.Name, flags.wait); err != nil {
+			added.Votes, err = m.awaitVotes(ctx, added.PeerID, added.Name, flags.wait)
+			if err != nil {
 				return err
 			}
-			if settles = " It will get the votes by itself, and then settle the order."; added.Votes {
+			settles = " It will get the votes by itself, and then settle the order."
+			if added.Votes {
 				settles = " It settles the order."
 			}
 			defer m.tellCost()
@@ -395,7 +410,8 @@ func (m *mailboxScope) remove(ctx context.Context, name string, lost bool) (was 
 			WithHint("Take its votes back: tertulia mailbox settle %s --room %.12s --off. If it is lost for good, add --lost.", client.ShellWord(name), m.room.ID)
 	}
 	if lost && m.room.ID == "" {
-		if private, err = m.privateRoomsOf(ctx, was); err != nil || !known && len(private) > 0 {
+		private, err = m.privateRoomsOf(ctx, was)
+		if err != nil || !known && len(private) > 0 {
 			return was, private, err
 		}
 	} else if !known && lost {

@@ -40,7 +40,10 @@ func mailboxLinkWords(l chat.MailboxLink) string {
 func mailboxLinksCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "links", Short: "On a mailbox: list, make and revoke the links by which people use it"}
 	create := &cobra.Command{Use: "new LABEL", Short: "Print a new link; only you see its label"}
-	revoke := &cobra.Command{Use: "revoke ID", Short: "End a link, by its id or its label; the rooms that came by it stay"}
+	revoke := &cobra.Command{
+		Use:   "revoke ID",
+		Short: "End a link, by its id or its label; the rooms that came by it stay",
+	}
 	var flags clientFlags
 	for _, each := range []*cobra.Command{cmd, create, revoke} {
 		flags.add(each)
@@ -171,7 +174,8 @@ func linkID(ctx context.Context, c *client.Client, ref string) (string, error) {
 		return ref, err
 	}
 	const hint = "Name it by its id. See: tertulia mailbox links"
-	switch links = slices.DeleteFunc(links, func(l chat.MailboxLink) bool { return l.Label != ref }); len(links) {
+	links = slices.DeleteFunc(links, func(l chat.MailboxLink) bool { return l.Label != ref })
+	switch len(links) {
 	case 0:
 		return "", chat.Errorf(chat.CodeNotFound, "This mailbox has no link %q.", ref).WithHint(hint)
 	case 1:
@@ -314,7 +318,8 @@ func parseLimits(given func(flag string) bool, quota string, days int) (l chat.M
 		l.FileDays = cmp.Or(days, -1)
 	}
 	if given("quota") {
-		if l.Bytes, err = userinput.Size(quota); err != nil || l.Bytes <= 0 {
+		l.Bytes, err = userinput.Size(quota)
+		if err != nil || l.Bytes <= 0 {
 			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).WithHint("It takes a size above 0, as 500MB or 2GB.")
 		}
 	}

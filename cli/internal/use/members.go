@@ -101,7 +101,10 @@ func memberCommand(env command.Env, use, short, done string, decide func(c *clie
 }
 
 func removeCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "remove ROOM NODE", Short: "Remove a member, with all open invites, or a person on a phone"}
+	cmd := &cobra.Command{
+		Use:   "remove ROOM NODE",
+		Short: "Remove a member, with all open invites, or a person on a phone",
+	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		members, err := c.Members(ctx, room)
@@ -169,7 +172,10 @@ func phonesCalled(members []chat.Member, name string) (called []chat.Person) {
 
 func requestsCommand(env command.Env) *cobra.Command {
 	var room string
-	cmd := &cobra.Command{Use: "requests", Short: "List who asks to join a room, then who was refused; only administrators know"}
+	cmd := &cobra.Command{
+		Use:   "requests",
+		Short: "List who asks to join a room, then who was refused; only administrators know",
+	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
 	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, _ []string) error {

@@ -176,7 +176,10 @@ func ownDigits(ctx context.Context, c *client.Client, room, name string) string 
 
 func minutesSaveCommand(env command.Env) *cobra.Command {
 	var output string
-	cmd := &cobra.Command{Use: "save [ROOM] [ID]", Short: "Save minutes as a page that anybody can check with tertulia verify"}
+	cmd := &cobra.Command{
+		Use:   "save [ROOM] [ID]",
+		Short: "Save minutes as a page that anybody can check with tertulia verify",
+	}
 	flags := addClientFlags(cmd)
 	command.PathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
 	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
@@ -184,7 +187,10 @@ func minutesSaveCommand(env command.Env) *cobra.Command {
 		if err := c.Minutes(ctx, m.RoomID, m.ID, chat.MinutesPage, &page); err != nil {
 			return err
 		}
-		err := writeTo(env, output, func(out io.Writer) error { _, err := page.WriteTo(out); return err })
+		err := writeTo(env, output, func(out io.Writer) error {
+			_, err := page.WriteTo(out)
+			return err
+		})
 		if err == nil && m.ReplacedBy != "" {
 			saveCorrected := fmt.Sprintf("tertulia minutes save %.12s %s", m.RoomID, m.ReplacedBy)
 			env.Tell("Corrected minutes have replaced these, and the file does not say so.", saveCorrected)

@@ -70,7 +70,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 		if o.Mine {
 			o.Room = ""
 		} else if !onlyOffer {
-			if o.Room, err = roomID(ctx, env, c, o.Room); err != nil {
+			o.Room, err = roomID(ctx, env, c, o.Room)
+			if err != nil {
 				return err
 			}
 		}
@@ -98,7 +99,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 // their names.
 func offerInstallers(ctx context.Context, env command.Env, c *client.Client, folder string, json bool) (err error) {
 	if folder != "" {
-		if folder, err = filepath.Abs(folder); err != nil { // the node has another working directory
+		folder, err = filepath.Abs(folder)
+		if err != nil { // the node has another working directory
 			return err
 		}
 	}
@@ -156,7 +158,8 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if left > time.Hour/2 {
 		left = left.Round(time.Minute)
 	}
-	if printExpiry(env, "address", a.Expires, left); !a.Expires.IsZero() && !a.Mine && !a.Projector {
+	printExpiry(env, "address", a.Expires, left)
+	if !a.Expires.IsZero() && !a.Mine && !a.Projector {
 		env.Tell("Everybody who uses it then needs a new one. To let them stay, add --keep.", "")
 	}
 	if a.Expires.IsZero() && !a.Mine && !a.Projector {
@@ -238,7 +241,21 @@ type visitorLine struct {
 func addressLines(all []chat.PhoneAddress) []addressLine {
 	lines := make([]addressLine, len(all))
 	for i, a := range all {
-		l := addressLine{URL: a.URL, ID: a.ID, Anywhere: a.Anywhere, Down: a.AnywhereDown, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Full: a.Full, Installers: a.Installers, People: []visitorLine{}}
+		l := addressLine{
+			URL:        a.URL,
+			ID:         a.ID,
+			Anywhere:   a.Anywhere,
+			Down:       a.AnywhereDown,
+			Others:     a.Others,
+			Room:       a.Room,
+			RoomID:     a.RoomID,
+			Mine:       a.Mine,
+			Local:      a.Local,
+			Projector:  a.Projector,
+			Full:       a.Full,
+			Installers: a.Installers,
+			People:     []visitorLine{},
+		}
 		if !a.Expires.IsZero() {
 			l.Expires = jsonline.Time(a.Expires)
 		}

@@ -54,7 +54,10 @@ func deviceLinkCommand(env command.Env) *cobra.Command {
 }
 
 func deviceJoinCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "join CODE", Short: "Make this node one of your devices, with a code from another one, or @FILE"}
+	cmd := &cobra.Command{
+		Use:   "join CODE",
+		Short: "Make this node one of your devices, with a code from another one, or @FILE",
+	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		code, err := command.ReadLink(args[0])
@@ -74,7 +77,10 @@ func deviceJoinCommand(env command.Env) *cobra.Command {
 }
 
 func deviceRemoveCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "remove DEVICE", Short: "Remove another one of your devices from your rooms; first get the large files that only it has"}
+	cmd := &cobra.Command{
+		Use:   "remove DEVICE",
+		Short: "Remove another one of your devices from your rooms; first get the large files that only it has",
+	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		err := c.RemoveDevice(ctx, args[0])
@@ -163,7 +169,12 @@ func readPortrait(name string) ([]byte, error) {
 	defer file.Close()
 	jpeg, err := picture.Portrait(file)
 	if err != nil {
-		return nil, command.InFile(&chat.Error{Code: chat.CodeInvalid, Message: name + " cannot be read as a picture.", Hint: "Take a JPEG, PNG or GIF of up to 20 MB.", Err: err})
+		return nil, command.InFile(&chat.Error{
+			Code:    chat.CodeInvalid,
+			Message: name + " cannot be read as a picture.",
+			Hint:    "Take a JPEG, PNG or GIF of up to 20 MB.",
+			Err:     err,
+		})
 	}
 	return jpeg, nil
 }

@@ -121,7 +121,9 @@ func roomsCalled(rooms []chat.Room, ref string) []chat.Room {
 	if ref != "" {
 		rooms = matching(rooms, ref)
 	}
-	sound := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return r.State == chat.Failed || r.State == chat.Archived })
+	sound := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
+		return r.State == chat.Failed || r.State == chat.Archived
+	})
 	if meant := matching(sound, ref); len(meant) > 0 {
 		return chat.MeantByName(meant, func(r chat.Room) *chat.Room { return &r })
 	}
@@ -137,9 +139,13 @@ func matching(rooms []chat.Room, ref string) []chat.Room {
 	if ref == "" && len(rooms) == 1 {
 		return rooms
 	}
-	named := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return r.Name != cmp.Or(ref, chat.DefaultRoom) })
+	named := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
+		return r.Name != cmp.Or(ref, chat.DefaultRoom)
+	})
 	if len(named) == 0 {
-		named = slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return !strings.EqualFold(r.Name, ref) })
+		named = slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
+			return !strings.EqualFold(r.Name, ref)
+		})
 	}
 	if len(named) > 0 {
 		return named
@@ -207,7 +213,8 @@ func resolveUsername(ctx context.Context, c *client.Client, username string) (st
 		here, _ := humansHere(ctx, c, r.ID) // a room that is not joined has none
 		names = append(names, here...)
 	}
-	if names = slices.Compact(names); len(names) == 1 {
+	names = slices.Compact(names)
+	if len(names) == 1 {
 		return names[0], nil
 	}
 	return command.SystemUsername(), err

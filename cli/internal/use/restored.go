@@ -26,7 +26,8 @@ func (m *mailboxScope) resettleAfterRestore(ctx context.Context, name string) er
 	}
 	rooms := []chat.Room{m.room}
 	if m.room.ID == "" {
-		if rooms, err = m.node.Rooms(ctx); err != nil {
+		rooms, err = m.node.Rooms(ctx)
+		if err != nil {
 			return err
 		}
 		rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return !r.Private() })

@@ -31,7 +31,11 @@ func roomDescribeCommand(env command.Env) *cobra.Command {
 		case err != nil:
 			return err
 		case flags.json:
-			return jsonline.Write(env.Out, map[string]any{"room": room.Name, "room_id": room.ID, "description": room.Description})
+			return jsonline.Write(env.Out, map[string]any{
+				"room":        room.Name,
+				"room_id":     room.ID,
+				"description": room.Description,
+			})
 		case room.Description == "":
 			fmt.Fprintf(env.Out, "%s has no description.\n", terminal.Escape(room.Name))
 		}
@@ -65,7 +69,11 @@ func roomPictureCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if flags.json {
-			return jsonline.Write(env.Out, map[string]any{"room": room.Name, "room_id": room.ID, "picture": jpeg != nil})
+			return jsonline.Write(env.Out, map[string]any{
+				"room":    room.Name,
+				"room_id": room.ID,
+				"picture": jpeg != nil,
+			})
 		}
 		_, err = fmt.Fprintf(env.Out, done, terminal.Escape(room.Name))
 		return err

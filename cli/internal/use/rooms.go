@@ -187,7 +187,9 @@ restored backup has left the members with two.
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool { return w.RoomID == room && callsForRecovery(&w) })
+		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool {
+			return w.RoomID == room && callsForRecovery(&w)
+		})
 		switch {
 		case i < 0:
 			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
@@ -285,7 +287,8 @@ func roomAskCommand(env command.Env) *cobra.Command {
 		short: "Have an administrator let newcomers in, or say whether that is so",
 		long: `With "on", whoever has an invite must also be let in by an administrator. With "off",
 the invite is enough. Only an administrator can change this.`,
-		on: "An administrator must let newcomers into %s.", off: "Whoever has an invite can join %s.",
+		on:  "An administrator must let newcomers into %s.",
+		off: "Whoever has an invite can join %s.",
 	})
 }
 
@@ -297,7 +300,8 @@ order of messages. Nobody else can disturb it. Open invites of other members end
 Messages become final while a computer of an administrator is on. With "off", all
 members invite, and the order does not depend on a single computer. Only an
 administrator can change this.`,
-		on: "Only administrators invite people to %s.", off: "Every member of %s may invite people.",
+		on:  "Only administrators invite people to %s.",
+		off: "Every member of %s may invite people.",
 	})
 }
 

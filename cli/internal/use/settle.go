@@ -79,12 +79,14 @@ old self, and it settles again. What became final after the backup may get anoth
 		switch {
 		case !off:
 			words = "%s is to settle the order of %s."
-			if line.Votes, err = m.awaitVotes(ctx, who.PeerID, who.Name, flags.wait); line.Votes {
+			line.Votes, err = m.awaitVotes(ctx, who.PeerID, who.Name, flags.wait)
+			if line.Votes {
 				words = "%s settles the order of %s."
 			}
 		case lost && m.room.ID == "":
 			var rooms []string
-			if rooms, err = m.privateRoomsOf(ctx, who); err == nil {
+			rooms, err = m.privateRoomsOf(ctx, who)
+			if err == nil {
 				line.Recovered, err = m.recoverPrivate(ctx, who.Name, rooms, func(room string) error {
 					return m.node.Settle(ctx, chat.SettleOptions{Room: room, Who: who.PeerID})
 				})
@@ -121,10 +123,15 @@ func (m *mailboxScope) settler(ctx context.Context, name string) (chat.Mailbox, 
 	}
 	who := called[0]
 	voters, err := m.voters(ctx)
-	others := slices.ContainsFunc(members, func(o chat.Member) bool { return !o.Settles && slices.Contains(voters, o.Name) })
+	others := slices.ContainsFunc(members, func(o chat.Member) bool {
+		return !o.Settles && slices.Contains(voters, o.Name)
+	})
 	return chat.Mailbox{
-		Name: who.Title, PeerID: who.PeerID, Online: who.Self || who.State == chat.PeerConnected,
-		Settles: who.Settles, Votes: !others && slices.Contains(voters, who.Name),
+		Name:    who.Title,
+		PeerID:  who.PeerID,
+		Online:  who.Self || who.State == chat.PeerConnected,
+		Settles: who.Settles,
+		Votes:   !others && slices.Contains(voters, who.Name),
 	}, err
 }
 

@@ -43,12 +43,31 @@ func spaceLine(s chat.Space) any {
 	type object = map[string]any
 	rooms, largest := []object{}, []object{}
 	for _, r := range s.Rooms {
-		rooms = append(rooms, object{"name": r.Name, "id": r.ID, "left": r.Left, "message_bytes": r.Messages, "file_bytes": r.Files})
+		rooms = append(rooms, object{
+			"name":          r.Name,
+			"id":            r.ID,
+			"left":          r.Left,
+			"message_bytes": r.Messages,
+			"file_bytes":    r.Files,
+		})
 	}
 	for _, f := range s.Largest {
-		largest = append(largest, object{"room": f.Room, "room_id": f.RoomID, "id": f.Message, "name": f.Name, "bytes": f.Size})
+		largest = append(largest, object{
+			"room":    f.Room,
+			"room_id": f.RoomID,
+			"id":      f.Message,
+			"name":    f.Name,
+			"bytes":   f.Size,
+		})
 	}
-	line := object{"used_bytes": s.Used, "free_bytes": s.Free, "limit_days": s.Limits.Days, "limit_bytes": s.Limits.Bytes, "rooms": rooms, "largest": largest}
+	line := object{
+		"used_bytes":  s.Used,
+		"free_bytes":  s.Free,
+		"limit_days":  s.Limits.Days,
+		"limit_bytes": s.Limits.Bytes,
+		"rooms":       rooms,
+		"largest":     largest,
+	}
 	if s.Unconverted > 0 {
 		line["unconverted_percent"] = s.Unconverted
 	}
@@ -123,10 +142,12 @@ it has sent, and those that no member that is online has.`,
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) (err error) {
 		var l chat.FileLimits
-		if l.Days, err = parseKeep(args[0]); err != nil {
+		l.Days, err = parseKeep(args[0])
+		if err != nil {
 			return err
 		}
-		if l.Bytes, err = userinput.Size(args[1]); err != nil {
+		l.Bytes, err = userinput.Size(args[1])
+		if err != nil {
 			return err
 		}
 		cleared, err := c.SetFileLimits(ctx, l)

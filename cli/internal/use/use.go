@@ -60,7 +60,8 @@ func (f *clientFlags) open(ctx context.Context) (*client.Client, error) {
 	if links == "" && !f.given("connect") {
 		return command.AwaitLocal(ctx, f.data)
 	}
-	if f.remote, err = attach.Open(links, f.data); err != nil {
+	f.remote, err = attach.Open(links, f.data)
+	if err != nil {
 		return nil, err
 	}
 	return f.remote.Client, nil

@@ -15,7 +15,9 @@ import (
 // pointNumbered returns the item, draft or proposal with a number such as 2.1.
 func pointNumbered(agenda *chat.Card, number string) (*chat.CardItem, error) {
 	numbers := pointNumbers(agenda)
-	i := slices.IndexFunc(agenda.Items, func(item chat.CardItem) bool { return numbers[item.ID] == strings.TrimSuffix(number, ".") })
+	i := slices.IndexFunc(agenda.Items, func(item chat.CardItem) bool {
+		return numbers[item.ID] == strings.TrimSuffix(number, ".")
+	})
 	if i < 0 {
 		return nil, chat.Errorf(chat.CodeNotFound, "The agenda has no number %q.", number).WithHint("/agenda shows the numbers.")
 	}
@@ -28,7 +30,8 @@ func point(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 	if err != nil {
 		return err
 	}
-	if m.Item = p.ID; m.Do == chat.DoAdmit && !p.Proposed {
+	m.Item = p.ID
+	if m.Do == chat.DoAdmit && !p.Proposed {
 		return chat.Errorf(chat.CodeInvalid, "%s is not a proposal.", argument).WithHint("/agenda shows the numbers.")
 	}
 	return nil
@@ -62,7 +65,8 @@ func pointWithText(m *chat.Move, c *chat.Card, _ numbers, argument string) error
 	if err != nil {
 		return err
 	}
-	if m.Item = p.ID; m.Do == chat.DoRevise {
+	m.Item = p.ID
+	if m.Do == chat.DoRevise {
 		m.Mover, m.Seconder, m.Majority, m.Seats = p.Mover, p.Seconder, p.Majority, p.Seats
 	}
 	text, err := withDraftSwitches(m, rest)

@@ -30,31 +30,76 @@ type Command struct {
 
 // Commands lists all card commands in the order of the help.
 var Commands = slices.Concat([]Command{
-	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", cardType: chat.CardPoll, fillSpec: options},
-	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", cardType: chat.CardPoll, fillSpec: voters},
-	{Usage: "/vote NUMBERS", What: "vote; also /vote abstain, /vote none to take it back, and /vote 2 as NAME for a proxy, or as the chair for a person without a working device", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: ballot},
-	{Usage: "/close", What: "end a vote or a list; with the number of the agenda's message, as in /close #12, end the meeting", do: chat.DoClose},
+	{
+		Usage:    "/poll TITLE | A | B",
+		What:     "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m",
+		cardType: chat.CardPoll,
+		fillSpec: options,
+	},
+	{
+		Usage:    "/decide TITLE [| VOTER]…",
+		What:     "open a decision; before the title also: --quorum=5 --majority=two-thirds",
+		cardType: chat.CardPoll,
+		fillSpec: voters,
+	},
+	{
+		Usage:         "/vote NUMBERS",
+		What:          "vote; also /vote abstain, /vote none to take it back, and /vote 2 as NAME for a proxy, or as the chair for a person without a working device",
+		cardType:      chat.CardPoll,
+		do:            chat.DoVote,
+		parseArgument: ballot,
+	},
+	{
+		Usage: "/close",
+		What:  "end a vote or a list; with the number of the agenda's message, as in /close #12, end the meeting",
+		do:    chat.DoClose,
+	},
 }, listCommands(), meetingCommands, []Command{
-	{Usage: "/minutes TITLE", What: `make the minutes of the meeting, or else of today; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`, cardType: chat.CardMinutes, fillSpec: titled},
+	{
+		Usage:    "/minutes TITLE",
+		What:     `make the minutes of the meeting, or else of today; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`,
+		cardType: chat.CardMinutes,
+		fillSpec: titled,
+	},
 	{Usage: "/sign", What: "read minutes; a second /sign signs them", cardType: chat.CardMinutes, do: chat.DoSign},
-	{Usage: "/cards [#MESSAGE]", What: "show the open polls and lists; if there are several, name one as in /vote #12 1"},
+	{
+		Usage: "/cards [#MESSAGE]",
+		What:  "show the open polls and lists; if there are several, name one as in /vote #12 1",
+	},
 })
 
 // listCommands builds the commands for the list-style cards in cardview.Lists.
 func listCommands() (all []Command) {
 	for _, l := range cardview.Lists() {
 		what := "open a " + cardview.TypeSpecs[l.Type].Noun + ", or show the open one"
-		all = append(all, Command{Usage: "/" + string(l.Type) + " [TITLE]", What: what, cardType: l.Type, fillSpec: titled, title: l.Title})
+		all = append(all, Command{
+			Usage:    "/" + string(l.Type) + " [TITLE]",
+			What:     what,
+			cardType: l.Type,
+			fillSpec: titled,
+			title:    l.Title,
+		})
 		for _, c := range l.Commands {
 			_, argument, _ := strings.Cut(c.Usage, " ")
-			all = append(all, Command{Usage: c.Usage, What: c.What, cardType: l.Type, do: c.Do, parseArgument: argumentParsers[strings.Trim(argument, "[]")]})
+			all = append(all, Command{
+				Usage:         c.Usage,
+				What:          c.What,
+				cardType:      l.Type,
+				do:            c.Do,
+				parseArgument: argumentParsers[strings.Trim(argument, "[]")],
+			})
 		}
 	}
 	return all
 }
 
 // argumentParsers maps each argument placeholder of a cardview.Command to its parser.
-var argumentParsers = map[string]func(*chat.Move, *chat.Card, numbers, string) error{"NAME": person, "NUMBER": numbered, "TEXT": text, "TIME": seconds}
+var argumentParsers = map[string]func(*chat.Move, *chat.Card, numbers, string) error{
+	"NAME":   person,
+	"NUMBER": numbered,
+	"TEXT":   text,
+	"TIME":   seconds,
+}
 
 // Find returns the command with the given name, including the slash, or nil.
 func Find(name string) *Command {
@@ -128,7 +173,9 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	if err := a.prepare(found); err != nil {
 		return nil, err
 	}
-	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool { return !c.appliesTo(&card) || id == "" && !c.mayMean(&card) })
+	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool {
+		return !c.appliesTo(&card) || id == "" && !c.mayMean(&card)
+	})
 	if c.cardType == chat.CardAgenda || c.cardType == chat.CardElection {
 		a.cards = newest(a.cards)
 	}
@@ -153,7 +200,9 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 // chooseByOption narrows a.cards to the polls with an option whose text matches the vote, if there are any. A
 // number never selects a poll, because it may be a typo.
 func (a *Asked) chooseByOption() {
-	having := slices.DeleteFunc(slices.Clone(a.cards), func(c chat.Card) bool { return optionCalled(&c, a.argument) == 0 })
+	having := slices.DeleteFunc(slices.Clone(a.cards), func(c chat.Card) bool {
+		return optionCalled(&c, a.argument) == 0
+	})
 	if _, err := numbersIn(a.argument); err != nil && a.argument != "none" && len(having) > 0 {
 		a.cards = having
 	}
@@ -277,7 +326,8 @@ func voters(s *chat.CardSpec, parts []string) {
 
 // choices parses a vote as option numbers or, failing that, as option texts, which may themselves be numeric.
 func choices(m *chat.Move, c *chat.Card, _ numbers, argument string) (err error) {
-	if m.Choices, err = numbersIn(argument); err == nil && hasAll(c, m.Choices) {
+	m.Choices, err = numbersIn(argument)
+	if err == nil && hasAll(c, m.Choices) {
 		return nil
 	}
 	for _, texts := range [][]string{{argument}, strings.Split(argument, ",")} {

@@ -13,33 +13,170 @@ import (
 // This file has the commands of a formal meeting.
 
 var meetingCommands = []Command{
-	{Usage: "/roll [PATH]", What: "show the voter roll, or add the names and weights of an .xlsx or CSV file; before the path: --names=2 --votes=3 --skip=1,9 --keep=4", cardType: chat.CardRoll},
-	{Usage: "/enrol NAME[=VOTES] | …", What: "add people to the roll, or change their weights", cardType: chat.CardRoll, do: chat.DoEnrol, parseArgument: text},
-	{Usage: "/strike NAME", What: "take somebody off the roll", cardType: chat.CardRoll, do: chat.DoStrike, parseArgument: entry},
-	{Usage: "/present [NAME [| PERSON]]", What: "mark somebody as present, or all who are online; PERSON is their name in the room", cardType: chat.CardRoll, do: chat.DoPresent, parseArgument: entry},
-	{Usage: "/absent NAME", What: "mark somebody as absent; /absent all also ends all proxies", cardType: chat.CardRoll, do: chat.DoAbsent, parseArgument: entry},
-	{Usage: "/proxy NAME [| HOLDER]", What: "let HOLDER vote for NAME, or end that proxy", cardType: chat.CardRoll, do: chat.DoProxy, parseArgument: entry},
-	{Usage: "/quorum RULE", What: "set the roll's quorum: 7, 2/3, 50%, >50% or 0", cardType: chat.CardRoll, do: chat.DoQuorum, parseArgument: text},
+	{
+		Usage:    "/roll [PATH]",
+		What:     "show the voter roll, or add the names and weights of an .xlsx or CSV file; before the path: --names=2 --votes=3 --skip=1,9 --keep=4",
+		cardType: chat.CardRoll,
+	},
+	{
+		Usage:         "/enrol NAME[=VOTES] | …",
+		What:          "add people to the roll, or change their weights",
+		cardType:      chat.CardRoll,
+		do:            chat.DoEnrol,
+		parseArgument: text,
+	},
+	{
+		Usage:         "/strike NAME",
+		What:          "take somebody off the roll",
+		cardType:      chat.CardRoll,
+		do:            chat.DoStrike,
+		parseArgument: entry,
+	},
+	{
+		Usage:         "/present [NAME [| PERSON]]",
+		What:          "mark somebody as present, or all who are online; PERSON is their name in the room",
+		cardType:      chat.CardRoll,
+		do:            chat.DoPresent,
+		parseArgument: entry,
+	},
+	{
+		Usage:         "/absent NAME",
+		What:          "mark somebody as absent; /absent all also ends all proxies",
+		cardType:      chat.CardRoll,
+		do:            chat.DoAbsent,
+		parseArgument: entry,
+	},
+	{
+		Usage:         "/proxy NAME [| HOLDER]",
+		What:          "let HOLDER vote for NAME, or end that proxy",
+		cardType:      chat.CardRoll,
+		do:            chat.DoProxy,
+		parseArgument: entry,
+	},
+	{
+		Usage:         "/quorum RULE",
+		What:          "set the roll's quorum: 7, 2/3, 50%, >50% or 0",
+		cardType:      chat.CardRoll,
+		do:            chat.DoQuorum,
+		parseArgument: text,
+	},
 
-	{Usage: "/agenda [TITLE | ITEM | …]", What: "open an agenda, or show the open one", cardType: chat.CardAgenda, fillSpec: options},
-	{Usage: "/add ITEM", What: "add an item to the agenda", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: text},
-	{Usage: "/draft NUMBER TITLE [| TEXT]", What: "draft a motion for item 2, or an amendment to motion 2.1; also --mover=Ana --seconder=Bo --majority=two-thirds; --seats=2 TITLE | A | B drafts an election", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: pointWithText},
-	{Usage: "/revise NUMBER TITLE [| TEXT]", What: "correct an item or a draft, with the switches of /draft; 0 is the title of the agenda", cardType: chat.CardAgenda, do: chat.DoRevise, parseArgument: pointWithText},
-	{Usage: "/propose NUMBER TITLE [| TEXT]", What: "suggest a motion for an item, an amendment to a motion, or a candidate in an election", cardType: chat.CardAgenda, do: chat.DoPropose, parseArgument: pointWithText},
-	{Usage: "/admit NUMBER", What: "accept a proposal; /drop declines it", cardType: chat.CardAgenda, do: chat.DoAdmit, parseArgument: point},
-	{Usage: "/note NUMBER TEXT", What: "set an item's note for the minutes; /note 2 none removes it", cardType: chat.CardAgenda, do: chat.DoNote, parseArgument: pointWithNote},
+	{
+		Usage:    "/agenda [TITLE | ITEM | …]",
+		What:     "open an agenda, or show the open one",
+		cardType: chat.CardAgenda,
+		fillSpec: options,
+	},
+	{
+		Usage:         "/add ITEM",
+		What:          "add an item to the agenda",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoAdd,
+		parseArgument: text,
+	},
+	{
+		Usage:         "/draft NUMBER TITLE [| TEXT]",
+		What:          "draft a motion for item 2, or an amendment to motion 2.1; also --mover=Ana --seconder=Bo --majority=two-thirds; --seats=2 TITLE | A | B drafts an election",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoAdd,
+		parseArgument: pointWithText,
+	},
+	{
+		Usage:         "/revise NUMBER TITLE [| TEXT]",
+		What:          "correct an item or a draft, with the switches of /draft; 0 is the title of the agenda",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoRevise,
+		parseArgument: pointWithText,
+	},
+	{
+		Usage:         "/propose NUMBER TITLE [| TEXT]",
+		What:          "suggest a motion for an item, an amendment to a motion, or a candidate in an election",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoPropose,
+		parseArgument: pointWithText,
+	},
+	{
+		Usage:         "/admit NUMBER",
+		What:          "accept a proposal; /drop declines it",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoAdmit,
+		parseArgument: point,
+	},
+	{
+		Usage:         "/note NUMBER TEXT",
+		What:          "set an item's note for the minutes; /note 2 none removes it",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoNote,
+		parseArgument: pointWithNote,
+	},
 	{Usage: "/raise NUMBER", What: "move it up", cardType: chat.CardAgenda, do: chat.DoRaise, parseArgument: point},
-	{Usage: "/drop NUMBER", What: "take it off the agenda", cardType: chat.CardAgenda, do: chat.DoDrop, parseArgument: point},
-	{Usage: "/begin [NUMBER]", What: "go to an item, or to the next one", cardType: chat.CardAgenda, do: chat.DoBegin, parseArgument: point},
-	{Usage: "/show [NUMBER]", What: "put an item or a draft on the projector; also /show roll, agenda, speakers or questions", cardType: chat.CardAgenda, do: chat.DoShow, parseArgument: shown},
+	{
+		Usage:         "/drop NUMBER",
+		What:          "take it off the agenda",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoDrop,
+		parseArgument: point,
+	},
+	{
+		Usage:         "/begin [NUMBER]",
+		What:          "go to an item, or to the next one",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoBegin,
+		parseArgument: point,
+	},
+	{
+		Usage:         "/show [NUMBER]",
+		What:          "put an item or a draft on the projector; also /show roll, agenda, speakers or questions",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoShow,
+		parseArgument: shown,
+	},
 
-	{Usage: "/put NUMBER [TITLE | TEXT]", What: "put a draft to the vote, with the switches of /motion; TITLE and TEXT are a motion with its carried amendments worked in; a repeat keeps the earlier rules", cardType: chat.CardAgenda, opens: putDraft},
-	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, --by-hands a show of hands, and --exclude=Ana,Bo records a conflict of interest", cardType: chat.CardMotion, fillSpec: worded},
-	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --majority=simple --quorum=50% --exclude=Ana --tellers=Ana,Bo --by-hands", cardType: chat.CardElection, fillSpec: options},
-	{Usage: "/runoff [SWITCHES]", What: "open an election between the tied candidates, or the strongest without a majority", cardType: chat.CardElection, opens: runoff},
-	{Usage: "/tally TOTALS", What: "enter the count of paper or hands, abstentions last: 7 4 1; with several seats, add the ballots: 9 7 4 1 of 12", cardType: chat.CardMotion, do: chat.DoTally, parseArgument: totals},
-	{Usage: "/attest TOTALS", What: "confirm that count as a teller", cardType: chat.CardMotion, do: chat.DoAttest, parseArgument: totals},
-	{Usage: "/void REASON", What: "void the open motion or election, or a closed one as in /void #12 REASON", cardType: chat.CardMotion, do: chat.DoVoid, parseArgument: text},
+	{
+		Usage:    "/put NUMBER [TITLE | TEXT]",
+		What:     "put a draft to the vote, with the switches of /motion; TITLE and TEXT are a motion with its carried amendments worked in; a repeat keeps the earlier rules",
+		cardType: chat.CardAgenda,
+		opens:    putDraft,
+	},
+	{
+		Usage:    "/motion TITLE [| TEXT]",
+		What:     "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, --by-hands a show of hands, and --exclude=Ana,Bo records a conflict of interest",
+		cardType: chat.CardMotion,
+		fillSpec: worded,
+	},
+	{
+		Usage:    "/elect TITLE | A | B",
+		What:     "open an election; before the title: --seats=2 --majority=simple --quorum=50% --exclude=Ana --tellers=Ana,Bo --by-hands",
+		cardType: chat.CardElection,
+		fillSpec: options,
+	},
+	{
+		Usage:    "/runoff [SWITCHES]",
+		What:     "open an election between the tied candidates, or the strongest without a majority",
+		cardType: chat.CardElection,
+		opens:    runoff,
+	},
+	{
+		Usage:         "/tally TOTALS",
+		What:          "enter the count of paper or hands, abstentions last: 7 4 1; with several seats, add the ballots: 9 7 4 1 of 12",
+		cardType:      chat.CardMotion,
+		do:            chat.DoTally,
+		parseArgument: totals,
+	},
+	{
+		Usage:         "/attest TOTALS",
+		What:          "confirm that count as a teller",
+		cardType:      chat.CardMotion,
+		do:            chat.DoAttest,
+		parseArgument: totals,
+	},
+	{
+		Usage:         "/void REASON",
+		What:          "void the open motion or election, or a closed one as in /void #12 REASON",
+		cardType:      chat.CardMotion,
+		do:            chat.DoVoid,
+		parseArgument: text,
+	},
 }
 
 // missing holds the errors for commands that find no card of their type.
@@ -57,7 +194,12 @@ func Read(ctx context.Context, node chat.Cards, q chat.CardQuery) ([]chat.Card, 
 	found, err := node.Cards(ctx, q)
 	for i := range found {
 		if c := &found[i]; c.Type == chat.CardRoll && len(c.Roll.Entries) < c.Listed {
-			whole, err := node.Cards(ctx, chat.CardQuery{Room: q.Room, Username: q.Username, IDs: []string{c.ID}, Names: true})
+			whole, err := node.Cards(ctx, chat.CardQuery{
+				Room:     q.Room,
+				Username: q.Username,
+				IDs:      []string{c.ID},
+				Names:    true,
+			})
 			if err != nil {
 				return nil, err
 			}
@@ -99,7 +241,8 @@ func typedEntries(argument string) (entries []chat.RollEntry, err error) {
 		name, votes, weighted := strings.Cut(part, "=")
 		e := chat.RollEntry{Name: strings.TrimSpace(name)}
 		if weighted {
-			if e.Weight, err = chat.ParseWeight(strings.TrimSpace(votes)); err != nil || e.Weight == 0 {
+			e.Weight, err = chat.ParseWeight(strings.TrimSpace(votes))
+			if err != nil || e.Weight == 0 {
 				return nil, cmp.Or[error](err, chat.Errorf(chat.CodeInvalid, "The weight of %s is 0.", e.Name).WithHint("/strike takes somebody off the roll."))
 			}
 		}
@@ -191,7 +334,8 @@ func ballot(m *chat.Move, c *chat.Card, n numbers, argument string) error {
 			m.For = b.For
 		}
 	}
-	if m.Abstain = strings.EqualFold(argument, "abstain"); m.Abstain {
+	m.Abstain = strings.EqualFold(argument, "abstain")
+	if m.Abstain {
 		return nil
 	}
 	err := choices(m, c, n, argument)

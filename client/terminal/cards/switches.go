@@ -68,8 +68,20 @@ func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string,
 
 func setSwitch(s *chat.CardSpec, word string) (err error) {
 	name, value, _ := strings.Cut(word, "=")
-	flags := map[string]*bool{"--several": &s.Several, "--hide-counts": &s.HideCounts, "--hide-names": &s.HideNames, "--by-hands": &s.ByHands, "--conversation": &s.Conversation}
-	texts := map[string]*string{"--majority": (*string)(&s.Majority), "--quorum": &s.QuorumRule, "--place": &s.Place, "--chair": &s.ChairName, "--secretary": &s.Secretary}
+	flags := map[string]*bool{
+		"--several":      &s.Several,
+		"--hide-counts":  &s.HideCounts,
+		"--hide-names":   &s.HideNames,
+		"--by-hands":     &s.ByHands,
+		"--conversation": &s.Conversation,
+	}
+	texts := map[string]*string{
+		"--majority":  (*string)(&s.Majority),
+		"--quorum":    &s.QuorumRule,
+		"--place":     &s.Place,
+		"--chair":     &s.ChairName,
+		"--secretary": &s.Secretary,
+	}
 	value = strings.Trim(value, `"`)
 	switch number, notNumber := strconv.Atoi(value); {
 	case flags[word] != nil:

@@ -50,7 +50,14 @@ type News struct {
 
 // NewWatch returns a Watch for room. name maps a card's id to the reference used in commands.
 func NewWatch(room chat.Room, name func(id string) string) *Watch {
-	return &Watch{room: room, name: name, known: map[string]*cardState{}, stale: map[string]bool{}, closing: map[string]bool{}, touched: map[string]bool{}}
+	return &Watch{
+		room:    room,
+		name:    name,
+		known:   map[string]*cardState{},
+		stale:   map[string]bool{},
+		closing: map[string]bool{},
+		touched: map[string]bool{},
+	}
 }
 
 // Attached records that a stream of the room has started, so that all open cards are fetched.
@@ -123,7 +130,11 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 		if reflect.DeepEqual(k.line, line) {
 			continue
 		}
-		n := News{Line: line, Words: w.words(c, k, slices.Contains(q.IDs, c.ID)), Late: c.Late && c.State == chat.Final && !k.late}
+		n := News{
+			Line:  line,
+			Words: w.words(c, k, slices.Contains(q.IDs, c.ID)),
+			Late:  c.Late && c.State == chat.Final && !k.late,
+		}
 		if k.line.ID == "" && !c.Closed {
 			n.Until = c.Until
 		}
@@ -168,7 +179,8 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 	}
 	was, shown := k.gist, k.details
 	k.details = details(c, v, k.numbers)
-	if k.gist = gistOf(v); c.Late {
+	k.gist = gistOf(v)
+	if c.Late {
 		v.Warning = "" // reported through News.Late
 	}
 	if was.items != nil {

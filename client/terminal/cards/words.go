@@ -121,7 +121,8 @@ func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth b
 	for _, item := range v.Items {
 		m, marked := g.items[item.ID]
 		if marked && m != was.items[item.ID] || hasNewTotals && item.Bar {
-			if item.Heading = ""; item.Faint {
+			item.Heading = ""
+			if item.Faint {
 				item.Text += " ✓"
 			}
 			changed = append(changed, item)

@@ -31,7 +31,8 @@ func Get[K comparable, V any](c *Cache, key K, compute func() V) V {
 	c.mu.Lock()
 	e, ok := c.current[key].(*entry[V])
 	if !ok {
-		if e, ok = c.previous[key].(*entry[V]); !ok {
+		e, ok = c.previous[key].(*entry[V])
+		if !ok {
 			e = new(entry[V])
 		}
 		if c.current == nil || len(c.current) == maxEntries {

@@ -74,7 +74,8 @@ func (q *Queue) work() {
 		q.mu.Unlock()
 		t.run()
 		q.mu.Lock()
-		if t.active = t.again && !t.stopped; t.active {
+		t.active = t.again && !t.stopped
+		if t.active {
 			q.waiting = append(q.waiting, t)
 		} else {
 			t.done.Done()

@@ -77,7 +77,8 @@ func open(microphone string, capture bool, exchange func([]float32)) (release fu
 				exchange(samples)
 			}
 		})
-		if opened <- err; err == nil {
+		opened <- err
+		if err == nil {
 			<-released
 			stop()
 		}

@@ -92,7 +92,8 @@ func (x *Export) check(k kind, name string) (err error) {
 	switch k {
 	case kindWhatsApp:
 		var w *whatsApp
-		if w, err = openWhatsApp(x.source, name); err == nil {
+		w, err = openWhatsApp(x.source, name)
+		if err == nil {
 			x.format, x.Doubt = w, w.doubt
 		}
 	case kindTelegram:

@@ -128,12 +128,14 @@ func (p dayPart) hour(h int) int {
 
 // cutStamp returns the stamp that begins a line, and the rest of the line.
 func cutStamp(line string) (s stamp, rest string, found bool) {
-	if s, rest, found = cutNumericStamp(line); found {
+	s, rest, found = cutNumericStamp(line)
+	if found {
 		return s, rest, true
 	}
 	begin := line[:min(len(line), maxStampBytes)]
 	if numeric, monthName := inNumbers(begin); numeric != begin {
-		if s, rest, found = cutNumericStamp(numeric + line[len(begin):]); found {
+		s, rest, found = cutNumericStamp(numeric + line[len(begin):])
+		if found {
 			s.style.monthName = monthName
 			return s, rest, true
 		}
@@ -254,13 +256,15 @@ func (v *orderDetector) add(s *stamp, line int) (taken bool) {
 	if s.date != v.last.date {
 		v.onlyEnd = (v.onlyEnd || v.last.date == v.first.date) && [2]int(s.date[:2]) == [2]int(v.first.date[:2])
 	}
-	if v.last = *s; v.twoWays == nil && !walls[0].IsZero() && !walls[1].IsZero() && !walls[0].Equal(walls[1]) {
+	v.last = *s
+	if v.twoWays == nil && !walls[0].IsZero() && !walls[1].IsZero() && !walls[0].Equal(walls[1]) {
 		v.twoWays = new(*s)
 	}
 	for i, wall := range walls {
 		t, day := &v.tallies[i], wall.Truncate(24*time.Hour)
 		if wall.IsZero() {
-			if t.invalid++; t.invalid == 1 {
+			t.invalid++
+			if t.invalid == 1 {
 				t.example, t.line = s.written, line
 			}
 			continue

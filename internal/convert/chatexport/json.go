@@ -82,7 +82,8 @@ func (j *jsonReader) more() bool {
 func (j *jsonReader) next() byte {
 	j.more()
 	rest, _ := io.ReadAll(j.decoder.Buffered())
-	if rest = bytes.TrimSpace(rest); len(rest) == 0 {
+	rest = bytes.TrimSpace(rest)
+	if len(rest) == 0 {
 		return 0
 	}
 	return rest[0]
@@ -214,7 +215,8 @@ type hexEscapes struct{ transform.NopResetter }
 func (hexEscapes) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
 	for read < len(src) {
 		from, _, _ := bytes.Cut(src[read:], []byte(`\`))
-		if from = from[:min(len(from), len(dst)-written)]; len(from) == 0 {
+		from = from[:min(len(from), len(dst)-written)]
+		if len(from) == 0 {
 			from = src[read:min(read+2, len(src))] // a backslash and the escaped character
 		}
 		to := from

@@ -84,7 +84,12 @@ func openSlack(s *source, name string) (*slackExport, error) {
 	}
 	root, prefix := s.slackRoot(dir)
 	dir, name = path.Join(prefix, dir), path.Join(prefix, name)
-	x := &slackExport{source: s, root: root, names: slack.Names{"USLACKBOT": "Slackbot"}, listed: map[string]importstream.Conversation{}}
+	x := &slackExport{
+		source: s,
+		root:   root,
+		names:  slack.Names{"USLACKBOT": "Slackbot"},
+		listed: map[string]importstream.Conversation{},
+	}
 	if err := x.readLists(); err != nil {
 		return nil, err
 	}
@@ -98,7 +103,9 @@ func openSlack(s *source, name string) (*slackExport, error) {
 	for _, folder := range append(folders, dir) {
 		files, _, err := s.list(folder)
 		if err == nil {
-			err = x.add(folder, slices.DeleteFunc(files, func(file string) bool { return !slackDay.MatchString(path.Base(file)) }))
+			err = x.add(folder, slices.DeleteFunc(files, func(file string) bool {
+				return !slackDay.MatchString(path.Base(file))
+			}))
 		}
 		if err != nil {
 			return nil, err
@@ -176,7 +183,11 @@ func (x *slackExport) readListed(j *jsonReader, list string) error {
 	for i, member := range members {
 		members[i] = cmp.Or(scalar(x.names[string(member)]), member)
 	}
-	x.listed[string(cmp.Or(own.Name, id))] = importstream.Conversation{Source: "slack", Key: string(id), Name: cmp.Or(join(", ", members...), name, string(id))}
+	x.listed[string(cmp.Or(own.Name, id))] = importstream.Conversation{
+		Source: "slack",
+		Key:    string(id),
+		Name:   cmp.Or(join(", ", members...), name, string(id)),
+	}
 	return nil
 }
 
@@ -247,7 +258,8 @@ func (x *slackExport) add(dir string, days []string) error {
 			c.Name = stem(days[0])
 		}
 	}
-	if x.channels = append(x.channels, slackChannel{c, days}); len(x.channels) > maxChats {
+	x.channels = append(x.channels, slackChannel{c, days})
+	if len(x.channels) > maxChats {
 		return errChats
 	}
 	return nil
@@ -302,7 +314,8 @@ func (x *slackExport) day(file string, emit func(importstream.Message) error) er
 			for _, m := range x.messages(&row, path.Dir(file)) {
 				waiting, size = append(waiting, m), size+rowBytes+len(m.Text)
 			}
-			if size += len(j.raw); size < sortedBytes {
+			size += len(j.raw)
+			if size < sortedBytes {
 				return nil
 			}
 			return flush()
@@ -347,7 +360,8 @@ func (x *slackExport) messages(row *slackRow, dir string) []importstream.Message
 		}
 		return []importstream.Message{{ID: m.ID, Time: m.Time, System: true, Text: text}}
 	}
-	if m.Bot = row.BotID != "" || row.Subtype == "bot_message"; m.Bot && row.Username != "" {
+	m.Bot = row.BotID != "" || row.Subtype == "bot_message"
+	if m.Bot && row.Username != "" {
 		m.Sender, m.SenderID = string(row.Username), ""
 	}
 	if row.Thread != row.TS {
@@ -365,7 +379,8 @@ func (x *slackExport) messages(row *slackRow, dir string) []importstream.Message
 		if i > 0 {
 			m.ID, m.Text = fmt.Sprintf("%s/%d", row.TS, i+1), ""
 		}
-		if m.File = x.file(f, dir); m.File.Open == nil {
+		m.File = x.file(f, dir)
+		if m.File.Open == nil {
 			m.Text = join("\n", m.Text, string(f.Permalink))
 		}
 		all = append(all, m)

@@ -215,7 +215,8 @@ type limitedReaderAt struct {
 }
 
 func (l *limitedReaderAt) ReadAt(b []byte, offset int64) (int, error) {
-	if l.left -= int64(len(b)); l.left < 0 {
+	l.left -= int64(len(b))
+	if l.left < 0 {
 		return 0, errEntries
 	}
 	return l.from.ReadAt(b, offset)
@@ -298,7 +299,8 @@ func (s *source) attach(name string, places ...string) *importstream.File {
 		}
 		s.report.Files++
 		file.Open = func() (io.ReadCloser, error) {
-			if s.attachedBytes += size; s.attachedBytes > s.maxAttachedBytes {
+			s.attachedBytes += size
+			if s.attachedBytes > s.maxAttachedBytes {
 				return nil, tooMuchUnpacked(s.maxAttachedBytes)
 			}
 			return s.Open(place)
@@ -311,7 +313,8 @@ func (s *source) attach(name string, places ...string) *importstream.File {
 
 // below joins dir and name, or returns "" if name is absolute or escapes dir.
 func below(dir, name string) string {
-	if name = path.Clean(strings.ReplaceAll(name, `\`, "/")); !fs.ValidPath(name) {
+	name = path.Clean(strings.ReplaceAll(name, `\`, "/"))
+	if !fs.ValidPath(name) {
 		return ""
 	}
 	return path.Join(dir, name)

@@ -58,7 +58,8 @@ func openTelegram(s *source, file string) (*telegram, error) {
 		})
 	}, func(c telegramChat) error {
 		c.begins = begins
-		if t.chats = append(t.chats, c); len(t.chats) > maxChats {
+		t.chats = append(t.chats, c)
+		if len(t.chats) > maxChats {
 			return errChats
 		}
 		return nil
@@ -114,7 +115,8 @@ func (t *telegram) conversations(_ Order, take func(importstream.Conversation, m
 			return j.notMessage()
 		}
 		c := chats[0]
-		if chats = chats[1:]; c.begins.IsZero() {
+		chats = chats[1:]
+		if c.begins.IsZero() {
 			return j.skip()
 		}
 		return take(c.conversation(), func(emit func(importstream.Message) error) error {

@@ -143,7 +143,8 @@ func (t *timeline) keep(l datedLine) error {
 // hold buffers a line of a possible agenda. If the buffer exceeds the maximum message size, its lines are
 // released as ordinary messages.
 func (t *timeline) hold(l datedLine) error {
-	if t.held, t.heldBytes = append(t.held, l), t.heldBytes+len(l.text)+1; t.heldBytes > chat.MaxTextBytes {
+	t.held, t.heldBytes = append(t.held, l), t.heldBytes+len(l.text)+1
+	if t.heldBytes > chat.MaxTextBytes {
 		return t.release(time.Time{})
 	}
 	return nil
@@ -156,7 +157,8 @@ func (t *timeline) release(next time.Time) error {
 	agenda := !next.IsZero() && !next.Before(t.last)
 	for _, l := range t.held {
 		if !l.wall.IsZero() {
-			if agenda = agenda && (l.wall.Before(t.last) || l.wall.Sub(next) > maxJump); agenda {
+			agenda = agenda && (l.wall.Before(t.last) || l.wall.Sub(next) > maxJump)
+			if agenda {
 				l.wall = time.Time{}
 				t.source.report.Pasted++
 			}

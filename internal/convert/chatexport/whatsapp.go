@@ -100,7 +100,8 @@ func openWhatsApp(s *source, file string) (*whatsApp, error) {
 			w.written[strings.Clone(sender)]++
 		}
 		w.styles[at.style]++
-		if w.style = cmp.Or(w.style, at.style); at.style != w.style {
+		w.style = cmp.Or(w.style, at.style)
+		if at.style != w.style {
 			return nil
 		}
 		if dated := w.dates.add(at, number); sender == "" {
@@ -259,7 +260,8 @@ func (w *whatsApp) messages(order Order, emit func(importstream.Message) error) 
 		m := importstream.Message{System: true, Text: strings.TrimSpace(text.String())} // text before the first message is a title
 		if first != "" {
 			var media bool
-			if m, media = w.message(first, text.String()); media {
+			m, media = w.message(first, text.String())
+			if media {
 				m.ID = ids.next(m.Sender, wall)
 			}
 		} else if m.Text == "" {

@@ -69,8 +69,17 @@ func (c Conversation) write(w *writer, messages iter.Seq2[Message, error]) error
 			return err
 		}
 		r := archive.Record{
-			Type: archive.Chat, Sender: m.Sender, SenderID: m.SenderID, Message: m.Text, Timestamp: archive.Seconds(m.Time.UnixMilli()),
-			ID: m.ID, ReplyTo: m.ReplyTo, Bot: m.Bot, Room: c.Name, Node: c.Source, Conversation: key,
+			Type:         archive.Chat,
+			Sender:       m.Sender,
+			SenderID:     m.SenderID,
+			Message:      m.Text,
+			Timestamp:    archive.Seconds(m.Time.UnixMilli()),
+			ID:           m.ID,
+			ReplyTo:      m.ReplyTo,
+			Bot:          m.Bot,
+			Room:         c.Name,
+			Node:         c.Source,
+			Conversation: key,
 		}
 		if m.System {
 			r.Type = archive.System

@@ -82,7 +82,8 @@ func (r *Reader) next() (archive.Line, error) {
 func (r *Reader) line() (line []byte, _ error) {
 	for len(line) <= maxRecord {
 		part, err := r.in.ReadSlice('\n')
-		if line = append(line, part...); err == nil {
+		line = append(line, part...)
+		if err == nil {
 			return line[:len(line)-1], nil
 		}
 		if !errors.Is(err, bufio.ErrBufferFull) {

@@ -168,7 +168,8 @@ func (n Names) list(b Value) string {
 	number, _ := strconv.Atoi(b.text("offset"))
 	return join("\n", b.field("elements").each(func(item Value) string {
 		mark := "- "
-		if number++; b.text("style") == "ordered" {
+		number++
+		if b.text("style") == "ordered" {
 			mark = strconv.Itoa(number) + ". "
 		}
 		return strings.Repeat("  ", max(0, min(indent, deepest))) + mark + n.inline(item)

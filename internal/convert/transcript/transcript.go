@@ -87,7 +87,8 @@ func (w *Writer) Add(m chat.Message) error {
 		}
 	}
 	if m.State != chat.Final {
-		if w.Tentative++; w.Tentative == 1 {
+		w.Tentative++
+		if w.Tentative == 1 {
 			w.last = chat.Message{}
 			if err := w.write("legend", w.words.Legend, ""); err != nil {
 				return err
@@ -153,8 +154,12 @@ func (w *Writer) line(m *chat.Message) line {
 	hash := fnv.New32a()
 	hash.Write([]byte(m.SenderID))
 	l := line{
-		MessageText: w.words.Tell(m), ID: m.ID, Time: zone.Local(m.Time).Format("15:04"), Hue: hash.Sum32() % 360, System: !m.Kind.Said(),
-		ReplyTo: m.ReplyTo,
+		MessageText: w.words.Tell(m),
+		ID:          m.ID,
+		Time:        zone.Local(m.Time).Format("15:04"),
+		Hue:         hash.Sum32() % 360,
+		System:      !m.Kind.Said(),
+		ReplyTo:     m.ReplyTo,
 	}
 	if m.Bot {
 		l.Bot = w.words.Bot
@@ -191,7 +196,8 @@ func (w *Writer) remember(l *line) {
 		quote := w.quote(name, text)
 		w.quotes[l.ID] = func() string { return quote }
 	}
-	if w.order = append(w.order, l.ID); len(w.order) > quotable {
+	w.order = append(w.order, l.ID)
+	if len(w.order) > quotable {
 		delete(w.quotes, w.order[0])
 		w.order = w.order[1:]
 	}

@@ -33,7 +33,8 @@ func Name(name string) string {
 		}
 		return r
 	}, name)
-	switch name = strings.Trim(name, " ."); {
+	name = strings.Trim(name, " .")
+	switch {
 	case name == "":
 		return "file"
 	case len(name) > maxNameBytes:

@@ -64,5 +64,10 @@ func (m *keymap) keyOf(code int, action glfw.Action, mods glfw.ModifierKey) inpu
 	if symbol == altGr {
 		m.isAltGrHeld = action != glfw.Release
 	}
-	return inputmethod.Key{Symbol: uint32(symbol), Code: uint32(code), Modifiers: uint32(state), Release: action == glfw.Release}
+	return inputmethod.Key{
+		Symbol:    uint32(symbol),
+		Code:      uint32(code),
+		Modifiers: uint32(state),
+		Release:   action == glfw.Release,
+	}
 }

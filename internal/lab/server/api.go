@@ -72,7 +72,10 @@ func (s *Server) describe(w http.ResponseWriter, _ []byte) error {
 		Catalog lab.Catalog    `json:"catalog"`
 		Limits  map[string]int `json:"limits"`
 	}{s.start, lab.Load(), map[string]int{
-		"minNodes": timeline.MinNodes, "maxNodes": timeline.MaxNodes, "sceneSize": timeline.MaxSceneSize, "text": timeline.MaxText,
+		"minNodes":  timeline.MinNodes,
+		"maxNodes":  timeline.MaxNodes,
+		"sceneSize": timeline.MaxSceneSize,
+		"text":      timeline.MaxText,
 	}})
 	return nil
 }
@@ -128,7 +131,8 @@ func simulate(body []byte) (lab.Result, error) {
 		r.Scene = lab.NewScene(r.Nodes, r.Ordering)
 	}
 	if r.Rule != nil {
-		if r.Scene, err = lab.WithRule(r.Scene, *r.Rule); err != nil {
+		r.Scene, err = lab.WithRule(r.Scene, *r.Rule)
+		if err != nil {
 			return lab.Result{}, err
 		}
 	}

@@ -92,7 +92,12 @@ func (s *Server) redeem(ticket string) bool {
 
 // Serve answers requests until ctx ends, and then returns nil.
 func (s *Server) Serve(ctx context.Context) error {
-	srv := &http.Server{Handler: s.handler(), MaxHeaderBytes: maxHeaderBytes, ReadTimeout: readTimeout, WriteTimeout: writeTimeout}
+	srv := &http.Server{
+		Handler:        s.handler(),
+		MaxHeaderBytes: maxHeaderBytes,
+		ReadTimeout:    readTimeout,
+		WriteTimeout:   writeTimeout,
+	}
 	defer context.AfterFunc(ctx, func() { srv.Close() })()
 	if err := srv.Serve(netutil.LimitListener(s.listener, maxConnections)); ctx.Err() == nil {
 		return fmt.Errorf("lab: %w", err)
@@ -143,7 +148,12 @@ func serveFile(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	// Package mime's results depend on the system. Other types are detected from the content.
-	types := map[string]string{".js": "text/javascript", ".css": "text/css", ".html": "text/html", ".svg": "image/svg+xml"}
+	types := map[string]string{
+		".js":   "text/javascript",
+		".css":  "text/css",
+		".html": "text/html",
+		".svg":  "image/svg+xml",
+	}
 	if t, ok := types[path.Ext(name)]; ok {
 		w.Header().Set("Content-Type", t+"; charset=utf-8")
 	}

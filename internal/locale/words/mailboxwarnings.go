@@ -30,7 +30,8 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 		return names + " is online, but makes nothing final. It was probably restored or moved, and waits until every member's device has been online.",
 			"People can go on writing and reading. Its owner sees whom it waits for, on the other computer: tertulia status"
 	case w.Kind == chat.WarnMailboxRestored:
-		if hint = "An administrator can take its votes back"; w.Admin {
+		hint = "An administrator can take its votes back"
+		if w.Admin {
 			hint = "Take its votes back"
 		}
 		return names + " was restored from an older backup. It settles the order, so nothing becomes final.",
@@ -85,7 +86,9 @@ func fullMessage(w chat.Warning) string {
 		message = "The mailbox " + List(w.Members)
 	}
 	why := map[chat.Shortage]string{
-		chat.ShortOfDisk: ": its disk is nearly full", chat.ShortOfQuota: ": the room has reached its quota", chat.ShortOfFiles: ": the room has too many there",
+		chat.ShortOfDisk:  ": its disk is nearly full",
+		chat.ShortOfQuota: ": the room has reached its quota",
+		chat.ShortOfFiles: ": the room has too many there",
 	}[w.Shortage]
 	if w.OnlyFiles {
 		return message + " has no space for files" + why + ". It still takes messages."

@@ -27,7 +27,8 @@ func OfReader(name string, offset int) *time.Location {
 	place, err := time.LoadLocation(name)
 	if err != nil || place == time.UTC || place == time.Local || len(named) >= maxNamed {
 		offset %= day
-		if key = offset; named[key] != nil {
+		key = offset
+		if named[key] != nil {
 			return named[key]
 		}
 		place = time.FixedZone("reader", offset*60) // needs a name: package time shares unnamed fixed zones

@@ -11,13 +11,21 @@ import (
 
 func init() {
 	Types[chat.CardAgenda] = Type{
-		emoji: "📋", open: newAgenda, table: agendaTable, meeting: true,
-		text: func(o *Opening) string { return numberedLines(o.Terms.Items) },
+		emoji:   "📋",
+		open:    newAgenda,
+		table:   agendaTable,
+		meeting: true,
+		text:    func(o *Opening) string { return numberedLines(o.Terms.Items) },
 		Moves: map[chat.Action]Fields{
-			chat.DoAdd: {Needs: "text", Takes: "item mover seconder majority seats"}, chat.DoRevise: {Needs: "item text", Takes: "mover seconder majority seats"},
-			chat.DoNote: {Needs: "item", Takes: "text"}, chat.DoPropose: {Needs: "item text", anybody: true}, chat.DoAdmit: {Needs: "item", Takes: "seconder"},
-			chat.DoDrop: {Needs: "item"}, chat.DoRaise: {Needs: "item"},
-			chat.DoBegin: {Takes: "item"}, chat.DoShow: {Takes: "item"},
+			chat.DoAdd:     {Needs: "text", Takes: "item mover seconder majority seats"},
+			chat.DoRevise:  {Needs: "item text", Takes: "mover seconder majority seats"},
+			chat.DoNote:    {Needs: "item", Takes: "text"},
+			chat.DoPropose: {Needs: "item text", anybody: true},
+			chat.DoAdmit:   {Needs: "item", Takes: "seconder"},
+			chat.DoDrop:    {Needs: "item"},
+			chat.DoRaise:   {Needs: "item"},
+			chat.DoBegin:   {Takes: "item"},
+			chat.DoShow:    {Takes: "item"},
 		},
 	}
 }
@@ -203,8 +211,18 @@ func (a *agenda) show(c *chat.Card, to *Reader) {
 	number := 0
 	for _, p := range a.outline() {
 		item := chat.CardItem{
-			ID: p.id, Parent: p.parent, Point: p.of, Text: p.text, Time: p.began, Now: p.id == a.current && !c.Closed,
-			Note: p.note, NotedAt: p.noted, Mover: p.mover, Seconder: p.seconder, Majority: p.majority, Seats: p.seats,
+			ID:       p.id,
+			Parent:   p.parent,
+			Point:    p.of,
+			Text:     p.text,
+			Time:     p.began,
+			Now:      p.id == a.current && !c.Closed,
+			Note:     p.note,
+			NotedAt:  p.noted,
+			Mover:    p.mover,
+			Seconder: p.seconder,
+			Majority: p.majority,
+			Seats:    p.seats,
 		}
 		if by := p.proposer; by != nil {
 			item.Proposed, item.By, item.Own = true, to.Person(*by), by.Key == to.Key

@@ -244,7 +244,8 @@ func (b *ballotBox) hasQuorum() bool { return b.summary.Turnout(b.cast) >= b.sum
 // showOptions fills in the state of the vote. options are the texts of all options, including the abstention.
 func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 	summary, own := b.summary, b.casts[Key(to.Key)]
-	if summary.Holder = to.holder(b.Roll); to.Names {
+	summary.Holder = to.holder(b.Roll)
+	if to.Names {
 		summary.Entries = to.Shown(b.Roll)
 	}
 	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended, Original: b.Original, Mover: b.Mover, Seconder: b.Seconder}
@@ -301,7 +302,12 @@ func (b *ballotBox) showEntered(t *chat.Tally, to *Reader) {
 
 func (b *ballotBox) ballotOf(entry int) chat.Ballot {
 	e := &b.Roll[entry]
-	ballot := chat.Ballot{For: pick(e.Proxy != "", e.Name, ""), Weight: e.Weight, Choices: b.ballots[entry], ByChair: b.byChair[entry]}
+	ballot := chat.Ballot{
+		For:     pick(e.Proxy != "", e.Name, ""),
+		Weight:  e.Weight,
+		Choices: b.ballots[entry],
+		ByChair: b.byChair[entry],
+	}
 	if b.Majority == "" && slices.Contains(ballot.Choices, len(b.counts)) {
 		ballot.Choices, ballot.Abstained = nil, true
 	}

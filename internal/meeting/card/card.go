@@ -249,9 +249,20 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 		to.Person = Voter.Person
 	}
 	c := chat.Card{
-		ID: b.id, CardSpec: chat.CardSpec{Type: o.Type, Title: o.Title, Until: b.Until(), Language: o.Language, HideNames: o.HideNames},
+		ID: b.id,
+		CardSpec: chat.CardSpec{
+			Type:      o.Type,
+			Title:     o.Title,
+			Until:     b.Until(),
+			Language:  o.Language,
+			HideNames: o.HideNames,
+		},
 		Topic:  o.Topic(),
-		Author: to.Person(b.opened.By), Time: b.opened.Time, State: chat.Tentative, Chair: to.Admin || to.Key == b.author, Late: b.late[to.Key],
+		Author: to.Person(b.opened.By),
+		Time:   b.opened.Time,
+		State:  chat.Tentative,
+		Chair:  to.Admin || to.Key == b.author,
+		Late:   b.late[to.Key],
 	}
 	if end := b.closed; end != nil {
 		c.Closed, c.ClosedBy, c.ClosedAt, c.Index = true, to.Person(end.By), end.Time, end.Index

@@ -9,7 +9,13 @@ import (
 
 func init() {
 	Types[chat.CardElection] = Type{
-		emoji: "🗳️", open: newElection, table: electionTable, Unnamed: true, Since: 3, meeting: true, Moves: ballotMoves,
+		emoji:   "🗳️",
+		open:    newElection,
+		table:   electionTable,
+		Unnamed: true,
+		Since:   3,
+		meeting: true,
+		Moves:   ballotMoves,
 		text: func(o *Opening) string {
 			return "\n" + fmt.Sprintf(In(o.Language)("Seats: %d", "Vagas: %d"), o.Terms.Seats) + numberedLines(o.Terms.Items)
 		},

@@ -22,7 +22,8 @@ func set[T any](j *undoLog, to *T, value T) {
 func put[K comparable, V any](j *undoLog, in map[K]V, key K, value V) {
 	was, had := in[key]
 	*j = append(*j, func() {
-		if in[key] = was; !had {
+		in[key] = was
+		if !had {
 			delete(in, key)
 		}
 	})

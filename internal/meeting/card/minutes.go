@@ -9,7 +9,12 @@ import (
 )
 
 func init() {
-	Types[chat.CardMinutes] = Type{emoji: "📝", open: newMinutes, table: minutesTable, Moves: map[chat.Action]Fields{chat.DoSign: {anybody: true}}}
+	Types[chat.CardMinutes] = Type{
+		emoji: "📝",
+		open:  newMinutes,
+		table: minutesTable,
+		Moves: map[chat.Action]Fields{chat.DoSign: {anybody: true}},
+	}
 }
 
 // maxZone is the largest offset of a time zone, in seconds.
@@ -81,7 +86,12 @@ func (ms *minutes) show(c *chat.Card, to *Reader) {
 		c.Place, c.ChairName, c.Secretary, c.Conversation = t.Place, t.Chair, t.Secretary, t.Conversation || ms.stretch.Version < 3
 	}
 	for _, m := range ms.list {
-		c.Items = append(c.Items, chat.CardItem{ID: m.By.ID(), By: to.Person(m.By), Time: m.Time, Own: m.By.Key == to.Key})
+		c.Items = append(c.Items, chat.CardItem{
+			ID:   m.By.ID(),
+			By:   to.Person(m.By),
+			Time: m.Time,
+			Own:  m.By.Key == to.Key,
+		})
 	}
 }
 

@@ -9,13 +9,23 @@ import (
 
 func init() {
 	Types[chat.CardMotion] = Type{
-		emoji: "🗳️", open: newMotion, table: motionTable, Unnamed: true, Since: 3, meeting: true, text: motionText, Moves: ballotMoves,
+		emoji:   "🗳️",
+		open:    newMotion,
+		table:   motionTable,
+		Unnamed: true,
+		Since:   3,
+		meeting: true,
+		text:    motionText,
+		Moves:   ballotMoves,
 	}
 }
 
 // ballotMoves are the actions of motions and elections.
 var ballotMoves = map[chat.Action]Fields{
-	chat.DoVote: voteFields, chat.DoVoid: {Needs: "text"}, chat.DoTally: {Needs: "totals", Takes: "cast"}, chat.DoAttest: {Needs: "totals", Takes: "cast"},
+	chat.DoVote:   voteFields,
+	chat.DoVoid:   {Needs: "text"},
+	chat.DoTally:  {Needs: "totals", Takes: "cast"},
+	chat.DoAttest: {Needs: "totals", Takes: "cast"},
 }
 
 // motion is the state of a decision by the roll (C11).

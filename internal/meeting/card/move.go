@@ -75,7 +75,14 @@ const (
 // MoveOf converts a [chat.Move] to its stored form, leaving Counter and the entries of a roll unset.
 func MoveOf(m *chat.Move) Move {
 	move := Move{Do: m.Do, Choices: m.Choices, Item: m.Item, Text: strings.TrimSpace(m.Text), Seconds: m.Seconds}
-	move.Details = Details{For: m.For, Abstain: m.Abstain, Totals: m.Totals, Cast: m.Cast, Majority: m.Majority, Seats: m.Seats}
+	move.Details = Details{
+		For:      m.For,
+		Abstain:  m.Abstain,
+		Totals:   m.Totals,
+		Cast:     m.Cast,
+		Majority: m.Majority,
+		Seats:    m.Seats,
+	}
 	move.Details.Mover, move.Details.Seconder = strings.TrimSpace(m.Mover), strings.TrimSpace(m.Seconder)
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
 		move.Item = ""
@@ -86,14 +93,29 @@ func MoveOf(m *chat.Move) Move {
 // OpeningOf converts s to its stored form, leaving all lists of people unset.
 func OpeningOf(s *chat.CardSpec) *Opening {
 	o := &Opening{
-		Type: s.Type, Title: strings.TrimSpace(s.Title), Language: s.Language, HideNames: s.HideNames,
-		Several: s.Several, HideCounts: s.HideCounts, Answer: s.Answer, Majority: s.Majority, Quorum: s.Quorum,
+		Type:       s.Type,
+		Title:      strings.TrimSpace(s.Title),
+		Language:   s.Language,
+		HideNames:  s.HideNames,
+		Several:    s.Several,
+		HideCounts: s.HideCounts,
+		Answer:     s.Answer,
+		Majority:   s.Majority,
+		Quorum:     s.Quorum,
 	}
 	for _, option := range s.Options {
 		o.Options = append(o.Options, strings.TrimSpace(option))
 	}
 	if Types[s.Type].meeting {
-		o.Terms = Terms{Quorum: s.QuorumRule, Items: o.Options, Majority: s.Majority, Text: strings.TrimSpace(s.Text), Seats: s.Seats, HideCounts: s.HideCounts, ByHands: s.ByHands}
+		o.Terms = Terms{
+			Quorum:     s.QuorumRule,
+			Items:      o.Options,
+			Majority:   s.Majority,
+			Text:       strings.TrimSpace(s.Text),
+			Seats:      s.Seats,
+			HideCounts: s.HideCounts,
+			ByHands:    s.ByHands,
+		}
 		if s.Quorum != 0 {
 			o.Terms.Quorum = strconv.Itoa(s.Quorum)
 		}

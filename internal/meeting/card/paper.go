@@ -143,6 +143,10 @@ func (b *ballotBox) showPaper(c *chat.Card, to *Reader) {
 	c.Tally.Entered, c.ByHands, c.HideCounts = b.paper.entered, b.ByHands, false
 	c.Tally.Blank = b.blank()
 	for _, t := range b.Tellers {
-		c.Tally.Tellers = append(c.Tally.Tellers, chat.Teller{Person: to.Person(t), Confirmed: slices.Contains(b.paper.confirmed, t.Key), Own: t.Key == to.Key})
+		c.Tally.Tellers = append(c.Tally.Tellers, chat.Teller{
+			Person:    to.Person(t),
+			Confirmed: slices.Contains(b.paper.confirmed, t.Key),
+			Own:       t.Key == to.Key,
+		})
 	}
 }

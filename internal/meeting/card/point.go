@@ -28,7 +28,15 @@ type point struct {
 // a nil parent makes it an item.
 func newPoint(m *Played, parent *point) (point, error) {
 	d := &m.Details
-	p := point{id: d.ID, parent: m.Item, text: m.Text, mover: d.Mover, seconder: d.Seconder, majority: d.Majority, seats: d.Seats}
+	p := point{
+		id:       d.ID,
+		parent:   m.Item,
+		text:     m.Text,
+		mover:    d.Mover,
+		seconder: d.Seconder,
+		majority: d.Majority,
+		seats:    d.Seats,
+	}
 	proposed := m.Do == chat.DoPropose
 	if proposed {
 		p = point{id: p.id, parent: p.parent, text: p.text, mover: m.By.Name, proposer: &m.By}
@@ -123,7 +131,8 @@ func SplitMotion(text string) (title, wording string) {
 // CandidatesIn returns the candidates in the wording of an election's draft: one for each line that is not blank.
 func CandidatesIn(wording string) (names []string) {
 	for line := range strings.Lines(wording) {
-		if line = strings.Trim(line, " \t\r\n"); line != "" {
+		line = strings.Trim(line, " \t\r\n")
+		if line != "" {
 			names = append(names, line)
 		}
 	}

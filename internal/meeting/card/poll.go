@@ -10,8 +10,12 @@ import (
 
 func init() {
 	Types[chat.CardPoll] = Type{
-		emoji: "📊", open: newPoll, table: pollTable, Unnamed: true, Since: 1,
-		Moves: map[chat.Action]Fields{chat.DoVote: voteFields},
+		emoji:   "📊",
+		open:    newPoll,
+		table:   pollTable,
+		Unnamed: true,
+		Since:   1,
+		Moves:   map[chat.Action]Fields{chat.DoVote: voteFields},
 	}
 }
 
@@ -147,7 +151,11 @@ func (p *poll) show(c *chat.Card, to *Reader) {
 	}
 	counted := c.Closed || !p.HideCounts
 	for i, option := range c.Options {
-		item := chat.CardItem{ID: strconv.Itoa(i + 1), Text: option, Chosen: slices.Contains(p.ballots[to.Key].choices, i+1)}
+		item := chat.CardItem{
+			ID:     strconv.Itoa(i + 1),
+			Text:   option,
+			Chosen: slices.Contains(p.ballots[to.Key].choices, i+1),
+		}
 		if counted {
 			item.Count = p.counts[i]
 		}

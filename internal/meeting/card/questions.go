@@ -14,10 +14,19 @@ import (
 
 func init() {
 	Types[chat.CardQuestions] = Type{
-		emoji: "❓", open: newQuestions, table: questionsTable, Unnamed: true, Since: 1, Record: questionsRecord,
+		emoji:   "❓",
+		open:    newQuestions,
+		table:   questionsTable,
+		Unnamed: true,
+		Since:   1,
+		Record:  questionsRecord,
 		Moves: map[chat.Action]Fields{
-			chat.DoAsk: {Needs: "text", anybody: true}, chat.DoUpvote: {Needs: "item", counted: true}, chat.DoUnvote: {Needs: "item", counted: true},
-			chat.DoAnswer: {Needs: "item"}, chat.DoReopen: {Needs: "item"}, chat.DoRemove: {Needs: "item"},
+			chat.DoAsk:    {Needs: "text", anybody: true},
+			chat.DoUpvote: {Needs: "item", counted: true},
+			chat.DoUnvote: {Needs: "item", counted: true},
+			chat.DoAnswer: {Needs: "item"},
+			chat.DoReopen: {Needs: "item"},
+			chat.DoRemove: {Needs: "item"},
 		},
 	}
 }
@@ -88,14 +97,28 @@ func (qs *questions) ask(m *Played) error {
 		return errFull
 	}
 	put(qs.journal, qs.asked, m.By.Key, qs.asked[m.By.Key]+1)
-	set(qs.journal, &qs.list, append(qs.list, &question{id: id, text: m.Text, by: m.By, at: m.Time, votes: map[ordering.PersonKey]bool{}}))
+	set(qs.journal, &qs.list, append(qs.list, &question{
+		id:    id,
+		text:  m.Text,
+		by:    m.By,
+		at:    m.Time,
+		votes: map[ordering.PersonKey]bool{},
+	}))
 	return nil
 }
 
 func (qs *questions) show(c *chat.Card, to *Reader) {
 	var answered []chat.CardItem
 	for _, q := range qs.list {
-		item := chat.CardItem{ID: q.id, Text: q.text, Time: q.at, Count: q.count, Chosen: q.votes[to.Key], Own: q.by.Key == to.Key, Done: q.answered}
+		item := chat.CardItem{
+			ID:     q.id,
+			Text:   q.text,
+			Time:   q.at,
+			Count:  q.count,
+			Chosen: q.votes[to.Key],
+			Own:    q.by.Key == to.Key,
+			Done:   q.answered,
+		}
 		if !qs.unnamed {
 			item.By = to.Person(q.by)
 		}

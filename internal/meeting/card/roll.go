@@ -11,12 +11,19 @@ import (
 
 func init() {
 	Types[chat.CardRoll] = Type{
-		emoji: "👥", open: newRoll, table: rollTable, meeting: true,
-		text: func(o *Opening) string { return numberedLines(namesOf(o.Terms.Roll)) },
+		emoji:   "👥",
+		open:    newRoll,
+		table:   rollTable,
+		meeting: true,
+		text:    func(o *Opening) string { return numberedLines(namesOf(o.Terms.Roll)) },
 		// A node turns present, absent and proxy into enrol, which replaces whole entries.
 		Moves: map[chat.Action]Fields{
-			chat.DoEnrol: {Needs: "voters", Takes: "replace"}, chat.DoStrike: {Needs: "item"}, chat.DoQuorum: {Takes: "text"},
-			chat.DoPresent: {Takes: "item text"}, chat.DoAbsent: {Takes: "item"}, chat.DoProxy: {Needs: "item", Takes: "text"},
+			chat.DoEnrol:   {Needs: "voters", Takes: "replace"},
+			chat.DoStrike:  {Needs: "item"},
+			chat.DoQuorum:  {Takes: "text"},
+			chat.DoPresent: {Takes: "item text"},
+			chat.DoAbsent:  {Takes: "item"},
+			chat.DoProxy:   {Needs: "item", Takes: "text"},
 		},
 	}
 }
@@ -46,7 +53,8 @@ func (r *roll) play(m *Played) error {
 		}
 		entries = withEntries(entries, m.Details.Roll)
 	case chat.DoStrike:
-		if entries = withoutEntry(entries, m.Item); len(entries) == len(r.entries) {
+		entries = withoutEntry(entries, m.Item)
+		if len(entries) == len(r.entries) {
 			return errNoSuchItem
 		}
 	case chat.DoQuorum:
@@ -164,7 +172,8 @@ func (to *Reader) holder(entries []Entry) string {
 
 func (r *roll) show(c *chat.Card, to *Reader) {
 	sum := r.summary
-	if sum.Holder = to.holder(r.entries); to.Names || len(r.entries) <= chat.MaxNamed {
+	sum.Holder = to.holder(r.entries)
+	if to.Names || len(r.entries) <= chat.MaxNamed {
 		sum.Entries = to.Shown(r.entries)
 	}
 	c.Roll, c.Listed = &sum, len(r.entries)

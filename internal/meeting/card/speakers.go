@@ -9,9 +9,17 @@ import (
 
 func init() {
 	Types[chat.CardSpeakers] = Type{
-		emoji: "✋", open: newSpeakers, table: speakersTable, Since: 1, Record: speakersRecord,
+		emoji:  "✋",
+		open:   newSpeakers,
+		table:  speakersTable,
+		Since:  1,
+		Record: speakersRecord,
 		Moves: map[chat.Action]Fields{
-			chat.DoHand: {counted: true}, chat.DoLower: {Takes: "item"}, chat.DoNext: {Takes: "item"}, chat.DoUp: {Needs: "item"}, chat.DoTime: {Needs: "seconds"},
+			chat.DoHand:  {counted: true},
+			chat.DoLower: {Takes: "item"},
+			chat.DoNext:  {Takes: "item"},
+			chat.DoUp:    {Needs: "item"},
+			chat.DoTime:  {Needs: "seconds"},
 		},
 	}
 }
@@ -108,7 +116,14 @@ func (s *speakers) endTurn() {
 
 func (s *speakers) show(c *chat.Card, to *Reader) {
 	add := func(t turn, now, done bool) {
-		c.Items = append(c.Items, chat.CardItem{ID: t.ID(), By: to.Person(t.Voter), Time: t.since, Own: t.Key == to.Key, Now: now, Done: done})
+		c.Items = append(c.Items, chat.CardItem{
+			ID:   t.ID(),
+			By:   to.Person(t.Voter),
+			Time: t.since,
+			Own:  t.Key == to.Key,
+			Now:  now,
+			Done: done,
+		})
 	}
 	c.Seconds = s.seconds
 	if s.now != nil && !c.Closed {

@@ -22,11 +22,21 @@ type words struct {
 var (
 	english = words{
 		"Result", "Closed", [...]string{"For", "Against", "Abstain"},
-		map[chat.Verdict]string{chat.Carried: "Carried", chat.NotCarried: "Not carried", chat.NoQuorum: "Not carried: too few voted", chat.Voided: "Void"},
+		map[chat.Verdict]string{
+			chat.Carried:    "Carried",
+			chat.NotCarried: "Not carried",
+			chat.NoQuorum:   "Not carried: too few voted",
+			chat.Voided:     "Void",
+		},
 	}
 	portuguese = words{
 		"Resultado", "Encerrado", [...]string{"A favor", "Contra", "Abstenção"},
-		map[chat.Verdict]string{chat.Carried: "Aprovada", chat.NotCarried: "Rejeitada", chat.NoQuorum: "Não aprovada: faltou quórum", chat.Voided: "Anulada"},
+		map[chat.Verdict]string{
+			chat.Carried:    "Aprovada",
+			chat.NotCarried: "Rejeitada",
+			chat.NoQuorum:   "Não aprovada: faltou quórum",
+			chat.Voided:     "Anulada",
+		},
 	}
 )
 

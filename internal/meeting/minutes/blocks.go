@@ -18,7 +18,12 @@ func (m *Minutes) Blocks() (list []chat.MinutesBlock) {
 				text = formattedText(text)
 			}
 			if b.shape != autograph {
-				list = append(list, chat.MinutesBlock{Shape: string(b.shape), Label: notes(b.lead, oneLine(b.label)), Text: text, Note: oneLine(b.note)})
+				list = append(list, chat.MinutesBlock{
+					Shape: string(b.shape),
+					Label: notes(b.lead, oneLine(b.label)),
+					Text:  text,
+					Note:  oneLine(b.note),
+				})
 			}
 		}
 	}

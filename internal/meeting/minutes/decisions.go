@@ -45,7 +45,12 @@ func (m *Minutes) decisions(w *words, x *meetingWords) []block {
 			outcome = m.outcome(w, &c)[0]
 		}
 		item := m.itemOf(&c) + 1
-		list = append(list, block{shape: group, label: notes(when(item > 0, fmt.Sprintf(x.item, item)), c.Title), text: outcome, note: m.earlierVoids(&c)})
+		list = append(list, block{
+			shape: group,
+			label: notes(when(item > 0, fmt.Sprintf(x.item, item)), c.Title),
+			text:  outcome,
+			note:  m.earlierVoids(&c),
+		})
 		if c.Verdict == chat.Carried && c.Tally != nil && c.Text != "" {
 			text := sentences(when(c.Tally.Original == "", x.amendments(&c)), c.Text)
 			if len(text) > maxSummaryWording {

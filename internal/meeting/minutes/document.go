@@ -73,11 +73,17 @@ func (m *Minutes) firstParts(w *words) []part {
 	}
 	head = append(head, m.warnings()...)
 	names := m.participants(nil)
-	present := []block{{shape: section, text: fmt.Sprintf("%s (%d)", w.present, len(names))}, {shape: roll, text: cmp.Or(strings.Join(names, ", "), w.nobody)}}
+	present := []block{{shape: section, text: fmt.Sprintf("%s (%d)", w.present, len(names))}, {
+		shape: roll,
+		text:  cmp.Or(strings.Join(names, ", "), w.nobody),
+	}}
 	return []part{
 		{"heading", head}, {"present", present},
 		{"decisions", m.results(w, func(c *chat.Card) bool { return c.Majority != "" && !c.Unofficial }, block{shape: section, text: w.decisions})},
-		{"others", m.results(w, isOther, block{shape: section, text: m.addedWords().others}, block{shape: paragraph, text: m.addedWords().othersAre})},
+		{"others", m.results(w, isOther, block{shape: section, text: m.addedWords().others}, block{
+			shape: paragraph,
+			text:  m.addedWords().othersAre,
+		})},
 		{"results", m.results(w, func(c *chat.Card) bool { return c.Majority == "" }, block{shape: section, text: w.results})},
 		{"conversation", m.conversation(w)},
 	}
@@ -87,7 +93,12 @@ func (m *Minutes) firstParts(w *words) []part {
 func (m *Minutes) closingParts(w *words) []part {
 	signed := []block{{shape: section, text: w.signatures}}
 	for _, v := range m.Signers {
-		signed = append(signed, block{shape: person, label: v.Name, text: Digits(v.Key), note: notes(v.Time.Format(minute), when(!v.Present, w.absent))})
+		signed = append(signed, block{
+			shape: person,
+			label: v.Name,
+			text:  Digits(v.Key),
+			note:  notes(v.Time.Format(minute), when(!v.Present, w.absent)),
+		})
 	}
 	if len(m.Signers) == 0 {
 		signed = append(signed, block{shape: verdict, text: w.unsigned})
@@ -160,7 +171,8 @@ func (m *Minutes) conversation(w *words) []block {
 		if p.ReplyTo != nil {
 			of = earlier[*p.ReplyTo]
 		}
-		if earlier[s.Entry.ID()] = s; of != nil && !told[of] && m.isResultOf(s, of) {
+		earlier[s.Entry.ID()] = s
+		if of != nil && !told[of] && m.isResultOf(s, of) {
 			told[of] = true
 			continue
 		}
@@ -169,7 +181,12 @@ func (m *Minutes) conversation(w *words) []block {
 			list = append(list, block{shape: subject, text: day, index: s.Index})
 		}
 		b := block{
-			shape: message, index: s.Index, lead: fmt.Sprintf("%d · %s", s.Index, at.Format("15:04")), label: m.writer(s), text: p.Text, formatted: m.version() >= 2,
+			shape:     message,
+			index:     s.Index,
+			lead:      fmt.Sprintf("%d · %s", s.Index, at.Format("15:04")),
+			label:     m.writer(s),
+			text:      p.Text,
+			formatted: m.version() >= 2,
 			note: notes(
 				when(s.Gone, w.deleted), when(s.deleted && !s.Gone, w.later), when(s.Unread && !s.deleted, w.unread), when(p.Bot, w.bot),
 				when(p.From != "", fmt.Sprintf(w.forwarded, p.From)), when(s.edited, w.edited)),
@@ -291,12 +308,19 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 			item.Text = w.choices[i]
 		}
 		list = append(list, block{
-			shape: count, label: item.Text, text: when(counted, strconv.Itoa(item.Count)),
-			note: notes(when(slices.Contains(c.Answer, i+1), w.right), m.displayNames(item.People...)),
+			shape: count,
+			label: item.Text,
+			text:  when(counted, strconv.Itoa(item.Count)),
+			note:  notes(when(slices.Contains(c.Answer, i+1), w.right), m.displayNames(item.People...)),
 		})
 	}
 	if n := len(late.uncounted); n > 0 {
-		list = append(list, block{shape: count, label: w.late, text: strconv.Itoa(n), note: when(!c.HideNames, m.displayNames(late.uncounted...))})
+		list = append(list, block{
+			shape: count,
+			label: w.late,
+			text:  strconv.Itoa(n),
+			note:  when(!c.HideNames, m.displayNames(late.uncounted...)),
+		})
 	}
 	facts := fmt.Sprintf(w.voted, c.Voted) + when(c.Several, " "+w.several)
 	if c.Majority != "" {
@@ -304,7 +328,12 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 		missing := slices.DeleteFunc(slices.Clone(c.Missing), func(p chat.Person) bool {
 			return slices.ContainsFunc(late.uncounted, func(l chat.Person) bool { return l.ID == p.ID })
 		})
-		list = append(list, block{shape: count, label: w.missing, text: strconv.Itoa(len(missing)), note: m.displayNames(missing...)})
+		list = append(list, block{
+			shape: count,
+			label: w.missing,
+			text:  strconv.Itoa(len(missing)),
+			note:  m.displayNames(missing...),
+		})
 		facts = fmt.Sprintf(w.listed, c.Voted, c.Listed) + when(c.Quorum > 0, " "+fmt.Sprintf(w.quorum, c.Quorum)) + " " + fmt.Sprintf(w.needs, w.majorities[c.Majority])
 	}
 	if n := len(late.changed); n > 0 {

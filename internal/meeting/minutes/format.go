@@ -83,7 +83,8 @@ func piecesOf(line string) (pieces []span) {
 	var end int
 	for i := 0; i < len(line); i = end {
 		if n := strings.IndexAny(line[i:], signs); n != 0 {
-			if end = i + n; n < 0 {
+			end = i + n
+			if n < 0 {
 				end = len(line)
 			}
 			pieces = append(pieces, span{text: line[i:end]})

@@ -35,7 +35,8 @@ func (m *Minutes) meetingParts(w *words) []part {
 // when the chair closes the agenda. Where the terms have no such time within the range, that of the range applies.
 func (m *Minutes) Held() (from, to time.Time) {
 	t := &m.Opening.Terms
-	if from, to = m.From, m.To; m.version() < 3 {
+	from, to = m.From, m.To
+	if m.version() < 3 {
 		return from, to
 	}
 	var steps []int64
@@ -63,11 +64,21 @@ func (m *Minutes) meetingHeading(w *words, x *meetingWords) []block {
 	t, end := &m.Opening.Terms, when(x.date(to) != x.date(from), x.date(to)+", ")+to.Format("15:04")
 	head := slices.DeleteFunc([]block{
 		{shape: title, label: w.minutes, text: m.Opening.Title},
-		{shape: fact, label: x.day, text: x.date(from) + from.Format(", 15:04 – ") + end, note: from.Format("UTC-07:00")},
+		{
+			shape: fact,
+			label: x.day,
+			text:  x.date(from) + from.Format(", 15:04 – ") + end,
+			note:  from.Format("UTC-07:00"),
+		},
 		{shape: fact, label: x.place, text: t.Place},
 		{shape: fact, label: x.chair, text: t.Chair},
 		{shape: fact, label: x.secretary, text: t.Secretary},
-		{shape: fact, label: w.author, text: when(t.Secretary == "", m.nameOf(m.Author)), note: when(m.isShared(m.Author), Digits(m.Author.Key))},
+		{
+			shape: fact,
+			label: w.author,
+			text:  when(t.Secretary == "", m.nameOf(m.Author)),
+			note:  when(m.isShared(m.Author), Digits(m.Author.Key)),
+		},
 	}, func(b block) bool { return b.text == "" })
 	head = append(head, m.replaced()...)
 	head = append(head, m.warnings()...)
@@ -82,7 +93,11 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 	list := []block{{shape: section, text: x.attendance}}
 	add := func(label string, names []string) {
 		if len(names) > 0 {
-			list = append(list, block{shape: group, label: fmt.Sprintf("%s (%d)", label, len(names)), text: joined(names)})
+			list = append(list, block{
+				shape: group,
+				label: fmt.Sprintf("%s (%d)", label, len(names)),
+				text:  joined(names),
+			})
 		}
 	}
 	r := m.Roll
@@ -262,7 +277,8 @@ func (m *Minutes) agenda(w *words) (items, rest []block) {
 		} else if len(cards[i]) == 0 && item.Note == "" {
 			heading.note = x.notReached
 		}
-		if items = append(items, heading); item.Note != "" {
+		items = append(items, heading)
+		if item.Note != "" {
 			items = append(items, block{shape: account, text: item.Note})
 		}
 		slices.SortStableFunc(turns[i], func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) })
@@ -313,7 +329,11 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	earlier := m.earlierVerdicts(c)
 	repeat := len(earlier) > 0 && slices.Contains([]chat.Verdict{chat.Voided, chat.NoQuorum}, earlier[len(earlier)-1])
 	list := slices.DeleteFunc([]block{
-		{shape: subject, label: notes(label, when(repeat, x.repeat), when(c.Verdict == chat.Voided, x.void)), text: c.Title},
+		{
+			shape: subject,
+			label: notes(label, when(repeat, x.repeat), when(c.Verdict == chat.Voided, x.void)),
+			text:  c.Title,
+		},
 		{shape: paragraph, text: sentences(
 			when(t.Amends != "", fmt.Sprintf(x.amends, quoted(t.Amends))), when(t.Mover != "", fmt.Sprintf(x.moved, t.Mover)), when(t.Seconder != "", fmt.Sprintf(x.seconded, t.Seconder)),
 		)},
@@ -343,7 +363,10 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 			tellers = append(tellers, annotated(m.displayNames(teller.Person), when(!teller.Confirmed, x.unconfirmed)))
 		}
 		pending := slices.ContainsFunc(t.Tellers, func(teller chat.Teller) bool { return !teller.Confirmed })
-		list = append(list, block{shape: remark, text: sentences(x.paper, fmt.Sprintf(cmp.Or(when(pending, x.tellers), x.confirmed), joined(tellers)))})
+		list = append(list, block{
+			shape: remark,
+			text:  sentences(x.paper, fmt.Sprintf(cmp.Or(when(pending, x.tellers), x.confirmed), joined(tellers))),
+		})
 	} else if c.ByHands {
 		list = append(list, block{shape: remark, text: x.byHands})
 	}
@@ -395,7 +418,9 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 	}
 	items := slices.Clone(c.Items)
 	if c.Type == chat.CardElection {
-		slices.SortStableFunc(items[:len(c.Options)], func(a, b chat.CardItem) int { return cmp.Compare(b.Weight, a.Weight) })
+		slices.SortStableFunc(items[:len(c.Options)], func(a, b chat.CardItem) int {
+			return cmp.Compare(b.Weight, a.Weight)
+		})
 		items[len(items)-1].Text = w.choices[chat.VoteAbstain-1]
 		if c.Tally.Majority != "" {
 			items[len(c.Options)].Text = card.Against(len(c.Options), w.language)
@@ -408,11 +433,21 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 			item.Text = w.choices[i]
 			ballots = when(c.Roll.Weighted && !c.IsEntered() && item.Count > 0, cmp.Or(when(item.Count == 1, x.oneBallot), fmt.Sprintf(x.ballots, item.Count)))
 		}
-		rows = append(rows, block{shape: count, label: item.Text, text: when(counted, m.weight(item.Weight)), note: notes(ballots, voters(item.People))})
+		rows = append(rows, block{
+			shape: count,
+			label: item.Text,
+			text:  when(counted, m.weight(item.Weight)),
+			note:  notes(ballots, voters(item.People)),
+		})
 	}
 	rows = append(rows, m.blankRow(c)...)
 	if len(c.Missing) > 0 {
-		rows = append(rows, block{shape: count, label: w.missing, text: m.weight(c.Roll.Eligible() - c.Tally.Cast), note: voters(c.Missing)})
+		rows = append(rows, block{
+			shape: count,
+			label: w.missing,
+			text:  m.weight(c.Roll.Eligible() - c.Tally.Cast),
+			note:  voters(c.Missing),
+		})
 	}
 	return rows
 }

@@ -142,15 +142,25 @@ type recordedMessage struct {
 // *Fault.
 func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []Exhibit) (*Minutes, error) {
 	m := &Minutes{
-		Room: room, Opening: o, Author: author, evidence: evidence,
-		names: map[ordering.PersonKey]string{}, nameOwners: map[string]ordering.PersonKey{}, rollNames: map[string]string{},
+		Room:       room,
+		Opening:    o,
+		Author:     author,
+		evidence:   evidence,
+		names:      map[ordering.PersonKey]string{},
+		nameOwners: map[string]ordering.PersonKey{},
+		rollNames:  map[string]string{},
 	}
 	if m.version() >= 3 {
 		if err := m.checkTerms(); err != nil {
 			return nil, err
 		}
 	}
-	r := reading{Minutes: m, deleted: map[uint64]bool{}, byID: map[ordering.EntryID]*recordedMessage{}, present: map[ordering.PersonKey]bool{}}
+	r := reading{
+		Minutes: m,
+		deleted: map[uint64]bool{},
+		byID:    map[ordering.EntryID]*recordedMessage{},
+		present: map[ordering.PersonKey]bool{},
+	}
 	for _, x := range evidence {
 		if x.Role == Deletion {
 			r.deleted[x.Index] = true
@@ -192,7 +202,8 @@ func (r *reading) take(x *Exhibit) error {
 		r.Signers = append(r.Signers, Signer{card.Voter{Key: key, Name: p.Name}, r.timeOf(x), r.present[key]})
 		return nil
 	}
-	if r.To = r.timeOf(x); x.Index == r.Opening.Stretch.First {
+	r.To = r.timeOf(x)
+	if x.Index == r.Opening.Stretch.First {
 		r.From = r.To
 	}
 	message := x.IsMessage() && !x.IsPostedResult(r.version())
@@ -212,7 +223,8 @@ func (r *reading) take(x *Exhibit) error {
 		return nil
 	}
 	by := card.Voter{Key: x.Entry.Client.Key, Name: p.Name}
-	if r.recordName(by); !edit && !r.present[by.Key] {
+	r.recordName(by)
+	if !edit && !r.present[by.Key] {
 		r.present[by.Key], r.Present = true, append(r.Present, by)
 	}
 	var of *recordedMessage
@@ -235,7 +247,8 @@ func (r *reading) take(x *Exhibit) error {
 }
 
 func (r *reading) addMessage(s *recordedMessage) {
-	if r.messages = append(r.messages, s); r.byID[s.Entry.ID()] == nil {
+	r.messages = append(r.messages, s)
+	if r.byID[s.Entry.ID()] == nil {
 		r.byID[s.Entry.ID()] = s
 	}
 	if s.deleted && !s.Gone {
@@ -261,7 +274,12 @@ func (r *reading) play(of *recordedMessage, x *Exhibit, by card.Voter, text stri
 		of.board, of.official = card.New(of.Entry.ID().String(), by.Key), x.Admin
 	}
 	err := of.board.Play(card.Played{
-		Move: move, By: by, Time: r.timeOf(x), Admin: x.Admin, Home: x.Entry.Origin.Device == of.Entry.Origin.Device, Index: x.Index,
+		Move:  move,
+		By:    by,
+		Time:  r.timeOf(x),
+		Admin: x.Admin,
+		Home:  x.Entry.Origin.Device == of.Entry.Origin.Device,
+		Index: x.Index,
 	})
 	switch {
 	case err == nil && move.Do == chat.DoClose:

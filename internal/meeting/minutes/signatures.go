@@ -29,7 +29,10 @@ func (m *Minutes) meetingClosingParts(w *words) []part {
 	}
 	proof = append(proof, m.rangeFacts(w)...)
 	_, end := m.Held()
-	closing := block{shape: paragraph, text: fmt.Sprintf(cmp.Or(when(m.Opening.Terms.EndedMS > 0, x.ended), x.recordEnds), x.date(end), end.Format("15:04"))}
+	closing := block{
+		shape: paragraph,
+		text:  fmt.Sprintf(cmp.Or(when(m.Opening.Terms.EndedMS > 0, x.ended), x.recordEnds), x.date(end), end.Format("15:04")),
+	}
 	return []part{{"closing", []block{closing}}, {"signatures", m.meetingSignatures(w, x)}, {"verification", footer}, {"proof", proof}, {"keys", m.keys(w)}}
 }
 
@@ -41,7 +44,11 @@ const footerParagraphs = 2
 func (m *Minutes) meetingSignatures(w *words, x *meetingWords) []block {
 	t, list := &m.Opening.Terms, []block{{shape: section, text: w.signatures}}
 	if t.Chair+t.Secretary != "" || len(t.Agenda)+len(t.Roll) > 0 {
-		list = append(list, block{shape: autograph, label: x.chair, text: t.Chair}, block{shape: autograph, label: x.secretary, text: t.Secretary})
+		list = append(list, block{shape: autograph, label: x.chair, text: t.Chair}, block{
+			shape: autograph,
+			label: x.secretary,
+			text:  t.Secretary,
+		})
 	}
 	var names []string
 	for _, v := range m.Signers {

@@ -121,14 +121,21 @@ func parse(lines []string) (evidence []Exhibit, err error) {
 		x := Exhibit{line: i + 1}
 		if json.Unmarshal([]byte(lines[i]), &x) != nil || x.encode() != lines[i] {
 			if n := len(evidence); x.Role == "" && n > 1 && evidence[n-1].Role == Place {
-				return nil, &Fault{Line: i + 1, Part: fmt.Sprintf("evidence after message %d", evidence[n-1].Index), Reason: "It cannot be read."}
+				return nil, &Fault{
+					Line:   i + 1,
+					Part:   fmt.Sprintf("evidence after message %d", evidence[n-1].Index),
+					Reason: "It cannot be read.",
+				}
 			}
 			return nil, &Fault{i + 1, x.Index, "evidence", "It cannot be read."}
 		}
 		evidence = append(evidence, x)
 	}
 	if len(evidence) == 0 {
-		return nil, &Fault{Line: min(max(first, 0)+1, len(lines)), Reason: "The evidence is missing. The page was cut off, or another program has written it anew."}
+		return nil, &Fault{
+			Line:   min(max(first, 0)+1, len(lines)),
+			Reason: "The evidence is missing. The page was cut off, or another program has written it anew.",
+		}
 	}
 	return evidence, nil
 }
@@ -152,7 +159,11 @@ type checker struct {
 }
 
 func check(evidence []Exhibit) (*Minutes, error) {
-	c := checker{entries: map[ordering.Hash]*ordering.Entry{}, admins: map[ordering.DeviceKey]bool{}, signed: map[ordering.PersonKey]bool{}}
+	c := checker{
+		entries: map[ordering.Hash]*ordering.Entry{},
+		admins:  map[ordering.DeviceKey]bool{},
+		signed:  map[ordering.PersonKey]bool{},
+	}
 	for i := range evidence {
 		if reason := c.take(&evidence[i]); reason != "" {
 			return nil, evidence[i].fault(reason)
@@ -160,7 +171,11 @@ func check(evidence []Exhibit) (*Minutes, error) {
 	}
 	s := c.opening.Stretch
 	if c.next() <= s.Last {
-		return nil, &Fault{Line: evidence[len(evidence)-1].line + 1, Message: c.next(), Reason: "Its evidence is missing."}
+		return nil, &Fault{
+			Line:    evidence[len(evidence)-1].line + 1,
+			Message: c.next(),
+			Reason:  "Its evidence is missing.",
+		}
 	}
 	m, err := Read(c.room, c.author, c.opening, evidence)
 	if err == nil && m.Digest != s.Digest {

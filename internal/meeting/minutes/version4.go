@@ -205,7 +205,9 @@ func (m *Minutes) arrivalClock(vote *chat.Card) string {
 
 // servedOneItem reports, from version 4 on, whether all who spoke from a list did so during the item at which it was opened.
 func (m *Minutes) servedOneItem(list *chat.Card) bool {
-	spokeElsewhere := func(turn chat.CardItem) bool { return (turn.Done || turn.Now) && m.itemAt(turn.Time) != m.itemOf(list) }
+	spokeElsewhere := func(turn chat.CardItem) bool {
+		return (turn.Done || turn.Now) && m.itemAt(turn.Time) != m.itemOf(list)
+	}
 	return m.version() >= 4 && !slices.ContainsFunc(list.Items, spokeElsewhere)
 }
 

@@ -99,7 +99,9 @@ func (t *table) inferNameColumns(candidates []int) ([]int, error) {
 	}
 	personal := slices.DeleteFunc(slices.Clone(candidates), t.isLabelColumn)
 	if len(personal) > 1 {
-		full := slices.DeleteFunc(slices.Clone(personal), func(column int) bool { return !t.mostlyHas(column, isFullName) })
+		full := slices.DeleteFunc(slices.Clone(personal), func(column int) bool {
+			return !t.mostlyHas(column, isFullName)
+		})
 		if len(full) == 1 {
 			return full, nil
 		}

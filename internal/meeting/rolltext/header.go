@@ -33,7 +33,12 @@ func (t *table) findHeader(choices Choices) {
 	for _, r := range t.rows[:at] {
 		t.above = append(t.above, Remark{Row: r.number, Text: r.text(), Reason: Title})
 	}
-	t.above = append(t.above, Remark{Row: header.number, Text: header.text(), Reason: Header, Doubtful: doubtful && !isChosen})
+	t.above = append(t.above, Remark{
+		Row:      header.number,
+		Text:     header.text(),
+		Reason:   Header,
+		Doubtful: doubtful && !isChosen,
+	})
 	t.header = header
 	t.rows = slices.DeleteFunc(t.rows[at+1:], func(other row) bool { return slices.Equal(other.cells, header.cells) })
 }

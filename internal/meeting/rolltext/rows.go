@@ -27,7 +27,13 @@ func (t *table) sortRows(c Columns, choices Choices) (voters []row, remarks []Re
 			reason = Chosen
 		}
 		if reason != "" {
-			remarks = append(remarks, Remark{Row: r.number, Text: r.text(), Reason: reason, Doubtful: doubtful && !isChosen, Kept: isVoter})
+			remarks = append(remarks, Remark{
+				Row:      r.number,
+				Text:     r.text(),
+				Reason:   reason,
+				Doubtful: doubtful && !isChosen,
+				Kept:     isVoter,
+			})
 		}
 	}
 	return voters, remarks

@@ -32,7 +32,8 @@ func shareIn(cell string) share {
 	s := share{readings: map[string]chat.Weight{}, whole: 1}
 	limit := chat.MaxWeight
 	text, whole, isFraction := strings.Cut(unitWord.ReplaceAllString(cell, ""), "/")
-	switch whole = strings.TrimSpace(whole); {
+	whole = strings.TrimSpace(whole)
+	switch {
 	case isFraction && !denominator.MatchString(whole):
 		return s
 	case isFraction:

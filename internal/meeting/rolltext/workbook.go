@@ -98,7 +98,8 @@ func plainNumber(cell string) string {
 		return cell
 	}
 	whole, fraction, _ := strings.Cut(strconv.FormatFloat(value, 'f', decimals, 64), ".")
-	switch fraction = strings.TrimRight(fraction, "0"); len(fraction) {
+	fraction = strings.TrimRight(fraction, "0")
+	switch len(fraction) {
 	case 0:
 		return whole
 	case groupSize:

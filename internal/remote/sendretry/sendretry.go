@@ -22,7 +22,8 @@ const (
 func Batch(drafts []chat.Draft) []chat.Draft {
 	size := 0
 	for i, d := range drafts {
-		if size += sizeOf(d); i > 0 && (d.Room != drafts[0].Room || i == maxBatch || size > maxBatchBytes) {
+		size += sizeOf(d)
+		if i > 0 && (d.Room != drafts[0].Room || i == maxBatch || size > maxBatchBytes) {
 			return drafts[:i]
 		}
 	}
@@ -88,7 +89,15 @@ func Tentative(d chat.Draft) chat.Message {
 		d.Kind = chat.KindText
 	}
 	return chat.Message{
-		Kind: d.Kind, State: chat.Tentative, Mine: true, ClientID: d.ClientID,
-		Sender: d.Username, Bot: d.Bot, Text: d.Text, ReplyTo: d.ReplyTo, Time: d.Written, LinkPreview: d.LinkPreview,
+		Kind:        d.Kind,
+		State:       chat.Tentative,
+		Mine:        true,
+		ClientID:    d.ClientID,
+		Sender:      d.Username,
+		Bot:         d.Bot,
+		Text:        d.Text,
+		ReplyTo:     d.ReplyTo,
+		Time:        d.Written,
+		LinkPreview: d.LinkPreview,
 	}
 }

@@ -91,7 +91,12 @@ func (n *Node) Signal() {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
 	was := n.signaled
-	n.signaled = signaledState{view: n.State, members: slices.Clone(n.People), phones: slices.Clone(n.Addresses), messages: map[string][]chat.Message{}}
+	n.signaled = signaledState{
+		view:     n.State,
+		members:  slices.Clone(n.People),
+		phones:   slices.Clone(n.Addresses),
+		messages: map[string][]chat.Message{},
+	}
 	n.signaled.view.Rooms = slices.Clone(n.State.Rooms)
 	c := chat.Changes{Rooms: map[string]string{}}
 	for _, r := range slices.Concat(was.view.Rooms, n.State.Rooms) {
@@ -208,13 +213,21 @@ func (n *Node) RemoveDevice(_ context.Context, device string) error {
 
 // OpenDirect implements chat.Interactive.
 func (n *Node) OpenDirect(_ context.Context, _, _, person string) (chat.Room, error) {
-	r := chat.Room{ID: "with-" + person, Name: person, Kind: chat.Direct, State: chat.Joined, With: chat.Person{ID: person}}
+	r := chat.Room{
+		ID:    "with-" + person,
+		Name:  person,
+		Kind:  chat.Direct,
+		State: chat.Joined,
+		With:  chat.Person{ID: person},
+	}
 	return r, n.Do("direct "+person, func() { n.State.Rooms = slices.Concat([]chat.Room{r}, n.State.Rooms) }) // the newest first
 }
 
 // AnswerRequest implements chat.Interactive.
 func (n *Node) AnswerRequest(_ context.Context, room string, accept bool) error {
-	return n.Do(fmt.Sprintf("%s is accepted: %t", room, accept), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} }) })
+	return n.Do(fmt.Sprintf("%s is accepted: %t", room, accept), func() {
+		n.ChangeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} })
+	})
 }
 
 // SetBlocked implements chat.Interactive.
@@ -224,7 +237,9 @@ func (n *Node) SetBlocked(_ context.Context, room, person string, blocked bool) 
 
 // SwitchOrder implements chat.Interactive.
 func (n *Node) SwitchOrder(_ context.Context, room string, order chat.Order) error {
-	return n.Do("switch "+room+" to "+string(order), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Order = order }) })
+	return n.Do("switch "+room+" to "+string(order), func() {
+		n.ChangeRoom(room, func(r *chat.Room) { r.Order = order })
+	})
 }
 
 // RecoverRoom implements chat.Interactive.
@@ -239,7 +254,9 @@ func (n *Node) RenameRoom(_ context.Context, room, name string) error {
 
 // SetRoomSettings implements chat.Interactive.
 func (n *Node) SetRoomSettings(_ context.Context, room string, s chat.RoomSettings) error {
-	return n.Do(fmt.Sprintf("settings %s %+v", room, s), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Settings = s }) })
+	return n.Do(fmt.Sprintf("settings %s %+v", room, s), func() {
+		n.ChangeRoom(room, func(r *chat.Room) { r.Settings = s })
+	})
 }
 
 // Export implements chat.Interactive.
@@ -299,7 +316,9 @@ func (n *Node) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
 // pageOf returns the page that q selects from a room's sorted messages.
 func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 	at := func(position string) (int, bool) {
-		return slices.BinarySearchFunc(all, position, func(m chat.Message, p string) int { return cmp.Compare(m.Position, p) })
+		return slices.BinarySearchFunc(all, position, func(m chat.Message, p string) int {
+			return cmp.Compare(m.Position, p)
+		})
 	}
 	low, high := max(len(all)-q.Limit, 0), len(all)
 	switch {
@@ -319,13 +338,17 @@ func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 		low = max(high-q.Limit, 0)
 	case q.After != "":
 		i, found := at(q.After)
-		if low = i; found {
+		low = i
+		if found {
 			low++
 		}
 		high = min(low+q.Limit, len(all))
 	}
 	return chat.Page{
-		Messages: slices.Clone(all[low:high]), Older: low > 0, Newer: high < len(all), Total: uint64(len(all)),
+		Messages: slices.Clone(all[low:high]),
+		Older:    low > 0,
+		Newer:    high < len(all),
+		Total:    uint64(len(all)),
 	}
 }
 
@@ -337,7 +360,13 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 			n.edits = append(n.edits, d)
 			all = slices.Clone(all)
 			i := IndexOf(all, d.ReplyTo)
-			all[i].Take(&chat.Message{Kind: d.Kind, Text: d.Text, Sender: d.Username, SenderID: all[i].SenderID, Mine: true})
+			all[i].Take(&chat.Message{
+				Kind:     d.Kind,
+				Text:     d.Text,
+				Sender:   d.Username,
+				SenderID: all[i].SenderID,
+				Mine:     true,
+			})
 			n.Messages[d.Room] = all
 			chat.Changes{Rooms: map[string]string{d.Room: chat.BeforeAll}}.Tell(n.Changed)
 			return
@@ -368,7 +397,9 @@ func (n *Node) Pins(_ context.Context, room string) ([]chat.Message, error) {
 // Hide implements chat.Interactive.
 func (n *Node) Hide(_ context.Context, room string, ids []string) error {
 	return n.Do(fmt.Sprintf("hide %s %s", room, ids), func() {
-		n.Messages[room] = slices.DeleteFunc(slices.Clone(n.Messages[room]), func(m chat.Message) bool { return slices.Contains(ids, m.ID) })
+		n.Messages[room] = slices.DeleteFunc(slices.Clone(n.Messages[room]), func(m chat.Message) bool {
+			return slices.Contains(ids, m.ID)
+		})
 	})
 }
 
@@ -419,7 +450,10 @@ func (n *Node) CreateRoom(_ context.Context, name string, order chat.Order) (cha
 // JoinRoom implements chat.Interactive.
 func (n *Node) JoinRoom(_ context.Context, invite string) (chat.Room, error) {
 	r := chat.Room{
-		ID: "id-" + invite, Name: invite, Order: chat.Lamport, State: chat.Joining,
+		ID:       "id-" + invite,
+		Name:     invite,
+		Order:    chat.Lamport,
+		State:    chat.Joining,
 		Progress: chat.Progress{Have: 1200, Want: 10000},
 	}
 	err := n.Do("join "+invite, func() { n.State.Rooms = append(n.State.Rooms, r) })
@@ -513,7 +547,9 @@ func (n *Node) RefuseNewcomer(_ context.Context, room, newcomer string) error {
 
 func (n *Node) answered(room, newcomer string) {
 	n.ChangeRoom(room, func(r *chat.Room) {
-		r.Newcomers = slices.DeleteFunc(slices.Clone(r.Newcomers), func(x chat.Newcomer) bool { return x.PeerID == newcomer })
+		r.Newcomers = slices.DeleteFunc(slices.Clone(r.Newcomers), func(x chat.Newcomer) bool {
+			return x.PeerID == newcomer
+		})
 	})
 }
 
@@ -596,7 +632,8 @@ func (n *Node) SetFile(i int, f *chat.File) {
 // SetPortrait implements chat.Interactive.
 func (n *Node) SetPortrait(_ context.Context, username string, jpeg []byte) error {
 	return n.Do(fmt.Sprintf("portrait of %s: %s", username, jpeg), func() {
-		if n.State.Portraits = nil; jpeg != nil {
+		n.State.Portraits = nil
+		if jpeg != nil {
 			n.State.Portraits = []chat.Portrait{{Person: "id-" + username, Version: 1}}
 		}
 	})

@@ -30,18 +30,41 @@ func SampleInfo() chat.Info {
 			{ID: "joined/1", Name: "n4"},
 		},
 		Arrived: time.Date(2026, 11, 21, 21, 5, 7, 0, time.Local),
-		Holders: []string{"n1", "n2", "n3"}, Missing: []string{"n4"},
+		Holders: []string{"n1", "n2", "n3"},
+		Missing: []string{"n4"},
 		Readers: []chat.Person{{Name: "Bob", ID: "b"}, {Name: "Émile", ID: "e"}},
-		Signed:  true, Seq: 17, Term: 3,
+		Signed:  true,
+		Seq:     17,
+		Term:    3,
 	}
 }
 
 // ThreeMembers returns three sample members. The first is the local device and the room's creator.
 func ThreeMembers() []chat.Member {
 	return []chat.Member{
-		{Name: "n1", Title: "n1", PeerID: "peer-n1", Fingerprint: "ABCD EFGH IJKL MNOP QRST UVWX YZ23 4567", Self: true, Creator: true, Admin: 1},
-		{Name: "n2", Title: "n2", PeerID: "peer-n2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567", State: chat.PeerConnected},
-		{Name: "n3", Title: "n3", PeerID: "peer-n3", Fingerprint: "CBCD EFGH IJKL MNOP QRST UVWX YZ23 4567", State: chat.PeerSuspected},
+		{
+			Name:        "n1",
+			Title:       "n1",
+			PeerID:      "peer-n1",
+			Fingerprint: "ABCD EFGH IJKL MNOP QRST UVWX YZ23 4567",
+			Self:        true,
+			Creator:     true,
+			Admin:       1,
+		},
+		{
+			Name:        "n2",
+			Title:       "n2",
+			PeerID:      "peer-n2",
+			Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567",
+			State:       chat.PeerConnected,
+		},
+		{
+			Name:        "n3",
+			Title:       "n3",
+			PeerID:      "peer-n3",
+			Fingerprint: "CBCD EFGH IJKL MNOP QRST UVWX YZ23 4567",
+			State:       chat.PeerSuspected,
+		},
 	}
 }
 
@@ -51,8 +74,15 @@ var Start = time.Date(2026, 11, 20, 9, 0, 0, 0, time.Local)
 // Message returns the i-th sample message of a room. The length of the text varies with i.
 func Message(i int, sender string) chat.Message {
 	return chat.Message{
-		ID: fmt.Sprintf("m/%d", i), Position: fmt.Sprintf("01%012d", i*10), Arrival: uint64(i) + 1, Kind: chat.KindText, State: chat.Tentative,
-		Sender: sender, SenderID: "id-" + sender, Text: strings.Repeat("some words ", 1+i*7%23), Time: Start.Add(time.Duration(i) * 3 * time.Minute),
+		ID:       fmt.Sprintf("m/%d", i),
+		Position: fmt.Sprintf("01%012d", i*10),
+		Arrival:  uint64(i) + 1,
+		Kind:     chat.KindText,
+		State:    chat.Tentative,
+		Sender:   sender,
+		SenderID: "id-" + sender,
+		Text:     strings.Repeat("some words ", 1+i*7%23),
+		Time:     Start.Add(time.Duration(i) * 3 * time.Minute),
 	}
 }
 
@@ -95,7 +125,13 @@ func TwoRooms(n *Node) {
 func Circle() []chat.Member {
 	return []chat.Member{
 		{Name: "ana-laptop", Title: "ana-laptop", PeerID: "p1", Self: true, Creator: true, State: chat.PeerConnected},
-		{Name: "bob-tower", Title: "bob-tower", PeerID: "p2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567", State: chat.PeerConnected},
+		{
+			Name:        "bob-tower",
+			Title:       "bob-tower",
+			PeerID:      "p2",
+			Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567",
+			State:       chat.PeerConnected,
+		},
 		{Name: "carla-desk", Title: "carla-desk", PeerID: "p3", State: chat.PeerSuspected},
 		{Name: "emile-pi", Title: "emile-pi", PeerID: "p4", State: chat.PeerConnected},
 		{Name: "dan~7k3qv2mx", Title: "dan~7k3qv2mx", PeerID: "p5", State: chat.PeerJoined},
@@ -112,15 +148,32 @@ func SampleStatus() chat.Status {
 		Peers: []chat.Peer{
 			{Name: "bob-tower", PeerID: "p2", State: chat.PeerConnected, RTT: 12 * time.Millisecond, Near: true},
 			{Name: "carla-desk", PeerID: "p3", State: chat.PeerSuspected, RTT: 140 * time.Millisecond},
-			{Name: "emile-pi", PeerID: "p4", State: chat.PeerConnected, RTT: 48 * time.Millisecond, Relayed: true, Via: "Bob"},
+			{
+				Name:    "emile-pi",
+				PeerID:  "p4",
+				State:   chat.PeerConnected,
+				RTT:     48 * time.Millisecond,
+				Relayed: true,
+				Via:     "Bob",
+			},
 			{Name: "dan~7k3qv2mx", PeerID: "p5", State: chat.PeerJoined, HeardBy: []string{"Bob"}},
 		},
 		Rooms: []chat.RoomStatus{{
-			ID: "a", Name: "Book circle", Order: chat.Leader, State: chat.Joined, Epoch: 4, Term: 7, Leader: "bob-tower",
-			View:   []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
-			Voters: []string{"ana-laptop", "bob-tower", "carla-desk"}, FinalIndex: 1234, OrderHash: hash, Tentative: 3,
-			WaitingFor: []string{"carla-desk"}, Parked: 1,
-			Clocks: map[string]uint64{"ana-laptop": 4012, "bob-tower": 4010, "carla-desk": 3877, "emile-pi": 4011},
+			ID:         "a",
+			Name:       "Book circle",
+			Order:      chat.Leader,
+			State:      chat.Joined,
+			Epoch:      4,
+			Term:       7,
+			Leader:     "bob-tower",
+			View:       []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
+			Voters:     []string{"ana-laptop", "bob-tower", "carla-desk"},
+			FinalIndex: 1234,
+			OrderHash:  hash,
+			Tentative:  3,
+			WaitingFor: []string{"carla-desk"},
+			Parked:     1,
+			Clocks:     map[string]uint64{"ana-laptop": 4012, "bob-tower": 4010, "carla-desk": 3877, "emile-pi": 4011},
 			Replicas: []chat.Replica{
 				{NodeID: "ana-laptop", FinalIndex: 1234, OrderHash: hash},
 				{NodeID: "bob-tower", FinalIndex: 1234, OrderHash: hash},
@@ -134,11 +187,37 @@ func SampleStatus() chat.Status {
 				{A: "bob-tower", B: "carla-desk"},
 			},
 			Turns: []chat.LeaderChange{
-				{Time: at, Type: chat.EventEpoch, Epoch: 3, Order: chat.Lamport, View: []string{"ana-laptop", "bob-tower"}, Reason: "the room was made"},
-				{Time: at.Add(9 * time.Minute), Type: chat.EventEpoch, Epoch: 4, Order: chat.Leader, View: []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"}, Reason: "the order was switched"},
-				{Time: at.Add(9*time.Minute + time.Second), Type: chat.EventLeader, Term: 6, Leader: "carla-desk", Reason: "elected"},
+				{
+					Time:   at,
+					Type:   chat.EventEpoch,
+					Epoch:  3,
+					Order:  chat.Lamport,
+					View:   []string{"ana-laptop", "bob-tower"},
+					Reason: "the room was made",
+				},
+				{
+					Time:   at.Add(9 * time.Minute),
+					Type:   chat.EventEpoch,
+					Epoch:  4,
+					Order:  chat.Leader,
+					View:   []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
+					Reason: "the order was switched",
+				},
+				{
+					Time:   at.Add(9*time.Minute + time.Second),
+					Type:   chat.EventLeader,
+					Term:   6,
+					Leader: "carla-desk",
+					Reason: "elected",
+				},
 				{Time: at.Add(24 * time.Minute), Type: chat.EventLeader, Term: 7, Reason: "carla-desk does not answer"},
-				{Time: at.Add(24*time.Minute + 3*time.Second), Type: chat.EventLeader, Term: 7, Leader: "bob-tower", Reason: "elected"},
+				{
+					Time:   at.Add(24*time.Minute + 3*time.Second),
+					Type:   chat.EventLeader,
+					Term:   7,
+					Leader: "bob-tower",
+					Reason: "elected",
+				},
 			},
 		}},
 	}
@@ -147,16 +226,34 @@ func SampleStatus() chat.Status {
 // Crowd returns the status and members of a fully connected room of n members. Some connections are relayed.
 func Crowd(n int) (chat.Status, []chat.Member) {
 	hash := strings.Repeat("5f", 32)
-	r := chat.RoomStatus{ID: "a", Order: chat.Lamport, State: chat.Joined, Epoch: 1, FinalIndex: 9, OrderHash: hash, Clocks: map[string]uint64{}}
+	r := chat.RoomStatus{
+		ID:         "a",
+		Order:      chat.Lamport,
+		State:      chat.Joined,
+		Epoch:      1,
+		FinalIndex: 9,
+		OrderHash:  hash,
+		Clocks:     map[string]uint64{},
+	}
 	s := chat.Status{NodeID: "node-0"}
 	var members []chat.Member
 	for i := range n {
 		name := fmt.Sprintf("node-%d", i)
-		members = append(members, chat.Member{Name: name, Title: name, PeerID: name, Self: i == 0, State: chat.PeerConnected})
+		members = append(members, chat.Member{
+			Name:   name,
+			Title:  name,
+			PeerID: name,
+			Self:   i == 0,
+			State:  chat.PeerConnected,
+		})
 		r.Replicas = append(r.Replicas, chat.Replica{NodeID: name, FinalIndex: 9, OrderHash: hash})
 		r.View = append(r.View, name)
 		if i > 0 {
-			s.Peers = append(s.Peers, chat.Peer{Name: name, State: chat.PeerConnected, RTT: time.Duration(i*7) * time.Millisecond})
+			s.Peers = append(s.Peers, chat.Peer{
+				Name:  name,
+				State: chat.PeerConnected,
+				RTT:   time.Duration(i*7) * time.Millisecond,
+			})
 		}
 		for j := range i {
 			r.Links = append(r.Links, chat.Link{A: fmt.Sprintf("node-%d", j), B: name, Relayed: (i+j)%3 == 0})
@@ -188,7 +285,14 @@ func LongInvite() string {
 // Lobby gives n a username and one room with count messages.
 func Lobby(n *Node, count int) {
 	n.State.Username = "Ana"
-	n.State.Rooms = []chat.Room{{ID: "lobby", Name: "lobby", Order: chat.Lamport, State: chat.Joined, Members: 3, Online: 2}}
+	n.State.Rooms = []chat.Room{{
+		ID:      "lobby",
+		Name:    "lobby",
+		Order:   chat.Lamport,
+		State:   chat.Joined,
+		Members: 3,
+		Online:  2,
+	}}
 	n.Messages["lobby"] = Messages(count)
 }
 
@@ -201,9 +305,30 @@ func Populate(n *Node) {
 	n.State.Peers = []chat.Peer{{Name: "n2", State: chat.PeerConnected}}
 	n.State.Rooms = []chat.Room{
 		{ID: "a", Name: "Book circle", Order: chat.Lamport, State: chat.Joined, Members: 4, Online: 3},
-		{ID: "b", Name: "Garden", Order: chat.Leader, State: chat.Joined, Members: 2, Online: 1, Unread: 3, FirstUnread: "m/37"},
-		{ID: "c", Name: "Sunday walk", Order: chat.Lamport, State: chat.Joining, Progress: chat.Progress{Have: 1200, Want: 10000}},
-		{ID: "d", Name: "Old invite", Order: chat.Lamport, State: chat.Failed, Waiting: chat.Waiting{Reason: chat.WaitExpired}},
+		{
+			ID:          "b",
+			Name:        "Garden",
+			Order:       chat.Leader,
+			State:       chat.Joined,
+			Members:     2,
+			Online:      1,
+			Unread:      3,
+			FirstUnread: "m/37",
+		},
+		{
+			ID:       "c",
+			Name:     "Sunday walk",
+			Order:    chat.Lamport,
+			State:    chat.Joining,
+			Progress: chat.Progress{Have: 1200, Want: 10000},
+		},
+		{
+			ID:      "d",
+			Name:    "Old invite",
+			Order:   chat.Lamport,
+			State:   chat.Failed,
+			Waiting: chat.Waiting{Reason: chat.WaitExpired},
+		},
 		{ID: "e", Name: "émigrés", Order: chat.Lamport, State: chat.Joined, Members: 1, Online: 1},
 	}
 	n.Messages["a"] = Talk()
@@ -213,7 +338,12 @@ func Populate(n *Node) {
 	n.Messages["b"] = Messages(40)
 	n.Messages["e"] = rich()
 	at := n.Messages["e"][2].Time
-	n.State.Rooms[4].Merges = []chat.Merge{{From: at.Add(-20 * time.Minute), To: at.Add(-3 * time.Minute), Before: "m/2", Count: 23}}
+	n.State.Rooms[4].Merges = []chat.Merge{{
+		From:   at.Add(-20 * time.Minute),
+		To:     at.Add(-3 * time.Minute),
+		Before: "m/2",
+		Count:  23,
+	}}
 	n.State.Rooms[4].Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
 	n.State.Rooms[4].Members = 4
 }

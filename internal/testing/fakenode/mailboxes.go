@@ -40,7 +40,9 @@ func (n *Node) AddMailbox(_ context.Context, o chat.MailboxOptions) (chat.Mailbo
 	if err := n.outdated(o.Settle, o.Force); err != nil {
 		return b, err
 	}
-	return b, n.changeBoxes(fmt.Sprintf("mailbox add %q %t", o.Room, o.Settle), o.Room, func(all []chat.Mailbox) []chat.Mailbox { return append(all, b) })
+	return b, n.changeBoxes(fmt.Sprintf("mailbox add %q %t", o.Room, o.Settle), o.Room, func(all []chat.Mailbox) []chat.Mailbox {
+		return append(all, b)
+	})
 }
 
 // Mailboxes implements chat.Mailboxes.

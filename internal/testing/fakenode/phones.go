@@ -20,8 +20,12 @@ func (n *Node) OpenPhones(_ context.Context, o chat.PhoneOptions) (a chat.PhoneA
 		}
 		code := "/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pg" + string(rune('a'+len(n.Addresses)))
 		a = chat.PhoneAddress{
-			ID: fmt.Sprint("p", len(n.Addresses)+1), RoomID: o.Room, Mine: o.Mine, Projector: o.Projector,
-			URL: "http://192.168.1.7:23456" + code, Others: []string{"http://10.42.0.1:23456" + code},
+			ID:        fmt.Sprint("p", len(n.Addresses)+1),
+			RoomID:    o.Room,
+			Mine:      o.Mine,
+			Projector: o.Projector,
+			URL:       "http://192.168.1.7:23456" + code,
+			Others:    []string{"http://10.42.0.1:23456" + code},
 		}
 		if o.Expires > 0 || o.Expires == 0 && !o.Mine {
 			a.Expires = time.Now().Add(cmp.Or(o.Expires, chat.InviteLife))
@@ -71,7 +75,11 @@ func (n *Node) OfferInstallers(_ context.Context, folder string) ([]string, erro
 func OnPhones(count int) (people []chat.Person) {
 	names := []string{"Kim", "Leo", "Mei", "Noor", "Otto"}
 	for i := range count {
-		people = append(people, chat.Person{Name: fmt.Sprint(names[i%len(names)], " ", i+1), ID: fmt.Sprint("phone-", i+1), Phone: true})
+		people = append(people, chat.Person{
+			Name:  fmt.Sprint(names[i%len(names)], " ", i+1),
+			ID:    fmt.Sprint("phone-", i+1),
+			Phone: true,
+		})
 	}
 	return people
 }

@@ -115,7 +115,12 @@ func (a *Authority) withFaults(pebble http.Handler) http.Handler {
 
 // Handshake connects to Target as a browser would, and returns the certificate if it is valid for Name.
 func (a *Authority) Handshake(t *testing.T) (*x509.Certificate, error) {
-	dialer := tls.Dialer{Config: &tls.Config{ServerName: Name, RootCAs: a.Issuers, NextProtos: []string{"h2", "http/1.1"}, MinVersion: tls.VersionTLS12}}
+	dialer := tls.Dialer{Config: &tls.Config{
+		ServerName: Name,
+		RootCAs:    a.Issuers,
+		NextProtos: []string{"h2", "http/1.1"},
+		MinVersion: tls.VersionTLS12,
+	}}
 	conn, err := dialer.DialContext(t.Context(), "tcp", Target)
 	if err != nil {
 		return nil, err
@@ -153,7 +158,10 @@ func serveDNS(t *testing.T) string {
 		case q.Name != dns.Fqdn(Name):
 			reply.Rcode = dns.RcodeNameError
 		case q.Qtype == dns.TypeA:
-			reply.Answer = []dns.RR{&dns.A{Hdr: dns.RR_Header{Name: q.Name, Rrtype: dns.TypeA, Class: dns.ClassINET}, A: net.IPv4(127, 0, 0, 1)}}
+			reply.Answer = []dns.RR{&dns.A{
+				Hdr: dns.RR_Header{Name: q.Name, Rrtype: dns.TypeA, Class: dns.ClassINET},
+				A:   net.IPv4(127, 0, 0, 1),
+			}}
 		}
 		_ = w.WriteMsg(reply) // Pebble reports a missing reply
 	})}

@@ -87,7 +87,8 @@ func (d *decoder) fill() bool {
 		kept := copy(d.buffer, d.raw)
 		var n int
 		n, d.ended = d.source.Read(d.buffer[kept:])
-		if d.raw = d.buffer[:kept+n]; n > 0 {
+		d.raw = d.buffer[:kept+n]
+		if n > 0 {
 			return true
 		}
 	}
@@ -173,7 +174,8 @@ func (d *decoder) peek() (r rune, size int, err error) {
 		if !utf8.FullRune(d.raw) {
 			return 0, 0, nil
 		}
-		if r, size = utf8.DecodeRune(d.raw); r == utf8.RuneError && size == 1 {
+		r, size = utf8.DecodeRune(d.raw)
+		if r == utf8.RuneError && size == 1 {
 			return r, size, notUTF8(d.line)
 		}
 	case utf16LE:
@@ -198,7 +200,8 @@ func peekUTF16(b []byte, order binary.ByteOrder) (r rune, size int) {
 	if len(b) < 2 {
 		return 0, 0
 	}
-	if r = rune(order.Uint16(b)); !isHighSurrogate(r) {
+	r = rune(order.Uint16(b))
+	if !isHighSurrogate(r) {
 		return r, 2
 	}
 	if len(b) < 4 {

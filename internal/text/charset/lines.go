@@ -37,7 +37,8 @@ func (l *Lines) Next() (string, error) {
 			l.skipping = !ends
 			continue
 		}
-		if size += len(piece); bad == nil {
+		size += len(piece)
+		if bad == nil {
 			line = append(line, piece...)
 		}
 		switch {

@@ -43,7 +43,12 @@ type Styled struct {
 
 // attributes holds the SGR parameters that start and end each emphasis. A spoiler is grey on grey, so
 // selecting it reveals it.
-var attributes = map[Emphasis][2]string{Bold: {"1", "22"}, Italic: {"3", "23"}, Struck: {"9", "29"}, Spoiler: {"90;100", "39;49"}}
+var attributes = map[Emphasis][2]string{
+	Bold:    {"1", "22"},
+	Italic:  {"3", "23"},
+	Struck:  {"9", "29"},
+	Spoiler: {"90;100", "39;49"},
+}
 
 // ForTerminal returns text without markup, and the ranges to style. Code keeps its backticks.
 func ForTerminal(text string) (plain string, styled []Styled) {
@@ -63,7 +68,8 @@ func ForTerminal(text string) (plain string, styled []Styled) {
 				st.On, st.Off = st.On+"\x1b["+attributes[e][0]+"m", st.Off+"\x1b["+attributes[e][1]+"m"
 			}
 		}
-		if st.To = b.Len(); st.On != "" {
+		st.To = b.Len()
+		if st.On != "" {
 			styled = append(styled, st)
 		}
 	}

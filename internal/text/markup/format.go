@@ -99,7 +99,8 @@ func (f Format) toggleWords(words string) string {
 // NamedLink returns the markup for a link, adding "https://" if address has no scheme. ok reports whether the
 // result is a clickable link.
 func NamedLink(name, address string) (marked string, ok bool) {
-	if address = strings.TrimSpace(address); !isAddress(address) && !strings.Contains(address, "://") && strings.Contains(address, ".") {
+	address = strings.TrimSpace(address)
+	if !isAddress(address) && !strings.Contains(address, "://") && strings.Contains(address, ".") {
 		address = "https://" + address
 	}
 	name = strings.Join(strings.Fields(strings.NewReplacer("[", "(", "]", ")").Replace(name)), " ")

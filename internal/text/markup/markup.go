@@ -78,7 +78,8 @@ func Parse(text string) []Passage {
 		code := Span{Text: text[at+b.from : at+b.to], At: at + b.from, Manner: MannerBlock}
 		language := strings.TrimSpace(text[at+b.begins+len(fence) : at+b.from])
 		out = append(out, Passage{Text: code.Text, At: code.At, Block: true, Spans: []Span{code}, Language: language})
-		if at += b.ends; at == len(text) {
+		at += b.ends
+		if at == len(text) {
 			return out
 		}
 	}
@@ -274,7 +275,8 @@ func (s *scanner) mark(i, n int) {
 			s.pieces[o.piece].begins, s.pieces[o.piece].Text = o.Emphasis, ""
 			s.taken += length(o.Emphasis)
 			s.pieces = append(s.pieces, piece{ends: o.Emphasis})
-			if wanted &^= o.Emphasis; wanted == 0 {
+			wanted &^= o.Emphasis
+			if wanted == 0 {
 				return
 			}
 		}

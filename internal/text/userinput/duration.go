@@ -47,7 +47,8 @@ func Duration(text string) (time.Duration, error) {
 		}
 		n, grouped, ok := number(part[1])
 		unit := timeUnits[strings.ToLower(part[2])]
-		switch sum += n * float64(unit); {
+		sum += n * float64(unit)
+		switch {
 		case !ok || unit == 0 || sum > float64(maxDuration):
 			return 0, wrong
 		case grouped != 0:
@@ -55,7 +56,8 @@ func Duration(text string) (time.Duration, error) {
 		case part[2] == "M" && !strings.ContainsAny(text, "hH"):
 			return 0, ambiguous(text, part[1]+"min", part[1]+"months")
 		}
-		if rest = rest[len(part[0]):]; rest == "" {
+		rest = rest[len(part[0]):]
+		if rest == "" {
 			return time.Duration(math.Round(sum)), nil
 		}
 	}

@@ -23,7 +23,12 @@ func (s Set) devices(ctx context.Context) (*Dialog, error) {
 	if err != nil && chat.CodeOf(err) != chat.CodeForbidden {
 		return nil, err
 	}
-	d := &Dialog{Title: s.Lang.Tr(phrase.Devices), Text: s.Lang.Tr(phrase.DeviceGone), Notes: s.myPhoneNotes(ctx), Live: true}
+	d := &Dialog{
+		Title: s.Lang.Tr(phrase.Devices),
+		Text:  s.Lang.Tr(phrase.DeviceGone),
+		Notes: s.myPhoneNotes(ctx),
+		Live:  true,
+	}
 	for _, device := range devices {
 		d.Items = append(d.Items, s.Device(device))
 	}
@@ -46,7 +51,12 @@ func (s Set) devices(ctx context.Context) (*Dialog, error) {
 
 // Device describes one of the reader's devices. Unless it is this device, its dialog removes it.
 func (s Set) Device(device chat.Device) Action {
-	a := Action{ID: device.PeerID, Label: markup.VisibleLine(device.Name), Below: s.Lang.Tr(phrase.DeviceThis), Icon: IconComputer}
+	a := Action{
+		ID:    device.PeerID,
+		Label: markup.VisibleLine(device.Name),
+		Below: s.Lang.Tr(phrase.DeviceThis),
+		Icon:  IconComputer,
+	}
 	if device.Self {
 		return a
 	}
@@ -66,58 +76,93 @@ func (s Set) presence(online bool) string {
 
 // LinkDevice makes a code that links a new device, and shows it.
 func (s Set) LinkDevice() Action {
-	return Action{ID: "link", Label: s.Lang.Tr(phrase.DeviceLink), Icon: IconAdd, Run: func(ctx context.Context, _ Values) (Result, error) {
-		code, err := s.Node.LinkCode(ctx, "")
-		if err != nil {
-			return Result{}, err
-		}
-		how := strings.TrimSpace(s.Lang.Tr(phrase.DeviceHow) + " " + s.ReachOf(ctx, code).Text)
-		return Result{Dialog: &Dialog{
-			Title: s.Lang.Tr(phrase.DeviceLink), Text: how, Notes: []string{s.Lang.Tr(phrase.DeviceSecret)},
-			Code: &Code{Text: code, Copy: s.Lang.Tr(phrase.DeviceCopy)},
-		}}, nil
-	}}
+	return Action{
+		ID:    "link",
+		Label: s.Lang.Tr(phrase.DeviceLink),
+		Icon:  IconAdd,
+		Run: func(ctx context.Context, _ Values) (Result, error) {
+			code, err := s.Node.LinkCode(ctx, "")
+			if err != nil {
+				return Result{}, err
+			}
+			how := strings.TrimSpace(s.Lang.Tr(phrase.DeviceHow) + " " + s.ReachOf(ctx, code).Text)
+			return Result{Dialog: &Dialog{
+				Title: s.Lang.Tr(phrase.DeviceLink),
+				Text:  how,
+				Notes: []string{s.Lang.Tr(phrase.DeviceSecret)},
+				Code:  &Code{Text: code, Copy: s.Lang.Tr(phrase.DeviceCopy)},
+			}}, nil
+		},
+	}
 }
 
 // joinDevices asks for a code from another device, and makes this node one of that person's devices.
 func (s Set) joinDevices(search chat.InternetState) Action {
-	fields := []Field{{ID: "code", Kind: Text, Label: s.Lang.Tr(phrase.DeviceCode), About: s.Lang.Tr(phrase.DeviceCodeHint)}}
+	fields := []Field{{
+		ID:    "code",
+		Kind:  Text,
+		Label: s.Lang.Tr(phrase.DeviceCode),
+		About: s.Lang.Tr(phrase.DeviceCodeHint),
+	}}
 	if search.IsOff() {
 		label, about := s.Lang.Tr(phrase.Internet), s.Lang.Tr(phrase.InternetAbout)
 		fields = append(fields, Field{ID: "internet", Kind: Check, Label: label, About: about})
 	}
-	return Action{ID: "join", Label: s.Lang.Tr(phrase.DeviceJoin), Below: s.Lang.Tr(phrase.DeviceJoinAbout), Icon: IconLink, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.DeviceJoin), Text: s.Lang.Tr(phrase.DeviceWhere),
-		Fields: fields,
-		Submit: s.submit(phrase.DeviceJoin, func(ctx context.Context, v Values) (Result, error) {
-			if v.Get("internet") == Checked {
-				if err := s.SetInternet(ctx, true); err != nil {
-					return Result{}, err
+	return Action{
+		ID:    "join",
+		Label: s.Lang.Tr(phrase.DeviceJoin),
+		Below: s.Lang.Tr(phrase.DeviceJoinAbout),
+		Icon:  IconLink,
+		Dialog: &Dialog{
+			Title:  s.Lang.Tr(phrase.DeviceJoin),
+			Text:   s.Lang.Tr(phrase.DeviceWhere),
+			Fields: fields,
+			Submit: s.submit(phrase.DeviceJoin, func(ctx context.Context, v Values) (Result, error) {
+				if v.Get("internet") == Checked {
+					if err := s.SetInternet(ctx, true); err != nil {
+						return Result{}, err
+					}
 				}
-			}
-			return Result{}, s.Node.LinkDevice(ctx, v.Get("code"))
-		}),
-	}}
+				return Result{}, s.Node.LinkDevice(ctx, v.Get("code"))
+			}),
+		},
+	}
 }
 
 // backup asks for the passphrase of a backup. Saving the file is up to the front end.
 func (s Set) backup() Action {
 	if s.Remote {
-		return Action{ID: "backup", Label: s.Lang.Tr(phrase.BackupMake), Icon: IconSave, Dialog: &Dialog{Title: s.Lang.Tr(phrase.Backup), Text: s.Lang.Tr(phrase.BackupOnlyThere)}}
+		return Action{
+			ID:     "backup",
+			Label:  s.Lang.Tr(phrase.BackupMake),
+			Icon:   IconSave,
+			Dialog: &Dialog{Title: s.Lang.Tr(phrase.Backup), Text: s.Lang.Tr(phrase.BackupOnlyThere)},
+		}
 	}
-	return Action{ID: "backup", Label: s.Lang.Tr(phrase.BackupMake), Icon: IconSave, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.Backup), Text: BackupAbout(s.Lang), Notes: []string{s.Lang.Tr(phrase.BackupRestoreHow)},
-		Fields: []Field{{ID: "passphrase", Kind: Secret, Label: s.Lang.Tr(phrase.Passphrase)}, {ID: "again", Kind: Secret, Label: s.Lang.Tr(phrase.PassphraseAgain)}},
-		Submit: s.submit(phrase.Save, func(_ context.Context, v Values) (Result, error) {
-			switch passphrase := v.Get("passphrase"); passphrase {
-			case "":
-				return Result{}, s.invalid(phrase.PassphraseNeeded)
-			case v.Get("again"):
-				return Result{Passphrase: passphrase, Notice: BackupNotice(s.Lang, passphrase)}, nil
-			}
-			return Result{}, s.invalid(phrase.PassphraseDiffers)
-		}),
-	}}
+	return Action{
+		ID:    "backup",
+		Label: s.Lang.Tr(phrase.BackupMake),
+		Icon:  IconSave,
+		Dialog: &Dialog{
+			Title: s.Lang.Tr(phrase.Backup),
+			Text:  BackupAbout(s.Lang),
+			Notes: []string{s.Lang.Tr(phrase.BackupRestoreHow)},
+			Fields: []Field{{ID: "passphrase", Kind: Secret, Label: s.Lang.Tr(phrase.Passphrase)}, {
+				ID:    "again",
+				Kind:  Secret,
+				Label: s.Lang.Tr(phrase.PassphraseAgain),
+			}},
+			Submit: s.submit(phrase.Save, func(_ context.Context, v Values) (Result, error) {
+				switch passphrase := v.Get("passphrase"); passphrase {
+				case "":
+					return Result{}, s.invalid(phrase.PassphraseNeeded)
+				case v.Get("again"):
+					return Result{Passphrase: passphrase, Notice: BackupNotice(s.Lang, passphrase)}, nil
+				}
+				return Result{}, s.invalid(phrase.PassphraseDiffers)
+			}),
+		},
+	}
 }
 
 // shortPassphrase is the length in characters below which a backup's passphrase gets a warning.

@@ -87,7 +87,11 @@ func (m agendaActions) askNext() Action {
 	if !next.Offered() {
 		return next
 	}
-	question := &Dialog{Title: next.Label, Text: m.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Below}), Submit: next}
+	question := &Dialog{
+		Title:  next.Label,
+		Text:   m.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Below}),
+		Submit: next,
+	}
 	question.Submit.Below = ""
 	return Action{ID: "next", Label: next.Label, Below: next.Below, Icon: next.Icon, Dialog: question}
 }
@@ -119,12 +123,16 @@ func (m agendaActions) putAtOnce(p *chat.CardItem) Action {
 		return a
 	}
 	a := m.put("put "+p.ID, p)
-	if a.Below = titleOf(p); p.Point == chat.PointElection || p.Card != "" || len(m.carriedAmendments(p)) > 0 {
+	a.Below = titleOf(p)
+	if p.Point == chat.PointElection || p.Card != "" || len(m.carriedAmendments(p)) > 0 {
 		return a
 	}
 	once := newOnce()
 	return Action{
-		ID: a.ID, Label: m.tr(phrase.ChairPut), Below: joined(a.Below, m.tr(cardview.MotionMajorities[cmp.Or(p.Majority, chat.MajoritySimple)])), Icon: IconVote,
+		ID:    a.ID,
+		Label: m.tr(phrase.ChairPut),
+		Below: joined(a.Below, m.tr(cardview.MotionMajorities[cmp.Or(p.Majority, chat.MajoritySimple)])),
+		Icon:  IconVote,
 		Run: effect(func(ctx context.Context) error {
 			return m.votes.start(ctx, once, chat.CardSpec{Type: chat.CardMotion, Draft: p.ID})
 		}),
@@ -146,22 +154,27 @@ func (m agendaActions) carriedAmendments(motion *chat.CardItem) []*chat.CardItem
 
 // begin makes an item current. Speakers belong to their item, so a list that has been used is replaced by an empty one.
 func (m agendaActions) begin(id, label string, item *chat.CardItem) Action {
-	return Action{ID: id, Label: m.tr(label), Icon: IconForward, Run: effect(func(ctx context.Context) error {
-		err := m.play(ctx, nil, m.card, chat.Move{Do: chat.DoBegin, Item: item.ID})
-		old := m.speakers
-		if err != nil || old == nil || len(old.Items) == 0 || m.current() == nil || m.card.Unofficial {
-			return err
-		}
-		if err := m.play(ctx, nil, old, chat.Move{Do: chat.DoClose}); err != nil {
-			return err
-		}
-		spec := chat.CardSpec{Type: old.Type, Title: old.Title, Language: old.Language}
-		sent, err := m.Node.Send(ctx, chat.Draft{Room: m.room.ID, Card: &spec})
-		if err != nil || old.Seconds == 0 {
-			return err
-		}
-		return m.play(ctx, nil, &chat.Card{ID: sent.ID}, chat.Move{Do: chat.DoTime, Seconds: old.Seconds})
-	})}
+	return Action{
+		ID:    id,
+		Label: m.tr(label),
+		Icon:  IconForward,
+		Run: effect(func(ctx context.Context) error {
+			err := m.play(ctx, nil, m.card, chat.Move{Do: chat.DoBegin, Item: item.ID})
+			old := m.speakers
+			if err != nil || old == nil || len(old.Items) == 0 || m.current() == nil || m.card.Unofficial {
+				return err
+			}
+			if err := m.play(ctx, nil, old, chat.Move{Do: chat.DoClose}); err != nil {
+				return err
+			}
+			spec := chat.CardSpec{Type: old.Type, Title: old.Title, Language: old.Language}
+			sent, err := m.Node.Send(ctx, chat.Draft{Room: m.room.ID, Card: &spec})
+			if err != nil || old.Seconds == 0 {
+				return err
+			}
+			return m.play(ctx, nil, &chat.Card{ID: sent.ID}, chat.Move{Do: chat.DoTime, Seconds: old.Seconds})
+		}),
+	}
 }
 
 // points returns a line for each point that is not a proposal, and the actions for the whole agenda.
@@ -170,7 +183,12 @@ func (m agendaActions) points() (list []Action) {
 		return []Action{m.newAgenda()}
 	}
 	for _, p := range m.pointsWhere(func(p *chat.CardItem) bool { return !p.Proposed }) {
-		a := Action{ID: "point " + p.ID, Label: titleOf(p), Icon: IconClock, Load: func(context.Context) (*Dialog, error) { return m.menu(p), nil }}
+		a := Action{
+			ID:    "point " + p.ID,
+			Label: titleOf(p),
+			Icon:  IconClock,
+			Load:  func(context.Context) (*Dialog, error) { return m.menu(p), nil },
+		}
 		switch {
 		case p.Point == chat.PointAmendment:
 			a.Below, a.Icon = cardview.DraftState(p, m.Lang), IconEdit
@@ -199,7 +217,11 @@ func (m agendaActions) newAgenda() Action {
 		if len(items) == 0 {
 			return m.invalid(phrase.ChairNeedsItems)
 		}
-		err := m.open(ctx, v, chat.CardSpec{Type: chat.CardAgenda, Title: cmp.Or(strings.TrimSpace(v.Get("title")), m.tr(phrase.CardAgenda)), Options: items})
+		err := m.open(ctx, v, chat.CardSpec{
+			Type:    chat.CardAgenda,
+			Title:   cmp.Or(strings.TrimSpace(v.Get("title")), m.tr(phrase.CardAgenda)),
+			Options: items,
+		})
 		if err != nil || m.usedRoll == nil || v.Get("reset") != Checked {
 			return err
 		}
@@ -232,7 +254,11 @@ func (m agendaActions) menu(p *chat.CardItem) *Dialog {
 	vote := m.CardMenu(m.room.ID, p.Card)
 	vote.Label, vote.Icon = m.tr(phrase.ChairItsVote), IconVote
 	offer(p.Card != "" && p.Point == chat.PointElection, vote) // its menu also has the run-off
-	offer(p.Card != "", m.votes.void(&chat.Card{ID: p.Card, CardSpec: chat.CardSpec{Title: d.Title}, Verdict: p.Verdict}))
+	offer(p.Card != "", m.votes.void(&chat.Card{
+		ID:       p.Card,
+		CardSpec: chat.CardSpec{Title: d.Title},
+		Verdict:  p.Verdict,
+	}))
 	siblings := m.children(p.Parent)
 	at := slices.Index(siblings, p)
 	offer(at > 0, m.move("up", phrase.SpeakUp, IconUp, m.card, chat.Move{Do: chat.DoRaise, Item: p.ID}))
@@ -272,9 +298,17 @@ func (m agendaActions) pointForm(id, label string, do chat.Action, p *chat.CardI
 		if strings.TrimSpace(v.Get("title")) == "" {
 			return m.invalid(phrase.ChairNeedsTitle)
 		}
-		move := chat.Move{Do: do, Item: p.ID, Text: draftText(v.Get("title"), v.Get("wording")), Mover: v.Get("mover"), Seconder: v.Get("seconder")}
-		if move.Majority = chat.Majority(v.Get("majority")); p.Point == chat.PointElection {
-			if move.Seats, err = m.parseSeats(v.Get("seats")); err != nil {
+		move := chat.Move{
+			Do:       do,
+			Item:     p.ID,
+			Text:     draftText(v.Get("title"), v.Get("wording")),
+			Mover:    v.Get("mover"),
+			Seconder: v.Get("seconder"),
+		}
+		move.Majority = chat.Majority(v.Get("majority"))
+		if p.Point == chat.PointElection {
+			move.Seats, err = m.parseSeats(v.Get("seats"))
+			if err != nil {
 				return err
 			}
 		}

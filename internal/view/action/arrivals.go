@@ -52,7 +52,11 @@ func (m rollActions) arrivals(roll *chat.Card) Action {
 func (m rollActions) entriesFor(roll *chat.Card, p chat.Person) *Dialog {
 	d := &Dialog{Title: m.tr(phrase.ChairWhichEntry, locale.Args{"Name": markup.VisibleLine(p.Called())})}
 	for _, e := range slices.DeleteFunc(slices.Clone(roll.Roll.Entries), func(e chat.RollEntry) bool { return e.Person.ID != "" }) {
-		d.Items = append(d.Items, Action{ID: "as " + e.Name, Label: markup.VisibleLine(e.Name), Run: m.plays(roll, chat.Move{Do: chat.DoPresent, Item: e.Name, Text: p.ID})})
+		d.Items = append(d.Items, Action{
+			ID:    "as " + e.Name,
+			Label: markup.VisibleLine(e.Name),
+			Run:   m.plays(roll, chat.Move{Do: chat.DoPresent, Item: e.Name, Text: p.ID}),
+		})
 	}
 	return d
 }

@@ -24,7 +24,8 @@ type cardForms struct {
 
 // section returns the offered actions, under a heading.
 func (f cardForms) section(heading string, all ...Action) []Action {
-	if all = offered(all...); len(all) > 0 {
+	all = offered(all...)
+	if len(all) > 0 {
 		all[0].Heading = f.tr(heading)
 	}
 	return all
@@ -48,10 +49,17 @@ const onceField = "once"
 
 // form returns an action that opens a form. The form has an idempotency key, so that a retry never has its effect twice.
 func (f cardForms) form(id, title string, icon Icon, button string, fields []Field, run func(context.Context, Values) error) Action {
-	return Action{ID: id, Label: f.tr(title), Icon: icon, Dialog: &Dialog{
-		Title: f.tr(title), Fields: append(fields, Field{ID: onceField, Kind: Hidden, Value: rand.Text()}),
-		Submit: f.submit(button, func(ctx context.Context, v Values) (Result, error) { return Result{}, run(ctx, v) }),
-	}}
+	return Action{
+		ID:    id,
+		Label: f.tr(title),
+		Icon:  icon,
+		Dialog: &Dialog{
+			Title: f.tr(title), Fields: append(fields, Field{ID: onceField, Kind: Hidden, Value: rand.Text()}),
+			Submit: f.submit(button, func(ctx context.Context, v Values) (Result, error) {
+				return Result{}, run(ctx, v)
+			}),
+		},
+	}
 }
 
 // open opens a card from the form with the values v.
@@ -66,7 +74,13 @@ func (f cardForms) open(ctx context.Context, v Values, spec chat.CardSpec) error
 
 // play makes a move on c from the form with the values v, which may be nil.
 func (f cardForms) play(ctx context.Context, v Values, c *chat.Card, move chat.Move) error {
-	_, err := f.Node.Send(ctx, chat.Draft{Room: f.room.ID, Kind: chat.KindMove, ReplyTo: c.ID, Move: &move, ClientID: v.Get(onceField)})
+	_, err := f.Node.Send(ctx, chat.Draft{
+		Room:     f.room.ID,
+		Kind:     chat.KindMove,
+		ReplyTo:  c.ID,
+		Move:     &move,
+		ClientID: v.Get(onceField),
+	})
 	return err
 }
 
@@ -91,7 +105,13 @@ func (f cardForms) move(id, label string, icon Icon, c *chat.Card, move chat.Mov
 // askMove is like move for a move that takes something away. It asks the question first.
 func (f cardForms) askMove(id, label, question string, c *chat.Card, move chat.Move) Action {
 	call := func(ctx context.Context) error { return f.play(ctx, nil, c, move) }
-	return Action{ID: id, Label: f.tr(label), Icon: IconTrash, Danger: true, Dialog: f.confirm(f.tr(label), question, label, call)}
+	return Action{
+		ID:     id,
+		Label:  f.tr(label),
+		Icon:   IconTrash,
+		Danger: true,
+		Dialog: f.confirm(f.tr(label), question, label, call),
+	}
 }
 
 func (f cardForms) weight(w chat.Weight) string { return card.WeightIn(w, string(f.Lang)) }
@@ -129,14 +149,20 @@ func (f cardForms) people(ctx context.Context) (list []chat.Person, err error) {
 			}
 		}
 	}
-	slices.SortStableFunc(list, func(a, b chat.Person) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+	slices.SortStableFunc(list, func(a, b chat.Person) int {
+		return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
+	})
 	return list, err
 }
 
 func (f cardForms) majorityField(chosen chat.Majority) Field {
 	field := f.field("majority", One, phrase.MeetMajority, "")
 	for _, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
-		field.Options = append(field.Options, Option{Key: string(key), Label: f.tr(cardview.MotionMajorities[key]), Chosen: key == cmp.Or(chosen, chat.MajoritySimple)})
+		field.Options = append(field.Options, Option{
+			Key:    string(key),
+			Label:  f.tr(cardview.MotionMajorities[key]),
+			Chosen: key == cmp.Or(chosen, chat.MajoritySimple),
+		})
 	}
 	return field
 }
@@ -149,7 +175,11 @@ func (f cardForms) candidateMajorityField(chosen chat.Majority) Field {
 	field := f.field("majority", One, phrase.ChairElectedBy, "")
 	field.Options = []Option{{Key: mostVotes, Label: f.tr(phrase.ChairMostVotes), Chosen: chosen == ""}}
 	for _, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
-		field.Options = append(field.Options, Option{Key: string(key), Label: f.tr(cardview.CandidateMajorities[key]), Chosen: key == chosen})
+		field.Options = append(field.Options, Option{
+			Key:    string(key),
+			Label:  f.tr(cardview.CandidateMajorities[key]),
+			Chosen: key == chosen,
+		})
 	}
 	return field
 }
@@ -166,7 +196,8 @@ func (f cardForms) parseSeats(text string) (int, error) {
 // linesOf returns the lines of text that are not blank.
 func linesOf(text string) (lines []string) {
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			lines = append(lines, line)
 		}
 	}

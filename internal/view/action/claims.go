@@ -30,24 +30,40 @@ func (s Set) AnswerClaim(r *chat.Room, person string) (confirm, refuse Action) {
 	}
 	name := named(r.Claims[i].Name)
 	signOuts, canSignOut := s.Node.(chat.SignOuts)
-	confirm = Action{ID: "confirm-claim", Label: s.Lang.Tr(phrase.ClaimAdminConfirm), Icon: IconTick, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.ClaimAdminTitle, name), Text: s.Lang.Tr(phrase.ClaimAdminAbout, name),
-		Fields: []Field{{ID: "number", Kind: Text, Label: s.Lang.Tr(phrase.ClaimAdminNumber)}},
-		Submit: s.submit(phrase.ClaimButton, func(ctx context.Context, v Values) (Result, error) {
-			number := v.Get("number")
-			if v.Get("sign out") == Checked && number != "" { // without a number, SignOut would confirm nobody
-				return Result{}, signOuts.SignOut(ctx, room, person, number)
-			}
-			return Result{}, node.ConfirmClaim(ctx, room, person, number)
-		}),
-	}}
+	confirm = Action{
+		ID:    "confirm-claim",
+		Label: s.Lang.Tr(phrase.ClaimAdminConfirm),
+		Icon:  IconTick,
+		Dialog: &Dialog{
+			Title:  s.Lang.Tr(phrase.ClaimAdminTitle, name),
+			Text:   s.Lang.Tr(phrase.ClaimAdminAbout, name),
+			Fields: []Field{{ID: "number", Kind: Text, Label: s.Lang.Tr(phrase.ClaimAdminNumber)}},
+			Submit: s.submit(phrase.ClaimButton, func(ctx context.Context, v Values) (Result, error) {
+				number := v.Get("number")
+				if v.Get("sign out") == Checked && number != "" { // without a number, SignOut would confirm nobody
+					return Result{}, signOuts.SignOut(ctx, room, person, number)
+				}
+				return Result{}, node.ConfirmClaim(ctx, room, person, number)
+			}),
+		},
+	}
 	if canSignOut {
-		others := Field{ID: "sign out", Kind: Check, Label: s.Lang.Tr(phrase.SignOutOthers, name), About: s.Lang.Tr(phrase.SignOutOthersWhy)}
+		others := Field{
+			ID:    "sign out",
+			Kind:  Check,
+			Label: s.Lang.Tr(phrase.SignOutOthers, name),
+			About: s.Lang.Tr(phrase.SignOutOthersWhy),
+		}
 		confirm.Dialog.Fields = append(confirm.Dialog.Fields, others)
 	}
-	refuse = Action{ID: "refuse-claim", Label: s.Lang.Tr(phrase.ClaimAdminRefuse), Icon: IconBlock, Run: effect(func(ctx context.Context) error {
-		return node.RefuseClaim(ctx, room, person)
-	})}
+	refuse = Action{
+		ID:    "refuse-claim",
+		Label: s.Lang.Tr(phrase.ClaimAdminRefuse),
+		Icon:  IconBlock,
+		Run: effect(func(ctx context.Context) error {
+			return node.RefuseClaim(ctx, room, person)
+		}),
+	}
 	return confirm, refuse
 }
 
@@ -89,7 +105,9 @@ func (s Set) merge(r *chat.Room, members []chat.Member, p *present.OnPhone) Acti
 	}
 	name := named(p.Called())
 	d := &Dialog{
-		Title: s.Lang.Tr(phrase.MergeTitle, name), Text: s.Lang.Tr(phrase.MergeAbout, name), Notes: []string{s.Lang.Tr(phrase.MergeVotes, name)},
+		Title:  s.Lang.Tr(phrase.MergeTitle, name),
+		Text:   s.Lang.Tr(phrase.MergeAbout, name),
+		Notes:  []string{s.Lang.Tr(phrase.MergeVotes, name)},
 		Fields: []Field{{ID: "into", Kind: One, Label: s.Lang.Tr(phrase.MergeInto), Options: others}},
 		Submit: s.submit(phrase.MergeButton, func(ctx context.Context, v Values) (Result, error) {
 			if v.Get("into") == "" {

@@ -26,22 +26,39 @@ func (s Set) Projector(r *chat.Room) Action {
 		return Action{}
 	}
 	room := r.ID
-	return Action{ID: "projector", Label: s.Lang.Tr(phrase.MeetWall), Icon: IconComputer, Load: func(ctx context.Context) (*Dialog, error) {
-		a, err := phones.OpenPhones(ctx, chat.PhoneOptions{Room: room, Projector: true})
-		if err != nil {
-			return nil, err
-		}
-		if a.URL == "" {
-			return nil, s.invalid(phrase.NoNetwork)
-		}
-		return &Dialog{
-			Title: s.Lang.Tr(phrase.MeetWall), Text: s.Lang.Tr(phrase.MeetWallAbout), Notes: []string{s.Lang.Tr(phrase.MeetWallWho)},
-			Code: &Code{Text: a.URL, Lines: Typed(a.URL), Copy: s.Lang.Tr(phrase.PhonesCopy), Open: s.Lang.Tr(phrase.Open)},
-			Items: []Action{{ID: "stop", Label: s.Lang.Tr(phrase.PhonesStop), Icon: IconBlock, Run: effect(func(ctx context.Context) error {
-				return phones.RevokePhones(ctx, a.ID)
-			})}},
-		}, nil
-	}}
+	return Action{
+		ID:    "projector",
+		Label: s.Lang.Tr(phrase.MeetWall),
+		Icon:  IconComputer,
+		Load: func(ctx context.Context) (*Dialog, error) {
+			a, err := phones.OpenPhones(ctx, chat.PhoneOptions{Room: room, Projector: true})
+			if err != nil {
+				return nil, err
+			}
+			if a.URL == "" {
+				return nil, s.invalid(phrase.NoNetwork)
+			}
+			return &Dialog{
+				Title: s.Lang.Tr(phrase.MeetWall),
+				Text:  s.Lang.Tr(phrase.MeetWallAbout),
+				Notes: []string{s.Lang.Tr(phrase.MeetWallWho)},
+				Code: &Code{
+					Text:  a.URL,
+					Lines: Typed(a.URL),
+					Copy:  s.Lang.Tr(phrase.PhonesCopy),
+					Open:  s.Lang.Tr(phrase.Open),
+				},
+				Items: []Action{{
+					ID:    "stop",
+					Label: s.Lang.Tr(phrase.PhonesStop),
+					Icon:  IconBlock,
+					Run: effect(func(ctx context.Context) error {
+						return phones.RevokePhones(ctx, a.ID)
+					}),
+				}},
+			}, nil
+		},
+	}
 }
 
 // print opens a room to phones, and shows its code as a poster.
@@ -51,17 +68,22 @@ func (s Set) print(r *chat.Room) Action {
 		return Action{}
 	}
 	room, name := r.ID, r.Name
-	return Action{ID: "print", Label: s.Lang.Tr(phrase.ActionPrint), Icon: IconPrint, Load: func(ctx context.Context) (*Dialog, error) {
-		a, err := phones.OpenPhones(ctx, chat.PhoneOptions{Room: room})
-		if err != nil {
-			return nil, err
-		}
-		address := present.PhoneURL(&a)
-		if address == "" {
-			return nil, s.invalid(phrase.NoNetwork)
-		}
-		return Poster(s.Lang, name, address, address == a.Anywhere, a.Expires.In(s.Now().Location())), nil
-	}}
+	return Action{
+		ID:    "print",
+		Label: s.Lang.Tr(phrase.ActionPrint),
+		Icon:  IconPrint,
+		Load: func(ctx context.Context) (*Dialog, error) {
+			a, err := phones.OpenPhones(ctx, chat.PhoneOptions{Room: room})
+			if err != nil {
+				return nil, err
+			}
+			address := present.PhoneURL(&a)
+			if address == "" {
+				return nil, s.invalid(phrase.NoNetwork)
+			}
+			return Poster(s.Lang, name, address, address == a.Anywhere, a.Expires.In(s.Now().Location())), nil
+		},
+	}
 }
 
 // Poster returns the sheet of paper that invites phones to a room. A zero expires means that the address never
@@ -76,8 +98,12 @@ func Poster(lang locale.Language, room, address string, anywhere bool, expires t
 		steps, advice = steps[1:], phrase.AnywherePoster
 	}
 	return &Dialog{
-		Print: true, Title: markup.VisibleLine(room), Text: lang.Tr(phrase.PosterJoin), Steps: steps, Notes: []string{lang.Tr(advice), expiry},
-		Code: &Code{Text: address, QR: true, Caption: lang.Tr(phrase.PosterType), Lines: Typed(address)},
+		Print: true,
+		Title: markup.VisibleLine(room),
+		Text:  lang.Tr(phrase.PosterJoin),
+		Steps: steps,
+		Notes: []string{lang.Tr(advice), expiry},
+		Code:  &Code{Text: address, QR: true, Caption: lang.Tr(phrase.PosterType), Lines: Typed(address)},
 	}
 }
 

@@ -74,7 +74,12 @@ func (m rollActions) enrol(c *chat.Card) Action {
 		case len(e.entries) == 0:
 			return Result{}, m.invalid(phrase.ChairNeedsNames)
 		case c == nil:
-			spec := chat.CardSpec{Type: chat.CardRoll, Title: m.tr(phrase.CardRoll), Entries: e.changes.Enrol, QuorumRule: m.quorumRule(v)}
+			spec := chat.CardSpec{
+				Type:       chat.CardRoll,
+				Title:      m.tr(phrase.CardRoll),
+				Entries:    e.changes.Enrol,
+				QuorumRule: m.quorumRule(v),
+			}
 			return Result{}, m.open(ctx, v, spec)
 		}
 		return m.change(ctx, v, c, e.changes)
@@ -211,9 +216,14 @@ func (m rollActions) review(form *Dialog, v Values, e enrolment) *Dialog {
 	d.Fields = m.columnFields(e)
 	reasons := map[rolltext.Reason]string{rolltext.Title: phrase.ChairRollTitle, rolltext.Total: phrase.ChairRollTotal}
 	for _, remark := range doubtfulRows(e.inferred) {
-		isKept := slices.ContainsFunc(e.reading.Remarks, func(now rolltext.Remark) bool { return now.Row == remark.Row && now.Kept })
+		isKept := slices.ContainsFunc(e.reading.Remarks, func(now rolltext.Remark) bool {
+			return now.Row == remark.Row && now.Kept
+		})
 		tick := m.check(rowField+strconv.Itoa(remark.Row), phrase.Save, isKept)
-		tick.Label = m.tr(phrase.ChairRollIsVoter, locale.Args{"Count": remark.Row, "Text": markup.VisibleLine(remark.Text)})
+		tick.Label = m.tr(phrase.ChairRollIsVoter, locale.Args{
+			"Count": remark.Row,
+			"Text":  markup.VisibleLine(remark.Text),
+		})
 		tick.About = m.tr(cmp.Or(reasons[remark.Reason], phrase.ChairRollHeading))
 		d.Fields = append(d.Fields, tick)
 	}
@@ -242,13 +252,20 @@ func (m rollActions) columnFields(e enrolment) []Field {
 	option := func(of []int, chosen bool) Option {
 		var parts []string
 		for _, column := range of {
-			parts = append(parts, m.tr(phrase.ChairRollColumn, locale.Args{"Count": column + 1, "Text": markup.VisibleLine(labels[column])}))
+			parts = append(parts, m.tr(phrase.ChairRollColumn, locale.Args{
+				"Count": column + 1,
+				"Text":  markup.VisibleLine(labels[column]),
+			}))
 		}
 		return Option{Key: keyOfColumns(of), Label: strings.Join(parts, " + "), Chosen: chosen}
 	}
 	name := m.field(nameColumnField, One, phrase.ChairRollNameColumn, "")
 	weight := m.field(weightColumnField, One, phrase.ChairRollWeightColumn, "")
-	weight.Options = []Option{{Key: strconv.Itoa(rolltext.None), Label: m.tr(phrase.ChairRollNoWeights), Chosen: columns.Weight == rolltext.None}}
+	weight.Options = []Option{{
+		Key:    strconv.Itoa(rolltext.None),
+		Label:  m.tr(phrase.ChairRollNoWeights),
+		Chosen: columns.Weight == rolltext.None,
+	}}
 	joint := e.inferred.Columns.Name
 	if len(joint) == 1 && joint[0]+1 < len(labels) && e.inferred.ColumnDoubt != nil && joint[0]+1 != columns.Weight {
 		joint = []int{joint[0], joint[0] + 1} // perhaps a first name and a surname

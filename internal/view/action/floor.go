@@ -34,7 +34,13 @@ func (m *meeting) callOrEnd(c *chat.Card) Action {
 			a.Below = m.tr(phrase.SpeakSpeaks, named(s.By.Called()))
 		case !s.Done:
 			label := m.tr(phrase.SpeakNext, named(s.By.Called()))
-			return Action{ID: "call " + s.ID, Label: label, Below: a.Below, Icon: IconForward, Run: m.plays(c, chat.Move{Do: chat.DoNext, Item: s.ID})}
+			return Action{
+				ID:    "call " + s.ID,
+				Label: label,
+				Below: a.Below,
+				Icon:  IconForward,
+				Run:   m.plays(c, chat.Move{Do: chat.DoNext, Item: s.ID}),
+			}
 		}
 	}
 	return a
@@ -48,7 +54,12 @@ func (m *meeting) speakingTime(c *chat.Card) Action {
 		if seconds == 0 {
 			label = m.tr(phrase.ChairNoTimeLimit)
 		}
-		d.Items = append(d.Items, Action{ID: strconv.Itoa(seconds), Label: label, On: new(seconds == c.Seconds), Run: m.plays(c, chat.Move{Do: chat.DoTime, Seconds: seconds})})
+		d.Items = append(d.Items, Action{
+			ID:    strconv.Itoa(seconds),
+			Label: label,
+			On:    new(seconds == c.Seconds),
+			Run:   m.plays(c, chat.Move{Do: chat.DoTime, Seconds: seconds}),
+		})
 	}
 	return Action{ID: "time", Label: d.Title, Dialog: d}
 }

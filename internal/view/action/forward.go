@@ -35,7 +35,10 @@ func (s Set) Recipients(rooms []chat.Room, contacts []present.Contact) (all []Re
 		}
 	}
 	if !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Kind == chat.Notes }) {
-		all = append(all, Recipient{Key: toPerson, Room: &chat.Room{ID: toPerson, Name: s.Lang.Tr(phrase.Notes), Kind: chat.Notes, State: chat.Joined}})
+		all = append(all, Recipient{
+			Key:  toPerson,
+			Room: &chat.Room{ID: toPerson, Name: s.Lang.Tr(phrase.Notes), Kind: chat.Notes, State: chat.Joined},
+		})
 	}
 	for i := range contacts {
 		if contacts[i].Direct == "" {
@@ -122,7 +125,12 @@ func (s Set) ForwardMenu(room string, ids []string) Action {
 			return nil, err
 		}
 		send := func(ctx context.Context, v Values) (Result, error) {
-			drafts, err := s.Drafts(ctx, Forwarding{From: room, Messages: messages, Comment: v.Get("comment"), To: v[to.ID]})
+			drafts, err := s.Drafts(ctx, Forwarding{
+				From:     room,
+				Messages: messages,
+				Comment:  v.Get("comment"),
+				To:       v[to.ID],
+			})
 			for i := 0; err == nil && i < len(drafts); i++ {
 				_, err = s.Node.Send(ctx, drafts[i])
 			}
@@ -135,7 +143,9 @@ func (s Set) ForwardMenu(room string, ids []string) Action {
 			return Result{Notice: s.ForwardedText(names)}, err
 		}
 		return &Dialog{
-			Title: s.Lang.Tr(phrase.ForwardTo), Notes: []string{s.ForwardText(messages)}, Submit: s.submit(phrase.Send, send),
+			Title:  s.Lang.Tr(phrase.ForwardTo),
+			Notes:  []string{s.ForwardText(messages)},
+			Submit: s.submit(phrase.Send, send),
 			Fields: []Field{to, {ID: "comment", Kind: Text, Label: s.Lang.Tr(phrase.Comment)}},
 		}, nil
 	}}

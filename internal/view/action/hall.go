@@ -33,7 +33,10 @@ func (m *meeting) awaited() Action {
 	who := locale.Args{"Names": m.Lang.Names(names)}
 	title := m.Lang.Tr(label, who)
 	return Action{
-		ID: "awaited", Label: title, Below: m.tr(phrase.HallGoOn), Icon: IconClock,
+		ID:     "awaited",
+		Label:  title,
+		Below:  m.tr(phrase.HallGoOn),
+		Icon:   IconClock,
 		Dialog: &Dialog{Title: title, Text: m.Lang.Tr(about, who), Notes: []string{m.tr(phrase.HallProvisional)}},
 	}
 }

@@ -22,7 +22,10 @@ func (s Set) Identify(room string, m *chat.Member) Action {
 		why = phrase.Verified
 	}
 	return Action{
-		ID: "compare", Label: s.Lang.Tr(phrase.Compare), Below: s.Lang.Tr(why, named(p.Called())), Icon: IconShield,
+		ID:    "compare",
+		Label: s.Lang.Tr(phrase.Compare),
+		Below: s.Lang.Tr(why, named(p.Called())),
+		Icon:  IconShield,
 		Load: func(ctx context.Context) (*Dialog, error) {
 			c, err := s.Node.Compare(ctx, room, "", p.ID)
 			return s.comparison(room, p, c.Code), err
@@ -32,7 +35,11 @@ func (s Set) Identify(room string, m *chat.Member) Action {
 
 // comparison returns the dialog with the code that the reader and p compare.
 func (s Set) comparison(room string, p chat.Person, code string) *Dialog {
-	d := &Dialog{Title: s.Lang.Tr(phrase.Compare), Text: s.Lang.Tr(phrase.CodeAbout, named(p.Called())), Code: &Code{Text: code, QR: true}}
+	d := &Dialog{
+		Title: s.Lang.Tr(phrase.Compare),
+		Text:  s.Lang.Tr(phrase.CodeAbout, named(p.Called())),
+		Code:  &Code{Text: code, QR: true},
+	}
 	for pair := range slices.Chunk(strings.Fields(code), 2) {
 		d.Code.Lines = append(d.Code.Lines, strings.Join(pair, " "))
 	}
@@ -51,9 +58,18 @@ func (s Set) comparison(room string, p chat.Person, code string) *Dialog {
 }
 
 func (s Set) fingerprint(m *chat.Member) Action {
-	d := &Dialog{Title: s.Lang.Tr(phrase.Fingerprint), Code: &Code{Text: m.Fingerprint, Lines: []string{m.Fingerprint}, Copy: s.Lang.Tr(phrase.CopyFingerprint)}}
+	d := &Dialog{
+		Title: s.Lang.Tr(phrase.Fingerprint),
+		Code:  &Code{Text: m.Fingerprint, Lines: []string{m.Fingerprint}, Copy: s.Lang.Tr(phrase.CopyFingerprint)},
+	}
 	if !m.Self {
 		d.Notes = []string{s.Lang.Tr(phrase.FingerprintAbout, named(m.Title))}
 	}
-	return Action{ID: "fingerprint", Label: d.Title, Below: s.Lang.Tr(phrase.FingerprintWhy), Icon: IconComputer, Dialog: d}
+	return Action{
+		ID:     "fingerprint",
+		Label:  d.Title,
+		Below:  s.Lang.Tr(phrase.FingerprintWhy),
+		Icon:   IconComputer,
+		Dialog: d,
+	}
 }

@@ -18,7 +18,11 @@ func (s Set) whoJoins(r *chat.Room) Action {
 	if !mayGovern(r) {
 		return Action{}
 	}
-	d := &Dialog{Title: s.Lang.Tr(phrase.WhoJoins), Live: true, Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.Rule(r, chat.RulePhones), s.admitAll(r))}
+	d := &Dialog{
+		Title: s.Lang.Tr(phrase.WhoJoins),
+		Live:  true,
+		Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.Rule(r, chat.RulePhones), s.admitAll(r)),
+	}
 	for _, who := range r.Newcomers {
 		text := present.NewcomerText(s.Lang, &who)
 		d.Items = append(d.Items, Action{ID: who.PeerID, Label: text, Icon: IconAdd, Dialog: s.Newcomer(r, who)})
@@ -66,11 +70,19 @@ func (s Set) Rule(r *chat.Room, rule chat.Rule) Action {
 func (s Set) Newcomer(r *chat.Room, who chat.Newcomer) *Dialog {
 	room := r.ID
 	return &Dialog{
-		Title: markup.VisibleLine(r.Name), Text: present.NewcomerText(s.Lang, &who),
-		Items: []Action{{ID: "refuse", Label: s.Lang.Tr(phrase.Refuse), Icon: IconBlock, Run: effect(func(ctx context.Context) error {
-			return s.Node.RefuseNewcomer(ctx, room, who.PeerID)
-		})}},
-		Submit: s.submit(phrase.LetIn, effect(func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) })),
+		Title: markup.VisibleLine(r.Name),
+		Text:  present.NewcomerText(s.Lang, &who),
+		Items: []Action{{
+			ID:    "refuse",
+			Label: s.Lang.Tr(phrase.Refuse),
+			Icon:  IconBlock,
+			Run: effect(func(ctx context.Context) error {
+				return s.Node.RefuseNewcomer(ctx, room, who.PeerID)
+			}),
+		}},
+		Submit: s.submit(phrase.LetIn, effect(func(ctx context.Context) error {
+			return s.Node.AcceptNewcomer(ctx, room, who.PeerID)
+		})),
 	}
 }
 
@@ -78,9 +90,14 @@ func (s Set) Newcomer(r *chat.Room, who chat.Newcomer) *Dialog {
 func (s Set) Readmit(r *chat.Room, who chat.Newcomer) Action {
 	room := r.ID
 	return Action{
-		ID: "readmit " + who.PeerID, Label: s.Lang.Tr(phrase.LetIn), Icon: IconAdd,
-		Below: s.Lang.Tr(phrase.RefusedBy, locale.Args{"By": markup.VisibleLine(who.RefusedBy), "Name": present.QuotedName(who.Name)}),
-		Run:   effect(func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) }),
+		ID:    "readmit " + who.PeerID,
+		Label: s.Lang.Tr(phrase.LetIn),
+		Icon:  IconAdd,
+		Below: s.Lang.Tr(phrase.RefusedBy, locale.Args{
+			"By":   markup.VisibleLine(who.RefusedBy),
+			"Name": present.QuotedName(who.Name),
+		}),
+		Run: effect(func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) }),
 	}
 }
 
@@ -96,8 +113,10 @@ func (s Set) admitAll(r *chat.Room) Action {
 		digest.Write([]byte(who[i].PeerID))
 	}
 	return Action{
-		ID: hex.EncodeToString(digest.Sum(nil)), Label: s.Lang.Tr(phrase.LetAllIn, locale.Args{"Count": s.Lang.Number(uint64(len(who)))}), Icon: IconTick,
-		Run: effect(func(ctx context.Context) error { return s.LetIn(ctx, room, who) }),
+		ID:    hex.EncodeToString(digest.Sum(nil)),
+		Label: s.Lang.Tr(phrase.LetAllIn, locale.Args{"Count": s.Lang.Number(uint64(len(who)))}),
+		Icon:  IconTick,
+		Run:   effect(func(ctx context.Context) error { return s.LetIn(ctx, room, who) }),
 	}
 }
 

@@ -48,25 +48,45 @@ func (s Set) mailboxes(label, room string, may bool, notes []string) Action {
 	if !ok {
 		return Action{}
 	}
-	return Action{ID: "mailboxes", Label: s.Lang.Tr(label), Icon: IconMailbox, Load: func(ctx context.Context) (*Dialog, error) {
-		v, err := s.Node.View(ctx)
-		if err != nil {
-			return nil, err
-		}
-		boxes, err := node.Mailboxes(ctx, room)
-		d := &Dialog{Title: s.Lang.Tr(phrase.Mailbox), Text: s.Lang.Tr(phrase.MailboxAbout), Notes: notes, Live: true}
-		for _, b := range boxes {
-			line := Action{ID: b.PeerID, Label: markup.VisibleLine(b.Name), Below: s.MailboxState(&v, room, b), Icon: IconMailbox}
-			if may {
-				line.Dialog = &Dialog{Title: line.Label, Text: line.Below, Items: s.OfMailbox(&v, room, b)}
+	return Action{
+		ID:    "mailboxes",
+		Label: s.Lang.Tr(label),
+		Icon:  IconMailbox,
+		Load: func(ctx context.Context) (*Dialog, error) {
+			v, err := s.Node.View(ctx)
+			if err != nil {
+				return nil, err
 			}
-			d.Items = append(d.Items, line)
-		}
-		if may && len(boxes) < chat.MaxMailboxes {
-			d.Items = append(d.Items, Action{ID: "add", Label: s.Lang.Tr(phrase.MailboxAdd), Icon: IconAdd, Dialog: s.addMailbox(node, room)})
-		}
-		return d, err
-	}}
+			boxes, err := node.Mailboxes(ctx, room)
+			d := &Dialog{
+				Title: s.Lang.Tr(phrase.Mailbox),
+				Text:  s.Lang.Tr(phrase.MailboxAbout),
+				Notes: notes,
+				Live:  true,
+			}
+			for _, b := range boxes {
+				line := Action{
+					ID:    b.PeerID,
+					Label: markup.VisibleLine(b.Name),
+					Below: s.MailboxState(&v, room, b),
+					Icon:  IconMailbox,
+				}
+				if may {
+					line.Dialog = &Dialog{Title: line.Label, Text: line.Below, Items: s.OfMailbox(&v, room, b)}
+				}
+				d.Items = append(d.Items, line)
+			}
+			if may && len(boxes) < chat.MaxMailboxes {
+				d.Items = append(d.Items, Action{
+					ID:     "add",
+					Label:  s.Lang.Tr(phrase.MailboxAdd),
+					Icon:   IconAdd,
+					Dialog: s.addMailbox(node, room),
+				})
+			}
+			return d, err
+		},
+	}
 }
 
 // MailboxState returns a mailbox's status line: whether it is online, is full, and settles the order.
@@ -114,10 +134,21 @@ func (s Set) OfMailbox(v *chat.View, room string, b chat.Mailbox) []Action {
 func (s Set) addMailbox(node chat.Mailboxes, room string) *Dialog {
 	d := &Dialog{Title: s.Lang.Tr(phrase.MailboxAdd), Notes: []string{s.Lang.Tr(phrase.MailboxHow)}, Fields: []Field{
 		{ID: "link", Kind: Text, Label: s.Lang.Tr(phrase.MailboxLink), About: s.Lang.Tr(phrase.MailboxHint)},
-		{ID: "settle", Kind: Check, Label: s.Lang.Tr(phrase.Settle), About: s.Lang.Tr(phrase.SettleCost), Value: Checked},
+		{
+			ID:    "settle",
+			Kind:  Check,
+			Label: s.Lang.Tr(phrase.Settle),
+			About: s.Lang.Tr(phrase.SettleCost),
+			Value: Checked,
+		},
 	}}
 	d.Submit = s.submit(phrase.MailboxAddNow, func(ctx context.Context, v Values) (Result, error) {
-		o := chat.MailboxOptions{Link: v.Get("link"), Room: room, Settle: v.Get("settle") == Checked, Force: v.Get("force") == Checked}
+		o := chat.MailboxOptions{
+			Link:   v.Get("link"),
+			Room:   room,
+			Settle: v.Get("settle") == Checked,
+			Force:  v.Get("force") == Checked,
+		}
 		b, err := node.AddMailbox(ctx, o)
 		if o.Settle && !o.Force && chat.CodeOf(err) == chat.CodeConflict {
 			return s.offerForce(d, v, err), nil
@@ -137,7 +168,12 @@ func (s Set) offerForce(d *Dialog, v Values, err error) Result {
 	}
 	who, _ := s.Lang.Explain(err) // the hint applies to the command line
 	again.Title, again.Text = s.Lang.Tr(phrase.SettleOld), who
-	again.Fields = append(again.Fields, Field{ID: "force", Kind: Check, Label: s.Lang.Tr(phrase.SettleAnyway), About: s.Lang.Tr(phrase.SettleOldAbout)})
+	again.Fields = append(again.Fields, Field{
+		ID:    "force",
+		Kind:  Check,
+		Label: s.Lang.Tr(phrase.SettleAnyway),
+		About: s.Lang.Tr(phrase.SettleOldAbout),
+	})
 	return Result{Dialog: &again}
 }
 
@@ -159,19 +195,31 @@ func (s Set) Settle(room string, b chat.Mailbox) Action {
 
 // Unsettle stops b, which may also describe a member, from settling the order of a room.
 func (s Set) Unsettle(room string, b chat.Mailbox) Action {
-	return Action{ID: IDUnsettle, Label: s.Lang.Tr(phrase.SettleStop), Icon: IconBlock, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.SettleStopAsk, named(b.Name)), Text: s.Lang.Tr(phrase.SettleStopSure, named(b.Name)),
-		Submit: s.submit(phrase.SettleStop, effect(func(ctx context.Context) error {
-			return s.Node.(chat.Mailboxes).Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
-		})),
-	}}
+	return Action{
+		ID:    IDUnsettle,
+		Label: s.Lang.Tr(phrase.SettleStop),
+		Icon:  IconBlock,
+		Dialog: &Dialog{
+			Title: s.Lang.Tr(phrase.SettleStopAsk, named(b.Name)),
+			Text:  s.Lang.Tr(phrase.SettleStopSure, named(b.Name)),
+			Submit: s.submit(phrase.SettleStop, effect(func(ctx context.Context) error {
+				return s.Node.(chat.Mailboxes).Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
+			})),
+		},
+	}
 }
 
 func (s Set) removeMailbox(room string, b chat.Mailbox) Action {
-	return Action{ID: "remove", Label: s.Lang.Tr(phrase.Remove), Icon: IconTrash, Danger: true, Dialog: s.confirm(
-		s.Lang.Tr(phrase.MailboxRemove, named(b.Name)), s.Lang.Tr(phrase.MailboxRemoveSure), phrase.Remove,
-		func(ctx context.Context) error { return s.Node.(chat.Mailboxes).RemoveMailbox(ctx, room, b.PeerID) },
-	)}
+	return Action{
+		ID:     "remove",
+		Label:  s.Lang.Tr(phrase.Remove),
+		Icon:   IconTrash,
+		Danger: true,
+		Dialog: s.confirm(
+			s.Lang.Tr(phrase.MailboxRemove, named(b.Name)), s.Lang.Tr(phrase.MailboxRemoveSure), phrase.Remove,
+			func(ctx context.Context) error { return s.Node.(chat.Mailboxes).RemoveMailbox(ctx, room, b.PeerID) },
+		),
+	}
 }
 
 // mailboxPresence is shorter than presence, so that the rest of a mailbox's status line fits.

@@ -52,7 +52,8 @@ func (s Set) load(id string, q chat.CardQuery, build func(*meeting) *Dialog) Act
 		for i := range cards {
 			m.cards = append(m.cards, &cards[i])
 		}
-		if m.members, err = s.Node.Members(ctx, r.ID); err != nil {
+		m.members, err = s.Node.Members(ctx, r.ID)
+		if err != nil {
 			return nil, err
 		}
 		m.roll, m.speakers = m.newestOpen(chat.CardRoll), m.newestOpen(chat.CardSpeakers)
@@ -147,10 +148,21 @@ func (m *meeting) projector() Action {
 	if m.agenda == nil {
 		return m.Projector(&m.room)
 	}
-	a := Action{ID: "shown", Label: m.tr(phrase.ChairAutomatic), Icon: IconComputer, Dialog: &Dialog{Title: m.tr(phrase.ChairProjector), OneOf: true}}
+	a := Action{
+		ID:     "shown",
+		Label:  m.tr(phrase.ChairAutomatic),
+		Icon:   IconComputer,
+		Dialog: &Dialog{Title: m.tr(phrase.ChairProjector), OneOf: true},
+	}
 	offer := func(id, label string) {
-		choice := Action{ID: "show " + id, Label: markup.VisibleLine(label), On: new(id == m.agenda.Shown), Run: m.plays(m.agenda, chat.Move{Do: chat.DoShow, Item: id})}
-		if a.Dialog.Items = append(a.Dialog.Items, choice); *choice.On {
+		choice := Action{
+			ID:    "show " + id,
+			Label: markup.VisibleLine(label),
+			On:    new(id == m.agenda.Shown),
+			Run:   m.plays(m.agenda, chat.Move{Do: chat.DoShow, Item: id}),
+		}
+		a.Dialog.Items = append(a.Dialog.Items, choice)
+		if *choice.On {
 			a.Label = choice.Label
 		}
 	}

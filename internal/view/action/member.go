@@ -29,7 +29,11 @@ func (s Set) MemberMenu(room, id string) Action {
 		}
 		for _, p := range present.OnPhones(members) {
 			if p.ID == id {
-				return &Dialog{Title: p.Card(s.Lang).Title, Text: s.PhoneText(&p), Items: s.OfPhone(&r, members, &p)}, nil
+				return &Dialog{
+					Title: p.Card(s.Lang).Title,
+					Text:  s.PhoneText(&p),
+					Items: s.OfPhone(&r, members, &p),
+				}, nil
 			}
 		}
 		return nil, s.gone()
@@ -68,10 +72,15 @@ func (s Set) Write(person string) Action {
 	if person == "" {
 		label = phrase.Notes
 	}
-	return Action{ID: "write", Label: s.Lang.Tr(label), Icon: IconWrite, Run: func(ctx context.Context, _ Values) (Result, error) {
-		r, err := present.OpenDirect(ctx, s.Node, "", "", person)
-		return Result{Room: r.ID}, err
-	}}
+	return Action{
+		ID:    "write",
+		Label: s.Lang.Tr(label),
+		Icon:  IconWrite,
+		Run: func(ctx context.Context, _ Values) (Result, error) {
+			r, err := present.OpenDirect(ctx, s.Node, "", "", person)
+			return Result{Room: r.ID}, err
+		},
+	}
 }
 
 // Block blocks p after a confirmation, or unblocks p at once.
@@ -82,7 +91,10 @@ func (s Set) Block(p *chat.Person) Action {
 		return Action{ID: "unblock", Label: s.Lang.Tr(phrase.Unblock), Icon: IconBlock, Run: effect(set)}
 	}
 	return Action{
-		ID: "block", Label: s.Lang.Tr(phrase.Block), Icon: IconBlock, Danger: true,
+		ID:     "block",
+		Label:  s.Lang.Tr(phrase.Block),
+		Icon:   IconBlock,
+		Danger: true,
 		Dialog: s.confirm(s.Lang.Tr(phrase.BlockTitle, named(p.Called())), s.Lang.Tr(phrase.BlockAbout), phrase.Block, set),
 	}
 }
@@ -100,10 +112,17 @@ func (s Set) Manage(r *chat.Room, members []chat.Member, m *chat.Member) []Actio
 
 func (s Set) promote(r *chat.Room, m *chat.Member) Action {
 	room, peer := r.ID, m.PeerID
-	return Action{ID: "promote", Label: s.Lang.Tr(phrase.Promote), Icon: IconPeople, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.Promote), Text: s.Lang.Tr(phrase.PromoteAbout, named(m.Title)),
-		Submit: s.submit(phrase.Promote, effect(func(ctx context.Context) error { return s.Node.PromoteMember(ctx, room, peer) })),
-	}}
+	return Action{
+		ID:    "promote",
+		Label: s.Lang.Tr(phrase.Promote),
+		Icon:  IconPeople,
+		Dialog: &Dialog{
+			Title: s.Lang.Tr(phrase.Promote), Text: s.Lang.Tr(phrase.PromoteAbout, named(m.Title)),
+			Submit: s.submit(phrase.Promote, effect(func(ctx context.Context) error {
+				return s.Node.PromoteMember(ctx, room, peer)
+			})),
+		},
+	}
 }
 
 func (s Set) demote(r *chat.Room, m *chat.Member) Action {
@@ -112,8 +131,13 @@ func (s Set) demote(r *chat.Room, m *chat.Member) Action {
 	if slices.Contains(r.Rules, chat.RuleClass) {
 		text = s.Lang.Tr(phrase.DemoteInvites, named(m.Title)) + " " + text
 	}
-	return Action{ID: "demote", Label: s.Lang.Tr(phrase.Demote), Icon: IconPeople, Dialog: s.confirm(
-		s.Lang.Tr(phrase.DemoteTitle, named(m.Title)), text, phrase.Demote,
-		func(ctx context.Context) error { return s.Node.DemoteMember(ctx, room, peer) },
-	)}
+	return Action{
+		ID:    "demote",
+		Label: s.Lang.Tr(phrase.Demote),
+		Icon:  IconPeople,
+		Dialog: s.confirm(
+			s.Lang.Tr(phrase.DemoteTitle, named(m.Title)), text, phrase.Demote,
+			func(ctx context.Context) error { return s.Node.DemoteMember(ctx, room, peer) },
+		),
+	}
 }

@@ -24,7 +24,10 @@ func (s Set) PhoneText(p *present.OnPhone) string {
 	if p.Host.Self {
 		text = phrase.PhoneWritesHere
 	}
-	return s.Lang.Tr(text, locale.Args{"Name": markup.VisibleLine(p.Called()), "Owner": markup.VisibleLine(p.Host.Title)})
+	return s.Lang.Tr(text, locale.Args{
+		"Name":  markup.VisibleLine(p.Called()),
+		"Owner": markup.VisibleLine(p.Host.Title),
+	})
 }
 
 func (s Set) removePhone(r *chat.Room, members []chat.Member, p *present.OnPhone) Action {
@@ -38,7 +41,11 @@ func (s Set) removePhone(r *chat.Room, members []chat.Member, p *present.OnPhone
 	case p.Host.Self:
 		advice = phrase.PhoneRemoveHere
 	}
-	about := locale.Args{"Name": markup.VisibleLine(p.Called()), "Owner": markup.VisibleLine(p.Host.Title), "Room": markup.VisibleLine(r.Name)}
+	about := locale.Args{
+		"Name":  markup.VisibleLine(p.Called()),
+		"Owner": markup.VisibleLine(p.Host.Title),
+		"Room":  markup.VisibleLine(r.Name),
+	}
 	return s.removal(func(ctx context.Context) (*Dialog, error) {
 		d := s.confirm(s.Lang.Tr(phrase.RemoveTitle, about), s.Lang.Tr(phrase.PhoneRemoveSure, about)+" "+s.Lang.Tr(advice, about), phrase.Remove,
 			func(ctx context.Context) error { return s.Node.RemoveMember(ctx, room, id) })

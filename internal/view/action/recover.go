@@ -15,45 +15,53 @@ import (
 // reader's own mailboxes, all direct conversations and notes that depend on it are recovered too. The node must
 // implement chat.Mailboxes.
 func (s Set) GoOnWithout(rooms []chat.Room, room string, b chat.Mailbox) Action {
-	return Action{ID: IDRecover, Label: s.Lang.Tr(phrase.SettleLostGo), Icon: IconTrash, Danger: true, Load: func(ctx context.Context) (*Dialog, error) {
-		node := s.Node.(chat.Mailboxes)
-		isLost := func(o chat.Mailbox) bool { return o.PeerID == b.PeerID }
-		open, _ := present.FindRoom(rooms, room)
-		var mine []chat.Mailbox
-		if room == "" || open.Private() {
-			mine, _ = node.Mailboxes(ctx, "") // ignore the error: a guest has no mailboxes
-		}
-		listed := slices.ContainsFunc(mine, isLost)
-		own := room == "" || listed
-		isMailbox := own || slices.ContainsFunc(open.Mailboxes, isLost)
-		freed, rest := s.heldUp(rooms, room, b, own)
-		text := s.Lang.Tr(phrase.SettleLostAbout, named(b.Name))
-		if isMailbox {
-			text += " " + s.Lang.Tr(phrase.SettleLostGone)
-		}
-		if own {
-			text += " " + s.Lang.Tr(phrase.SettleLostMine)
-		}
-		if len(rest) > 0 {
-			text += " " + s.Lang.Tr(phrase.SettleLostRest, locale.Args{"Names": s.Lang.Names(rest)})
-		}
-		return s.confirm(s.Lang.Tr(phrase.SettleLost, named(b.Name)), text, phrase.SettleLostGo, func(ctx context.Context) (first error) {
-			if listed {
-				first = node.RemoveMailbox(ctx, "", b.PeerID)
+	return Action{
+		ID:     IDRecover,
+		Label:  s.Lang.Tr(phrase.SettleLostGo),
+		Icon:   IconTrash,
+		Danger: true,
+		Load: func(ctx context.Context) (*Dialog, error) {
+			node := s.Node.(chat.Mailboxes)
+			isLost := func(o chat.Mailbox) bool { return o.PeerID == b.PeerID }
+			open, _ := present.FindRoom(rooms, room)
+			var mine []chat.Mailbox
+			if room == "" || open.Private() {
+				mine, _ = node.Mailboxes(ctx, "") // ignore the error: a guest has no mailboxes
 			}
-			for _, id := range freed {
-				first = cmp.Or(first, s.RecoverWithout(ctx, id, b, isMailbox))
+			listed := slices.ContainsFunc(mine, isLost)
+			own := room == "" || listed
+			isMailbox := own || slices.ContainsFunc(open.Mailboxes, isLost)
+			freed, rest := s.heldUp(rooms, room, b, own)
+			text := s.Lang.Tr(phrase.SettleLostAbout, named(b.Name))
+			if isMailbox {
+				text += " " + s.Lang.Tr(phrase.SettleLostGone)
 			}
-			return first
-		}), nil
-	}}
+			if own {
+				text += " " + s.Lang.Tr(phrase.SettleLostMine)
+			}
+			if len(rest) > 0 {
+				text += " " + s.Lang.Tr(phrase.SettleLostRest, locale.Args{"Names": s.Lang.Names(rest)})
+			}
+			return s.confirm(s.Lang.Tr(phrase.SettleLost, named(b.Name)), text, phrase.SettleLostGo, func(ctx context.Context) (first error) {
+				if listed {
+					first = node.RemoveMailbox(ctx, "", b.PeerID)
+				}
+				for _, id := range freed {
+					first = cmp.Or(first, s.RecoverWithout(ctx, id, b, isMailbox))
+				}
+				return first
+			}), nil
+		},
+	}
 }
 
 // heldUp returns the IDs of the rooms that are recovered together with room, and the names of the other rooms that
 // wait for b.
 func (s Set) heldUp(rooms []chat.Room, room string, b chat.Mailbox, own bool) (freed, rest []string) {
 	for _, r := range rooms {
-		waits := slices.ContainsFunc(r.Mailboxes, func(o chat.Mailbox) bool { return o.PeerID == b.PeerID && (o.Votes || o.Settles) })
+		waits := slices.ContainsFunc(r.Mailboxes, func(o chat.Mailbox) bool {
+			return o.PeerID == b.PeerID && (o.Votes || o.Settles)
+		})
 		switch {
 		case r.ID == room || waits && own && r.Private():
 			freed = append(freed, r.ID)

@@ -26,9 +26,19 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 		if err != nil {
 			return nil, err
 		}
-		d := &Dialog{Title: s.Lang.Tr(phrase.RemoveTitle, title), Text: s.Lang.Tr(phrase.RemoveSure, about), Notes: s.removalNotes(ctx, room)}
+		d := &Dialog{
+			Title: s.Lang.Tr(phrase.RemoveTitle, title),
+			Text:  s.Lang.Tr(phrase.RemoveSure, about),
+			Notes: s.removalNotes(ctx, room),
+		}
 		if now.Settings.Nearby {
-			d.Fields = append(d.Fields, Field{ID: "hide", Kind: Check, Label: s.Lang.Tr(phrase.RemoveHide), About: s.Lang.Tr(phrase.RemoveHideWhy, about), Value: Checked})
+			d.Fields = append(d.Fields, Field{
+				ID:    "hide",
+				Kind:  Check,
+				Label: s.Lang.Tr(phrase.RemoveHide),
+				About: s.Lang.Tr(phrase.RemoveHideWhy, about),
+				Value: Checked,
+			})
 		}
 		if codes := s.codesOf(ctx, room); len(codes) > 0 {
 			d.Fields = append(d.Fields, s.stopField(&now, codes, about))
@@ -47,7 +57,13 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 
 // stopField offers to stop the codes of r. It is ticked only if the removed person could use them without approval.
 func (s Set) stopField(r *chat.Room, codes []chat.PhoneAddress, about locale.Args) Field {
-	f := Field{ID: "stop", Kind: Check, Label: s.Lang.Tr(phrase.RemoveStop), About: s.Lang.Tr(phrase.RemoveStopWhy, about), Value: Checked}
+	f := Field{
+		ID:    "stop",
+		Kind:  Check,
+		Label: s.Lang.Tr(phrase.RemoveStop),
+		About: s.Lang.Tr(phrase.RemoveStopWhy, about),
+		Value: Checked,
+	}
 	if slices.Contains(r.Rules, chat.RuleAsk) {
 		f.About, f.Value = s.Lang.Tr(phrase.RemoveStopAsk, about), ""
 	}

@@ -45,7 +45,11 @@ func (m rollActions) quorum(r *chat.Roll) (attendance, quorum string) {
 	} else if r.Attending < r.Quorum {
 		quorum = phrase.QuorumMissed
 	}
-	args := locale.Args{"Some": m.weight(r.Attending), "All": m.weight(r.Total), "Count": cardview.QuorumText(m.Lang, r)}
+	args := locale.Args{
+		"Some":  m.weight(r.Attending),
+		"All":   m.weight(r.Total),
+		"Count": cardview.QuorumText(m.Lang, r),
+	}
 	return m.tr(attendance, args), m.tr(quorum, args)
 }
 
@@ -56,13 +60,18 @@ func (m rollActions) markOnline(c *chat.Card) Action {
 // rollList lists the entries of the roll c. One click marks an entry as present or absent.
 func (m rollActions) rollList(c *chat.Card) *Dialog {
 	rule := []Field{m.quorumField(c.Roll.QuorumRule)}
-	d := &Dialog{Title: m.tr(phrase.CardRoll), Text: joined(m.quorum(c.Roll)), Live: true, Items: []Action{
-		m.markOnline(c), m.enrol(c),
-		m.form("quorum", phrase.MeetQuorum, IconEdit, phrase.Save, rule, func(ctx context.Context, v Values) error {
-			return m.play(ctx, v, c, chat.Move{Do: chat.DoQuorum, Text: m.quorumRule(v)})
-		}),
-		m.askMove("reset", phrase.ChairReset, m.tr(phrase.ChairResetSure), c, chat.Move{Do: chat.DoAbsent}),
-	}}
+	d := &Dialog{
+		Title: m.tr(phrase.CardRoll),
+		Text:  joined(m.quorum(c.Roll)),
+		Live:  true,
+		Items: []Action{
+			m.markOnline(c), m.enrol(c),
+			m.form("quorum", phrase.MeetQuorum, IconEdit, phrase.Save, rule, func(ctx context.Context, v Values) error {
+				return m.play(ctx, v, c, chat.Move{Do: chat.DoQuorum, Text: m.quorumRule(v)})
+			}),
+			m.askMove("reset", phrase.ChairReset, m.tr(phrase.ChairResetSure), c, chat.Move{Do: chat.DoAbsent}),
+		},
+	}
 	var entries []Action
 	for i := range c.Roll.Entries {
 		e, do := &c.Roll.Entries[i], chat.DoPresent
@@ -70,8 +79,15 @@ func (m rollActions) rollList(c *chat.Card) *Dialog {
 			do = chat.DoAbsent
 		}
 		entries = append(entries, Action{
-			ID: string(do) + " " + e.Name, Label: markup.VisibleLine(e.Name), Below: m.about(e, c.Roll), On: &e.Present, Run: m.plays(c, chat.Move{Do: do, Item: e.Name}),
-			More: &Action{ID: "entry " + e.Name, Load: func(context.Context) (*Dialog, error) { return m.entryMenu(c, e), nil }},
+			ID:    string(do) + " " + e.Name,
+			Label: markup.VisibleLine(e.Name),
+			Below: m.about(e, c.Roll),
+			On:    &e.Present,
+			Run:   m.plays(c, chat.Move{Do: do, Item: e.Name}),
+			More: &Action{
+				ID:   "entry " + e.Name,
+				Load: func(context.Context) (*Dialog, error) { return m.entryMenu(c, e), nil },
+			},
 		})
 	}
 	d.Items = append(d.Items, m.section(phrase.ChairWhoIsHere, entries...)...)
@@ -97,16 +113,26 @@ func (m rollActions) entryMenu(c *chat.Card, e *chat.RollEntry) *Dialog {
 		to.Name = e.Name
 		return chat.Move{Do: chat.DoEnrol, Roll: []chat.RollEntry{to}}
 	}
-	person := Action{ID: "person", Label: m.tr(phrase.ChairPerson), Icon: IconPeople, Load: func(ctx context.Context) (*Dialog, error) {
-		d := &Dialog{Title: m.tr(phrase.ChairPerson), Text: m.tr(phrase.ChairPersonAbout, name), OneOf: true}
-		people, err := m.people(ctx)
-		for _, p := range people {
-			if own := p.ID == e.Person.ID; own || !isLinked(c.Roll.Entries, p) {
-				d.Items = append(d.Items, Action{ID: p.ID, Label: markup.VisibleLine(p.Called()), On: &own, Run: m.plays(c, change(chat.RollEntry{Person: p}))})
+	person := Action{
+		ID:    "person",
+		Label: m.tr(phrase.ChairPerson),
+		Icon:  IconPeople,
+		Load: func(ctx context.Context) (*Dialog, error) {
+			d := &Dialog{Title: m.tr(phrase.ChairPerson), Text: m.tr(phrase.ChairPersonAbout, name), OneOf: true}
+			people, err := m.people(ctx)
+			for _, p := range people {
+				if own := p.ID == e.Person.ID; own || !isLinked(c.Roll.Entries, p) {
+					d.Items = append(d.Items, Action{
+						ID:    p.ID,
+						Label: markup.VisibleLine(p.Called()),
+						On:    &own,
+						Run:   m.plays(c, change(chat.RollEntry{Person: p})),
+					})
+				}
 			}
-		}
-		return d, err
-	}}
+			return d, err
+		},
+	}
 	holders := &Dialog{Title: m.tr(phrase.ChairProxy), Text: m.tr(phrase.ChairProxyAbout, name)}
 	proxy := Action{ID: "proxy", Label: holders.Title, Icon: IconForward, Dialog: holders}
 	if e.Proxy != "" {
@@ -115,7 +141,10 @@ func (m rollActions) entryMenu(c *chat.Card, e *chat.RollEntry) *Dialog {
 	for i := range c.Roll.Entries {
 		if h := &c.Roll.Entries[i]; h != e && h.Proxy == "" {
 			holders.Items = append(holders.Items, Action{
-				ID: "to " + h.Name, Label: markup.VisibleLine(h.Name), Below: m.about(h, c.Roll), Run: m.plays(c, chat.Move{Do: chat.DoProxy, Item: e.Name, Text: h.Name}),
+				ID:    "to " + h.Name,
+				Label: markup.VisibleLine(h.Name),
+				Below: m.about(h, c.Roll),
+				Run:   m.plays(c, chat.Move{Do: chat.DoProxy, Item: e.Name, Text: h.Name}),
 			})
 		}
 	}

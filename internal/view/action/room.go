@@ -56,10 +56,15 @@ func (s Set) Read(r *chat.Room) Action {
 		return s.change(r, "unread", phrase.MarkUnread, IconTick, func(s *chat.RoomSettings) { s.MarkedUnread = true })
 	}
 	room := r.ID
-	return Action{ID: "read", Label: s.Lang.Tr(phrase.MarkRead), Icon: IconTick, Run: effect(func(context.Context) error {
-		s.MarkRead(room)
-		return nil
-	})}
+	return Action{
+		ID:    "read",
+		Label: s.Lang.Tr(phrase.MarkRead),
+		Icon:  IconTick,
+		Run: effect(func(context.Context) error {
+			s.MarkRead(room)
+			return nil
+		}),
+	}
 }
 
 // Mute asks for how long to mute r, or unmutes it.
@@ -71,11 +76,18 @@ func (s Set) Mute(r *chat.Room) Action {
 		return s.ToggleMute(r)
 	}
 	lasting := func(label string, d time.Duration) Action {
-		return s.change(r, d.String(), label, IconBell, func(to *chat.RoomSettings) { to.Notify, to.MutedUntil = chat.NotifyNone, s.Now().Add(d).UnixMilli() })
+		return s.change(r, d.String(), label, IconBell, func(to *chat.RoomSettings) {
+			to.Notify, to.MutedUntil = chat.NotifyNone, s.Now().Add(d).UnixMilli()
+		})
 	}
-	return Action{ID: "mute", Label: s.Lang.Tr(phrase.Mute), Icon: IconBell, Dialog: &Dialog{Title: s.Lang.Tr(phrase.Mute), Items: []Action{
-		lasting(phrase.MuteHour, time.Hour), lasting(phrase.MuteHours, 8*time.Hour), lasting(phrase.MuteDays, 48*time.Hour), s.ToggleMute(r),
-	}}}
+	return Action{
+		ID:    "mute",
+		Label: s.Lang.Tr(phrase.Mute),
+		Icon:  IconBell,
+		Dialog: &Dialog{Title: s.Lang.Tr(phrase.Mute), Items: []Action{
+			lasting(phrase.MuteHour, time.Hour), lasting(phrase.MuteHours, 8*time.Hour), lasting(phrase.MuteDays, 48*time.Hour), s.ToggleMute(r),
+		}},
+	}
 }
 
 // ToggleMute mutes r without a time limit, or unmutes it.
@@ -83,7 +95,9 @@ func (s Set) ToggleMute(r *chat.Room) Action {
 	if r.Settings.Notify == chat.NotifyNone {
 		return s.change(r, "unmute", phrase.Unmute, IconBell, func(s *chat.RoomSettings) { s.Notify = chat.NotifyAll })
 	}
-	return s.change(r, "forever", phrase.MuteForEver, IconBell, func(s *chat.RoomSettings) { s.Notify, s.MutedUntil = chat.NotifyNone, 0 })
+	return s.change(r, "forever", phrase.MuteForEver, IconBell, func(s *chat.RoomSettings) {
+		s.Notify, s.MutedUntil = chat.NotifyNone, 0
+	})
 }
 
 // BlockOther blocks or unblocks the other person of a direct conversation.
@@ -109,7 +123,8 @@ func (s Set) Rename(r *chat.Room) Action {
 func (s Set) RenameForm(r *chat.Room) *Dialog {
 	room := r.ID
 	return &Dialog{
-		Title: s.Lang.Tr(phrase.Rename), Fields: []Field{{ID: "name", Kind: Text, Label: s.Lang.Tr(phrase.RoomName), Value: r.Name}},
+		Title:  s.Lang.Tr(phrase.Rename),
+		Fields: []Field{{ID: "name", Kind: Text, Label: s.Lang.Tr(phrase.RoomName), Value: r.Name}},
 		Submit: s.submit(phrase.Save, func(ctx context.Context, v Values) (Result, error) {
 			name := strings.TrimSpace(v.Get("name"))
 			if name == "" {

@@ -18,10 +18,15 @@ func (s Set) Describe(r *chat.Room) Action {
 		label = phrase.DescriptionAdd
 	}
 	field := Field{ID: "description", Kind: Lines, Label: s.Lang.Tr(phrase.DescriptionField), Value: r.Description}
-	return Action{ID: "describe", Label: s.Lang.Tr(label), Icon: IconPrint, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.Description), Fields: []Field{field},
-		Submit: s.submit(phrase.Save, func(ctx context.Context, v Values) (Result, error) {
-			return Result{}, node.SetRoomDescription(ctx, room, v.Get(field.ID))
-		}),
-	}}
+	return Action{
+		ID:    "describe",
+		Label: s.Lang.Tr(label),
+		Icon:  IconPrint,
+		Dialog: &Dialog{
+			Title: s.Lang.Tr(phrase.Description), Fields: []Field{field},
+			Submit: s.submit(phrase.Save, func(ctx context.Context, v Values) (Result, error) {
+				return Result{}, node.SetRoomDescription(ctx, room, v.Get(field.ID))
+			}),
+		},
+	}
 }

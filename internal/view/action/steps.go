@@ -19,7 +19,9 @@ import (
 func (m *meeting) now() (list []Action) {
 	votes, agenda := m.voteActions(), m.agendaActions(m.agenda)
 	current := agenda.current()
-	isOnCurrentItem := func(c *chat.Card) bool { return m.agenda == nil || current != nil && c.Topic == card.TopicOf(current) }
+	isOnCurrentItem := func(c *chat.Card) bool {
+		return m.agenda == nil || current != nil && c.Topic == card.TopicOf(current)
+	}
 	var last *chat.Card
 	for _, c := range m.cards {
 		switch {
@@ -47,7 +49,13 @@ func (m *meeting) now() (list []Action) {
 	}
 	if current != nil {
 		menu := agenda.menu(current)
-		list = append(list, Action{ID: "current " + current.ID, Label: menu.Title, Below: m.tr(phrase.ChairCurrent), Icon: IconForward, Dialog: menu})
+		list = append(list, Action{
+			ID:     "current " + current.ID,
+			Label:  menu.Title,
+			Below:  m.tr(phrase.ChairCurrent),
+			Icon:   IconForward,
+			Dialog: menu,
+		})
 	}
 	return list
 }
@@ -107,7 +115,12 @@ func (m *meeting) end(id string) Action {
 	}
 	label := m.tr(phrase.ChairEnd)
 	if vote := slices.IndexFunc(m.cards, func(c *chat.Card) bool { return c.Type.IsVote() && !c.Closed && !c.Unofficial }); vote >= 0 {
-		return Action{ID: id, Label: label, Icon: IconBlock, Dialog: &Dialog{Title: label, Text: m.tr(phrase.ChairEndVoteOpen, named(m.cards[vote].Title))}}
+		return Action{
+			ID:     id,
+			Label:  label,
+			Icon:   IconBlock,
+			Dialog: &Dialog{Title: label, Text: m.tr(phrase.ChairEndVoteOpen, named(m.cards[vote].Title))},
+		}
 	}
 	d := m.confirm(label, m.tr(phrase.ChairEndSure), phrase.ChairEnd, func(ctx context.Context) error {
 		for _, c := range m.cards {
@@ -147,7 +160,11 @@ func (m *meeting) minutes(id string) Action {
 	}
 	a := m.form(id, phrase.ChairMinutes, IconPrint, phrase.ChairMinutes, fields, func(ctx context.Context, v Values) error {
 		return m.open(ctx, v, chat.CardSpec{
-			Type: chat.CardMinutes, Title: v.Get("title"), Place: v.Get("place"), ChairName: v.Get("chair"), Secretary: v.Get("secretary"),
+			Type:         chat.CardMinutes,
+			Title:        v.Get("title"),
+			Place:        v.Get("place"),
+			ChairName:    v.Get("chair"),
+			Secretary:    v.Get("secretary"),
 			Conversation: v.Get("conversation") == Checked,
 		})
 	})

@@ -22,14 +22,20 @@ func (s Set) Timer(r *chat.Room) Action {
 		return Action{}
 	}
 	room := r.ID
-	return Action{ID: "timer", Label: s.Lang.Tr(phrase.Timer), Below: s.timerName(r.Timer), Icon: IconClock, Load: func(ctx context.Context) (*Dialog, error) {
-		now, err := s.Node.Room(ctx, room)
-		if err != nil {
-			return nil, err
-		}
-		ignoring, err := node.IgnoringTimer(ctx, room)
-		return s.timerForm(node, &now, ignoring), err
-	}}
+	return Action{
+		ID:    "timer",
+		Label: s.Lang.Tr(phrase.Timer),
+		Below: s.timerName(r.Timer),
+		Icon:  IconClock,
+		Load: func(ctx context.Context) (*Dialog, error) {
+			now, err := s.Node.Room(ctx, room)
+			if err != nil {
+				return nil, err
+			}
+			ignoring, err := node.IgnoringTimer(ctx, room)
+			return s.timerForm(node, &now, ignoring), err
+		},
+	}
 }
 
 func (s Set) timerName(d time.Duration) string {

@@ -37,36 +37,41 @@ const (
 
 // openVote returns an action that shows form, together with the choice of how the votes are counted.
 func (m voteActions) openVote(id string, form voteForm) Action {
-	return Action{ID: id, Label: m.tr(form.label), Icon: IconVote, Load: func(ctx context.Context) (*Dialog, error) {
-		people, err := m.people(ctx)
-		like := cmp.Or(form.like, &chat.Card{Tally: &chat.Tally{}})
-		fields := slices.Concat(form.fields, m.wayFields(like, people), m.exclusionFields(like))
-		d := m.form(id, form.label, IconVote, phrase.ChairOpenVote, fields, func(ctx context.Context, v Values) error {
-			spec, err := form.spec(v)
-			switch v.Get("way") {
-			case wayHands:
-				spec.ByHands = true
-			case wayPaper:
-				spec.Tellers = v["tellers"]
-				err = cmp.Or(err, m.checkTellers(&spec, people))
-			default:
-				spec.HideCounts, spec.HideNames = v.Get("hide") == Checked, v.Get("unnamed") == Checked
-			}
-			if err != nil {
-				return err
-			}
-			if v.Get("exclude") == Checked {
-				spec.Excluded = v["excluded"]
-				if len(spec.Excluded) == 0 {
-					return m.invalid(phrase.ActionChoose)
+	return Action{
+		ID:    id,
+		Label: m.tr(form.label),
+		Icon:  IconVote,
+		Load: func(ctx context.Context) (*Dialog, error) {
+			people, err := m.people(ctx)
+			like := cmp.Or(form.like, &chat.Card{Tally: &chat.Tally{}})
+			fields := slices.Concat(form.fields, m.wayFields(like, people), m.exclusionFields(like))
+			d := m.form(id, form.label, IconVote, phrase.ChairOpenVote, fields, func(ctx context.Context, v Values) error {
+				spec, err := form.spec(v)
+				switch v.Get("way") {
+				case wayHands:
+					spec.ByHands = true
+				case wayPaper:
+					spec.Tellers = v["tellers"]
+					err = cmp.Or(err, m.checkTellers(&spec, people))
+				default:
+					spec.HideCounts, spec.HideNames = v.Get("hide") == Checked, v.Get("unnamed") == Checked
 				}
-			}
-			card.LetOpposeSoleCandidate(&spec)
-			return m.start(ctx, v, spec)
-		}).Dialog
-		d.Text = form.text
-		return d, err
-	}}
+				if err != nil {
+					return err
+				}
+				if v.Get("exclude") == Checked {
+					spec.Excluded = v["excluded"]
+					if len(spec.Excluded) == 0 {
+						return m.invalid(phrase.ActionChoose)
+					}
+				}
+				card.LetOpposeSoleCandidate(&spec)
+				return m.start(ctx, v, spec)
+			}).Dialog
+			d.Text = form.text
+			return d, err
+		},
+	}
 }
 
 // wayFields asks how a vote is counted, and for the settings of each way. Those of the vote like are chosen in advance.
@@ -75,13 +80,22 @@ func (m voteActions) wayFields(like *chat.Card, people []chat.Person) []Field {
 	way.Options = []Option{
 		{Key: wayDevices, Label: m.tr(phrase.ChairDevices), Chosen: !like.IsEntered()},
 		{Key: wayHands, Label: m.tr(phrase.ChairHands), Below: m.tr(phrase.ChairHandsAbout), Chosen: like.ByHands},
-		{Key: wayPaper, Label: m.tr(phrase.ChairPaper), Below: m.tr(phrase.ChairPaperAbout), Chosen: len(like.Tally.Tellers) > 0},
+		{
+			Key:    wayPaper,
+			Label:  m.tr(phrase.ChairPaper),
+			Below:  m.tr(phrase.ChairPaperAbout),
+			Chosen: len(like.Tally.Tellers) > 0,
+		},
 	}
 	hide, unnamed := m.check("hide", phrase.MeetHideCounts, like.HideCounts), m.check("unnamed", phrase.MeetHideNames, like.HideNames)
 	tellers := m.field("tellers", Many, phrase.ChairTellers, "")
 	for _, p := range people {
 		chosen := slices.ContainsFunc(like.Tally.Tellers, func(t chat.Teller) bool { return t.Person.ID == p.ID })
-		tellers.Options = append(tellers.Options, Option{Key: p.ID, Label: markup.VisibleLine(p.Called()), Chosen: chosen})
+		tellers.Options = append(tellers.Options, Option{
+			Key:    p.ID,
+			Label:  markup.VisibleLine(p.Called()),
+			Chosen: chosen,
+		})
 	}
 	unnamed.About = m.tr(phrase.ChairUnnamedAbout)
 	hide.Needs, hide.NeedsKey = way.ID, wayDevices
@@ -100,7 +114,11 @@ func (m voteActions) exclusionFields(like *chat.Card) []Field {
 	excluded := m.field("excluded", Many, phrase.ChairExcluded, "")
 	excluded.Needs = exclude.ID
 	for _, e := range m.roll.Roll.Entries {
-		excluded.Options = append(excluded.Options, Option{Key: e.Name, Label: markup.VisibleLine(e.Name), Chosen: slices.Contains(like.Excluded, e.Name)})
+		excluded.Options = append(excluded.Options, Option{
+			Key:    e.Name,
+			Label:  markup.VisibleLine(e.Name),
+			Chosen: slices.Contains(like.Excluded, e.Name),
+		})
 	}
 	return []Field{exclude, excluded}
 }
@@ -174,7 +192,13 @@ func (m voteActions) motionForm(p *chat.CardItem, carried []*chat.CardItem, fail
 		}
 	}
 	form.spec = func(v Values) (chat.CardSpec, error) {
-		spec := chat.CardSpec{Type: chat.CardMotion, Draft: p.ID, Majority: chat.Majority(v.Get("majority")), Title: v.Get("title"), Text: draftText(v.Get("wording"), "")}
+		spec := chat.CardSpec{
+			Type:     chat.CardMotion,
+			Draft:    p.ID,
+			Majority: chat.Majority(v.Get("majority")),
+			Title:    v.Get("title"),
+			Text:     draftText(v.Get("wording"), ""),
+		}
 		if len(carried) > 0 && draftText(spec.Title, spec.Text) == p.Text && v.Get("unchanged") != Checked {
 			return spec, m.invalid(phrase.ChairSameWording)
 		}
@@ -219,12 +243,23 @@ func (m voteActions) election(id, label string, spec chat.CardSpec, like *chat.C
 		m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(spec.Seats)),
 		m.candidateMajorityField(like.Tally.Majority),
 	}
-	return m.openVote(id, voteForm{label: label, fields: fields, like: like, spec: func(v Values) (chat.CardSpec, error) {
-		seats, err := m.parseSeats(v.Get("seats"))
-		chosen := chat.CardSpec{Type: chat.CardElection, Title: v.Get("title"), Options: linesOf(v.Get("candidates")), Seats: seats, Draft: spec.Draft}
-		if majority := v.Get("majority"); majority != mostVotes {
-			chosen.Majority = chat.Majority(majority)
-		}
-		return chosen, err
-	}})
+	return m.openVote(id, voteForm{
+		label:  label,
+		fields: fields,
+		like:   like,
+		spec: func(v Values) (chat.CardSpec, error) {
+			seats, err := m.parseSeats(v.Get("seats"))
+			chosen := chat.CardSpec{
+				Type:    chat.CardElection,
+				Title:   v.Get("title"),
+				Options: linesOf(v.Get("candidates")),
+				Seats:   seats,
+				Draft:   spec.Draft,
+			}
+			if majority := v.Get("majority"); majority != mostVotes {
+				chosen.Majority = chat.Majority(majority)
+			}
+			return chosen, err
+		},
+	})
 }

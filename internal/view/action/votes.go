@@ -23,7 +23,10 @@ type voteActions struct {
 }
 
 var verdicts = map[chat.Verdict]string{
-	chat.Carried: phrase.Carried, chat.NotCarried: phrase.NotCarried, chat.NoQuorum: phrase.NoQuorum, chat.Voided: phrase.Voided,
+	chat.Carried:    phrase.Carried,
+	chat.NotCarried: phrase.NotCarried,
+	chat.NoQuorum:   phrase.NoQuorum,
+	chat.Voided:     phrase.Voided,
 }
 
 // line says how far a vote is, and opens its menu.
@@ -36,7 +39,11 @@ func (m voteActions) line(c *chat.Card) Action {
 }
 
 func (m voteActions) menu(c *chat.Card) *Dialog {
-	return &Dialog{Title: markup.VisibleLine(c.Title), Text: m.progress(c), Items: offered(m.tally("tally", c), m.deviceless("deviceless", c), m.runOff(c), m.void(c))}
+	return &Dialog{
+		Title: markup.VisibleLine(c.Title),
+		Text:  m.progress(c),
+		Items: offered(m.tally("tally", c), m.deviceless("deviceless", c), m.runOff(c), m.void(c)),
+	}
 }
 
 // progress returns the turnout of an open vote, or the result of a closed motion or election.
@@ -95,18 +102,25 @@ func (m voteActions) finish(c *chat.Card) Action {
 		return Action{}
 	}
 	id := "close " + c.ID
-	return Action{ID: id, Label: m.tr(phrase.PollEnd), Icon: IconTick, Run: func(ctx context.Context, v Values) (Result, error) {
-		closes := m.plays(c, chat.Move{Do: chat.DoClose})
-		if v.Get("sure") != "" || c.IsEntered() && cardview.DoubtAboutCount(c, m.Lang) == "" || c.Listed > 0 && c.Voted == c.Listed {
-			return closes(ctx, nil)
-		}
-		// The question's button has the same ID, so that it still works after the last vote has arrived.
-		question := &Dialog{
-			Title: m.tr(phrase.PollEnd), Text: cardview.CloseQuestion(c, m.members, m.Lang), Fields: []Field{{ID: "sure", Kind: Hidden, Value: Checked}},
-			Submit: Action{ID: id, Label: m.tr(phrase.PollEnd), Danger: true, Run: closes},
-		}
-		return Result{Dialog: question}, nil
-	}}
+	return Action{
+		ID:    id,
+		Label: m.tr(phrase.PollEnd),
+		Icon:  IconTick,
+		Run: func(ctx context.Context, v Values) (Result, error) {
+			closes := m.plays(c, chat.Move{Do: chat.DoClose})
+			if v.Get("sure") != "" || c.IsEntered() && cardview.DoubtAboutCount(c, m.Lang) == "" || c.Listed > 0 && c.Voted == c.Listed {
+				return closes(ctx, nil)
+			}
+			// The question's button has the same ID, so that it still works after the last vote has arrived.
+			question := &Dialog{
+				Title:  m.tr(phrase.PollEnd),
+				Text:   cardview.CloseQuestion(c, m.members, m.Lang),
+				Fields: []Field{{ID: "sure", Kind: Hidden, Value: Checked}},
+				Submit: Action{ID: id, Label: m.tr(phrase.PollEnd), Danger: true, Run: closes},
+			}
+			return Result{Dialog: question}, nil
+		},
+	}
 }
 
 func (m voteActions) void(c *chat.Card) Action {
@@ -127,7 +141,8 @@ func (m voteActions) tally(id string, c *chat.Card) Action {
 	}
 	var fields []Field
 	ask := func(id, label string, entered chat.Weight) {
-		if fields = append(fields, Field{ID: id, Kind: Text, Label: markup.VisibleLine(label)}); c.Tally.Entered {
+		fields = append(fields, Field{ID: id, Kind: Text, Label: markup.VisibleLine(label)})
+		if c.Tally.Entered {
 			fields[len(fields)-1].Value = m.weight(entered)
 		}
 	}
@@ -142,7 +157,8 @@ func (m voteActions) tally(id string, c *chat.Card) Action {
 	a := m.form(id, phrase.ChairTally, IconEdit, phrase.Save, fields, func(ctx context.Context, v Values) (err error) {
 		totals := make([]chat.Weight, len(c.Items)+1) // the last one is the number of ballots
 		for i := range fields {
-			if totals[i], err = m.parseWeight(v.Get(fields[i].ID)); err != nil {
+			totals[i], err = m.parseWeight(v.Get(fields[i].ID))
+			if err != nil {
 				return err
 			}
 		}
@@ -206,8 +222,13 @@ func (m voteActions) enterBallot(c *chat.Card, b chat.Ballot) Action {
 	ticks, d := Field{ID: "choices", Kind: Many}, &Dialog{OneOf: true}
 	var chosen []string
 	for i := range c.Items {
-		o := Option{Key: c.Items[i].ID, Label: markup.VisibleLine(c.Items[i].Text), Chosen: slices.Contains(b.Choices, i+1) || b.Abstained && i+1 == abstention}
-		if ticks.Options = append(ticks.Options, o); o.Chosen {
+		o := Option{
+			Key:    c.Items[i].ID,
+			Label:  markup.VisibleLine(c.Items[i].Text),
+			Chosen: slices.Contains(b.Choices, i+1) || b.Abstained && i+1 == abstention,
+		}
+		ticks.Options = append(ticks.Options, o)
+		if o.Chosen {
 			chosen = append(chosen, o.Label)
 		}
 		d.Items = append(d.Items, Action{ID: o.Key, Label: o.Label, On: &o.Chosen, Run: m.plays(c, vote(i+1))})
@@ -223,5 +244,11 @@ func (m voteActions) enterBallot(c *chat.Card, b chat.Ballot) Action {
 		}).Dialog
 	}
 	d.Title, d.Text = markup.VisibleLine(b.For), markup.VisibleLine(c.Title)
-	return Action{ID: "ballot " + b.For, Label: d.Title, Below: cmp.Or(strings.Join(chosen, ", "), m.tr(phrase.ChairNoBallot)), Icon: IconVote, Dialog: d}
+	return Action{
+		ID:     "ballot " + b.For,
+		Label:  d.Title,
+		Below:  cmp.Or(strings.Join(chosen, ", "), m.tr(phrase.ChairNoBallot)),
+		Icon:   IconVote,
+		Dialog: d,
+	}
 }

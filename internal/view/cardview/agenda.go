@@ -12,7 +12,9 @@ import (
 
 func init() {
 	TypeSpecs[chat.CardAgenda] = TypeSpec{
-		draw: drawAgenda, Noun: "agenda", How: "/begin [NUMBER], /add TEXT, /draft NUMBER TITLE | TEXT, /put NUMBER, /propose NUMBER TEXT; /close with the #number of this card ends the meeting",
+		draw: drawAgenda,
+		Noun: "agenda",
+		How:  "/begin [NUMBER], /add TEXT, /draft NUMBER TITLE | TEXT, /put NUMBER, /propose NUMBER TEXT; /close with the #number of this card ends the meeting",
 		Icon: "M4 5h3v3H4z M9 5.5h11v2H9z M4 10.5h3v3H4z M9 11h11v2H9z M4 16h3v3H4z M9 16.5h11v2H9z",
 	}
 }
@@ -25,7 +27,12 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 	for i := range c.Items {
 		point := &c.Items[i]
 		depths[point.ID] = depths[point.Parent] + 1
-		item := Item{ID: point.ID, Indent: depths[point.ID], Strong: point.Now, Faint: point.Done && point.Parent == "" || point.Proposed}
+		item := Item{
+			ID:     point.ID,
+			Indent: depths[point.ID],
+			Strong: point.Now,
+			Faint:  point.Done && point.Parent == "" || point.Proposed,
+		}
 		if point.Parent == "" {
 			inCurrentItem = point.Now
 		}
@@ -67,7 +74,13 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 			v.More = []Action{{Label: r.tr(phrase.ChairEnd), Needs: NeedsDialog, Path: []string{"end"}}}
 		}
 	case next != nil:
-		v.Actions = []Action{{Label: label, Do: chat.DoBegin, Item: next.ID, Sure: r.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Text}), Primary: true}}
+		v.Actions = []Action{{
+			Label:   label,
+			Do:      chat.DoBegin,
+			Item:    next.ID,
+			Sure:    r.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Text}),
+			Primary: true,
+		}}
 	}
 }
 
@@ -90,7 +103,11 @@ func drawWording(v *View, point Item, text string, r Reader) {
 	switch {
 	case text == "":
 	case r.allNames:
-		v.Items = append(v.Items, Item{ID: point.ID + wordingSuffix, Indent: max(point.Indent, 1), Text: markup.Visible(text)})
+		v.Items = append(v.Items, Item{
+			ID:     point.ID + wordingSuffix,
+			Indent: max(point.Indent, 1),
+			Text:   markup.Visible(text),
+		})
 	default:
 		v.Read = &Action{Label: r.tr(phrase.AgendaRead), Needs: NeedsNames}
 	}
@@ -122,7 +139,10 @@ func proposeBelow(point *chat.CardItem, inCurrentItem bool, r Reader) *Action {
 }
 
 var pointNames = map[chat.PointType]string{
-	chat.PointMotion: phrase.CardMotion, chat.PointAmendment: phrase.CardAmendment, chat.PointElection: phrase.CardElection, chat.PointNomination: phrase.CardNomination,
+	chat.PointMotion:     phrase.CardMotion,
+	chat.PointAmendment:  phrase.CardAmendment,
+	chat.PointElection:   phrase.CardElection,
+	chat.PointNomination: phrase.CardNomination,
 }
 
 // DraftState names the type of a point below an item, and who proposed it or how its vote stands.

@@ -77,5 +77,7 @@ func mayStillVote(c *chat.Card, p chat.Person) bool {
 	if c.Listed > 0 && len(c.Missing) == c.Listed-c.Voted {
 		return slices.ContainsFunc(c.Missing, same)
 	}
-	return !slices.ContainsFunc(c.Items, func(option chat.CardItem) bool { return slices.ContainsFunc(option.People, same) })
+	return !slices.ContainsFunc(c.Items, func(option chat.CardItem) bool {
+		return slices.ContainsFunc(option.People, same)
+	})
 }

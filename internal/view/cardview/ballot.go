@@ -18,12 +18,18 @@ import (
 
 func init() {
 	TypeSpecs[chat.CardMotion] = TypeSpec{
-		draw: drawMotion, Noun: "motion", How: "/vote for, /vote against or /vote abstain", Numbered: true,
-		Icon: "M9 16.2 4.8 12l-1.4 1.4L9 19 21 7l-1.4-1.4z",
+		draw:     drawMotion,
+		Noun:     "motion",
+		How:      "/vote for, /vote against or /vote abstain",
+		Numbered: true,
+		Icon:     "M9 16.2 4.8 12l-1.4 1.4L9 19 21 7l-1.4-1.4z",
 	}
 	TypeSpecs[chat.CardElection] = TypeSpec{
-		draw: drawElection, Noun: "election", How: "/vote NUMBERS or /vote abstain", Numbered: true,
-		Icon: "M7 3h10v10H7z M3 13h2v2h14v-2h2v8H3z",
+		draw:     drawElection,
+		Noun:     "election",
+		How:      "/vote NUMBERS or /vote abstain",
+		Numbered: true,
+		Icon:     "M7 3h10v10H7z M3 13h2v2h14v-2h2v8H3z",
 	}
 }
 
@@ -111,9 +117,16 @@ func drawElection(v *View, c *chat.Card, r Reader, open bool) {
 	for _, item := range c.Items {
 		weights[item.ID] = item.Weight
 	}
-	slices.SortStableFunc(v.Items[:card.CountCandidates(c)], func(a, b Item) int { return cmp.Compare(weights[b.ID], weights[a.ID]) })
+	slices.SortStableFunc(v.Items[:card.CountCandidates(c)], func(a, b Item) int {
+		return cmp.Compare(weights[b.ID], weights[a.ID])
+	})
 	if next, _ := card.SecondRound(c); len(next) > 0 && r.chairs(c) {
-		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.ElectionRunoff), Needs: NeedsDialog, Path: []string{"runoff"}, Primary: true})
+		v.Actions = append(v.Actions, Action{
+			Label:   r.tr(phrase.ElectionRunoff),
+			Needs:   NeedsDialog,
+			Path:    []string{"runoff"},
+			Primary: true,
+		})
 	}
 }
 
@@ -230,7 +243,13 @@ func shareInFavour(c *chat.Card, r Reader) string {
 
 func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
 	o, paper := &c.Items[i], c.IsEntered()
-	item := Item{ID: o.ID, Chosen: o.Chosen, Text: markup.VisibleLine(o.Text), Mark: MarkRadio, Faint: c.Verdict == chat.Voided}
+	item := Item{
+		ID:     o.ID,
+		Chosen: o.Chosen,
+		Text:   markup.VisibleLine(o.Text),
+		Mark:   MarkRadio,
+		Faint:  c.Verdict == chat.Voided,
+	}
 	vote := &Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Choices: []int{i + 1}}
 	switch {
 	case c.Type == chat.CardMotion:
@@ -245,7 +264,8 @@ func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
 	if votes {
 		item.Tap = vote
 	}
-	if item.Bar = c.Closed || !c.HideCounts; paper {
+	item.Bar = c.Closed || !c.HideCounts
+	if paper {
 		item.Mark, item.Bar = "", c.Tally.Entered
 	}
 	if item.Bar {
@@ -269,7 +289,10 @@ func totalsNote(c *chat.Card, r Reader) string {
 	if counted && (paper || c.Roll.Weighted) {
 		cast = r.tr(phrase.BallotCast, locale.Args{"Count": r.weight(c.Tally.Cast)})
 		if c.Roll.Total > 0 {
-			cast = r.tr(phrase.BallotCastOf, locale.Args{"Some": r.weight(c.Tally.Cast), "All": r.weight(c.Roll.Eligible())})
+			cast = r.tr(phrase.BallotCastOf, locale.Args{
+				"Some": r.weight(c.Tally.Cast),
+				"All":  r.weight(c.Roll.Eligible()),
+			})
 		}
 	}
 	if counted {

@@ -80,7 +80,8 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 		}
 	}
 	if !s.fresh || !slices.Equal(held, s.held) {
-		if late, err = s.fetch(ctx, node, held); err != nil {
+		late, err = s.fetch(ctx, node, held)
+		if err != nil {
 			return s.shown, nil, err
 		}
 	}
@@ -101,7 +102,8 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 		if was := s.shown.ByID[v.ID]; was == v || reflect.DeepEqual(was, v) {
 			v = was
 		}
-		if next.ByID[v.ID] = v; v.Docked {
+		next.ByID[v.ID] = v
+		if v.Docked {
 			next.Docked = append(next.Docked, v)
 		}
 	}
@@ -127,7 +129,9 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 		switch {
 		case m.Result == nil:
 		case s.Shared != nil:
-			add(memo.Get(s.Shared, resultKey{m.ID, m.Result, r.Lang}, func() *View { return s.intern(&drawing{view: anew()}) }))
+			add(memo.Get(s.Shared, resultKey{m.ID, m.Result, r.Lang}, func() *View {
+				return s.intern(&drawing{view: anew()})
+			}))
 		default:
 			add(draw(m.ID, m.Result, anew))
 		}

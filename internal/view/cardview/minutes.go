@@ -12,7 +12,9 @@ import (
 
 func init() {
 	TypeSpecs[chat.CardMinutes] = TypeSpec{
-		draw: drawMinutes, Noun: "record of minutes", How: "/sign shows them, and signs them the second time",
+		draw: drawMinutes,
+		Noun: "record of minutes",
+		How:  "/sign shows them, and signs them the second time",
 		Icon: "M4 4h16v2H4z M4 9h16v2H4z M4 14h16v2H4z M4 19h9v2H4z",
 	}
 }

@@ -11,7 +11,12 @@ import (
 )
 
 func init() {
-	TypeSpecs[chat.CardPoll] = TypeSpec{draw: drawPoll, Noun: "poll", How: "/vote NUMBER votes; /close ends it", Numbered: true}
+	TypeSpecs[chat.CardPoll] = TypeSpec{
+		draw:     drawPoll,
+		Noun:     "poll",
+		How:      "/vote NUMBER votes; /close ends it",
+		Numbered: true,
+	}
 }
 
 // Majorities maps each majority rule to the phrase that names it.
@@ -21,8 +26,13 @@ var Majorities = map[chat.Majority]string{
 }
 
 var (
-	verdicts = map[chat.Verdict]string{chat.Carried: phrase.Carried, chat.NotCarried: phrase.NotCarried, chat.NoQuorum: phrase.NoQuorum, chat.Voided: phrase.Voided}
-	choices  = []string{phrase.PollFor, phrase.PollAgainst, phrase.PollAbstain}
+	verdicts = map[chat.Verdict]string{
+		chat.Carried:    phrase.Carried,
+		chat.NotCarried: phrase.NotCarried,
+		chat.NoQuorum:   phrase.NoQuorum,
+		chat.Voided:     phrase.Voided,
+	}
+	choices = []string{phrase.PollFor, phrase.PollAgainst, phrase.PollAbstain}
 )
 
 func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
@@ -86,7 +96,12 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 		v.Warning, v.Late = r.tr(phrase.CardLate), v.Final
 	}
 	if votes && c.Several {
-		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Needs: NeedsChoices, Primary: true})
+		v.Actions = append(v.Actions, Action{
+			Label:   r.tr(phrase.PollVote),
+			Do:      chat.DoVote,
+			Needs:   NeedsChoices,
+			Primary: true,
+		})
 	}
 	if open && c.Chair && !awaitsCount(c) {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollEnd), Do: chat.DoClose, Sure: closeQuestion(c, r)})
@@ -130,7 +145,8 @@ func option(c *chat.Card, i int, r Reader, votes, counted bool) Item {
 		}
 		item.Grade, item.Strong, item.Text = Right, true, join(item.Text, r.tr(says))
 	case c.Quiz:
-		if item.Grade = Wrong; o.Chosen {
+		item.Grade = Wrong
+		if o.Chosen {
 			item.Text = join(item.Text, r.tr(phrase.PollOwnWrong))
 		}
 	case c.Majority == "":

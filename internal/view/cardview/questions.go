@@ -8,11 +8,20 @@ import (
 
 func init() {
 	TypeSpecs[chat.CardQuestions] = TypeSpec{
-		draw: drawQuestions, Noun: "list of questions", How: "/ask TEXT asks, /upvote NUMBER supports a question; the chair has /answered", Numbered: true,
-		Icon: "M6.5 8.5a5.5 5.5 0 1 1 8.6 4.5c-1.2 0.9-1.7 1.5-1.7 3h-2.8c0-2.7 1.2-4 2.8-5.2a2.7 2.7 0 1 0-4.1-2.3z M10.5 18h3v3h-3z",
+		draw:     drawQuestions,
+		Noun:     "list of questions",
+		How:      "/ask TEXT asks, /upvote NUMBER supports a question; the chair has /answered",
+		Numbered: true,
+		Icon:     "M6.5 8.5a5.5 5.5 0 1 1 8.6 4.5c-1.2 0.9-1.7 1.5-1.7 3h-2.8c0-2.7 1.2-4 2.8-5.2a2.7 2.7 0 1 0-4.1-2.3z M10.5 18h3v3h-3z",
 		List: &List{
-			Type: chat.CardQuestions, Menu: 2, Wall: 1, Title: "Questions",
-			Name: phrase.CardQuestions, Topic: phrase.AskTopic, About: []string{phrase.AskAbout}, Unnamed: phrase.AskNotSecret,
+			Type:    chat.CardQuestions,
+			Menu:    2,
+			Wall:    1,
+			Title:   "Questions",
+			Name:    phrase.CardQuestions,
+			Topic:   phrase.AskTopic,
+			About:   []string{phrase.AskAbout},
+			Unnamed: phrase.AskNotSecret,
 			Outline: "M8 8a4 4 0 1 1 6 3.5c-1.5 1-2 1.5-2 3.5m0 4v.5",
 			Commands: []Command{
 				{chat.DoAsk, "/ask TEXT", "ask a question"},
@@ -29,7 +38,15 @@ func drawQuestions(v *View, c *chat.Card, r Reader, open bool) {
 	unanswered := 0
 	for i := range c.Items {
 		q := &c.Items[i]
-		item := Item{ID: q.ID, Mark: MarkUpvote, Chosen: q.Chosen, Text: markup.VisibleLine(q.Text), Detail: nameOf(&q.By), Count: r.number(q.Count), Faint: q.Done}
+		item := Item{
+			ID:     q.ID,
+			Mark:   MarkUpvote,
+			Chosen: q.Chosen,
+			Text:   markup.VisibleLine(q.Text),
+			Detail: nameOf(&q.By),
+			Count:  r.number(q.Count),
+			Faint:  q.Done,
+		}
 		vote, answer := Action{Label: r.tr(phrase.AskUpvote), Do: chat.DoUpvote, Item: q.ID}, Action{Label: r.tr(phrase.AskAnswer), Do: chat.DoAnswer, Item: q.ID}
 		if q.Chosen {
 			vote.Label, vote.Do = r.tr(phrase.AskUnvote), chat.DoUnvote

@@ -12,11 +12,18 @@ import (
 
 func init() {
 	TypeSpecs[chat.CardSpeakers] = TypeSpec{
-		draw: drawSpeakers, Noun: "list of speakers", How: "/hand raises your hand, /lower lowers it; the chair has /next, /up and /time",
+		draw: drawSpeakers,
+		Noun: "list of speakers",
+		How:  "/hand raises your hand, /lower lowers it; the chair has /next, /up and /time",
 		Icon: "M9 5a3 3 0 0 1 6 0v6a3 3 0 0 1-6 0z M5 11h2a5 5 0 0 0 10 0h2a7 7 0 0 1-6 6.9V22h-2v-4.1A7 7 0 0 1 5 11z",
 		List: &List{
-			Type: chat.CardSpeakers, Menu: 1, Wall: 2, Title: "Speakers",
-			Name: phrase.CardSpeakers, Topic: phrase.SpeakTopic, About: []string{phrase.SpeakAbout, phrase.SpeakOrder},
+			Type:    chat.CardSpeakers,
+			Menu:    1,
+			Wall:    2,
+			Title:   "Speakers",
+			Name:    phrase.CardSpeakers,
+			Topic:   phrase.SpeakTopic,
+			About:   []string{phrase.SpeakAbout, phrase.SpeakOrder},
 			Outline: "M9 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8M2 20c1-6 13-6 14 0m1-15a4 4 0 0 1 0 6m2 5c2 1 3 2 3 4",
 			Commands: []Command{
 				{chat.DoHand, "/hand", "raise your hand"},
@@ -61,10 +68,19 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 		default:
 			waiting++
 			item.Text = fmt.Sprintf("%d. %s", waiting, item.Text)
-			item.More = []Action{{Label: r.tr(phrase.SpeakCall), Do: chat.DoNext, Item: s.ID}, {Label: r.tr(phrase.SpeakLower), Do: chat.DoLower, Item: s.ID}}
+			item.More = []Action{{Label: r.tr(phrase.SpeakCall), Do: chat.DoNext, Item: s.ID}, {
+				Label: r.tr(phrase.SpeakLower),
+				Do:    chat.DoLower,
+				Item:  s.ID,
+			}}
 			if waiting == 1 {
 				item.Heading = r.tr(phrase.SpeakWaiting)
-				next = Action{Label: r.tr(phrase.SpeakNext, locale.Args{"Name": nameOf(&s.By)}), Do: chat.DoNext, Item: s.ID, Primary: true}
+				next = Action{
+					Label:   r.tr(phrase.SpeakNext, locale.Args{"Name": nameOf(&s.By)}),
+					Do:      chat.DoNext,
+					Item:    s.ID,
+					Primary: true,
+				}
 			} else {
 				item.More = append([]Action{{Label: r.tr(phrase.SpeakUp), Do: chat.DoUp, Item: s.ID}}, item.More...)
 			}
@@ -103,7 +119,8 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 // Clock formats a speaker's remaining time as minutes and seconds. Overtime is prefixed with "+".
 func Clock(left time.Duration) string {
 	sign := ""
-	if left = left.Round(time.Second); left < 0 {
+	left = left.Round(time.Second)
+	if left < 0 {
 		sign, left = "+", -left
 	}
 	return fmt.Sprintf("%s%d:%02d", sign, left/time.Minute, left%time.Minute/time.Second)

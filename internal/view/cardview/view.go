@@ -152,7 +152,14 @@ func Of(c *chat.Card, r Reader) *View {
 	if draw == nil {
 		return nil
 	}
-	v := &View{ID: c.ID, Type: c.Type, Title: markup.VisibleLine(c.Title), Closed: c.Closed, Final: c.State == chat.Final, Docked: c.State != chat.Final}
+	v := &View{
+		ID:     c.ID,
+		Type:   c.Type,
+		Title:  markup.VisibleLine(c.Title),
+		Closed: c.Closed,
+		Final:  c.State == chat.Final,
+		Docked: c.State != chat.Final,
+	}
 	if c.Topic != "" && c.Type != chat.CardMinutes && c.Type != chat.CardRoll && c.Type != chat.CardAgenda && (c.Closed || len(c.Items) > 0) { // those span the meeting, as does an empty list
 		v.Topic = markup.VisibleLine(c.Topic)
 	}

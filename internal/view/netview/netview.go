@@ -81,7 +81,8 @@ func New(lang locale.Language, room *chat.Room, status *chat.Status, members []c
 	}
 	for _, b := range room.Mailboxes {
 		m := n.member(&chat.Member{Name: b.Name, Title: b.Name, PeerID: b.PeerID}, elsewhere)
-		if m.mailbox, m.state = true, chat.PeerLeft; b.Online {
+		m.mailbox, m.state = true, chat.PeerLeft
+		if b.Online {
 			m.state = chat.PeerConnected
 		}
 		n.Members = append(n.Members, m)
@@ -109,9 +110,16 @@ func New(lang locale.Language, room *chat.Room, status *chat.Status, members []c
 func (n *State) member(c *chat.Member, elsewhere bool) Member {
 	s := &n.Status
 	m := Member{
-		lang: n.lang, Name: c.Name, Title: c.Title, Face: present.AvatarKey(c), Self: c.Self, remote: c.Self && elsewhere,
+		lang:   n.lang,
+		Name:   c.Name,
+		Title:  c.Title,
+		Face:   present.AvatarKey(c),
+		Self:   c.Self,
+		remote: c.Self && elsewhere,
 		Leader: s.Order == chat.Leader && s.Leader != "" && s.Leader == c.Name,
-		state:  c.State, seen: c.Seen, clock: s.Clocks[c.Name],
+		state:  c.State,
+		seen:   c.Seen,
+		clock:  s.Clocks[c.Name],
 	}
 	for i := range n.peers {
 		if p := &n.peers[i]; p.Name == c.Name && !c.Self {
@@ -149,7 +157,9 @@ func (n *State) allLinks() []chat.Link {
 	self := n.Members[0].Name
 	for i := range n.Members[1:] {
 		m := &n.Members[1+i]
-		at := slices.IndexFunc(links, func(l chat.Link) bool { return l.A == self && l.B == m.Name || l.A == m.Name && l.B == self })
+		at := slices.IndexFunc(links, func(l chat.Link) bool {
+			return l.A == self && l.B == m.Name || l.A == m.Name && l.B == self
+		})
 		switch {
 		case at >= 0:
 			links[at].RTT = cmp.Or(links[at].RTT, m.rtt)
@@ -224,7 +234,10 @@ func (n *State) compareList(m *Member) listComparison {
 // agreed returns a sentence that counts the members with the same order as this node.
 func (n *State) agreed() string {
 	a := n.agreement()
-	text := n.lang.Tr(phrase.SameOn, locale.Args{"Some": n.lang.Number(uint64(a.same)), "All": n.lang.Number(uint64(a.all))})
+	text := n.lang.Tr(phrase.SameOn, locale.Args{
+		"Some": n.lang.Number(uint64(a.same)),
+		"All":  n.lang.Number(uint64(a.all)),
+	})
 	if count := len(a.differs); count > 0 {
 		text += "; " + n.lang.Plural(phrase.PluralDiffer, count, locale.Args{"Count": n.lang.Number(uint64(count))})
 	}
@@ -407,7 +420,10 @@ func (n *State) leads() string {
 	case s.Leader == "":
 		return n.lang.Tr(phrase.NoLeaderNow, locale.Args{"Term": n.lang.Number(s.Term)})
 	}
-	return n.lang.Tr(phrase.Leads, locale.Args{"Leader": markup.VisibleLine(n.title(s.Leader)), "Term": n.lang.Number(s.Term)})
+	return n.lang.Tr(phrase.Leads, locale.Args{
+		"Leader": markup.VisibleLine(n.title(s.Leader)),
+		"Term":   n.lang.Number(s.Term),
+	})
 }
 
 // TurnText describes a change of leader or epoch. It returns "" for other events.
@@ -421,9 +437,15 @@ func (n *State) TurnText(t *chat.LeaderChange) string {
 		if t.Leader == "" {
 			return n.lang.Tr(nobody, locale.Args{"Term": n.lang.Number(t.Term)})
 		}
-		return n.lang.Tr(someone, locale.Args{"Leader": markup.VisibleLine(n.title(t.Leader)), "Term": n.lang.Number(t.Term)})
+		return n.lang.Tr(someone, locale.Args{
+			"Leader": markup.VisibleLine(n.title(t.Leader)),
+			"Term":   n.lang.Number(t.Term),
+		})
 	case chat.EventEpoch:
-		text := n.lang.Tr(phrase.TurnEpoch, locale.Args{"Epoch": n.lang.Number(t.Epoch), "Order": n.lang.OrderName(t.Order)})
+		text := n.lang.Tr(phrase.TurnEpoch, locale.Args{
+			"Epoch": n.lang.Number(t.Epoch),
+			"Order": n.lang.OrderName(t.Order),
+		})
 		if len(t.View) > 0 {
 			text += " · " + n.lang.Names(n.titles(t.View))
 		}
@@ -517,7 +539,13 @@ func (n *State) Facts() []markup.Fact {
 	}
 	return []markup.Fact{
 		{Label: l.Tr(phrase.EveryOrder), Value: n.agreed()},
-		{Label: l.Tr(phrase.FinalList), Value: l.Tr(phrase.FinalUpTo, locale.Args{"Index": l.Number(s.FinalIndex), "Hash": markup.Cut(s.OrderHash, hashDigits)})},
+		{
+			Label: l.Tr(phrase.FinalList),
+			Value: l.Tr(phrase.FinalUpTo, locale.Args{
+				"Index": l.Number(s.FinalIndex),
+				"Hash":  markup.Cut(s.OrderHash, hashDigits),
+			}),
+		},
 		{Label: l.Tr(phrase.Leader), Value: n.leads()},
 		{Label: l.Tr(phrase.InfoEpoch), Value: epoch},
 		{Label: l.Tr(phrase.HeldBack), Value: n.held()},

@@ -16,7 +16,12 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 		return cardview.Shown{}
 	}
 	guest := chat.GuestOf(ctx)
-	reader := cardview.Reader{Lang: s.language(), Now: s.Now(), Plays: MayWrite(room), Owner: guest == nil || guest.Owner && guest.Kind != chat.GrantPhone}
+	reader := cardview.Reader{
+		Lang:  s.language(),
+		Now:   s.Now(),
+		Plays: MayWrite(room),
+		Owner: guest == nil || guest.Owner && guest.Kind != chat.GrantPhone,
+	}
 	shown, late, err := s.cards.Read(ctx, node, room.ID, s.feed.Messages, reader)
 	if code := chat.CodeOf(err); code != chat.CodeLater && code != chat.CodeUnreachable { // older nodes do not support cards
 		s.report(ctx, err)

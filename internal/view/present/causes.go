@@ -31,7 +31,12 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 	case w.OnlyFiles && text == phrase.MailboxFull:
 		text = phrase.MailboxFullFiles
 	}
-	text = lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
+	text = lang.Tr(text, locale.Args{
+		"Names": lang.Names(w.Members),
+		"Port":  strconv.Itoa(w.Port),
+		"Own":   strconv.Itoa(w.OwnPort),
+		"File":  markup.VisibleLine(w.File),
+	})
 	return text + mailboxAdvice(lang, w)
 }
 

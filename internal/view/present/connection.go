@@ -105,7 +105,11 @@ func readUpTo(ctx context.Context, node Node, r *chat.Room) (string, error) {
 // ConnectionText returns the status line that names the remote node in use and any connection problem, and
 // its tone. The text is "" if there is nothing to report.
 func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) {
-	node := locale.Args{"Node": markup.VisibleLine(v.NodeID), "Before": markup.VisibleLine(l.Before), "Time": locale.Clock(zone.Local(l.Since))}
+	node := locale.Args{
+		"Node":   markup.VisibleLine(v.NodeID),
+		"Before": markup.VisibleLine(l.Before),
+		"Time":   locale.Clock(zone.Local(l.Since)),
+	}
 	switch {
 	case l.Lost == chat.CodeForbidden:
 		return lang.Tr(phrase.NodeOver, node), ToneError

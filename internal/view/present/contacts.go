@@ -168,7 +168,8 @@ func InviteAll(ctx context.Context, node InviteNode, room string, people []chat.
 	}
 	for _, p := range people {
 		if err := invite(p); err != nil {
-			if missed = append(missed, p); first == nil {
+			missed = append(missed, p)
+			if first == nil {
 				first = err
 			}
 		}

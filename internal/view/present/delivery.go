@@ -106,7 +106,10 @@ func receiversText(lang locale.Language, r *chat.Room, last *chat.Message) strin
 	case last.Received >= r.Members:
 		return lang.Tr(phrase.LastToAll)
 	}
-	return lang.Tr(phrase.LastToSome, locale.Args{"Some": lang.Number(uint64(last.Received - 1)), "All": lang.Number(uint64(r.Members - 1))})
+	return lang.Tr(phrase.LastToSome, locale.Args{
+		"Some": lang.Number(uint64(last.Received - 1)),
+		"All":  lang.Number(uint64(r.Members - 1)),
+	})
 }
 
 // ReceiptsText explains why the newest messages of r are not marked as read, or returns "". A receipt names a final

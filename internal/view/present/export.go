@@ -49,8 +49,14 @@ func Transcribed(lang locale.Language, m *chat.Message) transcript.MessageText {
 // TranscriptWords returns the localized strings and formatters for a transcript.
 func TranscriptWords(lang locale.Language) transcript.Words {
 	return transcript.Words{
-		Language: string(lang), Bot: lang.Tr(phrase.Bot), Earlier: lang.Tr(phrase.NotHere), NotFinal: lang.Tr(phrase.NotFinal), Legend: lang.Tr(phrase.NotFinalBelow),
-		Day: func(t time.Time) string { return lang.Date(t, time.Time{}) }, Tell: func(m *chat.Message) transcript.MessageText { return Transcribed(lang, m) }, Escape: markup.VisibleLine,
+		Language: string(lang),
+		Bot:      lang.Tr(phrase.Bot),
+		Earlier:  lang.Tr(phrase.NotHere),
+		NotFinal: lang.Tr(phrase.NotFinal),
+		Legend:   lang.Tr(phrase.NotFinalBelow),
+		Day:      func(t time.Time) string { return lang.Date(t, time.Time{}) },
+		Tell:     func(m *chat.Message) transcript.MessageText { return Transcribed(lang, m) },
+		Escape:   markup.VisibleLine,
 	}
 }
 

@@ -102,10 +102,12 @@ func (f *Feed) fillScreen(ctx context.Context) error {
 	for start > 0 && isJoin(&p.Messages[start-1]) {
 		start--
 	}
-	if f.crowded = start == 0 && p.Older; f.crowded {
+	f.crowded = start == 0 && p.Older
+	if f.crowded {
 		return nil
 	}
-	if p, err = f.page(ctx, chat.PageQuery{Limit: min(f.wholePages(len(p.Messages)-start+1), FeedMessages)}); err == nil {
+	p, err = f.page(ctx, chat.PageQuery{Limit: min(f.wholePages(len(p.Messages)-start+1), FeedMessages)})
+	if err == nil {
 		f.Messages, f.Older = p.Messages, p.Older
 	}
 	return err
@@ -160,7 +162,10 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 	case f.Newer && kept == len(f.Messages):
 		return nil // the change is outside the loaded range
 	}
-	p, err := f.page(ctx, chat.PageQuery{After: f.Messages[kept-1].Position, Limit: min(len(f.Messages)-kept+f.pageSize(), chat.MaxPage)})
+	p, err := f.page(ctx, chat.PageQuery{
+		After: f.Messages[kept-1].Position,
+		Limit: min(len(f.Messages)-kept+f.pageSize(), chat.MaxPage),
+	})
 	if err != nil {
 		return err
 	}
@@ -453,7 +458,8 @@ func ChangesAny(from string) bool { return from != "" && from <= beforeFinals }
 func (f *Feed) pinned(ctx context.Context) []chat.Message {
 	if f.pinsOf != f.revisions && f.room != "" {
 		var err error
-		if f.pins, err = f.Node.Pins(ctx, f.room); !chat.Temporary(err) { // no retry after a permanent error: older nodes lack pins
+		f.pins, err = f.Node.Pins(ctx, f.room)
+		if !chat.Temporary(err) { // no retry after a permanent error: older nodes lack pins
 			f.pinsOf = f.revisions
 		}
 	}

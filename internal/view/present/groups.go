@@ -109,7 +109,8 @@ func (l MessageRange) albumRow(pictures []*chat.Message) Row {
 	tiles, pinned, replies := make([]Tile, len(pictures)), false, 0
 	for i, m := range pictures {
 		tiles[i], pinned = Tile{m.ID, *m.File, reactionsOf(l.lang, m)}, pinned || m.Pinned
-		if replies += m.Replies; m.Text != "" {
+		replies += m.Replies
+		if m.Text != "" {
 			whole = *m
 		}
 	}

@@ -183,7 +183,8 @@ func (h *Hits) pages(ctx context.Context, q chat.SearchQuery, n int) (found []ch
 	for {
 		q.Limit = min(n+1-len(found), chat.MaxPage) // one extra hit reveals whether more exist
 		page, err := h.Search(ctx, q)
-		switch found = append(found, page...); {
+		found = append(found, page...)
+		switch {
 		case len(found) > n:
 			return found[:n], found[n-1].Arrival, err
 		case err != nil || len(page) < q.Limit:
@@ -221,7 +222,8 @@ func (h *Hits) take(found []chat.Message, replace bool) {
 	if h.At >= 0 {
 		i, kept := index[key{was[h.At].RoomID, was[h.At].ID}]
 		// If the selected hit is gone, select the previous one, so that the next step reaches its successor.
-		if h.At = min(h.At, len(h.held)) - 1; kept {
+		h.At = min(h.At, len(h.held)) - 1
+		if kept {
 			h.At = i
 		}
 	}

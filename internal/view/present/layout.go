@@ -57,8 +57,13 @@ func (b *layoutBuilder) shared(ctx context.Context, cache *memo.Cache) (_ layout
 		return layout{}, false
 	}
 	key := layoutKey{
-		messages: memo.IDOf(f.Messages), members: memo.IDOf(f.members), merges: memo.IDOf(b.room.Merges),
-		class: slices.Contains(b.room.Rules, chat.RuleClass), unread: b.unread, lang: b.lang, today: b.now.YearDay(),
+		messages: memo.IDOf(f.Messages),
+		members:  memo.IDOf(f.members),
+		merges:   memo.IDOf(b.room.Merges),
+		class:    slices.Contains(b.room.Rules, chat.RuleClass),
+		unread:   b.unread,
+		lang:     b.lang,
+		today:    b.now.YearDay(),
 	}
 	common := memo.Get(cache, key, func() layout {
 		// A new feed reads the quoted messages again, because the copies that f has cached may be out of date.

@@ -49,7 +49,12 @@ func Cards(lang locale.Language, members []chat.Member) []Card {
 // MemberCard returns the card of a member.
 func MemberCard(lang locale.Language, m *chat.Member) Card {
 	m = WithoutPhones(m)
-	c := Card{ID: m.PeerID, Who: AvatarKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Absence(m.Seen, time.Now())}
+	c := Card{
+		ID:    m.PeerID,
+		Who:   AvatarKey(m),
+		Title: markup.VisibleLine(m.Title),
+		Below: lang.Absence(m.Seen, time.Now()),
+	}
 	if m.Self || m.State == chat.PeerConnected {
 		c.Below, c.Online = lang.Tr(phrase.Present), true
 	}

@@ -81,7 +81,12 @@ func (n *notifyState) due(lang locale.Language, r *chat.Room, now time.Time) (No
 
 // NotificationOf returns the notification for count new messages in a room, the last of which is newest.
 func NotificationOf(lang locale.Language, r *chat.Room, newest *chat.Message, count int) Notification {
-	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: notificationText(lang, newest), Open: lang.Tr(phrase.Open)}
+	note := Notification{
+		Room:  r.ID,
+		Title: markup.VisibleLine(r.Name),
+		Text:  notificationText(lang, newest),
+		Open:  lang.Tr(phrase.Open),
+	}
 	if count > 1 {
 		note.Title += " (" + lang.NewMessages(count) + ")"
 	}

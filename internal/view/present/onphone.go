@@ -106,7 +106,14 @@ func (p *OnPhone) card(lang locale.Language, below string) Card {
 	if doubt := shortNamesakeWarning(lang, p.Namesake); doubt != "" {
 		below = doubt + " · " + below // first, because long lines are truncated
 	}
-	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Online: p.Here || p.Elsewhere, Phone: true}
+	return Card{
+		ID:     p.ID,
+		Who:    p.ID,
+		Title:  markup.VisibleLine(p.Called()),
+		Below:  below,
+		Online: p.Here || p.Elsewhere,
+		Phone:  true,
+	}
 }
 
 // MayRemove reports whether this computer may remove the person: as an administrator, or because it serves the page.

@@ -129,7 +129,8 @@ func (s *Session) refuse(d chat.Draft, err error) {
 func (s *Session) sendWithRetry(ctx, last context.Context, d chat.Draft) (err error) {
 	sendretry.Retry(ctx, sendRetryInterval, sendRetryInterval, func() bool {
 		var sent chat.Sent
-		if sent, err = s.node.Send(last, d); err == nil && isVote(&d) {
+		sent, err = s.node.Send(last, d)
+		if err == nil && isVote(&d) {
 			s.votes.add(&d, sent.ID, func() { s.ask(request{kind: reqCards}) })
 		}
 		snap := s.latest.Load()

@@ -138,7 +138,9 @@ var closedTexts = map[chat.WaitReason]string{
 // nobodyOnline reports whether the user shares a group room with others, but no room has another member or a
 // mailbox online.
 func nobodyOnline(rooms []chat.Room) bool {
-	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return MayWrite(&r) && !r.Private() && r.Members > 1 })
+	others := slices.ContainsFunc(rooms, func(r chat.Room) bool {
+		return MayWrite(&r) && !r.Private() && r.Members > 1
+	})
 	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) })
 }
 
@@ -146,7 +148,11 @@ func nobodyOnline(rooms []chat.Room) bool {
 func OthersOnline(r *chat.Room) bool { return r.Online > 1 || r.PhonesHere > 0 }
 
 // directStates maps each reason why a direct conversation is read-only to its label.
-var directStates = map[chat.WaitReason]string{chat.WaitRequest: phrase.Request, chat.WaitBlocked: phrase.Blocked, chat.WaitOver: phrase.NoMember}
+var directStates = map[chat.WaitReason]string{
+	chat.WaitRequest: phrase.Request,
+	chat.WaitBlocked: phrase.Blocked,
+	chat.WaitOver:    phrase.NoMember,
+}
 
 // DirectClosed reports whether a direct conversation is read-only because it is a pending request, is blocked
 // or has ended.
@@ -183,7 +189,9 @@ func SuccessorOf(gone string, before, now []chat.Room) string {
 	if !was.Private() || HasRoom(now, gone) {
 		return ""
 	}
-	i := slices.IndexFunc(now, func(r chat.Room) bool { return r.Kind == was.Kind && r.With.ID == was.With.ID && MayWrite(&r) })
+	i := slices.IndexFunc(now, func(r chat.Room) bool {
+		return r.Kind == was.Kind && r.With.ID == was.With.ID && MayWrite(&r)
+	})
 	if i < 0 {
 		return ""
 	}
@@ -201,7 +209,10 @@ func TypingText(lang locale.Language, people []chat.Person) string {
 	case 1:
 		return lang.Tr(phrase.TypingOne, locale.Args{"Name": markup.VisibleLine(people[0].Called())})
 	case 2:
-		return lang.Tr(phrase.TypingTwo, locale.Args{"Name": markup.VisibleLine(people[0].Called()), "Other": markup.VisibleLine(people[1].Called())})
+		return lang.Tr(phrase.TypingTwo, locale.Args{
+			"Name":  markup.VisibleLine(people[0].Called()),
+			"Other": markup.VisibleLine(people[1].Called()),
+		})
 	}
 	return lang.Typing(len(people))
 }
@@ -214,7 +225,10 @@ func RoomState(lang locale.Language, r *chat.Room) string { return RemotePhones{
 func (p RemotePhones) RoomState(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.State == chat.Joining && r.Progress.Want > 0:
-		return lang.Tr(phrase.Fetching, locale.Args{"Have": lang.Number(r.Progress.Have), "Want": lang.Number(r.Progress.Want)})
+		return lang.Tr(phrase.Fetching, locale.Args{
+			"Have": lang.Number(r.Progress.Have),
+			"Want": lang.Number(r.Progress.Want),
+		})
 	case AwaitsApproval(r):
 		return lang.Tr(phrase.Knocking)
 	case r.State == chat.Joining:
@@ -319,7 +333,9 @@ func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
 // BulkAdmissible returns the newcomers that can be admitted in bulk. A newcomer who was removed before, or who uses
 // another person's name, must be decided on individually.
 func BulkAdmissible(waiting []chat.Newcomer) []chat.Newcomer {
-	return slices.DeleteFunc(slices.Clone(waiting), func(n chat.Newcomer) bool { return n.RemovedBy != "" || n.Namesake != "" })
+	return slices.DeleteFunc(slices.Clone(waiting), func(n chat.Newcomer) bool {
+		return n.RemovedBy != "" || n.Namesake != ""
+	})
 }
 
 // QuotedName puts a newcomer's name in quotation marks, so that a crafted name cannot pose as part of the
@@ -378,7 +394,8 @@ func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Ton
 	case r.Last == nil:
 		return "", lang.Members(r.Members + r.Phones), TonePlain
 	}
-	if who, text = Preview(lang, r.Last); r.Kind == chat.Notes || r.Kind == chat.Direct && r.Last.SenderID == r.With.ID {
+	who, text = Preview(lang, r.Last)
+	if r.Kind == chat.Notes || r.Kind == chat.Direct && r.Last.SenderID == r.With.ID {
 		who = ""
 	}
 	return who, text, TonePlain

@@ -141,7 +141,8 @@ func (s *Settings) Change(room string, change func(*chat.RoomSettings), done fun
 	}
 	s.waiting = append(s.waiting, func() {
 		s.Calls.Do(save, func(err error) {
-			if s.waiting = s.waiting[1:]; len(s.waiting) > 0 {
+			s.waiting = s.waiting[1:]
+			if len(s.waiting) > 0 {
 				s.waiting[0]()
 			}
 			done(err)

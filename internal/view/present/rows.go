@@ -125,11 +125,20 @@ func (l MessageRange) Rows() []Row {
 		m := &l.Messages[i]
 		if i == 0 || !locale.SameDay(l.Messages[i-1].Time, m.Time) {
 			day = locale.DayOf(m.Time)
-			rows = append(rows, Row{Key: "day/" + m.ID, Kind: RowDay, Text: l.lang.Day(zone.Local(m.Time), l.Now), Day: day})
+			rows = append(rows, Row{
+				Key:  "day/" + m.ID,
+				Kind: RowDay,
+				Text: l.lang.Day(zone.Local(m.Time), l.Now),
+				Day:  day,
+			})
 		}
 		for j := range merges[m.ID] {
 			merge := &merges[m.ID][j]
-			rows = append(rows, Row{Key: "merge/" + m.ID + "/" + strconv.Itoa(j), Kind: RowMerge, Text: l.lang.Merge(merge, day, l.Now)})
+			rows = append(rows, Row{
+				Key:  "merge/" + m.ID + "/" + strconv.Itoa(j),
+				Kind: RowMerge,
+				Text: l.lang.Merge(merge, day, l.Now),
+			})
 		}
 		if m.ID == l.Unread {
 			rows = append(rows, Row{Key: UnreadKey, Kind: RowUnread, Text: l.lang.Tr(phrase.NewLine)})
@@ -190,7 +199,8 @@ func (l MessageRange) row(m *chat.Message) Row {
 
 // setCard shows a card, which may be nil, in the row of the message m that holds the card or its result.
 func (r *Row) setCard(lang locale.Language, m *chat.Message, card *cardview.View) {
-	if r.Card = card; card != nil && m.Result != nil {
+	r.Card = card
+	if card != nil && m.Result != nil {
 		r.Quote = Quote{ID: m.ReplyTo, Who: m.Result.Author.ID}
 		r.Quote.Name, r.Quote.Text = cardview.ResultHeading(m.Result, lang)
 	} else if m.Result != nil && m.Result.Type == chat.CardAgenda { // it only says that the meeting has ended
@@ -202,8 +212,12 @@ func (r *Row) setCard(lang locale.Language, m *chat.Message, card *cardview.View
 // Phone users get a different text, because they have no verification code.
 func namesakeRow(lang locale.Language, m *chat.Message, onPhone bool) Row {
 	r := Row{
-		Key: "namesake/" + m.ID, Kind: RowNamesake, Name: markup.VisibleLine(m.Sender), Who: m.SenderID, Alarm: m.Namesake == chat.NamesakeVerified,
-		Text: namesakeText(lang, m.Namesake, m.Sender),
+		Key:   "namesake/" + m.ID,
+		Kind:  RowNamesake,
+		Name:  markup.VisibleLine(m.Sender),
+		Who:   m.SenderID,
+		Alarm: m.Namesake == chat.NamesakeVerified,
+		Text:  namesakeText(lang, m.Namesake, m.Sender),
 	}
 	if onPhone && m.Namesake != chat.NamesakeOwn {
 		r.Text = lang.Tr(phrase.WebNamesake, locale.Args{"Name": r.Name})
@@ -366,7 +380,8 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		}
 	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
 		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson, chat.KindSignedOut, chat.KindTimer:
-		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
+		r.Kind, r.Text = RowSystem, changeText(lang, m)
+		if m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
 	// Of these kinds, only KindUnknown occurs in a page. The others modify existing messages.
@@ -422,7 +437,8 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindSignedOut:
 		return tr(phrase.SignedOutLine, who)
 	case chat.KindSamePerson:
-		if who["Old"] = markup.VisibleLine(c.Old); c.Old == "" {
+		who["Old"] = markup.VisibleLine(c.Old)
+		if c.Old == "" {
 			return tr(phrase.ClaimAdminLine, who)
 		}
 		return tr(phrase.MergedLine, who)
@@ -489,7 +505,10 @@ func joinedText(m *chat.Message) string {
 }
 
 // profileTexts holds the phrases for a change of the room's picture or description.
-var profileTexts = map[string]string{chat.RoomPicture: phrase.RoomPictureLine, chat.RoomDescription: phrase.DescriptionLine}
+var profileTexts = map[string]string{
+	chat.RoomPicture:     phrase.RoomPictureLine,
+	chat.RoomDescription: phrase.DescriptionLine,
+}
 
 // ruleTexts holds the phrases for an admin turning each rule on or off.
 var ruleTexts = map[chat.Rule]struct{ on, off string }{
@@ -559,8 +578,16 @@ func PlainLine(lang locale.Language, text string) string {
 // foldBlocked returns the collapsed row for a blocked person's message. Expanding it reveals only the text.
 func foldBlocked(lang locale.Language, r *Row) Row {
 	return Row{
-		Key: r.Key, Name: r.Name, Tag: r.Tag, Who: r.Who, Footer: r.Footer, at: r.at, Tentative: r.Tentative,
-		Body: r.Body, Note: lang.Tr(phrase.BlockedMessage), Blocked: true,
+		Key:       r.Key,
+		Name:      r.Name,
+		Tag:       r.Tag,
+		Who:       r.Who,
+		Footer:    r.Footer,
+		at:        r.at,
+		Tentative: r.Tentative,
+		Body:      r.Body,
+		Note:      lang.Tr(phrase.BlockedMessage),
+		Blocked:   true,
 	}
 }
 

@@ -605,20 +605,43 @@ func (s *Session) publish(ctx context.Context) {
 	book := f.nameBook(ctx, s.shared)
 	cards := s.readCards(ctx, room)
 	b := layoutBuilder{
-		feed: f, room: room, names: book, cards: cards.ByID, unread: s.read.firstUnread(f.Messages),
-		reader: identity{s.readerID(), s.view.Username}, lang: s.language(), now: s.Now(),
+		feed:   f,
+		room:   room,
+		names:  book,
+		cards:  cards.ByID,
+		unread: s.read.firstUnread(f.Messages),
+		reader: identity{s.readerID(), s.view.Username},
+		lang:   s.language(),
+		now:    s.Now(),
 	}
 	l, ok := b.shared(ctx, s.shared)
 	if !ok {
 		l = b.personal(ctx, s.pendingMessages())
 	}
 	s.deliver(&Snapshot{
-		Pins: pinsFor(s.language(), f.pinned(ctx), b.reader.id), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
-		View: s.visibleView(), Skipped: s.read.skipped && room.State != chat.Joining, Passed: s.mentions.passed(), Visited: s.mentions.visited(s.view.Rooms),
-		Looks: s.viewReloads, Room: f.room, Rows: l.rows, Messages: l.messages, Shared: l.shared, Link: s.link,
-		Older: f.Older && !f.crowded, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(room), Names: book, Members: f.members,
-		Phones: remotePhonesOf(f.members, s.latest.Load(), s.shared),
-		Choice: s.servedChoice,
+		Pins:        pinsFor(s.language(), f.pinned(ctx), b.reader.id),
+		Revisions:   f.revisions,
+		RoomChanges: s.roomChanges,
+		Cards:       cards,
+		View:        s.visibleView(),
+		Skipped:     s.read.skipped && room.State != chat.Joining,
+		Passed:      s.mentions.passed(),
+		Visited:     s.mentions.visited(s.view.Rooms),
+		Looks:       s.viewReloads,
+		Room:        f.room,
+		Rows:        l.rows,
+		Messages:    l.messages,
+		Shared:      l.shared,
+		Link:        s.link,
+		Older:       f.Older && !f.crowded,
+		Newer:       f.Newer,
+		Jumps:       int(s.jumps.Load()),
+		Aim:         s.scrollTarget,
+		Before:      f.before(room),
+		Names:       book,
+		Members:     f.members,
+		Phones:      remotePhonesOf(f.members, s.latest.Load(), s.shared),
+		Choice:      s.servedChoice,
 	})
 }
 

@@ -98,7 +98,8 @@ func (s *Snapshot) People() []chat.Person {
 	}
 	var all []chat.Person
 	for id, p := range s.Names {
-		if p.ID = id; id != "" && p.Name != "" {
+		p.ID = id
+		if id != "" && p.Name != "" {
 			all = append(all, p)
 		}
 	}

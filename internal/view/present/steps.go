@@ -44,7 +44,12 @@ type stepKey struct {
 
 // stepKeyOf returns the key for the change c in a session whose latest snapshot is was and whose feed is f.
 func stepKeyOf(c chat.Changes, was *Snapshot, f *Feed) stepKey {
-	key := stepKey{change: memo.IDOfMap(c.Rooms), rows: memo.IDOf(was.Rows), finalIndex: was.OpenedRoomRef().FinalIndex, crowded: f.crowded}
+	key := stepKey{
+		change:     memo.IDOfMap(c.Rooms),
+		rows:       memo.IDOf(was.Rows),
+		finalIndex: was.OpenedRoomRef().FinalIndex,
+		crowded:    f.crowded,
+	}
 	copy(key.docked[:], was.Cards.Docked)
 	return key
 }
@@ -56,8 +61,14 @@ func newStep(ctx context.Context, was, now *Snapshot, from string, f *Feed, view
 		return nil
 	}
 	next := &step{
-		snapshot: now, view: view, messages: f.Messages, older: f.Older, crowded: f.crowded,
-		read: read, reloaded: now.Looks != was.Looks, people: map[string]bool{},
+		snapshot: now,
+		view:     view,
+		messages: f.Messages,
+		older:    f.Older,
+		crowded:  f.crowded,
+		read:     read,
+		reloaded: now.Looks != was.Looks,
+		people:   map[string]bool{},
 	}
 	sameReaction := func(a, b chat.Reaction) bool { return a.Mine == b.Mine && a.Emoji == b.Emoji }
 	for i := range now.Messages {

@@ -84,7 +84,8 @@ type NetworkStatus struct {
 func networkStatus(ctx context.Context, node Node, room string) (*NetworkStatus, error) {
 	g := &NetworkStatus{Room: room}
 	var err error
-	if g.Status, err = node.Status(ctx); err != nil {
+	g.Status, err = node.Status(ctx)
+	if err != nil {
 		return g, err
 	}
 	g.Members, err = node.Members(ctx, room)

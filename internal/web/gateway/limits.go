@@ -90,7 +90,8 @@ func (u *usage) release(shares []share) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	for _, s := range shares {
-		if u.used[s]--; u.used[s] == 0 {
+		u.used[s]--
+		if u.used[s] == 0 {
 			delete(u.used, s)
 		}
 	}

@@ -58,7 +58,10 @@ func newFile(data []byte) file { return file{data, sync.OnceValue(func() []byte 
 // translated returns index.html with the labels of a single language, by the first part of the language's tag.
 var translated = sync.OnceValue(func() map[string]file {
 	data, _ := embedded.ReadFile("static/index.html") // the file is embedded
-	return map[string]file{"en": newFile(withWords(data, locale.English)), "pt": newFile(withWords(data, locale.Portuguese))}
+	return map[string]file{
+		"en": newFile(withWords(data, locale.English)),
+		"pt": newFile(withWords(data, locale.Portuguese)),
+	}
 })
 
 // indexFor returns index.html in the browser's language, which keeps the first load small. The service worker does not ask

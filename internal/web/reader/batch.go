@@ -47,7 +47,11 @@ func (a *roomCache) readState(b *batch) (now roomState) {
 		return now
 	}
 	ids := slices.Concat(was.open, was.closed)
-	cards, _ := a.all.Node.Cards(a.ctx, chat.CardQuery{Room: a.room, Open: true, IDs: ids[:min(len(ids), chat.MaxCards)]})
+	cards, _ := a.all.Node.Cards(a.ctx, chat.CardQuery{
+		Room: a.room,
+		Open: true,
+		IDs:  ids[:min(len(ids), chat.MaxCards)],
+	})
 	var closing []string
 	for i := range cards {
 		c := &cards[i]

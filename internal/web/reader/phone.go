@@ -32,7 +32,13 @@ type Phone struct {
 // If the mark is missing or unknown, all existing messages count as read.
 func (as *RoomCaches) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
 	a, sub := as.join(ctx, room)
-	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, cache: a, subscription: sub, name: who.Name, unread: unread{of: who, people: a.names}}
+	p := &Phone{
+		Own:          &Own{Node: a, cards: as.Node, zone: zone, person: who.ID},
+		cache:        a,
+		subscription: sub,
+		name:         who.Name,
+		unread:       unread{of: who, people: a.names},
+	}
 	if mark, ok := p.locate(ctx, read); ok {
 		p.setMark(mark)
 	} else if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
@@ -114,7 +120,9 @@ func (p *Phone) personalizeShared(messages []chat.Message) []chat.Message {
 	if mine.wrote {
 		p.cache.wantReceipts(p.subscription)
 	}
-	return memo.Get(p.Shared(), variantKey{memo.IDOf(messages), p.zone, mine.places}, func() []chat.Message { return p.personalize(messages) })
+	return memo.Get(p.Shared(), variantKey{memo.IDOf(messages), p.zone, mine.places}, func() []chat.Message {
+		return p.personalize(messages)
+	})
 }
 
 // contribution describes one person's messages and reactions within a list of messages.
@@ -210,10 +218,14 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 		lastKey struct{ last *chat.Message }
 	)
 	if len(r.Merges) > 0 {
-		r.Merges = memo.Get(p.Shared(), mergesKey{memo.IDOf(r.Merges), p.zone}, func() []chat.Merge { return p.inZone(r.Merges) })
+		r.Merges = memo.Get(p.Shared(), mergesKey{memo.IDOf(r.Merges), p.zone}, func() []chat.Merge {
+			return p.inZone(r.Merges)
+		})
 	}
 	if r.Last != nil {
-		r.Last = &p.personalizeShared(memo.Get(p.Shared(), lastKey{r.Last}, func() []chat.Message { return []chat.Message{*r.Last} }))[0]
+		r.Last = &p.personalizeShared(memo.Get(p.Shared(), lastKey{r.Last}, func() []chat.Message {
+			return []chat.Message{*r.Last}
+		}))[0]
 	}
 	r.Settings = chat.RoomSettings{} // the stored settings belong to the host
 	p.adoptOffer(ctx)

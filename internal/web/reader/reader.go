@@ -132,14 +132,17 @@ func (o *Own) personalize(messages []chat.Message) []chat.Message {
 	messages = slices.Clone(messages)
 	for i := range messages {
 		m := &messages[i]
-		if m.Time = m.Time.In(o.zone); o.person == "" {
+		m.Time = m.Time.In(o.zone)
+		if o.person == "" {
 			continue
 		}
 		// A guest's join notice is not marked as Mine, because the session recognizes it by its author. Otherwise guests
 		// who have just joined would each need a slice of their own, and could not share rows.
 		m.Mine, m.Reactions = m.SenderID == o.person && m.Kind != chat.KindJoined, slices.Clone(m.Reactions)
 		for j := range m.Reactions {
-			m.Reactions[j].Mine = slices.ContainsFunc(m.Reactions[j].By, func(p chat.Person) bool { return p.ID == o.person })
+			m.Reactions[j].Mine = slices.ContainsFunc(m.Reactions[j].By, func(p chat.Person) bool {
+				return p.ID == o.person
+			})
 		}
 	}
 	return messages

@@ -16,7 +16,11 @@ func blockOf(index uint64) uint32 { return uint32((index - 1) / blockEntries) }
 func (a *roomCache) revisedIn(block uint32) (map[string]*chat.Message, error) {
 	type key struct{ block uint32 }
 	return cached(&a.ofRoom, key{block}, func() (map[string]*chat.Message, error) {
-		page, err := a.Node.Page(a.ctx, chat.PageQuery{Room: a.room, After: present.FinalPosition(uint64(block) * blockEntries), Limit: blockEntries})
+		page, err := a.Node.Page(a.ctx, chat.PageQuery{
+			Room:  a.room,
+			After: present.FinalPosition(uint64(block) * blockEntries),
+			Limit: blockEntries,
+		})
 		revised := map[string]*chat.Message{}
 		for i := range page.Messages {
 			if m := &page.Messages[i]; m.Deleted() || m.Edited {

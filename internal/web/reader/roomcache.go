@@ -87,7 +87,13 @@ func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, *subsc
 	}
 	a := as.byAudience[key]
 	if a == nil {
-		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[*subscription]bool), tabs: make(map[string][]*Phone)}
+		a = &roomCache{
+			Node:    as.Node,
+			all:     as,
+			room:    room,
+			readers: make(map[*subscription]bool),
+			tabs:    make(map[string][]*Phone),
+		}
 		anybody := &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}, LastMissed: key.lastMissed}
 		a.ctx, a.end = context.WithCancel(chat.WithGuest(context.Background(), anybody))
 		if as.byAudience == nil {
@@ -101,7 +107,8 @@ func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, *subsc
 	context.AfterFunc(ctx, func() {
 		as.mu.Lock()
 		defer as.mu.Unlock()
-		if delete(a.readers, sub); len(a.readers) == 0 {
+		delete(a.readers, sub)
+		if len(a.readers) == 0 {
 			delete(as.byAudience, key)
 			a.end()
 		}
@@ -221,7 +228,9 @@ func (a *roomCache) Pins(_ context.Context, room string) ([]chat.Message, error)
 
 // Members implements present.Node.
 func (a *roomCache) Members(_ context.Context, room string) ([]chat.Member, error) {
-	return cached(&a.ofNode, query{"members", room}, func() ([]chat.Member, error) { return a.Node.Members(a.ctx, room) })
+	return cached(&a.ofNode, query{"members", room}, func() ([]chat.Member, error) {
+		return a.Node.Members(a.ctx, room)
+	})
 }
 
 // mayHaveOpenCards returns false if the room is known to have no open card.

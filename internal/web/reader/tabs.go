@@ -24,7 +24,8 @@ func (a *roomCache) addTab(ctx context.Context, p *Phone) {
 
 // setTabs records the open pages of a person. The caller must hold RoomCaches.mu.
 func (a *roomCache) setTabs(person string, tabs []*Phone) {
-	if a.tabs[person] = tabs; len(tabs) == 0 {
+	a.tabs[person] = tabs
+	if len(tabs) == 0 {
 		delete(a.tabs, person)
 	}
 	for _, tab := range tabs {

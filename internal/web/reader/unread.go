@@ -34,7 +34,8 @@ type unreadMessage struct {
 // count returns the number of unread messages after mark, the ID of the first, and the IDs of those that
 // mention or reply to the person. It calls read to load messages older than the page newest.
 func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentions []string) {
-	if n, first, mentions = u.update(mark, newest, read); u.stale {
+	n, first, mentions = u.update(mark, newest, read)
+	if u.stale {
 		u.finals, u.scanned = nil, ""
 		n, first, mentions = u.update(mark, newest, read)
 		u.stale = false
@@ -118,7 +119,8 @@ func (u *unread) revise(revision uint32, newest *chat.Page, revisedIn func(block
 			kept = append(kept, x)
 		}
 	}
-	if u.finals = kept; err == nil {
+	u.finals = kept
+	if err == nil {
 		u.revision = revision
 	}
 }

@@ -133,7 +133,8 @@ func (c *Conn) receive(body io.Reader) error {
 	if err != nil {
 		return err
 	}
-	if c.silence.end(); len(piece) == 0 {
+	c.silence.end()
+	if len(piece) == 0 {
 		return nil
 	}
 	select {
@@ -162,7 +163,8 @@ func (c *Conn) Receive(ctx context.Context, limit int, v any) error {
 		if err != nil {
 			return err
 		}
-		if message = append(message, piece[1:]...); piece[0] > PieceMore || len(message) > limit {
+		message = append(message, piece[1:]...)
+		if piece[0] > PieceMore || len(message) > limit {
 			return errMalformed
 		}
 		if piece[0] == PieceLast {

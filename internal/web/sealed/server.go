@@ -120,7 +120,10 @@ func (s *Server) handshake(c *Conn, body io.Reader, id channelID) ([]byte, error
 		return nil, errors.Join(errMalformed, err)
 	}
 	state, err := noise.NewHandshakeState(noise.Config{
-		CipherSuite: newSuite(s.Key), Pattern: noise.HandshakeNX, Prologue: []byte(Prologue), StaticKeypair: noiseKey(s.Key),
+		CipherSuite:   newSuite(s.Key),
+		Pattern:       noise.HandshakeNX,
+		Prologue:      []byte(Prologue),
+		StaticKeypair: noiseKey(s.Key),
 	})
 	if err != nil {
 		return nil, err
@@ -175,7 +178,8 @@ func (s *Server) remove(id channelID, host string) {
 	defer s.mu.Unlock()
 	s.serving.Done()
 	delete(s.open, id)
-	if s.byHost[host]--; s.byHost[host] == 0 {
+	s.byHost[host]--
+	if s.byHost[host] == 0 {
 		delete(s.byHost, host)
 	}
 }

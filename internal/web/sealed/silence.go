@@ -30,7 +30,8 @@ func (c *Conn) WatchSilence(report func(away bool)) {
 	s := &c.silence
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.report = report; s.away {
+	s.report = report
+	if s.away {
 		report(true)
 	}
 }

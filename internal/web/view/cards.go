@@ -40,6 +40,8 @@ func Voters(members []chat.Member) (list []Item) {
 			}
 		}
 	}
-	slices.SortStableFunc(list, func(a, b Item) int { return strings.Compare(strings.ToLower(a.Text), strings.ToLower(b.Text)) })
+	slices.SortStableFunc(list, func(a, b Item) int {
+		return strings.Compare(strings.ToLower(a.Text), strings.ToLower(b.Text))
+	})
 	return list
 }

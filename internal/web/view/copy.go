@@ -29,7 +29,8 @@ func (sc *Screen) CopyOf(s *present.Snapshot, stored []string) *Copy {
 		}
 		sum := fnv.New64a()
 		_ = json.NewEncoder(sum).Encode(row) // a row always encodes, and a hash does not fail
-		if row.Sum = strconv.FormatUint(sum.Sum64(), 36); slices.Contains(stored, row.Sum) {
+		row.Sum = strconv.FormatUint(sum.Sum64(), 36)
+		if slices.Contains(stored, row.Sum) {
 			c.Rows = append(c.Rows, row.Sum)
 		} else {
 			c.Rows = append(c.Rows, row)

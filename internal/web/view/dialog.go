@@ -59,12 +59,29 @@ func DialogOf(d *action.Dialog) *Dialog {
 	if d == nil {
 		return nil
 	}
-	out := &Dialog{Title: d.Title, Text: d.Text, Steps: d.Steps, Notes: d.Notes, Live: d.Live, Print: d.Print, Search: d.Searchable(), OneOf: d.OneOf}
+	out := &Dialog{
+		Title:  d.Title,
+		Text:   d.Text,
+		Steps:  d.Steps,
+		Notes:  d.Notes,
+		Live:   d.Live,
+		Print:  d.Print,
+		Search: d.Searchable(),
+		OneOf:  d.OneOf,
+	}
 	if c := d.Code; c != nil {
 		out.Code = &Code{Text: c.Text, Caption: c.Caption, Lines: c.Lines, Copy: c.Copy, Open: c.Open}
 	}
 	for _, f := range d.Fields {
-		field := Field{ID: f.ID, Kind: f.Kind, Label: f.Label, About: f.About, Value: f.Value, Needs: f.Needs, NeedsKey: f.NeedsKey}
+		field := Field{
+			ID:       f.ID,
+			Kind:     f.Kind,
+			Label:    f.Label,
+			About:    f.About,
+			Value:    f.Value,
+			Needs:    f.Needs,
+			NeedsKey: f.NeedsKey,
+		}
 		for _, o := range f.Options {
 			option := Choice{ID: o.Key, Label: o.Label, Below: o.Below}
 			if o.Chosen {
@@ -84,7 +101,15 @@ func DialogOf(d *action.Dialog) *Dialog {
 }
 
 func choiceOf(a action.Action) Choice {
-	c := Choice{Label: a.Label, Below: a.Below, Icon: a.Icon, Danger: a.Danger, On: a.On, Heading: a.Heading, Primary: a.Primary}
+	c := Choice{
+		Label:   a.Label,
+		Below:   a.Below,
+		Icon:    a.Icon,
+		Danger:  a.Danger,
+		On:      a.On,
+		Heading: a.Heading,
+		Primary: a.Primary,
+	}
 	if a.More != nil {
 		c.More = a.More.ID
 	}

@@ -41,7 +41,12 @@ type Tile struct {
 }
 
 func (sc *Screen) fileOf(f *chat.File) *File {
-	file := &File{Name: markup.VisibleLine(f.Name), Status: sc.fileStatus(f), Picture: present.IsPicture(f), Here: f.State == chat.FileHere}
+	file := &File{
+		Name:    markup.VisibleLine(f.Name),
+		Status:  sc.fileStatus(f),
+		Picture: present.IsPicture(f),
+		Here:    f.State == chat.FileHere,
+	}
 	if present.IsVoice(f) {
 		file.Name, file.Seconds, file.Waveform = present.FileLabel(sc.Lang, f), f.Duration.Seconds(), []byte(f.Waveform)
 	}
@@ -58,7 +63,10 @@ func (sc *Screen) fileStatus(f *chat.File) string {
 	switch {
 	case sc.Local:
 	case f.State == chat.FileComing && f.Arriving:
-		return sc.Lang.Tr(phrase.HostFileComing, locale.Args{"Size": sc.Lang.FileSize(f.Size), "Here": sc.Lang.FileSize(f.Here)})
+		return sc.Lang.Tr(phrase.HostFileComing, locale.Args{
+			"Size": sc.Lang.FileSize(f.Size),
+			"Here": sc.Lang.FileSize(f.Here),
+		})
 	case f.State == chat.FileFailed:
 		return sc.Lang.Tr(phrase.HostFileFailed, locale.Args{"Size": sc.Lang.FileSize(f.Size)})
 	}

@@ -43,7 +43,13 @@ type Member struct {
 // Hit formats m as a result of the search q, with the matches highlighted.
 func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message) Hit {
 	r := present.RowOf(sc.Lang, m)
-	h := Hit{Room: m.RoomID, Key: m.ID, Title: present.WithTag(r.Name, r.Tag), Face: FaceOf(s, r.Who, r.Name), Clock: sc.Lang.ShortTime(m.Time, sc.Now())}
+	h := Hit{
+		Room:  m.RoomID,
+		Key:   m.ID,
+		Title: present.WithTag(r.Name, r.Tag),
+		Face:  FaceOf(s, r.Who, r.Name),
+		Clock: sc.Lang.ShortTime(m.Time, sc.Now()),
+	}
 	if room, ok := present.FindRoom(s.View.Rooms, m.RoomID); ok && q.Room == "" {
 		h.Title += " · " + markup.VisibleLine(room.Name)
 	}
@@ -79,7 +85,15 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 		if !search.Begin(search.Words(c.Title), beginnings) {
 			continue
 		}
-		line := Member{Key: c.ID, Title: c.Title, Face: FaceOf(s, c.Who, c.Title), Note: c.Note, Below: c.Below, Online: c.Online, MayRemove: mayRemove(members, &c)}
+		line := Member{
+			Key:       c.ID,
+			Title:     c.Title,
+			Face:      FaceOf(s, c.Who, c.Title),
+			Note:      c.Note,
+			Below:     c.Below,
+			Online:    c.Online,
+			MayRemove: mayRemove(members, &c),
+		}
 		if about := (locale.Args{"Name": c.Title, "Room": markup.VisibleLine(room.Name)}); line.MayRemove && c.Phone {
 			line.RemoveAbout = sc.Lang.Tr(phrase.PhoneRemoveSure, about)
 		} else if line.MayRemove {

@@ -180,7 +180,8 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	row.Until = rowExpiry(s, r, sc.Now())
 	row.Tip, row.Replies = present.TipOf(sc.Lang, r), r.Replies
 	who := FaceOf(s, r.Who, r.Name)
-	if row.Face = &who; r.Doubted {
+	row.Face = &who
+	if r.Doubted {
 		who.Portrait = ""
 	}
 	if r.Mine {
@@ -237,8 +238,14 @@ func (sc *Screen) passagesOf(text string, named markup.Mentions) []Passage {
 
 func spanOf(s markup.Span) Span {
 	span := Span{
-		Text: s.Text, Bold: s.Emphasis&markup.Bold != 0, Italic: s.Emphasis&markup.Italic != 0, Struck: s.Emphasis&markup.Struck != 0,
-		Spoiler: s.Emphasis&markup.Spoiler != 0, Named: s.Named, Code: s.Manner == markup.MannerCode, Mention: int(s.Mention),
+		Text:    s.Text,
+		Bold:    s.Emphasis&markup.Bold != 0,
+		Italic:  s.Emphasis&markup.Italic != 0,
+		Struck:  s.Emphasis&markup.Struck != 0,
+		Spoiler: s.Emphasis&markup.Spoiler != 0,
+		Named:   s.Named,
+		Code:    s.Manner == markup.MannerCode,
+		Mention: int(s.Mention),
 	}
 	if present.IsInvite(s.Link) {
 		span.Invite = s.Link

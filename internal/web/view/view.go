@@ -49,7 +49,8 @@ func (u Update) AppendJSON(b []byte) []byte {
 	if rows == nil {
 		return append(b, rest...)
 	}
-	if b = append(append(b, `{"rows":`...), rows...); len(rest) > len("{}") {
+	b = append(append(b, `{"rows":`...), rows...)
+	if len(rest) > len("{}") {
 		b = append(b, ',')
 	}
 	return append(b, rest[1:]...)
@@ -63,7 +64,11 @@ type Aim struct {
 }
 
 var aims = map[present.ScrollKind]string{
-	present.ScrollToMessage: "message", present.ScrollToUnread: "unread", present.ScrollToTop: "top", present.ScrollToPlace: "place", present.ScrollToEnd: "end",
+	present.ScrollToMessage: "message",
+	present.ScrollToUnread:  "unread",
+	present.ScrollToTop:     "top",
+	present.ScrollToPlace:   "place",
+	present.ScrollToEnd:     "end",
 }
 
 // Head holds everything that is displayed about the open room except its rows.
@@ -164,7 +169,8 @@ func (sc *Screen) Update(s *present.Snapshot) *Update {
 		if was != nil && (head.Room != sc.head.Room || head.Closed != sc.head.Closed) {
 			was = nil // resend all rows, because they include permissions
 		}
-		if u.Head = new(*head); !sc.Mine && head.Room != "" {
+		u.Head = new(*head)
+		if !sc.Mine && head.Room != "" {
 			u.Head.Digits = digitsOf(sc.Guest)
 		}
 	}
@@ -178,7 +184,8 @@ func (sc *Screen) Update(s *present.Snapshot) *Update {
 	if was == nil {
 		was = &present.Snapshot{Shared: true}
 	}
-	if u.Rows = sc.changedRows(was, s, room); u.Rows == nil && was != sc.shown {
+	u.Rows = sc.changedRows(was, s, room)
+	if u.Rows == nil && was != sc.shown {
 		u.Rows = json.RawMessage("[]")
 	}
 	if sc.shown == nil {
@@ -214,7 +221,9 @@ func (sc *Screen) sharedHeadOf(s *present.Snapshot, r *chat.Room) *Head {
 	if !s.Shared || s.Skipped || s.Newer || len(s.Rows) == 0 {
 		shared = nil
 	}
-	return memo.Get(shared, key{r, memo.IDOf(s.Rows), memo.IDOf(s.Pins), s.Older}, func() *Head { return new(sc.headOf(s, r)) })
+	return memo.Get(shared, key{r, memo.IDOf(s.Rows), memo.IDOf(s.Pins), s.Older}, func() *Head {
+		return new(sc.headOf(s, r))
+	})
 }
 
 func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
@@ -222,10 +231,20 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		return Head{AllUnread: sc.allUnread(s)}
 	}
 	h := Head{
-		Room: r.ID, Title: markup.VisibleLine(r.Name), Description: markup.Visible(r.Description), Face: roomFace(s, r), State: present.TypingText(sc.Lang, r.Typing),
-		Older: s.Older, Newer: s.Newer, Skipped: s.Skipped, Unread: sc.unread(r), Mentioned: r.Mentioned, MayPin: present.MayPin(r),
+		Room:        r.ID,
+		Title:       markup.VisibleLine(r.Name),
+		Description: markup.Visible(r.Description),
+		Face:        roomFace(s, r),
+		State:       present.TypingText(sc.Lang, r.Typing),
+		Older:       s.Older,
+		Newer:       s.Newer,
+		Skipped:     s.Skipped,
+		Unread:      sc.unread(r),
+		Mentioned:   r.Mentioned,
+		MayPin:      present.MayPin(r),
 	}
-	if h.Typing = h.State != ""; !h.Typing {
+	h.Typing = h.State != ""
+	if !h.Typing {
 		h.State = s.Phones.RoomState(sc.Lang, r)
 	}
 	if len(r.Mentions) > 0 {
@@ -243,7 +262,8 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	if i := slices.IndexFunc(s.Members, func(m chat.Member) bool { return m.Self }); i >= 0 {
 		host = s.Members[i]
 	}
-	if h.Host = markup.VisibleLine(host.Title); !sc.Mine {
+	h.Host = markup.VisibleLine(host.Title)
+	if !sc.Mine {
 		h.ReadMS = r.PhonesHere / receiptsPerSecond * 2000 // the mean delay is half of this
 		return h
 	}
@@ -255,7 +275,8 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	h.AllUnread = sc.allUnread(s)
 	h.AskInternet = present.AsksInternet(&s.View, r)
 	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
-	if h.Chair = r.Admin && present.MayWrite(r) && !r.Private(); h.Chair {
+	h.Chair = r.Admin && present.MayWrite(r) && !r.Private()
+	if h.Chair {
 		h.Agenda = s.Agenda()
 	}
 	h.LeaveAbout = present.LeaveText(sc.Lang, r, s.Members)
@@ -298,11 +319,18 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 	for i := range all {
 		r := &all[i]
 		line := Room{
-			ID: r.ID, Title: markup.VisibleLine(r.Name), Face: roomFace(s, r),
-			Unread: sc.unread(r), Mentioned: r.Mentioned, Muted: r.Settings.Notify == chat.NotifyNone,
-			Pinned: r.Settings.Pinned, Archived: r.Settings.Archived, Marked: r.Settings.MarkedUnread,
+			ID:        r.ID,
+			Title:     markup.VisibleLine(r.Name),
+			Face:      roomFace(s, r),
+			Unread:    sc.unread(r),
+			Mentioned: r.Mentioned,
+			Muted:     r.Settings.Notify == chat.NotifyNone,
+			Pinned:    r.Settings.Pinned,
+			Archived:  r.Settings.Archived,
+			Marked:    r.Settings.MarkedUnread,
 		}
-		if line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r); r.Last != nil {
+		line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r)
+		if r.Last != nil {
 			line.Clock, line.Date = sc.Lang.ShortTime(r.Last.Time, sc.Now()), sc.Lang.ShortTime(r.Last.Time, time.Time{})
 			line.Until = expiryOf(r.Last, r.Last.Time) // not from now, which would change the list at every update
 		}

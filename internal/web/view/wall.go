@@ -137,10 +137,18 @@ func isOther(c *chat.Card) bool { return (c.Majority != "" || c.Tally != nil) &&
 // othersOf lists the newest decisions that no administrator opened, by author and title, or returns nil if there are
 // none. The list has no verdicts, because the author also chose who may vote.
 func othersOf(cards []chat.Card, r cardview.Reader) *cardview.View {
-	v := &cardview.View{ID: "others", Type: "others", Kind: r.Lang.Tr(phrase.CardOthersKind), Title: r.Lang.Tr(phrase.CardOthers)}
+	v := &cardview.View{
+		ID:    "others",
+		Type:  "others",
+		Kind:  r.Lang.Tr(phrase.CardOthersKind),
+		Title: r.Lang.Tr(phrase.CardOthers),
+	}
 	for _, c := range slices.Backward(cards) {
 		if isOther(&c) && len(v.Items) < wallLines {
-			v.Items = append(v.Items, cardview.Item{ID: c.ID, Text: markup.VisibleLine(c.Author.Called() + ": " + c.Title)})
+			v.Items = append(v.Items, cardview.Item{
+				ID:   c.ID,
+				Text: markup.VisibleLine(c.Author.Called() + ": " + c.Title),
+			})
 		}
 	}
 	if v.Items == nil {
@@ -184,13 +192,15 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	case c.Type == chat.CardRoll && len(v.Items) > lines:
 		v.Items = nil
 	case c.Type == chat.CardAgenda:
-		if v.Status = ""; len(v.Items) > lines { // the header names the current item, and a long agenda begins with it
+		v.Status = ""
+		if len(v.Items) > lines { // the header names the current item, and a long agenda begins with it
 			v.Items = v.Items[max(slices.IndexFunc(v.Items, func(i cardview.Item) bool { return i.Strong }), 0):]
 		}
 	case c.Type != chat.CardRoll:
 		v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
 	}
-	if v.Items = cutOff(v.Items, lines, r); !c.Type.IsVote() {
+	v.Items = cutOff(v.Items, lines, r)
+	if !c.Type.IsVote() {
 		v.Notes = nil
 	}
 	v.Notes = mainNotes(v.Notes, max(v.MainNotes, 1), c, r)

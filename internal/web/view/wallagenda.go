@@ -85,7 +85,11 @@ func (rs *Results) afterMeeting(cards []chat.Card, r cardview.Reader) ([]chat.Ca
 	}
 	rs.ended = until
 	stale := func(c chat.Card) bool { return !c.Time.After(agenda.ClosedAt) && (c.Closed || !c.Type.IsVote()) }
-	return slices.DeleteFunc(slices.Clone(cards), stale), &cardview.View{ID: "ended", Type: "ended", Title: r.Lang.Tr(phrase.ProjectorEnded)}
+	return slices.DeleteFunc(slices.Clone(cards), stale), &cardview.View{
+		ID:    "ended",
+		Type:  "ended",
+		Title: r.Lang.Tr(phrase.ProjectorEnded),
+	}
 }
 
 // follow adds the current item of the agenda, and shows what its chair has chosen. Without such a choice, the projector
@@ -119,7 +123,9 @@ func (w *Wall) showDebate(agenda, vote *chat.Card, fresh string, r cardview.Read
 		w.Poll = nil
 	}
 	item := currentOf(agenda)
-	at := slices.IndexFunc(agenda.Items, func(p chat.CardItem) bool { return item != "" && p.Parent == item && p.Card == "" && !p.Proposed })
+	at := slices.IndexFunc(agenda.Items, func(p chat.CardItem) bool {
+		return item != "" && p.Parent == item && p.Card == "" && !p.Proposed
+	})
 	if at < 0 {
 		return
 	}
@@ -155,7 +161,8 @@ func pointOnWall(agenda *chat.Card, id string, r cardview.Reader) *cardview.View
 				v.Items = append(v.Items, cardview.Item{ID: name, Text: markup.VisibleLine(name)})
 			}
 		} else if i := slices.IndexFunc(v.Items, func(item cardview.Item) bool { return item.ID == p.ID }); i >= 0 && p.Point == chat.PointAmendment {
-			if v.Items[i].Heading = r.Lang.Tr(phrase.CardAmendment); p.Verdict != "" {
+			v.Items[i].Heading = r.Lang.Tr(phrase.CardAmendment)
+			if p.Verdict != "" {
 				v.Items[i].Heading = v.Items[i].Detail // also says how the vote went
 			}
 			if wording != "" {

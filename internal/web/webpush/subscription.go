@@ -84,10 +84,12 @@ func (s Subscription) Parse() (*Recipient, error) {
 	if err != nil {
 		return nil, ErrKeys
 	}
-	if r.key, err = ecdh.P256().NewPublicKey(point); err != nil { // also checks that the point is on the curve
+	r.key, err = ecdh.P256().NewPublicKey(point)
+	if err != nil { // also checks that the point is on the curve
 		return nil, ErrKeys
 	}
-	if r.auth, err = base64url.DecodeString(strings.TrimRight(s.Keys.Auth, "=")); err != nil || len(r.auth) != authBytes {
+	r.auth, err = base64url.DecodeString(strings.TrimRight(s.Keys.Auth, "="))
+	if err != nil || len(r.auth) != authBytes {
 		return nil, ErrKeys
 	}
 	return r, nil

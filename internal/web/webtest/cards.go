@@ -26,7 +26,16 @@ func (p *Page) Card(id string) *cardview.View {
 
 // Move returns the call that makes a move on a card of the open room, with a fresh client id.
 func (p *Page) Move(card string, m chat.Move) Object {
-	return Object{"call": "send", "draft": Object{"clientId": rand.Text(), "room": p.Head.Room, "kind": chat.KindMove, "replyTo": card, "move": m}}
+	return Object{
+		"call": "send",
+		"draft": Object{
+			"clientId": rand.Text(),
+			"room":     p.Head.Room,
+			"kind":     chat.KindMove,
+			"replyTo":  card,
+			"move":     m,
+		},
+	}
 }
 
 // Vote returns the call that votes in a poll.

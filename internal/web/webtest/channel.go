@@ -58,7 +58,9 @@ func DialRoom(ctx context.Context, client *http.Client, origin, key, room string
 	}()
 	state, err := noise.NewHandshakeState(noise.Config{
 		CipherSuite: noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.HashSHA256),
-		Pattern:     noise.HandshakeNX, Initiator: true, Prologue: []byte("tertulia page v1"),
+		Pattern:     noise.HandshakeNX,
+		Initiator:   true,
+		Prologue:    []byte("tertulia page v1"),
 	})
 	if err != nil {
 		return nil, err
@@ -76,7 +78,8 @@ func DialRoom(ctx context.Context, client *http.Client, origin, key, room string
 	if err != nil {
 		return nil, err
 	}
-	if c.id, c.out, c.in, err = state.ReadMessage(nil, second); err != nil {
+	c.id, c.out, c.in, err = state.ReadMessage(nil, second)
+	if err != nil {
 		return nil, err
 	}
 	if KeyOf(state.PeerStatic()) != key {

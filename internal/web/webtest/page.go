@@ -86,13 +86,21 @@ func Open(ctx context.Context, address string, who Person) (*Page, error) {
 	origin, code, _ := strings.Cut(address, "/#")
 	p := &Page{key: code[:chat.PhoneCodeKey]}
 	var err error
-	if p.Channel, err = DialRoom(ctx, cmp.Or(who.Client, http.DefaultClient), origin, p.key, who.Room); err != nil {
+	p.Channel, err = DialRoom(ctx, cmp.Or(who.Client, http.DefaultClient), origin, p.key, who.Room)
+	if err != nil {
 		return nil, err
 	}
 	seed := sha256.Sum256([]byte(cmp.Or(who.Key, who.Name)))
 	copy(seed[:], who.Seed)
 	_ = p.Say( // fails if the node rejects us; Next returns the reason
-		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone, "fastBeats": who.FastBeats, "slowBeats": who.FastBeats, "noTrailers": who.Chrome},
+		Object{
+			"secret":     code[chat.PhoneCodeKey:],
+			"lang":       who.Lang,
+			"zone":       who.Zone,
+			"fastBeats":  who.FastBeats,
+			"slowBeats":  who.FastBeats,
+			"noTrailers": who.Chrome,
+		},
 		Object{"seed": seed[:], "name": who.Name, "read": who.Read, "at": who.At, "claim": who.Claim},
 	)
 	return p, nil
@@ -116,7 +124,8 @@ func (p *Page) Next() error {
 			Read   string
 		}
 	}{Page: p}
-	if p.Answer = (Answer{}); strings.HasPrefix(string(message), `{"others"`) {
+	p.Answer = (Answer{})
+	if strings.HasPrefix(string(message), `{"others"`) {
 		p.Others.Servers = nil
 	}
 	if strings.HasPrefix(string(message), `{"wall"`) {
@@ -132,7 +141,8 @@ func (p *Page) Next() error {
 	if v == nil {
 		return nil
 	}
-	if p.Mark = cmp.Or(v.Read, p.Mark); v.Head != nil {
+	p.Mark = cmp.Or(v.Read, p.Mark)
+	if v.Head != nil {
 		p.Head = *v.Head
 	}
 	if v.Rooms != nil {

@@ -146,7 +146,9 @@ func (g *Grants) Grants(_ context.Context, kind chat.GrantKind) ([]chat.Grant, e
 	for _, one := range g.list(func(one storedGrant) bool { return one.Kind == kind && !one.expired() }) {
 		valid = append(valid, one.Grant)
 	}
-	slices.SortFunc(valid, func(a, b chat.Grant) int { return cmp.Or(cmp.Compare(a.Username, b.Username), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(valid, func(a, b chat.Grant) int {
+		return cmp.Or(cmp.Compare(a.Username, b.Username), cmp.Compare(a.ID, b.ID))
+	})
 	return valid, nil
 }
 

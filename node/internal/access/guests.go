@@ -84,7 +84,8 @@ func (g *Guests) enter(c *guestConn) {
 func (g *Guests) leave(grant string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.open[grant]--; g.open[grant] == 0 {
+	g.open[grant]--
+	if g.open[grant] == 0 {
 		delete(g.open, grant)
 	}
 }

@@ -110,7 +110,8 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		}
 	}
 	title, wording := card.SplitMotion(draft.Text)
-	if o.Title, t.Text = cmp.Or(o.Title, title), cmp.Or(t.Text, wording); o.Title == title && t.Text == wording {
+	o.Title, t.Text = cmp.Or(o.Title, title), cmp.Or(t.Text, wording)
+	if o.Title == title && t.Text == wording {
 		return nil
 	}
 	if len(t.Amended) == 0 {

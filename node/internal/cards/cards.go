@@ -43,8 +43,14 @@ type Manager struct {
 // New returns a [Manager] for the cards in the given rooms.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History) *Manager {
 	return &Manager{
-		host: h, people: p, rooms: rooms, history: lines, wake: wake.New(),
-		tables: map[ordering.RoomID]*roomCards{}, due: map[ordering.RoomID]bool{}, awaitingFinal: map[ordering.RoomID]bool{},
+		host:          h,
+		people:        p,
+		rooms:         rooms,
+		history:       lines,
+		wake:          wake.New(),
+		tables:        map[ordering.RoomID]*roomCards{},
+		due:           map[ordering.RoomID]bool{},
+		awaitingFinal: map[ordering.RoomID]bool{},
 	}
 }
 
@@ -83,7 +89,8 @@ func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card
 				}
 			}
 			if c.Type == chat.CardMinutes {
-				if c.ReplacedBy, err = t.replacementOf(ctx, b); err != nil {
+				c.ReplacedBy, err = t.replacementOf(ctx, b)
+				if err != nil {
 					return err
 				}
 			}
@@ -136,7 +143,13 @@ func (k *Manager) withRoomCards(ctx context.Context, r *replica.Room, f func(*ro
 				delete(k.tables, id)
 			}
 		}
-		t = &roomCards{room: r, store: k.host.Store, history: k.history, turn: make(chan struct{}, 1), boards: map[string]*board{}}
+		t = &roomCards{
+			room:    r,
+			store:   k.host.Store,
+			history: k.history,
+			turn:    make(chan struct{}, 1),
+			boards:  map[string]*board{},
+		}
 		k.tables[r.ID] = t
 	}
 	k.mu.Unlock()

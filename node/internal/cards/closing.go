@@ -57,7 +57,8 @@ func (k *Manager) Run(ctx context.Context, ready <-chan struct{}, send func(cont
 		for _, r := range k.rooms.All() {
 			if at, timed := next[r]; k.takeDue(r) || timed && !k.host.Now().Round(0).Before(at) {
 				r.AwaitFirstTurn(ctx)
-				if next[r] = k.runDueWork(ctx, r, send); next[r].IsZero() {
+				next[r] = k.runDueWork(ctx, r, send)
+				if next[r].IsZero() {
 					delete(next, r)
 				}
 			}
@@ -93,7 +94,8 @@ func (k *Manager) takeDue(r *replica.Room) bool {
 func (k *Manager) setAwaitingFinal(r *replica.Room, owes bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.awaitingFinal[r.ID] = true; !owes && !k.due[r.ID] {
+	k.awaitingFinal[r.ID] = true
+	if !owes && !k.due[r.ID] {
 		delete(k.awaitingFinal, r.ID)
 	}
 }
@@ -172,7 +174,8 @@ func (k *Manager) findPendingWork(ctx context.Context, t *roomCards, work *pendi
 		case k.host.Now().Before(b.Until()):
 			work.at(b.Until())
 		default:
-			if late[id], err = k.closeOverdue(ctx, t, b, work); err != nil {
+			late[id], err = k.closeOverdue(ctx, t, b, work)
+			if err != nil {
 				return err
 			}
 		}
@@ -214,7 +217,8 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 		if err != nil {
 			return nil, err
 		}
-		if now.mailboxes = now.collection.awaitedMailboxes(v); !again.IsZero() {
+		now.mailboxes = now.collection.awaitedMailboxes(v)
+		if !again.IsZero() {
 			work.at(again)
 			break
 		}
@@ -223,8 +227,12 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 			username = author.Username
 		}
 		work.add(author, chat.Draft{
-			Room: t.room.ID.String(), Username: username, Kind: chat.KindMove, ReplyTo: id,
-			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientid.Close.ID(id),
+			Room:     t.room.ID.String(),
+			Username: username,
+			Kind:     chat.KindMove,
+			ReplyTo:  id,
+			Move:     &chat.Move{Do: chat.DoClose},
+			ClientID: clientid.Close.ID(id),
 		})
 	}
 	if before == nil || !slices.Equal(before.mailboxes, now.mailboxes) {

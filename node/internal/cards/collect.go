@@ -35,7 +35,12 @@ type collection struct {
 
 // newCollection starts collecting moves for a card with closing time due. started is the node's start time.
 func newCollection(v *roomview.View, due, started, now time.Time) *collection {
-	c := &collection{began: now, graceUntil: started.Add(connectGrace), asked: map[ordering.DeviceKey]time.Time{}, collected: map[ordering.DeviceKey]bool{}}
+	c := &collection{
+		began:      now,
+		graceUntil: started.Add(connectGrace),
+		asked:      map[ordering.DeviceKey]time.Time{},
+		collected:  map[ordering.DeviceKey]bool{},
+	}
 	if now.Sub(due) > missedBy || len(v.Connected) == 0 {
 		c.graceUntil = now.Add(connectGrace)
 	}

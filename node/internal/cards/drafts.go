@@ -49,7 +49,8 @@ func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter,
 		m, err = t.meeting(ctx)
 		return err
 	})
-	if spec.Type = m.typeOf(&spec); err != nil || checkFields(&spec) != nil {
+	spec.Type = m.typeOf(&spec)
+	if err != nil || checkFields(&spec) != nil {
 		return nil, cmp.Or(err, checkFields(&spec))
 	}
 	v, o := r.View(), card.OpeningOf(&spec)
@@ -74,7 +75,8 @@ func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter,
 		}
 		k.chooseRules(o, v, by, v.Room.Admin && host.IsOwner(ctx))
 	case chat.CardPoll, chat.CardSpeakers, chat.CardQuestions:
-		if o.Terms.Topic, o.Voters = m.topic(""), voters; spec.Majority != "" && len(voters) == 0 {
+		o.Terms.Topic, o.Voters = m.topic(""), voters
+		if spec.Majority != "" && len(voters) == 0 {
 			o.Voters = everybody(v, by)
 		}
 	}
@@ -105,7 +107,8 @@ func (t *roomCards) hidesNothingUpTo(ctx context.Context, index uint64) error {
 func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *chat.Draft) (m card.Move, err error) {
 	m = card.MoveOf(d.Move)
 	if m.Do == chat.DoSign {
-		if m, err = k.signature(ctx, r, d.ReplyTo); err != nil {
+		m, err = k.signature(ctx, r, d.ReplyTo)
+		if err != nil {
 			return m, err
 		}
 	}
@@ -122,7 +125,8 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 		if err != nil {
 			return err
 		}
-		if m, err = b.complete(r.View(), by, d, m, online); err != nil {
+		m, err = b.complete(r.View(), by, d, m, online)
+		if err != nil {
 			return err
 		}
 		if err := t.checkUndecided(ctx, b, &m); err != nil {
@@ -142,7 +146,10 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 			return chat.Errorf(chat.CodeInvalid, "The move is too long.")
 		}
 		return b.Try(card.Played{
-			Move: m, By: by, Admin: r.View().Room.Admin && host.IsOwner(ctx), Home: over && b.message.ID.Origin.Device == k.host.Device,
+			Move:  m,
+			By:    by,
+			Admin: r.View().Room.Admin && host.IsOwner(ctx),
+			Home:  over && b.message.ID.Origin.Device == k.host.Device,
 		})
 	})
 	return m, err

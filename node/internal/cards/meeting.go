@@ -185,7 +185,8 @@ func (m *meeting) typeOf(spec *chat.CardSpec) chat.CardType {
 // completeVote fills in the roll, the tellers and the draft of a motion or an election. voters are those whom spec names.
 func (m *meeting) completeVote(o *card.Opening, spec *chat.CardSpec, v *roomview.View, by card.Voter, voters []card.Voter) (err error) {
 	t := &o.Terms
-	if t.Tellers, err = peopleCalled(v, by, spec.Tellers); err != nil {
+	t.Tellers, err = peopleCalled(v, by, spec.Tellers)
+	if err != nil {
 		return err
 	}
 	switch {
@@ -227,7 +228,8 @@ func withoutNumbers(items []string) []string {
 	bare := make([]string, len(items))
 	for i, item := range items {
 		number, text, _ := strings.Cut(item, " ")
-		if bare[i] = strings.TrimSpace(text); strings.TrimRight(number, ".)") != strconv.Itoa(i+1) || len(number) == len(strconv.Itoa(i+1)) || bare[i] == "" {
+		bare[i] = strings.TrimSpace(text)
+		if strings.TrimRight(number, ".)") != strconv.Itoa(i+1) || len(number) == len(strconv.Itoa(i+1)) || bare[i] == "" {
 			return items
 		}
 	}

@@ -125,5 +125,9 @@ func (b *board) voteAs(ctx context.Context, r *replica.Room, key ed25519.Private
 	person := people.PersonKey(key)
 	m.Counter = b.Counter(person, &m, at)
 	author, _ := r.View().AuthorAt(r.View().Origin.Device, person)
-	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineMove, uuid.NewString(), ordering.Payload{Name: author.Name, ReplyTo: &b.message.ID, Text: m.Encode()}))
+	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineMove, uuid.NewString(), ordering.Payload{
+		Name:    author.Name,
+		ReplyTo: &b.message.ID,
+		Text:    m.Encode(),
+	}))
 }

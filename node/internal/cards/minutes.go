@@ -29,7 +29,8 @@ func (k *Manager) signature(ctx context.Context, r *replica.Room, id string) (m 
 	var of *board
 	agreed := false
 	err = k.withRoomCards(ctx, r, func(t *roomCards) (err error) {
-		if of, err = t.board(ctx, id); err == nil && of.Opening().Type == chat.CardMinutes {
+		of, err = t.board(ctx, id)
+		if err == nil && of.Opening().Type == chat.CardMinutes {
 			m, agreed = of.Opening().Stretch.Signature(), of.agreed
 			err = t.checkNotReplaced(ctx, of)
 		}
@@ -41,12 +42,17 @@ func (k *Manager) signature(ctx context.Context, r *replica.Room, id string) (m 
 	if err := k.minutesBuilder(r).Check(ctx, id); err != nil {
 		return m, err
 	}
-	return m, k.withRoomCards(ctx, r, func(*roomCards) error { of.agreed = true; return nil })
+	return m, k.withRoomCards(ctx, r, func(*roomCards) error {
+		of.agreed = true
+		return nil
+	})
 }
 
 func (k *Manager) minutesBuilder(r *replica.Room) *minutes.Builder {
 	return &minutes.Builder{
-		Room: r, Store: k.host.Store, History: k.history,
+		Room:    r,
+		Store:   k.host.Store,
+		History: k.history,
 		Look: func(ctx context.Context, id string, f func(*card.Board) error) error {
 			return k.WithBoard(ctx, r, id, f)
 		},

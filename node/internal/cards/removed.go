@@ -73,7 +73,9 @@ func (u *SpeakerPruner) LowerHands(ctx context.Context, r *replica.Room, leaving
 	var lists []*board
 	err := u.manager.withRoomCards(ctx, r, func(t *roomCards) error {
 		all, err := t.listed(ctx)
-		lists = slices.DeleteFunc(slices.Clone(all), func(b *board) bool { return b.Opening().Type != chat.CardSpeakers || b.Close() != nil })
+		lists = slices.DeleteFunc(slices.Clone(all), func(b *board) bool {
+			return b.Opening().Type != chat.CardSpeakers || b.Close() != nil
+		})
 		return err
 	})
 	if err != nil || len(lists) == 0 {
@@ -101,7 +103,13 @@ func (u *SpeakerPruner) LowerHands(ctx context.Context, r *replica.Room, leaving
 			if item.Done || !gone[item.ID] {
 				continue
 			}
-			lower := chat.Draft{Room: r.ID.String(), Username: chair, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoLower, Item: item.ID}}
+			lower := chat.Draft{
+				Room:     r.ID.String(),
+				Username: chair,
+				Kind:     chat.KindMove,
+				ReplyTo:  id,
+				Move:     &chat.Move{Do: chat.DoLower, Item: item.ID},
+			}
 			if _, err := send(ctx, lower); err != nil && chat.CodeOf(err) != chat.CodeNotFound { // another chair may have been faster
 				return err
 			}

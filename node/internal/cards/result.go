@@ -16,7 +16,9 @@ import (
 // for every reader.
 func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat.Card, err error) {
 	v := r.View()
-	reader := card.Reader{Person: func(p card.Voter) chat.Person { return v.PersonOf(p.Key, naming.Shown(p.Name, "?")) }}
+	reader := card.Reader{Person: func(p card.Voter) chat.Person {
+		return v.PersonOf(p.Key, naming.Shown(p.Name, "?"))
+	}}
 	err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 		b, err := t.board(ctx, id)
 		if err == nil {
@@ -55,7 +57,8 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 		if _, posted, err := t.store.Client(ctx, t.room.ID, phone.Person, clientID); posted || err != nil {
 			return err
 		}
-		if guest = k.guestOf(ctx, t, phone); guest != nil {
+		guest = k.guestOf(ctx, t, phone)
+		if guest != nil {
 			name = guest.Username
 		}
 	}
@@ -66,7 +69,13 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 		return err
 	}
 	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final && (c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)) {
-		work.add(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: clientID})
+		work.add(guest, chat.Draft{
+			Room:     t.room.ID.String(),
+			Username: name,
+			Text:     card.Result(&c),
+			ReplyTo:  id,
+			ClientID: clientID,
+		})
 	}
 	return nil
 }
@@ -78,7 +87,10 @@ func (k *Manager) guestOf(ctx context.Context, t *roomCards, phone *roomview.Pho
 	if err != nil || key == nil || phone.Removed() {
 		return nil
 	}
-	return &chat.Guest{Key: key, Grant: chat.Grant{Kind: chat.GrantPhone, Username: phone.Name, Room: t.room.ID.String()}}
+	return &chat.Guest{
+		Key:   key,
+		Grant: chat.Grant{Kind: chat.GrantPhone, Username: phone.Name, Room: t.room.ID.String()},
+	}
 }
 
 // draftVoid drafts a message if a user of this node has voided a vote after its close. Without that message, readers would

@@ -75,7 +75,8 @@ func newRollEditor(v *roomview.View, by card.Voter, stored []card.Entry) *rollEd
 	e := &rollEditor{view: v, by: by, entries: withCurrentKeys(v, stored), free: map[string]ordering.PersonKey{}}
 	listed := map[card.Key]bool{}
 	for i, entry := range e.entries {
-		if listed[entry.Key] = true; entry.Key != stored[i].Key {
+		listed[entry.Key] = true
+		if entry.Key != stored[i].Key {
 			e.changed = append(e.changed, i)
 		}
 	}
@@ -105,7 +106,8 @@ func findEntry(entries []card.Entry, name string) (int, error) {
 
 func (e *rollEditor) update(i int, change func(*card.Entry)) {
 	was := e.entries[i]
-	if change(&e.entries[i]); e.entries[i] != was && !slices.Contains(e.changed, i) {
+	change(&e.entries[i])
+	if e.entries[i] != was && !slices.Contains(e.changed, i) {
 		e.changed = append(e.changed, i)
 	}
 }

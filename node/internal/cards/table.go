@@ -79,7 +79,8 @@ func (t *roomCards) board(ctx context.Context, id string) (*board, error) {
 			b = t.add(id, &row)
 		}
 		b.message, b.edition = row, 0
-		if b.gone = t.isGone(ctx, &row); !b.gone {
+		b.gone = t.isGone(ctx, &row)
+		if !b.gone {
 			if err := t.read(ctx, b); err != nil {
 				return nil, err
 			}
@@ -138,14 +139,17 @@ func (t *roomCards) read(ctx context.Context, b *board) error {
 // play applies a stored move to b. A move that has no effect is not an error.
 func (t *roomCards) play(ctx context.Context, b *board, row *storage.Row, final bool) (err error) {
 	m := card.Played{
-		Move: card.Decode(row.Line.Text), By: card.Voter{Key: row.ClientKey, Name: row.Line.Sender}, Time: entrytext.WrittenAt(row.WallMS),
+		Move: card.Decode(row.Line.Text),
+		By:   card.Voter{Key: row.ClientKey, Name: row.Line.Sender},
+		Time: entrytext.WrittenAt(row.WallMS),
 		Home: row.ID.Origin.Device == b.message.ID.Origin.Device,
 	}
 	if final {
 		m.Index = row.Index
 	}
 	if m.DependsOnAdmin() && row.ClientKey != b.message.ClientKey {
-		if m.Admin, err = ByAdministrator(ctx, t.room, row); err != nil {
+		m.Admin, err = ByAdministrator(ctx, t.room, row)
+		if err != nil {
 			return err
 		}
 	}
@@ -198,7 +202,8 @@ func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 		b := byID[*row.Line.ReplyTo]
 		if b == nil {
 			message, err := t.history.Row(ctx, t.room, row.Line.ReplyTo.String())
-			if whole = whole && err == nil && message.Index > 0; chat.CodeOf(err) == chat.CodeNotFound {
+			whole = whole && err == nil && message.Index > 0
+			if chat.CodeOf(err) == chat.CodeNotFound {
 				continue
 			} else if err != nil {
 				return nil, err

@@ -46,10 +46,12 @@ func (s *Sender) sendOfCard(ctx context.Context, r *replica.Room, d chat.Draft) 
 	}
 	d.ClientID = cmp.Or(d.ClientID, uuid.NewString())
 	var by player
-	if by.Name, err = r.AuthorIn(ctx, d.Username); err != nil {
+	by.Name, err = r.AuthorIn(ctx, d.Username)
+	if err != nil {
 		return sent, err
 	}
-	if by.key, err = s.people.ClientKey(ctx, by.Name); err != nil {
+	by.key, err = s.people.ClientKey(ctx, by.Name)
+	if err != nil {
 		return sent, err
 	}
 	by.Key = people.PersonKey(by.key)
@@ -68,7 +70,8 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 	}
 	opening := card.Move{Card: card.OpeningOf(d.Card)}
 	if !repeat {
-		if opening, err = s.cards.Opening(ctx, r, by.Voter, d.Card); err != nil {
+		opening, err = s.cards.Opening(ctx, r, by.Voter, d.Card)
+		if err != nil {
 			return chat.Sent{}, err
 		}
 	} else if earlier.Line.Empty() { // the card has since been deleted
@@ -80,7 +83,11 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{}, err
 	}
 	m.Then = func(words ordering.EntryID) *replica.PendingEntry {
-		move := r.StampedEntry(by.key, ordering.LineMove, id, ordering.Payload{Name: by.Name, ReplyTo: &words, Text: opening.Encode()})
+		move := r.StampedEntry(by.key, ordering.LineMove, id, ordering.Payload{
+			Name:    by.Name,
+			ReplyTo: &words,
+			Text:    opening.Encode(),
+		})
 		move.Reply = func(ordering.Ref, bool, error) {} // the text message reports the outcome of both entries
 		return move
 	}
@@ -102,7 +109,8 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{ID: earlier.ID.String(), ClientID: d.ClientID, Duplicate: true, Index: earlier.Index}, nil
 	case repeat:
 		was := card.Decode(earlier.Line.Text)
-		if m.Counter, by.Name = was.Counter, cmp.Or(earlier.Line.Sender, by.Name); cards.IsCompletedByNode(m.Do) {
+		m.Counter, by.Name = was.Counter, cmp.Or(earlier.Line.Sender, by.Name)
+		if cards.IsCompletedByNode(m.Do) {
 			m = was // the node, not the draft, supplied the move's content
 		}
 	default:
@@ -112,7 +120,11 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{}, err
 	}
 	p := ordering.Payload{Name: by.Name, ReplyTo: &of.ID, Text: m.Encode()}
-	message := replica.Message{PendingEntry: r.StampedEntry(by.key, ordering.LineMove, d.ClientID, p), Name: by.Name, Key: by.key}
+	message := replica.Message{
+		PendingEntry: r.StampedEntry(by.key, ordering.LineMove, d.ClientID, p),
+		Name:         by.Name,
+		Key:          by.key,
+	}
 	if d.UntilFinal {
 		message.Final = make(chan uint64, 1)
 	}

@@ -96,13 +96,15 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 		return replica.Message{}, err
 	}
 	if file != nil && d.ClientID != "" {
-		if p.File, err = s.firstUpload(ctx, r, people.PersonKey(key), d.ClientID, file); err != nil {
+		p.File, err = s.firstUpload(ctx, r, people.PersonKey(key), d.ClientID, file)
+		if err != nil {
 			return replica.Message{}, err
 		}
 	}
 	kind := ordering.LineMessage
 	if d.Kind.Changes() {
-		if kind, err = s.mayChange(ctx, r, &d, about, people.PersonKey(key)); err != nil {
+		kind, err = s.mayChange(ctx, r, &d, about, people.PersonKey(key))
+		if err != nil {
 			return replica.Message{}, err
 		}
 	}
@@ -120,7 +122,12 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 	}
 	m := replica.Message{Name: name, Key: key}
 	if id := cmp.Or(d.ClientID, uuid.NewString()); kind == ordering.LineDecision {
-		m.PendingEntry = r.Decision(key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID, Releases: p.Releases})
+		m.PendingEntry = r.Decision(key, id, ordering.Decision{
+			Deed:     ordering.Delete,
+			By:       name,
+			Message:  about.ID,
+			Releases: p.Releases,
+		})
 	} else {
 		m.PendingEntry = r.StampedEntry(key, kind, id, p)
 	}
@@ -184,7 +191,8 @@ func (s *Sender) sendAll(ctx context.Context, r *replica.Room, drafts []chat.Dra
 			continue
 		}
 		m, err := s.messageFrom(ctx, r, d)
-		if outcomes[i].Err = err; err == nil {
+		outcomes[i].Err = err
+		if err == nil {
 			m.Outcome = &outcomes[i]
 			messages = append(messages, m)
 		}

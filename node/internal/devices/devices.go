@@ -88,7 +88,9 @@ type linkCode struct {
 // The book is cleared only when a linked device confirms the removal. Until then, one room that shows it is enough.
 func (ds *Devices) Removed() bool {
 	if len(ds.Book()) > 0 {
-		return slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool { return r.View().RemovedByConsent() && ds.Has(r.View().Remover) })
+		return slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
+			return r.View().RemovedByConsent() && ds.Has(r.View().Remover)
+		})
 	}
 	return ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() })
 }
@@ -110,7 +112,8 @@ func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now 
 	defer ds.Mu.Unlock()
 	old := ds.Book()
 	b, now := old.Clone(), ds.host.Now()
-	if change(b, now); b.NameOf(ds.host.Device) == "" {
+	change(b, now)
+	if b.NameOf(ds.host.Device) == "" {
 		clear(b)
 	}
 	for _, d := range b.Linked() {
@@ -142,7 +145,13 @@ func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
 	list := make([]chat.Device, len(linked))
 	for i, d := range linked {
 		self := d.Key == ds.host.Device
-		list[i] = chat.Device{Name: naming.Shown(d.Name, "?"), PeerID: p2p.PeerIDOf(d.Key), Self: self, Online: self || !ds.host.Connections.Silent(d.Key), Linked: d.Since}
+		list[i] = chat.Device{
+			Name:   naming.Shown(d.Name, "?"),
+			PeerID: p2p.PeerIDOf(d.Key),
+			Self:   self,
+			Online: self || !ds.host.Connections.Silent(d.Key),
+			Linked: d.Since,
+		}
 	}
 	return list, nil
 }
@@ -171,8 +180,10 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 	}
 	ds.host.Net.AwaitPorts(ctx)
 	code := invite.Device{
-		Node:   invite.Peer{Device: ds.host.Device, Addrs: host.InviteAddrs(ds.host.Net.Addrs())},
-		Secret: rand.Text(), Username: name, Expires: ds.host.Now().Add(chat.LinkCodeLife),
+		Node:     invite.Peer{Device: ds.host.Device, Addrs: host.InviteAddrs(ds.host.Net.Addrs())},
+		Secret:   rand.Text(),
+		Username: name,
+		Expires:  ds.host.Now().Add(chat.LinkCodeLife),
 	}
 	code.Internet, _ = ds.host.InternetChoice()
 	if code.Internet {
@@ -199,7 +210,8 @@ func (ds *Devices) acceptLink(ctx context.Context, d ordering.DeviceKey, req wir
 		told.Merge(req.Facts, now)
 		consent, given := told.Consent(d, self)
 		unused := c.usedBy == ordering.DeviceKey{} || c.usedBy == d && !b.WasRemoved(d)
-		if welcome = unused && given && told.NameOf(d) != ""; !welcome {
+		welcome = unused && given && told.NameOf(d) != ""
+		if !welcome {
 			return
 		}
 		c.usedBy = d

@@ -50,7 +50,9 @@ func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (newest *
 	if !ok || !v.Inside() || !slices.ContainsFunc(v.Members, hasLeft) {
 		return nil, nil
 	}
-	state, err := replica.Inspect(ctx, r, func(c *core.Core) ownChains { return ownChainsOf(c, v.Origin.Device, isOwn) })
+	state, err := replica.Inspect(ctx, r, func(c *core.Core) ownChains {
+		return ownChainsOf(c, v.Origin.Device, isOwn)
+	})
 	if err != nil || state.incomplete {
 		return nil, err
 	}

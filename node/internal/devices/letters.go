@@ -66,7 +66,8 @@ func (ds *Devices) syncViaMailboxes(ctx context.Context, posts map[route]routeSt
 				}
 				p.again = time.Now().Add(p.pause)
 			}
-			if posts[at] = p; p.pause > 0 {
+			posts[at] = p
+			if p.pause > 0 {
 				waits = append(waits, time.Until(p.again))
 			}
 		}
@@ -95,7 +96,9 @@ func (ds *Devices) syncRoute(ctx context.Context, at route, secret string, p *ro
 // groups returns the person's group rooms. Private rooms are omitted because a mailbox announces them itself
 // (M11).
 func (ds *Devices) groups() []*replica.Room {
-	return slices.DeleteFunc(slices.Clone(ds.rooms.All()), func(r *replica.Room) bool { return !r.View().Inside() || r.View().Private() || ds.LeftElsewhere(r.ID) })
+	return slices.DeleteFunc(slices.Clone(ds.rooms.All()), func(r *replica.Room) bool {
+		return !r.View().Inside() || r.View().Private() || ds.LeftElsewhere(r.ID)
+	})
 }
 
 func (ds *Devices) mailedGroups() (ids []ordering.RoomID) {
@@ -131,7 +134,11 @@ func (ds *Devices) write(ctx context.Context, at route, secret string, b deviceb
 		text, err = roomkey.EncryptLetter(text, ds.host.Key, at.device)
 	}
 	if err == nil {
-		_, err = mailbox.LeaveLetter.Ask(ctx, ds.host.Net, at.mailbox, ordering.RoomID{}, mailbox.Letter{Secret: secret, To: at.device, Sealed: text})
+		_, err = mailbox.LeaveLetter.Ask(ctx, ds.host.Net, at.mailbox, ordering.RoomID{}, mailbox.Letter{
+			Secret: secret,
+			To:     at.device,
+			Sealed: text,
+		})
 	}
 	return err
 }

@@ -119,7 +119,9 @@ func observeAll[ID ~[32]byte](b devicebook.Book, kind string, chosen map[ID]stri
 
 // Left records that the person left a room, so that the linked devices leave it too.
 func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
-	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now) })
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now)
+	})
 }
 
 // Rejoined records that the person asks to join a room that they have left. Otherwise a linked device that still
@@ -224,7 +226,8 @@ func (ds *Devices) syncConnected(ctx context.Context, talks map[ordering.DeviceK
 			}
 			t.again = time.Now().Add(t.pause)
 		}
-		if talks[d] = t; t.pause > 0 {
+		talks[d] = t
+		if t.pause > 0 {
 			waits = append(waits, time.Until(t.again))
 		}
 	}
@@ -233,7 +236,10 @@ func (ds *Devices) syncConnected(ctx context.Context, talks map[ordering.DeviceK
 
 // syncWith exchanges device books with d, and joins the rooms for which d returns invites.
 func (ds *Devices) syncWith(ctx context.Context, d ordering.DeviceKey, told devicebook.Book) error {
-	reply, err := ds.host.Net.Devices(ctx, d, wire.DevicesRequest{Facts: told.Facts(), Wanted: ds.askedRooms(ctx, told)})
+	reply, err := ds.host.Net.Devices(ctx, d, wire.DevicesRequest{
+		Facts:  told.Facts(),
+		Wanted: ds.askedRooms(ctx, told),
+	})
 	switch {
 	case err != nil || !ds.Has(d):
 		return err

@@ -201,7 +201,11 @@ func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g order
 // hold ds.rooms.Entering.
 func (ds *Conversations) join(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
 	meta := replica.Unjoined(l, g.Mode)
-	_, err := ds.node.Open(ctx, &storage.Write{Room: l.Room, Meta: &meta, Entries: []storage.Entry{{Entry: genesis.First(), Run: 1, Sig: genesis.Sig}}})
+	_, err := ds.node.Open(ctx, &storage.Write{
+		Room:    l.Room,
+		Meta:    &meta,
+		Entries: []storage.Entry{{Entry: genesis.First(), Run: 1, Sig: genesis.Sig}},
+	})
 	return err == nil
 }
 
@@ -220,7 +224,8 @@ func (ds *Conversations) withinLimits(d ordering.DeviceKey, trusted bool) bool {
 		if v.Pair.Agreed || v.Meta.State == roomview.StateLeft {
 			continue
 		}
-		if unanswered++; its {
+		unanswered++
+		if its {
 			ofDevice++
 		}
 	}

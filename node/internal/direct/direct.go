@@ -49,7 +49,16 @@ type node interface {
 
 // New returns a Conversations for the given rooms. The caller must call Run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, node node) *Conversations {
-	return &Conversations{OnWake: func() {}, UsesMailbox: func(ordering.DeviceKey) bool { return false }, host: h, people: p, rooms: rooms, history: lines, node: node, wakeup: wake.New()}
+	return &Conversations{
+		OnWake:      func() {},
+		UsesMailbox: func(ordering.DeviceKey) bool { return false },
+		host:        h,
+		people:      p,
+		rooms:       rooms,
+		history:     lines,
+		node:        node,
+		wakeup:      wake.New(),
+	}
 }
 
 // Asker returns the name of the person who begins a conversation. By default that is the owner of this device.
@@ -68,7 +77,8 @@ func (ds *Conversations) Asker(ctx context.Context, username string) (string, er
 // shared with other, so that their node can identify the requester.
 func (ds *Conversations) Prepare(ctx context.Context, username string, other registry.Contact) error {
 	homes := ds.rooms.DevicesOf(other.Key)
-	if delete(homes, ds.host.Device); len(homes) == 0 {
+	delete(homes, ds.host.Device)
+	if len(homes) == 0 {
 		return chat.Errorf(chat.CodeForbidden, "%s writes at the computer of somebody else, who could read along.", other.Name).
 			WithHint("Direct messages need a node on each side.")
 	}

@@ -89,7 +89,8 @@ func (ds *Conversations) repost(ctx context.Context, r, to *replica.Room, row *s
 	}
 	// Releases, the signed permissions to erase a body, are valid in one room only.
 	if e.Kind == ordering.LineDeleted {
-		if p.Releases, err = ds.history.Releases(ctx, to, about, key, ordering.MaxReleases); err != nil {
+		p.Releases, err = ds.history.Releases(ctx, to, about, key, ordering.MaxReleases)
+		if err != nil {
 			return err
 		}
 	}

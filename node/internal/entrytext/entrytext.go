@@ -26,7 +26,12 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 	if l == nil || !l.Readable || l.Sender == "" || e.Client == nil || !e.Kind.Encrypted() || e.Kind == ordering.LinePortrait {
 		return storage.Author{}, false
 	}
-	a := storage.Author{Device: e.Origin.Device, Person: e.Client.Key, Name: l.Sender, Namesake: storage.Namesake{Line: e.Client.ID}}
+	a := storage.Author{
+		Device:   e.Origin.Device,
+		Person:   e.Client.Key,
+		Name:     l.Sender,
+		Namesake: storage.Namesake{Line: e.Client.ID},
+	}
 	purpose, _ := clientid.Parse(e.Kind, e.Client.ID)
 	switch {
 	case purpose == clientid.Linked:
@@ -73,7 +78,8 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	// An erased entry counts as readable, but has no text or sender name.
 	l.SenderKey, l.Readable = e.Client.Key, e.HasRelease()
 	if p != nil {
-		if l.Sender = naming.Shown(p.Name, ""); l.Sender == "" {
+		l.Sender = naming.Shown(p.Name, "")
+		if l.Sender == "" {
 			l.Sender = e.Origin.Tag()
 		}
 		l.Text, l.ReplyTo, l.Readable = p.Text, p.ReplyTo, true
@@ -169,14 +175,22 @@ func MergeLine(e *ordering.Entry, m ordering.Merge) *storage.Line {
 	if m.Name != "" {
 		retired = naming.Shown(m.Name, "?")
 	}
-	return &storage.Line{Readable: true, Sender: naming.Shown(m.By, e.Origin.Tag()), Text: retired + mergeSeparator + naming.Shown(m.IntoName, "?")}
+	return &storage.Line{
+		Readable: true,
+		Sender:   naming.Shown(m.By, e.Origin.Tag()),
+		Text:     retired + mergeSeparator + naming.Shown(m.IntoName, "?"),
+	}
 }
 
 // PhoneDecisionLine returns the history line for an authorized sign-out or choice of who serves phones. It returns nil if
 // e is neither.
 func PhoneDecisionLine(e *ordering.Entry) *storage.Line {
 	if s, ok := e.SignOut(); ok {
-		return &storage.Line{Readable: true, Sender: naming.Shown(s.By, e.Origin.Tag()), Text: naming.Shown(s.Name, "?")}
+		return &storage.Line{
+			Readable: true,
+			Sender:   naming.Shown(s.By, e.Origin.Tag()),
+			Text:     naming.Shown(s.Name, "?"),
+		}
 	}
 	s, ok := e.PhoneSharing()
 	if !ok {
@@ -193,7 +207,11 @@ func PhoneDecisionLine(e *ordering.Entry) *storage.Line {
 // an ordering mode or the room.
 func PlainLine(e *ordering.Entry) *storage.Line {
 	if d, ok := e.Dismissal(); ok {
-		return &storage.Line{Readable: true, Sender: naming.Shown(d.By, e.Origin.Tag()), Text: naming.Shown(d.Name, "?")}
+		return &storage.Line{
+			Readable: true,
+			Sender:   naming.Shown(d.By, e.Origin.Tag()),
+			Text:     naming.Shown(d.Name, "?"),
+		}
 	}
 	d, ok := DecisionIn(e)
 	if !ok {

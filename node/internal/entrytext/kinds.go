@@ -147,7 +147,10 @@ func KindOfRow(row *storage.Row) chat.Kind {
 	return kind
 }
 
-var reverses = map[chat.Kind]chat.Kind{chat.KindMailboxAdded: chat.KindMailboxRemoved, chat.KindSettles: chat.KindUnsettled}
+var reverses = map[chat.Kind]chat.Kind{
+	chat.KindMailboxAdded: chat.KindMailboxRemoved,
+	chat.KindSettles:      chat.KindUnsettled,
+}
 
 // OrderOf converts an ordering mode to its user-facing name.
 func OrderOf(m ordering.Mode) chat.Order {

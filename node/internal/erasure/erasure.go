@@ -103,7 +103,8 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 	erased := false
 	for more := true; more && err == nil; {
 		var rows []storage.Row
-		if rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage); err != nil { // includes edits
+		rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage)
+		if err != nil { // includes edits
 			break
 		}
 		old := oldRows(rows, x.host.Now(), time.Duration(keep)*host.Day)

@@ -149,7 +149,8 @@ func (t *roomTimers) periodsOf(ctx context.Context, messages []*message) ([]uint
 				continue
 			}
 			// A decision on a side branch of a fork may have no line. It then counts for every message.
-			if decisions[d.ID], err = t.find(ctx, d.ID); err != nil {
+			decisions[d.ID], err = t.find(ctx, d.ID)
+			if err != nil {
 				return nil, err
 			}
 		}

@@ -26,7 +26,8 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 			return err
 		}
 		allFinal = allFinal && !waits
-		if more = len(page) == chat.MaxPage; more {
+		more = len(page) == chat.MaxPage
+		if more {
 			after = page[len(page)-1].Arrival
 		}
 	}
@@ -91,7 +92,9 @@ func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byt
 // erased already.
 func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, into ordering.Released) error {
 	return x.eachReleased(ctx, r, deletion, of, func(e, erased *ordering.Entry) error {
-		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return !e.Erased && c.Graph().MayLackBody(erased) })
+		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
+			return !e.Erased && c.Graph().MayLackBody(erased)
+		})
 		if may {
 			into[e.Hash()] = erased
 		}
@@ -131,7 +134,8 @@ func (x *Eraser) eachReleased(ctx context.Context, r *replica.Room, deletion, of
 	rows, err := x.history.Revisions(ctx, r, of, 2*ordering.MaxReleases)
 	for ; err == nil && len(rows) > 0 && len(releases) > 0; rows = rows[1:] {
 		var copies []*ordering.Entry
-		if copies, err = x.host.Store.Copies(ctx, rows[0].Arrival); len(copies) == 0 || !copies[0].Release(releases[0]).ReleasedBy(by) {
+		copies, err = x.host.Store.Copies(ctx, rows[0].Arrival)
+		if len(copies) == 0 || !copies[0].Release(releases[0]).ReleasedBy(by) {
 			continue
 		}
 		for _, e := range copies {

@@ -103,7 +103,8 @@ func (f *addedFile) inspect(ctx context.Context, o chat.FileOptions) (err error)
 	if _, err := plain.ReadAt(head, 0); err != nil {
 		return err
 	}
-	if f.Type = picture.MediaType(head); o.KeepMetadata {
+	f.Type = picture.MediaType(head)
+	if o.KeepMetadata {
 		return nil
 	}
 	plan, err := photo.Examine(plain, stored.Size())

@@ -66,15 +66,28 @@ type Cache struct {
 // New returns the cache of the files in a store.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Store) *Cache {
 	return &Cache{
-		host: h, people: p, rooms: rooms, Store: s, slots: make(chan struct{}, maxActiveFetches), changed: wake.New(),
-		fetches: make(map[files.ID]*Fetch), failed: make(map[files.ID]*Fetch),
-		authorSlots: make(map[ordering.DeviceKey]chan struct{}), Deliveries: newDeliveries(h, &p.Linked, s),
+		host:        h,
+		people:      p,
+		rooms:       rooms,
+		Store:       s,
+		slots:       make(chan struct{}, maxActiveFetches),
+		changed:     wake.New(),
+		fetches:     make(map[files.ID]*Fetch),
+		failed:      make(map[files.ID]*Fetch),
+		authorSlots: make(map[ordering.DeviceKey]chan struct{}),
+		Deliveries:  newDeliveries(h, &p.Linked, s),
 	}
 }
 
 // FileOf returns the user-facing description of a file, including its download state.
 func (c *Cache) FileOf(f *ordering.File) *chat.File {
-	file := &chat.File{Name: naming.OfFile(f.Name), Type: f.Type, Size: int64(min(f.Size, files.MaxSize)), ID: f.ID.String(), State: chat.FileElsewhere}
+	file := &chat.File{
+		Name:  naming.OfFile(f.Name),
+		Type:  f.Type,
+		Size:  int64(min(f.Size, files.MaxSize)),
+		ID:    f.ID.String(),
+		State: chat.FileElsewhere,
+	}
 	showPicture(file, f)
 	showVoice(file, f)
 	c.mu.Lock()
@@ -232,7 +245,8 @@ func (c *Cache) FileFrom(d *chat.Draft) (*ordering.File, error) {
 	b, err := base64.RawURLEncoding.DecodeString(d.File)
 	if err == nil {
 		var f *ordering.File
-		if f, err = ordering.DecodeFile(b); err == nil && c.Store.Has(files.ID(f.ID)) {
+		f, err = ordering.DecodeFile(b)
+		if err == nil && c.Store.Has(files.ID(f.ID)) {
 			SetAlbum(f, d.Album)
 			return f, nil
 		}

@@ -26,7 +26,8 @@ func (x *Fetch) add(cl claim) {
 		x.claims[i] = cl
 		return
 	}
-	if x.claims = append(x.claims, cl); len(x.claims) == 2 {
+	x.claims = append(x.claims, cl)
+	if len(x.claims) == 2 {
 		close(x.several)
 	}
 	x.again.Wake()

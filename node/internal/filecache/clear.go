@@ -144,7 +144,9 @@ func (s *sweep) clear(ctx context.Context, f keptFile) error {
 	}
 	lacks := func(r *replica.Room) bool {
 		// Mailboxes do not count, because their copies expire.
-		return !slices.ContainsFunc(r.View().Connected, func(d ordering.DeviceKey) bool { return r.View().Member[d] && s.hasWhole(ctx, r, d, f.id) })
+		return !slices.ContainsFunc(r.View().Connected, func(d ordering.DeviceKey) bool {
+			return r.View().Member[d] && s.hasWhole(ctx, r, d, f.id)
+		})
 	}
 	if !s.force && (lacks(f.room) || slices.ContainsFunc(s.sent[f.id], func(r *replica.Room) bool { return r != f.room && lacks(r) })) {
 		s.Kept++

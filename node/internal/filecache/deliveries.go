@@ -59,7 +59,13 @@ type sentFile struct {
 }
 
 func newDeliveries(h *host.Host, linked *people.Linked, store *files.Store) *Deliveries {
-	ds := &Deliveries{host: h, linked: linked, store: store, holders: holders{store: h.Store}, sent: make(map[ordering.RoomID][]sentFile)}
+	ds := &Deliveries{
+		host:    h,
+		linked:  linked,
+		store:   store,
+		holders: holders{store: h.Store},
+		sent:    make(map[ordering.RoomID][]sentFile),
+	}
 	ds.prober = prober{host: h, confirmed: ds.confirm, queues: make(map[ordering.DeviceKey]*probeQueue)}
 	started := h.Now().UnixMilli()
 	ds.since = sync.OnceValue(func() time.Time {
@@ -167,9 +173,17 @@ func (ds *Deliveries) Undelivered(ctx context.Context, v *roomview.View) int {
 // Warnings returns warnings about the undelivered files in the given rooms.
 func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all []chat.Warning) {
 	for _, v := range views {
-		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool { return ds.host.Now().Before(f.warnAt) })
+		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool {
+			return ds.host.Now().Before(f.warnAt)
+		})
 		for _, f := range late[:min(len(late), maxUploadWarnings)] {
-			all = append(all, chat.Warning{Kind: chat.WarnUpload, Room: v.Room.Name, RoomID: v.Room.ID, File: naming.OfFile(f.name), Time: f.voice})
+			all = append(all, chat.Warning{
+				Kind:   chat.WarnUpload,
+				Room:   v.Room.Name,
+				RoomID: v.Room.ID,
+				File:   naming.OfFile(f.name),
+				Time:   f.voice,
+			})
 		}
 	}
 	return all

@@ -75,7 +75,15 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 		return x
 	}
 	wanted, cancel := context.WithCancel(context.Background())
-	x = &Fetch{id: id, began: time.Now(), claims: []claim{cl}, several: make(chan struct{}), ended: make(chan struct{}), cancel: cancel, again: wake.New()}
+	x = &Fetch{
+		id:      id,
+		began:   time.Now(),
+		claims:  []claim{cl},
+		several: make(chan struct{}),
+		ended:   make(chan struct{}),
+		cancel:  cancel,
+		again:   wake.New(),
+	}
 	c.fetches[id] = x
 	delete(c.failed, id)
 	c.host.Go(func(ctx context.Context) {
@@ -230,7 +238,16 @@ func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err e
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	p := &pull{Cache: c, x: x, room: cl.room, f: f, done: cancel, until: time.Now().Add(fetchTurn), asked: make(map[int]int), partial: make(map[int]int64)}
+	p := &pull{
+		Cache:   c,
+		x:       x,
+		room:    cl.room,
+		f:       f,
+		done:    cancel,
+		until:   time.Now().Add(fetchTurn),
+		asked:   make(map[int]int),
+		partial: make(map[int]int64),
+	}
 	if !storage.Fits(c.host.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
 		return false, errNoSpace
 	}

@@ -46,7 +46,8 @@ func (c *Cache) describe(f *ordering.File, blur bool) {
 
 // SetAlbum assigns a picture to the album with the client-chosen name, or to no album if name is empty.
 func SetAlbum(f *ordering.File, name string) {
-	if clear(f.Picture.Album[:]); name != "" && IsPicture(f) {
+	clear(f.Picture.Album[:])
+	if name != "" && IsPicture(f) {
 		sum := sha256.Sum256([]byte(name))
 		copy(f.Picture.Album[:], sum[:])
 	}
@@ -66,7 +67,8 @@ func showPicture(shown *chat.File, f *ordering.File) {
 	if !IsPicture(f) || !picture.IsSize(width, height) {
 		return
 	}
-	if shown.Width, shown.Height = width, height; picture.IsBlur(f.Picture.Blur) {
+	shown.Width, shown.Height = width, height
+	if picture.IsBlur(f.Picture.Blur) {
 		shown.Blur = f.Picture.Blur
 	}
 }

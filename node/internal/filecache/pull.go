@@ -99,7 +99,8 @@ func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
 		if err != nil {
 			return err
 		}
-		if at = first + count; p.count() == 0 {
+		at = first + count
+		if p.count() == 0 {
 			p.done()
 		}
 	}

@@ -17,7 +17,8 @@ import (
 func (c *Cache) Read(ctx context.Context, r *replica.Room, row *storage.Row, w io.Writer) (err error) {
 	written := 0
 	if x := c.Fetch(r, row.ID.Origin.Device, row.Line.File); x != nil {
-		if written, err = c.await(ctx, x, row.Line.File.Key, w); err != nil {
+		written, err = c.await(ctx, x, row.Line.File.Key, w)
+		if err != nil {
 			return err
 		}
 	}

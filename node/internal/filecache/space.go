@@ -49,14 +49,16 @@ func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space,
 		return chat.Space{}, err
 	}
 	s := chat.Space{Used: int64(used), Free: int64(free)}
-	if s.Unconverted, err = c.host.Store.Unconverted(ctx); err != nil {
+	s.Unconverted, err = c.host.Store.Unconverted(ctx)
+	if err != nil {
 		return s, err
 	}
 	var largest []keptFile
 	for _, r := range slices.Concat(c.rooms.All(), c.rooms.Archives()) {
 		meta := r.View().Meta
 		room := chat.RoomSpace{ID: r.ID.String(), Name: meta.Name, Left: r.View().IsLeft()}
-		if room.Messages, err = c.host.Store.Estimate(ctx, r.ID); err != nil {
+		room.Messages, err = c.host.Store.Estimate(ctx, r.ID)
+		if err != nil {
 			return s, err
 		}
 		kept, err := c.kept(ctx, r)
@@ -69,15 +71,22 @@ func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space,
 		if i := slices.IndexFunc(mailbox, func(k chat.KeptRoom) bool { return k.ID == room.ID }); i >= 0 {
 			room.Messages, room.Files = mailbox[i].EntryBytes, mailbox[i].FileBytes
 		}
-		if s.Rooms = append(s.Rooms, room); !room.Left {
+		s.Rooms = append(s.Rooms, room)
+		if !room.Left {
 			largest = append(largest, kept...)
 		}
 	}
-	slices.SortStableFunc(s.Rooms, func(a, b chat.RoomSpace) int { return cmp.Compare(b.Messages+b.Files, a.Messages+a.Files) })
+	slices.SortStableFunc(s.Rooms, func(a, b chat.RoomSpace) int {
+		return cmp.Compare(b.Messages+b.Files, a.Messages+a.Files)
+	})
 	slices.SortStableFunc(largest, func(a, b keptFile) int { return cmp.Compare(b.size, a.size) })
 	for _, f := range largest[:min(len(largest), chat.MaxLargest)] {
 		s.Largest = append(s.Largest, chat.KeptFile{
-			Room: f.room.View().Meta.Name, RoomID: f.room.ID.String(), Message: f.message.String(), Name: naming.OfFile(f.name), Size: f.size,
+			Room:    f.room.View().Meta.Name,
+			RoomID:  f.room.ID.String(),
+			Message: f.message.String(),
+			Name:    naming.OfFile(f.name),
+			Size:    f.size,
 		})
 	}
 	s.Limits, err = c.limits(ctx)

@@ -59,7 +59,8 @@ func (h *History) typeOpenedBy(move *storage.Row) chat.CardType {
 	of, known := h.openings.Get(move.Hash)
 	if !known || move.Line.Text == "" {
 		decoded := card.Decode(move.Line.Text)
-		if of = decoded.Opens(); of != "" {
+		of = decoded.Opens()
+		if of != "" {
 			h.openings.Add(move.Hash, of)
 		}
 	}

@@ -73,7 +73,13 @@ func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Mes
 		}
 		by := v.PersonOf(c.ClientKey, c.Line.Sender)
 		local[by.ID] = h.isMine(ctx, c.ClientKey)
-		m.Take(&chat.Message{Kind: entrytext.KindOf(c.Kind, c.Deed), Text: c.Line.Text, Sender: by.Name, SenderID: by.ID, Tag: by.Tag})
+		m.Take(&chat.Message{
+			Kind:     entrytext.KindOf(c.Kind, c.Deed),
+			Text:     c.Line.Text,
+			Sender:   by.Name,
+			SenderID: by.ID,
+			Tag:      by.Tag,
+		})
 	}
 	for i, reaction := range m.Reactions {
 		m.Reactions[i].Mine = slices.ContainsFunc(reaction.By, func(p chat.Person) bool { return local[p.ID] })
@@ -102,7 +108,9 @@ func (h *History) Earlier(ctx context.Context, r *replica.Room, of *storage.Row)
 // Revisions returns a message followed by its edits, at most limit rows in total.
 func (h *History) Revisions(ctx context.Context, r *replica.Room, of *storage.Row, limit int) ([]storage.Row, error) {
 	all, err := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
-	all = slices.DeleteFunc(all, func(c storage.Row) bool { return c.Kind != ordering.LineEdited || c.ClientKey != of.ClientKey })
+	all = slices.DeleteFunc(all, func(c storage.Row) bool {
+		return c.Kind != ordering.LineEdited || c.ClientKey != of.ClientKey
+	})
 	return append([]storage.Row{*of}, all[:min(len(all), limit-1)]...), err
 }
 

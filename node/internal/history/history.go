@@ -71,10 +71,12 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 		return chat.Page{}, chat.Errorf(chat.CodeInvalid, "A page has 1 to %d messages.", chat.MaxPage)
 	}
 	sq := storage.Query{Limit: cmp.Or(q.Limit, 100), At: q.At}
-	if sq.Before, err = PositionBytes(q.Before); err != nil {
+	sq.Before, err = PositionBytes(q.Before)
+	if err != nil {
 		return chat.Page{}, err
 	}
-	if sq.After, err = PositionBytes(q.After); err != nil {
+	sq.After, err = PositionBytes(q.After)
+	if err != nil {
 		return chat.Page{}, err
 	}
 	if q.Around != "" {
@@ -133,7 +135,8 @@ func (h *History) Row(ctx context.Context, r *replica.Room, id string) (storage.
 	tag, seq, err := ordering.ParseEntryID(id)
 	if err == nil {
 		var row storage.Row
-		if row, err = h.host.Store.Find(ctx, r.ID, tag, seq); err == nil {
+		row, err = h.host.Store.Find(ctx, r.ID, tag, seq)
+		if err == nil {
 			return row, nil
 		}
 		if !errors.Is(err, storage.ErrNotFound) {
@@ -160,11 +163,24 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		}
 	}
 	m := chat.Message{
-		ID: row.ID.String(), Room: v.Meta.Name, RoomID: r.ID.String(), Kind: entrytext.KindOfRow(&row),
-		Origin: v.Names[row.ID.Origin.Device], Sender: row.Line.Sender, SenderID: hex.EncodeToString(row.ClientKey[:8]),
-		Text: row.Line.Text, Bot: row.Line.Bot, State: chat.Tentative, Lamport: row.TS, Time: entrytext.WrittenAt(row.WallMS), ClientID: row.ClientID,
-		Unreadable: !row.Line.Readable, Arrival: row.Arrival, Verified: h.people.IsVerified(ctx, row.ClientKey),
-		Position: hex.EncodeToString(row.Place()), Forwarded: row.Line.Forwarded,
+		ID:         row.ID.String(),
+		Room:       v.Meta.Name,
+		RoomID:     r.ID.String(),
+		Kind:       entrytext.KindOfRow(&row),
+		Origin:     v.Names[row.ID.Origin.Device],
+		Sender:     row.Line.Sender,
+		SenderID:   hex.EncodeToString(row.ClientKey[:8]),
+		Text:       row.Line.Text,
+		Bot:        row.Line.Bot,
+		State:      chat.Tentative,
+		Lamport:    row.TS,
+		Time:       entrytext.WrittenAt(row.WallMS),
+		ClientID:   row.ClientID,
+		Unreadable: !row.Line.Readable,
+		Arrival:    row.Arrival,
+		Verified:   h.people.IsVerified(ctx, row.ClientKey),
+		Position:   hex.EncodeToString(row.Place()),
+		Forwarded:  row.Line.Forwarded,
 	}
 	if f := row.Final; f.Index > 0 {
 		m.State, m.Index, m.Hash, m.Epoch, m.Late = chat.Final, f.Index, f.OrderHash.String(), f.Epoch, f.Late
@@ -245,7 +261,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	// Some admin actions have no personal signature, so the device decides whether they are ours.
 	unsigned := m.SenderID == "" && (row.Kind.OfCreator() || row.Kind == ordering.LineDecision)
 	byOwnDevice := unsigned && !r.IsArchive() && host.PhoneOf(ctx) == nil && v.FirstOf(row.ID.Origin.Device) == v.FirstOf(v.Origin.Device)
-	if m.Mine = byOwnDevice || h.isMine(ctx, row.ClientKey); m.Mine || onPhone && host.PhoneOf(ctx) != nil {
+	m.Mine = byOwnDevice || h.isMine(ctx, row.ClientKey)
+	if m.Mine || onPhone && host.PhoneOf(ctx) != nil {
 		h.addDelivery(ctx, r, &m, &row)
 	}
 	return m

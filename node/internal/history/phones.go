@@ -26,7 +26,8 @@ func (h *History) isMine(ctx context.Context, person ordering.PersonKey) bool {
 func (h *History) forPhones(ctx context.Context, r *replica.Room, v *roomview.View, c chat.Room) (_ chat.Room, err error) {
 	c.Admin, c.LoneAdmin, c.Newcomers, c.Refused, c.Settings = false, false, nil, nil, chat.RoomSettings{}
 	c.Readers, c.Typing = v.PhoneReaders, v.PhoneTyping
-	if c.Total, err = h.host.Store.Total(ctx, r.ID); err == nil {
+	c.Total, err = h.host.Store.Total(ctx, r.ID)
+	if err == nil {
 		c.Last, err = h.lastOf(ctx, r)
 	}
 	return c, err

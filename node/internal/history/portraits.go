@@ -35,13 +35,18 @@ func (h *History) Portrait(ctx context.Context, person string) ([]byte, error) {
 func (h *History) Portraits(ctx context.Context) (list []chat.Portrait, err error) {
 	own, _ := h.people.Profile()
 	if g := chat.GuestOf(ctx); g != nil {
-		if own = (people.Profile{}); g.Key != nil {
+		own = (people.Profile{})
+		if g.Key != nil {
 			own.Person = people.PersonKey(g.Key)
 		}
 	}
 	shown, err := h.shownPortraits(ctx)
 	for _, p := range shown {
-		list = append(list, chat.Portrait{Person: hex.EncodeToString(p.Person[:8]), Version: p.Version, Mine: p.Person == own.Person})
+		list = append(list, chat.Portrait{
+			Person:  hex.EncodeToString(p.Person[:8]),
+			Version: p.Version,
+			Mine:    p.Person == own.Person,
+		})
 	}
 	for _, r := range h.rooms.Readable(ctx) {
 		if v := r.View(); v.Profile.Picture != nil {

@@ -35,12 +35,14 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 		if q.Room == "" {
 			return nil, chat.Errorf(chat.CodeInvalid, "A search for replies must say where to search.")
 		}
-		if filter.RepliesTo, err = h.repliedTo(ctx, s.rooms[0], q.ReplyTo); err != nil {
+		filter.RepliesTo, err = h.repliedTo(ctx, s.rooms[0], q.ReplyTo)
+		if err != nil {
 			return nil, err
 		}
 	}
 	if q.From != "" {
-		if filter.Persons, err = h.personsCalled(ctx, s.rooms, q.From); err != nil {
+		filter.Persons, err = h.personsCalled(ctx, s.rooms, q.From)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -131,7 +133,8 @@ func (s *hitFilter) resultFor(ctx context.Context, hit *storage.Hit, found *chat
 	if !ok || from != nil && !slices.Contains(from, storage.PersonID(row.ClientKey[:])) {
 		return m, false
 	}
-	if m = s.history.MessageOf(ctx, r, row); m.Result == nil || !isFindable(&m) {
+	m = s.history.MessageOf(ctx, r, row)
+	if m.Result == nil || !isFindable(&m) {
 		return m, false
 	}
 	matches := func(text string) bool { return search.Matches(s.query, &chat.Message{Text: text, Time: m.Time}) }

@@ -21,7 +21,8 @@ const (
 func InviteAddrs(addrs []string) []string {
 	var plain, web []string
 	for _, a := range addrs {
-		switch a = WithoutPeer(a); {
+		a = WithoutPeer(a)
+		switch {
 		case strings.HasSuffix(a, "/ws"):
 			web = append(web, a)
 		case !strings.Contains(a, "/ws/p2p/"): // older versions cannot dial a relay by WebSocket

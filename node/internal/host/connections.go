@@ -34,7 +34,8 @@ type Connections struct {
 func (c *Connections) Change(d ordering.DeviceKey, note func(*Peer)) (p Peer, ok bool) {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
-	if p, ok = c.Peers[d]; ok {
+	p, ok = c.Peers[d]
+	if ok {
 		note(&p)
 		c.Peers[d] = p
 		c.Version.Add(1)

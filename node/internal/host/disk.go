@@ -29,7 +29,12 @@ func (h *diskHealth) SetError(err error) {
 	h.recoveredAt.Store(nil)
 	e, ok := errors.AsType[*chat.Error](err)
 	if !ok {
-		e = &chat.Error{Code: chat.CodeDisk, Message: "The disk takes no writes", Hint: "Free some space or check the disk, then send again what was refused. No restart is needed.", Err: err}
+		e = &chat.Error{
+			Code:    chat.CodeDisk,
+			Message: "The disk takes no writes",
+			Hint:    "Free some space or check the disk, then send again what was refused. No restart is needed.",
+			Err:     err,
+		}
 	}
 	h.diskState.Store(e)
 }

@@ -55,10 +55,18 @@ func New(ctx context.Context, dir, nodeID string, store *storage.Store, log *slo
 		return nil, err
 	}
 	h := &Host{
-		identity: id, Dir: dir, Store: store, Log: log, Ctx: ctx,
+		identity:    id,
+		Dir:         dir,
+		Store:       store,
+		Log:         log,
+		Ctx:         ctx,
 		Clock:       store.Clock,
 		Connections: Connections{Peers: make(map[ordering.DeviceKey]Peer)},
-		Watchers:    Watchers{changes: make(map[chan chat.Changes]*chat.Guest), events: make(map[chan chat.Event]*chat.Guest), private: private},
+		Watchers: Watchers{
+			changes: make(map[chan chat.Changes]*chat.Guest),
+			events:  make(map[chan chat.Event]*chat.Guest),
+			private: private,
+		},
 	}
 	h.Instance.Store(&h.Opened.Instance)
 	return h, h.loadTimerClock(ctx)

@@ -45,7 +45,8 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 		return id, err
 	}
 	first := instance == nil // also true if the first startup was interrupted
-	if id.Key, err = LoadKey(filepath.Join(dir, storage.DeviceKeyFile), s.Key, device, first); err != nil {
+	id.Key, err = LoadKey(filepath.Join(dir, storage.DeviceKeyFile), s.Key, device, first)
+	if err != nil {
 		return id, err
 	}
 	copy(id.Device[:], id.Key.Public().(ed25519.PublicKey))
@@ -54,7 +55,8 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 			return id, err
 		}
 	}
-	if id.NodeID, err = loadNodeID(ctx, wantID, s); err != nil {
+	id.NodeID, err = loadNodeID(ctx, wantID, s)
+	if err != nil {
 		return id, err
 	}
 
@@ -87,11 +89,13 @@ func loadNodeID(ctx context.Context, want string, s *storage.Store) (string, err
 		return string(kept), nil
 	}
 	if want == "" {
-		if want, err = os.Hostname(); err != nil || want == "" {
+		want, err = os.Hostname()
+		if err != nil || want == "" {
 			want = "node"
 		}
 	}
-	if want, err = naming.OfNode(want); err != nil {
+	want, err = naming.OfNode(want)
+	if err != nil {
 		return "", err
 	}
 	if len(kept) > 0 && string(kept) != want {
@@ -131,7 +135,8 @@ func ReadSeed(path string, data datakey.Key, known []byte, first bool) (seed []b
 		return nil, false, fmt.Errorf("node: read the device key: %w", err)
 	}
 	seed, err = hex.DecodeString(strings.TrimSpace(string(b)))
-	if sealed = err != nil; sealed {
+	sealed = err != nil
+	if sealed {
 		seed, err = data.Open(b)
 	}
 	if err != nil || len(seed) != ed25519.SeedSize {

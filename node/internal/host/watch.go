@@ -44,7 +44,8 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*chat.Guest, 
 		close(c)
 		return c
 	}
-	if set[c] = nil; !IsOwner(ctx) {
+	set[c] = nil
+	if !IsOwner(ctx) {
 		set[c] = chat.GuestOf(ctx)
 	}
 	context.AfterFunc(ctx, func() {

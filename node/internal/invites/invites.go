@@ -57,7 +57,9 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 	if err := r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, i.Encode(), nil)); err != nil {
 		return link, err
 	}
-	may, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool { return c.Graph().CheckInvite(i.Key, r.Host.Device, d, 0) == "" })
+	may, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool {
+		return c.Graph().CheckInvite(i.Key, r.Host.Device, d, 0) == ""
+	})
 	if !may {
 		return link, err
 	}

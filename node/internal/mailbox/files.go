@@ -189,7 +189,8 @@ func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *stored
 	m.mu.Lock()
 	for id, f := range changed {
 		k.fileBytes -= k.files[id].Size
-		if delete(k.files, id); len(f.Entries) > 0 {
+		delete(k.files, id)
+		if len(f.Entries) > 0 {
 			k.files[id], k.fileBytes = f, k.fileBytes+f.Size
 		}
 	}

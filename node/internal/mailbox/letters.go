@@ -57,7 +57,10 @@ func (m *Mailbox) leaveLetter(ctx context.Context, from ordering.DeviceKey, _ or
 		return none, NoPlace
 	}
 	now := m.host.Now().AppendFormat(nil, time.RFC3339)
-	return none, m.host.Store.Commit(ctx, &storage.Write{Put: map[string][]byte{host.SettingLetter + id: l.Sealed, host.SettingLetterDate + id: now}})
+	return none, m.host.Store.Commit(ctx, &storage.Write{Put: map[string][]byte{
+		host.SettingLetter + id:     l.Sealed,
+		host.SettingLetterDate + id: now,
+	}})
 }
 
 // expireLetters deletes the letters that are too old.

@@ -32,7 +32,8 @@ func newLink(label string, now time.Time) link {
 // NewLink creates a link that authorizes its holders to use this mailbox.
 func (m *Mailbox) NewLink(ctx context.Context, label string) (made chat.MailboxLink, err error) {
 	if label != "" {
-		if label, err = naming.Clean("The label", label); err != nil {
+		label, err = naming.Clean("The label", label)
+		if err != nil {
 			return made, err
 		}
 	}
@@ -98,7 +99,12 @@ func (m *Mailbox) linkWith(ctx context.Context, secret string) (link, error) {
 
 func (m *Mailbox) show(l link) chat.MailboxLink {
 	at := invite.Peer{Device: m.host.Device, Addrs: host.InviteAddrs(m.host.Net.Addrs())}
-	shown := chat.MailboxLink{ID: l.ID, Label: l.Label, Made: l.Made, Link: invite.Mailbox{Node: at, Secret: l.Secret, Username: m.host.NodeID}.String()}
+	shown := chat.MailboxLink{
+		ID:    l.ID,
+		Label: l.Label,
+		Made:  l.Made,
+		Link:  invite.Mailbox{Node: at, Secret: l.Secret, Username: m.host.NodeID}.String(),
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, k := range m.kept {

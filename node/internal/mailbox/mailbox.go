@@ -78,7 +78,10 @@ func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return true, s.Commit(ctx, &storage.Write{Put: map[string][]byte{host.SettingMailbox: {1}, host.SettingMailboxLink + first.ID: b}})
+	return true, s.Commit(ctx, &storage.Write{Put: map[string][]byte{
+		host.SettingMailbox:                {1},
+		host.SettingMailboxLink + first.ID: b,
+	}})
 }
 
 // Serve answers a request.

@@ -26,16 +26,26 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 			continue
 		}
 		room := chat.KeptRoom{
-			ID: v.Room.ID, Link: k.Link, Members: v.Room.Members, Entries: v.Entries, EntryBytes: k.entryBytes, Limits: m.limitsOf(k),
-			Files: len(k.files), FileBytes: k.fileBytes, Full: m.fullness(k),
-			Online: min(v.Present()-v.OnlineTwice(), v.Room.Members), Votes: votes(v, m.host.Device),
+			ID:         v.Room.ID,
+			Link:       k.Link,
+			Members:    v.Room.Members,
+			Entries:    v.Entries,
+			EntryBytes: k.entryBytes,
+			Limits:     m.limitsOf(k),
+			Files:      len(k.files),
+			FileBytes:  k.fileBytes,
+			Full:       m.fullness(k),
+			Online:     min(v.Present()-v.OnlineTwice(), v.Room.Members),
+			Votes:      votes(v, m.host.Device),
 		}
 		if !v.Private() {
 			room.Name = v.Meta.Name
 		}
 		s.Rooms = append(s.Rooms, room)
 	}
-	slices.SortFunc(s.Rooms, func(a, b chat.KeptRoom) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(s.Rooms, func(a, b chat.KeptRoom) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
 	return s
 }
 
@@ -49,7 +59,8 @@ func (m *Mailbox) Warnings() (all []chat.Warning) {
 			continue
 		}
 		w := m.space(k).Warning(len(v.Order.Voters) == 1 && votes(v, m.host.Device))
-		if w.RoomID = v.Room.ID; !v.Private() {
+		w.RoomID = v.Room.ID
+		if !v.Private() {
 			w.Room = v.Meta.Name
 		}
 		all = append(all, w)
@@ -59,7 +70,9 @@ func (m *Mailbox) Warnings() (all []chat.Warning) {
 
 // votes reports whether d is a voter, including an outgoing one.
 func votes(v *roomview.View, d ordering.DeviceKey) bool {
-	return slices.ContainsFunc(slices.Concat(v.Order.Voters, v.Order.Outgoing), func(o ordering.Origin) bool { return o.Device == d })
+	return slices.ContainsFunc(slices.Concat(v.Order.Voters, v.Order.Outgoing), func(o ordering.Origin) bool {
+		return o.Device == d
+	})
 }
 
 // SetLimits applies the nonzero fields of l to one room, or to the defaults if room is empty.

@@ -16,7 +16,10 @@ const trialBytes = 1 << 20 // quota of a trial room, which was added without a l
 
 // limitsOf returns a room's effective limits, or the defaults if k is nil. The caller must hold m.mu.
 func (m *Mailbox) limitsOf(k *storedRoom) chat.MailboxLimits {
-	l := withDefaults(m.limits, chat.MailboxLimits{Bytes: chat.DefaultMailboxBytes, FileDays: chat.DefaultMailboxFileDays})
+	l := withDefaults(m.limits, chat.MailboxLimits{
+		Bytes:    chat.DefaultMailboxBytes,
+		FileDays: chat.DefaultMailboxFileDays,
+	})
 	if k == nil {
 		return l
 	}
@@ -123,7 +126,8 @@ func (m *Mailbox) measureDisk() (moved bool) {
 	defer m.mu.Unlock()
 	var full chat.Fullness
 	if !m.DiskFits(chat.MailboxSpareOfFiles) {
-		if full = chat.FullForFiles; !m.DiskFits(chat.MailboxSpareOfEntries) {
+		full = chat.FullForFiles
+		if !m.DiskFits(chat.MailboxSpareOfEntries) {
 			full = chat.FullForAll
 		}
 	}

@@ -36,7 +36,12 @@ type User struct {
 // NewUser returns the signed request with which device registers (on) or unregisters the owner of key at a
 // mailbox.
 func NewUser(key ed25519.PrivateKey, device, mailbox ordering.DeviceKey, secret string, on bool) User {
-	return User{Secret: secret, Person: key.Public().(ed25519.PublicKey), On: on, Proof: ed25519.Sign(key, userProof(device, mailbox))}
+	return User{
+		Secret: secret,
+		Person: key.Public().(ed25519.PublicKey),
+		On:     on,
+		Proof:  ed25519.Sign(key, userProof(device, mailbox)),
+	}
 }
 
 func userProof(device, mailbox ordering.DeviceKey) []byte {

@@ -165,11 +165,14 @@ func (k *RequestQueue) planNewcomers(ctx context.Context, due deliveries) error 
 		if err == nil && !open {
 			err = k.host.Store.Put(ctx, key, nil)
 		}
-		if errs = errors.Join(errs, err); !open || c.Declined {
+		errs = errors.Join(errs, err)
+		if !open || c.Declined {
 			continue
 		}
 		for _, d := range to {
-			due[delivery{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite, c.Request.Person}] = func(ctx context.Context) bool { return k.forward(ctx, c, d) }
+			due[delivery{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite, c.Request.Person}] = func(ctx context.Context) bool {
+				return k.forward(ctx, c, d)
+			}
 		}
 	}
 	return errs
@@ -182,7 +185,9 @@ func (k *RequestQueue) forward(ctx context.Context, c newcomer, to ordering.Devi
 		return false
 	case <-time.After(min(k.host.Until(c.Came.Add(forwardDelay)), forwardDelay)):
 	}
-	reply, _, err := k.host.Net.Join(ctx, nil, []ordering.DeviceKey{to}, func(ordering.DeviceKey) wire.JoinRequest { return c.Request })
+	reply, _, err := k.host.Net.Join(ctx, nil, []ordering.DeviceKey{to}, func(ordering.DeviceKey) wire.JoinRequest {
+		return c.Request
+	})
 	if r := k.rooms.Room(c.Request.Room); err == nil && reply.Refused == wire.RefusedDeclined && r != nil && r.View().IsAdmin(to) {
 		k.Decline(ctx, c.Request)
 	}

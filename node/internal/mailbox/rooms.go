@@ -74,7 +74,12 @@ type subscriber struct {
 }
 
 func newStoredRoom(r record, entryBytes int) *storedRoom {
-	return &storedRoom{record: r, entryBytes: int64(entryBytes), files: make(map[files.ID]keptFile), subscribers: make(map[ordering.DeviceKey]subscriber)}
+	return &storedRoom{
+		record:      r,
+		entryBytes:  int64(entryBytes),
+		files:       make(map[files.ID]keptFile),
+		subscribers: make(map[ordering.DeviceKey]subscriber),
+	}
 }
 
 // Load reads the limits and records of the stored rooms. It is called before the rooms start.
@@ -139,7 +144,8 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, 
 	defer m.rooms.Entering.Unlock()
 	if r := m.rooms.Room(id); r != nil {
 		return m.change(ctx, id, func(rec *record) {
-			if rec.Link = cmp.Or(rec.Link, link); link != "" && (req.Again || r.View().Removed) {
+			rec.Link = cmp.Or(rec.Link, link)
+			if link != "" && (req.Again || r.View().Removed) {
 				rec.Again, rec.Removed = m.host.Now(), time.Time{}
 			}
 		})
@@ -213,7 +219,8 @@ func (m *Mailbox) lockRoom(id ordering.RoomID) (*storedRoom, error) {
 	if k == nil {
 		return nil, UnknownRoom
 	}
-	if k.writeMu.Lock(); k.gone {
+	k.writeMu.Lock()
+	if k.gone {
 		k.writeMu.Unlock()
 		return nil, UnknownRoom
 	}
@@ -228,7 +235,8 @@ func (m *Mailbox) change(ctx context.Context, id ordering.RoomID, edit func(*rec
 	}
 	defer k.writeMu.Unlock()
 	next := k.record
-	if edit(&next); next == k.record {
+	edit(&next)
+	if next == k.record {
 		return nil
 	}
 	if err := m.put(context.WithoutCancel(ctx), host.SettingMailboxRoom+id.String(), next); err != nil {

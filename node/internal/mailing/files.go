@@ -68,7 +68,11 @@ func (t *route) offers(ctx context.Context) (offers []mailbox.Offer, err error) 
 		if t.offered[row.ID] || f.Size > files.MaxSize || age > otherFilesFor && row.ID.Origin.Device != t.host.Device || !t.cache.Store.Has(files.ID(f.ID)) {
 			continue
 		}
-		offers = append(offers, mailbox.Offer{Entry: mailbox.EntryID(row.ID), File: slices.Clone(f.ID[:]), Size: int64(f.Size)})
+		offers = append(offers, mailbox.Offer{
+			Entry: mailbox.EntryID(row.ID),
+			File:  slices.Clone(f.ID[:]),
+			Size:  int64(f.Size),
+		})
 	}
 	kept, err := t.host.Store.KeptFiles(ctx, t.room.ID)
 	for _, f := range kept {

@@ -51,8 +51,14 @@ func (c *Client) Add(ctx context.Context, r *replica.Room, l invite.Mailbox) err
 }
 
 func (c *Client) askToKeep(ctx context.Context, r *replica.Room, l invite.Mailbox, genesis []byte) error {
-	again := slices.ContainsFunc(r.View().Mailboxes, func(b dag.Mailbox) bool { return b.Device == l.Node.Device && b.Former })
-	_, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, l.Node.Device, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis, Again: again})
+	again := slices.ContainsFunc(r.View().Mailboxes, func(b dag.Mailbox) bool {
+		return b.Device == l.Node.Device && b.Former
+	})
+	_, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, l.Node.Device, r.ID, mailbox.RoomToKeep{
+		Secret:  l.Secret,
+		Genesis: genesis,
+		Again:   again,
+	})
 	return err
 }
 
@@ -76,7 +82,9 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	if err := r.Reintroduce(ctx, d); err != nil {
 		return err
 	}
-	addrs := slices.DeleteFunc(slices.Clone(l.Node.Addrs), func(a string) bool { return len(a) > ordering.MaxMailboxAddr })
+	addrs := slices.DeleteFunc(slices.Clone(l.Node.Addrs), func(a string) bool {
+		return len(a) > ordering.MaxMailboxAddr
+	})
 	addrs = addrs[:min(len(addrs), ordering.MaxMailboxAddrs)]
 	for _, b := range r.View().Mailboxes {
 		isNew := func(a string) bool { return !slices.Contains(b.Addrs, a) }
@@ -85,7 +93,13 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 			return nil
 		}
 	}
-	return c.decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: l.Username, Addrs: addrs, On: true})
+	return c.decide(ctx, r, ordering.Decision{
+		Deed:   ordering.Mailbox,
+		Device: d,
+		Name:   l.Username,
+		Addrs:  addrs,
+		On:     true,
+	})
 }
 
 // explain converts the error of a mailbox call to a user-facing error.

@@ -108,7 +108,8 @@ func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
 		} else {
 			l.Choices = append(l.Choices, c)
 		}
-		if l.Version = max(l.Version, 1); here {
+		l.Version = max(l.Version, 1)
+		if here {
 			l.Version = max(l.Version+1, c.Made)
 		}
 		return nil
@@ -195,11 +196,17 @@ func (p *Personal) find(name string) (choice, bool) {
 }
 
 func (p *Personal) show(c choice) chat.Mailbox {
-	b := chat.Mailbox{Name: naming.Shown(c.at.Username, "?"), PeerID: p2p.PeerIDOf(c.device()), Online: p.client.host.Connections.SeemsOnline(c.device()), Settles: c.Settle}
+	b := chat.Mailbox{
+		Name:    naming.Shown(c.at.Username, "?"),
+		PeerID:  p2p.PeerIDOf(c.device()),
+		Online:  p.client.host.Connections.SeemsOnline(c.device()),
+		Settles: c.Settle,
+	}
 	for _, r := range p.client.rooms.All() {
 		for _, in := range r.View().Room.Mailboxes {
 			if r.View().Private() && in.PeerID == b.PeerID {
-				if b.Votes = b.Votes || in.Votes; in.Full != "" && b.Full != chat.FullForAll {
+				b.Votes = b.Votes || in.Votes
+				if in.Full != "" && b.Full != chat.FullForAll {
 					b.Full = in.Full
 				}
 			}
@@ -274,7 +281,8 @@ func (p *Personal) Follow(ctx context.Context, d ordering.DeviceKey, fact string
 	}
 	if fact == "" {
 		c, found := p.find(p2p.PeerIDOf(d))
-		if c.Removed = true; !found {
+		c.Removed = true
+		if !found {
 			return nil
 		}
 		return p.choose(ctx, c, false)

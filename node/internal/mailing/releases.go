@@ -124,7 +124,10 @@ func (t *route) release(ctx context.Context, deletion *storage.Row) (early bool,
 func (t *route) erase(ctx context.Context, erased []*ordering.Entry) (early bool, err error) {
 	var releases []mailbox.Release
 	for _, e := range erased {
-		releases = append(releases, mailbox.Release{Entry: mailbox.EntryID(e.ID()), Signature: e.Bytes()[len(e.Head()):]})
+		releases = append(releases, mailbox.Release{
+			Entry:     mailbox.EntryID(e.ID()),
+			Signature: e.Bytes()[len(e.Head()):],
+		})
 	}
 	for some := range slices.Chunk(releases, mailbox.MaxOffers) {
 		all, err := mailbox.Erase.Ask(ctx, t.host.Net, t.mailbox, t.room.ID, some)

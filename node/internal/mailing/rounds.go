@@ -117,7 +117,8 @@ func (o *round) once(c retryTask, do func() error) bool {
 	if !met {
 		x = o.before[c]
 	}
-	if o.now[c] = x; x.done {
+	o.now[c] = x
+	if x.done {
 		return true
 	}
 	session := o.client.host.Connections.Where(func(host.Peer) bool { return true })[c.device].Session
@@ -126,7 +127,8 @@ func (o *round) once(c retryTask, do func() error) bool {
 		if !o.unreached[c.device] {
 			err = do()
 		}
-		if x.done = err == nil; !x.done {
+		x.done = err == nil
+		if !x.done {
 			o.client.host.Log.Debug("could not use a mailbox", "chore", c.what, "err", err)
 			x.session, x.pause = session, max(minRetryDelay, backoff.Double(x.pause, maxRetryDelay))
 			x.again = time.Now().Add(x.pause)
@@ -160,7 +162,9 @@ func (o *round) run(ctx context.Context) {
 		case o.list.Version > 0:
 			for name, key := range persons {
 				if v.Authors.IsOwnDevice(v.Origin.Device, people.PersonKey(key)) {
-					o.once(retryTask{what: "announce as " + name, where: r.ID, version: o.list.Version}, func() error { return announce(ctx, r, name, key, o.list) })
+					o.once(retryTask{what: "announce as " + name, where: r.ID, version: o.list.Version}, func() error {
+						return announce(ctx, r, name, key, o.list)
+					})
 				}
 			}
 		}
@@ -227,7 +231,9 @@ func (o *round) remove(ctx context.Context, c choice, persons map[string]ed25519
 	o.registerUsers(ctx, c, persons)
 	o.once(retryTask{what: "forget", where: c.device(), version: c.Made}, func() error {
 		return o.edit(ctx, func(l *list) error {
-			l.Choices = slices.DeleteFunc(l.Choices, func(x choice) bool { return x.device() == c.device() && x.Made == c.Made })
+			l.Choices = slices.DeleteFunc(l.Choices, func(x choice) bool {
+				return x.device() == c.device() && x.Made == c.Made
+			})
 			return nil
 		})
 	})
@@ -314,7 +320,11 @@ func (o *round) admit(ctx context.Context, r *replica.Room) {
 			o.once(retryTask{"admit", r.ID, d, 0}, func() error {
 				var l invite.Link
 				rand.Read(l.Secret[:])
-				reply := r.AskToAdmit(ctx, replica.Joiner{Device: d, Invite: l.PublicKey(), Node: cmp.Or(o.client.rooms.NameOf(d), "?")})
+				reply := r.AskToAdmit(ctx, replica.Joiner{
+					Device: d,
+					Invite: l.PublicKey(),
+					Node:   cmp.Or(o.client.rooms.NameOf(d), "?"),
+				})
 				if reply.Refused != "" {
 					return errors.New("mailing: not admitted: " + reply.Refused)
 				}

@@ -74,7 +74,14 @@ type route struct {
 
 // NewUploader returns a new [Uploader]. The caller must call Run.
 func NewUploader(h *host.Host, rooms *registry.Registry, cache *filecache.Cache, eraser *erasure.Eraser) *Uploader {
-	return &Uploader{host: h, rooms: rooms, cache: cache, eraser: eraser, slots: make(chan struct{}, maxActiveSyncs), routes: make(map[ordering.RoomID][]*route)}
+	return &Uploader{
+		host:   h,
+		rooms:  rooms,
+		cache:  cache,
+		eraser: eraser,
+		slots:  make(chan struct{}, maxActiveSyncs),
+		routes: make(map[ordering.RoomID][]*route),
+	}
 }
 
 // Run keeps a route to each connected mailbox of each room.
@@ -126,7 +133,15 @@ func (c *Uploader) connect(ctx context.Context, r *replica.Room) (routes []*rout
 			continue
 		}
 		open, end := context.WithCancel(ctx)
-		t := &route{Uploader: c, room: r, mailbox: b.Device, session: session, end: end, due: wake.New(), wrote: wake.New()}
+		t := &route{
+			Uploader: c,
+			room:     r,
+			mailbox:  b.Device,
+			session:  session,
+			end:      end,
+			due:      wake.New(),
+			wrote:    wake.New(),
+		}
 		t.forget()
 		routes = append(routes, t)
 		c.host.Go(func(context.Context) { t.run(open) })
@@ -192,7 +207,8 @@ func (t *route) run(ctx context.Context) {
 			check = time.After(confirmWait)
 			continue
 		case <-check:
-			if check = nil; t.confirmed(ctx) {
+			check = nil
+			if t.confirmed(ctx) {
 				continue
 			}
 			t.ask.Store(true)
@@ -209,7 +225,8 @@ func (t *route) run(ctx context.Context) {
 			t.ask.Store(true)
 			t.room.Log.Debug("could not tell a mailbox of files and deletions", "err", err)
 		}
-		if again = nil; pending || err != nil {
+		again = nil
+		if pending || err != nil {
 			again = time.After(pause)
 		}
 	}
@@ -229,7 +246,8 @@ func (t *route) syncOnce(ctx context.Context) (pending bool, err error) {
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
-	if pending, err = t.offerFiles(ctx); err != nil {
+	pending, err = t.offerFiles(ctx)
+	if err != nil {
 		return false, err
 	}
 	early, err := t.sendReleases(ctx)

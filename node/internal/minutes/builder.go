@@ -93,7 +93,8 @@ func (c *Builder) settleRange(ctx context.Context, s *card.MinutesRange, first, 
 	if err := c.awaitFinal(ctx, last); err != nil {
 		return err
 	}
-	if s.Last, err = c.end(ctx, last); err != nil {
+	s.Last, err = c.end(ctx, last)
+	if err != nil {
 		return err
 	}
 	if first == "" {
@@ -103,7 +104,8 @@ func (c *Builder) settleRange(ctx context.Context, s *card.MinutesRange, first, 
 			return err
 		}
 	}
-	if s.First, err = c.beginning(ctx, first); err != nil {
+	s.First, err = c.beginning(ctx, first)
+	if err != nil {
 		return err
 	}
 	if s.First > s.Last {
@@ -146,7 +148,8 @@ func (c *Builder) end(ctx context.Context, id string) (uint64, error) {
 	last := c.Room.View().Order.FinalIndex
 	tail, err := c.Store.LinesAfter(ctx, c.Room.ID, storage.FinalPlace(last))
 	for _, row := range tail {
-		if last = max(last, row.Index); row.Index == 0 && isClose(&row) {
+		last = max(last, row.Index)
+		if row.Index == 0 && isClose(&row) {
 			return 0, c.notFinal()
 		}
 	}

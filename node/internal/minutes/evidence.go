@@ -46,8 +46,13 @@ func (c *Builder) gather(ctx context.Context, s *card.MinutesRange) (*evidenceCo
 		return nil, err
 	}
 	f := &evidenceCollector{
-		Builder: c, stretch: s, before: ordering.Hash(c.Room.ID), rows: rows,
-		runs: map[ordering.Hash]*ordering.Run{}, messages: map[ordering.EntryID]*message{}, released: map[ordering.Release]*message{},
+		Builder:  c,
+		stretch:  s,
+		before:   ordering.Hash(c.Room.ID),
+		rows:     rows,
+		runs:     map[ordering.Hash]*ordering.Run{},
+		messages: map[ordering.EntryID]*message{},
+		released: map[ordering.Release]*message{},
 	}
 	if s.First > 1 {
 		f.before, f.rows = rows[0].OrderHash, rows[1:]
@@ -114,7 +119,8 @@ func (f *evidenceCollector) addPlace(ctx context.Context, row *storage.Row) erro
 	if p.ReplyTo != nil {
 		of = f.messages[*p.ReplyTo]
 	}
-	switch x.Index = row.Index; {
+	x.Index = row.Index
+	switch {
 	case x.IsPostedResult(f.stretch.Version):
 		x.Payload = nil
 	case x.IsMessage():
@@ -164,10 +170,17 @@ func (f *evidenceCollector) addMessage(ctx context.Context, row *storage.Row, x 
 	if !m.deleted && x.Entry.HasRelease() {
 		release := releaseOf(x.Entry)
 		m.deleted = true
-		f.deletions = append(f.deletions, minutes.Exhibit{Role: minutes.Deletion, Index: row.Index, Entry: x.Entry, Hash: x.Hash, Release: release[:]})
+		f.deletions = append(f.deletions, minutes.Exhibit{
+			Role:    minutes.Deletion,
+			Index:   row.Index,
+			Entry:   x.Entry,
+			Hash:    x.Hash,
+			Release: release[:],
+		})
 	}
 	x.Gone = m.goneAt > 0
-	if x.Unread = x.Payload == nil && !x.Gone && !x.Entry.HasRelease(); m.deleted {
+	x.Unread = x.Payload == nil && !x.Gone && !x.Entry.HasRelease()
+	if m.deleted {
 		x.Payload = nil
 	}
 	return nil
@@ -191,7 +204,8 @@ func (f *evidenceCollector) addDeletion(ctx context.Context, m *message) error {
 		for _, r := range p.Releases {
 			f.released[r] = m
 		}
-		if x.Index = m.row.Index; !m.deleted {
+		x.Index = m.row.Index
+		if !m.deleted {
 			m.deleted, f.deletions = true, append(f.deletions, x)
 			if c.Index <= f.stretch.Last {
 				m.goneAt = c.Index

@@ -168,7 +168,8 @@ func (c *Builder) coverMeeting(ctx context.Context, s *card.MinutesRange, toEnd 
 			}
 		}
 	}
-	if s.First = first; toEnd {
+	s.First = first
+	if toEnd {
 		s.Last = min(last, s.Last)
 	}
 	return true, nil

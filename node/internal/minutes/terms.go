@@ -86,10 +86,14 @@ func attendanceIndex(rows []storage.Row, m *meeting, cards []officialCard) uint6
 	var last int // the position in rows of the meeting's last line, or -1 for the end of rows
 	switch {
 	case m != nil: // the chair has not ended the meeting, so it lasts until a long pause
-		isLater := func(row storage.Row) bool { return row.Index > m.last && row.WallMS > m.lastMS+maxPause.Milliseconds() }
+		isLater := func(row storage.Row) bool {
+			return row.Index > m.last && row.WallMS > m.lastMS+maxPause.Milliseconds()
+		}
 		last = max(slices.IndexFunc(rows, isLater)-1, -1)
 	case lastVote != nil:
-		last = slices.IndexFunc(rows, func(row storage.Row) bool { return isClose(&row) && *row.Line.ReplyTo == lastVote.ID })
+		last = slices.IndexFunc(rows, func(row storage.Row) bool {
+			return isClose(&row) && *row.Line.ReplyTo == lastVote.ID
+		})
 	default:
 		last = -1
 	}
@@ -153,7 +157,9 @@ func checkSize(o *card.Opening) error {
 	if notes < excess {
 		return err.WithHint("Shorten the notes, the items of the agenda, and the names on the roll.")
 	}
-	longest := slices.MaxFunc(o.Terms.Agenda, func(a, b card.AgendaItem) int { return cmp.Compare(len(a.Note), len(b.Note)) })
+	longest := slices.MaxFunc(o.Terms.Agenda, func(a, b card.AgendaItem) int {
+		return cmp.Compare(len(a.Note), len(b.Note))
+	})
 	return err.WithHint("Shorten the notes. The longest is that of %q.", longest.Topic)
 }
 

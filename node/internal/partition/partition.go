@@ -62,7 +62,11 @@ type Merge struct {
 
 // NewTracker returns a Tracker for an empty room.
 func NewTracker() Tracker {
-	return Tracker{Away: make(map[ordering.DeviceKey]time.Time), back: make(map[ordering.DeviceKey]time.Time), silent: make(map[ordering.DeviceKey]time.Time)}
+	return Tracker{
+		Away:   make(map[ordering.DeviceKey]time.Time),
+		back:   make(map[ordering.DeviceKey]time.Time),
+		silent: make(map[ordering.DeviceKey]time.Time),
+	}
 }
 
 // Record records the timestamp of a stored line without checking for a merge.

@@ -61,7 +61,15 @@ func New(t testing.TB) *Fixture {
 	p := Must(people.Load(ctx, h))(t)
 	Check(t, p.Rename(ctx, "Ana"))
 	cache := filecache.New(h, p, rooms, Must(files.Open(filepath.Join(dir, files.Dir)))(t))
-	env := &replica.Env{Host: h, People: p, Siblings: alone{rooms}, Directs: alone{}, Metrics: replica.NewMetrics(), OnCommit: cache.OnCommit, OnDeletion: func() {}}
+	env := &replica.Env{
+		Host:       h,
+		People:     p,
+		Siblings:   alone{rooms},
+		Directs:    alone{},
+		Metrics:    replica.NewMetrics(),
+		OnCommit:   cache.OnCommit,
+		OnDeletion: func() {},
+	}
 	return &Fixture{Env: env, Rooms: rooms, Cache: cache, t: t}
 }
 
@@ -71,9 +79,17 @@ func (g *Fixture) CreateRoom(genesis ordering.Genesis) *replica.Room {
 	genesis.Mode, genesis.NodeName = ordering.Lamport, g.Host.NodeID
 	rand.Read(genesis.Salt[:])
 	run := core.Found(g.Host.Origin(), g.Host.Key, genesis, time.Now()).Run()
-	meta := storage.Room{ID: ordering.RoomID(run.First().Hash()), Name: genesis.Name, State: string(chat.Joined), Mode: genesis.Mode}
+	meta := storage.Room{
+		ID:    ordering.RoomID(run.First().Hash()),
+		Name:  genesis.Name,
+		State: string(chat.Joined),
+		Mode:  genesis.Mode,
+	}
 	Check(g.t, g.Host.Store.Commit(g.t.Context(), &storage.Write{
-		Room: meta.ID, Meta: &meta, Entries: []storage.Entry{{Entry: run.First(), Run: 1, Sig: run.Sig}}, Keys: []ordering.RoomKey{roomkey.New()},
+		Room:    meta.ID,
+		Meta:    &meta,
+		Entries: []storage.Entry{{Entry: run.First(), Run: 1, Sig: run.Sig}},
+		Keys:    []ordering.RoomKey{roomkey.New()},
 	}))
 	r := replica.New(g.Env, meta)
 	Check(g.t, r.Open(g.t.Context()))
@@ -89,7 +105,12 @@ func (g *Fixture) Post(r *replica.Room, kind ordering.Kind, p ordering.Payload) 
 	ana, _ := g.People.Profile()
 	p.Name = ana.Name
 	var outcome chat.Outcome
-	m := replica.Message{PendingEntry: r.StampedEntry(ana.Key, kind, rand.Text(), p), Name: ana.Name, Key: ana.Key, Outcome: &outcome}
+	m := replica.Message{
+		PendingEntry: r.StampedEntry(ana.Key, kind, rand.Text(), p),
+		Name:         ana.Name,
+		Key:          ana.Key,
+		Outcome:      &outcome,
+	}
 	m.Final = make(chan uint64, 1)
 	Check(g.t, r.Send(g.t.Context(), time.Now(), []replica.Message{m}))
 	Check(g.t, outcome.Err)

@@ -36,8 +36,10 @@ type acquaintance struct {
 
 func newAcquaintances(store *storage.Store) acquaintances {
 	return acquaintances{
-		store: store, verified: make(map[ordering.PersonKey]bool),
-		people: make(map[ordering.PersonKey]acquaintance), alike: make(map[string][]ordering.PersonKey),
+		store:    store,
+		verified: make(map[ordering.PersonKey]bool),
+		people:   make(map[ordering.PersonKey]acquaintance),
+		alike:    make(map[string][]ordering.PersonKey),
 	}
 }
 
@@ -51,11 +53,14 @@ func (as *acquaintances) Remember(room ordering.RoomID, self ordering.DeviceKey,
 			p.room = room
 		}
 		p.own = p.own || a.Device == self && a.Marks&storage.AuthorAtHome != 0
-		if p.taken = a.Namesake.Of; a.Namesake.SeenMS == 0 {
+		p.taken = a.Namesake.Of
+		if a.Namesake.SeenMS == 0 {
 			p.taken = ordering.PersonKey{}
 		}
 		if outline := lookalike.Outline(a.Name); outline != p.outline {
-			as.alike[p.outline] = slices.DeleteFunc(as.alike[p.outline], func(k ordering.PersonKey) bool { return k == a.Person })
+			as.alike[p.outline] = slices.DeleteFunc(as.alike[p.outline], func(k ordering.PersonKey) bool {
+				return k == a.Person
+			})
 			as.alike[outline] = append(as.alike[outline], a.Person)
 			p.outline = outline
 		}

@@ -63,7 +63,9 @@ func (b *blocks) List(ctx context.Context) (people []chat.Person) {
 		p.Blocked = true
 		people = append(people, p)
 	}
-	slices.SortFunc(people, func(a, b chat.Person) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(people, func(a, b chat.Person) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
 	return people
 }
 
@@ -94,7 +96,8 @@ func (b *blocks) Set(ctx context.Context, p ordering.PersonKey, name string) err
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.names[p] = name; name == "" {
+	b.names[p] = name
+	if name == "" {
 		delete(b.names, p)
 	}
 	return nil

@@ -28,8 +28,15 @@ type People struct {
 // Load reads the node's People from disk.
 func Load(ctx context.Context, h *host.Host) (*People, error) {
 	p := &People{
-		Persons:       Persons{store: h.Store, Clients: make(map[string]ed25519.PrivateKey), own: make(map[ordering.PersonKey]ed25519.PrivateKey)},
-		acquaintances: newAcquaintances(h.Store), Blocks: blocks{store: h.Store}, Linked: Linked{store: h.Store, self: h.Device}, nodeID: h.NodeID,
+		Persons: Persons{
+			store:   h.Store,
+			Clients: make(map[string]ed25519.PrivateKey),
+			own:     make(map[ordering.PersonKey]ed25519.PrivateKey),
+		},
+		acquaintances: newAcquaintances(h.Store),
+		Blocks:        blocks{store: h.Store},
+		Linked:        Linked{store: h.Store, self: h.Device},
+		nodeID:        h.NodeID,
 	}
 	return p, errors.Join(p.loadPersons(ctx), p.loadAcquaintances(ctx), p.Blocks.load(ctx), p.Linked.load(ctx))
 }

@@ -143,7 +143,8 @@ func (p *Persons) Rename(ctx context.Context, name string) error {
 	p.Mu.Unlock()
 	put := map[string][]byte{host.SettingUsername: []byte(name)}
 	if !taken {
-		if had = had && old != ""; !had {
+		had = had && old != ""
+		if !had {
 			key = NewClientKey()
 		} else {
 			put[host.SettingClient+old] = nil
@@ -184,7 +185,8 @@ func (p *Persons) Profile() (own Profile, ok bool) {
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
 	own.Name = p.username
-	if own.Key, ok = p.Clients[own.Name]; !ok || own.Name == "" {
+	own.Key, ok = p.Clients[own.Name]
+	if !ok || own.Name == "" {
 		return Profile{}, false
 	}
 	own.Person = PersonKey(own.Key)

@@ -205,7 +205,9 @@ func (b *addressBook) removeExpiry(ctx context.Context, room string) error {
 	defer b.changing.Unlock()
 	defer b.wake.Wake()
 	b.table.mu.Lock()
-	kept := slices.DeleteFunc(slices.Clone(b.addresses), func(a *address) bool { return a.Room.String() != room || a.Projector })
+	kept := slices.DeleteFunc(slices.Clone(b.addresses), func(a *address) bool {
+		return a.Room.String() != room || a.Projector
+	})
 	w := &storage.Write{Put: make(map[string][]byte, len(kept))}
 	for _, a := range kept {
 		lasting := *a
@@ -288,7 +290,8 @@ func (b *addressBook) refreshAddresses(ctx context.Context) (next time.Time) {
 	if err != nil && !b.endpoint.failing {
 		b.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", b.endpoint.port.Load())
 	}
-	if b.endpoint.failing = err != nil; err != nil {
+	b.endpoint.failing = err != nil
+	if err != nil {
 		next = earlier(next, now.Add(listenRetryDelay))
 	}
 	return next
@@ -413,7 +416,12 @@ func (b *addressBook) KeepOpen(ctx context.Context) {
 func (b *addressBook) announced(room ordering.RoomID) (page ordering.Page, list []ordering.Address) {
 	for _, a := range b.addresses {
 		if a.Room == room && !a.Projector {
-			page = ordering.Page{Key: b.keyName, Port: uint16(b.endpoint.port.Load()), TLS: b.endpoint.scheme == "https", URL: b.endpoint.named()}
+			page = ordering.Page{
+				Key:  b.keyName,
+				Port: uint16(b.endpoint.port.Load()),
+				TLS:  b.endpoint.scheme == "https",
+				URL:  b.endpoint.named(),
+			}
 			list = append(list, a.announced())
 		}
 	}

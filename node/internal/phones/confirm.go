@@ -101,7 +101,13 @@ func (rm *room) listClaims(v *roomview.View, now time.Time) bool {
 		}
 		list = append(list, chat.Claim{Name: who.Called(), PersonID: who.ID, Through: v.TitleOf(at)})
 		if !slices.ContainsFunc(rm.listedClaims, same) {
-			rm.pendingEvents = append(rm.pendingEvents, chat.Event{Type: chat.EventClaim, Room: v.Meta.Name, RoomID: v.Room.ID, Title: who.Called(), PersonID: who.ID})
+			rm.pendingEvents = append(rm.pendingEvents, chat.Event{
+				Type:     chat.EventClaim,
+				Room:     v.Meta.Name,
+				RoomID:   v.Room.ID,
+				Title:    who.Called(),
+				PersonID: who.ID,
+			})
 		}
 	}
 	changed := !slices.Equal(list, rm.listedClaims)
@@ -140,7 +146,8 @@ func (cs *browserClaims) answerClaim(v *roomview.View, c ordering.Claim, key ed2
 		read = ""
 	}
 	if key != nil {
-		if a.SealedKey, err = roomkey.EncryptLetter(encodeIdentity(v, key, read, p), cs.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
+		a.SealedKey, err = roomkey.EncryptLetter(encodeIdentity(v, key, read, p), cs.host.Key, ordering.DeviceKey(c.Browser))
+		if err != nil {
 			return err
 		}
 	}

@@ -41,7 +41,8 @@ type endpoint struct {
 
 func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) error {
 	p.scheme = schemeOf(cfg.TLS)
-	if p.public = strings.TrimRight(cfg.URL, "/"); cfg.URL != "" && !isBase(p.public) {
+	p.public = strings.TrimRight(cfg.URL, "/")
+	if cfg.URL != "" && !isBase(p.public) {
 		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).WithHint("Write it as https://chat.example.org.")
 	}
 	name, digits, err := net.SplitHostPort(cmp.Or(cfg.Listen, ":"))
@@ -55,7 +56,8 @@ func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) e
 	case !ip.IsUnspecified():
 		p.host = name
 	}
-	if p.fixed = port != 0; !p.fixed {
+	p.fixed = port != 0
+	if !p.fixed {
 		kept, err := store.Get(ctx, host.SettingPagePort)
 		if err != nil {
 			return err

@@ -40,7 +40,8 @@ func (o *installerOffer) OfferInstallers(ctx context.Context, folder string) (na
 	}
 	var kept []byte
 	if folder != "" {
-		if folder, err = filepath.Abs(folder); err != nil {
+		folder, err = filepath.Abs(folder)
+		if err != nil {
 			return nil, err
 		}
 		found, err := installersIn(folder)
@@ -82,7 +83,11 @@ func installersIn(folder string) (found []chat.Installer, err error) {
 			continue
 		}
 		if info, err := f.Info(); err == nil && info.Mode().IsRegular() {
-			found = append(found, chat.Installer{Name: f.Name(), Path: filepath.Join(folder, f.Name()), Size: info.Size()})
+			found = append(found, chat.Installer{
+				Name: f.Name(),
+				Path: filepath.Join(folder, f.Name()),
+				Size: info.Size(),
+			})
 		}
 	}
 	return found, err

@@ -241,7 +241,9 @@ func (e *noticeExchange) sendNotices(rm *room, v *roomview.View, now time.Time) 
 		return time.Time{}
 	}
 	peers, sent := e.host.Connections.Sharing(rm.id), 0
-	maps.DeleteFunc(rm.noticePeers, func(d ordering.DeviceKey, l *noticePeer) bool { return peers[d].Session != l.session || !v.Member[d] })
+	maps.DeleteFunc(rm.noticePeers, func(d ordering.DeviceKey, l *noticePeer) bool {
+		return peers[d].Session != l.session || !v.Member[d]
+	})
 	for d, peer := range peers {
 		if !v.Member[d] {
 			continue

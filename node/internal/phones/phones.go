@@ -67,25 +67,73 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 	}
 	table, at := &roomTable{served: make(map[ordering.RoomID]*room)}, &endpoint{}
 	s := &Service{
-		Key: key, Listener: newListener(), Tunnels: make(chan chat.PageTunnel),
-		host: h, people: p, rooms: rooms, table: table, unsaved: &pendingSettings{}, wake: wake.New(),
+		Key:      key,
+		Listener: newListener(),
+		Tunnels:  make(chan chat.PageTunnel),
+		host:     h,
+		people:   p,
+		rooms:    rooms,
+		table:    table,
+		unsaved:  &pendingSettings{},
+		wake:     wake.New(),
 	}
 	sum := sha256.Sum256(key.PublicKey().Bytes())
-	s.addressBook = &addressBook{host: h, rooms: rooms, table: table, wake: s.wake, listener: s.Listener, endpoint: at, keyName: [10]byte(sum[:])}
+	s.addressBook = &addressBook{
+		host:     h,
+		rooms:    rooms,
+		table:    table,
+		wake:     s.wake,
+		listener: s.Listener,
+		endpoint: at,
+		keyName:  [10]byte(sum[:]),
+	}
 	s.joinRequests = &joinRequests{host: h, people: p, table: table, wake: s.wake, reconcile: s.reconcile}
 	s.visits = &visits{
-		host: h, people: p, rooms: rooms, table: table, book: s.addressBook, requests: s.joinRequests, setName: setName,
-		joining: make(chan struct{}, maxJoining), bySecret: make(map[string]map[*visit]bool),
+		host:     h,
+		people:   p,
+		rooms:    rooms,
+		table:    table,
+		book:     s.addressBook,
+		requests: s.joinRequests,
+		setName:  setName,
+		joining:  make(chan struct{}, maxJoining),
+		bySecret: make(map[string]map[*visit]bool),
 	}
 	s.onForget = s.endVisits
 	s.decisions = &decisions{host: h, people: p, rooms: rooms, reconcile: s.reconcile}
-	s.browserClaims = &browserClaims{host: h, rooms: rooms, table: table, decisions: s.decisions, wake: s.wake, reconcile: s.reconcile}
-	s.noticeExchange = &noticeExchange{host: h, rooms: rooms, table: table, unsaved: s.unsaved, wake: s.wake, announced: s.addressBook.announced}
-	s.tunnelGate = &tunnelGate{host: h, rooms: rooms, key: key, endpoint: at, toServer: s.Tunnels, admitted: make(map[route]admitted)}
+	s.browserClaims = &browserClaims{
+		host:      h,
+		rooms:     rooms,
+		table:     table,
+		decisions: s.decisions,
+		wake:      s.wake,
+		reconcile: s.reconcile,
+	}
+	s.noticeExchange = &noticeExchange{
+		host:      h,
+		rooms:     rooms,
+		table:     table,
+		unsaved:   s.unsaved,
+		wake:      s.wake,
+		announced: s.addressBook.announced,
+	}
+	s.tunnelGate = &tunnelGate{
+		host:     h,
+		rooms:    rooms,
+		key:      key,
+		endpoint: at,
+		toServer: s.Tunnels,
+		admitted: make(map[route]admitted),
+	}
 	s.installerOffer = &installerOffer{host: h}
 	s.tunnels = &tunnelKeeper{
-		host: h, rooms: rooms, key: key, toServer: s.Tunnels, unsaved: s.unsaved,
-		tunnels: make(map[route]*tunnel), origins: make(map[ordering.DeviceKey]string),
+		host:     h,
+		rooms:    rooms,
+		key:      key,
+		toServer: s.Tunnels,
+		unsaved:  s.unsaved,
+		tunnels:  make(map[route]*tunnel),
+		origins:  make(map[ordering.DeviceKey]string),
 	}
 	err = errors.Join(s.installerOffer.load(ctx), at.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx), s.tunnels.loadOrigins(ctx))
 	at.always = s.Forwards() // a mailbox serves the page without an address of its own

@@ -87,7 +87,8 @@ func (rs *joinRequests) await(ended context.Context, r *replica.Room, person ord
 	defer func() {
 		rs.table.mu.Lock()
 		defer rs.table.mu.Unlock()
-		if q.pages, q.left = q.pages-1, rs.host.Now(); q.pages == 0 && errors.Is(context.Cause(ended), errExpired) && rm.requests[person] == q {
+		q.pages, q.left = q.pages-1, rs.host.Now()
+		if q.pages == 0 && errors.Is(context.Cause(ended), errExpired) && rm.requests[person] == q {
 			delete(rm.requests, person)
 		}
 		rs.wake.Wake()
@@ -179,7 +180,9 @@ func (rm *room) verdicts(v *roomview.View) map[ordering.PersonKey]verdict {
 // decide applies verdicts to the local requests, wakes their pages, and drops finished or expired requests
 // and answers. It returns the next expiry time and whether any request changed.
 func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (next time.Time, changed bool) {
-	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return !mustAsk(v, a.Person) || !now.Before(a.at.Add(answerTTL)) })
+	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool {
+		return !mustAsk(v, a.Person) || !now.Before(a.at.Add(answerTTL))
+	})
 	if len(rm.answers) > 0 {
 		next = rm.answers[0].at.Add(answerTTL)
 	}
@@ -227,7 +230,14 @@ func (rs *joinRequests) newcomersOf(rm *room, v *roomview.View, verdicts map[ord
 				continue
 			}
 			who := people.PersonOf(a.Person, a.Name)
-			c := chat.Newcomer{Name: who.Name, NodeID: who.ID, PeerID: who.ID, InvitedBy: v.TitleOf(m.Device), Namesake: rs.people.Namesake(who.Name), Phone: true}
+			c := chat.Newcomer{
+				Name:      who.Name,
+				NodeID:    who.ID,
+				PeerID:    who.ID,
+				InvitedBy: v.TitleOf(m.Device),
+				Namesake:  rs.people.Namesake(who.Name),
+				Phone:     true,
+			}
 			if answered {
 				c.RefusedBy = v.TitleOf(said.by)
 			}
@@ -241,7 +251,14 @@ func (rs *joinRequests) newcomersOf(rm *room, v *roomview.View, verdicts map[ord
 	slices.SortStableFunc(list, func(a, b newcomer) int { return place[a.person] - place[b.person] })
 	for _, c := range list {
 		if place[c.person] == 0 && c.RefusedBy == "" {
-			rm.pendingEvents = append(rm.pendingEvents, chat.Event{Type: chat.EventNewcomer, Room: v.Meta.Name, RoomID: v.Room.ID, NodeID: c.NodeID, Title: c.Name, PersonID: c.PeerID})
+			rm.pendingEvents = append(rm.pendingEvents, chat.Event{
+				Type:     chat.EventNewcomer,
+				Room:     v.Meta.Name,
+				RoomID:   v.Room.ID,
+				NodeID:   c.NodeID,
+				Title:    c.Name,
+				PersonID: c.PeerID,
+			})
 		}
 	}
 	return list

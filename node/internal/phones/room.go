@@ -56,10 +56,15 @@ type roomTable struct {
 func (t *roomTable) roomOf(id ordering.RoomID) *room {
 	if t.served[id] == nil {
 		t.served[id] = &room{
-			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request), claims: make(map[ordering.Claim]*claim),
-			proofs:  make(map[ordering.PersonKey]proof),
-			leftAt:  make(map[ordering.PersonKey]uint64),
-			notices: make(map[ordering.DeviceKey]*notice), noticePeers: make(map[ordering.DeviceKey]*noticePeer), missed: make(map[ordering.DeviceKey]membershipStamp),
+			id:          id,
+			here:        make(map[ordering.PersonKey]int),
+			requests:    make(map[ordering.PersonKey]*request),
+			claims:      make(map[ordering.Claim]*claim),
+			proofs:      make(map[ordering.PersonKey]proof),
+			leftAt:      make(map[ordering.PersonKey]uint64),
+			notices:     make(map[ordering.DeviceKey]*notice),
+			noticePeers: make(map[ordering.DeviceKey]*noticePeer),
+			missed:      make(map[ordering.DeviceKey]membershipStamp),
 		}
 	}
 	return t.served[id]

@@ -56,9 +56,19 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 	origins, _ := s.tunnels.originsOf(r.ID)
 	s.table.mu.Unlock()
 	for _, origin := range origins {
-		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(s.keyName), Host: v.TitleOf(s.host.Device), Mailbox: true})
+		list = append(list, chat.PageServer{
+			Origin:  origin,
+			Key:     encodeKeyName(s.keyName),
+			Host:    v.TitleOf(s.host.Device),
+			Mailbox: true,
+		})
 		for _, x := range servers {
-			list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device), Mailbox: true})
+			list = append(list, chat.PageServer{
+				Origin:  origin,
+				Key:     encodeKeyName(x.page.Key),
+				Host:    v.TitleOf(x.device),
+				Mailbox: true,
+			})
 		}
 	}
 	for _, x := range servers {
@@ -74,7 +84,12 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 	}
 	for _, origin := range origins {
 		for _, x := range absent {
-			list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device), Mailbox: true})
+			list = append(list, chat.PageServer{
+				Origin:  origin,
+				Key:     encodeKeyName(x.page.Key),
+				Host:    v.TitleOf(x.device),
+				Mailbox: true,
+			})
 		}
 	}
 	return list

@@ -89,7 +89,9 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 		return nil, errGuest
 	}
 	s.table.mu.Lock()
-	valid := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool { return a.Shared || s.hasEnded(a, s.host.Now()) })
+	valid := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool {
+		return a.Shared || s.hasEnded(a, s.host.Now())
+	})
 	s.table.mu.Unlock()
 	if len(valid) == 0 {
 		return nil, nil
@@ -105,7 +107,15 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 
 // shown converts a to its public form, with a URL for each of bases. The caller must hold s.table.mu.
 func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
-	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Expires: a.Expires, Installers: *s.installerOffer.folder.Load(), Full: a.usedUp()}
+	c := chat.PhoneAddress{
+		ID:         a.ID,
+		Mine:       a.Mine,
+		Local:      a.Local,
+		Projector:  a.Projector,
+		Expires:    a.Expires,
+		Installers: *s.installerOffer.folder.Load(),
+		Full:       a.usedUp(),
+	}
 	if a.Local {
 		bases = []string{s.addressBook.endpoint.urlAt(loopback)}
 	}

@@ -43,7 +43,9 @@ func (cs *browserClaims) Similar(ctx context.Context, room string, pass chat.Pas
 
 // wordsOf splits a name into words without case and accents.
 func wordsOf(name string) []string {
-	return strings.FieldsFunc(fold.String(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return strings.FieldsFunc(fold.String(name), func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	})
 }
 
 // isShortFor reports whether a name has the first word of a longer one, and otherwise only its words or their initials.

@@ -159,7 +159,8 @@ func (k *tunnelKeeper) keepTunnel(ctx context.Context, to route, t *tunnel) {
 			k.host.Log.Debug("could not open a tunnel for phones", "err", err)
 		default:
 			opened := time.Now()
-			if lend(ctx, k.toServer, chat.PageTunnel{Conn: conn, Origin: origin}); time.Since(opened) > pause {
+			lend(ctx, k.toServer, chat.PageTunnel{Conn: conn, Origin: origin})
+			if time.Since(opened) > pause {
 				pause = minTunnelRetry
 			}
 			k.setOpen(t, false)

@@ -133,7 +133,12 @@ func (vs *visits) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 		leave()
 		return chat.Visit{}, context.Cause(ended)
 	}
-	in := chat.Visit{Door: vs.doorOf(x.address), Person: ownBrowser(vs.people, x.person), Ended: ended, Presence: presence{vs, x}}
+	in := chat.Visit{
+		Door:     vs.doorOf(x.address),
+		Person:   ownBrowser(vs.people, x.person),
+		Ended:    ended,
+		Presence: presence{vs, x},
+	}
 	vs.table.mu.Lock()
 	if x.address.Secret == pass.Secret {
 		in.Expires = x.address.Expires
@@ -142,7 +147,10 @@ func (vs *visits) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 	if r != nil {
 		in.Person = r.View().PersonOf(x.person, name)
 		in.SignOut = x.signOut
-		in.Guest = &chat.Guest{Key: key, Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()}}
+		in.Guest = &chat.Guest{
+			Key:   key,
+			Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()},
+		}
 	}
 	return in, nil
 }
@@ -159,7 +167,11 @@ func (vs *visits) project(ctx context.Context, secret string) (chat.Visit, bool)
 	x := &visit{secret: secret, address: a, end: end}
 	vs.trackVisit(x)
 	context.AfterFunc(ended, func() { vs.leave(x) })
-	return chat.Visit{Door: vs.doorOf(a), Guest: &chat.Guest{Grant: chat.Grant{ID: a.ID, Kind: chat.GrantPhone, Room: a.Room.String()}}, Ended: ended}, true
+	return chat.Visit{
+		Door:  vs.doorOf(a),
+		Guest: &chat.Guest{Grant: chat.Grant{ID: a.ID, Kind: chat.GrantPhone, Room: a.Room.String()}},
+		Ended: ended,
+	}, true
 }
 
 // trackVisit registers a session, so that it ends when its address does. The caller must hold vs.table.mu.
@@ -180,7 +192,8 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	if a == nil || a.Projector || a.Local && !pass.Local {
 		return nil, "", vs.book.whyClosed(x.secret, now)
 	}
-	switch r = vs.rooms.Room(a.Room); {
+	r = vs.rooms.Room(a.Room)
+	switch {
 	case r != nil:
 		name, err = vs.admit(r.View(), x, pass.Name)
 	case !a.Mine: // the room was deleted just now
@@ -338,13 +351,15 @@ func (vs *visits) enter(ended context.Context, x *visit, personKey ed25519.Priva
 func (vs *visits) leave(x *visit) {
 	vs.table.mu.Lock()
 	defer vs.table.mu.Unlock()
-	if delete(vs.bySecret[x.secret], x); len(vs.bySecret[x.secret]) == 0 {
+	delete(vs.bySecret[x.secret], x)
+	if len(vs.bySecret[x.secret]) == 0 {
 		delete(vs.bySecret, x.secret)
 	}
 	if x.visitor == nil {
 		return
 	}
-	if x.visitor.visits--; x.visitor.visits == 0 && !x.visitor.kept {
+	x.visitor.visits--
+	if x.visitor.visits == 0 && !x.visitor.kept {
 		delete(x.address.visitors, x.person)
 	}
 	vs.setOnline(x, false)
@@ -358,14 +373,16 @@ func (vs *visits) setOnline(x *visit, online bool) {
 		return
 	}
 	by := -1
-	if x.online = online; online {
+	x.online = online
+	if online {
 		by = +1
 	}
 	x.visitor.online += by
 	changed := chat.Changes{Node: true}
 	if !x.address.Mine {
 		rm := vs.table.roomOf(x.address.Room)
-		if rm.here[x.person] += by; rm.here[x.person] == 0 {
+		rm.here[x.person] += by
+		if rm.here[x.person] == 0 {
 			delete(rm.here, x.person)
 			if r := vs.rooms.Room(rm.id); r != nil {
 				rm.leftAt[x.person] = r.View().Order.FinalIndex

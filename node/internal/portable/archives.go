@@ -68,14 +68,23 @@ func Open(ctx context.Context, e *replica.Env, meta storage.Room) (*replica.Room
 		}
 	}
 	for _, r := range receipts {
-		v.Readers = append(v.Readers, roomview.Reader{Key: r.Person, Reader: chat.Reader{Person: v.PersonOf(r.Person, r.Name), UpTo: r.UpTo}})
+		v.Readers = append(v.Readers, roomview.Reader{
+			Key:    r.Person,
+			Reader: chat.Reader{Person: v.PersonOf(r.Person, r.Name), UpTo: r.UpTo},
+		})
 	}
 	v.Readers = roomview.OnePerPerson(v.Readers)
 	v.Order.FinalIndex = total
 	v.Room = chat.Room{
-		ID: meta.ID.String(), Name: meta.Name, Order: entrytext.OrderOf(meta.Mode), State: chat.Archived, FinalIndex: total, Waiting: v.Waiting(),
+		ID:         meta.ID.String(),
+		Name:       meta.Name,
+		Order:      entrytext.OrderOf(meta.Mode),
+		State:      chat.Archived,
+		FinalIndex: total,
+		Waiting:    v.Waiting(),
 	}
-	if v.Room.Settings, err = loadSettings(ctx, e.Host, meta.ID); err != nil {
+	v.Room.Settings, err = loadSettings(ctx, e.Host, meta.ID)
+	if err != nil {
 		return nil, err
 	}
 	return replica.NewArchive(e, v), nil

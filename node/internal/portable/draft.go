@@ -34,7 +34,13 @@ type draft struct {
 }
 
 func newDraft(s *storage.Store, room ordering.RoomID) *draft {
-	d := &draft{store: s, room: room, order: ordering.Hash(room), meta: storage.Room{State: stateImporting}, authors: make(map[storage.Author]bool)}
+	d := &draft{
+		store:   s,
+		room:    room,
+		order:   ordering.Hash(room),
+		meta:    storage.Room{State: stateImporting},
+		authors: make(map[storage.Author]bool),
+	}
 	rand.Read(d.meta.ID[:])
 	return d
 }
@@ -79,8 +85,12 @@ func (d *draft) put(ctx context.Context, l *archive.Line, entry ordering.Entry, 
 	d.index++
 	d.order = ordering.NextOrderHash(d.order, e.Hash())
 	f := linear.Final{
-		ID: e.ID(), Hash: e.Hash(), Fate: linear.Shown, Index: d.index, OrderHash: d.order,
-		Source: ordering.Source{Epoch: l.Epoch, Late: l.Late},
+		ID:        e.ID(),
+		Hash:      e.Hash(),
+		Fate:      linear.Shown,
+		Index:     d.index,
+		OrderHash: d.order,
+		Source:    ordering.Source{Epoch: l.Epoch, Late: l.Late},
 	}
 	if b, err := hex.DecodeString(l.OrderHash); err == nil && len(b) == ordering.HashSize {
 		f.OrderHash = ordering.Hash(b)
@@ -89,13 +99,18 @@ func (d *draft) put(ctx context.Context, l *archive.Line, entry ordering.Entry, 
 		f.Leader = ordering.Origin{Device: archive.DeviceCalled(l.Leader)}
 		d.name(storage.Author{Device: f.Leader.Device, Name: shown(l.Leader, "?"), Marks: storage.AuthorAtHome})
 	}
-	d.name(storage.Author{Device: e.Origin.Device, Name: cmp.Or(shown(l.Node, ""), e.Origin.Tag()), Marks: storage.AuthorAtHome})
+	d.name(storage.Author{
+		Device: e.Origin.Device,
+		Name:   cmp.Or(shown(l.Node, ""), e.Origin.Tag()),
+		Marks:  storage.AuthorAtHome,
+	})
 	if l.SenderID != "" && line.Sender != "" {
 		d.name(storage.Author{Person: line.SenderKey, Name: line.Sender})
 	}
 	d.write.Entries = append(d.write.Entries, storage.Entry{Entry: e, Run: 1, Line: line, Record: l.Object})
 	d.write.Finals = append(d.write.Finals, f)
-	if d.bytes += len(l.Object); len(d.write.Entries) == ImportedAtOnce || d.bytes >= bytesAtOnce {
+	d.bytes += len(l.Object)
+	if len(d.write.Entries) == ImportedAtOnce || d.bytes >= bytesAtOnce {
 		return d.commit(ctx)
 	}
 	return nil

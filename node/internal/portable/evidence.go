@@ -46,7 +46,8 @@ func (ev *verifier) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Paylo
 // that describes the modification.
 func (ev *verifier) check(r *archive.Record) (*ordering.Entry, *ordering.Payload, error) {
 	ev.tail = ev.tail || r.Index == 0
-	if ev.index++; !ev.tail && r.Index != ev.index || ev.tail && r.Index+r.SeqNumber > 0 {
+	ev.index++
+	if !ev.tail && r.Index != ev.index || ev.tail && r.Index+r.SeqNumber > 0 {
 		return nil, nil, chat.Errorf(chat.CodeInvalid, "After message %d comes message %d.", ev.index-1, r.Index).
 			WithHint("Messages are missing, or stand in another order.")
 	}

@@ -215,8 +215,17 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 	}
 	e := c.take(row.Hash)
 	line := Line{row: row, Record: archive.Record{
-		Type: typeOf(e), Timestamp: archive.Seconds(e.WallMS), ID: e.ID().String(), Lamport: e.TS, Node: x.name(e.Origin),
-		Room: x.room.Name, Tentative: row.Index == 0, Index: row.Index, Epoch: row.Epoch, Late: row.Late, Runs: runs,
+		Type:      typeOf(e),
+		Timestamp: archive.Seconds(e.WallMS),
+		ID:        e.ID().String(),
+		Lamport:   e.TS,
+		Node:      x.name(e.Origin),
+		Room:      x.room.Name,
+		Tentative: row.Index == 0,
+		Index:     row.Index,
+		Epoch:     row.Epoch,
+		Late:      row.Late,
+		Runs:      runs,
 	}}
 	if row.Index > 0 {
 		line.OrderHash = row.OrderHash.String()
@@ -350,7 +359,8 @@ func records(ctx context.Context, s *storage.Store, room ordering.RoomID) iter.S
 					return
 				}
 			}
-			if after += uint64(len(page)); len(page) < chat.MaxPage {
+			after += uint64(len(page))
+			if len(page) < chat.MaxPage {
 				return
 			}
 		}

@@ -67,7 +67,8 @@ func (i *importer) run(ctx context.Context) (*replica.Room, error) {
 			continue
 		}
 		if take == nil {
-			if take, err = i.begin(ctx, &l); err != nil {
+			take, err = i.begin(ctx, &l)
+			if err != nil {
 				return nil, err
 			}
 		}
@@ -89,7 +90,8 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 	case first.Entry != nil:
 		key = entrytext.RoomOf(first.Entry).String()
 	case first.Conversation != "":
-		if key = "\x00" + first.Conversation; first.Node != importstream.WhatsApp {
+		key = "\x00" + first.Conversation
+		if first.Node != importstream.WhatsApp {
 			take = i.merge
 		}
 	}
@@ -150,7 +152,8 @@ func (i *importer) follow(ctx context.Context, l *SavedLine) error {
 		return i.match(ctx, l)
 	}
 	err := i.add(ctx, l)
-	if i.olds = ended; ended == nil { // a different conversation with the same beginning
+	i.olds = ended
+	if ended == nil { // a different conversation with the same beginning
 		i.added = i.count
 	}
 	return err
@@ -202,7 +205,8 @@ func (i *importer) keepWhile(ctx context.Context, wanted func(*oldLine) bool) (*
 
 // keep puts a line of the old archive into the result.
 func (i *importer) keep(ctx context.Context, was *oldLine) error {
-	if i.count++; i.draft == nil {
+	i.count++
+	if i.draft == nil {
 		return nil
 	}
 	return i.draft.copy(ctx, i.olds[0], was)
@@ -313,12 +317,14 @@ func (i *importer) finish(ctx context.Context) (*replica.Room, error) {
 // complete commits the rest of the draft and returns the metadata of the resulting archive.
 func (i *importer) complete(ctx context.Context) (meta storage.Room, err error) {
 	if i.olds == nil {
-		if meta, err = i.newArchive(); err != nil {
+		meta, err = i.newArchive()
+		if err != nil {
 			return meta, err
 		}
 		return meta, i.draft.commit(ctx)
 	}
-	if meta = i.olds[0].View().Meta; i.draft == nil && !i.olds[0].misread {
+	meta = i.olds[0].View().Meta
+	if i.draft == nil && !i.olds[0].misread {
 		return meta, nil
 	}
 	if err := i.beginDraft(ctx); err != nil {
@@ -338,7 +344,12 @@ func (i *importer) newArchive() (storage.Room, error) {
 	for slices.ContainsFunc(all, func(r *replica.Room) bool { return r.ID == id }) {
 		id = sha256.Sum256(id[:])
 	}
-	return storage.Room{ID: id, Name: shown(i.name, id.String()[:12]), State: string(chat.Archived), Mode: ordering.Lamport}, nil
+	return storage.Room{
+		ID:    id,
+		Name:  shown(i.name, id.String()[:12]),
+		State: string(chat.Archived),
+		Mode:  ordering.Lamport,
+	}, nil
 }
 
 // abort deletes the draft and its attachments. If that fails, the next start cleans up.

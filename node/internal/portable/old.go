@@ -67,7 +67,8 @@ func (a *oldArchive) fill(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if a.read++; a.read == 1 {
+		a.read++
+		if a.read == 1 {
 			a.signed = isSigned(&l.Record)
 		}
 		if form := formOf(&l.Record); !a.signed && form != message {

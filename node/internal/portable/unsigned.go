@@ -61,9 +61,17 @@ func unsigned(r *archive.Record, index uint64, file *ordering.File) (ordering.En
 		stamp.ID = strconv.FormatUint(index, 10)
 	}
 	id := ordering.EntryID{Origin: ordering.Origin{Device: archive.DeviceCalled(r.Node)}, Seq: index}
-	line := &storage.Line{Sender: shown(r.Sender, "?"), SenderKey: stamp.Key, Text: textOf(r, file), Bot: r.Bot, File: file, Readable: true}
+	line := &storage.Line{
+		Sender:    shown(r.Sender, "?"),
+		SenderKey: stamp.Key,
+		Text:      textOf(r, file),
+		Bot:       r.Bot,
+		File:      file,
+		Readable:  true,
+	}
 	if r.Conversation != "" {
-		if id = r.EntryOf(r.ID); r.ReplyTo != "" {
+		id = r.EntryOf(r.ID)
+		if r.ReplyTo != "" {
 			line.ReplyTo = new(r.EntryOf(r.ReplyTo))
 		}
 	}
@@ -81,7 +89,12 @@ func unsigned(r *archive.Record, index uint64, file *ordering.File) (ordering.En
 		stamp.ID = strconv.FormatUint(index, 10)
 	}
 	return ordering.Entry{
-		Origin: id.Origin, Seq: id.Seq, TS: cmp.Or(r.Lamport, index), WallMS: int64(math.Round(r.Timestamp * 1000)), Kind: kind, Client: stamp,
+		Origin: id.Origin,
+		Seq:    id.Seq,
+		TS:     cmp.Or(r.Lamport, index),
+		WallMS: int64(math.Round(r.Timestamp * 1000)),
+		Kind:   kind,
+		Client: stamp,
 	}, line
 }
 

@@ -39,7 +39,8 @@ func (p *Book) Messages(d ordering.DeviceKey, hears []ordering.DeviceKey, self o
 			more = true
 			break
 		}
-		if p.toldPhones[d] = r.version; r.isNewsTo(d, hears, self) {
+		p.toldPhones[d] = r.version
+		if r.isNewsTo(d, hears, self) {
 			list = append(list, r.Receipt)
 		}
 	}
@@ -59,7 +60,9 @@ func (p *Book) phonesAfter(version uint64) []receipt {
 		}
 		slices.SortFunc(p.byVersion, func(a, b receipt) int { return cmp.Compare(a.version, b.version) })
 	}
-	i, _ := slices.BinarySearchFunc(p.byVersion, version+1, func(r receipt, v uint64) int { return cmp.Compare(r.version, v) })
+	i, _ := slices.BinarySearchFunc(p.byVersion, version+1, func(r receipt, v uint64) int {
+		return cmp.Compare(r.version, v)
+	})
 	return p.byVersion[i:]
 }
 
@@ -145,6 +148,8 @@ func (p *Book) writing(show func(ordering.PersonKey, string) chat.Person, match 
 			list = append(list, show(t.Person, t.Name))
 		}
 	}
-	slices.SortFunc(list, func(a, b chat.Person) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(list, func(a, b chat.Person) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
 	return slices.Compact(list) // a person who switched members may be listed twice
 }

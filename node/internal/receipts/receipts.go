@@ -67,8 +67,12 @@ type typist struct {
 // NewBook returns an empty book.
 func NewBook() Book {
 	return Book{
-		Receipts: make(map[roomview.ReaderKey]receipt), Early: make(map[roomview.ReaderKey]receipt), Owner: make(map[ordering.PersonKey]ordering.DeviceKey),
-		Told: make(map[ordering.DeviceKey]uint64), Typing: make(map[roomview.ReaderKey]typist), toldPhones: make(map[ordering.DeviceKey]uint64),
+		Receipts:   make(map[roomview.ReaderKey]receipt),
+		Early:      make(map[roomview.ReaderKey]receipt),
+		Owner:      make(map[ordering.PersonKey]ordering.DeviceKey),
+		Told:       make(map[ordering.DeviceKey]uint64),
+		Typing:     make(map[roomview.ReaderKey]typist),
+		toldPhones: make(map[ordering.DeviceKey]uint64),
 	}
 }
 
@@ -81,7 +85,8 @@ func (p *Book) Take(now time.Time, from ordering.DeviceKey, r ordering.Receipt) 
 		return
 	}
 	if phone {
-		if p.byVersion = nil; !known {
+		p.byVersion = nil
+		if !known {
 			p.phones++
 		}
 	}
@@ -122,7 +127,8 @@ func (p *Book) hold(from ordering.DeviceKey, r ordering.Receipt) {
 func (p *Book) Admit(now time.Time, counts func(ordering.Receipt) bool) {
 	for key, r := range p.Early {
 		if counts(r.Receipt) {
-			if delete(p.Early, key); r.phone {
+			delete(p.Early, key)
+			if r.phone {
 				p.earlyPhones--
 			}
 			p.Take(now, r.from, r.Receipt)
@@ -268,7 +274,10 @@ func (p *Book) Readers(as roomview.Authors, admittedAt func(ordering.DeviceKey) 
 				joined[k.Person] = at
 			}
 		}
-		list = append(list, roomview.Reader{Key: k.Person, Reader: chat.Reader{Person: people.PersonOf(k.Person, name), UpTo: r.UpTo}})
+		list = append(list, roomview.Reader{
+			Key:    k.Person,
+			Reader: chat.Reader{Person: people.PersonOf(k.Person, name), UpTo: r.UpTo},
+		})
 	}
 	for i := range list {
 		list[i].Joined = joined[list[i].Key]

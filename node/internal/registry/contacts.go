@@ -45,7 +45,8 @@ func (g *Registry) TitleOf(d ordering.DeviceKey) string {
 // ContactCalled finds a person by name or id in the room ref, or in all rooms if ref is "".
 func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found Contact, err error) {
 	if ref != "" {
-		if found.Room, err = g.FindOpen(ctx, ref); err == nil {
+		found.Room, err = g.FindOpen(ctx, ref)
+		if err == nil {
 			found.Key, found.Name, err = found.Room.View().PersonCalled(person)
 		}
 		return found, err

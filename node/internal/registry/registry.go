@@ -39,7 +39,9 @@ func (g *Registry) Readable(ctx context.Context) []*replica.Room {
 
 // IsPrivate reports whether the room with this id is hidden from guests.
 func (g *Registry) IsPrivate(id string) bool {
-	return slices.ContainsFunc(slices.Concat(g.All(), g.Archives()), func(r *replica.Room) bool { return r.View().HiddenFromGuests() && r.ID.String() == id })
+	return slices.ContainsFunc(slices.Concat(g.All(), g.Archives()), func(r *replica.Room) bool {
+		return r.View().HiddenFromGuests() && r.ID.String() == id
+	})
 }
 
 // All returns all rooms, including those that were left. The caller must not modify the slice.

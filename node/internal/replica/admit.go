@@ -50,7 +50,9 @@ func (r *Room) ForwardJoin(ctx context.Context, req wire.JoinRequest) (refused s
 // refusal.
 func (q *requests) sendToAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
 	v := q.View()
-	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool { return !v.IsAdmin(d) && (!req.Declined || !v.IsMailbox(d)) })
+	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool {
+		return !v.IsAdmin(d) && (!req.Declined || !v.IsMailbox(d))
+	})
 	var rtt time.Duration
 	for _, d := range admins {
 		rtt = max(rtt, q.Host.Net.TimeoutRTT(d))

@@ -124,7 +124,9 @@ func (r *Room) CatchUp(ctx context.Context, peers []ordering.DeviceKey, since ti
 		return nil, nil
 	}
 	return ask(ctx, r.calls, func() []ordering.DeviceKey {
-		return slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return r.broken || !r.core.CatchUp(r.Host.Now(), d, since) })
+		return slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool {
+			return r.broken || !r.core.CatchUp(r.Host.Now(), d, since)
+		})
 	})
 }
 

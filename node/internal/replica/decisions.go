@@ -46,7 +46,9 @@ func (r *Room) Decision(key ed25519.PrivateKey, id string, d ordering.Decision) 
 
 // createdHere reports whether this device created the room.
 func (r *Room) createdHere() bool {
-	return slices.ContainsFunc(r.View().Members, func(m dag.Member) bool { return m.Creator && m.Device == r.Host.Device })
+	return slices.ContainsFunc(r.View().Members, func(m dag.Member) bool {
+		return m.Creator && m.Device == r.Host.Device
+	})
 }
 
 // OwnDeviceEntry builds the entry for an admin action that the node's person takes on another of their own

@@ -105,7 +105,9 @@ func (d *delivered) save(ctx context.Context, store *storage.Store, room orderin
 		}
 		d.stored[setting] = now
 	}
-	write(host.SettingHeld, raised(d.upTo, v.Held, func(h core.Held) uint64 { return max(highestHeld(h), v.HeldBefore[h.Origin]) }))
+	write(host.SettingHeld, raised(d.upTo, v.Held, func(h core.Held) uint64 {
+		return max(highestHeld(h), v.HeldBefore[h.Origin])
+	}))
 	write(host.SettingMailed, raised(d.mailed, v.Held, func(h core.Held) uint64 { return h.Mailed }))
 }
 

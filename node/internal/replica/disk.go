@@ -36,7 +36,8 @@ func (r *Room) load(ctx context.Context) error {
 	}
 	cfg := r.Order
 	cfg.Room, cfg.Self, cfg.Key, cfg.Seed = r.ID, self, r.Host.Key, rand.Uint64()
-	if cfg.Predecessor, err = r.Host.PredecessorIn(ctx, r.ID); err != nil {
+	cfg.Predecessor, err = r.Host.PredecessorIn(ctx, r.ID)
+	if err != nil {
 		return err
 	}
 	cfg.Verify = r.Host.Signatures.VerifyRun
@@ -148,7 +149,8 @@ func (r *Room) loadLocalState(ctx context.Context) error {
 			r.Log.Warn("could not read the room's settings", "err", err)
 		}
 	}
-	if b, err = r.Host.Store.Get(ctx, host.SettingSeams+r.ID.String()); err != nil {
+	b, err = r.Host.Store.Get(ctx, host.SettingSeams+r.ID.String())
+	if err != nil {
 		return err
 	}
 	r.separation.Decode(b)
@@ -164,7 +166,14 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	if !ready.Durable() {
 		return nil, nil
 	}
-	w := &storage.Write{Room: r.ID, Follows: ready.Follows, Finals: ready.Final, Mark: ready.Mark, Seen: ready.Seen, Install: ready.Install}
+	w := &storage.Write{
+		Room:    r.ID,
+		Follows: ready.Follows,
+		Finals:  ready.Final,
+		Mark:    ready.Mark,
+		Seen:    ready.Seen,
+		Install: ready.Install,
+	}
 	if !ready.Control.Empty() {
 		w.Control = &ready.Control
 	}
@@ -182,7 +191,8 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		return nil, err
 	}
 	meta := r.meta
-	if meta.Name = cmp.Or(r.pending.nameAfter(ready), meta.Name); meta.Name != r.meta.Name {
+	meta.Name = cmp.Or(r.pending.nameAfter(ready), meta.Name)
+	if meta.Name != r.meta.Name {
 		w.Meta, w.Follows = &meta, false
 	}
 	// Ignore cancellation: we must know whether the commit succeeded, even during shutdown.
@@ -254,7 +264,12 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 			if plain == nil && e.Kind.Encrypted() {
 				plain, _ = given.Read(e)
 			}
-			s := storage.Entry{Entry: e, Line: r.lines.Line(e, plain), Beside: a.Branch != ordering.Hash{}, Quiet: r.lines.quiet(e)}
+			s := storage.Entry{
+				Entry:  e,
+				Line:   r.lines.Line(e, plain),
+				Beside: a.Branch != ordering.Hash{},
+				Quiet:  r.lines.quiet(e),
+			}
 			s.Quiet = s.Quiet || s.Line != nil && e.Kind.Said() && s.Line.Empty() // the message was deleted before it arrived
 			s.Quiet = s.Quiet || r.lines.writtenHere(e, s.Line, w.Authors)
 			r.pending.take(e, r.core.Graph()) // a rename may become final in this same commit
@@ -295,7 +310,12 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 			if e.Kind == ordering.KindAdmit {
 				if m, err := ordering.DecodeAdmit(e.Body); err == nil && m.Device != r.Host.Device {
 					title := cmp.Or(r.lines.joiners.of(r.core.Graph(), m.Device), m.Name)
-					r.Host.Emit(chat.Event{Type: chat.EventPeer, NodeID: m.Name, Title: title, State: string(chat.PeerJoined)})
+					r.Host.Emit(chat.Event{
+						Type:   chat.EventPeer,
+						NodeID: m.Name,
+						Title:  title,
+						State:  string(chat.PeerJoined),
+					})
 				}
 			}
 		}

@@ -37,7 +37,14 @@ func (r *Room) handleEvents(events []core.Event) {
 				continue
 			}
 			r.Log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order", "member", v.NameOf(e.Origin), "origin", e.Origin.Tag())
-			r.Host.Emit(chat.Event{Type: chat.EventPeer, Room: at.Room, RoomID: at.RoomID, NodeID: v.NameOf(e.Origin), Title: v.TitleOf(e.Origin.Device), State: string(chat.PeerForked)})
+			r.Host.Emit(chat.Event{
+				Type:   chat.EventPeer,
+				Room:   at.Room,
+				RoomID: at.RoomID,
+				NodeID: v.NameOf(e.Origin),
+				Title:  v.TitleOf(e.Origin.Device),
+				State:  string(chat.PeerForked),
+			})
 			continue
 		case core.RolledBack:
 			setBack = true
@@ -72,7 +79,14 @@ func (r *Room) recordLeaderChange(e chat.Event, reason string) {
 		e.Order = entrytext.OrderOf(v.Mode())
 	}
 	r.leaderChanges = append(r.leaderChanges, chat.LeaderChange{
-		Time: r.Host.Now(), Type: e.Type, Term: e.Term, Leader: e.Leader, Epoch: e.Epoch, Order: e.Order, View: e.View, Reason: reason,
+		Time:   r.Host.Now(),
+		Type:   e.Type,
+		Term:   e.Term,
+		Leader: e.Leader,
+		Epoch:  e.Epoch,
+		Order:  e.Order,
+		View:   e.View,
+		Reason: reason,
 	})
 	r.leaderChanges = slices.Clone(r.leaderChanges[max(0, len(r.leaderChanges)-chat.MaxTurns):])
 }

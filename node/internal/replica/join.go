@@ -43,7 +43,13 @@ const (
 
 // Unjoined returns the metadata of a room that this device is about to join with the invite l.
 func Unjoined(l invite.Link, mode ordering.Mode) storage.Room {
-	return storage.Room{ID: l.Room, Name: naming.OfRoom(l.Name, l.Room), State: string(chat.Joining), Invite: l.String(), Mode: mode}
+	return storage.Room{
+		ID:     l.Room,
+		Name:   naming.OfRoom(l.Name, l.Room),
+		State:  string(chat.Joining),
+		Invite: l.String(),
+		Mode:   mode,
+	}
 }
 
 // joining requests admission to a room and tracks the download of its history.
@@ -221,7 +227,15 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 		}
 	}
 	return j.Host.Net.Join(ctx, addrs, known, func(admitter ordering.DeviceKey) wire.JoinRequest {
-		req := wire.JoinRequest{Room: l.Room, Invite: l.PublicKey(), Origin: j.Host.Origin(), Name: j.Host.NodeID, TimeMS: j.Host.Now().UnixMilli(), Person: j.askerName(), Look: look}
+		req := wire.JoinRequest{
+			Room:   l.Room,
+			Invite: l.PublicKey(),
+			Origin: j.Host.Origin(),
+			Name:   j.Host.NodeID,
+			TimeMS: j.Host.Now().UnixMilli(),
+			Person: j.askerName(),
+			Look:   look,
+		}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req
 	})
@@ -234,7 +248,8 @@ func (j *joining) wait(ctx context.Context, why chat.WaitReason) {
 			return
 		}
 		news := (why == chat.WaitApproval || why == chat.WaitMailbox) && j.state.meta.Reason != string(why)
-		if j.state.meta.Reason = string(why); news { // notify the user, who can remind an administrator
+		j.state.meta.Reason = string(why)
+		if news { // notify the user, who can remind an administrator
 			j.emitState()
 		}
 	})
@@ -251,7 +266,8 @@ func (j *joining) noMember(ctx context.Context) {
 func (j *joining) waitForApproval(ctx context.Context, reply wire.JoinReply) {
 	w := chat.Waiting{Reason: chat.WaitApproval, Away: reply.Away}
 	for _, name := range reply.Admins {
-		if name = naming.Shown(name, ""); name != "" {
+		name = naming.Shown(name, "")
+		if name != "" {
 			w.Members = append(w.Members, name)
 		}
 	}
@@ -281,7 +297,13 @@ func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 // emitState emits an event with the room's join state.
 func (j *joining) emitState() {
 	m := &j.state.meta
-	j.Host.Emit(chat.Event{Type: chat.EventRoom, Room: m.Name, RoomID: j.ID.String(), State: m.State, Waiting: chat.Waiting{Reason: chat.WaitReason(m.Reason)}})
+	j.Host.Emit(chat.Event{
+		Type:    chat.EventRoom,
+		Room:    m.Name,
+		RoomID:  j.ID.String(),
+		State:   m.State,
+		Waiting: chat.Waiting{Reason: chat.WaitReason(m.Reason)},
+	})
 }
 
 // admitted handles a successful join reply. It stores the genesis and keys, starts syncing the history, and

@@ -53,7 +53,8 @@ func (n *joinerNames) take(e *ordering.Entry, p *ordering.Payload) {
 // save adds the new names to a commit, and reports whether there are any.
 func (n *joinerNames) save(w *storage.Write) bool {
 	keys := n.unsaved
-	if n.unsaved = nil; len(keys) > 0 && w.Put == nil {
+	n.unsaved = nil
+	if len(keys) > 0 && w.Put == nil {
 		w.Put = make(map[string][]byte)
 	}
 	for _, key := range keys {

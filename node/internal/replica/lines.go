@@ -150,7 +150,8 @@ func (ls *lines) answeredFrom(ctx context.Context, w *storage.Write) (from strin
 		if x.Line == nil || x.Line.ReplyTo == nil || x.Line.Changes {
 			continue
 		}
-		if replies++; replies > maxAnswered {
+		replies++
+		if replies > maxAnswered {
 			return chat.BeforeAll
 		}
 		if row, err := ls.Host.Store.Find(ctx, ls.ID, ordering.OriginTag(x.Line.ReplyTo.Origin), x.Line.ReplyTo.Seq); err == nil {
@@ -198,7 +199,8 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	}
 	if p == nil && e.Kind.Encrypted() {
 		var err error
-		if p, err = ls.keys.Ring.Read(e); errors.Is(err, roomkey.ErrNoKey) { // the key may have arrived since e was verified
+		p, err = ls.keys.Ring.Read(e)
+		if errors.Is(err, roomkey.ErrNoKey) { // the key may have arrived since e was verified
 			l := entrytext.InPair(ls.state.pair, e, entrytext.LineOf(e, nil))
 			l.KeyID, _ = roomkey.KeyOf(e)
 			l.Changes = l.Changes && !ls.showsProfileChange(e)
@@ -377,7 +379,9 @@ func (ls *lines) AskKeys(now time.Time) {
 			missing := slices.Clone(ids)
 			for _, k := range reply.Keys {
 				asked := len(missing)
-				missing = slices.DeleteFunc(missing, func(id ordering.KeyID) bool { return id == k.ID() || id == k.ID().Short() })
+				missing = slices.DeleteFunc(missing, func(id ordering.KeyID) bool {
+					return id == k.ID() || id == k.ID().Short()
+				})
 				if len(missing) < asked {
 					w.Keys = append(w.Keys, k)
 				}

@@ -25,7 +25,9 @@ func (ks *keys) ungranted() (due []missingGrant) {
 	for _, key := range ks.Newest() {
 		l, id := missingGrant{key: key}, key.ID()
 		for _, m := range g.Members() {
-			names := func(x KeyGrant) bool { return (x.ID == id || x.ID == id.Short()) && slices.Contains(x.To, m.Device) }
+			names := func(x KeyGrant) bool {
+				return (x.ID == id || x.ID == id.Short()) && slices.Contains(x.To, m.Device)
+			}
 			if mailed && len(l.members) < ordering.MaxMembers-1 && !slices.ContainsFunc(ks.Grants, names) {
 				l.members = append(l.members, m.Device)
 			}

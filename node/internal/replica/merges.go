@@ -36,7 +36,8 @@ func (ls *lines) merged(w *storage.Write) roomview.MergedPeople {
 		if !ok || ls.state.pair != (ordering.Pair{}) || !ls.state.core.Graph().ByAdministrator(x.Entry.Ref()) {
 			continue
 		}
-		if merges, ok = merges.With(m); !ok {
+		merges, ok = merges.With(m)
+		if !ok {
 			continue
 		}
 		if w.Put == nil {

@@ -76,7 +76,14 @@ func (q *requests) Note(c Joiner, now time.Time) (refused string) {
 
 // emitRequest emits an event about the join request for local users.
 func (q *requests) emitRequest(c Joiner) {
-	q.Host.Emit(chat.Event{Type: chat.EventNewcomer, Room: q.state.meta.Name, RoomID: q.ID.String(), NodeID: c.Node, Title: c.name(), RemovedBy: q.removerOf(q.View(), c.Device)})
+	q.Host.Emit(chat.Event{
+		Type:      chat.EventNewcomer,
+		Room:      q.state.meta.Name,
+		RoomID:    q.ID.String(),
+		NodeID:    c.Node,
+		Title:     c.name(),
+		RemovedBy: q.removerOf(q.View(), c.Device),
+	})
 }
 
 // refuse records that the administrator by has refused c with c's current invite.
@@ -106,7 +113,14 @@ func (q *requests) refusedBy() (keys []ordering.InviteKey) {
 // sendRefusal notifies the other administrators that this device refused c, so that none admits c unaware of
 // the refusal.
 func (q *requests) sendRefusal(c Joiner) {
-	req := wire.JoinRequest{Room: q.ID, Invite: c.Invite, Origin: ordering.Origin{Device: c.Device}, Name: c.Node, Person: c.person, Declined: true}
+	req := wire.JoinRequest{
+		Room:     q.ID,
+		Invite:   c.Invite,
+		Origin:   ordering.Origin{Device: c.Device},
+		Name:     c.Node,
+		Person:   c.person,
+		Declined: true,
+	}
 	q.Host.Go(func(ctx context.Context) {
 		if _, err := q.sendToAdmins(ctx, req); err != nil {
 			q.Log.Debug("no administrator knows of the refusal", "err", err)
@@ -145,8 +159,12 @@ func (q *requests) show(v *roomview.View) {
 	}
 	for _, x := range list {
 		c := chat.Newcomer{
-			Name: x.name(), NodeID: x.Node, PeerID: p2p.PeerIDOf(x.Device), InvitedBy: v.Titles[by[x.Invite]],
-			Namesake: q.People.Namesake(x.name()), RemovedBy: q.removerOf(v, x.Device),
+			Name:      x.name(),
+			NodeID:    x.Node,
+			PeerID:    p2p.PeerIDOf(x.Device),
+			InvitedBy: v.Titles[by[x.Invite]],
+			Namesake:  q.People.Namesake(x.name()),
+			RemovedBy: q.removerOf(v, x.Device),
 		}
 		if x.isRefused() {
 			c.RefusedBy = v.TitleOf(x.by)

@@ -21,7 +21,13 @@ func (vs *views) notifyPairChange(old, v *roomview.View, members bool) {
 	}
 	vs.Directs.Wake()
 	if now == chat.WaitRequest && old.Room.Waiting.Reason != now {
-		vs.Host.Emit(chat.Event{Type: chat.EventRequest, Room: v.Room.Name, RoomID: v.Room.ID, Title: v.Room.Name, PersonID: v.Room.With.ID})
+		vs.Host.Emit(chat.Event{
+			Type:     chat.EventRequest,
+			Room:     v.Room.Name,
+			RoomID:   v.Room.ID,
+			Title:    v.Room.Name,
+			PersonID: v.Room.With.ID,
+		})
 	}
 }
 
@@ -45,7 +51,13 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 	if vs.state.pair == (ordering.Pair{}) {
 		return roomview.Pairing{}
 	}
-	p := roomview.Pairing{Kind: chat.Direct, Own: vs.state.pair.From, Other: vs.state.pair.To, Began: true, Linked: vs.People.Linked.Has}
+	p := roomview.Pairing{
+		Kind:   chat.Direct,
+		Own:    vs.state.pair.From,
+		Other:  vs.state.pair.To,
+		Began:  true,
+		Linked: vs.People.Linked.Has,
+	}
 	if _, asked := vs.People.KeyOf(p.Other); p.Own == p.Other {
 		p.Kind = chat.Notes
 	} else if asked && vs.state.core.Graph().Creator().Device != v.Origin.Device {

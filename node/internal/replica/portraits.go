@@ -38,7 +38,10 @@ func (o *outbox) announcePortraits() {
 		}
 		id := clientid.Portrait.ID(strconv.FormatInt(p.Version, 10))
 		if key, ok := o.People.KeyOf(a.Person); ok && p.Version > 0 {
-			s := o.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: a.Name, Text: base64.StdEncoding.EncodeToString(p.Picture)})
+			s := o.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{
+				Name: a.Name,
+				Text: base64.StdEncoding.EncodeToString(p.Picture),
+			})
 			// Ignore errors: the room may already have the picture under an earlier name, and a failed commit
 			// is retried.
 			s.Reply = func(ordering.Ref, bool, error) {}

@@ -41,7 +41,8 @@ func (ls *lines) showsProfileChange(e *ordering.Entry) bool {
 // loadProfile reads the lines that may determine the room's profile.
 func (ls *lines) loadProfile(ctx context.Context) (err error) {
 	for name, f := range map[string]*profileField{chat.RoomDescription: &ls.description, chat.RoomPicture: &ls.picture} {
-		if f.lines, err = ls.Host.Store.RoomProfileLines(ctx, ls.ID, name); err != nil {
+		f.lines, err = ls.Host.Store.RoomProfileLines(ctx, ls.ID, name)
+		if err != nil {
 			return err
 		}
 		slices.SortFunc(f.lines, func(a, b storage.Row) int { return b.Key().Compare(a.Key()) })

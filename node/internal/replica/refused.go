@@ -39,7 +39,11 @@ func (j *joining) saveRefusal(now time.Time) error {
 	j.Looks = RetrySchedule{Since: now, Next: now.Add(minRefusalPoll), Until: now.Add(RefusalPollDuration)}
 	m := j.state.meta
 	until := binary.BigEndian.AppendUint64(nil, uint64(j.Looks.Until.UnixMilli()))
-	return j.Host.Store.Commit(context.WithoutCancel(j.state.ctx), &storage.Write{Room: j.ID, Meta: &m, Put: map[string][]byte{host.SettingLooks + j.ID.String(): until}})
+	return j.Host.Store.Commit(context.WithoutCancel(j.state.ctx), &storage.Write{
+		Room: j.ID,
+		Meta: &m,
+		Put:  map[string][]byte{host.SettingLooks + j.ID.String(): until},
+	})
 }
 
 // loadRefusal restores the polling schedule of a refused device at startup. The first poll is due at once.

@@ -190,7 +190,13 @@ func (vs *views) emitRemoved(old *roomview.View) {
 	if old == nil || old.Removed || !v.Removed || v.Meta.State != string(chat.Joined) {
 		return
 	}
-	vs.Host.Emit(chat.Event{Type: chat.EventRoom, Room: v.Meta.Name, RoomID: vs.ID.String(), State: chat.StateRemoved, Waiting: v.WaitingWith(chat.WaitRemoved)})
+	vs.Host.Emit(chat.Event{
+		Type:    chat.EventRoom,
+		Room:    v.Meta.Name,
+		RoomID:  vs.ID.String(),
+		State:   chat.StateRemoved,
+		Waiting: v.WaitingWith(chat.WaitRemoved),
+	})
 }
 
 // loadRemoval reads what learnRemoval stored.

@@ -323,7 +323,8 @@ func (l *orphans) copyOf(ctx context.Context, e *ordering.Entry) (s *PendingEntr
 	case e.Kind == ordering.LineLeft && l.leaving.exists(): // leaving again writes a new one
 		return nil, false, nil
 	default:
-		if s.Payload, err = l.keys.Ring.Decrypt(e); err != nil {
+		s.Payload, err = l.keys.Ring.Decrypt(e)
+		if err != nil {
 			l.Log.Warn("cannot say again what cannot be opened", "entry", e.ID().String(), "err", err)
 			return nil, false, nil
 		}

@@ -105,12 +105,16 @@ type peerSessions map[ordering.DeviceKey]uint64
 // New returns a room that is not loaded yet. The fields of e must not change afterwards.
 func New(e *Env, meta storage.Room) *Room {
 	r := &Room{
-		Env: e, ID: meta.ID, Log: e.Host.Log.With("room", meta.ID.String()[:8]),
+		Env:    e,
+		ID:     meta.ID,
+		Log:    e.Host.Log.With("room", meta.ID.String()[:8]),
 		shared: &shared{ctx: context.Background(), meta: meta, device: e.Host.Device},
 		calls:  &callQueue{inbox: make(chan func(), inboxSize), done: make(chan struct{}), count: e.Host.Count},
 		peers:  make(peerSessions),
 		news:   peerNews{added: wake.New()},
-		served: &fetchlimit.Limiter{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
+		served: &fetchlimit.Limiter{Measure: func(ctx context.Context) (int, error) {
+			return e.Host.Store.Size(ctx, meta.ID)
+		}},
 	}
 	r.Deletes.Store(1)
 	r.buildComponents()
@@ -120,55 +124,151 @@ func New(e *Env, meta storage.Room) *Room {
 // buildComponents creates the components. Each depends only on components that are created before it.
 func (r *Room) buildComponents() {
 	r.keys = &keys{state: r.shared}
-	r.pending = &pendingChanges{ID: r.ID, store: r.Host.Store, state: r.shared, titles: make(map[ordering.EntryID]*title)}
+	r.pending = &pendingChanges{
+		ID:     r.ID,
+		store:  r.Host.Store,
+		state:  r.shared,
+		titles: make(map[ordering.EntryID]*title),
+	}
 	r.strangers = &strangers{
-		ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared,
-		introduced: make(map[ordering.DeviceKey]uint64), expelled: make(map[ordering.DeviceKey]uint64),
-		Vouched: make(map[ordering.DeviceKey]voucher), appointed: make(map[ordering.DeviceKey]voucher),
+		ID:         r.ID,
+		Host:       r.Host,
+		Log:        r.Log,
+		state:      r.shared,
+		introduced: make(map[ordering.DeviceKey]uint64),
+		expelled:   make(map[ordering.DeviceKey]uint64),
+		Vouched:    make(map[ordering.DeviceKey]voucher),
+		appointed:  make(map[ordering.DeviceKey]voucher),
 		rejections: make(map[ordering.DeviceKey]rejection),
 	}
-	r.separation = &separation{ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared, peers: r.peers, Tracker: partition.NewTracker()}
+	r.separation = &separation{
+		ID:      r.ID,
+		Host:    r.Host,
+		Log:     r.Log,
+		state:   r.shared,
+		peers:   r.peers,
+		Tracker: partition.NewTracker(),
+	}
 	r.requests = &requests{
-		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, View: r.View,
-		List: make(map[ordering.DeviceKey]request),
+		ID:     r.ID,
+		Host:   r.Host,
+		People: r.People,
+		Log:    r.Log,
+		state:  r.shared,
+		View:   r.View,
+		List:   make(map[ordering.DeviceKey]request),
 	}
 	r.lines = &lines{
-		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
-		View: r.View, committed: r.committed, decrypted: r.handleLateEdits,
-		keys:   r.keys,
-		Wanted: make(map[ordering.KeyID]*KeyRetry), shownMembersVersion: -1,
+		ID:                  r.ID,
+		Host:                r.Host,
+		People:              r.People,
+		Log:                 r.Log,
+		state:               r.shared,
+		calls:               r.calls,
+		peers:               r.peers,
+		View:                r.View,
+		committed:           r.committed,
+		decrypted:           r.handleLateEdits,
+		keys:                r.keys,
+		Wanted:              make(map[ordering.KeyID]*KeyRetry),
+		shownMembersVersion: -1,
 	}
 	r.presence = &presence{
-		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers, settings: &r.settings,
-		View:  r.View,
-		lines: r.lines,
-		Book:  receipts.NewBook(),
+		ID:       r.ID,
+		Host:     r.Host,
+		People:   r.People,
+		Log:      r.Log,
+		state:    r.shared,
+		calls:    r.calls,
+		peers:    r.peers,
+		settings: &r.settings,
+		View:     r.View,
+		lines:    r.lines,
+		Book:     receipts.NewBook(),
 	}
 	r.outbox = &outbox{
-		ID: r.ID, Host: r.Host, People: r.People, Metrics: r.Metrics, Log: r.Log, state: r.shared, peers: r.peers, View: r.View,
-		keys: r.keys, lines: r.lines,
+		ID:      r.ID,
+		Host:    r.Host,
+		People:  r.People,
+		Metrics: r.Metrics,
+		Log:     r.Log,
+		state:   r.shared,
+		peers:   r.peers,
+		View:    r.View,
+		keys:    r.keys,
+		lines:   r.lines,
 	}
-	r.transfers = &transfers{ID: r.ID, Host: r.Host, Siblings: r.Siblings, Log: r.Log, state: r.shared, calls: r.calls, keys: r.keys}
+	r.transfers = &transfers{
+		ID:       r.ID,
+		Host:     r.Host,
+		Siblings: r.Siblings,
+		Log:      r.Log,
+		state:    r.shared,
+		calls:    r.calls,
+		keys:     r.keys,
+	}
 	r.leaving = &pendingLeave{ID: r.ID, store: r.Host.Store}
 	r.orphans = &orphans{
-		ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared, calls: r.calls,
-		keys: r.keys, pending: r.pending, outbox: r.outbox, transfers: r.transfers, leaving: r.leaving,
+		ID:        r.ID,
+		Host:      r.Host,
+		Log:       r.Log,
+		state:     r.shared,
+		calls:     r.calls,
+		keys:      r.keys,
+		pending:   r.pending,
+		outbox:    r.outbox,
+		transfers: r.transfers,
+		leaving:   r.leaving,
 	}
 	r.sharing = &sharing{
-		ID: r.ID, Host: r.Host, state: r.shared, peers: r.peers, View: r.View,
-		strangers: r.strangers, presence: r.presence, separation: r.separation,
+		ID:         r.ID,
+		Host:       r.Host,
+		state:      r.shared,
+		peers:      r.peers,
+		View:       r.View,
+		strangers:  r.strangers,
+		presence:   r.presence,
+		separation: r.separation,
 	}
 	r.views = &views{
-		onAgreed: r.agreed, ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Directs: r.Directs, state: r.shared, settings: &r.settings,
-		view:  &r.view,
-		lines: r.lines, strangers: r.strangers, presence: r.presence, separation: r.separation, requests: r.requests, leaving: r.leaving,
-		fullAt: make(map[ordering.DeviceKey]roomview.Space),
+		onAgreed:   r.agreed,
+		ID:         r.ID,
+		Host:       r.Host,
+		People:     r.People,
+		Siblings:   r.Siblings,
+		Directs:    r.Directs,
+		state:      r.shared,
+		settings:   &r.settings,
+		view:       &r.view,
+		lines:      r.lines,
+		strangers:  r.strangers,
+		presence:   r.presence,
+		separation: r.separation,
+		requests:   r.requests,
+		leaving:    r.leaving,
+		fullAt:     make(map[ordering.DeviceKey]roomview.Space),
 	}
 	r.joining = &joining{
-		ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
-		View: r.View, Knows: r.Knows, saveMeta: r.saveMeta, dropIfReplaced: func(ctx context.Context) bool { return r.Directs.DropIfReplaced(ctx, r) },
-		lines: r.lines, pending: r.pending, outbox: r.outbox, transfers: r.transfers, orphans: r.orphans, sharing: r.sharing, views: r.views,
-		strangers: r.strangers,
+		ID:             r.ID,
+		Host:           r.Host,
+		People:         r.People,
+		Siblings:       r.Siblings,
+		Log:            r.Log,
+		state:          r.shared,
+		calls:          r.calls,
+		peers:          r.peers,
+		View:           r.View,
+		Knows:          r.Knows,
+		saveMeta:       r.saveMeta,
+		dropIfReplaced: func(ctx context.Context) bool { return r.Directs.DropIfReplaced(ctx, r) },
+		lines:          r.lines,
+		pending:        r.pending,
+		outbox:         r.outbox,
+		transfers:      r.transfers,
+		orphans:        r.orphans,
+		sharing:        r.sharing,
+		views:          r.views,
+		strangers:      r.strangers,
 	}
 }
 

@@ -81,10 +81,12 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 		if err != nil {
 			return err
 		}
-		if *a.to.Outcome = a.Outcome; a.Err == nil {
+		*a.to.Outcome = a.Outcome
+		if a.Err == nil {
 			r.Metrics.Tentative.Observe(r.Host.Since(began).Seconds())
 		}
-		if pause = a.pause; a.Err == nil && a.to.Final != nil {
+		pause = a.pause
+		if a.Err == nil && a.to.Final != nil {
 			r.awaitFinal(ctx, a.to.PendingEntry, &a.to.Outcome.Sent)
 			pause = nil
 		}

@@ -134,7 +134,8 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			return
 		}
 		err := r.core.Receive(r.Host.Now(), from, v)
-		if r.transfers.refused(err); err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
+		r.transfers.refused(err)
+		if err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
 			r.joining.showEarly(v)
 		}
 		o := &r.View().Order
@@ -166,7 +167,8 @@ func (t *transfers) fetch(f core.Fetch) {
 					t.pulled = t.Host.Now()
 					err := t.state.core.Pulled(t.pulled, f.From, v)
 					t.refused(err)
-					if useless++; err == nil {
+					useless++
+					if err == nil {
 						useless = 0
 					}
 					if useless >= maxUseless || !t.state.core.FetchesFrom(f.From) {
@@ -211,7 +213,8 @@ func (t *transfers) CheckRuns(cancel func(), take func(ordering.Verified) error)
 			if failed != nil {
 				continue
 			}
-			if failed = run.err; failed == nil {
+			failed = run.err
+			if failed == nil {
 				failed = take(run.Verified)
 			}
 			if failed != nil {

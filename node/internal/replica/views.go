@@ -59,8 +59,16 @@ func (vs *views) publish() {
 		vs.strangers.endVouching()
 	}
 	v := &roomview.View{
-		Meta: vs.state.meta, Approval: vs.approval, Entries: g.Have().Count(), Parked: g.Parked(), Refused: maps.Clone(g.Refused()),
-		Self: vs.state.isMember(), Kept: vs.Host.Mailbox, Origin: vs.state.self, Order: vs.state.core.Order(), Readers: vs.presence.durable,
+		Meta:     vs.state.meta,
+		Approval: vs.approval,
+		Entries:  g.Have().Count(),
+		Parked:   g.Parked(),
+		Refused:  maps.Clone(g.Refused()),
+		Self:     vs.state.isMember(),
+		Kept:     vs.Host.Mailbox,
+		Origin:   vs.state.self,
+		Order:    vs.state.core.Order(),
+		Readers:  vs.presence.durable,
 	}
 	if v.Entries == 0 {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
@@ -113,7 +121,9 @@ func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 	vs.shownLinks, vs.shownPeers = version, peers
 	v.Connected = slices.DeleteFunc(slices.Clone(peers), vs.Host.Connections.Silent)
 	v.Heard, v.Seen = v.OnlineViaPeers(&vs.Host.Connections), vs.separation.Seen()
-	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d) })
+	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool {
+		return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d)
+	})
 }
 
 // notifyChanges notifies readers of the differences between old and v.
@@ -158,7 +168,9 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.NameOwners = v.AssignNames(vs.state.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
 	v.Claimants = maps.Clone(vs.lines.claims.claimant)
-	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string { return vs.lines.joiners.of(g, d) })
+	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string {
+		return vs.lines.joiners.of(g, d)
+	})
 	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
 	v.NameMailboxes()
 	v.Member = make(map[ordering.DeviceKey]bool)
@@ -214,11 +226,23 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 // fillSummary fills in v.Room, the summary shown in room lists.
 func (vs *views) fillSummary(v *roomview.View) {
 	v.Room = chat.Room{
-		ID: vs.ID.String(), Name: v.Meta.Name, Order: v.KnownOrder(),
-		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(), Phones: v.Room.Phones,
-		Members: len(v.Member) - len(v.Firsts), Online: v.Present() - v.OnlineTwice(), FinalIndex: v.Order.FinalIndex,
-		Settings: *vs.settings, Merges: vs.separation.Merges, Rules: v.Rules, Timer: v.Timer, Description: v.Profile.Description,
-		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool { return !v.Member[o.Device] })),
+		ID:          vs.ID.String(),
+		Name:        v.Meta.Name,
+		Order:       v.KnownOrder(),
+		State:       chat.RoomState(v.Meta.State),
+		Waiting:     v.Waiting(),
+		Phones:      v.Room.Phones,
+		Members:     len(v.Member) - len(v.Firsts),
+		Online:      v.Present() - v.OnlineTwice(),
+		FinalIndex:  v.Order.FinalIndex,
+		Settings:    *vs.settings,
+		Merges:      vs.separation.Merges,
+		Rules:       v.Rules,
+		Timer:       v.Timer,
+		Description: v.Profile.Description,
+		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool {
+			return !v.Member[o.Device]
+		})),
 	}
 	if v.Self {
 		v.Room.Online++

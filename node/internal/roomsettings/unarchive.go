@@ -66,7 +66,8 @@ func bringBack(ctx context.Context, r *replica.Room, lines *history.History) err
 			return err
 		}
 		for i := range rows {
-			if after = rows[i].Arrival; !rows[i].Kind.Said() {
+			after = rows[i].Arrival
+			if !rows[i].Kind.Said() {
 				continue
 			}
 			if m := lines.MessageOf(ctx, r, rows[i]); (!m.Mine || m.Bot) && !m.Blocked {

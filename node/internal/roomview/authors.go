@@ -203,7 +203,8 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 			return a.Marks&storage.AuthorPhone == 0 && (ref == v.Names[d] || ref == v.Titles[d])
 		},
 	} {
-		if called = v.Writers(match); len(called) > 0 {
+		called = v.Writers(match)
+		if len(called) > 0 {
 			break
 		}
 	}

@@ -11,7 +11,8 @@ func ChangedRange(a, b []uint64) (first, last uint64) {
 		if a[i] == b[i] {
 			continue
 		}
-		if last = max(a[i], b[i]); first == 0 {
+		last = max(a[i], b[i])
+		if first == 0 {
 			first = min(a[i], b[i]) + 1
 		}
 	}

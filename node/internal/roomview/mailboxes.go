@@ -57,8 +57,12 @@ func (v *View) ShowMailboxes(space map[ordering.DeviceKey]Space) {
 	for _, b := range v.Mailboxes {
 		if d := b.Device; !b.Former {
 			v.Room.Mailboxes = append(v.Room.Mailboxes, chat.Mailbox{
-				Name: v.TitleOf(d), PeerID: p2p.PeerIDOf(d), Online: v.IsOnline(d), Full: space[d].Full, Settles: slices.Contains(v.Settlers, d),
-				Votes: slices.ContainsFunc(v.Order.Voters, func(o ordering.Origin) bool { return o.Device == d }),
+				Name:    v.TitleOf(d),
+				PeerID:  p2p.PeerIDOf(d),
+				Online:  v.IsOnline(d),
+				Full:    space[d].Full,
+				Settles: slices.Contains(v.Settlers, d),
+				Votes:   slices.ContainsFunc(v.Order.Voters, func(o ordering.Origin) bool { return o.Device == d }),
 			})
 		}
 	}

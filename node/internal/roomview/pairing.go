@@ -58,7 +58,9 @@ func (v *View) Bars(d ordering.DeviceKey) bool { return v != nil && v.Pair.Block
 // Over reports whether the other person has left a direct conversation, or refused it.
 func (v *View) Over() bool {
 	theirs := func(former bool) bool {
-		return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Former == former && !v.Ours(m.Device) })
+		return slices.ContainsFunc(v.Members, func(m dag.Member) bool {
+			return m.Former == former && !v.Ours(m.Device)
+		})
 	}
 	return v.Pair.Kind == chat.Direct && theirs(true) && !theirs(false)
 }
@@ -74,7 +76,8 @@ func (v *View) LacksOtherPerson() bool {
 func (v *View) ShowPair() {
 	c := &v.Room
 	c.Kind, c.Admin, c.LoneAdmin, c.Merges, c.Rules = v.Pair.Kind, false, false, nil, nil
-	if c.Online = 1; slices.ContainsFunc(v.Online, func(d ordering.DeviceKey) bool { return v.Member[d] && !v.Ours(d) }) {
+	c.Online = 1
+	if slices.ContainsFunc(v.Online, func(d ordering.DeviceKey) bool { return v.Member[d] && !v.Ours(d) }) {
 		c.Online++
 	}
 	for d, seen := range v.Seen {

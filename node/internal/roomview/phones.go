@@ -114,7 +114,8 @@ func (ps *Phones) next(known *Phone, a storage.Author, judge func(storage.Author
 	if moved {
 		p.Devices = append(slices.Clip(p.Devices), a.Device)
 	}
-	if a.Marks = marks; p.Name == a.Name {
+	a.Marks = marks
+	if p.Name == a.Name {
 		a.Namesake = p.Namesake
 	} else {
 		if judge != nil {

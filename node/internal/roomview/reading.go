@@ -16,7 +16,9 @@ func OnePerPerson(list []Reader) []Reader {
 		return cmp.Or(bytes.Compare(a.Key[:], b.Key[:]), cmp.Compare(b.UpTo, a.UpTo), cmp.Compare(a.Name, b.Name))
 	})
 	list = slices.CompactFunc(list, func(a, b Reader) bool { return a.Key == b.Key })
-	slices.SortFunc(list, func(a, b Reader) int { return cmp.Or(cmp.Compare(a.Name, b.Name), bytes.Compare(a.Key[:], b.Key[:])) })
+	slices.SortFunc(list, func(a, b Reader) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), bytes.Compare(a.Key[:], b.Key[:]))
+	})
 	return list
 }
 

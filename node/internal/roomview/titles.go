@@ -19,7 +19,9 @@ import (
 // device's name.
 func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.Vector, given func(ordering.DeviceKey) string) map[ordering.DeviceKey]string {
 	byClaim := slices.Clone(v.Members) // in order of admission
-	slices.SortStableFunc(byClaim, func(a, b dag.Member) int { return cmp.Compare(v.claim(ctx, ps, &a), v.claim(ctx, ps, &b)) })
+	slices.SortStableFunc(byClaim, func(a, b dag.Member) int {
+		return cmp.Compare(v.claim(ctx, ps, &a), v.claim(ctx, ps, &b))
+	})
 	titles, taken := make(map[ordering.DeviceKey]string, len(v.Members)), make(map[string]bool, len(v.Members))
 	for _, m := range byClaim {
 		title := cmp.Or(given(m.Device), v.Names[m.Device])

@@ -317,7 +317,9 @@ func (v *View) ShouldProgress() bool {
 		return false
 	}
 	full := func(d ordering.DeviceKey) bool {
-		return slices.ContainsFunc(v.Room.Mailboxes, func(b chat.Mailbox) bool { return b.Full == chat.FullForAll && b.PeerID == p2p.PeerIDOf(d) })
+		return slices.ContainsFunc(v.Room.Mailboxes, func(b chat.Mailbox) bool {
+			return b.Full == chat.FullForAll && b.PeerID == p2p.PeerIDOf(d)
+		})
 	}
 	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Connected), full))
 	return len(away) == 0

@@ -24,7 +24,12 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 	admin, explained := v.Private() || v.Room.Admin, false
 	away, enough := v.VotersAway(v.Online)
 	for _, d := range rp.dropped(v) {
-		w := chat.Warning{Kind: chat.WarnMailboxDropped, Members: []string{v.TitleOf(d)}, PeerID: p2p.PeerIDOf(d), Admin: admin}
+		w := chat.Warning{
+			Kind:    chat.WarnMailboxDropped,
+			Members: []string{v.TitleOf(d)},
+			PeerID:  p2p.PeerIDOf(d),
+			Admin:   admin,
+		}
 		if slices.ContainsFunc(away, func(o ordering.Origin) bool { return o.Device == d }) {
 			w.Enough, explained = enough, len(away) == 1
 		}
@@ -36,8 +41,14 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 		names := v.TitlesOf(away)
 		first := away[slices.IndexFunc(away, func(o ordering.Origin) bool { return v.TitleOf(o.Device) == names[0] })].Device
 		all = append(all, chat.Warning{
-			Kind: chat.WarnMailboxAway, Members: names, PeerID: p2p.PeerIDOf(first), Enough: enough, Admin: admin, Member: v.Member[first],
-			Time: rp.Outages.length(first, now), DNSName: rp.dnsNameOf(first),
+			Kind:    chat.WarnMailboxAway,
+			Members: names,
+			PeerID:  p2p.PeerIDOf(first),
+			Enough:  enough,
+			Admin:   admin,
+			Member:  v.Member[first],
+			Time:    rp.Outages.length(first, now),
+			DNSName: rp.dnsNameOf(first),
 		})
 	case !v.Private() && len(v.Settlers) == 0:
 		if since := rp.waitingSince(ctx, v); !since.IsZero() && now.Sub(since) >= adviseAfter {
@@ -52,7 +63,9 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 
 // fullMailboxes returns a warning for each mailbox of a room that lacks space.
 func fullMailboxes(v *roomview.View) (all []chat.Warning) {
-	stuck, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), func(d ordering.DeviceKey) bool { return v.Space[d].Full == chat.FullForAll }))
+	stuck, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), func(d ordering.DeviceKey) bool {
+		return v.Space[d].Full == chat.FullForAll
+	}))
 	for _, b := range v.Mailboxes {
 		if space := v.Space[b.Device]; space.Full != "" && !b.Former {
 			w := space.Warning(slices.ContainsFunc(stuck, func(o ordering.Origin) bool { return o.Device == b.Device }))
@@ -86,7 +99,10 @@ func settlersAre(v *roomview.View, voters []ordering.Origin) bool {
 
 // waitingSince returns when the first tentative line arrived at this node, or zero if that is unknown.
 func (rp *Reporter) waitingSince(ctx context.Context, v *roomview.View) (arrived time.Time) {
-	rows, _, _, err := rp.host.Store.Page(ctx, v.Meta.ID, storage.Query{After: storage.FinalPlace(v.Order.FinalIndex), Limit: 1})
+	rows, _, _, err := rp.host.Store.Page(ctx, v.Meta.ID, storage.Query{
+		After: storage.FinalPlace(v.Order.FinalIndex),
+		Limit: 1,
+	})
 	if err == nil && len(rows) > 0 {
 		_, arrived, _ = rp.host.Store.Entry(ctx, v.Meta.ID, rows[0].ID)
 	}

@@ -36,7 +36,8 @@ func (o *Outages) Check(now time.Time, h *host.Host, rooms []*replica.Room) {
 		if o.since == nil {
 			o.since = make(map[ordering.DeviceKey]time.Time)
 		}
-		if o.since[d] = old[d]; o.since[d].IsZero() {
+		o.since[d] = old[d]
+		if o.since[d].IsZero() {
 			o.since[d] = now
 		}
 	}
@@ -87,8 +88,13 @@ func (rp *Reporter) UnreachedMailboxes(ctx context.Context, given []chat.Warning
 				continue
 			}
 			all = append(all, chat.Warning{
-				Kind: chat.WarnMailboxUnreached, Room: v.Room.Name, RoomID: v.Room.ID, Members: []string{v.TitleOf(b.Device)},
-				PeerID: id, Time: length, DNSName: rp.dnsNameOf(b.Device),
+				Kind:    chat.WarnMailboxUnreached,
+				Room:    v.Room.Name,
+				RoomID:  v.Room.ID,
+				Members: []string{v.TitleOf(b.Device)},
+				PeerID:  id,
+				Time:    length,
+				DNSName: rp.dnsNameOf(b.Device),
 			})
 		}
 	}

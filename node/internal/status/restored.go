@@ -26,7 +26,13 @@ func restoreWarnings(v *roomview.View, tracked bool) []chat.Warning {
 	case !v.Inside() || v.Kept:
 		return nil
 	case v.Room.Waiting.Restored:
-		return []chat.Warning{{Kind: chat.WarnOldVoter, Room: v.Room.Name, RoomID: v.Room.ID, Members: v.Room.Waiting.Members, Creator: v.RequireCreator("") == nil}}
+		return []chat.Warning{{
+			Kind:    chat.WarnOldVoter,
+			Room:    v.Room.Name,
+			RoomID:  v.Room.ID,
+			Members: v.Room.Waiting.Members,
+			Creator: v.RequireCreator("") == nil,
+		}}
 	case len(old) > 0:
 		w.Kind, who = chat.WarnMailboxRestored, old
 		w.Admin, w.Member = v.Private() || v.Room.Admin, v.Member[old[0].Device]
@@ -51,7 +57,9 @@ func replacedSettlers(v *roomview.View) []ordering.Origin {
 		})
 	}
 	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), renewed))
-	return slices.DeleteFunc(away, func(o ordering.Origin) bool { return !renewed(o.Device) || !settlersAre(v, []ordering.Origin{o}) })
+	return slices.DeleteFunc(away, func(o ordering.Origin) bool {
+		return !renewed(o.Device) || !settlersAre(v, []ordering.Origin{o})
+	})
 }
 
 // lacksVote reports whether this node is a designated voter without a vote, while the room has tentative

@@ -50,17 +50,26 @@ func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
 		return chat.Status{}, host.ErrPhone
 	}
 	s := chat.Status{
-		NodeID: rp.host.NodeID, PeerID: rp.host.PeerID(), Version: rp.version, Uptime: rp.host.Since(rp.Started),
-		Addrs: rp.host.Net.Addrs(), Peers: rp.PeerList(), Refused: make(map[string]uint64), Disk: "ok", Relay: chat.Relaying(rp.host.Net.Relaying()),
+		NodeID:  rp.host.NodeID,
+		PeerID:  rp.host.PeerID(),
+		Version: rp.version,
+		Uptime:  rp.host.Since(rp.Started),
+		Addrs:   rp.host.Net.Addrs(),
+		Peers:   rp.PeerList(),
+		Refused: make(map[string]uint64),
+		Disk:    "ok",
+		Relay:   chat.Relaying(rp.host.Net.Relaying()),
 	}
 	if rp.host.DiskFails() {
 		s.Disk = InWords(rp.host.DiskError())
 	}
 	var err error
-	if s.Used, s.Free, err = storage.Space(rp.host.Dir); err != nil {
+	s.Used, s.Free, err = storage.Space(rp.host.Dir)
+	if err != nil {
 		return s, err
 	}
-	if s.Unconverted, err = rp.host.Store.Unconverted(ctx); err != nil {
+	s.Unconverted, err = rp.host.Store.Unconverted(ctx)
+	if err != nil {
 		return s, err
 	}
 	if reachable, known := rp.host.Net.Outside(); reachable {
@@ -101,12 +110,23 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 		return chat.RoomStatus{}, err
 	}
 	s := chat.RoomStatus{
-		Name: v.Meta.Name, ID: r.ID.String(), Order: v.KnownOrder(), State: chat.RoomState(v.Meta.State),
-		Epoch: v.Order.Epoch, Term: v.Order.Term, FinalIndex: v.Order.FinalIndex,
-		OrderHash: r.ID.String(), // the hash of an empty final list is the room id
-		Tentative: tentative, Clocks: make(map[string]uint64), Parked: v.Parked, Diverged: v.Order.Diverged,
-		View: v.NamesOf(v.Order.View), Voters: v.NamesOf(v.Order.Voters), WaitingFor: v.AwaitedNames(),
-		Forked: v.NamesOf(v.Order.Forks), Titles: make(map[string]string),
+		Name:       v.Meta.Name,
+		ID:         r.ID.String(),
+		Order:      v.KnownOrder(),
+		State:      chat.RoomState(v.Meta.State),
+		Epoch:      v.Order.Epoch,
+		Term:       v.Order.Term,
+		FinalIndex: v.Order.FinalIndex,
+		OrderHash:  r.ID.String(), // the hash of an empty final list is the room id
+		Tentative:  tentative,
+		Clocks:     make(map[string]uint64),
+		Parked:     v.Parked,
+		Diverged:   v.Order.Diverged,
+		View:       v.NamesOf(v.Order.View),
+		Voters:     v.NamesOf(v.Order.Voters),
+		WaitingFor: v.AwaitedNames(),
+		Forked:     v.NamesOf(v.Order.Forks),
+		Titles:     make(map[string]string),
 	}
 	for d, name := range v.Names {
 		s.Titles[name] = v.Titles[d]
@@ -120,9 +140,19 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 	if v.Order.Leader != (ordering.Origin{}) {
 		s.Leader, s.Leads = v.NameOf(v.Order.Leader), v.Order.Leader == v.Origin
 	}
-	s.Replicas = append(s.Replicas, chat.Replica{NodeID: rp.host.NodeID, FinalIndex: v.Order.FinalIndex, OrderHash: s.OrderHash, Diverged: v.Order.Diverged > 0})
+	s.Replicas = append(s.Replicas, chat.Replica{
+		NodeID:     rp.host.NodeID,
+		FinalIndex: v.Order.FinalIndex,
+		OrderHash:  s.OrderHash,
+		Diverged:   v.Order.Diverged > 0,
+	})
 	for _, p := range v.Order.Replicas {
-		s.Replicas = append(s.Replicas, chat.Replica{NodeID: v.NameOf(p.Origin), FinalIndex: p.FinalIndex, OrderHash: p.OrderHash.String(), Diverged: p.Diverged})
+		s.Replicas = append(s.Replicas, chat.Replica{
+			NodeID:     v.NameOf(p.Origin),
+			FinalIndex: p.FinalIndex,
+			OrderHash:  p.OrderHash.String(),
+			Diverged:   p.Diverged,
+		})
 	}
 	clocks, err := replica.Inspect(ctx, r, func(c *core.Core) map[ordering.Origin]uint64 {
 		g := c.Graph()
@@ -188,7 +218,9 @@ func (rp *Reporter) PeerList() []chat.Peer {
 		}
 		list = append(list, c)
 	}
-	slices.SortFunc(list, func(a, b chat.Peer) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.PeerID, b.PeerID)) })
+	slices.SortFunc(list, func(a, b chat.Peer) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.PeerID, b.PeerID))
+	})
 	return list
 }
 
@@ -230,8 +262,14 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 			continue
 		}
 		c := chat.Member{
-			Name: v.Names[m.Device], Title: v.Titles[m.Device], PeerID: p2p.PeerIDOf(m.Device), Fingerprint: m.Device.Fingerprint(),
-			Creator: m.Creator || m.Device == v.Founder, Admin: m.Admin, Self: m.Device == rp.host.Device, Settles: slices.Contains(v.Settlers, m.Device),
+			Name:        v.Names[m.Device],
+			Title:       v.Titles[m.Device],
+			PeerID:      p2p.PeerIDOf(m.Device),
+			Fingerprint: m.Device.Fingerprint(),
+			Creator:     m.Creator || m.Device == v.Founder,
+			Admin:       m.Admin,
+			Self:        m.Device == rp.host.Device,
+			Settles:     slices.Contains(v.Settlers, m.Device),
 		}
 		if first, linked := v.Firsts[m.Device]; linked {
 			c.LinkedTo = p2p.PeerIDOf(first)
@@ -308,7 +346,9 @@ func (rp *Reporter) links(v *roomview.View) []chat.Link {
 	for _, l := range all {
 		list = append(list, l)
 	}
-	slices.SortFunc(list, func(a, b chat.Link) int { return cmp.Or(strings.Compare(a.A, b.A), strings.Compare(a.B, b.B)) })
+	slices.SortFunc(list, func(a, b chat.Link) int {
+		return cmp.Or(strings.Compare(a.A, b.A), strings.Compare(a.B, b.B))
+	})
 	return list
 }
 

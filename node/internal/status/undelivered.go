@@ -25,7 +25,9 @@ func (rp *Reporter) undeliveredWarnings(ctx context.Context, v *roomview.View) [
 	timerTime, date := rp.host.TimerClock.Read().Time, rp.host.Now().UnixMilli()
 	ttl := undeliveredWarningTTL.Milliseconds()
 	failed, err := rp.host.Store.UndeliveredSince(ctx, v.Meta.ID, min(timerTime, date)-ttl)
-	failed = slices.DeleteFunc(failed, func(u storage.Undelivered) bool { return u.NotedMS > date && u.NotedMS < timerTime-ttl })
+	failed = slices.DeleteFunc(failed, func(u storage.Undelivered) bool {
+		return u.NotedMS > date && u.NotedMS < timerTime-ttl
+	})
 	if err != nil && ctx.Err() == nil {
 		rp.host.Log.Warn("could not read which messages were not delivered", "room", v.Meta.ID, "err", err)
 	}

@@ -54,7 +54,8 @@ func (l *Lane) Write(w io.Writer, b []byte, patience time.Duration) (written int
 			return written, err
 		}
 		n, err = w.Write(b[written : written+n])
-		if written += n; err != nil {
+		written += n
+		if err != nil {
 			return written, err
 		}
 		l.probeAfterStep()
@@ -117,7 +118,8 @@ func (l *Lane) probe() {
 	l.mu.Unlock()
 	if echo == nil {
 		var err error
-		if echo, err = l.open(); err != nil {
+		echo, err = l.open()
+		if err != nil {
 			l.ended(false)
 			return
 		}

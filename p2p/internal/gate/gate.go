@@ -60,7 +60,8 @@ func (g *Gate) Enter(d ordering.DeviceKey, known bool) (release func(), ok bool)
 		defer g.mu.Unlock()
 		g.total--
 		g.strangers -= stranger
-		if g.in[d]--; g.in[d] == 0 {
+		g.in[d]--
+		if g.in[d] == 0 {
 			delete(g.in, d)
 		}
 	}, true

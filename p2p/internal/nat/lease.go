@@ -31,7 +31,8 @@ func newLease(r router, ports []port) *lease {
 func (l *lease) renew(ctx context.Context) (err error) {
 	requests, cancel := context.WithTimeout(ctx, renewTimeout)
 	defer cancel()
-	if l.ip, err = l.router.externalIP(requests); err != nil {
+	l.ip, err = l.router.externalIP(requests)
+	if err != nil {
 		return fmt.Errorf("nat: read the external address: %w", err)
 	}
 	var refusals error

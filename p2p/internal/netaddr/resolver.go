@@ -77,7 +77,8 @@ func (r *Resolver) start(name string) *lookup {
 		default:
 			return last
 		}
-		if l.ips = last.ips; len(l.ips) > 0 {
+		l.ips = last.ips
+		if len(l.ips) > 0 {
 			wait = renewalWait
 		}
 	} else if len(r.names) >= maxLookups {

@@ -68,7 +68,13 @@ func Read() (s State) {
 			if err != nil || kind > Physical && p.Addr().Is6() && p.Addr().IsLinkLocalUnicast() { // every container adds such an address
 				continue
 			}
-			a := Addr{Prefix: p, Interface: i.Index, Kind: kind, Tunnelled: kind == Tunnel, Running: i.Flags&net.FlagRunning != 0}
+			a := Addr{
+				Prefix:    p,
+				Interface: i.Index,
+				Kind:      kind,
+				Tunnelled: kind == Tunnel,
+				Running:   i.Flags&net.FlagRunning != 0,
+			}
 			if gateway, is := gateways[p.Addr()]; is && kind != Loopback {
 				a.Kind, a.Gateway = Default, gateway
 			}

@@ -197,7 +197,8 @@ func (o *Queue) drop(hint *list.Element) *wire.Room {
 	f := o.queue.Remove(o.pushes.Remove(hint).(*list.Element)).(*wire.Room)
 	size := BulkBytes(f)
 	o.bytes -= size
-	if o.bytesOf[f.Room] -= size; o.bytesOf[f.Room] == 0 {
+	o.bytesOf[f.Room] -= size
+	if o.bytesOf[f.Room] == 0 {
 		delete(o.bytesOf, f.Room)
 	}
 	return f

@@ -46,8 +46,10 @@ func Options(writeWait time.Duration, sockets Sockets) []libp2p.Option {
 // one hour ago, so computers whose clocks differ by more would reject each other.
 func timeless() *x509.Certificate {
 	return &x509.Certificate{
-		SerialNumber: big.NewInt(1), Subject: pkix.Name{SerialNumber: "1"},
-		NotBefore: time.Unix(0, 0), NotAfter: time.Date(4096, 1, 1, 0, 0, 0, 0, time.UTC),
+		SerialNumber: big.NewInt(1),
+		Subject:      pkix.Name{SerialNumber: "1"},
+		NotBefore:    time.Unix(0, 0),
+		NotAfter:     time.Date(4096, 1, 1, 0, 0, 0, 0, time.UTC),
 	}
 }
 

@@ -88,7 +88,8 @@ type webConn struct {
 func (c *webConn) Read(b []byte) (n int, err error) {
 	for n == 0 && err == nil && len(b) > 0 {
 		if c.message == nil {
-			if _, c.message, err = c.NextReader(); err != nil {
+			_, c.message, err = c.NextReader()
+			if err != nil {
 				return 0, err
 			}
 		}

@@ -65,8 +65,10 @@ func Explain(path string, err error) error {
 	switch {
 	case IsFull(err) || IsDisk(err) && !IsDamage(err) && noSpace(path):
 		return &chat.Error{
-			Code: chat.CodeDisk, Message: "The disk is full.", Err: err,
-			Hint: "Free some space, then send again what was refused. What was already written is safe, and no restart is needed.",
+			Code:    chat.CodeDisk,
+			Message: "The disk is full.",
+			Err:     err,
+			Hint:    "Free some space, then send again what was refused. What was already written is safe, and no restart is needed.",
 		}
 	case IsDamage(err):
 		return Damaged(path, err)

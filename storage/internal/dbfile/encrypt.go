@@ -68,7 +68,9 @@ func (d File) CopyTo(ctx context.Context, to File) error {
 		return fmt.Errorf("storage: copy %s: %w", d.Path, err)
 	}
 	var found string
-	err = to.Use(ctx, func(conn *sql.Conn) error { return conn.QueryRowContext(ctx, "PRAGMA quick_check(1)").Scan(&found) })
+	err = to.Use(ctx, func(conn *sql.Conn) error {
+		return conn.QueryRowContext(ctx, "PRAGMA quick_check(1)").Scan(&found)
+	})
 	if err == nil && found != "ok" {
 		err = errors.New(found)
 	}
@@ -90,7 +92,8 @@ func copyPages(ctx context.Context, from *sqlite3.Conn, to string) error {
 		return err
 	}
 	for done := false; !done && err == nil; {
-		if done, err = b.Step(copyPagesAtOnce); ctx.Err() != nil {
+		done, err = b.Step(copyPagesAtOnce)
+		if ctx.Err() != nil {
 			err = ctx.Err()
 		}
 	}

@@ -20,7 +20,10 @@ import (
 // exists. Examine leaves no files behind, because a file created by root would lock the node out.
 func (d File) Examine(ctx context.Context, logged bool, settings []string, checkJournal func(*sql.DB) error) (map[string][]byte, error) {
 	dir := filepath.Dir(d.Path)
-	query := url.Values{"mode": {"ro"}, "_pragma": {fmt.Sprintf("busy_timeout(%d)", BusyTimeoutMS), "temp_store(MEMORY)"}}
+	query := url.Values{
+		"mode":    {"ro"},
+		"_pragma": {fmt.Sprintf("busy_timeout(%d)", BusyTimeoutMS), "temp_store(MEMORY)"},
+	}
 	if !logged {
 		query.Set("immutable", "1")
 	} else if !datadir.Exists(d.Path + "-shm") {
@@ -30,7 +33,9 @@ func (d File) Examine(ctx context.Context, logged bool, settings []string, check
 			}
 		}()
 	}
-	db, err := driver.Open(d.uri(query), func(c *sqlite3.Conn) error { return errors.Join(fts5.Register(c), registerIndexFunctions(c)) })
+	db, err := driver.Open(d.uri(query), func(c *sqlite3.Conn) error {
+		return errors.Join(fts5.Register(c), registerIndexFunctions(c))
+	})
 	if err != nil {
 		return nil, CheckFailed(d.Path, err)
 	}

@@ -26,7 +26,9 @@ func registerIndexFunctions(c *sqlite3.Conn) error {
 		c.CreateFunction("portrait_id", 1, sqlite3.DETERMINISTIC, sqlPortraitID),
 		c.CreateFunction("file_name", 1, sqlite3.DETERMINISTIC, sqlFileName),
 		c.CreateFunction("tokens", 2, sqlite3.DETERMINISTIC, sqlTokens),
-		c.CreateFunction("folding", 0, sqlite3.DETERMINISTIC, func(ctx sqlite3.Context, _ ...sqlite3.Value) { ctx.ResultText(fold.Version) }),
+		c.CreateFunction("folding", 0, sqlite3.DETERMINISTIC, func(ctx sqlite3.Context, _ ...sqlite3.Value) {
+			ctx.ResultText(fold.Version)
+		}),
 		c.CreateFunction("written_ms", 1, sqlite3.DETERMINISTIC, sqlWrittenMS),
 		c.CreateFunction("content_of", 2, sqlite3.DETERMINISTIC, sqlContentOf))
 }

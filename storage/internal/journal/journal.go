@@ -78,7 +78,8 @@ func (j *File) Read(decode func(*ordering.Decoder)) error {
 		}
 		d := ordering.Decoder{B: plain}
 		number, synced := d.U64(), d.U64()
-		if d.Check(synced <= j.Last); number == j.Last+1 {
+		d.Check(synced <= j.Last)
+		if number == j.Last+1 {
 			decode(&d)
 			j.Last = number
 		}

@@ -23,7 +23,8 @@ func Fits(e *ordering.Entry, senderKey [32]byte) bool {
 // are deleted and reinserted, because shrinking them in place frees no pages.
 func (p *Packer) Convert() (more bool) {
 	var done, last int64
-	if p.DB.Find(`SELECT done, last FROM converted`, nil, &done, &last); done == last {
+	p.DB.Find(`SELECT done, last FROM converted`, nil, &done, &last)
+	if done == last {
 		return p.DB.Err != nil
 	}
 	last = p.endOfStep(done, last)
@@ -46,7 +47,8 @@ func (p *Packer) endOfStep(done, last int64) int64 {
 	var num int64
 	var size, rows, bytes int
 	for range p.DB.Each(`SELECT num, length(bytes) + coalesce(length(record), 0) FROM entries WHERE num > ? AND num <= ? ORDER BY num`, []any{done, last}, &num, &size) {
-		if rows, bytes = rows+1, bytes+size; rows == stepRows || bytes >= stepBytes {
+		rows, bytes = rows+1, bytes+size
+		if rows == stepRows || bytes >= stepBytes {
 			return num
 		}
 	}

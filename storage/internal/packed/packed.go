@@ -153,11 +153,20 @@ func unpack(stored []byte, s *shared, seq uint64, words Words) ([]byte, error) {
 	form, d := stored[0], ordering.Decoder{B: stored[1:]}
 	h, check := decodeHeader(&d), d.Raw(checkSize)
 	e := ordering.Entry{
-		Room: s.room, Origin: s.origin, Kind: h.Kind, WallMS: h.WallMS, Client: &ordering.Stamp{Key: s.person},
-		Seq: seq, TS: d.Uvarint(), Prev: d.Hash(),
+		Room:   s.room,
+		Origin: s.origin,
+		Kind:   h.Kind,
+		WallMS: h.WallMS,
+		Client: &ordering.Stamp{Key: s.person},
+		Seq:    seq,
+		TS:     d.Uvarint(),
+		Prev:   d.Hash(),
 	}
 	for range d.U8() {
-		e.Deps = append(e.Deps, ordering.Ref{EntryID: ordering.EntryID{Origin: d.Origin(), Seq: d.Uvarint()}, Hash: d.Hash()})
+		e.Deps = append(e.Deps, ordering.Ref{
+			EntryID: ordering.EntryID{Origin: d.Origin(), Seq: d.Uvarint()},
+			Hash:    d.Hash(),
+		})
 	}
 	if form&hasUUID != 0 {
 		var id uuid.UUID
@@ -193,7 +202,8 @@ func unpackBody(d *ordering.Decoder, form byte, e *ordering.Entry, s *shared, wo
 		plain = slices.Concat(before, []byte(words.Text), d.B)
 	}
 	place := placeOf(e)
-	if e.Client.Hash = sha256.Sum256(plain); form&hasNonce == 0 {
+	e.Client.Hash = sha256.Sum256(plain)
+	if form&hasNonce == 0 {
 		nonce = s.key.Nonce(place, e.Client.Hash)
 	}
 	body := append(append(make([]byte, 0, nonceEnd+len(plain)+chacha20poly1305.Overhead), s.keyID[:]...), nonce[:]...)

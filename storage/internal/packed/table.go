@@ -72,7 +72,8 @@ func (p *Packer) Pack(room int64, e *ordering.Entry, words *Words) (stored []byt
 	}
 	c := p.cached[at]
 	if c == nil {
-		if c = p.find(at); p.cached == nil || len(p.cached) >= maxCached {
+		c = p.find(at)
+		if p.cached == nil || len(p.cached) >= maxCached {
 			p.cached = make(map[lookup]*context)
 		}
 		p.cached[at] = c

@@ -34,7 +34,10 @@ func (f Blob) Scan(v any) error {
 
 // Array returns a scanner that copies a blob into to, usually a slice of a fixed-size array.
 func Array(to []byte) Blob {
-	return func(b []byte) error { copy(to, b); return nil }
+	return func(b []byte) error {
+		copy(to, b)
+		return nil
+	}
 }
 
 // Origin returns a scanner that decodes an origin into to. NULL leaves it unchanged.

@@ -44,7 +44,8 @@ func (t *Writer) statement(text string, values []any) *sqlite3.Stmt {
 	}
 	st := t.prepared[text]
 	if st == nil {
-		if st, _, t.Err = t.Conn.PrepareFlags(text, sqlite3.PREPARE_PERSISTENT); t.Err != nil {
+		st, _, t.Err = t.Conn.PrepareFlags(text, sqlite3.PREPARE_PERSISTENT)
+		if t.Err != nil {
 			return nil
 		}
 		if t.prepared == nil {
@@ -53,7 +54,8 @@ func (t *Writer) statement(text string, values []any) *sqlite3.Stmt {
 		t.prepared[text] = st
 	}
 	for i, v := range values {
-		if t.Err = bind(st, i+1, v); t.Err != nil {
+		t.Err = bind(st, i+1, v)
+		if t.Err != nil {
 			return nil
 		}
 	}
@@ -74,7 +76,8 @@ func (t *Writer) Exec(text string, values ...any) (changed, last int64) {
 	if st := t.statement(text, values); st != nil {
 		t.Err = st.Exec()
 	}
-	if changed = t.Conn.Changes(); t.Err != nil || changed == 0 {
+	changed = t.Conn.Changes()
+	if t.Err != nil || changed == 0 {
 		return 0, 0
 	}
 	return changed, t.Conn.LastInsertRowID()

@@ -139,7 +139,9 @@ func (s *importSheet) end(doubt *chatexport.DateAmbiguity, report chatexport.Rep
 // askOrder temporarily replaces the dialog with one that asks how to read an ambiguous date.
 func (s *importSheet) askOrder(doubt *chatexport.DateAmbiguity) {
 	chosen := doubt.Readings[0]
-	days := kit.Selection(doubt.Readings[:], chosen, func(r chatexport.Reading) string { return kit.Lang().Date(r.Day, time.Time{}) },
+	days := kit.Selection(doubt.Readings[:], chosen, func(r chatexport.Reading) string {
+		return kit.Lang().Date(r.Day, time.Time{})
+	},
 		func(r chatexport.Reading) { chosen = r })
 	question := kit.Tr(phrase.ImportWhichDay, locale.Args{"Date": markup.VisibleLine(doubt.Written)})
 	var ask *kit.Sheet

@@ -26,7 +26,10 @@ import (
 
 // formatNames maps each export format to the phrase that labels it.
 var formatNames = map[transcript.Format]string{
-	transcript.Page: phrase.FormatPage, transcript.Text: phrase.FormatText, transcript.JSON: phrase.FormatJSON, transcript.JSONLines: phrase.FormatLines,
+	transcript.Page:      phrase.FormatPage,
+	transcript.Text:      phrase.FormatText,
+	transcript.JSON:      phrase.FormatJSON,
+	transcript.JSONLines: phrase.FormatLines,
 }
 
 // AskExport asks for a format, a period and a file, and exports the room's visible messages from that period.
@@ -71,7 +74,8 @@ func formatField(file *kit.FileField, format *transcript.Format, days *kit.Dropd
 	all := transcript.Formats()
 	list := kit.Selection(all, *format, func(f transcript.Format) string { return kit.Tr(formatNames[f]) + " (." + string(f) + ")" }, func(f transcript.Format) {
 		*format = f
-		if kit.SetEnabled(days, f.ForPeople()); !f.ForPeople() {
+		kit.SetEnabled(days, f.ForPeople())
+		if !f.ForPeople() {
 			days.SetSelectedIndex(0)
 		}
 		if name := strings.TrimSpace(file.Entry.Text); name != "" && withExtension(name, f) != name {
@@ -153,7 +157,9 @@ func (x *export) writeObjects(ctx context.Context, node Node, out io.Writer) err
 		return err
 	}
 	x.tentative = len(tail)
-	return transcript.WriteObjects(out, x.format, func(each func([]byte) error) error { return node.Export(ctx, x.room.ID, true, each) })
+	return transcript.WriteObjects(out, x.format, func(each func([]byte) error) error {
+		return node.Export(ctx, x.room.ID, true, each)
+	})
 }
 
 // summary returns the summary shown after the export has finished.

@@ -66,7 +66,8 @@ func newStrip(ground fyne.ThemeColorName, ink func() kit.Ink, pad float32) *stri
 // set reports whether the strip has appeared or disappeared.
 func (l *strip) set(text string) bool {
 	was := l.text
-	if l.text = text; text != was {
+	l.text = text
+	if text != was {
 		kit.SetVisible(l, text != "")
 		l.Refresh()
 	}
@@ -78,8 +79,15 @@ func alertInk() kit.Ink {
 }
 
 func newBar(d *Controller) *Bar {
-	b := &Bar{controller: d, Action: kit.NewButton("", nil, nil), All: kit.NewIconButton(kit.Tr(phrase.MeetOpen), theme.MenuDropDownIcon(), d.ShowOpen)}
-	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: d.ShowOpen}
+	b := &Bar{
+		controller: d,
+		Action:     kit.NewButton("", nil, nil),
+		All:        kit.NewIconButton(kit.Tr(phrase.MeetOpen), theme.MenuDropDownIcon(), d.ShowOpen),
+	}
+	b.Line = &kit.Tappable{
+		Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place},
+		OnTap: d.ShowOpen,
+	}
 	b.Line.ExtendBaseWidget(b.Line)
 	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.All)), b.Line)
 	b.current, b.alert = newStrip(theme.ColorNameHover, headingInk, gap/2), newStrip(theme.ColorNamePrimary, alertInk, 2*gap)
@@ -106,7 +114,8 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	v := docked[max(at, 0)]
 	var current, alert string
 	for _, o := range docked {
-		if alert = cmp.Or(alert, o.Alert); o != v {
+		alert = cmp.Or(alert, o.Alert)
+		if o != v {
 			current = cmp.Or(current, o.Current)
 		}
 	}

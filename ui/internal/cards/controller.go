@@ -54,9 +54,17 @@ type Controller struct {
 // New returns a [Controller] for the room that is open in shown.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool) *Controller {
 	d := &Controller{
-		Host: h, OnRedraw: func() {}, OnOpened: func() {}, Hidden: func() bool { return false },
-		node: node, shown: shown, send: say, ticks: map[ballotID]uint64{}, ballots: map[string]int{}, wakes: map[int64]bool{},
-		later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { h.Calls.Post(do) }) },
+		Host:     h,
+		OnRedraw: func() {},
+		OnOpened: func() {},
+		Hidden:   func() bool { return false },
+		node:     node,
+		shown:    shown,
+		send:     say,
+		ticks:    map[ballotID]uint64{},
+		ballots:  map[string]int{},
+		wakes:    map[int64]bool{},
+		later:    func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { h.Calls.Post(do) }) },
 	}
 	d.cards, _ = node.(chat.Cards)
 	d.Bar = newBar(d)
@@ -233,7 +241,8 @@ func (d *Controller) submit(s *kit.Sheet, draft chat.Draft, then func()) {
 		if err != nil && !s.Popup.Visible() {
 			d.Refused(err)
 		}
-		if s.Done(err); err == nil && then != nil {
+		s.Done(err)
+		if err == nil && then != nil {
 			then()
 		}
 	})
@@ -250,7 +259,9 @@ func (d *Controller) MessageItems(m *chat.Message, selected []chat.Message) (ite
 		items = append(items, kit.Item(kit.Tr(phrase.Open), Icon, func() { d.Show(v.ID) }))
 	}
 	if room, _ := d.shown.OpenedRoom(); d.Offered(&room) && len(selected) > 0 {
-		items = append(items, kit.Item(kit.Tr(phrase.CardMinutes)+"…", iconOf(chat.CardMinutes), func() { d.askMinutes(selected) }))
+		items = append(items, kit.Item(kit.Tr(phrase.CardMinutes)+"…", iconOf(chat.CardMinutes), func() {
+			d.askMinutes(selected)
+		}))
 	}
 	return items
 }

@@ -43,7 +43,9 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 	if rollNote != "" {
 		labels = cardview.MotionMajorities
 	}
-	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(labels[m]) }, func(m chat.Majority) { f.spec.Majority = m })
+	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(labels[m]) }, func(m chat.Majority) {
+		f.spec.Majority = m
+	})
 	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority))
 	if rollNote != "" {
 		f.add(kit.Small(rollNote))
@@ -71,7 +73,8 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 		}
 		if text := strings.TrimSpace(quorum.Text); text != "" {
 			n, err := strconv.Atoi(text)
-			if f.spec.Quorum = n; err != nil || n < 0 || n > len(f.spec.Voters) {
+			f.spec.Quorum = n
+			if err != nil || n < 0 || n > len(f.spec.Voters) {
 				wrong.Set(kit.Tr(phrase.MeetQuorumWrong, locale.Args{"Count": len(f.spec.Voters)}), true)
 				focusInvalid(f.Sheet, quorum, wrong)
 				return false

@@ -267,7 +267,12 @@ func (d *Drawing) mark(item *cardview.Item, bit uint64, line float32) (left, bot
 		}
 	case item.Mark == cardview.MarkCheck:
 		open := takesChoices(d.view)
-		box := &canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(kit.ColorMuted), StrokeWidth: 2, CornerRadius: 5}
+		box := &canvas.Rectangle{
+			FillColor:    color.Transparent,
+			StrokeColor:  theme.Color(kit.ColorMuted),
+			StrokeWidth:  2,
+			CornerRadius: 5,
+		}
 		switch ticked := d.look.ticks&bit != 0; {
 		case item.Chosen && (ticked || !open): // only a submitted vote fills the box
 			d.patch(theme.ColorNamePrimary, 5, 0, y, sizeMark, sizeMark)

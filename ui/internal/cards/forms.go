@@ -93,11 +93,15 @@ type form struct {
 
 // newForm returns a form that contains only the title field.
 func (d *Controller) newForm(t chat.CardType, heading, label, title string) *form {
-	f := &form{title: newField(label, title, chat.MaxCardText), spec: chat.CardSpec{Type: t, Language: string(kit.Lang())}}
+	f := &form{
+		title: newField(label, title, chat.MaxCardText),
+		spec:  chat.CardSpec{Type: t, Language: string(kit.Lang())},
+	}
 	f.body = kit.Column(2, f.title.root)
 	draft := chat.Draft{Room: d.shown.Room, Username: d.shown.View.Username, ClientID: rand.Text()} // the client ID makes a retry idempotent
 	f.Sheet = kit.NewSheet(d.Win, kit.Tr(heading), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), f.body, func() {
-		if f.Notice.Hide(); !f.title.check(f.Sheet) || f.fill != nil && !f.fill() {
+		f.Notice.Hide()
+		if !f.title.check(f.Sheet) || f.fill != nil && !f.fill() {
 			return
 		}
 		spec := f.spec
@@ -129,7 +133,8 @@ func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
 	t, remark := kit.NewToggle(kit.Tr(label), *on), kit.NewRemark()
 	remark.OnSize = f.fit
 	t.OnChanged = func(now bool) {
-		if *on = now; now && note != "" {
+		*on = now
+		if now && note != "" {
 			remark.Set(kit.Tr(note), false)
 			f.Reveal(remark.Text, 0, remark.Text.Size().Height)
 		} else {
@@ -169,7 +174,8 @@ func (d *Controller) askMinutes(selected []chat.Message) {
 	if n := len(selected); n > 0 {
 		f.spec.First, how = selected[0].ID, ""
 		ends := locale.Args{"First": quote(&selected[0]), "Last": quote(&selected[n-1])}
-		if covers = kit.Tr(phrase.MeetFrom, ends); n > 1 {
+		covers = kit.Tr(phrase.MeetFrom, ends)
+		if n > 1 {
 			f.spec.Last, covers = selected[n-1].ID, kit.Tr(phrase.MeetFromTo, ends)
 		}
 	}

@@ -26,14 +26,17 @@ import (
 // askLines asks for a text of several lines, such as a proposal. The dialog stays open until the node accepts the move.
 func (d *Controller) askLines(a *cardview.Action, move chat.Draft) {
 	send := func(ctx context.Context, v action.Values) (action.Result, error) {
-		if move.Move.Text = strings.TrimSpace(v.Get("text")); move.Move.Text == "" {
+		move.Move.Text = strings.TrimSpace(v.Get("text"))
+		if move.Move.Text == "" {
 			return action.Result{}, &action.Refusal{Code: chat.CodeInvalid, Text: kit.Tr(phrase.MeetEmpty)}
 		}
 		_, err := d.node.Send(ctx, move)
 		return action.Result{}, err
 	}
 	d.Host.Show(&action.Dialog{
-		Title: a.Label, Text: a.Sure, Fields: []action.Field{{ID: "text", Kind: action.Lines}},
+		Title:  a.Label,
+		Text:   a.Sure,
+		Fields: []action.Field{{ID: "text", Kind: action.Lines}},
 		Submit: action.Action{ID: "submit", Label: kit.Tr(phrase.Send), Run: send},
 	})
 }
@@ -42,7 +45,8 @@ func (d *Controller) askQuestion(v *cardview.View, a *cardview.Action, move chat
 	var s *kit.Sheet
 	text := newField(phrase.MeetQuestion, "", chat.MaxCardText)
 	submit := func() {
-		if move.Move.Text = text.value(); text.check(s) {
+		move.Move.Text = text.value()
+		if text.check(s) {
 			d.submit(s, move, nil)
 		}
 	}
@@ -142,7 +146,8 @@ func (d *Controller) save(title, about, name string, write func(context.Context,
 			}
 			return create(path, all.Bytes())
 		}, func(err error) {
-			if done(err); err == nil {
+			done(err)
+			if err == nil {
 				d.offerFile(path)
 			}
 		})

@@ -40,7 +40,13 @@ func (d *Controller) Show(id string) {
 	if d.panel != nil {
 		d.panel.Hide()
 	}
-	p := &panel{controller: d, room: d.shown.Room, only: id, body: kit.Column(gap), none: kit.Small(kit.Tr(phrase.MeetNone))}
+	p := &panel{
+		controller: d,
+		room:       d.shown.Room,
+		only:       id,
+		body:       kit.Column(gap),
+		none:       kit.Small(kit.Tr(phrase.MeetNone)),
+	}
 	p.Sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Meeting), kit.Tr(phrase.Close), "", p.body, nil)
 	p.due = dueVotes(d.shown.Cards.Docked)
 	kit.SetVisible(p.Title, id == "")
@@ -50,7 +56,8 @@ func (d *Controller) Show(id string) {
 		p.Buttons.Objects = slices.Insert(p.Buttons.Objects, 0, fyne.CanvasObject(more))
 	}
 	d.panel, p.OnHide = p, func() { d.panel = nil }
-	if p.update(); len(p.widgets) > 0 {
+	p.update()
+	if len(p.widgets) > 0 {
 		p.First = p.widgets[0]
 	}
 	p.Show()
@@ -157,7 +164,8 @@ func (f *Widget) set(v *cardview.View) bool {
 	look, high := f.controller.LocalState(v), f.Min.Height
 	look.whole = f.look.whole
 	same := v == f.View && f.drawn.Tick(look)
-	if f.View, f.look = v, look; !same {
+	f.View, f.look = v, look
+	if !same {
 		f.Refresh()
 	}
 	return f.Min.Height != high
@@ -175,7 +183,12 @@ func (f *Widget) place(size fyne.Size) []fyne.CanvasObject {
 	f.drawn, f.spots, f.Min.Height = d, d.Spots, high
 	if i := f.index(); f.focused && i >= 0 {
 		s := &f.spots[i]
-		d.Add(&canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 2, CornerRadius: radius + 2},
+		d.Add(&canvas.Rectangle{
+			FillColor:    color.Transparent,
+			StrokeColor:  theme.Color(theme.ColorNamePrimary),
+			StrokeWidth:  2,
+			CornerRadius: radius + 2,
+		},
 			s.At.X-4, s.At.Y-3, s.Size.Width+8, s.Size.Height+6)
 	}
 	drawn := kit.Put(kit.Bare(d.Objects...), widgetPad, widgetPad, d.Width, d.Y)

@@ -23,9 +23,12 @@ func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
 	hide = f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
 	f.toggle(phrase.MeetHideNames, phrase.PollNotSecret, &f.spec.HideNames)
 	var life time.Duration
-	f.add(kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.MeetCloses)}, closingTimes, 0, timeName, func(t time.Duration) { life = t }))
+	f.add(kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.MeetCloses)}, closingTimes, 0, timeName, func(t time.Duration) {
+		life = t
+	}))
 	return hide, func() {
-		if f.spec.Until = (time.Time{}); life > 0 {
+		f.spec.Until = (time.Time{})
+		if life > 0 {
 			f.spec.Until = now().Add(life)
 		}
 	}
@@ -123,7 +126,8 @@ func (o *options) fill() bool {
 		case slices.Contains(spec.Options, text):
 			return refuse(phrase.MeetTwice, i)
 		default:
-			if spec.Options = append(spec.Options, text); o.quiz && o.right[i].Checked {
+			spec.Options = append(spec.Options, text)
+			if o.quiz && o.right[i].Checked {
 				spec.Answer = append(spec.Answer, len(spec.Options))
 			}
 		}

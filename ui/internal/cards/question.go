@@ -21,7 +21,9 @@ type question struct {
 // confirm shows the action's confirmation question, and sends the move if the user agrees.
 func (d *Controller) confirm(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	q := &question{text: kit.Paragraph(a.Sure, theme.SizeNameText, kit.ColorMuted, false), card: v.ID, label: a.Label}
-	q.sheet = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Cancel), a.Label, kit.Column(2, q.text), func() { d.submit(q.sheet, move, nil) })
+	q.sheet = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Cancel), a.Label, kit.Column(2, q.text), func() {
+		d.submit(q.sheet, move, nil)
+	})
 	if !a.Primary {
 		q.sheet.Action.Importance = widget.DangerImportance
 	}

@@ -47,7 +47,8 @@ func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft)
 		s.Reveal(board, 0, 0)
 	}
 	back.OnTapped, on.OnTapped = func() { turn(-1) }, func() { turn(1) }
-	if s.First = s.Dismiss; s.Action != nil {
+	s.First = s.Dismiss
+	if s.Action != nil {
 		s.Action.Disable() // no signing until the text has loaded
 		s.Pin(kit.Small(kit.Tr(phrase.MeetSignFinal)))
 	}
@@ -56,11 +57,13 @@ func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft)
 	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.MinutesBlock, error) {
 		return d.fetchMinutes(ctx, move.Room, v.ID)
 	}, func(got []chat.MinutesBlock, err error) {
-		if s.Notice.Hide(); err != nil {
+		s.Notice.Hide()
+		if err != nil {
 			s.Fail(err)
 			return
 		}
-		if blocks = got; len(blocks) > pageBlocks {
+		blocks = got
+		if len(blocks) > pageBlocks {
 			s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, []fyne.CanvasObject{back, place, on}...)
 		}
 		if s.Action != nil {
@@ -118,7 +121,8 @@ func drawBlock(k *kit.Sketch, b *chat.MinutesBlock) {
 		if b.Note != "" {
 			end -= k.RightAligned(b.Note, small, right, k.Y+bold.Height()-small.Height()) + gap
 		}
-		if write(b.Text, bold, left, end); b.Shape == "section" {
+		write(b.Text, bold, left, end)
+		if b.Shape == "section" {
 			rule(kit.ColorMuted, k.Y+1, right-left, 1)
 			k.Y += gap / 2
 		}

@@ -33,8 +33,14 @@ type voters struct {
 // addVoters adds the voter list to the form, with everybody checked.
 func (f *form) addVoters(people []kit.PickItem) *voters {
 	v := &voters{
-		form: f, people: people, out: map[string]bool{}, all: kit.NewToggle(kit.Tr(phrase.MeetEverybody), true),
-		count: kit.SmallLine(""), find: kit.NewEntry(kit.Tr(phrase.SearchPeople)), column: kit.Column(-6), none: kit.Small(kit.Tr(phrase.Nothing)),
+		form:   f,
+		people: people,
+		out:    map[string]bool{},
+		all:    kit.NewToggle(kit.Tr(phrase.MeetEverybody), true),
+		count:  kit.SmallLine(""),
+		find:   kit.NewEntry(kit.Tr(phrase.SearchPeople)),
+		column: kit.Column(-6),
+		none:   kit.Small(kit.Tr(phrase.Nothing)),
 	}
 	v.more = kit.NewButton("", nil, func() { v.show(v.limit + kit.CardsAtOnce) })
 	v.more.Importance = widget.LowImportance

@@ -98,12 +98,14 @@ func (p *Panel) Update(changed bool) {
 // read reloads the panel if it is on screen. Requests during a read are merged into one.
 func (p *Panel) read() {
 	room := p.room
-	if p.again = p.reading; p.reading || room == "" {
+	p.again = p.reading
+	if p.reading || room == "" {
 		return
 	}
 	p.reading = true
 	present.Fetch(p.host.Calls, p.host.Actions().MeetingMenu(room).Load, func(d *action.Dialog, err error) {
-		if p.reading = false; err != nil {
+		p.reading = false
+		if err != nil {
 			d = &action.Dialog{Text: kit.Explain(err)}
 		}
 		if room == p.room {
@@ -118,14 +120,16 @@ func (p *Panel) read() {
 // Layout implements fyne.Layout.
 func (p *Panel) Layout(parts []fyne.CanvasObject, size fyne.Size) {
 	if room := p.wanted(size); room != p.room {
-		if p.room = room; room != "" { // it then stays open when the meeting ends, because the minutes come next
+		p.room = room
+		if room != "" { // it then stays open when the meeting ends, because the minutes come next
 			p.choices[room] = choice{p.shown.Agenda(), true}
 		}
 		p.items.Find.SetText("")
 		p.items.Set(&action.Dialog{}) // the buttons of another room must not stay on screen
 		p.read()
 	}
-	if kit.SetVisible(p.Side, p.room != ""); p.room != "" {
+	kit.SetVisible(p.Side, p.room != "")
+	if p.room != "" {
 		size.Width -= panelWidth()
 		kit.Put(p.Side, size.Width, 0, panelWidth(), size.Height)
 	}

@@ -73,7 +73,12 @@ func (c *completion) suggest(word string) (items []suggestion) {
 		if strings.EqualFold(p.Name, name) {
 			at = 0
 		}
-		items = slices.Insert(items, at, suggestion{text: "@" + p.Name + " ", title: markup.VisibleLine(p.Name), note: p.Tag, who: p.ID})
+		items = slices.Insert(items, at, suggestion{
+			text:  "@" + p.Name + " ",
+			title: markup.VisibleLine(p.Name),
+			note:  p.Tag,
+			who:   p.ID,
+		})
 	}
 	return items
 }
@@ -95,7 +100,9 @@ func (c *completion) pick(s suggestion) {
 func (e *Editor) buildCompletion() {
 	c := e.Field.Completion
 	c.People = func() []chat.Person {
-		return slices.DeleteFunc(e.shown.People(), func(p chat.Person) bool { return p.Name == e.shown.View.Username && p.Tag == "" })
+		return slices.DeleteFunc(e.shown.People(), func(p chat.Person) bool {
+			return p.Name == e.shown.View.Username && p.Tag == ""
+		})
 	}
 	c.OnPick = func(s suggestion) {
 		if s.who == "" {

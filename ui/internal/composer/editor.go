@@ -273,7 +273,16 @@ type Node interface {
 
 // New returns an editor for the room that is open in shown. The caller must set its callbacks.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool, work *UnsentWork) *Editor {
-	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, enqueue: say, Field: newField(), Reply: newReplyBar(phrase.CancelReply), Left: newCounter()}
+	e := &Editor{
+		Host:       h,
+		UnsentWork: work,
+		node:       node,
+		shown:      shown,
+		enqueue:    say,
+		Field:      newField(),
+		Reply:      newReplyBar(phrase.CancelReply),
+		Left:       newCounter(),
+	}
 	send := kit.NewIconButton(kit.Tr(phrase.Send), theme.MailSendIcon(), e.Field.send)
 	send.Importance = widget.HighImportance
 	e.Clip = kit.NewIconButton(kit.Tr(phrase.SendFile), theme.MailAttachmentIcon(), nil)

@@ -123,7 +123,8 @@ func (g *emojiGrid) at(p fyne.Position) (tab, cell int) {
 	if row < 0 {
 		return column, -1
 	}
-	if cell = (g.top+row)*EmojiColumns + column; row >= emojiRows || cell >= len(g.cells) || g.cells[cell] == nil {
+	cell = (g.top+row)*EmojiColumns + column
+	if row >= emojiRows || cell >= len(g.cells) || g.cells[cell] == nil {
 		return -1, -1
 	}
 	return -1, cell

@@ -19,10 +19,19 @@ var formats = []struct {
 }{
 	{phrase.FormatBold, markup.FormatBold, desktop.CustomShortcut{KeyName: fyne.KeyB, Modifier: kit.Ctrl}},
 	{phrase.FormatItalic, markup.FormatItalic, desktop.CustomShortcut{KeyName: fyne.KeyI, Modifier: kit.Ctrl}},
-	{phrase.FormatStruck, markup.FormatStruck, desktop.CustomShortcut{KeyName: fyne.KeyX, Modifier: kit.Ctrl | kit.Shift}},
-	{phrase.FormatQuote, markup.FormatQuote, desktop.CustomShortcut{KeyName: fyne.KeyPeriod, Modifier: kit.Ctrl | kit.Shift}},
+	{phrase.FormatStruck, markup.FormatStruck, desktop.CustomShortcut{
+		KeyName:  fyne.KeyX,
+		Modifier: kit.Ctrl | kit.Shift,
+	}},
+	{phrase.FormatQuote, markup.FormatQuote, desktop.CustomShortcut{
+		KeyName:  fyne.KeyPeriod,
+		Modifier: kit.Ctrl | kit.Shift,
+	}},
 	{phrase.FormatCode, markup.FormatCode, desktop.CustomShortcut{KeyName: fyne.KeyM, Modifier: kit.Ctrl | kit.Shift}},
-	{phrase.FormatSpoiler, markup.FormatSpoiler, desktop.CustomShortcut{KeyName: fyne.KeyP, Modifier: kit.Ctrl | kit.Shift}},
+	{phrase.FormatSpoiler, markup.FormatSpoiler, desktop.CustomShortcut{
+		KeyName:  fyne.KeyP,
+		Modifier: kit.Ctrl | kit.Shift,
+	}},
 }
 
 // linkKey turns the selected text into a link. Without a selection, the window handles this shortcut.
@@ -32,9 +41,17 @@ var linkKey = desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: kit.Ctrl}
 func (c *Field) formatMenu() []*fyne.MenuItem {
 	var items []*fyne.MenuItem
 	for _, f := range formats {
-		items = append(items, &fyne.MenuItem{Label: kit.Tr(f.label), Shortcut: &f.key, Action: func() { c.format(f.format) }})
+		items = append(items, &fyne.MenuItem{
+			Label:    kit.Tr(f.label),
+			Shortcut: &f.key,
+			Action:   func() { c.format(f.format) },
+		})
 	}
-	items = append(items, fyne.NewMenuItemSeparator(), &fyne.MenuItem{Label: kit.Tr(phrase.FormatLink), Shortcut: &linkKey, Action: c.OnLink})
+	items = append(items, fyne.NewMenuItemSeparator(), &fyne.MenuItem{
+		Label:    kit.Tr(phrase.FormatLink),
+		Shortcut: &linkKey,
+		Action:   c.OnLink,
+	})
 	return []*fyne.MenuItem{{Label: kit.Tr(phrase.Formatting), Disabled: c.Disabled(), ChildMenu: fyne.NewMenu("", items...)}, fyne.NewMenuItemSeparator()}
 }
 
@@ -97,14 +114,16 @@ func (e *Editor) askLink() {
 			kit.Focus(address)
 			return
 		}
-		if s.Hide(); e.shown.Room == room && e.Field.Text == text {
+		s.Hide()
+		if e.shown.Room == room && e.Field.Text == text {
 			e.Field.Replace(from, from+len(words), link)
 		}
 	}
 	name.OnSubmitted, address.OnSubmitted = func(string) { kit.Focus(address) }, func(string) { submit() }
 	body := kit.Column(0, kit.Labelled(kit.Tr(phrase.LinkName), name), kit.FormField(kit.Tr(phrase.LinkAddress), address, nil, remark))
 	s = kit.NewSheet(e.Win, kit.Tr(phrase.FormatLink), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), body, submit)
-	if s.First, remark.OnSize = address, s.Fit; words == "" {
+	s.First, remark.OnSize = address, s.Fit
+	if words == "" {
 		s.First = name
 	}
 	s.Show()

@@ -147,7 +147,8 @@ func (p *Previews) show() {
 	was := p.Root.Visible()
 	p.Bar.set(q, q.Name)
 	kit.SetVisible(p.Question, asks)
-	if kit.SetVisible(p.Root, asks || q.ID != ""); was || p.Root.Visible() {
+	kit.SetVisible(p.Root, asks || q.ID != "")
+	if was || p.Root.Visible() {
 		p.editor.OnResize()
 	}
 }
@@ -156,7 +157,8 @@ func (p *Previews) show() {
 // paste a link and press Enter at once.
 func (p *Previews) send(d *chat.Draft) {
 	p.Flush()
-	if p.held = d; !p.loading {
+	p.held = d
+	if !p.loading {
 		p.Flush()
 		return
 	}
@@ -180,7 +182,8 @@ func (p *Previews) Flush() {
 	if d == nil {
 		return
 	}
-	if p.held = nil; p.ready != nil && present.LinkToPreview(d.Text, "") == p.ready.URL {
+	p.held = nil
+	if p.ready != nil && present.LinkToPreview(d.Text, "") == p.ready.URL {
 		d.LinkPreview = p.ready
 	}
 	p.cancel()

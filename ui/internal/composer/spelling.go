@@ -92,7 +92,8 @@ func (s *speller) update() {
 		}
 		return nil
 	}, func(err error) {
-		if s.checking = false; err == nil && s.editor.speller == s { // after an error, the next change retries
+		s.checking = false
+		if err == nil && s.editor.speller == s { // after an error, the next change retries
 			maps.Copy(s.misspelt, unknown)
 			s.update()
 		}
@@ -104,7 +105,9 @@ func (s *speller) update() {
 func (s *speller) corrections(at int, show func([]*fyne.MenuItem)) {
 	s.menus++
 	e, text, request := s.editor, s.editor.Field.Text, s.menus
-	i := slices.IndexFunc(s.words, func(w spelling.Word) bool { return w.From <= at && at <= w.To && s.misspelt[w.Checked()] })
+	i := slices.IndexFunc(s.words, func(w spelling.Word) bool {
+		return w.From <= at && at <= w.To && s.misspelt[w.Checked()]
+	})
 	if i < 0 {
 		show(nil)
 		return

@@ -79,7 +79,8 @@ func (l *suggestions) handleKey(key fyne.KeyName) bool {
 }
 
 func (l *suggestions) choose(i int) {
-	if i = max(min(i, len(l.Items)-1), 0); i != l.chosen {
+	i = max(min(i, len(l.Items)-1), 0)
+	if i != l.chosen {
 		l.chosen, l.top = i, max(min(l.top, i), i+1-suggestionsShown)
 		l.Refresh()
 	}

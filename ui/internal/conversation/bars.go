@@ -50,7 +50,9 @@ func newBars(relayout func(), all ...fyne.CanvasObject) *bars {
 
 // Layout implements fyne.Layout.
 func (b *bars) Layout(o []fyne.CanvasObject, size fyne.Size) {
-	open := slices.DeleteFunc(slices.Clone(b.slots), func(slot *fyne.Container) bool { return !slot.Objects[0].Visible() })
+	open := slices.DeleteFunc(slices.Clone(b.slots), func(slot *fyne.Container) bool {
+		return !slot.Objects[0].Visible()
+	})
 	appeared := slices.IndexFunc(open, func(slot *fyne.Container) bool { return !slices.Contains(b.open, slot) })
 	front := slices.Index(open, b.front)
 	wouldHideTrouble := front >= 0 && front < appeared && b.front.Objects[0] == b.trouble
@@ -65,7 +67,8 @@ func (b *bars) Layout(o []fyne.CanvasObject, size fyne.Size) {
 		slot.Hidden = one && slot != b.front
 	}
 	b.column.Layout = layout.NewCustomPaddedVBoxLayout(0)
-	if kit.SetVisible(b.nextBox, one); one {
+	kit.SetVisible(b.nextBox, one)
+	if one {
 		b.column.Layout = layout.NewStackLayout() // stretches a bar that is lower than the button
 		b.next.SetText(fmt.Sprintf("%d/%d", slices.Index(open, b.front)+1, len(open)))
 	}

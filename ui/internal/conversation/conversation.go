@@ -80,9 +80,23 @@ type View struct {
 // New assembles the view of the room that is open in shown. The caller must set its callbacks.
 func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, desk *cards.Controller, thumbnails pictures.PictureNode) *View {
 	c := &View{
-		Host: d.Host, Editor: e, Search: s, Downloads: files, Cards: desk, session: l, shown: shown, dialogs: d,
-		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewApprovalBar(), Claims: rooms.NewClaimBar(d.Host), Advice: kit.NewAdviceBar(), List: messages.NewList(),
-		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewReadOnlyBar(), Playing: voice.NewPlayerBar(),
+		Host:      d.Host,
+		Editor:    e,
+		Search:    s,
+		Downloads: files,
+		Cards:     desk,
+		session:   l,
+		shown:     shown,
+		dialogs:   d,
+		Header:    rooms.NewHeader(),
+		Waiting:   kit.NewStrip(),
+		Door:      rooms.NewApprovalBar(),
+		Claims:    rooms.NewClaimBar(d.Host),
+		Advice:    kit.NewAdviceBar(),
+		List:      messages.NewList(),
+		hint:      kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false),
+		Closed:    rooms.NewReadOnlyBar(),
+		Playing:   voice.NewPlayerBar(),
 	}
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
 	c.hint.Wrapping = fyne.TextWrapOff
@@ -123,7 +137,8 @@ func (c *View) connect() {
 	}
 	c.Notice.Over, c.Notice.Advice = c.List, c.Advice
 	c.Advice.OnSize = func() {
-		if resize(); c.Win.Canvas().Focused() == c.Advice.Close {
+		resize()
+		if c.Win.Canvas().Focused() == c.Advice.Close {
 			c.OnDone()
 		}
 	}
@@ -217,7 +232,8 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 			c.Editor.Field.SetText("")
 			c.Editor.SetReply(present.Quote{})
 		}
-		if c.session.NoteAnswer(); !c.shown.Skipped {
+		c.session.NoteAnswer()
+		if !c.shown.Skipped {
 			c.session.GoToNewest()
 		}
 	}
@@ -273,7 +289,8 @@ func (c *View) sent() {
 		c.ToNewest()
 		return
 	}
-	if c.OnDone(); !c.List.Stuck {
+	c.OnDone()
+	if !c.List.Stuck {
 		c.Notice.InfoBriefly(kit.Tr(phrase.SentBelow), "", c.Calls.Post)
 	}
 }

@@ -52,7 +52,8 @@ func (c *View) reply(m *chat.Message) { c.Editor.StartReply(c.captioned(m)) }
 // quote starts a reply to m. If text of m is selected, the reply begins with that text as a quotation.
 func (c *View) quote(m *chat.Message) {
 	selected, text := c.List.IsSelected(m.ID), strings.TrimSpace(c.List.SelectedText())
-	if c.reply(m); !selected || text == "" {
+	c.reply(m)
+	if !selected || text == "" {
 		return
 	}
 	c.List.Unselect()
@@ -96,7 +97,9 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	items = append(items, c.ChangeItems(m)...)
 	add(c.List.IsSelected(id), phrase.CopyPart, theme.ContentCopyIcon(), func() { c.List.Copy(c.App.Clipboard()) })
 	whole := c.captioned(m)
-	add(present.CanRead(m) && whole.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(cardview.TextOf(whole, kit.Lang())) })
+	add(present.CanRead(m) && whole.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() {
+		c.App.Clipboard().SetContent(cardview.TextOf(whole, kit.Lang()))
+	})
 	add(link != "", phrase.CopyLink, theme.MailAttachmentIcon(), func() { c.App.Clipboard().SetContent(link) })
 	items = append(items, c.fileItems(m)...)
 	var selected []chat.Message
@@ -105,7 +108,8 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	}
 	items = append(items, c.Cards.MessageItems(m, selected)...)
 	room, _ := c.shown.OpenedRoom()
-	if items = append(items, c.List.Several.Items(m, &room)...); len(items) > 0 {
+	items = append(items, c.List.Several.Items(m, &room)...)
+	if len(items) > 0 {
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
 	add(true, phrase.Info, theme.InfoIcon(), func() { c.dialogs.ShowInfo(c.shown.Room, m) })
@@ -115,7 +119,8 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	var usual fyne.CanvasObject
 	if c.MayAnswer(m) {
 		usual = messages.NewQuickReactions(func(emoji string) {
-			if menu.Dismiss(); emoji == "" {
+			menu.Dismiss()
+			if emoji == "" {
 				c.AskReaction(id)
 			} else {
 				c.react(id, emoji)
@@ -141,11 +146,17 @@ var openIcon = kit.PathIcon("open", `M3 5h8v2H5v12h12v-6h2v8H3zM14 3h7v7h-2V6.4l
 // fileItems returns the menu items for m's attachment, with icons.
 func (c *View) fileItems(m *chat.Message) []*fyne.MenuItem {
 	icons := map[string]fyne.Resource{
-		kit.Tr(phrase.PictureShow): theme.VisibilityIcon(), kit.Tr(phrase.PictureCopy): theme.MediaPhotoIcon(),
-		kit.Tr(phrase.FileSave): theme.DownloadIcon(), kit.Tr(phrase.FileReveal): theme.FolderOpenIcon(),
-		kit.Tr(phrase.FileSaveAs) + "…": theme.DocumentSaveIcon(), kit.Tr(phrase.Open): openIcon,
-		kit.Tr(phrase.VoicePlay): theme.MediaPlayIcon(), kit.Tr(phrase.VoicePause): theme.MediaPauseIcon(),
-		kit.Tr(phrase.FileFetch): theme.DownloadIcon(), kit.Tr(phrase.FileCancel): theme.CancelIcon(), kit.Tr(phrase.FileAgain): theme.ViewRefreshIcon(),
+		kit.Tr(phrase.PictureShow):      theme.VisibilityIcon(),
+		kit.Tr(phrase.PictureCopy):      theme.MediaPhotoIcon(),
+		kit.Tr(phrase.FileSave):         theme.DownloadIcon(),
+		kit.Tr(phrase.FileReveal):       theme.FolderOpenIcon(),
+		kit.Tr(phrase.FileSaveAs) + "…": theme.DocumentSaveIcon(),
+		kit.Tr(phrase.Open):             openIcon,
+		kit.Tr(phrase.VoicePlay):        theme.MediaPlayIcon(),
+		kit.Tr(phrase.VoicePause):       theme.MediaPauseIcon(),
+		kit.Tr(phrase.FileFetch):        theme.DownloadIcon(),
+		kit.Tr(phrase.FileCancel):       theme.CancelIcon(),
+		kit.Tr(phrase.FileAgain):        theme.ViewRefreshIcon(),
 	}
 	items := c.Downloads.FileItems(m)
 	for _, item := range items {
@@ -157,7 +168,9 @@ func (c *View) fileItems(m *chat.Message) []*fyne.MenuItem {
 // PinItem returns the menu item that pins or unpins m.
 func (c *View) PinItem(m *chat.Message) *fyne.MenuItem {
 	if m.Pinned {
-		return kit.Item(kit.Tr(phrase.Unpin), kit.PinIcon, func() { c.Editor.Change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: m.ID}) })
+		return kit.Item(kit.Tr(phrase.Unpin), kit.PinIcon, func() {
+			c.Editor.Change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: m.ID})
+		})
 	}
 	return kit.Item(kit.Tr(phrase.Pin), kit.PinIcon, func() {
 		if len(c.shown.Pins) >= chat.MaxPins {
@@ -204,7 +217,9 @@ func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 	}
 	var items []*fyne.MenuItem
 	if present.MayEdit(m) {
-		items = append(items, kit.Item(kit.Tr(phrase.Edit), theme.DocumentCreateIcon(), func() { c.Editor.StartEdit(m) }))
+		items = append(items, kit.Item(kit.Tr(phrase.Edit), theme.DocumentCreateIcon(), func() {
+			c.Editor.StartEdit(m)
+		}))
 	}
 	if room.MayPin() && !m.Forgotten() {
 		items = append(items, c.PinItem(m))
@@ -223,7 +238,8 @@ func (c *View) buildMultiSelect() {
 	s.OnDelete = func(messages []chat.Message) {
 		room, _ := c.shown.OpenedRoom()
 		c.dialogs.AskDelete(room, c.shown.View.Username, messages, func() {
-			if s.Clear(); present.IndexOf(messages, c.Editor.Reply.To.ID) >= 0 {
+			s.Clear()
+			if present.IndexOf(messages, c.Editor.Reply.To.ID) >= 0 {
 				c.Editor.SetReply(present.Quote{})
 			}
 		})

@@ -126,7 +126,9 @@ func (c *View) showReactions() {
 	unseen := c.Reactions[c.shown.Room]
 	if len(unseen.Messages) > 0 && c.isSteady() && c.Listed == c.shown.Room {
 		viewed := c.session.IdsInView()
-		unseen.Messages = slices.DeleteFunc(slices.Clone(unseen.Messages), func(id string) bool { return slices.Contains(viewed, id) })
+		unseen.Messages = slices.DeleteFunc(slices.Clone(unseen.Messages), func(id string) bool {
+			return slices.Contains(viewed, id)
+		})
 		c.Reactions[c.shown.Room] = unseen
 	}
 	count := len(unseen.Messages)

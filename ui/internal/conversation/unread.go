@@ -81,7 +81,8 @@ func (c *View) showNavButton(b *kit.Round, visible bool) bool {
 	if visible == b.Visible() {
 		return false
 	}
-	if kit.SetVisible(b, visible); c.Win.Canvas().Focused() == b {
+	kit.SetVisible(b, visible)
+	if c.Win.Canvas().Focused() == b {
 		c.OnDone()
 	}
 	return true

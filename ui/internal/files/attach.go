@@ -137,7 +137,8 @@ func (a *Uploads) attachPaths(to destination, paths []string) {
 	present.Fetch(a.Calls, func(context.Context) (files []*Upload, refused error) { // in the background, since the disk may be slow
 		for _, path := range paths[:min(len(paths), maxUploads+1)] {
 			u, err := fileUpload(path)
-			if refused = errors.Join(refused, err); err == nil {
+			refused = errors.Join(refused, err)
+			if err == nil {
 				files = append(files, u)
 			}
 		}

@@ -53,7 +53,12 @@ func ShowChooser(win fyne.Window, l *present.Calls, onePicture bool, chosen func
 	row := kit.PickHeight + theme.Padding()
 	p := kit.NewPicker("", min(max(int((win.Canvas().Size().Height-chooserFrame)/row), minChooserRows), maxChooserRows))
 	c := &Chooser{calls: l, Picker: p, onePicture: onePicture, chosen: chosen}
-	c.thumbnails = pictures.Cache[string]{OnRead: func(string) { p.List.Refresh() }, Calls: l, Most: 2 * maxChooserRows, Read: readThumbnail}
+	c.thumbnails = pictures.Cache[string]{
+		OnRead: func(string) { p.List.Refresh() },
+		Calls:  l,
+		Most:   2 * maxChooserRows,
+		Read:   readThumbnail,
+	}
 	title, act, hint := phrase.ChooseFiles, kit.Tr(phrase.Open), phrase.ChooseHow
 	if onePicture {
 		title, act, hint = phrase.RoomPicture, "", phrase.PortraitHint
@@ -113,7 +118,8 @@ func (c *Chooser) show(folder, words string, files []os.FileInfo) {
 		c.listed = typedFolder(folder)
 	}
 	var items []kit.PickItem
-	if c.Paths = nil; words == "" && filepath.Dir(folder) != folder {
+	c.Paths = nil
+	if words == "" && filepath.Dir(folder) != folder {
 		up := strings.TrimSuffix(filepath.Dir(folder), Separator) + Separator
 		c.Paths, items = []string{up}, []kit.PickItem{{Icon: theme.IconNameFolder, Title: "..", Text: markup.VisibleLine(up)}}
 	}

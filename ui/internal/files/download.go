@@ -112,7 +112,8 @@ type Downloads struct {
 
 // SetFront records whether the window is visible and focused. A GIF in the viewer plays only while it is.
 func (d *Downloads) SetFront(front bool) {
-	if d.away = !front; d.Viewer != nil {
+	d.away = !front
+	if d.Viewer != nil {
 		d.Viewer.play()
 	}
 }

@@ -190,7 +190,8 @@ func (f *Gallery) draw(whole fyne.Size) []fyne.CanvasObject {
 	for i, item := range slices.Backward(f.Items) { // the thumbnail cache loads the latest request first
 		at, size := f.Cell(i)
 		ground := canvas.NewRectangle(theme.Color(kit.ColorBubble))
-		if ground.CornerRadius = 8; f.focused && i == f.marked {
+		ground.CornerRadius = 8
+		if f.focused && i == f.marked {
 			ground.StrokeWidth, ground.StrokeColor = 2, theme.Color(theme.ColorNamePrimary)
 		}
 		s.Add(ground, at.X, at.Y, size.Width, size.Height)

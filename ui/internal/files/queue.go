@@ -254,7 +254,8 @@ func (b *Batch) placeholders() (list []chat.Message) {
 	}
 	for i, u := range b.Files {
 		d := b.Draft
-		if d.ReplyTo = ""; i != b.captioned() {
+		d.ReplyTo = ""
+		if i != b.captioned() {
 			d.Text = ""
 		}
 		file := &chat.File{Name: u.Name, Size: u.Size, State: chat.FileComing, Arriving: true, Here: u.uploaded}

@@ -74,7 +74,8 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 		tell(kit.Tr(phrase.FilesWait, locale.Args{"Name": markup.VisibleLine(name)}))
 		d.saveFile(f, all[i].File, d.Notice, func(err error) {
 			if err == nil {
-				if saved++; savefile.IsProgram(d.saved[f]) {
+				saved++
+				if savefile.IsProgram(d.saved[f]) {
 					where = phrase.FilesWhere
 				}
 			} else {
@@ -117,7 +118,8 @@ func (d *Downloads) writeFile(f pictures.FileRef, write func(content func(io.Wri
 	present.Fetch(d.Calls, func(ctx context.Context) (string, error) {
 		return write(func(w io.Writer) error { return node.ReadFile(ctx, f.Room, f.ID, w) })
 	}, func(path string, err error) {
-		if delete(d.saved, f); err == nil {
+		delete(d.saved, f)
+		if err == nil {
 			d.saved[f] = path
 			d.tellSaved(f, n)
 		}

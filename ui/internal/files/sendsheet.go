@@ -42,7 +42,12 @@ func newSendSheet(win fyne.Window, l *present.Calls, b *Batch, send func()) *Sen
 		Metadata: kit.NewToggle(kit.Tr(phrase.KeepMetadata), b.KeepMetadata),
 		more:     kit.NewButton(kit.Tr(phrase.FileAdd), nil, nil),
 	}
-	s.Previews = &pictures.Cache[*Upload]{OnRead: func(*Upload) { s.list.Refresh() }, Calls: l, Most: maxUploads, Read: previewOf}
+	s.Previews = &pictures.Cache[*Upload]{
+		OnRead: func(*Upload) { s.list.Refresh() },
+		Calls:  l,
+		Most:   maxUploads,
+		Read:   previewOf,
+	}
 	s.Sheet = kit.NewSheet(win, "", kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), s.list, func() {
 		s.Caption.EndWord()
 		b.Files, b.KeepMetadata = s.Files, s.Metadata.Checked
@@ -109,23 +114,26 @@ func (s *SendSheet) fileRow(u *Upload) fyne.CanvasObject {
 	if len(s.Files) == 1 && present.IsPicture(&u.File) {
 		frame, words = fyne.NewSize(previewWidth, previewHeight), fyne.NewPos(pad, previewHeight+FileGap)
 	}
-	line := &kit.Paint{Min: fyne.NewSize(frame.Width, max(frame.Height, words.Y+high)), Place: func(size fyne.Size) []fyne.CanvasObject {
-		k := &kit.Sketch{}
-		sign := canvas.NewImageFromResource(theme.Icon(kit.FileIcon(u.Name)))
-		k.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}, pad, 0, frame.Width, frame.Height)
-		k.Add(sign, pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
-		if present.IsPicture(&u.File) {
-			if p, _ := s.Previews.Get(u); p != nil {
-				width, height := float32(p.Bounds().Dx()), float32(p.Bounds().Dy())
-				scale := min(frame.Width/width, frame.Height/height)
-				sign.Hidden = true
-				k.Add(kit.NewImage(p, pad), pad+(frame.Width-width*scale)/2, (frame.Height-height*scale)/2, width*scale, height*scale)
+	line := &kit.Paint{
+		Min: fyne.NewSize(frame.Width, max(frame.Height, words.Y+high)),
+		Place: func(size fyne.Size) []fyne.CanvasObject {
+			k := &kit.Sketch{}
+			sign := canvas.NewImageFromResource(theme.Icon(kit.FileIcon(u.Name)))
+			k.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}, pad, 0, frame.Width, frame.Height)
+			k.Add(sign, pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
+			if present.IsPicture(&u.File) {
+				if p, _ := s.Previews.Get(u); p != nil {
+					width, height := float32(p.Bounds().Dx()), float32(p.Bounds().Dy())
+					scale := min(frame.Width/width, frame.Height/height)
+					sign.Hidden = true
+					k.Add(kit.NewImage(p, pad), pad+(frame.Width-width*scale)/2, (frame.Height-height*scale)/2, width*scale, height*scale)
+				}
 			}
-		}
-		k.Line(name.Text(FitFileName(u.Name, size.Width-words.X)), words.X, words.Y)
-		k.Line(below.Text(kit.Lang().FileSize(u.Size)), words.X, words.Y+name.Height())
-		return k.Objects
-	}}
+			k.Line(name.Text(FitFileName(u.Name, size.Width-words.X)), words.X, words.Y)
+			k.Line(below.Text(kit.Lang().FileSize(u.Size)), words.X, words.Y+name.Height())
+			return k.Objects
+		},
+	}
 	line.ExtendBaseWidget(line)
 	return line
 }

@@ -59,7 +59,8 @@ func NewSharedPage() *SharedPage {
 func (p *SharedPage) Open(room string, has chat.Content) {
 	p.query, p.earlier = chat.SearchQuery{Room: room, Has: has, Limit: SharedPageSize + 1}, nil
 	for i, b := range p.Tabs {
-		if b.Importance = widget.LowImportance; sharedTabs[i].has == has {
+		b.Importance = widget.LowImportance
+		if sharedTabs[i].has == has {
 			b.Importance = widget.HighImportance
 		}
 		b.Refresh()
@@ -91,13 +92,15 @@ func (p *SharedPage) turn(before uint64) {
 
 // Reload reloads the current page, to reflect new or deleted messages and downloaded files.
 func (p *SharedPage) Reload() {
-	if p.again = p.asking; p.asking || !p.Root.Visible() {
+	p.again = p.asking
+	if p.asking || !p.Root.Visible() {
 		return
 	}
 	q := p.query
 	p.asking = true
 	p.Search(q, func(found []chat.Message, err error) {
-		if p.asking = false; err == nil && q == p.query {
+		p.asking = false
+		if err == nil && q == p.query {
 			p.set(found)
 		}
 		if p.again {
@@ -107,7 +110,8 @@ func (p *SharedPage) Reload() {
 }
 
 func (p *SharedPage) set(found []chat.Message) {
-	if p.next = 0; len(found) > SharedPageSize {
+	p.next = 0
+	if len(found) > SharedPageSize {
 		found, p.next = found[:SharedPageSize], found[SharedPageSize-1].Arrival
 	}
 	kit.SetEnabled(p.Newer, len(p.earlier) > 0)

@@ -39,7 +39,10 @@ var FileActions = map[chat.FileState]struct {
 
 // typeSigns maps the first part of a media type to its icon.
 var typeSigns = map[string]fyne.ThemeIconName{
-	"audio": theme.IconNameMediaMusic, "video": theme.IconNameMediaVideo, "image": theme.IconNameMediaPhoto, "text": theme.IconNameDocument,
+	"audio": theme.IconNameMediaMusic,
+	"video": theme.IconNameMediaVideo,
+	"image": theme.IconNameMediaPhoto,
+	"text":  theme.IconNameDocument,
 }
 
 // SignOf returns the icon of a file: its download action or, once it is here, its type.
@@ -62,7 +65,8 @@ func FileNameWidth(name string) float32 {
 // FitFileName shortens a file name in the middle to fit width in bold text. It keeps the end, where similar names usually differ,
 // and the extension, which determines what opening the file does.
 func FitFileName(name string, width float32) string {
-	if name = markup.VisibleLine(name); FileNameWidth(name)-1 <= width {
+	name = markup.VisibleLine(name)
+	if FileNameWidth(name)-1 <= width {
 		return typeset.VisualOrder(name)
 	}
 	stem := name[:len(name)-len(path.Ext(name))]

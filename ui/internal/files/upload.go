@@ -51,7 +51,10 @@ func fileUpload(path string) (*Upload, error) {
 	case !info.Mode().IsRegular():
 		return nil, chat.Errorf(chat.CodeInvalid, "%s is not a file.", filepath.Base(path))
 	}
-	u := &Upload{File: chat.File{Name: filepath.Base(path), Size: info.Size()}, open: func() (io.ReadCloser, error) { return os.Open(path) }}
+	u := &Upload{
+		File: chat.File{Name: filepath.Base(path), Size: info.Size()},
+		open: func() (io.ReadCloser, error) { return os.Open(path) },
+	}
 	head, err := u.read(picture.HeadBytes)
 	u.Type = picture.MediaType(head)
 	u.mayHaveMetadata = strings.HasPrefix(u.Type, "image/") || picture.HasBoxes(head)
@@ -123,7 +126,8 @@ func (m *progressReader) Read(p []byte) (int, error) {
 		return 0, err
 	}
 	n, err := m.from.Read(p)
-	if m.bytes += int64(n); time.Since(m.told) >= progressEvery {
+	m.bytes += int64(n)
+	if time.Since(m.told) >= progressEvery {
 		m.told = time.Now()
 		m.tell(m.bytes)
 	}

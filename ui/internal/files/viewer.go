@@ -52,14 +52,25 @@ type viewer struct {
 func (d *Downloads) showPicture(m *chat.Message) {
 	c := d.Win.Canvas()
 	v := &viewer{
-		from: d, room: d.Shown.Room, stop: func() {}, below: c.OnTypedKey(),
-		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorViewerMuted, false), notice: kit.NewNotice(),
+		from:   d,
+		room:   d.Shown.Room,
+		stop:   func() {},
+		below:  c.OnTypedKey(),
+		Zoom:   kit.NewZoom(),
+		title:  kit.NewCard(kit.CardWords{}),
+		status: kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorViewerMuted, false),
+		notice: kit.NewNotice(),
 	}
 	v.title.OnDark = true
 	v.caption = kit.Paragraph("", theme.SizeNameText, kit.ColorToastText, false)
 	v.caption.Segments[0].(*widget.TextSegment).Style.Alignment = fyne.TextAlignCenter
 	v.Zoom.OnBeside, v.Zoom.OnKey, v.Zoom.OnShortcut = v.close, v.typed, v.shortcut
-	v.Player = pictures.Players{Calls: d.Calls, Node: d.Node, Watched: func() bool { return !d.away }, OnFrame: v.showFrame}
+	v.Player = pictures.Players{
+		Calls:   d.Calls,
+		Node:    d.Node,
+		Watched: func() bool { return !d.away },
+		OnFrame: v.showFrame,
+	}
 	v.build()
 	d.Viewer = v
 	c.Overlays().Add(v.root)
@@ -82,7 +93,9 @@ func (v *viewer) build() {
 	}
 	v.previous, v.next = tool("", theme.NavigateBackIcon(), func() { v.step(v.previous) }), tool("", theme.NavigateNextIcon(), func() { v.step(v.next) })
 	tools := container.NewHBox(v.previous, v.next,
-		tool("", theme.ZoomOutIcon(), func() { v.Zoom.TypedRune('-') }), tool("", theme.ZoomInIcon(), func() { v.Zoom.TypedRune('+') }),
+		tool("", theme.ZoomOutIcon(), func() { v.Zoom.TypedRune('-') }), tool("", theme.ZoomInIcon(), func() {
+			v.Zoom.TypedRune('+')
+		}),
 		tool(kit.Tr(phrase.Save), theme.DownloadIcon(), v.save))
 	if v.from.WriteClipboard != nil {
 		tools.Add(tool(kit.Tr(phrase.PictureCopy), theme.ContentCopyIcon(), v.copy))
@@ -121,7 +134,8 @@ func (v *viewer) show(m *chat.Message) {
 	}, func(err error) {
 		v.Zoom.Set(sizes)
 		v.play()
-		if kit.SetParagraph(v.status, ""); pictures.IsNoPicture(err) {
+		kit.SetParagraph(v.status, "")
+		if pictures.IsNoPicture(err) {
 			kit.SetParagraph(v.status, present.BadPictureText(kit.Lang(), m.File, err))
 		} else {
 			v.notice.Fail(err)
@@ -147,8 +161,14 @@ func (v *viewer) describe() {
 			text = cmp.Or(text, v.album[i].Text)
 		}
 	}
-	v.title.Set(kit.CardWords{Who: who, Title: markup.VisibleLine(m.Author()), Note: lang.ShortTime(zone.Local(m.Time), v.from.Calls.Now()), Below: about})
-	if text = present.OneLine(lang, text); len(text) > maxViewedCaptionBytes {
+	v.title.Set(kit.CardWords{
+		Who:   who,
+		Title: markup.VisibleLine(m.Author()),
+		Note:  lang.ShortTime(zone.Local(m.Time), v.from.Calls.Now()),
+		Below: about,
+	})
+	text = present.OneLine(lang, text)
+	if len(text) > maxViewedCaptionBytes {
 		text = markup.Cut(text, maxViewedCaptionBytes) + "…"
 	}
 	kit.SetParagraph(v.caption, text)
@@ -167,7 +187,8 @@ func (v *viewer) findAlbum() {
 	present.Fetch(v.from.Calls, func(ctx context.Context) (chat.Page, error) {
 		return node.Page(ctx, chat.PageQuery{Room: v.room, Around: of.ID, Limit: around})
 	}, func(page chat.Page, err error) {
-		if v.notice.Fail(err); v.from.Viewer != v || v.Shown.Album != of.Album {
+		v.notice.Fail(err)
+		if v.from.Viewer != v || v.Shown.Album != of.Album {
 			return
 		}
 		v.album = slices.DeleteFunc(slices.Clone(page.Messages), func(m chat.Message) bool {
@@ -220,7 +241,8 @@ func pictureBeside(ctx context.Context, node Node, room, position string, before
 			return nil, err
 		}
 		for _, m := range walk(page.Messages) {
-			if position = m.Position; present.IsPicture(m.File) {
+			position = m.Position
+			if present.IsPicture(m.File) {
 				return &m, nil
 			}
 		}
@@ -244,7 +266,8 @@ func (v *viewer) save() {
 
 func (v *viewer) copy() {
 	v.from.copyPicture(pictures.FileRef{Room: v.room, ID: v.Shown.ID}, func(err error) {
-		if v.notice.Fail(err); err == nil {
+		v.notice.Fail(err)
+		if err == nil {
 			v.notice.InfoBriefly(kit.Tr(phrase.PictureCopied), "", v.from.Calls.Post)
 		}
 	})

@@ -138,7 +138,8 @@ func (b *Bar) fill() {
 		room, _ := s.shown.OpenedRoom()
 		title := kit.Tr(phrase.HitsIn, locale.Args{"Room": markup.VisibleLine(room.Name)})
 		kit.SetParagraph(b.title, typeset.FitLine(title, titleWidth, kit.TextSizeSmall, true))
-		if kit.SetVisible(b.Results, asked); b.OnResults != nil {
+		kit.SetVisible(b.Results, asked)
+		if b.OnResults != nil {
 			b.OnResults()
 		}
 	}

@@ -54,7 +54,8 @@ func (f *filters) changed() {
 func (f *filters) label() {
 	const widest = 100 // so that all three fit the narrowest window
 	set := func(b *kit.Button, on bool, chosen, name string) {
-		if b.Text, b.Importance = kit.Tr(name), widget.LowImportance; on {
+		b.Text, b.Importance = kit.Tr(name), widget.LowImportance
+		if on {
 			b.Text, b.Importance = typeset.FitLine(chosen, widest, kit.TextSizeBody, true), widget.HighImportance
 		}
 	}
@@ -113,12 +114,14 @@ func (f *filters) Dates() []*fyne.MenuItem {
 		f.item(kit.Tr(phrase.AnyDay), func() { q.Since, q.Until = time.Time{}, time.Time{} }),
 		ask(phrase.OnDay, func(day time.Time) { q.Since, q.Until = day, day.AddDate(0, 0, 1) }),
 		ask(phrase.SinceDay, func(day time.Time) {
-			if q.Since = day; !day.Before(q.Until) {
+			q.Since = day
+			if !day.Before(q.Until) {
 				q.Until = time.Time{}
 			}
 		}),
 		ask(phrase.UntilDay, func(day time.Time) {
-			if q.Until = day.AddDate(0, 0, 1); day.Before(q.Since) {
+			q.Until = day.AddDate(0, 0, 1)
+			if day.Before(q.Since) {
 				q.Since = time.Time{}
 			}
 		}),

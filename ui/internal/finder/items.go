@@ -21,5 +21,12 @@ func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
 	if m.File != nil {
 		whole = "📎 " + markup.VisibleLine(present.FileLabel(kit.Lang(), m.File)) + "  " + whole
 	}
-	return kit.PickItem{Title: title, Who: m.SenderID, Face: true, When: kit.Lang().ShortTime(zone.Local(m.Time), now), Text: typeset.Around(whole, text), Query: text}
+	return kit.PickItem{
+		Title: title,
+		Who:   m.SenderID,
+		Face:  true,
+		When:  kit.Lang().ShortTime(zone.Local(m.Time), now),
+		Text:  typeset.Around(whole, text),
+		Query: text,
+	}
 }

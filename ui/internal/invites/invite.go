@@ -118,7 +118,9 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 // inviteLimitsForm returns the selectors for an invite's lifetime and number of uses.
 func inviteLimitsForm(changed func(change func(*chat.InviteOptions))) fyne.CanvasObject {
 	lives := kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.InviteEnds)}, inviteLives, usualLife,
-		func(l lifetime) string { return kit.Tr(l.name) }, func(l lifetime) { changed(func(o *chat.InviteOptions) { o.Expires = l.Duration }) })
+		func(l lifetime) string { return kit.Tr(l.name) }, func(l lifetime) {
+			changed(func(o *chat.InviteOptions) { o.Expires = l.Duration })
+		})
 	uses := kit.NewChoiceRow(kit.RowWords{Icon: theme.AccountIcon(), Title: kit.Tr(phrase.InviteUses)}, inviteUses, 0,
 		usesName, func(n int) { changed(func(o *chat.InviteOptions) { o.Uses = n }) })
 	return kit.Column(0, lives, uses)
@@ -150,7 +152,11 @@ func (l *inviteList) load() {
 		}
 		l.list.RemoveAll()
 		for _, i := range slices.Backward(open) {
-			words := kit.RowWords{Icon: theme.MailSendIcon(), Title: markup.VisibleLine(i.By), Below: present.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now())}
+			words := kit.RowWords{
+				Icon:  theme.MailSendIcon(),
+				Title: markup.VisibleLine(i.By),
+				Below: present.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now()),
+			}
 			revoke := kit.NewDangerButton(kit.Tr(phrase.Revoke), func() { l.revoke(i) })
 			revoke.Hidden = !i.Revocable
 			l.list.Add(kit.WithButton(kit.NewRow(words, nil), revoke))

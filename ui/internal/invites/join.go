@@ -129,7 +129,9 @@ func (d *Dialogs) WatchNearby(show func([]chat.Nearby)) (stop func()) {
 // notIn filters out the rooms that are already in the room list.
 func (d *Dialogs) notIn(rooms []chat.Nearby) []chat.Nearby {
 	return slices.DeleteFunc(slices.Clone(rooms[:min(len(rooms), chat.MaxNearby)]), func(n chat.Nearby) bool {
-		return slices.ContainsFunc(d.Rooms(), func(r chat.Room) bool { return r.ID == n.RoomID && r.State != chat.Failed })
+		return slices.ContainsFunc(d.Rooms(), func(r chat.Room) bool {
+			return r.ID == n.RoomID && r.State != chat.Failed
+		})
 	})
 }
 
@@ -265,7 +267,8 @@ func (d *Dialogs) JoinRoom(invite string, done func(error)) {
 		joined, err = d.Node.JoinRoom(ctx, invite)
 		return joined, err
 	}, func(err error) {
-		if done(err); err != nil {
+		done(err)
+		if err != nil {
 			return
 		}
 		if was, ok := present.FindRoom(before, joined.ID); ok && present.MayWrite(&was) {

@@ -71,10 +71,12 @@ func (d *Dialogs) showNearby(room chat.Room) {
 		}
 		(&present.Settings{Calls: d.Calls, Node: d.Node}).Change(room.ID, func(now *chat.RoomSettings) { now.Nearby = wanted }, func(err error) {
 			s.Action.Enable()
-			if s.Fail(err); err == nil && s.Popup.Visible() {
+			s.Fail(err)
+			if err == nil && s.Popup.Visible() {
 				s.Notice.Hide()
 				room.Settings.Nearby = wanted
-				if draw(); wanted {
+				draw()
+				if wanted {
 					s.Canvas.Focus(s.Action)
 				}
 			}

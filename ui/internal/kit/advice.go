@@ -62,7 +62,8 @@ func (b *AdviceBar) Set(a Advice) {
 	if a.Text == "" {
 		a = b.note
 	}
-	if b.advice = a; SetParagraph(b.Text, a.Text) {
+	b.advice = a
+	if SetParagraph(b.Text, a.Text) {
 		b.Action.SetText(a.Action)
 		SetVisible(b.Action, a.Action != "")
 		SetVisible(b.Root, a.Text != "")

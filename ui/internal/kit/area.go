@@ -165,7 +165,8 @@ func (a *Area) MinSize() fyne.Size {
 // Resize implements fyne.CanvasObject.
 func (a *Area) Resize(size fyne.Size) {
 	was := a.Size().Width
-	if a.Paint.Resize(size); size.Width != was {
+	a.Paint.Resize(size)
+	if size.Width != was {
 		a.show()
 	}
 }

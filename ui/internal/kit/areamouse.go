@@ -66,7 +66,8 @@ func (a *Area) MouseDown(e *desktop.MouseEvent) {
 	}
 	p.clicks, p.when, p.where = p.clicks%3+1, time.Now(), e.Position
 	p.onBar = len(a.lines().Lines) > a.Rows && e.Position.X > a.Size().Width-theme.InnerPadding()
-	if p.from, p.to = a.unit(a.under(e.Position)); e.Modifier&Shift != 0 {
+	p.from, p.to = a.unit(a.under(e.Position))
+	if e.Modifier&Shift != 0 {
 		p.from, p.to = a.buffer.Anchor(), a.buffer.Anchor()
 	}
 	a.Dragged(&fyne.DragEvent{PointEvent: e.PointEvent})
@@ -101,7 +102,11 @@ func (a *Area) Scrolled(e *fyne.ScrollEvent) {
 func (a *Area) TappedSecondary(e *fyne.PointEvent) {
 	app := fyne.CurrentApp()
 	item := func(label string, s fyne.Shortcut, possible bool) *fyne.MenuItem {
-		return &fyne.MenuItem{Label: Tr(label), Disabled: !possible, Action: func() { a.Self.(fyne.Shortcutable).TypedShortcut(s) }}
+		return &fyne.MenuItem{
+			Label:    Tr(label),
+			Disabled: !possible,
+			Action:   func() { a.Self.(fyne.Shortcutable).TypedShortcut(s) },
+		}
 	}
 	writable, selected := !a.disabled, a.SelectedText() != ""
 	items := []*fyne.MenuItem{

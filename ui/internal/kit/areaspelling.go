@@ -36,7 +36,9 @@ func (a *Area) Underlined() []Range {
 	}
 	caret := a.buffer.Caret()
 	end := len(strings.TrimRight(a.Text[:caret], "'’-")) // "doesn'" is not finished
-	return slices.DeleteFunc(slices.Clone(a.misspelt), func(w Range) bool { return a.buffer.Typing() && w.From < caret && end <= w.To })
+	return slices.DeleteFunc(slices.Clone(a.misspelt), func(w Range) bool {
+		return a.buffer.Typing() && w.From < caret && end <= w.To
+	})
 }
 
 // Edited reports whether the user has changed the text since SetText.

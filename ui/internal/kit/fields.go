@@ -350,7 +350,11 @@ func newDropdown(options []string, chosen int) *Dropdown {
 
 // CreateRenderer implements fyne.Widget. It adds the outline that text fields have.
 func (d *Dropdown) CreateRenderer() fyne.WidgetRenderer {
-	ring := &canvas.Rectangle{FillColor: color.Transparent, StrokeWidth: 1, CornerRadius: theme.Size(theme.SizeNameInputRadius)}
+	ring := &canvas.Rectangle{
+		FillColor:    color.Transparent,
+		StrokeWidth:  1,
+		CornerRadius: theme.Size(theme.SizeNameInputRadius),
+	}
 	restyle := func() { ring.StrokeColor = theme.Color(theme.ColorNameInputBorder) }
 	restyle()
 	return &ringed{WidgetRenderer: d.Select.CreateRenderer(), ring: ring, restyle: restyle}
@@ -401,7 +405,8 @@ func NewFold(title string, body fyne.CanvasObject) *Fold {
 func (f *Fold) turn() {
 	open := !f.body.Visible()
 	SetVisible(f.body, open)
-	if f.head.Words.Icon = theme.MenuExpandIcon(); open {
+	f.head.Words.Icon = theme.MenuExpandIcon()
+	if open {
 		f.head.Words.Icon = theme.MenuDropDownIcon()
 	}
 	f.head.Set(f.head.Words)

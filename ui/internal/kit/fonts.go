@@ -65,7 +65,8 @@ func needsRoom(text string) bool {
 
 // StyleFor adjusts style so that a Fyne widget does not clip marks below the letters of text.
 func StyleFor(text string, style fyne.TextStyle) fyne.TextStyle {
-	if style.TabWidth = 0; needsRoom(text) {
+	style.TabWidth = 0
+	if needsRoom(text) {
 		style.TabWidth = deepStyle
 	}
 	return style
@@ -80,7 +81,8 @@ func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
 	// The monospace font is shorter than its fallback fonts, so a single fallback character would push the
 	// whole text down.
 	mayFallBack := t.TextStyle.Monospace && strings.ContainsFunc(t.Text, func(r rune) bool { return r > unicode.MaxLatin1 })
-	if t.TextStyle.TabWidth = 0; mayFallBack || needsRoom(t.Text) {
+	t.TextStyle.TabWidth = 0
+	if mayFallBack || needsRoom(t.Text) {
 		measure := fyne.CurrentApp().Driver().RenderedTextSize
 		usual, base := measure(" ", t.TextSize, t.TextStyle, nil)
 		t.TextStyle.TabWidth = tallStyle

@@ -46,7 +46,8 @@ func (t *MultiPicker) hideHighlight(wanted bool) {
 		return
 	}
 	hint := t.hint
-	if t.noHighlight = bare; bare {
+	t.noHighlight = bare
+	if bare {
 		t.hint, hint = t.Entry.PlaceHolder, Hint(Tr(phrase.TicksEnter))
 	}
 	t.Entry.SetPlaceHolder(hint)
@@ -110,7 +111,8 @@ func (t *MultiPicker) toggle(i int) {
 	item := &t.Items[i]
 	at := t.index(item.Key)
 	t.last = item.Key
-	if item.Ticked = at < 0; item.Ticked {
+	item.Ticked = at < 0
+	if item.Ticked {
 		t.Ticked = append(t.Ticked, *item)
 	} else {
 		t.Ticked = slices.Delete(t.Ticked, at, at+1)

@@ -47,7 +47,11 @@ func NewNotice() *Notice {
 	n.ground.Place = func(size fyne.Size) []fyne.CanvasObject {
 		r := &canvas.Rectangle{FillColor: theme.Color(n.fill), CornerRadius: 12}
 		if n.Over != nil {
-			r.Shadow = canvas.Shadow{Color: theme.Color(theme.ColorNameShadow), BlurRadius: 6, Offset: fyne.NewPos(0, 2)}
+			r.Shadow = canvas.Shadow{
+				Color:      theme.Color(theme.ColorNameShadow),
+				BlurRadius: 6,
+				Offset:     fyne.NewPos(0, 2),
+			}
 		}
 		return []fyne.CanvasObject{Put(r, 0, 0, size.Width, size.Height)}
 	}
@@ -72,7 +76,8 @@ func (l noticeLayout) float(area fyne.Size) {
 	const gap = 10
 	n, corner := l.notice, fyne.Position{}
 	if n.Over != nil {
-		if corner = fyne.CurrentApp().Driver().AbsolutePositionForObject(n.Over); !corner.IsZero() { // Over is visible
+		corner = fyne.CurrentApp().Driver().AbsolutePositionForObject(n.Over)
+		if !corner.IsZero() { // Over is visible
 			area = n.Over.Size()
 		}
 	}
@@ -141,7 +146,10 @@ func (n *Notice) show(message, hint string, fill, ink fyne.ThemeColorName) {
 	part := func(text string, bold bool) widget.RichTextSegment {
 		style := fyne.TextStyle{Bold: bold}
 		n.wide += fyne.MeasureText(text, TextSizeBody, style).Width
-		return &widget.TextSegment{Text: text, Style: widget.RichTextStyle{Inline: true, ColorName: ink, SizeName: theme.SizeNameText, TextStyle: style}}
+		return &widget.TextSegment{
+			Text:  text,
+			Style: widget.RichTextStyle{Inline: true, ColorName: ink, SizeName: theme.SizeNameText, TextStyle: style},
+		}
 	}
 	n.Text.Segments = []widget.RichTextSegment{part(message+" ", true), part(hint, false)}
 	n.Text.Refresh()

@@ -44,8 +44,15 @@ func (b *Round) draw(size fyne.Size) []fyne.CanvasObject {
 	const icon = 22
 	s, top := &Sketch{}, size.Height-sizeRound
 	disc := &canvas.Rectangle{
-		FillColor: theme.Color(ColorBubble), CornerRadius: sizeRound / 2, StrokeColor: theme.Color(theme.ColorNameInputBorder), StrokeWidth: 1,
-		Shadow: canvas.Shadow{Color: theme.Color(theme.ColorNameShadow), BlurRadius: 4, Offset: fyne.NewPos(0, 1)},
+		FillColor:    theme.Color(ColorBubble),
+		CornerRadius: sizeRound / 2,
+		StrokeColor:  theme.Color(theme.ColorNameInputBorder),
+		StrokeWidth:  1,
+		Shadow: canvas.Shadow{
+			Color:      theme.Color(theme.ColorNameShadow),
+			BlurRadius: 4,
+			Offset:     fyne.NewPos(0, 1),
+		},
 	}
 	if b.focused {
 		disc.StrokeColor, disc.StrokeWidth = theme.Color(theme.ColorNamePrimary), 3

@@ -33,8 +33,12 @@ type Row struct {
 // NewRow returns a row that calls tap when it is pressed. If tap is nil, the row only informs.
 func NewRow(words RowWords, tap func()) *Row {
 	r := &Row{
-		Button: NewButton("", nil, tap), icon: widget.NewIcon(nil), end: widget.NewIcon(nil), below: Small(""),
-		title: Paragraph("", theme.SizeNameText, ColorText, false), value: ParagraphNoWrap("", theme.SizeNameText, ColorText, false),
+		Button: NewButton("", nil, tap),
+		icon:   widget.NewIcon(nil),
+		end:    widget.NewIcon(nil),
+		below:  Small(""),
+		title:  Paragraph("", theme.SizeNameText, ColorText, false),
+		value:  ParagraphNoWrap("", theme.SizeNameText, ColorText, false),
 	}
 	r.Button.Hidden = tap == nil
 	r.texts = container.NewStack(Column(-2*theme.InnerPadding(), r.title, r.below))
@@ -63,7 +67,8 @@ func (r *Row) Set(words RowWords) {
 	write(r.below, words.Below, weak)
 	write(r.value, words.Value, theme.ColorNamePrimary)
 	_, accented := words.Icon.(*theme.PrimaryThemedResource)
-	if r.icon.Resource = words.Icon; words.Icon != nil && !accented {
+	r.icon.Resource = words.Icon
+	if words.Icon != nil && !accented {
 		r.icon.Resource = theme.NewColoredResource(words.Icon, weak)
 	}
 	r.texts.Layout = layout.NewStackLayout()

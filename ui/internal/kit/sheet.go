@@ -64,7 +64,8 @@ func coverTop(c fyne.Canvas, covered bool) {
 	if p == nil {
 		return
 	}
-	if p.covered = covered; covered {
+	p.covered = covered
+	if covered {
 		p.BaseWidget.Hide() // keeps the overlay layer and the focus
 	} else {
 		p.BaseWidget.Show()
@@ -124,7 +125,8 @@ func (s *Sheet) Show() {
 	s.initial, s.busyIfDisabled = s.texts(), s.busyIfDisabled || s.Action != nil && !s.Action.Disabled()
 	coverTop(s.Canvas, true)
 	s.behind, _ = s.Canvas.Focused().(coverable)
-	if s.Popup.Show(); s.behind != nil {
+	s.Popup.Show()
+	if s.behind != nil {
 		s.behind.coverWith(s.Popup)
 	}
 	s.Popup.layer = s.Canvas.Overlays().Top()
@@ -259,7 +261,12 @@ func (s *Sheet) scrollBy(key fyne.KeyName) {
 	view, all := s.scroll.Size().Height, s.body.Size().Height
 	page := max(view-line, line)
 	by, ok := map[fyne.KeyName]float32{
-		fyne.KeyUp: -line, fyne.KeyDown: line, fyne.KeyPageUp: -page, fyne.KeyPageDown: page, fyne.KeyHome: -all, fyne.KeyEnd: all,
+		fyne.KeyUp:       -line,
+		fyne.KeyDown:     line,
+		fyne.KeyPageUp:   -page,
+		fyne.KeyPageDown: page,
+		fyne.KeyHome:     -all,
+		fyne.KeyEnd:      all,
 	}[key]
 	if ok {
 		s.scroll.ScrollToOffset(fyne.NewPos(0, max(min(s.scroll.Offset.Y+by, all-view), 0)))

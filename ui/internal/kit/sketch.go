@@ -186,6 +186,11 @@ func (s *Sketch) Check(at fyne.Position, on bool) {
 	}
 	s.Add(Dot(theme.Color(theme.ColorNamePrimary), true), at.X, at.Y, SizeCheck, SizeCheck)
 	for _, end := range []fyne.Position{at.AddXY(5, 10), at.AddXY(15, 6)} {
-		s.Objects = append(s.Objects, &canvas.Line{Position1: at.AddXY(8.5, 14), Position2: end, StrokeWidth: 2, StrokeColor: theme.Color(theme.ColorNameForegroundOnPrimary)})
+		s.Objects = append(s.Objects, &canvas.Line{
+			Position1:   at.AddXY(8.5, 14),
+			Position2:   end,
+			StrokeWidth: 2,
+			StrokeColor: theme.Color(theme.ColorNameForegroundOnPrimary),
+		})
 	}
 }

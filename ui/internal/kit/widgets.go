@@ -378,7 +378,8 @@ func (s *Strip) Set(text string) bool {
 // SetAction shows a button that calls do, or hides it if do is nil. It reports whether the button's visibility or
 // label changed.
 func (s *Strip) SetAction(label string, do func()) bool {
-	if s.Action.OnTapped = do; s.Action.Visible() == (do != nil) && (do == nil || s.Action.Text == label) {
+	s.Action.OnTapped = do
+	if s.Action.Visible() == (do != nil) && (do == nil || s.Action.Text == label) {
 		return false
 	}
 	s.Action.SetText(label)

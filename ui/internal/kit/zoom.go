@@ -137,7 +137,12 @@ func (z *Zoom) TypedRune(r rune) {
 // TypedKey implements fyne.Focusable. The arrows move a picture that is enlarged.
 func (z *Zoom) TypedKey(e *fyne.KeyEvent) {
 	const step = 80 // points
-	arrows := map[fyne.KeyName]fyne.Delta{fyne.KeyLeft: {DX: step}, fyne.KeyRight: {DX: -step}, fyne.KeyUp: {DY: step}, fyne.KeyDown: {DY: -step}}
+	arrows := map[fyne.KeyName]fyne.Delta{
+		fyne.KeyLeft:  {DX: step},
+		fyne.KeyRight: {DX: -step},
+		fyne.KeyUp:    {DY: step},
+		fyne.KeyDown:  {DY: -step},
+	}
 	if by, ok := arrows[e.Name]; ok && z.factor > 1.01 {
 		z.pan(by)
 		return

@@ -76,7 +76,9 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 			o.Force = force
 			b, err := d.Node.AddMailbox(ctx, o)
 			if err == nil {
-				d.Calls.Post(func() { d.Notice.InfoBriefly(kit.Tr(phrase.YouAddedMailbox, named(b)), "", d.Calls.Post) })
+				d.Calls.Post(func() {
+					d.Notice.InfoBriefly(kit.Tr(phrase.YouAddedMailbox, named(b)), "", d.Calls.Post)
+				})
 			}
 			return err
 		}, func() { check() })
@@ -88,7 +90,8 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 	}
 	body.Objects = append(append(body.Objects, more...), settle, kit.Padded(-10, 0, 28, 0, kit.Small(kit.Tr(phrase.SettleCost))))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxAdd), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxAddNow), body, submit)
-	if s.First = field; link != "" {
+	s.First = field
+	if link != "" {
 		field.SetText(link)
 		s.First = s.Action
 	}

@@ -49,7 +49,9 @@ func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 		}
 		switch {
 		case may && len(room.Mailboxes) < chat.MaxMailboxes:
-			body.Add(kit.NewStepRow(theme.ContentAddIcon(), kit.Tr(phrase.MailboxAdd), "", func() { d.AskAdd(room.ID) }))
+			body.Add(kit.NewStepRow(theme.ContentAddIcon(), kit.Tr(phrase.MailboxAdd), "", func() {
+				d.AskAdd(room.ID)
+			}))
 		case len(room.Mailboxes) == 0:
 			body.Add(kit.Small(kit.Tr(phrase.MailboxAskAdmin)))
 		}
@@ -77,7 +79,9 @@ func (d *Dialogs) ShowMine() {
 		var look func()
 		list := kit.Column(2)
 		s := kit.NewSheet(d.Win, kit.Tr(phrase.Mailbox), kit.Tr(phrase.Close), kit.Tr(phrase.MailboxAdd),
-			kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)+" "+kit.Tr(phrase.MailboxMine)), list), func() { d.AskAdd("").OnHide = look })
+			kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)+" "+kit.Tr(phrase.MailboxMine)), list), func() {
+				d.AskAdd("").OnHide = look
+			})
 		draw := func() {
 			list.Objects = d.rows("", shown, true, look)
 			if len(shown) == 0 {
@@ -101,7 +105,11 @@ func (d *Dialogs) ShowMine() {
 // rows returns a row for each mailbox, with a menu if the person may change it. changed is called after a change.
 func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func()) (rows []fyne.CanvasObject) {
 	for _, b := range boxes {
-		words := kit.CardWords{Icon: theme.IconNameStorage, Title: markup.VisibleLine(b.Name), Below: d.Actions().MailboxState(d.view(), room, b)}
+		words := kit.CardWords{
+			Icon:  theme.IconNameStorage,
+			Title: markup.VisibleLine(b.Name),
+			Below: d.Actions().MailboxState(d.view(), room, b),
+		}
 		if b.Online {
 			words.Dot = kit.ColorOnline
 		}
@@ -109,7 +117,9 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 		more.Label, more.Icon, more.Importance, more.Hidden = kit.Tr(phrase.More), theme.MoreVerticalIcon(), widget.LowImportance, !may
 		rows = append(rows, kit.WithButton(kit.NewCard(words), more))
 		if !b.Online {
-			rows = append(rows, kit.NewStepRow(theme.ContentPasteIcon(), kit.Tr(phrase.MailboxMoved), "", func() { d.askMoved(room, b, "").OnHide = changed }))
+			rows = append(rows, kit.NewStepRow(theme.ContentPasteIcon(), kit.Tr(phrase.MailboxMoved), "", func() {
+				d.askMoved(room, b, "").OnHide = changed
+			}))
 		}
 	}
 	return rows
@@ -121,13 +131,21 @@ func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) (items []*fy
 	for _, a := range d.Actions().OfMailbox(d.view(), room, b) {
 		switch a.ID {
 		case action.IDSettle:
-			items = append(items, kit.Item(a.Label, theme.ListIcon(), func() { d.askSettle(room, b, "").OnHide = changed }))
+			items = append(items, kit.Item(a.Label, theme.ListIcon(), func() {
+				d.askSettle(room, b, "").OnHide = changed
+			}))
 		case action.IDUnsettle:
-			items = append(items, kit.Item(a.Label, theme.CancelIcon(), func() { d.askRevoke(room, b, a.Dialog).OnHide = changed }))
+			items = append(items, kit.Item(a.Label, theme.CancelIcon(), func() {
+				d.askRevoke(room, b, a.Dialog).OnHide = changed
+			}))
 		case action.IDRecover:
-			items = append(items, kit.DangerItem(a.Label, theme.DeleteIcon(), func() { d.askRecover(room, b, changed) }))
+			items = append(items, kit.DangerItem(a.Label, theme.DeleteIcon(), func() {
+				d.askRecover(room, b, changed)
+			}))
 		default:
-			items = append(items, kit.DangerItem(a.Label, theme.DeleteIcon(), func() { d.askRevoke(room, b, a.Dialog).OnHide = changed }))
+			items = append(items, kit.DangerItem(a.Label, theme.DeleteIcon(), func() {
+				d.askRevoke(room, b, a.Dialog).OnHide = changed
+			}))
 		}
 	}
 	return items

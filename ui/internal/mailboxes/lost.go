@@ -66,7 +66,8 @@ func (d *Dialogs) askRecover(room string, b chat.Mailbox, closed func()) {
 // askRecoverIn asks whether to recover room, one of rooms, without b. closed may be nil.
 func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, closed func()) {
 	present.Fetch(d.Calls, d.Actions().GoOnWithout(rooms, room, b).Load, func(form *action.Dialog, err error) {
-		if d.Notice.Fail(err); err != nil {
+		d.Notice.Fail(err)
+		if err != nil {
 			return
 		}
 		s := d.ask(form.Title, form.Text, phrase.SettleLostWait, phrase.SettleLostGo, func(s *kit.Sheet) {
@@ -85,7 +86,8 @@ func (d *Dialogs) work(s *kit.Sheet, doing string, call func(context.Context) er
 	s.Dismiss.Disable()
 	s.Notice.Info(doing, kit.Tr(phrase.TakesLong))
 	d.Calls.Do(call, func(err error) {
-		if s.Dismiss.Enable(); !s.Popup.Visible() { // the dialog was closed with Escape
+		s.Dismiss.Enable()
+		if !s.Popup.Visible() { // the dialog was closed with Escape
 			d.Notice.Fail(err)
 		}
 		s.Done(err)

@@ -55,7 +55,8 @@ func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet 
 			return err
 		}, func(err error) {
 			check()
-			if s.Done(err); err == nil {
+			s.Done(err)
+			if err == nil {
 				d.Notice.InfoBriefly(kit.Tr(phrase.MailboxFound, named(b)), "", d.Calls.Post)
 			}
 		})
@@ -63,7 +64,8 @@ func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet 
 	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
 	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxMovedAbout, named(b))), kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxMoved), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxMovedNow), body, submit)
-	if s.First = field; link != "" {
+	s.First = field
+	if link != "" {
 		field.SetText(link)
 		s.First = s.Action
 	}

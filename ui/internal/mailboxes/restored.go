@@ -20,7 +20,9 @@ func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
 	return kit.Tr(phrase.Repair), func() {
 		d.ask(kit.Tr(phrase.Repair), kit.Tr(phrase.RepairAbout, named(chat.Mailbox{Name: w.Members[0]})), phrase.Cancel, phrase.Repair, func(s *kit.Sheet) {
 			actions := d.Actions()
-			d.work(s, kit.Tr(phrase.Repairing), func(ctx context.Context) error { return d.repair(ctx, actions, w.RoomID, w.Members[0]) })
+			d.work(s, kit.Tr(phrase.Repairing), func(ctx context.Context) error {
+				return d.repair(ctx, actions, w.RoomID, w.Members[0])
+			})
 		})
 	}
 }

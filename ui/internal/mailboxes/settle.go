@@ -16,7 +16,12 @@ import (
 
 // AskMember asks for confirmation to give a member the role of settling the room's order, or to take it away.
 func (d *Dialogs) AskMember(room chat.Room, m *chat.Member) {
-	b := chat.Mailbox{Name: m.Title, PeerID: m.PeerID, Online: m.Self || m.State == chat.PeerConnected, Settles: present.Settles(&room, m)}
+	b := chat.Mailbox{
+		Name:    m.Title,
+		PeerID:  m.PeerID,
+		Online:  m.Self || m.State == chat.PeerConnected,
+		Settles: present.Settles(&room, m),
+	}
 	if b.Settles {
 		d.askRevoke(room.ID, b, d.Actions().Unsettle(room.ID, b).Dialog)
 		return
@@ -54,7 +59,8 @@ func (d *Dialogs) askSettle(room string, b chat.Mailbox, warning string) *kit.Sh
 // some members run an old version, it offers to retry with force.
 func (d *Dialogs) callOrForce(s *kit.Sheet, settles bool, call func(ctx context.Context, force bool) error, answered func()) {
 	d.Calls.Do(func(ctx context.Context) error { return call(ctx, false) }, func(err error) {
-		if answered(); !settles || chat.CodeOf(err) != chat.CodeConflict {
+		answered()
+		if !settles || chat.CodeOf(err) != chat.CodeConflict {
 			s.Done(err)
 			return
 		}

@@ -33,7 +33,8 @@ func (d *Dialogs) ShowBlocked(people []chat.Person) {
 		toggle.OnTapped = func() {
 			to := !p.Blocked
 			d.setBlocked(p.ID, to, func(err error) {
-				if s.Fail(err); err == nil {
+				s.Fail(err)
+				if err == nil {
 					p.Blocked = to
 					toggle.SetText(kit.Tr(BlockName(&p)))
 					list.Refresh()

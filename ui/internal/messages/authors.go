@@ -103,7 +103,8 @@ func (l *List) namelessRun() (i int, y float32) {
 func (l *List) drawName() {
 	p := l.plate
 	i, y := l.namelessRun()
-	if p.row, p.root.Hidden = i, i < 0; i < 0 {
+	p.row, p.root.Hidden = i, i < 0
+	if i < 0 {
 		return
 	}
 	r, line := &l.Rows[i], l.Metrics.tiny

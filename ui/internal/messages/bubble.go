@@ -71,7 +71,8 @@ func (v *rowView) bindSide(s *Shape) {
 	if s.row.Mine {
 		top, bottom, beak, x = &v.ground.TopRightCornerRadius, &v.ground.BottomRightCornerRadius, beakRight, x+s.Bubble.Width
 	}
-	if *bottom = kit.RadiusCorner + 1; !s.row.First {
+	*bottom = kit.RadiusCorner + 1
+	if !s.row.First {
 		*top = *bottom
 	}
 	if s.row.Last {

@@ -51,7 +51,8 @@ func (s *Shape) copyAt(at fyne.Position, m Metrics) int {
 func (s *Shape) code(n int) string {
 	for _, p := range markup.Parse(s.row.Body) {
 		if p.Block {
-			if n--; n < 0 {
+			n--
+			if n < 0 {
 				return p.Text
 			}
 		}

@@ -41,7 +41,8 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 	}
 	var s *kit.Sheet
 	ended := func(err error) {
-		if s.Done(err); err == nil {
+		s.Done(err)
+		if err == nil {
 			done()
 		}
 	}

@@ -39,7 +39,15 @@ func (l *List) draw(top, end int, y float32) {
 			l.Views[s.row.Key] = v
 		}
 		view := area{-y, l.Size().Height - y}
-		state := rowState{width: width, left: s.Top.X, themeVersion: l.themeVersion, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, avatar: l.hasAvatar(i, end)}
+		state := rowState{
+			width:        width,
+			left:         s.Top.X,
+			themeVersion: l.themeVersion,
+			open:         s.open,
+			uncovered:    l.uncovered[s.row.Key],
+			found:        l.found,
+			avatar:       l.hasAvatar(i, end),
+		}
 		state.colors = [2]int{kit.Seating.Color(s.row.Who), kit.Seating.Color(s.row.Quote.Who)}
 		state.card = l.Cards.LocalState(s.row.Card)
 		state.voice = l.Player.Playback(s.row.Key)

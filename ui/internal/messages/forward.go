@@ -26,7 +26,9 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	var s *kit.Sheet
 	to, comment := newRecipients(), kit.NewCaptionEntry("")
 	comment.PlaceHolder = kit.Tr(phrase.Comment)
-	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) { field(&fyne.ShortcutPaste{Clipboard: from}) }
+	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) {
+		field(&fyne.ShortcutPaste{Clipboard: from})
+	}
 	actions := d.Actions()
 	send := func(drafts []chat.Draft, names []string) {
 		keys := s.TakeKeys()

@@ -26,7 +26,13 @@ func linkMailboxes(passages []markup.Passage) {
 					spans = append(spans, markup.Span{Text: s.Text[:at[0]], At: s.At, Emphasis: s.Emphasis})
 				}
 				link := s.Text[at[0]:at[1]]
-				spans = append(spans, markup.Span{Text: link, At: s.At + at[0], Emphasis: s.Emphasis, Manner: markup.MannerLink, Link: link})
+				spans = append(spans, markup.Span{
+					Text:     link,
+					At:       s.At + at[0],
+					Emphasis: s.Emphasis,
+					Manner:   markup.MannerLink,
+					Link:     link,
+				})
 				s.Text, s.At = s.Text[at[1]:], s.At+at[1]
 			}
 			if s.Text != "" || s.Manner != markup.MannerPlain {

@@ -114,7 +114,8 @@ func (s *MultiSelect) SetLoaded(held []chat.Message) {
 
 // toggle selects or deselects a message.
 func (s *MultiSelect) toggle(id string) {
-	if s.last = id; s.Has(id) {
+	s.last = id
+	if s.Has(id) {
 		s.set(slices.DeleteFunc(slices.Clone(s.Messages), func(m chat.Message) bool { return m.ID == id }))
 	} else {
 		s.add(id, id)
@@ -173,7 +174,9 @@ func (s *MultiSelect) click(at fyne.Position, with fyne.KeyModifier) bool {
 		s.add(s.last, last)
 	case s.hasAll(ids):
 		s.last = last
-		s.set(slices.DeleteFunc(slices.Clone(s.Messages), func(m chat.Message) bool { return slices.Contains(ids, m.ID) }))
+		s.set(slices.DeleteFunc(slices.Clone(s.Messages), func(m chat.Message) bool {
+			return slices.Contains(ids, m.ID)
+		}))
 	default:
 		s.add(first, last)
 	}
@@ -250,7 +253,8 @@ func (s *MultiSelect) marks() []fyne.CanvasObject {
 	l, k := s.list, &kit.Sketch{}
 	for i, y := l.Anchor, l.Offset; i < min(l.Last, len(l.Rows)); i++ {
 		r := &l.Rows[i]
-		if y += l.Height(i); r.Kind != present.RowMessage {
+		y += l.Height(i)
+		if r.Kind != present.RowMessage {
 			continue
 		}
 		at := fyne.NewPos(kit.PadEdge, y-kit.SizeAvatar)
@@ -283,10 +287,14 @@ func (s *MultiSelect) Items(m *chat.Message, room *chat.Room) (items []*fyne.Men
 		messages = s.Messages
 	}
 	if slices.ContainsFunc(messages, present.HasContent) {
-		items = append(items, kit.Item(kit.Tr(phrase.Forward)+"…", theme.MailForwardIcon(), func() { s.OnForward(messages) }))
+		items = append(items, kit.Item(kit.Tr(phrase.Forward)+"…", theme.MailForwardIcon(), func() {
+			s.OnForward(messages)
+		}))
 	}
 	if room.State == chat.Joined {
-		items = append(items, kit.DangerItem(kit.Tr(phrase.Delete)+"…", theme.DeleteIcon(), func() { s.OnDelete(messages) }))
+		items = append(items, kit.DangerItem(kit.Tr(phrase.Delete)+"…", theme.DeleteIcon(), func() {
+			s.OnDelete(messages)
+		}))
 	}
 	if present.IsChatMessage(m) && !s.Has(m.ID) {
 		items = append(items, kit.Item(kit.Tr(phrase.Select), theme.ConfirmIcon(), func() { s.toggle(m.ID) }))

@@ -46,7 +46,8 @@ func (s *Shape) layPictures(room float32) float32 {
 	r := &s.row
 	width := min(room+2*kit.PadBubbleSide, present.MaxPictureSide)
 	alone := r.File.Alone && r.Reactions.Empty() && r.Replies == ""
-	if s.bare = alone && !s.hasHead(); !s.bare {
+	s.bare = alone && !s.hasHead()
+	if !s.bare {
 		s.rim = pictureRim
 	}
 	if r.Album.Empty() {
@@ -64,7 +65,8 @@ func (s *Shape) layPictures(room float32) float32 {
 		s.lift = 2
 	}
 	below := float32(5)
-	if s.overlaid = alone; s.overlaid {
+	s.overlaid = alone
+	if s.overlaid {
 		below = s.rim - kit.PadBubbleTop
 	}
 	s.fileHeight = s.lift + s.file.Height + below
@@ -114,12 +116,14 @@ func (v *rowView) bindPictures(s *Shape, m Metrics) {
 		if t.State == chat.FileHere {
 			shown, broken = v.gallery.get(p.file, len(s.tiles) > 1 && max(t.Width, t.Height) <= pictures.MaxTileSide)
 		}
-		if p.FillMode = canvas.ImageFillCover; shown != nil {
+		p.FillMode = canvas.ImageFillCover
+		if shown != nil {
 			v.Shown++
 		} else if !broken {
 			shown, p.FillMode = p.preview(t.Blur), canvas.ImageFillStretch
 		}
-		if p.CornerRadius = radius; shown == nil {
+		p.CornerRadius = radius
+		if shown == nil {
 			v.show(v.patch(kit.ColorDay, radius), at.X, at.Y, size.Width, size.Height)
 		}
 		p.set(shown)

@@ -57,11 +57,17 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 			unpin := kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(p.Quote) })
 			kit.SetVisible(unpin, b.Unpin.Visible())
 			m := &b.whole[i]
-			who := kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().ShortTime(zone.Local(m.Time), now), Below: p.by(phrase.PinnedBy, phrase.PinnedByYou)}
+			who := kit.CardWords{
+				Who:   p.Who,
+				Title: p.Name,
+				Note:  kit.Lang().ShortTime(zone.Local(m.Time), now),
+				Below: p.by(phrase.PinnedBy, phrase.PinnedByYou),
+			}
 			list.Objects = append(list.Objects, framedMessage(m, who, container.NewCenter(unpin), ruler, width-edges, show))
 		}
 		list.Refresh()
-		if s.Fit(); len(b.Pins) == 0 {
+		s.Fit()
+		if len(b.Pins) == 0 {
 			s.Hide()
 		}
 	}
@@ -89,7 +95,8 @@ func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 	} else if m.File != nil {
 		s.Add(canvas.NewImageFromResource(theme.Icon(kit.FileIcon(m.File.Name))), 0, 0, high, high)
 		s.Label(markup.VisibleLine(m.File.Name)+" · "+kit.Lang().FileSize(m.File.Size), ink, high+4, 0, width-high-4)
-		if s.Y = high + 4; m.Text == "" {
+		s.Y = high + 4
+		if m.Text == "" {
 			return s
 		}
 	}
@@ -107,7 +114,8 @@ func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 		}
 		for _, r := range l.Runs {
 			t := ink.Text(r.Shown())
-			if t.TextStyle = r.Style(); r.Manner == markup.MannerLink {
+			t.TextStyle = r.Style()
+			if r.Manner == markup.MannerLink {
 				t.Color = theme.Color(theme.ColorNameHyperlink)
 			}
 			s.Add(t, x+r.X, s.Y+base-r.Base, r.Width, r.Height)

@@ -56,7 +56,10 @@ func (p *pin) by(other, own string) string {
 // NewPinBar returns a bar that is hidden.
 func NewPinBar() *PinBar {
 	b := &PinBar{Pages: &poster.Files{}, IsMe: func(chat.Person) bool { return false }}
-	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: b.Next}
+	b.Line = &kit.Tappable{
+		Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place},
+		OnTap: b.Next,
+	}
 	b.Line.ExtendBaseWidget(b.Line)
 	b.Unpin = kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(b.Pins[b.at].Quote) })
 	b.All = kit.NewIconButton(kit.Tr(phrase.AllPins), theme.ListIcon(), nil)

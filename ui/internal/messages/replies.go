@@ -41,12 +41,17 @@ func (d *Dialogs) ShowReplies(shown *present.Snapshot, to *present.Row, reply fu
 			s.Hide()
 			reply()
 		})
-		if s.Widen(width); len(replies) > maxReplies {
+		s.Widen(width)
+		if len(replies) > maxReplies {
 			replies = replies[:maxReplies]
 			list.Add(kit.Small(kit.Tr(phrase.RepliesNewest, locale.Args{"Count": maxReplies})))
 		}
 		for _, m := range slices.Backward(shown.Names.Of(replies)) {
-			who := kit.CardWords{Who: m.SenderID, Title: markup.VisibleLine(m.Author()), Below: kit.Lang().ShortTime(zone.Local(m.Time), d.Calls.Now())}
+			who := kit.CardWords{
+				Who:   m.SenderID,
+				Title: markup.VisibleLine(m.Author()),
+				Below: kit.Lang().ShortTime(zone.Local(m.Time), d.Calls.Now()),
+			}
 			list.Objects = append(list.Objects, framedMessage(&m, who, nil, ruler, width-edges, func() {
 				s.Hide()
 				d.OnMessage(m.ID)

@@ -147,7 +147,8 @@ func (l *List) unfold(i int, y float32) {
 	key := l.Rows[i].Key
 	bottom := y + l.Height(i)
 	folds := l.unfolded[key]
-	if l.unfolded[key] = !folds; folds {
+	l.unfolded[key] = !folds
+	if folds {
 		delete(l.unfolded, key)
 	}
 	delete(l.shapes, key)

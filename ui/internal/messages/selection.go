@@ -114,7 +114,8 @@ func (l *List) beyond(y float32) float32 {
 func (l *List) autoScroll() {
 	const every = 50 * time.Millisecond
 	by := l.beyond(l.Selection.where.Y)
-	if l.autoScrolling = l.Selection.dragging && by != 0; !l.autoScrolling {
+	l.autoScrolling = l.Selection.dragging && by != 0
+	if !l.autoScrolling {
 		return
 	}
 	l.ScrollBy(by / 2)

@@ -62,7 +62,12 @@ type Metrics struct {
 // measureMetrics measures the current text sizes.
 func measureMetrics() Metrics {
 	h := func(size float32) float32 { return fyne.MeasureText("Ég", size, fyne.TextStyle{}).Height }
-	m := Metrics{body: h(kit.TextSizeBody), small: h(kit.TextSizeSmall), tiny: h(kit.TextSizeTiny), rule: typeset.NewRuler(kit.TextSizeBody)}
+	m := Metrics{
+		body:  h(kit.TextSizeBody),
+		small: h(kit.TextSizeSmall),
+		tiny:  h(kit.TextSizeTiny),
+		rule:  typeset.NewRuler(kit.TextSizeBody),
+	}
 	_, m.base = fyne.CurrentApp().Driver().RenderedTextSize("Ég", kit.TextSizeBody, fyne.TextStyle{}, nil)
 	m.code = max(fyne.MeasureText("Ég", kit.TextSizeBody, fyne.TextStyle{Monospace: true}).Height, m.body-2)
 	return m

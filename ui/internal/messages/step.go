@@ -29,14 +29,16 @@ func (l *List) Step(by int) string {
 		at = max(slices.Index(stops, l.Lit), 0) + by
 	}
 	for at < 0 || at >= len(stops) {
-		if i += by; i < 0 {
+		i += by
+		if i < 0 {
 			return l.Lit // stay on the first message
 		}
 		if i >= len(l.Rows) {
 			l.ClearHighlight()
 			return ""
 		}
-		if stops, at = stepsOf(&l.Rows[i]), 0; by < 0 {
+		stops, at = stepsOf(&l.Rows[i]), 0
+		if by < 0 {
 			at = len(stops) - 1
 		}
 	}

@@ -118,7 +118,8 @@ func (s *Shape) stack(m Metrics) (widest float32) {
 		widest = max(widest, l.Width+copyMargin)
 		l.Y = y
 		y += m.code
-		if s.blocks[len(s.blocks)-1].bottom = y + typeset.BlockPad; l.Last || i == len(s.Lines)-1 {
+		s.blocks[len(s.blocks)-1].bottom = y + typeset.BlockPad
+		if l.Last || i == len(s.Lines)-1 {
 			y += typeset.BlockPad + typeset.BlockGap
 		}
 	}

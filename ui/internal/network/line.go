@@ -22,7 +22,10 @@ type StatusLine struct {
 
 // NewStatusLine returns a line that is hidden.
 func NewStatusLine() *StatusLine {
-	n := &StatusLine{dot: kit.NewBackground(kit.ColorOffline, 4), Text: kit.Paragraph("", theme.SizeNameCaptionText, kit.ColorMuted, false)}
+	n := &StatusLine{
+		dot:  kit.NewBackground(kit.ColorOffline, 4),
+		Text: kit.Paragraph("", theme.SizeNameCaptionText, kit.ColorMuted, false),
+	}
 	dot := container.New(layout.NewGridWrapLayout(fyne.NewSize(8, 8)), n.dot)
 	n.Root = kit.Column(0, widget.NewSeparator(), kit.Padded(2, 2, kit.PadEdge, 4, container.NewBorder(nil, nil, container.NewCenter(dot), nil, n.Text)))
 	n.Root.Hide()

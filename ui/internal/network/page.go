@@ -75,7 +75,8 @@ func (p *Page) SetDelivery(text string) {
 	if text == p.delivery {
 		return
 	}
-	if p.delivery = text; p.Visible() {
+	p.delivery = text
+	if p.Visible() {
 		p.redraw()
 	}
 }
@@ -83,7 +84,8 @@ func (p *Page) SetDelivery(text string) {
 // toggleDetails shows the details, or hides them.
 func (p *Page) toggleDetails() {
 	icon := theme.MenuExpandIcon()
-	if p.detailed = !p.detailed; p.detailed {
+	p.detailed = !p.detailed
+	if p.detailed {
 		icon = theme.MenuDropDownIcon()
 	}
 	p.Details.SetIcon(icon)

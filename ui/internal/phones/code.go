@@ -36,8 +36,12 @@ type code struct {
 
 func newCode(h *sheets.Host, title string) *code {
 	c := &code{
-		picture: kit.NewQRPicture(), square: &kit.Tappable{}, cover: kit.NewButton("", theme.VisibilityIcon(), nil), trouble: kit.NewRemark(),
-		typed: kit.Mono(""), fullscreen: newFullscreenCode(h.Win.Canvas(), markup.VisibleLine(title)),
+		picture:    kit.NewQRPicture(),
+		square:     &kit.Tappable{},
+		cover:      kit.NewButton("", theme.VisibilityIcon(), nil),
+		trouble:    kit.NewRemark(),
+		typed:      kit.Mono(""),
+		fullscreen: newFullscreenCode(h.Win.Canvas(), markup.VisibleLine(title)),
 	}
 	c.square.OnTap = c.fullscreen.open
 	c.square.Place = func(size fyne.Size) []fyne.CanvasObject {
@@ -103,7 +107,8 @@ func newFullscreenCode(c fyne.Canvas, title string) *fullscreenCode {
 }
 
 func (w *fullscreenCode) set(link string) {
-	if w.link = link; link == "" {
+	w.link = link
+	if link == "" {
 		w.close()
 	}
 	w.picture.SetExact(link)

@@ -103,7 +103,8 @@ func (n *network) choices() (items []*fyne.MenuItem) {
 func (n *network) offer(folder string) {
 	present.Fetch(n.dialogs.Calls, func(ctx context.Context) ([]string, error) { return n.dialogs.Node.OfferInstallers(ctx, folder) }, func(names []string, err error) {
 		n.sheet.Notice.Hide()
-		if n.sheet.Fail(err); err == nil && folder != "" && len(names) == 0 {
+		n.sheet.Fail(err)
+		if err == nil && folder != "" && len(names) == 0 {
 			n.sheet.Notice.Info(kit.Tr(phrase.InstallersNone), "")
 		}
 		n.dialogs.MembersChanged()

@@ -29,7 +29,12 @@ type people struct {
 }
 
 func newPeople(d *Dialogs, room chat.Room) *people {
-	p := &people{dialogs: d, room: room, heading: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, true), list: kit.NewCardList()}
+	p := &people{
+		dialogs: d,
+		room:    room,
+		heading: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, true),
+		list:    kit.NewCardList(),
+	}
 	p.all = kit.NewButton("", nil, func() {
 		p.all.Disable()
 		d.LetIn(room.ID, p.welcome, func(err error) {
@@ -92,7 +97,9 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	kit.SetParagraph(p.heading, p.summary(len(list), online, waiting))
 
 	room, _ := present.FindRoom(p.dialogs.Rooms(), p.room.ID)
-	p.welcome = slices.DeleteFunc(present.BulkAdmissible(room.Newcomers), func(n chat.Newcomer) bool { return !n.Phone })
+	p.welcome = slices.DeleteFunc(present.BulkAdmissible(room.Newcomers), func(n chat.Newcomer) bool {
+		return !n.Phone
+	})
 	p.all.SetText(kit.Tr(phrase.LetAllIn, count(len(p.welcome))))
 	kit.SetVisible(p.all, len(p.welcome) > 0)
 	return waiting

@@ -50,7 +50,8 @@ func (d *Dialogs) FindOpen(use func(rooms []string)) {
 	}
 	d.reading, d.next = true, nil
 	present.Fetch(d.Calls, d.Node.PhoneAddresses, func(all []chat.PhoneAddress, err error) {
-		if d.reading = false; err == nil { // ignore errors: the next change triggers a retry
+		d.reading = false
+		if err == nil { // ignore errors: the next change triggers a retry
 			var rooms []string
 			for i := range all {
 				if !all[i].Mine && !all[i].Projector {
@@ -139,7 +140,9 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	}
 	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, v.advice, v.code.address, v.limit)
 	if !v.mine {
-		words.Add(kit.NewStepRow(theme.ComputerIcon(), kit.Tr(phrase.MeetWall), "", func() { d.project(room, v.network.chosen, v.Notice) }))
+		words.Add(kit.NewStepRow(theme.ComputerIcon(), kit.Tr(phrase.MeetWall), "", func() {
+			d.project(room, v.network.chosen, v.Notice)
+		}))
 	}
 	v.sharing = kit.NewStepRow(theme.AccountIcon(), kit.Tr(phrase.SharedPhones), kit.Tr(phrase.SharedPhonesSuggest), v.askShare)
 	words.Add(v.sharing)
@@ -169,7 +172,8 @@ func (v *view) follow() {
 		addresses, err := v.read(ctx)
 		return result{addresses, err}, nil
 	}, func(now result) {
-		if v.lost = chat.CodeOf(now.err) == chat.CodeUnreachable; now.err == nil {
+		v.lost = chat.CodeOf(now.err) == chat.CodeUnreachable
+		if now.err == nil {
 			v.addresses, v.opened = now.addresses, v.opened && (len(now.addresses) > 0 || !v.mine)
 		}
 		v.draw()
@@ -209,7 +213,8 @@ func (v *view) open(life time.Duration) {
 		return a, err
 	}, func(a chat.PhoneAddress, err error) {
 		v.Notice.Hide()
-		if v.opening = false; err == nil {
+		v.opening = false
+		if err == nil {
 			v.opened = true
 			v.addresses = append(slices.DeleteFunc(v.addresses, func(o chat.PhoneAddress) bool { return o.ID == a.ID }), a)
 		}
@@ -360,7 +365,8 @@ func (v *view) askStop() {
 	v.dialogs.Confirm(kit.Tr(phrase.PhonesStopTitle), kit.Tr(sure), kit.Tr(phrase.PhonesStop), func(s *kit.Sheet) {
 		s.Action.Disable()
 		v.dialogs.Calls.Do(func(ctx context.Context) error { return v.revoke(ctx, "") }, func(err error) {
-			if s.Done(err); err == nil {
+			s.Done(err)
+			if err == nil {
 				v.Hide()
 			}
 		})

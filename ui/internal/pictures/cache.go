@@ -67,7 +67,8 @@ func (a *Cache[K]) Trim(spare int, inView func(K) bool) {
 		if inView(a.Slots[i].key) {
 			continue
 		}
-		if spare--; spare < 0 {
+		spare--
+		if spare < 0 {
 			a.Slots = slices.Delete(a.Slots, i, i+1)
 		}
 	}
@@ -101,7 +102,8 @@ func (a *Cache[K]) readNext() {
 			a.Slots = slices.DeleteFunc(a.Slots, func(other *Slot[K]) bool { return other == s })
 			return
 		}
-		if s.done, s.err = true, err; err == nil {
+		s.done, s.err = true, err
+		if err == nil {
 			s.picture = p
 		}
 		a.OnRead(s.key)

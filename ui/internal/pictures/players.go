@@ -49,7 +49,8 @@ func (p *Players) Play(files ...FileRef) {
 	for f, one := range p.playing {
 		if !slices.Contains(files, f) {
 			delete(p.playing, f)
-			if one.cancel(); one.timer != nil {
+			one.cancel()
+			if one.timer != nil {
 				one.timer.Stop()
 			}
 		}

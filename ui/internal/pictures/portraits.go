@@ -36,13 +36,17 @@ type PortraitCache struct {
 
 // Open resets the cache, which from now on loads pictures with read.
 func (b *PortraitCache) Open(l *present.Calls, read func(ctx context.Context, person string) ([]byte, error), c fyne.Canvas) {
-	a := &Cache[chat.Portrait]{Calls: l, Most: maxPortraits, Read: func(ctx context.Context, p chat.Portrait) (image.Image, error) {
-		file, err := read(ctx, p.Person)
-		if err != nil {
-			return nil, err
-		}
-		return picture.Decode(file, portraitPixels)
-	}}
+	a := &Cache[chat.Portrait]{
+		Calls: l,
+		Most:  maxPortraits,
+		Read: func(ctx context.Context, p chat.Portrait) (image.Image, error) {
+			file, err := read(ctx, p.Person)
+			if err != nil {
+				return nil, err
+			}
+			return picture.Decode(file, portraitPixels)
+		},
+	}
 	a.OnRead = func(chat.Portrait) { b.redrawSoon() }
 	*b = PortraitCache{cache: a, canvas: c}
 	kit.PortraitOf = b.Of

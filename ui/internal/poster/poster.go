@@ -44,7 +44,10 @@ func Page(lang locale.Language, room, address string, anywhere bool, expires tim
 	}
 	var page bytes.Buffer
 	err = template.Must(template.New("poster").Parse(source)).Execute(&page, map[string]any{
-		"Language": lang, "Side": code.Size + 2*quietZone, "Modules": modules.String(), "Poster": action.Poster(lang, room, address, anywhere, expires),
+		"Language": lang,
+		"Side":     code.Size + 2*quietZone,
+		"Modules":  modules.String(),
+		"Poster":   action.Poster(lang, room, address, anywhere, expires),
 	})
 	return page.Bytes(), err
 }

@@ -16,7 +16,11 @@ import (
 // ShowRoom shows the details and the settings of a room.
 func (d *Dialogs) ShowRoom(room chat.Room) {
 	if room.State == chat.Archived {
-		card := kit.NewCard(kit.CardWords{Who: room.ID, Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
+		card := kit.NewCard(kit.CardWords{
+			Who:   room.ID,
+			Title: markup.VisibleLine(room.Name),
+			Below: present.RoomState(kit.Lang(), &room),
+		})
 		kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", kit.Column(4, card, kit.Small(present.ClosedText(kit.Lang(), &room))), nil).Show()
 		return
 	}
@@ -31,13 +35,20 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 			body.Objects = append(body.Objects, heading, list.Root)
 		}
 		s := kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", body, nil)
-		leave := kit.NewRow(kit.RowWords{Icon: theme.LogoutIcon(), Danger: true}, func() { instead(s, d.roomNow(room, members), d.AskLeave)() })
+		leave := kit.NewRow(kit.RowWords{Icon: theme.LogoutIcon(), Danger: true}, func() {
+			instead(s, d.roomNow(room, members), d.AskLeave)()
+		})
 		body.Add(kit.Padded(6, 0, 0, 0, leave))
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
 			state := present.CountRemotePhones(members).RoomState(kit.Lang(), &room)
-			card.Set(kit.CardWords{Who: present.RoomAvatarKey(&room), Title: markup.VisibleLine(room.Name), Below: state})
-			if kit.SetVisible(description, room.Description != ""); room.Description != described {
+			card.Set(kit.CardWords{
+				Who:   present.RoomAvatarKey(&room),
+				Title: markup.VisibleLine(room.Name),
+				Below: state,
+			})
+			kit.SetVisible(description, room.Description != "")
+			if room.Description != described {
 				described = room.Description
 				d.describe(s, description, described, false)
 			}

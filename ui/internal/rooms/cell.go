@@ -159,7 +159,14 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 // RoomItem returns a picker item for a room. A direct chat uses the contact's title if the contact has a tag.
 func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 	who, text, _ := present.RoomPreview(kit.Lang(), r)
-	item := kit.PickItem{Key: r.ID, Title: markup.VisibleLine(r.Name), By: who, Text: text, Who: present.RoomAvatarKey(r), Face: true}
+	item := kit.PickItem{
+		Key:   r.ID,
+		Title: markup.VisibleLine(r.Name),
+		By:    who,
+		Text:  text,
+		Who:   present.RoomAvatarKey(r),
+		Face:  true,
+	}
 	if i := slices.IndexFunc(contacts, func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }); i >= 0 {
 		item.Title, item.By, item.Text = contacts[i].Title(), "", contacts[i].Known(kit.Lang())
 	}

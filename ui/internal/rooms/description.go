@@ -22,8 +22,10 @@ func (d *Dialogs) describe(s *kit.Sheet, t *widget.RichText, text string, reveal
 			span.Link = spans[i-1].Link
 		}
 		style := kit.StyleFor(span.Text, fyne.TextStyle{
-			Bold: span.Emphasis&markup.Bold != 0, Italic: span.Emphasis&markup.Italic != 0, Strikethrough: span.Emphasis&markup.Struck != 0,
-			Monospace: span.Manner == markup.MannerCode || span.Manner == markup.MannerBlock,
+			Bold:          span.Emphasis&markup.Bold != 0,
+			Italic:        span.Emphasis&markup.Italic != 0,
+			Strikethrough: span.Emphasis&markup.Struck != 0,
+			Monospace:     span.Manner == markup.MannerCode || span.Manner == markup.MannerBlock,
 		})
 		var segment widget.RichTextSegment
 		switch {
@@ -32,7 +34,15 @@ func (d *Dialogs) describe(s *kit.Sheet, t *widget.RichText, text string, reveal
 		case span.Link != "" && !span.Named:
 			segment = &widget.HyperlinkSegment{Text: span.Text, OnTapped: func() { d.openLink(s, span.Link) }}
 		default:
-			segment = &widget.TextSegment{Text: span.Text, Style: widget.RichTextStyle{Inline: true, ColorName: kit.ColorText, SizeName: theme.SizeNameText, TextStyle: style}}
+			segment = &widget.TextSegment{
+				Text: span.Text,
+				Style: widget.RichTextStyle{
+					Inline:    true,
+					ColorName: kit.ColorText,
+					SizeName:  theme.SizeNameText,
+					TextStyle: style,
+				},
+			}
 		}
 		t.Segments = append(t.Segments, segment)
 	}

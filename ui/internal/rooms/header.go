@@ -52,12 +52,19 @@ func NewHeader() *Header {
 	search := kit.NewIconButton(kit.Tr(phrase.Search), theme.SearchIcon(), func() { h.OnSearch() })
 	shared := kit.NewIconButton(kit.Tr(phrase.SharedPage), theme.FolderIcon(), func() { h.OnShared() })
 	network := kit.NewIconButton(kit.Tr(phrase.Network), kit.NetworkIcon, func() { h.OnNetwork() })
-	phones := kit.NewIconButton(kit.Tr(phrase.Phones), theme.NewPrimaryThemedResource(kit.PhoneIcon), func() { h.OnPhones() })
+	phones := kit.NewIconButton(kit.Tr(phrase.Phones), theme.NewPrimaryThemedResource(kit.PhoneIcon), func() {
+		h.OnPhones()
+	})
 	useless := func(b *kit.Button) bool {
 		return h.Room.State == chat.Archived && b != search || b == h.Invite && !h.Room.MayInvite() || b == network && h.Room.Private() ||
 			b == phones && !h.toPhones()
 	}
-	h.Bar = container.New(&headerLayout{title: h.title, wanted: h.wanted, first: []*kit.Button{shared, network, h.Invite, search, phones}, useless: useless},
+	h.Bar = container.New(&headerLayout{
+		title:   h.title,
+		wanted:  h.wanted,
+		first:   []*kit.Button{shared, network, h.Invite, search, phones},
+		useless: useless,
+	},
 		h.title, phones, h.Invite, network, shared, search, more)
 	h.Root = container.NewStack(kit.Padded(5, 4, kit.PadEdge, 8, h.Bar))
 	return h

@@ -54,7 +54,8 @@ func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
 		s.Hide()
 		d.OnLeave()
 		d.Leave(room.ID, func(err error) {
-			if d.Notice.Fail(err); err == nil && erase.Checked {
+			d.Notice.Fail(err)
+			if err == nil && erase.Checked {
 				d.DeleteRoom(room.ID, false, d.Notice.Fail)
 			}
 		})

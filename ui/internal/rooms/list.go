@@ -61,7 +61,11 @@ type List struct {
 
 // NewList returns an empty list. later must run a function on the toolkit's goroutine after a delay.
 func NewList(later func(time.Duration, func())) *List {
-	l := &List{Network: network.NewStatusLine(), Search: kit.NewPicker(kit.Tr(phrase.SwitchHint), 4), Recorded: func() []string { return nil }}
+	l := &List{
+		Network:  network.NewStatusLine(),
+		Search:   kit.NewPicker(kit.Tr(phrase.SwitchHint), 4),
+		Recorded: func() []string { return nil },
+	}
 	l.steady = steadyRows{later: later, reorder: func() {
 		marked, _ := l.Marked()
 		l.arrange(cmp.Or(marked.ID, l.open))
@@ -204,11 +208,14 @@ func (l *List) sort() {
 	listed, archived := present.Arrange(l.all, append(slices.Collect(maps.Keys(l.drafts)), l.lifted)...)
 	l.archive.names, l.archive.unread = present.ArchiveLine(archived)
 	l.archive.inside = l.archive.inside && len(archived) > 0
-	if l.Rooms, l.first = listed, min(len(archived), 1); l.archive.inside {
+	l.Rooms, l.first = listed, min(len(archived), 1)
+	if l.archive.inside {
 		l.Rooms = archived
 	}
 	if l.unreadOnly { // the open room stays, because reading it would otherwise remove it under the pointer
-		l.Rooms = slices.DeleteFunc(slices.Concat(listed, archived), func(r chat.Room) bool { return !present.IsUnread(&r) && r.ID != l.open })
+		l.Rooms = slices.DeleteFunc(slices.Concat(listed, archived), func(r chat.Room) bool {
+			return !present.IsUnread(&r) && r.ID != l.open
+		})
 		l.first = 0
 	}
 	if l.Folders.selected != "" {

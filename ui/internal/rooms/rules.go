@@ -39,11 +39,17 @@ func (d *Dialogs) ruleRow(room *chat.Room, rule chat.Rule, icon fyne.Resource, f
 	now := chat.Room{ID: room.ID, Rules: room.Rules} // Rules follows the row, which may be ahead of the room list
 	first := d.Actions().Rule(&now, rule)
 	var row *kit.Row
-	row = kit.NewRow(kit.RowWords{Icon: icon, Title: first.Label, Below: first.Below, End: kit.SwitchIcon(*first.On)}, func() {
+	row = kit.NewRow(kit.RowWords{
+		Icon:  icon,
+		Title: first.Label,
+		Below: first.Below,
+		End:   kit.SwitchIcon(*first.On),
+	}, func() {
 		now.Newcomers = d.newcomers(now.ID)
 		a := d.Actions().Rule(&now, rule)
 		turned := func() {
-			if now.Rules = nil; !*a.On {
+			now.Rules = nil
+			if !*a.On {
 				now.Rules = []chat.Rule{rule}
 			}
 			row.SetOn(!*a.On)
@@ -53,7 +59,8 @@ func (d *Dialogs) ruleRow(room *chat.Room, rule chat.Rule, icon fyne.Resource, f
 			return
 		}
 		d.Run(a, nil, func(err error) {
-			if fail(err); err == nil {
+			fail(err)
+			if err == nil {
 				turned()
 			}
 		})

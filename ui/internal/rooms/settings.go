@@ -48,7 +48,11 @@ func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joinin
 		func(below int64) { change(func() { wanted.FetchBelow = below }) })
 	reading := kit.NewRow(kit.RowWords{Icon: theme.VisibilityIcon(), Title: kit.Tr(phrase.TellRead)},
 		func() { change(func() { wanted.HideRead = !wanted.HideRead }) })
-	nearby := kit.NewRow(kit.RowWords{Icon: kit.NetworkIcon, Title: kit.Tr(phrase.Offer), Below: kit.Tr(phrase.OfferAbout)},
+	nearby := kit.NewRow(kit.RowWords{
+		Icon:  kit.NetworkIcon,
+		Title: kit.Tr(phrase.Offer),
+		Below: kit.Tr(phrase.OfferAbout),
+	},
 		func() { change(func() { wanted.Nearby = !wanted.Nearby }) })
 	draw = func() {
 		notify.SetValue(kit.Lang().NotifyName(wanted.Notify))

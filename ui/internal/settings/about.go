@@ -132,7 +132,9 @@ func sortedByCount(counts map[string]uint64) []string {
 	for r := range counts {
 		reasons = append(reasons, r)
 	}
-	slices.SortFunc(reasons, func(a, b string) int { return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b)) })
+	slices.SortFunc(reasons, func(a, b string) int {
+		return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b))
+	})
 	return reasons
 }
 

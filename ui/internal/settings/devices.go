@@ -43,10 +43,13 @@ func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
 func (d *Dialogs) ShowDevices() {
 	list, about := kit.Column(4), kit.Small(kit.Tr(phrase.DevicesAbout))
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), func() { d.linkDevice(s) })
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), func() {
+		d.linkDevice(s)
+	})
 	s.Show()
 	d.followDevices(s, func(devices []chat.Device) {
-		if s.ShowAction(len(devices) > 0); len(devices) == 0 {
+		s.ShowAction(len(devices) > 0)
+		if len(devices) == 0 {
 			kit.SetParagraph(about, kit.Tr(phrase.DeviceGone))
 		}
 		list.RemoveAll()

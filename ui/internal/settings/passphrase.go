@@ -50,7 +50,11 @@ func (d *Dialogs) askPassphrase(changed func()) {
 	body := kit.Column(6, kit.Small(kit.Tr(phrase.PassphraseAbout)), now.Root, next.Root, again.Root)
 	first := now
 	if d.HasPassphrase() {
-		body.Add(kit.NewRow(kit.RowWords{Icon: theme.DeleteIcon(), Title: kit.Tr(phrase.PassphraseRemove), Danger: true}, func() {
+		body.Add(kit.NewRow(kit.RowWords{
+			Icon:   theme.DeleteIcon(),
+			Title:  kit.Tr(phrase.PassphraseRemove),
+			Danger: true,
+		}, func() {
 			s.Hide()
 			d.askRemovePassphrase(changed)
 		}))

@@ -36,7 +36,12 @@ func (d *Dialogs) ShowSpace() {
 			d.Notice.Fail(err)
 			return
 		}
-		p := &spacePage{Dialogs: d, total: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, true), list: kit.Column(2), limits: s.Limits}
+		p := &spacePage{
+			Dialogs: d,
+			total:   kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, true),
+			list:    kit.Column(2),
+			limits:  s.Limits,
+		}
 		p.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Space), kit.Tr(phrase.Close), "", kit.Column(4, p.total, p.limitsForm(), p.list), nil)
 		p.sheet.Widen(sizeSpace)
 		p.fill(s)
@@ -78,7 +83,10 @@ func limitName(bytes int64) string {
 }
 
 func (p *spacePage) showTotal(s chat.Space) {
-	total := kit.Tr(phrase.SpaceUsed, locale.Args{"Used": kit.Lang().FileSize(s.Used), "Free": kit.Lang().FileSize(s.Free)})
+	total := kit.Tr(phrase.SpaceUsed, locale.Args{
+		"Used": kit.Lang().FileSize(s.Used),
+		"Free": kit.Lang().FileSize(s.Free),
+	})
 	if s.Unconverted > 0 {
 		total += "\n" + kit.Tr(phrase.SpaceConverts, locale.Args{"Percent": 100 - s.Unconverted})
 	}
@@ -108,7 +116,14 @@ func (p *spacePage) fill(s chat.Space) {
 		p.list.Add(kit.Small(kit.Tr(phrase.SpaceShared)))
 	}
 	for _, r := range s.Rooms {
-		words := kit.CardWords{Who: r.ID, Title: markup.VisibleLine(r.Name), Below: kit.Tr(phrase.SpaceRoom, locale.Args{"Files": kit.Lang().FileSize(r.Files), "Messages": kit.Lang().FileSize(r.Messages)})}
+		words := kit.CardWords{
+			Who:   r.ID,
+			Title: markup.VisibleLine(r.Name),
+			Below: kit.Tr(phrase.SpaceRoom, locale.Args{
+				"Files":    kit.Lang().FileSize(r.Files),
+				"Messages": kit.Lang().FileSize(r.Messages),
+			}),
+		}
 		b := p.clearButton(chat.Clearing{Room: r.ID}, kit.Tr(phrase.SpaceAll, locale.Args{"Room": words.Title}))
 		kit.SetEnabled(b, r.Files > 0)
 		if r.Left {
@@ -118,7 +133,11 @@ func (p *spacePage) fill(s chat.Space) {
 	}
 	p.addHeading(phrase.SpaceLargest, len(s.Largest))
 	for _, f := range s.Largest {
-		p.addRow(kit.CardWords{Icon: kit.FileIcon(f.Name), Title: markup.VisibleLine(f.Name), Below: kit.Lang().FileSize(f.Size) + " · " + markup.VisibleLine(f.Room)},
+		p.addRow(kit.CardWords{
+			Icon:  kit.FileIcon(f.Name),
+			Title: markup.VisibleLine(f.Name),
+			Below: kit.Lang().FileSize(f.Size) + " · " + markup.VisibleLine(f.Room),
+		},
 			p.clearButton(chat.Clearing{Room: f.RoomID, Message: f.Message}, markup.VisibleLine(f.Name)))
 	}
 	p.list.Refresh()

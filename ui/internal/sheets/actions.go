@@ -34,7 +34,8 @@ func (d *Host) Do(a action.Action) {
 		d.open(a, a.Dialog)
 	case a.Load != nil:
 		present.Fetch(d.Calls, a.Load, func(dialog *action.Dialog, err error) {
-			if Fail(d.Notice, err); err == nil {
+			Fail(d.Notice, err)
+			if err == nil {
 				d.open(a, dialog)
 			}
 		})
@@ -48,7 +49,8 @@ func (d *Host) Do(a action.Action) {
 // Run runs a in the background, calls done, and then shows the result.
 func (d *Host) Run(a action.Action, values action.Values, done func(error)) {
 	present.Fetch(d.Calls, func(ctx context.Context) (action.Result, error) { return a.Run(ctx, values) }, func(r action.Result, err error) {
-		if done(err); err != nil {
+		done(err)
+		if err != nil {
 			return
 		}
 		if r.Notice != "" {
@@ -107,7 +109,8 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 			if s.Action != nil {
 				s.Action.Enable()
 			}
-			if Fail(s.Notice, err); err == nil {
+			Fail(s.Notice, err)
+			if err == nil {
 				s.Hide()
 				then()
 			}

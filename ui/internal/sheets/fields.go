@@ -42,7 +42,8 @@ func (m *form) add(body *fyne.Container, dialog *action.Dialog) {
 		if o == nil {
 			continue
 		}
-		if body.Add(o); f.Needs != "" {
+		body.Add(o)
+		if f.Needs != "" {
 			m.dependents[&f] = o
 			kit.SetVisible(o, f.Applies(m.values))
 		}
@@ -83,13 +84,16 @@ func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
 		}
 		now := f.Options[max(slices.IndexFunc(f.Options, func(o action.Option) bool { return o.Chosen }), 0)]
 		set(now.Key)
-		return kit.Labelled(f.Label, kit.Selection(f.Options, now, func(o action.Option) string { return o.Label }, func(o action.Option) { set(o.Key) }))
+		return kit.Labelled(f.Label, kit.Selection(f.Options, now, func(o action.Option) string { return o.Label }, func(o action.Option) {
+			set(o.Key)
+		}))
 	case action.Many:
 		return kit.Labelled(f.Label, m.picker(f))
 	case action.Check:
 		tick := kit.NewToggle(f.Label, f.Value == action.Checked)
 		tick.OnChanged = func(on bool) {
-			if set(""); on {
+			set("")
+			if on {
 				set(action.Checked)
 			}
 		}
@@ -133,7 +137,8 @@ func (m *form) picker(f action.Field) fyne.CanvasObject {
 	p := kit.NewMultiPicker(kit.Tr(phrase.Search), shownOptions)
 	var items []kit.PickItem
 	for _, o := range f.Options {
-		if items = append(items, kit.PickItem{Key: o.Key, Title: o.Label, Text: o.Below, Who: o.Key, Face: true}); o.Chosen {
+		items = append(items, kit.PickItem{Key: o.Key, Title: o.Label, Text: o.Below, Who: o.Key, Face: true})
+		if o.Chosen {
 			p.Ticked = append(p.Ticked, items[len(items)-1])
 		}
 	}

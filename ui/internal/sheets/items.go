@@ -15,11 +15,22 @@ import (
 )
 
 var icons = map[action.Icon]fyne.ThemeIconName{
-	action.IconAdd: theme.IconNameContentAdd, action.IconBlock: theme.IconNameCancel, action.IconComputer: theme.IconNameComputer,
-	action.IconClock: theme.IconNameHistory, action.IconDown: theme.IconNameMoveDown, action.IconEdit: theme.IconNameDocumentCreate, action.IconForward: theme.IconNameNavigateNext,
-	action.IconPeople: theme.IconNameAccount, action.IconPrint: theme.IconNameDocument,
-	action.IconTick: theme.IconNameConfirm, action.IconTrash: theme.IconNameDelete, action.IconUp: theme.IconNameMoveUp, action.IconVote: theme.IconNameList,
-	action.IconShield: theme.IconNameConfirm, action.IconWrite: theme.IconNameMailCompose, action.IconLink: theme.IconNameLogin,
+	action.IconAdd:      theme.IconNameContentAdd,
+	action.IconBlock:    theme.IconNameCancel,
+	action.IconComputer: theme.IconNameComputer,
+	action.IconClock:    theme.IconNameHistory,
+	action.IconDown:     theme.IconNameMoveDown,
+	action.IconEdit:     theme.IconNameDocumentCreate,
+	action.IconForward:  theme.IconNameNavigateNext,
+	action.IconPeople:   theme.IconNameAccount,
+	action.IconPrint:    theme.IconNameDocument,
+	action.IconTick:     theme.IconNameConfirm,
+	action.IconTrash:    theme.IconNameDelete,
+	action.IconUp:       theme.IconNameMoveUp,
+	action.IconVote:     theme.IconNameList,
+	action.IconShield:   theme.IconNameConfirm,
+	action.IconWrite:    theme.IconNameMailCompose,
+	action.IconLink:     theme.IconNameLogin,
 }
 
 // Items draws the text and the items of a dialog as a column. It reuses its widgets, so an update keeps the focus. A long list is
@@ -42,7 +53,12 @@ type Items struct {
 
 // NewItems returns an empty list.
 func NewItems() *Items {
-	l := &Items{Find: kit.NewEntry(kit.Tr(phrase.Search)), text: kit.Paragraph("", theme.SizeNameText, kit.ColorText, false), column: kit.Column(2), limit: kit.CardsAtOnce}
+	l := &Items{
+		Find:   kit.NewEntry(kit.Tr(phrase.Search)),
+		text:   kit.Paragraph("", theme.SizeNameText, kit.ColorText, false),
+		column: kit.Column(2),
+		limit:  kit.CardsAtOnce,
+	}
 	show := func(limit int) {
 		l.limit = limit
 		l.fill()
@@ -72,7 +88,8 @@ func (l *Items) fill() {
 		if !kit.Matches(l.all[i].Label, l.Find.Text) {
 			continue
 		}
-		if found++; found > l.limit {
+		found++
+		if found > l.limit {
 			continue
 		}
 		if found > len(l.lines) {
@@ -134,7 +151,8 @@ func (x *line) set(a action.Action, oneOf bool) {
 	} else if a.On != nil {
 		f.Icon = kit.SwitchIcon(*a.On)
 	}
-	if x.action = a; reflect.DeepEqual(f, x.face) {
+	x.action = a
+	if reflect.DeepEqual(f, x.face) {
 		return
 	}
 	x.face = f

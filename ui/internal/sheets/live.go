@@ -34,7 +34,8 @@ func (d *Host) open(a action.Action, dialog *action.Dialog) {
 			s.Hide()
 		}
 	})
-	if l.Set(dialog); dialog.Searchable() {
+	l.Set(dialog)
+	if dialog.Searchable() {
 		s.First = l.Find
 	}
 	s.Show()
@@ -70,7 +71,8 @@ func (d *Host) Chooser(notice *kit.Notice, then func()) func(action.Action) {
 		notice.Hide()
 		done := func(err error) {
 			delete(running, a.ID)
-			if Fail(notice, err); err == nil {
+			Fail(notice, err)
+			if err == nil {
 				then()
 			}
 		}
@@ -79,7 +81,8 @@ func (d *Host) Chooser(notice *kit.Notice, then func()) func(action.Action) {
 			d.Run(a, nil, done)
 		case a.Load != nil:
 			present.Fetch(d.Calls, a.Load, func(dialog *action.Dialog, err error) {
-				if done(err); err == nil {
+				done(err)
+				if err == nil {
 					d.open(a, dialog)
 				}
 			})

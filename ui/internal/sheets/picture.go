@@ -49,7 +49,12 @@ func (d *Host) PictureRow(title string, id func() string, notice *kit.Notice, sa
 	shown.ExtendBaseWidget(shown)
 	end = container.NewHBox(shown, kit.NewIconButton(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { set("") }))
 	kit.SetVisible(end, pictures.Portraits.Has(id()))
-	root = container.NewBorder(nil, nil, nil, end, kit.NewRow(kit.RowWords{Icon: theme.MediaPhotoIcon(), Title: title}, func() { d.ChoosePicture(set) }))
+	root = container.NewBorder(nil, nil, nil, end, kit.NewRow(kit.RowWords{
+		Icon:  theme.MediaPhotoIcon(),
+		Title: title,
+	}, func() {
+		d.ChoosePicture(set)
+	}))
 	return root
 }
 

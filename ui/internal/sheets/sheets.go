@@ -86,12 +86,14 @@ func (d *Host) WatchMembers(s *kit.Sheet, look func()) {
 func Follow[T any](d *Host, s *kit.Sheet, read func(context.Context) (T, error), use func(T)) (look func()) {
 	var reading, again bool
 	look = func() {
-		if again = reading; reading {
+		again = reading
+		if reading {
 			return
 		}
 		reading = true
 		present.Fetch(d.Calls, read, func(got T, err error) {
-			if reading = false; !s.Popup.Visible() {
+			reading = false
+			if !s.Popup.Visible() {
 				return
 			}
 			if err == nil { // ignore errors: the user's next action will report them

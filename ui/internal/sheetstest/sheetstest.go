@@ -173,9 +173,14 @@ func New(t *testing.T, lang locale.Language) *Stage {
 	s.Node.People = fakenode.ThreeMembers()
 	s.Session = present.Open(s.Node, nil, lang, func(f func()) { s.Posts <- f })
 	s.Host = &sheets.Host{
-		App: app, Win: win, Calls: s.Session.Calls, Notice: kit.NewNotice(),
-		Actor: s.Node, Settings: &present.Settings{Calls: s.Session.Calls, Node: s.Node}, MarkRead: s.Session.MarkRoomRead,
-		OnEnter: func(room chat.Room) { s.entered = append(s.entered, room.ID) },
+		App:      app,
+		Win:      win,
+		Calls:    s.Session.Calls,
+		Notice:   kit.NewNotice(),
+		Actor:    s.Node,
+		Settings: &present.Settings{Calls: s.Session.Calls, Node: s.Node},
+		MarkRead: s.Session.MarkRoomRead,
+		OnEnter:  func(room chat.Room) { s.entered = append(s.entered, room.ID) },
 		OnAwait: func(string) func(string) {
 			return func(room string) { s.entered = append(s.entered, room) }
 		},
@@ -184,7 +189,8 @@ func New(t *testing.T, lang locale.Language) *Stage {
 	s.Session.OnFailure = s.Host.Notice.Fail
 	s.Session.OnSnapshot = func(now *present.Snapshot) {
 		changed := now.Looks != s.Shown.Looks
-		if s.Shown = *now; changed {
+		s.Shown = *now
+		if changed {
 			s.Host.MembersChanged()
 		}
 	}

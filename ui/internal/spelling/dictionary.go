@@ -12,8 +12,16 @@ import (
 
 // scripts maps ISO 15924 codes to letters. It omits the scripts that put no spaces between words.
 var scripts = map[string]*unicode.RangeTable{
-	"Latn": unicode.Latin, "Cyrl": unicode.Cyrillic, "Grek": unicode.Greek, "Hebr": unicode.Hebrew, "Arab": unicode.Arabic,
-	"Armn": unicode.Armenian, "Geor": unicode.Georgian, "Deva": unicode.Devanagari, "Beng": unicode.Bengali, "Kore": unicode.Hangul,
+	"Latn": unicode.Latin,
+	"Cyrl": unicode.Cyrillic,
+	"Grek": unicode.Greek,
+	"Hebr": unicode.Hebrew,
+	"Arab": unicode.Arabic,
+	"Armn": unicode.Armenian,
+	"Geor": unicode.Georgian,
+	"Deva": unicode.Devanagari,
+	"Beng": unicode.Bengali,
+	"Kore": unicode.Hangul,
 }
 
 // Dictionary is the Hunspell dictionary of a language.
@@ -86,7 +94,8 @@ func find(folders, languages []string) (all []Dictionary) {
 			continue
 		}
 		usual, _ := language.Make(d.Language).Region()
-		if d.path = firstIn(folders, d.Language+"_"+d.Region, d.Language, d.Language+"_"+usual.String(), d.Language+"_??"); d.Installed() {
+		d.path = firstIn(folders, d.Language+"_"+d.Region, d.Language, d.Language+"_"+usual.String(), d.Language+"_??")
+		if d.Installed() {
 			_, d.Region, _ = strings.Cut(filepath.Base(d.path), "_")
 		}
 		all = append(all, d)

@@ -48,7 +48,8 @@ func (c *Checker) Misspelt(word string) (wrong bool) {
 	word = normalize(word)
 	for _, h := range c.loaded() {
 		if h.covers(word) {
-			if wrong = !h.has(word); !wrong {
+			wrong = !h.has(word)
+			if !wrong {
 				break
 			}
 		}
@@ -71,7 +72,8 @@ func (c *Checker) Suggest(word string) []string {
 			if _, seen := rank[s]; seen {
 				continue
 			}
-			if all, rank[s] = append(all, s), i; slices.Equal(letters(s), letters(word)) {
+			all, rank[s] = append(all, s), i
+			if slices.Equal(letters(s), letters(word)) {
 				rank[s] -= maxRank
 			}
 		}

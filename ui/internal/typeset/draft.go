@@ -29,7 +29,13 @@ type Caret struct {
 
 // Draft breaks text into lines no wider than room.
 func (u *Ruler) Draft(text string, room float32) *Draft {
-	d := &Draft{size: u.size, room: room, written: append(markup.Characters(text), len(text)), visible: []int{0}, marks: map[int]bool{}}
+	d := &Draft{
+		size:    u.size,
+		room:    room,
+		written: append(markup.Characters(text), len(text)),
+		visible: []int{0},
+		marks:   map[int]bool{},
+	}
 	var visible strings.Builder
 	for i, end := range d.written[1:] {
 		visible.WriteString(markup.Visible(text[d.written[i]:end]))
@@ -40,7 +46,8 @@ func (u *Ruler) Draft(text string, room float32) *Draft {
 		for i, l := range lines {
 			start := p.At + len(p.Text) // default for an empty line, which follows spaces that did not fit
 			for j := range l.Runs {
-				if start = min(start, l.Runs[j].At); l.Right {
+				start = min(start, l.Runs[j].At)
+				if l.Right {
 					l.Runs[j].X += room - l.Width
 				}
 			}
@@ -82,7 +89,8 @@ func (d *Draft) passages(text string) (out []markup.Passage) {
 				out = append(out, markup.Passage{At: s.At})
 			}
 			p := &out[len(out)-1]
-			if s.Text, p.Text = part, text[p.At:s.At+len(part)]; part != "" {
+			s.Text, p.Text = part, text[p.At:s.At+len(part)]
+			if part != "" {
 				p.Spans = append(p.Spans, s)
 			}
 			s.At += len(part) + len("\n")
@@ -115,7 +123,8 @@ func (d *Draft) Place(c Caret) (line int, x float32) {
 	for i := range l.Runs {
 		r := &l.Runs[i]
 		if n := at - r.At; n >= 0 && n <= len(r.Text) {
-			if x = r.X + r.Edge(n, d.size); c.Behind && n > 0 || !c.Behind && n < len(r.Text) {
+			x = r.X + r.Edge(n, d.size)
+			if c.Behind && n > 0 || !c.Behind && n < len(r.Text) {
 				break
 			}
 		}

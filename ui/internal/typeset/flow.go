@@ -142,7 +142,8 @@ func (u *Ruler) advance(r rune, style fyne.TextStyle) float32 {
 // rough estimates the width of s. It stops early once the width exceeds limit.
 func (u *Ruler) rough(s string, style fyne.TextStyle, limit float32) (w float32) {
 	for _, r := range s {
-		if w += u.advance(r, style); w > limit {
+		w += u.advance(r, style)
+		if w > limit {
 			break
 		}
 	}
@@ -155,7 +156,8 @@ func (u *Ruler) fit(s string, width float32, style fyne.TextStyle) int {
 	n := len(s)
 	var w float32
 	for i, r := range s {
-		if w += u.advance(r, style); w > width && i > 0 {
+		w += u.advance(r, style)
+		if w > width && i > 0 {
 			n = i
 			break
 		}
@@ -421,7 +423,11 @@ func VisualRuns(who, line, query string) []Run {
 	var parts []Run
 	at := 0
 	for _, h := range hits {
-		parts = append(parts, Run{Span: markup.Span{Text: text[at:h.From], At: at}}, Run{Span: markup.Span{Text: text[h.From:h.To], At: h.From, Emphasis: markup.Bold}})
+		parts = append(parts, Run{Span: markup.Span{Text: text[at:h.From], At: at}}, Run{Span: markup.Span{
+			Text:     text[h.From:h.To],
+			At:       h.From,
+			Emphasis: markup.Bold,
+		}})
 		at = h.To
 	}
 	parts = append(parts, Run{Span: markup.Span{Text: text[at:], At: at}})

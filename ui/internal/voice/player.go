@@ -105,10 +105,12 @@ func (p *Player) Toggle(t Track) {
 
 // NextSpeed switches the current track t, and later ones, between 1×, 1.5× and 2×.
 func (p *Player) NextSpeed(t Track) {
-	if p.extra += 0.5; p.extra > 1 {
+	p.extra += 0.5
+	if p.extra > 1 {
 		p.extra = 0
 	}
-	if p.state.Speed = 1 + p.extra; p.state.Playing {
+	p.state.Speed = 1 + p.extra
+	if p.state.Playing {
 		p.PlayFrom(t, p.state.At)
 	}
 	p.OnChange()
@@ -156,10 +158,12 @@ func (p *Player) Drop() {
 // Pause stops playing and keeps the position.
 func (p *Player) Pause() {
 	p.dragged = false
-	if p.runs++; p.stop != nil {
+	p.runs++
+	if p.stop != nil {
 		p.stop()
 	}
-	if p.stop = nil; p.state.Playing {
+	p.stop = nil
+	if p.state.Playing {
 		p.state.Playing = false
 		p.OnChange()
 	}
@@ -167,7 +171,8 @@ func (p *Player) Pause() {
 
 // Stop stops playing and forgets the position.
 func (p *Player) Stop() {
-	if p.Pause(); p.track.Key != "" {
+	p.Pause()
+	if p.track.Key != "" {
 		p.track, p.state = Track{}, Playback{}
 		p.OnChange()
 	}
@@ -196,7 +201,9 @@ func (p *Player) check() {
 		return err
 	}, func(err error) {
 		p.checking = false
-		exists := slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.ID == t.Key && present.IsVoice(m.File) })
+		exists := slices.ContainsFunc(page.Messages, func(m chat.Message) bool {
+			return m.ID == t.Key && present.IsVoice(m.File)
+		})
 		if !exists && (err == nil || chat.CodeOf(err) == chat.CodeNotFound) && t.Key == p.track.Key {
 			p.Stop()
 		}

@@ -39,7 +39,10 @@ func NewPlayerBar() *PlayerBar {
 	b.Pause = kit.NewIconButton(kit.Tr(phrase.VoicePause), theme.MediaPauseIcon(), toggle)
 	b.Speed = kit.NewIconButton(kit.Tr(phrase.VoiceSpeed), nil, func() { b.player.NextSpeed(b.player.track) })
 	b.Close = kit.NewIconButton(kit.Tr(phrase.VoiceClose), theme.CancelIcon(), func() { b.player.Stop() })
-	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(80, 0), Place: b.place}, OnTap: func() { b.OnGo(b.player.track.room, b.player.track.Key) }}
+	b.Line = &kit.Tappable{
+		Paint: kit.Paint{Min: fyne.NewSize(80, 0), Place: b.place},
+		OnTap: func() { b.OnGo(b.player.track.room, b.player.track.Key) },
+	}
 	b.Line.ExtendBaseWidget(b.Line)
 	row := container.NewBorder(nil, nil, container.NewStack(b.Play, b.Pause), container.NewHBox(b.Speed, b.Close), b.Line)
 	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(0, 0, 8, 8, row), widget.NewSeparator()))

@@ -80,10 +80,16 @@ func NewRecorder(h *sheets.Host, device audio.Device, node Node, shown *present.
 		r.finishAll("")
 	}
 	r.Host, r.node, r.shown, r.Bar = h, node, shown, newBar(r)
-	r.Player = &Player{Host: h, Device: device, Node: node, OnStart: func() { r.finishAll("") }, OnChange: func() {
-		redraw()
-		r.show()
-	}}
+	r.Player = &Player{
+		Host:    h,
+		Device:  device,
+		Node:    node,
+		OnStart: func() { r.finishAll("") },
+		OnChange: func() {
+			redraw()
+			r.show()
+		},
+	}
 	return r
 }
 
@@ -141,11 +147,13 @@ func (r *Recorder) Start() {
 		}
 		return err
 	}, func(err error) {
-		if stop(); r.takes[room] != t {
+		stop()
+		if r.takes[room] != t {
 			return // discarded
 		}
 		t.stop, t.clip, t.waveform, t.sending = nil, clip, waveform, t.sending && err == nil
-		if r.Notice.Fail(err); clip == nil {
+		r.Notice.Fail(err)
+		if clip == nil {
 			delete(r.takes, room)
 			r.OnGone()
 		} else if t.length = clip.Duration(); t.sending {
@@ -198,7 +206,8 @@ func (r *Recorder) Escape() bool {
 		r.discard()
 	default:
 		r.Confirm(kit.Tr(phrase.VoiceDiscardAsk), kit.Tr(phrase.DiscardAbout), kit.Tr(phrase.Discard), func(s *kit.Sheet) {
-			if s.Hide(); r.takes[r.shown.Room] == t {
+			s.Hide()
+			if r.takes[r.shown.Room] == t {
 				r.discard()
 			}
 		})
@@ -240,7 +249,8 @@ func (r *Recorder) Send() bool {
 	t.sending = true
 	t.draft, t.sent = r.Draft()
 	r.stopListening(r.shown.Room)
-	if r.Finish(); t.clip != nil {
+	r.Finish()
+	if t.clip != nil {
 		r.send(t)
 	}
 	return true
@@ -250,12 +260,14 @@ func (r *Recorder) send(t *take) {
 	d, node, name := t.draft, r.node, zone.Local(r.Calls.Now()).Format("2006-01-02 15.04.05")+".ogg"
 	d.ClientID, d.Text = t.clientID, strings.TrimSpace(d.Text)
 	r.Calls.Do(func(ctx context.Context) (err error) {
-		if d.File, err = node.AddFile(ctx, name, bytes.NewReader(t.clip.Ogg()), chat.FileOptions{Voice: true}); err == nil {
+		d.File, err = node.AddFile(ctx, name, bytes.NewReader(t.clip.Ogg()), chat.FileOptions{Voice: true})
+		if err == nil {
 			_, err = node.Send(ctx, d)
 		}
 		return err
 	}, func(err error) {
-		if t.sending = false; err == nil {
+		t.sending = false
+		if err == nil {
 			if r.takes[d.Room] == t {
 				delete(r.takes, d.Room)
 			}

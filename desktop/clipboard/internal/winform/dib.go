@@ -59,7 +59,8 @@ func readBitmap(dib []byte) (b bitmap, ok bool) {
 	}
 	headBytes, storage, colours := int64(le.Uint32(dib)), le.Uint32(dib[16:]), int64(le.Uint32(dib[32:]))
 	b.width, b.height, b.depth = int(int32(le.Uint32(dib[4:]))), int(int32(le.Uint32(dib[8:]))), int(le.Uint16(dib[14:]))
-	if b.topDown = b.height < 0; b.topDown {
+	b.topDown = b.height < 0
+	if b.topDown {
 		b.height = -b.height
 	}
 	masked := storage == maskedPixels && (b.depth == 16 || b.depth == 32)

@@ -79,10 +79,17 @@ func (s *Service) Subscribe(host, serverKey string) *Browser {
 		s.T.Fatal(err)
 	}
 	b := &Browser{
-		Endpoint: "https://" + host + "/send/" + rand.Text(), serverKey: serverKey, key: key, auth: []byte(rand.Text()[:16]),
-		Pushes: make(chan Push, maxPushes), Answers: make(chan http.HandlerFunc, maxPushes),
+		Endpoint:  "https://" + host + "/send/" + rand.Text(),
+		serverKey: serverKey,
+		key:       key,
+		auth:      []byte(rand.Text()[:16]),
+		Pushes:    make(chan Push, maxPushes),
+		Answers:   make(chan http.HandlerFunc, maxPushes),
 	}
-	b.Keys = map[string]string{"p256dh": base64url.EncodeToString(key.PublicKey().Bytes()), "auth": base64url.EncodeToString(b.auth)}
+	b.Keys = map[string]string{
+		"p256dh": base64url.EncodeToString(key.PublicKey().Bytes()),
+		"auth":   base64url.EncodeToString(b.auth),
+	}
 	s.browsers.Store(b.Endpoint, b)
 	return b
 }
