@@ -57,8 +57,7 @@ MAIN_E2E := $(SHORT_E2E)|$(shell echo TheFirstMinute APersonLivesADay WhenTheLea
 	install uninstall short-tests short-e2e unit-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
 	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom rest phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
-help: ## list these commands
-	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
+##@ Every day
 
 run: ## install what building lacks, build, open the window (without a display: start a node)
 	@.ci/need-go
@@ -83,36 +82,44 @@ bin/tertulia-headless:
 bin/empty-window:
 	CGO_ENABLED=1 go build -tags 'x11 no_animations' -o $@ ./.ci/empty-window
 
-install: build ## put both programs, the desktop entry, icons, manual pages and completions under PREFIX (/usr/local)
-	@packaging/install add
-
-uninstall: ## remove them from PREFIX
-	@packaging/install remove
-
-quick: bin/tertulia-headless lint short-tests ## for every commit: build, vet, lint, unit tests, fuzz corpora
-
 # CI is cleared so that a test that lacks root or a tool is skipped on any machine.
 test: ## the short tests of every package, and real processes that talk and are killed; needs only Go
 	@.ci/need-go
 	@CI= $(MAKE) short-tests short-e2e
-
-check: ## what CI runs: the tests at full size, browsers, X11, sound, lint, other systems, the promises, the race detector
-	@.ci/need-go
-	@.ci/packages test
-	@$(MAKE) page-tools & $(LESS_GC) $(MAKE) build; wait $$!
-	@.ci/make-parallel 'unit-tests main-e2e compat race' 'race-build lint generated pure-tests cross'
-
-nightly: export TEST_NO_FLAKES := 1
-nightly: build ## all end-to-end tests, the long tests, 4,700 more worlds, 500 weeks, vet for other systems; a flaky test fails it
-	@.ci/packages check
-	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'cross-vet long-tests'
-	@$(MAKE) weeks N=500
 
 short-tests:
 	$(UNIT) $(BUSY) -short ./...
 
 short-e2e: bin/tertulia-headless
 	$(E2E) -run '^Test($(SHORT_E2E))' ./e2e
+
+quick: bin/tertulia-headless lint short-tests ## for every commit: build, vet, lint, unit tests, fuzz corpora
+
+generate: ## make the Go code of the API's schema, and the bundles of the page for phones and of the lab
+	.ci/generate
+
+generated: # fails when the generated files are not current
+	.ci/generate --check
+
+install: build ## put both programs, the desktop entry, icons, manual pages and completions under PREFIX (/usr/local)
+	@packaging/install add
+
+uninstall: ## remove them from PREFIX
+	@packaging/install remove
+
+clean: ## remove what was built
+	rm -rf bin build .cache dist
+
+help: ## list these commands
+	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) } /^[a-z0-9-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
+
+##@ Checks
+
+check: ## what CI runs: the tests at full size, browsers, X11, sound, lint, other systems, the promises, the race detector
+	@.ci/need-go
+	@.ci/packages test
+	@$(MAKE) page-tools & $(LESS_GC) $(MAKE) build; wait $$!
+	@.ci/make-parallel 'unit-tests main-e2e compat race' 'race-build lint generated pure-tests cross'
 
 # Storage comes first: what its tests do to the disk looks like a fault to a node that runs in real time.
 unit-tests:
@@ -125,29 +132,50 @@ pure-tests:
 	@echo 'simulator: pinned worlds and mutants, then 300 fresh worlds from seed $(SEED)'
 	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -worlds 300 -from $(SEED) | $(BRIEF)
 
+main-e2e: page-tools
+	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
+
+nightly: export TEST_NO_FLAKES := 1
+nightly: build ## all end-to-end tests, the long tests, 4,700 more worlds, 500 weeks, vet for other systems; a flaky test fails it
+	@.ci/packages check
+	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'cross-vet long-tests'
+	@$(MAKE) weeks N=500
+
 long-tests:
 	TEST_LONG=1 $(UNIT) -timeout 1h $$(.ci/list long)
 	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -run 'TestSim$$' -worlds 4700 -from $$(($(SEED) + 300)) | $(BRIEF)
-
-# Compiles for the race detector ahead of its tests, without linking.
-race-build:
-	CGO_ENABLED=1 $(LESS_GC) go list -export -test -deps $(RACEFLAGS) -tags ci $$(.ci/list race) >/dev/null
-
-# Storage is apart from the nodes, again because of the disk.
-race: ## the short tests of the packages that use goroutines or locks, under the race detector
-	$(RACE) -short $$(.ci/list race | grep -E '^./(storage|p2p)')
-	$(RACE) -short -parallel 4 $$(.ci/list race | grep -vE '^./(storage|p2p)')
 
 # The last line is for the end-to-end tests of p2p.
 long-race:
 	TEST_LONG=1 $(RACE) -p 1 $$(.ci/list race)
 	CGO_ENABLED=1 .ci/test-with-retry -vet=off $(OFFLINE) $(RACEFLAGS) -tags 'ci e2e' -run Process ./p2p
 
-main-e2e: page-tools
-	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
-
 other-e2e: bin/empty-window page-tools
 	$(E2E) -timeout 1h -skip '^Test($(MAIN_E2E))' ./e2e
+
+lint: page-tools ## the linters of .golangci.yml, which include go vet, tsc and Biome for the page, and flake8 and mypy
+	@.ci/packages lint
+	flake8 e2e/testdata/dht.py
+	mypy --strict --cache-dir .cache/mypy e2e/testdata/dht.py
+	$(LINT) run --allow-parallel-runners ./...
+	cd $(PAGE) && npm run --silent check
+
+vet:
+	$(PLAIN) go vet -tags 'ci e2e dist' ./...
+
+# The page's checkers and the drivers of its tests. Building needs none of them.
+page-tools:
+	@command -v npm >/dev/null || { echo "The page for phones is checked with npm: install Node.js 20 or later." >&2; exit 1; }
+	@cd $(PAGE) && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; }
+
+# Storage is apart from the nodes, again because of the disk.
+race: ## the short tests of the packages that use goroutines or locks, under the race detector
+	$(RACE) -short $$(.ci/list race | grep -E '^./(storage|p2p)')
+	$(RACE) -short -parallel 4 $$(.ci/list race | grep -vE '^./(storage|p2p)')
+
+# Compiles for the race detector ahead of its tests, without linking.
+race-build:
+	CGO_ENABLED=1 $(LESS_GC) go list -export -test -deps $(RACEFLAGS) -tags ci $$(.ci/list race) >/dev/null
 
 e2e: build bin/empty-window ## the end-to-end tests, the window under Xvfb and the page in browsers included; RUN=regexp for some
 	@.ci/packages check
@@ -162,6 +190,14 @@ cross: ## compile the code for Windows and macOS
 
 cross-vet:
 	@VET=1 .ci/cross
+
+vuln: ## known vulnerabilities of what this uses (asks vuln.go.dev)
+	$(PLAIN) go run golang.org/x/vuln/cmd/govulncheck@latest -tags nogui ./...
+
+size: ## lines, large packages and types, cycles of files, long functions and files, tests aside; of the tree in DIR
+	@$(PLAIN) go run ./.ci/size $(DIR)
+
+##@ Searching for faults
 
 sim: ## N (30000) worlds of the simulator from SEED, or a hunt for MUTANT=name; MODE=leader|lamport|mixed; MAILBOXES=1
 	$(PLAIN) go test -tags ci -v -count=1 -timeout 24h ./ordering/sim -run 'TestSim$$' -worlds=$(N) -from=$(SEED) \
@@ -181,6 +217,19 @@ storm: bin/tertulia-headless ## N (50) schedules of faults for five real nodes, 
 	@.ci/packages test
 	@.ci/storm $(N) $(SEED) '$(FAULTS)' $(JOBS)
 
+homes: N = 20
+homes: bin/tertulia-headless ## N (20) joins for each pair of kinds of home, JOBS (24) at once; PAIRS='plain-double|upnp-' for some; LOG=debug; as root
+	@.ci/packages test
+	$(HOMES) -run '^TestMeasureHomes$$' -homes $(N) -pairs '$(PAIRS)' $(if $(JOBS),-jobs $(JOBS)) | $(BRIEF)
+
+fuzz: ## every fuzz target for FUZZTIME (30s)
+	@.ci/fuzz $(FUZZTIME)
+
+model: ## the model of the Lamport epochs, with SPIN
+	@.ci/model
+
+##@ Screenshots
+
 shot: build ## a picture of the real window, in SHOT (docs/window.png)
 	@.ci/packages test
 	@.ci/shot $(SHOT)
@@ -198,32 +247,7 @@ lab-shots: bin/tertulia-headless page-tools ## pictures of the lab's lessons and
 	E2E_SHOTS=$(CURDIR)/build/lab-shots $(E2E) -run '^TestShotsOfTheLab$$' ./e2e
 	cp build/lab-shots/lab.png docs/lab.png
 
-generate: ## make the Go code of the API's schema, and the bundles of the page for phones and of the lab
-	.ci/generate
-
-generated: # fails when the generated files are not current
-	.ci/generate --check
-
-vet:
-	$(PLAIN) go vet -tags 'ci e2e dist' ./...
-
-lint: page-tools ## the linters of .golangci.yml, which include go vet, tsc and Biome for the page, and flake8 and mypy
-	@.ci/packages lint
-	flake8 e2e/testdata/dht.py
-	mypy --strict --cache-dir .cache/mypy e2e/testdata/dht.py
-	$(LINT) run --allow-parallel-runners ./...
-	cd $(PAGE) && npm run --silent check
-
-# The page's checkers and the drivers of its tests. Building needs none of them.
-page-tools:
-	@command -v npm >/dev/null || { echo "The page for phones is checked with npm: install Node.js 20 or later." >&2; exit 1; }
-	@cd $(PAGE) && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; }
-
-fuzz: ## every fuzz target for FUZZTIME (30s)
-	@.ci/fuzz $(FUZZTIME)
-
-model: ## the model of the Lamport epochs, with SPIN
-	@.ci/model
+##@ Measurements
 
 bench: ## the benchmarks, some minutes; a room of 1,000,000 messages too with LARGEST=1000000
 	$(PLAIN) go test -tags ci -run '^$$' -bench . -benchtime $(BENCHTIME) -benchmem -timeout 20m $$($(PLAIN) go list -tags ci ./... | grep -v /node$$)
@@ -234,18 +258,14 @@ compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side b
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
 
-profile: ## record packaging/cpu.pgo, which guides the compiler, from three real nodes under load; a minute
-	$(PLAIN) go build -tags 'nogui profile' -o bin/tertulia-profiled .
-	cd bench && $(PLAIN) go build -o ../bin/compare .
-	.ci/offline bin/compare -program bin/tertulia-profiled -profile packaging/cpu.pgo
-
 compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a network of their own, six minutes; needs jami-daemon
 	cd bench && $(PLAIN) go build -o ../bin/compare-jami ./jami
 	bin/compare-jami
 
-transfer: N = 3
-transfer: bin/tertulia-headless ## N (3) times 1 GiB from node to node, and by scp; needs OpenSSH and 5 GB of disk
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run TestTheSpeedOfALargeFile -transfers $(N)
+rest: N = 200
+rest: bin/tertulia-headless ## what three idle members cost with one room and with N (200); BESIDE=program for another build in the same run; as root, 9 minutes
+	@.ci/packages test
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 30m ./e2e -run '^TestMeasureRest$$' -idle-rooms $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
 
 classroom: N = 60
 classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; BESIDE=program for another build; as root, 25 minutes
@@ -253,10 +273,21 @@ classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle nod
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasure' -pupils $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
 	for n in 100 512; do $(PLAIN) go test -tags ci -v -count=1 ./ordering/room -run TestTheCostOfALargeRoom -members $$n; done
 
-rest: N = 200
-rest: bin/tertulia-headless ## what three idle members cost with one room and with N (200); BESIDE=program for another build in the same run; as root, 9 minutes
+absent: N = 20
+absent: bin/tertulia-headless ## the traffic of looking for N (20) absent devices in ROOMS (200) rooms, over M (60) minutes; as root
 	@.ci/packages test
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 30m ./e2e -run '^TestMeasureRest$$' -idle-rooms $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
+	$(HOMES) -run '^TestMeasureAbsentMembers$$' -absent $(N) -rooms $(or $(ROOMS),200) $(if $(M),-minutes $(M))
+
+mailbox: N = 20
+mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N) -members $(or $(MEMBERS),10)
+
+history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export; BESIDE=program for another build in the same run
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAHistory' -history $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
+
+transfer: N = 3
+transfer: bin/tertulia-headless ## N (3) times 1 GiB from node to node, and by scp; needs OpenSSH and 5 GB of disk
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run TestTheSpeedOfALargeFile -transfers $(N)
 
 phones: N = 300
 phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message; BESIDE=program for another build in the same run
@@ -274,26 +305,9 @@ seats: N = 500
 seats: bin/tertulia-headless ## the same for an election of 5 of 20 candidates; fails if a result takes more than a second
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAnElection$$' -phones $(N)
 
-mailbox: N = 20
-mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N) -members $(or $(MEMBERS),10)
-
-homes: N = 20
-homes: bin/tertulia-headless ## N (20) joins for each pair of kinds of home, JOBS (24) at once; PAIRS='plain-double|upnp-' for some; LOG=debug; as root
+measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test
-	$(HOMES) -run '^TestMeasureHomes$$' -homes $(N) -pairs '$(PAIRS)' $(if $(JOBS),-jobs $(JOBS)) | $(BRIEF)
-
-absent: N = 20
-absent: bin/tertulia-headless ## the traffic of looking for N (20) absent devices in ROOMS (200) rooms, over M (60) minutes; as root
-	@.ci/packages test
-	$(HOMES) -run '^TestMeasureAbsentMembers$$' -absent $(N) -rooms $(or $(ROOMS),200) $(if $(M),-minutes $(M))
-
-history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export; BESIDE=program for another build in the same run
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAHistory' -history $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
-
-lab-steps: N = 100
-lab-steps: bin/tertulia-headless page-tools ## how long N (100) steps back and forward take in the lab, in a run of over 2,000 events; as root
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureLabSteps$$' -lab-steps $(N)
+	@.ci/measure
 
 scroll: N = 2000
 scroll: build bin/empty-window ## the real window's memory after scrolling through N (2000) messages with pictures
@@ -301,15 +315,16 @@ scroll: build bin/empty-window ## the real window's memory after scrolling throu
 	$(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
 		go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureTheWindow$$' -scrolled $(N)
 
-measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
-	@.ci/packages test
-	@.ci/measure
+lab-steps: N = 100
+lab-steps: bin/tertulia-headless page-tools ## how long N (100) steps back and forward take in the lab, in a run of over 2,000 events; as root
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureLabSteps$$' -lab-steps $(N)
 
-size: ## lines, large packages and types, cycles of files, long functions and files, tests aside; of the tree in DIR
-	@$(PLAIN) go run ./.ci/size $(DIR)
+##@ Releases
 
-vuln: ## known vulnerabilities of what this uses (asks vuln.go.dev)
-	$(PLAIN) go run golang.org/x/vuln/cmd/govulncheck@latest -tags nogui ./...
+profile: ## record packaging/cpu.pgo, which guides the compiler, from three real nodes under load; a minute
+	$(PLAIN) go build -tags 'nogui profile' -o bin/tertulia-profiled .
+	cd bench && $(PLAIN) go build -o ../bin/compare .
+	.ci/offline bin/compare -program bin/tertulia-profiled -profile packaging/cpu.pgo
 
 dist: ## packages and archives for all systems, in dist; ONLY="linux linux-arm windows macos"
 	@.ci/need-go
@@ -322,6 +337,3 @@ dist-test: bin/tertulia-headless ## install what is in dist on bare Debian 12 an
 
 dist-again: ## build dist once more, in another folder and with an empty cache, and compare the bytes
 	@packaging/again $(ONLY)
-
-clean: ## remove what was built
-	rm -rf bin build .cache dist
