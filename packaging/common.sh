@@ -52,7 +52,8 @@ list_parts() {
 # add_documents DIR PROGRAM... puts the texts that go with these programs into DIR.
 add_documents() {
 	mkdir -p "$1"
-	cp -r --no-preserve=mode README.md ARCHITECTURE.md CHANGELOG.md LICENSE docs "$1"
+	cp -R README.md ARCHITECTURE.md CHANGELOG.md LICENSE docs "$1"
+	chmod -R u+rw,go+rX,go-w "$1" # whatever umask the checkout was made with
 	packaging/licences "${@:2}" >"$1/THIRD-PARTY.txt"
 }
 
