@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/audio"
+	"tertulia/internal/capability"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/archive"
 	"tertulia/ui/internal/cards"
@@ -71,7 +72,7 @@ func newDialogs(w *Window) *dialogs {
 		OnJoin:   func(invite string) { d.invites.AskJoin(invite) },
 	}
 	d.invites.OnPeople = d.rooms.AskPeople
-	if serving, ok := node.(chat.Phones); ok {
+	if serving := capability.Of(node).Phones; serving != nil {
 		d.phones = &phones.Dialogs{
 			Host:      h,
 			Node:      serving,
@@ -83,7 +84,7 @@ func newDialogs(w *Window) *dialogs {
 		}
 		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
 	}
-	if mailing, ok := node.(chat.Mailboxes); ok {
+	if mailing := capability.Of(node).Mailboxes; mailing != nil {
 		d.mailboxes = &mailboxes.Dialogs{
 			Host:         h,
 			Node:         mailing,

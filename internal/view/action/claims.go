@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
@@ -14,7 +15,7 @@ import (
 
 // claimsOf returns the node's calls for claims, or nil if the reader may not use them in r.
 func (s Set) claimsOf(r *chat.Room) chat.Claims {
-	if node, ok := s.Node.(chat.Claims); ok && mayGovern(r) {
+	if node := capability.Of(s.Node).Claims; node != nil && mayGovern(r) {
 		return node
 	}
 	return nil
@@ -29,7 +30,7 @@ func (s Set) AnswerClaim(r *chat.Room, person string) (confirm, refuse Action) {
 		return Action{}, Action{}
 	}
 	name := named(r.Claims[i].Name)
-	signOuts, canSignOut := s.Node.(chat.SignOuts)
+	signOuts := capability.Of(s.Node).SignOuts
 	confirm = Action{
 		ID:    "confirm-claim",
 		Label: s.Lang.Tr(phrase.ClaimAdminConfirm),
@@ -47,7 +48,7 @@ func (s Set) AnswerClaim(r *chat.Room, person string) (confirm, refuse Action) {
 			}),
 		},
 	}
-	if canSignOut {
+	if signOuts != nil {
 		others := Field{
 			ID:    "sign out",
 			Kind:  Check,
@@ -69,8 +70,8 @@ func (s Set) AnswerClaim(r *chat.Room, person string) (confirm, refuse Action) {
 
 // signOut signs out all browsers of p, for example because a phone is lost.
 func (s Set) signOut(r *chat.Room, p *present.OnPhone) Action {
-	node, ok := s.Node.(chat.SignOuts)
-	if !ok || !mayGovern(r) {
+	node := capability.Of(s.Node).SignOuts
+	if node == nil || !mayGovern(r) {
 		return Action{}
 	}
 	room, person, name := r.ID, p.ID, named(p.Called())

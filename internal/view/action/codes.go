@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -15,8 +16,8 @@ import (
 
 // phonesOf returns the node as chat.Phones, if it is one and the reader may make codes for r.
 func (s Set) phonesOf(r *chat.Room) (chat.Phones, bool) {
-	phones, ok := s.Node.(chat.Phones)
-	return phones, ok && present.MayInvite(r)
+	phones := capability.Of(s.Node).Phones
+	return phones, phones != nil && present.MayInvite(r)
 }
 
 // Projector shows the address of a room's view for a projector.

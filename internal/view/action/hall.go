@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 )
@@ -48,10 +49,10 @@ func lacksQuorum(w *chat.Waiting) bool {
 // hall offers to let the chair's computer make results final in place of a mailbox, or to undo that. Both need the
 // mailbox to be online, because it must hand over the order itself.
 func (m *meeting) hall() Action {
-	node, ok := m.Node.(chat.Mailboxes)
+	node := capability.Of(m.Node).Mailboxes
 	self := slices.IndexFunc(m.members, func(member chat.Member) bool { return member.Self })
 	online := slices.IndexFunc(m.room.Mailboxes, func(b chat.Mailbox) bool { return b.Online })
-	if !ok || self < 0 || online < 0 || len(m.room.Settlers) != 1 {
+	if node == nil || self < 0 || online < 0 || len(m.room.Settlers) != 1 {
 		return Action{}
 	}
 	own, mailbox, room := m.members[self], m.room.Mailboxes[online], m.room.ID

@@ -4,14 +4,15 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
 )
 
 // SetInternet turns the search for people in other networks on or off.
 func (s Set) SetInternet(ctx context.Context, on bool) error {
-	node, ok := s.Node.(chat.Internet)
-	if !ok {
+	node := capability.Of(s.Node).Internet
+	if node == nil {
 		return s.gone()
 	}
 	return node.SetInternet(ctx, on)
@@ -25,8 +26,8 @@ type Reach struct {
 
 // ReachOf describes a link of the reader's node. It returns the zero value for a guest, or if the node is older.
 func (s Set) ReachOf(ctx context.Context, link string) Reach {
-	node, ok := s.Node.(chat.Internet)
-	if !ok {
+	node := capability.Of(s.Node).Internet
+	if node == nil {
 		return Reach{}
 	}
 	reach, err := node.LinkReach(ctx, link)
@@ -61,7 +62,7 @@ func (s Set) InternetSwitch(state chat.InternetState) Action {
 
 // internet opens a dialog with the InternetSwitch.
 func (s Set) internet() Action {
-	if _, ok := s.Node.(chat.Internet); !ok {
+	if capability.Of(s.Node).Internet == nil {
 		return Action{}
 	}
 	load := func(ctx context.Context) (*Dialog, error) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -44,8 +45,8 @@ func (s Set) ownMailboxes() Action {
 
 // mailboxes lists the mailboxes of a room. If may is set, it offers to change them.
 func (s Set) mailboxes(label, room string, may bool, notes []string) Action {
-	node, ok := s.Node.(chat.Mailboxes)
-	if !ok {
+	node := capability.Of(s.Node).Mailboxes
+	if node == nil {
 		return Action{}
 	}
 	return Action{
@@ -184,7 +185,7 @@ func (s Set) Settle(room string, b chat.Mailbox) Action {
 	d := &Dialog{Title: s.Lang.Tr(phrase.SettleAsk, named(b.Name)), Text: s.Lang.Tr(phrase.SettleCost)}
 	d.Submit = s.submit(phrase.Settle, func(ctx context.Context, v Values) (Result, error) {
 		o := chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: v.Get("force") == Checked}
-		err := s.Node.(chat.Mailboxes).Settle(ctx, o)
+		err := capability.Of(s.Node).Mailboxes.Settle(ctx, o)
 		if !o.Force && chat.CodeOf(err) == chat.CodeConflict {
 			return s.offerForce(d, v, err), nil
 		}
@@ -203,7 +204,7 @@ func (s Set) Unsettle(room string, b chat.Mailbox) Action {
 			Title: s.Lang.Tr(phrase.SettleStopAsk, named(b.Name)),
 			Text:  s.Lang.Tr(phrase.SettleStopSure, named(b.Name)),
 			Submit: s.submit(phrase.SettleStop, effect(func(ctx context.Context) error {
-				return s.Node.(chat.Mailboxes).Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
+				return capability.Of(s.Node).Mailboxes.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
 			})),
 		},
 	}
@@ -217,7 +218,9 @@ func (s Set) removeMailbox(room string, b chat.Mailbox) Action {
 		Danger: true,
 		Dialog: s.confirm(
 			s.Lang.Tr(phrase.MailboxRemove, named(b.Name)), s.Lang.Tr(phrase.MailboxRemoveSure), phrase.Remove,
-			func(ctx context.Context) error { return s.Node.(chat.Mailboxes).RemoveMailbox(ctx, room, b.PeerID) },
+			func(ctx context.Context) error {
+				return capability.Of(s.Node).Mailboxes.RemoveMailbox(ctx, room, b.PeerID)
+			},
 		),
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
@@ -27,8 +28,8 @@ type meeting struct {
 
 // MayChair reports whether the reader is offered [Set.MeetingMenu] in r.
 func (s Set) MayChair(r *chat.Room) bool {
-	_, ok := s.Node.(chat.Cards)
-	return ok && mayGovern(r)
+	hasCards := capability.Of(s.Node).Cards != nil
+	return hasCards && mayGovern(r)
 }
 
 // load returns an action that reads the cards of the meeting and those that q selects, and then builds its dialog. build
@@ -40,8 +41,8 @@ func (s Set) load(id string, q chat.CardQuery, build func(*meeting) *Dialog) Act
 		if err != nil {
 			return nil, err
 		}
-		node, ok := s.Node.(chat.Cards)
-		if !ok || !present.MayWrite(&r) {
+		node := capability.Of(s.Node).Cards
+		if node == nil || !present.MayWrite(&r) {
 			return nil, s.gone()
 		}
 		cards, err := node.Cards(ctx, q)

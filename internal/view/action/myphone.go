@@ -5,14 +5,15 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 )
 
 // myPhone shows or stops the code that opens all of the reader's conversations on a phone. A remote reader is not
 // offered it, so that a phone cannot pass its access on.
 func (s Set) myPhone() Action {
-	phones, ok := s.Node.(chat.Phones)
-	if !ok || s.Remote {
+	phones := capability.Of(s.Node).Phones
+	if phones == nil || s.Remote {
 		return Action{}
 	}
 	title := s.Lang.Tr(phrase.MyPhoneUse)

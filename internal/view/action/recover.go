@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
@@ -21,7 +22,7 @@ func (s Set) GoOnWithout(rooms []chat.Room, room string, b chat.Mailbox) Action 
 		Icon:   IconTrash,
 		Danger: true,
 		Load: func(ctx context.Context) (*Dialog, error) {
-			node := s.Node.(chat.Mailboxes)
+			node := capability.Of(s.Node).Mailboxes
 			isLost := func(o chat.Mailbox) bool { return o.PeerID == b.PeerID }
 			open, _ := present.FindRoom(rooms, room)
 			var mine []chat.Mailbox
@@ -77,7 +78,7 @@ func (s Set) heldUp(rooms []chat.Room, room string, b chat.Mailbox, own bool) (f
 // RecoverWithout removes the mailbox b from a room, or ends the member b's settling role, and then recovers the room to
 // reclaim b's votes.
 func (s Set) RecoverWithout(ctx context.Context, room string, b chat.Mailbox, isMailbox bool) (err error) {
-	node := s.Node.(chat.Mailboxes)
+	node := capability.Of(s.Node).Mailboxes
 	if isMailbox {
 		err = node.RemoveMailbox(ctx, room, b.PeerID)
 	} else {

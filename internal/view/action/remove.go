@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -96,8 +97,8 @@ func (s Set) removalNotes(ctx context.Context, room string) []string {
 
 // codesOf returns a room's codes for phones and projectors, or the reader's own codes if room is "".
 func (s Set) codesOf(ctx context.Context, room string) []chat.PhoneAddress {
-	phones, ok := s.Node.(chat.Phones)
-	if !ok {
+	phones := capability.Of(s.Node).Phones
+	if phones == nil {
 		return nil
 	}
 	all, _ := phones.PhoneAddresses(ctx) // a node that does not list its codes would not revoke them either
@@ -118,7 +119,7 @@ func (s Set) closeWaysBack(ctx context.Context, room string, ticked Values) erro
 
 func (s Set) stopCodes(ctx context.Context, codes []chat.PhoneAddress) error {
 	for _, code := range codes {
-		if err := s.Node.(chat.Phones).RevokePhones(ctx, code.ID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+		if err := capability.Of(s.Node).Phones.RevokePhones(ctx, code.ID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
 			return err
 		}
 	}

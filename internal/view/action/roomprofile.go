@@ -4,13 +4,14 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 )
 
 // Describe asks for the description of r.
 func (s Set) Describe(r *chat.Room) Action {
-	node, ok := s.Node.(chat.RoomProfiles)
-	if !ok || !mayGovern(r) {
+	node := capability.Of(s.Node).RoomProfiles
+	if node == nil || !mayGovern(r) {
 		return Action{}
 	}
 	room, label := r.ID, phrase.DescriptionEdit

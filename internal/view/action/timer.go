@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -17,8 +18,8 @@ var timerChoices = []time.Duration{0, 5 * time.Minute, time.Hour, 24 * time.Hour
 
 // Timer asks after what time new messages in r disappear. Its second line is the current setting.
 func (s Set) Timer(r *chat.Room) Action {
-	node, ok := s.Node.(chat.Timers)
-	if !ok || !present.MayWrite(r) || !r.Admin && !r.Private() {
+	node := capability.Of(s.Node).Timers
+	if node == nil || !present.MayWrite(r) || !r.Admin && !r.Private() {
 		return Action{}
 	}
 	room := r.ID

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
@@ -127,8 +128,8 @@ func (m voteActions) exclusionFields(like *chat.Card) []Field {
 // the quorum, or else nil.
 func (m voteActions) repeating(p *chat.CardItem, open func(failed *chat.Card) Action) Action {
 	a := open(nil)
-	node, ok := m.Node.(chat.Cards)
-	if p.Card == "" || !ok {
+	node := capability.Of(m.Node).Cards
+	if p.Card == "" || node == nil {
 		return a
 	}
 	a.Load = func(ctx context.Context) (*Dialog, error) {

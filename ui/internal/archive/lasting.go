@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
 )
@@ -33,7 +34,7 @@ func (l lasting) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) 
 
 // Export implements Node.
 func (l lasting) Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error {
-	if node, ok := l.Node.(chat.LastingExporter); ok {
+	if node := capability.Of(l.Node).LastingExporter; node != nil {
 		return node.ExportLasting(ctx, room, tentative, each)
 	}
 	return l.Node.Export(ctx, room, tentative, each) // such a node has no timers

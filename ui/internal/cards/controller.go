@@ -15,6 +15,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
@@ -66,7 +67,7 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 		wakes:    map[int64]bool{},
 		later:    func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { h.Calls.Post(do) }) },
 	}
-	d.cards, _ = node.(chat.Cards)
+	d.cards = capability.Of(node).Cards
 	d.Bar = newBar(d)
 	return d
 }

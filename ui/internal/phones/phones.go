@@ -15,6 +15,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -351,7 +352,7 @@ func (v *view) limits() []*fyne.MenuItem {
 		})
 	}
 	items := []*fyne.MenuItem{item(phrase.Hour, time.Hour), item(phrase.OneDay, 24*time.Hour), item(phrase.Week, chat.InviteLife), item(phrase.Always, chat.NeverExpires)}
-	if node, ok := d.Node.(chat.LastingPhones); ok && !v.mine && slices.ContainsFunc(v.addresses, func(a chat.PhoneAddress) bool { return !a.Expires.IsZero() }) {
+	if node := capability.Of(d.Node).LastingPhones; node != nil && !v.mine && slices.ContainsFunc(v.addresses, func(a chat.PhoneAddress) bool { return !a.Expires.IsZero() }) {
 		items = slices.Insert(items, 0, fyne.NewMenuItem(kit.Tr(phrase.PhonesKeep), func() { v.keep(node) }), fyne.NewMenuItemSeparator())
 	}
 	return items

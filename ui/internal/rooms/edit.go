@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
@@ -44,8 +45,8 @@ func (d *Dialogs) AskEdit(room chat.Room) {
 
 // saveProfile saves the parts that differ from room, and updates room, so that a second attempt does not repeat them.
 func (d *Dialogs) saveProfile(ctx context.Context, room *chat.Room, edit profileEdit) error {
-	profiles, hasProfiles := d.Actor.(chat.RoomProfiles)
-	if hasProfiles && edit.description != room.Description {
+	profiles := capability.Of(d.Actor).RoomProfiles
+	if profiles != nil && edit.description != room.Description {
 		if err := profiles.SetRoomDescription(ctx, room.ID, edit.description); err != nil {
 			return err
 		}
@@ -57,7 +58,7 @@ func (d *Dialogs) saveProfile(ctx context.Context, room *chat.Room, edit profile
 		}
 		room.Name = edit.name
 	}
-	if !hasProfiles || edit.picture == nil {
+	if profiles == nil || edit.picture == nil {
 		return nil
 	}
 	jpeg, err := edit.picture()
