@@ -139,6 +139,7 @@ func (b Build) env() command.Env {
 		root.AddCommand(upkeep.Commands(env)...)
 		root.AddCommand(learn.Command(env))
 		root.SetFlagErrorFunc(func(cmd *cobra.Command, _ error) error { return explainLegacyFlags(env, cmd) })
+		groupHelp(root)
 		return root
 	}}
 }

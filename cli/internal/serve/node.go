@@ -70,27 +70,27 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 		Short: "Group chat without a server",
 		Long: "Tertulia is a group chat without a server. Without a command it opens the window; the node runs inside it.\n" +
 			"Every flag is also a variable in the environment (--node-id is TERTULIA_NODE_ID) and a key in the file of\n" +
-			"--config (node-id). A flag beats the environment, which beats the file.",
+			"--config (node-id). Flags override the environment, which overrides the file.",
 		Args: linkOrNothing,
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&f.headless, "headless", false, "run a node without a window")
-	flags.BoolVar(&f.tray, "tray", false, "start with the window closed into the tray; without a tray it opens")
+	flags.BoolVar(&f.tray, "tray", false, "start hidden in the system tray, if there is one")
 	flags.BoolVar(&f.json, "json", false, "with --headless: events as JSON lines on stdout")
 	command.PathFlag(cmd, &f.config, "config", "", "read settings from this TOML `FILE`")
 	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "keep everything in this `DIR`")
 	flags.StringVar(&f.nodeID, "node-id", "", "the node's `NAME`, fixed at the first start; empty = the host's name")
 	flags.IntVar(&f.priority, "priority", 0, "rank in elections; the highest leads, and among equals the highest node id")
-	flags.IntVar(&f.port, "port", 0, "TCP and QUIC port; 0 = the one of the first start")
+	flags.IntVar(&f.port, "port", 0, "TCP and QUIC port; 0 = reuse the port chosen at the first start")
 	flags.StringArrayVar(&f.listen, "listen", nil, "listen on this `MULTIADDR` instead of all interfaces; may be repeated")
 	flags.StringVar(&f.dnsName, "dns-name", "", "the DNS `NAME` of this computer, or NAME:PORT; links and invites carry it, so that members find the node after its address has changed")
 	flags.BoolVar(&f.bootstrap, "bootstrap", false, "serve as bootstrap and relay; create the room lobby when there is none")
-	flags.BoolVar(&f.relay, "relay", false, "with --headless: only connect others that their routers keep apart; be in no room")
-	flags.BoolVar(&f.mailbox, "mailbox", false, "with --headless: keep the encrypted messages and files of rooms for members who are away, and relay for them; be in no room")
+	flags.BoolVar(&f.relay, "relay", false, "with --headless: only relay traffic between nodes that cannot connect directly; join no room")
+	flags.BoolVar(&f.mailbox, "mailbox", false, "with --headless: keep the encrypted messages and files of rooms for members who are away, and relay for them; join no room")
 	flags.StringArrayVar(&f.useRelay, "use-relay", nil, "be found through the relay with this `ADDR`, which it prints; kept for later starts, until you give an empty one; may be repeated")
 	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport), "order of the lobby when it is created: lamport or leader")
-	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second, "how long a member is up without a break before it may vote in rooms ordered by a leader")
-	command.DurationFlag(cmd, &f.hold, "leader-hold", 10*time.Second, "how long a member of higher rank is up before it takes over from the leader; doubles when it flaps")
+	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second, "how long a member must be continuously online before it may vote in rooms ordered by a leader")
+	command.DurationFlag(cmd, &f.hold, "leader-hold", 10*time.Second, "how long a member of higher rank must be online before it replaces the leader; doubles if it keeps disconnecting")
 	flags.StringArrayVar(&f.join, "join", nil, "join by this `INVITE`, or by the one in @FILE; may be repeated")
 	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
 	flags.BoolVar(&f.noDHT, "no-dht", false, "do not look for peers in the distributed hash table")
@@ -100,7 +100,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 		"enter that DHT at `HOST:PORT` instead of the built-in seeds; does not imply --internet; may be repeated")
 	command.PathFlag(cmd, &f.phrase, "passphrase-file", "", "open the data with the passphrase in this `FILE`; data without a passphrase gets this one")
 	flags.StringVar(&f.api, "api", "", "serve the HTTP API on this `ADDR`; empty = a unix socket in the data directory")
-	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "", "the API wants the token in this `FILE`; needed for an address others can reach")
+	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "", "require the token in this `FILE` for API calls; needed if other computers can reach --api")
 	flags.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics on this `ADDR`")
 	f.web.add(cmd)
 	flags.StringVar(&f.log, "log", "info", "`LEVEL` of the log (debug, info, warn, error), or by package: p2p=debug,room=info")

@@ -130,8 +130,8 @@ func restoreCommand(env command.Env) *cobra.Command {
 	var data, phrase, identity string
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Make a new data directory of a backup",
-		Long: `Makes a new data directory of a backup, or of stdin if FILE is -. The whole file
+		Short: "Make a new data directory from a backup",
+		Long: `Makes a new data directory from a backup, or from stdin if FILE is -. The whole file
 is checked first, and data that is there already is never touched. The node goes on
 as the same member, and gets from the others what came after the backup. Never
 start the old data directory again.`,

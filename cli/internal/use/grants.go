@@ -26,7 +26,7 @@ func attachLinkCommand(env command.Env) *cobra.Command {
 	o := chat.GrantOptions{Kind: chat.GrantClient, Expires: attachLinkLife}
 	cmd := &cobra.Command{
 		Use:   "attach-link",
-		Short: "Print a link with which a client on another machine uses this node; list and revoke them",
+		Short: "Create a link for using this node from another computer; list and revoke such links",
 		Long: "Print a link with which a client on another machine uses this node, as with:\n" +
 			"tertulia chat --connect LINK\n" +
 			"Whoever has the link reads all rooms of the node, and writes under one name.",
@@ -72,8 +72,8 @@ func webhookCommand(env command.Env) *cobra.Command {
 	expires := lifetime(chat.NeverExpires)
 	cmd := &cobra.Command{
 		Use:   "webhook",
-		Short: "Print an address by which another program posts into a room; list and revoke them",
-		Long: "Print an address by which another program posts into a room: text, JSON with \"text\", or what it would send\n" +
+		Short: "Create a URL that lets another program post to a room; list and revoke such URLs",
+		Long: "Create a URL that lets another program post to a room: text, JSON with \"text\", or what it would send\n" +
 			"to Slack. Whoever has the address can post there, under one name, and do nothing else.",
 	}
 	flags := addClientFlags(cmd)
@@ -118,7 +118,7 @@ func webhookCommand(env command.Env) *cobra.Command {
 		return nil
 	})
 	cmd.AddCommand(
-		grantListCommand(env, chat.GrantHook, "List the addresses by which programs can post now"),
+		grantListCommand(env, chat.GrantHook, "List the active webhooks"),
 		grantRevokeCommand(env, "End an address: nothing can post by it any more"),
 	)
 	return cmd

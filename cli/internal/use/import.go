@@ -24,7 +24,7 @@ func importCommand(env command.Env) *cobra.Command {
 	var dates string
 	cmd := &cobra.Command{
 		Use:   "import FILE",
-		Short: "Show the history of another chat, or of an export, as an archive",
+		Short: "Import an exported chat as a read-only archive",
 		Long: `Makes an archive of each conversation in FILE: a room that you can read and search, but not
 write in. FILE is a file, a folder, a zip, or - for stdin. These are read, with the files beside them:
 

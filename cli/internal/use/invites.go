@@ -22,7 +22,7 @@ import (
 func inviteCommand(env command.Env) *cobra.Command {
 	var uses uint64
 	o := chat.InviteOptions{Expires: chat.InviteLife}
-	cmd := &cobra.Command{Use: "invite", Short: "Print an invite to a room; list and revoke those that are open"}
+	cmd := &cobra.Command{Use: "invite", Short: "Create an invite to a room; list and revoke invites"}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &o.Room)
 	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` the invite is good for, as 24h or 30d; 0 = for ever")
@@ -54,7 +54,7 @@ func inviteCommand(env command.Env) *cobra.Command {
 
 func inviteListCommand(env command.Env) *cobra.Command {
 	var room string
-	cmd := &cobra.Command{Use: "list", Short: "List the invites by which somebody can come into a room now"}
+	cmd := &cobra.Command{Use: "list", Short: "List the invites that are still valid"}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
 	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, _ []string) error {

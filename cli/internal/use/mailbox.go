@@ -22,7 +22,7 @@ const personal = "your direct conversations, notes and devices"
 
 func mailboxCommand(env command.Env) *cobra.Command {
 	cmd := mailboxListCommand(env)
-	cmd.Use, cmd.Short = "mailbox", "Use a mailbox, where messages wait for those who are away; or look after your own"
+	cmd.Use, cmd.Short = "mailbox", "Use or manage a mailbox, a server that stores messages for offline members"
 	cmd.Long = `A mailbox keeps the encrypted messages and files of rooms, so members need not be
 online together. It cannot read them. To run one: tertulia --headless --mailbox
 

@@ -38,7 +38,7 @@ func mailboxLinkWords(l chat.MailboxLink) string {
 }
 
 func mailboxLinksCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "links", Short: "On a mailbox: list, make and revoke the links by which people use it"}
+	cmd := &cobra.Command{Use: "links", Short: "On a mailbox: list, create and revoke its access links"}
 	create := &cobra.Command{Use: "new LABEL", Short: "Print a new link; only you see its label"}
 	revoke := &cobra.Command{
 		Use:   "revoke ID",

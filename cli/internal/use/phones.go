@@ -30,8 +30,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 	expires := lifetime(chat.InviteLife)
 	cmd := &cobra.Command{
 		Use:   "phones",
-		Short: "Print an address and a QR code by which phones come into a room; list and revoke them",
-		Long: "Print an address and a QR code by which phones, and other browsers, come into a room. This node serves the page.\n" +
+		Short: "Show a QR code for joining a room from a phone; list and revoke codes",
+		Long: "Show an address and a QR code for joining a room from a phone or another browser. This node serves the page.\n" +
 			"Without --expires it is the same address as before, while that is valid.\n" +
 			"For a room that is called list or revoke, use --room.",
 	}

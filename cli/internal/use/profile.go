@@ -32,7 +32,7 @@ func devicesCommand(env command.Env) *cobra.Command {
 
 func deviceLinkCommand(env command.Env) *cobra.Command {
 	var username string
-	cmd := &cobra.Command{Use: "link", Short: "Print a code by which a new device gets your rooms and writes as you"}
+	cmd := &cobra.Command{Use: "link", Short: "Print a code for linking a new device, which gets your rooms and writes as you"}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&username, "username", "", "your `NAME`, if several people write on this node")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {

@@ -19,7 +19,7 @@ import (
 )
 
 func spaceCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "space", Short: "Show what takes the disk, and clear files"}
+	cmd := &cobra.Command{Use: "space", Short: "Show disk usage, and delete stored files"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		s, err := c.Space(ctx)

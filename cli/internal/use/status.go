@@ -28,7 +28,7 @@ const (
 
 func statusCommand(env command.Env) *cobra.Command {
 	var watch bool
-	cmd := &cobra.Command{Use: "status", Short: "Show peers, rooms, order and what is waited for"}
+	cmd := &cobra.Command{Use: "status", Short: "Show the peers, the rooms, and whom each room is waiting for"}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&watch, "watch", false, "print again after every change")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
