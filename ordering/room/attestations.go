@@ -63,12 +63,16 @@ func (as *attestations) attest() {
 	}
 	for _, b := range as.graph.Mailboxes() {
 		p := as.peers.connected[b.Device]
-		if p == nil || !p.handshakeDone || b.Former || as.peers.hasSeat(b.Device) {
+		connected := p != nil && p.handshakeDone
+		if !connected || b.Former || as.peers.hasSeat(b.Device) {
 			continue
 		}
-		grown, next := p.attested.finalIndex != as.list.Index(), p.attested.at.Add(StandingInterval)
+		grown := p.attested.finalIndex != as.list.Index()
+		next := p.attested.at.Add(StandingInterval)
+		statusSentSince := p.attested.at.Before(p.lastSent.at)
+		growthDue := grown && (as.peers.own.Draining || !as.now.Before(next))
 		switch {
-		case p.attested.at.Before(p.lastSent.at), grown && (as.peers.own.Draining || !as.now.Before(next)):
+		case statusSentSince, growthDue:
 			p.attested = attested{as.now, as.list.Index()}
 			as.send(b.Device, as.sign())
 		case grown:
@@ -117,12 +121,14 @@ func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestatio
 
 // keep replaces the attestation of a signer. It also drops those of devices that have left the room.
 func (as *attestations) keep(a *ordering.Attestation) {
-	if slices.ContainsFunc(as.kept, func(old *ordering.Attestation) bool { return old.From == a.From && old.FinalIndex > a.FinalIndex }) {
+	isNewer := func(old *ordering.Attestation) bool { return old.From == a.From && old.FinalIndex > a.FinalIndex }
+	if slices.ContainsFunc(as.kept, isNewer) {
 		return
 	}
-	as.kept = append(slices.DeleteFunc(as.kept, func(old *ordering.Attestation) bool {
+	as.kept = slices.DeleteFunc(as.kept, func(old *ordering.Attestation) bool {
 		return old.From.Device == a.From.Device || !as.peers.mayOrder(old.From.Device)
-	}), a)
+	})
+	as.kept = append(as.kept, a)
 	as.unsaved[a.From.Device] = true
 }
 
@@ -152,7 +158,9 @@ func (as *attestations) forward() {
 	}
 	for _, p := range as.peers.all() {
 		s := as.peers.statusOf(as.peers.live[p.device])
-		if !p.handshakeDone || p.catchUpClock > 0 || s == nil || s.FinalIndex >= as.list.Index() {
+		hasEntries := p.handshakeDone && p.catchUpClock == 0
+		lags := s != nil && s.FinalIndex < as.list.Index()
+		if !hasEntries || !lags {
 			continue
 		}
 		list, last := as.usefulTo(p, s), p.forwarded
@@ -176,8 +184,11 @@ func (as *attestations) mayRepeat(last forwarded, s *ordering.ReplicaStatus) boo
 func (as *attestations) usefulTo(p *peer, s *ordering.ReplicaStatus) (list []*ordering.Attestation) {
 	ahead := false
 	for _, a := range as.kept {
-		if d := a.From.Device; as.peers.connected[d] == nil && !p.reaches[d] && as.vouches(a.From) && a.FinalIndex <= as.list.Index() {
-			list, ahead = append(list, a), ahead || a.FinalIndex > s.FinalIndex
+		signer := a.From.Device
+		unreachable := as.peers.connected[signer] == nil && !p.reaches[signer]
+		if unreachable && as.vouches(a.From) && a.FinalIndex <= as.list.Index() {
+			list = append(list, a)
+			ahead = ahead || a.FinalIndex > s.FinalIndex
 		}
 	}
 	if !ahead {

@@ -46,7 +46,9 @@ func (f *finality) feed() {
 		// An observer is stuck if it makes no progress, even though newer records were sent.
 		stuck := !k.at.Before(k.lastCommitAt.Add(retry)) && !f.cfg.mutantFeedsOnward()
 		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(retry)) {
-			k.fed, k.installs, k.lastCommitAt = has, false, f.now
+			k.fed = has
+			k.installs = false
+			k.lastCommitAt = f.now
 		}
 		for k.fed < f.status.Commit && k.fed < has+feedAhead && !k.installs {
 			snapshot := f.log.FeedsSnapshot(k.fed)
@@ -54,7 +56,9 @@ func (f *finality) feed() {
 			if data == nil || upTo <= k.fed {
 				break
 			}
-			k.fed, k.fedAt, k.installs = upTo, f.now, snapshot
+			k.fed = upTo
+			k.fedAt = f.now
+			k.installs = snapshot
 			f.peers.signal(v.Device, &ordering.Raft{Data: data})
 		}
 		if again := k.fedAt.Add(retry); f.leader.pause.on && again.After(f.now) && again.Before(f.leader.quiesceAt) {
@@ -68,7 +72,8 @@ func (f *finality) feed() {
 // leader: seats granted by older versions have no certificate, so such observers trust only the creator (P9).
 func (f *finality) feeds(v ordering.Origin, k *replicaInfo) bool {
 	s := k.status
-	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.isReplica(v.Device) {
+	isBehind := s != nil && s.Commit > 0 && s.Commit < f.status.Commit
+	if !isBehind || v == f.cfg.Self || !f.isReplica(v.Device) {
 		return false
 	}
 	mayTakeOver := f.graph.IsFounder(v.Device) || f.mayInherit(v)
@@ -79,12 +84,17 @@ func (f *finality) feeds(v ordering.Origin, k *replicaInfo) bool {
 	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && !isCreator {
 		return false
 	}
-	lost := s.Leader == (ordering.Origin{}) && isCreator
-	p, leads := f.peers.connected[v.Device], f.status.Role == control.Leader
+	needsCreator := s.Leader == (ordering.Origin{}) && isCreator
+	leads := f.status.Role == control.Leader
+	p := f.peers.connected[v.Device]
 	if p == nil {
 		return leads && !k.direct // only if v's status arrived through a relay
 	}
-	return p.handshakeDone && !p.health.Suspected && (leads || lost || f.status.Leader == ordering.Origin{} || !p.reaches[f.status.Leader.Device])
+	if !p.handshakeDone || p.health.Suspected {
+		return false
+	}
+	reachesLeader := f.status.Leader != (ordering.Origin{}) && p.reaches[f.status.Leader.Device]
+	return leads || needsCreator || !reachesLeader
 }
 
 // install installs a snapshot that the control log has received (P8). It waits until the graph has all the
@@ -172,7 +182,8 @@ func (in *install) fetch() {
 	found := false
 	for _, p := range in.peers.all() {
 		s := in.peers.statusOf(in.peers.live[p.device])
-		if s != nil && s.FinalIndex >= in.state.Index && !s.Diverged && (!found || from == in.failed) {
+		hasList := s != nil && s.FinalIndex >= in.state.Index && !s.Diverged
+		if hasList && (!found || from == in.failed) {
 			from, found = p.device, true
 		}
 	}
@@ -183,14 +194,17 @@ func (in *install) fetch() {
 		in.retryAt = in.now.Add(FetchRetry)
 		return
 	}
-	in.from, in.busy, in.got = from, true, false
+	in.from = from
+	in.busy = true
+	in.got = false
 	in.ready.FetchFinals = &FetchFinals{From: from, After: in.base + uint64(len(in.order))}
 }
 
 // pulled appends a fetched part of the final list that starts at index first.
 func (in *install) pulled(from ordering.DeviceKey, first uint64, part []ordering.Listed) {
 	have, want := in.base+uint64(len(in.order)), in.state.Index
-	if !in.busy || in.from != from || first != have+1 || have >= want {
+	requested := in.busy && in.from == from
+	if !requested || first != have+1 || have >= want {
 		return
 	}
 	in.order = append(in.order, part[:min(uint64(len(part)), want-have)]...)
@@ -211,7 +225,8 @@ func (in *install) ended(from ordering.DeviceKey, err error) {
 // A quorum agreed on the snapshot, so a peer that sends a wrong list can only cause another fetch.
 func (in *install) finish() {
 	hash, sources := in.list.OrderHash(), in.list.SourceHash()
-	hashes, entries := make([]ordering.Hash, 0, len(in.order)), make([]ordering.Hash, 0, len(in.order))
+	hashes := make([]ordering.Hash, 0, len(in.order))
+	entries := make([]ordering.Hash, 0, len(in.order))
 	tips := make(map[ordering.Origin]ordering.Ref, len(in.state.Emitted))
 	for _, e := range in.state.Emitted {
 		tips[e.Origin] = e
@@ -222,11 +237,14 @@ func (in *install) finish() {
 			break
 		}
 		hash = ordering.NextOrderHash(hash, h)
-		hashes, entries = append(hashes, hash), append(entries, h)
+		hashes = append(hashes, hash)
+		entries = append(entries, h)
 		sources = ordering.NextSourceHash(sources, f.Source)
 	}
 	if len(hashes) != len(in.order) || hash != in.state.OrderHash || sources != in.state.SourceHash {
-		in.order, in.retryAt, in.failed = nil, in.now.Add(FetchRetry), in.from
+		in.order = nil
+		in.retryAt = in.now.Add(FetchRetry)
+		in.failed = in.from
 		return
 	}
 	in.ready.Install = &control.Install{

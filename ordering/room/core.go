@@ -458,7 +458,9 @@ func (c *Core) handleSignal(d ordering.DeviceKey, s ordering.Signal, direct bool
 	if s, ok := s.(*ordering.ReplicaStatus); ok {
 		return c.statuses.handle(d, s, direct)
 	}
-	if p := c.peers.connected[d]; p != nil && !p.handshakeDone || c.finality == nil || c.rolledBack {
+	p := c.peers.connected[d]
+	inHandshake := p != nil && !p.handshakeDone
+	if inHandshake || c.finality == nil || c.rolledBack {
 		return nil // wait for the status handshake, which detects rollbacks
 	}
 	return c.finality.handle(d, s)
@@ -557,9 +559,14 @@ func (c *Core) Ready() Ready {
 		c.finality.attestations.makeReady()
 	}
 	r := c.ready
-	r.Follows = !c.opened && len(r.Persist) == 0 && r.Control.Follows() && r.Seal == nil && len(r.Seen) == 0 && r.Install == nil && r.Attestations == nil
+	storesData := len(r.Persist) > 0 || r.Install != nil
+	storesPromises := r.Seal != nil || len(r.Seen) > 0 || r.Attestations != nil
+	needsSync := storesData || storesPromises || !r.Control.Follows()
+	r.Follows = !c.opened && !needsSync
 	c.mutateReady(&r)
-	c.ready, c.opened, c.taken = Ready{}, false, true
+	c.ready = Ready{}
+	c.opened = false
+	c.taken = true
 	return r
 }
 

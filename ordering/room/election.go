@@ -11,8 +11,10 @@ import (
 
 // elect runs the election logic if its input changed or its deadline passed.
 func (f *finality) elect() {
-	due := f.bully.Deadline()
-	if f.rolledBack || !f.electDue && (due.IsZero() || f.now.Before(due)) {
+	deadline := f.bully.Deadline()
+	deadlinePassed := !deadline.IsZero() && !f.now.Before(deadline)
+	due := f.electDue || deadlinePassed
+	if f.rolledBack || !due {
 		return
 	}
 	for range 4 { // repeat, because the actions may change the input
@@ -52,7 +54,8 @@ func (f *finality) handleBully(d ordering.DeviceKey, m *ordering.Bully) {
 	}
 	if k := f.peers.known[from]; k != nil && k.status != nil && m.Kind != ordering.Coordinator {
 		s := *k.status
-		s.Term, s.LastTerm, s.LastIndex = m.Term, m.LastTerm, m.LastIndex
+		s.Term = m.Term
+		s.LastTerm, s.LastIndex = m.LastTerm, m.LastIndex
 		k.status = &s
 	}
 	if p := f.peers.connected[d]; p != nil && m.Kind == ordering.Probe {
@@ -89,6 +92,9 @@ func (f *finality) becameLeader() {
 // electionInput builds the input for the election logic.
 func (f *finality) electionInput() election.Input {
 	st := &f.status
+	changingSeats := st.ConfPending || st.Conf.Joint()
+	changingEpoch := f.leader.epochAt > 0
+	transferring := st.Transferring != ordering.Origin{}
 	s := election.Input{
 		Now:         f.now,
 		Role:        role(st.Role),
@@ -99,7 +105,7 @@ func (f *finality) electionInput() election.Input {
 		Leader:      st.Leader,
 		LeaderHeard: f.peers.heard[st.Leader],
 		Leading:     st.Leading,
-		Busy:        st.ConfPending || st.Conf.Joint() || f.leader.epochAt > 0 || st.Transferring != ordering.Origin{},
+		Busy:        changingSeats || changingEpoch || transferring,
 		Draining:    !f.peers.own.DiskOK || f.peers.departs() || f.frozen(),
 	}
 	voters := f.voters()
@@ -126,8 +132,11 @@ func role(r control.Role) election.Role {
 func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.Voter {
 	x := election.Voter{Origin: v, Rank: f.peers.rank(v), Former: f.peers.former(v.Device)}
 	if v == f.cfg.Self {
-		x.Heard, x.CaughtUp, x.LastTerm, x.LastIndex = true, true, f.status.LastTerm, f.status.LastIndex
-		x.Eligible = f.peers.own.healthy() && majority(voters, func(w ordering.Origin) bool { return w == v || f.peers.reachable(w) })
+		x.Heard = true
+		x.CaughtUp = true
+		x.LastTerm, x.LastIndex = f.status.LastTerm, f.status.LastIndex
+		weReach := func(w ordering.Origin) bool { return w == v || f.peers.reachable(w) }
+		x.Eligible = f.peers.own.healthy() && majority(voters, weReach)
 		return x
 	}
 	if s := f.peers.statusOf(v); s != nil {
@@ -138,12 +147,14 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 		return x
 	}
 	x.Heard = p.handshakeDone && !p.health.Suspected && p.health.DiskOK // a replica with a failed disk cannot take part
-	x.Eligible = p.health.healthy() && f.peers.doubleVoters[v] == nil && majority(voters, func(w ordering.Origin) bool { return w == v || p.reaches[w.Device] })
+	peerReaches := func(w ordering.Origin) bool { return w == v || p.reaches[w.Device] }
+	x.Eligible = p.health.healthy() && f.peers.doubleVoters[v] == nil && majority(voters, peerReaches)
 	x.RTT = p.health.RTT
 	if g := f.progress(v); g.Origin == v {
-		x.CaughtUp = g.Active && !g.SnapshotPending && g.Match+sequencer.InFlight >= f.status.Commit // Raft replicates the remainder before a transfer
+		// Raft replicates the remainder before a transfer.
+		nearCommit := g.Active && !g.SnapshotPending && g.Match+sequencer.InFlight >= f.status.Commit
 		lacksOldRecords := g.Match < f.status.Commit && x.LastTerm < f.status.Term
-		x.CaughtUp = x.CaughtUp && !lacksOldRecords && !f.peers.catchingUp(v.Device)
+		x.CaughtUp = nearCommit && !lacksOldRecords && !f.peers.catchingUp(v.Device)
 		x.LastTerm, x.LastIndex = f.status.LastTerm, max(x.LastIndex, g.Match)
 	}
 	return x

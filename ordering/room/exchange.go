@@ -116,14 +116,24 @@ func (x *exchange) write(wall time.Time, drafts ...Draft) ([]ordering.Ref, []dag
 	var refs []ordering.Ref
 	size := 0
 	for _, d := range drafts {
-		next.WallMS, next.Kind, next.Client, next.Body = cmp.Or(d.WallMS, wall.UnixMilli()), d.Kind, d.Client, d.Body
-		e, err := ordering.DecodeEntry(ordering.Seal(next).Bytes()) // round-trip, so that we never write what peers would reject
+		next.WallMS = cmp.Or(d.WallMS, wall.UnixMilli())
+		next.Kind = d.Kind
+		next.Client = d.Client
+		next.Body = d.Body
+		// Encode and decode the entry, so that we never write what peers would reject.
+		e, err := ordering.DecodeEntry(ordering.Seal(next).Bytes())
 		if err != nil {
 			return nil, nil, fmt.Errorf("%w: %w", ErrTooMuch, err)
 		}
-		entries, refs = append(entries, e), append(refs, e.Ref())
+		entries = append(entries, e)
+		refs = append(refs, e.Ref())
 		size += len(e.Bytes()) + 4
-		next.Seq, next.Prev, next.TS, next.Deps = e.Seq+1, e.Hash(), e.TS+1, nil
+
+		// The next entry depends only on this one.
+		next.Seq = e.Seq + 1
+		next.Prev = e.Hash()
+		next.TS = e.TS + 1
+		next.Deps = nil
 	}
 	if len(entries) == 0 || len(entries) > ordering.MaxRunEntries || size+128 > ordering.MaxRunBytes {
 		return nil, nil, ErrTooMuch
@@ -173,11 +183,13 @@ func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed
 // is ended if another fetch is running, since both may share one slow link, or if its peer has nothing else
 // that we lack.
 func (x *exchange) pulled(a *activeFetch, err error) {
-	f, p := &x.fetch, x.peers.connected[a.from]
+	f := &x.fetch
+	p := x.peers.connected[a.from]
 	switch {
 	case err == nil:
 		a.got, a.progressAt = true, x.now
-	case refusalOf(err) != ordering.Duplicate || a.branches || p == nil || x.now.Before(a.slowAt()):
+	case refusalOf(err) != ordering.Duplicate || a.branches: // not a duplicate on a main branch
+	case p == nil || x.now.Before(a.slowAt()): // the peer is gone, or the fetch is not slow yet
 	case len(f.active) > 1:
 		f.exclusiveUntil = x.now.Add(racePause)
 		x.fetched(a.from, nil)
@@ -192,7 +204,11 @@ func (x *exchange) pulled(a *activeFetch, err error) {
 // (docs/protocol/entries.md#set-back).
 func (x *exchange) provesRollback(run ordering.Run) bool {
 	last := run.Last()
-	return last.Origin == x.cfg.Self && (last.Room == x.cfg.Room || last.Hash() == ordering.Hash(x.cfg.Room)) && !x.graph.HoldsRef(last.Ref())
+	if last.Origin != x.cfg.Self {
+		return false
+	}
+	inThisRoom := last.Room == x.cfg.Room || last.Hash() == ordering.Hash(x.cfg.Room) // the genesis names no room
+	return inThisRoom && !x.graph.HoldsRef(last.Ref())
 }
 
 // accepted adds accepted runs to the next commit. It forwards them to peers if they were pushed to us or
@@ -229,7 +245,9 @@ func (p *peer) holdsUpTo(o ordering.Origin, seq uint64) {
 // also published by gossip if some member is not connected, unless the leader forwards it.
 func (x *exchange) push(a dag.Accepted) {
 	run := a.Run.Run()
-	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
+	last := run.Last()
+	members := x.graph.MemberCount()
+	all := x.peers.all()
 	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol/entries.md#set-back).
 	met := slices.ContainsFunc(all, func(p *peer) bool { return p.handshakeDone })
 	isOwn := last.Origin.Device == x.cfg.Self.Device
@@ -288,7 +306,10 @@ func (x *exchange) lacks(p *peer, run receivedRun, spreads bool) bool {
 	case spreads:
 		return !p.reaches[author] && !x.cfg.mutantNoSpreading()
 	}
-	return !p.calm && !p.reaches[author] && (sender == nil || !sender.reaches[p.device])
+	if p.calm || p.reaches[author] {
+		return false
+	}
+	return sender == nil || !sender.reaches[p.device]
 }
 
 // compare starts comparing stored entries with p. The side with the higher key sends its vector, and the
@@ -397,7 +418,9 @@ func (x *exchange) scheduleFetch() {
 func (x *exchange) tick() {
 	for _, p := range x.peers.all() {
 		if p.handshakeDone && !x.now.Before(x.digestDue(p)) {
-			p.digest, p.differs, p.missedDigest = x.now, false, false
+			p.digest = x.now
+			p.differs = false
+			p.missedDigest = false
 			x.sendDigest(p)
 		}
 	}
@@ -462,7 +485,8 @@ func (x *exchange) fetchProof() bool {
 	for _, p := range x.peers.all() {
 		if c := p.claim; c.Seq > 0 && !p.claimSought && x.fetch.of(p.device) == nil {
 			p.claimSought = true
-			x.startFetch(Fetch{From: p.device, Wants: []ordering.Want{{Origin: x.cfg.Self, After: c.Seq - 1, Tip: ordering.TipOf(c.Seq, c.Hash)}}}, true)
+			want := ordering.Want{Origin: x.cfg.Self, After: c.Seq - 1, Tip: ordering.TipOf(c.Seq, c.Hash)}
+			x.startFetch(Fetch{From: p.device, Wants: []ordering.Want{want}}, true)
 			return true
 		}
 	}
@@ -477,6 +501,12 @@ func (x *exchange) fetchChains() {
 	var missing []ordering.Want
 	var most uint64
 	var again time.Time
+	beatsBest := func(p *peer, count uint64) bool {
+		if len(x.fetch.active) > 0 {
+			return p.fetched.Before(best.fetched)
+		}
+		return count > most
+	}
 	reach := x.graph.Reach()
 	for _, p := range x.peers.all() {
 		wants, n := x.lacking(reach, p.holds)
@@ -484,8 +514,9 @@ func (x *exchange) fetchChains() {
 		case n == 0 || x.fetch.of(p.device) != nil:
 		case x.now.Before(p.failed):
 			again = earliest(again, p.failed)
-		case best == nil || len(x.fetch.active) == 0 && n > most || len(x.fetch.active) > 0 && p.fetched.Before(best.fetched):
-			best, missing, most = p, wants, n
+		case best == nil || beatsBest(p, n):
+			best = p
+			missing, most = wants, n
 		}
 	}
 	if best != nil {
@@ -551,7 +582,8 @@ func (x *exchange) fetched(from ordering.DeviceKey, err error) {
 		f.turn = max(0, f.turn-1) // ask the same peer again: it also has the branch's earlier entries
 	}
 	for _, p := range x.peers.all() {
-		if p.device != from && p.handshakeDone && (!p.calm || x.status.Leading) {
+		needsUpdate := !p.calm || x.status.Leading
+		if p.device != from && p.handshakeDone && needsUpdate {
 			x.compare(p, false)
 		}
 	}

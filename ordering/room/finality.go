@@ -90,7 +90,8 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 	if err != nil {
 		return nil, err
 	}
-	saved, isNew := disk.Control, disk.Control.Snapshot.Index == 0
+	saved := disk.Control
+	isNew := saved.Snapshot.Index == 0
 	if isNew {
 		saved = control.Found(s.cfg.Room, s.graph.Creator(), list.State())
 		s.ready.Control = saved.Replace()
@@ -108,6 +109,7 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 	if err != nil {
 		return nil, err
 	}
+	holdbackConfig := lamport.Config{Self: s.cfg.Self, Chains: s.graph, Mutant: s.cfg.Mutant}
 	l := &ledger{
 		shared:      s,
 		peers:       x.peers,
@@ -116,7 +118,7 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 		list:        list,
 		initialMode: disk.mode,
 		queue:       sequencer.New(sequencer.Config{Self: s.cfg.Self, Mutant: s.cfg.Mutant}),
-		holdback:    lamport.New(lamport.Config{Self: s.cfg.Self, Chains: s.graph, Mutant: s.cfg.Mutant}, s.graph.Have(), s.graph.Clock()),
+		holdback:    lamport.New(holdbackConfig, s.graph.Have(), s.graph.Clock()),
 	}
 	for _, e := range disk.entries {
 		if e.run > 0 {
@@ -292,10 +294,12 @@ func (f *finality) refresh() {
 
 // seatsMoved reports whether a change of the status may matter to elections, seats or the view.
 func seatsMoved(was, now control.Status) bool {
-	return now.Role != was.Role || now.Leader != was.Leader || now.Term != was.Term ||
-		now.Transferring != was.Transferring || now.ConfPending != was.ConfPending ||
-		!slices.Equal(now.Conf.Voters, was.Conf.Voters) || !slices.Equal(now.Conf.Outgoing, was.Conf.Outgoing) ||
-		!slices.Equal(now.Conf.Learners, was.Conf.Learners)
+	sameLeadership := now.Role == was.Role && now.Leader == was.Leader && now.Term == was.Term
+	samePending := now.Transferring == was.Transferring && now.ConfPending == was.ConfPending
+	sameSeats := slices.Equal(now.Conf.Voters, was.Conf.Voters) &&
+		slices.Equal(now.Conf.Outgoing, was.Conf.Outgoing) &&
+		slices.Equal(now.Conf.Learners, was.Conf.Learners)
+	return !sameLeadership || !samePending || !sameSeats
 }
 
 // applyCommitted applies records to the list in their order (P4), until one needs missing entries.
@@ -359,7 +363,8 @@ func (f *finality) takeBatch(b *ordering.Batch) (_ ordering.Command, ok bool) {
 
 // settledBy reports whether the dependency r is satisfied by the final list or by batch b.
 func (f *finality) settledBy(b *ordering.Batch, r ordering.Ref) bool {
-	return f.list.Settled(r) || slices.ContainsFunc(b.Runs, func(run ordering.Run) bool { return run.Origin() == r.Origin && run.Last().Seq >= r.Seq })
+	satisfies := func(run ordering.Run) bool { return run.Origin() == r.Origin && run.Last().Seq >= r.Seq }
+	return f.list.Settled(r) || slices.ContainsFunc(b.Runs, satisfies)
 }
 
 // apply applies a record to the final list.
@@ -540,8 +545,18 @@ func (f *finality) deadline() time.Time {
 	if f.rolledBack {
 		return time.Time{}
 	}
-	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline(),
-		f.inheritDeadline(), f.attestations.due, f.feedAt, f.spreadDue())
+	return earliest(
+		f.bully.Deadline(),
+		f.leader.deadline(),
+		f.install.deadline(),
+		f.lamportDeadline(),
+		f.queueDeadline(),
+		f.recoverDeadline(),
+		f.inheritDeadline(),
+		f.attestations.due,
+		f.feedAt,
+		f.spreadDue(),
+	)
 }
 
 // queueDeadline returns when a run is next to be proposed, or offered to the leader.

@@ -94,9 +94,14 @@ func (x *exchange) branchWants() []ordering.Want {
 		_, held := x.graph.Resolve(t.origin, t.tip)
 		return held
 	})
-	for _, t := range slices.SortedFunc(maps.Keys(x.tips), func(a, b tipOf) int {
-		return cmp.Or(a.origin.Compare(b.origin), cmp.Compare(a.tip.Seq, b.tip.Seq), bytes.Compare(a.tip.Hash[:], b.tip.Hash[:]))
-	}) {
+	compareTips := func(a, b tipOf) int {
+		return cmp.Or(
+			a.origin.Compare(b.origin),
+			cmp.Compare(a.tip.Seq, b.tip.Seq),
+			bytes.Compare(a.tip.Hash[:], b.tip.Hash[:]),
+		)
+	}
+	for _, t := range slices.SortedFunc(maps.Keys(x.tips), compareTips) {
 		want(t.origin, t.tip)
 	}
 	return wants

@@ -16,8 +16,10 @@ const signInterval = 100 * time.Millisecond
 func (l *ledger) hardStateUpdate() *ordering.SignedHardState {
 	if old := l.signedState; old != nil && !l.now.Equal(l.signedAt) {
 		p := l.hardState()
-		grown := p.Term != old.Term || p.Vote != old.Vote || p.Epoch != old.Epoch || p.Sealed != old.Sealed
-		if old.Covers(&p) || !grown && l.now.Before(l.signedAt.Add(signInterval)) {
+		sameVote := p.Term == old.Term && p.Vote == old.Vote
+		sameEpoch := p.Epoch == old.Epoch && p.Sealed == old.Sealed
+		rateLimited := sameVote && sameEpoch && l.now.Before(l.signedAt.Add(signInterval))
+		if old.Covers(&p) || rateLimited {
 			return nil
 		}
 	}

@@ -20,7 +20,9 @@ func (f *finality) openEpoch(seal *lamport.Seal) {
 	}
 	f.holdback.Open(e.N, view, seal, f.now)
 	f.exchange.unspread.noteEpoch()
-	f.leader.change, f.leader.reportedLate, f.leader.mustEndEpoch = nil, nil, false
+	f.leader.change = nil
+	f.leader.reportedLate = nil
+	f.leader.mustEndEpoch = false
 }
 
 // closeEpoch finalizes the view members' entries up to e.Cut (L9, step 5). It returns false if some of them
@@ -187,10 +189,12 @@ func (f *finality) handleAck(d ordering.DeviceKey, a *ordering.Ack) {
 
 // handleViewChange handles the leader's view change requests and the voters' replies.
 func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
-	e, ch := f.list.Epoch(), f.leader.change
+	e := f.list.Epoch()
+	ch := f.leader.change
 	if !f.isLamport() {
 		return
 	}
+	answersOurChange := func(epoch, term uint64) bool { return ch != nil && epoch == ch.Epoch && term == ch.Term }
 	switch s := s.(type) {
 	case *ordering.SealAsk:
 		if s.Epoch == e.N && f.mayLead(d, s.Term) {
@@ -204,7 +208,7 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 			})
 		}
 	case *ordering.SealOK:
-		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term && f.needsSeal(d) {
+		if answersOurChange(s.Epoch, s.Term) && f.needsSeal(d) {
 			from := ordering.Origin{Device: d, Instance: s.Instance}
 			f.recordHardState(from, s.Pledge)
 			f.exchange.handleTips(d, e.View, s.Have)
@@ -223,7 +227,7 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 			})
 		}
 	case *ordering.CutHave:
-		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term {
+		if answersOurChange(s.Epoch, s.Term) {
 			from := ordering.Origin{Device: d, Instance: s.Instance}
 			f.recordHardState(from, s.Pledge)
 			ch.Holds(from, s.Have, f.now)

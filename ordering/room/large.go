@@ -58,9 +58,14 @@ func (ps *peers) markCalm() {
 		return
 	}
 	spreader, spreads := ps.forwarder()
-	leads, seated := spreader == ps.cfg.Self.Device, ps.hasSeat(ps.cfg.Self.Device)
+	leads := spreader == ps.cfg.Self.Device
+	seated := ps.hasSeat(ps.cfg.Self.Device)
+	leaderServes := func(d ordering.DeviceKey) bool {
+		return leads || d != spreader && ps.connected[spreader].reaches[d]
+	}
+	bothSeated := func(d ordering.DeviceKey) bool { return seated && ps.hasSeat(d) }
 	for _, p := range ps.all() {
-		p.calm = spreads && (leads || p.device != spreader && ps.connected[spreader].reaches[p.device]) && !(seated && ps.hasSeat(p.device))
+		p.calm = spreads && leaderServes(p.device) && !bothSeated(p.device)
 	}
 }
 
@@ -73,8 +78,13 @@ func (l *ledger) answersFeeds() bool {
 
 // withoutProgress returns s with the fields that change on every message cleared.
 func withoutProgress(s ordering.ReplicaStatus) ordering.ReplicaStatus {
-	s.Commit, s.LastIndex, s.Applied, s.FinalIndex, s.Clock = 0, 0, 0, 0, 0
-	s.OrderHash, s.Seen.Pledge = ordering.Hash{}, nil
+	s.Commit = 0
+	s.LastIndex = 0
+	s.Applied = 0
+	s.FinalIndex = 0
+	s.Clock = 0
+	s.OrderHash = ordering.Hash{}
+	s.Seen.Pledge = nil
 	return s
 }
 

@@ -92,12 +92,14 @@ func (f *finality) lead() {
 
 // mayPropose reports whether this replica is the leader and may currently propose records.
 func (l *leader) mayPropose() bool {
-	return l.status.Leading && !l.rolledBack && l.status.Transferring == (ordering.Origin{}) && l.isAwake()
+	keepsLeading := l.status.Leading && l.status.Transferring == (ordering.Origin{})
+	return keepsLeading && !l.rolledBack && l.isAwake()
 }
 
 // isAwake reports whether a quorum has responded since the process last woke from sleep (B10).
 func (l *leader) isAwake() bool {
-	if !l.wokeAt.IsZero() && majority(l.voters(), func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.heard[v].After(l.wokeAt) }) {
+	responded := func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.heard[v].After(l.wokeAt) }
+	if !l.wokeAt.IsZero() && majority(l.voters(), responded) {
 		l.wokeAt = time.Time{}
 	}
 	return l.wokeAt.IsZero()

@@ -72,10 +72,22 @@ func (c *Core) Order() Order {
 	}
 	list, st := c.finality.list, c.status
 	e := list.Epoch()
-	v.Mode, v.Epoch, v.View = e.Mode, e.N, e.View
-	v.Term, v.Leader, v.Role, v.Leading, v.Transferring = st.Term, c.peers.leader(), st.Role, st.Leading, st.Transferring
-	v.Voters, v.Outgoing, v.Learners = st.Conf.Voters, st.Conf.Outgoing, st.Conf.Learners
-	v.FinalIndex, v.OrderHash, v.Applied = list.Index(), list.OrderHash(), list.Applied()
+	v.Mode = e.Mode
+	v.Epoch = e.N
+	v.View = e.View
+
+	v.Term = st.Term
+	v.Leader = c.peers.leader()
+	v.Role = st.Role
+	v.Leading = st.Leading
+	v.Transferring = st.Transferring
+	v.Voters = st.Conf.Voters
+	v.Outgoing = st.Conf.Outgoing
+	v.Learners = st.Conf.Learners
+
+	v.FinalIndex = list.Index()
+	v.OrderHash = list.OrderHash()
+	v.Applied = list.Applied()
 	v.Tentative = c.finality.holdback.Len()
 	v.Diverged, _ = list.Diverged()
 	v.Differs = c.finality.differs
@@ -84,7 +96,9 @@ func (c *Core) Order() Order {
 	v.Split = len(v.OtherSide) > 0 || c.finality.log.Blocked()
 	if checked := c.finality.checkedBy; checked != nil {
 		for _, m := range c.graph.Members() {
-			if p := c.peers.connected[m.Device]; m.Device != c.cfg.Self.Device && !checked[m.Device] && (p == nil || !p.handshakeDone) {
+			p := c.peers.connected[m.Device]
+			connected := p != nil && p.handshakeDone
+			if m.Device != c.cfg.Self.Device && !checked[m.Device] && !connected {
 				v.Awaited = append(v.Awaited, m.Device)
 			}
 		}
@@ -195,11 +209,17 @@ func (c *Core) Erase(released ordering.Released) {
 // votes, can still be handed to a peer.
 func (c *Core) MayLeave() bool {
 	conf := c.status.Conf
-	if c.status.Role != control.Leader && (len(conf.Voters) != 2 || !conf.Votes(c.cfg.Self)) { // with two voters, each is needed for a quorum until it is removed
+	// With two voters, each is needed for a quorum until it is removed.
+	oneOfTwoVoters := len(conf.Voters) == 2 && conf.Votes(c.cfg.Self)
+	if c.status.Role != control.Leader && !oneOfTwoVoters {
 		return true
 	}
-	return !slices.ContainsFunc(slices.Concat(conf.Voters, c.peers.instances()), func(v ordering.Origin) bool {
-		heir := c.peers.mayVote(v.Device) || !c.peers.mayVote(c.cfg.Self.Device) && !c.wasMailbox(v.Device)
-		return v != c.cfg.Self && c.peers.reachable(v) && c.peers.trusted(v) && heir
-	})
+	canSucceed := func(v ordering.Origin) bool {
+		if v == c.cfg.Self || !c.peers.reachable(v) || !c.peers.trusted(v) {
+			return false
+		}
+		return c.peers.mayVote(v.Device) || !c.peers.mayVote(c.cfg.Self.Device) && !c.wasMailbox(v.Device)
+	}
+	candidates := slices.Concat(conf.Voters, c.peers.instances())
+	return !slices.ContainsFunc(candidates, canSucceed)
 }

@@ -25,13 +25,16 @@ func (l *leader) resume() {
 	if l.pause.on {
 		l.tickAt = l.now.Add(l.tickInterval()) // one tick serves for all changes until then
 	}
-	l.pause.on, l.pause.owesTick, l.pause.resumedAt = false, true, l.now
+	l.pause.on = false
+	l.pause.owesTick = true
+	l.pause.resumedAt = l.now
 }
 
 // tickDue returns when the next tick is due, or zero if none is.
 func (l *leader) tickDue() time.Time {
+	idle := l.quiesced || l.pause.on && !l.now.Before(l.quiesceAt)
 	switch {
-	case l.status.Role != control.Leader || l.quiesced || l.pause.on && !l.now.Before(l.quiesceAt):
+	case l.status.Role != control.Leader || idle:
 		return time.Time{}
 	case !l.pause.on || !l.allAnswered():
 		return l.tickAt
@@ -79,7 +82,8 @@ func (l *leader) canTick(v ordering.Origin) bool {
 // index.
 func (l *leader) allConfirmed() bool {
 	confirms := func(s *ordering.ReplicaStatus) bool {
-		return s != nil && s.Term == l.status.Term && s.Leader == l.cfg.Self && s.Commit == l.status.Commit
+		namesUs := s != nil && s.Term == l.status.Term && s.Leader == l.cfg.Self
+		return namesUs && s.Commit == l.status.Commit
 	}
 	for _, p := range l.status.Progress {
 		if l.canTick(p.Origin) && !confirms(l.peers.statusOf(p.Origin)) {

@@ -132,7 +132,9 @@ func (ps *peers) connect(d ordering.DeviceKey) *peer {
 
 func (ps *peers) disconnect(d ordering.DeviceKey) {
 	v := ps.live[d]
-	if p, k := ps.connected[d], ps.known[v]; p != nil && k != nil {
+	p := ps.connected[d]
+	k := ps.known[v]
+	if p != nil && k != nil {
 		k.at, k.gone = ps.now, true
 		if !p.down.IsZero() {
 			k.at = p.down
@@ -150,7 +152,9 @@ func (ps *peers) observe(p *peer, v PeerHealth) {
 		p.down = ps.now
 		delete(ps.heard, ps.live[p.device]) // only newer messages count as signs of life
 	case !v.Suspected && p.health.Suspected:
-		p.since, p.down, p.regained = ps.now, time.Time{}, true
+		p.since = ps.now
+		p.down = time.Time{}
+		p.regained = true
 	}
 	p.health = v
 	clear(p.reaches)
@@ -204,7 +208,8 @@ func (ps *peers) statusOf(v ordering.Origin) *ordering.ReplicaStatus {
 // reachable reports whether v is directly connected, past the status handshake and not suspected.
 func (ps *peers) reachable(v ordering.Origin) bool {
 	p := ps.connected[v.Device]
-	return p != nil && p.handshakeDone && !p.health.Suspected && ps.live[v.Device] == v
+	deviceIsUp := p != nil && p.handshakeDone && !p.health.Suspected
+	return deviceIsUp && ps.live[v.Device] == v
 }
 
 // catchingUp reports whether a peer is still fetching the entries that we had when it connected (L11).
@@ -232,8 +237,8 @@ func (ps *peers) former(d ordering.DeviceKey) bool {
 	if d == ps.cfg.Self.Device && ps.removal != (ordering.Ref{}) && !ps.graph.HoldsRef(ps.removal) {
 		return true
 	}
-	return slices.ContainsFunc(ps.graph.Known(), func(m dag.Member) bool { return m.Former && m.Device == d }) && !ps.graph.IsMailbox(d) ||
-		ps.wasMailbox(d) && !ps.graph.IsMailbox(d)
+	wasMember := slices.ContainsFunc(ps.graph.Known(), func(m dag.Member) bool { return m.Former && m.Device == d })
+	return (wasMember || ps.wasMailbox(d)) && !ps.graph.IsMailbox(d)
 }
 
 // departs reports whether this replica is about to stop, or is a former member (B9).
@@ -247,8 +252,13 @@ func (ps *peers) trusted(v ordering.Origin) bool {
 // mayTakePart reports whether the room's rules allow d in the view. The Class rule allows only administrators
 // (H5) and designated voters.
 func (ps *peers) mayTakePart(d ordering.DeviceKey) bool {
-	return !ps.graph.HasRule(ordering.Class) || ps.graph.IsAdmin(d) || slices.Contains(ps.graph.Settlers(), d) ||
-		ps.cfg.mutantSelfRank() && ps.priority(ps.live[d]) > 0
+	if !ps.graph.HasRule(ordering.Class) {
+		return true
+	}
+	if ps.graph.IsAdmin(d) || slices.Contains(ps.graph.Settlers(), d) {
+		return true
+	}
+	return ps.cfg.mutantSelfRank() && ps.priority(ps.live[d]) > 0
 }
 
 // eligibleForView reports whether this replica, as leader, may rely on v. v must be trusted and, if the Class rule
@@ -317,7 +327,11 @@ func (ps *peers) leader() ordering.Origin {
 		term = ps.status.LastTerm - 1 // the rare status of a calm follower may name the leader of an earlier term
 	}
 	for _, p := range ps.all() {
-		if k := ps.known[ps.live[p.device]]; k != nil && k.seated && k.status.Term > term && k.status.Leader != (ordering.Origin{}) {
+		k := ps.known[ps.live[p.device]]
+		if k == nil || !k.seated {
+			continue
+		}
+		if k.status.Term > term && k.status.Leader != (ordering.Origin{}) {
 			best, term = k.status.Leader, k.status.Term
 		}
 	}
@@ -326,8 +340,11 @@ func (ps *peers) leader() ordering.Origin {
 
 // hasSeat reports whether an instance of a device has a seat of the control log.
 func (ps *peers) hasSeat(d ordering.DeviceKey) bool {
-	conf, is := &ps.status.Conf, func(v ordering.Origin) bool { return v.Device == d }
-	return slices.ContainsFunc(conf.Voters, is) || slices.ContainsFunc(conf.Outgoing, is) || slices.ContainsFunc(conf.Learners, is)
+	conf := &ps.status.Conf
+	isInstance := func(v ordering.Origin) bool { return v.Device == d }
+	return slices.ContainsFunc(conf.Voters, isInstance) ||
+		slices.ContainsFunc(conf.Outgoing, isInstance) ||
+		slices.ContainsFunc(conf.Learners, isInstance)
 }
 
 // mayOrder reports whether a device takes part in ordering: as a member or mailbox, or by a seat it still has.

@@ -125,15 +125,22 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 		Rank:   l.peers.rank(v),
 		Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !mayVote,
 	}
-	if g, s := l.progress(v), l.peers.statusOf(v); g.Match > 0 && s != nil {
-		x.CaughtUp = min(g.Match, s.Applied)+caughtUpSlack >= l.status.Commit
+	match := l.progress(v).Match
+	if s := l.peers.statusOf(v); match > 0 && s != nil {
+		x.CaughtUp = min(match, s.Applied)+caughtUpSlack >= l.status.Commit
 	}
 	waits := l.cfg.Waits
-	switch p := l.peers.connected[v.Device]; {
+	switch {
 	case v == l.cfg.Self:
-		x.Up, x.StableFor, x.CaughtUp, x.Draining = true, waits.Stable, true, l.peers.departs()
+		x.Up = true
+		x.StableFor = waits.Stable
+		x.CaughtUp = true
+		x.Draining = l.peers.departs()
 	case l.peers.reachable(v):
-		x.Up, x.StableFor, x.Draining = true, l.now.Sub(p.since), !p.health.healthy()
+		p := l.peers.connected[v.Device]
+		x.Up = true
+		x.StableFor = l.now.Sub(p.since)
+		x.Draining = !p.health.healthy()
 		l.planBy(p.since.Add(waits.Stable))
 		if l.peers.catchingUp(v.Device) {
 			x.StableFor = 0
@@ -191,11 +198,13 @@ func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 
 // planView begins the next epoch if another view or mode is wanted, and reports whether it did.
 func (l *leader) planView() bool {
-	is := l.list.Epoch()
-	view, enough := l.withVoters(l.withSuccessor(l.wantedView(is.View)))
+	current := l.list.Epoch()
+	wanted := l.wantedView(current.View)
+	view, enough := l.withVoters(l.withSuccessor(wanted))
 	mode := l.nextMode()
 	mustEnd := l.isLamport() && (l.holdback.Sealed(l.voters()) || l.mustEndEpoch)
-	if !enough || slices.Equal(view, is.View) && mode == is.Mode && !mustEnd {
+	needsEpoch := !slices.Equal(view, current.View) || mode != current.Mode || mustEnd
+	if !enough || !needsEpoch {
 		return false
 	}
 	if l.isLamport() {
@@ -221,10 +230,10 @@ func (l *leader) proposeEpoch(mode ordering.Mode, view []ordering.Origin, cut []
 }
 
 // wantedView returns the members that the view should have (L10).
-func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
+func (l *leader) wantedView(current []ordering.Origin) []ordering.Origin {
 	var view []ordering.Origin
 	late := l.holdback.Late(l.now)
-	for _, v := range is {
+	for _, v := range current {
 		switch {
 		case !l.fitsView(v):
 		case l.stays(v) && !slices.Contains(late, v) && !slices.Contains(l.reportedLate, v):
@@ -234,7 +243,10 @@ func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
 		}
 	}
 	for _, v := range slices.Concat([]ordering.Origin{l.cfg.Self}, l.peers.instances()) {
-		if len(view) < ordering.MaxView && !slices.Contains(is, v) && l.fitsView(v) && l.joins(v) {
+		if len(view) >= ordering.MaxView || slices.Contains(current, v) {
+			continue
+		}
+		if l.fitsView(v) && l.joins(v) {
 			view = append(view, v)
 		}
 	}
@@ -244,7 +256,11 @@ func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
 // fitsView reports whether v's role allows it in the view. Mailboxes (M4) and members of large rooms (L12)
 // need a seat.
 func (l *leader) fitsView(v ordering.Origin) bool {
-	return l.status.Conf.Seats(v) || !l.wasMailbox(v.Device) && (!l.isLarge() || l.cfg.mutantWideView()) || l.cfg.mutantMailboxWithoutLeader()
+	if l.status.Conf.Seats(v) {
+		return true
+	}
+	needsNoSeat := !l.wasMailbox(v.Device) && (!l.isLarge() || l.cfg.mutantWideView())
+	return needsNoSeat || l.cfg.mutantMailboxWithoutLeader()
 }
 
 // handleLateReport handles a peer's report that the view members in the bitmask are blocking finality (L10). If a
@@ -301,7 +317,10 @@ func (l *leader) joins(v ordering.Origin) bool {
 	if !l.peers.available(v) || !l.peers.eligibleForView(v) {
 		return false
 	}
-	if !l.cfg.mutantJoinWithoutHistory() && (l.peers.catchingUp(v.Device) || l.peers.statusOf(v).Clock+maxBehind < l.graph.Clock()) {
+	lacksHistory := func() bool {
+		return l.peers.catchingUp(v.Device) || l.peers.statusOf(v).Clock+maxBehind < l.graph.Clock()
+	}
+	if !l.cfg.mutantJoinWithoutHistory() && lacksHistory() {
 		l.planBy(l.now.Add(planAgain))
 		return false // v would block finality until it has the history (L11)
 	}
@@ -346,7 +365,11 @@ func (l *leader) countFlap(v ordering.Origin) {
 // view (B9).
 func (l *leader) withSuccessor(view []ordering.Origin) []ordering.Origin {
 	conf := l.status.Conf
-	if !l.isLamport() || !l.peers.departs() || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.mutantHeirOutside() {
+	if !l.isLamport() || !l.peers.departs() {
+		return view
+	}
+	onlyVoterAndHeir := len(conf.Voters) == 1 && len(conf.Learners) == 1
+	if !onlyVoterAndHeir || l.cfg.mutantHeirOutside() {
 		return view
 	}
 	heir := conf.Learners[0]
@@ -386,6 +409,10 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 // another member is blocking finality (L10).
 func (l *leader) usableViaRelay(v ordering.Origin) bool {
 	late := l.holdback.Late(l.now)
-	return len(late) > 0 && !slices.Contains(late, v) && !l.peers.reachable(v) && l.peers.eligibleForView(v) &&
-		l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict+l.replyLag && !l.cfg.mutantOnlyNearVoters()
+	anotherBlocks := len(late) > 0 && !slices.Contains(late, v)
+	if !anotherBlocks || l.peers.reachable(v) || !l.peers.eligibleForView(v) {
+		return false
+	}
+	heardRecently := l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict+l.replyLag
+	return heardRecently && !l.cfg.mutantOnlyNearVoters()
 }

@@ -36,13 +36,17 @@ type Ready struct {
 
 // Durable reports whether there is something to commit.
 func (r Ready) Durable() bool {
-	return len(r.Persist) > 0 || len(r.Final) > 0 || !r.Control.Empty() || r.Mark != nil || r.Seal != nil || len(r.Seen) > 0 || r.Install != nil ||
-		r.Attestations != nil
+	changesLogs := len(r.Persist) > 0 || !r.Control.Empty()
+	changesList := len(r.Final) > 0 || r.Mark != nil || r.Install != nil
+	storesPromises := r.Seal != nil || len(r.Seen) > 0 || r.Attestations != nil
+	return changesLogs || changesList || storesPromises
 }
 
 // Empty reports whether there is nothing to do.
 func (r Ready) Empty() bool {
-	return !r.Durable() && len(r.Send) == 0 && len(r.Publish) == 0 && r.Fetch == nil && r.FetchFinals == nil && r.Load == nil && len(r.Events) == 0
+	hasOutput := len(r.Send) > 0 || len(r.Publish) > 0 || len(r.Events) > 0
+	requestsData := r.Fetch != nil || r.FetchFinals != nil || r.Load != nil
+	return !r.Durable() && !hasOutput && !requestsData
 }
 
 // Envelope is a message to one peer.

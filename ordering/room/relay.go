@@ -48,7 +48,7 @@ func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 		return
 	}
 	if p := ps.connected[to]; p != nil {
-		if _, standing := s.(*ordering.ReplicaStatus); p.handshakeDone || standing {
+		if _, isStatus := s.(*ordering.ReplicaStatus); p.handshakeDone || isStatus {
 			ps.send(to, s)
 		}
 		if !p.handshakeDone || !p.health.Suspected { // a suspected peer also gets a relayed copy
@@ -61,7 +61,11 @@ func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 	if ps.relays.nonce == 0 {
 		ps.relays.nonce = uint64(ps.now.UnixNano()) // start above the nonces used before a restart
 	}
-	if routes, flood := ps.routes(to, ps.cfg.Self.Device, ps.cfg.Self.Device); flood && !ps.mayFlood(to) || !flood && len(routes) == 0 {
+	routes, flood := ps.routes(to, ps.cfg.Self.Device, ps.cfg.Self.Device)
+	if flood && !ps.mayFlood(to) {
+		return
+	}
+	if !flood && len(routes) == 0 {
 		return
 	}
 	ps.relays.nonce++
@@ -102,7 +106,8 @@ func (ps *peers) forward(r *ordering.Relay, sender ordering.DeviceKey) {
 func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.DeviceKey, flood bool) {
 	var near []ordering.DeviceKey
 	for _, p := range ps.all() {
-		if p.device == sender || p.device == from || p.device == to || p.health.Suspected {
+		onPath := p.device == sender || p.device == from || p.device == to
+		if onPath || p.health.Suspected {
 			continue
 		}
 		routes = append(routes, p.device)

@@ -34,7 +34,8 @@ func (f *finality) awaitsMember() bool {
 	waits := slices.ContainsFunc(f.graph.Members(), func(m dag.Member) bool {
 		return m.Device != self && !f.checkedBy[m.Device]
 	})
-	if settles := f.wasMailbox(self) || slices.Contains(f.graph.Settlers(), self); !settles || f.cfg.mutantCopySettles() {
+	needsEveryMember := f.wasMailbox(self) || slices.Contains(f.graph.Settlers(), self)
+	if !needsEveryMember || f.cfg.mutantCopySettles() {
 		waits = waits && len(f.checkedBy) == 0
 	}
 	if !waits {

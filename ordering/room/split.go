@@ -7,7 +7,10 @@ import "tertulia/ordering"
 
 // differsFrom reports whether a peer's status has an order hash that contradicts this replica's list, and where.
 func (l *ledger) differsFrom(s *ordering.ReplicaStatus) (index uint64, differs bool) {
-	reported := []ordering.Checkpoint{{Index: s.FinalIndex, Hash: s.OrderHash}, {Index: s.CheckIndex, Hash: s.CheckHash}}
+	reported := []ordering.Checkpoint{
+		{Index: s.FinalIndex, Hash: s.OrderHash},
+		{Index: s.CheckIndex, Hash: s.CheckHash},
+	}
 	for _, at := range reported {
 		own, kept := l.list.HashAt(at.Index)
 		if at.Index > 0 && kept && own != at.Hash {

@@ -146,7 +146,8 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 		p.catchUpClock = 0
 	}
 	if p != nil && p.ahead == 0 {
-		p.ahead, p.farAhead = s.Clock, s.Clock > st.graph.Clock()+longHistory
+		p.ahead = s.Clock
+		p.farAhead = s.Clock > st.graph.Clock()+longHistory
 	}
 	if direct && st.finality != nil && st.finality.inheritedTooEarly(s) {
 		st.markRolledBack()
@@ -155,12 +156,16 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 	if s.Seen.Origin == st.cfg.Self {
 		st.exchange.holders.upTo(d, st.cfg.Self, s.Seen.Seq)
 		switch {
-		case st.cfg.mutantBelieveClaim() && !st.hasOwnEntries(s.Seen), st.provesRollback(s), st.finality != nil && st.finality.lostRecords(s):
+		case st.cfg.mutantBelieveClaim() && !st.hasOwnEntries(s.Seen),
+			st.provesRollback(s),
+			st.finality != nil && st.finality.lostRecords(s):
 			st.markRolledBack()
 			return nil
 		case !direct:
 		case !st.hasOwnEntries(s.Seen) && !p.doubted:
-			p.doubted, p.claim, p.claimed = true, s.Seen, st.now
+			p.doubted = true
+			p.claim = s.Seen
+			p.claimed = st.now
 			st.exchange.scheduleFetch()
 		case !met && p.claim.Seq == 0:
 			st.completeHandshake(p)
@@ -248,7 +253,8 @@ func (st *statusExchange) tick() {
 	for _, p := range st.peers.all() {
 		st.expireClaim(p)
 		due := st.dueAt(p, own)
-		if p.regained || p.asked || !due.IsZero() && !st.now.Before(due) {
+		isDue := !due.IsZero() && !st.now.Before(due)
+		if p.regained || p.asked || isDue {
 			st.send(p, p.regained)
 			p.regained, p.asked = false, false
 			due = st.dueAt(p, own)
@@ -346,10 +352,14 @@ func (ps *peers) learn(s *ordering.ReplicaStatus, direct bool) (first, ok bool) 
 		return false, false
 	}
 	first = k.status == nil
-	k.status, k.at, k.direct = s, ps.now, direct
+	k.status = s
+	k.at = ps.now
+	k.direct = direct
 	old := ps.live[s.Origin.Device]
 	ps.live[s.Origin.Device] = s.Origin
-	if k := ps.known[old]; old != s.Origin && k != nil && k.seen == (ordering.Seen{Origin: old}) && !ps.status.Conf.Seats(old) {
+	previous := ps.known[old]
+	replaced := old != s.Origin && previous != nil
+	if replaced && previous.seen == (ordering.Seen{Origin: old}) && !ps.status.Conf.Seats(old) {
 		delete(ps.known, old) // the previous instance has no state worth keeping
 	}
 	return first, true

@@ -46,7 +46,12 @@ func (f *finality) handleVotes(votes []*ordering.SignedHardState) {
 			f.recordDoubleVote(votes[i-1], p)
 		}
 		k := f.peers.known[p.Origin]
-		if k == nil || k.seen.Pledge != nil && p.Term <= k.seen.Pledge.Term && !votedTwice(k.seen.Pledge, p) {
+		if k == nil {
+			continue
+		}
+		known := k.seen.Pledge
+		isNews := known == nil || p.Term > known.Term || votedTwice(known, p)
+		if !isNews {
 			continue
 		}
 		if !p.Verify(f.cfg.Room) {
@@ -58,13 +63,22 @@ func (f *finality) handleVotes(votes []*ordering.SignedHardState) {
 
 // votedTwice reports whether two states of one replica have different votes in the same term.
 func votedTwice(a, b *ordering.SignedHardState) bool {
-	return a != nil && a.Term == b.Term && a.Vote != b.Vote && a.Vote != 0 && b.Vote != 0
+	if a == nil || a.Term != b.Term {
+		return false
+	}
+	bothVoted := a.Vote != 0 && b.Vote != 0
+	return bothVoted && a.Vote != b.Vote
 }
 
 // recordDoubleVote handles two conflicting votes by one replica. If both signatures are valid, it sends the proof to
 // all peers and excludes the replica from ordering.
 func (f *finality) recordDoubleVote(a, b *ordering.SignedHardState) {
-	if f.peers.doubleVoters[b.Origin] != nil || len(f.peers.doubleVoters) >= ordering.MaxMembers || f.cfg.mutantVoteTwice() || !a.Verify(f.cfg.Room) || !b.Verify(f.cfg.Room) {
+	recorded := f.peers.doubleVoters[b.Origin] != nil
+	full := len(f.peers.doubleVoters) >= ordering.MaxMembers
+	if recorded || full || f.cfg.mutantVoteTwice() {
+		return
+	}
+	if !a.Verify(f.cfg.Room) || !b.Verify(f.cfg.Room) {
 		return
 	}
 	f.peers.doubleVoters[b.Origin] = &ordering.Votes{Pledges: []*ordering.SignedHardState{a, b}}
