@@ -152,7 +152,10 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 		}
 		seat, before = w.By, w.Index
 	}
-	if root := links[len(links)-1]; seat != l.cfg.Creator && !l.conf.Seats(seat) && !(root.selfSigned() && l.mayRecover(seat.Device)) {
+	root := links[len(links)-1]
+	signerIsKnown := seat == l.cfg.Creator || l.conf.Seats(seat)
+	rootIsTrusted := signerIsKnown || root.selfSigned() && l.mayRecover(seat.Device)
+	if !rootIsTrusted {
 		return
 	}
 	for _, w := range slices.Backward(links) { // start at the root, so a forged chain costs one signature check
@@ -160,7 +163,7 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 			return
 		}
 	}
-	l.provenSeats[o.Device] = provenSeat{links[0].Index, proof, links[len(links)-1]}
+	l.provenSeats[o.Device] = provenSeat{links[0].Index, proof, root}
 }
 
 // provenSeat is a seat that a peer has proved by certificate but that is not yet in the local log.

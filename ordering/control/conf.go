@@ -194,10 +194,15 @@ func decodeConf(b []byte) (Conf, error) {
 // that Raft itself writes to leave a joint configuration has no data.)
 func raftChange(cfg Config, ch Change) *raftpb.ConfChangeV2 {
 	cc := &raftpb.ConfChangeV2{}
-	for _, part := range []struct {
+	parts := []struct {
 		kind raftpb.ConfChangeType
 		list []ordering.Origin
-	}{{raftpb.ConfChangeAddLearnerNode, ch.Learn}, {raftpb.ConfChangeAddNode, ch.Promote}, {raftpb.ConfChangeRemoveNode, ch.Remove}} {
+	}{
+		{raftpb.ConfChangeAddLearnerNode, ch.Learn},
+		{raftpb.ConfChangeAddNode, ch.Promote},
+		{raftpb.ConfChangeRemoveNode, ch.Remove},
+	}
+	for _, part := range parts {
 		for _, o := range part.list {
 			id := cfg.raftID(o)
 			cc.Changes = append(cc.Changes, &raftpb.ConfChangeSingle{Type: part.kind.Enum(), NodeId: &id})

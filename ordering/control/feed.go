@@ -44,7 +44,8 @@ func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 		if !ok || s.Index <= peerCommit {
 			return nil, 0
 		}
-		m.Type, m.Snapshot = raftpb.MsgSnap.Enum(), &raftpb.Snapshot{Data: encodeSnapshot(s)}
+		m.Type = raftpb.MsgSnap.Enum()
+		m.Snapshot = &raftpb.Snapshot{Data: encodeSnapshot(s)}
 		return encodeMessage(l.cfg.Self, m, true), s.Index
 	}
 	entries, err := l.store.Entries(peerCommit+1, commit+1, maxFeed)
@@ -52,7 +53,8 @@ func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 		return nil, 0
 	}
 	term, _ := l.store.termOf(peerCommit)
-	m.Index, m.LogTerm, m.Entries = &peerCommit, &term, entries
+	m.Index, m.LogTerm = &peerCommit, &term
+	m.Entries = entries
 	m.Commit = new(peerCommit + uint64(len(entries)))
 	return encodeMessage(l.cfg.Self, m, true), m.GetCommit()
 }
@@ -77,7 +79,11 @@ func (l *Log) HoldAttested(signer ordering.DeviceKey, data []byte) {
 	}
 	st := l.node.BasicStatus()
 	lastTerm, _ := l.tail.termOf(l.store, l.tail.last())
-	if s.Index <= st.GetCommit() || s.Term < lastTerm || s.Term > st.GetTerm()+maxTermStep || l.Held() != nil && l.held.Index >= s.Index {
+	isAhead := s.Index > st.GetCommit() && s.Term >= lastTerm
+	if !isAhead || s.Term > st.GetTerm()+maxTermStep {
+		return
+	}
+	if l.Held() != nil && l.held.Index >= s.Index {
 		return
 	}
 	l.held, l.heldFrom = &s, fromMailbox
@@ -89,7 +95,8 @@ func (l *Log) HoldAttested(signer ordering.DeviceKey, data []byte) {
 func (l *Log) Ack() (Envelope, bool) {
 	st := l.node.BasicStatus()
 	to, known := l.seats.owner(st.Lead)
-	if l.ended || !known || st.Lead == l.self || st.Lead == raft.None {
+	followsLeader := known && st.Lead != l.self && st.Lead != raft.None
+	if l.ended || !followsLeader {
 		return Envelope{}, false
 	}
 	index := min(st.GetCommit(), l.durable, l.tail.from-1)
@@ -103,8 +110,9 @@ func (l *Log) Ack() (Envelope, bool) {
 // (P13).
 func (l *Log) snapshot() (Snapshot, bool) {
 	index, state := l.cfg.State()
-	conf, old := l.conf, index < l.confApplied
-	if old && !l.cfg.mutantSnapshotOldConf() || index > l.applied || len(conf.Voters) == 0 {
+	conf := l.conf
+	predatesConf := index < l.confApplied && !l.cfg.mutantSnapshotOldConf()
+	if predatesConf || index > l.applied || len(conf.Voters) == 0 {
 		return Snapshot{}, false
 	}
 	index = l.mutateSnapshotIndex(index)

@@ -168,5 +168,6 @@ func (l *Log) confPending() bool {
 // followers must detect this themselves (B4).
 func (s *Status) Unseated(of *ordering.ReplicaStatus) bool {
 	led := of.Origin == s.Leader && of.Term == s.Term && of.LastTerm == of.Term
-	return led && of.Leader != of.Origin && s.Role == Follower && !slices.Contains(s.Conf.Voters, s.Leader)
+	steppedDown := led && of.Leader != of.Origin
+	return steppedDown && s.Role == Follower && !slices.Contains(s.Conf.Voters, s.Leader)
 }

@@ -213,7 +213,8 @@ func (l *Log) noteLead() {
 // Ready returns the next Ready; false if there is nothing to do, or Advance was not
 // called after the last one.
 func (l *Log) Ready() (Ready, bool) {
-	for !l.ended && l.current == nil && (l.node.HasReady() || !l.pending.Empty()) {
+	hasWork := func() bool { return l.node.HasReady() || !l.pending.Empty() }
+	for !l.ended && l.current == nil && hasWork() {
 		r := l.next()
 		if !r.Save.Empty() || len(r.Messages) > 0 || len(r.Committed) > 0 {
 			r.Unrequested = !l.owesReply
@@ -236,7 +237,10 @@ func (l *Log) next() Ready {
 	old := l.hard
 	if !raft.IsEmptyHardState(rd.HardState) {
 		l.hard = Hard{Term: rd.HardState.GetTerm(), Vote: rd.HardState.GetVote(), Commit: rd.HardState.GetCommit()}
-		r.Save.Hard, r.Save.Promises = new(l.hard), r.Save.Promises || l.hard.Term != old.Term || l.hard.Vote != old.Vote
+		r.Save.Hard = new(l.hard)
+		if l.hard.Term != old.Term || l.hard.Vote != old.Vote {
+			r.Save.Promises = true
+		}
 	}
 	l.append(rd.Entries, &r.Save)
 	l.apply(rd.CommittedEntries, &r)

@@ -30,9 +30,13 @@ func (l *Log) commitAsPair(m *message) {
 // isMajorityWith reports whether this replica and the sender of m are a majority of the voters, and no change of the
 // voters is under way at either of them, up to the last record of m.
 func (l *Log) isMajorityWith(m *message) bool {
-	settled := l.confLast <= l.confApplied && l.confApplied <= m.GetCommit() && !l.conf.Joint() &&
-		!l.tail.more && !l.tail.changesConf && !slices.ContainsFunc(m.GetEntries(), changesConf)
-	return settled && len(l.conf.Voters) <= l.cfg.mutatePairVoters(maxPairVoters) && l.conf.Votes(l.cfg.Self) && l.conf.Votes(m.from)
+	confSettled := l.confLast <= l.confApplied && l.confApplied <= m.GetCommit() && !l.conf.Joint()
+	tailMayChangeConf := l.tail.more || l.tail.changesConf
+	if !confSettled || tailMayChangeConf || slices.ContainsFunc(m.GetEntries(), changesConf) {
+		return false
+	}
+	twoAreMajority := len(l.conf.Voters) <= l.cfg.mutatePairVoters(maxPairVoters)
+	return twoAreMajority && l.conf.Votes(l.cfg.Self) && l.conf.Votes(m.from)
 }
 
 func changesConf(e *raftpb.Entry) bool { return e.GetType() == raftpb.EntryConfChangeV2 }
@@ -40,7 +44,9 @@ func changesConf(e *raftpb.Entry) bool { return e.GetType() == raftpb.EntryConfC
 // reportCommit tells the leader in an acknowledgement that this replica has committed all that it acknowledges. It
 // uses the hint, which Raft and older versions read only in a rejection.
 func (l *Log) reportCommit(m *raftpb.Message) {
-	if m.GetType() == raftpb.MsgAppResp && !m.GetReject() && m.GetIndex() <= l.hard.Commit && len(l.conf.Voters) <= maxPairVoters && l.conf.Votes(l.cfg.Self) {
+	acksCommitted := m.GetType() == raftpb.MsgAppResp && !m.GetReject() && m.GetIndex() <= l.hard.Commit
+	twoAreMajority := len(l.conf.Voters) <= maxPairVoters
+	if acksCommitted && twoAreMajority && l.conf.Votes(l.cfg.Self) {
 		m.RejectHint = m.Index
 	}
 }
@@ -57,5 +63,7 @@ func reportedCommit(m *raftpb.Message) uint64 {
 // it does once it has committed the last change of the voters. a is that voter's latest answer. Should the voter miss
 // a commit nevertheless, the next record or heartbeat brings it the index.
 func (l *Log) needsNoNotice(m *raftpb.Message, a answer) bool {
-	return m.GetType() == raftpb.MsgApp && len(m.GetEntries()) == 0 && a.committed >= max(1, l.confLast) && a.term == m.GetTerm()
+	onlyAnnouncesCommit := m.GetType() == raftpb.MsgApp && len(m.GetEntries()) == 0
+	commitsByItself := a.committed >= max(1, l.confLast) && a.term == m.GetTerm()
+	return onlyAnnouncesCommit && commitsByItself
 }

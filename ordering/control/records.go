@@ -76,13 +76,19 @@ type Install struct {
 
 // Empty reports whether d changes nothing.
 func (d Save) Empty() bool {
-	return d.Hard == nil && d.Snapshot == nil && d.CompactTo == 0 && len(d.Append) == 0 && d.RaftApplied == 0 && d.Conf == nil
+	changesState := d.Hard != nil || d.RaftApplied != 0 || d.Conf != nil
+	return !changesState && !d.changesRecords()
+}
+
+// changesRecords reports whether d appends records, compacts them or stores a snapshot.
+func (d Save) changesRecords() bool {
+	return d.Snapshot != nil || d.CompactTo != 0 || len(d.Append) > 0
 }
 
 // Follows reports whether d needs no sync, because it only advances the commit and applied indexes, which can
 // be recovered from peers.
 func (d Save) Follows() bool {
-	return !d.Promises && d.Snapshot == nil && d.CompactTo == 0 && len(d.Append) == 0 && d.Conf == nil
+	return !d.Promises && !d.changesRecords() && d.Conf == nil
 }
 
 // Then returns a change that does d and then e. The records of e must follow those of d.
@@ -196,7 +202,7 @@ func (s Saved) check(cfg Config) error {
 		return errors.New("control: numbers out of range")
 	case index < s.Snapshot.Index:
 		return errors.New("control: the records end before the snapshot")
-	case s.Snapshot.Index > 0 && len(s.Snapshot.Conf) == 0 || s.Snapshot.Index > 0 && s.Snapshot.Term == 0:
+	case s.Snapshot.Index > 0 && (len(s.Snapshot.Conf) == 0 || s.Snapshot.Term == 0):
 		return errors.New("control: the snapshot has no seats")
 	case s.Hard.Term < term:
 		return errors.New("control: a record has a later term than the replica")
@@ -288,7 +294,8 @@ func decodeSnapshot(b []byte) (Snapshot, error) {
 	if err != nil {
 		return Snapshot{}, err
 	}
-	if len(conf.Voters) == 0 || s.Index == 0 || s.Term == 0 || s.Index > maxIndex {
+	validIndex := s.Index > 0 && s.Index <= maxIndex
+	if len(conf.Voters) == 0 || !validIndex || s.Term == 0 {
 		return Snapshot{}, errSnapshot
 	}
 	return s, nil

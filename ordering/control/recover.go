@@ -63,7 +63,9 @@ type seizure struct {
 // seize implements Recover and Inherit.
 func (l *Log) seize(s seizure) bool {
 	st := l.node.BasicStatus()
-	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() {
+	unavailable := l.ended || l.current != nil || l.Held() != nil
+	appliedAll := l.applied > 0 && l.applied == st.GetCommit()
+	if unavailable || !appliedAll {
 		return false
 	}
 	if end := l.maybeCommitted(); end > st.GetCommit() && !l.cfg.mutantForgetTail() {
@@ -153,14 +155,17 @@ func (l *Log) restartRaft(h Hard) {
 
 // takeover returns the configuration changes that make this replica the only voter.
 func (l *Log) takeover(term uint64, certify certifier) (records []*raftpb.Entry, ok bool) {
-	self, conf, at := l.cfg.Self, l.conf, l.applied
+	self := l.cfg.Self
+	conf := l.conf  // the configuration after the records so far
+	at := l.applied // the index of the last record so far
 	change := func(ch Change) bool {
 		next, err := conf.next(l.cfg, ch)
 		if err != nil {
 			return false
 		}
 		typ, data, err := raftpb.MarshalConfChange(raftChange(l.cfg, ch))
-		conf, at = next, at+1
+		conf = next
+		at++
 		records = append(records, &raftpb.Entry{Index: new(at), Term: new(term), Type: typ.Enum(), Data: data})
 		return err == nil
 	}
@@ -214,7 +219,8 @@ func (l *Log) supersedes(a, b VoterCertificate) bool {
 // superseded reports whether a certificate chain's root is a recovery that was superseded by the recovery in the
 // local log.
 func (l *Log) superseded(root VoterCertificate) bool {
-	return root.selfSigned() && !slices.Contains(l.conf.Warrants, root) && l.supersedes(l.latestRecovery(l.conf.Warrants), root)
+	isOtherRecovery := root.selfSigned() && !slices.Contains(l.conf.Warrants, root)
+	return isOtherRecovery && l.supersedes(l.latestRecovery(l.conf.Warrants), root)
 }
 
 // learnRecovery records a recovery found in a peer's certificate chain, if it is valid and newer than any

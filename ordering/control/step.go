@@ -81,11 +81,14 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 			return "" // a reply to Feed from a peer that is ahead of us
 		}
 		// Check the index only from the current term on: our log may have been longer in an earlier term.
-		if m.GetTerm() >= st.GetTerm() && m.GetIndex() > l.tail.last() || m.GetReject() && m.GetRejectHint() > m.GetIndex() {
+		beyondOurLog := m.GetTerm() >= st.GetTerm() && m.GetIndex() > l.tail.last()
+		badHint := m.GetReject() && m.GetRejectHint() > m.GetIndex()
+		if beyondOurLog || badHint {
 			return ordering.Malformed
 		}
 	case raftpb.MsgTimeoutNow:
-		if m.GetTerm() > st.GetTerm() || st.Lead != raft.None && st.Lead != m.GetFrom() {
+		followsAnother := st.Lead != raft.None && st.Lead != m.GetFrom()
+		if m.GetTerm() > st.GetTerm() || followsAnother {
 			return ordering.NotAllowed
 		}
 	default: // vote responses need no validation
@@ -146,7 +149,9 @@ func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 	}
 	leads := st.RaftState == raft.StateLeader && m.GetTerm() == st.GetTerm()
 	term, here := l.tail.termOf(l.store, m.GetIndex())
-	accepted := m.GetTerm() >= st.GetTerm() && !leads && m.GetIndex() >= st.GetCommit() && here && term == m.GetLogTerm()
+	followsSender := m.GetTerm() >= st.GetTerm() && !leads
+	logMatches := here && term == m.GetLogTerm()
+	accepted := followsSender && m.GetIndex() >= st.GetCommit() && logMatches
 	if accepted {
 		l.commitAsPair(m)
 	}

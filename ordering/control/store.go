@@ -110,7 +110,8 @@ func (s *store) Entries(lo, hi, maxSize uint64) ([]*raftpb.Entry, error) {
 	if hi > s.last()+1 {
 		return nil, raft.ErrUnavailable
 	}
-	from, n, size := lo-s.index-1, uint64(0), uint64(0)
+	from := lo - s.index - 1
+	var n, size uint64
 	for ; lo+n < hi; n++ {
 		size += entryHead + uint64(len(s.entries[from+n].GetData()))
 		if n > 0 && size > maxSize {

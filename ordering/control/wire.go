@@ -132,7 +132,9 @@ func decodeMessage(cfg Config, device ordering.DeviceKey, data []byte) (*message
 	}
 	kind := wireKind(d.U8())
 	from := ordering.Origin{Device: device, Instance: d.Instance()}
-	id, to, term := cfg.raftID(from), d.U64(), d.U64()
+	id := cfg.raftID(from)
+	to := d.U64()
+	term := d.U64()
 	typ, known := raftTypes[kind]
 	if !known {
 		return nil, errMessage
@@ -144,14 +146,20 @@ func decodeMessage(cfg Config, device ordering.DeviceKey, data []byte) (*message
 	}
 	switch kind {
 	case wireApp, wireFeed:
-		m.Index, m.LogTerm, m.Commit = new(d.U64()), new(d.U64()), new(d.U64())
+		m.Index = new(d.U64())
+		m.LogTerm = new(d.U64())
+		m.Commit = new(d.U64())
 		if err := decodeEntries(cfg, &d, m); err != nil {
 			return nil, err
 		}
 	case wireAppResp:
-		m.Index, m.Reject, m.RejectHint, m.LogTerm = new(d.U64()), new(d.Flag()), new(d.U64()), new(d.U64())
+		m.Index = new(d.U64())
+		m.Reject = new(d.Flag())
+		m.RejectHint = new(d.U64())
+		m.LogTerm = new(d.U64())
 	case wireVote, wirePreVote:
-		m.Index, m.LogTerm = new(d.U64()), new(d.U64())
+		m.Index = new(d.U64())
+		m.LogTerm = new(d.U64())
 		if d.Flag() {
 			m.Context = []byte(transfer)
 		}
