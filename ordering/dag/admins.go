@@ -22,7 +22,12 @@ const genesisFact = 0
 
 // revokesRightsOf reports whether f ends d's administrator rights.
 func (f *fact) revokesRightsOf(d ordering.DeviceKey) bool {
-	return f.device == d && (f.removes() || f.action == ordering.Withdraw || f.kind == ordering.KindLeave)
+	return f.device == d && (f.endsMembership() || f.action == ordering.Withdraw)
+}
+
+// endsMembership reports whether f is the removal or the leaving of f.device.
+func (f *fact) endsMembership() bool {
+	return f.removes() || f.kind == ordering.KindLeave
 }
 
 // appointmentOf returns the index of the fact that made d an administrator, or false if d is not one.
@@ -59,7 +64,8 @@ func (m *membership) isAdmin(set *facts, d ordering.DeviceKey) bool {
 // admins returns the administrators, most senior first.
 func (m *membership) admins(set *facts) (list []ordering.DeviceKey) {
 	office := make(map[ordering.DeviceKey]int)
-	for _, f := range m.where(set, func(f *fact) bool { return f.kind == ordering.KindGenesis || f.action == ordering.Appoint }) {
+	appoints := func(f *fact) bool { return f.kind == ordering.KindGenesis || f.action == ordering.Appoint }
+	for _, f := range m.where(set, appoints) {
 		if i, is := m.appointmentOf(set, f.device); is {
 			office[f.device] = i
 		}
@@ -81,7 +87,8 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	if f.consented { // removal by consent needs no admin rights, just like leaving
 		return f.device != f.author && m.isMember(seen, f.author) && m.isMember(seen, f.device)
 	}
-	if m.pair && (f.changesRoles() || f.setsTimer()) { // in a direct conversation, either person may manage mailboxes and the timer
+	if m.pair && (f.changesRoles() || f.setsTimer()) {
+		// In a direct conversation, either person may manage mailboxes and the timer.
 		may = m.isMember(seen, f.author)
 	} else {
 		f.appointment, may = m.appointmentOf(seen, f.author)
@@ -91,9 +98,11 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	}
 	made := 0
 	// Count mailbox and timer decisions separately, because older versions do not count them.
-	for range m.where(seen, func(g *fact) bool {
-		return g.action != 0 && g.author == f.author && g.changesRoles() == f.changesRoles() && g.setsTimer() == f.setsTimer()
-	}) {
+	sharesQuota := func(g *fact) bool {
+		decidedByAuthor := g.action != 0 && g.author == f.author
+		return decidedByAuthor && g.changesRoles() == f.changesRoles() && g.setsTimer() == f.setsTimer()
+	}
+	for range m.where(seen, sharesQuota) {
 		made++
 	}
 	if made >= maxDecisions {
@@ -104,9 +113,11 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	case ordering.Appoint:
 		return !isAdmin && m.isMember(seen, f.device)
 	case ordering.Withdraw: // administrators may also resign
-		return isAdmin && other != genesisFact && (f.device == f.author || m.moreSenior(f.appointment, other))
+		revocable := isAdmin && other != genesisFact
+		return revocable && (f.device == f.author || m.moreSenior(f.appointment, other))
 	case ordering.Expel:
-		return m.isMember(seen, f.device) && f.device != f.author && (!isAdmin || m.moreSenior(f.appointment, other))
+		isOtherMember := m.isMember(seen, f.device) && f.device != f.author
+		return isOtherMember && (!isAdmin || m.moreSenior(f.appointment, other))
 	case ordering.EndInvite:
 		invite := m.find(seen, f.invite.Key)
 		return invite >= 0 && !m.ended(seen, invite)
@@ -148,14 +159,17 @@ func (m *membership) inEffect(set *facts, i int) bool {
 		return counts
 	}
 	counts = m.inEffect(set, f.appointment)
-	for j, g := range m.where(set, func(g *fact) bool {
-		return g.revokesRightsOf(f.author) || g.action == ordering.Appoint && f.revokesRightsOf(g.device) || f.reverses(g)
-	}) {
+	conflicts := func(g *fact) bool {
+		appointsRevoked := g.action == ordering.Appoint && f.revokesRightsOf(g.device)
+		return g.revokesRightsOf(f.author) || appointsRevoked || f.reverses(g)
+	}
+	for j, g := range m.where(set, conflicts) {
 		office := g.appointment
 		if g.action == ordering.Appoint {
 			office = j
 		}
-		if i != j && !f.past.has(j) && !g.past.has(i) && m.moreSenior(office, f.appointment) && m.inEffect(set, j) {
+		concurrent := i != j && !f.past.has(j) && !g.past.has(i)
+		if concurrent && m.moreSenior(office, f.appointment) && m.inEffect(set, j) {
 			counts = counts && m.mutantYoungerDecides()
 		}
 	}
@@ -248,7 +262,8 @@ func (g *Graph) ByAdministrator(r ordering.Ref) bool {
 		return false
 	}
 	for i, f := range m.of(m.all, author) {
-		if f.revokesRightsOf(author) && !v.past.has(i) && f.at.TS <= v.ts && m.inEffect(m.all, i) {
+		maybeIgnored := !v.past.has(i) && f.at.TS <= v.ts
+		if f.revokesRightsOf(author) && maybeIgnored && m.inEffect(m.all, i) {
 			return false
 		}
 	}

@@ -165,7 +165,9 @@ func (g *Graph) checkShape(run ordering.Run) *ordering.Refusal {
 		case e.Stripped(): // otherwise a forwarding member could censor message bodies
 			return ordering.Refuse(ordering.NoBody, e.ID())
 		case e.Kind == ordering.KindGenesis:
-			if ordering.RoomID(e.Hash()) != g.room || e.Room != (ordering.RoomID{}) || e.Seq != 1 || e.TS != 1 || len(e.Deps) > 0 || len(run.Entries) > 1 {
+			foundsThisRoom := ordering.RoomID(e.Hash()) == g.room && e.Room == (ordering.RoomID{})
+			hasNoPast := e.Seq == 1 && e.TS == 1 && len(e.Deps) == 0
+			if !foundsThisRoom || !hasNoPast || len(run.Entries) > 1 {
 				return ordering.Refuse(ordering.WrongRoom, e.ID())
 			}
 		case e.Room != g.room || e.Gen != 0:

@@ -122,9 +122,8 @@ func (g *Graph) Forked(o ordering.Origin) bool {
 
 // Forks returns the forked origins, in ascending order.
 func (g *Graph) Forks() []ordering.Origin {
-	return slices.DeleteFunc(slices.SortedFunc(maps.Keys(g.forks), ordering.Origin.Compare), func(o ordering.Origin) bool {
-		return !g.Forked(o)
-	})
+	origins := slices.SortedFunc(maps.Keys(g.forks), ordering.Origin.Compare)
+	return slices.DeleteFunc(origins, func(o ordering.Origin) bool { return !g.Forked(o) })
 }
 
 // Sync returns the vector that replicas exchange to compare their graphs. For a forked origin it uses the
@@ -190,17 +189,19 @@ func (g *Graph) LastShared(a, b ordering.Ref) ordering.Ref {
 // graph has other entries with the same seq, so an ordinary fetch would not return them.
 func (g *Graph) Wants() []ordering.Ref {
 	var refs []ordering.Ref
-	sync, here := g.Sync(), make(map[ordering.Hash]bool)
+	sync := g.Sync()
+	isParked := make(map[ordering.Hash]bool)
 	for _, p := range g.parked {
 		if p.run.Run().First().Seq <= sync[p.last().Origin] {
 			for _, e := range p.run.Run().Entries {
-				here[e.Hash()] = true
+				isParked[e.Hash()] = true
 			}
 		}
 	}
 	for _, last := range g.parkedRefs() {
 		for _, r := range g.parked[last.Hash].missing {
-			if r.Seq <= sync[r.Origin] && !g.HoldsRef(r) && !here[r.Hash] && len(refs) < MaxWants && !slices.Contains(refs, r) {
+			onUnknownBranch := r.Seq <= sync[r.Origin] && !g.HoldsRef(r) && !isParked[r.Hash]
+			if onUnknownBranch && len(refs) < MaxWants && !slices.Contains(refs, r) {
 				refs = append(refs, r)
 			}
 		}

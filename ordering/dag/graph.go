@@ -119,10 +119,13 @@ func (g *Graph) linkHeads(e *ordering.Entry) {
 		}
 	}
 	slices.SortFunc(heads, func(a, b head) int {
-		return cmp.Or(ordering.Key{TS: b.ts, EntryID: b.EntryID}.Compare(ordering.Key{TS: a.ts, EntryID: a.EntryID}), compareHashes(a.Hash, b.Hash))
+		keyA := ordering.Key{TS: a.ts, EntryID: a.EntryID}
+		keyB := ordering.Key{TS: b.ts, EntryID: b.EntryID}
+		return cmp.Or(keyB.Compare(keyA), compareHashes(a.Hash, b.Hash)) // newest first
 	})
 	for _, h := range heads {
-		linked := slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == h.Origin }) // already links to another branch of this origin
+		// e may already link to another branch of this origin.
+		linked := slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == h.Origin })
 		if !linked && len(e.Deps) < ordering.MaxDeps {
 			e.Deps = append(e.Deps, h.Ref)
 		}
@@ -138,16 +141,21 @@ func (g *Graph) linkHeads(e *ordering.Entry) {
 // rejected.
 func (g *Graph) linkAdmit(e *ordering.Entry) {
 	admits, _ := g.members.admits(g.members.all, e.Origin.Device)
-	leads := func(r ordering.Ref) bool {
+	reachesAdmit := func(r ordering.Ref) bool {
 		v, _ := g.find(r)
 		return slices.ContainsFunc(admits, v.past.has)
 	}
-	if len(admits) == 0 || slices.ContainsFunc(e.Deps, leads) || e.Seq > 1 && leads(previous(e)) {
+	if len(admits) == 0 || slices.ContainsFunc(e.Deps, reachesAdmit) {
+		return
+	}
+	if e.Seq > 1 && reachesAdmit(previous(e)) {
 		return
 	}
 	f := &g.members.list[admits[0]]
-	e.Deps = slices.DeleteFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == f.at.Origin }) // only one link per origin is allowed
-	e.Deps = append(e.Deps[:min(len(e.Deps), ordering.MaxDeps-1)], ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash})
+	// Make room for the link: only one per origin is allowed, and MaxDeps in all.
+	e.Deps = slices.DeleteFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == f.at.Origin })
+	e.Deps = e.Deps[:min(len(e.Deps), ordering.MaxDeps-1)]
+	e.Deps = append(e.Deps, ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash})
 }
 
 // add appends e to its main branch or, if root is nonzero, to the side branch that starts at root.

@@ -10,7 +10,12 @@ import (
 //
 // Only an administrator may readmit a removed device, and only with an invite that an administrator created
 // after the removal. The Ask and Class rules restrict all admissions to administrators.
-func (m *membership) checkInvite(set *facts, key ordering.InviteKey, by, d ordering.DeviceKey, nowMS int64) InviteProblem {
+func (m *membership) checkInvite(
+	set *facts,
+	key ordering.InviteKey,
+	by, d ordering.DeviceKey,
+	nowMS int64,
+) InviteProblem {
 	at := m.find(set, key)
 	if at < 0 {
 		return UnknownInvite
@@ -39,12 +44,20 @@ func (m *membership) checkInvite(set *facts, key ordering.InviteKey, by, d order
 		return UsedUp
 	case returns > MaxReturns:
 		return TooOften
-	case len(admitted) >= ordering.MaxMembers && !admitted[d] && (m.present(set, admitted) >= ordering.MaxMembers || len(admitted) >= ordering.MaxOrigins):
+	case !admitted[d] && m.isFull(set, admitted):
 		return Full
 	case m.adminsAdmit(set) && !m.isAdmin(set, by) && !m.mutantAnyoneAdmits():
 		return NeedsCreator
 	}
 	return ""
+}
+
+// isFull reports whether the room has no place for a new device. admitted holds every device that was ever admitted.
+func (m *membership) isFull(set *facts, admitted map[ordering.DeviceKey]bool) bool {
+	if len(admitted) < ordering.MaxMembers {
+		return false
+	}
+	return m.present(set, admitted) >= ordering.MaxMembers || len(admitted) >= ordering.MaxOrigins
 }
 
 // present returns how many of the devices that were ever admitted are members.
@@ -171,7 +184,8 @@ func (m *membership) revoked(set *facts, key ordering.InviteKey) bool {
 // openInvites returns the invites that were not ended and are not used up.
 func (m *membership) openInvites() (list []Invite) {
 	var made []int
-	for i, f := range m.where(m.all, func(f *fact) bool { return f.kind == ordering.KindInvite || f.kind == ordering.KindGenesis }) {
+	createsInvite := func(f *fact) bool { return f.kind == ordering.KindInvite || f.kind == ordering.KindGenesis }
+	for i, f := range m.where(m.all, createsInvite) {
 		if m.find(m.all, f.invite.Key) == i && !m.ended(m.all, i) {
 			made = append(made, i)
 		}

@@ -37,12 +37,19 @@ func (g *Graph) Keeps(d ordering.DeviceKey) bool { return g.IsMember(d) || g.IsM
 
 // MayRecover reports whether d may recover the control log without the lost voters (P11, M5).
 func (g *Graph) MayRecover(d ordering.DeviceKey, lost []ordering.Origin) bool {
+	if d == g.Founder() {
+		return true
+	}
 	m := &g.members
-	other := func(v ordering.Origin) bool {
+	notRevoked := func(v ordering.Origin) bool {
 		takenBack := slices.ContainsFunc(m.about[v.Device], func(i int) bool { return m.list[i].revokesSettler })
 		return !takenBack || slices.Contains(g.Settlers(), v.Device)
 	}
-	return d == g.Founder() || m.hasRevokedSettler(d) && (g.IsAdmin(d) || m.pair && g.IsMember(d)) && !slices.ContainsFunc(lost, other)
+	if !m.hasRevokedSettler(d) {
+		return false
+	}
+	managesRoles := g.IsAdmin(d) || m.pair && g.IsMember(d)
+	return managesRoles && !slices.ContainsFunc(lost, notRevoked)
 }
 
 // TakenBack reports whether a designated voter has ever had that role revoked (M5).
@@ -60,7 +67,8 @@ func (f *fact) changesRoles() bool {
 
 // endsRole reports whether f would end f.device's role as a designated voter.
 func (f *fact) endsRole() bool {
-	return f.changesRoles() && !f.on || f.removes() || f.kind == ordering.KindLeave
+	turnsRoleOff := f.changesRoles() && !f.on
+	return turnsRoleOff || f.endsMembership()
 }
 
 func (m *membership) revokesSettler(seen *facts, f *fact) bool {
@@ -68,13 +76,17 @@ func (m *membership) revokesSettler(seen *facts, f *fact) bool {
 }
 
 func (m *membership) hasRevokedSettler(d ordering.DeviceKey) bool {
-	return !m.mutantNoTakingBack() && slices.ContainsFunc(m.list, func(f fact) bool { return f.revokesSettler && f.author == d })
+	isOwnRevocation := func(f fact) bool { return f.revokesSettler && f.author == d }
+	return !m.mutantNoTakingBack() && slices.ContainsFunc(m.list, isOwnRevocation)
 }
 
 // newest returns the latest effective decision of the given kind about d, or nil.
 func (m *membership) newest(set *facts, deed ordering.AdminAction, d ordering.DeviceKey) (newest *fact) {
 	for i, f := range m.of(set, d) {
-		if f.action == deed && m.inEffect(set, i) && (newest == nil || earlier(newest, f)) {
+		if f.action != deed || !m.inEffect(set, i) {
+			continue
+		}
+		if newest == nil || earlier(newest, f) {
 			newest = f
 		}
 	}
@@ -86,11 +98,21 @@ func (m *membership) newest(set *facts, deed ordering.AdminAction, d ordering.De
 func (m *membership) mayChangeRoles(seen *facts, f *fact) bool {
 	k := m.roles(seen)
 	if f.action == ordering.Settle {
-		settles := slices.Contains(k.settlers, f.device)
-		return f.on != settles && (settles || len(k.settlers) < ordering.MaxSettlers && (k.has(f.device) || m.isMember(seen, f.device)))
+		if slices.Contains(k.settlers, f.device) {
+			return !f.on
+		}
+		return f.on && m.mayAddSettler(seen, k, f.device)
+	}
+	if k.has(f.device) {
+		return true
 	}
 	present := slices.DeleteFunc(slices.Clone(k.mailboxes), func(b Mailbox) bool { return b.Former })
-	return k.has(f.device) || f.on && len(present) < ordering.MaxMailboxes && !m.isMember(seen, f.device)
+	return f.on && len(present) < ordering.MaxMailboxes && !m.isMember(seen, f.device)
+}
+
+// mayAddSettler reports whether k has a place for another designated voter, and d is a mailbox or a member.
+func (m *membership) mayAddSettler(set *facts, k *deviceRoles, d ordering.DeviceKey) bool {
+	return len(k.settlers) < ordering.MaxSettlers && (k.has(d) || m.isMember(set, d))
 }
 
 func (m *membership) roles(set *facts) *deviceRoles {
@@ -114,7 +136,8 @@ func (m *membership) roles(set *facts) *deviceRoles {
 		}
 	}
 	for _, f := range decided {
-		if f.action == ordering.Settle && f.on && len(k.settlers) < ordering.MaxSettlers && (k.has(f.device) || m.isMember(set, f.device)) && !m.roleEnded(set, f) {
+		designates := f.action == ordering.Settle && f.on
+		if designates && m.mayAddSettler(set, k, f.device) && !m.roleEnded(set, f) {
 			k.settlers = append(k.settlers, f.device)
 		}
 	}
@@ -126,7 +149,7 @@ func (m *membership) roles(set *facts) *deviceRoles {
 // causal past. Such a device is no longer a mailbox.
 func (m *membership) departedSince(set *facts, decision *fact) bool {
 	for i, f := range m.of(set, decision.device) {
-		if (f.removes() || f.kind == ordering.KindLeave) && m.inEffect(set, i) && !decision.past.has(i) {
+		if f.endsMembership() && m.inEffect(set, i) && !decision.past.has(i) {
 			return true
 		}
 	}
@@ -137,7 +160,8 @@ func (m *membership) departedSince(set *facts, decision *fact) bool {
 // restore the role.
 func (m *membership) roleEnded(set *facts, settle *fact) bool {
 	for i, f := range m.of(set, settle.device) {
-		if f.action != ordering.Settle && f.endsRole() && m.inEffect(set, i) && !settle.past.has(i) {
+		departs := f.action != ordering.Settle && f.endsRole()
+		if departs && m.inEffect(set, i) && !settle.past.has(i) {
 			return true
 		}
 	}

@@ -92,7 +92,8 @@ func newMembership(m mutant.Mutant) membership {
 // separately.
 func changesRights(k ordering.Kind) bool {
 	switch k {
-	case ordering.KindGenesis, ordering.KindAdmit, ordering.KindInvite, ordering.KindRevoke, ordering.KindLeave, ordering.KindRemove:
+	case ordering.KindGenesis, ordering.KindAdmit, ordering.KindInvite,
+		ordering.KindRevoke, ordering.KindLeave, ordering.KindRemove:
 		return true
 	case ordering.KindKey, ordering.KindNull:
 	}
@@ -131,13 +132,15 @@ func (m *membership) checkBy(seen *facts, e *ordering.Entry) ordering.Reason {
 	switch e.Kind {
 	case ordering.KindAdmit:
 		// Skip the expiry check: only the admitting member performs it, using its own clock.
-		allowed = m.checkInvite(seen, f.invite.Key, author, f.device, 0) == "" &&
-			(e.Version == 1 && m.old || !m.exceedsGuestLimit(seen, f.invite.Key, author, f.device)) // earlier versions had no such limit
+		validInvite := m.checkInvite(seen, f.invite.Key, author, f.device, 0) == ""
+		predatesGuestLimit := e.Version == 1 && m.old
+		allowed = validInvite && (predatesGuestLimit || !m.exceedsGuestLimit(seen, f.invite.Key, author, f.device))
 	case ordering.KindRemove:
 		allowed = author == m.creator.Device && m.isMember(seen, f.device)
 	case ordering.KindRevoke:
 		made := m.find(seen, f.invite.Key)
-		allowed = made >= 0 && (author == m.creator.Device || author == m.list[made].author) && !m.revoked(seen, f.invite.Key)
+		mayRevoke := made >= 0 && (author == m.creator.Device || author == m.list[made].author)
+		allowed = mayRevoke && !m.revoked(seen, f.invite.Key)
 	case ordering.KindInvite:
 		if m.invites(seen, author) >= MaxInvitesOfDevice {
 			return ordering.TooMany
@@ -170,11 +173,14 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 	case ordering.KindGenesis:
 		var g ordering.Genesis
 		g, err = ordering.DecodeGenesis(e.Body)
-		f.invite.Key, f.name = g.Invite, g.NodeName
+		f.invite.Key = g.Invite
+		f.name = g.NodeName
 	case ordering.KindAdmit:
 		var a ordering.Admit
 		a, err = ordering.DecodeAdmit(e.Body)
-		f.device, f.invite.Key, f.name = a.Device, a.Invite, a.Name
+		f.device = a.Device
+		f.invite.Key = a.Invite
+		f.name = a.Name
 	case ordering.KindInvite:
 		f.invite, err = ordering.DecodeInvite(e.Body)
 	case ordering.KindRevoke:
@@ -184,7 +190,8 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 	case ordering.KindRemove:
 		var r ordering.Remove
 		r, err = ordering.DecodeRemove(e.Body)
-		f.device, f.endsInvites = r.Device, !r.KeepsInvites
+		f.device = r.Device
+		f.endsInvites = !r.KeepsInvites
 	case ordering.KindKey:
 		_, err = ordering.DecodeKeyGrant(e.Body)
 	case ordering.KindLeave, ordering.KindNull:
@@ -202,8 +209,14 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 	case ordering.LineDecision:
 		var d ordering.Decision
 		d, err = ordering.DecodeDecision(e.Body)
-		f.action, f.device, f.invite.Key, f.rule, f.on = d.Deed, d.Device, d.Invite, d.Rule, d.On
-		f.name, f.addrs, f.seconds = d.Name, d.Addrs, d.Seconds
+		f.action = d.Deed
+		f.device = d.Device
+		f.invite.Key = d.Invite
+		f.rule = d.Rule
+		f.on = d.On
+		f.name = d.Name
+		f.addrs = d.Addrs
+		f.seconds = d.Seconds
 		f.consented = e.Consented() || m.mutantAnyConsent() && d.Consent != ordering.Consent{}
 		f.endsInvites = d.Deed == ordering.Expel || d.Rule == ordering.Class && d.On
 	}
@@ -223,7 +236,9 @@ func (m *membership) record(seen *facts, e *ordering.Entry) *facts {
 	}
 	if e.Kind == ordering.KindGenesis {
 		g, _ := ordering.DecodeGenesis(e.Body) // already validated by check
-		m.creator, m.old, m.pair = e.Origin, e.Version == 1, g.Pair != ordering.Pair{}
+		m.creator = e.Origin
+		m.old = e.Version == 1
+		m.pair = g.Pair != ordering.Pair{}
 	}
 	if e.Kind == ordering.KindAdmit {
 		m.judgeAdmit(seen, &f)

@@ -87,7 +87,10 @@ func (g *Graph) RestoreOutline(outline []byte, restore func(*ordering.Entry)) er
 	for r.next() {
 		if r.whole == nil {
 			r.add()
-		} else if r.Check(g.continues(r.whole)); r.Err == nil {
+			continue
+		}
+		r.Check(g.continues(r.whole))
+		if r.Err == nil {
 			restore(r.whole)
 		}
 	}
@@ -124,15 +127,21 @@ func (r *outlineReader) next() bool {
 		}
 		return r.Err == nil
 	}
-	r.whole, r.author, r.hash, r.links = nil, r.origin(), r.Hash(), r.links[:0]
-	links, number := form-formShort, r.Uvarint
+	r.whole = nil
+	r.author = r.origin()
+	r.hash = r.Hash()
+	r.links = r.links[:0]
+	links := form - formShort
+	readSeq := r.Uvarint
 	if form == formLong {
-		r.ts, links, number = r.U64(), r.U8(), r.U64
+		r.ts = r.U64()
+		links = r.U8()
+		readSeq = r.U64
 	} else {
 		r.ts ^= r.Uvarint()
 	}
 	for range links {
-		r.links = append(r.links, ordering.EntryID{Origin: r.origin(), Seq: number()})
+		r.links = append(r.links, ordering.EntryID{Origin: r.origin(), Seq: readSeq()})
 	}
 	return r.Err == nil
 }

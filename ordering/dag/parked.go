@@ -90,15 +90,22 @@ func (g *Graph) Reach() ordering.Vector {
 
 // park buffers a run until its dependencies arrive or, if its author was removed, until another member
 // depends on it.
-func (g *Graph) park(from ordering.DeviceKey, v ordering.Verified, missing []ordering.Ref, needed bool) *ordering.Refusal {
+func (g *Graph) park(
+	from ordering.DeviceKey,
+	v ordering.Verified,
+	missing []ordering.Ref,
+	needed bool,
+) *ordering.Refusal {
 	run := v.Run()
 	id, size := run.Last().ID(), run.Size()
 	if p, ok := g.parked[run.Last().Hash()]; ok {
 		p.needed = p.needed || needed
 		return ordering.Refuse(ordering.Duplicate, id)
 	}
-	if l := g.loadOf[from]; g.load.runs >= MaxParkedRuns || l.runs >= maxParkedRunsOfMember ||
-		g.load.bytes+size > maxParkedBytes || l.bytes+size > maxParkedBytesOfMember {
+	senderLoad := g.loadOf[from]
+	overTotalQuota := g.load.runs >= MaxParkedRuns || g.load.bytes+size > maxParkedBytes
+	overSenderQuota := senderLoad.runs >= maxParkedRunsOfMember || senderLoad.bytes+size > maxParkedBytesOfMember
+	if overTotalQuota || overSenderQuota {
 		return ordering.Refuse(ordering.TooMany, id)
 	}
 	p := &parked{run: v, from: from, missing: missing, needed: needed}
@@ -137,7 +144,8 @@ func (g *Graph) parkedRefs() []ordering.Ref {
 		refs = append(refs, p.last())
 	}
 	slices.SortFunc(refs, func(a, b ordering.Ref) int {
-		return cmp.Or(ordering.Key{EntryID: a.EntryID}.Compare(ordering.Key{EntryID: b.EntryID}), compareHashes(a.Hash, b.Hash))
+		byID := ordering.Key{EntryID: a.EntryID}.Compare(ordering.Key{EntryID: b.EntryID})
+		return cmp.Or(byID, compareHashes(a.Hash, b.Hash))
 	})
 	return refs
 }

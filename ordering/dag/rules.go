@@ -46,5 +46,9 @@ func (m *membership) adminsAdmit(set *facts) bool {
 
 // reverses reports whether one of two facts turns something on and the other turns it off.
 func (f *fact) reverses(g *fact) bool {
-	return (f.action == ordering.Restrict || f.changesRoles()) && f.action == g.action && f.rule == g.rule && f.device == g.device && f.on != g.on
+	if f.action != ordering.Restrict && !f.changesRoles() {
+		return false
+	}
+	sameSetting := f.action == g.action && f.rule == g.rule && f.device == g.device
+	return sameSetting && f.on != g.on
 }

@@ -15,8 +15,10 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	if !slices.ContainsFunc(m.list, limitsAdmission) {
 		return nil
 	}
+	uncontested := func(admit int) bool { return !m.racedWithRemoval(admit) && !m.racedWithRule(admit) }
 	for _, d := range m.known() {
-		if admits, _ := m.admits(m.all, d.Device); len(admits) > 0 && !slices.ContainsFunc(admits, func(i int) bool { return !m.racedWithRemoval(i) && !m.racedWithRule(i) }) {
+		admits, _ := m.admits(m.all, d.Device)
+		if len(admits) > 0 && !slices.ContainsFunc(admits, uncontested) {
 			list = append(list, d.Device)
 		}
 	}
@@ -28,7 +30,8 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 func (m *membership) racedWithRule(admit int) bool {
 	f := &m.list[admit]
 	for i, r := range m.where(m.all, func(f *fact) bool { return f.action == ordering.Restrict && f.on }) {
-		if !f.past.has(i) && !r.past.has(admit) && m.inEffect(m.all, i) && !m.isAdmin(f.past, f.author) {
+		concurrent := !f.past.has(i) && !r.past.has(admit)
+		if concurrent && m.inEffect(m.all, i) && !m.isAdmin(f.past, f.author) {
 			return true
 		}
 	}

@@ -25,13 +25,19 @@ func (m *membership) newestTimers(past, judge *facts) (newest []Timer, seconds u
 	var found []*fact
 	for i := range slices.Backward(m.list) { // a fact is listed after its causal past
 		f := &m.list[i]
-		if !f.setsTimer() || !past.has(i) || !m.inEffect(judge, i) || slices.ContainsFunc(found, func(g *fact) bool { return g.past.has(i) }) {
+		if !f.setsTimer() || !past.has(i) || !m.inEffect(judge, i) {
+			continue
+		}
+		replaced := slices.ContainsFunc(found, func(g *fact) bool { return g.past.has(i) })
+		if replaced {
 			continue
 		}
 		if found == nil {
 			seconds = f.seconds
 		}
-		found, newest, seconds = append(found, f), append(newest, f.timer()), ordering.LongerTimer(seconds, f.seconds)
+		found = append(found, f)
+		newest = append(newest, f.timer())
+		seconds = ordering.LongerTimer(seconds, f.seconds)
 	}
 	return newest, seconds
 }
