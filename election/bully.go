@@ -133,7 +133,12 @@ func (b *Bully) Hear(s Input, from ordering.Origin, m *ordering.Bully) {
 	v := s.voter(from)
 	if v == nil || from == b.cfg.Self || s.voter(b.cfg.Self) == nil {
 		asks := m.Kind == ordering.Election || m.Kind == ordering.Probe
-		if asks && s.Role == Follower && s.Leader != (ordering.Origin{}) && (s.Leader == from && m.Term >= s.Term || !b.hearsLeader(&s)) {
+		followsLeader := s.Role == Follower && s.Leader != (ordering.Origin{})
+		if !asks || !followsLeader {
+			return
+		}
+		leaderSteppedDown := s.Leader == from && m.Term >= s.Term
+		if leaderSteppedDown || !b.hearsLeader(&s) {
 			b.act(Forget{}) // see observe
 		}
 		return

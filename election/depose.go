@@ -21,10 +21,16 @@ func (b *Bully) trackFormer(s *Input) {
 // depose forces an election if a former member fails to give up leadership (B13). Voters try in descending
 // order of rank, two campaign timeouts apart.
 func (b *Bully) depose(s *Input, self *Voter) {
-	if l := s.voter(s.Leader); l == nil || !l.Former || self.Former || !self.Eligible || b.cfg.mutantFollowsFormer() {
+	leader := s.voter(s.Leader)
+	formerLeads := leader != nil && leader.Former
+	if !formerLeads {
 		return
 	}
-	wait := deposeAfter + ReplyLag(b.rtt(s)) + time.Duration(2*b.above(s))*(campaignWait+4*b.rtt(s))
+	if self.Former || !self.Eligible || b.cfg.mutantFollowsFormer() {
+		return
+	}
+	campaignTimeout := campaignWait + 4*b.rtt(s)
+	wait := deposeAfter + ReplyLag(b.rtt(s)) + time.Duration(2*b.above(s))*campaignTimeout
 	if !s.Now.Before(b.formerLeaderSince.Add(wait)) {
 		b.formerLeaderSince = s.Now
 		b.act(Depose{})

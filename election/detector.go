@@ -111,7 +111,8 @@ func (d *Detector) Heard(now time.Time) {
 
 // Said records a frame sent to the peer. This restores the fast heartbeat rate but is not a sign of life.
 func (d *Detector) Said(now time.Time) {
-	d.traffic, d.offered, d.peerOffered = now, false, false
+	d.traffic = now
+	d.offered, d.peerOffered = false, false
 	d.updateRate(now)
 }
 
@@ -134,7 +135,10 @@ func (d *Detector) OfferIdleSoon(now time.Time, rtt time.Duration, lastEntry tim
 }
 
 func (d *Detector) offerIdle(now time.Time, rtt, after time.Duration) bool {
-	d.offered = d.offered || now.Sub(d.traffic) >= after && d.Silence(now) <= 2*Interval && rtt <= Interval
+	if !d.offered {
+		noTraffic := now.Sub(d.traffic) >= after
+		d.offered = noTraffic && d.Silence(now) <= 2*Interval && rtt <= Interval
+	}
 	d.updateRate(now)
 	return d.offered
 }
@@ -231,9 +235,12 @@ func (d *Detector) setRate(now time.Time, calm bool) {
 	switch {
 	case wanted == d.pace:
 	case !slowsOnDemand:
-		d.pace, d.alive, d.beat = wanted, now, time.Time{}
+		d.pace = wanted
+		d.alive = now
+		d.beat = time.Time{}
 	case d.Silence(now) <= d.Timeout(): // a longer timeout must not end a suspicion
-		d.pace, d.beat = wanted, time.Time{}
+		d.pace = wanted
+		d.beat = time.Time{}
 	}
 }
 

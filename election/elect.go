@@ -186,7 +186,8 @@ func (b *Bully) chooseTarget(s *Input) ordering.Origin {
 	for i := range s.Voters {
 		v := &s.Voters[i]
 		self := v.Origin == b.cfg.Self
-		if !self && (!v.Heard || b.peer(v.Origin).dropped) || !v.Eligible || !b.upToDate(s, v) {
+		available := self || v.Heard && !b.peer(v.Origin).dropped
+		if !available || !v.Eligible || !b.upToDate(s, v) {
 			continue
 		}
 		if best == nil || b.compare(v, best) > 0 {

@@ -71,12 +71,15 @@ func (b *Bully) trackPeers(s *Input, justWoke bool) {
 	for i := range s.Voters {
 		v := &s.Voters[i]
 		p := b.peer(v.Origin)
-		if p.heard && !v.Heard && !justWoke && heard >= s.majority() {
+		becameUnreachable := p.heard && !v.Heard
+		if becameUnreachable && !justWoke && heard >= s.majority() {
 			p.flap(s.Now)
 		}
 		p.heard = v.Heard && !justWoke
 		if s.Role != Leader || justWoke {
-			p.readySince, p.caughtUpAt, p.offered = time.Time{}, time.Time{}, false
+			p.readySince = time.Time{}
+			p.caughtUpAt = time.Time{}
+			p.offered = false
 		}
 	}
 	if len(b.peers) > len(s.Voters) {
@@ -140,14 +143,23 @@ func (b *Bully) bestSuccessor(s *Input, self *Voter) *Voter {
 	var best *Voter
 	for i := range s.Voters {
 		v := &s.Voters[i]
-		if v == self || !v.Heard || !v.Eligible || v.Former || b.peer(v.Origin).offered {
+		canLead := v.Heard && v.Eligible && !v.Former
+		if v == self || !canLead || b.peer(v.Origin).offered {
 			continue
 		}
-		if best == nil || v.CaughtUp && !best.CaughtUp || v.CaughtUp == best.CaughtUp && b.compare(v, best) > 0 {
+		if best == nil || b.isBetterSuccessor(v, best) {
 			best = v
 		}
 	}
 	return best
+}
+
+// isBetterSuccessor reports whether v is a better transfer target than other. Being caught up counts before rank.
+func (b *Bully) isBetterSuccessor(v, other *Voter) bool {
+	if v.CaughtUp != other.CaughtUp {
+		return v.CaughtUp
+	}
+	return b.compare(v, other) > 0
 }
 
 // yield transfers leadership to the highest-ranking voter that outranks the local replica and has been ready
@@ -156,7 +168,10 @@ func (b *Bully) yield(s *Input, self *Voter) {
 	var best *Voter
 	for i := range s.Voters {
 		v := &s.Voters[i]
-		if v != self && b.mayTakeOver(s, self, v) && (best == nil || b.compare(v, best) > 0) {
+		if v == self || !b.mayTakeOver(s, self, v) {
+			continue
+		}
+		if best == nil || b.compare(v, best) > 0 {
 			best = v
 		}
 	}
@@ -182,7 +197,9 @@ func (b *Bully) mayTakeOver(s *Input, self, v *Voter) bool {
 	if !b.cfg.mutantFixedLagGrace() {
 		grace += ReplyLag(v.RTT)
 	}
-	if !v.Heard || !v.Eligible || b.compare(v, self) <= 0 || s.Now.Sub(p.caughtUpAt) > grace {
+	isCandidate := v.Heard && v.Eligible && b.compare(v, self) > 0
+	lagsTooLong := s.Now.Sub(p.caughtUpAt) > grace
+	if !isCandidate || lagsTooLong {
 		p.readySince = time.Time{}
 		return false
 	}

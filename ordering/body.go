@@ -420,22 +420,25 @@ func (p Payload) Encode() []byte {
 	if p.File != nil {
 		picture, voice = p.File.Picture, p.File.Voice
 	}
-	releases := len(p.Releases) > 0 || picture != Picture{} || voice.DurationMS > 0 || len(p.Later) > 0
-	more := p.From != "" || releases
 	// Omit unused optional fields, so that a resent message has the same bytes as in versions that lack them.
-	if p.Bot || p.File != nil || more {
+	// An unused field is still written if a later field is used.
+	hasSections := picture != Picture{} || voice.DurationMS > 0 || len(p.Later) > 0
+	writesReleases := len(p.Releases) > 0 || hasSections
+	writesFrom := p.From != "" || writesReleases
+	writesFileFlag := p.File != nil || writesFrom
+	if p.Bot || writesFileFlag {
 		e.Flag(p.Bot)
 	}
-	if p.File != nil || more {
+	if writesFileFlag {
 		e.Flag(p.File != nil)
 	}
 	if p.File != nil {
 		e.file(p.File)
 	}
-	if more {
+	if writesFrom {
 		e.Str(p.From)
 	}
-	if releases {
+	if writesReleases {
 		e.releases(p.Releases)
 	}
 	e.picture(picture) // cannot follow the file: older versions expect From there

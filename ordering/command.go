@@ -136,7 +136,8 @@ func decodeEpoch(d *Decoder) *Epoch {
 		m.Cut = append(m.Cut, r)
 	}
 	m.Reason = d.Str(MaxReason)
-	ascending := slices.IsSortedFunc(m.Cut, func(a, b Ref) int { return a.Origin.Compare(b.Origin) }) && slices.IsSortedFunc(m.View, Origin.Compare)
+	byOrigin := func(a, b Ref) int { return a.Origin.Compare(b.Origin) }
+	ascending := slices.IsSortedFunc(m.Cut, byOrigin) && slices.IsSortedFunc(m.View, Origin.Compare)
 	for i := 1; i < len(m.Cut); i++ {
 		ascending = ascending && m.Cut[i-1].Origin != m.Cut[i].Origin
 	}

@@ -119,7 +119,9 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 			r.Fill(d.Consent[:])
 		}
 	case Mailbox, Settle:
-		d.Device, d.Name, d.On = r.Device(), r.Name(), r.Flag()
+		d.Device = r.Device()
+		d.Name = r.Name()
+		d.On = r.Flag()
 		for range r.Count(0, MaxMailboxAddrs) {
 			d.Addrs = append(d.Addrs, r.Str(MaxMailboxAddr))
 		}
@@ -130,7 +132,8 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 	case Reorder:
 		d.Mode = r.mode()
 	case Restrict:
-		d.Rule, d.On = Rule(r.U8()), r.Flag()
+		d.Rule = Rule(r.U8())
+		d.On = r.Flag()
 		if d.Rule != Class && d.Rule != Ask {
 			return d, fmt.Errorf("%w: rule %d", ErrUnknown, d.Rule)
 		}

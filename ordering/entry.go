@@ -96,7 +96,10 @@ func (k Kind) NeedsStamp() bool { return k == LineMessage || k > LineRemoved }
 
 // Known reports whether this version of the program knows the kind.
 func (k Kind) Known() bool {
-	return k >= KindGenesis && k <= KindNull || k >= LineMessage && k <= LinePortrait
+	if k >= LineMessage && k <= LinePortrait {
+		return true
+	}
+	return k >= KindGenesis && k <= KindNull
 }
 
 // Stamp is a client's signature on a message that it submits to a node (docs/protocol/entries.md#entries). It lets
@@ -227,7 +230,8 @@ func DecodeEntry(b []byte) (*Entry, error) {
 		d.Origin = r.Origin()
 		d.Seq = r.U64()
 		d.Hash = r.Hash()
-		r.Check(d.Seq > 0 && d.Origin != e.Origin && (i == 0 || e.Deps[i-1].Origin.Compare(d.Origin) < 0))
+		ascending := i == 0 || e.Deps[i-1].Origin.Compare(d.Origin) < 0
+		r.Check(d.Seq > 0 && d.Origin != e.Origin && ascending)
 	}
 	e.TS = r.U64()
 	e.WallMS = int64(r.U64())

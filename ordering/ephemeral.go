@@ -136,7 +136,10 @@ func DecodeEphemeral(b []byte) (*Ephemeral, error) {
 	}
 	for i := range m.Receipts {
 		r := &m.Receipts[i]
-		r.Device, r.Person, r.Name, r.UpTo = d.Device(), PersonKey(d.Hash()), d.Name(), d.U64()
+		r.Device = d.Device()
+		r.Person = PersonKey(d.Hash())
+		r.Name = d.Name()
+		r.UpTo = d.U64()
 		copy(r.Signed[:], d.Raw(len(r.Signed)))
 		copy(r.Sig[:], d.Raw(len(r.Sig)))
 		d.Check(r.UpTo > 0)

@@ -42,8 +42,12 @@ func (p *SignedHardState) message(room RoomID) []byte {
 // Covers reports whether the state p includes every commitment in q. The state only advances, so a replica's
 // newer state covers its older ones.
 func (p *SignedHardState) Covers(q *SignedHardState) bool {
+	lacksRecords := q.Match > p.Match
+	lacksVote := q.Vote != 0 && q.Vote != p.Vote
 	switch {
-	case q.Term > p.Term, q.Term == p.Term && (q.Match > p.Match || q.Vote != 0 && q.Vote != p.Vote):
+	case q.Term > p.Term:
+		return false
+	case q.Term == p.Term && (lacksRecords || lacksVote):
 		return false
 	case q.Epoch != p.Epoch:
 		return q.Epoch < p.Epoch

@@ -106,12 +106,14 @@ func OriginTag(o Origin) string { return tag(o.Bytes(), idTagLen) }
 
 // ParseEntryID reads what EntryID.String returns. The first result is an OriginTag.
 func ParseEntryID(s string) (originTag string, seq uint64, err error) {
-	t, n, ok := strings.Cut(s, "/")
-	seq, err = strconv.ParseUint(n, 10, 64)
-	if !ok || err != nil || len(t) != idTagLen || seq == 0 {
+	originTag, digits, ok := strings.Cut(s, "/")
+	seq, err = strconv.ParseUint(digits, 10, 64)
+	validTag := ok && len(originTag) == idTagLen
+	validSeq := err == nil && seq > 0
+	if !validTag || !validSeq {
 		return "", 0, errors.New("ordering: not a message id")
 	}
-	return t, seq, nil
+	return originTag, seq, nil
 }
 
 func tag(b []byte, chars int) string {

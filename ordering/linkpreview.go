@@ -28,17 +28,20 @@ func (l *LinkPreview) Section() []byte {
 // LinkPreviewIn returns the link preview in the value of Payload.Later, or nil if there is none or it is malformed.
 func LinkPreviewIn(later []byte) *LinkPreview {
 	rest, marked := bytes.CutPrefix(later, []byte(sectionsMarker))
-	if d := (Decoder{B: rest}); marked && d.U8() == linkSection {
-		section := Decoder{B: d.Bytes(MaxText)}
-		l := &LinkPreview{
-			URL:         section.Str(MaxText),
-			Title:       section.Str(MaxText),
-			Description: section.Str(MaxText),
-			Picture:     section.Bytes(MaxText),
-		}
-		if section.Err == nil && utf8.ValidString(l.URL) && utf8.ValidString(l.Title) && utf8.ValidString(l.Description) {
-			return l
-		}
+	d := Decoder{B: rest}
+	if !marked || d.U8() != linkSection {
+		return nil
+	}
+	section := Decoder{B: d.Bytes(MaxText)}
+	l := &LinkPreview{
+		URL:         section.Str(MaxText),
+		Title:       section.Str(MaxText),
+		Description: section.Str(MaxText),
+		Picture:     section.Bytes(MaxText),
+	}
+	validText := utf8.ValidString(l.URL) && utf8.ValidString(l.Title) && utf8.ValidString(l.Description)
+	if section.Err == nil && validText {
+		return l
 	}
 	return nil
 }

@@ -35,7 +35,9 @@ func (e *Entry) Dismissal() (d Dismissal, ok bool) {
 	}
 	r := openBody(e.Body)
 	r.Check(r.U8() == Dismiss)
-	d.By, d.Person, d.Name = r.Name(), PersonKey(r.Hash()), r.Name()
+	d.By = r.Name()
+	d.Person = PersonKey(r.Hash())
+	d.Name = r.Name()
 	return d, r.Err == nil
 }
 
@@ -177,7 +179,9 @@ func (s *Serving) encodePush(e *Encoder) {
 func DecodeServing(b []byte) (s Serving, err error) {
 	d := Decoder{B: b}
 	d.Fill(s.Page.Key[:])
-	s.Page.Port, s.Page.TLS, s.Page.URL = d.U16(), d.Flag(), d.Str(MaxPageURL)
+	s.Page.Port = d.U16()
+	s.Page.TLS = d.Flag()
+	s.Page.URL = d.Str(MaxPageURL)
 	d.Check(utf8.ValidString(s.Page.URL))
 	for range d.Items(MaxAddresses, HashSize+8) {
 		s.Addresses = append(s.Addresses, Address{d.Hash(), d.U64()})

@@ -28,14 +28,19 @@ func released(room RoomID, person PersonKey, payload Hash) []byte {
 // Release returns a copy of e with r in place of its body. As with Erase, the hash is unchanged.
 func (e *Entry) Release(r Release) *Entry {
 	erased := *e
-	erased.raw, erased.Body, erased.Erased = slices.Concat(e.Head(), r[:]), nil, true
+	erased.raw = slices.Concat(e.Head(), r[:])
+	erased.Body = nil
+	erased.Erased = true
 	return &erased
 }
 
 // HasRelease reports whether e is a message or edit whose body was replaced by a [Release]. It does not
 // verify the signature.
 func (e *Entry) HasRelease() bool {
-	return e.Erased && len(e.raw) > e.head && e.Version > 1 && e.Client != nil && (e.Kind == LineMessage || e.Kind == LineEdited)
+	bodyReplaced := e.Erased && len(e.raw) > e.head
+	isMessageOrEdit := e.Kind == LineMessage || e.Kind == LineEdited
+	releasable := e.Version > 1 && e.Client != nil && isMessageOrEdit
+	return bodyReplaced && releasable
 }
 
 // ReleasedBy reports whether e has a [Release] signed by the given person or device key.

@@ -137,8 +137,10 @@ func VerifyRunBy(verify VerifyFunc, r Run) (Verified, error) {
 	first := r.First()
 	for i, e := range r.Entries {
 		if i > 0 {
-			p := r.Entries[i-1]
-			if e.Origin != first.Origin || e.Room != first.Room || e.Gen != first.Gen || e.Seq != p.Seq+1 || e.Prev != p.hash {
+			prev := r.Entries[i-1]
+			sameChain := e.Origin == first.Origin && e.Room == first.Room && e.Gen == first.Gen
+			followsPrev := e.Seq == prev.Seq+1 && e.Prev == prev.hash
+			if !sameChain || !followsPrev {
 				return Verified{}, Refuse(BadChain, e.ID())
 			}
 		}

@@ -365,24 +365,7 @@ func DecodeSignal(b []byte) (Signal, error) {
 		d.Check(m.Kind >= Election && m.Kind <= Probe)
 		s = m
 	case signalStatus:
-		m := &ReplicaStatus{Origin: d.Origin(), Priority: int32(d.U32()), Leader: d.Origin()}
-		for _, n := range []*uint64{&m.Term, &m.Commit, &m.LastTerm, &m.LastIndex, &m.Applied, &m.Epoch, &m.FinalIndex} {
-			*n = d.U64()
-		}
-		m.OrderHash = d.Hash()
-		m.CheckIndex = d.U64()
-		m.CheckHash = d.Hash()
-		m.Clock = d.U64()
-		m.Diverged = d.Flag()
-		m.Ask = d.Flag()
-		m.Seen = Seen{Origin: d.Origin(), Seq: d.U64(), Hash: d.Hash()}
-		d.Raw(legacyClaimsSize - 1)
-		d.Raw(8 * int(d.U8()))
-		m.Seat = d.Str(maxSeat)
-		m.Seen.Pledge = d.signedHardState()
-		m.Pledge = d.signedHardState()
-		m.Bundles = len(d.B) > 0 && d.Flag()
-		s = m
+		s = d.replicaStatus()
 	case signalAck:
 		s = &Ack{
 			Instance: d.Instance(),
@@ -415,6 +398,33 @@ func DecodeSignal(b []byte) (Signal, error) {
 		return nil, d.Err
 	}
 	return s, nil
+}
+
+// replicaStatus decodes the fields of a status signal.
+func (d *Decoder) replicaStatus() *ReplicaStatus {
+	m := &ReplicaStatus{Origin: d.Origin(), Priority: int32(d.U32()), Leader: d.Origin()}
+	m.Term = d.U64()
+	m.Commit = d.U64()
+	m.LastTerm = d.U64()
+	m.LastIndex = d.U64()
+	m.Applied = d.U64()
+	m.Epoch = d.U64()
+	m.FinalIndex = d.U64()
+	m.OrderHash = d.Hash()
+	m.CheckIndex = d.U64()
+	m.CheckHash = d.Hash()
+	m.Clock = d.U64()
+	m.Diverged = d.Flag()
+	m.Ask = d.Flag()
+	m.Seen = Seen{Origin: d.Origin(), Seq: d.U64(), Hash: d.Hash()}
+	// Skip the claims of older versions: a fixed part, and a counted list of 8-byte numbers.
+	d.Raw(legacyClaimsSize - 1)
+	d.Raw(8 * int(d.U8()))
+	m.Seat = d.Str(maxSeat)
+	m.Seen.Pledge = d.signedHardState()
+	m.Pledge = d.signedHardState()
+	m.Bundles = len(d.B) > 0 && d.Flag()
+	return m
 }
 
 const relayDomain = "tertulia relay v1\x00"

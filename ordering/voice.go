@@ -35,8 +35,11 @@ func (e *Encoder) voice(v Voice) {
 // voice decodes an optional voice section. Like picture, it consumes nothing and does not fail if the section is absent
 // or malformed.
 func (d *Decoder) voice() Voice {
+	if !bytes.HasPrefix(d.B, []byte(sectionsMarker)) {
+		return Voice{}
+	}
 	ahead := *d
-	if !bytes.HasPrefix(d.B, []byte(sectionsMarker)) || ahead.Raw(len(sectionsMarker)) == nil || ahead.U8() != voiceSection {
+	if ahead.Raw(len(sectionsMarker)) == nil || ahead.U8() != voiceSection {
 		return Voice{}
 	}
 	section := Decoder{B: ahead.Bytes(4 + MaxWaveform)}
@@ -44,6 +47,7 @@ func (d *Decoder) voice() Voice {
 	if v.DurationMS == 0 {
 		return Voice{}
 	}
-	v.Waveform, *d = string(section.B), ahead
+	v.Waveform = string(section.B)
+	*d = ahead
 	return v
 }

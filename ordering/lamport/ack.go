@@ -85,7 +85,8 @@ func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 	if differs(a, q.lastAck) {
 		q.changedAt = now
 	}
-	q.lastAck, q.lastAckAt, q.pause = a, now, AckPause
+	q.lastAck, q.lastAckAt = a, now
+	q.pause = AckPause
 	a.Ask = len(q.viewEntries) > 0 && !now.Before(q.askedAt.Add(ackRepeat))
 	if a.Ask {
 		q.askedAt = now
@@ -151,7 +152,9 @@ func (q *Queue) Hear(from ordering.Origin, a ordering.Ack) (asks bool) {
 	if a.Epoch == q.epoch && !slices.Contains(q.view, from) {
 		return a.Ask
 	}
-	if a.Epoch < q.epoch || a.Epoch == q.epoch && len(a.Have) != len(q.view) || len(q.acks) >= 4*ordering.MaxView && q.acks[from].Epoch == 0 {
+	wrongLength := a.Epoch == q.epoch && len(a.Have) != len(q.view)
+	tooManySenders := len(q.acks) >= 4*ordering.MaxView && q.acks[from].Epoch == 0
+	if a.Epoch < q.epoch || wrongLength || tooManySenders {
 		return false
 	}
 	old, ok := q.acks[from]
@@ -159,7 +162,8 @@ func (q *Queue) Hear(from ordering.Origin, a ordering.Ack) (asks bool) {
 		return false
 	}
 	if ok && old.Epoch == a.Epoch && len(old.Have) == len(a.Have) {
-		a.Clock, a.Sealed = max(a.Clock, old.Clock), a.Sealed || old.Sealed
+		a.Clock = max(a.Clock, old.Clock)
+		a.Sealed = a.Sealed || old.Sealed
 		a.Have = slices.Clone(a.Have)
 		for i, t := range old.Have {
 			if t.Seq > a.Have[i].Seq {

@@ -45,9 +45,12 @@ type Change struct {
 
 // NewChange begins a view change.
 func NewChange(c Change, self ordering.Origin, voters []ordering.Origin, m mutant.Mutant) *Change {
-	c.self, c.voters, c.mutant = self, voters, m
+	c.self = self
+	c.voters = voters
+	c.mutant = m
 	c.heardAt = make(map[ordering.Origin]time.Time)
-	c.sealed, c.have = make(map[ordering.Origin][]ordering.Tip), make(map[ordering.Origin][]ordering.Tip)
+	c.sealed = make(map[ordering.Origin][]ordering.Tip)
+	c.have = make(map[ordering.Origin][]ordering.Tip)
 	return &c
 }
 
@@ -77,14 +80,19 @@ func (c *Change) hasQuorum() bool {
 			members++
 		}
 	}
-	return (2*len(c.sealed) > len(c.voters) || c.mutantNoQuorum() && len(c.sealed) > 0) && (members > 0 || c.mutantNoViewMember())
+	hasMajority := 2*len(c.sealed) > len(c.voters) || c.mutantNoQuorum() && len(c.sealed) > 0
+	return hasMajority && (members > 0 || c.mutantNoViewMember())
 }
 
 // LeaveOut discards the seal of an unreachable replica, if it has been silent for silentWait and the
 // remaining seals are a quorum (L9, step 2). Otherwise the cut could include entries that cannot be fetched.
 func (c *Change) LeaveOut(o ordering.Origin, now time.Time) {
 	have, ok := c.sealed[o]
-	if !ok || o == c.self || c.quorumAt.IsZero() || now.Before(c.heardAt[o].Add(silentWait+c.ReplyLag)) {
+	if !ok || o == c.self || c.quorumAt.IsZero() {
+		return
+	}
+	silentAt := c.heardAt[o].Add(silentWait + c.ReplyLag)
+	if now.Before(silentAt) {
 		return
 	}
 	delete(c.sealed, o)

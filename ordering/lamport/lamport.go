@@ -104,11 +104,21 @@ func (q *Queue) Add(e *ordering.Entry, otherBranch bool, now time.Time) {
 		p.seq = 0 // a fork does not extend the main branch
 	}
 	q.pending = append(q.pending, p)
-	if a, i := q.acks[e.Origin], slices.Index(q.view, e.Origin); i >= 0 && a.Epoch == q.epoch && len(a.Have) == len(q.view) && !otherBranch &&
-		a.Have[i].Seq < e.Seq && a.Clock >= e.TS && !q.cfg.mutantBackdate() {
+	if !otherBranch && q.isBackdated(e) && !q.cfg.mutantBackdate() {
 		q.backdated[e.Origin] = true
 	}
 	q.Restore(e, otherBranch, now)
+}
+
+// isBackdated reports whether e breaks the promise of its author's latest Ack: e was written after the Ack, but its
+// timestamp is not above the Ack's clock.
+func (q *Queue) isBackdated(e *ordering.Entry) bool {
+	a := q.acks[e.Origin]
+	i := slices.Index(q.view, e.Origin)
+	if i < 0 || a.Epoch != q.epoch || len(a.Have) != len(q.view) {
+		return false
+	}
+	return a.Have[i].Seq < e.Seq && a.Clock >= e.TS
 }
 
 // Restore queues an entry that is persisted but not final. Use it after a restart.
@@ -157,7 +167,9 @@ func (q *Queue) Durable() ordering.Vector { return q.have }
 // Open starts an epoch (L9, step 5). view is nil for a leader epoch. seal is the persisted seal or nil, and
 // is ignored if it belongs to another epoch.
 func (q *Queue) Open(epoch uint64, view []ordering.Origin, seal *Seal, now time.Time) {
-	q.epoch, q.view, q.openedAt = epoch, view, now
+	q.epoch = epoch
+	q.view = view
+	q.openedAt = now
 	clear(q.backdated)
 	q.seal = nil
 	if seal != nil && seal.Epoch == epoch && len(seal.Have) == len(view) {

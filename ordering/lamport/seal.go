@@ -33,7 +33,9 @@ func (q *Queue) Sealed(voters []ordering.Origin) bool {
 		return true
 	}
 	for _, o := range q.view {
-		if a, ok := q.acks[o]; ok && a.Epoch == q.epoch && a.Sealed && (slices.Contains(voters, o) || q.cfg.mutantBelieveSeal()) {
+		a, ok := q.acks[o]
+		sealed := ok && a.Epoch == q.epoch && a.Sealed
+		if sealed && (slices.Contains(voters, o) || q.cfg.mutantBelieveSeal()) {
 			return true
 		}
 	}

@@ -51,7 +51,10 @@ func (q *Queue) usableAck(i int, have ordering.Vector) (ordering.Ack, bool) {
 	} else if q.cfg.mutantOwnClock() {
 		return unlimitedAck(), true
 	}
-	return a, ok && a.Epoch == q.epoch && (a.Have[i].Seq <= have[o] || q.cfg.mutantBlindClock())
+	if !ok || a.Epoch != q.epoch {
+		return a, false
+	}
+	return a, a.Have[i].Seq <= have[o] || q.cfg.mutantBlindClock()
 }
 
 // forked reports whether a view member acknowledged a branch of a chain that differs from the local one. If
@@ -63,7 +66,8 @@ func (q *Queue) forked() bool {
 			continue
 		}
 		for i, t := range a.Have {
-			if h, ok := q.cfg.Chains.HashOf(ordering.EntryID{Origin: q.view[i], Seq: t.Seq}); ok && ordering.TipOf(t.Seq, h) != t {
+			h, held := q.cfg.Chains.HashOf(ordering.EntryID{Origin: q.view[i], Seq: t.Seq})
+			if held && ordering.TipOf(t.Seq, h) != t {
 				return true
 			}
 		}
@@ -99,7 +103,8 @@ func (q *Queue) WaitsFor() []ordering.Origin {
 		if o == q.cfg.Self {
 			a, ok = q.currentAck(), true
 		}
-		if !ok || a.Epoch != q.epoch || a.Clock < first.TS || !q.ackCovers(o, a, first) {
+		inThisEpoch := ok && a.Epoch == q.epoch
+		if !inThisEpoch || a.Clock < first.TS || !q.ackCovers(o, a, first) {
 			missing = append(missing, o)
 		}
 	}
@@ -111,8 +116,13 @@ func (q *Queue) WaitsFor() []ordering.Origin {
 func (q *Queue) ackCovers(o ordering.Origin, a ordering.Ack, x *entry) bool {
 	for i, t := range a.Have {
 		h, held := q.cfg.Chains.HashOf(ordering.EntryID{Origin: q.view[i], Seq: t.Seq})
-		needed := q.view[i] == x.Origin || q.view[i] == o
-		if t.Seq > 0 && (held && ordering.TipOf(t.Seq, h) != t || !held && needed) || q.view[i] == x.Origin && t.Seq < x.Seq {
+		isAuthor := q.view[i] == x.Origin
+		if isAuthor && t.Seq < x.Seq {
+			return false
+		}
+		onOtherBranch := held && ordering.TipOf(t.Seq, h) != t
+		lacksNeededTip := !held && (isAuthor || q.view[i] == o)
+		if t.Seq > 0 && (onOtherBranch || lacksNeededTip) {
 			return false
 		}
 	}

@@ -169,7 +169,8 @@ func (l *List) HashAt(i uint64) (ordering.Hash, bool) {
 // mismatch freezes the list.
 func (l *List) Compare(i uint64, h ordering.Hash) {
 	own, kept := l.HashAt(i)
-	if !kept || own == h || l.frozen || l.cfg.mutantIgnoreCheckpoint() {
+	mismatch := kept && own != h
+	if !mismatch || l.frozen || l.cfg.mutantIgnoreCheckpoint() {
 		return
 	}
 	l.frozen, l.divergedAt = true, i
@@ -337,7 +338,10 @@ func (l *List) Settled(r ordering.Ref) bool {
 // Passed reports whether the list is done with e: it is either final or on a losing fork branch.
 func (l *List) Passed(e *ordering.Entry) bool {
 	_, lost := l.lost[e.Hash()]
-	return lost || e.Seq <= l.emitted[e.Origin] || l.overflow[e.Origin] && l.check(e, l.chain(e.Origin), false) == onLostBranch
+	if lost || e.Seq <= l.emitted[e.Origin] {
+		return true
+	}
+	return l.overflow[e.Origin] && l.check(e, l.chain(e.Origin), false) == onLostBranch
 }
 
 // skipLost records that e is on a losing fork branch and returns it with fate Lost.
@@ -392,12 +396,16 @@ func (l *List) emit(e *ordering.Entry, c *chain, by ordering.Source) Final {
 	}
 	f.Stamp = DigestOf(e.Client)
 	if of, repeat := l.window.find(f.Stamp); repeat && !l.cfg.mutantShowRepeats() {
-		f.Fate, f.Of, f.Stamp = Repeat, of, Digest{}
+		f.Fate = Repeat
+		f.Of = of
+		f.Stamp = Digest{}
 		return f
 	}
 	l.index++
 	l.order = ordering.NextOrderHash(l.order, e.Hash())
-	f.Fate, f.Index, f.OrderHash = Shown, l.index, l.order
+	f.Fate = Shown
+	f.Index = l.index
+	f.OrderHash = l.order
 	f.Late = l.late(e)
 	l.sources = ordering.NextSourceHash(l.sources, f.Source)
 	l.open.add(e.Key())

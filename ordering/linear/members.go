@@ -25,20 +25,28 @@ func (m *members) apply(e *ordering.Entry, cfg Config) {
 	switch e.Kind {
 	case ordering.KindAdmit:
 		a, err := ordering.DecodeAdmit(e.Body)
-		removed := m.removed[a.Device]
-		if err == nil && (removed && m.readmits(e, cfg) || !removed && !m.full()) {
+		if err != nil {
+			return
+		}
+		allowed := !m.full()
+		if m.removed[a.Device] {
+			allowed = m.readmits(e, cfg)
+		}
+		if allowed {
 			delete(m.removed, a.Device)
 			m.admitted[a.Device] = true
 			m.encoded = nil
 		}
 	case ordering.KindRemove:
 		r, err := ordering.DecodeRemove(e.Body)
-		if err == nil && e.Origin.Device == m.creator && (m.admitted[r.Device] || !m.full()) {
+		valid := err == nil && e.Origin.Device == m.creator
+		if valid && (m.admitted[r.Device] || !m.full()) {
 			delete(m.admitted, r.Device)
 			m.removed[r.Device] = true
 			m.encoded = nil
 		}
-	case ordering.KindGenesis, ordering.KindInvite, ordering.KindRevoke, ordering.KindLeave, ordering.KindKey, ordering.KindNull:
+	case ordering.KindGenesis, ordering.KindInvite, ordering.KindRevoke,
+		ordering.KindLeave, ordering.KindKey, ordering.KindNull:
 	}
 }
 

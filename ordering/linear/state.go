@@ -20,7 +20,11 @@ type Recent struct {
 
 // maxMark and maxState are the maximum sizes of Mark and State, in bytes.
 const (
-	maxMark   = 1<<10 + ordering.HashSize + ordering.MaxView*ordering.OriginSize + maxDevices*ordering.DeviceSize + 4 + maxLost*(ordering.HashSize+ordering.OriginSize+8) + ordering.MaxOrigins*ordering.OriginSize
+	maxMark = 1<<10 + ordering.HashSize +
+		ordering.MaxView*ordering.OriginSize +
+		maxDevices*ordering.DeviceSize +
+		4 + maxLost*(ordering.HashSize+ordering.OriginSize+8) +
+		ordering.MaxOrigins*ordering.OriginSize
 	maxState  = maxMark + 2 + ordering.MaxOrigins*(ordering.OriginSize+8+ordering.HashSize)
 	stateForm = 2
 	forkForm  = 3 // format version that also lists losing fork branches
@@ -223,7 +227,13 @@ func ParseState(b []byte) (State, error) {
 // Resume returns a list from its Mark, the last emitted entry of each chain, the newest
 // Window entries of the list in ascending order, and the order hashes at multiples of
 // ordering.CheckpointEvery. The error means that these do not fit together.
-func Resume(cfg Config, mark []byte, emitted []ordering.Ref, recent []Recent, kept []ordering.Checkpoint) (*List, error) {
+func Resume(
+	cfg Config,
+	mark []byte,
+	emitted []ordering.Ref,
+	recent []Recent,
+	kept []ordering.Checkpoint,
+) (*List, error) {
 	d := ordering.Decoder{B: mark}
 	l := readMark(&d)
 	if d.Err != nil || len(d.B) > 0 || l.cfg.Room != cfg.Room {
@@ -251,7 +261,9 @@ func Resume(cfg Config, mark []byte, emitted []ordering.Ref, recent []Recent, ke
 	}
 	for i, r := range recent {
 		c := l.chains[r.ID.Origin]
-		if r.Index != l.index-uint64(len(recent)-1-i) || c == nil || r.ID.Seq == 0 || r.ID.Seq > c.seq {
+		wantIndex := l.index - uint64(len(recent)-1-i)
+		wasEmitted := c != nil && r.ID.Seq > 0 && r.ID.Seq <= c.seq
+		if r.Index != wantIndex || !wasEmitted {
 			return nil, fmt.Errorf("linear: resume: the recent entries are not those up to %d", l.index)
 		}
 		if !cfg.mutantForgetWindow() {

@@ -131,7 +131,7 @@ func (t *planner) spares(stable time.Duration) []Candidate {
 	var learning, others []Candidate
 	for _, c := range t.candidates {
 		switch {
-		case !c.Up || c.Draining || t.mustGo(c) || has(t.voters, c.Origin):
+		case !t.canServe(c) || has(t.voters, c.Origin):
 		case has(t.learners, c.Origin):
 			learning = append(learning, c)
 		case c.StableFor >= stable:
@@ -139,6 +139,17 @@ func (t *planner) spares(stable time.Duration) []Candidate {
 		}
 	}
 	return append(learning, others...)
+}
+
+// canServe reports whether c is up, is not draining and may hold a seat.
+func (t *planner) canServe(c Candidate) bool {
+	return c.Up && !c.Draining && !t.mustGo(c)
+}
+
+// isLeaving reports whether c must lose its seat, is draining, or has been down for long enough to be dropped.
+func (t *planner) isLeaving(c Candidate) bool {
+	downTooLong := !c.Up && c.DownFor >= t.waits.Drop
+	return t.mustGo(c) || c.Draining || downTooLong
 }
 
 func (t *planner) next() (Plan, bool) {
@@ -156,7 +167,7 @@ func (t *planner) next() (Plan, bool) {
 	for _, v := range t.voters {
 		switch {
 		case v.Origin == t.self:
-		case len(t.voters) == 2 && (t.mustGo(v) || v.Draining || !v.Up && v.DownFor >= t.waits.Drop):
+		case len(t.voters) == 2 && t.isLeaving(v):
 			return t.change(Change{Remove: []ordering.Origin{v.Origin}})
 		case t.mustGo(v):
 		case t.replaceable(v):
@@ -204,7 +215,8 @@ func (t *planner) next() (Plan, bool) {
 // seat.
 func (t *planner) successor() (ordering.Origin, bool) {
 	for _, c := range t.candidates {
-		if c.Origin != t.self && has(t.voters, c.Origin) && c.Up && c.CaughtUp && !c.Draining && !t.mustGo(c) {
+		isOtherVoter := c.Origin != t.self && has(t.voters, c.Origin)
+		if isOtherVoter && c.CaughtUp && t.canServe(c) {
 			return c.Origin, true
 		}
 	}
@@ -239,14 +251,14 @@ func (t *planner) seat(add []Candidate, remove []ordering.Origin) (Plan, bool) {
 		}
 	}
 	for _, l := range t.learners {
-		if !has(add, l.Origin) && (l.Up || l.Draining || t.mustGo(l) || l.DownFor >= t.waits.Drop) {
+		if !has(add, l.Origin) && (l.Up || t.isLeaving(l)) {
 			drop = append(drop, l.Origin)
 		}
 	}
 	switch {
-	case len(learn)+len(drop) > 0:
+	case len(learn) > 0 || len(drop) > 0:
 		return t.change(Change{Learn: learn, Remove: drop})
-	case ready && len(promote)+len(remove) > 0:
+	case ready && (len(promote) > 0 || len(remove) > 0):
 		return t.change(Change{Promote: promote, Remove: remove})
 	}
 	return Plan{}, false
@@ -254,7 +266,8 @@ func (t *planner) seat(add []Candidate, remove []ordering.Origin) (Plan, bool) {
 
 // change plans a change, if a majority of the voters is up before and after it.
 func (t *planner) change(c Change) (Plan, bool) {
-	up, upAfter, after := 0, 0, len(c.Promote)
+	var up, upAfter int     // voters that are up, before and after the change
+	after := len(c.Promote) // all voters after the change
 	for _, v := range t.voters {
 		alive := v.Up || v.Origin == t.self
 		up += count(alive)

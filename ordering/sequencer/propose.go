@@ -31,7 +31,9 @@ func (q *Queue) Lead() {
 	if q.cfg.mutantKeepProposed() {
 		return
 	}
-	q.inFlight, q.resetDue, q.notBefore = 0, false, time.Time{}
+	q.inFlight = 0
+	q.resetDue = false
+	q.notBefore = time.Time{}
 	q.proposeAgain()
 }
 
@@ -69,7 +71,8 @@ func (q *Queue) Next(now time.Time, epoch uint64) (*ordering.Batch, bool) {
 		return nil, false
 	}
 	b := &ordering.Batch{Epoch: epoch, Leader: q.cfg.Self}
-	entries, size, full := 0, 0, false
+	var entries, size int
+	full := false
 	var oldest time.Time
 	q.advance()
 	for _, r := range q.runs[q.next:] {
@@ -80,7 +83,8 @@ func (q *Queue) Next(now time.Time, epoch uint64) (*ordering.Batch, bool) {
 			q.want(r)
 			break
 		}
-		entries, size = entries+len(r.run.Entries), size+r.size
+		entries += len(r.run.Entries)
+		size += r.size
 		full = entries > ordering.MaxBatchEntries || size > ordering.MaxBatchBytes
 		if full {
 			break
@@ -94,7 +98,8 @@ func (q *Queue) Next(now time.Time, epoch uint64) (*ordering.Batch, bool) {
 			break
 		}
 	}
-	if len(b.Runs) == 0 || !full && q.inFlight > 0 && now.Before(oldest.Add(batchWait)) {
+	waitsForMore := !full && q.inFlight > 0 && now.Before(oldest.Add(batchWait))
+	if len(b.Runs) == 0 || waitsForMore {
 		return nil, false
 	}
 	return b, true
