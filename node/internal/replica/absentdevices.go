@@ -76,7 +76,8 @@ func (r *Room) ClaimEntries(d ordering.DeviceKey) []*PendingEntry {
 	_, hasOwner := v.Authors.Owner(d)
 	_, isClaimed := v.Claimants[d]
 	consent, given := r.People.Linked.Book().Consent(d, r.Host.Device)
-	if hasOwner || isClaimed || !given || v.Private() {
+	isOwnerKnown := hasOwner || isClaimed
+	if isOwnerKnown || !given || v.Private() {
 		return nil
 	}
 	p := ordering.Payload{Name: r.Host.NodeID, Text: hex.EncodeToString(slices.Concat(d[:], consent[:]))}

@@ -95,10 +95,11 @@ func (r *Room) AskToAdmit(ctx context.Context, c Joiner) wire.JoinReply {
 func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	g, now := r.core.Graph(), r.Host.Now()
 	problem := g.CheckInvite(c.Invite, r.self.Device, c.Device, now.UnixMilli())
+	grantsToJoiner := func(grant KeyGrant) bool { return slices.Contains(grant.To, c.Device) }
 	switch {
 	case r.broken:
 		answer <- wire.JoinReply{Refused: wire.RefusedNotMember}
-	case g.IsMember(c.Device) && r.Host.Mailbox && !slices.ContainsFunc(r.keys.Grants, func(x KeyGrant) bool { return slices.Contains(x.To, c.Device) }):
+	case g.IsMember(c.Device) && r.Host.Mailbox && !slices.ContainsFunc(r.keys.Grants, grantsToJoiner):
 		// This mailbox has no key grant for the device yet (M2).
 		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	case g.IsMember(c.Device):

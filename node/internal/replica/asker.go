@@ -59,10 +59,15 @@ func (j *joining) askerName() string {
 func (j *joining) soleOwner() *people.Profile {
 	name := j.People.Only()
 	key, ok := j.People.UsedKey(j.state.ctx, name)
-	if !ok || j.People.Chosen() != "" || j.state.pair != (ordering.Pair{}) || !j.Siblings.OwnsDevice(people.PersonKey(key)) {
+	if !ok || j.People.Chosen() != "" {
 		return nil
 	}
-	return &people.Profile{Name: name, Key: key, Person: people.PersonKey(key)}
+	person := people.PersonKey(key)
+	isPrivate := j.state.pair != ordering.Pair{}
+	if isPrivate || !j.Siblings.OwnsDevice(person) {
+		return nil
+	}
+	return &people.Profile{Name: name, Key: key, Person: person}
 }
 
 // announceJoined writes "joined" lines for the node's own person and for the person who requested to join.
@@ -74,6 +79,7 @@ func (j *joining) announceJoined() {
 	}
 	j.saveAsker(nil)
 	if own, _ := j.People.Profile(); who.Person != own.Person && !j.Knows(who.Key) {
-		j.outbox.Enqueue(j.outbox.StampedEntry(who.Key, ordering.LineJoined, ownJoinedID(j.People, who.Name), ordering.Payload{Name: who.Name}))
+		id := ownJoinedID(j.People, who.Name)
+		j.outbox.Enqueue(j.outbox.StampedEntry(who.Key, ordering.LineJoined, id, ordering.Payload{Name: who.Name}))
 	}
 }

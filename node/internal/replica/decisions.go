@@ -14,7 +14,12 @@ import (
 
 // AdminEntry builds the entry for an admin action. If this device created the room and byCreator is not zero,
 // the entry has that kind and body instead, which older versions understand.
-func (r *Room) AdminEntry(ctx context.Context, d ordering.Decision, byCreator ordering.Kind, body []byte) (*PendingEntry, error) {
+func (r *Room) AdminEntry(
+	ctx context.Context,
+	d ordering.Decision,
+	byCreator ordering.Kind,
+	body []byte,
+) (*PendingEntry, error) {
 	if byCreator != 0 && r.createdHere() {
 		return PlainEntry(byCreator, body, nil), nil
 	}
@@ -23,7 +28,11 @@ func (r *Room) AdminEntry(ctx context.Context, d ordering.Decision, byCreator or
 
 // AdminEntryFor builds the entry for an admin action signed by the node's own person. The entry's client id
 // has the given purpose.
-func (r *Room) AdminEntryFor(ctx context.Context, purpose clientid.Purpose, d ordering.Decision) (*PendingEntry, error) {
+func (r *Room) AdminEntryFor(
+	ctx context.Context,
+	purpose clientid.Purpose,
+	d ordering.Decision,
+) (*PendingEntry, error) {
 	name, err := r.People.Person(ctx, "")
 	if err != nil {
 		return nil, err

@@ -91,7 +91,13 @@ func (d *delivered) load(ctx context.Context, store *storage.Store, room orderin
 	return errors.Join(read(host.SettingHeld, &d.upTo), read(host.SettingMailed, &d.mailed))
 }
 
-func (d *delivered) save(ctx context.Context, store *storage.Store, room ordering.RoomID, log *slog.Logger, v *roomview.View) {
+func (d *delivered) save(
+	ctx context.Context,
+	store *storage.Store,
+	room ordering.RoomID,
+	log *slog.Logger,
+	v *roomview.View,
+) {
 	d.saveAt = time.Time{}
 	write := func(setting string, now ordering.Vector) {
 		if maps.Equal(now, d.stored[setting]) {

@@ -35,14 +35,19 @@ func (r *Room) load(ctx context.Context) error {
 		return err
 	}
 	cfg := r.Order
-	cfg.Room, cfg.Self, cfg.Key, cfg.Seed = r.ID, self, r.Host.Key, rand.Uint64()
+	cfg.Room = r.ID
+	cfg.Self = self
+	cfg.Key = r.Host.Key
+	cfg.Seed = rand.Uint64()
 	cfg.Predecessor, err = r.Host.PredecessorIn(ctx, r.ID)
 	if err != nil {
 		return err
 	}
 	cfg.Verify = r.Host.Signatures.VerifyRun
 	c := core.New(cfg, saved)
-	r.keys.Grants, r.keys.gone, r.keys.named = nil, ordering.Key{}, [3]int{}
+	r.keys.Grants = nil
+	r.keys.gone = ordering.Key{}
+	r.keys.named = [3]int{}
 	r.keys.straysConfirmed = 0
 	r.pending.at, r.pending.mode = ordering.Key{}, 0
 	clear(r.pending.titles)
@@ -270,8 +275,8 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 				Beside: a.Branch != ordering.Hash{},
 				Quiet:  r.lines.quiet(e),
 			}
-			s.Quiet = s.Quiet || s.Line != nil && e.Kind.Said() && s.Line.Empty() // the message was deleted before it arrived
-			s.Quiet = s.Quiet || r.lines.writtenHere(e, s.Line, w.Authors)
+			arrivedDeleted := s.Line != nil && e.Kind.Said() && s.Line.Empty()
+			s.Quiet = s.Quiet || arrivedDeleted || r.lines.writtenHere(e, s.Line, w.Authors)
 			r.pending.take(e, r.core.Graph()) // a rename may become final in this same commit
 			if author, ok := entrytext.AuthorOf(e, s.Line); ok {
 				w.Authors = append(w.Authors, author)

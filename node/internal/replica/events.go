@@ -12,7 +12,8 @@ import (
 // handleEvents handles the core's events: it reports leader changes, new epochs and forks, and starts recovery from a
 // rollback.
 func (r *Room) handleEvents(events []core.Event) {
-	self, setBack := r.self, false
+	self := r.self
+	rolledBack := false
 	for _, e := range events {
 		v := r.View()
 		at := chat.Event{Room: r.meta.Name, RoomID: r.ID.String(), Term: e.Term, Epoch: e.Epoch}
@@ -31,12 +32,13 @@ func (r *Room) handleEvents(events []core.Event) {
 			r.Log.Error("replicas differ in the final order", "index", e.Index)
 			continue
 		case core.Forked:
-			if setBack && e.Origin == self {
+			if rolledBack && e.Origin == self {
 				// This fork is only the evidence of our own rollback. No member received the other branch
 				// from this node.
 				continue
 			}
-			r.Log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order", "member", v.NameOf(e.Origin), "origin", e.Origin.Tag())
+			r.Log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order",
+				"member", v.NameOf(e.Origin), "origin", e.Origin.Tag())
 			r.Host.Emit(chat.Event{
 				Type:   chat.EventPeer,
 				Room:   at.Room,
@@ -47,7 +49,7 @@ func (r *Room) handleEvents(events []core.Event) {
 			})
 			continue
 		case core.RolledBack:
-			setBack = true
+			rolledBack = true
 			r.handleRollback()
 			continue
 		}

@@ -331,11 +331,16 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 		}
 		m := j.state.meta
 		m.State = string(chat.Joining)
-		m.Name, m.Mode, m.Via, m.Target, m.Reason = cmp.Or(j.pending.name(j.state.core.Graph()), naming.OfRoom(g.Name, j.ID)), g.Mode, via, reply.Heads, ""
+		m.Name = cmp.Or(j.pending.name(j.state.core.Graph()), naming.OfRoom(g.Name, j.ID))
+		m.Mode = g.Mode
+		m.Via = via
+		m.Target = reply.Heads
+		m.Reason = ""
 		if err := j.Host.Store.Commit(ctx, &storage.Write{Room: j.ID, Meta: &m, Keys: reply.Keys}); err != nil {
 			return err
 		}
-		j.state.meta, j.state.pair = m, g.Pair
+		j.state.meta = m
+		j.state.pair = g.Pair
 		for _, k := range reply.Keys {
 			j.lines.AddKey(k)
 		}
@@ -394,7 +399,8 @@ func (j *joining) CheckProgress(now time.Time) {
 	}
 	j.StallAt = time.Time{}
 	if member && len(j.peers) > 0 {
-		j.Log.Warn("joined without some entries that the admitting member named: nobody has them", "via", j.Siblings.NameOf(j.state.meta.Via))
+		admitter := j.Siblings.NameOf(j.state.meta.Via)
+		j.Log.Warn("joined without some entries that the admitting member named: nobody has them", "via", admitter)
 		j.complete()
 		return
 	}
@@ -417,7 +423,9 @@ func (j *joining) isDropped() bool {
 // complete completes the join: it marks the room as joined, drops the preview and announces the local people.
 func (j *joining) complete() {
 	j.wasDropped = false
-	j.state.meta.State, j.state.meta.Target, j.state.meta.Reason = string(chat.Joined), nil, ""
+	j.state.meta.State = string(chat.Joined)
+	j.state.meta.Target = nil
+	j.state.meta.Reason = ""
 	if err := j.saveMeta(); err != nil {
 		j.Log.Warn("could not store that the room is joined", "err", err)
 	}
@@ -436,7 +444,8 @@ func (j *joining) complete() {
 func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 	var runs []ordering.Verified
 	entries := 0
-	_, err := j.Host.Net.Fetch(ctx, via, wire.FetchRequest{Room: j.ID, Newest: PreviewSize}, func(run ordering.Run) error {
+	req := wire.FetchRequest{Room: j.ID, Newest: PreviewSize}
+	_, err := j.Host.Net.Fetch(ctx, via, req, func(run ordering.Run) error {
 		v, err := j.transfers.verify(run)
 		if err != nil {
 			return fmt.Errorf("node: preview: %w", err)
@@ -444,7 +453,8 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 		if entries > PreviewSize+ordering.MaxRunEntries {
 			return errors.New("node: preview: the peer sent too many entries")
 		}
-		runs, entries = append(runs, v), entries+len(run.Entries)
+		runs = append(runs, v)
+		entries += len(run.Entries)
 		return nil
 	})
 	if err != nil {

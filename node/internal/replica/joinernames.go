@@ -42,12 +42,18 @@ func (n *joinerNames) take(e *ordering.Entry, p *ordering.Payload) {
 	if p == nil || !clientid.Newcomer.Marks(e.Kind, e.Client.ID) || len(p.Text) <= digits {
 		return
 	}
-	key := n.key(p.Text[:digits], e.Origin.Device)
+	deviceHex := p.Text[:digits]
+	key := n.key(deviceHex, e.Origin.Device)
 	name := naming.Shown(p.Text[digits:], "")
-	if _, err := hex.DecodeString(p.Text[:digits]); err != nil || name == "" || n.names[key] == nil && len(n.names) >= storage.MaxSettings {
+	if _, err := hex.DecodeString(deviceHex); err != nil || name == "" {
 		return
 	}
-	n.names[key], n.unsaved = []byte(name), append(n.unsaved, key)
+	isNew := n.names[key] == nil
+	if isNew && len(n.names) >= storage.MaxSettings {
+		return
+	}
+	n.names[key] = []byte(name)
+	n.unsaved = append(n.unsaved, key)
 }
 
 // save adds the new names to a commit, and reports whether there are any.

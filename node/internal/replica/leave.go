@@ -33,7 +33,9 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
-		if err := r.WriteAndWait(ctx, append(r.outbox.leftLines(), PlainEntry(ordering.KindLeave, nil, nil))...); err != nil {
+		entries := r.outbox.leftLines()
+		entries = append(entries, PlainEntry(ordering.KindLeave, nil, nil))
+		if err := r.WriteAndWait(ctx, entries...); err != nil {
 			return err
 		}
 		if err := r.handOver(ctx, func() bool { return alone || !r.core.HasSeat(r.Host.Device) }); err != nil {
@@ -47,21 +49,31 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.leaving.finish(ctx); err != nil {
 			return err
 		}
-		r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", reason
+		r.markLeft(reason)
 		err := r.saveMeta()
 		r.views.publish()
 		return err
 	})
 }
 
+// markLeft sets the room's state to left and discards its invite. The caller saves the change.
+func (r *Room) markLeft(reason string) {
+	r.meta.State = roomview.StateLeft
+	r.meta.Invite = ""
+	r.meta.Reason = reason
+}
+
 // learnDeparture marks the room as left if e is a Leave entry that this device wrote after its backup, and reports
 // whether it did. If a member shares the room, the device may have returned since, and fetches the missing entries.
 func (r *Room) learnDeparture(e *ordering.Entry) bool {
 	isOwnLeave := e.Kind == ordering.KindLeave && e.Room == r.ID && e.Origin.Device == r.Host.Device
-	if !isOwnLeave || r.meta.State != string(chat.Joined) || len(r.peers) > 0 || r.core.Graph().HoldsRef(e.Ref()) {
+	if !isOwnLeave || r.meta.State != string(chat.Joined) {
 		return false
 	}
-	r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", ""
+	if len(r.peers) > 0 || r.core.Graph().HoldsRef(e.Ref()) {
+		return false
+	}
+	r.markLeft("")
 	if err := r.saveMeta(); err != nil { // a member sends the entry again after the next start
 		r.Log.Warn("could not store that this device has left", "err", err)
 	}
@@ -86,10 +98,14 @@ func (r *Room) MarkTold(ctx context.Context) error {
 // finishResign marks the room as left if the node stopped during Resign, after it had written the Leave entry.
 func (r *Room) finishResign() {
 	g := r.core.Graph()
-	if r.meta.State != string(chat.Joined) || r.Host.Mailbox || !g.EverWent(r.Host.Device) || r.keepsRoom() || r.isRemoved() {
+	if r.meta.State != string(chat.Joined) || r.Host.Mailbox {
 		return
 	}
-	r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", ""
+	hasLeft := g.EverWent(r.Host.Device) && !r.keepsRoom() && !r.isRemoved()
+	if !hasLeft {
+		return
+	}
+	r.markLeft("")
 	if g.MemberCount() > 0 { // it is unknown whether a member received the entry
 		r.meta.Reason = roomview.ReasonUntold
 	}

@@ -154,7 +154,8 @@ func (ls *lines) answeredFrom(ctx context.Context, w *storage.Write) (from strin
 		if replies > maxAnswered {
 			return chat.BeforeAll
 		}
-		if row, err := ls.Host.Store.Find(ctx, ls.ID, ordering.OriginTag(x.Line.ReplyTo.Origin), x.Line.ReplyTo.Seq); err == nil {
+		target := x.Line.ReplyTo
+		if row, err := ls.Host.Store.Find(ctx, ls.ID, ordering.OriginTag(target.Origin), target.Seq); err == nil {
 			from = chat.FirstOf(from, hex.EncodeToString(row.Place()))
 		}
 	}
@@ -165,10 +166,14 @@ func (ls *lines) answeredFrom(ctx context.Context, w *storage.Write) (from strin
 // removal readable.
 func (ls *lines) dismissed(w *storage.Write, phones *roomview.Phones) (gone []storage.Author) {
 	for i, x := range w.Entries {
-		if d, is := x.Entry.Dismissal(); is && ls.state.pair == (ordering.Pair{}) {
-			if a, may := phones.Dismissed(d, x.Entry.Origin.Device, ls.state.core.Graph().ByAdministrator(x.Entry.Ref()), ls.Authors); may {
-				gone, w.Entries[i].Line = append(gone, a), entrytext.PlainLine(x.Entry)
-			}
+		dismissal, ok := x.Entry.Dismissal()
+		if !ok || ls.state.pair != (ordering.Pair{}) {
+			continue
+		}
+		byAdmin := ls.state.core.Graph().ByAdministrator(x.Entry.Ref())
+		if author, allowed := phones.Dismissed(dismissal, x.Entry.Origin.Device, byAdmin, ls.Authors); allowed {
+			gone = append(gone, author)
+			w.Entries[i].Line = entrytext.PlainLine(x.Entry)
 		}
 	}
 	return gone
@@ -253,10 +258,14 @@ func (ls *lines) quiet(e *ordering.Entry) bool {
 // has no person of its own. All such users share one unread count. pending has the authors of earlier lines
 // in the same commit, in which the person may have just joined.
 func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []storage.Author) bool {
-	if l == nil || l.Bot || e.Client == nil || e.Origin.Device != ls.Host.Device || ls.People.Chosen() != "" {
+	byHuman := l != nil && !l.Bot && e.Client != nil
+	if !byHuman || e.Origin.Device != ls.Host.Device || ls.People.Chosen() != "" {
 		return false
 	}
-	return ls.Authors.IsOwnDevice(ls.Host.Device, e.Client.Key) || slices.ContainsFunc(pending, func(a storage.Author) bool {
+	if ls.Authors.IsOwnDevice(ls.Host.Device, e.Client.Key) {
+		return true
+	}
+	return slices.ContainsFunc(pending, func(a storage.Author) bool {
 		return a.Device == ls.Host.Device && a.Person == e.Client.Key && a.Marks&storage.AuthorAtHome != 0
 	})
 }

@@ -83,6 +83,7 @@ func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, s roomv
 func (r *Room) SetFull(ctx context.Context, full bool) error {
 	return r.calls.post(ctx, func() {
 		r.transfers.full = full
-		r.core.Health(r.Host.Now(), r.Host.DiskOK() && !(full && len(r.core.Order().Voters) > 1), r.Host.Draining.Load())
+		yields := full && len(r.core.Order().Voters) > 1
+		r.core.Health(r.Host.Now(), r.Host.DiskOK() && !yields, r.Host.Draining.Load())
 	})
 }

@@ -140,7 +140,12 @@ func (r *Room) RecordRefusal(ctx context.Context, c Joiner, by ordering.DeviceKe
 func (q *requests) prune(now time.Time) {
 	g := q.state.core.Graph()
 	maps.DeleteFunc(q.List, func(d ordering.DeviceKey, x request) bool {
-		return now.Sub(x.asked) > RequestTTL || g.IsMember(d) || !g.HasRule(ordering.Ask) || g.CheckInvite(x.Invite, q.state.self.Device, d, 0) != ""
+		expired := now.Sub(x.asked) > RequestTTL
+		if expired || g.IsMember(d) || !g.HasRule(ordering.Ask) {
+			return true
+		}
+		problem := g.CheckInvite(x.Invite, q.state.self.Device, d, 0)
+		return problem != ""
 	})
 }
 
@@ -195,7 +200,8 @@ func (r *Room) Accept(ctx context.Context, who string) error {
 	}
 	reply, err := await(ctx, r.calls, answer)
 	if err == nil && reply.Refused != "" {
-		return chat.Errorf(chat.CodeForbidden, "%s could not be let in.", x.name()).WithHint("Make a new invite: tertulia invite")
+		return chat.Errorf(chat.CodeForbidden, "%s could not be let in.", x.name()).
+			WithHint("Make a new invite: tertulia invite")
 	}
 	return err
 }
@@ -232,9 +238,11 @@ func (r *Room) requestOf(ctx context.Context, who string) (x request, err error)
 	case err != nil:
 		return x, err
 	case len(found) == 0:
-		return x, chat.Errorf(chat.CodeNotFound, "Nobody called %q asks to join %s.", who, v.Meta.Name).WithHint("`tertulia members requests` lists who does.")
+		return x, chat.Errorf(chat.CodeNotFound, "Nobody called %q asks to join %s.", who, v.Meta.Name).
+			WithHint("`tertulia members requests` lists who does.")
 	case len(found) > 1:
-		return x, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found), who).WithHint("Name one by its peer id: `tertulia members requests --json`.")
+		return x, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found), who).
+			WithHint("Name one by its peer id: `tertulia members requests --json`.")
 	}
 	return found[0], nil
 }

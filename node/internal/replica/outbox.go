@@ -62,7 +62,11 @@ type PendingEntry struct {
 }
 
 // PlainEntry returns a pending entry with an unencrypted body.
-func PlainEntry(kind ordering.Kind, body []byte, reply func(ref ordering.Ref, duplicate bool, err error)) *PendingEntry {
+func PlainEntry(
+	kind ordering.Kind,
+	body []byte,
+	reply func(ref ordering.Ref, duplicate bool, err error),
+) *PendingEntry {
 	return &PendingEntry{Draft: core.Draft{Kind: kind, Body: body}, Reply: reply}
 }
 
@@ -139,19 +143,23 @@ func (r *Room) WhyClosed(ctx context.Context) error { return r.calls.do(ctx, r.o
 
 // closed returns an error that explains why this device cannot post to the room.
 func (o *outbox) closed() error {
+	name := o.state.meta.Name
 	switch g := o.state.core.Graph(); {
 	case o.View().Room.Waiting.Unlinked:
 		return ErrUnlinked
 	case o.state.isRemoved() && o.state.meta.State != string(chat.Joining):
 		v := o.View()
-		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.state.removedBy()), o.state.meta.Name).
+		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.state.removedBy()), name).
 			WithHint("Only an administrator can let you in again: ask %s for a new invite.", strings.Join(v.Admins(), " or "))
 	case o.state.meta.Reason == roomview.ReasonMerging || o.state.meta.Reason == roomview.ReasonMerged:
-		return chat.Errorf(chat.CodeBusy, "Two conversations with %s have just become one.", o.state.meta.Name).WithHint("Send again.")
-	case o.state.meta.State == roomview.StateLeft || g.MemberCount() > 0 && o.state.meta.State == string(chat.Joined):
-		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", o.state.meta.Name).WithHint("Ask an administrator for a new invite.")
+		return chat.Errorf(chat.CodeBusy, "Two conversations with %s have just become one.", name).
+			WithHint("Send again.")
+	case o.state.meta.State == roomview.StateLeft, g.MemberCount() > 0 && o.state.meta.State == string(chat.Joined):
+		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", name).
+			WithHint("Ask an administrator for a new invite.")
 	}
-	return chat.Errorf(chat.CodeBusy, "%s is still being joined.", o.state.meta.Name).WithHint("Wait until its history is here, then try again.")
+	return chat.Errorf(chat.CodeBusy, "%s is still being joined.", name).
+		WithHint("Wait until its history is here, then try again.")
 }
 
 // repeats holds the content hash for a client id, and the later entries of the same batch that duplicate it.
@@ -206,12 +214,17 @@ func (o *outbox) repeated(s *PendingEntry, pending map[string]*repeats) bool {
 // writeRun writes as many of says as fit in one run, at least one, encrypting them with key. It returns the
 // rest.
 func (o *outbox) writeRun(says []*PendingEntry, key ordering.RoomKey) []*PendingEntry {
+	const (
+		maxDepsBytes = ordering.MaxDeps * (ordering.OriginSize + 8 + ordering.HashSize)
+		// entryOverhead estimates the bytes of an entry's header and of its share of the run's dependencies.
+		entryOverhead = 512 + maxDepsBytes/ordering.MaxRunEntries
+	)
 	seq := o.state.core.NextSeq()
 	drafts := make([]core.Draft, 0, min(len(says), ordering.MaxRunEntries))
 	size, n := 0, 0
 	for ; n < len(says) && n < ordering.MaxRunEntries; n++ {
 		s := says[n]
-		size += len(s.Payload) + len(s.Body) + 512 + ordering.MaxDeps*(ordering.OriginSize+8+ordering.HashSize)/ordering.MaxRunEntries
+		size += len(s.Payload) + len(s.Body) + entryOverhead
 		alone := !s.Kind.Encrypted()
 		if n > 0 && (size > runBudget || alone) {
 			break
@@ -236,7 +249,8 @@ func (o *outbox) writeRun(says []*PendingEntry, key ordering.RoomKey) []*Pending
 	if err != nil {
 		err = fmt.Errorf("node: say: %w", err)
 		if errors.Is(err, core.ErrSetBack) {
-			err = chat.Errorf(chat.CodeBusy, "This data directory is an older copy: %s is about to be fetched anew.", o.state.meta.Name).WithHint("Send again in a moment.")
+			err = chat.Errorf(chat.CodeBusy, "This data directory is an older copy: %s is about to be fetched anew.", o.state.meta.Name).
+				WithHint("Send again in a moment.")
 		}
 		for _, s := range said {
 			s.Reply(ordering.Ref{}, false, err)

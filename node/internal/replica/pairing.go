@@ -11,16 +11,20 @@ import (
 
 // notifyPairChange signals when a private room's members or waiting reason changed between old and v, and emits an
 // event for a new conversation request.
-func (vs *views) notifyPairChange(old, v *roomview.View, members bool) {
+func (vs *views) notifyPairChange(old, v *roomview.View, membersChanged bool) {
 	if old != nil && v.Pair.Agreed && !old.Pair.Agreed {
 		vs.onAgreed()
 	}
-	now := v.Room.Waiting.Reason
-	if !v.Private() || old == nil || !members && old.Room.Waiting.Reason == now {
+	if !v.Private() || old == nil {
+		return
+	}
+	reason := v.Room.Waiting.Reason
+	reasonChanged := reason != old.Room.Waiting.Reason
+	if !membersChanged && !reasonChanged {
 		return
 	}
 	vs.Directs.Wake()
-	if now == chat.WaitRequest && old.Room.Waiting.Reason != now {
+	if reasonChanged && reason == chat.WaitRequest {
 		vs.Host.Emit(chat.Event{
 			Type:     chat.EventRequest,
 			Room:     v.Room.Name,
@@ -58,10 +62,12 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 		Began:  true,
 		Linked: vs.People.Linked.Has,
 	}
-	if _, asked := vs.People.KeyOf(p.Other); p.Own == p.Other {
+	_, isRecipientLocal := vs.People.KeyOf(p.Other)
+	if p.Own == p.Other {
 		p.Kind = chat.Notes
-	} else if asked && vs.state.core.Graph().Creator().Device != v.Origin.Device {
-		p.Own, p.Other, p.Began = p.Other, p.Own, false
+	} else if isRecipientLocal && vs.state.core.Graph().Creator().Device != v.Origin.Device {
+		p.Own, p.Other = p.Other, p.Own
+		p.Began = false
 	}
 	p.Blocked = vs.People.Blocks.Has(p.Other)
 	p.Agreed = p.Began || v.Authors.Joined(p.Own) || vs.Directs.Trusts(p.Own, p.Other)

@@ -82,7 +82,9 @@ func (w *pendingChanges) name(g *dag.Graph) string {
 	if w.state.pair != (ordering.Pair{}) { // each side of a private room has its own name for it
 		return w.state.meta.Name
 	}
-	overruled, name, last := g.Overruled(), w.first, uint64(0)
+	overruled := g.Overruled()
+	name := w.first
+	var last uint64 // the index of the rename that set name
 	for id, t := range w.titles {
 		if t.index > last && !slices.Contains(overruled, id) {
 			name, last = t.name, t.index

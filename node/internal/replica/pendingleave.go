@@ -52,7 +52,12 @@ func (p *pendingLeave) load(ctx context.Context) error {
 }
 
 // commit makes a leave pending, in one transaction with the changes in w. write is the method of the store that applies w.
-func (p *pendingLeave) commit(ctx context.Context, kind leaveKind, w *storage.Write, write func(context.Context, *storage.Write) error) error {
+func (p *pendingLeave) commit(
+	ctx context.Context,
+	kind leaveKind,
+	w *storage.Write,
+	write func(context.Context, *storage.Write) error,
+) error {
 	put := map[string][]byte{p.setting(): {byte(kind)}}
 	maps.Copy(put, w.Put)
 	w.Put = put
@@ -133,7 +138,8 @@ func (r *Room) resumeDelayedLeave() {
 	}
 	meta := r.meta
 	meta.State, meta.Reason = string(chat.Joined), ""
-	if err := r.leaving.commit(r.ctx, leaveHidden, &storage.Write{Room: r.ID, Meta: &meta}, r.Host.Store.Commit); err != nil {
+	w := &storage.Write{Room: r.ID, Meta: &meta}
+	if err := r.leaving.commit(r.ctx, leaveHidden, w, r.Host.Store.Commit); err != nil {
 		r.Log.Warn("could not go on leaving the room", "err", err) // the next flush tries again
 		return
 	}
@@ -143,7 +149,10 @@ func (r *Room) resumeDelayedLeave() {
 
 // leftOnCopy reports whether this device has written its Leave entry on a restored disk, and no member has it.
 func (r *Room) leftOnCopy() bool {
-	hasLeft := !r.Host.Mailbox && r.core.Graph().EverWent(r.Host.Device) && !r.isMember() && !r.isRemoved()
+	if r.Host.Mailbox {
+		return false
+	}
+	hasLeft := r.core.Graph().EverWent(r.Host.Device) && !r.isMember() && !r.isRemoved()
 	isUntold := r.meta.State == string(chat.Joined) || r.meta.Reason == roomview.ReasonUntold
 	return hasLeft && isUntold && r.IsHeir(r.ctx)
 }

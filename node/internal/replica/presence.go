@@ -49,7 +49,9 @@ func (p *presence) load(ctx context.Context) error {
 	for _, k := range kept {
 		p.Receive(time.Time{}, p.Host.Device, k, counts)
 	}
-	p.Unkept, p.Due, p.durable = nil, time.Time{}, p.Readers(p.lines.Authors, p.admittedAt)
+	p.Unkept = nil
+	p.Due = time.Time{}
+	p.durable = p.Readers(p.lines.Authors, p.admittedAt)
 	return err
 }
 
@@ -77,11 +79,14 @@ func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
 		if r.Order != 0 && (r.UpTo > final || r.Order != p.orderTag(r.UpTo)) {
 			return false
 		}
+		if r.Device == p.Host.Device {
+			return true
+		}
 		known := p.lines.Phones.Find(r.Person) != nil
 		if !known {
 			_, known = p.lines.Authors.NameOf(r.Device, r.Person)
 		}
-		return r.Device == p.Host.Device || known && r.UpTo <= final && p.state.core.Graph().IsMember(r.Device)
+		return known && r.UpTo <= final && p.state.core.Graph().IsMember(r.Device)
 	}
 }
 
@@ -118,10 +123,7 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 		p.Host.Count(ordering.NotMember)
 		return
 	}
-	typing := m.Typing
-	if !v.Member[d] || p.People.Linked.Has(d) && !m.Phones || typing != nil && p.People.Blocks.Has(typing.Person) {
-		typing = nil
-	}
+	typing := p.typingToShow(v, d, m)
 	var good []ordering.Receipt
 	for _, x := range m.Receipts {
 		switch {
@@ -138,7 +140,8 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 		return
 	}
 	p.calls.tryPost(func() {
-		now, counts := p.Host.Now(), p.receiptFilter(p.state.core.Order().FinalIndex)
+		now := p.Host.Now()
+		counts := p.receiptFilter(p.state.core.Order().FinalIndex)
 		for _, x := range good {
 			// An unknown phone user's receipt would take up a waiting slot meant for a member's.
 			if !m.Phones || p.lines.Phones.Find(x.Person) != nil {
@@ -156,6 +159,18 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 	})
 }
 
+// typingToShow returns the typing indicator that the peer d sent in m, or nil if there is none to show.
+func (p *presence) typingToShow(v *roomview.View, d ordering.DeviceKey, m *ordering.Ephemeral) *ordering.Typing {
+	if m.Typing == nil || !v.Member[d] {
+		return nil
+	}
+	isOwnPerson := p.People.Linked.Has(d) && !m.Phones
+	if isOwnPerson || p.People.Blocks.Has(m.Typing.Person) {
+		return nil
+	}
+	return m.Typing
+}
+
 // SendDue expires typing indicators and, when due, persists new receipts and sends them to the connected
 // members.
 func (p *presence) SendDue(now time.Time) {
@@ -167,11 +182,13 @@ func (p *presence) SendDue(now time.Time) {
 	if p.Due.IsZero() || now.Before(p.Due) {
 		return
 	}
-	p.Due, p.Last = time.Time{}, now
+	p.Due = time.Time{}
+	p.Last = now
 	p.applyRemoteReads()
 	p.noteOwn(now)
 	if len(p.Unkept) > 0 {
-		if err := p.Host.Store.Commit(context.WithoutCancel(p.state.ctx), &storage.Write{Room: p.ID, Read: p.Unkept}); err != nil {
+		w := &storage.Write{Room: p.ID, Read: p.Unkept}
+		if err := p.Host.Store.Commit(context.WithoutCancel(p.state.ctx), w); err != nil {
 			p.Log.Warn("could not keep how far was read", "err", err)
 			p.Schedule(now)
 			return

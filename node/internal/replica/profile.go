@@ -26,7 +26,8 @@ type profileField struct {
 
 // changesProfile reports whether w may change the room's profile.
 func changesProfile(w *storage.Write) bool {
-	return len(w.Opened) > 0 || w.Install != nil || slices.ContainsFunc(w.Entries, func(x storage.Entry) bool { return isOfProfile(x.Entry) })
+	setsProfile := func(x storage.Entry) bool { return isOfProfile(x.Entry) }
+	return len(w.Opened) > 0 || w.Install != nil || slices.ContainsFunc(w.Entries, setsProfile)
 }
 
 func isOfProfile(e *ordering.Entry) bool {
@@ -40,7 +41,8 @@ func (ls *lines) showsProfileChange(e *ordering.Entry) bool {
 
 // loadProfile reads the lines that may determine the room's profile.
 func (ls *lines) loadProfile(ctx context.Context) (err error) {
-	for name, f := range map[string]*profileField{chat.RoomDescription: &ls.description, chat.RoomPicture: &ls.picture} {
+	fields := map[string]*profileField{chat.RoomDescription: &ls.description, chat.RoomPicture: &ls.picture}
+	for name, f := range fields {
 		f.lines, err = ls.Host.Store.RoomProfileLines(ctx, ls.ID, name)
 		if err != nil {
 			return err

@@ -14,13 +14,18 @@ import (
 func (r *Room) noteDeletions(w *storage.Write) {
 	deletes := func(e storage.Entry) bool {
 		k := e.Entry.Kind
-		return k == ordering.LineEdited || k == ordering.LineDeleted || k == ordering.LineDecision && e.Line.Changes
+		if k == ordering.LineDecision {
+			return e.Line.Changes
+		}
+		return k == ordering.LineEdited || k == ordering.LineDeleted
 	}
 	fresh := len(w.Opened) > 0 || slices.ContainsFunc(w.Entries, deletes)
 	if fresh {
 		r.Deletes.Add(1)
 	}
-	if r.Deletes.Load() > r.Erased.Load() && (fresh || len(w.Finals) > 0 || w.Install != nil) {
+	erasureOutstanding := r.Deletes.Load() > r.Erased.Load()
+	finalizes := len(w.Finals) > 0 || w.Install != nil
+	if erasureOutstanding && (fresh || finalizes) {
 		r.OnDeletion()
 	}
 }

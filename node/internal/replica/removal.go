@@ -18,7 +18,8 @@ import (
 
 // Expel removes a device from the room and waits until the removal is durable.
 func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title string) error {
-	removal, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
+	decision := ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}
+	removal, err := r.AdminEntry(ctx, decision, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
 	if err != nil {
 		return err
 	}
@@ -81,7 +82,8 @@ func (s *strangers) pushRemoval(removal ordering.Ref, to ordering.DeviceKey) {
 // pushEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
 // disk, the next connection retries.
 func (s *strangers) pushEntry(at ordering.Ref, to ...ordering.DeviceKey) {
-	for run, err := range s.Host.Store.Runs(s.state.ctx, s.ID, []ordering.Want{{Origin: at.Origin, After: at.Seq - 1}}, 1) {
+	wants := []ordering.Want{{Origin: at.Origin, After: at.Seq - 1}}
+	for run, err := range s.Host.Store.Runs(s.state.ctx, s.ID, wants, 1) {
 		if err != nil || run.First().Ref() != at {
 			return
 		}
@@ -147,7 +149,9 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 	if s.state.meta.State != string(chat.Joined) || s.state.core.Graph().HoldsRef(v.Run().First().Ref()) {
 		return false
 	}
-	if err := s.Host.Store.Commit(context.WithoutCancel(s.state.ctx), &storage.Write{Room: s.ID, Put: map[string][]byte{host.SettingRemoval + s.ID.String(): v.Run().Bytes()}}); err != nil {
+	put := map[string][]byte{host.SettingRemoval + s.ID.String(): v.Run().Bytes()}
+	w := &storage.Write{Room: s.ID, Put: put}
+	if err := s.Host.Store.Commit(context.WithoutCancel(s.state.ctx), w); err != nil {
 		s.Log.Warn("could not store that this device was removed", "err", err)
 		return false
 	}
@@ -176,7 +180,8 @@ func (j *joining) rejoinWithSpare() {
 		return
 	}
 	j.spare = invite.Link{}
-	if j.state.core.Graph().CheckInvite(l.PublicKey(), j.state.self.Device, j.state.self.Device, 0) != dag.UnknownInvite {
+	self := j.state.self.Device
+	if j.state.core.Graph().CheckInvite(l.PublicKey(), self, self, 0) != dag.UnknownInvite {
 		return
 	}
 	if err := j.joinWith(l); err != nil {
@@ -187,7 +192,8 @@ func (j *joining) rejoinWithSpare() {
 // emitRemoved emits an event if this device has been removed since the view old.
 func (vs *views) emitRemoved(old *roomview.View) {
 	v := vs.view.Load()
-	if old == nil || old.Removed || !v.Removed || v.Meta.State != string(chat.Joined) {
+	newlyRemoved := old != nil && !old.Removed && v.Removed
+	if !newlyRemoved || v.Meta.State != string(chat.Joined) {
 		return
 	}
 	vs.Host.Emit(chat.Event{

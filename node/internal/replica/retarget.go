@@ -49,7 +49,11 @@ func (l *orphans) locate(ctx context.Context, aside ordering.RoomID, id ordering
 
 // retargeted returns a copy of e that refers to target. If that is impossible, it returns nil, except for a reply:
 // that loses its quote if the target is lost, and stays unchanged if its author's key is not here.
-func (l *orphans) retargeted(ctx context.Context, e *ordering.Entry, unchanged *PendingEntry, target *storage.Row,
+func (l *orphans) retargeted(
+	ctx context.Context,
+	e *ordering.Entry,
+	unchanged *PendingEntry,
+	target *storage.Row,
 ) (*PendingEntry, error) {
 	key, p, ok := l.openOwn(e)
 	switch {
@@ -67,7 +71,8 @@ func (l *orphans) retargeted(ctx context.Context, e *ordering.Entry, unchanged *
 		}
 		p.Releases = []ordering.Release{ordering.SignRelease(key, l.ID, target.ClientKey, target.ClientHash)}
 		for _, c := range changes {
-			if c.Kind == ordering.LineEdited && c.ClientKey == target.ClientKey && len(p.Releases) < ordering.MaxReleases {
+			isAuthorsEdit := c.Kind == ordering.LineEdited && c.ClientKey == target.ClientKey
+			if isAuthorsEdit && len(p.Releases) < ordering.MaxReleases {
 				p.Releases = append(p.Releases, ordering.SignRelease(key, l.ID, c.ClientKey, c.ClientHash))
 			}
 		}

@@ -44,15 +44,20 @@ func (r *Room) handleRollback() {
 	defer r.Host.Renewing.Unlock()
 	instance := *r.Host.Instance.Load()
 	put := make(map[string][]byte)
-	drawn := r.self.Instance == instance || r.Host.HasDeleted(r.ctx, r.ID) // the current instance id was already used in this room
-	if drawn {
+	// An instance id that was already used in this room cannot be used again.
+	needsNewInstance := r.self.Instance == instance || r.Host.HasDeleted(r.ctx, r.ID)
+	if needsNewInstance {
 		rand.Read(instance[:])
 		put[host.SettingInstance] = instance[:]
 		r.Siblings.KeepAlone(put)
 	}
 	put[host.SettingKept+r.ID.String()] = nil
 	m := r.meta
-	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.refetchLink()
+	m.State = string(chat.Joining)
+	m.Reason = string(chat.WaitRestored)
+	m.Via = ordering.DeviceKey{}
+	m.Target = nil
+	m.Invite = r.refetchLink()
 	if r.Host.Mailbox { // a mailbox does not join; members introduce themselves to it
 		m = r.meta
 	}
@@ -66,10 +71,13 @@ func (r *Room) handleRollback() {
 	}
 	r.Log.Info("downloading the room again from its members, as is normal after a backup is restored or a room is recovered",
 		"was", r.self.Tag(), "is", ordering.Origin{Device: r.self.Device, Instance: instance}.Tag())
-	r.meta, r.joining.StallAt, r.keys.RekeyAt, r.lines.changedFrom = m, time.Time{}, time.Time{}, chat.BeforeAll
+	r.meta = m
+	r.joining.StallAt = time.Time{}
+	r.keys.RekeyAt = time.Time{}
+	r.lines.changedFrom = chat.BeforeAll
 	r.separation.Forget()
 	r.presence.forgetOrder()
-	if drawn {
+	if needsNewInstance {
 		r.Host.Instance.Store(&instance)
 		r.Siblings.RenewOthers(r)
 	}
@@ -159,11 +167,13 @@ func (r *Room) refetchLink() string {
 	}
 	for _, d := range ask {
 		known := d == r.self.Device || slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == d })
-		if addrs := host.InviteAddrs(r.Host.Net.AddrsOf(d)); !known && len(addrs) > 0 && len(l.Peers) < invite.MaxPeers {
+		addrs := host.InviteAddrs(r.Host.Net.AddrsOf(d))
+		if !known && len(addrs) > 0 && len(l.Peers) < invite.MaxPeers {
 			l.Peers = append(l.Peers, invite.Peer{Device: d, Addrs: addrs})
 		}
 	}
-	if old, _ := invite.Parse(r.meta.Invite, time.Time{}); len(l.Peers) == 0 {
+	if len(l.Peers) == 0 {
+		old, _ := invite.Parse(r.meta.Invite, time.Time{})
 		l.Peers = old.Peers
 	}
 	return l.String()

@@ -378,13 +378,28 @@ func (r *Room) drain() {
 	}
 }
 
+// deadline returns the earliest time at which a part of the room has work due, or the zero time if none has.
+// A broken room waits only for its next probe of the disk.
 func (r *Room) deadline() time.Time {
 	if r.broken {
 		return r.probeAt
 	}
 	next := r.core.Deadline()
-	for _, t := range []time.Time{r.keys.RekeyAt, r.lines.keysDue(), r.joining.StallAt, r.joining.Looks.Next, r.presence.Deadline(), r.separation.Due(), r.separation.saveAt, r.delivered.saveAt} {
-		if !t.IsZero() && (next.IsZero() || t.Before(next)) {
+	deadlines := []time.Time{
+		r.keys.RekeyAt,
+		r.lines.keysDue(),
+		r.joining.StallAt,
+		r.joining.Looks.Next,
+		r.presence.Deadline(),
+		r.separation.Due(),
+		r.separation.saveAt,
+		r.delivered.saveAt,
+	}
+	for _, t := range deadlines {
+		if t.IsZero() { // not scheduled
+			continue
+		}
+		if next.IsZero() || t.Before(next) {
 			next = t
 		}
 	}

@@ -94,7 +94,8 @@ func (ks *keys) Current() (ordering.RoomKey, bool) {
 // leaked reports whether a non-member may hold the key of g: the grant precedes the latest departure, or
 // names a device that is not a member.
 func (ks *keys) leaked(g KeyGrant) bool {
-	return g.At.Compare(ks.gone) < 0 || slices.ContainsFunc(g.To, func(d ordering.DeviceKey) bool { return !ks.state.core.Graph().IsMember(d) })
+	isNonMember := func(d ordering.DeviceKey) bool { return !ks.state.core.Graph().IsMember(d) }
+	return g.At.Compare(ks.gone) < 0 || slices.ContainsFunc(g.To, isNonMember)
 }
 
 // hasFormerMember reports whether the room has a former member, which still holds the room's first key.
@@ -136,7 +137,9 @@ func (ks *keys) needsRotation() bool {
 // scheduleRekey sets RekeyAt if a key rotation or a repeated grant is needed. The delay grows with this device's rank
 // among the connected members, so the first acts soon and the others are fallbacks.
 func (ks *keys) scheduleRekey(now time.Time) {
-	if !ks.state.isMember() || ks.state.meta.State != string(chat.Joined) || !ks.needsRotation() && len(ks.ungranted()) == 0 {
+	mayGrant := ks.state.isMember() && ks.state.meta.State == string(chat.Joined)
+	shouldGrant := mayGrant && (ks.needsRotation() || len(ks.ungranted()) > 0)
+	if !shouldGrant {
 		ks.RekeyAt = time.Time{}
 		return
 	}
@@ -163,7 +166,9 @@ func (o *outbox) rekey() (key ordering.RoomKey, err error) {
 	key = roomkey.New()
 	g, err := roomkey.Grant(key, devices)
 	if err == nil {
-		o.writeRun([]*PendingEntry{PlainEntry(ordering.KindKey, g.Encode(), func(_ ordering.Ref, _ bool, failed error) { err = failed })}, key)
+		recordError := func(_ ordering.Ref, _ bool, failed error) { err = failed }
+		grant := PlainEntry(ordering.KindKey, g.Encode(), recordError)
+		o.writeRun([]*PendingEntry{grant}, key)
 	}
 	if err != nil {
 		o.Log.Warn("could not make a room key", "err", err)

@@ -51,7 +51,8 @@ func (s *separation) saveIfDue(now time.Time) {
 func (s *separation) save() {
 	s.saveAt = time.Time{}
 	maps.DeleteFunc(s.Away, func(d ordering.DeviceKey, _ time.Time) bool { return !s.state.core.Graph().IsMember(d) })
-	if err := s.Host.Store.Put(context.WithoutCancel(s.state.ctx), host.SettingSeams+s.ID.String(), s.Encode()); err != nil {
+	setting := host.SettingSeams + s.ID.String()
+	if err := s.Host.Store.Put(context.WithoutCancel(s.state.ctx), setting, s.Encode()); err != nil {
 		s.Log.Debug("could not keep who was away", "err", err)
 	}
 }

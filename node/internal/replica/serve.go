@@ -16,7 +16,12 @@ const (
 )
 
 // ServeFetch sends a member the requested runs. It reads only from disk, so everything sent is durable.
-func (r *Room) ServeFetch(ctx context.Context, d ordering.DeviceKey, req wire.FetchRequest, send func(ordering.Run) error) (more bool, err error) {
+func (r *Room) ServeFetch(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	req wire.FetchRequest,
+	send func(ordering.Run) error,
+) (more bool, err error) {
 	if req.Newest > 0 && len(r.View().Timers) > 0 {
 		return false, nil // a preview could show expired messages
 	}
@@ -46,7 +51,12 @@ func (r *Room) ServeFetch(ctx context.Context, d ordering.DeviceKey, req wire.Fe
 }
 
 // ServeFinals sends a member the final list after req.After, read from disk.
-func (r *Room) ServeFinals(ctx context.Context, d ordering.DeviceKey, req wire.FinalsRequest, send func(first uint64, part []ordering.Listed) error) error {
+func (r *Room) ServeFinals(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	req wire.FinalsRequest,
+	send func(first uint64, part []ordering.Listed) error,
+) error {
 	for after := req.After; ; {
 		part, err := r.Host.Store.Listed(ctx, req.Room, after, storage.MaxListed)
 		if err == nil {

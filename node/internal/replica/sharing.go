@@ -74,7 +74,11 @@ func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 	if sh.View().Bars(d) {
 		return false
 	}
-	return sh.state.core.Graph().Keeps(d) || sh.state.core.HasSeat(d) || sh.strangers.HasVoucher(d) || sh.state.meta.State == string(chat.Joining) && sh.state.meta.Via == d
+	if sh.state.core.Graph().Keeps(d) || sh.state.core.HasSeat(d) || sh.strangers.HasVoucher(d) {
+		return true
+	}
+	// During a join, the graph may not list the admitting member yet.
+	return sh.state.meta.State == string(chat.Joining) && sh.state.meta.Via == d
 }
 
 // transfers performs the core's sends, its fetches from peers and its reads from the local disk.
@@ -139,7 +143,8 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			r.joining.showEarly(v)
 		}
 		o := &r.View().Order
-		r.awaitsRecord = err == nil && o.Mode == ordering.Leader && o.Leader != r.self && slices.Contains(o.Voters, r.self)
+		isFollower := o.Mode == ordering.Leader && o.Leader != r.self
+		r.awaitsRecord = err == nil && isFollower && slices.Contains(o.Voters, r.self)
 	})
 }
 
@@ -248,7 +253,8 @@ func (c *runVerifier) End() error {
 func (t *transfers) fetchFinals(f core.FetchFinals) {
 	t.Host.Go(func(whole context.Context) {
 		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
-		err := t.Host.Net.Finals(ctx, f.From, wire.FinalsRequest{Room: t.ID, After: f.After}, func(first uint64, part []ordering.Listed) error {
+		req := wire.FinalsRequest{Room: t.ID, After: f.After}
+		err := t.Host.Net.Finals(ctx, f.From, req, func(first uint64, part []ordering.Listed) error {
 			return t.calls.post(ctx, func() {
 				if !t.state.broken {
 					t.state.core.FinalsPulled(t.Host.Now(), f.From, first, part)
@@ -332,7 +338,11 @@ func (r *Room) HandleMessage(d ordering.DeviceKey, m ordering.Message) {
 		r.presence.HandleEphemeral(d, m)
 	case *ordering.Digest, *ordering.Have, *ordering.Relay, ordering.Signal:
 		r.calls.tryPost(func() {
-			if _, records := m.(*ordering.Raft); r.broken || records && r.transfers.full && !r.core.HasSeat(r.Host.Device) {
+			if r.broken {
+				return
+			}
+			_, isRaft := m.(*ordering.Raft)
+			if isRaft && r.transfers.full && !r.core.HasSeat(r.Host.Device) {
 				return
 			}
 			r.sharing.reconcileFor(d)

@@ -107,7 +107,10 @@ type voucher struct {
 
 // vouch provisionally accepts device on the evidence of v, and reports whether it did.
 func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
-	if s.state.broken || s.state.meta.State != string(chat.Joined) || len(s.Vouched) >= maxVouched || !s.isNewAdmission(device, v) {
+	if s.state.broken || s.state.meta.State != string(chat.Joined) {
+		return false
+	}
+	if len(s.Vouched) >= maxVouched || !s.isNewAdmission(device, v) {
 		return false
 	}
 	s.Vouched[device] = v
@@ -135,7 +138,10 @@ func (s *strangers) isNewAdmission(d ordering.DeviceKey, v voucher) bool {
 	if _, removed := g.Removal(d); removed && !g.IsAdmin(v.by) {
 		return false
 	}
-	return !g.Keeps(d) && !g.HoldsRef(v.at) && (g.IsMember(v.by) || s.HasVoucher(v.by))
+	if g.Keeps(d) || g.HoldsRef(v.at) {
+		return false
+	}
+	return g.IsMember(v.by) || s.HasVoucher(v.by)
 }
 
 func (s *strangers) HasVoucher(d ordering.DeviceKey) bool {

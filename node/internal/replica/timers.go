@@ -90,6 +90,7 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 	looksExpired := ls.Host.Since(written) >= time.Duration(seconds)*time.Second
 	joins := ls.state.meta.State == string(chat.Joining) || g.EverWent(ls.Host.Device)
 	isFromEarlierMembership := joins && e.TS < g.AdmittedAt(ls.Host.Device)
+	isFromThisDevice := e.Origin.Device == ls.Host.Device
 	switch {
 	case e.Origin == ls.state.self:
 		x.Stage = storage.StageWaiting
@@ -97,7 +98,7 @@ func (ls *lines) expiryOf(message *storage.Entry, refetching bool) *storage.Expi
 		x.Stage = storage.StageWithheld
 		x.Predates = true
 		x.SinceMS = now.TimeOf(written)
-	case e.Erased, refetching, isFromEarlierMembership, e.Origin.Device == ls.Host.Device, ls.Host.Moved && looksExpired:
+	case e.Erased, refetching, isFromEarlierMembership, isFromThisDevice, ls.Host.Moved && looksExpired:
 		x.Stage = storage.StageWithheld
 	case !message.Line.Readable, message.Line.File != nil, ls.isOwnDevice(e.Origin.Device):
 		x.Stage = storage.StageWaiting
@@ -154,7 +155,11 @@ func (ls *lines) reportIn(e *ordering.Entry, p *ordering.Payload) *storage.Deliv
 
 // unreadOnPhones returns the local person's messages that phone users of a device have missed, by its report. The key
 // of a phone user takes the place of a device.
-func (ls *lines) unreadOnPhones(said *entrytext.Report, by ordering.DeviceKey, nowMS int64) (list []storage.Undelivered) {
+func (ls *lines) unreadOnPhones(
+	said *entrytext.Report,
+	by ordering.DeviceKey,
+	nowMS int64,
+) (list []storage.Undelivered) {
 	for _, key := range said.Phones {
 		if phone := ls.Phones.Find(key); phone == nil || !phone.At(by) {
 			continue

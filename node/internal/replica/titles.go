@@ -25,15 +25,19 @@ func (o *outbox) AnnounceSelf() {
 		return
 	}
 	known := o.lines.Authors[o.Host.Device]
-	if i := o.lines.Authors.Find(o.Host.Device, own.Person); i < 0 || known[i].Marks&storage.AuthorAtHome == 0 {
+	i := o.lines.Authors.Find(o.Host.Device, own.Person)
+	switch {
+	case i < 0 || known[i].Marks&storage.AuthorAtHome == 0:
 		id := ownJoinedID(o.People, own.Name)
-		if _, there := o.lines.Authors.NameOf(o.state.self.Device, own.Person); there && len(o.People.Linked.Book()) > 0 {
+		_, isAuthor := o.lines.Authors.NameOf(o.state.self.Device, own.Person)
+		if isAuthor && len(o.People.Linked.Book()) > 0 {
 			id = clientid.Linked.ID(o.state.self.Tag())
 		}
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
-	} else if known[i].Name != own.Name {
-		o.Enqueue(o.StampedEntry(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
-	} else if known[i].IsBot() && own.Name == o.People.Chosen() { // so far, only a program has used the name
+	case known[i].Name != own.Name:
+		rename := ordering.Payload{Name: own.Name, Text: known[i].Name}
+		o.Enqueue(o.StampedEntry(own.Key, ordering.LineRenamed, o.renameID(own.Person), rename))
+	case known[i].IsBot() && own.Name == o.People.Chosen(): // so far, only a program has used the name
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, clientid.Named.ID(""), ordering.Payload{Name: own.Name}))
 	}
 }
@@ -62,7 +66,8 @@ func (o *outbox) leftLines() (says []*PendingEntry) {
 	}
 	for _, a := range o.View().Authors[o.Host.Device] {
 		if key, ok := o.People.KeyOf(a.Person); ok {
-			says = append(says, o.StampedEntry(key, ordering.LineLeft, uuid.NewString(), ordering.Payload{Name: a.Name}))
+			left := o.StampedEntry(key, ordering.LineLeft, uuid.NewString(), ordering.Payload{Name: a.Name})
+			says = append(says, left)
 		}
 	}
 	return says

@@ -54,7 +54,8 @@ type views struct {
 // publish publishes a new snapshot and notifies readers of the changes. It runs after every input, so it reuses
 // the unchanged parts of the previous snapshot.
 func (vs *views) publish() {
-	g, old := vs.state.core.Graph(), vs.view.Load()
+	g := vs.state.core.Graph()
+	old := vs.view.Load()
 	if vs.lines.shownMembersVersion != g.MembersVersion() {
 		vs.strangers.endVouching()
 	}
@@ -82,12 +83,7 @@ func (vs *views) publish() {
 	v.Guests = vs.guests(&v.Order)
 	sameMembers := old != nil && vs.lines.shownMembersVersion == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
-		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
-		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
-		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
-		v.Claimants = old.Claimants
-		v.SignOuts = old.SignOuts
-		v.MergedPeople, v.Timer, v.Timers, v.Profile = old.MergedPeople, old.Timer, old.Timers, old.Profile
+		copyMembers(v, old)
 	} else {
 		vs.fillMembers(v)
 	}
@@ -103,7 +99,7 @@ func (vs *views) publish() {
 	own, _ := vs.People.Profile()
 	vs.presence.Show(v, old, sameMembers, own.Person, vs.People.Blocks.Has)
 	vs.view.Store(v)
-	if old == nil || v.Meta.State != old.Meta.State || !sameMembers && !v.SamePeerConfig(old) || v.MailboxPeersChanged(old) {
+	if needsOtherPeers(old, v, sameMembers) {
 		vs.Siblings.MembersChanged()
 	}
 	vs.emitRemoved(old)
@@ -111,26 +107,42 @@ func (vs *views) publish() {
 	vs.notifyChanges(old, v, !sameMembers)
 }
 
+// needsOtherPeers reports whether the node must review its connections after the view changed from old to v.
+func needsOtherPeers(old, v *roomview.View, sameMembers bool) bool {
+	if old == nil || v.Meta.State != old.Meta.State {
+		return true
+	}
+	if !sameMembers && !v.SamePeerConfig(old) {
+		return true
+	}
+	return v.MailboxPeersChanged(old)
+}
+
 // fillConnections fills in which members are connected or online.
 func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
-	version, peers := vs.Host.Connections.Version.Load(), vs.state.core.Connected()
+	version := vs.Host.Connections.Version.Load()
+	peers := vs.state.core.Connected()
 	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
-		v.Connected, v.Online, v.Heard, v.Seen = old.Connected, old.Online, old.Heard, old.Seen
+		v.Connected = old.Connected
+		v.Online = old.Online
+		v.Heard = old.Heard
+		v.Seen = old.Seen
 		return
 	}
 	vs.shownLinks, vs.shownPeers = version, peers
 	v.Connected = slices.DeleteFunc(slices.Clone(peers), vs.Host.Connections.Silent)
-	v.Heard, v.Seen = v.OnlineViaPeers(&vs.Host.Connections), vs.separation.Seen()
+	v.Heard = v.OnlineViaPeers(&vs.Host.Connections)
+	v.Seen = vs.separation.Seen()
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool {
 		return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d)
 	})
 }
 
 // notifyChanges notifies readers of the differences between old and v.
-func (vs *views) notifyChanges(old, v *roomview.View, members bool) {
+func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
-	if old == nil || members && (!maps.Equal(v.Names, old.Names) || !slices.Equal(v.Overruled, old.Overruled) || !slices.Equal(v.Pinners(), old.Pinners())) {
+	if old == nil || (membersChanged && affectsAllLines(old, v)) {
 		from = chat.BeforeAll
 	} else {
 		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))
@@ -138,11 +150,23 @@ func (vs *views) notifyChanges(old, v *roomview.View, members bool) {
 	switch {
 	// The room is not registered yet, so the notification would not be hidden from guests.
 	case old == nil && v.HiddenFromGuests():
-	case members || from != "" || !v.Room.Equal(&old.Room) || v.Removed != old.Removed || !v.SameForPhones(old):
-		vs.Host.Notify(chat.Changes{Node: members, Rooms: map[string]string{v.Room.ID: from}})
+	case membersChanged, from != "", !sameSummary(old, v):
+		vs.Host.Notify(chat.Changes{Node: membersChanged, Rooms: map[string]string{v.Room.ID: from}})
 	case !v.SameStatus(old):
 		vs.Host.Notify(chat.Changes{})
 	}
+}
+
+// affectsAllLines reports whether old and v differ in a way that may change any line of the history.
+func affectsAllLines(old, v *roomview.View) bool {
+	return !maps.Equal(v.Names, old.Names) ||
+		!slices.Equal(v.Overruled, old.Overruled) ||
+		!slices.Equal(v.Pinners(), old.Pinners())
+}
+
+// sameSummary reports whether old and v give readers, including phone users, the same summary of the room.
+func sameSummary(old, v *roomview.View) bool {
+	return v.Room.Equal(&old.Room) && v.Removed == old.Removed && v.SameForPhones(old)
 }
 
 // guests returns the devices that may exchange room messages even if they are not members: voters, learners
@@ -164,7 +188,9 @@ func (vs *views) fillMembers(v *roomview.View) {
 	vs.lines.shownMembersVersion = g.MembersVersion()
 	v.Members = g.Known()
 	v.Names = naming.OfMembers(v.Members, g.Have())
-	v.Authors, v.Phones, v.MergedPeople = maps.Clone(vs.lines.Authors), vs.lines.Phones, vs.lines.MergedPeople
+	v.Authors = maps.Clone(vs.lines.Authors)
+	v.Phones = vs.lines.Phones
+	v.MergedPeople = vs.lines.MergedPeople
 	v.NameOwners = v.AssignNames(vs.state.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
 	v.Claimants = maps.Clone(vs.lines.claims.claimant)
@@ -179,16 +205,49 @@ func (vs *views) fillMembers(v *roomview.View) {
 			v.Member[m.Device] = true
 		}
 	}
-	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(vs.People.Linked.Has), g.Founder(), v.CountPhones()
-	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
+	v.Firsts = v.FirstDevices(vs.People.Linked.Has)
+	v.Founder = g.Founder()
+	v.Room.Phones = v.CountPhones()
+	v.Strays = g.Strays()
+	v.Overruled = g.Overruled()
+	v.Rules = entrytext.RulesOf(g)
 	if vs.lines.phoneDecisions.isShared {
 		v.Rules = append(v.Rules, chat.RulePhones)
 	}
 	v.SignOuts = vs.lines.phoneDecisions.signOuts.Clone()
 	seconds, timers := g.Timers()
-	v.Timer, v.Timers = time.Duration(seconds)*time.Second, timers
-	v.AskLapsed, v.Profile = g.RuleLapsed(ordering.Ask), vs.lines.profile()
+	v.Timer = time.Duration(seconds) * time.Second
+	v.Timers = timers
+	v.AskLapsed = g.RuleLapsed(ordering.Ask)
+	v.Profile = vs.lines.profile()
 	vs.presence.Schedule(vs.Host.Now()) // send the known receipts to new members
+}
+
+// copyMembers copies from old to v every field that fillMembers sets.
+func copyMembers(v, old *roomview.View) {
+	v.Members = old.Members
+	v.Names = old.Names
+	v.Authors = old.Authors
+	v.Phones = old.Phones
+	v.MergedPeople = old.MergedPeople
+	v.NameOwners = old.NameOwners
+	v.Pair = old.Pair
+	v.Claimants = old.Claimants
+	v.Titles = old.Titles
+	v.Mailboxes = old.Mailboxes
+	v.Settlers = old.Settlers
+	v.Member = old.Member
+	v.Firsts = old.Firsts
+	v.Founder = old.Founder
+	v.Room.Phones = old.Room.Phones
+	v.Strays = old.Strays
+	v.Overruled = old.Overruled
+	v.Rules = old.Rules
+	v.SignOuts = old.SignOuts
+	v.Timer = old.Timer
+	v.Timers = old.Timers
+	v.AskLapsed = old.AskLapsed
+	v.Profile = old.Profile
 }
 
 // fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.
@@ -196,9 +255,12 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	vs.presence.Admit(vs.Host.Now(), vs.presence.receiptFilter(v.Order.FinalIndex))
 	version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion())
 	sameGroups := old != nil && maps.Equal(v.Firsts, old.Firsts) && v.Meta.State == old.Meta.State
-	if vs.shownHeld == version && sameGroups {
+	sameHeld := vs.shownHeld == version && sameGroups
+	vs.shownHeld = version
+	switch {
+	case sameHeld:
 		v.Held = old.Held
-	} else if vs.shownHeld = version; v.HasAudience() || v.Meta.State == string(chat.Joining) {
+	case v.HasAudience() || v.Meta.State == string(chat.Joining):
 		vs.state.core.SetLinked(v.LinkedDevices(vs.People.Linked.Has))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.
@@ -207,12 +269,13 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 			}
 			return v.FirstOf(d)
 		})
-	} else {
+	default:
 		vs.state.core.SetLinked(nil)
 		v.Held = vs.state.core.Held()
 	}
 	v.HeldBefore = heldBefore(old, v)
-	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // rebuild at most once per batch of persisted receipts
+	// Rebuild v.Read at most once per batch of persisted receipts.
+	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) {
 		v.Read = old.Read
 		return
 	}
@@ -225,6 +288,8 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 
 // fillSummary fills in v.Room, the summary shown in room lists.
 func (vs *views) fillSummary(v *roomview.View) {
+	isNonMember := func(o ordering.Origin) bool { return !v.Member[o.Device] }
+	forkedMembers := slices.DeleteFunc(slices.Clone(v.Order.Forks), isNonMember)
 	v.Room = chat.Room{
 		ID:          vs.ID.String(),
 		Name:        v.Meta.Name,
@@ -240,14 +305,14 @@ func (vs *views) fillSummary(v *roomview.View) {
 		Rules:       v.Rules,
 		Timer:       v.Timer,
 		Description: v.Profile.Description,
-		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool {
-			return !v.Member[o.Device]
-		})),
+		Forked:      v.TitlesOf(forkedMembers),
 	}
 	if v.Self {
 		v.Room.Online++
 		v.Room.Admin = v.IsAdmin(v.Origin.Device)
-		v.Room.LoneAdmin = v.Room.Members >= chat.SeveralMembers && v.Room.Admin && !slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Admin > 1 })
+		hasSeveralMembers := v.Room.Members >= chat.SeveralMembers
+		isJuniorAdmin := func(m dag.Member) bool { return m.Admin > 1 }
+		v.Room.LoneAdmin = hasSeveralMembers && v.Room.Admin && !slices.ContainsFunc(v.Members, isJuniorAdmin)
 	}
 	vs.requests.show(v)
 	v.ShowMailboxes(vs.fullAt)
@@ -268,8 +333,11 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 			return chat.BeforeAll
 		}
 		first, last := roomview.ChangedRange(old[i].Seqs, h.Seqs)
-		if low, high := min(old[i].Mailed, h.Mailed), max(old[i].Mailed, h.Mailed); low < high {
-			first, last = min(cmp.Or(first, high), low+1), max(last, high)
+		low := min(old[i].Mailed, h.Mailed)
+		high := max(old[i].Mailed, h.Mailed)
+		if low < high { // extend the range by the entries whose mailbox status changed
+			first = min(cmp.Or(first, high), low+1)
+			last = max(last, high)
 		}
 		if last-first > maxReceived {
 			return chat.BeforeAll
