@@ -188,7 +188,7 @@ func (v *View) titlesBut(one ordering.DeviceKey) (titles []string) {
 func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, err error) {
 	var called map[ordering.PersonKey]string
 	// Ids come first, so that a name cannot shadow an id.
-	for _, match := range []func(ordering.DeviceKey, storage.Author) bool{
+	matchers := []func(ordering.DeviceKey, storage.Author) bool{
 		func(_ ordering.DeviceKey, a storage.Author) bool { return ref == people.PersonOf(a.Person, a.Name).ID },
 		func(_ ordering.DeviceKey, a storage.Author) bool {
 			p := people.PersonOf(a.Person, a.Name)
@@ -202,7 +202,8 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 		func(d ordering.DeviceKey, a storage.Author) bool {
 			return a.Marks&storage.AuthorPhone == 0 && (ref == v.Names[d] || ref == v.Titles[d])
 		},
-	} {
+	}
+	for _, match := range matchers {
 		called = v.Writers(match)
 		if len(called) > 0 {
 			break
@@ -222,7 +223,8 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 	}
 	if len(called) > 1 {
 		slices.Sort(ids)
-		return key, "", chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(called), ref, strings.Join(ids, ", ")).
+		list := strings.Join(ids, ", ")
+		return key, "", chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(called), ref, list).
 			WithHint("Name one by the node id, or by the sender_id in `tertulia members --json`.")
 	}
 	return key, name, nil

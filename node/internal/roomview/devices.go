@@ -146,10 +146,16 @@ func (as Authors) OnAllDevices(news []storage.Author) []storage.Author {
 			continue
 		}
 		for d, known := range as {
-			if j := as.Find(d, a.Person); j >= 0 && d != a.Device && (known[j].Marks|as[a.Device][i].Marks)&storage.AuthorLinked != 0 {
-				there := a
-				there.Device, there.Marks = d, known[j].Marks
-				news = append(news, there)
+			j := as.Find(d, a.Person)
+			if j < 0 || d == a.Device {
+				continue
+			}
+			marksOfBoth := known[j].Marks | as[a.Device][i].Marks
+			if marksOfBoth&storage.AuthorLinked != 0 {
+				renamed := a
+				renamed.Device = d
+				renamed.Marks = known[j].Marks
+				news = append(news, renamed)
 			}
 		}
 	}

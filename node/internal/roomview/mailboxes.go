@@ -75,7 +75,11 @@ func (v *View) ShowMailboxes(space map[ordering.DeviceKey]Space) {
 // limits their number.
 func (v *View) Unmet(most int) (list []ordering.DeviceKey) {
 	for _, m := range v.Members {
-		if _, seen := v.Seen[m.Device]; !seen && !m.Former && len(list) < most && !slices.Contains(v.Connected, m.Device) {
+		if len(list) >= most {
+			break
+		}
+		_, seen := v.Seen[m.Device]
+		if !seen && !m.Former && !slices.Contains(v.Connected, m.Device) {
 			list = append(list, m.Device)
 		}
 	}
@@ -99,5 +103,10 @@ func (v *View) MailboxPeersChanged(old *View) bool {
 	if len(v.Mailboxes) == 0 {
 		return false
 	}
-	return !slices.Equal(v.OtherVoters(), old.OtherVoters()) || v.Kept && len(v.Connected) > len(old.Connected) && len(v.Unmet(len(v.Members))) < len(old.Unmet(len(v.Members)))
+	if !slices.Equal(v.OtherVoters(), old.OtherVoters()) {
+		return true
+	}
+	mailboxGainedPeer := v.Kept && len(v.Connected) > len(old.Connected)
+	all := len(v.Members)
+	return mailboxGainedPeer && len(v.Unmet(all)) < len(old.Unmet(all))
 }

@@ -24,7 +24,10 @@ func (v *View) isOldInstance(voter ordering.Origin) bool {
 	replaces := func(o ordering.Origin) bool {
 		return o.Device == voter.Device && !slices.Contains(v.Order.Voters, o) && !slices.Contains(v.Order.Outgoing, o)
 	}
-	return replaces(v.Origin) || slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool { return replaces(r.Origin) })
+	if replaces(v.Origin) {
+		return true
+	}
+	return slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool { return replaces(r.Origin) })
 }
 
 // oldVoters returns the voters that are old instances, if there is no quorum without them. Only a recovery

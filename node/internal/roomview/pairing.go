@@ -75,13 +75,18 @@ func (v *View) LacksOtherPerson() bool {
 // groups. The other person being offline is not reported as a waiting reason.
 func (v *View) ShowPair() {
 	c := &v.Room
-	c.Kind, c.Admin, c.LoneAdmin, c.Merges, c.Rules = v.Pair.Kind, false, false, nil, nil
+	c.Kind = v.Pair.Kind
+	c.Admin, c.LoneAdmin = false, false
+	c.Merges = nil
+	c.Rules = nil
+	isPartnerDevice := func(d ordering.DeviceKey) bool { return v.Member[d] && !v.Ours(d) }
+	partnerOnline := slices.ContainsFunc(v.Online, isPartnerDevice)
 	c.Online = 1
-	if slices.ContainsFunc(v.Online, func(d ordering.DeviceKey) bool { return v.Member[d] && !v.Ours(d) }) {
+	if partnerOnline {
 		c.Online++
 	}
 	for d, seen := range v.Seen {
-		if c.Online == 1 && v.Member[d] && !v.Ours(d) && seen.After(c.Seen) {
+		if !partnerOnline && isPartnerDevice(d) && seen.After(c.Seen) {
 			c.Seen = seen
 		}
 	}
@@ -91,7 +96,8 @@ func (v *View) ShowPair() {
 		}
 		c.With = v.PersonOf(v.Pair.Other, c.Name)
 		c.With.Blocked = v.Pair.Blocked
-		c.Name, v.Meta.Name = c.With.Called(), c.With.Called()
+		c.Name = c.With.Called()
+		v.Meta.Name = c.Name
 	}
 	if c.State != chat.Joined || !v.Self || c.Waiting.Reason == chat.WaitDiffers {
 		return
@@ -123,7 +129,8 @@ func (v *View) pairWaits() chat.WaitReason {
 func (v *View) MayTalk() error {
 	switch with := v.Room.With; {
 	case v.Pair.Blocked:
-		return chat.Errorf(chat.CodeForbidden, "You have blocked %s.", with.Called()).WithHint("To end that: tertulia members unblock %s", with.ID)
+		return chat.Errorf(chat.CodeForbidden, "You have blocked %s.", with.Called()).
+			WithHint("To end that: tertulia members unblock %s", with.ID)
 	case v.Over():
 		return chat.Errorf(chat.CodeForbidden, "%s has refused or left this conversation.", with.Called()).
 			WithHint("After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct %s", with.ID)
@@ -133,5 +140,6 @@ func (v *View) MayTalk() error {
 
 // OnlyInGroups returns the error for attempting act in a private room.
 func OnlyInGroups(v *View, act string) error {
-	return chat.Errorf(chat.CodeForbidden, "%s is no group, so nobody can %s.", v.Meta.Name, act).WithHint("To make a group: tertulia rooms create NAME")
+	return chat.Errorf(chat.CodeForbidden, "%s is no group, so nobody can %s.", v.Meta.Name, act).
+		WithHint("To make a group: tertulia rooms create NAME")
 }

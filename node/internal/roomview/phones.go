@@ -65,10 +65,14 @@ func (ps *Phones) HasCapacity(d ordering.DeviceKey) bool {
 // With applies the author records in said. It returns the updated set, the changed records to persist, and
 // the records that are not of phone users. others has the known non-phone authors. judge detects copied
 // names; it is nil when loading from disk.
-func (ps Phones) With(said []storage.Author, others Authors, judge func(storage.Author) storage.Namesake) (next Phones, news, rest []storage.Author) {
+func (ps Phones) With(
+	said []storage.Author,
+	others Authors,
+	judge func(storage.Author) storage.Namesake,
+) (next Phones, news, rest []storage.Author) {
 	for _, a := range said {
 		known := ps.Find(a.Person)
-		if a.Marks&storage.AuthorPhone == 0 && (known == nil || a.Marks&storage.AuthorAtHome != 0 || others.Find(a.Device, a.Person) >= 0) {
+		if !isPhoneRecord(a, known, others) {
 			rest = append(rest, a)
 			continue
 		}
@@ -87,6 +91,16 @@ func (ps Phones) With(said []storage.Author, others Authors, judge func(storage.
 		}
 	}
 	return ps, news, rest
+}
+
+// isPhoneRecord reports whether a is the record of a phone user. known is the phone user with the same key, or nil.
+// others has the non-phone authors.
+func isPhoneRecord(a storage.Author, known *Phone, others Authors) bool {
+	if a.Marks&storage.AuthorPhone != 0 {
+		return true
+	}
+	onOwnDevice := a.Marks&storage.AuthorAtHome != 0
+	return known != nil && !onOwnDevice && others.Find(a.Device, a.Person) < 0
 }
 
 func cloned[K comparable](m map[K]int) map[K]int {
@@ -184,12 +198,19 @@ func (v *View) WarningOf(ctx context.Context, ps *people.People, a storage.Autho
 
 // Dismissed returns the target of d marked as removed, and whether the device by may remove that person: it
 // must be an administrator or serve the person. others has the non-phone authors.
-func (ps *Phones) Dismissed(d ordering.Dismissal, by ordering.DeviceKey, admin bool, others Authors) (a storage.Author, may bool) {
+func (ps *Phones) Dismissed(
+	d ordering.Dismissal,
+	by ordering.DeviceKey,
+	admin bool,
+	others Authors,
+) (a storage.Author, may bool) {
 	if p := ps.Find(d.Person); p != nil {
-		a, may = p.Author, admin || slices.Contains(p.Devices, by)
+		a = p.Author
+		may = admin || slices.Contains(p.Devices, by)
 	} else { // the person's "joined" line may not be decrypted yet
-		_, other := others.NameOf(by, d.Person)
-		a, may = storage.Author{Device: by, Person: d.Person, Name: people.PersonOf(d.Person, d.Name).Name}, admin && !other
+		_, isOtherAuthor := others.NameOf(by, d.Person)
+		a = storage.Author{Device: by, Person: d.Person, Name: people.PersonOf(d.Person, d.Name).Name}
+		may = admin && !isOtherAuthor
 	}
 	a.Marks |= storage.AuthorPhone | storage.AuthorRemoved
 	return a, may
@@ -197,9 +218,11 @@ func (ps *Phones) Dismissed(d ordering.Dismissal, by ordering.DeviceKey, admin b
 
 // FormerName is like [Authors.FormerName], but considers phone users as well as others.
 func (ps *Phones) FormerName(others Authors, d ordering.DeviceKey, person ordering.PersonKey, claimed string) string {
-	name, known := others.FormerName(d, person, claimed), ps.Find(person)
+	name := others.FormerName(d, person, claimed)
+	known := ps.Find(person)
 	outline := naming.Outline(claimed)
-	if name == claimed && !slices.ContainsFunc(ps.List, func(p *Phone) bool { return p != known && p.outline == outline }) {
+	isNamesake := func(p *Phone) bool { return p != known && p.outline == outline }
+	if name == claimed && !slices.ContainsFunc(ps.List, isNamesake) {
 		return name
 	}
 	if i := others.Find(d, person); i >= 0 {

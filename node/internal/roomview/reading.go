@@ -57,5 +57,9 @@ func (v *View) name(x *Reader) bool {
 // SameForPhones reports whether phone users see the same read receipts and typing indicators in v and o.
 func (v *View) SameForPhones(o *View) bool {
 	a, b := v.PhoneReaders, o.PhoneReaders
-	return slices.Equal(v.PhoneTyping, o.PhoneTyping) && len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
+	if !slices.Equal(v.PhoneTyping, o.PhoneTyping) || len(a) != len(b) {
+		return false
+	}
+	sameArray := len(a) > 0 && &a[0] == &b[0] // a shared list needs no comparison
+	return sameArray || slices.Equal(a, b)
 }

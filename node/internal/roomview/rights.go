@@ -21,13 +21,16 @@ func (v *View) RequireAdmin(act string) error {
 	case v.Private():
 		return OnlyInGroups(v, act)
 	case len(v.Members) == 0:
-		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
+		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).
+			WithHint("Wait until its history is here.")
 	case v.IsAdmin(v.Origin.Device):
 		return nil
 	case len(admins) == 0:
-		return chat.Errorf(chat.CodeForbidden, "Only an administrator can %s, and %s has none any more.", act, v.Meta.Name).WithHint("Make a new room.")
+		return chat.Errorf(chat.CodeForbidden, "Only an administrator can %s, and %s has none any more.", act, v.Meta.Name).
+			WithHint("Make a new room.")
 	}
-	return chat.Errorf(chat.CodeForbidden, "Only an administrator of %s can %s.", v.Meta.Name, act).WithHint("Ask %s.", strings.Join(admins, " or "))
+	return chat.Errorf(chat.CodeForbidden, "Only an administrator of %s can %s.", v.Meta.Name, act).
+		WithHint("Ask %s.", strings.Join(admins, " or "))
 }
 
 // IsAdmin reports whether a device is an administrator.
@@ -93,7 +96,8 @@ func (v *View) RequireCreator(act string) error {
 	made := slices.IndexFunc(v.Members, func(m dag.Member) bool { return m.Device == v.Founder })
 	switch {
 	case made < 0:
-		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
+		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).
+			WithHint("Wait until its history is here.")
 	case v.Members[made].Device != v.Origin.Device:
 		return chat.Errorf(chat.CodeForbidden, "Only the member that made %s can %s.", v.Meta.Name, act).
 			WithHint("That is %s.", v.TitleOf(v.Members[made].Device))

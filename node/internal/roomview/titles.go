@@ -17,24 +17,31 @@ import (
 // MakeTitles returns each device's display name: its owner's name, or else the name from its join request
 // (returned by given), or else its node id. A suffix is added if the result resembles another person's or
 // device's name.
-func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.Vector, given func(ordering.DeviceKey) string) map[ordering.DeviceKey]string {
+func (v *View) MakeTitles(
+	ctx context.Context,
+	ps *people.People,
+	have ordering.Vector,
+	given func(ordering.DeviceKey) string,
+) map[ordering.DeviceKey]string {
 	byClaim := slices.Clone(v.Members) // in order of admission
 	slices.SortStableFunc(byClaim, func(a, b dag.Member) int {
 		return cmp.Compare(v.claim(ctx, ps, &a), v.claim(ctx, ps, &b))
 	})
-	titles, taken := make(map[ordering.DeviceKey]string, len(v.Members)), make(map[string]bool, len(v.Members))
+	titles := make(map[ordering.DeviceKey]string, len(v.Members))
+	taken := make(map[string]bool, len(v.Members))
 	for _, m := range byClaim {
 		title := cmp.Or(given(m.Device), v.Names[m.Device])
-		keeper, named := v.NameOwners[naming.Outline(title)]
-		named = named && !v.Authors.IsProgramOf(m.Device, keeper)
+		nameOwner, isOwned := v.NameOwners[naming.Outline(title)]
+		resemblesPerson := isOwned && !v.Authors.IsProgramOf(m.Device, nameOwner)
 		owner, known := v.Authors.Owner(m.Device)
 		if !known {
 			owner, known = v.ownerOfAbsent(m.Device)
 		}
 		if known {
-			title, named = chat.Called(owner.Name, v.NameOwners.TagOf(owner.Person, owner.Name)), false
+			title = chat.Called(owner.Name, v.NameOwners.TagOf(owner.Person, owner.Name))
+			resemblesPerson = false
 		}
-		if named || taken[naming.Outline(title)] {
+		if resemblesPerson || taken[naming.Outline(title)] {
 			addition := v.Names[m.Device]
 			if lookalike.Outline(addition) == lookalike.Outline(title) {
 				addition = "~" + naming.TagOf(m.Device, have)

@@ -32,15 +32,22 @@ func (v *View) Topology() (near, quick []ordering.DeviceKey) {
 	// Links to a newcomer need no fast failure detection: ordering does not depend on it, and it needs the
 	// bandwidth for the history.
 	case len(all) < SmallRoom:
-		return all, slices.DeleteFunc(slices.Clone(all), func(d ordering.DeviceKey) bool {
-			return !hubs[self] && v.Meta.State == string(chat.Joining) || !hubs[d] && slices.Contains(v.catchingUp(), d)
-		})
+		selfIsNewcomer := !hubs[self] && v.Meta.State == string(chat.Joining)
+		isNewcomerLink := func(d ordering.DeviceKey) bool {
+			if selfIsNewcomer {
+				return true
+			}
+			return !hubs[d] && slices.Contains(v.catchingUp(), d)
+		}
+		return all, slices.DeleteFunc(slices.Clone(all), isNewcomerLink)
 	case hubs[self]:
 		return all, v.watchedHubs(all, hubs)
 	}
 	at, _ := slices.BinarySearchFunc(all, self, ordering.DeviceKey.Compare)
 	for i := range neighbours {
-		near = append(near, all[(at+i)%len(all)], all[(at-1-i+len(all))%len(all)])
+		successor := all[(at+i)%len(all)]
+		predecessor := all[(at-1-i+len(all))%len(all)]
+		near = append(near, successor, predecessor)
 	}
 	near = slices.AppendSeq(near, maps.Keys(hubs))
 	slices.SortFunc(near, ordering.DeviceKey.Compare)
@@ -84,14 +91,23 @@ func (v *View) catchingUp() (devices []ordering.DeviceKey) {
 // members.
 func (v *View) SameTopology(old *View) bool {
 	a, b := &v.Order, &old.Order
-	return v.Mode() == old.Mode() && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
-		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.View, b.View) && a.Leader == b.Leader &&
-		v.Meta.State == old.Meta.State && slices.Equal(v.catchingUp(), old.catchingUp())
+	if v.Mode() != old.Mode() || v.Meta.State != old.Meta.State {
+		return false
+	}
+	sameVoters := slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing)
+	sameRoles := sameVoters && a.Leader == b.Leader && slices.Equal(a.Learners, b.Learners)
+	if !sameRoles || !slices.Equal(a.View, b.View) {
+		return false
+	}
+	return slices.Equal(v.catchingUp(), old.catchingUp())
 }
 
 // SamePeerConfig reports whether v and old need the same peer configuration in the network layer.
 func (v *View) SamePeerConfig(old *View) bool {
-	return slices.Equal(v.Members, old.Members) && reflect.DeepEqual(v.Mailboxes, old.Mailboxes) && maps.Equal(v.Guests, old.Guests) && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
+	samePeers := slices.Equal(v.Members, old.Members) &&
+		reflect.DeepEqual(v.Mailboxes, old.Mailboxes) &&
+		maps.Equal(v.Guests, old.Guests)
+	return samePeers && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }
 
 // OnlineViaPeers returns the members of a large room that peers report as online but that are not connected to this

@@ -98,7 +98,11 @@ func (v *View) KnownOrder() chat.Order {
 
 // Eligible reports whether d may exchange this room's protocol messages with this node.
 func (v *View) Eligible(d ordering.DeviceKey) bool {
-	return v != nil && !v.Bars(d) && (v.Keeps(d) || v.Guests[d] || v.Meta.State == string(chat.Joining) && v.Meta.Via == d)
+	if v == nil || v.Bars(d) {
+		return false
+	}
+	isAdmitter := v.Meta.State == string(chat.Joining) && v.Meta.Via == d
+	return v.Keeps(d) || v.Guests[d] || isAdmitter
 }
 
 // Former reports whether d is a former member.
@@ -114,11 +118,23 @@ func (v *View) Expelled(d ordering.DeviceKey) bool {
 // SameStatus reports whether v and o agree in the fields that the node's status report shows.
 func (v *View) SameStatus(o *View) bool {
 	a, b := &v.Order, &o.Order
-	return v.Entries == o.Entries && v.Parked == o.Parked && maps.Equal(v.Refused, o.Refused) &&
-		a.Epoch == b.Epoch && a.Term == b.Term && a.Leader == b.Leader && a.OrderHash == b.OrderHash && a.Diverged == b.Diverged &&
-		slices.Equal(a.View, b.View) && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
-		slices.Equal(a.WaitingFor, b.WaitingFor) && slices.Equal(a.Forks, b.Forks) && slices.Equal(a.Replicas, b.Replicas) && slices.Equal(a.Awaited, b.Awaited) &&
-		a.Split == b.Split && a.Inheriting == b.Inheriting && slices.Equal(a.Lost, b.Lost)
+	sameCounts := v.Entries == o.Entries && v.Parked == o.Parked && maps.Equal(v.Refused, o.Refused)
+	sameLeadership := a.Epoch == b.Epoch && a.Term == b.Term && a.Leader == b.Leader
+	sameFinalOrder := a.OrderHash == b.OrderHash && a.Diverged == b.Diverged
+	if !sameCounts || !sameLeadership || !sameFinalOrder {
+		return false
+	}
+	if a.Split != b.Split || a.Inheriting != b.Inheriting {
+		return false
+	}
+	return slices.Equal(a.View, b.View) &&
+		slices.Equal(a.Voters, b.Voters) &&
+		slices.Equal(a.Outgoing, b.Outgoing) &&
+		slices.Equal(a.WaitingFor, b.WaitingFor) &&
+		slices.Equal(a.Forks, b.Forks) &&
+		slices.Equal(a.Replicas, b.Replicas) &&
+		slices.Equal(a.Awaited, b.Awaited) &&
+		slices.Equal(a.Lost, b.Lost)
 }
 
 // Waiting returns what the room is waiting for or why it is blocked, or the zero value if all is well.
@@ -310,10 +326,11 @@ type Reader struct {
 // ShouldProgress reports whether the room has tentative entries and nothing known prevents them from becoming
 // final.
 func (v *View) ShouldProgress() bool {
-	if v.Order.Tentative == 0 || !v.Self || v.Room.State != chat.Joined || v.Order.Diverged > 0 || v.Room.Waiting.Restored {
+	takesPart := v.Self && v.Room.State == chat.Joined
+	if v.Order.Tentative == 0 || !takesPart {
 		return false
 	}
-	if v.lacksWitnesses() {
+	if v.Order.Diverged > 0 || v.Room.Waiting.Restored || v.lacksWitnesses() {
 		return false
 	}
 	full := func(d ordering.DeviceKey) bool {
