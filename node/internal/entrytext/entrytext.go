@@ -23,7 +23,11 @@ const excerptBytes = 120
 // AuthorOf extracts the author from a line. It returns false if the line names none. Namesake.Line is set to
 // this line, in case the author turns out to share a name with somebody else.
 func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
-	if l == nil || !l.Readable || l.Sender == "" || e.Client == nil || !e.Kind.Encrypted() || e.Kind == ordering.LinePortrait {
+	hasSender := l != nil && l.Readable && l.Sender != ""
+	if !hasSender {
+		return storage.Author{}, false
+	}
+	if e.Client == nil || !e.Kind.Encrypted() || e.Kind == ordering.LinePortrait {
 		return storage.Author{}, false
 	}
 	a := storage.Author{
@@ -76,26 +80,33 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		return l // no person signed it
 	}
 	// An erased entry counts as readable, but has no text or sender name.
-	l.SenderKey, l.Readable = e.Client.Key, e.HasRelease()
+	l.SenderKey = e.Client.Key
+	l.Readable = e.HasRelease()
 	if p != nil {
 		l.Sender = naming.Shown(p.Name, "")
 		if l.Sender == "" {
 			l.Sender = e.Origin.Tag()
 		}
-		l.Text, l.ReplyTo, l.Readable = p.Text, p.ReplyTo, true
-		l.Bot, l.File = p.Bot, p.File
+		l.Readable = true
+		l.Text = p.Text
+		l.ReplyTo = p.ReplyTo
+		l.Bot = p.Bot
+		l.File = p.File
 		if p.From != "" {
 			l.Forwarded = naming.Shown(p.From, "?")
 		}
 	}
 	switch {
 	case e.Kind.IsMove(e.Client.ID):
-		l.File, l.Move = nil, storage.OtherMove
+		l.File = nil
+		l.Move = storage.OtherMove
 		if m := card.Decode(l.Text); m.OpensOrCloses() {
 			l.Move = storage.FramingMove
 		}
 	case e.Kind == ordering.LinePortrait: // a profile picture has no text, attachment or target message
-		l.Text, l.File, l.ReplyTo = "", nil, nil
+		l.Text = ""
+		l.File = nil
+		l.ReplyTo = nil
 	}
 	return l
 }
@@ -109,11 +120,14 @@ func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 		return l
 	}
 	asked := e.Client != nil && e.Client.Key == p.From && clientid.MailboxAsked.Marks(e.Kind, e.Client.ID)
-	switch d, _ := DecisionIn(e); {
-	case e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To), d.Deed == ordering.Appoint:
-		l.Changes, l.ReplyTo = true, nil
-	case (d.Deed == ordering.Mailbox || d.Deed == ordering.Settle) && d.On && asked:
-		l.Changes, l.ReplyTo = true, nil
+	d, _ := DecisionIn(e)
+	isJoinOfPair := e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To)
+	enablesMailbox := (d.Deed == ordering.Mailbox || d.Deed == ordering.Settle) && d.On
+	switch {
+	case isJoinOfPair, d.Deed == ordering.Appoint, enablesMailbox && asked:
+		// A change without a target is not shown.
+		l.Changes = true
+		l.ReplyTo = nil
 	case e.Kind == ordering.LineDecision && l.Changes:
 		return &storage.Line{}
 	}

@@ -123,7 +123,8 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 			return chat.Change{New: rule}
 		}
 		return chat.Change{Old: strings.TrimSuffix(l.Text, ruleOff)}
-	case chat.KindText, chat.KindRevoked, chat.KindNotice, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
+	case chat.KindText, chat.KindRevoked, chat.KindNotice, chat.KindUnknown, chat.KindEdited, chat.KindDeleted,
+		chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	return chat.Change{}
 }
@@ -137,7 +138,8 @@ func KindOf(k ordering.Kind, d ordering.AdminAction) chat.Kind {
 // KindOfRow is like KindOf for a stored line. It uses the text to tell whether a mailbox setting was turned
 // on or off, and whether a removal is a merge.
 func KindOfRow(row *storage.Row) chat.Kind {
-	if (row.Deed == ordering.Dismiss || row.Deed == ordering.Confirm) && strings.Contains(row.Line.Text, mergeSeparator) {
+	mayBeMerge := row.Deed == ordering.Dismiss || row.Deed == ordering.Confirm
+	if mayBeMerge && strings.Contains(row.Line.Text, mergeSeparator) {
 		return chat.KindSamePerson
 	}
 	kind := KindOf(row.Kind, row.Deed)

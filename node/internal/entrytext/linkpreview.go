@@ -15,7 +15,8 @@ func LinkPreviewIn(p *ordering.Payload) *chat.LinkPreview {
 	if p == nil || p.File != nil {
 		return nil
 	}
-	if preview := (*chat.LinkPreview)(ordering.LinkPreviewIn(p.Later)); preview != nil && IsLinkPreview(preview) && slices.Contains(weblink.In(p.Text), preview.URL) {
+	preview := (*chat.LinkPreview)(ordering.LinkPreviewIn(p.Later))
+	if preview != nil && IsLinkPreview(preview) && slices.Contains(weblink.In(p.Text), preview.URL) {
 		return preview
 	}
 	return nil
@@ -24,6 +25,11 @@ func LinkPreviewIn(p *ordering.Payload) *chat.LinkPreview {
 // IsLinkPreview reports whether p is within the limits of a link preview.
 func IsLinkPreview(p *chat.LinkPreview) bool {
 	fits := func(s string, limit int) bool { return len(s) <= limit && utf8.ValidString(s) }
-	return p.Title != "" && fits(p.URL, chat.MaxPreviewURL) && fits(p.Title, chat.MaxPreviewTitle) && fits(p.Description, chat.MaxPreviewDescription) &&
-		(len(p.Picture) == 0 || picture.IsPortrait(p.Picture))
+	textsFit := fits(p.URL, chat.MaxPreviewURL) &&
+		fits(p.Title, chat.MaxPreviewTitle) &&
+		fits(p.Description, chat.MaxPreviewDescription)
+	if p.Title == "" || !textsFit {
+		return false
+	}
+	return len(p.Picture) == 0 || picture.IsPortrait(p.Picture)
 }

@@ -56,31 +56,32 @@ func (w publicWay) matches(addr string) bool {
 func variedAddrs(addrs []string) []string {
 	var first, again []string // prefer a new host to a second address of the same host
 	for _, a := range addrs {
-		if slices.ContainsFunc(first, func(b string) bool { return hostOf(a) == hostOf(b) && p2p.ReachOf(a) == p2p.ReachOf(b) }) {
+		sameHost := func(b string) bool { return hostOf(a) == hostOf(b) && p2p.ReachOf(a) == p2p.ReachOf(b) }
+		if slices.ContainsFunc(first, sameHost) {
 			again = append(again, a)
 		} else {
 			first = append(first, a)
 		}
 	}
-	var by [p2p.ReachMachine + 1][]string
+	var byReach [p2p.ReachMachine + 1][]string
 	for _, a := range append(first, again...) {
 		reach := p2p.ReachOf(a)
-		by[reach] = append(by[reach], a)
+		byReach[reach] = append(byReach[reach], a)
 	}
-	near := by[p2p.ReachMachine]
-	by[p2p.ReachMachine] = nil
-	var told []string
+	loopback := byReach[p2p.ReachMachine]
+	byReach[p2p.ReachMachine] = nil
+	var selected []string
 	for turn := range len(addrs) {
-		for _, list := range by {
+		for _, list := range byReach {
 			if turn < len(list) {
-				told = append(told, list[turn])
+				selected = append(selected, list[turn])
 			}
 		}
 	}
-	if len(told) == 0 {
-		told = near
+	if len(selected) == 0 {
+		selected = loopback
 	}
-	return told[:min(len(told), maxVariedAddrs)]
+	return selected[:min(len(selected), maxVariedAddrs)]
 }
 
 // IsDialable reports whether a stranger in another network can probably dial addr directly. A global IPv6 address is

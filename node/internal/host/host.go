@@ -49,7 +49,13 @@ type Host struct {
 
 // New returns a Host with the identity saved in store, creating an identity if necessary. nodeID is the node
 // name that the user requested, or "". private reports whether a room is hidden from guests.
-func New(ctx context.Context, dir, nodeID string, store *storage.Store, log *slog.Logger, private func(room string) bool) (*Host, error) {
+func New(
+	ctx context.Context,
+	dir, nodeID string,
+	store *storage.Store,
+	log *slog.Logger,
+	private func(room string) bool,
+) (*Host, error) {
 	id, err := loadIdentity(ctx, dir, nodeID, store)
 	if err != nil {
 		return nil, err

@@ -68,7 +68,8 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 	if len(instance) != ordering.InstanceSize {
 		instance = make([]byte, ordering.InstanceSize)
 		rand.Read(instance)
-		if err := s.Commit(ctx, &storage.Write{Put: map[string][]byte{SettingInstance: instance, SettingMachine: []byte(here)}}); err != nil {
+		put := map[string][]byte{SettingInstance: instance, SettingMachine: []byte(here)}
+		if err := s.Commit(ctx, &storage.Write{Put: put}); err != nil {
 			return id, err
 		}
 	} else {
@@ -140,10 +141,12 @@ func ReadSeed(path string, data datakey.Key, known []byte, first bool) (seed []b
 		seed, err = data.Open(b)
 	}
 	if err != nil || len(seed) != ed25519.SeedSize {
-		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is damaged, or of another directory.", path).WithHint(restoreKey)
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is damaged, or of another directory.", path).
+			WithHint(restoreKey)
 	}
 	if known != nil && !bytes.Equal(known, ed25519.NewKeyFromSeed(seed).Public().(ed25519.PublicKey)) {
-		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is of another directory.", path).WithHint(restoreKey)
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is of another directory.", path).
+			WithHint(restoreKey)
 	}
 	return seed, sealed, nil
 }

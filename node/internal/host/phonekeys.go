@@ -14,7 +14,11 @@ func PhoneKeySetting(room ordering.RoomID, person ordering.PersonKey) string {
 }
 
 // PhoneKey returns the key of a phone user who has signed in at this node, or nil if the key is not stored.
-func (h *Host) PhoneKey(ctx context.Context, room ordering.RoomID, person ordering.PersonKey) (ed25519.PrivateKey, error) {
+func (h *Host) PhoneKey(
+	ctx context.Context,
+	room ordering.RoomID,
+	person ordering.PersonKey,
+) (ed25519.PrivateKey, error) {
 	seed, err := h.Store.Get(ctx, PhoneKeySetting(room, person))
 	if err != nil || len(seed) != ed25519.SeedSize {
 		return nil, err

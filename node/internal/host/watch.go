@@ -68,7 +68,8 @@ func (w *Watchers) Notify(changed chat.Changes) {
 		if guest != nil {
 			told.Rooms = maps.Clone(told.Rooms)
 			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.hiddenFrom(guest, id) })
-			if guest.Kind == chat.GrantPhone && !told.All && !told.Node && len(told.Rooms) == 0 {
+			isEmpty := !told.All && !told.Node && len(told.Rooms) == 0
+			if guest.Kind == chat.GrantPhone && isEmpty {
 				continue
 			}
 		}
@@ -110,20 +111,35 @@ func (w *Watchers) Emit(e chat.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for c, guest := range w.events {
-		if guest != nil && (w.hiddenFrom(guest, e.RoomID) || guest.Kind == chat.GrantPhone && (e.Type == chat.EventNewcomer || e.Type == chat.EventClaim)) {
-			continue
+		if w.maySee(guest, &e) {
+			sendDroppingOldest(c, e)
 		}
-		for {
-			select {
-			case c <- e:
-			default:
-				select {
-				case <-c:
-				default:
-				}
-				continue
-			}
-			break
+	}
+}
+
+// maySee reports whether a subscriber may see e. guest is nil for the node's owner.
+func (w *Watchers) maySee(guest *chat.Guest, e *chat.Event) bool {
+	if guest == nil {
+		return true
+	}
+	if w.hiddenFrom(guest, e.RoomID) {
+		return false
+	}
+	hiddenFromPhones := e.Type == chat.EventNewcomer || e.Type == chat.EventClaim
+	return guest.Kind != chat.GrantPhone || !hiddenFromPhones
+}
+
+// sendDroppingOldest sends e on the buffered channel c without blocking. If c is full, it drops the oldest event.
+func sendDroppingOldest(c chan chat.Event, e chat.Event) {
+	for {
+		select {
+		case c <- e:
+			return
+		default:
+		}
+		select {
+		case <-c:
+		default:
 		}
 	}
 }

@@ -30,9 +30,11 @@ func Clean(what, name string) (string, error) {
 		return "", chat.Errorf(chat.CodeInvalid, "%s has characters that cannot be shown.", what).
 			WithHint("Use letters, digits, spaces and signs.")
 	case n == 0:
-		return "", chat.Errorf(chat.CodeInvalid, "%s is empty.", what).WithHint("Enter 1 to %d characters.", chat.MaxNameRunes)
+		return "", chat.Errorf(chat.CodeInvalid, "%s is empty.", what).
+			WithHint("Enter 1 to %d characters.", chat.MaxNameRunes)
 	case n > chat.MaxNameRunes:
-		return "", chat.Errorf(chat.CodeInvalid, "%s has %d characters.", what, n).WithHint("Enter at most %d.", chat.MaxNameRunes)
+		return "", chat.Errorf(chat.CodeInvalid, "%s has %d characters.", what, n).
+			WithHint("Enter at most %d.", chat.MaxNameRunes)
 	}
 	return name, nil
 }
@@ -58,7 +60,8 @@ func Shown(name, instead string) string {
 func OfRoom(name string, id ordering.RoomID) string { return Shown(name, id.String()[:12]) }
 
 func invisible(r rune) bool {
-	return unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) || r == '\u2028' || r == '\u2029'
+	isSeparator := r == '\u2028' || r == '\u2029' // of lines and of paragraphs
+	return unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) || isSeparator
 }
 
 // OfMembers returns each member's node id for display. A tag is appended to duplicate ids and replaces
@@ -96,7 +99,8 @@ func TagOf(d ordering.DeviceKey, have ordering.Vector) string {
 func OfNode(text string) (string, error) {
 	name, err := Clean("The node id", text)
 	if err == nil && strings.Contains(name, "~") {
-		err = chat.Errorf(chat.CodeInvalid, "The node id %q has a ~, which marks members of one name.", name).WithHint("Take a --node-id without it.")
+		err = chat.Errorf(chat.CodeInvalid, "The node id %q has a ~, which marks members of one name.", name).
+			WithHint("Take a --node-id without it.")
 	}
 	return name, err
 }

@@ -74,7 +74,11 @@ func (as *acquaintances) Remember(room ordering.RoomID, self ordering.DeviceKey,
 //
 // together is the room being joined, if any. Its authors all arrive at once and were there first, so they
 // imitate neither each other nor a local person.
-func (as *acquaintances) NamesakeOf(person ordering.PersonKey, name string, together ordering.RoomID) (of ordering.PersonKey) {
+func (as *acquaintances) NamesakeOf(
+	person ordering.PersonKey,
+	name string,
+	together ordering.RoomID,
+) (of ordering.PersonKey) {
 	as.mu.RLock()
 	defer as.mu.RUnlock()
 	outline := lookalike.Outline(name)
@@ -142,8 +146,8 @@ func (as *acquaintances) CurrentWarningOf(ctx context.Context, p ordering.Person
 func (as *acquaintances) loadAcquaintances(ctx context.Context) error {
 	marks, err := as.store.Settings(ctx, host.SettingVerified)
 	for key := range marks {
-		var person ordering.PersonKey
-		if b, err := hex.DecodeString(strings.TrimPrefix(key, host.SettingVerified)); err == nil && len(b) == len(person) {
+		personHex := strings.TrimPrefix(key, host.SettingVerified)
+		if b, err := hex.DecodeString(personHex); err == nil && len(b) == len(ordering.PersonKey{}) {
 			as.verified[ordering.PersonKey(b)] = true
 		}
 	}

@@ -27,7 +27,8 @@ func (b *blocks) load(ctx context.Context) error {
 	b.names = make(map[ordering.PersonKey]string)
 	kept, err := b.store.Settings(ctx, host.SettingBlocked)
 	for setting, name := range kept {
-		if key, _ := hex.DecodeString(strings.TrimPrefix(setting, host.SettingBlocked)); len(key) == len(ordering.PersonKey{}) {
+		personHex := strings.TrimPrefix(setting, host.SettingBlocked)
+		if key, _ := hex.DecodeString(personHex); len(key) == len(ordering.PersonKey{}) {
 			b.names[ordering.PersonKey(key)] = string(name)
 		}
 	}

@@ -100,7 +100,11 @@ func (p *Persons) UsedKey(ctx context.Context, username string) (ed25519.Private
 }
 
 // keyFor returns the key for a local username. On first use, it calls create and persists the result.
-func (p *Persons) keyFor(ctx context.Context, username string, create func() ed25519.PrivateKey) (ed25519.PrivateKey, error) {
+func (p *Persons) keyFor(
+	ctx context.Context,
+	username string,
+	create func() ed25519.PrivateKey,
+) (ed25519.PrivateKey, error) {
 	p.naming.Lock()
 	defer p.naming.Unlock()
 	p.Mu.Lock()
@@ -170,7 +174,8 @@ func (p *Persons) Rename(ctx context.Context, name string) error {
 func (p *Persons) Adopt(ctx context.Context, name string, key ed25519.PrivateKey) error {
 	p.naming.Lock()
 	defer p.naming.Unlock()
-	if err := p.store.Commit(ctx, &storage.Write{Put: map[string][]byte{host.SettingUsername: []byte(name), host.SettingClient + name: key.Seed()}}); err != nil {
+	put := map[string][]byte{host.SettingUsername: []byte(name), host.SettingClient + name: key.Seed()}
+	if err := p.store.Commit(ctx, &storage.Write{Put: put}); err != nil {
 		return err
 	}
 	p.Mu.Lock()

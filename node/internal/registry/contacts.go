@@ -54,10 +54,13 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 	var silent error // set if person names a member that has never written
 	for _, r := range g.Readable(ctx) {
 		key, name, err := r.View().PersonCalled(person)
-		if v := r.View(); v.Pair.Kind == chat.Direct && v.Room.With.ID == person { // match the partner even if they have not written yet
-			key, name, err = v.Pair.Other, v.Room.With.Name, nil
+		// The partner of a direct conversation matches even if they have not written yet.
+		if v := r.View(); v.Pair.Kind == chat.Direct && v.Room.With.ID == person {
+			key, name = v.Pair.Other, v.Room.With.Name
+			err = nil
 		}
-		switch c := (Contact{key, name, r}); {
+		c := Contact{Key: key, Name: name, Room: r}
+		switch {
 		case chat.CodeOf(err) == chat.CodeNotFound:
 			if r.View().HasSilentMember(person) {
 				silent = err
@@ -70,7 +73,8 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 		case found.Room == nil:
 			found = c
 		case found.Key != key:
-			return found, chat.Errorf(chat.CodeAmbiguous, "Several people are called %q.", person).WithHint("Say where the person writes, with --room.")
+			return found, chat.Errorf(chat.CodeAmbiguous, "Several people are called %q.", person).
+				WithHint("Say where the person writes, with --room.")
 		}
 	}
 	if found.Room == nil && silent != nil {

@@ -88,12 +88,13 @@ func (g *Registry) Find(ctx context.Context, ref string) (*replica.Room, error) 
 
 // FindAmong is like [Registry.Find] but searches only the given rooms.
 func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
+	hasIDPrefix := func(r *replica.Room) bool { return strings.HasPrefix(r.ID.String(), strings.ToLower(ref)) }
 	var named, prefixed []*replica.Room
 	for _, r := range rooms {
 		if v := r.View(); v.Meta.Name == ref && !(v.Private() && chat.LooksLikeID(ref)) {
 			named = append(named, r)
 		}
-		if len(ref) >= shortestPrefix && strings.HasPrefix(r.ID.String(), strings.ToLower(ref)) {
+		if len(ref) >= shortestPrefix && hasIDPrefix(r) {
 			prefixed = append(prefixed, r)
 		}
 	}
@@ -106,7 +107,7 @@ func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 		return found[0], nil
 	case 0:
 		err := chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref)
-		if ref != "" && slices.ContainsFunc(rooms, func(r *replica.Room) bool { return strings.HasPrefix(r.ID.String(), strings.ToLower(ref)) }) {
+		if ref != "" && slices.ContainsFunc(rooms, hasIDPrefix) {
 			return nil, err.WithHint("Name the room by the beginning of its id, with 6 characters or more.")
 		}
 		return nil, err.WithHint("`tertulia rooms` lists the rooms; an invite lets this node join another.")
@@ -115,7 +116,8 @@ func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 	for i, r := range found {
 		ids[i] = r.ID.String()[:12]
 	}
-	return nil, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(found), strings.Join(ids, ", ")).
+	list := strings.Join(ids, ", ")
+	return nil, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(found), list).
 		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
 }
 
@@ -135,7 +137,8 @@ func (g *Registry) FindOpen(ctx context.Context, ref string) (*replica.Room, err
 func (g *Registry) FindToWrite(ctx context.Context, ref string) (*replica.Room, error) {
 	r, err := g.Find(ctx, ref)
 	if err == nil && r.IsArchive() {
-		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive. Nobody can write or change anything there.", r.View().Meta.Name)
+		name := r.View().Meta.Name
+		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive. Nobody can write or change anything there.", name)
 	}
 	if guest := host.PhoneOf(ctx); err == nil && guest != nil && guest.Key != nil {
 		if p := r.View().Phones.Find(people.PersonKey(guest.Key)); p != nil && p.Removed() {
@@ -174,8 +177,11 @@ func (g *Registry) ForgetArchive(id ordering.RoomID) {
 // mergedError returns an error that points to the surviving conversation if ref is an id prefix of a room
 // that was merged into another. Otherwise it returns nil.
 func (g *Registry) mergedError(ctx context.Context, ref string) error {
+	if !host.IsOwner(ctx) || len(ref) < shortestPrefix {
+		return nil
+	}
 	for _, r := range g.All() {
-		if v := r.View(); v.Merged() && host.IsOwner(ctx) && len(ref) >= shortestPrefix && strings.HasPrefix(v.Room.ID, ref) {
+		if v := r.View(); v.Merged() && strings.HasPrefix(v.Room.ID, ref) {
 			return chat.Errorf(chat.CodeNotFound, "This conversation goes on under another id.").
 				WithHint("Open it by its name: %q", v.Room.Name)
 		}

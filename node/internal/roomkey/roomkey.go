@@ -191,7 +191,13 @@ func saltOf(client ed25519.PrivateKey, room ordering.RoomID, id string) (s [orde
 
 // Stamped salts and encodes p and signs it with a person's key. It returns the signature stamp and the
 // encoded payload.
-func Stamped(key ed25519.PrivateKey, room ordering.RoomID, node ordering.DeviceKey, id string, p ordering.Payload) (*ordering.Stamp, []byte) {
+func Stamped(
+	key ed25519.PrivateKey,
+	room ordering.RoomID,
+	node ordering.DeviceKey,
+	id string,
+	p ordering.Payload,
+) (*ordering.Stamp, []byte) {
 	p.Salt = saltOf(key, room, id)
 	plain := p.Encode()
 	return ordering.SignClient(key, room, 0, node, id, plain), plain
