@@ -19,6 +19,9 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 	if id := c.Line.ReplyTo; id != nil {
 		of, _ = h.host.Store.Find(ctx, r.ID, ordering.OriginTag(id.Origin), id.Seq)
 	}
+	arrivedErased := c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil
+	targetErased := of.Kind.Said() && of.Line.Empty()
+	erasedWithTarget := targetErased && c.Line.Empty() && c.Kind != ordering.LineDeleted
 	switch {
 	case c.Kind == ordering.LineEdited && of.Line.Empty() && of.Line.Sender == "": // the target arrived already erased
 		m.Hide()
@@ -30,11 +33,11 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 		m.Hide() // the text is erased only once the deletion is final
 	case entrytext.Changes(c, &of):
 		m.Change.Overruled = r.View().OverrulesPin(c)
-	case c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil, // the edit arrived already erased
-		of.Kind.Said() && of.Line.Empty() && c.Line.Empty() && c.Kind != ordering.LineDeleted: // erased with the message
+	case arrivedErased, erasedWithTarget:
 		m.Hide()
 	default: // for example, an edit of another person's message
-		m.Kind, m.Text, m.ReplyTo = chat.KindUnknown, "", ""
+		m.Kind = chat.KindUnknown
+		m.Text, m.ReplyTo = "", ""
 	}
 }
 
@@ -115,7 +118,13 @@ func (h *History) Revisions(ctx context.Context, r *replica.Room, of *storage.Ro
 }
 
 // Releases signs the permissions to erase a message and its edits, for inclusion in a deletion.
-func (h *History) Releases(ctx context.Context, r *replica.Room, of *storage.Row, key ed25519.PrivateKey, limit int) (list []ordering.Release, err error) {
+func (h *History) Releases(
+	ctx context.Context,
+	r *replica.Room,
+	of *storage.Row,
+	key ed25519.PrivateKey,
+	limit int,
+) (list []ordering.Release, err error) {
 	rows, err := h.Revisions(ctx, r, of, limit)
 	for _, row := range rows {
 		list = append(list, ordering.SignRelease(key, r.ID, row.ClientKey, row.ClientHash))

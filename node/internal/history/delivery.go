@@ -21,7 +21,10 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	}
 	// A mailbox resends its receipts only on reconnection, so until then use the receipts saved before this
 	// start. A crash can lose the newest ones, but a mailbox also has every message that it made final.
-	m.Mailed = m.Mailed || len(v.Room.Mailboxes) > 0 && r.WasMailed(row.ID) || v.IsMailbox(row.Final.Leader.Device)
+	if !m.Mailed {
+		hasSavedReceipt := len(v.Room.Mailboxes) > 0 && r.WasMailed(row.ID)
+		m.Mailed = hasSavedReceipt || v.IsMailbox(row.Final.Leader.Device)
+	}
 	// At least one other member has the message if the user wrote it as a guest on that member's device, or
 	// if it was delivered before the last startup or before a member went. A linked device counts as another
 	// member only in a room without other people.
@@ -46,6 +49,7 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 		file.People = max(file.People, 1)
 	}
 	if tracked {
-		m.Received, m.File.Unfetched = min(m.Received, 1+file.People), !file.Fetched
+		m.Received = min(m.Received, 1+file.People)
+		m.File.Unfetched = !file.Fetched
 	}
 }

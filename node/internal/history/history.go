@@ -14,7 +14,6 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
@@ -22,7 +21,6 @@ import (
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
-	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -152,120 +150,6 @@ func (h *History) messagesOf(ctx context.Context, r *replica.Room, rows []storag
 		list[i] = h.MessageOf(ctx, r, row)
 	}
 	return list
-}
-
-// MessageOf converts a stored line to the message that users see.
-func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Row) chat.Message {
-	v := r.View()
-	if row.Deed == ordering.SetTimer && !row.Line.Readable && slices.ContainsFunc(v.Timers, func(t dag.Timer) bool { return t.ID == row.ID }) {
-		if e, _, err := h.host.Store.Entry(ctx, r.ID, row.ID); err == nil { // an earlier version stored the line without understanding it
-			row.Line = *entrytext.PlainLine(e)
-		}
-	}
-	m := chat.Message{
-		ID:         row.ID.String(),
-		Room:       v.Meta.Name,
-		RoomID:     r.ID.String(),
-		Kind:       entrytext.KindOfRow(&row),
-		Origin:     v.Names[row.ID.Origin.Device],
-		Sender:     row.Line.Sender,
-		SenderID:   hex.EncodeToString(row.ClientKey[:8]),
-		Text:       row.Line.Text,
-		Bot:        row.Line.Bot,
-		State:      chat.Tentative,
-		Lamport:    row.TS,
-		Time:       entrytext.WrittenAt(row.WallMS),
-		ClientID:   row.ClientID,
-		Unreadable: !row.Line.Readable,
-		Arrival:    row.Arrival,
-		Verified:   h.people.IsVerified(ctx, row.ClientKey),
-		Position:   hex.EncodeToString(row.Place()),
-		Forwarded:  row.Line.Forwarded,
-	}
-	if f := row.Final; f.Index > 0 {
-		m.State, m.Index, m.Hash, m.Epoch, m.Late = chat.Final, f.Index, f.OrderHash.String(), f.Epoch, f.Late
-		if f.Leader != (ordering.Origin{}) {
-			m.Leader = v.NameOf(f.Leader)
-		}
-	}
-	if m.Origin == "" {
-		m.Origin = row.ID.Origin.Tag()
-	}
-	if row.ClientKey == ([32]byte{}) { // the line was not signed by a person
-		m.SenderID = ""
-	}
-	author, known := v.AuthorAt(row.ID.Origin.Device, row.ClientKey)
-	onPhone := author.Marks&storage.AuthorPhone != 0
-	if known && author.Namesake.Line == row.ClientID {
-		m.Namesake = v.WarningOf(ctx, h.people, author)
-	}
-	if m.Sender == "" && row.Line.Readable && row.Kind.Encrypted() { // the entry arrived already erased
-		m.Sender, _ = v.Authors.NameOf(row.ID.Origin.Device, row.ClientKey)
-		m.Sender = cmp.Or(m.Sender, author.Name)
-	}
-	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
-	m.Blocked = !v.Private() && h.people.Blocks.Hides(ctx, row.ClientKey)
-	m.Implied = row.Line.Changes && slices.Contains([]chat.Kind{chat.KindJoined, chat.KindPromoted, chat.KindMailboxAdded, chat.KindSettles}, m.Kind)
-	if f := h.FileOf(ctx, r, &row); f != nil {
-		m.File, m.Album = h.cache.FileOf(f), filecache.AlbumOf(f)
-	}
-	if row.Line.ReplyTo != nil {
-		m.ReplyTo = row.Line.ReplyTo.String()
-	}
-	switch {
-	case row.Kind.IsMove(row.ClientID):
-		m.Kind, m.Text = chat.KindMove, ""
-	case m.Kind.Changes():
-		h.asChange(ctx, r, &m, &row)
-	case row.IsNotice() && r.IsArchive():
-		m.Kind = chat.KindNotice
-	case !m.Kind.Said():
-		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
-		h.addPurpose(ctx, r, &m, &row)
-		isAboutPhone := row.Deed == ordering.Dismiss || m.Kind == chat.KindSamePerson || m.Kind == chat.KindSignedOut
-		m.Change.Phone = isAboutPhone || onPhone && row.Kind.Encrypted()
-	case row.Changed:
-		h.applyChanges(ctx, r, &m, &row)
-	}
-	if row.Dismissed {
-		m.Hide()
-	}
-	if entrytext.IsResult(&row) && m.Kind.Said() && !m.Unreadable && !m.Deleted() && !m.Hidden {
-		_, id := clientid.Parse(row.Kind, row.ClientID)
-		h.asResult(ctx, r, &m, id)
-	}
-	if m.Kind.Said() && m.Card == "" && m.Result == nil {
-		m.LinkPreview = h.linkPreviewOf(ctx, r, &row, m.Text)
-	}
-	if len(v.Timers) > 0 && (m.Kind.Said() || m.Kind == chat.KindEdited) {
-		h.addTimer(ctx, r, &m, &row)
-	}
-	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && (onPhone || known && owner.Person != row.ClientKey) {
-		m.Change.At = v.TitleOf(row.ID.Origin.Device)
-	}
-	//exhaustive:ignore
-	switch row.Kind {
-	case ordering.LineRemoved, ordering.LineTitle, ordering.LineSwitch: // only the creator writes these; they name no sender
-		m.Change.By = cmp.Or(v.Titles[row.ID.Origin.Device], m.Origin)
-	case ordering.LineDecision:
-		if m.Kind.Changes() {
-			break
-		}
-		m.Change.By, m.Change.Overruled = row.Line.Sender, slices.Contains(v.Overruled, row.ID)
-		if !row.Line.Readable { // the decision is malformed or unauthorized
-			m.Kind, m.Change, m.Unreadable = chat.KindUnknown, chat.Change{}, false
-			// A known action has no effect, often because it repeats a decision. A newer version would show no more.
-			m.Hidden = entrytext.KindOf(row.Kind, row.Deed) != chat.KindUnknown
-		}
-	}
-	// Some admin actions have no personal signature, so the device decides whether they are ours.
-	unsigned := m.SenderID == "" && (row.Kind.OfCreator() || row.Kind == ordering.LineDecision)
-	byOwnDevice := unsigned && !r.IsArchive() && host.PhoneOf(ctx) == nil && v.FirstOf(row.ID.Origin.Device) == v.FirstOf(v.Origin.Device)
-	m.Mine = byOwnDevice || h.isMine(ctx, row.ClientKey)
-	if m.Mine || onPhone && host.PhoneOf(ctx) != nil {
-		h.addDelivery(ctx, r, &m, &row)
-	}
-	return m
 }
 
 // PositionBytes decodes a message position to its storage key. It returns nil for "".

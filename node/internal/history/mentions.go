@@ -93,8 +93,11 @@ func (l *mentionList) catchUp(ctx context.Context, to addressee) (renamed bool) 
 			switch {
 			case row.Kind == ordering.LineRenamed:
 				m := to.history.MessageOf(ctx, to.room, *row)
-				if _, here := to.history.people.KeyOf(row.ClientKey); l.renames.Note(&m) && here && m.Sender == to.name {
-					l.person, renamed = m.SenderID, true
+				_, isLocal := to.history.people.KeyOf(row.ClientKey)
+				noted := l.renames.Note(&m)
+				if noted && isLocal && m.Sender == to.name {
+					l.person = m.SenderID
+					renamed = true
 				}
 			case row.Kind == ordering.LineEdited && row.Line.ReplyTo != nil && to.isMentionedIn(&text):
 				l.add(row.Line.ReplyTo.String())
@@ -146,8 +149,13 @@ func (a addressee) people(yield func(string) bool) {
 }
 
 func (a addressee) wrote(row *storage.Row) bool {
-	_, here := a.history.people.KeyOf(row.ClientKey)
-	return here && (row.Line.Sender == a.name || a.list.person != "" && a.list.person == hex.EncodeToString(row.ClientKey[:8]))
+	if _, isLocal := a.history.people.KeyOf(row.ClientKey); !isLocal {
+		return false
+	}
+	if row.Line.Sender == a.name {
+		return true
+	}
+	return a.list.person != "" && a.list.person == hex.EncodeToString(row.ClientKey[:8])
 }
 
 // ForgetRoom drops the cached mentions of a removed room.

@@ -23,8 +23,15 @@ func (h *History) isMine(ctx context.Context, person ordering.PersonKey) bool {
 
 // forPhones adapts a room for phone users. It omits the host's private state, such as unread counts, and
 // lists the host among the other people.
-func (h *History) forPhones(ctx context.Context, r *replica.Room, v *roomview.View, c chat.Room) (_ chat.Room, err error) {
-	c.Admin, c.LoneAdmin, c.Newcomers, c.Refused, c.Settings = false, false, nil, nil, chat.RoomSettings{}
+func (h *History) forPhones(
+	ctx context.Context,
+	r *replica.Room,
+	v *roomview.View,
+	c chat.Room,
+) (_ chat.Room, err error) {
+	c.Admin, c.LoneAdmin = false, false
+	c.Newcomers, c.Refused = nil, nil
+	c.Settings = chat.RoomSettings{}
 	c.Readers, c.Typing = v.PhoneReaders, v.PhoneTyping
 	c.Total, err = h.host.Store.Total(ctx, r.ID)
 	if err == nil {

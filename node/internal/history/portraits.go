@@ -71,7 +71,9 @@ func (h *History) shownPortraits(ctx context.Context) ([]storage.Portrait, error
 		}
 		for _, authors := range v.Authors {
 			for _, a := range authors {
-				namesake[a.Person] = namesake[a.Person] || a.Namesake.SeenMS > 0 || v.NameOwners.TagOf(a.Person, a.Name) != ""
+				if !namesake[a.Person] {
+					namesake[a.Person] = a.Namesake.SeenMS > 0 || v.NameOwners.TagOf(a.Person, a.Name) != ""
+				}
 			}
 		}
 	}
@@ -81,6 +83,7 @@ func (h *History) shownPortraits(ctx context.Context) ([]storage.Portrait, error
 		if host.PhoneOf(ctx) != nil && !known { // the person is not in the phone's room
 			return true
 		}
-		return (doubted || !known) && !own && !h.people.IsVerified(ctx, p.Person)
+		needsVerification := !own && (doubted || !known)
+		return needsVerification && !h.people.IsVerified(ctx, p.Person)
 	}), nil
 }

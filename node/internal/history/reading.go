@@ -32,13 +32,16 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 	if err != nil {
 		return nil, err
 	}
-	rows, err := h.host.Store.Finals(ctx, r.ID, r.View().Order.FinalIndex-min(r.View().Order.FinalIndex, confirmedAmong), confirmedAmong)
+	newest := r.View().Order.FinalIndex
+	after := newest - min(newest, confirmedAmong)
+	rows, err := h.host.Store.Finals(ctx, r.ID, after, confirmedAmong)
 	if err != nil {
 		return nil, err
 	}
 	var list []chat.Confirmation
 	for _, m := range h.messagesOf(ctx, r, rows) {
-		if m.Mine && m.Sender == name && m.Kind.Said() && !m.Disappeared {
+		byUser := m.Mine && m.Sender == name
+		if byUser && m.Kind.Said() && !m.Disappeared {
 			list = append(list, chat.Confirmation{Message: m, Readers: roomview.ReadersOf(r.View(), m)})
 		}
 	}

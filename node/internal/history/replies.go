@@ -12,12 +12,18 @@ import (
 
 // countReplies sets Replies in the messages that were made from rows. Cards get no count, because the message that posts a
 // card's result is also a reply to it.
-func (h *History) countReplies(ctx context.Context, r *replica.Room, rows []storage.Row, messages []chat.Message) error {
+func (h *History) countReplies(
+	ctx context.Context,
+	r *replica.Room,
+	rows []storage.Row,
+	messages []chat.Message,
+) error {
 	var ids []ordering.EntryID
 	byID := make(map[ordering.EntryID]*chat.Message, len(rows))
 	for i := range messages {
 		if m := &messages[i]; m.Kind.Said() && m.Card == "" && !m.Deleted() {
-			ids, byID[rows[i].ID] = append(ids, rows[i].ID), m
+			ids = append(ids, rows[i].ID)
+			byID[rows[i].ID] = m
 		}
 	}
 	if ids == nil {
@@ -36,7 +42,8 @@ func (h *History) countReplies(ctx context.Context, r *replica.Room, rows []stor
 func (h *History) repliedTo(ctx context.Context, r *replica.Room, list string) (ids []ordering.EntryID, err error) {
 	for id := range strings.SplitSeq(list, " ") {
 		if len(ids) == chat.MaxAlbum {
-			return nil, chat.Errorf(chat.CodeInvalid, "The replies to at most %d messages can be listed together.", chat.MaxAlbum)
+			return nil, chat.Errorf(chat.CodeInvalid, "The replies to at most %d messages can be listed together.",
+				chat.MaxAlbum)
 		}
 		row, err := h.Row(ctx, r, id)
 		if err != nil {

@@ -17,7 +17,11 @@ import (
 // asResult replaces the content of a posted result with this node's own count of the card id. Nothing that the
 // sender wrote is kept, since an older or modified node may have written anything.
 func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message, id string) {
-	m.Text, m.File, m.Album, m.Forwarded, m.Card, m.ReplyTo = "", nil, "", "", "", ""
+	m.Text = ""
+	m.File, m.Album = nil, ""
+	m.Forwarded = ""
+	m.Card = ""
+	m.ReplyTo = ""
 	of, err := h.Row(ctx, r, id)
 	if err != nil || entrytext.IsResult(&of) {
 		m.Unreadable = true
@@ -62,7 +66,12 @@ func (h *History) postedResult(ctx context.Context, r *replica.Room, of *storage
 }
 
 // ResultBy returns the line in which a person has posted the result of a card.
-func (h *History) ResultBy(ctx context.Context, r *replica.Room, person ordering.PersonKey, of ordering.EntryID) (storage.Row, bool, error) {
+func (h *History) ResultBy(
+	ctx context.Context,
+	r *replica.Room,
+	person ordering.PersonKey,
+	of ordering.EntryID,
+) (storage.Row, bool, error) {
 	for _, id := range clientid.OfResult(of.String()) {
 		if row, found, err := h.host.Store.Client(ctx, r.ID, person, id); found || err != nil {
 			return row, found, err

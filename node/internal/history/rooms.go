@@ -21,7 +21,8 @@ const previewScanLimit = 20
 // other person is verified.
 func (h *History) completePair(ctx context.Context, v *roomview.View, c *chat.Room) {
 	if c.Kind == chat.Direct {
-		c.With.Verified, c.With.Namesake = h.people.IsVerified(ctx, v.Pair.Other), h.people.CurrentWarningOf(ctx, v.Pair.Other)
+		c.With.Verified = h.people.IsVerified(ctx, v.Pair.Other)
+		c.With.Namesake = h.people.CurrentWarningOf(ctx, v.Pair.Other)
 	}
 	c.Outsiders = h.rooms.Outsiders(v)
 }
@@ -104,7 +105,9 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 		}
 		for _, row := range slices.Backward(rows) {
 			m := h.MessageOf(ctx, r, row)
-			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice && !m.Deleted() && !m.Disappeared {
+			changesNameOrDevice := m.Kind == chat.KindRenamed || m.Change.OwnDevice
+			isGone := m.Deleted() || m.Disappeared
+			if !changesNameOrDevice && !isGone {
 				return &m, h.caption(ctx, r, &m)
 			}
 			last = cmp.Or(last, &m)

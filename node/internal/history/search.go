@@ -29,7 +29,8 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 		if err != nil {
 			return nil, err
 		}
-		s.rooms, filter.Room = []*replica.Room{r}, &r.ID
+		s.rooms = []*replica.Room{r}
+		filter.Room = &r.ID
 	}
 	if q.ReplyTo != "" {
 		if q.Room == "" {
@@ -54,7 +55,7 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 			return nil, err
 		}
 		for i := range hits {
-			if m, ok := s.messageFor(ctx, &hits[i]); ok && (filter.Persons == nil || slices.Contains(filter.Persons, storage.PersonID(hits[i].ClientKey[:]))) {
+			if m, ok := s.messageFor(ctx, &hits[i]); ok && isFrom(&hits[i].Row, filter.Persons) {
 				if result, ok := s.resultFor(ctx, &hits[i], &m, filter.Persons); ok {
 					list = append(list, result)
 				}
@@ -69,6 +70,11 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 		}
 		filter.Before = hits[page-1].Arrival
 	}
+}
+
+// isFrom reports whether one of persons wrote row. A nil list stands for everybody.
+func isFrom(row *storage.Row, persons []storage.PersonID) bool {
+	return persons == nil || slices.Contains(persons, storage.PersonID(row.ClientKey[:]))
 }
 
 // hitFilter turns search index hits into messages. The index contains every version of an edited message, but
@@ -100,7 +106,8 @@ func (s *hitFilter) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Me
 	}
 	if hit.Kind != ordering.LineEdited || hit.Line.ReplyTo == nil {
 		m = s.history.MessageOf(ctx, s.rooms[i], hit.Row)
-		return m, isFindable(&m) && (!m.Edited && m.Result == nil && s.query.ReplyTo == "" || search.Matches(s.query, &m))
+		needsRecheck := m.Edited || m.Result != nil || s.query.ReplyTo != ""
+		return m, isFindable(&m) && (!needsRecheck || search.Matches(s.query, &m))
 	}
 	of := messageIn{s.rooms[i], *hit.Line.ReplyTo}
 	if s.known[of] == nil {
@@ -110,7 +117,8 @@ func (s *hitFilter) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Me
 	if !c.due || c.Text != hit.Line.Text || c.SenderID != hex.EncodeToString(hit.ClientKey[:8]) {
 		return m, false
 	}
-	c.due, c.Arrival = false, hit.Arrival
+	c.due = false
+	c.Arrival = hit.Arrival
 	return c.Message, true
 }
 
@@ -123,14 +131,19 @@ func (s *hitFilter) roomIndex(hit *storage.Hit) int {
 // but not its indexed text, which lacks the question. The result is listed just before the card. It borrows
 // the arrival number of the card's opening move, which is never a hit, so that a page can end between the
 // two.
-func (s *hitFilter) resultFor(ctx context.Context, hit *storage.Hit, found *chat.Message, from []storage.PersonID) (m chat.Message, ok bool) {
+func (s *hitFilter) resultFor(
+	ctx context.Context,
+	hit *storage.Hit,
+	found *chat.Message,
+	from []storage.PersonID,
+) (m chat.Message, ok bool) {
 	arrival := hit.Arrival + 1
 	if found.Card == "" || arrival == s.query.Before {
 		return m, false
 	}
 	r := s.rooms[s.roomIndex(hit)]
 	row, ok := s.history.postedResult(ctx, r, &hit.Row)
-	if !ok || from != nil && !slices.Contains(from, storage.PersonID(row.ClientKey[:])) {
+	if !ok || !isFrom(&row, from) {
 		return m, false
 	}
 	m = s.history.MessageOf(ctx, r, row)
@@ -157,7 +170,9 @@ func (s *hitFilter) read(ctx context.Context, of messageIn) *corrected {
 // isFindable reports whether m may appear in search results: it is a message or notice with content, and its
 // sender is not blocked.
 func isFindable(m *chat.Message) bool {
-	return (m.Kind.Said() || m.Kind == chat.KindNotice) && !m.Blocked && (m.Text != "" || m.File != nil)
+	isMessageOrNotice := m.Kind.Said() || m.Kind == chat.KindNotice
+	hasContent := m.Text != "" || m.File != nil
+	return isMessageOrNotice && hasContent && !m.Blocked
 }
 
 // personsCalled resolves name to people. It tries a person ID, then an exact name, then a name prefix.
@@ -187,7 +202,8 @@ func (h *History) personsCalled(ctx context.Context, rooms []*replica.Room, name
 	case similar != nil:
 		return similar, nil
 	}
-	return nil, chat.Errorf(chat.CodeNotFound, "Nobody here is called %q.", name).WithHint("Write the name that the person has now, or its beginning.")
+	return nil, chat.Errorf(chat.CodeNotFound, "Nobody here is called %q.", name).
+		WithHint("Write the name that the person has now, or its beginning.")
 }
 
 func (h *History) writersOf(ctx context.Context, r *replica.Room) ([]storage.Author, error) {
