@@ -44,14 +44,17 @@ func (m *meeting) takeDraft(o *card.Opening, id string) error {
 // an election that has a result.
 func (m *meeting) takeElection(o *card.Opening, draft *chat.CardItem) error {
 	t := &o.Terms
-	if isBeingVotedOn(draft) || draft.Done && draft.Verdict == "" && len(t.Items) == 0 {
+	hasResult := draft.Done && draft.Verdict == ""
+	namesCandidates := len(t.Items) > 0
+	if isBeingVotedOn(draft) || hasResult && !namesCandidates {
 		return errVoted(draft)
 	}
 	title, wording := card.SplitMotion(draft.Text)
-	if len(t.Items) == 0 {
+	if !namesCandidates {
 		t.Items = card.CandidatesIn(wording)
 	}
-	o.Title, t.Seats = cmp.Or(o.Title, title), cmp.Or(t.Seats, draft.Seats)
+	o.Title = cmp.Or(o.Title, title)
+	t.Seats = cmp.Or(t.Seats, draft.Seats)
 	return m.checkRound(t, draft)
 }
 
@@ -71,7 +74,8 @@ func (m *meeting) checkRound(t *card.Terms, draft *chat.CardItem) error {
 	}
 	isElected := func(name string) bool { return slices.Contains(elected, name) }
 	if len(elected) > 0 && (len(elected)+t.Seats > seats || slices.ContainsFunc(t.Items, isElected)) {
-		return chat.Errorf(chat.CodeInvalid, "%d of %d seats are filled already, by %s.", len(elected), seats, strings.Join(elected, ", ")).
+		return chat.Errorf(chat.CodeInvalid, "%d of %d seats are filled already, by %s.",
+			len(elected), seats, strings.Join(elected, ", ")).
 			WithHint("Hold a run-off among the others, or void the earlier rounds first.")
 	}
 	return nil
@@ -83,7 +87,8 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		return errVoted(draft)
 	}
 	t := &o.Terms
-	t.Mover, t.Seconder, t.Majority = draft.Mover, draft.Seconder, cmp.Or(t.Majority, draft.Majority)
+	t.Mover, t.Seconder = draft.Mover, draft.Seconder
+	t.Majority = cmp.Or(t.Majority, draft.Majority)
 	if motion := m.point(draft.Parent); motion != nil {
 		if isDecided(motion) || isBeingVotedOn(motion) {
 			return errVoted(motion)
@@ -94,14 +99,17 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		switch amendment := &m.agenda.Items[i]; {
 		case amendment.Parent != draft.ID || amendment.Proposed:
 		case !isDecided(amendment):
-			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", titleOf(amendment)).WithHint("Put it to the vote, or take it off the agenda.")
+			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", titleOf(amendment)).
+				WithHint("Put it to the vote, or take it off the agenda.")
 		case amendment.Verdict == chat.Carried:
 			// The wording is included, because the text of the motion may still have what the amendment replaces.
 			name, wording := card.SplitMotion(amendment.Text)
-			t.Amended = append(t.Amended, strings.TrimSuffix(name+": "+strings.Join(strings.Fields(wording), " "), ": "))
+			oneLine := strings.Join(strings.Fields(wording), " ")
+			t.Amended = append(t.Amended, strings.TrimSuffix(name+": "+oneLine, ": "))
 		}
 	}
-	if earlier := m.failed[draft.ID]; o.Title+t.Text == "" && earlier != nil {
+	hasWording := o.Title != "" || t.Text != ""
+	if earlier := m.failed[draft.ID]; earlier != nil && !hasWording {
 		// A repeated vote keeps the wording into which the chair has worked the amendments, unless these have changed.
 		if earlier.Terms.Original == draft.Text && slices.Equal(earlier.Terms.Amended, t.Amended) {
 			o.Title, t.Text = earlier.Title, earlier.Terms.Text
@@ -115,7 +123,8 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		return nil
 	}
 	if len(t.Amended) == 0 {
-		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").WithHint("Correct its text instead.")
+		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").
+			WithHint("Correct its text instead.")
 	}
 	t.Original = draft.Text
 	return nil
@@ -140,7 +149,8 @@ func (t *roomCards) checkUndecided(ctx context.Context, b *board, move *card.Mov
 	if draft != nil && move.Do == chat.DoAdmit {
 		draft = m.point(draft.Parent)
 	}
-	if draft != nil && draft.Card != "" && draft.Verdict != chat.Voided && draft.Verdict != chat.NoQuorum {
+	wasPutToVote := draft != nil && draft.Card != ""
+	if wasPutToVote && draft.Verdict != chat.Voided && draft.Verdict != chat.NoQuorum {
 		return errVoted(draft)
 	}
 	return nil
@@ -155,7 +165,8 @@ func (m *meeting) checkRevision(draft *chat.CardItem, text string) error {
 	if !slices.ContainsFunc(m.agenda.Items, amendsDraft) {
 		return nil
 	}
-	return chat.Errorf(chat.CodeInvalid, "%q has been amended, so the minutes need its original wording.", titleOf(draft)).
+	return chat.Errorf(chat.CodeInvalid, "%q has been amended, so the minutes need its original wording.",
+		titleOf(draft)).
 		WithHint("Give the new wording when you put the motion to the vote.")
 }
 
@@ -171,5 +182,6 @@ func titleOf(p *chat.CardItem) string {
 }
 
 func errVoted(p *chat.CardItem) error {
-	return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", titleOf(p)).WithHint("To vote again, void that vote first.")
+	return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", titleOf(p)).
+		WithHint("To vote again, void that vote first.")
 }

@@ -28,11 +28,12 @@ const (
 // OnCommit wakes Run if a commit may have opened or closed a card, or made a closing move final. It is called on
 // the room's goroutine for every commit.
 func (k *Manager) OnCommit(r *replica.Room, w *storage.Write) {
-	frames := len(w.Opened) > 0 || w.Meta != nil ||
-		slices.ContainsFunc(w.Entries, func(e storage.Entry) bool { return e.Line != nil && e.Line.Move == storage.FramingMove })
+	isFramingMove := func(e storage.Entry) bool { return e.Line != nil && e.Line.Move == storage.FramingMove }
+	mayOpenOrClose := len(w.Opened) > 0 || w.Meta != nil || slices.ContainsFunc(w.Entries, isFramingMove)
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if frames || k.awaitingFinal[r.ID] && len(w.Finals) > 0 {
+	mayFinalizeClose := k.awaitingFinal[r.ID] && len(w.Finals) > 0
+	if mayOpenOrClose || mayFinalizeClose {
 		// Assume that a closing move is pending until Run has checked.
 		k.due[r.ID], k.awaitingFinal[r.ID] = true, true
 		k.wake.Wake()
@@ -41,7 +42,11 @@ func (k *Manager) OnCommit(r *replica.Room, w *storage.Write) {
 
 // Run waits for ready to be closed, then closes overdue cards and posts results in all rooms until ctx is
 // done.
-func (k *Manager) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+func (k *Manager) Run(
+	ctx context.Context,
+	ready <-chan struct{},
+	send func(context.Context, chat.Draft) (chat.Sent, error),
+) error {
 	select {
 	case <-ready:
 	case <-ctx.Done():
@@ -102,7 +107,11 @@ func (k *Manager) setAwaitingFinal(r *replica.Room, owes bool) {
 
 // runDueWork closes a room's overdue cards and posts pending results. It returns the time of the next check, or
 // zero if none is needed.
-func (k *Manager) runDueWork(ctx context.Context, r *replica.Room, send func(context.Context, chat.Draft) (chat.Sent, error)) time.Time {
+func (k *Manager) runDueWork(
+	ctx context.Context,
+	r *replica.Room,
+	send func(context.Context, chat.Draft) (chat.Sent, error),
+) time.Time {
 	if v := r.View(); v == nil || v.Room.State != chat.Joined && v.Meta.State != string(chat.Joining) {
 		k.setAwaitingFinal(r, false)
 		return time.Time{}

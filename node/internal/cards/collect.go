@@ -56,7 +56,8 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool)
 		if c.asked[d].IsZero() {
 			c.asked[d] = now
 		}
-		if !c.collected[d] && (v.IsMailbox(d) || v.Member[d] && now.Sub(c.asked[d]) < memberTimeout) {
+		isAwaitedMember := v.Member[d] && now.Sub(c.asked[d]) < memberTimeout
+		if !c.collected[d] && (v.IsMailbox(d) || isAwaitedMember) {
 			pending = append(pending, d)
 		}
 	}
@@ -67,8 +68,10 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool)
 	if offline && len(v.Connected) == 0 {
 		c.graceUntil = now.Add(connectGrace)
 	}
-	switch absent := len(v.Member) - 1 - v.MembersAmong(v.Connected); {
-	case slices.ContainsFunc(pending, func(d ordering.DeviceKey) bool { return !c.collected[d] && now.Sub(c.asked[d]) < time.Second }):
+	absent := len(v.Member) - 1 - v.MembersAmong(v.Connected)
+	mayAnswerSoon := func(d ordering.DeviceKey) bool { return !c.collected[d] && now.Sub(c.asked[d]) < time.Second }
+	switch {
+	case slices.ContainsFunc(pending, mayAnswerSoon):
 		return now.Add(fetchPoll), err
 	case len(caughtUp) < len(pending), len(c.awaitedMailboxes(v)) > 0, absent > 0 && now.Before(c.graceUntil):
 		return now.Add(awayPoll), err

@@ -23,7 +23,8 @@ func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, s
 	case !spec.Until.IsZero() && spec.Until.Before(k.host.Now()):
 		return card.Move{}, chat.Errorf(chat.CodeInvalid, "The closing time has passed.")
 	case len(spec.Voters) > chat.MaxVoters:
-		return card.Move{}, chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.", chat.MaxVoters)
+		return card.Move{}, chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.",
+			chat.MaxVoters)
 	case spec.Draft != "" && (!r.View().Room.Admin || !host.IsOwner(ctx)):
 		return card.Move{}, chat.Errorf(chat.CodeForbidden, "Only an administrator can put a motion of the agenda to the vote.")
 	}
@@ -35,7 +36,8 @@ func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, s
 		if err := k.minutesBuilder(r).DrawUp(ctx, by.Key, o, spec.First, spec.Last); err != nil {
 			return card.Move{}, err
 		}
-		if err := k.withRoomCards(ctx, r, func(t *roomCards) error { return t.hidesNothingUpTo(ctx, o.Stretch.Last) }); err != nil {
+		checkHidden := func(t *roomCards) error { return t.hidesNothingUpTo(ctx, o.Stretch.Last) }
+		if err := k.withRoomCards(ctx, r, checkHidden); err != nil {
 			return card.Move{}, err
 		}
 	}
@@ -43,7 +45,12 @@ func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, s
 }
 
 // openingOf returns the stored form of spec, with the people that it names and what it takes from the room's roll and agenda.
-func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter, spec chat.CardSpec) (o *card.Opening, err error) {
+func (k *Manager) openingOf(
+	ctx context.Context,
+	r *replica.Room,
+	by card.Voter,
+	spec chat.CardSpec,
+) (o *card.Opening, err error) {
 	var m meeting
 	err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 		m, err = t.meeting(ctx)
@@ -53,7 +60,8 @@ func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter,
 	if err != nil || checkFields(&spec) != nil {
 		return nil, cmp.Or(err, checkFields(&spec))
 	}
-	v, o := r.View(), card.OpeningOf(&spec)
+	v := r.View()
+	o = card.OpeningOf(&spec)
 	voters, err := peopleCalled(v, by, spec.Voters)
 	if err != nil {
 		return nil, err
@@ -89,15 +97,22 @@ func (t *roomCards) hidesNothingUpTo(ctx context.Context, index uint64) error {
 	list, err := t.listed(ctx)
 	for _, b := range list {
 		o, at := b.Opening(), b.message.Index
-		hides := b.Close() == nil && (o.HideCounts || o.Terms.HideCounts || len(o.Answer) > 0)
+		hidesWhileOpen := o.HideCounts || o.Terms.HideCounts || len(o.Answer) > 0
 		isCovered := at > 0 && at <= index
-		if !hides || !isCovered || t.isGone(ctx, &b.message) || b.isAbandoned(t.room.View()) {
+		if b.Close() != nil || !hidesWhileOpen || !isCovered {
+			continue
+		}
+		if t.isGone(ctx, &b.message) || b.isAbandoned(t.room.View()) {
 			continue
 		}
 		if o.Type != chat.CardPoll {
-			return chat.Errorf(chat.CodeInvalid, "The vote %q is still open, and minutes would show its hidden counts.", o.Title).WithHint("Close the vote first.")
+			return chat.Errorf(chat.CodeInvalid, "The vote %q is still open, and minutes would show its hidden counts.",
+				o.Title).
+				WithHint("Close the vote first.")
 		}
-		return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.", o.Title).WithHint("Close the poll first.")
+		return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.",
+			o.Title).
+			WithHint("Close the poll first.")
 	}
 	return err
 }
@@ -158,13 +173,24 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 // IsCompletedByNode reports whether the node supplies part of the moves with an action, so that a resent draft can give
 // another move than the first time.
 func IsCompletedByNode(do chat.Action) bool {
-	return slices.Contains([]chat.Action{chat.DoSign, chat.DoEnrol, chat.DoPresent, chat.DoAbsent, chat.DoProxy, chat.DoAdd, chat.DoPropose, chat.DoVoid}, do)
+	return editsRoll(do) || slices.Contains([]chat.Action{chat.DoSign, chat.DoAdd, chat.DoPropose, chat.DoVoid}, do)
+}
+
+// editsRoll reports whether an action changes the entries of a roll.
+func editsRoll(do chat.Action) bool {
+	return slices.Contains([]chat.Action{chat.DoEnrol, chat.DoPresent, chat.DoAbsent, chat.DoProxy}, do)
 }
 
 // complete returns m, the stored form of the move in d, with what depends on the card's current state.
-func (b *board) complete(v *roomview.View, by card.Voter, d *chat.Draft, m card.Move, online map[string]bool) (card.Move, error) {
+func (b *board) complete(
+	v *roomview.View,
+	by card.Voter,
+	d *chat.Draft,
+	m card.Move,
+	online map[string]bool,
+) (card.Move, error) {
 	switch of := b.Opening().Type; {
-	case of == chat.CardRoll && slices.Contains([]chat.Action{chat.DoEnrol, chat.DoPresent, chat.DoAbsent, chat.DoProxy}, m.Do):
+	case of == chat.CardRoll && editsRoll(m.Do):
 		entries, _ := b.Roll()
 		editor := newRollEditor(v, by, entries)
 		err := editor.apply(d.Move, online)
@@ -172,7 +198,8 @@ func (b *board) complete(v *roomview.View, by card.Voter, d *chat.Draft, m card.
 	case of == chat.CardAgenda && (m.Do == chat.DoAdd || m.Do == chat.DoPropose):
 		m.Details.ID = strings.ToLower(rand.Text()[:pointIDLength])
 	case of == chat.CardPoll && m.Do == chat.DoVoid:
-		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election can be voided.").WithHint("Close this vote, and open another.")
+		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election can be voided.").
+			WithHint("Close this vote, and open another.")
 	case of == chat.CardPoll && (m.Details.For != "" || m.Details.Abstain):
 		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election has proxies and blank ballots.")
 	case m.Do == chat.DoVoid && b.Close() == nil && of.IsVote():

@@ -101,11 +101,14 @@ func setVotes(agenda *chat.Card, votes []chat.Card) {
 	for i := range votes {
 		c := &votes[i]
 		draft := draftOn(agenda, c.Draft)
-		hasValidRound := c.Type == chat.CardElection && draft.Done && draft.Card != "" && draft.Verdict == ""
+		hasResult := draft.Done && draft.Card != "" && draft.Verdict == ""
+		hasValidRound := c.Type == chat.CardElection && hasResult
 		if hasValidRound && hasFailed(c.Verdict) {
 			continue
 		}
-		draft.Card, draft.Verdict, draft.Done = c.ID, c.Verdict, c.Closed
+		draft.Card = c.ID
+		draft.Verdict = c.Verdict
+		draft.Done = c.Closed
 		if c.Tally.Original != "" && !hasFailed(c.Verdict) {
 			draft.Text = c.Title + "\n" + c.Text
 		}
@@ -174,8 +177,10 @@ func (m *meeting) topic(point string) (topic string) {
 
 // typeOf returns the type of card that spec opens. A decision becomes a motion if it needs what only a motion has.
 func (m *meeting) typeOf(spec *chat.CardSpec) chat.CardType {
-	formal := m.hasRoll && len(spec.Voters) == 0 || len(spec.Tellers) > 0 || spec.ByHands || spec.Text != "" || spec.QuorumRule != ""
-	formal = formal || len(spec.Excluded) > 0
+	usesRoll := m.hasRoll && len(spec.Voters) == 0
+	isCountedByPeople := len(spec.Tellers) > 0 || spec.ByHands
+	hasMotionTerms := spec.Text != "" || spec.QuorumRule != "" || len(spec.Excluded) > 0
+	formal := usesRoll || isCountedByPeople || hasMotionTerms
 	if spec.Type == chat.CardPoll && spec.Majority != "" && formal {
 		return chat.CardMotion
 	}
@@ -183,7 +188,13 @@ func (m *meeting) typeOf(spec *chat.CardSpec) chat.CardType {
 }
 
 // completeVote fills in the roll, the tellers and the draft of a motion or an election. voters are those whom spec names.
-func (m *meeting) completeVote(o *card.Opening, spec *chat.CardSpec, v *roomview.View, by card.Voter, voters []card.Voter) (err error) {
+func (m *meeting) completeVote(
+	o *card.Opening,
+	spec *chat.CardSpec,
+	v *roomview.View,
+	by card.Voter,
+	voters []card.Voter,
+) (err error) {
 	t := &o.Terms
 	t.Tellers, err = peopleCalled(v, by, spec.Tellers)
 	if err != nil {
@@ -216,9 +227,14 @@ func (m *meeting) completeVote(o *card.Opening, spec *chat.CardSpec, v *roomview
 // completeMinutes records the heading of minutes in their opening.
 func completeMinutes(o *card.Opening, spec *chat.CardSpec) error {
 	t := &o.Terms
-	t.Place, t.Chair, t.Secretary, t.Conversation = strings.TrimSpace(spec.Place), strings.TrimSpace(spec.ChairName), strings.TrimSpace(spec.Secretary), spec.Conversation
+	t.Place = strings.TrimSpace(spec.Place)
+	t.Chair = strings.TrimSpace(spec.ChairName)
+	t.Secretary = strings.TrimSpace(spec.Secretary)
+	t.Conversation = spec.Conversation
 	if size := max(len(t.Place), len(t.Chair), len(t.Secretary)); size > chat.MaxOptionText {
-		return chat.Errorf(chat.CodeInvalid, "A text has %d bytes; at most %d are allowed here.", size, chat.MaxOptionText).WithHint("Make it shorter.")
+		return chat.Errorf(chat.CodeInvalid, "A text has %d bytes; at most %d are allowed here.",
+			size, chat.MaxOptionText).
+			WithHint("Make it shorter.")
 	}
 	return nil
 }
@@ -229,7 +245,9 @@ func withoutNumbers(items []string) []string {
 	for i, item := range items {
 		number, text, _ := strings.Cut(item, " ")
 		bare[i] = strings.TrimSpace(text)
-		if strings.TrimRight(number, ".)") != strconv.Itoa(i+1) || len(number) == len(strconv.Itoa(i+1)) || bare[i] == "" {
+		digits := strings.TrimRight(number, ".)")
+		isNumbered := digits == strconv.Itoa(i+1) && digits != number // "1." or "1)", but not "1"
+		if !isNumbered || bare[i] == "" {
 			return items
 		}
 	}
@@ -238,12 +256,22 @@ func withoutNumbers(items []string) []string {
 
 // checkFields refuses the settings of a meeting that a type of card would ignore.
 func checkFields(spec *chat.CardSpec) error {
-	motion, election := spec.Type == chat.CardMotion, spec.Type == chat.CardElection
-	votes := motion || election
-	if len(spec.Entries) > 0 && spec.Type != chat.CardRoll || spec.QuorumRule != "" && !votes && spec.Type != chat.CardRoll ||
-		spec.Text != "" && !motion || spec.Seats != 0 && !election || (len(spec.Tellers) > 0 || spec.ByHands || spec.Draft != "" || len(spec.Excluded) > 0) && !votes ||
-		(spec.Place+spec.ChairName+spec.Secretary != "" || spec.Conversation) && spec.Type != chat.CardMinutes ||
-		len(spec.Options) > 0 && spec.Type == chat.CardRoll || len(spec.Voters) > 0 && !spec.Type.IsVote() {
+	isMotion := spec.Type == chat.CardMotion
+	isElection := spec.Type == chat.CardElection
+	isRoll := spec.Type == chat.CardRoll
+	isFormalVote := isMotion || isElection
+	isCountedByPeople := len(spec.Tellers) > 0 || spec.ByHands
+	hasVoteTerms := isCountedByPeople || spec.Draft != "" || len(spec.Excluded) > 0
+	hasHeading := spec.Place != "" || spec.ChairName != "" || spec.Secretary != ""
+	switch {
+	case len(spec.Entries) > 0 && !isRoll,
+		spec.QuorumRule != "" && !isFormalVote && !isRoll,
+		spec.Text != "" && !isMotion,
+		spec.Seats != 0 && !isElection,
+		hasVoteTerms && !isFormalVote,
+		(hasHeading || spec.Conversation) && spec.Type != chat.CardMinutes,
+		len(spec.Options) > 0 && isRoll,
+		len(spec.Voters) > 0 && !spec.Type.IsVote():
 		return chat.Errorf(chat.CodeInvalid, "A setting does not go with a card of the type %q.", spec.Type)
 	}
 	return nil

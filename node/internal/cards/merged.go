@@ -24,7 +24,10 @@ func (k *Manager) eachOpenPoll(ctx context.Context, r *replica.Room, f func(*boa
 	return k.withRoomCards(ctx, r, func(t *roomCards) error {
 		frames, err := t.listed(ctx)
 		for _, frame := range frames {
-			if !frame.Opening().Type.IsVote() || frame.Close() != nil || !frame.Until().IsZero() && !k.host.Now().Before(frame.Until()) {
+			if !frame.Opening().Type.IsVote() || frame.Close() != nil {
+				continue
+			}
+			if deadline := frame.Until(); !deadline.IsZero() && !k.host.Now().Before(deadline) {
 				continue
 			}
 			b, err := t.board(ctx, frame.message.ID.String())
@@ -71,12 +74,16 @@ func (b *board) ballotOf(person ordering.PersonKey) participation {
 // of an open decision, or would leave an empty place on a list from which an absolute majority is measured.
 func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into ordering.PersonKey) error {
 	return k.eachOpenPoll(ctx, r, func(b *board) error {
-		switch retired, o := b.ballotOf(person), b.Opening(); {
+		retired := b.ballotOf(person)
+		o := b.Opening()
+		majorities := []chat.Majority{o.Majority, o.Terms.Majority, o.AddedTerms().Majority}
+		switch {
 		case retired.proxies || retired.mayVote && !b.ballotOf(into).mayVote:
-			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", b.Opening().Title).
+			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", o.Title).
 				WithHint("Merge them the other way round, or after the vote has closed.")
-		case retired.mayVote && slices.Contains([]chat.Majority{o.Majority, o.Terms.Majority, o.AddedTerms().Majority}, chat.MajorityAbsolute):
-			return chat.Errorf(chat.CodeInvalid, "%q needs more than half of a list that has this person twice.", b.Opening().Title).
+		case retired.mayVote && slices.Contains(majorities, chat.MajorityAbsolute):
+			return chat.Errorf(chat.CodeInvalid, "%q needs more than half of a list that has this person twice.",
+				o.Title).
 				WithHint("Delete that decision, merge the entries, and open it again.")
 		}
 		return nil
@@ -105,7 +112,10 @@ func (k *Manager) MoveMergedVotes(ctx context.Context, r *replica.Room) error {
 				continue
 			}
 			newKey, err := k.host.PhoneKey(ctx, r.ID, into)
-			if p := v.Phones.Find(into); newKey != nil && !remaining.voted && p != nil && !p.Removed() && !slices.Contains(taken, into) {
+			phone := v.Phones.Find(into)
+			canTakeOver := newKey != nil && phone != nil && !phone.Removed()
+			hasVoted := remaining.voted || slices.Contains(taken, into)
+			if canTakeOver && !hasVoted {
 				taken = append(taken, into)
 				err = b.voteAs(ctx, r, newKey, retired.vote, time.Time{}) // the lowest counter, so that the person's own vote wins
 			}

@@ -65,7 +65,11 @@ func (k *Manager) minutesBuilder(r *replica.Room) *minutes.Builder {
 			})
 			return entries, quorum, err
 		},
-		Corrected: func(ctx context.Context, by ordering.PersonKey, s *card.MinutesRange) (list []minutes.Earlier, err error) {
+		Corrected: func(
+			ctx context.Context,
+			by ordering.PersonKey,
+			s *card.MinutesRange,
+		) (list []minutes.Earlier, err error) {
 			official := r.View().Room.Admin && host.IsOwner(ctx)
 			err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 				list, err = t.correctedBy(ctx, s, by, official)
@@ -142,13 +146,19 @@ func (t *roomCards) replacementOf(ctx context.Context, b *board) (string, error)
 func (t *roomCards) checkNotReplaced(ctx context.Context, b *board) error {
 	later, err := t.replacementOf(ctx, b)
 	if later != "" {
-		return chat.Errorf(chat.CodeExpired, "Corrected minutes have replaced these.").WithHint("Read and sign the newer minutes.")
+		return chat.Errorf(chat.CodeExpired, "Corrected minutes have replaced these.").
+			WithHint("Read and sign the newer minutes.")
 	}
 	return err
 }
 
 // correctedBy returns the minutes that new ones with the range s replace, oldest first.
-func (t *roomCards) correctedBy(ctx context.Context, s *card.MinutesRange, author ordering.PersonKey, official bool) ([]minutes.Earlier, error) {
+func (t *roomCards) correctedBy(
+	ctx context.Context,
+	s *card.MinutesRange,
+	author ordering.PersonKey,
+	official bool,
+) ([]minutes.Earlier, error) {
 	all, err := t.newestOfType(ctx, chat.CardMinutes)
 	var list []minutes.Earlier
 	for _, b := range slices.Backward(all) {

@@ -30,9 +30,12 @@ func NewSpeakerPruner(k *Manager) *SpeakerPruner { return &SpeakerPruner{manager
 // OnCommit wakes Run if a commit may have removed somebody from the room. It is called on the room's goroutine
 // for every commit.
 func (u *SpeakerPruner) OnCommit(r *replica.Room, w *storage.Write) {
-	if !slices.ContainsFunc(w.Entries, func(e storage.Entry) bool {
-		return e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision || e.Entry.Kind == ordering.LineLeft || e.Entry.Kind == ordering.KindLeave
-	}) {
+	mayRemove := func(e storage.Entry) bool {
+		isAdminAction := e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision
+		isDeparture := e.Entry.Kind == ordering.LineLeft || e.Entry.Kind == ordering.KindLeave
+		return isAdminAction || isDeparture
+	}
+	if !slices.ContainsFunc(w.Entries, mayRemove) {
 		return
 	}
 	u.due.Store(r.ID, true)
@@ -41,14 +44,20 @@ func (u *SpeakerPruner) OnCommit(r *replica.Room, w *storage.Write) {
 
 // Run waits for ready to be closed, then takes departed people off speaker lists, and moves the votes of merged entries,
 // until ctx is done. It first checks all rooms, in case the node stopped between a removal and the corresponding move.
-func (u *SpeakerPruner) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+func (u *SpeakerPruner) Run(
+	ctx context.Context,
+	ready <-chan struct{},
+	send func(context.Context, chat.Draft) (chat.Sent, error),
+) error {
 	select {
 	case <-ready:
 	case <-ctx.Done():
 	}
 	for first := true; ctx.Err() == nil; first = false {
 		for _, r := range u.manager.rooms.All() {
-			if _, due := u.due.LoadAndDelete(r.ID); !due && !first || !r.Running() || u.manager.host.Mailbox {
+			_, due := u.due.LoadAndDelete(r.ID)
+			needsCheck := due || first
+			if !needsCheck || !r.Running() || u.manager.host.Mailbox {
 				continue
 			}
 			r.AwaitFirstTurn(ctx)
@@ -69,7 +78,12 @@ func (u *SpeakerPruner) Run(ctx context.Context, ready <-chan struct{}, send fun
 
 // LowerHands takes departed people off the speaker lists that this node chairs. The devices in leaving count
 // as departed already: a node calls LowerHands before it leaves a room, because no other chair may remain.
-func (u *SpeakerPruner) LowerHands(ctx context.Context, r *replica.Room, leaving []ordering.DeviceKey, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+func (u *SpeakerPruner) LowerHands(
+	ctx context.Context,
+	r *replica.Room,
+	leaving []ordering.DeviceKey,
+	send func(context.Context, chat.Draft) (chat.Sent, error),
+) error {
 	var lists []*board
 	err := u.manager.withRoomCards(ctx, r, func(t *roomCards) error {
 		all, err := t.listed(ctx)

@@ -68,7 +68,12 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 	} else if err != nil {
 		return err
 	}
-	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final && (c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)) {
+	c, _ := b.Show(k.reader(ctx, t.room, name))
+	if c.State != chat.Final {
+		return nil
+	}
+	hasResult := c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)
+	if hasResult {
 		work.add(guest, chat.Draft{
 			Room:     t.room.ID.String(),
 			Username: name,

@@ -33,11 +33,15 @@ func (k *Manager) chooseRules(o *card.Opening, v *roomview.View, by card.Voter, 
 	o.Revised = isRequired || isUseful && !k.hasOlderMember(v)
 	// The result stays the same unless somebody votes against. Entered totals would need one more number, which programs do
 	// not send, so the front ends ask for the majority there.
-	if o.Revised && takesBallots && hasSoleCandidate && t.Added.Majority == "" {
+	needsMajority := o.Revised && takesBallots && hasSoleCandidate
+	if needsMajority && t.Added.Majority == "" {
 		t.Added.Majority = chat.MajoritySimple
 	}
+	if !official || !takesBallots {
+		return
+	}
 	lacksDevice := func(e card.Entry) bool { return e.Present && e.Key == card.Key{} }
-	if official && takesBallots && (o.Revised || slices.ContainsFunc(t.Roll, lacksDevice)) {
+	if o.Revised || slices.ContainsFunc(t.Roll, lacksDevice) {
 		t.Recorder = card.Key(by.Key)
 	}
 }
@@ -67,6 +71,7 @@ func checkEnterable(o *card.Opening, by card.Voter, m *card.Move) error {
 	if i < 0 || t.Roll[i].Proxy != "" || t.Roll[i].Key == (card.Key{}) {
 		return nil
 	}
-	return chat.Errorf(chat.CodeForbidden, "You cannot enter the ballot of %q, because a member had an earlier version when this vote began.", m.Details.For).
+	return chat.Errorf(chat.CodeForbidden, "You cannot enter the ballot of %q, because a member had an earlier version when this vote began.",
+		m.Details.For).
 		WithHint("Void the vote, and repeat it by a show of hands or on paper.")
 }

@@ -52,7 +52,8 @@ func peopleCalled(v *roomview.View, by card.Voter, refs []string) (people []card
 	for _, ref := range refs {
 		key, name, err := v.PersonCalled(ref)
 		if chat.CodeOf(err) == chat.CodeNotFound && ref == by.Name {
-			key, name, err = by.Key, by.Name, nil
+			key, name = by.Key, by.Name
+			err = nil
 		}
 		if err != nil {
 			return nil, err
@@ -169,9 +170,11 @@ func (e *rollEditor) apply(m *chat.Move, online map[string]bool) error {
 	case m.Item == "" && m.Do != chat.DoProxy:
 		for i := range e.entries {
 			e.update(i, func(entry *card.Entry) {
-				if key := e.keyOf(entry); m.Do == chat.DoAbsent {
+				key := e.keyOf(entry)
+				voter := card.Voter{Key: ordering.PersonKey(key)}
+				if m.Do == chat.DoAbsent {
 					entry.Present, entry.Proxy = false, ""
-				} else if key != (card.Key{}) && entry.Proxy == "" && online[card.Voter{Key: ordering.PersonKey(key)}.ID()] {
+				} else if key != (card.Key{}) && entry.Proxy == "" && online[voter.ID()] {
 					entry.Present, entry.Key = true, key
 				}
 			})

@@ -245,7 +245,8 @@ func (t *roomCards) named(ctx context.Context, q chat.CardQuery) ([]string, erro
 	list, err := t.listed(ctx)
 	open := 0
 	for i, b := range slices.Backward(list) {
-		isOpen := q.Open && b.Close() == nil && b.Opening().Type != chat.CardRoll && open < chat.MaxCards
+		wantsMoreOpen := q.Open && open < chat.MaxCards
+		isOpen := wantsMoreOpen && b.Close() == nil && b.Opening().Type != chat.CardRoll
 		if isOpen {
 			open++
 		}

@@ -29,14 +29,24 @@ func isOfCard(d *chat.Draft) bool { return d.Card != nil || d.Move != nil || d.K
 func checkCardDraft(d *chat.Draft) error {
 	hasContent := d.Text != "" || d.File != "" || d.Forward.ID != ""
 	opens, moves := d.Card != nil, d.Move != nil
-	kindMatches := d.Kind == "" || opens && d.Kind.Said() || moves && d.Kind == chat.KindMove
 	switch {
-	case hasContent, opens == moves, !kindMatches:
+	case hasContent, opens == moves, !kindMatches(d):
 		return chat.Errorf(chat.CodeInvalid, "A card or a move is sent by itself, without a text or a file.")
 	case moves && d.ReplyTo == "":
 		return chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
 	}
 	return nil
+}
+
+// kindMatches reports whether the kind of d, if it has one, suits the card or the move in d.
+func kindMatches(d *chat.Draft) bool {
+	switch {
+	case d.Kind == "":
+		return true
+	case d.Card != nil:
+		return d.Kind.Said()
+	}
+	return d.Kind == chat.KindMove
 }
 
 // sendOfCard opens a card, or makes a move on one.
@@ -77,7 +87,8 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 	} else if earlier.Line.Empty() { // the card has since been deleted
 		return chat.Sent{ID: earlier.Line.ReplyTo.String(), ClientID: d.ClientID, Duplicate: true}, nil
 	}
-	d.Card, d.Text = nil, opening.Card.Text()
+	d.Card = nil
+	d.Text = opening.Card.Text()
 	m, err := s.messageFrom(ctx, r, d)
 	if err != nil {
 		return chat.Sent{}, err
@@ -109,7 +120,8 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{ID: earlier.ID.String(), ClientID: d.ClientID, Duplicate: true, Index: earlier.Index}, nil
 	case repeat:
 		was := card.Decode(earlier.Line.Text)
-		m.Counter, by.Name = was.Counter, cmp.Or(earlier.Line.Sender, by.Name)
+		m.Counter = was.Counter
+		by.Name = cmp.Or(earlier.Line.Sender, by.Name)
 		if cards.IsCompletedByNode(m.Do) {
 			m = was // the node, not the draft, supplied the move's content
 		}

@@ -14,7 +14,13 @@ import (
 // mayChange checks that a person may apply d (an edit, deletion, reaction or pin) to the message of, and
 // returns the kind of entry to write. A nil message is an error. An administrator's deletion of another
 // person's message is written as a decision entry.
-func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, of *storage.Row, by ordering.PersonKey) (ordering.Kind, error) {
+func (s *Sender) mayChange(
+	ctx context.Context,
+	r *replica.Room,
+	d *chat.Draft,
+	of *storage.Row,
+	by ordering.PersonKey,
+) (ordering.Kind, error) {
 	if of == nil {
 		return 0, chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
 	}
@@ -31,9 +37,11 @@ func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, 
 	case d.Kind == chat.KindEdited && m.Forwarded != "":
 		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be corrected.")
 	case d.Kind == chat.KindEdited && m.Card != "":
-		return 0, chat.Errorf(chat.CodeForbidden, "A poll, a list or minutes cannot be corrected.").WithHint("Close it, and open a new one.")
+		return 0, chat.Errorf(chat.CodeForbidden, "A poll, a list or minutes cannot be corrected.").
+			WithHint("Close it, and open a new one.")
 	case d.Kind == chat.KindEdited && entrytext.IsResult(of):
-		return 0, chat.Errorf(chat.CodeForbidden, "A result cannot be corrected.").WithHint("Every member counts the votes.")
+		return 0, chat.Errorf(chat.CodeForbidden, "A result cannot be corrected.").
+			WithHint("Every member counts the votes.")
 	case d.Kind == chat.KindEdited && !own:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can correct this message.", m.Author())
 	case d.Kind == chat.KindDeleted && !own && !decides:

@@ -38,7 +38,15 @@ type Sender struct {
 
 // New returns a Sender for the given rooms. successor maps a room ID to the ID of the room that replaced it,
 // or to itself if there is none.
-func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, cache *filecache.Cache, keeper *cards.Manager, successor func(room string) string) *Sender {
+func New(
+	h *host.Host,
+	p *people.People,
+	rooms *registry.Registry,
+	lines *history.History,
+	cache *filecache.Cache,
+	keeper *cards.Manager,
+	successor func(room string) string,
+) *Sender {
 	return &Sender{host: h, people: p, rooms: rooms, history: lines, cache: cache, cards: keeper, successor: successor}
 }
 
@@ -142,7 +150,13 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 
 // firstUpload returns the file already sent under a client ID if f is a repeated upload of it, and otherwise
 // f. The original is needed because the room detects duplicates by a hash that covers the file's key.
-func (s *Sender) firstUpload(ctx context.Context, r *replica.Room, by ordering.PersonKey, id string, f *ordering.File) (*ordering.File, error) {
+func (s *Sender) firstUpload(
+	ctx context.Context,
+	r *replica.Room,
+	by ordering.PersonKey,
+	id string,
+	f *ordering.File,
+) (*ordering.File, error) {
 	row, _, _ := s.host.Store.Client(ctx, r.ID, by, id) // the room repeats this lookup and reports any error
 	same, err := s.cache.Repeats(f, row.Line.File)
 	if same {
@@ -157,8 +171,10 @@ func checkDraft(d *chat.Draft) error {
 	case d.Kind.Changes() && d.File != "":
 		return chat.Errorf(chat.CodeInvalid, "A file comes with a message of its own.")
 	case d.Forward.ID != "":
-		if !cmp.Or(d.Kind, chat.KindText).Said() || d.Text+d.File+d.ReplyTo != "" {
-			return chat.Errorf(chat.CodeInvalid, "A message is forwarded as it is.").WithHint("Send your own words as another message.")
+		hasOwnContent := d.Text != "" || d.File != "" || d.ReplyTo != ""
+		if hasOwnContent || !cmp.Or(d.Kind, chat.KindText).Said() {
+			return chat.Errorf(chat.CodeInvalid, "A message is forwarded as it is.").
+				WithHint("Send your own words as another message.")
 		}
 	case d.Kind == chat.KindDeleted || d.Kind.Pins():
 		d.Text = ""
@@ -174,7 +190,8 @@ func checkDraft(d *chat.Draft) error {
 	case !utf8.ValidString(d.Text):
 		return chat.Errorf(chat.CodeInvalid, "The message is not UTF-8 text.").WithHint("Convert it to UTF-8.")
 	case len(d.Text) > chat.MaxTextBytes:
-		return chat.Errorf(chat.CodeInvalid, "The message has %d bytes; at most %d can be sent.", len(d.Text), chat.MaxTextBytes).
+		return chat.Errorf(chat.CodeInvalid, "The message has %d bytes; at most %d can be sent.",
+			len(d.Text), chat.MaxTextBytes).
 			WithHint("Send it in parts.")
 	}
 	return nil

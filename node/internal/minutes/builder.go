@@ -42,11 +42,16 @@ type Builder struct {
 }
 
 var (
-	errNotFinal = chat.Errorf(chat.CodeInvalid, "The order of the last messages is not final yet.").WithHint("Try again in a moment.")
-	errNotHere  = chat.Errorf(chat.CodeInvalid, "This computer does not have all messages of these minutes yet.").WithHint("Try again in a moment.")
-	errTooLong  = chat.Errorf(chat.CodeInvalid, "That is too much for one set of minutes.").WithHint("Begin them with a later message.")
-	errArchive  = chat.Errorf(chat.CodeInvalid, "An archive lacks the evidence for minutes.").WithHint("Ask a member for the saved page.")
-	errDiffer   = chat.Errorf(chat.CodeInvalid, "These minutes do not agree with the history on this computer.").WithHint("Ask for new minutes.")
+	errNotFinal = chat.Errorf(chat.CodeInvalid, "The order of the last messages is not final yet.").
+			WithHint("Try again in a moment.")
+	errNotHere = chat.Errorf(chat.CodeInvalid, "This computer does not have all messages of these minutes yet.").
+			WithHint("Try again in a moment.")
+	errTooLong = chat.Errorf(chat.CodeInvalid, "That is too much for one set of minutes.").
+			WithHint("Begin them with a later message.")
+	errArchive = chat.Errorf(chat.CodeInvalid, "An archive lacks the evidence for minutes.").
+			WithHint("Ask a member for the saved page.")
+	errDiffer = chat.Errorf(chat.CodeInvalid, "These minutes do not agree with the history on this computer.").
+			WithHint("Ask for new minutes.")
 )
 
 // DrawUp fills in the range, version and digest of a new minutes card. first and last are message IDs; see
@@ -174,7 +179,8 @@ func (c *Builder) beginning(ctx context.Context, id string) (uint64, error) {
 	case err != nil:
 		return 0, err
 	case len(rows) == 0 || rows[0].WallMS < today.UnixMilli():
-		return 0, chat.Errorf(chat.CodeInvalid, "Nothing was said today.").WithHint("Choose the message with which the minutes begin.")
+		return 0, chat.Errorf(chat.CodeInvalid, "Nothing was said today.").
+			WithHint("Choose the message with which the minutes begin.")
 	case rows[0].Index == 0:
 		return 0, c.notFinal()
 	}
@@ -310,7 +316,11 @@ func (c *Builder) read(ctx context.Context, id string, offices bool) (*minutes.M
 	} else if err != nil {
 		return nil, fmt.Errorf("node: read minutes: %w", err)
 	}
-	if s := o.Stretch; m.Digest != s.Digest || f.before.String() != s.Before || f.rows[len(f.rows)-1].OrderHash.String() != s.Order {
+	s := o.Stretch
+	if m.Digest != s.Digest || f.before.String() != s.Before {
+		return nil, errDiffer
+	}
+	if last := &f.rows[len(f.rows)-1]; last.OrderHash.String() != s.Order {
 		return nil, errDiffer
 	}
 	return m, nil

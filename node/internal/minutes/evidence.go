@@ -65,7 +65,10 @@ func (c *Builder) gather(ctx context.Context, s *card.MinutesRange) (*evidenceCo
 	for _, m := range f.messages {
 		if m.goneAt > 0 && !m.closed {
 			for _, i := range m.moves {
-				f.places[i].Payload, f.places[i].Unread, f.places[i].Admin = nil, true, false
+				move := &f.places[i]
+				move.Payload = nil
+				move.Unread = true
+				move.Admin = false
 			}
 		}
 	}
@@ -73,7 +76,12 @@ func (c *Builder) gather(ctx context.Context, s *card.MinutesRange) (*evidenceCo
 }
 
 // exhibit returns the entry with a hash, and its payload if that can be read.
-func (f *evidenceCollector) exhibit(ctx context.Context, role minutes.Role, id ordering.EntryID, hash ordering.Hash) (minutes.Exhibit, error) {
+func (f *evidenceCollector) exhibit(
+	ctx context.Context,
+	role minutes.Role,
+	id ordering.EntryID,
+	hash ordering.Hash,
+) (minutes.Exhibit, error) {
 	if f.runs[hash] == nil {
 		want := ordering.Want{Origin: id.Origin, After: id.Seq - 1, Tip: ordering.TipOf(id.Seq, hash)}
 		for run, err := range f.Store.Runs(ctx, f.Room.ID, []ordering.Want{want}, 0) {
@@ -97,7 +105,7 @@ func (f *evidenceCollector) exhibit(ctx context.Context, role minutes.Role, id o
 	x := minutes.Exhibit{Role: role, Entry: e, Hash: hash[:]}
 	if e.Kind == ordering.LineDecision {
 		x.Payload = e.Body
-	} else if x.IsMessage() || x.Is(ordering.LineEdited) || x.Is(ordering.LineDeleted) || x.Is(ordering.LineJoined) || x.IsMove() {
+	} else if needsPlaintext(&x) {
 		plain, err := f.Room.Keyring().Decrypt(e)
 		if errors.Is(err, roomkey.ErrNoKey) && !e.Erased {
 			return x, errNotHere
@@ -107,6 +115,14 @@ func (f *evidenceCollector) exhibit(ctx context.Context, role minutes.Role, id o
 		}
 	}
 	return x, nil
+}
+
+// needsPlaintext reports whether x is an encrypted entry whose payload the minutes use.
+func needsPlaintext(x *minutes.Exhibit) bool {
+	if x.IsMessage() || x.IsMove() {
+		return true
+	}
+	return x.Is(ordering.LineEdited) || x.Is(ordering.LineDeleted) || x.Is(ordering.LineJoined)
 }
 
 func (f *evidenceCollector) addPlace(ctx context.Context, row *storage.Row) error {
@@ -137,7 +153,10 @@ func (f *evidenceCollector) addPlace(ctx context.Context, row *storage.Row) erro
 		}
 	case x.IsMove() && of != nil:
 		move := card.Decode(p.Text)
-		of.moves, of.closed = append(of.moves, len(f.places)), of.closed || move.Do == chat.DoClose && row.Index < of.goneAt
+		of.moves = append(of.moves, len(f.places))
+		if move.Do == chat.DoClose && row.Index < of.goneAt {
+			of.closed = true
+		}
 		if move.DependsOnAdmin() && row.ClientKey != of.row.ClientKey {
 			x.Admin, err = f.Admin(ctx, row)
 		} else if f.stretch.Version >= 2 && move.OpensIn(f.stretch.Version) != "" {
@@ -216,7 +235,11 @@ func (f *evidenceCollector) addDeletion(ctx context.Context, m *message) error {
 }
 
 // addMoves adds the opening move and the signatures of a minutes card, and returns the card's author.
-func (f *evidenceCollector) addMoves(ctx context.Context, c *chat.Card, s *card.MinutesRange) (author card.Voter, err error) {
+func (f *evidenceCollector) addMoves(
+	ctx context.Context,
+	c *chat.Card,
+	s *card.MinutesRange,
+) (author card.Voter, err error) {
 	of, err := f.History.Row(ctx, f.Room, c.ID)
 	if err != nil {
 		return author, err
@@ -233,10 +256,12 @@ func (f *evidenceCollector) addMoves(ctx context.Context, c *chat.Card, s *card.
 		case f.opening == nil && by.Key == of.ClientKey && move.Opens() != "":
 			x, err = f.exhibit(ctx, minutes.Opening, row.ID, row.Hash)
 			p, _ := ordering.DecodePayload(x.Payload)
-			f.opening, author = append(f.opening, x), card.Voter{Key: by.Key, Name: p.Name}
+			f.opening = append(f.opening, x)
+			author = card.Voter{Key: by.Key, Name: p.Name}
 		case signers[by.ID()] && s.SignedBy(&move):
 			x, err = f.exhibit(ctx, minutes.Signature, row.ID, row.Hash)
-			f.signatures, signers[by.ID()] = append(f.signatures, x), false
+			f.signatures = append(f.signatures, x)
+			signers[by.ID()] = false
 		}
 	}
 	return author, err
@@ -254,7 +279,8 @@ func (f *evidenceCollector) addAppointments(ctx context.Context) error {
 	creator, err := f.addGenesis(ctx)
 	admins := map[ordering.DeviceKey]bool{creator: true}
 	unproved := func(x minutes.Exhibit) bool { return x.Release != nil || !admins[x.Entry.Origin.Device] }
-	for after, more := uint64(0), true; err == nil && more && slices.ContainsFunc(byOthers, unproved); after += chat.MaxPage {
+	more := true
+	for after := uint64(0); err == nil && more && slices.ContainsFunc(byOthers, unproved); after += chat.MaxPage {
 		var rows []storage.Row
 		rows, err = f.Store.Finals(ctx, f.Room.ID, after, chat.MaxPage)
 		more = len(rows) == chat.MaxPage
@@ -267,7 +293,8 @@ func (f *evidenceCollector) addAppointments(ctx context.Context) error {
 				return err
 			}
 			if d, ok := entrytext.DecisionIn(x.Entry); ok && !admins[d.Device] {
-				admins[d.Device], f.offices = true, append(f.offices, x)
+				admins[d.Device] = true
+				f.offices = append(f.offices, x)
 			}
 		}
 	}
@@ -278,7 +305,8 @@ func (f *evidenceCollector) addAppointments(ctx context.Context) error {
 func (f *evidenceCollector) addGenesis(ctx context.Context) (creator ordering.DeviceKey, err error) {
 	origins, err := f.Store.Origins(ctx, f.Room.ID)
 	for _, o := range origins {
-		if e, _, err := f.Store.Entry(ctx, f.Room.ID, ordering.EntryID{Origin: o, Seq: 1}); err == nil && e.Hash() == ordering.Hash(f.Room.ID) {
+		first := ordering.EntryID{Origin: o, Seq: 1}
+		if e, _, err := f.Store.Entry(ctx, f.Room.ID, first); err == nil && e.Hash() == ordering.Hash(f.Room.ID) {
 			x, err := f.exhibit(ctx, minutes.Appointment, e.ID(), e.Hash())
 			f.offices = append(f.offices, x)
 			return o.Device, err

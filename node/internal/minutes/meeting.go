@@ -36,7 +36,11 @@ type officialCard struct {
 }
 
 // officialCards returns the official cards that the moves open, as far as they are final at or before the index last.
-func (c *Builder) officialCards(ctx context.Context, moves []storage.Row, last uint64) (list []officialCard, err error) {
+func (c *Builder) officialCards(
+	ctx context.Context,
+	moves []storage.Row,
+	last uint64,
+) (list []officialCard, err error) {
 	for i := range moves {
 		row, move := &moves[i], moveOf(&moves[i])
 		if move.Opens() == "" || row.Index == 0 || row.Index > last {
@@ -96,7 +100,12 @@ func (c *Builder) meetingIn(ctx context.Context, cards []officialCard, first, la
 }
 
 // stepsOf sets the agenda and the end of m from the card in message. It returns the entries that used the agenda.
-func (c *Builder) stepsOf(ctx context.Context, m *meeting, message *storage.Row, cards []officialCard) (steps []storage.Row, err error) {
+func (c *Builder) stepsOf(
+	ctx context.Context,
+	m *meeting,
+	message *storage.Row,
+	cards []officialCard,
+) (steps []storage.Row, err error) {
 	err = c.Look(ctx, message.ID.String(), func(b *card.Board) error {
 		m.agenda, _ = b.Show(card.Reader{})
 		return nil
@@ -105,7 +114,8 @@ func (c *Builder) stepsOf(ctx context.Context, m *meeting, message *storage.Row,
 		return nil, err
 	}
 	for i := range cards {
-		if slices.ContainsFunc(m.agenda.Items, func(p chat.CardItem) bool { return p.Parent != "" && p.ID == cards[i].Terms.Draft }) {
+		isDraftOfCard := func(p chat.CardItem) bool { return p.Parent != "" && p.ID == cards[i].Terms.Draft }
+		if slices.ContainsFunc(m.agenda.Items, isDraftOfCard) {
 			steps = append(steps, cards[i].message)
 		}
 	}
@@ -147,7 +157,8 @@ func (c *Builder) coverMeeting(ctx context.Context, s *card.MinutesRange, toEnd 
 	first, last := m.first.Index, cmp.Or(m.end, s.Last)
 	for i := range cards {
 		o := &cards[i]
-		if o.message.Index > last || o.Type == chat.CardRoll || o.Type == chat.CardAgenda || o.Type == chat.CardMinutes {
+		describesMeeting := o.Type == chat.CardRoll || o.Type == chat.CardAgenda || o.Type == chat.CardMinutes
+		if o.message.Index > last || describesMeeting {
 			continue
 		}
 		moves, err := c.Store.Moves(ctx, c.Room.ID, o.message.ID, storage.FinalPlace(m.first.Index))
@@ -155,7 +166,9 @@ func (c *Builder) coverMeeting(ctx context.Context, s *card.MinutesRange, toEnd 
 			return false, err
 		}
 		// A list or a vote that was opened shortly before the first item belongs to the meeting if it was still in use.
-		if o.message.Index < first && (o.message.WallMS < m.first.WallMS-maxPause.Milliseconds() || len(moves) == 0 && o.Type.IsVote()) {
+		openedLongBefore := o.message.WallMS < m.first.WallMS-maxPause.Milliseconds()
+		isUnusedVote := len(moves) == 0 && o.Type.IsVote()
+		if o.message.Index < first && (openedLongBefore || isUnusedVote) {
 			break
 		}
 		for j := range moves {

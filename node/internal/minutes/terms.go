@@ -137,7 +137,9 @@ func restoreAttendance(t *card.Terms, cards []officialCard) {
 	present := func(e card.Entry) bool { return e.Present }
 	for i := len(cards) - 1; i >= 0 && !slices.ContainsFunc(t.Roll, present); i-- {
 		vote := &cards[i].Terms
-		if _, err := card.SummaryOf(vote.Roll, vote.Quorum); err == nil && cards[i].Type.IsVote() && slices.ContainsFunc(vote.Roll, present) {
+		_, err := card.SummaryOf(vote.Roll, vote.Quorum)
+		isValidVote := err == nil && cards[i].Type.IsVote()
+		if isValidVote && slices.ContainsFunc(vote.Roll, present) {
 			t.Roll, t.Quorum = vote.Roll, vote.Quorum
 		}
 	}
@@ -153,7 +155,8 @@ func checkSize(o *card.Opening) error {
 	for _, item := range o.Terms.Agenda {
 		notes += len(item.Note)
 	}
-	err := chat.Errorf(chat.CodeInvalid, "The agenda, its notes and the roll are %d bytes too long for minutes.", excess)
+	err := chat.Errorf(chat.CodeInvalid, "The agenda, its notes and the roll are %d bytes too long for minutes.",
+		excess)
 	if notes < excess {
 		return err.WithHint("Shorten the notes, the items of the agenda, and the names on the roll.")
 	}
