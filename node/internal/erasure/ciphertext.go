@@ -183,7 +183,8 @@ func (t *roomTimers) declareExpired(ctx context.Context, messages []*message) er
 		hasDeletion := deleted || declared
 		isTimed := m.Seconds > 0
 		wasReadable := !m.row.Hidden && m.row.Line.Sender != ""
-		if hasDeletion || !isTimed || !wasReadable || !t.view.Inside() {
+		needsDeletion := isTimed && wasReadable && !hasDeletion
+		if !needsDeletion || !t.view.Inside() {
 			continue
 		}
 		deletion, err := t.deletionOf(ctx, &m.row)

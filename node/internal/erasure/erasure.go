@@ -71,7 +71,13 @@ func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 				continue
 			}
 			r.AwaitFirstTurn(ctx)
-			if err := errors.Join(x.forgetIn(ctx, r, forgotten), x.EraseDeleted(ctx, r), x.eraseResults(ctx, r), x.eraseRepeats(ctx, r)); err != nil && ctx.Err() == nil {
+			err := errors.Join(
+				x.forgetIn(ctx, r, forgotten),
+				x.EraseDeleted(ctx, r),
+				x.eraseResults(ctx, r),
+				x.eraseRepeats(ctx, r),
+			)
+			if err != nil && ctx.Err() == nil {
 				r.Log.Warn("could not erase old texts", "err", err)
 			}
 		}
@@ -103,8 +109,8 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 	erased := false
 	for more := true; more && err == nil; {
 		var rows []storage.Row
-		rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage)
-		if err != nil { // includes edits
+		rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage) // includes edits
+		if err != nil {
 			break
 		}
 		old := oldRows(rows, x.host.Now(), time.Duration(keep)*host.Day)
@@ -112,12 +118,15 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 		var texts []storage.Row
 		for _, row := range old {
 			from = row.Final.Index
-			if (row.Kind.Said() || row.Kind == ordering.LineEdited || row.Kind == ordering.LineMove) && (row.Line.Text != "" || row.Line.File != nil) {
+			isErasable := row.Kind.Said() || row.Kind == ordering.LineEdited || row.Kind == ordering.LineMove
+			hasContent := row.Line.Text != "" || row.Line.File != nil
+			if isErasable && hasContent {
 				texts = append(texts, row)
 			}
 		}
 		if len(texts) > 0 {
-			err, erased = x.Forget(ctx, texts), true
+			err = x.Forget(ctx, texts)
+			erased = true
 		}
 	}
 	if err == nil {

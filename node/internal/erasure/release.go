@@ -90,7 +90,12 @@ func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byt
 
 // collectReleased adds to into the entries whose bodies a final deletion allows to be erased, unless they are
 // erased already.
-func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, into ordering.Released) error {
+func (x *Eraser) collectReleased(
+	ctx context.Context,
+	r *replica.Room,
+	deletion, of *storage.Row,
+	into ordering.Released,
+) error {
 	return x.eachReleased(ctx, r, deletion, of, func(e, erased *ordering.Entry) error {
 		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
 			return !e.Erased && c.Graph().MayLackBody(erased)
@@ -104,7 +109,11 @@ func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion,
 
 // Released returns the erased form of the entries that a deletion covers, with a signed release in place of
 // each body. It does not check that the deletion is final, and also works after the erasure.
-func (x *Eraser) Released(ctx context.Context, r *replica.Room, deletion *storage.Row) (all []*ordering.Entry, err error) {
+func (x *Eraser) Released(
+	ctx context.Context,
+	r *replica.Room,
+	deletion *storage.Row,
+) (all []*ordering.Entry, err error) {
 	to := deletion.Line.ReplyTo
 	of, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(to.Origin), to.Seq)
 	if errors.Is(err, storage.ErrNotFound) || err == nil && !entrytext.Changes(deletion, &of) {
@@ -125,7 +134,12 @@ func (x *Eraser) Released(ctx context.Context, r *replica.Room, deletion *storag
 
 // eachReleased calls each with the stored and the erased form of every entry for which a deletion carries a
 // release. Edits that the deleter had not received have no release.
-func (x *Eraser) eachReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, each func(e, erased *ordering.Entry) error) error {
+func (x *Eraser) eachReleased(
+	ctx context.Context,
+	r *replica.Room,
+	deletion, of *storage.Row,
+	each func(e, erased *ordering.Entry) error,
+) error {
 	said, err := x.host.Store.Copies(ctx, deletion.Arrival)
 	if err != nil || len(said) == 0 {
 		return err

@@ -32,7 +32,11 @@ func (x *Eraser) eraseResults(ctx context.Context, r *replica.Room) error {
 }
 
 // resultsAfter returns the result that the device of a closing move has posted, with its edits, unless they are erased.
-func (x *Eraser) resultsAfter(ctx context.Context, r *replica.Room, move *storage.Row) (texts []storage.Row, err error) {
+func (x *Eraser) resultsAfter(
+	ctx context.Context,
+	r *replica.Room,
+	move *storage.Row,
+) (texts []storage.Row, err error) {
 	if move.Line.ReplyTo == nil {
 		return nil, nil
 	}

@@ -81,8 +81,11 @@ func (s *Tracker) Restored() { s.old = max(s.old, s.top) }
 
 // Forget resets the tracker, because all entries will be fetched again.
 func (s *Tracker) Forget() {
-	s.top, s.old, s.own = 0, 0, 0
-	s.recent, s.Open = nil, nil
+	s.top = 0
+	s.old = 0
+	s.own = 0
+	s.recent = nil
+	s.Open = nil
 }
 
 // SetResponsive records whether a connected member is responsive.
@@ -155,17 +158,25 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 	if bulk || s.Open != nil {
 		return // do not sample, or the rest of the fetch would look late
 	}
-	last := uint64(0)
-	if n := len(s.recent); n > 0 {
-		last = s.recent[n-1].top
+	s.sampleTop(now)
+}
+
+// sampleTop records the highest timestamp with the time now, if that timestamp has risen since the last sample.
+func (s *Tracker) sampleTop(now time.Time) {
+	if s.top <= s.old {
+		return
 	}
-	if s.top > max(last, s.old) {
-		if len(s.recent) > 0 && (len(s.recent) == maxSamples || now.Sub(s.recent[len(s.recent)-1].at) < minPartitionAge/maxSamples) {
-			s.recent[len(s.recent)-1] = sample{now, s.top} // overwrite the last sample, slightly understating its age
+	if n := len(s.recent); n > 0 {
+		last := &s.recent[n-1]
+		if s.top <= last.top {
 			return
 		}
-		s.recent = append(s.recent, sample{now, s.top})
+		if n == maxSamples || now.Sub(last.at) < minPartitionAge/maxSamples {
+			*last = sample{now, s.top} // overwrite the last sample, slightly understating its age
+			return
+		}
 	}
+	s.recent = append(s.recent, sample{now, s.top})
 }
 
 // steady reports whether d has been connected for at least reconnectWindow, so that its late entries are not due
@@ -213,7 +224,9 @@ func (s *Tracker) Due() time.Time {
 // Close ends the open merge and returns it, or nil if it contains no messages.
 func (s *Tracker) Close() *Merge {
 	done := s.Open
-	s.Open, s.recent, s.old = nil, nil, s.top
+	s.Open = nil
+	s.recent = nil
+	s.old = s.top
 	if done.count == 0 {
 		return nil
 	}

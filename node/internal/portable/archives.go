@@ -41,7 +41,12 @@ type Archives struct {
 }
 
 // NewArchives returns an Archives for the given registry. erase must delete all stored data of a room.
-func NewArchives(e *replica.Env, rooms *registry.Registry, cache *filecache.Cache, erase func(context.Context, ordering.RoomID) error) *Archives {
+func NewArchives(
+	e *replica.Env,
+	rooms *registry.Registry,
+	cache *filecache.Cache,
+	erase func(context.Context, ordering.RoomID) error,
+) *Archives {
 	return &Archives{host: e.Host, rooms: rooms, env: e, cache: cache, erase: erase}
 }
 

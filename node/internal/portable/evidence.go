@@ -47,7 +47,11 @@ func (ev *verifier) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Paylo
 func (ev *verifier) check(r *archive.Record) (*ordering.Entry, *ordering.Payload, error) {
 	ev.tail = ev.tail || r.Index == 0
 	ev.index++
-	if !ev.tail && r.Index != ev.index || ev.tail && r.Index+r.SeqNumber > 0 {
+	misnumbered := r.Index != ev.index
+	if ev.tail { // tentative records have no number
+		misnumbered = r.Index+r.SeqNumber > 0
+	}
+	if misnumbered {
 		return nil, nil, chat.Errorf(chat.CodeInvalid, "After message %d comes message %d.", ev.index-1, r.Index).
 			WithHint("Messages are missing, or stand in another order.")
 	}

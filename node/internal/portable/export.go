@@ -62,7 +62,10 @@ func (as *Archives) ExportWithout(
 	}
 	x.withholds = func(row *storage.Row) bool {
 		changesDeleted := row.Line.Changes && row.Line.ReplyTo != nil && deleted[*row.Line.ReplyTo]
-		return deleted[row.ID] || changesDeleted || as.Misstates.selects(ctx, r, row) || omit.selects(ctx, r, row)
+		if deleted[row.ID] || changesDeleted {
+			return true
+		}
+		return as.Misstates.selects(ctx, r, row) || omit.selects(ctx, r, row)
 	}
 	lines := x.lines(ctx, v.Order.FinalIndex)
 	// While joining, the tentative lines are a preview whose dependencies are missing.
@@ -236,9 +239,12 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 	var p *ordering.Payload
 	if e.Kind.Encrypted() {
 		p, _ = x.ring.Read(e) // nil if the room key is missing
-		forgotten := p != nil && (p.Text != "" || p.File != nil) && (row.Line.Empty() || row.Dismissed || x.withholds != nil && x.withholds(&row))
-		if p == nil || e.Client == nil || forgotten {
-			line.Unreadable, line.Sender, line.said = true, row.Line.Sender, &row.Line
+		hasContent := p != nil && (p.Text != "" || p.File != nil)
+		omitted := hasContent && x.omitsContent(&row)
+		if p == nil || e.Client == nil || omitted {
+			line.Unreadable = true
+			line.Sender = row.Line.Sender
+			line.said = &row.Line
 			return line, nil
 		}
 		unsaid := *p
@@ -251,6 +257,14 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 	line.Sender, line.Message = signedText(e, p)
 	line.said = entrytext.LineOf(e, p)
 	return line, nil
+}
+
+// omitsContent reports whether the content of row is erased, dismissed or withheld, and so must not be exported.
+func (x *Exporter) omitsContent(row *storage.Row) bool {
+	if row.Line.Empty() || row.Dismissed {
+		return true
+	}
+	return x.withholds != nil && x.withholds(row)
 }
 
 // signedText returns the name and the text that the author of a line has signed.

@@ -18,7 +18,8 @@ import (
 	"tertulia/storage/files"
 )
 
-var errImporting = chat.Errorf(chat.CodeBusy, "The node is importing another file.").WithHint("Wait until that is done, then try again.")
+var errImporting = chat.Errorf(chat.CodeBusy, "The node is importing another file.").
+	WithHint("Wait until that is done, then try again.")
 
 // ImportFile imports a history file as a new archive, or merges it into an earlier import of the same
 // conversation. It returns the archive and the number of new messages. On error, the archives are unchanged.
@@ -109,7 +110,8 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 		}
 		// Files from WhatsApp and from the predecessor programs have no unique conversation id, so compare
 		// the first lines.
-		if byKey || l != nil && !old.signed && l.Conversation == first.Conversation && sameMessage(&l.Record, &first.Record) {
+		isCandidate := l != nil && !old.signed && l.Conversation == first.Conversation
+		if byKey || isCandidate && sameMessage(&l.Record, &first.Record) {
 			i.olds = append(i.olds, old)
 		}
 	}
@@ -123,7 +125,8 @@ func sameMessage(was, l *archive.Record) bool {
 	if l.Conversation == "" {
 		return SameLine(was, l)
 	}
-	return was.ID == l.ID && (was.File == l.File || was.File == "" || l.File == "")
+	filesAgree := was.File == l.File || was.File == "" || l.File == ""
+	return was.ID == l.ID && filesAgree
 }
 
 // follow imports the next line of an append-only history.
@@ -140,7 +143,8 @@ func (i *importer) follow(ctx context.Context, l *SavedLine) error {
 		case sameMessage(&was.Record, &l.Record):
 			same = append(same, old)
 		case l.Entry != nil:
-			return chat.Errorf(chat.CodeConflict, "Message %d (%s) is another one in the archive %s, which is here already.", l.Index, quote(&l.Record), old.View().Meta.Name).
+			return chat.Errorf(chat.CodeConflict, "Message %d (%s) is another one in the archive %s, which is here already.",
+				l.Index, quote(&l.Record), old.View().Meta.Name).
 				WithHint("To replace the archive, remove it first: tertulia rooms leave %.12s", old.ID)
 		}
 	}
@@ -339,7 +343,8 @@ func (i *importer) complete(ctx context.Context) (meta storage.Room, err error) 
 func (i *importer) newArchive() (storage.Room, error) {
 	all, id := i.rooms.Archives(), i.id
 	if len(all) >= maxArchives {
-		return storage.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d archives already.", maxArchives).WithHint("Remove one first: tertulia rooms leave NAME")
+		return storage.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d archives already.", maxArchives).
+			WithHint("Remove one first: tertulia rooms leave NAME")
 	}
 	for slices.ContainsFunc(all, func(r *replica.Room) bool { return r.ID == id }) {
 		id = sha256.Sum256(id[:])

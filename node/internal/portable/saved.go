@@ -31,7 +31,8 @@ func SameLine(a, b *archive.Record) bool {
 	if a.OrderHash != "" && b.OrderHash != "" {
 		return a.OrderHash == b.OrderHash
 	}
-	return a.ID == b.ID && a.Sender == b.Sender && a.Message == b.Message && a.Timestamp == b.Timestamp
+	sameContent := a.Sender == b.Sender && a.Message == b.Message
+	return a.ID == b.ID && a.Timestamp == b.Timestamp && sameContent
 }
 
 // isSigned reports, from a file's first record, whether the file is a signed Tertulia export.
@@ -96,7 +97,13 @@ func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
 
 // StoredLines verifies all stored entries of a room and yields its final lines. list and damage are the
 // results of ListOf.
-func StoredLines(ctx context.Context, s *storage.Store, room storage.Room, list *linear.List, damage error) iter.Seq2[SavedLine, error] {
+func StoredLines(
+	ctx context.Context,
+	s *storage.Store,
+	room storage.Room,
+	list *linear.List,
+	damage error,
+) iter.Seq2[SavedLine, error] {
 	return func(yield func(SavedLine, error) bool) {
 		keys, err := s.Keys(ctx, room.ID)
 		if err := cmp.Or(damage, err); err != nil {
@@ -114,8 +121,10 @@ func StoredLines(ctx context.Context, s *storage.Store, room storage.Room, list 
 			if err == nil {
 				l.Entry, l.payload, err = ev.check(&line.Record)
 			}
-			if shown := line.row.Line; err == nil && shown.Readable && (shown.Text != line.said.Text || shown.Sender != line.said.Sender) {
-				err = changed(&line.Record, "people here read “"+entrytext.Beginning(shown.Text)+"”")
+			if stored := line.row.Line; err == nil && stored.Readable {
+				if stored.Text != line.said.Text || stored.Sender != line.said.Sender {
+					err = changed(&line.Record, "people here read “"+entrytext.Beginning(stored.Text)+"”")
+				}
 			}
 			if !yield(l, err) || err != nil {
 				return
@@ -123,7 +132,8 @@ func StoredLines(ctx context.Context, s *storage.Store, room storage.Room, list 
 		}
 		for run, err := range x.rest(ctx) {
 			if err == nil && !ev.take(run.Bytes()) {
-				err = chat.Errorf(chat.CodeInvalid, "The signature of entry %s does not hold, or an entry before it is missing.", run.Last().ID())
+				err = chat.Errorf(chat.CodeInvalid, "The signature of entry %s does not hold, or an entry before it is missing.",
+					run.Last().ID())
 			}
 			if err != nil {
 				yield(SavedLine{}, err)

@@ -162,11 +162,14 @@ func (b *readTracker) note(l *archive.Line) {
 	if !strings.EqualFold(l.Type, archive.ReadConfirm) || json.Unmarshal(l.Object, &confirmed) != nil {
 		return
 	}
-	name, index := shown(cmp.Or(confirmed.Reader, l.Sender), ""), cmp.Or(b.newer[confirmed.ID], b.older[confirmed.ID])
+	name := shown(cmp.Or(confirmed.Reader, l.Sender), "")
+	index := cmp.Or(b.newer[confirmed.ID], b.older[confirmed.ID])
 	if b.upTo == nil {
 		b.upTo = make(map[string]uint64)
 	}
-	if last, known := b.upTo[name]; name != "" && index > last && (known || len(b.upTo) < storage.MaxReceipts) {
+	last, known := b.upTo[name]
+	withinLimit := known || len(b.upTo) < storage.MaxReceipts
+	if name != "" && index > last && withinLimit {
 		b.upTo[name] = index
 	}
 }
@@ -174,7 +177,9 @@ func (b *readTracker) note(l *archive.Line) {
 func (b *readTracker) receipts() (all []ordering.Receipt) {
 	for _, name := range slices.Sorted(maps.Keys(b.upTo)) {
 		var r ordering.Receipt
-		r.Person, r.Name, r.UpTo = personOf(name), name, b.upTo[name]
+		r.Person = personOf(name)
+		r.Name = name
+		r.UpTo = b.upTo[name]
 		all = append(all, r)
 	}
 	return all

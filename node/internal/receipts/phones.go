@@ -24,7 +24,13 @@ func (p *Book) isPhone(key roomview.ReaderKey) bool { return p.IsPhone != nil &&
 
 // Messages returns the next receipt messages for the peer d: the result of [Book.Unsent], followed by phone
 // users' receipts. peers is the number of connected peers. more reports that receipts remain unsent.
-func (p *Book) Messages(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, peers int, hidden func(*ordering.Receipt) bool) (all []*ordering.Ephemeral, more bool) {
+func (p *Book) Messages(
+	d ordering.DeviceKey,
+	hears []ordering.DeviceKey,
+	self ordering.DeviceKey,
+	peers int,
+	hidden func(*ordering.Receipt) bool,
+) (all []*ordering.Ephemeral, more bool) {
 	list, more := p.Unsent(d, hears, self, hidden)
 	if len(list) > 0 {
 		all = append(all, &ordering.Ephemeral{Receipts: list})
@@ -68,7 +74,11 @@ func (p *Book) phonesAfter(version uint64) []receipt {
 
 // ReceivePhoneTyping records a phone user's typing indicator from the member d, if d serves that user.
 func (p *Book) ReceivePhoneTyping(now time.Time, d ordering.DeviceKey, who *roomview.Phone) {
-	if who != nil && (who.At(d) || !who.Removed() && p.Owner[who.Person] == d) {
+	if who == nil {
+		return
+	}
+	servesUser := who.At(d) || !who.Removed() && p.Owner[who.Person] == d
+	if servesUser {
 		p.setPhoneTyping(now, d, ordering.Typing{Person: who.Person, Name: who.Name})
 	}
 }
@@ -115,7 +125,12 @@ type shown struct {
 
 // Show fills in v's readers and typists, both for the node's own person and for phone users. sameNames means
 // that no name has changed since the previous view, old.
-func (p *Book) Show(v, old *roomview.View, sameNames bool, own ordering.PersonKey, blocked func(ordering.PersonKey) bool) {
+func (p *Book) Show(
+	v, old *roomview.View,
+	sameNames bool,
+	own ordering.PersonKey,
+	blocked func(ordering.PersonKey) bool,
+) {
 	phones := len(v.Phones.List) > 0
 	from := shown{own: own, hidden: v.Room.Settings.HideRead}
 	if len(v.Readers) > 0 {
@@ -141,7 +156,10 @@ func (p *Book) Show(v, old *roomview.View, sameNames bool, own ordering.PersonKe
 	}
 }
 
-func (p *Book) writing(show func(ordering.PersonKey, string) chat.Person, match func(ordering.DeviceKey, typist) bool) []chat.Person {
+func (p *Book) writing(
+	show func(ordering.PersonKey, string) chat.Person,
+	match func(ordering.DeviceKey, typist) bool,
+) []chat.Person {
 	var list []chat.Person
 	for key, t := range p.Typing {
 		if match(key.Device, t) {

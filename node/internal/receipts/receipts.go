@@ -229,7 +229,12 @@ func (p *Book) Deadline() time.Time {
 // Unsent returns up to ordering.MaxReceipts unsent receipts for the peer d, and whether more remain. It omits
 // receipts that came from d, that d gets directly from the devices in hears, that belong to phone users, or
 // that hidden selects.
-func (p *Book) Unsent(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, hidden func(*ordering.Receipt) bool) (list []ordering.Receipt, more bool) {
+func (p *Book) Unsent(
+	d ordering.DeviceKey,
+	hears []ordering.DeviceKey,
+	self ordering.DeviceKey,
+	hidden func(*ordering.Receipt) bool,
+) (list []ordering.Receipt, more bool) {
 	if p.Told[d] == p.Version {
 		return nil, false
 	}
@@ -255,7 +260,10 @@ func (p *Book) Unsent(d ordering.DeviceKey, hears []ordering.DeviceKey, self ord
 }
 
 func (r *receipt) isNewsTo(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey) bool {
-	return r.from != d && r.Device != d && (r.Device == self || !slices.Contains(hears, r.Device))
+	if r.from == d || r.Device == d {
+		return false
+	}
+	return r.Device == self || !slices.Contains(hears, r.Device)
 }
 
 // Readers returns each person's read position, sorted by name. It prefers the name in as to the name in the
