@@ -156,7 +156,9 @@ func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address,
 		return nil, chat.Errorf(chat.CodeInvalid, "An address opens either one room or all of your own.")
 	}
 	a := newAddress(b.host.Now())
-	a.Mine, a.Local, a.Projector = o.Mine, o.Local, o.Projector
+	a.Mine = o.Mine
+	a.Local = o.Local
+	a.Projector = o.Projector
 	if !o.Mine {
 		r, err := b.rooms.FindOpen(ctx, o.Room)
 		if err != nil {
@@ -170,7 +172,9 @@ func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address,
 		case !v.Room.MayInvite():
 			return nil, v.MayInvite()
 		}
-		a.Room, a.Secret, o.Expires = r.ID, a.Secret[:roomSecret], cmp.Or(o.Expires, chat.InviteLife)
+		a.Room = r.ID
+		a.Secret = a.Secret[:roomSecret]
+		o.Expires = cmp.Or(o.Expires, chat.InviteLife)
 	}
 	if o.Expires > 0 {
 		a.Expires = time.UnixMilli(a.Made.Add(o.Expires).UnixMilli())
@@ -181,22 +185,25 @@ func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address,
 // add starts listening for a new address and persists it. The caller must hold b.changing.
 func (b *addressBook) add(ctx context.Context, a *address) error {
 	if len(b.addresses) >= MaxAddresses {
-		return chat.Errorf(chat.CodeBusy, "This node has %d addresses for phones already.", MaxAddresses).WithHint("Revoke those that nobody needs.")
+		return chat.Errorf(chat.CodeBusy, "This node has %d addresses for phones already.", MaxAddresses).
+			WithHint("Revoke those that nobody needs.")
 	}
 	all := append(slices.Clone(b.addresses), a)
 	text, err := json.Marshal(a)
-	if err == nil {
-		err = b.endpoint.listen(ctx, b.host.Store, b.listener, all, len(all) == 1)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		err = b.host.Store.Put(context.WithoutCancel(ctx), host.SettingAddress+a.ID, text)
+	isFirst := len(all) == 1
+	if err := b.endpoint.listen(ctx, b.host.Store, b.listener, all, isFirst); err != nil {
+		return err
 	}
-	if err == nil {
-		b.table.mu.Lock()
-		b.addresses = all
-		b.table.mu.Unlock()
+	if err := b.host.Store.Put(context.WithoutCancel(ctx), host.SettingAddress+a.ID, text); err != nil {
+		return err
 	}
-	return err
+	b.table.mu.Lock()
+	defer b.table.mu.Unlock()
+	b.addresses = all
+	return nil
 }
 
 // removeExpiry makes the addresses through which phones join a room permanent.
@@ -236,7 +243,8 @@ func (b *addressBook) Revoke(ctx context.Context, id string) error {
 	b.refreshAddresses(ctx)
 	i := slices.IndexFunc(b.addresses, func(a *address) bool { return a.ID == id })
 	if i < 0 {
-		return chat.Errorf(chat.CodeNotFound, "There is no address %q for phones.", id).WithHint("`tertulia phones list` lists them.")
+		return chat.Errorf(chat.CodeNotFound, "There is no address %q for phones.", id).
+			WithHint("`tertulia phones list` lists them.")
 	}
 	a := b.addresses[i]
 	if err := b.erase(ctx, a); err != nil {
@@ -288,7 +296,8 @@ func (b *addressBook) refreshAddresses(ctx context.Context) (next time.Time) {
 	next = earlier(next, b.refreshShared(ctx, now))
 	err := b.listener.listenOn(b.endpoint.toBind(b.addresses))
 	if err != nil && !b.endpoint.failing {
-		b.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", b.endpoint.port.Load())
+		port := b.endpoint.port.Load()
+		b.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", port)
 	}
 	b.endpoint.failing = err != nil
 	if err != nil {
@@ -354,7 +363,13 @@ func (b *addressBook) hasLostRoom(a *address) bool {
 	if a.Shared {
 		mayServe = v.SharesPhones()
 	}
-	return v.Removed || v.Room.State != chat.Joining && (!v.Inside() || !mayServe)
+	switch {
+	case v.Removed:
+		return true
+	case v.Room.State == chat.Joining:
+		return false
+	}
+	return !v.Inside() || !mayServe
 }
 
 func encodeKeyName(name [10]byte) string {
@@ -378,8 +393,12 @@ func (b *addressBook) addressFor(secret string, now time.Time) *address {
 	}
 	var found *address
 	for _, a := range b.addresses {
-		r, rm := b.rooms.Room(a.Room), b.table.served[a.Room]
-		isUsable := r != nil && rm != nil && !a.Projector && !b.hasEnded(a, now)
+		r := b.rooms.Room(a.Room)
+		rm := b.table.served[a.Room]
+		if r == nil || rm == nil {
+			continue
+		}
+		isUsable := !a.Projector && !b.hasEnded(a, now)
 		if !isUsable || !rm.opensElsewhere(r.View(), secret, now) {
 			continue
 		}

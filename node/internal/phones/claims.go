@@ -34,8 +34,10 @@ const claimTTL = 10 * time.Minute
 
 // Errors that end a claim or a session.
 var (
-	errClaimExpired = chat.Errorf(chat.CodeInvalid, "The number was not confirmed in time.").WithHint("Enter your name to try again.")
-	errClaimRefused = chat.Errorf(chat.CodeInvalid, "An administrator has refused this request.").WithHint("If you are that person, talk to them, and try again in ten minutes.")
+	errClaimExpired = chat.Errorf(chat.CodeInvalid, "The number was not confirmed in time.").
+			WithHint("Enter your name to try again.")
+	errClaimRefused = chat.Errorf(chat.CodeInvalid, "An administrator has refused this request.").
+			WithHint("If you are that person, talk to them, and try again in ten minutes.")
 	// errMerged makes a page reconnect. It then receives the key of the person that it was merged into.
 	errMerged = chat.Errorf(chat.CodeBusy, "An administrator has merged this entry with another.")
 )
@@ -105,7 +107,12 @@ func (cs *browserClaims) IsMerged(ctx context.Context, room string, pass chat.Pa
 
 // Claim blocks until the browser of pass may continue as the phone user called pass.Name, or as the person that it was
 // merged into. It reports each new status to the callback waiting.
-func (cs *browserClaims) Claim(ctx context.Context, room string, pass chat.Pass, waiting func(chat.ClaimStatus)) (chat.PhoneIdentity, error) {
+func (cs *browserClaims) Claim(
+	ctx context.Context,
+	room string,
+	pass chat.Pass,
+	waiting func(chat.ClaimStatus),
+) (chat.PhoneIdentity, error) {
 	r, err := cs.rooms.Find(ctx, room)
 	if err != nil {
 		return chat.PhoneIdentity{}, err
@@ -156,7 +163,8 @@ func claimed(v *roomview.View, browser ordering.PersonKey, name string) (*roomvi
 	case merged:
 		return p, nil
 	case p != nil:
-		return nil, chat.Errorf(chat.CodeInvalid, "This browser is already %s here.", p.Name).WithHint("An administrator can merge two entries.")
+		return nil, chat.Errorf(chat.CodeInvalid, "This browser is already %s here.", p.Name).
+			WithHint("An administrator can merge two entries.")
 	}
 	if p := holderOf(v, name); p != nil {
 		return p, nil
@@ -173,14 +181,16 @@ func (cs *browserClaims) openClaim(v *roomview.View, key ed25519.PrivateKey, nam
 	}
 	cs.table.mu.Lock()
 	defer cs.table.mu.Unlock()
-	rm, wanted := cs.table.roomOf(v.Meta.ID), ordering.Claim{Browser: browser, Person: p.Person}
+	rm := cs.table.roomOf(v.Meta.ID)
+	wanted := ordering.Claim{Browser: browser, Person: p.Person}
 	c := rm.claims[wanted]
 	if c == nil {
 		maps.DeleteFunc(rm.claims, func(old ordering.Claim, c *claim) bool {
 			return c.pages == 0 && (old.Browser == browser || len(rm.claims) >= ordering.MaxClaims)
 		})
 		if len(rm.claims) >= ordering.MaxClaims {
-			return nil, chat.Errorf(chat.CodeBusy, "Too many browsers are waiting to be confirmed.").WithHint("Try again in a few minutes.")
+			return nil, chat.Errorf(chat.CodeBusy, "Too many browsers are waiting to be confirmed.").
+				WithHint("Try again in a few minutes.")
 		}
 		c = &claim{Claim: wanted, key: key, until: cs.host.Now().Add(claimTTL), changed: make(chan struct{})}
 		rm.claims[wanted] = c
@@ -218,12 +228,12 @@ func (rm *room) settleClaims(v *roomview.View, now time.Time) (next time.Time) {
 		expired := !now.Before(c.until)
 		switch {
 		case expired && c.pages > 0 && c.status.Number == "": // a confirmed claim waits for the key without limit
-			c.until, expired = now.Add(claimTTL), false
+			c.until = now.Add(claimTTL)
+			expired = false
 		case expired && c.identity.Seed == nil && c.err == nil:
 			c.err = errClaimExpired
 		}
-		if c.identity.Name != was.identity.Name || (c.err == nil) != (was.err == nil) || c.status.Name != was.status.Name ||
-			c.status.Number != was.status.Number || !slices.Equal(c.status.Holders, was.status.Holders) {
+		if c.differsFrom(&was) {
 			close(c.changed)
 			c.changed = make(chan struct{})
 		}
@@ -236,10 +246,21 @@ func (rm *room) settleClaims(v *roomview.View, now time.Time) (next time.Time) {
 	return next
 }
 
+// differsFrom reports whether the claim's outcome or status has changed since the copy old was made.
+func (c *claim) differsFrom(old *claim) bool {
+	sameOutcome := c.identity.Name == old.identity.Name && (c.err == nil) == (old.err == nil)
+	sameStatus := c.status.Name == old.status.Name &&
+		c.status.Number == old.status.Number &&
+		slices.Equal(c.status.Holders, old.status.Holders)
+	return !sameOutcome || !sameStatus
+}
+
 // settle updates an unanswered claim from the room's view and from the answers of all members.
 func (rm *room) settle(v *roomview.View, c *claim) {
 	p := v.Phones.Find(c.Person)
 	into, confirmed := v.MergedPeople.Into(c.Browser)
+	personIsGone := p == nil || p.Removed()
+	browserHasJoined := !confirmed && v.Phones.Find(c.Browser) != nil
 	switch {
 	case v.SignedOutAt(c.Browser) > 0:
 		c.err = chat.ErrSignedOut
@@ -247,7 +268,7 @@ func (rm *room) settle(v *roomview.View, c *claim) {
 	case confirmed && into != c.Person: // the person was merged in turn
 		c.err = errMerged
 		return
-	case p == nil || p.Removed() || !confirmed && v.Phones.Find(c.Browser) != nil:
+	case personIsGone || browserHasJoined:
 		c.err = chat.Errorf(chat.CodeInvalid, "Nobody on a phone has that name here.")
 		return
 	case confirmed:

@@ -37,13 +37,7 @@ type claimAnswer struct {
 func (rm *room) allClaims(v *roomview.View, now time.Time) iter.Seq2[ordering.DeviceKey, ordering.Claim] {
 	return func(yield func(ordering.DeviceKey, ordering.Claim) bool) {
 		for _, m := range v.Members {
-			var claims []ordering.Claim
-			if n := rm.notices[m.Device]; m.Device == v.Origin.Device {
-				claims = rm.openClaims()
-			} else if n != nil && len(n.Claims) > 0 && n.serves(v, now) && v.IsOnline(m.Device) {
-				claims = n.Claims
-			}
-			for _, c := range claims {
+			for _, c := range rm.claimsAt(v, m.Device, now) {
 				if !yield(m.Device, c) {
 					return
 				}
@@ -52,11 +46,28 @@ func (rm *room) allClaims(v *roomview.View, now time.Time) iter.Seq2[ordering.De
 	}
 }
 
+// claimsAt returns the open claims at device d. Another member's claims count only while it is online and serves the
+// room.
+func (rm *room) claimsAt(v *roomview.View, d ordering.DeviceKey, now time.Time) []ordering.Claim {
+	if d == v.Origin.Device {
+		return rm.openClaims()
+	}
+	n := rm.notices[d]
+	if n == nil || len(n.Claims) == 0 {
+		return nil
+	}
+	if !n.serves(v, now) || !v.IsOnline(d) {
+		return nil
+	}
+	return n.Claims
+}
+
 // answersTo returns the members' answers to a claim.
 func (rm *room) answersTo(v *roomview.View, c ordering.Claim) map[ordering.DeviceKey]ordering.ClaimAnswer {
 	found := make(map[ordering.DeviceKey]ordering.ClaimAnswer)
 	for d, n := range rm.notices {
-		if i := slices.IndexFunc(n.ClaimAnswers, func(a ordering.ClaimAnswer) bool { return a.Claim == c }); i >= 0 && d != v.Origin.Device {
+		i := slices.IndexFunc(n.ClaimAnswers, func(a ordering.ClaimAnswer) bool { return a.Claim == c })
+		if i >= 0 && d != v.Origin.Device {
 			found[d] = n.ClaimAnswers[i]
 		}
 	}
@@ -69,7 +80,8 @@ func (rm *room) answersTo(v *roomview.View, c ordering.Claim) map[ordering.Devic
 // isRefused reports whether an administrator has refused a claim.
 func (rm *room) isRefused(v *roomview.View, c ordering.Claim) bool {
 	for by, a := range rm.answersTo(v, c) {
-		if len(a.SealedKey) == 0 && slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Device == by && m.Admin != 0 }) {
+		isAnsweringAdmin := func(m dag.Member) bool { return m.Device == by && m.Admin != 0 }
+		if len(a.SealedKey) == 0 && slices.ContainsFunc(v.Members, isAnsweringAdmin) {
 			return true
 		}
 	}
@@ -80,13 +92,26 @@ func (rm *room) isRefused(v *roomview.View, c ordering.Claim) bool {
 func (rm *room) undecidedClaims(v *roomview.View, now time.Time) iter.Seq2[ordering.DeviceKey, ordering.Claim] {
 	return func(yield func(ordering.DeviceKey, ordering.Claim) bool) {
 		for at, c := range rm.allClaims(v, now) {
-			_, merged := v.MergedPeople[c.Browser]
-			p, own := v.Phones.Find(c.Person), rm.answersTo(v, c)[v.Origin.Device]
-			if !merged && p != nil && !p.Removed() && v.Phones.Find(c.Browser) == nil && own.Claim != c && !rm.isRefused(v, c) && !yield(at, c) {
+			if rm.isUndecided(v, c) && !yield(at, c) {
 				return
 			}
 		}
 	}
+}
+
+// isUndecided reports whether a claim is still valid and has been neither confirmed nor refused.
+func (rm *room) isUndecided(v *roomview.View, c ordering.Claim) bool {
+	if _, merged := v.MergedPeople[c.Browser]; merged {
+		return false
+	}
+	if p := v.Phones.Find(c.Person); p == nil || p.Removed() {
+		return false
+	}
+	if v.Phones.Find(c.Browser) != nil { // the browser has joined as a person of its own
+		return false
+	}
+	ownAnswer := rm.answersTo(v, c)[v.Origin.Device]
+	return ownAnswer.Claim != c && !rm.isRefused(v, c)
 }
 
 // listClaims updates the claims that a local administrator sees, and queues an event for each new one. It reports
@@ -129,7 +154,11 @@ func (cs *browserClaims) claimsOn(v *roomview.View, person ordering.PersonKey) (
 
 // claimNumbered returns the undecided claim on a person that has the typed number. If two claims share the number,
 // one of them may be an imitation, so neither is returned.
-func (cs *browserClaims) claimNumbered(v *roomview.View, person ordering.PersonKey, typed string) (ordering.Claim, error) {
+func (cs *browserClaims) claimNumbered(
+	v *roomview.View,
+	person ordering.PersonKey,
+	typed string,
+) (ordering.Claim, error) {
 	number := strings.Join(strings.Fields(strings.ReplaceAll(typed, "-", " ")), "")
 	found := slices.DeleteFunc(cs.claimsOn(v, person), func(c ordering.Claim) bool { return numberOf(c) != number })
 	if len(found) != 1 {
@@ -140,13 +169,20 @@ func (cs *browserClaims) claimNumbered(v *roomview.View, person ordering.PersonK
 }
 
 // answerClaim publishes this node's answer to a claim. A nil key refuses the claim.
-func (cs *browserClaims) answerClaim(v *roomview.View, c ordering.Claim, key ed25519.PrivateKey, read string, p proof) (err error) {
+func (cs *browserClaims) answerClaim(
+	v *roomview.View,
+	c ordering.Claim,
+	key ed25519.PrivateKey,
+	read string,
+	p proof,
+) (err error) {
 	a := claimAnswer{ordering.ClaimAnswer{Claim: c}, cs.host.Now().Add(claimTTL)}
 	if len(read) > maxReadMark || strings.Contains(read, proofSeparator) {
 		read = ""
 	}
 	if key != nil {
-		a.SealedKey, err = roomkey.EncryptLetter(encodeIdentity(v, key, read, p), cs.host.Key, ordering.DeviceKey(c.Browser))
+		identity := encodeIdentity(v, key, read, p)
+		a.SealedKey, err = roomkey.EncryptLetter(identity, cs.host.Key, ordering.DeviceKey(c.Browser))
 		if err != nil {
 			return err
 		}
@@ -155,7 +191,8 @@ func (cs *browserClaims) answerClaim(v *roomview.View, c ordering.Claim, key ed2
 	defer cs.table.mu.Unlock()
 	rm := cs.table.roomOf(v.Meta.ID)
 	rm.claimAnswers = slices.DeleteFunc(rm.claimAnswers, func(old claimAnswer) bool { return old.Claim == c })
-	rm.claimAnswers = append(rm.claimAnswers[max(0, len(rm.claimAnswers)+1-ordering.MaxClaimAnswers):], a)
+	excess := max(0, len(rm.claimAnswers)+1-ordering.MaxClaimAnswers)
+	rm.claimAnswers = append(rm.claimAnswers[excess:], a)
 	return nil
 }
 
@@ -178,7 +215,8 @@ func (cs *browserClaims) ConfirmBrowser(ctx context.Context, number, read string
 		return err
 	}
 	// The line is written first, so that a key is never passed on without the room's knowledge.
-	line := r.StampedEntry(guest.Key, ordering.LineJoined, clientid.Browser.ID(uuid.NewString()), ordering.Payload{Name: p.Name})
+	id := clientid.Browser.ID(uuid.NewString())
+	line := r.StampedEntry(guest.Key, ordering.LineJoined, id, ordering.Payload{Name: p.Name})
 	if err := writeAndPublish(ctx, r, line); err != nil {
 		return err
 	}
@@ -203,7 +241,12 @@ func (cs *browserClaims) ConfirmClaim(ctx context.Context, room, person, number 
 }
 
 // confirmation checks that the browser which shows number can continue as p, and returns the body of that decision.
-func (cs *browserClaims) confirmation(ctx context.Context, v *roomview.View, p *roomview.Phone, number string) (func(by string) []byte, error) {
+func (cs *browserClaims) confirmation(
+	ctx context.Context,
+	v *roomview.View,
+	p *roomview.Phone,
+	number string,
+) (func(by string) []byte, error) {
 	c, err := cs.claimNumbered(v, p.Person, number)
 	if err != nil {
 		return nil, err
@@ -212,12 +255,17 @@ func (cs *browserClaims) confirmation(ctx context.Context, v *roomview.View, p *
 	if err != nil {
 		return nil, err
 	}
-	if key == nil && !slices.ContainsFunc(keyHolders(v, p), func(d ordering.DeviceKey) bool { return d != cs.host.Device }) {
+	isOtherDevice := func(d ordering.DeviceKey) bool { return d != cs.host.Device }
+	if key == nil && !slices.ContainsFunc(keyHolders(v, p), isOtherDevice) {
 		return nil, chat.Errorf(chat.CodeInvalid, "No member's computer stores the key of %s.", p.Name).
 			WithHint("Remove that entry, so that the person does not count twice when they join again.")
 	}
 	return func(by string) []byte {
-		return ordering.Merge{Dismissal: ordering.Dismissal{By: by, Person: c.Browser}, Into: p.Person, IntoName: nameInLine(v, p.Person, p.Name)}.Encode()
+		return ordering.Merge{
+			Dismissal: ordering.Dismissal{By: by, Person: c.Browser},
+			Into:      p.Person,
+			IntoName:  nameInLine(v, p.Person, p.Name),
+		}.Encode()
 	}, nil
 }
 
@@ -252,7 +300,10 @@ func (cs *browserClaims) sendKeys(ctx context.Context) {
 			into, confirmed := v.MergedPeople.Into(c.Browser)
 			isEntitled := confirmed && into == c.Person && v.SignedOutAt(c.Browser) == 0
 			p := v.Phones.Find(into)
-			if isEntitled && p != nil && !p.Removed() && rm.answersTo(v, c)[cs.host.Device].SealedKey == nil {
+			if !isEntitled || p == nil || p.Removed() {
+				continue
+			}
+			if ownAnswer := rm.answersTo(v, c)[cs.host.Device]; ownAnswer.SealedKey == nil {
 				due[id] = append(due[id], c)
 			}
 		}
@@ -275,8 +326,7 @@ func (cs *browserClaims) sendKeys(ctx context.Context) {
 // finished room in erased, so that later calls skip that room.
 func (cs *browserClaims) eraseKeys(ctx context.Context, erased map[ordering.RoomID]bool) {
 	for _, r := range cs.rooms.All() {
-		v := r.View()
-		if gone := v != nil && (v.Meta.State == roomview.StateLeft || v.Meta.State == string(chat.Joined) && !v.Self); !gone {
+		if v := r.View(); v == nil || !membershipEnded(v) {
 			delete(erased, r.ID)
 			continue
 		}
@@ -295,4 +345,10 @@ func (cs *browserClaims) eraseKeys(ctx context.Context, erased map[ordering.Room
 			erased[r.ID] = len(keys) == 0
 		}
 	}
+}
+
+// membershipEnded reports whether this node has left a room or was removed from it.
+func membershipEnded(v *roomview.View) bool {
+	wasRemoved := v.Meta.State == string(chat.Joined) && !v.Self
+	return v.Meta.State == roomview.StateLeft || wasRemoved
 }

@@ -46,9 +46,10 @@ func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) e
 		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).WithHint("Write it as https://chat.example.org.")
 	}
 	name, digits, err := net.SplitHostPort(cmp.Or(cfg.Listen, ":"))
-	port, bad := strconv.ParseUint(cmp.Or(digits, "0"), 10, 16)
-	if err != nil || bad != nil {
-		return chat.Errorf(chat.CodeInvalid, "The page cannot be served at %q.", cfg.Listen).WithHint("Write it as 192.168.1.7:8080, or as :8080 for all networks.")
+	port, portErr := strconv.ParseUint(cmp.Or(digits, "0"), 10, 16)
+	if err != nil || portErr != nil {
+		return chat.Errorf(chat.CodeInvalid, "The page cannot be served at %q.", cfg.Listen).
+			WithHint("Write it as 192.168.1.7:8080, or as :8080 for all networks.")
 	}
 	switch ip, _ := netip.ParseAddr(name); {
 	case name == "localhost":
@@ -78,8 +79,12 @@ func schemeOf(tls bool) string {
 // isBase reports whether text is a valid base URL for the page.
 func isBase(text string) bool {
 	u, err := url.Parse(text)
-	return err == nil && len(text) <= ordering.MaxPageURL && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil &&
-		!strings.ContainsAny(text, "?# ;,'\"\\*")
+	if err != nil || len(text) > ordering.MaxPageURL {
+		return false
+	}
+	isWeb := u.Scheme == "http" || u.Scheme == "https"
+	hasPlainHost := u.Hostname() != "" && u.User == nil
+	return isWeb && hasPlainHost && !strings.ContainsAny(text, "?# ;,'\"\\*")
 }
 
 func drawPort() uint32 { return lowestPort + rand.Uint32N(highestPort-lowestPort+1) }
@@ -90,15 +95,21 @@ func (p *endpoint) at(host string) string {
 
 // toBind returns the host:port pairs needed to serve addresses.
 func (p *endpoint) toBind(addresses []*address) []string {
-	local, far := false, p.always
+	needsLoopback := false
+	needsNetwork := p.always
 	for _, a := range addresses {
-		local, far = local || a.Local, far || !a.Local
+		if a.Local {
+			needsLoopback = true
+		} else {
+			needsNetwork = true
+		}
 	}
 	var addrs []string
-	if far {
+	if needsNetwork {
 		addrs = append(addrs, p.at(p.host))
 	}
-	if local && (!far || p.host != "" && p.host != loopback) {
+	coversLoopback := needsNetwork && (p.host == "" || p.host == loopback)
+	if needsLoopback && !coversLoopback {
 		addrs = append(addrs, p.at(loopback))
 	}
 	return addrs
@@ -127,17 +138,25 @@ func (p *endpoint) bases() (urls []string) {
 
 // listen binds the ports for addresses and persists a new port number. unknown means that no existing address
 // uses the port, so other random ports may be tried if binding fails.
-func (p *endpoint) listen(ctx context.Context, store *storage.Store, l *Listener, addresses []*address, unknown bool) error {
+func (p *endpoint) listen(
+	ctx context.Context,
+	store *storage.Store,
+	l *Listener,
+	addresses []*address,
+	unknown bool,
+) error {
 	kept := p.port.Load()
 	p.port.Store(cmp.Or(kept, drawPort()))
 	err := l.listenOn(p.toBind(addresses))
-	for try := 1; err != nil && unknown && !p.fixed && try < portTries; try++ {
+	mayChangePort := unknown && !p.fixed
+	for try := 1; err != nil && mayChangePort && try < portTries; try++ {
 		p.port.Store(drawPort())
 		err = l.listenOn(p.toBind(addresses))
 	}
 	if err != nil {
 		p.port.Store(cmp.Or(kept, p.port.Load()))
-		err = chat.Errorf(chat.CodeUnreachable, "The node cannot listen for phones on %s.", p.toBind(addresses)[0]).WithCause(err).
+		addr := p.toBind(addresses)[0]
+		err = chat.Errorf(chat.CodeUnreachable, "The node cannot listen for phones on %s.", addr).WithCause(err).
 			WithHint("Another program may have the port, or the address is not this machine's.")
 	} else if p.port.Load() != kept {
 		err = store.Put(ctx, host.SettingPagePort, []byte(strconv.Itoa(int(p.port.Load()))))

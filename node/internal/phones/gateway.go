@@ -47,7 +47,10 @@ func (g *tunnelGate) GatewayURL() string { return g.endpoint.named() }
 
 // AdmitTunnel answers a member that asks this mailbox for a tunnel. Unless the reply is a refusal, the caller passes
 // the connection to serve.
-func (g *tunnelGate) AdmitTunnel(d ordering.DeviceKey, req wire.MailRequest) (reply wire.MailReply, serve func(net.Conn)) {
+func (g *tunnelGate) AdmitTunnel(
+	d ordering.DeviceKey,
+	req wire.MailRequest,
+) (reply wire.MailReply, serve func(net.Conn)) {
 	switch {
 	case !g.Forwards() || req.Call != tunnelCall:
 		return wire.MailReply{Refused: refusedNoPage}, nil
@@ -56,12 +59,14 @@ func (g *tunnelGate) AdmitTunnel(d ordering.DeviceKey, req wire.MailRequest) (re
 	}
 	key, proven := g.checkProof(d, req.Data)
 	if !proven {
-		offer, _ := json.Marshal(tunnelOffer{Origin: g.endpoint.named(), Key: g.key.PublicKey().Bytes()}) // strings and bytes always encode
-		return wire.MailReply{Refused: refusedProof, Data: offer}, nil
+		offer := tunnelOffer{Origin: g.endpoint.named(), Key: g.key.PublicKey().Bytes()}
+		data, _ := json.Marshal(offer) // strings and bytes always encode
+		return wire.MailReply{Refused: refusedProof, Data: data}, nil
 	}
 	return wire.MailReply{}, func(conn net.Conn) {
 		ctx, stop := context.WithCancel(context.Background())
-		from, link := route{d, req.Room}, g.LinkOf(req.Room)
+		from := route{d, req.Room}
+		link := g.LinkOf(req.Room)
 		g.mu.Lock()
 		if old, found := g.admitted[from]; found { // a member has one tunnel for each room
 			old.stop()

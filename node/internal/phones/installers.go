@@ -49,7 +49,8 @@ func (o *installerOffer) OfferInstallers(ctx context.Context, folder string) (na
 			return nil, chat.Errorf(chat.CodeInvalid, "The folder %s cannot be read.", folder).WithCause(err)
 		}
 		if len(found) == 0 {
-			return nil, chat.Errorf(chat.CodeNotFound, "The folder %s has no installer of Tertulia.", folder).WithHint("Put them there under the names that they were downloaded with.")
+			return nil, chat.Errorf(chat.CodeNotFound, "The folder %s has no installer of Tertulia.", folder).
+				WithHint("Put them there under the names that they were downloaded with.")
 		}
 		for _, i := range found {
 			names = append(names, i.Name)
@@ -98,10 +99,11 @@ func installersIn(folder string) (found []chat.Installer, err error) {
 func isPackage(name string) bool {
 	name = strings.ToLower(name)
 	has := func(word string) bool { return strings.Contains(name, word) }
+	endsWith := func(ending string) bool { return strings.HasSuffix(name, ending) }
 	switch {
-	case !strings.HasPrefix(name, "tertulia"), !slices.ContainsFunc(endings, func(e string) bool { return strings.HasSuffix(name, e) }):
+	case !strings.HasPrefix(name, "tertulia"), !slices.ContainsFunc(endings, endsWith):
 		return false
-	case strings.HasSuffix(name, ".zip"), strings.HasSuffix(name, ".tar.gz"):
+	case endsWith(".zip"), endsWith(".tar.gz"):
 		return slices.ContainsFunc([]string{"linux", "macos", "windows"}, has)
 	}
 	return true

@@ -67,14 +67,16 @@ func isOpen(a ordering.Address, now time.Time) bool { return a.ExpiresMS == 0 ||
 
 // serves reports whether the notice's author has an unexpired address and the right to serve phones.
 func (n *notice) serves(v *roomview.View, now time.Time) bool {
-	return v.MayServeAt(n.Device) && slices.ContainsFunc(n.Addresses, func(a ordering.Address) bool { return isOpen(a, now) })
+	isOpenNow := func(a ordering.Address) bool { return isOpen(a, now) }
+	return v.MayServeAt(n.Device) && slices.ContainsFunc(n.Addresses, isOpenNow)
 }
 
 // opensElsewhere reports whether secret belongs to a valid address of another member.
 func (rm *room) opensElsewhere(v *roomview.View, secret string, now time.Time) bool {
 	hash := hashIn(rm.id, secret)
+	matches := func(a ordering.Address) bool { return a.Hash == hash && isOpen(a, now) }
 	for d, n := range rm.notices {
-		if d != v.Origin.Device && slices.ContainsFunc(n.Addresses, func(a ordering.Address) bool { return a.Hash == hash && isOpen(a, now) }) && v.MayInviteAt(d) {
+		if d != v.Origin.Device && slices.ContainsFunc(n.Addresses, matches) && v.MayInviteAt(d) {
 			return true
 		}
 	}
@@ -214,10 +216,16 @@ func (e *noticeExchange) sign(rm *room, v *roomview.View, now time.Time) {
 		says.StandsIn = true
 		says.Push = rm.push
 	}
-	old, data, version := rm.notices[e.host.Device], says.Encode(), uint64(max(1, now.UnixMilli()))
-	if old == nil && len(says.Addresses)+len(says.Answers)+len(says.ClaimAnswers) == 0 || old != nil && bytes.Equal(old.Data, data) {
+	old := rm.notices[e.host.Device]
+	isEmpty := len(says.Addresses) == 0 && len(says.Answers) == 0 && len(says.ClaimAnswers) == 0
+	if old == nil && isEmpty {
 		return
 	}
+	data := says.Encode()
+	if old != nil && bytes.Equal(old.Data, data) {
+		return
+	}
+	version := uint64(max(1, now.UnixMilli()))
 	if old != nil {
 		version = max(version, old.Version+1)
 	}
@@ -240,7 +248,8 @@ func (e *noticeExchange) sendNotices(rm *room, v *roomview.View, now time.Time) 
 	if len(rm.notices) == 0 {
 		return time.Time{}
 	}
-	peers, sent := e.host.Connections.Sharing(rm.id), 0
+	peers := e.host.Connections.Sharing(rm.id)
+	sentBytes := 0
 	maps.DeleteFunc(rm.noticePeers, func(d ordering.DeviceKey, l *noticePeer) bool {
 		return peers[d].Session != l.session || !v.Member[d]
 	})
@@ -251,16 +260,22 @@ func (e *noticeExchange) sendNotices(rm *room, v *roomview.View, now time.Time) 
 		if rm.noticePeers[d] == nil {
 			rm.noticePeers[d] = &noticePeer{peer.Session, make(map[ordering.DeviceKey]uint64)}
 		}
-		has := rm.noticePeers[d].has
-		for of, n := range rm.notices {
-			if has[of] < n.Version && (of == e.host.Device || of == d || !slices.Contains(peer.Vital.Hears, of)) {
-				has[of], sent = n.Version, sent+len(n.Data)
+		versions := rm.noticePeers[d].has
+		for author, n := range rm.notices {
+			if versions[author] >= n.Version {
+				continue
+			}
+			// A third member's notice is relayed only if the peer is not connected to that member.
+			isRelayed := author != e.host.Device && author != d
+			if !isRelayed || !slices.Contains(peer.Vital.Hears, author) {
+				versions[author] = n.Version
+				sentBytes += len(n.Data)
 				e.host.Net.Send(d, rm.id, n.Notice)
 			}
 		}
 	}
-	if sent > 0 {
-		rm.quiet = now.Add(noticeInterval + time.Duration(sent)*noticeDelayPerByte)
+	if sentBytes > 0 {
+		rm.quiet = now.Add(noticeInterval + time.Duration(sentBytes)*noticeDelayPerByte)
 	}
 	return time.Time{}
 }

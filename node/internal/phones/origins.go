@@ -18,7 +18,9 @@ func (k *tunnelKeeper) loadOrigins(ctx context.Context) error {
 	kept, err := k.host.Store.Settings(ctx, host.SettingPageOrigin)
 	for key, origin := range kept {
 		var mailbox ordering.DeviceKey
-		if b, _ := hex.DecodeString(strings.TrimPrefix(key, host.SettingPageOrigin)); copy(mailbox[:], b) == len(mailbox) {
+		decoded, _ := hex.DecodeString(strings.TrimPrefix(key, host.SettingPageOrigin))
+		if len(decoded) >= len(mailbox) {
+			copy(mailbox[:], decoded)
 			k.origins[mailbox] = string(origin)
 		}
 	}

@@ -58,14 +58,22 @@ type Service struct {
 }
 
 // Load restores the Service from disk. setName is a callback that sets the name of the node's own person.
-func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.Registry, cfg Config, setName func(context.Context, string) error) (*Service, error) {
+func Load(
+	ctx context.Context,
+	h *host.Host,
+	p *people.People,
+	rooms *registry.Registry,
+	cfg Config,
+	setName func(context.Context, string) error,
+) (*Service, error) {
 	derive := hmac.New(sha256.New, h.Key.Seed())
 	derive.Write([]byte("tertulia page key v1\x00"))
 	key, err := ecdh.X25519().NewPrivateKey(derive.Sum(nil))
 	if err != nil {
 		return nil, err
 	}
-	table, at := &roomTable{served: make(map[ordering.RoomID]*room)}, &endpoint{}
+	table := &roomTable{served: make(map[ordering.RoomID]*room)}
+	at := &endpoint{}
 	s := &Service{
 		Key:      key,
 		Listener: newListener(),
@@ -135,7 +143,13 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 		tunnels:  make(map[route]*tunnel),
 		origins:  make(map[ordering.DeviceKey]string),
 	}
-	err = errors.Join(s.installerOffer.load(ctx), at.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx), s.tunnels.loadOrigins(ctx))
+	err = errors.Join(
+		s.installerOffer.load(ctx),
+		at.load(ctx, h.Store, cfg),
+		s.loadAddresses(ctx),
+		s.loadNotices(ctx),
+		s.tunnels.loadOrigins(ctx),
+	)
 	at.always = s.Forwards() // a mailbox serves the page without an address of its own
 	if h.Mailbox && cfg != (Config{}) && !s.Forwards() {
 		h.Log.Warn("the mailbox does not serve the page for phones: it needs --domain, or a port in --web and a name or address that phones can reach")

@@ -31,7 +31,9 @@ func (rm *room) reportPresence(now time.Time) time.Time {
 		list = append(list, prefixOf(p))
 	}
 	slices.SortFunc(list, func(a, b ordering.PersonPrefix) int { return bytes.Compare(a[:], b[:]) })
-	rm.reported, rm.reportDue, rm.reportAfter = list, false, now.Add(reportEvery)
+	rm.reported = list
+	rm.reportDue = false
+	rm.reportAfter = now.Add(reportEvery)
 	return time.Time{}
 }
 
@@ -52,7 +54,8 @@ func (s *Service) MarkPresence(v *roomview.View, members []chat.Member) {
 		return
 	}
 	s.table.mu.Lock()
-	present, reporting := s.table.presenceIn(v, s.host.Device, s.host.Now()), s.table.reportingIn(v)
+	present := s.table.presenceIn(v, s.host.Device, s.host.Now())
+	reporting := s.table.reportingIn(v)
 	s.table.mu.Unlock()
 	unreported := func(d ordering.DeviceKey) bool { return d != s.host.Device && !reporting[d] && v.IsOnline(d) }
 	type listing struct {
@@ -69,16 +72,24 @@ func (s *Service) MarkPresence(v *roomview.View, members []chat.Member) {
 	}
 	peerIDs := make(map[ordering.DeviceKey]string) // a cache, because a hall of phones shares a few members
 	for _, phone := range v.Phones.List {
-		all, at := listings[hex.EncodeToString(phone.Person[:8])], present[prefixOf(phone.Person)]
-		for _, l := range all {
-			l.Away = len(at) == 0 && !slices.ContainsFunc(phone.Devices, unreported)
+		all := listings[hex.EncodeToString(phone.Person[:8])]
+		if len(all) == 0 {
+			continue
 		}
-		for _, d := range at {
+		servedBy := present[prefixOf(phone.Person)]
+		for _, l := range all {
+			l.Away = len(servedBy) == 0 && !slices.ContainsFunc(phone.Devices, unreported)
+		}
+		for _, d := range servedBy {
 			if peerIDs[d] == "" {
 				peerIDs[d] = p2p.PeerIDOf(d)
 			}
-			if i := max(0, slices.IndexFunc(all, func(l listing) bool { return l.under == peerIDs[d] })); i < len(all) {
-				all[i].Here, all[i].Elsewhere = all[i].Here || d == s.host.Device, all[i].Elsewhere || d != s.host.Device
+			i := slices.IndexFunc(all, func(l listing) bool { return l.under == peerIDs[d] })
+			marked := all[max(0, i)]
+			if d == s.host.Device {
+				marked.Here = true
+			} else {
+				marked.Elsewhere = true
 			}
 		}
 	}

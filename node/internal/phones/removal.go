@@ -29,7 +29,12 @@ type decisions struct {
 
 // Remove removes the phone user identified by who, and reports whether who refers to a phone user. members
 // are the room members that also match who, for detecting ambiguity.
-func (ds *decisions) Remove(ctx context.Context, r *replica.Room, who string, members []chat.Member) (meant bool, err error) {
+func (ds *decisions) Remove(
+	ctx context.Context,
+	r *replica.Room,
+	who string,
+	members []chat.Member,
+) (meant bool, err error) {
 	v := r.View()
 	p, err := phoneCalled(v, who, members)
 	if p == nil {
@@ -71,9 +76,9 @@ func nameInLine(v *roomview.View, person ordering.PersonKey, name string) string
 // shadow an id with a name. A phone user whose name is shown with a tag does not shadow a member of that
 // name.
 func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview.Phone, error) {
-	if slices.ContainsFunc(members, func(m chat.Member) bool {
-		return m.PeerID == who || slices.ContainsFunc(m.People, func(p chat.Person) bool { return p.Owner && p.HasKey(who) })
-	}) {
+	ownerHasKey := func(p chat.Person) bool { return p.Owner && p.HasKey(who) }
+	memberHasID := func(m chat.Member) bool { return m.PeerID == who || slices.ContainsFunc(m.People, ownerHasKey) }
+	if slices.ContainsFunc(members, memberHasID) {
 		return nil, nil //nolint:nilnil // a member is meant
 	}
 	for tier, match := range []func(*chat.Person) bool{
@@ -85,17 +90,21 @@ func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview
 		var ids []string
 		for _, p := range v.Phones.List {
 			if shown := v.PersonOf(p.Person, p.Name); !p.Removed() && match(&shown) {
-				found, ids = p, append(ids, shown.ID)
+				found = p
+				ids = append(ids, shown.ID)
 			}
 		}
 		if found == nil {
 			continue
 		}
-		for i := 0; tier > 0 && i < len(members); i++ {
-			ids = append(ids, members[i].PeerID)
+		if tier > 0 { // a name, unlike an id, can also mean the members
+			for _, m := range members {
+				ids = append(ids, m.PeerID)
+			}
 		}
 		if len(ids) > 1 {
-			return nil, chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), who, strings.Join(ids, ", ")).
+			list := strings.Join(ids, ", ")
+			return nil, chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), who, list).
 				WithHint("Name one by the node id, or by the sender_id in `tertulia members --json`.")
 		}
 		return found, nil
@@ -123,7 +132,11 @@ func (ds *decisions) administered(ctx context.Context, room, who string) (*repli
 }
 
 // Merge implements chat.Claims.MergePeople. check can forbid the merge of the two people.
-func (ds *decisions) Merge(ctx context.Context, room, person, into string, check func(r *replica.Room, person, into ordering.PersonKey) error) error {
+func (ds *decisions) Merge(
+	ctx context.Context,
+	room, person, into string,
+	check func(r *replica.Room, person, into ordering.PersonKey) error,
+) error {
 	r, p, err := ds.administered(ctx, room, person)
 	if err != nil {
 		return err

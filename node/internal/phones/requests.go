@@ -76,7 +76,13 @@ type joinRequests struct {
 
 // await blocks until person is admitted or the context is done. It reports status changes to the callback
 // waiting, which may be nil.
-func (rs *joinRequests) await(ended context.Context, r *replica.Room, person ordering.PersonKey, name string, waiting func(chat.Waiting)) error {
+func (rs *joinRequests) await(
+	ended context.Context,
+	r *replica.Room,
+	person ordering.PersonKey,
+	name string,
+	waiting func(chat.Waiting),
+) error {
 	if !mustAsk(r.View(), person) {
 		return nil
 	}
@@ -87,7 +93,8 @@ func (rs *joinRequests) await(ended context.Context, r *replica.Room, person ord
 	defer func() {
 		rs.table.mu.Lock()
 		defer rs.table.mu.Unlock()
-		q.pages, q.left = q.pages-1, rs.host.Now()
+		q.pages--
+		q.left = rs.host.Now()
 		if q.pages == 0 && errors.Is(context.Cause(ended), errExpired) && rm.requests[person] == q {
 			delete(rm.requests, person)
 		}
@@ -95,9 +102,11 @@ func (rs *joinRequests) await(ended context.Context, r *replica.Room, person ord
 	}()
 	for {
 		rs.table.mu.Lock()
-		in, state, changed := q.in, q.waiting, q.changed
+		isAdmitted := q.in
+		state := q.waiting
+		changed := q.changed
 		rs.table.mu.Unlock()
-		if in {
+		if isAdmitted {
 			return nil
 		}
 		if state.Reason != "" && waiting != nil {
@@ -121,12 +130,15 @@ func (rs *joinRequests) ask(id ordering.RoomID, person ordering.PersonKey, name 
 			maps.DeleteFunc(rm.requests, func(_ ordering.PersonKey, q *request) bool { return q.pages == 0 })
 		}
 		if len(rm.requests) >= ordering.MaxAskers {
-			return nil, nil, chat.Errorf(chat.CodeBusy, "%d people are waiting to be let in already.", ordering.MaxAskers).WithHint("Try again when they are in.")
+			return nil, nil, chat.Errorf(chat.CodeBusy, "%d people are waiting to be let in already.", ordering.MaxAskers).
+				WithHint("Try again when they are in.")
 		}
 		rm.requests[person] = &request{since: rs.host.Now(), changed: make(chan struct{})}
 	}
 	q := rm.requests[person]
-	q.name, q.outline, q.pages = name, naming.Outline(name), q.pages+1
+	q.name = name
+	q.outline = naming.Outline(name)
+	q.pages++
 	rs.wake.Wake()
 	return rm, q, nil
 }
@@ -135,7 +147,8 @@ func (rs *joinRequests) ask(id ordering.RoomID, person ordering.PersonKey, name 
 // is outline.
 func (rm *room) waitsAs(outline string, person ordering.PersonKey) bool {
 	for p, q := range rm.requests {
-		if q.outline == outline && p != person && q.pages > 0 && q.waiting.Reason != chat.WaitDeclined {
+		isWaiting := q.pages > 0 && q.waiting.Reason != chat.WaitDeclined
+		if isWaiting && q.outline == outline && p != person {
 			return true
 		}
 	}
@@ -148,7 +161,8 @@ func (rm *room) askers() (list []ordering.Asker) {
 		list = append(list, ordering.Asker{Person: p, Name: q.name})
 	}
 	slices.SortFunc(list, func(a, b ordering.Asker) int {
-		return cmp.Or(rm.requests[a.Person].since.Compare(rm.requests[b.Person].since), slices.Compare(a.Person[:], b.Person[:]))
+		byAge := rm.requests[a.Person].since.Compare(rm.requests[b.Person].since)
+		return cmp.Or(byAge, slices.Compare(a.Person[:], b.Person[:]))
 	})
 	return list
 }
@@ -179,7 +193,11 @@ func (rm *room) verdicts(v *roomview.View) map[ordering.PersonKey]verdict {
 
 // decide applies verdicts to the local requests, wakes their pages, and drops finished or expired requests
 // and answers. It returns the next expiry time and whether any request changed.
-func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (next time.Time, changed bool) {
+func (rm *room) decide(
+	v *roomview.View,
+	verdicts map[ordering.PersonKey]verdict,
+	now time.Time,
+) (next time.Time, changed bool) {
 	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool {
 		return !mustAsk(v, a.Person) || !now.Before(a.at.Add(answerTTL))
 	})
@@ -192,16 +210,27 @@ func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict
 	}
 	for p, q := range rm.requests {
 		said, answered := verdicts[p]
-		in, state, lasts := said.accepted || !mustAsk(v, p), approval, requestLingers
-		if answered && !in {
-			state, lasts = chat.Waiting{Reason: chat.WaitDeclined}, answerTTL
+		isAdmitted := said.accepted || !mustAsk(v, p)
+		state := approval
+		lifetime := requestLingers
+		if answered && !isAdmitted {
+			state = chat.Waiting{Reason: chat.WaitDeclined}
+			lifetime = answerTTL
 		}
-		if in != q.in || state.Reason != q.waiting.Reason || state.Away != q.waiting.Away || !slices.Equal(state.Members, q.waiting.Members) {
+		sameState := state.Reason == q.waiting.Reason &&
+			state.Away == q.waiting.Away &&
+			slices.Equal(state.Members, q.waiting.Members)
+		if isAdmitted != q.in || !sameState {
 			close(q.changed)
-			q.in, q.waiting, q.changed, changed = in, state, make(chan struct{}), true
+			q.changed = make(chan struct{})
+			q.in = isAdmitted
+			q.waiting = state
+			changed = true
 		}
-		switch end := q.left.Add(lasts); {
-		case in || q.pages == 0 && !now.Before(end):
+		end := q.left.Add(lifetime)
+		isAbandoned := q.pages == 0 && !now.Before(end)
+		switch {
+		case isAdmitted || isAbandoned:
 			delete(rm.requests, p)
 		case q.pages == 0:
 			next = earlier(next, end)
@@ -212,21 +241,29 @@ func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict
 
 // newcomersOf returns the phone users' join requests to show to a local administrator, and queues an event
 // for each new one. Requests listed before keep their order.
-func (rs *joinRequests) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (list []newcomer) {
+func (rs *joinRequests) newcomersOf(
+	rm *room,
+	v *roomview.View,
+	verdicts map[ordering.PersonKey]verdict,
+	now time.Time,
+) (list []newcomer) {
 	if !v.Room.Admin || !slices.Contains(v.Rules, chat.RuleAsk) {
 		return nil
 	}
 	listed := make(map[ordering.PersonKey]bool)
 	for _, m := range v.Members {
 		var askers []ordering.Asker
-		if n := rm.notices[m.Device]; m.Device == rs.host.Device {
+		if m.Device == rs.host.Device {
 			askers = rm.askers()
-		} else if n != nil && n.serves(v, now) && v.IsOnline(m.Device) {
+		} else if n := rm.notices[m.Device]; n != nil && n.serves(v, now) && v.IsOnline(m.Device) {
 			askers = n.Askers
 		}
 		for _, a := range askers {
+			if listed[a.Person] || len(list) == maxNewcomers {
+				continue
+			}
 			said, answered := verdicts[a.Person]
-			if said.accepted || listed[a.Person] || !mustAsk(v, a.Person) || len(list) == maxNewcomers {
+			if said.accepted || !mustAsk(v, a.Person) {
 				continue
 			}
 			who := people.PersonOf(a.Person, a.Name)
@@ -241,10 +278,12 @@ func (rs *joinRequests) newcomersOf(rm *room, v *roomview.View, verdicts map[ord
 			if answered {
 				c.RefusedBy = v.TitleOf(said.by)
 			}
-			list, listed[a.Person] = append(list, newcomer{c, a.Person}), true
+			list = append(list, newcomer{c, a.Person})
+			listed[a.Person] = true
 		}
 	}
-	place := make(map[ordering.PersonKey]int, len(rm.newcomers)) // negative if listed before, so new requests (0) sort last
+	// A request that was listed before has a negative place, so new requests (0) sort last.
+	place := make(map[ordering.PersonKey]int, len(rm.newcomers))
 	for i, c := range rm.newcomers {
 		place[c.person] = i - len(rm.newcomers)
 	}
@@ -270,7 +309,8 @@ func (rs *joinRequests) Answer(r *replica.Room, who string, accept bool) (meant 
 	defer rs.reconcile()
 	rs.table.mu.Lock()
 	defer rs.table.mu.Unlock()
-	v, rm := r.View(), rs.table.served[r.ID]
+	v := r.View()
+	rm := rs.table.served[r.ID]
 	if rm == nil || !v.Room.Admin {
 		return false, nil
 	}
@@ -278,8 +318,10 @@ func (rs *joinRequests) Answer(r *replica.Room, who string, accept bool) (meant 
 	called := func(match func(chat.Newcomer) bool) []newcomer {
 		return slices.DeleteFunc(slices.Clone(rm.newcomers), func(c newcomer) bool { return !match(c.Newcomer) })
 	}
-	byID, byName := func(c chat.Newcomer) bool { return c.PeerID == who }, func(c chat.Newcomer) bool { return c.Name == who || c.NodeID == who }
-	found, others := called(byID), 0
+	byID := func(c chat.Newcomer) bool { return c.PeerID == who }
+	byName := func(c chat.Newcomer) bool { return c.Name == who || c.NodeID == who }
+	found := called(byID)
+	others := 0 // the number of matching newcomers that are devices
 	if len(found) == 0 && !slices.ContainsFunc(devices, byID) {
 		found = called(byName)
 		others = len(slices.DeleteFunc(devices, func(c chat.Newcomer) bool { return !byName(c) }))
@@ -292,7 +334,9 @@ func (rs *joinRequests) Answer(r *replica.Room, who string, accept bool) (meant 
 			WithHint("Name one by its peer id: `tertulia members requests --json`.")
 	}
 	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return a.Person == found[0].person })
-	rm.answers = append(rm.answers[max(0, len(rm.answers)+1-ordering.MaxAnswers):], answer{ordering.Answer{Person: found[0].person, Accepted: accept}, rs.host.Now()})
+	given := answer{Answer: ordering.Answer{Person: found[0].person, Accepted: accept}, at: rs.host.Now()}
+	excess := max(0, len(rm.answers)+1-ordering.MaxAnswers)
+	rm.answers = append(rm.answers[excess:], given)
 	rs.wake.Wake()
 	return true, nil
 }

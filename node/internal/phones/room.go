@@ -111,8 +111,11 @@ func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.
 	newcomers := s.newcomersOf(rm, v, verdicts, now)
 	servers, expires := rm.servers(v, now)
 	lapses = earlier(lapses, rm.settleClaims(v, now))
-	if rm.listClaims(v, now) || decided || !slices.Equal(newcomers, rm.newcomers) || !slices.Equal(servers, rm.shown) {
-		rm.newcomers, rm.shown = newcomers, servers
+	claimsChanged := rm.listClaims(v, now)
+	listsChanged := !slices.Equal(newcomers, rm.newcomers) || !slices.Equal(servers, rm.shown)
+	if claimsChanged || decided || listsChanged {
+		rm.newcomers = newcomers
+		rm.shown = servers
 		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{v.Room.ID: ""}})
 	}
 	for _, e := range rm.pendingEvents {
@@ -129,7 +132,11 @@ func (s *Service) HasServed(id ordering.RoomID, person ordering.PersonKey, index
 	s.table.mu.Lock()
 	defer s.table.mu.Unlock()
 	rm := s.table.served[id]
-	return rm != nil && (rm.here[person] > 0 || index > 0 && rm.leftAt[person] >= index)
+	if rm == nil {
+		return false
+	}
+	leftAfterLine := index > 0 && rm.leftAt[person] >= index
+	return rm.here[person] > 0 || leftAfterLine
 }
 
 // Complete adds the phone data that the room's view lacks to c: the number of users present and, for

@@ -52,7 +52,10 @@ func (s *Service) listenFor(ctx context.Context, want *address, reuse bool) (*ad
 	s.table.mu.Lock()
 	for _, old := range s.addresses {
 		hasSamePurpose := old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector
-		if reuse && hasSamePurpose && !old.Shared && !old.usedUp() {
+		if !reuse || !hasSamePurpose {
+			continue
+		}
+		if !old.Shared && !old.usedUp() {
 			a = old
 		}
 	}

@@ -30,7 +30,10 @@ func (cs *browserClaims) Similar(ctx context.Context, room string, pass chat.Pas
 	var found []*roomview.Phone
 	for _, p := range v.Phones.List {
 		held := wordsOf(p.Name)
-		isSimilar := isShortFor(held, typed) || isMistyped(typed, held) || revealsNames && isShortFor(typed, held)
+		isSimilar := isShortFor(held, typed) || isMistyped(typed, held)
+		if !isSimilar && revealsNames {
+			isSimilar = isShortFor(typed, held)
+		}
 		if isSimilar && !p.Removed() {
 			found = append(found, p)
 		}

@@ -183,7 +183,11 @@ func (k *tunnelKeeper) setOpen(t *tunnel, open bool) {
 }
 
 // openTunnel asks a mailbox for its offer, and then opens the tunnel with a proof.
-func (k *tunnelKeeper) openTunnel(ctx context.Context, mailbox ordering.DeviceKey, room ordering.RoomID) (conn net.Conn, origin string, err error) {
+func (k *tunnelKeeper) openTunnel(
+	ctx context.Context,
+	mailbox ordering.DeviceKey,
+	room ordering.RoomID,
+) (conn net.Conn, origin string, err error) {
 	conn, reply, err := k.host.Net.Tunnel(ctx, mailbox, wire.MailRequest{Call: tunnelCall, Room: room})
 	if conn != nil { // no mailbox accepts a tunnel without a proof
 		conn.Close()

@@ -189,7 +189,8 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	defer vs.table.mu.Unlock()
 	now := vs.host.Now()
 	a := vs.book.addressFor(x.secret, now)
-	if a == nil || a.Projector || a.Local && !pass.Local {
+	admitsPeople := a != nil && !a.Projector
+	if !admitsPeople || (a.Local && !pass.Local) {
 		return nil, "", vs.book.whyClosed(x.secret, now)
 	}
 	r = vs.rooms.Room(a.Room)
@@ -204,7 +205,8 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	if err != nil {
 		return nil, "", err
 	}
-	x.address, x.visitor = a, a.visitors[x.person]
+	x.address = a
+	x.visitor = a.visitors[x.person]
 	a.tickets = slices.DeleteFunc(a.tickets, now.After)
 	places := chat.MaxPhonePeople
 	// The limit is higher for a known person who fails over from another member's address.
@@ -216,7 +218,8 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	case a.Local && len(a.tickets) == 0:
 		return nil, "", errExpired
 	case len(a.visitors) >= places:
-		return nil, "", chat.Errorf(chat.CodeBusy, "%d people have come by this address already.", chat.MaxPhonePeople).WithHint("Ask for a new code.")
+		return nil, "", chat.Errorf(chat.CodeBusy, "%d people have come by this address already.", chat.MaxPhonePeople).
+			WithHint("Ask for a new code.")
 	default:
 		x.visitor = &visitor{Came: now}
 		a.visitors[x.person] = x.visitor
@@ -251,7 +254,8 @@ func (vs *visits) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	_, own := vs.people.KeyOf(person)
 	switch known := v.Phones.Find(person); {
 	case !v.Inside():
-		return "", chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
+		return "", chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).
+			WithHint("Wait until its history is here.")
 	case known != nil && known.Removed():
 		return "", roomview.ErrDismissed
 	case known != nil && wanted == "":
@@ -267,11 +271,14 @@ func (vs *visits) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	}
 	outline := naming.Outline(name)
 	// Two people who join at the same moment can both pass this check. Their names are then shown with a tag.
-	if owner, taken := v.NameOwners[outline]; taken && owner != person || vs.table.roomOf(v.Meta.ID).waitsAs(outline, person) {
+	owner, taken := v.NameOwners[outline]
+	takenByOther := taken && owner != person
+	if takenByOther || vs.table.roomOf(v.Meta.ID).waitsAs(outline, person) {
 		if holder := v.Phones.Find(owner); taken && holder != nil {
 			name = holder.Name // as its holder spells it
 		}
-		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).WithHint("Add your surname or an initial.")
+		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).
+			WithHint("Add your surname or an initial.")
 	}
 	return name, nil
 }
@@ -293,7 +300,8 @@ func (vs *visits) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 	for _, id := range []string{clientid.Phone.ID(""), clientid.Phone.ID("/" + vs.host.Origin().Tag())} {
 		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasCapacity(vs.host.Device) {
 			err := writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
-			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // on a conflict, another page of this person joined first
+			// On a conflict, another page of this person joined first.
+			if err != nil && chat.CodeOf(err) != chat.CodeConflict {
 				return err
 			}
 		}
@@ -302,7 +310,8 @@ func (vs *visits) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 	case known == nil:
 		return errFull
 	case known.Name != name:
-		return writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: name, Text: known.Name}))
+		payload := ordering.Payload{Name: name, Text: known.Name}
+		return writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineRenamed, uuid.NewString(), payload))
 	}
 	return nil
 }
