@@ -34,13 +34,16 @@ var handlers = map[string]func(context.Context, *Mailbox, ordering.DeviceKey, wi
 
 // define registers f as the handler of a new call. Any peer can make the call, so f must authorize the
 // caller.
-func define[Request, Reply any](name string, f func(*Mailbox, context.Context, ordering.DeviceKey, ordering.RoomID, Request) (Reply, error)) Call[Request, Reply] {
-	handlers[name] = func(ctx context.Context, m *Mailbox, d ordering.DeviceKey, asked wire.MailRequest) wire.MailReply {
+func define[Request, Reply any](
+	name string,
+	f func(*Mailbox, context.Context, ordering.DeviceKey, ordering.RoomID, Request) (Reply, error),
+) Call[Request, Reply] {
+	handlers[name] = func(ctx context.Context, m *Mailbox, d ordering.DeviceKey, raw wire.MailRequest) wire.MailReply {
 		var req Request
-		if json.Unmarshal(asked.Data, &req) != nil {
+		if json.Unmarshal(raw.Data, &req) != nil {
 			return wire.MailReply{Refused: string(Malformed)}
 		}
-		reply, err := f(m, ctx, d, asked.Room, req)
+		reply, err := f(m, ctx, d, raw.Room, req)
 		var data []byte
 		if err == nil {
 			data, err = json.Marshal(reply)
@@ -57,7 +60,13 @@ func define[Request, Reply any](name string, f func(*Mailbox, context.Context, o
 }
 
 // Ask makes the call to a mailbox. If the mailbox rejects it, the error is a Refusal.
-func (c Call[Request, Reply]) Ask(ctx context.Context, net *p2p.Network, to ordering.DeviceKey, room ordering.RoomID, req Request) (reply Reply, err error) {
+func (c Call[Request, Reply]) Ask(
+	ctx context.Context,
+	net *p2p.Network,
+	to ordering.DeviceKey,
+	room ordering.RoomID,
+	req Request,
+) (reply Reply, err error) {
 	data, err := json.Marshal(req)
 	if err != nil {
 		return reply, err

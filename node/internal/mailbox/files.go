@@ -79,7 +79,12 @@ func (m *Mailbox) member(d ordering.DeviceKey, id ordering.RoomID) (*replica.Roo
 	return r, k, err
 }
 
-func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.RoomID, offers []Offer) (reply Offered, err error) {
+func (m *Mailbox) offer(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	id ordering.RoomID,
+	offers []Offer,
+) (reply Offered, err error) {
 	malformed := func(o Offer) bool { return len(o.File) != len(files.ID{}) || o.Size < 0 || o.Size > files.MaxSize }
 	if len(offers) > MaxOffers || slices.ContainsFunc(offers, malformed) {
 		return reply, Malformed
@@ -90,7 +95,9 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	}
 	defer k.writeMu.Unlock()
 	m.mu.Lock()
-	k.subscribers[d] = subscriber{k.subscribers[d].knows, k.subscribers[d].waits || len(offers) > 0}
+	sub := k.subscribers[d]
+	sub.waits = sub.waits || len(offers) > 0
+	k.subscribers[d] = sub
 	m.mu.Unlock()
 	for _, o := range offers {
 		fate, err := m.takeFile(ctx, r, k, o)
@@ -107,8 +114,9 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	reply.Space, reply.Since = m.space(k), k.Since.UnixNano()
-	k.subscribers[d] = subscriber{reply.Space, k.subscribers[d].waits}
+	reply.Space = m.space(k)
+	reply.Since = k.Since.UnixNano()
+	k.subscribers[d] = subscriber{knows: reply.Space, waits: k.subscribers[d].waits}
 	return reply, nil
 }
 
@@ -124,22 +132,27 @@ func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *storedRoom, 
 	case e.Erased || !e.Kind.Said():
 		return Obsolete, nil
 	}
-	id, fate := files.ID(o.File), Coming
+	id := files.ID(o.File)
+	fate := Coming
 	f, known := k.files[id]
 	before := f.Size
 	// Never shrink the size, so that a false offer cannot free quota.
 	f.Size = max(f.Size, o.Size, leastFile)
 	if size, _, here := m.cache.Store.Used(id); here {
-		f.Size, fate = max(size, leastFile), Whole
+		f.Size = max(size, leastFile)
+		fate = Whole
 	}
-	fresh := !slices.Contains(f.Entries, o.Entry) && len(f.Entries) < maxFileRefs
+	addsEntry := !slices.Contains(f.Entries, o.Entry) && len(f.Entries) < maxFileRefs
+	isTooOld := !known && !arrived.IsZero() && m.outlived(arrived, m.fileDays(k))
+	needsSpace := !known || (fate == Coming && f.Size > before)
 	switch {
-	case !known && !arrived.IsZero() && m.outlived(arrived, m.fileDays(k)) && m.trustsDate():
+	case isTooOld && m.trustsDate():
 		return Obsolete, nil
-	case (!known || fate == Coming && f.Size > before) && !m.hasSpace(k, f.Size-before):
+	case needsSpace && !m.hasSpace(k, f.Size-before):
 		return NoSpace, nil
-	case fresh:
-		f.Entries, f.Offered = append(slices.Clone(f.Entries), o.Entry), m.host.Now()
+	case addsEntry:
+		f.Entries = append(slices.Clone(f.Entries), o.Entry)
+		f.Offered = m.host.Now()
 		f.Undated = !m.trustsDate()
 	case f.Size == before:
 		return fate, nil
@@ -169,16 +182,26 @@ func filesKey(room ordering.RoomID) string { return host.SettingMailboxFile + ro
 
 // noteFiles updates file records of a room. A record without entries is deleted, together with the file
 // unless another room refers to it. The caller must hold [storedRoom.writeMu].
-func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *storedRoom, changed map[files.ID]keptFile) (err error) {
+func (m *Mailbox) noteFiles(
+	ctx context.Context,
+	room ordering.RoomID,
+	k *storedRoom,
+	changed map[files.ID]keptFile,
+) (err error) {
 	if len(changed) == 0 {
 		return nil
 	}
 	put := make(map[string][]byte)
 	var gone []files.ID
 	for id, f := range changed {
-		if key := filesKey(room) + id.String(); len(f.Entries) == 0 {
-			put[key], gone = nil, append(gone, id)
-		} else if put[key], err = json.Marshal(f); err != nil {
+		key := filesKey(room) + id.String()
+		if len(f.Entries) == 0 {
+			put[key] = nil
+			gone = append(gone, id)
+			continue
+		}
+		put[key], err = json.Marshal(f)
+		if err != nil {
 			return err
 		}
 	}
@@ -191,7 +214,8 @@ func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *stored
 		k.fileBytes -= k.files[id].Size
 		delete(k.files, id)
 		if len(f.Entries) > 0 {
-			k.files[id], k.fileBytes = f, k.fileBytes+f.Size
+			k.files[id] = f
+			k.fileBytes += f.Size
 		}
 	}
 	m.mu.Unlock()

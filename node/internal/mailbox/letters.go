@@ -31,7 +31,13 @@ type Letter struct {
 }
 
 // ReadLetter returns the letter that the given device stored for the caller, if any. Pass the zero room ID.
-var ReadLetter = define("read", func(m *Mailbox, ctx context.Context, to ordering.DeviceKey, _ ordering.RoomID, from [32]byte) ([]byte, error) {
+var ReadLetter = define("read", func(
+	m *Mailbox,
+	ctx context.Context,
+	to ordering.DeviceKey,
+	_ ordering.RoomID,
+	from [32]byte,
+) ([]byte, error) {
 	return m.host.Store.Get(ctx, host.SettingLetter+between(from, to))
 })
 
@@ -39,7 +45,12 @@ func between(from, to ordering.DeviceKey) string {
 	return hex.EncodeToString(append(from[:], to[:]...))
 }
 
-func (m *Mailbox) leaveLetter(ctx context.Context, from ordering.DeviceKey, _ ordering.RoomID, l Letter) (none struct{}, err error) {
+func (m *Mailbox) leaveLetter(
+	ctx context.Context,
+	from ordering.DeviceKey,
+	_ ordering.RoomID,
+	l Letter,
+) (none struct{}, err error) {
 	if _, err := m.linkWith(ctx, l.Secret); err != nil {
 		return none, err
 	}
@@ -53,7 +64,9 @@ func (m *Mailbox) leaveLetter(ctx context.Context, from ordering.DeviceKey, _ or
 		return none, err
 	}
 	id := between(from, l.To)
-	if dates[host.SettingLetterDate+id] == nil && len(dates) >= maxLetters || !m.DiskFits(chat.MailboxSpareOfEntries) {
+	isNew := dates[host.SettingLetterDate+id] == nil
+	isOverLimit := isNew && len(dates) >= maxLetters
+	if isOverLimit || !m.DiskFits(chat.MailboxSpareOfEntries) {
 		return none, NoPlace
 	}
 	now := m.host.Now().AppendFormat(nil, time.RFC3339)

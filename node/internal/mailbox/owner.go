@@ -116,7 +116,8 @@ func (m *Mailbox) DropRoom(ctx context.Context, room string) error {
 func (m *Mailbox) find(ref string) (*replica.Room, error) {
 	r, err := registry.FindAmong(m.rooms.All(), ref)
 	if ref == "" || chat.CodeOf(err) == chat.CodeNotFound {
-		return nil, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).WithHint("`tertulia status` lists its rooms.")
+		return nil, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).
+			WithHint("`tertulia status` lists its rooms.")
 	}
 	return r, err
 }

@@ -60,8 +60,8 @@ func (m *Mailbox) fileQuota(k *storedRoom) int64 {
 
 // fits reports whether a room has space for more bytes of a file. The caller holds mu.
 func (m *Mailbox) fits(k *storedRoom, bytes int64) bool {
-	return len(k.files) < maxFiles && k.entryBytes+k.fileBytes+bytes <= m.fileQuota(k) && m.disk == "" &&
-		m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles)
+	withinQuota := len(k.files) < maxFiles && k.entryBytes+k.fileBytes+bytes <= m.fileQuota(k)
+	return withinQuota && m.disk == "" && m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles)
 }
 
 // hasSpace is like fits, but locks m.mu and records a refusal. The room is then reported as full for files
@@ -86,10 +86,16 @@ func (m *Mailbox) fullness(k *storedRoom) chat.Fullness {
 		return chat.FullForAll
 	case k.Link == "": // trial rooms never accept files, so do not warn
 		return ""
-	case m.disk != "" || used >= m.fileQuota(k) || k.refused > 0 && m.host.Since(k.refusedAt) < expiryInterval && !m.fits(k, k.refused):
+	case m.disk != "" || used >= m.fileQuota(k) || m.stillRefusesFile(k):
 		return chat.FullForFiles
 	}
 	return ""
+}
+
+// stillRefusesFile reports whether a recently refused file would still not fit. The caller must hold m.mu.
+func (m *Mailbox) stillRefusesFile(k *storedRoom) bool {
+	refusedRecently := k.refused > 0 && m.host.Since(k.refusedAt) < expiryInterval
+	return refusedRecently && !m.fits(k, k.refused)
 }
 
 // space returns a room's fullness and the limit that it has reached. The caller must hold m.mu.
@@ -147,11 +153,15 @@ func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *storedRoom
 		k.refused = 0
 	}
 	var tell []ordering.DeviceKey
-	for d, a := range k.subscribers {
+	for d, sub := range k.subscribers {
 		if !v.Member[d] {
 			delete(k.subscribers, d)
-		} else if (space != a.knows || a.waits && k.fileCame) && slices.Contains(v.Connected, d) {
-			tell, k.subscribers[d] = append(tell, d), subscriber{knows: space}
+			continue
+		}
+		hasNews := space != sub.knows || (sub.waits && k.fileCame)
+		if hasNews && slices.Contains(v.Connected, d) {
+			tell = append(tell, d)
+			k.subscribers[d] = subscriber{knows: space}
 		}
 	}
 	k.fileCame = false

@@ -23,8 +23,14 @@ type Release struct {
 	Signature []byte // an ordering.Release
 }
 
-func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.RoomID, releases []Release) (all bool, err error) {
-	if len(releases) > MaxOffers || slices.ContainsFunc(releases, func(r Release) bool { return len(r.Signature) != len(ordering.Release{}) }) {
+func (m *Mailbox) erase(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	id ordering.RoomID,
+	releases []Release,
+) (all bool, err error) {
+	malformed := func(r Release) bool { return len(r.Signature) != len(ordering.Release{}) }
+	if len(releases) > MaxOffers || slices.ContainsFunc(releases, malformed) {
 		return false, Malformed
 	}
 	r, k, err := m.member(d, id)
@@ -33,7 +39,9 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	}
 	defer k.writeMu.Unlock()
 	all = true
-	released, ids, freed := make(ordering.Released), make(map[EntryID]bool), 0
+	released := make(ordering.Released)
+	ids := make(map[EntryID]bool)
+	freed := 0
 	for _, release := range releases {
 		e, _, err := m.host.Store.Entry(ctx, id, ordering.EntryID(release.Entry))
 		if errors.Is(err, storage.ErrNotFound) {
@@ -50,7 +58,8 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 		}
 		// Include entries that are already erased, because the control log may have delivered the body again.
 		if may && !ids[release.Entry] {
-			released[e.Hash()], ids[release.Entry] = erased, true
+			released[e.Hash()] = erased
+			ids[release.Entry] = true
 			freed += max(0, len(e.Bytes())-len(erased.Bytes()))
 		}
 	}

@@ -97,7 +97,10 @@ func retryWithBackoff(ctx context.Context, try func(context.Context) bool) {
 func (k *RequestQueue) planDirectRequests(due deliveries) {
 	for _, r := range k.rooms.All() {
 		v := r.View()
-		if !v.Private() || !v.IsMailbox(k.host.Device) || len(v.Member) < 2 || !v.Member[v.Founder] { // a room that its creator left is abandoned
+		if !v.Private() || !v.IsMailbox(k.host.Device) {
+			continue
+		}
+		if len(v.Member) < 2 || !v.Member[v.Founder] { // a room that its creator left is abandoned
 			continue
 		}
 		for d, p := range k.host.Connections.Unaware(r.ID) {

@@ -74,7 +74,12 @@ func (m *Mailbox) use(ctx context.Context, d ordering.DeviceKey, _ ordering.Room
 // mailbox. The caller needs no link.
 var AskPerson = define("ask", (*Mailbox).askPerson)
 
-func (m *Mailbox) askPerson(ctx context.Context, _ ordering.DeviceKey, id ordering.RoomID, genesis []byte) (none struct{}, err error) {
+func (m *Mailbox) askPerson(
+	ctx context.Context,
+	_ ordering.DeviceKey,
+	id ordering.RoomID,
+	genesis []byte,
+) (none struct{}, err error) {
 	w, err := founding(id, genesis)
 	if err != nil {
 		return none, err
@@ -127,13 +132,25 @@ func (m *Mailbox) withinRequestLimits(person ordering.PersonKey, maker ordering.
 }
 
 // Keeps asks whether a mailbox stores a room. The answer is false unless the caller is a member.
-var Keeps = define("keeps", func(m *Mailbox, _ context.Context, d ordering.DeviceKey, id ordering.RoomID, _ struct{}) (bool, error) {
+var Keeps = define("keeps", func(
+	m *Mailbox,
+	_ context.Context,
+	d ordering.DeviceKey,
+	id ordering.RoomID,
+	_ struct{},
+) (bool, error) {
 	r := m.rooms.Room(id)
 	return r != nil && r.View().Member[d] && r.View().IsMailbox(m.host.Device), nil
 })
 
 // CheckLink asks whether a mailbox accepts the secret of a link. Pass the zero room ID.
-var CheckLink = define("link", func(m *Mailbox, ctx context.Context, _ ordering.DeviceKey, _ ordering.RoomID, secret string) (none struct{}, err error) {
+var CheckLink = define("link", func(
+	m *Mailbox,
+	ctx context.Context,
+	_ ordering.DeviceKey,
+	_ ordering.RoomID,
+	secret string,
+) (none struct{}, err error) {
 	_, err = m.linkWith(ctx, secret)
 	return none, err
 })

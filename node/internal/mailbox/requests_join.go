@@ -59,7 +59,12 @@ func put(ctx context.Context, s *storage.Store, key string, value any) error {
 
 // Keep handles a verified join request that the mailbox's replica refused with reply, and returns the reply
 // to send instead. If the request only needs a member to admit it, Keep stores it for forwarding.
-func (k *RequestQueue) Keep(ctx context.Context, r *replica.Room, req wire.JoinRequest, reply wire.JoinReply) wire.JoinReply {
+func (k *RequestQueue) Keep(
+	ctx context.Context,
+	r *replica.Room,
+	req wire.JoinRequest,
+	reply wire.JoinReply,
+) wire.JoinReply {
 	kept := wire.JoinReply{Refused: wire.RefusedNotMember, Kept: true}
 	elsewhere := wire.JoinReply{Refused: wire.RefusedNotMember, Away: true} // makes the newcomer keep retrying
 	switch v := r.View(); {
@@ -75,17 +80,20 @@ func (k *RequestQueue) Keep(ctx context.Context, r *replica.Room, req wire.JoinR
 	defer k.Wake()
 	all, err := newcomers(ctx, k.host.Store, "")
 	old, known := all[keyOf(req)]
-	same, total := known && old.Request.Invite == req.Invite, len(all)
+	sameInvite := known && old.Request.Invite == req.Invite
+	total := len(all)
 	maps.DeleteFunc(all, func(_ string, c newcomer) bool { return c.Request.Room != r.ID })
+	isFull := len(all) >= replica.MaxRequests || total >= storage.MaxSettings
 	switch {
-	case err != nil || !known && (len(all) >= replica.MaxRequests || total >= storage.MaxSettings):
+	case err != nil, !known && isFull:
 		return elsewhere
-	case same && old.Declined:
+	case sameInvite && old.Declined:
 		return wire.JoinReply{Refused: wire.RefusedDeclined}
-	case same && old.Request.Person == req.Person:
+	case sameInvite && old.Request.Person == req.Person:
 		return kept
 	}
-	if err := put(ctx, k.host.Store, keyOf(req), newcomer{Request: req, Came: k.host.Now(), Former: r.View().Former(req.Origin.Device)}); err != nil {
+	pending := newcomer{Request: req, Came: k.host.Now(), Former: r.View().Former(req.Origin.Device)}
+	if err := put(ctx, k.host.Store, keyOf(req), pending); err != nil {
 		r.Log.Warn("could not keep a newcomer's request", "err", err)
 		return elsewhere
 	}
@@ -126,8 +134,13 @@ func (k *RequestQueue) Count(ctx context.Context, rooms []chat.KeptRoom) error {
 
 // checkPending reports whether a request is still pending, and picks its recipients from among: one member that may
 // admit the newcomer, or all such members if the room requires manual approval.
-func (c newcomer) checkPending(ctx context.Context, r *replica.Room, among []ordering.DeviceKey) (open bool, to []ordering.DeviceKey, err error) {
-	d, now := c.Request.Origin.Device, r.Host.Now().UnixMilli()
+func (c newcomer) checkPending(
+	ctx context.Context,
+	r *replica.Room,
+	among []ordering.DeviceKey,
+) (open bool, to []ordering.DeviceKey, err error) {
+	d := c.Request.Origin.Device
+	now := r.Host.Now().UnixMilli()
 	if v := r.View(); v.Member[d] || v.Former(d) && !c.Former {
 		return false, nil, nil
 	}
@@ -140,7 +153,8 @@ func (c newcomer) checkPending(ctx context.Context, r *replica.Room, among []ord
 		problem := g.CheckInvite(c.Request.Invite, r.Host.Device, d, now)
 		x.open = problem == "" || problem == dag.NeedsCreator
 		for _, m := range among {
-			if (len(x.to) == 0 || g.HasRule(ordering.Ask)) && g.IsMember(m) && g.CheckInvite(c.Request.Invite, m, d, now) == "" {
+			needsRecipient := len(x.to) == 0 || g.HasRule(ordering.Ask)
+			if needsRecipient && g.IsMember(m) && g.CheckInvite(c.Request.Invite, m, d, now) == "" {
 				x.to = append(x.to, m)
 			}
 		}
@@ -170,9 +184,15 @@ func (k *RequestQueue) planNewcomers(ctx context.Context, due deliveries) error 
 			continue
 		}
 		for _, d := range to {
-			due[delivery{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite, c.Request.Person}] = func(ctx context.Context) bool {
-				return k.forward(ctx, c, d)
+			planned := delivery{
+				room:     r.ID,
+				to:       d,
+				session:  peers[d].Session,
+				newcomer: c.Request.Origin.Device,
+				invite:   c.Request.Invite,
+				person:   c.Request.Person,
 			}
+			due[planned] = func(ctx context.Context) bool { return k.forward(ctx, c, d) }
 		}
 	}
 	return errs
@@ -188,9 +208,13 @@ func (k *RequestQueue) forward(ctx context.Context, c newcomer, to ordering.Devi
 	reply, _, err := k.host.Net.Join(ctx, nil, []ordering.DeviceKey{to}, func(ordering.DeviceKey) wire.JoinRequest {
 		return c.Request
 	})
-	if r := k.rooms.Room(c.Request.Room); err == nil && reply.Refused == wire.RefusedDeclined && r != nil && r.View().IsAdmin(to) {
+	if err != nil {
+		return false
+	}
+	r := k.rooms.Room(c.Request.Room)
+	if reply.Refused == wire.RefusedDeclined && r != nil && r.View().IsAdmin(to) {
 		k.Decline(ctx, c.Request)
 	}
 	// This reply means that the member admitted the newcomer or is asking its user.
-	return err == nil && reply.Refused == wire.RefusedNeedsCreator
+	return reply.Refused == wire.RefusedNeedsCreator
 }

@@ -94,7 +94,9 @@ func (m *Mailbox) Load(ctx context.Context) error {
 	for _, r := range m.rooms.All() {
 		size, err := m.host.Store.Size(ctx, r.ID)
 		k := newStoredRoom(record{}, size)
-		if err := cmp.Or(err, m.get(ctx, host.SettingMailboxRoom+r.ID.String(), &k.record), m.loadFiles(ctx, r.ID, k)); err != nil {
+		recordErr := m.get(ctx, host.SettingMailboxRoom+r.ID.String(), &k.record)
+		filesErr := m.loadFiles(ctx, r.ID, k)
+		if err := cmp.Or(err, recordErr, filesErr); err != nil {
 			return err
 		}
 		m.kept[r.ID] = k
@@ -116,7 +118,12 @@ type RoomToKeep struct {
 	Again   bool   // the room removed this mailbox before, perhaps unnoticed by it
 }
 
-func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.RoomID, req RoomToKeep) (none struct{}, err error) {
+func (m *Mailbox) keep(
+	ctx context.Context,
+	_ ordering.DeviceKey,
+	id ordering.RoomID,
+	req RoomToKeep,
+) (none struct{}, err error) {
 	l, err := m.linkWith(ctx, req.Secret)
 	if err != nil {
 		return none, err
@@ -181,7 +188,11 @@ func founding(id ordering.RoomID, genesis []byte) (*storage.Write, error) {
 	}
 	first := run.First()
 	g, err := ordering.DecodeGenesis(first.Body)
-	if err != nil || len(run.Entries) != 1 || first.Kind != ordering.KindGenesis || first.Seq != 1 || first.TS != 1 || len(first.Deps) > 0 || entrytext.RoomOf(first) != id {
+	if err != nil || len(run.Entries) != 1 {
+		return nil, Malformed
+	}
+	startsHistory := first.Seq == 1 && first.TS == 1 && len(first.Deps) == 0
+	if first.Kind != ordering.KindGenesis || !startsHistory || entrytext.RoomOf(first) != id {
 		return nil, Malformed
 	}
 	meta := storage.Room{ID: id, Name: naming.OfRoom(g.Name, id), State: string(chat.Joined), Mode: g.Mode}
@@ -198,7 +209,8 @@ func (m *Mailbox) add(id ordering.RoomID, k *storedRoom) bool {
 			onTrial++
 		}
 	}
-	if len(m.kept) >= MaxRooms || m.disk == chat.FullForAll || k.Link == "" && onTrial >= maxOnTrial {
+	tooManyOnTrial := k.Link == "" && onTrial >= maxOnTrial
+	if len(m.kept) >= MaxRooms || m.disk == chat.FullForAll || tooManyOnTrial {
 		return false
 	}
 	m.kept[id] = k

@@ -129,7 +129,9 @@ func (m *Mailbox) whyDrop(r *replica.Room, k *storedRoom) string {
 		return ""
 	case !named && !hasSeat && m.outlived(rec.Since, unnamedDays):
 		return "no decision names this mailbox"
-	case v.Removed && (m.takenOver(r) || !rec.Removed.IsZero() && m.outlived(rec.Removed, removedDays)):
+	case !v.Removed:
+		return ""
+	case m.takenOver(r), !rec.Removed.IsZero() && m.outlived(rec.Removed, removedDays):
 		return "this mailbox was removed"
 	}
 	return ""
