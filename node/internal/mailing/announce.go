@@ -58,7 +58,11 @@ func (a announcement) choices() (found []choice) {
 }
 
 // announcedIn returns the newest announcement of a person in some rooms.
-func announcedIn(ctx context.Context, person ordering.PersonKey, rooms ...*replica.Room) (newest announcement, err error) {
+func announcedIn(
+	ctx context.Context,
+	person ordering.PersonKey,
+	rooms ...*replica.Room,
+) (newest announcement, err error) {
 	for _, r := range rooms {
 		if v := r.View(); v.Private() || !v.Inside() {
 			continue
@@ -88,14 +92,21 @@ func announcedIn(ctx context.Context, person ordering.PersonKey, rooms ...*repli
 // announce posts a person's mailbox list to a group, unless the group already has the same list or a newer
 // one.
 func announce(ctx context.Context, r *replica.Room, name string, key ed25519.PrivateKey, l *list) error {
-	now, err := announcementOf(l)
+	current, err := announcementOf(l)
 	if err != nil {
 		return err
 	}
 	old, err := announcedIn(ctx, people.PersonKey(key), r)
-	if err != nil || old.version >= now.version || old.text == now.text || old.version == 0 && len(l.used()) == 0 {
+	if err != nil {
 		return err
 	}
-	id := clientid.Mailboxes.ID(strconv.FormatInt(now.version, 10))
-	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: name, Text: now.text}))
+	if old.version >= current.version || old.text == current.text {
+		return nil
+	}
+	if old.version == 0 && len(l.used()) == 0 { // there is no earlier list to withdraw
+		return nil
+	}
+	id := clientid.Mailboxes.ID(strconv.FormatInt(current.version, 10))
+	line := r.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: name, Text: current.text})
+	return r.WriteAndWait(ctx, line)
 }

@@ -64,8 +64,13 @@ func (t *route) offers(ctx context.Context) (offers []mailbox.Offer, err error) 
 		if err != nil {
 			return nil, err
 		}
-		f, age := row.Line.File, t.host.Since(entrytext.WrittenAt(row.WallMS))
-		if t.offered[row.ID] || f.Size > files.MaxSize || age > otherFilesFor && row.ID.Origin.Device != t.host.Device || !t.cache.Store.Has(files.ID(f.ID)) {
+		f := row.Line.File
+		if t.offered[row.ID] || f.Size > files.MaxSize {
+			continue
+		}
+		age := t.host.Since(entrytext.WrittenAt(row.WallMS))
+		isTooOld := age > otherFilesFor && row.ID.Origin.Device != t.host.Device
+		if isTooOld || !t.cache.Store.Has(files.ID(f.ID)) {
 			continue
 		}
 		offers = append(offers, mailbox.Offer{

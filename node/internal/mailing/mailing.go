@@ -67,9 +67,11 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	if err := mayDecide(r); err != nil {
 		return err
 	}
-	v, d := r.View(), l.Node.Device
+	v := r.View()
+	d := l.Node.Device
 	if !v.IsMailbox(d) && len(v.Room.Mailboxes) >= chat.MaxMailboxes {
-		return chat.Errorf(chat.CodeInvalid, "%s has %d mailboxes already.", v.Meta.Name, chat.MaxMailboxes).WithHint("Remove one first.")
+		return chat.Errorf(chat.CodeInvalid, "%s has %d mailboxes already.", v.Meta.Name, chat.MaxMailboxes).
+			WithHint("Remove one first.")
 	}
 	genesis, err := r.GenesisRun(ctx)
 	if err != nil {
@@ -109,9 +111,11 @@ func explain(err error, name string) error {
 		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot be reached.", name).WithCause(err).
 			WithHint("Check that it runs, and that its port is open. If it has moved, ask its owner for the new link.")
 	case refusal == mailbox.NoPlace:
-		return chat.Errorf(chat.CodeBusy, "The mailbox %s has no place for another room.", name).WithHint("Ask its owner.")
+		return chat.Errorf(chat.CodeBusy, "The mailbox %s has no place for another room.", name).
+			WithHint("Ask its owner.")
 	case refusal == mailbox.UnknownLink:
-		return chat.Errorf(chat.CodeForbidden, "The mailbox %s does not accept this link any more.", name).WithHint("Ask its owner for a new one.")
+		return chat.Errorf(chat.CodeForbidden, "The mailbox %s does not accept this link any more.", name).
+			WithHint("Ask its owner for a new one.")
 	}
 	return chat.Errorf(chat.CodeBusy, "The mailbox %s has refused.", name).WithCause(err).WithHint("Ask its owner.")
 }
@@ -150,7 +154,8 @@ func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceK
 // decide writes a decision and waits until it is durable and visible in the room's view.
 func (c *Client) decide(ctx context.Context, r *replica.Room, d ordering.Decision) error {
 	purpose := c.purpose
-	if purpose == clientid.None && d.Deed == ordering.Mailbox && d.On && r.View().IsMailbox(d.Device) {
+	addsMailbox := d.Deed == ordering.Mailbox && d.On
+	if purpose == clientid.None && addsMailbox && r.View().IsMailbox(d.Device) {
 		purpose = clientid.MailboxMoved
 	}
 	s, err := r.AdminEntryFor(ctx, purpose, d)

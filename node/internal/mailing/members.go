@@ -38,7 +38,8 @@ func (c *Client) AllKnowSettling(r *replica.Room) error {
 		return nil
 	}
 	slices.Sort(names)
-	return chat.Errorf(chat.CodeConflict, "These members have to update Tertulia first: %s.", strings.Join(slices.Compact(names), ", ")).
+	outdated := strings.Join(slices.Compact(names), ", ")
+	return chat.Errorf(chat.CodeConflict, "These members have to update Tertulia first: %s.", outdated).
 		WithHint("Until they do, their messages may not become final for them. To go on anyway, add --force.")
 }
 
@@ -49,10 +50,14 @@ func (c *Client) Use(ctx context.Context, r *replica.Room, l invite.Mailbox, set
 	d := l.Node.Device
 	if refusal := mayDecide(r); refusal != nil {
 		known, err := c.meet(ctx, r, l)
-		if err == nil && (!known || settle && !slices.Contains(r.View().Settlers, d)) {
+		if err != nil {
+			return err
+		}
+		needsDecision := !known || (settle && !slices.Contains(r.View().Settlers, d))
+		if needsDecision {
 			return refusal
 		}
-		return err
+		return nil
 	}
 	if settle {
 		if err := c.MaySettle(r, d, force); err != nil {

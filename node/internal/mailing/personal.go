@@ -99,9 +99,11 @@ func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
 	return p.edit(ctx, func(l *list) error {
 		same := func(old choice) bool { return old.device() == c.device() }
 		if used := l.used(); !c.Removed && len(used) >= chat.MaxMailboxes && !slices.ContainsFunc(used, same) {
-			return chat.Errorf(chat.CodeInvalid, "You have %d mailboxes already.", chat.MaxMailboxes).WithHint("Remove one first.")
+			return chat.Errorf(chat.CodeInvalid, "You have %d mailboxes already.", chat.MaxMailboxes).
+				WithHint("Remove one first.")
 		}
-		c.Link, c.Made = c.at.String(), p.client.host.Now().UnixMilli()
+		c.Link = c.at.String()
+		c.Made = p.client.host.Now().UnixMilli()
 		if i := slices.IndexFunc(l.Choices, same); i >= 0 {
 			c.Made = max(c.Made, l.Choices[i].Made+1)
 			l.Choices[i] = c
@@ -123,8 +125,11 @@ func (p *Personal) Add(ctx context.Context, l invite.Mailbox, settle, force bool
 	if h.Mailbox {
 		return chat.Mailbox{}, chat.Errorf(chat.CodeInvalid, "A mailbox has no mailboxes of its own.")
 	}
+	checksVersions := settle && !force
 	for _, r := range p.client.rooms.All() {
-		if v := r.View(); settle && !force && v.Private() && v.Inside() && !v.Over() {
+		v := r.View()
+		isAffected := checksVersions && v.Private()
+		if isAffected && v.Inside() && !v.Over() {
 			if err := p.client.AllKnowSettling(r); err != nil {
 				return chat.Mailbox{}, err
 			}
@@ -180,7 +185,8 @@ func (p *Personal) Settle(ctx context.Context, o chat.SettleOptions) error {
 func (p *Personal) change(ctx context.Context, name string, edit func(*choice)) error {
 	c, found := p.find(name)
 	if !found {
-		return chat.Errorf(chat.CodeNotFound, "You have no mailbox %q.", name).WithHint("`tertulia mailbox list` lists them.")
+		return chat.Errorf(chat.CodeNotFound, "You have no mailbox %q.", name).
+			WithHint("`tertulia mailbox list` lists them.")
 	}
 	edit(&c)
 	return p.choose(ctx, c, true)
@@ -234,7 +240,8 @@ func (p *Personal) Peers() (peers []invite.Peer) {
 // Uses reports whether a device is a mailbox of the person, or of a room here.
 func (p *Personal) Uses(d ordering.DeviceKey) bool {
 	_, found := p.find(p2p.PeerIDOf(d))
-	return found || slices.ContainsFunc(p.client.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() && r.View().IsMailbox(d) })
+	usesMailbox := func(r *replica.Room) bool { return r.View().Inside() && r.View().IsMailbox(d) }
+	return found || slices.ContainsFunc(p.client.rooms.All(), usesMailbox)
 }
 
 // Secret returns the link secret of the user's mailbox d, or "" if d is not one.

@@ -106,7 +106,8 @@ func (t *route) releaseExpired(ctx context.Context, cursor *releaseCursor) (earl
 func (t *route) release(ctx context.Context, deletion *storage.Row) (early bool, err error) {
 	final := deletion.Index > 0
 	forGood, sent := t.released[deletion.Arrival]
-	if forGood || !final && (sent || deletion.Kind != ordering.LineDeleted) {
+	isDue := final || (!sent && deletion.Kind == ordering.LineDeleted)
+	if forGood || !isDue {
 		return false, nil
 	}
 	erased, err := t.eraser.Released(ctx, t.room, deletion)

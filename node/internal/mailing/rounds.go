@@ -208,7 +208,8 @@ func (o *round) registerUsers(ctx context.Context, c choice, persons map[string]
 	h := o.client.host
 	for _, key := range persons {
 		o.once(retryTask{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
-			_, err := mailbox.Use.Ask(ctx, h.Net, c.device(), ordering.RoomID{}, mailbox.NewUser(key, h.Device, c.device(), c.at.Secret, !c.Removed))
+			user := mailbox.NewUser(key, h.Device, c.device(), c.at.Secret, !c.Removed)
+			_, err := mailbox.Use.Ask(ctx, h.Net, c.device(), ordering.RoomID{}, user)
 			return err
 		})
 	}
@@ -264,7 +265,13 @@ func (o *round) keep(ctx context.Context, r *replica.Room) {
 
 // mail adds a mailbox to the room if ask succeeds. Offline devices are admitted first, because a message
 // shows as delivered once the mailbox has it, and its author may then go offline.
-func (o *round) mail(ctx context.Context, by *Client, r *replica.Room, l invite.Mailbox, ask func(genesis []byte) error) error {
+func (o *round) mail(
+	ctx context.Context,
+	by *Client,
+	r *replica.Room,
+	l invite.Mailbox,
+	ask func(genesis []byte) error,
+) error {
 	return by.add(ctx, r, l, func(genesis []byte) error {
 		err := ask(genesis)
 		if err == nil {
@@ -277,20 +284,25 @@ func (o *round) mail(ctx context.Context, by *Client, r *replica.Room, l invite.
 // add applies a mailbox setting to a room once per version, so that later decisions within the room are not
 // overridden.
 func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
-	store, mark, made := o.client.host.Store, host.SettingMailedBy+r.ID.String()+"/"+p2p.PeerIDOf(c.device()), strconv.FormatInt(c.Made, 10)
-	done, err := store.Get(ctx, mark)
-	if err != nil || string(done) == made {
+	store := o.client.host.Store
+	key := host.SettingMailedBy + r.ID.String() + "/" + p2p.PeerIDOf(c.device())
+	version := strconv.FormatInt(c.Made, 10)
+	applied, err := store.Get(ctx, key)
+	if err != nil || string(applied) == version {
 		return err
 	}
-	if err := o.mail(ctx, o.client, r, c.at, func(genesis []byte) error { return o.client.askToKeep(ctx, r, c.at, genesis) }); err != nil {
+	ask := func(genesis []byte) error { return o.client.askToKeep(ctx, r, c.at, genesis) }
+	if err := o.mail(ctx, o.client, r, c.at, ask); err != nil {
 		return err
 	}
-	if c.Settle && (c.Force || o.client.AllKnowSettling(r) == nil) || !c.Settle && done != nil {
+	grantsVote := c.Settle && (c.Force || o.client.AllKnowSettling(r) == nil)
+	withdrawsVote := !c.Settle && applied != nil
+	if grantsVote || withdrawsVote {
 		if err := o.client.Settle(ctx, r, c.device(), c.Settle); err != nil {
 			return err
 		}
 	}
-	return store.Put(ctx, mark, []byte(made))
+	return store.Put(ctx, key, []byte(version))
 }
 
 // ask stores a conversation request at one of the recipient's mailboxes.
@@ -310,7 +322,8 @@ func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
 // admit admits the recipient's devices and our offline linked devices to a private room in advance, so that
 // they can get their keys from the mailbox (M2).
 func (o *round) admit(ctx context.Context, r *replica.Room) {
-	h, book := o.client.host, o.client.people.Linked.Book()
+	h := o.client.host
+	book := o.client.people.Linked.Book()
 	due := func(d ordering.DeviceKey) bool {
 		v := r.View()
 		return !v.Member[d] && !v.Former(d)
@@ -333,7 +346,10 @@ func (o *round) admit(ctx context.Context, r *replica.Room) {
 		}
 	}
 	for _, d := range book.Linked() {
-		if _, removable := book.Consent(d.Key, h.Device); removable && r.View().Pair.Agreed && due(d.Key) && h.Connections.Silent(d.Key) {
+		if _, removable := book.Consent(d.Key, h.Device); !removable {
+			continue
+		}
+		if r.View().Pair.Agreed && due(d.Key) && h.Connections.Silent(d.Key) {
 			o.once(retryTask{"admit", r.ID, d.Key, 0}, func() error {
 				_, err := invites.Of(r).InviteLinkedDevice(ctx, d.Key, naming.Shown(d.Name, "?"))
 				return cmp.Or(err, r.Refresh(ctx))

@@ -122,13 +122,15 @@ func (c *Uploader) Run(ctx context.Context) error {
 
 // connect returns the routes that a room has now, and starts the new ones.
 func (c *Uploader) connect(ctx context.Context, r *replica.Room) (routes []*route) {
-	v, old := r.View(), c.routesOf(r.ID)
+	v := r.View()
+	old := c.routesOf(r.ID)
 	for _, b := range v.Mailboxes {
 		session := c.host.Connections.SessionOf(b.Device)
 		if b.Former || !slices.Contains(v.Connected, b.Device) {
 			continue
 		}
-		if i := slices.IndexFunc(old, func(t *route) bool { return t.mailbox == b.Device && t.session == session && t.room == r }); i >= 0 {
+		isSame := func(t *route) bool { return t.mailbox == b.Device && t.session == session && t.room == r }
+		if i := slices.IndexFunc(old, isSame); i >= 0 {
 			routes = append(routes, old[i])
 			continue
 		}
@@ -161,14 +163,22 @@ func (c *Uploader) OnCommit(r *replica.Room, w *storage.Write) {
 	for _, t := range c.routesOf(r.ID) {
 		due := len(w.Opened) > 0 || len(w.Keys) > 0
 		for _, e := range w.Entries {
+			if e.Line == nil {
+				continue
+			}
 			own := e.Entry.Origin.Device == c.host.Device
-			due = due || e.Line != nil && (own && e.Line.File != nil || e.Entry.Kind == ordering.LineDeleted || e.Entry.Kind == ordering.LineDecision)
-			if own && e.Line != nil {
+			isOwnFile := own && e.Line.File != nil
+			mayDelete := e.Entry.Kind == ordering.LineDeleted || e.Entry.Kind == ordering.LineDecision
+			if isOwnFile || mayDelete {
+				due = true
+			}
+			if own {
 				t.last.Store(new(e.Entry.ID()))
 				t.wrote.Wake()
 			}
 		}
-		if final := len(w.Finals) > 0 || w.Install != nil; due || final && t.unfinal.Load() {
+		finalizes := len(w.Finals) > 0 || w.Install != nil
+		if due || (finalizes && t.unfinal.Load()) {
 			t.due.Wake()
 		}
 	}
@@ -260,7 +270,9 @@ func (t *route) syncOnce(ctx context.Context) (pending bool, err error) {
 
 // forget resets the record of what was sent to the mailbox.
 func (t *route) forget() {
-	t.offered, t.whole, t.released = make(map[ordering.EntryID]bool), make(map[files.ID]bool), make(map[uint64]bool)
+	t.offered = make(map[ordering.EntryID]bool)
+	t.whole = make(map[files.ID]bool)
+	t.released = make(map[uint64]bool)
 	t.sharedSecret = replica.GroupSecret{}
 }
 
