@@ -39,14 +39,17 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
 	}
 	for _, v := range views {
-		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restoreWarnings(v, rp.Stalls.isUnsettled(v.Room.ID))...)
+		all = append(all, rp.mailboxWarnings(ctx, v, now)...)
+		all = append(all, restoreWarnings(v, rp.Stalls.isUnsettled(v.Room.ID))...)
 	}
 	all = append(all, obstacleWarnings(rp.host.Net.Obstacles(), views)...)
 	all = append(all, rp.reachWarnings(ctx, views, all)...)
 	for _, v := range views {
 		all = append(all, rp.undeliveredWarnings(ctx, v)...)
 	}
-	return slices.Concat(all, rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
+	stalls := rp.Stalls.Warnings(views)
+	deliveries := rp.cache.Deliveries.Warnings(ctx, views)
+	return slices.Concat(all, stalls, deliveries, lapsedApprovals(views))
 }
 
 // anyMemberAnswers reports whether a member is connected and not suspected. Unlike [Reporter.Online], it allows for no
@@ -74,7 +77,8 @@ func obstacleWarnings(obstacles map[ordering.DeviceKey]p2p.Obstacle, views []*ro
 		w := chat.Warning{Kind: obstacleKind(o), Room: room.Name, RoomID: room.ID, Port: o.Port, OwnPort: o.OwnPort}
 		i := slices.IndexFunc(all, func(x chat.Warning) bool { return x.Kind == w.Kind && x.RoomID == w.RoomID })
 		if i < 0 {
-			i, all = len(all), append(all, w)
+			i = len(all)
+			all = append(all, w)
 		}
 		all[i].Members = append(all[i].Members, names...)
 	}
@@ -87,7 +91,8 @@ func obstacleWarnings(obstacles map[ordering.DeviceKey]p2p.Obstacle, views []*ro
 				continue
 			}
 			l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // an invalid invite has no peers
-			if errors.Is(obstacles[d].Cause, p2p.ErrBlocked) && slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == d }) {
+			isDevice := func(p invite.Peer) bool { return p.Device == d }
+			if errors.Is(obstacles[d].Cause, p2p.ErrBlocked) && slices.ContainsFunc(l.Peers, isDevice) {
 				add(obstacles[d], &v.Room)
 			}
 		}
@@ -180,7 +185,9 @@ func (s *Stalls) Warnings(views []*roomview.View) (all []chat.Warning) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, v := range views {
-		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex && len(restoreWarnings(v, false)) == 0 {
+		at := s.rooms[v.Room.ID]
+		isStalled := at.lasts >= StallAfter && at.final == v.Order.FinalIndex
+		if isStalled && len(restoreWarnings(v, false)) == 0 {
 			w := chat.Warning{Kind: chat.WarnStalled, Room: v.Room.Name, RoomID: v.Room.ID, Time: at.lasts}
 			if leader := v.Order.Leader; leader != (ordering.Origin{}) && leader != v.Origin {
 				w.Members = []string{v.TitleOf(leader.Device)}

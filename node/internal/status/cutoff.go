@@ -29,7 +29,9 @@ func (c *cutOffs) update(now time.Time, rooms []*chat.Room) (changed bool) {
 	defer c.mu.Unlock()
 	oldSince, oldLasting := c.since, c.lasting
 	oldOverdue := len(c.overdue)
-	c.since, c.lasting, c.overdue = nil, nil, nil
+	c.since = nil
+	c.lasting = nil
+	c.overdue = nil
 	if len(rooms) > 0 {
 		c.since = make(map[string]time.Time, len(rooms))
 	}

@@ -21,7 +21,8 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 		return nil
 	}
 	all = fullMailboxes(v)
-	admin, explained := v.Private() || v.Room.Admin, false
+	admin := v.Private() || v.Room.Admin
+	explained := false // whether the only absent voter is a mailbox that has dropped the room
 	away, enough := v.VotersAway(v.Online)
 	for _, d := range rp.dropped(v) {
 		w := chat.Warning{
@@ -31,7 +32,8 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 			Admin:   admin,
 		}
 		if slices.ContainsFunc(away, func(o ordering.Origin) bool { return o.Device == d }) {
-			w.Enough, explained = enough, len(away) == 1
+			w.Enough = enough
+			explained = len(away) == 1
 		}
 		all = append(all, w)
 	}
@@ -39,7 +41,8 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 	case len(away) == 0 || v.Order.Tentative == 0 || explained:
 	case settlersAre(v, away):
 		names := v.TitlesOf(away)
-		first := away[slices.IndexFunc(away, func(o ordering.Origin) bool { return v.TitleOf(o.Device) == names[0] })].Device
+		isNamedFirst := func(o ordering.Origin) bool { return v.TitleOf(o.Device) == names[0] }
+		first := away[slices.IndexFunc(away, isNamedFirst)].Device
 		all = append(all, chat.Warning{
 			Kind:    chat.WarnMailboxAway,
 			Members: names,

@@ -82,9 +82,13 @@ func (rp *Reporter) UnreachedMailboxes(ctx context.Context, given []chat.Warning
 			continue
 		}
 		for _, b := range v.Mailboxes {
-			id, length := p2p.PeerIDOf(b.Device), rp.Outages.length(b.Device, now)
-			same := func(w chat.Warning) bool { return w.PeerID == id }
-			if b.Former || length < unreachedAfter || slices.ContainsFunc(given, same) || slices.ContainsFunc(all, same) {
+			length := rp.Outages.length(b.Device, now)
+			if b.Former || length < unreachedAfter {
+				continue
+			}
+			id := p2p.PeerIDOf(b.Device)
+			isAboutMailbox := func(w chat.Warning) bool { return w.PeerID == id }
+			if slices.ContainsFunc(given, isAboutMailbox) || slices.ContainsFunc(all, isAboutMailbox) {
 				continue
 			}
 			all = append(all, chat.Warning{

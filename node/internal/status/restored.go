@@ -53,7 +53,10 @@ func restoreWarnings(v *roomview.View, tracked bool) []chat.Warning {
 func replacedSettlers(v *roomview.View) []ordering.Origin {
 	renewed := func(d ordering.DeviceKey) bool {
 		return slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool {
-			return r.Origin.Device == d && !slices.Contains(v.Order.Voters, r.Origin) && !slices.Contains(v.Order.Outgoing, r.Origin)
+			if r.Origin.Device != d {
+				return false
+			}
+			return !slices.Contains(v.Order.Voters, r.Origin) && !slices.Contains(v.Order.Outgoing, r.Origin)
 		})
 	}
 	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), renewed))
@@ -66,14 +69,21 @@ func replacedSettlers(v *roomview.View) []ordering.Origin {
 // entries and no leader.
 func lacksVote(v *roomview.View) bool {
 	o := &v.Order
-	return o.Tentative > 0 && o.Leader == ordering.Origin{} && slices.Contains(v.Settlers, v.Origin.Device) && !slices.Contains(o.Voters, v.Origin)
+	needsLeader := o.Tentative > 0 && o.Leader == ordering.Origin{}
+	return needsLeader && slices.Contains(v.Settlers, v.Origin.Device) && !slices.Contains(o.Voters, v.Origin)
 }
 
 // settlerWaits reports whether the room has no leader although its only voter is a designated voter and is
 // connected.
 func settlerWaits(v *roomview.View) bool {
 	o := &v.Order
-	return o.Leader == ordering.Origin{} && len(o.Voters) == 1 && len(o.Outgoing) == 0 &&
-		slices.Contains(v.Settlers, o.Voters[0].Device) && slices.Contains(v.Connected, o.Voters[0].Device) &&
-		slices.ContainsFunc(o.Replicas, func(r core.Replica) bool { return r.Origin == o.Voters[0] })
+	hasLeader := o.Leader != ordering.Origin{}
+	hasSoleVoter := len(o.Voters) == 1 && len(o.Outgoing) == 0
+	if hasLeader || !hasSoleVoter {
+		return false
+	}
+	voter := o.Voters[0]
+	return slices.Contains(v.Settlers, voter.Device) &&
+		slices.Contains(v.Connected, voter.Device) &&
+		slices.ContainsFunc(o.Replicas, func(r core.Replica) bool { return r.Origin == voter })
 }

@@ -40,7 +40,14 @@ type Reporter struct {
 
 // New returns a Reporter. version is the program's version, and bootstrap means that other nodes rely on
 // reaching this one.
-func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache, version string, bootstrap bool) *Reporter {
+func New(
+	h *host.Host,
+	p *people.People,
+	rooms *registry.Registry,
+	cache *filecache.Cache,
+	version string,
+	bootstrap bool,
+) *Reporter {
 	return &Reporter{host: h, people: p, rooms: rooms, cache: cache, version: version, bootstrap: bootstrap}
 }
 
@@ -305,8 +312,11 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 // personOf converts an author to a chat.Person for the member list.
 func (rp *Reporter) personOf(ctx context.Context, v *roomview.View, a *storage.Author) chat.Person {
 	p := v.PersonOf(a.Person, a.Name)
-	p.Bot, p.Owner, p.Verified = a.IsBot(), a.IsOwner(), rp.people.IsVerified(ctx, a.Person)
-	p.Blocked, p.Phone = rp.people.Blocks.Hides(ctx, a.Person), a.Marks&storage.AuthorPhone != 0
+	p.Bot = a.IsBot()
+	p.Owner = a.IsOwner()
+	p.Verified = rp.people.IsVerified(ctx, a.Person)
+	p.Blocked = rp.people.Blocks.Hides(ctx, a.Person)
+	p.Phone = a.Marks&storage.AuthorPhone != 0
 	if a.Namesake.SeenMS > 0 {
 		p.Namesake = v.WarningOf(ctx, rp.people, *a)
 	}
@@ -363,7 +373,11 @@ func InWords(err error) string {
 // Online returns the number of online peers that are members of one of this node's rooms.
 func (rp *Reporter) Online() (count int) {
 	for _, p := range rp.host.Net.Peers() {
-		if p.Member && (p.State == p2p.Connected || p.State == p2p.Suspected && rp.host.Connections.SeemsOnline(p.Device)) {
+		if !p.Member {
+			continue
+		}
+		seemsOnline := p.State == p2p.Suspected && rp.host.Connections.SeemsOnline(p.Device)
+		if p.State == p2p.Connected || seemsOnline {
 			count++
 		}
 	}

@@ -62,8 +62,9 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		all = append(all, chat.Warning{Kind: chat.WarnOwnName, Members: ours})
 	}
 	var strays []ordering.Origin
+	isVerified := func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }
 	for _, d := range v.Strays {
-		if !slices.ContainsFunc(v.Authors[d], func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }) {
+		if !slices.ContainsFunc(v.Authors[d], isVerified) {
 			strays = append(strays, ordering.Origin{Device: d})
 		}
 	}
@@ -87,26 +88,7 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		all = append(all, w)
 	}
 	if v.Self && v.Order.Diverged == 0 {
-		away := slices.DeleteFunc(slices.Clone(v.Order.WaitingFor), func(o ordering.Origin) bool {
-			return o.Device == v.Origin.Device || slices.Contains(v.Online, o.Device)
-		})
-		if len(away) == 0 && v.NeedsFormerVoters() {
-			away = v.Order.Lost
-		}
-		// The absent members may be connected to a running copy of this node instead.
-		if len(away) > 0 && !v.Room.Waiting.Restored && !settlersAre(v, away) && (!v.Private() || v.Stranded()) && !rp.host.Net.HasTwin() {
-			enough := 0
-			if voters, some := v.VotersAway(v.Online); some > 0 {
-				away, enough = voters, some
-			}
-			all = append(all, chat.Warning{
-				Kind:    chat.WarnMajority,
-				Members: v.TitlesOfAwaited(away),
-				Enough:  enough,
-				Creator: v.RequireCreator("") == nil,
-				Barrier: rp.voterBarrier(ctx, away),
-			})
-		}
+		all = append(all, rp.majorityWarnings(ctx, v)...)
 		behind, lag, err := rp.behind(ctx, r.ID, v)
 		if err != nil {
 			return nil, err
@@ -119,6 +101,38 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		all[i].Room, all[i].RoomID = v.Meta.Name, r.ID.String()
 	}
 	return all, nil
+}
+
+// majorityWarnings returns one warning if a room lacks a quorum because members are offline, and otherwise none.
+func (rp *Reporter) majorityWarnings(ctx context.Context, v *roomview.View) []chat.Warning {
+	away := slices.DeleteFunc(slices.Clone(v.Order.WaitingFor), func(o ordering.Origin) bool {
+		return o.Device == v.Origin.Device || slices.Contains(v.Online, o.Device)
+	})
+	if len(away) == 0 && v.NeedsFormerVoters() {
+		away = v.Order.Lost
+	}
+	switch {
+	case len(away) == 0:
+		return nil
+	case v.Room.Waiting.Restored, settlersAre(v, away): // these causes have warnings of their own
+		return nil
+	case v.Private() && !v.Stranded():
+		return nil
+	case rp.host.Net.HasTwin(): // the absent members may be connected to a running copy of this node instead
+		return nil
+	}
+	enough := 0
+	if voters, needed := v.VotersAway(v.Online); needed > 0 {
+		away = voters
+		enough = needed
+	}
+	return []chat.Warning{{
+		Kind:    chat.WarnMajority,
+		Members: v.TitlesOfAwaited(away),
+		Enough:  enough,
+		Creator: v.RequireCreator("") == nil,
+		Barrier: rp.voterBarrier(ctx, away),
+	}}
 }
 
 // takenNames lists the people who recently copied the name of a known person (names) or of a local person
@@ -192,7 +206,11 @@ func compareVersions(a, b string) int {
 
 // behind returns the connected members that have lacked a locally final message for more than longLag, and
 // the longest lag.
-func (rp *Reporter) behind(ctx context.Context, room ordering.RoomID, v *roomview.View) (names []string, longest time.Duration, err error) {
+func (rp *Reporter) behind(
+	ctx context.Context,
+	room ordering.RoomID,
+	v *roomview.View,
+) (names []string, longest time.Duration, err error) {
 	seated := func(o ordering.Origin) bool { return o.Device == v.Origin.Device || v.IsOnline(o.Device) }
 	if len(v.Order.Voters) > 0 && !slices.ContainsFunc(v.Order.Voters, seated) {
 		return nil, 0, nil // with no voter online, members cannot learn what is final
@@ -212,7 +230,8 @@ func (rp *Reporter) behind(ctx context.Context, room ordering.RoomID, v *roomvie
 			return names, longest, err
 		}
 		if lag := rp.host.Since(arrived); lag > longLag && !arrived.IsZero() {
-			names, longest = append(names, v.TitleOf(p.Origin.Device)), max(longest, lag)
+			names = append(names, v.TitleOf(p.Origin.Device))
+			longest = max(longest, lag)
 		}
 	}
 	return names, longest, nil
