@@ -43,7 +43,8 @@ func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) e
 	p.scheme = schemeOf(cfg.TLS)
 	p.public = strings.TrimRight(cfg.URL, "/")
 	if cfg.URL != "" && !isBase(p.public) {
-		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).WithHint("Write it as https://chat.example.org.")
+		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).
+			WithHint("Write it as https://chat.example.org.")
 	}
 	name, digits, err := net.SplitHostPort(cmp.Or(cfg.Listen, ":"))
 	port, portErr := strconv.ParseUint(cmp.Or(digits, "0"), 10, 16)
