@@ -17,7 +17,9 @@ var gifApplications = []string{"\x0bNETSCAPE2.0", "\x0bANIMEXTS1.0", "\x0bICCRGB
 func examineGIF(p *Plan) error {
 	f := p.file.fields(span{10, p.file.size}) // after the signature and the size
 	f.skip(paletteBytes(f.next(1)) + 2)
-	for pictured := false; ; {
+	nextIs := func(text string) bool { return p.file.begins(f.span, text) }
+	pictured := false
+	for {
 		start := f.from
 		switch kind := f.next(1); {
 		case kind == gifEnd && pictured:
@@ -31,8 +33,8 @@ func examineGIF(p *Plan) error {
 			skipBlocks(f)
 		case kind == gifExtension:
 			label := f.next(1)
-			needed := label == gifText || label == gifControl ||
-				label == gifApplication && slices.ContainsFunc(gifApplications, func(first string) bool { return p.file.begins(f.span, first) })
+			keptApplication := label == gifApplication && slices.ContainsFunc(gifApplications, nextIs)
+			needed := label == gifText || label == gifControl || keptApplication
 			skipBlocks(f)
 			if !needed {
 				p.replace(span{start, f.from}, nil)

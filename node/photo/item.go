@@ -111,28 +111,38 @@ func (c *container) itemFates(iinf box, shown map[int64]bool) map[int64]fate {
 func (c *container) itemPlaces(iloc, idat box, fates map[int64]fate) {
 	const inIdat = 1 // construction method; 0 means a file offset
 	f := c.file.fields(iloc.after(version))
-	later, idBytes := int64(min(c.file.byte(iloc.from), 1)), c.idBytes(iloc, 2) // later versions have two more fields
-	sizes := f.next(2)
-	offsetBytes, lengthBytes, baseBytes, indexBytes := sizes>>12, sizes>>8&15, sizes>>4&15, later*(sizes&15)
+	later := int64(min(c.file.byte(iloc.from), 1)) // 1 in versions after 0, which have two more fields
+	idBytes := c.idBytes(iloc, 2)
+	sizes := f.next(2) // four field widths, of four bits each
+	offsetBytes := sizes >> 12
+	lengthBytes := (sizes >> 8) & 15
+	baseBytes := (sizes >> 4) & 15
+	indexBytes := later * (sizes & 15)
 	for count := f.next(idBytes); count > 0 && !f.bad && c.err == nil; count-- {
-		item, where := fates[f.next(idBytes)], f.next(2*later)&15
+		item := fates[f.next(idBytes)]
+		where := f.next(2*later) & 15
 		f.skip(2)
-		base, extents := f.next(baseBytes), f.next(2)
+		base := f.next(baseBytes)
+		extents := f.next(2)
 		if where == inIdat {
 			base += idat.from
 		}
-		if lengthBytes == 0 || where > inIdat && item == itemKept { // the data extends to the end of the file, or is in another item
+		untilEndOfFile := lengthBytes == 0
+		inOtherItem := where > inIdat
+		if untilEndOfFile || (inOtherItem && item == itemKept) {
 			c.fail(errUnknown)
 		}
 		for i := int64(0); i < extents && !f.bad && c.err == nil; i++ {
 			f.skip(indexBytes)
 			from := base + f.next(offsetBytes)
-			switch s := (span{from, from + f.next(lengthBytes)}); {
+			s := span{from, from + f.next(lengthBytes)}
+			startsExif := item == itemExif && i == 0
+			switch {
 			case item == itemKept && s.from == s.to:
 				c.fail(errUnknown) // a zero length also means "to the end of the file"
 			case item == itemKept:
 				c.need(s)
-			case item == itemExif && i == 0 && where <= inIdat && len(c.exifs) < maxItems:
+			case startsExif && !inOtherItem && len(c.exifs) < maxItems:
 				c.exifs = append(c.exifs, s)
 			}
 		}

@@ -83,7 +83,9 @@ func (s *source) nextMarker(at int64) int64 {
 			continue
 		}
 		at += int64(i) + 1
-		if next := s.byte(at); next != 0 && next != 0xff && (next < markerRestart || next > markerLastRestart) {
+		next := s.byte(at)
+		isRestart := markerRestart <= next && next <= markerLastRestart
+		if next != 0 && next != 0xff && !isRestart {
 			return at - 1
 		}
 	}

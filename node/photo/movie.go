@@ -50,7 +50,10 @@ func (c *container) movie(moov box) (fragmented bool) {
 	chapters := make(map[int64]bool)
 	list = slices.DeleteFunc(list, func(b box) bool { return b.name != "trak" && b.name != "mvex" })
 	for _, b := range list {
-		for f := c.file.fields(find(c.boxes(find(c.boxes(b.span), "tref").span), "chap").span); !f.bad && len(chapters) < maxBoxes; {
+		tref := find(c.boxes(b.span), "tref")
+		chap := find(c.boxes(tref.span), "chap")
+		f := c.file.fields(chap.span)
+		for !f.bad && len(chapters) < maxBoxes {
 			chapters[f.next(4)] = true
 		}
 	}
@@ -85,15 +88,19 @@ func (c *container) forgetTimes(header box) { c.overwrite(c.times(header), nil) 
 
 func (c *container) track(trak box, chapters map[int64]bool) {
 	list := c.boxes(trak.span)
-	tkhd, media := find(list, "tkhd"), c.boxes(find(list, "mdia").span)
+	tkhd := find(list, "tkhd")
+	media := c.boxes(find(list, "mdia").span)
 	info := c.boxes(find(media, "minf").span)
 	table := c.boxes(find(info, "stbl").span)
-	id, kind := c.file.fields(span{c.times(tkhd).to, tkhd.to}).next(4), c.handler(find(media, "hdlr"))
+	afterTimes := span{c.times(tkhd).to, tkhd.to}
+	id := c.file.fields(afterTimes).next(4)
+	kind := c.handler(find(media, "hdlr"))
+	isText := slices.Contains([]string{"sbtl", "subt", "text", "clcp"}, kind)
 	switch {
 	case kind == "" || id == 0:
 		c.fail(errDamaged)
 	case kind == "vide" && !chapters[id], kind == "pict", kind == "auxv", kind == "soun":
-	case !chapters[id] && (kind == "sbtl" || kind == "subt" || kind == "text" || kind == "clcp"):
+	case isText && !chapters[id]:
 		// Subtitles are kept, but drones and dashcams write positions into them.
 		c.markUncleaned(chat.UncleanedPart)
 	default:
@@ -102,11 +109,12 @@ func (c *container) track(trak box, chapters map[int64]bool) {
 		return
 	}
 	c.tracks[id] = new(track)
+	isNeeded := func(reference box) bool { return neededReferences[reference.name] }
 	for _, b := range list {
 		switch {
 		case b.name == "uuid" && c.file.begins(b.span, sphereID):
 			c.markUncleaned(chat.UncleanedPart)
-		case b.name == "tref" && slices.ContainsFunc(c.boxes(b.span), func(r box) bool { return neededReferences[r.name] }):
+		case b.name == "tref" && slices.ContainsFunc(c.boxes(b.span), isNeeded):
 		case !trackBoxes[b.name]:
 			c.free(b)
 		}

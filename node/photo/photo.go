@@ -110,9 +110,17 @@ func (p *Plan) replace(s span, with []byte) {
 // overwrite is like replace, but pads the new bytes with zeros to the length of s. Both skip edits that
 // change nothing, so that a clean file need not be copied.
 func (p *Plan) overwrite(s span, with []byte) {
-	if n := s.to - s.from; n > windowBytes || n > 0 && !bytes.Equal(bytes.TrimRight(p.file.bytes(s.from, n), "\x00"), bytes.TrimRight(with, "\x00")) {
-		p.add(edit{s, with, true})
+	n := s.to - s.from
+	if n <= 0 {
+		return
 	}
+	if n <= windowBytes {
+		old := bytes.TrimRight(p.file.bytes(s.from, n), "\x00")
+		if bytes.Equal(old, bytes.TrimRight(with, "\x00")) {
+			return
+		}
+	}
+	p.add(edit{s, with, true})
 }
 
 // checkpoint marks the edits so far as safe. It is called when an expected part is found, which shows that
@@ -140,11 +148,19 @@ type edited struct {
 	zeros int64  // unread padding of the current edit
 }
 
+// atNextEdit reports whether the previous edit has been read in full and another starts at the current offset.
+func (r *edited) atNextEdit() bool {
+	drained := len(r.with) == 0 && r.zeros == 0
+	return drained && len(r.edits) > 0 && r.edits[0].from == r.at
+}
+
 // Read implements io.Reader.
 func (r *edited) Read(b []byte) (int, error) {
-	for len(r.with) == 0 && r.zeros == 0 && len(r.edits) > 0 && r.edits[0].from == r.at {
+	for r.atNextEdit() {
 		e := r.edits[0]
-		r.edits, r.at, r.with = r.edits[1:], e.to, e.with
+		r.edits = r.edits[1:]
+		r.at = e.to
+		r.with = e.with
 		if e.fill {
 			r.with = e.with[:min(int64(len(e.with)), e.to-e.from)]
 			r.zeros = e.to - e.from - int64(len(r.with))

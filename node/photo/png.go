@@ -26,16 +26,25 @@ func names(lists ...string) map[string]bool {
 
 func examinePNG(p *Plan) error {
 	var pictured, turned bool // picture data and Exif data were seen
-	for f := p.file.fields(span{8, p.file.size}); ; {
+	notLetter := func(r rune) bool {
+		lower := r | 0x20
+		return lower < 'a' || lower > 'z'
+	}
+	f := p.file.fields(span{8, p.file.size}) // after the signature
+	for {
 		start := f.from
-		size, name := f.next(4), f.name()
+		size := f.next(4)
+		name := f.name()
 		data := span{f.from, f.from + size}
 		if pngChunks[name] {
 			p.checkpoint()
 		}
 		f.skip(size + 4)
-		switch whole := (span{start, f.from}); {
-		case f.bad || strings.ContainsFunc(name, func(r rune) bool { return r|0x20 < 'a' || r|0x20 > 'z' }), name == "IEND" && !pictured:
+		whole := span{start, f.from}
+		switch {
+		case f.bad || strings.ContainsFunc(name, notLetter):
+			return errDamaged
+		case name == "IEND" && !pictured:
 			return errDamaged
 		case name == "IEND":
 			p.replace(span{start, p.file.size}, pngChunk(name, nil))

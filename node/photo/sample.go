@@ -36,14 +36,18 @@ func (c *container) samples(table []box, sound bool) {
 	}
 	// Give each table its own read buffer, so that alternating between them does not reread the file.
 	open := func(b box) *fields { return c.file.another().fields(b.after(version)) }
-	chunks, runs, sizes := open(places), open(find(table, "stsc")), open(find(table, "stsz"))
-	same, left := sizes.next(4), sizes.next(4) // common sample size (0 if it varies), and sample count
+	chunks := open(places)
+	runs := open(find(table, "stsc"))
+	sizes := open(find(table, "stsz"))
+	same := sizes.next(4) // common sample size, or 0 if it varies
+	left := sizes.next(4) // number of samples
 	runsLeft := runs.next(4)
 	var perChunk, nextRun int64
 	if runsLeft > 0 {
 		nextRun = runs.next(4)
 	}
-	for chunk, count := int64(1), chunks.next(4); chunk <= count && c.err == nil; chunk++ {
+	count := chunks.next(4)
+	for chunk := int64(1); chunk <= count && c.err == nil; chunk++ {
 		if chunk == nextRun {
 			perChunk = runs.next(4)
 			runs.skip(4)
@@ -52,7 +56,8 @@ func (c *container) samples(table []box, sound bool) {
 				nextRun = runs.next(4)
 			}
 		}
-		from, n := chunks.next(placeBytes), min(perChunk, left)
+		from := chunks.next(placeBytes)
+		n := min(perChunk, left)
 		left -= n
 		if sound && same == 1 { // QuickTime uses size 1 for all uncompressed audio
 			c.need(span{from, untilNext})
@@ -155,7 +160,8 @@ func (c *container) fragment(moof box) {
 // box's offset or, without an offset, at the position at.
 func (c *container) run(trun box, base, at, same int64) int64 {
 	f := c.file.fields(trun.span)
-	flags, n := f.next(version), f.next(4)
+	flags := f.next(version)
+	n := f.next(4)
 	if flags&runHasOffset != 0 {
 		at = base + int64(int32(f.next(4)))
 	}
@@ -165,7 +171,9 @@ func (c *container) run(trun box, base, at, same int64) int64 {
 	} else if same == 0 {
 		return at
 	}
-	size := sum(f, n, same, bytesIf(flags, eachHasDuration, 4), bytesIf(flags, eachHasFlags, 4)+bytesIf(flags, eachHasComposition, 4))
+	beforeSize := bytesIf(flags, eachHasDuration, 4)
+	afterSize := bytesIf(flags, eachHasFlags, 4) + bytesIf(flags, eachHasComposition, 4)
+	size := sum(f, n, same, beforeSize, afterSize)
 	f.bad = f.bad || at < 0 || at > maxNumber
 	c.check(f)
 	c.need(span{at, at + size})

@@ -50,7 +50,8 @@ func examineWebP(p *Plan) error {
 // bytes removed.
 func (w *webp) chunks(parent int64, within span) (shrunk int64, err error) {
 	for at := within.from; at < within.to; {
-		name, size := string(w.file.bytes(at, 4)), int64(binary.LittleEndian.Uint32(w.file.bytes(at+4, 4)))
+		name := string(w.file.bytes(at, 4))
+		size := int64(binary.LittleEndian.Uint32(w.file.bytes(at+4, 4)))
 		data := span{at + chunkHead, at + chunkHead + size}
 		whole := span{at, min(data.to+size%2, within.to)}
 		switch {
@@ -78,7 +79,8 @@ func (w *webp) chunks(parent int64, within span) (shrunk int64, err error) {
 		}
 		at = whole.to
 	}
-	w.replace(span{parent + 4, parent + chunkHead}, binary.LittleEndian.AppendUint32(nil, uint32(within.to-parent-chunkHead-shrunk)))
+	length := uint32(within.to - parent - chunkHead - shrunk)
+	w.replace(span{parent + 4, parent + chunkHead}, binary.LittleEndian.AppendUint32(nil, length))
 	return shrunk, nil
 }
 
@@ -87,5 +89,7 @@ func webpChunk(name string, data []byte) []byte {
 	if data == nil {
 		return nil
 	}
-	return slices.Concat(binary.LittleEndian.AppendUint32([]byte(name), uint32(len(data))), data, make([]byte, len(data)%2))
+	header := binary.LittleEndian.AppendUint32([]byte(name), uint32(len(data)))
+	padding := make([]byte, len(data)%2)
+	return slices.Concat(header, data, padding)
 }

@@ -53,7 +53,8 @@ func (v *Verifier) Verify(public ed25519.PublicKey, message, sig []byte) bool {
 // VerifyRun is equivalent to ordering.VerifyRun. The run's signatures share a single field inversion.
 func (v *Verifier) VerifyRun(run ordering.Run) (ordering.Verified, error) {
 	c := claims{make([]point, 0, len(run.Entries)+1), make([][32]byte, 0, len(run.Entries)+1)}
-	verified, err := ordering.VerifyRunBy(func(public ed25519.PublicKey, message, sig []byte) bool { return v.begin(&c, public, message, sig) }, run)
+	begin := func(public ed25519.PublicKey, message, sig []byte) bool { return v.begin(&c, public, message, sig) }
+	verified, err := ordering.VerifyRunBy(begin, run)
 	if !c.hold() {
 		return ordering.VerifyRunBy(v.Verify, run) // verify one by one to locate the bad signature
 	}

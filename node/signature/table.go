@@ -25,7 +25,8 @@ func (p *point) add(q *addend, negated bool) {
 	var a, b, c, d, e, h, less, more field.Element
 	f, g := &less, &more
 	if negated {
-		sum, difference, f, g = difference, sum, g, f
+		sum, difference = difference, sum
+		f, g = g, f
 	}
 	a.Multiply(a.Subtract(&p.y, &p.x), difference)
 	b.Multiply(b.Add(&p.y, &p.x), sum)
@@ -86,9 +87,11 @@ func newTable(p *edwards25519.Point, bits int) *table {
 			row[j] = point{x: *x, y: *y, z: *z}
 		}
 		normalize(row)
-		t.rows[i], p = make([]addend, len(row)), multiple.Add(multiple, multiple)
+		t.rows[i] = make([]addend, len(row))
+		p = multiple.Add(multiple, multiple)
 		for j := range row {
-			q, x, y := &t.rows[i][j], &row[j].x, &row[j].y
+			q := &t.rows[i][j]
+			x, y := &row[j].x, &row[j].y
 			q.sum.Add(y, x)
 			q.difference.Subtract(y, x)
 			q.product.Multiply(x, y).Multiply(&q.product, twiceD)
