@@ -158,19 +158,25 @@ func (g *Grants) RevokeGrant(ctx context.Context, id string) error {
 	defer g.changing.Unlock()
 	found := g.list(func(one storedGrant) bool { return one.ID == id })
 	if len(found) == 0 {
-		return chat.Errorf(chat.CodeNotFound, "There is no link or token %q.", id).WithHint("`tertulia attach-link list` and `tertulia webhook list` list them.")
+		return chat.Errorf(chat.CodeNotFound, "There is no link or token %q.", id).
+			WithHint("`tertulia attach-link list` and `tertulia webhook list` list them.")
 	}
 	return g.remove(ctx, found[0])
 }
 
 // UseGrant returns the valid grant with the given secret and records the use. The returned context is done
 // when the grant is revoked or expires.
-func (g *Grants) UseGrant(ctx context.Context, kind chat.GrantKind, secret string) (granted chat.Grant, ended context.Context, err error) {
+func (g *Grants) UseGrant(
+	ctx context.Context,
+	kind chat.GrantKind,
+	secret string,
+) (granted chat.Grant, ended context.Context, err error) {
 	g.mu.Lock()
 	one, ok := g.open[hashOf(secret)]
 	g.mu.Unlock()
 	if !ok || one.Kind != kind || one.expired() {
-		return granted, nil, chat.Errorf(chat.CodeForbidden, "This link or token is not valid here: it was revoked, its time is over, or it is for another node.").
+		return granted, nil, chat.Errorf(chat.CodeForbidden,
+			"This link or token is not valid here: it was revoked, its time is over, or it is for another node.").
 			WithHint("Ask the person who runs the node for a new one.")
 	}
 	_ = g.noteUse(ctx, one.Hash) // a full disk must not deny access
@@ -180,7 +186,8 @@ func (g *Grants) UseGrant(ctx context.Context, kind chat.GrantKind, secret strin
 func (g *Grants) noteUse(ctx context.Context, hash string) error {
 	g.changing.Lock()
 	defer g.changing.Unlock()
-	for _, one := range g.list(func(one storedGrant) bool { return one.Hash == hash && time.Since(one.Used) > lastUseResolution }) {
+	needsUpdate := func(one storedGrant) bool { return one.Hash == hash && time.Since(one.Used) > lastUseResolution }
+	for _, one := range g.list(needsUpdate) {
 		one.Used = time.Now().Truncate(time.Millisecond)
 		if err := g.write(ctx, one); err != nil {
 			return err

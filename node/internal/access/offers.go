@@ -52,7 +52,8 @@ func (f *Offers) To(d ordering.DeviceKey, l invite.Link) (invite.Link, error) {
 		}
 	}
 	if len(f.made) >= maxOffers {
-		return l, chat.Errorf(chat.CodeBusy, "This node has made %d offers already.", maxOffers).WithHint("They end within an hour.")
+		return l, chat.Errorf(chat.CodeBusy, "This node has made %d offers already.", maxOffers).
+			WithHint("They end within an hour.")
 	}
 	rand.Read(l.Secret[:])
 	l.Expires = time.UnixMilli(now.Add(OfferLifetime).UnixMilli())
@@ -65,7 +66,10 @@ func (f *Offers) Holds(d ordering.DeviceKey, room ordering.RoomID, key ordering.
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	o, ok := f.made[key]
-	return ok && o.to == d && o.link.Room == room && o.uses > 0 && time.Now().Before(o.until)
+	if !ok || o.to != d || o.link.Room != room {
+		return false
+	}
+	return o.uses > 0 && time.Now().Before(o.until)
 }
 
 // Spend counts one use of the offer with the given key, if there is such an offer.

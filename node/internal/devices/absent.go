@@ -45,7 +45,8 @@ func linkToLeave(ctx context.Context, r *replica.Room, d ordering.DeviceKey) str
 	}
 	v := r.View()
 	hasOtherMembers := len(v.Member) > 1
-	if v.Meta.State != roomview.StateLeft || v.Private() || !v.Member[d] || !hasOtherMembers {
+	isLeftGroup := v.Meta.State == roomview.StateLeft && !v.Private()
+	if !isLeftGroup || !v.Member[d] || !hasOtherMembers {
 		return ""
 	}
 	link, _ := r.MembersLink(ctx) // empty if the node is stopping

@@ -92,7 +92,8 @@ func (ds *Devices) Removed() bool {
 			return r.View().RemovedByConsent() && ds.Has(r.View().Remover)
 		})
 	}
-	return ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() })
+	isInside := func(r *replica.Room) bool { return r.View().Inside() }
+	return ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.rooms.All(), isInside)
 }
 
 // unlinkedFrom counts the rooms from which the person has removed this device.
@@ -162,21 +163,19 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 		return "", replica.ErrUnlinked
 	}
 	if len(ds.Book().Linked()) >= chat.MaxDevices {
-		return "", chat.Errorf(chat.CodeBusy, "You have %d devices already.", chat.MaxDevices).WithHint("Remove one first.")
+		return "", chat.Errorf(chat.CodeBusy, "You have %d devices already.", chat.MaxDevices).
+			WithHint("Remove one first.")
 	}
 	name, err := ds.people.Person(ctx, username)
-	if names := ds.people.Names(); err == nil && ds.people.Chosen() == "" && !slices.Contains(names, name) && (len(names) > 0 || username == "") {
-		return "", chat.Errorf(chat.CodeInvalid, "This node does not know whose device it is.").
-			WithHint("Say so with --username %s.", cmp.Or(strings.Join(names, " or "), "NAME"))
-	}
 	if err == nil && ds.people.Chosen() == "" {
-		err = ds.node.SetUsername(ctx, name)
+		err = ds.chooseOwner(ctx, name, username != "")
 	}
 	if err != nil {
 		return "", err
 	}
 	if name != ds.people.Chosen() {
-		return "", chat.Errorf(chat.CodeForbidden, "This is a device of %s, not of %s.", ds.people.Chosen(), name).WithHint("Only its own person can link it with others.")
+		return "", chat.Errorf(chat.CodeForbidden, "This is a device of %s, not of %s.", ds.people.Chosen(), name).
+			WithHint("Only its own person can link it with others.")
 	}
 	ds.host.Net.AwaitPorts(ctx)
 	code := invite.Device{
@@ -194,6 +193,18 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 	ds.Code = linkCode{secret: code.Secret, Expires: code.Expires}
 	ds.host.Notify(chat.Changes{Node: true}) // the result of Channels has changed
 	return code.String(), nil
+}
+
+// chooseOwner makes name the person of a node that has none yet. The name must be that of a local user, unless the node
+// has no users and the caller gave the name explicitly.
+func (ds *Devices) chooseOwner(ctx context.Context, name string, explicit bool) error {
+	names := ds.people.Names()
+	isFirstUser := len(names) == 0 && explicit
+	if !isFirstUser && !slices.Contains(names, name) {
+		return chat.Errorf(chat.CodeInvalid, "This node does not know whose device it is.").
+			WithHint("Say so with --username %s.", cmp.Or(strings.Join(names, " or "), "NAME"))
+	}
+	return ds.node.SetUsername(ctx, name)
 }
 
 // acceptLink handles a link request. Device d must present the current code and its consent to being removed
@@ -236,13 +247,16 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	inUse := func(r *replica.Room) bool { return !r.IsArchive() && !r.View().Removed }
 	switch {
 	case code.Node.Device == ds.host.Device:
-		return chat.Errorf(chat.CodeInvalid, "This device has made the code itself.").WithHint("Enter it on the new device.")
+		return chat.Errorf(chat.CodeInvalid, "This device has made the code itself.").
+			WithHint("Enter it on the new device.")
 	case len(ds.Book()) > 0 && ds.Removed():
 		return replica.ErrUnlinked
 	case len(ds.Book().Linked()) > 1:
-		return chat.Errorf(chat.CodeConflict, "This is a linked device of %s already.", ds.people.Chosen()).WithHint("Remove it on one of the others first.")
+		return chat.Errorf(chat.CodeConflict, "This is a linked device of %s already.", ds.people.Chosen()).
+			WithHint("Remove it on one of the others first.")
 	case slices.ContainsFunc(ds.rooms.Readable(ctx), inUse):
-		return chat.Errorf(chat.CodeConflict, "Only a device that is in no room can be linked.").WithHint("Leave its rooms first, or start with another --data directory.")
+		return chat.Errorf(chat.CodeConflict, "Only a device that is in no room can be linked.").
+			WithHint("Leave its rooms first, or start with another --data directory.")
 	}
 	ds.setLinking(&code)
 	defer ds.setLinking(nil)
@@ -250,7 +264,9 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	if err != nil {
 		return err
 	}
-	if err := ds.people.Adopt(ctx, naming.Shown(code.Username, ds.host.NodeID), ed25519.NewKeyFromSeed(reply.Person[:])); err != nil {
+	name := naming.Shown(code.Username, ds.host.NodeID)
+	key := ed25519.NewKeyFromSeed(reply.Person[:])
+	if err := ds.people.Adopt(ctx, name, key); err != nil {
 		return err
 	}
 	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
@@ -269,11 +285,13 @@ func (ds *Devices) requestLink(ctx context.Context, code invite.Device) (wire.De
 	switch {
 	case err != nil || reply.Refused == wire.RefusedBusy:
 		ds.host.Log.Debug("could not link", "err", err)
-		return reply, chat.Errorf(chat.CodeNotFound, "Your other device does not answer.").WithHint("Leave Tertulia running there, and put both on the same network.")
+		return reply, chat.Errorf(chat.CodeNotFound, "Your other device does not answer.").
+			WithHint("Leave Tertulia running there, and put both on the same network.")
 	case reply.Refused == wire.RefusedRemoved:
 		return reply, replica.ErrUnlinked
 	case reply.Refused != "":
-		return reply, chat.Errorf(chat.CodeExpired, "This link code was used already, or is too old.").WithHint("Make a new one on your other device.")
+		return reply, chat.Errorf(chat.CodeExpired, "This link code was used already, or is too old.").
+			WithHint("Make a new one on your other device.")
 	}
 	return reply, nil
 }
@@ -285,17 +303,21 @@ func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
 	})
 	switch {
 	case len(found) > 1:
-		return chat.Errorf(chat.CodeAmbiguous, "%d of your devices are called %q.", len(found), device).WithHint("Name one by its peer id: `tertulia devices --json`.")
+		return chat.Errorf(chat.CodeAmbiguous, "%d of your devices are called %q.", len(found), device).
+			WithHint("Name one by its peer id: `tertulia devices --json`.")
 	case len(found) == 0 && (device == ds.host.NodeID || device == ds.host.PeerID()):
-		return chat.Errorf(chat.CodeInvalid, "A device does not remove itself.").WithHint("Remove it on one of your other devices.")
+		return chat.Errorf(chat.CodeInvalid, "A device does not remove itself.").
+			WithHint("Remove it on one of your other devices.")
 	case len(found) == 0:
-		return chat.Errorf(chat.CodeNotFound, "You have no device %q.", device).WithHint("`tertulia devices` lists them.")
+		return chat.Errorf(chat.CodeNotFound, "You have no device %q.", device).
+			WithHint("`tertulia devices` lists them.")
 	}
 	if err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Remove(found[0].Key, now) }); err != nil {
 		return err
 	}
 	if _, given := ds.Book().Consent(found[0].Key, ds.host.Device); !given {
-		return chat.Errorf(chat.CodeForbidden, "%s is unlinked, but still in your rooms: it has never met this device.", naming.Shown(found[0].Name, "?")).
+		return chat.Errorf(chat.CodeForbidden, "%s is unlinked, but still in your rooms: it has never met this device.",
+			naming.Shown(found[0].Name, "?")).
 			WithHint("Start the device that linked it, or have an administrator remove it.")
 	}
 	return ds.expelRemoved(ctx)

@@ -55,7 +55,11 @@ func (ds *Devices) setLinking(code *invite.Device) {
 
 // askIssuer sends a request to the device that issued a code. With the public DHT, it keeps trying while that device
 // is being looked for.
-func (ds *Devices) askIssuer(ctx context.Context, code invite.Device, req wire.DevicesRequest) (wire.DevicesReply, error) {
+func (ds *Devices) askIssuer(
+	ctx context.Context,
+	code invite.Device,
+	req wire.DevicesRequest,
+) (wire.DevicesReply, error) {
 	searches, _ := ds.host.InternetChoice()
 	timeout := replica.JoinTimeout
 	if searches {

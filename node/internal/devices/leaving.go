@@ -62,7 +62,8 @@ func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (newest *
 			if err != nil && !errors.Is(err, storage.ErrNotFound) {
 				return nil, err
 			}
-			if row.Kind == ordering.LineLeft && row.ClientKey == own.Person && (newest == nil || row.TS > newest.TS) {
+			isOwnLeave := row.Kind == ordering.LineLeft && row.ClientKey == own.Person
+			if isOwnLeave && (newest == nil || row.TS > newest.TS) {
 				newest = &row
 			}
 		}

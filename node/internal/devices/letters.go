@@ -76,14 +76,18 @@ func (ds *Devices) syncViaMailboxes(ctx context.Context, posts map[route]routeSt
 }
 
 // syncRoute fetches the other device's letter once per connection. If that device is offline and something has
-// changed, post also uploads a letter, which requires the secret of the mailbox link.
+// changed, it also uploads a letter, which requires the secret of the mailbox link.
 func (ds *Devices) syncRoute(ctx context.Context, at route, secret string, p *routeState) (errs error) {
 	if !p.read {
 		errs = ds.read(ctx, at)
 		p.read = errs == nil
 	}
-	b, mailed := ds.Book(), ds.mailedGroups()
-	if secret == "" || !ds.Has(at.device) || !ds.host.Connections.Silent(at.device) || maps.Equal(p.told, b) && slices.Equal(p.mailed, mailed) {
+	b := ds.Book()
+	mailed := ds.mailedGroups()
+	if secret == "" || !ds.Has(at.device) || !ds.host.Connections.Silent(at.device) {
+		return errs
+	}
+	if maps.Equal(p.told, b) && slices.Equal(p.mailed, mailed) { // the last letter is up to date
 		return errs
 	}
 	err := ds.write(ctx, at, secret, b)
@@ -148,8 +152,12 @@ func (ds *Devices) read(ctx context.Context, at route) error {
 	if err != nil || len(sealed) == 0 {
 		return err
 	}
+	text, err := roomkey.DecryptLetter(sealed, at.device, ds.host.Key)
+	if err != nil {
+		return roomkey.ErrLetter
+	}
 	var l letter
-	if text, err := roomkey.DecryptLetter(sealed, at.device, ds.host.Key); err != nil || json.Unmarshal(text, &l) != nil || l.To != ds.host.Device {
+	if err := json.Unmarshal(text, &l); err != nil || l.To != ds.host.Device {
 		return roomkey.ErrLetter
 	}
 	if err := ds.merge(ctx, at.device, l.Facts); err != nil || !ds.Has(at.device) {

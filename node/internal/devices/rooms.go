@@ -50,7 +50,10 @@ func (ds *Devices) claimAbsent(ctx context.Context) (errs error) {
 func (ds *Devices) recoverStranded() {
 	for _, r := range ds.rooms.All() {
 		v := r.View()
-		if v.Inside() && v.Founder == v.Origin.Device && v.Stranded() && v.MembersAmong(v.Connected) == len(v.Member)-1 {
+		if !v.Inside() || v.Founder != v.Origin.Device || !v.Stranded() {
+			continue
+		}
+		if others := len(v.Member) - 1; v.MembersAmong(v.Connected) == others {
 			r.TryRecover()
 		}
 	}

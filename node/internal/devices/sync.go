@@ -37,7 +37,9 @@ func (ds *Devices) Run(ctx context.Context) {
 			return
 		}
 	}
-	changes, talks, posts := ds.host.Changes(ctx), make(map[ordering.DeviceKey]syncState), make(map[route]routeState)
+	changes := ds.host.Changes(ctx)
+	talks := make(map[ordering.DeviceKey]syncState)
+	routes := make(map[route]routeState)
 	for ctx.Err() == nil {
 		err := errors.Join(
 			ds.Edit(ctx, ds.observe),
@@ -50,8 +52,10 @@ func (ds *Devices) Run(ctx context.Context) {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
 		}
 		ds.recoverStranded()
+		waits := ds.syncConnected(ctx, talks)
+		waits = append(waits, ds.syncViaMailboxes(ctx, routes)...)
 		var again <-chan time.Time
-		if waits := append(ds.syncConnected(ctx, talks), ds.syncViaMailboxes(ctx, posts)...); len(waits) > 0 {
+		if len(waits) > 0 {
 			again = time.After(slices.Min(waits))
 		}
 		select {
@@ -186,7 +190,9 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 // WantedRooms returns the person's rooms to which this device has no invite yet.
 func WantedRooms(b devicebook.Book) (rooms []ordering.RoomID) {
 	for key, e := range b {
-		if about, is := strings.CutPrefix(key, people.ChoiceRoom+"/"); is && e.Pending && e.Value == people.Chosen && len(rooms) < wire.MaxWanted {
+		about, isRoom := strings.CutPrefix(key, people.ChoiceRoom+"/")
+		wanted := isRoom && e.Pending && e.Value == people.Chosen
+		if wanted && len(rooms) < wire.MaxWanted {
 			id, _ := devicebook.ID(about)
 			rooms = append(rooms, id)
 		}
@@ -212,12 +218,15 @@ func (ds *Devices) syncConnected(ctx context.Context, talks map[ordering.DeviceK
 		if !ds.Has(d) {
 			continue
 		}
-		t, b, out := talks[d], ds.Book(), ds.unlinkedFrom()
-		news := t.session != p.Session || !maps.Equal(t.told, b) || t.out != out
-		if news {
+		t := talks[d]
+		b := ds.Book()
+		out := ds.unlinkedFrom()
+		changed := t.session != p.Session || !maps.Equal(t.told, b) || t.out != out
+		if changed {
 			t = syncState{session: p.Session, told: b, out: out}
 		}
-		if news || t.pause > 0 && !time.Now().Before(t.again) {
+		retryDue := t.pause > 0 && !time.Now().Before(t.again)
+		if changed || retryDue {
 			t.pause = max(minRetryDelay, backoff.Double(t.pause, maxRetryDelay))
 			if err := ds.syncWith(ctx, d, b); err != nil {
 				ds.host.Log.Debug("could not talk with a linked device", "err", err)
@@ -300,7 +309,8 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 		if link := linkToLeave(ctx, r, d); link != "" && len(reply.Invites) < wire.MaxInvites {
 			reply.Invites = append(reply.Invites, link)
 		}
-		if r == nil || !r.View().Inside() || !removable || len(reply.Invites) == wire.MaxInvites {
+		inside := r != nil && r.View().Inside()
+		if !inside || !removable || len(reply.Invites) == wire.MaxInvites {
 			continue
 		}
 		if link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {

@@ -132,7 +132,11 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	run := verified.Run()
 	first := run.First()
 	g, err := ordering.DecodeGenesis(first.Body)
-	if err != nil || len(run.Entries) != 1 || first.Kind != ordering.KindGenesis || first.Seq != 1 || first.TS != 1 || len(first.Deps) > 0 {
+	if err != nil || len(run.Entries) != 1 {
+		return wire.DirectReply{}
+	}
+	startsHistory := first.Seq == 1 && first.TS == 1 && len(first.Deps) == 0
+	if first.Kind != ordering.KindGenesis || !startsHistory {
 		return wire.DirectReply{}
 	}
 	homes := ds.rooms.DevicesOf(g.Pair.From)
@@ -143,7 +147,9 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 		if _, own := ds.people.KeyOf(g.Pair.From); own && ds.people.Linked.Has(maker) {
 			return wire.DirectReply{Taken: ds.takeOwn(ctx, run, g, l)}
 		}
-		if r := ds.Between(g.Pair.To, g.Pair.From); r != nil && r.ID != l.Room && ds.delivered(r.View()) || ds.people.Linked.LeftElsewhere(l.Room) {
+		current := ds.Between(g.Pair.To, g.Pair.From)
+		replaced := current != nil && current.ID != l.Room && ds.delivered(current.View())
+		if replaced || ds.people.Linked.LeftElsewhere(l.Room) {
 			return wire.DirectReply{} // the mailbox may still offer an abandoned room
 		}
 		d = maker
@@ -153,7 +159,12 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	}
 	// The creating device may have been removed since.
 	wasHome := func(r *replica.Room) bool { return r.View().Authors.IsOwnDevice(maker, g.Pair.From) }
-	if homes[d] == "" || !slices.ContainsFunc(ds.rooms.All(), wasHome) || homes[self] != "" || ds.rooms.DevicesOf(g.Pair.To)[self] == "" || ds.people.Blocks.Has(g.Pair.From) {
+	fromRequester := homes[d] != "" && slices.ContainsFunc(ds.rooms.All(), wasHome)
+	if !fromRequester {
+		return wire.DirectReply{}
+	}
+	forThisDevice := homes[self] == "" && ds.rooms.DevicesOf(g.Pair.To)[self] != ""
+	if !forThisDevice || ds.people.Blocks.Has(g.Pair.From) {
 		return wire.DirectReply{}
 	}
 	l.Name = homes[d]
@@ -177,12 +188,16 @@ func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g order
 	defer ds.rooms.Entering.Unlock()
 	own := ds.Between(g.Pair.To, g.Pair.From)
 	crossed := own != nil && own.View().Room.Waiting.Reason == chat.WaitConsent // each person sent the other a request
-	if crossed && bytes.Compare(own.ID[:], l.Room[:]) < 0 || !crossed && ds.refuses(ctx, g.Pair.From) {
+	if crossed && bytes.Compare(own.ID[:], l.Room[:]) < 0 {                     // the room with the lower ID wins
+		return false
+	}
+	if !crossed && ds.refuses(ctx, g.Pair.From) {
 		return false
 	}
 	if r := ds.rooms.Room(l.Room); r != nil {
 		v := r.View()
-		if v.Room.State == chat.Failed || crossed && v.Meta.State == roomview.StateLeft && !v.Former(ds.host.Device) {
+		leftBeforeAdmission := v.Meta.State == roomview.StateLeft && !v.Former(ds.host.Device)
+		if v.Room.State == chat.Failed || (crossed && leftBeforeAdmission) {
 			return r.JoinWith(ctx, l) == nil
 		}
 		return v.Meta.State != roomview.StateLeft
@@ -217,25 +232,32 @@ func (ds *Conversations) withinLimits(d ordering.DeviceKey, trusted bool) bool {
 		if !v.Private() || v.Pair.Began {
 			continue
 		}
-		its := v.Member[d] || v.Former(d)
-		if its {
+		hasDevice := v.Member[d] || v.Former(d)
+		if hasDevice {
 			begun++
 		}
 		if v.Pair.Agreed || v.Meta.State == roomview.StateLeft {
 			continue
 		}
 		unanswered++
-		if its {
+		if hasDevice {
 			ofDevice++
 		}
 	}
-	return len(ds.rooms.All()) < registry.MaxRooms-spareRooms && begun < maxDirectsDevice && (trusted || unanswered < maxUnanswered && ofDevice < MaxUnansweredDevice)
+	if len(ds.rooms.All()) >= registry.MaxRooms-spareRooms || begun >= maxDirectsDevice {
+		return false
+	}
+	fewUnanswered := unanswered < maxUnanswered && ofDevice < MaxUnansweredDevice
+	return trusted || fewUnanswered
 }
 
 // Expects reports whether d may join r without an invite, because it belongs to the person to whom the
 // request was sent.
 func (ds *Conversations) Expects(r *replica.Room, d ordering.DeviceKey) bool {
 	v := r.View()
-	return v.Pair.Kind == chat.Direct && v.Pair.Began && !v.Pair.Blocked && !v.Former(d) &&
-		ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.DevicesOf(v.Pair.Other)[d] != ""
+	isOwnRequest := v.Pair.Kind == chat.Direct && v.Pair.Began
+	if !isOwnRequest || v.Pair.Blocked || v.Former(d) {
+		return false
+	}
+	return ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.DevicesOf(v.Pair.Other)[d] != ""
 }

@@ -79,7 +79,8 @@ func (ds *Conversations) Prepare(ctx context.Context, username string, other reg
 	homes := ds.rooms.DevicesOf(other.Key)
 	delete(homes, ds.host.Device)
 	if len(homes) == 0 {
-		return chat.Errorf(chat.CodeForbidden, "%s writes at the computer of somebody else, who could read along.", other.Name).
+		return chat.Errorf(chat.CodeForbidden, "%s writes at the computer of somebody else, who could read along.",
+			other.Name).
 			WithHint("Direct messages need a node on each side.")
 	}
 	return ds.node.JoinUser(ctx, other.Room.ID.String(), username)
@@ -91,8 +92,11 @@ func (ds *Conversations) Between(own, other ordering.PersonKey) (best *replica.R
 	for _, r := range slices.Backward(ds.rooms.All()) {
 		v := r.View()
 		open := v.Room.State == chat.Joining || v.Inside()
+		samePair := v.Pair.Own == own && v.Pair.Other == other
+		if !samePair || !open || v.Over() {
+			continue
+		}
 		switch {
-		case v.Pair.Own != own || v.Pair.Other != other || !open || v.Over():
 		case ds.delivered(v):
 			return r
 		case best == nil || bytes.Compare(r.ID[:], best.ID[:]) < 0:
@@ -121,9 +125,13 @@ func (ds *Conversations) delivered(v *roomview.View) bool {
 // Trusts reports whether requests from other are accepted automatically: the local user has verified other,
 // or has started or accepted a conversation with them before.
 func (ds *Conversations) Trusts(own, other ordering.PersonKey) bool {
-	return ds.people.IsVerified(context.Background(), other) || slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
+	if ds.people.IsVerified(context.Background(), other) {
+		return true
+	}
+	return slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
 		v := r.View()
-		return v.Pair.Own == own && v.Pair.Other == other && (v.Pair.Began || v.Authors.Joined(own))
+		samePair := v.Pair.Own == own && v.Pair.Other == other
+		return samePair && (v.Pair.Began || v.Authors.Joined(own))
 	})
 }
 

@@ -16,11 +16,16 @@ import (
 // settings of r there and abandons r.
 func (ds *Conversations) Merge(ctx context.Context, r *replica.Room) error {
 	v := r.View()
-	if !v.Private() || v.Meta.Reason != roomview.ReasonMerging && (v.Room.State != chat.Joined || ds.delivered(v)) {
+	if !v.Private() {
+		return nil
+	}
+	mergeBegun := v.Meta.Reason == roomview.ReasonMerging
+	if !mergeBegun && (v.Room.State != chat.Joined || ds.delivered(v)) {
 		return nil
 	}
 	to := ds.Between(v.Pair.Own, v.Pair.Other)
-	if to == nil || to == r || to.View().Room.State != chat.Joined || ds.rooms.Outsiders(to.View()) != nil {
+	replaced := to != nil && to != r
+	if !replaced || to.View().Room.State != chat.Joined || ds.rooms.Outsiders(to.View()) != nil {
 		return nil
 	}
 	if err := ds.copySettings(ctx, r, to); err != nil {
@@ -68,19 +73,29 @@ func (ds *Conversations) RepostAll(ctx context.Context, r, to *replica.Room) err
 }
 
 // repost reposts one line in another room, unless it is already there or was erased.
-func (ds *Conversations) repost(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
+func (ds *Conversations) repost(
+	ctx context.Context,
+	r, to *replica.Room,
+	row *storage.Row,
+	copies map[ordering.EntryID]*storage.Row,
+) error {
 	e, _, err := ds.host.Store.Entry(ctx, r.ID, row.ID)
 	if err != nil {
 		return err
 	}
 	key, own := ds.people.KeyOf(row.ClientKey)
 	p, _ := r.Keyring().Read(e) // nil if it was erased
-	if !own || p == nil || row.Line.Empty() && (p.Text != "" || p.File != nil) {
+	if !own || p == nil {
+		return nil
+	}
+	hadContent := p.Text != "" || p.File != nil
+	if hadContent && row.Line.Empty() {
 		return nil
 	}
 	var about *storage.Row
 	if p.ReplyTo != nil {
-		about, p.ReplyTo = copies[*p.ReplyTo], nil
+		about = copies[*p.ReplyTo]
+		p.ReplyTo = nil
 	}
 	if about != nil {
 		p.ReplyTo = &about.ID
@@ -101,7 +116,12 @@ func (ds *Conversations) repost(ctx context.Context, r, to *replica.Room, row *s
 
 // copyTo copies one line to another room and records the copy in copies. The copy of a hidden line is hidden
 // too.
-func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
+func (ds *Conversations) copyTo(
+	ctx context.Context,
+	r, to *replica.Room,
+	row *storage.Row,
+	copies map[ordering.EntryID]*storage.Row,
+) error {
 	failed := ds.repost(ctx, r, to, row, copies)
 	if !row.Kind.Said() && failed == nil {
 		return nil
@@ -135,7 +155,8 @@ func (ds *Conversations) DropIfReplaced(ctx context.Context, r *replica.Room) bo
 	v := r.View()
 	replaces := func(other *replica.Room) bool {
 		o := other.View()
-		return o.Pair.Own == v.Pair.Own && o.Pair.Other == v.Pair.Other && o.Room.State == chat.Joined && !o.Over()
+		samePair := o.Pair.Own == v.Pair.Own && o.Pair.Other == v.Pair.Other
+		return samePair && o.Room.State == chat.Joined && !o.Over()
 	}
 	if !v.Private() || !slices.ContainsFunc(ds.rooms.All(), replaces) {
 		return false

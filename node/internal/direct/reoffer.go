@@ -33,7 +33,11 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 }
 
 // takeBack starts joining a room that this device created, if it comes from the person who was asked.
-func (ds *Conversations) takeBack(ctx context.Context, from ordering.DeviceKey, genesis ordering.Run, g ordering.Genesis,
+func (ds *Conversations) takeBack(
+	ctx context.Context,
+	from ordering.DeviceKey,
+	genesis ordering.Run,
+	g ordering.Genesis,
 	l invite.Link,
 ) bool {
 	l.Name = ds.rooms.DevicesOf(g.Pair.To)[from]

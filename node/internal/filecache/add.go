@@ -77,7 +77,9 @@ type addedFile struct {
 
 func (f *addedFile) add(ctx context.Context, r io.Reader) error {
 	id, key, size, err := f.store.Add(wholeReader{ctx, r})
-	f.ID, f.Key, f.Size = ordering.Hash(id), key, uint64(size)
+	f.ID = ordering.Hash(id)
+	f.Key = key
+	f.Size = uint64(size)
 	return err
 }
 

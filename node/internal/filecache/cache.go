@@ -128,24 +128,29 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 // such downloads from filling the disk.
 func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *ordering.File) {
 	v := r.View()
-	if f == nil || v.Pair.Kind == chat.Direct && !v.Pair.Agreed { // no downloads before the conversation is accepted
+	awaitsConsent := v.Pair.Kind == chat.Direct && !v.Pair.Agreed
+	if f == nil || awaitsConsent {
 		return
 	}
 	if owner, _ := v.Authors.Owner(author); c.people.Blocks.Has(owner.Person) {
 		return
 	}
 	below := cmp.Or(v.Room.Settings.FetchBelow, chat.DefaultFetchBelow)
-	if id := files.ID(f.ID); below < 0 || f.Size >= uint64(below) || c.Store.Has(id) || c.Store.Declined(id) {
+	if below < 0 || f.Size >= uint64(below) {
+		return
+	}
+	if id := files.ID(f.ID); c.Store.Has(id) || c.Store.Declined(id) {
 		return
 	}
 	c.mu.Lock()
 	if time.Since(c.today) > host.Day {
-		c.today, c.autoFetched = time.Now(), make(map[ordering.DeviceKey]uint64)
+		c.today = time.Now()
+		c.autoFetched = make(map[ordering.DeviceKey]uint64)
 	}
 	c.autoFetched[author] += f.Size
-	much := c.autoFetched[author] > autoFetchQuota
+	overQuota := c.autoFetched[author] > autoFetchQuota
 	c.mu.Unlock()
-	if !much {
+	if !overQuota {
 		c.Fetch(r, author, f)
 	}
 }

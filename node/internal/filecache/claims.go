@@ -22,7 +22,8 @@ func (cl claim) open() bool { return !cl.failed }
 // add records a claim, replacing any earlier one by the same author in the same room. The caller must hold
 // Cache.mu.
 func (x *Fetch) add(cl claim) {
-	if i := slices.IndexFunc(x.claims, func(o claim) bool { return o.room.ID == cl.room.ID && o.author == cl.author }); i >= 0 {
+	sameSource := func(o claim) bool { return o.room.ID == cl.room.ID && o.author == cl.author }
+	if i := slices.IndexFunc(x.claims, sameSource); i >= 0 {
 		x.claims[i] = cl
 		return
 	}

@@ -105,7 +105,8 @@ func (c *Cache) applyLimits(ctx context.Context, grace time.Duration) (chat.Clea
 		}
 		for _, f := range kept {
 			if _, seen := own[f.id]; !seen {
-				all, total = append(all, f), total+f.size
+				all = append(all, f)
+				total += f.size
 			}
 			own[f.id] = own[f.id] || f.message.Origin.Device == c.host.Device
 		}
@@ -114,12 +115,18 @@ func (c *Cache) applyLimits(ctx context.Context, grace time.Duration) (chat.Clea
 	s := sweep{Cache: c}
 	for _, f := range all {
 		unused := time.Since(f.used)
-		over := l.Days > 0 && int(unused/host.Day) >= l.Days || l.Bytes > 0 && total-s.Bytes > l.Bytes
-		if over && unused >= grace && !own[f.id] && err == nil {
-			err = s.clear(ctx, f)
+		if unused < grace || own[f.id] {
+			continue
+		}
+		tooOld := l.Days > 0 && int(unused/host.Day) >= l.Days
+		overQuota := l.Bytes > 0 && total-s.Bytes > l.Bytes
+		if tooOld || overQuota {
+			if err := s.clear(ctx, f); err != nil {
+				return s.Cleared, err
+			}
 		}
 	}
-	return s.Cleared, err
+	return s.Cleared, nil
 }
 
 // sweep holds the state of one eviction pass.
@@ -148,7 +155,8 @@ func (s *sweep) clear(ctx context.Context, f keptFile) error {
 			return r.View().Member[d] && s.hasWhole(ctx, r, d, f.id)
 		})
 	}
-	if !s.force && (lacks(f.room) || slices.ContainsFunc(s.sent[f.id], func(r *replica.Room) bool { return r != f.room && lacks(r) })) {
+	otherLacks := func(r *replica.Room) bool { return r != f.room && lacks(r) }
+	if !s.force && (lacks(f.room) || slices.ContainsFunc(s.sent[f.id], otherLacks)) {
 		s.Kept++
 		return ctx.Err()
 	}
@@ -171,7 +179,8 @@ func (s *sweep) findSent(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			if id, by := files.ID(row.Line.File.ID), row.ID.Origin.Device; by == s.host.Device || s.people.Linked.Has(by) {
+			id := files.ID(row.Line.File.ID)
+			if by := row.ID.Origin.Device; by == s.host.Device || s.people.Linked.Has(by) {
 				s.sent[id] = append(s.sent[id], r)
 			}
 		}

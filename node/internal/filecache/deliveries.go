@@ -88,13 +88,15 @@ func (ds *Deliveries) sentFileOf(id ordering.EntryID, wallMS int64, f *ordering.
 	if by := id.Origin.Device; f == nil || by != ds.host.Device && !ds.linked.Has(by) {
 		return sentFile{}, false
 	}
-	written, since := entrytext.WrittenAt(wallMS), ds.since()
+	written := entrytext.WrittenAt(wallMS)
+	since := ds.since()
 	if f.Size >= chat.DefaultFetchBelow {
 		since = since.Add(-DeliveryPeriod)
 	}
 	var shown chat.File
 	showVoice(&shown, f)
-	return sentFile{entry: id, id: files.ID(f.ID), name: f.Name, voice: shown.Duration, written: written}, !written.Before(since)
+	sent := sentFile{entry: id, id: files.ID(f.ID), name: f.Name, voice: shown.Duration, written: written}
+	return sent, !written.Before(since)
 }
 
 // Delivery describes who has a complete copy of a file.
@@ -124,7 +126,9 @@ func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFi
 	to := Delivery{Holders: ds.holders.of(ctx, f.id)}
 	var persons []ordering.DeviceKey
 	for _, d := range to.Holders {
-		if first := v.FirstOf(d); v.Member[d] && first != v.FirstOf(ds.host.Device) && !slices.Contains(persons, first) {
+		first := v.FirstOf(d)
+		isOtherPerson := v.Member[d] && first != v.FirstOf(ds.host.Device)
+		if isOtherPerson && !slices.Contains(persons, first) {
 			persons = append(persons, first)
 		}
 		to.Former = to.Former || v.Former(d) && !ds.linked.Has(d)
@@ -135,7 +139,11 @@ func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFi
 	for _, b := range v.Mailboxes {
 		answer, answered := ds.mailed.Load([2][32]byte{v.Meta.ID, b.Device})
 		whole, _ := answer.(map[files.ID]bool)
-		to.Mailed = to.Mailed || !b.Former && (whole[f.id] || !(answered && offered) && slices.Contains(to.Holders, b.Device))
+		overridden := answered && offered
+		onRecord := !overridden && slices.Contains(to.Holders, b.Device)
+		if !b.Former && (whole[f.id] || onRecord) {
+			to.Mailed = true
+		}
 	}
 	to.People = len(persons)
 	to.Fetched = to.Fetched || to.People > 0 || to.Mailed
@@ -144,7 +152,10 @@ func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFi
 
 // undelivered returns the recent files that the members of a room can get only while this node is online.
 func (ds *Deliveries) undelivered(ctx context.Context, v *roomview.View) (list []sentFile) {
-	if reason := v.Room.Waiting.Reason; !v.Inside() || v.Room.Members <= 1 && v.Room.Kind != chat.Direct || reason == chat.WaitOver || reason == chat.WaitBlocked {
+	alone := v.Room.Members <= 1 && v.Room.Kind != chat.Direct
+	reason := v.Room.Waiting.Reason
+	closed := reason == chat.WaitOver || reason == chat.WaitBlocked
+	if !v.Inside() || alone || closed {
 		return nil
 	}
 	for _, f := range ds.sentIn(v.Meta.ID) {
@@ -191,7 +202,12 @@ func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all
 
 // NoteMailed records the set of a room's files that are complete at a mailbox. The caller must not modify the
 // set afterwards.
-func (ds *Deliveries) NoteMailed(ctx context.Context, room ordering.RoomID, mailbox ordering.DeviceKey, whole map[files.ID]bool) {
+func (ds *Deliveries) NoteMailed(
+	ctx context.Context,
+	room ordering.RoomID,
+	mailbox ordering.DeviceKey,
+	whole map[files.ID]bool,
+) {
 	for _, f := range ds.sentIn(room) {
 		if whole[f.id] {
 			ds.confirm(ctx, f.id, mailbox)

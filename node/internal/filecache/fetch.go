@@ -29,7 +29,8 @@ const (
 	spareDisk          = 32 << 20 // bytes of disk space reserved for messages
 )
 
-var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.").WithHint("Free some space, and ask for the file again.")
+var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.").
+	WithHint("Free some space, and ask for the file again.")
 
 // Fetch is the download of one file.
 type Fetch struct {
@@ -140,7 +141,8 @@ func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
 	case errors.Is(err, errNoSpace) || storage.IsFull(err):
 		return chat.FileDiskFull, errNoSpace
 	case errors.Is(err, files.ErrSize) || errors.Is(err, files.ErrTooLarge):
-		return chat.FileInvalid, chat.Errorf(chat.CodeNotFound, "The file is not what its message says.").WithHint("Ask its sender to send it again.")
+		return chat.FileInvalid, chat.Errorf(chat.CodeNotFound, "The file is not what its message says.").
+			WithHint("Ask its sender to send it again.")
 	}
 	return chat.FileDisk, chat.Errorf(chat.CodeDisk, "The disk does not take the file.").WithCause(err).
 		WithHint("Look at the disk and the permissions of %s.", c.host.Dir)

@@ -21,10 +21,17 @@ const (
 )
 
 // hasWhole asks a peer whether it has all of a file.
-func hasWhole(ctx context.Context, h *host.Host, room ordering.RoomID, d ordering.DeviceKey, id files.ID) (has bool, err error) {
+func hasWhole(
+	ctx context.Context,
+	h *host.Host,
+	room ordering.RoomID,
+	d ordering.DeviceKey,
+	id files.ID,
+) (has bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, copyWait+election.ReplyLag(h.Net.TimeoutRTT(d)))
 	defer cancel()
-	err = h.Net.File(ctx, d, wire.FileRequest{Room: room, File: ordering.Hash(id), First: wire.IfWhole}, func(_ int, hashes []byte) error {
+	req := wire.FileRequest{Room: room, File: ordering.Hash(id), First: wire.IfWhole}
+	err = h.Net.File(ctx, d, req, func(_ int, hashes []byte) error {
 		has = files.IDOf(hashes) == id
 		return nil
 	})
@@ -112,7 +119,8 @@ func (p *prober) earliest(d ordering.DeviceKey, q *probeQueue) (f roomFile, firs
 	defer p.mu.Unlock()
 	for key, x := range q.probes {
 		if !ok || x.due.Before(first.due) {
-			f, first, ok = key, x, true
+			f, first = key, x
+			ok = true
 		}
 	}
 	if !ok {

@@ -84,7 +84,8 @@ func (p *pull) reportProgress(ctx context.Context) (stop func()) {
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		told, moved := p.x.received.Load(), false
+		reported := p.x.received.Load()
+		wasActive := false
 		for over := false; !over; {
 			select {
 			case <-time.After(progressInterval):
@@ -92,8 +93,11 @@ func (p *pull) reportProgress(ctx context.Context) (stop func()) {
 				over = true
 			}
 			p.count()
-			if here, moves := p.x.received.Load(), p.x.flow.active(); here != told || moves != moved {
-				told, moved = here, moves
+			received := p.x.received.Load()
+			active := p.x.flow.active()
+			if received != reported || active != wasActive {
+				reported = received
+				wasActive = active
 				p.notifyRooms(p.x)
 			}
 		}

@@ -109,7 +109,8 @@ func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
 
 // hashes requests the piece hashes from member d, and reports whether d has any part of the file.
 func (p *pull) hashes(ctx context.Context, d ordering.DeviceKey) (has bool, err error) {
-	err = p.host.Net.File(ctx, d, wire.FileRequest{Room: p.room.ID, File: ordering.Hash(p.x.id)}, func(_ int, data []byte) error {
+	req := wire.FileRequest{Room: p.room.ID, File: ordering.Hash(p.x.id)}
+	err = p.host.Net.File(ctx, d, req, func(_ int, data []byte) error {
 		has = true
 		return p.check(p.setHashes(data))
 	})
@@ -135,7 +136,11 @@ func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 	for others := range fileSources {
 		for k := range n {
 			first = (at + k) % n
-			for i := first; i < n && count < most && p.f.Lacks(i) && !tried[i] && p.asked[i] == others; i++ {
+			for i := first; i < n && count < most; i++ {
+				eligible := p.f.Lacks(i) && !tried[i] && p.asked[i] == others
+				if !eligible {
+					break
+				}
 				p.asked[i]++
 				tried[i] = true
 				count++

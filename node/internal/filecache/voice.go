@@ -45,5 +45,7 @@ func showVoice(shown *chat.File, f *ordering.File) {
 // MayLackDetails reports whether f could be a picture or a voice message that an older version stored without its
 // metadata.
 func MayLackDetails(f *ordering.File) bool {
-	return IsPicture(f) && f.Picture == ordering.Picture{} || f.Type == audio.MediaType && f.Voice == ordering.Voice{}
+	barePicture := IsPicture(f) && f.Picture == ordering.Picture{}
+	bareVoice := f.Type == audio.MediaType && f.Voice == ordering.Voice{}
+	return barePicture || bareVoice
 }

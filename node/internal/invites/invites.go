@@ -86,7 +86,11 @@ func (r Manager) Invite(ctx context.Context, o chat.InviteOptions) (string, erro
 
 // OpenInvite returns an invite with the requested limits. It reuses an unlimited-use invite that has most of
 // its lifetime left and is not listed in not. Otherwise it writes a new invite to the room.
-func (r Manager) OpenInvite(ctx context.Context, o chat.InviteOptions, not []ordering.InviteKey) (i ordering.Invite, secret Secret, err error) {
+func (r Manager) OpenInvite(
+	ctx context.Context,
+	o chat.InviteOptions,
+	not []ordering.InviteKey,
+) (i ordering.Invite, secret Secret, err error) {
 	if err := r.View().MayInvite(); err != nil {
 		return i, secret, err
 	}
@@ -94,9 +98,12 @@ func (r Manager) OpenInvite(ctx context.Context, o chat.InviteOptions, not []ord
 	if err != nil {
 		return i, secret, err
 	}
-	for _, i := range slices.Backward(standing) {
-		if known, own := secrets[i.Key]; own && i.Uses == 0 && o.Uses == 0 && r.lasts(i, o.Expires) && !slices.Contains(not, i.Key) {
-			return i.Invite, known, nil
+	for _, open := range slices.Backward(standing) {
+		known, own := secrets[open.Key]
+		unlimited := open.Uses == 0 && o.Uses == 0
+		reusable := own && unlimited && r.lasts(open, o.Expires)
+		if reusable && !slices.Contains(not, open.Key) {
+			return open.Invite, known, nil
 		}
 	}
 	rand.Read(secret[:])
@@ -171,8 +178,9 @@ func (r Manager) Inviters() []invite.Peer {
 			continue
 		}
 		at := invite.Peer{Device: b.Device, Addrs: b.Addrs}
-		if now := host.InviteAddrs(r.Host.Net.AddrsOf(b.Device)); len(now) > 0 && slices.Contains(v.Connected, b.Device) {
-			at.Addrs = now // the mailbox may have moved since the decision that names it
+		current := host.InviteAddrs(r.Host.Net.AddrsOf(b.Device))
+		if len(current) > 0 && slices.Contains(v.Connected, b.Device) {
+			at.Addrs = current // the mailbox may have moved since the decision that names it
 		}
 		boxes = append(boxes, at)
 	}
