@@ -17,15 +17,19 @@ import (
 // memberCalled resolves name to one member (see chat.MembersCalled) and checks that this device may
 // administer it. about describes the action for error messages, as in "remove others". It also returns the
 // affected devices: all of that person's, unless name is a node id or names an additional linked device.
-func (n *Node) memberCalled(ctx context.Context, r *replica.Room, name, about string) (m chat.Member, d []ordering.DeviceKey, err error) {
+func (n *Node) memberCalled(
+	ctx context.Context,
+	r *replica.Room,
+	name, about string,
+) (m chat.Member, d []ordering.DeviceKey, err error) {
 	v := r.View()
 	members, err := n.Members(ctx, r.ID.String())
 	if err != nil {
 		return m, d, err
 	}
 	found := chat.ByPerson(chat.MembersCalled(members, name))
-	all := len(found) == 1 && found[0].LinkedTo == "" && (name != found[0].Name || name == found[0].Title)
-	if all {
+	wholePerson := len(found) == 1 && namesPerson(name, &found[0])
+	if wholePerson {
 		members = chat.ByPerson(members)
 		found = chat.MembersCalled(members, found[0].PeerID)
 	}
@@ -35,10 +39,12 @@ func (n *Node) memberCalled(ctx context.Context, r *replica.Room, name, about st
 		for _, m := range found {
 			nodes = append(nodes, m.Name)
 		}
-		return m, d, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d members of %s: %s.", name, len(found), v.Meta.Name, strings.Join(nodes, ", ")).
+		return m, d, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d members of %s: %s.",
+			name, len(found), v.Meta.Name, strings.Join(nodes, ", ")).
 			WithHint("Name one by its node id or its peer id: `tertulia members --json`.")
 	case len(found) == 0:
-		return m, d, chat.Errorf(chat.CodeNotFound, "%s has no member %q.", v.Meta.Name, name).WithHint("`tertulia members` lists them.")
+		return m, d, chat.Errorf(chat.CodeNotFound, "%s has no member %q.", v.Meta.Name, name).
+			WithHint("`tertulia members` lists them.")
 	}
 	if err := v.RequireAdmin(about); err != nil {
 		return m, d, err
@@ -46,17 +52,27 @@ func (n *Node) memberCalled(ctx context.Context, r *replica.Room, name, about st
 	m = found[0]
 	self := members[slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })]
 	if !m.Self && !self.Outranks(&m) {
-		err := chat.Errorf(chat.CodeForbidden, "%s has been an administrator for longer than you, and keeps that right.", m.Title)
-		if elders := v.Admins()[:max(0, slices.Index(v.Admins(), m.Title))]; len(elders) > 0 {
+		err := chat.Errorf(chat.CodeForbidden, "%s has been an administrator for longer than you, and keeps that right.",
+			m.Title)
+		admins := v.Admins()
+		seniority := max(0, slices.Index(admins, m.Title))
+		if elders := admins[:seniority]; len(elders) > 0 {
 			return m, d, err.WithHint("Ask %s.", strings.Join(elders, " or "))
 		}
 		return m, d, err.WithHint("Nobody can take it from the person that made the room.")
 	}
-	device := v.Members[slices.IndexFunc(v.Members, func(x dag.Member) bool { return p2p.PeerIDOf(x.Device) == m.PeerID })].Device
-	if all {
+	at := slices.IndexFunc(v.Members, func(x dag.Member) bool { return p2p.PeerIDOf(x.Device) == m.PeerID })
+	device := v.Members[at].Device
+	if wholePerson {
 		return m, v.DevicesWith(device), nil
 	}
 	return m, []ordering.DeviceKey{device}, nil
+}
+
+// namesPerson reports whether name, which matches m, stands for all devices of m's person and not for m alone.
+func namesPerson(name string, m *chat.Member) bool {
+	isNodeID := name == m.Name && name != m.Title
+	return m.LinkedTo == "" && !isNodeID
 }
 
 // PromoteMember makes a member an administrator, who may do all that the creator of the room may.
@@ -175,15 +191,19 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 	if err := r.View().RequireAdmin("switch its order"); err != nil {
 		return err
 	}
-	if v := r.View(); mode == ordering.Lamport && slices.ContainsFunc(v.Settlers, v.IsMailbox) { // a voting mailbox requires leader mode (M4)
-		return chat.Errorf(chat.CodeConflict, "While a mailbox settles the order of %s, the room has a leader, and this switch has no effect.", v.Meta.Name).
+	// A voting mailbox requires leader mode (M4).
+	if v := r.View(); mode == ordering.Lamport && slices.ContainsFunc(v.Settlers, v.IsMailbox) {
+		return chat.Errorf(chat.CodeConflict,
+			"While a mailbox settles the order of %s, the room has a leader, and this switch has no effect.",
+			v.Meta.Name).
 			WithHint("Take the votes back from the mailbox first.")
 	}
 	has, err := r.HasOrder(ctx, mode)
 	if err != nil || has {
 		return err
 	}
-	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Reorder, Mode: mode}, ordering.LineSwitch, ordering.Switch{Mode: mode}.Encode())
+	decision := ordering.Decision{Deed: ordering.Reorder, Mode: mode}
+	s, err := r.AdminEntry(ctx, decision, ordering.LineSwitch, ordering.Switch{Mode: mode}.Encode())
 	if err != nil {
 		return err
 	}
@@ -205,7 +225,8 @@ func (n *Node) RenameRoom(ctx context.Context, ref, name string) error {
 	if err := v.RequireAdmin("rename it"); err != nil || v.Meta.Name == name {
 		return err
 	}
-	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Rename, Name: name}, ordering.LineTitle, ordering.Title{Name: name}.Encode())
+	decision := ordering.Decision{Deed: ordering.Rename, Name: name}
+	s, err := r.AdminEntry(ctx, decision, ordering.LineTitle, ordering.Title{Name: name}.Encode())
 	if err != nil {
 		return err
 	}

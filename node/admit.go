@@ -17,7 +17,7 @@ import (
 func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.JoinRequest) wire.JoinReply {
 	r := n.rooms.Room(req.Room)
 	name, err := naming.Clean("The node id", req.Name)
-	if r == nil || r.View().Meta.State != string(chat.Joined) || !r.View().Self && !n.host.Mailbox {
+	if r == nil || !n.answersJoins(r) {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
 	if req.Declined {
@@ -30,11 +30,16 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if req.Look && !r.View().Member[req.Origin.Device] {
 		return wire.JoinReply{Refused: wire.RefusedDeclined}
 	}
-	asked, passedOn := n.host.Device, d != req.Origin.Device
+	asked := n.host.Device
+	passedOn := d != req.Origin.Device
 	if passedOn {
 		asked = d
 	}
-	if err != nil || passedOn && !r.View().Keeps(d) || !ed25519.Verify(req.Invite[:], replica.JoinProof(req, asked), req.Proof[:]) {
+	passedOnByStranger := passedOn && !r.View().Keeps(d)
+	if err != nil || passedOnByStranger {
+		return wire.JoinReply{Refused: wire.RefusedUnknownInvite}
+	}
+	if !ed25519.Verify(req.Invite[:], replica.JoinProof(req, asked), req.Proof[:]) {
 		return wire.JoinReply{Refused: wire.RefusedUnknownInvite}
 	}
 	shown := req.Invite // may be a nearby offer, which is replaced below
@@ -60,4 +65,10 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 		}
 	}
 	return reply
+}
+
+// answersJoins reports whether this node has joined r, as a member or as a mailbox.
+func (n handler) answersJoins(r *replica.Room) bool {
+	v := r.View()
+	return v.Meta.State == string(chat.Joined) && (v.Self || n.host.Mailbox)
 }

@@ -29,9 +29,11 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 		if v := r.View(); v.Private() {
 			return granted, "", roomview.OnlyInGroups(v, "let a program post there")
 		}
-		o.Room, o.Owner = r.ID.String(), false
+		o.Room = r.ID.String()
+		o.Owner = false
 	default:
-		return granted, "", chat.Errorf(chat.CodeInvalid, "There is no kind of link or token %q.", o.Kind).WithHint("It is client or hook.")
+		return granted, "", chat.Errorf(chat.CodeInvalid, "There is no kind of link or token %q.", o.Kind).
+			WithHint("It is client or hook.")
 	}
 	granted, secret, err = n.grants.AddGrant(ctx, o)
 	if err != nil || o.Kind == chat.GrantHook {
@@ -52,7 +54,10 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 func (n *Node) Guests() net.Listener { return n.guests }
 
 // AdmitClient authenticates a remote client. On success, it returns a function that serves the connection.
-func (n handler) AdmitClient(ctx context.Context, req wire.AttachRequest) (reply wire.AttachReply, serve func(net.Conn)) {
+func (n handler) AdmitClient(
+	ctx context.Context,
+	req wire.AttachRequest,
+) (reply wire.AttachReply, serve func(net.Conn)) {
 	granted, ended, err := n.UseGrant(ctx, chat.GrantClient, req.Secret)
 	if err != nil {
 		reply.Refused = wire.RefusedLink

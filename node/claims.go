@@ -24,7 +24,12 @@ func (n *Node) IsMerged(ctx context.Context, roomID string, pass chat.Pass) bool
 
 // Claim blocks until the browser of pass may continue as the phone user called pass.Name, or as the person that it was
 // merged into. It calls waiting with each new status. The caller must have checked pass with Door.
-func (n *Node) Claim(ctx context.Context, roomID string, pass chat.Pass, waiting func(chat.ClaimStatus)) (chat.PhoneIdentity, error) {
+func (n *Node) Claim(
+	ctx context.Context,
+	roomID string,
+	pass chat.Pass,
+	waiting func(chat.ClaimStatus),
+) (chat.PhoneIdentity, error) {
 	return n.phones.Claim(ctx, roomID, pass, waiting)
 }
 

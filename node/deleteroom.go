@@ -39,7 +39,9 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 		return nil, err
 	}
 	if v := r.View(); v.StillNeeded() && !force {
-		return nil, chat.Errorf(chat.CodeConflict, "This node left %s before others had taken over. They may still need its last messages, or its vote.", v.Meta.Name).
+		return nil, chat.Errorf(chat.CodeConflict,
+			"This node left %s before others had taken over. They may still need its last messages, or its vote.",
+			v.Meta.Name).
 			WithHint("To delete it all the same: tertulia rooms delete %.12s --force", r.ID.String())
 	}
 	return r, n.endRoom(ctx, r)

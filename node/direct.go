@@ -61,13 +61,17 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 	}
 	v := r.View()
 	own, ok := n.people.ProfileOf(v.Pair.Own)
+	refusesTooLate := v.Pair.Agreed && !accept
 	switch {
-	case !ok || v.Pair.Kind != chat.Direct || v.Pair.Agreed && !accept:
-		return chat.Errorf(chat.CodeNotFound, "%s is no request that waits for an answer.", v.Meta.Name).WithHint("`tertulia rooms` shows those that do.")
+	case !ok || v.Pair.Kind != chat.Direct || refusesTooLate:
+		return chat.Errorf(chat.CodeNotFound, "%s is no request that waits for an answer.", v.Meta.Name).
+			WithHint("`tertulia rooms` shows those that do.")
 	case v.Pair.Agreed:
 		return nil
 	case accept:
-		if err := r.WriteAndWait(ctx, r.StampedEntry(own.Key, ordering.LineJoined, r.JoinedID(ctx, own.Name), ordering.Payload{Name: own.Name})); err != nil {
+		id := r.JoinedID(ctx, own.Name)
+		joined := r.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name})
+		if err := r.WriteAndWait(ctx, joined); err != nil {
 			return err
 		}
 		return r.Refresh(ctx) // so that the caller's next read sees the change

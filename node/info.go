@@ -122,7 +122,8 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 // MarkedUnread.
 func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error {
 	find := n.rooms.FindOpen
-	if host.PhoneOf(ctx) == nil && s == (chat.RoomSettings{Pinned: s.Pinned, Archived: s.Archived, MarkedUnread: s.MarkedUnread}) {
+	archiveSettings := chat.RoomSettings{Pinned: s.Pinned, Archived: s.Archived, MarkedUnread: s.MarkedUnread}
+	if host.PhoneOf(ctx) == nil && s == archiveSettings {
 		find = n.rooms.Find
 	}
 	r, err := find(ctx, ref)
@@ -135,7 +136,8 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	switch s.Notify {
 	case chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone:
 	default:
-		return chat.Errorf(chat.CodeInvalid, "There is no way to notify called %q.", s.Notify).WithHint("It is mentions, none, or nothing for all.")
+		return chat.Errorf(chat.CodeInvalid, "There is no way to notify called %q.", s.Notify).
+			WithHint("It is mentions, none, or nothing for all.")
 	}
 	if s.KeepDays < 0 {
 		return chat.Errorf(chat.CodeInvalid, "Texts are kept for a number of days, or 0 for ever.")

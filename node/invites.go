@@ -23,7 +23,8 @@ func (n *Node) Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 		return "", r.WhyClosed(ctx)
 	}
 	if o.Uses < 0 || o.Uses > 1<<31-1 {
-		return "", chat.Errorf(chat.CodeInvalid, "An invite's number of uses is above zero.").WithHint("Leave it out for any number.")
+		return "", chat.Errorf(chat.CodeInvalid, "An invite's number of uses is above zero.").
+			WithHint("Leave it out for any number.")
 	}
 	if o.Expires == 0 {
 		o.Expires = chat.InviteLife
@@ -79,9 +80,11 @@ func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 	at := slices.IndexFunc(standing, func(i dag.Invite) bool { return invites.ID(i.Key) == id })
 	switch {
 	case at < 0:
-		return chat.Errorf(chat.CodeNotFound, "%s has no invite %q.", v.Meta.Name, id).WithHint("`tertulia invite list` lists those that are open.")
+		return chat.Errorf(chat.CodeNotFound, "%s has no invite %q.", v.Meta.Name, id).
+			WithHint("`tertulia invite list` lists those that are open.")
 	case !v.MayRevoke(standing[at]):
-		return chat.Errorf(chat.CodeForbidden, "Only the member that made this invite, or an administrator of %s, can revoke it.", v.Meta.Name).
+		return chat.Errorf(chat.CodeForbidden,
+			"Only the member that made this invite, or an administrator of %s, can revoke it.", v.Meta.Name).
 			WithHint("It was made by %s.", v.Titles[standing[at].By])
 	}
 	key := standing[at].Key

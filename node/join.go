@@ -67,7 +67,8 @@ func (n *Node) createFromGenesis(ctx context.Context, g ordering.Genesis) (chat.
 // open persists a new room, registers it and starts it.
 func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 	if len(n.rooms.All()) >= registry.MaxRooms && !n.host.Mailbox { // a mailbox has its own limit
-		return chat.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d rooms already.", registry.MaxRooms).WithHint("Leave one and delete it first.")
+		return chat.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d rooms already.", registry.MaxRooms).
+			WithHint("Leave one and delete it first.")
 	}
 	if err := n.afterDeletion(ctx, w); err != nil {
 		return chat.Room{}, err
@@ -150,7 +151,8 @@ func (n *Node) discoverPeers(ctx context.Context) error {
 	if n.cfg.NoDHT {
 		return nil
 	}
-	wait, offered := seekOften, map[ordering.RoomID]time.Time{}
+	wait := seekOften
+	offered := map[ordering.RoomID]time.Time{} // when each room was last announced
 	for {
 		select {
 		case <-ctx.Done():
@@ -160,7 +162,10 @@ func (n *Node) discoverPeers(ctx context.Context) error {
 		wait = seekRarely
 		for _, r := range n.rooms.All() {
 			v := r.View()
-			if v.Meta.State != string(chat.Joined) || v.Private() || len(v.Members) < 2 && len(n.host.Net.Peers()) == 0 {
+			if v.Meta.State != string(chat.Joined) || v.Private() {
+				continue
+			}
+			if len(v.Members) < 2 && len(n.host.Net.Peers()) == 0 {
 				continue
 			}
 			if len(v.Connected) > 0 && (isComplete(v) || n.host.Since(offered[r.ID]) < reannounceInterval) {

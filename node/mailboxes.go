@@ -39,10 +39,12 @@ func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added cha
 		return added, err
 	}
 	all := r.View().Room.Mailboxes
-	if i := slices.IndexFunc(all, func(b chat.Mailbox) bool { return b.PeerID == p2p.PeerIDOf(l.Node.Device) }); i >= 0 {
+	peerID := p2p.PeerIDOf(l.Node.Device)
+	if i := slices.IndexFunc(all, func(b chat.Mailbox) bool { return b.PeerID == peerID }); i >= 0 {
 		return all[i], nil
 	}
-	return added, chat.Errorf(chat.CodeConflict, "%s could not be made a mailbox of %s.", l.Username, r.View().Meta.Name)
+	return added, chat.Errorf(chat.CodeConflict, "%s could not be made a mailbox of %s.",
+		l.Username, r.View().Meta.Name)
 }
 
 // Mailboxes implements chat.Mailboxes.
@@ -74,7 +76,8 @@ func (n *Node) RemoveMailbox(ctx context.Context, room, mailbox string) error {
 	}
 	d, found := mailing.Find(r, mailbox)
 	if !found {
-		return chat.Errorf(chat.CodeNotFound, "%s has no mailbox %q.", r.View().Meta.Name, mailbox).WithHint("`tertulia mailbox list` lists them.")
+		return chat.Errorf(chat.CodeNotFound, "%s has no mailbox %q.", r.View().Meta.Name, mailbox).
+			WithHint("`tertulia mailbox list` lists them.")
 	}
 	return n.mailing.Remove(ctx, r, d)
 }

@@ -11,6 +11,7 @@ import (
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -73,10 +74,11 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 func (n handler) ServeNearby(_ context.Context, d ordering.DeviceKey) (reply wire.NearbyReply) {
 	for _, r := range n.rooms.All() {
 		v := r.View()
-		if !v.Room.Settings.Nearby || !v.Room.MayInvite() || !v.Self || v.Meta.State != string(chat.Joined) || v.Member[d] || v.Expelled(d) || len(reply.Offers) == wire.MaxOffers {
+		if !isOfferedNearby(v, d) || len(reply.Offers) == wire.MaxOffers {
 			continue
 		}
-		l, err := n.offers.To(d, invite.Link{Room: r.ID, Name: v.Meta.Name, Peers: invites.Of(r).Inviters()[:1]}) // list only this node, as no other can redeem the offer
+		onlySelf := invites.Of(r).Inviters()[:1] // no other node can redeem the offer
+		l, err := n.offers.To(d, invite.Link{Room: r.ID, Name: v.Meta.Name, Peers: onlySelf})
 		if err != nil {
 			r.Log.Debug("not offered nearby", "err", err)
 			continue
@@ -85,6 +87,15 @@ func (n handler) ServeNearby(_ context.Context, d ordering.DeviceKey) (reply wir
 		reply.Offers = append(reply.Offers, wire.Offer{Room: r.ID, Name: v.Meta.Name, Invite: l.String()})
 	}
 	return reply
+}
+
+// isOfferedNearby reports whether this node may offer the room of v to the device d on the local network.
+func isOfferedNearby(v *roomview.View, d ordering.DeviceKey) bool {
+	if !v.Room.Settings.Nearby || !v.Room.MayInvite() {
+		return false
+	}
+	joined := v.Self && v.Meta.State == string(chat.Joined)
+	return joined && !v.Member[d] && !v.Expelled(d)
 }
 
 // redeemOffer converts a join request based on one of this node's nearby offers into a request signed with a

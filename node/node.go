@@ -218,7 +218,10 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		return err
 	}
 	p, err := people.Load(ctx, h)
-	rooms.Host, n.host, n.people, n.rooms = h, h, p, rooms
+	rooms.Host = h
+	n.host = h
+	n.people = p
+	n.rooms = rooms
 	n.cache = filecache.New(h, p, rooms, sealed)
 	n.history = history.New(h, p, rooms, n.cache)
 	n.eraser = erasure.New(h, rooms, n.history, n.cache)
@@ -229,7 +232,8 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		n.mailbox.DiskFits = n.cfg.diskFits
 	}
 	n.courier = mailing.NewUploader(h, rooms, n.cache, n.eraser)
-	n.mailbox.OnNews, n.cache.OnWhole = n.courier.News, n.courier.Sync
+	n.mailbox.OnNews = n.courier.News
+	n.cache.OnWhole = n.courier.Sync
 	n.eraser.OnRelease = n.courier.Sync
 	if h.Mailbox {
 		n.cache.OnWhole = n.mailbox.OnFileComplete
@@ -237,7 +241,8 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.mailing = mailing.New(h, p, rooms)
 	n.desk = mailbox.NewRequestQueue(h, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
-	n.history.Count, n.usher = n.cards.Count, cards.NewSpeakerPruner(n.cards)
+	n.history.Count = n.cards.Count
+	n.usher = cards.NewSpeakerPruner(n.cards)
 	n.cards.Online = n.onlinePeople
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
@@ -310,7 +315,8 @@ func (n *Node) load(ctx context.Context) error {
 		}
 	}
 	if n.cfg.Relay && len(metas) > 0 {
-		return chat.Errorf(chat.CodeInvalid, "A relay is in no room, and this data directory has rooms.").WithHint("Name another directory with --data.")
+		return chat.Errorf(chat.CodeInvalid, "A relay is in no room, and this data directory has rooms.").
+			WithHint("Name another directory with --data.")
 	}
 	if err := n.mailbox.Load(ctx); err != nil {
 		return err

@@ -121,7 +121,11 @@ func (n *Node) RevokeGrant(ctx context.Context, id string) error {
 
 // UseGrant returns the access grant for secret. The context ended is cancelled when the grant is revoked or
 // expires; the caller must then end the access.
-func (n *Node) UseGrant(ctx context.Context, kind chat.GrantKind, secret string) (granted chat.Grant, ended context.Context, err error) {
+func (n *Node) UseGrant(
+	ctx context.Context,
+	kind chat.GrantKind,
+	secret string,
+) (granted chat.Grant, ended context.Context, err error) {
 	return n.grants.UseGrant(ctx, kind, secret)
 }
 

@@ -301,14 +301,24 @@ func (n handler) Message(d ordering.DeviceKey, id ordering.RoomID, m ordering.Me
 	}
 }
 
-func (n handler) ServeFetch(ctx context.Context, d ordering.DeviceKey, req wire.FetchRequest, send func(ordering.Run) error) (more bool, err error) {
+func (n handler) ServeFetch(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	req wire.FetchRequest,
+	send func(ordering.Run) error,
+) (more bool, err error) {
 	if r := n.roomFor(d, req.Room); r != nil {
 		return r.ServeFetch(ctx, d, req, send)
 	}
 	return false, nil
 }
 
-func (n handler) ServeFinals(ctx context.Context, d ordering.DeviceKey, req wire.FinalsRequest, send func(first uint64, part []ordering.Listed) error) error {
+func (n handler) ServeFinals(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	req wire.FinalsRequest,
+	send func(first uint64, part []ordering.Listed) error,
+) error {
 	if r := n.roomFor(d, req.Room); r != nil {
 		return r.ServeFinals(ctx, d, req, send)
 	}
@@ -322,7 +332,12 @@ func (n handler) ServeKeys(_ context.Context, d ordering.DeviceKey, req wire.Key
 	return wire.KeysReply{}
 }
 
-func (n handler) ServeFile(_ context.Context, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
+func (n handler) ServeFile(
+	_ context.Context,
+	d ordering.DeviceKey,
+	req wire.FileRequest,
+	send func(wire.Frame) error,
+) error {
 	if r := n.roomFor(d, req.Room); r != nil {
 		return n.cache.Serve(r, d, req, send)
 	}

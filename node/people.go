@@ -56,7 +56,8 @@ func Examine(ctx context.Context, dir string, access datakey.Access) error {
 	if err != nil || x.Settings[host.SettingInstance] == nil { // no node has started here yet
 		return err
 	}
-	if _, _, err := host.ReadSeed(filepath.Join(dir, storage.DeviceKeyFile), x.Key, x.Settings[host.SettingDevice], false); err != nil {
+	keyFile := filepath.Join(dir, storage.DeviceKeyFile)
+	if _, _, err := host.ReadSeed(keyFile, x.Key, x.Settings[host.SettingDevice], false); err != nil {
 		return fmt.Errorf("%w: %w", storage.ErrKey, storage.StartError(dir, err))
 	}
 	return nil

@@ -71,7 +71,9 @@ func cannotListen(refused *p2p.ListenError, cfg *p2p.Config) error {
 		return chat.Errorf(chat.CodeUnreachable, "The node cannot listen on port %s.", port).WithCause(refused).
 			WithHint("Another program may have it. Name another with --port, or none: the node finds a free one.")
 	case p2p.CheckAddr(refused.Addr) != nil:
-		return chat.Errorf(chat.CodeInvalid, "The node cannot listen on %s: that is no address.", strconv.Quote(refused.Addr)).WithCause(refused).
+		quoted := strconv.Quote(refused.Addr)
+		return chat.Errorf(chat.CodeInvalid, "The node cannot listen on %s: that is no address.", quoted).
+			WithCause(refused).
 			WithHint("An address is written as /ip4/0.0.0.0/tcp/4001 or /ip4/0.0.0.0/udp/4001/quic-v1.")
 	}
 	return chat.Errorf(chat.CodeUnreachable, "The node cannot listen on %s.", refused.Addr).WithCause(refused).

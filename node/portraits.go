@@ -53,6 +53,7 @@ func cleanPortrait(jpeg []byte) ([]byte, error) {
 			return clean, nil
 		}
 	}
-	return nil, chat.Errorf(chat.CodeInvalid, "A profile picture is a square JPEG of at most %d pixels a side and %d bytes.", chat.MaxPortraitSide, chat.MaxPortraitBytes).
+	return nil, chat.Errorf(chat.CodeInvalid, "A profile picture is a square JPEG of at most %d pixels a side and %d bytes.",
+		chat.MaxPortraitSide, chat.MaxPortraitBytes).
 		WithHint("This makes one of any picture: tertulia picture set FILE")
 }

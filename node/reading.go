@@ -58,7 +58,8 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 		return err
 	}
 	if row.Final.Index == 0 {
-		return chat.Errorf(chat.CodeBusy, "The message is not final yet.").WithHint("Confirm it when it is: until then it may stand elsewhere.")
+		return chat.Errorf(chat.CodeBusy, "The message is not final yet.").
+			WithHint("Confirm it when it is: until then it may stand elsewhere.")
 	}
 	key, err := n.people.ClientKey(ctx, name)
 	if err != nil {

@@ -38,7 +38,8 @@ func (n *Node) recoverOrder(ctx context.Context, r *replica.Room) error {
 	case errors.Is(err, core.ErrNotCreator):
 		return cmp.Or(v.RequireCreator("go on without the others"), err)
 	case errors.Is(err, core.ErrNotLost):
-		return chat.Errorf(chat.CodeInvalid, "%s does not need this: enough members can be reached to make messages final.", v.Meta.Name)
+		return chat.Errorf(chat.CodeInvalid, "%s does not need this: enough members can be reached to make messages final.",
+			v.Meta.Name)
 	case err != nil:
 		return err
 	}
@@ -47,8 +48,10 @@ func (n *Node) recoverOrder(ctx context.Context, r *replica.Room) error {
 	for time.Now().Before(until) {
 		done, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
 			o := c.Order()
-			votersAreBack := o.Leader != n.host.Opened && slices.Contains(o.Voters, o.Leader) && c.Graph().IsMember(o.Leader.Device)
-			return (o.Leading || votersAreBack) && !o.Split && len(o.Lost) == 0
+			otherVoterLeads := o.Leader != n.host.Opened && slices.Contains(o.Voters, o.Leader)
+			votersAreBack := otherVoterLeads && c.Graph().IsMember(o.Leader.Device)
+			hasLeader := o.Leading || votersAreBack
+			return hasLeader && !o.Split && len(o.Lost) == 0
 		})
 		if err != nil || done {
 			return err
@@ -59,7 +62,8 @@ func (n *Node) recoverOrder(ctx context.Context, r *replica.Room) error {
 			return ctx.Err()
 		}
 	}
-	return chat.Errorf(chat.CodeBusy, "%s still fetches what other members have.", v.Meta.Name).WithHint("Try again in a minute.")
+	return chat.Errorf(chat.CodeBusy, "%s still fetches what other members have.", v.Meta.Name).
+		WithHint("Try again in a minute.")
 }
 
 // repeatUndoneLeaves leaves the rooms again that the user had left before a restored backup was found to be outdated.

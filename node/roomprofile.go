@@ -22,7 +22,8 @@ var _ chat.RoomProfiles = (*Node)(nil)
 func (n *Node) SetRoomDescription(ctx context.Context, room, text string) error {
 	text = strings.TrimSpace(text)
 	if !utf8.ValidString(text) || utf8.RuneCountInString(text) > chat.MaxDescriptionRunes {
-		return chat.Errorf(chat.CodeInvalid, "A description is UTF-8 text of at most %d characters.", chat.MaxDescriptionRunes)
+		return chat.Errorf(chat.CodeInvalid, "A description is UTF-8 text of at most %d characters.",
+			chat.MaxDescriptionRunes)
 	}
 	return n.setRoomProfile(ctx, room, chat.RoomDescription, text, func(p *roomview.Profile) bool {
 		return p.Description == text
@@ -35,13 +36,18 @@ func (n *Node) SetRoomPicture(ctx context.Context, room string, jpeg []byte) err
 	if err != nil {
 		return err
 	}
-	return n.setRoomProfile(ctx, room, chat.RoomPicture, base64.StdEncoding.EncodeToString(jpeg), func(p *roomview.Profile) bool {
+	encoded := base64.StdEncoding.EncodeToString(jpeg)
+	return n.setRoomProfile(ctx, room, chat.RoomPicture, encoded, func(p *roomview.Profile) bool {
 		return bytes.Equal(p.Picture, jpeg)
 	})
 }
 
 // setRoomProfile writes the line that sets a field of a room's profile, unless unchanged reports that the profile has that value.
-func (n *Node) setRoomProfile(ctx context.Context, ref, field, text string, unchanged func(*roomview.Profile) bool) error {
+func (n *Node) setRoomProfile(
+	ctx context.Context,
+	ref, field, text string,
+	unchanged func(*roomview.Profile) bool,
+) error {
 	if !host.IsOwner(ctx) {
 		return host.ErrPhone
 	}
@@ -62,7 +68,8 @@ func (n *Node) setRoomProfile(ctx context.Context, ref, field, text string, unch
 		return err
 	}
 	id := clientid.RoomProfile.ID(field + "/" + uuid.NewString()[:18])
-	if err := r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: name, Text: text})); err != nil {
+	entry := r.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: name, Text: text})
+	if err := r.WriteAndWait(ctx, entry); err != nil {
 		return err
 	}
 	return r.Refresh(ctx) // so that the caller's next read sees the change

@@ -50,7 +50,8 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 func (n *Node) endRules(ctx context.Context, r *replica.Room, losing []ordering.DeviceKey) {
 	v := r.View()
 	stays := func(m dag.Member) bool { return m.Admin > 0 && !slices.Contains(losing, m.Device) }
-	if !v.Inside() || !v.Room.Admin || v.Room.Members == 1 || slices.ContainsFunc(v.Members, stays) {
+	administers := v.Inside() && v.Room.Admin
+	if !administers || v.Room.Members == 1 || slices.ContainsFunc(v.Members, stays) {
 		return
 	}
 	for _, rule := range v.Rules {

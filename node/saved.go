@@ -28,7 +28,11 @@ type SavedRoom struct {
 }
 
 // OpenSaved returns the rooms in a data directory or exported file. The caller must call done when finished.
-func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms []*SavedRoom, done func() error, err error) {
+func OpenSaved(
+	ctx context.Context,
+	path string,
+	access datakey.Access,
+) (rooms []*SavedRoom, done func() error, err error) {
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, chat.Errorf(chat.CodeNotFound, "There is no file or directory %s.", path)
@@ -41,7 +45,8 @@ func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms [
 		}
 	}
 	if err != nil {
-		return nil, nil, chat.Errorf(chat.CodeForbidden, "%s cannot be read.", path).WithCause(err).WithHint("See whether this user may read it.")
+		return nil, nil, chat.Errorf(chat.CodeForbidden, "%s cannot be read.", path).WithCause(err).
+			WithHint("See whether this user may read it.")
 	}
 	done = func() error { return nil }
 	if !info.IsDir() {
@@ -133,7 +138,8 @@ func Compare(ctx context.Context, a, b *SavedRoom, tell func(uint64)) (Checked, 
 		if ra == nil && rb == nil {
 			return wa.Checked, wb.Checked, d
 		}
-		if d == nil && ra != nil && rb != nil && !portable.SameLine(ra, rb) {
+		bothHaveLine := ra != nil && rb != nil
+		if d == nil && bothHaveLine && !portable.SameLine(ra, rb) {
 			d = &Difference{wa.Messages, ra, rb}
 		}
 		tell(max(wa.Messages, wb.Messages))

@@ -29,9 +29,12 @@ func (n *Node) LeaveUser(ctx context.Context, room, username string) error {
 
 func (n *Node) announce(ctx context.Context, ref, username string, kind ordering.Kind) error {
 	r, err := n.rooms.Find(ctx, ref)
-	// In these cases, opening or closing the room is not announced.
-	if err != nil || r.IsArchive() || host.PhoneOf(ctx) != nil || r.View().Private() {
+	if err != nil {
 		return err
+	}
+	// In these cases, opening or closing the room is not announced.
+	if r.IsArchive() || host.PhoneOf(ctx) != nil || r.View().Private() {
+		return nil
 	}
 	name, err := n.people.Author(ctx, username)
 	if err != nil {

@@ -125,13 +125,15 @@ func (r *reader) next() (Line, error) {
 	}
 	line, err := Decode(compact.Bytes())
 	bad, ok := errors.AsType[*json.UnmarshalTypeError](err)
-	switch known := line.looksLikeRecord(r.read == 1); {
+	known := line.looksLikeRecord(r.read == 1)
+	switch {
 	case known && err == nil:
 		return line, nil
 	case !known && r.read == 1:
 		return Line{}, errNoHistory
 	case ok && bad.Field != "":
-		return Line{}, chat.Errorf(chat.CodeInvalid, "Message %d (line %d) has a %s as its %q.", r.read, r.line(), bad.Value, bad.Field)
+		return Line{}, chat.Errorf(chat.CodeInvalid, "Message %d (line %d) has a %s as its %q.",
+			r.read, r.line(), bad.Value, bad.Field)
 	}
 	return Line{}, r.wrong("is not a message", "A message is a JSON object with type, sender, message, timestamp and msg_id.")
 }
@@ -163,18 +165,21 @@ func (r *reader) wrong(what, hint string) error {
 // mistake converts a decoding error into a message for users, with the position in the file.
 func (r *reader) mistake(err error) error {
 	if limit, ok := errors.AsType[tooLarge](err); ok {
-		return chat.Errorf(chat.CodeInvalid, "Message %d (after line %d) has more than %d MB.", r.read+1, r.line(), int(limit>>20)).
+		return chat.Errorf(chat.CodeInvalid, "Message %d (after line %d) has more than %d MB.",
+			r.read+1, r.line(), int(limit>>20)).
 			WithHint("A message may have %d bytes of text. Shorten it in the file.", chat.MaxTextBytes)
 	}
 	if told, ok := errors.AsType[*chat.Error](err); ok {
 		return told
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return chat.Errorf(chat.CodeInvalid, "The file ends in the middle, after message %d (line %d).", r.read, r.line()).
+		return chat.Errorf(chat.CodeInvalid, "The file ends in the middle, after message %d (line %d).",
+			r.read, r.line()).
 			WithHint("It was not copied whole. Copy or export it again.")
 	}
 	if bad, ok := errors.AsType[*json.SyntaxError](err); ok {
-		err := chat.Errorf(chat.CodeInvalid, "Line %d is not JSON: %s.", r.text.at(max(bad.Offset, r.objects.InputOffset())), bad)
+		offset := max(bad.Offset, r.objects.InputOffset())
+		err := chat.Errorf(chat.CodeInvalid, "Line %d is not JSON: %s.", r.text.at(offset), bad)
 		if r.read == 0 {
 			return withFormats(err)
 		}

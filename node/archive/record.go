@@ -75,14 +75,16 @@ func (r *Record) looksLikeRecord(first bool) bool {
 			return true
 		}
 	}
-	return r.Digest != "" || r.Timestamp != 0 && r.Sender != "" && r.Message != ""
+	hasMessageFields := r.Timestamp != 0 && r.Sender != "" && r.Message != ""
+	return r.Digest != "" || hasMessageFields
 }
 
 // CheckLimits returns an error if the record's text exceeds chat.MaxTextBytes. number is the record's
 // position in the file, for the error message.
 func (r *Record) CheckLimits(number int) error {
 	if len(r.Message) > chat.MaxTextBytes {
-		return chat.Errorf(chat.CodeInvalid, "Message %d has %d bytes of text. A message may have %d.", number, len(r.Message), chat.MaxTextBytes).
+		return chat.Errorf(chat.CodeInvalid, "Message %d has %d bytes of text. A message may have %d.",
+			number, len(r.Message), chat.MaxTextBytes).
 			WithHint("It begins with “%.40s”. Shorten it in the file.", r.Message)
 	}
 	return nil

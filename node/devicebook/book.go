@@ -88,15 +88,25 @@ func (b Book) Facts() (list []wire.Fact) {
 // be undone.
 func (b Book) Merge(facts []wire.Fact, now time.Time) {
 	for _, f := range facts {
-		old := b[f.Key]
-		later := cmp.Or(cmp.Compare(f.At, old.At), cmp.Compare(old.Value, f.Value)) > 0
-		if strings.HasPrefix(f.Key, keyDevice) && old.At > 0 && (old.Value == "") != (f.Value == "") {
-			later = f.Value == "" && f.At > 0
+		tooFarAhead := f.At > now.Add(maxAhead).UnixMilli()
+		if tooFarAhead || !supersedes(f, b[f.Key]) {
+			continue
 		}
-		if later && f.At <= now.Add(maxAhead).UnixMilli() && b.hasPlace(f.Key) && isSound(f) {
+		if b.hasPlace(f.Key) && isSound(f) {
 			b[f.Key] = Entry{Value: f.Value, At: f.At, Pending: isChoice(f.Key)}
 		}
 	}
+}
+
+// supersedes reports whether f wins over the entry old of the same key. The later one wins, and the lower value breaks
+// a tie. The removal of a device, which is an empty value, wins over its link whatever their times.
+func supersedes(f wire.Fact, old Entry) bool {
+	isKnownDevice := strings.HasPrefix(f.Key, keyDevice) && old.At > 0
+	wasRemoved, removes := old.Value == "", f.Value == ""
+	if isKnownDevice && wasRemoved != removes {
+		return removes && f.At > 0
+	}
+	return cmp.Or(cmp.Compare(f.At, old.At), cmp.Compare(old.Value, f.Value)) > 0
 }
 
 func isChoice(key string) bool {
@@ -104,8 +114,10 @@ func isChoice(key string) bool {
 }
 
 func (b Book) hasPlace(key string) bool {
-	_, has := b[key]
-	return has || len(b) < maxChoices || !isChoice(key) && len(b) < wire.MaxFacts
+	if _, has := b[key]; has || len(b) < maxChoices {
+		return true
+	}
+	return !isChoice(key) && len(b) < wire.MaxFacts
 }
 
 func isSound(f wire.Fact) bool {

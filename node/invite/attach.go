@@ -78,22 +78,25 @@ func parseAttachLinks(s string, now time.Time) ([]Attach, error) {
 		return nil, err
 	}
 	if len(texts) > maxAttachLinks {
-		return nil, chat.Errorf(chat.CodeInvalid, "These are %d attach links.", len(texts)).WithHint("Use at most %d.", maxAttachLinks)
+		return nil, chat.Errorf(chat.CodeInvalid, "These are %d attach links.", len(texts)).
+			WithHint("Use at most %d.", maxAttachLinks)
 	}
 	var links []Attach
 	for _, text := range texts {
 		link, err := ParseAttach(attachScheme+text, now)
+		isSame := func(l Attach) bool { return l.String() == link.String() }
 		switch {
 		case err != nil && isShortened(text, texts):
 		case err != nil:
 			return nil, err
-		case !slices.ContainsFunc(links, func(l Attach) bool { return l.String() == link.String() }): // HTML may have a link twice, as text and as href
+		case !slices.ContainsFunc(links, isSame): // HTML may have a link twice, as text and as href
 			links = append(links, link)
 		}
 	}
 	for _, l := range links {
 		if l.Username != links[0].Username {
-			return nil, chat.Errorf(chat.CodeConflict, "These attach links are for different people: %s and %s.", links[0].Username, l.Username).
+			return nil, chat.Errorf(chat.CodeConflict, "These attach links are for different people: %s and %s.",
+				links[0].Username, l.Username).
 				WithHint("Use links that were made with the same --username.")
 		}
 	}
@@ -113,6 +116,9 @@ func isShortened(text string, all []string) bool {
 func readAttach(b []byte) (a Attach, rest []byte, ok bool) {
 	d := ordering.Decoder{B: b}
 	a.Node = readPeer(&d)
-	a.Secret, a.Username, a.Expires = readText(&d), readText(&d), readTime(&d)
-	return a, d.B, d.Err == nil && utf8.ValidString(a.Username) && a.Username != "" && a.Secret != ""
+	a.Secret = readText(&d)
+	a.Username = readText(&d)
+	a.Expires = readTime(&d)
+	validName := a.Username != "" && utf8.ValidString(a.Username)
+	return a, d.B, d.Err == nil && validName && a.Secret != ""
 }

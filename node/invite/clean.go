@@ -66,7 +66,9 @@ func plain(r rune) rune {
 	switch {
 	case unicode.Is(unicode.Dash, r):
 		return '-'
-	case r <= ' ' || r > '~' || r == '>' || r == '|':
+	case r <= ' ' || r > '~': // not visible ASCII
+		return -1
+	case r == '>' || r == '|': // quote prefixes
 		return -1
 	}
 	return unicode.ToLower(r)

@@ -27,7 +27,8 @@ func ParseDevice(s string) (Device, error) {
 		none:    hint,
 	})
 	if _, wrong := Parse(s, time.Time{}); err != nil && wrong == nil {
-		err = chat.Errorf(chat.CodeInvalid, "This is an invite to a room, not a link code.").WithHint(hint, deviceScheme)
+		err = chat.Errorf(chat.CodeInvalid, "This is an invite to a room, not a link code.").
+			WithHint(hint, deviceScheme)
 	}
 	return Device(a), err
 }

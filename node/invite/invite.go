@@ -93,7 +93,8 @@ func Parse(s string, now time.Time) (Link, error) {
 			WithHint("Use it with: tertulia devices join CODE")
 	}
 	if err != nil && len(after(mailboxScheme, s)) > 0 {
-		return l, chat.Errorf(chat.CodeInvalid, "This is a mailbox link, not an invite.").WithHint("Use it with: tertulia mailbox add LINK --room ROOM")
+		return l, chat.Errorf(chat.CodeInvalid, "This is a mailbox link, not an invite.").
+			WithHint("Use it with: tertulia mailbox add LINK --room ROOM")
 	}
 	if err == nil {
 		err = expired("invite", l.Expires, now)

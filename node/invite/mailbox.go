@@ -35,7 +35,8 @@ func ParseMailbox(s string) (Mailbox, error) {
 		none:    hint,
 	})
 	if _, wrong := Parse(s, time.Time{}); err != nil && wrong == nil {
-		err = chat.Errorf(chat.CodeInvalid, "This is an invite to a room, not a mailbox link.").WithHint(hint, mailboxScheme)
+		err = chat.Errorf(chat.CodeInvalid, "This is an invite to a room, not a mailbox link.").
+			WithHint(hint, mailboxScheme)
 	}
 	return Mailbox(a), err
 }

@@ -106,7 +106,8 @@ func find[T any](s string, f form[T]) (T, error) {
 }
 
 func (f form[T]) first(s string) (link T, err error) {
-	err = chat.Errorf(chat.CodeInvalid, "This is not %s %s.", cmp.Or(f.article, "an"), f.name).WithHint(f.none, f.scheme)
+	err = chat.Errorf(chat.CodeInvalid, "This is not %s %s.", cmp.Or(f.article, "an"), f.name).
+		WithHint(f.none, f.scheme)
 	const most = 8 // occurrences of the scheme to try
 	texts := after(f.scheme, s)
 	for _, text := range texts[:min(len(texts), most)] {
@@ -183,6 +184,7 @@ func expired(name string, end, now time.Time) error {
 	if end.IsZero() || now.Before(end) {
 		return nil
 	}
-	return chat.Errorf(chat.CodeExpired, "This %s expired on %s.", name, zone.Local(end).Format("2 January 2006 at 15:04")).
+	date := zone.Local(end).Format("2 January 2006 at 15:04")
+	return chat.Errorf(chat.CodeExpired, "This %s expired on %s.", name, date).
 		WithHint("Ask an administrator for a new one.")
 }
