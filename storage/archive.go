@@ -17,7 +17,9 @@ const spareSeqs = 1 << 62
 func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 	return s.submit(ctx, newJob("write to an archive", w.size(), func(t *writer) {
 		t.apply(&Write{Room: w.Room, Meta: w.Meta, Authors: w.Authors})
-		room, now, shown := t.room(w.Room), t.clock.Now().UnixMilli(), 0
+		room := t.room(w.Room)
+		now := t.clock.Now().UnixMilli()
+		shown := 0
 		r := newRow{stored: stored{place: FinalPlace(0)}}
 		for i, x := range w.Entries {
 			r = newRow{
@@ -36,7 +38,8 @@ func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 				shown++
 			}
 		}
-		t.Exec(`UPDATE rooms SET total = total + ?, read_final = max(read_final, ?) WHERE num = ?`, shown, r.place, room)
+		t.Exec(`UPDATE rooms SET total = total + ?, read_final = max(read_final, ?) WHERE num = ?`,
+			shown, r.place, room)
 	}))
 }
 
@@ -59,5 +62,6 @@ func (s *Store) Replace(ctx context.Context, draft ordering.RoomID, meta Room) (
 // IsNotice reports whether r is a system message imported from another chat program into an archive. It is
 // stored as a message without a sender.
 func (r Row) IsNotice() bool {
-	return r.Kind.Said() && r.Line.Readable && r.ClientKey == [32]byte{} && r.Line.Sender == ""
+	hasSender := r.ClientKey != [32]byte{} || r.Line.Sender != ""
+	return r.Kind.Said() && r.Line.Readable && !hasSender
 }

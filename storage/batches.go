@@ -112,9 +112,11 @@ func (r *batchReader) row(ctx context.Context, num uint64) (signedRow, error) {
 	if row, ok := r.rows[num]; ok {
 		return row, nil
 	}
-	rows, err := query.All(ctx, r.db, "batch", `SELECT num, sig, `+packed.Bytes+` FROM entries e INDEXED BY entries_room
-		WHERE room = `+roomNum+` AND num >= ?2 ORDER BY num LIMIT ?3`, args{r.room[:], query.Number(num), ordering.MaxRunEntries},
-		func(x *signedRow) []any { return []any{&x.num, query.Array(x.sig[:]), query.Entry(&x.entry)} })
+	const text = `SELECT num, sig, ` + packed.Bytes + ` FROM entries e INDEXED BY entries_room
+		WHERE room = ` + roomNum + ` AND num >= ?2 ORDER BY num LIMIT ?3`
+	values := args{r.room[:], query.Number(num), ordering.MaxRunEntries}
+	columns := func(x *signedRow) []any { return []any{&x.num, query.Array(x.sig[:]), query.Entry(&x.entry)} }
+	rows, err := query.All(ctx, r.db, "batch", text, values, columns)
 	if len(r.rows) > 4*ordering.MaxRunEntries {
 		clear(r.rows)
 	}

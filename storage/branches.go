@@ -35,10 +35,24 @@ func (x *emission) at(origin int64, seq uint64) []stored { return x.between(orig
 
 // between is like at for the seqs from first to last, in ascending order.
 func (x *emission) between(origin int64, first, last uint64) []stored {
-	return query.FindAll(x.Writer, `SELECT num, seq, place, hidden, was_read, stamp, payload, final, branch, about IS NULL, move
-		FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ? ORDER BY seq, branch`, args{x.room, origin, query.Number(first), query.Number(last)}, func(e *stored) []any {
-		return []any{&e.num, &e.seq, &e.place, &e.hidden, (*int)(&e.read), &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines, (*int)(&e.move)}
-	})
+	const text = `SELECT num, seq, place, hidden, was_read, stamp, payload, final, branch, about IS NULL, move
+		FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ? ORDER BY seq, branch`
+	columns := func(e *stored) []any {
+		return []any{
+			&e.num,
+			&e.seq,
+			&e.place,
+			&e.hidden,
+			(*int)(&e.read),
+			&e.stamp.client,
+			&e.stamp.payload,
+			&e.final,
+			&e.branch,
+			&e.lines,
+			(*int)(&e.move),
+		}
+	}
+	return query.FindAll(x.Writer, text, args{x.room, origin, query.Number(first), query.Number(last)}, columns)
 }
 
 // readAhead holds the next entries of one origin, which become final in the order of their seqs.

@@ -178,29 +178,34 @@ func finishJobs(jobs []*job, disk error) {
 
 // toJournal tries to append the jobs to the journal. If it returns false, the caller must call toDatabase.
 func (c *committer) toJournal(group []*job) bool {
-	if c.direct || c.shortLog || len(c.backlog) == 0 && !c.hasSpace() {
+	if c.direct || c.shortLog {
 		return false
 	}
-	records, told := make([]*record, len(group)), make([]*lineDelta, len(group))
+	if len(c.backlog) == 0 && !c.hasSpace() {
+		return false
+	}
+	records := make([]*record, len(group))
+	deltas := make([]*lineDelta, len(group))
 	sync := false
 	for i, j := range group {
 		if j.write == nil || j.bytes > maxGroupBytes {
 			return false
 		}
-		records[i], told[i] = c.tailCache.take(j.write)
+		records[i], deltas[i] = c.tailCache.take(j.write)
 		if records[i] == nil {
 			return false
 		}
 		c.bytes += j.bytes
 		sync = sync || !j.write.Follows
 	}
-	if c.journal.Append(len(records), func(i int, e *ordering.Encoder) { records[i].encode(e) }, sync) != nil {
+	encode := func(i int, e *ordering.Encoder) { records[i].encode(e) }
+	if c.journal.Append(len(records), encode, sync) != nil {
 		return false
 	}
 	c.backlog = append(c.backlog, records...)
 	c.journaled.Store(c.journal.Last)
 	for i, r := range records {
-		c.lineCache.update(r.Room, told[i])
+		c.lineCache.update(r.Room, deltas[i])
 	}
 	return true
 }
@@ -214,7 +219,11 @@ func (c *committer) hasSpace() bool {
 // rewrites every row, and a long log would take more space than the conversion frees. It must not be called
 // during a flush.
 func (c *committer) limitLog() {
-	if short := c.w.words.Renewing || c.w.converting || !c.hasSpace(); short != c.shortLog && dbfile.LimitLog(c.w.Conn, short) == nil {
+	short := c.w.words.Renewing || c.w.converting || !c.hasSpace()
+	if short == c.shortLog {
+		return
+	}
+	if dbfile.LimitLog(c.w.Conn, short) == nil {
 		c.shortLog = short
 	}
 }
@@ -229,7 +238,8 @@ func (c *committer) toDatabase(group []*job) error {
 	c.tailCache = newTailCache(c.noFlush, &c.stamps, &c.Clock)
 	r := c.newRound(true)
 	err := c.w.commit(r, group)
-	if err != nil || slices.ContainsFunc(group, func(j *job) bool { return j.write == nil || j.write.Install != nil || j.err != nil }) {
+	invalidatesCache := func(j *job) bool { return j.write == nil || j.write.Install != nil || j.err != nil }
+	if err != nil || slices.ContainsFunc(group, invalidatesCache) {
 		c.lineCache.reset()
 	} else {
 		for room, n := range c.w.deltas {

@@ -36,15 +36,19 @@ func (t *writer) storeControl(room int64, d *control.Save, mark []byte, runs sto
 	}
 	var term, vote, committed, applied any // nil leaves the column unchanged
 	if h := d.Hard; h != nil {
-		term, vote, committed = int64(h.Term), int64(h.Vote), int64(h.Commit)
+		term = int64(h.Term)
+		vote = int64(h.Vote)
+		committed = int64(h.Commit)
 	}
 	if d.RaftApplied > 0 {
 		applied = int64(d.RaftApplied)
 	}
-	if term != nil || applied != nil || d.Conf != nil || mark != nil {
+	raftChanged := term != nil || applied != nil || d.Conf != nil
+	if raftChanged || mark != nil {
 		t.Exec(`INSERT INTO control (room, term, vote, committed, raft_applied, conf, mark) VALUES (?, ?, ?, ?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET term = coalesce(excluded.term, term), vote = coalesce(excluded.vote, vote),
-			committed = coalesce(excluded.committed, committed), raft_applied = coalesce(excluded.raft_applied, raft_applied),
+			committed = coalesce(excluded.committed, committed),
+			raft_applied = coalesce(excluded.raft_applied, raft_applied),
 			conf = coalesce(excluded.conf, conf), mark = coalesce(excluded.mark, mark)`,
 			room, term, vote, committed, applied, d.Conf, mark)
 	}
@@ -66,19 +70,27 @@ func (s *Store) Control(ctx context.Context, room ordering.RoomID) (saved contro
 		control.Saved
 		mark []byte
 	}
-	at, err := query.First(ctx, now, "control log", `SELECT term, vote, committed, raft_applied, conf, mark FROM control WHERE room = `+roomNum,
-		args{room[:]}, func(r *row) []any {
-			h := &r.Hard
-			return []any{(*query.Unsigned)(&h.Term), (*query.Unsigned)(&h.Vote), (*query.Unsigned)(&h.Commit), (*query.Unsigned)(&r.RaftApplied), &r.Conf, &r.mark}
-		})
+	const selectState = `SELECT term, vote, committed, raft_applied, conf, mark FROM control WHERE room = ` + roomNum
+	stateColumns := func(r *row) []any {
+		return []any{
+			(*query.Unsigned)(&r.Hard.Term),
+			(*query.Unsigned)(&r.Hard.Vote),
+			(*query.Unsigned)(&r.Hard.Commit),
+			(*query.Unsigned)(&r.RaftApplied),
+			&r.Conf,
+			&r.mark,
+		}
+	}
+	state, err := query.First(ctx, now, "control log", selectState, args{room[:]}, stateColumns)
 	if err != nil {
 		return saved, nil, err
 	}
-	saved, mark = at.Saved, at.mark
-	saved.Snapshot, err = query.First(ctx, now, "control snapshot", `SELECT idx, term, conf, state FROM control_snapshots WHERE room = `+roomNum,
-		args{room[:]}, func(s *control.Snapshot) []any {
-			return []any{&s.Index, (*query.Unsigned)(&s.Term), &s.Conf, &s.State}
-		})
+	saved, mark = state.Saved, state.mark
+	const selectSnapshot = `SELECT idx, term, conf, state FROM control_snapshots WHERE room = ` + roomNum
+	snapshotColumns := func(s *control.Snapshot) []any {
+		return []any{&s.Index, (*query.Unsigned)(&s.Term), &s.Conf, &s.State}
+	}
+	saved.Snapshot, err = query.First(ctx, now, "control snapshot", selectSnapshot, args{room[:]}, snapshotColumns)
 	if err != nil {
 		return saved, nil, err
 	}
@@ -95,10 +107,11 @@ func readLog(ctx context.Context, q query.Reader, room ordering.RoomID) (log []c
 		control.Record
 		brief bool
 	}
-	rows, err := query.All(ctx, q, "control records", `SELECT idx, term, kind, data, brief FROM control_log WHERE room = `+roomNum+` ORDER BY idx`,
-		args{room[:]}, func(r *row) []any {
-			return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data, &r.brief}
-		})
+	const text = `SELECT idx, term, kind, data, brief FROM control_log WHERE room = ` + roomNum + ` ORDER BY idx`
+	columns := func(r *row) []any {
+		return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data, &r.brief}
+	}
+	rows, err := query.All(ctx, q, "control records", text, args{room[:]}, columns)
 	batches := batchReader{q, room, make(map[uint64]signedRow)}
 	for _, r := range rows {
 		if r.brief {
@@ -126,11 +139,13 @@ func linApplied(mark []byte, at *control.Snapshot) (uint64, error) {
 
 // Seen returns the last known progress of the other replicas, sorted by origin.
 func (s *Store) Seen(ctx context.Context, room ordering.RoomID) ([]ordering.Seen, error) {
-	return query.All(ctx, s.stmts, "what was seen", `SELECT o.origin, s.seq, s.pledge FROM seen s JOIN origins o ON o.num = s.origin
-		WHERE s.room = `+roomNum+` ORDER BY o.origin LIMIT ?2`, args{room[:], ordering.MaxOrigins}, func(x *ordering.Seen) []any {
+	const text = `SELECT o.origin, s.seq, s.pledge FROM seen s JOIN origins o ON o.num = s.origin
+		WHERE s.room = ` + roomNum + ` ORDER BY o.origin LIMIT ?2`
+	columns := func(x *ordering.Seen) []any {
 		return []any{query.Origin(&x.Origin), (*query.Unsigned)(&x.Seq), query.Blob(func(b []byte) (err error) {
 			x.Pledge, err = ordering.DecodePledge(b)
 			return err
 		})}
-	})
+	}
+	return query.All(ctx, s.stmts, "what was seen", text, args{room[:], ordering.MaxOrigins}, columns)
 }

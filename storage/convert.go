@@ -15,13 +15,19 @@ import (
 func convertSome(t *writer) {
 	if t.words.Renewing {
 		t.words.Renewing = t.words.Renew()
-	} else if t.converting = t.packer.Convert(); !t.converting {
+		return
+	}
+	t.converting = t.packer.Convert()
+	if !t.converting {
 		t.scrub = true // the database file shrinks once the WAL is truncated
 	}
 }
 
 // Unconverted returns the percentage of the background conversion that remains, or 0 when it is complete.
 func (s *Store) Unconverted(ctx context.Context) (int, error) {
-	return query.First(ctx, s.noFlush, "progress of the conversion", `SELECT (50 * ((`+packed.Unconverted+`) + min(last, iif(folding = folding(), old_up_to, last))) + last - 1) / last
-		FROM converted, searchable WHERE done < last`, nil, query.OneColumn[int])
+	const unindexed = `min(last, iif(folding = folding(), old_up_to, last))`
+	// Packing and indexing count for half each. The result is rounded up.
+	const text = `SELECT (50 * ((` + packed.Unconverted + `) + ` + unindexed + `) + last - 1) / last
+		FROM converted, searchable WHERE done < last`
+	return query.First(ctx, s.noFlush, "progress of the conversion", text, nil, query.OneColumn[int])
 }

@@ -41,10 +41,13 @@ func (t *writer) applyTimers(room int64, e *ordering.Entry, l *Line) {
 		t.storeExpiry(room, &Expiry{ID: message, Stage: StageReleased, Reported: true, Delivered: true})
 	}
 	if changes {
-		t.Exec(`UPDATE expiring SET review = ?4, revision = revision + 1`+ofLine, t.lineKey(room, message, ReviewNow)...)
+		t.Exec(`UPDATE expiring SET review = ?4, revision = revision + 1`+ofLine,
+			t.lineKey(room, message, ReviewNow)...)
 	}
 	if cause != causeUser && e.Kind != ordering.LineMove {
-		l.Text, l.Forwarded, l.LinkWords = "", "", ""
+		l.Text = ""
+		l.Forwarded = ""
+		l.LinkWords = ""
 		l.File = nil
 		l.blanked = true
 		t.delta.invalidates = true
@@ -57,7 +60,8 @@ func (s *Store) Reveal(ctx context.Context, room ordering.RoomID, lines []Opened
 	return s.do(ctx, "reveal messages", func(t *writer) {
 		num := t.room(room)
 		for _, id := range unread {
-			t.Exec(`UPDATE entries SET was_read = ?4`+ofLine+`AND was_read = ?5`, t.lineKey(num, id, flagNone, flagWithheld)...)
+			t.Exec(`UPDATE entries SET was_read = ?4`+ofLine+`AND was_read = ?5`,
+				t.lineKey(num, id, flagNone, flagWithheld)...)
 		}
 		for i := range lines {
 			t.Exec(`DELETE FROM dismissed`+ofLine+`AND cause = ?4`, t.lineKey(num, lines[i].ID, causeWithheld)...)
@@ -110,7 +114,8 @@ func (t *writer) keepForDelivery(room int64, id ordering.EntryID) {
 	t.Exec(`UPDATE expiring SET stage = ?4`+ofLine, t.lineKey(room, id, StageKept)...)
 	var l Line
 	if t.Find(`SELECT file FROM entries`+ofLine+`AND file IS NOT NULL`, t.lineKey(room, id), query.Blob(l.scanFile)) {
-		t.Exec(`UPDATE expiring SET file_id = ?4, file_size = ?5`+ofLine, t.lineKey(room, id, l.File.ID[:], l.File.Size)...)
+		t.Exec(`UPDATE expiring SET file_id = ?4, file_size = ?5`+ofLine,
+			t.lineKey(room, id, l.File.ID[:], l.File.Size)...)
 	}
 }
 
@@ -147,7 +152,8 @@ func (s *Store) QueueReleases(ctx context.Context, room ordering.RoomID, release
 // QueuedReleases returns up to limit queued releases whose Number is greater than after, in order.
 func (s *Store) QueuedReleases(ctx context.Context, room ordering.RoomID, after uint64, limit int,
 ) ([]QueuedRelease, error) {
-	const text = `SELECT ` + originBytes + `, seq, num FROM release_queue e` + inRoom + `AND num > ?2 ORDER BY num LIMIT ?3`
+	const text = `SELECT ` + originBytes + `, seq, num FROM release_queue e` + inRoom + `AND num > ?2
+		ORDER BY num LIMIT ?3`
 	return query.All(ctx, s.noFlush, "queued releases", text, args{room[:], query.Number(after), limit},
 		func(q *QueuedRelease) []any { return append(query.IDColumns(&q.ID), &q.Number) })
 }

@@ -26,7 +26,8 @@ const (
 
 var (
 	rowParameters = `(?` + strings.Repeat(`, ?`, rowValues-1) + `)`
-	insertRow     = `INSERT OR IGNORE INTO entries (num, context, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
+	insertRow     = `INSERT OR IGNORE INTO entries (num, context, room, origin, seq, run, sig, bytes,
+		place, stamp, payload, arrived_ms, branch, hidden, was_read,
 		record, about, about_seq, pin, move, ` + lineColumns + `, ` + finalColumns + `) VALUES ` + rowParameters
 	insertRows = insertRow + strings.Repeat(`, `+rowParameters, rowsAtOnce-1)
 )
@@ -91,26 +92,40 @@ func (t *writer) storeEntry(id ordering.RoomID, room int64, x *Entry) (num int64
 	}
 	if num > 0 {
 		if x.Line != nil {
-			t.delta.lines = append(t.delta.lines, rowOf(num, x))
-			t.stamps.add(id, r.stamp)
-			t.storePortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
-			t.storeLinkWords(num, x.Line)
-			shown = 1 + t.deduplicate(room, num, r.place, r.stamp)
-			if shown > 0 && r.read.mayBeUnread() {
-				t.keepUnread(room, num, r.place)
-			}
-			if x.Line.Changes {
-				shown, t.delta.invalidates, t.changes = 0, true, t.changes || x.Line.Move != OtherMove
-			}
+			shown = t.registerLine(id, room, num, &r)
 		}
-	} else if r.branch = t.freeBranch(room, origin, x); r.branch > 0 {
-		r.hidden, r.stamp = true, stamp{} // a hidden fork entry is excluded from deduplication
-		num = t.insert(room, &r)
+	} else {
+		r.branch = t.freeBranch(room, origin, x)
+		if r.branch > 0 {
+			r.hidden = true
+			r.stamp = stamp{} // a hidden fork entry is excluded from deduplication
+			num = t.insert(room, &r)
+		}
 	}
 	if num > 0 && x.Run > 1 {
 		t.checkRun(room, origin, x.Entry.Seq, x.Run)
 	}
 	return num, shown
+}
+
+// registerLine updates the caches and tables that depend on the line r, which was just inserted as row num, and
+// deduplicates the line. It returns the change in the room's count of shown lines.
+func (t *writer) registerLine(id ordering.RoomID, room, num int64, r *newRow) int {
+	x := r.Entry
+	t.delta.lines = append(t.delta.lines, rowOf(num, x))
+	t.stamps.add(id, r.stamp)
+	t.storePortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
+	t.storeLinkWords(num, x.Line)
+	shown := 1 + t.deduplicate(room, num, r.place, r.stamp)
+	if shown > 0 && r.read.mayBeUnread() {
+		t.keepUnread(room, num, r.place)
+	}
+	if x.Line.Changes {
+		t.delta.invalidates = true
+		t.changes = t.changes || x.Line.Move != OtherMove
+		return 0
+	}
+	return shown
 }
 
 // newRow is an entry that is about to be inserted.
@@ -127,9 +142,12 @@ func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
 	if x.Line == nil {
 		return r
 	}
-	r.place, r.stamp = tailPlace(x.Entry.Key()), stampOf(x.Entry.Client, x.Line)
+	r.place = tailPlace(x.Entry.Key())
+	r.stamp = stampOf(x.Entry.Client, x.Line)
 	if x.Line.Changes {
-		r.read, r.lines, r.move = flagIgnored, 0, x.Line.Move
+		r.read = flagIgnored
+		r.lines = 0
+		r.move = x.Line.Move
 	}
 	t.dropPreviewsOf(room, r.place, r.stamp)
 	return r
@@ -168,14 +186,22 @@ func (t *writer) appendRow(values args, room int64, r *newRow) args {
 		sig = r.Sig[:]
 	}
 	about, aboutSeq := t.about(r.Line)
-	line, signed, context := r.Line, e.Bytes(), int64(0)
+	line := r.Line
+	signed := e.Bytes()
+	var context int64
 	if line != nil && packed.Fits(e, line.SenderKey) {
 		signed, context = t.packer.Pack(room, e, line.words())
 		line = new(*line)
 		line.SenderKey = [32]byte{}
 	}
-	values = append(values, nullIfZero(r.num), nullIfZero(context), room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, signed, r.place, r.stamp.client, r.stamp.payload,
-		r.arrivedMS, r.branch, r.hidden, int(r.read), r.Record, about, aboutSeq, pinOf(e.Kind), int(r.move))
+	values = append(values,
+		nullIfZero(r.num), nullIfZero(context),
+		room, t.origin(e.Origin), int64(e.Seq),
+		r.Run, sig, signed,
+		r.place, r.stamp.client, r.stamp.payload,
+		r.arrivedMS, r.branch, r.hidden, int(r.read), r.Record,
+		about, aboutSeq, pinOf(e.Kind), int(r.move),
+	)
 	return t.appendFinal(appendLine(values, line), r.emitted)
 }
 
@@ -213,8 +239,10 @@ func (t *writer) checkRun(room, origin int64, last uint64, length int) {
 // final order chose a different branch from the one this node received first.
 func (t *writer) freeBranch(room, origin int64, x *Entry) int64 {
 	var same, last, final int64
-	t.Find(`SELECT count(*) FILTER (WHERE substr(`+packed.Bytes+`, 1, length(?4)) = ?4), coalesce(max(branch), 0), count(final)
-		FROM entries e WHERE room = ?1 AND origin = ?2 AND seq = ?3`, args{room, origin, int64(x.Entry.Seq), x.Entry.Head()}, &same, &last, &final)
+	const text = `SELECT count(*) FILTER (WHERE substr(` + packed.Bytes + `, 1, length(?4)) = ?4),
+		coalesce(max(branch), 0), count(final)
+		FROM entries e WHERE room = ?1 AND origin = ?2 AND seq = ?3`
+	t.Find(text, args{room, origin, int64(x.Entry.Seq), x.Entry.Head()}, &same, &last, &final)
 	if same > 0 {
 		return 0
 	}
@@ -231,8 +259,10 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	var place []byte
 	var hidden, readable bool
 	var e *ordering.Entry
-	if !t.Find(`SELECT num, place, hidden, readable, `+packed.Bytes+` FROM entries e WHERE room = ? AND origin = ? AND seq = ? AND branch = 0 AND place IS NOT NULL`,
-		args{room, t.origin(o.ID.Origin), int64(o.ID.Seq)}, &num, &place, &hidden, &readable, query.Entry(&e)) {
+	const selectLine = `SELECT num, place, hidden, readable, ` + packed.Bytes + ` FROM entries e
+		WHERE room = ? AND origin = ? AND seq = ? AND branch = 0 AND place IS NOT NULL`
+	key := args{room, t.origin(o.ID.Origin), int64(o.ID.Seq)}
+	if !t.Find(selectLine, key, &num, &place, &hidden, &readable, query.Entry(&e)) {
 		t.Fail(ErrNotFound)
 	}
 	if t.Failed("open line %s", o.ID) || readable {
@@ -244,10 +274,14 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	t.storePortrait(room, o.ID.Origin.Device, o.Line.Portrait)
 	t.delta.invalidates = true
 	about, aboutSeq := t.about(&o.Line)
-	t.Exec(`UPDATE entries SET (stamp, payload, about, about_seq, move, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
-		append(appendLine(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, &o.Line), num)...)
+	const updateLine = `UPDATE entries
+		SET (stamp, payload, about, about_seq, move, ` + lineColumns + `) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+		WHERE num = ?`
+	values := appendLine(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, &o.Line)
+	t.Exec(updateLine, append(values, num)...)
 	if !hidden {
-		if fewer := t.deduplicate(room, num, place, st); !o.Line.Changes {
+		fewer := t.deduplicate(room, num, place, st)
+		if !o.Line.Changes {
 			t.count(room, fewer)
 		}
 	}

@@ -19,14 +19,18 @@ const minGap = 256
 // extendGap stores the gap that ends with the dismissed final line at place.
 func (t *writer) extendGap(room int64, place []byte) {
 	below := gap{FinalPlace(0), FinalPlace(0)}
-	t.Find(`SELECT low, high FROM gaps WHERE room = ? AND low <= ? ORDER BY low DESC LIMIT 1`, args{room, place}, below.columns()...)
+	const selectGap = `SELECT low, high FROM gaps WHERE room = ? AND low <= ? ORDER BY low DESC LIMIT 1`
+	t.Find(selectGap, args{room, place}, below.columns()...)
 	if bytes.Compare(below.high, place) > 0 {
 		return
 	}
 	low := below.low
 	var shown []byte
-	if t.Find(`SELECT place FROM entries e INDEXED BY lines_shown WHERE room = ? AND hidden = 0 AND place IS NOT NULL AND about IS NULL
-		AND place >= ? AND place < ? AND NOT `+isDismissed+` ORDER BY place DESC LIMIT 1`, args{room, below.high, place}, &shown) {
+	const selectLastShown = `SELECT place FROM entries e INDEXED BY lines_shown
+		WHERE room = ? AND hidden = 0 AND place IS NOT NULL AND about IS NULL
+			AND place >= ? AND place < ? AND NOT ` + isDismissed + `
+		ORDER BY place DESC LIMIT 1`
+	if t.Find(selectLastShown, args{room, below.high, place}, &shown) {
 		low = next(shown)
 	}
 	if indexAt(place)-indexAt(low) >= minGap {

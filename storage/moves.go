@@ -31,9 +31,12 @@ func (s *Store) Edition() uint64 { return s.editions.Load() }
 func (s *Store) Moves(ctx context.Context, room ordering.RoomID, card ordering.EntryID, after []byte) ([]Row, error) {
 	const moves = `SELECT ` + rowColumns + `, place FROM entries e INDEXED BY lines_changing
 		WHERE room = ` + roomNum + ` AND about IS NOT NULL AND hidden = 0 AND place > ?4 AND `
-	return query.All(ctx, s.stmts, "moves", `SELECT `+rowNames+` FROM (`+moves+`about = `+originNum+` AND about_seq = ?3 AND move IN (-1, 1)
-		UNION ALL `+moves+`about = 0 AND about_seq IS NULL AND move = 1 AND readable = 0 AND sealed_by IS NOT NULL) ORDER BY place`,
-		args{room[:], card.Origin.Bytes(), query.Number(card.Seq), after}, (*Row).columns)
+	const text = `SELECT ` + rowNames + `
+		FROM (` + moves + `about = ` + originNum + ` AND about_seq = ?3 AND move IN (-1, 1)
+		UNION ALL ` + moves + `about = 0 AND about_seq IS NULL AND move = 1 AND readable = 0 AND sealed_by IS NOT NULL)
+		ORDER BY place`
+	values := args{room[:], card.Origin.Bytes(), query.Number(card.Seq), after}
+	return query.All(ctx, s.stmts, "moves", text, values, (*Row).columns)
 }
 
 // fromFramingMoves selects the newest framing moves. Its parameters are the room and the limit.
@@ -43,20 +46,24 @@ const fromFramingMoves = `FROM entries e INDEXED BY lines_framing
 // FramingMoves returns up to limit (at most chat.MaxPage) of a room's moves that may open or close a card,
 // newest first.
 func (s *Store) FramingMoves(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
-	return query.All(ctx, s.stmts, "framing moves", `SELECT `+rowColumns+` `+fromFramingMoves, args{room[:], clampLimit(limit)}, (*Row).columns)
+	const text = `SELECT ` + rowColumns + ` ` + fromFramingMoves
+	return query.All(ctx, s.stmts, "framing moves", text, args{room[:], clampLimit(limit)}, (*Row).columns)
 }
 
 // ErasedFramingMoves returns the framing moves whose text was erased along with their card. It returns up to
 // limit (at most chat.MaxPage) rows whose Row.Arrival is greater than after, in arrival order.
 func (s *Store) ErasedFramingMoves(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
-	return query.All(ctx, s.stmts, "erased framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
-		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 AND text = '' AND num > ?3 ORDER BY num LIMIT ?2`,
-		args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
+	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY lines_framing
+		WHERE room = ` + roomNum + ` AND move = -1 AND hidden = 0 AND text = '' AND num > ?3 ORDER BY num LIMIT ?2`
+	values := args{room[:], clampLimit(limit), query.Number(after)}
+	return query.All(ctx, s.stmts, "erased framing moves", text, values, (*Row).columns)
 }
 
 // MovesBeginning is like FramingMoves for the moves whose text begins with prefix.
 func (s *Store) MovesBeginning(ctx context.Context, room ordering.RoomID, prefix string, limit int) ([]Row, error) {
-	return query.All(ctx, s.stmts, "moves beginning", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
-		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 AND substr(text, 1, length(?3)) = ?3 ORDER BY place DESC LIMIT ?2`,
-		args{room[:], clampLimit(limit), prefix}, (*Row).columns)
+	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY lines_framing
+		WHERE room = ` + roomNum + ` AND move = -1 AND hidden = 0 AND substr(text, 1, length(?3)) = ?3
+		ORDER BY place DESC LIMIT ?2`
+	values := args{room[:], clampLimit(limit), prefix}
+	return query.All(ctx, s.stmts, "moves beginning", text, values, (*Row).columns)
 }

@@ -123,7 +123,10 @@ func (x *emission) consume(f *linear.Final, e *stored) {
 
 func (x *emission) put(f *linear.Final, e *stored, place []byte, hidden bool, read readFlag) {
 	if r := x.fresh[f.ID]; r != nil {
-		r.emitted, r.place, r.hidden, r.read = f, place, hidden, read
+		r.emitted = f
+		r.place = place
+		r.hidden = hidden
+		r.read = read
 		return
 	}
 	x.Exec(`UPDATE entries SET (place, was_read, `+finalColumns+`) = (?2, ?3, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?1`,
@@ -213,8 +216,10 @@ func (x *emission) consumeChain(tip ordering.Ref) {
 			done += installEntries
 			continue
 		}
-		entries := query.FindAll(x.Writer, `SELECT `+packed.Bytes+` FROM entries e WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ?`,
-			args{x.room, origin, query.Number(done + 1), query.Number(tip.Seq), installEntries}, query.OneEntry)
+		const text = `SELECT ` + packed.Bytes + ` FROM entries e
+			WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ?`
+		values := args{x.room, origin, query.Number(done + 1), query.Number(tip.Seq), installEntries}
+		entries := query.FindAll(x.Writer, text, values, query.OneEntry)
 		if len(entries) == 0 || entries[0].Seq != done+1 {
 			x.Fail(fmt.Errorf("entry %d is not here", done+1))
 			return

@@ -30,16 +30,18 @@ const noFork = `NOT EXISTS (SELECT 1 FROM entries INDEXED BY entries_beside WHER
 
 // Outlines returns the outlines of a room in their order. Restore returns the entries after them.
 func (s *Store) Outlines(ctx context.Context, room ordering.RoomID) iter.Seq2[Outline, error] {
+	const text = `SELECT up_to, graph, brief, finals FROM outlines JOIN rooms r ON r.num = room
+		WHERE r.id = ? AND up_to > ? AND ` + noFork + ` ORDER BY up_to LIMIT 1`
 	return func(yield func(Outline, error) bool) {
 		old, err := s.beforeRecent(ctx, room)
-		for o := (Outline{}); err == nil; {
-			o, err = query.First(ctx, s.noFlush, "outline", `SELECT up_to, graph, brief, finals FROM outlines JOIN rooms r ON r.num = room
-				WHERE r.id = ? AND up_to > ? AND `+noFork+` ORDER BY up_to LIMIT 1`, args{room[:], query.Number(o.UpTo)}, func(o *Outline) []any {
-				var brief bool
-				return []any{&o.UpTo, &o.Graph, &brief, query.Blob(func(b []byte) error {
-					return o.decodeRecent(b, brief, old)
-				})}
-			})
+		columns := func(o *Outline) []any {
+			var brief bool
+			scanFinals := func(b []byte) error { return o.decodeRecent(b, brief, old) }
+			return []any{&o.UpTo, &o.Graph, &brief, query.Blob(scanFinals)}
+		}
+		var o Outline
+		for err == nil {
+			o, err = query.First(ctx, s.noFlush, "outline", text, args{room[:], query.Number(o.UpTo)}, columns)
 			if err == nil && (o.UpTo == 0 || !yield(o, nil)) {
 				return
 			}
@@ -72,8 +74,13 @@ func (t *writer) outline(room int64) bool {
 	const following = ` FROM entries e INDEXED BY entries_room WHERE room = ? AND num > ? ORDER BY num LIMIT `
 	var upTo, lastFinal int64
 	var final sql.NullInt64
-	if !t.Find(`SELECT (SELECT max(up_to) FROM outlines WHERE room = r.num) FROM rooms r WHERE num = ? AND `+noFork, args{room}, &upTo) ||
-		!t.Find(`SELECT final`+following+`1 OFFSET ?`, args{room, upTo, outlineEntries - 1}, &final) || !final.Valid {
+	const selectOutlined = `SELECT (SELECT max(up_to) FROM outlines WHERE room = r.num)
+		FROM rooms r WHERE num = ? AND ` + noFork
+	if !t.Find(selectOutlined, args{room}, &upTo) {
+		return false
+	}
+	hasEnough := t.Find(`SELECT final`+following+`1 OFFSET ?`, args{room, upTo, outlineEntries - 1}, &final)
+	if !hasEnough || !final.Valid {
 		return false
 	}
 	var entries []*ordering.Entry
@@ -81,20 +88,26 @@ func (t *writer) outline(room int64) bool {
 	var order ordering.Hash
 	var finals []outlinedFinal
 	size := 0
-	for range t.Each(`SELECT num, final, order_hash, `+packed.Bytes+following+`?`, args{room, upTo, outlineEntries}, &upTo, &final, query.Array(order[:]), query.Entry(&e)) {
+	const selectEntries = `SELECT num, final, order_hash, ` + packed.Bytes + following + `?`
+	values := args{room, upTo, outlineEntries}
+	for range t.Each(selectEntries, values, &upTo, &final, query.Array(order[:]), query.Entry(&e)) {
 		if !final.Valid {
 			return false
 		}
 		if final.Int64 > 0 {
 			finals = append(finals, outlinedFinal{uint64(final.Int64), uint64(len(entries)), order})
 		}
-		entries, lastFinal = append(entries, e), max(lastFinal, final.Int64)
+		entries = append(entries, e)
+		lastFinal = max(lastFinal, final.Int64)
 		size += len(e.Bytes())
 		if size > outlineBytes {
 			break
 		}
 	}
-	t.Exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals, brief) VALUES (?, ?, ?, ?, ?, 1)`, room, upTo, lastFinal, dag.Outline(entries), encodeFinals(finals, entries))
-	t.Exec(`UPDATE outlines SET finals = NULL WHERE room = ? AND last_final <= ? AND finals IS NOT NULL`, room, query.Number(t.emission(room).head)-linear.Window)
+	t.Exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals, brief) VALUES (?, ?, ?, ?, ?, 1)`,
+		room, upTo, lastFinal, dag.Outline(entries), encodeFinals(finals, entries))
+	beforeWindow := query.Number(t.emission(room).head) - linear.Window
+	t.Exec(`UPDATE outlines SET finals = NULL WHERE room = ? AND last_final <= ? AND finals IS NOT NULL`,
+		room, beforeWindow)
 	return t.Err == nil
 }

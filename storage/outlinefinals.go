@@ -85,13 +85,19 @@ func (d *finalsDecoder) brief() linear.Recent {
 		d.chains = append(d.chains, ordering.EntryID{Origin: d.Origin()})
 		n = uint64(len(d.chains))
 	}
-	id, f := &d.chains[n-1], &d.last
+	id := &d.chains[n-1]
+	f := &d.last
 	id.Seq ^= d.Uvarint()
 	f.entry ^= d.Uvarint()
 	if index := d.Uvarint(); index > 0 {
-		f.index, f.order = index, d.Hash()
-	} else if d.Check(f.entry < uint64(len(d.hashes))); d.Err == nil {
-		f.index, f.order = f.index+1, ordering.NextOrderHash(f.order, d.hashes[f.entry])
+		f.index = index
+		f.order = d.Hash()
+	} else {
+		d.Check(f.entry < uint64(len(d.hashes)))
+		if d.Err == nil {
+			f.index++
+			f.order = ordering.NextOrderHash(f.order, d.hashes[f.entry])
+		}
 	}
 	return linear.Recent{Index: f.index, ID: *id, OrderHash: f.order}
 }

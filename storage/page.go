@@ -32,8 +32,10 @@ func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows [
 		return nil, false, false, err
 	}
 	defer end()
-	p, err := query.First(ctx, now, "previews", `SELECT EXISTS (SELECT 1 FROM previews WHERE room = `+roomNum+`), EXISTS (SELECT 1 FROM gaps WHERE room = `+roomNum+`)`,
-		args{room[:]}, func(p *pager) []any { return []any{&p.previews, &p.gaps} })
+	const text = `SELECT EXISTS (SELECT 1 FROM previews WHERE room = ` + roomNum + `),
+		EXISTS (SELECT 1 FROM gaps WHERE room = ` + roomNum + `)`
+	columns := func(p *pager) []any { return []any{&p.previews, &p.gaps} }
+	p, err := query.First(ctx, now, "previews", text, args{room[:]}, columns)
 	if err != nil {
 		return nil, false, false, err
 	}
@@ -136,8 +138,11 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	place := inTail(earliest)
 	for {
 		rows, _, err := p.read(ctx, after, next(place), 1)
-		if err != nil || len(rows) == 0 || rows[0].WallMS >= at.UnixMilli() || rows[0].TS > earliest {
+		if err != nil || len(rows) == 0 {
 			return place, err
+		}
+		if rows[0].WallMS >= at.UnixMilli() || rows[0].TS > earliest {
+			return place, nil
 		}
 		place = rows[0].Place()
 	}
@@ -181,9 +186,11 @@ func newSide(lines, gaps, order string, end []byte) side {
 		lines: `SELECT ` + rowColumns + fromPaged + near,
 		withPreviews: `SELECT ` + rowNames + ` FROM (
 			SELECT * FROM (SELECT ` + rowColumns + `, place` + fromPaged + near + `)
-			UNION ALL SELECT * FROM (SELECT ` + previewColumns + `, place FROM previews WHERE room = ` + roomNum + near + `)
+			UNION ALL
+			SELECT * FROM (SELECT ` + previewColumns + `, place FROM previews WHERE room = ` + roomNum + near + `)
 			) ORDER BY place ` + order + ` LIMIT ?3`,
-		gap:      `SELECT low, high FROM gaps WHERE room = ` + roomNum + ` AND ` + gaps + ` ORDER BY low ` + order + ` LIMIT 1`,
+		gap: `SELECT low, high FROM gaps
+			WHERE room = ` + roomNum + ` AND ` + gaps + ` ORDER BY low ` + order + ` LIMIT 1`,
 		end:      end,
 		backward: order == `DESC`,
 	}
@@ -201,11 +208,13 @@ func (p *pager) read(ctx context.Context, s side, place []byte, limit int) (rows
 		if err != nil {
 			return nil, false, err
 		}
-		some, err := query.All(ctx, p.now, "page", text, args{p.room[:], place, limit + 1 - len(rows), stop}, (*Row).columns)
+		values := args{p.room[:], place, limit + 1 - len(rows), stop}
+		some, err := query.All(ctx, p.now, "page", text, values, (*Row).columns)
 		if err != nil {
 			return nil, false, err
 		}
-		rows, place = append(rows, some...), resume
+		rows = append(rows, some...)
+		place = resume
 	}
 	return rows[:min(len(rows), limit)], len(rows) > limit, nil
 }

@@ -71,18 +71,38 @@ func (a Author) IsOwner() bool { return a.Marks&AuthorAtHome != 0 && !a.IsBot() 
 
 // Authors returns the room's authors, in the order of their first lines.
 func (s *Store) Authors(ctx context.Context, room ordering.RoomID) ([]Author, error) {
-	return query.All(ctx, s.stmts, "authors", `SELECT device, person, name, marks, namesake, namesake_line, namesake_ms FROM authors WHERE room = `+roomNum+` ORDER BY num LIMIT ?2`,
-		args{room[:], MaxAuthors}, func(a *Author) []any {
-			return []any{query.Array(a.Device[:]), query.Array(a.Person[:]), &a.Name, &a.Marks, query.Array(a.Namesake.Of[:]), &a.Namesake.Line, &a.Namesake.SeenMS}
-		})
+	const text = `SELECT device, person, name, marks, namesake, namesake_line, namesake_ms FROM authors
+		WHERE room = ` + roomNum + ` ORDER BY num LIMIT ?2`
+	columns := func(a *Author) []any {
+		return []any{
+			query.Array(a.Device[:]),
+			query.Array(a.Person[:]),
+			&a.Name,
+			&a.Marks,
+			query.Array(a.Namesake.Of[:]),
+			&a.Namesake.Line,
+			&a.Namesake.SeenMS,
+		}
+	}
+	return query.All(ctx, s.stmts, "authors", text, args{room[:], MaxAuthors}, columns)
 }
 
 // Receipts returns the room's stored read receipts.
 func (s *Store) Receipts(ctx context.Context, room ordering.RoomID) ([]ordering.Receipt, error) {
-	return query.All(ctx, s.stmts, "receipts", `SELECT device, person, name, up_to, signed, sig, order_tag FROM receipts
-		WHERE room = `+roomNum+` ORDER BY device, person LIMIT ?2`, args{room[:], MaxReceipts + MaxPhoneReceipts}, func(r *ordering.Receipt) []any {
-		return []any{query.Array(r.Device[:]), query.Array(r.Person[:]), &r.Name, &r.UpTo, query.Array(r.Signed[:]), query.Array(r.Sig[:]), &r.Order}
-	})
+	const text = `SELECT device, person, name, up_to, signed, sig, order_tag FROM receipts
+		WHERE room = ` + roomNum + ` ORDER BY device, person LIMIT ?2`
+	columns := func(r *ordering.Receipt) []any {
+		return []any{
+			query.Array(r.Device[:]),
+			query.Array(r.Person[:]),
+			&r.Name,
+			&r.UpTo,
+			query.Array(r.Signed[:]),
+			query.Array(r.Sig[:]),
+			&r.Order,
+		}
+	}
+	return query.All(ctx, s.stmts, "receipts", text, args{room[:], MaxReceipts + MaxPhoneReceipts}, columns)
 }
 
 // Peer is a device that this node has met.
@@ -94,14 +114,21 @@ type Peer struct {
 }
 
 // SavePeer inserts or updates a peer. Previously stored addresses are kept, after those in addrs.
-func (s *Store) SavePeer(ctx context.Context, device ordering.DeviceKey, name string, addrs []string, seenMS int64) error {
+func (s *Store) SavePeer(
+	ctx context.Context,
+	device ordering.DeviceKey,
+	name string,
+	addrs []string,
+	seenMS int64,
+) error {
 	return s.do(ctx, "keep peer "+name, func(t *writer) {
 		var earlier string
 		t.Find(`SELECT addrs FROM peers WHERE device = ?`, args{device[:]}, &earlier)
 		t.Exec(`INSERT INTO peers (device, name, addrs, seen_ms) VALUES (?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET name = excluded.name, addrs = excluded.addrs, seen_ms = excluded.seen_ms`,
 			device[:], name, recentAddrs(addrs, strings.Fields(earlier)), seenMS)
-		t.Exec(`DELETE FROM peers WHERE device IN (SELECT device FROM peers ORDER BY seen_ms DESC LIMIT -1 OFFSET ?)`, MaxPeers)
+		t.Exec(`DELETE FROM peers WHERE device IN (SELECT device FROM peers ORDER BY seen_ms DESC LIMIT -1 OFFSET ?)`,
+			MaxPeers)
 	})
 }
 
@@ -118,9 +145,11 @@ func recentAddrs(now, earlier []string) string {
 
 // Peers returns the stored peers, most recently seen first.
 func (s *Store) Peers(ctx context.Context) ([]Peer, error) {
-	return query.All(ctx, s.stmts, "peers", `SELECT device, name, addrs, seen_ms FROM peers ORDER BY seen_ms DESC`, nil, func(p *Peer) []any {
+	const text = `SELECT device, name, addrs, seen_ms FROM peers ORDER BY seen_ms DESC`
+	columns := func(p *Peer) []any {
 		return []any{query.Array(p.Device[:]), &p.Name, (*fields)(&p.Addrs), &p.SeenMS}
-	})
+	}
+	return query.All(ctx, s.stmts, "peers", text, nil, columns)
 }
 
 // fields scans a text column and splits it at white space.

@@ -38,7 +38,9 @@ func tailPlace(k ordering.Key) []byte { return append([]byte{inTail}, k.Bytes().
 
 // IsPlace reports whether b is a well-formed place. It does not check that a line exists there.
 func IsPlace(b []byte) bool {
-	return len(b) == finalPlaceSize && b[0] == inFinals || len(b) == tailPlaceSize && b[0] == inTail
+	isFinal := len(b) == finalPlaceSize && b[0] == inFinals
+	isTentative := len(b) == tailPlaceSize && b[0] == inTail
+	return isFinal || isTentative
 }
 
 func isFinal(place []byte) bool { return len(place) > 0 && place[0] == inFinals }

@@ -59,7 +59,8 @@ func (t *writer) preview(room int64, x *Entry) {
 		}
 		t.Exec(dropSamePreview, room, st.client, st.payload)
 	}
-	t.Exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+	t.Exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`)
+		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 		appendLine(args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}, x.Line)...)
 }
 
@@ -81,9 +82,9 @@ func (t *writer) dropPreviewsOf(room int64, place []byte, st stamp) {
 			place []byte
 			stamp stamp
 		}
-		for _, p := range query.FindAll(t.Writer, `SELECT room, place, stamp, payload FROM previews`, nil, func(p *preview) []any {
-			return []any{&p.room, &p.place, &p.stamp.client, &p.stamp.payload}
-		}) {
+		columns := func(p *preview) []any { return []any{&p.room, &p.place, &p.stamp.client, &p.stamp.payload} }
+		previews := query.FindAll(t.Writer, `SELECT room, place, stamp, payload FROM previews`, nil, columns)
+		for _, p := range previews {
 			t.previewed[previewKey{room: p.room, place: string(p.place)}] = true
 			t.previewed[previewKey{room: p.room, stamp: p.stamp}] = true
 		}

@@ -10,18 +10,31 @@ import (
 
 // QuietLines returns a person's metadata lines, such as profile pictures: readable lines that appear on no
 // page and refer to no other line. It returns up to limit (at most chat.MaxPage) rows, newest first.
-func (s *Store) QuietLines(ctx context.Context, room ordering.RoomID, person ordering.PersonKey, limit int) ([]Row, error) {
-	return query.All(ctx, s.stmts, "quiet lines", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
-		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about = 0 AND about_seq IS NULL AND move = 0
-			AND readable = 1 AND `+packed.SenderKey+` = ?2 ORDER BY place DESC LIMIT ?3`, args{room[:], person[:], clampLimit(limit)}, (*Row).columns)
+func (s *Store) QuietLines(
+	ctx context.Context,
+	room ordering.RoomID,
+	person ordering.PersonKey,
+	limit int,
+) ([]Row, error) {
+	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY lines_changing
+		WHERE room = ` + roomNum + ` AND about IS NOT NULL AND hidden = 0
+			AND about = 0 AND about_seq IS NULL AND move = 0
+			AND readable = 1 AND ` + packed.SenderKey + ` = ?2 ORDER BY place DESC LIMIT ?3`
+	values := args{room[:], person[:], clampLimit(limit)}
+	return query.All(ctx, s.stmts, "quiet lines", text, values, (*Row).columns)
 }
 
 // RoomProfileLines returns each origin's last readable line that sets a field of the room's profile, for up to
 // ordering.MaxMembers origins. The client id of such a line is ordering.ClientRoomProfile, the field and a slash, followed
 // by a random id. The index only narrows the search, because a name or the client id of a message can contain the same text.
 func (s *Store) RoomProfileLines(ctx context.Context, room ordering.RoomID, field string) ([]Row, error) {
-	return query.All(ctx, s.stmts, "the room's profile", `SELECT `+rowColumns+` FROM entries e WHERE num IN (SELECT max(num) FROM entries e INDEXED BY lines_describing
-		WHERE room = `+roomNum+` AND text = '' AND instr(bytes, CAST('`+ordering.ClientRoomProfile+`' AS BLOB)) > 0
-			AND instr(portrait_id(`+packed.Bytes+`), ?2) = 1 AND readable = 1 AND hidden = 0 GROUP BY origin) ORDER BY num DESC LIMIT ?3`,
-		args{room[:], ordering.ClientRoomProfile + field + "/", ordering.MaxMembers}, (*Row).columns)
+	const text = `SELECT ` + rowColumns + ` FROM entries e
+		WHERE num IN (SELECT max(num) FROM entries e INDEXED BY lines_describing
+			WHERE room = ` + roomNum + ` AND text = ''
+				AND instr(bytes, CAST('` + ordering.ClientRoomProfile + `' AS BLOB)) > 0
+				AND instr(portrait_id(` + packed.Bytes + `), ?2) = 1 AND readable = 1 AND hidden = 0
+			GROUP BY origin)
+		ORDER BY num DESC LIMIT ?3`
+	values := args{room[:], ordering.ClientRoomProfile + field + "/", ordering.MaxMembers}
+	return query.All(ctx, s.stmts, "the room's profile", text, values, (*Row).columns)
 }

@@ -21,17 +21,28 @@ const originNum = `(SELECT num FROM origins WHERE origin = ?2)`
 
 // Rooms returns the rooms whose Write.Meta has been committed, in the order they were first written to.
 func (s *Store) Rooms(ctx context.Context) ([]Room, error) {
-	return query.All(ctx, s.stmts, "rooms", `SELECT id, name, state, reason, invite, via, target, mode FROM rooms WHERE listed = 1 ORDER BY num`,
-		nil, func(r *Room) []any {
-			return []any{query.Array(r.ID[:]), &r.Name, &r.State, &r.Reason, &r.Invite, query.Array(r.Via[:]), query.Blob(func(b []byte) error {
-				if len(b) == 0 {
-					return nil
-				}
-				d := ordering.Decoder{B: b}
-				r.Target = d.Vector()
-				return d.End()
-			}), &r.Mode}
-		})
+	const text = `SELECT id, name, state, reason, invite, via, target, mode FROM rooms WHERE listed = 1 ORDER BY num`
+	columns := func(r *Room) []any {
+		scanTarget := func(b []byte) error {
+			if len(b) == 0 {
+				return nil
+			}
+			d := ordering.Decoder{B: b}
+			r.Target = d.Vector()
+			return d.End()
+		}
+		return []any{
+			query.Array(r.ID[:]),
+			&r.Name,
+			&r.State,
+			&r.Reason,
+			&r.Invite,
+			query.Array(r.Via[:]),
+			query.Blob(scanTarget),
+			&r.Mode,
+		}
+	}
+	return query.All(ctx, s.stmts, "rooms", text, nil, columns)
 }
 
 // Keys returns the room's keys, oldest first.
@@ -42,7 +53,8 @@ func (s *Store) Keys(ctx context.Context, room ordering.RoomID) ([]ordering.Room
 
 // Size returns the total size of a room's entries in bytes. It scans all of them.
 func (s *Store) Size(ctx context.Context, room ordering.RoomID) (int, error) {
-	return query.First(ctx, s.stmts, "size", `SELECT coalesce(sum(`+packed.Size+`), 0) FROM entries e WHERE room = `+roomNum, args{room[:]}, query.OneColumn[int])
+	const text = `SELECT coalesce(sum(` + packed.Size + `), 0) FROM entries e WHERE room = ` + roomNum
+	return query.First(ctx, s.stmts, "size", text, args{room[:]}, query.OneColumn[int])
 }
 
 // Since returns up to limit (at most chat.MaxPage) lines whose Row.Arrival is greater than arrival, in
@@ -67,8 +79,9 @@ func (s *Store) Find(ctx context.Context, room ordering.RoomID, originTag string
 
 func readLine(ctx context.Context, q query.Reader, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
 	const named = ` WHERE room = ` + roomNum + ` AND origin IN (SELECT num FROM origins WHERE tag = ?2) AND seq = ?3`
-	r, err := query.First(ctx, q, "line", `SELECT `+rowColumns+` FROM entries e`+named+` AND branch = 0 AND place IS NOT NULL
-		UNION ALL SELECT `+previewColumns+` FROM previews`+named+` LIMIT 1`, args{room[:], originTag, query.Number(seq)}, (*Row).columns)
+	const text = `SELECT ` + rowColumns + ` FROM entries e` + named + ` AND branch = 0 AND place IS NOT NULL
+		UNION ALL SELECT ` + previewColumns + ` FROM previews` + named + ` LIMIT 1`
+	r, err := query.First(ctx, q, "line", text, args{room[:], originTag, query.Number(seq)}, (*Row).columns)
 	if err == nil && r.ID == (ordering.EntryID{}) {
 		err = ErrNotFound
 	}
@@ -81,8 +94,10 @@ func (s *Store) Client(ctx context.Context, room ordering.RoomID, key [32]byte, 
 	if isNew, _ := s.stamps.isNew(room, clientNumber(key, id)); isNew {
 		return Row{}, false, nil
 	}
-	rows, err := query.All(ctx, s.stmts, "client line", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_stamp
-		WHERE room = `+roomNum+` AND stamp = ?2 AND hidden = 0 ORDER BY place`, args{room[:], clientNumber(key, id)}, (*Row).columns)
+	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY lines_stamp
+		WHERE room = ` + roomNum + ` AND stamp = ?2 AND hidden = 0 ORDER BY place`
+	values := args{room[:], clientNumber(key, id)}
+	rows, err := query.All(ctx, s.stmts, "client line", text, values, (*Row).columns)
 	for _, r := range rows {
 		if r.ClientKey == key && r.ClientID == id {
 			return r, true, nil
@@ -93,13 +108,19 @@ func (s *Store) Client(ctx context.Context, room ordering.RoomID, key [32]byte, 
 
 // Entry returns a signed entry and the time it was stored, which is zero if unknown. It returns ErrNotFound
 // if the entry is not stored.
-func (s *Store) Entry(ctx context.Context, room ordering.RoomID, id ordering.EntryID) (*ordering.Entry, time.Time, error) {
+func (s *Store) Entry(
+	ctx context.Context,
+	room ordering.RoomID,
+	id ordering.EntryID,
+) (*ordering.Entry, time.Time, error) {
 	type stored struct {
 		ms    uint64 // 0 if unknown
 		entry *ordering.Entry
 	}
-	found, err := query.First(ctx, s.stmts, "entry", `SELECT arrived_ms, `+packed.Bytes+` FROM entries e `+ofOrigin+`AND seq = ?3 AND branch = 0`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq)},
-		func(x *stored) []any { return []any{(*query.Unsigned)(&x.ms), query.Entry(&x.entry)} })
+	const text = `SELECT arrived_ms, ` + packed.Bytes + ` FROM entries e ` + ofOrigin + `AND seq = ?3 AND branch = 0`
+	values := args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}
+	columns := func(x *stored) []any { return []any{(*query.Unsigned)(&x.ms), query.Entry(&x.entry)} }
+	found, err := query.First(ctx, s.stmts, "entry", text, values, columns)
 	if err == nil && found.entry == nil {
 		err = ErrNotFound
 	}
@@ -120,7 +141,8 @@ func (s *Store) Writers(ctx context.Context, room ordering.RoomID, since time.Ti
 // unread returns SQL that selects up to limit unread lines, final ones first.
 func unread(columns, limit string) string {
 	part := func(readTo, end string) string {
-		return `SELECT * FROM (SELECT ` + columns + fromRead + ` AND place > (SELECT ` + readTo + ` FROM rooms WHERE id = ?1)` + end + `
+		return `SELECT * FROM (SELECT ` + columns + fromRead + `
+			AND place > (SELECT ` + readTo + ` FROM rooms WHERE id = ?1)` + end + `
 			AND was_read = 0 ORDER BY place LIMIT ` + limit + `)`
 	}
 	return part(`read_final`, ` AND place < x'01'`) + ` UNION ALL ` + part(`read_tail`, ``) + ` LIMIT ` + limit
@@ -158,7 +180,9 @@ func (s *Store) Total(ctx context.Context, room ordering.RoomID) (uint64, error)
 
 // Tentative returns the number of lines after the given final index, including lines that modify others.
 func (s *Store) Tentative(ctx context.Context, room ordering.RoomID, final uint64) (uint64, error) {
-	return query.First(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, query.OneColumn[uint64])
+	const text = `SELECT count(*)` + fromShown + ` AND place > ?2`
+	values := args{room[:], FinalPlace(final)}
+	return query.First(ctx, s.stmts, "tentative lines", text, values, query.OneColumn[uint64])
 }
 
 // FirstUnread returns the first of the lines that Counts counts as unread. The
@@ -173,7 +197,9 @@ func (s *Store) FirstUnread(ctx context.Context, room ordering.RoomID) (ordering
 
 // ReadUpTo returns the index up to which every final line has been read, or 0.
 func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, error) {
-	place, err := query.First(ctx, s.stmts, "how far a room was read", `SELECT read_final FROM rooms WHERE id = ?`, args{room[:]}, query.OneColumn[[]byte])
+	const text = `SELECT read_final FROM rooms WHERE id = ?`
+	values := args{room[:]}
+	place, err := query.First(ctx, s.stmts, "how far a room was read", text, values, query.OneColumn[[]byte])
 	if len(place) != finalPlaceSize {
 		return 0, err
 	}
@@ -182,9 +208,16 @@ func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, err
 
 // Unreadable returns up to limit (at most chat.MaxPage) entries that are encrypted with key and not yet
 // decrypted, in arrival order.
-func (s *Store) Unreadable(ctx context.Context, room ordering.RoomID, key ordering.KeyID, limit int) ([]*ordering.Entry, error) {
-	return query.All(ctx, s.stmts, "unreadable lines", `SELECT `+packed.Bytes+` FROM entries e INDEXED BY lines_sealed
-		WHERE room = `+roomNum+` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`, args{room[:], key[:], clampLimit(limit)}, query.OneEntry)
+func (s *Store) Unreadable(
+	ctx context.Context,
+	room ordering.RoomID,
+	key ordering.KeyID,
+	limit int,
+) ([]*ordering.Entry, error) {
+	const text = `SELECT ` + packed.Bytes + ` FROM entries e INDEXED BY lines_sealed
+		WHERE room = ` + roomNum + ` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`
+	values := args{room[:], key[:], clampLimit(limit)}
+	return query.All(ctx, s.stmts, "unreadable lines", text, values, query.OneEntry)
 }
 
 // missingKeysQuery selects distinct key IDs by skipping through the index, so its cost depends on the number of
@@ -194,7 +227,8 @@ const missingKeysQuery = `WITH RECURSIVE steps (id) AS (
 			WHERE room = ` + roomNum + ` AND readable = 0 AND sealed_by > x''
 		UNION ALL
 		SELECT (SELECT min(sealed_by) FROM entries INDEXED BY lines_sealed
-			WHERE room = ` + roomNum + ` AND readable = 0 AND sealed_by > steps.id) FROM steps WHERE steps.id IS NOT NULL)
+			WHERE room = ` + roomNum + ` AND readable = 0 AND sealed_by > steps.id)
+		FROM steps WHERE steps.id IS NOT NULL)
 	SELECT id FROM steps WHERE id IS NOT NULL LIMIT ?2`
 
 // Sealed returns the distinct IDs of the keys needed to decrypt the room's unreadable lines, at most

@@ -93,7 +93,8 @@ func (t *writer) restoreReadFlags(id ordering.RoomID, room, first, last int64) {
 		t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
 			SELECT 1 FROM entries old JOIN rooms r ON r.num = old.room
 				WHERE old.room = ? AND old.origin = entries.origin AND old.seq = entries.seq
-				AND (old.was_read IN (?, ?) OR old.place <= CASE WHEN old.place < x'01' THEN r.read_final ELSE r.read_tail END))`,
+				AND (old.was_read IN (?, ?)
+					OR old.place <= CASE WHEN old.place < x'01' THEN r.read_final ELSE r.read_tail END))`,
 			room, first, last, aside, flagIgnored, flagSeen)
 	}
 }

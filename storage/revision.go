@@ -15,7 +15,8 @@ type Revision string
 
 // rowState lists the columns that can change after a row of the entries table (aliased e) is stored. A text changes only
 // when it is decrypted or erased, so its length is enough.
-const rowState = `concat_ws(' ', e.num, hex(e.place), e.fate, e.readable, octet_length(e.text), ` + isChanged + `, ` + whyDismissed + `)`
+const rowState = `concat_ws(' ', e.num, hex(e.place), e.fate, e.readable, octet_length(e.text), ` + isChanged + `,
+	` + whyDismissed + `)`
 
 // FramingRevision returns the Revision of [Store.FramingMoves].
 func (s *Store) FramingRevision(ctx context.Context, room ordering.RoomID, limit int) (Revision, error) {
@@ -24,7 +25,8 @@ func (s *Store) FramingRevision(ctx context.Context, room ordering.RoomID, limit
 
 // ChangesRevision returns the Revision of [Store.Changes].
 func (s *Store) ChangesRevision(ctx context.Context, room ordering.RoomID, id ordering.EntryID) (Revision, error) {
-	return s.revisionOf(ctx, `SELECT `+rowState+` AS state `+fromChanges, args{room[:], id.Origin.Bytes(), query.Number(id.Seq)})
+	values := args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}
+	return s.revisionOf(ctx, `SELECT `+rowState+` AS state `+fromChanges, values)
 }
 
 // revisionOf joins the results of the query states.

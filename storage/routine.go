@@ -55,14 +55,18 @@ func newTailCache(db query.Reader, s *stampFilter, clock *wallclock.Clock) *tail
 // take applies a routine write to the cache and returns its journal record and line changes. It returns nils
 // if w is not routine.
 func (f *tailCache) take(w *Write) (*record, *lineDelta) {
-	if w.Meta != nil || w.Install != nil || w.ReadTo != nil || len(w.Opened)+len(w.Keys)+len(w.Read)+len(w.Put) > 0 {
+	changesRoom := w.Meta != nil || w.Install != nil
+	marksRead := w.ReadTo != nil || len(w.Read) > 0
+	hasOtherData := len(w.Opened) > 0 || len(w.Keys) > 0 || len(w.Put) > 0
+	if changesRoom || marksRead || hasOtherData {
 		return nil, nil
 	}
 	room, err := f.room(w.Room)
 	if err != nil {
 		return nil, nil
 	}
-	r, n := &record{w, f.last + 1, f.clock.Now().UnixMilli()}, &lineDelta{}
+	r := &record{w, f.last + 1, f.clock.Now().UnixMilli()}
+	n := &lineDelta{}
 	if !f.takeEntries(room, w.Entries, n) || !f.takeFinals(room, w.Finals, n) {
 		return nil, nil
 	}
@@ -74,7 +78,11 @@ func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bo
 	for i := range entries {
 		x, e := &entries[i], entries[i].Entry
 		c := f.chain(room, e.Origin)
-		if c == nil || e.Seq != c.last+1 || e.Room != room.id || x.Beside || x.Record != nil || run > 0 && e.Origin != entries[i-1].Entry.Origin {
+		extendsChain := c != nil && e.Seq == c.last+1 && e.Room == room.id
+		if !extendsChain || x.Beside || x.Record != nil {
+			return false
+		}
+		if run > 0 && e.Origin != entries[i-1].Entry.Origin { // a run has a single origin
 			return false
 		}
 		run++
@@ -84,14 +92,19 @@ func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bo
 			return false
 		}
 		f.last++
-		c.last, c.tentative = e.Seq, append(c.tentative, tentative{f.last, x.Line != nil})
+		c.last = e.Seq
+		c.tentative = append(c.tentative, tentative{f.last, x.Line != nil})
 		if x.Line == nil {
 			continue
 		}
 		if x.Expiry != nil {
 			return false
 		}
-		if x.Line.Changes || x.Line.File != nil || x.Line.Forwarded != "" || x.Line.LinkWords != "" || !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
+		textOnly := x.Line.File == nil && x.Line.Forwarded == "" && x.Line.LinkWords == ""
+		if x.Line.Changes || !textOnly {
+			return false
+		}
+		if !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
 			return false
 		}
 		n.lines = append(n.lines, rowOf(f.last, x))
@@ -111,15 +124,18 @@ func (f *tailCache) takeFinals(room *roomEnd, finals []linear.Final, n *lineDelt
 		var e tentative
 		if later := c.last - x.ID.Seq; later < uint64(len(c.tentative)) {
 			at := len(c.tentative) - 1 - int(later)
-			e, c.tentative = c.tentative[at], c.tentative[at+1:]
-		} else if lookups++; lookups <= maxLookups {
+			e = c.tentative[at]
+			c.tentative = c.tentative[at+1:]
+		} else if lookups < maxLookups {
+			lookups++
 			e = f.lookUp(room.id, x.ID)
 		}
+		silent := !e.line && x.Fate == linear.Silent && x.Index == 0
 		switch {
 		case e.line && x.Fate == linear.Shown && x.Index == room.head+1:
 			room.head++
 			n.finals = append(n.finals, finalLine{uint64(e.num), x})
-		case e.num == 0 || e.line || x.Fate != linear.Silent || x.Index != 0:
+		case e.num == 0 || !silent:
 			return false
 		}
 	}
@@ -131,7 +147,8 @@ func (f *tailCache) room(id ordering.RoomID) (_ *roomEnd, err error) {
 		return r, nil
 	}
 	if f.last == 0 {
-		f.last, err = query.First(context.Background(), f.db, "newest entry", `SELECT coalesce(max(num), 0) FROM entries`, nil, query.OneColumn[int64])
+		const text = `SELECT coalesce(max(num), 0) FROM entries`
+		f.last, err = query.First(context.Background(), f.db, "newest entry", text, nil, query.OneColumn[int64])
 		if err != nil {
 			return nil, err
 		}
@@ -147,9 +164,11 @@ func (f *tailCache) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 	if c := room.chains[o]; c != nil {
 		return c
 	}
-	c, err := query.First(context.Background(), f.db, "end of a chain", `SELECT (SELECT max(seq) FROM entries `+ofOrigin+`),
-		EXISTS (SELECT 1 FROM entries INDEXED BY entries_beside `+ofOrigin+`AND branch > 0)`,
-		args{room.id[:], o.Bytes()}, func(c *chainEnd) []any { return []any{(*query.Unsigned)(&c.last), &c.forked} })
+	const text = `SELECT (SELECT max(seq) FROM entries ` + ofOrigin + `),
+		EXISTS (SELECT 1 FROM entries INDEXED BY entries_beside ` + ofOrigin + `AND branch > 0)`
+	values := args{room.id[:], o.Bytes()}
+	columns := func(c *chainEnd) []any { return []any{(*query.Unsigned)(&c.last), &c.forked} }
+	c, err := query.First(context.Background(), f.db, "end of a chain", text, values, columns)
 	if err != nil || c.forked {
 		return nil
 	}

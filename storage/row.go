@@ -46,12 +46,17 @@ func (r Row) Place() []byte {
 // Column lists that match Row.columns: for the entries table (aliased e), for the previews table, and for a
 // subquery of either.
 const (
-	rowColumns = `e.num, e.hidden, e.final, coalesce(e.fate, 0) AS fate, e.order_hash, e.epoch, e.term, ` + leaderBytes + ` AS leader,
-		coalesce(e.late, 0) AS late, e.readable, e.sealed_by, ` + packed.SenderKey + ` AS sender_key, e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
-		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + whyDismissed + ` AS dismissed, ` + packed.Bytes + ` AS bytes`
-	previewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash, NULL AS epoch, NULL AS term, NULL AS leader,
-		0 AS late, ` + lineColumns + `, 0 AS changes, 0 AS changed, NULL AS dismissed, bytes`
-	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late, ` + lineColumns + `, changes, changed, dismissed, bytes`
+	rowColumns = `e.num, e.hidden, e.final, coalesce(e.fate, 0) AS fate, e.order_hash,
+		e.epoch, e.term, ` + leaderBytes + ` AS leader, coalesce(e.late, 0) AS late,
+		e.readable, e.sealed_by, ` + packed.SenderKey + ` AS sender_key,
+		e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
+		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + whyDismissed + ` AS dismissed,
+		` + packed.Bytes + ` AS bytes`
+	previewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash,
+		NULL AS epoch, NULL AS term, NULL AS leader, 0 AS late,
+		` + lineColumns + `, 0 AS changes, 0 AS changed, NULL AS dismissed, bytes`
+	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late,
+		` + lineColumns + `, changes, changed, dismissed, bytes`
 
 	isChanged = `EXISTS (SELECT 1 FROM entries c INDEXED BY lines_changing
 		WHERE c.room = e.room AND c.about = e.origin AND c.about_seq = e.seq AND c.about IS NOT NULL AND c.hidden = 0)`
@@ -62,7 +67,8 @@ func (r *Row) columns() []any {
 		&r.Arrival, &r.Hidden, (*query.Unsigned)(&r.Index), &r.Fate, query.Array(r.OrderHash[:]),
 		(*query.Unsigned)(&r.Epoch), (*query.Unsigned)(&r.Term), query.Origin(&r.Leader), &r.Late,
 		&r.Line.Readable, query.Array(r.Line.KeyID[:]), query.Array(r.Line.SenderKey[:]), query.Blob(r.Line.scanReply),
-		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, query.Blob(r.Line.scanFile), &r.Line.Forwarded, &r.Line.Changes, &r.Changed, (*dismissal)(r), query.Blob(r.scanEntry),
+		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, query.Blob(r.Line.scanFile), &r.Line.Forwarded,
+		&r.Line.Changes, &r.Changed, (*dismissal)(r), query.Blob(r.scanEntry),
 	}
 }
 
@@ -91,13 +97,20 @@ func (r *Row) scanEntry(b []byte) error {
 
 // describe fills in the fields of r that come from e.
 func (r *Row) describe(e *ordering.Entry) {
-	r.ID, r.Hash, r.TS, r.WallMS, r.Kind, r.BodyBytes = e.ID(), e.Hash(), e.TS, e.WallMS, e.Kind, len(e.Body)
+	r.ID = e.ID()
+	r.Hash = e.Hash()
+	r.TS = e.TS
+	r.WallMS = e.WallMS
+	r.Kind = e.Kind
+	r.BodyBytes = len(e.Body)
 	if e.Kind == ordering.LineDecision {
 		d, _ := ordering.DecodeDecision(e.Body) // a newer version's decision has no known action
 		r.Deed = d.Deed
 	}
 	if c := e.Client; c != nil {
-		r.ClientKey, r.ClientID, r.ClientHash = c.Key, c.ID, c.Hash
+		r.ClientKey = c.Key
+		r.ClientID = c.ID
+		r.ClientHash = c.Hash
 	}
 }
 

@@ -83,9 +83,11 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 	for {
 		var upTo int64
 		if err == nil {
-			upTo, err = query.First(ctx, s.noFlush, "numbers of entries", `SELECT coalesce(max(num), 0) FROM
-				(SELECT num FROM entries INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 ORDER BY num LIMIT ?3)`,
-				args{room[:], after, restoreEntries}, query.OneColumn[int64])
+			const text = `SELECT coalesce(max(num), 0) FROM
+				(SELECT num FROM entries INDEXED BY entries_room
+				WHERE room = ` + roomNum + ` AND num > ?2 ORDER BY num LIMIT ?3)`
+			values := args{room[:], after, restoreEntries}
+			upTo, err = query.First(ctx, s.noFlush, "numbers of entries", text, values, query.OneColumn[int64])
 		}
 		if err == nil && upTo == 0 {
 			return
@@ -97,9 +99,12 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 			return
 		}
 		go func(after int64) {
-			entries, err := query.All(ctx, s.noFlush, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), `+packed.Bytes+`
-				FROM entries e INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 AND num <= ?3 ORDER BY num`,
-				args{room[:], after, upTo, query.Number(old)}, (*Restored).columns)
+			const selectEntries = `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL),
+				` + packed.Bytes + `
+				FROM entries e INDEXED BY entries_room
+				WHERE room = ` + roomNum + ` AND num > ?2 AND num <= ?3 ORDER BY num`
+			values := args{room[:], after, upTo, query.Number(old)}
+			entries, err := query.All(ctx, s.noFlush, "entries", selectEntries, values, (*Restored).columns)
 			part <- restoredPart{entries, err}
 		}(after)
 		after = upTo
@@ -107,13 +112,21 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 }
 
 func (r *Restored) columns() []any {
-	return []any{&r.Run, &r.Beside, (*query.Unsigned)(&r.Recent.Index), query.Array(r.Recent.OrderHash[:]), query.Blob(func(b []byte) error {
+	scanEntry := func(b []byte) error {
 		err := query.Entry(&r.Entry)(b)
 		if err == nil && r.Recent.Index > 0 {
-			r.Recent.ID, r.Recent.Stamp = r.Entry.ID(), linear.DigestOf(r.Entry.Client)
+			r.Recent.ID = r.Entry.ID()
+			r.Recent.Stamp = linear.DigestOf(r.Entry.Client)
 		}
 		return err
-	})}
+	}
+	return []any{
+		&r.Run,
+		&r.Beside,
+		(*query.Unsigned)(&r.Recent.Index),
+		query.Array(r.Recent.OrderHash[:]),
+		query.Blob(scanEntry),
+	}
 }
 
 // Origins returns the origins that have entries in the room.
@@ -134,13 +147,21 @@ type runEnd struct {
 }
 
 const (
-	selectEnds = `SELECT num, seq, run, sig, iif(run = 1 AND length(bytes) + octet_length(text) <= 2048, ` + packed.Bytes + `, NULL) FROM entries e `
-	ofOrigin   = `WHERE room = ` + roomNum + ` AND origin = ` + originNum + ` `
+	selectEnds = `SELECT num, seq, run, sig,
+		iif(run = 1 AND length(bytes) + octet_length(text) <= 2048, ` + packed.Bytes + `, NULL) FROM entries e `
+	ofOrigin = `WHERE room = ` + roomNum + ` AND origin = ` + originNum + ` `
 )
 
 // runEnds executes a query built from selectEnds and ofOrigin. values are bound from ?3 on.
-func (s *Store) runEnds(ctx context.Context, room ordering.RoomID, o ordering.Origin, text string, values ...any) ([]runEnd, error) {
-	ends, err := query.All(ctx, s.noFlush, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
+func (s *Store) runEnds(
+	ctx context.Context,
+	room ordering.RoomID,
+	o ordering.Origin,
+	text string,
+	values ...any,
+) ([]runEnd, error) {
+	bound := append(args{room[:], o.Bytes()}, values...)
+	ends, err := query.All(ctx, s.noFlush, "ends of runs", text, bound, func(e *runEnd) []any {
 		return []any{&e.num, &e.seq, &e.length, query.Array(e.sig[:]), query.Entry(&e.only)}
 	})
 	for i := range ends {
@@ -160,8 +181,9 @@ type cursor struct {
 // forkedRuns returns a cursor over the origin's runs on fork branches. These are rare, so it loads them all at
 // once.
 func (s *Store) forkedRuns(ctx context.Context, room ordering.RoomID, w ordering.Want, high int64) (*cursor, error) {
-	ahead, err := s.runEnds(ctx, room, w.Origin, selectEnds+`INDEXED BY entries_beside `+ofOrigin+
-		`AND branch > 0 AND seq > ?3 AND run > 0 AND num <= ?4 ORDER BY num LIMIT ?5`, query.Number(w.After), high, maxForkedRuns)
+	const text = selectEnds + `INDEXED BY entries_beside ` + ofOrigin +
+		`AND branch > 0 AND seq > ?3 AND run > 0 AND num <= ?4 ORDER BY num LIMIT ?5`
+	ahead, err := s.runEnds(ctx, room, w.Origin, text, query.Number(w.After), high, maxForkedRuns)
 	return &cursor{ahead: ahead}, err
 }
 
@@ -169,8 +191,9 @@ func (s *Store) forkedRuns(ctx context.Context, room ordering.RoomID, w ordering
 // such run.
 func (s *Store) runContaining(ctx context.Context, room ordering.RoomID, w ordering.Want) (*cursor, error) {
 	seq := w.After + 1
-	ends, err := s.runEnds(ctx, room, w.Origin, selectEnds+ofOrigin+`AND seq BETWEEN ?3 AND ?4 AND run > seq - ?3 ORDER BY seq LIMIT ?5`,
-		query.Number(seq), query.Number(seq+ordering.MaxRunEntries-1), maxForkedRuns)
+	const text = selectEnds + ofOrigin + `AND seq BETWEEN ?3 AND ?4 AND run > seq - ?3 ORDER BY seq LIMIT ?5`
+	latestEnd := seq + ordering.MaxRunEntries - 1
+	ends, err := s.runEnds(ctx, room, w.Origin, text, query.Number(seq), query.Number(latestEnd), maxForkedRuns)
 	if err != nil {
 		return nil, err
 	}
@@ -189,8 +212,8 @@ func (s *Store) runContaining(ctx context.Context, room ordering.RoomID, w order
 // fill prefetches the next runs into c.ahead. If it stays empty, there are no more runs.
 func (c *cursor) fill(ctx context.Context, s *Store, room ordering.RoomID, after uint64, high int64) (err error) {
 	c.chunk = min(max(1, 2*c.chunk), maxAhead)
-	c.ahead, err = s.runEnds(ctx, room, c.origin, selectEnds+ofOrigin+`AND seq > ?3 AND branch = 0 AND run > 0 AND num <= ?4 ORDER BY seq LIMIT ?5`,
-		query.Number(after), high, c.chunk)
+	const text = selectEnds + ofOrigin + `AND seq > ?3 AND branch = 0 AND run > 0 AND num <= ?4 ORDER BY seq LIMIT ?5`
+	c.ahead, err = s.runEnds(ctx, room, c.origin, text, query.Number(after), high, c.chunk)
 	c.full = len(c.ahead) == c.chunk
 	return err
 }
@@ -218,7 +241,12 @@ func (c *cursors) Pop() any {
 //
 // The iteration stops before exceeding limitBytes, but always yields the first run; 0 means no limit. Runs
 // committed after it starts are excluded. Memory use is bounded by one prefetch buffer per want.
-func (s *Store) Runs(ctx context.Context, room ordering.RoomID, wants []ordering.Want, limitBytes int) iter.Seq2[ordering.Run, error] {
+func (s *Store) Runs(
+	ctx context.Context,
+	room ordering.RoomID,
+	wants []ordering.Want,
+	limitBytes int,
+) iter.Seq2[ordering.Run, error] {
 	return func(yield func(ordering.Run, error) bool) {
 		if len(wants) > ordering.MaxOrigins {
 			yield(ordering.Run{}, fmt.Errorf("storage: read runs: more than %d wants", ordering.MaxOrigins))
@@ -230,8 +258,15 @@ func (s *Store) Runs(ctx context.Context, room ordering.RoomID, wants []ordering
 	}
 }
 
-func (s *Store) runs(ctx context.Context, room ordering.RoomID, wants []ordering.Want, limitBytes int, yield func(ordering.Run, error) bool) error {
-	high, err := query.First(ctx, s.stmts, "newest entry", `SELECT coalesce(max(num), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, query.OneColumn[int64])
+func (s *Store) runs(
+	ctx context.Context,
+	room ordering.RoomID,
+	wants []ordering.Want,
+	limitBytes int,
+	yield func(ordering.Run, error) bool,
+) error {
+	const text = `SELECT coalesce(max(num), 0) FROM entries WHERE room = ` + roomNum
+	high, err := query.First(ctx, s.stmts, "newest entry", text, args{room[:]}, query.OneColumn[int64])
 	if err != nil {
 		return err
 	}
@@ -293,9 +328,11 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 	if e.only != nil {
 		return ordering.Run{Entries: []*ordering.Entry{e.only}, Sig: e.sig}, nil
 	}
-	all, err := query.All(ctx, s.noFlush, "run", `SELECT num, `+packed.Bytes+` FROM entries e `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
-		args{room[:], e.origin.Bytes(), query.Number(e.seq - uint64(e.length) + 1), query.Number(e.seq)},
-		func(n *accepted) []any { return []any{&n.num, query.Entry(&n.Entry.Entry)} })
+	const text = `SELECT num, ` + packed.Bytes + ` FROM entries e ` + ofOrigin + `AND seq BETWEEN ?3 AND ?4
+		ORDER BY seq`
+	values := args{room[:], e.origin.Bytes(), query.Number(e.seq - uint64(e.length) + 1), query.Number(e.seq)}
+	columns := func(n *accepted) []any { return []any{&n.num, query.Entry(&n.Entry.Entry)} }
+	all, err := query.All(ctx, s.noFlush, "run", text, values, columns)
 	if err != nil {
 		return ordering.Run{}, err
 	}
@@ -315,8 +352,8 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 // Newest returns the runs that hold the last n lines (at most chat.MaxPage) of
 // the room, in acceptance order.
 func (s *Store) Newest(ctx context.Context, room ordering.RoomID, n int) ([]ordering.Run, error) {
-	ids, err := query.All(ctx, s.stmts, "newest lines", `SELECT `+originBytes+`, seq`+fromShown+` ORDER BY place DESC LIMIT ?2`,
-		args{room[:], clampLimit(n)}, query.IDColumns)
+	const text = `SELECT ` + originBytes + `, seq` + fromShown + ` ORDER BY place DESC LIMIT ?2`
+	ids, err := query.All(ctx, s.stmts, "newest lines", text, args{room[:], clampLimit(n)}, query.IDColumns)
 	if err != nil {
 		return nil, err
 	}

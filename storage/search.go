@@ -42,19 +42,23 @@ type Filter struct {
 // (?3), Filter.traits (?4 to ?9), and the MATCH expressions for words (?10) and old_words (?11).
 const (
 	hitColumns = `SELECT r.id, ` + rowColumns
-	joinHit    = ` CROSS JOIN entries e ON e.num = t.num AND e.hidden = 0 AND NOT ` + isDismissed + ` CROSS JOIN rooms r ON r.num = e.room
+	joinHit    = ` CROSS JOIN entries e ON e.num = t.num AND e.hidden = 0 AND NOT ` + isDismissed + `
+		CROSS JOIN rooms r ON r.num = e.room
 		WHERE (?4 IS NULL OR instr(?4, t.person)) AND (?3 = 0 OR t.room = ?3)
-		AND CASE WHEN t.corrects THEN ?8 AND t.content & ?9 = ?9 ELSE t.written_ms >= ?5 AND t.written_ms < ?6 AND (?7 = 0 OR t.content & ?7) END AND `
+		AND CASE WHEN t.corrects THEN ?8 AND t.content & ?9 = ?9
+			ELSE t.written_ms >= ?5 AND t.written_ms < ?6 AND (?7 = 0 OR t.content & ?7) END AND `
 	byWords = ` w CROSS JOIN traits t ON t.num = w.rowid` + joinHit
 	oldUpTo = `(SELECT old_up_to FROM searchable)`
 
 	searchTraits = hitColumns + ` FROM traits t` + joinHit + `t.num < ?2 ORDER BY t.num DESC LIMIT ?1`
 	// Query both indexes in one statement, because entries migrate between them in the background.
-	inWords = `SELECT * FROM (` + hitColumns + ` FROM words` + byWords + `words MATCH ?10 AND w.rowid < ?2 ORDER BY w.rowid DESC LIMIT ?1)
+	inWords = `SELECT * FROM (` + hitColumns + ` FROM words` + byWords + `words MATCH ?10 AND w.rowid < ?2
+		ORDER BY w.rowid DESC LIMIT ?1)
 		UNION ALL SELECT * FROM (` + hitColumns
 	searchWords = inWords + ` FROM old_words` + byWords + oldUpTo + ` > 0 AND old_words MATCH ?11
 		AND w.rowid < min(?2, ` + oldUpTo + ` + 1) ORDER BY w.rowid DESC LIMIT ?1) LIMIT ?1`
-	searchContent = inWords + ` FROM traits t` + joinHit + `t.num < min(?2, ` + oldUpTo + ` + 1) ORDER BY t.num DESC LIMIT ?1) LIMIT ?1`
+	searchContent = inWords + ` FROM traits t` + joinHit + `t.num < min(?2, ` + oldUpTo + ` + 1)
+		ORDER BY t.num DESC LIMIT ?1) LIMIT ?1`
 )
 
 // Search returns up to limit (at most chat.MaxPage) matching lines, most recently stored first. Edits are
@@ -65,7 +69,10 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 		return s.replies(ctx, *f.Room, f.RepliesTo, before, limit)
 	}
 	words := fold.ParseQuery(f.Text)
-	if words == nil && (f.Text != "" || f.Persons == nil && f.Since.IsZero() && f.Until.IsZero() && f.Has == "") {
+	hasPeriod := !f.Since.IsZero() || !f.Until.IsZero()
+	hasTraits := f.Persons != nil || hasPeriod || f.Has != ""
+	byTraitsOnly := f.Text == "" && hasTraits
+	if words == nil && !byTraitsOnly {
 		return nil, nil
 	}
 	now, err := s.indexed(ctx)
@@ -76,18 +83,23 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 	// inMatch is 0 for a room that has most of the lines, because matching its token would slow the search.
 	var room numbers
 	if f.Room != nil {
-		room, err = query.First(ctx, now, "room", `SELECT num, iif(2 * total > (SELECT sum(total) FROM rooms), 0, num) FROM rooms WHERE id = ?`, args{f.Room[:]},
-			func(r *numbers) []any { return []any{&r.num, &r.inMatch} })
+		const selectRoom = `SELECT num, iif(2 * total > (SELECT sum(total) FROM rooms), 0, num) FROM rooms WHERE id = ?`
+		columns := func(r *numbers) []any { return []any{&r.num, &r.inMatch} }
+		room, err = query.First(ctx, now, "room", selectRoom, args{f.Room[:]}, columns)
 		if room.num == 0 {
 			return nil, err
 		}
 	}
-	text, values := searchTraits, append(args{clampLimit(limit), query.Number(before), room.num}, f.traits()...)
-	switch match := wordindex.Match(words, room.inMatch, f.Has != ""); {
+	text := searchTraits
+	values := append(args{clampLimit(limit), query.Number(before), room.num}, f.traits()...)
+	match := wordindex.Match(words, room.inMatch, f.Has != "")
+	switch {
 	case words != nil:
-		text, values = searchWords, append(values, match, wordindex.MatchOld(words))
+		text = searchWords
+		values = append(values, match, wordindex.MatchOld(words))
 	case f.Has != "":
-		text, values = searchContent, append(values, match)
+		text = searchContent
+		values = append(values, match)
 	}
 	return query.All(ctx, now, "search", text, values, (*Hit).columns)
 }
@@ -99,8 +111,11 @@ func (s *Store) Senders(ctx context.Context, room ordering.RoomID) ([]Author, er
 	if err != nil {
 		return nil, err
 	}
-	return query.All(ctx, now, "senders", `SELECT `+packed.SenderKey+`, sender FROM entries e WHERE num IN (SELECT max(num) FROM traits WHERE room = `+roomNum+` GROUP BY person)
-		LIMIT ?2`, args{room[:], MaxAuthors}, func(a *Author) []any { return []any{query.Array(a.Person[:]), &a.Name} })
+	const text = `SELECT ` + packed.SenderKey + `, sender FROM entries e
+		WHERE num IN (SELECT max(num) FROM traits WHERE room = ` + roomNum + ` GROUP BY person)
+		LIMIT ?2`
+	columns := func(a *Author) []any { return []any{query.Array(a.Person[:]), &a.Name} }
+	return query.All(ctx, now, "senders", text, args{room[:], MaxAuthors}, columns)
 }
 
 // indexed brings the search index up to date and returns a reader for it. On a full disk the newest lines

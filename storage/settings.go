@@ -26,7 +26,8 @@ func (s *Store) Get(ctx context.Context, key string) ([]byte, error) {
 	if value, known := s.currentPreload().get(key); known {
 		return value, nil
 	}
-	return query.First(ctx, s.noFlush, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, query.OneColumn[[]byte])
+	const text = `SELECT value FROM settings WHERE key = ?`
+	return query.First(ctx, s.noFlush, "setting "+key, text, args{key}, query.OneColumn[[]byte])
 }
 
 // Settings returns the settings whose key begins with prefix, at most MaxSettings of them.
@@ -36,8 +37,9 @@ func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte,
 		return found, nil
 	}
 	end := prefix + "\xff" // sorts after every key with the prefix, because UTF-8 has no such byte
-	list, err := query.All(ctx, s.noFlush, "settings", `SELECT key, value FROM settings WHERE key >= ?1 AND key < ?2 ORDER BY key LIMIT ?3`,
-		args{prefix, end, MaxSettings}, func(x *setting) []any { return []any{&x.key, &x.value} })
+	const text = `SELECT key, value FROM settings WHERE key >= ?1 AND key < ?2 ORDER BY key LIMIT ?3`
+	columns := func(x *setting) []any { return []any{&x.key, &x.value} }
+	list, err := query.All(ctx, s.noFlush, "settings", text, args{prefix, end, MaxSettings}, columns)
 	for _, x := range list {
 		found[x.key] = x.value
 	}
@@ -54,8 +56,10 @@ func (s *Store) Put(ctx context.Context, key string, value []byte) error {
 // loaded, most of them for settings that do not exist.
 func (s *Store) PreloadSettings(ctx context.Context) (release func(), err error) {
 	edition := s.Edition() // read first, so that a commit during the query invalidates the result
-	rows, err := query.All(ctx, s.noFlush, "settings", `SELECT key, iif(length(value) <= ?1, value, NULL) FROM settings ORDER BY key LIMIT ?2`,
-		args{maxPreloadedBytes, maxPreloadedKeys + 1}, func(x *setting) []any { return []any{&x.key, &x.value} })
+	const text = `SELECT key, iif(length(value) <= ?1, value, NULL) FROM settings ORDER BY key LIMIT ?2`
+	values := args{maxPreloadedBytes, maxPreloadedKeys + 1}
+	columns := func(x *setting) []any { return []any{&x.key, &x.value} }
+	rows, err := query.All(ctx, s.noFlush, "settings", text, values, columns)
 	if err != nil {
 		return nil, err
 	}

@@ -59,7 +59,9 @@ const (
 // Estimate returns about how many bytes a room takes in the database, without reading all of it.
 func (s *Store) Estimate(ctx context.Context, room ordering.RoomID) (int64, error) {
 	const ofRoom = ` FROM entries INDEXED BY entries_room WHERE room = ` + roomNum
-	return query.First(ctx, s.stmts, "size", `SELECT CAST((SELECT count(*)`+ofRoom+`) * (?3 + coalesce(avg(size), 0)) AS INTEGER)
-		FROM (SELECT length(bytes) + 2 * length(text) + coalesce(length(record), 0) AS size`+ofRoom+` ORDER BY num DESC LIMIT ?2)`,
-		args{room[:], sampledEntries, rowBytes}, query.OneColumn[int64])
+	const text = `SELECT CAST((SELECT count(*)` + ofRoom + `) * (?3 + coalesce(avg(size), 0)) AS INTEGER)
+		FROM (SELECT length(bytes) + 2 * length(text) + coalesce(length(record), 0) AS size` + ofRoom + `
+		ORDER BY num DESC LIMIT ?2)`
+	values := args{room[:], sampledEntries, rowBytes}
+	return query.First(ctx, s.stmts, "size", text, values, query.OneColumn[int64])
 }

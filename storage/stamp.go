@@ -97,8 +97,9 @@ func (s *stampFilter) begin(db query.Reader, room *roomEnd) {
 	s.rooms[id] = r
 	s.mu.Unlock()
 	load := func() {
-		stored, err := query.All(context.Background(), db, "stamps", `SELECT stamp >> 32 FROM entries INDEXED BY lines_stamp
-			WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{id[:]}, query.OneColumn[int32])
+		const text = `SELECT stamp >> 32 FROM entries INDEXED BY lines_stamp
+			WHERE room = ` + roomNum + ` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`
+		stored, err := query.All(context.Background(), db, "stamps", text, args{id[:]}, query.OneColumn[int32])
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if err == nil {

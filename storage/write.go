@@ -144,7 +144,8 @@ func (t *writer) apply(w *Write) {
 		if value == nil {
 			t.Exec(`DELETE FROM settings WHERE key = ?`, key)
 		} else {
-			t.Exec(`INSERT INTO settings (key, value) VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value`, key, value)
+			t.Exec(`INSERT INTO settings (key, value) VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value`,
+				key, value)
 		}
 	}
 	if reflect.DeepEqual(w, &Write{Room: w.Room, Put: w.Put}) {
@@ -166,7 +167,8 @@ func (t *writer) apply(w *Write) {
 	}
 	for i := range w.Read {
 		r := &w.Read[i]
-		t.Exec(`INSERT INTO receipts (room, device, person, name, up_to, signed, sig, order_tag) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+		t.Exec(`INSERT INTO receipts (room, device, person, name, up_to, signed, sig, order_tag)
+			VALUES (?, ?, ?, ?, ?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET name = excluded.name, up_to = excluded.up_to,
 				signed = excluded.signed, sig = excluded.sig, order_tag = excluded.order_tag
 			WHERE excluded.up_to > up_to OR excluded.order_tag <> 0`,
@@ -190,9 +192,11 @@ func (t *writer) apply(w *Write) {
 
 func (t *writer) storeAuthors(room int64, authors []Author) {
 	for _, a := range authors {
-		t.Exec(`INSERT INTO authors (room, device, person, name, marks, namesake, namesake_line, namesake_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+		t.Exec(`INSERT INTO authors (room, device, person, name, marks, namesake, namesake_line, namesake_ms)
+			VALUES (?, ?, ?, ?, ?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET name = excluded.name, marks = marks | excluded.marks,
-				namesake = excluded.namesake, namesake_line = excluded.namesake_line, namesake_ms = excluded.namesake_ms`,
+				namesake = excluded.namesake, namesake_line = excluded.namesake_line,
+				namesake_ms = excluded.namesake_ms`,
 			room, a.Device[:], a.Person[:], a.Name, a.Marks, a.Namesake.Of[:], a.Namesake.Line, a.Namesake.SeenMS)
 	}
 }
@@ -209,7 +213,8 @@ func (t *writer) storeRoom(num int64, r *Room) {
 	if len(r.Target) > 0 {
 		target.Vector(r.Target)
 	}
-	t.Exec(`UPDATE rooms SET listed = 1, name = ?, state = ?, reason = ?, invite = ?, via = ?, target = ?, mode = ? WHERE num = ?`,
+	t.Exec(`UPDATE rooms SET listed = 1, name = ?, state = ?, reason = ?, invite = ?, via = ?, target = ?, mode = ?
+		WHERE num = ?`,
 		r.Name, r.State, r.Reason, r.Invite, r.Via[:], target.B, int(r.Mode), num)
 }
 

@@ -76,10 +76,12 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 // MaySave returns an error if name is a directory, or if it exists and replace is false.
 func MaySave(name string, replace bool) error {
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		return chat.Errorf(chat.CodeConflict, "%s is a folder, not a file.", name).WithHint("Name a file in it, such as %s.", filepath.Join(name, "tertulia.age"))
+		return chat.Errorf(chat.CodeConflict, "%s is a folder, not a file.", name).
+			WithHint("Name a file in it, such as %s.", filepath.Join(name, "tertulia.age"))
 	}
 	if _, err := os.Lstat(name); err == nil && !replace {
-		return chat.Errorf(chat.CodeConflict, "There is already a file %s.", name).WithHint("Take another name, or write over it with --replace.")
+		return chat.Errorf(chat.CodeConflict, "There is already a file %s.", name).
+			WithHint("Take another name, or write over it with --replace.")
 	}
 	return nil
 }
@@ -148,7 +150,8 @@ func NeedsKey(r *bufio.Reader) (bool, error) {
 	head, _ := r.Peek(len(ageHead) + len(passphraseHead)) // a short file yields a short head
 	rest, ok := strings.CutPrefix(string(head), ageHead)
 	if !ok {
-		return false, chat.Errorf(chat.CodeInvalid, "This file is not a backup of Tertulia.").WithHint("A backup is what `tertulia backup` writes.")
+		return false, chat.Errorf(chat.CodeInvalid, "This file is not a backup of Tertulia.").
+			WithHint("A backup is what `tertulia backup` writes.")
 	}
 	return rest != passphraseHead, nil
 }
@@ -187,7 +190,8 @@ func open(r *bufio.Reader, secret string) (io.Reader, error) {
 	if _, wrong := errors.AsType[*age.NoIdentityMatchError](err); wrong && byKey {
 		return nil, chat.Errorf(chat.CodeForbidden, "This is not the key of the backup.")
 	} else if wrong {
-		return nil, datakey.Refusal(chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup."), secret)
+		wrongPassphrase := chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup.")
+		return nil, datakey.Refusal(wrongPassphrase, secret)
 	}
 	if err != nil {
 		return nil, damaged(err)

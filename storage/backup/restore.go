@@ -116,7 +116,8 @@ func unpack(to string, r io.Reader, secret string, access datakey.Access) error 
 	if err != nil {
 		return err
 	}
-	if err := os.Rename(filepath.Join(to, lockedKey), filepath.Join(to, datakey.FileName)); !errors.Is(err, fs.ErrNotExist) {
+	err = os.Rename(filepath.Join(to, lockedKey), filepath.Join(to, datakey.FileName))
+	if !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return access.SetPassphrase(to, access.Passphrase)
@@ -125,7 +126,8 @@ func unpack(to string, r io.Reader, secret string, access datakey.Access) error 
 // extract extracts an archive into the directory to. It fails unless the archive is complete and unmodified.
 func extract(to string, plain io.Reader) error {
 	var found []string
-	for archive := tar.NewReader(plain); ; {
+	archive := tar.NewReader(plain)
+	for {
 		h, err := archive.Next()
 		if errors.Is(err, io.EOF) {
 			break
@@ -133,7 +135,8 @@ func extract(to string, plain io.Reader) error {
 		if err != nil {
 			return damaged(err)
 		}
-		if h.Name != lockedKey && !slices.Contains(parts, h.Name) && !isAttachment(h.Name) || !h.FileInfo().Mode().IsRegular() {
+		known := h.Name == lockedKey || slices.Contains(parts, h.Name) || isAttachment(h.Name)
+		if !known || !h.FileInfo().Mode().IsRegular() {
 			return chat.Errorf(chat.CodeInvalid, "This Tertulia does not know the file %q in the backup.", h.Name).
 				WithHint("Take the version that made the backup, or a newer one.")
 		}
@@ -189,7 +192,8 @@ func place(from, dir string) error {
 		}
 	}
 	for _, name := range parts {
-		if err := os.Rename(filepath.Join(from, name), filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		err := os.Rename(filepath.Join(from, name), filepath.Join(dir, name))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}

@@ -251,14 +251,16 @@ func read(dir string) (keyFile, error) {
 		return keyFile{}, nil
 	}
 	if err != nil {
-		return keyFile{}, chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).WithHint("Run this as the user to whom the data belongs.")
+		return keyFile{}, chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).
+			WithHint("Run this as the user to whom the data belongs.")
 	}
 	var s keyFile
 	if err := json.Unmarshal(text, &s); err != nil || s.Place == "" {
 		return keyFile{}, wrongSecret(dir, InFile)
 	}
 	if s.Version > version {
-		return keyFile{}, chat.Errorf(chat.CodeInvalid, "%s was written by a newer Tertulia.", name).WithHint("Update Tertulia.")
+		return keyFile{}, chat.Errorf(chat.CodeInvalid, "%s was written by a newer Tertulia.", name).
+			WithHint("Update Tertulia.")
 	}
 	return s, nil
 }

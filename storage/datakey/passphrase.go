@@ -76,7 +76,8 @@ func (a Access) openByPassphrase(dir string, s keyFile) (Key, error) {
 		}
 		return k, nil
 	}
-	return Key{}, Refusal(chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the data in %s.", dir), a.Passphrase)
+	wrongPassphrase := chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the data in %s.", dir)
+	return Key{}, Refusal(wrongPassphrase, a.Passphrase)
 }
 
 // derive derives a key with Argon2id, using the low-memory parameters of RFC 9106: 64 MiB and three passes.

@@ -234,7 +234,9 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 	file := &File{store: s, id: id, f: f, size: size, missing: make(map[int]bool)}
 	// Both functions read file.f anew, because Reopen replaces it.
 	file.syncer = writeback.New(func() error { return writeback.Flush(file.f) }, func() error { return file.f.Sync() })
-	if err := errors.Join(f.Truncate(encryptedSize(size)), file.readHashes()); err != nil && !errors.Is(err, ErrNotHere) {
+	truncateErr := f.Truncate(encryptedSize(size))
+	hashesErr := file.readHashes()
+	if err := errors.Join(truncateErr, hashesErr); err != nil && !errors.Is(err, ErrNotHere) {
 		f.Close()
 		return nil, err
 	}
@@ -306,7 +308,8 @@ func (f *File) isPiece(i int, sealed []byte) bool {
 
 // Put stores encrypted piece i. It returns ErrWrong if the piece does not match its hash.
 func (f *File) Put(i int, sealed []byte) error {
-	if f.hashes == nil || i < 0 || i >= pieces(f.size) || !f.isPiece(i, sealed) {
+	hasHash := f.hashes != nil && i >= 0 && i < pieces(f.size)
+	if !hasHash || !f.isPiece(i, sealed) {
 		return ErrWrong
 	}
 	if len(sealed) != f.lengthOf(i) {

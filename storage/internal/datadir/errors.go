@@ -63,7 +63,7 @@ func Explain(path string, err error) error {
 		return e
 	}
 	switch {
-	case IsFull(err) || IsDisk(err) && !IsDamage(err) && noSpace(path):
+	case causedByFullDisk(path, err):
 		return &chat.Error{
 			Code:    chat.CodeDisk,
 			Message: "The disk is full.",
@@ -79,8 +79,17 @@ func Explain(path string, err error) error {
 		return chat.Errorf(chat.CodeDisk, "This user may not read or write %s.", path).WithCause(err).
 			WithHint("Change its owner or permissions, or choose another directory with --data.")
 	default:
-		return chat.Errorf(chat.CodeDisk, "The disk does not take writes.").WithCause(err).WithHint("Look at the disk and the permissions of %s.", path)
+		return chat.Errorf(chat.CodeDisk, "The disk does not take writes.").WithCause(err).
+			WithHint("Look at the disk and the permissions of %s.", path)
 	}
+}
+
+// causedByFullDisk reports whether err says that the disk is full, or is another disk error while path has no space.
+func causedByFullDisk(path string, err error) bool {
+	if IsFull(err) {
+		return true
+	}
+	return IsDisk(err) && !IsDamage(err) && noSpace(path)
 }
 
 // FullForBackup explains that a backup failed with err because the disk of the data directory dir is full.

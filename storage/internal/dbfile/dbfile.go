@@ -42,7 +42,8 @@ type File struct {
 // Open opens the database in the given SQLite URI mode. The default is "rwc" (read, write, create).
 func (d File) Open(mode string, pragmas ...string) (*sql.DB, error) {
 	pragmas = append([]string{fmt.Sprintf("busy_timeout(%d)", BusyTimeoutMS), "temp_store(MEMORY)"}, pragmas...)
-	db, err := driver.Open(d.uri(url.Values{"mode": {cmp.Or(mode, "rwc")}, "_pragma": pragmas}), func(c *sqlite3.Conn) error {
+	uri := d.uri(url.Values{"mode": {cmp.Or(mode, "rwc")}, "_pragma": pragmas})
+	db, err := driver.Open(uri, func(c *sqlite3.Conn) error {
 		// Without this, SQLite replans many statements whenever their parameters change.
 		if _, err := c.Config(sqlite3.DBCONFIG_ENABLE_QPSG, true); err != nil {
 			return err

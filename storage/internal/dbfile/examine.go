@@ -18,7 +18,12 @@ import (
 
 // Examine checks the database and the journal and returns the requested settings. logged indicates that a WAL
 // exists. Examine leaves no files behind, because a file created by root would lock the node out.
-func (d File) Examine(ctx context.Context, logged bool, settings []string, checkJournal func(*sql.DB) error) (map[string][]byte, error) {
+func (d File) Examine(
+	ctx context.Context,
+	logged bool,
+	settings []string,
+	checkJournal func(*sql.DB) error,
+) (map[string][]byte, error) {
 	dir := filepath.Dir(d.Path)
 	query := url.Values{
 		"mode":    {"ro"},

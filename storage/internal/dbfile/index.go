@@ -75,7 +75,8 @@ func sqlContentOf(ctx sqlite3.Context, arg ...sqlite3.Value) {
 
 // sqlPortraitID implements portrait_id(bytes): the client id of an unpacked entry of kind LinePortrait, or else NULL.
 func sqlPortraitID(ctx sqlite3.Context, arg ...sqlite3.Value) {
-	if e, err := ordering.DecodeEntry(arg[0].RawBlob()); err == nil && e.Kind == ordering.LinePortrait && e.Client != nil {
+	e, err := ordering.DecodeEntry(arg[0].RawBlob())
+	if err == nil && e.Kind == ordering.LinePortrait && e.Client != nil {
 		ctx.ResultText(e.Client.ID)
 	}
 }

@@ -168,5 +168,7 @@ func (j *File) Close() {
 	if j.Disk != nil {
 		j.Disk.Close()
 	}
-	j.Disk, j.End, j.size = nil, 0, 0
+	j.Disk = nil
+	j.End = 0
+	j.size = 0
 }

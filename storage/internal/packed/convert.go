@@ -16,7 +16,10 @@ const Unconverted = `SELECT last - done FROM converted`
 
 // Fits reports whether e can be packed in a row whose sender is senderKey.
 func Fits(e *ordering.Entry, senderKey [32]byte) bool {
-	return e.Kind.Encrypted() && e.Client != nil && senderKey == e.Client.Key && senderKey != [32]byte{}
+	if !e.Kind.Encrypted() || e.Client == nil {
+		return false
+	}
+	return senderKey == e.Client.Key && senderKey != [32]byte{}
 }
 
 // Convert packs a batch of rows written by an earlier version. It returns false if none were left. The rows
@@ -46,7 +49,8 @@ func (p *Packer) Convert() (more bool) {
 func (p *Packer) endOfStep(done, last int64) int64 {
 	var num int64
 	var size, rows, bytes int
-	for range p.DB.Each(`SELECT num, length(bytes) + coalesce(length(record), 0) FROM entries WHERE num > ? AND num <= ? ORDER BY num`, []any{done, last}, &num, &size) {
+	for range p.DB.Each(`SELECT num, length(bytes) + coalesce(length(record), 0) FROM entries
+		WHERE num > ? AND num <= ? ORDER BY num`, []any{done, last}, &num, &size) {
 		rows, bytes = rows+1, bytes+size
 		if rows == stepRows || bytes >= stepBytes {
 			return num
@@ -62,7 +66,8 @@ func (p *Packer) packMoved() {
 		whole     []byte
 		Words
 	}
-	for _, r := range query.FindAll(p.DB, `SELECT rowid, room, sender_key, bytes, sender, text FROM moved WHERE context IS NULL`, nil,
+	for _, r := range query.FindAll(p.DB, `SELECT rowid, room, sender_key, bytes, sender, text FROM moved
+		WHERE context IS NULL`, nil,
 		func(r *row) []any {
 			return []any{&r.id, &r.room, query.Array(r.senderKey[:]), &r.whole, &r.Sender, &r.Text}
 		}) {

@@ -122,7 +122,8 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 	var plain []byte
 	place := placeOf(e)
 	if s.keyID != (ordering.KeyID{}) && len(e.Body) > nonceEnd && ordering.KeyID(e.Body) == s.keyID {
-		plain, _ = s.cipher().Open(nil, e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:], place) // a failure is handled below
+		nonce, ciphertext := e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:]
+		plain, _ = s.cipher().Open(nil, nonce, ciphertext, place) // a failure is handled below
 	}
 	before, after, found := bytes.Cut(plain, []byte(words.Text))
 	if !found || len(plain) <= ordering.SaltSize || sha256.Sum256(plain) != e.Client.Hash {
@@ -131,7 +132,9 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 		return
 	}
 	w.B[0] |= isDecrypted
-	if nonce := e.Body[ordering.KeyIDSize:nonceEnd]; [chacha20poly1305.NonceSizeX]byte(nonce) != s.key.Nonce(place, e.Client.Hash) {
+	nonce := e.Body[ordering.KeyIDSize:nonceEnd]
+	derivedNonce := s.key.Nonce(place, e.Client.Hash)
+	if [chacha20poly1305.NonceSizeX]byte(nonce) != derivedNonce {
 		w.B[0] |= hasNonce
 		w.Raw(nonce)
 	}

@@ -101,7 +101,14 @@ func All[T any](ctx context.Context, q Reader, what, text string, values []any, 
 }
 
 // First is like All but returns only the first row, or the zero T if there is none.
-func First[T any](ctx context.Context, q Reader, what, text string, values []any, columns func(*T) []any) (row T, err error) {
+func First[T any](
+	ctx context.Context,
+	q Reader,
+	what string,
+	text string,
+	values []any,
+	columns func(*T) []any,
+) (row T, err error) {
 	all, err := All(ctx, q, what, text, values, columns)
 	if len(all) > 0 {
 		row = all[0]
@@ -109,7 +116,13 @@ func First[T any](ctx context.Context, q Reader, what, text string, values []any
 	return row, err
 }
 
-func collect[T any](ctx context.Context, q Reader, text string, values []any, columns func(*T) []any) (all []T, err error) {
+func collect[T any](
+	ctx context.Context,
+	q Reader,
+	text string,
+	values []any,
+	columns func(*T) []any,
+) (all []T, err error) {
 	err = q.with(ctx, text, func(st *sql.Stmt) error {
 		rows, err := st.QueryContext(ctx, values...)
 		if err != nil {

@@ -17,14 +17,16 @@ const oldPages = `SELECT id FROM old_words_data WHERE id > 10`
 
 // state returns the progress of the index rebuild.
 func (x *Index) state() (oldUpTo int64, hasOldPages, otherFolding bool) {
-	x.DB.Find(`SELECT old_up_to, EXISTS (`+oldPages+`), folding <> folding() FROM searchable`, nil, &oldUpTo, &hasOldPages, &otherFolding)
+	const text = `SELECT old_up_to, EXISTS (` + oldPages + `), folding <> folding() FROM searchable`
+	x.DB.Find(text, nil, &oldUpTo, &hasOldPages, &otherFolding)
 	return oldUpTo, hasOldPages, otherFolding
 }
 
 // Load sets Renewing from the database.
 func (x *Index) Load() {
 	oldUpTo, hasOldPages, otherFolding := x.state()
-	x.Renewing = oldUpTo > 0 || hasOldPages || otherFolding && x.DB.Find(`SELECT 1 FROM entries`, nil)
+	unfinished := oldUpTo > 0 || hasOldPages
+	x.Renewing = unfinished || (otherFolding && x.DB.Find(`SELECT 1 FROM entries`, nil))
 }
 
 // Renew performs one short step of rebuilding the index for the current fold.Version. It returns false once

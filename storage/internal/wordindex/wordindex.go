@@ -41,7 +41,8 @@ func (x *Index) CatchUp() {
 // Rewind sets the index's high-water mark to the last existing entry. Call it after deleting entries, because
 // SQLite reuses the highest row numbers.
 func (x *Index) Rewind() {
-	x.DB.Exec(`UPDATE searchable SET (up_to, old_up_to) = (SELECT last, min(last, old_up_to) FROM (SELECT coalesce(max(num), 0) AS last FROM entries))`)
+	x.DB.Exec(`UPDATE searchable SET (up_to, old_up_to) = (SELECT last, min(last, old_up_to)
+		FROM (SELECT coalesce(max(num), 0) AS last FROM entries))`)
 }
 
 // Opened indexes row num, which was stored unreadable and has now been decrypted.
@@ -53,8 +54,11 @@ func (x *Index) Opened(num int64) {
 }
 
 func (x *Index) addTraits(where string, values ...any) {
-	x.DB.Exec(`INSERT OR IGNORE INTO traits SELECT num, room, substr(`+packed.SenderKey+`, 1, 8), written_ms(bytes), content_of(text, file), about IS NOT NULL
-		FROM entries e WHERE (text <> '' OR file IS NOT NULL) AND `+where, values...)
+	x.DB.Exec(`INSERT OR IGNORE INTO traits
+		SELECT num, room, substr(`+packed.SenderKey+`, 1, 8),
+			written_ms(bytes), content_of(text, file), about IS NOT NULL
+		FROM entries e WHERE (text <> '' OR file IS NOT NULL) AND `+where,
+		values...)
 }
 
 func (x *Index) addWords(where string, values ...any) {
