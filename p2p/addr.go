@@ -133,10 +133,15 @@ func (b *base) AddrsOf(d ordering.DeviceKey) []string {
 	info := discovery.Latest(b.host, idOf(d))
 	var used, others []ma.Multiaddr
 	conns := b.host.Network().ConnsToPeer(info.ID)
+	inUse := func(a ma.Multiaddr) bool {
+		return slices.ContainsFunc(conns, func(c network.Conn) bool {
+			return netaddr.IP(c.RemoteMultiaddr()) == netaddr.IP(a)
+		})
+	}
 	for _, a := range info.Addrs {
 		switch {
 		case linklocal.Is(a):
-		case netaddr.Name(a) != "", slices.ContainsFunc(conns, func(c network.Conn) bool { return netaddr.IP(c.RemoteMultiaddr()) == netaddr.IP(a) }):
+		case netaddr.Name(a) != "", inUse(a):
 			used = append(used, a)
 		default:
 			others = append(others, a)

@@ -64,7 +64,14 @@ func frameWait(id protocol.ID) time.Duration {
 func exchange[T any, F interface {
 	*T
 	wire.Frame
-}](ctx context.Context, c *client, d ordering.DeviceKey, id protocol.ID, req wire.Frame, wait time.Duration) (reply T, err error) {
+}](
+	ctx context.Context,
+	c *client,
+	d ordering.DeviceKey,
+	id protocol.ID,
+	req wire.Frame,
+	wait time.Duration,
+) (reply T, err error) {
 	s, err := c.ask(ctx, d, id, req)
 	if err != nil {
 		return reply, err
@@ -102,7 +109,11 @@ func (c *client) Keys(ctx context.Context, from ordering.DeviceKey, req wire.Key
 }
 
 // Devices sends a link or sync request to another device of the same person.
-func (c *client) Devices(ctx context.Context, to ordering.DeviceKey, req wire.DevicesRequest) (wire.DevicesReply, error) {
+func (c *client) Devices(
+	ctx context.Context,
+	to ordering.DeviceKey,
+	req wire.DevicesRequest,
+) (wire.DevicesReply, error) {
 	return exchange[wire.DevicesReply](ctx, c, to, protocolDevice, &req, admitWait)
 }
 
@@ -119,7 +130,14 @@ func (c *client) Direct(ctx context.Context, to ordering.DeviceKey, req wire.Dir
 // stream sends a request and passes each reply frame to take, until take reports the last one. It fails if
 // take fails, ctx is done, or the stream is idle or too slow (see [throughputCheck]). If came is not nil, it is called
 // with the size of every read.
-func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.ID, req wire.Frame, came func(bytes int), take func(wire.Frame) (last bool, err error)) (err error) {
+func (c *client) stream(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	id protocol.ID,
+	req wire.Frame,
+	came func(bytes int),
+	take func(wire.Frame) (last bool, err error),
+) (err error) {
 	s, err := c.ask(ctx, d, id, req)
 	if err != nil {
 		return err
@@ -186,7 +204,12 @@ func (p *throughputCheck) addBytes(bytes int) {
 
 // Fetch requests runs from a peer and calls each for them as they arrive. They are decoded but not verified.
 // more reports whether the peer has further runs.
-func (c *client) Fetch(ctx context.Context, from ordering.DeviceKey, req wire.FetchRequest, each func(ordering.Run) error) (more bool, err error) {
+func (c *client) Fetch(
+	ctx context.Context,
+	from ordering.DeviceKey,
+	req wire.FetchRequest,
+	each func(ordering.Run) error,
+) (more bool, err error) {
 	err = c.stream(ctx, from, protocolFetch, &req, nil, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
 		case *wire.FetchRun:
@@ -204,20 +227,37 @@ func (c *client) Fetch(ctx context.Context, from ordering.DeviceKey, req wire.Fe
 
 // File requests pieces of a file from a member, and calls each for those that the member has. If req.Count is
 // 0, each receives the piece hashes instead.
-func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, each func(piece int, data []byte) error) error {
+func (c *client) File(
+	ctx context.Context,
+	from ordering.DeviceKey,
+	req wire.FileRequest,
+	each func(piece int, data []byte) error,
+) error {
 	return c.FileWithProgress(ctx, from, req, nil, each)
 }
 
 // FileWithProgress is like File, but also calls came, on the same goroutine, with the number of bytes of
 // every read.
-func (c *client) FileWithProgress(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, came func(bytes int), each func(piece int, data []byte) error) error {
+func (c *client) FileWithProgress(
+	ctx context.Context,
+	from ordering.DeviceKey,
+	req wire.FileRequest,
+	came func(bytes int),
+	each func(piece int, data []byte) error,
+) error {
 	return c.FilePieces(ctx, from, req, came, func(piece int, data []byte) error {
 		return each(piece, bytes.Clone(data))
 	})
 }
 
 // FilePieces is like FileWithProgress, but data is valid only until each returns.
-func (c *client) FilePieces(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, came func(bytes int), each func(piece int, data []byte) error) error {
+func (c *client) FilePieces(
+	ctx context.Context,
+	from ordering.DeviceKey,
+	req wire.FileRequest,
+	came func(bytes int),
+	each func(piece int, data []byte) error,
+) error {
 	return c.stream(ctx, from, protocolFile, &req, came, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
 		case *wire.FileHashes:
@@ -236,7 +276,12 @@ func (c *client) FilePieces(ctx context.Context, from ordering.DeviceKey, req wi
 // Finals requests a room's final order after an index. It calls each for consecutive parts, with the index of
 // the part's first entry. A reply with a gap or more than [maxFinalsAnswer] entries is an error, but the
 // parts already delivered remain valid.
-func (c *client) Finals(ctx context.Context, from ordering.DeviceKey, req wire.FinalsRequest, each func(first uint64, part []ordering.Listed) error) error {
+func (c *client) Finals(
+	ctx context.Context,
+	from ordering.DeviceKey,
+	req wire.FinalsRequest,
+	each func(first uint64, part []ordering.Listed) error,
+) error {
 	next := req.After + 1
 	return c.stream(ctx, from, protocolFinals, &req, nil, func(f wire.Frame) (last bool, err error) {
 		page, ok := f.(*wire.FinalsPage)

@@ -100,8 +100,10 @@ const clientDialWait = (dialRoundTrips + 1) * election.MaxRTT
 // NewDialer returns a dialer for nodes with these addresses. The caller closes it.
 func NewDialer(addrs []string, log *slog.Logger) (*Dialer, error) {
 	gologshim.SetDefaultHandler(quietHandler{log.Handler()})
-	opts := append(transports.Options(writeWait, nil), libp2p.EnableRelay(), libp2p.EnableHolePunching(holepunch.DirectDialTimeout(nat.PunchWait)))
-	if slices.ContainsFunc(addrs, func(a string) bool { return ReachOf(a) == ReachRelay }) { // hole punching needs a listening port
+	holePunching := libp2p.EnableHolePunching(holepunch.DirectDialTimeout(nat.PunchWait))
+	opts := append(transports.Options(writeWait, nil), libp2p.EnableRelay(), holePunching)
+	relayed := slices.ContainsFunc(addrs, func(a string) bool { return ReachOf(a) == ReachRelay })
+	if relayed { // hole punching needs a listening port
 		opts = append(opts, libp2p.ListenAddrStrings(listenAddrs(Config{})...))
 	} else {
 		opts = append(opts, libp2p.NoListenAddrs)
@@ -118,7 +120,12 @@ func (d *Dialer) Close() error { return d.host.Close() }
 
 // Dial connects to a node at the multiaddrs addrs and requests access to its API. If the reply is a refusal,
 // the connection is nil.
-func (d *Dialer) Dial(ctx context.Context, node ordering.DeviceKey, addrs []string, req wire.AttachRequest) (net.Conn, wire.AttachReply, error) {
+func (d *Dialer) Dial(
+	ctx context.Context,
+	node ordering.DeviceKey,
+	addrs []string,
+	req wire.AttachRequest,
+) (net.Conn, wire.AttachReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, clientDialWait)
 	defer cancel()
 	full := make([]string, len(addrs))

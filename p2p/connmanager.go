@@ -345,36 +345,55 @@ func (k *connManager) claim(s *session, hello *wire.Hello) bool {
 	if k.ctx.Err() != nil {
 		return false
 	}
-	if old := l.cur; old != nil {
-		first := old.status().hello
-		restarted := first != nil && !s.opened && first.BootID != hello.BootID
-		returned := restarted && hello.BootID == l.replaced
-		if returned {
-			l.returns++
-			if l.returns >= twinReturns {
-				l.twins.note()
-			}
-		}
-		moved := first != nil && !restarted && time.Since(l.began) > simultaneousOpenWindow+old.replyLag()
-		if s.opened || !restarted && !moved && old.opened && k.self.Compare(l.device) < 0 || returned {
+	if l.cur != nil {
+		if !k.supersede(l.cur, s, hello) {
 			return false
 		}
-		old.cancel()
-		if restarted {
-			l.replaced, l.returns = first.BootID, 0
+	} else if !s.opened {
+		isStranger := !l.member && !l.wanted()
+		if isStranger && !k.acceptsStranger() {
+			return false
 		}
-		if restarted || moved {
-			k.closeOthers(s)
-		}
-	} else if !s.opened && !l.member && !l.wanted() && !k.acceptsStranger() {
-		return false
 	}
-	l.cur, l.began = s, time.Now()
+	l.cur = s
+	l.began = time.Now()
 	if !s.opened {
 		l.retry.Wake()
 		if l.abort != nil {
 			l.abort()
 		}
+	}
+	return true
+}
+
+// supersede cancels the session old if s wins by the rules of [connManager.claim], and reports whether it did.
+// The caller must hold k.peers.mu.
+func (k *connManager) supersede(old, s *session, hello *wire.Hello) bool {
+	if s.opened {
+		return false
+	}
+	l := s.link
+	oldHello := old.status().hello
+	restarted := oldHello != nil && oldHello.BootID != hello.BootID
+	if restarted && hello.BootID == l.replaced {
+		l.returns++
+		if l.returns >= twinReturns {
+			l.twins.note()
+		}
+		return false
+	}
+	moved := oldHello != nil && !restarted && time.Since(l.began) > simultaneousOpenWindow+old.replyLag()
+	simultaneous := old.opened && !restarted && !moved
+	if simultaneous && k.self.Compare(l.device) < 0 {
+		return false
+	}
+	old.cancel()
+	if restarted {
+		l.replaced = oldHello.BootID
+		l.returns = 0
+	}
+	if restarted || moved {
+		k.closeOthers(s)
 	}
 	return true
 }

@@ -36,7 +36,12 @@ const (
 var gossipInterval = 20 * time.Second
 
 // gossipProtocols excludes FloodSub, which sends to any peer that subscribes.
-var gossipProtocols = []protocol.ID{pubsub.GossipSubID_v13, pubsub.GossipSubID_v12, pubsub.GossipSubID_v11, pubsub.GossipSubID_v10}
+var gossipProtocols = []protocol.ID{
+	pubsub.GossipSubID_v13,
+	pubsub.GossipSubID_v12,
+	pubsub.GossipSubID_v11,
+	pubsub.GossipSubID_v10,
+}
 
 // gossip delivers runs to members that are not directly connected. It may lose, duplicate and reorder them.
 // Only a room's members receive its runs, and only members' runs are forwarded. Peers that share no room do

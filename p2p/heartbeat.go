@@ -49,7 +49,10 @@ type beat struct {
 // this node's health or preferred heartbeat rate changed. It is due early if the set of reachable members
 // changed, and otherwise at the regular interval.
 func (s *session) beatDue() time.Time {
-	if s.asks.Load() || s.asked.Load() || s.k.health.Load() != s.beat.health || s.link.calm() != s.beat.calm {
+	if s.asks.Load() || s.asked.Load() {
+		return time.Time{}
+	}
+	if s.k.health.Load() != s.beat.health || s.link.calm() != s.beat.calm {
 		return time.Time{}
 	}
 	s.mu.Lock()
@@ -123,7 +126,9 @@ func (s *session) sent(f *wire.Room) {
 	if bytes := outbox.BulkBytes(f); bytes > 0 {
 		s.sentBulk(bytes)
 	}
-	if push, ok := f.Msg.(*ordering.Push); !ok || push.Run.Origin().Device != s.k.self || !push.Run.Last().Kind.IsLine() {
+	push, isPush := f.Msg.(*ordering.Push)
+	isOwnLine := isPush && push.Run.Origin().Device == s.k.self && push.Run.Last().Kind.IsLine()
+	if !isOwnLine {
 		return
 	}
 	s.mu.Lock()

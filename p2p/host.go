@@ -100,7 +100,8 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 		return nil, fmt.Errorf("p2p: start the host: %w", err)
 	}
 	if s, ok := h.Network().(*swarm.Swarm); ok {
-		if err := s.AddTransport(linklocal.Transport{TCP: s.TransportForDialing(ma.StringCast("/ip6/::1/tcp/1"))}); err != nil {
+		tcp := s.TransportForDialing(ma.StringCast("/ip6/::1/tcp/1"))
+		if err := s.AddTransport(linklocal.Transport{TCP: tcp}); err != nil {
 			return nil, fmt.Errorf("p2p: start the host: %w", errors.Join(err, h.Close()))
 		}
 	}
@@ -112,7 +113,9 @@ func listenAddrs(cfg Config) []string {
 	var addrs []string
 	if len(cfg.Listen) == 0 {
 		for _, ip := range []string{"/ip4/0.0.0.0", "/ip6/::"} {
-			addrs = append(addrs, fmt.Sprintf("%s/tcp/%d", ip, cfg.Port), fmt.Sprintf("%s/udp/%d/quic-v1", ip, cfg.Port))
+			tcp := fmt.Sprintf("%s/tcp/%d", ip, cfg.Port)
+			quic := fmt.Sprintf("%s/udp/%d/quic-v1", ip, cfg.Port)
+			addrs = append(addrs, tcp, quic)
 		}
 		return addrs
 	}
@@ -177,7 +180,10 @@ func tryListen(sockets Sockets, addr string) error {
 type quietHandler struct{ slog.Handler }
 
 func (q quietHandler) Enabled(ctx context.Context, l slog.Level) bool {
-	return l >= slog.LevelError && q.Handler.Enabled(ctx, l) || l >= slog.LevelWarn && q.Handler.Enabled(ctx, slog.LevelDebug)
+	if l >= slog.LevelError && q.Handler.Enabled(ctx, l) {
+		return true
+	}
+	return l >= slog.LevelWarn && q.Handler.Enabled(ctx, slog.LevelDebug)
 }
 
 func (q quietHandler) WithAttrs(a []slog.Attr) slog.Handler {

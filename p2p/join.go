@@ -29,7 +29,12 @@ const (
 //
 // Join returns the first admission and the device that granted it. If all refuse, it returns the most
 // informative refusal and the number of refusals. If nobody answers before ctx is done, it returns an error.
-func (c *client) Join(ctx context.Context, addrs []string, others []ordering.DeviceKey, req func(admitter ordering.DeviceKey) wire.JoinRequest) (reply wire.JoinReply, from ordering.DeviceKey, err error) {
+func (c *client) Join(
+	ctx context.Context,
+	addrs []string,
+	others []ordering.DeviceKey,
+	req func(admitter ordering.DeviceKey) wire.JoinRequest,
+) (reply wire.JoinReply, from ordering.DeviceKey, err error) {
 	members := c.admitters(addrs, others)
 	if len(members) == 0 {
 		return reply, from, errors.New("p2p: there is nobody to join at")
@@ -86,14 +91,22 @@ var refusals = []string{
 	wire.RefusedNotMember,
 	"",                        // stands for unknown reasons from newer versions
 	wire.RefusedUnknownInvite, // the member may not have received the invite yet
-	wire.RefusedNeedsCreator, wire.RefusedFull, wire.RefusedUsedUp, wire.RefusedRevoked, wire.RefusedExpired, wire.RefusedRemoved, wire.RefusedDeclined,
+	wire.RefusedNeedsCreator,
+	wire.RefusedFull,
+	wire.RefusedUsedUp,
+	wire.RefusedRevoked,
+	wire.RefusedExpired,
+	wire.RefusedRemoved,
+	wire.RefusedDeclined,
 }
 
 // moreInformative reports whether refusal a is more informative than b. For equal reasons, it prefers the member
 // that can reach an administrator.
 func moreInformative(a, b *wire.JoinReply) bool {
 	if a.Refused == b.Refused {
-		return len(a.Admins) > 0 && !a.Away && (b.Away || len(b.Admins) == 0)
+		aReachesAdmin := len(a.Admins) > 0 && !a.Away
+		bReachesAdmin := len(b.Admins) > 0 && !b.Away
+		return aReachesAdmin && !bReachesAdmin
 	}
 	return refusalRank(a.Refused) > refusalRank(b.Refused)
 }

@@ -24,14 +24,18 @@ type migrationDetector struct {
 // hasLeft reports whether the peer has abandoned the session's connection.
 func (w *migrationDetector) hasLeft(now time.Time) bool {
 	s := w.s
-	addrs, heard, state := s.k.host.Peerstore().Addrs(s.link.id), s.heardAt(), s.status()
+	addrs := s.k.host.Peerstore().Addrs(s.link.id)
+	heard := s.heardAt()
+	state := s.status()
 	if !w.doubted.IsZero() && (heard.After(w.doubted) || s.busy.Load()) {
-		w.known, w.doubted = addrs, time.Time{}
+		w.known = addrs
+		w.doubted = time.Time{}
 		return false
 	}
 	isNew := func(a ma.Multiaddr) bool { return !ma.Contains(w.known, a) }
 	if w.doubted.IsZero() {
-		if !slices.ContainsFunc(addrs, isNew) && !slices.ContainsFunc(s.k.host.Network().ConnsToPeer(s.link.id), s.isLater) {
+		hasNewAddr := slices.ContainsFunc(addrs, isNew)
+		if !hasNewAddr && !slices.ContainsFunc(s.k.host.Network().ConnsToPeer(s.link.id), s.isLater) {
 			return false
 		}
 		w.doubted = now

@@ -32,7 +32,11 @@ const (
 
 // migrateToDirect migrates a relayed session to a direct connection, if there is one.
 func (k *connManager) migrateToDirect(s *session) {
-	if s == nil || k.self.Compare(s.device) > 0 || !netaddr.IsRelayed(s.Conn().RemoteMultiaddr()) || !k.isDirect(idOf(s.device)) {
+	if s == nil || k.self.Compare(s.device) > 0 { // the side with the smaller key starts the migration
+		return
+	}
+	relayed := netaddr.IsRelayed(s.Conn().RemoteMultiaddr())
+	if !relayed || !k.isDirect(idOf(s.device)) {
 		return
 	}
 	k.spawn(func() {
@@ -50,7 +54,9 @@ func (k *connManager) move(s *session) error {
 		return fmt.Errorf("p2p: open a direct stream: %w", err)
 	}
 	if err = s.Offer(next); err == nil {
-		err = errors.Join(next.SetWriteDeadline(time.Now().Add(writeWait)), wire.NewWriter(next).Send(k.helloTo(s.device)))
+		deadlineErr := next.SetWriteDeadline(time.Now().Add(writeWait))
+		sendErr := wire.NewWriter(next).Send(k.helloTo(s.device))
+		err = errors.Join(deadlineErr, sendErr)
 	}
 	if err != nil {
 		return errors.Join(err, next.Reset())
@@ -66,7 +72,8 @@ func (k *connManager) takeOver(next network.Stream, d ordering.DeviceKey, wait t
 	hello, err := expect[*wire.Hello](c, min(wait, moveWait))
 	c.stop()
 	s := k.peers.session(d)
-	if err != nil || s == nil || s.status().hello.BootID != hello.BootID || next.SetReadDeadline(time.Time{}) != nil || s.Accept(next) != nil {
+	sameProcess := err == nil && s != nil && s.status().hello.BootID == hello.BootID
+	if !sameProcess || next.SetReadDeadline(time.Time{}) != nil || s.Accept(next) != nil {
 		_ = next.Reset()
 		return
 	}

@@ -68,12 +68,22 @@ func (k *connManager) foundNearby(found discovery.Neighbour) {
 		if !found.Calls || found.Arrived {
 			l.retry.Wake()
 		}
-	case l != nil && (l.member && !found.Calls || l.cur != nil || l.greeting):
-	case p.count(func(l *link) bool { return l.greeting || l.nearby && l.cur != nil && !l.wanted() }) < most:
+	case l != nil && l.member && !found.Calls: // an unwanted member is dialled only on request
+	case l != nil && (l.cur != nil || l.greeting): // already connected, or about to be dialled
+	case p.count((*link).usesNearbySlot) < most:
 		l = p.link(d)
 		l.nearby, l.greeting = true, true
 		k.spawn(func() { k.greetNearby(l, found.Calls) })
 	}
+}
+
+// usesNearbySlot reports whether l counts against the limit of neighbours: the peer is being greeted, or is
+// connected only because it is nearby. The caller must hold peers.mu.
+func (l *link) usesNearbySlot() bool {
+	if l.greeting {
+		return true
+	}
+	return l.nearby && l.cur != nil && !l.wanted()
 }
 
 // greetNearby dials a neighbour once. The node with the larger key waits longer, and so dials only if the other
@@ -90,7 +100,9 @@ func (k *connManager) greetNearby(l *link, called bool) {
 	case <-k.ctx.Done():
 	}
 	k.peers.mu.Lock()
-	due := l.cur == nil && k.peers.links[l.device] == l && (called || len(k.peers.found) <= maxNearby)
+	awaitsSession := l.cur == nil && k.peers.links[l.device] == l
+	crowded := len(k.peers.found) > maxNearby
+	due := awaitsSession && (called || !crowded)
 	k.peers.mu.Unlock()
 	if due {
 		if err := k.open(context.WithValue(k.ctx, noDialBack{}, true), l.device, attemptLong); err != nil {

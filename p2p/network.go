@@ -83,7 +83,11 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if err != nil {
 		return nil, err
 	}
-	roaming := []libp2p.Option{libp2p.AddrsFactory(b.own.Renew), libp2p.SwarmOpts(swarm.WithDialRanker(b.rank)), resolver}
+	roaming := []libp2p.Option{
+		libp2p.AddrsFactory(b.own.Renew),
+		libp2p.SwarmOpts(swarm.WithDialRanker(b.rank)),
+		resolver,
+	}
 	if !netaddr.OnlyLoopback(b.cfg.Listen) {
 		roaming = append(roaming, libp2p.NATManager(b.mapPorts))
 	}

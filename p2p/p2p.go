@@ -114,10 +114,20 @@ type Handler interface {
 	//
 	// ServeFetch, ServeFinals and ServeKeys are called only for members, devices that share a room with this
 	// node, and devices that AdmitJoin admitted. Others are refused as NotMember.
-	ServeFetch(ctx context.Context, d ordering.DeviceKey, req wire.FetchRequest, send func(ordering.Run) error) (more bool, err error)
+	ServeFetch(
+		ctx context.Context,
+		d ordering.DeviceKey,
+		req wire.FetchRequest,
+		send func(ordering.Run) error,
+	) (more bool, err error)
 	// ServeFinals calls send with the room's final order from index req.After+1 on, without gaps. Errors are
 	// handled as for ServeFetch.
-	ServeFinals(ctx context.Context, d ordering.DeviceKey, req wire.FinalsRequest, send func(first uint64, part []ordering.Listed) error) error
+	ServeFinals(
+		ctx context.Context,
+		d ordering.DeviceKey,
+		req wire.FinalsRequest,
+		send func(first uint64, part []ordering.Listed) error,
+	) error
 	ServeKeys(ctx context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply
 	// ServeDirect answers a member that asks for a direct conversation.
 	ServeDirect(ctx context.Context, d ordering.DeviceKey, req wire.DirectRequest) wire.DirectReply

@@ -97,7 +97,11 @@ func (p *peers) link(d ordering.DeviceKey) *link {
 
 // forget deletes l if it is no longer in use. The caller must hold p.mu.
 func (p *peers) forget(l *link) {
-	if !l.member && !l.wanted() && l.cur == nil && !l.kept && p.links[l.device] == l {
+	if l.member || l.wanted() {
+		return
+	}
+	inUse := l.cur != nil || l.kept
+	if !inUse && p.links[l.device] == l {
 		delete(p.links, l.device)
 	}
 }
@@ -123,8 +127,10 @@ func (p *peers) access(d ordering.DeviceKey) (known, mayAsk bool) {
 // mayDo is the variant of the access method for callers that hold mu.
 func (p *peers) mayDo(d ordering.DeviceKey) (known, mayAsk bool) {
 	l := p.links[d]
-	mayAsk = l != nil && l.member || len(p.shares[d]) > 0 || p.welcomed[d]
-	return mayAsk || l != nil && l.bootstrap, mayAsk
+	isMember := l != nil && l.member
+	isBootstrap := l != nil && l.bootstrap
+	mayAsk = isMember || len(p.shares[d]) > 0 || p.welcomed[d]
+	return mayAsk || isBootstrap, mayAsk
 }
 
 func (p *peers) isMember(d ordering.DeviceKey) bool {
@@ -234,7 +240,11 @@ func (p *peers) reachesAll(members []ordering.DeviceKey) bool {
 func (p *peers) updateReachable() {
 	var hears []ordering.DeviceKey
 	for d, l := range p.links {
-		if s := l.session(); l.member && s != nil && !s.status().suspected && len(hears) < wire.MaxHears {
+		s := l.session()
+		if s == nil || !l.member {
+			continue
+		}
+		if !s.status().suspected && len(hears) < wire.MaxHears {
 			hears = append(hears, d)
 		}
 	}
@@ -267,7 +277,8 @@ func (p *peers) SendAll(to ordering.DeviceKey, room ordering.RoomID, messages ..
 	}
 	gone := s.out.Put(frames...)
 	if gone != (outbox.Dropped{}) {
-		p.log.Debug("peer is too slow for all messages", "peer", s.link.id, "dropped_pushes", gone.Hints, "dropped_signals", gone.Signals)
+		p.log.Debug("peer is too slow for all messages",
+			"peer", s.link.id, "dropped_pushes", gone.Hints, "dropped_signals", gone.Signals)
 	}
 }
 

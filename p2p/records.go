@@ -58,7 +58,8 @@ func (r *records) Share(with ordering.DeviceKey, rooms []ordering.RoomID) {
 
 // watchIdentified learns the signed addresses of peers that connect.
 func (r *records) watchIdentified() {
-	sub, err := r.host.EventBus().Subscribe(new(event.EvtPeerIdentificationCompleted), eventbus.BufSize(eventQueue), eventbus.Name("tertulia"))
+	identified := new(event.EvtPeerIdentificationCompleted)
+	sub, err := r.host.EventBus().Subscribe(identified, eventbus.BufSize(eventQueue), eventbus.Name("tertulia"))
 	if err != nil {
 		r.log.Warn("signed addresses are not passed on", "err", err)
 		return

@@ -72,7 +72,7 @@ func newRelay(b *base, p *peers) (r *relay, err error) {
 	if b.cfg.Mailbox {
 		places = maxMailboxReservations
 	}
-	r.service, err = relayv2.New(b.host, relayv2.WithACL(relayACL{p}), relayv2.WithMetricsTracer(tally{r}), relayv2.WithResources(relayv2.Resources{
+	resources := relayv2.Resources{
 		Limit:                 &relayv2.RelayLimit{Duration: relayCircuitLength, Data: relayCircuitBytes},
 		ReservationTTL:        reservationTTL,
 		MaxReservations:       places,
@@ -80,7 +80,12 @@ func newRelay(b *base, p *peers) (r *relay, err error) {
 		BufferSize:            relayBuffer,
 		MaxReservationsPerIP:  maxReservations,
 		MaxReservationsPerASN: maxReservations,
-	}))
+	}
+	r.service, err = relayv2.New(b.host,
+		relayv2.WithACL(relayACL{p}),
+		relayv2.WithMetricsTracer(tally{r}),
+		relayv2.WithResources(resources),
+	)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start the relay: %w", err)
 	}
@@ -133,7 +138,8 @@ func (k *connManager) prepareRelays(ctx context.Context, l *link) bool {
 		if err := k.reservations.reserve(ctx, id); err != nil {
 			k.log.Debug("a member does not relay", "peer", id, "err", err)
 		} else if k.self.Compare(l.device) < 0 {
-			k.host.Peerstore().AddAddr(l.id, ma.StringCast("/p2p/"+id.String()).Encapsulate(viaRelay), peerstore.TempAddrTTL)
+			circuit := ma.StringCast("/p2p/" + id.String()).Encapsulate(viaRelay)
+			k.host.Peerstore().AddAddr(l.id, circuit, peerstore.TempAddrTTL)
 		}
 	}
 	return len(between) > 0
@@ -144,8 +150,12 @@ func (p *peers) relayCandidates(d ordering.DeviceKey) (ids []peer.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, l := range p.links {
-		if s := l.session(); s != nil && l.member && len(ids) < maxBetween &&
-			!netaddr.IsRelayed(s.Conn().RemoteMultiaddr()) && slices.Contains(s.status().hears, d) {
+		s := l.session()
+		if s == nil || !l.member || len(ids) >= maxBetween {
+			continue
+		}
+		direct := !netaddr.IsRelayed(s.Conn().RemoteMultiaddr())
+		if direct && slices.Contains(s.status().hears, d) {
 			ids = append(ids, l.id)
 		}
 	}
@@ -155,23 +165,27 @@ func (p *peers) relayCandidates(d ordering.DeviceKey) (ids []peer.ID) {
 // maintainSession maintains a session until it ends. At a bootstrap node it renews a relay reservation, so that others
 // can reach this node there. For a relayed peer it keeps trying to connect directly.
 func (k *connManager) maintainSession(l *link, s *session) {
-	for pause, again := directFirst, reservationRetry; ; {
+	directBackoff := directFirst
+	reserveBackoff := reservationRetry
+	for {
 		k.peers.mu.Lock()
 		addr := s.Conn().RemoteMultiaddr()
-		serves := l.bootstrap && l.session() == s && !netaddr.IsNear(addr) && !netaddr.IsRelayed(addr)
+		atBootstrap := l.bootstrap && l.session() == s
+		serves := atBootstrap && !netaddr.IsNear(addr) && !netaddr.IsRelayed(addr)
 		k.peers.mu.Unlock()
 		var renew, direct <-chan time.Time
 		if serves {
 			if err := k.reservations.reserve(k.ctx, l.id); err != nil {
 				k.log.Debug("a bootstrap node does not relay", "peer", l.id, "err", err)
-				renew, again = time.After(again), backoff.Double(again, reservationRenewAfter)
+				renew = time.After(reserveBackoff)
+				reserveBackoff = backoff.Double(reserveBackoff, reservationRenewAfter)
 			} else {
 				renew = time.After(reservationRenewAfter / 2)
 			}
 		}
 		// libp2p accepts hole punching only from the side that was dialled.
 		if netaddr.IsRelayed(addr) && s.Conn().Stat().Direction == network.DirInbound {
-			direct = time.After(pause)
+			direct = time.After(directBackoff)
 		}
 		select {
 		case <-s.ended:
@@ -181,7 +195,7 @@ func (k *connManager) maintainSession(l *link, s *session) {
 		case <-l.retry: // the handshake finished, or the peer became a bootstrap node
 		case <-renew:
 		case <-direct:
-			pause = backoff.Double(pause, directMost)
+			directBackoff = backoff.Double(directBackoff, directMost)
 			k.dialDirect(l.id)
 		}
 	}

@@ -33,13 +33,18 @@ func newServer(b *base, p *peers) *server {
 		gates: map[protocol.ID]*gate.Gate{},
 		lanes: lanes{of: map[network.Conn]*lane{}},
 	}
-	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolMail, protocolTunnel, protocolNearby, protocolAttach} {
+	gated := []protocol.ID{
+		protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys,
+		protocolDevice, protocolFile, protocolMail, protocolTunnel, protocolNearby, protocolAttach,
+	}
+	for _, id := range gated {
 		s.gates[id] = gate.New()
 	}
 	b.host.SetStreamHandler(protocolTimer, func(s network.Stream) { _ = s.Reset() })
 	b.host.SetStreamHandler(protocolBallot, func(s network.Stream) { _ = s.Reset() })
-	s.gates[protocolJoin].Seldom, s.gates[protocolNearby].Seldom = true, true
-	s.gates[protocolDevice].Seldom, s.gates[protocolDirect].Seldom = true, true
+	for _, id := range []protocol.ID{protocolJoin, protocolNearby, protocolDevice, protocolDirect} {
+		s.gates[id].Seldom = true
+	}
 	return s
 }
 
@@ -62,7 +67,11 @@ func (v *server) members(s network.Stream, d ordering.DeviceKey) bool {
 
 // handle registers f for the streams of a protocol. wait is the timeout for the peer's first frame. The
 // stream occupies a request slot until f calls release.
-func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ordering.DeviceKey, wait time.Duration, release func())) {
+func (v *server) handle(
+	id protocol.ID,
+	may rule,
+	f func(s network.Stream, d ordering.DeviceKey, wait time.Duration, release func()),
+) {
 	serve := func(s network.Stream, d ordering.DeviceKey) {
 		known, _ := v.peers.access(d)
 		wait := requestWait
@@ -86,7 +95,12 @@ func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ord
 }
 
 // answer registers f as the request handler of a protocol. If f fails, the stream is reset.
-func answer[T wire.Frame](v *server, id protocol.ID, may rule, f func(d ordering.DeviceKey, req T, w *wire.Writer) error) {
+func answer[T wire.Frame](
+	v *server,
+	id protocol.ID,
+	may rule,
+	f func(d ordering.DeviceKey, req T, w *wire.Writer) error,
+) {
 	v.handle(id, may, func(s network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 		defer release()
 		c := newConn(v.ctx, s, frameWait(id)+v.peers.replyLag(s.Conn()))

@@ -148,13 +148,19 @@ func (s *session) describe(p *Peer) {
 	if now.suspected {
 		p.State = Suspected
 	}
-	p.RTT, p.DiskOK, p.Draining, p.Hears = now.rtt, now.health.DiskOK, now.health.Draining, now.hears
+	p.RTT = now.rtt
+	p.DiskOK = now.health.DiskOK
+	p.Draining = now.health.Draining
+	p.Hears = now.hears
 	p.Ahead = now.ahead
 	if !now.date.IsZero() {
 		p.Date = now.date.Add(time.Since(now.datedAt))
 	}
 	a := s.Conn().RemoteMultiaddr()
-	p.Addr, p.Near, p.Relayed, p.Via = a.String(), netaddr.IsNear(a), netaddr.IsRelayed(a), relayOf(a)
+	p.Addr = a.String()
+	p.Near = netaddr.IsNear(a)
+	p.Relayed = netaddr.IsRelayed(a)
+	p.Via = relayOf(a)
 }
 
 // serve runs the session until the stream ends. hello is nil if the peer's hello has not been read yet.
@@ -233,7 +239,8 @@ func (s *session) named(f *wire.Rooms) {
 	}
 	s.k.peers.mu.Lock()
 	defer s.k.peers.mu.Unlock()
-	s.link.last.Name, s.link.last.Version = f.Name, f.Version
+	s.link.last.Name = f.Name
+	s.link.last.Version = f.Version
 }
 
 // announce tells the Handler that the peer is up.

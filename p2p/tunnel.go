@@ -19,7 +19,11 @@ import (
 
 // Tunnel opens a tunnel to a mailbox. If the reply is a refusal, the connection is nil. Otherwise the connection
 // lasts until the caller closes it or ctx is done.
-func (c *client) Tunnel(ctx context.Context, to ordering.DeviceKey, req wire.MailRequest) (net.Conn, wire.MailReply, error) {
+func (c *client) Tunnel(
+	ctx context.Context,
+	to ordering.DeviceKey,
+	req wire.MailRequest,
+) (net.Conn, wire.MailReply, error) {
 	s, err := c.dial(ctx, to, protocolTunnel)
 	if err != nil {
 		return nil, wire.MailReply{}, err

@@ -207,10 +207,12 @@ func (b *browser) note(now time.Time, from netip.Addr, name string, n *Neighbour
 // portAt returns the TCP port that addrs lists for the source address from, or 0. Nodes do not announce
 // link-local addresses, so for a link-local source it returns the port of any IPv6 address.
 func portAt(from netip.Addr, addrs []ma.Multiaddr) int {
+	fromLinkLocal := from.Is6() && from.IsLinkLocalUnicast()
 	for _, a := range addrs {
 		at, _ := manet.ToNetAddr(a) // nil for QUIC
 		if tcp, ok := at.(*net.TCPAddr); ok {
-			if ip := tcp.AddrPort().Addr().Unmap(); ip == from || ip.Is6() && from.Is6() && from.IsLinkLocalUnicast() {
+			ip := tcp.AddrPort().Addr().Unmap()
+			if ip == from || fromLinkLocal && ip.Is6() {
 				return tcp.Port
 			}
 		}

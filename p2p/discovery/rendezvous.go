@@ -41,7 +41,12 @@ func NewRendezvous(h host.Host, server bool, bootstraps []peer.AddrInfo) (Rendez
 	mayAsk := func(_ any, p peer.AddrInfo) bool {
 		return h.Network().Connectedness(p.ID) == network.Connected || slices.ContainsFunc(p.Addrs, manet.IsPublicAddr)
 	}
-	d, err := dht.New(h, dht.QueryFilter(mayAsk), dht.Mode(mode), dht.ProtocolPrefix(dhtPrefix), dht.BootstrapPeers(bootstraps...))
+	d, err := dht.New(h,
+		dht.QueryFilter(mayAsk),
+		dht.Mode(mode),
+		dht.ProtocolPrefix(dhtPrefix),
+		dht.BootstrapPeers(bootstraps...),
+	)
 	if err != nil {
 		return Rendezvous{}, fmt.Errorf("discovery: make the dht: %w", err)
 	}

@@ -392,7 +392,9 @@ func (f *FinalsPage) fields(c *coder) {
 		c.id(&l.EntryID)
 		c.in.Check(l.Seq > 0)
 	})
-	c.in.Check(f.First > 0 && f.First+uint64(len(f.List)) >= f.First && (len(f.List) > 0 || !f.More))
+	overflows := f.First+uint64(len(f.List)) < f.First
+	makesProgress := len(f.List) > 0 || !f.More
+	c.in.Check(f.First > 0 && !overflows && makesProgress)
 	for left := f.List; len(left) > 0; { // the sources are run-length encoded
 		var n int
 		var source ordering.Source

@@ -88,7 +88,8 @@ func (w *Window) Probed(now time.Time, id uint64) {
 // Answered records the reply to probe id, which also covers all earlier probes. It reports whether any new
 // bytes were acknowledged.
 func (w *Window) Answered(now time.Time, id uint64) bool {
-	before, arrived := w.confirmed, 0.0
+	before := w.confirmed
+	arrived := 0.0
 	for ; len(w.probes) > 0 && w.probes[0].id <= id; w.probes = w.probes[1:] {
 		p := w.probes[0]
 		arrived += w.fade(p.late) * float64(p.sent-w.confirmed)
@@ -103,7 +104,9 @@ func (w *Window) Answered(now time.Time, id uint64) bool {
 	}
 	// A large frame is acknowledged all at once, so credit only the part that arrived within the horizon.
 	recent := w.horizon().Seconds() / max(w.horizon(), now.Sub(w.waits)).Seconds()
-	w.credit, w.creditAt, w.waits = w.faded(now)+recent*arrived, now, now
+	w.credit = w.faded(now) + recent*arrived
+	w.creditAt = now
+	w.waits = now
 	return true
 }
 

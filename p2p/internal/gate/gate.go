@@ -86,13 +86,18 @@ func (g *Gate) hasCapacity(d ordering.DeviceKey, known bool) bool {
 // unknown peers per window is limited too. The caller must hold g.mu.
 func (g *Gate) allowRate(d ordering.DeviceKey, known bool, now time.Time) bool {
 	if now.Sub(g.since) > joinWindow {
-		g.since, g.came = now, map[ordering.DeviceKey]int{}
+		g.since = now
+		g.came = map[ordering.DeviceKey]int{}
 	}
 	turns := JoinsInWindow
 	if known {
 		turns = memberJoins
 	}
-	if g.came[d] >= turns || !known && g.came[d] == 0 && len(g.came) >= maxTurnTakers {
+	if g.came[d] >= turns {
+		return false
+	}
+	isNewStranger := !known && g.came[d] == 0
+	if isNewStranger && len(g.came) >= maxTurnTakers {
 		return false
 	}
 	g.came[d]++

@@ -25,7 +25,8 @@ var prefix = [2]byte{0xfe, 0x80}
 // ok is false.
 func Addr(ip netip.Addr, port int) (a ma.Multiaddr, ok bool) {
 	b := ip.As16()
-	if !ip.Is6() || [2]byte(b[:2]) != prefix || ip.Zone() == "" || port == 0 {
+	isLinkLocal := ip.Is6() && [2]byte(b[:2]) == prefix
+	if !isLinkLocal || ip.Zone() == "" || port == 0 {
 		return nil, false
 	}
 	b[0], b[1] = 0, 0
@@ -35,8 +36,11 @@ func Addr(ip netip.Addr, port int) (a ma.Multiaddr, ok bool) {
 
 // Is reports whether an address has the form that Addr returns.
 func Is(a ma.Multiaddr) bool {
-	return len(a) == 3 && a[0].Code() == ma.P_IP6ZONE && a[1].Code() == ma.P_IP6 && a[2].Code() == ma.P_TCP &&
-		[2]byte(a[1].RawValue()) == [2]byte{}
+	if len(a) != 3 {
+		return false
+	}
+	isZonedTCP := a[0].Code() == ma.P_IP6ZONE && a[1].Code() == ma.P_IP6 && a[2].Code() == ma.P_TCP
+	return isZonedTCP && [2]byte(a[1].RawValue()) == [2]byte{}
 }
 
 // Transport dials the addresses that Addr returns. It implements transport.Transport.

@@ -115,8 +115,8 @@ func (r upnpRouter) add(ctx context.Context, p port, wanted uint16) (uint16, err
 	}
 	// Some routers report a conflict even if the existing mapping leads to this node.
 	internal, client, enabled, name, _, lookupErr := r.service.GetSpecificPortMappingEntryCtx(ctx, "", wanted, protocol)
-	leadsHere := lookupErr == nil && enabled && client == r.client && internal == p.number
-	if !leadsHere {
+	leadsHere := enabled && client == r.client && internal == p.number
+	if lookupErr != nil || !leadsHere {
 		return 0, err
 	}
 	r.manual[p] = name != mappingName

@@ -21,7 +21,9 @@ var hostName = regexp.MustCompile(`^([a-z0-9_][a-z0-9_-]{0,62}\.)*[a-z][a-z0-9-]
 func SplitName(s string) (name, port string, err error) {
 	name, port, hasPort := strings.Cut(strings.ToLower(s), ":")
 	name = strings.TrimSuffix(name, ".")
-	if n, err := strconv.ParseUint(port, 10, 16); hasPort && (err != nil || n == 0) || len(name) > MaxName || !hostName.MatchString(name) {
+	number, err := strconv.ParseUint(port, 10, 16)
+	badPort := hasPort && (err != nil || number == 0)
+	if badPort || len(name) > MaxName || !hostName.MatchString(name) {
 		return "", "", fmt.Errorf("netaddr: %q is not a DNS name of at most %d bytes with an optional port", s, MaxName)
 	}
 	return name, port, nil
@@ -51,7 +53,8 @@ func (o *Own) named() (addrs []ma.Multiaddr) {
 			if len(l) < 2 || l[1].Code() != transport {
 				continue
 			}
-			if a, err := ma.NewMultiaddr("/dns/" + name + "/" + l[1].Protocol().Name + "/" + cmp.Or(port, l[1].Value())); err == nil {
+			text := "/dns/" + name + "/" + l[1].Protocol().Name + "/" + cmp.Or(port, l[1].Value())
+			if a, err := ma.NewMultiaddr(text); err == nil {
 				addrs = append(addrs, append(a, l[2:]...))
 			}
 			break

@@ -100,7 +100,8 @@ func (o *Own) Mapped() (addrs []ma.Multiaddr) {
 // without other IPv6 addresses it reveals the port of the link-local ones.
 func (o *Own) Announced() []ma.Multiaddr {
 	addrs := o.local()
-	if i := slices.IndexFunc(addrs, func(a ma.Multiaddr) bool { return IP(a) == netip.IPv6Loopback() && a[1].Code() == ma.P_TCP }); i > 0 {
+	isLoopbackTCP := func(a ma.Multiaddr) bool { return IP(a) == netip.IPv6Loopback() && a[1].Code() == ma.P_TCP }
+	if i := slices.IndexFunc(addrs, isLoopbackTCP); i > 0 {
 		return slices.Concat(addrs[i:i+1], addrs[:i], addrs[i+1:])
 	}
 	return addrs
@@ -110,8 +111,11 @@ func (o *Own) Announced() []ma.Multiaddr {
 // ones, and adds the DNS and mapped addresses. Container bridge addresses are omitted if there is a better one,
 // because on another computer they lead to the dialler itself.
 func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
-	state, now := o.State(), time.Now()
-	named, local, mapped := o.named(), o.local(), o.Mapped()
+	state := o.State()
+	now := time.Now()
+	named := o.named()
+	local := o.local()
+	mapped := o.Mapped()
 	if len(local) == 0 {
 		return append(named, addrs...)
 	}
@@ -127,7 +131,8 @@ func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 	maps.DeleteFunc(o.had, func(_ netip.Addr, at time.Time) bool { return now.Sub(at) > formerLasts })
 	others := slices.DeleteFunc(slices.Clone(addrs), func(a ma.Multiaddr) bool {
 		_, had := o.had[IP(a)]
-		return had && !IsRelayed(a) && !IsWeb(a) || slices.ContainsFunc(mapped, a.Equal)
+		isInterfaceAddr := had && !IsRelayed(a) && !IsWeb(a)
+		return isInterfaceAddr || slices.ContainsFunc(mapped, a.Equal)
 	})
 	return limit(slices.Concat(named, mapped), local, others)
 }

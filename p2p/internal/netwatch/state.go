@@ -65,7 +65,11 @@ func Read() (s State) {
 		addrs, _ := i.Addrs()
 		for _, text := range addrs {
 			p, err := netip.ParsePrefix(text.String())
-			if err != nil || kind > Physical && p.Addr().Is6() && p.Addr().IsLinkLocalUnicast() { // every container adds such an address
+			if err != nil {
+				continue
+			}
+			isLinkLocal := p.Addr().Is6() && p.Addr().IsLinkLocalUnicast()
+			if kind > Physical && isLinkLocal { // every container adds such an address
 				continue
 			}
 			a := Addr{
@@ -82,7 +86,11 @@ func Read() (s State) {
 		}
 	}
 	slices.SortFunc(s, func(a, b Addr) int {
-		return cmp.Or(cmp.Compare(a.rank(), b.rank()), a.Addr().Compare(b.Addr()), cmp.Compare(a.Interface, b.Interface))
+		return cmp.Or(
+			cmp.Compare(a.rank(), b.rank()),
+			a.Addr().Compare(b.Addr()),
+			cmp.Compare(a.Interface, b.Interface),
+		)
 	})
 	return s
 }
@@ -116,8 +124,8 @@ func defaultRoutes() map[netip.Addr]netip.Addr {
 // prefixes.
 var (
 	guestNames = []string{
-		"docker", "br-", "veth", "virbr", "vnet", "lxcbr", "lxdbr", "incusbr", "podman", "cni", "flannel", "cali", "vboxnet", "vmnet",
-		"bridge1", "awdl", "llw", "anpi", "virtualbox", "vmware",
+		"docker", "br-", "veth", "virbr", "vnet", "lxcbr", "lxdbr", "incusbr", "podman", "cni", "flannel", "cali",
+		"vboxnet", "vmnet", "bridge1", "awdl", "llw", "anpi", "virtualbox", "vmware",
 	}
 	tunnelNames = []string{"tun", "utun", "wg", "vpn", "ipsec", "tailscale", "zt", "zerotier", "wireguard", "openvpn"}
 )

@@ -11,7 +11,11 @@ func routeSocket() (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	const groups = unix.RTMGRP_LINK | unix.RTMGRP_IPV4_IFADDR | unix.RTMGRP_IPV6_IFADDR | unix.RTMGRP_IPV4_ROUTE | unix.RTMGRP_IPV6_ROUTE
+	const (
+		addresses = unix.RTMGRP_IPV4_IFADDR | unix.RTMGRP_IPV6_IFADDR
+		routes    = unix.RTMGRP_IPV4_ROUTE | unix.RTMGRP_IPV6_ROUTE
+		groups    = unix.RTMGRP_LINK | addresses | routes
+	)
 	if err := unix.Bind(fd, &unix.SockaddrNetlink{Family: unix.AF_NETLINK, Groups: groups}); err != nil {
 		return 0, errors.Join(err, unix.Close(fd))
 	}

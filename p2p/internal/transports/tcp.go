@@ -33,7 +33,12 @@ func (t *tcpTransport) Dial(ctx context.Context, a ma.Multiaddr, id peer.ID) (tr
 }
 
 // DialWithUpdates implements transport.DialUpdater.
-func (t *tcpTransport) DialWithUpdates(ctx context.Context, a ma.Multiaddr, id peer.ID, updates chan<- transport.DialUpdate) (transport.CapableConn, error) {
+func (t *tcpTransport) DialWithUpdates(
+	ctx context.Context,
+	a ma.Multiaddr,
+	id peer.ID,
+	updates chan<- transport.DialUpdate,
+) (transport.CapableConn, error) {
 	if manet.IsPrivateAddr(a) {
 		return t.private.DialWithUpdates(ctx, a, id, updates)
 	}
