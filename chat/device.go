@@ -39,7 +39,9 @@ func ByPerson(members []Member) []Member {
 		}
 		first := &list[i]
 		if m.Self { // this node cannot use its linked devices' rights
-			first.Self, first.Admin, first.Fingerprint = true, m.Admin, m.Fingerprint
+			first.Self = true
+			first.Admin = m.Admin
+			first.Fingerprint = m.Fingerprint
 		} else if !first.Self && m.Outranks(first) {
 			first.Admin = m.Admin
 		}

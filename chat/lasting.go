@@ -25,5 +25,8 @@ func (m *Message) AwaitsReader() bool { return m.Timer > 0 && m.Disappears.IsZer
 func (m *Message) WasReadBy(r *Reader) bool {
 	covers := m.Index > 0 && r.UpTo >= m.Index && r.ID != m.SenderID
 	isNewcomer := m.Timer > 0 && r.Joined > m.Lamport
-	return covers && !isNewcomer && (r.Phone || !m.AwaitsReader())
+	if !covers || isNewcomer {
+		return false
+	}
+	return r.Phone || !m.AwaitsReader()
 }

@@ -169,8 +169,13 @@ func OnlinePeople(members []Member) (online []Person) {
 	listed := map[string]bool{}
 	for _, m := range members {
 		for _, p := range m.People {
-			if !listed[p.ID] && (p.Phone && (p.Here || p.Elsewhere) || !p.Phone && (m.Self || m.State == PeerConnected)) {
-				online, listed[p.ID] = append(online, p), true
+			connected := m.Self || m.State == PeerConnected
+			if p.Phone {
+				connected = p.Here || p.Elsewhere
+			}
+			if connected && !listed[p.ID] {
+				online = append(online, p)
+				listed[p.ID] = true
 			}
 		}
 	}

@@ -58,8 +58,9 @@ func MembersCalled(members []Member, name string) []Member {
 	if len(called) > 0 {
 		return called
 	}
+	isNamedOwner := func(p Person) bool { return p.Owner && p.Name == name }
 	for _, m := range members {
-		if m.Name == name || m.Title == name || slices.ContainsFunc(m.People, func(p Person) bool { return p.Owner && p.Name == name }) {
+		if m.Name == name || m.Title == name || slices.ContainsFunc(m.People, isNamedOwner) {
 			called = append(called, m)
 		}
 	}

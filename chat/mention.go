@@ -28,7 +28,8 @@ func MentionsAmong(text, name string, people iter.Seq[string]) bool {
 	for other := range people {
 		// A name that only adds punctuation, such as "@Ana", must not take Ana's mentions away.
 		other = strings.ToLower(other)
-		if before, after, contains := strings.Cut(other, name); !contains || !strings.ContainsFunc(before+after, inName) {
+		before, after, contains := strings.Cut(other, name)
+		if !contains || !strings.ContainsFunc(before+after, inName) {
 			continue
 		}
 		for from := range occurrences(text, other) {
@@ -74,7 +75,9 @@ func Addressed(text string, names []string, limit int) iter.Seq2[int, int] {
 			_, sign := utf8.DecodeRuneInString(text[from:])
 			to = from + sign + longestName(text[from+sign:], names)
 			before, _ := utf8.DecodeLastRuneInString(text[:from])
-			if to > from+sign && (!inName(before) || isUnspaced(before)) && !yield(from, to) {
+			hasName := to > from+sign
+			startsWord := !inName(before) || isUnspaced(before)
+			if hasName && startsWord && !yield(from, to) {
 				return
 			}
 		}
@@ -84,7 +87,11 @@ func Addressed(text string, names []string, limit int) iter.Seq2[int, int] {
 // longestName returns the length of the longest name that text begins with.
 func longestName(text string, names []string) (longest int) {
 	for _, name := range names {
-		if n := len(name); n > longest && n <= len(text) && strings.EqualFold(text[:n], name) && endsName(name, text[n:], true) {
+		n := len(name)
+		if n <= longest || n > len(text) {
+			continue
+		}
+		if strings.EqualFold(text[:n], name) && endsName(name, text[n:], true) {
 			longest = n
 		}
 	}

@@ -59,7 +59,9 @@ func (k Kind) Said() bool { return k == KindText }
 
 // Changes reports whether messages of kind k modify another message.
 func (k Kind) Changes() bool {
-	return k == KindEdited || k == KindDeleted || k == KindReacted || k == KindUnreacted || k.Pins() || k == KindMove
+	revises := k == KindEdited || k == KindDeleted
+	reacts := k == KindReacted || k == KindUnreacted
+	return revises || reacts || k.Pins() || k == KindMove
 }
 
 // Written reports whether k is an ordinary message or a change to one, as opposed to a system message. Unlike
@@ -148,7 +150,10 @@ func (m *Message) Author() string { return Called(m.Sender, m.Tag) }
 
 // Forgotten reports whether the text was erased by the retention limit RoomSettings.KeepDays.
 func (m *Message) Forgotten() bool {
-	return m.Kind.Said() && m.Text == "" && !m.Unreadable && !m.Deleted() && !m.Hidden && m.File == nil
+	if m.Unreadable || m.Deleted() || m.Hidden {
+		return false // the text is missing for another reason
+	}
+	return m.Kind.Said() && m.Text == "" && m.File == nil
 }
 
 // Deleted reports whether a message was deleted for everybody.
@@ -156,7 +161,10 @@ func (m *Message) Deleted() bool { return m.DeletedBy.Name != "" }
 
 // AsDrafted reports whether m.Text is still the Draft.Text that was sent.
 func (m *Message) AsDrafted() bool {
-	return !m.Edited && !m.Deleted() && !m.Hidden && m.Forwarded == "" && m.Card == "" && m.Result == nil
+	if m.Edited || m.Deleted() || m.Hidden {
+		return false
+	}
+	return m.Forwarded == "" && m.Card == "" && m.Result == nil
 }
 
 // Sentinel values of Position, for paging.

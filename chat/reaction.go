@@ -21,16 +21,20 @@ type Reaction struct {
 func (m *Message) Take(c *Message) {
 	by := Person{Name: c.Sender, ID: c.SenderID, Tag: c.Tag}
 	switch {
-	case m.Deleted() || m.Hidden || c.Hidden || c.Change.Overruled:
+	case m.Deleted() || m.Hidden: // the message cannot change
+	case c.Hidden || c.Change.Overruled: // the change does not count
 	case c.Kind == KindEdited:
-		m.Text, m.Edited = c.Text, true
+		m.Text = c.Text
+		m.Edited = true
 	case c.Kind == KindDeleted:
 		m.empty()
 		m.DeletedBy = by
 	case c.Kind == KindPinned:
-		m.Pinned, m.PinnedBy = true, by
+		m.Pinned = true
+		m.PinnedBy = by
 	case c.Kind == KindUnpinned:
-		m.Pinned, m.PinnedBy = false, Person{}
+		m.Pinned = false
+		m.PinnedBy = Person{}
 	case c.Kind == KindReacted:
 		m.react(emoji.Qualified(c.Text), by, c.Mine)
 	case c.Kind == KindUnreacted:
@@ -45,9 +49,18 @@ func (m *Message) Hide() {
 }
 
 func (m *Message) empty() {
-	m.Text, m.File, m.Forwarded, m.Edited, m.Reactions = "", nil, "", false, nil
-	m.LinkPreview, m.Replies = nil, 0
-	m.Album, m.Card, m.Result, m.Pinned, m.PinnedBy = "", "", nil, false, Person{}
+	m.Text = ""
+	m.File = nil
+	m.Forwarded = ""
+	m.Edited = false
+	m.Reactions = nil
+	m.LinkPreview = nil
+	m.Replies = 0
+	m.Album = ""
+	m.Card = ""
+	m.Result = nil
+	m.Pinned = false
+	m.PinnedBy = Person{}
 }
 
 func (m *Message) react(sign string, by Person, mine bool) {
@@ -57,7 +70,8 @@ func (m *Message) react(sign string, by Person, mine bool) {
 	case i >= 0:
 		m.Reactions = slices.Clone(m.Reactions) // copy on write: the slice may be shared
 		r := &m.Reactions[i]
-		r.By, r.Mine = append(slices.Clone(r.By), by), r.Mine || mine
+		r.By = append(slices.Clone(r.By), by)
+		r.Mine = r.Mine || mine
 	case len(m.Reactions) < maxReactions:
 		m.Reactions = append(slices.Clone(m.Reactions), Reaction{Emoji: sign, By: []Person{by}, Mine: mine})
 	}

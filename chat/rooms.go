@@ -32,17 +32,55 @@ func (r *Room) HasTentative() bool { return r.Last != nil && r.Last.State == Ten
 
 // Equal reports whether r and o have the same contents.
 func (r *Room) Equal(o *Room) bool {
-	return r.ID == o.ID && r.Name == o.Name && r.Order == o.Order && r.State == o.State && r.Progress == o.Progress &&
-		r.Members == o.Members && r.Online == o.Online && r.Phones == o.Phones && r.PhonesHere == o.PhonesHere && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total && r.UndeliveredFiles == o.UndeliveredFiles &&
-		r.FinalIndex == o.FinalIndex && r.FirstUnread == o.FirstUnread && r.Settings == o.Settings && slices.Equal(r.Mentions, o.Mentions) &&
+	return r.ID == o.ID &&
+		r.Name == o.Name &&
+		r.Order == o.Order &&
+		r.State == o.State &&
+		r.Progress == o.Progress &&
+		r.Members == o.Members &&
+		r.Online == o.Online &&
+		r.Phones == o.Phones &&
+		r.PhonesHere == o.PhonesHere &&
+		r.Unread == o.Unread &&
+		r.Mentioned == o.Mentioned &&
+		r.Total == o.Total &&
+		r.UndeliveredFiles == o.UndeliveredFiles &&
+		r.FinalIndex == o.FinalIndex &&
+		r.FirstUnread == o.FirstUnread &&
+		r.Settings == o.Settings &&
+		slices.Equal(r.Mentions, o.Mentions) &&
 		reflect.DeepEqual(r.Last, o.Last) &&
-		r.Kind == o.Kind && r.With == o.With && r.Seen.Equal(o.Seen) && slices.Equal(r.Outsiders, o.Outsiders) &&
-		r.Waiting.Reason == o.Waiting.Reason && r.Waiting.Index == o.Waiting.Index && r.Waiting.Enough == o.Waiting.Enough && r.Waiting.Away == o.Waiting.Away && r.Waiting.Unlinked == o.Waiting.Unlinked && r.Waiting.Restored == o.Waiting.Restored && slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
-		r.Description == o.Description && r.Timer == o.Timer && r.Admin == o.Admin && r.LoneAdmin == o.LoneAdmin && slices.Equal(r.Rules, o.Rules) && slices.Equal(r.Newcomers, o.Newcomers) && slices.Equal(r.Refused, o.Refused) && slices.Equal(r.Forked, o.Forked) && sameReaders(r.Readers, o.Readers) &&
-		slices.Equal(r.Claims, o.Claims) && slices.Equal(r.Typing, o.Typing) && slices.Equal(r.Merges, o.Merges) && slices.Equal(r.Mailboxes, o.Mailboxes) && slices.Equal(r.Settlers, o.Settlers)
+		r.Kind == o.Kind &&
+		r.With == o.With &&
+		r.Seen.Equal(o.Seen) &&
+		slices.Equal(r.Outsiders, o.Outsiders) &&
+		r.Waiting.Reason == o.Waiting.Reason &&
+		r.Waiting.Index == o.Waiting.Index &&
+		r.Waiting.Enough == o.Waiting.Enough &&
+		r.Waiting.Away == o.Waiting.Away &&
+		r.Waiting.Unlinked == o.Waiting.Unlinked &&
+		r.Waiting.Restored == o.Waiting.Restored &&
+		slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
+		r.Description == o.Description &&
+		r.Timer == o.Timer &&
+		r.Admin == o.Admin &&
+		r.LoneAdmin == o.LoneAdmin &&
+		slices.Equal(r.Rules, o.Rules) &&
+		slices.Equal(r.Newcomers, o.Newcomers) &&
+		slices.Equal(r.Refused, o.Refused) &&
+		slices.Equal(r.Forked, o.Forked) &&
+		sameReaders(r.Readers, o.Readers) &&
+		slices.Equal(r.Claims, o.Claims) &&
+		slices.Equal(r.Typing, o.Typing) &&
+		slices.Equal(r.Merges, o.Merges) &&
+		slices.Equal(r.Mailboxes, o.Mailboxes) &&
+		slices.Equal(r.Settlers, o.Settlers)
 }
 
 // sameReaders is like slices.Equal, but fast if a and b are the same slice. A room can have thousands of readers.
 func sameReaders(a, b []Reader) bool {
-	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
+	if len(a) != len(b) {
+		return false
+	}
+	return len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b)
 }

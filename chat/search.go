@@ -20,7 +20,9 @@ type SearchQuery struct {
 
 // Empty reports whether q has no condition. Such a query finds nothing.
 func (q *SearchQuery) Empty() bool {
-	return q.Text == "" && q.From == "" && q.Since.IsZero() && q.Until.IsZero() && q.Has == "" && q.ReplyTo == ""
+	anyContent := q.Text == "" && q.Has == ""
+	anyTime := q.Since.IsZero() && q.Until.IsZero()
+	return anyContent && anyTime && q.From == "" && q.ReplyTo == ""
 }
 
 // Content is a kind of attachment or link that a search can filter by.
@@ -40,5 +42,6 @@ func (c Content) Check() error {
 	case "", HasFile, HasPicture, HasDocument, HasLink:
 		return nil
 	}
-	return Errorf(CodeInvalid, "Messages cannot be found by having %q.", string(c)).WithHint("Write file, picture, document or link.")
+	return Errorf(CodeInvalid, "Messages cannot be found by having %q.", string(c)).
+		WithHint("Write file, picture, document or link.")
 }

@@ -29,7 +29,8 @@ const DeliveryLimit = 30 * 24 * time.Hour
 
 // CheckTimer returns an error unless d is 0 or a valid timer.
 func CheckTimer(d time.Duration) error {
-	if d != 0 && (d < MinTimer || d > MaxTimer || d%time.Second != 0) {
+	valid := d >= MinTimer && d <= MaxTimer && d%time.Second == 0
+	if d != 0 && !valid {
 		return Errorf(CodeInvalid, "Messages can disappear after 5 seconds to 365 days, in whole seconds.")
 	}
 	return nil

@@ -42,8 +42,10 @@ type Warning struct {
 
 // StopsSettling reports whether w means that a room's voter is reachable but is not making messages final.
 func (w Warning) StopsSettling() bool {
-	return w.Kind == WarnRestored || w.Kind == WarnMailboxWaits || w.Kind == WarnMailboxRestored ||
-		(w.Kind == WarnMailboxDropped || w.Kind == WarnMailboxFull) && w.Enough > 0
+	if w.Kind == WarnMailboxDropped || w.Kind == WarnMailboxFull {
+		return w.Enough > 0
+	}
+	return w.Kind == WarnRestored || w.Kind == WarnMailboxWaits || w.Kind == WarnMailboxRestored
 }
 
 // WarningKind is the type of a Warning. docs/reference.md lists the remedies.
@@ -133,9 +135,44 @@ const (
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
-	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
-	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
-	WarnNoApproval, WarnOldVoter, WarnSplit, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached, WarnCertificate,
-	WarnOutOfReach, WarnGuestOutOfReach,
-	WarnUndelivered, WarnEditUndelivered,
+	WarnOrder,
+	WarnDisk,
+	WarnDiskLow,
+	WarnMajority,
+	WarnFork,
+	WarnStray,
+	WarnOutsider,
+	WarnWrongPiece,
+	WarnTwin,
+	WarnBehind,
+	WarnClock,
+	WarnUnreachable,
+	WarnOlder,
+	WarnNewer,
+	WarnName,
+	WarnOwnName,
+	WarnLoneAdmin,
+	WarnNewcomer,
+	WarnNoNetwork,
+	WarnFirewall,
+	WarnTooOld,
+	WarnTooNew,
+	WarnStalled,
+	WarnUpload,
+	WarnMailboxFull,
+	WarnMailboxAway,
+	WarnNeedsMailbox,
+	WarnMailboxDropped,
+	WarnNoApproval,
+	WarnOldVoter,
+	WarnSplit,
+	WarnRestored,
+	WarnMailboxWaits,
+	WarnMailboxRestored,
+	WarnMailboxUnreached,
+	WarnCertificate,
+	WarnOutOfReach,
+	WarnGuestOutOfReach,
+	WarnUndelivered,
+	WarnEditUndelivered,
 }

@@ -21,8 +21,11 @@ const weightDecimals = 6
 // ParseWeight parses a number with up to twelve digits before the decimal point and up to six after it.
 func ParseWeight(text string) (Weight, error) {
 	whole, fraction, _ := strings.Cut(text, ".")
-	if whole == "" || len(whole) > 12 || len(fraction) > weightDecimals || strings.Trim(whole+fraction, "0123456789") != "" {
-		return 0, Errorf(CodeInvalid, "%q is not a number of votes.", text).WithHint("Write a number such as 2 or 1.25, with at most six decimals.")
+	fits := len(whole) <= 12 && len(fraction) <= weightDecimals
+	onlyDigits := strings.Trim(whole+fraction, "0123456789") == ""
+	if whole == "" || !fits || !onlyDigits {
+		return 0, Errorf(CodeInvalid, "%q is not a number of votes.", text).
+			WithHint("Write a number such as 2 or 1.25, with at most six decimals.")
 	}
 	n, err := strconv.ParseInt(whole+fraction+strings.Repeat("0", weightDecimals-len(fraction)), 10, 64)
 	return Weight(n), err

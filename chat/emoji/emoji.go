@@ -18,7 +18,10 @@ const oldEmoji = "⌚⌛⌨⏏⏩⏪⏫⏬⏭⏮⏯⏰⏱⏲⏳⏸⏹⏺Ⓜ▪�
 
 // Is reports whether an emoji can begin with r.
 func Is(r rune) bool {
-	return r >= 0x1f000 && r <= 0x1faff || r >= 0x2300 && r < 0x3300 && strings.ContainsRune(oldEmoji, r)
+	if r >= 0x1f000 && r <= 0x1faff {
+		return true
+	}
+	return r >= 0x2300 && r < 0x3300 && strings.ContainsRune(oldEmoji, r)
 }
 
 // IsMark reports whether r is a combining mark.
@@ -44,7 +47,11 @@ func JoinsOn(before, after string) bool {
 		}
 		return halves%2 == 1
 	}
-	return next == joiner || last == joiner || IsMark(next) || isSkin(next) && Is(last) || isFlagTag(next)
+	if next == joiner || last == joiner {
+		return true
+	}
+	setsSkinTone := isSkin(next) && Is(last)
+	return setsSkinTone || IsMark(next) || isFlagTag(next)
 }
 
 // LastStart returns the byte offset of the last rune in s.
@@ -86,4 +93,9 @@ func Few(s string) bool {
 }
 
 // IsOne reports whether s is one emoji and nothing else.
-func IsOne(s string) bool { return len(s) <= MaxBytes && s != "" && FirstEnd(s) == len(s) && Few(s) }
+func IsOne(s string) bool {
+	if s == "" || len(s) > MaxBytes {
+		return false
+	}
+	return FirstEnd(s) == len(s) && Few(s)
+}

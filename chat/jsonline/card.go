@@ -102,8 +102,13 @@ func CardOf(c *chat.Card, room string) Card {
 		Abandoned:        c.Abandoned,
 		ClosedAt:         timeOrNone(c.ClosedAt),
 	}
-	l.Topic, l.Shown, l.ReplacedBy = c.Topic, c.Shown, c.ReplacedBy
-	l.Place, l.ChairName, l.Secretary, l.Conversation = c.Place, c.ChairName, c.Secretary, c.Conversation
+	l.Topic = c.Topic
+	l.Shown = c.Shown
+	l.ReplacedBy = c.ReplacedBy
+	l.Place = c.Place
+	l.ChairName = c.ChairName
+	l.Secretary = c.Secretary
+	l.Conversation = c.Conversation
 	switch {
 	case c.Type == chat.CardPoll:
 		l.poll(c)
@@ -129,7 +134,8 @@ func CardOf(c *chat.Card, room string) Card {
 			Done:   it.Done,
 		}
 		if c.Type == chat.CardAgenda {
-			l.Items[i].Text, l.Items[i].point = "", pointOf(&it)
+			l.Items[i].Text = ""
+			l.Items[i].point = pointOf(&it)
 		} else if it.Text != "" {
 			l.Items[i].Count = new(it.Count)
 		}
@@ -138,10 +144,15 @@ func CardOf(c *chat.Card, room string) Card {
 }
 
 func (l *Card) poll(c *chat.Card) {
-	l.Voted, l.Several, l.HideCounts, l.Quiz, l.Answer = new(c.Voted), c.Several, c.HideCounts, c.Quiz, c.Answer
+	l.Voted = new(c.Voted)
+	l.Several = c.Several
+	l.HideCounts = c.HideCounts
+	l.Quiz = c.Quiz
+	l.Answer = c.Answer
 	var names [][]string
 	for i, option := range c.Items {
-		l.Options, names = append(l.Options, option.Text), append(names, namesOf(option.People))
+		l.Options = append(l.Options, option.Text)
+		names = append(names, namesOf(option.People))
 		if c.Closed || !c.HideCounts {
 			l.Counts = append(l.Counts, option.Count)
 		}
@@ -155,7 +166,11 @@ func (l *Card) poll(c *chat.Card) {
 		}
 	}
 	if c.Majority != "" {
-		l.Majority, l.Quorum, l.Listed, l.Missing, l.Verdict = c.Majority, c.Quorum, c.Listed, namesOf(c.Missing), c.Verdict
+		l.Majority = c.Majority
+		l.Quorum = c.Quorum
+		l.Listed = c.Listed
+		l.Missing = namesOf(c.Missing)
+		l.Verdict = c.Verdict
 	}
 }
 

@@ -179,7 +179,8 @@ func MessageOf(m chat.Message) Message {
 		l.Result = new(CardOf(m.Result, m.Room))
 	}
 	if f := m.File; f != nil {
-		l.File, l.Album = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur, f.Duration.Seconds()}, m.Album
+		l.File = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur, f.Duration.Seconds()}
+		l.Album = m.Album
 	}
 	if p := m.LinkPreview; p != nil {
 		l.LinkPreview = &linkPreview{p.URL, p.Title, p.Description}
@@ -187,7 +188,8 @@ func MessageOf(m chat.Message) Message {
 	for _, r := range m.Reactions {
 		line := reaction{Emoji: r.Emoji}
 		for _, p := range r.By {
-			line.By, line.ByIDs = append(line.By, p.Name), append(line.ByIDs, p.ID)
+			line.By = append(line.By, p.Name)
+			line.ByIDs = append(line.ByIDs, p.ID)
 		}
 		l.Reactions = append(l.Reactions, line)
 	}
@@ -198,15 +200,22 @@ func MessageOf(m chat.Message) Message {
 		if m.Change.At != "" { // omit tags and titles, which differ between nodes
 			m.Change.At = m.Origin
 		}
-		l.Event, l.Kind, l.Text, l.Phone = "system", string(m.Kind), ChangeWords(&m), m.Change.Phone
+		l.Event = "system"
+		l.Kind = string(m.Kind)
+		l.Text = ChangeWords(&m)
+		l.Phone = m.Change.Phone
 	}
 	if m.Kind == chat.KindTimer {
 		l.DisappearSeconds = new(int(m.Change.Timer().Seconds()))
 	}
 	if m.State == chat.Final {
-		l.Index, l.OrderHash, l.Epoch, l.Late = &m.Index, m.Hash, &m.Epoch, &m.Late
+		l.Index = &m.Index
+		l.OrderHash = m.Hash
+		l.Epoch = &m.Epoch
+		l.Late = &m.Late
 		if m.Leader != "" {
-			l.SeqNumber, l.LeaderID = &m.Index, m.Leader
+			l.SeqNumber = &m.Index
+			l.LeaderID = m.Leader
 		}
 	}
 	return l
@@ -214,13 +223,22 @@ func MessageOf(m chat.Message) Message {
 
 // change fills in l for m, which modifies another message.
 func (l *Message) change(m *chat.Message) {
-	l.ID, l.ChangeID, l.ReplyTo, l.By, l.Event = m.ReplyTo, m.ID, "", m.Sender, string(m.Kind)
+	l.ID = m.ReplyTo
+	l.ChangeID = m.ID
+	l.ReplyTo = ""
+	l.By = m.Sender
+	l.Event = string(m.Kind)
 	if m.Kind == chat.KindReacted || m.Kind == chat.KindUnreacted {
 		on := m.Kind == chat.KindReacted
-		l.Event, l.Text, l.Emoji, l.On = "reaction", "", m.Text, &on
+		l.Event = "reaction"
+		l.Text = ""
+		l.Emoji = m.Text
+		l.On = &on
 	}
 	if m.Kind.Pins() {
-		l.Event, l.On, l.Ignored = "pin", new(m.Kind == chat.KindPinned), m.Change.Overruled
+		l.Event = "pin"
+		l.On = new(m.Kind == chat.KindPinned)
+		l.Ignored = m.Change.Overruled
 	}
 }
 
@@ -315,7 +333,8 @@ func changed(m *chat.Message) string {
 		} else if words := ruleWords[chat.Rule(c.Old)]; words.off != "" {
 			return by + " decided: " + words.off
 		}
-	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
+	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted,
+		chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	if m.Hidden {
 		return "this line is not meant to be shown"
@@ -384,21 +403,34 @@ type Said struct {
 // Draft converts s to a chat.Draft. Text is ignored for deletions, pins and reactions.
 func (s *Said) Draft() chat.Draft {
 	d := chat.Draft{Username: s.Username, Text: s.Text, ReplyTo: s.ReplyTo, ClientID: s.ClientID, Album: s.Album}
+	turnsOff := s.On != nil && !*s.On
 	switch {
 	case s.Edit != "":
-		d.Kind, d.ReplyTo = chat.KindEdited, s.Edit
+		d.Kind = chat.KindEdited
+		d.ReplyTo = s.Edit
 	case s.Delete != "":
-		d.Kind, d.ReplyTo, d.Text = chat.KindDeleted, s.Delete, ""
+		d.Kind = chat.KindDeleted
+		d.ReplyTo = s.Delete
+		d.Text = ""
 	case s.Forward != "":
-		d.Room, d.Forward.ID = s.To, s.Forward
-	case s.Pin != "" && s.On != nil && !*s.On:
-		d.Kind, d.ReplyTo, d.Text = chat.KindUnpinned, s.Pin, ""
+		d.Room = s.To
+		d.Forward.ID = s.Forward
+	case s.Pin != "" && turnsOff:
+		d.Kind = chat.KindUnpinned
+		d.ReplyTo = s.Pin
+		d.Text = ""
 	case s.Pin != "":
-		d.Kind, d.ReplyTo, d.Text = chat.KindPinned, s.Pin, ""
-	case s.React != "" && s.On != nil && !*s.On:
-		d.Kind, d.ReplyTo, d.Text = chat.KindUnreacted, s.React, s.Emoji
+		d.Kind = chat.KindPinned
+		d.ReplyTo = s.Pin
+		d.Text = ""
+	case s.React != "" && turnsOff:
+		d.Kind = chat.KindUnreacted
+		d.ReplyTo = s.React
+		d.Text = s.Emoji
 	case s.React != "":
-		d.Kind, d.ReplyTo, d.Text = chat.KindReacted, s.React, s.Emoji
+		d.Kind = chat.KindReacted
+		d.ReplyTo = s.React
+		d.Text = s.Emoji
 	}
 	return d
 }

@@ -135,7 +135,8 @@ func pointOf(item *chat.CardItem) point {
 	}
 	p.Title, p.Wording = card.SplitMotion(item.Text)
 	if item.Point == chat.PointElection {
-		p.Candidates, p.Wording = new(append([]string{}, card.CandidatesIn(p.Wording)...)), ""
+		p.Candidates = new(append([]string{}, card.CandidatesIn(p.Wording)...))
+		p.Wording = ""
 	}
 	return p
 }
@@ -150,7 +151,10 @@ func ballotsOf(all []chat.Ballot) (list []ballot) {
 // summary sets the fields that a roll shares with the votes that use it.
 func (l *Card) summary(c *chat.Card, takingPart chat.Weight) {
 	r := c.Roll
-	l.Listed, l.QuorumRule, l.HasQuorum, l.Weighted = c.Listed, r.QuorumRule, new(takingPart >= r.Quorum), r.Weighted
+	l.Listed = c.Listed
+	l.QuorumRule = r.QuorumRule
+	l.HasQuorum = new(takingPart >= r.Quorum)
+	l.Weighted = r.Weighted
 	l.Weights = &weights{Listed: r.Total, Quorum: r.Quorum}
 	if !r.Weighted {
 		l.Quorum = int(r.Quorum / chat.OneVote)
@@ -170,12 +174,26 @@ func (l *Card) tally(c *chat.Card) {
 	t := c.Tally
 	l.poll(c)
 	l.summary(c, c.Roll.Turnout(t.Cast))
-	l.Missing, l.Verdict, l.VoidReason, l.VoidedBy = namesOf(c.Missing), c.Verdict, t.VoidReason, t.VoidedBy.Name
-	l.Motion, l.Wording, l.Draft, l.Amends, l.Amended = c.Type == chat.CardMotion, c.Text, c.Draft, t.Amends, t.Amended
-	l.Mover, l.Seconder, l.ByHands = t.Mover, t.Seconder, c.ByHands
-	l.Ballots, l.Deviceless, l.ByChair = ballotsOf(t.Ballots), ballotsOf(t.Deviceless), t.ByChair
-	l.Enterable, l.EnteredFor, l.Excluded = ballotsOf(t.Enterable), t.EnteredFor, c.Excluded
-	l.Weights.Blank, l.Weights.Excluded = t.Blank, c.Roll.Excluded
+	l.Missing = namesOf(c.Missing)
+	l.Verdict = c.Verdict
+	l.VoidReason = t.VoidReason
+	l.VoidedBy = t.VoidedBy.Name
+	l.Motion = c.Type == chat.CardMotion
+	l.Wording = c.Text
+	l.Draft = c.Draft
+	l.Amends = t.Amends
+	l.Amended = t.Amended
+	l.Mover = t.Mover
+	l.Seconder = t.Seconder
+	l.ByHands = c.ByHands
+	l.Ballots = ballotsOf(t.Ballots)
+	l.Deviceless = ballotsOf(t.Deviceless)
+	l.ByChair = t.ByChair
+	l.Enterable = ballotsOf(t.Enterable)
+	l.EnteredFor = t.EnteredFor
+	l.Excluded = c.Excluded
+	l.Weights.Blank = t.Blank
+	l.Weights.Excluded = c.Roll.Excluded
 	for _, x := range t.Tellers {
 		l.Tellers = append(l.Tellers, teller{x.Person.Name, x.Person.ID, x.Confirmed, x.Own})
 	}
@@ -196,7 +214,8 @@ func (l *Card) tally(c *chat.Card) {
 // paper derives the numbers of ballots from the totals that the chair has entered, which is possible only without weights.
 func (l *Card) paper() {
 	w := l.Weights
-	l.Counts, l.Voted = nil, nil
+	l.Counts = nil
+	l.Voted = nil
 	if l.Weighted || slices.ContainsFunc(w.Counts, func(n chat.Weight) bool { return n%chat.OneVote != 0 }) {
 		return
 	}
@@ -208,9 +227,13 @@ func (l *Card) paper() {
 
 // election separates the candidates from the votes against them and the abstentions, which are the last options.
 func (l *Card) election(c *chat.Card) {
-	abstention, w := len(c.Items)-1, l.Weights
+	abstention := len(c.Items) - 1
+	w := l.Weights
 	candidates := card.CountCandidates(c)
-	l.Candidates, l.Options, l.Seats, l.Several = l.Options[:candidates], nil, c.Seats, false
+	l.Candidates = l.Options[:candidates]
+	l.Options = nil
+	l.Seats = c.Seats
+	l.Several = false
 	l.Majority = c.Tally.Majority
 	l.Chosen = slices.DeleteFunc(l.Chosen, func(n int) bool { return n > abstention })
 	if l.Counts != nil {
@@ -223,7 +246,8 @@ func (l *Card) election(c *chat.Card) {
 		l.Names = l.Names[:candidates]
 	}
 	if c.Closed {
-		l.Elected, l.Tied = append([]int{}, c.Tally.Elected...), append([]int{}, c.Tally.Tied...)
+		l.Elected = append([]int{}, c.Tally.Elected...)
+		l.Tied = append([]int{}, c.Tally.Tied...)
 	}
 }
 
@@ -264,7 +288,11 @@ func (list *entries) UnmarshalJSON(text []byte) error {
 		}
 		strict := json.NewDecoder(bytes.NewReader(raw))
 		strict.DisallowUnknownFields()
-		if json.Unmarshal(raw, &e.Name) != nil && strict.Decode(&e) != nil || e.Weight != nil && *e.Weight == 0 {
+		isPlainName := json.Unmarshal(raw, &e.Name) == nil
+		if !isPlainName && strict.Decode(&e) != nil {
+			return wrongValue("voters", "")
+		}
+		if e.Weight != nil && *e.Weight == 0 {
 			return wrongValue("voters", "")
 		}
 		if e.Weight == nil {

@@ -92,9 +92,11 @@ func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 	case len(names) == 0:
 		return nil, nil
 	case len(names) > 1:
-		return nil, chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", names[0], names[1]).WithHint("Write a line for each.")
+		return nil, chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", names[0], names[1]).
+			WithHint("Write a line for each.")
 	}
-	name, v := names[0], verbs[names[0]]
+	name := names[0]
+	v := verbs[name]
 	if err := o.check(name, v); err != nil {
 		return nil, err
 	}
@@ -105,7 +107,8 @@ func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 }
 
 func (o object) move(name string) (*chat.Draft, *chat.Error) {
-	m, wording := &chat.Move{Do: chat.Action(name)}, ""
+	m := &chat.Move{Do: chat.Action(name)}
+	var wording string
 	d := &chat.Draft{Kind: chat.KindMove, Move: m}
 	var candidates []string
 	into := map[string]any{
@@ -138,7 +141,9 @@ func (o object) move(name string) (*chat.Draft, *chat.Error) {
 	if wording != "" {
 		m.Text += "\n" + wording
 	}
-	if err == nil && o["item"] != nil && m.Item == "" && (m.Do == chat.DoPresent || m.Do == chat.DoAbsent) { // it would mean everybody
+	setsAttendance := m.Do == chat.DoPresent || m.Do == chat.DoAbsent
+	hasEmptyItem := o["item"] != nil && m.Item == ""
+	if err == nil && setsAttendance && hasEmptyItem { // an empty item would mean everybody
 		err = wrongValue("item", `"Ana"`)
 	}
 	if err == nil && o["person"] != nil && o["item"] == nil {
@@ -208,17 +213,17 @@ func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Dra
 // message field nor one of those.
 func (o object) verbs() (names []string) {
 	var later []string
-	says := slices.ContainsFunc(strings.Fields("text edit delete react pin forward file voice get hide cancel"), func(name string) bool {
-		return o[name] != nil
-	})
+	messageFields := strings.Fields("text edit delete react pin forward file voice get hide cancel")
+	isMessage := slices.ContainsFunc(messageFields, func(name string) bool { return o[name] != nil })
 	for _, name := range slices.Sorted(maps.Keys(o)) {
 		_, known := verbs[name]
-		foreign := says && (o[name][0] != '"' || string(o[name]) == `""` || name == "time" && o["seconds"] == nil)
 		switch {
-		case !known || foreign || name == "answer" && (o["poll"] != nil || o["decision"] != nil):
+		case !known:
+		case isMessage && o.isCustomField(name):
+		case name == "answer" && (o["poll"] != nil || o["decision"] != nil): // a setting of the new card
 		case slices.Contains(firstVerbs, name):
 			names = append(names, name)
-		case !says:
+		case !isMessage:
 			later = append(later, name)
 		}
 	}
@@ -231,16 +236,28 @@ func (o object) verbs() (names []string) {
 	return names
 }
 
+// isCustomField reports whether a field of a message is a program's own data, although it has the name of a verb.
+// The field must be present in o.
+func (o object) isCustomField(name string) bool {
+	value := o[name]
+	if value[0] != '"' || string(value) == `""` {
+		return true
+	}
+	return name == "time" && o["seconds"] == nil
+}
+
 // check rejects missing or unexpected fields. It is strict because a card cannot be edited after creation.
 func (o object) check(name string, v verb) *chat.Error {
 	own := strings.Fields(v.needs + " " + v.takes)
+	common := strings.Fields(anyLine)
 	if v.opens != "" {
 		own = append(own, "until", "closes_in", "language")
+		common = append(common, strings.Fields(anyCard)...)
 	}
 	for _, field := range slices.Sorted(maps.Keys(o)) {
-		common := slices.Contains(strings.Fields(anyLine), field) || v.opens != "" && slices.Contains(strings.Fields(anyCard), field)
-		if field != name && !common && !slices.Contains(own, field) {
-			return chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", field, name).WithHint("There are: %s.", strings.Join(append(own, "client_id"), ", "))
+		if field != name && !slices.Contains(common, field) && !slices.Contains(own, field) {
+			return chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", field, name).
+				WithHint("There are: %s.", strings.Join(append(own, "client_id"), ", "))
 		}
 	}
 	if v.opens == "" && o.hasEnd() {
@@ -281,7 +298,8 @@ func (o object) read(into map[string]any) *chat.Error {
 }
 
 func wrongValue(name, like string) *chat.Error {
-	return chat.Errorf(chat.CodeInvalid, "The field %q has a wrong value.", name).WithHint("Write it like this: %s", `"`+name+`":`+like)
+	return chat.Errorf(chat.CodeInvalid, "The field %q has a wrong value.", name).
+		WithHint("Write it like this: %s", `"`+name+`":`+like)
 }
 
 // maxOpen limits closes_in.

@@ -118,7 +118,8 @@ func Outline(name string) string {
 			b.WriteString(like)
 			continue
 		}
-		if unicode.IsLetter(r) && !strings.ContainsRune(fillers, r) || unicode.IsDigit(r) || unicode.Is(unicode.So, r) {
+		isVisibleLetter := unicode.IsLetter(r) && !strings.ContainsRune(fillers, r)
+		if isVisibleLetter || unicode.IsDigit(r) || unicode.Is(unicode.So, r) {
 			b.WriteRune(r)
 		}
 	}

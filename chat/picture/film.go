@@ -19,8 +19,9 @@ const (
 
 // GIF block introducers, and the label of the graphic control extension.
 const (
-	gifExtension, gifImage = 0x21, 0x2c
-	gifControl             = 0xf9
+	gifExtension = 0x21
+	gifImage     = 0x2c
+	gifControl   = 0xf9
 )
 
 // Film decodes an animated GIF one frame at a time, so long animations need no extra memory. Package gif can
@@ -43,7 +44,8 @@ type frame struct{ control, pixels []byte }
 func FilmOf(file []byte) *Film {
 	const screen, descriptor, control = 13, 10, 8 // bytes
 	c, err := gif.DecodeConfig(bytes.NewReader(file))
-	if err != nil || c.Width == 0 || c.Height == 0 || c.Width > maxFramePixels/c.Height {
+	isEmpty := c.Width == 0 || c.Height == 0
+	if err != nil || isEmpty || c.Width > maxFramePixels/c.Height {
 		return nil
 	}
 	at := screen + paletteBytes(file[10])
@@ -66,7 +68,8 @@ func FilmOf(file []byte) *Film {
 			return nil
 		}
 		next.pixels = file[from:at]
-		f.frames, next = append(f.frames, next), frame{}
+		f.frames = append(f.frames, next)
+		next = frame{}
 	}
 	if len(f.frames) < 2 {
 		return nil
@@ -90,14 +93,16 @@ func skipBlocks(file []byte, at int) int {
 // stays valid until the second following call.
 func (f *Film) Next() (*image.RGBA, time.Duration) {
 	if f.canvas == nil {
-		f.canvas, f.shown = image.NewRGBA(f.bounds), [2]*image.RGBA{image.NewRGBA(f.bounds), image.NewRGBA(f.bounds)}
+		f.canvas = image.NewRGBA(f.bounds)
+		f.shown = [2]*image.RGBA{image.NewRGBA(f.bounds), image.NewRGBA(f.bounds)}
 	}
 	if f.at == 0 {
 		draw.Draw(f.canvas, f.canvas.Rect, image.White, image.Point{}, draw.Src)
 	}
 	now := f.frames[f.at]
 	f.at = (f.at + 1) % len(f.frames)
-	part, err := gif.Decode(io.MultiReader(bytes.NewReader(f.head), bytes.NewReader(now.control), bytes.NewReader(now.pixels)))
+	oneFrame := io.MultiReader(bytes.NewReader(f.head), bytes.NewReader(now.control), bytes.NewReader(now.pixels))
+	part, err := gif.Decode(oneFrame)
 	if err != nil {
 		return nil, 0
 	}
@@ -109,7 +114,8 @@ func (f *Film) Next() (*image.RGBA, time.Duration) {
 	var disposal byte
 	var hundredths uint16
 	if now.control != nil {
-		disposal, hundredths = now.control[3]>>2&7, binary.LittleEndian.Uint16(now.control[4:])
+		disposal = now.control[3] >> 2 & 7
+		hundredths = binary.LittleEndian.Uint16(now.control[4:])
 	}
 	if disposal != gif.DisposalPrevious {
 		copy(f.canvas.Pix, p.Pix)
@@ -120,5 +126,7 @@ func (f *Film) Next() (*image.RGBA, time.Duration) {
 	if hundredths < 2 { // treat very short delays as 100 ms, like browsers
 		hundredths = 10
 	}
-	return p, max(time.Duration(hundredths)*10*time.Millisecond, time.Duration(p.Rect.Dx()*p.Rect.Dy()+len(now.pixels))*pixelTime)
+	delay := time.Duration(hundredths) * 10 * time.Millisecond
+	minDelay := time.Duration(p.Rect.Dx()*p.Rect.Dy()+len(now.pixels)) * pixelTime
+	return p, max(delay, minDelay)
 }

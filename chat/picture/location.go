@@ -22,7 +22,8 @@ var uncleanableMagic = map[int][]string{ // by file offset
 // cannot be removed.
 func KeepsPlace(head []byte) bool {
 	for at, marks := range uncleanableMagic {
-		if slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(head[min(at, len(head)):], []byte(mark)) }) {
+		rest := head[min(at, len(head)):]
+		if slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(rest, []byte(mark)) }) {
 			return true
 		}
 	}
@@ -33,5 +34,9 @@ func KeepsPlace(head []byte) bool {
 // It also requires a zero byte, to rule out text that has the sync byte ('G') at the same offsets.
 func isTransportStream(head []byte, at, size int) bool {
 	const sync = 0x47
-	return len(head) > at+2*size && head[at] == sync && head[at+size] == sync && head[at+2*size] == sync && bytes.IndexByte(head, 0) >= 0
+	if len(head) <= at+2*size {
+		return false
+	}
+	hasSyncBytes := head[at] == sync && head[at+size] == sync && head[at+2*size] == sync
+	return hasSyncBytes && bytes.IndexByte(head, 0) >= 0
 }

@@ -17,7 +17,10 @@ func orientationOf(file []byte) uint16 {
 		return Orientation(bytes.TrimPrefix(chunk[chunkHead:], []byte("Exif\x00\x00")))
 	}
 	rest, isJPEG := bytes.CutPrefix(file, []byte{0xff, 0xd8})
-	for isJPEG && len(rest) >= 4 && rest[0] == 0xff && rest[1] != markerScan {
+	if !isJPEG {
+		return 0
+	}
+	for len(rest) >= 4 && rest[0] == 0xff && rest[1] != markerScan {
 		end := min(max(2+int(binary.BigEndian.Uint16(rest[2:])), 4), len(rest))
 		if tiff, ok := bytes.CutPrefix(rest[4:end], []byte("Exif\x00\x00")); ok && rest[1] == markerExif {
 			return Orientation(tiff)
@@ -57,10 +60,12 @@ func Orientation(tiff []byte) uint16 {
 	if at+2 > int64(len(tiff)) {
 		return 0
 	}
-	for n, fields := order.Uint16(tiff[at:]), tiff[at+2:]; n > 0 && len(fields) >= fieldBytes; n, fields = n-1, fields[fieldBytes:] {
+	fields := tiff[at+2:]
+	for left := order.Uint16(tiff[at:]); left > 0 && len(fields) >= fieldBytes; left-- {
 		if order.Uint16(fields) == tag {
 			return order.Uint16(fields[8:])
 		}
+		fields = fields[fieldBytes:]
 	}
 	return 0
 }
@@ -77,7 +82,8 @@ func upright(p *image.RGBA, orientation uint16) *image.RGBA {
 	if !needed {
 		return p
 	}
-	w, h, bounds := p.Rect.Dx(), p.Rect.Dy(), p.Rect
+	bounds := p.Rect
+	w, h := bounds.Dx(), bounds.Dy()
 	if turn.swap {
 		bounds = image.Rect(0, 0, h, w)
 	}

@@ -72,7 +72,10 @@ func check(file []byte) (image.Point, error) {
 	if c.ColorModel == color.RGBA64Model || c.ColorModel == color.NRGBA64Model || c.ColorModel == color.Gray16Model {
 		pixels /= 2
 	}
-	if len(file) > MaxBytes || c.Width > pixels/max(c.Height, 1) || format == "jpeg" && bytes.Count(file, []byte{0xff, markerScan, 0}) > maxScans {
+	if len(file) > MaxBytes || c.Width > pixels/max(c.Height, 1) {
+		return image.Point{}, ErrTooLarge
+	}
+	if format == "jpeg" && bytes.Count(file, []byte{0xff, markerScan, 0}) > maxScans {
 		return image.Point{}, ErrTooLarge
 	}
 	return image.Pt(c.Width, c.Height), nil

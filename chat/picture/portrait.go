@@ -28,7 +28,8 @@ func Portrait(r io.Reader) ([]byte, error) {
 	square = Shrink(square, image.Pt(side, side))
 	for quality := best; ; quality -= step { // terminates: even noise fits at low quality
 		var out bytes.Buffer
-		if err := jpeg.Encode(&out, square, &jpeg.Options{Quality: quality}); err != nil || out.Len() <= chat.MaxPortraitBytes {
+		err := jpeg.Encode(&out, square, &jpeg.Options{Quality: quality})
+		if err != nil || out.Len() <= chat.MaxPortraitBytes {
 			return out.Bytes(), err
 		}
 	}
@@ -37,5 +38,8 @@ func Portrait(r io.Reader) ([]byte, error) {
 // IsPortrait reports whether file is within the limits of a profile picture. It decodes only the header.
 func IsPortrait(file []byte) bool {
 	c, err := jpeg.DecodeConfig(bytes.NewReader(file))
-	return err == nil && len(file) <= chat.MaxPortraitBytes && c.Width == c.Height && c.Width <= chat.MaxPortraitSide
+	if err != nil || len(file) > chat.MaxPortraitBytes {
+		return false
+	}
+	return c.Width == c.Height && c.Width <= chat.MaxPortraitSide
 }

@@ -17,9 +17,15 @@ func Matches(q *chat.SearchQuery, m *chat.Message) bool {
 	} else if m.LinkPreview != nil {
 		text += " " + m.LinkPreview.Words()
 	}
+	inPeriod := !m.Time.Before(q.Since) && (q.Until.IsZero() || m.Time.Before(q.Until))
+	if !inPeriod || !has(m, q.Has) {
+		return false
+	}
+	if q.Text == "" {
+		return true
+	}
 	words := fold.ParseQuery(q.Text)
-	return !m.Time.Before(q.Since) && (q.Until.IsZero() || m.Time.Before(q.Until)) && has(m, q.Has) &&
-		(q.Text == "" || words != nil && words.In(text))
+	return words != nil && words.In(text)
 }
 
 func has(m *chat.Message, c chat.Content) bool {

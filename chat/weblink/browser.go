@@ -13,7 +13,8 @@ import (
 func ForBrowser(link string) (*url.URL, error) {
 	var b strings.Builder
 	for i, c := range []byte(link) {
-		if c >= utf8.RuneSelf || notInLink(rune(c)) || c == '%' && !beginsWithEscape(link[i:]) {
+		strayPercent := c == '%' && !beginsWithEscape(link[i:])
+		if c >= utf8.RuneSelf || notInLink(rune(c)) || strayPercent {
 			fmt.Fprintf(&b, "%%%02X", c)
 		} else {
 			b.WriteByte(c)
@@ -23,7 +24,9 @@ func ForBrowser(link string) (*url.URL, error) {
 	if err != nil {
 		return nil, err
 	}
-	if u.Scheme != "http" && u.Scheme != "https" || u.User != nil || u.Host == "" || strings.ContainsFunc(u.Host, notInHost) {
+	isWeb := u.Scheme == "http" || u.Scheme == "https"
+	validHost := u.Host != "" && !strings.ContainsFunc(u.Host, notInHost)
+	if !isWeb || !validHost || u.User != nil {
 		return nil, fmt.Errorf("weblink: %q is no address of a web page", link)
 	}
 	return u, nil

@@ -35,9 +35,12 @@ func scan(s string) int {
 			}
 			inPath = inPath || strings.ContainsRune("/?#", r)
 		case unicode.IsLetter(r) || unicode.IsDigit(r):
-		case !inPath || endsPath(r) || closesQuote(r) && quotes == 0:
+		case !inPath || endsPath(r):
 			return i
 		case closesQuote(r):
+			if quotes == 0 { // the quote was not opened within the address
+				return i
+			}
 			quotes--
 		case unicode.Is(unicode.Pi, r):
 			quotes++
@@ -54,8 +57,11 @@ func notInLink(r rune) bool {
 // endsPath reports whether a character beyond ASCII ends an address: a space, an invisible character, a bracket, or
 // punctuation that no space follows. The joiners are invisible, but Persian and Indic words are spelled with them.
 func endsPath(r rune) bool {
-	return unicode.In(r, unicode.Z, unicode.Cc, unicode.Cf, unicode.Ps, unicode.Pe) && !unicode.Is(unicode.Join_Control, r) ||
-		strings.ContainsRune("…。｡、､，．！？：；＜＞｜\ufffd", r)
+	separates := unicode.In(r, unicode.Z, unicode.Cc, unicode.Cf, unicode.Ps, unicode.Pe)
+	if separates && !unicode.Is(unicode.Join_Control, r) {
+		return true
+	}
+	return strings.ContainsRune("…。｡、､，．！？：；＜＞｜\ufffd", r)
 }
 
 // closesQuote reports whether r is a closing quotation mark other than the apostrophe.

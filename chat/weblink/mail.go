@@ -22,15 +22,17 @@ var mailAddress = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._+-]{0,63}@(?:[A-Za
 func MailAt(text string, i int) (length int, address string) {
 	rest := text[i:min(len(text), i+maxMailBytes)]
 	before, _ := utf8.DecodeLastRuneInString(text[:i])
-	if !isWordByte(text[i]) || !mayPrecedeLink(before) || before == '+' || !strings.Contains(rest, "@") {
+	startsWord := isWordByte(text[i]) && mayPrecedeLink(before) && before != '+'
+	if !startsWord || !strings.Contains(rest, "@") {
 		return 0, ""
 	}
 	found := mailAddress.FindString(rest)
 	after := text[i+len(found):]
 	next, size := utf8.DecodeRuneInString(after)
 	// A letter would belong to the domain. A colon before a path makes it a remote file, as in git@example.org:repo.
-	continues := next != '.' && !mayPrecedeLink(next) || next == ':' && len(after) > size && isWordByte(after[size])
-	if found == "" || continues {
+	continues := next != '.' && !mayPrecedeLink(next)
+	isRemoteFile := next == ':' && len(after) > size && isWordByte(after[size])
+	if found == "" || continues || isRemoteFile {
 		return 0, ""
 	}
 	return len(found), mailScheme + found
@@ -38,7 +40,8 @@ func MailAt(text string, i int) (length int, address string) {
 
 // ToOpen is like [ForBrowser], but also accepts the URLs that [MailAt] returns.
 func ToOpen(link string) (*url.URL, error) {
-	if address, isMail := strings.CutPrefix(link, mailScheme); isMail && address != "" && mailAddress.FindString(address) == address {
+	address, isMail := strings.CutPrefix(link, mailScheme)
+	if isMail && address != "" && mailAddress.FindString(address) == address {
 		return &url.URL{Scheme: "mailto", Opaque: address}, nil
 	}
 	return ForBrowser(link)

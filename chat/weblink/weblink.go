@@ -31,9 +31,14 @@ func At(text string, i int) (length int, address string) {
 		return 1, ""
 	}
 	length, address = linkAt(text[i:])
+	if address == "" {
+		return length, ""
+	}
 	before, _ := utf8.DecodeLastRuneInString(text[:i])
 	// Many scripts have no spaces, so an address with its scheme may follow any letter beyond ASCII.
-	if hasScheme := length == len(address); address == "" || !mayPrecedeLink(before) && !(hasScheme && before >= utf8.RuneSelf) {
+	hasScheme := length == len(address)
+	mayStart := mayPrecedeLink(before) || hasScheme && before >= utf8.RuneSelf
+	if !mayStart {
 		return length, ""
 	}
 	link := withoutItalics(text[:i], address)
@@ -94,28 +99,61 @@ func endings(list string) map[string]bool {
 // bareLink finds an address without its scheme, such as example.org/x.
 func bareLink(s string) (length int, address string) {
 	end := 0
-	for end < len(s) && (isWordByte(s[end]) || s[end] == '.' || s[end] == '-') {
+	for end < len(s) && isHostByte(s[end]) {
 		end++
 	}
 	host := strings.TrimRight(s[:end], ".-")
-	next, _ := utf8.DecodeRuneInString(s[end:])
-	if len(host) == end && (next == '@' || next == '_' || next == '(' || next >= utf8.RuneSelf && unicode.IsLetter(next)) {
-		return end, ""
-	}
-	name, ending, ok := cutLast(host, ".")
-	path := len(host) == end && (strings.ContainsRune("/?#", next) || next == ':' && end+1 < len(s) && s[end+1] >= '0' && s[end+1] <= '9')
-	if !ok || strings.Contains(host, "..") || strings.Trim(name, "0123456789.-") == "" ||
-		!clearTLDs[ending] && !(ambiguousTLDs[ending] && (path && next == '/' || strings.HasPrefix(host, "www."))) {
+	rest := s[len(host):]
+	next, _ := utf8.DecodeRuneInString(rest)
+	if continuesWord(next) || !isLikelyHost(host, next) {
 		return end, ""
 	}
 	length = len(host)
-	if path {
+	if strings.ContainsRune("/?#", next) || beginsWithPort(rest) {
 		length = max(linkEnd(s, 0), length)
 	}
 	if length > maxLinkBytes {
 		return length, ""
 	}
 	return length, "https://" + s[:length]
+}
+
+// isHostByte reports whether c can be part of a host name that has no scheme before it.
+func isHostByte(c byte) bool {
+	return isWordByte(c) || c == '.' || c == '-'
+}
+
+// continuesWord reports whether next makes the host name before it part of something else: an e-mail address, an
+// identifier, a function call or a word with letters beyond ASCII.
+func continuesWord(next rune) bool {
+	if next >= utf8.RuneSelf {
+		return unicode.IsLetter(next)
+	}
+	return next == '@' || next == '_' || next == '('
+}
+
+// isLikelyHost reports whether host, followed by next, is probably meant as a host name. An ambiguous top-level
+// domain counts only with "www." or a path.
+func isLikelyHost(host string, next rune) bool {
+	name, tld, hasDot := cutLast(host, ".")
+	if !hasDot || strings.Contains(host, "..") {
+		return false
+	}
+	if strings.Trim(name, "0123456789.-") == "" { // a number or a version
+		return false
+	}
+	if clearTLDs[tld] {
+		return true
+	}
+	return ambiguousTLDs[tld] && (next == '/' || strings.HasPrefix(host, "www."))
+}
+
+// beginsWithPort reports whether s begins with a colon and a digit.
+func beginsWithPort(s string) bool {
+	if len(s) < 2 || s[0] != ':' {
+		return false
+	}
+	return s[1] >= '0' && s[1] <= '9'
 }
 
 func cutLast(s, sep string) (before, after string, found bool) {
@@ -128,7 +166,10 @@ func cutLast(s, sep string) (before, after string, found bool) {
 // mayPrecedeLink reports whether a URL can start after r, that is, r is not part of a word or another
 // address.
 func mayPrecedeLink(r rune) bool {
-	return r == utf8.RuneError || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(`@/\.-_=&%`, r)
+	if r == utf8.RuneError {
+		return true
+	}
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(`@/\.-_=&%`, r)
 }
 
 func isWordByte(c byte) bool {
@@ -136,5 +177,8 @@ func isWordByte(c byte) bool {
 }
 
 func notInHost(r rune) bool {
-	return r >= utf8.RuneSelf || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(".-:[]_", r)
+	if r >= utf8.RuneSelf {
+		return true
+	}
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(".-:[]_", r)
 }
