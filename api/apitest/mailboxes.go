@@ -47,7 +47,8 @@ func (m Mailboxes) Mailboxes(_ context.Context, room string) ([]chat.Mailbox, er
 
 // RemoveMailbox records the call, if there is such a mailbox.
 func (m Mailboxes) RemoveMailbox(_ context.Context, room, mailbox string) error {
-	if !slices.ContainsFunc(slices.Concat(m.OfRooms, m.Personal), func(b chat.Mailbox) bool { return b.Name == mailbox }) {
+	hasName := func(b chat.Mailbox) bool { return b.Name == mailbox }
+	if !slices.ContainsFunc(slices.Concat(m.OfRooms, m.Personal), hasName) {
 		return &chat.Error{Code: chat.CodeNotFound, Message: "There is no such mailbox."}
 	}
 	return m.note("remove mailbox %s of %q", mailbox, room)

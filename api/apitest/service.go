@@ -17,7 +17,8 @@ import (
 func (n *Node) find(ref string) (*room, error) {
 	var found []*room
 	for _, r := range n.rooms {
-		if r.Name == ref || r.ID == ref || len(ref) >= 6 && strings.HasPrefix(r.ID, ref) {
+		isIDPrefix := len(ref) >= 6 && strings.HasPrefix(r.ID, ref)
+		if r.Name == ref || r.ID == ref || isIDPrefix {
 			found = append(found, r)
 		}
 	}
@@ -114,8 +115,10 @@ func (n *Node) Search(ctx context.Context, q chat.SearchQuery) (found []chat.Mes
 	defer n.mu.Unlock()
 	for _, r := range slices.Backward(n.rooms) {
 		if q.Room == "" || q.Room == r.ID || q.Room == r.Name {
-			all := q // The fake matches From against ids, but clients pass the beginning of a name.
-			all.Room, all.From, all.Limit = r.ID, "", math.MaxInt
+			all := q
+			all.Room = r.ID
+			all.From = "" // The fake matches From against ids, but clients pass the beginning of a name.
+			all.Limit = math.MaxInt
 			hits, err := n.fake().Search(ctx, all)
 			if err != nil {
 				return nil, err

@@ -53,7 +53,11 @@ func (PartCodec) Unmarshal(b []byte, message any) error {
 // onlyData returns the field "data" of an encoded message of m's type, if the message has no other field.
 func onlyData(b []byte, m proto.Message) (data []byte, ok bool) {
 	number, kind, n := protowire.ConsumeTag(b)
-	if n < 0 || kind != protowire.BytesType || number != m.ProtoReflect().Descriptor().Fields().ByName("data").Number() {
+	if n < 0 || kind != protowire.BytesType {
+		return nil, false
+	}
+	dataField := m.ProtoReflect().Descriptor().Fields().ByName("data")
+	if number != dataField.Number() {
 		return nil, false
 	}
 	data, length := protowire.ConsumeBytes(b[n:])

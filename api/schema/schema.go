@@ -241,7 +241,14 @@ func Room(r chat.Room) *pb.RoomInfo {
 }
 
 // waitsForMembers lists the wait reasons for which chat.Waiting.Members names the members being waited for.
-var waitsForMembers = []chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer, chat.WaitConsent, chat.WaitCreator, chat.WaitApproval}
+var waitsForMembers = []chat.WaitReason{
+	chat.WaitNobody,
+	chat.WaitReturn,
+	chat.WaitAnswer,
+	chat.WaitConsent,
+	chat.WaitCreator,
+	chat.WaitApproval,
+}
 
 // ChatRoom is the inverse of Room.
 func ChatRoom(r *pb.RoomInfo) chat.Room {
@@ -719,9 +726,13 @@ func ChatTime(ms int64) time.Time {
 // kindOf parses a message kind. Unrecognised kinds, which a newer node may send, become KindUnknown.
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
-	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice, chat.KindUnknown,
-		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson, chat.KindSignedOut, chat.KindTimer,
-		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
+	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved,
+		chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked,
+		chat.KindRule, chat.KindPortrait, chat.KindNotice, chat.KindUnknown,
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled,
+		chat.KindSamePerson, chat.KindSignedOut, chat.KindTimer,
+		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted,
+		chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 		return k
 	}
 	return chat.KindUnknown
