@@ -8,13 +8,16 @@ import (
 	pb "tertulia/api/tertulia/v1"
 )
 
-func (s *service) Backup(ctx context.Context, req *connect.Request[pb.BackupRequest], stream *connect.ServerStream[pb.BackupResponse]) error {
+func (s *service) Backup(
+	ctx context.Context,
+	req *connect.Request[pb.BackupRequest],
+	stream *connect.ServerStream[pb.BackupResponse],
+) error {
 	release, err := s.open()
 	if err != nil {
 		return err
 	}
 	defer release()
-	return s.node(ctx).SealedBackup(ctx, req.Msg.GetKeyFile(), download(func(part []byte) error {
-		return stream.Send(&pb.BackupResponse{Data: part})
-	}))
+	w := download(func(part []byte) error { return stream.Send(&pb.BackupResponse{Data: part}) })
+	return s.node(ctx).SealedBackup(ctx, req.Msg.GetKeyFile(), w)
 }

@@ -12,12 +12,18 @@ import (
 	"tertulia/chat"
 )
 
-func (s *service) SendMessage(ctx context.Context, req *connect.Request[pb.SendMessageRequest]) (*connect.Response[pb.SendMessageResponse], error) {
+func (s *service) SendMessage(
+	ctx context.Context,
+	req *connect.Request[pb.SendMessageRequest],
+) (*connect.Response[pb.SendMessageResponse], error) {
 	sent, err := s.node(ctx).Send(ctx, draft(req.Msg))
 	return connect.NewResponse(sentMessage(sent)), err
 }
 
-func (s *service) SendMessages(ctx context.Context, req *connect.Request[pb.SendMessagesRequest]) (*connect.Response[pb.SendMessagesResponse], error) {
+func (s *service) SendMessages(
+	ctx context.Context,
+	req *connect.Request[pb.SendMessagesRequest],
+) (*connect.Response[pb.SendMessagesResponse], error) {
 	if len(req.Msg.GetMessages()) > chat.MaxPage {
 		return nil, chat.Errorf(chat.CodeInvalid, "SendMessages takes at most %d messages.", chat.MaxPage)
 	}
@@ -66,7 +72,10 @@ func sentMessage(s chat.Sent) *pb.SendMessageResponse {
 	return &pb.SendMessageResponse{Id: s.ID, ClientId: s.ClientID, Duplicate: s.Duplicate, Index: s.Index}
 }
 
-func (s *service) Page(ctx context.Context, req *connect.Request[pb.PageRequest]) (*connect.Response[pb.PageResponse], error) {
+func (s *service) Page(
+	ctx context.Context,
+	req *connect.Request[pb.PageRequest],
+) (*connect.Response[pb.PageResponse], error) {
 	page, err := s.node(ctx).Page(ctx, chat.PageQuery{
 		Room:   roomRef(req.Msg.GetRoom()),
 		Before: string(req.Msg.GetBefore()),
@@ -83,89 +92,146 @@ func (s *service) Page(ctx context.Context, req *connect.Request[pb.PageRequest]
 	}), err
 }
 
-func (s *service) Since(ctx context.Context, req *connect.Request[pb.SinceRequest]) (*connect.Response[pb.SinceResponse], error) {
+func (s *service) Since(
+	ctx context.Context,
+	req *connect.Request[pb.SinceRequest],
+) (*connect.Response[pb.SinceResponse], error) {
 	messages, err := s.node(ctx).Since(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetArrival(), int(req.Msg.GetLimit()))
 	return connect.NewResponse(&pb.SinceResponse{Messages: schema.Messages(messages)}), err
 }
 
-func (s *service) Finals(ctx context.Context, req *connect.Request[pb.FinalsRequest]) (*connect.Response[pb.FinalsResponse], error) {
+func (s *service) Finals(
+	ctx context.Context,
+	req *connect.Request[pb.FinalsRequest],
+) (*connect.Response[pb.FinalsResponse], error) {
 	messages, err := s.node(ctx).Finals(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetAfter(), int(req.Msg.GetLimit()))
 	return connect.NewResponse(&pb.FinalsResponse{Messages: schema.Messages(messages)}), err
 }
 
-func (s *service) Pins(ctx context.Context, req *connect.Request[pb.PinsRequest]) (*connect.Response[pb.PinsResponse], error) {
+func (s *service) Pins(
+	ctx context.Context,
+	req *connect.Request[pb.PinsRequest],
+) (*connect.Response[pb.PinsResponse], error) {
 	pins, err := s.node(ctx).Pins(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.PinsResponse{Messages: schema.Messages(pins)}), err
 }
 
-func (s *service) Hide(ctx context.Context, req *connect.Request[pb.HideRequest]) (*connect.Response[pb.HideResponse], error) {
-	return connect.NewResponse(&pb.HideResponse{}), s.node(ctx).Hide(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetIds())
+func (s *service) Hide(
+	ctx context.Context,
+	req *connect.Request[pb.HideRequest],
+) (*connect.Response[pb.HideResponse], error) {
+	err := s.node(ctx).Hide(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetIds())
+	return connect.NewResponse(&pb.HideResponse{}), err
 }
 
-func (s *service) History(ctx context.Context, req *connect.Request[pb.HistoryRequest]) (*connect.Response[pb.HistoryResponse], error) {
+func (s *service) History(
+	ctx context.Context,
+	req *connect.Request[pb.HistoryRequest],
+) (*connect.Response[pb.HistoryResponse], error) {
 	resp, err := history(ctx, s.node(ctx), req.Msg)
 	return connect.NewResponse(resp), err
 }
 
-func (s *service) Search(ctx context.Context, req *connect.Request[pb.SearchRequest]) (*connect.Response[pb.SearchResponse], error) {
+func (s *service) Search(
+	ctx context.Context,
+	req *connect.Request[pb.SearchRequest],
+) (*connect.Response[pb.SearchResponse], error) {
 	found, err := s.node(ctx).Search(ctx, schema.ChatSearch(req.Msg))
 	return connect.NewResponse(&pb.SearchResponse{Messages: schema.Messages(found)}), err
 }
 
-func (s *service) Info(ctx context.Context, req *connect.Request[pb.InfoRequest]) (*connect.Response[pb.InfoResponse], error) {
+func (s *service) Info(
+	ctx context.Context,
+	req *connect.Request[pb.InfoRequest],
+) (*connect.Response[pb.InfoResponse], error) {
 	info, err := s.node(ctx).Info(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
 	return connect.NewResponse(schema.Info(info)), err
 }
 
-func (s *service) MarkRead(ctx context.Context, req *connect.Request[pb.MarkReadRequest]) (*connect.Response[pb.MarkReadResponse], error) {
+func (s *service) MarkRead(
+	ctx context.Context,
+	req *connect.Request[pb.MarkReadRequest],
+) (*connect.Response[pb.MarkReadResponse], error) {
 	err := s.node(ctx).MarkRead(ctx, roomRef(req.Msg.GetRoom()), string(req.Msg.GetPosition()))
 	return connect.NewResponse(&pb.MarkReadResponse{}), err
 }
 
-func (s *service) ConfirmRead(ctx context.Context, req *connect.Request[pb.ConfirmReadRequest]) (*connect.Response[pb.ConfirmReadResponse], error) {
+func (s *service) ConfirmRead(
+	ctx context.Context,
+	req *connect.Request[pb.ConfirmReadRequest],
+) (*connect.Response[pb.ConfirmReadResponse], error) {
 	err := s.node(ctx).ConfirmRead(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetId())
 	return connect.NewResponse(&pb.ConfirmReadResponse{}), err
 }
 
-func (s *service) Confirmations(ctx context.Context, req *connect.Request[pb.ConfirmationsRequest]) (*connect.Response[pb.ConfirmationsResponse], error) {
+func (s *service) Confirmations(
+	ctx context.Context,
+	req *connect.Request[pb.ConfirmationsRequest],
+) (*connect.Response[pb.ConfirmationsResponse], error) {
 	list, err := s.node(ctx).Confirmations(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetId())
 	return connect.NewResponse(&pb.ConfirmationsResponse{Confirmations: schema.Confirmations(list)}), err
 }
 
-func (s *service) Readers(ctx context.Context, req *connect.Request[pb.ReadersRequest]) (*connect.Response[pb.ReadersResponse], error) {
+func (s *service) Readers(
+	ctx context.Context,
+	req *connect.Request[pb.ReadersRequest],
+) (*connect.Response[pb.ReadersResponse], error) {
 	readers, err := s.node(ctx).Readers(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.ReadersResponse{Readers: schema.Readers(readers)}), err
 }
 
-func (s *service) JoinUser(ctx context.Context, req *connect.Request[pb.JoinUserRequest]) (*connect.Response[pb.JoinUserResponse], error) {
+func (s *service) JoinUser(
+	ctx context.Context,
+	req *connect.Request[pb.JoinUserRequest],
+) (*connect.Response[pb.JoinUserResponse], error) {
 	err := s.node(ctx).JoinUser(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername())
 	return connect.NewResponse(&pb.JoinUserResponse{}), err
 }
 
-func (s *service) LeaveUser(ctx context.Context, req *connect.Request[pb.LeaveUserRequest]) (*connect.Response[pb.LeaveUserResponse], error) {
+func (s *service) LeaveUser(
+	ctx context.Context,
+	req *connect.Request[pb.LeaveUserRequest],
+) (*connect.Response[pb.LeaveUserResponse], error) {
 	err := s.node(ctx).LeaveUser(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername())
 	return connect.NewResponse(&pb.LeaveUserResponse{}), err
 }
 
-func (s *service) SetUsername(ctx context.Context, req *connect.Request[pb.SetUsernameRequest]) (*connect.Response[pb.SetUsernameResponse], error) {
-	return connect.NewResponse(&pb.SetUsernameResponse{}), s.node(ctx).SetUsername(ctx, req.Msg.GetUsername())
+func (s *service) SetUsername(
+	ctx context.Context,
+	req *connect.Request[pb.SetUsernameRequest],
+) (*connect.Response[pb.SetUsernameResponse], error) {
+	err := s.node(ctx).SetUsername(ctx, req.Msg.GetUsername())
+	return connect.NewResponse(&pb.SetUsernameResponse{}), err
 }
 
-func (s *service) Typing(ctx context.Context, req *connect.Request[pb.TypingRequest]) (*connect.Response[pb.TypingResponse], error) {
-	return connect.NewResponse(&pb.TypingResponse{}), s.node(ctx).Typing(ctx, roomRef(req.Msg.GetRoom()))
+func (s *service) Typing(
+	ctx context.Context,
+	req *connect.Request[pb.TypingRequest],
+) (*connect.Response[pb.TypingResponse], error) {
+	err := s.node(ctx).Typing(ctx, roomRef(req.Msg.GetRoom()))
+	return connect.NewResponse(&pb.TypingResponse{}), err
 }
 
-func (s *service) Rooms(ctx context.Context, _ *connect.Request[pb.RoomsRequest]) (*connect.Response[pb.RoomsResponse], error) {
+func (s *service) Rooms(
+	ctx context.Context,
+	_ *connect.Request[pb.RoomsRequest],
+) (*connect.Response[pb.RoomsResponse], error) {
 	rooms, err := s.node(ctx).Rooms(ctx)
 	return connect.NewResponse(&pb.RoomsResponse{Rooms: schema.Rooms(rooms)}), err
 }
 
-func (s *service) Room(ctx context.Context, req *connect.Request[pb.RoomRequest]) (*connect.Response[pb.RoomResponse], error) {
+func (s *service) Room(
+	ctx context.Context,
+	req *connect.Request[pb.RoomRequest],
+) (*connect.Response[pb.RoomResponse], error) {
 	room, err := s.node(ctx).Room(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.RoomResponse{Room: schema.Room(room)}), err
 }
 
-func (s *service) CreateRoom(ctx context.Context, req *connect.Request[pb.CreateRoomRequest]) (*connect.Response[pb.CreateRoomResponse], error) {
+func (s *service) CreateRoom(
+	ctx context.Context,
+	req *connect.Request[pb.CreateRoomRequest],
+) (*connect.Response[pb.CreateRoomResponse], error) {
 	order := chat.Order(req.Msg.GetOrdering())
 	if order == "" {
 		order = chat.Lamport
@@ -174,24 +240,38 @@ func (s *service) CreateRoom(ctx context.Context, req *connect.Request[pb.Create
 	return connect.NewResponse(&pb.CreateRoomResponse{Room: schema.Room(room)}), err
 }
 
-func (s *service) JoinRoom(ctx context.Context, req *connect.Request[pb.JoinRoomRequest]) (*connect.Response[pb.JoinRoomResponse], error) {
+func (s *service) JoinRoom(
+	ctx context.Context,
+	req *connect.Request[pb.JoinRoomRequest],
+) (*connect.Response[pb.JoinRoomResponse], error) {
 	room, err := s.node(ctx).JoinRoom(ctx, req.Msg.GetInvite())
 	return connect.NewResponse(&pb.JoinRoomResponse{Room: schema.Room(room)}), err
 }
 
-func (s *service) Nearby(ctx context.Context, _ *connect.Request[pb.NearbyRequest]) (*connect.Response[pb.NearbyResponse], error) {
+func (s *service) Nearby(
+	ctx context.Context,
+	_ *connect.Request[pb.NearbyRequest],
+) (*connect.Response[pb.NearbyResponse], error) {
 	list, err := s.node(ctx).Nearby(ctx)
 	return connect.NewResponse(&pb.NearbyResponse{Rooms: schema.Nearby(list)}), err
 }
 
-func (s *service) SetRoomSettings(ctx context.Context, req *connect.Request[pb.SetRoomSettingsRequest]) (*connect.Response[pb.SetRoomSettingsResponse], error) {
-	node, room, given := s.node(ctx), roomRef(req.Msg.GetRoom()), cmp.Or(req.Msg.GetSettings(), new(pb.RoomSettings))
+func (s *service) SetRoomSettings(
+	ctx context.Context,
+	req *connect.Request[pb.SetRoomSettingsRequest],
+) (*connect.Response[pb.SetRoomSettingsResponse], error) {
+	node := s.node(ctx)
+	room := roomRef(req.Msg.GetRoom())
+	given := cmp.Or(req.Msg.GetSettings(), new(pb.RoomSettings))
 	// Older clients omit these fields, so keep their current values.
-	if given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil || given.MutedUntilUnixMs == nil {
+	omitsFlag := given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil
+	if omitsFlag || given.MutedUntilUnixMs == nil {
 		r, _ := node.Room(ctx, room) // SetRoomSettings below reports the error
-		was := &r.Settings
-		given.Pinned, given.Archived, given.MarkedUnread = cmp.Or(given.Pinned, &was.Pinned), cmp.Or(given.Archived, &was.Archived), cmp.Or(given.MarkedUnread, &was.MarkedUnread)
-		given.MutedUntilUnixMs = cmp.Or(given.MutedUntilUnixMs, &was.MutedUntil)
+		current := &r.Settings
+		given.Pinned = cmp.Or(given.Pinned, &current.Pinned)
+		given.Archived = cmp.Or(given.Archived, &current.Archived)
+		given.MarkedUnread = cmp.Or(given.MarkedUnread, &current.MarkedUnread)
+		given.MutedUntilUnixMs = cmp.Or(given.MutedUntilUnixMs, &current.MutedUntil)
 	}
 	err := node.SetRoomSettings(ctx, room, schema.ChatRoomSettings(given))
 	return connect.NewResponse(&pb.SetRoomSettingsResponse{}), err
@@ -200,21 +280,32 @@ func (s *service) SetRoomSettings(ctx context.Context, req *connect.Request[pb.S
 // LeaveRoom requires an explicit room, so that a forgotten field cannot change the default room. So do
 // RenameRoom, SwitchRoom, RecoverRoom and the calls that change a member.
 
-func (s *service) LeaveRoom(ctx context.Context, req *connect.Request[pb.LeaveRoomRequest]) (*connect.Response[pb.LeaveRoomResponse], error) {
+func (s *service) LeaveRoom(
+	ctx context.Context,
+	req *connect.Request[pb.LeaveRoomRequest],
+) (*connect.Response[pb.LeaveRoomResponse], error) {
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "LeaveRoom needs a room.")
 	}
-	return connect.NewResponse(&pb.LeaveRoomResponse{}), s.node(ctx).LeaveRoom(ctx, req.Msg.GetRoom())
+	err := s.node(ctx).LeaveRoom(ctx, req.Msg.GetRoom())
+	return connect.NewResponse(&pb.LeaveRoomResponse{}), err
 }
 
-func (s *service) RenameRoom(ctx context.Context, req *connect.Request[pb.RenameRoomRequest]) (*connect.Response[pb.RenameRoomResponse], error) {
+func (s *service) RenameRoom(
+	ctx context.Context,
+	req *connect.Request[pb.RenameRoomRequest],
+) (*connect.Response[pb.RenameRoomResponse], error) {
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RenameRoom needs a room.")
 	}
-	return connect.NewResponse(&pb.RenameRoomResponse{}), s.node(ctx).RenameRoom(ctx, req.Msg.GetRoom(), req.Msg.GetName())
+	err := s.node(ctx).RenameRoom(ctx, req.Msg.GetRoom(), req.Msg.GetName())
+	return connect.NewResponse(&pb.RenameRoomResponse{}), err
 }
 
-func (s *service) SwitchRoom(ctx context.Context, req *connect.Request[pb.SwitchRoomRequest]) (*connect.Response[pb.SwitchRoomResponse], error) {
+func (s *service) SwitchRoom(
+	ctx context.Context,
+	req *connect.Request[pb.SwitchRoomRequest],
+) (*connect.Response[pb.SwitchRoomResponse], error) {
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "SwitchRoom needs a room.")
 	}
@@ -222,71 +313,111 @@ func (s *service) SwitchRoom(ctx context.Context, req *connect.Request[pb.Switch
 	return connect.NewResponse(&pb.SwitchRoomResponse{}), err
 }
 
-func (s *service) RecoverRoom(ctx context.Context, req *connect.Request[pb.RecoverRoomRequest]) (*connect.Response[pb.RecoverRoomResponse], error) {
+func (s *service) RecoverRoom(
+	ctx context.Context,
+	req *connect.Request[pb.RecoverRoomRequest],
+) (*connect.Response[pb.RecoverRoomResponse], error) {
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RecoverRoom needs a room.")
 	}
-	return connect.NewResponse(&pb.RecoverRoomResponse{}), s.node(ctx).RecoverRoom(ctx, req.Msg.GetRoom())
+	err := s.node(ctx).RecoverRoom(ctx, req.Msg.GetRoom())
+	return connect.NewResponse(&pb.RecoverRoomResponse{}), err
 }
 
-func (s *service) Members(ctx context.Context, req *connect.Request[pb.MembersRequest]) (*connect.Response[pb.MembersResponse], error) {
+func (s *service) Members(
+	ctx context.Context,
+	req *connect.Request[pb.MembersRequest],
+) (*connect.Response[pb.MembersResponse], error) {
 	members, err := s.node(ctx).Members(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.MembersResponse{Members: schema.Members(members)}), err
 }
 
-func (s *service) Compare(ctx context.Context, req *connect.Request[pb.CompareRequest]) (*connect.Response[pb.CompareResponse], error) {
+func (s *service) Compare(
+	ctx context.Context,
+	req *connect.Request[pb.CompareRequest],
+) (*connect.Response[pb.CompareResponse], error) {
 	c, err := s.node(ctx).Compare(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetPerson())
 	return connect.NewResponse(schema.Comparison(c)), err
 }
 
-func (s *service) SetVerified(ctx context.Context, req *connect.Request[pb.SetVerifiedRequest]) (*connect.Response[pb.SetVerifiedResponse], error) {
+func (s *service) SetVerified(
+	ctx context.Context,
+	req *connect.Request[pb.SetVerifiedRequest],
+) (*connect.Response[pb.SetVerifiedResponse], error) {
 	err := s.node(ctx).SetVerified(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetPerson(), req.Msg.GetVerified())
 	return connect.NewResponse(&pb.SetVerifiedResponse{}), err
 }
 
-func (s *service) RemoveMember(ctx context.Context, req *connect.Request[pb.RemoveMemberRequest]) (*connect.Response[pb.RemoveMemberResponse], error) {
+func (s *service) RemoveMember(
+	ctx context.Context,
+	req *connect.Request[pb.RemoveMemberRequest],
+) (*connect.Response[pb.RemoveMemberResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetMember() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RemoveMember needs a room and a member.")
 	}
-	return connect.NewResponse(&pb.RemoveMemberResponse{}), s.node(ctx).RemoveMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	err := s.node(ctx).RemoveMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	return connect.NewResponse(&pb.RemoveMemberResponse{}), err
 }
 
-func (s *service) PromoteMember(ctx context.Context, req *connect.Request[pb.PromoteMemberRequest]) (*connect.Response[pb.PromoteMemberResponse], error) {
+func (s *service) PromoteMember(
+	ctx context.Context,
+	req *connect.Request[pb.PromoteMemberRequest],
+) (*connect.Response[pb.PromoteMemberResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetMember() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "PromoteMember needs a room and a member.")
 	}
-	return connect.NewResponse(&pb.PromoteMemberResponse{}), s.node(ctx).PromoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	err := s.node(ctx).PromoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	return connect.NewResponse(&pb.PromoteMemberResponse{}), err
 }
 
-func (s *service) DemoteMember(ctx context.Context, req *connect.Request[pb.DemoteMemberRequest]) (*connect.Response[pb.DemoteMemberResponse], error) {
+func (s *service) DemoteMember(
+	ctx context.Context,
+	req *connect.Request[pb.DemoteMemberRequest],
+) (*connect.Response[pb.DemoteMemberResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetMember() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "DemoteMember needs a room and a member.")
 	}
-	return connect.NewResponse(&pb.DemoteMemberResponse{}), s.node(ctx).DemoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	err := s.node(ctx).DemoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	return connect.NewResponse(&pb.DemoteMemberResponse{}), err
 }
 
-func (s *service) AcceptNewcomer(ctx context.Context, req *connect.Request[pb.AcceptNewcomerRequest]) (*connect.Response[pb.AcceptNewcomerResponse], error) {
+func (s *service) AcceptNewcomer(
+	ctx context.Context,
+	req *connect.Request[pb.AcceptNewcomerRequest],
+) (*connect.Response[pb.AcceptNewcomerResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetNewcomer() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "AcceptNewcomer needs a room and a newcomer.")
 	}
-	return connect.NewResponse(&pb.AcceptNewcomerResponse{}), s.node(ctx).AcceptNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
+	err := s.node(ctx).AcceptNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
+	return connect.NewResponse(&pb.AcceptNewcomerResponse{}), err
 }
 
-func (s *service) RefuseNewcomer(ctx context.Context, req *connect.Request[pb.RefuseNewcomerRequest]) (*connect.Response[pb.RefuseNewcomerResponse], error) {
+func (s *service) RefuseNewcomer(
+	ctx context.Context,
+	req *connect.Request[pb.RefuseNewcomerRequest],
+) (*connect.Response[pb.RefuseNewcomerResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetNewcomer() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RefuseNewcomer needs a room and a newcomer.")
 	}
-	return connect.NewResponse(&pb.RefuseNewcomerResponse{}), s.node(ctx).RefuseNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
+	err := s.node(ctx).RefuseNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
+	return connect.NewResponse(&pb.RefuseNewcomerResponse{}), err
 }
 
-func (s *service) SetRule(ctx context.Context, req *connect.Request[pb.SetRuleRequest]) (*connect.Response[pb.SetRuleResponse], error) {
+func (s *service) SetRule(
+	ctx context.Context,
+	req *connect.Request[pb.SetRuleRequest],
+) (*connect.Response[pb.SetRuleResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetRule() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "SetRule needs a room and a rule.")
 	}
-	return connect.NewResponse(&pb.SetRuleResponse{}), s.node(ctx).SetRule(ctx, req.Msg.GetRoom(), chat.Rule(req.Msg.GetRule()), req.Msg.GetOn())
+	err := s.node(ctx).SetRule(ctx, req.Msg.GetRoom(), chat.Rule(req.Msg.GetRule()), req.Msg.GetOn())
+	return connect.NewResponse(&pb.SetRuleResponse{}), err
 }
 
-func (s *service) Invite(ctx context.Context, req *connect.Request[pb.InviteRequest]) (*connect.Response[pb.InviteResponse], error) {
+func (s *service) Invite(
+	ctx context.Context,
+	req *connect.Request[pb.InviteRequest],
+) (*connect.Response[pb.InviteResponse], error) {
 	invite, err := s.node(ctx).Invite(ctx, chat.InviteOptions{
 		Room:    roomRef(req.Msg.GetRoom()),
 		Expires: time.Duration(req.Msg.GetExpiresMs()) * time.Millisecond,
@@ -295,21 +426,34 @@ func (s *service) Invite(ctx context.Context, req *connect.Request[pb.InviteRequ
 	return connect.NewResponse(&pb.InviteResponse{Invite: invite}), err
 }
 
-func (s *service) ListInvites(ctx context.Context, req *connect.Request[pb.ListInvitesRequest]) (*connect.Response[pb.ListInvitesResponse], error) {
+func (s *service) ListInvites(
+	ctx context.Context,
+	req *connect.Request[pb.ListInvitesRequest],
+) (*connect.Response[pb.ListInvitesResponse], error) {
 	invites, err := s.node(ctx).Invites(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.ListInvitesResponse{Invites: schema.Invites(invites)}), err
 }
 
-func (s *service) RevokeInvite(ctx context.Context, req *connect.Request[pb.RevokeInviteRequest]) (*connect.Response[pb.RevokeInviteResponse], error) {
-	return connect.NewResponse(&pb.RevokeInviteResponse{}), s.node(ctx).RevokeInvite(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+func (s *service) RevokeInvite(
+	ctx context.Context,
+	req *connect.Request[pb.RevokeInviteRequest],
+) (*connect.Response[pb.RevokeInviteResponse], error) {
+	err := s.node(ctx).RevokeInvite(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+	return connect.NewResponse(&pb.RevokeInviteResponse{}), err
 }
 
-func (s *service) View(ctx context.Context, _ *connect.Request[pb.ViewRequest]) (*connect.Response[pb.ViewResponse], error) {
+func (s *service) View(
+	ctx context.Context,
+	_ *connect.Request[pb.ViewRequest],
+) (*connect.Response[pb.ViewResponse], error) {
 	view, err := s.node(ctx).View(ctx)
 	return connect.NewResponse(schema.View(view)), err
 }
 
-func (s *service) Status(ctx context.Context, _ *connect.Request[pb.StatusRequest]) (*connect.Response[pb.StatusResponse], error) {
+func (s *service) Status(
+	ctx context.Context,
+	_ *connect.Request[pb.StatusRequest],
+) (*connect.Response[pb.StatusResponse], error) {
 	status, err := s.node(ctx).Status(ctx)
 	return connect.NewResponse(schema.Status(status)), err
 }

@@ -21,12 +21,10 @@ type cardService struct {
 	open func() (release func(), err error)
 }
 
-func newCardService(s *service, n Node) cardService {
-	cards, _ := n.(chat.Cards)
-	return cardService{cards, s.open}
-}
-
-func (s cardService) Cards(ctx context.Context, req *connect.Request[pb.CardsRequest]) (*connect.Response[pb.CardsResponse], error) {
+func (s cardService) Cards(
+	ctx context.Context,
+	req *connect.Request[pb.CardsRequest],
+) (*connect.Response[pb.CardsResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoCards
 	}
@@ -44,7 +42,11 @@ func (s cardService) Cards(ctx context.Context, req *connect.Request[pb.CardsReq
 	return connect.NewResponse(&pb.CardsResponse{Cards: schema.Cards(cards)}), err
 }
 
-func (s cardService) Minutes(ctx context.Context, req *connect.Request[pb.MinutesRequest], stream *connect.ServerStream[pb.MinutesResponse]) error {
+func (s cardService) Minutes(
+	ctx context.Context,
+	req *connect.Request[pb.MinutesRequest],
+	stream *connect.ServerStream[pb.MinutesResponse],
+) error {
 	if s.node == nil {
 		return schema.ErrNoCards
 	}
@@ -54,12 +56,14 @@ func (s cardService) Minutes(ctx context.Context, req *connect.Request[pb.Minute
 	}
 	defer release()
 	form := cmp.Or(chat.MinutesForm(req.Msg.GetForm()), chat.MinutesPage)
-	return guest.LimitCards(s.node, chat.GuestOf(ctx)).Minutes(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), form, download(func(data []byte) error {
+	w := download(func(data []byte) error {
 		for part := range slices.Chunk(data, maxMinutesPart) {
 			if err := stream.Send(&pb.MinutesResponse{Data: part}); err != nil {
 				return err
 			}
 		}
 		return nil
-	}))
+	})
+	node := guest.LimitCards(s.node, chat.GuestOf(ctx))
+	return node.Minutes(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), form, w)
 }

@@ -14,7 +14,11 @@ import (
 // exportBatchBytes is how many bytes of messages Export collects before it sends a response.
 const exportBatchBytes = 64 << 10
 
-func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequest], stream *connect.ServerStream[pb.ExportResponse]) error {
+func (s *service) Export(
+	ctx context.Context,
+	req *connect.Request[pb.ExportRequest],
+	stream *connect.ServerStream[pb.ExportResponse],
+) error {
 	release, err := s.open()
 	if err != nil {
 		return err
@@ -25,7 +29,8 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 	if filtered {
 		export = s.lasting.ExportLasting // every guest may export, and ctx limits a guest to its rooms
 	}
-	next, size := &pb.ExportResponse{NoDisappearing: filtered}, 0
+	next := &pb.ExportResponse{NoDisappearing: filtered}
+	size := 0 // bytes of the messages in next
 	err = export(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetTentative(), func(object []byte) error {
 		next.Messages = append(next.Messages, string(object))
 		size += len(object)
@@ -33,7 +38,8 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 			return nil
 		}
 		full := next
-		next, size = &pb.ExportResponse{NoDisappearing: filtered}, 0
+		next = &pb.ExportResponse{NoDisappearing: filtered}
+		size = 0
 		return stream.Send(full)
 	})
 	if err == nil && len(next.GetMessages()) > 0 {
@@ -42,15 +48,24 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 	return err
 }
 
-func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.ImportRequest]) (*connect.Response[pb.ImportResponse], error) {
-	return receiveFile(s, stream, func(r *pb.ImportRequest) *[]byte { return &r.File }, func(first *pb.ImportRequest, r io.Reader) (*pb.ImportResponse, error) {
+func (s *service) Import(
+	ctx context.Context,
+	stream *connect.ClientStream[pb.ImportRequest],
+) (*connect.Response[pb.ImportResponse], error) {
+	part := func(r *pb.ImportRequest) *[]byte { return &r.File }
+	importFile := func(first *pb.ImportRequest, r io.Reader) (*pb.ImportResponse, error) {
 		room, added, err := s.node(ctx).Import(ctx, first.GetName(), r)
 		return &pb.ImportResponse{Room: schema.Room(room), Added: added}, err
-	})
+	}
+	return receiveFile(s, stream, part, importFile)
 }
 
-func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.AddFileRequest]) (*connect.Response[pb.AddFileResponse], error) {
-	return receiveFile(s, stream, func(r *pb.AddFileRequest) *[]byte { return &r.Data }, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
+func (s *service) AddFile(
+	ctx context.Context,
+	stream *connect.ClientStream[pb.AddFileRequest],
+) (*connect.Response[pb.AddFileResponse], error) {
+	part := func(r *pb.AddFileRequest) *[]byte { return &r.Data }
+	addFile := func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
 		o := chat.FileOptions{
 			KeepMetadata: first.GetKeepMetadata(),
 			Voice:        first.GetVoice(),
@@ -58,18 +73,31 @@ func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.A
 		}
 		file, err := s.node(ctx).AddFile(ctx, first.GetName(), r, o)
 		return &pb.AddFileResponse{File: file, Uncleaned: string(*o.Uncleaned)}, err
-	})
+	}
+	return receiveFile(s, stream, part, addFile)
 }
 
-func (s *service) CancelFile(ctx context.Context, req *connect.Request[pb.CancelFileRequest]) (*connect.Response[pb.CancelFileResponse], error) {
-	return connect.NewResponse(&pb.CancelFileResponse{}), s.node(ctx).CancelFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+func (s *service) CancelFile(
+	ctx context.Context,
+	req *connect.Request[pb.CancelFileRequest],
+) (*connect.Response[pb.CancelFileResponse], error) {
+	err := s.node(ctx).CancelFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+	return connect.NewResponse(&pb.CancelFileResponse{}), err
 }
 
-func (s *service) FetchFile(ctx context.Context, req *connect.Request[pb.FetchFileRequest]) (*connect.Response[pb.FetchFileResponse], error) {
-	return connect.NewResponse(&pb.FetchFileResponse{}), s.node(ctx).FetchFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+func (s *service) FetchFile(
+	ctx context.Context,
+	req *connect.Request[pb.FetchFileRequest],
+) (*connect.Response[pb.FetchFileResponse], error) {
+	err := s.node(ctx).FetchFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+	return connect.NewResponse(&pb.FetchFileResponse{}), err
 }
 
-func (s *service) ReadFile(ctx context.Context, req *connect.Request[pb.ReadFileRequest], stream *connect.ServerStream[pb.ReadFileResponse]) error {
+func (s *service) ReadFile(
+	ctx context.Context,
+	req *connect.Request[pb.ReadFileRequest],
+	stream *connect.ServerStream[pb.ReadFileResponse],
+) error {
 	release, err := s.open()
 	if err != nil {
 		return err

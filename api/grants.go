@@ -11,7 +11,10 @@ import (
 	"tertulia/chat"
 )
 
-func (s *service) Grant(ctx context.Context, req *connect.Request[pb.GrantRequest]) (*connect.Response[pb.GrantResponse], error) {
+func (s *service) Grant(
+	ctx context.Context,
+	req *connect.Request[pb.GrantRequest],
+) (*connect.Response[pb.GrantResponse], error) {
 	grant, secret, err := s.node(ctx).Grant(ctx, chat.GrantOptions{
 		Kind:     chat.GrantKind(req.Msg.GetKind()),
 		Username: req.Msg.GetUsername(),
@@ -22,11 +25,18 @@ func (s *service) Grant(ctx context.Context, req *connect.Request[pb.GrantReques
 	return connect.NewResponse(&pb.GrantResponse{Grant: schema.Grant(grant), Secret: secret}), err
 }
 
-func (s *service) ListGrants(ctx context.Context, req *connect.Request[pb.ListGrantsRequest]) (*connect.Response[pb.ListGrantsResponse], error) {
+func (s *service) ListGrants(
+	ctx context.Context,
+	req *connect.Request[pb.ListGrantsRequest],
+) (*connect.Response[pb.ListGrantsResponse], error) {
 	grants, err := s.node(ctx).Grants(ctx, chat.GrantKind(req.Msg.GetKind()))
 	return connect.NewResponse(&pb.ListGrantsResponse{Grants: schema.Grants(grants)}), err
 }
 
-func (s *service) RevokeGrant(ctx context.Context, req *connect.Request[pb.RevokeGrantRequest]) (*connect.Response[pb.RevokeGrantResponse], error) {
-	return connect.NewResponse(&pb.RevokeGrantResponse{}), s.node(ctx).RevokeGrant(ctx, req.Msg.GetId())
+func (s *service) RevokeGrant(
+	ctx context.Context,
+	req *connect.Request[pb.RevokeGrantRequest],
+) (*connect.Response[pb.RevokeGrantResponse], error) {
+	err := s.node(ctx).RevokeGrant(ctx, req.Msg.GetId())
+	return connect.NewResponse(&pb.RevokeGrantResponse{}), err
 }

@@ -18,6 +18,7 @@ import (
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/api/tertulia/v1/tertuliav1connect"
 	"tertulia/chat"
+	"tertulia/internal/capability"
 	"tertulia/internal/remote/guest"
 )
 
@@ -36,17 +37,25 @@ type Node interface {
 	chat.Node
 }
 
-// NewHandler returns the API handler for n. It also serves [chat.Phones], [chat.Claims], [chat.Cards], [chat.Mailboxes],
-// [chat.Timers], [chat.LastingExporter], [chat.Internet], [chat.RoomProfiles] and [chat.MailboxAdmin]
-// if n implements them.
+// NewHandler returns the API handler for n. It also serves [chat.Cards], [chat.Claims], [chat.Internet],
+// [chat.LastingExporter], [chat.LastingPhones], [chat.MailboxAdmin], [chat.Mailboxes], [chat.Phones],
+// [chat.RoomProfiles], [chat.SignOuts] and [chat.Timers] if n implements them.
 // Internal errors are written to log.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
-	s := &service{node: limited, log: log, streams: make(chan struct{}, maxStreams)}
-	s.lasting, _ = n.(chat.LastingExporter)
+	optional := capability.Of(n)
+	s := &service{
+		node:    limited,
+		lasting: optional.LastingExporter,
+		log:     log,
+		streams: make(chan struct{}, maxStreams),
+	}
+	options := connect.WithHandlerOptions(
+		connect.WithReadMaxBytes(maxRequestBytes),
+		connect.WithCompressMinBytes(minCompressed),
+		connect.WithInterceptors(errorFilter{log}),
+	)
 	mux := http.NewServeMux()
-	options := connect.WithHandlerOptions(connect.WithReadMaxBytes(maxRequestBytes),
-		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log}))
 	path, calls := tertuliav1connect.NewChatServiceHandler(s, options)
 	mux.Handle(path, transcodeJSON(calls))
 	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
@@ -54,33 +63,26 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	mux.Handle(path, connect.NewClientStreamHandler(path, s.AddFile, options, connect.WithCodec(schema.PartCodec{})))
 	path, calls = tertuliav1connect.NewSendServiceHandler(s, options)
 	mux.Handle(path, batched(calls))
-	path, calls = tertuliav1connect.NewPhoneServiceHandler(newPhoneService(n), options)
-	mux.Handle(path, transcodeJSON(calls))
-	path, calls = tertuliav1connect.NewCardServiceHandler(newCardService(s, n), options)
-	mux.Handle(path, transcodeJSON(calls))
-	mailboxes, _ := n.(chat.Mailboxes)
-	path, calls = tertuliav1connect.NewMailboxServiceHandler(mailboxService{mailboxes}, options)
-	mux.Handle(path, transcodeJSON(calls))
-	claims, _ := n.(chat.Claims)
-	path, calls = tertuliav1connect.NewClaimServiceHandler(claimService{claims}, options)
-	mux.Handle(path, transcodeJSON(calls))
-	signOuts, _ := n.(chat.SignOuts)
-	path, calls = tertuliav1connect.NewSignOutServiceHandler(signOutService{signOuts}, options)
-	mux.Handle(path, transcodeJSON(calls))
-	timers, _ := n.(chat.Timers)
-	path, calls = tertuliav1connect.NewTimerServiceHandler(timerService{timers}, options)
-	mux.Handle(path, transcodeJSON(calls))
-	internet, _ := n.(chat.Internet)
-	path, calls = tertuliav1connect.NewInternetServiceHandler(internetService{internet}, options)
-	mux.Handle(path, transcodeJSON(calls))
-	profiles, _ := n.(chat.RoomProfiles)
-	path, calls = tertuliav1connect.NewRoomProfileServiceHandler(roomProfileService{profiles}, options)
-	mux.Handle(path, transcodeJSON(calls))
-	admin, _ := n.(chat.MailboxAdmin)
-	path, calls = tertuliav1connect.NewMailboxAdminServiceHandler(mailboxAdminService{admin}, options)
-	mux.Handle(path, transcodeJSON(calls))
+	s.handleOptional(mux, optional, options)
 	s.handlePlain(mux)
 	return guestGate(requireUTF8URL(mux))
+}
+
+// handleOptional registers the services of the optional interfaces. A service is registered even if the node lacks
+// its interface, so that its calls fail with an error that says so.
+func (s *service) handleOptional(mux *http.ServeMux, optional capability.Set, options connect.HandlerOption) {
+	handle := func(path string, calls http.Handler) { mux.Handle(path, transcodeJSON(calls)) }
+	phones := phoneService{node: optional.Phones, lasting: optional.LastingPhones}
+	cards := cardService{node: optional.Cards, open: s.open}
+	handle(tertuliav1connect.NewPhoneServiceHandler(phones, options))
+	handle(tertuliav1connect.NewCardServiceHandler(cards, options))
+	handle(tertuliav1connect.NewMailboxServiceHandler(mailboxService{optional.Mailboxes}, options))
+	handle(tertuliav1connect.NewClaimServiceHandler(claimService{optional.Claims}, options))
+	handle(tertuliav1connect.NewSignOutServiceHandler(signOutService{optional.SignOuts}, options))
+	handle(tertuliav1connect.NewTimerServiceHandler(timerService{optional.Timers}, options))
+	handle(tertuliav1connect.NewInternetServiceHandler(internetService{optional.Internet}, options))
+	handle(tertuliav1connect.NewRoomProfileServiceHandler(roomProfileService{optional.RoomProfiles}, options))
+	handle(tertuliav1connect.NewMailboxAdminServiceHandler(mailboxAdminService{optional.MailboxAdmin}, options))
 }
 
 // service implements the calls; its errors go through errorFilter.
@@ -105,20 +107,29 @@ func (s *service) open() (release func(), err error) {
 	case s.streams <- struct{}{}:
 		return func() { <-s.streams }, nil
 	default:
-		return nil, chat.Errorf(chat.CodeBusy, "The node serves %d streams already.", maxStreams).WithHint("Close a client and try again.")
+		return nil, chat.Errorf(chat.CodeBusy, "The node serves %d streams already.", maxStreams).
+			WithHint("Close a client and try again.")
 	}
 }
 
 var errStopping = chat.Errorf(chat.CodeUnreachable, "The node is stopping.")
 
-func (s *service) Changes(ctx context.Context, _ *connect.Request[pb.ChangesRequest], stream *connect.ServerStream[pb.ChangesResponse]) error {
+func (s *service) Changes(
+	ctx context.Context,
+	_ *connect.Request[pb.ChangesRequest],
+	stream *connect.ServerStream[pb.ChangesResponse],
+) error {
 	release, err := s.open()
 	if err != nil {
 		return err
 	}
 	defer release()
 	changes := s.node(ctx).Changes(ctx)
-	for c, open := (chat.Changes{All: true}), true; open; c, open = <-changes {
+	// The first response makes the client load everything.
+	if err := stream.Send(schema.Changes(chat.Changes{All: true})); err != nil {
+		return err
+	}
+	for c := range changes {
 		if err := stream.Send(schema.Changes(c)); err != nil {
 			return err
 		}
@@ -126,7 +137,11 @@ func (s *service) Changes(ctx context.Context, _ *connect.Request[pb.ChangesRequ
 	return errStopping
 }
 
-func (s *service) Events(ctx context.Context, _ *connect.Request[pb.EventsRequest], stream *connect.ServerStream[pb.EventsResponse]) error {
+func (s *service) Events(
+	ctx context.Context,
+	_ *connect.Request[pb.EventsRequest],
+	stream *connect.ServerStream[pb.EventsResponse],
+) error {
 	release, err := s.open()
 	if err != nil {
 		return err
@@ -140,7 +155,11 @@ func (s *service) Events(ctx context.Context, _ *connect.Request[pb.EventsReques
 	return errStopping
 }
 
-func (s *service) Messages(ctx context.Context, req *connect.Request[pb.MessagesRequest], stream *connect.ServerStream[pb.MessagesResponse]) error {
+func (s *service) Messages(
+	ctx context.Context,
+	req *connect.Request[pb.MessagesRequest],
+	stream *connect.ServerStream[pb.MessagesResponse],
+) error {
 	release, err := s.open()
 	if err != nil {
 		return err

@@ -33,7 +33,8 @@ func parsePageToken(b []byte) (pageToken, error) {
 	index, tail, ok := strings.Cut(string(b), "/")
 	i, err := strconv.ParseUint(index, 10, 64)
 	if !ok || err != nil {
-		return pageToken{}, chat.Errorf(chat.CodeInvalid, "The page token does not come from this node.").WithHint("Begin without one.")
+		return pageToken{}, chat.Errorf(chat.CodeInvalid, "The page token does not come from this node.").
+			WithHint("Begin without one.")
 	}
 	return pageToken{i, tail}, nil
 }
@@ -71,9 +72,10 @@ func history(ctx context.Context, n Node, req *pb.HistoryRequest) (*pb.HistoryRe
 		}
 		return uint64(len(messages)) == limit && at.index < last, err
 	}
+	hasSpace := func() bool { return len(resp.Messages) < chat.MaxPage && textBytes < pageTextBytes }
 	if at.tail == "" && at.index < last {
 		more, err := finals(pageFinals)
-		for more && err == nil && len(resp.Messages) < chat.MaxPage && textBytes < pageTextBytes {
+		for more && err == nil && hasSpace() {
 			more, err = finals(pageFinals)
 		}
 		if more || err != nil {
@@ -100,7 +102,8 @@ func history(ctx context.Context, n Node, req *pb.HistoryRequest) (*pb.HistoryRe
 	}
 	for _, m := range page.Messages {
 		at.tail = m.Position
-		if !slices.ContainsFunc(resp.Messages, func(sent *pb.Message) bool { return sent.GetId() == m.ID }) {
+		sameID := func(sent *pb.Message) bool { return sent.GetId() == m.ID }
+		if !slices.ContainsFunc(resp.Messages, sameID) {
 			resp.Messages = append(resp.Messages, schema.Message(m))
 		}
 	}

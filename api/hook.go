@@ -41,7 +41,9 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 		if strings.TrimSpace(d.Text) == "" {
 			return errEmpty
 		}
-		d.Room, d.Username, d.Bot = grant.Room, grant.Username, true
+		d.Room = grant.Room
+		d.Username = grant.Username
+		d.Bot = true
 		if _, err := n.Send(r.Context(), d); err != nil {
 			return err
 		}
@@ -49,7 +51,8 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 		return err
 	}))
 	mux.HandleFunc(HookPath, s.plain(func(http.ResponseWriter, *http.Request) error {
-		return chat.Errorf(chat.CodeNotFound, "An incoming webhook takes a POST to %sTOKEN.", HookPath).WithHint("Make one with: tertulia webhook")
+		return chat.Errorf(chat.CodeNotFound, "An incoming webhook takes a POST to %sTOKEN.", HookPath).
+			WithHint("Make one with: tertulia webhook")
 	}))
 	return mux
 }

@@ -17,16 +17,19 @@ type internetService struct {
 }
 
 func (s internetService) SetInternet(
-	ctx context.Context, req *connect.Request[pb.SetInternetRequest],
+	ctx context.Context,
+	req *connect.Request[pb.SetInternetRequest],
 ) (*connect.Response[pb.SetInternetResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoInternet
 	}
-	return connect.NewResponse(&pb.SetInternetResponse{}), s.node.SetInternet(ctx, req.Msg.GetOn())
+	err := s.node.SetInternet(ctx, req.Msg.GetOn())
+	return connect.NewResponse(&pb.SetInternetResponse{}), err
 }
 
 func (s internetService) LinkReach(
-	ctx context.Context, req *connect.Request[pb.LinkReachRequest],
+	ctx context.Context,
+	req *connect.Request[pb.LinkReachRequest],
 ) (*connect.Response[pb.LinkReachResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoInternet

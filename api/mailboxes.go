@@ -15,7 +15,10 @@ type mailboxService struct {
 	node chat.Mailboxes // nil if the node lacks these calls
 }
 
-func (s mailboxService) AddMailbox(ctx context.Context, req *connect.Request[pb.AddMailboxRequest]) (*connect.Response[pb.AddMailboxResponse], error) {
+func (s mailboxService) AddMailbox(
+	ctx context.Context,
+	req *connect.Request[pb.AddMailboxRequest],
+) (*connect.Response[pb.AddMailboxResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
@@ -28,7 +31,10 @@ func (s mailboxService) AddMailbox(ctx context.Context, req *connect.Request[pb.
 	return connect.NewResponse(&pb.AddMailboxResponse{Mailbox: schema.Mailbox(mailbox)}), err
 }
 
-func (s mailboxService) ListMailboxes(ctx context.Context, req *connect.Request[pb.ListMailboxesRequest]) (*connect.Response[pb.ListMailboxesResponse], error) {
+func (s mailboxService) ListMailboxes(
+	ctx context.Context,
+	req *connect.Request[pb.ListMailboxesRequest],
+) (*connect.Response[pb.ListMailboxesResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
@@ -36,23 +42,31 @@ func (s mailboxService) ListMailboxes(ctx context.Context, req *connect.Request[
 	return connect.NewResponse(&pb.ListMailboxesResponse{Mailboxes: schema.Mailboxes(mailboxes)}), err
 }
 
-func (s mailboxService) RemoveMailbox(ctx context.Context, req *connect.Request[pb.RemoveMailboxRequest]) (*connect.Response[pb.RemoveMailboxResponse], error) {
+func (s mailboxService) RemoveMailbox(
+	ctx context.Context,
+	req *connect.Request[pb.RemoveMailboxRequest],
+) (*connect.Response[pb.RemoveMailboxResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
-	return connect.NewResponse(&pb.RemoveMailboxResponse{}), s.node.RemoveMailbox(ctx, req.Msg.GetRoom(), req.Msg.GetMailbox())
+	err := s.node.RemoveMailbox(ctx, req.Msg.GetRoom(), req.Msg.GetMailbox())
+	return connect.NewResponse(&pb.RemoveMailboxResponse{}), err
 }
 
-func (s mailboxService) Settle(ctx context.Context, req *connect.Request[pb.SettleRequest]) (*connect.Response[pb.SettleResponse], error) {
+func (s mailboxService) Settle(
+	ctx context.Context,
+	req *connect.Request[pb.SettleRequest],
+) (*connect.Response[pb.SettleResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
-	return connect.NewResponse(&pb.SettleResponse{}), s.node.Settle(ctx, chat.SettleOptions{
+	err := s.node.Settle(ctx, chat.SettleOptions{
 		Room:  req.Msg.GetRoom(),
 		Who:   req.Msg.GetWho(),
 		On:    req.Msg.GetOn(),
 		Force: req.Msg.GetForce(),
 	})
+	return connect.NewResponse(&pb.SettleResponse{}), err
 }
 
 // mailboxAdminService implements the calls of [chat.MailboxAdmin]. guestGate keeps out guests without an owner's link.
@@ -60,7 +74,10 @@ type mailboxAdminService struct {
 	node chat.MailboxAdmin // nil if the node lacks these calls
 }
 
-func (s mailboxAdminService) NewMailboxLink(ctx context.Context, req *connect.Request[pb.NewMailboxLinkRequest]) (*connect.Response[pb.NewMailboxLinkResponse], error) {
+func (s mailboxAdminService) NewMailboxLink(
+	ctx context.Context,
+	req *connect.Request[pb.NewMailboxLinkRequest],
+) (*connect.Response[pb.NewMailboxLinkResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
@@ -68,7 +85,10 @@ func (s mailboxAdminService) NewMailboxLink(ctx context.Context, req *connect.Re
 	return connect.NewResponse(&pb.NewMailboxLinkResponse{Link: schema.MailboxLink(link)}), err
 }
 
-func (s mailboxAdminService) ListMailboxLinks(ctx context.Context, _ *connect.Request[pb.ListMailboxLinksRequest]) (*connect.Response[pb.ListMailboxLinksResponse], error) {
+func (s mailboxAdminService) ListMailboxLinks(
+	ctx context.Context,
+	_ *connect.Request[pb.ListMailboxLinksRequest],
+) (*connect.Response[pb.ListMailboxLinksResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
@@ -76,23 +96,35 @@ func (s mailboxAdminService) ListMailboxLinks(ctx context.Context, _ *connect.Re
 	return connect.NewResponse(&pb.ListMailboxLinksResponse{Links: schema.MailboxLinks(links)}), err
 }
 
-func (s mailboxAdminService) RevokeMailboxLink(ctx context.Context, req *connect.Request[pb.RevokeMailboxLinkRequest]) (*connect.Response[pb.RevokeMailboxLinkResponse], error) {
+func (s mailboxAdminService) RevokeMailboxLink(
+	ctx context.Context,
+	req *connect.Request[pb.RevokeMailboxLinkRequest],
+) (*connect.Response[pb.RevokeMailboxLinkResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
-	return connect.NewResponse(&pb.RevokeMailboxLinkResponse{}), s.node.RevokeMailboxLink(ctx, req.Msg.GetId())
+	err := s.node.RevokeMailboxLink(ctx, req.Msg.GetId())
+	return connect.NewResponse(&pb.RevokeMailboxLinkResponse{}), err
 }
 
-func (s mailboxAdminService) SetMailboxLimits(ctx context.Context, req *connect.Request[pb.SetMailboxLimitsRequest]) (*connect.Response[pb.SetMailboxLimitsResponse], error) {
+func (s mailboxAdminService) SetMailboxLimits(
+	ctx context.Context,
+	req *connect.Request[pb.SetMailboxLimitsRequest],
+) (*connect.Response[pb.SetMailboxLimitsResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
-	return connect.NewResponse(&pb.SetMailboxLimitsResponse{}), s.node.SetMailboxLimits(ctx, req.Msg.GetRoom(), schema.ChatMailboxLimits(req.Msg.GetLimits()))
+	err := s.node.SetMailboxLimits(ctx, req.Msg.GetRoom(), schema.ChatMailboxLimits(req.Msg.GetLimits()))
+	return connect.NewResponse(&pb.SetMailboxLimitsResponse{}), err
 }
 
-func (s mailboxAdminService) DropKeptRoom(ctx context.Context, req *connect.Request[pb.DropKeptRoomRequest]) (*connect.Response[pb.DropKeptRoomResponse], error) {
+func (s mailboxAdminService) DropKeptRoom(
+	ctx context.Context,
+	req *connect.Request[pb.DropKeptRoomRequest],
+) (*connect.Response[pb.DropKeptRoomResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoMailboxes
 	}
-	return connect.NewResponse(&pb.DropKeptRoomResponse{}), s.node.DropKeptRoom(ctx, req.Msg.GetRoom())
+	err := s.node.DropKeptRoom(ctx, req.Msg.GetRoom())
+	return connect.NewResponse(&pb.DropKeptRoomResponse{}), err
 }

@@ -22,7 +22,12 @@ func (send download) Write(p []byte) (int, error) {
 
 // receiveFile handles a streamed upload. It calls use with the first request and a reader over the chunks,
 // which are in the field that part points to.
-func receiveFile[Req, Resp any](s *service, stream *connect.ClientStream[Req], part func(*Req) *[]byte, use func(*Req, io.Reader) (*Resp, error)) (*connect.Response[Resp], error) {
+func receiveFile[Req, Resp any](
+	s *service,
+	stream *connect.ClientStream[Req],
+	part func(*Req) *[]byte,
+	use func(*Req, io.Reader) (*Resp, error),
+) (*connect.Response[Resp], error) {
 	release, err := s.open()
 	if err != nil {
 		return nil, err
@@ -31,7 +36,9 @@ func receiveFile[Req, Resp any](s *service, stream *connect.ClientStream[Req], p
 	if !stream.Receive() {
 		return nil, cmp.Or[error](stream.Err(), chat.Errorf(chat.CodeInvalid, "The call has no file."))
 	}
-	resp, err := use(stream.Msg(), &upload[Req]{conn: stream.Conn(), part: part, rest: *part(stream.Msg())})
+	first := stream.Msg()
+	file := &upload[Req]{conn: stream.Conn(), part: part, rest: *part(first)}
+	resp, err := use(first, file)
 	return connect.NewResponse(resp), err
 }
 

@@ -18,15 +18,14 @@ var errNotLocal = chat.Errorf(chat.CodeForbidden, "This can only be done on the 
 
 // phoneService implements the calls for phones. guestGate keeps out guests without an owner's link.
 type phoneService struct {
-	node chat.Phones // nil if the node lacks these calls
+	node    chat.Phones        // nil if the node lacks these calls
+	lasting chat.LastingPhones // nil if the node lacks that call
 }
 
-func newPhoneService(n Node) phoneService {
-	phones, _ := n.(chat.Phones)
-	return phoneService{phones}
-}
-
-func (s phoneService) OpenPhones(ctx context.Context, req *connect.Request[pb.OpenPhonesRequest]) (*connect.Response[pb.OpenPhonesResponse], error) {
+func (s phoneService) OpenPhones(
+	ctx context.Context,
+	req *connect.Request[pb.OpenPhonesRequest],
+) (*connect.Response[pb.OpenPhonesResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoPhones
 	}
@@ -44,19 +43,23 @@ func (s phoneService) OpenPhones(ctx context.Context, req *connect.Request[pb.Op
 		o.Room = roomRef(o.Room)
 	}
 	open := s.node.OpenPhones
-	if lasting, ok := s.node.(chat.LastingPhones); ok && req.Msg.GetKeep() {
-		if o != (chat.PhoneOptions{Room: o.Room}) {
+	if s.lasting != nil && req.Msg.GetKeep() {
+		roomOnly := chat.PhoneOptions{Room: o.Room}
+		if o != roomOnly {
 			return nil, chat.Errorf(chat.CodeInvalid, "Only the code of a room can be kept, and it gets no other lifetime.")
 		}
 		open = func(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
-			return lasting.KeepPhones(ctx, o.Room)
+			return s.lasting.KeepPhones(ctx, o.Room)
 		}
 	}
 	address, err := open(ctx, o)
 	return connect.NewResponse(&pb.OpenPhonesResponse{Address: schema.PhoneAddress(address)}), err
 }
 
-func (s phoneService) ListPhoneAddresses(ctx context.Context, _ *connect.Request[pb.ListPhoneAddressesRequest]) (*connect.Response[pb.ListPhoneAddressesResponse], error) {
+func (s phoneService) ListPhoneAddresses(
+	ctx context.Context,
+	_ *connect.Request[pb.ListPhoneAddressesRequest],
+) (*connect.Response[pb.ListPhoneAddressesResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoPhones
 	}
@@ -64,14 +67,21 @@ func (s phoneService) ListPhoneAddresses(ctx context.Context, _ *connect.Request
 	return connect.NewResponse(&pb.ListPhoneAddressesResponse{Addresses: schema.PhoneAddresses(addresses)}), err
 }
 
-func (s phoneService) RevokePhones(ctx context.Context, req *connect.Request[pb.RevokePhonesRequest]) (*connect.Response[pb.RevokePhonesResponse], error) {
+func (s phoneService) RevokePhones(
+	ctx context.Context,
+	req *connect.Request[pb.RevokePhonesRequest],
+) (*connect.Response[pb.RevokePhonesResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoPhones
 	}
-	return connect.NewResponse(&pb.RevokePhonesResponse{}), s.node.RevokePhones(ctx, req.Msg.GetId())
+	err := s.node.RevokePhones(ctx, req.Msg.GetId())
+	return connect.NewResponse(&pb.RevokePhonesResponse{}), err
 }
 
-func (s phoneService) OfferInstallers(ctx context.Context, req *connect.Request[pb.OfferInstallersRequest]) (*connect.Response[pb.OfferInstallersResponse], error) {
+func (s phoneService) OfferInstallers(
+	ctx context.Context,
+	req *connect.Request[pb.OfferInstallersRequest],
+) (*connect.Response[pb.OfferInstallersResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoPhones
 	}

@@ -40,8 +40,9 @@ const (
 const filesHint = "A file goes to /v1/rooms/ROOM/files, as by curl -F file=@plan.pdf."
 
 var (
-	errEmpty = chat.Errorf(chat.CodeInvalid, "The message is empty.").WithHint(`Its words go in the field text: {"text":"…"} or text=…`)
-	errFile  = chat.Errorf(chat.CodeInvalid, "This address takes no file.").WithHint(filesHint)
+	errEmpty = chat.Errorf(chat.CodeInvalid, "The message is empty.").
+			WithHint(`Its words go in the field text: {"text":"…"} or text=…`)
+	errFile = chat.Errorf(chat.CodeInvalid, "This address takes no file.").WithHint(filesHint)
 
 	jsonStart = regexp.MustCompile(`^\s*'?\{\s*("|text\s*:)`) // also matches quotes mangled by Windows shells
 )
@@ -111,13 +112,18 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	switch room := r.PathValue("room"); {
-	case d.Card == nil && d.Forward.ID == "" && (d.Kind == "" || d.Kind == chat.KindEdited) && strings.TrimSpace(d.Text) == "":
+	room := r.PathValue("room")
+	forwards := d.Forward.ID != ""
+	isTextOrEdit := d.Kind == "" || d.Kind == chat.KindEdited
+	needsText := isTextOrEdit && d.Card == nil && !forwards
+	switch {
+	case needsText && strings.TrimSpace(d.Text) == "":
 		return errEmpty
-	case d.Forward.ID == "":
+	case !forwards:
 		d.Room = room
 	case d.Room == "":
-		return chat.Errorf(chat.CodeInvalid, "It is not said where the message is forwarded to.").WithHint(`Add "to":"ROOM".`)
+		return chat.Errorf(chat.CodeInvalid, "It is not said where the message is forwarded to.").
+			WithHint(`Add "to":"ROOM".`)
 	default:
 		d.Forward.Room = room
 	}
@@ -165,16 +171,17 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 		ClientID string `json:"clientId"` // Connect's camel-case spelling
 		ReplyTo  string `json:"replyTo"`
 	}{Said: &said, Until: q.Get("until")}
-	saying := []string{"text", "edit", "delete", "react", "pin", "forward"}
-	f, err := readForm(r, body, saying...)
+	actions := []string{"text", "edit", "delete", "react", "pin", "forward"}
+	f, err := readForm(r, body, actions...)
 	if err == nil && f != nil {
-		body, err = f.asJSON(append(saying, "username", "reply_to", "client_id", "until", "emoji", "on", "to")...)
+		options := []string{"username", "reply_to", "client_id", "until", "emoji", "on", "to"}
+		body, err = f.asJSON(slices.Concat(actions, options)...)
 	}
 	if err != nil {
 		return chat.Draft{}, err
 	}
 	var ofCard *chat.Draft
-	if f != nil || isJSON(r, body, saying) {
+	if f != nil || isJSON(r, body, actions) {
 		said.Text = ""
 		if err := json.Unmarshal(body, &asked); err != nil {
 			return chat.Draft{}, notJSON(err)
@@ -188,15 +195,21 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 	if asked.File != nil && asked.File != "" {
 		return chat.Draft{}, errFile
 	}
-	said.ClientID, said.ReplyTo = cmp.Or(said.ClientID, asked.ClientID), cmp.Or(said.ReplyTo, asked.ReplyTo)
+	said.ClientID = cmp.Or(said.ClientID, asked.ClientID)
+	said.ReplyTo = cmp.Or(said.ReplyTo, asked.ReplyTo)
 	if ofCard == nil {
 		return botDraft(said, asked.Until)
 	}
-	if ofCard.Card != nil && asked.Until != "final" && !ofCard.Card.Until.IsZero() {
+	hasClosingTime := ofCard.Card != nil && !ofCard.Card.Until.IsZero()
+	if hasClosingTime && asked.Until != "final" {
 		asked.Until = q.Get("until") // the body's "until" was the card's closing time
 	}
 	d, err := botDraft(said, asked.Until)
-	d.Kind, d.Text, d.ReplyTo, d.Card, d.Move = ofCard.Kind, "", cmp.Or(ofCard.ReplyTo, d.ReplyTo), ofCard.Card, ofCard.Move
+	d.Kind = ofCard.Kind
+	d.Text = ""
+	d.ReplyTo = cmp.Or(ofCard.ReplyTo, d.ReplyTo)
+	d.Card = ofCard.Card
+	d.Move = ofCard.Move
 	return d, err
 }
 
@@ -220,8 +233,10 @@ func readBody(r *http.Request) ([]byte, error) {
 		body, err = io.ReadAll(http.MaxBytesReader(nil, r.Body, maxRequestBytes))
 	}
 	if _, long := errors.AsType[*http.MaxBytesError](err); long {
-		return nil, chat.Errorf(chat.CodeInvalid, "The request is longer than %d bytes.", maxRequestBytes).WithHint("Send a text in parts. " + filesHint)
-	} else if err != nil {
+		return nil, chat.Errorf(chat.CodeInvalid, "The request is longer than %d bytes.", maxRequestBytes).
+			WithHint("Send a text in parts. " + filesHint)
+	}
+	if err != nil {
 		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "The request ended too early.", Err: err}
 	}
 	return decodeBody(r, body)
@@ -233,7 +248,8 @@ func notJSON(err error) error {
 	if e, ok := errors.AsType[*json.SyntaxError](err); ok {
 		mistake = fmt.Sprintf("%v, at byte %d", e, e.Offset)
 	} else if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		mistake = fmt.Sprintf("%s cannot be a JSON %s", cmp.Or(strings.TrimPrefix(e.Field, "Said."), "the body"), e.Value)
+		field := cmp.Or(strings.TrimPrefix(e.Field, "Said."), "the body")
+		mistake = fmt.Sprintf("%s cannot be a JSON %s", field, e.Value)
 	}
 	return chat.Errorf(chat.CodeInvalid, "The request is not JSON as it should be: %s.", mistake).
 		WithHint(`Send {"text":"…"} with \" for a quote and \n for a line break, or plain text with Content-Type: text/plain.`)
@@ -260,7 +276,8 @@ func query(r *http.Request, known ...string) (url.Values, error) {
 	q := r.URL.Query()
 	for name := range q {
 		if !slices.Contains(known, name) {
-			return nil, chat.Errorf(chat.CodeInvalid, "There is no parameter %q.", name).WithHint("There are: %s", strings.Join(known, ", "))
+			return nil, chat.Errorf(chat.CodeInvalid, "There is no parameter %q.", name).
+				WithHint("There are: %s", strings.Join(known, ", "))
 		}
 	}
 	return q, nil
@@ -296,13 +313,14 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 		return nil, false, err
 	}
 	req = &pb.MessagesRequest{Room: r.PathValue("room")}
-	from, last := q.Get("from"), r.Header.Get("Last-Event-ID")
-	if text := cmp.Or(last, from); text != "" {
+	lastEventID := r.Header.Get("Last-Event-ID")
+	if text := cmp.Or(lastEventID, q.Get("from")); text != "" {
 		index, err := strconv.ParseUint(text, 10, 63)
 		if err != nil {
-			return nil, false, chat.Errorf(chat.CodeInvalid, "%q is no index of a message.", text).WithHint("The first message has the index 1.")
+			return nil, false, chat.Errorf(chat.CodeInvalid, "%q is no index of a message.", text).
+				WithHint("The first message has the index 1.")
 		}
-		if last == "" {
+		if lastEventID == "" {
 			index = max(index, 1) - 1
 		}
 		// With Resume, unlike From, a node that is behind the client waits to catch up and repeats no

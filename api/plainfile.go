@@ -68,9 +68,11 @@ func openPostedFile(r *http.Request) (*postedFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, limit := &postedFile{name: r.PathValue("name"), file: r.Body, fields: q, form: form{}}, int64(userfile.MaxBytes)
+	p := &postedFile{name: r.PathValue("name"), file: r.Body, fields: q, form: form{}}
+	limit := int64(userfile.MaxBytes)
 	if mediaType(r) == formData {
-		p.parts, limit = partsOf(r, r.Body), limit+maxRequestBytes
+		p.parts = partsOf(r, r.Body)
+		limit += maxRequestBytes
 	}
 	if r.ContentLength > limit { // a client that waits for "100 Continue" sends nothing
 		return nil, userfile.TooLarge(cmp.Or(q.Get("name"), p.name, "The file"))
@@ -83,11 +85,13 @@ func openPostedFile(r *http.Request) (*postedFile, error) {
 		if file == nil {
 			return nil, chat.Errorf(chat.CodeInvalid, "The form has no file.").WithHint(filesHint)
 		}
-		p.file, p.name = file, cmp.Or(p.name, file.FileName())
+		p.file = file
+		p.name = cmp.Or(p.name, file.FileName())
 	}
 	p.name = cmp.Or(p.fields.Get("name"), p.name)
 	if p.name == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "The file has no name.").WithHint("Name it in the address: files?name=plan.pdf")
+		return nil, chat.Errorf(chat.CodeInvalid, "The file has no name.").
+			WithHint("Name it in the address: files?name=plan.pdf")
 	}
 	return p, checkFields(url.Values{"name": {p.name}})
 }
@@ -97,7 +101,8 @@ func (p *postedFile) readFields() (*multipart.Part, error) {
 	file, err := p.form.readUntilFile(p.parts, fileFields)
 	for name, value := range p.form {
 		if err == nil && !slices.Contains(fileFields, name) {
-			err = chat.Errorf(chat.CodeInvalid, "There is no field %q.", name).WithHint("There are: file, %s", strings.Join(fileFields, ", "))
+			err = chat.Errorf(chat.CodeInvalid, "There is no field %q.", name).
+				WithHint("There are: file, %s", strings.Join(fileFields, ", "))
 		}
 		p.fields.Set(name, strings.TrimRight(value, "\n"))
 	}
@@ -113,16 +118,24 @@ func (p *postedFile) finish() error {
 	file, err := p.readFields()
 	switch {
 	case file != nil:
-		return chat.Errorf(chat.CodeInvalid, "The form has more than one file.").WithHint("Send each in a request of its own.")
+		return chat.Errorf(chat.CodeInvalid, "The form has more than one file.").
+			WithHint("Send each in a request of its own.")
 	case name != p.fields.Get("name") || keep != p.fields.Get("keep_metadata"):
-		return chat.Errorf(chat.CodeInvalid, "name and keep_metadata must come before the file.").WithHint("Put the file last in the form.")
+		return chat.Errorf(chat.CodeInvalid, "name and keep_metadata must come before the file.").
+			WithHint("Put the file last in the form.")
 	}
 	return err
 }
 
 func (p *postedFile) draft() (chat.Draft, error) {
-	get := p.fields.Get
-	return botDraft(jsonline.Said{Text: get("text"), Username: get("username"), ReplyTo: get("reply_to"), ClientID: get("client_id"), Album: get("album")}, get("until"))
+	said := jsonline.Said{
+		Text:     p.fields.Get("text"),
+		Username: p.fields.Get("username"),
+		ReplyTo:  p.fields.Get("reply_to"),
+		ClientID: p.fields.Get("client_id"),
+		Album:    p.fields.Get("album"),
+	}
+	return botDraft(said, p.fields.Get("until"))
 }
 
 // readPlain serves a message's file, waiting until the node has fetched it.

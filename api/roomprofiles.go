@@ -16,16 +16,24 @@ type roomProfileService struct {
 	node chat.RoomProfiles // nil if the node lacks these calls
 }
 
-func (s roomProfileService) SetRoomDescription(ctx context.Context, req *connect.Request[pb.SetRoomDescriptionRequest]) (*connect.Response[pb.SetRoomDescriptionResponse], error) {
+func (s roomProfileService) SetRoomDescription(
+	ctx context.Context,
+	req *connect.Request[pb.SetRoomDescriptionRequest],
+) (*connect.Response[pb.SetRoomDescriptionResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoRoomProfiles
 	}
-	return connect.NewResponse(&pb.SetRoomDescriptionResponse{}), s.node.SetRoomDescription(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetText())
+	err := s.node.SetRoomDescription(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetText())
+	return connect.NewResponse(&pb.SetRoomDescriptionResponse{}), err
 }
 
-func (s roomProfileService) SetRoomPicture(ctx context.Context, req *connect.Request[pb.SetRoomPictureRequest]) (*connect.Response[pb.SetRoomPictureResponse], error) {
+func (s roomProfileService) SetRoomPicture(
+	ctx context.Context,
+	req *connect.Request[pb.SetRoomPictureRequest],
+) (*connect.Response[pb.SetRoomPictureResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoRoomProfiles
 	}
-	return connect.NewResponse(&pb.SetRoomPictureResponse{}), s.node.SetRoomPicture(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetJpeg())
+	err := s.node.SetRoomPicture(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetJpeg())
+	return connect.NewResponse(&pb.SetRoomPictureResponse{}), err
 }

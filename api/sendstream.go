@@ -20,7 +20,10 @@ const maxStreamSends = maxConnStreams
 
 // SendStream handles each request like a call of SendMessage. The calls share one HTTP request, and responses
 // that are ready together share one write.
-func (s *service) SendStream(ctx context.Context, stream *connect.BidiStream[pb.SendStreamRequest, pb.SendStreamResponse]) error {
+func (s *service) SendStream(
+	ctx context.Context,
+	stream *connect.BidiStream[pb.SendStreamRequest, pb.SendStreamResponse],
+) error {
 	release, err := s.open()
 	if err != nil {
 		return err
@@ -38,7 +41,8 @@ func (s *service) SendStream(ctx context.Context, stream *connect.BidiStream[pb.
 	if err := respond(ctx, stream, out, responses); err != nil {
 		cancel()
 		_ = http.NewResponseController(out).SetReadDeadline(time.Unix(0, 1)) // ends a blocked Receive
-		for range responses {                                                // wait for the senders
+		// Wait for the senders.
+		for range responses {
 		}
 		return err
 	}
@@ -46,7 +50,12 @@ func (s *service) SendStream(ctx context.Context, stream *connect.BidiStream[pb.
 }
 
 // respond writes responses until the channel is closed, and flushes whenever no further response is ready.
-func respond(ctx context.Context, stream *connect.BidiStream[pb.SendStreamRequest, pb.SendStreamResponse], out *batch, responses <-chan *pb.SendStreamResponse) (err error) {
+func respond(
+	ctx context.Context,
+	stream *connect.BidiStream[pb.SendStreamRequest, pb.SendStreamResponse],
+	out *batch,
+	responses <-chan *pb.SendStreamResponse,
+) (err error) {
 	for err == nil {
 		select {
 		case <-ctx.Done():
@@ -55,7 +64,8 @@ func respond(ctx context.Context, stream *connect.BidiStream[pb.SendStreamReques
 			if !open {
 				return nil
 			}
-			if err = stream.Send(r); err == nil && len(responses) == 0 {
+			err = stream.Send(r)
+			if err == nil && len(responses) == 0 {
 				err = out.send()
 			}
 		}
@@ -65,12 +75,25 @@ func respond(ctx context.Context, stream *connect.BidiStream[pb.SendStreamReques
 
 // sendEach sends the messages that receive returns, concurrently. It returns when receive has failed or ended and
 // every message has its response. The goroutines are reused, because growing a new stack for each message is slow.
-func (s *service) sendEach(ctx context.Context, receive func() (*pb.SendStreamRequest, error), responses chan<- *pb.SendStreamResponse) error {
+func (s *service) sendEach(
+	ctx context.Context,
+	receive func() (*pb.SendStreamRequest, error),
+	responses chan<- *pb.SendStreamResponse,
+) error {
 	var senders sync.WaitGroup
 	defer senders.Wait()
 	requests := make(chan *pb.SendStreamRequest)
 	defer close(requests)
 	node := s.node(ctx)
+	sendRequests := func() {
+		for req := range requests {
+			sent, err := node.Send(ctx, draft(req.GetMessage()))
+			if err != nil && ctx.Err() != nil {
+				continue // the stream ends with the cause
+			}
+			responses <- &pb.SendStreamResponse{Tag: req.GetTag(), Outcome: s.outcome("SendStream", sent, err)}
+		}
+	}
 	for started := 0; ctx.Err() == nil; {
 		req, err := receive()
 		if errors.Is(err, io.EOF) {
@@ -85,15 +108,7 @@ func (s *service) sendEach(ctx context.Context, receive func() (*pb.SendStreamRe
 		}
 		if started < maxStreamSends {
 			started++
-			senders.Go(func() {
-				for req := range requests {
-					sent, err := node.Send(ctx, draft(req.GetMessage()))
-					if err != nil && ctx.Err() != nil {
-						continue // the stream ends with the cause
-					}
-					responses <- &pb.SendStreamResponse{Tag: req.GetTag(), Outcome: s.outcome("SendStream", sent, err)}
-				}
-			})
+			senders.Go(sendRequests)
 		}
 		requests <- req
 	}

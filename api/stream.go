@@ -150,14 +150,18 @@ func (d *messageStream) attach(req *pb.MessagesRequest) (chat.Room, error) {
 		d.index = room.FinalIndex
 	}
 	if resume != nil && resume.GetPeerId() == peerID {
-		d.mark, d.backlogSent = resume.GetArrival(), resume.GetWalked()
+		d.mark = resume.GetArrival()
+		d.backlogSent = resume.GetWalked()
 		if p := string(resume.GetPosition()); p != "" {
 			d.position = p
 		}
-	} else if d.mark, err = newestArrival(d.ctx, d.node, d.room); err != nil {
-		return chat.Room{}, err
+	} else {
+		d.mark, err = newestArrival(d.ctx, d.node, d.room)
+		if err != nil {
+			return chat.Room{}, err
+		}
 	}
-	return room, d.out.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_Attached{Attached: &pb.Attached{
+	attached := &pb.Attached{
 		NodeId:     nodeID,
 		PeerId:     peerID,
 		Room:       room.Name,
@@ -165,7 +169,9 @@ func (d *messageStream) attach(req *pb.MessagesRequest) (chat.Room, error) {
 		FinalIndex: room.FinalIndex,
 		Arrival:    d.mark,
 		Index:      d.index,
-	}}})
+	}
+	event := &pb.MessagesResponse_Attached{Attached: attached}
+	return room, d.out.event(&pb.MessagesResponse{Event: event})
 }
 
 // identified is a node that tells its ids without building a view of all its rooms.
@@ -278,7 +284,8 @@ func (d *messageStream) sendReaders() error {
 			continue
 		}
 		d.readers[r.ID] = r.UpTo
-		if err := d.out.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_Reader{Reader: schema.Reader(r)}}); err != nil {
+		event := &pb.MessagesResponse_Reader{Reader: schema.Reader(r)}
+		if err := d.out.event(&pb.MessagesResponse{Event: event}); err != nil {
 			return err
 		}
 	}

@@ -53,7 +53,8 @@ func mediaType(r *http.Request) string {
 func checkFields(fields url.Values) error {
 	for name, values := range fields {
 		if !utf8.ValidString(strings.Join(values, " ")) {
-			return chat.Errorf(chat.CodeInvalid, "The value of %q is not UTF-8.", name).WithHint("Encode the text as UTF-8 before it is percent-encoded.")
+			return chat.Errorf(chat.CodeInvalid, "The value of %q is not UTF-8.", name).
+				WithHint("Encode the text as UTF-8 before it is percent-encoded.")
 		}
 	}
 	return nil
@@ -76,7 +77,8 @@ func requireUTF8URL(next http.Handler) http.Handler {
 // streaming requests must already be UTF-8.
 func transcodeJSON(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if mediaType(r) != "application/json" || r.Header.Get("Content-Encoding") != "" || r.ContentLength > maxRequestBytes {
+		uncompressedJSON := mediaType(r) == "application/json" && r.Header.Get("Content-Encoding") == ""
+		if !uncompressedJSON || r.ContentLength > maxRequestBytes {
 			next.ServeHTTP(w, r)
 			return
 		}
@@ -89,7 +91,8 @@ func transcodeJSON(next http.Handler) http.Handler {
 			return
 		}
 		decoded := r.Clone(r.Context())
-		decoded.Body, decoded.ContentLength = io.NopCloser(io.MultiReader(bytes.NewReader(body), r.Body)), -1
+		decoded.Body = io.NopCloser(io.MultiReader(bytes.NewReader(body), r.Body))
+		decoded.ContentLength = -1                             // unknown
 		decoded.Header.Set("Content-Type", "application/json") // drops the original charset parameter
 		next.ServeHTTP(w, decoded)
 	})

@@ -16,17 +16,24 @@ type timerService struct {
 	node chat.Timers // nil if the node lacks these calls
 }
 
-func (s timerService) SetTimer(ctx context.Context, req *connect.Request[pb.SetTimerRequest]) (*connect.Response[pb.SetTimerResponse], error) {
+func (s timerService) SetTimer(
+	ctx context.Context,
+	req *connect.Request[pb.SetTimerRequest],
+) (*connect.Response[pb.SetTimerResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoTimers
 	}
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "SetTimer needs a room.")
 	}
-	return connect.NewResponse(&pb.SetTimerResponse{}), s.node.SetTimer(ctx, req.Msg.GetRoom(), time.Duration(req.Msg.GetSeconds())*time.Second)
+	err := s.node.SetTimer(ctx, req.Msg.GetRoom(), time.Duration(req.Msg.GetSeconds())*time.Second)
+	return connect.NewResponse(&pb.SetTimerResponse{}), err
 }
 
-func (s timerService) IgnoringTimer(ctx context.Context, req *connect.Request[pb.IgnoringTimerRequest]) (*connect.Response[pb.IgnoringTimerResponse], error) {
+func (s timerService) IgnoringTimer(
+	ctx context.Context,
+	req *connect.Request[pb.IgnoringTimerRequest],
+) (*connect.Response[pb.IgnoringTimerResponse], error) {
 	if s.node == nil {
 		return nil, schema.ErrNoTimers
 	}
