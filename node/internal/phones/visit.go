@@ -218,7 +218,7 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	case a.Local && len(a.tickets) == 0:
 		return nil, "", errExpired
 	case len(a.visitors) >= places:
-		return nil, "", chat.Errorf(chat.CodeBusy, "%d people have come by this address already.", chat.MaxPhonePeople).
+		return nil, "", chat.Errorf(chat.CodeBusy, "%d people have come by this address already.", places).
 			WithHint("Ask for a new code.")
 	default:
 		x.visitor = &visitor{Came: now}

@@ -49,7 +49,7 @@ func (ev *verifier) check(r *archive.Record) (*ordering.Entry, *ordering.Payload
 	ev.index++
 	misnumbered := r.Index != ev.index
 	if ev.tail { // tentative records have no number
-		misnumbered = r.Index+r.SeqNumber > 0
+		misnumbered = r.Index != 0 || r.SeqNumber != 0
 	}
 	if misnumbered {
 		return nil, nil, chat.Errorf(chat.CodeInvalid, "After message %d comes message %d.", ev.index-1, r.Index).
