@@ -172,7 +172,8 @@ func (c *connection) send(d chat.Draft) bool {
 func (w *Window) rescueDraft(s *present.Snapshot) *kit.Sheet {
 	was, wasOpen := w.shown.OpenedRoom()
 	text := w.room.Editor.Field.Text
-	isKept := present.HasRoom(s.View.Rooms, was.ID) || present.SuccessorOf(was.ID, w.shown.View.Rooms, s.View.Rooms) != ""
+	isKept := present.HasRoom(s.View.Rooms, was.ID) ||
+		present.SuccessorOf(was.ID, w.shown.View.Rooms, s.View.Rooms) != ""
 	isLeftByUser := slices.Contains(w.session.left, was.ID)
 	isGone := wasOpen && !isKept && !isLeftByUser
 	if !isGone || strings.TrimSpace(text) == "" {

@@ -261,7 +261,8 @@ func (s *State) Mend() bool {
 	fits := func(v float32) bool { return v >= minSavedSize && v <= maxSavedSize }
 	if s.Width != 0 || s.Height != 0 {
 		if !fits(s.Width) || !fits(s.Height) {
-			s.Width, s.Height, mended = 0, 0, true
+			s.Width, s.Height = 0, 0
+			mended = true
 		}
 	}
 	if s.ListWidth != 0 && !fits(s.ListWidth) {

@@ -47,7 +47,8 @@ func (w *Window) textField(startsText bool) *inputmethod.Field {
 		}
 	case textEntry:
 		if entry, isPlain := focused.(*kit.Entry); !isPlain || !entry.Password { // an input method may store what it sees
-			return &inputmethod.Field{Caret: w.pixelsOf(focused, focused.CursorPosition(), kit.TextHeight(kit.TextSizeBody))}
+			height := kit.TextHeight(kit.TextSizeBody)
+			return &inputmethod.Field{Caret: w.pixelsOf(focused, focused.CursorPosition(), height)}
 		}
 	}
 	return nil

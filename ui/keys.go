@@ -74,7 +74,10 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyS, kit.Ctrl | kit.Shift, forChosen(action.Set.ToggleMute)},
 		{fyne.KeyR, kit.Ctrl, forChosen(action.Set.Read)},
 	}
-	for i, key := range []fyne.KeyName{fyne.Key1, fyne.Key2, fyne.Key3, fyne.Key4, fyne.Key5, fyne.Key6, fyne.Key7, fyne.Key8, fyne.Key9} {
+	digits := []fyne.KeyName{
+		fyne.Key1, fyne.Key2, fyne.Key3, fyne.Key4, fyne.Key5, fyne.Key6, fyne.Key7, fyne.Key8, fyne.Key9,
+	}
+	for i, key := range digits {
 		all = append(all, shortcut{key, kit.Ctrl, func() {
 			if rooms := w.rooms.Rooms; i < len(rooms) {
 				w.openRoom(rooms[i].ID)
@@ -166,7 +169,8 @@ func (w *Window) atRoom() bool {
 
 // roomShown reports whether the conversation is drawn, even if behind a dialog.
 func (w *Window) roomShown() bool {
-	return w.main.Visible() && w.room.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
+	showsOnlyList := w.panes.narrow && w.panes.rooms
+	return w.main.Visible() && w.room.Root.Visible() && !showsOnlyList
 }
 
 // escape closes or cancels the topmost thing that is open, and puts the cursor back into the composer.

@@ -13,7 +13,8 @@ import (
 // setToolkitLanguage sets the language of Fyne's built-in texts, such as a text field's context menu.
 func setToolkitLanguage(l locale.Language) error {
 	// Fyne always uses the system locale, so register the chosen language's texts under that locale.
-	if err := lang.AddTranslationsForLocale(l.Catalog(), fyne.Locale(lang.SystemLocale().LanguageString())); err != nil {
+	system := fyne.Locale(lang.SystemLocale().LanguageString())
+	if err := lang.AddTranslationsForLocale(l.Catalog(), system); err != nil {
 		return fmt.Errorf("ui: load translations: %w", err)
 	}
 	return nil

@@ -113,5 +113,6 @@ func (m *roomMenus) take(a action.Action) {
 	for _, next := range a.Dialog.Items {
 		items = append(items, kit.Item(next.Label, nil, func() { m.dialogs.Do(next) }))
 	}
-	kit.PopMenuBelow(m.dialogs.Win.Canvas(), m.at, kit.Padded(0, 0, 3, 3, kit.ParagraphNoWrap(a.Dialog.Title, theme.SizeNameText, kit.ColorMuted, true)), items...)
+	heading := kit.ParagraphNoWrap(a.Dialog.Title, theme.SizeNameText, kit.ColorMuted, true)
+	kit.PopMenuBelow(m.dialogs.Win.Canvas(), m.at, kit.Padded(0, 0, 3, 3, heading), items...)
 }

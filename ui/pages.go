@@ -170,18 +170,25 @@ func newPages(c *conversation.View, l *connection, shown *present.Snapshot, pane
 	}
 	p.network.OnClose = p.closeNetwork
 	p.network.Hide()
-	c.Header.OnSearch, c.Header.OnShared, c.Header.OnNetwork = p.openFinder, p.openShared, p.openNetwork
-	c.Search.InRoom.OnClose, c.Search.Everywhere.OnClose = p.closeFinder, p.closeSearch
+	c.Header.OnSearch = p.openFinder
+	c.Header.OnShared = p.openShared
+	c.Header.OnNetwork = p.openNetwork
+	c.Search.InRoom.OnClose = p.closeFinder
+	c.Search.Everywhere.OnClose = p.closeSearch
 
-	p.shared.OnClose, p.shared.OnTurn = p.closeShared, func() { p.OnDone() }
+	p.shared.OnClose = p.closeShared
+	p.shared.OnTurn = func() { p.OnDone() }
 	p.shared.Search = func(q chat.SearchQuery, done func([]chat.Message, error)) {
-		present.Fetch(l.Calls, func(ctx context.Context) ([]chat.Message, error) { return l.source.Node.Search(ctx, q) }, func(found []chat.Message, err error) {
+		search := func(ctx context.Context) ([]chat.Message, error) { return l.source.Node.Search(ctx, q) }
+		present.Fetch(l.Calls, search, func(found []chat.Message, err error) {
 			p.Notice.Fail(err)
 			done(shown.Names.Of(found), err)
 		})
 	}
 	shelf := p.shared.Shelf
-	shelf.OnFile, shelf.OnLink, shelf.Pictures = c.Downloads.OpenFile, c.OpenLink, c.List.Pictures
+	shelf.OnFile = c.Downloads.OpenFile
+	shelf.OnLink = c.OpenLink
+	shelf.Pictures = c.List.Pictures
 	c.List.Pictures.OnRead = func(f pictures.FileRef) {
 		c.List.ThumbnailRead(f)
 		shelf.Refresh()

@@ -47,7 +47,8 @@ func titled(icon fyne.Resource, title string) kit.RowWords {
 
 func (p *preferences) profile() fyne.CanvasObject {
 	d, name := p.dialogs, titled(theme.AccountIcon(), phrase.YourName)
-	name.Value = typeset.CutLine(markup.VisibleLine(p.shown.View.Username), 12*kit.TextSizeBody, kit.TextSizeBody, false)
+	username := markup.VisibleLine(p.shown.View.Username)
+	name.Value = typeset.CutLine(username, 12*kit.TextSizeBody, kit.TextSizeBody, false)
 	rename := func() {
 		p.sheet.Hide()
 		d.AskName(kit.Tr(phrase.YourName), kit.Tr(phrase.NameHint), p.shown.View.Username, p.setName)
@@ -55,7 +56,9 @@ func (p *preferences) profile() fyne.CanvasObject {
 	if p.shown.Link.Elsewhere { // the attach link sets the name
 		rename = nil
 	}
-	rows := kit.Section(kit.Tr(phrase.SectionProfile), kit.NewRow(name, rename), d.settings.PortraitSetting(p.sheet.Notice),
+	rows := kit.Section(kit.Tr(phrase.SectionProfile),
+		kit.NewRow(name, rename),
+		d.settings.PortraitSetting(p.sheet.Notice),
 		p.opens(theme.ComputerIcon(), phrase.Devices, d.settings.ShowDevices))
 	if d.phones != nil {
 		rows.Add(p.opens(kit.PhoneIcon, phrase.MyPhoneUse, d.phones.ShowMine))
@@ -98,8 +101,10 @@ func (p *preferences) appearance() fyne.CanvasObject {
 func (p *preferences) general() fyne.CanvasObject {
 	alert := titled(kit.BellIcon, phrase.Notify)
 	alert.Below = kit.Tr(phrase.AlertAbout)
-	rows := kit.Section(kit.Tr(phrase.SectionGeneral),
-		kit.NewChoiceRow(alert, allAlerts, p.settings.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) }), p.traySetting())
+	alertRow := kit.NewChoiceRow(alert, allAlerts, p.settings.Alert, nameOf, func(a Alert) {
+		p.OnChange(func(s *Settings) { s.Alert = a })
+	})
+	rows := kit.Section(kit.Tr(phrase.SectionGeneral), alertRow, p.traySetting())
 	if p.shown.View.Internet != "" {
 		rows.Add(p.internetSetting())
 	}
@@ -263,7 +268,8 @@ func (w *Window) changeSettings(change func(*Settings)) {
 		w.config.KeepSettings(now)
 	}
 	w.session.SetAlert(now.Alert.level())
-	if now.Language != was.Language || now.Look != was.Look || now.Accent != was.Accent || now.TextSize != was.TextSize {
+	themeChanged := now.Look != was.Look || now.Accent != was.Accent || now.TextSize != was.TextSize
+	if themeChanged || now.Language != was.Language {
 		w.notice.Fail(now.apply(w.app))
 		w.session.SetLanguage(kit.Lang())
 	}
@@ -338,11 +344,13 @@ func (s *swatches) draw(size fyne.Size) []fyne.CanvasObject {
 			}
 			objects = append(objects, kit.Put(around, x, top, kit.SizeSwatch, kit.SizeSwatch))
 		}
-		objects = append(objects, kit.Put(canvas.NewCircle(c), x+gap, top+gap, kit.SizeSwatch-2*gap, kit.SizeSwatch-2*gap))
+		dot := kit.Put(canvas.NewCircle(c), x+gap, top+gap, kit.SizeSwatch-2*gap, kit.SizeSwatch-2*gap)
+		objects = append(objects, dot)
 	}
 	name := kit.SetText(kit.NewText(kit.TextSizeBody), nameOf(s.now), theme.Color(theme.ColorNameForeground))
 	m := name.MinSize()
-	return append(objects, kit.Put(name, float32(len(allAccents))*kit.SizeSwatch+swatchGap, (size.Height-m.Height)/2, m.Width, m.Height))
+	left := float32(len(allAccents))*kit.SizeSwatch + swatchGap
+	return append(objects, kit.Put(name, left, (size.Height-m.Height)/2, m.Width, m.Height))
 }
 
 // lookNow returns the colour scheme in effect: LookLight or LookDark.
@@ -473,8 +481,10 @@ func (w *Window) buildConnecting() {
 		Title: kit.Paragraph("", theme.SizeNameSubHeadingText, theme.ColorNameForeground, true),
 		About: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false),
 	}
-	body := kit.Column(10, picture, kit.Column(8, a.Title, a.About), kit.NewButton(kit.Tr(phrase.OwnNode), nil, w.useLocalNode))
-	a.Root = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), body)))
+	useLocal := kit.NewButton(kit.Tr(phrase.OwnNode), nil, w.useLocalNode)
+	body := kit.Column(10, picture, kit.Column(8, a.Title, a.About), useLocal)
+	centered := container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), body))
+	a.Root = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), centered)
 	w.connecting = a
 	a.Set(&w.shown)
 }

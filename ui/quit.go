@@ -55,9 +55,10 @@ func (f *quitDialog) atStake() stakes {
 		if slices.Contains(f.uploading(), r.ID) {
 			s.uploading = append(s.uploading, present.QuotedName(r.Name))
 		}
+		isInRoom := func(d chat.Draft) bool { return d.Room == r.ID }
 		if !f.shown.Link.Elsewhere {
 			s.phones += r.PhonesHere
-		} else if r.Kind != chat.Notes && slices.ContainsFunc(unsent, func(d chat.Draft) bool { return d.Room == r.ID }) {
+		} else if r.Kind != chat.Notes && slices.ContainsFunc(unsent, isInRoom) {
 			note(phrase.QuitMessage, r.Name)
 		}
 	}
@@ -72,8 +73,9 @@ func (f *quitDialog) atStake() stakes {
 // undeliveredPhrase returns the phrase that says what is waiting in one of the rooms of [present.Undelivered].
 func undeliveredPhrase(r *chat.Room) string {
 	said := r.Last != nil && present.IsChatMessage(r.Last)
+	saidByUser := said && present.Own(r.Last)
 	switch {
-	case said && present.Own(r.Last) && r.Last.Received <= 1 && !r.Last.Mailed:
+	case saidByUser && r.Last.Received <= 1 && !r.Last.Mailed:
 		return phrase.QuitMessage
 	case r.UndeliveredFiles > 0:
 		return phrase.QuitFile
@@ -91,21 +93,24 @@ func (f *quitDialog) ask(win fyne.Window) {
 	at, title := f.atStake(), phrase.QuitPhonesTitle
 	if len(at.recorded) > 0 {
 		title = phrase.QuitRecordingTitle
-	} else if len(at.undelivered)+len(at.uploading) > 0 {
+	} else if len(at.undelivered) > 0 || len(at.uploading) > 0 {
 		title = phrase.QuitEarly
 	}
 	f.words = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false)
-	f.autoQuit = at.phones+len(at.recorded)+len(at.uploading) == 0
+	f.autoQuit = at.phones == 0 && len(at.recorded) == 0 && len(at.uploading) == 0
 	body := kit.Column(-6, f.words)
 	if f.autoQuit {
 		body.Add(kit.Small(kit.Tr(phrase.QuitLater)))
 	}
 	s := kit.NewSheet(win, kit.Tr(title), kit.Tr(phrase.StayOpen), kit.Tr(phrase.QuitAnyway), body, f.OnQuit)
 	if f.hasTray() {
-		s.Dismiss.Text, s.Dismiss.OnTapped = kit.Tr(phrase.StayInTray), f.OnTray
+		s.Dismiss.Text = kit.Tr(phrase.StayInTray)
+		s.Dismiss.OnTapped = f.OnTray
 	}
 	s.Action.Importance, s.Dismiss.Importance = widget.MediumImportance, widget.HighImportance
-	f.sheet, s.First, s.OnHide = s, s.Dismiss, func() { f.sheet = nil }
+	f.sheet = s
+	s.First = s.Dismiss
+	s.OnHide = func() { f.sheet = nil }
 	s.Show()
 }
 

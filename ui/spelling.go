@@ -74,7 +74,8 @@ func (w *Window) spellingSetting() fyne.CanvasObject {
 	var row *kit.Row
 	show := func() {
 		checker := cmp.Or(w.room.Editor.Checker(), w.newChecker())
-		words.Below, words.End = spellingNote(checker.Dictionaries(), spelling.HasLibrary()), kit.SwitchIcon(!w.settings.NoSpellCheck)
+		words.Below = spellingNote(checker.Dictionaries(), spelling.HasLibrary())
+		words.End = kit.SwitchIcon(!w.settings.NoSpellCheck)
 		row.Set(words)
 	}
 	row = kit.NewRow(words, func() {

@@ -102,7 +102,9 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 	}
 	for id, a := range m.dismissed {
 		r := s.Rooms[id]
-		r.Advised, r.AdvisedClass, r.AdvisedMailbox = a.admin, a.class, a.mailbox
+		r.Advised = a.admin
+		r.AdvisedClass = a.class
+		r.AdvisedMailbox = a.mailbox
 		s.Rooms[id] = r
 	}
 	for _, folder := range m.folders {
@@ -127,7 +129,10 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 	}
 	note := func(id string, d composer.Draft) {
 		r := s.Rooms[id]
-		r.Draft, r.ReplyTo, r.Edits, r.Before = d.Text, d.Reply.ID, d.Reply.Edits, d.Before
+		r.Draft = d.Text
+		r.ReplyTo = d.Reply.ID
+		r.Edits = d.Reply.Edits
+		r.Before = d.Before
 		if r == (RoomState{}) {
 			delete(s.Rooms, id)
 			return
@@ -149,7 +154,8 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 	maps.Copy(out.Rooms, s.Rooms)
 	texts := map[string][]string{}
 	for _, d := range unsent {
-		if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" || d.Card != nil {
+		changesWithoutText := d.Kind.Changes() && d.Kind != chat.KindEdited
+		if changesWithoutText || d.Forward.ID != "" || d.Card != nil {
 			continue
 		}
 		texts[d.Room] = append(texts[d.Room], d.Text)
@@ -186,7 +192,10 @@ func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.
 	needy := slices.ContainsFunc(warnings, func(w chat.Warning) bool {
 		return w.Kind == chat.WarnNeedsMailbox && w.RoomID == id
 	})
-	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
+	isLarge := room.Members >= chat.ManyMembers
+	needsSecondAdmin := room.LoneAdmin && (room.Total >= adviceAfter || isLarge)
+	needsClassRule := room.Admin && isLarge && !slices.Contains(room.Rules, chat.RuleClass)
+	switch {
 	case needy && !heard.mailbox && m.OnMailbox != nil:
 		heard.mailbox = true
 		a = kit.Advice{
@@ -196,12 +205,14 @@ func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.
 			Heard:  note,
 		}
 		if !action.MayChangeMailboxes(room) {
-			a.Text, a.Action, a.Do = a.Text+" "+kit.Tr(phrase.MailboxAskAdmin), kit.Tr(phrase.Members), m.OnMembers
+			a.Text += " " + kit.Tr(phrase.MailboxAskAdmin)
+			a.Action = kit.Tr(phrase.Members)
+			a.Do = m.OnMembers
 		}
-	case room.LoneAdmin && !heard.admin && (room.Total >= adviceAfter || room.Members >= chat.ManyMembers):
+	case needsSecondAdmin && !heard.admin:
 		heard.admin = true
 		a = kit.Advice{Text: kit.Tr(phrase.LoneAdmin), Action: kit.Tr(phrase.Members), Do: m.OnMembers, Heard: note}
-	case large && !heard.class:
+	case needsClassRule && !heard.class:
 		heard.class = true
 		a = kit.Advice{Text: kit.Tr(phrase.LargeRoom), Action: kit.Tr(phrase.About), Do: m.OnAbout, Heard: note}
 	}

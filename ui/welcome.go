@@ -34,7 +34,8 @@ func (w *Window) offerInvite(link string) {
 	}
 	if to, err := invite.Parse(link, w.session.Now()); err == nil {
 		id := to.Room.String()
-		if slices.ContainsFunc(w.shown.View.Rooms, func(r chat.Room) bool { return r.ID == id && r.State == chat.Joined }) {
+		isJoined := func(r chat.Room) bool { return r.ID == id && r.State == chat.Joined }
+		if slices.ContainsFunc(w.shown.View.Rooms, isJoined) {
 			w.openRoom(id)
 			return
 		}
@@ -61,7 +62,8 @@ func (w *Window) buildOnboarding() {
 	}
 	o.OnName = func(name string) {
 		o.SetBusy(true)
-		w.session.Do(func(ctx context.Context) error { return w.session.source.Node.SetUsername(ctx, name) }, func(err error) {
+		setName := func(ctx context.Context) error { return w.session.source.Node.SetUsername(ctx, name) }
+		w.session.Do(setName, func(err error) {
 			done(err)
 			if o.Starting.Visible() { // this step appeared before the reply, while its controls were disabled
 				o.Focus()

@@ -135,7 +135,8 @@ func (w *Window) build() {
 		OnBare:  w.restoreFocus,
 		OnCover: w.updateVisibility,
 	}
-	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.connecting.Root), w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
+	screens := container.NewStack(w.main, w.onboarding.Root, w.connecting.Root)
+	content := container.New(root, screens, w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
 	w.relayout = func() { kit.Relayout(content) }
 	w.notice.OnSize = w.relayout
 	w.main.Hide()
@@ -190,11 +191,14 @@ func (w *Window) Show() { w.win.Show() }
 
 func (w *Window) buildMain() {
 	w.pages = newPages(w.room, w.session, &w.shown, w.panes)
-	w.pages.OnDone, w.pages.OnCover, w.pages.network.OnShortcut = w.restoreFocus, w.updateVisibility, w.shortcut
+	w.pages.OnDone = w.restoreFocus
+	w.pages.OnCover = w.updateVisibility
+	w.pages.network.OnShortcut = w.shortcut
 	w.pages.connectSearch(w.rooms, w.shortcut, w.openRoom, w.openMessage, w.dialogs.members.OpenDirect)
 	w.room.Playing.OnGo = w.openMessage
 	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, folders: w.rooms.Folders, shown: &w.shown}
-	w.room.Header.OnMenu, w.room.Header.OnPhones = w.menu.showForOpen, w.forOpen(w.dialogs.invites.OnPhones)
+	w.room.Header.OnMenu = w.menu.showForOpen
+	w.room.Header.OnPhones = w.forOpen(w.dialogs.invites.OnPhones)
 	if d := w.dialogs; d.phones != nil { // from the invite dialog, unlike from the header, "back" returns to that dialog
 		d.invites.OnPhones = func(room chat.Room) { d.phones.ShowStep(room, func() { d.invites.ShowInvite(room) }) }
 	}
@@ -205,17 +209,23 @@ func (w *Window) buildMain() {
 		w.viewState.folders = all
 		w.saveState()
 	}
-	w.rooms.OnOpen, w.rooms.OnNearby = w.openClickedRoom, w.dialogs.invites.ShowNearbyRooms
+	w.rooms.OnOpen = w.openClickedRoom
+	w.rooms.OnNearby = w.dialogs.invites.ShowNearbyRooms
 	w.rooms.OnNotes = func() { w.dialogs.members.OpenDirect("", kit.Tr(phrase.Notes)) }
-	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.rooms.AskNewRoom, func() { w.dialogs.invites.AskJoin("") }
-	w.rooms.OnMenu, w.rooms.OnSettings = w.menu.show, w.showSettings
+	w.rooms.OnNew = w.dialogs.rooms.AskNewRoom
+	w.rooms.OnJoin = func() { w.dialogs.invites.AskJoin("") }
+	w.rooms.OnMenu = w.menu.show
+	w.rooms.OnSettings = w.showSettings
 
 	w.chair = chair.New(w.dialogs.Host, &w.shown, container.NewStack(w.room.Root, w.pages.network, w.pages.shared.Root))
 	w.dialogs.OnChair = w.chair.Show
 	room := w.chair.Root
-	w.panes.side, w.panes.room, w.panes.back = w.rooms.Root, room, w.room.Back
+	w.panes.side = w.rooms.Root
+	w.panes.room = room
+	w.panes.back = w.room.Back
 	w.panes.edge = kit.NewEdge(w.panes.drag, w.saveState)
-	w.main = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.Root, room, w.panes.edge))
+	split := container.New(w.panes, w.rooms.Root, room, w.panes.edge)
+	w.main = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), split)
 	w.panes.size = w.main.Size
 }
 
@@ -267,15 +277,7 @@ func (w *Window) show(s *present.Snapshot) {
 	w.room.Header.Set(room, s.Phones)
 	w.pages.network.SetDelivery(present.DeliveryText(kit.Lang(), s))
 	trouble, whyClosed := w.roomTexts(&room)
-	offered := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(&room))
-	asked := w.room.Internet.Set(present.AsksInternet(&s.View, &room))
-	claimed := w.room.Claims.Set(&room)
-	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered || claimed || asked {
-		kit.Relayout(w.room.Root)
-	}
-	if docked := w.room.Cards.Update(); w.room.Pins.Set(s.Pins, present.MayPin(&room)) || docked {
-		kit.Relayout(w.room.Root)
-	}
+	w.updateBars(s, &room, trouble)
 	w.room.Listed = s.Room
 	if s.Room != before.Room || before.Opening {
 		w.room.List.Several.Clear()
@@ -294,7 +296,8 @@ func (w *Window) show(s *present.Snapshot) {
 	if s.Room != before.Room || hasJumped {
 		w.pages.closeNetwork()
 	}
-	if s.Room == before.Room && s.Jumps == before.Jumps && s.Newer && w.room.List.Stuck {
+	isSamePlace := s.Room == before.Room && s.Jumps == before.Jumps
+	if isSamePlace && s.Newer && w.room.List.Stuck {
 		// The user scrolled to the end while an older page was loading.
 		w.session.GoToNewest()
 		return
@@ -314,8 +317,10 @@ func (w *Window) show(s *present.Snapshot) {
 		w.room.FindReactions()
 	}
 	w.room.SetAtEnd(w.room.List.Stuck)
-	onlyCreated := len(s.Rows) <= 2 && len(s.Messages) == 1 && s.Messages[0].Kind == chat.KindJoined && room.Members == 1 // a day, and "You created…"
-	w.room.ShowHint(&room, !s.Opening && len(s.Rows) == 0 || onlyCreated)
+	hasOnlyJoin := len(s.Messages) == 1 && s.Messages[0].Kind == chat.KindJoined
+	onlyCreated := hasOnlyJoin && len(s.Rows) <= 2 && room.Members == 1 // a day, and "You created…"
+	isEmpty := !s.Opening && len(s.Rows) == 0
+	w.room.ShowHint(&room, isEmpty || onlyCreated)
 	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); writesAgain && !searches {
 		w.win.Canvas().Focus(w.room.Editor.Field)
 	}
@@ -329,6 +334,24 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	w.room.Editor.MessagesChanged()
 	w.saveState()
+}
+
+// updateBars updates the bars above the messages, and lays out the room again if one of them changed.
+// trouble is the text of the warning bar.
+func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string) {
+	changed := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(room))
+	changed = w.room.Internet.Set(present.AsksInternet(&s.View, room)) || changed
+	changed = w.room.Claims.Set(room) || changed
+	changed = w.room.Waiting.Set(trouble) || changed
+	changed = w.room.Door.Set(room) || changed
+	if changed {
+		kit.Relayout(w.room.Root)
+	}
+	cardsChanged := w.room.Cards.Update()
+	pinsChanged := w.room.Pins.Set(s.Pins, present.MayPin(room))
+	if cardsChanged || pinsChanged {
+		kit.Relayout(w.room.Root)
+	}
 }
 
 // roomTexts returns the banner of the open room, and the reason why the user cannot write there.
@@ -363,8 +386,8 @@ func hasRooms(s *present.Snapshot) bool {
 
 // sameParticipants reports whether two rooms have the same mailboxes, and as many people on phones or waiting to be let in.
 func sameParticipants(a, b chat.Room) bool {
-	return a.Phones == b.Phones && a.PhonesHere == b.PhonesHere && len(a.Newcomers) == len(b.Newcomers) &&
-		slices.Equal(a.Mailboxes, b.Mailboxes) && slices.Equal(a.Settlers, b.Settlers)
+	samePeople := a.Phones == b.Phones && a.PhonesHere == b.PhonesHere && len(a.Newcomers) == len(b.Newcomers)
+	return samePeople && slices.Equal(a.Mailboxes, b.Mailboxes) && slices.Equal(a.Settlers, b.Settlers)
 }
 
 // listRooms refreshes the room list.

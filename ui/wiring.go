@@ -45,7 +45,9 @@ type dialogs struct {
 
 // newDialogs creates each view's dialogs and wires up their dependencies.
 func newDialogs(w *Window) *dialogs {
-	l, node, c := w.session, w.session.source.Node, &w.config
+	l := w.session
+	node := w.session.source.Node
+	c := &w.config
 	h := &sheets.Host{
 		OnEnter:  w.entered,
 		OnAwait:  w.awaitRoom,
@@ -82,7 +84,8 @@ func newDialogs(w *Window) *dialogs {
 			OnWaiting: d.rooms.AskAbout,
 			OnPerson:  d.members.ShowAuthor,
 		}
-		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
+		d.invites.OnPhones = d.phones.ShowRoom
+		w.panes.OnLayout = d.phones.FollowWindow
 	}
 	if mailing := capability.Of(node).Mailboxes; mailing != nil {
 		d.mailboxes = &mailboxes.Dialogs{
@@ -92,7 +95,8 @@ func newDialogs(w *Window) *dialogs {
 			OnLongOutage: l.LookAgain,
 			Later:        l.later,
 		}
-		d.rooms.MailboxPart, d.members.OnSettle = d.mailboxes.Section, d.mailboxes.AskMember
+		d.rooms.MailboxPart = d.mailboxes.Section
+		d.members.OnSettle = d.mailboxes.AskMember
 		d.invites.OnMailbox = func(link string) *kit.Sheet { return d.mailboxes.AskWhere(link, w.shown.Room) }
 	}
 	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
@@ -124,7 +128,10 @@ func newDialogs(w *Window) *dialogs {
 func (w *Window) buildChat() {
 	d, node := w.dialogs, w.session.source.Node
 	e := composer.New(d.Host, node, &w.shown, w.session.send, w.viewState.work)
-	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.saveState, w.listRooms, w.restoreFocus
+	e.InSight = w.atRoom
+	e.OnChange = w.saveState
+	e.OnOtherDraft = w.listRooms
+	e.OnDone = w.restoreFocus
 	w.setUpSpelling(e)
 	w.setUpPreviews(e.Previews)
 	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
@@ -139,12 +146,17 @@ func (w *Window) buildChat() {
 	desk := cards.New(d.Host, node, &w.shown, w.session.Send)
 	desk.Hidden = func() bool { return w.hidden || w.room.Cards != desk || !w.roomShown() }
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
-	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.saveState, w.updateVisibility, w.restoreFocus
+	c.InSight = w.atRoom
+	c.OnChange = w.saveState
+	c.OnJump = w.updateVisibility
+	c.OnDone = w.restoreFocus
 	c.IsStandIn = w.showsStandIn
 	c.Arrivals, _ = node.(conversation.ArrivalsNode)
 	c.Reactions = w.viewState.reactions
 	c.OnInvite = func(link string) {
-		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) && present.IsInvite(link) { // an invite from an accepted contact needs no confirmation
+		room, _ := w.shown.OpenedRoom()
+		isFromContact := room.Kind == chat.Direct && present.MayWrite(&room)
+		if isFromContact && present.IsInvite(link) { // an invite from an accepted contact needs no confirmation
 			d.invites.JoinRoom(link, w.notice.Fail)
 			return
 		}
@@ -167,16 +179,20 @@ func (w *Window) buildChat() {
 	}
 	e.IsSendingFiles = func() bool { return slices.Contains(w.session.files.Rooms(), w.shown.Room) }
 	c.OnPlaceholder = w.uploads.ClickPlaceholder
-	e.Clip.OnTapped, e.Field.OnPaste = w.uploads.ChooseFile, w.uploads.Paste
+	e.Clip.OnTapped = w.uploads.ChooseFile
+	e.Field.OnPaste = w.uploads.Paste
 	w.win.SetOnDropped(d.archive.OnDropped(w.uploads.Dropped))
 
 	c.Back.OnTapped = w.panes.showRooms
-	c.Header.OnInvite, c.Header.OnAbout = w.forOpen(d.invites.ShowInvite), w.forOpen(d.rooms.ShowRoom)
-	w.viewState.OnMembers, w.viewState.OnAbout = w.forOpen(d.members.ShowMembers), c.Header.OnAbout
+	c.Header.OnInvite = w.forOpen(d.invites.ShowInvite)
+	c.Header.OnAbout = w.forOpen(d.rooms.ShowRoom)
+	w.viewState.OnMembers = w.forOpen(d.members.ShowMembers)
+	w.viewState.OnAbout = c.Header.OnAbout
 	if d.mailboxes != nil {
 		w.viewState.OnMailbox = w.forOpen(func(room chat.Room) { d.mailboxes.AskAdd(room.ID) })
 	}
-	c.Closed.OnInvite, c.Closed.OnRemove = func() { d.invites.AskJoin("") }, w.forOpen(d.rooms.AskLeave)
+	c.Closed.OnInvite = func() { d.invites.AskJoin("") }
+	c.Closed.OnRemove = w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)
 	c.Door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) { d.rooms.Answer(w.shown.Room, who, yes, done) }
 	c.Door.OnAll = func(who []chat.Newcomer, done func()) {
@@ -188,10 +204,14 @@ func (w *Window) buildChat() {
 	c.List.OnPerson = func(id, name string) {
 		w.forOpen(func(room chat.Room) { d.members.ShowAuthor(room, id, name) })()
 	}
-	c.List.OnEscape, c.List.OnTyped, c.List.OnShortcut = w.escape, w.typedRune, w.typedShortcut
-	e.Field.OnEscape, e.Field.OnShortcut = w.escape, w.shortcut
+	c.List.OnEscape = w.escape
+	c.List.OnTyped = w.typedRune
+	c.List.OnShortcut = w.typedShortcut
+	e.Field.OnEscape = w.escape
+	e.Field.OnShortcut = w.shortcut
 	e.Field.OnPage = func(k *fyne.KeyEvent) {
-		if (c.List.Lit == "" || k.Name == fyne.KeyF7) && e.Field.CorrectionKey(k) { // the menu keys belong to a highlighted message first
+		isForField := c.List.Lit == "" || k.Name == fyne.KeyF7 // the menu keys belong to a highlighted message first
+		if isForField && e.Field.CorrectionKey(k) {
 			return
 		}
 		if k.Name == fyne.KeyF3 {

@@ -37,7 +37,9 @@ func (w *Window) Words() []Word {
 		}
 		middle := at.AddXY(o.Size().Width/2, o.Size().Height/2)
 		in := middle.Subtract(clipAt)
-		if text != "" && in.X >= 0 && in.Y >= 0 && in.X < clip.Width && in.Y < clip.Height {
+		withinWidth := in.X >= 0 && in.X < clip.Width
+		withinHeight := in.Y >= 0 && in.Y < clip.Height
+		if text != "" && withinWidth && withinHeight {
 			x, y := c.PixelCoordinateForPosition(middle)
 			words = append(words, Word{text, x, y})
 		}
@@ -50,4 +52,8 @@ func (w *Window) Words() []Word {
 // visit returns true. It links to the internal function that Fyne uses for hit testing.
 //
 //go:linkname walkVisible fyne.io/fyne/v2/internal/driver.WalkVisibleObjectTree
-func walkVisible(o fyne.CanvasObject, before func(o fyne.CanvasObject, at, clipAt fyne.Position, clip fyne.Size) bool, after func(o fyne.CanvasObject, at fyne.Position, parent fyne.CanvasObject)) bool
+func walkVisible(
+	o fyne.CanvasObject,
+	before func(o fyne.CanvasObject, at, clipAt fyne.Position, clip fyne.Size) bool,
+	after func(o fyne.CanvasObject, at fyne.Position, parent fyne.CanvasObject),
+) bool

@@ -62,7 +62,9 @@ func (d *Dialogs) AskImport() {
 	})
 	body := kit.Column(6, kit.Small(kit.Tr(phrase.ImportAbout)), s.file.Root, folder)
 	s.Sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Import), kit.Tr(phrase.Cancel), kit.Tr(phrase.ImportDo), body, submit)
-	s.file.Remark.OnSize, s.First, s.OnHide = s.Fit, s.file.Entry, func() { s.stop() }
+	s.file.Remark.OnSize = s.Fit
+	s.First = s.file.Entry
+	s.OnHide = func() { s.stop() }
 	s.Show()
 	d.importing = s
 }
@@ -166,7 +168,8 @@ func (d *Dialogs) showImported(report chatexport.Report, err error) {
 	if err != nil {
 		title = phrase.ImportPart
 	}
-	s := kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", kit.Paragraph(present.ImportText(kit.Lang(), &report), theme.SizeNameText, theme.ColorNameForeground, false), nil)
+	body := kit.Paragraph(present.ImportText(kit.Lang(), &report), theme.SizeNameText, theme.ColorNameForeground, false)
+	s := kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", body, nil)
 	s.Show()
 	s.Fail(err)
 }

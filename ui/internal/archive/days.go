@@ -20,8 +20,8 @@ func (d *Dialogs) daysField(since *time.Time) *kit.Dropdown {
 	now := zone.Local(d.Calls.Now())
 	today := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
 	starts, chosen := [...]time.Time{{}, today, today.AddDate(0, 0, -6), {}, today}, 0
-	list := kit.Selection([]string{phrase.ExportAllDays, phrase.ExportToday, phrase.ExportWeek, phrase.ExportSinceDay}, phrase.ExportAllDays,
-		func(words string) string { return kit.Tr(words) }, nil)
+	periods := []string{phrase.ExportAllDays, phrase.ExportToday, phrase.ExportWeek, phrase.ExportSinceDay}
+	list := kit.Selection(periods, phrase.ExportAllDays, func(words string) string { return kit.Tr(words) }, nil)
 	list.OnChanged = func(string) {
 		if i := list.SelectedIndex(); i != ask {
 			chosen, *since = i, starts[i]
@@ -30,7 +30,8 @@ func (d *Dialogs) daysField(since *time.Time) *kit.Dropdown {
 		var s *kit.Sheet
 		calendar := kit.NewCalendar(starts[ask+1], now, func(day time.Time) {
 			starts[ask+1], chosen = day, ask+1
-			list.Options = append(list.Options[:ask+1], kit.Tr(phrase.ExportSince, locale.Args{"Date": kit.Lang().Date(day, time.Time{})}))
+			label := kit.Tr(phrase.ExportSince, locale.Args{"Date": kit.Lang().Date(day, time.Time{})})
+			list.Options = append(list.Options[:ask+1], label)
 			s.Hide()
 		})
 		s = kit.NewSheet(d.Win, kit.Tr(phrase.ExportSinceDay), kit.Tr(phrase.Cancel), "", calendar.Root, nil)

@@ -53,7 +53,7 @@ func (d *Dialogs) AskExport(room chat.Room) {
 		return kit.Column(6, fields...)
 	}
 	about := kit.Tr(phrase.ExportAbout)
-	d.AskFileBelow(formats, kit.Tr(phrase.Export), about, kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
+	save := func(path string, done func(error)) {
 		node := recent{d.Node, since}
 		if !keepDisappearing {
 			node.Node = lasting{d.Node}
@@ -65,14 +65,16 @@ func (d *Dialogs) AskExport(room chat.Room) {
 				d.ShowSaved(kit.Tr(phrase.ExportMade), x.path, x.summary(), x.format.ForPeople())
 			}
 		})
-	})
+	}
+	d.AskFileBelow(formats, kit.Tr(phrase.Export), about, kit.Tr(phrase.Save), name, sheets.WriteTrouble, save)
 }
 
 // formatField returns the format selector, and keeps it in sync with the file's extension. Machine-readable
 // formats disable the period selector, because only a complete history can be verified.
 func formatField(file *kit.FileField, format *transcript.Format, days *kit.Dropdown) fyne.CanvasObject {
 	all := transcript.Formats()
-	list := kit.Selection(all, *format, func(f transcript.Format) string { return kit.Tr(formatNames[f]) + " (." + string(f) + ")" }, func(f transcript.Format) {
+	label := func(f transcript.Format) string { return kit.Tr(formatNames[f]) + " (." + string(f) + ")" }
+	list := kit.Selection(all, *format, label, func(f transcript.Format) {
 		*format = f
 		kit.SetEnabled(days, f.ForPeople())
 		if !f.ForPeople() {
@@ -176,7 +178,8 @@ func (x *export) summary() string {
 		words += " " + x.lang.Tr(phrase.ExportNotFinal, locale.Args{"Count": x.lang.Number(uint64(x.tentative))})
 	}
 	if x.saved > 0 {
-		words += " " + x.lang.Tr(phrase.ExportFiles, locale.Args{"Folder": markup.VisibleLine(filepath.Base(folder.Beside(x.path)))})
+		name := markup.VisibleLine(filepath.Base(folder.Beside(x.path)))
+		words += " " + x.lang.Tr(phrase.ExportFiles, locale.Args{"Folder": name})
 	}
 	if x.missing > 0 {
 		words += " " + x.lang.Tr(phrase.ExportMissing, locale.Args{"Count": x.lang.Number(uint64(x.missing))})

@@ -90,8 +90,10 @@ func newBar(d *Controller) *Bar {
 	}
 	b.Line.ExtendBaseWidget(b.Line)
 	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.All)), b.Line)
-	b.current, b.alert = newStrip(theme.ColorNameHover, headingInk, gap/2), newStrip(theme.ColorNamePrimary, alertInk, 2*gap)
-	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, b.current, kit.Padded(0, 0, kit.PadEdge, 8, line), b.alert, widget.NewSeparator()))
+	b.current = newStrip(theme.ColorNameHover, headingInk, gap/2)
+	b.alert = newStrip(theme.ColorNamePrimary, alertInk, 2*gap)
+	rows := kit.Column(0, b.current, kit.Padded(0, 0, kit.PadEdge, 8, line), b.alert, widget.NewSeparator())
+	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), rows)
 	b.Root.Hide()
 	return b
 }
@@ -127,7 +129,9 @@ func (b *Bar) set(docked []*cardview.View) bool {
 		floor, floorTime = speaker(docked[i]).Text, b.controller.clock(docked[i])
 	}
 	sameRoom := floor == b.floor && (clock == "") == (b.clock == "") && (floorTime == "") == (b.floorTime == "")
-	b.clock, b.floor, b.floorTime = clock, floor, floorTime
+	b.clock = clock
+	b.floor = floor
+	b.floorTime = floorTime
 	if v == b.view && len(docked) == b.count && !resized {
 		b.dial.set(clock)
 		b.floorDial.set(floorTime)
@@ -141,12 +145,14 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	label, primary := kit.Tr(phrase.BallotShow), true // by default, open the card so that the user can pick an option
 	b.Action.OnTapped = func() { b.controller.showDue(v) }
 	if a != nil {
-		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() {
+		label, primary = a.Label, a.Primary
+		b.Action.OnTapped = func() {
 			b.controller.do(v, a)
 			kit.OverlayClosed(b.controller.Win.Canvas()) // restores the focus, unless a dialog has opened
 		}
 	}
-	b.Action.Text, b.Action.Importance = typeset.FitLine(label, maxBarLabel, kit.TextSizeBody, true), widget.MediumImportance
+	b.Action.Text = typeset.FitLine(label, maxBarLabel, kit.TextSizeBody, true)
+	b.Action.Importance = widget.MediumImportance
 	if primary {
 		b.Action.Importance = widget.HighImportance
 	}
@@ -160,7 +166,14 @@ func (b *Bar) set(docked []*cardview.View) bool {
 // confirmation, or nil. The primary action of a card that is due may need a confirmation.
 func firstAction(v *cardview.View) *cardview.Action {
 	for i := range v.Actions {
-		if a := &v.Actions[i]; a.Do != "" && a.Do != chat.DoPropose && (a.Sure == "" || a.Primary && v.Due) && a.Needs != cardview.NeedsChoices {
+		a := &v.Actions[i]
+		makesMove := a.Do != "" && a.Do != chat.DoPropose
+		needsInput := a.Needs == cardview.NeedsChoices
+		mayConfirm := a.Primary && v.Due
+		if !makesMove || needsInput {
+			continue
+		}
+		if a.Sure == "" || mayConfirm {
 			return a
 		}
 	}
@@ -175,16 +188,19 @@ func (b *Bar) place(size fyne.Size) []fyne.CanvasObject {
 	const left, side = 30, 20
 	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
 	top, right := size.Height/2-high, size.Width-gap
-	s.Add(canvas.NewImageFromResource(theme.NewColoredResource(iconOf(v.Type), theme.ColorNamePrimary)), 0, (size.Height-side)/2, side, side)
+	icon := canvas.NewImageFromResource(theme.NewColoredResource(iconOf(v.Type), theme.ColorNamePrimary))
+	s.Add(icon, 0, (size.Height-side)/2, side, side)
 	b.dial, b.floorDial = timerText{}, timerText{}
 	if ink := clockInk(b.clock); b.clock != "" {
 		right -= b.dial.draw(s, b.clock, ink.Size, right, (size.Height-ink.Height())/2)
 	}
 	end := right
 	if b.count > 1 {
-		end -= s.RightAligned(kit.Tr(phrase.MeetMore, locale.Args{"Count": b.count - 1}), small(kit.ColorMuted), right-gap, top) + 2*gap
+		more := kit.Tr(phrase.MeetMore, locale.Args{"Count": b.count - 1})
+		end -= s.RightAligned(more, small(kit.ColorMuted), right-gap, top) + 2*gap
 	}
-	x := left + s.Label(v.Title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, left, top, end-left) + gap
+	titleInk := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}
+	x := left + s.Label(v.Title, titleInk, left, top, end-left) + gap
 	if end-x > 40 && v.Kind != v.Title {
 		s.Label(v.Kind, small(kit.ColorMuted), x, top, end-x)
 	}

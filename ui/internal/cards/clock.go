@@ -49,9 +49,13 @@ func (d *Controller) scheduleRedraw(at time.Time) {
 
 // speaker returns the item of the current speaker, or nil.
 func speaker(v *cardview.View) *cardview.Item {
+	mayHaveSpeaker := !v.Closed && v.Current == ""
 	for i := range v.Items {
-		if s := &v.Items[i]; s.EndsMS != 0 || s.Strong && s.Mark == "" && !v.Closed && v.Current == "" {
-			return s
+		item := &v.Items[i]
+		isTimed := item.EndsMS != 0
+		hasFloor := mayHaveSpeaker && item.Strong && item.Mark == ""
+		if isTimed || hasFloor {
+			return item
 		}
 	}
 	return nil

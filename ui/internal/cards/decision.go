@@ -15,7 +15,9 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-var majorities = []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}
+var majorities = []chat.Majority{
+	chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous,
+}
 
 func (d *Controller) askDecision() {
 	room, lang := d.shown.Room, kit.Lang()
@@ -38,12 +40,15 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 	f.spec.Majority = chat.MajoritySimple
 	people, silent := votersOf(members, d.shown.View.Username)
 	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
-	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Set("", false) }, func(string) { f.Action.OnTapped() }, f.fit
+	quorum.OnChanged = func(string) { wrong.Set("", false) }
+	quorum.OnSubmitted = func(string) { f.Action.OnTapped() }
+	wrong.OnSize = f.fit
 	labels := cardview.Majorities
 	if rollNote != "" {
 		labels = cardview.MotionMajorities
 	}
-	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(labels[m]) }, func(m chat.Majority) {
+	majorityName := func(m chat.Majority) string { return kit.Tr(labels[m]) }
+	majority := kit.Selection(majorities, f.spec.Majority, majorityName, func(m chat.Majority) {
 		f.spec.Majority = m
 	})
 	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority))
@@ -89,9 +94,10 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 // whose owner has not posted yet, and so has no key to put on a voter list.
 func votersOf(members []chat.Member, username string) (people []kit.PickItem, silent []string) {
 	seen := map[string]bool{}
+	isUser := func(p chat.Person) bool { return !p.Phone && p.Name == username }
 	for _, m := range chat.ByPerson(members) {
 		owned := slices.ContainsFunc(m.People, func(p chat.Person) bool { return !p.Phone })
-		if m.Self && !slices.ContainsFunc(m.People, func(p chat.Person) bool { return !p.Phone && p.Name == username }) {
+		if m.Self && !slices.ContainsFunc(m.People, isUser) {
 			people = append(people, kit.PickItem{Key: username, Title: markup.VisibleLine(username)})
 		} else if !owned {
 			silent = append(silent, markup.VisibleLine(m.Title))

@@ -76,7 +76,10 @@ type Spot struct {
 // SpotAt returns the index of the spot at the given position, or -1. Where spots overlap, the later one wins.
 func SpotAt(spots []Spot, at fyne.Position) int {
 	for i := len(spots) - 1; i >= 0; i-- {
-		if in := at.Subtract(spots[i].At); in.X >= 0 && in.Y >= 0 && in.X < spots[i].Size.Width && in.Y < spots[i].Size.Height {
+		in := at.Subtract(spots[i].At)
+		withinWidth := in.X >= 0 && in.X < spots[i].Size.Width
+		withinHeight := in.Y >= 0 && in.Y < spots[i].Size.Height
+		if withinWidth && withinHeight {
 			return i
 		}
 	}
@@ -145,7 +148,7 @@ func Draw(v *cardview.View, width float32, look LocalState) *Drawing {
 func (d *Drawing) items() {
 	items, most := d.view.Items, maxItems
 	first := max(slices.IndexFunc(items, func(item cardview.Item) bool { return item.Strong }), 0) // a folded list shows its current item
-	if len(items) > 0 && (items[0].Bar || items[0].Mark == cardview.MarkRadio || items[0].Mark == cardview.MarkCheck) {
+	if len(items) > 0 && isVoteOption(&items[0]) {
 		most, first = maxChoices, 0
 	}
 	if !d.look.whole && d.view.Seats == 0 && len(items) >= most+minFolded { // an election must hide no candidate
@@ -155,7 +158,8 @@ func (d *Drawing) items() {
 		d.item(&items[i], 1<<i)
 	}
 	if all := len(d.view.Items); len(items) < all {
-		d.link(kit.Tr(phrase.MeetShowAll, locale.Args{"Count": kit.Lang().Number(uint64(all))}), Spot{key: "all", all: true})
+		label := kit.Tr(phrase.MeetShowAll, locale.Args{"Count": kit.Lang().Number(uint64(all))})
+		d.link(label, Spot{key: "all", all: true})
 	}
 	if d.view.Seats > 0 && takesChoices(d.view) {
 		count := kit.Tr(phrase.ElectionChosen, locale.Args{"Some": bits.OnesCount64(d.look.ticks), "All": d.view.Seats})
@@ -165,6 +169,11 @@ func (d *Drawing) items() {
 		d.Label(count, headingInk(), 0, d.Y, d.Width)
 		d.Y += headingInk().Height()
 	}
+}
+
+// isVoteOption reports whether item has a result bar, a radio button or a checkbox.
+func isVoteOption(item *cardview.Item) bool {
+	return item.Bar || item.Mark == cardview.MarkRadio || item.Mark == cardview.MarkCheck
 }
 
 func headingInk() kit.Ink {
@@ -190,7 +199,9 @@ func (d *Drawing) ballots() {
 		if i == d.look.ballot {
 			ground, ink.Color = theme.ColorNamePrimary, theme.ColorNameForegroundOnPrimary
 		}
-		x, y, tick := float32(i%2)*(wide+gap), d.Y-high-gap/2, float32(0)
+		x := float32(i%2) * (wide + gap)
+		y := d.Y - high - gap/2
+		tick := float32(0)
 		d.patch(ground, radius, x, y, wide, high)
 		if len(b.Chosen) > 0 {
 			tick = high / 2
@@ -223,8 +234,10 @@ func (d *Drawing) item(item *cardview.Item, bit uint64) {
 	}
 	detail, end := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}, right-d.figure(item, ink, right)
 	// The voters' names take what the option leaves of its line, so that all rows are equally high. The menu lists them in full.
-	inline := item.Bar && item.Mark != "" && d.view.Seats == 0 && len(d.view.More) > 0
-	if room := end - left - typeset.TextWidth(item.Text, ink.Size, fyne.TextStyle{Bold: ink.Bold}) - 2*gap; inline && item.Detail != "" && room >= minNames {
+	isPollOption := item.Bar && item.Mark != "" && d.view.Seats == 0
+	inline := isPollOption && len(d.view.More) > 0
+	room := end - left - typeset.TextWidth(item.Text, ink.Size, fyne.TextStyle{Bold: ink.Bold}) - 2*gap
+	if inline && item.Detail != "" && room >= minNames {
 		d.Label(item.Detail, detail, end-room, d.Y+ink.Height()-detail.Height()-1, room)
 	}
 	d.Prose(item.Text, ink, left, end-left)
@@ -347,7 +360,10 @@ func (d *Drawing) buttons() {
 		if i%across == 0 {
 			d.Y += gap + high
 		}
-		x, y, ground, ink := float32(i%across)*(wide+gap), d.Y-high, theme.ColorNamePressed, bold(kit.ColorText)
+		x := float32(i%across) * (wide + gap)
+		y := d.Y - high
+		ground := theme.ColorNamePressed
+		ink := bold(kit.ColorText)
 		idle := a.Needs == cardview.NeedsChoices && d.look.ticks == chosen(d.view) // the checked options equal the submitted vote
 		if idle {
 			ground, ink.Color = theme.ColorNameHover, kit.ColorClock
@@ -360,7 +376,8 @@ func (d *Drawing) buttons() {
 			label = kit.Tr(phrase.PollYouVoted)
 		}
 		d.Centred(label, ink, x+wide/2, y+6, wide-gap)
-		d.spot(Spot{key: fmt.Sprint("button ", len(actions)-i, cmp.Or(a.Sure, string(a.Needs))), action: a}, x, y, wide, high)
+		key := fmt.Sprint("button ", len(actions)-i, cmp.Or(a.Sure, string(a.Needs)))
+		d.spot(Spot{key: key, action: a}, x, y, wide, high)
 	}
 }
 
@@ -388,7 +405,8 @@ func (d *Drawing) icon(icon fyne.Resource, ink fyne.ThemeColorName, x, y, size f
 // voting reports whether v is an open vote. Such a card keeps a stable height, so that nothing moves under
 // the pointer. The full list of voters, which has no menu, does not count.
 func voting(v *cardview.View) bool {
-	return !v.Closed && len(v.More) > 0 && len(v.Items) > 0 && v.Items[0].Bar
+	hasBars := len(v.Items) > 0 && v.Items[0].Bar
+	return !v.Closed && len(v.More) > 0 && hasBars
 }
 
 // takesChoices reports whether the user can check items of v.

@@ -108,7 +108,9 @@ func (d *Controller) newForm(t chat.CardType, heading, label, title string) *for
 		spec.Title, draft.Card = f.title.value(), &spec
 		d.submit(f.Sheet, draft, d.OnOpened)
 	})
-	f.First, f.title.remark.OnSize, f.title.OnSubmitted = f.title.WrappedEntry, f.fit, func() { f.Action.OnTapped() }
+	f.First = f.title.WrappedEntry
+	f.title.remark.OnSize = f.fit
+	f.title.OnSubmitted = func() { f.Action.OnTapped() }
 	f.title.OnGrow = f.fit
 	return f
 }
@@ -179,16 +181,23 @@ func (d *Controller) askMinutes(selected []chat.Message) {
 			f.spec.Last, covers = selected[n-1].ID, kit.Tr(phrase.MeetFromTo, ends)
 		}
 	}
-	for _, line := range []struct {
+	lines := []struct {
 		label string
 		value *string
-	}{{phrase.MeetPlace, &f.spec.Place}, {phrase.MeetChair, &f.spec.ChairName}, {phrase.MeetSecretary, &f.spec.Secretary}} {
+	}{
+		{phrase.MeetPlace, &f.spec.Place},
+		{phrase.MeetChair, &f.spec.ChairName},
+		{phrase.MeetSecretary, &f.spec.Secretary},
+	}
+	for _, line := range lines {
 		entry := kit.NewEntry("")
-		entry.OnChanged, entry.OnSubmitted = func(text string) { *line.value = text }, func(string) { f.Action.OnTapped() }
+		entry.OnChanged = func(text string) { *line.value = text }
+		entry.OnSubmitted = func(string) { f.Action.OnTapped() }
 		f.add(kit.Labelled(kit.Tr(line.label), kit.WheelPast(entry)))
 	}
 	f.toggle(phrase.MeetConversation, "", &f.spec.Conversation)
-	f.add(kit.Paragraph(covers, theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(how+kit.Tr(phrase.MeetEvidence)))
+	period := kit.Paragraph(covers, theme.SizeNameText, theme.ColorNameForeground, false)
+	f.add(period, kit.Small(how+kit.Tr(phrase.MeetEvidence)))
 	f.show()
 }
 

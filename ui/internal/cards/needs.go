@@ -59,18 +59,25 @@ func (d *Controller) askQuestion(v *cardview.View, a *cardview.Action, move chat
 		s.Fit()
 		kit.Relayout(body)
 	}
-	s.First, text.OnSubmitted, text.OnGrow, text.remark.OnSize = text.WrappedEntry, submit, fit, fit
+	s.First = text.WrappedEntry
+	text.OnSubmitted = submit
+	text.OnGrow = fit
+	text.remark.OnSize = fit
 	s.Show()
 }
 
 // speakingTimes are the choices of how long each speaker has.
-var speakingTimes = []time.Duration{0, 30 * time.Second, time.Minute, 90 * time.Second, 2 * time.Minute, 3 * time.Minute, 5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute}
+var speakingTimes = []time.Duration{
+	0, 30 * time.Second, time.Minute, 90 * time.Second, 2 * time.Minute, 3 * time.Minute,
+	5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute,
+}
 
 func (d *Controller) askSeconds(a *cardview.Action, move chat.Draft) {
 	each := 2 * time.Minute
 	list := kit.Selection(speakingTimes, each, timeName, func(t time.Duration) { each = t })
+	body := kit.Labelled(kit.Tr(phrase.MeetEach), list)
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Cancel), kit.Tr(phrase.Save), kit.Labelled(kit.Tr(phrase.MeetEach), list), func() {
+	s = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Cancel), kit.Tr(phrase.Save), body, func() {
 		move.Move.Seconds = int(each.Seconds())
 		d.submit(s, move, nil)
 	})
@@ -107,7 +114,8 @@ func (d *Controller) fetchWithNames(ctx context.Context, room, id string) (*chat
 
 func (d *Controller) showNames(v *cardview.View, a *cardview.Action) {
 	room := d.shown.Room
-	present.Fetch(d.Calls, func(ctx context.Context) (*chat.Card, error) { return d.fetchWithNames(ctx, room, v.ID) }, func(c *chat.Card, err error) {
+	fetch := func(ctx context.Context) (*chat.Card, error) { return d.fetchWithNames(ctx, room, v.ID) }
+	present.Fetch(d.Calls, fetch, func(c *chat.Card, err error) {
 		if err != nil {
 			d.Refused(err)
 			return
@@ -120,7 +128,8 @@ func (d *Controller) showNames(v *cardview.View, a *cardview.Action) {
 
 func (d *Controller) saveCSV(v *cardview.View, a *cardview.Action) {
 	room := d.shown.Room
-	d.save(a.Label, kit.Tr(phrase.MeetCSVAbout), kit.FreeName(kit.Tr(phrase.MeetResult), d.Calls.Now(), ".csv"), func(ctx context.Context, w io.Writer) error {
+	name := kit.FreeName(kit.Tr(phrase.MeetResult), d.Calls.Now(), ".csv")
+	d.save(a.Label, kit.Tr(phrase.MeetCSVAbout), name, func(ctx context.Context, w io.Writer) error {
 		c, err := d.fetchWithNames(ctx, room, v.ID)
 		if err != nil {
 			return err
@@ -131,7 +140,8 @@ func (d *Controller) saveCSV(v *cardview.View, a *cardview.Action) {
 
 func (d *Controller) savePage(v *cardview.View, a *cardview.Action) {
 	room := d.shown.Room
-	d.save(a.Label, kit.Tr(phrase.MeetEvidence), kit.FreeName(kit.Tr(phrase.CardMinutes), d.Calls.Now(), ".html"), func(ctx context.Context, w io.Writer) error {
+	name := kit.FreeName(kit.Tr(phrase.CardMinutes), d.Calls.Now(), ".html")
+	d.save(a.Label, kit.Tr(phrase.MeetEvidence), name, func(ctx context.Context, w io.Writer) error {
 		return d.cards.Minutes(ctx, room, v.ID, chat.MinutesPage, w)
 	})
 }

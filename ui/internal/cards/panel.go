@@ -180,7 +180,9 @@ func (f *Widget) place(size fyne.Size) []fyne.CanvasObject {
 	if voting(f.View) && f.drawn != nil && f.drawn.Width == d.Width { // an open poll never shrinks, so nothing moves under the pointer
 		high = max(high, f.Min.Height)
 	}
-	f.drawn, f.spots, f.Min.Height = d, d.Spots, high
+	f.drawn = d
+	f.spots = d.Spots
+	f.Min.Height = high
 	if i := f.index(); f.focused && i >= 0 {
 		s := &f.spots[i]
 		d.Add(&canvas.Rectangle{
@@ -212,7 +214,9 @@ func (f *Widget) press(i int) {
 		f.sheet.Fit()
 		return
 	}
-	f.controller.Press(f.View, s, f.controller.App.Driver().AbsolutePositionForObject(f).Add(s.At).AddXY(widgetPad, widgetPad+s.Size.Height))
+	origin := f.controller.App.Driver().AbsolutePositionForObject(f)
+	belowSpot := origin.Add(s.At).AddXY(widgetPad, widgetPad+s.Size.Height)
+	f.controller.Press(f.View, s, belowSpot)
 }
 
 // Tapped implements fyne.Tappable.

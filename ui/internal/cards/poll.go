@@ -15,7 +15,10 @@ import (
 )
 
 // closingTimes are the choices of how long a vote stays open.
-var closingTimes = []time.Duration{0, 30 * time.Second, time.Minute, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute, time.Hour, 24 * time.Hour, 7 * 24 * time.Hour}
+var closingTimes = []time.Duration{
+	0, 30 * time.Second, time.Minute, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute,
+	time.Hour, 24 * time.Hour, 7 * 24 * time.Hour,
+}
 
 // voting adds the controls shared by polls and decisions. It returns the "hide counts" checkbox, and a
 // function that sets the spec's closing time relative to now.
@@ -23,9 +26,8 @@ func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
 	hide = f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
 	f.toggle(phrase.MeetHideNames, phrase.PollNotSecret, &f.spec.HideNames)
 	var life time.Duration
-	f.add(kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.MeetCloses)}, closingTimes, 0, timeName, func(t time.Duration) {
-		life = t
-	}))
+	closes := kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.MeetCloses)}
+	f.add(kit.NewChoiceRow(closes, closingTimes, 0, timeName, func(t time.Duration) { life = t }))
 	return hide, func() {
 		f.spec.Until = (time.Time{})
 		if life > 0 {
@@ -77,7 +79,9 @@ func (d *Controller) askPoll() {
 
 // grow adds an empty option field.
 func (o *options) grow() {
-	i, line, right := len(o.lines), kit.NewEntry(kit.Tr(phrase.MeetAddOption)), kit.NewToggle(kit.Tr(phrase.PollRight), false)
+	i := len(o.lines)
+	line := kit.NewEntry(kit.Tr(phrase.MeetAddOption))
+	right := kit.NewToggle(kit.Tr(phrase.PollRight), false)
 	o.lines, o.right = append(o.lines, line), append(o.right, right)
 	kit.SetVisible(right, o.quiz)
 	o.root.Add(container.NewBorder(nil, nil, nil, right, kit.WheelPast(line)))
@@ -132,10 +136,11 @@ func (o *options) fill() bool {
 			}
 		}
 	}
+	tooManyAnswers := len(spec.Answer) > 1 && !spec.Several
 	switch {
 	case len(spec.Options) < 2:
 		return refuse(phrase.MeetTwoOptions, empty)
-	case o.quiz && (len(spec.Answer) == 0 || len(spec.Answer) > 1 && !spec.Several):
+	case o.quiz && (len(spec.Answer) == 0 || tooManyAnswers):
 		return refuse(phrase.MeetTickRight, 0)
 	}
 	return true

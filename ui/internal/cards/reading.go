@@ -36,7 +36,8 @@ func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft)
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, v.Kind, kit.Tr(phrase.Close), a.Submit, board, func() { d.submit(s, move, nil) })
 	s.Widen(min(d.Win.Canvas().Size().Width-50, 680))
-	back, on := kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil), kit.NewIconButton(kit.Tr(phrase.More), theme.NavigateNextIcon(), nil)
+	back := kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil)
+	on := kit.NewIconButton(kit.Tr(phrase.More), theme.NavigateNextIcon(), nil)
 	place := kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorMuted, false)
 	turn := func(by int) {
 		pages := (len(blocks) + pageBlocks - 1) / pageBlocks
@@ -46,7 +47,8 @@ func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft)
 		s.Fit()
 		s.Reveal(board, 0, 0)
 	}
-	back.OnTapped, on.OnTapped = func() { turn(-1) }, func() { turn(1) }
+	back.OnTapped = func() { turn(-1) }
+	on.OnTapped = func() { turn(1) }
 	s.First = s.Dismiss
 	if s.Action != nil {
 		s.Action.Disable() // no signing until the text has loaded
@@ -77,7 +79,8 @@ func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft)
 // fetchMinutes returns the blocks of minutes. If the node is of an earlier release, each line of their text is a block.
 func (d *Controller) fetchMinutes(ctx context.Context, room, id string) (blocks []chat.MinutesBlock, err error) {
 	var out bytes.Buffer
-	if err := d.cards.Minutes(ctx, room, id, chat.MinutesBlocks, &out); err == nil && json.Unmarshal(out.Bytes(), &blocks) == nil {
+	err = d.cards.Minutes(ctx, room, id, chat.MinutesBlocks, &out)
+	if err == nil && json.Unmarshal(out.Bytes(), &blocks) == nil {
 		return blocks, nil
 	}
 	out.Reset()
@@ -93,8 +96,10 @@ func drawBlock(k *kit.Sketch, b *chat.MinutesBlock) {
 	const left, gap, countWidth = 8, 8, 64
 	right := max(k.Width-left, 200)
 	column := right * 0.3
-	body, bold := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
-	muted, small := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorMuted}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	body := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}
+	bold := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
+	muted := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorMuted}
+	small := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	write := func(text string, ink kit.Ink, from, to float32) {
 		for line := range strings.Lines(markup.Visible(text)) {
 			k.Prose(strings.TrimSuffix(line, "\n"), ink, from, to-from)

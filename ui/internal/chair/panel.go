@@ -42,7 +42,8 @@ type choice struct {
 func New(h *sheets.Host, shown *present.Snapshot, room fyne.CanvasObject) *Panel {
 	p := &Panel{host: h, shown: shown, items: sheets.NewItems(), choices: map[string]choice{}}
 	title := kit.Paragraph(kit.Tr(phrase.ChairPanel), theme.SizeNameText, kit.ColorText, true)
-	head := container.NewBorder(nil, nil, nil, kit.NewIconButton(kit.Tr(phrase.Close), theme.CancelIcon(), func() { p.choose(false) }), title)
+	closeButton := kit.NewIconButton(kit.Tr(phrase.Close), theme.CancelIcon(), func() { p.choose(false) })
+	head := container.NewBorder(nil, nil, nil, closeButton, title)
 	body := kit.Padded(0, 8, 6, 12, p.items.Root).(*fyne.Container)
 	scroll := kit.NewScroll(body)
 	p.items.OnChoose = h.Chooser(h.Notice, func() {})
@@ -51,7 +52,8 @@ func New(h *sheets.Host, shown *present.Snapshot, room fyne.CanvasObject) *Panel
 		kit.Relayout(p.items.Root)
 		scroll.Refresh()
 	}
-	p.Side = container.NewStack(kit.NewBackground(kit.ColorSidebar, 0), container.NewBorder(kit.Padded(10, 4, 6, 6, head), nil, nil, nil, scroll))
+	content := container.NewBorder(kit.Padded(10, 4, 6, 6, head), nil, nil, nil, scroll)
+	p.Side = container.NewStack(kit.NewBackground(kit.ColorSidebar, 0), content)
 	p.Side.Hide()
 	p.Root = container.New(p, room, p.Side)
 	return p
@@ -80,7 +82,9 @@ func (p *Panel) wanted(size fyne.Size) string {
 		return ""
 	}
 	agenda := p.shown.Agenda()
-	if c, ok := p.choices[room.ID]; c.open || (!ok || c.agenda != agenda) && agenda != "" {
+	last, hasChosen := p.choices[room.ID]
+	hasNewAgenda := agenda != "" && (!hasChosen || last.agenda != agenda)
+	if last.open || hasNewAgenda {
 		return room.ID
 	}
 	return ""

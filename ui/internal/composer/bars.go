@@ -68,7 +68,8 @@ func (b *ReplyBar) place(size fyne.Size) []fyne.CanvasObject {
 	name := kit.NewText(kit.TextSizeSmall)
 	name.TextStyle.Bold = true
 	kit.SetText(name, typeset.FitLine(b.title, size.Width-16, kit.TextSizeSmall, true), ink)
-	text := kit.SetText(kit.NewText(kit.TextSizeSmall), typeset.FitLine(b.To.Text, size.Width-16, kit.TextSizeSmall, false), theme.Color(kit.ColorMuted))
+	quoted := typeset.FitLine(b.To.Text, size.Width-16, kit.TextSizeSmall, false)
+	text := kit.SetText(kit.NewText(kit.TextSizeSmall), quoted, theme.Color(kit.ColorMuted))
 	h := name.MinSize().Height
 	return []fyne.CanvasObject{
 		kit.Put(bar, 0, 0, 3, size.Height),

@@ -49,7 +49,8 @@ func (c *completion) wordAtCursor() string {
 		return ""
 	}
 	rest := strings.TrimRightFunc(before, func(r rune) bool {
-		return !unicode.IsSpace(r) && r != '(' && !emoji.Is(r) && !unicode.Is(unicode.Variation_Selector, r)
+		isEmoji := emoji.Is(r) || unicode.Is(unicode.Variation_Selector, r)
+		return !unicode.IsSpace(r) && r != '(' && !isEmoji
 	})
 	return before[len(rest):]
 }

@@ -168,7 +168,8 @@ func (e *Editor) queue(d chat.Draft) {
 func (e *Editor) RestoreUnsent(d chat.Draft, err error) {
 	e.Notice.Fail(err)
 	e.lastSent = sentDraft{}
-	if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" || d.Card != nil {
+	changesWithoutText := d.Kind.Changes() && d.Kind != chat.KindEdited
+	if changesWithoutText || d.Forward.ID != "" || d.Card != nil {
 		return
 	}
 	to := present.QuoteOf(kit.Lang(), d.ReplyTo, nil)
@@ -290,16 +291,21 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	e.Cards.Hide()
 	e.Smiley = kit.NewIconButton(kit.Tr(phrase.Emoji), smileyIcon, nil)
 	e.Submit, e.Buttons = send, container.NewHBox(e.Smiley, send)
-	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), container.New(layout.NewCustomPaddedHBoxLayout(0), e.Clip, e.Cards)), container.NewVBox(layout.NewSpacer(), e.Buttons), e.Field)
+	attach := container.New(layout.NewCustomPaddedHBoxLayout(0), e.Clip, e.Cards)
+	leftButtons := container.NewVBox(layout.NewSpacer(), attach)
+	rightButtons := container.NewVBox(layout.NewSpacer(), e.Buttons)
+	write := container.NewBorder(nil, nil, leftButtons, rightButtons, e.Field)
 	e.Previews = newPreviews(e)
 	e.Root = kit.Column(6, e.Reply.Root, e.Previews.Root, write, e.Left.Root)
 
 	e.Reply.OnCancel = func() { e.SetReply(present.Quote{}) }
-	e.Field.OnSend, e.Field.OnLink = e.Send, e.askLink
+	e.Field.OnSend = e.Send
+	e.Field.OnLink = e.askLink
 	e.Field.OnEditLast = func() { e.WhenCurrent(e.editLast) }
 	e.Field.OnGrow = func() { e.OnResize() }
 	e.Field.OnTooLong = func() {
-		e.Notice.Warn(kit.Tr(phrase.TooLong), kit.Tr(phrase.TooLongHint, locale.Args{"Size": kit.Lang().Size(MaxComposerBytes)}))
+		hint := kit.Tr(phrase.TooLongHint, locale.Args{"Size": kit.Lang().Size(MaxComposerBytes)})
+		e.Notice.Warn(kit.Tr(phrase.TooLong), hint)
 	}
 	e.Field.OnChanged = func() {
 		e.speller.textChanged()

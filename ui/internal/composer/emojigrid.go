@@ -22,8 +22,16 @@ const (
 
 // emojiGroups are the picker's tabs: recently used emoji, then the groups of the catalog.
 var emojiGroups = [EmojiColumns]struct{ sign, name string }{
-	{"🕘", phrase.EmojiLast}, {"😀", phrase.EmojiFaces}, {"👋", phrase.EmojiPeople}, {"🐻", phrase.EmojiNature}, {"🍎", phrase.EmojiFood},
-	{"🚗", phrase.EmojiTravel}, {"⚽", phrase.EmojiActivities}, {"💡", phrase.EmojiObjects}, {"🔣", phrase.EmojiSymbols}, {"🏁", phrase.EmojiFlags},
+	{"🕘", phrase.EmojiLast},
+	{"😀", phrase.EmojiFaces},
+	{"👋", phrase.EmojiPeople},
+	{"🐻", phrase.EmojiNature},
+	{"🍎", phrase.EmojiFood},
+	{"🚗", phrase.EmojiTravel},
+	{"⚽", phrase.EmojiActivities},
+	{"💡", phrase.EmojiObjects},
+	{"🔣", phrase.EmojiSymbols},
+	{"🏁", phrase.EmojiFlags},
 }
 
 // emojiGrid draws a row of tabs, a grid of emoji and the name of the highlighted emoji. It draws only the
@@ -60,7 +68,11 @@ func newEmojiGrid(groups [][]*catalog.Emoji) *emojiGrid {
 
 // find shows the emoji that match text, or all emoji if text is empty.
 func (g *emojiGrid) find(text string) {
-	g.cells, g.found, g.marked, g.top, g.pointed = g.all, text != "", 0, 0, -1
+	g.cells = g.all
+	g.found = text != ""
+	g.marked = 0
+	g.top = 0
+	g.pointed = -1
 	if g.found {
 		g.cells = catalog.Find(text)
 	}
@@ -189,7 +201,8 @@ func (g *emojiGrid) draw(size fyne.Size) []fyne.CanvasObject {
 		}
 	}
 	if !g.found {
-		s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), float32(g.group())*EmojiCell+4, EmojiCell-3, EmojiCell-8, 2)
+		underline := canvas.NewRectangle(theme.Color(theme.ColorNamePrimary))
+		s.Add(underline, float32(g.group())*EmojiCell+4, EmojiCell-3, EmojiCell-8, 2)
 	}
 	rule(below)
 	s.Label(g.caption(), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, 6, below+5, size.Width-12)

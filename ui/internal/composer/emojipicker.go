@@ -95,7 +95,8 @@ func (e *Editor) ChooseEmoji(corner fyne.Position, use func(emoji string)) {
 // WriteEmoji opens the emoji picker and inserts the choice into the composer.
 func (e *Editor) WriteEmoji() {
 	if e.InSight() && !e.Field.Disabled() {
-		e.ChooseEmoji(e.App.Driver().AbsolutePositionForObject(e.Root).AddXY(e.Root.Size().Width, -kit.PadEdge), e.Field.Insert)
+		origin := e.App.Driver().AbsolutePositionForObject(e.Root)
+		e.ChooseEmoji(origin.AddXY(e.Root.Size().Width, -kit.PadEdge), e.Field.Insert)
 	}
 }
 

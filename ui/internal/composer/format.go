@@ -52,7 +52,10 @@ func (c *Field) formatMenu() []*fyne.MenuItem {
 		Shortcut: &linkKey,
 		Action:   c.OnLink,
 	})
-	return []*fyne.MenuItem{{Label: kit.Tr(phrase.Formatting), Disabled: c.Disabled(), ChildMenu: fyne.NewMenu("", items...)}, fyne.NewMenuItemSeparator()}
+	return []*fyne.MenuItem{
+		{Label: kit.Tr(phrase.Formatting), Disabled: c.Disabled(), ChildMenu: fyne.NewMenu("", items...)},
+		fyne.NewMenuItemSeparator(),
+	}
 }
 
 // formatBy applies the formatting bound to key, and reports whether there is any.
@@ -105,7 +108,9 @@ func (e *Editor) askLink() {
 	from, to := e.Field.Selection()
 	words := strings.TrimSpace(text[from:to])
 	from += strings.Index(text[from:to], words)
-	name, address, remark := kit.NewEntry(""), kit.NewEntry("https://"), kit.NewRemark()
+	name := kit.NewEntry("")
+	address := kit.NewEntry("https://")
+	remark := kit.NewRemark()
 	name.SetText(strings.ReplaceAll(words, "\n", " "))
 	submit := func() {
 		link, ok := markup.NamedLink(name.Text, address.Text)
@@ -119,10 +124,14 @@ func (e *Editor) askLink() {
 			e.Field.Replace(from, from+len(words), link)
 		}
 	}
-	name.OnSubmitted, address.OnSubmitted = func(string) { kit.Focus(address) }, func(string) { submit() }
-	body := kit.Column(0, kit.Labelled(kit.Tr(phrase.LinkName), name), kit.FormField(kit.Tr(phrase.LinkAddress), address, nil, remark))
+	name.OnSubmitted = func(string) { kit.Focus(address) }
+	address.OnSubmitted = func(string) { submit() }
+	nameField := kit.Labelled(kit.Tr(phrase.LinkName), name)
+	addressField := kit.FormField(kit.Tr(phrase.LinkAddress), address, nil, remark)
+	body := kit.Column(0, nameField, addressField)
 	s = kit.NewSheet(e.Win, kit.Tr(phrase.FormatLink), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), body, submit)
-	s.First, remark.OnSize = address, s.Fit
+	s.First = address
+	remark.OnSize = s.Fit
 	if words == "" {
 		s.First = name
 	}

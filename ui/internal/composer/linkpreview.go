@@ -104,7 +104,9 @@ func (p *Previews) fetchSoon() {
 			}
 		})
 	})
-	p.pause, p.loading, p.stop = pause, true, func() { pause.Stop() }
+	p.pause = pause
+	p.loading = true
+	p.stop = func() { pause.Stop() }
 }
 
 // fetch ends the pause, and starts to fetch the preview.
@@ -128,7 +130,9 @@ func (p *Previews) cancel() {
 	if p.loading {
 		p.stop()
 	}
-	p.ready, p.loading, p.pause = nil, false, nil
+	p.ready = nil
+	p.loading = false
+	p.pause = nil
 	p.Flush()
 }
 

@@ -104,7 +104,9 @@ func (s *speller) update() {
 // call show if the text changes while the suggestions are computed.
 func (s *speller) corrections(at int, show func([]*fyne.MenuItem)) {
 	s.menus++
-	e, text, request := s.editor, s.editor.Field.Text, s.menus
+	e := s.editor
+	text := s.editor.Field.Text
+	request := s.menus
 	i := slices.IndexFunc(s.words, func(w spelling.Word) bool {
 		return w.From <= at && at <= w.To && s.misspelt[w.Checked()]
 	})
@@ -119,7 +121,8 @@ func (s *speller) corrections(at int, show func([]*fyne.MenuItem)) {
 		show([]*fyne.MenuItem{s.wordsItem(phrase.RemoveWord, others)})
 		return
 	}
-	present.Fetch(e.Calls, func(context.Context) ([]string, error) { return s.checker.Suggest(word.Text), nil }, func(better []string, _ error) {
+	suggest := func(context.Context) ([]string, error) { return s.checker.Suggest(word.Text), nil }
+	present.Fetch(e.Calls, suggest, func(better []string, _ error) {
 		if e.Field.Text != text || s.menus != request || !e.InSight() {
 			return
 		}

@@ -52,7 +52,9 @@ func (l *suggestions) set(items []suggestion) {
 	if len(items) == 0 && !l.Visible() {
 		return
 	}
-	l.Items, l.chosen, l.top = items, 0, 0
+	l.Items = items
+	l.chosen = 0
+	l.top = 0
 	l.Min = fyne.NewSize(suggestionWidth, float32(min(len(items), suggestionsShown))*SuggestionHeight+2*suggestionPad)
 	kit.SetVisible(l, len(items) > 0)
 	l.root.Refresh()
@@ -115,9 +117,13 @@ func (l *suggestions) MouseOut() {}
 
 func (l *suggestions) draw(size fyne.Size) []fyne.CanvasObject {
 	const edge, sign, left, gap = 12, 26, 48, 8
-	s, title, note := &kit.Sketch{}, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	s := &kit.Sketch{}
+	title := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}
+	note := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	ground := canvas.NewRectangle(theme.Color(theme.ColorNameOverlayBackground))
-	ground.CornerRadius, ground.StrokeWidth, ground.StrokeColor = 10, 1, theme.Color(theme.ColorNameInputBorder)
+	ground.CornerRadius = 10
+	ground.StrokeWidth = 1
+	ground.StrokeColor = theme.Color(theme.ColorNameInputBorder)
 	s.Add(ground, 0, 0, size.Width, size.Height)
 	for i := l.top; i < min(l.top+suggestionsShown, len(l.Items)); i++ {
 		item, y := &l.Items[i], suggestionPad+float32(i-l.top)*SuggestionHeight

@@ -15,7 +15,10 @@ import (
 // recording, the text is its caption. Call AddRecorder after setting the callbacks of the editor and its field.
 func (e *Editor) AddRecorder(r *voice.Recorder) {
 	e.Field.record = func() {
-		if !r.Finish() && !r.Active() && !e.Field.Disabled() && !e.Reply.To.Edits {
+		if r.Finish() {
+			return
+		}
+		if !r.Active() && !e.Field.Disabled() && !e.Reply.To.Edits {
 			r.Start()
 			e.Win.Canvas().Focus(e.Field)
 		}

@@ -42,8 +42,10 @@ func newBars(relayout func(), all ...fyne.CanvasObject) *bars {
 		b.front = b.open[(slices.Index(b.open, b.front)+1)%len(b.open)]
 		relayout()
 	})
-	b.nextBox = kit.Padded(0, 0, -theme.Padding(), 0, container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
-		container.NewBorder(nil, widget.NewSeparator(), nil, nil, kit.Padded(0, -theme.Padding(), 4, 4, container.NewCenter(b.next)))))
+	button := kit.Padded(0, -theme.Padding(), 4, 4, container.NewCenter(b.next))
+	underlined := container.NewBorder(nil, widget.NewSeparator(), nil, nil, button)
+	background := kit.NewBackground(theme.ColorNameHeaderBackground, 0)
+	b.nextBox = kit.Padded(0, 0, -theme.Padding(), 0, container.NewStack(background, underlined))
 	b.root = container.NewBorder(nil, nil, nil, b.nextBox, b.column)
 	return b
 }

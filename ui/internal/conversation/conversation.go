@@ -78,7 +78,16 @@ type View struct {
 }
 
 // New assembles the view of the room that is open in shown. The caller must set its callbacks.
-func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, desk *cards.Controller, thumbnails pictures.PictureNode) *View {
+func New(
+	l *present.Session,
+	shown *present.Snapshot,
+	e *composer.Editor,
+	s *finder.Search,
+	files *files.Downloads,
+	d *messages.Dialogs,
+	desk *cards.Controller,
+	thumbnails pictures.PictureNode,
+) *View {
 	c := &View{
 		Host:      d.Host,
 		Editor:    e,
@@ -115,8 +124,9 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	c.titled = container.NewBorder(nil, nil, kit.Padded(0, 0, 6, -6, container.NewCenter(c.Back)), nil, c.Header.Root)
 	c.head = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
+	input := kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))
 	bottom := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
-		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
+		container.NewBorder(widget.NewSeparator(), nil, nil, nil, input))
 	c.Internet = c.NewInternetQuestion(0)
 	bars := newBars(func() { kit.Relayout(c.Root) }, c.Claims.Root, c.Door.Root, c.Cards.Bar.Root,
 		c.Internet.Root, c.Waiting.Root, c.Playing.Root, c.Pins.Root, c.Advice.Root)
@@ -142,23 +152,32 @@ func (c *View) connect() {
 			c.OnDone()
 		}
 	}
-	c.Editor.OnResize, c.Search.InRoom.OnSize, c.Door.OnResize = resize, resize, resize
+	c.Editor.OnResize = resize
+	c.Search.InRoom.OnSize = resize
+	c.Door.OnResize = resize
 	c.Internet.OnAnswer = func(err error) {
 		sheets.Fail(c.Notice, err)
 		c.OnDone()
 	}
 	c.Editor.OnSent = c.sent
 	c.Playing.OnDone = func() { c.OnDone() }
-	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging
+	c.Editor.Field.OnCopy = c.List.Copy
+	c.Editor.Field.OnPage = c.Paging
 	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
-	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
+	c.Pins.OnGo = c.GoTo
+	c.Pins.OnUnpin = c.askUnpin
 	c.Pins.IsMe = func(p chat.Person) bool { return p.Name == c.shown.View.Username && p.Tag == "" } // namesakes of the user have a tag
-	c.Search.OnHit, c.dialogs.OnMessage = c.GoTo, c.GoTo
+	c.Search.OnHit = c.GoTo
+	c.dialogs.OnMessage = c.GoTo
 	c.buildMultiSelect()
-	c.List.Cards, c.Cards.OnRedraw, c.Cards.OnOpened = c.Cards, c.List.Redraw, c.sent
+	c.List.Cards = c.Cards
+	c.Cards.OnRedraw = c.List.Redraw
+	c.Cards.OnOpened = c.sent
 	c.Editor.Cards.OnTapped = c.cardsMenu
 
-	c.List.OnOlder, c.List.OnNewer, c.List.OnEnd = c.session.LoadOlder, c.session.LoadNewer, c.toEnd
+	c.List.OnOlder = c.session.LoadOlder
+	c.List.OnNewer = c.session.LoadNewer
+	c.List.OnEnd = c.toEnd
 	c.List.OnHome = func() { c.session.GoToPage(chat.PageQuery{After: chat.BeforeAll}) }
 	c.List.OnSeek = func(n uint64) {
 		if room, ok := c.shown.OpenedRoom(); ok && room.Total > 0 && room.FinalIndex > room.Total { // scale n, because edits and reactions also take up indexes
@@ -166,8 +185,11 @@ func (c *View) connect() {
 		}
 		c.session.GoToPage(chat.PageQuery{After: present.FinalPosition(n)})
 	}
-	c.List.OnStuck, c.List.OnView = c.SetAtEnd, c.viewed
-	c.List.OnMenu, c.List.OnQuote, c.List.OnReact = c.MessageMenu, c.GoTo, c.Editor.React
+	c.List.OnStuck = c.SetAtEnd
+	c.List.OnView = c.viewed
+	c.List.OnMenu = c.MessageMenu
+	c.List.OnQuote = c.GoTo
+	c.List.OnReact = c.Editor.React
 	c.List.OnFile = func(id string) {
 		switch m := c.shown.Message(id); {
 		case m == nil:
@@ -176,7 +198,9 @@ func (c *View) connect() {
 			c.Downloads.OpenFile(m)
 		}
 	}
-	c.List.OnLink, c.List.OnNamedLink, c.List.OnDay = c.OpenLink, c.askLink, c.AskDay
+	c.List.OnLink = c.OpenLink
+	c.List.OnNamedLink = c.askLink
+	c.List.OnDay = c.AskDay
 	c.List.MayAnswer = func(id string) bool {
 		m := c.shown.Message(id)
 		return m != nil && c.MayAnswer(m)

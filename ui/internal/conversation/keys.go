@@ -24,7 +24,8 @@ func (c *View) StepMessage(by int) {
 		return
 	}
 	m := c.shown.Message(c.List.Lit)
-	if by > 0 || m == nil || !c.MayAnswer(m) || m.ID == c.Editor.Reply.To.ID || !slices.Contains(c.session.IdsInView(), m.ID) {
+	mayTakeHighlighted := by <= 0 && m != nil && c.MayAnswer(m)
+	if !mayTakeHighlighted || m.ID == c.Editor.Reply.To.ID || !slices.Contains(c.session.IdsInView(), m.ID) {
 		m = c.shown.Message(c.List.Step(by))
 	}
 	if m == nil || !c.MayAnswer(m) {
@@ -48,7 +49,8 @@ func (c *View) chosenMenu() {
 // endStepWith wraps the menu items so that they first cancel the empty reply that keyboard navigation to the
 // message started.
 func (c *View) endStepWith(id string, items []*fyne.MenuItem) {
-	if c.List.Lit != id || c.Editor.Reply.To.ID != id || c.Editor.Reply.To.Edits || c.Editor.Field.Text != "" {
+	isEmptyReply := c.Editor.Reply.To.ID == id && !c.Editor.Reply.To.Edits && c.Editor.Field.Text == ""
+	if c.List.Lit != id || !isEmptyReply {
 		return
 	}
 	for _, item := range items {

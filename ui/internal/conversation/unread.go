@@ -27,7 +27,9 @@ type navButtons struct {
 }
 
 func (c *View) buildNavButtons() {
-	c.Newest, c.Skipped, c.Mention = kit.NewRound(theme.MoveDownIcon(), c.toNew), kit.NewRound(theme.MoveUpIcon(), c.toSkipped), kit.NewRound(nil, c.ToMention)
+	c.Newest = kit.NewRound(theme.MoveDownIcon(), c.toNew)
+	c.Skipped = kit.NewRound(theme.MoveUpIcon(), c.toSkipped)
+	c.Mention = kit.NewRound(nil, c.ToMention)
 	c.Newest.Label = kit.Tr(phrase.NewMessages)
 	c.Reaction = kit.NewRound(heartIcon, c.toReaction)
 	c.corner = container.New(cornerLayout{}, c.Reaction, c.Mention, c.Skipped, c.Newest)
@@ -66,10 +68,13 @@ func (c *View) UpdateUnreadCounts(r *chat.Room) {
 		newest, below = news, count
 	}
 	n := len(c.unseen(r))
-	if slices.Contains([]bool{
-		c.Newest.Set(newest, below), c.Skipped.Set(news, count), c.showNavButton(c.Skipped, c.shown.Skipped),
-		c.Mention.Set(kit.Lang().Plural(phrase.PluralMentions, n, locale.Args{"Count": n}), kit.Lang().Unread(n)), c.showNavButton(c.Mention, n > 0),
-	}, true) {
+	mentions := kit.Lang().Plural(phrase.PluralMentions, n, locale.Args{"Count": n})
+	changed := c.Newest.Set(newest, below)
+	changed = c.Skipped.Set(news, count) || changed
+	changed = c.showNavButton(c.Skipped, c.shown.Skipped) || changed
+	changed = c.Mention.Set(mentions, kit.Lang().Unread(n)) || changed
+	changed = c.showNavButton(c.Mention, n > 0) || changed
+	if changed {
 		c.corner.Refresh()
 	}
 	c.showReactions()
@@ -174,7 +179,8 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 func (c *View) toNew() {
 	room, _ := c.shown.OpenedRoom()
 	line, viewed := c.List.Find(present.UnreadKey), c.session.IdsInView()
-	if c.shown.Skipped || room.FirstUnread == "" || line >= 0 && slices.ContainsFunc(viewed, func(id string) bool { return c.List.Find(id) > line }) {
+	isPastDivider := func(id string) bool { return line >= 0 && c.List.Find(id) > line }
+	if c.shown.Skipped || room.FirstUnread == "" || slices.ContainsFunc(viewed, isPastDivider) {
 		c.ToNewest()
 		return
 	}
