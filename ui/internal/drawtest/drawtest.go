@@ -20,7 +20,10 @@ import (
 func CheckApart(t *testing.T, objects []fyne.CanvasObject, size fyne.Size) {
 	t.Helper()
 	for i, a := range objects {
-		if p, s := a.Position(), a.Size(); p.X < -Slack || p.Y < -Slack || p.X+s.Width > size.Width+Slack || p.Y+s.Height > size.Height+Slack {
+		p, s := a.Position(), a.Size()
+		outsideX := p.X < -Slack || p.X+s.Width > size.Width+Slack
+		outsideY := p.Y < -Slack || p.Y+s.Height > size.Height+Slack
+		if outsideX || outsideY {
 			t.Errorf("%v at %v, %v is not within %v", WordsIn(a), p, s, size)
 		}
 		for _, b := range objects[:i] {
@@ -32,8 +35,11 @@ func CheckApart(t *testing.T, objects []fyne.CanvasObject, size fyne.Size) {
 }
 
 func overlap(a, b fyne.CanvasObject) bool {
-	p, q, s, z := a.Position(), b.Position(), a.Size(), b.Size()
-	return p.X+s.Width > q.X+Slack && q.X+z.Width > p.X+Slack && p.Y+s.Height > q.Y+Slack && q.Y+z.Height > p.Y+Slack
+	aPos, aSize := a.Position(), a.Size()
+	bPos, bSize := b.Position(), b.Size()
+	overlapX := aPos.X+aSize.Width > bPos.X+Slack && bPos.X+bSize.Width > aPos.X+Slack
+	overlapY := aPos.Y+aSize.Height > bPos.Y+Slack && bPos.Y+bSize.Height > aPos.Y+Slack
+	return overlapX && overlapY
 }
 
 // Slack is the tolerance for comparing positions, in pixels.
