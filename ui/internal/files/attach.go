@@ -92,7 +92,8 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 		text = ""
 	}
 	asText := func() { field(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{Text: text}}) }
-	if a.ReadClipboard == nil || text != "" && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "file:") {
+	mayBeFile := text == "" || strings.HasPrefix(text, "/") || strings.HasPrefix(text, "file:")
+	if a.ReadClipboard == nil || !mayBeFile {
 		asText()
 		return
 	}
@@ -235,7 +236,8 @@ func (a *Uploads) showSheet(b *Batch, cancelled func(caption string), send func(
 
 // Paused tells the user that a batch was not sent to the room with the given name.
 func (a *Uploads) Paused(room string) {
-	a.Notice.Warn(kit.Tr(phrase.FilesNotSent, locale.Args{"Name": present.QuotedName(room)}), kit.Tr(phrase.FilesNotSentHint))
+	title := kit.Tr(phrase.FilesNotSent, locale.Args{"Name": present.QuotedName(room)})
+	a.Notice.Warn(title, kit.Tr(phrase.FilesNotSentHint))
 }
 
 // Uploads gathers the files that are about to be sent, and sends them.

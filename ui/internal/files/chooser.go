@@ -59,17 +59,23 @@ func ShowChooser(win fyne.Window, l *present.Calls, onePicture bool, chosen func
 		Most:   2 * maxChooserRows,
 		Read:   readThumbnail,
 	}
-	title, act, hint := phrase.ChooseFiles, kit.Tr(phrase.Open), phrase.ChooseHow
+	title, hint := phrase.ChooseFiles, phrase.ChooseHow
+	act := kit.Tr(phrase.Open)
 	if onePicture {
-		title, act, hint = phrase.RoomPicture, "", phrase.PortraitHint
+		title, hint = phrase.RoomPicture, phrase.PortraitHint
+		act = ""
 	}
-	p.Root = kit.Column(4, p.Entry, container.New(&kit.FixedHeight{Height: float32(p.Most) * row}, p.Box, p.None), kit.Small(kit.Tr(hint)))
+	listing := container.New(&kit.FixedHeight{Height: float32(p.Most) * row}, p.Box, p.None)
+	p.Root = kit.Column(4, p.Entry, listing, kit.Small(kit.Tr(hint)))
 	c.Sheet = kit.NewSheet(win, kit.Tr(title), kit.Tr(phrase.Cancel), act, p.Root, func() {
 		c.Hide()
 		chosen(c.ticked)
 	})
-	p.OnType, p.OnPick, p.OnClose = c.list, c.pick, c.Hide
-	p.OnShortcut, p.Thumbnail = c.CtrlEnter, c.thumbnail
+	p.OnType = c.list
+	p.OnPick = c.pick
+	p.OnClose = c.Hide
+	p.OnShortcut = c.CtrlEnter
+	p.Thumbnail = c.thumbnail
 	p.OnKey = func(k *fyne.KeyEvent) bool {
 		c.enter = k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter
 		return false
@@ -121,7 +127,8 @@ func (c *Chooser) show(folder, words string, files []os.FileInfo) {
 	c.Paths = nil
 	if words == "" && filepath.Dir(folder) != folder {
 		up := strings.TrimSuffix(filepath.Dir(folder), Separator) + Separator
-		c.Paths, items = []string{up}, []kit.PickItem{{Icon: theme.IconNameFolder, Title: "..", Text: markup.VisibleLine(up)}}
+		c.Paths = []string{up}
+		items = []kit.PickItem{{Icon: theme.IconNameFolder, Title: "..", Text: markup.VisibleLine(up)}}
 	}
 	c.Picker.First = len(items) // the item after ".."
 	for _, f := range files {
@@ -138,11 +145,15 @@ func (c *Chooser) show(folder, words string, files []os.FileInfo) {
 			Text:  kit.Lang().FileSize(f.Size()),
 			When:  kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now()),
 		}
-		item.Tickable, item.Ticked = !f.IsDir() && !c.onePicture, slices.Contains(c.ticked, path)
+		item.Tickable = !f.IsDir() && !c.onePicture
+		item.Ticked = slices.Contains(c.ticked, path)
 		if f.IsDir() {
-			path, item.Icon, item.Text = path+Separator, theme.IconNameFolder, ""
+			path += Separator
+			item.Icon = theme.IconNameFolder
+			item.Text = ""
 		}
-		c.Paths, items = append(c.Paths, path), append(items, item)
+		c.Paths = append(c.Paths, path)
+		items = append(items, item)
 	}
 	c.Picker.Set(items, true)
 }

@@ -34,7 +34,9 @@ func download(f *chat.File, content func(io.Writer) error) (string, error) {
 		if err := writeNew(path, content); !errors.Is(err, os.ErrExist) {
 			return path, err
 		}
-		if info, err := os.Lstat(path); err == nil && info.Mode().IsRegular() && info.Size() == f.Size && sum() != nil && bytes.Equal(sum(), sumOfFile(path)) {
+		info, err := os.Lstat(path)
+		sameSize := err == nil && info.Mode().IsRegular() && info.Size() == f.Size
+		if sameSize && sum() != nil && bytes.Equal(sum(), sumOfFile(path)) {
 			return path, nil
 		}
 		name = stem + " (" + strconv.Itoa(n) + ")" + end

@@ -99,7 +99,9 @@ func (f *Gallery) Cell(i int) (fyne.Position, fyne.Size) {
 		height = galleryPicture
 	}
 	width := (f.Size().Width - 2*kit.PadEdge + galleryGap) / float32(n)
-	return fyne.NewPos(kit.PadEdge+float32(i%n)*width, 2*galleryGap+float32(i/n)*height), fyne.NewSize(width-galleryGap, height-galleryGap)
+	column, row := float32(i%n), float32(i/n)
+	corner := fyne.NewPos(kit.PadEdge+column*width, 2*galleryGap+row*height)
+	return corner, fyne.NewSize(width-galleryGap, height-galleryGap)
 }
 
 func (f *Gallery) open(i int, toMessage bool) {
@@ -120,9 +122,13 @@ func (f *Gallery) open(i int, toMessage bool) {
 func (f *Gallery) Tapped(e *fyne.PointEvent) {
 	for i := range f.Items {
 		at, size := f.Cell(i)
-		if in := e.Position.Subtract(at); in.X >= 0 && in.Y >= 0 && in.X < size.Width && in.Y < size.Height {
+		in := e.Position.Subtract(at)
+		inColumn := in.X >= 0 && in.X < size.Width
+		inRow := in.Y >= 0 && in.Y < size.Height
+		if inColumn && inRow {
 			f.mark(i)
-			f.open(i, in.X > size.Width-galleryArrow && (f.columns() == 1 || in.Y > size.Height-galleryArrow))
+			onArrow := in.X > size.Width-galleryArrow && (f.columns() == 1 || in.Y > size.Height-galleryArrow)
+			f.open(i, onArrow)
 			return
 		}
 	}
@@ -176,7 +182,9 @@ func (f *Gallery) TypedKey(e *fyne.KeyEvent) {
 func (f *Gallery) mark(i int) {
 	f.marked = max(min(i, len(f.Items)-1), 0)
 	at, size := f.Cell(f.marked)
-	f.scroll.ScrollToOffset(fyne.NewPos(0, max(min(f.scroll.Offset.Y, at.Y-galleryGap), at.Y+size.Height-f.scroll.Size().Height)))
+	offset := min(f.scroll.Offset.Y, at.Y-galleryGap)             // show the cell's top
+	offset = max(offset, at.Y+size.Height-f.scroll.Size().Height) // and its bottom
+	f.scroll.ScrollToOffset(fyne.NewPos(0, offset))
 	f.Refresh()
 }
 
@@ -202,7 +210,8 @@ func (f *Gallery) draw(whole fyne.Size) []fyne.CanvasObject {
 		} else {
 			item.drawRow(s, at, size)
 		}
-		s.Add(canvas.NewImageFromResource(theme.NavigateNextIcon()), at.X+size.Width-(galleryArrow+icon)/2, at.Y+arrow-icon/2, icon, icon)
+		arrowIcon := canvas.NewImageFromResource(theme.NavigateNextIcon())
+		s.Add(arrowIcon, at.X+size.Width-(galleryArrow+icon)/2, at.Y+arrow-icon/2, icon, icon)
 	}
 	return s.Objects
 }
@@ -220,20 +229,26 @@ func (f *Gallery) drawPicture(s *kit.Sketch, m *chat.Message, at fyne.Position, 
 		}
 	}
 	drawActionIcon(s, m.File, at.AddXY(size.Width/2, size.Height/2))
-	s.Label(markup.VisibleLine(m.File.Name), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}, at.X+pad, at.Y+pad, size.Width-2*pad)
+	bold := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}
+	s.Label(markup.VisibleLine(m.File.Name), bold, at.X+pad, at.Y+pad, size.Width-2*pad)
 	s.Label(present.FileStatus(kit.Lang(), m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
 }
 
 func (item galleryItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
 	const pad = 12
-	large, small := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	large := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}
+	small := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	x, y := at.X+pad, at.Y+(size.Height-large.Height()-small.Height())/2
-	width, more := size.Width-pad-galleryArrow, present.OneLine(kit.Lang(), item.Text)
+	width := size.Width - pad - galleryArrow
+	more := present.OneLine(kit.Lang(), item.Text)
 	switch {
 	case item.link == "":
 		drawActionIcon(s, item.File, at.AddXY(pad+SizeFileSign/2, size.Height/2))
-		x, width, more = x+SizeFileSign+pad, width-SizeFileSign-pad, present.FileStatus(kit.Lang(), item.File)
-		s.Line(kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}.Text(FitFileName(item.File.Name, width)), x, y)
+		x = x + SizeFileSign + pad
+		width = width - SizeFileSign - pad
+		more = present.FileStatus(kit.Lang(), item.File)
+		bold := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
+		s.Line(bold.Text(FitFileName(item.File.Name, width)), x, y)
 	case present.IsInvite(item.link) && present.InviteName(kit.Lang(), item.link) != "":
 		s.Label(present.InviteName(kit.Lang(), item.link), large, x, y, width)
 	default:
@@ -245,7 +260,8 @@ func (item galleryItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size)
 // drawActionIcon draws the icon of the action that a click on the file performs.
 func drawActionIcon(s *kit.Sketch, f *chat.File, middle fyne.Position) {
 	sign := theme.NewPrimaryThemedResource(theme.Icon(FileActions[f.State].Sign))
-	s.Add(canvas.NewImageFromResource(sign), middle.X-SizeFileSign/2, middle.Y-SizeFileSign/2, SizeFileSign, SizeFileSign)
+	icon := canvas.NewImageFromResource(sign)
+	s.Add(icon, middle.X-SizeFileSign/2, middle.Y-SizeFileSign/2, SizeFileSign, SizeFileSign)
 }
 
 func byWhom(m *chat.Message) string {

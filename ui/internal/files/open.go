@@ -56,7 +56,8 @@ func (d *Downloads) openExternally(call func(context.Context, string) error, pat
 	done := func(err error) {
 		if err != nil {
 			slog.Warn("file not handed to the desktop", "err", err)
-			d.Notice.Warn(kit.Tr(failure), kit.Tr(phrase.FileWhere, locale.Args{"Path": markup.VisibleLine(kit.ToHome(path))}))
+			where := kit.Tr(phrase.FileWhere, locale.Args{"Path": markup.VisibleLine(kit.ToHome(path))})
+			d.Notice.Warn(kit.Tr(failure), where)
 		}
 	}
 	if call == nil {

@@ -48,7 +48,9 @@ type Queue struct {
 
 // Add queues a batch.
 func (q *Queue) Add(b *Batch) {
-	b.Err, b.isPaused, b.takesText = nil, false, true
+	b.Err = nil
+	b.isPaused = false
+	b.takesText = true
 	q.insert(b)
 	q.Later(followUpWait, func() {
 		q.release(b)
@@ -168,7 +170,8 @@ func (q *Queue) uploadNext(b *Batch) {
 		q.postNext(b)
 		return
 	}
-	u, options := b.Files[i], chat.FileOptions{KeepMetadata: b.KeepMetadata}
+	u := b.Files[i]
+	options := chat.FileOptions{KeepMetadata: b.KeepMetadata}
 	showProgress := func(bytes int64) {
 		q.Calls.Post(func() {
 			u.uploaded = bytes
@@ -186,7 +189,9 @@ func (q *Queue) uploadNext(b *Batch) {
 			return
 		}
 		u.hasNewWarning = uncleaned != "" && u.Uncleaned == ""
-		u.added, u.addedWhole, u.uploaded = added, options.KeepMetadata, u.Size
+		u.added = added
+		u.addedWhole = options.KeepMetadata
+		u.uploaded = u.Size
 		u.Uncleaned = cmp.Or(uncleaned, u.Uncleaned)
 		q.uploadNext(b)
 	})
@@ -195,9 +200,12 @@ func (q *Queue) uploadNext(b *Batch) {
 // postNext sends the message of the batch's first file.
 func (q *Queue) postNext(b *Batch) {
 	b.chooseAlbum()
-	u, hasCaption := b.Files[0], b.captioned() == 0
+	u := b.Files[0]
+	hasCaption := b.captioned() == 0
 	d := b.Draft
-	d.File, d.ClientID, d.Written = u.added, u.clientID, time.Time{}
+	d.File = u.added
+	d.ClientID = u.clientID
+	d.Written = time.Time{}
 	if !hasCaption {
 		d.Text = ""
 	}
@@ -214,7 +222,8 @@ func (q *Queue) postNext(b *Batch) {
 			q.pause(b, err)
 			return
 		}
-		b.Files, b.Draft.ReplyTo = b.Files[1:], ""
+		b.Files = b.Files[1:]
+		b.Draft.ReplyTo = ""
 		b.inAlbum++
 		if hasCaption {
 			b.Draft.Text = ""
@@ -249,7 +258,10 @@ func (q *Queue) changed() {
 func (b *Batch) placeholders() (list []chat.Message) {
 	add := func(d chat.Draft, id string, file *chat.File) {
 		m := sendretry.Tentative(d)
-		m.ID, m.ClientID, m.RoomID, m.File = id, id, d.Room, file
+		m.ID = id
+		m.ClientID = id
+		m.RoomID = d.Room
+		m.File = file
 		list = append(list, m)
 	}
 	for i, u := range b.Files {

@@ -64,13 +64,17 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 			away = append(away, m)
 		}
 	}
-	all, saved, trouble, where := slices.Concat(here, away), 0, "", phrase.FilesIn
+	all := slices.Concat(here, away)
+	saved := 0
+	trouble := ""
+	where := phrase.FilesIn
 	tell := func(hint string) {
 		d.Notice.Info(kit.Tr(phrase.FilesSaved, locale.Args{"Some": saved, "All": len(all)}), hint)
 	}
 	var save func(i int)
 	save = func(i int) {
-		f, name := pictures.FileRef{Room: room, ID: all[i].ID}, all[i].File.Name
+		f := pictures.FileRef{Room: room, ID: all[i].ID}
+		name := all[i].File.Name
 		tell(kit.Tr(phrase.FilesWait, locale.Args{"Name": markup.VisibleLine(name)}))
 		d.saveFile(f, all[i].File, d.Notice, func(err error) {
 			if err == nil {
@@ -85,7 +89,8 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 			if i+1 < len(all) {
 				save(i + 1)
 			} else if len(all) > 1 {
-				tell(cmp.Or(trouble, kit.Tr(where, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(filepath.Dir(d.saved[f])))})))
+				folder := markup.VisibleLine(kit.ToHome(filepath.Dir(d.saved[f])))
+				tell(cmp.Or(trouble, kit.Tr(where, locale.Args{"Folder": folder})))
 			}
 		})
 	}
@@ -95,9 +100,13 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 }
 
 func (d *Downloads) saveFileAs(f pictures.FileRef, name string) {
-	d.AskFile(kit.Tr(phrase.FileSaveAs), warningIf(savefile.NamesProgram(name)), kit.Tr(phrase.Save), filepath.Join("~", savefile.Name(name)), sheets.WriteTrouble, func(path string, done func(error)) {
-		d.writeFile(f, func(content func(io.Writer) error) (string, error) { return path, writeNew(path, content) }, d.Notice, done)
-	})
+	save := func(path string, done func(error)) {
+		write := func(content func(io.Writer) error) (string, error) { return path, writeNew(path, content) }
+		d.writeFile(f, write, d.Notice, done)
+	}
+	warning := warningIf(savefile.NamesProgram(name))
+	suggested := filepath.Join("~", savefile.Name(name))
+	d.AskFile(kit.Tr(phrase.FileSaveAs), warning, kit.Tr(phrase.Save), suggested, sheets.WriteTrouble, save)
 }
 
 // warningIf returns the warning for a program, and "" for other files.
@@ -109,7 +118,12 @@ func warningIf(program bool) string {
 }
 
 // writeFile calls write in the background to store a file's content, and records the returned path.
-func (d *Downloads) writeFile(f pictures.FileRef, write func(content func(io.Writer) error) (string, error), n *kit.Notice, done func(error)) {
+func (d *Downloads) writeFile(
+	f pictures.FileRef,
+	write func(content func(io.Writer) error) (string, error),
+	n *kit.Notice,
+	done func(error),
+) {
 	if d.saved == nil {
 		d.saved = savedFiles{}
 	}
@@ -128,7 +142,8 @@ func (d *Downloads) writeFile(f pictures.FileRef, write func(content func(io.Wri
 }
 
 func (d *Downloads) tellSaved(f pictures.FileRef, n *kit.Notice) {
-	n.Info(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", warningIf(savefile.IsProgram(d.saved[f])))
+	path := markup.VisibleLine(kit.ToHome(d.saved[f]))
+	n.Info(kit.Tr(phrase.FileSaved)+": "+path+".", warningIf(savefile.IsProgram(d.saved[f])))
 	said := n.Text.Segments[0]
 	post := d.Calls.Post
 	time.AfterFunc(savedNoticeTime, func() {

@@ -92,9 +92,11 @@ func (s *SendSheet) update() {
 	s.list.RemoveAll()
 	for _, u := range s.Files {
 		remove := kit.NewIconButton("", theme.DeleteIcon(), func() { s.Remove(u) })
-		s.list.Add(container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 0, 10, container.NewCenter(remove)), s.fileRow(u)))
+		button := kit.Padded(0, 0, 0, 10, container.NewCenter(remove))
+		s.list.Add(container.NewBorder(nil, nil, nil, button, s.fileRow(u)))
 		if u.Uncleaned != "" {
-			s.list.Add(kit.Paragraph(kit.Tr(uncleanedText(u.Uncleaned)), theme.SizeNameCaptionText, theme.ColorNameError, false))
+			warning := kit.Tr(uncleanedText(u.Uncleaned))
+			s.list.Add(kit.Paragraph(warning, theme.SizeNameCaptionText, theme.ColorNameError, false))
 		}
 	}
 	kit.SetVisible(s.Metadata, slices.ContainsFunc(s.Files, func(u *Upload) bool { return u.mayHaveMetadata }))
@@ -107,7 +109,8 @@ func (s *SendSheet) update() {
 // fileRow returns the list row for a file. A single picture is shown as large as in the conversation.
 func (s *SendSheet) fileRow(u *Upload) fyne.CanvasObject {
 	const pad = 8
-	name, below := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	name := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
+	below := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	high := name.Height() + below.Height()
 	frame := fyne.NewSize(previewWidth*0.3, previewHeight*0.3)
 	words := fyne.NewPos(frame.Width+2*pad, (frame.Height-high)/2)
@@ -119,14 +122,17 @@ func (s *SendSheet) fileRow(u *Upload) fyne.CanvasObject {
 		Place: func(size fyne.Size) []fyne.CanvasObject {
 			k := &kit.Sketch{}
 			sign := canvas.NewImageFromResource(theme.Icon(kit.FileIcon(u.Name)))
-			k.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}, pad, 0, frame.Width, frame.Height)
+			ground := &canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}
+			k.Add(ground, pad, 0, frame.Width, frame.Height)
 			k.Add(sign, pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
 			if present.IsPicture(&u.File) {
 				if p, _ := s.Previews.Get(u); p != nil {
 					width, height := float32(p.Bounds().Dx()), float32(p.Bounds().Dy())
 					scale := min(frame.Width/width, frame.Height/height)
 					sign.Hidden = true
-					k.Add(kit.NewImage(p, pad), pad+(frame.Width-width*scale)/2, (frame.Height-height*scale)/2, width*scale, height*scale)
+					left := pad + (frame.Width-width*scale)/2
+					top := (frame.Height - height*scale) / 2
+					k.Add(kit.NewImage(p, pad), left, top, width*scale, height*scale)
 				}
 			}
 			k.Line(name.Text(FitFileName(u.Name, size.Width-words.X)), words.X, words.Y)

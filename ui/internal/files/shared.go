@@ -45,12 +45,15 @@ func NewSharedPage() *SharedPage {
 		p.Tabs = append(p.Tabs, kit.NewButton(kit.Tr(tab.name), nil, func() { p.Open(p.query.Room, tab.has) }))
 		left.Add(p.Tabs[i])
 	}
-	p.Newer, p.Older = kit.NewButton(kit.Tr(phrase.SharedNewer), theme.NavigateBackIcon(), p.toNewer), kit.NewButton(kit.Tr(phrase.SharedOlder), theme.NavigateNextIcon(), p.toOlder)
+	p.Newer = kit.NewButton(kit.Tr(phrase.SharedNewer), theme.NavigateBackIcon(), p.toNewer)
+	p.Older = kit.NewButton(kit.Tr(phrase.SharedOlder), theme.NavigateNextIcon(), p.toOlder)
 	p.Newer.Hidden, p.Older.Hidden = true, true
 	p.Older.IconPlacement = widget.ButtonIconTrailingText
 	p.Shelf.OnNewer, p.Shelf.OnOlder = p.toNewer, p.toOlder
-	head := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(9, 9, 6, 8, left), widget.NewSeparator()))
-	p.Root = container.New(kit.Frame{}, head, p.Shelf.scroll, kit.Padded(6, 8, 0, 0, container.NewCenter(container.NewHBox(p.Newer, p.Older))))
+	tabs := kit.Column(0, kit.Padded(9, 9, 6, 8, left), widget.NewSeparator())
+	head := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), tabs)
+	paging := container.NewCenter(container.NewHBox(p.Newer, p.Older))
+	p.Root = container.New(kit.Frame{}, head, p.Shelf.scroll, kit.Padded(6, 8, 0, 0, paging))
 	p.Root.Hide()
 	return p
 }

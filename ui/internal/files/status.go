@@ -72,7 +72,8 @@ func FitFileName(name string, width float32) string {
 	stem := name[:len(name)-len(path.Ext(name))]
 	end := typeset.CutLine(name[len(stem):], width/2, kit.TextSizeBody, true)
 	ends := markup.Characters(stem)
-	if i := sort.Search(len(ends), func(i int) bool { return FileNameWidth(stem[ends[i]:]+end) <= width*0.45 }); i < len(ends) {
+	endFits := func(i int) bool { return FileNameWidth(stem[ends[i]:]+end) <= width*0.45 }
+	if i := sort.Search(len(ends), endFits); i < len(ends) {
 		stem, end = stem[:ends[i]], stem[ends[i]:]+end
 	}
 	return typeset.VisualOrder(typeset.CutLine(stem, width-FileNameWidth(end), kit.TextSizeBody, true) + end)

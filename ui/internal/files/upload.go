@@ -100,7 +100,12 @@ func (u *Upload) decode(side float32) (image.Image, error) {
 
 // add uploads the file to the node, calling tell with the progress. It returns the name to use in a
 // chat.Draft and the reason, if any, why location and camera metadata were not removed.
-func (u *Upload) add(ctx context.Context, node Node, o chat.FileOptions, tell func(bytes int64)) (string, chat.Uncleaned, error) {
+func (u *Upload) add(
+	ctx context.Context,
+	node Node,
+	o chat.FileOptions,
+	tell func(bytes int64),
+) (string, chat.Uncleaned, error) {
 	file, err := u.open()
 	if err != nil {
 		return "", "", err

@@ -64,7 +64,9 @@ func (d *Downloads) showPicture(m *chat.Message) {
 	v.title.OnDark = true
 	v.caption = kit.Paragraph("", theme.SizeNameText, kit.ColorToastText, false)
 	v.caption.Segments[0].(*widget.TextSegment).Style.Alignment = fyne.TextAlignCenter
-	v.Zoom.OnBeside, v.Zoom.OnKey, v.Zoom.OnShortcut = v.close, v.typed, v.shortcut
+	v.Zoom.OnBeside = v.close
+	v.Zoom.OnKey = v.typed
+	v.Zoom.OnShortcut = v.shortcut
 	v.Player = pictures.Players{
 		Calls:   d.Calls,
 		Node:    d.Node,
@@ -91,7 +93,8 @@ func (v *viewer) build() {
 		}
 		return b
 	}
-	v.previous, v.next = tool("", theme.NavigateBackIcon(), func() { v.step(v.previous) }), tool("", theme.NavigateNextIcon(), func() { v.step(v.next) })
+	v.previous = tool("", theme.NavigateBackIcon(), func() { v.step(v.previous) })
+	v.next = tool("", theme.NavigateNextIcon(), func() { v.step(v.next) })
 	tools := container.NewHBox(v.previous, v.next,
 		tool("", theme.ZoomOutIcon(), func() { v.Zoom.TypedRune('-') }), tool("", theme.ZoomInIcon(), func() {
 			v.Zoom.TypedRune('+')
@@ -101,7 +104,8 @@ func (v *viewer) build() {
 		tools.Add(tool(kit.Tr(phrase.PictureCopy), theme.ContentCopyIcon(), v.copy))
 	}
 	bar := func(content fyne.CanvasObject) fyne.CanvasObject {
-		return container.NewStack(kit.NewBackground(kit.ColorViewer, 0), kit.Padded(6, 6, kit.PadEdge, kit.PadEdge, content))
+		padded := kit.Padded(6, 6, kit.PadEdge, kit.PadEdge, content)
+		return container.NewStack(kit.NewBackground(kit.ColorViewer, 0), padded)
 	}
 	clip := container.NewClip(v.Zoom)
 	clip.ExtendBaseWidget(clip)
@@ -151,7 +155,9 @@ func (v *viewer) place() int {
 // describe shows the picture's sender, time, position in its album, and its own or the album's caption.
 func (v *viewer) describe() {
 	m, lang := &v.Shown, kit.Lang()
-	who, text, about := m.SenderID, m.Text, markup.VisibleLine(m.File.Name)+" · "+lang.FileSize(m.File.Size)
+	who := m.SenderID
+	text := m.Text
+	about := markup.VisibleLine(m.File.Name) + " · " + lang.FileSize(m.File.Size)
 	if present.RowOf(lang, m).Doubted {
 		who = ""
 	}
@@ -232,9 +238,12 @@ func (v *viewer) step(by *kit.Button) {
 // pictureBeside returns the nearest message with a picture before or after a position, or nil.
 func pictureBeside(ctx context.Context, node Node, room, position string, before bool) (*chat.Message, error) {
 	for range maxPictureGap / present.PageMessages {
-		q, walk := chat.PageQuery{Room: room, After: position, Limit: present.PageMessages}, slices.All[[]chat.Message]
+		q := chat.PageQuery{Room: room, After: position, Limit: present.PageMessages}
+		walk := slices.All[[]chat.Message]
 		if before {
-			q.Before, q.After, walk = position, "", slices.Backward
+			q.Before = position
+			q.After = ""
+			walk = slices.Backward
 		}
 		page, err := node.Page(ctx, q)
 		if len(page.Messages) == 0 {
