@@ -43,8 +43,12 @@ func newBar(s *Search) *Bar {
 	const inSight = 4 // hits skipped by Page Up and Page Down
 	b := &Bar{Picker: kit.NewPicker(kit.Tr(phrase.SearchHint), inSight), search: s, at: -1}
 	b.hits = s.newHits(b.fill)
-	b.hits.Counts, b.hits.OnGo = true, func(m *chat.Message) { s.OnHit(m.ID) }
-	b.OnType, b.OnPick, b.OnMore, b.OnKey = b.typed, b.hits.Go, b.hits.More, b.key
+	b.hits.Counts = true
+	b.hits.OnGo = func(m *chat.Message) { s.OnHit(m.ID) }
+	b.OnType = b.typed
+	b.OnPick = b.hits.Go
+	b.OnMore = b.hits.More
+	b.OnKey = b.key
 
 	button := func(label string, icon fyne.Resource, do func()) *kit.Button {
 		return kit.NewIconButton(kit.Tr(label), icon, func() {
@@ -58,14 +62,17 @@ func newBar(s *Search) *Bar {
 	b.ShowResults = kit.NewIconButton(kit.Tr(phrase.ListHits), theme.ListIcon(), nil)
 	b.ShowResults.Hide()
 	b.Count = kit.ParagraphNoWrap("", theme.SizeNameCaptionText, kit.ColorMuted, false)
-	b.row = container.NewBorder(nil, nil, nil, container.New(layout.NewCustomPaddedHBoxLayout(0), container.NewCenter(b.Count), b.Older, b.Newer, b.ShowResults, filter, b.Shut), b.Entry)
+	controls := container.New(layout.NewCustomPaddedHBoxLayout(0),
+		container.NewCenter(b.Count), b.Older, b.Newer, b.ShowResults, filter, b.Shut)
+	b.row = container.NewBorder(nil, nil, nil, controls, b.Entry)
 	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		kit.Column(0, kit.Padded(6, 6, kit.PadEdge-4, 8, kit.Column(4, b.row, s.Filters.root)), widget.NewSeparator()))
 	b.Root.Hide()
 
 	b.title = kit.ParagraphNoWrap("", theme.SizeNameCaptionText, kit.ColorMuted, true)
 	shut := kit.NewIconButton(kit.Tr(phrase.Close), theme.CancelIcon(), func() { b.OnClose() })
-	b.Results = container.NewBorder(kit.Column(0, container.NewBorder(nil, nil, nil, shut, b.title), b.None), nil, nil, nil, b.Box)
+	heading := container.NewBorder(nil, nil, nil, shut, b.title)
+	b.Results = container.NewBorder(kit.Column(0, heading, b.None), nil, nil, nil, b.Box)
 	b.Results.Hide()
 	b.Older.Disable()
 	b.Newer.Disable()
@@ -112,7 +119,8 @@ func (b *Bar) StepByKey() {
 // another hit, Enter is left to pick that hit.
 func (b *Bar) key(e *fyne.KeyEvent) bool {
 	enter := e.Name == fyne.KeyReturn || e.Name == fyne.KeyEnter
-	steps := e.Name == fyne.KeyF3 || enter && (b.hits.Waiting || b.Chosen() == max(b.hits.At, 0))
+	enterSteps := enter && (b.hits.Waiting || b.Chosen() == max(b.hits.At, 0))
+	steps := e.Name == fyne.KeyF3 || enterSteps
 	if steps {
 		b.StepByKey()
 	}

@@ -29,7 +29,9 @@ func newGlobalSearch(s *Search) *globalSearch {
 	e.hits = s.newHits(e.fill)
 	e.hits.Counts = true
 	p := s.Everywhere
-	p.OnType, p.OnMore, p.OnPick = e.typed, e.hits.More, func(i int) { e.picks[i]() }
+	p.OnType = e.typed
+	p.OnMore = e.hits.More
+	p.OnPick = func(i int) { e.picks[i]() }
 	return e
 }
 
@@ -56,15 +58,17 @@ func (e *globalSearch) fill() {
 		if heading != under {
 			under, item.Heading = heading, heading
 		}
-		items, e.picks = append(items, item), append(e.picks, pick)
+		items = append(items, item)
+		e.picks = append(e.picks, pick)
 	}
 	for _, r := range slices.Concat(present.Arrange(e.shown.View.Rooms)) {
 		if e.text != "" && kit.Matches(r.Name, e.text) {
 			add(kit.Tr(phrase.Rooms), rooms.RoomItem(&r, e.contacts), func() { e.OnRoom(r.ID) })
 		}
 	}
+	listsPeople := e.text != "" && !e.reading
 	for _, c := range e.contacts {
-		if e.text != "" && !e.reading && c.Direct == "" && kit.Matches(c.Called(), e.text) {
+		if listsPeople && c.Direct == "" && kit.Matches(c.Called(), e.text) {
 			add(kit.Tr(phrase.FoundPeople), rooms.ContactItem(&c), func() { e.OnPerson(c.ID, c.Called()) })
 		}
 	}

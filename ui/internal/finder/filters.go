@@ -34,7 +34,9 @@ var contentNames = map[chat.Content]string{
 
 func newFilters() *filters {
 	f := &filters{}
-	f.person, f.date, f.content = kit.NewMenuButton(f.Persons), kit.NewMenuButton(f.Dates), kit.NewMenuButton(f.Contents)
+	f.person = kit.NewMenuButton(f.Persons)
+	f.date = kit.NewMenuButton(f.Dates)
+	f.content = kit.NewMenuButton(f.Contents)
 	f.root = container.NewHBox(f.person, f.date, f.content)
 	f.clear()
 	return f

@@ -96,7 +96,9 @@ func (s *Search) incompleteNote(h *present.Hits) string {
 // searchesLoading reports whether the search covers a room whose history is still downloading.
 func searchesLoading(h *present.Hits, rooms []chat.Room) bool {
 	return !h.Query.Empty() && slices.ContainsFunc(rooms, func(r chat.Room) bool {
-		return r.State == chat.Joining && r.Progress.Want > 0 && (h.Query.Room == "" || h.Query.Room == r.ID)
+		loading := r.State == chat.Joining && r.Progress.Want > 0
+		searched := h.Query.Room == "" || h.Query.Room == r.ID
+		return loading && searched
 	})
 }
 
