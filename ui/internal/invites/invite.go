@@ -75,7 +75,8 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 		this, wanted := asked, o
 		s.Action.Disable()
 		s.Action.SetText(kit.Tr(phrase.CopyLink))
-		present.Fetch(d.Calls, func(ctx context.Context) (string, error) { return d.Node.Invite(ctx, wanted) }, func(made string, err error) {
+		create := func(ctx context.Context) (string, error) { return d.Node.Invite(ctx, wanted) }
+		present.Fetch(d.Calls, create, func(made string, err error) {
 			switch {
 			case this != asked:
 			case err != nil:
@@ -95,7 +96,10 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
-	trouble.OnSize, square.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fit, s.Fail
+	trouble.OnSize = s.Fit
+	square.OnSize = s.Fit
+	open.fold.OnSize = s.Fit
+	open.OnFail = s.Fail
 	reach.OnSize = s.Fit
 	reach.question.OnAnswer = func(err error) {
 		if err != nil {
@@ -117,7 +121,8 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 
 // inviteLimitsForm returns the selectors for an invite's lifetime and number of uses.
 func inviteLimitsForm(changed func(change func(*chat.InviteOptions))) fyne.CanvasObject {
-	lives := kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.InviteEnds)}, inviteLives, usualLife,
+	livesLabel := kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.InviteEnds)}
+	lives := kit.NewChoiceRow(livesLabel, inviteLives, usualLife,
 		func(l lifetime) string { return kit.Tr(l.name) }, func(l lifetime) {
 			changed(func(o *chat.InviteOptions) { o.Expires = l.Duration })
 		})
@@ -145,7 +150,8 @@ func (d *Dialogs) newInviteList(room string) *inviteList {
 
 // load brings the list up to date.
 func (l *inviteList) load() {
-	present.Fetch(l.dialogs.Calls, func(ctx context.Context) ([]chat.Invite, error) { return l.dialogs.Node.Invites(ctx, l.room) }, func(open []chat.Invite, err error) {
+	read := func(ctx context.Context) ([]chat.Invite, error) { return l.dialogs.Node.Invites(ctx, l.room) }
+	present.Fetch(l.dialogs.Calls, read, func(open []chat.Invite, err error) {
 		if err != nil {
 			l.OnFail(err)
 			return
@@ -166,7 +172,8 @@ func (l *inviteList) load() {
 }
 
 func (l *inviteList) revoke(i chat.Invite) {
-	l.dialogs.Calls.Do(func(ctx context.Context) error { return l.dialogs.Node.RevokeInvite(ctx, l.room, i.ID) }, func(err error) {
+	revoke := func(ctx context.Context) error { return l.dialogs.Node.RevokeInvite(ctx, l.room, i.ID) }
+	l.dialogs.Calls.Do(revoke, func(err error) {
 		if err != nil {
 			l.OnFail(err)
 			return

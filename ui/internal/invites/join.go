@@ -51,7 +51,8 @@ func (d *Dialogs) AskJoin(link string) *kit.Sheet {
 	submit := func() { field.Submit(join) }
 	field.Entry.OnSubmitted = func(string) { submit() }
 	near.OnJoin = join
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.JoinRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Join), kit.Column(6, near.Root, about, field.root), submit)
+	body := kit.Column(6, near.Root, about, field.root)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.JoinRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Join), body, submit)
 	field.OnValid = func(valid bool) { kit.SetEnabled(&s.Action.Button, valid) }
 	field.OnValid(field.Link != "")
 	if d.OnMailbox != nil {
@@ -181,7 +182,9 @@ func (f *Field) read(text string) (words string, wrong bool) {
 	if err != nil {
 		return kit.Explain(err), true
 	}
-	about := locale.Args{"Room": markup.VisibleLine(string([]rune(link.Name)[:min(utf8.RuneCountInString(link.Name), chat.MaxNameRunes)]))}
+	length := min(utf8.RuneCountInString(link.Name), chat.MaxNameRunes)
+	name := string([]rune(link.Name)[:length])
+	about := locale.Args{"Room": markup.VisibleLine(name)}
 	f.Link = link.String()
 	return kit.Tr(phrase.InviteGood, about) + " · " + kit.Lang().Expiry(link.Expires, f.now()), false
 }
@@ -272,7 +275,8 @@ func (d *Dialogs) JoinRoom(invite string, done func(error)) {
 			return
 		}
 		if was, ok := present.FindRoom(before, joined.ID); ok && present.MayWrite(&was) {
-			d.Notice.InfoBriefly(kit.Tr(phrase.AlreadyIn, locale.Args{"Room": markup.VisibleLine(was.Name)}), "", d.Calls.Post)
+			words := kit.Tr(phrase.AlreadyIn, locale.Args{"Room": markup.VisibleLine(was.Name)})
+			d.Notice.InfoBriefly(words, "", d.Calls.Post)
 		}
 	})
 }

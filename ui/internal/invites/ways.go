@@ -32,7 +32,8 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 			next(room)
 		}))
 	}
-	if slices.ContainsFunc(d.Rooms(), func(r chat.Room) bool { return r.ID != room.ID && r.Members > 1 && present.MayWrite(&r) }) {
+	hasContacts := func(r chat.Room) bool { return r.ID != room.ID && r.Members > 1 && present.MayWrite(&r) }
+	if slices.ContainsFunc(d.Rooms(), hasContacts) {
 		offer(theme.AccountIcon(), phrase.ByPeople, phrase.ByPeopleAbout, d.OnPeople)
 	}
 	offer(theme.ComputerIcon(), phrase.ByNetwork, phrase.ByNetworkAbout, d.showNearby)
@@ -69,7 +70,9 @@ func (d *Dialogs) showNearby(room chat.Room) {
 		if !s.Begin() {
 			return
 		}
-		(&present.Settings{Calls: d.Calls, Node: d.Node}).Change(room.ID, func(now *chat.RoomSettings) { now.Nearby = wanted }, func(err error) {
+		settings := &present.Settings{Calls: d.Calls, Node: d.Node}
+		setNearby := func(now *chat.RoomSettings) { now.Nearby = wanted }
+		settings.Change(room.ID, setNearby, func(err error) {
 			s.Action.Enable()
 			s.Fail(err)
 			if err == nil && s.Popup.Visible() {
@@ -83,7 +86,8 @@ func (d *Dialogs) showNearby(room chat.Room) {
 		})
 	}
 	hide.Button.OnTapped = func() { change(false) }
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), kit.Column(-6, state, shown), func() {
+	body := kit.Column(-6, state, shown)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), body, func() {
 		if room.Settings.Nearby {
 			s.Hide()
 			return
