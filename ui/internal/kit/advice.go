@@ -38,8 +38,10 @@ func NewAdviceBar() *AdviceBar {
 		b.Set(Advice{})
 	})
 	words := container.New(middle{}, b.Text)
-	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.Close)), Padded(-4, -4, 0, 0, words))
-	b.Root = container.NewStack(NewBackground(theme.ColorNameHeaderBackground, 0), Column(0, Padded(0, 0, PadEdge-8, PadEdge, line), widget.NewSeparator()))
+	buttons := container.NewCenter(container.NewHBox(b.Action, b.Close))
+	line := container.NewBorder(nil, nil, nil, buttons, Padded(-4, -4, 0, 0, words))
+	content := Column(0, Padded(0, 0, PadEdge-8, PadEdge, line), widget.NewSeparator())
+	b.Root = container.NewStack(NewBackground(theme.ColorNameHeaderBackground, 0), content)
 	b.Root.Hide()
 	return b
 }

@@ -58,10 +58,18 @@ type layoutKey struct {
 // the text scrolls.
 func (a *Area) Init(self fyne.Widget, least, most, limitBytes int) {
 	nothing := func() {}
-	a.OnChanged, a.OnMoved, a.OnTooLong, a.OnGrow = nothing, nothing, nothing, nothing
+	a.OnChanged = nothing
+	a.OnMoved = nothing
+	a.OnTooLong = nothing
+	a.OnGrow = nothing
 	a.MoreItems = func() []*fyne.MenuItem { return nil }
-	a.Modifiers, a.Place = CurrentModifiers, a.draw
-	a.buffer, a.minRows, a.maxRows, a.Rows, a.column = textedit.New(limitBytes), least, most, least, -1
+	a.Modifiers = CurrentModifiers
+	a.Place = a.draw
+	a.buffer = textedit.New(limitBytes)
+	a.minRows = least
+	a.maxRows = most
+	a.Rows = least
+	a.column = -1
 	a.ExtendBaseWidget(self)
 }
 
@@ -99,7 +107,9 @@ func (a *Area) write(from, to int, text string, how textedit.Gesture) {
 func (a *Area) edited(whole bool) {
 	was := a.Text
 	a.swapped = swap{}
-	a.Text, a.behind, a.column = a.buffer.Text(), true, -1
+	a.Text = a.buffer.Text()
+	a.behind = true
+	a.column = -1
 	if a.Text != was {
 		a.misspelt = nil
 	}
@@ -115,7 +125,9 @@ func (a *Area) edited(whole bool) {
 
 func (a *Area) moveTo(anchor int, c typeset.Caret) {
 	a.buffer.Select(anchor, c.At)
-	a.behind, a.column, a.swapped = c.Behind, -1, swap{}
+	a.behind = c.Behind
+	a.column = -1
+	a.swapped = swap{}
 	a.show()
 	a.OnMoved()
 }
@@ -159,7 +171,8 @@ func (a *Area) caret() (line int, x float32) {
 
 // MinSize implements fyne.CanvasObject.
 func (a *Area) MinSize() fyne.Size {
-	return fyne.NewSize(TextSizeBody, float32(a.Rows)*TextHeight(TextSizeBody)).AddWidthHeight(2*theme.InnerPadding(), 2*theme.InnerPadding())
+	textSize := fyne.NewSize(TextSizeBody, float32(a.Rows)*TextHeight(TextSizeBody))
+	return textSize.AddWidthHeight(2*theme.InnerPadding(), 2*theme.InnerPadding())
 }
 
 // Resize implements fyne.CanvasObject.
@@ -201,10 +214,19 @@ func (a *Area) set(flag *bool, to bool) {
 
 func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 	const caretWidth, barWidth, hintGap = 1.5, 3, 3
-	s, d, pad, high := &Sketch{}, a.lines(), theme.InnerPadding(), TextHeight(TextSizeBody)
+	s := &Sketch{}
+	d := a.lines()
+	pad := theme.InnerPadding()
+	high := TextHeight(TextSizeBody)
 	box := canvas.NewRectangle(theme.Color(theme.ColorNameInputBackground))
-	box.CornerRadius, box.StrokeWidth, box.StrokeColor = theme.Size(theme.SizeNameInputRadius), theme.InputBorderSize(), theme.Color(theme.ColorNameInputBorder)
-	active, hint := a.focused && !a.disabled && (a.dialog == nil || !a.dialog.Visible()), Ink{Size: TextSizeBody, Color: theme.ColorNamePlaceHolder}
+	box.CornerRadius = theme.Size(theme.SizeNameInputRadius)
+	box.StrokeWidth = theme.InputBorderSize()
+	box.StrokeColor = theme.Color(theme.ColorNameInputBorder)
+	active := a.focused && !a.disabled
+	if active && a.dialog != nil {
+		active = !a.dialog.Visible()
+	}
+	hint := Ink{Size: TextSizeBody, Color: theme.ColorNamePlaceHolder}
 	if active {
 		box.StrokeColor = theme.Color(theme.ColorNamePrimary)
 	}
@@ -220,11 +242,13 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 		a.drawLine(s, &d.Lines[i], underlined, pad, pad+float32(i-a.top)*high)
 	}
 	if line, x := a.caret(); active && line >= a.top && line < a.top+a.Rows {
-		s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), pad+x-caretWidth/2, pad+float32(line-a.top)*high, caretWidth, high)
+		caretBar := canvas.NewRectangle(theme.Color(theme.ColorNamePrimary))
+		s.Add(caretBar, pad+x-caretWidth/2, pad+float32(line-a.top)*high, caretWidth, high)
 	}
 	if hidden := len(d.Lines) - a.Rows; hidden > 0 {
 		track := size.Height - 2*pad
-		bar, long := canvas.NewRectangle(theme.Color(theme.ColorNameScrollBar)), max(track*float32(a.Rows)/float32(len(d.Lines)), high)
+		bar := canvas.NewRectangle(theme.Color(theme.ColorNameScrollBar))
+		long := max(track*float32(a.Rows)/float32(len(d.Lines)), high)
 		bar.CornerRadius = barWidth / 2.0
 		s.Add(bar, size.Width-2*barWidth, pad+(track-long)*float32(a.top)/float32(hidden), barWidth, long)
 	}

@@ -21,7 +21,10 @@ func (a *Area) EndWord() { a.swapEmoticon("") }
 func (a *Area) swapEmoticon(ending string) {
 	caret, to := a.Selection()
 	before, ended := strings.CutSuffix(a.Text[:caret], ending)
-	if !ended || caret != to || ending == "" && strings.TrimSpace(a.Text[caret:]) != "" {
+	if !ended || caret != to {
+		return
+	}
+	if ending == "" && strings.TrimSpace(a.Text[caret:]) != "" {
 		return
 	}
 	rest := strings.TrimRightFunc(before, func(r rune) bool { return !unicode.IsSpace(r) })

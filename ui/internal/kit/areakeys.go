@@ -129,8 +129,9 @@ func (a *Area) pressWith(key fyne.KeyName, modifier fyne.KeyModifier, shift bool
 	if runtime.GOOS == "darwin" {
 		byWord = Alt
 	}
+	deletes := key == fyne.KeyBackspace || key == fyne.KeyDelete
 	switch {
-	case modifier == byWord && (sideways || key == fyne.KeyBackspace || key == fyne.KeyDelete):
+	case modifier == byWord && (sideways || deletes):
 		a.press(key, shift, a.buffer.PreviousWord, a.buffer.NextWord)
 	case modifier != Ctrl:
 	case sideways: // Command+Left and Command+Right on macOS

@@ -53,7 +53,8 @@ func (a *Area) unit(c typeset.Caret) (from, to int) {
 // delay every single click.
 func (a *Area) MouseDown(e *desktop.MouseEvent) {
 	const near = 4 // maximum distance between consecutive clicks, in points
-	p, driver := &a.pointer, fyne.CurrentApp().Driver()
+	p := &a.pointer
+	driver := fyne.CurrentApp().Driver()
 	if c := driver.CanvasForObject(a.Self); c != nil && !a.disabled {
 		c.Focus(a.Self.(fyne.Focusable))
 	}
@@ -61,10 +62,14 @@ func (a *Area) MouseDown(e *desktop.MouseEvent) {
 		return
 	}
 	moved := e.Position.Subtract(p.where)
-	if time.Since(p.when) > driver.DoubleTapDelay() || max(moved.X, -moved.X, moved.Y, -moved.Y) > near || e.Button != desktop.MouseButtonPrimary {
+	tooLate := time.Since(p.when) > driver.DoubleTapDelay()
+	tooFar := max(moved.X, -moved.X, moved.Y, -moved.Y) > near
+	if tooLate || tooFar || e.Button != desktop.MouseButtonPrimary {
 		p.clicks = 0
 	}
-	p.clicks, p.when, p.where = p.clicks%3+1, time.Now(), e.Position
+	p.clicks = p.clicks%3 + 1
+	p.when = time.Now()
+	p.where = e.Position
 	p.onBar = len(a.lines().Lines) > a.Rows && e.Position.X > a.Size().Width-theme.InnerPadding()
 	p.from, p.to = a.unit(a.under(e.Position))
 	if e.Modifier&Shift != 0 {

@@ -48,7 +48,8 @@ func (a *Area) Edited() bool { return a.buffer.CanUndo() }
 // misspelt word at the caret. F7 also goes back to the previous misspelt word, or else on to the first.
 func (a *Area) CorrectionKey(e *fyne.KeyEvent) bool {
 	menuKey := e.Name == desktop.KeyMenu || e.Name == fyne.KeyF10 && a.Modifiers() == Shift
-	if !menuKey && e.Name != fyne.KeyF7 || len(a.misspelt) == 0 || a.disabled {
+	requested := menuKey || e.Name == fyne.KeyF7
+	if !requested || len(a.misspelt) == 0 || a.disabled {
 		return false
 	}
 	word, caret := a.misspelt[0], a.buffer.Caret()
@@ -61,11 +62,13 @@ func (a *Area) CorrectionKey(e *fyne.KeyEvent) bool {
 		return false
 	}
 	a.Corrections(word.From, func(items []*fyne.MenuItem) {
-		driver, pad := fyne.CurrentApp().Driver(), theme.InnerPadding()
+		driver := fyne.CurrentApp().Driver()
+		pad := theme.InnerPadding()
 		line, x := a.lines().Place(typeset.Caret{At: word.From})
 		a.scrollTo(max(min(a.top, line), line+1-a.Rows))
 		if c := driver.CanvasForObject(a.Self); c != nil && len(items) > 0 {
-			at := driver.AbsolutePositionForObject(a.Self).AddXY(pad+x, pad+float32(line-a.top)*TextHeight(TextSizeBody))
+			corner := driver.AbsolutePositionForObject(a.Self)
+			at := corner.AddXY(pad+x, pad+float32(line-a.top)*TextHeight(TextSizeBody))
 			menu := PopMenuBelow(c, at, nil, items...)
 			menu.Move(fyne.NewPos(menu.Position().X, max(at.Y-menu.Size().Height, 0))) // keep the word visible
 			menu.ActivateNext()

@@ -33,7 +33,9 @@ func NewCalendar(marked, today time.Time, choose func(time.Time)) *Calendar {
 	turn := func(icon fyne.Resource, by int) fyne.CanvasObject {
 		return NewIconButton("", icon, func() { c.turn(c.month.AddDate(0, by, 0)) })
 	}
-	head := container.NewBorder(nil, nil, turn(theme.NavigateBackIcon(), -1), turn(theme.NavigateNextIcon(), 1), container.NewCenter(c.title))
+	previous := turn(theme.NavigateBackIcon(), -1)
+	next := turn(theme.NavigateNextIcon(), 1)
+	head := container.NewBorder(nil, nil, previous, next, container.NewCenter(c.title))
 	c.Root = Column(4, head, c.Days)
 	c.turn(time.Date(marked.Year(), marked.Month(), 1, 0, 0, 0, 0, marked.Location()))
 	return c

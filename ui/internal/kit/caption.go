@@ -27,7 +27,9 @@ func NewCaptionEntry(text string) *CaptionEntry {
 
 // TypedKey implements fyne.Focusable.
 func (e *CaptionEntry) TypedKey(k *fyne.KeyEvent) {
-	if enter := k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter; k.Name == fyne.KeyEscape || enter && CurrentModifiers()&Shift == 0 {
+	enter := k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter
+	submits := enter && CurrentModifiers()&Shift == 0
+	if k.Name == fyne.KeyEscape || submits {
 		ForwardKey(e, k)
 		return
 	}

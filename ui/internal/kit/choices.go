@@ -34,7 +34,8 @@ func NewChoices(length func() int, cell func() fyne.CanvasObject, fill func(i in
 		parts := o.(*fyne.Container).Objects
 		fill(i, parts[0])
 		ring := parts[1].(*canvas.Rectangle)
-		ring.StrokeColor, ring.CornerRadius = theme.Color(theme.ColorNamePrimary), theme.Size(theme.SizeNameSelectionRadius)
+		ring.StrokeColor = theme.Color(theme.ColorNamePrimary)
+		ring.CornerRadius = theme.Size(theme.SizeNameSelectionRadius)
 		SetVisible(ring, l.Focused && i == l.Marked)
 	}
 	l.OnHighlighted = func(i int) {

@@ -57,7 +57,8 @@ func (s *Sheet) edited() bool {
 
 func (s *Sheet) askDiscard() {
 	var ask *Sheet
-	ask = NewSheet(s.win, Tr(phrase.DiscardAsk), Tr(phrase.KeepWriting), Tr(phrase.Discard), Paragraph(Tr(phrase.DiscardAbout), theme.SizeNameText, ColorMuted, false), func() {
+	about := Paragraph(Tr(phrase.DiscardAbout), theme.SizeNameText, ColorMuted, false)
+	ask = NewSheet(s.win, Tr(phrase.DiscardAsk), Tr(phrase.KeepWriting), Tr(phrase.Discard), about, func() {
 		ask.Hide()
 		s.Hide()
 	})

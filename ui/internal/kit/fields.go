@@ -90,7 +90,10 @@ func TypeKey(e *widget.Entry, k *fyne.KeyEvent) {
 	erases := k.Name == fyne.KeyBackspace || k.Name == fyne.KeyDelete
 	moves := k.Name == fyne.KeyLeft || k.Name == fyne.KeyRight
 	times := 1
-	if selected := e.SelectedText() != ""; erases && !selected || moves && (!selected || CurrentModifiers()&Shift != 0) {
+	selected := e.SelectedText() != ""
+	erasesCharacter := erases && !selected
+	movesByCharacter := moves && (!selected || CurrentModifiers()&Shift != 0)
+	if erasesCharacter || movesByCharacter {
 		letters := []rune(e.Text)
 		at := len(string(letters[:min(e.CursorTextOffset(), len(letters))]))
 		text := textedit.New(len(e.Text))
@@ -160,7 +163,9 @@ type Button struct {
 func NewButton(text string, icon fyne.Resource, tap func()) *Button {
 	b := &Button{}
 	b.ExtendBaseWidget(b)
-	b.Text, b.Icon, b.OnTapped = text, icon, tap
+	b.Text = text
+	b.Icon = icon
+	b.OnTapped = tap
 	return b
 }
 
@@ -481,7 +486,8 @@ func (c *Card) draw(size fyne.Size) []fyne.CanvasObject {
 		s.Add(canvas.NewImageFromResource(theme.Icon(c.Icon)), 4, y+4, SizeAvatar-8, SizeAvatar-8)
 	}
 	if c.Dot != "" {
-		s.Objects = append(s.Objects, Presence(c.Dot, theme.ColorNameOverlayBackground, SizeAvatar, (size.Height+SizeAvatar)/2)...)
+		dot := Presence(c.Dot, theme.ColorNameOverlayBackground, SizeAvatar, (size.Height+SizeAvatar)/2)
+		s.Objects = append(s.Objects, dot...)
 	}
 	room := size.Width - left
 	const markGap = 5
@@ -596,7 +602,8 @@ func RoomAvatar(who, name string, x, y, size float32) []fyne.CanvasObject {
 func avatarIn(ground color.Color, who, name string, x, y, size float32) []fyne.CanvasObject {
 	if who == monogram.Notes {
 		mark := canvas.NewImageFromResource(theme.NewColoredResource(NotesIcon, theme.ColorNameForegroundOnPrimary))
-		return []fyne.CanvasObject{Put(canvas.NewCircle(theme.Color(theme.ColorNamePrimary)), x, y, size, size), Put(mark, x+size/4, y+size/4, size/2, size/2)}
+		circle := canvas.NewCircle(theme.Color(theme.ColorNamePrimary))
+		return []fyne.CanvasObject{Put(circle, x, y, size, size), Put(mark, x+size/4, y+size/4, size/2, size/2)}
 	}
 	if p := PortraitOf(who, size); p != nil {
 		return []fyne.CanvasObject{Put(p, x, y, size, size)}

@@ -72,7 +72,8 @@ func NewFileField(win fyne.Window, name string, next func()) *FileField {
 	if name != "" {
 		choose = f.chooseFolder
 	}
-	f.Root = FormField(Tr(phrase.File), f.Entry, NewButton(Tr(phrase.FileChoose), nil, func() { choose(win, next) }), f.Remark)
+	browse := NewButton(Tr(phrase.FileChoose), nil, func() { choose(win, next) })
+	f.Root = FormField(Tr(phrase.File), f.Entry, browse, f.Remark)
 	return f
 }
 

@@ -80,7 +80,8 @@ func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
 	const strut = "\u200e\u200f\u200e"
 	// The monospace font is shorter than its fallback fonts, so a single fallback character would push the
 	// whole text down.
-	mayFallBack := t.TextStyle.Monospace && strings.ContainsFunc(t.Text, func(r rune) bool { return r > unicode.MaxLatin1 })
+	beyondLatin1 := func(r rune) bool { return r > unicode.MaxLatin1 }
+	mayFallBack := t.TextStyle.Monospace && strings.ContainsFunc(t.Text, beyondLatin1)
 	t.TextStyle.TabWidth = 0
 	if mayFallBack || needsRoom(t.Text) {
 		measure := fyne.CurrentApp().Driver().RenderedTextSize
@@ -89,7 +90,8 @@ func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
 		tall, tallBase := measure(" ", t.TextSize, t.TextStyle, nil)
 		y, h = y+max(h-usual.Height, 0)/2+base-tallBase, tall.Height
 		arabic := strings.ContainsFunc(t.Text, func(r rune) bool { return unicode.Is(unicode.Arabic, r) })
-		if (!arabic || t.TextStyle.Monospace || t.TextStyle.Italic) && !strings.HasPrefix(t.Text, strut) {
+		plainArabic := arabic && !t.TextStyle.Monospace && !t.TextStyle.Italic
+		if !plainArabic && !strings.HasPrefix(t.Text, strut) {
 			t.Text = strut + t.Text
 		}
 	}
@@ -101,7 +103,9 @@ func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
 // enlarged returns a copy of an OpenType font with a larger line height.
 func enlarged(font fyne.Resource, above, below int) fyne.Resource {
 	const header, record, unitsPerEm = 12, 16, 18 // byte sizes in the table directory, and an offset in the "head" table
-	data, order, tables := slices.Clone(font.Content()), binary.BigEndian, map[string][]byte{}
+	data := slices.Clone(font.Content())
+	order := binary.BigEndian
+	tables := map[string][]byte{}
 	for table := range slices.Chunk(data[header:][:record*int(order.Uint16(data[4:]))], record) {
 		tables[string(table[:4])] = data[order.Uint32(table[8:]):]
 	}

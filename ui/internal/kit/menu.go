@@ -110,7 +110,12 @@ func keyHint(s fyne.KeyboardShortcut) (hint string) {
 	for _, m := range []struct {
 		key  fyne.KeyModifier
 		name string
-	}{{fyne.KeyModifierControl, "Ctrl+"}, {fyne.KeyModifierSuper, "Cmd+"}, {fyne.KeyModifierAlt, "Alt+"}, {fyne.KeyModifierShift, "Shift+"}} {
+	}{
+		{fyne.KeyModifierControl, "Ctrl+"},
+		{fyne.KeyModifierSuper, "Cmd+"},
+		{fyne.KeyModifierAlt, "Alt+"},
+		{fyne.KeyModifierShift, "Shift+"},
+	} {
 		if s.Mod()&m.key != 0 {
 			hint += m.name
 		}

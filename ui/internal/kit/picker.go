@@ -350,7 +350,8 @@ func (c *PickCell) drawItem(size fyne.Size) []fyne.CanvasObject {
 		left = SizeAvatar + 16
 		width, height := float32(c.Thumbnail.Bounds().Dx()), float32(c.Thumbnail.Bounds().Dy())
 		scale := SizeAvatar / max(width, height)
-		s.Add(NewImage(c.Thumbnail, 4), 6+(SizeAvatar-width*scale)/2, (size.Height-height*scale)/2, width*scale, height*scale)
+		thumbnail := NewImage(c.Thumbnail, 4)
+		s.Add(thumbnail, 6+(SizeAvatar-width*scale)/2, (size.Height-height*scale)/2, width*scale, height*scale)
 	case c.Item.Icon != "":
 		left = SizeAvatar + 16
 		s.Add(canvas.NewImageFromResource(theme.Icon(c.Item.Icon)), 10, y+4, SizeAvatar-8, SizeAvatar-8)

@@ -54,7 +54,9 @@ func (r *Row) Set(words RowWords) {
 	r.Words, r.Button.Importance = words, widget.LowImportance
 	strong, weak := ColorText, ColorMuted
 	if words.Primary {
-		r.Button.Importance, strong, weak = widget.HighImportance, theme.ColorNameForegroundOnPrimary, theme.ColorNameForegroundOnPrimary
+		r.Button.Importance = widget.HighImportance
+		strong = theme.ColorNameForegroundOnPrimary
+		weak = theme.ColorNameForegroundOnPrimary
 	} else if words.Danger {
 		strong, weak = theme.ColorNameError, theme.ColorNameError
 	}
@@ -103,7 +105,8 @@ func NewChoiceRow[T any](words RowWords, all []T, now T, name func(T) string, ch
 			}}
 		}
 		driver := fyne.CurrentApp().Driver()
-		PopMenu(driver.CanvasForObject(r), driver.AbsolutePositionForObject(r).AddXY(r.Size().Width*0.6, r.Size().Height), items...)
+		menuAt := driver.AbsolutePositionForObject(r).AddXY(r.Size().Width*0.6, r.Size().Height)
+		PopMenu(driver.CanvasForObject(r), menuAt, items...)
 	})
 	return r
 }

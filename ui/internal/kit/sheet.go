@@ -94,7 +94,8 @@ func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObjec
 		s.Buttons.Add(s.Action)
 	}
 	s.Title = Paragraph(title, theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
-	s.Content = container.New(FixedWidth(width), Column(6, s.Title, Padded(0, 0, 0, -barWidth, s.scroll), s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons)))
+	column := Column(6, s.Title, Padded(0, 0, 0, -barWidth, s.scroll), s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons))
+	s.Content = container.New(FixedWidth(width), column)
 	s.Notice.OnSize = s.Fit
 	s.Popup = &Popup{PopUp: widget.NewModalPopUp(Padded(10, 14, 14, 14, s.Content), s.Canvas), sheet: s}
 	s.Popup.Hide()
@@ -116,7 +117,8 @@ func (s *Sheet) Pin(o fyne.CanvasObject) {
 func (s *Sheet) PinBeside(e *CaptionEntry) {
 	e.minRows, e.maxRows, e.Rows = 1, 1, 1
 	buttons := container.NewHBox(s.Buttons.Objects...)
-	s.Buttons.Layout, s.Buttons.Objects = layout.NewBorderLayout(nil, nil, nil, buttons), []fyne.CanvasObject{e, buttons}
+	s.Buttons.Layout = layout.NewBorderLayout(nil, nil, nil, buttons)
+	s.Buttons.Objects = []fyne.CanvasObject{e, buttons}
 }
 
 // Show opens the dialog, which receives the window's key events until it is closed.
@@ -158,7 +160,8 @@ func sheetOf(o fyne.CanvasObject) *Sheet {
 		return nil
 	}
 	p := popupIn[c.Overlays().Top()]
-	if p == nil || !walkVisible(p.sheet.body, func(in fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return in == o }, nil) {
+	isTarget := func(in fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return in == o }
+	if p == nil || !walkVisible(p.sheet.body, isTarget, nil) {
 		return nil
 	}
 	return p.sheet
@@ -226,13 +229,18 @@ func (s *Sheet) keepFocus() {
 // shows reports whether a widget is a visible part of the dialog.
 func (s *Sheet) shows(widget fyne.Focusable) bool {
 	wanted, _ := widget.(fyne.CanvasObject)
-	return walkVisible(s.Content, func(o fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return o == wanted }, nil)
+	isWanted := func(o fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return o == wanted }
+	return walkVisible(s.Content, isWanted, nil)
 }
 
 // walkVisible visits the visible objects under o, and reports whether a visit returned true.
 //
 //go:linkname walkVisible fyne.io/fyne/v2/internal/driver.WalkVisibleObjectTree
-func walkVisible(o fyne.CanvasObject, before func(fyne.CanvasObject, fyne.Position, fyne.Position, fyne.Size) bool, after func(fyne.CanvasObject, fyne.Position, fyne.CanvasObject)) bool
+func walkVisible(
+	o fyne.CanvasObject,
+	before func(fyne.CanvasObject, fyne.Position, fyne.Position, fyne.Size) bool,
+	after func(fyne.CanvasObject, fyne.Position, fyne.CanvasObject),
+) bool
 
 // scrolls reports whether the body is taller than its scroll area.
 func (s *Sheet) scrolls() bool { return s.body.MinSize().Height > s.scroll.MinSize().Height+1 }

@@ -359,7 +359,8 @@ func NewStrip() *Strip {
 	s.Action = NewButton("", nil, nil)
 	s.Action.Importance = widget.LowImportance
 	s.Action.Hide()
-	line := container.NewBorder(nil, nil, nil, container.NewCenter(s.Action), Padded(-4, -4, 0, 0, container.New(middle{}, s.Text)))
+	words := Padded(-4, -4, 0, 0, container.New(middle{}, s.Text))
+	line := container.NewBorder(nil, nil, nil, container.NewCenter(s.Action), words)
 	s.Root = container.NewStack(NewBackground(ColorNotice, 0), Padded(0, 0, PadEdge-8, PadEdge-8, line))
 	s.Root.Hide()
 	return s

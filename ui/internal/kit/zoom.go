@@ -51,7 +51,9 @@ func NewZoom() *Zoom {
 
 // Set shows the picture whose sizes [Mipmaps] returned. nil clears the view.
 func (z *Zoom) Set(sizes []*image.RGBA) {
-	z.Sizes, z.factor, z.Image.Image = sizes, 1, nil
+	z.Sizes = sizes
+	z.factor = 1
+	z.Image.Image = nil
 	z.Refresh()
 }
 
@@ -105,7 +107,9 @@ func (z *Zoom) pan(by fyne.Delta) {
 // Scrolled implements fyne.Scrollable.
 func (z *Zoom) Scrolled(e *fyne.ScrollEvent) {
 	const notch = 25 // points
-	z.enlarge(float32(math.Pow(zoomStep, float64(e.Scrolled.DY/notch))), e.Position.SubtractXY(z.Size().Width/2, z.Size().Height/2))
+	factor := float32(math.Pow(zoomStep, float64(e.Scrolled.DY/notch)))
+	fromCentre := e.Position.SubtractXY(z.Size().Width/2, z.Size().Height/2)
+	z.enlarge(factor, fromCentre)
 }
 
 // Dragged implements fyne.Draggable.
@@ -116,7 +120,11 @@ func (z *Zoom) DragEnd() {}
 
 // Tapped implements fyne.Tappable.
 func (z *Zoom) Tapped(e *fyne.PointEvent) {
-	if in, size := e.Position.Subtract(z.Image.Position()), z.Image.Size(); in.X < 0 || in.Y < 0 || in.X > size.Width || in.Y > size.Height {
+	in := e.Position.Subtract(z.Image.Position())
+	size := z.Image.Size()
+	outsideX := in.X < 0 || in.X > size.Width
+	outsideY := in.Y < 0 || in.Y > size.Height
+	if outsideX || outsideY {
 		z.OnBeside()
 	}
 }
