@@ -83,13 +83,18 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 			return err
 		}, func() { check() })
 	}
-	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
-	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)), kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	field.OnChanged = func(string) { check() }
+	field.OnSubmitted = func(string) { submit() }
+	about := kit.Small(kit.Tr(phrase.MailboxAbout))
+	body := kit.Column(4, about, kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
 	if link == "" {
 		body.Add(kit.Small(kit.Tr(phrase.MailboxHow)))
 	}
-	body.Objects = append(append(body.Objects, more...), settle, kit.Padded(-10, 0, 28, 0, kit.Small(kit.Tr(phrase.SettleCost))))
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxAdd), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxAddNow), body, submit)
+	cost := kit.Padded(-10, 0, 28, 0, kit.Small(kit.Tr(phrase.SettleCost)))
+	body.Objects = append(body.Objects, more...)
+	body.Objects = append(body.Objects, settle, cost)
+	title := kit.Tr(phrase.MailboxAdd)
+	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxAddNow), body, submit)
 	s.First = field
 	if link != "" {
 		field.SetText(link)

@@ -43,7 +43,8 @@ type Dialogs struct {
 func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 	may, body := action.MayChangeMailboxes(&room), kit.Column(2)
 	draw := func() {
-		body.Objects = append([]fyne.CanvasObject{kit.Small(kit.Tr(phrase.MailboxAbout))}, d.rows(room.ID, room.Mailboxes, may, func() {})...)
+		about := kit.Small(kit.Tr(phrase.MailboxAbout))
+		body.Objects = append([]fyne.CanvasObject{about}, d.rows(room.ID, room.Mailboxes, may, func() {})...)
 		if len(room.Settlers) > 0 { // listed separately, since settlers can also be members
 			body.Add(kit.Small(kit.Tr(phrase.SettledBy, locale.Args{"Names": kit.Lang().Names(room.Settlers)})))
 		}
@@ -59,7 +60,8 @@ func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 	}
 	draw()
 	d.WatchMembers(s, func() {
-		if now, ok := present.FindRoom(d.Rooms(), room.ID); ok && (!slices.Equal(now.Mailboxes, room.Mailboxes) || !slices.Equal(now.Settlers, room.Settlers)) {
+		now, ok := present.FindRoom(d.Rooms(), room.ID)
+		if ok && (!slices.Equal(now.Mailboxes, room.Mailboxes) || !slices.Equal(now.Settlers, room.Settlers)) {
 			room = now
 			draw()
 			s.Fit()
@@ -114,7 +116,10 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 			words.Dot = kit.ColorOnline
 		}
 		more := kit.NewMenuButton(func() []*fyne.MenuItem { return d.menu(room, b, changed) })
-		more.Label, more.Icon, more.Importance, more.Hidden = kit.Tr(phrase.More), theme.MoreVerticalIcon(), widget.LowImportance, !may
+		more.Label = kit.Tr(phrase.More)
+		more.Icon = theme.MoreVerticalIcon()
+		more.Importance = widget.LowImportance
+		more.Hidden = !may
 		rows = append(rows, kit.WithButton(kit.NewCard(words), more))
 		if !b.Online {
 			rows = append(rows, kit.NewStepRow(theme.ContentPasteIcon(), kit.Tr(phrase.MailboxMoved), "", func() {

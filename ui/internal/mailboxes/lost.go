@@ -49,8 +49,11 @@ func (d *Dialogs) RecoveryAction(room *chat.Room) func() {
 	d.trackOutages()
 	warnings, o := d.Warnings(), d.outages[room.ID]
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
-		stuck := w.Kind == chat.WarnMailboxAway && o != nil && o.long || w.Kind == chat.WarnMailboxDropped && w.Enough > 0
-		return stuck && w.RoomID == room.ID && w.Admin && len(w.Members) > 0
+		longAway := w.Kind == chat.WarnMailboxAway && o != nil && o.long
+		dropped := w.Kind == chat.WarnMailboxDropped && w.Enough > 0
+		stuck := longAway || dropped
+		canAct := w.Admin && len(w.Members) > 0
+		return stuck && w.RoomID == room.ID && canAct
 	})
 	if i < 0 {
 		return nil

@@ -20,8 +20,11 @@ func findUnreachable(rooms []chat.Room, link, open string) (room string, b chat.
 	}
 	for _, r := range rooms {
 		i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.PeerID == l.PeerID() && !b.Online })
-		if i >= 0 && present.MayWrite(&r) && (!found || r.ID == open) {
-			room, b, found = r.ID, r.Mailboxes[i], true
+		preferred := !found || r.ID == open
+		if i >= 0 && present.MayWrite(&r) && preferred {
+			room = r.ID
+			b = r.Mailboxes[i]
+			found = true
 		}
 	}
 	return room, b, found
@@ -61,9 +64,12 @@ func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet 
 			}
 		})
 	}
-	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
-	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxMovedAbout, named(b))), kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxMoved), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxMovedNow), body, submit)
+	field.OnChanged = func(string) { check() }
+	field.OnSubmitted = func(string) { submit() }
+	about := kit.Small(kit.Tr(phrase.MailboxMovedAbout, named(b)))
+	body := kit.Column(4, about, kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	title := kit.Tr(phrase.MailboxMoved)
+	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxMovedNow), body, submit)
 	s.First = field
 	if link != "" {
 		field.SetText(link)

@@ -13,12 +13,15 @@ import (
 
 // Offer returns the label and the action of the button on the banner of a room. The action is nil if there is none.
 func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
-	goOn, w := d.RecoveryAction(room), present.CauseOf(d.Warnings(), room.ID)
-	if w.Kind != chat.WarnMailboxRestored || !w.Admin || len(w.Members) == 0 || d.offline() {
+	goOn := d.RecoveryAction(room)
+	w := present.CauseOf(d.Warnings(), room.ID)
+	repairable := w.Kind == chat.WarnMailboxRestored && w.Admin && len(w.Members) > 0
+	if !repairable || d.offline() {
 		return kit.Tr(phrase.SettleLostGo), goOn
 	}
 	return kit.Tr(phrase.Repair), func() {
-		d.ask(kit.Tr(phrase.Repair), kit.Tr(phrase.RepairAbout, named(chat.Mailbox{Name: w.Members[0]})), phrase.Cancel, phrase.Repair, func(s *kit.Sheet) {
+		about := kit.Tr(phrase.RepairAbout, named(chat.Mailbox{Name: w.Members[0]}))
+		d.ask(kit.Tr(phrase.Repair), about, phrase.Cancel, phrase.Repair, func(s *kit.Sheet) {
 			actions := d.Actions()
 			d.work(s, kit.Tr(phrase.Repairing), func(ctx context.Context) error {
 				return d.repair(ctx, actions, w.RoomID, w.Members[0])

@@ -35,7 +35,8 @@ func named(b chat.Mailbox) locale.Args { return locale.Args{"Name": markup.Visib
 // at once.
 func (d *Dialogs) ask(title, words, dismiss, act string, do func(*kit.Sheet)) *kit.Sheet {
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, title, kit.Tr(dismiss), kit.Tr(act), kit.Paragraph(words, theme.SizeNameText, theme.ColorNameForeground, false), func() {
+	body := kit.Paragraph(words, theme.SizeNameText, theme.ColorNameForeground, false)
+	s = kit.NewSheet(d.Win, title, kit.Tr(dismiss), kit.Tr(act), body, func() {
 		if s.Begin() {
 			do(s)
 		}
@@ -57,7 +58,12 @@ func (d *Dialogs) askSettle(room string, b chat.Mailbox, warning string) *kit.Sh
 
 // callOrForce runs call for the dialog s, and then calls answered. If settles is set and the call fails because
 // some members run an old version, it offers to retry with force.
-func (d *Dialogs) callOrForce(s *kit.Sheet, settles bool, call func(ctx context.Context, force bool) error, answered func()) {
+func (d *Dialogs) callOrForce(
+	s *kit.Sheet,
+	settles bool,
+	call func(ctx context.Context, force bool) error,
+	answered func(),
+) {
 	d.Calls.Do(func(ctx context.Context) error { return call(ctx, false) }, func(err error) {
 		answered()
 		if !settles || chat.CodeOf(err) != chat.CodeConflict {
@@ -66,7 +72,8 @@ func (d *Dialogs) callOrForce(s *kit.Sheet, settles bool, call func(ctx context.
 		}
 		s.Action.Enable()
 		who, _ := kit.Lang().Explain(err) // drop the hint, which applies to the command line
-		d.ask(kit.Tr(phrase.SettleOld), who+" "+kit.Tr(phrase.SettleOldAbout), phrase.Cancel, phrase.SettleAnyway, func(sure *kit.Sheet) {
+		about := who + " " + kit.Tr(phrase.SettleOldAbout)
+		d.ask(kit.Tr(phrase.SettleOld), about, phrase.Cancel, phrase.SettleAnyway, func(sure *kit.Sheet) {
 			d.Calls.Do(func(ctx context.Context) error { return call(ctx, true) }, func(err error) {
 				sure.Hide()
 				s.Done(err)
@@ -80,7 +87,8 @@ func (d *Dialogs) callOrForce(s *kit.Sheet, settles bool, call func(ctx context.
 func (d *Dialogs) askRevoke(room string, b chat.Mailbox, dialog *action.Dialog) *kit.Sheet {
 	rooms := d.Rooms() // capture the rooms now, while they still list the mailbox
 	return d.ShowThen(dialog, func() {
-		if !b.Online && (b.Settles || b.Votes) && !d.offline() {
+		affectsOrder := b.Settles || b.Votes
+		if !b.Online && affectsOrder && !d.offline() {
 			d.askRecoverIn(rooms, room, b, nil)
 		}
 	})
