@@ -21,7 +21,8 @@ import (
 
 // WithMembers fetches a room's members in the background and passes them to use.
 func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
-	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) }, func(members []chat.Member, err error) {
+	read := func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) }
+	present.Fetch(d.Calls, read, func(members []chat.Member, err error) {
 		if err != nil {
 			d.Notice.Fail(err)
 			return
@@ -55,7 +56,13 @@ func (d *Dialogs) ShowMembers(room chat.Room) {
 }
 
 // KeepMembers fills list with a room's members and title with their count, and updates both while s is open.
-func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *kit.CardList, room chat.Room, members []chat.Member) {
+func (d *Dialogs) KeepMembers(
+	s *kit.Sheet,
+	title *widget.RichText,
+	list *kit.CardList,
+	room chat.Room,
+	members []chat.Member,
+) {
 	fill := func(members []chat.Member) {
 		var words []kit.CardWords
 		cards := present.Cards(kit.Lang(), members)
@@ -68,7 +75,8 @@ func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *kit.Ca
 				d.showOnPhone(room, members, cards[i].ID)
 				return
 			}
-			d.ShowPerson(room, members, &members[slices.IndexFunc(members, func(m chat.Member) bool { return m.PeerID == cards[i].ID })], "")
+			picked := slices.IndexFunc(members, func(m chat.Member) bool { return m.PeerID == cards[i].ID })
+			d.ShowPerson(room, members, &members[picked], "")
 		})
 		s.Fit()
 	}
@@ -91,7 +99,8 @@ func cardWords(c present.Card) kit.CardWords {
 // their own verification codes, whereas all names of a computer's owner count as one person.
 func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 	alone := func(title, below string) {
-		kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", kit.NewCard(kit.CardWords{Who: id, Title: name, Below: kit.Tr(below)}), nil).Show()
+		card := kit.NewCard(kit.CardWords{Who: id, Title: name, Below: kit.Tr(below)})
+		kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", card, nil).Show()
 	}
 	if room.State == chat.Archived {
 		alone(phrase.Sender, phrase.NameImported)
@@ -139,8 +148,11 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	if i := slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID }); i >= 0 {
 		whole = members[i]
 	}
-	d.addActions(s, body, m.Title, sure, append(d.Actions().Contact(&room, m), d.Actions().Manage(&room, members, &whole)...))
-	if d.OnSettle != nil && present.IsAdmin(members) && present.MayWrite(&room) && !room.Private() {
+	contactActions := d.Actions().Contact(&room, m)
+	manageActions := d.Actions().Manage(&room, members, &whole)
+	d.addActions(s, body, m.Title, sure, append(contactActions, manageActions...))
+	canSettle := d.OnSettle != nil && present.IsAdmin(members) && present.MayWrite(&room)
+	if canSettle && !room.Private() {
 		body.Add(d.advanced(s, room, &whole))
 	}
 	d.Follow(s, room.ID, func(members []chat.Member) {
@@ -158,7 +170,9 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 
 // asNow returns m with its connection state, admin status and people refreshed from now.
 func asNow(m chat.Member, now *chat.Member) chat.Member {
-	m.State, m.Admin, m.People = now.State, now.Admin, slices.Clone(m.People)
+	m.State = now.State
+	m.Admin = now.Admin
+	m.People = slices.Clone(m.People)
 	for i := range m.People {
 		if j := slices.IndexFunc(now.People, func(p chat.Person) bool { return p.ID == m.People[i].ID }); j >= 0 {
 			m.People[i] = now.People[j]

@@ -21,7 +21,8 @@ func (d *Dialogs) showOnPhone(room chat.Room, members []chat.Member, id string) 
 	}
 	p := &all[i]
 	rows := kit.Column(0)
-	s := kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", kit.Column(6, kit.Padded(0, 0, 8, 0, kit.NewCard(cardWords(p.Card(kit.Lang())))),
+	card := kit.Padded(0, 0, 8, 0, kit.NewCard(cardWords(p.Card(kit.Lang()))))
+	s := kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", kit.Column(6, card,
 		kit.Paragraph(d.Actions().PhoneText(p), theme.SizeNameText, theme.ColorNameForeground, false), rows), nil)
 	for _, a := range d.Actions().OfPhone(&room, members, p) {
 		rows.Add(d.Row(s, a))
