@@ -19,7 +19,10 @@ import (
 // hasAvatar reports whether row i draws its author's avatar. end is the index after the last visible row.
 func (l *List) hasAvatar(i, end int) bool {
 	r := &l.Rows[i]
-	return r.Kind == present.RowMessage && !r.Mine && !r.Private && (r.Last || i == end-1 && !l.Several.Active())
+	if r.Kind != present.RowMessage || r.Mine || r.Private {
+		return false
+	}
+	return r.Last || i == end-1 && !l.Several.Active()
 }
 
 // avatarTop returns the y of the avatar of row i, whose top is at y. The avatar is as low as the row and the
@@ -87,7 +90,10 @@ func (l *List) namelessRun() (i int, y float32) {
 		return -1, 0
 	}
 	i, y = l.Anchor, l.Offset
-	if r := &l.Rows[i]; r.Kind != present.RowMessage || r.Mine || r.Private || r.First && y+kit.PadGroup+kit.PadBubbleTop+l.Metrics.small/2 >= 0 {
+	first := &l.Rows[i]
+	needsAuthor := first.Kind == present.RowMessage && !first.Mine && !first.Private
+	nameVisible := first.First && y+kit.PadGroup+kit.PadBubbleTop+l.Metrics.small/2 >= 0
+	if !needsAuthor || nameVisible {
 		return -1, 0
 	}
 	for ; i < l.Last; i, y = i+1, y+l.Height(i) {
@@ -129,7 +135,8 @@ func (l *List) drawName() {
 	for n, t := range []*canvas.Text{p.text, p.tag} {
 		t.TextSize = kit.TextSizeTiny
 		width := t.MinSize().Width
-		kit.Put(t, min(kit.PadEdge+(kit.SizeAvatar-width)/2, BubbleLeft-3-width), float32(n)*line, width, line).Refresh()
+		left := min(kit.PadEdge+(kit.SizeAvatar-width)/2, BubbleLeft-3-width)
+		kit.Put(t, left, float32(n)*line, width, line).Refresh()
 	}
 }
 

@@ -67,16 +67,23 @@ var (
 // last has a pointed tail.
 func (v *rowView) bindSide(s *Shape) {
 	const size = 14
-	top, bottom, beak, x := &v.ground.TopLeftCornerRadius, &v.ground.BottomLeftCornerRadius, beakLeft, s.Top.X
+	top := &v.ground.TopLeftCornerRadius
+	bottom := &v.ground.BottomLeftCornerRadius
+	beak := beakLeft
+	x := s.Top.X
 	if s.row.Mine {
-		top, bottom, beak, x = &v.ground.TopRightCornerRadius, &v.ground.BottomRightCornerRadius, beakRight, x+s.Bubble.Width
+		top = &v.ground.TopRightCornerRadius
+		bottom = &v.ground.BottomRightCornerRadius
+		beak = beakRight
+		x += s.Bubble.Width
 	}
 	*bottom = kit.RadiusCorner + 1
 	if !s.row.First {
 		*top = *bottom
 	}
 	if s.row.Last {
-		v.show(canvas.NewImageFromResource(theme.NewColoredResource(beak, bubbleColor(&s.row))), x-size/2, s.Height-size, size, size)
+		tinted := theme.NewColoredResource(beak, bubbleColor(&s.row))
+		v.show(canvas.NewImageFromResource(tinted), x-size/2, s.Height-size, size, size)
 	}
 }
 
@@ -129,7 +136,8 @@ func (v *rowView) bindQuote(s Shape, x, y float32, m Metrics) {
 	v.show(v.quote[1], x, y, quoteBar, s.quote)
 	for i, text := range []string{q.Name, q.Text} {
 		t := v.quoted[i]
-		t.Text, t.Color = typeset.FitLine(text, width-quoteInset-4, kit.TextSizeSmall, i == 0), theme.Color(kit.ColorText)
+		t.Text = typeset.FitLine(text, width-quoteInset-4, kit.TextSizeSmall, i == 0)
+		t.Color = theme.Color(kit.ColorText)
 		if i == 0 {
 			t.Color = ink
 		}
@@ -155,7 +163,8 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 		v.bindPillOnPicture(right-ticks-w, y, w+max(ticks-4, 0), m)
 	}
 	if s.bare && !s.overlaid {
-		v.show(v.patch(bubbleColor(&s.row), m.tiny/2+2), right-ticks-w-pillInset, y-2, w+max(ticks-4, 0)+2*pillInset, m.tiny+4)
+		pill := v.patch(bubbleColor(&s.row), m.tiny/2+2)
+		v.show(pill, right-ticks-w-pillInset, y-2, w+max(ticks-4, 0)+2*pillInset, m.tiny+4)
 	}
 	right -= ticks
 	v.clock.Text, v.clock.Color = s.row.Footer, muted

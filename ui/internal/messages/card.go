@@ -12,7 +12,9 @@ import (
 // layCard measures the card, and returns its width.
 func (s *Shape) layCard(room float32) float32 {
 	d := cards.Draw(s.row.Card, min(room, cards.Width()), cards.LocalState{})
-	s.card, s.cardWidth, s.cardSpots = d.Y, d.Width, d.Spots
+	s.card = d.Y
+	s.cardWidth = d.Width
+	s.cardSpots = d.Spots
 	return d.Width
 }
 

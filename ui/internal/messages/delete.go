@@ -24,12 +24,14 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 		who, text := present.Preview(kit.Lang(), m)
 		body.Add(kit.Paragraph("“"+who+text+"”", theme.SizeNameText, theme.ColorNameForeground, false))
 	}
-	may := present.MayWrite(&room) && !slices.ContainsFunc(messages, func(m chat.Message) bool { return !present.CanRead(&m) || !present.Own(&m) && !room.Admin })
+	undeletable := func(m chat.Message) bool { return !present.CanRead(&m) || !present.Own(&m) && !room.Admin }
+	may := present.MayWrite(&room) && !slices.ContainsFunc(messages, undeletable)
 	label := kit.Tr(phrase.DeleteForAll)
 	if room.Kind == chat.Direct {
 		label = kit.Tr(phrase.DeleteForBoth)
 	}
-	forAll := kit.NewToggle(label, may && !slices.ContainsFunc(messages, func(m chat.Message) bool { return !present.Own(&m) }))
+	byOthers := func(m chat.Message) bool { return !present.Own(&m) }
+	forAll := kit.NewToggle(label, may && !slices.ContainsFunc(messages, byOthers))
 	if may {
 		body.Add(forAll)
 	}

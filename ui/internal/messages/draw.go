@@ -92,7 +92,8 @@ func (l *List) drawBar(top, end int) {
 	shown := float64(end-top) * perRow
 	hidden := all - shown
 	l.Bar.FillColor = theme.Color(theme.ColorNameScrollBar)
-	if hidden < 1 || end-top >= len(l.Rows) && !l.Older && !l.newer {
+	allVisible := end-top >= len(l.Rows) && !l.Older && !l.newer
+	if hidden < 1 || allVisible {
 		l.Bar.FillColor = color.Transparent
 	}
 	length := max(view*float32(shown/max(all, 1)), 28)
@@ -125,7 +126,8 @@ func (r *listRenderer) Layout(size fyne.Size) {
 	if size != r.size { // Fyne also calls Layout for new objects, such as the reaction bar's
 		l.hoverBar.hide()
 	}
-	if size.Width != r.size.Width && len(l.Rows) > 0 && r.size.Width > 0 && l.Anchor < len(l.Rows) {
+	widthChanged := r.size.Width > 0 && size.Width != r.size.Width
+	if widthChanged && len(l.Rows) > 0 && l.Anchor < len(l.Rows) {
 		// Preserve the fraction of the first visible row that is scrolled out of view.
 		before := l.Shape(l.Anchor).Height
 		clear(l.shapes)

@@ -47,7 +47,9 @@ func (s *Shape) onCard(at fyne.Position, m Metrics) bool {
 	if s.row.File.Alone {
 		bottom = s.Height
 	}
-	return s.tiles == nil && s.fileHeight > 0 && inside(at, fyne.NewPos(s.Top.X, top), fyne.NewSize(s.Bubble.Width, bottom-top))
+	corner := fyne.NewPos(s.Top.X, top)
+	size := fyne.NewSize(s.Bubble.Width, bottom-top)
+	return s.tiles == nil && s.fileHeight > 0 && inside(at, corner, size)
 }
 
 func (v *rowView) bindFile(s *Shape, m Metrics) {
@@ -85,7 +87,11 @@ func (v *rowView) bindCard(f *chat.File, status string, at fyne.Position, size f
 		below = theme.ColorNameError
 	}
 	v.bindDisc(f, at.AddXY(0, (size.Height-files.SizeFileDisc)/2))
-	x, y, room := at.X+left, at.Y+(size.Height-m.body-m.small)/2, size.Width-left
-	v.show(v.word(files.FitFileName(f.Name, room), kit.TextSizeBody, theme.Color(kit.ColorText), fyne.TextStyle{Bold: true}), x, y, room, m.body)
-	v.show(v.word(typeset.FitLine(status, room, kit.TextSizeSmall, false), kit.TextSizeSmall, theme.Color(below), fyne.TextStyle{}), x, y+m.body, room, m.small)
+	x := at.X + left
+	y := at.Y + (size.Height-m.body-m.small)/2
+	room := size.Width - left
+	name := files.FitFileName(f.Name, room)
+	v.show(v.word(name, kit.TextSizeBody, theme.Color(kit.ColorText), fyne.TextStyle{Bold: true}), x, y, room, m.body)
+	fitted := typeset.FitLine(status, room, kit.TextSizeSmall, false)
+	v.show(v.word(fitted, kit.TextSizeSmall, theme.Color(below), fyne.TextStyle{}), x, y+m.body, room, m.small)
 }

@@ -24,7 +24,8 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		return
 	}
 	var s *kit.Sheet
-	to, comment := newRecipients(), kit.NewCaptionEntry("")
+	to := newRecipients()
+	comment := kit.NewCaptionEntry("")
 	comment.PlaceHolder = kit.Tr(phrase.Comment)
 	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) {
 		field(&fyne.ShortcutPaste{Clipboard: from})
@@ -50,7 +51,8 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		s.HoldKeys()
 		keys, names := to.ticked()
 		f := action.Forwarding{From: from, Messages: messages, Username: username, Comment: comment.Text, To: keys}
-		present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Draft, error) { return actions.Drafts(ctx, f) }, func(drafts []chat.Draft, err error) {
+		prepare := func(ctx context.Context) ([]chat.Draft, error) { return actions.Drafts(ctx, f) }
+		present.Fetch(d.Calls, prepare, func(drafts []chat.Draft, err error) {
 			kit.SetEnabled(s.Action, len(to.Ticked) > 0)
 			if err != nil {
 				s.StopHolding()
@@ -72,7 +74,9 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		s.PinBeside(comment)
 	}
 	s.Action.Disable()
-	to.OnClose, to.OnSize, s.First = s.Hide, s.Fit, to.Entry
+	to.OnClose = s.Hide
+	to.OnSize = s.Fit
+	s.First = to.Entry
 	to.OnTick = func() {
 		kit.SetParagraph(names, to.names())
 		kit.SetEnabled(s.Action, len(to.Ticked) > 0)
@@ -116,6 +120,7 @@ func (v *rowView) bindForwarded(s *Shape, m Metrics) {
 		return
 	}
 	width := s.Bubble.Width - 2*kit.PadBubbleSide
-	t := v.word(typeset.FitLine(s.row.Forwarded, width, kit.TextSizeSmall, false), kit.TextSizeSmall, theme.Color(theme.ColorNameHyperlink), fyne.TextStyle{})
+	label := typeset.FitLine(s.row.Forwarded, width, kit.TextSizeSmall, false)
+	t := v.word(label, kit.TextSizeSmall, theme.Color(theme.ColorNameHyperlink), fyne.TextStyle{})
 	v.show(t, s.Top.X+kit.PadBubbleSide, s.QuoteTop(m)-s.forwarded, width, m.small)
 }

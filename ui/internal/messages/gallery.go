@@ -80,7 +80,8 @@ func (l *List) ThumbnailRead(f pictures.FileRef) {
 		}
 		l.sizes[f] = p.Bounds().Size()
 	}
-	if i := slices.IndexFunc(view, func(e Edge) bool { return e.Key == f.ID }); i >= 0 && view[i].Bottom < l.Size().Height/2 {
+	isPictureRow := func(e Edge) bool { return e.Key == f.ID }
+	if i := slices.IndexFunc(view, isPictureRow); i >= 0 && view[i].Bottom < l.Size().Height/2 {
 		l.Anchor = l.Find(f.ID)
 		l.Offset = view[i].Bottom - l.Height(l.Anchor)
 	}

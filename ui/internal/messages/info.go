@@ -27,7 +27,10 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 		s.OnHide = func() { d.reread = nil }
 		d.reread = func() {
 			present.Fetch(d.Calls, read, func(now chat.Info, err error) {
-				if err == nil && s.Popup.Visible() && (len(now.Earlier) != len(info.Earlier) || !slices.Equal(now.Parents, info.Parents)) {
+				if err != nil || !s.Popup.Visible() {
+					return
+				}
+				if len(now.Earlier) != len(info.Earlier) || !slices.Equal(now.Parents, info.Parents) {
 					s.Hide() // reopen, since the dialog may be showing deleted text
 					d.ShowInfo(room, m)
 				}
@@ -50,7 +53,8 @@ func (d *Dialogs) showFacts(words string, facts, details []markup.Fact) *kit.She
 	}
 	more := kit.NewFold(kit.Tr(phrase.Details), board("", details))
 	kit.SetVisible(more.Root, len(details) > 0)
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Info), kit.Tr(phrase.Close), kit.Tr(phrase.Copy), kit.Column(0, board(words, facts), more.Root), func() {
+	body := kit.Column(0, board(words, facts), more.Root)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Info), kit.Tr(phrase.Close), kit.Tr(phrase.Copy), body, func() {
 		d.App.Clipboard().SetContent(markup.FactsText(words, slices.Concat(facts, details)))
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})

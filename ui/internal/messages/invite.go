@@ -41,11 +41,14 @@ func (v *rowView) bindInvite(s *Shape, m Metrics) {
 	x, width = x+invitePad, width-2*invitePad
 	k := &kit.Sketch{Objects: kit.Avatar(s.invite.Room, s.invite.Name, x, y+invitePad, kit.SizeAvatar)}
 	const beside = kit.SizeAvatar + invitePad
-	k.Label(s.invite.Name, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, x+beside, y+invitePad, width-beside)
-	k.Label(kit.Tr(phrase.InviteLink), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorClock}, x+beside, y+invitePad+m.body, width-beside)
+	nameInk := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
+	k.Label(s.invite.Name, nameInk, x+beside, y+invitePad, width-beside)
+	noteInk := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorClock}
+	k.Label(kit.Tr(phrase.InviteLink), noteInk, x+beside, y+invitePad+m.body, width-beside)
 	y += height - invitePad - joinHeight(m)
 	v.show(v.patch(theme.ColorNamePrimary, invitePad), x, y, width, joinHeight(m))
-	k.Centred(kit.Tr(phrase.Join), kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForegroundOnPrimary, Bold: true}, x+width/2, y+6, width)
+	buttonInk := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForegroundOnPrimary, Bold: true}
+	k.Centred(kit.Tr(phrase.Join), buttonInk, x+width/2, y+6, width)
 	v.Root.Objects = append(v.Root.Objects, k.Objects...)
 }
 

@@ -166,7 +166,9 @@ func NewList() *List {
 // state did not change is held in place instead.
 func (l *List) SetRows(rows []present.Row, older, newer bool) {
 	view := l.VisibleEdges()
-	l.Rows, l.Older, l.newer = rows, older, newer
+	l.Rows = rows
+	l.Older = older
+	l.newer = newer
 	l.AskedOlder, l.askedNewer, l.askedSeek = false, false, false
 	l.count()
 	if newer {
@@ -215,7 +217,11 @@ func (l *List) SetFound(query string) {
 // Clear empties the list when switching rooms. stuck sets whether it is pinned to the end.
 func (l *List) Clear(stuck bool) {
 	l.Unselect()
-	l.Rows, l.Anchor, l.Offset, l.Last, l.Lit = nil, 0, 0, 0, ""
+	l.Rows = nil
+	l.Anchor = 0
+	l.Offset = 0
+	l.Last = 0
+	l.Lit = ""
 	l.Before, l.All, l.seek = 0, 0, 0
 	l.count()
 	l.Tip.Hide()
@@ -239,7 +245,8 @@ func (l *List) Shape(i int) Shape {
 	r := l.Rows[i]
 	l.sized(&r)
 	s, ok := l.shapes[r.Key]
-	if !ok || s.row != r || s.Fold != "" && s.open != l.unfolded[r.Key] {
+	foldChanged := s.Fold != "" && s.open != l.unfolded[r.Key]
+	if !ok || s.row != r || foldChanged {
 		if len(l.shapes) >= maxShapes {
 			clear(l.shapes)
 		}

@@ -21,7 +21,11 @@ const barWidth = 16
 // delay every single click.
 func (l *List) MouseDown(e *desktop.MouseEvent) {
 	l.scrub = nil
-	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth && !l.hoverBar.has(e.Position) {
+	if e.Button != desktop.MouseButtonPrimary {
+		return
+	}
+	onScrollBar := e.Position.X >= l.Size().Width-barWidth && !l.hoverBar.has(e.Position)
+	if onScrollBar {
 		return
 	}
 	l.focus()
@@ -41,7 +45,8 @@ func (l *List) MouseDown(e *desktop.MouseEvent) {
 	if what == SpotFile && l.grabVoice(i, e.Position.SubtractXY(0, y)) {
 		return
 	}
-	if what == SpotQuickReaction || what == SpotCard || s.blank && s.unit != unitCharacter {
+	repeatedOnBlank := s.blank && s.unit != unitCharacter
+	if what == SpotQuickReaction || what == SpotCard || repeatedOnBlank {
 		return
 	}
 	l.press(e.Position, e.Modifier&fyne.KeyModifierShift != 0)
@@ -123,7 +128,8 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		return
 	}
 	if s := &l.Selection; s.unit != unitCharacter {
-		if s.unit == unitWord && s.blank && i >= 0 && l.MayAnswer != nil && l.MayAnswer(l.Rows[i].Key) {
+		doubleClickOnBlank := s.unit == unitWord && s.blank && i >= 0
+		if doubleClickOnBlank && l.MayAnswer != nil && l.MayAnswer(l.Rows[i].Key) {
 			l.OnReply(l.Rows[i].Key)
 		}
 		return // other actions happened on the first click
@@ -213,7 +219,8 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 		l.Tip.Hide()
 		return
 	}
-	s, tip := l.Shape(i), ""
+	s := l.Shape(i)
+	tip := ""
 	switch {
 	case what == SpotName && s.row.Verified:
 		tip = kit.Tr(phrase.VerifiedTip)
@@ -228,7 +235,8 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	}
 	if tip != "" { // to the right of the pointer
 		tip = typeset.FitLine(tip, l.Size().Width-24, kit.TextSizeSmall, false)
-		l.Tip.Show(tip, e.Position.AddXY(typeset.TextWidth(tip, kit.TextSizeSmall, fyne.TextStyle{}), l.Metrics.small), l)
+		width := typeset.TextWidth(tip, kit.TextSizeSmall, fyne.TextStyle{})
+		l.Tip.Show(tip, e.Position.AddXY(width, l.Metrics.small), l)
 		return
 	}
 	right, foot := s.Top.X+s.Bubble.Width, y+s.Height
@@ -237,7 +245,8 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 		l.Tip.Hide()
 		return
 	}
-	l.Tip.Show(typeset.FitLine(present.TipOf(kit.Lang(), &s.row), l.Size().Width-24, kit.TextSizeSmall, false), fyne.NewPos(right, foot), l)
+	status := typeset.FitLine(present.TipOf(kit.Lang(), &s.row), l.Size().Width-24, kit.TextSizeSmall, false)
+	l.Tip.Show(status, fyne.NewPos(right, foot), l)
 }
 
 // Address returns a link's host, and the full URL as passed to the browser. Non-ASCII characters are escaped

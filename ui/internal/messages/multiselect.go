@@ -46,8 +46,10 @@ type MultiSelect struct {
 func NewMultiSelect(list *List) *MultiSelect {
 	s := &MultiSelect{list: list}
 	s.Count = &kit.Paint{Place: func(size fyne.Size) []fyne.CanvasObject {
-		k, bold := &kit.Sketch{}, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
-		k.Label(kit.Tr(phrase.Selected, locale.Args{"Count": len(s.Messages)}), bold, 0, (size.Height-bold.Height())/2, size.Width)
+		k := &kit.Sketch{}
+		bold := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
+		count := kit.Tr(phrase.Selected, locale.Args{"Count": len(s.Messages)})
+		k.Label(count, bold, 0, (size.Height-bold.Height())/2, size.Width)
 		return k.Objects
 	}}
 	s.Count.ExtendBaseWidget(s.Count)
@@ -250,7 +252,8 @@ func (s *MultiSelect) marks() []fyne.CanvasObject {
 	if !s.Active() {
 		return nil
 	}
-	l, k := s.list, &kit.Sketch{}
+	l := s.list
+	k := &kit.Sketch{}
 	for i, y := l.Anchor, l.Offset; i < min(l.Last, len(l.Rows)); i++ {
 		r := &l.Rows[i]
 		y += l.Height(i)
@@ -259,7 +262,8 @@ func (s *MultiSelect) marks() []fyne.CanvasObject {
 		}
 		at := fyne.NewPos(kit.PadEdge, y-kit.SizeAvatar)
 		if !r.Mine { // the checkbox replaces the avatar
-			k.Add(canvas.NewCircle(theme.Color(theme.ColorNameBackground)), at.X-1, at.Y-1, kit.SizeAvatar+2, kit.SizeAvatar+2)
+			cover := canvas.NewCircle(theme.Color(theme.ColorNameBackground))
+			k.Add(cover, at.X-1, at.Y-1, kit.SizeAvatar+2, kit.SizeAvatar+2)
 		}
 		all := s.hasAll(stopsOf(r))
 		if all {
@@ -270,7 +274,8 @@ func (s *MultiSelect) marks() []fyne.CanvasObject {
 		k.Check(at.AddXY((kit.SizeAvatar-kit.SizeCheck)/2, kit.SizeAvatar-kit.SizeCheck-6), all)
 		if shape := l.Shape(i); !r.Album.Empty() {
 			for _, t := range shape.tiles {
-				at := shape.FileCorner(l.Metrics).AddXY(t.X+t.Width-kit.SizeCheck-pillInset, y-shape.Height+t.Y+pillInset)
+				corner := shape.FileCorner(l.Metrics)
+				at := corner.AddXY(t.X+t.Width-kit.SizeCheck-pillInset, y-shape.Height+t.Y+pillInset)
 				k.Add(canvas.NewCircle(pillInk), at.X-1, at.Y-1, kit.SizeCheck+2, kit.SizeCheck+2)
 				k.Check(at, s.Has(t.ID))
 			}

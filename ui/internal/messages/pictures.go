@@ -100,7 +100,8 @@ type pictureView struct {
 }
 
 func (v *rowView) bindPictures(s *Shape, m Metrics) {
-	corner, radius := s.FileCorner(m), kit.RadiusBubble-s.rim
+	corner := s.FileCorner(m)
+	radius := kit.RadiusBubble - s.rim
 	if len(s.tiles) > 1 {
 		radius = radiusTile
 	}
@@ -131,12 +132,14 @@ func (v *rowView) bindPictures(s *Shape, m Metrics) {
 			v.show(p.Image, at.X, at.Y, size.Width, size.Height)
 		}
 		if broken {
-			v.bindAbsent(&t.File, present.BadPictureText(kit.Lang(), &t.File, cmp.Or(v.gallery.Pictures.Err(p.file), v.gallery.tiles.Err(p.file))), at, size, shown == nil, m)
+			err := cmp.Or(v.gallery.Pictures.Err(p.file), v.gallery.tiles.Err(p.file))
+			v.bindAbsent(&t.File, present.BadPictureText(kit.Lang(), &t.File, err), at, size, shown == nil, m)
 		} else if t.State != chat.FileHere {
 			v.bindAbsent(&t.File, present.FileStatus(kit.Lang(), &t.File), at, size, shown == nil, m)
 		}
 		if len(s.tiles) > 1 && t.ID == v.state.lit {
-			v.show(&canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 3, CornerRadius: radius}, at.X, at.Y, size.Width, size.Height)
+			outline := &canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 3, CornerRadius: radius}
+			v.show(outline, at.X, at.Y, size.Width, size.Height)
 		}
 	}
 }
@@ -156,7 +159,8 @@ func (v *rowView) bindAbsent(f *chat.File, status string, at fyne.Position, size
 	status = typeset.FitLine(status, size.Width-4*pillInset, kit.TextSizeTiny, false)
 	width := typeset.TextWidth(status, kit.TextSizeTiny, fyne.TextStyle{})
 	v.bindPillOnPicture(at.X+2*pillInset, at.Y+pillInset+2, width, m)
-	v.show(v.word(status, kit.TextSizeTiny, pillInk, fyne.TextStyle{}), at.X+2*pillInset, at.Y+pillInset+2, width, m.tiny)
+	label := v.word(status, kit.TextSizeTiny, pillInk, fyne.TextStyle{})
+	v.show(label, at.X+2*pillInset, at.Y+pillInset+2, width, m.tiny)
 }
 
 // bindPillOnPicture draws the background for overlaid text that starts at (x, y).

@@ -30,7 +30,9 @@ const (
 // left.
 func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 	const around, edges = 60, 4 // margin around the dialog; padding of its body
-	width, list, ruler := max(min(pinsWidth, win.Canvas().Size().Width-around), kit.SizeForm), kit.Column(8), typeset.NewRuler(kit.TextSizeBody)
+	width := max(min(pinsWidth, win.Canvas().Size().Width-around), kit.SizeForm)
+	list := kit.Column(8)
+	ruler := typeset.NewRuler(kit.TextSizeBody)
 	s := kit.NewSheet(win, kit.Tr(phrase.AllPins), kit.Tr(phrase.Close), "", list, nil)
 	s.Widen(width)
 	said := kit.Small("")
@@ -63,7 +65,8 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 				Note:  kit.Lang().ShortTime(zone.Local(m.Time), now),
 				Below: p.by(phrase.PinnedBy, phrase.PinnedByYou),
 			}
-			list.Objects = append(list.Objects, framedMessage(m, who, container.NewCenter(unpin), ruler, width-edges, show))
+			item := framedMessage(m, who, container.NewCenter(unpin), ruler, width-edges, show)
+			list.Objects = append(list.Objects, item)
 		}
 		list.Refresh()
 		s.Fit()
@@ -77,19 +80,32 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 }
 
 // framedMessage returns a message as an item of a dialog's list. button is drawn beside its author, and may be nil.
-func framedMessage(m *chat.Message, who kit.CardWords, button fyne.CanvasObject, ruler *typeset.Ruler, width float32, tap func()) fyne.CanvasObject {
-	text, drawn := &kit.Tappable{OnTap: tap}, drawPin(m, ruler, width-2*pinPad)
-	text.Min.Height, text.Place = drawn.Y, func(fyne.Size) []fyne.CanvasObject { return drawn.Objects }
+func framedMessage(
+	m *chat.Message,
+	who kit.CardWords,
+	button fyne.CanvasObject,
+	ruler *typeset.Ruler,
+	width float32,
+	tap func(),
+) fyne.CanvasObject {
+	text := &kit.Tappable{OnTap: tap}
+	drawn := drawPin(m, ruler, width-2*pinPad)
+	text.Min.Height = drawn.Y
+	text.Place = func(fyne.Size) []fyne.CanvasObject { return drawn.Objects }
 	text.ExtendBaseWidget(text)
 	frame := &canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNameSeparator), StrokeWidth: 1, CornerRadius: 8}
 	head := container.NewBorder(nil, nil, nil, button, kit.NewCardButton(who, tap))
-	return container.NewStack(frame, kit.Column(0, kit.Padded(4, 0, 4, pinPad, head), kit.Padded(0, 8, pinPad, pinPad, text)))
+	content := kit.Column(0, kit.Padded(4, 0, 4, pinPad, head), kit.Padded(0, 8, pinPad, pinPad, text))
+	return container.NewStack(frame, content)
 }
 
 // drawPin draws a message's attachment name and formatted text.
 func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
-	s, row, ink := &kit.Sketch{}, present.RowOf(kit.Lang(), m), kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}
-	high, text := ink.Height(), row.Body
+	s := &kit.Sketch{}
+	row := present.RowOf(kit.Lang(), m)
+	ink := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}
+	high := ink.Height()
+	text := row.Body
 	if row.Note != "" {
 		text = row.Note
 	} else if m.File != nil {

@@ -63,8 +63,10 @@ func NewPinBar() *PinBar {
 	b.Line.ExtendBaseWidget(b.Line)
 	b.Unpin = kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(b.Pins[b.at].Quote) })
 	b.All = kit.NewIconButton(kit.Tr(phrase.AllPins), theme.ListIcon(), nil)
-	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
-		kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.All, b.Unpin)), b.Line)), widget.NewSeparator()))
+	buttons := container.NewCenter(container.NewHBox(b.All, b.Unpin))
+	row := container.NewBorder(nil, nil, nil, buttons, b.Line)
+	content := kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, row), widget.NewSeparator())
+	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), content)
 	b.Root.Hide()
 	return b
 }
@@ -73,7 +75,9 @@ func NewPinBar() *PinBar {
 func (b *PinBar) Set(messages []chat.Message, mayUnpin bool) bool {
 	pins := make([]pin, len(messages))
 	for i := range messages {
-		pins[i] = pin{present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i]), markup.VisibleLine(messages[i].PinnedBy.Called()), messages[i].Text, b.IsMe(messages[i].PinnedBy)}
+		quote := present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i])
+		pinnedBy := markup.VisibleLine(messages[i].PinnedBy.Called())
+		pins[i] = pin{quote, pinnedBy, messages[i].Text, b.IsMe(messages[i].PinnedBy)}
 	}
 	b.whole = messages
 	if slices.Equal(pins, b.Pins) && mayUnpin == b.Unpin.Visible() {
@@ -112,11 +116,15 @@ func (b *PinBar) place(size fyne.Size) []fyne.CanvasObject {
 	if len(b.Pins) > 1 {
 		title = kit.Tr(phrase.PinnedOf, locale.Args{"Some": b.at + 1, "All": len(b.Pins)})
 	}
-	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
+	s := &kit.Sketch{}
+	high := kit.TextHeight(kit.TextSizeSmall)
 	top := size.Height/2 - high
 	s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), 0, top, quoteBar, 2*high)
-	end := quoteInset + s.Label(title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, quoteInset, top, size.Width-quoteInset) + 4
-	s.Label(b.Pins[b.at].by(phrase.PinBarBy, phrase.PinBarByYou), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, end, top, max(size.Width-end, 0))
-	s.Label(b.Pins[b.at].Text, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText}, quoteInset, top+high, size.Width-quoteInset)
+	titleInk := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}
+	end := quoteInset + s.Label(title, titleInk, quoteInset, top, size.Width-quoteInset) + 4
+	mutedInk := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	s.Label(b.Pins[b.at].by(phrase.PinBarBy, phrase.PinBarByYou), mutedInk, end, top, max(size.Width-end, 0))
+	textInk := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText}
+	s.Label(b.Pins[b.at].Text, textInk, quoteInset, top+high, size.Width-quoteInset)
 	return s.Objects
 }

@@ -79,26 +79,33 @@ func (o *hoverBar) hide() {
 // updateHoverBar shows, updates or hides the reaction bar for the given pointer position.
 func (l *List) updateHoverBar(at fyne.Position) {
 	const gap = 4
-	o, view := &l.hoverBar, l.Size()
+	o := &l.hoverBar
+	view := l.Size()
 	was := *o
 	if o.has(at) {
 		o.under = o.cellAt(at.X - o.root.Position().X)
 	} else {
 		i, y := l.rowAt(at.Y)
-		if i < 0 || l.Rows[i].Kind != present.RowMessage || l.Selection.dragging || l.Several.Active() {
+		onMessage := i >= 0 && l.Rows[i].Kind == present.RowMessage
+		if !onMessage || l.Selection.dragging || l.Several.Active() {
 			o.hide()
 			return
 		}
 		s := l.Shape(i)
-		if s.row.Key != o.key && (!inside(at, s.Top.AddXY(0, y), s.Bubble) || l.MayAnswer == nil || !l.MayAnswer(s.row.Key)) {
-			o.hide()
-			return
+		if s.row.Key != o.key {
+			onBubble := inside(at, s.Top.AddXY(0, y), s.Bubble)
+			if !onBubble || l.MayAnswer == nil || !l.MayAnswer(s.row.Key) {
+				o.hide()
+				return
+			}
 		}
 		free := view.Width - s.Top.X - s.Bubble.Width
 		if s.row.Mine {
 			free = s.Top.X
 		}
-		o.key, o.under, o.cells = s.row.Key, -1, min(max(int((free-gap-2*reactionPad)/reactionCell), 2), reactionCells)
+		o.key = s.row.Key
+		o.under = -1
+		o.cells = min(max(int((free-gap-2*reactionPad)/reactionCell), 2), reactionCells)
 		to := fyne.NewPos(s.Top.X+s.Bubble.Width+gap, max(min(y+s.Height, view.Height)-o.size().Height, 0))
 		if s.row.Mine {
 			to.X = s.Top.X - gap - o.size().Width
@@ -108,13 +115,15 @@ func (l *List) updateHoverBar(at fyne.Position) {
 	if *o == was {
 		return
 	}
-	k, size := &kit.Sketch{}, o.size()
+	k := &kit.Sketch{}
+	size := o.size()
 	k.Add(&canvas.Rectangle{
 		FillColor: theme.Color(theme.ColorNameMenuBackground), CornerRadius: size.Height / 2,
 		Shadow: canvas.Shadow{Color: theme.Color(theme.ColorNameShadow), BlurRadius: 4, Offset: fyne.NewPos(0, 1)},
 	}, 0, 0, size.Width, size.Height)
 	o.draw(k)
-	o.root.Objects, o.root.Hidden = k.Objects, false
+	o.root.Objects = k.Objects
+	o.root.Hidden = false
 	l.Bar.Refresh() // triggers a repaint
 }
 

@@ -71,7 +71,9 @@ func (s *Shape) ChipsTop(m Metrics) float32 {
 func (s *Shape) chipAt(at fyne.Position, m Metrics) *Chip {
 	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.ChipsTop(m)
 	i := slices.IndexFunc(s.Chips, func(c Chip) bool {
-		return x >= c.At.X && x < c.At.X+c.width && y >= c.At.Y && y < c.At.Y+s.chipHeight(m)
+		withinX := x >= c.At.X && x < c.At.X+c.width
+		withinY := y >= c.At.Y && y < c.At.Y+s.chipHeight(m)
+		return withinX && withinY
 	})
 	if i < 0 {
 		return nil
@@ -80,7 +82,9 @@ func (s *Shape) chipAt(at fyne.Position, m Metrics) *Chip {
 }
 
 func (v *rowView) bindChips(s *Shape, m Metrics) {
-	x, y, height := s.Top.X+kit.PadBubbleSide, s.ChipsTop(m), s.chipHeight(m)
+	x := s.Top.X + kit.PadBubbleSide
+	y := s.ChipsTop(m)
+	height := s.chipHeight(m)
 	for i := range s.Chips {
 		c := &s.Chips[i]
 		ground, ink := theme.ColorNameHover, kit.ColorText
@@ -90,6 +94,7 @@ func (v *rowView) bindChips(s *Shape, m Metrics) {
 			ink = theme.ColorNameHyperlink
 		}
 		v.show(v.patch(ground, height/2), x+c.At.X, y+c.At.Y, c.width, height)
-		v.show(v.word(c.text, kit.TextSizeSmall, theme.Color(ink), fyne.TextStyle{}), x+c.At.X+chipPad, y+c.At.Y+3, c.width-2*chipPad, m.small)
+		label := v.word(c.text, kit.TextSizeSmall, theme.Color(ink), fyne.TextStyle{})
+		v.show(label, x+c.At.X+chipPad, y+c.At.Y+3, c.width-2*chipPad, m.small)
 	}
 }

@@ -23,16 +23,21 @@ const (
 // ShowReplies opens a dialog with the replies to the row to, oldest first. A click on a reply goes to it. If reply is not
 // nil, the dialog has a button that calls it.
 func (d *Dialogs) ShowReplies(shown *present.Snapshot, to *present.Row, reply func()) {
-	q, title, quote := to.RepliesQuery(shown.Room), to.Replies, present.QuoteOf(kit.Lang(), to.Key, shown.Message(to.Key))
+	q := to.RepliesQuery(shown.Room)
+	title := to.Replies
+	quote := present.QuoteOf(kit.Lang(), to.Key, shown.Message(to.Key))
 	q.Limit = maxReplies + 1
-	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Message, error) { return d.Node.Search(ctx, q) }, func(replies []chat.Message, err error) {
+	find := func(ctx context.Context) ([]chat.Message, error) { return d.Node.Search(ctx, q) }
+	present.Fetch(d.Calls, find, func(replies []chat.Message, err error) {
 		if err != nil {
 			d.Notice.Fail(err)
 			return
 		}
 		const around, edges = 60, 4 // margin around the dialog; padding of its body
-		width, ruler := max(min(repliesWidth, d.Win.Canvas().Size().Width-around), kit.SizeForm), typeset.NewRuler(kit.TextSizeBody)
-		list, act := kit.Column(8, kit.Small(quote.Name+": "+quote.Text)), ""
+		width := max(min(repliesWidth, d.Win.Canvas().Size().Width-around), kit.SizeForm)
+		ruler := typeset.NewRuler(kit.TextSizeBody)
+		list := kit.Column(8, kit.Small(quote.Name+": "+quote.Text))
+		act := ""
 		if reply != nil {
 			act = kit.Tr(phrase.Reply)
 		}

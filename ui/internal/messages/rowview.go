@@ -95,9 +95,13 @@ const spareLines = 20
 // bind makes v display the row laid out as s. view is the row's visible vertical range. Geometric shapes and
 // the time label skip the slow Refresh: they own no texture, and drawBar triggers the repaint.
 func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
-	v.row, v.state, v.card = s.row, state, nil
+	v.row = s.row
+	v.state = state
+	v.card = nil
 	width := state.width
-	v.used.texts, v.used.patches, v.Shown = 0, 0, 0
+	v.used.texts = 0
+	v.used.patches = 0
+	v.Shown = 0
 	v.dropPictures(len(s.tiles))
 	v.Root.Objects = v.Root.Objects[:0]
 	v.Root.Resize(fyne.NewSize(width, s.Height))
@@ -198,7 +202,10 @@ func (v *rowView) word(text string, size float32, c color.Color, style fyne.Text
 	}
 	t := v.texts[v.used.texts]
 	v.used.texts++
-	t.Text, t.TextSize, t.Color, t.TextStyle = text, size, c, style
+	t.Text = text
+	t.TextSize = size
+	t.Color = c
+	t.TextStyle = style
 	t.Refresh()
 	return t
 }

@@ -186,7 +186,8 @@ func (l *List) tellStuck() {
 
 // relayout computes the visible rows from Anchor and Offset, clamps both at the ends of the list, and draws.
 func (l *List) relayout() {
-	n, view := len(l.Rows), l.Size().Height
+	n := len(l.Rows)
+	view := l.Size().Height
 	if n == 0 || view <= 0 || l.Size().Width <= 0 {
 		l.draw(0, 0, 0)
 		return
@@ -213,7 +214,9 @@ func (l *List) relayout() {
 		bottom = view - kit.PadList
 		top, y = l.up(top, y)
 	}
-	l.Anchor, l.Offset, l.Last = top, y, end
+	l.Anchor = top
+	l.Offset = y
+	l.Last = end
 	if end == n && !l.newer && bottom <= view-kit.PadList+0.5 {
 		l.Stuck = true
 	}
@@ -254,11 +257,13 @@ func (l *List) tellView() {
 }
 
 func (l *List) askForMore() {
-	if l.Older && !l.AskedOlder && l.Anchor < nearEndRows && l.OnOlder != nil {
+	needsOlder := l.Older && l.Anchor < nearEndRows
+	if needsOlder && !l.AskedOlder && l.OnOlder != nil {
 		l.AskedOlder = true
 		l.OnOlder()
 	}
-	if l.newer && !l.askedNewer && l.Last > len(l.Rows)-nearEndRows && l.OnNewer != nil {
+	needsNewer := l.newer && l.Last > len(l.Rows)-nearEndRows
+	if needsNewer && !l.askedNewer && l.OnNewer != nil {
 		l.askedNewer = true
 		l.OnNewer()
 	}

@@ -127,7 +127,10 @@ func (l *List) autoScroll() {
 func (l *List) Unselect() bool {
 	was := l.SelectedText() != ""
 	s := &l.Selection
-	s.pressed, s.reached, s.dragging, s.text = extent{}, extent{}, false, ""
+	s.pressed = extent{}
+	s.reached = extent{}
+	s.dragging = false
+	s.text = ""
 	l.drawSelection()
 	return was
 }

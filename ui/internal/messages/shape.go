@@ -141,7 +141,10 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 		end = lastOnes + clock
 	}
 	widest = max(widest, reactions)
-	s.inline = end <= room && (s.Chips != nil || s.card == 0 && (s.Fold != "" || !last.Block && !last.Right && !r.File.Alone))
+	// The clock may share a line with the reactions, the fold link or left-aligned text.
+	endsInPlainText := !last.Block && !last.Right && !r.File.Alone
+	mayFollowText := s.card == 0 && (s.Fold != "" || endsInPlainText)
+	s.inline = end <= room && (s.Chips != nil || mayFollowText)
 	if s.inline {
 		widest = max(widest, end)
 	}
@@ -164,8 +167,10 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 	widest = max(widest, s.layForwarded(room, m))
 	if r.Quote.ID != "" {
 		s.quote = 2*m.small + 8
-		q := max(typeset.TextWidth(r.Quote.Name, kit.TextSizeSmall, fyne.TextStyle{Bold: true}), typeset.TextWidth(r.Quote.Text, kit.TextSizeSmall, fyne.TextStyle{}))
-		widest = max(widest, min(q+quoteInset+8, room))
+		nameWidth := typeset.TextWidth(r.Quote.Name, kit.TextSizeSmall, fyne.TextStyle{Bold: true})
+		textWidth := typeset.TextWidth(r.Quote.Text, kit.TextSizeSmall, fyne.TextStyle{})
+		quoteWidth := max(nameWidth, textWidth) + quoteInset + 8
+		widest = max(widest, min(quoteWidth, room))
 		s.Bubble.Height += s.quote + 4
 	}
 	s.Bubble.Width = widest + 2*kit.PadBubbleSide
@@ -190,7 +195,8 @@ const (
 // named reports whether the author's name is shown above the message. Direct chats show it only if it has a
 // tag.
 func (s *Shape) named() bool {
-	return s.row.First && !s.row.Mine && (!s.row.Private || s.row.Tag != "")
+	needsName := !s.row.Private || s.row.Tag != ""
+	return s.row.First && !s.row.Mine && needsName
 }
 
 // hasHead reports whether the bubble begins with a name, a "forwarded from" line or a quote.
@@ -219,7 +225,8 @@ func (s *Shape) textTop(m Metrics) float32 {
 // onName reports whether a point in the row is on the author's name or verified mark.
 func (s *Shape) onName(at fyne.Position, m Metrics) bool {
 	top := s.Top.Y + kit.PadBubbleTop
-	if s.row.Kind != present.RowMessage || !s.named() || at.Y < top || at.Y >= top+m.small {
+	hasName := s.row.Kind == present.RowMessage && s.named()
+	if !hasName || at.Y < top || at.Y >= top+m.small {
 		return false
 	}
 	x := at.X - s.Top.X - kit.PadBubbleSide

@@ -36,7 +36,8 @@ const (
 // on the element, link is a URL, a reaction's emoji, or the ID of the message with the file.
 func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float32) {
 	if l.hoverBar.has(at) {
-		return SpotQuickReaction, l.hoverBar.emoji(l.hoverBar.cellAt(at.X - l.hoverBar.root.Position().X)), l.Find(l.hoverBar.key), 0
+		cell := l.hoverBar.cellAt(at.X - l.hoverBar.root.Position().X)
+		return SpotQuickReaction, l.hoverBar.emoji(cell), l.Find(l.hoverBar.key), 0
 	}
 	if l.plate.has(at) {
 		return SpotAvatar, "", l.plate.row, l.Offset
@@ -73,6 +74,7 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 		return SpotReaction, c.Emoji, i, y
 	}
 	quote, text := s.QuoteTop(l.Metrics), s.textTop(l.Metrics)
+	hasLinkCard := s.invite.Link != "" || s.linkLines != nil
 	switch run := s.runAt(in, l.Metrics); {
 	case s.onFile(in, l.Metrics), s.onCard(in, l.Metrics):
 		what, link = SpotFile, s.messageAt(in, l.Metrics)
@@ -84,7 +86,7 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 		what = SpotFold
 	case s.cardSpotAt(in, l.Metrics) != nil:
 		what = SpotCard
-	case (s.invite.Link != "" || s.linkLines != nil) && in.Y >= s.ChipsTop(l.Metrics)-s.card && in.Y < s.ChipsTop(l.Metrics):
+	case hasLinkCard && in.Y >= s.ChipsTop(l.Metrics)-s.card && in.Y < s.ChipsTop(l.Metrics):
 		what, link = SpotLink, cmp.Or(s.invite.Link, s.row.Link.URL)
 	case s.copyAt(in, l.Metrics) >= 0:
 		what = SpotCopy

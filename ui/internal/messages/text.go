@@ -158,7 +158,9 @@ func (s *Shape) lineHeight(l *typeset.Line, m Metrics) float32 {
 // hasText reports whether a point in the row is within the message's text area.
 func (s Shape) hasText(at fyne.Position, m Metrics) bool {
 	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.textTop(m)
-	return s.row.Kind == present.RowMessage && y >= 0 && y < s.text && x >= 0 && x < s.Bubble.Width-2*kit.PadBubbleSide
+	withinX := x >= 0 && x < s.Bubble.Width-2*kit.PadBubbleSide
+	withinY := y >= 0 && y < s.text
+	return s.row.Kind == present.RowMessage && withinX && withinY
 }
 
 // runAt returns the text run at a point in the row, or nil.
@@ -219,7 +221,8 @@ func (v *rowView) bindLine(s *Shape, i int, x, y float32, m Metrics, ink color.C
 		c := ink
 		switch r.Manner {
 		case markup.MannerCode:
-			v.show(v.patch(theme.ColorNameHover, kit.RadiusCorner), x+r.X-typeset.CodePad, y+l.Y, r.Width+2*typeset.CodePad, s.line)
+			ground := v.patch(theme.ColorNameHover, kit.RadiusCorner)
+			v.show(ground, x+r.X-typeset.CodePad, y+l.Y, r.Width+2*typeset.CodePad, s.line)
 		case markup.MannerLink:
 			c = theme.Color(theme.ColorNameHyperlink)
 		case markup.MannerBlock:
@@ -231,7 +234,8 @@ func (v *rowView) bindLine(s *Shape, i int, x, y float32, m Metrics, ink color.C
 		switch r.Mention {
 		case markup.MentionMe:
 			c = theme.Color(theme.ColorNameForegroundOnPrimary)
-			v.show(v.patch(theme.ColorNamePrimary, kit.RadiusCorner), x+r.X-typeset.CodePad, y+l.Y, r.Width+2*typeset.CodePad, s.line)
+			ground := v.patch(theme.ColorNamePrimary, kit.RadiusCorner)
+			v.show(ground, x+r.X-typeset.CodePad, y+l.Y, r.Width+2*typeset.CodePad, s.line)
 		case markup.MentionOther:
 			c = theme.Color(theme.ColorNameHyperlink)
 		case markup.MentionNone:

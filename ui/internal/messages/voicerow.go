@@ -32,20 +32,25 @@ func playable(f *chat.File) bool {
 // bindVoice draws a voice message's button, waveform, time and speed.
 func (v *rowView) bindVoice(f *chat.File, at fyne.Position, size fyne.Size, m Metrics) {
 	const inset = (files.SizeFileDisc - files.SizeFileSign) / 2
-	p, disc := v.state.voice, at.AddXY(0, (size.Height-files.SizeFileDisc)/2)
-	status, icon := present.FileStatus(kit.Lang(), f), theme.MediaPlayIcon()
+	p := v.state.voice
+	disc := at.AddXY(0, (size.Height-files.SizeFileDisc)/2)
+	status := present.FileStatus(kit.Lang(), f)
+	icon := theme.MediaPlayIcon()
 	if p.Playing {
 		icon = theme.MediaPauseIcon()
 	}
 	if playable(f) {
-		v.show(v.patch(theme.ColorNamePrimary, files.SizeFileDisc/2), disc.X, disc.Y, files.SizeFileDisc, files.SizeFileDisc)
+		button := v.patch(theme.ColorNamePrimary, files.SizeFileDisc/2)
+		v.show(button, disc.X, disc.Y, files.SizeFileDisc, files.SizeFileDisc)
 		sign := canvas.NewImageFromResource(theme.NewColoredResource(icon, theme.ColorNameForegroundOnPrimary))
 		v.show(sign, disc.X+inset, disc.Y+inset, files.SizeFileSign, files.SizeFileSign)
 		status = present.VoiceClock(max(f.Duration, time.Second))
 	} else {
 		v.bindDisc(f, disc)
 	}
-	x, y, room := at.X+waveLeft, at.Y+size.Height-m.small, size.Width-waveLeft
+	x := at.X + waveLeft
+	y := at.Y + size.Height - m.small
+	room := size.Width - waveLeft
 	voice.EachBar(f.Waveform, room, float32(p.At)/float32(f.Duration), func(left, top, height float32, played bool) {
 		ink := kit.ColorClock
 		if played {
@@ -55,10 +60,12 @@ func (v *rowView) bindVoice(f *chat.File, at fyne.Position, size fyne.Size, m Me
 	})
 	if p.Speed > 0 && playable(f) {
 		status = present.VoiceClock(p.At)
-		speed, bold := fmt.Sprintf("%g×", p.Speed), fyne.TextStyle{Bold: true}
+		speed := fmt.Sprintf("%g×", p.Speed)
+		bold := fyne.TextStyle{Bold: true}
 		width := typeset.TextWidth(speed, kit.TextSizeSmall, bold)
 		v.show(v.patch(theme.ColorNameHover, m.small/2), at.X+speedLeft, y, speedWidth, m.small)
-		v.show(v.word(speed, kit.TextSizeSmall, theme.Color(kit.ColorText), bold), at.X+speedLeft+(speedWidth-width)/2, y, width, m.small)
+		label := v.word(speed, kit.TextSizeSmall, theme.Color(kit.ColorText), bold)
+		v.show(label, at.X+speedLeft+(speedWidth-width)/2, y, width, m.small)
 	}
 	status = typeset.FitLine(status, room, kit.TextSizeSmall, false)
 	width := typeset.TextWidth(status, kit.TextSizeSmall, fyne.TextStyle{})
@@ -90,9 +97,11 @@ func (l *List) tapVoice(i int, at fyne.Position) bool {
 // grabVoice reports whether a press at a point in row i is on a playable waveform. If so, a drag then seeks.
 func (l *List) grabVoice(i int, at fyne.Position) bool {
 	s := l.Shape(i)
-	f, corner := &s.row.File, s.FileCorner(l.Metrics)
+	f := &s.row.File
+	corner := s.FileCorner(l.Metrics)
 	left, width := corner.X+waveLeft, s.file.Width-waveLeft
-	if l.Player == nil || !playable(&f.File) || at.X < left || at.Y-corner.Y >= s.file.Height-l.Metrics.small {
+	offWaveform := at.X < left || at.Y-corner.Y >= s.file.Height-l.Metrics.small
+	if l.Player == nil || !playable(&f.File) || offWaveform {
 		return false
 	}
 	track := l.Player.Message(f.Room, s.row.Key)
