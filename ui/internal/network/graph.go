@@ -61,7 +61,9 @@ type vertex struct {
 type rect struct{ x, y, w, h float32 }
 
 func (r rect) touches(o rect) bool {
-	return r.x < o.x+o.w && o.x < r.x+r.w && r.y < o.y+o.h && o.y < r.y+r.h
+	overlapsX := r.x < o.x+o.w && o.x < r.x+r.w
+	overlapsY := r.y < o.y+o.h && o.y < r.y+r.h
+	return overlapsX && overlapsY
 }
 
 // placeVertices places n members (1 to maxGraph) on an ellipse, starting at the top; two members are placed side by
@@ -307,7 +309,8 @@ func drawMember(s *kit.Sketch, m *netview.Member, at vertex, scale graphScale) {
 	}
 	s.Centred(markup.VisibleLine(m.Title), name, at.words.X, at.words.Y, scale.box.Width-2)
 	if scale.lines > 1 {
-		s.Centred(m.Caption(), kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}, at.words.X, at.words.Y+name.Height(), scale.box.Width-2)
+		caption := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
+		s.Centred(m.Caption(), caption, at.words.X, at.words.Y+name.Height(), scale.box.Width-2)
 	}
 }
 

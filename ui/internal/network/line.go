@@ -27,7 +27,8 @@ func NewStatusLine() *StatusLine {
 		Text: kit.Paragraph("", theme.SizeNameCaptionText, kit.ColorMuted, false),
 	}
 	dot := container.New(layout.NewGridWrapLayout(fyne.NewSize(8, 8)), n.dot)
-	n.Root = kit.Column(0, widget.NewSeparator(), kit.Padded(2, 2, kit.PadEdge, 4, container.NewBorder(nil, nil, container.NewCenter(dot), nil, n.Text)))
+	row := container.NewBorder(nil, nil, container.NewCenter(dot), nil, n.Text)
+	n.Root = kit.Column(0, widget.NewSeparator(), kit.Padded(2, 2, kit.PadEdge, 4, row))
 	n.Root.Hide()
 	return n
 }

@@ -50,10 +50,11 @@ func NewPage() *Page {
 	back := kit.NewIconButton(kit.Tr(phrase.Close), theme.NavigateBackIcon(), func() { p.OnClose() })
 	high := canvas.NewRectangle(color.Transparent)
 	high.SetMinSize(fyne.NewSize(0, 52))
-	head := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
-		container.NewBorder(nil, widget.NewSeparator(), nil, nil,
-			kit.Padded(5, 4, 8, 8, container.NewStack(high, container.NewBorder(nil, nil, container.NewCenter(back), nil,
-				container.NewVBox(layout.NewSpacer(), p.title, layout.NewSpacer()))))))
+	title := container.NewVBox(layout.NewSpacer(), p.title, layout.NewSpacer())
+	row := container.NewBorder(nil, nil, container.NewCenter(back), nil, title)
+	padded := kit.Padded(5, 4, 8, 8, container.NewStack(high, row))
+	underlined := container.NewBorder(nil, widget.NewSeparator(), nil, nil, padded)
+	head := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), underlined)
 	p.Details = kit.NewButton(kit.Tr(phrase.Details), theme.MenuExpandIcon(), p.toggleDetails)
 	p.Details.Importance = widget.LowImportance
 	p.board = kit.NewBoard(func(s *kit.Sketch) { p.draw(s, time.Now()) })
@@ -216,7 +217,8 @@ func (p *Page) draw(s *kit.Sketch, now time.Time) {
 // drawPeople draws the members, in as many columns as fit, and whether each is online.
 func drawPeople(s *kit.Sketch, n *netview.State, x, width float32) {
 	const mark, gap = 9, 10
-	name, below := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	name := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground}
+	below := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	columns := max(int(width/(14*kit.TextSizeBody)), 1)
 	across := width / float32(columns)
 	for row := range slices.Chunk(n.Members, columns) {
@@ -279,7 +281,8 @@ func drawGraphCard(s *kit.Sketch, n *netview.State, x, width float32) {
 	small := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
 	if more := len(n.Members); more > maxGraph {
 		s.Y += 4
-		s.Centred(kit.Tr(phrase.MoreMembers, locale.Args{"Count": kit.Lang().Number(uint64(more))}), small, x+width/2, s.Y, width)
+		note := kit.Tr(phrase.MoreMembers, locale.Args{"Count": kit.Lang().Number(uint64(more))})
+		s.Centred(note, small, x+width/2, s.Y, width)
 		s.Y += small.Height()
 	}
 	var shown []legend
@@ -416,7 +419,8 @@ func drawMemberName(s *kit.Sketch, m *netview.Member, x, y, width float32) {
 func drawTimeline(s *kit.Sketch, n *netview.State, now time.Time, x, width float32) {
 	turns := n.Status.Turns
 	const mark, gap = 9, 10
-	k, muted := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	k := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}
+	muted := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	clock := 9.8 * kit.TextSizeSmall
 	above := width < 3*clock // there is no room for the time beside the words
 	left := x + clock

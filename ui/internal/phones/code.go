@@ -49,7 +49,9 @@ func newCode(h *sheets.Host, title string) *code {
 	}
 	c.square.ExtendBaseWidget(c.square)
 	c.cover.Importance = widget.HighImportance
-	c.root = container.NewGridWrap(c.square.Min, container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), container.NewCenter(c.cover), c.square))
+	background := kit.NewBackground(theme.ColorNameInputBackground, 10)
+	layers := container.NewStack(background, container.NewCenter(c.cover), c.square)
+	c.root = container.NewGridWrap(c.square.Min, layers)
 	c.copier = kit.NewIconButton(kit.Tr(phrase.PhonesCopy), theme.ContentCopyIcon(), func() {
 		h.App.Clipboard().SetContent(c.link)
 		c.copier.SetIcon(theme.ConfirmIcon())

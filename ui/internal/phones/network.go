@@ -84,7 +84,9 @@ func (n *network) set(a *chat.PhoneAddress) (link string) {
 	if n.folder != "" {
 		about, act = phrase.InstallersAt, phrase.InstallersEnd
 	}
-	n.installers.Set(kit.Tr(about, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(n.folder)), "Address": at.Scheme + "://" + at.Host + "/"}), false)
+	folder := markup.VisibleLine(kit.ToHome(n.folder))
+	address := at.Scheme + "://" + at.Host + "/"
+	n.installers.Set(kit.Tr(about, locale.Args{"Folder": folder, "Address": address}), false)
 	n.offering.SetText(kit.Tr(act))
 	return link
 }
@@ -101,7 +103,8 @@ func (n *network) choices() (items []*fyne.MenuItem) {
 
 // offer makes the phone page serve the installers in folder, or stops that if folder is "".
 func (n *network) offer(folder string) {
-	present.Fetch(n.dialogs.Calls, func(ctx context.Context) ([]string, error) { return n.dialogs.Node.OfferInstallers(ctx, folder) }, func(names []string, err error) {
+	request := func(ctx context.Context) ([]string, error) { return n.dialogs.Node.OfferInstallers(ctx, folder) }
+	present.Fetch(n.dialogs.Calls, request, func(names []string, err error) {
 		n.sheet.Notice.Hide()
 		n.sheet.Fail(err)
 		if err == nil && folder != "" && len(names) == 0 {

@@ -68,11 +68,15 @@ func count(n int) locale.Args { return locale.Args{"Count": kit.Lang().Number(ui
 func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	list := visitors(addresses)
 	cards := make([]kit.CardWords, len(list))
-	here, away, knocking := kit.Tr(phrase.Present), kit.Tr(phrase.Away), kit.Tr(phrase.Knocking)
+	here := kit.Tr(phrase.Present)
+	away := kit.Tr(phrase.Away)
+	knocking := kit.Tr(phrase.Knocking)
 	online := 0
 	for i := range list {
 		v, c := &list[i], &cards[i]
-		c.Who, c.Title, c.Below = v.ID, markup.VisibleLine(v.Called()), away
+		c.Who = v.ID
+		c.Title = markup.VisibleLine(v.Called())
+		c.Below = away
 		switch {
 		case v.Waiting:
 			c.Below = knocking

@@ -153,8 +153,11 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	v.arrange()
 	v.AddButton(v.stop)
 	v.First = v.Dismiss
-	v.network.sheet, v.network.OnChoose, v.network.fold.OnSize = v.Sheet, v.draw, v.fit
-	v.people.sheet, v.people.list.OnSize = v.Sheet, v.fit
+	v.network.sheet = v.Sheet
+	v.network.OnChoose = v.draw
+	v.network.fold.OnSize = v.fit
+	v.people.sheet = v.Sheet
+	v.people.list.OnSize = v.fit
 	v.follow()
 	v.draw()
 	v.Show()
@@ -198,7 +201,9 @@ func (v *view) arrange() {
 func (v *view) read(ctx context.Context) ([]chat.PhoneAddress, error) {
 	all, err := v.dialogs.Node.PhoneAddresses(ctx)
 	return slices.DeleteFunc(all, func(a chat.PhoneAddress) bool {
-		return a.Local || a.Projector || a.Mine != v.mine || a.RoomID != v.room.ID
+		isForPhones := !a.Local && !a.Projector
+		matchesDialog := a.Mine == v.mine && a.RoomID == v.room.ID
+		return !isForPhones || !matchesDialog
 	}), err
 }
 
@@ -217,7 +222,8 @@ func (v *view) open(life time.Duration) {
 		v.opening = false
 		if err == nil {
 			v.opened = true
-			v.addresses = append(slices.DeleteFunc(v.addresses, func(o chat.PhoneAddress) bool { return o.ID == a.ID }), a)
+			v.addresses = slices.DeleteFunc(v.addresses, func(o chat.PhoneAddress) bool { return o.ID == a.ID })
+			v.addresses = append(v.addresses, a)
 		}
 		v.Fail(err)
 		v.draw()
@@ -294,7 +300,9 @@ func (v *view) moved(a *chat.PhoneAddress, link string) string {
 	if v.paper.id != a.ID {
 		v.paper.id, v.paper.link = a.ID, link
 	}
-	if v.mine || v.paper.link == a.URL || v.paper.link == a.Anywhere || slices.Contains(a.Others, v.paper.link) {
+	printed := v.paper.link
+	isCurrent := printed == a.URL || printed == a.Anywhere || slices.Contains(a.Others, printed)
+	if v.mine || isCurrent {
 		return ""
 	}
 	return kit.Tr(phrase.PhonesMoved)
@@ -320,7 +328,8 @@ func layOut(o fyne.CanvasObject) {
 
 // beside puts a button at the right of a text.
 func beside(text fyne.CanvasObject, b *kit.Button) *fyne.Container {
-	return container.NewBorder(nil, nil, nil, container.NewCenter(b), container.NewVBox(layout.NewSpacer(), text, layout.NewSpacer()))
+	centered := container.NewVBox(layout.NewSpacer(), text, layout.NewSpacer())
+	return container.NewBorder(nil, nil, nil, container.NewCenter(b), centered)
 }
 
 // askShare offers to let every member's computer serve the room's phones.
@@ -345,15 +354,24 @@ func (v *view) limits() []*fyne.MenuItem {
 	d := v.dialogs
 	item := func(name string, life time.Duration) *fyne.MenuItem {
 		return fyne.NewMenuItem(kit.Tr(name), func() {
-			d.Confirm(kit.Tr(phrase.InviteEnds)+": "+kit.Tr(name), kit.Tr(phrase.PhonesLimit), kit.Tr(phrase.PhonesNew), func(s *kit.Sheet) {
+			title := kit.Tr(phrase.InviteEnds) + ": " + kit.Tr(name)
+			d.Confirm(title, kit.Tr(phrase.PhonesLimit), kit.Tr(phrase.PhonesNew), func(s *kit.Sheet) {
 				s.Hide()
 				v.open(life)
 			})
 		})
 	}
-	items := []*fyne.MenuItem{item(phrase.Hour, time.Hour), item(phrase.OneDay, 24*time.Hour), item(phrase.Week, chat.InviteLife), item(phrase.Always, chat.NeverExpires)}
-	if node := capability.Of(d.Node).LastingPhones; node != nil && !v.mine && slices.ContainsFunc(v.addresses, func(a chat.PhoneAddress) bool { return !a.Expires.IsZero() }) {
-		items = slices.Insert(items, 0, fyne.NewMenuItem(kit.Tr(phrase.PhonesKeep), func() { v.keep(node) }), fyne.NewMenuItemSeparator())
+	items := []*fyne.MenuItem{
+		item(phrase.Hour, time.Hour),
+		item(phrase.OneDay, 24*time.Hour),
+		item(phrase.Week, chat.InviteLife),
+		item(phrase.Always, chat.NeverExpires),
+	}
+	node := capability.Of(d.Node).LastingPhones
+	expires := func(a chat.PhoneAddress) bool { return !a.Expires.IsZero() }
+	if node != nil && !v.mine && slices.ContainsFunc(v.addresses, expires) {
+		keep := fyne.NewMenuItem(kit.Tr(phrase.PhonesKeep), func() { v.keep(node) })
+		items = slices.Insert(items, 0, keep, fyne.NewMenuItemSeparator())
 	}
 	return items
 }
@@ -376,7 +394,9 @@ func (v *view) askStop() {
 
 // print opens a printable poster with the code in the browser.
 func (v *view) print() {
-	lang, link, expires := kit.Lang(), v.code.link, v.newest().Expires
+	lang := kit.Lang()
+	link := v.code.link
+	expires := v.newest().Expires
 	anywhere := link == v.newest().Anywhere
 	v.paper.link = link
 	present.Fetch(v.dialogs.Calls, func(context.Context) (string, error) {

@@ -31,7 +31,8 @@ func (d *Dialogs) project(room chat.Room, host string, notice *kit.Notice) {
 		case a.URL == "":
 			notice.Warn(kit.Tr(phrase.PhonesNoNetwork), "")
 		default:
-			if i := slices.IndexFunc(a.Others, func(u string) bool { return strings.Contains(u, "://"+host+"/") }); i >= 0 {
+			isOnHost := func(u string) bool { return strings.Contains(u, "://"+host+"/") }
+			if i := slices.IndexFunc(a.Others, isOnHost); i >= 0 {
 				a.URL = a.Others[i]
 			}
 			d.showProjector(&a)
@@ -43,7 +44,8 @@ func (d *Dialogs) showProjector(a *chat.PhoneAddress) {
 	var s *kit.Sheet
 	open := func() {
 		to, err := url.Parse(a.URL)
-		if err != nil || to.Scheme != "http" && to.Scheme != "https" || d.App.OpenURL(to) != nil {
+		isWebURL := err == nil && (to.Scheme == "http" || to.Scheme == "https")
+		if !isWebURL || d.App.OpenURL(to) != nil {
 			s.Notice.Warn(kit.Tr(phrase.LinkFailed), "")
 		}
 	}
@@ -54,8 +56,10 @@ func (d *Dialogs) showProjector(a *chat.PhoneAddress) {
 	}
 	typed := kit.Mono("")
 	kit.SetParagraph(typed, strings.Join(action.Typed(a.URL), "\n"))
-	address := container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed))
-	body := kit.Column(4, kit.Small(kit.Tr(phrase.MeetWallAbout)), kit.Padded(0, 0, 8, 0, address), kit.Small(kit.Tr(phrase.MeetWallWho)))
+	row := container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed)
+	address := container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), row)
+	about := kit.Small(kit.Tr(phrase.MeetWallAbout))
+	body := kit.Column(4, about, kit.Padded(0, 0, 8, 0, address), kit.Small(kit.Tr(phrase.MeetWallWho)))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MeetWall), kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open)
 	stop := kit.NewDangerButton(kit.Tr(phrase.PhonesStop), func() {
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.RevokePhones(ctx, a.ID) }, s.Done)

@@ -35,7 +35,11 @@ type PortraitCache struct {
 }
 
 // Open resets the cache, which from now on loads pictures with read.
-func (b *PortraitCache) Open(l *present.Calls, read func(ctx context.Context, person string) ([]byte, error), c fyne.Canvas) {
+func (b *PortraitCache) Open(
+	l *present.Calls,
+	read func(ctx context.Context, person string) ([]byte, error),
+	c fyne.Canvas,
+) {
 	a := &Cache[chat.Portrait]{
 		Calls: l,
 		Most:  maxPortraits,

@@ -21,12 +21,15 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 			Title: markup.VisibleLine(room.Name),
 			Below: present.RoomState(kit.Lang(), &room),
 		})
-		kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", kit.Column(4, card, kit.Small(present.ClosedText(kit.Lang(), &room))), nil).Show()
+		body := kit.Column(4, card, kit.Small(present.ClosedText(kit.Lang(), &room)))
+		kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", body, nil).Show()
 		return
 	}
 	d.Members.WithMembers(room.ID, func(members []chat.Member) {
 		card := kit.NewCard(kit.CardWords{Who: room.ID})
-		controls, heading, list := kit.Column(0), kit.Heading(""), kit.NewCardList()
+		controls := kit.Column(0)
+		heading := kit.Heading("")
+		list := kit.NewCardList()
 		description, described := kit.Paragraph("", theme.SizeNameText, kit.ColorText, false), ""
 		body, title := kit.Column(0, kit.Padded(0, 6, 8, 0, card), description, controls), phrase.About
 		if room.Kind == chat.Direct {
@@ -52,8 +55,10 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 				described = room.Description
 				d.describe(s, description, described, false)
 			}
-			if now := (rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite(), room.With}); len(controls.Objects) == 0 || now != drawn {
-				drawn, controls.Objects = now, d.roomControls(s, room, members)
+			now := rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite(), room.With}
+			if len(controls.Objects) == 0 || now != drawn {
+				drawn = now
+				controls.Objects = d.roomControls(s, room, members)
 				leave.Words.Title = LeaveLabel(&room)
 				leave.Set(leave.Words)
 				controls.Refresh()
@@ -82,7 +87,9 @@ func (d *Dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 	if room.Private() {
 		return room
 	}
-	room.Admin, room.Members, room.Online = present.IsAdmin(members), len(members), 0
+	room.Admin = present.IsAdmin(members)
+	room.Members = len(members)
+	room.Online = 0
 	for i := range members {
 		if members[i].Self || members[i].State == chat.PeerConnected {
 			room.Online++
@@ -154,8 +161,9 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 
 // otherPerson returns the other person of a direct conversation as a member, or nil if that person is not among members.
 func otherPerson(room *chat.Room, members []chat.Member) *chat.Member {
+	isOther := func(p chat.Person) bool { return p.ID == room.With.ID }
 	for _, m := range members {
-		if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == room.With.ID }); i >= 0 && room.Kind == chat.Direct {
+		if i := slices.IndexFunc(m.People, isOther); i >= 0 && room.Kind == chat.Direct {
 			m.People = m.People[i : i+1]
 			return &m
 		}

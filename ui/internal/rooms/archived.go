@@ -25,7 +25,9 @@ type archiveRow struct {
 
 func (a archiveRow) draw(size fyne.Size) []fyne.CanvasObject {
 	const inset = 10 // of the icon in its circle
-	s, icon, below := &kit.Sketch{}, fyne.Resource(ArchiveIcon), a.names
+	s := &kit.Sketch{}
+	icon := fyne.Resource(ArchiveIcon)
+	below := a.names
 	if a.inside {
 		icon, below = theme.NavigateBackIcon(), kit.Tr(phrase.ArchivedBack)
 	}

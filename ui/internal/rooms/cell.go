@@ -67,7 +67,11 @@ func (c *RoomCell) set(r chat.Room, open bool, draft string) {
 	if isSameRoom && isSameText && isSameLook {
 		return
 	}
-	c.Room, c.open, c.draft, c.when, c.faces = r, open, draft, when, pictures.Portraits.Redraws
+	c.Room = r
+	c.open = open
+	c.draft = draft
+	c.when = when
+	c.faces = pictures.Portraits.Redraws
 	c.archive = nil
 	c.Refresh()
 }
@@ -98,7 +102,9 @@ func (c *RoomCell) TappedSecondary(e *fyne.PointEvent) {
 // Draw returns the objects of the cell at a size.
 func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	const left, right, gap = cellLeft, cellRight, cellGap
-	r, s, ground := &c.Room, &kit.Sketch{}, kit.ColorSidebar
+	r := &c.Room
+	s := &kit.Sketch{}
+	ground := kit.ColorSidebar
 	if c.hovered {
 		s.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: 8}, 0, 0, size.Width, size.Height)
 	}
@@ -109,16 +115,21 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 		ground = theme.ColorNameSelection
 		s.Objects = append(s.Objects, kit.HighlightBackground(size))
 	}
-	s.Objects = append(s.Objects, kit.RoomAvatar(present.RoomAvatarKey(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
+	avatarTop := (size.Height - kit.SizeAvatarRoom) / 2
+	avatar := kit.RoomAvatar(present.RoomAvatarKey(r), r.Name, 6, avatarTop, kit.SizeAvatarRoom)
+	s.Objects = append(s.Objects, avatar...)
 	if r.State == chat.Joined && present.OthersOnline(r) {
-		s.Objects = append(s.Objects, kit.Presence(kit.ColorOnline, ground, 6+kit.SizeAvatarRoom, (size.Height+kit.SizeAvatarRoom)/2)...)
+		dot := kit.Presence(kit.ColorOnline, ground, 6+kit.SizeAvatarRoom, (size.Height+kit.SizeAvatarRoom)/2)
+		s.Objects = append(s.Objects, dot...)
 	}
 
-	clock, name := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
+	clock := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
+	name := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
 	high := name.Height()
 	upper := (size.Height - high - kit.TextHeight(kit.TextSizeSmall)) / 2
 	lower := upper + high
-	room := size.Width - left - right - gap - s.RightAligned(c.when, clock, size.Width-right, upper+(high-clock.Height())/2)
+	clockWidth := s.RightAligned(c.when, clock, size.Width-right, upper+(high-clock.Height())/2)
+	room := size.Width - left - right - gap - clockWidth
 	room -= drawDeliveryStatus(s, present.LastDelivery(kit.Lang(), r), left+room+gap/2, upper+high/2)
 	muted := r.Settings.Notify == chat.NotifyNone
 	if muted {
@@ -148,7 +159,9 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	color := network.ColorOf(tone)
 	x := float32(left)
 	if c.draft != "" && r.Unread == 0 && present.MayWrite(r) {
-		who, text, color = "", present.PlainLine(kit.Lang(), markup.Cut(c.draft, maxDraftBytes)), kit.ColorMuted
+		who = ""
+		text = present.PlainLine(kit.Lang(), markup.Cut(c.draft, maxDraftBytes))
+		color = kit.ColorMuted
 		label := s.Label(kit.Tr(phrase.Draft)+" ", kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError}, x, lower+1, room)
 		x, room = x+label, room-label
 	}
@@ -168,7 +181,9 @@ func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 		Face:  true,
 	}
 	if i := slices.IndexFunc(contacts, func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }); i >= 0 {
-		item.Title, item.By, item.Text = contacts[i].Title(), "", contacts[i].Known(kit.Lang())
+		item.Title = contacts[i].Title()
+		item.By = ""
+		item.Text = contacts[i].Known(kit.Lang())
 	}
 	if r.Unread > 0 {
 		item.When = kit.Lang().NewMessages(r.Unread)

@@ -32,7 +32,8 @@ func NewClaimBar(host *sheets.Host) *ClaimBar {
 	b.No = kit.NewButton(kit.Tr(phrase.Refuse), nil, func() { host.Do(b.refuse) })
 	b.Yes.Importance = widget.HighImportance
 	buttons := container.NewCenter(container.NewHBox(b.Yes, b.No))
-	b.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, b.text)))
+	row := kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, b.text))
+	b.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), row)
 	b.Root.Hide()
 	return b
 }

@@ -45,7 +45,9 @@ func (c *ReadOnlyBar) Set(r *chat.Room, text string) bool {
 		return false
 	}
 	kit.SetParagraph(c.Why, text)
-	kit.SetVisible(c.Invite, r.State != chat.Archived && !present.AwaitsApproval(r) && r.Waiting.Reason != chat.WaitMailbox && !r.Private() && !r.Waiting.Unlinked)
+	isPending := present.AwaitsApproval(r) || r.Waiting.Reason == chat.WaitMailbox
+	cannotRejoin := r.State == chat.Archived || r.Private() || r.Waiting.Unlinked
+	kit.SetVisible(c.Invite, !isPending && !cannotRejoin)
 	c.labelInvite(r)
 	c.Remove.SetText(present.LeaveLabel(kit.Lang(), r))
 	kit.Relayout(c.Buttons)

@@ -69,7 +69,8 @@ func (d *Dialogs) AskNewRoom() {
 	g := newInviteePicker(inSight)
 	known := kit.Labelled(kit.Tr(phrase.InviteKnown), g.Root)
 	known.Hide()
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, known, kit.Column(0, bring, more.Root)), name.Submit)
+	body := kit.Column(6, name.Root, known, kit.Column(0, bring, more.Root))
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), body, name.Submit)
 	name.Remark.OnSize, more.OnSize = s.Fit, s.Fit
 	name.OnSubmit = func(name string) {
 		people, ok := g.people(s)

@@ -28,8 +28,12 @@ func newDirectBar() *DirectBar {
 		b.Root.Add(x)
 		return x
 	}
-	b.Accept, b.refuse, b.block = add(phrase.Accept), add(phrase.Refuse), add(phrase.Block)
-	b.unblock, b.again, b.remove = add(phrase.Unblock), add(phrase.WriteAgain), add(phrase.RemoveRoom)
+	b.Accept = add(phrase.Accept)
+	b.refuse = add(phrase.Refuse)
+	b.block = add(phrase.Block)
+	b.unblock = add(phrase.Unblock)
+	b.again = add(phrase.WriteAgain)
+	b.remove = add(phrase.RemoveRoom)
 	b.Accept.Importance = widget.HighImportance
 	b.Accept.Refresh()
 	return b
@@ -55,7 +59,8 @@ func (b *DirectBar) Connect(d *Dialogs, forOpen func(func(chat.Room)) func()) {
 		return forOpen(func(r chat.Room) {
 			b.Accept.Disable()
 			b.refuse.Disable()
-			d.Calls.Do(func(ctx context.Context) error { return d.Node.AnswerRequest(ctx, r.ID, yes) }, func(err error) {
+			request := func(ctx context.Context) error { return d.Node.AnswerRequest(ctx, r.ID, yes) }
+			d.Calls.Do(request, func(err error) {
 				b.Accept.Enable()
 				b.refuse.Enable()
 				d.Notice.Fail(err)

@@ -56,8 +56,18 @@ func NewHeader() *Header {
 		h.OnPhones()
 	})
 	useless := func(b *kit.Button) bool {
-		return h.Room.State == chat.Archived && b != search || b == h.Invite && !h.Room.MayInvite() || b == network && h.Room.Private() ||
-			b == phones && !h.toPhones()
+		if h.Room.State == chat.Archived {
+			return b != search
+		}
+		switch b {
+		case h.Invite:
+			return !h.Room.MayInvite()
+		case network:
+			return h.Room.Private()
+		case phones:
+			return !h.toPhones()
+		}
+		return false
 	}
 	h.Bar = container.New(&headerLayout{
 		title:   h.title,
@@ -130,9 +140,13 @@ func (h *Header) redraw(was headline) {
 		return
 	}
 	label := kit.Tr(phrase.Invite)
-	h.Invite.Text, h.Invite.Label, h.Invite.Importance = "", label, widget.LowImportance
+	h.Invite.Text = ""
+	h.Invite.Label = label
+	h.Invite.Importance = widget.LowImportance
 	if h.emphasizesInvite() {
-		h.Invite.Text, h.Invite.Label, h.Invite.Importance = label, "", widget.HighImportance
+		h.Invite.Text = label
+		h.Invite.Label = ""
+		h.Invite.Importance = widget.HighImportance
 	}
 	h.Invite.Refresh()
 	kit.SetEnabled(h.Invite, present.MayWrite(&h.Room))
@@ -205,7 +219,8 @@ func (h *Header) wanted() fyne.Size {
 	name := typeset.TextWidth(markup.VisibleLine(h.Room.Name), kit.TextSizeHeading, fyne.TextStyle{Bold: true})
 	name += float32(len(h.marks())) * (8 + kit.SizeMark)
 	about := typeset.TextWidth(h.state(), kit.TextSizeSmall, fyne.TextStyle{}) // ignore the typing indicator, for a stable layout
-	return fyne.NewSize(headerText+max(name, about)+8, max(52, kit.TextHeight(kit.TextSizeHeading)+kit.TextHeight(kit.TextSizeSmall)+6))
+	height := max(52, kit.TextHeight(kit.TextSizeHeading)+kit.TextHeight(kit.TextSizeSmall)+6)
+	return fyne.NewSize(headerText+max(name, about)+8, height)
 }
 
 func (h *Header) muted() bool { return h.Room.Settings.Notify == chat.NotifyNone }
@@ -233,7 +248,8 @@ func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
 	const across = kit.SizeAvatar + 2
 	s := &kit.Sketch{Objects: kit.Avatar(present.RoomAvatarKey(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)}
 	about, color := h.about()
-	name, below := kit.Ink{Size: kit.TextSizeHeading, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: color}
+	name := kit.Ink{Size: kit.TextSizeHeading, Color: kit.ColorText, Bold: true}
+	below := kit.Ink{Size: kit.TextSizeSmall, Color: color}
 	high := name.Height()
 	top := (size.Height - high - below.Height()) / 2
 	room := size.Width - headerText - 8

@@ -101,8 +101,11 @@ func NewList(later func(time.Duration, func())) *List {
 	join := kit.NewButton(kit.Tr(phrase.Join), theme.LoginIcon(), func() { l.OnJoin() })
 	nearby := kit.NewButton(kit.Tr(phrase.NearbyButton), kit.NetworkIcon, func() { l.OnNearby() })
 	title := kit.ParagraphNoWrap(kit.Tr(phrase.Rooms), theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
-	top := kit.Padded(9, 9, kit.PadEdge-8, 8, container.NewHBox(title, layout.NewSpacer(), container.NewCenter(notes), container.NewCenter(settings), container.NewCenter(create)))
-	bottom := kit.Column(0, kit.Padded(6, 6, kit.PadEdge-4, kit.PadEdge-4, container.NewGridWithColumns(2, join, nearby)), l.Network.Root)
+	titleRow := container.NewHBox(title, layout.NewSpacer(),
+		container.NewCenter(notes), container.NewCenter(settings), container.NewCenter(create))
+	top := kit.Padded(9, 9, kit.PadEdge-8, 8, titleRow)
+	joinRow := container.NewGridWithColumns(2, join, nearby)
+	bottom := kit.Column(0, kit.Padded(6, 6, kit.PadEdge-4, kit.PadEdge-4, joinRow), l.Network.Root)
 	l.none = kit.Paragraph(kit.Tr(phrase.NoRoomsYet), theme.SizeNameText, kit.ColorMuted, false)
 	l.empty = container.NewVBox(kit.Padded(0, 0, kit.PadEdge-8, 8, l.none))
 	l.Unread = kit.NewIconButton(kit.Tr(phrase.OnlyUnread), filterIcon, func() { l.ShowUnreadOnly(!l.unreadOnly) })
@@ -120,7 +123,8 @@ func NewList(later func(time.Duration, func())) *List {
 		}
 	}
 	p.OnSize()
-	top = kit.Column(0, top, kit.Padded(0, 8, kit.PadEdge-4, 8, container.NewBorder(nil, nil, nil, l.Unread, field)), l.Folders.Root)
+	searchRow := container.NewBorder(nil, nil, nil, l.Unread, field)
+	top = kit.Column(0, top, kit.Padded(0, 8, kit.PadEdge-4, 8, searchRow), l.Folders.Root)
 	l.Root = container.NewStack(kit.NewBackground(kit.ColorSidebar, 0),
 		container.NewBorder(nil, nil, nil, widget.NewSeparator(),
 			container.NewBorder(top, bottom, nil, nil, kit.Padded(0, 0, 6, 6, l.body))))
@@ -185,7 +189,9 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	userHasMovedRoom := isNewRoom || isJustLifted || !isFiledAlike(l.all, v.Rooms)
 	mayReorder := userHasMovedRoom || len(l.Rooms) == 0
 	shown := l.Rooms
-	l.all, l.open, l.drafts = v.Rooms, open, drafts
+	l.all = v.Rooms
+	l.open = open
+	l.drafts = drafts
 	l.sort()
 	if !mayReorder {
 		l.Rooms = l.steady.keep(shown, l.Rooms, l.all)
@@ -255,7 +261,9 @@ func (l *List) ShowUnreadOnly(on bool) bool {
 	if l.unreadOnly == on {
 		return false
 	}
-	l.unreadOnly, l.archive.inside, l.Unread.Importance = on, false, widget.LowImportance
+	l.unreadOnly = on
+	l.archive.inside = false
+	l.Unread.Importance = widget.LowImportance
 	if on {
 		l.Unread.Importance = widget.HighImportance
 	}

@@ -45,7 +45,8 @@ func NewApprovalBar() *ApprovalBar {
 	})
 	d.All = kit.NewButton("", nil, func() { d.OnAll(present.BulkAdmissible(d.waiting), d.pause()) })
 	buttons := container.NewCenter(container.NewVBox(container.NewHBox(d.Yes, d.No, d.Next), d.All))
-	d.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text)))
+	row := kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text))
+	d.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), row)
 	d.Root.Hide()
 	return d
 }

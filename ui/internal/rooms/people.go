@@ -21,8 +21,14 @@ func ContactItem(c *present.Contact) kit.PickItem {
 }
 
 // WithContacts fetches the people in the given rooms in the background and passes them to use.
-func WithContacts(calls *present.Calls, node present.MembersNode, rooms []chat.Room, use func([]present.Contact, error)) {
-	present.Fetch(calls, func(ctx context.Context) ([]present.Contact, error) { return present.ReadContacts(ctx, node, rooms) }, use)
+func WithContacts(
+	calls *present.Calls,
+	node present.MembersNode,
+	rooms []chat.Room,
+	use func([]present.Contact, error),
+) {
+	request := func(ctx context.Context) ([]present.Contact, error) { return present.ReadContacts(ctx, node, rooms) }
+	present.Fetch(calls, request, use)
 }
 
 // TickedText lists the checked items by name, since a search may hide them. It returns "" if none is checked.
@@ -49,7 +55,9 @@ func (g inviteePicker) connect(s *kit.Sheet, ticked func()) {
 	names := kit.SmallLine(kit.Tr(phrase.InviteKnownChoose))
 	about := kit.Column(-8, names, kit.Small(kit.Tr(phrase.InviteKnownHow)))
 	g.Root.Add(about) // scrolls with the list, so that a short window still shows the buttons
-	g.OnShortcut, g.OnClose, g.OnSize = s.CtrlEnter, s.Hide, s.Fit
+	g.OnShortcut = s.CtrlEnter
+	g.OnClose = s.Hide
+	g.OnSize = s.Fit
 	g.OnTick = func() {
 		kit.SetParagraph(names, cmp.Or(TickedText(g.MultiPicker), kit.Tr(phrase.InviteKnownChoose)))
 		ticked()

@@ -141,7 +141,11 @@ func sortedByCount(counts map[string]uint64) []string {
 // plain strips everything but ASCII letters, digits, spaces, hyphens and underscores.
 func plain(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r == ' ' || r == '-' || r == '_' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' {
+		isSeparator := r == ' ' || r == '-' || r == '_'
+		isDigit := r >= '0' && r <= '9'
+		isLower := r >= 'a' && r <= 'z'
+		isUpper := r >= 'A' && r <= 'Z'
+		if isSeparator || isDigit || isLower || isUpper {
 			return r
 		}
 		return -1

@@ -82,7 +82,8 @@ func (d *Dialogs) linkDevice(list *kit.Sheet) {
 // showLinkCode shows a code for linking a new device, above the list of devices. The dialog closes once a device has been linked.
 func (d *Dialogs) showLinkCode(list *kit.Sheet) {
 	link := d.Actions().LinkDevice()
-	present.Fetch(d.Calls, func(ctx context.Context) (action.Result, error) { return link.Run(ctx, nil) }, func(made action.Result, err error) {
+	request := func(ctx context.Context) (action.Result, error) { return link.Run(ctx, nil) }
+	present.Fetch(d.Calls, request, func(made action.Result, err error) {
 		if err != nil {
 			list.Fail(err)
 			return

@@ -50,8 +50,11 @@ func (d *Dialogs) AskRemoteNode() {
 	if len(d.Shown.View.Rooms) > 0 {
 		about.Add(kit.Small(kit.Tr(phrase.ElsewhereStay)))
 	}
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Elsewhere), kit.Tr(phrase.Cancel), kit.Tr(phrase.ElsewhereUse), kit.Column(6, about, kit.FormField(kit.Tr(phrase.Links), links, nil, remark)), submit)
-	remark.OnSize, s.First, s.OnHide = s.Fit, links, cancel
+	body := kit.Column(6, about, kit.FormField(kit.Tr(phrase.Links), links, nil, remark))
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Elsewhere), kit.Tr(phrase.Cancel), kit.Tr(phrase.ElsewhereUse), body, submit)
+	remark.OnSize = s.Fit
+	s.First = links
+	s.OnHide = cancel
 	if d.Links != nil {
 		if last := d.Links(); last != "" {
 			links.SetText(last + " ") // the space lets the user append another link

@@ -56,7 +56,8 @@ func (p *spacePage) limitsForm() fyne.CanvasObject {
 		days.Button.Disable() // allow one change at a time, so that the last one wins
 		bytes.Button.Disable()
 		l := p.limits
-		present.Fetch(p.Calls, func(ctx context.Context) (chat.Cleared, error) { return p.Node.SetFileLimits(ctx, l) }, func(_ chat.Cleared, err error) {
+		request := func(ctx context.Context) (chat.Cleared, error) { return p.Node.SetFileLimits(ctx, l) }
+		present.Fetch(p.Calls, request, func(_ chat.Cleared, err error) {
 			days.Button.Enable()
 			bytes.Button.Enable()
 			p.reload(err)
@@ -180,7 +181,8 @@ func (p *spacePage) clearButton(what chat.Clearing, name string) (b *kit.Button)
 
 // clear deletes the local copies of files that other members also have, and asks before deleting the rest.
 func (p *spacePage) clear(what chat.Clearing) {
-	present.Fetch(p.Calls, func(ctx context.Context) (chat.Cleared, error) { return p.Node.ClearFiles(ctx, what) }, func(c chat.Cleared, err error) {
+	request := func(ctx context.Context) (chat.Cleared, error) { return p.Node.ClearFiles(ctx, what) }
+	present.Fetch(p.Calls, request, func(c chat.Cleared, err error) {
 		p.reload(err)
 		if c.Kept > 0 {
 			what.Force = true

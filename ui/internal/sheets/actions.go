@@ -48,7 +48,8 @@ func (d *Host) Do(a action.Action) {
 
 // Run runs a in the background, calls done, and then shows the result.
 func (d *Host) Run(a action.Action, values action.Values, done func(error)) {
-	present.Fetch(d.Calls, func(ctx context.Context) (action.Result, error) { return a.Run(ctx, values) }, func(r action.Result, err error) {
+	request := func(ctx context.Context) (action.Result, error) { return a.Run(ctx, values) }
+	present.Fetch(d.Calls, request, func(r action.Result, err error) {
 		done(err)
 		if err != nil {
 			return
@@ -70,7 +71,8 @@ func (d *Host) Run(a action.Action, values action.Values, done func(error)) {
 func (d *Host) Write(a action.Action, name string) {
 	d.HideMembers()
 	arrive := d.OnAwait(name)
-	present.Fetch(d.Calls, func(ctx context.Context) (action.Result, error) { return a.Run(ctx, nil) }, func(r action.Result, err error) {
+	request := func(ctx context.Context) (action.Result, error) { return a.Run(ctx, nil) }
+	present.Fetch(d.Calls, request, func(r action.Result, err error) {
 		if err != nil {
 			arrive("")
 			Fail(d.Notice, err)
@@ -127,7 +129,9 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 			run(a)
 		}))
 	}
-	dismiss, act, do := phrase.Cancel, dialog.Submit.Label, func() {
+	dismiss := phrase.Cancel
+	act := dialog.Submit.Label
+	do := func() {
 		if s.Begin() {
 			run(dialog.Submit)
 		}

@@ -31,8 +31,10 @@ type form struct {
 
 // add appends the fields of a dialog to body.
 func (m *form) add(body *fyne.Container, dialog *action.Dialog) {
-	if f := dialog.Fields; len(f) == 1 && f[0].Kind == action.One && len(f[0].Options) <= radioOptions && !dialog.Submit.Danger {
-		body.Objects = slices.Insert(body.Objects, len(body.Objects)-len(dialog.Notes), m.radio(f[0]))
+	fields := dialog.Fields
+	isShortChoice := len(fields) == 1 && fields[0].Kind == action.One && len(fields[0].Options) <= radioOptions
+	if isShortChoice && !dialog.Submit.Danger {
+		body.Objects = slices.Insert(body.Objects, len(body.Objects)-len(dialog.Notes), m.radio(fields[0]))
 		return
 	}
 	m.dependents = map[*action.Field]fyne.CanvasObject{}
@@ -71,7 +73,9 @@ func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
 	switch f.Kind {
 	case action.Text, action.Secret:
 		e := kit.NewEntry(f.About)
-		e.Password, e.OnChanged, e.OnSubmitted = f.Kind == action.Secret, set, func(string) { m.submit() }
+		e.Password = f.Kind == action.Secret
+		e.OnChanged = set
+		e.OnSubmitted = func(string) { m.submit() }
 		e.SetText(f.Value)
 		return typed(e, kit.WheelPast(e))
 	case action.Lines:

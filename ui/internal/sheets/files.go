@@ -18,12 +18,21 @@ import (
 // AskFile asks for a file path and passes it to use. A non-empty name is the suggested name for a new file.
 // trouble returns the text to show below the field for errors that a different path could fix, and "" for
 // others.
-func (d *Host) AskFile(title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
+func (d *Host) AskFile(
+	title, about, act, name string,
+	trouble func(error) string,
+	use func(path string, done func(error)),
+) {
 	d.AskFileBelow(nil, title, about, act, name, trouble, use)
 }
 
 // AskFileBelow is like AskFile, with optional extra controls above the file field.
-func (d *Host) AskFileBelow(above func(*kit.FileField) fyne.CanvasObject, title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
+func (d *Host) AskFileBelow(
+	above func(*kit.FileField) fyne.CanvasObject,
+	title, about, act, name string,
+	trouble func(error) string,
+	use func(path string, done func(error)),
+) {
 	var s *kit.Sheet
 	var file *kit.FileField
 	submit := func() {

@@ -145,7 +145,9 @@ func RowWords(a action.Action) kit.RowWords {
 }
 
 func (x *line) set(a action.Action, oneOf bool) {
-	f := face{RowWords(a), a.Heading, a.Dialog != nil || a.Load != nil || a.Run != nil || a.Change != nil, a.More != nil}
+	opensDialog := a.Dialog != nil || a.Load != nil
+	hasEffect := a.Run != nil || a.Change != nil
+	f := face{RowWords: RowWords(a), heading: a.Heading, enabled: opensDialog || hasEffect, has: a.More != nil}
 	if a.On != nil && oneOf {
 		f.Icon = radioIcon(*a.On)
 	} else if a.On != nil {

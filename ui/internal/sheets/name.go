@@ -30,7 +30,7 @@ func NewNameField(label, hint string) *NameField {
 	f := &NameField{Entry: kit.NewEntry(hint), Remark: kit.NewRemark()}
 	f.Entry.OnChanged = func(text string) {
 		f.Remark.Set("", false)
-		if f.OnInvite != nil && (strings.Contains(text, present.InviteScheme) || present.InviteName(kit.Lang(), text) != "" || IsMailboxLink(text)) {
+		if f.OnInvite != nil && looksLikeInvite(text) {
 			f.Entry.SetText("")
 			f.OnInvite(text)
 		}
@@ -38,6 +38,13 @@ func NewNameField(label, hint string) *NameField {
 	f.Entry.OnSubmitted = func(string) { f.Submit() }
 	f.Root = kit.FormField(label, f.Entry, nil, f.Remark)
 	return f
+}
+
+// looksLikeInvite reports whether text seems to be an invite or a mailbox link, and not a name.
+func looksLikeInvite(text string) bool {
+	return strings.Contains(text, present.InviteScheme) ||
+		present.InviteName(kit.Lang(), text) != "" ||
+		IsMailboxLink(text)
 }
 
 // SelectAll selects the name, so that typing replaces it.

@@ -18,7 +18,12 @@ import (
 // PictureRow returns a row that chooses the picture of a person, and passes it to save as a JPEG. While there is a
 // picture, the row shows it, with a button that removes it. id returns the picture's owner if that has one.
 // Errors are shown in notice.
-func (d *Host) PictureRow(title string, id func() string, notice *kit.Notice, save func(ctx context.Context, jpeg []byte) error) fyne.CanvasObject {
+func (d *Host) PictureRow(
+	title string,
+	id func() string,
+	notice *kit.Notice,
+	save func(ctx context.Context, jpeg []byte) error,
+) fyne.CanvasObject {
 	var end, root *fyne.Container
 	set := func(path string) {
 		d.Calls.Do(func(ctx context.Context) error {

@@ -57,7 +57,9 @@ func (b *Buffer) Selection() (from, to int) { return min(b.anchor, b.caret), max
 
 // Select sets the anchor and the caret. An offset inside a character is rounded up to its end.
 func (b *Buffer) Select(anchor, caret int) {
-	b.anchor, b.caret, b.last = b.Next(anchor-1), b.Next(caret-1), Other
+	b.anchor = b.Next(anchor - 1)
+	b.caret = b.Next(caret - 1)
+	b.last = Other
 }
 
 // Reset replaces the text and clears the undo history. It reports whether all of text fitted.
@@ -80,7 +82,8 @@ func (b *Buffer) Replace(from, to int, text string, how Gesture) (whole bool) {
 		return text == ""
 	}
 	before, _ := utf8.DecodeLastRuneInString(b.text[:from])
-	if how == Other || how != b.last || how == Typed && unicode.IsSpace(before) {
+	startsWord := how == Typed && unicode.IsSpace(before)
+	if how == Other || how != b.last || startsWord {
 		b.undo = append(b.undo[max(len(b.undo)+1-maxUndoSteps, 0):], b.state)
 	}
 	b.restore(state{text: b.text[:from] + fits + b.text[to:]})

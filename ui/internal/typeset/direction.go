@@ -83,7 +83,13 @@ func resolveWeak(classes []bidi.Class, outer bidi.Class) {
 		if c == bidi.AL {
 			classes[i] = bidi.R
 		}
-		if i > 0 && i < len(classes)-1 && classes[i-1] == classes[i+1] && (c == bidi.CS && isNumber(classes[i-1]) || c == bidi.ES && classes[i-1] == bidi.EN) {
+		isBetweenEquals := i > 0 && i < len(classes)-1 && classes[i-1] == classes[i+1]
+		if !isBetweenEquals {
+			continue
+		}
+		joinsNumbers := c == bidi.CS && isNumber(classes[i-1])
+		joinsEuropeanNumbers := c == bidi.ES && classes[i-1] == bidi.EN
+		if joinsNumbers || joinsEuropeanNumbers {
 			classes[i] = classes[i-1]
 		}
 	}
@@ -95,7 +101,9 @@ func resolveWeak(classes []bidi.Class, outer bidi.Class) {
 		switch {
 		case end > i:
 			to := bidi.ON
-			if i > 0 && classes[i-1] == bidi.EN || end < len(classes) && classes[end] == bidi.EN {
+			followsNumber := i > 0 && classes[i-1] == bidi.EN
+			precedesNumber := end < len(classes) && classes[end] == bidi.EN
+			if followsNumber || precedesNumber {
 				to = bidi.EN
 			}
 			fill(classes[i:end], to)
@@ -154,7 +162,8 @@ func resolveBrackets(text string, classes []bidi.Class, outer bidi.Class) {
 			default:
 				continue
 			}
-			classes[pair.at], classes[i], last = c, c, c
+			classes[pair.at], classes[i] = c, c
+			last = c
 			continue
 		}
 		last = c

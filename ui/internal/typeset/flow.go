@@ -223,7 +223,9 @@ func (f *flow) passage(p *markup.Passage) {
 	levels, whole := passageLevels(p)
 	for i := from; i < len(f.lines); i++ {
 		l := &f.lines[i]
-		l.Quoted, l.Right, l.At = p.Quoted, whole.Right(), p.At
+		l.Quoted = p.Quoted
+		l.Right = whole.Right()
+		l.At = p.At
 		if levels != nil {
 			l.Runs = arranged(l.Runs, p.At, levels)
 		}
@@ -278,7 +280,9 @@ func (f *flow) place(l *Line) {
 
 func (f *flow) measure(r *Run) {
 	size, base := fyne.CurrentApp().Driver().RenderedTextSize(r.Shown(), f.ruler.size, r.Style(), nil)
-	r.Width, r.Height, r.Base = size.Width, size.Height, base
+	r.Width = size.Width
+	r.Height = size.Height
+	r.Base = base
 }
 
 // end finishes the current line.
@@ -300,7 +304,9 @@ func padOf(s *markup.Span) float32 {
 
 // fill adds a span to the current line, wrapping as needed.
 func (f *flow) fill(s *markup.Span) {
-	text, style, pads := s.Text, styleOf(s), 2*padOf(s)
+	text := s.Text
+	style := styleOf(s)
+	pads := 2 * padOf(s)
 	room := max(f.room-f.inset, minFlow)
 	begin := 0 // start of the text on this line that is not yet in f.runs
 	f.used += pads
@@ -346,7 +352,9 @@ func (f *flow) put(s *markup.Span, from, to int) {
 
 // block adds the lines of a code block. A long line wraps at a space if there is one after its indentation.
 func (f *flow) block(p *markup.Passage) {
-	from, at, tokens := len(f.lines), 0, p.Tokens()
+	from := len(f.lines)
+	at := 0
+	tokens := p.Tokens()
 	for text := range strings.SplitSeq(p.Text, "\n") {
 		for more := true; more; more = text != "" {
 			n := f.ruler.fit(text, f.room-2*BlockPad, fyne.TextStyle{Monospace: true})

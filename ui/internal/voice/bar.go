@@ -84,7 +84,10 @@ func (b *Bar) set(t *take, p Playback) bool {
 		return was
 	}
 	w := b.wave
-	w.waveform, w.length, w.at, w.recording = t.waveform, t.length, p.At, t.stop != nil
+	w.waveform = t.waveform
+	w.length = t.length
+	w.at = p.At
+	w.recording = t.stop != nil
 	kit.SetVisible(b.stop, w.recording)
 	kit.SetVisible(b.play, !w.recording && !p.Playing)
 	kit.SetVisible(b.pause, p.Playing)
@@ -94,7 +97,9 @@ func (b *Bar) set(t *take, p Playback) bool {
 }
 
 func (w *wave) place(size fyne.Size) []fyne.CanvasObject {
-	waveform, width, shown := w.waveform, size.Width-clockWidth, w.length
+	waveform := w.waveform
+	width := size.Width - clockWidth
+	shown := w.length
 	clock, ahead := theme.Color(kit.ColorText), theme.Color(kit.ColorClock)
 	if w.recording { // the newest levels enter from the right
 		clock, ahead = theme.Color(theme.ColorNameError), theme.Color(theme.ColorNameError)

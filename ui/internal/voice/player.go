@@ -120,7 +120,9 @@ func (p *Player) NextSpeed(t Track) {
 func (p *Player) PlayFrom(t Track, at time.Duration) {
 	p.OnStart()
 	p.Pause()
-	run, speed, calls := p.runs, 1+p.extra, p.Calls
+	run := p.runs
+	speed := 1 + p.extra
+	calls := p.Calls
 	p.track, p.state = t, Playback{At: at, Playing: true, Speed: speed}
 	p.OnChange()
 	p.stop = calls.Try(func(ctx context.Context) error {
@@ -144,7 +146,9 @@ func (p *Player) PlayFrom(t Track, at time.Duration) {
 // Drag pauses t at a position that the user is dragging. [Player.Drop] ends the drag.
 func (p *Player) Drag(t Track, at time.Duration) {
 	p.Pause()
-	p.track, p.state, p.dragged = t, Playback{At: at, Speed: 1 + p.extra}, true
+	p.track = t
+	p.state = Playback{At: at, Speed: 1 + p.extra}
+	p.dragged = true
 	p.OnChange()
 }
 
@@ -204,7 +208,8 @@ func (p *Player) check() {
 		exists := slices.ContainsFunc(page.Messages, func(m chat.Message) bool {
 			return m.ID == t.Key && present.IsVoice(m.File)
 		})
-		if !exists && (err == nil || chat.CodeOf(err) == chat.CodeNotFound) && t.Key == p.track.Key {
+		isAnswered := err == nil || chat.CodeOf(err) == chat.CodeNotFound
+		if isAnswered && !exists && t.Key == p.track.Key {
 			p.Stop()
 		}
 	})

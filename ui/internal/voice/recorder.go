@@ -71,7 +71,14 @@ type Recorder struct {
 
 // NewRecorder returns a recorder and its player. The caller must set the exported callbacks of the recorder. If the
 // window is being rebuilt, previous is its earlier recorder, which hands over the unsent recordings.
-func NewRecorder(h *sheets.Host, device audio.Device, node Node, shown *present.Snapshot, redraw func(), previous *Recorder) *Recorder {
+func NewRecorder(
+	h *sheets.Host,
+	device audio.Device,
+	node Node,
+	shown *present.Snapshot,
+	redraw func(),
+	previous *Recorder,
+) *Recorder {
 	r := previous
 	if r == nil {
 		r = &Recorder{takes: map[string]*take{}}
@@ -79,7 +86,10 @@ func NewRecorder(h *sheets.Host, device audio.Device, node Node, shown *present.
 		r.Player.Stop()
 		r.finishAll("")
 	}
-	r.Host, r.node, r.shown, r.Bar = h, node, shown, newBar(r)
+	r.Bar = newBar(r)
+	r.Host = h
+	r.node = node
+	r.shown = shown
 	r.Player = &Player{
 		Host:    h,
 		Device:  device,
@@ -129,7 +139,10 @@ func (r *Recorder) Start() {
 	}
 	r.Player.Pause()
 	stopped, stop := context.WithCancel(context.Background())
-	room, t, calls, device := r.shown.Room, &take{stop: stop, clientID: rand.Text()}, r.Calls, r.Player.Device
+	room := r.shown.Room
+	t := &take{stop: stop, clientID: rand.Text()}
+	calls := r.Calls
+	device := r.Player.Device
 	if r.Microphone != nil {
 		device = r.Microphone()
 	}
@@ -151,13 +164,19 @@ func (r *Recorder) Start() {
 		if r.takes[room] != t {
 			return // discarded
 		}
-		t.stop, t.clip, t.waveform, t.sending = nil, clip, waveform, t.sending && err == nil
+		t.stop = nil
+		t.clip = clip
+		t.waveform = waveform
+		t.sending = t.sending && err == nil
 		r.Notice.Fail(err)
 		if clip == nil {
 			delete(r.takes, room)
 			r.OnGone()
-		} else if t.length = clip.Duration(); t.sending {
-			r.send(t)
+		} else {
+			t.length = clip.Duration()
+			if t.sending {
+				r.send(t)
+			}
 		}
 		r.show()
 	})
@@ -236,7 +255,8 @@ func (r *Recorder) toggle() {
 // seek calls to with the open room's finished recording, if there is one, and the position at a share of its length.
 func (r *Recorder) seek(share float32, to func(Track, time.Duration)) {
 	if t := r.takes[r.shown.Room]; t != nil && t.clip != nil && !t.sending {
-		to(Track{Key: takeKey + r.shown.Room, load: func(context.Context) (*audio.Clip, error) { return t.clip, nil }}, Position(share, t.length))
+		load := func(context.Context) (*audio.Clip, error) { return t.clip, nil }
+		to(Track{Key: takeKey + r.shown.Room, load: load}, Position(share, t.length))
 	}
 }
 
@@ -257,7 +277,9 @@ func (r *Recorder) Send() bool {
 }
 
 func (r *Recorder) send(t *take) {
-	d, node, name := t.draft, r.node, zone.Local(r.Calls.Now()).Format("2006-01-02 15.04.05")+".ogg"
+	d := t.draft
+	node := r.node
+	name := zone.Local(r.Calls.Now()).Format("2006-01-02 15.04.05") + ".ogg"
 	d.ClientID, d.Text = t.clientID, strings.TrimSpace(d.Text)
 	r.Calls.Do(func(ctx context.Context) (err error) {
 		d.File, err = node.AddFile(ctx, name, bytes.NewReader(t.clip.Ogg()), chat.FileOptions{Voice: true})

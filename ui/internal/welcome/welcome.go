@@ -68,9 +68,13 @@ func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
 	for _, b := range []*kit.Button{o.Import, o.Return, o.Language, settings} {
 		b.Importance = widget.LowImportance
 	}
-	body := kit.Column(10, picture, o.Naming, o.Starting, kit.Column(0, container.NewCenter(o.Import), container.NewCenter(o.Return), container.NewCenter(container.NewHBox(o.Language, settings))))
-	form := kit.NewScroll(container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), kit.Padded(12, 12, 0, 0, body))))
-	o.Root = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.NewBorder(nil, o.network.Root, nil, nil, form))
+	preferences := container.NewCenter(container.NewHBox(o.Language, settings))
+	footer := kit.Column(0, container.NewCenter(o.Import), container.NewCenter(o.Return), preferences)
+	body := kit.Column(10, picture, o.Naming, o.Starting, footer)
+	column := container.New(kit.FixedWidth(kit.SizeForm), kit.Padded(12, 12, 0, 0, body))
+	form := kit.NewScroll(container.New(kit.Centered{}, column))
+	content := container.NewBorder(nil, o.network.Root, nil, nil, form)
+	o.Root = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), content)
 	return o
 }
 
