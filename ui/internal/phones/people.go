@@ -86,8 +86,10 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 			online++
 		}
 		if p.room.ID == "" {
-			c.Icon, c.Title = theme.IconNameComputer, kit.Tr(phrase.MyPhoneBrowser, locale.Args{"Number": len(list) - i})
-			c.Below += " · " + kit.Tr(phrase.PhonesSince, locale.Args{"When": kit.Lang().Time(v.Came, p.dialogs.Calls.Now())})
+			c.Icon = theme.IconNameComputer
+			c.Title = kit.Tr(phrase.MyPhoneBrowser, locale.Args{"Number": len(list) - i})
+			since := kit.Lang().Time(v.Came, p.dialogs.Calls.Now())
+			c.Below += " · " + kit.Tr(phrase.PhonesSince, locale.Args{"When": since})
 		}
 	}
 	p.list.Set(cards, func(i int) {

@@ -145,7 +145,8 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 			d.project(room, v.network.chosen, v.Notice)
 		}))
 	}
-	v.sharing = kit.NewStepRow(theme.AccountIcon(), kit.Tr(phrase.SharedPhones), kit.Tr(phrase.SharedPhonesSuggest), v.askShare)
+	suggestion := kit.Tr(phrase.SharedPhonesSuggest)
+	v.sharing = kit.NewStepRow(theme.AccountIcon(), kit.Tr(phrase.SharedPhones), suggestion, v.askShare)
 	words.Add(v.sharing)
 	v.top, v.words = container.NewStack(), words
 	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // leave room for the scroll bar

@@ -116,7 +116,8 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	}
 	room.Admin = present.IsAdmin(members)
 	if present.MayInvite(&room) {
-		add(kit.NewRow(kit.RowWords{Icon: InviteIcon, Title: kit.Tr(phrase.Invite)}, instead(s, room, d.Members.OnInvite)))
+		words := kit.RowWords{Icon: InviteIcon, Title: kit.Tr(phrase.Invite)}
+		add(kit.NewRow(words, instead(s, room, d.Members.OnInvite)))
 	}
 	if m := otherPerson(&room, members); m != nil {
 		add(d.Row(s, d.Actions().Identify(room.ID, m)))

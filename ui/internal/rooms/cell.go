@@ -106,7 +106,8 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	s := &kit.Sketch{}
 	ground := kit.ColorSidebar
 	if c.hovered {
-		s.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: 8}, 0, 0, size.Width, size.Height)
+		hover := &canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: 8}
+		s.Add(hover, 0, 0, size.Width, size.Height)
 	}
 	if c.archive != nil {
 		return append(s.Objects, c.archive.draw(size)...)
@@ -162,7 +163,8 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 		who = ""
 		text = present.PlainLine(kit.Lang(), markup.Cut(c.draft, maxDraftBytes))
 		color = kit.ColorMuted
-		label := s.Label(kit.Tr(phrase.Draft)+" ", kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError}, x, lower+1, room)
+		draftInk := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError}
+		label := s.Label(kit.Tr(phrase.Draft)+" ", draftInk, x, lower+1, room)
 		x, room = x+label, room-label
 	}
 	s.Excerpt(who, text, "", kit.Ink{Size: kit.TextSizeSmall, Color: color}, x, lower+1, room)
@@ -180,7 +182,8 @@ func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 		Who:   present.RoomAvatarKey(r),
 		Face:  true,
 	}
-	if i := slices.IndexFunc(contacts, func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }); i >= 0 {
+	isTaggedContact := func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }
+	if i := slices.IndexFunc(contacts, isTaggedContact); i >= 0 {
 		item.Title = contacts[i].Title()
 		item.By = ""
 		item.Text = contacts[i].Known(kit.Lang())

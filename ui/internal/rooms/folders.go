@@ -200,7 +200,8 @@ func (f *Folders) askName(title, now string, save func(name string)) {
 
 func (f *Folders) askDelete() {
 	i := f.find(f.selected)
-	body := kit.Paragraph(kit.Tr(phrase.FolderDeleteAbout, locale.Args{"Name": f.selected}), theme.SizeNameText, kit.ColorText, false)
+	about := kit.Tr(phrase.FolderDeleteAbout, locale.Args{"Name": f.selected})
+	body := kit.Paragraph(about, theme.SizeNameText, kit.ColorText, false)
 	var s *kit.Sheet
 	s = kit.NewSheet(f.Win, kit.Tr(phrase.FolderDelete), kit.Tr(phrase.Cancel), kit.Tr(phrase.Remove), body, func() {
 		s.Hide()

@@ -162,7 +162,17 @@ type headline struct {
 
 func (h *Header) shown() headline {
 	about, _ := h.about()
-	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), h.Room.Timer > 0, present.MayWrite(&h.Room), h.Room.MayInvite(), h.emphasizesInvite()}
+	return headline{
+		id:         h.Room.ID,
+		name:       h.Room.Name,
+		state:      h.state(),
+		about:      about,
+		muted:      h.muted(),
+		timed:      h.Room.Timer > 0,
+		open:       present.MayWrite(&h.Room),
+		invites:    h.Room.MayInvite(),
+		emphasized: h.emphasizesInvite(),
+	}
 }
 
 // emphasizesInvite reports whether the Invite button is emphasized, which it is while the user is the only member and
@@ -246,7 +256,8 @@ func timerMark() *canvas.Image {
 // Place returns the objects of the title at a size.
 func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
 	const across = kit.SizeAvatar + 2
-	s := &kit.Sketch{Objects: kit.Avatar(present.RoomAvatarKey(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)}
+	avatar := kit.Avatar(present.RoomAvatarKey(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)
+	s := &kit.Sketch{Objects: avatar}
 	about, color := h.about()
 	name := kit.Ink{Size: kit.TextSizeHeading, Color: kit.ColorText, Bold: true}
 	below := kit.Ink{Size: kit.TextSizeSmall, Color: color}
@@ -254,7 +265,8 @@ func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
 	top := (size.Height - high - below.Height()) / 2
 	room := size.Width - headerText - 8
 	marks := h.marks()
-	x := headerText + s.Label(markup.VisibleLine(h.Room.Name), name, headerText, top, room-float32(len(marks))*(8+kit.SizeMark))
+	title := markup.VisibleLine(h.Room.Name)
+	x := headerText + s.Label(title, name, headerText, top, room-float32(len(marks))*(8+kit.SizeMark))
 	for _, mark := range marks {
 		s.Add(mark(), x+8, top+(high-kit.SizeMark)/2+1, kit.SizeMark, kit.SizeMark)
 		x += 8 + kit.SizeMark

@@ -97,7 +97,9 @@ func (d *ApprovalBar) Set(r *chat.Room) bool {
 func (d *ApprovalBar) ask() bool {
 	words := present.NewcomerText(kit.Lang(), &d.waiting[d.asked])
 	if all := len(d.waiting); all > 1 {
-		words += " (" + kit.Tr(phrase.SomeOfAll, locale.Args{"Some": kit.Lang().Number(uint64(d.asked + 1)), "All": kit.Lang().Number(uint64(all))}) + ")"
+		position := kit.Lang().Number(uint64(d.asked + 1))
+		total := kit.Lang().Number(uint64(all))
+		words += " (" + kit.Tr(phrase.SomeOfAll, locale.Args{"Some": position, "All": total}) + ")"
 	}
 	return kit.SetParagraph(d.Text, words)
 }

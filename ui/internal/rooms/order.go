@@ -17,8 +17,10 @@ import (
 // orderSection returns the rows about a group's ordering mode, for the dialog s.
 func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.CanvasObject {
 	rules := room.Admin && present.MayWrite(&room)
+	about := present.OrderAbout(kit.Lang(), room.Order)
+	current := kit.RowWords{Icon: theme.ListIcon(), Title: kit.Lang().OrderName(room.Order), Below: about}
 	rows := kit.Section(kit.Tr(phrase.OrderLabel),
-		kit.NewRow(kit.RowWords{Icon: theme.ListIcon(), Title: kit.Lang().OrderName(room.Order), Below: present.OrderAbout(kit.Lang(), room.Order)}, nil))
+		kit.NewRow(current, nil))
 	if rules {
 		rows.Add(kit.NewStepRow(theme.ViewRefreshIcon(), kit.Tr(phrase.Switch), "", instead(s, room, d.AskSwitch)))
 	}
@@ -36,7 +38,8 @@ func (d *Dialogs) recoverRow(s *kit.Sheet, room chat.Room, names string, may boo
 	if !may {
 		return kit.Small(why)
 	}
-	return kit.NewRow(kit.RowWords{Icon: theme.WarningIcon(), Title: kit.Tr(title), Below: why, Danger: true}, instead(s, room, d.askRecover))
+	words := kit.RowWords{Icon: theme.WarningIcon(), Title: kit.Tr(title), Below: why, Danger: true}
+	return kit.NewRow(words, instead(s, room, d.askRecover))
 }
 
 // AskSwitch explains the other ordering mode and asks whether to switch to it.
@@ -45,9 +48,11 @@ func (d *Dialogs) AskSwitch(room chat.Room) {
 	if room.Order == chat.Leader {
 		to = chat.Lamport
 	}
+	about := kit.Paragraph(present.OrderAbout(kit.Lang(), to), theme.SizeNameText, theme.ColorNameForeground, false)
+	body := kit.Column(0, about, kit.Small(kit.Tr(phrase.SwitchAbout)))
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, kit.Lang().OrderName(to), kit.Tr(phrase.Cancel), kit.Tr(phrase.Switch),
-		kit.Column(0, kit.Paragraph(present.OrderAbout(kit.Lang(), to), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(kit.Tr(phrase.SwitchAbout))),
+		body,
 		func() {
 			s.Action.Disable()
 			d.Calls.Do(func(ctx context.Context) error { return d.Node.SwitchOrder(ctx, room.ID, to) }, s.Done)

@@ -107,8 +107,9 @@ func (d *Dialogs) AskPeople(room chat.Room) {
 			s.Show()
 			return
 		}
+		title := kit.Tr(phrase.InviteKnown)
 		var s *kit.Sheet
-		s = kit.NewSheet(d.Win, kit.Tr(phrase.InviteKnown), kit.Tr(phrase.Cancel), kit.Tr(phrase.InviteKnownSend), g.Root, func() {
+		s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), kit.Tr(phrase.InviteKnownSend), g.Root, func() {
 			if people, ok := g.people(s); ok {
 				s.Hide()
 				d.invite(room.ID, people)
@@ -134,6 +135,7 @@ func (d *Dialogs) invite(room string, people []chat.Person) {
 			d.Notice.Warn(kit.Tr(phrase.InviteKnownMissed, names(missed)), kit.Explain(err))
 			return
 		}
-		d.Notice.InfoBriefly(kit.Tr(phrase.InviteKnownSent, names(people)), kit.Tr(phrase.InviteKnownLater), d.Calls.Post)
+		sent := kit.Tr(phrase.InviteKnownSent, names(people))
+		d.Notice.InfoBriefly(sent, kit.Tr(phrase.InviteKnownLater), d.Calls.Post)
 	})
 }

@@ -32,9 +32,11 @@ func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joinin
 		draw()
 		save()
 	}
-	notify := kit.NewChoiceRow(kit.RowWords{Icon: kit.BellIcon, Title: kit.Tr(phrase.Notify)}, notifies, wanted.Notify, kit.Lang().NotifyName,
+	notifyWords := kit.RowWords{Icon: kit.BellIcon, Title: kit.Tr(phrase.Notify)}
+	notify := kit.NewChoiceRow(notifyWords, notifies, wanted.Notify, kit.Lang().NotifyName,
 		func(n chat.Notify) { change(func() { wanted.Notify, wanted.MutedUntil = n, 0 }) })
-	keep := kit.NewChoiceRow(kit.RowWords{Icon: theme.StorageIcon(), Title: kit.Tr(phrase.Keep)}, sheets.KeepTimes(wanted.KeepDays), wanted.KeepDays, sheets.KeepName,
+	keepWords := kit.RowWords{Icon: theme.StorageIcon(), Title: kit.Tr(phrase.Keep)}
+	keep := kit.NewChoiceRow(keepWords, sheets.KeepTimes(wanted.KeepDays), wanted.KeepDays, sheets.KeepName,
 		func(days int) {
 			keep := func() { change(func() { wanted.KeepDays = days }) }
 			if days == 0 || wanted.KeepDays > 0 && days > wanted.KeepDays {
@@ -44,7 +46,8 @@ func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joinin
 			}
 		})
 	sizes := sheets.Including(wanted.FetchBelow, chat.FetchNothing, 1e6, 0, 100e6, 1e9)
-	atOnce := kit.NewChoiceRow(kit.RowWords{Icon: theme.DownloadIcon(), Title: kit.Tr(phrase.FetchAtOnce)}, sizes, wanted.FetchBelow, fetchName,
+	fetchWords := kit.RowWords{Icon: theme.DownloadIcon(), Title: kit.Tr(phrase.FetchAtOnce)}
+	atOnce := kit.NewChoiceRow(fetchWords, sizes, wanted.FetchBelow, fetchName,
 		func(below int64) { change(func() { wanted.FetchBelow = below }) })
 	reading := kit.NewRow(kit.RowWords{Icon: theme.VisibilityIcon(), Title: kit.Tr(phrase.TellRead)},
 		func() { change(func() { wanted.HideRead = !wanted.HideRead }) })
@@ -87,7 +90,9 @@ func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joinin
 // since s was read.
 func (d *Dialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
 	if now, ok := present.FindRoom(d.Rooms(), room); ok {
-		s.Pinned, s.Archived, s.MarkedUnread = now.Settings.Pinned, now.Settings.Archived, now.Settings.MarkedUnread
+		s.Pinned = now.Settings.Pinned
+		s.Archived = now.Settings.Archived
+		s.MarkedUnread = now.Settings.MarkedUnread
 	}
 	d.Calls.Do(func(ctx context.Context) error { return d.Node.SetRoomSettings(ctx, room, s) }, done)
 }
@@ -97,12 +102,14 @@ func fetchName(below int64) string {
 	if below < 0 {
 		return kit.Tr(phrase.FetchNothing)
 	}
-	return kit.Tr(phrase.FetchBelow, locale.Args{"Size": kit.Lang().FileSize(cmp.Or(below, chat.DefaultFetchBelow>>20*1e6))}) // the default is shown as a round decimal size
+	size := cmp.Or(below, chat.DefaultFetchBelow>>20*1e6) // the default is shown as a round decimal size
+	return kit.Tr(phrase.FetchBelow, locale.Args{"Size": kit.Lang().FileSize(size)})
 }
 
 // askErase asks for confirmation to shorten the retention period to days, which erases older texts.
 func (d *Dialogs) askErase(days int, erase func()) *kit.Sheet {
-	return d.Confirm(kit.Tr(phrase.Keep)+": "+sheets.KeepName(days), kit.Tr(phrase.KeepAbout), kit.Tr(phrase.Erase), func(s *kit.Sheet) {
+	title := kit.Tr(phrase.Keep) + ": " + sheets.KeepName(days)
+	return d.Confirm(title, kit.Tr(phrase.KeepAbout), kit.Tr(phrase.Erase), func(s *kit.Sheet) {
 		erase()
 		s.Hide()
 	})

@@ -40,8 +40,9 @@ func (d *Dialogs) ShowAbout() {
 	body := kit.Column(6,
 		container.NewBorder(nil, nil, kit.Padded(0, 0, 8, 6, container.NewCenter(icon)), nil, words),
 		kit.Padded(0, 0, 8, 0, facts), kit.Small(kit.Tr(phrase.Updates)), said)
+	title := kit.Tr(phrase.AboutProgram)
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.AboutProgram), kit.Tr(phrase.Close), kit.Tr(phrase.CopyDiagnostics), body, func() {
+	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.CopyDiagnostics), body, func() {
 		s.Action.Disable()
 		d.Diagnose(func(text string, err error) {
 			s.Action.Enable()
@@ -121,8 +122,10 @@ func (d *Dialogs) diagnostics(s *chat.Status) string {
 	for i := range s.Rooms {
 		r := &s.Rooms[i]
 		line("room %d: %s %s, epoch %d, term %d, view of %d, %d voters, waits for %d", i+1,
-			plain(string(r.Order)), plain(string(r.State)), r.Epoch, r.Term, len(r.View), len(r.Voters), len(r.WaitingFor))
-		line("  final %d, tentative %d, parked %d, first difference %d, order hash %.8s", r.FinalIndex, r.Tentative, r.Parked, r.Diverged, plain(r.OrderHash))
+			plain(string(r.Order)), plain(string(r.State)), r.Epoch, r.Term,
+			len(r.View), len(r.Voters), len(r.WaitingFor))
+		line("  final %d, tentative %d, parked %d, first difference %d, order hash %.8s",
+			r.FinalIndex, r.Tentative, r.Parked, r.Diverged, plain(r.OrderHash))
 	}
 	return b.String()
 }

@@ -42,8 +42,9 @@ func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
 // ShowDevices lists the person's devices, and offers to link and remove one.
 func (d *Dialogs) ShowDevices() {
 	list, about := kit.Column(4), kit.Small(kit.Tr(phrase.DevicesAbout))
+	body := kit.Column(6, about, list)
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), func() {
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), body, func() {
 		d.linkDevice(s)
 	})
 	s.Show()

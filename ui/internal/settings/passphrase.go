@@ -77,8 +77,9 @@ func (d *Dialogs) askRemovePassphrase(removed func()) {
 	var now *kit.SecretField
 	submit := func() { d.setPassphrase(s, now, "", removed) }
 	now = kit.NewSecretField(kit.Tr(phrase.PassphraseNow), submit)
+	warning := kit.Paragraph(kit.Tr(phrase.PassphraseRemoveSure), theme.SizeNameText, kit.ColorMuted, false)
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.PassphraseRemove), kit.Tr(phrase.Cancel), kit.Tr(phrase.Remove),
-		kit.Column(6, kit.Paragraph(kit.Tr(phrase.PassphraseRemoveSure), theme.SizeNameText, kit.ColorMuted, false), now.Root), submit)
+		kit.Column(6, warning, now.Root), submit)
 	s.Action.Importance = widget.DangerImportance
 	now.Remark.OnSize, s.First = s.Fit, now.Entry
 	s.Show()

@@ -13,7 +13,8 @@ import (
 // PortraitSetting returns the row that chooses the user's profile picture. Errors are shown in notice.
 func (d *Dialogs) PortraitSetting(notice *kit.Notice) fyne.CanvasObject {
 	node, name := d.Node, d.Shown.View.Username
-	return d.PictureRow(kit.Tr(phrase.Portrait), pictures.Portraits.Own, notice, func(ctx context.Context, jpeg []byte) error {
+	title := kit.Tr(phrase.Portrait)
+	return d.PictureRow(title, pictures.Portraits.Own, notice, func(ctx context.Context, jpeg []byte) error {
 		return node.SetPortrait(ctx, name, jpeg)
 	})
 }

@@ -29,7 +29,8 @@ func (d *Dialogs) AskRemoteNode() {
 		}
 		remark.Set(kit.Tr(phrase.NodeSeeking), false)
 		d.UseLinks(wanted, links.Text, func(err error) {
-			if code := chat.CodeOf(err); code == chat.CodeExpired || code == chat.CodeForbidden || code == chat.CodeUnreachable {
+			code := chat.CodeOf(err)
+			if code == chat.CodeExpired || code == chat.CodeForbidden || code == chat.CodeUnreachable {
 				s.Action.Enable()
 				remark.Set(kit.Explain(err), true)
 				kit.Focus(links)

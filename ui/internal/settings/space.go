@@ -42,7 +42,8 @@ func (d *Dialogs) ShowSpace() {
 			list:    kit.Column(2),
 			limits:  s.Limits,
 		}
-		p.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Space), kit.Tr(phrase.Close), "", kit.Column(4, p.total, p.limitsForm(), p.list), nil)
+		body := kit.Column(4, p.total, p.limitsForm(), p.list)
+		p.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Space), kit.Tr(phrase.Close), "", body, nil)
 		p.sheet.Widen(sizeSpace)
 		p.fill(s)
 		p.sheet.Show()
@@ -128,7 +129,8 @@ func (p *spacePage) fill(s chat.Space) {
 		b := p.clearButton(chat.Clearing{Room: r.ID}, kit.Tr(phrase.SpaceAll, locale.Args{"Room": words.Title}))
 		kit.SetEnabled(b, r.Files > 0)
 		if r.Left {
-			words.Note, b = kit.Tr(phrase.SpaceLeft), kit.NewDangerButton(kit.Tr(phrase.Delete), func() { p.askDeleteRoom(r) })
+			words.Note = kit.Tr(phrase.SpaceLeft)
+			b = kit.NewDangerButton(kit.Tr(phrase.Delete), func() { p.askDeleteRoom(r) })
 		}
 		p.addRow(words, b)
 	}
@@ -199,7 +201,8 @@ func (p *spacePage) clear(what chat.Clearing) {
 
 func (p *spacePage) askDeleteRoom(r chat.RoomSpace) {
 	p.sheet.Canvas.Focus(p.sheet.Dismiss)
-	p.Confirm(kit.Tr(phrase.DeleteRoom), kit.Tr(phrase.DeleteRoomSure, locale.Args{"Room": markup.VisibleLine(r.Name)}), kit.Tr(phrase.Delete), func(s *kit.Sheet) {
+	question := kit.Tr(phrase.DeleteRoomSure, locale.Args{"Room": markup.VisibleLine(r.Name)})
+	p.Confirm(kit.Tr(phrase.DeleteRoom), question, kit.Tr(phrase.Delete), func(s *kit.Sheet) {
 		s.Hide()
 		p.DeleteRoom(r.ID, false, p.reload)
 	})

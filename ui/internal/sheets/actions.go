@@ -195,5 +195,6 @@ func codeView(code *action.Code) fyne.CanvasObject {
 	picture := kit.NewQRPicture()
 	picture.Raster.SetMinSize(fyne.NewSize(sizeCodeQR, sizeCodeQR))
 	picture.Set(code.Text)
-	return kit.Padded(4, 4, 0, 0, container.NewCenter(container.NewHBox(container.NewCenter(digits), container.NewCenter(picture.Raster))))
+	row := container.NewHBox(container.NewCenter(digits), container.NewCenter(picture.Raster))
+	return kit.Padded(4, 4, 0, 0, container.NewCenter(row))
 }

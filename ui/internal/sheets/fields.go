@@ -88,7 +88,8 @@ func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
 		}
 		now := f.Options[max(slices.IndexFunc(f.Options, func(o action.Option) bool { return o.Chosen }), 0)]
 		set(now.Key)
-		return kit.Labelled(f.Label, kit.Selection(f.Options, now, func(o action.Option) string { return o.Label }, func(o action.Option) {
+		labelOf := func(o action.Option) string { return o.Label }
+		return kit.Labelled(f.Label, kit.Selection(f.Options, now, labelOf, func(o action.Option) {
 			set(o.Key)
 		}))
 	case action.Many:

@@ -68,10 +68,13 @@ func (d *Host) AskFileBelow(
 func (d *Host) ShowSaved(title, path, about string, readable bool) {
 	var s *kit.Sheet
 	open := func(path string) func() { return func() { s.Fail(d.App.OpenURL(kit.FileURL(path))) } }
-	body := kit.Column(2, kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(about))
+	shownPath := markup.VisibleLine(kit.ToHome(path))
+	pathLabel := kit.Paragraph(shownPath, theme.SizeNameText, theme.ColorNameForeground, false)
+	body := kit.Column(2, pathLabel, kit.Small(about))
 	if readable {
 		s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open(path))
-		s.Buttons.Objects = slices.Insert(s.Buttons.Objects, len(s.Buttons.Objects)-1, fyne.CanvasObject(kit.NewButton(kit.Tr(phrase.OpenFolder), nil, open(filepath.Dir(path)))))
+		openFolder := kit.NewButton(kit.Tr(phrase.OpenFolder), nil, open(filepath.Dir(path)))
+		s.Buttons.Objects = slices.Insert(s.Buttons.Objects, len(s.Buttons.Objects)-1, fyne.CanvasObject(openFolder))
 	} else {
 		s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.OpenFolder), body, open(filepath.Dir(path)))
 	}
@@ -106,7 +109,8 @@ func WriteTrouble(err error) string {
 	case file == nil:
 		return ""
 	case errors.Is(err, fs.ErrExist):
-		return kit.Explain(chat.Errorf(chat.CodeConflict, "There is already a file %s.", kit.ToHome(file.Path)).WithHint("Take another name."))
+		conflict := chat.Errorf(chat.CodeConflict, "There is already a file %s.", kit.ToHome(file.Path))
+		return kit.Explain(conflict.WithHint("Take another name."))
 	default:
 		return kit.Explain(chat.Errorf(chat.CodeDisk, "%s cannot be written.", kit.ToHome(file.Path)).
 			WithHint("Look at the directory, its permissions and the space on the disk."))

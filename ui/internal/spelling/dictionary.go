@@ -90,7 +90,8 @@ func find(folders, languages []string) (all []Dictionary) {
 		region, _ := tag.Region()
 		script, _ := tag.Script()
 		d := Dictionary{Language: base.String(), Region: region.String(), script: scripts[script.String()]}
-		if err != nil || d.script == nil || slices.ContainsFunc(all, func(o Dictionary) bool { return o.Language == d.Language }) {
+		sameLanguage := func(o Dictionary) bool { return o.Language == d.Language }
+		if err != nil || d.script == nil || slices.ContainsFunc(all, sameLanguage) {
 			continue
 		}
 		usual, _ := language.Make(d.Language).Region()

@@ -10,8 +10,12 @@ func loadLibrary() *api {
 		}
 		lib := &api{}
 		for symbol, function := range map[string]any{
-			"Hunspell_create": &lib.create, "Hunspell_destroy": &lib.destroy, "Hunspell_get_dic_encoding": &lib.encoding,
-			"Hunspell_spell": &lib.spell, "Hunspell_suggest": &lib.suggest, "Hunspell_free_list": &lib.freeList,
+			"Hunspell_create":           &lib.create,
+			"Hunspell_destroy":          &lib.destroy,
+			"Hunspell_get_dic_encoding": &lib.encoding,
+			"Hunspell_spell":            &lib.spell,
+			"Hunspell_suggest":          &lib.suggest,
+			"Hunspell_free_list":        &lib.freeList,
 		} {
 			address, err := purego.Dlsym(file, symbol)
 			if err != nil {

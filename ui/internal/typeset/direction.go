@@ -50,11 +50,15 @@ func classesOf(text string) (classes []bidi.Class, right bool) {
 	classes = make([]bidi.Class, 0, len(text))
 	for _, r := range text {
 		c := bidi.L
-		if r < 'A' || r > 'Z' && r < 'a' || r > 'z' {
+		isUpper := r >= 'A' && r <= 'Z'
+		isLower := r >= 'a' && r <= 'z'
+		if !isUpper && !isLower {
 			p, _ := bidi.LookupRune(r)
 			c = p.Class()
 		}
-		right = right || c == bidi.R || c == bidi.AL || c == bidi.AN
+		if c == bidi.R || c == bidi.AL || c == bidi.AN {
+			right = true
+		}
 		classes = append(classes, c)
 	}
 	return classes, right

@@ -124,7 +124,9 @@ func (d *Draft) Place(c Caret) (line int, x float32) {
 		r := &l.Runs[i]
 		if n := at - r.At; n >= 0 && n <= len(r.Text) {
 			x = r.X + r.Edge(n, d.size)
-			if c.Behind && n > 0 || !c.Behind && n < len(r.Text) {
+			followsCharacter := c.Behind && n > 0
+			precedesCharacter := !c.Behind && n < len(r.Text)
+			if followsCharacter || precedesCharacter {
 				break
 			}
 		}
@@ -143,7 +145,9 @@ func (d *Draft) end(line int) int {
 
 // Ends returns the carets at the start and at the end of a line.
 func (d *Draft) Ends(line int) (start, end Caret) {
-	return Caret{At: convert(d.starts[line], d.visible, d.written)}, Caret{convert(d.end(line), d.visible, d.written), true}
+	start = Caret{At: convert(d.starts[line], d.visible, d.written)}
+	end = Caret{At: convert(d.end(line), d.visible, d.written), Behind: true}
+	return start, end
 }
 
 // Hit returns the caret in a line that is nearest to x, attached to the character at x.

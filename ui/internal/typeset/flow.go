@@ -358,7 +358,8 @@ func (f *flow) block(p *markup.Passage) {
 	for text := range strings.SplitSeq(p.Text, "\n") {
 		for more := true; more; more = text != "" {
 			n := f.ruler.fit(text, f.room-2*BlockPad, fyne.TextStyle{Monospace: true})
-			if space := strings.LastIndexByte(text[:n], ' '); n < len(text) && space > 0 && strings.TrimSpace(text[:space]) != "" {
+			space := strings.LastIndexByte(text[:n], ' ')
+			if n < len(text) && space > 0 && strings.TrimSpace(text[:space]) != "" {
 				n = space + 1
 			}
 			f.codeLine(text[:n], p.At+at, tokens[at:at+n])

@@ -44,8 +44,10 @@ func NewPlayerBar() *PlayerBar {
 		OnTap: func() { b.OnGo(b.player.track.room, b.player.track.Key) },
 	}
 	b.Line.ExtendBaseWidget(b.Line)
-	row := container.NewBorder(nil, nil, container.NewStack(b.Play, b.Pause), container.NewHBox(b.Speed, b.Close), b.Line)
-	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(0, 0, 8, 8, row), widget.NewSeparator()))
+	playOrPause := container.NewStack(b.Play, b.Pause)
+	row := container.NewBorder(nil, nil, playOrPause, container.NewHBox(b.Speed, b.Close), b.Line)
+	underlined := kit.Column(0, kit.Padded(0, 0, 8, 8, row), widget.NewSeparator())
+	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), underlined)
 	b.Root.Hide()
 	return b
 }
@@ -84,6 +86,7 @@ func (b *PlayerBar) place(size fyne.Size) []fyne.CanvasObject {
 	const gap = 8
 	s, top := &kit.Sketch{}, (size.Height-kit.TextHeight(kit.TextSizeSmall))/2
 	clock := s.RightAligned(b.clock, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, size.Width, top)
-	s.Label(b.sender, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}, 0, top, max(size.Width-clock-gap, 0))
+	senderInk := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}
+	s.Label(b.sender, senderInk, 0, top, max(size.Width-clock-gap, 0))
 	return s.Objects
 }

@@ -224,7 +224,8 @@ func (r *Recorder) Escape() bool {
 	case t.length <= maxUnasked:
 		r.discard()
 	default:
-		r.Confirm(kit.Tr(phrase.VoiceDiscardAsk), kit.Tr(phrase.DiscardAbout), kit.Tr(phrase.Discard), func(s *kit.Sheet) {
+		question := kit.Tr(phrase.VoiceDiscardAsk)
+		r.Confirm(question, kit.Tr(phrase.DiscardAbout), kit.Tr(phrase.Discard), func(s *kit.Sheet) {
 			s.Hide()
 			if r.takes[r.shown.Room] == t {
 				r.discard()
