@@ -38,15 +38,18 @@ func explainLegacyFlags(env command.Env, cmd *cobra.Command) error {
 	if legacyFlags[i] == "--servers" {
 		links := strings.Repeat(",LINK", strings.Count(given["--servers"], ",")+1)[1:]
 		env.Tell("A link takes the place of a server's address. Make one at each server: tertulia attach-link"+name, "")
+		serverData := with("--data", cmp.Or(given["--data"], "DIR"))
 		return chat.Errorf(chat.CodeInvalid, "Then talk: tertulia chat --connect %s", links).
-			WithHint("On the server's own computer, this is enough: tertulia chat%s%s", with("--data", cmp.Or(given["--data"], "DIR")), name)
+			WithHint("On the server's own computer, this is enough: tertulia chat%s%s", serverData, name)
 	}
-	id, port := cmp.Or(given["--id"], given["--node-id"]), cmp.Or(given["--node-port"], given["--port"])
+	id := cmp.Or(given["--id"], given["--node-id"])
+	port := cmp.Or(given["--node-port"], given["--port"])
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil {
 		port = ""
 	}
 	data := with("--data", cmp.Or(given["--data"], "node-"+cmp.Or(id, port, "1")))
-	node, order := "tertulia --headless"+data+with("--node-id", id)+with("--port", port), ""
+	node := "tertulia --headless" + data + with("--node-id", id) + with("--port", port)
+	order := ""
 	if legacyFlags[i] != "--node-port" { // flags of the legacy program that elects a leader
 		order = " --ordering leader"
 	}

@@ -112,7 +112,12 @@ func Main(b Build) {
 	}
 	b.Commit = cmp.Or(b.Commit, builtFrom(debug.ReadBuildInfo()))
 	env := b.env()
-	env.In, env.Out, env.Err, env.Getenv, env.Name, env.Args = os.Stdin, os.Stdout, os.Stderr, os.LookupEnv, os.Args[0], os.Args[1:]
+	env.In = os.Stdin
+	env.Out = os.Stdout
+	env.Err = os.Stderr
+	env.Getenv = os.LookupEnv
+	env.Name = os.Args[0]
+	env.Args = os.Args[1:]
 	os.Exit(env.Run(ctx))
 }
 

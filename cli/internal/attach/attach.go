@@ -67,9 +67,11 @@ func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error)
 		})
 		switch {
 		case errors.Is(err, p2p.ErrOlder):
-			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has an older Tertulia, which serves no clients.").WithHint("Update it.")
+			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has an older Tertulia, which serves no clients.").
+				WithHint("Update it.")
 		case errors.Is(err, p2p.ErrNewer):
-			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has a newer Tertulia.").WithHint("Update this one.")
+			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has a newer Tertulia.").
+				WithHint("Update this one.")
 		case err != nil:
 			return nil, &chat.Error{
 				Code:    chat.CodeUnreachable,
@@ -81,7 +83,8 @@ func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error)
 			return nil, chat.Errorf(chat.CodeForbidden, "The node does not accept this attach link any more: it was revoked or has expired.").
 				WithHint("Make a new one on the other computer with: tertulia attach-link")
 		case reply.Refused != "":
-			return nil, chat.Errorf(chat.CodeBusy, "The node has no place for another client just now.").WithHint("Try again in a moment.")
+			return nil, chat.Errorf(chat.CodeBusy, "The node has no place for another client just now.").
+				WithHint("Try again in a moment.")
 		}
 		same, err := r.keep(accountOf(link), reply.Person)
 		if same {

@@ -49,7 +49,8 @@ func (p *person) read() (map[string]string, error) {
 		err = json.Unmarshal(text, &known)
 	}
 	if err != nil {
-		return nil, chat.Errorf(chat.CodeDisk, "The keys in %s cannot be read.", filepath.Join(p.dir, personsFile)).WithCause(err).
+		return nil, chat.Errorf(chat.CodeDisk, "The keys in %s cannot be read.", filepath.Join(p.dir, personsFile)).
+			WithCause(err).
 			WithHint("Remove the file to go on as a new person.")
 	}
 	return known, nil
@@ -89,7 +90,8 @@ func (p *person) keep(place string, key personSeed) (same bool, err error) {
 	}
 	known[place] = text
 	if err := p.write(known); err != nil {
-		return false, chat.Errorf(chat.CodeDisk, "The key of the attach link cannot be kept in %s.", p.dir).WithCause(err)
+		return false, chat.Errorf(chat.CodeDisk, "The key of the attach link cannot be kept in %s.", p.dir).
+			WithCause(err)
 	}
 	p.key = key
 	return true, nil

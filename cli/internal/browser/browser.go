@@ -45,7 +45,9 @@ func Open(ctx context.Context, link string, getenv func(string) (string, bool)) 
 
 // Explain returns a message and a hint for an error of [Open].
 func Explain(err error) (message, hint string) {
-	return fmt.Sprintf("No browser could be started: %s.", strings.ReplaceAll(err.Error(), "\n", "; ")), "Open the address in a browser on this computer."
+	causes := strings.ReplaceAll(err.Error(), "\n", "; ")
+	message = fmt.Sprintf("No browser could be started: %s.", causes)
+	return message, "Open the address in a browser on this computer."
 }
 
 // commandOf builds the command line for one entry of $BROWSER. link replaces a %s in the arguments, or else

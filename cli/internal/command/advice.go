@@ -55,8 +55,11 @@ func asksNode(cmd *cobra.Command, text string) (words string, ok bool) {
 	}
 	arguments, _, _ := strings.Cut(rest, "\n")
 	arguments, _, _ = strings.Cut(arguments, "`")
-	named := strings.Contains(arguments, " --data") || strings.Contains(arguments, " --connect") || strings.Contains(arguments, " --config")
-	return text[:len(text)-len(rest)], cmd.HasParent() && cmd.Flags().Lookup("data") != nil && !named
+	selectsNode := strings.Contains(arguments, " --data") ||
+		strings.Contains(arguments, " --connect") ||
+		strings.Contains(arguments, " --config")
+	needsNode := cmd.HasParent() && cmd.Flags().Lookup("data") != nil
+	return text[:len(text)-len(rest)], needsNode && !selectsNode
 }
 
 // nodeIn returns the flag in args that selects the node, formatted for appending to a suggested command.

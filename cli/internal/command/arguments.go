@@ -32,7 +32,9 @@ func checkFlags(flags *pflag.FlagSet) (err error) {
 		_, isPath := flag.Value.(*pathValue)
 		for _, value := range values {
 			if !isPath && !isTextOrPath(value, flag.Usage) {
-				err = chat.Errorf(chat.CodeInvalid, "The value %q of --%s or %s is not UTF-8.", value, flag.Name, variable(flag.Name)).WithHint(utf8Hint)
+				err = chat.Errorf(chat.CodeInvalid, "The value %q of --%s or %s is not UTF-8.",
+					value, flag.Name, variable(flag.Name)).
+					WithHint(utf8Hint)
 			}
 		}
 	})

@@ -82,7 +82,8 @@ func (env Env) Run(ctx context.Context) int {
 	root.SetErr(env.Err)
 	err := root.ExecuteContext(ctx)
 	if err := systemd.HandBack(systemd.StateDirectory); err != nil {
-		env.Tell(fmt.Sprintf("The service may not be able to read all of its data: %v.", err), "Run: sudo chown -R --reference="+systemd.StateDirectory+" "+systemd.StateDirectory+"/")
+		hint := "Run: sudo chown -R --reference=" + systemd.StateDirectory + " " + systemd.StateDirectory + "/"
+		env.Tell(fmt.Sprintf("The service may not be able to read all of its data: %v.", err), hint)
 	}
 	if err == nil {
 		return ExitDone

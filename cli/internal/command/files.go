@@ -42,10 +42,12 @@ func DefaultData() string {
 // CheckData returns an error when dir cannot be a data directory.
 func CheckData(dir string) error {
 	if dir == "" && DefaultData() != "" {
-		return chat.Errorf(chat.CodeInvalid, "--data is empty.").WithHint("Name a directory with --data DIR, or leave it out.")
+		return chat.Errorf(chat.CodeInvalid, "--data is empty.").
+			WithHint("Name a directory with --data DIR, or leave it out.")
 	}
 	if dir == "" {
-		return chat.Errorf(chat.CodeInvalid, "There is no home directory to keep data in.").WithHint("Name a directory with --data DIR, or set HOME.")
+		return chat.Errorf(chat.CodeInvalid, "There is no home directory to keep data in.").
+			WithHint("Name a directory with --data DIR, or set HOME.")
 	}
 	info, err := os.Stat(dir)
 	if err == nil && !info.IsDir() || errors.Is(err, syscall.ENOTDIR) {
@@ -86,7 +88,8 @@ func ServiceFailure(ctx context.Context, dir string) error {
 	if dir != systemd.StateDirectory || !systemd.HasFailed(ctx) {
 		return nil
 	}
-	return chat.Errorf(chat.CodeUnreachable, "The service has failed.").WithHint("Its log says why: sudo journalctl -u tertulia -n 20")
+	return chat.Errorf(chat.CodeUnreachable, "The service has failed.").
+		WithHint("Its log says why: sudo journalctl -u tertulia -n 20")
 }
 
 // SystemUsername is the name of the operating system's user.
@@ -150,7 +153,8 @@ func ReadLink(arg string) (string, error) {
 		return ReadLinkFile(name)
 	}
 	if info, err := os.Stat(arg); err == nil && !info.IsDir() && !linkScheme.MatchString(arg) {
-		return "", chat.Errorf(chat.CodeInvalid, "%s is a file, not an invite or a link.", arg).WithHint("To read the file, write: @%s", arg)
+		return "", chat.Errorf(chat.CodeInvalid, "%s is a file, not an invite or a link.", arg).
+			WithHint("To read the file, write: @%s", arg)
 	}
 	return arg, nil
 }
@@ -169,7 +173,8 @@ func readText(what, name string, most int64) (string, error) {
 	}
 	text, err := charset.Decode([]byte(raw))
 	if e, ok := errors.AsType[*chat.Error](err); ok {
-		return "", chat.Errorf(chat.CodeInvalid, "The %s cannot be read from %s. %s", what, name, e.Message).WithHint("%s", e.Hint)
+		return "", chat.Errorf(chat.CodeInvalid, "The %s cannot be read from %s. %s", what, name, e.Message).
+			WithHint("%s", e.Hint)
 	}
 	return text, err
 }

@@ -79,7 +79,8 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 	}
 	// With a trailing newline, the passphrase must still fit in a passphrase file.
 	if errors.Is(err, bufio.ErrTooLong) || len(datakey.Typed(text)) >= maxSecretBytes {
-		return "", chat.Errorf(chat.CodeInvalid, "A passphrase is shorter than %d bytes.", maxSecretBytes).WithHint("Nothing was changed.")
+		return "", chat.Errorf(chat.CodeInvalid, "A passphrase is shorter than %d bytes.", maxSecretBytes).
+			WithHint("Nothing was changed.")
 	}
 	if errors.Is(err, io.EOF) || err == nil && strings.TrimSpace(text) == "" {
 		err = chat.Errorf(chat.CodeInvalid, "No passphrase was entered.").WithHint("Nothing was changed.")
@@ -102,11 +103,14 @@ func ReadLinkInput(ctx context.Context, in io.Reader, complete func(text string)
 	return ReadUntilDone(ctx, func() (text string, err error) {
 		for lines := newPromptReader(in); len(text) < maxLinkBytes && !complete(text); {
 			line, err := lines.line()
-			if errors.Is(err, io.EOF) || err == nil && line == "" && IsTerminal(in) {
+			if errors.Is(err, io.EOF) {
 				break
 			}
 			if err != nil {
 				return "", err
+			}
+			if line == "" && IsTerminal(in) {
+				break
 			}
 			text += line + "\n"
 		}
@@ -137,8 +141,10 @@ func (a *promptReader) line() (string, error) {
 // differently without the preceding lines, it returns the decoded text instead.
 func (a *promptReader) passphrase() (string, error) {
 	line, err := a.line()
-	alone, wrong := charset.Decode(a.raw.Bytes())
-	if err == nil && wrong == nil && strings.TrimSpace(alone) == line || chat.CodeOf(err) == chat.CodeInvalid && wrong != nil {
+	alone, aloneErr := charset.Decode(a.raw.Bytes())
+	decodesAlike := err == nil && aloneErr == nil && strings.TrimSpace(alone) == line
+	notText := chat.CodeOf(err) == chat.CodeInvalid && aloneErr != nil
+	if decodesAlike || notText {
 		return a.raw.String(), nil //nolint:nilerr // bytes that are no text may open an old lock; datakey refuses them for a new one
 	}
 	return line, err

@@ -64,16 +64,27 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 		}
 		return wrong
 	}
-	for _, key := range slices.Sorted(maps.Keys(file)) {
-		if key == "config" || key == "help" || key == "version" || flags.Lookup(key) == nil {
-			err := chat.Errorf(chat.CodeInvalid, "The file %s has a setting that does not exist.", name)
-			if near := similarFlags(flags, key); key != "" && flags.Lookup(key) == nil && len(near) > 0 {
-				return err.WithHint("Did you mean %q instead of %q?", nearest(key, near), key)
-			}
-			return err.WithHint("Remove %q; the settings are the flags in: tertulia --help", key)
-		}
+	if err := checkKeys(flags, name, file); err != nil {
+		return err
 	}
 	return applySettings(flags, getenv, file)
+}
+
+// checkKeys returns an error for the first key of file that is not a setting. name is the file's path.
+func checkKeys(flags *pflag.FlagSet, name string, file map[string]any) error {
+	for _, key := range slices.Sorted(maps.Keys(file)) {
+		isFlag := flags.Lookup(key) != nil
+		reserved := key == "config" || key == "help" || key == "version"
+		if isFlag && !reserved {
+			continue
+		}
+		err := chat.Errorf(chat.CodeInvalid, "The file %s has a setting that does not exist.", name)
+		if near := similarFlags(flags, key); key != "" && !isFlag && len(near) > 0 {
+			return err.WithHint("Did you mean %q instead of %q?", nearest(key, near), key)
+		}
+		return err.WithHint("Remove %q; the settings are the flags in: tertulia --help", key)
+	}
+	return nil
 }
 
 // applySettings sets every flag that was not given to the value of its variable in the
@@ -81,7 +92,8 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 func applySettings(flags *pflag.FlagSet, getenv func(string) (string, bool), file map[string]any) error {
 	var first error
 	flags.VisitAll(func(flag *pflag.Flag) {
-		if flag.Changed || flag.Name == "help" || flag.Name == "version" || first != nil {
+		commandLineOnly := flag.Name == "help" || flag.Name == "version"
+		if flag.Changed || commandLineOnly || first != nil {
 			return
 		}
 		if value, ok := getenv(variable(flag.Name)); ok && value != "" {
@@ -129,7 +141,8 @@ func checkPaths(flag *pflag.Flag, values []string) error {
 	_, isPath := flag.Value.(*pathValue)
 	for _, value := range values {
 		if (isPath || strings.HasPrefix(value, "@")) && strings.ContainsFunc(value, unicode.IsControl) {
-			return chat.Errorf(chat.CodeInvalid, "The path in the setting %s has a tab, a line break or another control character.", flag.Name).WithHint(backslashHint)
+			return chat.Errorf(chat.CodeInvalid, "The path in the setting %s has a tab, a line break or another control character.", flag.Name).
+				WithHint(backslashHint)
 		}
 	}
 	return nil
@@ -194,7 +207,8 @@ func ParseOrder(name string) (chat.Order, error) {
 	case chat.Lamport, chat.Leader:
 		return order, nil
 	case "":
-		return "", chat.Errorf(chat.CodeInvalid, "--ordering is missing.").WithHint("Write: --ordering lamport, or: --ordering leader")
+		return "", chat.Errorf(chat.CodeInvalid, "--ordering is missing.").
+			WithHint("Write: --ordering lamport, or: --ordering leader")
 	}
 	return "", chat.Errorf(chat.CodeInvalid, "--ordering is `lamport` or `leader`, not `%s`.", name)
 }

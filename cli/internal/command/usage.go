@@ -50,10 +50,12 @@ func takesArguments(cmd *cobra.Command, args []string) error {
 	}
 	for i, name := range wanted {
 		if i < len(args) && args[i] == "" {
-			return chat.Errorf(chat.CodeInvalid, "%s is empty.", strings.Trim(name, "[].")).WithHint("Write: %s", usageOf(cmd))
+			return chat.Errorf(chat.CodeInvalid, "%s is empty.", strings.Trim(name, "[].")).
+				WithHint("Write: %s", usageOf(cmd))
 		}
 		if i >= len(args) && !strings.HasPrefix(name, "[") {
-			return chat.Errorf(chat.CodeInvalid, "%s is missing.", strings.TrimSuffix(name, "...")).WithHint("Write: %s", usageOf(cmd))
+			return chat.Errorf(chat.CodeInvalid, "%s is missing.", strings.TrimSuffix(name, "...")).
+				WithHint("Write: %s", usageOf(cmd))
 		}
 	}
 	return nil
@@ -63,7 +65,8 @@ func usageOf(cmd *cobra.Command) string { return cmd.Parent().CommandPath() + " 
 
 // Unknown returns the error for a command that cmd does not have, with a suggestion.
 func Unknown(cmd *cobra.Command, name string) error {
-	err := chat.Errorf(chat.CodeInvalid, "There is no command %q.", strings.TrimPrefix(cmd.CommandPath()+" "+name, cmd.Root().Name()+" "))
+	typed := strings.TrimPrefix(cmd.CommandPath()+" "+name, cmd.Root().Name()+" ")
+	err := chat.Errorf(chat.CodeInvalid, "There is no command %q.", typed)
 	if near := similar(cmd, name); len(near) > 0 {
 		return err.WithHint("Did you mean: %s %s", cmd.CommandPath(), nearest(name, near))
 	}
@@ -110,17 +113,19 @@ func flagMistake(cmd *cobra.Command, err error) error {
 		return chat.Errorf(chat.CodeInvalid, "--%s cannot be %q.", bad.GetFlag().Name, bad.GetValue()).
 			WithHint("It takes %s.", valuesOf(bad.GetFlag()))
 	}
-	return chat.Errorf(chat.CodeInvalid, "The flags cannot be read: %s.", err).WithHint("See: %s --help", cmd.CommandPath())
+	return chat.Errorf(chat.CodeInvalid, "The flags cannot be read: %s.", err).
+		WithHint("See: %s --help", cmd.CommandPath())
 }
 
 // noFlag returns the error for a flag that cmd does not have, with a suggestion.
 func noFlag(cmd *cobra.Command, unknown *pflag.NotExistError) error {
 	name := "--" + unknown.GetSpecifiedName()
-	if unknown.GetSpecifiedShortnames() != "" {
+	isShort := unknown.GetSpecifiedShortnames() != ""
+	if isShort {
 		name = name[1:]
 	}
 	err := chat.Errorf(chat.CodeInvalid, "`%s` has no flag %s.", cmd.CommandPath(), name)
-	if near := similarFlags(cmd.Flags(), unknown.GetSpecifiedName()); len(near) > 0 && unknown.GetSpecifiedShortnames() == "" {
+	if near := similarFlags(cmd.Flags(), unknown.GetSpecifiedName()); len(near) > 0 && !isShort {
 		return err.WithHint("Did you mean: --%s", nearest(unknown.GetSpecifiedName(), near))
 	}
 	return err.WithHint("See: %s --help", cmd.CommandPath())

@@ -67,18 +67,26 @@ func Command(env command.Env) *cobra.Command {
 // check returns an error if the flags do not fit each other or the argument.
 func (f flags) check(name string) error {
 	var modes []string
-	for mode, on := range map[string]bool{"list": f.list, "json": f.json && !f.list, "shiviz": f.shiviz, "scene": f.scene, "print": f.print} {
+	given := map[string]bool{
+		"list":   f.list,
+		"json":   f.json && !f.list,
+		"shiviz": f.shiviz,
+		"scene":  f.scene,
+		"print":  f.print,
+	}
+	for mode, on := range given {
 		if on {
 			modes = append(modes, mode)
 		}
 	}
 	slices.Sort(modes)
+	needsScene := f.json || f.shiviz || f.scene
 	switch {
 	case len(modes) > 1:
 		return chat.Errorf(chat.CodeInvalid, "--%s and --%s cannot be used together.", modes[0], modes[1])
 	case f.list && (name != "" || f.rule != ""):
 		return chat.Errorf(chat.CodeInvalid, "--list takes no lesson, file or rule.")
-	case name == "" && !f.list && (f.json || f.shiviz || f.scene):
+	case name == "" && !f.list && needsScene:
 		return chat.Errorf(chat.CodeInvalid, "--%s needs a lesson or a file.", modes[0]).WithHint(listHint)
 	case f.rule != "" && !slices.ContainsFunc(lab.Load().Rules, func(r lab.Rule) bool { return r.Name == f.rule }):
 		return chat.Errorf(chat.CodeInvalid, "There is no rule %q.", f.rule).WithHint(listHint)
@@ -104,8 +112,12 @@ func run(ctx context.Context, env command.Env, f flags, name string) error {
 		return badScene(name, err)
 	}
 	for _, rule := range lab.Load().Rules {
-		if first := result.Runs[0]; len(result.Runs) == 1 && rule.Name == first.Rule && rule.Ordering != "" && rule.Ordering != first.Ordering {
-			env.Tell(fmt.Sprintf("The rule %s matters only in the %s order, but this scene starts in the %s order.", rule.Name, rule.Ordering, first.Ordering), "")
+		first := result.Runs[0]
+		inOtherOrder := rule.Ordering != "" && rule.Ordering != first.Ordering
+		if len(result.Runs) == 1 && rule.Name == first.Rule && inOtherOrder {
+			message := fmt.Sprintf("The rule %s matters only in the %s order, but this scene starts in the %s order.",
+				rule.Name, rule.Ordering, first.Ordering)
+			env.Tell(message, "")
 		}
 	}
 	switch {

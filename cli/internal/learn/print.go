@@ -98,7 +98,9 @@ func verdict(runs []timeline.Run) error {
 	e := broken[max(0, slices.IndexFunc(broken, func(e eventLine) bool { return e.Divergence != nil }))]
 	detail, _, _ := strings.Cut(e.Detail, "\n")
 	if d := e.Divergence; d != nil {
-		detail = fmt.Sprintf("position %d has %q at %s, but %q at %s", d.Position, d.Entries[0].Text, d.Nodes[0], d.Entries[1].Text, d.Nodes[1])
+		detail = fmt.Sprintf("position %d has %q at %s, but %q at %s",
+			d.Position, d.Entries[0].Text, d.Nodes[0], d.Entries[1].Text, d.Nodes[1])
 	}
-	return chat.Errorf(chat.CodeConflict, "Invariant %s broke after %.0f ms in the %s order: %s.", e.Invariant, e.Time, e.Ordering, strings.TrimSuffix(detail, "."))
+	return chat.Errorf(chat.CodeConflict, "Invariant %s broke after %.0f ms in the %s order: %s.",
+		e.Invariant, e.Time, e.Ordering, strings.TrimSuffix(detail, "."))
 }

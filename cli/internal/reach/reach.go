@@ -28,7 +28,8 @@ func NamesCause(warnings []chat.Warning) bool {
 		if w.Kind == chat.WarnOutOfReach {
 			return len(w.Members) > 0 // an inviter may also be off
 		}
-		return slices.Contains([]chat.WarningKind{chat.WarnNoNetwork, chat.WarnFirewall, chat.WarnTooOld, chat.WarnTooNew}, w.Kind)
+		causes := []chat.WarningKind{chat.WarnNoNetwork, chat.WarnFirewall, chat.WarnTooOld, chat.WarnTooNew}
+		return slices.Contains(causes, w.Kind)
 	})
 }
 

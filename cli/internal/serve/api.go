@@ -77,7 +77,9 @@ func (s *socket) writeAddress(name, text string) error {
 		// Probe for a full disk, because err holds its cause only as text. Ask for 1 MiB, since remove has
 		// freed a little space.
 		if !storage.Fits(filepath.Dir(name), 1<<20) {
-			return chat.Errorf(chat.CodeDisk, "The disk is full.").WithHint("Free some space and start again.").WithCause(err)
+			return chat.Errorf(chat.CodeDisk, "The disk is full.").
+				WithHint("Free some space and start again.").
+				WithCause(err)
 		}
 		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err)
 	}
@@ -222,7 +224,9 @@ func newGuard(address, tokenFile string) (guard, error) {
 	}
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return guard{}, chat.Errorf(chat.CodeInvalid, "--api has no address %q.", address).WithCause(err).WithHint(addressHint)
+		return guard{}, chat.Errorf(chat.CodeInvalid, "--api has no address %q.", address).
+			WithCause(err).
+			WithHint(addressHint)
 	}
 	if tokenFile == "" {
 		if !loopback(host) {
@@ -251,12 +255,14 @@ func readTokens(file string) (tokens []string, err error) {
 		tokens = append(tokens, raw)
 	}
 	if e, ok := errors.AsType[*chat.Error](wrong); ok && len(tokens) == 0 {
-		return nil, chat.Errorf(chat.CodeInvalid, "The token cannot be read from %s. %s", file, e.Message).WithHint(tokenHint)
+		return nil, chat.Errorf(chat.CodeInvalid, "The token cannot be read from %s. %s", file, e.Message).
+			WithHint(tokenHint)
 	} else if ok {
 		slog.Warn("token file is not UTF-8, so clients must send its exact bytes", "file", file)
 	}
 	if tokens[0] == "" || len(tokens[len(tokens)-1]) < minTokenBytes {
-		return nil, chat.Errorf(chat.CodeInvalid, "The token in %s is shorter than %d bytes.", file, minTokenBytes).WithHint(tokenHint)
+		return nil, chat.Errorf(chat.CodeInvalid, "The token in %s is shorter than %d bytes.", file, minTokenBytes).
+			WithHint(tokenHint)
 	}
 	return tokens, nil
 }
@@ -285,11 +291,16 @@ func (g guard) wrap(next http.Handler) http.Handler {
 		switch {
 		case g.tokens != nil && !g.authorized(r.Header.Get("Authorization")):
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			api.WriteError(w, http.StatusUnauthorized, chat.Errorf(chat.CodeForbidden, "The API wants a token.").WithHint("Send the header: Authorization: Bearer TOKEN"))
+			refusal := chat.Errorf(chat.CodeForbidden, "The API wants a token.").
+				WithHint("Send the header: Authorization: Bearer TOKEN")
+			api.WriteError(w, http.StatusUnauthorized, refusal)
 		case g.tokens == nil && !toLocalhost(r):
-			api.WriteError(w, http.StatusForbidden, chat.Errorf(chat.CodeForbidden, "Without a token, the API answers to localhost only.").WithHint("Start the node with --api-token-file FILE."))
+			refusal := chat.Errorf(chat.CodeForbidden, "Without a token, the API answers to localhost only.").
+				WithHint("Start the node with --api-token-file FILE.")
+			api.WriteError(w, http.StatusForbidden, refusal)
 		case pages.Check(asPost) != nil:
-			api.WriteError(w, http.StatusForbidden, chat.Errorf(chat.CodeForbidden, "The API does not answer to pages of other origins."))
+			refusal := chat.Errorf(chat.CodeForbidden, "The API does not answer to pages of other origins.")
+			api.WriteError(w, http.StatusForbidden, refusal)
 		default:
 			next.ServeHTTP(w, r)
 		}

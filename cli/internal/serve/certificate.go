@@ -54,7 +54,9 @@ func (c *certificate) load() error {
 	}
 	pair, err := tls.X509KeyPair(chain, key)
 	if err != nil {
-		return chat.Errorf(chat.CodeInvalid, "%s and %s are not a certificate and its key: %s.", c.files[0], c.files[1], strings.TrimPrefix(err.Error(), "tls: ")).
+		reason := strings.TrimPrefix(err.Error(), "tls: ")
+		return chat.Errorf(chat.CodeInvalid, "%s and %s are not a certificate and its key: %s.",
+			c.files[0], c.files[1], reason).
 			WithHint("--web-cert takes the chain of certificates, and --web-key the key without a password, both as PEM.")
 	}
 	if time.Now().After(pair.Leaf.NotAfter) { // no error: the node must serve its rooms until the renewal

@@ -29,7 +29,8 @@ type pageSetup struct {
 func (f webFlags) setUp(dir string, log *slog.Logger) (p pageSetup, err error) {
 	if f.domain == "" {
 		if f.acmeURL != "" || f.acmeRoot != "" {
-			return p, chat.Errorf(chat.CodeInvalid, "--acme-url and --acme-root need --domain.").WithHint("Add it, as in: --domain chat.example.org")
+			return p, chat.Errorf(chat.CodeInvalid, "--acme-url and --acme-root need --domain.").
+				WithHint("Add it, as in: --domain chat.example.org")
 		}
 		p.place, p.server, err = f.configs(log)
 		return p, err
@@ -41,29 +42,39 @@ func (f webFlags) setUp(dir string, log *slog.Logger) (p pageSetup, err error) {
 	cfg.Data, cfg.Log = dir, log
 	m := autotls.New(cfg)
 	// The URL has no port even if --web names one, because the authority requires port 443 to lead here.
-	return pageSetup{node.WebConfig{Listen: cfg.Listen, URL: "https://" + cfg.Name, TLS: true}, web.Config{TLS: m.TLSConfig(), Log: log}, m}, nil
+	return pageSetup{
+		place:  node.WebConfig{Listen: cfg.Listen, URL: "https://" + cfg.Name, TLS: true},
+		server: web.Config{TLS: m.TLSConfig(), Log: log},
+		domain: m,
+	}, nil
 }
 
 // domainConfig validates --domain and the flags that go with it.
 func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 	switch {
 	case f.cert != "" || f.key != "":
-		return cfg, chat.Errorf(chat.CodeInvalid, "--domain excludes --web-cert and --web-key.").WithHint("Leave out both files: --domain gets its own certificate.")
+		return cfg, chat.Errorf(chat.CodeInvalid, "--domain excludes --web-cert and --web-key.").
+			WithHint("Leave out both files: --domain gets its own certificate.")
 	case f.url != "":
 		return cfg, chat.Errorf(chat.CodeInvalid, "--domain and --web-url exclude each other.").
 			WithHint("Behind a proxy that has the certificate, leave out --domain. Otherwise leave out --web-url.")
 	}
 	cfg.Name, err = autotls.ParseName(f.domain)
 	if err != nil {
-		return cfg, chat.Errorf(chat.CodeInvalid, "--domain %q %v.", f.domain, err).WithHint("Write it as --domain chat.example.org")
+		return cfg, chat.Errorf(chat.CodeInvalid, "--domain %q %v.", f.domain, err).
+			WithHint("Write it as --domain chat.example.org")
 	}
 	host, port, err := splitWeb(f.listen)
 	if err != nil {
 		return cfg, err
 	}
-	cfg.Listen, cfg.Authority = net.JoinHostPort(host, cmp.Or(port, autotls.Port)), f.acmeURL
-	if u, err := url.Parse(f.acmeURL); f.acmeURL != "" && (err != nil || u.Scheme != "https" || u.Hostname() == "") {
-		return cfg, chat.Errorf(chat.CodeInvalid, "--acme-url has no HTTPS address %q.", f.acmeURL).WithHint("Write it as https://ca.example.org/acme/directory")
+	cfg.Listen = net.JoinHostPort(host, cmp.Or(port, autotls.Port))
+	cfg.Authority = f.acmeURL
+	authority, err := url.Parse(f.acmeURL)
+	isHTTPS := err == nil && authority.Scheme == "https" && authority.Hostname() != ""
+	if f.acmeURL != "" && !isHTTPS {
+		return cfg, chat.Errorf(chat.CodeInvalid, "--acme-url has no HTTPS address %q.", f.acmeURL).
+			WithHint("Write it as https://ca.example.org/acme/directory")
 	}
 	if f.acmeRoot == "" {
 		return cfg, nil
@@ -74,7 +85,8 @@ func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 	}
 	cfg.Roots = x509.NewCertPool()
 	if !cfg.Roots.AppendCertsFromPEM(roots) {
-		return cfg, chat.Errorf(chat.CodeInvalid, "%s has no certificate.", f.acmeRoot).WithHint("--acme-root takes the authority's root certificate as PEM.")
+		return cfg, chat.Errorf(chat.CodeInvalid, "%s has no certificate.", f.acmeRoot).
+			WithHint("--acme-root takes the authority's root certificate as PEM.")
 	}
 	return cfg, nil
 }

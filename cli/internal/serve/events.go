@@ -79,7 +79,8 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		case s.flags.relay:
 			s.say(relayWords(ready.Addrs)...)
 		case ready.NoRoom:
-			s.say("It is in no room yet.", "Join one: tertulia rooms join"+data+" INVITE", "Or make one: tertulia rooms create"+data+" NAME")
+			s.say("It is in no room yet.", "Join one: tertulia rooms join"+data+" INVITE",
+				"Or make one: tertulia rooms create"+data+" NAME")
 		default:
 			s.say("Talk here: " + s.env.Name + " chat" + data)
 		}
@@ -258,7 +259,8 @@ func eventWords(e chat.Event) string {
 	case chat.EventRoom:
 		words := terminal.WaitingWords(e.RoomID, e.Waiting)
 		if e.State == chat.StateRemoved {
-			return fmt.Sprintf("Room %s: %s", e.Room, cmp.Or(words, "this mailbox was removed. It deletes the room when the members have taken over."))
+			explanation := cmp.Or(words, "this mailbox was removed. It deletes the room when the members have taken over.")
+			return fmt.Sprintf("Room %s: %s", e.Room, explanation)
 		}
 		if words != "" {
 			return fmt.Sprintf("Room %s: %s. %s", e.Room, e.State, words)
@@ -273,7 +275,8 @@ func eventWords(e chat.Event) string {
 		}
 		return fmt.Sprintf("Room %s: %s leads, term %d.", e.Room, e.Leader, e.Term)
 	case chat.EventEpoch:
-		return fmt.Sprintf("Room %s: epoch %d begins, with %s (%s).", e.Room, e.Epoch, command.Count(len(e.View), "member"), e.Order)
+		members := command.Count(len(e.View), "member")
+		return fmt.Sprintf("Room %s: epoch %d begins, with %s (%s).", e.Room, e.Epoch, members, e.Order)
 	case chat.EventNewcomer:
 		message, hint := terminal.NewcomerWarning(e)
 		return message + " " + hint
@@ -319,7 +322,12 @@ func mailboxWords(ready readyLine, data string) []string {
 const causePause = time.Second // minimum time between checks in watchCauses
 
 // watchCauses sends each newly appearing line of reach.Causes to lines, until ctx ends.
-func watchCauses(ctx context.Context, changes <-chan chat.Changes, view func(context.Context) (chat.View, error), lines chan<- string) {
+func watchCauses(
+	ctx context.Context,
+	changes <-chan chat.Changes,
+	view func(context.Context) (chat.View, error),
+	lines chan<- string,
+) {
 	var told []string
 	for {
 		if v, err := view(ctx); err == nil { // on error, the next change retries

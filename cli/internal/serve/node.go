@@ -89,8 +89,10 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.BoolVar(&f.mailbox, "mailbox", false, "with --headless: keep the encrypted messages and files of rooms for members who are away, and relay for them; join no room")
 	flags.StringArrayVar(&f.useRelay, "use-relay", nil, "be found through the relay with this `ADDR`, which it prints; kept for later starts, until you give an empty one; may be repeated")
 	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport), "order of the lobby when it is created: lamport or leader")
-	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second, "how long a member must be continuously online before it may vote in rooms ordered by a leader")
-	command.DurationFlag(cmd, &f.hold, "leader-hold", 10*time.Second, "how long a member of higher rank must be online before it replaces the leader; doubles if it keeps disconnecting")
+	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second,
+		"how long a member must be continuously online before it may vote in rooms ordered by a leader")
+	command.DurationFlag(cmd, &f.hold, "leader-hold", 10*time.Second,
+		"how long a member of higher rank must be online before it replaces the leader; doubles if it keeps disconnecting")
 	flags.StringArrayVar(&f.join, "join", nil, "join by this `INVITE`, or by the one in @FILE; may be repeated")
 	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
 	flags.BoolVar(&f.noDHT, "no-dht", false, "do not look for peers in the distributed hash table")
@@ -98,9 +100,11 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 		"find members in other networks through the public BitTorrent DHT, whose nodes see this computer's address")
 	flags.StringArrayVar(&f.seeds, "internet-seed", nil,
 		"enter that DHT at `HOST:PORT` instead of the built-in seeds; does not imply --internet; may be repeated")
-	command.PathFlag(cmd, &f.phrase, "passphrase-file", "", "open the data with the passphrase in this `FILE`; data without a passphrase gets this one")
+	command.PathFlag(cmd, &f.phrase, "passphrase-file", "",
+		"open the data with the passphrase in this `FILE`; data without a passphrase gets this one")
 	flags.StringVar(&f.api, "api", "", "serve the HTTP API on this `ADDR`; empty = a unix socket in the data directory")
-	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "", "require the token in this `FILE` for API calls; needed if other computers can reach --api")
+	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "",
+		"require the token in this `FILE` for API calls; needed if other computers can reach --api")
 	flags.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics on this `ADDR`")
 	f.web.add(cmd)
 	flags.StringVar(&f.log, "log", "info", "`LEVEL` of the log (debug, info, warn, error), or by package: p2p=debug,room=info")
@@ -203,7 +207,8 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 	if errors.Is(err, ErrStartAnew) {
 		return restart()
 	}
-	if err != nil && !f.headless && !s.opened && !command.IsTerminal(env.Err) { // stderr is not visible, so show a dialog
+	failedBeforeWindow := err != nil && !f.headless && !s.opened
+	if failedBeforeWindow && !command.IsTerminal(env.Err) { // stderr is not visible, so show a dialog
 		err = errors.Join(err, desktop.ShowError(cfg.Dir, err))
 	}
 	return err
@@ -223,7 +228,9 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--leader-stability and --leader-hold are at least 1ms.")
 	}
 	if _, _, err := net.SplitHostPort(f.metrics); f.metrics != "" && err != nil {
-		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--metrics has no address %q.", f.metrics).WithCause(err).WithHint(addressHint)
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--metrics has no address %q.", f.metrics).
+			WithCause(err).
+			WithHint(addressHint)
 	}
 	if err := checkRelay(f); err != nil {
 		return node.Config{}, err
@@ -285,15 +292,20 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 func checkRelay(f nodeFlags) error {
 	switch {
 	case f.mailbox && !f.headless:
-		return chat.Errorf(chat.CodeInvalid, "--mailbox needs --headless.").WithHint("A mailbox has no conversations to show. To use one: tertulia mailbox add LINK")
+		return chat.Errorf(chat.CodeInvalid, "--mailbox needs --headless.").
+			WithHint("A mailbox has no conversations to show. To use one: tertulia mailbox add LINK")
 	case f.mailbox && f.relay:
-		return chat.Errorf(chat.CodeInvalid, "--mailbox and --relay exclude each other.").WithHint("Leave out --relay: a mailbox relays for its rooms.")
+		return chat.Errorf(chat.CodeInvalid, "--mailbox and --relay exclude each other.").
+			WithHint("Leave out --relay: a mailbox relays for its rooms.")
 	case f.mailbox && (f.bootstrap || len(f.join) > 0):
-		return chat.Errorf(chat.CodeInvalid, "A mailbox is no member of a room.").WithHint("Leave out --mailbox, or else --bootstrap and --join.")
+		return chat.Errorf(chat.CodeInvalid, "A mailbox is no member of a room.").
+			WithHint("Leave out --mailbox, or else --bootstrap and --join.")
 	case f.relay && !f.headless:
-		return chat.Errorf(chat.CodeInvalid, "--relay needs --headless.").WithHint("A relay has no conversations to show.")
+		return chat.Errorf(chat.CodeInvalid, "--relay needs --headless.").
+			WithHint("A relay has no conversations to show.")
 	case f.relay && (f.bootstrap || len(f.join) > 0):
-		return chat.Errorf(chat.CodeInvalid, "A relay is in no room.").WithHint("Leave out --relay, or else --bootstrap and --join.")
+		return chat.Errorf(chat.CodeInvalid, "A relay is in no room.").
+			WithHint("Leave out --relay, or else --bootstrap and --join.")
 	case f.relay && !f.mailbox && f.web.domain != "":
 		return errDomainWithoutPage
 	}

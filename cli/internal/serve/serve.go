@@ -168,5 +168,6 @@ func (s *server) statusLine(ctx context.Context) string {
 	if !view.Healthy {
 		return "The disk takes no writes."
 	}
-	return terminal.Escape(fmt.Sprintf("Node %s: rooms %d, members connected %d", view.NodeID, len(view.Rooms), view.Online))
+	status := fmt.Sprintf("Node %s: rooms %d, members connected %d", view.NodeID, len(view.Rooms), view.Online)
+	return terminal.Escape(status)
 }

@@ -30,11 +30,13 @@ type webFlags struct {
 func (f *webFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.listen, "web", "", "serve the page for phones on this `ADDR`; empty = all interfaces, and a port that the node keeps")
 	cmd.Flags().StringVar(&f.url, "web-url", "", "the `URL` at which phones reach the page, as behind a proxy")
-	command.PathFlag(cmd, &f.cert, "web-cert", "", "serve the page over HTTPS, with the certificate in this PEM `FILE`; it is read again when it changes")
+	command.PathFlag(cmd, &f.cert, "web-cert", "",
+		"serve the page over HTTPS, with the certificate in this PEM `FILE`; it is read again when it changes")
 	command.PathFlag(cmd, &f.key, "web-key", "", "the key of --web-cert is in this PEM `FILE`")
 	cmd.Flags().StringVar(&f.domain, "domain", "", "serve the page at https://`NAME` on port 443, with a certificate that is obtained and renewed automatically; accepts the terms of the certificate authority")
 	cmd.Flags().StringVar(&f.acmeURL, "acme-url", "", "get the certificate of --domain from the ACME directory at this `URL`; empty = Let's Encrypt")
-	command.PathFlag(cmd, &f.acmeRoot, "acme-root", "", "verify the server of --acme-url with the root certificate in this PEM `FILE`")
+	command.PathFlag(cmd, &f.acmeRoot, "acme-root", "",
+		"verify the server of --acme-url with the root certificate in this PEM `FILE`")
 }
 
 // configs returns the listener and server configurations for the phones' web page when --domain is not set.
@@ -53,16 +55,19 @@ func (f webFlags) configs(log *slog.Logger) (place node.WebConfig, page web.Conf
 		page.Proxied = place.URL != ""
 		return place, page, nil
 	case f.cert == "" || f.key == "":
-		return place, page, chat.Errorf(chat.CodeInvalid, "--web-cert and --web-key go together.").WithHint("Name both files. It may be the same one twice.")
+		return place, page, chat.Errorf(chat.CodeInvalid, "--web-cert and --web-key go together.").
+			WithHint("Name both files. It may be the same one twice.")
 	}
 	cert, err := loadCertificate(f.cert, f.key, log)
 	if err != nil {
 		return place, page, err
 	}
-	place.TLS, page.TLS = true, &tls.Config{GetCertificate: cert.get, MinVersion: tls.VersionTLS12}
+	place.TLS = true
+	page.TLS = &tls.Config{GetCertificate: cert.get, MinVersion: tls.VersionTLS12}
 	if name := cert.name(); place.URL == "" && name != "" {
 		port = cmp.Or(port, namedPort)
-		place.Listen, place.URL = net.JoinHostPort(host, port), "https://"+strings.TrimSuffix(name+":"+port, ":443")
+		place.Listen = net.JoinHostPort(host, port)
+		place.URL = "https://" + strings.TrimSuffix(name+":"+port, ":443")
 	}
 	return place, page, nil
 }
@@ -72,7 +77,9 @@ func splitWeb(address string) (host, port string, err error) {
 	host, port, err = net.SplitHostPort(cmp.Or(address, ":"))
 	number, wrong := strconv.ParseUint(cmp.Or(port, "0"), 10, 16)
 	if err = cmp.Or(err, wrong); err != nil {
-		return "", "", chat.Errorf(chat.CodeInvalid, "--web has no address %q.", address).WithCause(err).WithHint(addressHint)
+		return "", "", chat.Errorf(chat.CodeInvalid, "--web has no address %q.", address).
+			WithCause(err).
+			WithHint(addressHint)
 	}
 	if number == 0 {
 		return host, "", nil
@@ -86,11 +93,14 @@ func publicURL(text string, withCertificate bool) (string, error) {
 		return "", nil
 	}
 	u, err := url.Parse(text)
+	isWeb := err == nil && (u.Scheme == "http" || u.Scheme == "https")
 	switch {
-	case err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil:
-		return "", chat.Errorf(chat.CodeInvalid, "--web-url has no web address %q.", text).WithHint("Write it as https://chat.example.org")
+	case !isWeb || u.Hostname() == "" || u.User != nil:
+		return "", chat.Errorf(chat.CodeInvalid, "--web-url has no web address %q.", text).
+			WithHint("Write it as https://chat.example.org")
 	case strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "":
-		return "", chat.Errorf(chat.CodeInvalid, "The page must be at the root of its host, not at %s.", text).WithHint("Give it a name of its own, as https://chat.example.org")
+		return "", chat.Errorf(chat.CodeInvalid, "The page must be at the root of its host, not at %s.", text).
+			WithHint("Give it a name of its own, as https://chat.example.org")
 	case withCertificate && u.Scheme != "https":
 		return "", chat.Errorf(chat.CodeInvalid, "With --web-cert, --web-url begins with https://.")
 	}

@@ -47,7 +47,8 @@ age-keygen.`,
 
 func backUp(ctx context.Context, env command.Env, f backupFlags, file string) error {
 	if file == "-" && command.IsTerminal(env.Out) {
-		return chat.Errorf(chat.CodeInvalid, "A terminal cannot show a backup.").WithHint("Name a file, or lead the output into a program.")
+		return chat.Errorf(chat.CodeInvalid, "A terminal cannot show a backup.").
+			WithHint("Name a file, or lead the output into a program.")
 	}
 	if err := command.CheckData(f.data); err != nil {
 		return err
@@ -116,7 +117,9 @@ func copyOf(ctx context.Context, env command.Env, dir string) (func(io.Writer) e
 	if encrypted, err := storage.Encrypted(dir); err != nil {
 		return nil, err
 	} else if !encrypted {
-		return nil, command.WithServiceHint(ctx, chat.Errorf(chat.CodeNotFound, "There is no data in %s.", dir).WithHint("Name its directory with --data DIR."), dir)
+		noData := chat.Errorf(chat.CodeNotFound, "There is no data in %s.", dir).
+			WithHint("Name its directory with --data DIR.")
+		return nil, command.WithServiceHint(ctx, noData, dir)
 	}
 	access := datakey.Access{Keyring: env.Build.Keyring}
 	place, err := datakey.Where(dir)
@@ -138,7 +141,8 @@ start the old data directory again.`,
 	}
 	command.PathFlag(cmd, &data, "data", command.DefaultData(), "make this `DIR`")
 	command.PathFlag(cmd, &phrase, "passphrase-file", "", "the backup opens with the passphrase in this `FILE`")
-	command.PathFlag(cmd, &identity, "identity", "", "the backup opens with the secret key in this `FILE`, as age-keygen writes it")
+	command.PathFlag(cmd, &identity, "identity", "",
+		"the backup opens with the secret key in this `FILE`, as age-keygen writes it")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		dir, err := command.AbsData(data)
 		if err != nil {
@@ -163,7 +167,8 @@ start the old data directory again.`,
 		}
 		progress := newProgress(env, "unpacking")
 		err = withCleanup(ctx, func() error {
-			return backup.Restore(ctx, dir, io.TeeReader(from, progress), secret, datakey.Access{Keyring: env.Build.Keyring})
+			counted := io.TeeReader(from, progress)
+			return backup.Restore(ctx, dir, counted, secret, datakey.Access{Keyring: env.Build.Keyring})
 		})
 		progress.end()
 		if err != nil && ctx.Err() != nil {
@@ -185,7 +190,13 @@ start the old data directory again.`,
 }
 
 // backupSecret returns the passphrase or secret key that decrypts a backup, from a file or the terminal.
-func backupSecret(ctx context.Context, env command.Env, from *bufio.Reader, fromInput bool, phrase, identity string) (string, error) {
+func backupSecret(
+	ctx context.Context,
+	env command.Env,
+	from *bufio.Reader,
+	fromInput bool,
+	phrase, identity string,
+) (string, error) {
 	byKey, err := backup.NeedsKey(from)
 	switch {
 	case err != nil:
@@ -195,9 +206,11 @@ func backupSecret(ctx context.Context, env command.Env, from *bufio.Reader, from
 	case phrase != "":
 		return command.ReadPassphraseFile(phrase)
 	case byKey:
-		return "", chat.Errorf(chat.CodeInvalid, "This backup opens with a secret key.").WithHint("Name the file that has it with --identity FILE.")
+		return "", chat.Errorf(chat.CodeInvalid, "This backup opens with a secret key.").
+			WithHint("Name the file that has it with --identity FILE.")
 	case fromInput:
-		return "", chat.Errorf(chat.CodeInvalid, "The passphrase of the backup is missing.").WithHint("Name the file that has it with --passphrase-file FILE.")
+		return "", chat.Errorf(chat.CodeInvalid, "The passphrase of the backup is missing.").
+			WithHint("Name the file that has it with --passphrase-file FILE.")
 	}
 	return env.ReadPassphrase(ctx, "Passphrase of the backup: ")
 }

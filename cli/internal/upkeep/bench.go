@@ -40,7 +40,8 @@ func benchCommand(env command.Env) *cobra.Command {
 	flags.IntVar(&f.Nodes, "nodes", 3, "how many nodes the room has")
 	flags.IntSliceVar(&f.Clients, "clients", []int{1, 5, 10}, "how many clients write at once; one measurement for each `NUMBER`")
 	flags.IntVar(&f.Messages, "messages", 100, "how many messages each client writes")
-	command.DurationsFlag(cmd, &f.Intervals, "interval", []time.Duration{0, 10 * time.Millisecond}, "`TIME` from one message of a client to the next; 0 = no pause")
+	command.DurationsFlag(cmd, &f.Intervals, "interval", []time.Duration{0, 10 * time.Millisecond},
+		"`TIME` from one message of a client to the next; 0 = no pause")
 	flags.StringVar(&f.ordering, "ordering", "both", "the order of the room: lamport, leader or both")
 	flags.BoolVar(&f.KillLeader, "kill-leader", true, "then kill the leader while clients write; needs 3 nodes")
 	command.PathFlag(cmd, &f.csv, "csv", "", "write the results to this `FILE`, for a spreadsheet")
@@ -85,9 +86,11 @@ func (f *benchFlags) check(killAsked bool) error {
 	case f.Nodes < 1 || f.Nodes > bench.MaxNodes:
 		return chat.Errorf(chat.CodeInvalid, "--nodes is 1 to %d, not %d.", bench.MaxNodes, f.Nodes)
 	case f.Messages < 1 || f.Messages > bench.MaxMessages/most:
-		return chat.Errorf(chat.CodeInvalid, "--messages is 1 to %d with %d clients, not %d.", bench.MaxMessages/most, most, f.Messages)
+		return chat.Errorf(chat.CodeInvalid, "--messages is 1 to %d with %d clients, not %d.",
+			bench.MaxMessages/most, most, f.Messages)
 	case f.Nodes < bench.MinNodesToKill && f.KillLeader && killAsked:
-		return chat.Errorf(chat.CodeInvalid, "--kill-leader needs %d nodes: fewer do not go on without one.", bench.MinNodesToKill)
+		return chat.Errorf(chat.CodeInvalid, "--kill-leader needs %d nodes: fewer do not go on without one.",
+			bench.MinNodesToKill)
 	}
 	f.KillLeader = f.KillLeader && f.Nodes >= bench.MinNodesToKill
 	return nil
@@ -101,10 +104,12 @@ func runBench(ctx context.Context, env command.Env, f benchFlags) error {
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
 	}
-	about := fmt.Sprintf("%s in one room on this computer (%s/%s, %s). Each client writes %s.", command.Count(f.Nodes, "node"),
+	about := fmt.Sprintf("%s in one room on this computer (%s/%s, %s). Each client writes %s.",
+		command.Count(f.Nodes, "node"),
 		runtime.GOOS, runtime.GOARCH, command.Count(runtime.NumCPU(), "processor"), command.Count(f.Messages, "message"))
 	if !f.json {
-		fmt.Fprintf(env.Out, "%s\nTimes are in milliseconds, from the moment when a client begins to send.\n\n%s\n", about, bench.Head)
+		fmt.Fprintf(env.Out, "%s\nTimes are in milliseconds, from the moment when a client begins to send.\n\n%s\n",
+			about, bench.Head)
 	}
 	var results []bench.Result
 	err = bench.Run(ctx, f.Config, func(r bench.Result) error {
@@ -168,7 +173,8 @@ func conclude(env command.Env, results []bench.Result, f benchFlags) error {
 			command.Count(sum.Messages, "message"), sum.Lost, sum.Repeated, sum.Misplaced, differ, len(results)).WithHint("This must not happen: please report it.")
 	}
 	if !f.json {
-		fmt.Fprintf(env.Out, "\nAll %s became final at every node, once each and in the same order.\n", command.Count(sum.Messages, "message"))
+		fmt.Fprintf(env.Out, "\nAll %s became final at every node, once each and in the same order.\n",
+			command.Count(sum.Messages, "message"))
 	}
 	return nil
 }

@@ -63,7 +63,8 @@ func doctorCommand(env command.Env, m machine) *cobra.Command {
 	var data, bundle, phrase string
 	cmd := &cobra.Command{Use: "doctor", Short: "Check data, disk, network and clock, and say what to do"}
 	command.NodeFlags(cmd, &data, &json)
-	command.PathFlag(cmd, &bundle, "bundle", "", "write a report to this `FILE`, without names, texts, addresses or secrets")
+	command.PathFlag(cmd, &bundle, "bundle", "",
+		"write a report to this `FILE`, without names, texts, addresses or secrets")
 	command.PathFlag(cmd, &phrase, "passphrase-file", "", "look into the data with the passphrase in this `FILE`")
 	command.ShareSetting(cmd, "passphrase-file")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
@@ -132,7 +133,8 @@ func examine(ctx context.Context, env command.Env, m machine, dir string, access
 	x := &examination{machine: m}
 	x.pass("program", "%s, %s/%s", env.Build, runtime.GOOS, runtime.GOARCH)
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
-		x.problem("data", fmt.Sprintf("There is no data in %s yet.", dir), "Start a node: tertulia --headless --data "+client.ShellWord(dir))
+		x.problem("data", fmt.Sprintf("There is no data in %s yet.", dir),
+			"Start a node: tertulia --headless --data "+client.ShellWord(dir))
 		x.examineNetwork()
 		return x
 	}
@@ -155,7 +157,9 @@ func (x *examination) examineDisk(dir string) {
 	}
 	x.write, err = x.machine.durableWrite(dir)
 	if err != nil {
-		x.problem("disk", fmt.Sprintf("The disk takes no writes: %v.", cmp.Or(errors.Unwrap(err), err)), "Free some space, or look at the permissions of "+dir)
+		cause := cmp.Or(errors.Unwrap(err), err)
+		x.problem("disk", fmt.Sprintf("The disk takes no writes: %v.", cause),
+			"Free some space, or look at the permissions of "+dir)
 		return
 	}
 	if x.free < storage.LowSpace {
@@ -164,7 +168,8 @@ func (x *examination) examineDisk(dir string) {
 	}
 	rounded := x.write.Round(10 * time.Microsecond)
 	if x.write > slowDisk {
-		x.problem("disk", fmt.Sprintf("A durable write takes %s, and each message waits for one.", rounded), "Put the data on a faster disk: memory cards are slow.")
+		x.problem("disk", fmt.Sprintf("A durable write takes %s, and each message waits for one.", rounded),
+			"Put the data on a faster disk: memory cards are slow.")
 		return
 	}
 	x.pass("disk", "%d MB free, a durable write takes %s", x.free/1e6, rounded)
@@ -268,7 +273,13 @@ func (x *examination) examineInternet(state chat.InternetState) {
 
 // adviceKinds are the warnings that are informational, not faults.
 var adviceKinds = []chat.WarningKind{
-	chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload, chat.WarnUndelivered, chat.WarnEditUndelivered,
+	chat.WarnLoneAdmin,
+	chat.WarnNewcomer,
+	chat.WarnOlder,
+	chat.WarnNewer,
+	chat.WarnUpload,
+	chat.WarnUndelivered,
+	chat.WarnEditUndelivered,
 }
 
 func (x *examination) examineWarnings(s *chat.Status) {

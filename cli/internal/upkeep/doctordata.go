@@ -21,7 +21,9 @@ import (
 // one is needed.
 func doctorAccess(ctx context.Context, env command.Env, data, file string, json bool) (datakey.Access, error) {
 	access, err := env.Access(file)
-	if place, _ := datakey.Where(data); place == datakey.Passphrase && file == "" && !json && command.IsTerminal(env.In) {
+	place, _ := datakey.Where(data)
+	needsPassphrase := place == datakey.Passphrase && file == ""
+	if needsPassphrase && !json && command.IsTerminal(env.In) {
 		access.Passphrase, _ = env.ReadPassphrase(ctx, "Passphrase of the data (Enter skips its check): ") // on error, the check is reported as skipped
 	}
 	return access, err
@@ -44,9 +46,11 @@ func (x *examination) examineOwner(dir string) bool {
 			Hint:    "A passphrase keeps them from reading the data: tertulia passphrase --data " + client.ShellWord(dir),
 		})
 	case open:
-		x.problem("data", fmt.Sprintf("Others on this computer can look into %s.", dir), "Close it: chmod 700 "+client.ShellWord(dir))
+		x.problem("data", fmt.Sprintf("Others on this computer can look into %s.", dir),
+			"Close it: chmod 700 "+client.ShellWord(dir))
 	case err == nil && os.Geteuid() != 0 && owner != command.SystemUsername():
-		x.problem("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner), fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))
+		x.problem("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner),
+			fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))
 		return false
 	}
 	return true
@@ -58,9 +62,11 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 	err := node.Examine(ctx, dir, access)
 	switch ofKey := errors.Is(err, storage.ErrKey); {
 	case ofKey && x.key == datakey.Passphrase && access.Passphrase == "":
-		x.skipped("It was not checked for damage: that needs its passphrase.", "Name the file that has it with --passphrase-file FILE.")
+		x.skipped("It was not checked for damage: that needs its passphrase.",
+			"Name the file that has it with --passphrase-file FILE.")
 	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir): // the running node could open the keyring
-		x.skipped("It was not checked for damage: its keyring does not open here.", "Run this with the program for desktops, on the desktop where the node runs.")
+		x.skipped("It was not checked for damage: its keyring does not open here.",
+			"Run this with the program for desktops, on the desktop where the node runs.")
 	case ofKey:
 		x.problem("data", "A node cannot start with it, because of a key.", "")
 		x.failed("key", err)

@@ -40,7 +40,8 @@ func isMinutes(path string) (bool, error) {
 		return false, nil
 	}
 	if info.Size() > minutes.MaxPage {
-		return false, command.InFile(chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", path, minutes.MaxPage).
+		return false, command.InFile(chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.",
+			path, minutes.MaxPage).
 			WithHint("Minutes are never that large. Ask for the original file."))
 	}
 	return true, nil
@@ -57,7 +58,14 @@ func verifyMinutes(env command.Env, path string, asJSON bool) error {
 	fault, refused := errors.AsType[*minutes.Fault](err)
 	switch {
 	case refused && asJSON:
-		if err := jsonline.Write(env.Out, faultLine{false, fault.Line, fault.Message, fault.Part, fault.Reason}); err != nil {
+		verdict := faultLine{
+			Sound:   false,
+			Line:    fault.Line,
+			Message: fault.Message,
+			Part:    fault.Part,
+			Reason:  fault.Reason,
+		}
+		if err := jsonline.Write(env.Out, verdict); err != nil {
 			return err
 		}
 		return terminal.ErrRefused // the failure was already printed
@@ -85,7 +93,8 @@ func verifyMinutes(env command.Env, path string, asJSON bool) error {
 		fmt.Fprintln(env.Out, terminal.Escape("Warning: "+warning))
 	}
 	if m.Later > 0 {
-		fmt.Fprintf(env.Out, "Deleted later, by the author or an administrator: %s.\n", command.Count(m.Later, "message"))
+		fmt.Fprintf(env.Out, "Deleted later, by the author or an administrator: %s.\n",
+			command.Count(m.Later, "message"))
 	}
 	if m.Unshown > 0 {
 		fmt.Fprintf(env.Out, "Entries whose text the minutes leave out: %d.\n", m.Unshown)
@@ -221,9 +230,19 @@ type resultLine struct {
 // addTally adds what a motion or an election has beyond a poll.
 func (r *resultLine) addTally(c *chat.Card) {
 	t := c.Tally
-	r.Text, r.Amends, r.Cast, r.Seats, r.VoidReason, r.Roll = c.Text, t.Amends, t.Cast, c.Seats, t.VoidReason, lineOfRoll(c.Roll)
-	r.Mover, r.Seconder, r.ByHands, r.ByChair = t.Mover, t.Seconder, c.ByHands, t.ByChair
-	r.EnteredFor, r.Excluded, r.Blank = t.EnteredFor, c.Excluded, t.Blank
+	r.Text = c.Text
+	r.Amends = t.Amends
+	r.Cast = t.Cast
+	r.Seats = c.Seats
+	r.VoidReason = t.VoidReason
+	r.Roll = lineOfRoll(c.Roll)
+	r.Mover = t.Mover
+	r.Seconder = t.Seconder
+	r.ByHands = c.ByHands
+	r.ByChair = t.ByChair
+	r.EnteredFor = t.EnteredFor
+	r.Excluded = c.Excluded
+	r.Blank = t.Blank
 	r.Majority = cmp.Or(r.Majority, t.Majority)
 	if !c.Unofficial {
 		r.Elected, r.Tied = t.Elected, t.Tied
@@ -262,9 +281,12 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 	}
 	l.Opened, l.Ended = m.Held()
 	if t := &m.Opening.Terms; s.Version >= 3 { // the digest of earlier versions does not cover terms
-		l.Place, l.Chair, l.Secretary = t.Place, t.Chair, t.Secretary
+		l.Place = t.Place
+		l.Chair = t.Chair
+		l.Secretary = t.Secretary
 		for _, item := range t.Agenda {
-			l.Agenda, l.Notes = append(l.Agenda, item.Topic), append(l.Notes, item.Note)
+			l.Agenda = append(l.Agenda, item.Topic)
+			l.Notes = append(l.Notes, item.Note)
 		}
 	}
 	if s.Version >= 4 {

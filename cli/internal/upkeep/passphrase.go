@@ -43,7 +43,8 @@ func setPassphrase(ctx context.Context, env command.Env, dir string, remove bool
 		return err
 	}
 	if place == "" && !encrypted {
-		return chat.Errorf(chat.CodeNotFound, "There is no encrypted data in %s yet.", dir).WithHint("Start Tertulia there first.")
+		return chat.Errorf(chat.CodeNotFound, "There is no encrypted data in %s yet.", dir).
+			WithHint("Start Tertulia there first.")
 	}
 	a := datakey.Access{Keyring: env.Build.Keyring}
 	if place == datakey.Passphrase {

@@ -45,7 +45,8 @@ func serviceCommand(env command.Env) *cobra.Command {
 			if _, err := os.Stat("/run/systemd/system"); err != nil && !f.print { // see sd_booted(3)
 				none := chat.Errorf(chat.CodeNotFound, "This computer does not run systemd.")
 				if use == "install" {
-					args := append([]string{env.Name}, nodeArguments(cmp.Or(f.data, command.DefaultData(), "DIR"), f.config, f.phrase)...)
+					dataDir := cmp.Or(f.data, command.DefaultData(), "DIR")
+					args := append([]string{env.Name}, nodeArguments(dataDir, f.config, f.phrase)...)
 					return none.WithHint("Have whatever starts its programs run this: %s", strings.Join(args, " "))
 				}
 				return none
@@ -61,7 +62,8 @@ func serviceCommand(env command.Env) *cobra.Command {
 	}
 	install := add("install", "Write the unit, and start the node now and whenever the computer starts",
 		func(ctx context.Context, s service) error { return s.install(ctx) })
-	command.PathFlag(install, &f.data, "data", "", "keep everything in this `DIR`; empty = "+systemd.StateDirectory+", or the usual place of this user")
+	command.PathFlag(install, &f.data, "data", "",
+		"keep everything in this `DIR`; empty = "+systemd.StateDirectory+", or the usual place of this user")
 	command.PathFlag(install, &f.config, "config", "", "the node reads its settings from this TOML `FILE`")
 	command.PathFlag(install, &f.phrase, "passphrase-file", "", "the passphrase in this `FILE` opens the data")
 	install.Flags().BoolVar(&f.replace, "replace", false, "replace a unit that is there, with all changes made to it")
@@ -255,7 +257,8 @@ func worldExecutable(path string) bool {
 
 func (s service) uninstall(ctx context.Context) error {
 	if s.packaged() {
-		return chat.Errorf(chat.CodeConflict, "The service belongs to the package.").WithHint("Stop it for good with: sudo systemctl disable --now tertulia")
+		return chat.Errorf(chat.CodeConflict, "The service belongs to the package.").
+			WithHint("Stop it for good with: sudo systemctl disable --now tertulia")
 	}
 	if _, err := os.Stat(s.file); err != nil {
 		return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("There is no %s.", s.file), Err: err}

@@ -41,7 +41,8 @@ changed. That needs no node and no data.`,
 			case err != nil:
 				return err
 			case isPage && len(args) > 1:
-				return chat.Errorf(chat.CodeInvalid, "%s has minutes, which are checked by themselves.", path).WithHint("Name only that file.")
+				return chat.Errorf(chat.CodeInvalid, "%s has minutes, which are checked by themselves.", path).
+					WithHint("Name only that file.")
 			case isPage:
 				return verifyMinutes(env, path, asJSON)
 			}
@@ -120,10 +121,12 @@ func report(env command.Env, name string, found node.Checked, isFile bool) bool 
 	switch {
 	case found.Err != nil:
 		message, hint := terminal.Words(found.Err)
-		fmt.Fprintf(env.Out, "%s: not sound after message %d. %s %s\n", name, found.Messages, terminal.Escape(message), terminal.Escape(hint))
+		fmt.Fprintf(env.Out, "%s: not sound after message %d. %s %s\n",
+			name, found.Messages, terminal.Escape(message), terminal.Escape(hint))
 		return false
 	case found.Messages > 0 && found.OrderHash == "":
-		fmt.Fprintf(env.Out, "%s: %d messages. None is signed, so nothing shows whether they were changed.\n", name, found.Messages)
+		fmt.Fprintf(env.Out, "%s: %d messages. None is signed, so nothing shows whether they were changed.\n",
+			name, found.Messages)
 		return !isFile
 	}
 	fmt.Fprintf(env.Out, "%s: %d messages, all sound. Order hash: %s\n", name, found.Messages, found.OrderHash)
@@ -145,7 +148,9 @@ func compare(ctx context.Context, env command.Env, paths []string, saved [][]*no
 			if ctx.Err() != nil {
 				return ctx.Err()
 			}
-			equal = reportBoth(env, paths, [2]string{nameOf(a, paths[0]), nameOf(b, paths[1])}, [2]node.Checked{foundA, foundB}, d) && equal
+			roomNames := [2]string{nameOf(a, paths[0]), nameOf(b, paths[1])}
+			checked := [2]node.Checked{foundA, foundB}
+			equal = reportBoth(env, paths, roomNames, checked, d) && equal
 		}
 	}
 	if compared == 0 {
@@ -179,7 +184,8 @@ func reportBoth(env command.Env, paths []string, names [2]string, found [2]node.
 		if found[1].Messages > both {
 			longer = 1
 		}
-		fmt.Fprintf(env.Out, "%s: the same up to message %d. %s has %d more.\n", names[0], both, paths[longer], found[longer].Messages-both)
+		fmt.Fprintf(env.Out, "%s: the same up to message %d. %s has %d more.\n",
+			names[0], both, paths[longer], found[longer].Messages-both)
 	default:
 		fmt.Fprintf(env.Out, "%s: the same %d messages in both.\n", names[0], both)
 	}

@@ -29,14 +29,16 @@ func versionCommand(env command.Env) *cobra.Command {
 	}
 	cmd.Flags().BoolVar(&json, "json", false, "one JSON object")
 	command.PathFlag(cmd, &check, "check", "", "check this downloaded `FILE` against the signed sums beside it")
-	command.PathFlag(cmd, &key, "key", "", "with --check: trust this public `KEY`, or the one in this file, instead of the built-in one")
+	command.PathFlag(cmd, &key, "key", "",
+		"with --check: trust this public `KEY`, or the one in this file, instead of the built-in one")
 	cmd.RunE = env.Action(func(context.Context, []string) error {
 		switch {
 		case check != "":
 			return checkDownload(env, check, key, json)
 		// Fail, so that a script with an empty file name does not take the exit status for a passed check.
 		case cmd.Flags().Changed("check") || cmd.Flags().Changed("key"):
-			return chat.Errorf(chat.CodeInvalid, "The file to check is missing.").WithHint("Write: tertulia version --check FILE")
+			return chat.Errorf(chat.CodeInvalid, "The file to check is missing.").
+				WithHint("Write: tertulia version --check FILE")
 		}
 		if json {
 			return jsonline.Write(env.Out, struct {
@@ -87,7 +89,8 @@ func checkDownload(env command.Env, file, key string, json bool) error {
 			Key     string `json:"key"`
 		}{file, name, sums.Title, sums.KeyID})
 	}
-	_, err = fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("The file is good. It is %s of %s, signed by the key %s.", name, sums.Title, sums.KeyID)))
+	verdict := fmt.Sprintf("The file is good. It is %s of %s, signed by the key %s.", name, sums.Title, sums.KeyID)
+	_, err = fmt.Fprintln(env.Out, terminal.Escape(verdict))
 	return err
 }
 
@@ -109,7 +112,8 @@ func openSums(dir, key string) (release.Sums, error) {
 	sums, err := release.Open(public, text, signature)
 	switch name := filepath.Join(dir, release.SumsFile); {
 	case errors.Is(err, release.ErrKey):
-		return sums, chat.Errorf(chat.CodeInvalid, "--key is neither a public key nor a file that has one.").WithHint("A key has 56 characters and begins with RW.")
+		return sums, chat.Errorf(chat.CodeInvalid, "--key is neither a public key nor a file that has one.").
+			WithHint("A key has 56 characters and begins with RW.")
 	case errors.Is(err, release.ErrOtherKey):
 		return sums, chat.Errorf(chat.CodeForbidden, "%s was signed by another key.", name).WithHint(distrust)
 	case errors.Is(err, release.ErrSignature):

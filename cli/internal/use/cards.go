@@ -33,7 +33,8 @@ func cardsCommand(env command.Env) *cobra.Command {
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		one := len(args) == 2
 		if csv && (!one || flags.json) {
-			return chat.Errorf(chat.CodeInvalid, "--csv needs a room and the id of a card, and goes without --json.").WithHint("tertulia cards ROOM lists the ids.")
+			return chat.Errorf(chat.CodeInvalid, "--csv needs a room and the id of a card, and goes without --json.").
+				WithHint("tertulia cards ROOM lists the ids.")
 		}
 		if err := checkLanguage(cmp.Or(language, "en")); err != nil {
 			return err
@@ -48,9 +49,12 @@ func cardsCommand(env command.Env) *cobra.Command {
 		}
 		q.Room = id
 		if one {
-			q.IDs, q.Names = []string{strings.TrimPrefix(args[1], "#")}, true
+			q.IDs = []string{strings.TrimPrefix(args[1], "#")}
+			q.Names = true
 		} else {
-			q.Open, q.Roll, q.Newest = true, true, chat.MaxCards
+			q.Open = true
+			q.Roll = true
+			q.Newest = chat.MaxCards
 		}
 		found, err := cards.Read(ctx, c, q)
 		switch {
@@ -63,7 +67,8 @@ func cardsCommand(env command.Env) *cobra.Command {
 		case len(found) == 0 && !flags.json:
 			env.Tell("The room has no polls, lists or minutes.", "")
 		}
-		return printAll(env, flags.json, found, func(c chat.Card) string { return cardWords(&c, one) }, func(all []chat.Card) (lines []jsonline.Card) {
+		describe := func(c chat.Card) string { return cardWords(&c, one) }
+		return printAll(env, flags.json, found, describe, func(all []chat.Card) (lines []jsonline.Card) {
 			for i := range all {
 				lines = append(lines, jsonline.CardOf(&all[i], room.Name))
 			}

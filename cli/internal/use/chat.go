@@ -31,7 +31,8 @@ func chatCommand(env command.Env) *cobra.Command {
 	cmd.Flags().StringVar(&cfg.Username, "username", "", "the `NAME` to talk under; empty = that of the node's person, else the system's")
 	cmd.Flags().BoolVar(&cfg.Bot, "bot", false, "a program writes: others see a mark beside its name")
 	cmd.Flags().BoolVar(&cfg.Quiet, "quiet", false, "print only what goes wrong, as for cron")
-	command.DurationFlag(cmd, &cfg.Wait, "wait", defaultWait, "`TIME` to wait at the end for what is not done or not final, apart from files that move; programs also wait that long for a room that is being joined")
+	command.DurationFlag(cmd, &cfg.Wait, "wait", defaultWait,
+		"`TIME` to wait at the end for what is not done or not final, apart from files that move; programs also wait that long for a room that is being joined")
 	cmd.Flags().StringVar(&until, "until", "sent", "what every line waits for at the end: sent or final")
 	cmd.Flags().BoolVar(&cfg.Follow, "follow", false, "go on listening after the end of stdin")
 	cmd.Flags().Uint64Var(&cfg.From, "from", 0, "first show the final messages from this `INDEX` on")
@@ -43,7 +44,8 @@ func chatCommand(env command.Env) *cobra.Command {
 		default:
 			return chat.Errorf(chat.CodeInvalid, "--until is `sent` or `final`, not `%s`.", until)
 		}
-		if cfg.Quiet && (flags.json || cfg.Follow || cmd.Flags().Changed("from")) {
+		wantsMessages := flags.json || cfg.Follow || cmd.Flags().Changed("from")
+		if cfg.Quiet && wantsMessages {
 			return chat.Errorf(chat.CodeInvalid, "--quiet prints no messages, so it does not go with --json, --follow or --from.")
 		}
 		c, err := flags.open(ctx)
@@ -64,8 +66,11 @@ func chatCommand(env command.Env) *cobra.Command {
 				return err
 			}
 		}
-		cfg.In, cfg.Out, cfg.JSON = env.In, env.Out, flags.json
-		cfg.Width, cfg.Advice = terminalWidth(env.Out), env.Adapt
+		cfg.In = env.In
+		cfg.Out = env.Out
+		cfg.JSON = flags.json
+		cfg.Width = terminalWidth(env.Out)
+		cfg.Advice = env.Adapt
 		if !flags.json && !cfg.Quiet {
 			cfg.Console = console(env)
 		}

@@ -16,7 +16,8 @@ import (
 func claimCommands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
 		claimsCommand(env),
-		claimCommand(env, "confirm ROOM NAME NUMBER", "Let a new browser continue as a person on a phone, by the number that it shows",
+		claimCommand(env, "confirm ROOM NAME NUMBER",
+			"Let a new browser continue as a person on a phone, by the number that it shows",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
 				return continuesAs(args[0]), c.ConfirmClaim(ctx, room, args[0], args[1])
 			}),
@@ -24,10 +25,13 @@ func claimCommands(env command.Env) []*cobra.Command {
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
 				return "No new browser continues as " + args[0] + ".", c.RefuseClaim(ctx, room, args[0])
 			}),
-		claimCommand(env, "sign-out ROOM NAME [NUMBER]", "Sign out the lost phone of a person, who stays; NUMBER confirms their new browser", signOut),
-		claimCommand(env, "merge ROOM NAME INTO", "Merge a person on a phone into their other entry; this cannot be undone",
+		claimCommand(env, "sign-out ROOM NAME [NUMBER]",
+			"Sign out the lost phone of a person, who stays; NUMBER confirms their new browser", signOut),
+		claimCommand(env, "merge ROOM NAME INTO",
+			"Merge a person on a phone into their other entry; this cannot be undone",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
-				return args[0] + " is merged into " + args[1] + ". Closed results do not change.", c.MergePeople(ctx, room, args[0], args[1])
+				done := args[0] + " is merged into " + args[1] + ". Closed results do not change."
+				return done, c.MergePeople(ctx, room, args[0], args[1])
 			}),
 	}
 }
@@ -51,7 +55,11 @@ func signOut(ctx context.Context, c *client.Client, room string, args []string) 
 }
 
 // claimCommand returns a command that runs decide, and prints its message if it succeeds.
-func claimCommand(env command.Env, use, short string, decide func(ctx context.Context, c *client.Client, room string, args []string) (done string, err error)) *cobra.Command {
+func claimCommand(
+	env command.Env,
+	use, short string,
+	decide func(ctx context.Context, c *client.Client, room string, args []string) (done string, err error),
+) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {

@@ -22,8 +22,10 @@ func directCommands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
 		direct,
 		openCommand(env, "notes", "Open your notes, a room for you alone", &room),
-		requestCommand(env, "accept ID", "Accept a direct conversation that somebody asks for", "Accepted. You can write there now.", true),
-		requestCommand(env, "refuse ID", "Refuse one; that person cannot ask again for a week", "Refused. That person cannot ask again for a week.", false),
+		requestCommand(env, "accept ID", "Accept a direct conversation that somebody asks for",
+			"Accepted. You can write there now.", true),
+		requestCommand(env, "refuse ID", "Refuse one; that person cannot ask again for a week",
+			"Refused. That person cannot ask again for a week.", false),
 	}
 }
 
@@ -81,7 +83,8 @@ func blockCommands(env command.Env) []*cobra.Command {
 	})
 	return []*cobra.Command{
 		list,
-		blockCommand(env, "block PERSON", "Get no direct messages from a person, and hide what they write in groups", "%s is blocked.\n", true),
+		blockCommand(env, "block PERSON", "Get no direct messages from a person, and hide what they write in groups",
+			"%s is blocked.\n", true),
 		blockCommand(env, "unblock PERSON", "Hear from a blocked person again", "%s is not blocked.\n", false),
 	}
 }

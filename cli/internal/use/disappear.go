@@ -65,9 +65,11 @@ direct conversation, can change it.
 			fmt.Fprintf(env.Out, "New messages in %s do not disappear.\n", terminal.Escape(room.Name))
 			return nil
 		}
-		fmt.Fprintf(env.Out, "New messages in %s disappear after %s.\n%s\n", terminal.Escape(room.Name), jsonline.TimerWords(room.Timer), timerLimits)
+		fmt.Fprintf(env.Out, "New messages in %s disappear after %s.\n%s\n",
+			terminal.Escape(room.Name), jsonline.TimerWords(room.Timer), timerLimits)
 		if len(ignoring) > 0 {
-			fmt.Fprintf(env.Out, "These members have an older version, which keeps some or all of the messages: %s.\n", terminal.Escape(strings.Join(ignoring, ", ")))
+			outdated := terminal.Escape(strings.Join(ignoring, ", "))
+			fmt.Fprintf(env.Out, "These members have an older version, which keeps some or all of the messages: %s.\n", outdated)
 		}
 		return nil
 	})

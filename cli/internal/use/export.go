@@ -74,7 +74,8 @@ Disappearing messages stay in the export, unless you pass --no-disappearing.`,
 			return err
 		}
 		if _, known := transcript.FormatOf(output); !known && output != "" && format == "" {
-			env.Tell(fmt.Sprintf("The format is JSON, because the ending of %s is not known.", output), "For people, end the name with .txt or .html. --format also chooses.")
+			env.Tell(fmt.Sprintf("The format is JSON, because the ending of %s is not known.", output),
+				"For people, end the name with .txt or .html. --format also chooses.")
 		}
 		if !tentative {
 			tellTentative(ctx, env, c, id)
@@ -121,7 +122,9 @@ func exportFiles(ctx context.Context, env command.Env, x *export) error {
 		env.Tell(fmt.Sprintf("Saved %s in %s.", command.Count(saved, "file"), x.folder), "")
 	}
 	if missing > 0 {
-		env.Tell(fmt.Sprintf("Left out %s that this node does not have.", command.Count(missing, "file")), "Fetch what you need with /get in `tertulia chat`, and export again.")
+		leftOut := command.Count(missing, "file")
+		env.Tell(fmt.Sprintf("Left out %s that this node does not have.", leftOut),
+			"Fetch what you need with /get in `tertulia chat`, and export again.")
 	}
 	return err
 }
@@ -169,7 +172,8 @@ func (x *export) readSigned(ctx context.Context, each func(object []byte) error)
 }
 
 func (x *export) read(ctx context.Context, each func(chat.Message) error) error {
-	return x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, func(m chat.Message) error {
+	query := client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}
+	return x.node.History(ctx, query, func(m chat.Message) error {
 		if m.WillDisappear() && m.Kind.Said() && !m.Deleted() {
 			x.disappearing++
 		}

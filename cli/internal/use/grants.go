@@ -83,7 +83,8 @@ func webhookCommand(env command.Env) *cobra.Command {
 	cmd.Flags().Var(&expires, "expires", "`TIME` the address is good for, as 24h or 30d; 0 = for ever")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		if flags.remote != nil {
-			return chat.Errorf(chat.CodeInvalid, "Only the node's own computer knows where programs reach it.").WithHint("Run this there, without --connect.")
+			return chat.Errorf(chat.CodeInvalid, "Only the node's own computer knows where programs reach it.").
+				WithHint("Run this there, without --connect.")
 		}
 		served, err := client.LocalAddress(flags.data)
 		if err != nil {

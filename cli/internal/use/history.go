@@ -108,7 +108,8 @@ func searchCommand(env command.Env) *cobra.Command {
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&q.Room, "room", "", "`NAME` of a room, its id or at least 6 characters of that; empty = all rooms")
-	cmd.Flags().IntVar(&q.Limit, "limit", defaultFound, fmt.Sprintf("print at most `N` messages, up to %d", chat.MaxPage))
+	cmd.Flags().IntVar(&q.Limit, "limit", defaultFound, fmt.Sprintf("print at most `N` messages, up to %d",
+		chat.MaxPage))
 	for _, f := range searchFilters {
 		cmd.Flags().String(f.name, "", f.usage)
 	}
@@ -175,7 +176,8 @@ func readQuery(q *chat.SearchQuery, cmd *cobra.Command, words []string) error {
 		}
 	}
 	if err == nil && q.Empty() {
-		return chat.Errorf(chat.CodeInvalid, "There is nothing to search for.").WithHint("Add a word, or a filter such as: --has file")
+		return chat.Errorf(chat.CodeInvalid, "There is nothing to search for.").
+			WithHint("Add a word, or a filter such as: --has file")
 	}
 	return err
 }

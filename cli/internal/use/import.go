@@ -53,7 +53,8 @@ Importing again adds what is new. Nobody else sees an archive. To delete it: ter
 			return err
 		}
 		defer c.Close()
-		if order == "" && x.Doubt != nil && args[0] != "-" && command.IsTerminal(env.In) {
+		datesAmbiguous := order == "" && x.Doubt != nil
+		if datesAmbiguous && args[0] != "-" && command.IsTerminal(env.In) {
 			order, err = askOrder(ctx, env, x.Doubt)
 			if err != nil {
 				return err
@@ -68,7 +69,8 @@ Importing again adds what is new. Nobody else sees an archive. To delete it: ter
 		}
 		printed := printImport(env, flags.json, report)
 		if err != nil {
-			env.Tell(fmt.Sprintf("The import stopped after %s.", command.Count(len(report.Archives), "conversation")), "")
+			imported := command.Count(len(report.Archives), "conversation")
+			env.Tell(fmt.Sprintf("The import stopped after %s.", imported), "")
 			return command.InFile(err)
 		}
 		return printed
@@ -103,10 +105,13 @@ func openExport(ctx context.Context, env command.Env, name string) (x *chatexpor
 // valid.
 func askOrder(ctx context.Context, env command.Env, d *chatexport.DateAmbiguity) (chatexport.Order, error) {
 	for {
-		fmt.Fprintf(env.Err, "Is %s (1) %s or (2) %s? ", terminal.Escape(d.Written), d.Readings[0].Day.Format(importedDay), d.Readings[1].Day.Format(importedDay))
+		first := d.Readings[0].Day.Format(importedDay)
+		second := d.Readings[1].Day.Format(importedDay)
+		fmt.Fprintf(env.Err, "Is %s (1) %s or (2) %s? ", terminal.Escape(d.Written), first, second)
 		answer, err := command.ReadLine(ctx, env.In)
 		if errors.Is(err, io.EOF) {
-			return "", chat.Errorf(chat.CodeInvalid, "Nothing was imported.").WithHint("Answer 1 or 2, or give --date-order.")
+			return "", chat.Errorf(chat.CodeInvalid, "Nothing was imported.").
+				WithHint("Answer 1 or 2, or give --date-order.")
 		}
 		if err != nil {
 			return "", err
@@ -135,7 +140,8 @@ func printImport(env command.Env, json bool, report chatexport.Report) error {
 		} else if a.Added > a.Room.Total && !json {
 			env.Tell(fmt.Sprintf("Read %d messages. The archive counts %d: edits, reactions and the like have no line of their own.", a.Added, a.Room.Total), "")
 		} else if a.Added < a.Room.Total && !json {
-			env.Tell(fmt.Sprintf("Added %s to the archive %s.", command.Count(int(a.Added), "message"), a.Room.Name), "")
+			added := command.Count(int(a.Added), "message")
+			env.Tell(fmt.Sprintf("Added %s to the archive %s.", added, a.Room.Name), "")
 		}
 	}
 	if report.Missing > 0 {
@@ -146,10 +152,12 @@ func printImport(env command.Env, json bool, report chatexport.Report) error {
 		env.Tell(fmt.Sprintf("Left out %s of more than 1 GiB.", command.Count(report.TooLarge, "file")), "")
 	}
 	if report.Undated > 0 {
-		env.Tell(fmt.Sprintf("Found %s with a date that cannot be read. Each has the time of the message before it.", command.Count(report.Undated, "message")), "")
+		undated := command.Count(report.Undated, "message")
+		env.Tell(fmt.Sprintf("Found %s with a date that cannot be read. Each has the time of the message before it.", undated), "")
 	}
 	if report.Pasted > 0 {
-		env.Tell(fmt.Sprintf("Found %s with a date in what looks like pasted text or an agenda. Each is kept as a part of the message before it.", command.Count(report.Pasted, "line")), "")
+		pasted := command.Count(report.Pasted, "line")
+		env.Tell(fmt.Sprintf("Found %s with a date in what looks like pasted text or an agenda. Each is kept as a part of the message before it.", pasted), "")
 	}
 	return printRooms(env, json, rooms...)
 }

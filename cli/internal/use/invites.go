@@ -104,7 +104,8 @@ func printExpiry(env command.Env, what string, end time.Time, life time.Duration
 		env.Tell(fmt.Sprintf("The %s is good until it is revoked.", what), "")
 		return
 	}
-	env.Tell(fmt.Sprintf("The %s ends in %s, on %s.", what, lengthWords(life), zone.Local(end).Format(minuteLayout)), "")
+	date := zone.Local(end).Format(minuteLayout)
+	env.Tell(fmt.Sprintf("The %s ends in %s, on %s.", what, lengthWords(life), date), "")
 }
 
 // lengthWords returns d as "1 hour 30 minutes".

@@ -32,7 +32,8 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err) // never prompt in scripts, which expect success
-		lastAdmin, servesPhones := was.Admin && chat.IsLastAdmin(members), present.MayWrite(&was) && present.ServesPhones(&was, members)
+		lastAdmin := was.Admin && chat.IsLastAdmin(members)
+		servesPhones := present.MayWrite(&was) && present.ServesPhones(&was, members)
 		if servesPhones {
 			env.Tell("People on phones take part through your computer. When you leave, they are disconnected and need another member's code.", "")
 		}

@@ -35,14 +35,19 @@ limits and drop.`
 
 // inRoomOrPersonal adds the client flags and --room to cmd, and sets do as its action. Without --room, do
 // gets a zero room, which selects the user's personal mailboxes.
-func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.Context, m mailboxScope, args []string) error) {
+func inRoomOrPersonal(
+	env command.Env,
+	cmd *cobra.Command,
+	do func(ctx context.Context, m mailboxScope, args []string) error,
+) {
 	var ref string
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&ref, "room", "", "`NAME` of the room, its id or at least 6 characters of that; without it: "+personal)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		m := mailboxScope{env: env, node: c, json: flags.json}
 		if flags.given("room") && ref == "" {
-			return chat.Errorf(chat.CodeInvalid, "--room is empty.").WithHint("Name a room. Leave --room out for %s.", personal)
+			return chat.Errorf(chat.CodeInvalid, "--room is empty.").
+				WithHint("Name a room. Leave --room out for %s.", personal)
 		}
 		if ref != "" {
 			id, err := roomID(ctx, env, c, ref)
@@ -104,7 +109,18 @@ type mailboxLine struct {
 
 func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) {
 	for _, b := range boxes {
-		lines = append(lines, mailboxLine{b.Name, b.PeerID, room.Name, room.ID, b.Online, b.Settles, b.Votes, b.Full, false, ""})
+		lines = append(lines, mailboxLine{
+			Name:    b.Name,
+			PeerID:  b.PeerID,
+			Room:    room.Name,
+			RoomID:  room.ID,
+			Online:  b.Online,
+			Settles: b.Settles,
+			Votes:   b.Votes,
+			Full:    b.Full,
+			Dropped: false,
+			stopped: "",
+		})
 	}
 	return lines
 }
@@ -217,7 +233,8 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 		case isMailbox(ctx, m.node):
 			env.Tell("This node is a mailbox, and uses none.", errMailbox.Hint)
 		default:
-			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.", "Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
+			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.",
+				"Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
 		}
 		view, _ := m.node.View(ctx) // on error, a mailbox that dropped the room is shown as away
 		lines = markDropped(lines, view.Warnings, rooms)
@@ -236,7 +253,8 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 // tellMoved prints a hint for the first unreachable mailbox, in case its address has changed.
 func tellMoved(env command.Env, lines []mailboxLine) {
 	if i := slices.IndexFunc(lines, func(l mailboxLine) bool { return !l.Online && !l.Dropped }); i >= 0 {
-		env.Tell(lines[i].Name+" cannot be reached.", "If it has moved, paste its new link: tertulia mailbox add LINK"+roomInHint(lines[i].RoomID))
+		env.Tell(lines[i].Name+" cannot be reached.",
+			"If it has moved, paste its new link: tertulia mailbox add LINK"+roomInHint(lines[i].RoomID))
 	}
 }
 
@@ -308,12 +326,21 @@ member then find the mailbox too.`,
 			defer m.tellCost()
 		}
 		words := "%s is a mailbox for %s now. It keeps messages and files, and cannot read them.%s"
-		if l, err := invite.ParseMailbox(link); err == nil && slices.ContainsFunc(before, func(b chat.Mailbox) bool { return b.PeerID == l.PeerID() }) {
+		if hasMailbox(before, link) {
 			words = "%s was reached, and stays a mailbox for %s. Those who meet you learn its address.%s"
 		}
 		return printResult(env, m.json, mailboxLines(&m.room, added)[0], words, added.Name, m.about(), settles)
 	})
 	return cmd
+}
+
+// hasMailbox reports whether link is a valid link to one of boxes.
+func hasMailbox(boxes []chat.Mailbox, link string) bool {
+	parsed, err := invite.ParseMailbox(link)
+	if err != nil {
+		return false
+	}
+	return slices.ContainsFunc(boxes, func(b chat.Mailbox) bool { return b.PeerID == parsed.PeerID() })
 }
 
 // removeLostCopy removes the link's mailbox as lost and recovers without its vote, so that it can be added
@@ -329,7 +356,8 @@ func (m *mailboxScope) removeLostCopy(ctx context.Context, link string) error {
 	}
 	b, known := mailboxCalled(boxes, l.PeerID())
 	if !known {
-		return chat.Errorf(chat.CodeNotFound, "%s is no mailbox for %s.", l.Username, m.about()).WithHint("Leave out --lost to add it.")
+		return chat.Errorf(chat.CodeNotFound, "%s is no mailbox for %s.", l.Username, m.about()).
+			WithHint("Leave out --lost to add it.")
 	}
 	_, _, err = m.removeAndRecover(ctx, b.Name, true)
 	return err
@@ -383,7 +411,11 @@ type removedLine struct {
 
 // removeAndRecover removes a mailbox. If lost is set, it also recovers the affected rooms without the
 // mailbox's vote.
-func (m *mailboxScope) removeAndRecover(ctx context.Context, name string, lost bool) (was chat.Mailbox, recovered bool, err error) {
+func (m *mailboxScope) removeAndRecover(
+	ctx context.Context,
+	name string,
+	lost bool,
+) (was chat.Mailbox, recovered bool, err error) {
 	was, private, err := m.remove(ctx, name, lost)
 	switch {
 	case err != nil || !lost:
@@ -399,7 +431,11 @@ func (m *mailboxScope) removeAndRecover(ctx context.Context, name string, lost b
 
 // remove removes a mailbox and returns its previous state. With lost, it accepts a mailbox that was already
 // removed but is still a voter. For a lost personal mailbox, private lists the rooms in which it votes.
-func (m *mailboxScope) remove(ctx context.Context, name string, lost bool) (was chat.Mailbox, private []string, err error) {
+func (m *mailboxScope) remove(
+	ctx context.Context,
+	name string,
+	lost bool,
+) (was chat.Mailbox, private []string, err error) {
 	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 	if err != nil {
 		return was, nil, err

@@ -34,7 +34,8 @@ func mailboxLinkLines(links []chat.MailboxLink) (lines []mailboxLinkLine) {
 }
 
 func mailboxLinkWords(l chat.MailboxLink) string {
-	return terminal.Escape(fmt.Sprintf("%s  %s, used by %s", l.ID, cmp.Or(l.Label, "no label"), command.Count(l.Rooms, "room"))) + "\n  " + terminal.Escape(l.Link)
+	summary := fmt.Sprintf("%s  %s, used by %s", l.ID, cmp.Or(l.Label, "no label"), command.Count(l.Rooms, "room"))
+	return terminal.Escape(summary) + "\n  " + terminal.Escape(l.Link)
 }
 
 func mailboxLinksCommand(env command.Env) *cobra.Command {
@@ -113,7 +114,21 @@ type keptLine struct {
 func keptLines(rooms []chat.KeptRoom) []keptLine {
 	lines := make([]keptLine, len(rooms))
 	for i, r := range rooms {
-		lines[i] = keptLine{r.Name, r.ID, r.Link, r.Members, r.Online, r.Entries, r.EntryBytes, r.Files, r.FileBytes, r.Requests, r.Full, r.Votes, newLimitsLine(r.Limits)}
+		lines[i] = keptLine{
+			Name:       r.Name,
+			ID:         r.ID,
+			Link:       r.Link,
+			Members:    r.Members,
+			Online:     r.Online,
+			Entries:    r.Entries,
+			EntryBytes: r.EntryBytes,
+			Files:      r.Files,
+			FileBytes:  r.FileBytes,
+			Requests:   r.Requests,
+			Full:       r.Full,
+			Votes:      r.Votes,
+			limitsLine: newLimitsLine(r.Limits),
+		}
 	}
 	return lines
 }
@@ -123,7 +138,9 @@ func keptName(r chat.KeptRoom) string {
 }
 
 func keptWords(r chat.KeptRoom, warnings []chat.Warning) string {
-	text := fmt.Sprintf("%s: %s of %s%s, %s, %d of %s online", keptName(r), chat.SizeText(r.EntryBytes+r.FileBytes), chat.SizeText(r.Limits.Bytes),
+	used := chat.SizeText(r.EntryBytes + r.FileBytes)
+	quota := chat.SizeText(r.Limits.Bytes)
+	text := fmt.Sprintf("%s: %s of %s%s, %s, %d of %s online", keptName(r), used, quota,
 		fullWords[r.Full], command.Count(r.Files, "file"), r.Online, command.Count(r.Members, "device"))
 	if r.Link != "" {
 		text += ", by link " + r.Link
@@ -160,7 +177,8 @@ func sayMailbox(say func(format string, args ...any), s *chat.MailboxStatus, war
 	}
 }
 
-var errMailbox = chat.Errorf(chat.CodeNotFound, "This node is a mailbox: it is a member of no room.").WithHint("The rooms that it keeps: tertulia mailbox rooms")
+var errMailbox = chat.Errorf(chat.CodeNotFound, "This node is a mailbox: it is a member of no room.").
+	WithHint("The rooms that it keeps: tertulia mailbox rooms")
 
 func isMailbox(ctx context.Context, c *client.Client) bool {
 	_, err := mailboxContents(ctx, c)
@@ -194,7 +212,8 @@ func mailboxContents(ctx context.Context, c *client.Client) (*chat.MailboxStatus
 func mailboxStatus(ctx context.Context, c *client.Client) (chat.Status, error) {
 	status, err := c.Status(ctx)
 	if err == nil && status.Mailbox == nil {
-		err = chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").WithHint("Run this on the mailbox. The mailboxes that this node uses: tertulia mailbox list")
+		err = chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").
+			WithHint("Run this on the mailbox. The mailboxes that this node uses: tertulia mailbox list")
 	}
 	return status, err
 }
@@ -215,11 +234,13 @@ func keptRoom(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom,
 	}
 	switch len(meant) {
 	case 0:
-		return chat.KeptRoom{}, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).WithHint("See: tertulia mailbox rooms")
+		return chat.KeptRoom{}, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).
+			WithHint("See: tertulia mailbox rooms")
 	case 1:
 		return box.Rooms[slices.IndexFunc(box.Rooms, func(r chat.KeptRoom) bool { return r.ID == meant[0].ID })], nil
 	}
-	return chat.KeptRoom{}, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(meant), idsOf(meant)).
+	return chat.KeptRoom{}, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.",
+		ref, len(meant), idsOf(meant)).
 		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
 }
 
@@ -238,7 +259,8 @@ func keptRoomsCommand(env command.Env) *cobra.Command {
 		if !flags.json {
 			defer tellStopped(env, status.Warnings, "")
 		}
-		return printAll(env, flags.json, box.Rooms, func(r chat.KeptRoom) string { return terminal.Escape(keptWords(r, status.Warnings)) }, keptLines)
+		describe := func(r chat.KeptRoom) string { return terminal.Escape(keptWords(r, status.Warnings)) }
+		return printAll(env, flags.json, box.Rooms, describe, keptLines)
 	})
 	return cmd
 }
@@ -312,7 +334,8 @@ func roomWithLimits(ctx context.Context, c *client.Client, ref string) (chat.Kep
 // parseLimits returns the limits that the flags set; the others are zero.
 func parseLimits(given func(flag string) bool, quota string, days int) (l chat.MailboxLimits, err error) {
 	if days < 0 {
-		return l, chat.Errorf(chat.CodeInvalid, "--file-days cannot be %d.", days).WithHint("To keep files for ever, write 0.")
+		return l, chat.Errorf(chat.CodeInvalid, "--file-days cannot be %d.", days).
+			WithHint("To keep files for ever, write 0.")
 	}
 	if given("file-days") {
 		l.FileDays = cmp.Or(days, -1)
@@ -320,7 +343,8 @@ func parseLimits(given func(flag string) bool, quota string, days int) (l chat.M
 	if given("quota") {
 		l.Bytes, err = userinput.Size(quota)
 		if err != nil || l.Bytes <= 0 {
-			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).WithHint("It takes a size above 0, as 500MB or 2GB.")
+			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).
+				WithHint("It takes a size above 0, as 500MB or 2GB.")
 		}
 	}
 	return l, err
@@ -354,7 +378,8 @@ func dropCommand(env command.Env) *cobra.Command {
 		if room.Votes {
 			env.Tell("This mailbox settled the order of the room. Tell an administrator of it to remove the mailbox, with --lost.", "")
 		}
-		return printResult(env, flags.json, map[string]string{"dropped": room.ID}, "%s is deleted from this mailbox.", keptName(room))
+		result := map[string]string{"dropped": room.ID}
+		return printResult(env, flags.json, result, "%s is deleted from this mailbox.", keptName(room))
 	})
 	return cmd
 }

@@ -31,11 +31,16 @@ func membersCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if r, err := c.Room(ctx, id); err == nil && r.State == chat.Joining {
-			env.Tell(terminal.Escape(fmt.Sprintf("%s is still being joined, so not all of its members are known. %s", r.Name, terminal.WaitingWords(id, r.Waiting))), "")
+			notice := fmt.Sprintf("%s is still being joined, so not all of its members are known. %s",
+				r.Name, terminal.WaitingWords(id, r.Waiting))
+			env.Tell(terminal.Escape(notice), "")
 		} else if err == nil && r.Waiting.Reason == chat.WaitRemoved {
-			env.Tell(terminal.Escape(fmt.Sprintf("This device was removed from %s. The list shows the members of that time.", r.Name)), "")
+			notice := fmt.Sprintf("This device was removed from %s. The list shows the members of that time.", r.Name)
+			env.Tell(terminal.Escape(notice), "")
 		} else if err == nil && r.State == chat.Failed && len(members) == 0 {
-			env.Tell(terminal.Escape(fmt.Sprintf("%s could not be joined, so its members are not known. %s", r.Name, terminal.WaitingWords(id, r.Waiting))), "")
+			notice := fmt.Sprintf("%s could not be joined, so its members are not known. %s",
+				r.Name, terminal.WaitingWords(id, r.Waiting))
+			env.Tell(terminal.Escape(notice), "")
 		}
 		if !flags.json {
 			members = withPhoneUsersOnce(members)
@@ -48,11 +53,15 @@ func membersCommand(env command.Env) *cobra.Command {
 	cmd.AddCommand(
 		list,
 		removeCommand(env),
-		memberCommand(env, "promote ROOM NODE", "Make a member an administrator, who may do all that you may", "%s (node id %s) is an administrator now.\n", (*client.Client).PromoteMember),
-		memberCommand(env, "demote ROOM NODE", "Withdraw the rights of an administrator", "%s (node id %s) is no administrator any more.\n", (*client.Client).DemoteMember),
+		memberCommand(env, "promote ROOM NODE", "Make a member an administrator, who may do all that you may",
+			"%s (node id %s) is an administrator now.\n", (*client.Client).PromoteMember),
+		memberCommand(env, "demote ROOM NODE", "Withdraw the rights of an administrator",
+			"%s (node id %s) is no administrator any more.\n", (*client.Client).DemoteMember),
 		memberVerifyCommand(env), requestsCommand(env),
-		answerCommand(env, "accept ROOM NAME", "Let somebody in who asks to join", "%s may come in.\n", (*client.Client).AcceptNewcomer),
-		answerCommand(env, "refuse ROOM NAME", "Refuse somebody who asks to join", "%s was refused.\n", (*client.Client).RefuseNewcomer),
+		answerCommand(env, "accept ROOM NAME", "Let somebody in who asks to join", "%s may come in.\n",
+			(*client.Client).AcceptNewcomer),
+		answerCommand(env, "refuse ROOM NAME", "Refuse somebody who asks to join", "%s was refused.\n",
+			(*client.Client).RefuseNewcomer),
 	)
 	cmd.AddCommand(claimCommands(env)...)
 	cmd.AddCommand(blockCommands(env)...)
@@ -79,7 +88,11 @@ func withPhoneUsersOnce(members []chat.Member) []chat.Member {
 
 // memberCommand returns a command that applies the admin action decide to a member. done is the format of the
 // success message, and takes the member's name and node id.
-func memberCommand(env command.Env, use, short, done string, decide func(c *client.Client, ctx context.Context, room, member string) error) *cobra.Command {
+func memberCommand(
+	env command.Env,
+	use, short, done string,
+	decide func(c *client.Client, ctx context.Context, room, member string) error,
+) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
@@ -94,7 +107,8 @@ func memberCommand(env command.Env, use, short, done string, decide func(c *clie
 		if err := decide(c, ctx, room, called[0].PeerID); err != nil || flags.json {
 			return err
 		}
-		fmt.Fprint(env.Out, env.Adapt(fmt.Sprintf(done, terminal.Escape(called[0].Title), terminal.Escape(called[0].Name))))
+		message := fmt.Sprintf(done, terminal.Escape(called[0].Title), terminal.Escape(called[0].Name))
+		fmt.Fprint(env.Out, env.Adapt(message))
 		return nil
 	})
 	return cmd
@@ -151,7 +165,9 @@ func toRemove(members []chat.Member, name string) (id, done string, err error) {
 	for _, p := range phones {
 		ids = append(ids, p.ID+" (on a phone)")
 	}
-	return "", "", chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), name, strings.Join(ids, ", ")).WithHint("Name one by its id.")
+	return "", "", chat.Errorf(chat.CodeAmbiguous,
+		"%d people are called %q: %s.", len(ids), name, strings.Join(ids, ", ")).
+		WithHint("Name one by its id.")
 }
 
 // phonesCalled returns the distinct phone users that match name. A match by id returns only that person.
@@ -194,7 +210,11 @@ func requestsCommand(env command.Env) *cobra.Command {
 
 // answerCommand returns a command that accepts or refuses a join request. done is the format of the success
 // message.
-func answerCommand(env command.Env, use, short, done string, answer func(c *client.Client, ctx context.Context, room, newcomer string) error) *cobra.Command {
+func answerCommand(
+	env command.Env,
+	use, short, done string,
+	answer func(c *client.Client, ctx context.Context, room, newcomer string) error,
+) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
@@ -244,7 +264,12 @@ func memberVerifyCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if flags.json {
-			return jsonline.Write(env.Out, comparisonLine{found.Person.Name, found.Person.ID, found.Code, found.Person.Verified})
+			return jsonline.Write(env.Out, comparisonLine{
+				Name:     found.Person.Name,
+				ID:       found.Person.ID,
+				Code:     found.Code,
+				Verified: found.Person.Verified,
+			})
 		}
 		fmt.Fprint(env.Out, comparisonWords(found))
 		return nil

@@ -55,15 +55,22 @@ type minutesLine struct {
 
 // withMinutes returns an action that calls do with the minutes selected by the arguments ROOM and ID. Without
 // an ID, it uses the newest minutes.
-func withMinutes(env command.Env, f *clientFlags, do func(context.Context, *client.Client, *chat.Card) error) func(*cobra.Command, []string) error {
+func withMinutes(
+	env command.Env,
+	f *clientFlags,
+	do func(context.Context, *client.Client, *chat.Card) error,
+) func(*cobra.Command, []string) error {
 	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := roomID(ctx, env, c, append(args, "")[0])
 		if err != nil {
 			return err
 		}
-		q, missing := chat.CardQuery{Room: room, Newest: chat.MaxCards}, chat.Errorf(chat.CodeNotFound, "There are no minutes among the newest cards of this room.")
+		q := chat.CardQuery{Room: room, Newest: chat.MaxCards}
+		missing := chat.Errorf(chat.CodeNotFound, "There are no minutes among the newest cards of this room.")
 		if len(args) > 1 {
-			q.Newest, q.IDs, missing = 0, []string{strings.TrimPrefix(args[1], "#")}, chat.Errorf(chat.CodeNotFound, "This room has no minutes with the id %q.", args[1])
+			q.Newest = 0
+			q.IDs = []string{strings.TrimPrefix(args[1], "#")}
+			missing = chat.Errorf(chat.CodeNotFound, "This room has no minutes with the id %q.", args[1])
 		}
 		found, err := c.Cards(ctx, q)
 		if err != nil {
@@ -99,7 +106,9 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		spec.Title, spec.First, spec.Last = args[0], strings.TrimPrefix(spec.First, "#"), strings.TrimPrefix(spec.Last, "#")
+		spec.Title = args[0]
+		spec.First = strings.TrimPrefix(spec.First, "#")
+		spec.Last = strings.TrimPrefix(spec.Last, "#")
 		sent, err := c.Send(ctx, chat.Draft{Room: room, Username: name, Card: &spec})
 		if err != nil {
 			return err
@@ -112,7 +121,8 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 		if warning := cardview.OpenVoteWarning(open, locale.English); warning != "" {
 			env.Tell(warning, openVoteHint(open))
 		}
-		env.Tell("The minutes are drawn up. Read them before you sign.", fmt.Sprintf("tertulia minutes %.12s %s", room, sent.ID))
+		env.Tell("The minutes are drawn up. Read them before you sign.",
+			fmt.Sprintf("tertulia minutes %.12s %s", room, sent.ID))
 		return nil
 	})
 	return cmd
@@ -142,7 +152,14 @@ func minutesSignCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if _, err := c.Send(ctx, chat.Draft{Room: m.RoomID, Username: name, Kind: chat.KindMove, ReplyTo: m.ID, Move: &chat.Move{Do: chat.DoSign}}); err != nil {
+		signature := chat.Draft{
+			Room:     m.RoomID,
+			Username: name,
+			Kind:     chat.KindMove,
+			ReplyTo:  m.ID,
+			Move:     &chat.Move{Do: chat.DoSign},
+		}
+		if _, err := c.Send(ctx, signature); err != nil {
 			return err
 		}
 		if flags.json {

@@ -66,9 +66,12 @@ func rename(ctx context.Context, c *client.Client, name string) error {
 		}
 		for _, m := range members {
 			for _, p := range m.People {
-				taken = taken || m.Self && !p.Phone && p.Name == name
+				if m.Self && !p.Phone && p.Name == name {
+					taken = true
+				}
 				if m.Self && p.Owner {
-					owners[r.ID], previous = append(owners[r.ID], p.Name), cmp.Or(previous, p.Name)
+					owners[r.ID] = append(owners[r.ID], p.Name)
+					previous = cmp.Or(previous, p.Name)
 				}
 			}
 		}
@@ -97,7 +100,12 @@ func rename(ctx context.Context, c *client.Client, name string) error {
 func tellOfSystemName(ctx context.Context, env command.Env, c *client.Client, room, username string) {
 	view, _ := c.View(ctx) // the chat session reports an unreachable node
 	names, _ := humansHere(ctx, c, room)
-	if listed := append(names, username)[0]; view.Username == "" && listed == command.SystemUsername() && !slices.Contains(names, username) {
-		env.Tell("The members list this node as "+terminal.Escape(listed)+", the name of your account.", "To change that: tertulia name NAME")
+	listed := username
+	if len(names) > 0 {
+		listed = names[0]
+	}
+	if view.Username == "" && listed == command.SystemUsername() && !slices.Contains(names, username) {
+		env.Tell("The members list this node as "+terminal.Escape(listed)+", the name of your account.",
+			"To change that: tertulia name NAME")
 	}
 }

@@ -41,7 +41,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 	cmd.Flags().BoolVar(&keep, "keep", false, "the room's addresses no longer expire, so the people who use them stay")
 	cmd.Flags().BoolVar(&o.Mine, "mine", false, "for your own phone: the address opens all your conversations, as you")
 	cmd.Flags().BoolVar(&o.Projector, "projector", false, "for a wall: the address shows the code to join, the open poll, the speakers and the questions")
-	command.PathFlag(cmd, &folder, "installers", "", "the page offers the installers in this `DIR`; empty = none any more; without a room, no address is made")
+	command.PathFlag(cmd, &folder, "installers", "",
+		"the page offers the installers in this `DIR`; empty = none any more; without a room, no address is made")
 	var named bool // a room was given on the command line, not by the environment
 	takeRoom := cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
@@ -50,13 +51,17 @@ func phonesCommand(env command.Env) *cobra.Command {
 	}
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		if o.Mine && named {
-			return chat.Errorf(chat.CodeInvalid, "--mine opens all your conversations, not only %s.", o.Room).WithHint("Leave out the room, or else --mine.")
+			return chat.Errorf(chat.CodeInvalid, "--mine opens all your conversations, not only %s.", o.Room).
+				WithHint("Leave out the room, or else --mine.")
 		}
 		if o.Mine && o.Projector {
-			return chat.Errorf(chat.CodeInvalid, "--projector shows one room, and --mine opens all your conversations.").WithHint("Leave out one of them.")
+			return chat.Errorf(chat.CodeInvalid, "--projector shows one room, and --mine opens all your conversations.").
+				WithHint("Leave out one of them.")
 		}
-		if keep && (o.Mine || o.Projector || flags.given("expires")) {
-			return chat.Errorf(chat.CodeInvalid, "--keep does not go with --mine, --projector or --expires.").WithHint("Leave out one of them.")
+		hasAddressOptions := o.Mine || o.Projector || flags.given("expires")
+		if keep && hasAddressOptions {
+			return chat.Errorf(chat.CodeInvalid, "--keep does not go with --mine, --projector or --expires.").
+				WithHint("Leave out one of them.")
 		}
 		if flags.given("expires") {
 			o.Expires = time.Duration(expires)
@@ -66,7 +71,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		defer c.Close()
-		onlyOffer := flags.given("installers") && !named && !o.Mine && !o.Projector && !keep && !flags.given("expires")
+		wantsAddress := named || keep || hasAddressOptions
+		onlyOffer := flags.given("installers") && !wantsAddress
 		if o.Mine {
 			o.Room = ""
 		} else if !onlyOffer {
@@ -105,7 +111,8 @@ func offerInstallers(ctx context.Context, env command.Env, c *client.Client, fol
 		}
 	}
 	if !utf8.ValidString(folder) {
-		return chat.Errorf(chat.CodeInvalid, "The path %q is not UTF-8.", folder).WithHint("Move the installers to another folder.")
+		return chat.Errorf(chat.CodeInvalid, "The path %q is not UTF-8.", folder).
+			WithHint("Move the installers to another folder.")
 	}
 	names, err := c.OfferInstallers(ctx, folder)
 	switch {
@@ -147,7 +154,8 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must be running when they join.", "")
 	}
 	if a.AnywhereDown {
-		env.Tell("The room's mailbox cannot be reached, so its address does not work now: "+a.Anywhere, "See why: tertulia status")
+		env.Tell("The room's mailbox cannot be reached, so its address does not work now: "+a.Anywhere,
+			"See why: tertulia status")
 	} else if a.Anywhere != "" {
 		env.Tell("From anywhere, through the room's mailbox: "+a.Anywhere, "")
 	}
@@ -260,7 +268,14 @@ func addressLines(all []chat.PhoneAddress) []addressLine {
 			l.Expires = jsonline.Time(a.Expires)
 		}
 		for _, v := range a.People {
-			l.People = append(l.People, visitorLine{v.Name, v.ID, jsonline.Time(v.Came), v.Online, v.Waiting, !v.Online && (v.Here || v.Elsewhere)})
+			l.People = append(l.People, visitorLine{
+				Name:      v.Name,
+				ID:        v.ID,
+				Came:      jsonline.Time(v.Came),
+				Online:    v.Online,
+				Waiting:   v.Waiting,
+				Elsewhere: !v.Online && (v.Here || v.Elsewhere),
+			})
 		}
 		lines[i] = l
 	}

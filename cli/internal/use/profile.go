@@ -46,7 +46,8 @@ func deviceLinkCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, code)
-		env.Tell("Anybody with this code can read and write as you. It is good once, for ten minutes.", "Start a node on the new device, and use the command `devices join CODE` there.")
+		env.Tell("Anybody with this code can read and write as you. It is good once, for ten minutes.",
+			"Start a node on the new device, and use the command `devices join CODE` there.")
 		tellReach(env, reach)
 		return err
 	})

@@ -32,14 +32,20 @@ func roomArgument(cmd *cobra.Command, ref *string) {
 			return nil
 		}
 		if cmd.Flags().Changed("room") {
-			return chat.Errorf(chat.CodeInvalid, "The room is named twice: %s and %s.", args[0], *ref).WithHint("Leave out --room.")
+			return chat.Errorf(chat.CodeInvalid, "The room is named twice: %s and %s.", args[0], *ref).
+				WithHint("Leave out --room.")
 		}
 		return cmd.Flags().Set("room", args[0])
 	}
 }
 
 // inRoom returns an action that resolves the room in the flag value ref and calls do with its id.
-func inRoom(env command.Env, f *clientFlags, ref *string, do func(ctx context.Context, c *client.Client, id string, args []string) error) func(*cobra.Command, []string) error {
+func inRoom(
+	env command.Env,
+	f *clientFlags,
+	ref *string,
+	do func(ctx context.Context, c *client.Client, id string, args []string) error,
+) func(*cobra.Command, []string) error {
 	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
 		id, err := roomID(ctx, env, c, *ref)
 		if err != nil {
@@ -51,7 +57,11 @@ func inRoom(env command.Env, f *clientFlags, ref *string, do func(ctx context.Co
 
 // withRoom returns an action that resolves the room in the first argument, and calls do with its id and the
 // remaining arguments.
-func withRoom(env command.Env, f *clientFlags, do func(ctx context.Context, c *client.Client, room string, args []string) error) func(*cobra.Command, []string) error {
+func withRoom(
+	env command.Env,
+	f *clientFlags,
+	do func(ctx context.Context, c *client.Client, room string, args []string) error,
+) func(*cobra.Command, []string) error {
 	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := roomID(ctx, env, c, args[0])
 		if err != nil {
@@ -88,7 +98,11 @@ func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) 
 }
 
 // withOnlyRoom is withRoom for an action that cannot be undone. It refuses an ambiguous name.
-func withOnlyRoom(env command.Env, f *clientFlags, do func(ctx context.Context, c *client.Client, room string, args []string) error) func(*cobra.Command, []string) error {
+func withOnlyRoom(
+	env command.Env,
+	f *clientFlags,
+	do func(ctx context.Context, c *client.Client, room string, args []string) error,
+) func(*cobra.Command, []string) error {
 	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := onlyRoomID(ctx, env, c, args[0])
 		if err != nil {
@@ -134,7 +148,11 @@ func roomsCalled(rooms []chat.Room, ref string) []chat.Room {
 // ref is "", it returns the only group, else every lobby, else all groups.
 func matching(rooms []chat.Room, ref string) []chat.Room {
 	rooms = slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
-		return r.Private() && (ref == "" || chat.LooksLikeID(ref) && strings.EqualFold(r.Name, ref))
+		if !r.Private() {
+			return false
+		}
+		namedLikeID := chat.LooksLikeID(ref) && strings.EqualFold(r.Name, ref)
+		return ref == "" || namedLikeID
 	})
 	if ref == "" && len(rooms) == 1 {
 		return rooms

@@ -48,7 +48,8 @@ func (m *mailboxScope) resettleAfterRestore(ctx context.Context, name string) er
 		}
 	}
 	if !needed && lacking == nil {
-		return chat.Errorf(chat.CodeInvalid, "--lost needs --off here: nothing waits for an old self of %s in %s.", name, m.about()).
+		return chat.Errorf(chat.CodeInvalid, "--lost needs --off here: nothing waits for an old self of %s in %s.",
+			name, m.about()).
 			WithHint("To see what a room waits for: tertulia status")
 	}
 	if err := all.Wait(); err != nil {
@@ -65,7 +66,8 @@ func (m *mailboxScope) resettleAfterRestore(ctx context.Context, name string) er
 // errLacks returns the error for rooms that are missing from a restored mailbox, with a hint on adding them
 // again.
 func (m *mailboxScope) errLacks(name string, rooms []string) error {
-	return chat.Errorf(chat.CodeConflict, "%s does not keep these rooms, which may be newer than its backup: %s.", name, strings.Join(rooms, ", ")).
+	return chat.Errorf(chat.CodeConflict, "%s does not keep these rooms, which may be newer than its backup: %s.",
+		name, strings.Join(rooms, ", ")).
 		WithHint("Take its votes back and add it again: tertulia mailbox add LINK%s --settle --lost", roomInHint(m.room.ID))
 }
 

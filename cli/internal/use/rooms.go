@@ -45,8 +45,26 @@ func roomsCommand(env command.Env) *cobra.Command {
 	flags.add(cmd)
 	list := &cobra.Command{Use: "list", Short: "List the rooms", RunE: cmd.RunE}
 	flags.add(list)
-	cmd.AddCommand(roomFetchCommand(env), roomDeleteCommand(env), roomDisappearCommand(env), roomDescribeCommand(env), roomPictureCommand(env))
-	cmd.AddCommand(list, roomCreateCommand(env), roomJoinCommand(env), roomLeaveCommand(env), roomRenameCommand(env), roomKeepCommand(env), roomSwitchCommand(env), roomAskCommand(env), roomClassCommand(env), roomPhonesCommand(env), roomRecoverCommand(env))
+	cmd.AddCommand(
+		roomFetchCommand(env),
+		roomDeleteCommand(env),
+		roomDisappearCommand(env),
+		roomDescribeCommand(env),
+		roomPictureCommand(env),
+	)
+	cmd.AddCommand(
+		list,
+		roomCreateCommand(env),
+		roomJoinCommand(env),
+		roomLeaveCommand(env),
+		roomRenameCommand(env),
+		roomKeepCommand(env),
+		roomSwitchCommand(env),
+		roomAskCommand(env),
+		roomClassCommand(env),
+		roomPhonesCommand(env),
+		roomRecoverCommand(env),
+	)
 	cmd.AddCommand(directCommands(env)...)
 	return cmd
 }
@@ -79,7 +97,9 @@ func roomCreateCommand(env command.Env) *cobra.Command {
 		}
 		if rooms, err := c.Rooms(ctx); err == nil {
 			if same := roomsCalled(rooms, room.Name); len(same) > 1 {
-				env.Tell(fmt.Sprintf("There are %d rooms called %s now. Their ids tell them apart: %s.", len(same), room.Name, idsOf(same)),
+				notice := fmt.Sprintf("There are %d rooms called %s now. Their ids tell them apart: %s.",
+					len(same), room.Name, idsOf(same))
+				env.Tell(notice,
 					fmt.Sprintf("Name the new one by the beginning of its id: --room %.12s", room.ID))
 			}
 		}
@@ -222,7 +242,13 @@ restored backup has left the members with two.
 
 // callsForRecovery reports whether a recovery can end the problem that a warning describes.
 func callsForRecovery(w *chat.Warning) bool {
-	kinds := []chat.WarningKind{chat.WarnMajority, chat.WarnOldVoter, chat.WarnSplit, chat.WarnMailboxAway, chat.WarnMailboxRestored}
+	kinds := []chat.WarningKind{
+		chat.WarnMajority,
+		chat.WarnOldVoter,
+		chat.WarnSplit,
+		chat.WarnMailboxAway,
+		chat.WarnMailboxRestored,
+	}
 	return slices.Contains(kinds, w.Kind) || w.Kind == chat.WarnMailboxDropped && w.Enough > 0
 }
 
@@ -242,9 +268,15 @@ func roomRenameCommand(env command.Env) *cobra.Command {
 // tellIfLater prints that a change to a room is delayed, if the room is waiting for members.
 func tellIfLater(ctx context.Context, env command.Env, c *client.Client, room, what string) {
 	rooms, err := c.Rooms(ctx)
-	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room }); err == nil && i >= 0 && len(rooms[i].Waiting.Members) > 0 {
-		env.Tell(what+" when enough members can be reached, such as "+strings.Join(rooms[i].Waiting.Members, ", ")+".", "")
+	if err != nil {
+		return
 	}
+	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room })
+	if i < 0 || len(rooms[i].Waiting.Members) == 0 {
+		return
+	}
+	awaited := strings.Join(rooms[i].Waiting.Members, ", ")
+	env.Tell(what+" when enough members can be reached, such as "+awaited+".", "")
 }
 
 func roomDeleteCommand(env command.Env) *cobra.Command {
@@ -264,7 +296,8 @@ func roomDeleteCommand(env command.Env) *cobra.Command {
 
 // printRooms prints one line per room, adapting suggested commands to this invocation.
 func printRooms(env command.Env, json bool, rooms ...chat.Room) error {
-	return printAll(env, json, rooms, func(r chat.Room) string { return env.Adapt(terminal.RoomWords(r)) }, terminal.RoomLines)
+	describe := func(r chat.Room) string { return env.Adapt(terminal.RoomWords(r)) }
+	return printAll(env, json, rooms, describe, terminal.RoomLines)
 }
 
 // tellJoinCauses prints any known reasons why joins are stalled.

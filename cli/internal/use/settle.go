@@ -33,7 +33,8 @@ type settleFlags struct {
 
 func (f *settleFlags) add(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&f.force, "force", false, "settle also if members have to update first; until they do, their messages may not show as final")
-	command.DurationFlag(cmd, &f.wait, "wait", votesWait, "`TIME` to wait for the votes to move; they can also move after it")
+	command.DurationFlag(cmd, &f.wait, "wait", votesWait,
+		"`TIME` to wait for the votes to move; they can also move after it")
 }
 
 type settleLine struct {
@@ -70,12 +71,15 @@ old self, and it settles again. What became final after the backup may get anoth
 		case lost && !off:
 			return m.resettleAfterRestore(ctx, who.Name)
 		case m.room.ID == "" && who.PeerID == "":
-			return chat.Errorf(chat.CodeInvalid, "--room is missing, or %q is no mailbox of yours.", args[0]).WithHint("Write: tertulia mailbox settle WHO --room ROOM")
+			return chat.Errorf(chat.CodeInvalid, "--room is missing, or %q is no mailbox of yours.", args[0]).
+				WithHint("Write: tertulia mailbox settle WHO --room ROOM")
 		}
-		if err := m.node.Settle(ctx, chat.SettleOptions{Room: m.room.ID, Who: args[0], On: !off, Force: flags.force}); err != nil {
+		options := chat.SettleOptions{Room: m.room.ID, Who: args[0], On: !off, Force: flags.force}
+		if err := m.node.Settle(ctx, options); err != nil {
 			return err
 		}
-		line, words := settleLine{Name: who.Name, Room: m.room.Name, RoomID: m.room.ID, Settles: !off}, "%s no longer settles the order of %s."
+		line := settleLine{Name: who.Name, Room: m.room.Name, RoomID: m.room.ID, Settles: !off}
+		words := "%s no longer settles the order of %s."
 		switch {
 		case !off:
 			words = "%s is to settle the order of %s."
@@ -171,7 +175,8 @@ func (m *mailboxScope) awaitVotes(ctx context.Context, peer, name string, wait t
 			return who.Votes, err
 		}
 		if who.Full == chat.FullForAll { // a recovery would not help
-			m.env.Tell(name+" is full, and makes nothing final until it has space.", "To see what its owner can do: tertulia status")
+			m.env.Tell(name+" is full, and makes nothing final until it has space.",
+				"To see what its owner can do: tertulia status")
 			return false, nil
 		}
 		if len(room.Settlers) == 2 && slices.ContainsFunc(room.Settlers, votes) {
@@ -236,7 +241,8 @@ func (m *mailboxScope) privateRoomsOf(ctx context.Context, box chat.Mailbox) (id
 		if in.PeerID == "" {
 			name = box.Name
 		}
-		if !r.Private() || !slices.ContainsFunc(status.Rooms, func(s chat.RoomStatus) bool { return s.ID == r.ID && slices.Contains(s.Voters, name) }) {
+		votesHere := func(s chat.RoomStatus) bool { return s.ID == r.ID && slices.Contains(s.Voters, name) }
+		if !r.Private() || !slices.ContainsFunc(status.Rooms, votesHere) {
 			continue
 		}
 		members, err := m.node.Members(ctx, r.ID)
@@ -252,7 +258,12 @@ func (m *mailboxScope) privateRoomsOf(ctx context.Context, box chat.Mailbox) (id
 
 // recoverPrivate recovers the given private rooms without a lost mailbox. takeBack withdraws the mailbox's
 // role in one room.
-func (m *mailboxScope) recoverPrivate(ctx context.Context, name string, rooms []string, takeBack func(room string) error) (bool, error) {
+func (m *mailboxScope) recoverPrivate(
+	ctx context.Context,
+	name string,
+	rooms []string,
+	takeBack func(room string) error,
+) (bool, error) {
 	var all errgroup.Group
 	var recovered atomic.Bool
 	all.SetLimit(maxConcurrentRecoveries)

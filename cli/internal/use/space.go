@@ -31,7 +31,8 @@ func spaceCommand(env command.Env) *cobra.Command {
 		}
 		limits := limitWords(s.Limits)
 		if box, err := mailboxContents(ctx, c); err == nil {
-			limits = "Each room without limits of its own may take " + mailboxLimitWords(box.Limits) + ". " + env.Adapt("See: tertulia mailbox limits")
+			hint := env.Adapt("See: tertulia mailbox limits")
+			limits = "Each room without limits of its own may take " + mailboxLimitWords(box.Limits) + ". " + hint
 		}
 		return printSpace(env, s, limits)
 	})
@@ -80,7 +81,8 @@ func printSpace(env command.Env, s chat.Space, limits string) error {
 	if s.Unconverted > 0 {
 		fmt.Fprintln(w, conversionWords(s.Unconverted))
 	}
-	fmt.Fprintf(w, "This node takes %s, and %s are free.\n%s\n\nMESSAGES\tFILES\tROOM\n", size(s.Used), size(s.Free), limits)
+	fmt.Fprintf(w, "This node takes %s, and %s are free.\n%s\n\nMESSAGES\tFILES\tROOM\n",
+		size(s.Used), size(s.Free), limits)
 	for _, r := range s.Rooms {
 		name := terminal.Escape(r.Name)
 		if r.Left {
@@ -168,7 +170,8 @@ func printCleared(env command.Env, c chat.Cleared, json bool) error {
 	}
 	fmt.Fprintf(env.Out, "Cleared %s (%s).\n", command.Count(c.Files, "file"), chat.SizeText(c.Bytes))
 	if c.Kept > 0 {
-		env.Tell(fmt.Sprintf("Kept %s: no member that is online has a copy.", command.Count(c.Kept, "file")), "To risk losing a file for good: tertulia space clear ROOM --force")
+		env.Tell(fmt.Sprintf("Kept %s: no member that is online has a copy.", command.Count(c.Kept, "file")),
+			"To risk losing a file for good: tertulia space clear ROOM --force")
 	}
 	return nil
 }
@@ -200,7 +203,8 @@ their texts.`,
 		if days == 0 {
 			fmt.Fprintf(env.Out, "This node keeps all texts of %s from now on.\n", terminal.Escape(room.Name))
 		} else {
-			fmt.Fprintf(env.Out, "This node erases the texts of %s after %s. Other members may keep theirs.\n", terminal.Escape(room.Name), command.Count(days, "day"))
+			fmt.Fprintf(env.Out, "This node erases the texts of %s after %s. Other members may keep theirs.\n",
+				terminal.Escape(room.Name), command.Count(days, "day"))
 		}
 		return nil
 	})
@@ -221,7 +225,8 @@ func parseKeep(text string) (days int, err error) {
 	case d <= 0:
 		return 0, chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text).WithHint(hint)
 	case d%userinput.DayLength != 0:
-		return 0, chat.Errorf(chat.CodeInvalid, "%q is %s, but this counts in whole days.", text, lengthWords(d)).WithHint(hint)
+		return 0, chat.Errorf(chat.CodeInvalid, "%q is %s, but this counts in whole days.", text, lengthWords(d)).
+			WithHint(hint)
 	}
 	return int(d / userinput.DayLength), nil
 }
@@ -254,9 +259,11 @@ command says what it is now.`,
 		case flags.json:
 			return jsonline.Write(env.Out, map[string]any{"room": room.Name, "room_id": id, "fetch_below": below})
 		case below == 0:
-			fmt.Fprintf(env.Out, "Files of %s are only fetched when somebody asks for them.\n", terminal.Escape(room.Name))
+			fmt.Fprintf(env.Out, "Files of %s are only fetched when somebody asks for them.\n",
+				terminal.Escape(room.Name))
 		default:
-			fmt.Fprintf(env.Out, "Files of %s are fetched at once below %s.\n", terminal.Escape(room.Name), chat.SizeText(below))
+			fmt.Fprintf(env.Out, "Files of %s are fetched at once below %s.\n",
+				terminal.Escape(room.Name), chat.SizeText(below))
 		}
 		return nil
 	})
@@ -264,5 +271,6 @@ command says what it is now.`,
 }
 
 func conversionWords(percentLeft int) string {
-	return fmt.Sprintf("Converting older messages to take less space: %d%% done. You can use the node, or stop it.", 100-percentLeft)
+	return fmt.Sprintf("Converting older messages to take less space: %d%% done. You can use the node, or stop it.",
+		100-percentLeft)
 }

@@ -189,7 +189,18 @@ func newStatusLine(s chat.Status) statusLine {
 		})
 	}
 	for _, p := range s.Peers {
-		line.Peers = append(line.Peers, statusPeer{p.Name, p.Title, p.PeerID, string(p.State), float64(p.RTT) / float64(time.Millisecond), p.Addr, p.Relayed, p.Near, p.Via, command.OrEmpty(p.HeardBy)})
+		line.Peers = append(line.Peers, statusPeer{
+			NodeID:  p.Name,
+			Name:    p.Title,
+			PeerID:  p.PeerID,
+			State:   string(p.State),
+			RTT:     float64(p.RTT) / float64(time.Millisecond),
+			Addr:    p.Addr,
+			Relayed: p.Relayed,
+			Near:    p.Near,
+			Via:     p.Via,
+			HeardBy: command.OrEmpty(p.HeardBy),
+		})
 	}
 	for _, r := range s.Rooms {
 		replicas := []statusReplica{}
@@ -373,9 +384,11 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 			name += id
 		}
 		if p.State == chat.PeerConnected {
-			say("  %-32s %-7s %8s  %s  %s", name, terminal.StateWords(p.State), p.RTT.Round(time.Microsecond), reach.Route(p), p.Addr)
+			say("  %-32s %-7s %8s  %s  %s", name, terminal.StateWords(p.State), p.RTT.Round(time.Microsecond),
+				reach.Route(p), p.Addr)
 		} else if len(p.HeardBy) > 0 {
-			say("  %-32s %-7s           connected with %s, but not with this computer", name, terminal.StateWords(p.State), strings.Join(p.HeardBy, ", "))
+			say("  %-32s %-7s           connected with %s, but not with this computer", name,
+				terminal.StateWords(p.State), strings.Join(p.HeardBy, ", "))
 		} else {
 			say("  %-32s %s", name, terminal.StateWords(p.State))
 		}

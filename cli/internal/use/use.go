@@ -17,8 +17,20 @@ import (
 // Commands returns the commands that use a node.
 func Commands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
-		chatCommand(env), statusCommand(env), historyCommand(env), searchCommand(env), exportCommand(env), importCommand(env), minutesCommand(env),
-		roomsCommand(env), membersCommand(env), inviteCommand(env), phonesCommand(env), devicesCommand(env), nameCommand(env), pictureCommand(env),
+		chatCommand(env),
+		statusCommand(env),
+		historyCommand(env),
+		searchCommand(env),
+		exportCommand(env),
+		importCommand(env),
+		minutesCommand(env),
+		roomsCommand(env),
+		membersCommand(env),
+		inviteCommand(env),
+		phonesCommand(env),
+		devicesCommand(env),
+		nameCommand(env),
+		pictureCommand(env),
 		attachLinkCommand(env), webhookCommand(env), spaceCommand(env), cardsCommand(env), mailboxCommand(env),
 	}
 }
@@ -68,7 +80,11 @@ func (f *clientFlags) open(ctx context.Context) (*client.Client, error) {
 }
 
 // withClient returns an action that talks to the node that f names.
-func withClient(env command.Env, f *clientFlags, do func(context.Context, *client.Client, []string) error) func(*cobra.Command, []string) error {
+func withClient(
+	env command.Env,
+	f *clientFlags,
+	do func(context.Context, *client.Client, []string) error,
+) func(*cobra.Command, []string) error {
 	return env.Action(func(ctx context.Context, args []string) error {
 		c, err := f.open(ctx)
 		if err != nil {

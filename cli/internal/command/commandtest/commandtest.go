@@ -29,7 +29,9 @@ func Of(part func(command.Env) []*cobra.Command) Program {
 
 // RunIn runs a command with the streams and arguments of env, and returns its exit status.
 func (p Program) RunIn(ctx context.Context, env command.Env) int {
-	env.Name, env.Commands, env.Getenv = "tertulia", p, func(string) (string, bool) { return "", false }
+	env.Name = "tertulia"
+	env.Commands = p
+	env.Getenv = func(string) (string, bool) { return "", false }
 	return env.Run(ctx)
 }
 
