@@ -34,14 +34,16 @@ func (c *Client) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, erro
 
 // Minutes writes to w the meeting minutes of the card id, which has type chat.CardMinutes.
 func (c *Client) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
-	return orNoCards(download(ctx, c.cards.Minutes, &pb.MinutesRequest{Room: room, Id: id, Form: string(form)}, writeTo[*pb.MinutesResponse](w)))
+	req := &pb.MinutesRequest{Room: room, Id: id, Form: string(form)}
+	return orNoCards(download(ctx, c.cards.Minutes, req, writeTo[*pb.MinutesResponse](w)))
 }
 
 // orNoCards returns schema.ErrNoCards if err shows that the node is too old for cards, and err otherwise.
 // Such a node reports the service as unimplemented, or refuses it to a guest, which newer nodes never do.
 func orNoCards(err error) error {
 	told, _ := errors.AsType[*chat.Error](err)
-	if connect.CodeOf(err) == connect.CodeUnimplemented || told != nil && told.Message == schema.Detail(guest.ErrRefused).GetMessage() {
+	refusedToGuest := told != nil && told.Message == schema.Detail(guest.ErrRefused).GetMessage()
+	if connect.CodeOf(err) == connect.CodeUnimplemented || refusedToGuest {
 		return schema.ErrNoCards
 	}
 	return err
@@ -55,7 +57,10 @@ func (c *Client) explainCards(ctx context.Context, drafts []chat.Draft, outcomes
 		return chat.CodeOf(err) == chat.CodeLater
 	})
 	for i, d := range drafts {
-		if err := outcomes[i].Err; err != nil && (d.Card != nil || d.Move != nil) && chat.CodeOf(err) == chat.CodeInvalid && older() {
+		err := outcomes[i].Err
+		rejected := err != nil && chat.CodeOf(err) == chat.CodeInvalid
+		needsCards := d.Card != nil || d.Move != nil
+		if rejected && needsCards && older() {
 			outcomes[i].Err = schema.ErrNoCards
 		}
 	}

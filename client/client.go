@@ -63,7 +63,12 @@ func New(dial func(ctx context.Context) (net.Conn, error)) *Client {
 }
 
 // newClient returns a client that sends token, if not empty, with every call.
-func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p pingTimeouts, options ...connect.ClientOption) *Client {
+func newClient(
+	dial func(ctx context.Context) (net.Conn, error),
+	token string,
+	p pingTimeouts,
+	options ...connect.ClientOption,
+) *Client {
 	var protocols http.Protocols
 	protocols.SetUnencryptedHTTP2(true)
 	transport := &http.Transport{
@@ -104,7 +109,11 @@ func (c *Client) Close() {
 }
 
 // call makes one unary call.
-func call[Req, Resp any](ctx context.Context, method func(context.Context, *connect.Request[Req]) (*connect.Response[Resp], error), req *Req) (*Resp, error) {
+func call[Req, Resp any](
+	ctx context.Context,
+	method func(context.Context, *connect.Request[Req]) (*connect.Response[Resp], error),
+	req *Req,
+) (*Resp, error) {
 	resp, err := method(ctx, connect.NewRequest(req))
 	if err != nil {
 		return nil, failure(ctx, err)

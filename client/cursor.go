@@ -69,7 +69,9 @@ func (c *Cursor) request() *pb.Cursor {
 // attach records the starting point of a new stream from the node peerID.
 func (c *Cursor) attach(peerID string, arrival, index uint64) {
 	if c.peerID != peerID {
-		c.peerID, c.position, c.backlogRead = peerID, "", false
+		c.peerID = peerID
+		c.position = ""
+		c.backlogRead = false
 	}
 	c.arrival = arrival
 	if !c.begun {

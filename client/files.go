@@ -13,7 +13,8 @@ import (
 // Export calls each for every final message of a room, oldest first, with its JSON object, until
 // each returns an error. If tentative is set, those that are not final follow.
 func (c *Client) Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error {
-	return download(ctx, c.service.Export, &pb.ExportRequest{Room: room, Tentative: tentative}, func(part *pb.ExportResponse) error {
+	req := &pb.ExportRequest{Room: room, Tentative: tentative}
+	return download(ctx, c.service.Export, req, func(part *pb.ExportResponse) error {
 		return eachObject(part, each)
 	})
 }
@@ -82,5 +83,6 @@ func (c *Client) ReadFile(ctx context.Context, room, id string, w io.Writer) err
 		part.Data = part.GetData()[:0] // Connect does not decode an empty message
 		return &part
 	}
-	return downloadInto(ctx, service.ReadFile, &pb.ReadFileRequest{Room: room, Id: id, Early: early}, next, writeTo[*pb.ReadFileResponse](w))
+	req := &pb.ReadFileRequest{Room: room, Id: id, Early: early}
+	return downloadInto(ctx, service.ReadFile, req, next, writeTo[*pb.ReadFileResponse](w))
 }

@@ -56,7 +56,8 @@ func Local(dir string) (*Client, error) {
 	}
 	token, err := bounded.ReadFile(tokenFile, bounded.SmallFile)
 	if err != nil {
-		return nil, chat.Errorf(chat.CodeForbidden, "The node's token cannot be read.").WithCause(err).WithHint("Its file is %s.", tokenFile)
+		return nil, chat.Errorf(chat.CodeForbidden, "The node's token cannot be read.").WithCause(err).
+			WithHint("Its file is %s.", tokenFile)
 	}
 	// Decode only UTF-16. Nodes of every version use any other token file as is.
 	if text, err := charset.Decode(token); err == nil && slices.Contains(token, 0) {

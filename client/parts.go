@@ -11,7 +11,12 @@ import (
 const uploadBytes = 256 << 10 // chunk size of an upload
 
 // upload streams a file in chunks. The node takes all fields other than the chunk from the first request.
-func upload[Req, Resp any](ctx context.Context, method func(context.Context) *connect.ClientStreamForClient[Req, Resp], file io.Reader, request func(part []byte) *Req) (*Resp, error) {
+func upload[Req, Resp any](
+	ctx context.Context,
+	method func(context.Context) *connect.ClientStreamForClient[Req, Resp],
+	file io.Reader,
+	request func(part []byte) *Req,
+) (*Resp, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // else the node waits for the rest of a file that cannot be read
 	stream := method(ctx)
@@ -34,12 +39,23 @@ func upload[Req, Resp any](ctx context.Context, method func(context.Context) *co
 }
 
 // download calls take for each message of a streamed response, stopping at the first error.
-func download[Req, Resp any](ctx context.Context, method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error), req *Req, take func(*Resp) error) error {
+func download[Req, Resp any](
+	ctx context.Context,
+	method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error),
+	req *Req,
+	take func(*Resp) error,
+) error {
 	return downloadInto(ctx, method, req, func() *Resp { return new(Resp) }, take)
 }
 
 // downloadInto is like download, but decodes each message into the result of next.
-func downloadInto[Req, Resp any](ctx context.Context, method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error), req *Req, next func() *Resp, take func(*Resp) error) error {
+func downloadInto[Req, Resp any](
+	ctx context.Context,
+	method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error),
+	req *Req,
+	next func() *Resp,
+	take func(*Resp) error,
+) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	stream, err := method(ctx, connect.NewRequest(req))

@@ -32,7 +32,8 @@ func (c *Client) KeepPhones(ctx context.Context, room string) (chat.PhoneAddress
 	resp, err := call(ctx, c.phones.OpenPhones, &pb.OpenPhonesRequest{Room: room, Keep: true})
 	address := schema.ChatPhoneAddress(resp.GetAddress())
 	if err == nil && !address.Expires.IsZero() {
-		return address, chat.Errorf(chat.CodeLater, "This node cannot remove the expiry of a code.").WithHint("Update Tertulia on its computer.")
+		return address, chat.Errorf(chat.CodeLater, "This node cannot remove the expiry of a code.").
+			WithHint("Update Tertulia on its computer.")
 	}
 	return address, orNoPhones(err)
 }

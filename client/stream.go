@@ -96,7 +96,10 @@ func (s *Stream) Next() bool {
 	if s.pending {
 		s.Cursor.read(s.Message, s.mark)
 	}
-	s.pending, s.Known, s.Reader, s.CaughtUp = false, false, nil, false
+	s.pending = false
+	s.Known = false
+	s.Reader = nil
+	s.CaughtUp = false
 	for s.stream.Receive() {
 		switch event := s.stream.Msg().GetEvent().(type) {
 		case *pb.MessagesResponse_Message:

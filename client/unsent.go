@@ -99,13 +99,15 @@ func (c *Client) Hold(drafts ...chat.Draft) error {
 // dropIfFinal removes m from the journal if it is one of the user's messages and is final.
 func (u *unsent) dropIfFinal(m chat.Message) {
 	j, person := u.kept()
-	if j == nil || m.State != chat.Final || m.SenderID != person || !m.Kind.Written() {
+	isOwn := m.SenderID == person && m.Kind.Written()
+	if j == nil || m.State != chat.Final || !isOwn {
 		return
 	}
 	done := chat.Draft{Room: m.RoomID, ClientID: m.ClientID, Text: m.Text}
 	if !m.AsDrafted() {
 		kept := j.Drafts()
-		if i := slices.IndexFunc(kept, func(d chat.Draft) bool { return d.Room == m.RoomID && d.ClientID == m.ClientID }); i >= 0 {
+		isItsDraft := func(d chat.Draft) bool { return d.Room == m.RoomID && d.ClientID == m.ClientID }
+		if i := slices.IndexFunc(kept, isItsDraft); i >= 0 {
 			done = kept[i]
 		}
 	}

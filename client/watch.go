@@ -60,7 +60,13 @@ func (c *Client) Events(ctx context.Context) <-chan chat.Event {
 
 // follow reads a stream until ctx ends. When the stream breaks, or cannot be opened, it
 // calls broken with the reason and opens the stream again.
-func follow[Req, Resp any](ctx context.Context, open func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error), req *Req, each func(*Resp), broken func(error)) {
+func follow[Req, Resp any](
+	ctx context.Context,
+	open func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error),
+	req *Req,
+	each func(*Resp),
+	broken func(error),
+) {
 	pause := minRedial
 	for ctx.Err() == nil {
 		stream, err := open(ctx, connect.NewRequest(req))

@@ -82,7 +82,12 @@ func (p *picture) latencies(results []Result) {
 	p.card(plot+136, "How long a message takes", "Dot: half of the messages take at most so long. Line: 99 of 100 do. Tick: the slowest one.")
 	top := p.y + 76
 	legend := float64(chartMargin + 20)
-	for _, s := range []struct{ class, words string }{{"sent", "on its node's disk"}, {"shown", "at all other nodes"}, {"final", "final at all nodes"}} {
+	series := []struct{ class, words string }{
+		{"sent", "on its node's disk"},
+		{"shown", "at all other nodes"},
+		{"final", "final at all nodes"},
+	}
+	for _, s := range series {
 		p.add(`<g class="%s"><circle class="mark" cx="%.1f" cy="%.1f" r="3"/></g>`, s.class, legend+4, top)
 		p.text(legend+14, top+4, "small", s.words)
 		legend += 150
@@ -135,7 +140,9 @@ func (p *picture) span(class string, s scale, y float64, times []time.Duration) 
 	if len(times) == 0 {
 		return
 	}
-	median, most, worst := s.x(Percentile(times, 50)), s.x(Percentile(times, 99)), s.x(Percentile(times, 100))
+	median := s.x(Percentile(times, 50))
+	most := s.x(Percentile(times, 99))
+	worst := s.x(Percentile(times, 100))
 	p.add(`<g class="%s"><path class="mark" d="M%.1f %.1fH%.1fM%.1f %.1fv4"/><circle class="mark" cx="%.1f" cy="%.1f" r="2.5"/></g>`,
 		class, median, y, most, worst, y-2, median, y)
 }
@@ -159,7 +166,9 @@ func scaleOf(results []Result) scale {
 }
 
 func (s scale) x(d time.Duration) float64 {
-	return plotLeft + 20 + (plotRight-plotLeft-20)*math.Log(float64(d)/float64(s.least))/math.Log(float64(s.most)/float64(s.least))
+	offset := math.Log(float64(d) / float64(s.least))
+	extent := math.Log(float64(s.most) / float64(s.least))
+	return plotLeft + 20 + (plotRight-plotLeft-20)*offset/extent
 }
 
 // ticks returns round times on the axis: 1, 2 and 5 of each power of ten.
@@ -204,11 +213,16 @@ func (p *picture) deaths(results []Result) {
 		p.text(chartMargin+20, y+68, "gaptext", "gap: "+spaced(r.Death.Gap.Round(time.Millisecond)))
 		p.text(plotLeft-8, y+9, "muted small right", fmt.Sprint(most))
 		p.text(plotLeft-8, bottom, "muted small right", "0")
-		p.add(`<rect class="gap" x="%.1f" y="%.1f" width="%.1f" height="%d"/>`, x(r.Death.From), y, x(r.Death.From+r.Death.Gap)-x(r.Death.From), stripHeight)
+		gapLeft, gapRight := x(r.Death.From), x(r.Death.From+r.Death.Gap)
+		p.add(`<rect class="gap" x="%.1f" y="%.1f" width="%.1f" height="%d"/>`,
+			gapLeft, y, gapRight-gapLeft, stripHeight)
 		for i, count := range bins {
 			if count > 0 {
 				h := stripHeight * float64(count) / float64(most)
-				p.add(`<rect class="bar final" x="%.1f" y="%.1f" width="%.1f" height="%.1f"/>`, x(begin+time.Duration(i)*binWidth)+0.5, bottom-h, x(begin+binWidth)-x(begin)-1, h)
+				left := x(begin+time.Duration(i)*binWidth) + 0.5
+				width := x(begin+binWidth) - x(begin) - 1
+				p.add(`<rect class="bar final" x="%.1f" y="%.1f" width="%.1f" height="%.1f"/>`,
+					left, bottom-h, width, h)
 			}
 		}
 		p.add(`<path class="grid" d="M%d %.1fH%d"/>`, plotLeft, bottom, plotRight)

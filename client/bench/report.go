@@ -95,10 +95,15 @@ order   clients  every  msg/s   p50  p99 worst   p50  p99 worst   p50  p99 worst
 func (r Result) String() string {
 	line := fmt.Sprintf("%-7s %7d %6s %6.0f", r.Order, r.Clients, spaced(r.Interval), r.PerSecond())
 	for _, times := range [][]time.Duration{r.Sent, r.Shown, r.Final} {
-		line += fmt.Sprintf("%6s%5s%6s", short(Percentile(times, 50)), short(Percentile(times, 99)), short(Percentile(times, 100)))
+		median := Percentile(times, 50)
+		most := Percentile(times, 99)
+		worst := Percentile(times, 100)
+		line += fmt.Sprintf("%6s%5s%6s", short(median), short(most), short(worst))
 	}
 	if d := r.Death; d != nil {
-		line += fmt.Sprintf("\n        Meanwhile %s was killed, which %s: no message became final for %s.", d.Node, r.killedRole(), spaced(d.Gap.Round(time.Millisecond)))
+		gap := spaced(d.Gap.Round(time.Millisecond))
+		line += fmt.Sprintf("\n        Meanwhile %s was killed, which %s: no message became final for %s.",
+			d.Node, r.killedRole(), gap)
 	}
 	return line
 }

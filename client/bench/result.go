@@ -180,7 +180,9 @@ func (d *death) seenBy(users []*user) *Death {
 		slices.Sort(finals)
 		for i, next := range finals[min(1, len(finals)):] {
 			if gap := next - finals[i]; next > 0 && finals[i] < maxGapDelay && gap > seen.Gap {
-				seen.Gap, seen.From, seen.Finals = gap, finals[i], finals
+				seen.Gap = gap
+				seen.From = finals[i]
+				seen.Finals = finals
 			}
 		}
 	}

@@ -58,7 +58,11 @@ func (g *group) run(ctx context.Context, number int, l load) (Result, error) {
 		return Result{}, broken
 	}
 	r := evaluate(users, d)
-	r.Order, r.Nodes, r.Clients, r.Interval, r.OrderHash = g.order, len(g.nodes), l.clients, l.interval, hash
+	r.Order = g.order
+	r.Nodes = len(g.nodes)
+	r.Clients = l.clients
+	r.Interval = l.interval
+	r.OrderHash = hash
 	return r, err
 }
 
@@ -125,7 +129,8 @@ func (g *group) killLeader(ctx context.Context) (*death, error) {
 // hash, or "" on timeout.
 func (g *group) agree(ctx context.Context, users []*user) (hash string, err error) {
 	err = g.await(ctx, "", func(rooms []chat.RoomStatus) bool {
-		if !isSettled(rooms) || slices.ContainsFunc(users, func(u *user) bool { return u.index.Load() < rooms[0].FinalIndex }) {
+		isBehind := func(u *user) bool { return u.index.Load() < rooms[0].FinalIndex }
+		if !isSettled(rooms) || slices.ContainsFunc(users, isBehind) {
 			return false
 		}
 		hash = rooms[0].OrderHash

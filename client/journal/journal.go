@@ -209,7 +209,8 @@ func (j *Journal) Add(drafts ...chat.Draft) error {
 		return nil
 	}
 	if len(j.drafts)+len(fresh) > MaxDrafts {
-		return chat.Errorf(chat.CodeBusy, "%d messages are not final yet.", len(j.drafts)).WithHint("More can be sent when some are; see: tertulia status")
+		return chat.Errorf(chat.CodeBusy, "%d messages are not final yet.", len(j.drafts)).
+			WithHint("More can be sent when some are; see: tertulia status")
 	}
 	var err error
 	if j.file == nil {
@@ -219,7 +220,8 @@ func (j *Journal) Add(drafts ...chat.Draft) error {
 		err = j.write(fresh)
 	}
 	if err != nil {
-		return chat.Errorf(chat.CodeDisk, "The message cannot be kept on this computer's disk.").WithCause(err).WithHint("Free some space in %s.", j.dir)
+		return chat.Errorf(chat.CodeDisk, "The message cannot be kept on this computer's disk.").WithCause(err).
+			WithHint("Free some space in %s.", j.dir)
 	}
 	for _, r := range fresh {
 		j.drafts = append(j.drafts, r.Draft)

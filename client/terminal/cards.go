@@ -134,8 +134,10 @@ func (in *input) resolveCard(c *cards.Command, p *pane) *chat.Error {
 		return nil
 	}
 	n, _ := strconv.Atoi(number)
-	if n < 1 || n > lastNumber || p.ids[n].ID == "" || p.ids[n].Room != p.room {
-		return chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).WithHint("/cards lists the open ones.")
+	inRange := n >= 1 && n <= lastNumber
+	if !inRange || p.ids[n].ID == "" || p.ids[n].Room != p.room {
+		return chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).
+			WithHint("/cards lists the open ones.")
 	}
 	in.argument = "#" + p.ids[n].ID + " " + rest
 	return nil

@@ -17,7 +17,8 @@ func CauseWords(room chat.Room, warnings []chat.Warning) string {
 		if isAboutPast || w.Kind == chat.WarnGuestOutOfReach { // these delay no message
 			return false
 		}
-		return w.Kind == chat.WarnNoNetwork || w.RoomID == room.ID || w.RoomID == "" && room.State == chat.Joined
+		coversJoinedRoom := w.RoomID == "" && room.State == chat.Joined
+		return w.Kind == chat.WarnNoNetwork || w.RoomID == room.ID || coversJoinedRoom
 	})
 	if i < 0 {
 		return ""
@@ -73,7 +74,8 @@ func (k *deliveryMonitor) explainLater() {
 
 // unstuck clears the reported cause and, if delivery has resumed, prints a notice.
 func (k *deliveryMonitor) unstuck() {
-	if k.lastCause != "" && k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead) {
+	delivered := k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead)
+	if k.lastCause != "" && delivered {
 		k.print.status("Your messages arrive again.")
 	}
 	k.lastCause = ""

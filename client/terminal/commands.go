@@ -89,7 +89,8 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 		return func() { c.print.replyWho(room, members) }, err
 	case "/rooms":
 		if in.argument != "" {
-			return nil, chat.Errorf(chat.CodeInvalid, "/rooms takes no name.").WithHint("/room NAME goes to another room.")
+			return nil, chat.Errorf(chat.CodeInvalid, "/rooms takes no name.").
+				WithHint("/room NAME goes to another room.")
 		}
 		rooms, err := c.node.Rooms(c.ctx)
 		return func() { c.print.replyRooms(rooms) }, err
@@ -118,15 +119,18 @@ func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err er
 		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of somebody who asks.", in.command)
 	}
 	if in.command == "/accept" {
-		return func() { c.print.replyDone("accept", room, in.argument+" may come in") }, c.node.AcceptNewcomer(c.ctx, room.ID, in.argument)
+		err = c.node.AcceptNewcomer(c.ctx, room.ID, in.argument)
+		return func() { c.print.replyDone("accept", room, in.argument+" may come in") }, err
 	}
-	return func() { c.print.replyDone("refuse", room, in.argument+" was refused") }, c.node.RefuseNewcomer(c.ctx, room.ID, in.argument)
+	err = c.node.RefuseNewcomer(c.ctx, room.ID, in.argument)
+	return func() { c.print.replyDone("refuse", room, in.argument+" was refused") }, err
 }
 
 // read sends a read receipt for all messages up to the one with the given id or index.
 func (c *commands) read(id string, room chat.Room) (show func(), err error) {
 	if id == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id of a message or, at a terminal, its number.").WithHint("chat --json shows the id.")
+		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id of a message or, at a terminal, its number.").
+			WithHint("chat --json shows the id.")
 	}
 	if index, err := strconv.ParseUint(id, 10, 63); err == nil && index > 0 {
 		found, err := c.node.Finals(c.ctx, room.ID, index-1, 1)

@@ -61,8 +61,12 @@ type console struct {
 // enter resets the console for another room.
 func (c *console) enter(room chat.Room) {
 	c.pane.clear()
-	c.room, c.shown, c.readTo = room, false, 0
-	c.delivery.room, c.delivery.newest, c.delivery.lastCause = room.ID, nil, ""
+	c.room = room
+	c.shown = false
+	c.readTo = 0
+	c.delivery.room = room.ID
+	c.delivery.newest = nil
+	c.delivery.lastCause = ""
 	c.pane.room, c.pane.screen.prompt = room.ID, prompt(room)
 }
 
@@ -288,7 +292,8 @@ func (c *console) complete(before, word string) []string {
 	for _, name := range all {
 		fits := strings.HasPrefix(fold.String(name), fold.String(word))
 		name += " "
-		if fits && (word != "" || before != "") && !slices.Contains(found, name) {
+		hasTyped := word != "" || before != ""
+		if fits && hasTyped && !slices.Contains(found, name) {
 			found = append(found, name)
 		}
 	}

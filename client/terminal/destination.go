@@ -10,7 +10,8 @@ import (
 
 // switchesRoom reports whether the line is a command to switch rooms, or probably a mistyped one.
 func (in input) switchesRoom() bool {
-	return slices.Contains(roomCommands, in.meant) || (in.meant == "/rooms" || in.command == "/") && in.argument != ""
+	mistyped := (in.meant == "/rooms" || in.command == "/") && in.argument != ""
+	return slices.Contains(roomCommands, in.meant) || mistyped
 }
 
 // changeRoom switches to the room that the command names. On an interactive terminal, an error also reminds
@@ -18,10 +19,12 @@ func (in input) switchesRoom() bool {
 func (c *commands) changeRoom(in input, from chat.Room) (show func(), err error) {
 	next, err := c.destination(in, from)
 	if err == nil && next.State != chat.Joined && next.State != chat.Archived {
-		err = chat.Errorf(chat.CodeUnreachable, "The room %s is not joined yet.", next.Name).WithHint("Try again when /rooms shows it joined.")
+		err = chat.Errorf(chat.CodeUnreachable, "The room %s is not joined yet.", next.Name).
+			WithHint("Try again when /rooms shows it joined.")
 	}
 	if e := new(chat.Error); errors.As(err, &e) && c.print.pane != nil {
-		return nil, chat.Errorf(e.Code, "%s You still write in %s.", e.Message, quoted(from.Name)).WithHint("%s", e.Hint)
+		return nil, chat.Errorf(e.Code, "%s You still write in %s.", e.Message, quoted(from.Name)).
+			WithHint("%s", e.Hint)
 	}
 	return func() {
 		c.print.replyRoom(next)
@@ -38,7 +41,8 @@ func (c *commands) destination(in input, from chat.Room) (next chat.Room, err er
 		})
 		return next, err
 	case in.command == "/notes" && in.argument != "":
-		return next, chat.Errorf(chat.CodeInvalid, "/notes takes no text.").WithHint("It goes to your notes; then write there.")
+		return next, chat.Errorf(chat.CodeInvalid, "/notes takes no text.").
+			WithHint("It goes to your notes; then write there.")
 	case in.command == "/notes":
 		return c.node.OpenDirect(c.ctx, "", c.username, "")
 	case in.argument == "":
@@ -59,7 +63,8 @@ func (c *commands) roomCalled(ref string) (chat.Room, error) {
 	case len(rooms) == 0:
 		return room, err
 	case slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Name != rooms[0].Name }):
-		return room, chat.Errorf(chat.CodeAmbiguous, "%s stands for %d rooms.", quoted(ref), len(rooms)).WithHint("Write the name as /rooms does.")
+		return room, chat.Errorf(chat.CodeAmbiguous, "%s stands for %d rooms.", quoted(ref), len(rooms)).
+			WithHint("Write the name as /rooms does.")
 	}
 	return c.node.Room(c.ctx, rooms[0].Name)
 }

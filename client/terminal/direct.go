@@ -30,7 +30,19 @@ func privateWords(r *chat.Room) string {
 func PersonLines(people []chat.Person) []PersonLine {
 	lines := make([]PersonLine, len(people))
 	for i, p := range people {
-		lines[i] = PersonLine{p.Name, p.ID, p.Bot, p.Owner, p.Verified, string(p.Namesake), p.Tag, p.Blocked, p.Phone, p.Here || p.Elsewhere, p.Away}
+		lines[i] = PersonLine{
+			Name:     p.Name,
+			ID:       p.ID,
+			Bot:      p.Bot,
+			Owner:    p.Owner,
+			Verified: p.Verified,
+			Namesake: string(p.Namesake),
+			Tag:      p.Tag,
+			Blocked:  p.Blocked,
+			Phone:    p.Phone,
+			Online:   p.Here || p.Elsewhere,
+			Away:     p.Away,
+		}
 	}
 	return lines
 }

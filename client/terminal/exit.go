@@ -21,7 +21,8 @@ const (
 // exitError prints the session's closing notices and returns the result of Run.
 func (s *session) exitError() error {
 	err := s.unfinished()
-	if err == nil && s.cfg.UntilFinal && s.own.count > 0 && !s.cfg.JSON && !s.cfg.Quiet {
+	allFinal := err == nil && s.cfg.UntilFinal && s.own.count > 0
+	if allFinal && !s.cfg.JSON && !s.cfg.Quiet {
 		s.print.status("all your messages are final")
 	}
 	if !s.cfg.JSON && !s.cfg.Quiet {
@@ -38,11 +39,16 @@ func (s *session) tellUndelivered() {
 	takes := func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll }
 	for _, id := range s.wroteIn {
 		r, err := s.node.Room(ctx, id)
-		if err != nil || r.Last == nil || !r.Last.Mine || r.Last.Received > 1 || r.Last.Mailed {
+		if err != nil || r.Last == nil {
+			continue
+		}
+		delivered := r.Last.Received > 1 || r.Last.Mailed
+		if !r.Last.Mine || delivered {
 			continue
 		}
 		hasReaders := r.Members > 1 && r.Kind != chat.Notes || r.Kind == chat.Direct
-		if hasReaders && r.Online <= 1 && r.PhonesHere == 0 && !slices.ContainsFunc(r.Mailboxes, takes) {
+		alone := r.Online <= 1 && r.PhonesHere == 0
+		if hasReaders && alone && !slices.ContainsFunc(r.Mailboxes, takes) {
 			s.print.status("Nobody else has your last message in " + r.Name + " yet. Leave the node running: it sends the message when somebody can be reached.")
 		}
 	}
@@ -62,7 +68,8 @@ func (s *session) unfinished() error {
 	if len(commands) > 0 {
 		undone = append(undone, "Not known to be done: "+s.names(commands)+".")
 	}
-	if s.expired && s.cfg.Replay && !s.listener.caughtUp && s.console == nil {
+	replayCutShort := s.expired && s.cfg.Replay && !s.listener.caughtUp
+	if replayCutShort && s.console == nil {
 		undone = append(undone, "Not all earlier messages were printed.")
 	}
 	if len(undone) == 0 {

@@ -88,7 +88,9 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	if uncleaned != "" && !t.print.JSON {
 		return nil, notCleaned(path, uncleaned)
 	}
-	d.File, d.Album, d.ClientID = name, in.album, cmp.Or(d.ClientID, uuid.NewString())
+	d.File = name
+	d.Album = in.album
+	d.ClientID = cmp.Or(d.ClientID, uuid.NewString())
 	outcome := sendUntilAnswered(t.ctx, t.node, d)[0]
 	sent, err := outcome.Sent, outcome.Err
 	unmailed := ""
@@ -211,7 +213,8 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 // vacant returns an error if path exists. message is the number or id given to /get, for the hint.
 func vacant(path, message string) error {
 	if _, err := os.Lstat(path); err == nil {
-		return chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).WithHint("Save it under another name: /get %s NAME", message)
+		return chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).
+			WithHint("Save it under another name: /get %s NAME", message)
 	}
 	return nil
 }
@@ -248,7 +251,9 @@ func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func
 			return
 		}
 		line := fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}
-		if t.print.pane != nil && here < f.Here && f.Here < f.Size && f.Here*progressSteps/f.Size > here*progressSteps/f.Size {
+		advanced := here < f.Here && f.Here < f.Size
+		showsProgress := t.print.pane != nil && advanced
+		if showsProgress && f.Here*progressSteps/f.Size > here*progressSteps/f.Size {
 			t.post(t.ctx, func() { t.print.progress(f) })
 		}
 		if f.Here > here || f.Arriving {

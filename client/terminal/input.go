@@ -65,97 +65,105 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A JSON array was not sent.").
 			WithHint("Write each of its objects on a line, as jq -c '.[]' does.")}, true
 	case jsonMode && strings.HasPrefix(line, "{"):
-		var said struct {
-			jsonline.Said
-			File string `json:"file"` // a path
-			Get  string `json:"get"`  // the id of a message, whose file is written to the path To
-			Hide string `json:"hide"` // the id of a message to delete on this node only
-
-			Voice        any    `json:"voice"`  // a path; other values are fields of the program that wrote the line
-			Cancel       string `json:"cancel"` // the id of a message whose download to cancel
-			KeepMetadata bool   `json:"keep_metadata"`
-		}
-		if err := json.Unmarshal([]byte(line), &said); err != nil {
-			return input{
-				text: quote(line),
-				problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
-					WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`),
-			}, true
-		}
-		if bad, ok := errors.AsType[*chat.Error](charset.CheckJSON([]byte(line))); ok {
-			in = notText(line, bad)
-			in.clientID = said.ClientID
-			return in, true
-		}
-		if in, ok := parseCard(line, &said.Said); ok {
-			return in, true
-		}
-		voice, _ := said.Voice.(string)
-		actions := []string{voice, said.Hide, said.Forward, said.File, said.Cancel, said.Get, said.Edit, said.Delete, said.React, said.Pin}
-		switch {
-		case len(slices.DeleteFunc(actions, func(id string) bool { return id == "" })) > 1:
-			return input{
-				text:     quote(line),
-				clientID: said.ClientID,
-				problem: chat.Errorf(chat.CodeInvalid, "A JSON line asks for several things, and none was done.").
-					WithHint("Write a line for each."),
-			}, true
-		case said.Hide != "":
-			return input{command: "/hide", argument: said.Hide, clientID: said.ClientID}, true
-		case said.Forward != "":
-			return input{
-				command:  "/forward",
-				argument: said.Forward + " " + said.To,
-				text:     said.Text,
-				clientID: said.ClientID,
-			}, true
-		case said.File != "":
-			command := "/file"
-			if said.KeepMetadata {
-				command = "/original"
-			}
-			return input{
-				command:  command,
-				argument: said.File,
-				exact:    true,
-				album:    said.Album,
-				text:     said.Text,
-				replyTo:  said.ReplyTo,
-				clientID: said.ClientID,
-			}, true
-		case voice != "":
-			return input{
-				command:  "/voice",
-				argument: voice,
-				exact:    true,
-				text:     said.Text,
-				replyTo:  said.ReplyTo,
-				clientID: said.ClientID,
-			}, true
-		case said.Cancel != "":
-			return input{command: "/cancel", argument: said.Cancel, clientID: said.ClientID}, true
-		case said.Get != "":
-			return input{
-				command:  "/get",
-				argument: strings.TrimSpace(said.Get + " " + said.To),
-				exact:    true,
-				clientID: said.ClientID,
-			}, true
-		}
-		d := said.Draft()
-		if strings.TrimSpace(d.Text) == "" && d.Kind != chat.KindDeleted && !d.Kind.Pins() {
-			return input{
-				text:     quote(line),
-				problem:  chat.Errorf(chat.CodeInvalid, "A JSON line has no text and was not sent."),
-				clientID: said.ClientID,
-			}, true
-		}
-		return input{kind: d.Kind, text: d.Text, replyTo: d.ReplyTo, clientID: d.ClientID}, true
+		return parseObject(line), true
 	}
 	if in, ok := misspelledRoomSwitch(line); ok {
 		return in, true
 	}
 	return input{text: line}, true
+}
+
+// parseObject converts a JSON object into a message or a command. If the line is invalid, the result has a problem.
+func parseObject(line string) input {
+	var said struct {
+		jsonline.Said
+		File string `json:"file"` // a path
+		Get  string `json:"get"`  // the id of a message, whose file is written to the path To
+		Hide string `json:"hide"` // the id of a message to delete on this node only
+
+		Voice        any    `json:"voice"`  // a path; other values are fields of the program that wrote the line
+		Cancel       string `json:"cancel"` // the id of a message whose download to cancel
+		KeepMetadata bool   `json:"keep_metadata"`
+	}
+	if err := json.Unmarshal([]byte(line), &said); err != nil {
+		return input{
+			text: quote(line),
+			problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
+				WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`),
+		}
+	}
+	if bad, ok := errors.AsType[*chat.Error](charset.CheckJSON([]byte(line))); ok {
+		in := notText(line, bad)
+		in.clientID = said.ClientID
+		return in
+	}
+	if in, ok := parseCard(line, &said.Said); ok {
+		return in
+	}
+	voice, _ := said.Voice.(string)
+	actions := []string{
+		voice, said.Hide, said.Forward, said.File, said.Cancel, said.Get,
+		said.Edit, said.Delete, said.React, said.Pin,
+	}
+	switch {
+	case len(slices.DeleteFunc(actions, func(id string) bool { return id == "" })) > 1:
+		return input{
+			text:     quote(line),
+			clientID: said.ClientID,
+			problem: chat.Errorf(chat.CodeInvalid, "A JSON line asks for several things, and none was done.").
+				WithHint("Write a line for each."),
+		}
+	case said.Hide != "":
+		return input{command: "/hide", argument: said.Hide, clientID: said.ClientID}
+	case said.Forward != "":
+		return input{
+			command:  "/forward",
+			argument: said.Forward + " " + said.To,
+			text:     said.Text,
+			clientID: said.ClientID,
+		}
+	case said.File != "":
+		command := "/file"
+		if said.KeepMetadata {
+			command = "/original"
+		}
+		return input{
+			command:  command,
+			argument: said.File,
+			exact:    true,
+			album:    said.Album,
+			text:     said.Text,
+			replyTo:  said.ReplyTo,
+			clientID: said.ClientID,
+		}
+	case voice != "":
+		return input{
+			command:  "/voice",
+			argument: voice,
+			exact:    true,
+			text:     said.Text,
+			replyTo:  said.ReplyTo,
+			clientID: said.ClientID,
+		}
+	case said.Cancel != "":
+		return input{command: "/cancel", argument: said.Cancel, clientID: said.ClientID}
+	case said.Get != "":
+		return input{
+			command:  "/get",
+			argument: strings.TrimSpace(said.Get + " " + said.To),
+			exact:    true,
+			clientID: said.ClientID,
+		}
+	}
+	d := said.Draft()
+	if strings.TrimSpace(d.Text) == "" && d.Kind != chat.KindDeleted && !d.Kind.Pins() {
+		return input{
+			text:     quote(line),
+			problem:  chat.Errorf(chat.CodeInvalid, "A JSON line has no text and was not sent."),
+			clientID: said.ClientID,
+		}
+	}
+	return input{kind: d.Kind, text: d.Text, replyTo: d.ReplyTo, clientID: d.ClientID}
 }
 
 // readLines reads the lines of r until its end, then closes lines. It notices the end of

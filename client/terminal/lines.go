@@ -48,7 +48,20 @@ type PersonLine struct {
 func MemberLines(ms []chat.Member) []MemberLine {
 	lines := make([]MemberLine, len(ms))
 	for i, m := range ms {
-		lines[i] = MemberLine{m.Name, m.Title, m.PeerID, m.Fingerprint, m.Creator, m.Admin > 0, m.Self, string(m.State), PersonLines(m.People), m.LetInBy, m.LinkedTo, m.Settles}
+		lines[i] = MemberLine{
+			NodeID:      m.Name,
+			Name:        m.Title,
+			PeerID:      m.PeerID,
+			Fingerprint: m.Fingerprint,
+			Creator:     m.Creator,
+			Admin:       m.Admin > 0,
+			Self:        m.Self,
+			State:       string(m.State),
+			People:      PersonLines(m.People),
+			LetInBy:     m.LetInBy,
+			LinkedTo:    m.LinkedTo,
+			Settles:     m.Settles,
+		}
 	}
 	return lines
 }
@@ -127,7 +140,16 @@ type NewcomerLine struct {
 func NewcomerLines(ns []chat.Newcomer) []NewcomerLine {
 	lines := make([]NewcomerLine, len(ns))
 	for i, n := range ns {
-		lines[i] = NewcomerLine{n.Name, n.NodeID, n.PeerID, n.InvitedBy, string(n.Namesake), n.RemovedBy, n.RefusedBy, n.Phone}
+		lines[i] = NewcomerLine{
+			Name:      n.Name,
+			NodeID:    n.NodeID,
+			PeerID:    n.PeerID,
+			InvitedBy: n.InvitedBy,
+			Namesake:  string(n.Namesake),
+			RemovedBy: n.RemovedBy,
+			RefusedBy: n.RefusedBy,
+			Phone:     n.Phone,
+		}
 	}
 	return lines
 }
@@ -236,19 +258,24 @@ func RoomLines(rs []chat.Room) []RoomLine {
 	lines := make([]RoomLine, len(rs))
 	for i, r := range rs {
 		lines[i] = RoomLine{
-			Room:       r.Name,
-			RoomID:     r.ID,
-			Ordering:   string(r.Order),
-			State:      string(r.State),
-			Members:    r.Members,
-			Online:     r.Online,
-			Unread:     r.Unread,
-			Total:      r.Total,
-			FinalIndex: r.FinalIndex,
-			Rules:      r.Rules,
+			Room:             r.Name,
+			RoomID:           r.ID,
+			Ordering:         string(r.Order),
+			State:            string(r.State),
+			Members:          r.Members,
+			Online:           r.Online,
+			Unread:           r.Unread,
+			Total:            r.Total,
+			FinalIndex:       r.FinalIndex,
+			Rules:            r.Rules,
+			Kind:             r.Kind,
+			WithID:           r.With.ID,
+			Request:          r.Waiting.Reason == chat.WaitRequest,
+			Outsiders:        r.Outsiders,
+			Phones:           r.Phones,
+			PhonesHere:       r.PhonesHere,
+			DisappearSeconds: int(r.Timer.Seconds()),
 		}
-		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
-		lines[i].Phones, lines[i].PhonesHere, lines[i].DisappearSeconds = r.Phones, r.PhonesHere, int(r.Timer.Seconds())
 		if r.State != chat.Archived {
 			lines[i].Waiting = words.ForPrograms(words.RoomWaiting(&r))
 		}

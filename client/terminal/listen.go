@@ -41,7 +41,10 @@ func (l *listener) enter(room chat.Room, replay bool, from uint64) {
 	if l.leave != nil {
 		l.leave()
 	}
-	l.room, l.successor, l.attached, l.caughtUp = room, nil, false, false
+	l.room = room
+	l.successor = nil
+	l.attached = false
+	l.caughtUp = false
 	if l.stall != nil {
 		l.stall.enter(room.ID)
 	}
@@ -100,7 +103,12 @@ func (l *listener) listen(ctx context.Context, room chat.Room, a client.Attach) 
 
 // listenOnce opens a stream and posts its events until it breaks. With join, the person
 // first joins the room.
-func (l *listener) listenOnce(ctx context.Context, room chat.Room, a client.Attach, join bool) (attached bool, err error) {
+func (l *listener) listenOnce(
+	ctx context.Context,
+	room chat.Room,
+	a client.Attach,
+	join bool,
+) (attached bool, err error) {
 	if join {
 		// A full disk prevents joining but not reading, so ignore that error.
 		if err := l.node.JoinUser(ctx, room.ID, l.cfg.Username); err != nil && chat.CodeOf(err) != chat.CodeDisk {
@@ -139,9 +147,13 @@ func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 		r := *stream.Reader
 		return func() { l.handleReader(r) }
 	}
-	m, known, tentative := stream.Message, stream.Known, stream.Tentative()
+	m := stream.Message
+	known := stream.Known
+	tentative := stream.Tentative()
 	var about *chat.Message
-	if m.ReplyTo != "" && m.Kind != chat.KindMove && !known && l.console == nil && !l.cfg.JSON && !l.cfg.Quiet {
+	refersToMessage := m.ReplyTo != "" && m.Kind != chat.KindMove
+	printsPlainText := l.console == nil && !l.cfg.JSON && !l.cfg.Quiet
+	if refersToMessage && !known && printsPlainText {
 		if info, err := l.node.Info(ctx, m.RoomID, m.ReplyTo); err == nil {
 			about = &info.Message
 		}
@@ -191,7 +203,8 @@ func (l *listener) handleMessage(m chat.Message, about *chat.Message, known bool
 			break // showRecent displays the backlog
 		}
 		l.console.pane.update(m, known)
-		if l.caughtUp && !known && l.room.Settings.Notify != chat.NotifyNone && l.console.pane.toMe(m) {
+		justArrived := l.caughtUp && !known
+		if justArrived && l.room.Settings.Notify != chat.NotifyNone && l.console.pane.toMe(m) {
 			l.print.write("\a")
 		}
 	case l.cfg.Quiet:

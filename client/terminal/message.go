@@ -34,10 +34,13 @@ func (p *Printer) Message(m chat.Message) {
 
 // silent reports whether m is omitted from text output. It still appears in JSON.
 func silent(m *chat.Message) bool {
-	if m.Implied || m.Blocked && m.Kind.Changes() && m.Kind != chat.KindDeleted {
+	if m.Implied || m.Hidden || m.Kind == chat.KindMove {
 		return true
 	}
-	return m.Hidden || m.Kind == chat.KindPortrait && m.Change.New == "" || m.Kind == chat.KindMove
+	if m.Blocked && m.Kind.Changes() && m.Kind != chat.KindDeleted {
+		return true
+	}
+	return m.Kind == chat.KindPortrait && m.Change.New == ""
 }
 
 func tailOf(m *chat.Message) string {
@@ -57,7 +60,9 @@ func (p *Printer) live(m chat.Message, about *chat.Message) {
 	if about != nil {
 		f.about = escapeName(about.Author()) + "’s message of " + zone.Local(about.Time).Format("15:04")
 		if about.Text != "" && m.Kind != chat.KindEdited {
-			f.about += " “" + Escape(strings.ReplaceAll(excerpt(cardview.TextOf(about, locale.English)), "”", `"`)) + "”" // keep the text from closing the quotation
+			text := excerpt(cardview.TextOf(about, locale.English))
+			text = strings.ReplaceAll(text, "”", `"`) // keep the text from closing the quotation
+			f.about += " “" + Escape(text) + "”"
 		}
 		f.to = ", to " + f.about
 	}

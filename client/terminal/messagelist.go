@@ -30,7 +30,8 @@ func splitMessageList(argument string) (messages []string, rest string) {
 func (c *commands) hide(argument string, room chat.Room) (show func(), err error) {
 	ids, rest := splitMessageList(argument)
 	if len(ids) == 0 || rest != "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/hide needs messages, with only commas between them.").WithHint("As in: /hide 12,14")
+		return nil, chat.Errorf(chat.CodeInvalid, "/hide needs messages, with only commas between them.").
+			WithHint("As in: /hide 12,14")
 	}
 	return func() {
 		if c.print.pane != nil {
@@ -57,7 +58,8 @@ func (p *pane) hide(ids []string) {
 func (s *session) forward(in input, room chat.Room) (show func(), err error) {
 	ids, name := splitMessageList(in.argument)
 	if len(ids) == 0 || name == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/forward needs messages and a room.").WithHint("As in: /forward 12,14 club")
+		return nil, chat.Errorf(chat.CodeInvalid, "/forward needs messages and a room.").
+			WithHint("As in: /forward 12,14 club")
 	}
 	to, err := s.node.Room(s.ctx, name)
 	if chat.CodeOf(err) == chat.CodeNotFound && strings.EqualFold(name, chat.NotesName) {

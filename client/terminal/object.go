@@ -53,12 +53,12 @@ func (o *jsonJoiner) next(text *charset.Lines) (string, error) {
 
 // add takes a line. problem is not nil if the line could not be read whole.
 func (o *jsonJoiner) add(line string, problem *input) {
-	inside := o.depth > 0 && (objectRest.MatchString(line) || o.pretty && indented.MatchString(line))
+	inside := o.continuesObject(line)
 	if !inside {
 		o.flush()
 		o.depth, o.pretty = 0, o.jsonMode && opening.MatchString(line)
 	}
-	if inside || o.pretty || o.jsonMode && strings.HasPrefix(line, "{") && !json.Valid([]byte(line)) {
+	if inside || o.pretty || o.startsBrokenObject(line) {
 		bare := jsonString.ReplaceAllString(line, "")
 		o.depth += strings.Count(bare, "{") - strings.Count(bare, "}")
 		if o.pretty {
@@ -84,6 +84,19 @@ func (o *jsonJoiner) add(line string, problem *input) {
 	default:
 		o.parse(line)
 	}
+}
+
+// continuesObject reports whether line belongs to a JSON object that an earlier line left open.
+func (o *jsonJoiner) continuesObject(line string) bool {
+	if o.depth <= 0 {
+		return false
+	}
+	return objectRest.MatchString(line) || o.pretty && indented.MatchString(line)
+}
+
+// startsBrokenObject reports whether, in JSON mode, line begins an object but is not valid JSON by itself.
+func (o *jsonJoiner) startsBrokenObject(line string) bool {
+	return o.jsonMode && strings.HasPrefix(line, "{") && !json.Valid([]byte(line))
 }
 
 // flush parses the buffered lines and sends the result, which is an error unless they form a complete object.

@@ -83,7 +83,8 @@ func (o *ownMessages) observe(m chat.Message) bool {
 	} else if o.personID == "" || m.SenderID != o.personID {
 		return false // another person has used the same client id
 	}
-	if m.ID != l.sentID && m.AsDrafted() && l.card == nil && sha256.Sum256([]byte(m.Text)) != l.digest {
+	canCompareText := m.AsDrafted() && l.card == nil
+	if m.ID != l.sentID && canCompareText && sha256.Sum256([]byte(m.Text)) != l.digest {
 		return false // the user sent another text with this client id on another node
 	}
 	if m.State == chat.Final {

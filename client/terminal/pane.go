@@ -90,7 +90,8 @@ func (p *pane) lower(i *item) {
 
 // toMe reports whether another person's message mentions the user or replies to one of the user's messages.
 func (p *pane) toMe(m chat.Message) bool {
-	if !m.Kind.Said() || m.Blocked || m.Mine && m.Sender == p.name {
+	isOwn := m.Mine && m.Sender == p.name
+	if !m.Kind.Said() || m.Blocked || isOwn {
 		return false
 	}
 	to := p.withID(m.ReplyTo)
@@ -199,8 +200,9 @@ func (p *pane) change(m chat.Message, known bool) {
 // reacted reports whether the user has already reacted to message id with the typed emoji.
 func (p *pane) reacted(id, typed string) bool {
 	i := p.withID(id)
+	isUser := func(by chat.Person) bool { return by.Name == p.name }
 	return i != nil && slices.ContainsFunc(i.Reactions, func(r chat.Reaction) bool {
-		return r.Emoji == emoji.Qualified(typed) && slices.ContainsFunc(r.By, func(by chat.Person) bool { return by.Name == p.name })
+		return r.Emoji == emoji.Qualified(typed) && slices.ContainsFunc(r.By, isUser)
 	})
 }
 
@@ -286,12 +288,18 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 // number is empty.
 func (p *pane) idOf(number string) (string, *chat.Error) {
 	n, err := strconv.Atoi(number)
-	i := p.last(func(i *item) bool { return err == nil && i.number == n || number == "" && i.State == chat.Final })
+	i := p.last(func(i *item) bool {
+		if number == "" {
+			return i.State == chat.Final
+		}
+		return err == nil && i.number == n
+	})
 	switch {
 	case i == nil && number == "":
 		return "", chat.Errorf(chat.CodeNotFound, "There is no message to read yet.")
 	case i == nil:
-		return "", chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).WithHint("The number stands between the time and the name.")
+		return "", chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).
+			WithHint("The number stands between the time and the name.")
 	case i.ID == "":
 		return "", chat.Errorf(chat.CodeBusy, "Message %d has not been sent yet.", n)
 	}

@@ -13,7 +13,8 @@ import (
 // search all rooms.
 func withPerson(in input, room chat.Room, f func(where string) error) error {
 	if in.argument == "" {
-		return chat.Errorf(chat.CodeInvalid, "%s needs the name of a person.", in.command).WithHint("/who lists the members.")
+		return chat.Errorf(chat.CodeInvalid, "%s needs the name of a person.", in.command).
+			WithHint("/who lists the members.")
 	}
 	if room.State == chat.Joined {
 		if err := f(room.ID); chat.CodeOf(err) != chat.CodeNotFound {
@@ -73,7 +74,9 @@ func (c *commands) answerRequest(request chat.Room, accept, open bool) (show fun
 	if err := c.node.AnswerRequest(c.ctx, request.ID, accept); err != nil {
 		return nil, err
 	}
-	to, words, move := "refuse", " was refused", func() {}
+	to := "refuse"
+	words := " was refused"
+	move := func() {}
 	switch {
 	case accept && open:
 		to, words = "accept", " is accepted"

@@ -28,7 +28,10 @@ type reply struct {
 }
 
 func (p *Printer) reply(to string, room chat.Room, r reply) {
-	r.Event, r.To, r.Room, r.RoomID = "reply", to, room.Name, room.ID
+	r.Event = "reply"
+	r.To = to
+	r.Room = room.Name
+	r.RoomID = room.ID
 	p.json(r)
 }
 
@@ -41,7 +44,13 @@ func (p *Printer) replyHistory(room chat.Room, page chat.Page, readers []chat.Re
 	p.replyMessages("history", room, page.Messages, false, readers, summary)
 }
 
-func (p *Printer) replySearch(room chat.Room, text, words string, found []chat.Message, more bool, readers []chat.Reader) {
+func (p *Printer) replySearch(
+	room chat.Room,
+	text, words string,
+	found []chat.Message,
+	more bool,
+	readers []chat.Reader,
+) {
 	last := fmt.Sprintf("%d found with “%s”", len(found), text)
 	if more {
 		last = fmt.Sprintf("the newest %d with “%s”; there are more", len(found), text)
@@ -53,7 +62,14 @@ func (p *Printer) replySearch(room chat.Room, text, words string, found []chat.M
 
 // replyMessages prints messages, followed in text mode by the summary line last. more indicates further
 // results, and readers determines the delivery ticks.
-func (p *Printer) replyMessages(to string, room chat.Room, messages []chat.Message, more bool, readers []chat.Reader, last string) {
+func (p *Printer) replyMessages(
+	to string,
+	room chat.Room,
+	messages []chat.Message,
+	more bool,
+	readers []chat.Reader,
+	last string,
+) {
 	if !p.JSON {
 		for _, m := range messages {
 			p.Message(m)

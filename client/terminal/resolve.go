@@ -14,8 +14,10 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 	if c := cards.Find(in.command); c != nil {
 		return in.resolveCard(c, p)
 	}
-	if name, _, _ := strings.Cut(in.argument, " "); p == nil && namesMessage[in.command] && name != "" && strings.Trim(name, "0123456789") == "" {
-		return chat.Errorf(chat.CodeNotFound, "Messages have numbers only at a terminal, so %s names none.", name).
+	first, _, _ := strings.Cut(in.argument, " ")
+	isNumber := first != "" && strings.Trim(first, "0123456789") == ""
+	if p == nil && namesMessage[in.command] && isNumber {
+		return chat.Errorf(chat.CodeNotFound, "Messages have numbers only at a terminal, so %s names none.", first).
 			WithHint("Name the message by its id, which tertulia history --json shows.")
 	}
 	switch in.command {
@@ -27,7 +29,8 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 		name, text, _ := strings.Cut(in.argument, " ")
 		text = strings.TrimSpace(text)
 		if text == "" {
-			return chat.Errorf(chat.CodeInvalid, "/reply needs a message and your answer to it.").WithHint("As in: /reply 12 I agree.")
+			return chat.Errorf(chat.CodeInvalid, "/reply needs a message and your answer to it.").
+				WithHint("As in: /reply 12 I agree.")
 		}
 		*in = input{text: text, replyTo: name}
 	case "/get", "/cancel":
@@ -96,7 +99,8 @@ func (in *input) change() *chat.Error {
 	case in.command == "/react" && name != "":
 		changed.kind, changed.text = chat.KindReacted, cmp.Or(text, "👍")
 	case in.command == "/edit":
-		return chat.Errorf(chat.CodeInvalid, "/edit needs a message and what it says from now on.").WithHint("As in: /edit 12 See you at eight.")
+		return chat.Errorf(chat.CodeInvalid, "/edit needs a message and what it says from now on.").
+			WithHint("As in: /edit 12 See you at eight.")
 	case wordless[in.command] != "":
 		return chat.Errorf(chat.CodeInvalid, "%s needs one message.", in.command).WithHint("As in: %s 12", in.command)
 	default:

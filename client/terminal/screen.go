@@ -137,13 +137,17 @@ func (s *screen) layout() (lines []string, cursor int, before string) {
 	for i, char := range e.Text {
 		text := Escape(strings.ReplaceAll(char, "\t", tab))
 		if char != "\n" && used > 0 && used+columns(text) > s.columns-spare {
-			lines, row, used = append(lines, row), "", 0
+			lines = append(lines, row)
+			row = ""
+			used = 0
 		}
 		if i == e.At {
 			cursor, before = len(lines), row
 		}
 		if char == "\n" {
-			lines, row, used = append(lines, row), "", 0
+			lines = append(lines, row)
+			row = ""
+			used = 0
 			continue
 		}
 		row += text

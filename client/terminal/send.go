@@ -36,7 +36,8 @@ type sendQueue struct {
 }
 
 func (s *session) full() bool {
-	return len(s.queue)+len(s.sending)+len(s.background) >= maxQueue || s.cfg.UntilFinal && len(s.own.lines) >= maxUnfinal
+	pending := len(s.queue) + len(s.sending) + len(s.background)
+	return pending >= maxQueue || s.cfg.UntilFinal && len(s.own.lines) >= maxUnfinal
 }
 
 // enqueue validates an input line and queues it.
@@ -52,7 +53,8 @@ func (s *session) enqueue(in input) {
 		in.clientID = uuid.NewString()
 	}
 	in.written = time.Now()
-	if in.command == "/get" || in.command == "/file" || in.command == "/original" || in.command == "/voice" {
+	switch in.command {
+	case "/get", "/file", "/original", "/voice":
 		in.transfer = new(transfer)
 	}
 	if !s.switchPending() && s.refuseAfterFailedSwitch(in) {
@@ -70,7 +72,8 @@ func (s *session) enqueue(in input) {
 			return
 		}
 	}
-	if in.command == "" && (in.kind == "" || in.kind.Said()) && in.card == nil && s.console != nil {
+	isMessage := in.command == "" && (in.kind == "" || in.kind.Said())
+	if isMessage && in.card == nil && s.console != nil {
 		m := sendretry.Tentative(d)
 		m.Sender, m.SenderID = s.own.name, s.own.personID
 		s.print.pane.add(m)
@@ -126,7 +129,10 @@ func (s *session) sendNext() {
 		s.get(s.queue[0])
 		s.queue = s.queue[1:]
 	}
-	if !s.listener.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].switchesRoom() && s.awaited != "" {
+	if !s.listener.attached || len(s.sending) > 0 || len(s.queue) == 0 {
+		return
+	}
+	if s.queue[0].switchesRoom() && s.awaited != "" {
 		return
 	}
 	first, room := s.queue[0], s.listener.room
@@ -186,7 +192,10 @@ func (s *session) send(drafts []chat.Draft, room chat.Room) int {
 		if o.Err == nil && o.Duplicate && s.cfg.UntilFinal {
 			finalID, o.Err = s.finalID(drafts[i], o.ID)
 		}
-		if chat.Temporary(o.Err) || errors.Is(o.Err, client.ErrOver) || !s.post(s.ctx, func() { s.sent(room, o, finalID) }) {
+		if chat.Temporary(o.Err) || errors.Is(o.Err, client.ErrOver) {
+			return i
+		}
+		if !s.post(s.ctx, func() { s.sent(room, o, finalID) }) {
 			return i
 		}
 	}

@@ -145,7 +145,9 @@ func (s *session) end(quit bool) {
 
 // finish ends the session if nothing is left to wait for.
 func (s *session) finish() {
-	if !s.ended || s.follow || len(s.sending)+len(s.queue)+len(s.background) > 0 || !s.listener.caughtUp {
+	pending := len(s.sending) + len(s.queue) + len(s.background)
+	busy := pending > 0 || !s.listener.caughtUp
+	if !s.ended || s.follow || busy {
 		return
 	}
 	switch {

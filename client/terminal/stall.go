@@ -27,7 +27,11 @@ type stallMonitor struct {
 	waitsFor  string    // members named in the last notice
 }
 
-func (s *stallMonitor) enter(room string) { s.room, s.tentative, s.waitsFor = room, 0, "" }
+func (s *stallMonitor) enter(room string) {
+	s.room = room
+	s.tentative = 0
+	s.waitsFor = ""
+}
 
 // noteProgress records the number of tentative messages. final means that a message has just become final.
 func (s *stallMonitor) noteProgress(tentative int, final bool) {
@@ -79,7 +83,8 @@ func (s *stallMonitor) tellStall(r chat.RoomStatus) {
 		names[i] = cmp.Or(r.Titles[node], node)
 	}
 	waitsFor := strings.Join(names, ", ")
-	if waitsFor == "" || waitsFor == s.waitsFor || s.tentative == 0 || r.ID != s.room {
+	isNews := waitsFor != "" && waitsFor != s.waitsFor
+	if !isNews || s.tentative == 0 || r.ID != s.room {
 		return
 	}
 	s.waitsFor = waitsFor

@@ -20,12 +20,13 @@ func (l *listener) awaitSuccessor(ctx context.Context, room chat.Room) {
 		var next *chat.Room
 		gone := true
 		for _, r := range rooms {
+			withSamePerson := r.Kind == chat.Direct && r.With.ID == room.With.ID
 			switch {
 			case r.ID == room.ID && r.Members > 1 && r.Waiting.Reason == "":
 				return
 			case r.ID == room.ID:
 				gone = false
-			case r.Kind == chat.Direct && r.With.ID == room.With.ID && r.State == chat.Joined && r.Waiting.Reason != chat.WaitOver:
+			case withSamePerson && r.State == chat.Joined && r.Waiting.Reason != chat.WaitOver:
 				next = &r
 			}
 		}

@@ -90,7 +90,9 @@ func misspelledRoomSwitch(line string) (in input, ok bool) {
 // noCommand returns the error for a line whose command does not exist, with a suggestion.
 func noCommand(in input) error {
 	err := chat.Errorf(chat.CodeInvalid, "There is no command %s; the line was not sent.", Escape(in.command))
-	switch i := slices.IndexFunc(commandHelp, func(c helpLine) bool { return strings.HasPrefix(c.usage+" ", in.meant+" ") }); {
+	isMeant := func(c helpLine) bool { return strings.HasPrefix(c.usage+" ", in.meant+" ") }
+	i := slices.IndexFunc(commandHelp, isMeant)
+	switch {
 	case !strings.HasPrefix(in.command, "/"):
 		return chat.Errorf(chat.CodeInvalid, "The line looks like %s, but does not begin with a slash; it was not sent.", in.meant).
 			WithHint("Write %s at the very beginning of the line. To send it as a message, write /%s.", in.meant, in.meant)

@@ -70,7 +70,8 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 		return err
 	}
 	if room.State == chat.Joining {
-		return chat.Errorf(chat.CodeUnreachable, "The room %s is still being joined. %s", room.Name, WaitingWords(room.ID, room.Waiting)).
+		reason := WaitingWords(room.ID, room.Waiting)
+		return chat.Errorf(chat.CodeUnreachable, "The room %s is still being joined. %s", room.Name, reason).
 			WithHint("Wait longer with --wait.")
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -97,7 +98,13 @@ const roomPoll = 500 * time.Millisecond // polling interval for a room that is b
 // AwaitRoom waits up to wait for a room to be joined. On timeout, it returns the room in state chat.Joining.
 // It calls tell when the reason for waiting changes, and periodically while history downloads. It returns an
 // error if the join fails.
-func AwaitRoom(ctx context.Context, c *client.Client, ref string, wait time.Duration, tell func(chat.Room)) (chat.Room, error) {
+func AwaitRoom(
+	ctx context.Context,
+	c *client.Client,
+	ref string,
+	wait time.Duration,
+	tell func(chat.Room),
+) (chat.Room, error) {
 	limit := time.NewTimer(wait)
 	defer limit.Stop()
 	ctx, cancel := context.WithCancel(ctx)
@@ -113,11 +120,15 @@ func AwaitRoom(ctx context.Context, c *client.Client, ref string, wait time.Dura
 		case chat.Joined, chat.Archived:
 			return room, nil
 		case chat.Failed:
-			return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The room %s could not be joined. %s", room.Name, WaitingWords(room.ID, room.Waiting))
+			why := WaitingWords(room.ID, room.Waiting)
+			return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The room %s could not be joined. %s", room.Name, why)
 		case chat.Joining:
 		}
-		if words := WaitingWords(room.ID, room.Waiting); words != told || room.Progress.Want > 0 && time.Since(counted) > progressInterval {
-			told, counted = words, time.Now()
+		reason := WaitingWords(room.ID, room.Waiting)
+		progressDue := room.Progress.Want > 0 && time.Since(counted) > progressInterval
+		if reason != told || progressDue {
+			told = reason
+			counted = time.Now()
 			tell(room)
 		}
 		select {

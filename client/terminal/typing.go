@@ -89,8 +89,8 @@ func (s *session) enterLine(line string) {
 	switch {
 	case !ok:
 	case s.full():
-		s.print.problem(chat.Errorf(chat.CodeBusy, "%d messages wait for the node already; this one was not taken.", maxQueue).
-			WithHint("The arrow up brings it back."), "")
+		busy := chat.Errorf(chat.CodeBusy, "%d messages wait for the node already; this one was not taken.", maxQueue)
+		s.print.problem(busy.WithHint("The arrow up brings it back."), "")
 	case in.quits():
 		s.end(true)
 	case in.command == "/help": // works even while the node is unreachable

@@ -18,9 +18,11 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("ALARM: from message %d on, the final order here is not that of another member.", w.Index),
 			"Keep the data directory as it is. To see the difference, export the room here and at another member, and compare: tertulia verify FILE OTHER"
 	case chat.WarnDisk:
-		return "The disk takes no writes, so nothing new can be said or kept.", "Free some space or check the disk, then send again what was refused. No restart is needed."
+		return "The disk takes no writes, so nothing new can be said or kept.",
+			"Free some space or check the disk, then send again what was refused. No restart is needed."
 	case chat.WarnDiskLow:
-		return fmt.Sprintf("The disk has only %d MB left.", w.Bytes/1e6), "Free some space. When the disk is full, nothing new can be said or kept."
+		return fmt.Sprintf("The disk has only %d MB left.", w.Bytes/1e6),
+			"Free some space. When the disk is full, nothing new can be said or kept."
 	case chat.WarnMajority:
 		return "Nothing becomes final until " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
 	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach:
@@ -50,7 +52,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("%s sent wrong pieces of a file. They were refused, and other members are asked.", people),
 			"That computer is faulty, or its program was changed. Ask its owner, or remove it: tertulia members remove ROOM NODE"
 	case chat.WarnOutsider:
-		return outsiderWords(w.Members), "A new computer of one of you is named only until it has arrived. If this stays, leave the conversation."
+		return outsiderWords(w.Members),
+			"A new computer of one of you is named only until it has arrived. If this stays, leave the conversation."
 	case chat.WarnTwin:
 		return "This data also runs on another computer, or in another directory: as a copy, or from a backup. Members talk to one of the two at a time.",
 			"Stop the one that you do not need any more, and never start it again."
@@ -89,7 +92,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnNewer:
 		return fmt.Sprintf("A newer Tertulia runs at %s.", people), "Update this one."
 	case chat.WarnNoNetwork:
-		return "This computer has no network.", "Connect it, by cable or by Wi-Fi. Messages that you write meanwhile are delivered then."
+		return "This computer has no network.",
+			"Connect it, by cable or by Wi-Fi. Messages that you write meanwhile are delivered then."
 	case chat.WarnFirewall:
 		return firewallWarning(w)
 	case chat.WarnTooOld:
@@ -102,7 +106,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return lateEditWarning(w)
 	case chat.WarnUpload:
 		return uploadWarning(w.File)
-	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnMailboxUnreached, chat.WarnNeedsMailbox, chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
+	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnMailboxUnreached, chat.WarnNeedsMailbox,
+		chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
 		return words.MailboxWarning(w, client.ShellWord(words.List(w.Members[:min(1, len(w.Members))])))
 	case chat.WarnStalled:
 		where := "on this computer"
@@ -112,7 +117,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("Nothing has become final for %s, though enough members are online.", formatDuration(w.Time)),
 			fmt.Sprintf("No message is lost. Restart Tertulia %s. If that does not help, report it with: tertulia doctor --bundle FILE", where)
 	}
-	return "This node warns of something that this program does not know (" + string(w.Kind) + ").", "Update this program."
+	return "This node warns of something that this program does not know (" + string(w.Kind) + ").",
+		"Update this program."
 }
 
 // majorityHint advises recovery only if no barrier explains the absence of the voters. Otherwise it refers to the

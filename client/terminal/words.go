@@ -28,7 +28,10 @@ func count(n uint64, thing string) string {
 
 // hasPhones reports whether a room that waits for other members has people on phones, so it is not empty.
 func hasPhones(r *chat.Room) bool {
-	return r.Waiting.Reason == chat.WaitAlone && r.Phones > 0 || r.Waiting.Reason == chat.WaitNobody && r.PhonesHere > 0
+	if r.Waiting.Reason == chat.WaitAlone {
+		return r.Phones > 0
+	}
+	return r.Waiting.Reason == chat.WaitNobody && r.PhonesHere > 0
 }
 
 // progressInterval is the interval between progress lines while a room's history downloads.

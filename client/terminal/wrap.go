@@ -18,7 +18,9 @@ func wrap(text string, width int) []string {
 	var rows []string
 	for line := range strings.SplitSeq(text, "\n") {
 		line = Escape(strings.ReplaceAll(line, "\t", tab))
-		begin, used, word := 0, 0, 0 // the row's start, its width, and the start of its last word
+		begin := 0 // the offset of the row's start
+		used := 0  // the row's width in columns
+		word := 0  // the offset of the row's last word
 		for char := graphemes.FromString(line); width > 0 && char.Next(); {
 			for i, r := range char.Value() {
 				i += char.Start()

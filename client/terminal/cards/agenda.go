@@ -19,7 +19,8 @@ func pointNumbered(agenda *chat.Card, number string) (*chat.CardItem, error) {
 		return numbers[item.ID] == strings.TrimSuffix(number, ".")
 	})
 	if i < 0 {
-		return nil, chat.Errorf(chat.CodeNotFound, "The agenda has no number %q.", number).WithHint("/agenda shows the numbers.")
+		return nil, chat.Errorf(chat.CodeNotFound, "The agenda has no number %q.", number).
+			WithHint("/agenda shows the numbers.")
 	}
 	return &agenda.Items[i], nil
 }
@@ -45,7 +46,8 @@ func pointWithNote(m *chat.Move, c *chat.Card, _ numbers, argument string) error
 	case err != nil:
 		return err
 	case p.Parent != "" || rest == "":
-		return chat.Errorf(chat.CodeInvalid, "A note needs the number of an item, and a text.").WithHint("Write /note 2 TEXT, or /note 2 none to remove it.")
+		return chat.Errorf(chat.CodeInvalid, "A note needs the number of an item, and a text.").
+			WithHint("Write /note 2 TEXT, or /note 2 none to remove it.")
 	case rest != "none":
 		m.Text = paragraphs(rest)
 	}
@@ -67,7 +69,10 @@ func pointWithText(m *chat.Move, c *chat.Card, _ numbers, argument string) error
 	}
 	m.Item = p.ID
 	if m.Do == chat.DoRevise {
-		m.Mover, m.Seconder, m.Majority, m.Seats = p.Mover, p.Seconder, p.Majority, p.Seats
+		m.Mover = p.Mover
+		m.Seconder = p.Seconder
+		m.Majority = p.Majority
+		m.Seats = p.Seats
 	}
 	text, err := withDraftSwitches(m, rest)
 	m.Text = paragraphs(text)
@@ -103,7 +108,8 @@ func withDraftSwitches(m *chat.Move, text string) (string, error) {
 		case name == "--seats" && seats > 0:
 			m.Seats = seats
 		default:
-			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint(`A draft has --mover=Ana, --seconder="Bo Li" and --majority=two-thirds, or --seats=2.`)
+			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).
+				WithHint(`A draft has --mover=Ana, --seconder="Bo Li" and --majority=two-thirds, or --seats=2.`)
 		}
 		text = text[:at[0]] + text[at[1]:]
 	}
@@ -126,9 +132,11 @@ func putDraft(s *chat.CardSpec, agenda *chat.Card, argument string) error {
 	case err != nil:
 		return err
 	case p.Proposed:
-		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.").WithHint("Write /admit %s first.", number)
+		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.").
+			WithHint("Write /admit %s first.", number)
 	case amended != "" && p.Point == chat.PointElection:
-		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").WithHint("Correct its text instead.")
+		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").
+			WithHint("Correct its text instead.")
 	case amended != "":
 		s.Title, s.Text = card.SplitMotion(paragraphs(amended))
 	case p.Point == chat.PointElection:

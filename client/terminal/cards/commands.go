@@ -123,7 +123,9 @@ func (c *Command) takesArgument() bool {
 // unless the command takes no other argument.
 func (c *Command) Split(argument string) (card, rest string) {
 	first, rest, _ := strings.Cut(argument, " ")
-	if card, marked := strings.CutPrefix(first, "#"); c.fillSpec == nil && card != "" && (marked || !c.takesArgument()) {
+	card, marked := strings.CutPrefix(first, "#")
+	isReference := card != "" && (marked || !c.takesArgument())
+	if c.fillSpec == nil && isReference {
 		return card, strings.TrimSpace(rest)
 	}
 	return "", argument
@@ -149,8 +151,10 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 		a.argument, id = "#"+id, ""
 	}
 	optional := strings.HasPrefix(c.Usage, c.name()+" [")
-	switch takes := c.takesArgument(); {
-	case takes && !optional && rest == "", !takes && rest != "":
+	lacksArgument := c.takesArgument() && !optional && rest == ""
+	hasStrayArgument := !c.takesArgument() && rest != ""
+	switch {
+	case lacksArgument, hasStrayArgument:
 		return nil, chat.Errorf(chat.CodeInvalid, "The command is written like this: %s", c.Usage)
 	case c.fillSpec != nil && rest != "":
 		return a, nil
@@ -211,15 +215,22 @@ func (a *Asked) chooseByOption() {
 // example returns the first candidate card for which the argument is valid, or else the first candidate.
 func (w *Watch) example(a *Asked) *chat.Card {
 	i := slices.IndexFunc(a.cards, func(c chat.Card) bool {
+		if a.argument == "" || a.parseArgument == nil {
+			return false
+		}
 		var m chat.Move
-		return a.argument != "" && a.parseArgument != nil && a.parseArgument(&m, &c, w.of(&c).numbers, a.argument) == nil && hasAll(&c, m.Choices)
+		err := a.parseArgument(&m, &c, w.of(&c).numbers, a.argument)
+		return err == nil && hasAll(&c, m.Choices)
 	})
 	return &a.cards[max(i, 0)]
 }
 
 // appliesTo reports whether the command can act on a card. The commands of a motion also apply to an election.
 func (c *Command) appliesTo(card *chat.Card) bool {
-	return c.cardType == "" || c.cardType == card.Type || card.Tally != nil && (c.do == chat.DoVote || c.cardType == chat.CardMotion)
+	if c.cardType == "" || c.cardType == card.Type {
+		return true
+	}
+	return card.Tally != nil && (c.do == chat.DoVote || c.cardType == chat.CardMotion)
 }
 
 // mayMean reports whether a card can be the command's implicit target. Minutes stay open forever, so they are
@@ -232,9 +243,11 @@ func (c *Command) mayMean(card *chat.Card) bool {
 		return card.Verdict == ""
 	case c.do == chat.DoTally || c.do == chat.DoAttest:
 		return card.IsEntered()
+	case card.Type != chat.CardMinutes:
+		return true
 	}
 	signed := slices.ContainsFunc(card.Items, func(i chat.CardItem) bool { return i.Own })
-	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed && card.ReplacedBy == ""
+	return c.do != chat.DoClose && !signed && card.ReplacedBy == ""
 }
 
 func (c *Command) noun() string {
@@ -254,12 +267,14 @@ type Answer struct {
 
 // Answer carries out a command.
 func (w *Watch) Answer(a *Asked) (Answer, error) {
-	switch shows := a.do == "" && a.opens == nil; {
+	shows := a.do == "" && a.opens == nil
+	hasText := a.argument != "" || a.title != ""
+	switch {
 	case a.table != nil:
 		return a.importTable()
 	case a.entries != nil:
 		return Answer{Draft: a.enrolment()}, nil
-	case a.fillSpec != nil && len(a.cards) == 0 && a.argument+a.title != "":
+	case a.fillSpec != nil && len(a.cards) == 0 && hasText:
 		spec, err := a.spec()
 		if err == nil {
 			card.LetOpposeSoleCandidate(spec)
@@ -276,7 +291,8 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 		}
 		return shown, nil
 	case len(a.cards) == 0:
-		return Answer{}, chat.Errorf(chat.CodeNotFound, "No %s is open.", a.noun()).WithHint("/help says how to open one.")
+		return Answer{}, chat.Errorf(chat.CodeNotFound, "No %s is open.", a.noun()).
+			WithHint("/help says how to open one.")
 	case len(a.cards) > 1:
 		var names []string
 		for _, c := range a.cards {
@@ -303,7 +319,9 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 	k := w.of(c)
 	if !k.read && a.do == chat.DoSign {
 		k.read = true
-		return Answer{Words: append(strings.Split(strings.TrimSpace(a.minutes), "\n"), "To sign this text, write: /sign "+w.name(c.ID))}, nil
+		lines := strings.Split(strings.TrimSpace(a.minutes), "\n")
+		lines = append(lines, "To sign this text, write: /sign "+w.name(c.ID))
+		return Answer{Words: lines}, nil
 	}
 	if a.argument != "" {
 		if err := a.parseArgument(m, c, k.numbers, a.argument); err != nil {
@@ -356,7 +374,8 @@ func hasAll(c *chat.Card, choices []int) bool {
 }
 
 func numbersIn(text string) (all []int, err error) {
-	wrong := chat.Errorf(chat.CodeInvalid, "%q is not the number of an option.", text).WithHint("Write 2, or 1,3 for several.")
+	wrong := chat.Errorf(chat.CodeInvalid, "%q is not the number of an option.", text).
+		WithHint("Write 2, or 1,3 for several.")
 	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
 		n, err := strconv.Atoi(word)
 		if err != nil {
@@ -378,7 +397,8 @@ func person(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 			place++
 		}
 		named := fold.String(s.By.Called()) == fold.String(strings.TrimPrefix(argument, "@"))
-		if !s.Done && (named || !s.Now && argument == strconv.Itoa(place)) {
+		atPlace := !s.Now && argument == strconv.Itoa(place)
+		if !s.Done && (named || atPlace) {
 			m.Item = s.ID
 			return nil
 		}

@@ -181,13 +181,17 @@ var meetingCommands = []Command{
 
 // missing holds the errors for commands that find no card of their type.
 var missing = map[chat.CardType]error{
-	chat.CardRoll:     chat.Errorf(chat.CodeNotFound, "The room has no voter roll.").WithHint("An administrator starts one with /roll PATH or /enrol Ana | Bo."),
-	chat.CardAgenda:   chat.Errorf(chat.CodeNotFound, "The room has no open agenda.").WithHint("Start one with /agenda TITLE | ITEM | ITEM."),
-	chat.CardMotion:   chat.Errorf(chat.CodeNotFound, "No such motion or election is open.").WithHint("Name a closed one by its message, as in /void #12 REASON."),
+	chat.CardRoll: chat.Errorf(chat.CodeNotFound, "The room has no voter roll.").
+		WithHint("An administrator starts one with /roll PATH or /enrol Ana | Bo."),
+	chat.CardAgenda: chat.Errorf(chat.CodeNotFound, "The room has no open agenda.").
+		WithHint("Start one with /agenda TITLE | ITEM | ITEM."),
+	chat.CardMotion: chat.Errorf(chat.CodeNotFound, "No such motion or election is open.").
+		WithHint("Name a closed one by its message, as in /void #12 REASON."),
 	chat.CardElection: errNoTie,
 }
 
-var errNoTie = chat.Errorf(chat.CodeNotFound, "There is no tie to resolve.").WithHint("/runoff follows the newest election, or another one as in /runoff #12.")
+var errNoTie = chat.Errorf(chat.CodeNotFound, "There is no tie to resolve.").
+	WithHint("/runoff follows the newest election, or another one as in /runoff #12.")
 
 // Read is like node.Cards, but a long roll comes with its entries too.
 func Read(ctx context.Context, node chat.Cards, q chat.CardQuery) ([]chat.Card, error) {
@@ -243,7 +247,8 @@ func typedEntries(argument string) (entries []chat.RollEntry, err error) {
 		if weighted {
 			e.Weight, err = chat.ParseWeight(strings.TrimSpace(votes))
 			if err != nil || e.Weight == 0 {
-				return nil, cmp.Or[error](err, chat.Errorf(chat.CodeInvalid, "The weight of %s is 0.", e.Name).WithHint("/strike takes somebody off the roll."))
+				return nil, cmp.Or[error](err, chat.Errorf(chat.CodeInvalid, "The weight of %s is 0.", e.Name).
+					WithHint("/strike takes somebody off the roll."))
 			}
 		}
 		entries = append(entries, e)
@@ -271,7 +276,8 @@ func entry(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 	name, m.Text = strings.TrimSpace(name), strings.TrimSpace(m.Text)
 	i := slices.IndexFunc(c.Roll.Entries, func(e chat.RollEntry) bool { return card.IsSameName(e.Name, name) })
 	if i < 0 {
-		return chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name).WithHint("/roll shows it. Two names are separated by |.")
+		return chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name).
+			WithHint("/roll shows it. Two names are separated by |.")
 	}
 	m.Item = c.Roll.Entries[i].Name
 	return nil
@@ -288,9 +294,13 @@ func runoff(s *chat.CardSpec, c *chat.Card, rest string) error {
 	case len(candidates) == 0:
 		return errNoTie
 	case rest != "":
-		return chat.Errorf(chat.CodeInvalid, "/runoff takes only switches.").WithHint("Name an election as in /runoff #12.")
+		return chat.Errorf(chat.CodeInvalid, "/runoff takes only switches.").
+			WithHint("Name an election as in /runoff #12.")
 	}
-	s.Type, s.Title, s.Seats, s.Language = chat.CardElection, c.Title+" (run-off)", seats, c.Language
+	s.Type = chat.CardElection
+	s.Title = c.Title + " (run-off)"
+	s.Seats = seats
+	s.Language = c.Language
 	s.Draft = c.Draft
 	s.QuorumRule = cmp.Or(s.QuorumRule, c.Roll.QuorumRule)
 	keepRules(s, c)

@@ -47,7 +47,8 @@ func textOfFile(path string) (string, error) {
 	}
 	file, err := os.Open(path)
 	if err != nil {
-		return "", chat.Errorf(chat.CodeNotFound, "The file %s cannot be read.", path).WithHint("To type the names, write /enrol Ana | Bo.").WithCause(err)
+		return "", chat.Errorf(chat.CodeNotFound, "The file %s cannot be read.", path).
+			WithHint("To type the names, write /enrol Ana | Bo.").WithCause(err)
 	}
 	defer file.Close()
 	return rolltext.TextOf(file)
@@ -163,16 +164,19 @@ func understood(table *rolltext.Reading, changes rolltext.Changes) []string {
 	if table.Columns.Weight != rolltext.None {
 		votes = fmt.Sprintf("votes from column %d: %s in all", table.Columns.Weight+1, total)
 	}
-	lines := []string{fmt.Sprintf("names from column %s: %d; %s", strings.Join(names, " and "), len(table.Entries), votes)}
+	nameColumns := strings.Join(names, " and ")
+	lines := []string{fmt.Sprintf("names from column %s: %d; %s", nameColumns, len(table.Entries), votes)}
 	reasons := map[rolltext.Reason]string{rolltext.Unusual: "heading", rolltext.Chosen: "your choice"}
 	for _, remark := range table.Remarks {
 		if !remark.Kept {
 			reason := cmp.Or(reasons[remark.Reason], string(remark.Reason))
-			lines = append(lines, fmt.Sprintf("skipped row %d (%s): %s", remark.Row, reason, markup.VisibleLine(remark.Text)))
+			text := markup.VisibleLine(remark.Text)
+			lines = append(lines, fmt.Sprintf("skipped row %d (%s): %s", remark.Row, reason, text))
 		}
 	}
 	if len(changes.Strike) > 0 {
-		lines = append(lines, "not in this exported roll, and so taken off: "+markup.VisibleLine(strings.Join(changes.Strike, ", ")))
+		struck := markup.VisibleLine(strings.Join(changes.Strike, ", "))
+		lines = append(lines, "not in this exported roll, and so taken off: "+struck)
 	}
 	if len(changes.Moves()) == 0 {
 		lines = append(lines, "the roll has all this already")

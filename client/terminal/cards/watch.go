@@ -184,8 +184,9 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 		v.Warning = "" // reported through News.Late
 	}
 	if was.items != nil {
-		if c.Abandoned && !k.line.Abandoned && c.Type != chat.CardMinutes ||
-			c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes)) {
+		newlyAbandoned := c.Abandoned && !k.line.Abandoned && c.Type != chat.CardMinutes
+		overdueChanged := c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes))
+		if newlyAbandoned || overdueChanged {
 			return append([]string{head(c, v, w.name(c.ID))}, notes(v)...)
 		}
 		changed, worth := k.gist.news(was, v)
@@ -198,7 +199,9 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 				lines = append(lines, line)
 			}
 		}
-		if !worth && slices.Equal(shown, k.details) || c.Type == chat.CardRoll && !c.Chair && k.gist.verdict == was.verdict {
+		unchanged := !worth && slices.Equal(shown, k.details)
+		onlyForChair := c.Type == chat.CardRoll && k.gist.verdict == was.verdict
+		if unchanged || onlyForChair && !c.Chair {
 			return nil
 		}
 		return append([]string{head(c, v, w.name(c.ID))}, lines...)
@@ -206,10 +209,18 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 	if !live && !v.Docked {
 		return nil
 	}
-	if live && !c.Closed && (c.Type == chat.CardPoll && c.Voted == 0 || c.Type == chat.CardRoll && (!c.Chair || !c.Roll.Weighted)) {
+	if live && !c.Closed && itemsRepeatMessage(c) {
 		v.Items = nil // the card's message has just listed them
 	}
 	return w.full(c, v)
+}
+
+// itemsRepeatMessage reports whether the items of an open card would tell the user no more than its message does.
+func itemsRepeatMessage(c *chat.Card) bool {
+	if c.Type == chat.CardRoll {
+		return !c.Chair || !c.Roll.Weighted
+	}
+	return c.Type == chat.CardPoll && c.Voted == 0
 }
 
 func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
@@ -218,7 +229,8 @@ func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
 		return lines
 	}
 	lines = append(lines, body(c, v, w.of(c).numbers)...)
-	if !c.Closed && !c.Overdue && (!c.Abandoned || c.Type == chat.CardMinutes) {
+	abandoned := c.Abandoned && c.Type != chat.CardMinutes
+	if !c.Closed && !c.Overdue && !abandoned {
 		lines = append(lines, "  "+how(c))
 	}
 	return lines

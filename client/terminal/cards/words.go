@@ -18,7 +18,8 @@ type numbers []string
 
 // add numbers the new items of c, the oldest first.
 func (n *numbers) add(c *chat.Card) {
-	for _, item := range slices.SortedStableFunc(slices.Values(c.Items), func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) }) {
+	byTime := func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) }
+	for _, item := range slices.SortedStableFunc(slices.Values(c.Items), byTime) {
 		if cardview.TypeSpecs[c.Type].Numbered && !slices.Contains(*n, item.ID) {
 			*n = append(*n, item.ID)
 		}
@@ -53,7 +54,8 @@ func head(c *chat.Card, v *cardview.View, name string) string {
 	if v == nil {
 		return name + " needs a newer version: " + strings.Join(strings.Fields(c.Title), " ")
 	}
-	parts := []string{fmt.Sprintf("%s “%s”", name, v.Title), v.Kind, v.Status, strings.ReplaceAll(v.Verdict, "\n", " · ")}
+	verdict := strings.ReplaceAll(v.Verdict, "\n", " · ")
+	parts := []string{fmt.Sprintf("%s “%s”", name, v.Title), v.Kind, v.Status, verdict}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " · ")
 }
 
@@ -120,7 +122,8 @@ func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth b
 	hasNewTotals := g.closed && (!was.closed || g.totals != was.totals)
 	for _, item := range v.Items {
 		m, marked := g.items[item.ID]
-		if marked && m != was.items[item.ID] || hasNewTotals && item.Bar {
+		hasNewMark := marked && m != was.items[item.ID]
+		if hasNewMark || hasNewTotals && item.Bar {
 			item.Heading = ""
 			if item.Faint {
 				item.Text += " ✓"
@@ -128,5 +131,8 @@ func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth b
 			changed = append(changed, item)
 		}
 	}
-	return changed, len(changed) > 0 || len(g.items) != len(was.items) || g.kind != was.kind || g.verdict != was.verdict || g.closed != was.closed || g.final != was.final || g.due != was.due
+	itemsChanged := len(changed) > 0 || len(g.items) != len(was.items)
+	headChanged := g.kind != was.kind || g.verdict != was.verdict
+	stateChanged := g.closed != was.closed || g.final != was.final || g.due != was.due
+	return changed, itemsChanged || headChanged || stateChanged
 }

@@ -189,7 +189,8 @@ func (k *Keyboard) pasted() (*Key, int) {
 	text := strings.ToValidUTF8(string(k.rest[:end]), "�")
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	text = strings.Map(func(r rune) rune {
-		if r == '\n' || r == '\t' || r >= 0x20 && r < 0x7f || r >= 0xa0 {
+		isControl := r < 0x20 || r >= 0x7f && r < 0xa0
+		if r == '\n' || r == '\t' || !isControl {
 			return r
 		}
 		return -1
@@ -203,12 +204,14 @@ func (k *Keyboard) pasted() (*Key, int) {
 	return &Key{PressText, text}, end
 }
 
-// unfinished returns how many trailing bytes of b may be the start of the paste end marker, of \r
-// , or of a multi-byte character.
+// unfinished returns how many trailing bytes of b may be the start of the paste end marker, of a CRLF,
+// or of a multi-byte character.
 func unfinished(b []byte) int {
 	for n := min(len(pasteEnd)-1, len(b)); n > 0; n-- {
 		tail := b[len(b)-n:]
-		if bytes.HasPrefix(pasteEnd, tail) || n == 1 && tail[0] == '\r' || utf8.RuneStart(tail[0]) && !utf8.FullRune(tail) {
+		startsCRLF := n == 1 && tail[0] == '\r'
+		startsRune := utf8.RuneStart(tail[0]) && !utf8.FullRune(tail)
+		if bytes.HasPrefix(pasteEnd, tail) || startsCRLF || startsRune {
 			return n
 		}
 	}
