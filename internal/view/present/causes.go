@@ -152,10 +152,15 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 // outdated voters. The node signals only the room change, so the caller must then reload the whole [chat.View], which
 // holds the warnings.
 func warningsMayDiffer(was, now *chat.Room) bool {
-	if was.Waiting.SeeksInviter() != now.Waiting.SeeksInviter() {
+	if was.Waiting.SeeksInviter() != now.Waiting.SeeksInviter() || was.Waiting.Restored != now.Waiting.Restored {
+		return true
+	}
+	if !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) {
 		return true
 	}
 	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
-	return was.Waiting.Restored != now.Waiting.Restored || !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||
-		len(now.Settlers) > 0 && !settled && (was.Online != now.Online || was.HasTentative() != now.HasTentative())
+	if len(now.Settlers) == 0 || settled {
+		return false
+	}
+	return was.Online != now.Online || was.HasTentative() != now.HasTentative()
 }

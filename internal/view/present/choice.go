@@ -61,7 +61,8 @@ func (s *Session) serveChoice(ctx context.Context, w request) error {
 // the queued requests may be meant for an earlier room.
 func (s *Session) catchUpWithChoice(ctx context.Context) error {
 	last := s.lastChoice.Load()
-	if last == nil || last.choice <= s.servedChoice || len(s.requests) > 0 || s.link.Lost != "" {
+	unserved := last != nil && last.choice > s.servedChoice
+	if !unserved || len(s.requests) > 0 || s.link.Lost != "" {
 		return nil
 	}
 	return s.serve(ctx, *last)

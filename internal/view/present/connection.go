@@ -36,7 +36,9 @@ func (s *Session) noteLost(why error) bool {
 			snap = *was
 		}
 		s.viewReloads++ // makes open dialogs query the node again and notice the change
-		snap.Link, snap.View, snap.Looks = s.link, s.view, s.viewReloads
+		snap.Link = s.link
+		snap.View = s.view
+		snap.Looks = s.viewReloads
 		s.deliver(&snap)
 	}
 	return why != nil

@@ -149,7 +149,12 @@ type InviteNode interface {
 
 // InviteAll sends each person a single-use invite to room in their direct conversation. It returns the people
 // who could not be invited, and the first error.
-func InviteAll(ctx context.Context, node InviteNode, room string, people []chat.Person) (missed []chat.Person, first error) {
+func InviteAll(
+	ctx context.Context,
+	node InviteNode,
+	room string,
+	people []chat.Person,
+) (missed []chat.Person, first error) {
 	v, err := node.View(ctx)
 	if err != nil {
 		return people, err

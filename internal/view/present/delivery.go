@@ -11,7 +11,10 @@ import (
 
 // hasAudience reports whether the user's messages in r have to be delivered to another device.
 func hasAudience(r *chat.Room) bool {
-	return MayWrite(r) && r.Kind != chat.Notes && r.Waiting.Reason != chat.WaitAlone && (r.Members > 1 || r.Kind == chat.Direct)
+	if !MayWrite(r) || r.Kind == chat.Notes || r.Waiting.Reason == chat.WaitAlone {
+		return false
+	}
+	return r.Members > 1 || r.Kind == chat.Direct
 }
 
 // delivered reports whether the user's message m has reached another member or a mailbox.
@@ -19,24 +22,35 @@ func delivered(m *chat.Message) bool { return m.Received > 1 || m.Mailed }
 
 // WaitsAtMailbox reports whether no other member of r is online, but a mailbox is accepting its messages.
 func WaitsAtMailbox(r *chat.Room) bool {
-	return hasAudience(r) && !OthersOnline(r) && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll })
+	accepts := func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll }
+	return hasAudience(r) && !OthersOnline(r) && slices.ContainsFunc(r.Mailboxes, accepts)
 }
 
 // lastUndelivered reports whether the room's newest message is the user's and has reached no other member or
 // mailbox. A device's messages arrive in order, so checking the newest is enough.
 func lastUndelivered(r *chat.Room) bool {
 	m := r.Last
-	if m != nil && m.File != nil && m.File.State != chat.FileHere { // another device of the person delivers the file
+	if m == nil {
 		return false
 	}
-	return m != nil && (m.Mine || m.Kind == chat.KindRemoved && m.Received > 0) && !delivered(m) && m.Kind != chat.KindJoined
+	if m.File != nil && m.File.State != chat.FileHere { // another device of the person delivers the file
+		return false
+	}
+	isOwn := m.Mine || (m.Kind == chat.KindRemoved && m.Received > 0)
+	return isOwn && !delivered(m) && m.Kind != chat.KindJoined
 }
 
 // waitsForOthers reports whether the person's messages cannot be delivered now.
 func waitsForOthers(r *chat.Room) bool {
+	isOnline := func(b chat.Mailbox) bool { return b.Online }
 	// The node reports no waiting reason when the other person of a direct conversation is offline.
-	apart := r.Kind == chat.Direct && r.Waiting.Reason == "" && !OthersOnline(r) && !slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online })
-	return (apart || r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent) && lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
+	otherIsOffline := r.Kind == chat.Direct && r.Waiting.Reason == "" && !OthersOnline(r)
+	unreachable := otherIsOffline && !slices.ContainsFunc(r.Mailboxes, isOnline)
+	waits := unreachable || r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent
+	if !waits {
+		return false
+	}
+	return lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
 }
 
 // undeliveredText returns the banner for undelivered messages. It says who must come online, and that the
@@ -50,7 +64,8 @@ func undeliveredText(lang locale.Language, r *chat.Room) string {
 		if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
 			return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
 		}
-		return lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)}) + " " + lang.Tr(phrase.MailboxMayHaveMoved)
+		away := lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)})
+		return away + " " + lang.Tr(phrase.MailboxMayHaveMoved)
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
 	case r.Last != nil && !r.Last.Kind.Said(): // such as a removal, which has no clock to explain the banner
@@ -62,11 +77,16 @@ func undeliveredText(lang locale.Language, r *chat.Room) string {
 // Undelivered returns the rooms with messages or files that only the node of v has.
 func Undelivered(v *chat.View) []chat.Room {
 	return slices.DeleteFunc(slices.Clone(v.Rooms), func(r chat.Room) bool {
+		if !hasAudience(&r) {
+			return true
+		}
 		// A message that this node wrote on behalf of someone else, such as a phone user, has no receiver
 		// count.
-		written := r.Waiting.Reason == chat.WaitNobody && r.HasTentative() && r.Last != nil && !r.Last.Mine && !r.Last.Mailed && r.Last.Origin == v.NodeID
+		wroteForOther := r.Last != nil && !r.Last.Mine && r.Last.Origin == v.NodeID
+		waitsAlone := r.Waiting.Reason == chat.WaitNobody && r.HasTentative()
+		holdsForOther := wroteForOther && waitsAlone && !r.Last.Mailed
 		uploads := r.UndeliveredFiles > 0
-		return !hasAudience(&r) || !lastUndelivered(&r) && !written && !uploads
+		return !lastUndelivered(&r) && !holdsForOther && !uploads
 	})
 }
 
@@ -116,7 +136,8 @@ func receiversText(lang locale.Language, r *chat.Room, last *chat.Message) strin
 // index, so there is none for a message that waits for a voter to return.
 func ReceiptsText(lang locale.Language, r *chat.Room) string {
 	w := &r.Waiting
-	if !r.HasTentative() || w.Restored || w.Reason != chat.WaitReturn && (w.Reason != chat.WaitNobody || !w.Away) {
+	awaitsVoter := w.Reason == chat.WaitReturn || (w.Reason == chat.WaitNobody && w.Away)
+	if !r.HasTentative() || w.Restored || !awaitsVoter {
 		return ""
 	}
 	if w.Reason == chat.WaitNobody && len(w.Members) > 1 { // Members lists everybody else, although a few may be enough

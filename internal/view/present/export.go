@@ -63,7 +63,8 @@ func TranscriptWords(lang locale.Language) transcript.Words {
 // PinsTranscript renders a room's pinned messages in format f. pins must not be empty.
 func PinsTranscript(lang locale.Language, pins []chat.Message, f transcript.Format) ([]byte, error) {
 	var out bytes.Buffer
-	w, err := transcript.NewWriter(&out, f, lang.Tr(phrase.PinsOf, locale.Args{"Name": markup.VisibleLine(pins[0].Room)}), TranscriptWords(lang))
+	title := lang.Tr(phrase.PinsOf, locale.Args{"Name": markup.VisibleLine(pins[0].Room)})
+	w, err := transcript.NewWriter(&out, f, title, TranscriptWords(lang))
 	for _, m := range pins {
 		m.Pinned, m.ReplyTo = false, "" // all are pinned, and reply targets are not included
 		err = errors.Join(err, w.Add(m))

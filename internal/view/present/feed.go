@@ -47,7 +47,11 @@ func (f *Feed) pageSize() int { return cmp.Or(f.size, PageMessages) }
 // Open switches to a room. If the message with the ID around exists, Open loads the page around it and
 // returns the ID under which it is displayed. Otherwise it loads the newest page and returns "".
 func (f *Feed) Open(ctx context.Context, room, around string) (string, error) {
-	f.room, f.Messages, f.Older, f.Newer, f.quoted, f.members = room, nil, false, false, nil, nil
+	f.room = room
+	f.Messages = nil
+	f.Older, f.Newer = false, false
+	f.quoted = nil
+	f.members = nil
 	f.crowded = false
 	f.revisions++
 	if room == "" {
@@ -68,7 +72,8 @@ func (f *Feed) LoadNewest(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	f.Messages, f.Older, f.Newer = p.Messages, p.Older, false
+	f.Messages = p.Messages
+	f.Older, f.Newer = p.Older, false
 	f.newest++
 	return nil
 }
@@ -156,8 +161,9 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 	for kept < len(f.Messages) && f.Messages[kept].State == chat.Final && f.Messages[kept].Position < from {
 		kept++
 	}
+	needsNewestPage := following && (f.Newer || f.shared)
 	switch {
-	case kept == 0 || following && (f.Newer || f.shared):
+	case kept == 0 || needsNewestPage:
 		return f.reloadAll(ctx, following, view)
 	case f.Newer && kept == len(f.Messages):
 		return nil // the change is outside the loaded range
@@ -227,8 +233,14 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 	if p.Messages == nil { // all visible messages have disappeared
 		return f.LoadNewest(ctx)
 	}
-	f.Messages, f.Older, f.Newer = p.Messages, p.Older, p.Newer
+	f.setPage(p)
 	return nil
+}
+
+// setPage replaces the loaded range with p.
+func (f *Feed) setPage(p chat.Page) {
+	f.Messages = p.Messages
+	f.Older, f.Newer = p.Older, p.Newer
 }
 
 // anchorCandidates returns the IDs of the visible messages as candidate anchors. Final messages come first, because
@@ -290,7 +302,7 @@ func (f *Feed) loadAround(ctx context.Context, id string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	f.Messages, f.Older, f.Newer = p.Messages, p.Older, p.Newer
+	f.setPage(p)
 	return m.ID, nil
 }
 
@@ -305,7 +317,7 @@ func (f *Feed) loadPage(ctx context.Context, q chat.PageQuery) (string, error) {
 	if len(p.Messages) == 0 {
 		return "", f.LoadNewest(ctx)
 	}
-	f.Messages, f.Older, f.Newer = p.Messages, p.Older, p.Newer
+	f.setPage(p)
 	return p.Messages[0].ID, nil
 }
 
@@ -366,8 +378,11 @@ func (f *Feed) quotes(ctx context.Context, limit int) map[string]*chat.Message {
 		}
 		if _, again := f.quoted[id]; again {
 			delete(f.quoted, id)
-		} else if asked++; asked > limit {
-			continue
+		} else {
+			asked++
+			if asked > limit {
+				continue
+			}
 		}
 		m, err := f.find(ctx, id)
 		if err != nil {

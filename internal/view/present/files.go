@@ -29,7 +29,10 @@ func HasFileHere(m chat.Message) bool { return HasFile(m) && m.File.State == cha
 
 // IsPicture reports whether f is an image that the message list displays inline.
 func IsPicture(f *chat.File) bool {
-	return f != nil && f.Size <= picture.MaxBytes && slices.Contains([]string{"image/jpeg", "image/png", "image/gif", "image/webp"}, f.Type)
+	if f == nil || f.Size > picture.MaxBytes {
+		return false
+	}
+	return slices.Contains([]string{"image/jpeg", "image/png", "image/gif", "image/webp"}, f.Type)
 }
 
 // FileNotSent is the failure of a placeholder's file; see [Session.SetPlaceholders].

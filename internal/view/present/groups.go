@@ -45,7 +45,10 @@ func idsOf(messages []*chat.Message) string {
 
 // inAlbum reports whether m is a displayable picture that was sent as part of an album.
 func inAlbum(m *chat.Message) bool {
-	return m.Album != "" && m.Kind.Said() && IsPicture(m.File) && HasContent(*m) && !m.Blocked
+	if m.Album == "" || m.Blocked {
+		return false
+	}
+	return m.Kind.Said() && IsPicture(m.File) && HasContent(*m)
 }
 
 // pictureText returns the placeholder text for a picture without a caption.
@@ -66,7 +69,9 @@ func (l MessageRange) captioned(m *chat.Message) *chat.Message {
 		return m
 	}
 	for i := range l.Messages {
-		if other := &l.Messages[i]; other.Album == m.Album && other.SenderID == m.SenderID && other.Text != "" && inAlbum(other) {
+		other := &l.Messages[i]
+		sameAlbum := other.Album == m.Album && other.SenderID == m.SenderID
+		if sameAlbum && other.Text != "" && inAlbum(other) {
 			with := *m
 			with.Text = other.Text
 			return &with
@@ -90,11 +95,18 @@ func (l MessageRange) album(i int, merges map[string][]chat.Merge) (pictures []*
 		if m.Deleted() && m.Namesake == "" {
 			continue
 		}
-		if !inAlbum(m) || m.Album != first.Album || m.Forwarded != first.Forwarded || m.Namesake != "" ||
-			captioned && m.Text != "" || m.ReplyTo != "" && m.ReplyTo != first.ReplyTo {
+		sameAlbum := inAlbum(m) && m.Album == first.Album && m.Forwarded == first.Forwarded
+		if !sameAlbum || m.Namesake != "" {
 			break
 		}
-		pictures, end, captioned = append(pictures, m), i+2, captioned || m.Text != ""
+		secondCaption := captioned && m.Text != ""
+		otherQuote := m.ReplyTo != "" && m.ReplyTo != first.ReplyTo
+		if secondCaption || otherQuote {
+			break
+		}
+		pictures = append(pictures, m)
+		end = i + 2
+		captioned = captioned || m.Text != ""
 	}
 	if len(pictures) < 2 {
 		return nil, 0
@@ -106,16 +118,23 @@ func (l MessageRange) album(i int, merges map[string][]chat.Merge) (pictures []*
 // first if there is no caption.
 func (l MessageRange) albumRow(pictures []*chat.Message) Row {
 	whole, last := *pictures[0], pictures[len(pictures)-1]
-	tiles, pinned, replies := make([]Tile, len(pictures)), false, 0
+	tiles := make([]Tile, len(pictures))
+	pinned := false
+	replies := 0
 	for i, m := range pictures {
-		tiles[i], pinned = Tile{m.ID, *m.File, reactionsOf(l.lang, m)}, pinned || m.Pinned
+		tiles[i] = Tile{m.ID, *m.File, reactionsOf(l.lang, m)}
+		pinned = pinned || m.Pinned
 		replies += m.Replies
 		if m.Text != "" {
 			whole = *m
 		}
 	}
-	whole.ReplyTo, whole.Pinned, whole.Replies = pictures[0].ReplyTo, pinned, replies
-	whole.State, whole.Index, whole.File = last.State, last.Index, new(*whole.File)
+	whole.ReplyTo = pictures[0].ReplyTo
+	whole.Pinned = pinned
+	whole.Replies = replies
+	whole.State = last.State
+	whole.Index = last.Index
+	whole.File = new(*whole.File)
 	least := last // show the delivery status of the least delivered picture
 	for _, m := range pictures {
 		if delivered(least) && !delivered(m) {
@@ -125,7 +144,9 @@ func (l MessageRange) albumRow(pictures []*chat.Message) Row {
 	}
 	whole.Received, whole.Mailed = least.Received, least.Mailed
 	r := l.row(&whole)
-	r.Album, r.ids, r.Reactions = listOf(tiles), idsOf(pictures), reactionsOf(l.lang, pictures...)
+	r.Album = listOf(tiles)
+	r.ids = idsOf(pictures)
+	r.Reactions = reactionsOf(l.lang, pictures...)
 	return r
 }
 
@@ -141,8 +162,13 @@ func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*cha
 	for j := i; j < len(l.Messages); j++ {
 		m := &l.Messages[j]
 		c := &m.Change
-		if m.Kind != chat.KindJoined || m.Unreadable || m.Namesake != "" || c.OwnDevice || c.Overruled || c.At != "" && !c.Phone ||
-			j > i && (c.Phone != first.Change.Phone || m.ID == l.Unread || merges[m.ID] != nil || !locale.SameDay(first.Time, m.Time)) {
+		isJoinNotice := m.Kind == chat.KindJoined && !m.Unreadable
+		hasRemark := m.Namesake != "" || c.OwnDevice || c.Overruled
+		sharesComputer := c.At != "" && !c.Phone
+		if !isJoinNotice || hasRemark || sharesComputer {
+			break
+		}
+		if j > i && !l.continuesJoins(first, m, merges) {
 			break
 		}
 		lines = append(lines, m)
@@ -151,6 +177,14 @@ func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*cha
 		return nil
 	}
 	return lines
+}
+
+// continuesJoins reports whether the join notice m is of the same kind as first, and has no separator above it.
+func (l MessageRange) continuesJoins(first, m *chat.Message, merges map[string][]chat.Merge) bool {
+	if m.ID == l.Unread || merges[m.ID] != nil {
+		return false
+	}
+	return m.Change.Phone == first.Change.Phone && locale.SameDay(first.Time, m.Time)
 }
 
 // joinsRow collapses several join notices into one row, with the people's current names. The row names no computer,

@@ -43,7 +43,10 @@ type Hits struct {
 func (h *Hits) Find(q chat.SearchQuery) {
 	h.cancel()
 	h.Query, h.Waiting = q, !q.Empty()
-	h.held, h.before, h.listed, h.At, h.target = nil, 0, PageHits, -1, -1
+	h.held = nil
+	h.before = 0
+	h.listed = PageHits
+	h.At, h.target = -1, -1
 	if h.Waiting {
 		h.read(0, PageHits)
 	}
@@ -66,7 +69,9 @@ func (h *Hits) Full() bool { return h.before != 0 && len(h.Listed()) >= MaxHits 
 
 // More lists another page, if there is one.
 func (h *Hits) More() {
-	if h.listed > len(h.held) || h.listed == len(h.held) && h.before == 0 || h.listed >= MaxHits {
+	pageUnfilled := h.listed > len(h.held)
+	allListed := h.listed == len(h.held) && h.before == 0
+	if pageUnfilled || allListed || h.listed >= MaxHits {
 		return
 	}
 	h.listed += PageHits
@@ -93,7 +98,8 @@ func (h *Hits) Go(i int) {
 // CanStep reports whether Step leads to another hit.
 func (h *Hits) CanStep(by int) bool {
 	to := h.At + by
-	return to >= 0 && (to < len(h.held) || h.before != 0 && to < MaxHits)
+	canLoad := h.before != 0 && to < MaxHits
+	return to >= 0 && (to < len(h.held) || canLoad)
 }
 
 // Count returns the result counter: "3 of 143", or "143 results" before a hit is selected. The total reads
@@ -161,7 +167,9 @@ func (h *Hits) read(before uint64, n int) {
 		found, next, err = h.pages(ctx, q, n)
 		return err
 	}, func(err error) {
-		h.stop, h.Waiting, answered = nil, false, true
+		h.stop = nil
+		h.Waiting = false
+		answered = true
 		if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // not found, such as an unknown sender, means no hits
 			h.target, h.listed = -1, min(h.listed, len(h.held)) // the next step or scroll tries again
 			h.OnFail(err)

@@ -19,7 +19,11 @@ type identity struct {
 func (who identity) needsOwnRows(messages []chat.Message, names NameBook) bool {
 	unlisted := !who.isListedIn(names)
 	for i := range messages {
-		if m := &messages[i]; m.Mine || m.DeletedBy.ID == who.id || unlisted && hasAtSign(m.Text) {
+		m := &messages[i]
+		if m.Mine || m.DeletedBy.ID == who.id {
+			return true
+		}
+		if unlisted && hasAtSign(m.Text) {
 			return true
 		}
 	}
@@ -32,8 +36,14 @@ func (who identity) isListedIn(names NameBook) bool { return names[who.id].Name 
 // isNamedIn reports whether one of the rows mentions the person, or is a system line that would call them "you".
 func (who identity) isNamedIn(rows []Row) bool {
 	for i := range rows {
-		if r := &rows[i]; r.Named.Has(who.name) || r.renamed != "" && strings.Contains(r.renamed, who.id) ||
-			r.Kind == RowSystem && r.ids == "" && r.Who == who.id {
+		r := &rows[i]
+		if r.Named.Has(who.name) {
+			return true
+		}
+		if r.renamed != "" && strings.Contains(r.renamed, who.id) {
+			return true
+		}
+		if r.Kind == RowSystem && r.ids == "" && r.Who == who.id {
 			return true
 		}
 	}

@@ -52,9 +52,12 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 		add(phrase.InfoSent, lang.Time(m.Time, now))
 		return facts, nil
 	}
-	held, others := "", slices.DeleteFunc(slices.Clone(info.Holders), func(title string) bool { return title == info.Author.Title })
+	isAuthor := func(title string) bool { return title == info.Author.Title }
+	others := slices.DeleteFunc(slices.Clone(info.Holders), isAuthor)
+	held := ""
 	if n := len(others); n > 0 {
-		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + strings.Join(others, ", ")
+		counts := locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}
+		held = lang.Tr(phrase.SomeOfAll, counts) + ": " + strings.Join(others, ", ")
 	} else if m.Mailed {
 		held = lang.Tr(phrase.Mailbox)
 	} else if len(info.Missing) > 0 && delivered(m) { // to a former member, or before the node's last start

@@ -46,7 +46,8 @@ func (b *layoutBuilder) personal(ctx context.Context, pending []chat.Message) la
 	for i := range pending {
 		pending[i].Timer = b.room.Timer
 	}
-	return b.build(MessageRange{me: b.reader.name, reader: b.reader.id, cards: b.cards}, b.feed.quotes(ctx, pageQuotes), pending)
+	own := MessageRange{me: b.reader.name, reader: b.reader.id, cards: b.cards}
+	return b.build(own, b.feed.quotes(ctx, pageQuotes), pending)
 }
 
 // shared returns the layout that all viewers with the same messages use, and builds it if it is not in cache yet.
@@ -85,8 +86,15 @@ func (b *layoutBuilder) build(r MessageRange, quotes map[string]*chat.Message, p
 		quotes[id] = &quoted
 	}
 	messages := b.names.Of(b.feed.Messages)
-	r.Messages, r.quotes, r.admins = append(slices.Clip(messages), pending...), quotes, adminsOf(b.room, b.feed.members)
-	r.Room, r.names, r.Unread, r.lang, r.Now = *b.room, b.names, b.unread, b.lang, b.now
+	r.Messages = slices.Clip(messages)
+	r.Messages = append(r.Messages, pending...)
+	r.quotes = quotes
+	r.admins = adminsOf(b.room, b.feed.members)
+	r.Room = *b.room
+	r.names = b.names
+	r.Unread = b.unread
+	r.lang = b.lang
+	r.Now = b.now
 	r.renames = b.names.renamesIn(b.feed.Messages, b.feed.Newer)
 	return layout{messages: messages, rows: r.Rows()}
 }
@@ -106,7 +114,8 @@ func (b *layoutBuilder) withCards(cache *memo.Cache, common layout) []Row {
 		}
 		rows = memo.Get(cache, key{memo.IDOf(rows), b.cards[m.ID]}, func() []Row {
 			with := slices.Clone(rows)
-			if at := slices.IndexFunc(with, func(r Row) bool { return r.Key == m.ID && r.Kind == RowMessage }); at >= 0 {
+			showsMessage := func(r Row) bool { return r.Key == m.ID && r.Kind == RowMessage }
+			if at := slices.IndexFunc(with, showsMessage); at >= 0 {
 				with[at].setCard(b.lang, m, b.cards[m.ID])
 			}
 			return with

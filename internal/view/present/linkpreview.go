@@ -42,7 +42,8 @@ func LinkToPreview(text, only string) string {
 	}
 	for _, p := range markup.Cover(markup.Parse(text)) {
 		for _, s := range p.Spans {
-			if (only == "" || s.Link == only) && s.Link != "" && SiteOf(s.Link) != "" {
+			wanted := only == "" || s.Link == only
+			if wanted && s.Link != "" && SiteOf(s.Link) != "" {
 				return s.Link
 			}
 		}

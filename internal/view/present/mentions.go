@@ -21,7 +21,10 @@ func (b NameBook) renamesIn(messages []chat.Message, newer bool) (renames markup
 	seen := map[string]bool{}
 	for i := len(messages) - 1; i >= 0; i-- {
 		m := &messages[i]
-		if m.Sender == "" || seen[m.SenderID] || !m.Kind.Said() && !isJoin(m) && m.Kind != chat.KindRenamed {
+		if m.Sender == "" || seen[m.SenderID] {
+			continue
+		}
+		if !m.Kind.Said() && !isJoin(m) && m.Kind != chat.KindRenamed {
 			continue
 		}
 		seen[m.SenderID] = true

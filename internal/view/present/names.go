@@ -78,16 +78,18 @@ func (b NameBook) Of(messages []chat.Message) []chat.Message {
 		}
 		return &out[i]
 	}
+	hasOutdatedName := func(r chat.Reaction) bool { return slices.ContainsFunc(r.By, b.isOutdated) }
 	for i := range messages {
 		m := &messages[i]
-		if author := (chat.Person{ID: m.SenderID, Name: m.Sender, Tag: m.Tag}); m.Namesake == "" && m.Kind.Said() && b.isOutdated(author) {
+		author := chat.Person{ID: m.SenderID, Name: m.Sender, Tag: m.Tag}
+		if m.Namesake == "" && m.Kind.Said() && b.isOutdated(author) {
 			now := b.current(author)
 			edit(i).Sender, edit(i).Tag = now.Name, now.Tag
 		}
 		if m.Deleted() && b.isOutdated(m.DeletedBy) {
 			edit(i).DeletedBy = b.current(m.DeletedBy)
 		}
-		if slices.ContainsFunc(m.Reactions, func(r chat.Reaction) bool { return slices.ContainsFunc(r.By, b.isOutdated) }) {
+		if slices.ContainsFunc(m.Reactions, hasOutdatedName) {
 			edit(i).Reactions = b.ofReactions(m.Reactions)
 		}
 	}

@@ -62,11 +62,22 @@ func (n *notifyState) collect(messages []chat.Message, quiet bool, worth func(*c
 	for i := range messages {
 		m := &messages[i]
 		n.arrival = max(n.arrival, m.Arrival)
-		if m.Arrival > known && !quiet && !Own(m) && !m.Blocked && m.Kind.Said() && worth(m) {
+		if quiet || m.Arrival <= known {
+			continue
+		}
+		if isNotifiable(m) && worth(m) {
 			n.count++
 			n.newest = m
 		}
 	}
+}
+
+// isNotifiable reports whether m is a chat message by another person who is not blocked. m may be nil.
+func isNotifiable(m *chat.Message) bool {
+	if m == nil {
+		return false
+	}
+	return m.Kind.Said() && !Own(m) && !m.Blocked
 }
 
 // due returns the room's pending notification if it may be sent now, and clears it.
@@ -75,7 +86,9 @@ func (n *notifyState) due(lang locale.Language, r *chat.Room, now time.Time) (No
 		return Notification{}, false
 	}
 	note := NotificationOf(lang, r, n.newest, n.count)
-	n.count, n.newest, n.shown, n.next = 0, nil, true, now.Add(notifyInterval)
+	n.count, n.newest = 0, nil
+	n.shown = true
+	n.next = now.Add(notifyInterval)
 	return note, true
 }
 
@@ -95,14 +108,17 @@ func NotificationOf(lang locale.Language, r *chat.Room, newest *chat.Message, co
 
 // joinRequest returns a notification for a new join request or claim. Each request is reported at most once.
 func (n *notifyState) joinRequest(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+	withText := func(text string) Notification {
+		return Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: text, Open: lang.Tr(phrase.Open)}
+	}
 	for i := range r.Newcomers {
 		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
-			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewcomerText(lang, who), Open: lang.Tr(phrase.Open)}, true
+			note, ok = withText(NewcomerText(lang, who)), true
 		}
 	}
 	for i := range r.Claims {
 		if c := &r.Claims[i]; !slices.Contains(n.claims, *c) && !quiet {
-			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: ClaimText(lang, c), Open: lang.Tr(phrase.Open)}, true
+			note, ok = withText(ClaimText(lang, c)), true
 		}
 	}
 	n.waiting, n.claims = r.Newcomers, r.Claims
@@ -113,7 +129,8 @@ func (n *notifyState) joinRequest(lang locale.Language, r *chat.Room, quiet bool
 // forget drops the pending messages, and reports whether a notification must be withdrawn.
 func (n *notifyState) forget() bool {
 	was := n.shown
-	n.count, n.newest, n.shown = 0, nil, false
+	n.count, n.newest = 0, nil
+	n.shown = false
 	return was
 }
 
@@ -150,8 +167,8 @@ func (s *Session) sendNotifications(ctx context.Context) {
 			s.checkNewMessages(ctx, r, n, !known || !synced || !n.synced)
 		}
 		quiet := s.watched(r.ID) || alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyNone
-		if first && !s.Seen() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
-			alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyAll {
+		unseenAtStart := first && !s.Seen() && r.Unread > 0
+		if unseenAtStart && isNotifiable(r.Last) && alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyAll {
 			n.count, n.newest = r.Unread, r.Last // started in the tray, where unread counts are not visible
 		}
 		if note, ok := n.newDirect(s.language(), r, quiet || first); ok {
@@ -161,7 +178,9 @@ func (s *Session) sendNotifications(ctx context.Context) {
 		if note, ok := n.joinRequest(s.language(), r, quiet); ok {
 			s.OnNotify(note)
 		}
-		if r.Unread == 0 && len(r.Newcomers)+len(r.Claims) == 0 && r.Waiting.Reason != chat.WaitRequest || s.watched(r.ID) {
+		hasRequests := len(r.Newcomers) > 0 || len(r.Claims) > 0 || r.Waiting.Reason == chat.WaitRequest
+		needsAttention := r.Unread != 0 || hasRequests
+		if !needsAttention || s.watched(r.ID) {
 			if n.forget() {
 				s.OnNotify(Notification{Room: r.ID})
 			}
@@ -199,10 +218,15 @@ func (s *Session) checkNewMessages(ctx context.Context, r *chat.Room, n *notifyS
 		members, _ := s.node.Members(ctx, r.ID)
 		NameBook{}.With(members).All(yield)
 	}
-	n.collect(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
+	worth := func(m *chat.Message) bool {
 		vote := m.Card.IsVote() && s.notifier.votes.Load()
-		return alert == chat.NotifyAll || r.Kind == chat.Direct || vote || markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
-	})
+		if alert == chat.NotifyAll || r.Kind == chat.Direct || vote {
+			return true
+		}
+		return markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
+	}
+	muted := quiet || alert == chat.NotifyNone || DirectClosed(r)
+	n.collect(newest, muted || s.watched(r.ID), worth)
 }
 
 // answersMine reports whether m is a reply to one of the user's messages.
@@ -249,8 +273,9 @@ func alertOf(room, reader chat.Notify) chat.Notify {
 // messages.
 func (n *notifyState) newDirect(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	note = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Open: lang.Tr(phrase.Open)}
+	isNewDirect := r.Kind == chat.Direct && r.State == chat.Joined && !n.synced
 	switch {
-	case quiet || r.Kind != chat.Direct || r.State != chat.Joined || n.synced:
+	case quiet || !isNewDirect:
 		return note, false
 	case r.Waiting.Reason == chat.WaitRequest:
 		note.Text = lang.Tr(phrase.Request)

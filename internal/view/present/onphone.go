@@ -35,7 +35,8 @@ func OnPhones(members []chat.Member) []OnPhone {
 			}
 			x := &list[j]
 			present := x.Here || x.Elsewhere
-			if m.Self || !x.Host.Self && (p.Elsewhere || !present && m.State == chat.PeerConnected) {
+			isBetterHost := p.Elsewhere || (!present && m.State == chat.PeerConnected)
+			if m.Self || (!x.Host.Self && isBetterHost) {
 				x.Host = m
 			}
 			x.Here, x.Elsewhere = x.Here || p.Here, x.Elsewhere || p.Elsewhere
@@ -141,5 +142,6 @@ func WithoutPhones(m *chat.Member) *chat.Member {
 // ServesPhones reports whether people on phones are in a room through this node or through one of its linked devices,
 // which leave a room together with it. A phone that is away counts, because its screen may only be locked.
 func ServesPhones(r *chat.Room, members []chat.Member) bool {
-	return r.PhonesHere > 0 || slices.ContainsFunc(OnPhones(chat.ByPerson(members)), func(p OnPhone) bool { return p.Host.Self })
+	hasOwnHost := func(p OnPhone) bool { return p.Host.Self }
+	return r.PhonesHere > 0 || slices.ContainsFunc(OnPhones(chat.ByPerson(members)), hasOwnHost)
 }

@@ -118,7 +118,9 @@ func (s *Session) persistDrafts(ctx context.Context, kept chan<- chat.Draft) {
 // refuse removes a rejected draft from the outbox and reports it through OnRefused.
 func (s *Session) refuse(d chat.Draft, err error) {
 	s.outbox.remove(d.ClientID)
-	if snap := s.latest.Load(); isVote(&d) && chat.CodeOf(err) == chat.CodeExpired && snap != nil && snap.Cards.ByID[d.ReplyTo] != nil {
+	snap := s.latest.Load()
+	isLateVote := isVote(&d) && chat.CodeOf(err) == chat.CodeExpired
+	if isLateVote && snap != nil && snap.Cards.ByID[d.ReplyTo] != nil {
 		err = lateVote(snap.Cards.ByID[d.ReplyTo])
 	}
 	s.Post(func() { s.OnRefused(d, err) })
@@ -133,8 +135,12 @@ func (s *Session) sendWithRetry(ctx, last context.Context, d chat.Draft) (err er
 		if err == nil && isVote(&d) {
 			s.votes.add(&d, sent.ID, func() { s.ask(request{kind: reqCards}) })
 		}
+		if err == nil || s.persist == nil {
+			return false
+		}
 		snap := s.latest.Load()
-		return err != nil && s.persist != nil && (chat.Temporary(err) || snap != nil && snap.Link.Lost != "")
+		disconnected := snap != nil && snap.Link.Lost != ""
+		return chat.Temporary(err) || disconnected
 	})
 	return err
 }

@@ -78,7 +78,8 @@ func pinsFor(lang locale.Language, pins []chat.Message, reader string) []chat.Me
 
 // rowFor is like [RowOf], but says "you" only for the reader's own actions. reader is a person id, or "" if it is unknown.
 func rowFor(lang locale.Language, m *chat.Message, reader string) Row {
-	if isJoin(m) && !m.Mine && reader != "" && m.SenderID == reader {
+	byReader := reader != "" && m.SenderID == reader
+	if isJoin(m) && !m.Mine && byReader {
 		m = new(*m)
 		m.Mine = true
 	}

@@ -43,7 +43,9 @@ func (r *readState) open(messages []chat.Message, unread string) {
 		return
 	}
 	r.upTo = messages[i].Arrival - 1
-	r.line, r.lineID, r.lineAt = true, unread, r.upTo
+	r.line = true
+	r.lineID = unread
+	r.lineAt = r.upTo
 }
 
 // miss is called while the user is not watching the end of the room. If unread messages have arrived, it
@@ -52,7 +54,9 @@ func (r *readState) miss(messages []chat.Message) {
 	for i := range messages {
 		if m := &messages[i]; m.Arrival > r.upTo && countsAsUnread(m) {
 			if !r.line || r.lineAt != r.upTo {
-				r.line, r.lineID, r.lineAt = true, "", r.upTo
+				r.line = true
+				r.lineID = ""
+				r.lineAt = r.upTo
 			}
 			return
 		}
@@ -78,8 +82,11 @@ func (r *readState) firstUnread(messages []chat.Message) string {
 		return r.lineID
 	}
 	// The divider may be above the loaded range.
-	if len(messages) > 0 && (messages[0].Arrival > r.lineAt+1 || r.lineID != "" && messages[0].Arrival > r.lineAt) {
-		return ""
+	if len(messages) > 0 {
+		oldest := messages[0].Arrival
+		if oldest > r.lineAt+1 || (r.lineID != "" && oldest > r.lineAt) {
+			return ""
+		}
 	}
 	for i := range messages {
 		if m := &messages[i]; m.Arrival > r.lineAt && countsAsUnread(m) {
@@ -123,9 +130,12 @@ func (s *Session) markRead(ctx context.Context) bool {
 		top := f.index(s.top())
 		s.read.skipped = room.FirstUnread != "" && (top < 0 || top > f.index(room.FirstUnread))
 	}
-	read, looks, atEnd := f.Messages, s.Seen() && !s.read.skipped, !f.Newer && s.follows()
+	read := f.Messages
+	looks := s.Seen() && !s.read.skipped
+	atEnd := !f.Newer && s.follows()
 	if s.read.answered && !f.Newer { // the reader may have turned to another room already
-		looks, atEnd, s.read.answered = true, true, false
+		looks, atEnd = true, true
+		s.read.answered = false
 	}
 	if !looks || !atEnd {
 		s.read.miss(f.Messages)
@@ -133,7 +143,8 @@ func (s *Session) markRead(ctx context.Context) bool {
 	if !atEnd {
 		read = read[:s.lowest()+1]
 	}
-	if !looks || len(read) == 0 || !atEnd && room.Unread == 0 {
+	rereading := !atEnd && room.Unread == 0
+	if !looks || len(read) == 0 || rereading {
 		return false
 	}
 	last := &read[len(read)-1]
@@ -154,7 +165,10 @@ func (s *Session) markRead(ctx context.Context) bool {
 	}
 	s.mentions.keep(room, func(id string) bool { // mentions below the mark stay unread on the node
 		i := f.index(id)
-		return i < len(read) && (i >= 0 || atEnd || f.isAfter(ctx, last.ID, id))
+		if i >= len(read) {
+			return false
+		}
+		return i >= 0 || atEnd || f.isAfter(ctx, last.ID, id)
 	})
 	s.read.reported = now
 	if atEnd {

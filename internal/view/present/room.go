@@ -141,7 +141,8 @@ func nobodyOnline(rooms []chat.Room) bool {
 	others := slices.ContainsFunc(rooms, func(r chat.Room) bool {
 		return MayWrite(&r) && !r.Private() && r.Members > 1
 	})
-	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) })
+	anyOnline := func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) }
+	return others && !slices.ContainsFunc(rooms, anyOnline)
 }
 
 // OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.
@@ -246,7 +247,8 @@ func (p RemotePhones) RoomState(lang locale.Language, r *chat.Room) string {
 		if r.Phones > phones && !p.complete {
 			online = phrase.MeetAtLeast
 		}
-		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(online, locale.Args{"Count": lang.Number(uint64(r.Online + phones))})
+		count := lang.Number(uint64(r.Online + phones))
+		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(online, locale.Args{"Count": count})
 	}
 	return lang.Members(r.Members + r.Phones)
 }
@@ -403,7 +405,8 @@ func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Ton
 
 // LastDelivery returns the delivery status of a room's last message, if the user wrote it.
 func LastDelivery(lang locale.Language, r *chat.Room) Delivery {
-	if r.Last == nil || !IsChatMessage(r.Last) || r.Last.Deleted() || !MayWrite(r) {
+	endsWithMessage := r.Last != nil && IsChatMessage(r.Last) && !r.Last.Deleted()
+	if !endsWithMessage || !MayWrite(r) {
 		return DeliveryNone
 	}
 	var row Row

@@ -161,7 +161,8 @@ func (l MessageRange) Rows() []Row {
 			rows[len(rows)-1].Last = end == len(l.Messages) || !l.sameRun(end-1, merges)
 		}
 		if m.Namesake != "" {
-			rows = append(rows, namesakeRow(l.lang, m, m.Kind == chat.KindJoined && m.Change.Phone || l.names[m.SenderID].Phone))
+			joinedByPhone := m.Kind == chat.KindJoined && m.Change.Phone
+			rows = append(rows, namesakeRow(l.lang, m, joinedByPhone || l.names[m.SenderID].Phone))
 		}
 		i = end
 	}
@@ -305,7 +306,8 @@ func (l MessageRange) deserted(m *chat.Message) bool {
 // sameRun reports whether messages i and i+1 are displayed as one group by the same author.
 func (l MessageRange) sameRun(i int, merges map[string][]chat.Merge) bool {
 	next := &l.Messages[i+1]
-	return l.Messages[i].Namesake == "" && next.ID != l.Unread && merges[next.ID] == nil && sameRun(&l.Messages[i], next)
+	separated := l.Messages[i].Namesake != "" || next.ID == l.Unread || merges[next.ID] != nil
+	return !separated && sameRun(&l.Messages[i], next)
 }
 
 // QuoteOf returns the quote of the message id. m is that message, or nil if it is unavailable.
@@ -378,14 +380,17 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		if m.Blocked && r.Note == "" {
 			return foldBlocked(lang, &r)
 		}
-	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
-		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson, chat.KindSignedOut, chat.KindTimer:
+	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle,
+		chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson,
+		chat.KindSignedOut, chat.KindTimer:
 		r.Kind, r.Text = RowSystem, changeText(lang, m)
 		if m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
-	// Of these kinds, only KindUnknown occurs in a page. The others modify existing messages.
-	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
+		// Of these kinds, only KindUnknown occurs in a page. The others modify existing messages.
+	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted,
+		chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 		r.Note = lang.Tr(phrase.Unknown)
 	}
 	return r
@@ -415,7 +420,8 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return lang.Tr(text, args)
 	}
 	author := markup.VisibleLine(chat.Called(c.Who, m.Tag))
-	who := locale.Args{"Name": markup.VisibleLine(c.Who), "By": markup.VisibleLine(chat.Called(cmp.Or(c.By, lang.Tr(phrase.AnAdmin)), m.Tag))} // older versions do not name the admin
+	admin := cmp.Or(c.By, lang.Tr(phrase.AnAdmin)) // older versions do not name the admin
+	who := locale.Args{"Name": markup.VisibleLine(c.Who), "By": markup.VisibleLine(chat.Called(admin, m.Tag))}
 	if m.Kind == chat.KindJoined && c.OwnDevice && c.Phone {
 		return tr(phrase.ClaimLine, locale.Args{"Name": author})
 	}
@@ -475,7 +481,8 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindTitle:
 		who["Name"] = markup.VisibleLine(c.New)
 		return tr(phrase.TitleSet, who)
-	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
+	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted,
+		chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	return ""
 }
@@ -486,7 +493,8 @@ func joinedText(m *chat.Message) string {
 	// The creator's join directly follows the genesis entry. Anyone else must be admitted first, and so has a
 	// higher Lamport time.
 	const afterGenesis = 2
-	created := m.Index == 1 && m.Lamport == afterGenesis && !c.Phone && c.At == ""
+	isFirst := m.Index == 1 && m.Lamport == afterGenesis
+	created := isFirst && !c.Phone && c.At == ""
 	switch {
 	case created && Own(m):
 		return phrase.YouCreated
@@ -527,9 +535,15 @@ func IsChatMessage(m *chat.Message) bool {
 }
 
 func sameRun(a, b *chat.Message) bool {
+	if !IsChatMessage(a) || !IsChatMessage(b) {
+		return false
+	}
+	sameSender := a.SenderID == b.SenderID && a.Sender == b.Sender
+	if !sameSender || a.Mine != b.Mine || a.Bot != b.Bot {
+		return false
+	}
 	gap := b.Time.Sub(a.Time)
-	return IsChatMessage(a) && IsChatMessage(b) && a.SenderID == b.SenderID && a.Sender == b.Sender && a.Mine == b.Mine && a.Bot == b.Bot &&
-		gap < runGap && gap > -runGap && locale.SameDay(a.Time, b.Time)
+	return gap.Abs() < runGap && locale.SameDay(a.Time, b.Time)
 }
 
 // Preview returns the author prefix and one-line text of a message for the room list.
@@ -596,7 +610,8 @@ func CanRead(m *chat.Message) bool { return m.Kind.Said() && !m.Unreadable && !m
 
 // MayEdit reports whether the reader may edit m.
 func MayEdit(m *chat.Message) bool {
-	return Own(m) && CanRead(m) && m.Forwarded == "" && m.Card == "" && m.Result == nil
+	isOrdinary := m.Forwarded == "" && m.Card == "" && m.Result == nil
+	return Own(m) && CanRead(m) && isOrdinary
 }
 
 // ownDeviceTexts holds the notices for a person linking or removing one of their own devices.

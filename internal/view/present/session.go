@@ -139,8 +139,11 @@ type Session struct {
 // for an in-process node. For a remote node, hold must persist drafts until they are final.
 func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post func(func())) *Session {
 	s := OpenViewer(node, "", nil, lang, post)
-	s.persist, s.link = hold, Link{Elsewhere: hold != nil}
-	s.actions, s.drafts, s.typing = make(chan func(context.Context), maxActions), make(chan chat.Draft, MaxDrafts), make(chan string, 1)
+	s.persist = hold
+	s.link = Link{Elsewhere: hold != nil}
+	s.actions = make(chan func(context.Context), maxActions)
+	s.drafts = make(chan chat.Draft, MaxDrafts)
+	s.typing = make(chan string, 1)
 	return s
 }
 
@@ -320,7 +323,7 @@ func (s *Session) reloadRooms(ctx context.Context, changed iter.Seq[string]) err
 			return err
 		}
 		i := slices.IndexFunc(rooms, func(o chat.Room) bool { return o.ID == id })
-		if i >= 0 && (warningsMayDiffer(&rooms[i], &r) || CauseOf(s.view.Warnings, id).Kind == chat.WarnMailboxAway && !r.HasTentative() && rooms[i].HasTentative()) {
+		if i >= 0 && s.warningsAreStale(&rooms[i], &r) {
 			return s.reloadView(ctx)
 		}
 		if i >= 0 && chat.ByNewest(rooms[i], r) == 0 {
@@ -340,6 +343,15 @@ func (s *Session) reloadRooms(ctx context.Context, changed iter.Seq[string]) err
 	return nil
 }
 
+// warningsAreStale reports whether the view's warnings must be reloaded after a room changed from was to now.
+func (s *Session) warningsAreStale(was, now *chat.Room) bool {
+	if warningsMayDiffer(was, now) {
+		return true
+	}
+	mailboxWasAway := CauseOf(s.view.Warnings, was.ID).Kind == chat.WarnMailboxAway
+	return mailboxWasAway && !now.HasTentative() && was.HasTentative()
+}
+
 // refresh loads the changes in c, and retries earlier changes that failed to load.
 func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	s.watch.poke()
@@ -348,7 +360,10 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	if s.noteLost(s.due.Lost) {
 		return nil
 	}
-	was, open, held, sent := s.view, s.feed.room, s.feed.Messages, s.outbox.sent()
+	was := s.view
+	open := s.feed.room
+	held := s.feed.Messages
+	sent := s.outbox.sent()
 	from := s.due.Rooms[open]
 	var err error
 	if s.due.All || s.due.Node {
@@ -363,7 +378,8 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	if err != nil {
 		return err
 	}
-	if !s.due.All && !s.due.Node && from == "" && slices.EqualFunc(was.Rooms, s.view.Rooms, SameRoom) {
+	onlyRoomList := !s.due.All && !s.due.Node && from == ""
+	if onlyRoomList && slices.EqualFunc(was.Rooms, s.view.Rooms, SameRoom) {
 		s.due = chat.Changes{}
 		return nil // these changes were already loaded
 	}
@@ -428,7 +444,8 @@ func (s *Session) enter(ctx context.Context, room string, left Place) error {
 		to = ScrollTarget{Kind: ScrollToUnread, Key: unread}
 	}
 	id, err := s.feed.Open(ctx, room, to.Key)
-	if err == nil && id == "" && left.ID != "" && unread != "" {
+	placeIsGone := id == "" && left.ID != ""
+	if err == nil && placeIsGone && unread != "" {
 		return s.enter(ctx, room, Place{})
 	}
 	s.read.open(s.feed.Messages, unread)
@@ -552,7 +569,9 @@ func (s *Session) serve(ctx context.Context, w request) error {
 		s.sendNotifications(ctx)
 	case reqRead:
 		s.moved.Store(false)
-		if noticed := s.Seen() && s.mentions.see(s.room(s.feed.room), s.viewed()); !s.markRead(ctx) && !noticed && !s.feed.crowded {
+		sawMention := s.Seen() && s.mentions.see(s.room(s.feed.room), s.viewed())
+		marked := s.markRead(ctx)
+		if !marked && !sawMention && !s.feed.crowded {
 			return nil
 		}
 		err = s.reloadRooms(ctx, slices.Values([]string{s.feed.room}))

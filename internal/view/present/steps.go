@@ -108,25 +108,39 @@ func sameCardsForAll(was, now *Snapshot, from string) bool {
 			finalized++
 		}
 	}
-	return slices.Equal(was.Cards.Docked, now.Cards.Docked) && finalized == now.OpenedRoomRef().FinalIndex && (from == "" || !slices.Equal(was.Rows, now.Rows))
+	if !slices.Equal(was.Cards.Docked, now.Cards.Docked) || finalized != now.OpenedRoomRef().FinalIndex {
+		return false
+	}
+	return from == "" || !slices.Equal(was.Rows, now.Rows)
 }
 
 // concerns reports whether the step may look different to a reader, for example because a new message is theirs,
 // replies to them or mentions them. That reader's session must load the change itself.
 func (st *step) concerns(who identity) bool {
 	names, folded := st.snapshot.Names, foldCase(who.name)
-	return st.people[who.id] || !who.isListedIn(names) || who.isNamedIn(st.snapshot.Rows) ||
-		slices.ContainsFunc(st.texts, func(text string) bool {
-			return strings.Contains(text, folded) && markup.Mentioned(text, who.name, names.All)
-		})
+	if st.people[who.id] || !who.isListedIn(names) || who.isNamedIn(st.snapshot.Rows) {
+		return true
+	}
+	return slices.ContainsFunc(st.texts, func(text string) bool {
+		return strings.Contains(text, folded) && markup.Mentioned(text, who.name, names.All)
+	})
 }
 
 // copyTo copies the loaded messages and their rows into another session's feed and next snapshot.
 func (st *step) copyTo(f *Feed, snap *Snapshot) {
 	from := st.snapshot
-	f.Messages, f.Older, f.crowded, f.members = st.messages, st.older, st.crowded, from.Members
-	snap.Rows, snap.Messages, snap.Older, snap.Before = from.Rows, from.Messages, from.Older, from.Before
-	snap.Names, snap.Members, snap.Phones = from.Names, from.Members, from.Phones
+	f.Messages = st.messages
+	f.Older = st.older
+	f.crowded = st.crowded
+	f.members = from.Members
+
+	snap.Rows = from.Rows
+	snap.Messages = from.Messages
+	snap.Older = from.Older
+	snap.Before = from.Before
+	snap.Names = from.Names
+	snap.Members = from.Members
+	snap.Phones = from.Phones
 }
 
 // foldCase returns text in the form in which [markup.Mentioned] searches it for a name.

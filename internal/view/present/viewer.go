@@ -49,7 +49,8 @@ func (s *Session) Start(ctx context.Context, q *turns.Queue) *turns.Task {
 // refreshShared is like [Session.refresh], but copies the result from another viewer if it can; see [step].
 func (s *Session) refreshShared(ctx context.Context, c chat.Changes) (err error) {
 	from, changed := c.Rooms[s.feed.room]
-	if s.shared == nil || !changed || c.All || ChangesAny(from) || !s.mayShareStep() {
+	limitedChange := changed && !c.All && !ChangesAny(from)
+	if s.shared == nil || !limitedChange || !s.mayShareStep() {
 		return s.refresh(ctx, c)
 	}
 	var (
@@ -84,11 +85,19 @@ func (s *Session) refreshShared(ctx context.Context, c chat.Changes) (err error)
 // rows and no changes left to load, and its reader must be watching the end of the room with nothing unread.
 func (s *Session) mayShareStep() bool {
 	snap := s.latest.Load()
-	if snap == nil || !snap.Shared || snap.Skipped || snap.Newer || len(snap.Rows) == 0 || len(snap.Cards.Docked) > maxSharedDocked {
+	if snap == nil || !snap.Shared {
+		return false
+	}
+	showsEnd := !snap.Skipped && !snap.Newer && len(snap.Rows) > 0
+	if !showsEnd || len(snap.Cards.Docked) > maxSharedDocked {
 		return false
 	}
 	room := snap.OpenedRoomRef()
-	return room.Unread == 0 && !room.Mentioned && s.Seen() && s.follows() && !s.due.All && !s.due.Node && s.due.Rooms == nil
+	if room.Unread != 0 || room.Mentioned {
+		return false
+	}
+	upToDate := !s.due.All && !s.due.Node && s.due.Rooms == nil
+	return s.Seen() && s.follows() && upToDate
 }
 
 // takeStep has the same effect as [Session.refresh] for the change c, but copies the new state from next.
@@ -114,7 +123,9 @@ func (s *Session) takeStep(ctx context.Context, next *step, c chat.Changes) erro
 	}
 	snap := *s.latest.Load()
 	next.copyTo(&s.feed, &snap)
-	snap.View, snap.Looks, snap.RoomChanges = s.visibleView(), s.viewReloads, s.roomChanges
+	snap.View = s.visibleView()
+	snap.Looks = s.viewReloads
+	snap.RoomChanges = s.roomChanges
 	s.deliver(&snap)
 	return nil
 }

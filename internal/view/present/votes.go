@@ -50,20 +50,33 @@ func (vs *votes) add(d *chat.Draft, id string, wake func()) {
 }
 
 // mark returns cards with warning added to each card on which the reader's vote is still undelivered.
-func (vs *votes) mark(ctx context.Context, node informer, room *chat.Room, cards map[string]*cardview.View, warning string) map[string]*cardview.View {
+func (vs *votes) mark(
+	ctx context.Context,
+	node informer,
+	room *chat.Room,
+	cards map[string]*cardview.View,
+	warning string,
+) map[string]*cardview.View {
 	vs.byCard.Range(func(key, value any) bool {
 		v, card := value.(*vote), cards[key.(string)]
-		if v.room != room.ID || card == nil || !v.overdue.Load() && room.Waiting.Reason != chat.WaitNobody {
+		if v.room != room.ID || card == nil {
+			return true
+		}
+		if !v.overdue.Load() && room.Waiting.Reason != chat.WaitNobody {
 			return true
 		}
 		info, err := node.Info(ctx, room.ID, v.id)
+		isDelivered := err == nil && (info.Message.Received != 1 || info.Message.Mailed)
+		// Phones served by this node already see the vote.
+		remoteAudience := hasAudience(room) && room.PhonesHere == 0
 		switch {
-		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, err == nil && (info.Message.Received != 1 || info.Message.Mailed):
+		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, isDelivered:
 			vs.byCard.CompareAndDelete(key, v)
-		case err == nil && card.Warning == "" && hasAudience(room) && room.PhonesHere == 0: // phones served by this node already see the vote
+		case err == nil && card.Warning == "" && remoteAudience:
 			if v.plain != card {
 				marked := *card
-				v.plain, v.marked, marked.Warning = card, &marked, warning
+				marked.Warning = warning
+				v.plain, v.marked = card, &marked
 			}
 			cards = maps.Clone(cards)
 			cards[card.ID] = v.marked
