@@ -61,9 +61,11 @@ func (s Set) Device(device chat.Device) Action {
 		return a
 	}
 	now := s.Now()
-	a.Below = s.presence(device.Online) + " · " + s.Lang.Tr(phrase.DeviceSince, locale.Args{"When": s.Lang.Time(device.Linked.In(now.Location()), now)})
-	a.Dialog = s.confirm(s.Lang.Tr(phrase.DeviceRemove, named(device.Name)), s.Lang.Tr(phrase.DeviceRemoveSure), phrase.Remove,
-		func(ctx context.Context) error { return s.Node.RemoveDevice(ctx, device.PeerID) })
+	linked := s.Lang.Time(device.Linked.In(now.Location()), now)
+	a.Below = s.presence(device.Online) + " · " + s.Lang.Tr(phrase.DeviceSince, locale.Args{"When": linked})
+	title := s.Lang.Tr(phrase.DeviceRemove, named(device.Name))
+	remove := func(ctx context.Context) error { return s.Node.RemoveDevice(ctx, device.PeerID) }
+	a.Dialog = s.confirm(title, s.Lang.Tr(phrase.DeviceRemoveSure), phrase.Remove, remove)
 	return a
 }
 

@@ -117,7 +117,8 @@ func (m agendaActions) nextItem() Action {
 // putAtOnce opens the vote on a motion with one click. An election, a repeated vote and an amended motion need the chair's review first,
 // and so do the proposals that would change the draft.
 func (m agendaActions) putAtOnce(p *chat.CardItem) Action {
-	if waiting := m.pointsWhere(func(other *chat.CardItem) bool { return other.Proposed && other.Parent == p.ID }); len(waiting) > 0 {
+	isProposal := func(other *chat.CardItem) bool { return other.Proposed && other.Parent == p.ID }
+	if waiting := m.pointsWhere(isProposal); len(waiting) > 0 {
 		a := m.proposal("decide "+waiting[0].ID, waiting[0])
 		a.Label, a.Below = m.tr(phrase.ChairDecideProposal), joined(a.Label, a.Below)
 		return a
@@ -160,9 +161,13 @@ func (m agendaActions) begin(id, label string, item *chat.CardItem) Action {
 		Icon:  IconForward,
 		Run: effect(func(ctx context.Context) error {
 			err := m.play(ctx, nil, m.card, chat.Move{Do: chat.DoBegin, Item: item.ID})
-			old := m.speakers
-			if err != nil || old == nil || len(old.Items) == 0 || m.current() == nil || m.card.Unofficial {
+			if err != nil {
 				return err
+			}
+			old := m.speakers
+			wasUsed := old != nil && len(old.Items) > 0
+			if !wasUsed || m.current() == nil || m.card.Unofficial {
+				return nil
 			}
 			if err := m.play(ctx, nil, old, chat.Move{Do: chat.DoClose}); err != nil {
 				return err
@@ -202,11 +207,16 @@ func (m agendaActions) points() (list []Action) {
 		list = append(list, a)
 	}
 	title := &chat.CardItem{ID: chat.AgendaTitle, Point: chat.PointItem, Text: m.card.Title}
-	return append(list, m.pointForm("add", phrase.ChairAddItem, chat.DoAdd, &chat.CardItem{Point: chat.PointItem}), m.pointForm("rename", phrase.ChairRename, chat.DoRevise, title))
+	add := m.pointForm("add", phrase.ChairAddItem, chat.DoAdd, &chat.CardItem{Point: chat.PointItem})
+	rename := m.pointForm("rename", phrase.ChairRename, chat.DoRevise, title)
+	return append(list, add, rename)
 }
 
 func (m agendaActions) newAgenda() Action {
-	fields := []Field{m.field("title", Text, phrase.ChairMeetingName, ""), m.field("items", Lines, phrase.ChairItems, "")}
+	fields := []Field{
+		m.field("title", Text, phrase.ChairMeetingName, ""),
+		m.field("items", Lines, phrase.ChairItems, ""),
+	}
 	if m.usedRoll != nil {
 		reset := m.check("reset", phrase.ChairReset, true)
 		reset.About = m.tr(phrase.ChairResetSure)
@@ -263,18 +273,21 @@ func (m agendaActions) menu(p *chat.CardItem) *Dialog {
 	at := slices.Index(siblings, p)
 	offer(at > 0, m.move("up", phrase.SpeakUp, IconUp, m.card, chat.Move{Do: chat.DoRaise, Item: p.ID}))
 	if at+1 < len(siblings) {
-		offer(true, m.move("down", phrase.ChairDown, IconDown, m.card, chat.Move{Do: chat.DoRaise, Item: siblings[at+1].ID}))
+		raiseNext := chat.Move{Do: chat.DoRaise, Item: siblings[at+1].ID}
+		offer(true, m.move("down", phrase.ChairDown, IconDown, m.card, raiseNext))
 	}
-	offer(!voted(p), m.askMove("drop", phrase.ChairDrop, m.tr(phrase.ChairDropSure, named(d.Title)), m.card, chat.Move{Do: chat.DoDrop, Item: p.ID}))
+	question := m.tr(phrase.ChairDropSure, named(d.Title))
+	offer(!voted(p), m.askMove("drop", phrase.ChairDrop, question, m.card, chat.Move{Do: chat.DoDrop, Item: p.ID}))
 	return d
 }
 
 func (m agendaActions) noteForm(item *chat.CardItem) Action {
 	note := m.field("note", Lines, phrase.ChairNoteText, item.Note)
 	note.About = m.tr(phrase.ChairNoteAbout)
-	a := m.form("note", phrase.ChairNote, IconEdit, phrase.Save, []Field{note}, func(ctx context.Context, v Values) error {
+	save := func(ctx context.Context, v Values) error {
 		return m.play(ctx, v, m.card, chat.Move{Do: chat.DoNote, Item: item.ID, Text: draftText(v.Get("note"), "")})
-	})
+	}
+	a := m.form("note", phrase.ChairNote, IconEdit, phrase.Save, []Field{note}, save)
 	a.Dialog.Text = titleOf(item)
 	return a
 }
@@ -286,9 +299,13 @@ func (m agendaActions) pointForm(id, label string, do chat.Action, p *chat.CardI
 	switch p.Point {
 	case chat.PointMotion, chat.PointAmendment:
 		fields = append(fields, m.field("wording", Lines, phrase.ChairWording, wording),
-			m.field("mover", Text, phrase.ChairMover, p.Mover), m.field("seconder", Text, phrase.ChairSeconder, p.Seconder), m.majorityField(p.Majority))
+			m.field("mover", Text, phrase.ChairMover, p.Mover),
+			m.field("seconder", Text, phrase.ChairSeconder, p.Seconder),
+			m.majorityField(p.Majority))
 	case chat.PointElection:
-		fields = append(fields, m.field("wording", Lines, phrase.ChairCandidates, wording), m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(p.Seats)))
+		fields = append(fields,
+			m.field("wording", Lines, phrase.ChairCandidates, wording),
+			m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(p.Seats)))
 	case chat.PointItem, chat.PointNomination:
 	}
 	if do == chat.DoAdd {

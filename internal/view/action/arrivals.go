@@ -2,7 +2,6 @@ package action
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"tertulia/chat"
@@ -24,21 +23,27 @@ func (m rollActions) arrivals(roll *chat.Card) Action {
 	at := make(map[string]*chat.RollEntry, len(entries))
 	vacant := false // an entry could still be linked to somebody
 	for i := range entries {
-		at[entries[i].Person.ID], vacant = &entries[i], vacant || entries[i].Person.ID == ""
+		at[entries[i].Person.ID] = &entries[i]
+		vacant = vacant || entries[i].Person.ID == ""
 	}
 	d := &Dialog{Title: m.tr(phrase.ChairArrivals), Text: m.tr(phrase.ChairArrivalsAbout)}
 	var names []string
 	for _, p := range chat.OnlinePeople(m.members) {
 		a := Action{ID: p.ID, Label: markup.VisibleLine(p.Called())}
-		switch e := at[p.ID]; {
-		case p.Bot || e == nil && !vacant || e != nil && e.Present:
+		e := at[p.ID]
+		cannotLink := e == nil && !vacant
+		isPresent := e != nil && e.Present
+		switch {
+		case p.Bot || cannotLink || isPresent:
 			continue
 		case e != nil:
 			a.Run = m.plays(roll, chat.Move{Do: chat.DoPresent, Item: e.Name})
 		default:
-			a.Below, a.Load = m.tr(phrase.ChairNoEntry), func(context.Context) (*Dialog, error) { return m.entriesFor(roll, p), nil }
+			a.Below = m.tr(phrase.ChairNoEntry)
+			a.Load = func(context.Context) (*Dialog, error) { return m.entriesFor(roll, p), nil }
 		}
-		d.Items, names = append(d.Items, a), append(names, a.Label)
+		d.Items = append(d.Items, a)
+		names = append(names, a.Label)
 	}
 	if len(names) > maxArrivalsNamed {
 		names = append(names[:maxArrivalsNamed], "…")
@@ -51,7 +56,10 @@ func (m rollActions) arrivals(roll *chat.Card) Action {
 // entriesFor lists the entries without a device. Choosing one marks it as present, as the person p.
 func (m rollActions) entriesFor(roll *chat.Card, p chat.Person) *Dialog {
 	d := &Dialog{Title: m.tr(phrase.ChairWhichEntry, locale.Args{"Name": markup.VisibleLine(p.Called())})}
-	for _, e := range slices.DeleteFunc(slices.Clone(roll.Roll.Entries), func(e chat.RollEntry) bool { return e.Person.ID != "" }) {
+	for _, e := range roll.Roll.Entries {
+		if e.Person.ID != "" {
+			continue
+		}
 		d.Items = append(d.Items, Action{
 			ID:    "as " + e.Name,
 			Label: markup.VisibleLine(e.Name),

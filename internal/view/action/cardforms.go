@@ -48,7 +48,14 @@ func (f cardForms) check(id, label string, ticked bool) Field {
 const onceField = "once"
 
 // form returns an action that opens a form. The form has an idempotency key, so that a retry never has its effect twice.
-func (f cardForms) form(id, title string, icon Icon, button string, fields []Field, run func(context.Context, Values) error) Action {
+func (f cardForms) form(
+	id,
+	title string,
+	icon Icon,
+	button string,
+	fields []Field,
+	run func(context.Context, Values) error,
+) Action {
 	return Action{
 		ID:    id,
 		Label: f.tr(title),
@@ -140,7 +147,8 @@ func (f cardForms) people(ctx context.Context) (list []chat.Person, err error) {
 	members, err := f.Node.Members(ctx, f.room.ID)
 	seen := map[string]bool{}
 	for _, member := range chat.ByPerson(members) {
-		if member.Self && !slices.ContainsFunc(member.People, func(p chat.Person) bool { return !p.Phone && p.Name == view.Username }) {
+		isReader := func(p chat.Person) bool { return !p.Phone && p.Name == view.Username }
+		if member.Self && !slices.ContainsFunc(member.People, isReader) {
 			list = append(list, chat.Person{ID: view.Username, Name: view.Username})
 		}
 		for _, p := range member.People {
@@ -155,9 +163,14 @@ func (f cardForms) people(ctx context.Context) (list []chat.Person, err error) {
 	return list, err
 }
 
+// majorityChoices lists the majorities in the order in which forms offer them.
+var majorityChoices = []chat.Majority{
+	chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous,
+}
+
 func (f cardForms) majorityField(chosen chat.Majority) Field {
 	field := f.field("majority", One, phrase.MeetMajority, "")
-	for _, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
+	for _, key := range majorityChoices {
 		field.Options = append(field.Options, Option{
 			Key:    string(key),
 			Label:  f.tr(cardview.MotionMajorities[key]),
@@ -174,7 +187,7 @@ const mostVotes = "most"
 func (f cardForms) candidateMajorityField(chosen chat.Majority) Field {
 	field := f.field("majority", One, phrase.ChairElectedBy, "")
 	field.Options = []Option{{Key: mostVotes, Label: f.tr(phrase.ChairMostVotes), Chosen: chosen == ""}}
-	for _, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
+	for _, key := range majorityChoices {
 		field.Options = append(field.Options, Option{
 			Key:    string(key),
 			Label:  f.tr(cardview.CandidateMajorities[key]),

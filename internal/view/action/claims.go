@@ -74,8 +74,11 @@ func (s Set) signOut(r *chat.Room, p *present.OnPhone) Action {
 	if node == nil || !mayGovern(r) {
 		return Action{}
 	}
-	room, person, name := r.ID, p.ID, named(p.Called())
-	d := s.confirm(s.Lang.Tr(phrase.SignOutTitle, name), s.Lang.Tr(phrase.SignOutAbout, name), phrase.SignOutButton, func(ctx context.Context) error {
+	room := r.ID
+	person := p.ID
+	name := named(p.Called())
+	title := s.Lang.Tr(phrase.SignOutTitle, name)
+	d := s.confirm(title, s.Lang.Tr(phrase.SignOutAbout, name), phrase.SignOutButton, func(ctx context.Context) error {
 		return node.SignOut(ctx, room, person, "")
 	})
 	if !slices.Contains(r.Rules, chat.RuleAsk) {
@@ -86,7 +89,9 @@ func (s Set) signOut(r *chat.Room, p *present.OnPhone) Action {
 
 // merge asks which other entry belongs to the same person as p, and retires p.
 func (s Set) merge(r *chat.Room, members []chat.Member, p *present.OnPhone) Action {
-	node, room, person := s.claimsOf(r), r.ID, p.ID
+	node := s.claimsOf(r)
+	room := r.ID
+	person := p.ID
 	var others []Option
 	add := func(x *chat.Person, below string) {
 		if x.ID != person && !x.Bot {

@@ -92,9 +92,11 @@ func (s Set) print(r *chat.Room) Action {
 func Poster(lang locale.Language, room, address string, anywhere bool, expires time.Time) *Dialog {
 	expiry := lang.Tr(phrase.Always)
 	if !expires.IsZero() { // use the full date, since a printout is read on later days
-		expiry = lang.Tr(phrase.Expires, locale.Args{"When": lang.Date(expires, time.Time{}) + ", " + locale.Clock(expires)})
+		when := lang.Date(expires, time.Time{}) + ", " + locale.Clock(expires)
+		expiry = lang.Tr(phrase.Expires, locale.Args{"When": when})
 	}
-	steps, advice := []string{lang.Tr(phrase.PosterWiFi), lang.Tr(phrase.PosterScan), lang.Tr(phrase.PosterName)}, phrase.PosterAdvice
+	steps := []string{lang.Tr(phrase.PosterWiFi), lang.Tr(phrase.PosterScan), lang.Tr(phrase.PosterName)}
+	advice := phrase.PosterAdvice
 	if anywhere {
 		steps, advice = steps[1:], phrase.AnywherePoster
 	}

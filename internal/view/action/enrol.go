@@ -158,7 +158,10 @@ func (m rollActions) tableIn(v Values) (string, error) {
 }
 
 // unlistedPeople returns an entry for each person in the room who has none in listed.
-func (m rollActions) unlistedPeople(ctx context.Context, listed []chat.RollEntry) (entries []chat.RollEntry, err error) {
+func (m rollActions) unlistedPeople(
+	ctx context.Context,
+	listed []chat.RollEntry,
+) (entries []chat.RollEntry, err error) {
 	people, err := m.people(ctx)
 	for _, p := range people {
 		hasName := func(e chat.RollEntry) bool { return card.IsSameName(e.Name, p.Called()) }
@@ -267,7 +270,8 @@ func (m rollActions) columnFields(e enrolment) []Field {
 		Chosen: columns.Weight == rolltext.None,
 	}}
 	joint := e.inferred.Columns.Name
-	if len(joint) == 1 && joint[0]+1 < len(labels) && e.inferred.ColumnDoubt != nil && joint[0]+1 != columns.Weight {
+	nextIsFree := len(joint) == 1 && joint[0]+1 < len(labels) && joint[0]+1 != columns.Weight
+	if nextIsFree && e.inferred.ColumnDoubt != nil {
 		joint = []int{joint[0], joint[0] + 1} // perhaps a first name and a surname
 	}
 	if len(joint) > 1 {

@@ -70,7 +70,8 @@ func (m *meeting) nextQuestion() Action {
 	if c == nil || len(c.Items) == 0 || c.Items[0].Done {
 		return Action{}
 	}
-	a := m.move("answer "+c.Items[0].ID, phrase.AskAnswer, IconTick, c, chat.Move{Do: chat.DoAnswer, Item: c.Items[0].ID})
-	a.Below = markup.VisibleLine(c.Items[0].Text)
+	question := &c.Items[0]
+	a := m.move("answer "+question.ID, phrase.AskAnswer, IconTick, c, chat.Move{Do: chat.DoAnswer, Item: question.ID})
+	a.Below = markup.VisibleLine(question.Text)
 	return a
 }

@@ -20,12 +20,13 @@ func (s Set) Follow(ctx context.Context, root Action, path []string, values Valu
 	var parent *Dialog
 	for depth := 0; ; depth++ {
 		d, err := a.open(ctx)
+		hasEffect := a.Run != nil || a.Change != nil
 		switch last := depth == len(path); {
 		case err != nil:
 			return Outcome{}, err
 		case last && d != nil:
 			return Outcome{Result{Dialog: d}, path}, nil
-		case last && parent != nil && (a.Run != nil || a.Change != nil):
+		case last && parent != nil && hasEffect:
 			result, err := s.run(ctx, parent, a, values)
 			if err != nil || result.Dialog != nil {
 				return Outcome{result, path[:depth-1]}, err

@@ -55,7 +55,9 @@ func (m *meeting) hall() Action {
 	if node == nil || self < 0 || online < 0 || len(m.room.Settlers) != 1 {
 		return Action{}
 	}
-	own, mailbox, room := m.members[self], m.room.Mailboxes[online], m.room.ID
+	own := m.members[self]
+	mailbox := m.room.Mailboxes[online]
+	room := m.room.ID
 	handOver := func(from, to string) func(context.Context) error {
 		return func(ctx context.Context) error {
 			if err := node.Settle(ctx, chat.SettleOptions{Room: room, Who: to, On: true}); err != nil {

@@ -52,7 +52,8 @@ func (s Set) Rule(r *chat.Room, rule chat.Rule) Action {
 	set := func(ctx context.Context) error { return s.Node.SetRule(ctx, room, rule, !on) }
 	switch {
 	case rule == chat.RuleAsk && on && len(r.Newcomers) > 0:
-		a.Dialog = s.confirm(a.Label, s.Lang.Tr(phrase.ApproveOff, locale.Args{"Names": s.Lang.Names(present.QuotedNames(r.Newcomers))}), phrase.LetIn, set)
+		waiting := s.Lang.Names(present.QuotedNames(r.Newcomers))
+		a.Dialog = s.confirm(a.Label, s.Lang.Tr(phrase.ApproveOff, locale.Args{"Names": waiting}), phrase.LetIn, set)
 	case rule == chat.RulePhones && !on:
 		a.Dialog = &Dialog{
 			Title:  a.Label,

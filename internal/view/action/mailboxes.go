@@ -101,7 +101,8 @@ func (s Set) MailboxState(v *chat.View, room string, b chat.Mailbox) string {
 	}
 	stopped := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool {
 		r, _ := present.FindRoom(v.Rooms, w.RoomID)
-		return w.StopsSettling() && slices.Contains(w.Members, b.Name) && (w.RoomID == room || room == "" && r.Private())
+		concernsRoom := w.RoomID == room || (room == "" && r.Private())
+		return w.StopsSettling() && slices.Contains(w.Members, b.Name) && concernsRoom
 	})
 	switch {
 	case stopped:

@@ -35,7 +35,10 @@ func (s Set) MayChair(r *chat.Room) bool {
 // load returns an action that reads the cards of the meeting and those that q selects, and then builds its dialog. build
 // returns nil if the dialog is no longer offered.
 func (s Set) load(id string, q chat.CardQuery, build func(*meeting) *Dialog) Action {
-	q.Open, q.Roll, q.Agenda, q.Names = true, true, true, true
+	q.Open = true
+	q.Roll = true
+	q.Agenda = true
+	q.Names = true
 	return Action{ID: id, Load: func(ctx context.Context) (*Dialog, error) {
 		r, err := s.Node.Room(ctx, q.Room)
 		if err != nil {
@@ -95,7 +98,9 @@ func (m *meeting) voteActions() voteActions {
 
 func (m *meeting) agendaActions(c *chat.Card) agendaActions {
 	a := agendaActions{cardForms: m.cardForms, votes: m.voteActions(), card: c, speakers: m.speakers}
-	if last := m.newest(chat.CardAgenda); last != nil && last.Closed && m.roll != nil && m.roll.Roll.Attending > 0 {
+	last := m.newest(chat.CardAgenda)
+	hasEnded := last != nil && last.Closed
+	if hasEnded && m.roll != nil && m.roll.Roll.Attending > 0 {
 		a.usedRoll = m.roll
 	}
 	return a
@@ -169,7 +174,8 @@ func (m *meeting) projector() Action {
 	}
 	offer("", a.Label)
 	for _, c := range slices.Backward(m.cards) {
-		if !c.Unofficial && c.Type != chat.CardMinutes && (!c.Closed || c.Type.IsVote()) {
+		openOrVote := !c.Closed || c.Type.IsVote()
+		if !c.Unofficial && c.Type != chat.CardMinutes && openOrVote {
 			offer(c.ID, c.Title)
 		}
 	}

@@ -34,7 +34,9 @@ func (s Set) removePhone(r *chat.Room, members []chat.Member, p *present.OnPhone
 	if !p.MayRemove(members) || !present.MayWrite(r) {
 		return Action{}
 	}
-	room, id, advice := r.ID, p.ID, phrase.PhoneRemoveThere
+	room := r.ID
+	id := p.ID
+	advice := phrase.PhoneRemoveThere
 	switch {
 	case slices.Contains(r.Rules, chat.RuleAsk):
 		advice = phrase.PhoneRemoveAsks
@@ -47,8 +49,9 @@ func (s Set) removePhone(r *chat.Room, members []chat.Member, p *present.OnPhone
 		"Room":  markup.VisibleLine(r.Name),
 	}
 	return s.removal(func(ctx context.Context) (*Dialog, error) {
-		d := s.confirm(s.Lang.Tr(phrase.RemoveTitle, about), s.Lang.Tr(phrase.PhoneRemoveSure, about)+" "+s.Lang.Tr(advice, about), phrase.Remove,
-			func(ctx context.Context) error { return s.Node.RemoveMember(ctx, room, id) })
+		text := s.Lang.Tr(phrase.PhoneRemoveSure, about) + " " + s.Lang.Tr(advice, about)
+		remove := func(ctx context.Context) error { return s.Node.RemoveMember(ctx, room, id) }
+		d := s.confirm(s.Lang.Tr(phrase.RemoveTitle, about), text, phrase.Remove, remove)
 		d.Notes = s.removalNotes(ctx, room)
 		return d, nil
 	})

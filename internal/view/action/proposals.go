@@ -31,10 +31,16 @@ func (m agendaActions) proposal(id string, p *chat.CardItem) Action {
 		return m.play(ctx, v, m.card, chat.Move{Do: chat.DoAdmit, Item: p.ID, Seconder: v.Get("seconder")})
 	}).Dialog
 	_, wording := card.SplitMotion(p.Text)
-	d.Title, d.Text, d.Notes = titleOf(p), markup.Visible(wording), []string{about}
+	d.Title = titleOf(p)
+	d.Text = markup.Visible(wording)
+	d.Notes = []string{about}
 	if voted(parent) {
-		d.Notes, d.Fields, d.Submit = append(d.Notes, m.tr(phrase.ChairProposalLate)), nil, Action{}
+		d.Notes = append(d.Notes, m.tr(phrase.ChairProposalLate))
+		d.Fields = nil
+		d.Submit = Action{}
 	}
-	d.Items = []Action{m.askMove("decline", phrase.ChairDecline, m.tr(phrase.ChairDeclineSure, named(d.Title)), m.card, chat.Move{Do: chat.DoDrop, Item: p.ID})}
+	question := m.tr(phrase.ChairDeclineSure, named(d.Title))
+	drop := chat.Move{Do: chat.DoDrop, Item: p.ID}
+	d.Items = []Action{m.askMove("decline", phrase.ChairDecline, question, m.card, drop)}
 	return Action{ID: id, Label: d.Title, Below: about, Icon: IconPeople, Dialog: d}
 }

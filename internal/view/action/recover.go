@@ -43,7 +43,8 @@ func (s Set) GoOnWithout(rooms []chat.Room, room string, b chat.Mailbox) Action 
 			if len(rest) > 0 {
 				text += " " + s.Lang.Tr(phrase.SettleLostRest, locale.Args{"Names": s.Lang.Names(rest)})
 			}
-			return s.confirm(s.Lang.Tr(phrase.SettleLost, named(b.Name)), text, phrase.SettleLostGo, func(ctx context.Context) (first error) {
+			title := s.Lang.Tr(phrase.SettleLost, named(b.Name))
+			return s.confirm(title, text, phrase.SettleLostGo, func(ctx context.Context) (first error) {
 				if listed {
 					first = node.RemoveMailbox(ctx, "", b.PeerID)
 				}
@@ -63,8 +64,9 @@ func (s Set) heldUp(rooms []chat.Room, room string, b chat.Mailbox, own bool) (f
 		waits := slices.ContainsFunc(r.Mailboxes, func(o chat.Mailbox) bool {
 			return o.PeerID == b.PeerID && (o.Votes || o.Settles)
 		})
+		recoveredToo := waits && own && r.Private()
 		switch {
-		case r.ID == room || waits && own && r.Private():
+		case r.ID == room || recoveredToo:
 			freed = append(freed, r.ID)
 		case waits && r.Kind == chat.Direct:
 			rest = append(rest, s.Lang.Tr(phrase.SettleLostWith, named(r.Name)))

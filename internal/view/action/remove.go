@@ -119,7 +119,8 @@ func (s Set) closeWaysBack(ctx context.Context, room string, ticked Values) erro
 
 func (s Set) stopCodes(ctx context.Context, codes []chat.PhoneAddress) error {
 	for _, code := range codes {
-		if err := capability.Of(s.Node).Phones.RevokePhones(ctx, code.ID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+		err := capability.Of(s.Node).Phones.RevokePhones(ctx, code.ID)
+		if err != nil && chat.CodeOf(err) != chat.CodeNotFound {
 			return err
 		}
 	}

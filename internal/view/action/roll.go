@@ -26,7 +26,10 @@ func (m rollActions) attendance(c *chat.Card) []Action {
 	}
 	label, below := m.quorum(c.Roll)
 	list := m.CardMenu(m.room.ID, c.ID)
-	list.ID, list.Label, list.Below, list.Icon = "roll", label, below, IconPeople
+	list.ID = "roll"
+	list.Label = label
+	list.Below = below
+	list.Icon = IconPeople
 	arrivals := m.arrivals(c)
 	if c.Roll.Attending > 0 && !arrivals.Offered() { // nobody is left to mark
 		return []Action{list}

@@ -19,7 +19,14 @@ func (s Set) RoomMenu(room string) Action {
 			return nil, err
 		}
 		d := &Dialog{Title: markup.VisibleLine(r.Name), Text: present.RoomState(s.Lang, &r), Items: offered(
-			s.Archive(&r), s.Pin(&r), s.Read(&r), s.Mute(&r), s.BlockOther(&r), s.Rename(&r), s.Describe(&r), s.Timer(&r),
+			s.Archive(&r),
+			s.Pin(&r),
+			s.Read(&r),
+			s.Mute(&r),
+			s.BlockOther(&r),
+			s.Rename(&r),
+			s.Describe(&r),
+			s.Timer(&r),
 			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.roomMailboxes(&r),
 		)}
 		if r.Kind == chat.Notes {
@@ -43,7 +50,9 @@ func (s Set) Pin(r *chat.Room) Action {
 
 // Archive moves r into or out of the "Archived" folder. It also unpins the room.
 func (s Set) Archive(r *chat.Room) Action {
-	id, label, to := "archive", phrase.ArchiveRoom, !r.Settings.Archived
+	id := "archive"
+	label := phrase.ArchiveRoom
+	to := !r.Settings.Archived
 	if !to {
 		id, label = "unarchive", phrase.UnarchiveRoom
 	}
@@ -85,7 +94,10 @@ func (s Set) Mute(r *chat.Room) Action {
 		Label: s.Lang.Tr(phrase.Mute),
 		Icon:  IconBell,
 		Dialog: &Dialog{Title: s.Lang.Tr(phrase.Mute), Items: []Action{
-			lasting(phrase.MuteHour, time.Hour), lasting(phrase.MuteHours, 8*time.Hour), lasting(phrase.MuteDays, 48*time.Hour), s.ToggleMute(r),
+			lasting(phrase.MuteHour, time.Hour),
+			lasting(phrase.MuteHours, 8*time.Hour),
+			lasting(phrase.MuteDays, 48*time.Hour),
+			s.ToggleMute(r),
 		}},
 	}
 }

@@ -75,9 +75,16 @@ func (m *meeting) nextStep() Action {
 		end.Icon, end.Danger = IconTick, false
 		return end
 	}
-	if ended, minutes := m.justEnded(), m.newest(chat.CardMinutes); ended != nil && (minutes == nil || minutes.Time.Before(ended.ClosedAt)) {
+	ended := m.justEnded()
+	if ended == nil {
+		return Action{}
+	}
+	minutes := m.newest(chat.CardMinutes)
+	if minutes == nil || minutes.Time.Before(ended.ClosedAt) {
 		return m.minutes("finish")
-	} else if ended != nil && slices.ContainsFunc(ended.Items, func(item chat.CardItem) bool { return item.NotedAt.After(minutes.Time) }) {
+	}
+	notedLater := func(item chat.CardItem) bool { return item.NotedAt.After(minutes.Time) }
+	if slices.ContainsFunc(ended.Items, notedLater) {
 		again := m.minutes("finish")
 		again.Below = m.tr(phrase.ChairNotesChanged)
 		return again
@@ -90,7 +97,9 @@ const minutesDue = 7 * 24 * time.Hour
 
 // justEnded returns the agenda of a meeting that has ended recently, or nil.
 func (m *meeting) justEnded() *chat.Card {
-	if c := m.newest(chat.CardAgenda); c != nil && c.Closed && card.HasBegun(c) && m.Now().Sub(c.ClosedAt) < minutesDue {
+	c := m.newest(chat.CardAgenda)
+	hasEnded := c != nil && c.Closed && card.HasBegun(c)
+	if hasEnded && m.Now().Sub(c.ClosedAt) < minutesDue {
 		return c
 	}
 	return nil
@@ -101,7 +110,9 @@ func (m *meeting) lateNotes() (list []Action) {
 	agenda := m.agendaActions(m.justEnded())
 	for _, item := range agenda.children("") {
 		a := agenda.noteForm(item)
-		a.ID, a.Label, a.Below = "note "+item.ID, titleOf(item), markup.VisibleLine(item.Note)
+		a.ID = "note " + item.ID
+		a.Label = titleOf(item)
+		a.Below = markup.VisibleLine(item.Note)
 		list = append(list, a)
 	}
 	return list
@@ -114,7 +125,8 @@ func (m *meeting) end(id string) Action {
 		return Action{}
 	}
 	label := m.tr(phrase.ChairEnd)
-	if vote := slices.IndexFunc(m.cards, func(c *chat.Card) bool { return c.Type.IsVote() && !c.Closed && !c.Unofficial }); vote >= 0 {
+	isOpenVote := func(c *chat.Card) bool { return c.Type.IsVote() && !c.Closed && !c.Unofficial }
+	if vote := slices.IndexFunc(m.cards, isOpenVote); vote >= 0 {
 		return Action{
 			ID:     id,
 			Label:  label,
@@ -155,7 +167,8 @@ func (m *meeting) minutes(id string) Action {
 	}
 	fields := []Field{
 		m.field("title", Text, phrase.MeetTitle, before.Title), m.field("place", Text, phrase.MeetPlace, before.Place),
-		m.field("chair", Text, phrase.MeetChair, before.ChairName), m.field("secretary", Text, phrase.MeetSecretary, before.Secretary),
+		m.field("chair", Text, phrase.MeetChair, before.ChairName),
+		m.field("secretary", Text, phrase.MeetSecretary, before.Secretary),
 		m.check("conversation", phrase.MeetConversation, before.Conversation),
 	}
 	a := m.form(id, phrase.ChairMinutes, IconPrint, phrase.ChairMinutes, fields, func(ctx context.Context, v Values) error {

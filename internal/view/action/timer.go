@@ -19,7 +19,8 @@ var timerChoices = []time.Duration{0, 5 * time.Minute, time.Hour, 24 * time.Hour
 // Timer asks after what time new messages in r disappear. Its second line is the current setting.
 func (s Set) Timer(r *chat.Room) Action {
 	node := capability.Of(s.Node).Timers
-	if node == nil || !present.MayWrite(r) || !r.Admin && !r.Private() {
+	maySet := r.Admin || r.Private()
+	if node == nil || !present.MayWrite(r) || !maySet {
 		return Action{}
 	}
 	room := r.ID

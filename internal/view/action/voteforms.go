@@ -88,7 +88,8 @@ func (m voteActions) wayFields(like *chat.Card, people []chat.Person) []Field {
 			Chosen: len(like.Tally.Tellers) > 0,
 		},
 	}
-	hide, unnamed := m.check("hide", phrase.MeetHideCounts, like.HideCounts), m.check("unnamed", phrase.MeetHideNames, like.HideNames)
+	hide := m.check("hide", phrase.MeetHideCounts, like.HideCounts)
+	unnamed := m.check("unnamed", phrase.MeetHideNames, like.HideNames)
 	tellers := m.field("tellers", Many, phrase.ChairTellers, "")
 	for _, p := range people {
 		chosen := slices.ContainsFunc(like.Tally.Tellers, func(t chat.Teller) bool { return t.Person.ID == p.ID })
@@ -148,7 +149,8 @@ func (m voteActions) checkTellers(spec *chat.CardSpec, people []chat.Person) err
 		return m.invalid(phrase.ChairNeedsTellers)
 	}
 	for _, p := range people {
-		if slices.Contains(spec.Tellers, p.ID) && slices.ContainsFunc(spec.Options, func(name string) bool { return fold.String(name) == fold.String(p.Name) }) {
+		isOwnName := func(name string) bool { return fold.String(name) == fold.String(p.Name) }
+		if slices.Contains(spec.Tellers, p.ID) && slices.ContainsFunc(spec.Options, isOwnName) {
 			return m.invalid(phrase.ChairTellerRuns, named(p.Called()))
 		}
 	}
@@ -158,8 +160,11 @@ func (m voteActions) checkTellers(spec *chat.CardSpec, people []chat.Person) err
 // start opens a vote, and then ends the turn of the current speaker.
 func (m voteActions) start(ctx context.Context, v Values, spec chat.CardSpec) error {
 	err := m.open(ctx, v, spec)
-	if c := m.speakers; err == nil && c != nil && len(c.Items) > 0 && c.Items[0].Now {
-		_ = m.play(ctx, nil, c, chat.Move{Do: chat.DoLower, Item: c.Items[0].ID}) // the speaker may just have finished, and the vote is open anyway
+	c := m.speakers
+	hasSpeaker := c != nil && len(c.Items) > 0 && c.Items[0].Now
+	if err == nil && hasSpeaker {
+		// Ignore the error: the speaker may just have finished, and the vote is open anyway.
+		_ = m.play(ctx, nil, c, chat.Move{Do: chat.DoLower, Item: c.Items[0].ID})
 	}
 	return err
 }
@@ -189,7 +194,10 @@ func (m voteActions) motionForm(p *chat.CardItem, carried []*chat.CardItem, fail
 		}
 		form.label, form.text = phrase.ChairPutAmended, strings.Join(lines, "\n\n")
 		form.fields = []Field{
-			m.field("title", Text, phrase.MeetTitle, amendedTitle), m.field("wording", Lines, phrase.ChairAmendedWording, wording), m.check("unchanged", phrase.ChairKeepWording, unchanged), majority,
+			m.field("title", Text, phrase.MeetTitle, amendedTitle),
+			m.field("wording", Lines, phrase.ChairAmendedWording, wording),
+			m.check("unchanged", phrase.ChairKeepWording, unchanged),
+			majority,
 		}
 	}
 	form.spec = func(v Values) (chat.CardSpec, error) {
@@ -229,7 +237,9 @@ func (m voteActions) runOff(c *chat.Card) Action {
 	spec, label := chat.CardSpec{Title: c.Title, Options: c.Options, Seats: c.Seats, Draft: c.Draft}, phrase.ChairRepeat
 	switch next, seats := card.SecondRound(c); {
 	case len(next) > 0:
-		spec.Options, spec.Seats, label = candidates(c, next), seats, phrase.ElectionRunoff
+		spec.Options = candidates(c, next)
+		spec.Seats = seats
+		label = phrase.ElectionRunoff
 		spec.Title = m.tr(phrase.ChairRunOffOf, locale.Args{"Title": c.Title})
 	case c.Type != chat.CardElection || c.Verdict == "":
 		return Action{}
@@ -240,7 +250,8 @@ func (m voteActions) runOff(c *chat.Card) Action {
 // election returns the form of an election, which begins with the values of spec.
 func (m voteActions) election(id, label string, spec chat.CardSpec, like *chat.Card) Action {
 	fields := []Field{
-		m.field("title", Text, phrase.MeetTitle, spec.Title), m.field("candidates", Lines, phrase.ChairCandidates, strings.Join(spec.Options, "\n")),
+		m.field("title", Text, phrase.MeetTitle, spec.Title),
+		m.field("candidates", Lines, phrase.ChairCandidates, strings.Join(spec.Options, "\n")),
 		m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(spec.Seats)),
 		m.candidateMajorityField(like.Tally.Majority),
 	}

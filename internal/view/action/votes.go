@@ -64,7 +64,9 @@ func (m voteActions) progress(c *chat.Card) string {
 	case c.Verdict != "":
 		return m.tr(verdicts[c.Verdict])
 	case c.Closed:
-		return joined(m.tr(phrase.CardClosed), list(phrase.ChairElected, candidates(c, c.Tally.Elected)), list(phrase.ChairTied, candidates(c, c.Tally.Tied)))
+		elected := list(phrase.ChairElected, candidates(c, c.Tally.Elected))
+		tied := list(phrase.ChairTied, candidates(c, c.Tally.Tied))
+		return joined(m.tr(phrase.CardClosed), elected, tied)
 	case c.ByHands && c.Tally.Entered:
 		return m.tr(phrase.BallotCast, locale.Args{"Count": m.weight(c.Tally.Cast)})
 	case c.ByHands:
@@ -108,7 +110,9 @@ func (m voteActions) finish(c *chat.Card) Action {
 		Icon:  IconTick,
 		Run: func(ctx context.Context, v Values) (Result, error) {
 			closes := m.plays(c, chat.Move{Do: chat.DoClose})
-			if v.Get("sure") != "" || c.IsEntered() && cardview.DoubtAboutCount(c, m.Lang) == "" || c.Listed > 0 && c.Voted == c.Listed {
+			countIsPlausible := c.IsEntered() && cardview.DoubtAboutCount(c, m.Lang) == ""
+			allVoted := c.Listed > 0 && c.Voted == c.Listed
+			if v.Get("sure") != "" || countIsPlausible || allVoted {
 				return closes(ctx, nil)
 			}
 			// The question's button has the same ID, so that it still works after the last vote has arrived.
@@ -127,10 +131,14 @@ func (m voteActions) void(c *chat.Card) Action {
 	if c.Verdict == chat.Voided {
 		return Action{}
 	}
-	a := m.form("void", phrase.ChairVoid, IconBlock, phrase.ChairVoid, []Field{m.field("reason", Text, phrase.ChairReason, "")}, func(ctx context.Context, v Values) error {
+	fields := []Field{m.field("reason", Text, phrase.ChairReason, "")}
+	submit := func(ctx context.Context, v Values) error {
 		return m.play(ctx, v, c, chat.Move{Do: chat.DoVoid, Text: strings.TrimSpace(v.Get("reason"))})
-	})
-	a.Danger, a.Dialog.Submit.Danger, a.Dialog.Text = true, true, m.tr(phrase.ChairVoidAbout, named(c.Title))
+	}
+	a := m.form("void", phrase.ChairVoid, IconBlock, phrase.ChairVoid, fields, submit)
+	a.Danger = true
+	a.Dialog.Submit.Danger = true
+	a.Dialog.Text = m.tr(phrase.ChairVoidAbout, named(c.Title))
 	return a
 }
 
