@@ -20,7 +20,9 @@ func init() {
 }
 
 func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
-	v.Kind, v.Status, v.Docked = r.tr(phrase.CardAgenda), r.tr(phrase.AgendaNotBegun), !c.Closed && !c.Unofficial
+	v.Kind = r.tr(phrase.CardAgenda)
+	v.Status = r.tr(phrase.AgendaNotBegun)
+	v.Docked = !c.Closed && !c.Unofficial
 	var next *Item
 	inCurrentItem := false
 	depths := map[string]int{"": -1}
@@ -50,7 +52,9 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 			v.Actions = item.More
 		}
 		if point.Now {
-			v.Current, v.Status, next = item.Text, r.tr(phrase.AgendaNow, locale.Args{"Title": item.Text}), nil
+			v.Current = item.Text
+			v.Status = r.tr(phrase.AgendaNow, locale.Args{"Title": item.Text})
+			next = nil
 		} else if next == nil {
 			next = &item
 		}
@@ -92,7 +96,8 @@ func drawDraft(v *View, item Item, point *chat.CardItem, r Reader) {
 		item.Detail = join(item.Detail, Movers(point.Mover, point.Seconder, r.Lang))
 	}
 	if point.Own && r.Plays {
-		item.Detail, item.More = r.tr(phrase.AgendaAwaitsChair), []Action{{Label: r.tr(phrase.ProposeWithdraw), Do: chat.DoDrop, Item: point.ID}}
+		item.Detail = r.tr(phrase.AgendaAwaitsChair)
+		item.More = []Action{{Label: r.tr(phrase.ProposeWithdraw), Do: chat.DoDrop, Item: point.ID}}
 	}
 	v.Items = append(v.Items, item)
 	drawWording(v, item, wording, r)

@@ -55,7 +55,8 @@ func awayPhones(members []chat.Member) (away []chat.Person) {
 	skip := map[string]bool{}
 	for i := range members {
 		for _, p := range members[i].People {
-			if p.Here || p.Elsewhere || !p.Away && !members[i].Self && members[i].State == chat.PeerConnected {
+			unreported := !p.Away && !members[i].Self && members[i].State == chat.PeerConnected
+			if p.Here || p.Elsewhere || unreported {
 				skip[p.ID] = true
 			}
 		}

@@ -186,7 +186,8 @@ func drawTally(v *View, c *chat.Card, r Reader, open bool) {
 		for _, line := range card.Verdict(c, string(r.Lang)) {
 			lines = append(lines, markup.VisibleLine(line))
 		}
-		v.Verdict, v.Carried = strings.Join(lines, "\n"), c.Verdict == chat.Carried || c.Verdict == "" && len(t.Elected) > 0
+		v.Verdict = strings.Join(lines, "\n")
+		v.Carried = c.Verdict == chat.Carried || c.Verdict == "" && len(t.Elected) > 0
 	}
 	if r.chairs(c) && c.Verdict != chat.Voided {
 		v.More = append(v.More, Action{Label: r.tr(phrase.BallotVoid), Needs: NeedsDialog, Path: []string{"void"}})
@@ -255,7 +256,9 @@ func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
 	case c.Type == chat.CardMotion:
 		item.Text = r.tr(choices[i])
 	case i == len(c.Items)-1:
-		item.Text, vote.Choices, vote.Abstain = r.tr(phrase.PollAbstain), nil, true
+		item.Text = r.tr(phrase.PollAbstain)
+		vote.Choices = nil
+		vote.Abstain = true
 	case i == card.CountCandidates(c):
 		item.Text = card.Against(len(c.Options), string(r.Lang))
 	case c.Several:

@@ -61,15 +61,26 @@ type contents string
 
 // Changed invalidates the cache if c may affect the cards of the current room.
 func (s *Cache) Changed(c chat.Changes) {
-	s.fresh = s.fresh && !c.All && !c.Node && c.Rooms[s.room] == ""
+	if c.All || c.Node || c.Rooms[s.room] != "" {
+		s.fresh = false
+	}
 }
 
 // Read returns views of the room's open cards, and of the cards and posted results among messages. late lists
 // the polls in which the reader's vote has just turned out to be too late to count. On error, Read returns
 // the previous views.
-func (s *Cache) Read(ctx context.Context, node Node, room string, messages []chat.Message, r Reader) (_ Shown, late []string, err error) {
+func (s *Cache) Read(
+	ctx context.Context,
+	node Node,
+	room string,
+	messages []chat.Message,
+	r Reader,
+) (_ Shown, late []string, err error) {
 	if room != s.room {
-		s.room, s.cards, s.shown, s.fresh = room, nil, Shown{}, false
+		s.room = room
+		s.cards = nil
+		s.shown = Shown{}
+		s.fresh = false
 	}
 	var held []string
 	hasResults := false
@@ -95,7 +106,8 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 			return
 		}
 		// A room uses only its newest agenda.
-		if v.Type == chat.CardAgenda && v.Docked && slices.ContainsFunc(next.Docked, func(newer *View) bool { return newer.Type == v.Type }) {
+		isAgenda := func(other *View) bool { return other.Type == chat.CardAgenda }
+		if isAgenda(v) && v.Docked && slices.ContainsFunc(next.Docked, isAgenda) {
 			v = new(*v)
 			v.Docked = false
 		}
@@ -112,7 +124,8 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 	// draw reuses the view of an unchanged card, because drawing all cards anew delays every message on many phones.
 	draw := func(id string, c *chat.Card, anew func() *View) *View {
 		d := s.drawn[id]
-		if d.reader != thisMinute || c.Type == chat.CardMinutes || d.card != c && !reflect.DeepEqual(d.card, c) { // minutes depend on other cards
+		mustRedraw := d.reader != thisMinute || c.Type == chat.CardMinutes // minutes depend on other cards
+		if mustRedraw || (d.card != c && !reflect.DeepEqual(d.card, c)) {
 			d = drawing{card: c, reader: thisMinute, view: anew()}
 		}
 		s.intern(&d)
@@ -121,7 +134,9 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 	}
 	for i := len(s.cards) - 1; i >= 0; i-- {
 		c := &s.cards[i]
-		add(withoutHeldRunOff(draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), s.cards[:i], r) }), c, s.cards[i+1:]))
+		older, newer := s.cards[:i], s.cards[i+1:]
+		v := draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), older, r) })
+		add(withoutHeldRunOff(v, c, newer))
 	}
 	for i := range messages {
 		m := &messages[i]
@@ -178,6 +193,9 @@ func (s *Cache) fetch(ctx context.Context, node Node, held []string) (late []str
 			late = append(late, c.ID)
 		}
 	}
-	s.held, s.cards, s.awaited, s.fresh = held, cards, awaited, true
+	s.held = held
+	s.cards = cards
+	s.awaited = awaited
+	s.fresh = true
 	return late, nil
 }

@@ -17,15 +17,18 @@ func CloseQuestion(c *chat.Card, members []chat.Member, lang locale.Language) st
 func closeQuestion(c *chat.Card, r Reader) string {
 	question := r.tr(phrase.CardEndSure)
 	if c.Voted < c.Listed && !c.IsEntered() {
-		question = r.tr(phrase.MeetNotVoted, locale.Args{"Some": r.number(c.Listed - c.Voted), "All": r.number(c.Listed)}) + " " + missingVotes(c, r) + question
+		missing := locale.Args{"Some": r.number(c.Listed - c.Voted), "All": r.number(c.Listed)}
+		question = r.tr(phrase.MeetNotVoted, missing) + " " + missingVotes(c, r) + question
 	}
 	if doubt := DoubtAboutCount(c, r.Lang); doubt != "" {
 		question = doubt + " " + question
 	}
 	if c.Tally != nil && c.Roll.Turnout(c.Tally.Cast) < c.Roll.Quorum {
-		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.weight(c.Roll.Turnout(c.Tally.Cast)), "All": QuorumText(r.Lang, c.Roll)}) + " " + question
+		turnout := locale.Args{"Some": r.weight(c.Roll.Turnout(c.Tally.Cast)), "All": QuorumText(r.Lang, c.Roll)}
+		question = r.tr(phrase.MeetNoQuorum, turnout) + " " + question
 	} else if c.Voted < c.Quorum {
-		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Quorum)}) + " " + question
+		turnout := locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Quorum)}
+		question = r.tr(phrase.MeetNoQuorum, turnout) + " " + question
 	}
 	return question
 }
@@ -37,7 +40,8 @@ func missingVotes(c *chat.Card, r Reader) string {
 	}
 	names := r.names(c.Missing, c.Listed-c.Voted)
 	if c.Tally != nil && c.Roll.Weighted {
-		return r.tr(phrase.BallotMissingWeight, locale.Args{"Names": names, "Count": r.weight(c.Roll.Eligible() - c.Tally.Cast)}) + " "
+		weight := r.weight(c.Roll.Eligible() - c.Tally.Cast)
+		return r.tr(phrase.BallotMissingWeight, locale.Args{"Names": names, "Count": weight}) + " "
 	}
 	return r.tr(phrase.BallotMissingNames, locale.Args{"Names": names}) + " "
 }

@@ -33,7 +33,10 @@ func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
 	}
 	read := Action{Label: r.tr(phrase.MinutesRead), Needs: NeedsReading}
 	if open && c.ReplacedBy == "" && !slices.ContainsFunc(c.Items, func(s chat.CardItem) bool { return s.Own }) {
-		read.Label, read.Do, read.Primary, v.Due = r.tr(phrase.MinutesReadSign), chat.DoSign, true, true
+		read.Label = r.tr(phrase.MinutesReadSign)
+		read.Do = chat.DoSign
+		read.Primary = true
+		v.Due = true
 		read.Submit = r.tr(phrase.MinutesSign)
 	}
 	v.Docked = v.Due && r.Now.Sub(c.Time) < signingTime

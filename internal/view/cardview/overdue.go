@@ -26,7 +26,8 @@ func drawOverdue(v *View, c *chat.Card, r Reader) {
 		v.Notes = append(v.Notes, r.tr(phrase.CardCollecting, locale.Args{"Name": nameOf(&c.Author)}))
 		return
 	}
-	v.Warning = r.tr(phrase.CardAwaitsMailbox, locale.Args{"Names": markup.VisibleLine(strings.Join(c.AwaitedMailboxes, ", "))})
+	names := markup.VisibleLine(strings.Join(c.AwaitedMailboxes, ", "))
+	v.Warning = r.tr(phrase.CardAwaitsMailbox, locale.Args{"Names": names})
 	for i := range v.Actions {
 		if a := &v.Actions[i]; a.Do == chat.DoClose {
 			a.Sure = r.tr(phrase.CardCloseUncollected) + " " + a.Sure

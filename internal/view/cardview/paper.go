@@ -51,11 +51,13 @@ func drawTellers(v *View, c *chat.Card, r Reader, open bool) {
 	} else if !c.Closed {
 		v.Status = r.tr(phrase.PaperHandIn)
 	}
-	if open && t.Entered && slices.ContainsFunc(t.Tellers, func(p chat.Teller) bool { return p.Own && !p.Confirmed }) {
+	mustConfirm := func(p chat.Teller) bool { return p.Own && !p.Confirmed }
+	if open && t.Entered && slices.ContainsFunc(t.Tellers, mustConfirm) {
 		attest := Action{Label: r.tr(phrase.PaperConfirm), Do: chat.DoAttest, Cast: t.Cast, Primary: true}
 		var totals []string
 		for i := range c.Items {
-			attest.Totals, totals = append(attest.Totals, c.Items[i].Weight), append(totals, v.Items[i].Text+": "+v.Items[i].Count)
+			attest.Totals = append(attest.Totals, c.Items[i].Weight)
+			totals = append(totals, v.Items[i].Text+": "+v.Items[i].Count)
 		}
 		totals = append(totals, r.tr(phrase.BallotCast, locale.Args{"Count": r.weight(t.Cast)}))
 		attest.Sure = r.tr(phrase.PaperSure) + "\n" + strings.Join(totals, "\n")
@@ -65,5 +67,6 @@ func drawTellers(v *View, c *chat.Card, r Reader, open bool) {
 
 // awaitsCount reports whether c is a paper ballot or a show of hands that cannot be closed yet.
 func awaitsCount(c *chat.Card) bool {
-	return c.IsEntered() && (!c.Tally.Entered || slices.ContainsFunc(c.Tally.Tellers, func(t chat.Teller) bool { return !t.Confirmed }))
+	unconfirmed := func(t chat.Teller) bool { return !t.Confirmed }
+	return c.IsEntered() && (!c.Tally.Entered || slices.ContainsFunc(c.Tally.Tellers, unconfirmed))
 }

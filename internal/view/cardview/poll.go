@@ -38,7 +38,9 @@ var (
 func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
 	votes, counted := open && !c.Barred, c.Closed || !c.HideCounts
 	voted := slices.ContainsFunc(c.Items, func(i chat.CardItem) bool { return i.Chosen })
-	v.Kind, v.Status, v.Due = r.tr(phrase.CardPoll), r.tr(phrase.PollNoVotes), votes && !voted
+	v.Kind = r.tr(phrase.CardPoll)
+	v.Status = r.tr(phrase.PollNoVotes)
+	v.Due = votes && !voted
 	if c.Quiz {
 		v.Kind = r.tr(phrase.CardQuiz)
 	}
@@ -88,7 +90,8 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 	case v.Final:
 		v.Status = join(r.tr(phrase.CardFinal), v.Status)
 	case c.Closed:
-		v.Status, v.Notes = join(r.tr(phrase.CardProvisional), v.Status), append(v.Notes, r.tr(phrase.CardProvisionalWhy))
+		v.Status = join(r.tr(phrase.CardProvisional), v.Status)
+		v.Notes = append(v.Notes, r.tr(phrase.CardProvisionalWhy))
 	case c.HideCounts:
 		v.Notes = append(v.Notes, r.tr(phrase.PollHidden))
 	}
@@ -109,7 +112,9 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 	if votes && voted {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollRetract), Do: chat.DoVote})
 	}
-	if counted && c.Voted > 0 && !c.HideNames || c.Listed-c.Voted > maxNames && !c.IsEntered() {
+	namesVoters := counted && c.Voted > 0 && !c.HideNames
+	manyMissing := c.Listed-c.Voted > maxNames && !c.IsEntered()
+	if namesVoters || manyMissing {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollNames), Needs: NeedsNames})
 	}
 	if counted {
@@ -143,14 +148,17 @@ func option(c *chat.Card, i int, r Reader, votes, counted bool) Item {
 		if o.Chosen {
 			says = phrase.PollOwnRight
 		}
-		item.Grade, item.Strong, item.Text = Right, true, join(item.Text, r.tr(says))
+		item.Grade = Right
+		item.Strong = true
+		item.Text = join(item.Text, r.tr(says))
 	case c.Quiz:
 		item.Grade = Wrong
 		if o.Chosen {
 			item.Text = join(item.Text, r.tr(phrase.PollOwnWrong))
 		}
 	case c.Majority == "":
-		item.Strong = o.Count > 0 && !slices.ContainsFunc(c.Items, func(other chat.CardItem) bool { return other.Count > o.Count })
+		hasMoreVotes := func(other chat.CardItem) bool { return other.Count > o.Count }
+		item.Strong = o.Count > 0 && !slices.ContainsFunc(c.Items, hasMoreVotes)
 	}
 	return item
 }

@@ -47,14 +47,18 @@ func drawQuestions(v *View, c *chat.Card, r Reader, open bool) {
 			Count:  r.number(q.Count),
 			Faint:  q.Done,
 		}
-		vote, answer := Action{Label: r.tr(phrase.AskUpvote), Do: chat.DoUpvote, Item: q.ID}, Action{Label: r.tr(phrase.AskAnswer), Do: chat.DoAnswer, Item: q.ID}
+		vote := Action{Label: r.tr(phrase.AskUpvote), Do: chat.DoUpvote, Item: q.ID}
+		answer := Action{Label: r.tr(phrase.AskAnswer), Do: chat.DoAnswer, Item: q.ID}
 		if q.Chosen {
 			vote.Label, vote.Do = r.tr(phrase.AskUnvote), chat.DoUnvote
 		}
-		if !q.Done {
+		if q.Done {
+			answer.Label, answer.Do = r.tr(phrase.AskReopen), chat.DoReopen
+			if i == unanswered { // the first answered question
+				item.Heading = r.tr(phrase.AskAnswered)
+			}
+		} else {
 			unanswered++
-		} else if answer.Label, answer.Do = r.tr(phrase.AskReopen), chat.DoReopen; i == unanswered {
-			item.Heading = r.tr(phrase.AskAnswered)
 		}
 		if open && !q.Done {
 			item.Tap = &vote
@@ -68,7 +72,8 @@ func drawQuestions(v *View, c *chat.Card, r Reader, open bool) {
 		v.Items = append(v.Items, item)
 	}
 	if len(c.Items) > 0 {
-		v.Status, v.More = r.count(phrase.PluralQuestions, unanswered), []Action{{Label: r.tr(phrase.PollCSV), Needs: NeedsCSV}}
+		v.Status = r.count(phrase.PluralQuestions, unanswered)
+		v.More = []Action{{Label: r.tr(phrase.PollCSV), Needs: NeedsCSV}}
 	}
 	if c.HideNames {
 		v.Notes = []string{r.tr(phrase.AskNotSecret)}

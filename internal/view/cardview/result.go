@@ -29,7 +29,9 @@ func TextOf(m *chat.Message, lang locale.Language) string {
 // senderNote explains the sender of an unofficial decision's result if that is not the decision's author, and returns ""
 // otherwise. A node writes no messages for phone users, so it posts their results as its owner, who may be an administrator.
 func senderNote(m *chat.Message, lang locale.Language) string {
-	if c := m.Result; !c.Unofficial || c.Verdict == "" && c.Tally == nil || c.Author.ID == m.SenderID {
+	c := m.Result
+	isDecision := c.Verdict != "" || c.Tally != nil
+	if !c.Unofficial || !isDecision || c.Author.ID == m.SenderID {
 		return ""
 	}
 	return lang.Tr(phrase.CardPostedBy, locale.Args{"Name": markup.VisibleLine(m.Author())})

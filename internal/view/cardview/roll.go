@@ -28,7 +28,9 @@ func drawRoll(v *View, c *chat.Card, r Reader, open bool) {
 	if roll.Weighted {
 		status = phrase.RollAttendingVotes
 	}
-	v.Kind, v.Status, v.Docked = r.tr(phrase.CardRoll), r.tr(status, locale.Args{"Some": r.weight(roll.Attending), "All": r.weight(roll.Total)}), false
+	v.Kind = r.tr(phrase.CardRoll)
+	v.Status = r.tr(status, locale.Args{"Some": r.weight(roll.Attending), "All": r.weight(roll.Total)})
+	v.Docked = false
 	v.Verdict, v.Carried = r.quorum(roll, roll.Attending), roll.Attending >= roll.Quorum
 	if c.Listed > maxRollShown && !r.allNames {
 		v.Read = &Action{Label: r.tr(phrase.MeetShowAll, locale.Args{"Count": r.number(c.Listed)}), Needs: NeedsNames}
@@ -38,7 +40,8 @@ func drawRoll(v *View, c *chat.Card, r Reader, open bool) {
 		}
 	}
 	drawUnofficial(v, c, r)
-	if open && (c.Barred || roll.Holder != "") && !c.Unofficial {
+	hasNoVote := c.Barred || roll.Holder != ""
+	if open && hasNoVote && !c.Unofficial {
 		v.Notes = append(v.Notes, r.voteless(roll, phrase.BallotGuest))
 	}
 	if open && r.chairs(c) {
@@ -52,7 +55,8 @@ func rollEntry(roll *chat.Roll, e *chat.RollEntry, r Reader) Item {
 	switch {
 	case e.Proxy != "":
 		item.Detail = r.tr(phrase.RollRepresented, locale.Args{"Name": markup.VisibleLine(e.Proxy)})
-		if !slices.ContainsFunc(roll.Entries, func(holder chat.RollEntry) bool { return holder.Name == e.Proxy && holder.Present }) {
+		isPresentHolder := func(holder chat.RollEntry) bool { return holder.Name == e.Proxy && holder.Present }
+		if !slices.ContainsFunc(roll.Entries, isPresentHolder) {
 			item.Detail, item.Faint = join(r.tr(phrase.RollNotHere), item.Detail), true
 		}
 	case !e.Present:

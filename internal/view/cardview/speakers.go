@@ -59,7 +59,9 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 				item.EndsMS = s.Time.Add(time.Duration(c.Seconds) * time.Second).UnixMilli()
 			}
 			if s.Own {
-				own, speaks, v.Due = Action{Label: r.tr(phrase.SpeakDone), Do: chat.DoLower}, r.tr(phrase.SpeakYourTurn), true
+				own = Action{Label: r.tr(phrase.SpeakDone), Do: chat.DoLower}
+				speaks = r.tr(phrase.SpeakYourTurn)
+				v.Due = true
 				if open {
 					v.Alert = speaks
 				}
@@ -85,7 +87,8 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 				item.More = append([]Action{{Label: r.tr(phrase.SpeakUp), Do: chat.DoUp, Item: s.ID}}, item.More...)
 			}
 			if s.Own {
-				own, ownTurn = Action{Label: r.tr(phrase.SpeakLower), Do: chat.DoLower}, r.tr(phrase.SpeakYourPlace, locale.Args{"Count": r.number(waiting)})
+				own = Action{Label: r.tr(phrase.SpeakLower), Do: chat.DoLower}
+				ownTurn = r.tr(phrase.SpeakYourPlace, locale.Args{"Count": r.number(waiting)})
 			}
 		}
 		if !open || !c.Chair {

@@ -160,7 +160,10 @@ func Of(c *chat.Card, r Reader) *View {
 		Final:  c.State == chat.Final,
 		Docked: c.State != chat.Final,
 	}
-	if c.Topic != "" && c.Type != chat.CardMinutes && c.Type != chat.CardRoll && c.Type != chat.CardAgenda && (c.Closed || len(c.Items) > 0) { // those span the meeting, as does an empty list
+	// These cards span the meeting, as does an empty list, so they belong to no topic.
+	spansMeeting := c.Type == chat.CardMinutes || c.Type == chat.CardRoll || c.Type == chat.CardAgenda
+	isEmptyList := !c.Closed && len(c.Items) == 0
+	if c.Topic != "" && !spansMeeting && !isEmptyList {
 		v.Topic = markup.VisibleLine(c.Topic)
 	}
 	open := r.Plays && !c.Closed
@@ -184,7 +187,9 @@ func Of(c *chat.Card, r Reader) *View {
 	if c.ReplacedBy != "" {
 		v.Status = join(r.tr(phrase.MinutesReplaced), v.Status)
 	}
-	if open && c.Chair && c.ReplacedBy == "" && !c.Type.IsVote() && (c.Type != chat.CardAgenda || !r.Owner || c.Unofficial) { // the owner ends a meeting in a dialog
+	mayClose := open && c.Chair && c.ReplacedBy == ""
+	endsInDialog := c.Type == chat.CardAgenda && r.Owner && !c.Unofficial // the owner ends a meeting in a dialog
+	if mayClose && !c.Type.IsVote() && !endsInDialog {
 		v.More = append(v.More, Action{Label: r.tr(phrase.CardEnd), Do: chat.DoClose, Sure: r.tr(phrase.CardEndSure)})
 	}
 	return v
@@ -196,7 +201,9 @@ func WithAllNames(c *chat.Card, r Reader) *View {
 	r.allNames, r.Plays = true, false
 	v := Of(c, r)
 	if v != nil {
-		v.Actions, v.More, v.Ballots = nil, nil, nil
+		v.Actions = nil
+		v.More = nil
+		v.Ballots = nil
 	}
 	return v
 }
