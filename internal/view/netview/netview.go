@@ -123,8 +123,14 @@ func (n *State) member(c *chat.Member, elsewhere bool) Member {
 	}
 	for i := range n.peers {
 		if p := &n.peers[i]; p.Name == c.Name && !c.Self {
-			m.state, m.rtt, m.relayed, m.near, m.via, m.apart = p.State, p.RTT, p.Relayed, p.Near, p.Via, len(p.HeardBy) > 0
-			if p.State == chat.PeerSuspected && c.State == chat.PeerConnected { // silent only briefly, so still shown as connected
+			m.state = p.State
+			m.rtt = p.RTT
+			m.relayed = p.Relayed
+			m.near = p.Near
+			m.via = p.Via
+			m.apart = len(p.HeardBy) > 0
+			// A peer that has been silent only briefly is still shown as connected.
+			if p.State == chat.PeerSuspected && c.State == chat.PeerConnected {
 				m.state = c.State
 			}
 		}
@@ -280,9 +286,12 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	means, tone = n.lang.Tr(phrase.ReachAll), present.ToneGood
 	switch {
 	case online <= 1 && n.room.PhonesHere > 0:
-		how, means = n.lang.Tr(phrase.OnlyPhones, locale.Args{"Count": n.lang.Number(uint64(n.room.PhonesHere))}), n.lang.Tr(phrase.OnlyPhonesAbout)
+		how = n.lang.Tr(phrase.OnlyPhones, locale.Args{"Count": n.lang.Number(uint64(n.room.PhonesHere))})
+		means = n.lang.Tr(phrase.OnlyPhonesAbout)
 	case all <= 1:
-		how, means, tone = n.lang.Tr(phrase.NobodyElse), n.lang.Tr(phrase.InviteSomebody), present.ToneWaiting
+		how = n.lang.Tr(phrase.NobodyElse)
+		means = n.lang.Tr(phrase.InviteSomebody)
+		tone = present.ToneWaiting
 	case online == all && all == 2:
 		how = n.lang.Tr(phrase.BothConnected)
 	case online == all:
@@ -290,7 +299,9 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	case online <= 1 && present.WaitsAtMailbox(r):
 		how, means = n.lang.Tr(phrase.MailboxOnline), n.lang.Tr(phrase.MailboxReach)
 	case online <= 1:
-		how, means, tone = n.lang.Tr(phrase.Nobody), n.lang.Tr(phrase.ReachNobody), present.ToneWaiting
+		how = n.lang.Tr(phrase.Nobody)
+		means = n.lang.Tr(phrase.ReachNobody)
+		tone = present.ToneWaiting
 		means += present.ElsewhereAdvice(n.lang, n.internet)
 	default:
 		how, means = n.lang.Tr(phrase.SomeConnected, numbers), n.lang.Tr(phrase.ReachSome)
@@ -298,6 +309,7 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	if online > 1 && slices.ContainsFunc(n.Members, func(m Member) bool { return m.Online() && m.rtt >= slowRTT }) {
 		means = n.lang.Tr(phrase.ReachSlow)
 	}
+	awaitsMembers := r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer
 	switch a := n.agreement(); {
 	case a.at > 0:
 		means, tone = n.lang.Tr(phrase.WaitDiffers), present.ToneError
@@ -309,7 +321,7 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 		means, tone = n.cause, present.ToneWaiting
 	case n.leaderless():
 		means, tone = means+" "+n.lang.Tr(phrase.Electing), present.ToneWaiting
-	case r.HasTentative() && len(r.Waiting.Members) > 0 && (r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer):
+	case r.HasTentative() && len(r.Waiting.Members) > 0 && awaitsMembers:
 		names, count := n.lang.AwaitedNames(&r.Waiting)
 		until := phrase.PluralSettles
 		if r.Waiting.Reason == chat.WaitReturn {
