@@ -82,7 +82,10 @@ func (m *ownerMenus) act(ctx context.Context, c *call, a *answer) error {
 	if err != nil {
 		return err
 	}
-	a.Text, a.Room, a.Dialog, a.Path = out.Notice, out.Room, view.DialogOf(out.Dialog), out.Path
+	a.Text = out.Notice
+	a.Room = out.Room
+	a.Dialog = view.DialogOf(out.Dialog)
+	a.Path = out.Path
 	if d := out.Dialog; d != nil && d.Code != nil && d.Code.QR {
 		a.Dialog.Code.QR = qrRows(d.Code.Text)
 	}

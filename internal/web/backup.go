@@ -39,7 +39,8 @@ func (t *transfers) sendBackup(ctx context.Context, c *sealed.Conn, id string) e
 		return &refusal{Code: chat.CodeForbidden, Text: t.lang.Tr(phrase.WebUnknown)}
 	}
 	name := "Tertulia " + t.now().Format(time.DateOnly) + ".age"
-	if err := c.Send(frame{File: &file{Name: name, Type: "application/octet-stream", Size: maxBackup, Streamed: true}}); err != nil {
+	header := &file{Name: name, Type: "application/octet-stream", Size: maxBackup, Streamed: true}
+	if err := c.Send(frame{File: header}); err != nil {
 		return err
 	}
 	limited := &limitedWriter{c, maxBackup}

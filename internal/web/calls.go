@@ -28,7 +28,8 @@ func (v *pageSession) serveCalls() error {
 			return err
 		}
 		cost := 1
-		if c.Call == "search" || c.Call == "members" || c.Call == "names" || c.Call == "voters" || c.Call == "copy" {
+		switch c.Call {
+		case "search", "members", "names", "voters", "copy":
 			cost = costlyCall
 		}
 		if err := v.quota.calls.WaitN(v.ctx, cost); err != nil {

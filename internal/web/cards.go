@@ -96,7 +96,8 @@ func (t *transfers) sendOfCard(ctx context.Context, c *sealed.Conn, d *download)
 		return err
 	}
 	name := string(whole.Type) + "-" + whole.Time.In(t.zone).Format("2006-01-02-1504") + "." + d.As
-	if err := c.Send(frame{File: &file{Name: name, Type: "application/octet-stream", Size: int64(out.data.Len())}}); err != nil {
+	header := &file{Name: name, Type: "application/octet-stream", Size: int64(out.data.Len())}
+	if err := c.Send(frame{File: header}); err != nil {
 		return err
 	}
 	_, err = out.data.WriteTo(c)

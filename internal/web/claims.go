@@ -25,7 +25,13 @@ type claimNode interface {
 }
 
 // serveClaim tells a browser what its claim is waiting for, and then sends it the person's key.
-func (s *server) serveClaim(ctx context.Context, conn *sealed.Conn, room string, pass chat.Pass, lang locale.Language) error {
+func (s *server) serveClaim(
+	ctx context.Context,
+	conn *sealed.Conn,
+	room string,
+	pass chat.Pass,
+	lang locale.Language,
+) error {
 	who, err := s.node.Claim(ctx, room, pass, func(status chat.ClaimStatus) {
 		_ = conn.Send(claimFrame(lang, status)) // a broken connection cancels ctx
 	})

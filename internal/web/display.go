@@ -46,7 +46,10 @@ type staleWatch struct {
 // fire reports whether the step from old to s affects the watched content. If so, it ends the watch.
 func (w *staleWatch) fire(old, s *present.Snapshot, owner bool) bool {
 	cardsChanged := w.cards.Load() && (old.RoomChanges != s.RoomChanges || old.Room != s.Room)
-	listsChanged := w.lists.Load() && (old.Looks != s.Looks || owner && listsDiffer(old.View.Rooms, s.View.Rooms))
+	listsChanged := false
+	if w.lists.Load() {
+		listsChanged = old.Looks != s.Looks || owner && listsDiffer(old.View.Rooms, s.View.Rooms)
+	}
 	if cardsChanged || listsChanged {
 		w.cards.Store(false)
 		w.lists.Store(false)
@@ -65,8 +68,13 @@ func listsDiffer(before, now []chat.Room) bool {
 		if a == nil {
 			continue // a new room has no dialog yet
 		}
-		joining := slices.Equal(a.Rules, b.Rules) && slices.Equal(a.Newcomers, b.Newcomers) && slices.Equal(a.Refused, b.Refused)
-		if !joining || a.Admin != b.Admin || !slices.Equal(a.Mailboxes, b.Mailboxes) || !slices.Equal(a.Settlers, b.Settlers) {
+		sameJoining := slices.Equal(a.Rules, b.Rules) &&
+			slices.Equal(a.Newcomers, b.Newcomers) &&
+			slices.Equal(a.Refused, b.Refused)
+		if !sameJoining || a.Admin != b.Admin {
+			return true
+		}
+		if !slices.Equal(a.Mailboxes, b.Mailboxes) || !slices.Equal(a.Settlers, b.Settlers) {
 			return true
 		}
 	}
@@ -81,12 +89,14 @@ func (d *display) draw(s *present.Snapshot) {
 	u := d.screen.Update(s)
 	mark, read := d.marks.Mark()
 	// The session may already have marked a message that s does not contain. That mark is sent with the next snapshot.
-	ahead := mark.Room == s.Room && !s.Newer && len(s.Messages) > 0 && mark.Position > s.Messages[len(s.Messages)-1].Position
+	showsNewest := !s.Newer && len(s.Messages) > 0
+	ahead := mark.Room == s.Room && showsNewest && mark.Position > s.Messages[len(s.Messages)-1].Position
 	if read != d.read && mark.Position != "" && !ahead {
 		if u == nil {
 			u = &view.Update{}
 		}
-		u.Read, d.read = mark.Text(read), read
+		u.Read = mark.Text(read)
+		d.read = read
 	}
 	if u != nil {
 		d.sendUpdate(u)

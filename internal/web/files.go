@@ -72,24 +72,21 @@ func (t *transfers) upload(ctx context.Context, c *sealed.Conn, u *upload) error
 }
 
 func (t *transfers) download(ctx context.Context, c *sealed.Conn, d *download) error {
-	if d.As == "portrait" { // already validated by the node, so not re-encoded
+	switch d.As {
+	case "portrait": // already validated by the node, so not re-encoded
 		person, _, _ := strings.Cut(d.ID, ".")
 		jpeg, err := t.node.Portrait(ctx, person)
 		if err != nil {
 			return err
 		}
 		return sendPicture(c, encodedPicture{mediaType: "image/jpeg", data: jpeg})
-	}
-	if d.As == "link" {
+	case "link":
 		return t.sendLinkPicture(ctx, c, d)
-	}
-	if d.As == "backup" {
+	case "backup":
 		return t.sendBackup(ctx, c, d.ID)
-	}
-	if d.As == "blur" {
+	case "blur":
 		return t.sendBlur(ctx, c, d)
-	}
-	if d.As == "csv" || d.As == "blocks" || d.As == string(chat.MinutesPage) || d.As == string(chat.MinutesText) {
+	case "csv", "blocks", string(chat.MinutesPage), string(chat.MinutesText):
 		return t.sendOfCard(ctx, c, d)
 	}
 	f, err := t.fetch(ctx, d)

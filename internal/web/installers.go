@@ -41,7 +41,8 @@ func (s *server) sendInstaller(w http.ResponseWriter, r *http.Request) {
 	}
 	defer f.Close()
 	setInert(w, "application/octet-stream")
-	w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": all[i].Name}))
+	disposition := mime.FormatMediaType("attachment", map[string]string{"filename": all[i].Name})
+	w.Header().Set("Content-Disposition", disposition)
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(installerWait)) // net/http's ResponseWriter supports deadlines
 	http.ServeContent(w, r, "", time.Time{}, f)
 }

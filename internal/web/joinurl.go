@@ -12,7 +12,8 @@ import (
 // phones in front of the projector probably can, too.
 func joinURL(addresses []chat.PhoneAddress, room, host string) string {
 	for _, a := range slices.Backward(addresses) {
-		if a.Mine || a.Projector || a.Full || a.RoomID != room {
+		admitsGuests := !a.Mine && !a.Projector && !a.Full
+		if !admitsGuests || a.RoomID != room {
 			continue
 		}
 		for _, other := range a.Others {

@@ -53,7 +53,8 @@ func (l *lookups) members(shown *present.Snapshot, c *call, a *answer) error {
 	}
 	a.Members = l.screen.Members(shown, members, me, c.Text)
 	if len(a.Members) > maxMembers {
-		a.Text = l.lang.Tr(phrase.WebMoreMembers, locale.Args{"Count": l.lang.Number(uint64(len(a.Members) - maxMembers))})
+		omitted := uint64(len(a.Members) - maxMembers)
+		a.Text = l.lang.Tr(phrase.WebMoreMembers, locale.Args{"Count": l.lang.Number(omitted)})
 		a.Members = a.Members[:maxMembers]
 	}
 	l.noteOpenCards(c.Room, a.Members)

@@ -50,15 +50,19 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 	var own *reader.Own
 	if u.Mine {
 		own = reader.NewOwn(s.node, u.zone)
-		v.reader, v.session = own, present.Open(own, nil, u.lang, v.post)
+		v.reader = own
+		v.session = present.Open(own, nil, u.lang, v.post)
 		markSeen(u.ctx, s.node, e)
 	} else {
 		if e.Watching {
 			e.Read = "" // without a mark, all existing messages count as read
 		}
 		phone := s.roomCaches.NewPhone(u.ctx, u.RoomID, u.Person, u.zone, reader.ParseMark(e.Read))
-		v.reader, own, e.Room = phone, phone.Own, u.RoomID
-		v.session, screen.Shared = present.OpenViewer(phone, u.Person.ID, phone.Shared(), u.lang, v.post), phone.Shared()
+		v.reader = phone
+		own = phone.Own
+		e.Room = u.RoomID
+		v.session = present.OpenViewer(phone, u.Person.ID, phone.Shared(), u.lang, v.post)
+		screen.Shared = phone.Shared()
 		markSeen(u.ctx, phone, e)
 	}
 	stale, backup := &staleWatch{}, &backupOffer{}
@@ -102,7 +106,8 @@ func markSeen(ctx context.Context, n present.Node, e *enter) {
 	if e.Seen == "" {
 		return
 	}
-	if found, err := n.Page(ctx, chat.PageQuery{Room: e.Room, Around: e.Seen, Limit: 1}); err == nil && len(found.Messages) > 0 {
+	found, err := n.Page(ctx, chat.PageQuery{Room: e.Room, Around: e.Seen, Limit: 1})
+	if err == nil && len(found.Messages) > 0 {
 		_ = n.MarkRead(ctx, e.Room, found.Messages[0].Position) // at worst, the messages stay unread
 	}
 }
@@ -140,8 +145,10 @@ func (v *pageSession) serve(sessions *sync.Map, h *hello) error {
 
 func (v *pageSession) configureSession(e *enter) {
 	s := v.session
+	s.Now = v.now
+	s.OnSnapshot = v.display.draw
 	// Failures need no handling: the session logs them and retries on the next change.
-	s.Now, s.OnSnapshot, s.OnFailure = v.now, v.display.draw, func(error) {}
+	s.OnFailure = func(error) {}
 	s.OnNotify = func(n present.Notification) {
 		s.Post(func() { v.send(frame{Notify: &notification{Room: n.Room, Title: n.Title, Text: n.Text}}) })
 	}

@@ -21,7 +21,13 @@ const wallCards = 20
 
 // project serves a read-only projector page. It has no session or ticket, and is sent a new [view.Wall]
 // whenever the content changes.
-func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, lang locale.Language, zone *time.Location) error {
+func (s *server) project(
+	ctx context.Context,
+	c *sealed.Conn,
+	pass chat.Pass,
+	lang locale.Language,
+	zone *time.Location,
+) error {
 	may := s.quotas.of(sha256.Sum256([]byte("projector " + pass.Secret)))
 	if !may.pages.tryAcquire() {
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.WebManyPages)}
@@ -40,9 +46,11 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 	var shown view.Wall
 	var results view.Results
 	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
-		wall, err := s.wallAfter(ctx, &in, c.Request.Host, shown, &results, changed, cardview.Reader{Lang: lang, Now: time.Now().In(zone)})
+		viewer := cardview.Reader{Lang: lang, Now: time.Now().In(zone)}
+		wall, err := s.wallAfter(ctx, &in, c.Request.Host, shown, &results, changed, viewer)
 		if err == nil && !reflect.DeepEqual(wall, shown) {
-			shown, err = wall, c.Send(frame{Wall: &wall, Now: time.Now().UnixMilli()})
+			shown = wall
+			err = c.Send(frame{Wall: &wall, Now: time.Now().UnixMilli()})
 		}
 		if err != nil {
 			end(err)
@@ -63,7 +71,15 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 
 // wallAfter returns wall updated for the given changes. Only the join address is read with the owner's
 // rights; the rest is read as the projector's guest.
-func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wall view.Wall, results *view.Results, changed chat.Changes, r cardview.Reader) (view.Wall, error) {
+func (s *server) wallAfter(
+	ctx context.Context,
+	in *chat.Visit,
+	host string,
+	wall view.Wall,
+	results *view.Results,
+	changed chat.Changes,
+	r cardview.Reader,
+) (view.Wall, error) {
 	if changed.All || changed.Node {
 		addresses, err := s.node.PhoneAddresses(ctx)
 		if err != nil {

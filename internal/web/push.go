@@ -46,7 +46,8 @@ const (
 // VAPID key once the change is durable.
 func (p *pushCalls) servePush(r *pushRequest, a *answer) error {
 	lang := p.lang
-	if r.Level != "" && r.Level != levelImportant && r.Level != levelAll || len(r.Origin) > maxOriginBytes || len(r.Browser) > maxBrowserBytes {
+	knownLevel := r.Level == "" || r.Level == levelImportant || r.Level == levelAll
+	if !knownLevel || len(r.Origin) > maxOriginBytes || len(r.Browser) > maxBrowserBytes {
 		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
 	}
 	a.Key = p.pusher.sender.PublicKey()
@@ -72,7 +73,11 @@ func (p *pushCalls) servePush(r *pushRequest, a *answer) error {
 	} else if err != nil {
 		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
 	}
-	if d, err := p.node.Door(p.ctx, r.Secret, p.loopback); err != nil || d.Projector || d.Mine != p.Mine || d.RoomID != p.RoomID {
+	d, err := p.node.Door(p.ctx, r.Secret, p.loopback)
+	if err != nil {
+		return p.codeEnded()
+	}
+	if d.Projector || d.Mine != p.Mine || d.RoomID != p.RoomID {
 		return p.codeEnded()
 	}
 	err = p.pusher.subscribe(p.ctx, id, to, pushRecord{

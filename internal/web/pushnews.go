@@ -41,9 +41,13 @@ func (p *pusher) readNews(ctx context.Context, c chat.Changes) {
 	audiences := p.audiences(ctx)
 	p.shareSubscriptions(ctx)
 	for room, a := range audiences {
+		if room == "" {
+			continue // the owner's audience is handled below
+		}
 		key := feedKey{room: room}
-		if _, changed := c.Rooms[room]; room != "" && (changed || c.All || p.feeds[key] == nil) {
-			p.readRoom(chat.WithGuest(ctx, &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}}), key, a)
+		if _, changed := c.Rooms[room]; changed || c.All || p.feeds[key] == nil {
+			guest := &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}}
+			p.readRoom(chat.WithGuest(ctx, guest), key, a)
 		}
 	}
 	owner := audiences[""]
@@ -62,7 +66,10 @@ func (p *pusher) readNews(ctx context.Context, c chat.Changes) {
 	}
 	p.followsOwner = owner != nil
 	maps.DeleteFunc(p.feeds, func(key feedKey, _ *pushFeed) bool {
-		return key.owner && owner == nil || !key.owner && audiences[key.room] == nil
+		if key.owner {
+			return owner == nil
+		}
+		return audiences[key.room] == nil
 	})
 }
 
@@ -95,7 +102,10 @@ func (p *pusher) readRoom(ctx context.Context, key feedKey, a *audience) {
 	})
 	// A request for a direct conversation notifies once. Its later messages are silent until the owner accepts it.
 	request := r.Waiting.Reason == chat.WaitRequest && !f.announced
-	muted := key.owner && (r.Settings.Notify == chat.NotifyNone || present.DirectClosed(&r) && !request)
+	muted := false
+	if key.owner {
+		muted = r.Settings.Notify == chat.NotifyNone || present.DirectClosed(&r) && !request
+	}
 	for more := true; more; {
 		messages, err := p.node.Since(ctx, r.ID, f.arrival, chat.MaxPage)
 		if err != nil {
@@ -106,7 +116,8 @@ func (p *pusher) readRoom(ctx context.Context, key feedKey, a *audience) {
 			m := &messages[i]
 			f.arrival = m.Arrival
 			isSentElsewhere := !key.owner && p.isCatchingUp(r.ID, m)
-			if f.live && !muted && !isSentElsewhere && isNews(m, key.owner) {
+			mayNotify := f.live && !muted && !isSentElsewhere
+			if mayNotify && isNews(m, key.owner) {
 				news.addMessage(ctx, m)
 				f.announced = true
 			}
@@ -123,7 +134,13 @@ func (p *pusher) readRoom(ctx context.Context, key feedKey, a *audience) {
 
 // isNews reports whether m can be worth a notification.
 func isNews(m *chat.Message, forOwner bool) bool {
-	return m.Kind.Said() && !m.Blocked && !m.Deleted() && (!forOwner || !present.Own(m)) && time.Since(m.Time) < maxNewsAge
+	if !m.Kind.Said() || m.Blocked || m.Deleted() {
+		return false
+	}
+	if forOwner && present.Own(m) {
+		return false
+	}
+	return time.Since(m.Time) < maxNewsAge
 }
 
 // roomNews distributes what is new in one room among an audience.
@@ -147,7 +164,9 @@ func (n *roomNews) addMessage(ctx context.Context, m *chat.Message) {
 			continue
 		}
 		important := m.Card.IsVote() || room.Kind == chat.Direct || concerns(s.Person)
-		if important || s.All && (!n.owner || room.Settings.Notify != chat.NotifyMentions) {
+		mentionsOnly := n.owner && room.Settings.Notify == chat.NotifyMentions
+		wantsAll := s.All && !mentionsOnly
+		if important || wantsAll {
 			s.add(pushTopic{room.ID, important}, text, now)
 		}
 	}
@@ -157,7 +176,8 @@ func (n *roomNews) addMessage(ctx context.Context, m *chat.Message) {
 func (n *roomNews) concerns(ctx context.Context, m *chat.Message) func(person string) bool {
 	var answered chat.Message
 	if m.ReplyTo != "" {
-		if page, _ := n.node.Page(ctx, chat.PageQuery{Room: n.room.ID, Around: m.ReplyTo, Limit: 1}); len(page.Messages) > 0 {
+		query := chat.PageQuery{Room: n.room.ID, Around: m.ReplyTo, Limit: 1}
+		if page, _ := n.node.Page(ctx, query); len(page.Messages) > 0 {
 			answered = page.Messages[0]
 		}
 	}

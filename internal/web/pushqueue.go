@@ -73,7 +73,9 @@ func (s *subscription) add(topic pushTopic, text func(locale.Language, int) pres
 	if n.count == 0 {
 		n.notBefore = later(n.notBefore, now.Add(pushDelay))
 	}
-	n.count, n.text, n.newest = n.count+1, text, now
+	n.count++
+	n.text = text
+	n.newest = now
 }
 
 func later(a, b time.Time) time.Time {
@@ -128,7 +130,10 @@ func (p *pusher) postDue(ctx context.Context, now time.Time) (next time.Time) {
 // ownerHasRead reports whether nothing waits for the owner in a room, for example because the window shows it.
 func (p *pusher) ownerHasRead(ctx context.Context, room string) bool {
 	r, err := p.node.Room(ctx, room)
-	return err != nil || r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest
+	if err != nil {
+		return true
+	}
+	return r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest
 }
 
 // pushPayload corresponds to Note in page/src/worker.ts.
@@ -140,12 +145,15 @@ type pushPayload struct {
 // post sends the pending notification of a topic on a goroutine of its own.
 func (p *pusher) post(ctx context.Context, s *subscription, topic pushTopic, now time.Time) {
 	n := s.pending[topic]
-	sent, tag, interval := *n, topic.room, ordinaryInterval
+	sent := *n
+	tag, interval := topic.room, ordinaryInterval
 	if topic.important {
 		tag, interval = tag+"!", importantInterval
 	}
 	*n = pendingPush{notBefore: now.Add(interval)}
-	to, lang, sender := s.to, s.Lang, p.senderFor(s)
+	to := s.to
+	lang := s.Lang
+	sender := p.senderFor(s)
 	m := webpush.Message{TTL: pushTTL, Topic: tag, Contact: contactAt(s.Origin)}
 	s.inFlight = true
 	p.posting[to.Service()]++
@@ -174,10 +182,14 @@ func (p *pusher) settle(ctx context.Context, s *subscription, n *pendingPush, se
 	case errors.Is(err, webpush.ErrGone):
 		p.discard(ctx, s.id)
 	case retry && s.failures < maxFailures:
-		s.retryAt = time.Now().Add(max(backoff.Delay(firstRetry, maxRetry, s.failures), min(temporary.RetryAfter, maxRetry)))
+		delay := backoff.Delay(firstRetry, maxRetry, s.failures)
+		requested := min(temporary.RetryAfter, maxRetry)
+		s.retryAt = time.Now().Add(max(delay, requested))
 		s.failures++
 		if n.count > 0 {
-			sent.count, sent.text, sent.newest = sent.count+n.count, n.text, n.newest
+			sent.count += n.count
+			sent.text = n.text
+			sent.newest = n.newest
 		}
 		*n = sent
 	case retry:

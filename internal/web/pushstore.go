@@ -94,7 +94,9 @@ func (p *pusher) subscribe(ctx context.Context, id string, to *webpush.Recipient
 		if err := p.save(whole, map[string][]byte{id: record}, replaced); err != nil {
 			return err
 		}
-		s.pushRecord, s.to, p.subscriptions[id] = r, to, s
+		s.pushRecord = r
+		s.to = to
+		p.subscriptions[id] = s
 		p.readNews(whole, chat.Changes{}) // starts the feeds that the subscription needs
 		return nil
 	})

@@ -105,7 +105,10 @@ func forwardedBy(ctx context.Context) string {
 // mayForward reports whether the mailbox at origin may forward a page to d. Only that mailbox's own rooms qualify.
 // The owner's page and projectors never do, because the mailbox could replace their code.
 func (s *server) mayForward(ctx context.Context, origin string, d chat.Door) bool {
-	return !d.Mine && !d.Projector && slices.ContainsFunc(s.node.PageServers(ctx, d.RoomID), func(x chat.PageServer) bool {
+	if d.Mine || d.Projector {
+		return false
+	}
+	return slices.ContainsFunc(s.node.PageServers(ctx, d.RoomID), func(x chat.PageServer) bool {
 		return x.Mailbox && x.Origin == origin
 	})
 }

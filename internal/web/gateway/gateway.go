@@ -183,7 +183,8 @@ func (t *tunnel) forward(ctx context.Context, w http.ResponseWriter, r *http.Req
 	control := http.NewResponseController(w)
 	_ = control.SetReadDeadline(time.Now().Add(bodyWait)) // net/http's ResponseWriter supports deadlines
 	_ = control.SetWriteDeadline(time.Now().Add(bodyWait + writeWait))
-	out, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://member"+r.URL.Path, http.MaxBytesReader(w, r.Body, maxBodyBytes))
+	body := http.MaxBytesReader(w, r.Body, maxBodyBytes)
+	out, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://member"+r.URL.Path, body)
 	if err != nil {
 		w.WriteHeader(http.StatusBadRequest)
 		return

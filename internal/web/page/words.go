@@ -45,11 +45,19 @@ func withWords(page []byte, languages ...locale.Language) []byte {
 	}
 	data, _ := json.Marshal(all) // strings always encode, and "<" is escaped
 	listed, _ := json.Marshal(lists)
-	return []byte(strings.NewReplacer("WORDS", string(data), "LISTS", string(listed), "NOSCRIPT", strings.Join(noScript, " ")).Replace(string(page)))
+	replacer := strings.NewReplacer(
+		"WORDS", string(data),
+		"LISTS", string(listed),
+		"NOSCRIPT", strings.Join(noScript, " "),
+	)
+	return []byte(replacer.Replace(string(page)))
 }
 
 // words maps the keys of the function t in src/words.ts to phrases.
-var words = joined(commonWords, ownWords, barWords, cardWords, chairWords, claimWords, limitWords, notifyWords, previewWords, voiceWords)
+var words = joined(
+	commonWords, ownWords, barWords, cardWords, chairWords,
+	claimWords, limitWords, notifyWords, previewWords, voiceWords,
+)
 
 func joined(parts ...map[string]string) map[string]string {
 	all := map[string]string{}

@@ -43,7 +43,8 @@ func (a *roomCache) readState(b *batch) (now roomState) {
 	if !b.changes.All && b.changes.Rooms[a.room] == "" {
 		// The node stores a message just before it reports the change. Readers load messages only after that report, so
 		// a message that is seen early must still count as new in the batch that reports it.
-		now.room.Last, now.open, now.closed = was.room.Last, was.open, was.closed
+		now.room.Last = was.room.Last
+		now.open, now.closed = was.open, was.closed
 		return now
 	}
 	ids := slices.Concat(was.open, was.closed)
@@ -67,7 +68,8 @@ func (a *roomCache) readState(b *batch) (now roomState) {
 		}
 	}
 	last := now.room.Last
-	posted := last != nil && last.Result != nil && last.State == chat.Final && slices.Contains(closing, last.Result.ID)
+	endsWithResult := last != nil && last.Result != nil && last.State == chat.Final
+	posted := endsWithResult && slices.Contains(closing, last.Result.ID)
 	now.awaitsResult = len(closing) > 0 && !posted
 	return now
 }
@@ -96,7 +98,9 @@ func (b *batch) delay(now *roomState, readers int) time.Duration {
 		return wait(resultWait)
 	case isNew && present.IsChatMessage(last) && last.State != chat.Final:
 		return wait(forAll(finalWaitEach))
-	case isNew && present.IsChatMessage(last), !slices.Equal(now.open, b.was.open), !slices.Equal(now.closed, b.was.closed):
+	case isNew && present.IsChatMessage(last):
+		return 0
+	case !slices.Equal(now.open, b.was.open), !slices.Equal(now.closed, b.was.closed):
 		return 0
 	case len(now.open) > 0 && !isNew:
 		return max(movePause, forAll(editPauseEach)) - time.Since(b.began)
@@ -108,5 +112,8 @@ func (b *batch) delay(now *roomState, readers int) time.Duration {
 
 // onlyReceipts reports whether the batch has changed nothing in the room but its read receipts.
 func (b *batch) onlyReceipts(now *roomState) bool {
-	return !b.changes.All && !b.changes.Node && b.changes.Rooms[now.room.ID] == "" && now.room.ID != "" && now.room.Equal(&b.was.room)
+	if b.changes.All || b.changes.Node || b.changes.Rooms[now.room.ID] != "" {
+		return false
+	}
+	return now.room.ID != "" && now.room.Equal(&b.was.room)
 }

@@ -26,7 +26,9 @@ func (o *Own) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) 
 // Cards implements cardview.Node. The result depends on the person in ctx, so it is not cached. A query for the open
 // cards is skipped if the room is known to have none.
 func (p *Phone) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
-	if len(q.IDs) > 0 || !q.Open || q.Roll || q.Agenda || q.Newest > 0 || q.Room != p.cache.room || p.cache.mayHaveOpenCards() {
+	wantsSpecific := len(q.IDs) > 0 || q.Roll || q.Agenda
+	onlyOpen := q.Open && !wantsSpecific && q.Newest <= 0
+	if !onlyOpen || q.Room != p.cache.room || p.cache.mayHaveOpenCards() {
 		return p.Own.Cards(ctx, q)
 	}
 	return nil, nil

@@ -33,7 +33,14 @@ func (as *RoomCaches) MayCopy(now time.Time) bool {
 
 // Newest returns a snapshot with the newest [CopyMessages] messages of the room r. It marks nothing as read, and
 // may run concurrently with the session that uses n.
-func Newest(ctx context.Context, n present.Node, view chat.View, r chat.Room, lang locale.Language, now func() time.Time) (*present.Snapshot, error) {
+func Newest(
+	ctx context.Context,
+	n present.Node,
+	view chat.View,
+	r chat.Room,
+	lang locale.Language,
+	now func() time.Time,
+) (*present.Snapshot, error) {
 	r.FirstUnread = "" // otherwise the session would load the messages around the first unread one
 	view.Rooms = []chat.Room{r}
 	still := &stillNode{Node: n, view: view}

@@ -30,7 +30,13 @@ type Phone struct {
 
 // NewPhone returns a Phone for a person who has read room up to the mark read. It is valid until ctx is done.
 // If the mark is missing or unknown, all existing messages count as read.
-func (as *RoomCaches) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
+func (as *RoomCaches) NewPhone(
+	ctx context.Context,
+	room string,
+	who chat.Person,
+	zone *time.Location,
+	read Mark,
+) *Phone {
 	a, sub := as.join(ctx, room)
 	p := &Phone{
 		Own:          &Own{Node: a, cards: as.Node, zone: zone, person: who.ID},
@@ -116,7 +122,10 @@ func (p *Phone) personalizeShared(messages []chat.Message) []chat.Message {
 			places   string
 		}
 	)
-	mine := memo.Get(p.Shared(), contributionsKey{memo.IDOf(messages)}, func() map[string]contribution { return contributionsTo(messages) })[p.person]
+	contributions := memo.Get(p.Shared(), contributionsKey{memo.IDOf(messages)}, func() map[string]contribution {
+		return contributionsTo(messages)
+	})
+	mine := contributions[p.person]
 	if mine.wrote {
 		p.cache.wantReceipts(p.subscription)
 	}

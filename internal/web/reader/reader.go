@@ -123,7 +123,8 @@ func (o *Own) personalizeRoom(r *chat.Room) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.mark.Room == r.ID && o.mark.Position == r.Last.Position { // read here, though the node's mark is not updated yet
-		r.Unread, r.FirstUnread, r.Mentioned, r.Mentions = 0, "", false, nil
+		r.Unread, r.FirstUnread = 0, ""
+		r.Mentioned, r.Mentions = false, nil
 	}
 }
 

@@ -33,7 +33,11 @@ type unreadMessage struct {
 
 // count returns the number of unread messages after mark, the ID of the first, and the IDs of those that
 // mention or reply to the person. It calls read to load messages older than the page newest.
-func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentions []string) {
+func (u *unread) count(
+	mark Mark,
+	newest *chat.Page,
+	read func(chat.PageQuery) []chat.Message,
+) (n int, first string, mentions []string) {
 	n, first, mentions = u.update(mark, newest, read)
 	if u.stale {
 		u.finals, u.scanned = nil, ""
@@ -44,7 +48,11 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 }
 
 // update is like count, but does not return to the messages that it scanned before it found a rename.
-func (u *unread) update(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentions []string) {
+func (u *unread) update(
+	mark Mark,
+	newest *chat.Page,
+	read func(chat.PageQuery) []chat.Message,
+) (n int, first string, mentions []string) {
 	// The marked message was tentative and may have become final, so look up its current position.
 	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 {
 		if found := read(chat.PageQuery{Around: mark.ID, Limit: 1}); len(found) > 0 {
@@ -65,7 +73,8 @@ func (u *unread) update(mark Mark, newest *chat.Page, read func(chat.PageQuery) 
 		u.scanned = max(u.scanned, mark.Position, chat.BeforeAll)
 	}
 	behind := func() bool {
-		return covered == 0 && newest.Older && u.scanned != "" && u.scanned < newest.Messages[0].Position
+		mayHaveOlderUnread := covered == 0 && newest.Older
+		return mayHaveOlderUnread && u.scanned != "" && u.scanned < newest.Messages[0].Position
 	}
 	for was := ""; was != u.scanned && len(u.finals) < chat.MaxUnread && behind(); {
 		was = u.scanned
@@ -89,7 +98,11 @@ func (u *unread) update(mark Mark, newest *chat.Page, read func(chat.PageQuery) 
 
 // revise looks for mentions in the edited messages again, and stops counting the deleted messages that precede the page
 // newest; count handles those within that page. It does nothing if it has already succeeded for this revision of the room.
-func (u *unread) revise(revision uint32, newest *chat.Page, revisedIn func(block uint32) (map[string]*chat.Message, error)) {
+func (u *unread) revise(
+	revision uint32,
+	newest *chat.Page,
+	revisedIn func(block uint32) (map[string]*chat.Message, error),
+) {
 	if revision == u.revision || len(newest.Messages) == 0 {
 		return
 	}
@@ -138,7 +151,10 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMess
 		}
 		if u.renames.Note(m) {
 			isMention := func(x unreadMessage) bool { return x.mentions }
-			u.stale = u.stale || m.SenderID == u.of.ID || slices.ContainsFunc(u.finals, isMention) || slices.ContainsFunc(tentative, isMention)
+			foundMentions := func() bool {
+				return slices.ContainsFunc(u.finals, isMention) || slices.ContainsFunc(tentative, isMention)
+			}
+			u.stale = u.stale || m.SenderID == u.of.ID || foundMentions()
 		}
 		if !present.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue

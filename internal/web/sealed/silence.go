@@ -40,7 +40,10 @@ func (c *Conn) WatchSilence(report func(away bool)) {
 func (s *silence) start(timeOut func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.since, s.timeOut, s.limit, s.report = time.Now(), timeOut, awayAfter, func(bool) {}
+	s.since = time.Now()
+	s.timeOut = timeOut
+	s.limit = awayAfter
+	s.report = func(bool) {}
 	s.timer = time.AfterFunc(s.limit, s.check)
 }
 

@@ -20,7 +20,8 @@ type keyAgreement struct {
 
 // newSuite returns a cipher suite that is equivalent to [Suite], for one handshake with the given static key.
 func newSuite(static *ecdh.PrivateKey) noise.CipherSuite {
-	return noise.NewCipherSuite(&keyAgreement{noise.DH25519, []*ecdh.PrivateKey{static}}, noise.CipherChaChaPoly, noise.HashSHA256)
+	agreement := &keyAgreement{noise.DH25519, []*ecdh.PrivateKey{static}}
+	return noise.NewCipherSuite(agreement, noise.CipherChaChaPoly, noise.HashSHA256)
 }
 
 // GenerateKeypair implements [noise.DHFunc].

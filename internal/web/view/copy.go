@@ -56,7 +56,9 @@ func (sc *Screen) outdated(s *present.Snapshot) (rooms []string) {
 		now, _ := present.FindRoom(s.View.Rooms, id)
 		grown := now.Total != before.Total || now.FinalIndex != before.FinalIndex
 		open := id == s.Room
-		if open && s.Revisions != was.Revisions || grown && (!open || s.Newer) {
+		revised := open && s.Revisions != was.Revisions
+		showsNewest := open && !s.Newer
+		if revised || grown && !showsNewest {
 			sc.copied.Delete(id)
 			rooms = append(rooms, id)
 		}

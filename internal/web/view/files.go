@@ -48,11 +48,14 @@ func (sc *Screen) fileOf(f *chat.File) *File {
 		Here:    f.State == chat.FileHere,
 	}
 	if present.IsVoice(f) {
-		file.Name, file.Seconds, file.Waveform = present.FileLabel(sc.Lang, f), f.Duration.Seconds(), []byte(f.Waveform)
+		file.Name = present.FileLabel(sc.Lang, f)
+		file.Seconds = f.Duration.Seconds()
+		file.Waveform = []byte(f.Waveform)
 	}
 	if file.Picture && f.Width > 0 {
 		box := present.PictureBox(f.Width, f.Height, present.MaxPictureSide)
-		file.Width, file.Height, file.Blur = box.Width, box.Height, f.Blur != ""
+		file.Width, file.Height = box.Width, box.Height
+		file.Blur = f.Blur != ""
 	}
 	return file
 }

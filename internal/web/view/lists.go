@@ -60,10 +60,12 @@ func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message)
 	if hits := search.Hits(text, q.Text); len(hits) > 0 && hits[0].From > hitBefore {
 		text = "…" + text[len(markup.Cut(text, hits[0].From-hitBefore)):]
 	}
-	text, done := markup.Cut(text, hitBytes), 0
+	text = markup.Cut(text, hitBytes)
+	done := 0
 	for _, hit := range search.Hits(text, q.Text) {
 		if hit.From >= done {
-			h.Spans, done = append(h.Spans, Span{Text: text[done:hit.From]}, Span{Text: text[hit.From:hit.To], Hit: true}), hit.To
+			h.Spans = append(h.Spans, Span{Text: text[done:hit.From]}, Span{Text: text[hit.From:hit.To], Hit: true})
+			done = hit.To
 		}
 	}
 	h.Spans = append(h.Spans, Span{Text: text[done:]})
@@ -111,7 +113,8 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 func mayRemove(members []chat.Member, c *present.Card) bool {
 	return slices.ContainsFunc(members, func(m chat.Member) bool {
 		if c.Phone {
-			return m.Self && (m.Admin > 0 || slices.ContainsFunc(m.People, func(p chat.Person) bool { return p.ID == c.ID }))
+			isTarget := func(p chat.Person) bool { return p.ID == c.ID }
+			return m.Self && (m.Admin > 0 || slices.ContainsFunc(m.People, isTarget))
 		}
 		return m.PeerID == c.ID && !m.Self && present.MayDecide(members, &m)
 	})
@@ -121,7 +124,10 @@ func mayRemove(members []chat.Member, c *present.Card) bool {
 func Mentions(s *present.Snapshot, typed string, limit int) (names []string) {
 	beginnings := search.Words(typed)
 	for _, p := range s.People() {
-		if len(names) < limit && p.Name != s.View.Username && !slices.Contains(names, p.Name) && search.Begin(search.Words(p.Name), beginnings) {
+		if len(names) >= limit || p.Name == s.View.Username || slices.Contains(names, p.Name) {
+			continue
+		}
+		if search.Begin(search.Words(p.Name), beginnings) {
 			names = append(names, p.Name)
 		}
 	}

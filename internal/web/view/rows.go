@@ -123,7 +123,14 @@ func (sc *Screen) changedRows(was, s *present.Snapshot, room *chat.Room) json.Ra
 	if !was.Shared || !s.Shared {
 		shared = nil
 	}
-	return memo.Get(shared, key{memo.IDOf(was.Rows), memo.IDOf(s.Rows), memo.IDOf(s.View.Portraits), room.Admin, present.MayWrite(room)}, func() json.RawMessage {
+	step := key{
+		was:       memo.IDOf(was.Rows),
+		now:       memo.IDOf(s.Rows),
+		portraits: memo.IDOf(s.View.Portraits),
+		admin:     room.Admin,
+		mayWrite:  present.MayWrite(room),
+	}
+	return memo.Get(shared, step, func() json.RawMessage {
 		if slices.Equal(was.Rows, s.Rows) {
 			return nil
 		}
@@ -175,8 +182,16 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	if r.Kind != present.RowMessage || m == nil {
 		return row
 	}
-	row.Note, row.Blocked, row.Name, row.Tag, row.Clock, row.Forwarded = r.Note, r.Blocked, r.Name, r.Tag, r.Footer, r.Forwarded
-	row.Mine, row.First, row.Last, row.Tail, row.Stand, row.Pinned = r.Mine, r.First, r.Last, r.Tentative, int(r.Delivery), m.Pinned
+	row.Note = r.Note
+	row.Blocked = r.Blocked
+	row.Name, row.Tag = r.Name, r.Tag
+	row.Clock = r.Footer
+	row.Forwarded = r.Forwarded
+	row.Mine = r.Mine
+	row.First, row.Last = r.First, r.Last
+	row.Tail = r.Tentative
+	row.Stand = int(r.Delivery)
+	row.Pinned = m.Pinned
 	row.Until = rowExpiry(s, r, sc.Now())
 	row.Tip, row.Replies = present.TipOf(sc.Lang, r), r.Replies
 	who := FaceOf(s, r.Who, r.Name)
@@ -213,11 +228,14 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 		row.File = sc.fileOf(f)
 	}
 	for reaction := range r.Reactions.All() {
-		row.Reactions = append(row.Reactions, Reaction{reaction.Emoji, reaction.Count, reaction.Names, reaction.Mine, r.ReactionTo(reaction.Emoji)})
+		shown := Reaction{reaction.Emoji, reaction.Count, reaction.Names, reaction.Mine, r.ReactionTo(reaction.Emoji)}
+		row.Reactions = append(row.Reactions, shown)
 	}
 	row.MayForward = sc.Mine && present.HasContent(*m)
 	if room, _ := s.OpenedRoom(); present.CanRead(m) && present.MayWrite(&room) {
-		row.MayReply, row.MayEdit, row.MayDelete = true, present.MayEdit(m), present.Own(m) || room.Admin
+		row.MayReply = true
+		row.MayEdit = present.MayEdit(m)
+		row.MayDelete = present.Own(m) || room.Admin
 	}
 	return row
 }

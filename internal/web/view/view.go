@@ -274,7 +274,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	}
 	h.AllUnread = sc.allUnread(s)
 	h.AskInternet = present.AsksInternet(&s.View, r)
-	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
+	h.MayInvite = present.MayInvite(r)
+	h.Leave = present.LeaveLabel(sc.Lang, r)
+	h.Request = r.Waiting.Reason == chat.WaitRequest
 	h.Chair = r.Admin && present.MayWrite(r) && !r.Private()
 	if h.Chair {
 		h.Agenda = s.Agenda()
@@ -286,7 +288,8 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	for i := range min(len(r.Newcomers), maxNewcomers) {
 		text := present.NewcomerText(sc.Lang, &r.Newcomers[i])
 		if all := len(r.Newcomers); all > 1 {
-			text += " (" + sc.Lang.Tr(phrase.SomeOfAll, locale.Args{"Some": i + 1, "All": sc.Lang.Number(uint64(all))}) + ")"
+			place := sc.Lang.Tr(phrase.SomeOfAll, locale.Args{"Some": i + 1, "All": sc.Lang.Number(uint64(all))})
+			text += " (" + place + ")"
 		}
 		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, text})
 	}
@@ -331,7 +334,8 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 		}
 		line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r)
 		if r.Last != nil {
-			line.Clock, line.Date = sc.Lang.ShortTime(r.Last.Time, sc.Now()), sc.Lang.ShortTime(r.Last.Time, time.Time{})
+			line.Clock = sc.Lang.ShortTime(r.Last.Time, sc.Now())
+			line.Date = sc.Lang.ShortTime(r.Last.Time, time.Time{})
 			line.Until = expiryOf(r.Last, r.Last.Time) // not from now, which would change the list at every update
 		}
 		rooms = append(rooms, line)

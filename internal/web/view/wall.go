@@ -57,7 +57,8 @@ func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 	was := rs.closed
 	rs.closed = map[string]bool{}
 	// An unofficial poll must not displace the fresh result of an administrator's poll.
-	guarded := now.Before(rs.Until) && slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == rs.id && !c.Unofficial })
+	isOfficialResult := func(c chat.Card) bool { return c.ID == rs.id && !c.Unofficial }
+	guarded := now.Before(rs.Until) && slices.ContainsFunc(cards, isOfficialResult)
 	for i := range cards {
 		c := &cards[i]
 		if !c.Type.IsVote() {
@@ -73,7 +74,8 @@ func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 			rs.id = ""
 		}
 	}
-	if i := slices.IndexFunc(cards, func(c chat.Card) bool { return c.ID == rs.id && c.Closed }); i >= 0 && now.Before(rs.Until) {
+	isResult := func(c chat.Card) bool { return c.ID == rs.id && c.Closed }
+	if i := slices.IndexFunc(cards, isResult); i >= 0 && now.Before(rs.Until) {
 		return &cards[i]
 	}
 	rs.id, rs.Until = "", time.Time{}
@@ -97,12 +99,15 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 		if slot.IsVote() {
 			slot = chat.CardPoll
 		}
-		if was := chosen[slot]; !c.Closed && !yields(c, was) || c.Type.IsVote() && c.Closed && (was == nil || was.Abandoned || closedLater(c, was)) {
+		if replaces(c, chosen[slot]) {
 			chosen[slot] = c
 		}
 	}
 	if result := results.fresh(cards, r.Now); result != nil {
-		if poll := chosen[chat.CardPoll]; !poll.Closed && poll.Tally == nil && !yields(result, poll) || poll.Unofficial && !result.Unofficial {
+		poll := chosen[chat.CardPoll]
+		interrupts := !poll.Closed && poll.Tally == nil && !yields(result, poll)
+		outranks := poll.Unofficial && !result.Unofficial
+		if interrupts || outranks {
 			chosen[chat.CardPoll] = result
 		}
 	}
@@ -125,10 +130,24 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 	}
 }
 
+// replaces reports whether c takes the place of an older card on the projector. older is nil if the place is free.
+func replaces(c, older *chat.Card) bool {
+	if !c.Closed {
+		return !yields(c, older)
+	}
+	if !c.Type.IsVote() {
+		return false
+	}
+	return older == nil || older.Abandoned || closedLater(c, older)
+}
+
 // yields reports whether other, which may be nil, takes precedence over c on the projector. Anyone can open a
 // card, so an unofficial card does not replace an administrator's open card unless that card is abandoned.
 func yields(c, other *chat.Card) bool {
-	return c.Unofficial && other != nil && !other.Unofficial && !other.Closed && !other.Abandoned
+	if !c.Unofficial || other == nil {
+		return false
+	}
+	return !other.Unofficial && !other.Closed && !other.Abandoned
 }
 
 // isOther reports whether c is a decision or an election that no administrator opened.
@@ -160,7 +179,8 @@ func othersOf(cards []chat.Card, r cardview.Reader) *cardview.View {
 // closedLater reports whether the closed card c was closed after the card older. A close that is not final
 // has no index yet, and counts as the latest.
 func closedLater(c, older *chat.Card) bool {
-	return older.Closed && (c.Index == 0 || older.Index > 0 && c.Index > older.Index)
+	hasLaterIndex := older.Index > 0 && c.Index > older.Index
+	return older.Closed && (c.Index == 0 || hasLaterIndex)
 }
 
 // onWall returns the projector's view of c, with at most lines items and without voter names or controls.
@@ -173,14 +193,16 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	bare.Text = cardview.Excerpt(strings.Join(strings.Fields(c.Text), " ")) // leaves room for the counts
 	for i := range bare.Items {
 		bare.Items[i].People, bare.Items[i].Chosen = nil, false
-		bare.Items[i].Note, bare.Items[i].Mover, bare.Items[i].Seconder = "", "", ""
+		bare.Items[i].Note = ""
+		bare.Items[i].Mover, bare.Items[i].Seconder = "", ""
 		if bare.Items[i].Parent != "" {
 			bare.Items[i].Text, _ = card.SplitMotion(bare.Items[i].Text)
 		}
 	}
 	if c.Tally != nil {
 		tally := *c.Tally
-		tally.Mover, tally.Seconder, bare.Tally = "", "", &tally
+		tally.Mover, tally.Seconder = "", ""
+		bare.Tally = &tally
 	}
 	v := cardview.WithAllNames(&bare, r)
 	if v == nil {

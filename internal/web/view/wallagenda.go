@@ -42,7 +42,8 @@ func chairsChoice(agenda *chat.Card) (id string, isPoint bool) {
 // MissingCard returns the id of the card that the chair has put on the projector if cards lack it, and "" otherwise.
 func MissingCard(cards []chat.Card) string {
 	if agenda := agendaOf(cards); agenda != nil {
-		if id, isPoint := chairsChoice(agenda); !isPoint && !slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == id }) {
+		id, isPoint := chairsChoice(agenda)
+		if !isPoint && !slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == id }) {
 			return id
 		}
 	}
@@ -107,30 +108,39 @@ func (w *Wall) follow(agenda *chat.Card, cards []chat.Card, vote *chat.Card, fre
 		w.Poll, w.Lists = nil, slices.Insert(rest, 0, onWall(&cards[at], r, chosenLines))
 	case at >= 0:
 		w.Poll = onWall(&cards[at], r, mainLines)
-	case vote == nil || vote.Unofficial || vote.Closed && vote.ID != fresh:
+	case vote == nil || vote.Unofficial || isOldResult(vote, fresh):
 		w.showDebate(agenda, vote, fresh, r)
 	}
-	w.Early = w.Topic == "" && (w.Poll == nil || !w.Poll.Type.IsVote() || w.Poll.Closed)
+	showsOpenVote := w.Poll != nil && w.Poll.Type.IsVote() && !w.Poll.Closed
+	w.Early = w.Topic == "" && !showsOpenVote
 	if w.Poll == nil && len(w.Lists) == 0 {
 		w.Poll = outline
 	}
 }
 
+// isOldResult reports whether vote is closed and is not the fresh result, whose id is fresh.
+func isOldResult(vote *chat.Card, fresh string) bool {
+	return vote.Closed && vote.ID != fresh
+}
+
 // showDebate removes the result of an earlier item, and shows the current item's first draft that has no vote. The outcome
 // of the item's last vote then stays beside the draft.
 func (w *Wall) showDebate(agenda, vote *chat.Card, fresh string, r cardview.Reader) {
-	if w.Poll != nil && vote.Closed && vote.ID != fresh && w.Topic != "" && w.Poll.Topic != w.Topic {
+	showsOtherItem := w.Poll != nil && w.Topic != "" && w.Poll.Topic != w.Topic
+	if showsOtherItem && isOldResult(vote, fresh) {
 		w.Poll = nil
 	}
 	item := currentOf(agenda)
 	at := slices.IndexFunc(agenda.Items, func(p chat.CardItem) bool {
-		return item != "" && p.Parent == item && p.Card == "" && !p.Proposed
+		inCurrentItem := item != "" && p.Parent == item
+		return inCurrentItem && p.Card == "" && !p.Proposed
 	})
 	if at < 0 {
 		return
 	}
 	if last := w.Poll; last != nil && last.Verdict != "" {
-		last.Text, last.Items, last.Notes = "", nil, nil
+		last.Text = ""
+		last.Items, last.Notes = nil, nil
 		w.Lists = append(w.Lists, last)
 	} else if last != nil && !last.Closed { // a member's poll
 		w.Lists = append(w.Lists, last)
@@ -160,7 +170,10 @@ func pointOnWall(agenda *chat.Card, id string, r cardview.Reader) *cardview.View
 			for _, name := range card.CandidatesIn(wording) {
 				v.Items = append(v.Items, cardview.Item{ID: name, Text: markup.VisibleLine(name)})
 			}
-		} else if i := slices.IndexFunc(v.Items, func(item cardview.Item) bool { return item.ID == p.ID }); i >= 0 && p.Point == chat.PointAmendment {
+			continue
+		}
+		i := slices.IndexFunc(v.Items, func(item cardview.Item) bool { return item.ID == p.ID })
+		if i >= 0 && p.Point == chat.PointAmendment {
 			v.Items[i].Heading = r.Lang.Tr(phrase.CardAmendment)
 			if p.Verdict != "" {
 				v.Items[i].Heading = v.Items[i].Detail // also says how the vote went

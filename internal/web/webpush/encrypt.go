@@ -47,7 +47,8 @@ func (r *Recipient) encryptWith(own *ecdh.PrivateKey, salt, payload []byte, padd
 		return nil, err
 	}
 	public := own.PublicKey().Bytes()
-	secret, errSecret := hkdf.Key(sha256.New, shared, r.auth, "WebPush: info\x00"+string(r.key.Bytes())+string(public), 32)
+	info := "WebPush: info\x00" + string(r.key.Bytes()) + string(public)
+	secret, errSecret := hkdf.Key(sha256.New, shared, r.auth, info, 32)
 	key, errKey := hkdf.Key(sha256.New, secret, salt, "Content-Encoding: aes128gcm\x00", 16)
 	nonce, errNonce := hkdf.Key(sha256.New, secret, salt, "Content-Encoding: nonce\x00", 12)
 	block, err := aes.NewCipher(key)

@@ -53,7 +53,10 @@ func (p *Page) setDocked(list []json.RawMessage) error {
 			if err := json.Unmarshal(raw, &docked[i]); err != nil {
 				return err
 			}
-		} else if docked[i] = p.Card(id); docked[i] == nil {
+			continue
+		}
+		docked[i] = p.Card(id)
+		if docked[i] == nil {
 			return fmt.Errorf("the page was never sent the card %s", id)
 		}
 	}

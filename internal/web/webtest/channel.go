@@ -98,7 +98,8 @@ func KeyOf(public []byte) string {
 func (c *Channel) ID() []byte { return c.id }
 
 func (c *Channel) post(route string, body []byte) (io.ReadCloser, error) {
-	req, err := http.NewRequestWithContext(c.ctx, http.MethodPost, c.origin+"/tertulia/v1/"+route+"?to="+c.key+"&room="+c.room, bytes.NewReader(body))
+	target := c.origin + "/tertulia/v1/" + route + "?to=" + c.key + "&room=" + c.room
+	req, err := http.NewRequestWithContext(c.ctx, http.MethodPost, target, bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}

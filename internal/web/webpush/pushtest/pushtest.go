@@ -153,8 +153,10 @@ func (b *Browser) check(r *http.Request) error {
 		return fmt.Errorf("%q is not a credential for the key %s", r.Header.Get("Authorization"), b.serverKey)
 	}
 	key, err := ecdsa.ParseUncompressedPublicKey(elliptic.P256(), decode(parts[4]))
-	digest, signature := sha256.Sum256([]byte(parts[1])), decode(parts[3])
-	if err != nil || !ecdsa.Verify(key, digest[:], new(big.Int).SetBytes(signature[:32]), new(big.Int).SetBytes(signature[32:])) {
+	digest := sha256.Sum256([]byte(parts[1]))
+	signature := decode(parts[3])
+	toInt := func(half []byte) *big.Int { return new(big.Int).SetBytes(half) }
+	if err != nil || !ecdsa.Verify(key, digest[:], toInt(signature[:32]), toInt(signature[32:])) {
 		return errors.New("the token has a wrong signature")
 	}
 	var token struct {
@@ -166,7 +168,9 @@ func (b *Browser) check(r *http.Request) error {
 	}
 	left := time.Until(time.Unix(token.Exp, 0))
 	contact := strings.HasPrefix(token.Sub, "https://") || strings.HasPrefix(token.Sub, "mailto:")
-	if token.Alg != "ES256" || token.Aud != "https://"+r.Host || left <= 0 || left > 24*time.Hour || !contact {
+	validExpiry := left > 0 && left <= 24*time.Hour
+	validClaims := token.Aud == "https://"+r.Host && validExpiry && contact
+	if token.Alg != "ES256" || !validClaims {
 		return fmt.Errorf("the token is %+v", token)
 	}
 	return err
@@ -180,7 +184,8 @@ func decode(text string) []byte {
 // decrypt returns the payload in the body of a request.
 func (b *Browser) decrypt(body []byte) ([]byte, error) {
 	const headerBytes = 16 + 4 + 1 + 65
-	if len(body) < headerBytes || len(body) > 4096 || body[20] != 65 || int(binary.BigEndian.Uint32(body[16:])) <= len(body)-headerBytes {
+	validSize := len(body) >= headerBytes && len(body) <= 4096
+	if !validSize || body[20] != 65 || int(binary.BigEndian.Uint32(body[16:])) <= len(body)-headerBytes {
 		return nil, fmt.Errorf("a body of %d bytes is not one record", len(body))
 	}
 	sender, err := ecdh.P256().NewPublicKey(body[21:headerBytes])
