@@ -145,7 +145,7 @@ func (a *promptReader) passphrase() (string, error) {
 	decodesAlike := err == nil && aloneErr == nil && strings.TrimSpace(alone) == line
 	notText := chat.CodeOf(err) == chat.CodeInvalid && aloneErr != nil
 	if decodesAlike || notText {
-		return a.raw.String(), nil //nolint:nilerr // bytes that are no text may open an old lock; datakey refuses them for a new one
+		return a.raw.String(), nil // bytes that are no text may open an old lock; datakey refuses them for a new one
 	}
 	return line, err
 }
