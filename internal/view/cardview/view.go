@@ -160,7 +160,8 @@ func Of(c *chat.Card, r Reader) *View {
 		Final:  c.State == chat.Final,
 		Docked: c.State != chat.Final,
 	}
-	// These cards span the meeting, as does an empty list, so they belong to no topic.
+	// The topic is the agenda item under which a card was opened. It is not shown for cards that cover the whole
+	// meeting, or for an open list that nobody has used yet.
 	spansMeeting := c.Type == chat.CardMinutes || c.Type == chat.CardRoll || c.Type == chat.CardAgenda
 	isEmptyList := !c.Closed && len(c.Items) == 0
 	if c.Topic != "" && !spansMeeting && !isEmptyList {

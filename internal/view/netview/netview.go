@@ -164,7 +164,9 @@ func (n *State) allLinks() []chat.Link {
 	for i := range n.Members[1:] {
 		m := &n.Members[1+i]
 		at := slices.IndexFunc(links, func(l chat.Link) bool {
-			return l.A == self && l.B == m.Name || l.A == m.Name && l.B == self
+			toMember := l.A == self && l.B == m.Name
+			fromMember := l.A == m.Name && l.B == self
+			return toMember || fromMember
 		})
 		switch {
 		case at >= 0:

@@ -118,7 +118,8 @@ func (w *Wall) follow(agenda *chat.Card, cards []chat.Card, vote *chat.Card, fre
 	}
 }
 
-// isOldResult reports whether vote is closed and is not the fresh result, whose id is fresh.
+// isOldResult reports whether vote is closed and no longer takes precedence on the projector. fresh is the id
+// of the recently closed vote that still does, if any.
 func isOldResult(vote *chat.Card, fresh string) bool {
 	return vote.Closed && vote.ID != fresh
 }
