@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/memnet"
 	"tertulia/node/internal/direct"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -98,6 +99,34 @@ func TestADirectRequestOutlivesRestartsAndWaitsForAYes(t *testing.T) {
 		ana.succeeds(r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, ordering.Invite{Key: third.Invite}.Encode(), nil))) // as a changed program could
 		r.AskToAdmit(ctx, third)
 		bob.until("Eve is named", func() bool { return slices.Equal(bob.state(id).Outsiders, []string{"Eve"}) })
+	})
+}
+
+func TestANewDirectConversationShowsWhetherTheOtherPersonIsOnline(t *testing.T) {
+	t.Parallel()
+	onVirtualNetwork(t, memnet.Quality{RoundTrip: 80 * time.Millisecond}, func(t *testing.T, _ *memnet.Network) {
+		nodes := acquainted(t, "Ana", "Ben", "Cid")
+		ana, ben, cid := nodes[0], nodes[1], nodes[2]
+		allConnected(nodes...)
+		cid.stop()
+		time.Sleep(time.Minute)
+
+		if room := must(ana.OpenDirect(t.Context(), "", "", "Cid"))(t); room.Online != 1 {
+			t.Error("an absent person is shown as online")
+		}
+		id := must(ana.OpenDirect(t.Context(), "", "", "Ben"))(t).ID
+		for step := range 300 {
+			for _, r := range []*rig{ana, ben} {
+				if room, err := r.Room(t.Context(), id); err == nil && room.Online != 2 {
+					t.Fatalf("after %d ms, %s shows the other person as away", 10*step, r.NodeID())
+				}
+			}
+			time.Sleep(10 * time.Millisecond)
+		}
+		ben.untilDirect(id, chat.WaitRequest)
+
+		ben.stop()
+		ana.until("Ben is away", func() bool { return ana.state(id).Online == 1 })
 	})
 }
 

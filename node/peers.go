@@ -195,6 +195,7 @@ func (n handler) PeerSuspected(d ordering.DeviceKey, suspected bool) {
 	// End the grace period only after clearing Suspected, so that the peer never appears offline in between.
 	if !suspected {
 		n.host.Connections.Change(d, (*host.Peer).EndGrace)
+		n.rooms.ReconcileAll() // a requested conversation shows the peer's presence before it shares the room
 	}
 	n.emitPeerEvent(d, n.rooms.NameOf(d), state)
 	n.host.Notify(chat.Changes{Node: true})

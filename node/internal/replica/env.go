@@ -39,6 +39,8 @@ type siblings interface {
 	RoomCount() int
 	// NameOf returns a device's node id.
 	NameOf(ordering.DeviceKey) string
+	// DevicesOf returns a person's devices in all rooms, with the name used on each.
+	DevicesOf(ordering.PersonKey) map[ordering.DeviceKey]string
 	// OwnsDevice reports whether some room lists a person as the owner of this device.
 	OwnsDevice(ordering.PersonKey) bool
 }

@@ -35,6 +35,16 @@ func (vs *views) notifyPairChange(old, v *roomview.View, membersChanged bool) {
 	}
 }
 
+// isOnline reports whether any device of a person is shown as online, whichever rooms it shares with this node.
+func (vs *views) isOnline(person ordering.PersonKey) bool {
+	for device := range vs.Siblings.DevicesOf(person) {
+		if vs.Host.Connections.SeemsOnline(device) {
+			return true
+		}
+	}
+	return false
+}
+
 // agreed notifies the rest of the node that the direct conversation has been accepted.
 func (r *Room) agreed() {
 	if r.OnAgreed != nil {

@@ -317,7 +317,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 	vs.requests.show(v)
 	v.ShowMailboxes(vs.fullAt)
 	if v.Private() {
-		v.ShowPair()
+		v.ShowPair(v.IsBeingRequested() && vs.isOnline(v.Pair.Other))
 	}
 	if v.Room.State == chat.Joining {
 		v.Room.Progress = chat.Progress{Have: v.Entries, Want: v.Meta.Target.Count()}

@@ -71,16 +71,26 @@ func (v *View) LacksOtherPerson() bool {
 	return v.Pair.Kind == chat.Direct && !slices.ContainsFunc(v.Members, isTheirs)
 }
 
+// IsBeingRequested reports whether the room is a direct conversation that one of its two people has yet to join. Their
+// devices may then be connected without sharing the room.
+func (v *View) IsBeingRequested() bool {
+	if v.Pair.Kind != chat.Direct || v.Pair.Blocked || v.Over() {
+		return false
+	}
+	return v.Meta.State == string(chat.Joining) || !v.Authors.Joined(v.Pair.Other)
+}
+
 // ShowPair adapts v.Room for a private room: it uses the other person's name and clears the fields for
-// groups. The other person being offline is not reported as a waiting reason.
-func (v *View) ShowPair() {
+// groups. The other person being offline is not reported as a waiting reason. onlineElsewhere means that the other person
+// is online, although their devices may not share this room yet.
+func (v *View) ShowPair(onlineElsewhere bool) {
 	c := &v.Room
 	c.Kind = v.Pair.Kind
 	c.Admin, c.LoneAdmin = false, false
 	c.Merges = nil
 	c.Rules = nil
 	isPartnerDevice := func(d ordering.DeviceKey) bool { return v.Member[d] && !v.Ours(d) }
-	partnerOnline := slices.ContainsFunc(v.Online, isPartnerDevice)
+	partnerOnline := onlineElsewhere || slices.ContainsFunc(v.Online, isPartnerDevice)
 	c.Online = 1
 	if partnerOnline {
 		c.Online++
