@@ -190,12 +190,17 @@ func (v *View) Waiting() chat.Waiting {
 }
 
 // answersNeeded returns how many of the awaited members must answer, or 0 for all. A leader needs only a majority
-// of the voters. During a change of voters, no single number describes both majorities.
+// of the voters. During a change of voters it needs a majority of both sets, so the smaller set limits how many may stay
+// silent.
 func (v *View) answersNeeded() int {
-	if v.Mode() != ordering.Leader || len(v.Order.Outgoing) > 0 {
+	if v.Mode() != ordering.Leader {
 		return 0
 	}
-	dispensable := (len(v.Order.Voters) - 1) / 2
+	voters := len(v.Order.Voters)
+	if outgoing := len(v.Order.Outgoing); outgoing > 0 {
+		voters = min(voters, outgoing)
+	}
+	dispensable := (voters - 1) / 2
 	if dispensable == 0 {
 		return 0
 	}

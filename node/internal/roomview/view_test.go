@@ -137,6 +137,22 @@ func TestOnlyAMajorityOfVotersMustAnswerALeader(t *testing.T) {
 	}
 }
 
+func TestAChangeOfVotersNeedsAnswersFromBothMajorities(t *testing.T) {
+	t.Parallel()
+	for outgoing, want := range map[int]int{2: 0, 3: 3, 5: 2} {
+		v := View{}
+		v.Order.Mode = ordering.Leader
+		for i := range byte(5) {
+			v.Order.Voters = append(v.Order.Voters, ordering.Origin{Device: ordering.DeviceKey{i}})
+		}
+		v.Order.Outgoing = v.Order.Voters[:outgoing]
+		v.Order.WaitingFor = v.Order.Voters[1:]
+		if got := v.answersNeeded(); got != want {
+			t.Errorf("%d answers are needed while %d voters become five, want %d", got, outgoing, want)
+		}
+	}
+}
+
 // oneOf returns the view that one of many members has of a room with three hubs.
 func oneOf(size, self int) *View {
 	v := &View{Member: map[ordering.DeviceKey]bool{}, Origin: ordering.Origin{Device: ordering.DeviceKey{byte(self)}}}
@@ -163,7 +179,7 @@ func TestADirectConversationShowsASplitOrder(t *testing.T) {
 	v := oneOf(2, 0)
 	v.Self, v.Pair.Kind, v.Pair.Agreed = true, chat.Direct, true
 	v.Room = chat.Room{State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitSplit}}
-	v.ShowPair()
+	v.ShowPair(false)
 	if v.Room.Waiting.Reason != chat.WaitSplit {
 		t.Errorf("it waits for %+v", v.Room.Waiting)
 	}
