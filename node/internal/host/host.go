@@ -69,8 +69,8 @@ func New(
 		Clock:       store.Clock,
 		Connections: Connections{Peers: make(map[ordering.DeviceKey]Peer)},
 		Watchers: Watchers{
-			changes: make(map[chan chat.Changes]*chat.Guest),
-			events:  make(map[chan chat.Event]*chat.Guest),
+			changes: make(map[chan chat.Changes]*subscriber),
+			events:  make(map[chan chat.Event]*subscriber),
 			private: private,
 		},
 	}

@@ -19,9 +19,18 @@ const eventsKept = 256
 type Watchers struct {
 	mu      sync.Mutex
 	closed  bool
-	changes map[chan chat.Changes]*chat.Guest // the subscribing guest; nil if it may see all rooms
-	events  map[chan chat.Event]*chat.Guest   // values as in changes
+	changes map[chan chat.Changes]*subscriber
+	events  map[chan chat.Event]*subscriber
 	private func(room string) bool
+}
+
+// subscriber is the receiver of one channel of changes or events.
+type subscriber struct {
+	guest *chat.Guest // nil if the subscriber may see all rooms
+
+	// ownsWaitingRooms is set if the map of the change that waits in the channel is a private copy, which may be
+	// modified. Otherwise all subscribers share that map.
+	ownsWaitingRooms bool
 }
 
 // Changes returns a buffered channel that reports what has changed since the last receive. It is closed when
@@ -36,7 +45,7 @@ func (w *Watchers) Events(ctx context.Context) <-chan chat.Event {
 }
 
 // watch adds a channel to a set of w until ctx ends.
-func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*chat.Guest, places int) <-chan T {
+func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*subscriber, places int) <-chan T {
 	c := make(chan T, places)
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -44,9 +53,9 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*chat.Guest, 
 		close(c)
 		return c
 	}
-	set[c] = nil
+	set[c] = &subscriber{}
 	if !IsOwner(ctx) {
-		set[c] = chat.GuestOf(ctx)
+		set[c].guest = chat.GuestOf(ctx)
 	}
 	context.AfterFunc(ctx, func() {
 		w.mu.Lock()
@@ -59,13 +68,14 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*chat.Guest, 
 	return c
 }
 
-// Notify reports changes to all subscribers. The changed data must already be readable.
+// Notify reports changes to all subscribers. The changed data must already be readable, and nobody may
+// modify changed.Rooms afterwards.
 func (w *Watchers) Notify(changed chat.Changes) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for c, guest := range w.changes {
+	for c, s := range w.changes {
 		told := changed
-		if guest != nil {
+		if guest := s.guest; guest != nil {
 			told.Rooms = maps.Clone(told.Rooms)
 			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.hiddenFrom(guest, id) })
 			isEmpty := !told.All && !told.Node && len(told.Rooms) == 0
@@ -73,23 +83,28 @@ func (w *Watchers) Notify(changed chat.Changes) {
 				continue
 			}
 		}
-		tell(c, told)
+		s.tell(c, told)
 	}
 }
 
-// tell is like chat.Changes.Tell, but adds to the map that waits in the channel instead of copying it. A slow receiver
-// may have hundreds of rooms there.
-func tell(to chan chat.Changes, changed chat.Changes) {
+// tell is like chat.Changes.Tell, but copies a waiting map only for the first merge, and then adds to that copy. A slow
+// receiver may have hundreds of rooms there.
+func (s *subscriber) tell(to chan chat.Changes, changed chat.Changes) {
 	var waiting chat.Changes
 	select {
 	case waiting = <-to:
 	default:
+		s.ownsWaitingRooms = false
+		to <- changed
+		return
 	}
 	rooms := waiting.Rooms
+	if len(changed.Rooms) > 0 && !s.ownsWaitingRooms {
+		rooms = make(map[string]string, len(waiting.Rooms)+len(changed.Rooms))
+		maps.Copy(rooms, waiting.Rooms)
+		s.ownsWaitingRooms = true
+	}
 	for id, from := range changed.Rooms {
-		if rooms == nil {
-			rooms = make(map[string]string, len(changed.Rooms))
-		}
 		rooms[id] = chat.FirstOf(rooms[id], from)
 	}
 	waiting.Rooms, changed.Rooms = nil, nil
@@ -110,8 +125,8 @@ func (w *Watchers) hiddenFrom(g *chat.Guest, room string) bool {
 func (w *Watchers) Emit(e chat.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for c, guest := range w.events {
-		if w.maySee(guest, &e) {
+	for c, s := range w.events {
+		if w.maySee(s.guest, &e) {
 			sendDroppingOldest(c, e)
 		}
 	}
