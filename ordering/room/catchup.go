@@ -1,7 +1,6 @@
 package room
 
 import (
-	"maps"
 	"slices"
 	"time"
 
@@ -33,11 +32,8 @@ func (f *finality) feed() {
 	if f.rolledBack {
 		return
 	}
-	for _, v := range slices.SortedFunc(maps.Keys(f.peers.known), ordering.Origin.Compare) {
+	for _, v := range f.replicasToFeed() {
 		k := f.peers.known[v]
-		if !f.feeds(v, k) {
-			continue
-		}
 		has := k.status.Commit
 		if has != k.lastCommit {
 			k.lastCommit, k.lastCommitAt = has, f.now
@@ -67,18 +63,31 @@ func (f *finality) feed() {
 	}
 }
 
+// replicasToFeed returns the replicas to which this one should send committed records, sorted.
+func (f *finality) replicasToFeed() (list []ordering.Origin) {
+	lacksMajority := len(f.lostVoters()) > 0
+	for v, k := range f.peers.known {
+		if f.feeds(v, k, lacksMajority) {
+			list = append(list, v)
+		}
+	}
+	slices.SortFunc(list, ordering.Origin.Compare)
+	return list
+}
+
 // feeds reports whether this replica should send committed records to v. The leader serves all observers, and
 // other seat holders serve those that cannot reach the leader. The creator also serves those with no known
 // leader: seats granted by older versions have no certificate, so such observers trust only the creator (P9).
-func (f *finality) feeds(v ordering.Origin, k *replicaInfo) bool {
+func (f *finality) feeds(v ordering.Origin, k *replicaInfo, lacksMajority bool) bool {
 	s := k.status
 	isBehind := s != nil && s.Commit > 0 && s.Commit < f.status.Commit
 	if !isBehind || v == f.cfg.Self || !f.isReplica(v.Device) {
 		return false
 	}
-	mayTakeOver := f.graph.IsFounder(v.Device) || f.mayInherit(v)
-	if mayTakeOver && f.peers.reachable(v) && len(f.lostVoters()) > 0 {
-		return true // v needs every record to recover the room (P11), or to inherit its vote (P14)
+	if lacksMajority && f.peers.reachable(v) {
+		if f.graph.IsFounder(v.Device) || f.mayInherit(v) {
+			return true // v needs every record to recover the room (P11), or to inherit its vote (P14)
+		}
 	}
 	isCreator := f.cfg.Self.Device == f.graph.Creator().Device // also as a new instance
 	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && !isCreator {
