@@ -290,6 +290,20 @@ func (p *peers) RTT(d ordering.DeviceKey) time.Duration {
 	return 0
 }
 
+// ConnectedMembers returns the members that have a connection, including suspected ones, in no particular order. It
+// is much cheaper than Peers.
+func (p *peers) ConnectedMembers() []ordering.DeviceKey {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	var list []ordering.DeviceKey
+	for d, l := range p.links {
+		if l.member && l.session() != nil {
+			list = append(list, d)
+		}
+	}
+	return list
+}
+
 // Peers lists all members and all connected non-members, sorted by name.
 func (p *peers) Peers() []Peer {
 	p.mu.Lock()

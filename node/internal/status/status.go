@@ -372,12 +372,8 @@ func InWords(err error) string {
 
 // Online returns the number of online peers that are members of one of this node's rooms.
 func (rp *Reporter) Online() (count int) {
-	for _, p := range rp.host.Net.Peers() {
-		if !p.Member {
-			continue
-		}
-		seemsOnline := p.State == p2p.Suspected && rp.host.Connections.SeemsOnline(p.Device)
-		if p.State == p2p.Connected || seemsOnline {
+	for _, d := range rp.host.Net.ConnectedMembers() {
+		if rp.host.Connections.SeemsOnline(d) {
 			count++
 		}
 	}
