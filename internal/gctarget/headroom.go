@@ -2,8 +2,8 @@ package gctarget
 
 import "runtime"
 
-// headroomBytes is about what loading 200 small rooms allocates.
-const headroomBytes = 24 << 20
+// headroomBytes is about what a node allocates to load 200 small rooms, and to reconnect them.
+const headroomBytes = 48 << 20
 
 // WithHeadroom runs load with a higher target for the heap. A starting process has a small heap, so it would otherwise
 // collect several times while it loads data that stays live anyway.
