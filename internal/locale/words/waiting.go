@@ -123,8 +123,10 @@ func RoomWaiting(r *chat.Room) string {
 		return Waiting(r.ID, r.Waiting)
 	}
 	var names []string
+	anyMailboxOnline := false
 	for _, b := range r.Mailboxes {
 		names = append(names, b.Name)
+		anyMailboxOnline = anyMailboxOnline || b.Online
 	}
 	text := List(r.Waiting.Members) + " has not accepted yet. "
 	hasMessage := r.Last != nil && r.Last.Kind.Said()
@@ -137,6 +139,10 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "Your messages wait at the mailbox " + List(names) + "."
 	case hasMessage:
 		return text + "Your last message is saved, and has not reached the mailbox " + List(names) + " yet."
+	case r.Online > 1:
+		return text + "You are both online, so what you write is delivered at once."
+	case !anyMailboxOnline:
+		return text + "What you write goes to the mailbox " + List(names) + " once it can be reached."
 	}
 	return text + "What you write goes to the mailbox " + List(names) + "."
 }
