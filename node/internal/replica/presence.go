@@ -324,7 +324,14 @@ func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name str
 
 // TakeReceipt records a receipt that this device has signed and sends it to the members.
 func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
-	return r.calls.post(ctx, func() { r.presence.takeOwn(r.Host.Now(), x) })
+	select {
+	case r.ownReceipts <- x:
+		return nil
+	case <-r.calls.done:
+		return host.ErrStopping
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 // Typing sends a typing indicator to the members. It never blocks.

@@ -32,6 +32,7 @@ import (
 // Limits and timeouts of a room's goroutine.
 const (
 	inboxSize            = 1024 // calls queued for the room's goroutine
+	receiptQueueSize     = 32   // receipts queued for the room's goroutine; more senders wait
 	maxDrain             = 256  // queued calls batched into one commit
 	probeBytes           = 512 << 10
 	ProbeEvery           = time.Second // retry interval while the disk is not writable
@@ -49,6 +50,10 @@ type Room struct {
 	Log   *slog.Logger
 	calls *callQueue
 	view  atomic.Pointer[roomview.View]
+
+	// ownReceipts queues the receipts of phone users. They bypass the inbox because they need no flush: a receipt is
+	// stored, sent and shown only when presence is next due, and a hall of phones sends hundreds for each message.
+	ownReceipts chan ordering.Receipt
 
 	Deletes atomic.Uint64 // number of commits that deleted or edited messages (release.go)
 	Erased  atomic.Uint64 // number of those commits whose old text is erased from disk
@@ -116,6 +121,7 @@ func New(e *Env, meta storage.Room) *Room {
 			return e.Host.Store.Size(ctx, meta.ID)
 		}},
 	}
+	r.ownReceipts = make(chan ordering.Receipt, receiptQueueSize)
 	r.Deletes.Store(1)
 	r.buildComponents()
 	return r
@@ -344,6 +350,9 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 		}
 		time.Sleep(r.outbox.gatherTime())
 		r.drain()
+	case receipt := <-r.ownReceipts:
+		r.presence.takeOwn(r.Host.Now(), receipt)
+		return true
 	case <-r.news.added:
 		wait := min(r.turn(), r.Host.Until(latest))
 		r.handle(r.awaitCall(ctx, wait))
