@@ -122,6 +122,14 @@ func (g *trio) logRestarts() {
 	}
 }
 
+// avoidHourlyDigests waits until a period of the given length can pass without the first minute of an hour. Idle rooms
+// compare their entries in that minute, which a short measurement would scale to a day as if it happened all the time.
+func avoidHourlyDigests(period time.Duration) {
+	const roundLasts = time.Minute + 5*time.Second
+	hour := time.Now().Add(period).Truncate(time.Hour)
+	time.Sleep(time.Until(hour.Add(roundLasts)))
+}
+
 // TestMeasureRest prints what idle members cost, and how soon a message is final after the rest. All groups rest at
 // the same time, each in a network of its own.
 func TestMeasureRest(t *testing.T) {
@@ -138,6 +146,7 @@ func TestMeasureRest(t *testing.T) {
 	}
 	t.Log("the rest begins")
 	time.Sleep(*idleAfter)
+	avoidHourlyDigests(*idleFor)
 	var before []usage
 	for _, g := range groups {
 		before = append(before, g.used(g.members))
