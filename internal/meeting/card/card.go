@@ -2,6 +2,13 @@
 // agenda, motions and elections of a formal meeting (docs/protocol/cards.md#cards). A [Move] is an action on a card, such as a vote, and a card's state is a pure
 // function of its moves in room order. A [Board] applies the moves, and can roll back those that are not
 // final. The package uses no disk, network or clock.
+//
+// A card is stored as two entries in one commit: a text message, which versions without cards show, and the move that
+// opens it. A motion or an election copies the voter roll into that move. Each card then depends on its own moves
+// alone, so minutes can recount it, but a roll must fit into one move.
+//
+// A Board applies a vote in constant time, and keeps an undo log for tentative moves. Card types must therefore change
+// their state only through set and put.
 package card
 
 import (

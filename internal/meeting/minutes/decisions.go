@@ -7,49 +7,30 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/meeting/card"
 )
 
 // maxSummaryWording is the number of bytes of an adopted wording that the summary shows.
 const maxSummaryWording = 300
 
 // decisions returns the summary of version 3: a line for each official motion, and one for all rounds of an election.
-func (m *Minutes) decisions(w *words, x *meetingWords) []block {
-	var decided []chat.Card
-	for _, c := range m.Cards {
-		if c.Unofficial || c.Verdict == chat.Voided || c.Tally == nil && c.Majority == "" || c.Tally != nil && c.Tally.Amends != "" {
-			continue
-		}
-		switch i := slices.IndexFunc(decided, func(d chat.Card) bool { return d.Type == chat.CardElection && d.Draft == c.Draft }); {
-		case i < 0 || c.Draft == "" || c.Type != chat.CardElection:
-			decided = append(decided, c)
-		case c.Closed && c.Verdict != chat.NoQuorum:
-			decided[i] = joinRounds(&decided[i], c)
-		}
-	}
+func (l layout) decisions() []block {
+	decided := l.decidedCards()
 	if len(decided) == 0 {
 		return nil
 	}
-	slices.SortStableFunc(decided, func(a, b chat.Card) int { return cmp.Compare(uint(m.itemOf(&a)), uint(m.itemOf(&b))) }) // -1 sorts last
-	list := []block{{shape: section, text: w.decisions}}
+	slices.SortStableFunc(decided, func(a, b chat.Card) int {
+		return cmp.Compare(uint(l.itemOf(&a)), uint(l.itemOf(&b))) // -1 sorts last
+	})
+	x := l.meetingWords
+	list := []block{{shape: section, text: l.words.decisions}}
 	for _, c := range decided {
-		outcome := cmp.Or(when(c.Verdict == chat.Carried && c.Tally != nil && len(c.Tally.Amended) > 0, x.carriedAmended), w.verdicts[c.Verdict])
-		if !c.Closed {
-			outcome = w.open
-		} else if c.Type == chat.CardElection {
-			lines := m.outcome(w, &c)
-			if c.IsEntered() {
-				lines = lines[:len(lines)-1] // how it was counted
-			}
-			outcome = notes(lines...)
-		} else if m.version() >= 4 && c.Tally != nil && c.Verdict == chat.NoQuorum {
-			outcome = m.outcome(w, &c)[0]
-		}
-		item := m.itemOf(&c) + 1
+		item := l.itemOf(&c) + 1
 		list = append(list, block{
 			shape: group,
 			label: notes(when(item > 0, fmt.Sprintf(x.item, item)), c.Title),
-			text:  outcome,
-			note:  m.earlierVoids(&c),
+			text:  l.shortOutcome(&c),
+			note:  l.earlierVoids(&c),
 		})
 		if c.Verdict == chat.Carried && c.Tally != nil && c.Text != "" {
 			text := sentences(when(c.Tally.Original == "", x.amendments(&c)), c.Text)
@@ -60,6 +41,74 @@ func (m *Minutes) decisions(w *words, x *meetingWords) []block {
 		}
 	}
 	return list
+}
+
+// decidedCards returns the official votes, except amendments and voided votes. The rounds of an election are joined.
+func (l layout) decidedCards() (decided []chat.Card) {
+	for _, c := range l.Cards {
+		decides := c.Tally != nil || c.Majority != ""
+		isAmendment := c.Tally != nil && c.Tally.Amends != ""
+		counts := !c.Unofficial && c.Verdict != chat.Voided
+		if !decides || !counts || isAmendment {
+			continue
+		}
+		firstRound := slices.IndexFunc(decided, func(d chat.Card) bool {
+			return d.Type == chat.CardElection && d.Draft == c.Draft
+		})
+		switch {
+		case firstRound < 0 || c.Draft == "" || c.Type != chat.CardElection:
+			decided = append(decided, c)
+		case c.Closed && c.Verdict != chat.NoQuorum:
+			decided[firstRound] = joinRounds(&decided[firstRound], c)
+		}
+	}
+	return decided
+}
+
+// shortOutcome returns the outcome of a vote for the summary.
+func (l layout) shortOutcome(c *chat.Card) string {
+	switch {
+	case !c.Closed:
+		return l.words.open
+	case c.Type == chat.CardElection:
+		lines := l.outcome(c)
+		if c.IsEntered() {
+			lines = lines[:len(lines)-1] // how it was counted
+		}
+		return notes(lines...)
+	case l.version() >= 4 && c.Tally != nil && c.Verdict == chat.NoQuorum:
+		return l.outcome(c)[0]
+	case c.Verdict == chat.Carried && c.Tally != nil && len(c.Tally.Amended) > 0:
+		return l.meetingWords.carriedAmended
+	}
+	return l.words.verdicts[c.Verdict]
+}
+
+// outcome returns the sentences that state the outcome of a closed motion or election.
+func (l layout) outcome(c *chat.Card) []string {
+	if l.version() < 4 {
+		return card.Outcome(c, l.words.language)
+	}
+	return card.Verdict(c, l.words.language)
+}
+
+// earlierVoids says that earlier votes on the same draft were voided, if any were.
+func (l layout) earlierVoids(c *chat.Card) string {
+	voided := slices.DeleteFunc(l.earlierVerdicts(c), func(v chat.Verdict) bool { return v != chat.Voided })
+	if len(voided) > 1 && l.version() >= 4 {
+		return fmt.Sprintf(l.say("%d earlier votes were voided", "%d votações anteriores foram anuladas"), len(voided))
+	}
+	return when(len(voided) > 0, l.meetingWords.afterVoid)
+}
+
+// earlierVerdicts returns the verdicts of the official votes on the draft of c that were opened before it.
+func (l layout) earlierVerdicts(c *chat.Card) (verdicts []chat.Verdict) {
+	for i := 0; c.Draft != "" && !c.Unofficial && l.Cards[i].ID != c.ID; i++ {
+		if d := &l.Cards[i]; d.Draft == c.Draft && !d.Unofficial {
+			verdicts = append(verdicts, d.Verdict)
+		}
+	}
+	return verdicts
 }
 
 // joinRounds returns the later round of an election with the title of the earlier one, and with the winners of both.
@@ -73,6 +122,8 @@ func joinRounds(earlier *chat.Card, later chat.Card) chat.Card {
 		}
 	}
 	tally.Elected = append(winners, tally.Elected...)
-	later.Title, later.Seats, later.Tally = earlier.Title, later.Seats+len(winners), &tally
+	later.Title = earlier.Title
+	later.Seats += len(winners)
+	later.Tally = &tally
 	return later
 }

@@ -24,7 +24,9 @@ func TestTheListsOfVersion1ReadAsTheyDid(t *testing.T) {
 		for _, spec := range []chat.CardSpec{{Type: chat.CardSpeakers}, {Type: chat.CardQuestions}, {Type: chat.CardQuestions, HideNames: true}} {
 			opening := card.Opening{Type: spec.Type, Title: "T", Language: w.language}
 			fmt.Fprintln(&spoken, opening.Text(), card.Result(&chat.Card{CardSpec: chat.CardSpec{Type: spec.Type, Language: w.language}, Items: append(items, chat.CardItem{By: by})}))
-			for _, b := range (&Minutes{Opening: &card.Opening{Stretch: &card.MinutesRange{Version: 1}}}).result(w, &recordedMessage{}, &chat.Card{CardSpec: spec, Items: items}) {
+			m := &Minutes{Opening: &card.Opening{Language: w.language, Stretch: &card.MinutesRange{Version: 1}}}
+			record := cardRecord{layoutOf(m), &recordedMessage{Exhibit: &Exhibit{}}, &chat.Card{CardSpec: spec, Items: items}}
+			for _, b := range record.blocks() {
 				fmt.Fprintf(&spoken, "%q %q %q\n", b.label, b.text, b.note)
 			}
 		}

@@ -203,10 +203,3 @@ var meetingPortuguese = meetingWords{
 	withMessages:    "Cada mensagem foi assinada com a chave de seu autor, e o arquivo contém as versões anteriores das mensagens editadas. Os votos também são numerados, por isso há lacunas nos números das mensagens.",
 	withoutMessages: "A conversa foi omitida, também do arquivo. O arquivo mostra apenas quem escreveu uma mensagem, e quando.",
 }
-
-func (m *Minutes) meetingWords() *meetingWords {
-	if m.words() == &portuguese {
-		return &meetingPortuguese
-	}
-	return &meetingEnglish
-}

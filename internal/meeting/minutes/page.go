@@ -5,8 +5,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"strings"
-
-	"tertulia/internal/meeting/card"
 )
 
 // Markers that identify a minutes page and the start of its evidence.
@@ -107,8 +105,8 @@ const maxFooterTitle = 80
 
 // footerStyle returns the rule that prints the title, the date and the page number at the foot of each page. It escapes every
 // character of the title, so that none can end the string or the style sheet.
-func (m *Minutes) footerStyle() string {
-	name := []rune(oneLine(m.Opening.Title))
+func footerStyle(l layout) string {
+	name := []rune(oneLine(l.Opening.Title))
 	if len(name) > maxFooterTitle {
 		name = append(name[:maxFooterTitle], '…')
 	}
@@ -117,9 +115,9 @@ func (m *Minutes) footerStyle() string {
 		fmt.Fprintf(&escapes, `\%x`, r)
 	}
 	const font = "font: 8pt system-ui, sans-serif; color: #555"
-	opened, _ := m.Held()
+	opened, _ := l.Held()
 	return fmt.Sprintf(`@page { @bottom-left { content: "%s"; %s } @bottom-right { content: "%s · " counter(page) " / " counter(pages); %[2]s } }`+"\n",
-		escapes.String(), font, m.meetingWords().date(opened))
+		escapes.String(), font, l.meetingWords.date(opened))
 }
 
 // line is a line of the HTML source, with the message or section to report if it fails verification.
@@ -139,22 +137,12 @@ func (m *Minutes) Page() []byte {
 }
 
 func (m *Minutes) pageLines() (lines []line) {
-	w := m.words()
-	head := fmt.Sprintf(pageHead, m.version(), w.language, w.minutes, escaped(oneLine(m.Opening.Title)), when(m.version() >= 2, addedStyle)+when(m.version() >= 3, meetingStyle+m.footerStyle()))
-	for text := range strings.SplitSeq(head, "\n") {
+	for text := range strings.SplitSeq(htmlHead(layoutOf(m)), "\n") {
 		lines = append(lines, line{text: text, part: "head"})
 	}
-	for _, p := range m.document() {
-		if len(p.blocks) == 0 {
-			continue
-		}
-		lines = append(lines, line{text: `<section class="` + p.name + `">`, part: p.name})
-		for i, b := range p.blocks {
-			boxed := m.version() >= 3 && b.index != 0 && p.name != "conversation" // browsers do not always obey break-before
-			first, last := i == 0 || p.blocks[i-1].index != b.index, i == len(p.blocks)-1 || p.blocks[i+1].index != b.index
-			lines = append(lines, line{when(boxed && first, `<div class="card">`) + b.html() + when(boxed && last, "</div>"), b.index, p.name})
-		}
-		lines = append(lines, line{text: "</section>", part: p.name})
+	for _, p := range layoutOf(m).parts() {
+		boxesCards := m.version() >= 3 && p.name != "conversation"
+		lines = append(lines, p.htmlLines(boxesCards)...)
 	}
 	lines = append(lines, line{text: evidenceBegins, part: "evidence"})
 	sum := sha256.New() // detects changes to evidence that do not affect the visible text
@@ -163,7 +151,32 @@ func (m *Minutes) pageLines() (lines []line) {
 		sum.Write([]byte(text))
 		lines = append(lines, line{text, m.evidence[i].Index, "evidence"})
 	}
-	return append(lines, line{text: fmt.Sprintf("%x</pre>", sum.Sum(nil)), part: "checksum of the evidence"}, line{text: pageEnds})
+	checksum := line{text: fmt.Sprintf("%x</pre>", sum.Sum(nil)), part: "checksum of the evidence"}
+	return append(lines, checksum, line{text: pageEnds})
+}
+
+// htmlHead returns the page up to the start of its body.
+func htmlHead(l layout) string {
+	styleSheet := when(l.version() >= 2, addedStyle) + when(l.version() >= 3, meetingStyle+footerStyle(l))
+	name := escaped(oneLine(l.Opening.Title))
+	return fmt.Sprintf(pageHead, l.version(), l.words.language, l.words.minutes, name, styleSheet)
+}
+
+// htmlLines returns the part as an HTML section, or nil if it is empty. If boxesCards is set, the blocks of each card
+// share an element, because browsers do not always obey break-before.
+func (p *part) htmlLines(boxesCards bool) []line {
+	if len(p.blocks) == 0 {
+		return nil
+	}
+	lines := []line{{text: `<section class="` + p.name + `">`, part: p.name}}
+	for i, b := range p.blocks {
+		boxed := boxesCards && b.index != 0
+		first := i == 0 || p.blocks[i-1].index != b.index
+		last := i == len(p.blocks)-1 || p.blocks[i+1].index != b.index
+		text := when(boxed && first, `<div class="card">`) + b.html() + when(boxed && last, "</div>")
+		lines = append(lines, line{text, b.index, p.name})
+	}
+	return append(lines, line{text: "</section>", part: p.name})
 }
 
 func (b *block) html() string {
@@ -190,104 +203,5 @@ func (b *block) html() string {
 	note := when(b.note != "", "<small>"+escaped(oneLine(b.note))+"</small>")
 	return fmt.Sprintf(`<%s class="%s">%s%s%s%s</%[1]s>`, tag, b.shape, element("time", b.lead), label, text, note)
 }
-
-// shown returns the block's sanitized text. Only messages, notes and the wording of motions keep their line breaks.
-func (b *block) shown() string {
-	if b.shape == message || b.shape == wording || b.shape == account {
-		return printable(b.text)
-	}
-	return oneLine(b.text)
-}
-
-// Text returns the minutes as plain text, for review before signing.
-func (m *Minutes) Text() string {
-	var text strings.Builder
-	text.WriteString(m.caution())
-	for _, p := range m.document() {
-		text.WriteString(p.text())
-	}
-	return text.String()
-}
-
-// Summary returns the heading, the attendance, the results and the signatures of Text.
-func (m *Minutes) Summary() string {
-	var text strings.Builder
-	text.WriteString(m.caution())
-	for _, p := range m.document() {
-		switch p.name {
-		case "heading":
-			p.blocks = append(p.blocks, m.authorsKey())
-			text.WriteString(p.text())
-		case "attendance", "agenda", "decisions", "others", "results", "closing", "signatures", "verification":
-			text.WriteString(p.text())
-		}
-	}
-	return text.String()
-}
-
-// caution returns a warning that names the author of each decision in version 1 minutes, or "". Version 1
-// presents every decision as official. Its HTML is frozen, so only the plain text can carry the warning.
-func (m *Minutes) caution() string {
-	say, list := card.In(m.Opening.Language), ""
-	for _, c := range m.Cards {
-		if m.version() == 1 && c.Majority != "" {
-			list += "  " + oneLine(c.Title+": "+fmt.Sprintf(m.addedWords().openedBy, m.displayNames(c.Author))) + "\n"
-		}
-	}
-	return when(list != "", say(
-		"An earlier version drew up these minutes. It lists every decision, even if no administrator opened it.",
-		"Uma versão anterior lavrou esta ata. Ela lista todas as deliberações, mesmo as que nenhum administrador abriu.")+"\n"+list+"\n")
-}
-
-func (p *part) text() string {
-	var text strings.Builder
-	for _, b := range p.blocks {
-		label, body, note := oneLine(b.label), b.shown(), when(b.note != "", " ("+oneLine(b.note)+")")
-		if b.formatted {
-			body = formattedText(body)
-		}
-		switch b.shape {
-		case autograph:
-			continue
-		case account: // marked like a wording
-			text.WriteString("  | " + strings.ReplaceAll(body, "\n", "\n  | "))
-		case warning:
-			text.WriteString("! " + body)
-		case section:
-			text.WriteString("\n" + strings.ToUpper(body) + note)
-		case subject:
-			text.WriteString("\n" + when(label != "", label+": ") + body)
-		case title, fact:
-			text.WriteString(label + ": " + body + note)
-		case paragraph, verdict, remark:
-			text.WriteString(body)
-		case roll:
-			text.WriteString("  " + body)
-		case wording: // marked, so that it cannot fake a count or a verdict
-			text.WriteString("  > " + strings.ReplaceAll(body, "\n", "\n  > "))
-		case person, count, group:
-			text.WriteString("  " + label + when(body != "", ": "+body) + note)
-		case message: // indent continuation lines, so that they cannot fake a message
-			text.WriteString(b.lead + " " + label + ":" + when(body != "", " "+strings.ReplaceAll(body, "\n", "\n    ")) + note)
-		}
-		text.WriteByte('\n')
-	}
-	return text.String()
-}
-
-// printable replaces terminal control characters, bidirectional controls and invalid UTF-8 with U+FFFD.
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r == '\r', r == 0x2028, r == 0x2029:
-			return '\n'
-		case r < ' ' && r != '\n' && r != '\t', r >= 0x7F && r <= 0x9F, r >= 0x202A && r <= 0x202E, r >= 0x2066 && r <= 0x2069:
-			return '\uFFFD'
-		}
-		return r
-	}, strings.ReplaceAll(text, "\r\n", "\n"))
-}
-
-func oneLine(text string) string { return strings.ReplaceAll(printable(text), "\n", " ") }
 
 var escaped = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;", "\n", "<br>").Replace

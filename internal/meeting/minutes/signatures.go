@@ -1,61 +1,87 @@
 package minutes
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
+
+	"tertulia/internal/meeting/card"
 )
 
-// This file lays out the end of version 3. Keys and hashes stay out of the minutes proper: a printout has them only in a
-// small footer, and the file explains them below that.
-
-func (m *Minutes) meetingClosingParts(w *words) []part {
-	x, s := m.meetingWords(), m.Opening.Stretch
-	var keys []string
-	for _, v := range m.Signers {
-		keys = append(keys, m.nameOf(v.Voter)+" "+Digits(v.Key))
-	}
-	footer := slices.DeleteFunc([]block{
-		{shape: section, text: x.verification},
-		{shape: paragraph, text: sentences(x.proves[:footerParagraphs]...)},
-		{shape: fact, label: w.room, text: s.Room},
-		{shape: fact, label: w.author, text: m.nameOf(m.Author) + " " + Digits(m.Author.Key)},
-		{shape: fact, label: x.signersKeys, text: joined(keys)},
-		{shape: fact, label: x.digest, text: m.Digest},
-	}, func(b block) bool { return b.text == "" })
-	proof := []block{{shape: section, text: w.proof}}
-	for _, text := range append(m.laterProofs(x), cmp.Or(when(HasConversation(m.Opening), x.withMessages), x.withoutMessages)) {
-		proof = append(proof, block{shape: paragraph, text: text})
-	}
-	proof = append(proof, m.rangeFacts(w)...)
-	_, end := m.Held()
-	closing := block{
-		shape: paragraph,
-		text:  fmt.Sprintf(cmp.Or(when(m.Opening.Terms.EndedMS > 0, x.ended), x.recordEnds), x.date(end), end.Format("15:04")),
-	}
-	return []part{{"closing", []block{closing}}, {"signatures", m.meetingSignatures(w, x)}, {"verification", footer}, {"proof", proof}, {"keys", m.keys(w)}}
-}
+// This file lays out the end of minutes since version 3. Keys and hashes stay out of the minutes proper: a printout has
+// them only in a small footer, and the file explains them below that.
 
 // footerParagraphs is how many of meetingWords.proves are printed.
 const footerParagraphs = 2
 
+func (l layout) meetingClosingParts() []part {
+	x := l.meetingWords
+	_, end := l.Held()
+	form := either(l.Opening.Terms.EndedMS > 0, x.ended, x.recordEnds)
+	closing := block{shape: paragraph, text: fmt.Sprintf(form, x.date(end), end.Format("15:04"))}
+	return []part{
+		{"closing", []block{closing}},
+		{"signatures", l.meetingSignatures()},
+		{"verification", l.footer()},
+		{"proof", l.meetingProof()},
+		{"keys", l.keys()},
+	}
+}
+
 // meetingSignatures returns those who have signed with their keys and, for a formal meeting, the lines on which the chair
 // and the secretary sign a printout.
-func (m *Minutes) meetingSignatures(w *words, x *meetingWords) []block {
-	t, list := &m.Opening.Terms, []block{{shape: section, text: w.signatures}}
-	if t.Chair+t.Secretary != "" || len(t.Agenda)+len(t.Roll) > 0 {
-		list = append(list, block{shape: autograph, label: x.chair, text: t.Chair}, block{
-			shape: autograph,
-			label: x.secretary,
-			text:  t.Secretary,
-		})
+func (l layout) meetingSignatures() []block {
+	x, t := l.meetingWords, &l.Opening.Terms
+	list := []block{{shape: section, text: l.words.signatures}}
+	hasOfficers := t.Chair != "" || t.Secretary != ""
+	if hasOfficers || len(t.Agenda) > 0 || len(t.Roll) > 0 {
+		list = append(list,
+			block{shape: autograph, label: x.chair, text: t.Chair},
+			block{shape: autograph, label: x.secretary, text: t.Secretary},
+		)
 	}
 	var names []string
-	for _, v := range m.Signers {
-		names = append(names, annotated(m.nameOf(v.Voter), when(m.isShared(v.Voter), Digits(v.Key)), x.date(v.Time), when(!v.Present && m.Roll == nil, w.absent)))
+	for _, v := range l.Signers {
+		name := l.names.withoutDigits(v.Voter)
+		absence := when(!v.Present && l.Roll == nil, l.words.absent)
+		names = append(names, annotated(name, l.names.digitsIfShared(v.Voter), x.date(v.Time), absence))
 	}
 	if len(names) == 0 {
 		return append(list, block{shape: paragraph, text: x.unsigned})
 	}
 	return append(list, block{shape: paragraph, text: fmt.Sprintf(x.signedBy, joined(names))})
+}
+
+// footer returns the small print by which a printout can be matched with its file.
+func (l layout) footer() []block {
+	w, x := l.words, l.meetingWords
+	withDigits := func(v card.Voter) string { return l.names.withoutDigits(v) + " " + Digits(v.Key) }
+	var signers []string
+	for _, v := range l.Signers {
+		signers = append(signers, withDigits(v.Voter))
+	}
+	return withoutEmpty(
+		block{shape: section, text: x.verification},
+		block{shape: paragraph, text: sentences(x.proves[:footerParagraphs]...)},
+		block{shape: fact, label: w.room, text: l.Opening.Stretch.Room},
+		block{shape: fact, label: w.author, text: withDigits(l.Author)},
+		block{shape: fact, label: x.signersKeys, text: joined(signers)},
+		block{shape: fact, label: x.digest, text: l.Digest},
+	)
+}
+
+// meetingProof returns the explanation of the evidence, which a printout leaves out.
+func (l layout) meetingProof() []block {
+	x := l.meetingWords
+	paragraphs := slices.Clone(x.proves[footerParagraphs:])
+	if l.version() >= 4 {
+		paragraphs = append(paragraphs, l.say(
+			"A ballot that the chair entered counts unless a ballot of its owner arrived before the close.",
+			"Um voto registrado pela mesa conta, a menos que um voto do próprio titular tenha chegado antes do encerramento."))
+	}
+	paragraphs = append(paragraphs, either(HasConversation(l.Opening), x.withMessages, x.withoutMessages))
+	proof := []block{{shape: section, text: l.words.proof}}
+	for _, text := range paragraphs {
+		proof = append(proof, block{shape: paragraph, text: text})
+	}
+	return append(proof, l.rangeFacts()...)
 }

@@ -1,9 +1,9 @@
 package minutes
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
-	"fmt"
-	"io"
 	"slices"
 
 	"tertulia/chat"
@@ -18,17 +18,17 @@ func HasConversation(o *card.Opening) bool { return o.Stretch.Version < 3 || o.T
 
 // checkTerms returns a *Fault if the terms are malformed. The rules of cards accept any terms in minutes, because earlier
 // versions do.
-func (m *Minutes) checkTerms() error {
-	opening, t := &Exhibit{Role: Opening}, &m.Opening.Terms
+func (r *reading) checkTerms() error {
+	opening, t := &Exhibit{Role: Opening}, &r.Opening.Terms
 	var decoding error
-	if len(m.evidence) > 0 && m.evidence[0].Role == Opening {
+	if len(r.evidence) > 0 && r.evidence[0].Role == Opening {
 		type strictTerms card.Terms // lacks the lenient decoder
 		var move struct {
 			Card struct {
 				Terms strictTerms `json:"terms"`
 			} `json:"card"`
 		}
-		opening = &m.evidence[0]
+		opening = &r.evidence[0]
 		p, _, _ := moveIn(opening)
 		decoding = json.Unmarshal([]byte(p.Text), &move)
 	}
@@ -46,47 +46,23 @@ func (m *Minutes) checkTerms() error {
 		return opening.fault("Its place, chair or secretary is too long.")
 	case t.EndedMS < 0 || len(t.Agenda) > chat.MaxAgendaItems || slices.ContainsFunc(t.Agenda, badItem):
 		return opening.fault("Its agenda is malformed.")
-	case m.version() >= 4 && !areWellFormed(&t.Added):
+	case r.version() >= 4 && !areWellFormed(&t.Added):
 		return opening.fault("Its list of replaced minutes is malformed.")
 	}
 	if len(t.Roll) > 0 {
 		roll.Entries = new(card.Reader{Person: personOf}).Shown(t.Roll)
-		m.Roll = &roll
+		r.Roll = &roll
 	}
 	return nil
 }
 
-// digestTerms writes what version 3 adds to the digest. It names each field, so that a new field of card.Terms cannot
-// change the digest of saved minutes.
-func (m *Minutes) digestTerms(h io.Writer) {
-	t := &m.Opening.Terms
-	fmt.Fprintf(h, "terms %x %x %x %x %t %d\n", t.Place, t.Chair, t.Secretary, t.Quorum, t.Conversation, t.EndedMS)
-	for _, e := range t.Roll {
-		fmt.Fprintf(h, "entry %x %d %x %t %x\n", e.Name, int64(e.Weight), e.Key[:], e.Present, e.Proxy)
-	}
-	for _, item := range t.Agenda {
-		fmt.Fprintf(h, "item %x %d %x\n", item.Topic, item.BeganMS, item.Note)
-	}
-	for _, v := range t.Writers {
-		fmt.Fprintf(h, "writer %x %x\n", v.Key[:], v.Name)
-	}
-	for _, c := range m.Cards {
-		if c.Tally == nil {
-			continue
-		}
-		fmt.Fprintf(h, "tally %s %d %d %d %x\n", c.ID, int64(c.Tally.Cast), c.Tally.Elected, c.Tally.Tied, c.Tally.VoidReason)
-		fmt.Fprintf(h, "%x %x %x %t %d\n", c.Tally.Mover, c.Tally.Seconder, c.Tally.Original, c.ByHands, c.Tally.ByChair)
-		for _, item := range c.Items {
-			fmt.Fprintf(h, "%d\n", int64(item.Weight))
-		}
-	}
-}
+// maxReplaced limits the earlier minutes that one page names.
+const maxReplaced = 50
 
-// nameWriters records the names of those who only wrote messages, which minutes without the conversation cannot read.
-func (m *Minutes) nameWriters() {
-	for _, v := range append(slices.Clip(m.Opening.Terms.Writers), m.Author) {
-		if m.names[v.Key] == "" {
-			m.recordName(v)
-		}
+func areWellFormed(t *card.AddedTerms) bool {
+	isMalformed := func(earlier card.ReplacedMinutes) bool {
+		digest, err := hex.DecodeString(earlier.Digest)
+		return err != nil || len(digest) != sha256.Size
 	}
+	return !t.Malformed && len(t.Replaces) <= maxReplaced && !slices.ContainsFunc(t.Replaces, isMalformed)
 }

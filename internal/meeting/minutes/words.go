@@ -1,8 +1,6 @@
 package minutes
 
 import (
-	"strings"
-
 	"tertulia/chat"
 )
 
@@ -167,13 +165,6 @@ var portuguese = words{
 	digest: "Resumo",
 }
 
-func (m *Minutes) words() *words {
-	if strings.HasPrefix(m.Opening.Language, "pt") {
-		return &portuguese
-	}
-	return &english
-}
-
 // addedWords holds the strings added in version 2. Changing any of them breaks the verification of saved
 // version 2 pages.
 type addedWords struct {
@@ -202,10 +193,3 @@ var (
 		administrators: "Só uma votação aberta por um administrador consta como deliberação. Quem assinou confirma quem era administrador.",
 	}
 )
-
-func (m *Minutes) addedWords() *addedWords {
-	if m.words() == &portuguese {
-		return &addedPortuguese
-	}
-	return &addedEnglish
-}
