@@ -95,7 +95,7 @@ short-e2e: bin/tertulia-headless
 
 quick: bin/tertulia-headless lint short-tests ## for every commit: build, vet, lint, unit tests, fuzz corpora
 
-generate: ## make the Go code of the API's schema, and the bundles of the page for phones and of the lab
+generate: ## make the Go code of the API's schema, the page's message types, and the bundles of the page for phones and of the lab
 	.ci/generate
 
 generated: # fails when the generated files are not current

@@ -28,12 +28,19 @@ const (
 	maxBrowserBytes = 500
 )
 
-// pushRequest corresponds to PushRequest in page/src/model/push.ts, which documents the fields.
+// pushRequest manages a browser's Web Push subscription. The node answers with its VAPID key in `Answer.key`.
 type pushRequest struct {
-	Level                   string
-	Visible                 bool
-	Subscription            *webpush.Subscription
-	Secret, Origin, Browser string
+	// Unset means that notifications are off. It also applies to the notifications in `Frame.notify`.
+	Level string `json:"level,omitempty" ts:"'important'|'all'"`
+	// The node sends no push while the page is visible.
+	Visible bool `json:"visible"`
+	// Stores this subscription or, without a level, deletes it.
+	Subscription *webpush.Subscription `json:"subscription,omitempty" ts:"PushSubscriptionJSON"`
+	// With `subscription`: the secret of the access code. The subscription ends with that code.
+	Secret string `json:"secret,omitempty"`
+	// With `subscription`: it replaces that of the same person and user agent at another origin.
+	Origin  string `json:"origin,omitempty"`
+	Browser string `json:"browser,omitempty"`
 }
 
 // The values of pushRequest.Level. The empty level turns notifications off.

@@ -14,7 +14,7 @@ import (
 type Docked struct {
 	// Each element is a *cardview.View, or just its id if the page already has the view in a row or in the
 	// previous list.
-	List []any `json:"list,omitempty"`
+	List []any `json:"list,omitempty" ts:"(Card | string)[]"`
 }
 
 // dockedOf encodes the docked cards of s for a page that already has the views in was and the rows of s.

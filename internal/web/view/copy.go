@@ -12,8 +12,9 @@ import (
 
 // Copy holds the newest messages of a room, which a page stores for reading without a connection.
 type Copy struct {
-	Head Head  `json:"head"`
-	Rows []any `json:"rows,omitempty"` // each a *Row, or the Sum of a row that the page has stored
+	Head Head `json:"head" ts:"Pick<Head, 'room'|'title'|'face'|'closed'>"`
+	// A string stands for the stored row with that `sum`.
+	Rows []any `json:"rows,omitempty" ts:"(Row | string)[]"`
 }
 
 // CopyOf converts a snapshot to a Copy. stored lists the checksums of the rows that the page already has; for

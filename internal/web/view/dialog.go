@@ -14,8 +14,10 @@ type Dialog struct {
 	Submit *Choice  `json:"submit,omitempty"`
 	Live   bool     `json:"live,omitempty"`
 	Print  bool     `json:"print,omitempty"`
-	Search bool     `json:"search,omitempty"`
-	OneOf  bool     `json:"oneOf,omitempty"`
+	// The items get a search field.
+	Search bool `json:"search,omitempty"`
+	// Only one of the items can be on.
+	OneOf bool `json:"oneOf,omitempty"`
 }
 
 // Code is an [action.Code]. The caller of [DialogOf] fills in QR.
@@ -30,28 +32,35 @@ type Code struct {
 
 // Field is an [action.Field].
 type Field struct {
-	ID       string           `json:"id"`
-	Kind     action.FieldKind `json:"kind"`
-	Label    string           `json:"label"`
-	About    string           `json:"about,omitempty"`
-	Value    string           `json:"value,omitempty"`
-	Needs    string           `json:"needs,omitempty"`
-	NeedsKey string           `json:"needs_key,omitempty"`
-	Options  []Choice         `json:"options,omitempty"`
+	ID string `json:"id"`
+	// A ticked checkbox has the value "on". "one" and "many" have the ids of the chosen `options` as values.
+	Kind  action.FieldKind `json:"kind"`
+	Label string           `json:"label"`
+	About string           `json:"about,omitempty"`
+	Value string           `json:"value,omitempty"`
+	// The id of the checkbox directly before this field, if the field applies only while that is ticked.
+	Needs    string `json:"needs,omitempty"`
+	NeedsKey string `json:"needs_key,omitempty"`
+	// Those that are `on` are chosen in advance.
+	Options []Choice `json:"options,omitempty"`
 }
 
 // Choice is an [action.Action] or an [action.Option]. ID is empty if the line cannot be chosen.
 type Choice struct {
+	// Omitted if the line cannot be chosen.
 	ID     string      `json:"id,omitempty"`
 	Label  string      `json:"label"`
 	Below  string      `json:"below,omitempty"`
 	Icon   action.Icon `json:"icon,omitempty"`
 	Danger bool        `json:"danger,omitempty"`
-	On     *bool       `json:"on,omitempty"`
+	// The state of a switch. Unlike other fields, it is sent when it is false.
+	On *bool `json:"on,omitempty"`
 
+	// Begins a section of the list.
 	Heading string `json:"heading,omitempty"`
 	Primary bool   `json:"primary,omitempty"`
-	More    string `json:"more,omitempty"` // the ID of action.Action.More
+	// The id of a second action, which has a small button at the end of the line.
+	More string `json:"more,omitempty"`
 }
 
 // DialogOf converts d for the page. It returns nil if d is nil.

@@ -13,15 +13,18 @@ import (
 
 // File is the attachment of a row.
 type File struct {
-	Name    string  `json:"name"`
-	Status  string  `json:"status"`
-	Picture bool    `json:"picture,omitempty"`
-	Here    bool    `json:"here,omitempty"`
-	Blur    bool    `json:"blur,omitempty"`
-	Width   float32 `json:"width,omitempty"`
-	Height  float32 `json:"height,omitempty"`
+	Name    string `json:"name"`
+	Status  string `json:"status"`
+	Picture bool   `json:"picture,omitempty"`
+	// The node has the file. Otherwise a download waits for it to arrive, but a `blur` preview may be available.
+	Here bool `json:"here,omitempty"`
+	Blur bool `json:"blur,omitempty"`
+	// The display size of a picture in px, if its dimensions are known.
+	Width  float32 `json:"width,omitempty"`
+	Height float32 `json:"height,omitempty"`
 
-	Seconds  float64 `json:"seconds,omitempty"` // set for a voice message
+	// The length of a voice message, and the loudness of its parts as bytes in base64.
+	Seconds  float64 `json:"seconds,omitempty"`
 	Waveform []byte  `json:"waveform,omitempty"`
 }
 
@@ -37,7 +40,7 @@ type Tile struct {
 	Key      string     `json:"key"`
 	ClientID string     `json:"clientId,omitempty"`
 	File     *File      `json:"file"`
-	Box      [4]float32 `json:"box"`
+	Box      [4]float32 `json:"box" ts:"[number, number, number, number]"`
 }
 
 func (sc *Screen) fileOf(f *chat.File) *File {

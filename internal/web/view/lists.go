@@ -20,8 +20,9 @@ const (
 
 // Hit is a message that a search has found.
 type Hit struct {
-	Room  string `json:"room"`
-	Key   string `json:"key"`
+	Room string `json:"room"`
+	Key  string `json:"key"`
+	// The author; in a search of all rooms also the room.
 	Title string `json:"title"`
 	Face  Face   `json:"face"`
 	Clock string `json:"clock"`
@@ -30,12 +31,13 @@ type Hit struct {
 
 // Member is a line in the list of members.
 type Member struct {
-	Key         string `json:"key"`
-	Title       string `json:"title"`
-	Face        Face   `json:"face"`
-	Note        string `json:"note,omitempty"`
-	Below       string `json:"below,omitempty"`
-	Online      bool   `json:"online,omitempty"`
+	Key    string `json:"key"`
+	Title  string `json:"title"`
+	Face   Face   `json:"face"`
+	Note   string `json:"note,omitempty"`
+	Below  string `json:"below,omitempty"`
+	Online bool   `json:"online,omitempty"`
+	// For earlier versions of the page: whether to offer the call "remove", and the text of its confirmation.
 	MayRemove   bool   `json:"mayRemove,omitempty"`
 	RemoveAbout string `json:"removeAbout,omitempty"`
 }

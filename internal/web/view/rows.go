@@ -21,41 +21,60 @@ const foldBytes = 3000
 
 // Row is a line of the message list.
 type Row struct {
-	Key        string         `json:"key"`
-	Kind       string         `json:"kind"`
-	Text       string         `json:"text,omitempty"`
-	Date       string         `json:"date,omitempty"`
-	Sum        string         `json:"sum,omitempty"`
-	Until      int64          `json:"until,omitempty"`
-	Body       []Passage      `json:"body,omitempty"`
-	More       string         `json:"more,omitempty"`
-	Note       string         `json:"note,omitempty"`
-	Blocked    bool           `json:"blocked,omitempty"`
-	Name       string         `json:"name,omitempty"`
-	Tag        string         `json:"tag,omitempty"`
-	Face       *Face          `json:"face,omitempty"`
-	Clock      string         `json:"clock,omitempty"`
-	Tip        string         `json:"tip,omitempty"`
-	Mine       bool           `json:"mine,omitempty"`
-	ClientID   string         `json:"clientId,omitempty"`
-	First      bool           `json:"first,omitempty"`
-	Last       bool           `json:"last,omitempty"`
-	Tail       bool           `json:"tail,omitempty"`
-	Stand      int            `json:"stand,omitempty"`
-	Pinned     bool           `json:"pinned,omitempty"`
-	Forwarded  string         `json:"forwarded,omitempty"`
-	Link       *LinkCard      `json:"link,omitempty"`
-	Replies    string         `json:"replies,omitempty"`
-	Quote      *Quote         `json:"quote,omitempty"`
-	File       *File          `json:"file,omitempty"`
-	Album      *Album         `json:"album,omitempty"`
-	Card       *cardview.View `json:"card,omitempty"`
-	Summary    string         `json:"summary,omitempty"`
-	Reactions  []Reaction     `json:"reactions,omitempty"`
-	MayForward bool           `json:"mayForward,omitempty"`
-	MayReply   bool           `json:"mayReply,omitempty"`
-	MayEdit    bool           `json:"mayEdit,omitempty"`
-	MayDelete  bool           `json:"mayDelete,omitempty"`
+	Key  string `json:"key"`
+	Kind string `json:"kind" ts:"'message'|'system'|'day'|'unread'|'merge'|'namesake'"`
+	// For a message, the source text for copying and editing. For other kinds, the text to display.
+	Text string `json:"text,omitempty"`
+	// For a day separator: the full date, which stays true on later days.
+	Date string `json:"date,omitempty"`
+	// In a Copy: a checksum of the other fields.
+	Sum string `json:"sum,omitempty"`
+	// When the message, or the one that it quotes, can disappear, by the node's clock. Such a row is never stored.
+	Until int64 `json:"until,omitempty"`
+	// The formatted text of a message.
+	Body []Passage `json:"body,omitempty"`
+	// Set if the text is truncated: the label of the button that makes the "whole" call.
+	More string `json:"more,omitempty"`
+	// A notice that is shown instead of the body. If `blocked` is set, a tap reveals the body.
+	Note    string `json:"note,omitempty"`
+	Blocked bool   `json:"blocked,omitempty"`
+	Name    string `json:"name,omitempty"`
+	Tag     string `json:"tag,omitempty"`
+	Face    *Face  `json:"face,omitempty"`
+	Clock   string `json:"clock,omitempty"`
+	// The tooltip: the full timestamp, and who has read the message.
+	Tip  string `json:"tip,omitempty"`
+	Mine bool   `json:"mine,omitempty"`
+	// `Draft.clientId`, for the user's own messages.
+	ClientID string `json:"clientId,omitempty"`
+	// Whether the row is the first or last of consecutive messages by one author.
+	First bool `json:"first,omitempty"`
+	Last  bool `json:"last,omitempty"`
+	// The message's position in the order is not final yet.
+	Tail bool `json:"tail,omitempty"`
+	// Delivery status of the user's own message. 1: stored by the node; 2: received by another member; 3: read.
+	Stand     int    `json:"stand,omitempty"`
+	Pinned    bool   `json:"pinned,omitempty"`
+	Forwarded string `json:"forwarded,omitempty"`
+	// The preview of a link in the text. If it has a picture, the message's key downloads that as "link".
+	Link *LinkCard `json:"link,omitempty"`
+	// A label with the number of replies.
+	Replies string `json:"replies,omitempty"`
+	Quote   *Quote `json:"quote,omitempty"`
+	File    *File  `json:"file,omitempty"`
+	// Replaces `file` for a group of pictures. Each tile's `box` is its left, top, width and height within the album.
+	Album *Album `json:"album,omitempty"`
+	// In place of `body`.
+	Card *cardview.View `json:"card,omitempty"`
+	// A one-line preview, set if the text has parts that must stay hidden.
+	Summary string `json:"summary,omitempty"`
+	// `on` is the key of the message on which to toggle the reaction.
+	Reactions  []Reaction `json:"reactions,omitempty"`
+	MayForward bool       `json:"mayForward,omitempty"`
+	// `mayReply` also permits reacting, and pinning if `Head.mayPin` is set.
+	MayReply  bool `json:"mayReply,omitempty"`
+	MayEdit   bool `json:"mayEdit,omitempty"`
+	MayDelete bool `json:"mayDelete,omitempty"`
 }
 
 // Quote is the excerpt of the original message that a reply shows.
@@ -63,7 +82,7 @@ type Quote struct {
 	Key   string `json:"key"`
 	Name  string `json:"name,omitempty"`
 	Text  string `json:"text"`
-	Color int    `json:"color"`
+	Color int    `json:"color" tsoptional:"true"`
 }
 
 // LinkCard is the JSON form of a [present.LinkCard]. The page downloads its picture separately.
@@ -88,8 +107,9 @@ type Reaction struct {
 type Passage struct {
 	Spans  []Span `json:"spans,omitempty"`
 	Quoted bool   `json:"quoted,omitempty"`
-	Item   string `json:"item,omitempty"`
-	Block  bool   `json:"block,omitempty"`
+	// The marker of a list item.
+	Item  string `json:"item,omitempty"`
+	Block bool   `json:"block,omitempty"`
 }
 
 // Span is a piece of text with uniform formatting.
@@ -100,11 +120,15 @@ type Span struct {
 	Struck  bool   `json:"struck,omitempty"`
 	Code    bool   `json:"code,omitempty"`
 	Spoiler bool   `json:"spoiler,omitempty"`
-	Link    string `json:"link,omitempty"`
-	Named   bool   `json:"named,omitempty"`
-	Invite  string `json:"invite,omitempty"`
-	Mention int    `json:"mention,omitempty"`
-	Hit     bool   `json:"hit,omitempty"`
+	// A URL that a browser may open. `named` means that the link text does not show the URL.
+	Link  string `json:"link,omitempty"`
+	Named bool   `json:"named,omitempty"`
+	// An invite, for the call "join".
+	Invite string `json:"invite,omitempty"`
+	// Who is mentioned. 1: somebody else; 2: the user.
+	Mention int `json:"mention,omitempty"`
+	// The span matches the search query.
+	Hit bool `json:"hit,omitempty"`
 }
 
 var kinds = map[present.RowKind]string{

@@ -1,5 +1,5 @@
-// Package view converts session snapshots to incremental JSON updates for the web page. Its types mirror
-// those in ../page/src/protocol.ts, which documents each field.
+// Package view converts session snapshots to incremental JSON updates for the web page. `make generate`
+// derives the page's types from those here, so their comments name the fields as JSON does.
 package view
 
 import (
@@ -29,14 +29,21 @@ const (
 
 // Update contains the parts of the view that changed since the previous update.
 type Update struct {
-	Head   *Head           `json:"head,omitempty"`
-	Rooms  *Rooms          `json:"rooms,omitempty"`
-	Rows   json.RawMessage `json:"rows,omitzero"` // a list in which each element is a Row, or a [start, count] range of the previous rows
-	Docked *Docked         `json:"docked,omitempty"`
-	Aim    *Aim            `json:"aim,omitempty"`
-	Read   string          `json:"read,omitempty"`
+	Head *Head `json:"head,omitempty"`
+	// The conversation list. Sent only with `Door.mine`.
+	Rooms *Rooms `json:"rooms,omitempty"`
+	// The complete row list. A pair means: reuse `count` rows of the previous list, starting at index `from`.
+	Rows json.RawMessage `json:"rows,omitzero" ts:"(Row | [from: number, count: number])[]"`
+	// The cards docked above the conversation, newest first. An id refers to a card in the rows or the previous list.
+	Docked *Docked `json:"docked,omitempty"`
+	Aim    *Aim    `json:"aim,omitempty"`
+	// The user's read marker once this view is rendered.
+	Read string `json:"read,omitempty"`
 
-	Copy     *Copy    `json:"copy,omitempty"`
+	// The result of a "copy" call. A view with this field has no other.
+	Copy *Copy `json:"copy,omitempty"`
+	// The rooms whose copies may be outdated in a way that `rows` does not show. A room is listed once after each
+	// "copy" call.
 	Outdated []string `json:"outdated,omitempty"`
 }
 
@@ -58,8 +65,10 @@ func (u Update) AppendJSON(b []byte) []byte {
 
 // Aim is the position to which the message list should scroll.
 type Aim struct {
-	Jump int    `json:"jump"`
-	Kind string `json:"kind"`
+	Jump int `json:"jump"`
+	// Where to scroll. "message" also highlights the row. "place" responds to `Enter.at` and keeps the scroll
+	// position.
+	Kind string `json:"kind" ts:"'end'|'unread'|'message'|'top'|'place'"`
 	Key  string `json:"key,omitempty"`
 }
 
@@ -73,36 +82,55 @@ var aims = map[present.ScrollKind]string{
 
 // Head holds everything that is displayed about the open room except its rows.
 type Head struct {
+	// The open room; left out if there is none.
 	Room        string `json:"room,omitempty"`
 	Title       string `json:"title,omitempty"`
 	Description string `json:"description,omitempty"`
-	Host        string `json:"host,omitempty"`
-	Digits      string `json:"digits,omitempty"`
-	Face        Face   `json:"face"`
-	State       string `json:"state,omitempty"`
-	Typing      bool   `json:"typing,omitempty"`
-	Banner      string `json:"banner,omitempty"`
-	AskInternet bool   `json:"askInternet,omitempty"`
-	Closed      string `json:"closed,omitempty"`
-	Timer       string `json:"timer,omitempty"` // describes the timer of disappearing messages, if there is one
-	Older       bool   `json:"older,omitempty"`
-	Newer       bool   `json:"newer,omitempty"`
-	Unread      string `json:"unread,omitempty"`
-	AllUnread   string `json:"allUnread,omitempty"`
-	Mentioned   bool   `json:"mentioned,omitempty"`
-	Mention     string `json:"mention,omitempty"`
-	Skipped     bool   `json:"skipped,omitempty"`
-	Pins        []Item `json:"pins,omitempty"`
-	MayPin      bool   `json:"mayPin,omitempty"`
-	MayInvite   bool   `json:"mayInvite,omitempty"`
-	Leave       string `json:"leave,omitempty"`
-	LeaveAbout  string `json:"leaveAbout,omitempty"`
-	Request     bool   `json:"request,omitempty"`
-	Newcomers   []Item `json:"newcomers,omitempty"`
-	Claim       *Item  `json:"claim,omitempty"`
-	Chair       bool   `json:"chair,omitempty"`  // the chair's panel is offered
-	Agenda      string `json:"agenda,omitempty"` // with Chair, the id of the open agenda
-	ReadMS      int    `json:"readMs,omitempty"` // in a crowd, the page delays each read receipt by a random time up to this
+	// Whose computer currently serves the page. It overrides `Door.host`.
+	Host string `json:"host,omitempty"`
+	// The first digits of the user's key, as printed in meeting minutes.
+	Digits string `json:"digits,omitempty"`
+	Face   Face   `json:"face" tsoptional:"true"`
+	// The subtitle: a summary of the members, or who is typing.
+	State  string `json:"state,omitempty"`
+	Typing bool   `json:"typing,omitempty"`
+	Banner string `json:"banner,omitempty"`
+	// The search in other networks might help, and the owner has not decided about it.
+	AskInternet bool `json:"askInternet,omitempty"`
+	// A notice that is shown instead of the composer.
+	Closed string `json:"closed,omitempty"`
+	// Describes the timer of disappearing messages, if there is one.
+	Timer string `json:"timer,omitempty"`
+	Older bool   `json:"older,omitempty"`
+	Newer bool   `json:"newer,omitempty"`
+	// The formatted unread count, for the scroll-down button and a guest's document title.
+	Unread string `json:"unread,omitempty"`
+	// With `Door.mine`: the formatted unread count of all rooms that are neither muted nor archived.
+	AllUnread string `json:"allUnread,omitempty"`
+	Mentioned bool   `json:"mentioned,omitempty"`
+	// The key of the first unseen message that mentions or replies to the user.
+	Mention string `json:"mention,omitempty"`
+	// The user has jumped past unread messages.
+	Skipped bool `json:"skipped,omitempty"`
+	// Oldest first.
+	Pins      []Item `json:"pins,omitempty"`
+	MayPin    bool   `json:"mayPin,omitempty"`
+	MayInvite bool   `json:"mayInvite,omitempty"`
+	// The label of the menu item that makes the "leave" call.
+	Leave string `json:"leave,omitempty"`
+	// Replaces the default confirmation text for leaving the room.
+	LeaveAbout string `json:"leaveAbout,omitempty"`
+	// This direct conversation is a request that the user can accept or refuse.
+	Request   bool   `json:"request,omitempty"`
+	Newcomers []Item `json:"newcomers,omitempty"`
+	// A new browser asks to continue as the phone user with this `Member.key`. Only an administrator's own page gets
+	// it.
+	Claim *Item `json:"claim,omitempty"`
+	// The chair's panel is offered. `agenda` is then the id of the open agenda, if there is one.
+	Chair  bool   `json:"chair,omitempty"`
+	Agenda string `json:"agenda,omitempty"` // with Chair, the id of the open agenda
+	// In a crowd, the page delays each "read" call by a random time up to this.
+	ReadMS int `json:"readMs,omitempty"`
 }
 
 // Item is a selectable list entry.
@@ -118,27 +146,32 @@ type Rooms struct {
 
 // Room is an entry in the list of conversations.
 type Room struct {
-	ID        string `json:"id"`
-	Title     string `json:"title"`
-	Face      Face   `json:"face"`
-	Who       string `json:"who,omitempty"`
-	Preview   string `json:"preview,omitempty"`
-	Until     int64  `json:"until,omitempty"` // when the message in Preview can disappear, in Unix milliseconds
-	Clock     string `json:"clock,omitempty"`
+	ID      string `json:"id"`
+	Title   string `json:"title"`
+	Face    Face   `json:"face"`
+	Who     string `json:"who,omitempty"`
+	Preview string `json:"preview,omitempty"`
+	// When the message in `preview` can disappear, by the node's clock.
+	Until int64  `json:"until,omitempty"`
+	Clock string `json:"clock,omitempty"`
+	// Replaces `clock` in a list that was stored on an earlier day.
 	Date      string `json:"date,omitempty"`
 	Unread    string `json:"unread,omitempty"`
 	Mentioned bool   `json:"mentioned,omitempty"`
 	Muted     bool   `json:"muted,omitempty"`
 	Pinned    bool   `json:"pinned,omitempty"`
 	Archived  bool   `json:"archived,omitempty"`
-	Marked    bool   `json:"marked,omitempty"`
+	// The person has marked it as unread.
+	Marked bool `json:"marked,omitempty"`
 }
 
 // Face is the avatar of a person or a room.
 type Face struct {
-	Color    int    `json:"color"`
-	Letter   string `json:"letter,omitempty"`
-	Portrait string `json:"portrait,omitempty"` // the person's id, a dot and the version
+	// An index into the avatar palette, from 0 to 7.
+	Color  int    `json:"color"`
+	Letter string `json:"letter,omitempty"`
+	// The id for downloading the profile picture as "portrait". It changes with the picture.
+	Portrait string `json:"portrait,omitempty"`
 }
 
 // Screen tracks what one page currently displays. Update must be called from a single goroutine; the other

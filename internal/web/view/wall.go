@@ -23,13 +23,16 @@ const (
 
 // Wall is the content of the projector screen.
 type Wall struct {
-	Room    string           `json:"room"`
-	Topic   string           `json:"topic,omitempty"` // the current item of the agenda
+	Room string `json:"room"`
+	// The current item of the agenda.
+	Topic string `json:"topic,omitempty"`
+	// The URL at which phones can join, if there is one.
 	Address string           `json:"address,omitempty"`
 	QR      []string         `json:"qr,omitempty"`
 	Poll    *cardview.View   `json:"poll,omitempty"` // the main card: usually a vote
 	Lists   []*cardview.View `json:"lists,omitempty"`
-	Early   bool             `json:"early,omitempty"` // the meeting has not begun, so the QR code is large
+	// The meeting has not begun.
+	Early bool `json:"early,omitempty"`
 }
 
 // Results tracks which poll has just closed, and whether the meeting has ended. For a poll, it uses the time at which it

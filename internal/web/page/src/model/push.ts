@@ -6,27 +6,13 @@
 import { ask } from "../net/calls";
 import { sleep } from "../net/channel";
 import { parseCode } from "../net/code";
+import type { PushRequest } from "../protocol";
 import { t } from "../words";
 import { saved } from "./saved";
 import { reason, state } from "./state";
 
 /** "important" means mentions, replies, direct messages, new votes and requests to join. */
-export type Level = "important" | "all";
-
-/** The node answers with its VAPID key in `Answer.key`. */
-export interface PushRequest {
-  /** Unset means that notifications are off. It also applies to the notifications in `Frame.notify`. */
-  level?: Level;
-  /** The node sends no push while the page is visible. */
-  visible: boolean;
-  /** Stores this subscription or, without a level, deletes it. */
-  subscription?: PushSubscriptionJSON;
-  /** With `subscription`: the secret of the access code. The subscription ends with that code. */
-  secret?: string;
-  /** With `subscription`: it replaces that of the same person and user agent at another origin. */
-  origin?: string;
-  browser?: string;
-}
+export type Level = NonNullable<PushRequest["level"]>;
 
 declare const trustedTypes: undefined | { createPolicy<T>(name: string, rules: T): T };
 

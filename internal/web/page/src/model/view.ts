@@ -1,6 +1,8 @@
 // Applies the node's view updates to the state, and opens rooms.
+
+import type { Call } from "../call";
 import { ask, line, temporary } from "../net/calls";
-import type { Answer, Call, Head, Row, View } from "../protocol";
+import type { Answer, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
 import { beginChoice, type Choice, choice, endChoice, hasArrived, hold } from "./choice";
 import { loseOriginal, savedText } from "./compose";

@@ -1,5 +1,6 @@
 // Remote calls to the node over the signed-in channel.
-import type { Answer, Call, Entered, Refusal } from "../protocol";
+import type { Call } from "../call";
+import type { Answer, Entered, Refusal } from "../protocol";
 import { t } from "../words";
 import type { Channel } from "./channel";
 

@@ -1,6 +1,7 @@
 // An encrypted channel to a node. It receives through one streamed HTTP response, and sends one POST at a time.
 import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
-import type { Call, Enter, Frame, Hello, Server, Transfer } from "../protocol";
+import type { Call } from "../call";
+import type { Enter, Frame, Hello, Server, Transfer } from "../protocol";
 import { t } from "../words";
 import { keyName } from "./code";
 import { type CipherState, initiate } from "./noise";

@@ -4,13 +4,22 @@ import { useState } from "preact/hooks";
 import { submit } from "../model/cards";
 import { newId } from "../model/outbox";
 import { reason, state } from "../model/state";
-import type { CardSpec, List } from "../protocol";
+import type { CardSpec } from "../protocol";
 import { lang, t } from "../words";
 import { duration } from "./cardacts";
 import { toEnd } from "./list";
 import { openPanel } from "./panel";
 import { useAnswer } from "./search";
 import { Choice, closeSheet, openSheet, type Point, Sheet } from "./sheet";
+
+/** A type of card that needs only a title, as `list` in ../../words.go. */
+interface List {
+  type: string;
+  name: string;
+  icon: `M${string}`;
+  /** The warning shown when names are hidden. If absent, the form has no option to hide names. */
+  unnamed?: string;
+}
 
 const maxOptions = 20;
 const closingSeconds = [60, 120, 300, 600, 1800, 3600, 24 * 3600];

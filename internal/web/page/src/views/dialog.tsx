@@ -1,12 +1,13 @@
 // The owner's menus and dialogs. The node describes them, and this file draws them and sends back what was chosen.
 import { Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { Subject } from "../call";
 import { panelShown } from "../model/panel";
 import { onEachUpdate, reason, state, toast } from "../model/state";
 import { reveal } from "../model/view";
 import { ask } from "../net/calls";
 import { download } from "../net/transfer";
-import type { Answer, Dialog, Field, MenuItem, Subject } from "../protocol";
+import type { Answer, Dialog, Field, MenuItem } from "../protocol";
 import { t } from "../words";
 import { copy } from "./copy";
 import { Icon, IconButton } from "./icons";

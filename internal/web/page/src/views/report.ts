@@ -1,8 +1,9 @@
 // Reports the viewport to the node, and prefetches rows before the user scrolls to them.
+
+import type { Call } from "../call";
 import { saved } from "../model/saved";
 import { chatShown, state, update } from "../model/state";
 import { line, tell } from "../net/calls";
-import type { Call } from "../protocol";
 import type { Scroller } from "./scroller";
 
 const lookMs = 330;

@@ -1,9 +1,10 @@
 // Message search, and the components that other searches reuse.
 import { useEffect, useState } from "preact/hooks";
+import type { Call } from "../call";
 import { state } from "../model/state";
 import { act, go } from "../model/view";
 import { ask } from "../net/calls";
-import type { Answer, Call, Hit } from "../protocol";
+import type { Answer, Hit } from "../protocol";
 import { t } from "../words";
 import { Avatar } from "./face";
 import { SearchField } from "./searchfield";
