@@ -9,6 +9,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
 )
@@ -56,7 +57,7 @@ func (w *Window) showChosen(c choice) {
 
 // listedRoom returns a room of the list, or a placeholder if the list lacks the room so far.
 func (w *Window) listedRoom(id string) chat.Room {
-	if room, ok := present.FindRoom(w.shown.View.Rooms, id); ok {
+	if room, ok := roomtext.FindRoom(w.shown.View.Rooms, id); ok {
 		return room
 	}
 	return chat.Room{ID: id, State: chat.Joined}
@@ -172,8 +173,8 @@ func (c *connection) send(d chat.Draft) bool {
 func (w *Window) rescueDraft(s *present.Snapshot) *kit.Sheet {
 	was, wasOpen := w.shown.OpenedRoom()
 	text := w.room.Editor.Field.Text
-	isKept := present.HasRoom(s.View.Rooms, was.ID) ||
-		present.SuccessorOf(was.ID, w.shown.View.Rooms, s.View.Rooms) != ""
+	isKept := roomtext.HasRoom(s.View.Rooms, was.ID) ||
+		roomtext.SuccessorOf(was.ID, w.shown.View.Rooms, s.View.Rooms) != ""
 	isLeftByUser := slices.Contains(w.session.left, was.ID)
 	isGone := wasOpen && !isKept && !isLeftByUser
 	if !isGone || strings.TrimSpace(text) == "" {
@@ -182,7 +183,7 @@ func (w *Window) rescueDraft(s *present.Snapshot) *kit.Sheet {
 	var area kit.Area
 	area.Init(&area, 3, 7, composer.MaxComposerBytes)
 	area.SetText(text)
-	title := kit.Tr(phrase.RoomGone, locale.Args{"Name": present.QuotedName(was.Name)})
+	title := kit.Tr(phrase.RoomGone, locale.Args{"Name": roomtext.QuotedName(was.Name)})
 	body := kit.Column(0, kit.Small(kit.Tr(phrase.RoomGoneDraft)), &area)
 	var sheet *kit.Sheet
 	sheet = kit.NewSheet(w.win, title, kit.Tr(phrase.Close), kit.Tr(phrase.Copy), body, func() {

@@ -9,7 +9,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -72,7 +73,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 	if got := s.win.room.Closed.Why.String(); got != phrase.WaitArchive {
 		t.Errorf("it says %q", got)
 	}
-	if s.win.room.Editor.Root.Visible() || s.win.room.Closed.Invite.Visible() || present.RoomState(kit.Lang(), s.room("a")) != phrase.Archive {
+	if s.win.room.Editor.Root.Visible() || s.win.room.Closed.Invite.Visible() || roomtext.RoomState(kit.Lang(), s.room("a")) != phrase.Archive {
 		t.Error("one can write, or is asked for an invite, or the header does not say what it is")
 	}
 	for _, item := range s.win.menu.items(*s.room("a"), false) {
@@ -87,7 +88,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 		t.Error("it has a network")
 	}
 	for i := range s.win.shown.Rows {
-		if r := &s.win.shown.Rows[i]; r.Delivery != present.DeliveryNone {
+		if r := &s.win.shown.Rows[i]; r.Delivery != rowview.DeliveryNone {
 			t.Errorf("%s waits to be delivered", r.Key)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
 	"tertulia/ui/internal/sheetstest"
@@ -93,10 +93,10 @@ func TestAClickOnTheWarningOfANameLeadsToTheCode(t *testing.T) {
 	l := s.win.room.List
 	at := -1
 	s.Until("the warning", func() bool {
-		at = slices.IndexFunc(l.Rows, func(r present.Row) bool { return r.Kind == present.RowNamesake })
+		at = slices.IndexFunc(l.Rows, func(r rowview.Row) bool { return r.Kind == rowview.RowNamesake })
 		return at >= 0
 	})
-	if before := l.Rows[at-1]; before.Kind != present.RowSystem || !strings.Contains(l.Rows[at].Text, "not the Dan whom you know") || l.Rows[at].Alarm {
+	if before := l.Rows[at-1]; before.Kind != rowview.RowSystem || !strings.Contains(l.Rows[at].Text, "not the Dan whom you know") || l.Rows[at].Alarm {
 		t.Errorf("after %+v it says %+v", before, l.Rows[at])
 	}
 	l.Jump(at)

@@ -10,7 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
@@ -58,7 +58,7 @@ func (n *abroad) lose(why error) {
 // connection is what stands below the conversations.
 func (s *stage) connection() string { return s.win.rooms.Network.Text.String() }
 
-func (s *stage) rowsThatSay(text string) (found []present.Row) {
+func (s *stage) rowsThatSay(text string) (found []rowview.Row) {
 	for _, r := range s.win.shown.Rows {
 		if r.Body == text {
 			found = append(found, r)

@@ -8,6 +8,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -199,7 +200,7 @@ func (w *Window) escape() {
 		}
 	case w.room.Editor.Reply.To.ID != "":
 		w.room.List.ClearHighlight()
-		w.room.Editor.SetReply(present.Quote{})
+		w.room.Editor.SetReply(rowview.Quote{})
 	case w.room.List.ClearHighlight():
 	case w.notice.Root.Visible():
 		w.notice.Dismiss()

@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
@@ -18,7 +18,7 @@ func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
 	s.Until("a question", s.SheetOpen)
 	s.Press(phrase.LeaveConfirm)
 	s.Until("the next one", func() bool { return len(n.CallsWithPrefix("leaving")) == 1 && s.loadedRoom() == "b" })
-	if s.SheetOpen() || s.win.room.Closed.Root.Visible() || present.HasRoom(s.win.shown.View.Rooms, "a") {
+	if s.SheetOpen() || s.win.room.Closed.Root.Visible() || roomtext.HasRoom(s.win.shown.View.Rooms, "a") {
 		t.Error("what is being left is still shown")
 	}
 	close(n.Hold)
@@ -32,7 +32,7 @@ func TestAConversationThatCannotBeLeftComesBack(t *testing.T) {
 	n.Mu.Unlock()
 	s.win.dialogs.rooms.AskRemoveRoom(chat.Room{ID: "a"})
 	s.Until("the trouble", s.win.notice.Root.Visible)
-	s.Until("the conversation", func() bool { return present.HasRoom(s.win.shown.View.Rooms, "a") })
+	s.Until("the conversation", func() bool { return roomtext.HasRoom(s.win.shown.View.Rooms, "a") })
 }
 
 func TestWhoLeavesAConversationInANarrowWindowSeesTheList(t *testing.T) {

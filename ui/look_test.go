@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
@@ -173,7 +174,7 @@ func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 	s := newStage(t, n)
 	line := func() string {
 		for i, r := range s.win.shown.Rows {
-			if r.Kind == present.RowUnread {
+			if r.Kind == rowview.RowUnread {
 				return s.win.shown.Rows[i+1].Key
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
@@ -260,7 +260,7 @@ func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) 
 	s.pictureIfWanted("mailbox-lost")
 	test.Tap(banner.Action)
 	s.Until("the question", func() bool {
-		return s.Reads(phrase.SettleLostMine) && s.Reads("It also holds up "+present.QuotedName("Choir"))
+		return s.Reads(phrase.SettleLostMine) && s.Reads("It also holds up "+roomtext.QuotedName("Choir"))
 	})
 	s.Press(phrase.SettleLostGo)
 	s.WaitForCalls(n, "recover", "recover a", "recover b")

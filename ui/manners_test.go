@@ -19,6 +19,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
@@ -231,7 +232,7 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 	}
 	pick(phrase.Language, "Português (Brasil)")
 	s.Until("rows in Portuguese", func() bool {
-		return slices.ContainsFunc(s.win.room.List.Rows, func(r present.Row) bool { return r.Kind == present.RowDay && strings.Contains(r.Text, "novembro") })
+		return slices.ContainsFunc(s.win.room.List.Rows, func(r rowview.Row) bool { return r.Kind == rowview.RowDay && strings.Contains(r.Text, "novembro") })
 	})
 	if s.win.room.Editor.Field.PlaceHolder != "Escreva uma mensagem…" || s.win.room.Editor.Field.Text != "half written" || s.win.room.List.Place() != at {
 		t.Errorf("after the change: %q, %q, at %v, want %v", s.win.room.Editor.Field.PlaceHolder, s.win.room.Editor.Field.Text, s.win.room.List.Place(), at)

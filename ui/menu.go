@@ -9,6 +9,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 )
@@ -36,7 +38,7 @@ func (m *roomMenus) show(room chat.Room, at fyne.Position) { m.pop(true, room, a
 func (m *roomMenus) pop(listed bool, room chat.Room, at fyne.Position) {
 	m.dialogs.members.WithMembers(room.ID, func(members []chat.Member) {
 		m.at = at
-		kit.PopMenu(m.dialogs.Win.Canvas(), at, m.itemsAt(listed, room, present.IsAdmin(members))...)
+		kit.PopMenu(m.dialogs.Win.Canvas(), at, m.itemsAt(listed, room, roster.IsAdmin(members))...)
 	})
 }
 
@@ -88,7 +90,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() {
 		m.dialogs.members.ShowMembers(room)
 	})
-	add(present.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })
+	add(roomtext.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())
 	if open {
 		shared(actions.Mute(&room), sound)

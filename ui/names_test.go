@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -25,7 +25,7 @@ func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 	s.Until("the messages", func() bool { return len(s.win.shown.Messages) == 2 })
 	names := []string{s.win.shown.Message(old.ID).Sender}
 	for _, r := range s.win.shown.Rows {
-		if r.Kind == present.RowMessage {
+		if r.Kind == rowview.RowMessage {
 			names = append(names, r.Name, r.Quote.Name)
 		}
 	}
@@ -48,7 +48,7 @@ func TestInAClassTheMessagesOfAdminsHaveAMark(t *testing.T) {
 	s := newStage(t, n)
 	marks := func() (tags []string) {
 		for _, r := range s.win.shown.Rows {
-			if r.Kind == present.RowMessage {
+			if r.Kind == rowview.RowMessage {
 				tags = append(tags, r.Tag)
 			}
 		}

@@ -14,6 +14,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
 )
@@ -42,10 +43,10 @@ func TestARoomOpensAtItsFirstUnreadMessage(t *testing.T) {
 	s := newStage(t, n)
 	s.Until("the unread line", func() bool { return s.win.room.List.Last > 0 })
 	l := s.win.room.List
-	if y := s.top(present.UnreadKey); !near(y, l.Size().Height/3) || l.Stuck {
+	if y := s.top(rowview.UnreadKey); !near(y, l.Size().Height/3) || l.Stuck {
 		t.Errorf("the unread line is at %.1f of %.1f", y, l.Size().Height)
 	}
-	if i := slices.IndexFunc(l.Rows, func(r present.Row) bool { return r.Kind == present.RowUnread }); l.Rows[i+1].Key != "m/600" {
+	if i := slices.IndexFunc(l.Rows, func(r rowview.Row) bool { return r.Kind == rowview.RowUnread }); l.Rows[i+1].Key != "m/600" {
 		t.Errorf("it is above %s", l.Rows[i+1].Key)
 	}
 	// What came into view was read, and nothing below.
@@ -66,7 +67,7 @@ func TestARoomOpensAtItsFirstUnreadMessage(t *testing.T) {
 		t.Errorf("scrolling back is told too: %q", got)
 	}
 	s.elsewhere(n)
-	if y := s.top(present.UnreadKey); !near(y, l.Size().Height/3) {
+	if y := s.top(rowview.UnreadKey); !near(y, l.Size().Height/3) {
 		t.Errorf("after a change the unread line is at %.1f", y)
 	}
 }
@@ -147,7 +148,7 @@ func TestADayIsGoneTo(t *testing.T) {
 		t.Fatalf("%s is the first day", day)
 	}
 	s.Until("the day", func() bool { // older messages may stand above it by now
-		return slices.ContainsFunc(l.Rows, func(r present.Row) bool { return r.Day == chosen }) && near(s.top("day/"+want.ID), kit.PadList)
+		return slices.ContainsFunc(l.Rows, func(r rowview.Row) bool { return r.Day == chosen }) && near(s.top("day/"+want.ID), kit.PadList)
 	})
 }
 

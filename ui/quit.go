@@ -12,6 +12,8 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -45,15 +47,15 @@ func (s stakes) none() bool { return len(s.recorded)+len(s.uploading)+len(s.unde
 // only recordings, and drafts that it has not accepted, count.
 func (f *quitDialog) atStake() stakes {
 	v, s := &f.shown.View, stakes{undelivered: map[string][]string{}}
-	note := func(what, room string) { s.undelivered[what] = append(s.undelivered[what], present.QuotedName(room)) }
+	note := func(what, room string) { s.undelivered[what] = append(s.undelivered[what], roomtext.QuotedName(room)) }
 	recorded, unsent := f.recorded(), f.unsent()
 	for i := range v.Rooms {
 		r := &v.Rooms[i]
 		if slices.Contains(recorded, r.ID) {
-			s.recorded = append(s.recorded, present.QuotedName(r.Name))
+			s.recorded = append(s.recorded, roomtext.QuotedName(r.Name))
 		}
 		if slices.Contains(f.uploading(), r.ID) {
-			s.uploading = append(s.uploading, present.QuotedName(r.Name))
+			s.uploading = append(s.uploading, roomtext.QuotedName(r.Name))
 		}
 		isInRoom := func(d chat.Draft) bool { return d.Room == r.ID }
 		if !f.shown.Link.Elsewhere {
@@ -63,17 +65,17 @@ func (f *quitDialog) atStake() stakes {
 		}
 	}
 	if !f.shown.Link.Elsewhere {
-		for _, r := range present.Undelivered(v) {
+		for _, r := range roomtext.Undelivered(v) {
 			note(undeliveredPhrase(&r), r.Name)
 		}
 	}
 	return s
 }
 
-// undeliveredPhrase returns the phrase that says what is waiting in one of the rooms of [present.Undelivered].
+// undeliveredPhrase returns the phrase that says what is waiting in one of the rooms of [roomtext.Undelivered].
 func undeliveredPhrase(r *chat.Room) string {
-	said := r.Last != nil && present.IsChatMessage(r.Last)
-	saidByUser := said && present.Own(r.Last)
+	said := r.Last != nil && rowview.IsChatMessage(r.Last)
+	saidByUser := said && rowview.Own(r.Last)
 	switch {
 	case saidByUser && r.Last.Received <= 1 && !r.Last.Mailed:
 		return phrase.QuitMessage

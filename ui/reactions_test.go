@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
 	"tertulia/ui/internal/sheetstest"
@@ -46,10 +46,10 @@ func TestAClickOnAReactionPutsOnesOwnThereAndTakesItAway(t *testing.T) {
 	}
 	s.win.room.Editor.React("m/2", "🎉")
 	s.Until("it stands there", func() bool {
-		return slices.Equal(slices.Collect(l.Rows[l.Find("m/2")].Reactions.All()), []present.Reaction{{Emoji: "🎉", Count: "1", Names: "Ana", Mine: true}})
+		return slices.Equal(slices.Collect(l.Rows[l.Find("m/2")].Reactions.All()), []rowview.Reaction{{Emoji: "🎉", Count: "1", Names: "Ana", Mine: true}})
 	})
 	click("🎉")
-	s.Until("it is gone", func() bool { return l.Rows[l.Find("m/2")].Reactions == present.Reactions{} })
+	s.Until("it is gone", func() bool { return l.Rows[l.Find("m/2")].Reactions == rowview.Reactions{} })
 	if drafts := n.SentChanges(); len(drafts) != 2 || drafts[0].Kind != chat.KindReacted || drafts[1].Kind != chat.KindUnreacted {
 		t.Errorf("sent %+v", drafts)
 	}

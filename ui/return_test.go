@@ -12,6 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -82,7 +83,7 @@ func TestARoomThatWasLeftAmongUnreadMessagesOpensThere(t *testing.T) {
 	s.goTo("m/600")
 	at, read := s.onScreen("m/600"), len(n.CallsWithPrefix("read a"))
 	s.reopen()
-	if !near(s.onScreen("m/600"), at) || !s.win.room.Skipped.Visible() || s.win.room.List.Find(present.UnreadKey) >= 0 {
+	if !near(s.onScreen("m/600"), at) || !s.win.room.Skipped.Visible() || s.win.room.List.Find(rowview.UnreadKey) >= 0 {
 		t.Fatalf("it is at %.1f, not %.1f; the way back is shown: %t", s.onScreen("m/600"), at, s.win.room.Skipped.Visible())
 	}
 	s.visit("b")

@@ -10,7 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
@@ -78,12 +78,12 @@ func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
 	}
 	room := *s.room("a")
 	room.Name = strings.Repeat("a long name ", 5)
-	s.win.room.Header.Set(room, present.RemotePhones{})
+	s.win.room.Header.Set(room, roomtext.RemotePhones{})
 	if got := bar(); got >= 6 {
 		t.Error("a long name is cut before a button folds")
 	}
 	room.Name = strings.Repeat("a long name ", 50)
-	s.win.room.Header.Set(room, present.RemotePhones{})
+	s.win.room.Header.Set(room, roomtext.RemotePhones{})
 	if got := bar(); got != 2 {
 		t.Errorf("beside a name without end there are %d parts, want the name and the menu", got)
 	}

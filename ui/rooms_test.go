@@ -14,7 +14,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
@@ -142,7 +142,7 @@ func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
 		y := l.Offset
 		for i := l.Anchor; i < l.Last; i++ {
 			y += l.Height(i)
-			if r := &l.Rows[i]; r.Kind == present.RowMessage && r.Last && r.Name == name {
+			if r := &l.Rows[i]; r.Kind == rowview.RowMessage && r.Last && r.Name == name {
 				l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(kit.PadEdge+kit.SizeAvatar/2, y-kit.SizeAvatar/2)})
 				return
 			}
@@ -365,7 +365,7 @@ func TestWhoIsWritingStandsInPlaceOfThePreview(t *testing.T) {
 	} {
 		r := *s.room("a")
 		r.Typing = c.people
-		if who, text, _ := present.RoomPreview(kit.Lang(), &r); who+text != c.want {
+		if who, text, _ := rowview.RoomPreview(kit.Lang(), &r); who+text != c.want {
 			t.Errorf("of %v the list says %q, want %q", c.people, who+text, c.want)
 		}
 	}

@@ -11,6 +11,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/kit"
@@ -46,7 +48,7 @@ func restoreViewState(s *State) *viewState {
 	for id, r := range s.Rooms {
 		m.reactions[id] = conversation.UnseenReactions{Scanned: r.Scanned, Messages: strings.Fields(r.Reacted)}
 		if r.Draft != "" || r.ReplyTo != "" {
-			to := present.QuoteOf(kit.Lang(), r.ReplyTo, nil)
+			to := rowview.QuoteOf(kit.Lang(), r.ReplyTo, nil)
 			to.Edits = r.Edits
 			m.work.Drafts[id] = composer.Draft{Text: r.Draft, Reply: to, Before: r.Before}
 		}
@@ -143,7 +145,7 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		note(id, d)
 	}
 	note(s.Room, writing)
-	maps.DeleteFunc(s.Rooms, func(id string, _ RoomState) bool { return !present.HasRoom(shown.View.Rooms, id) })
+	maps.DeleteFunc(s.Rooms, func(id string, _ RoomState) bool { return !roomtext.HasRoom(shown.View.Rooms, id) })
 	return s
 }
 

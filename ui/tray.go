@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -43,7 +43,7 @@ func (w *Window) Quitting() { kit.StopPosting() }
 // OpenRoom raises the window and opens the given room.
 func (w *Window) OpenRoom(room string) {
 	w.Raise()
-	if present.HasRoom(w.shown.View.Rooms, room) {
+	if roomtext.HasRoom(w.shown.View.Rooms, room) {
 		w.openRoom(room)
 	}
 }

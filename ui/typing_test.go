@@ -20,6 +20,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheetstest"
@@ -321,7 +322,7 @@ func TestWhatIsTypedInARequestBecomesItsDraft(t *testing.T) {
 	n.State.Rooms = append(n.State.Rooms, request)
 	n.Mu.Unlock()
 	n.Signal()
-	s.Until("the request", func() bool { return present.HasRoom(s.win.shown.View.Rooms, "request") })
+	s.Until("the request", func() bool { return roomtext.HasRoom(s.win.shown.View.Rooms, "request") })
 	s.win.openRoom("request")
 	s.typeKeys("hello there")
 	if draft := s.draftOf("request"); draft != "hello there" || !s.win.notice.Root.Visible() {

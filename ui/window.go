@@ -22,6 +22,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/chair"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
@@ -285,7 +286,7 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	if s.Room != before.Room {
 		wasStandIn := w.session.standIns[before.Room] != nil // replaceStandIn moves its draft
-		if !wasStandIn && s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
+		if !wasStandIn && s.Room == roomtext.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
 			w.viewState.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
 		}
 		w.room.Editor.SwapDraft(before.Room, s.Room)
@@ -340,7 +341,7 @@ func (w *Window) show(s *present.Snapshot) {
 // trouble is the text of the warning bar.
 func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string) {
 	changed := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(room))
-	changed = w.room.Internet.Set(present.AsksInternet(&s.View, room)) || changed
+	changed = w.room.Internet.Set(roomtext.AsksInternet(&s.View, room)) || changed
 	changed = w.room.Claims.Set(room) || changed
 	changed = w.room.Waiting.Set(trouble) || changed
 	changed = w.room.Door.Set(room) || changed
@@ -348,7 +349,7 @@ func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string
 		kit.Relayout(w.room.Root)
 	}
 	cardsChanged := w.room.Cards.Update()
-	pinsChanged := w.room.Pins.Set(s.Pins, present.MayPin(room))
+	pinsChanged := w.room.Pins.Set(s.Pins, roomtext.MayPin(room))
 	if cardsChanged || pinsChanged {
 		kit.Relayout(w.room.Root)
 	}
@@ -356,7 +357,7 @@ func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string
 
 // roomTexts returns the banner of the open room, and the reason why the user cannot write there.
 func (w *Window) roomTexts(room *chat.Room) (banner, whyClosed string) {
-	banner, whyClosed = present.RoomTexts(kit.Lang(), &w.shown.View, room)
+	banner, whyClosed = roomtext.RoomTexts(kit.Lang(), &w.shown.View, room)
 	switch {
 	case w.shown.Link.Differs == room.ID:
 		banner = kit.Tr(phrase.WaitDiffers)

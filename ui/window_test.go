@@ -12,6 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -76,7 +77,7 @@ func TestJoiningByInviteShowsProgressThenOneCanWrite(t *testing.T) {
 	n.Fail = nil
 	test.Tap(o.Join)
 	s.Until("the room", s.win.main.Visible)
-	if got, want := present.RoomState(kit.Lang(), &s.win.room.Header.Room), "Loading messages: 1,200 of 10,000"; got != want {
+	if got, want := roomtext.RoomState(kit.Lang(), &s.win.room.Header.Room), "Loading messages: 1,200 of 10,000"; got != want {
 		t.Errorf("header = %q, want %q", got, want)
 	}
 	if s.win.room.Editor.Root.Visible() {
@@ -106,7 +107,7 @@ func TestSentMessageIsShownAndReadIsMarked(t *testing.T) {
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
 	s.Until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
-	if got, want := present.RoomState(kit.Lang(), &s.win.room.Header.Room), "3 members, 2 online"; got != want {
+	if got, want := roomtext.RoomState(kit.Lang(), &s.win.room.Header.Room), "3 members, 2 online"; got != want {
 		t.Errorf("header = %q, want %q", got, want)
 	}
 	test.Type(s.win.room.Editor.Field, "hello")

@@ -11,6 +11,8 @@ import (
 	"tertulia/internal/audio"
 	"tertulia/internal/capability"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/archive"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/composer"
@@ -155,8 +157,8 @@ func (w *Window) buildChat() {
 	c.Reactions = w.viewState.reactions
 	c.OnInvite = func(link string) {
 		room, _ := w.shown.OpenedRoom()
-		isFromContact := room.Kind == chat.Direct && present.MayWrite(&room)
-		if isFromContact && present.IsInvite(link) { // an invite from an accepted contact needs no confirmation
+		isFromContact := room.Kind == chat.Direct && roomtext.MayWrite(&room)
+		if isFromContact && rowview.IsInvite(link) { // an invite from an accepted contact needs no confirmation
 			d.invites.JoinRoom(link, w.notice.Fail)
 			return
 		}

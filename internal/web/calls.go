@@ -7,6 +7,7 @@ import (
 	"tertulia/chat/emoji/catalog"
 	"tertulia/internal/clientid"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/view"
 )
@@ -130,7 +131,7 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 	if d.Card != nil {
 		d.Card.Language = string(s.lang)
 	}
-	if p := d.Preview; p != nil && present.LinkToPreview(d.Text, p.URL) == "" { // the text changed just before it was sent
+	if p := d.Preview; p != nil && rowview.LinkToPreview(d.Text, p.URL) == "" { // the text changed just before it was sent
 		d.Preview = nil
 	}
 	_, err := s.node.Send(s.ctx, chat.Draft{

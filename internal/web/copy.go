@@ -4,6 +4,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/view"
 )
@@ -16,7 +17,7 @@ func (l *lookups) sendCopy(shown *present.Snapshot, c *call) error {
 	if !l.Mine && !l.caches.MayCopy(l.copyClock()) {
 		return &refusal{Code: chat.CodeBusy, Text: l.lang.Tr(phrase.TryAgain)}
 	}
-	room, ok := present.FindRoom(shown.View.Rooms, c.Room)
+	room, ok := roomtext.FindRoom(shown.View.Rooms, c.Room)
 	if !ok {
 		return &refusal{Code: chat.CodeNotFound, Text: l.lang.Tr(phrase.WebUnknown)}
 	}

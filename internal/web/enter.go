@@ -16,7 +16,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/internal/web/page"
 	"tertulia/internal/web/sealed"
 	"tertulia/node/invite"
@@ -125,7 +125,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		pass.Name = code.Username
 	}
 	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
-		f := frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}
+		f := frame{Waiting: roomtext.ClosedText(lang, &chat.Room{Waiting: w})}
 		f.Declined = w.Reason == chat.WaitDeclined
 		if f.Declined {
 			f.Waiting = lang.Tr(phrase.WebDeclined)

@@ -11,7 +11,7 @@ import (
 	"tertulia/chat/picture"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/internal/web/sealed"
 )
 
@@ -108,7 +108,7 @@ func (t *transfers) download(ctx context.Context, c *sealed.Conn, d *download) e
 		return err
 	}
 	if p.data == nil {
-		return &refusal{Code: chat.CodeInvalid, Text: present.BadPictureText(t.lang, f, p.failure)}
+		return &refusal{Code: chat.CodeInvalid, Text: rowview.BadPictureText(t.lang, f, p.failure)}
 	}
 	return sendPicture(c, p)
 }
@@ -165,7 +165,7 @@ func (t *transfers) fetch(ctx context.Context, d *download) (*chat.File, error) 
 		case f.State == chat.FileHere:
 			return f, nil
 		case asked && f.State == chat.FileFailed:
-			return nil, &refusal{Code: chat.CodeDisk, Text: present.FileStatus(t.lang, f)}
+			return nil, &refusal{Code: chat.CodeDisk, Text: rowview.FileStatus(t.lang, f)}
 		case !asked:
 			if err := t.node.FetchFile(ctx, d.Room, d.ID); err != nil {
 				return nil, err

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"tertulia/internal/linkpreview"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // startPreview answers the owner's call "preview" in the background, and cancels the previous one. Guests cannot make this
@@ -17,7 +17,7 @@ func (m *ownerMenus) startPreview(c *call) {
 	m.stopPreview = stop
 	a := answer{ID: c.ID}
 	m.session.Do(func(context.Context) error {
-		a.Preview, _ = linkpreview.Fetch(wanted, present.LinkToPreview(c.Text, "")) // a link without a preview is not worth a notice
+		a.Preview, _ = linkpreview.Fetch(wanted, rowview.LinkToPreview(c.Text, "")) // a link without a preview is not worth a notice
 		return nil
 	}, func(error) { m.send(frame{Answer: &a}) })
 }

@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/view"
 )
@@ -31,7 +32,7 @@ func (l *lookups) search(shown *present.Snapshot, c *call, a *answer) error {
 	if err := search.Parse(&q, c.Text, l.now()); err != nil {
 		return err
 	}
-	if i := slices.IndexFunc(shown.Rows, func(r present.Row) bool { return r.Key == c.Key }); i >= 0 {
+	if i := slices.IndexFunc(shown.Rows, func(r rowview.Row) bool { return r.Key == c.Key }); i >= 0 {
 		q.ReplyTo = shown.Rows[i].RepliesQuery(c.Room).ReplyTo
 	}
 	hits, err := l.reader.Search(l.ctx, q)

@@ -14,6 +14,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/node/invite"
 )
 
@@ -84,7 +85,7 @@ func (o *ownerCalls) invite(c *call, a *answer) error {
 	reach := action.Set{Node: o.node, Lang: o.lang}.ReachOf(o.ctx, a.Text)
 	a.Reach, a.AskInternet = reach.Text, reach.Ask
 	link, err := invite.Parse(a.Text, time.Time{})
-	a.Key, a.About = a.Text, present.InviteAccess(o.lang, &room)+" "+o.lang.Expiry(link.Expires.In(o.zone), o.now())
+	a.Key, a.About = a.Text, roomtext.InviteAccess(o.lang, &room)+" "+o.lang.Expiry(link.Expires.In(o.zone), o.now())
 	return err
 }
 
@@ -140,16 +141,16 @@ func (o *ownerCalls) openPhones(c *call, a *answer) error {
 	if address.Full {
 		return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.PhonesFull)}
 	}
-	a.Key, a.Text = address.ID, present.PhoneURL(&address)
+	a.Key, a.Text = address.ID, roomtext.PhoneURL(&address)
 	if a.Text == "" {
 		a.About = lang.Tr(phrase.NoNetwork) // not an error, because the page needs the key to ask again
 		return nil
 	}
-	a.About = present.PhoneAccess(lang, &room, &address)
+	a.About = roomtext.PhoneAccess(lang, &room, &address)
 	if len(address.People) > 0 {
 		a.About += " " + lang.Tr(phrase.WebCodeCame, locale.Args{"Count": lang.Number(uint64(len(address.People)))})
 	}
-	a.About += " " + present.PhoneExpiry(lang, &address, o.now())
+	a.About += " " + roomtext.PhoneExpiry(lang, &address, o.now())
 	a.Expires = !address.Expires.IsZero()
 	switch {
 	case address.Anywhere == "":
@@ -159,7 +160,7 @@ func (o *ownerCalls) openPhones(c *call, a *answer) error {
 	case address.AnywhereDown:
 		a.Words = []string{lang.Tr(phrase.AnywhereDown)}
 	}
-	if present.SuggestsSharing(&room, &address) {
+	if roomtext.SuggestsSharing(&room, &address) {
 		a.Sharing = lang.Tr(phrase.SharedPhonesSuggest)
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // Limits of pictures for pages.
@@ -56,7 +56,7 @@ func newPictureCache() *pictureCache {
 // get returns the thumbnail or large version of f. On a cache miss, it calls read to obtain the original.
 func (ps *pictureCache) get(f *chat.File, large bool, read func(io.Writer) error) (encodedPicture, error) {
 	key := pictureKey{f.ID, large}
-	if !present.IsPicture(f) {
+	if !rowview.IsPicture(f) {
 		return encodedPicture{}, nil
 	}
 	if p, ok := ps.lookup(key); ok {

@@ -11,6 +11,8 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 )
 
 // This file finds the new messages, and decides who is notified of each.
@@ -96,15 +98,15 @@ func (p *pusher) readRoom(ctx context.Context, key feedKey, a *audience) {
 		f.arrival = max(f.arrival, r.Last.Arrival) // skips most of the history; the loop below skips the rest
 	}
 	news := roomNews{pusher: p, audience: a, room: &r, owner: key.owner}
-	news.names = sync.OnceValue(func() present.NameBook {
+	news.names = sync.OnceValue(func() rowview.NameBook {
 		members, _ := p.node.Members(ctx, r.ID) // on error, a longer name that contains the person's counts as a mention
-		return present.NameBook{}.With(members)
+		return rowview.NameBook{}.With(members)
 	})
 	// A request for a direct conversation notifies once. Its later messages are silent until the owner accepts it.
 	request := r.Waiting.Reason == chat.WaitRequest && !f.announced
 	muted := false
 	if key.owner {
-		muted = r.Settings.Notify == chat.NotifyNone || present.DirectClosed(&r) && !request
+		muted = r.Settings.Notify == chat.NotifyNone || roomtext.DirectClosed(&r) && !request
 	}
 	for more := true; more; {
 		messages, err := p.node.Since(ctx, r.ID, f.arrival, chat.MaxPage)
@@ -137,7 +139,7 @@ func isNews(m *chat.Message, forOwner bool) bool {
 	if !m.Kind.Said() || m.Blocked || m.Deleted() {
 		return false
 	}
-	if forOwner && present.Own(m) {
+	if forOwner && rowview.Own(m) {
 		return false
 	}
 	return time.Since(m.Time) < maxNewsAge
@@ -149,7 +151,7 @@ type roomNews struct {
 	*audience
 	room  *chat.Room
 	owner bool
-	names func() present.NameBook
+	names func() rowview.NameBook
 }
 
 // addMessage queues a notification of m for each subscriber who wants one.
@@ -207,7 +209,7 @@ func (n *roomNews) addNewcomer(who chat.Newcomer) {
 			return present.Notification{
 				Room:  room.ID,
 				Title: markup.VisibleLine(room.Name),
-				Text:  present.NewcomerText(lang, &who),
+				Text:  roomtext.NewcomerText(lang, &who),
 			}
 		}, time.Now())
 	}

@@ -19,6 +19,7 @@ import (
 	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/view"
 	"tertulia/internal/web/webtest"
@@ -142,7 +143,7 @@ func (w *twin) setSeen(seen bool) {
 func (w *twin) wantSame(marker string) {
 	w.h.t.Helper()
 	w.until(func() string {
-		if w.snapshot == nil || !slices.ContainsFunc(w.snapshot.Rows, func(r present.Row) bool { return r.Body == marker && !r.Tentative }) ||
+		if w.snapshot == nil || !slices.ContainsFunc(w.snapshot.Rows, func(r rowview.Row) bool { return r.Body == marker && !r.Tentative }) ||
 			!slices.ContainsFunc(w.onPage.Rows, func(r view.Row) bool { return r.Text == marker && !r.Tail }) {
 			return marker + " is not final"
 		}
@@ -185,7 +186,7 @@ func (h *hall) act(w *twin, step int) {
 	case 3, 4:
 		d.ReplyTo = target
 	case 5, 6:
-		d.Kind, d.ReplyTo, d.Text = chat.KindReacted, target, present.UsualReactions[h.random.IntN(2)]
+		d.Kind, d.ReplyTo, d.Text = chat.KindReacted, target, rowview.UsualReactions[h.random.IntN(2)]
 	case 7:
 		d.Kind, d.ReplyTo, d.Text = []chat.Kind{chat.KindPinned, chat.KindDeleted}[h.random.IntN(2)], target, ""
 	case 8:

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/node"
 )
 
@@ -35,7 +35,7 @@ func TestTicksShowThatAGuestOfAnotherComputerHasRead(t *testing.T) {
 	h := newHost(t)
 	kim, lee := h.phone("Kim"), h.secondHost().phone("Lee")
 	kim.send("Hello")
-	kim.until("the other computer has it", func() bool { return kim.Row("Hello") != nil && kim.Row("Hello").Stand == int(present.DeliveryReceived) })
+	kim.until("the other computer has it", func() bool { return kim.Row("Hello") != nil && kim.Row("Hello").Stand == int(rowview.DeliveryReceived) })
 	lee.final("Hello")
 	unread := lee.Mark
 	lee.call(lee.Look())
@@ -43,6 +43,6 @@ func TestTicksShowThatAGuestOfAnotherComputerHasRead(t *testing.T) {
 	lee.call(object{"call": "read", "text": lee.Mark})
 	kim.until("Lee has read it", func() bool {
 		row := kim.Row("Hello")
-		return row.Stand == int(present.DeliveryRead) && strings.Contains(row.Tip, "Lee")
+		return row.Stand == int(rowview.DeliveryRead) && strings.Contains(row.Tip, "Lee")
 	})
 }

@@ -4,6 +4,9 @@
 // view converts the session's snapshots to incremental updates, and the page only renders them. File
 // transfers use separate channels, authorized by the session's ticket. Rate limits apply per person. The node
 // decides who is admitted and when the port is open.
+//
+// A page sends its person's key to the node, which supplies the page's code anyway. The channel runs over plain HTTP
+// because phones reject self-signed certificates; docs/security.md#phones says what an attacker can do as a result.
 package web
 
 import (

@@ -13,7 +13,8 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 )
 
 func roomLeaveCommand(env command.Env) *cobra.Command {
@@ -33,7 +34,7 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 		}
 		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err) // never prompt in scripts, which expect success
 		lastAdmin := was.Admin && chat.IsLastAdmin(members)
-		servesPhones := present.MayWrite(&was) && present.ServesPhones(&was, members)
+		servesPhones := roomtext.MayWrite(&was) && roster.ServesPhones(&was, members)
 		if servesPhones {
 			env.Tell("People on phones take part through your computer. When you leave, they are disconnected and need another member's code.", "")
 		}
@@ -57,7 +58,7 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 // warnUndelivered warns if the room has a message or file that has reached no other node.
 func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id string) {
 	view, _ := c.View(ctx) // a missing warning must not prevent leaving
-	room, ok := present.FindRoom(present.Undelivered(&view), id)
+	room, ok := roomtext.FindRoom(roomtext.Undelivered(&view), id)
 	switch {
 	case ok && room.UndeliveredFiles > 0:
 		env.Tell(fmt.Sprintf("A file that you sent in %s has reached nobody yet.", room.Name),

@@ -15,7 +15,7 @@ import (
 	"tertulia/client/terminal"
 	"tertulia/internal/locale"
 	"tertulia/internal/view/cardview"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 )
 
 func membersCommand(env command.Env) *cobra.Command {
@@ -72,7 +72,7 @@ func membersCommand(env command.Env) *cobra.Command {
 func withPhoneUsersOnce(members []chat.Member) []chat.Member {
 	served := make(map[*chat.Member][]chat.Person)
 	self := slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })
-	for _, p := range present.OnPhones(members) {
+	for _, p := range roster.OnPhones(members) {
 		if p.Here && self >= 0 { // the person may not have written through this node yet
 			p.Host = &members[self]
 		}
@@ -80,7 +80,7 @@ func withPhoneUsersOnce(members []chat.Member) []chat.Member {
 	}
 	list := make([]chat.Member, len(members))
 	for i := range members {
-		list[i] = *present.WithoutPhones(&members[i])
+		list[i] = *roster.WithoutPhones(&members[i])
 		list[i].People = append(list[i].People, served[&members[i]]...)
 	}
 	return list

@@ -4,6 +4,7 @@
 //
 // An [Action] either has an effect or opens a [Dialog], which holds more actions. A front end in the same process
 // calls them directly. A remote front end names an action by the IDs that lead to it, and [Set.Follow] checks each step.
+// An outdated click is therefore refused, and a remote front end needs a connection for its menus.
 package action
 
 import (

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 )
 
 // This file has an administrator's actions for a phone user who has several browsers or several entries.
@@ -69,7 +69,7 @@ func (s Set) AnswerClaim(r *chat.Room, person string) (confirm, refuse Action) {
 }
 
 // signOut signs out all browsers of p, for example because a phone is lost.
-func (s Set) signOut(r *chat.Room, p *present.OnPhone) Action {
+func (s Set) signOut(r *chat.Room, p *roster.OnPhone) Action {
 	node := capability.Of(s.Node).SignOuts
 	if node == nil || !mayGovern(r) {
 		return Action{}
@@ -88,7 +88,7 @@ func (s Set) signOut(r *chat.Room, p *present.OnPhone) Action {
 }
 
 // merge asks which other entry belongs to the same person as p, and retires p.
-func (s Set) merge(r *chat.Room, members []chat.Member, p *present.OnPhone) Action {
+func (s Set) merge(r *chat.Room, members []chat.Member, p *roster.OnPhone) Action {
 	node := s.claimsOf(r)
 	room := r.ID
 	person := p.ID
@@ -98,11 +98,11 @@ func (s Set) merge(r *chat.Room, members []chat.Member, p *present.OnPhone) Acti
 			others = append(others, Option{Key: x.ID, Label: markup.VisibleLine(x.Called()), Below: below})
 		}
 	}
-	for _, x := range present.OnPhones(members) {
+	for _, x := range roster.OnPhones(members) {
 		add(&x.Person, s.Lang.Tr(phrase.OnPhone))
 	}
 	for i := range members {
-		if x := present.PersonOf(present.WithoutPhones(&members[i])); x != nil {
+		if x := roster.PersonOf(roster.WithoutPhones(&members[i])); x != nil {
 			add(x, "")
 		}
 	}

@@ -11,13 +11,13 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // phonesOf returns the node as chat.Phones, if it is one and the reader may make codes for r.
 func (s Set) phonesOf(r *chat.Room) (chat.Phones, bool) {
 	phones := capability.Of(s.Node).Phones
-	return phones, phones != nil && present.MayInvite(r)
+	return phones, phones != nil && roomtext.MayInvite(r)
 }
 
 // Projector shows the address of a room's view for a projector.
@@ -78,7 +78,7 @@ func (s Set) print(r *chat.Room) Action {
 			if err != nil {
 				return nil, err
 			}
-			address := present.PhoneURL(&a)
+			address := roomtext.PhoneURL(&a)
 			if address == "" {
 				return nil, s.invalid(phrase.NoNetwork)
 			}

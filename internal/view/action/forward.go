@@ -10,6 +10,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 )
 
 // toPerson is the key prefix for a recipient whose room does not exist yet. The person's ID follows, or
@@ -30,7 +32,7 @@ func (s Set) Recipients(rooms []chat.Room, contacts []present.Contact) (all []Re
 		if r.Kind == chat.Notes {
 			r.Name = s.Lang.Tr(phrase.Notes)
 		}
-		if present.MayWrite(&r) {
+		if roomtext.MayWrite(&r) {
 			all = append(all, Recipient{Key: r.ID, Room: &r})
 		}
 	}
@@ -100,7 +102,7 @@ func (s Set) ForwardText(messages []chat.Message) string {
 	if len(messages) > 1 {
 		return s.Lang.Tr(phrase.ForwardMany, locale.Args{"Count": len(messages)})
 	}
-	_, text := present.Preview(s.Lang, &messages[0])
+	_, text := rowview.Preview(s.Lang, &messages[0])
 	return s.Lang.Tr(phrase.ForwardOne, locale.Args{"First": text})
 }
 
@@ -163,7 +165,7 @@ func (s Set) forwardable(ctx context.Context, room string, ids []string) (messag
 			return nil, err
 		}
 		i := present.IndexOf(page.Messages, id)
-		if i < 0 || !present.HasContent(page.Messages[i]) {
+		if i < 0 || !rowview.HasContent(page.Messages[i]) {
 			return nil, s.gone()
 		}
 		messages = append(messages, page.Messages[i])

@@ -7,13 +7,13 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 )
 
 // Identify shows the code by which the reader can make sure who is at m. For the reader's own device, and for a
 // device at which nobody has written, it shows the fingerprint.
 func (s Set) Identify(room string, m *chat.Member) Action {
-	found := present.PersonOf(m)
+	found := roster.PersonOf(m)
 	if found == nil || m.Self {
 		return s.fingerprint(m)
 	}

@@ -6,7 +6,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // SetInternet turns the search for people in other networks on or off.
@@ -35,7 +35,7 @@ func (s Set) ReachOf(ctx context.Context, link string) Reach {
 		return Reach{}
 	}
 	return Reach{
-		Text: present.LinkReachText(s.Lang, reach),
+		Text: roomtext.LinkReachText(s.Lang, reach),
 		Ask:  reach.Internet == chat.InternetUnasked && reach.Scope != chat.ScopeComputer,
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // invites lists the valid invites of r, newest first. The dialog of an invite revokes it.
 func (s Set) invites(r *chat.Room) Action {
-	if !present.MayInvite(r) {
+	if !roomtext.MayInvite(r) {
 		return Action{}
 	}
 	room, title := r.ID, s.Lang.Tr(phrase.Invites)
@@ -30,7 +30,7 @@ func (s Set) invites(r *chat.Room) Action {
 				a := Action{
 					ID:    i.ID,
 					Label: markup.VisibleLine(i.By),
-					Below: present.InviteLimits(s.Lang, &i, s.Now()),
+					Below: roomtext.InviteLimits(s.Lang, &i, s.Now()),
 					Icon:  IconLink,
 				}
 				if i.Revocable {

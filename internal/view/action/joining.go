@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // whoJoins lists the rules for joining r, and the people who wait or were refused.
@@ -24,7 +24,7 @@ func (s Set) whoJoins(r *chat.Room) Action {
 		Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.Rule(r, chat.RulePhones), s.admitAll(r)),
 	}
 	for _, who := range r.Newcomers {
-		text := present.NewcomerText(s.Lang, &who)
+		text := roomtext.NewcomerText(s.Lang, &who)
 		d.Items = append(d.Items, Action{ID: who.PeerID, Label: text, Icon: IconAdd, Dialog: s.Newcomer(r, who)})
 	}
 	for _, who := range r.Refused {
@@ -52,7 +52,7 @@ func (s Set) Rule(r *chat.Room, rule chat.Rule) Action {
 	set := func(ctx context.Context) error { return s.Node.SetRule(ctx, room, rule, !on) }
 	switch {
 	case rule == chat.RuleAsk && on && len(r.Newcomers) > 0:
-		waiting := s.Lang.Names(present.QuotedNames(r.Newcomers))
+		waiting := s.Lang.Names(roomtext.QuotedNames(r.Newcomers))
 		a.Dialog = s.confirm(a.Label, s.Lang.Tr(phrase.ApproveOff, locale.Args{"Names": waiting}), phrase.LetIn, set)
 	case rule == chat.RulePhones && !on:
 		a.Dialog = &Dialog{
@@ -72,7 +72,7 @@ func (s Set) Newcomer(r *chat.Room, who chat.Newcomer) *Dialog {
 	room := r.ID
 	return &Dialog{
 		Title: markup.VisibleLine(r.Name),
-		Text:  present.NewcomerText(s.Lang, &who),
+		Text:  roomtext.NewcomerText(s.Lang, &who),
 		Items: []Action{{
 			ID:    "refuse",
 			Label: s.Lang.Tr(phrase.Refuse),
@@ -96,7 +96,7 @@ func (s Set) Readmit(r *chat.Room, who chat.Newcomer) Action {
 		Icon:  IconAdd,
 		Below: s.Lang.Tr(phrase.RefusedBy, locale.Args{
 			"By":   markup.VisibleLine(who.RefusedBy),
-			"Name": present.QuotedName(who.Name),
+			"Name": roomtext.QuotedName(who.Name),
 		}),
 		Run: effect(func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) }),
 	}
@@ -104,7 +104,7 @@ func (s Set) Readmit(r *chat.Room, who chat.Newcomer) Action {
 
 // admitAll lets in everybody who waits and gives no cause for a closer look.
 func (s Set) admitAll(r *chat.Room) Action {
-	room, who := r.ID, present.BulkAdmissible(r.Newcomers)
+	room, who := r.ID, roomtext.BulkAdmissible(r.Newcomers)
 	if len(who) < 2 {
 		return Action{}
 	}

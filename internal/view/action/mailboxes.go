@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // In this file, a room ID of "" stands for the reader's own mailboxes.
@@ -23,10 +23,10 @@ const (
 )
 
 // MayChangeMailboxes reports whether the reader can change the mailboxes of r.
-func MayChangeMailboxes(r *chat.Room) bool { return present.MayWrite(r) && (r.Admin || r.Private()) }
+func MayChangeMailboxes(r *chat.Room) bool { return roomtext.MayWrite(r) && (r.Admin || r.Private()) }
 
 func (s Set) roomMailboxes(r *chat.Room) Action {
-	if !present.MayWrite(r) {
+	if !roomtext.MayWrite(r) {
 		return Action{}
 	}
 	var notes []string
@@ -100,7 +100,7 @@ func (s Set) MailboxState(v *chat.View, room string, b chat.Mailbox) string {
 		words = append(words, s.Lang.Tr(phrase.MailboxNoSpace))
 	}
 	stopped := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool {
-		r, _ := present.FindRoom(v.Rooms, w.RoomID)
+		r, _ := roomtext.FindRoom(v.Rooms, w.RoomID)
 		concernsRoom := w.RoomID == room || (room == "" && r.Private())
 		return w.StopsSettling() && slices.Contains(w.Members, b.Name) && concernsRoom
 	})

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // This file has the chair's panel.
@@ -45,7 +45,7 @@ func (s Set) load(id string, q chat.CardQuery, build func(*meeting) *Dialog) Act
 			return nil, err
 		}
 		node := capability.Of(s.Node).Cards
-		if node == nil || !present.MayWrite(&r) {
+		if node == nil || !roomtext.MayWrite(&r) {
 			return nil, s.gone()
 		}
 		cards, err := node.Cards(ctx, q)

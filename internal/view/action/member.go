@@ -10,9 +10,11 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 )
 
-// MemberMenu opens the details and actions of the member or phone user whose present.Card has the given ID.
+// MemberMenu opens the details and actions of the member or phone user whose roster.Card has the given ID.
 func (s Set) MemberMenu(room, id string) Action {
 	return Action{ID: "member", Load: func(ctx context.Context) (*Dialog, error) {
 		r, err := s.Node.Room(ctx, room)
@@ -25,9 +27,9 @@ func (s Set) MemberMenu(room, id string) Action {
 		}
 		members = chat.ByPerson(members)
 		if i := slices.IndexFunc(members, func(m chat.Member) bool { return m.PeerID == id }); i >= 0 {
-			return s.memberDialog(&r, members, present.WithoutPhones(&members[i])), nil
+			return s.memberDialog(&r, members, roster.WithoutPhones(&members[i])), nil
 		}
-		for _, p := range present.OnPhones(members) {
+		for _, p := range roster.OnPhones(members) {
 			if p.ID == id {
 				return &Dialog{
 					Title: p.Card(s.Lang).Title,
@@ -41,7 +43,7 @@ func (s Set) MemberMenu(room, id string) Action {
 }
 
 func (s Set) memberDialog(r *chat.Room, members []chat.Member, m *chat.Member) *Dialog {
-	card := present.MemberCard(s.Lang, m)
+	card := roster.MemberCard(s.Lang, m)
 	d := &Dialog{
 		Title: card.Title, Text: strings.TrimPrefix(card.Note+" · "+card.Below, " · "),
 		Items: slices.Concat(s.Contact(r, m), []Action{s.Identify(r.ID, m)}, s.Manage(r, members, m)),
@@ -56,7 +58,7 @@ func named(name string) locale.Args { return locale.Args{"Name": markup.VisibleL
 
 // Contact returns the actions that write to and block the person at m.
 func (s Set) Contact(r *chat.Room, m *chat.Member) []Action {
-	p := present.PersonOf(m)
+	p := roster.PersonOf(m)
 	switch {
 	case p == nil || m.Self:
 		return nil
@@ -101,7 +103,7 @@ func (s Set) Block(p *chat.Person) Action {
 
 // Manage returns what an administrator can do to m: give or take back the rights of an administrator, and remove it.
 func (s Set) Manage(r *chat.Room, members []chat.Member, m *chat.Member) []Action {
-	if m.Self || !present.MayDecide(members, m) || !present.MayWrite(r) {
+	if m.Self || !roster.MayDecide(members, m) || !roomtext.MayWrite(r) {
 		return nil
 	}
 	if m.Admin > 0 {

@@ -8,18 +8,19 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 )
 
 // OfPhone returns the actions for a person who joined by phone. Such a person has no direct conversation, no code to
 // compare and no rights of an administrator.
-func (s Set) OfPhone(r *chat.Room, members []chat.Member, p *present.OnPhone) []Action {
+func (s Set) OfPhone(r *chat.Room, members []chat.Member, p *roster.OnPhone) []Action {
 	confirm, refuse := s.AnswerClaim(r, p.ID)
 	return offered(confirm, refuse, s.signOut(r, p), s.merge(r, members, p), s.Block(&p.Person), s.removePhone(r, members, p))
 }
 
 // PhoneText says through whose computer p writes.
-func (s Set) PhoneText(p *present.OnPhone) string {
+func (s Set) PhoneText(p *roster.OnPhone) string {
 	text := phrase.PhoneWrites
 	if p.Host.Self {
 		text = phrase.PhoneWritesHere
@@ -30,8 +31,8 @@ func (s Set) PhoneText(p *present.OnPhone) string {
 	})
 }
 
-func (s Set) removePhone(r *chat.Room, members []chat.Member, p *present.OnPhone) Action {
-	if !p.MayRemove(members) || !present.MayWrite(r) {
+func (s Set) removePhone(r *chat.Room, members []chat.Member, p *roster.OnPhone) Action {
+	if !p.MayRemove(members) || !roomtext.MayWrite(r) {
 		return Action{}
 	}
 	room := r.ID

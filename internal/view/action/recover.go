@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // GoOnWithout recovers room, one of rooms, without the lost computer b that settles its order. If b is one of the
@@ -24,7 +24,7 @@ func (s Set) GoOnWithout(rooms []chat.Room, room string, b chat.Mailbox) Action 
 		Load: func(ctx context.Context) (*Dialog, error) {
 			node := capability.Of(s.Node).Mailboxes
 			isLost := func(o chat.Mailbox) bool { return o.PeerID == b.PeerID }
-			open, _ := present.FindRoom(rooms, room)
+			open, _ := roomtext.FindRoom(rooms, room)
 			var mine []chat.Mailbox
 			if room == "" || open.Private() {
 				mine, _ = node.Mailboxes(ctx, "") // ignore the error: a guest has no mailboxes
@@ -71,7 +71,7 @@ func (s Set) heldUp(rooms []chat.Room, room string, b chat.Mailbox, own bool) (f
 		case waits && r.Kind == chat.Direct:
 			rest = append(rest, s.Lang.Tr(phrase.SettleLostWith, named(r.Name)))
 		case waits:
-			rest = append(rest, present.QuotedName(r.Name))
+			rest = append(rest, roomtext.QuotedName(r.Name))
 		}
 	}
 	return freed, rest

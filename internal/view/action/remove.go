@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 )
 
 // Remove removes m from a room. Its dialog also offers to close the ways of rejoining through this computer:
@@ -19,8 +19,8 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 	room, peer := r.ID, m.PeerID
 	about := locale.Args{"Name": markup.VisibleLine(m.Title), "Room": markup.VisibleLine(r.Name)}
 	title := about
-	if also := present.AliasText(s.Lang, m); also != "" {
-		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), also)}
+	if also := roster.AliasText(s.Lang, m); also != "" {
+		title = locale.Args{"Name": roster.WithTag(markup.VisibleLine(m.Title), also)}
 	}
 	return s.removal(func(ctx context.Context) (*Dialog, error) {
 		now, err := s.Node.Room(ctx, room)

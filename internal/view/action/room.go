@@ -9,6 +9,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // RoomMenu opens the actions of a room.
@@ -18,7 +19,7 @@ func (s Set) RoomMenu(room string) Action {
 		if err != nil {
 			return nil, err
 		}
-		d := &Dialog{Title: markup.VisibleLine(r.Name), Text: present.RoomState(s.Lang, &r), Items: offered(
+		d := &Dialog{Title: markup.VisibleLine(r.Name), Text: roomtext.RoomState(s.Lang, &r), Items: offered(
 			s.Archive(&r),
 			s.Pin(&r),
 			s.Read(&r),
@@ -121,7 +122,7 @@ func (s Set) BlockOther(r *chat.Room) Action {
 }
 
 // mayGovern reports whether the reader can change the name and the rules of r.
-func mayGovern(r *chat.Room) bool { return r.Admin && present.MayWrite(r) && !r.Private() }
+func mayGovern(r *chat.Room) bool { return r.Admin && roomtext.MayWrite(r) && !r.Private() }
 
 // Rename asks for a new name for r.
 func (s Set) Rename(r *chat.Room) Action {

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // timerChoices lists the timers that the dialog offers. The command line can set others.
@@ -20,7 +20,7 @@ var timerChoices = []time.Duration{0, 5 * time.Minute, time.Hour, 24 * time.Hour
 func (s Set) Timer(r *chat.Room) Action {
 	node := capability.Of(s.Node).Timers
 	maySet := r.Admin || r.Private()
-	if node == nil || !present.MayWrite(r) || !maySet {
+	if node == nil || !roomtext.MayWrite(r) || !maySet {
 		return Action{}
 	}
 	room := r.ID

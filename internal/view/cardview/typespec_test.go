@@ -55,7 +55,7 @@ func TestNoFrontEndNamesAList(t *testing.T) {
 	}
 	naming := regexp.MustCompile(`(?i)(\bCard|["./])(` + strings.Join(names, "|") + `)\b`)
 	root := os.DirFS("../../..")
-	for _, dir := range []string{"ui", "client", "chat/jsonline", "internal/meeting/minutes", "internal/view/present", "internal/web"} {
+	for _, dir := range []string{"ui", "client", "chat/jsonline", "internal/meeting/minutes", "internal/view/present", "internal/view/rowview", "internal/view/roomtext", "internal/view/roster", "internal/web"} {
 		err := fs.WalkDir(root, dir, func(name string, _ fs.DirEntry, err error) error {
 			if path.Base(name) == "node_modules" || path.Base(name) == "bundle" {
 				return fs.SkipDir

@@ -12,7 +12,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 )
 
 // slowRTT is the round-trip time at or above which the summary describes delivery as slow.
@@ -62,10 +63,10 @@ func (m *Member) Online() bool { return m.Self || m.state == chat.PeerConnected 
 // on another computer.
 func New(lang locale.Language, room *chat.Room, status *chat.Status, members []chat.Member, elsewhere bool) *State {
 	n := &State{lang: lang, room: *room, peers: status.Peers}
-	n.cause = cmp.Or(present.CauseText(lang, status.Warnings, room.ID), present.CauseText(lang, status.Warnings, ""))
+	n.cause = cmp.Or(roomtext.CauseText(lang, status.Warnings, room.ID), roomtext.CauseText(lang, status.Warnings, ""))
 	n.internet = status.Internet
-	_, n.closed = present.RoomTexts(lang, &chat.View{Warnings: status.Warnings}, room)
-	n.kind = cmp.Or(present.CauseOf(status.Warnings, room.ID).Kind, present.CauseOf(status.Warnings, "").Kind)
+	_, n.closed = roomtext.RoomTexts(lang, &chat.View{Warnings: status.Warnings}, room)
+	n.kind = cmp.Or(roomtext.CauseOf(status.Warnings, room.ID).Kind, roomtext.CauseOf(status.Warnings, "").Kind)
 	for _, w := range status.Warnings {
 		if w.Kind == chat.WarnWrongPiece && w.RoomID == room.ID {
 			n.wrong = w.Members
@@ -113,7 +114,7 @@ func (n *State) member(c *chat.Member, elsewhere bool) Member {
 		lang:   n.lang,
 		Name:   c.Name,
 		Title:  c.Title,
-		Face:   present.AvatarKey(c),
+		Face:   roster.AvatarKey(c),
 		Self:   c.Self,
 		remote: c.Self && elsewhere,
 		Leader: s.Order == chat.Leader && s.Leader != "" && s.Leader == c.Name,
@@ -273,10 +274,10 @@ func (n *State) Alarm() string {
 
 // Summary returns a headline about who is online, a sentence about the effect on new messages, and the tone
 // to show them in.
-func (n *State) Summary() (how, means string, tone present.Tone) {
+func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 	r := &n.room
-	if !present.MayWrite(r) {
-		return present.RoomState(n.lang, r), n.closed, present.ToneWaiting
+	if !roomtext.MayWrite(r) {
+		return roomtext.RoomState(n.lang, r), n.closed, roomtext.ToneWaiting
 	}
 	all, online := len(n.Members)-len(r.Mailboxes), 0
 	for i := range n.Members[:all] {
@@ -285,7 +286,7 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 		}
 	}
 	numbers := locale.Args{"Some": n.lang.Number(uint64(online)), "All": n.lang.Number(uint64(all))}
-	means, tone = n.lang.Tr(phrase.ReachAll), present.ToneGood
+	means, tone = n.lang.Tr(phrase.ReachAll), roomtext.ToneGood
 	switch {
 	case online <= 1 && n.room.PhonesHere > 0:
 		how = n.lang.Tr(phrase.OnlyPhones, locale.Args{"Count": n.lang.Number(uint64(n.room.PhonesHere))})
@@ -293,18 +294,18 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	case all <= 1:
 		how = n.lang.Tr(phrase.NobodyElse)
 		means = n.lang.Tr(phrase.InviteSomebody)
-		tone = present.ToneWaiting
+		tone = roomtext.ToneWaiting
 	case online == all && all == 2:
 		how = n.lang.Tr(phrase.BothConnected)
 	case online == all:
 		how = n.lang.Tr(phrase.AllConnected, numbers)
-	case online <= 1 && present.WaitsAtMailbox(r):
+	case online <= 1 && roomtext.WaitsAtMailbox(r):
 		how, means = n.lang.Tr(phrase.MailboxOnline), n.lang.Tr(phrase.MailboxReach)
 	case online <= 1:
 		how = n.lang.Tr(phrase.Nobody)
 		means = n.lang.Tr(phrase.ReachNobody)
-		tone = present.ToneWaiting
-		means += present.ElsewhereAdvice(n.lang, n.internet)
+		tone = roomtext.ToneWaiting
+		means += roomtext.ElsewhereAdvice(n.lang, n.internet)
 	default:
 		how, means = n.lang.Tr(phrase.SomeConnected, numbers), n.lang.Tr(phrase.ReachSome)
 	}
@@ -314,15 +315,15 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	awaitsMembers := r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer
 	switch a := n.agreement(); {
 	case a.at > 0:
-		means, tone = n.lang.Tr(phrase.WaitDiffers), present.ToneError
+		means, tone = n.lang.Tr(phrase.WaitDiffers), roomtext.ToneError
 	case online <= 1 && all > 1 && n.kind == chat.WarnNoNetwork:
 		how, means = n.cause, n.lang.Tr(phrase.NoNetworkOpen)
-	case online <= 1 && all > 1 && present.CauseHeadlines[n.kind] != "":
-		how, means = n.lang.Tr(present.CauseHeadlines[n.kind]), n.cause
+	case online <= 1 && all > 1 && roomtext.CauseHeadlines[n.kind] != "":
+		how, means = n.lang.Tr(roomtext.CauseHeadlines[n.kind]), n.cause
 	case n.cause != "":
-		means, tone = n.cause, present.ToneWaiting
+		means, tone = n.cause, roomtext.ToneWaiting
 	case n.leaderless():
-		means, tone = means+" "+n.lang.Tr(phrase.Electing), present.ToneWaiting
+		means, tone = means+" "+n.lang.Tr(phrase.Electing), roomtext.ToneWaiting
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && awaitsMembers:
 		names, count := n.lang.AwaitedNames(&r.Waiting)
 		until := phrase.PluralSettles

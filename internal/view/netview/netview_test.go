@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 func networkOf(change func(*chat.Room, *chat.Status)) *State {
@@ -76,21 +76,21 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 		name       string
 		net        *State
 		how, means string
-		tone       present.Tone
+		tone       roomtext.Tone
 	}{
-		{"alone", small(1), phrase.NobodyElse, phrase.InviteSomebody, present.ToneWaiting},
-		{"with phones", phones, "People on phones are here: 12.", phrase.OnlyPhonesAbout, present.ToneGood},
-		{"two", small(2, chat.PeerConnected), phrase.BothConnected, phrase.ReachAll, present.ToneGood},
-		{"three", small(3, chat.PeerConnected, chat.PeerConnected), "All 3 of you are online.", phrase.ReachAll, present.ToneGood},
-		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are connected.", phrase.ReachSome, present.ToneGood},
-		{"all away", away, phrase.Nobody, phrase.ReachNobody, present.ToneWaiting},
+		{"alone", small(1), phrase.NobodyElse, phrase.InviteSomebody, roomtext.ToneWaiting},
+		{"with phones", phones, "People on phones are here: 12.", phrase.OnlyPhonesAbout, roomtext.ToneGood},
+		{"two", small(2, chat.PeerConnected), phrase.BothConnected, phrase.ReachAll, roomtext.ToneGood},
+		{"three", small(3, chat.PeerConnected, chat.PeerConnected), "All 3 of you are online.", phrase.ReachAll, roomtext.ToneGood},
+		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are connected.", phrase.ReachSome, roomtext.ToneGood},
+		{"all away", away, phrase.Nobody, phrase.ReachNobody, roomtext.ToneWaiting},
 		{
 			"held back", held, "2 of 3 are connected.",
-			phrase.ReachSome + " Until n2’s computer is on, the newest messages may change places.", present.ToneGood,
+			phrase.ReachSome + " Until n2’s computer is on, the newest messages may change places.", roomtext.ToneGood,
 		},
-		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, present.ToneWaiting},
-		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, present.ToneWaiting},
-		{"other orders", apart, phrase.BothConnected, phrase.WaitDiffers, present.ToneError},
+		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, roomtext.ToneWaiting},
+		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, roomtext.ToneWaiting},
+		{"other orders", apart, phrase.BothConnected, phrase.WaitDiffers, roomtext.ToneError},
 	} {
 		how, means, tone := c.net.Summary()
 		if how != c.how || means != c.means || tone != c.tone {
@@ -246,7 +246,7 @@ func TestEachReaderHasTheNetworkInTheirLanguage(t *testing.T) {
 func TestAWaitingGuestGetsTheSameAdviceAsInTheConversation(t *testing.T) {
 	room := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
 	warnings := []chat.Warning{{Kind: chat.WarnOutOfReach, RoomID: "a", Barrier: chat.BarrierBlocked}}
-	_, want := present.RoomTexts(locale.English, &chat.View{Warnings: warnings}, &room)
+	_, want := roomtext.RoomTexts(locale.English, &chat.View{Warnings: warnings}, &room)
 	_, got, _ := New(locale.English, &room, &chat.Status{Warnings: warnings}, nil, false).Summary()
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)

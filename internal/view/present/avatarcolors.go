@@ -1,6 +1,9 @@
 package present
 
-import "tertulia/internal/view/monogram"
+import (
+	"tertulia/internal/view/monogram"
+	"tertulia/internal/view/roster"
+)
 
 // AvatarColors assigns avatar colours to the people in the open room: first the members, in order, and then the
 // other people who post through them. It returns nil for private rooms, which use the default colours.
@@ -11,7 +14,7 @@ func (s *Snapshot) AvatarColors() monogram.ColorMap {
 	var first, others []string
 	for i := range s.Members[:min(len(s.Members), monogram.Colors)] {
 		m := &s.Members[i]
-		first = append(first, AvatarKey(m))
+		first = append(first, roster.AvatarKey(m))
 		for _, p := range m.People[:min(len(m.People), monogram.Colors)] {
 			others = append(others, p.ID)
 		}

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/view/monogram"
 )
 
@@ -30,12 +29,5 @@ func TestMembersHaveDifferentColoursAndKeepThemWhenOthersJoin(t *testing.T) {
 		if len(owners) != min(len(s.Members), monogram.Colors) {
 			t.Fatalf("%d members have %d colours", len(s.Members), len(owners))
 		}
-	}
-}
-
-func TestAGIFIsNotCalledAPhoto(t *testing.T) {
-	m := &chat.Message{ID: "1", Kind: chat.KindText, File: &chat.File{Type: "image/gif"}}
-	if _, text := Preview(locale.English, m); text != "GIF" || QuoteOf(locale.English, "1", m).Text != "GIF" {
-		t.Errorf("it is called %q", text)
 	}
 }

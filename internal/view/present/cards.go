@@ -7,6 +7,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roomtext"
 )
 
 // readCards returns the card views of the open room. It reports votes that came too late through OnRefused.
@@ -19,7 +20,7 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 	reader := cardview.Reader{
 		Lang:  s.language(),
 		Now:   s.Now(),
-		Plays: MayWrite(room),
+		Plays: roomtext.MayWrite(room),
 		Owner: guest == nil || guest.Owner && guest.Kind != chat.GrantPhone,
 	}
 	shown, late, err := s.cards.Read(ctx, node, room.ID, s.feed.Messages, reader)

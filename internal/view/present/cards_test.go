@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/rowview"
 )
 
 // cardNode has cards, and so many members have each move.
@@ -94,14 +95,6 @@ func TestAnOpenVoteComesFirstAndThenTheSpeaker(t *testing.T) {
 	}
 }
 
-func TestTheCountOfPeopleOnlineSaysWhenPhonesMayBeMissing(t *testing.T) {
-	for here, want := range map[int]string{0: "12 members, at least 3 online", 9: "12 members, 12 online"} {
-		if got := RoomState(locale.English, &chat.Room{State: chat.Joined, Members: 3, Online: 3, Phones: 9, PhonesHere: here}); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
-
 func TestAResultIsShownInTheReadersLanguageAndCannotBeEdited(t *testing.T) {
 	decision := cardOf(chat.CardPoll, "Shed", chat.CardItem{Text: "For", Count: 2}, chat.CardItem{Text: "Against"}, chat.CardItem{Text: "Abstain"})
 	decision.Majority, decision.Verdict, decision.Closed, decision.State = chat.MajoritySimple, chat.Carried, true, chat.Final
@@ -110,21 +103,21 @@ func TestAResultIsShownInTheReadersLanguageAndCannotBeEdited(t *testing.T) {
 
 	var shelf cardview.Cache
 	shown, _, _ := shelf.Read(t.Context(), &cardNode{}, "r", []chat.Message{m}, cardview.Reader{Lang: lang, Plays: true})
-	row := MessageRange{lang: lang, cards: shown.ByID}.row(&m)
-	if want := (Quote{ID: "Shed", Name: "Resultado", Text: "Shed", Who: decision.Author.ID}); row.Quote != want {
+	row := rowIn(rowview.MessageRange{Lang: lang, Cards: shown.ByID}, m)
+	if want := (rowview.Quote{ID: "Shed", Name: "Resultado", Text: "Shed", Who: decision.Author.ID}); row.Quote != want {
 		t.Errorf("the row has the quote %+v", row.Quote)
 	}
 	v := row.Card
-	if v == nil || v.Verdict != "Aprovada" || len(v.Items)+len(v.Actions)+len(v.More)+len(shown.Docked) > 0 || MayEdit(&m) {
+	if v == nil || v.Verdict != "Aprovada" || len(v.Items)+len(v.Actions)+len(v.More)+len(shown.Docked) > 0 || rowview.MayEdit(&m) {
 		t.Errorf("the row has the card %+v", v)
 	}
 	opening := chat.Message{Kind: chat.KindText, Card: chat.CardPoll, Text: card.OpeningOf(&decision.CardSpec).Text()}
 	for brief, want := range map[*chat.Message]string{&m: "📊 Resultado: Shed · Aprovada", &opening: "Shed"} {
-		if _, preview := Preview(lang, brief); !strings.HasSuffix(preview, want) || QuoteOf(lang, "id", brief).Text != preview {
+		if _, preview := rowview.Preview(lang, brief); !strings.HasSuffix(preview, want) || rowview.QuoteOf(lang, "id", brief).Text != preview {
 			t.Errorf("the preview is %q, want %q", preview, want)
 		}
 	}
-	printed, _ := PinsTranscript(lang, []chat.Message{m}, transcript.Page)
+	printed, _ := rowview.PinsTranscript(lang, []chat.Message{m}, transcript.Page)
 	for where, text := range map[string]string{"notification": notificationText(lang, &m), "print": string(printed)} {
 		if !strings.Contains(text, "Resultado: Shed") || !strings.Contains(text, "A favor: 2") || !strings.Contains(text, "Aprovada") {
 			t.Errorf("the %s is %q", where, text)

@@ -3,20 +3,12 @@ package present
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/roomtext"
 )
-
-func TestTheSenderOfAFileIsToldToStayOnline(t *testing.T) {
-	room := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
-	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "sun & sea.jpg"}}}
-	if banner, _ := RoomTexts(locale.English, &v, &room); !strings.Contains(banner, "all of sun & sea.jpg yet. Stay online") {
-		t.Errorf("the banner says %q", banner)
-	}
-}
 
 func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
 	alone := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody}, Last: &chat.Message{Kind: chat.KindText, Mine: true}}
@@ -37,32 +29,11 @@ func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
 	} {
 		v := chat.View{NodeID: "n1", Healthy: true, Rooms: []chat.Room{c.room}, Warnings: []chat.Warning{c.warning}}
 		line, _ := ConnectionText(locale.English, &v, &Link{})
-		banner, closed := RoomTexts(locale.English, &v, &c.room)
+		banner, closed := roomtext.RoomTexts(locale.English, &v, &c.room)
 		for _, pair := range [][2]string{{line, c.line}, {banner, c.banner}, {closed, c.closed}} {
 			if got, want := pair[0], pair[1]; !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("%s in a room that is %s: %q, want %q", c.warning.Kind, c.room.State, got, want)
 			}
-		}
-	}
-}
-
-func TestTheBannerOfAnUploadNamesAVoiceMessageAndTheOtherPerson(t *testing.T) {
-	group := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
-	direct, mailed := group, group
-	direct.Kind, direct.With.Name, mailed.Mailboxes = chat.Direct, "Noam", []chat.Mailbox{{Online: true}}
-	for _, c := range []struct {
-		room     chat.Room
-		duration time.Duration
-		want     string
-	}{
-		{group, time.Second, "No other member has downloaded your voice message yet."},
-		{direct, time.Second, "Noam has not downloaded your voice message yet."},
-		{direct, 0, "Noam has not downloaded a.ogg yet."},
-		{mailed, time.Second, "Your voice message is still being sent."},
-	} {
-		v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "a.ogg", Time: c.duration}}}
-		if banner, _ := RoomTexts(locale.English, &v, &c.room); !strings.Contains(banner, c.want) {
-			t.Errorf("the banner says %q, want %q", banner, c.want)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/view/roomtext"
 )
 
 // What the reader types belongs to the room that the reader chose last, even if the session has not loaded that room
@@ -42,7 +43,7 @@ func (s *Session) serveChoice(ctx context.Context, w request) error {
 	if err := s.reloadView(ctx); err != nil { // the room may be new
 		return err
 	}
-	if !HasRoom(s.view.Rooms, w.room) {
+	if !roomtext.HasRoom(s.view.Rooms, w.room) {
 		s.servedChoice = w.choice
 		return s.choose(ctx)
 	}
@@ -72,7 +73,7 @@ func (s *Session) catchUpWithChoice(ctx context.Context) error {
 // shown is the snapshot that the front end displays now.
 func (s *Snapshot) OpeningOf(room chat.Room, shown *Snapshot) *Snapshot {
 	view := s.View
-	if !HasRoom(view.Rooms, room.ID) {
+	if !roomtext.HasRoom(view.Rooms, room.ID) {
 		view.Rooms = slices.Concat([]chat.Room{room}, view.Rooms)
 	}
 	return &Snapshot{

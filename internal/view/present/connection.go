@@ -11,7 +11,25 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/roomtext"
 )
+
+// warningsMayDiffer reports whether a change to a room may have changed the warnings about inviters, mailboxes or
+// outdated voters. The node signals only the room change, so the caller must then reload the whole [chat.View], which
+// holds the warnings.
+func warningsMayDiffer(was, now *chat.Room) bool {
+	if was.Waiting.SeeksInviter() != now.Waiting.SeeksInviter() || was.Waiting.Restored != now.Waiting.Restored {
+		return true
+	}
+	if !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) {
+		return true
+	}
+	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
+	if len(now.Settlers) == 0 || settled {
+		return false
+	}
+	return was.Online != now.Online || was.HasTentative() != now.HasTentative()
+}
 
 // Link describes a session's connection to a remote node. The zero value means that the node runs in this
 // process.
@@ -106,7 +124,7 @@ func readUpTo(ctx context.Context, node Node, r *chat.Room) (string, error) {
 
 // ConnectionText returns the status line that names the remote node in use and any connection problem, and
 // its tone. The text is "" if there is nothing to report.
-func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) {
+func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, roomtext.Tone) {
 	node := locale.Args{
 		"Node":   markup.VisibleLine(v.NodeID),
 		"Before": markup.VisibleLine(l.Before),
@@ -114,9 +132,9 @@ func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) 
 	}
 	switch {
 	case l.Lost == chat.CodeForbidden:
-		return lang.Tr(phrase.NodeOver, node), ToneError
+		return lang.Tr(phrase.NodeOver, node), roomtext.ToneError
 	case l.Lost != "":
-		return lang.Tr(phrase.NodeSilent, node), ToneWaiting
+		return lang.Tr(phrase.NodeSilent, node), roomtext.ToneWaiting
 	}
 	trouble, tone := troubleText(lang, v)
 	switch {
@@ -129,18 +147,18 @@ func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) 
 }
 
 // troubleText describes a problem of a reachable node, or returns "".
-func troubleText(lang locale.Language, v *chat.View) (string, Tone) {
-	switch cause := CauseOf(v.Warnings, ""); {
+func troubleText(lang locale.Language, v *chat.View) (string, roomtext.Tone) {
+	switch cause := roomtext.CauseOf(v.Warnings, ""); {
 	case v.NodeID == "":
-		return lang.Tr(phrase.Connecting), ToneWaiting
+		return lang.Tr(phrase.Connecting), roomtext.ToneWaiting
 	case !v.Healthy:
-		return lang.Tr(phrase.DiskTrouble), ToneError
+		return lang.Tr(phrase.DiskTrouble), roomtext.ToneError
 	case cause.Barrier != "": // the banner and the network page have room for the details
-		return whoIsOutOfReach(lang, cause), ToneWaiting
+		return roomtext.WhoIsOutOfReach(lang, cause), roomtext.ToneWaiting
 	case cause.Kind != "":
-		return CauseText(lang, v.Warnings, ""), ToneWaiting
-	case nobodyOnline(v.Rooms):
-		return lang.Tr(phrase.Nobody), ToneWaiting
+		return roomtext.CauseText(lang, v.Warnings, ""), roomtext.ToneWaiting
+	case roomtext.NobodyOnline(v.Rooms):
+		return lang.Tr(phrase.Nobody), roomtext.ToneWaiting
 	}
-	return "", ToneGood
+	return "", roomtext.ToneGood
 }

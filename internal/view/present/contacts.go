@@ -10,6 +10,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/fold"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 )
 
 // Limits of the contact list.
@@ -38,7 +40,7 @@ func (c *Contact) Known(lang locale.Language) string {
 	if len(c.Rooms) > 0 {
 		text = lang.Tr(phrase.KnownFrom, locale.Args{"Rooms": strings.Join(c.Rooms[:min(len(c.Rooms), named)], ", ")})
 	}
-	if doubt := shortNamesakeWarning(lang, c.Namesake); doubt != "" {
+	if doubt := roster.ShortNamesakeWarning(lang, c.Namesake); doubt != "" {
 		return doubt + " · " + text
 	}
 	return text
@@ -58,7 +60,7 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 		case SilentRequest(*r):
 		case r.Waiting.Reason == chat.WaitRequest, r.Waiting.Reason == chat.WaitBlocked:
 			b.out[r.With.ID] = true
-		case !MayWrite(r), r.Kind == chat.Notes:
+		case !roomtext.MayWrite(r), r.Kind == chat.Notes:
 		case r.Kind == chat.Direct:
 			b.add(r.With).Direct = r.ID
 		default:
@@ -97,7 +99,7 @@ func (b *contactBook) add(p chat.Person) *Contact {
 
 func (b *contactBook) addMembers(r *chat.Room, members []chat.Member) {
 	for i := range members {
-		switch p := PersonOf(&members[i]); {
+		switch p := roster.PersonOf(&members[i]); {
 		case p == nil, !p.Owner, p.Bot, p.Phone:
 		case members[i].Self, p.Blocked:
 			b.out[p.ID] = true

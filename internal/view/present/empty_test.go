@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
 )
 
@@ -21,15 +19,6 @@ func TestEmptyRoomsComeLastUnlessTheyAreInUse(t *testing.T) {
 	}
 	if got != "djrne" {
 		t.Errorf("the list is %s", got)
-	}
-}
-
-func TestNobodyHasToAcceptBeforeAnythingIsWritten(t *testing.T) {
-	r := chat.Room{Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitConsent}}
-	before := RoomState(locale.English, &r)
-	r.Last = &chat.Message{}
-	if after := RoomState(locale.English, &r); before != phrase.Away || after != phrase.NotAccepted {
-		t.Errorf("it says %q, and after a message %q", before, after)
 	}
 }
 

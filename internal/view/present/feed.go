@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/view/rowview"
 )
 
 // Limits on how much of a room a session keeps in memory.
@@ -104,7 +105,7 @@ func (f *Feed) fillScreen(ctx context.Context) error {
 		return err
 	}
 	start := max(IndexOf(p.Messages, f.Messages[0].ID), 0)
-	for start > 0 && isJoin(&p.Messages[start-1]) {
+	for start > 0 && rowview.IsJoin(&p.Messages[start-1]) {
 		start--
 	}
 	f.crowded = start == 0 && p.Older
@@ -120,7 +121,7 @@ func (f *Feed) fillScreen(ctx context.Context) error {
 
 // leadingJoins returns the number of join notices that the loaded messages begin with.
 func (f *Feed) leadingJoins() (n int) {
-	for n < len(f.Messages) && isJoin(&f.Messages[n]) {
+	for n < len(f.Messages) && rowview.IsJoin(&f.Messages[n]) {
 		n++
 	}
 	return n

@@ -2,9 +2,10 @@ package present
 
 import (
 	"slices"
-	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 )
 
 // identity says who a session's reader is. Its methods find the places in which a room looks different to that person
@@ -16,14 +17,14 @@ type identity struct {
 
 // needsOwnRows reports whether the person has written or deleted one of the messages, or may be mentioned in one
 // under a name that names does not list yet. Shared rows show none of these.
-func (who identity) needsOwnRows(messages []chat.Message, names NameBook) bool {
+func (who identity) needsOwnRows(messages []chat.Message, names rowview.NameBook) bool {
 	unlisted := !who.isListedIn(names)
 	for i := range messages {
 		m := &messages[i]
 		if m.Mine || m.DeletedBy.ID == who.id {
 			return true
 		}
-		if unlisted && hasAtSign(m.Text) {
+		if unlisted && rowview.HasAtSign(m.Text) {
 			return true
 		}
 	}
@@ -31,19 +32,12 @@ func (who identity) needsOwnRows(messages []chat.Message, names NameBook) bool {
 }
 
 // isListedIn reports whether names has the person under their current name.
-func (who identity) isListedIn(names NameBook) bool { return names[who.id].Name == who.name }
+func (who identity) isListedIn(names rowview.NameBook) bool { return names[who.id].Name == who.name }
 
 // isNamedIn reports whether one of the rows mentions the person, or is a system line that would call them "you".
-func (who identity) isNamedIn(rows []Row) bool {
+func (who identity) isNamedIn(rows []rowview.Row) bool {
 	for i := range rows {
-		r := &rows[i]
-		if r.Named.Has(who.name) {
-			return true
-		}
-		if r.renamed != "" && strings.Contains(r.renamed, who.id) {
-			return true
-		}
-		if r.Kind == RowSystem && r.ids == "" && r.Who == who.id {
+		if rows[i].RefersTo(who.id, who.name) {
 			return true
 		}
 	}
@@ -54,11 +48,11 @@ func (who identity) isNamedIn(rows []Row) bool {
 // modify rooms.
 func (who identity) withoutOwnTyping(rooms []chat.Room, id string) []chat.Room {
 	isReader := func(p chat.Person) bool { return p.ID == who.id }
-	if who.id == "" || !slices.ContainsFunc(roomIn(rooms, id).Typing, isReader) {
+	if who.id == "" || !slices.ContainsFunc(roomtext.RoomIn(rooms, id).Typing, isReader) {
 		return rooms
 	}
 	rooms = slices.Clone(rooms)
-	room := roomIn(rooms, id)
+	room := roomtext.RoomIn(rooms, id)
 	room.Typing = slices.DeleteFunc(slices.Clone(room.Typing), isReader)
 	return rooms
 }

@@ -12,6 +12,9 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
+	"tertulia/internal/view/rowview"
 )
 
 const (
@@ -77,7 +80,7 @@ func isNotifiable(m *chat.Message) bool {
 	if m == nil {
 		return false
 	}
-	return m.Kind.Said() && !Own(m) && !m.Blocked
+	return m.Kind.Said() && !rowview.Own(m) && !m.Blocked
 }
 
 // due returns the room's pending notification if it may be sent now, and clears it.
@@ -113,12 +116,12 @@ func (n *notifyState) joinRequest(lang locale.Language, r *chat.Room, quiet bool
 	}
 	for i := range r.Newcomers {
 		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
-			note, ok = withText(NewcomerText(lang, who)), true
+			note, ok = withText(roomtext.NewcomerText(lang, who)), true
 		}
 	}
 	for i := range r.Claims {
 		if c := &r.Claims[i]; !slices.Contains(n.claims, *c) && !quiet {
-			note, ok = withText(ClaimText(lang, c)), true
+			note, ok = withText(roster.ClaimText(lang, c)), true
 		}
 	}
 	n.waiting, n.claims = r.Newcomers, r.Claims
@@ -136,7 +139,7 @@ func (n *notifyState) forget() bool {
 
 // notificationText returns the notification text for m.
 func notificationText(lang locale.Language, m *chat.Message) string {
-	text := PlainLine(lang, markup.Fold(markup.Visible(cardview.TextOf(m, lang)), 2*maxNewsTextBytes))
+	text := rowview.PlainLine(lang, markup.Fold(markup.Visible(cardview.TextOf(m, lang)), 2*maxNewsTextBytes))
 	if m.Unreadable {
 		text = lang.Tr(phrase.Unreadable)
 	}
@@ -191,7 +194,7 @@ func (s *Session) sendNotifications(ctx context.Context) {
 		}
 	}
 	for id := range s.notifier.rooms {
-		if !HasRoom(s.view.Rooms, id) {
+		if !roomtext.HasRoom(s.view.Rooms, id) {
 			delete(s.notifier.rooms, id)
 		}
 	}
@@ -216,7 +219,7 @@ func (s *Session) checkNewMessages(ctx context.Context, r *chat.Room, n *notifyS
 		// On error, a mention of someone whose name starts with the user's name counts as a mention of the
 		// user.
 		members, _ := s.node.Members(ctx, r.ID)
-		NameBook{}.With(members).All(yield)
+		rowview.NameBook{}.With(members).All(yield)
 	}
 	worth := func(m *chat.Message) bool {
 		vote := m.Card.IsVote() && s.notifier.votes.Load()
@@ -225,7 +228,7 @@ func (s *Session) checkNewMessages(ctx context.Context, r *chat.Room, n *notifyS
 		}
 		return markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
 	}
-	muted := quiet || alert == chat.NotifyNone || DirectClosed(r)
+	muted := quiet || alert == chat.NotifyNone || roomtext.DirectClosed(r)
 	n.collect(newest, muted || s.watched(r.ID), worth)
 }
 

@@ -1,7 +1,6 @@
 package present
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -149,39 +148,6 @@ func TestNobodyIsToldOfAFirstSync(t *testing.T) {
 	look()
 	if len(*notes) != 1 || (*notes)[0].Text != "Bob: new" {
 		t.Errorf("told %v", *notes)
-	}
-}
-
-func TestANameIsNoPartOfTheSentence(t *testing.T) {
-	liar := chat.Newcomer{Name: "Zoe” is in your class. “Tim", RemovedBy: "Marta"}
-	if got := NewcomerText(locale.English, &liar); got != "“Zoe' is in your class. 'Tim” would like to join. Marta removed this person before." {
-		t.Errorf("it says %q", got)
-	}
-}
-
-func TestANewcomerWithTheNameOfSomebodyElseIsMarked(t *testing.T) {
-	other := fakenode.Ben
-	other.Namesake = chat.NamesakeKnown
-	if got := NewcomerText(locale.English, &other); got != "“Ben” (may be somebody else) would like to join, invited by Ana." {
-		t.Errorf("it says %q", got)
-	}
-}
-
-func TestWhoWaitsToBeLetInSaysSo(t *testing.T) {
-	r := chat.Room{Name: "Circle", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitApproval}}
-	if got := RoomState(locale.English, &r); got != phrase.Knocking {
-		t.Errorf("the list says %q", got)
-	}
-	if got := ClosedText(locale.English, &r); got != phrase.WaitApproval {
-		t.Errorf("in place of the composer stands %q", got)
-	}
-	r.Waiting.Members = []string{"Ana", "Ben"}
-	if got := ClosedText(locale.English, &r); !strings.Contains(got, "Ana and Ben") || strings.Contains(got, "online") {
-		t.Errorf("while they are there, it says %q", got)
-	}
-	r.Waiting.Away = true
-	if got := ClosedText(locale.English, &r); !strings.Contains(got, "none can be reached now: Ana and Ben") {
-		t.Errorf("while they are away, it says %q", got)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/remote/sendretry"
+	"tertulia/internal/view/rowview"
 )
 
 const (
@@ -177,7 +178,7 @@ func (s *Session) pendingMessages() []chat.Message {
 	if len(coming) == 0 {
 		return nil
 	}
-	if own := slices.IndexFunc(held, func(m chat.Message) bool { return Own(&m) }); own >= 0 {
+	if own := slices.IndexFunc(held, func(m chat.Message) bool { return rowview.Own(&m) }); own >= 0 {
 		for i := range coming {
 			coming[i].SenderID = held[own].SenderID
 		}

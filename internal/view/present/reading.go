@@ -5,6 +5,7 @@ import (
 	"log/slog"
 
 	"tertulia/chat"
+	"tertulia/internal/view/rowview"
 )
 
 // readState tracks how far the user has read in the open room. Messages count as read up to an arrival number,
@@ -100,7 +101,7 @@ func (r *readState) firstUnread(messages []chat.Message) string {
 }
 
 // countsAsUnread reports whether m can be unread. The user's own messages and system lines cannot.
-func countsAsUnread(m *chat.Message) bool { return !Own(m) && IsChatMessage(m) }
+func countsAsUnread(m *chat.Message) bool { return !rowview.Own(m) && rowview.IsChatMessage(m) }
 
 func newestArrival(messages []chat.Message) (newest uint64) {
 	for i := range messages {

@@ -1,10 +1,10 @@
-// Package present is the view model shared by the desktop window and the web page for phones. It turns a
-// node's data into what one user, called the reader, sees: message rows, the unread divider, delivery ticks,
-// notifications, unsent messages and status texts. It depends on no UI toolkit and has no global state; each
-// [Session] has its own language.
+// Package present is the view model shared by the desktop window and the web page for phones. It follows a node
+// for one user, called the reader, and keeps that user's state: the loaded messages, the unread divider, notifications
+// and unsent messages. Packages rowview, roomtext and roster put the data into words. The package depends on no UI
+// toolkit and has no global state; each [Session] has its own language.
 //
 // A Session keeps a [Feed], a sliding window over the open room's messages, and converts the messages to
-// [Row] values. The goroutine of [Session.Run] waits for changes and requests, reads from the node, and posts
+// [rowview.Row] values. The goroutine of [Session.Run] waits for changes and requests, reads from the node, and posts
 // an immutable [Snapshot] to the front end's UI goroutine, called the reader's goroutine. Snapshots that
 // arrive faster than they are drawn are coalesced.
 //
@@ -34,6 +34,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roomtext"
 )
 
 // Limits of a session's queues.
@@ -301,7 +302,7 @@ func (s *Session) setRooms(rooms []chat.Room) {
 			rooms[i].Name = s.language().Tr(phrase.Notes)
 		}
 	}
-	if next := SuccessorOf(s.feed.room, s.view.Rooms, rooms); next != "" {
+	if next := roomtext.SuccessorOf(s.feed.room, s.view.Rooms, rooms); next != "" {
 		s.begin = request{room: next}
 	}
 	s.view.Rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool {
@@ -348,7 +349,7 @@ func (s *Session) warningsAreStale(was, now *chat.Room) bool {
 	if warningsMayDiffer(was, now) {
 		return true
 	}
-	mailboxWasAway := CauseOf(s.view.Warnings, was.ID).Kind == chat.WarnMailboxAway
+	mailboxWasAway := roomtext.CauseOf(s.view.Warnings, was.ID).Kind == chat.WarnMailboxAway
 	return mailboxWasAway && !now.HasTentative() && was.HasTentative()
 }
 
@@ -379,7 +380,7 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 		return err
 	}
 	onlyRoomList := !s.due.All && !s.due.Node && from == ""
-	if onlyRoomList && slices.EqualFunc(was.Rooms, s.view.Rooms, SameRoom) {
+	if onlyRoomList && slices.EqualFunc(was.Rooms, s.view.Rooms, roomtext.SameRoom) {
 		s.due = chat.Changes{}
 		return nil // these changes were already loaded
 	}
@@ -412,10 +413,10 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 // choose opens a room if none is open or the open one no longer exists. It prefers s.begin, and then the
 // first room of the list.
 func (s *Session) choose(ctx context.Context) error {
-	if HasRoom(s.view.Rooms, s.feed.room) {
+	if roomtext.HasRoom(s.view.Rooms, s.feed.room) {
 		return nil
 	}
-	if begin := s.begin; HasRoom(s.view.Rooms, begin.room) {
+	if begin := s.begin; roomtext.HasRoom(s.view.Rooms, begin.room) {
 		s.begin = request{}
 		return s.enter(ctx, begin.room, begin.at)
 	}
@@ -431,7 +432,7 @@ func (s *Session) choose(ctx context.Context) error {
 
 // room returns the room with the given id from the cached view.
 func (s *Session) room(id string) chat.Room {
-	r, _ := FindRoom(s.view.Rooms, id)
+	r, _ := roomtext.FindRoom(s.view.Rooms, id)
 	return r
 }
 
@@ -620,7 +621,7 @@ func (s *Session) publish(ctx context.Context) {
 		s.report(ctx, s.reloadRooms(ctx, slices.Values([]string{f.room})))
 	}
 	f.crowded = f.crowded && s.follows() && f.leadingJoins() > 0
-	room := roomIn(s.view.Rooms, f.room)
+	room := roomtext.RoomIn(s.view.Rooms, f.room)
 	book := f.nameBook(ctx, s.shared)
 	cards := s.readCards(ctx, room)
 	b := layoutBuilder{

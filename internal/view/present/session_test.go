@@ -9,6 +9,7 @@ import (
 
 	"tertulia/internal/locale"
 	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/rowview"
 )
 
 func TestTwoReadersOfOneNodeHaveTheirOwnLanguages(t *testing.T) {
@@ -32,7 +33,7 @@ func TestTwoReadersOfOneNodeHaveTheirOwnLanguages(t *testing.T) {
 			cancel()
 			group.Wait()
 		})
-		if day := (<-shown).Rows[0]; day.Kind != RowDay || !strings.Contains(day.Text, want) {
+		if day := (<-shown).Rows[0]; day.Kind != rowview.RowDay || !strings.Contains(day.Text, want) {
 			t.Errorf("in %s the first row is %q", lang, day.Text)
 		}
 	}

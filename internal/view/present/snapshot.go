@@ -5,8 +5,21 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 )
+
+// remotePhonesOf is like CountRemotePhones, but counts only once for each member list. last is the session's previous
+// snapshot or nil, and shared may be nil.
+func remotePhonesOf(members []chat.Member, last *Snapshot, shared *memo.Cache) roomtext.RemotePhones {
+	type key struct{ members memo.SliceID[chat.Member] }
+	if last != nil && memo.IDOf(last.Members) == memo.IDOf(members) {
+		return last.Phones
+	}
+	return memo.Get(shared, key{memo.IDOf(members)}, func() roomtext.RemotePhones { return roomtext.CountRemotePhones(members) })
+}
 
 // Place is a scroll position: a message, and the distance of its lower edge from the room's header. The zero
 // value is the end of the room.
@@ -42,7 +55,7 @@ type Snapshot struct {
 	Room         string // id of the open room, "" = none
 	Choice       int    // the number of the last choice that has taken effect; see Session.Choose
 	Opening      bool   // the open room is not loaded yet; see OpeningOf
-	Rows         []Row
+	Rows         []rowview.Row
 	Messages     []chat.Message
 	Shared       bool // other sessions may have the same Rows and Messages; see OpenViewer
 	Pins         []chat.Message
@@ -60,17 +73,17 @@ type Snapshot struct {
 	Jumps   int // incremented when the list should scroll to Aim
 	Aim     ScrollTarget
 	Before  uint64 // number of messages before the loaded range
-	Names   NameBook
-	Members []chat.Member // members of the open room
-	Phones  RemotePhones  // of the open room
+	Names   rowview.NameBook
+	Members []chat.Member         // members of the open room
+	Phones  roomtext.RemotePhones // of the open room
 	Link    Link
 }
 
 // OpenedRoom returns the open room from s.View.
-func (s *Snapshot) OpenedRoom() (chat.Room, bool) { return FindRoom(s.View.Rooms, s.Room) }
+func (s *Snapshot) OpenedRoom() (chat.Room, bool) { return roomtext.FindRoom(s.View.Rooms, s.Room) }
 
 // OpenedRoomRef is like OpenedRoom without the copy. It returns an empty room if none is open.
-func (s *Snapshot) OpenedRoomRef() *chat.Room { return roomIn(s.View.Rooms, s.Room) }
+func (s *Snapshot) OpenedRoomRef() *chat.Room { return roomtext.RoomIn(s.View.Rooms, s.Room) }
 
 // Agenda returns the id of an open agenda of the open room, or "".
 func (s *Snapshot) Agenda() (id string) {

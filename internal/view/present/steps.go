@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/async/memo"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/rowview"
 )
 
 // maxSharedDocked is the largest number of docked cards with which a session can share a step.
@@ -36,7 +37,7 @@ type step struct {
 // stepKey identifies a change and the state of a session before it. Sessions with equal keys can share a step.
 type stepKey struct {
 	change     memo.MapID
-	rows       memo.SliceID[Row]
+	rows       memo.SliceID[rowview.Row]
 	docked     [maxSharedDocked]*cardview.View
 	finalIndex uint64
 	crowded    bool

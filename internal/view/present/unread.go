@@ -26,6 +26,7 @@ const maxTrackedMentions = 100
 
 // mentionTracker tracks, by room, the mentions for which the node's read mark is misleading. A mention should stay
 // unread until it has actually been visible, whereas the mark covers every message above it.
+// The node stores only that mark, which is small and only advances, so front ends do not share skipped mentions.
 type mentionTracker map[string][]mention
 
 type mention struct {

@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/roomtext"
 )
 
 // voteGrace is how long a vote may stay undelivered before its card shows a warning. Most votes arrive
@@ -68,7 +69,7 @@ func (vs *votes) mark(
 		info, err := node.Info(ctx, room.ID, v.id)
 		isDelivered := err == nil && (info.Message.Received != 1 || info.Message.Mailed)
 		// Phones served by this node already see the vote.
-		remoteAudience := hasAudience(room) && room.PhonesHere == 0
+		remoteAudience := roomtext.HasAudience(room) && room.PhonesHere == 0
 		switch {
 		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, isDelivered:
 			vs.byCard.CompareAndDelete(key, v)

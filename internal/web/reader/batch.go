@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // Limits on how long a room's changes are batched. Every broadcast costs work for each phone.
@@ -96,9 +97,9 @@ func (b *batch) delay(now *roomState, readers int) time.Duration {
 	switch {
 	case now.awaitsResult:
 		return wait(resultWait)
-	case isNew && present.IsChatMessage(last) && last.State != chat.Final:
+	case isNew && rowview.IsChatMessage(last) && last.State != chat.Final:
 		return wait(forAll(finalWaitEach))
-	case isNew && present.IsChatMessage(last):
+	case isNew && rowview.IsChatMessage(last):
 		return 0
 	case !slices.Equal(now.open, b.was.open), !slices.Equal(now.closed, b.was.closed):
 		return 0

@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/async/memo"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // newestMessages is the size of the shared page from which all phones of a room count unread messages. Only a
@@ -149,7 +150,7 @@ func contributionsTo(messages []chat.Message) map[string]contribution {
 	for i := range messages {
 		m := &messages[i]
 		if m.Kind != chat.KindJoined {
-			add(m.SenderID, fmt.Sprint(i, ","), present.IsChatMessage(m))
+			add(m.SenderID, fmt.Sprint(i, ","), rowview.IsChatMessage(m))
 		}
 		for j, r := range m.Reactions {
 			place := fmt.Sprint(i, ".", j, ",")

@@ -7,6 +7,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // maxMentions is the maximum number of unread mentions that are reported.
@@ -156,7 +157,7 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMess
 			}
 			u.stale = u.stale || m.SenderID == u.of.ID || foundMentions()
 		}
-		if !present.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
+		if !rowview.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue
 		}
 		x := unreadMessage{m.ID, m.Position, blockOf(m.Index), u.renames.Mentioned(m, &u.of, u.people), false}

@@ -8,6 +8,7 @@ import (
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // Docked lists the cards that are pinned in the bar above the conversation.
@@ -21,7 +22,7 @@ type Docked struct {
 func dockedOf(s *present.Snapshot, was []*cardview.View) *Docked {
 	var d Docked
 	for _, v := range s.Cards.Docked {
-		if slices.Contains(was, v) || slices.ContainsFunc(s.Rows, func(r present.Row) bool { return r.Card == v }) {
+		if slices.Contains(was, v) || slices.ContainsFunc(s.Rows, func(r rowview.Row) bool { return r.Card == v }) {
 			d.List = append(d.List, v.ID)
 		} else {
 			d.List = append(d.List, v)

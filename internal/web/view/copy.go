@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 )
 
 // Copy holds the newest messages of a room, which a page stores for reading without a connection.
@@ -53,8 +55,8 @@ func (sc *Screen) outdated(s *present.Snapshot) (rooms []string) {
 	}
 	for id := range sc.copied.Range {
 		id := id.(string)
-		before, _ := present.FindRoom(was.View.Rooms, id)
-		now, _ := present.FindRoom(s.View.Rooms, id)
+		before, _ := roomtext.FindRoom(was.View.Rooms, id)
+		now, _ := roomtext.FindRoom(s.View.Rooms, id)
 		grown := now.Total != before.Total || now.FinalIndex != before.FinalIndex
 		open := id == s.Room
 		revised := open && s.Revisions != was.Revisions
@@ -68,8 +70,8 @@ func (sc *Screen) outdated(s *present.Snapshot) (rooms []string) {
 }
 
 // dateOf returns the full date of a day separator, or "" for other rows.
-func (sc *Screen) dateOf(r *present.Row) string {
-	if r.Kind != present.RowDay {
+func (sc *Screen) dateOf(r *rowview.Row) string {
+	if r.Kind != rowview.RowDay {
 		return ""
 	}
 	day, _ := time.Parse(time.DateOnly, r.Day) // present has formatted it

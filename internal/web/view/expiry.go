@@ -5,6 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // expiryOf returns the earliest time at which a message can disappear, in Unix milliseconds, or 0 if it stays.
@@ -19,7 +20,7 @@ func expiryOf(m *chat.Message, now time.Time) int64 {
 }
 
 // rowExpiry returns the earliest expiry of the messages that a row shows or quotes, or 0.
-func rowExpiry(s *present.Snapshot, r *present.Row, now time.Time) int64 {
+func rowExpiry(s *present.Snapshot, r *rowview.Row, now time.Time) int64 {
 	first := expiryOf(s.Message(r.Quote.ID), now)
 	for id := range r.IDs() {
 		if until := expiryOf(s.Message(id), now); first == 0 || until != 0 && until < first {

@@ -9,6 +9,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // File is the attachment of a row.
@@ -47,16 +48,16 @@ func (sc *Screen) fileOf(f *chat.File) *File {
 	file := &File{
 		Name:    markup.VisibleLine(f.Name),
 		Status:  sc.fileStatus(f),
-		Picture: present.IsPicture(f),
+		Picture: rowview.IsPicture(f),
 		Here:    f.State == chat.FileHere,
 	}
-	if present.IsVoice(f) {
-		file.Name = present.FileLabel(sc.Lang, f)
+	if rowview.IsVoice(f) {
+		file.Name = rowview.FileLabel(sc.Lang, f)
 		file.Seconds = f.Duration.Seconds()
 		file.Waveform = []byte(f.Waveform)
 	}
 	if file.Picture && f.Width > 0 {
-		box := present.PictureBox(f.Width, f.Height, present.MaxPictureSide)
+		box := rowview.PictureBox(f.Width, f.Height, rowview.MaxPictureSide)
 		file.Width, file.Height = box.Width, box.Height
 		file.Blur = f.Blur != ""
 	}
@@ -76,12 +77,12 @@ func (sc *Screen) fileStatus(f *chat.File) string {
 	case f.State == chat.FileFailed:
 		return sc.Lang.Tr(phrase.HostFileFailed, locale.Args{"Size": sc.Lang.FileSize(f.Size)})
 	}
-	return present.FileStatus(sc.Lang, f)
+	return rowview.FileStatus(sc.Lang, f)
 }
 
-func (sc *Screen) albumOf(s *present.Snapshot, r *present.Row) *Album {
-	boxes, height := present.AlbumBoxes(r.Album, present.MaxPictureSide)
-	album := &Album{Width: present.MaxPictureSide, Height: height}
+func (sc *Screen) albumOf(s *present.Snapshot, r *rowview.Row) *Album {
+	boxes, height := rowview.AlbumBoxes(r.Album, rowview.MaxPictureSide)
+	album := &Album{Width: rowview.MaxPictureSide, Height: height}
 	for t := range r.Album.All() {
 		b := boxes[len(album.Tiles)]
 		tile := Tile{Key: t.ID, File: sc.fileOf(&t.File), Box: [4]float32{b.X, b.Y, b.Width, b.Height}}

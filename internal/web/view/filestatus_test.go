@@ -5,7 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 func TestAPhoneDoesNotShowTheDownloadOfTheComputerAsItsOwn(t *testing.T) {
@@ -21,7 +21,7 @@ func TestAPhoneDoesNotShowTheDownloadOfTheComputerAsItsOwn(t *testing.T) {
 		if got := (&Screen{Lang: lang}).fileOf(&f).Status; got != lang.FileSize(size)+want {
 			t.Errorf("a phone shows %q, want the size and %q", got, want)
 		}
-		if got := (&Screen{Lang: lang, Mine: true, Local: true}).fileOf(&f).Status; got != present.FileStatus(lang, &f) {
+		if got := (&Screen{Lang: lang, Mine: true, Local: true}).fileOf(&f).Status; got != rowview.FileStatus(lang, &f) {
 			t.Errorf("the page on the computer itself shows %q", got)
 		}
 	}

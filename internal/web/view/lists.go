@@ -10,6 +10,9 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
+	"tertulia/internal/view/rowview"
 )
 
 // Size of a search hit's excerpt in bytes: the context before the match, and the total.
@@ -44,18 +47,18 @@ type Member struct {
 
 // Hit formats m as a result of the search q, with the matches highlighted.
 func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message) Hit {
-	r := present.RowOf(sc.Lang, m)
+	r := rowview.RowOf(sc.Lang, m)
 	h := Hit{
 		Room:  m.RoomID,
 		Key:   m.ID,
-		Title: present.WithTag(r.Name, r.Tag),
+		Title: roster.WithTag(r.Name, r.Tag),
 		Face:  FaceOf(s, r.Who, r.Name),
 		Clock: sc.Lang.ShortTime(m.Time, sc.Now()),
 	}
-	if room, ok := present.FindRoom(s.View.Rooms, m.RoomID); ok && q.Room == "" {
+	if room, ok := roomtext.FindRoom(s.View.Rooms, m.RoomID); ok && q.Room == "" {
 		h.Title += " · " + markup.VisibleLine(room.Name)
 	}
-	text := present.PlainLine(sc.Lang, cmp.Or(r.Note, r.Body))
+	text := rowview.PlainLine(sc.Lang, cmp.Or(r.Note, r.Body))
 	if m.LinkPreview != nil {
 		text += " " + markup.VisibleLine(m.LinkPreview.Words())
 	}
@@ -85,7 +88,7 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 			m.Self, m.State = false, chat.PeerConnected
 		}
 	}
-	for _, c := range present.Cards(sc.Lang, members) {
+	for _, c := range roster.Cards(sc.Lang, members) {
 		if !search.Begin(search.Words(c.Title), beginnings) {
 			continue
 		}
@@ -112,13 +115,13 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 }
 
 // mayRemove reports whether the local node may remove the member or phone user c.
-func mayRemove(members []chat.Member, c *present.Card) bool {
+func mayRemove(members []chat.Member, c *roster.Card) bool {
 	return slices.ContainsFunc(members, func(m chat.Member) bool {
 		if c.Phone {
 			isTarget := func(p chat.Person) bool { return p.ID == c.ID }
 			return m.Self && (m.Admin > 0 || slices.ContainsFunc(m.People, isTarget))
 		}
-		return m.PeerID == c.ID && !m.Self && present.MayDecide(members, &m)
+		return m.PeerID == c.ID && !m.Self && roster.MayDecide(members, &m)
 	})
 }
 

@@ -14,6 +14,8 @@ import (
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 )
 
 // foldBytes is the length to which a long message is truncated until the reader expands it.
@@ -85,7 +87,7 @@ type Quote struct {
 	Color int    `json:"color" tsoptional:"true"`
 }
 
-// LinkCard is the JSON form of a [present.LinkCard]. The page downloads its picture separately.
+// LinkCard is the JSON form of a [rowview.LinkCard]. The page downloads its picture separately.
 type LinkCard struct {
 	URL         string `json:"url"`
 	Site        string `json:"site"`
@@ -94,7 +96,7 @@ type LinkCard struct {
 	Picture     bool   `json:"picture,omitempty"`
 }
 
-// Reaction is the JSON form of a [present.Reaction].
+// Reaction is the JSON form of a [rowview.Reaction].
 type Reaction struct {
 	Emoji string `json:"emoji"`
 	Count string `json:"count"`
@@ -131,15 +133,15 @@ type Span struct {
 	Hit bool `json:"hit,omitempty"`
 }
 
-var kinds = map[present.RowKind]string{
-	present.RowMessage: "message", present.RowSystem: "system", present.RowDay: "day",
-	present.RowUnread: "unread", present.RowMerge: "merge", present.RowNamesake: "namesake",
+var kinds = map[rowview.RowKind]string{
+	rowview.RowMessage: "message", rowview.RowSystem: "system", rowview.RowDay: "day",
+	rowview.RowUnread: "unread", rowview.RowMerge: "merge", rowview.RowNamesake: "namesake",
 }
 
 // changedRows returns the value of Update.Rows for the step from was to s, or nil if the rows are the same.
 func (sc *Screen) changedRows(was, s *present.Snapshot, room *chat.Room) json.RawMessage {
 	type key struct { // shared rows belong to one language, and to one version of the messages and the members
-		was, now        memo.SliceID[present.Row]
+		was, now        memo.SliceID[rowview.Row]
 		portraits       memo.SliceID[chat.Portrait]
 		admin, mayWrite bool
 	}
@@ -152,7 +154,7 @@ func (sc *Screen) changedRows(was, s *present.Snapshot, room *chat.Room) json.Ra
 		now:       memo.IDOf(s.Rows),
 		portraits: memo.IDOf(s.View.Portraits),
 		admin:     room.Admin,
-		mayWrite:  present.MayWrite(room),
+		mayWrite:  roomtext.MayWrite(room),
 	}
 	return memo.Get(shared, step, func() json.RawMessage {
 		if slices.Equal(was.Rows, s.Rows) {
@@ -164,7 +166,7 @@ func (sc *Screen) changedRows(was, s *present.Snapshot, room *chat.Room) json.Ra
 }
 
 // rowsOf encodes the rows of s as a diff against was, the rows that the page already has.
-func (sc *Screen) rowsOf(s *present.Snapshot, was []present.Row) []any {
+func (sc *Screen) rowsOf(s *present.Snapshot, was []rowview.Row) []any {
 	list := []any{}
 	var kept *[2]int // last element of list, if it is a [start, count] range of was
 	for i := range s.Rows {
@@ -191,19 +193,19 @@ func (sc *Screen) rowsOf(s *present.Snapshot, was []present.Row) []any {
 
 // Whole returns the untruncated row of a message, or nil if the message is not in s.
 func (sc *Screen) Whole(s *present.Snapshot, id string) *Row {
-	if i := slices.IndexFunc(s.Rows, func(r present.Row) bool { return r.Key == id }); i >= 0 {
+	if i := slices.IndexFunc(s.Rows, func(r rowview.Row) bool { return r.Key == id }); i >= 0 {
 		return sc.rowOf(s, &s.Rows[i], chat.MaxTextBytes)
 	}
 	return nil
 }
 
-func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
+func (sc *Screen) rowOf(s *present.Snapshot, r *rowview.Row, limit int) *Row {
 	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text, Date: sc.dateOf(r), Card: r.Card}
-	if r.Kind == present.RowNamesake { // the page cannot compare verification codes
+	if r.Kind == rowview.RowNamesake { // the page cannot compare verification codes
 		row.Text = sc.Lang.Tr(phrase.WebNamesake, locale.Args{"Name": r.Name})
 	}
 	m := s.Message(r.Key)
-	if r.Kind != present.RowMessage || m == nil {
+	if r.Kind != rowview.RowMessage || m == nil {
 		return row
 	}
 	row.Note = r.Note
@@ -217,7 +219,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	row.Stand = int(r.Delivery)
 	row.Pinned = m.Pinned
 	row.Until = rowExpiry(s, r, sc.Now())
-	row.Tip, row.Replies = present.TipOf(sc.Lang, r), r.Replies
+	row.Tip, row.Replies = rowview.TipOf(sc.Lang, r), r.Replies
 	who := FaceOf(s, r.Who, r.Name)
 	row.Face = &who
 	if r.Doubted {
@@ -235,7 +237,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 		row.Body = sc.passagesOf(markup.Fold(markup.Visible(r.Body), limit), r.Named)
 	}
 	if strings.Contains(row.Text, "||") {
-		row.Summary = present.OneLine(sc.Lang, r.Body)
+		row.Summary = rowview.OneLine(sc.Lang, r.Body)
 	}
 	if row.Body != nil && row.Text != r.Body {
 		row.More = sc.Lang.Tr(phrase.ShowAll, locale.Args{"Size": sc.Lang.Size(len(r.Body))})
@@ -255,18 +257,18 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 		shown := Reaction{reaction.Emoji, reaction.Count, reaction.Names, reaction.Mine, r.ReactionTo(reaction.Emoji)}
 		row.Reactions = append(row.Reactions, shown)
 	}
-	row.MayForward = sc.Mine && present.HasContent(*m)
-	if room, _ := s.OpenedRoom(); present.CanRead(m) && present.MayWrite(&room) {
+	row.MayForward = sc.Mine && rowview.HasContent(*m)
+	if room, _ := s.OpenedRoom(); rowview.CanRead(m) && roomtext.MayWrite(&room) {
 		row.MayReply = true
-		row.MayEdit = present.MayEdit(m)
-		row.MayDelete = present.Own(m) || room.Admin
+		row.MayEdit = rowview.MayEdit(m)
+		row.MayDelete = rowview.Own(m) || room.Admin
 	}
 	return row
 }
 
 func (sc *Screen) passagesOf(text string, named markup.Mentions) []Passage {
 	parsed := markup.Parse(text)
-	present.NameInvites(sc.Lang, text, parsed)
+	rowview.NameInvites(sc.Lang, text, parsed)
 	named.Mark(parsed)
 	passages := make([]Passage, len(parsed))
 	for i, p := range parsed {
@@ -289,7 +291,7 @@ func spanOf(s markup.Span) Span {
 		Code:    s.Manner == markup.MannerCode,
 		Mention: int(s.Mention),
 	}
-	if present.IsInvite(s.Link) {
+	if rowview.IsInvite(s.Link) {
 		span.Invite = s.Link
 	} else if s.Link != "" {
 		if to, err := weblink.ToOpen(s.Link); err == nil {

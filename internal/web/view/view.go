@@ -18,6 +18,9 @@ import (
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/monogram"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
+	"tertulia/internal/view/rowview"
 )
 
 const (
@@ -246,7 +249,7 @@ func samePortraits(a, b []chat.Portrait) bool {
 func (sc *Screen) sharedHeadOf(s *present.Snapshot, r *chat.Room) *Head {
 	type key struct {
 		room  *chat.Room // points into the view's rooms, so it identifies the whole view
-		rows  memo.SliceID[present.Row]
+		rows  memo.SliceID[rowview.Row]
 		pins  memo.SliceID[chat.Message]
 		older bool
 	}
@@ -268,13 +271,13 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		Title:       markup.VisibleLine(r.Name),
 		Description: markup.Visible(r.Description),
 		Face:        roomFace(s, r),
-		State:       present.TypingText(sc.Lang, r.Typing),
+		State:       roomtext.TypingText(sc.Lang, r.Typing),
 		Older:       s.Older,
 		Newer:       s.Newer,
 		Skipped:     s.Skipped,
 		Unread:      sc.unread(r),
 		Mentioned:   r.Mentioned,
-		MayPin:      present.MayPin(r),
+		MayPin:      roomtext.MayPin(r),
 	}
 	h.Typing = h.State != ""
 	if !h.Typing {
@@ -286,9 +289,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	if r.Timer > 0 {
 		h.Timer = sc.Lang.Tr(phrase.Timer) + ": " + sc.Lang.Timer(r.Timer)
 	}
-	h.Banner, h.Closed = present.RoomTexts(sc.Lang, &s.View, r)
+	h.Banner, h.Closed = roomtext.RoomTexts(sc.Lang, &s.View, r)
 	if h.Banner == "" && !sc.Mine { // a guest has no network view, which explains the wait to the owner
-		h.Banner = present.ReceiptsText(sc.Lang, r)
+		h.Banner = roomtext.ReceiptsText(sc.Lang, r)
 	}
 	h.Pins = sc.pinsOf(s)
 	var host chat.Member
@@ -306,20 +309,20 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		}
 	}
 	h.AllUnread = sc.allUnread(s)
-	h.AskInternet = present.AsksInternet(&s.View, r)
-	h.MayInvite = present.MayInvite(r)
-	h.Leave = present.LeaveLabel(sc.Lang, r)
+	h.AskInternet = roomtext.AsksInternet(&s.View, r)
+	h.MayInvite = roomtext.MayInvite(r)
+	h.Leave = roomtext.LeaveLabel(sc.Lang, r)
 	h.Request = r.Waiting.Reason == chat.WaitRequest
-	h.Chair = r.Admin && present.MayWrite(r) && !r.Private()
+	h.Chair = r.Admin && roomtext.MayWrite(r) && !r.Private()
 	if h.Chair {
 		h.Agenda = s.Agenda()
 	}
-	h.LeaveAbout = present.LeaveText(sc.Lang, r, s.Members)
+	h.LeaveAbout = roomtext.LeaveText(sc.Lang, r, s.Members)
 	if len(r.Claims) > 0 {
-		h.Claim = &Item{r.Claims[0].PersonID, present.ClaimText(sc.Lang, &r.Claims[0])}
+		h.Claim = &Item{r.Claims[0].PersonID, roster.ClaimText(sc.Lang, &r.Claims[0])}
 	}
 	for i := range min(len(r.Newcomers), maxNewcomers) {
-		text := present.NewcomerText(sc.Lang, &r.Newcomers[i])
+		text := roomtext.NewcomerText(sc.Lang, &r.Newcomers[i])
 		if all := len(r.Newcomers); all > 1 {
 			place := sc.Lang.Tr(phrase.SomeOfAll, locale.Args{"Some": i + 1, "All": sc.Lang.Number(uint64(all))})
 			text += " (" + place + ")"
@@ -336,7 +339,7 @@ func (sc *Screen) pinsOf(s *present.Snapshot) []Item {
 	}
 	return memo.Get(sc.Shared, key{memo.IDOf(s.Pins), sc.Lang}, func() (pins []Item) {
 		for i := range s.Pins {
-			pins = append(pins, Item{s.Pins[i].ID, present.QuoteOf(sc.Lang, s.Pins[i].ID, &s.Pins[i]).Text})
+			pins = append(pins, Item{s.Pins[i].ID, rowview.QuoteOf(sc.Lang, s.Pins[i].ID, &s.Pins[i]).Text})
 		}
 		return pins
 	})
@@ -365,7 +368,7 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 			Archived:  r.Settings.Archived,
 			Marked:    r.Settings.MarkedUnread,
 		}
-		line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r)
+		line.Who, line.Preview, _ = rowview.RoomPreview(sc.Lang, r)
 		if r.Last != nil {
 			line.Clock = sc.Lang.ShortTime(r.Last.Time, sc.Now())
 			line.Date = sc.Lang.ShortTime(r.Last.Time, time.Time{})
@@ -392,7 +395,7 @@ func (sc *Screen) unread(r *chat.Room) string {
 
 // roomFace returns a room's avatar. It uses the default colour, which does not depend on the open room.
 func roomFace(s *present.Snapshot, r *chat.Room) Face {
-	id := present.RoomAvatarKey(r)
+	id := roomtext.RoomAvatarKey(r)
 	return faceOf(s, id, r.Name, monogram.Color(id))
 }
 

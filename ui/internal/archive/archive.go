@@ -16,7 +16,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -168,7 +168,7 @@ func (d *Dialogs) showImported(report chatexport.Report, err error) {
 	if err != nil {
 		title = phrase.ImportPart
 	}
-	body := kit.Paragraph(present.ImportText(kit.Lang(), &report), theme.SizeNameText, theme.ColorNameForeground, false)
+	body := kit.Paragraph(roomtext.ImportText(kit.Lang(), &report), theme.SizeNameText, theme.ColorNameForeground, false)
 	s := kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", body, nil)
 	s.Show()
 	s.Fail(err)

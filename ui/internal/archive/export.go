@@ -19,7 +19,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -141,7 +141,7 @@ func (x *export) run(ctx context.Context, node Node) error {
 }
 
 func (x *export) transcribe(ctx context.Context, node Node, out io.Writer) error {
-	w, err := transcript.NewWriter(out, x.format, markup.VisibleLine(x.room.Name), present.TranscriptWords(x.lang))
+	w, err := transcript.NewWriter(out, x.format, markup.VisibleLine(x.room.Name), rowview.TranscriptWords(x.lang))
 	if err != nil {
 		return err
 	}

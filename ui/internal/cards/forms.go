@@ -11,7 +11,8 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -26,7 +27,7 @@ func iconOf(t chat.CardType) fyne.Resource {
 }
 
 // Offered reports whether the user can create cards in room.
-func (d *Controller) Offered(room *chat.Room) bool { return d.cards != nil && present.MayWrite(room) }
+func (d *Controller) Offered(room *chat.Room) bool { return d.cards != nil && roomtext.MayWrite(room) }
 
 // NewItems returns the menu items that create each type of card, and the one that opens the chair's panel.
 func (d *Controller) NewItems() []*fyne.MenuItem {
@@ -167,7 +168,7 @@ func (d *Controller) askMinutes(selected []chat.Message) {
 	f := d.newForm(chat.CardMinutes, phrase.CardMinutes, phrase.MeetTitle, room.Name)
 	covers, how := kit.Tr(phrase.MeetToday), kit.Tr(phrase.MeetSelect)+" "
 	quote := func(m *chat.Message) string {
-		q := []rune(present.QuoteOf(kit.Lang(), m.ID, m).Text)
+		q := []rune(rowview.QuoteOf(kit.Lang(), m.ID, m).Text)
 		if len(q) > maxQuoted {
 			q = append(q[:maxQuoted], '…')
 		}

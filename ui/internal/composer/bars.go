@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -31,7 +31,7 @@ type ReplyBar struct {
 
 	Root  *fyne.Container
 	line  *kit.Paint
-	To    present.Quote
+	To    rowview.Quote
 	title string
 }
 
@@ -47,7 +47,7 @@ func newReplyBar(cancelLabel string) *ReplyBar {
 }
 
 // set shows the quote below a title, and reports whether the bar's visibility changed.
-func (b *ReplyBar) set(to present.Quote, title string) bool {
+func (b *ReplyBar) set(to rowview.Quote, title string) bool {
 	if b.To == to {
 		return false
 	}

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -37,7 +38,7 @@ func (e *Editor) StartEdit(m *chat.Message) {
 	if e.Reply.To.Edits {
 		before = e.before
 	}
-	to := present.QuoteOf(kit.Lang(), m.ID, m)
+	to := rowview.QuoteOf(kit.Lang(), m.ID, m)
 	to.Edits = true
 	e.SetReply(to)
 	e.before, e.unedited = before, m.Text
@@ -48,7 +49,7 @@ func (e *Editor) StartEdit(m *chat.Message) {
 // editLast starts editing the user's most recent editable message. It asks the node if that may not be loaded.
 func (e *Editor) editLast() {
 	for i := range slices.Backward(e.shown.Messages) {
-		if m := &e.shown.Messages[i]; present.MayEdit(m) && !e.shown.Newer {
+		if m := &e.shown.Messages[i]; rowview.MayEdit(m) && !e.shown.Newer {
 			e.StartEdit(m)
 			return
 		}
@@ -61,7 +62,7 @@ func (e *Editor) editLast() {
 	own := chat.SearchQuery{Room: e.shown.Room, From: e.shown.View.Username, Limit: present.PageMessages}
 	search := func(ctx context.Context) ([]chat.Message, error) { return e.node.Search(ctx, own) }
 	present.Fetch(e.Calls, search, func(newestFirst []chat.Message, err error) {
-		i := slices.IndexFunc(newestFirst, func(m chat.Message) bool { return present.MayEdit(&m) })
+		i := slices.IndexFunc(newestFirst, func(m chat.Message) bool { return rowview.MayEdit(&m) })
 		if i < 0 || !slices.Contains(e.waits, wait) {
 			e.Notice.Fail(err)
 			e.giveUp(wait)

@@ -1,5 +1,8 @@
 // Package composer implements the message input: the text field, autocompletion, the emoji picker, replying,
 // editing and each room's draft. It does not depend on the message list.
+//
+// The text field is a custom widget, because Fyne's handles neither right-to-left text nor grapheme clusters. The
+// single-line fields elsewhere in the window are Fyne's, and lack right-to-left support.
 package composer
 
 import (
@@ -17,6 +20,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -24,7 +28,7 @@ import (
 // Draft is the unsent content of the composer in one room.
 type Draft struct {
 	Text   string
-	Reply  present.Quote
+	Reply  rowview.Quote
 	Before string // the draft from before an edit began
 }
 
@@ -114,7 +118,7 @@ func (e *Editor) CheckReply() {
 		case chat.CodeOf(err) == chat.CodeNotFound, found && page.Messages[0].Deleted():
 			e.loseOriginal()
 		case found && e.Reply.To.Name == "":
-			to := present.QuoteOf(kit.Lang(), id, &page.Messages[0])
+			to := rowview.QuoteOf(kit.Lang(), id, &page.Messages[0])
 			to.Edits = e.Reply.To.Edits
 			e.SetReply(to)
 		}
@@ -125,11 +129,11 @@ func (e *Editor) CheckReply() {
 func (e *Editor) loseOriginal() {
 	typed := e.Field.Text
 	if !e.Reply.To.Edits || typed == "" || typed == e.unedited {
-		e.SetReply(present.Quote{})
+		e.SetReply(rowview.Quote{})
 		return
 	}
 	e.before = strings.TrimLeft(e.before+"\n"+typed, "\n")
-	e.SetReply(present.Quote{})
+	e.SetReply(rowview.Quote{})
 	e.Notice.Warn(kit.Tr(phrase.EditOriginalGone), "")
 }
 
@@ -139,7 +143,7 @@ func (e *Editor) Send(text string) {
 	if e.Reply.To.Edits {
 		d.Kind = chat.KindEdited
 	}
-	e.SetReply(present.Quote{})
+	e.SetReply(rowview.Quote{})
 	if strings.Contains(e.Notice.Text.String(), kit.Tr(phrase.EditOriginalGone)) {
 		e.Notice.Hide()
 	}
@@ -172,7 +176,7 @@ func (e *Editor) RestoreUnsent(d chat.Draft, err error) {
 	if changesWithoutText || d.Forward.ID != "" || d.Card != nil {
 		return
 	}
-	to := present.QuoteOf(kit.Lang(), d.ReplyTo, nil)
+	to := rowview.QuoteOf(kit.Lang(), d.ReplyTo, nil)
 	to.Edits = d.Kind == chat.KindEdited
 	if d.Room != e.shown.Room {
 		kept := e.Drafts[d.Room]
@@ -190,7 +194,7 @@ func (e *Editor) RestoreUnsent(d chat.Draft, err error) {
 	}
 	e.Field.Fill(d.Text)
 	if e.Reply.To.ID == "" {
-		to = present.QuoteOf(kit.Lang(), d.ReplyTo, e.shown.Message(d.ReplyTo))
+		to = rowview.QuoteOf(kit.Lang(), d.ReplyTo, e.shown.Message(d.ReplyTo))
 		to.Edits = d.Kind == chat.KindEdited
 		e.SetReply(to)
 	}
@@ -198,7 +202,7 @@ func (e *Editor) RestoreUnsent(d chat.Draft, err error) {
 
 // SetReply sets the message that the draft replies to; a zero Quote clears it. If this ends an edit, the
 // earlier draft is restored.
-func (e *Editor) SetReply(to present.Quote) {
+func (e *Editor) SetReply(to rowview.Quote) {
 	edited := e.Reply.To.Edits && !to.Edits
 	title := kit.Tr(phrase.ReplyTo, locale.Args{"Name": to.Name})
 	if to.Edits {
@@ -216,7 +220,7 @@ func (e *Editor) SetReply(to present.Quote) {
 
 // StartReply makes the draft a reply to m.
 func (e *Editor) StartReply(m *chat.Message) {
-	e.SetReply(present.QuoteOf(kit.Lang(), m.ID, m))
+	e.SetReply(rowview.QuoteOf(kit.Lang(), m.ID, m))
 	e.Win.Canvas().Focus(e.Field)
 }
 
@@ -298,7 +302,7 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	e.Previews = newPreviews(e)
 	e.Root = kit.Column(6, e.Reply.Root, e.Previews.Root, write, e.Left.Root)
 
-	e.Reply.OnCancel = func() { e.SetReply(present.Quote{}) }
+	e.Reply.OnCancel = func() { e.SetReply(rowview.Quote{}) }
 	e.Field.OnSend = e.Send
 	e.Field.OnLink = e.askLink
 	e.Field.OnEditLast = func() { e.WhenCurrent(e.editLast) }

@@ -12,7 +12,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -77,7 +77,7 @@ func (p *Previews) Restart() {
 func (p *Previews) follow() {
 	link := ""
 	if e := p.editor; p.Fetch != nil && !e.Reply.To.Edits {
-		link = present.LinkToPreview(e.Field.Text, "")
+		link = rowview.LinkToPreview(e.Field.Text, "")
 	}
 	if p.held != nil && link != "" {
 		p.Flush()
@@ -137,16 +137,16 @@ func (p *Previews) cancel() {
 }
 
 func (p *Previews) show() {
-	var q present.Quote
+	var q rowview.Quote
 	asks := false
 	if p.link != "" {
 		_, decided := p.Setting()
 		asks = !decided
 	}
-	if card := present.LinkCardOf(p.ready); p.ready != nil {
-		q = present.Quote{ID: p.link, Name: card.Title, Text: cmp.Or(card.Description, card.Site)}
-	} else if site := present.SiteOf(p.link); p.loading {
-		q = present.Quote{ID: p.link, Name: kit.Tr(phrase.LinkPreviewLoading), Text: site}
+	if card := rowview.LinkCardOf(p.ready); p.ready != nil {
+		q = rowview.Quote{ID: p.link, Name: card.Title, Text: cmp.Or(card.Description, card.Site)}
+	} else if site := rowview.SiteOf(p.link); p.loading {
+		q = rowview.Quote{ID: p.link, Name: kit.Tr(phrase.LinkPreviewLoading), Text: site}
 	}
 	was := p.Root.Visible()
 	p.Bar.set(q, q.Name)
@@ -187,7 +187,7 @@ func (p *Previews) Flush() {
 		return
 	}
 	p.held = nil
-	if p.ready != nil && present.LinkToPreview(d.Text, "") == p.ready.URL {
+	if p.ready != nil && rowview.LinkToPreview(d.Text, "") == p.ready.URL {
 		d.LinkPreview = p.ready
 	}
 	p.cancel()

@@ -17,6 +17,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/files"
@@ -254,7 +256,7 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 		}
 		if !was.Reply.Edits && c.Editor.Field.Text == was.Text {
 			c.Editor.Field.SetText("")
-			c.Editor.SetReply(present.Quote{})
+			c.Editor.SetReply(rowview.Quote{})
 		}
 		c.session.NoteAnswer()
 		if !c.shown.Skipped {
@@ -267,11 +269,11 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 func (c *View) ShowHint(r *chat.Room, empty bool) {
 	text, invite := "", false
 	switch {
-	case !empty, !present.MayWrite(r): // a read-only room has its explanation in place of the composer
+	case !empty, !roomtext.MayWrite(r): // a read-only room has its explanation in place of the composer
 	case r.Kind == chat.Notes:
 		text = kit.Tr(phrase.NotesHint)
 	case r.Members+r.Phones <= 1 && !r.Private():
-		text, invite = kit.Tr(phrase.Alone), present.MayInvite(r)
+		text, invite = kit.Tr(phrase.Alone), roomtext.MayInvite(r)
 	default:
 		text = kit.Tr(phrase.NoMessages)
 	}
@@ -284,7 +286,7 @@ func (c *View) ShowHint(r *chat.Room, empty bool) {
 // AllowWriting shows the composer if the user may post in r, and whyNot otherwise. It reports whether the
 // composer was just re-enabled.
 func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
-	may := present.MayWrite(r)
+	may := roomtext.MayWrite(r)
 	if offered := c.Cards.Offered(r); offered != c.Editor.Cards.Visible() {
 		kit.SetVisible(c.Editor.Cards, offered)
 		c.Editor.Root.Refresh()
@@ -340,7 +342,7 @@ func (c *View) GoTo(id string) {
 
 // OpenLink opens a URL in the browser. Invite and mailbox links go to OnInvite instead.
 func (c *View) OpenLink(link string) {
-	if present.IsInvite(link) || strings.HasPrefix(link, messages.MailboxScheme) {
+	if rowview.IsInvite(link) || strings.HasPrefix(link, messages.MailboxScheme) {
 		c.OnInvite(link)
 		return
 	}
@@ -368,7 +370,7 @@ func (c *View) askLink(link string) {
 // MayAnswer reports whether the user can reply to m.
 func (c *View) MayAnswer(m *chat.Message) bool {
 	room, _ := c.shown.OpenedRoom()
-	return present.CanRead(m) && present.MayWrite(&room)
+	return rowview.CanRead(m) && roomtext.MayWrite(&room)
 }
 
 // AskDay opens a calendar at the month of day (YYYY-MM-DD), and scrolls to the first message on or after the

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -29,7 +29,7 @@ func (c *View) StepMessage(by int) {
 		m = c.shown.Message(c.List.Step(by))
 	}
 	if m == nil || !c.MayAnswer(m) {
-		c.Editor.SetReply(present.Quote{})
+		c.Editor.SetReply(rowview.Quote{})
 		return
 	}
 	c.reply(m)
@@ -57,7 +57,7 @@ func (c *View) endStepWith(id string, items []*fyne.MenuItem) {
 		if do := item.Action; do != nil {
 			item.Action = func() {
 				c.List.ClearHighlight()
-				c.Editor.SetReply(present.Quote{})
+				c.Editor.SetReply(rowview.Quote{})
 				do()
 			}
 		}

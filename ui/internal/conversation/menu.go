@@ -13,6 +13,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
@@ -97,7 +99,7 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	items = append(items, c.ChangeItems(m)...)
 	add(c.List.IsSelected(id), phrase.CopyPart, theme.ContentCopyIcon(), func() { c.List.Copy(c.App.Clipboard()) })
 	whole := c.captioned(m)
-	add(present.CanRead(m) && whole.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() {
+	add(rowview.CanRead(m) && whole.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() {
 		c.App.Clipboard().SetContent(cardview.TextOf(whole, kit.Lang()))
 	})
 	add(link != "", phrase.CopyLink, theme.MailAttachmentIcon(), func() { c.App.Clipboard().SetContent(link) })
@@ -182,7 +184,7 @@ func (c *View) PinItem(m *chat.Message) *fyne.MenuItem {
 }
 
 // askUnpin confirms before unpinning, because the pin bar's button looks as if it only closed the bar.
-func (c *View) askUnpin(pin present.Quote) {
+func (c *View) askUnpin(pin rowview.Quote) {
 	c.Confirm(kit.Tr(phrase.UnpinTitle), "“"+pin.Text+"”", kit.Tr(phrase.Unpin), func(s *kit.Sheet) {
 		s.Hide()
 		c.Editor.Change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: pin.ID})
@@ -193,7 +195,7 @@ func (c *View) askUnpin(pin present.Quote) {
 func (c *View) forgetDeleted() {
 	c.Downloads.FollowViewer()
 	if m := c.shown.Message(c.Editor.Reply.To.ID); m != nil && m.Deleted() {
-		c.Editor.SetReply(present.Quote{})
+		c.Editor.SetReply(rowview.Quote{})
 	} else if m == nil {
 		c.Editor.CheckReply()
 	}
@@ -212,11 +214,11 @@ func (c *View) forgetDeleted() {
 // ChangeItems returns the menu items that edit and pin m, where allowed.
 func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 	room, _ := c.shown.OpenedRoom()
-	if !present.CanRead(m) || !present.MayWrite(&room) {
+	if !rowview.CanRead(m) || !roomtext.MayWrite(&room) {
 		return nil
 	}
 	var items []*fyne.MenuItem
-	if present.MayEdit(m) {
+	if rowview.MayEdit(m) {
 		items = append(items, kit.Item(kit.Tr(phrase.Edit), theme.DocumentCreateIcon(), func() {
 			c.Editor.StartEdit(m)
 		}))
@@ -240,7 +242,7 @@ func (c *View) buildMultiSelect() {
 		c.dialogs.AskDelete(room, c.shown.View.Username, messages, func() {
 			s.Clear()
 			if present.IndexOf(messages, c.Editor.Reply.To.ID) >= 0 {
-				c.Editor.SetReply(present.Quote{})
+				c.Editor.SetReply(rowview.Quote{})
 			}
 		})
 	}

@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -178,7 +179,7 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 // divider.
 func (c *View) toNew() {
 	room, _ := c.shown.OpenedRoom()
-	line, viewed := c.List.Find(present.UnreadKey), c.session.IdsInView()
+	line, viewed := c.List.Find(rowview.UnreadKey), c.session.IdsInView()
 	isPastDivider := func(id string) bool { return line >= 0 && c.List.Find(id) > line }
 	if c.shown.Skipped || room.FirstUnread == "" || slices.ContainsFunc(viewed, isPastDivider) {
 		c.ToNewest()
@@ -198,7 +199,7 @@ func (c *View) ShowMissed() {
 }
 
 func (c *View) toUnread(first string) {
-	if c.List.Find(present.UnreadKey) >= 0 && c.List.Find(first) >= 0 {
+	if c.List.Find(rowview.UnreadKey) >= 0 && c.List.Find(first) >= 0 {
 		c.List.GoTo(present.ScrollTarget{Kind: present.ScrollToUnread})
 		return
 	}

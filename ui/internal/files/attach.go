@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -236,7 +237,7 @@ func (a *Uploads) showSheet(b *Batch, cancelled func(caption string), send func(
 
 // Paused tells the user that a batch was not sent to the room with the given name.
 func (a *Uploads) Paused(room string) {
-	title := kit.Tr(phrase.FilesNotSent, locale.Args{"Name": present.QuotedName(room)})
+	title := kit.Tr(phrase.FilesNotSent, locale.Args{"Name": roomtext.QuotedName(room)})
 	a.Notice.Warn(title, kit.Tr(phrase.FilesNotSentHint))
 }
 

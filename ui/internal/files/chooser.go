@@ -18,6 +18,7 @@ import (
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 )
@@ -207,7 +208,7 @@ func (c *Chooser) thumbnail(i int) (p image.Image) {
 
 func readThumbnail(_ context.Context, path string) (image.Image, error) {
 	u, err := fileUpload(path)
-	if err != nil || !present.IsPicture(&u.File) {
+	if err != nil || !rowview.IsPicture(&u.File) {
 		return nil, picture.ErrBroken // so that the cache does not try again
 	}
 	return u.decode(kit.SizeAvatar)

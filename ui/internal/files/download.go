@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheets"
@@ -18,7 +19,7 @@ import (
 
 // OpenFile handles a click on an attachment.
 func (d *Downloads) OpenFile(m *chat.Message) {
-	if present.IsPicture(m.File) && m.File.State == chat.FileHere {
+	if rowview.IsPicture(m.File) && m.File.State == chat.FileHere {
 		d.showPicture(m)
 		return
 	}
@@ -47,14 +48,14 @@ func (d *Downloads) FileItems(m *chat.Message) (items []*fyne.MenuItem) {
 	}
 	f := pictures.FileRef{Room: d.Shown.Room, ID: m.ID}
 	add := func(label string, do func()) { items = append(items, fyne.NewMenuItem(label, do)) }
-	if d.Voice != nil && present.IsVoice(m.File) {
+	if d.Voice != nil && rowview.IsVoice(m.File) {
 		player, label := d.Voice.Player, phrase.VoicePlay
 		if player.Playback(m.ID).Playing {
 			label = phrase.VoicePause
 		}
 		add(kit.Tr(label), func() { player.Toggle(player.Message(f.Room, m.ID)) })
 	}
-	if present.HasFileHere(*m) && present.IsPicture(m.File) {
+	if rowview.HasFileHere(*m) && rowview.IsPicture(m.File) {
 		add(kit.Tr(phrase.PictureShow), func() { d.showPicture(m) })
 		if d.WriteClipboard != nil {
 			add(kit.Tr(phrase.PictureCopy), func() { d.copyPicture(f, d.Notice.Fail) })
@@ -65,10 +66,10 @@ func (d *Downloads) FileItems(m *chat.Message) (items []*fyne.MenuItem) {
 	} else {
 		add(kit.Tr(FileActions[m.File.State].text), func() { d.advanceFile(m) })
 	}
-	if !present.HasFileHere(*m) {
+	if !rowview.HasFileHere(*m) {
 		return items
 	}
-	if !present.IsPicture(m.File) || d.saved.has(f) {
+	if !rowview.IsPicture(m.File) || d.saved.has(f) {
 		add(kit.Tr(phrase.FileReveal), func() { d.showInFolder(m) })
 	}
 	add(kit.Tr(phrase.FileSaveAs)+"…", func() { d.saveFileAs(f, m.File.Name) })

@@ -14,7 +14,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 )
@@ -220,7 +220,7 @@ func (f *Gallery) drawPicture(s *kit.Sketch, m *chat.Message, at fyne.Position, 
 	const rim, pad = 4, 8
 	small := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	s.Label(byWhom(m), small, at.X+pad, at.Y+size.Height-(galleryArrow+small.Height())/2, size.Width-galleryArrow)
-	if present.IsPicture(m.File) && m.File.State == chat.FileHere {
+	if rowview.IsPicture(m.File) && m.File.State == chat.FileHere {
 		if p, _ := f.Pictures.Get(pictures.FileRef{Room: m.RoomID, ID: m.ID}); p != nil {
 			picture := kit.NewImage(p, kit.RadiusCorner)
 			picture.FillMode = canvas.ImageFillCover
@@ -231,7 +231,7 @@ func (f *Gallery) drawPicture(s *kit.Sketch, m *chat.Message, at fyne.Position, 
 	drawActionIcon(s, m.File, at.AddXY(size.Width/2, size.Height/2))
 	bold := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}
 	s.Label(markup.VisibleLine(m.File.Name), bold, at.X+pad, at.Y+pad, size.Width-2*pad)
-	s.Label(present.FileStatus(kit.Lang(), m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
+	s.Label(rowview.FileStatus(kit.Lang(), m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
 }
 
 func (item galleryItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
@@ -240,17 +240,17 @@ func (item galleryItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size)
 	small := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	x, y := at.X+pad, at.Y+(size.Height-large.Height()-small.Height())/2
 	width := size.Width - pad - galleryArrow
-	more := present.OneLine(kit.Lang(), item.Text)
+	more := rowview.OneLine(kit.Lang(), item.Text)
 	switch {
 	case item.link == "":
 		drawActionIcon(s, item.File, at.AddXY(pad+SizeFileSign/2, size.Height/2))
 		x = x + SizeFileSign + pad
 		width = width - SizeFileSign - pad
-		more = present.FileStatus(kit.Lang(), item.File)
+		more = rowview.FileStatus(kit.Lang(), item.File)
 		bold := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
 		s.Line(bold.Text(FitFileName(item.File.Name, width)), x, y)
-	case present.IsInvite(item.link) && present.InviteName(kit.Lang(), item.link) != "":
-		s.Label(present.InviteName(kit.Lang(), item.link), large, x, y, width)
+	case rowview.IsInvite(item.link) && rowview.InviteName(kit.Lang(), item.link) != "":
+		s.Label(rowview.InviteName(kit.Lang(), item.link), large, x, y, width)
 	default:
 		s.Label(item.link, large, x, y, width)
 	}

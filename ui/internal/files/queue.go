@@ -11,6 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/remote/sendretry"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // followUpWait is how long after files a text for the same room waits for them, so that it does not overtake a few photos.
@@ -272,7 +273,7 @@ func (b *Batch) placeholders() (list []chat.Message) {
 		}
 		file := &chat.File{Name: u.Name, Size: u.Size, State: chat.FileComing, Arriving: true, Here: u.uploaded}
 		if b.isPaused {
-			file.State, file.Failure = chat.FileFailed, present.FileNotSent
+			file.State, file.Failure = chat.FileFailed, rowview.FileNotSent
 		}
 		add(d, u.clientID, file)
 	}
@@ -282,7 +283,7 @@ func (b *Batch) placeholders() (list []chat.Message) {
 	return list
 }
 
-func (b *Batch) isPicture(i int) bool { return i < len(b.Files) && present.IsPicture(&b.Files[i].File) }
+func (b *Batch) isPicture(i int) bool { return i < len(b.Files) && rowview.IsPicture(&b.Files[i].File) }
 
 // chooseAlbum sets Draft.Album for the first file: the current album, a new album, or none.
 func (b *Batch) chooseAlbum() {

@@ -15,6 +15,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheets"
@@ -58,9 +59,9 @@ func (d *Downloads) saveFile(f pictures.FileRef, file *chat.File, n *kit.Notice,
 func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 	var here, away []chat.Message
 	for _, m := range messages {
-		if present.HasFileHere(m) {
+		if rowview.HasFileHere(m) {
 			here = append(here, m)
-		} else if present.HasFile(m) {
+		} else if rowview.HasFile(m) {
 			away = append(away, m)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheets"
@@ -114,7 +115,7 @@ func (s *SendSheet) fileRow(u *Upload) fyne.CanvasObject {
 	high := name.Height() + below.Height()
 	frame := fyne.NewSize(previewWidth*0.3, previewHeight*0.3)
 	words := fyne.NewPos(frame.Width+2*pad, (frame.Height-high)/2)
-	if len(s.Files) == 1 && present.IsPicture(&u.File) {
+	if len(s.Files) == 1 && rowview.IsPicture(&u.File) {
 		frame, words = fyne.NewSize(previewWidth, previewHeight), fyne.NewPos(pad, previewHeight+FileGap)
 	}
 	line := &kit.Paint{
@@ -125,7 +126,7 @@ func (s *SendSheet) fileRow(u *Upload) fyne.CanvasObject {
 			ground := &canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}
 			k.Add(ground, pad, 0, frame.Width, frame.Height)
 			k.Add(sign, pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
-			if present.IsPicture(&u.File) {
+			if rowview.IsPicture(&u.File) {
 				if p, _ := s.Previews.Get(u); p != nil {
 					width, height := float32(p.Bounds().Dx()), float32(p.Bounds().Dy())
 					scale := min(frame.Width/width, frame.Height/height)

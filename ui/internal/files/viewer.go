@@ -18,6 +18,7 @@ import (
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 )
@@ -140,7 +141,7 @@ func (v *viewer) show(m *chat.Message) {
 		v.play()
 		kit.SetParagraph(v.status, "")
 		if pictures.IsNoPicture(err) {
-			kit.SetParagraph(v.status, present.BadPictureText(kit.Lang(), m.File, err))
+			kit.SetParagraph(v.status, rowview.BadPictureText(kit.Lang(), m.File, err))
 		} else {
 			v.notice.Fail(err)
 		}
@@ -158,7 +159,7 @@ func (v *viewer) describe() {
 	who := m.SenderID
 	text := m.Text
 	about := markup.VisibleLine(m.File.Name) + " · " + lang.FileSize(m.File.Size)
-	if present.RowOf(lang, m).Doubted {
+	if rowview.RowOf(lang, m).Doubted {
 		who = ""
 	}
 	if at := v.place(); at >= 0 && len(v.album) > 1 {
@@ -173,7 +174,7 @@ func (v *viewer) describe() {
 		Note:  lang.ShortTime(zone.Local(m.Time), v.from.Calls.Now()),
 		Below: about,
 	})
-	text = present.OneLine(lang, text)
+	text = rowview.OneLine(lang, text)
 	if len(text) > maxViewedCaptionBytes {
 		text = markup.Cut(text, maxViewedCaptionBytes) + "…"
 	}
@@ -198,7 +199,7 @@ func (v *viewer) findAlbum() {
 			return
 		}
 		v.album = slices.DeleteFunc(slices.Clone(page.Messages), func(m chat.Message) bool {
-			return m.Album != of.Album || m.SenderID != of.SenderID || !present.IsPicture(m.File)
+			return m.Album != of.Album || m.SenderID != of.SenderID || !rowview.IsPicture(m.File)
 		})
 		v.describe()
 	})
@@ -251,7 +252,7 @@ func pictureBeside(ctx context.Context, node Node, room, position string, before
 		}
 		for _, m := range walk(page.Messages) {
 			position = m.Position
-			if present.IsPicture(m.File) {
+			if rowview.IsPicture(m.File) {
 				return &m, nil
 			}
 		}

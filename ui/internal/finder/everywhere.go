@@ -8,6 +8,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 )
@@ -88,8 +90,8 @@ func (e *globalSearch) fill() {
 // titleOf returns the author and room of a message.
 func (e *globalSearch) titleOf(m *chat.Message) string {
 	where := markup.VisibleLine(m.Room)
-	if room, ok := present.FindRoom(e.shown.View.Rooms, m.RoomID); ok && room.State == chat.Archived {
-		where = present.WithTag(where, kit.Tr(phrase.Archive)) // an archive often has the same name as its original room
+	if room, ok := roomtext.FindRoom(e.shown.View.Rooms, m.RoomID); ok && room.State == chat.Archived {
+		where = roster.WithTag(where, kit.Tr(phrase.Archive)) // an archive often has the same name as its original room
 	}
 	return strings.TrimPrefix(markup.VisibleLine(m.Author())+", "+where, ", ")
 }

@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -91,7 +92,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	square := kit.NewFold(kit.Tr(phrase.LinkPicture), kit.Column(4, container.NewCenter(picture.Raster), trouble.Text))
 	s = kit.NewSheet(d.Win, inviteTitle(&room), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
 		container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), link), reach.root,
-		kit.Small(present.InviteAccess(kit.Lang(), &room)+" "+kit.Tr(phrase.PhonesOwnCode)),
+		kit.Small(roomtext.InviteAccess(kit.Lang(), &room)+" "+kit.Tr(phrase.PhonesOwnCode)),
 		kit.Column(0, limits, square.Root, open.fold.Root)), func() {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
@@ -161,7 +162,7 @@ func (l *inviteList) load() {
 			words := kit.RowWords{
 				Icon:  theme.MailSendIcon(),
 				Title: markup.VisibleLine(i.By),
-				Below: present.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now()),
+				Below: roomtext.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now()),
 			}
 			revoke := kit.NewDangerButton(kit.Tr(phrase.Revoke), func() { l.revoke(i) })
 			revoke.Hidden = !i.Revocable

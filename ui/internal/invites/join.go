@@ -17,7 +17,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
@@ -274,7 +274,7 @@ func (d *Dialogs) JoinRoom(invite string, done func(error)) {
 		if err != nil {
 			return
 		}
-		if was, ok := present.FindRoom(before, joined.ID); ok && present.MayWrite(&was) {
+		if was, ok := roomtext.FindRoom(before, joined.ID); ok && roomtext.MayWrite(&was) {
 			words := kit.Tr(phrase.AlreadyIn, locale.Args{"Room": markup.VisibleLine(was.Name)})
 			d.Notice.InfoBriefly(words, "", d.Calls.Post)
 		}

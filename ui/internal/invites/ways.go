@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -32,7 +33,7 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 			next(room)
 		}))
 	}
-	hasContacts := func(r chat.Room) bool { return r.ID != room.ID && r.Members > 1 && present.MayWrite(&r) }
+	hasContacts := func(r chat.Room) bool { return r.ID != room.ID && r.Members > 1 && roomtext.MayWrite(&r) }
 	if slices.ContainsFunc(d.Rooms(), hasContacts) {
 		offer(theme.AccountIcon(), phrase.ByPeople, phrase.ByPeopleAbout, d.OnPeople)
 	}

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/typeset"
 )
 
@@ -34,11 +34,11 @@ func TestTextCannotPassForWhatItIsNot(t *testing.T) {
 	}
 	m := fakenode.Message(1, "Bob")
 	m.Unreadable = true
-	if got := present.RowOf(Lang(), &m).Note; got != phrase.Unreadable {
+	if got := rowview.RowOf(Lang(), &m).Note; got != phrase.Unreadable {
 		t.Errorf("unreadable is shown as %q", got)
 	}
 	m.Unreadable, m.Kind = false, chat.KindUnknown
-	if got := present.RowOf(Lang(), &m).Note; got != phrase.Unknown {
+	if got := rowview.RowOf(Lang(), &m).Note; got != phrase.Unknown {
 		t.Errorf("unknown is shown as %q", got)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/action"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 )
@@ -33,12 +33,12 @@ func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 			ids = append(ids, r.ID)
 		}
 	}
-	if r, _ := present.FindRoom(rooms, open); !slices.Contains(ids, open) || hasMailbox(&r, link) {
+	if r, _ := roomtext.FindRoom(rooms, open); !slices.Contains(ids, open) || hasMailbox(&r, link) {
 		open = ""
 	}
 	name := func(id string) string {
-		if r, ok := present.FindRoom(rooms, id); ok {
-			return present.QuotedName(r.Name)
+		if r, ok := roomtext.FindRoom(rooms, id); ok {
+			return roomtext.QuotedName(r.Name)
 		}
 		return kit.Tr(phrase.MailboxForMe)
 	}

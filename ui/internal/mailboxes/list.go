@@ -20,6 +20,7 @@ import (
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -60,7 +61,7 @@ func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 	}
 	draw()
 	d.WatchMembers(s, func() {
-		now, ok := present.FindRoom(d.Rooms(), room.ID)
+		now, ok := roomtext.FindRoom(d.Rooms(), room.ID)
 		if ok && (!slices.Equal(now.Mailboxes, room.Mailboxes) || !slices.Equal(now.Settlers, room.Settlers)) {
 			room = now
 			draw()

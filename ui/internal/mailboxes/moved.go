@@ -7,7 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 )
@@ -21,7 +21,7 @@ func findUnreachable(rooms []chat.Room, link, open string) (room string, b chat.
 	for _, r := range rooms {
 		i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.PeerID == l.PeerID() && !b.Online })
 		preferred := !found || r.ID == open
-		if i >= 0 && present.MayWrite(&r) && preferred {
+		if i >= 0 && roomtext.MayWrite(&r) && preferred {
 			room = r.ID
 			b = r.Mailboxes[i]
 			found = true

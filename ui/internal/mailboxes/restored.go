@@ -7,14 +7,14 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
 // Offer returns the label and the action of the button on the banner of a room. The action is nil if there is none.
 func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
 	goOn := d.RecoveryAction(room)
-	w := present.CauseOf(d.Warnings(), room.ID)
+	w := roomtext.CauseOf(d.Warnings(), room.ID)
 	repairable := w.Kind == chat.WarnMailboxRestored && w.Admin && len(w.Members) > 0
 	if !repairable || d.offline() {
 		return kit.Tr(phrase.SettleLostGo), goOn

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/action"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 )
 
@@ -20,7 +20,7 @@ func (d *Dialogs) AskMember(room chat.Room, m *chat.Member) {
 		Name:    m.Title,
 		PeerID:  m.PeerID,
 		Online:  m.Self || m.State == chat.PeerConnected,
-		Settles: present.Settles(&room, m),
+		Settles: roster.Settles(&room, m),
 	}
 	if b.Settles {
 		d.askRevoke(room.ID, b, d.Actions().Unsettle(room.ID, b).Dialog)

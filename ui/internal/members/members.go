@@ -15,6 +15,8 @@ import (
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -41,7 +43,7 @@ func (d *Dialogs) Follow(s *kit.Sheet, room string, use func([]chat.Member)) {
 func (d *Dialogs) ShowMembers(room chat.Room) {
 	d.WithMembers(room.ID, func(members []chat.Member) {
 		act := ""
-		if present.MayInvite(&room) {
+		if roomtext.MayInvite(&room) {
 			act = kit.Tr(phrase.Invite)
 		}
 		list := kit.NewCardList()
@@ -65,7 +67,7 @@ func (d *Dialogs) KeepMembers(
 ) {
 	fill := func(members []chat.Member) {
 		var words []kit.CardWords
-		cards := present.Cards(kit.Lang(), members)
+		cards := roster.Cards(kit.Lang(), members)
 		for _, c := range cards {
 			words = append(words, cardWords(c))
 		}
@@ -85,9 +87,9 @@ func (d *Dialogs) KeepMembers(
 	d.Follow(s, room.ID, fill)
 }
 
-func memberWords(m *chat.Member) kit.CardWords { return cardWords(present.MemberCard(kit.Lang(), m)) }
+func memberWords(m *chat.Member) kit.CardWords { return cardWords(roster.MemberCard(kit.Lang(), m)) }
 
-func cardWords(c present.Card) kit.CardWords {
+func cardWords(c roster.Card) kit.CardWords {
 	words := kit.CardWords{Who: c.Who, Title: c.Title, Verified: c.Verified, Note: c.Note, Below: c.Below}
 	if c.Online {
 		words.Dot = kit.ColorOnline
@@ -111,12 +113,12 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 			return
 		}
 		for i := range members {
-			m, remark := *present.WithoutPhones(&members[i]), ""
+			m, remark := *roster.WithoutPhones(&members[i]), ""
 			at := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == id })
 			if at < 0 {
 				continue
 			}
-			if id != present.AvatarKey(&m) || name != markup.VisibleLine(m.People[at].Name) {
+			if id != roster.AvatarKey(&m) || name != markup.VisibleLine(m.People[at].Name) {
 				remark = kit.Tr(phrase.AtComputer, locale.Args{"Name": name, "Owner": markup.VisibleLine(m.Title)})
 			}
 			if !m.People[at].Owner {
@@ -132,7 +134,7 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 // ShowPerson opens a member's details, with actions to send a message and to verify the identity. Admins can
 // also remove the member or change their rights. A non-empty remark appears below the name.
 func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
-	m = present.WithoutPhones(m)
+	m = roster.WithoutPhones(m)
 	card := kit.NewCard(memberWords(m))
 	body := kit.Column(0, kit.Padded(0, 6, 8, 0, card))
 	if m.LetInBy != "" {
@@ -151,7 +153,7 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	contactActions := d.Actions().Contact(&room, m)
 	manageActions := d.Actions().Manage(&room, members, &whole)
 	d.addActions(s, body, m.Title, sure, append(contactActions, manageActions...))
-	canSettle := d.OnSettle != nil && present.IsAdmin(members) && present.MayWrite(&room)
+	canSettle := d.OnSettle != nil && roster.IsAdmin(members) && roomtext.MayWrite(&room)
 	if canSettle && !room.Private() {
 		body.Add(d.advanced(s, room, &whole))
 	}

@@ -7,15 +7,15 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 )
 
 // showOnPhone shows the details of a person who joined by phone, and reports whether id is such a person.
 // Phone users have no direct messages, verification code or admin rights.
 func (d *Dialogs) showOnPhone(room chat.Room, members []chat.Member, id string) bool {
-	all := present.OnPhones(members)
-	i := slices.IndexFunc(all, func(p present.OnPhone) bool { return p.ID == id })
+	all := roster.OnPhones(members)
+	i := slices.IndexFunc(all, func(p roster.OnPhone) bool { return p.ID == id })
 	if i < 0 {
 		return false
 	}

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -19,7 +19,7 @@ import (
 // hasAvatar reports whether row i draws its author's avatar. end is the index after the last visible row.
 func (l *List) hasAvatar(i, end int) bool {
 	r := &l.Rows[i]
-	if r.Kind != present.RowMessage || r.Mine || r.Private {
+	if r.Kind != rowview.RowMessage || r.Mine || r.Private {
 		return false
 	}
 	return r.Last || i == end-1 && !l.Several.Active()
@@ -43,7 +43,7 @@ func (l *List) avatarTop(i int, y float32) float32 {
 }
 
 // bindAvatar draws the avatar at the top of the row. The list then moves it into position.
-func (v *rowView) bindAvatar(r *present.Row) {
+func (v *rowView) bindAvatar(r *rowview.Row) {
 	if p := kit.PortraitOf(r.Who, kit.SizeAvatar); p != nil && !r.Doubted {
 		v.avatar.Objects = append(v.avatar.Objects[:0], kit.Put(p, 0, 0, kit.SizeAvatar, kit.SizeAvatar))
 	} else {
@@ -91,7 +91,7 @@ func (l *List) namelessRun() (i int, y float32) {
 	}
 	i, y = l.Anchor, l.Offset
 	first := &l.Rows[i]
-	needsAuthor := first.Kind == present.RowMessage && !first.Mine && !first.Private
+	needsAuthor := first.Kind == rowview.RowMessage && !first.Mine && !first.Private
 	nameVisible := first.First && y+kit.PadGroup+kit.PadBubbleTop+l.Metrics.small/2 >= 0
 	if !needsAuthor || nameVisible {
 		return -1, 0

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -111,7 +111,7 @@ func (v *rowView) bindName(s Shape, x, y float32, m Metrics) {
 	}
 }
 
-func bubbleColor(r *present.Row) fyne.ThemeColorName {
+func bubbleColor(r *rowview.Row) fyne.ThemeColorName {
 	switch {
 	case r.Mine && r.Tentative:
 		return kit.ColorBubbleMineTail
@@ -153,7 +153,7 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 	right := s.Top.X + s.Bubble.Width - kit.PadBubbleSide + 2
 	y := s.Top.Y + s.Bubble.Height - m.tiny - kit.PadBubbleTop + 3
 	ticks := float32(0)
-	if s.row.Delivery != present.DeliveryNone {
+	if s.row.Delivery != rowview.DeliveryNone {
 		ticks = tickWidth + 4
 	}
 	if s.overlaid {
@@ -171,14 +171,14 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 	v.show(v.clock, right-w, y, w, m.tiny)
 	y += m.tiny / 2
 	switch s.row.Delivery {
-	case present.DeliveryLocal:
+	case rowview.DeliveryLocal:
 		v.watch(right+12, y, muted)
-	case present.DeliveryReceived:
+	case rowview.DeliveryReceived:
 		v.tick(0, right+9, y, muted)
-	case present.DeliveryRead:
+	case rowview.DeliveryRead:
 		v.tick(0, right+4, y, read)
 		v.tick(1, right+9, y, read)
-	case present.DeliveryNone:
+	case rowview.DeliveryNone:
 	}
 }
 

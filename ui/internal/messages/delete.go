@@ -12,6 +12,8 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -21,16 +23,16 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 	title, body := kit.Tr(phrase.DeleteMany, locale.Args{"Count": len(messages)}), kit.Column(0)
 	if m := &messages[0]; len(messages) == 1 {
 		title = kit.Tr(phrase.DeleteTitle)
-		who, text := present.Preview(kit.Lang(), m)
+		who, text := rowview.Preview(kit.Lang(), m)
 		body.Add(kit.Paragraph("“"+who+text+"”", theme.SizeNameText, theme.ColorNameForeground, false))
 	}
-	undeletable := func(m chat.Message) bool { return !present.CanRead(&m) || !present.Own(&m) && !room.Admin }
-	may := present.MayWrite(&room) && !slices.ContainsFunc(messages, undeletable)
+	undeletable := func(m chat.Message) bool { return !rowview.CanRead(&m) || !rowview.Own(&m) && !room.Admin }
+	may := roomtext.MayWrite(&room) && !slices.ContainsFunc(messages, undeletable)
 	label := kit.Tr(phrase.DeleteForAll)
 	if room.Kind == chat.Direct {
 		label = kit.Tr(phrase.DeleteForBoth)
 	}
-	byOthers := func(m chat.Message) bool { return !present.Own(&m) }
+	byOthers := func(m chat.Message) bool { return !rowview.Own(&m) }
 	forAll := kit.NewToggle(label, may && !slices.ContainsFunc(messages, byOthers))
 	if may {
 		body.Add(forAll)

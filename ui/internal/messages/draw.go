@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -75,7 +75,7 @@ func (l *List) take() *rowView {
 	if n := len(l.spare); n > 0 {
 		v := l.spare[n-1]
 		l.spare = l.spare[:n-1]
-		v.row = present.Row{}
+		v.row = rowview.Row{}
 		return v
 	}
 	v := newRowView()

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
@@ -16,7 +16,7 @@ const cardWidth, maxCardWidth = 280, 430 // points; a card grows to show the fil
 
 // layFile measures the card of a non-picture attachment and returns its width.
 func (s *Shape) layFile(room float32, m Metrics) float32 {
-	if s.row.File == (present.RowFile{}) {
+	if s.row.File == (rowview.RowFile{}) {
 		return 0
 	}
 	wanted := max(cardWidth, files.SizeFileDisc+10+files.FileNameWidth(s.row.File.Name))
@@ -55,10 +55,10 @@ func (s *Shape) onCard(at fyne.Position, m Metrics) bool {
 func (v *rowView) bindFile(s *Shape, m Metrics) {
 	if f := &s.row.File.File; s.tiles != nil {
 		v.bindPictures(s, m)
-	} else if s.fileHeight > 0 && present.IsVoice(f) {
+	} else if s.fileHeight > 0 && rowview.IsVoice(f) {
 		v.bindVoice(f, s.FileCorner(m), s.file, m)
 	} else if s.fileHeight > 0 {
-		v.bindCard(f, present.FileStatus(kit.Lang(), f), s.FileCorner(m), s.file, m)
+		v.bindCard(f, rowview.FileStatus(kit.Lang(), f), s.FileCorner(m), s.file, m)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheets"
@@ -19,7 +20,7 @@ import (
 
 // AskForward asks for recipients, and sends each the optional comment followed by the forwarded messages.
 func (d *Dialogs) AskForward(from, username string, messages []chat.Message, done func()) {
-	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !present.HasContent(m) })
+	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !rowview.HasContent(m) })
 	if len(messages) == 0 || !d.haveFiles(from, messages) {
 		return
 	}

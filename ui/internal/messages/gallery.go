@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/pictures"
 )
 
@@ -60,7 +61,7 @@ func (l *List) dropThumbnails() {
 }
 
 // sized fills in the missing dimensions of a row's picture from its thumbnail, if that has loaded.
-func (g *gallery) sized(r *present.Row) {
+func (g *gallery) sized(r *rowview.Row) {
 	if f := &r.File; f.Width == 0 && f.Room != "" {
 		size := g.sizes[pictures.FileRef{Room: f.Room, ID: r.Key}]
 		f.Width, f.Height = size.X, size.Y
@@ -92,7 +93,7 @@ func (l *List) ThumbnailRead(f pictures.FileRef) {
 func (l *List) rebind(f pictures.FileRef) {
 	for _, v := range l.Views {
 		if v.row.Has(f.ID) {
-			v.row = present.Row{}
+			v.row = rowview.Row{}
 			l.relayout()
 			return
 		}

@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -22,8 +23,8 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 			d.Notice.Fail(err)
 			return
 		}
-		facts, details := present.InfoFacts(kit.Lang(), &info, d.Calls.Now())
-		s := d.showFacts(present.InfoText(kit.Lang(), &info), facts, details)
+		facts, details := rowview.InfoFacts(kit.Lang(), &info, d.Calls.Now())
+		s := d.showFacts(rowview.InfoText(kit.Lang(), &info), facts, details)
 		s.OnHide = func() { d.reread = nil }
 		d.reread = func() {
 			present.Fetch(d.Calls, read, func(now chat.Info, err error) {

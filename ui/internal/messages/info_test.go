@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )
@@ -19,7 +19,7 @@ func TestFactsOfASheetDoNotOverlap(t *testing.T) {
 	info.Message = fakenode.Message(7, strings.Repeat("B", 300))
 	info.Message.ID = strings.Repeat("0123456789", 20)
 	s := &kit.Sketch{Width: kit.SizeForm}
-	facts, details := present.InfoFacts(kit.Lang(), &info, fakenode.Start)
-	kit.DrawFacts(s, present.InfoText(kit.Lang(), &info), append(facts, details...), func(string) {})
+	facts, details := rowview.InfoFacts(kit.Lang(), &info, fakenode.Start)
+	kit.DrawFacts(s, rowview.InfoText(kit.Lang(), &info), append(facts, details...), func(string) {})
 	drawtest.CheckApart(t, s.Objects, fyne.NewSize(kit.SizeForm, s.Y))
 }

@@ -5,7 +5,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -54,6 +54,6 @@ func (v *rowView) bindInvite(s *Shape, m Metrics) {
 
 // onlyInvite reports whether the message is nothing but the invite link, so that the card can replace its
 // text.
-func onlyInvite(r *present.Row, i present.Invite) bool {
+func onlyInvite(r *rowview.Row, i rowview.Invite) bool {
 	return i.Link != "" && r.Body == i.Link && !r.Blocked
 }

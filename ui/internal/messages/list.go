@@ -16,7 +16,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/caches"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
@@ -96,7 +96,7 @@ type List struct {
 	Player *voice.Player
 	scrub  func(x float32) // nil unless the last press was on a waveform
 
-	Rows         []present.Row
+	Rows         []rowview.Row
 	Older, newer bool   // there is more beyond the loaded rows
 	Before, All  uint64 // number of messages before the loaded rows, and in total; 0 = unknown
 	messages     int    // number of messages in Rows
@@ -164,7 +164,7 @@ func NewList() *List {
 // SetRows replaces the rows. Unless the list is pinned to the end, the topmost visible message keeps its
 // position. If that message has just become final, and so may have been reordered, a visible message whose
 // state did not change is held in place instead.
-func (l *List) SetRows(rows []present.Row, older, newer bool) {
+func (l *List) SetRows(rows []rowview.Row, older, newer bool) {
 	view := l.VisibleEdges()
 	l.Rows = rows
 	l.Older = older

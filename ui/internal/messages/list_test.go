@@ -19,6 +19,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/testing/testenv"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )
@@ -110,8 +111,8 @@ func newWorld(t testing.TB, l *List, count int) *world {
 	return w
 }
 
-func rowsOf(messages []chat.Message) []present.Row {
-	return present.MessageRange{Messages: messages, Now: fakenode.Start}.Rows()
+func rowsOf(messages []chat.Message) []rowview.Row {
+	return rowview.MessageRange{Messages: messages, Now: fakenode.Start}.Rows()
 }
 
 func (w *world) set() {
@@ -119,7 +120,7 @@ func (w *world) set() {
 	for i := range chat.MaxMerges {
 		room.Merges = append(room.Merges, chat.Merge{Before: fmt.Sprintf("m/%d", 2999-i/2*7), Count: i})
 	}
-	w.list.SetRows(present.MessageRange{Messages: w.feed.Messages, Unread: "m/2989", Room: room, Now: fakenode.Start}.Rows(), w.feed.Older, w.feed.Newer)
+	w.list.SetRows(rowview.MessageRange{Messages: w.feed.Messages, Unread: "m/2989", Room: room, Now: fakenode.Start}.Rows(), w.feed.Older, w.feed.Newer)
 }
 
 // vary gives messages every look that a message can have.
@@ -222,18 +223,18 @@ func finalsOf(all []chat.Message) int {
 
 func TestListHasNoGapAndNeverJumps(t *testing.T) {
 	testenv.Slow(t)
-	kinds := map[present.RowKind]bool{} // that came into view
+	kinds := map[rowview.RowKind]bool{} // that came into view
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprintf("seed %d", seed), func(t *testing.T) { roam(t, seed, kinds) })
 	}
-	for _, k := range []present.RowKind{present.RowMessage, present.RowSystem, present.RowDay, present.RowMerge, present.RowUnread} {
+	for _, k := range []rowview.RowKind{rowview.RowMessage, rowview.RowSystem, rowview.RowDay, rowview.RowMerge, rowview.RowUnread} {
 		if !kinds[k] {
 			t.Errorf("no row of kind %d came into view", k)
 		}
 	}
 }
 
-func roam(t *testing.T, seed uint64, kinds map[present.RowKind]bool) {
+func roam(t *testing.T, seed uint64, kinds map[rowview.RowKind]bool) {
 	l, win := newListWindow(t)
 	w := newWorld(t, l, 3000)
 	vary(w.node.Messages["r"])
@@ -321,13 +322,13 @@ func roam(t *testing.T, seed uint64, kinds map[present.RowKind]bool) {
 
 // sameEdges fails when what must not move has moved: the topmost message in
 // view that did not become final just now, or, when all of them did, the topmost.
-func sameEdges(t *testing.T, l *List, before []Edge, was []present.Row, after string) {
+func sameEdges(t *testing.T, l *List, before []Edge, was []rowview.Row, after string) {
 	t.Helper()
 	if len(before) == 0 {
 		return
 	}
-	tentative := func(rows []present.Row, key string) bool {
-		i := slices.IndexFunc(rows, func(r present.Row) bool { return r.Key == key })
+	tentative := func(rows []rowview.Row, key string) bool {
+		i := slices.IndexFunc(rows, func(r rowview.Row) bool { return r.Key == key })
 		return i >= 0 && rows[i].Tentative
 	}
 	top := before[0]

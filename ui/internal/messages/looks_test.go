@@ -9,7 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
@@ -45,7 +45,7 @@ func TestTheNameOfALongRunStandsInTheMarginAndIsWholeInATip(t *testing.T) {
 
 func TestADirectConversationShowsNeitherNameNorFace(t *testing.T) {
 	l, _ := newListWindow(t)
-	l.SetRows(present.MessageRange{Messages: byAna("one", "two"), Room: chat.Room{Kind: chat.Direct}, Now: fakenode.Start}.Rows(), false, false)
+	l.SetRows(rowview.MessageRange{Messages: byAna("one", "two"), Room: chat.Room{Kind: chat.Direct}, Now: fakenode.Start}.Rows(), false, false)
 	if words := drawtest.WordsIn(l.content); strings.Contains(words, "Ana") || l.hasAvatar(2, 3) || l.Shape(1).Top.X != kit.PadEdge {
 		t.Errorf("it reads %q, from %v on", words, l.Shape(1).Top.X)
 	}

@@ -15,7 +15,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/testing/testenv"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -68,7 +68,7 @@ func TestHostileTextNeitherFreezesNorHangsOut(t *testing.T) {
 			began := time.Now()
 			l.SetRows(rowsOf([]chat.Message{m, fakenode.Message(1, "Bob")}), false, false)
 			within(t, l, name+" folded", maxPieces)
-			i := slices.IndexFunc(l.Rows, func(r present.Row) bool { return r.Key == "m/0" })
+			i := slices.IndexFunc(l.Rows, func(r rowview.Row) bool { return r.Key == "m/0" })
 			if l.Height(i) > foldShown*45+100 {
 				t.Errorf("%s: folded it is %.0f high", name, l.Height(i))
 			}
@@ -107,7 +107,7 @@ func within(t *testing.T, l *List, after string, most int) {
 			if at.X < 0 || at.X+size.Width > l.Size().Width || at.Y < -4 || at.Y+size.Height > s.Height+4 {
 				t.Fatalf("%s: %.20q is drawn from %v over %v, beyond a row of %.0f by %.0f", after, text.Text, at, size, l.Size().Width, s.Height)
 			}
-			if s.row.Kind == present.RowMessage && text != v.letter && at.X+size.Width > s.Top.X+s.Bubble.Width {
+			if s.row.Kind == rowview.RowMessage && text != v.letter && at.X+size.Width > s.Top.X+s.Bubble.Width {
 				t.Fatalf("%s: %.20q ends at %.1f, its bubble at %.1f", after, text.Text, at.X+size.Width, s.Top.X+s.Bubble.Width)
 			}
 			for _, r := range strings.TrimPrefix(text.Text, typeset.RightMark) {
@@ -189,7 +189,7 @@ func TestAMessageOfABlockedPersonIsFolded(t *testing.T) {
 	newListWindow(t)
 	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
 	for open, want := range map[bool]string{false: phrase.BlockedMessage, true: "rude"} {
-		if s := shapeOf(present.RowOf(kit.Lang(), &m), 600, measureMetrics(), open); s.Whole != want || s.Fold == "" {
+		if s := shapeOf(rowview.RowOf(kit.Lang(), &m), 600, measureMetrics(), open); s.Whole != want || s.Fold == "" {
 			t.Errorf("unfolded %t: %q, %q", open, s.Whole, s.Fold)
 		}
 	}

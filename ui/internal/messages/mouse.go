@@ -9,7 +9,8 @@ import (
 	"tertulia/chat/weblink"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -37,7 +38,7 @@ func (l *List) MouseDown(e *desktop.MouseEvent) {
 	what, _, i, y := l.SpotAt(e.Position)
 	if s.unit == unitCharacter {
 		s.blank = false
-		if what == SpotNone && i >= 0 && l.Rows[i].Kind == present.RowMessage {
+		if what == SpotNone && i >= 0 && l.Rows[i].Kind == rowview.RowMessage {
 			shape := l.Shape(i)
 			s.blank = shape.runAt(e.Position.SubtractXY(0, y), l.Metrics) == nil
 		}
@@ -215,7 +216,7 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	default:
 		l.cursor = desktop.DefaultCursor
 	}
-	if i < 0 || l.Rows[i].Kind != present.RowMessage || what == SpotQuickReaction {
+	if i < 0 || l.Rows[i].Kind != rowview.RowMessage || what == SpotQuickReaction {
 		l.Tip.Hide()
 		return
 	}
@@ -225,7 +226,7 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	case what == SpotName && s.row.Verified:
 		tip = kit.Tr(phrase.VerifiedTip)
 	case what == SpotAvatar:
-		tip = present.WithTag(s.row.Name, s.row.Tag)
+		tip = roster.WithTag(s.row.Name, s.row.Tag)
 	case what == SpotReaction:
 		tip = s.chipAt(e.Position.SubtractXY(0, y), l.Metrics).names
 	case what == SpotCopy:
@@ -245,7 +246,7 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 		l.Tip.Hide()
 		return
 	}
-	status := typeset.FitLine(present.TipOf(kit.Lang(), &s.row), l.Size().Width-24, kit.TextSizeSmall, false)
+	status := typeset.FitLine(rowview.TipOf(kit.Lang(), &s.row), l.Size().Width-24, kit.TextSizeSmall, false)
 	l.Tip.Show(status, fyne.NewPos(right, foot), l)
 }
 

@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -89,8 +90,8 @@ func (s *MultiSelect) set(messages []chat.Message) {
 	}
 	slices.SortStableFunc(messages, func(a, b chat.Message) int { return strings.Compare(a.Position, b.Position) })
 	s.Messages, s.on = messages, len(messages) > 0 || s.byKeys
-	kit.SetEnabled(s.copier, slices.ContainsFunc(messages, present.HasContent))
-	kit.SetEnabled(s.saver, slices.ContainsFunc(messages, present.HasFile))
+	kit.SetEnabled(s.copier, slices.ContainsFunc(messages, rowview.HasContent))
+	kit.SetEnabled(s.saver, slices.ContainsFunc(messages, rowview.HasFile))
 	kit.SetEnabled(s.forward, !s.copier.Disabled())
 	s.Count.Refresh()
 	s.list.Unselect() // clears the text selection and redraws the checkboxes
@@ -141,7 +142,7 @@ func (s *MultiSelect) add(from, to string) {
 	}
 	all := slices.Clone(s.Messages)
 	for _, m := range s.loaded[min(i, j) : max(i, j)+1] {
-		if present.IsChatMessage(&m) && !s.Has(m.ID) {
+		if rowview.IsChatMessage(&m) && !s.Has(m.ID) {
 			all = append(all, m)
 		}
 	}
@@ -198,7 +199,7 @@ func (s *MultiSelect) step(by int) string {
 	}
 	was := l.Lit
 	for from := was; l.Step(by) != "" && l.Lit != from; from = l.Lit {
-		if i := present.IndexOf(s.loaded, l.Lit); i >= 0 && present.IsChatMessage(&s.loaded[i]) {
+		if i := present.IndexOf(s.loaded, l.Lit); i >= 0 && rowview.IsChatMessage(&s.loaded[i]) {
 			return l.Lit
 		}
 	}
@@ -236,8 +237,8 @@ func (s *MultiSelect) key(name fyne.KeyName) bool {
 func (s *MultiSelect) text() string {
 	var said []string
 	for _, m := range s.Messages {
-		switch r := present.RowOf(kit.Lang(), &m); {
-		case !present.HasContent(m):
+		switch r := rowview.RowOf(kit.Lang(), &m); {
+		case !rowview.HasContent(m):
 		case len(s.Messages) == 1:
 			return markup.Visible(r.Body)
 		default:
@@ -257,7 +258,7 @@ func (s *MultiSelect) marks() []fyne.CanvasObject {
 	for i, y := l.Anchor, l.Offset; i < min(l.Last, len(l.Rows)); i++ {
 		r := &l.Rows[i]
 		y += l.Height(i)
-		if r.Kind != present.RowMessage {
+		if r.Kind != rowview.RowMessage {
 			continue
 		}
 		at := fyne.NewPos(kit.PadEdge, y-kit.SizeAvatar)
@@ -291,7 +292,7 @@ func (s *MultiSelect) Items(m *chat.Message, room *chat.Room) (items []*fyne.Men
 	if s.Has(m.ID) {
 		messages = s.Messages
 	}
-	if slices.ContainsFunc(messages, present.HasContent) {
+	if slices.ContainsFunc(messages, rowview.HasContent) {
 		items = append(items, kit.Item(kit.Tr(phrase.Forward)+"…", theme.MailForwardIcon(), func() {
 			s.OnForward(messages)
 		}))
@@ -301,7 +302,7 @@ func (s *MultiSelect) Items(m *chat.Message, room *chat.Room) (items []*fyne.Men
 			s.OnDelete(messages)
 		}))
 	}
-	if present.IsChatMessage(m) && !s.Has(m.ID) {
+	if rowview.IsChatMessage(m) && !s.Has(m.ID) {
 		items = append(items, kit.Item(kit.Tr(phrase.Select), theme.ConfirmIcon(), func() { s.toggle(m.ID) }))
 	}
 	return items

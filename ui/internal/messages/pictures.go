@@ -11,7 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
@@ -36,25 +36,25 @@ var pillGround, pillInk = color.NRGBA{A: 0x80}, color.White
 
 // tile is one picture of a row, alone or in an album. Its box is relative to FileCorner.
 type tile struct {
-	present.Tile
-	present.Box
+	rowview.Tile
+	rowview.Box
 }
 
 // layPictures lays out a message's pictures. room is the maximum text width; the result is the width
 // available to the caption.
 func (s *Shape) layPictures(room float32) float32 {
 	r := &s.row
-	width := min(room+2*kit.PadBubbleSide, present.MaxPictureSide)
+	width := min(room+2*kit.PadBubbleSide, rowview.MaxPictureSide)
 	alone := r.File.Alone && r.Reactions.Empty() && r.Replies == ""
 	s.bare = alone && !s.hasHead()
 	if !s.bare {
 		s.rim = pictureRim
 	}
 	if r.Album.Empty() {
-		box := present.PictureBox(r.File.Width, r.File.Height, width-2*s.rim)
-		s.tiles, s.file = []tile{{present.Tile{ID: r.Key, File: r.File.File}, box}}, fyne.NewSize(box.Width, box.Height)
+		box := rowview.PictureBox(r.File.Width, r.File.Height, width-2*s.rim)
+		s.tiles, s.file = []tile{{rowview.Tile{ID: r.Key, File: r.File.File}, box}}, fyne.NewSize(box.Width, box.Height)
 	} else {
-		boxes, height := present.AlbumBoxes(r.Album, width-2*s.rim)
+		boxes, height := rowview.AlbumBoxes(r.Album, width-2*s.rim)
 		for t := range r.Album.All() {
 			s.tiles = append(s.tiles, tile{t, boxes[len(s.tiles)]})
 		}
@@ -84,7 +84,7 @@ func (s *Shape) messageAt(at fyne.Position, m Metrics) string {
 	}
 	in := at.Subtract(s.FileCorner(m))
 	for i := range s.tiles {
-		if t := &s.tiles[i]; in.X < t.X+t.Width+present.TileGap && in.Y < t.Y+t.Height+present.TileGap {
+		if t := &s.tiles[i]; in.X < t.X+t.Width+rowview.TileGap && in.Y < t.Y+t.Height+rowview.TileGap {
 			return t.ID
 		}
 	}
@@ -133,9 +133,9 @@ func (v *rowView) bindPictures(s *Shape, m Metrics) {
 		}
 		if broken {
 			err := cmp.Or(v.gallery.Pictures.Err(p.file), v.gallery.tiles.Err(p.file))
-			v.bindAbsent(&t.File, present.BadPictureText(kit.Lang(), &t.File, err), at, size, shown == nil, m)
+			v.bindAbsent(&t.File, rowview.BadPictureText(kit.Lang(), &t.File, err), at, size, shown == nil, m)
 		} else if t.State != chat.FileHere {
-			v.bindAbsent(&t.File, present.FileStatus(kit.Lang(), &t.File), at, size, shown == nil, m)
+			v.bindAbsent(&t.File, rowview.FileStatus(kit.Lang(), &t.File), at, size, shown == nil, m)
 		}
 		if len(s.tiles) > 1 && t.ID == v.state.lit {
 			outline := &canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 3, CornerRadius: radius}

@@ -14,7 +14,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -102,7 +102,7 @@ func framedMessage(
 // drawPin draws a message's attachment name and formatted text.
 func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 	s := &kit.Sketch{}
-	row := present.RowOf(kit.Lang(), m)
+	row := rowview.RowOf(kit.Lang(), m)
 	ink := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}
 	high := ink.Height()
 	text := row.Body
@@ -148,7 +148,7 @@ func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 
 // copyAll copies the pinned messages to the clipboard, oldest first, and returns a status text.
 func (b *PinBar) copyAll() (string, error) {
-	text, err := present.PinsTranscript(kit.Lang(), b.whole, transcript.Text)
+	text, err := rowview.PinsTranscript(kit.Lang(), b.whole, transcript.Text)
 	if err == nil {
 		fyne.CurrentApp().Clipboard().SetContent(string(text))
 	}
@@ -157,7 +157,7 @@ func (b *PinBar) copyAll() (string, error) {
 
 // print opens the pinned messages as a page in the browser, and returns a status text.
 func (b *PinBar) print() (string, error) {
-	page, err := present.PinsTranscript(kit.Lang(), b.whole, transcript.Page)
+	page, err := rowview.PinsTranscript(kit.Lang(), b.whole, transcript.Page)
 	if err != nil {
 		return "", err
 	}

@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/poster"
 )
@@ -22,7 +22,7 @@ import (
 // previous pin.
 type PinBar struct {
 	OnGo    func(id string)
-	OnUnpin func(present.Quote)
+	OnUnpin func(rowview.Quote)
 	IsMe    func(chat.Person) bool
 	Pages   *poster.Files // stores the page for printing
 
@@ -39,7 +39,7 @@ type PinBar struct {
 
 // pin is a pinned message, and who pinned it.
 type pin struct {
-	present.Quote
+	rowview.Quote
 	pinner string
 	text   string // the full text, to detect edits
 	mine   bool   // the reader pinned it
@@ -75,7 +75,7 @@ func NewPinBar() *PinBar {
 func (b *PinBar) Set(messages []chat.Message, mayUnpin bool) bool {
 	pins := make([]pin, len(messages))
 	for i := range messages {
-		quote := present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i])
+		quote := rowview.QuoteOf(kit.Lang(), messages[i].ID, &messages[i])
 		pinnedBy := markup.VisibleLine(messages[i].PinnedBy.Called())
 		pins[i] = pin{quote, pinnedBy, messages[i].Text, b.IsMe(messages[i].PinnedBy)}
 	}

@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -19,7 +19,7 @@ const (
 	reactionCell  float32 = 28
 	reactionPad   float32 = 3 // around the cells
 	reactionEmoji float32 = 17
-	reactionCells         = len(present.UsualReactions) + 1
+	reactionCells         = len(rowview.UsualReactions) + 1
 )
 
 // reactionBar lays out and draws the cells of the quick reaction bar.
@@ -42,7 +42,7 @@ func (b reactionBar) emoji(cell int) string {
 	if cell == b.cells-1 {
 		return ""
 	}
-	return present.UsualReactions[cell]
+	return rowview.UsualReactions[cell]
 }
 
 func (b reactionBar) draw(k *kit.Sketch) {
@@ -86,7 +86,7 @@ func (l *List) updateHoverBar(at fyne.Position) {
 		o.under = o.cellAt(at.X - o.root.Position().X)
 	} else {
 		i, y := l.rowAt(at.Y)
-		onMessage := i >= 0 && l.Rows[i].Kind == present.RowMessage
+		onMessage := i >= 0 && l.Rows[i].Kind == rowview.RowMessage
 		if !onMessage || l.Selection.dragging || l.Several.Active() {
 			o.hide()
 			return

@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -22,10 +23,10 @@ const (
 
 // ShowReplies opens a dialog with the replies to the row to, oldest first. A click on a reply goes to it. If reply is not
 // nil, the dialog has a button that calls it.
-func (d *Dialogs) ShowReplies(shown *present.Snapshot, to *present.Row, reply func()) {
+func (d *Dialogs) ShowReplies(shown *present.Snapshot, to *rowview.Row, reply func()) {
 	q := to.RepliesQuery(shown.Room)
 	title := to.Replies
-	quote := present.QuoteOf(kit.Lang(), to.Key, shown.Message(to.Key))
+	quote := rowview.QuoteOf(kit.Lang(), to.Key, shown.Message(to.Key))
 	q.Limit = maxReplies + 1
 	find := func(ctx context.Context) ([]chat.Message, error) { return d.Node.Search(ctx, q) }
 	present.Fetch(d.Calls, find, func(replies []chat.Message, err error) {

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/caches"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
@@ -42,7 +42,7 @@ type rowView struct {
 
 	gallery *gallery
 
-	row      present.Row
+	row      rowview.Row
 	state    rowState
 	from, to int // range of text lines that are drawn
 }
@@ -111,25 +111,25 @@ func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
 		v.show(v.lit, 0, 0, width, s.Height+kit.PadRow)
 	}
 	switch s.row.Kind {
-	case present.RowDay:
+	case rowview.RowDay:
 		v.bindDay(s, width, m)
-	case present.RowUnread:
+	case rowview.RowUnread:
 		v.bindUnread(s, width, m)
-	case present.RowSystem:
+	case rowview.RowSystem:
 		v.show(v.patch(kit.ColorDay, m.small/2+systemPad), s.Top.X, s.Top.Y, s.Bubble.Width, s.Bubble.Height)
 		v.bindWords(s, width, s.Top.Y+systemPad, m, kit.ColorDayText)
-	case present.RowMerge, present.RowNamesake:
+	case rowview.RowMerge, rowview.RowNamesake:
 		ground, ink := kit.ColorNotice, kit.ColorNoticeText
 		if s.row.Alarm {
 			ground, ink = kit.ColorAlarm, kit.ColorAlarmText
-		} else if s.row.Kind == present.RowMerge { // a merge is not a warning, so use neutral colours
+		} else if s.row.Kind == rowview.RowMerge { // a merge is not a warning, so use neutral colours
 			ground, ink = kit.ColorDay, kit.ColorDayText
 		}
 		v.fill(v.ground, theme.Color(ground), 2*kit.RadiusBubble)
 		v.ground.Shadow = canvas.Shadow{}
 		v.show(v.ground, s.Top.X, s.Top.Y, s.Bubble.Width, s.Bubble.Height)
 		v.bindWords(s, width, s.Top.Y+6, m, ink)
-	case present.RowMessage:
+	case rowview.RowMessage:
 		text := s.textTop(m)
 		v.from, v.to = s.linesBetween(view.top-text, view.bottom-text)
 		v.from, v.to = max(v.from-spareLines, 0), min(v.to+spareLines, len(s.Lines))
@@ -147,7 +147,7 @@ func (v *rowView) dropPictures(n int) {
 
 // shows reports whether all visible lines of the row are already drawn.
 func (v *rowView) shows(s *Shape, m Metrics, view area) bool {
-	if s.row.Kind != present.RowMessage {
+	if s.row.Kind != rowview.RowMessage {
 		return true
 	}
 	text := s.textTop(m)

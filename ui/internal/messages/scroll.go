@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -34,7 +35,7 @@ func (l *List) VisibleEdges() []Edge {
 
 // stableAnchor picks the scroll anchor in the new rows: the first previously visible message whose tentative or
 // final state is unchanged, or else the first that is still present. The index is -1 if none is present.
-func stableAnchor(rows []present.Row, view []Edge) (int, Edge) {
+func stableAnchor(rows []rowview.Row, view []Edge) (int, Edge) {
 	at := make(map[string]int, len(rows))
 	for i := range rows {
 		for id := range rows[i].IDs() {
@@ -125,7 +126,7 @@ func (l *List) GoTo(a present.ScrollTarget) {
 	case present.ScrollToMessage:
 		l.spotlight(a.Key)
 	case present.ScrollToUnread:
-		l.put(present.UnreadKey, func(int) float32 { return l.Size().Height / 3 })
+		l.put(rowview.UnreadKey, func(int) float32 { return l.Size().Height / 3 })
 	case present.ScrollToTop:
 		l.put(a.Key, func(i int) float32 {
 			y := kit.PadList

@@ -14,7 +14,7 @@ import (
 
 	"tertulia/chat/emoji"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -163,7 +163,7 @@ func (l *List) selected() (from, to point, ok bool) {
 
 // selectedOf returns the selected range of row i, in bytes of its shown text.
 func (l *List) selectedOf(i int, from, to point) (begin, end int) {
-	if i < from.row || i > to.row || l.Rows[i].Kind != present.RowMessage {
+	if i < from.row || i > to.row || l.Rows[i].Kind != rowview.RowMessage {
 		return 0, 0
 	}
 	end = len(l.Shape(i).Whole)
@@ -260,7 +260,7 @@ func faint(c color.Color) color.Color {
 // caretAt returns the caret nearest to a point in the view, or false if the list has no messages.
 func (l *List) caretAt(at fyne.Position) (caret, bool) {
 	i, y := l.rowAt(min(max(at.Y, 0), l.Size().Height-1))
-	if i >= 0 && l.Rows[i].Kind == present.RowMessage {
+	if i >= 0 && l.Rows[i].Kind == rowview.RowMessage {
 		s := l.Shape(i)
 		return caret{s.row.Key, s.nearest(at.SubtractXY(s.Top.X+kit.PadBubbleSide, y+s.textTop(l.Metrics)))}, true
 	}
@@ -271,12 +271,12 @@ func (l *List) caretAt(at fyne.Position) (caret, bool) {
 		}
 	}
 	for n := i; n < len(l.Rows); n++ {
-		if l.Rows[n].Kind == present.RowMessage {
+		if l.Rows[n].Kind == rowview.RowMessage {
 			return caret{l.Rows[n].Key, 0}, true
 		}
 	}
 	for n := min(i, len(l.Rows)) - 1; n >= 0; n-- {
-		if l.Rows[n].Kind == present.RowMessage {
+		if l.Rows[n].Kind == rowview.RowMessage {
 			return caret{l.Rows[n].Key, len(l.Shape(n).Whole)}, true
 		}
 	}

@@ -3,7 +3,7 @@ package messages
 import (
 	"fyne.io/fyne/v2"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
@@ -11,7 +11,7 @@ import (
 
 // Shape is the computed layout of a row at one list width.
 type Shape struct {
-	row         present.Row
+	row         rowview.Row
 	open        bool           // a long message is expanded
 	words       []string       // text lines of a non-message row, such as a date
 	Whole       string         // the message's displayed text, before wrapping
@@ -38,7 +38,7 @@ type Shape struct {
 	bare     bool    // no bubble: the message is only pictures or a few emoji
 	overlaid bool    // the time is drawn on top of the pictures
 
-	invite present.Invite
+	invite rowview.Invite
 	card   float32 // height of the invite, link preview or meeting card, including gaps; 0 = none
 
 	linkLines []linkLine // nil unless a link preview is drawn
@@ -85,26 +85,26 @@ const (
 )
 
 // shapeOf lays out r for a list of the given width. open expands a long message.
-func shapeOf(r present.Row, width float32, m Metrics, open bool) Shape {
+func shapeOf(r rowview.Row, width float32, m Metrics, open bool) Shape {
 	s := Shape{row: r}
 	switch r.Kind {
-	case present.RowDay, present.RowUnread:
+	case rowview.RowDay, rowview.RowUnread:
 		s.words = []string{r.Text}
 		s.Height = m.tiny + 8 + kit.PadGroup + kit.PadRow
-	case present.RowSystem:
+	case rowview.RowSystem:
 		var widest float32
 		s.words, widest = typeset.Wrap(r.Text, max(width-4*kit.PadEdge, 40), kit.TextSizeSmall)
 		s.Bubble = fyne.NewSize(widest+2*kit.PadBubbleSide, float32(len(s.words))*m.small+2*systemPad)
 		s.Top = fyne.NewPos((width-s.Bubble.Width)/2, kit.PadGroup-2*systemPad)
 		s.Height = s.Top.Y + s.Bubble.Height
-	case present.RowMerge, present.RowNamesake:
+	case rowview.RowMerge, rowview.RowNamesake:
 		room := min(width-2*kit.PadEdge, kit.MaxBubbleWidth) - 2*mergeInset
 		var widest float32
 		s.words, widest = typeset.Wrap(r.Text, max(room, 40), kit.TextSizeSmall)
 		s.Bubble = fyne.NewSize(widest+2*mergeInset, float32(len(s.words))*m.small+12)
 		s.Top = fyne.NewPos((width-s.Bubble.Width)/2, kit.PadGroup)
 		s.Height = s.Top.Y + s.Bubble.Height + kit.PadRow
-	case present.RowMessage:
+	case rowview.RowMessage:
 		s.measureMessage(width, m, open)
 	}
 	return s
@@ -119,7 +119,7 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 	room := min(width-BubbleLeft-bubbleRight, kit.MaxBubbleWidth) - 2*kit.PadBubbleSide
 	room = max(room, 60)
 	var widest float32
-	if present.IsPicture(&r.File.File) {
+	if rowview.IsPicture(&r.File.File) {
 		room = s.layPictures(room)
 		widest = s.picturesWidth()
 	} else {
@@ -128,7 +128,7 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 	widest = max(widest, s.layText(room, m, open))
 	widest = max(widest, s.layInvite(room, m), s.layLink(room, m))
 	clock := clockGap + typeset.TextWidth(r.Footer, kit.TextSizeTiny, fyne.TextStyle{})
-	if r.Delivery != present.DeliveryNone {
+	if r.Delivery != rowview.DeliveryNone {
 		clock += tickWidth + 4
 	}
 	last := &s.Lines[len(s.Lines)-1]
@@ -225,7 +225,7 @@ func (s *Shape) textTop(m Metrics) float32 {
 // onName reports whether a point in the row is on the author's name or verified mark.
 func (s *Shape) onName(at fyne.Position, m Metrics) bool {
 	top := s.Top.Y + kit.PadBubbleTop
-	hasName := s.row.Kind == present.RowMessage && s.named()
+	hasName := s.row.Kind == rowview.RowMessage && s.named()
 	if !hasName || at.Y < top || at.Y >= top+m.small {
 		return false
 	}

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -53,7 +53,7 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 	}
 	s := l.Shape(i)
 	in := at.SubtractXY(0, y)
-	if s.row.Kind == present.RowDay {
+	if s.row.Kind == rowview.RowDay {
 		if w := pillWidth(s.row.Text); in.Y >= kit.PadGroup && in.X >= (l.Size().Width-w)/2 && in.X <= (l.Size().Width+w)/2 {
 			what = SpotDay
 		}
@@ -62,10 +62,10 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 	if in.X < s.Top.X || in.X > s.Top.X+s.Bubble.Width {
 		return SpotNone, "", i, y
 	}
-	if s.row.Kind == present.RowNamesake && in.Y >= s.Top.Y && in.Y <= s.Top.Y+s.Bubble.Height {
+	if s.row.Kind == rowview.RowNamesake && in.Y >= s.Top.Y && in.Y <= s.Top.Y+s.Bubble.Height {
 		return SpotName, "", i, y
 	}
-	if s.row.Kind != present.RowMessage {
+	if s.row.Kind != rowview.RowMessage {
 		return SpotNone, "", i, y
 	}
 	if c := s.chipAt(in, l.Metrics); c != nil && c.Replies {

@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -48,16 +48,16 @@ func (l *List) Step(by int) string {
 }
 
 // stepsOf is like stopsOf, but leaves out system lines, which cannot be replied to.
-func stepsOf(r *present.Row) []string {
-	if r.Kind == present.RowSystem {
+func stepsOf(r *rowview.Row) []string {
+	if r.Kind == rowview.RowSystem {
 		return nil
 	}
 	return stopsOf(r)
 }
 
 // stopsOf returns the IDs of the individually selectable messages in a row.
-func stopsOf(r *present.Row) []string {
-	if r.Kind == present.RowSystem {
+func stopsOf(r *rowview.Row) []string {
+	if r.Kind == rowview.RowSystem {
 		return []string{r.Key}
 	}
 	return slices.Collect(r.IDs())

@@ -15,7 +15,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -49,7 +49,7 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 	case emoji.Few(r.Body):
 		s.Whole = markup.Visible(r.Body)
 		s.Size *= largeEmoji
-		s.bare = r.File == present.RowFile{} && r.Quote.ID == "" && r.Forwarded == ""
+		s.bare = r.File == rowview.RowFile{} && r.Quote.ID == "" && r.Forwarded == ""
 		s.line = fyne.MeasureText(r.Body, s.Size, fyne.TextStyle{}).Height
 		rule = typeset.NewRuler(s.Size)
 		passages = []markup.Passage{{Text: s.Whole, Spans: []markup.Span{{Text: s.Whole}}}}
@@ -61,8 +61,8 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 		}
 		text := markup.Fold(markup.Visible(r.Body), limit)
 		passages = markup.Parse(text)
-		s.invite = present.FirstInvite(passages)
-		s.Whole = present.NameInvites(kit.Lang(), text, passages)
+		s.invite = rowview.FirstInvite(passages)
+		s.Whole = rowview.NameInvites(kit.Lang(), text, passages)
 		linkMailboxes(passages)
 		if onlyInvite(r, s.invite) {
 			s.Lines = []typeset.Line{{}}
@@ -160,13 +160,13 @@ func (s Shape) hasText(at fyne.Position, m Metrics) bool {
 	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.textTop(m)
 	withinX := x >= 0 && x < s.Bubble.Width-2*kit.PadBubbleSide
 	withinY := y >= 0 && y < s.text
-	return s.row.Kind == present.RowMessage && withinX && withinY
+	return s.row.Kind == rowview.RowMessage && withinX && withinY
 }
 
 // runAt returns the text run at a point in the row, or nil.
 func (s *Shape) runAt(at fyne.Position, m Metrics) *typeset.Run {
 	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.textTop(m)
-	if s.row.Kind != present.RowMessage || y < 0 || y >= s.text {
+	if s.row.Kind != rowview.RowMessage || y < 0 || y >= s.text {
 		return nil
 	}
 	from, to := s.linesBetween(y, y)

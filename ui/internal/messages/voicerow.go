@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
@@ -26,7 +26,7 @@ const (
 
 // playable reports whether a click plays f. Otherwise it cancels or repeats the download, as for any file.
 func playable(f *chat.File) bool {
-	return present.IsVoice(f) && (f.State == chat.FileHere || f.State == chat.FileElsewhere)
+	return rowview.IsVoice(f) && (f.State == chat.FileHere || f.State == chat.FileElsewhere)
 }
 
 // bindVoice draws a voice message's button, waveform, time and speed.
@@ -34,7 +34,7 @@ func (v *rowView) bindVoice(f *chat.File, at fyne.Position, size fyne.Size, m Me
 	const inset = (files.SizeFileDisc - files.SizeFileSign) / 2
 	p := v.state.voice
 	disc := at.AddXY(0, (size.Height-files.SizeFileDisc)/2)
-	status := present.FileStatus(kit.Lang(), f)
+	status := rowview.FileStatus(kit.Lang(), f)
 	icon := theme.MediaPlayIcon()
 	if p.Playing {
 		icon = theme.MediaPauseIcon()
@@ -44,7 +44,7 @@ func (v *rowView) bindVoice(f *chat.File, at fyne.Position, size fyne.Size, m Me
 		v.show(button, disc.X, disc.Y, files.SizeFileDisc, files.SizeFileDisc)
 		sign := canvas.NewImageFromResource(theme.NewColoredResource(icon, theme.ColorNameForegroundOnPrimary))
 		v.show(sign, disc.X+inset, disc.Y+inset, files.SizeFileSign, files.SizeFileSign)
-		status = present.VoiceClock(max(f.Duration, time.Second))
+		status = rowview.VoiceClock(max(f.Duration, time.Second))
 	} else {
 		v.bindDisc(f, disc)
 	}
@@ -59,7 +59,7 @@ func (v *rowView) bindVoice(f *chat.File, at fyne.Position, size fyne.Size, m Me
 		v.show(v.patch(ink, 0), x+left, at.Y+top, voice.BarWidth, height)
 	})
 	if p.Speed > 0 && playable(f) {
-		status = present.VoiceClock(p.At)
+		status = rowview.VoiceClock(p.At)
 		speed := fmt.Sprintf("%g×", p.Speed)
 		bold := fyne.TextStyle{Bold: true}
 		width := typeset.TextWidth(speed, kit.TextSizeSmall, bold)

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -48,17 +49,17 @@ func (n *StatusLine) Set(s *present.Snapshot) bool {
 }
 
 // ColorOf returns the colour of a tone.
-func ColorOf(tone present.Tone) fyne.ThemeColorName {
+func ColorOf(tone roomtext.Tone) fyne.ThemeColorName {
 	switch tone {
-	case present.ToneGood:
+	case roomtext.ToneGood:
 		return kit.ColorOnline
-	case present.ToneNews:
+	case roomtext.ToneNews:
 		return theme.ColorNamePrimary
-	case present.ToneWaiting:
+	case roomtext.ToneWaiting:
 		return kit.ColorOffline
-	case present.ToneError:
+	case roomtext.ToneError:
 		return theme.ColorNameError
-	case present.TonePlain:
+	case roomtext.TonePlain:
 	}
 	return kit.ColorMuted
 }

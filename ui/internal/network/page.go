@@ -19,7 +19,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/netview"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -178,7 +178,7 @@ func (p *Page) draw(s *kit.Sketch, now time.Time) {
 	how, means, tone := n.Summary()
 	const mark = 12
 	head := kit.Ink{Size: kit.TextSizeHeading + 3, Color: theme.ColorNameForeground, Bold: true}
-	s.Add(kit.Dot(theme.Color(ColorOf(tone)), tone == present.ToneGood), x, s.Y+(head.Height()-mark)/2+1, mark, mark)
+	s.Add(kit.Dot(theme.Color(ColorOf(tone)), tone == roomtext.ToneGood), x, s.Y+(head.Height()-mark)/2+1, mark, mark)
 	s.Prose(how, head, x+mark+12, width-mark-12)
 	s.Y += 2
 	if p.delivery != "" {

@@ -12,6 +12,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -62,7 +63,7 @@ func (n *network) set(a *chat.PhoneAddress) (link string) {
 		if u, err := url.Parse(other); err == nil && u.Host != "" {
 			n.hosts = append(n.hosts, u.Host)
 			isChosen = isChosen || u.Host == n.chosen
-			if u.Host == n.chosen || !isChosen && other == present.PhoneURL(a) {
+			if u.Host == n.chosen || !isChosen && other == roomtext.PhoneURL(a) {
 				link, at = other, u
 			}
 		}

@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -102,8 +102,8 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	})
 	kit.SetParagraph(p.heading, p.summary(len(list), online, waiting))
 
-	room, _ := present.FindRoom(p.dialogs.Rooms(), p.room.ID)
-	p.welcome = slices.DeleteFunc(present.BulkAdmissible(room.Newcomers), func(n chat.Newcomer) bool {
+	room, _ := roomtext.FindRoom(p.dialogs.Rooms(), p.room.ID)
+	p.welcome = slices.DeleteFunc(roomtext.BulkAdmissible(room.Newcomers), func(n chat.Newcomer) bool {
 		return !n.Phone
 	})
 	p.all.SetText(kit.Tr(phrase.LetAllIn, count(len(p.welcome))))
@@ -113,7 +113,7 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 
 // askAbout offers to admit a waiting person. Room.Newcomers is filled only for admins; others get a notice.
 func (p *people) askAbout(id string) {
-	room, _ := present.FindRoom(p.dialogs.Rooms(), p.room.ID)
+	room, _ := roomtext.FindRoom(p.dialogs.Rooms(), p.room.ID)
 	if i := slices.IndexFunc(room.Newcomers, func(n chat.Newcomer) bool { return n.PeerID == id }); i >= 0 {
 		p.dialogs.OnWaiting(room, room.Newcomers[i])
 		return

@@ -20,6 +20,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/poster"
 	"tertulia/ui/internal/sheets"
@@ -254,7 +255,7 @@ func (v *view) newest() *chat.PhoneAddress {
 func (v *view) draw() {
 	a := v.newest()
 	link := v.network.set(a)
-	room, _ := present.FindRoom(v.dialogs.Rooms(), v.room.ID)
+	room, _ := roomtext.FindRoom(v.dialogs.Rooms(), v.room.ID)
 	advice, scan := phrase.PhonesAdvice, phrase.PhonesSameWiFi
 	if link != "" && link == a.Anywhere {
 		advice, scan = phrase.AnywhereAdvice, phrase.AnywhereScan
@@ -281,11 +282,11 @@ func (v *view) draw() {
 	default:
 		v.code.show(link, v.moved(a, link))
 	}
-	kit.SetVisible(v.sharing, !v.mine && present.SuggestsSharing(&room, a))
+	kit.SetVisible(v.sharing, !v.mine && roomtext.SuggestsSharing(&room, a))
 	if !v.mine {
-		v.access.Set(present.PhoneAccess(kit.Lang(), &room, a), false)
+		v.access.Set(roomtext.PhoneAccess(kit.Lang(), &room, a), false)
 	}
-	kit.SetParagraph(v.expiry, present.PhoneExpiry(kit.Lang(), a, v.dialogs.Calls.Now()))
+	kit.SetParagraph(v.expiry, roomtext.PhoneExpiry(kit.Lang(), a, v.dialogs.Calls.Now()))
 	kit.SetVisible(v.limit, a.ID != "")
 	kit.SetEnabled(v.stop, a.ID != "")
 	if v.Action != nil {

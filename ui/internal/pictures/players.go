@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/picture"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 )
 
 // maxPlaying is how many GIFs play at once. Each keeps its file and three frames in memory.
@@ -16,7 +17,7 @@ const maxPlaying = 8
 
 // MayAnimate reports whether f is a locally stored GIF, which may be animated.
 func MayAnimate(f *chat.File) bool {
-	return present.IsPicture(f) && f.Type == "image/gif" && f.State == chat.FileHere
+	return rowview.IsPicture(f) && f.Type == "image/gif" && f.State == chat.FileHere
 }
 
 // Players plays the visible GIFs. Each has one timer, which is stopped when playback stops. Frames are

@@ -9,7 +9,8 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 )
 
@@ -19,9 +20,9 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 		card := kit.NewCard(kit.CardWords{
 			Who:   room.ID,
 			Title: markup.VisibleLine(room.Name),
-			Below: present.RoomState(kit.Lang(), &room),
+			Below: roomtext.RoomState(kit.Lang(), &room),
 		})
-		body := kit.Column(4, card, kit.Small(present.ClosedText(kit.Lang(), &room)))
+		body := kit.Column(4, card, kit.Small(roomtext.ClosedText(kit.Lang(), &room)))
 		kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", body, nil).Show()
 		return
 	}
@@ -44,9 +45,9 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 		body.Add(kit.Padded(6, 0, 0, 0, leave))
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
-			state := present.CountRemotePhones(members).RoomState(kit.Lang(), &room)
+			state := roomtext.CountRemotePhones(members).RoomState(kit.Lang(), &room)
 			card.Set(kit.CardWords{
-				Who:   present.RoomAvatarKey(&room),
+				Who:   roomtext.RoomAvatarKey(&room),
 				Title: markup.VisibleLine(room.Name),
 				Below: state,
 			})
@@ -55,7 +56,7 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 				described = room.Description
 				d.describe(s, description, described, false)
 			}
-			now := rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite(), room.With}
+			now := rights{roster.IsAdmin(members), roomtext.MayWrite(&room), room.MayInvite(), room.With}
 			if len(controls.Objects) == 0 || now != drawn {
 				drawn = now
 				controls.Objects = d.roomControls(s, room, members)
@@ -87,7 +88,7 @@ func (d *Dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 	if room.Private() {
 		return room
 	}
-	room.Admin = present.IsAdmin(members)
+	room.Admin = roster.IsAdmin(members)
 	room.Members = len(members)
 	room.Online = 0
 	for i := range members {
@@ -114,8 +115,8 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 		f.OnSize = s.Fit
 		add(f.Root)
 	}
-	room.Admin = present.IsAdmin(members)
-	if present.MayInvite(&room) {
+	room.Admin = roster.IsAdmin(members)
+	if roomtext.MayInvite(&room) {
 		words := kit.RowWords{Icon: InviteIcon, Title: kit.Tr(phrase.Invite)}
 		add(kit.NewRow(words, instead(s, room, d.Members.OnInvite)))
 	}
@@ -135,12 +136,12 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 		add(kit.NewStepRow(theme.DocumentCreateIcon(), kit.Tr(phrase.EditRoom), "", edit))
 	}
 	switch {
-	case present.MayInvite(&room):
+	case roomtext.MayInvite(&room):
 		fold(phrase.WhoJoins, joining, d.ruleForm(&room, members, s.Fail))
-	case present.MayWrite(&room) && !room.Private():
+	case roomtext.MayWrite(&room) && !room.Private():
 		add(d.ruleForm(&room, members, s.Fail))
 	}
-	if d.MailboxPart != nil && present.MayWrite(&room) {
+	if d.MailboxPart != nil && roomtext.MayWrite(&room) {
 		parts := []fyne.CanvasObject{d.MailboxPart(s, room)}
 		if (room.Admin || room.Private()) && waitsForFormer(&room, members) {
 			parts = append(parts, d.recoverRow(s, room, kit.Lang().Names(room.Waiting.Members), true))

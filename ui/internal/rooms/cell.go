@@ -13,6 +13,8 @@ import (
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/network"
 	"tertulia/ui/internal/pictures"
@@ -117,9 +119,9 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 		s.Objects = append(s.Objects, kit.HighlightBackground(size))
 	}
 	avatarTop := (size.Height - kit.SizeAvatarRoom) / 2
-	avatar := kit.RoomAvatar(present.RoomAvatarKey(r), r.Name, 6, avatarTop, kit.SizeAvatarRoom)
+	avatar := kit.RoomAvatar(roomtext.RoomAvatarKey(r), r.Name, 6, avatarTop, kit.SizeAvatarRoom)
 	s.Objects = append(s.Objects, avatar...)
-	if r.State == chat.Joined && present.OthersOnline(r) {
+	if r.State == chat.Joined && roomtext.OthersOnline(r) {
 		dot := kit.Presence(kit.ColorOnline, ground, 6+kit.SizeAvatarRoom, (size.Height+kit.SizeAvatarRoom)/2)
 		s.Objects = append(s.Objects, dot...)
 	}
@@ -131,7 +133,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	lower := upper + high
 	clockWidth := s.RightAligned(c.when, clock, size.Width-right, upper+(high-clock.Height())/2)
 	room := size.Width - left - right - gap - clockWidth
-	room -= drawDeliveryStatus(s, present.LastDelivery(kit.Lang(), r), left+room+gap/2, upper+high/2)
+	room -= drawDeliveryStatus(s, rowview.LastDelivery(kit.Lang(), r), left+room+gap/2, upper+high/2)
 	muted := r.Settings.Notify == chat.NotifyNone
 	if muted {
 		room -= kit.SizeMark + gap
@@ -156,12 +158,12 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	if r.Mentioned { // coloured even if the room is muted
 		room -= s.Badge("@", false, left+room+gap/2, lower) + gap/2
 	}
-	who, text, tone := present.RoomPreview(kit.Lang(), r)
+	who, text, tone := rowview.RoomPreview(kit.Lang(), r)
 	color := network.ColorOf(tone)
 	x := float32(left)
-	if c.draft != "" && r.Unread == 0 && present.MayWrite(r) {
+	if c.draft != "" && r.Unread == 0 && roomtext.MayWrite(r) {
 		who = ""
-		text = present.PlainLine(kit.Lang(), markup.Cut(c.draft, maxDraftBytes))
+		text = rowview.PlainLine(kit.Lang(), markup.Cut(c.draft, maxDraftBytes))
 		color = kit.ColorMuted
 		draftInk := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError}
 		label := s.Label(kit.Tr(phrase.Draft)+" ", draftInk, x, lower+1, room)
@@ -173,13 +175,13 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 
 // RoomItem returns a picker item for a room. A direct chat uses the contact's title if the contact has a tag.
 func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
-	who, text, _ := present.RoomPreview(kit.Lang(), r)
+	who, text, _ := rowview.RoomPreview(kit.Lang(), r)
 	item := kit.PickItem{
 		Key:   r.ID,
 		Title: markup.VisibleLine(r.Name),
 		By:    who,
 		Text:  text,
-		Who:   present.RoomAvatarKey(r),
+		Who:   roomtext.RoomAvatarKey(r),
 		Face:  true,
 	}
 	isTaggedContact := func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }

@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -42,7 +42,7 @@ func NewClaimBar(host *sheets.Host) *ClaimBar {
 func (b *ClaimBar) Set(r *chat.Room) bool {
 	text := ""
 	if len(r.Claims) > 0 {
-		text = present.ClaimText(kit.Lang(), &r.Claims[0])
+		text = roster.ClaimText(kit.Lang(), &r.Claims[0])
 		b.confirm, b.refuse = b.host.Actions().AnswerClaim(r, r.Claims[0].PersonID)
 	}
 	kit.SetVisible(b.Root, text != "")

@@ -9,7 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -45,11 +45,11 @@ func (c *ReadOnlyBar) Set(r *chat.Room, text string) bool {
 		return false
 	}
 	kit.SetParagraph(c.Why, text)
-	isPending := present.AwaitsApproval(r) || r.Waiting.Reason == chat.WaitMailbox
+	isPending := roomtext.AwaitsApproval(r) || r.Waiting.Reason == chat.WaitMailbox
 	cannotRejoin := r.State == chat.Archived || r.Private() || r.Waiting.Unlinked
 	kit.SetVisible(c.Invite, !isPending && !cannotRejoin)
 	c.labelInvite(r)
-	c.Remove.SetText(present.LeaveLabel(kit.Lang(), r))
+	c.Remove.SetText(roomtext.LeaveLabel(kit.Lang(), r))
 	kit.Relayout(c.Buttons)
 	kit.SetVisible(c.Buttons, !c.Direct.set(r) && text != kit.Tr(phrase.WaitMoment)) // no buttons during a brief wait
 	kit.SetVisible(c.Root, text != "")

@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/members"
 	"tertulia/ui/internal/sheets"
@@ -53,10 +54,10 @@ var allOrders = []chat.Order{chat.Lamport, chat.Leader}
 // AskNewRoom asks for a new room's name and for contacts to invite. Advanced options start collapsed.
 func (d *Dialogs) AskNewRoom() {
 	var s *kit.Sheet
-	order, about := chat.Lamport, kit.Small(present.OrderAbout(kit.Lang(), chat.Lamport))
+	order, about := chat.Lamport, kit.Small(roomtext.OrderAbout(kit.Lang(), chat.Lamport))
 	orders := kit.Selection(allOrders, order, kit.Lang().OrderName, func(o chat.Order) {
 		order = o
-		kit.SetParagraph(about, present.OrderAbout(kit.Lang(), o))
+		kit.SetParagraph(about, roomtext.OrderAbout(kit.Lang(), o))
 		s.Fit()
 	})
 	more := kit.NewFold(kit.Tr(phrase.Advanced), kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), orders), about))

@@ -5,13 +5,13 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
 // drawDeliveryStatus draws a message's delivery status icon, a clock or ticks, right-aligned at right and centred
 // on y. It returns the width used.
-func drawDeliveryStatus(s *kit.Sketch, stand present.Delivery, right, y float32) float32 {
+func drawDeliveryStatus(s *kit.Sketch, stand rowview.Delivery, right, y float32) float32 {
 	const radius = 4.5 // of the clock icon
 	ink := theme.Color(kit.ColorMuted)
 	strokes := func(from, corner, to fyne.Position, width float32) {
@@ -21,17 +21,17 @@ func drawDeliveryStatus(s *kit.Sketch, stand present.Delivery, right, y float32)
 	}
 	tick := func(x float32) { strokes(fyne.NewPos(x, y+0.5), fyne.NewPos(x+3, y+3.5), fyne.NewPos(x+9, y-3.5), 1.5) }
 	switch stand {
-	case present.DeliveryLocal:
+	case rowview.DeliveryLocal:
 		x := right - radius
 		s.Add(&canvas.Circle{StrokeColor: ink, StrokeWidth: 1.2}, x-radius, y-radius, 2*radius, 2*radius)
 		strokes(fyne.NewPos(x, y-2.5), fyne.NewPos(x, y+0.5), fyne.NewPos(x+2, y+0.5), 1.2)
-	case present.DeliveryReceived:
+	case rowview.DeliveryReceived:
 		tick(right - 9)
-	case present.DeliveryRead:
+	case rowview.DeliveryRead:
 		ink = theme.Color(theme.ColorNamePrimary)
 		tick(right - 14)
 		tick(right - 9)
-	case present.DeliveryNone:
+	case rowview.DeliveryNone:
 		return 0
 	}
 	return 14

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat/weblink"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -52,7 +52,7 @@ func (d *Dialogs) describe(s *kit.Sheet, t *widget.RichText, text string, reveal
 
 // openLink opens a link of the dialog s in the browser, or offers to join if it is an invite.
 func (d *Dialogs) openLink(s *kit.Sheet, link string) {
-	if present.IsInvite(link) {
+	if rowview.IsInvite(link) {
 		s.Hide()
 		d.OnJoin(link)
 		return

@@ -10,7 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -49,8 +49,8 @@ func (b *DirectBar) set(r *chat.Room) bool {
 	kit.SetVisible(b.again, why == chat.WaitOver)
 	kit.SetVisible(b.remove, why != chat.WaitRequest)
 	kit.Relayout(b.Root)
-	kit.SetVisible(b.Root, present.DirectClosed(r))
-	return present.DirectClosed(r)
+	kit.SetVisible(b.Root, roomtext.DirectClosed(r))
+	return roomtext.DirectClosed(r)
 }
 
 // Connect sets the buttons' actions.

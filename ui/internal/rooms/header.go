@@ -12,7 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -33,7 +33,7 @@ type Header struct {
 	title  *kit.Tappable
 	Invite *kit.Button
 	Room   chat.Room
-	remote present.RemotePhones
+	remote roomtext.RemotePhones
 	phones []string // IDs of the rooms with a valid phone code
 	narrow bool     // the window is narrow
 }
@@ -129,7 +129,7 @@ func (f *headerLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 }
 
 // Set shows a room. remote counts its phones at other computers.
-func (h *Header) Set(r chat.Room, remote present.RemotePhones) {
+func (h *Header) Set(r chat.Room, remote roomtext.RemotePhones) {
 	was := h.shown()
 	h.Room, h.remote = r, remote
 	h.redraw(was)
@@ -149,7 +149,7 @@ func (h *Header) redraw(was headline) {
 		h.Invite.Importance = widget.HighImportance
 	}
 	h.Invite.Refresh()
-	kit.SetEnabled(h.Invite, present.MayWrite(&h.Room))
+	kit.SetEnabled(h.Invite, roomtext.MayWrite(&h.Room))
 	kit.Relayout(h.Bar)
 	h.title.Refresh()
 }
@@ -169,7 +169,7 @@ func (h *Header) shown() headline {
 		about:      about,
 		muted:      h.muted(),
 		timed:      h.Room.Timer > 0,
-		open:       present.MayWrite(&h.Room),
+		open:       roomtext.MayWrite(&h.Room),
 		invites:    h.Room.MayInvite(),
 		emphasized: h.emphasizesInvite(),
 	}
@@ -178,7 +178,7 @@ func (h *Header) shown() headline {
 // emphasizesInvite reports whether the Invite button is emphasized, which it is while the user is the only member and
 // the window is wide.
 func (h *Header) emphasizesInvite() bool {
-	return !h.narrow && present.MayWrite(&h.Room) && h.Room.Members+h.Room.Phones <= 1
+	return !h.narrow && roomtext.MayWrite(&h.Room) && h.Room.Members+h.Room.Phones <= 1
 }
 
 // SetNarrow sets whether the window is narrow.
@@ -195,7 +195,7 @@ const headerText = kit.SizeAvatar + 2 + 12 // x of the text, to the right of the
 
 // about returns the subtitle below the name, and its colour.
 func (h *Header) about() (string, fyne.ThemeColorName) {
-	if typing := present.TypingText(kit.Lang(), h.Room.Typing); typing != "" && h.Room.State == chat.Joined {
+	if typing := roomtext.TypingText(kit.Lang(), h.Room.Typing); typing != "" && h.Room.State == chat.Joined {
 		return typing, theme.ColorNamePrimary
 	}
 	return h.state(), kit.ColorMuted
@@ -203,13 +203,13 @@ func (h *Header) about() (string, fyne.ThemeColorName) {
 
 // state returns the subtitle shown while nobody is typing.
 func (h *Header) state() string {
-	if h.Room.State == chat.Joined && h.Room.Members == 0 && present.MayWrite(&h.Room) { // the node has not described the room yet
+	if h.Room.State == chat.Joined && h.Room.Members == 0 && roomtext.MayWrite(&h.Room) { // the node has not described the room yet
 		return ""
 	}
 	if h.toPhones() {
 		return h.remote.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
 	}
-	if present.WaitsAtMailbox(&h.Room) {
+	if roomtext.WaitsAtMailbox(&h.Room) {
 		return h.remote.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.MailboxKeeps)
 	}
 	return h.remote.RoomState(kit.Lang(), &h.Room)
@@ -256,7 +256,7 @@ func timerMark() *canvas.Image {
 // Place returns the objects of the title at a size.
 func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
 	const across = kit.SizeAvatar + 2
-	avatar := kit.Avatar(present.RoomAvatarKey(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)
+	avatar := kit.Avatar(roomtext.RoomAvatarKey(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)
 	s := &kit.Sketch{Objects: avatar}
 	about, color := h.about()
 	name := kit.Ink{Size: kit.TextSizeHeading, Color: kit.ColorText, Bold: true}

@@ -5,21 +5,21 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
 // LeaveLabel names the action of AskLeave. A direct conversation is removed rather than left.
 func LeaveLabel(room *chat.Room) string {
-	if room.Kind == chat.Direct && present.MayWrite(room) {
+	if room.Kind == chat.Direct && roomtext.MayWrite(room) {
 		return kit.Tr(phrase.RemoveRoom)
 	}
-	return present.LeaveLabel(kit.Lang(), room)
+	return roomtext.LeaveLabel(kit.Lang(), room)
 }
 
 // AskLeave asks for confirmation to leave a room or, if it is read-only, to remove it from the list.
 func (d *Dialogs) AskLeave(room chat.Room) {
-	if !present.MayWrite(&room) {
+	if !roomtext.MayWrite(&room) {
 		d.AskRemoveRoom(room)
 		return
 	}
@@ -28,7 +28,7 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 		if room.Kind == chat.Direct {
 			act = phrase.Remove
 		}
-		d.confirmLeave(room, LeaveLabel(&room), present.LeaveText(kit.Lang(), &room, members), kit.Tr(act))
+		d.confirmLeave(room, LeaveLabel(&room), roomtext.LeaveText(kit.Lang(), &room, members), kit.Tr(act))
 	})
 }
 
@@ -43,7 +43,7 @@ func (d *Dialogs) AskRemoveRoom(room chat.Room) {
 	if room.State == chat.Archived {
 		title, act = phrase.DeleteArchive, phrase.Delete
 	}
-	d.confirmLeave(room, kit.Tr(title), present.LeaveText(kit.Lang(), &room, nil), kit.Tr(act))
+	d.confirmLeave(room, kit.Tr(title), roomtext.LeaveText(kit.Lang(), &room, nil), kit.Tr(act))
 }
 
 // confirmLeave confirms removing a room from the list, with an option to delete its data too.

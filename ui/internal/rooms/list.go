@@ -17,6 +17,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/network"
 )
@@ -175,14 +176,14 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 		l.lifted = ""
 	}
 	l.opened = s.Room
-	if l.open == open && maps.Equal(l.drafts, drafts) && slices.EqualFunc(l.all, v.Rooms, present.SameRoom) {
+	if l.open == open && maps.Equal(l.drafts, drafts) && slices.EqualFunc(l.all, v.Rooms, roomtext.SameRoom) {
 		return
 	}
 	marked, _ := l.Marked() // preserve the keyboard highlight
 	if l.open != open {
 		marked.ID = open
 	}
-	isNewRoom := open != "" && !present.HasRoom(l.all, open)
+	isNewRoom := open != "" && !roomtext.HasRoom(l.all, open)
 	if isNewRoom {
 		l.Folders.selected = ""
 	}

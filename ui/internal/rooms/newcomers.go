@@ -12,7 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
@@ -43,7 +43,7 @@ func NewApprovalBar() *ApprovalBar {
 			d.OnResize()
 		}
 	})
-	d.All = kit.NewButton("", nil, func() { d.OnAll(present.BulkAdmissible(d.waiting), d.pause()) })
+	d.All = kit.NewButton("", nil, func() { d.OnAll(roomtext.BulkAdmissible(d.waiting), d.pause()) })
 	buttons := container.NewCenter(container.NewVBox(container.NewHBox(d.Yes, d.No, d.Next), d.All))
 	row := kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text))
 	d.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), row)
@@ -83,7 +83,7 @@ func (d *ApprovalBar) Set(r *chat.Room) bool {
 	}
 	d.waiting, d.asked = r.Newcomers, at
 	kit.SetVisible(d.Next, len(d.waiting) > 1)
-	all := len(present.BulkAdmissible(d.waiting))
+	all := len(roomtext.BulkAdmissible(d.waiting))
 	changed := d.ask() || !d.Root.Visible() || d.All.Visible() != (all > 1)
 	kit.SetVisible(d.All, all > 1)
 	if text := kit.Tr(phrase.LetAllIn, locale.Args{"Count": kit.Lang().Number(uint64(all))}); text != d.All.Text {
@@ -95,7 +95,7 @@ func (d *ApprovalBar) Set(r *chat.Room) bool {
 
 // ask sets the question's text and reports whether it changed.
 func (d *ApprovalBar) ask() bool {
-	words := present.NewcomerText(kit.Lang(), &d.waiting[d.asked])
+	words := roomtext.NewcomerText(kit.Lang(), &d.waiting[d.asked])
 	if all := len(d.waiting); all > 1 {
 		position := kit.Lang().Number(uint64(d.asked + 1))
 		total := kit.Lang().Number(uint64(all))

@@ -10,14 +10,14 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
 
 // orderSection returns the rows about a group's ordering mode, for the dialog s.
 func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.CanvasObject {
-	rules := room.Admin && present.MayWrite(&room)
-	about := present.OrderAbout(kit.Lang(), room.Order)
+	rules := room.Admin && roomtext.MayWrite(&room)
+	about := roomtext.OrderAbout(kit.Lang(), room.Order)
 	current := kit.RowWords{Icon: theme.ListIcon(), Title: kit.Lang().OrderName(room.Order), Below: about}
 	rows := kit.Section(kit.Tr(phrase.OrderLabel),
 		kit.NewRow(current, nil))
@@ -48,7 +48,7 @@ func (d *Dialogs) AskSwitch(room chat.Room) {
 	if room.Order == chat.Leader {
 		to = chat.Lamport
 	}
-	about := kit.Paragraph(present.OrderAbout(kit.Lang(), to), theme.SizeNameText, theme.ColorNameForeground, false)
+	about := kit.Paragraph(roomtext.OrderAbout(kit.Lang(), to), theme.SizeNameText, theme.ColorNameForeground, false)
 	body := kit.Column(0, about, kit.Small(kit.Tr(phrase.SwitchAbout)))
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, kit.Lang().OrderName(to), kit.Tr(phrase.Cancel), kit.Tr(phrase.Switch),

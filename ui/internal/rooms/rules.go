@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 )
 
@@ -15,7 +15,7 @@ import (
 // who can.
 func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(error)) fyne.CanvasObject {
 	switch {
-	case present.IsAdmin(members):
+	case roster.IsAdmin(members):
 		return kit.Column(0,
 			d.ruleRow(room, chat.RuleAsk, theme.ConfirmIcon(), fail),
 			d.refusedForm(room, fail),

@@ -10,7 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -89,7 +89,7 @@ func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joinin
 // saveSettings saves s, but preserves the current pinned, archived and unread flags, which may have changed
 // since s was read.
 func (d *Dialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
-	if now, ok := present.FindRoom(d.Rooms(), room); ok {
+	if now, ok := roomtext.FindRoom(d.Rooms(), room); ok {
 		s.Pinned = now.Settings.Pinned
 		s.Archived = now.Settings.Archived
 		s.MarkedUnread = now.Settings.MarkedUnread

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/chat"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 )
 
 // A click must open the room that the user aimed at. So new messages do not reorder the list under the pointer.
@@ -36,12 +36,12 @@ func (s *steadyRows) keep(shown, wanted, all []chat.Room) []chat.Room {
 	}
 	var kept []chat.Room
 	for i := range shown {
-		if room, exists := present.FindRoom(all, shown[i].ID); exists {
+		if room, exists := roomtext.FindRoom(all, shown[i].ID); exists {
 			kept = append(kept, room)
 		}
 	}
 	for i := range wanted {
-		if !present.HasRoom(shown, wanted[i].ID) {
+		if !roomtext.HasRoom(shown, wanted[i].ID) {
 			kept = append(kept, wanted[i])
 		}
 	}
@@ -64,7 +64,7 @@ func (s *steadyRows) check() {
 // isFiledAlike reports whether no room has been pinned, archived or taken out of those places.
 func isFiledAlike(before, after []chat.Room) bool {
 	return !slices.ContainsFunc(before, func(was chat.Room) bool {
-		now, exists := present.FindRoom(after, was.ID)
+		now, exists := roomtext.FindRoom(after, was.ID)
 		return exists && (now.Settings.Pinned != was.Settings.Pinned || now.Settings.Archived != was.Settings.Archived)
 	})
 }

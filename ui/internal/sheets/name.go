@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 )
@@ -42,8 +42,8 @@ func NewNameField(label, hint string) *NameField {
 
 // looksLikeInvite reports whether text seems to be an invite or a mailbox link, and not a name.
 func looksLikeInvite(text string) bool {
-	return strings.Contains(text, present.InviteScheme) ||
-		present.InviteName(kit.Lang(), text) != "" ||
+	return strings.Contains(text, rowview.InviteScheme) ||
+		rowview.InviteName(kit.Lang(), text) != "" ||
 		IsMailboxLink(text)
 }
 

@@ -18,6 +18,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
@@ -204,7 +205,7 @@ func New(t *testing.T, lang locale.Language) *Stage {
 // Room returns a room of the last snapshot.
 func (s *Stage) Room(id string) *chat.Room {
 	s.T.Helper()
-	r, ok := present.FindRoom(s.Shown.View.Rooms, id)
+	r, ok := roomtext.FindRoom(s.Shown.View.Rooms, id)
 	if !ok {
 		s.T.Fatalf("no room %q is shown", id)
 	}

@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -110,7 +110,7 @@ func (w *wave) place(size fyne.Size) []fyne.CanvasObject {
 	} else {
 		shown = max(shown, time.Second)
 	}
-	text := kit.SetText(kit.NewText(kit.TextSizeBody), present.VoiceClock(shown), clock)
+	text := kit.SetText(kit.NewText(kit.TextSizeBody), rowview.VoiceClock(shown), clock)
 	objects := []fyne.CanvasObject{kit.Put(text, 4, 0, clockWidth-4, size.Height)}
 	EachBar(waveform, width, float32(w.at)/float32(max(w.length, 1)), func(x, y, height float32, played bool) {
 		bar := canvas.NewRectangle(ahead)

@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/audio"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/sheets"
 )
 
@@ -185,7 +186,7 @@ func (p *Player) Stop() {
 // follow stops a message that was deleted, and an unsent recording whose room is no longer open.
 func (p *Player) follow(shown *present.Snapshot) {
 	switch m := shown.Message(p.track.Key); {
-	case p.track.room == "" && p.track.Key != takeKey+shown.Room, m != nil && !present.IsVoice(m.File):
+	case p.track.room == "" && p.track.Key != takeKey+shown.Room, m != nil && !rowview.IsVoice(m.File):
 		p.Stop()
 	case m == nil:
 		p.check()
@@ -206,7 +207,7 @@ func (p *Player) check() {
 	}, func(err error) {
 		p.checking = false
 		exists := slices.ContainsFunc(page.Messages, func(m chat.Message) bool {
-			return m.ID == t.Key && present.IsVoice(m.File)
+			return m.ID == t.Key && rowview.IsVoice(m.File)
 		})
 		isAnswered := err == nil || chat.CodeOf(err) == chat.CodeNotFound
 		if isAnswered && !exists && t.Key == p.track.Key {

@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -62,12 +63,12 @@ func (b *PlayerBar) Set(p *Player, shown *present.Snapshot) bool {
 		}
 		return was
 	}
-	if m := shown.Message(p.track.Key); m != nil && present.Own(m) { // a message is always loaded when it starts
+	if m := shown.Message(p.track.Key); m != nil && rowview.Own(m) { // a message is always loaded when it starts
 		sender = kit.Tr(phrase.You)
 	} else if m != nil {
 		sender = markup.VisibleLine(m.Author())
 	}
-	if clock := present.VoiceClock(p.state.At); clock != b.clock || sender != b.sender {
+	if clock := rowview.VoiceClock(p.state.At); clock != b.clock || sender != b.sender {
 		b.sender, b.clock = sender, clock
 		b.Line.Refresh()
 	}

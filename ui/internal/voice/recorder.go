@@ -15,6 +15,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/view/present"
+	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -117,7 +118,7 @@ func (r *Recorder) Rooms() []string {
 // Follow updates the recorder and the player after the shown snapshot has changed.
 func (r *Recorder) Follow() {
 	r.Player.follow(r.shown)
-	if room, _ := r.shown.OpenedRoom(); present.MayWrite(&room) {
+	if room, _ := r.shown.OpenedRoom(); roomtext.MayWrite(&room) {
 		r.finishAll(r.shown.Room)
 	} else {
 		r.finishAll("")

@@ -1,0 +1,171 @@
+package roomtext
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// CauseText explains why messages are not being delivered or finalized, and what to do about it. room is a
+// room id, or "" for node-wide problems. The result is "" if no cause is known.
+func CauseText(lang locale.Language, warnings []chat.Warning, room string) string {
+	w := CauseOf(warnings, room)
+	if w.Kind == "" {
+		return ""
+	}
+	if w.Barrier != "" {
+		return outOfReachText(lang, w)
+	}
+	text := causeTexts[w.Kind]
+	switch {
+	case len(w.Members) == 0 && text == phrase.Firewall:
+		text = phrase.FirewallInviter
+	case len(w.Members) == 0 && text == phrase.Stalled:
+		text = phrase.StalledHere
+	case len(w.Members) == 0 && text == phrase.OldVoter:
+		text = phrase.OldVoterHere
+	case w.OnlyFiles && text == phrase.MailboxFull:
+		text = phrase.MailboxFullFiles
+	}
+	text = lang.Tr(text, locale.Args{
+		"Names": lang.Names(w.Members),
+		"Port":  strconv.Itoa(w.Port),
+		"Own":   strconv.Itoa(w.OwnPort),
+		"File":  markup.VisibleLine(w.File),
+	})
+	return text + mailboxAdvice(lang, w)
+}
+
+// mailboxAdvice returns the advice to append to a mailbox warning. Each sentence starts with a space.
+func mailboxAdvice(lang locale.Language, w chat.Warning) (text string) {
+	switch {
+	case w.Kind == chat.WarnMailboxAway && !w.Member:
+		return " " + lang.Tr(phrase.MailboxMayHaveMoved)
+	case w.Kind != chat.WarnMailboxFull:
+		return ""
+	case w.Enough > 0:
+		text = " " + lang.Tr(phrase.MailboxFullStops)
+	}
+	switch w.Shortage {
+	case chat.ShortOfDisk:
+		return text + " " + lang.Tr(phrase.MailboxFullDisk)
+	case chat.ShortOfQuota:
+		return text + " " + lang.Tr(phrase.MailboxFullQuota)
+	case chat.ShortOfFiles:
+	}
+	return text + " " + lang.Tr(phrase.MailboxFullAsk)
+}
+
+// CauseOf returns the warning that CauseText describes, or the zero Warning.
+func CauseOf(warnings []chat.Warning, room string) chat.Warning {
+	i := slices.IndexFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && causeTexts[w.Kind] != "" })
+	if i < 0 {
+		return chat.Warning{}
+	}
+	return warnings[i]
+}
+
+// CauseHeadlines holds the headlines shown above a [CauseText] when no member is reachable.
+var CauseHeadlines = map[chat.WarningKind]string{
+	chat.WarnFirewall: phrase.FirewallHead,
+	chat.WarnTooOld:   phrase.VersionHead,
+	chat.WarnTooNew:   phrase.VersionHead,
+}
+
+var causeTexts = map[chat.WarningKind]string{
+	chat.WarnNoNetwork:  phrase.NoNetwork,
+	chat.WarnFirewall:   phrase.Firewall,
+	chat.WarnTooOld:     phrase.TooOld,
+	chat.WarnTooNew:     phrase.TooNew,
+	chat.WarnStalled:    phrase.Stalled,
+	chat.WarnUpload:     phrase.Upload,
+	chat.WarnOldVoter:   phrase.OldVoter,
+	chat.WarnNoApproval: phrase.NoApproval,
+
+	chat.WarnOutOfReach:      phrase.ApartMembers,
+	chat.WarnGuestOutOfReach: phrase.ApartGuest,
+
+	chat.WarnMailboxFull:    phrase.MailboxFull,
+	chat.WarnMailboxAway:    phrase.MailboxAway,
+	chat.WarnMailboxDropped: phrase.MailboxDropped,
+
+	chat.WarnMailboxWaits:    phrase.MailboxWaits,
+	chat.WarnMailboxRestored: phrase.MailboxRestored,
+	chat.WarnRestored:        phrase.RestoredHere,
+}
+
+// uploadText asks the sender to stay online until the file of the warning w has been delivered in r.
+func uploadText(lang locale.Language, w chat.Warning, r *chat.Room) string {
+	text, voice := phrase.Upload, phrase.UploadVoice
+	switch {
+	case slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full == "" }):
+		text, voice = phrase.MailboxUpload, phrase.UploadVoiceMailbox
+	case r.Kind == chat.Direct && r.With.Name != "":
+		text, voice = phrase.UploadDirect, phrase.UploadVoiceDirect
+	}
+	if w.Time > 0 { // only a voice message has a duration
+		text = voice
+	}
+	return lang.Tr(text, locale.Args{"File": markup.VisibleLine(w.File), "Name": markup.VisibleLine(r.With.Name)})
+}
+
+// RoomTexts returns the banner shown above a room and the text that replaces the composer. If the cause of a
+// problem is known, it replaces the generic text about other members being unreachable.
+func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
+	banner, closed = WaitingText(lang, r), ClosedText(lang, r)
+	cause := CauseText(lang, v.Warnings, r.ID)
+	w := CauseOf(v.Warnings, r.ID)
+	switch {
+	case w.Kind == chat.WarnUpload:
+		cause = uploadText(lang, w, r)
+	case searchIsOff(w) && AsksInternet(v, r):
+		cause = searchOffText(lang, w, phrase.RemedyAbove)
+	}
+	offline := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
+	asking := r.Waiting.SeeksInviter()
+	undelivered := banner == undeliveredText(lang, r)
+	apart := outOfReachBanner(lang, v, r)
+	switch {
+	case asking && offline:
+		closed = lang.Tr(phrase.NoNetworkJoin)
+	case asking && cause != "":
+		closed = cause
+	case offline && undelivered:
+		banner = lang.Tr(phrase.NoNetworkWait)
+	case banner == "" && cause == "":
+		banner = apart
+	case banner == "", undelivered && w.Kind == chat.WarnMailboxDropped:
+		banner = cause
+	case undelivered && apart != "":
+		banner = apart + "\n" + banner
+	case undelivered && r.CutOff() && len(r.Mailboxes) == 0:
+		banner += ElsewhereAdvice(lang, v.Internet)
+	}
+	return withLostMessages(lang, banner, v.Warnings, r.ID), closed
+}
+
+var lossPhrases = map[chat.WarningKind]string{
+	chat.WarnUndelivered:     phrase.PluralTimerLost,
+	chat.WarnEditUndelivered: phrase.PluralTimerLateEdit,
+}
+
+// withLostMessages adds a line to a room's banner if disappearing messages were erased before their delivery. The
+// line is added to any other text, because a room whose members are away usually has a banner already.
+func withLostMessages(lang locale.Language, banner string, warnings []chat.Warning, room string) string {
+	for _, w := range warnings {
+		text, isLoss := lossPhrases[w.Kind]
+		if !isLoss || w.RoomID != room {
+			continue
+		}
+		banner += "\n" + lang.Plural(text, w.Count, locale.Args{
+			"Count": lang.Number(uint64(max(w.Count, 0))),
+			"Names": markup.VisibleLine(lang.Names(w.Members)),
+		})
+	}
+	return strings.TrimPrefix(banner, "\n")
+}

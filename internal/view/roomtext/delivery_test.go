@@ -1,0 +1,55 @@
+package roomtext
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+)
+
+func TestMessagesAreUndeliveredOnlyWhereSomebodyWaitsForThem(t *testing.T) {
+	for _, c := range []struct {
+		name        string
+		change      func(*chat.View, *chat.Room)
+		undelivered bool
+		banner      string
+	}{
+		{"a group", func(*chat.View, *chat.Room) {}, true, "nobody else can be reached. Keep Tertulia open"},
+		{"a direct conversation", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason = chat.Direct, "" }, true, "Bob cannot be reached. Keep Tertulia open"},
+		{"on its way to one person", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason, r.Online = chat.Direct, "", 2 }, true, ""},
+		{"a request", func(_ *chat.View, r *chat.Room) {
+			r.Kind, r.Members, r.Waiting.Reason = chat.Direct, 1, chat.WaitConsent
+		}, true, "Bob gets your request and your messages once you are connected"},
+		{"no network", func(v *chat.View, r *chat.Room) {
+			r.Kind, r.Waiting.Reason, v.Warnings = chat.Direct, "", []chat.Warning{{Kind: chat.WarnNoNetwork}}
+		}, true, "no network. Keep Tertulia open"},
+		{"on its way", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = "" }, true, ""},
+		{"a file on its way", func(v *chat.View, r *chat.Room) {
+			r.Last.Received, r.UndeliveredFiles, v.Warnings = 2, 1, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}
+		}, true, "with Tertulia open"},
+		{"a file before a delivered text", func(_ *chat.View, r *chat.Room) { r.Last.Received, r.UndeliveredFiles = 2, 1 }, true, ""},
+		{"a file at a linked device", func(_ *chat.View, r *chat.Room) { r.Last.File = &chat.File{State: chat.FileElsewhere} }, false, ""},
+		{"a phone wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "here", State: chat.Tentative} }, true, ""},
+		{"another member wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "there", State: chat.Tentative} }, false, ""},
+		{"one member has it", func(_ *chat.View, r *chat.Room) { r.Last.Received = 2 }, false, ""},
+		{"notes", func(_ *chat.View, r *chat.Room) { r.Kind, r.Members, r.Waiting.Reason = chat.Notes, 1, "" }, false, ""},
+		{"alone", func(_ *chat.View, r *chat.Room) { r.Members, r.Waiting.Reason = 1, chat.WaitAlone }, false, ""},
+		{"removed", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = chat.WaitRemoved }, false, ""},
+		{"a removal made here", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Kind: chat.KindRemoved, Received: 1} }, true, "Not delivered"},
+		{"another's removal", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Kind: chat.KindRemoved} }, false, ""},
+		{"empty", func(_ *chat.View, r *chat.Room) { r.Last = nil }, false, ""},
+	} {
+		v := chat.View{NodeID: "here", Rooms: []chat.Room{{
+			ID: "a", Name: "Bob", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody},
+			Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: 1},
+		}}}
+		c.change(&v, &v.Rooms[0])
+		if got := len(Undelivered(&v)) > 0; got != c.undelivered {
+			t.Errorf("%s: undelivered = %t", c.name, got)
+		}
+		if got, _ := RoomTexts(locale.English, &v, &v.Rooms[0]); !strings.Contains(got, c.banner) || c.banner == "" && got != "" {
+			t.Errorf("%s: the banner says %q, want %q", c.name, got, c.banner)
+		}
+	}
+}

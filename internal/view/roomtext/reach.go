@@ -1,0 +1,118 @@
+package roomtext
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+// AsksInternet reports whether the question about the search in other networks belongs above the room r.
+func AsksInternet(v *chat.View, r *chat.Room) bool { return v.SuggestInternet && r.CutOff() }
+
+// LinkReachText says from where an invite or a link code works, and how to widen that. It is "" if that is unknown.
+func LinkReachText(lang locale.Language, r chat.LinkReach) string {
+	switch r.Scope {
+	case chat.ScopeAnywhere:
+		return lang.Tr(phrase.WorksAnywhere)
+	case chat.ScopeComputer:
+		return lang.Tr(phrase.WorksOnComputer)
+	case "":
+		return ""
+	case chat.ScopeSearch, chat.ScopeNetwork:
+	}
+	switch r.Internet {
+	case chat.InternetStarting:
+		return lang.Tr(phrase.WorksChecking)
+	case chat.InternetReady:
+		return lang.Tr(phrase.WorksBySearch)
+	case chat.InternetOff:
+		return sentences(lang, phrase.WorksHere, phrase.RemedyBoth)
+	case chat.InternetBlocked:
+		return sentences(lang, phrase.WorksHere, phrase.BarrierBlocked, phrase.RemedyMoveHere)
+	case chat.InternetRandomPorts:
+		return sentences(lang, phrase.WorksHereLikely, phrase.BarrierRandomHere, phrase.RemedyWiFiHere)
+	case chat.InternetUnasked: // the question follows
+	}
+	return lang.Tr(phrase.WorksHere)
+}
+
+// ElsewhereAdvice returns the sentences to append to a text about absent members, if this side would not reach them in
+// other networks. The result is "" or starts with a space.
+func ElsewhereAdvice(lang locale.Language, state chat.InternetState) string {
+	switch state {
+	case chat.InternetOff:
+		return " " + lang.Tr(phrase.RemedyBoth)
+	case chat.InternetBlocked:
+		return " " + sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere)
+	case chat.InternetUnasked, chat.InternetStarting, chat.InternetReady:
+	case chat.InternetRandomPorts: // the search still finds members who are online, and a warning names them
+	}
+	return ""
+}
+
+// outOfReachText says who is out of reach, why, and what helps.
+func outOfReachText(lang locale.Language, w chat.Warning) string {
+	detour := phrase.RemedyNewInvite
+	if len(w.Members) > 0 {
+		detour = phrase.RemedyDetour
+	}
+	who := WhoIsOutOfReach(lang, w) + " "
+	switch w.Barrier {
+	case chat.BarrierLocalLink, chat.BarrierSearchOff:
+		return searchOffText(lang, w, phrase.RemedyHere)
+	case chat.BarrierInviterOff:
+		return who + sentences(lang, phrase.BarrierElsewhere, phrase.RemedyInviter)
+	case chat.BarrierBlocked:
+		return who + sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere, detour)
+	case chat.BarrierRandomHere:
+		return who + sentences(lang, phrase.BarrierRandomHere, phrase.RemedyWiFiHere, detour)
+	case chat.BarrierRandomThere:
+		return who + sentences(lang, phrase.BarrierRandomThere, phrase.RemedyWiFiThere, detour)
+	case chat.BarrierNotFound:
+		return who + sentences(lang, phrase.BarrierNotFound, phrase.RemedyWait)
+	case chat.BarrierRouters:
+	}
+	return who + sentences(lang, phrase.BarrierRouters, phrase.RemedyMoveHere, detour)
+}
+
+// searchIsOff reports whether w is due to this node not searching other networks.
+func searchIsOff(w chat.Warning) bool {
+	return w.Barrier == chat.BarrierLocalLink || w.Barrier == chat.BarrierSearchOff
+}
+
+// searchOffText describes a warning for which searchIsOff holds. The phrase remedy says where to turn the search on.
+func searchOffText(lang locale.Language, w chat.Warning, remedy string) string {
+	who := WhoIsOutOfReach(lang, w) + " "
+	if w.Barrier == chat.BarrierLocalLink {
+		return who + sentences(lang, phrase.BarrierElsewhere, phrase.BarrierLocalLink, remedy, phrase.RemedyAlsoThere)
+	}
+	return who + sentences(lang, phrase.BarrierElsewhere, remedy)
+}
+
+func WhoIsOutOfReach(lang locale.Language, w chat.Warning) string {
+	if w.RoomID != "" {
+		return lang.Tr(phrase.ApartInviter)
+	}
+	return lang.Tr(causeTexts[w.Kind], locale.Args{"Names": lang.Names(w.Members)})
+}
+
+// outOfReachBanner describes the members or guests of the room r who are out of reach.
+func outOfReachBanner(lang locale.Language, v *chat.View, r *chat.Room) string {
+	i := slices.IndexFunc(v.Warnings, func(w chat.Warning) bool { return slices.Contains(w.Affects, r.ID) })
+	if i < 0 {
+		return ""
+	}
+	return outOfReachText(lang, v.Warnings[i])
+}
+
+// sentences translates phrases, and joins them with spaces.
+func sentences(lang locale.Language, phrases ...string) string {
+	translated := make([]string, len(phrases))
+	for i, p := range phrases {
+		translated[i] = lang.Tr(p)
+	}
+	return strings.Join(translated, " ")
+}

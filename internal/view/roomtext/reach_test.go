@@ -1,0 +1,59 @@
+package roomtext
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+func TestAWaitingGuestReadsTheNextStep(t *testing.T) {
+	room := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
+	for barrier, want := range map[chat.Barrier]string{
+		chat.BarrierLocalLink:   phrase.RemedyAlsoThere,
+		chat.BarrierSearchOff:   phrase.RemedyHere,
+		chat.BarrierInviterOff:  phrase.RemedyInviter,
+		chat.BarrierBlocked:     phrase.RemedyMoveHere,
+		chat.BarrierRandomThere: phrase.RemedyWiFiThere,
+		chat.BarrierRandomHere:  phrase.RemedyWiFiHere,
+		chat.BarrierNotFound:    phrase.RemedyWait,
+		chat.BarrierRouters:     phrase.RemedyNewInvite,
+	} {
+		view := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnOutOfReach, RoomID: "a", Barrier: barrier}}}
+		if _, closed := RoomTexts(locale.English, &view, &room); !strings.Contains(closed, want) {
+			t.Errorf("%s: %q", barrier, closed)
+		}
+	}
+}
+
+func TestTheInviterLearnsOfAGuestWhoIsOutOfReach(t *testing.T) {
+	room := chat.Room{ID: "a", State: chat.Joined}
+	view := chat.View{Internet: chat.InternetRandomPorts}
+	if banner, _ := RoomTexts(locale.English, &view, &room); banner != "" {
+		t.Errorf("without a guest: %q", banner)
+	}
+	view.Warnings = []chat.Warning{{Kind: chat.WarnGuestOutOfReach, Barrier: chat.BarrierRandomHere}}
+	view.Warnings[0].Affects = []string{"b"}
+	if banner, _ := RoomTexts(locale.English, &view, &room); banner != "" {
+		t.Errorf("with another room's guest: %q", banner)
+	}
+	view.Warnings[0].Affects = []string{"a"}
+	banner, _ := RoomTexts(locale.English, &view, &room)
+	if !strings.HasPrefix(banner, phrase.ApartGuest+" "+phrase.BarrierRandomHere) {
+		t.Errorf("with a guest: %q", banner)
+	}
+}
+
+func TestAGuestIsPointedToTheQuestionOnScreen(t *testing.T) {
+	room := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
+	for _, barrier := range []chat.Barrier{chat.BarrierLocalLink, chat.BarrierSearchOff} {
+		warning := chat.Warning{Kind: chat.WarnOutOfReach, RoomID: "a", Barrier: barrier}
+		view := chat.View{SuggestInternet: true, Warnings: []chat.Warning{warning}}
+		_, closed := RoomTexts(locale.English, &view, &room)
+		if !strings.Contains(closed, phrase.RemedyAbove) || strings.Contains(closed, "settings") {
+			t.Errorf("%s: %q", barrier, closed)
+		}
+	}
+}

@@ -1,0 +1,303 @@
+package roomtext
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/monogram"
+	"tertulia/internal/view/roster"
+)
+
+// LeaveLabel returns the label of the action that removes a room from the room list.
+func LeaveLabel(lang locale.Language, r *chat.Room) string {
+	switch {
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.DeleteArchive)
+	case AwaitsApproval(r), r.Waiting.Reason == chat.WaitMailbox:
+		return lang.Tr(phrase.CancelRequest)
+	case MayWrite(r):
+		return lang.Tr(phrase.Leave)
+	}
+	return lang.Tr(phrase.RemoveRoom)
+}
+
+// LeaveText returns the confirmation text for the action that [LeaveLabel] names. members are the room's
+// members.
+func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string {
+	room := locale.Args{"Room": markup.VisibleLine(r.Name)}
+	switch {
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.DeleteArchiveSure, room)
+	case !MayWrite(r):
+		return lang.Tr(phrase.RemoveRoomSure, room)
+	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct:
+		return lang.Tr(phrase.LeaveLast, room)
+	}
+	text := lang.Tr(phrase.LeaveSure, room)
+	if roster.ServesPhones(r, members) {
+		text += " " + lang.Tr(phrase.LeavePhones)
+	}
+	if chat.IsLastAdmin(members) && !r.Private() {
+		text += " " + lang.Tr(phrase.LeaveRuler)
+		if slices.Contains(r.Rules, chat.RuleAsk) {
+			text += " " + lang.Tr(phrase.LeaveEndsAsk)
+		}
+		if slices.Contains(r.Rules, chat.RuleClass) {
+			text += " " + lang.Tr(phrase.LeaveEndsClass)
+		}
+	}
+	return text
+}
+
+// WaitingText returns the banner about a problem in the room, such as undelivered messages, or "". Offline
+// members alone do not cause a banner, because they catch up when they return.
+func WaitingText(lang locale.Language, r *chat.Room) string {
+	switch {
+	case len(r.Outsiders) > 0:
+		return lang.Tr(phrase.Outsiders, locale.Args{"Names": lang.Names(r.Outsiders)})
+	case r.With.Namesake != "":
+		return roster.NamesakeText(lang, r.With.Namesake, r.With.Name)
+	case !MayWrite(r):
+		return "" // ClosedText explains this case
+	case r.Waiting.Reason == chat.WaitDiffers:
+		return lang.Tr(phrase.WaitDiffers)
+	case r.Waiting.Reason == chat.WaitSplit:
+		return lang.Tr(phrase.Split)
+	case r.Waiting.Reason == chat.WaitUnaccepted:
+		return lang.Tr(phrase.Unaccepted, locale.Args{"Names": lang.Names(r.Waiting.Members)})
+	case len(r.Forked) > 0:
+		return lang.Tr(phrase.Forked, locale.Args{"Names": lang.Names(r.Forked)})
+	case waitsForOthers(r):
+		return undeliveredText(lang, r)
+	}
+	return ""
+}
+
+// ClosedText explains why the user cannot write in a room and what to do, or returns "" if writing is
+// possible.
+func ClosedText(lang locale.Language, r *chat.Room) string {
+	if MayWrite(r) {
+		return ""
+	}
+	text, ok := closedTexts[r.Waiting.Reason]
+	switch {
+	case !ok:
+		text = phrase.WaitNoInvite
+	case r.Waiting.Unlinked:
+		text = phrase.DeviceGone
+	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
+		text = phrase.WaitRemovedBy
+	case text == phrase.WaitApproval && r.Waiting.Away:
+		text = phrase.WaitNoAdmin
+	case text == phrase.WaitApproval && len(r.Waiting.Members) > 0:
+		text = phrase.WaitAdmins
+	}
+	return lang.Tr(text, locale.Args{"Names": lang.Names(r.Waiting.Members)})
+}
+
+// MayWrite reports whether the person can write in a room.
+func MayWrite(r *chat.Room) bool {
+	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved && !DirectClosed(r)
+}
+
+// closedTexts maps each reason why the user cannot write to its phrase.
+var closedTexts = map[chat.WaitReason]string{
+	"":                 phrase.WaitMoment,
+	chat.WaitAdmission: phrase.SeekingInviter,
+	chat.WaitHistory:   phrase.WaitMoment,
+	chat.WaitRestored:  phrase.WaitMoment,
+	chat.WaitInviters:  phrase.WaitInviters,
+	chat.WaitMember:    phrase.WaitInviters,
+	chat.WaitInvite:    phrase.WaitInvite,
+	chat.WaitOlder:     phrase.WaitOlder,
+	chat.WaitArchive:   phrase.WaitArchive,
+	chat.WaitRequest:   phrase.WaitRequest,
+	chat.WaitOver:      phrase.WaitOver,
+	chat.WaitBlocked:   phrase.WaitBlocked,
+	chat.WaitRemoved:   phrase.WaitRemoved,
+	chat.WaitCreator:   phrase.WaitCreator,
+	chat.WaitApproval:  phrase.WaitApproval,
+	chat.WaitMailbox:   phrase.WaitMailbox,
+	chat.WaitDeclined:  phrase.WaitDeclined,
+	chat.WaitExpired:   phrase.WaitExpired,
+	chat.WaitRevoked:   phrase.WaitRevoked,
+	chat.WaitUsedUp:    phrase.WaitUsedUp,
+	chat.WaitUnknown:   phrase.WaitNoInvite,
+	chat.WaitWrong:     phrase.WaitNoInvite,
+	chat.WaitTooOften:  phrase.WaitTooOften,
+	chat.WaitFull:      phrase.WaitFull,
+	chat.WaitNewer:     phrase.WaitNewer,
+	chat.WaitDisk:      phrase.WaitDisk,
+}
+
+// NobodyOnline reports whether the user shares a group room with others, but no room has another member or a
+// mailbox online.
+func NobodyOnline(rooms []chat.Room) bool {
+	others := slices.ContainsFunc(rooms, func(r chat.Room) bool {
+		return MayWrite(&r) && !r.Private() && r.Members > 1
+	})
+	anyOnline := func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) }
+	return others && !slices.ContainsFunc(rooms, anyOnline)
+}
+
+// OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.
+func OthersOnline(r *chat.Room) bool { return r.Online > 1 || r.PhonesHere > 0 }
+
+// directStates maps each reason why a direct conversation is read-only to its label.
+var directStates = map[chat.WaitReason]string{
+	chat.WaitRequest: phrase.Request,
+	chat.WaitBlocked: phrase.Blocked,
+	chat.WaitOver:    phrase.NoMember,
+}
+
+// DirectClosed reports whether a direct conversation is read-only because it is a pending request, is blocked
+// or has ended.
+func DirectClosed(r *chat.Room) bool { return directStates[r.Waiting.Reason] != "" }
+
+// RoomAvatarKey returns the key that selects a room's avatar. A direct conversation uses the other person's
+// avatar.
+func RoomAvatarKey(r *chat.Room) string {
+	if r.Kind == chat.Notes {
+		return monogram.Notes
+	}
+	return cmp.Or(r.With.ID, r.ID)
+}
+
+// SuccessorOf returns the id of the private room that replaced the room gone, or "". A room is replaced when
+// two people open a direct conversation with each other at the same time.
+func SuccessorOf(gone string, before, now []chat.Room) string {
+	was := RoomIn(before, gone)
+	if !was.Private() || HasRoom(now, gone) {
+		return ""
+	}
+	i := slices.IndexFunc(now, func(r chat.Room) bool {
+		return r.Kind == was.Kind && r.With.ID == was.With.ID && MayWrite(&r)
+	})
+	if i < 0 {
+		return ""
+	}
+	return now[i].ID
+}
+
+// MayInvite reports whether the person can invite others to a room.
+func MayInvite(r *chat.Room) bool { return MayWrite(r) && r.MayInvite() }
+
+// TypingText returns the typing indicator, or "" if nobody is typing.
+func TypingText(lang locale.Language, people []chat.Person) string {
+	switch len(people) {
+	case 0:
+		return ""
+	case 1:
+		return lang.Tr(phrase.TypingOne, locale.Args{"Name": markup.VisibleLine(people[0].Called())})
+	case 2:
+		return lang.Tr(phrase.TypingTwo, locale.Args{
+			"Name":  markup.VisibleLine(people[0].Called()),
+			"Other": markup.VisibleLine(people[1].Called()),
+		})
+	}
+	return lang.Typing(len(people))
+}
+
+// OrderAbout describes the trade-off of an ordering mode in one sentence.
+func OrderAbout(lang locale.Language, o chat.Order) string {
+	switch o {
+	case chat.Leader:
+		return lang.Tr(phrase.LeaderAbout)
+	case chat.Lamport:
+		return lang.Tr(phrase.LamportAbout)
+	}
+	return ""
+}
+
+// FindRoom returns the room with the given id.
+func FindRoom(rooms []chat.Room, id string) (room chat.Room, ok bool) {
+	r := RoomIn(rooms, id)
+	return *r, r != &noRoom
+}
+
+// noRoom stands for a room that does not exist. It is never modified.
+var noRoom chat.Room
+
+// RoomIn returns a pointer to the room with the given id, or to noRoom. It avoids copies, because a room is large.
+func RoomIn(rooms []chat.Room, id string) *chat.Room {
+	for i := range rooms {
+		if rooms[i].ID == id {
+			return &rooms[i]
+		}
+	}
+	return &noRoom
+}
+
+// HasRoom reports whether rooms contains the given id.
+func HasRoom(rooms []chat.Room, id string) bool { return RoomIn(rooms, id) != &noRoom }
+
+// SameRoom reports whether two rooms have equal contents.
+func SameRoom(a, b chat.Room) bool { return a.Equal(&b) }
+
+// NewcomerText says who would like to join.
+func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
+	words, text := locale.Args{"Name": QuotedName(n.Name), "By": markup.VisibleLine(n.InvitedBy)}, phrase.WouldJoinBy
+	if n.Namesake != "" {
+		words["Name"] = roster.WithTag(QuotedName(n.Name), lang.Tr(phrase.NamesakeShort))
+	}
+	switch {
+	case n.Phone && n.InvitedBy == "":
+		text = phrase.WouldJoinPhone
+	case n.Phone:
+		text = phrase.WouldJoinPhoneAt
+	case n.InvitedBy == "":
+		text = phrase.WouldJoin
+	}
+	if n.RemovedBy == "" {
+		return lang.Tr(text, words)
+	}
+	return lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
+}
+
+// BulkAdmissible returns the newcomers that can be admitted in bulk. A newcomer who was removed before, or who uses
+// another person's name, must be decided on individually.
+func BulkAdmissible(waiting []chat.Newcomer) []chat.Newcomer {
+	return slices.DeleteFunc(slices.Clone(waiting), func(n chat.Newcomer) bool {
+		return n.RemovedBy != "" || n.Namesake != ""
+	})
+}
+
+// QuotedName puts a newcomer's name in quotation marks, so that a crafted name cannot pose as part of the
+// surrounding sentence.
+func QuotedName(name string) string {
+	return "“" + strings.NewReplacer("“", "'", "”", "'", "„", "'", "\"", "'").Replace(markup.VisibleLine(name)) + "”"
+}
+
+// QuotedNames returns the names of newcomers, each in quotation marks.
+func QuotedNames(who []chat.Newcomer) []string {
+	names := make([]string, len(who))
+	for i := range who {
+		names[i] = QuotedName(who[i].Name)
+	}
+	return names
+}
+
+// AwaitsApproval reports whether the user is waiting for an admin to admit them to the room.
+func AwaitsApproval(r *chat.Room) bool {
+	return r.State == chat.Joining && r.Waiting.Reason == chat.WaitApproval
+}
+
+// MayPin reports whether the person can pin messages in a room.
+func MayPin(r *chat.Room) bool { return MayWrite(r) && r.MayPin() }
+
+// Tone is the severity of a status text. Front ends map each tone to a colour.
+type Tone int
+
+// The tones.
+const (
+	TonePlain Tone = iota
+	ToneGood       // connected, no problems
+	ToneNews       // activity, or something that needs the reader's attention
+	ToneWaiting
+	ToneError
+)

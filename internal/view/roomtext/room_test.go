@@ -1,0 +1,116 @@
+package roomtext
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
+)
+
+func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
+	waits := func(reason chat.WaitReason, members ...string) chat.Room {
+		return chat.Room{State: chat.Joined, Members: 3, Online: 2, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: reason, Members: members, Index: 7}}
+	}
+	last := func(mine bool, received int) chat.Room {
+		r := waits(chat.WaitNobody, "Bob")
+		r.Last = &chat.Message{Kind: chat.KindText, Mine: mine, Received: received}
+		return r
+	}
+	removed := last(true, 1)
+	removed.Last.Kind = chat.KindRemoved
+	forked := waits("")
+	forked.Forked = []string{"B\u202eob"}
+	for _, c := range []struct {
+		name string
+		room chat.Room
+		want string
+	}{
+		{"all is well", waits(""), ""},
+		{"joining", chat.Room{State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitHistory}}, ""},
+		{"removed", waits(chat.WaitRemoved), ""}, // is told in place of the composer
+		{"alone", waits(chat.WaitAlone), ""},
+		{"others see another order", waits(chat.WaitDiffers), phrase.WaitDiffers},
+		{"nobody there, and nobody got the last words", last(true, 1), phrase.WaitNobody},
+		{"nobody there, and nobody knows of a removal", removed, phrase.WaitChange},
+		{"nobody there, who has them", last(true, 2), ""},
+		{"nobody there, and others spoke last", last(false, 0), ""},
+		{"an answer is missing", waits(chat.WaitAnswer, "Bob"), ""},
+		{"somebody is away", waits(chat.WaitReturn, "Carol", "Émile"), ""},
+		{"two write as one", forked, `Somebody may be pretending to be B\u202eob. Check with them in person.`},
+	} {
+		if got := WaitingText(locale.English, &c.room); got != c.want {
+			t.Errorf("%s:\n got %q\nwant %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestWhyOneCannotWriteIsToldInPortuguese(t *testing.T) {
+	r := chat.Room{State: chat.Failed}
+	for reason, text := range closedTexts {
+		r.Waiting.Reason = reason
+		if got := ClosedText(locale.Portuguese, &r); got == text || got == "" {
+			t.Errorf("%q is told as %q", reason, got)
+		}
+	}
+	r.Waiting = chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Ana"}}
+	if got := ClosedText(locale.Portuguese, &r); got != "Ana removeu você desta conversa. Para voltar, peça um novo convite a Ana." {
+		t.Errorf("who removed one is told as %q", got)
+	}
+}
+
+func TestTheOnlyAdminIsToldWhatLeavingEndsAlsoWithALinkedDevice(t *testing.T) {
+	room := chat.Room{State: chat.Joined, Members: 2, Rules: []chat.Rule{chat.RuleAsk}}
+	members := []chat.Member{{PeerID: "desk", Self: true, Admin: 1}, {PeerID: "laptop", LinkedTo: "desk", Admin: 2}, {PeerID: "bob"}}
+	if got := LeaveText(locale.English, &room, members); !strings.HasSuffix(got, phrase.LeaveRuler+" "+phrase.LeaveEndsAsk) {
+		t.Errorf("the only admin reads %q", got)
+	}
+	members[2].Admin = 3
+	if got := LeaveText(locale.English, &room, members); strings.Contains(got, phrase.LeaveRuler) {
+		t.Errorf("one of two admins reads %q", got)
+	}
+}
+
+func TestANameIsNoPartOfTheSentence(t *testing.T) {
+	liar := chat.Newcomer{Name: "Zoe” is in your class. “Tim", RemovedBy: "Marta"}
+	if got := NewcomerText(locale.English, &liar); got != "“Zoe' is in your class. 'Tim” would like to join. Marta removed this person before." {
+		t.Errorf("it says %q", got)
+	}
+}
+
+func TestANewcomerWithTheNameOfSomebodyElseIsMarked(t *testing.T) {
+	other := fakenode.Ben
+	other.Namesake = chat.NamesakeKnown
+	if got := NewcomerText(locale.English, &other); got != "“Ben” (may be somebody else) would like to join, invited by Ana." {
+		t.Errorf("it says %q", got)
+	}
+}
+
+func TestWhoWaitsToBeLetInSaysSo(t *testing.T) {
+	r := chat.Room{Name: "Circle", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitApproval}}
+	if got := RoomState(locale.English, &r); got != phrase.Knocking {
+		t.Errorf("the list says %q", got)
+	}
+	if got := ClosedText(locale.English, &r); got != phrase.WaitApproval {
+		t.Errorf("in place of the composer stands %q", got)
+	}
+	r.Waiting.Members = []string{"Ana", "Ben"}
+	if got := ClosedText(locale.English, &r); !strings.Contains(got, "Ana and Ben") || strings.Contains(got, "online") {
+		t.Errorf("while they are there, it says %q", got)
+	}
+	r.Waiting.Away = true
+	if got := ClosedText(locale.English, &r); !strings.Contains(got, "none can be reached now: Ana and Ben") {
+		t.Errorf("while they are away, it says %q", got)
+	}
+}
+
+func TestLeavingWarnsOfThePhonesThatThisComputerServes(t *testing.T) {
+	for here, warned := range []bool{false, true} {
+		room := chat.Room{State: chat.Joined, Phones: 1, PhonesHere: here}
+		if got := LeaveText(locale.English, &room, []chat.Member{{Self: true, Admin: 1}, {}}); strings.Contains(got, "phones") != warned {
+			t.Errorf("with %d phones here: %q", here, got)
+		}
+	}
+}
