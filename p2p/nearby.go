@@ -15,6 +15,10 @@ import (
 	"tertulia/p2p/wire"
 )
 
+// A peer on the local network that cannot be dialled is asked over mDNS to dial back, because desktop firewalls allow mDNS
+// and outgoing connections. An answer without a connection reveals a firewall. In return, anybody on that network can make
+// a node dial an address.
+
 // Limits of neighbours, the nodes on the local network.
 const (
 	foundLasts   = 10 * time.Minute       // how long an mDNS discovery stays valid

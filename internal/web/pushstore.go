@@ -20,7 +20,8 @@ const (
 
 var errPushFull = errors.New("web: too many push subscriptions")
 
-// pushRecord is the stored form of a subscription.
+// pushRecord is the stored form of a subscription. A subscription is bound to the node that the page used last, so nodes
+// share no private key and send no duplicates. The browser gets no notifications while that node is off.
 type pushRecord struct {
 	webpush.Subscription
 	Room   string // "" for the owner's page, which has all rooms

@@ -4,6 +4,9 @@
 // On a stream, each frame has a 4-byte length prefix, one byte for its kind, and then its fields in the
 // encoding of package ordering. A list starts with a 4-byte item count. Trailing bytes and frames of unknown
 // kinds are ignored, so that later versions can add fields and frames.
+//
+// Frames use that encoding instead of protobuf because they mostly carry entries. Its fields are positional, so new
+// ones can only be appended.
 package wire
 
 import (

@@ -2,6 +2,9 @@
 //
 // The server listens on loopback only. Other users of the computer and other web sites can reach that address
 // too, so every API request must carry a secret, and requests with a foreign Host or Origin are refused.
+//
+// The server keeps no state: the text of a scene determines its run, and each action replays the scene. The window
+// starts it as a child process, so simulations use none of the node's memory.
 package server
 
 import (

@@ -1,6 +1,9 @@
 // Package fold normalizes text for searching, ignoring case, accents and similar differences, and splits it
 // into words. Texts and queries use the same rules, so the index, in-memory filters and highlighting always
 // agree. The package is independent of messages and of the database.
+//
+// Scripts without spaces are split into pairs of characters. That needs no dictionary, but a match may span two
+// Chinese or Thai words.
 package fold
 
 import (

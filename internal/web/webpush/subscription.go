@@ -3,6 +3,9 @@
 //
 // A browser names the URL to post to, so that URL is untrusted. [Subscription.Parse] accepts only the known push
 // services, and [Sender] follows no redirects.
+//
+// The package uses only the standard library, because webpush-go relies on deprecated APIs. Its encryption is tested
+// against the example of RFC 8291.
 package webpush
 
 import (

@@ -1,5 +1,10 @@
 // Package erasure removes deleted and expired messages, their files, and dropped rooms from the disk. It does
 // not decide who may delete.
+//
+// Each node hides a disappearing message by its own timer, and erases the ciphertext once all members have reported
+// that they have the message. So no absence or wrong clock loses a message for others. The author signs the release,
+// the permission to erase, together with the message, so the ciphertext can go while the author is away. This costs a
+// second entry for each such message, and these messages bypass the journal.
 package erasure
 
 import (

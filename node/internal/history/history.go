@@ -1,6 +1,8 @@
 // Package history turns stored lines into the messages that users see, with edits, reactions and delivery
 // status applied. It provides pages, search, pins, mentions and the room list. It never writes entries to a
 // room.
+//
+// It reads each page from disk, so a front end needs no copy of a room, and a room can have any length.
 package history
 
 import (

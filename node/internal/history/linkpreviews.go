@@ -17,6 +17,8 @@ const maxLinkPreviews = 256
 
 // linkPreviewOf returns the preview that a message carries, if its current text still has the link. The preview is read
 // from the encrypted entry, so it is also found in a line that an earlier version stored.
+// Only its words have a column, so that its picture is stored once. The message is decrypted again when it is first
+// shown.
 func (h *History) linkPreviewOf(ctx context.Context, r *replica.Room, row *storage.Row, text string) *chat.LinkPreview {
 	const leastBytes = 96 // a plain message has fewer bytes than this beside its name, text and reply; one with a preview has more
 	extra := row.BodyBytes - len(row.Line.Sender) - len(row.Line.Text)

@@ -16,6 +16,8 @@ import (
 
 // asResult replaces the content of a posted result with this node's own count of the card id. Nothing that the
 // sender wrote is kept, since an older or modified node may have written anything.
+// The posted text exists for version 0.2.0, which shows it. Search matches the card and that text, but not the
+// translated count.
 func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message, id string) {
 	m.Text = ""
 	m.File, m.Album = nil, ""

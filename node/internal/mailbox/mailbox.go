@@ -5,6 +5,9 @@
 // [Mailbox] serves the remote procedures (see [Call]), manages the links that authorize users, and enforces
 // quotas and retention. [RequestQueue] forwards join requests and conversation requests when their recipients
 // connect.
+//
+// A mailbox is not a member, because version 0.2.0 gives the room keys to all members. It therefore cannot write
+// entries, and a room in which it votes needs leader mode.
 package mailbox
 
 import (

@@ -7,6 +7,9 @@
 // through which mailboxes forward pages to members.
 //
 // Service is safe for concurrent use. Its Run method handles expiry and changes in rooms.
+//
+// A node stores the keys of its phone users, and gives a confirmed browser the same key. Every version then counts one
+// vote for that person. In return, an administrator can take over a phone user, though not secretly.
 package phones
 
 import (

@@ -10,6 +10,9 @@
 // On a wireless link, loss and jitter delay most probes even without a queue, whereas a queue delays all of
 // them. The window is therefore never smaller than what the fastest recent probe showed to fit within the
 // horizon.
+//
+// Because the sender does the pacing, it works with any system and version at the receiver. A transfer also yields to
+// other programs that saturate the link.
 package bulk
 
 import (

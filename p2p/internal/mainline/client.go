@@ -4,6 +4,8 @@
 //
 // Replies are untrusted. A reply must come from the queried address and repeat a random transaction ID, an item must
 // have a valid signature, and a lookup has a fixed limit of queries.
+//
+// The existing Go libraries are not used because they serve strangers by default, or trust the lengths in a packet.
 package mainline
 
 import (

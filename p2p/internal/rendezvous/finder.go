@@ -7,7 +7,7 @@
 //     of waiting does not depend on how many devices are missing (inbox.go).
 //  3. Both send probes to each other, and dial the address from which a probe arrives (punch.go).
 //
-// A node replaces its inbox whenever somebody loses the right to find it.
+// A node replaces its inbox whenever somebody loses the right to find it, and must then write new announcements.
 package rendezvous
 
 import (

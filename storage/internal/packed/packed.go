@@ -3,6 +3,9 @@
 // whose plaintext is in the same row.
 //
 // The encoding is stored on users' disks and must never change.
+//
+// Packing halves the disk space of a message. In return, reading an entry repeats its encryption and hashing, and a
+// row must be unpacked before its text changes.
 package packed
 
 import (

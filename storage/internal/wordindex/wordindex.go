@@ -1,6 +1,12 @@
 // Package wordindex maintains the search tables: traits, which has the filterable attributes of each message,
 // and words, the full-text index. It also builds MATCH expressions, and rebuilds words when the text
 // normalization changes. Transactions and the visibility of lines are left to the caller.
+//
+// The index includes word prefixes. They take one seventh more disk space, and let a search as you type answer within
+// milliseconds in a million messages.
+//
+// A rebuild is needed because FTS5 can delete a row only by its original tokens, and tokens change with Unicode. Two
+// indexes exist during the rebuild, and erasure waits until the old one is dropped.
 package wordindex
 
 import (
