@@ -53,7 +53,7 @@ func must[T any](v T, err error) func(t *testing.T) T {
 	}
 }
 
-func TestValuesComeOutAsTheyWentIn(t *testing.T) {
+func TestValuesSurviveTheAPIRoundTrip(t *testing.T) {
 	n := apitest.New()
 	peers := []chat.Peer{{Name: "n2", PeerID: "12D3b", State: chat.PeerSuspected, RTT: 1234567, Addr: "/ip4/127.0.0.1", Relayed: true, Title: "Bob", Near: true, Via: "Eve", HeardBy: []string{"Ana"}}}
 	last := chat.Message{ID: "n2/1", Room: "x", RoomID: "ab", Origin: "n2", Sender: "Bob", Text: "hi", Lamport: 8, ClientID: "c", Mine: true, Kind: chat.KindRenamed, State: chat.Final, Index: 3, Hash: "aa", Epoch: 4, Leader: "n3", Late: true, Bot: true, Verified: true, Namesake: chat.NamesakeKnown, Tag: "00ff", Unreadable: true, SenderID: "00ff", ReplyTo: "n1/1", Time: apitest.Start, Position: "\x00\xff", Arrival: 9, Received: 2, Change: chat.Change{Who: "Bob", Old: "Rob", New: "Bob", By: "Eve", Overruled: true, At: "Eve"}}
@@ -201,7 +201,7 @@ func noneMissing(t *testing.T, name string, v reflect.Value) {
 	}
 }
 
-func TestErrorsComeOutAsTheyWentIn(t *testing.T) {
+func TestErrorsSurviveTheAPIRoundTripAndInternalDetailsAreHidden(t *testing.T) {
 	codes := []chat.Code{chat.CodeInvalid, chat.CodeNotFound, chat.CodeAmbiguous, chat.CodeConflict, chat.CodeExpired, chat.CodeForbidden, chat.CodeUnreachable, chat.CodeDisk, chat.CodeBusy, chat.CodeLater, chat.CodeInternal}
 	n := apitest.New()
 	n.OnSend = func(d chat.Draft) error {
@@ -282,7 +282,7 @@ func next(t *testing.T, s *client.Stream) string {
 	return s.Message.Text
 }
 
-func TestMessagesThatArriveDuringTheWalkComeOnceAndAfterIt(t *testing.T) {
+func TestMessagesArrivingDuringCatchUpAreDeliveredOnceAfterIt(t *testing.T) {
 	n := apitest.New()
 	const held = 250 // more than two steps of a walk
 	for i := range held {
@@ -316,7 +316,7 @@ func TestMessagesThatArriveDuringTheWalkComeOnceAndAfterIt(t *testing.T) {
 	}
 }
 
-func TestAResumedStreamRepeatsNothingAndForgetsNothing(t *testing.T) {
+func TestResumedStreamDeliversEachMessageExactlyOnce(t *testing.T) {
 	const held, later = 230, 40
 	for _, stop := range []int{0, 1, 99, 100, 229, 230, 231, 250, 270} {
 		n := apitest.New()
@@ -359,7 +359,7 @@ func TestAResumedStreamRepeatsNothingAndForgetsNothing(t *testing.T) {
 	}
 }
 
-func TestABotIsSentEachFinalOnce(t *testing.T) {
+func TestMessagesStreamSendsEachFinalMessageOnce(t *testing.T) {
 	n := apitest.New()
 	_, s := start(t, n)
 	stream, err := tertuliav1connect.NewChatServiceClient(httpClient(s, true), "http://localhost").Messages(t.Context(), connect.NewRequest(&pb.MessagesRequest{}))
@@ -418,7 +418,7 @@ func TestFinalMessagesAreReplayedOnlyWhenAsked(t *testing.T) {
 }
 
 // Another node may have shown a client more than this one has.
-func TestWhatIsFinalLaterDoesNotComeBeforeTheFirstIndexAskedFor(t *testing.T) {
+func TestReplayFromFutureIndexSkipsEarlierFinalMessages(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{Text: "1", State: chat.Final})
 	c, _ := start(t, n)
@@ -435,7 +435,7 @@ func TestWhatIsFinalLaterDoesNotComeBeforeTheFirstIndexAskedFor(t *testing.T) {
 	}
 }
 
-func TestHistoryCountsIndexesAndNotTheTail(t *testing.T) {
+func TestHistoryFromAndLimitApplyOnlyToFinalMessages(t *testing.T) {
 	n := apitest.New()
 	for i := range uint64(150) {
 		n.Put("lobby", chat.Message{Text: fmt.Sprint(i + 1), State: chat.Final})
@@ -525,7 +525,7 @@ func TestAStreamOfANodeThatStopsEndsAsUnavailable(t *testing.T) {
 	}
 }
 
-func TestChangesGoOnAfterTheNodeWasAway(t *testing.T) {
+func TestChangesStreamResumesAfterServerRestart(t *testing.T) {
 	n := apitest.New()
 	c, s := start(t, n)
 	changes := c.Changes(t.Context())
@@ -590,7 +590,7 @@ func (w *firstWrite) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestAHistoryOfSeveralPagesComesInOrderUntilItsReaderFails(t *testing.T) {
+func TestMultiPageHistoryIsOrderedAndStopsOnCallbackError(t *testing.T) {
 	const total = 2*chat.MaxPage + 50
 	n := apitest.New()
 	for range total {

@@ -63,7 +63,7 @@ func clientOf(t *testing.T, h http.HandlerFunc) *client.Client {
 	return c
 }
 
-func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
+func TestCardsAndMovesSurviveTheAPIRoundTrip(t *testing.T) {
 	kim := chat.Person{Name: "Kim", ID: "00ff"}
 	entries := []chat.RollEntry{{Name: "Kim", Weight: 2_500_000, Person: kim, Present: true, Proxy: "Bo"}}
 	spec := chat.CardSpec{
@@ -110,7 +110,7 @@ func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
 	}
 }
 
-func TestAGuestReadsCardsAsItsOwnPersonUnlessItIsTheOwner(t *testing.T) {
+func TestOnlyOwnerGuestCanQueryCardsUnderAnotherUsername(t *testing.T) {
 	for _, c := range []struct {
 		owner       bool
 		asked, want string
@@ -133,7 +133,7 @@ func (cardless) SendAll(context.Context, []chat.Draft) []chat.Outcome {
 	return []chat.Outcome{{Err: chat.Errorf(chat.CodeInvalid, "The message is empty.")}}
 }
 
-func TestANodeWithoutCardsAsksForANewerVersion(t *testing.T) {
+func TestCardCallsOnUnsupportingNodeAskForNewerVersion(t *testing.T) {
 	handler := api.NewHandler(cardless{apitest.New()}, slog.New(slog.DiscardHandler))
 	for name, cards := range map[string]http.HandlerFunc{
 		"without the calls": handler.ServeHTTP,

@@ -22,7 +22,7 @@ var (
 	removed = chat.Room{ID: "ef", State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Bob"}}}
 )
 
-func TestEarlierFieldsHaveTheirNamesInJSON(t *testing.T) {
+func TestLegacyFieldsKeepTheirJSONNamesAndValues(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Nearby = []chat.Nearby{{Room: "club", By: "Bob", Node: "n2"}}
 	_, s := start(t, n)
@@ -48,7 +48,7 @@ func TestEarlierFieldsHaveTheirNamesInJSON(t *testing.T) {
 	}
 }
 
-func TestEarlierFieldsOfARoomHaveTheirNumbers(t *testing.T) {
+func TestLegacyRoomFieldsKeepTheirProtobufNumbers(t *testing.T) {
 	const reason, waitsFor = 5, 14
 	texts := func(r chat.Room, number protowire.Number) (found []string) {
 		for b := must(proto.Marshal(schema.Room(r)))(t); len(b) > 0; {

@@ -14,7 +14,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestTheAnswerSaysThatAFileWasNotCleaned(t *testing.T) {
+func TestUploadResponseReportsUnstrippedMetadata(t *testing.T) {
 	for uncleaned, end := range map[chat.Uncleaned]string{"": `"id":"n1/1"}`, chat.UncleanedDamaged: `"id":"n1/1","uncleaned":"damaged"}`} {
 		n := apitest.New()
 		n.Answers.Uncleaned = uncleaned

@@ -42,7 +42,7 @@ func posted(t *testing.T, path, kind, body string) string {
 	return w.Result().Status + w.Body.String()
 }
 
-func TestAFormIsAFormAndOtherWordsAreText(t *testing.T) {
+func TestPostBodyIsParsedAsFormOrFallsBackToPlainText(t *testing.T) {
 	const messages, hook, refused = "/v1/rooms/lobby/messages", api.HookPath + "token", "400"
 	for _, c := range []struct{ path, kind, body, want string }{
 		{messages, urlencoded, "text=form+field+%C3%A9", "bot: form field é"},
@@ -79,7 +79,7 @@ func TestAFormIsAFormAndOtherWordsAreText(t *testing.T) {
 	}
 }
 
-func TestJSONMaySpellIDsAsConnectDoes(t *testing.T) {
+func TestPlainAPIAcceptsCamelCaseIDFields(t *testing.T) {
 	n := apitest.New()
 	r := httptest.NewRequest("POST", plainPath, strings.NewReader(`{"text":"a","clientId":"k","replyTo":"n1/1"}`))
 	r.Header.Set("Content-Type", "application/json")
@@ -92,7 +92,7 @@ func TestJSONMaySpellIDsAsConnectDoes(t *testing.T) {
 // pdf is the name of a part that is a file.
 const pdf, filesPath = `file"; filename="plan.pdf`, "/v1/rooms/lobby/files"
 
-func TestAFileComesInAForm(t *testing.T) {
+func TestFileUploadAcceptsMultipartForm(t *testing.T) {
 	for _, c := range []struct{ query, body, want string }{
 		{"", parts(pdf, "\xff\r\n\x00"), "bot:  plan.pdf:4"},
 		{"?name=a", parts("file", "a"), "bot:  a:1"},
@@ -106,7 +106,7 @@ func TestAFileComesInAForm(t *testing.T) {
 	}
 }
 
-func TestARefusalNamesTheMistake(t *testing.T) {
+func TestBadRequestErrorDescribesTheInvalidInput(t *testing.T) {
 	both, messages, files := []string{plainPath, hookPath}, []string{plainPath}, []string{filesPath}
 	for _, c := range []struct {
 		paths            []string

@@ -10,7 +10,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestHealthTellsStrangersOnlyWhetherTheNodeWorks(t *testing.T) {
+func TestHealthEndpointsReportReadinessWithoutErrorDetails(t *testing.T) {
 	for _, c := range []struct {
 		err    error
 		status int

@@ -24,7 +24,7 @@ func (hooked) UseGrant(ctx context.Context, kind chat.GrantKind, secret string) 
 	return chat.Grant{Username: "Builds", Room: "lobby"}, ctx, nil
 }
 
-func TestAWebhookPostsWhatProgramsSend(t *testing.T) {
+func TestWebhookAcceptsTextFormAndJSONPayloads(t *testing.T) {
 	n := hooked{apitest.New()}
 	h := api.NewHookHandler(n, slog.New(slog.DiscardHandler))
 	const form, asJSON = "application/x-www-form-urlencoded", "application/json"

@@ -34,7 +34,7 @@ func withMailboxes() apitest.Mailboxes {
 	}
 }
 
-func TestTheCallsForMailboxesReachTheNodeAndComeBackWhole(t *testing.T) {
+func TestMailboxCallsSurviveTheAPIRoundTrip(t *testing.T) {
 	ctx, n := t.Context(), withMailboxes()
 	c := client.New(apitest.Serve(t, n).Dial)
 	defer c.Close()

@@ -19,7 +19,7 @@ import (
 	"tertulia/client"
 )
 
-func TestTheCallsForPhonesReachTheNodeAndComeBackWhole(t *testing.T) {
+func TestPhoneCallsSurviveTheAPIRoundTrip(t *testing.T) {
 	ctx := t.Context()
 	n := apitest.Phones{Node: apitest.New(), Installers: []string{"a.deb", "b\xff.exe"}, Addresses: []chat.PhoneAddress{{
 		ID: "ab12", URL: "http://10.0.0.1:9/#code", Others: []string{"http://10.0.1.1:9/#code"}, Room: "lobby", RoomID: "0f",

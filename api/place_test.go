@@ -23,7 +23,7 @@ func (n placed) Room(ctx context.Context, ref string) (chat.Room, error) {
 	return r, err
 }
 
-func TestAClientThatOmitsThePlaceOfARoomLeavesItAsItIs(t *testing.T) {
+func TestSetRoomSettingsKeepsOmittedPinArchiveUnreadAndMuteFields(t *testing.T) {
 	for given, want := range map[string]chat.RoomSettings{
 		`{"hideRead":true}`:  {HideRead: true, Pinned: true, Archived: true, MarkedUnread: true, MutedUntil: 5},
 		`{"archived":false}`: {Pinned: true, MarkedUnread: true, MutedUntil: 5},

@@ -53,7 +53,7 @@ func brief(t *testing.T, line string) string {
 	return strings.TrimSpace(l.Event + " " + index + " " + l.Text)
 }
 
-func TestAPlainStreamGoesOnWhereItEnded(t *testing.T) {
+func TestPlainStreamResumesFromIndexOrLastEventID(t *testing.T) {
 	n := apitest.New()
 	_, s := start(t, n)
 	for _, text := range []string{"one", "two", "three"} {
@@ -86,7 +86,7 @@ func TestAPlainStreamGoesOnWhereItEnded(t *testing.T) {
 	}
 }
 
-func TestANodeThatIsBehindRepeatsNothing(t *testing.T) {
+func TestPlainStreamOnLaggingNodeSkipsMessagesBeforeFromIndex(t *testing.T) {
 	n := apitest.New()
 	_, s := start(t, n)
 	n.Put("lobby", chat.Message{Text: "one", State: chat.Final})
@@ -101,7 +101,7 @@ func TestANodeThatIsBehindRepeatsNothing(t *testing.T) {
 	}
 }
 
-func TestABrowserGetsEventsWithTheirIndex(t *testing.T) {
+func TestServerSentEventsUseFinalIndexAsEventID(t *testing.T) {
 	n := apitest.New()
 	_, s := start(t, n)
 	n.Put("lobby", chat.Message{Text: "one", State: chat.Final})
@@ -124,7 +124,7 @@ func TestAStreamSaysWhyItEnds(t *testing.T) {
 	}
 }
 
-func TestABotSendsInTheFormItLikes(t *testing.T) {
+func TestPlainAPIAcceptsMessagesInSeveralContentTypes(t *testing.T) {
 	n := apitest.New()
 	_, s := start(t, n)
 	for _, test := range []struct {
@@ -237,7 +237,7 @@ func (placing) Send(_ context.Context, d chat.Draft) (sent chat.Sent, _ error) {
 	return sent, nil
 }
 
-func TestTheAnswerSaysWhetherAMessageBecameFinalInTime(t *testing.T) {
+func TestPostUntilFinalReturns200IfFinalAnd202OnTimeout(t *testing.T) {
 	c := httpClient(apitest.Serve(t, placing{apitest.New()}), false)
 	for _, want := range []struct {
 		until, text string

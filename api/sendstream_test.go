@@ -101,7 +101,7 @@ func TestASlowMessageDelaysNoOtherOnItsStream(t *testing.T) {
 	}
 }
 
-func TestAStreamHandlesALimitedNumberOfMessagesAndDropsThemWithItsClient(t *testing.T) {
+func TestSendStreamLimitsConcurrentSendsAndCancelsThemOnDisconnect(t *testing.T) {
 	const limit = 128
 	n := newHolding()
 	ctx, leave := context.WithCancel(t.Context())

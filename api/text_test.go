@@ -37,7 +37,7 @@ func postText(t *testing.T, path, kind, body string) (answer *httptest.ResponseR
 	return answer, stored
 }
 
-func TestBodiesAreReadInEverySpelling(t *testing.T) {
+func TestRequestBodiesAreDecodedFromEverySupportedEncoding(t *testing.T) {
 	const asJSON = "{\n" + `"text":"olá\n\ud83e\udd23","username":"Ana"` + "\n}\n"
 	for _, c := range []struct{ path, kind, body string }{
 		{plainPath, "text/plain", "olá\n🤣\n"}, {plainPath, "application/json", asJSON}, {plainPath, "application/x-www-form-urlencoded", asJSON},

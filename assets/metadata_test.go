@@ -20,7 +20,7 @@ const (
 	appFile = "../FyneApp.toml"
 )
 
-func TestTheDesktopAcceptsWhatDescribesTheProgram(t *testing.T) {
+func TestDesktopEntryAndMetainfoPassValidators(t *testing.T) {
 	for _, command := range [][]string{
 		{"desktop-file-validate", entry},
 		{"appstreamcli", "validate", "--no-net", about},
@@ -36,7 +36,7 @@ func TestTheDesktopAcceptsWhatDescribesTheProgram(t *testing.T) {
 	}
 }
 
-func TestAllThatDescribesTheProgramAgrees(t *testing.T) {
+func TestAppMetadataFilesAreConsistent(t *testing.T) {
 	var app struct {
 		Details struct{ Icon, Name, ID, Version string }
 		Linux   struct{ ExecParams string } `toml:"LinuxAndBSD"`

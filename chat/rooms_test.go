@@ -48,7 +48,7 @@ func differ(t *testing.T, v reflect.Value, name string, differs func() bool) {
 	v.SetZero()
 }
 
-func TestAnArchiveComesAfterTheRoomThatItIsOf(t *testing.T) {
+func TestByNewestSortsArchiveAfterRoomWithSameTime(t *testing.T) {
 	room := Room{State: Joined, Last: &Message{Time: time.UnixMilli(2)}}
 	archive, older := room, room
 	archive.State, older.Last = Archived, &Message{Time: time.UnixMilli(1)}

@@ -62,7 +62,7 @@ func echoes(t *testing.T, terminal *os.File) bool {
 	return mode.Lflag&(unix.ECHO|unix.ICANON|unix.ISIG) == unix.ECHO|unix.ICANON|unix.ISIG
 }
 
-func TestChatInATerminalGivesItBack(t *testing.T) {
+func TestChatRestoresTerminalModeOnSignalOrEOF(t *testing.T) {
 	// The program inherits that a signal is ignored, as under nohup, but not that it is caught.
 	caught := make(chan os.Signal, 1)
 	signal.Notify(caught, syscall.SIGHUP)

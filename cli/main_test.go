@@ -35,7 +35,7 @@ func TestCommands(t *testing.T) {
 	})
 }
 
-func TestAProgramKnowsTheCommitThatTheToolchainNoted(t *testing.T) {
+func TestBuiltFromReadsCommitFromBuildInfo(t *testing.T) {
 	for want, settings := range map[string][]debug.BuildSetting{
 		"unknown":      {{Key: "GOOS", Value: "linux"}},
 		"12ab":         {{Key: "vcs.revision", Value: "12ab"}, {Key: "vcs.modified", Value: "false"}},

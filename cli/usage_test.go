@@ -13,7 +13,7 @@ import (
 	"tertulia/client"
 )
 
-func TestMistakesAreAnsweredWithASentenceThatHelps(t *testing.T) {
+func TestUsageErrorsPrintMessageAndHint(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	dir := t.TempDir()
 	file := filepath.Join(dir, "file")
@@ -72,13 +72,13 @@ func TestMistakesAreAnsweredWithASentenceThatHelps(t *testing.T) {
 	}
 }
 
-func TestNobodyLeavesARoomByLeavingItOut(t *testing.T) {
+func TestRoomsLeaveRejectsEmptyName(t *testing.T) {
 	if code, _, told := commands.Run(t, "rooms", "leave", ""); code != command.ExitUsage || !strings.HasPrefix(told, "NAME is empty.") {
 		t.Errorf("exits %d, tells %s", code, told)
 	}
 }
 
-func TestWithoutAHomeADirectoryHasToBeNamed(t *testing.T) {
+func TestDataFlagIsRequiredWithoutHomeDirectory(t *testing.T) {
 	t.Setenv("HOME", "")
 	t.Setenv("XDG_DATA_HOME", "")
 	for _, args := range [][]string{{"--headless"}, {"status"}} {
@@ -88,7 +88,7 @@ func TestWithoutAHomeADirectoryHasToBeNamed(t *testing.T) {
 	}
 }
 
-func TestCommandsToCopyAskTheSameNode(t *testing.T) {
+func TestSuggestedCommandsKeepDataAndConnectFlags(t *testing.T) {
 	for _, c := range []struct{ args, text, want string }{
 		{"status", "See: tertulia status", "See: tertulia status"},
 		{"status --data /x", "See: tertulia status", "See: tertulia status --data /x"},
@@ -114,7 +114,7 @@ func TestCommandsToCopyAskTheSameNode(t *testing.T) {
 	}
 }
 
-func TestEveryCommandWithDataTakesItFromTheSettings(t *testing.T) {
+func TestEveryCommandReadsDataDirectoryFromConfigFile(t *testing.T) {
 	config := filepath.Join(t.TempDir(), "config.toml")
 	if err := os.WriteFile(config, []byte("data = '"+config+"'\njson = true\nheadless = true\n"), 0o600); err != nil {
 		t.Fatal(err)

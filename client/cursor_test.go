@@ -6,7 +6,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestACursorRefusesAGapAndPassesOverWhatWasRead(t *testing.T) {
+func TestCursorRejectsGapsAndSkipsAlreadyReadMessages(t *testing.T) {
 	c := new(Cursor)
 	c.attach("p", 9, 4)
 	final := func(index uint64) chat.Message { return chat.Message{ID: "x", State: chat.Final, Index: index} }
@@ -21,7 +21,7 @@ func TestACursorRefusesAGapAndPassesOverWhatWasRead(t *testing.T) {
 	}
 }
 
-func TestACursorForgetsWhatIsFinalAndItsRepeats(t *testing.T) {
+func TestCursorDropsTentativeEntriesAndDuplicatesOnceFinal(t *testing.T) {
 	c := new(Cursor)
 	c.attach("p", 9, 0)
 	said := func(id, text string) chat.Message {

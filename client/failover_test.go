@@ -38,7 +38,7 @@ func texts(t *testing.T, n *apitest.Node) string {
 	return strings.Join(said, " ")
 }
 
-func TestTheNextNodeFirstGetsWhatIsNotFinal(t *testing.T) {
+func TestFailoverResendsUnfinalizedMessagesBeforeNewOnes(t *testing.T) {
 	one, two, first, c := twoNodes(t)
 	j, err := journal.Open(t.TempDir(), "ana")
 	if err != nil {
@@ -106,7 +106,7 @@ func TestAnotherSendersClientIDDoesNotKeepAFinalMessageInTheJournal(t *testing.T
 	}
 }
 
-func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
+func TestFailoverEndsStreamWhenOrderHashDiffers(t *testing.T) {
 	one, two, first, c := twoNodes(t)
 	for _, n := range []*apitest.Node{one, two} {
 		n.Put(chat.DefaultRoom, chat.Message{ID: "x", State: chat.Final, Hash: n.Name})
@@ -138,7 +138,7 @@ func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
 	}
 }
 
-func TestOneNodeThatLetsTheClientInIsEnough(t *testing.T) {
+func TestRemoteClientConnectsIfAnyNodeAcceptsIt(t *testing.T) {
 	revoked := func(context.Context) (net.Conn, error) { return nil, chat.Errorf(chat.CodeForbidden, "revoked") }
 	silent := func(ctx context.Context) (net.Conn, error) {
 		<-ctx.Done()

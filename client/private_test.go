@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestANodeOfAnotherUserIsNotTakenForNone(t *testing.T) {
+func TestPermissionErrorIsReportedAsForbiddenNotAsMissingNode(t *testing.T) {
 	for _, refused := range []error{
 		&fs.PathError{Op: "open", Path: "d/api", Err: syscall.EACCES},
 		&net.OpError{Op: "dial", Net: "unix", Err: syscall.EACCES},

@@ -25,7 +25,7 @@ func (stalling) ReadFile(ctx context.Context, _, _ string, w io.Writer) error {
 	return ctx.Err()
 }
 
-func TestOneFileIsSavedOverItsOwnConnectionAndABreakIsAnError(t *testing.T) {
+func TestFirstDownloadUsesOwnConnectionAndInterruptionIsAnError(t *testing.T) {
 	versions, handler := make(chan int, 1), api.NewHandler(stalling{apitest.New()}, slog.New(slog.DiscardHandler))
 	s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Authorization") != "Bearer secret" {

@@ -7,7 +7,7 @@ import (
 	"tertulia/client/journal"
 )
 
-func TestTheJournalLetsGoOfAMessageThatReadsOtherwiseWhenItIsFinal(t *testing.T) {
+func TestJournalDropsFinalMessageEvenIfEditedDeletedHiddenOrForwarded(t *testing.T) {
 	j, err := journal.Open(t.TempDir(), "ana")
 	if err != nil {
 		t.Fatal(err)

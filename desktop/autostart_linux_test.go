@@ -12,7 +12,7 @@ import (
 
 var awkward = []string{"/home/ana/my apps/tertulia", "--tray", "--data", `/home/ana/100% "$5" <a\b>`}
 
-func TestTheDesktopStartsTheProgramWhileThatIsSwitchedOn(t *testing.T) {
+func TestSetAutostartWritesAndRemovesDesktopEntry(t *testing.T) {
 	config := t.TempDir()
 	t.Setenv("XDG_CONFIG_HOME", config)
 	file := filepath.Join(config, "autostart", AppID+".desktop")
@@ -47,7 +47,7 @@ func TestTheDesktopStartsTheProgramWhileThatIsSwitchedOn(t *testing.T) {
 	}
 }
 
-func TestALaunchAgentKeepsTheWordsOfItsCommand(t *testing.T) {
+func TestLaunchAgentPlistPreservesCommandArguments(t *testing.T) {
 	e, err := autostartEntry("darwin", awkward)
 	if err != nil {
 		t.Fatal(err)

@@ -155,7 +155,7 @@ func TestATextIsEscapedUnlessTheServerSaysThatItHasNoMarkup(t *testing.T) {
 	}
 }
 
-func TestATrayIsSeenToComeAndGo(t *testing.T) {
+func TestBusDetectsTrayAppearingAndDisappearing(t *testing.T) {
 	t.Setenv("DBUS_SESSION_BUS_ADDRESS", desktoptest.StartBus(t))
 	b, err := Connect()
 	if err != nil || b == nil {

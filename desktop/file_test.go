@@ -29,7 +29,7 @@ func mend(l *liking) bool {
 
 var fresh = liking{Colour: "red", Size: 3}
 
-func TestWhatIsSavedIsLoadedAgain(t *testing.T) {
+func TestSaveAndLoadRoundTrip(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "f.toml")
 	if got, err := Load(name, nil, fresh, mend); err != nil || got.Colour != "red" || got.Size != 3 {
 		t.Fatalf("without a file: %+v, %v", got, err)
@@ -51,7 +51,7 @@ func TestWhatIsSavedIsLoadedAgain(t *testing.T) {
 	}
 }
 
-func TestAFileNotUnderstoodIsKeptAsideAndSaid(t *testing.T) {
+func TestInvalidFileIsKeptAsBrokenAndReported(t *testing.T) {
 	for name, c := range map[string]struct {
 		text string
 		want liking
@@ -85,7 +85,7 @@ func TestAFileNotUnderstoodIsKeptAsideAndSaid(t *testing.T) {
 	}
 }
 
-func TestAnEncryptedFileTakesOverAPlainOne(t *testing.T) {
+func TestOpenWithKeyEncryptsPlaintextFile(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "f.toml")
 	key := datakey.Key{1}
 	if err := save(name, nil, liking{Colour: "blue", Drafts: map[string]string{"a": "unsent words"}}); err != nil {
@@ -103,14 +103,14 @@ func TestAnEncryptedFileTakesOverAPlainOne(t *testing.T) {
 	}
 }
 
-func TestAFolderInTheWayIsSaidAndLeft(t *testing.T) {
+func TestLoadOfDirectoryReturnsDefaultsAndDiskError(t *testing.T) {
 	dir := t.TempDir()
 	if got, err := Load(dir, nil, fresh, mend); got.Size != 3 || chat.CodeOf(err) != chat.CodeDisk {
 		t.Errorf("Load of a folder = %+v, %v", got, err)
 	}
 }
 
-func TestTheLastValueIsKeptWhenTheProgramEnds(t *testing.T) {
+func TestCloseWritesLastKeptValue(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "f.toml")
 	f := Open(name, nil, fresh, mend)
 	for i := range 1000 {

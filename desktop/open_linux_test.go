@@ -26,7 +26,7 @@ func standInOpener(t *testing.T, status string) (opened func() string) {
 	}
 }
 
-func TestTheOpenerGetsAWholePathAsOneArgumentAndItsFailureIsTold(t *testing.T) {
+func TestOpenFilePassesAbsolutePathAsOneArgumentAndReportsFailure(t *testing.T) {
 	dir, name := t.TempDir(), `-a 'b' $HOME; "c" #%41.pdf`
 	t.Chdir(dir)
 	opened := standInOpener(t, "0")

@@ -68,7 +68,7 @@ func (darkPortal) Read(string, string) (dbus.Variant, *dbus.Error) {
 	return dbus.MakeVariant(dbus.MakeVariant(uint32(schemeDark))), nil
 }
 
-func TestThePortalCountsBeforeTheThemeUntilItHasNoPreference(t *testing.T) {
+func TestPortalColorSchemeOverridesGTKThemeUnlessUnset(t *testing.T) {
 	const path = "/org/freedesktop/portal/desktop"
 	withGTKSettings(t, "gtk-theme-name=Greybird")
 	address := desktoptest.StartBus(t)

@@ -140,7 +140,7 @@ func seconds(t *testing.T, usual int) time.Duration {
 }
 
 // Nodes are killed and started again at random, one at least being up, and so is the client.
-func TestAClientOutlivesNodesAndItself(t *testing.T) {
+func TestMessagesArriveOnceInOrderDespiteNodeAndClientCrashes(t *testing.T) {
 	members := peers(t, "n1", "n2", "n3")
 	var links []string
 	for _, m := range members {
@@ -233,7 +233,7 @@ func TestWhatAKilledClientHadTakenIsSaidOnce(t *testing.T) {
 	}
 }
 
-func TestARevokedLinkEndsTheConversation(t *testing.T) {
+func TestRevokingAttachLinkTerminatesTheClient(t *testing.T) {
 	members := gather(t, nil, "n1")
 	ana := newTraveller(t, members[0].attachLink())
 	ana.client.expect("attached", 1, event("attached"))
@@ -244,7 +244,7 @@ func TestARevokedLinkEndsTheConversation(t *testing.T) {
 	}
 }
 
-func TestAnAttachLinkIsForItsPersonAlone(t *testing.T) {
+func TestAttachLinkAllowsOnlyChattingAsItsOwnUser(t *testing.T) {
 	members := gather(t, nil, "n1")
 	link := members[0].attachLink()
 	for _, c := range []struct{ args, want string }{
@@ -266,7 +266,7 @@ func TestAnAttachLinkIsForItsPersonAlone(t *testing.T) {
 	}
 }
 
-func TestAFrozenNodeIsLeft(t *testing.T) {
+func TestClientFailsOverFromFrozenNode(t *testing.T) {
 	members := gather(t, nil, "n1", "n2")
 	ana := newTraveller(t, members[0].attachLink(), members[1].attachLink())
 	ana.client.expect("attached", 1, event("attached"))

@@ -25,7 +25,7 @@ func tertulia(t *testing.T, args ...string) (told string, status int) {
 
 // A backup is made while everybody talks. Later the computer dies, and its owner goes on
 // with the backup on another one.
-func TestABackupOfARunningNodeGoesOnElsewhere(t *testing.T) {
+func TestBackupOfRunningNodeRestoresElsewhereWithoutForking(t *testing.T) {
 	members := peers(t, "n1", "n2", "n3")
 	lost := members[1]
 	dir := t.TempDir()

@@ -28,7 +28,7 @@ func TestAComputerWithoutANetworkSaysSo(t *testing.T) {
 	a.warns("This computer has no network.", false)
 }
 
-func TestTwoFirewallsAreNamedWithTheirPortsUntilOneOpens(t *testing.T) {
+func TestJoinBlockedByFirewallsReportsPortsAndSucceedsWhenOneOpens(t *testing.T) {
 	inviter, newcomer := twoLaptops(t)
 	for _, l := range []*laptop{inviter, newcomer} { // two dials at once may pass a firewall that tracks connections
 		l.filter(`tcp flags & (syn | ack) == syn drop; udp dport { 4001, 4002 } drop`)

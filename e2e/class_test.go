@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestInAClassNothingDependsOnPupils(t *testing.T) {
+func TestClassModeMakesTeacherTheOnlyVoterAndInviter(t *testing.T) {
 	teacher, ana, bob, eva := newMember(t, "n1"), newMember(t, "n2"), newMember(t, "n3"), newMember(t, "n4")
 	pupils := []*member{ana, bob, eva}
 	invite := teacher.up(append(quick, "--bootstrap")...).Invite

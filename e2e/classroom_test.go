@@ -258,7 +258,7 @@ func (c *classroom) talk(seenAt, finalAt <-chan time.Time) {
 		seen[messages/2].Milliseconds(), seen[messages-1].Milliseconds(), final[messages/2].Milliseconds(), final[messages-1].Milliseconds())
 }
 
-func TestStrangersOnOneNetworkFindEachOther(t *testing.T) {
+func TestUnacquaintedNodesOnOneNetworkDiscoverEachOther(t *testing.T) {
 	c := newClassroom(t, 3)
 	for _, m := range c.members {
 		c.enter(m)

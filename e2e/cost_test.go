@@ -63,7 +63,7 @@ func (w *window) rests() {
 
 // A leader rests once nothing has happened for 30 s, so the first measurement may
 // still show it at work.
-func TestIdleNodesLeaveTheProcessorAlone(t *testing.T) {
+func TestIdleNodesUseAtMostOnePercentCPU(t *testing.T) {
 	const watched, rooms, tries = 30 * time.Second, 20, 3
 	left, gone, idle := newMember(t, "left"), newMember(t, "gone"), newMember(t, "idle")
 	idle.up()

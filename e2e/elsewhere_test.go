@@ -9,7 +9,7 @@ import (
 
 // A fresh window shows the conversations of two nodes elsewhere. Both die one after the
 // other, then the window does, and nothing that was written is lost or said twice.
-func TestAWindowOutlivesTheNodesThatItUses(t *testing.T) {
+func TestWindowFailsOverBetweenRemoteNodesAndResendsAfterCrash(t *testing.T) {
 	members := peers(t, "n1", "n2", "n3")
 	witness := members[2]
 	w := newWindow(newDesktop(t), newMember(t, "laptop"), "")

@@ -106,7 +106,7 @@ func TestAFileArrivesByteForByte(t *testing.T) {
 	sameBytes(t, path, saved)
 }
 
-func TestAFileIsInBackupsAndBesideExportsUntilItIsCleared(t *testing.T) {
+func TestClearedFileIsRestoredFromBackupAndExportedBesideHTML(t *testing.T) {
 	a := gather(t, nil, "n1")[0]
 	path, dir := randomFile(t, 300<<10), t.TempDir()
 	ana := a.attach("Ana")

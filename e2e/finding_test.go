@@ -74,7 +74,7 @@ func (f *finding) clickLast(text, button string) {
 	f.w.do("mousemove", "--window", f.w.id, fmt.Sprint(at.X), fmt.Sprint(at.Y), "click", button)
 }
 
-func TestAPersonFindsMessagesAndPeopleAndKeepsTheListInOrder(t *testing.T) {
+func TestWindowSearchesMessagesAndPeopleAndOrdersConversations(t *testing.T) {
 	t.Parallel()
 	other := newMember(t, "n1")
 	f := &finding{t: t, w: newWindow(newDesktop(t), newMember(t, "ana"), "")}

@@ -11,7 +11,7 @@ import (
 
 // A backup is restored while those who saw what it lacks are away. So the device
 // signs two entries for one place, and each half of the room holds one of them.
-func TestWhoForkedIsNamedAndTheOthersStillAgree(t *testing.T) {
+func TestForkedDeviceIsReportedAndMembersStillConverge(t *testing.T) {
 	members := peers(t, "n1", "n2", "n3", "n4")
 	voters := members[0].standing().Voters
 	i := slices.IndexFunc(members, func(m *member) bool { return !slices.Contains(voters, m.name) })

@@ -35,7 +35,7 @@ func verify(t *testing.T, paths ...string) (sound bool, words string) {
 	return err == nil, string(out)
 }
 
-func TestAHistoryGoesWithItsPeopleAndAnyChangeIsFound(t *testing.T) {
+func TestExportedHistoryVerifiesAndTamperingIsDetected(t *testing.T) {
 	members := gather(t, quick, "n1", "n2")
 	members[0].say("Ana", "who waters the tomatoes?", 2, "--until", "final")
 	members[1].say("Bob", "I do ☔", 2, "--until", "final")

@@ -55,7 +55,7 @@ func (h *home) punchableIP() string {
 	return netip.MustParsePrefix(fields[len(fields)-1]).Addr().String()
 }
 
-func TestEachKindOfHomeCanBePunchedOnlyAsIntended(t *testing.T) {
+func TestHolePunchingSucceedsOnlyForExpectedHomeRouterKinds(t *testing.T) {
 	t.Parallel()
 	const fullTTL = 64
 	world := newInternet(t)

@@ -226,7 +226,7 @@ func (m *member) told(begin time.Time) string {
 	return strings.Join(list, ", ")
 }
 
-func TestWhatALoneMemberSaysStandsBehindWhatTheOthersFinalised(t *testing.T) {
+func TestIsolatedMembersMessagesAreOrderedAfterMajoritysAndMarkedLate(t *testing.T) {
 	const alone, others = 40, 60
 	members := peers(t, "n1", "n2", "n3")
 	a, b, c := members[0], members[1], members[2]
@@ -316,7 +316,7 @@ func TestSwitchOfTheOrderWhileAMemberIsKilled(t *testing.T) {
 	}
 }
 
-func TestSwitchIsRefusedToWhoIsNoAdministrator(t *testing.T) {
+func TestOrderingSwitchIsRefusedForNonAdministrator(t *testing.T) {
 	members := peers(t, "n1", "n2", "n3")
 	c := start(t, nil, built(t, "E2E_HEADLESS"), "rooms", "switch", "lobby", "--ordering", "leader", "--data", members[1].dir)
 	if status := c.wait(); status != 1 || !strings.Contains(c.stderr.String(), "hint: Ask n1.") {

@@ -126,7 +126,7 @@ func dies(t *testing.T, members []*member, clocks []*process, die, revive func(*
 	return took
 }
 
-func TestWithoutAQuorumNothingBecomesFinalAndEverythingDoesAfterwards(t *testing.T) {
+func TestMessagesStayTentativeUntilQuorumReturns(t *testing.T) {
 	members := court(t, quick, "n1", "n2", "n3")
 	until(t, "n3 leads three voters", 15*time.Second, members, ledBy("n3", 3))
 	members[1].kill()

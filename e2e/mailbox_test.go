@@ -166,7 +166,7 @@ func TestTwoWhoAreNeverOnlineTogetherTalkDirectly(t *testing.T) {
 	}
 }
 
-func TestAMailboxKeepsAndRelaysForTwoBehindRouters(t *testing.T) {
+func TestMailboxStoresAndRelaysForPeersBehindStrictRouters(t *testing.T) {
 	town := newStreet(t)
 	box := town.open().member("box")
 	ana, bruno := town.behind(strictRouter).member("ana"), town.behind(strictRouter).member("bruno")

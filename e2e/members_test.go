@@ -9,7 +9,7 @@ import (
 
 // A member is removed. Its old invite lets nobody in any more, the history of all says
 // so, and a new invite of whoever made the room brings it back.
-func TestWhoWasRemovedComesBackByANewInviteAlone(t *testing.T) {
+func TestRemovedMemberCanRejoinOnlyWithNewInvite(t *testing.T) {
 	a, b, c := newMember(t, "n1"), newMember(t, "n2"), newMember(t, "n3")
 	old := a.up("--bootstrap").Invite
 	for _, m := range []*member{b, c} {

@@ -50,7 +50,7 @@ type tour struct {
 func (o *tour) say(name string) string { return label(o.t, name) }
 
 // Each view is opened, used and left with the mouse, then with the keys.
-func TestAPersonGetsAroundWithTheMouseAndThenWithTheKeys(t *testing.T) {
+func TestWindowIsNavigableByMouseAndByKeyboard(t *testing.T) {
 	o := &tour{t: t, w: newWindow(newDesktop(t), newMember(t, "ana"), ""), other: newMember(t, "n1")}
 	o.w.open("--join", o.other.up("--bootstrap").Invite)
 	o.w.write("Ana")

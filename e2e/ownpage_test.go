@@ -468,7 +468,7 @@ func TestTheOwnerMovesBetweenConversationsByKeyboard(t *testing.T) {
 	s.sees(saying("heading", "Choir"))
 }
 
-func TestWhatIsTypedOnThePageReachesTheChosenConversationWhileTheNodeIsStalled(t *testing.T) {
+func TestThePageSendsTypedTextToSelectedConversationWhileNodeIsStalled(t *testing.T) {
 	s := newStudy(t)
 	node := s.host.client()
 	choir, err := node.CreateRoom(t.Context(), "Choir", chat.Lamport)
@@ -497,7 +497,7 @@ func TestWhatIsTypedOnThePageReachesTheChosenConversationWhileTheNodeIsStalled(t
 	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("lobby")`)
 }
 
-func TestUpOnThePageEditsAMessageThatIsStillOnItsWay(t *testing.T) {
+func TestArrowUpOnThePageEditsMessageThatIsStillBeingSent(t *testing.T) {
 	s := newStudy(t)
 	composer := named("textbox", "Write a message…")
 	s.do("fill", composer, "older")
@@ -512,7 +512,7 @@ func TestUpOnThePageEditsAMessageThatIsStillOnItsWay(t *testing.T) {
 	s.do("holds", `document.querySelector(".composer textarea").value === "typo" && !!document.querySelector("#about")`)
 }
 
-func TestUpOnThePageStartsNoEditLongAfterItWasPressed(t *testing.T) {
+func TestArrowUpOnThePageStartsNoEditAfterLongDelay(t *testing.T) {
 	s := newStudy(t)
 	s.host.cmd.Process.Signal(syscall.SIGSTOP)
 	s.do("fill", named("textbox", "Write a message…"), "typo")

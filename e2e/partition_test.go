@@ -12,7 +12,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAfterAPartitionTheWindowTellsWhatWasSaidApart(t *testing.T) {
+func TestWindowShowsMergeBannerAfterPartitionHeals(t *testing.T) {
 	street := newStreet(t)
 	home, next := street.neighbours()
 	n1 := home.member("n1")

@@ -296,7 +296,7 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	wall.picture("wall-roll")
 }
 
-func TestTheOwnersPageLeadsFromACardAndFromTheMeetingButtonToTheChairsDialogs(t *testing.T) {
+func TestOwnersPageOpensChairDialogsFromCardAndMeetingButton(t *testing.T) {
 	s := newStudy(t)
 	_, err := s.bruno.client().Send(t.Context(), chat.Draft{Room: "lobby", Username: "Bruno", Card: &chat.CardSpec{Type: chat.CardMotion, Title: "Roof"}})
 	must(t, err)

@@ -11,7 +11,7 @@ import (
 
 // The tests of the page run side by side, after all others: a browser takes much of the processor.
 
-func TestPeopleOnPhonesDoWhatAChatLetsThemDo(t *testing.T) {
+func TestPhoneUsersCanReplyEditAndUseOtherChatFeatures(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	question := h.ana.writes("Who brings the guitar?")

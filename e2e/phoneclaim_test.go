@@ -106,7 +106,7 @@ func TestAnAdministratorAnswersClaimsAndMergesOnTheirOwnPage(t *testing.T) {
 	browser.sees(wording("Ana confirmed that Dora 2 is the same person as Dora"))
 }
 
-func TestALastingGroupKeepsItsCodeAndIsFoundAtTheBareAddress(t *testing.T) {
+func TestPermanentCodeNeverExpiresAndBareURLLinksBackToRoom(t *testing.T) {
 	s := newStudy(t)
 	dora := s.hall.joins(s.hall.address, "Dora")
 	s.taps(button("Menu"), item("Invite phones"), button("Keep this code for good"))

@@ -49,7 +49,7 @@ func TestABallotOpensByItselfAndSaysWhetherTheVoteIsCounted(t *testing.T) {
 	bia.sees(dueBallot.with(wording("Paint the door")))
 }
 
-func TestASmallPhoneKeepsTheCurrentBusinessInSight(t *testing.T) {
+func TestSmallPhoneKeepsCurrentAgendaItemAndBallotVisible(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	bia := h.joins(h.address, "Bia")

@@ -66,7 +66,7 @@ func TestAPhoneMovesToAnotherMemberUntilItsCodeEnds(t *testing.T) {
 	dora.do("lacks", composer)
 }
 
-func TestAPhoneThatUsesAnotherMemberMovesThereWhenItsOwnStopsLater(t *testing.T) {
+func TestPhoneOnFallbackMemberMovesThereWhenOriginalHostStopsAgain(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	second := h.village.laptop(2)
@@ -129,7 +129,7 @@ func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {
 	}
 }
 
-func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
+func TestPhoneKeepsPendingMessagesInViewAndCanForgetItsIdentity(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	p := h.joins(h.address, "Bia")
@@ -206,7 +206,7 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	eva.do("holds", `/Dora [^:]+: Namesake/.test(heard)`)
 }
 
-func TestThePageOffersAMentionUntilItWasInView(t *testing.T) {
+func TestThePageShowsJumpToMentionButtonUntilMentionIsSeen(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	p := h.joins(h.address, "Bia")

@@ -15,7 +15,7 @@ func (l *laptop) plug(in bool) {
 	l.village.ip("-n", l.village.centre, "link", "set", l.port, map[bool]string{true: "up", false: "down"}[in])
 }
 
-func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
+func TestPhoneDeliversMessagesExactlyOnceAcrossNetworkLoss(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	p := h.joins(h.address, "Bia")
@@ -160,7 +160,7 @@ func TestAPhoneGoesOnThroughAnotherMember(t *testing.T) {
 	}
 }
 
-func TestAPhoneWithoutNetworkIsAwayInTheQuestionBeforeAClose(t *testing.T) {
+func TestOfflinePhoneIsListedAsAwayInCloseVoteDialog(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	chair, far := h.joins(h.address, "Caio"), h.village.laptop(2)
@@ -218,7 +218,7 @@ func TestAChairAtAnotherComputerSeesThatAPhoneIsAway(t *testing.T) {
 	chair.do("lacks", offline)
 }
 
-func TestMyOwnPageHidesACodeThatIsDead(t *testing.T) {
+func TestOwnersPageHidesQRCodeWhenOfflineOrRevoked(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	p, code := h.opens(h.host.phoneAddress("--mine").URL, device{}), named("img", "QR code")

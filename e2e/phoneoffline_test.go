@@ -161,7 +161,7 @@ func TestAnOfflinePageCatchesUpWithoutAReloadAndIsErasedOnRemoval(t *testing.T) 
 	p.erases("For members only")
 }
 
-func TestMyOwnPageSwitchesConversationsOffline(t *testing.T) {
+func TestOwnersPageSwitchesConversationsOffline(t *testing.T) {
 	t.Parallel()
 	h := newSecureHall(t)
 	h.ana.writes("A note in the lobby")
@@ -194,7 +194,7 @@ func TestMyOwnPageSwitchesConversationsOffline(t *testing.T) {
 	p.showsOnce("Choir news 0", "Written offline")
 }
 
-func TestAFullStorageLosesNeitherThePersonNorTheOutbox(t *testing.T) {
+func TestFullBrowserStorageKeepsIdentityAndOutbox(t *testing.T) {
 	t.Parallel()
 	h := newSecureHall(t)
 	p := h.joins(h.address, "Bia")

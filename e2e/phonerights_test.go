@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-func TestAnAdministratorDecidesWhichPhonesAreIn(t *testing.T) {
+func TestAdministratorAdmitsRefusesAndRemovesPhoneUsers(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	h.ana.writes("For members only")
@@ -64,7 +64,7 @@ func TestAnAdministratorDecidesWhichPhonesAreIn(t *testing.T) {
 	isOut(bia, "This address is not valid any more.")
 }
 
-func TestMyOwnPhoneCreatesInvitesAndJoins(t *testing.T) {
+func TestOwnersPhoneCreatesInvitesToAndJoinsConversations(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	friend := h.village.laptop(2)

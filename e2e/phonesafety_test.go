@@ -33,7 +33,7 @@ func contents(t *testing.T, path string) []byte {
 	return data
 }
 
-func TestFilesOfAPhoneArriveWholeAndAListenerReadsNothing(t *testing.T) {
+func TestPhoneFilesArriveIntactAndTrafficContainsNoPlaintext(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	h.host.command("rooms", "rename", "lobby", "Strike committee")

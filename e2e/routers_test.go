@@ -104,7 +104,7 @@ func TestTwoBehindRoutersTalkAtOnceAndSoonDirectly(t *testing.T) {
 	bruno.never("ana", "suspected", "left")
 }
 
-func TestARelayConnectsThoseWhoseRoutersAreStrict(t *testing.T) {
+func TestRelayConnectsPeersBehindStrictRouters(t *testing.T) {
 	town := newStreet(t)
 	relay, carla := town.open().member("relay"), town.open().member("carla")
 	ana, bruno := town.behind(strictRouter).member("ana"), town.behind(strictRouter).member("bruno")

@@ -12,7 +12,7 @@ import (
 )
 
 // The test is systemd: it starts the command of the unit, and listens.
-func TestAServiceTellsSystemdHowItIs(t *testing.T) {
+func TestServiceNotifiesSystemdOfReadyWatchdogAndStopping(t *testing.T) {
 	m := newMember(t, "n1")
 	unit, err := exec.Command(built(t, "E2E_HEADLESS"), "service", "install", "--user", "--print", "--data", m.dir).Output()
 	if err != nil {

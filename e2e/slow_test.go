@@ -115,7 +115,7 @@ func (u *uplink) sendFile(size int) (took time.Duration, delays []time.Duration)
 	return took, delays
 }
 
-func TestTextOvertakesAFileOnASlowLinkAndAPauseCostsNoConnection(t *testing.T) {
+func TestTextOvertakesFileOnSlowLinkAndBriefOutageKeepsConnection(t *testing.T) {
 	u := newUplink(t, 256, overTCP, 1)
 	u.throttle("100ms")
 	if _, delays := u.sendFile(u.bytesIn(12 * time.Second)); len(delays) < 5 {
@@ -146,7 +146,7 @@ func (u *uplink) writeHistory(size int) {
 
 func isJoined(l line) bool { return l.Event == "room" && l.State == "joined" }
 
-func TestANewcomerOnASlowLinkReadsWhatIsSaidMeanwhileAndHoldsNobodyUp(t *testing.T) {
+func TestNewcomerOnSlowLinkSeesLiveMessagesWithoutBlockingFinality(t *testing.T) {
 	u := newUplink(t, 256, overTCP, 1)
 	u.writeHistory(u.bytesIn(25 * time.Second))
 	newcomer := u.add()

@@ -93,7 +93,7 @@ func copyFile(t *testing.T, from, to string, mode os.FileMode) {
 	}
 }
 
-func TestWithoutADisplayTheWindowIsRefusedInASentence(t *testing.T) {
+func TestStartWithoutDisplayFailsWithShortErrorAndHint(t *testing.T) {
 	for variable, status := range map[string]int{"E2E_DESKTOP": 1, "E2E_HEADLESS": 2} {
 		dir := filepath.Join(t.TempDir(), "data")
 		cmd := exec.Command(built(t, variable), "--data", dir)

@@ -27,7 +27,7 @@ var (
 
 // Five nodes and their people go through schedules of faults. After each, a program that
 // shares no code with ours judges what the people saw.
-func TestInAStormNothingIsLostOrMoved(t *testing.T) {
+func TestStormOfRandomFaultsLosesAndReordersNoMessages(t *testing.T) {
 	var only []string
 	if *stormKinds != "" {
 		only = strings.Split(*stormKinds, ",")

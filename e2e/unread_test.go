@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestAWindowLeadsToAMentionAndReadsOnlyWhatItShowed(t *testing.T) {
+func TestWindowJumpsToMentionsAndMarksOnlyShownMessagesRead(t *testing.T) {
 	w, other := newWindow(newDesktop(t), newMember(t, "ana"), ""), newMember(t, "n1")
 	w.open("--join", other.up("--bootstrap").Invite)
 	w.introduce("Ana")

@@ -99,7 +99,7 @@ func TestWhatIsTypedAfterAClickInAStalledWindowReachesTheClickedConversation(t *
 	w.has("lobby", "rain")
 }
 
-func TestWhatIsTypedAfterAPasteInAStalledWindowBecomesTheCaption(t *testing.T) {
+func TestTextTypedAfterPasteInStalledWindowBecomesCaption(t *testing.T) {
 	w, _ := lobbyWithWitness(t)
 	if _, err := w.node.CreateRoom(t.Context(), "Garden", chat.Lamport); err != nil {
 		t.Fatal(err)

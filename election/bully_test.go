@@ -100,7 +100,7 @@ func TestARelayedMessageKeepsTheLeaderFor500ms(t *testing.T) {
 	s.after(1, "")
 }
 
-func TestTheHighestIsAskedThenTheNextThenSelf(t *testing.T) {
+func TestElectionTargetsVotersByDescendingRankThenCampaigns(t *testing.T) {
 	s := newScript(t, 2)
 	s.after(0, round2)
 	s.hear(3, ordering.OK, 4, "") // not the target
@@ -131,7 +131,7 @@ func TestTheHighestCampaignsAtOnceAndAgainAfterALoss(t *testing.T) {
 
 // In a transfer, the highest votes for another. If that voter does not lead after
 // T_camp, the highest campaigns.
-func TestAVoterDoesNotCampaignAgainstTheOneItVotedFor(t *testing.T) {
+func TestVoterDelaysCampaignAfterGrantingVote(t *testing.T) {
 	s := newScript(t, 4)
 	s.Leader = origin(1)
 	s.after(0, "")
@@ -250,7 +250,7 @@ func TestATakeoverWaitsForHoldEligibilityAndCatchUp(t *testing.T) {
 	s.after(1, "transfer:4")
 }
 
-func TestTheHoldOfALaggingVoterBeginsAnew(t *testing.T) {
+func TestTakeoverHoldRestartsWhenVoterLags(t *testing.T) {
 	s := leader(t)
 	s.Voters[4].CaughtUp = true
 	s.after(0, "")
@@ -297,7 +297,7 @@ func TestTheHoldDoublesWithEachFlapUpTo10Minutes(t *testing.T) {
 	}
 }
 
-func TestAVoterIsSteadyForAsLongUnderAnyLeader(t *testing.T) {
+func TestTakeoverHoldOfFlappingVoterSurvivesLeaderChanges(t *testing.T) {
 	s := leader(t)
 	s.Voters[4].CaughtUp = true
 	for range 9 {
@@ -316,7 +316,7 @@ func TestAVoterIsSteadyForAsLongUnderAnyLeader(t *testing.T) {
 	}
 }
 
-func TestTheHoldBeginsAnewAfterTheLeaderCouldNotWrite(t *testing.T) {
+func TestTakeoverHoldAppliesAgainAfterLeaderStopsDraining(t *testing.T) {
 	s := leader(t)
 	s.Voters[4].CaughtUp = true
 	s.after(0, "")
@@ -336,7 +336,7 @@ func TestTheHoldBeginsAnewAfterTheLeaderCouldNotWrite(t *testing.T) {
 	}
 }
 
-func TestALeaderThatLeavesTriesTheBestThenTheNext(t *testing.T) {
+func TestDrainingLeaderRetriesTransferWithNextBestVoter(t *testing.T) {
 	s := leader(t)
 	s.Draining, s.Voters[2].Eligible = true, false
 	s.Voters[1].CaughtUp, s.Voters[0].CaughtUp = true, true

@@ -695,7 +695,7 @@ func TestRelaysMakeAnElectionUnnecessary(t *testing.T) {
 	}
 }
 
-func TestAfterACommonSleepTheLeaderStays(t *testing.T) {
+func TestNoElectionAfterAllVotersSleepTogether(t *testing.T) {
 	w := newWorld(1, time.Second, mutant.None)
 	for _, d := range []time.Duration{20 * time.Second, time.Hour} {
 		if n := w.sleepTogether(d); n != 0 || w.leader() != 4 {

@@ -150,7 +150,7 @@ func TestAfterOurOwnSleepNobodyIsSuspected(t *testing.T) {
 	}
 }
 
-func TestAnyFrameIsASignOfLife(t *testing.T) {
+func TestAnyFramePreventsSuspicion(t *testing.T) {
 	l := newLink()
 	for range 10 {
 		l.now = l.now.Add(250 * time.Millisecond)
@@ -161,7 +161,7 @@ func TestAnyFrameIsASignOfLife(t *testing.T) {
 	}
 }
 
-func TestTheLessIsSaidTheFewerHeartbeatsAreNeeded(t *testing.T) {
+func TestHeartbeatIntervalAndTimeoutGrowOnIdleAndCalmLinks(t *testing.T) {
 	now := time.Unix(0, 0)
 	d := NewDetector(now)
 	for _, c := range []struct {
@@ -190,7 +190,7 @@ func TestTheLessIsSaidTheFewerHeartbeatsAreNeeded(t *testing.T) {
 	}
 }
 
-func TestAPeerThatIsAskedOnACalmLinkHasToAnswerSoon(t *testing.T) {
+func TestAskOnCalmLinkSuspectsPeerAfterAnswerWait(t *testing.T) {
 	for _, c := range []struct {
 		answers  bool
 		late     time.Duration // this process looks, after the deadline

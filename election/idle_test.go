@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestALinkIsIdleEarlyOnlyIfBothSidesSaySo(t *testing.T) {
+func TestLinkIdlesEarlyOnlyIfBothSidesOfferIt(t *testing.T) {
 	for name, c := range map[string]struct {
 		peerOffers      bool
 		rtt, beatsUntil time.Duration

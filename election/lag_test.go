@@ -22,7 +22,7 @@ func TestSuspicionFollowsTheRoundTripUpTo3s(t *testing.T) {
 	}
 }
 
-func TestADistantPeerHasTimeToAnswerOnACalmLink(t *testing.T) {
+func TestAnswerTimeoutOnCalmLinkIncludesReplyLag(t *testing.T) {
 	l := newLink()
 	l.SetRTT(MaxRTT)
 	l.Calm(l.now, true)

@@ -61,7 +61,7 @@ func TestAVanishedPeerIsSuspectedWithin45SecondsAndStaysSuspected(t *testing.T) 
 	}
 }
 
-func TestTrafficAfterARestDetectsAFailureAsFastAsOnABusyLink(t *testing.T) {
+func TestTrafficOnIdleOnDemandLinkRestoresFastFailureDetection(t *testing.T) {
 	d, now := onDemandLink(t, time.Hour)
 	for range 10 { // requested heartbeats must not count as jitter
 		now = now.Add(19 * time.Second)
@@ -91,7 +91,7 @@ func TestADoubtedPeerMustAnswerWithinThreeSeconds(t *testing.T) {
 	}
 }
 
-func TestADoubtedPeerOfACalmLinkMustAnswerToo(t *testing.T) {
+func TestDoubtOnCalmLinkSuspectsSilentPeerWithinFourSeconds(t *testing.T) {
 	now := time.Now()
 	d := NewDetector(now)
 	d.Calm(now, true)

@@ -16,7 +16,7 @@ import (
 	"tertulia/storage/files"
 )
 
-func TestAddFileSaysWhatItCouldNotCleanAndKeepsOneCopy(t *testing.T) {
+func TestAddFileReportsUnstrippedMetadataAndStoresOneCopy(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -52,7 +52,7 @@ func TestAddFileSaysWhatItCouldNotCleanAndKeepsOneCopy(t *testing.T) {
 	})
 }
 
-func TestAnUploadThatEndsEarlyIsNoFile(t *testing.T) {
+func TestAddFileRejectsTruncatedUpload(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))

@@ -17,7 +17,7 @@ func (r *rig) promote(who *rig) {
 	who.until("it is an administrator", func() bool { return who.inner().View().IsAdmin(who.device()) })
 }
 
-func TestAnotherAdministratorGoesOnWithoutTheCreator(t *testing.T) {
+func TestSecondAdminManagesRoomWhileCreatorIsOffline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -55,7 +55,7 @@ func TestAnotherAdministratorGoesOnWithoutTheCreator(t *testing.T) {
 	})
 }
 
-func TestAYoungerAdministratorCannotTakeTheRightsOfAnElder(t *testing.T) {
+func TestJuniorAdminCannotDemoteOrRemoveSeniorAdmin(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -76,7 +76,7 @@ func TestAYoungerAdministratorCannotTakeTheRightsOfAnElder(t *testing.T) {
 	})
 }
 
-func TestWhatAFormerAdministratorDecidedHasNoEffect(t *testing.T) {
+func TestRenameConcurrentWithAdminsDemotionIsOverruled(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

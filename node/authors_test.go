@@ -30,7 +30,7 @@ func (r *rig) untilTitled(want map[*rig]string) {
 	})
 }
 
-func TestWhoTakesANameHasTheAddition(t *testing.T) {
+func TestMemberWithDuplicateNameGetsIDSuffix(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -67,7 +67,7 @@ func TestWhoTakesANameHasTheAddition(t *testing.T) {
 	})
 }
 
-func TestAMemberIsCalledByItsFirstOwnerAlone(t *testing.T) {
+func TestMemberTitleIgnoresLaterUsernamesOnItsDevice(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

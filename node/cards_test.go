@@ -114,7 +114,7 @@ func TestAPollHasOneResultForEverybody(t *testing.T) {
 	})
 }
 
-func TestAVoteThatWasCutOffComesLateAndItsAuthorIsTold(t *testing.T) {
+func TestOfflineVoteAfterCloseIsNotCountedAndMarkedLateForVoter(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)
@@ -168,7 +168,7 @@ func TestACardClosesAtItsTime(t *testing.T) {
 	})
 }
 
-func TestADecisionCountsThoseOnItsListAlone(t *testing.T) {
+func TestDecisionAcceptsOnlyListedVoters(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)
@@ -213,7 +213,7 @@ func TestADeletedCardIsGoneWithItsMoves(t *testing.T) {
 	})
 }
 
-func TestACloseStaysWhenItsAdministratorIsNoneAnyMore(t *testing.T) {
+func TestPollStaysClosedAfterClosingAdminIsDemoted(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)
@@ -228,7 +228,7 @@ func TestACloseStaysWhenItsAdministratorIsNoneAnyMore(t *testing.T) {
 	})
 }
 
-func TestWhatAChangedProgramMovesWithoutTheRightCountsNowhere(t *testing.T) {
+func TestUnauthorizedAndMalformedCardMovesAreIgnored(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)

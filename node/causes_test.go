@@ -24,7 +24,7 @@ func (h deaf) Message(d ordering.DeviceKey, id ordering.RoomID, m ordering.Messa
 	}
 }
 
-func TestARoomThatStandsStillWithAMajorityIsNamed(t *testing.T) {
+func TestStallWarningIsRaisedOnlyWhileQuorumIsOnline(t *testing.T) {
 	t.Parallel()
 	for _, order := range []chat.Order{chat.Lamport, chat.Leader} {
 		t.Run(string(order), func(t *testing.T) {
@@ -62,7 +62,7 @@ func TestARoomThatStandsStillWithAMajorityIsNamed(t *testing.T) {
 	}
 }
 
-func TestAFullMailboxThatSettlesIsNoStall(t *testing.T) {
+func TestFullSettlingMailboxDoesNotCountAsStall(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, _, box, _ := mailboxOfTwo(t, true)

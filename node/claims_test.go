@@ -2,7 +2,7 @@ package node
 
 import "testing"
 
-func TestAFileComesThoughAnotherRoomNamedItFirst(t *testing.T) {
+func TestFileDownloadsDespiteConflictingFetchFromAnotherRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

@@ -25,7 +25,7 @@ func (r *rig) person(name string) chat.Person {
 	return chat.Person{}
 }
 
-func TestAVerifiedPersonStaysSoHereAlone(t *testing.T) {
+func TestVerifiedMarkIsLocalAndSurvivesRestart(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -71,7 +71,7 @@ func TestAVerifiedPersonStaysSoHereAlone(t *testing.T) {
 	})
 }
 
-func TestAnUnclearPersonIsNotCompared(t *testing.T) {
+func TestCompareRejectsAmbiguousOrUnknownPerson(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]

@@ -31,7 +31,7 @@ func TestDeletingARoomIsFinishedAtTheNextStart(t *testing.T) {
 	})
 }
 
-func TestADeletedConversationDoesNotComeBackByItsRequest(t *testing.T) {
+func TestReplayedRequestDoesNotRecreateDeletedDirectRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()

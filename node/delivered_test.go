@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestHistoryIsNoNewsAndStaysDeliveredOverARestart(t *testing.T) {
+func TestPreJoinHistoryIsNotUnreadAndDeliveryCountsSurviveRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := party(t, "n1")[0], start(t, loopback(t, "n2"))

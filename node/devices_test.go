@@ -79,7 +79,7 @@ func TestALinkedDeviceHasTheHistoryAndSpeaksAsTheSamePerson(t *testing.T) {
 	})
 }
 
-func TestWhatIsChosenOnOneDeviceReachesOneThatWasOff(t *testing.T) {
+func TestSettingsAndRoomsSyncToLinkedDeviceThatWasOffline(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -251,7 +251,7 @@ func TestAMistypedNameDoesNotBecomeTheOwnerOfADevice(t *testing.T) {
 	})
 }
 
-func TestADirectConversationGoesOnAfterTheDeviceThatOrderedItIsLost(t *testing.T) {
+func TestDirectRoomFinalizesAfterItsOnlyVoterDeviceIsRemoved(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -361,7 +361,7 @@ func TestANewNameThatTwoLinkedDevicesAnnounceIsShownOnce(t *testing.T) {
 	})
 }
 
-func TestAPeerIsNotCalledByItsNameInARoomThatItLeft(t *testing.T) {
+func TestPeerTitleIgnoresStaleNameFromRoomItLeft(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := anaWithBob(t)

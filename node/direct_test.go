@@ -60,7 +60,7 @@ func (r *rig) takes(device, person *rig, salt byte) bool {
 	return handler{r.Node}.ServeDirect(r.t.Context(), device.device(), wire.DirectRequest{Genesis: run}).Taken
 }
 
-func TestADirectRequestOutlivesRestartsAndWaitsForAYes(t *testing.T) {
+func TestDirectRequestSurvivesRestartsUntilAccepted(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, ctx := acquainted(t, "Ana", "Bob", "Eve"), t.Context()
@@ -154,7 +154,7 @@ func TestTwoDirectRequestsThatCrossBecomeOneConversation(t *testing.T) {
 	})
 }
 
-func TestDirectRequestsCanBeRefusedAndNotForgedOrHeapedUp(t *testing.T) {
+func TestDirectRequestsAreAuthenticatedLimitedAndRefusable(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob", "Eve")
@@ -179,7 +179,7 @@ func TestDirectRequestsCanBeRefusedAndNotForgedOrHeapedUp(t *testing.T) {
 	})
 }
 
-func TestABlockedPersonIsNotHeardInDirectOrInGroups(t *testing.T) {
+func TestBlockingAppliesToDirectAndGroupMessages(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()

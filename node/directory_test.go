@@ -85,7 +85,7 @@ func TestADirectoryWhoseFilesDoNotBelongTogetherIsRefusedAndLeftAlone(t *testing
 	})
 }
 
-func TestAFirstStartThatWasKilledGoesOn(t *testing.T) {
+func TestNodeStartsAfterInterruptedFirstStart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		for _, hadKey := range []bool{false, true} {
@@ -102,7 +102,7 @@ func TestAFirstStartThatWasKilledGoesOn(t *testing.T) {
 	})
 }
 
-func TestANodeThatIsStoppedAtOnceFailsInNothing(t *testing.T) {
+func TestRunWithCancelledContextReturnsNoError(t *testing.T) {
 	t.Parallel()
 	n := must(Open(loopback(t, "n1")))(t)
 	ctx, cancel := context.WithCancel(t.Context())

@@ -32,7 +32,7 @@ func unreadable(t *testing.T, dir string, words map[string][]byte) {
 	}
 }
 
-func TestWhoFindsTheDiskReadsNothing(t *testing.T) {
+func TestDataDirectoryContainsNoPlaintext(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		cfg := loopback(t, "quixotic")

@@ -30,7 +30,7 @@ func TestADeletionThatComesWhileTextsAreErasedIsNotMissed(t *testing.T) {
 	})
 }
 
-func TestStatusCountsWhatIsTentativeAlsoAfterCorrections(t *testing.T) {
+func TestStatusTentativeCountIsCorrectAfterEdits(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

@@ -85,7 +85,7 @@ func conversation(t *testing.T) (ana, bob *rig, room string) {
 	return ana, bob, room
 }
 
-func TestAnExportIsSoundAndEveryChangeOfItIsFound(t *testing.T) {
+func TestExportVerifiesAndTamperingIsDetected(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -219,7 +219,7 @@ func (r *rig) restart() *rig {
 	return r.again()
 }
 
-func TestAFileWithAMistakeMakesNoArchive(t *testing.T) {
+func TestImportOfMalformedFileCreatesNoArchive(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))
@@ -251,7 +251,7 @@ func TestAFileWithAMistakeMakesNoArchive(t *testing.T) {
 
 // Where a voter lies, or a program has a mistake, two members may hold different orders, each of
 // them whole and signed. Two copies of a directory that go on apart have the same effect.
-func TestTheFirstDifferenceOfTwoOrdersIsNamed(t *testing.T) {
+func TestCompareReportsFirstDifferenceBetweenHistories(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))
@@ -286,7 +286,7 @@ func TestTheFirstDifferenceOfTwoOrdersIsNamed(t *testing.T) {
 	})
 }
 
-func TestADirectoryIsChecked(t *testing.T) {
+func TestDataDirectoryCheckMatchesExportAndOtherMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, room := conversation(t)

@@ -9,7 +9,7 @@ import (
 	"tertulia/node/archive"
 )
 
-func TestAnExportMarksWhatIsNotFinalAndHasItsCorrections(t *testing.T) {
+func TestExportMarksTentativeMessagesAndTheirEdits(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := ruled(t, "n1", "n2", "n3")

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestADeviceThatLeftAloneTellsAMemberWhoLacksItsAddress(t *testing.T) {
+func TestOfflineLeaveReachesMemberAfterAddressChange(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

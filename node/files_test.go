@@ -45,7 +45,7 @@ func (r *rig) receives(id string, want []byte) {
 	}
 }
 
-func TestASmallFileComesByItselfAndALargeOneWhenSomebodyAsks(t *testing.T) {
+func TestSmallFileDownloadsAutomaticallyAndLargeFileOnDemand(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -80,7 +80,7 @@ func TestASmallFileComesByItselfAndALargeOneWhenSomebodyAsks(t *testing.T) {
 }
 
 // Five members have a part each: more than are asked at a time. Together they have the file.
-func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
+func TestFileIsAssembledFromPiecesHeldBySeveralMembers(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -114,7 +114,7 @@ func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
 }
 
 // Whoever has read a message can send its file again, and delete that.
-func TestNobodyDeletesTheFileOfAnother(t *testing.T) {
+func TestDeletingRepostKeepsOriginalMessagesFile(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -136,7 +136,7 @@ func TestNobodyDeletesTheFileOfAnother(t *testing.T) {
 	})
 }
 
-func TestAPhotoDoesNotTellWhereItWasTaken(t *testing.T) {
+func TestPhotoExifIsStrippedUnlessKeepMetadataIsSet(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -160,7 +160,7 @@ type broken struct{}
 
 func (broken) Read([]byte) (int, error) { return 0, errors.New("gone") }
 
-func TestAFileThatBreaksOffLeavesNothing(t *testing.T) {
+func TestInterruptedUploadLeavesNoFileOnDisk(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))

@@ -10,7 +10,7 @@ import (
 )
 
 // A member that erased old texts still has a newcomer get all of them from it.
-func TestForgottenTextsAreGoneHereAndStillReachANewcomer(t *testing.T) {
+func TestLocallyForgottenTextsStillSyncToNewcomer(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))

@@ -11,7 +11,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestAGrantOpensUntilItIsRevoked(t *testing.T) {
+func TestGrantIsValidAcrossRestartsUntilRevoked(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -45,7 +45,7 @@ func TestAGrantOpensUntilItIsRevoked(t *testing.T) {
 	})
 }
 
-func TestAnAttachLinkEndsInTime(t *testing.T) {
+func TestAttachLinkExpires(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -69,7 +69,7 @@ func TestAnAttachLinkEndsInTime(t *testing.T) {
 	})
 }
 
-func TestAClientThatGoesAwayHoldsNoPlace(t *testing.T) {
+func TestDisconnectedClientFreesItsGrantConnectionSlot(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -93,7 +93,7 @@ func TestAClientThatGoesAwayHoldsNoPlace(t *testing.T) {
 	})
 }
 
-func TestWhatAGuestReadAtOneNodeIsReadAtTheNext(t *testing.T) {
+func TestGuestReadPositionSyncsBetweenNodes(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

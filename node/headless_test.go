@@ -26,7 +26,7 @@ func TestOwnMessagesAreNotUnreadWithoutAChosenName(t *testing.T) {
 	})
 }
 
-func TestAMemberIsNotListedByANameThatHasLeft(t *testing.T) {
+func TestMemberTitleSkipsUserWhoLeft(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestARoomIsDueOnlyWhenThereIsSomethingToDo(t *testing.T) {
+func TestKeyRequestIsNotScheduledWithoutMissingKeyOrPeer(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

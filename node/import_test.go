@@ -100,7 +100,7 @@ func (r *rig) saveWithFiles(room string) (dir string) {
 	return dir
 }
 
-func TestAConversationOfAnotherProgramIsKeptWholeAndTravelsOn(t *testing.T) {
+func TestThirdPartyImportSurvivesRestartAndExportRoundTrip(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		var photo bytes.Buffer
@@ -230,7 +230,7 @@ func TestAFailedImportLeavesAllAsItWas(t *testing.T) {
 	})
 }
 
-func TestTheFilesOfAnExportComeAlongUnlessTheyWereChanged(t *testing.T) {
+func TestImportIncludesAttachmentsAndRejectsModifiedOnes(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, eva := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
@@ -282,7 +282,7 @@ func (r *rig) imports(file string, want uint64) chat.Room {
 	return room
 }
 
-func TestTheOlderProgramsHaveSystemLinesAndReceipts(t *testing.T) {
+func TestLegacyImportKeepsSystemLinesAndReadReceipts(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		const want = "* Rui entrou|Rui: Olá 👋|* Bia left"

@@ -21,7 +21,7 @@ func (r *rig) told(who *rig) {
 }
 
 // b is away while a admits c, and c d. Then b and d meet, and nobody else is there.
-func TestWhoWasAdmittedMeanwhileIsListenedTo(t *testing.T) {
+func TestReturningMemberSyncsWithMemberAdmittedInItsAbsence(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b, c, d := start(t, loopback(t, "a")), start(t, loopback(t, "b")), start(t, loopback(t, "c")), start(t, loopback(t, "d"))

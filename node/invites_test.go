@@ -76,7 +76,7 @@ func TestARemovalEndsInvites(t *testing.T) {
 }
 
 // x is removed while b is away, and comes back through b by an old invite, with a fresh directory.
-func TestPeopleAreWarnedOfOneWhoCameBackByAnOldInvite(t *testing.T) {
+func TestJoinByInviteOlderThanRemovalRaisesStrayWarning(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "a", "b", "x")
@@ -169,7 +169,7 @@ func TestTheInviteOfAnEarlierVersionIsListed(t *testing.T) {
 	})
 }
 
-func TestAnInviteNamesFewAddressesAndOneOfEachReach(t *testing.T) {
+func TestInviteLimitsAddressesAndCoversEachNetworkScope(t *testing.T) {
 	t.Parallel()
 	relayed := "/ip4/5.6.7.8/tcp/4001/p2p/" + p2p.PeerIDOf(ordering.DeviceKey{1}) + "/p2p-circuit"
 	tell := func(addrs ...string) []string {

@@ -20,7 +20,7 @@ import (
 
 // Where somebody is who was never met is known by a third, and still so when that
 // one is away.
-func TestAddressesToldByAMemberOutliveARestart(t *testing.T) {
+func TestAddressesLearnedFromMemberSurviveRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b, c := start(t, loopback(t, "a")), start(t, loopback(t, "b")), start(t, loopback(t, "c"))
@@ -63,7 +63,7 @@ func TestAnExpiredInviteIsRefusedByLinkAndByMember(t *testing.T) {
 	})
 }
 
-func TestAnInviteAdmitsAsOftenAsItSays(t *testing.T) {
+func TestInviteUseLimitIsEnforced(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b, c := start(t, loopback(t, "n1")), start(t, loopback(t, "n2")), start(t, loopback(t, "n3"))
@@ -118,7 +118,7 @@ func TestAWrongInviteAdmitsNobody(t *testing.T) {
 	})
 }
 
-func TestJoiningARoomOneIsInDoesNothing(t *testing.T) {
+func TestJoiningAlreadyJoinedRoomIsNoOp(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -140,7 +140,7 @@ func TestJoiningARoomOneIsInDoesNothing(t *testing.T) {
 	})
 }
 
-func TestJoiningGoesOnWhenAMemberComesUp(t *testing.T) {
+func TestPendingJoinCompletesWhenInviterComesOnline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
@@ -280,7 +280,7 @@ func TestALateJoinerSeesTheNewestFirstAndThenAll(t *testing.T) {
 	})
 }
 
-func TestABadInviteAtTheStartEndsIt(t *testing.T) {
+func TestInvalidInviteInConfigFailsStartup(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		cfg := loopback(t, "n1")
@@ -341,7 +341,7 @@ func TestABootstrapNodeThatJoinsALobbyHasNoOther(t *testing.T) {
 	})
 }
 
-func TestARenamedRoomKeepsItsNameForWhoComesBack(t *testing.T) {
+func TestRejoiningMemberSeesLatestRoomName(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))

@@ -58,7 +58,7 @@ func (r *rig) status() chat.RoomStatus {
 	return must(r.Status(r.t.Context()))(r.t).Rooms[0]
 }
 
-func TestALoneCreatorNeedsNobodyToFinalise(t *testing.T) {
+func TestSoleMemberFinalizesMessagesInLamportOrder(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, hurried(t, "n1"))
@@ -71,7 +71,7 @@ func TestALoneCreatorNeedsNobodyToFinalise(t *testing.T) {
 	})
 }
 
-func TestWithoutALeaderAllWriteAtOnceAndAllFinalsAreEqual(t *testing.T) {
+func TestConcurrentWritesConvergeInLamportOrder(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -101,7 +101,7 @@ func TestWithoutALeaderAllWriteAtOnceAndAllFinalsAreEqual(t *testing.T) {
 	})
 }
 
-func TestFinalsWithoutALeaderOutliveARestart(t *testing.T) {
+func TestFinalLamportOrderSurvivesRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := round(t, "n1", "n2", "n3")
@@ -124,7 +124,7 @@ func TestFinalsWithoutALeaderOutliveARestart(t *testing.T) {
 	})
 }
 
-func TestWhoWritesAloneStandsAtTheBottomMarkedLate(t *testing.T) {
+func TestMessagesWrittenOfflineAreOrderedLastAndMarkedLate(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := round(t, "n1", "n2", "n3")
@@ -289,7 +289,7 @@ func TestASwitchOutlivesARestart(t *testing.T) {
 }
 
 // A line that says so is read by whoever joins later, who has no key of the past.
-func TestWhoJoinsLaterReadsThatTheOrderWasSwitched(t *testing.T) {
+func TestLateJoinerCanReadOrderSwitchLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := round(t, "n1", "n2")

@@ -144,7 +144,7 @@ func (r *rig) untilOutlined(n int) {
 	}
 }
 
-func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
+func TestLongRoomRestartsFromOutlinesAndSyncsNewcomer(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -207,7 +207,7 @@ func (f *reading) next(ctx context.Context) []chat.Message {
 	}
 }
 
-func TestALoneCreatorFinalisesAlone(t *testing.T) {
+func TestSoleMemberFinalizesMessagesAsLeader(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, hurried(t, "n1"))
@@ -252,7 +252,7 @@ func allWriteAtOnce(nodes ...*rig) []chat.Message {
 }
 
 // Not in parallel: on a machine that stalls, another may lead for a while.
-func TestTheHighestNumberLeadsAndAllFinalsAreEqual(t *testing.T) {
+func TestHighestNumberedNodeLeadsAndFinalOrderConverges(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := court(t, "n2", "n9", "n10") // as strings, n10 would be the lowest
@@ -333,7 +333,7 @@ func seqOf(t testing.TB, id string) uint64 {
 }
 
 // A fourth member has no seat, so it is fed what is committed.
-func TestWhoJoinsLaterGetsAllFinals(t *testing.T) {
+func TestLateJoinerReceivesWholeFinalOrder(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := court(t, "n2", "n3", "n4")
@@ -351,7 +351,7 @@ func TestWhoJoinsLaterGetsAllFinals(t *testing.T) {
 
 // The control log is compacted: who joins then gets a snapshot and the final list,
 // with all that the others say of it.
-func TestWhoJoinsBehindTheLogGetsAllFinals(t *testing.T) {
+func TestJoinerAfterLogCompactionGetsFinalOrderFromSnapshot(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -426,7 +426,7 @@ func (r *rig) untilNewestFinal(id string) {
 	})
 }
 
-func TestAMemberWithoutAVoteSeesAndSaysFinals(t *testing.T) {
+func TestNonVoterSendsAndReceivesFinalMessages(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -443,7 +443,7 @@ func TestAMemberWithoutAVoteSeesAndSaysFinals(t *testing.T) {
 	})
 }
 
-func TestFinalsOutliveARestart(t *testing.T) {
+func TestFinalLeaderOrderSurvivesRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := court(t, "n1", "n2", "n3")

@@ -107,7 +107,7 @@ func TestARestoredDeviceNamesTheLinkedDeviceThatItWaitsFor(t *testing.T) {
 	})
 }
 
-func TestARestoredCreatorIsNotToldToWaitForHimself(t *testing.T) {
+func TestRestoredCreatorGetsOldVoterWarningAndCanRecoverRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		bob := start(t, loopback(t, "n1"))

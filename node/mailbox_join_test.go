@@ -70,7 +70,7 @@ func TestANewcomerJoinsWithoutMeetingAMember(t *testing.T) {
 	})
 }
 
-func TestANewcomerWhoIsAwayHasTheNameFromTheRequest(t *testing.T) {
+func TestOfflineNewcomerIsTitledWithNameFromJoinRequest(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")

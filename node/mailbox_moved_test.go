@@ -86,7 +86,7 @@ func TestANameToListenOnIsAnnouncedAndABadNameIsRefused(t *testing.T) {
 	}
 }
 
-func TestAnyMembersPasteLeadsTheOthersToAMailboxThatHasMoved(t *testing.T) {
+func TestMovedMailboxLinkAddedByAnyMemberReachesOthers(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")

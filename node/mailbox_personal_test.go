@@ -65,7 +65,7 @@ func (r *rig) untilSaid(ref string, reason chat.WaitReason, texts ...string) {
 	})
 }
 
-func TestTwoPeopleTalkThroughTheMailboxOfTheOneWhoIsAsked(t *testing.T) {
+func TestDirectConversationWorksThroughRecipientsMailbox(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := acquainted(t, "Ana", "Bob")
@@ -225,7 +225,7 @@ func TestNotesReachALinkedDeviceThroughThePersonsMailbox(t *testing.T) {
 	})
 }
 
-func TestAMemberWhoPastesTheLinkMeetsTheRoomsMailbox(t *testing.T) {
+func TestNonAdminCanConnectToRoomsMailboxByItsLink(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")

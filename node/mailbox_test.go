@@ -72,7 +72,7 @@ func TestAMessageWaitsAtAMailboxThatCannotReadIt(t *testing.T) {
 	})
 }
 
-func TestASettlingMailboxMakesFinalWhatIsWrittenAlone(t *testing.T) {
+func TestSettlingMailboxFinalizesMessagesOfOnlyOnlineMember(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -105,7 +105,7 @@ func TestASettlingMailboxMakesFinalWhatIsWrittenAlone(t *testing.T) {
 	})
 }
 
-func TestAnAdministratorGoesOnWithoutASettlingMailboxThatIsLost(t *testing.T) {
+func TestAdminRecoversRoomAfterSettlingMailboxIsLost(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")
@@ -130,7 +130,7 @@ func (r *rig) isWarned(kind chat.WarningKind, at time.Time) bool {
 	return slices.ContainsFunc(r.reporter.CausesAt(r.t.Context(), at), func(w chat.Warning) bool { return w.Kind == kind })
 }
 
-func TestARoomThatWaitsForADayIsToldOfMailboxes(t *testing.T) {
+func TestNeedsMailboxWarningAppearsAfterADayWithoutFinality(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")
@@ -211,7 +211,7 @@ func TestARepeatedDecisionAboutAMailboxShowsNoLine(t *testing.T) {
 	})
 }
 
-func TestWhatIsFinalIsFinalForAMemberThatMeetsOnlyTheMailbox(t *testing.T) {
+func TestMemberLearnsFinalityFromMailboxAttestation(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")

@@ -104,7 +104,7 @@ func TestAFileWaitsAtAMailboxUntilItsDaysAreOver(t *testing.T) {
 	})
 }
 
-func TestAMemberBringsAMailboxTheFileOfAnAuthorWhoHasGone(t *testing.T) {
+func TestMemberUploadsOfflineAuthorsFileToMailbox(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, box, _ := mailboxOfTwo(t, false)
@@ -117,7 +117,7 @@ func TestAMemberBringsAMailboxTheFileOfAnAuthorWhoHasGone(t *testing.T) {
 	})
 }
 
-func TestAMailboxErasesWhatWasDeletedWhileItWasAway(t *testing.T) {
+func TestMailboxErasesMessagesDeletedWhileItWasOffline(t *testing.T) {
 	t.Parallel()
 	for name, settle := range map[string]bool{"without a majority": false, "settling": true} {
 		t.Run(name, func(t *testing.T) {
@@ -188,7 +188,7 @@ func TestAFileStaysAtAMailboxUntilAnAdministratorHasDeletedItsLastMessage(t *tes
 	})
 }
 
-func TestAFullMailboxSaysSoAndGoesOnWhenItsQuotaIsRaised(t *testing.T) {
+func TestMailboxReportsFullAndResumesWhenQuotaIsRaised(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, box, _ := mailboxOfTwo(t, false)

@@ -58,7 +58,7 @@ func TestTheWarningOfAFullMailboxNamesTheQuotaAndWhetherTheOrderStops(t *testing
 	})
 }
 
-func TestAMemberIsToldThatAConnectedMailboxHasDroppedTheRoom(t *testing.T) {
+func TestMemberIsWarnedWhenConnectedMailboxDropsRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		for _, settle := range []bool{false, true} {
@@ -156,7 +156,7 @@ func TestAMailboxThatNeverSawItsRemovalKeepsTheRoomThatIsAddedAgain(t *testing.T
 	})
 }
 
-func TestAMemberOfAnIdleRoomIsToldThatARestoredMailboxWaits(t *testing.T) {
+func TestIdleRoomWarnsWhileRestoredMailboxAwaitsMembers(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")

@@ -41,7 +41,7 @@ func rollOf(names ...string) chat.CardSpec {
 	return spec
 }
 
-func TestADecisionTakesTheRollAsItStandsAtItsOpening(t *testing.T) {
+func TestDecisionUsesRollSnapshotFromItsOpening(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)
@@ -78,7 +78,7 @@ func TestADecisionTakesTheRollAsItStandsAtItsOpening(t *testing.T) {
 	})
 }
 
-func TestARollOutlastsManyPolls(t *testing.T) {
+func TestRollStillAppliesAfterMoreThanMaxCardsPolls(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

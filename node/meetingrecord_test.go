@@ -26,7 +26,7 @@ func wantInMinutes(t *testing.T, m *minutes.Minutes, texts ...string) {
 	}
 }
 
-func TestMinutesHaveTheAttendanceOfTheMeetingWhateverHappensToTheRollLater(t *testing.T) {
+func TestMinutesAttendanceIgnoresLaterRollChanges(t *testing.T) {
 	t.Parallel()
 	for _, withAgenda := range []bool{true, false} {
 		inVirtualTime(t, func(t *testing.T) {

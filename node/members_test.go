@@ -71,7 +71,7 @@ func goneFor(t *testing.T, old ordering.KeyID, gone *rig, stay ...*rig) {
 	}
 }
 
-func TestWhoLeavesGetsNothingMore(t *testing.T) {
+func TestLeavingRevokesRoomAccessUntilRejoin(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -107,7 +107,7 @@ func TestWhoLeavesGetsNothingMore(t *testing.T) {
 	})
 }
 
-func TestWhoIsRemovedGetsNothingMore(t *testing.T) {
+func TestRemovedMemberCannotSendOrReceiveNewMessages(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -132,7 +132,7 @@ func TestWhoIsRemovedGetsNothingMore(t *testing.T) {
 	})
 }
 
-func TestANewKeyIsOwedAcrossARestart(t *testing.T) {
+func TestPendingKeyRotationSurvivesRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -349,7 +349,7 @@ func (s *stranger) ServeKeys(context.Context, ordering.DeviceKey, wire.KeysReque
 	return wire.KeysReply{}
 }
 
-func TestAStrangerIsGivenNothingAndCounted(t *testing.T) {
+func TestNonMemberRequestsAreRefusedAndCounted(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -478,7 +478,7 @@ func TestAMembersForgeriesAreRefusedAndCounted(t *testing.T) {
 	})
 }
 
-func TestTwoOfOneNameAreToldApart(t *testing.T) {
+func TestNodesWithSameNameGetDistinctSuffixes(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "same", "same")
@@ -494,7 +494,7 @@ func TestTwoOfOneNameAreToldApart(t *testing.T) {
 	})
 }
 
-func TestARemovedVoterHearsNothingOfPeople(t *testing.T) {
+func TestRemovedVoterReceivesNoReceiptsOrTyping(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -524,7 +524,7 @@ func TestARemovedVoterHearsNothingOfPeople(t *testing.T) {
 	})
 }
 
-func TestARoomGoesOnWhenItsOnlyVoterLeavesJustAfterAnotherHasJoined(t *testing.T) {
+func TestRoomFinalizesWhenOnlyVoterLeavesRightAfterAJoin(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))

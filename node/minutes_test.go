@@ -153,7 +153,7 @@ func BenchmarkMinutes(b *testing.B) {
 	}
 }
 
-func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
+func TestExportWithCardsVerifiesAndRoundTrips(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -186,7 +186,7 @@ func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
 	})
 }
 
-func TestAPollThatNobodyCanCloseSaysSoAndAllowsMinutes(t *testing.T) {
+func TestUnclosablePollIsMarkedAbandonedAndAllowsMinutes(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := anaWithBob(t)
@@ -238,7 +238,7 @@ func TestVersion2MinutesOfAnEarlierReleaseCanBeSignedOverTheCardsOfAMeeting(t *t
 	})
 }
 
-func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
+func TestMinutesWithWrongDigestCannotBeSignedOrRendered(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, _ := meeting(t)
@@ -284,7 +284,7 @@ func TestMinutesWaitUntilTheirEndAndEachCloseIsFinal(t *testing.T) {
 	})
 }
 
-func TestWhoOnlyJoinedIsPresent(t *testing.T) {
+func TestMinutesListSilentJoinerAsPresent(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

@@ -35,7 +35,7 @@ func (r *rig) expectWarned(what string, want ...string) {
 	}
 }
 
-func TestAKnownNameWithANewKeyIsToldOnce(t *testing.T) {
+func TestKnownNameWithNewKeyRaisesOneNamesakeWarning(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -92,7 +92,7 @@ func TestAKnownNameWithANewKeyIsToldOnce(t *testing.T) {
 	})
 }
 
-func TestEveryMessageTellsPeopleOfOneNameApart(t *testing.T) {
+func TestNamesakeIsTaggedInMessagesReadersAndSearch(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -133,7 +133,7 @@ func TestEveryMessageTellsPeopleOfOneNameApart(t *testing.T) {
 	})
 }
 
-func TestWhoTakesAKnownNameLaterIsToldOf(t *testing.T) {
+func TestRenameToKnownNameRaisesNamesakeWarning(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -179,7 +179,7 @@ func TestNamesakesWhoWereThereBeforeAreNotWarnedOf(t *testing.T) {
 	})
 }
 
-func TestAComputerIsNoNamesakeOfItsOwnProgram(t *testing.T) {
+func TestNodeIsNotFlaggedAsNamesakeOfItsOwnBot(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "carla")

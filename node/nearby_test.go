@@ -10,7 +10,7 @@ import (
 	"tertulia/node/invite"
 )
 
-func TestARoomIsOfferedToWhoIsNear(t *testing.T) {
+func TestNearbyRoomIsOfferedWithInviteBoundToRequester(t *testing.T) {
 	testenv.NeedsOwnNetwork(t)
 	near := func(name string) Config {
 		cfg := loopback(t, name)

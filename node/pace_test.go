@@ -13,7 +13,7 @@ import (
 
 // Programs that write as fast as they can do not have the others wait behind a heap of their messages.
 // This test runs in real time, because the writers must outrun the processors of the other nodes.
-func TestAFloodDoesNotPileUp(t *testing.T) {
+func TestPacingBoundsNonFinalMessagesUnderFlood(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3")
@@ -54,7 +54,7 @@ func TestAFloodDoesNotPileUp(t *testing.T) {
 	b.untilFinal(b.say("and me?").ID)
 }
 
-func TestWhoIsAloneOrWritesLittleNeverWaits(t *testing.T) {
+func TestPacingDoesNotDelayIsolatedOrLowVolumeSender(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

@@ -8,7 +8,7 @@ import (
 	"tertulia/node/internal/replica"
 )
 
-func TestTwoPartsThatTalkedSeparatelyAreToldOf(t *testing.T) {
+func TestMergeIsReportedAfterBothSidesOfPartitionWrote(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -47,7 +47,7 @@ func TestTwoPartsThatTalkedSeparatelyAreToldOf(t *testing.T) {
 	})
 }
 
-func TestWhoWasOnlyAwayIsToldOfNoMerge(t *testing.T) {
+func TestNoMergeIsReportedIfOfflineMemberWroteNothing(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

@@ -114,7 +114,7 @@ func TestReceiptsReachEverybodyAndOutlastARestart(t *testing.T) {
 	})
 }
 
-func TestWhatIsReadInTheTailIsToldWhenItIsFinal(t *testing.T) {
+func TestReadReceiptForTentativeMessageArrivesOnceFinal(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -128,7 +128,7 @@ func TestWhatIsReadInTheTailIsToldWhenItIsFinal(t *testing.T) {
 	})
 }
 
-func TestWhoHidesWhatWasReadTellsNobody(t *testing.T) {
+func TestHideReadSettingSuppressesReadReceipts(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -219,7 +219,7 @@ func TestAReceiptWaitsUntilItsDeviceIsAMember(t *testing.T) {
 	})
 }
 
-func TestAMemberCannotSayThatOthersHaveRead(t *testing.T) {
+func TestReceiptsCannotSpoofReaderNameOrFutureIndex(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -248,7 +248,7 @@ func TestAMemberCannotSayThatOthersHaveRead(t *testing.T) {
 	})
 }
 
-func TestOthersSeeWhoIsWriting(t *testing.T) {
+func TestTypingIndicatorIsShownToOthersUntilMessageIsSent(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -274,7 +274,7 @@ func TestOthersSeeWhoIsWriting(t *testing.T) {
 	})
 }
 
-func TestARoomTellsOfUnreadLinesAndWhoHasMessages(t *testing.T) {
+func TestRoomReportsUnreadAndDeliveryCounts(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -309,7 +309,7 @@ func TestARoomTellsOfUnreadLinesAndWhoHasMessages(t *testing.T) {
 	})
 }
 
-func TestInfoTellsWhyAMessageStandsWhereItDoes(t *testing.T) {
+func TestInfoReportsAuthorParentsReadersAndHolders(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -345,7 +345,7 @@ func TestInfoTellsWhyAMessageStandsWhereItDoes(t *testing.T) {
 	})
 }
 
-func TestAPageBeginsAtATime(t *testing.T) {
+func TestPageQueryStartsAtGivenTimestamp(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -401,7 +401,7 @@ func TestTheCreatorGivesARoomAnotherName(t *testing.T) {
 	})
 }
 
-func TestStatusTellsOfLinksAndTurns(t *testing.T) {
+func TestStatusReportsLinksAndLeaderChanges(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -419,7 +419,7 @@ func TestStatusTellsOfLinksAndTurns(t *testing.T) {
 	})
 }
 
-func TestPeopleAreToldNothingWhileNothingChanges(t *testing.T) {
+func TestChangesStreamIsQuietWhenIdleAndFiresOnMarkRead(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -458,7 +458,7 @@ func (r *rig) untilQuiet(changes <-chan chat.Changes) {
 	}
 }
 
-func TestAChangeSaysWhatItChanged(t *testing.T) {
+func TestChangeNotificationNamesAffectedRoomAndPosition(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -534,7 +534,7 @@ func TestAGuestOfTwoNodesIsOnePerson(t *testing.T) {
 	})
 }
 
-func TestSomebodyWhoWritesAtAnothersComputerHasNotJoinedAlone(t *testing.T) {
+func TestJoinLineOfSecondUserOnDeviceNamesItsOwner(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

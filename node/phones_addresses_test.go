@@ -14,7 +14,7 @@ import (
 	"tertulia/node/internal/phones"
 )
 
-func TestAnAddressAndItsPeopleOutlastAStart(t *testing.T) {
+func TestPhoneAddressAndItsUsersSurviveRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -88,7 +88,7 @@ func TestATakenPortIsGivenUpOnlyWhileNoAddressNamesIt(t *testing.T) {
 	})
 }
 
-func TestWhatCannotBeOpenedIsRefused(t *testing.T) {
+func TestOpenPhonesRejectsInvalidOptionsAndTooManyAddresses(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]

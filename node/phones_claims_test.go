@@ -137,7 +137,7 @@ func TestABrowserAtOneComputerConfirmsABrowserAtAnother(t *testing.T) {
 	})
 }
 
-func TestARefusedBrowserIsToldSoAndCanJoinUnderAnotherName(t *testing.T) {
+func TestBrowserWithRefusedClaimGetsErrorAndCanJoinUnderAnotherName(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")

@@ -90,7 +90,7 @@ func keyOfPass(p chat.Pass) ordering.PersonKey {
 	return people.PersonKey(ed25519.NewKeyFromSeed(p.Seed[:]))
 }
 
-func TestAPageGoesOnAtAnotherMemberThatServesTheRoom(t *testing.T) {
+func TestPhonePageFailsOverToAnotherServingMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -124,7 +124,7 @@ func TestAPageGoesOnAtAnotherMemberThatServesTheRoom(t *testing.T) {
 	})
 }
 
-func TestWhatWasRevokedWhileAMemberWasAwayEndsThereToo(t *testing.T) {
+func TestPhoneAddressRevocationReachesMemberThatWasOffline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -147,7 +147,7 @@ func TestWhatWasRevokedWhileAMemberWasAwayEndsThereToo(t *testing.T) {
 	})
 }
 
-func TestAMemberThatJoinsLaterLearnsOfAddressesAlsoOfThoseWhoAreAway(t *testing.T) {
+func TestLateJoinerLearnsPhoneAddressesOfOfflineMembers(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -250,7 +250,7 @@ func TestAnAdministratorElsewhereAnswersAPhone(t *testing.T) {
 	})
 }
 
-func TestAClassWaitsAtOnceAndMoreAreRefused(t *testing.T) {
+func TestPhonesAwaitingApprovalAreLimitedToMaxAskers(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -363,7 +363,7 @@ func (r *rig) notice(version uint64, says ordering.Serving) *ordering.Notice {
 	return ordering.SignNotice(r.host.Key, r.inner().ID, 1<<62+version, says.Encode())
 }
 
-func TestAMemberThatLiesAboutPhonesAchievesNothing(t *testing.T) {
+func TestForgedPhoneRemovalsAndNoticesAreIgnored(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Eve")

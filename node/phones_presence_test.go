@@ -50,7 +50,7 @@ func TestOtherMembersSeeWhetherAPhoneIsAway(t *testing.T) {
 	})
 }
 
-func TestAPhoneAtAnEarlierVersionIsNotCalledAway(t *testing.T) {
+func TestPhoneServedByOlderVersionHasUnknownPresence(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")

@@ -166,7 +166,7 @@ func TestAPhoneJoinsOnceAndWritesAsAnotherPerson(t *testing.T) {
 	})
 }
 
-func TestAPhoneKnowsOfItsRoomAloneAndIsNoAdministrator(t *testing.T) {
+func TestPhoneSeesOnlyItsRoomAndHasNoAdminRights(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana", "Bea")[0]
@@ -205,7 +205,7 @@ func TestAPhoneKnowsOfItsRoomAloneAndIsNoAdministrator(t *testing.T) {
 	})
 }
 
-func TestAPhoneCannotTakeANameAndStaysAnotherPersonIfItsHostTakesItsOwn(t *testing.T) {
+func TestPhoneCannotUseTakenNameAndStaysDistinctFromSameNamedHost(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Bea")[0]
@@ -295,7 +295,7 @@ func (r *rig) crowd(count int) (last chat.PhoneAddress) {
 	return last
 }
 
-func TestAnAddressTakesSoManyPeople(t *testing.T) {
+func TestPhoneAddressAdmitsAtMostMaxPhonePeople(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -314,7 +314,7 @@ func TestAnAddressTakesSoManyPeople(t *testing.T) {
 	})
 }
 
-func TestAPersonIsAwayWhileAllTheirPagesAre(t *testing.T) {
+func TestPhoneUserIsAwayOnlyWhenAllTheirPagesAreAway(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -351,7 +351,7 @@ func BenchmarkThreeThousandPhonesJoin(b *testing.B) {
 	}
 }
 
-func TestAPhoneSendsFilesAndSeesThePicturesOfItsRoomAlone(t *testing.T) {
+func TestPhoneSendsFilesAndSeesOnlyItsRoomsPortraits(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]

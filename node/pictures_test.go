@@ -82,7 +82,7 @@ func TestForwardedPicturesKeepSizeAndBlurAndShareANewAlbum(t *testing.T) {
 	})
 }
 
-func TestWhatNoPictureCanHaveIsNotShown(t *testing.T) {
+func TestInvalidPictureDimensionsAndBlurAreDropped(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -126,7 +126,7 @@ func TestADeletedPictureLeavesNoBlur(t *testing.T) {
 	})
 }
 
-func TestAnImportedPictureKeepsWhatItsExportHasOrGetsItsSize(t *testing.T) {
+func TestImportedPictureKeepsExportedMetadataOrIsMeasured(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := party(t, "n1")[0], start(t, loopback(t, "n2"))

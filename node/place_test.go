@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestThePlaceOfEveryKindOfRoomInTheListOutlivesARestart(t *testing.T) {
+func TestPinnedArchivedAndUnreadSettingsSurviveRestartForAllRoomKinds(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := acquainted(t, "Ana", "Bob")[0]

@@ -43,7 +43,7 @@ func (r *rig) sideOf(person string) int {
 	return c.Width
 }
 
-func TestAProfilePictureReachesNewcomersAndIsNoLine(t *testing.T) {
+func TestProfilePictureReachesNewcomersWithoutAddingHistoryLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))

@@ -77,7 +77,7 @@ func TestNothingIsMergedIntoAPrivateRoomWithOutsiders(t *testing.T) {
 	})
 }
 
-func TestMergedNotesKeepTheirSettingsAndBringNothingBack(t *testing.T) {
+func TestMergingNotesKeepsSettingsAndOmitsHiddenAndErasedMessages(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, ctx := acquainted(t, "Ana")[0], t.Context()

@@ -10,7 +10,7 @@ import (
 
 // A creator whose room has lost most of its voters goes on without them. When they return
 // after all, having gone on by themselves, there is one order again, and all that was said is in it.
-func TestTheCreatorGoesOnWithoutVotersThatAreLost(t *testing.T) {
+func TestCreatorRecoversRoomAfterQuorumIsLost(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -24,7 +24,7 @@ func (r *rig) expel(who *rig, others ...*rig) {
 	}
 }
 
-func TestAMemberThatWasRemovedWhileAwayIsShownIt(t *testing.T) {
+func TestMemberRemovedWhileOfflineLearnsOfRemovalFromAnyMember(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -71,7 +71,7 @@ func TestAMemberThatWasRemovedWhileAwayIsShownIt(t *testing.T) {
 }
 
 // c takes itself for a member when it is given the invite that is to bring it back.
-func TestAnInviteCountsThatCameBeforeTheRemovalWasKnown(t *testing.T) {
+func TestInviteAcceptedBeforeLearningOfRemovalReadmitsMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -145,7 +145,7 @@ func TestAnUnknownDeviceRemovesOnlyWithAChainOfAppointments(t *testing.T) {
 	})
 }
 
-func TestOnlyTheCreatorsOwnWordRemoves(t *testing.T) {
+func TestRemovalNoticeNeedsCreatorsSignatureAndMatchingTarget(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -207,7 +207,7 @@ func TestARemovedMemberWaitsForTheCreator(t *testing.T) {
 }
 
 // b is away while a brings c back. Then b and c meet, and a is not there.
-func TestAMemberThatCameBackMeanwhileIsListenedTo(t *testing.T) {
+func TestReturningMemberSyncsWithMemberReadmittedInItsAbsence(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -223,7 +223,7 @@ func TestAMemberThatCameBackMeanwhileIsListenedTo(t *testing.T) {
 	})
 }
 
-func TestARoomIsNotOfferedToWhomItRemoved(t *testing.T) {
+func TestNearbyRoomIsNotOfferedToRemovedMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -241,7 +241,7 @@ func TestARoomIsNotOfferedToWhomItRemoved(t *testing.T) {
 	})
 }
 
-func TestANameThatSeveralDevicesAnswerToRemovesNobody(t *testing.T) {
+func TestRemoveMemberRejectsAmbiguousName(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -271,7 +271,7 @@ func TestANameThatSeveralDevicesAnswerToRemovesNobody(t *testing.T) {
 	})
 }
 
-func TestWhoIsRemovedIsToldAtOnceAndWhy(t *testing.T) {
+func TestRemovedMemberGetsEventNamingTheRemover(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -335,7 +335,7 @@ func TestTheHistorySaysThatARemovedMemberIsBack(t *testing.T) {
 	})
 }
 
-func TestWhomARemovedMemberLetInWhileApartCanWrite(t *testing.T) {
+func TestMemberAdmittedConcurrentlyWithInvitersRemovalCanWrite(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

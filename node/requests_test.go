@@ -93,7 +93,7 @@ func TestAnAdministratorLetsANewcomerIn(t *testing.T) {
 	})
 }
 
-func TestANewcomerReadsWhoCanLetThemInAndWhetherTheyAreThere(t *testing.T) {
+func TestWaitingNewcomerSeesAdminsAndWhetherTheyAreOnline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
@@ -107,7 +107,7 @@ func TestANewcomerReadsWhoCanLetThemInAndWhetherTheyAreThere(t *testing.T) {
 	})
 }
 
-func TestAnAdministratorReadsWhoAsksFromATerminal(t *testing.T) {
+func TestJoinRequestShowsUsernameSetByJoinUser(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
@@ -145,7 +145,7 @@ func TestAnAdministratorReadsWhoAsksFromATerminal(t *testing.T) {
 	})
 }
 
-func TestANewcomerThatIsRefusedIsTold(t *testing.T) {
+func TestRefusedNewcomerSeesDeclinedAndCannotRetryAtOnce(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
@@ -173,7 +173,7 @@ func TestANewcomerThatIsRefusedIsTold(t *testing.T) {
 	})
 }
 
-func TestSomebodyWhoWasRefusedFindsOutThatAnAdministratorChangedTheirMind(t *testing.T) {
+func TestRefusedNewcomerJoinsByPollingAfterLaterAcceptance(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
@@ -204,7 +204,7 @@ func TestSomebodyWhoWasRefusedFindsOutThatAnAdministratorChangedTheirMind(t *tes
 	})
 }
 
-func TestLookingAgainAsksNobody(t *testing.T) {
+func TestAdmissionPollDoesNotCreateJoinRequest(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, _ := strict(t)
@@ -221,7 +221,7 @@ func TestLookingAgainAsksNobody(t *testing.T) {
 	})
 }
 
-func TestLookingAgainGetsRarerAndEnds(t *testing.T) {
+func TestAdmissionPollingBacksOffAndStops(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -246,7 +246,7 @@ func TestLookingAgainGetsRarerAndEnds(t *testing.T) {
 	})
 }
 
-func TestOneAdministratorAnswersForAll(t *testing.T) {
+func TestRefusalByOneAdminPropagatesToOtherAdmins(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
@@ -308,7 +308,7 @@ func TestAFreshInviteIsANewRequest(t *testing.T) {
 	})
 }
 
-func TestAdministratorsReadWhoRemovedANewcomerBefore(t *testing.T) {
+func TestJoinRequestOfRemovedMemberNamesTheRemover(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
@@ -370,7 +370,7 @@ func TestANewcomerWithTheNameOfAMemberIsMarked(t *testing.T) {
 }
 
 // The public keys of invites stand in the room's history, so knowing one proves nothing.
-func TestAMemberPassesOnOnlyWhoHasAnInvite(t *testing.T) {
+func TestForwardedJoinRequestNeedsValidInviteProof(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
@@ -407,7 +407,7 @@ func TestAMemberPassesOnOnlyWhoHasAnInvite(t *testing.T) {
 }
 
 // Only the member that made an offer knows it, so that member signs for the newcomer.
-func TestAnOfferNearbyIsPassedOn(t *testing.T) {
+func TestJoinRequestFromNearbyOfferIsForwardedToAdmin(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)

@@ -37,7 +37,7 @@ func wantOnline(t *testing.T, want int, nodes ...*rig) {
 	}
 }
 
-func TestAMemberWhoVanishesDuringARestIsAwayWithinAMinute(t *testing.T) {
+func TestLostMemberOfIdleRoomIsShownOfflineWithinAMinute(t *testing.T) {
 	afterALongRest(t, chat.Leader, func(t *testing.T, nodes []*rig, vanish func(*rig)) {
 		wantOnline(t, 3, nodes...)
 		vanish(nodes[1])
@@ -47,7 +47,7 @@ func TestAMemberWhoVanishesDuringARestIsAwayWithinAMinute(t *testing.T) {
 	})
 }
 
-func TestTypingShowsEverybodySoonWhoHasVanished(t *testing.T) {
+func TestTypingInIdleRoomSpeedsUpDetectionOfLostMember(t *testing.T) {
 	afterALongRest(t, chat.Leader, func(t *testing.T, nodes []*rig, vanish func(*rig)) {
 		vanish(nodes[1])
 		noError(t, nodes[2].Typing(t.Context(), lobby))
@@ -56,7 +56,7 @@ func TestTypingShowsEverybodySoonWhoHasVanished(t *testing.T) {
 	})
 }
 
-func TestTheFirstMessageAfterARestIsSoonFinalWithoutTheLeader(t *testing.T) {
+func TestFirstMessageAfterIdlePeriodFinalizesQuicklyDespiteLostLeader(t *testing.T) {
 	for order, limit := range map[chat.Order]time.Duration{chat.Leader: time.Second, chat.Lamport: 2 * time.Second} {
 		t.Run(string(order), func(t *testing.T) {
 			afterALongRest(t, order, func(t *testing.T, nodes []*rig, vanish func(*rig)) {

@@ -164,7 +164,7 @@ func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 	}
 }
 
-func TestARestoredServerGoesOnWhenItRemovesTheMemberThatItWaitsFor(t *testing.T) {
+func TestRestoredServerFinalizesAfterRemovingAwaitedMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := watched(t, chat.Leader, 2)

@@ -15,7 +15,7 @@ func (r *rig) restoredFrom(backup string) *rig {
 	return r.again()
 }
 
-func TestADirectConversationThatBeganAfterTheBackupComesBack(t *testing.T) {
+func TestRestoredDeviceRecoversDirectRoomCreatedAfterBackup(t *testing.T) {
 	t.Parallel()
 	for name, restored := range map[string]int{"the asker": 0, "the asked": 1} {
 		t.Run(name, func(t *testing.T) {

@@ -46,7 +46,7 @@ func (r *rig) editsUnchecked(name, id, text string) {
 	must(0, room.WriteAndWait(r.t.Context(), room.StampedEntry(key, ordering.LineEdited, "edit", ordering.Payload{Name: name, ReplyTo: &of.ID, Text: text})))(r.t)
 }
 
-func TestAResultIsTheReadersOwnCountWhateverItsTextSays(t *testing.T) {
+func TestPollResultIsRecomputedLocallyIgnoringForgedText(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)

@@ -36,7 +36,7 @@ func (r *rig) grants() int {
 }
 
 // Nobody has written a new key yet when the others write on.
-func TestNobodySealsWithAKeyOfOneWhoLeft(t *testing.T) {
+func TestRoomKeyIsRotatedBeforeSendingAfterMemberLeaves(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -77,7 +77,7 @@ func TestNobodySealsWithAKeyOfOneWhoLeft(t *testing.T) {
 
 // Scene 37: b admits carol while a removes x. When carol meets a, x could read carol: both have the
 // key that b handed out.
-func TestOneWhoWasRemovedCannotReadANewcomer(t *testing.T) {
+func TestRemovedMemberCannotDecryptNewcomersMessages(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -63,7 +63,7 @@ func TestMessagesAreFoundByPersonTimeAndContent(t *testing.T) {
 	})
 }
 
-func TestARoomTellsOfAMentionUntilItIsReadOrDeleted(t *testing.T) {
+func TestMentionedFlagLastsUntilMessageIsReadOrDeleted(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]

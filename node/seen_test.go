@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAMemberWhoIsAwayWasLastSeen(t *testing.T) {
+func TestOfflineMembersLastSeenTimeSurvivesRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestARoomInWhichNothingWasSaidYetStandsOnTop(t *testing.T) {
+func TestEmptyRoomsAreListedFirst(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))

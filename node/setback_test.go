@@ -133,7 +133,7 @@ func ruled(t testing.TB, names ...string) []*rig {
 	return nodes
 }
 
-func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
+func TestRestoredCopyContinuesAsNewInstanceWithoutForks(t *testing.T) {
 	t.Parallel()
 	for name, mode := range map[string]struct {
 		meet func(testing.TB, ...string) []*rig
@@ -171,7 +171,7 @@ func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
 	}
 }
 
-func TestWhatWasReadBeforeABackupIsReadAfterIt(t *testing.T) {
+func TestReadPositionSurvivesRestoreFromBackup(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -202,7 +202,7 @@ func TestWhatWasReadBeforeABackupIsReadAfterIt(t *testing.T) {
 	})
 }
 
-func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
+func TestRestoredCopyUsesNewInstanceInSharedRoomsOnly(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -254,11 +254,11 @@ func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
 	})
 }
 
-// TestARestoredCopyThatIsKilledGoesOn has a process talk on the old copy while
+// TestRestoredCopyLosesNoMessagesWhenKilledRepeatedly has a process talk on the old copy while
 // nobody else is up, until it is killed. Then it is started over and over, and ends
 // hard as soon as it may not talk: when the copy is found to be old, and while the
 // room is fetched anew.
-func TestARestoredCopyThatIsKilledGoesOn(t *testing.T) {
+func TestRestoredCopyLosesNoMessagesWhenKilledRepeatedly(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
@@ -325,9 +325,9 @@ func TestARestoredCopyThatIsKilledGoesOn(t *testing.T) {
 	}
 }
 
-// TestWhatWasSetAsideIsKeptUntilItIsFinal: a tentative line may still lose to
+// TestOrphanedMessageIsRepostedOnlyUntilFinal: a tentative line may still lose to
 // another branch of a fork.
-func TestWhatWasSetAsideIsKeptUntilItIsFinal(t *testing.T) {
+func TestOrphanedMessageIsRepostedOnlyUntilFinal(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

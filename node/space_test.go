@@ -33,7 +33,7 @@ func (r *rig) fetchesBelow(size int64) {
 	}
 }
 
-func TestClearingSparesTheOnlyCopyAndLastsAsCancellingDoes(t *testing.T) {
+func TestClearFilesKeepsOnlyCopyAndClearedOrCancelledFilesAreNotRefetched(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

@@ -21,7 +21,7 @@ import (
 	"tertulia/storage/datakey"
 )
 
-func TestWhatOneSaysIsWithAllInTheSameOrder(t *testing.T) {
+func TestMessageReachesAllMembersInSameOrder(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -36,7 +36,7 @@ func TestWhatOneSaysIsWithAllInTheSameOrder(t *testing.T) {
 	})
 }
 
-func TestAllSpeakAtOnceAndTheListsAreEqual(t *testing.T) {
+func TestConcurrentSendersConvergeOnSameHistory(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -60,7 +60,7 @@ func TestAllSpeakAtOnceAndTheListsAreEqual(t *testing.T) {
 	})
 }
 
-func TestTheyTalkOverQUIC(t *testing.T) {
+func TestNodesExchangeMessagesOverQUIC(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	var cfgs []Config
@@ -78,7 +78,7 @@ func TestTheyTalkOverQUIC(t *testing.T) {
 	}
 }
 
-func TestAMessageIsRelayedToWhomItsAuthorCannotReach(t *testing.T) {
+func TestMessageIsRelayedToMemberUnreachableFromAuthor(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -114,7 +114,7 @@ func TestAMessageIsRelayedToWhomItsAuthorCannotReach(t *testing.T) {
 	})
 }
 
-func TestWhatWasSentIsThereAfterARestart(t *testing.T) {
+func TestAcknowledgedSendsSurviveRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -237,7 +237,7 @@ func moveToAnotherMachine(t *testing.T, dir string) {
 	stop()
 }
 
-func TestTheSameClientIDAndTextAreOneMessage(t *testing.T) {
+func TestSendIsIdempotentPerPersonAndClientID(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -261,7 +261,7 @@ func TestTheSameClientIDAndTextAreOneMessage(t *testing.T) {
 	})
 }
 
-func TestRepeatsInOneBatchAreOneMessage(t *testing.T) {
+func TestRepeatedClientIDInOneBatchIsDeduplicated(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -304,7 +304,7 @@ func TestRepeatsInOneBatchAreOneMessage(t *testing.T) {
 	})
 }
 
-func TestWhatWasSaidApartComesTogether(t *testing.T) {
+func TestMessagesWrittenDuringPartitionMerge(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

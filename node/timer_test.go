@@ -176,7 +176,7 @@ func TestEitherPersonOfADirectConversationSetsItsTimer(t *testing.T) {
 	})
 }
 
-func TestTheComputerOfAPhoneDeletesItsExpiredMessagesAndARemovedPersonStaysOut(t *testing.T) {
+func TestHostErasesExpiredPhoneMessagesWithoutUndoingRemoval(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := hosts(t, "n1", "n2")
 		ana, bob := nodes[0], nodes[1]

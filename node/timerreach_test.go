@@ -298,7 +298,7 @@ func TestTimerWaitsForADownloadThatTheReaderHasStarted(t *testing.T) {
 	})
 }
 
-func TestAWrongDateEndsNeitherACodeForPhonesNorAWarningForGood(t *testing.T) {
+func TestPhoneAddressAndTimerWarningSurviveTemporarilyWrongDate(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		ana := hosts(t, "n1")[0]
 		ana.setsTimer(timerPeriod)

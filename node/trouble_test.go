@@ -18,7 +18,7 @@ import (
 
 // What hostile members, crashes and hasty callers try.
 
-func TestWhatWasVerifiedBeforeItsKeyCameIsReadable(t *testing.T) {
+func TestEntryVerifiedBeforeItsKeyArrivedIsReadable(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -39,7 +39,7 @@ func TestWhatWasVerifiedBeforeItsKeyCameIsReadable(t *testing.T) {
 	})
 }
 
-func TestAJoinerIsToldNoMoreKeysThanAFrameHolds(t *testing.T) {
+func TestKeysForJoinerAreCappedAtMaxRoomKeys(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -59,7 +59,7 @@ func TestAJoinerIsToldNoMoreKeysThanAFrameHolds(t *testing.T) {
 	})
 }
 
-func TestWhoWasRemovedDoesNotSayWhatTheOthersSealWith(t *testing.T) {
+func TestKeyGrantedByRemovedMemberIsNotUsedForEncryption(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -99,7 +99,7 @@ func TestARoomWhoseHistoryIsHereIsJoinedAfterACrashInBetween(t *testing.T) {
 	})
 }
 
-func TestInventedHeadsDoNotHoldAJoinerForEver(t *testing.T) {
+func TestJoinCompletesDespiteNonexistentTargetHeads(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -213,7 +213,7 @@ func TestABrokenRoomWaitsForItsDiskWithoutSpinning(t *testing.T) {
 
 // People write as soon as the disk takes writes again; peers are told once it is
 // steady, so that one at the edge does not change who leads with every try.
-func TestADiskThatFailedCountsAgainOnceItIsSteady(t *testing.T) {
+func TestFailedDiskIsReportedHealthyOnlyAfterStablePeriod(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))

@@ -102,7 +102,7 @@ func TestASenderLearnsOfADownloadThatHappenedWhileItWasAway(t *testing.T) {
 	})
 }
 
-func TestAFileAtALinkedDeviceHasReachedNobodyElse(t *testing.T) {
+func TestFileOnOwnLinkedDeviceDoesNotCountAsDelivered(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		desk, bob := anaWithBob(t)
@@ -147,7 +147,7 @@ func TestAPhonesFileKeepsItsHostOnline(t *testing.T) {
 	})
 }
 
-func TestATextAtALinkedDeviceHasReachedNobodyElse(t *testing.T) {
+func TestTextOnOwnLinkedDeviceDoesNotCountAsDelivered(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		desk, bob := anaWithBob(t)

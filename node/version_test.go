@@ -12,7 +12,7 @@ import (
 )
 
 // The order hashes are those that the program of then showed.
-func TestRoomsOfVersionOneAreReadAndGoOn(t *testing.T) {
+func TestVersionOneRoomsStayReadableAndWritable(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		cfg := loopback(t, "ana")

@@ -9,7 +9,7 @@ import (
 	"tertulia/node/internal/people"
 )
 
-func TestARoomTellsWhatItWaitsFor(t *testing.T) {
+func TestRoomWaitingReasonFollowsMembersOnlineState(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		says := func(r *rig, reason chat.WaitReason, online int, members ...string) {
@@ -115,7 +115,7 @@ func TestAPersonKeepsEverythingUnderAnotherName(t *testing.T) {
 	})
 }
 
-func TestAServerIsCalledByItsOwnerAlone(t *testing.T) {
+func TestServerTitleComesFromOwnerNotGuestsOrBots(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -172,7 +172,7 @@ func TestJoinedAndLeftAreLinesOfTheRoom(t *testing.T) {
 	})
 }
 
-func TestReadingMovesForwardAlone(t *testing.T) {
+func TestReadPositionNeverMovesBackward(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

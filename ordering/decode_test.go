@@ -109,7 +109,7 @@ func TestAnEntryIsRefusedWhen(t *testing.T) {
 	}
 }
 
-func TestAFlagIsZeroOrOne(t *testing.T) {
+func TestDecodeRejectsFlagBytesOtherThanZeroOrOne(t *testing.T) {
 	_, chain := entries()
 	raw := slices.Clone(chain[0].Bytes()) // without deps, stamp and body: the flag stands before the body's hash
 	at := len(raw) - HashSize - 1
@@ -185,7 +185,7 @@ func TestARunHasOneTo64EntriesAnd256KiB(t *testing.T) {
 }
 
 // Each case changes a signed run.
-func TestASignedRunCanNotBe(t *testing.T) {
+func TestVerifyRunRejectsTamperedRuns(t *testing.T) {
 	genesis, chain := entries()
 	whole := SignRun(key(2), chain...).Run()
 	if _, err := VerifyRun(whole); err != nil {
@@ -281,7 +281,7 @@ func TestNamesAndTextsAreUTF8(t *testing.T) {
 
 func second[T any](_ T, err error) error { return err }
 
-func TestAKeyGrantServesEveryMember(t *testing.T) {
+func TestKeyGrantHoldsUpToMaxMembersKeys(t *testing.T) {
 	g := KeyGrant{Keys: make([]SealedKey, MaxMembers)}
 	if b := g.Encode(); len(b) > MaxBody {
 		t.Errorf("a grant for %d members has %d bytes", MaxMembers, len(b))

@@ -90,7 +90,7 @@ func TestAReceiptNeedsBothSignatures(t *testing.T) {
 	}
 }
 
-func TestOrderTagsFollowWhatOlderVersionsRead(t *testing.T) {
+func TestReceiptOrderTagsAreEncodedAfterOlderFields(t *testing.T) {
 	m := &Ephemeral{Receipts: slices.Repeat([]Receipt{{Name: strings.Repeat("n", MaxName), UpTo: 1}}, MaxReceipts)}
 	untagged := EncodeEphemeral(m)
 	m.Receipts[1].Order = 7

@@ -16,7 +16,7 @@ func aServing() Serving {
 	}
 }
 
-func TestANoticeIsForOneRoomAndVersion(t *testing.T) {
+func TestNoticeSignatureCoversRoomAndVersion(t *testing.T) {
 	s := aServing()
 	n := SignNotice(ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)), RoomID{1}, 7, append(s.Encode(), "later"...))
 	if got, err := DecodeServing(n.Data); err != nil || !reflect.DeepEqual(got, s) || !n.Verify(RoomID{1}) {
@@ -29,7 +29,7 @@ func TestANoticeIsForOneRoomAndVersion(t *testing.T) {
 	}
 }
 
-func TestWhoIsPresentFollowsTheFieldsThatEarlierVersionsRead(t *testing.T) {
+func TestServingEncodesPresentListAfterOlderFields(t *testing.T) {
 	earlier, nobody, two := aServing(), aServing(), aServing()
 	nobody.HasPresent, two.HasPresent, two.Present = true, true, []PersonPrefix{{6}, {7}}
 	for _, s := range []Serving{earlier, nobody, two} {
@@ -62,7 +62,7 @@ func TestTheLargestServingFitsANoticeAndLongerListsAreRefused(t *testing.T) {
 	}
 }
 
-func TestADismissalIsNoDecisionForTheGraph(t *testing.T) {
+func TestDismissalRoundTripsAndIsDistinctFromDecision(t *testing.T) {
 	want := Dismissal{By: "Ana", Person: PersonKey{1}, Name: "Kim"}
 	e := &Entry{Kind: LineDecision, Body: want.Encode()}
 	if got, ok := e.Dismissal(); !ok || got != want {
@@ -77,7 +77,7 @@ func TestADismissalIsNoDecisionForTheGraph(t *testing.T) {
 	}
 }
 
-func TestWhatIsToldOfPhonesBeginsAsAnEmptyEphemeral(t *testing.T) {
+func TestPhonesEphemeralHasEmptyEphemeralPrefixAndFitsLimit(t *testing.T) {
 	full := &Ephemeral{Phones: true, Typing: &Typing{Name: strings.Repeat("n", MaxName)}}
 	for range MaxReceipts {
 		full.Receipts = append(full.Receipts, Receipt{Name: full.Typing.Name, UpTo: 1})

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestAPictureFollowsAllThatEarlierVersionsRead(t *testing.T) {
+func TestPictureIsEncodedAfterOlderFieldsAndRoundTrips(t *testing.T) {
 	plain := File{Name: "sea.png", Type: "image/png", Size: 9}
 	file := plain
 	file.Picture = Picture{Width: 3, Height: 4, Blur: "00TI:j", Album: [8]byte{7}}

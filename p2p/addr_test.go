@@ -10,8 +10,8 @@ import (
 	"tertulia/p2p/internal/netaddr"
 )
 
-// TestAllOfAnOwnNetworkAreNear includes networks whose addresses are not private.
-func TestAllOfAnOwnNetworkAreNear(t *testing.T) {
+// TestLocalInterfaceAddressesAreNearAndRemoteOnesAreNot includes networks whose addresses are not private.
+func TestLocalInterfaceAddressesAreNearAndRemoteOnesAreNot(t *testing.T) {
 	own, err := net.InterfaceAddrs()
 	if err != nil {
 		t.Fatal(err)

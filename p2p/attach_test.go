@@ -14,7 +14,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestAClientComesInByItsSecretAlone(t *testing.T) {
+func TestAttachRequiresCorrectSecret(t *testing.T) {
 	a := start(t, 1)
 	addrs := listeningAddrs(a)
 	d, err := NewDialer(addrs, slog.New(slog.DiscardHandler))
@@ -39,7 +39,7 @@ func TestAClientComesInByItsSecretAlone(t *testing.T) {
 	}
 }
 
-func TestAStrangerThatSaysNothingHoldsNoPlaceForClients(t *testing.T) {
+func TestIdleAttachStreamFromStrangerIsNotServed(t *testing.T) {
 	testenv.Slow(t)
 	a := start(t, 1)
 	h, _ := stranger(t, 2, a)
@@ -52,7 +52,7 @@ func TestAStrangerThatSaysNothingHoldsNoPlaceForClients(t *testing.T) {
 	}
 }
 
-func TestAClientComesByARelay(t *testing.T) {
+func TestClientAttachesThroughRelay(t *testing.T) {
 	relay, home := start(t, 1, func(c *Config) { c.Bootstrap = true }), start(t, 2)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()

@@ -52,7 +52,7 @@ func TestStrangersHaveACalmLinkUnlessOneIsABootstrapNode(t *testing.T) {
 	eventually(t, "the link is quick", func() bool { return !b.isCalmWith(a) })
 }
 
-func TestACalmLinkSoonTellsOfANewcomer(t *testing.T) {
+func TestCalmLinkReportsNewPeerBeforeNextHeartbeat(t *testing.T) {
 	a, b := calmPair(t)
 	c := start(t, 3)
 	a.Share(b.Self(), []ordering.RoomID{testRoom})
@@ -77,7 +77,7 @@ func TestAnAuthorGetsAHeartbeatOnACalmLink(t *testing.T) {
 	b.beforeTheNextBeat(t)
 }
 
-func TestASuspicionThatHasEndedIsNotToldLate(t *testing.T) {
+func TestClearedSuspicionIsNotReportedToHandler(t *testing.T) {
 	a, b := calmPair(t)
 	s := a.session(b.Self())
 	var told chan struct{}
@@ -144,7 +144,7 @@ func TestAnUnusedConnectionWithADistantMemberIsClosed(t *testing.T) {
 	}
 }
 
-func TestStrangersInACrowdAreNotDialled(t *testing.T) {
+func TestNearbyStrangersAreNotDialledBeyondMaxNearby(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	a.Remember(b.Self(), b.Addrs())
 	a.peers.mu.Lock()
@@ -169,7 +169,7 @@ func TestTheDHTDialsNobodyInAPrivateNetwork(t *testing.T) {
 	}
 }
 
-func TestAddressesThatComeBeforeTheirMemberAreKept(t *testing.T) {
+func TestAddressesLearnedBeforeMembershipAreKept(t *testing.T) {
 	a, b := pair(t)
 	c := start(t, 3)
 	var signed discovery.Signed

@@ -8,7 +8,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestAPeersClockIsCompared(t *testing.T) {
+func TestPeerClockOffsetIsMeasuredFromHeartbeat(t *testing.T) {
 	a := start(t, 1)
 	fake, d, s := mute(t, a)
 	defer fake.Close()

@@ -134,7 +134,7 @@ func TestOnlyMembersGossip(t *testing.T) {
 	silent("a removed member")
 }
 
-func TestAMemberOfOneRoomHearsNoGossipOfAnother(t *testing.T) {
+func TestPeerRemovedFromRoomGetsNoGossipDespiteOtherSharedRoom(t *testing.T) {
 	a, b := pair(t)
 	x := newHeckler(t, 3, a)
 	other := ordering.RoomID{1}

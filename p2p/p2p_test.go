@@ -350,7 +350,7 @@ func TestMessagesArriveInOrder(t *testing.T) {
 	}
 }
 
-func TestSharedRoomsAndHearsAreTold(t *testing.T) {
+func TestSharedRoomsAndReachablePeersAreReported(t *testing.T) {
 	a, b := pair(t)
 	rooms := []ordering.RoomID{{1}, {2}}
 	a.Share(b.Self(), rooms)
@@ -365,7 +365,7 @@ func TestSharedRoomsAndHearsAreTold(t *testing.T) {
 	}
 }
 
-func TestSharedRoomsAreToldWhenTheyChange(t *testing.T) {
+func TestSharedRoomsAreReportedOnlyOnChange(t *testing.T) {
 	a, b := pair(t)
 	one, two := []ordering.RoomID{{1}, {2}}, []ordering.RoomID{{2}, {3}}
 	var told []any
@@ -409,7 +409,7 @@ func TestRoundTripIsMeasured(t *testing.T) {
 	}
 }
 
-func TestSlowPeerLosesHintsAndNobodyElseDoes(t *testing.T) {
+func TestHintsAreDroppedOnlyForSlowPeer(t *testing.T) {
 	hold := make(chan struct{})
 	a, slow, quick := start(t, 1), start(t, 2), start(t, 3)
 	put(slow.scribe, &slow.scribe.message, func(ordering.DeviceKey, ordering.RoomID, ordering.Message) { <-hold })
@@ -517,7 +517,7 @@ func TestTwoProgramsOfOneDeviceDoNotTakeTurns(t *testing.T) {
 }
 
 // The alarm asks people to stop one of two programs.
-func TestOnlyAMemberIsBelievedThatThereIsATwin(t *testing.T) {
+func TestTwinReportIsAcceptedOnlyFromMembers(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	b.Remember(a.Self(), a.Addrs())
 	b.keeps([]ordering.DeviceKey{a.Self()}) // for a, b is a stranger
@@ -538,7 +538,7 @@ func TestOnlyAMemberIsBelievedThatThereIsATwin(t *testing.T) {
 	}
 }
 
-func TestGoodbyeIsTold(t *testing.T) {
+func TestGracefulStopIsReportedAsLeft(t *testing.T) {
 	a, b := pair(t)
 	if err := b.stop(); err != nil {
 		t.Fatal(err)
@@ -565,9 +565,9 @@ func TestSilentPeerIsSuspectedThenDown(t *testing.T) {
 	}
 }
 
-// TestLossOfAPeerThatCameByItselfIsToldThoughADialHangs: the peer was away for
+// TestInboundConnectionCancelsHangingDial: the peer was away for
 // so long that a dial may hang for attemptLong.
-func TestLossOfAPeerThatCameByItselfIsToldThoughADialHangs(t *testing.T) {
+func TestInboundConnectionCancelsHangingDial(t *testing.T) {
 	hole, err := net.Listen("tcp4", "127.0.0.1:0") // takes connections and says nothing
 	if err != nil {
 		t.Fatal(err)
@@ -645,7 +645,7 @@ func TestOversizeFrameEndsTheStreamAndIsRefused(t *testing.T) {
 	a.await(t, "down", d)
 }
 
-func TestJoinBringsTheAnswerOfWhoIsReached(t *testing.T) {
+func TestJoinReturnsReplyOfReachablePeer(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	reply := wire.JoinReply{Genesis: testRun(1, 1, 10), Heads: ordering.Vector{{}: 3}, Keys: []ordering.RoomKey{{1}}}
 	var asked wire.JoinRequest
@@ -677,7 +677,7 @@ func TestJoinBringsTheAnswerOfWhoIsReached(t *testing.T) {
 	}
 }
 
-func TestJoinBringsARefusal(t *testing.T) {
+func TestJoinReturnsRefusalAndRateLimitsStrangers(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	put(a.scribe, &a.scribe.admit, func(ordering.DeviceKey, wire.JoinRequest) wire.JoinReply {
 		return wire.JoinReply{Refused: wire.RefusedUsedUp}
@@ -707,7 +707,7 @@ func TestJoinBringsARefusal(t *testing.T) {
 	}
 }
 
-func TestJoinGoesOnAfterARefusal(t *testing.T) {
+func TestJoinTriesOtherPeersAfterRefusal(t *testing.T) {
 	refuses, admits, b := start(t, 1), start(t, 3), start(t, 2)
 	asked := make(chan struct{})
 	put(refuses.scribe, &refuses.scribe.admit, func(ordering.DeviceKey, wire.JoinRequest) wire.JoinReply {
@@ -729,7 +729,7 @@ func TestJoinGoesOnAfterARefusal(t *testing.T) {
 	}
 }
 
-func TestJoiningTellsThatTheOtherProgramIsOfAnotherVersion(t *testing.T) {
+func TestJoinReportsOlderOrNewerProtocolVersion(t *testing.T) {
 	b := start(t, 2)
 	for protocol, want := range map[protocol.ID]error{"/tertulia/peer/1": ErrOlder, "/tertulia/peer/3": ErrNewer} {
 		other, err := newHost(Config{Key: testKey(3), Listen: onTCP, Log: slog.New(slog.DiscardHandler)})
@@ -747,7 +747,7 @@ func TestJoiningTellsThatTheOtherProgramIsOfAnotherVersion(t *testing.T) {
 	}
 }
 
-func TestJoinBringsTheRefusalThatSaysMost(t *testing.T) {
+func TestJoinReturnsMostInformativeRefusal(t *testing.T) {
 	b := start(t, 2)
 	var addrs []string
 	for i, refused := range []string{wire.RefusedNotMember, wire.RefusedRevoked, wire.RefusedUnknownInvite} {
@@ -773,7 +773,7 @@ func TestRefusalsAreRanked(t *testing.T) {
 	}
 }
 
-func TestJoinEndsWithItsContextAndTellsWhatItHeard(t *testing.T) {
+func TestCancelledJoinReturnsRefusalReceivedSoFar(t *testing.T) {
 	refuses, hangs, b := start(t, 1), start(t, 3), start(t, 2)
 	hold, refused := make(chan struct{}), make(chan struct{})
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
@@ -799,7 +799,7 @@ func TestJoinEndsWithItsContextAndTellsWhatItHeard(t *testing.T) {
 	}
 }
 
-func TestJoinOfNobodyFails(t *testing.T) {
+func TestJoinWithoutReachableAddressFails(t *testing.T) {
 	b := start(t, 2)
 	dead := "/ip4/127.0.0.1/tcp/1/p2p/" + PeerIDOf(ordering.DeviceKey(testKey(9).Public().(ed25519.PublicKey)))
 	req := func(ordering.DeviceKey) wire.JoinRequest { return wire.JoinRequest{Name: "n2"} }
@@ -865,7 +865,7 @@ func TestFetchEndsWithItsContextAndWithItsConsumer(t *testing.T) {
 	<-ended
 }
 
-func TestFetchThatDripsEnds(t *testing.T) {
+func TestFetchBelowMinimumRateFailsAsTooSlow(t *testing.T) {
 	b := start(t, 2)
 	b.slowest = 1500 * time.Millisecond
 	fake, d := stranger(t, 1, b)
@@ -905,7 +905,7 @@ func TestAPieceOfAFileMayTakeLong(t *testing.T) {
 	}
 }
 
-func TestPaceAsksForBytesOrRuns(t *testing.T) {
+func TestThroughputCheckRequiresMinimumBytesOrRuns(t *testing.T) {
 	for _, x := range []struct {
 		name       string
 		runs, size int // in each window
@@ -929,7 +929,7 @@ func TestPaceAsksForBytesOrRuns(t *testing.T) {
 	}
 }
 
-func TestKeysAreAnswered(t *testing.T) {
+func TestKeysRequestReturnsRequestedKeys(t *testing.T) {
 	a, b := pair(t)
 	got, err := b.Keys(context.Background(), a.Self(), wire.KeysRequest{Room: testRoom, IDs: []ordering.KeyID{{7}}})
 	want := wire.KeysReply{Keys: []ordering.RoomKey{{7}}}
@@ -938,7 +938,7 @@ func TestKeysAreAnswered(t *testing.T) {
 	}
 }
 
-func TestGossipReachesWhoIsNotConnectedToTheAuthor(t *testing.T) {
+func TestGossipReachesPeerNotConnectedToAuthor(t *testing.T) {
 	a, b, c := start(t, 1), start(t, 2), start(t, 3)
 	befriend(a, b)
 	befriend(b, c)
@@ -1040,7 +1040,7 @@ func TestAddressesArePassedOnOnlyInsideARoom(t *testing.T) {
 	c.await(t, "up", a.Self())
 }
 
-func TestAnAddressToldTooEarlyIsToldAgain(t *testing.T) {
+func TestAddressSharedBeforeMembershipIsKnownStillConnects(t *testing.T) {
 	a, b, c := start(t, 1), start(t, 2), start(t, 3)
 	befriend(a, b)
 	a.await(t, "up", b.Self())
@@ -1090,7 +1090,7 @@ func TestNeighboursMeetByMDNS(t *testing.T) {
 	b.await(t, "up", a.Self())
 }
 
-func TestNeighboursTellWhatTheyOffer(t *testing.T) {
+func TestNearbyReturnsOffersOnlyBetweenMDNSEnabledNodes(t *testing.T) {
 	nearby := func(c *Config) { c.NoMDNS = false }
 	a, b, off := start(t, 1, nearby), start(t, 2, nearby), start(t, 3)
 	for _, x := range []*node{b, off} {

@@ -8,7 +8,7 @@ import (
 	"tertulia/p2p/internal/netwatch"
 )
 
-func TestPhonesAreToldOfTheWirelessNetworkFirst(t *testing.T) {
+func TestPhoneIPsListPrivateLANAddressFirst(t *testing.T) {
 	at := netip.MustParsePrefix
 	got := phoneIPs(netwatch.State{
 		{Prefix: at("10.8.0.2/24"), Kind: netwatch.Default, Tunnelled: true, Running: true},

@@ -7,7 +7,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestTheBytesOfAPieceAreToldBeforeItIsWhole(t *testing.T) {
+func TestFileProgressIsReportedBeforePieceIsComplete(t *testing.T) {
 	const size = 200_000
 	a, b := pair(t)
 	put(a.scribe, &a.scribe.file, func(_ wire.FileRequest, send func(wire.Frame) error) error {

@@ -29,7 +29,7 @@ func TestDialTimeoutsFollowTheRoundTrip(t *testing.T) {
 	}
 }
 
-func TestOnlyAConnectedMemberOfACrowdPausesBeforeRedialling(t *testing.T) {
+func TestRedialPausesOnlyForCalmPeerWhileConnectedToLargeGroup(t *testing.T) {
 	others := []ordering.DeviceKey{{1}}
 	for name, c := range map[string]struct {
 		members   int
@@ -101,7 +101,7 @@ func TestWithoutBudgetOnlyKnocksFindAPeer(t *testing.T) {
 	}
 }
 
-func TestAKnockIsNotAnsweredByAnotherNodeAtTheAddress(t *testing.T) {
+func TestKnockFailsIfAnotherNodeListensAtAddress(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	other := start(t, 3, func(c *Config) { c.Listen = onTCP })
 	if a.answersAt(t.Context(), b.host.ID(), other.host.Addrs()[0], patience) {

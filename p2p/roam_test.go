@@ -51,7 +51,7 @@ func deadEnd(t *testing.T) (ma.Multiaddr, <-chan net.Conn) {
 	return l.Multiaddr(), taken
 }
 
-func TestADialThatHangsIsOvertaken(t *testing.T) {
+func TestHangingDialDoesNotBlockConnectionByNewRoute(t *testing.T) {
 	for name, overtake := range map[string]func(a, b *node){
 		"the peer is heard at a new address": func(a, b *node) { a.heardNearby(b.asNeighbour()) },
 		"the peer dials":                     func(a, b *node) { b.Meet(a.Addrs()) },
@@ -88,7 +88,7 @@ func TestTheLargerKeyDialsANeighbourToo(t *testing.T) {
 	b.await(t, "up", a.Self())
 }
 
-func TestANeighbourThatCallsIsDialledInACrowd(t *testing.T) {
+func TestCallingNeighbourIsDialledEvenBeyondMaxNearby(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	a.peers.mu.Lock()
 	for i := range byte(maxNearby + 1) {
@@ -126,7 +126,7 @@ func TestAPeerThatLostItsStreamGetsANewOne(t *testing.T) {
 	}
 }
 
-func TestAProbeClosesADeadConnectionAlone(t *testing.T) {
+func TestProbeClosesOnlyDeadConnection(t *testing.T) {
 	a := start(t, 1)
 	alive, _ := stranger(t, 2, a)
 	dead, _ := stranger(t, 3, a)
@@ -155,7 +155,7 @@ func (nowhere) Protocols() []int { return []int{ma.P_UTP} }
 
 func (nowhere) Proxy() bool { return false }
 
-func TestMembersThatAreOffDoNotEndIPv6AndQUIC(t *testing.T) {
+func TestFailedDialsDoNotTriggerBlackHoleDetection(t *testing.T) {
 	a, off := start(t, 1), ordering.DeviceKey(testKey(2)[32:])
 	s, at := a.host.Network().(*swarm.Swarm), ma.StringCast("/ip6/2600::1/udp/1/utp")
 	if err := s.AddTransport(nowhere{}); err != nil {
@@ -169,7 +169,7 @@ func TestMembersThatAreOffDoNotEndIPv6AndQUIC(t *testing.T) {
 	}
 }
 
-func TestAWrongClockDoesNotCostThePlaceAtARelay(t *testing.T) {
+func TestRelayReservationToleratesClockSkew(t *testing.T) {
 	for _, off := range []time.Duration{-5 * time.Hour, 5 * time.Hour} {
 		a := start(t, 1)
 		relay, _ := stranger(t, 2, a)
@@ -222,7 +222,7 @@ func TestAMemberWithAnotherVersionIsAnObstacle(t *testing.T) {
 	}
 }
 
-func TestAFirewallIsNamedOnlyForANodeThatIsStillHeard(t *testing.T) {
+func TestFirewallIsReportedOnlyForNodeStillAnnouncingItself(t *testing.T) {
 	var o obstacles
 	closed, walled, began := ordering.DeviceKey{1}, ordering.DeviceKey{2}, time.Now()
 	now := began

@@ -22,7 +22,7 @@ func testRelay(s ordering.Signal) *ordering.Relay {
 
 func room(m ordering.Message) *wire.Room { return &wire.Room{Room: testRoom, Msg: m} }
 
-func TestSignalsAndRelaysArriveAsTheyWereSaid(t *testing.T) {
+func TestSignalsAndRelaysArriveUnchanged(t *testing.T) {
 	a, b := pair(t)
 	bully := &ordering.Bully{Kind: ordering.Election, Term: 3}
 	for _, m := range []ordering.Message{&ordering.Raft{Data: []byte{1}}, bully, &ordering.ReplicaStatus{Term: 3, Diverged: true}, testRelay(bully)} {
@@ -75,7 +75,7 @@ func TestSignalOvertakesPushesToASlowPeer(t *testing.T) {
 	}
 }
 
-func TestWhatIdleRoomsSayIsNoTraffic(t *testing.T) {
+func TestDigestAndReplicaStatusDoNotCountAsTraffic(t *testing.T) {
 	for _, x := range []struct {
 		m    ordering.Message
 		want bool
@@ -101,7 +101,7 @@ func TestTypingIsTrafficOnlyWithAPeerThatCountsItToo(t *testing.T) {
 	}
 }
 
-func TestHealthIsToldWhenItChanges(t *testing.T) {
+func TestPeerHealthIsReportedOnlyOnChange(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	a.SetHealth(false, false)
 	befriend(a, b)
@@ -130,9 +130,9 @@ func TestHealthIsToldWhenItChanges(t *testing.T) {
 	}
 }
 
-// TestHealthIsSaidAtOnce looks at the times that the sender writes into its
+// TestHealthChangeTriggersImmediateHeartbeat looks at the times that the sender writes into its
 // heartbeats: one that is sent before its turn brings the news.
-func TestHealthIsSaidAtOnce(t *testing.T) {
+func TestHealthChangeTriggersImmediateHeartbeat(t *testing.T) {
 	a := start(t, 1)
 	fake, _, s := mute(t, a)
 	defer fake.Close()
@@ -162,7 +162,7 @@ func TestHealthIsSaidAtOnce(t *testing.T) {
 	}
 }
 
-func TestFinalsComeInPagesAndInOrder(t *testing.T) {
+func TestFinalsRequestReturnsPagesInOrder(t *testing.T) {
 	a, b := pair(t)
 	const count, after = 3*wire.MaxFinals + 7, 5
 	var all []ordering.Listed
@@ -195,7 +195,7 @@ func TestFinalsComeInPagesAndInOrder(t *testing.T) {
 	}
 }
 
-func TestFinalsMayBeNone(t *testing.T) {
+func TestFinalsRequestAllowsEmptyResult(t *testing.T) {
 	a, b := pair(t)
 	put(a.scribe, &a.scribe.finals, func(wire.FinalsRequest, func(uint64, []ordering.Listed) error) error { return nil })
 	err := b.Finals(context.Background(), a.Self(), wire.FinalsRequest{After: 3}, func(uint64, []ordering.Listed) error {
@@ -206,7 +206,7 @@ func TestFinalsMayBeNone(t *testing.T) {
 	}
 }
 
-func TestFinalsEndWithTheirContextAndEitherSidesError(t *testing.T) {
+func TestFinalsRequestEndsOnCancelOrErrorOnEitherSide(t *testing.T) {
 	a, b := pair(t)
 	list := make([]ordering.Listed, wire.MaxFinals)
 	for i := range list {
@@ -271,7 +271,7 @@ func TestFinalsWithAGapAreRefused(t *testing.T) {
 	}
 }
 
-func TestFinalsThatDripEnd(t *testing.T) {
+func TestFinalsRequestBelowMinimumRateFailsAsTooSlow(t *testing.T) {
 	b := start(t, 2)
 	b.slowest = 1500 * time.Millisecond
 	fake, d := stranger(t, 1, b)

@@ -60,7 +60,7 @@ func TestAFileWaitsForItsProbes(t *testing.T) {
 	}
 }
 
-func TestAFrameMayTakeLongerThanTheWindowWhileItsBytesCome(t *testing.T) {
+func TestSlowFrameDoesNotTimeOutWhileBytesArrive(t *testing.T) {
 	b := start(t, 2)
 	b.slowest = 2 * time.Second
 	fake, d := stranger(t, 1, b)
@@ -105,7 +105,7 @@ func TestAPartOfAFrameIsASignOfLife(t *testing.T) {
 	}
 }
 
-func TestAPauseIsOutlastedUnlessThePeerIsElsewhere(t *testing.T) {
+func TestSessionSurvivesShortSilenceUnlessPeerHasNewAddress(t *testing.T) {
 	a := start(t, 1)
 	fake, d, _ := mute(t, a)
 	defer fake.Close()

@@ -95,7 +95,7 @@ func crowd(t *testing.T, a *node, id protocol.ID, g *gate.Gate) {
 	}
 }
 
-func TestStrangersLeavePlacesForMembersWhoJoin(t *testing.T) {
+func TestStrangersCannotExhaustJoinStreamsForMembers(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	a.idle = time.Hour
 	put(a.scribe, &a.scribe.admit, func(ordering.DeviceKey, wire.JoinRequest) wire.JoinReply {
@@ -111,7 +111,7 @@ func TestStrangersLeavePlacesForMembersWhoJoin(t *testing.T) {
 	}
 }
 
-func TestStrangersLeavePlacesForMembersWhoConnect(t *testing.T) {
+func TestStrangersCannotExhaustPeerStreamsForMembers(t *testing.T) {
 	a := start(t, 1)
 	a.idle = time.Hour
 	a.keeps([]ordering.DeviceKey{ordering.DeviceKey(testKey(2).Public().(ed25519.PublicKey))})
@@ -161,7 +161,7 @@ func TestStrangersHaveLittleTimeForARequest(t *testing.T) {
 	}
 }
 
-func TestWhoWasAdmittedMayAskAtOnce(t *testing.T) {
+func TestAdmittedPeerCanFetchImmediately(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	put(a.scribe, &a.scribe.admit, func(ordering.DeviceKey, wire.JoinRequest) wire.JoinReply {
 		return wire.JoinReply{Genesis: testRun(1, 1, 10)}
@@ -288,7 +288,7 @@ func TestStrangersLearnNeitherNamesNorMembers(t *testing.T) {
 	}
 }
 
-func TestStrangersLeavePlaceForTheAddressesOfMembers(t *testing.T) {
+func TestStrangersCannotCrowdOutMemberAddresses(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	for i := range uint32(maxRemembered) {
 		a.learn(ordering.DeviceKey(binary.BigEndian.AppendUint32(make([]byte, 28), i)), discovery.Signed{Seq: 1})

@@ -22,7 +22,7 @@ func TestANeighbourIsDialledFromANewPort(t *testing.T) {
 	}
 }
 
-func TestNoHandshakeNeedsARightClock(t *testing.T) {
+func TestTCPAndQUICHandshakesTolerateClockSkew(t *testing.T) {
 	a, b := pair(t, func(c *Config) { c.Listen = onTCP })
 	if got := a.session(b.Self()).Conn().ConnState().Security; got != noise.ID {
 		t.Errorf("TCP is secured by %s", got)

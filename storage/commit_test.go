@@ -33,7 +33,7 @@ func waitFor(t *testing.T, s *Store, writes ...*Write) []error {
 	return errs
 }
 
-func TestWaitingCommitsShareATransactionAndOneFaultStaysAlone(t *testing.T) {
+func TestQueuedCommitsShareATransactionAndFailIndependently(t *testing.T) {
 	dir := t.TempDir()
 	s, err := Open(dir, datakey.Access{})
 	if err != nil {

@@ -106,7 +106,7 @@ func sameSaved(t *testing.T, what string, got, want control.Saved) {
 	}
 }
 
-func TestTheDiskDoesWhatSavedApplyDoes(t *testing.T) {
+func TestStoredControlStateMatchesSavedApplyModel(t *testing.T) {
 	for seed := range testenv.Rounds(uint64(6)) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		s := openAgain(t)
@@ -167,7 +167,7 @@ func TestAFoundedLogIsReadBackAndOpens(t *testing.T) {
 	}
 }
 
-func TestWhatWasSeenIsReplacedByOrigin(t *testing.T) {
+func TestSeenRecordsAreReplacedPerOrigin(t *testing.T) {
 	s := openAgain(t)
 	room := testRoom(1)
 	a, b := newAuthor(1, room).origin, newAuthor(2, room).origin

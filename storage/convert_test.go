@@ -41,7 +41,7 @@ func killAtProgress(t *testing.T, dir string, before int) (left int) {
 	return left
 }
 
-func TestTheLogStaysShortDuringAConversion(t *testing.T) {
+func TestWALStaysSmallDuringConversion(t *testing.T) {
 	room := testRoom(1)
 	a := newAuthor(1, room)
 	var all []Entry
@@ -59,7 +59,7 @@ func TestTheLogStaysShortDuringAConversion(t *testing.T) {
 	}
 }
 
-func TestConvertingOutlastsKillsAndShrinksTheDatabase(t *testing.T) {
+func TestConversionSurvivesKillsAndShrinksDatabase(t *testing.T) {
 	testenv.Slow(t)
 	if dir := os.Getenv(convertedDir); dir != "" {
 		for s := must(Open(dir, datakey.Access{}))(t); ; {

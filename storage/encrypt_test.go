@@ -47,7 +47,7 @@ func plainDir(t *testing.T, last []byte) string {
 	return dir
 }
 
-func TestAPlainDatabaseIsEncryptedWithWhatItsLogHas(t *testing.T) {
+func TestEncryptingPlainDatabaseKeepsCommitsFromItsWAL(t *testing.T) {
 	last := []byte("goodbye all")
 	dir := plainDir(t, last)
 	s := open(t, dir)
@@ -116,7 +116,7 @@ func TestEncryptingOutlastsAKill(t *testing.T) {
 	}
 }
 
-func TestErrorsDoNotTellTheKey(t *testing.T) {
+func TestErrorsDoNotLeakKey(t *testing.T) {
 	plain := dbfile.File{Path: filepath.Join(plainDir(t, []byte("goodbye all")), DatabaseFile)}
 	nowhere := dbfile.File{Path: filepath.Join(t.TempDir(), "no such", "place"), Key: datakey.Key{1}.Database()}
 	for what, err := range map[string]error{
@@ -129,7 +129,7 @@ func TestErrorsDoNotTellTheKey(t *testing.T) {
 	}
 }
 
-func TestAnotherKeyOpensNothing(t *testing.T) {
+func TestDatabaseDoesNotOpenWithWrongKey(t *testing.T) {
 	dir := t.TempDir()
 	s, err := Open(dir, datakey.Access{})
 	if err != nil {

@@ -67,7 +67,7 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 }
 
 // Rows that grow are moved among pages, and SQLite leaves copies of them behind.
-func TestAnErasedTextLeavesNoCopyWhereItsRowWasBefore(t *testing.T) {
+func TestErasedTextLeavesNoCopyAfterRowsMove(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	a, chance := newAuthor(1, room), rand.New(rand.NewPCG(1, 2))
 	const lines = 1000
@@ -123,7 +123,7 @@ func TestTheVoidEditOfAnErasedLineIsFound(t *testing.T) {
 }
 
 // Members may write many lines that delete nothing. They hide none that does.
-func TestAllLinesThatMayDeleteAreFound(t *testing.T) {
+func TestDeletionsPagesThroughAllCandidateLines(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)

@@ -47,7 +47,7 @@ func besides(t *testing.T, s *Store, room ordering.RoomID) map[ordering.Hash]boo
 	return is
 }
 
-func TestOfAForkTheBranchThatTheOrderNamesIsShown(t *testing.T) {
+func TestFinalOrderSelectsShownForkBranch(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	chain, beside := forked(t, s, room)
@@ -78,7 +78,7 @@ func TestOfAForkTheBranchThatTheOrderNamesIsShown(t *testing.T) {
 	}
 }
 
-func TestASnapshotNamesABranch(t *testing.T) {
+func TestInstalledSnapshotSelectsShownForkBranch(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	chain, beside := forked(t, s, room)

@@ -12,7 +12,7 @@ import (
 	"tertulia/storage/datakey"
 )
 
-func TestTheLastSpaceOfADiskGoesToMessagesAndNotToTheLog(t *testing.T) {
+func TestSmallDiskIsFilledByMessagesNotByWAL(t *testing.T) {
 	s, err := Open(filepath.Join(testenv.SmallDisk(t, 4<<20), "data"), datakey.Access{})
 	if err != nil {
 		t.Fatal(err)
@@ -58,7 +58,7 @@ func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
 	}
 }
 
-func TestAStartOnAFullDiskSaysSo(t *testing.T) {
+func TestOpenReportsFullDisk(t *testing.T) {
 	dir := testenv.SmallDisk(t, 4<<20)
 	data := filepath.Join(dir, "data")
 	s, err := Open(data, datakey.Access{})

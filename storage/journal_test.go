@@ -158,7 +158,7 @@ func nextSave(r *rand.Rand, log *control.Saved) *control.Save {
 	return d
 }
 
-func TestTheJournalKeepsWhatTransactionsWouldThroughKillsAndPowerCuts(t *testing.T) {
+func TestJournalMatchesDirectTransactionsAcrossKillsAndPowerCuts(t *testing.T) {
 	testenv.Slow(t)
 	journaled, lost := 0, 0
 	for seed := range uint64(*journalWorlds) {
@@ -260,7 +260,7 @@ func without(a, b []string) []string {
 }
 
 // A field that forecast.take and record.encode do not know would be lost.
-func TestTheJournalKnowsEveryFieldOfAWrite(t *testing.T) {
+func TestJournalCoversEveryFieldOfWrite(t *testing.T) {
 	for of, fields := range map[reflect.Type]int{
 		reflect.TypeFor[Write](): 16, reflect.TypeFor[Entry](): 8, reflect.TypeFor[Line](): 15,
 		reflect.TypeFor[control.Save](): 7, reflect.TypeFor[ordering.Seen](): 4, reflect.TypeFor[ordering.Source](): 4,
@@ -272,7 +272,7 @@ func TestTheJournalKnowsEveryFieldOfAWrite(t *testing.T) {
 	}
 }
 
-func TestFollowersNeedNotWaitForTheDatabaseAndTheJournalShowsNoText(t *testing.T) {
+func TestJournaledLinesAreServedFromCacheAndEncryptedOnDisk(t *testing.T) {
 	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
 	x := a.handed(1, seed(9), "id", "a secret")
 	x.Line.Bot, x.Line.ReplyTo = true, &ordering.EntryID{Origin: a.origin, Seq: 9}
@@ -286,7 +286,7 @@ func TestFollowersNeedNotWaitForTheDatabaseAndTheJournalShowsNoText(t *testing.T
 	}
 }
 
-func TestTheDatabaseTakesWhatTheJournalDoesNot(t *testing.T) {
+func TestWriteFallsBackToDatabaseWhenJournalFailsOrIsFull(t *testing.T) {
 	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
 	say := func(text string) { check(t, m.put(&Write{Room: a.room, Entries: []Entry{a.say(1, text)}})) }
 	say("one")
@@ -302,7 +302,7 @@ func TestTheDatabaseTakesWhatTheJournalDoesNot(t *testing.T) {
 	wantTexts(t, "page", rows, err, "one", "not synced", "three", "no place", "five")
 }
 
-func TestADiskThatIsSuddenlyFullLosesNothingThatTheJournalTook(t *testing.T) {
+func TestFullDiskLosesNoJournaledWrites(t *testing.T) {
 	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
 	long := strings.Repeat("word ", 12_000)
 	check(t, m.put(&Write{Room: a.room, Entries: []Entry{a.say(1, long)}}))

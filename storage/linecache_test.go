@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering/linear"
 )
 
-func TestWhoFollowsARoomSeesWhatEachCommitBrought(t *testing.T) {
+func TestSinceAndFinalsReflectEachCommit(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)
@@ -45,7 +45,7 @@ func TestWhoFollowsARoomSeesWhatEachCommitBrought(t *testing.T) {
 	wantTexts(t, "third", rows, err, "third")
 }
 
-func TestOnlyTheLastLinesAreRemembered(t *testing.T) {
+func TestLineCacheKeepsOnlyRecentLinesWithinLimits(t *testing.T) {
 	n, room := &lineCache{rooms: map[ordering.RoomID]*roomLines{}}, testRoom(1)
 	for i := range uint64(maxRecent + 9) {
 		n.update(room, &lineDelta{lines: []*Row{{Arrival: i + 1, Line: Line{Text: "x"}}}, finals: []finalLine{{i + 1, &linear.Final{Index: i + 1}}}})

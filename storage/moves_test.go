@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestMovesThatAnEarlierVersionDidNotKnowBecomeFramingOnes(t *testing.T) {
+func TestMigrationReclassifiesNewerMoveKindsAsFramingMoves(t *testing.T) {
 	room := ordering.RoomID{1}
 	ana := newAuthor(1, room)
 	entries := []Entry{ana.say(1, "a card")}

@@ -55,7 +55,7 @@ func child(dir string) error {
 	}
 }
 
-func TestWhatWasAcknowledgedSurvivesKillAndTheLockDoesNot(t *testing.T) {
+func TestKillKeepsAcknowledgedCommitsAndReleasesLock(t *testing.T) {
 	dir := t.TempDir()
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), childDir+"="+dir)
@@ -216,7 +216,7 @@ func TestAFailedMigrationLeavesTheVersionBefore(t *testing.T) {
 	}
 }
 
-func TestAStrangeDatabaseIsRefusedAndLeftAlone(t *testing.T) {
+func TestForeignNewerOrCorruptDatabaseIsRefusedUnmodified(t *testing.T) {
 	whole := func(t *testing.T, dir, pragma string) []byte {
 		s, err := Open(dir, datakey.Access{})
 		if err != nil {
@@ -338,7 +338,7 @@ func TestRoomsSettingsAndPeersAreKept(t *testing.T) {
 	}
 }
 
-func TestADirectoryOfSomebodyElseIsLeftAsItIs(t *testing.T) {
+func TestDirectoryWithForeignFilesIsRefusedUnmodified(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.Chmod(dir, 0o755); err != nil {
 		t.Fatal(err)
@@ -355,7 +355,7 @@ func TestADirectoryOfSomebodyElseIsLeftAsItIs(t *testing.T) {
 	}
 }
 
-func TestAddressesOfEarlierTimesStayBehindTheNewest(t *testing.T) {
+func TestSavePeerKeepsAddressesNewestFirstUpToLimit(t *testing.T) {
 	s := open(t, t.TempDir())
 	device := ordering.DeviceKey{1}
 	save := func(addrs ...string) []string {

@@ -35,7 +35,7 @@ func wantUnread(t *testing.T, s *Store, room ordering.RoomID, what string, want 
 	}
 }
 
-func TestWhatWasReadStaysReadWhenItBecomesFinal(t *testing.T) {
+func TestReadLinesStayReadWhenTheyBecomeFinal(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a, b, c := newAuthor(1, room), newAuthor(2, room), newAuthor(3, room)
@@ -66,7 +66,7 @@ func TestWhatWasReadStaysReadWhenItBecomesFinal(t *testing.T) {
 	}
 }
 
-func TestAPlaceThatIsGoneStillPages(t *testing.T) {
+func TestPagingWorksFromStaleTailPlace(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a, b := newAuthor(1, room), newAuthor(2, room)

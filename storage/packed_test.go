@@ -110,7 +110,7 @@ func TestPackedEntriesStayAsTheyWereSigned(t *testing.T) {
 	}
 }
 
-func TestAPackedEntryIsShortAndNeverLeavesWithOtherWords(t *testing.T) {
+func TestPackedEntryIsCompactAndFailsToLoadIfTextIsAltered(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	x := newAuthor(1, room).encrypted(testKey, "1", ordering.Payload{Name: "Ana", Text: strings.Repeat("long ", 200)})
 	keep(t, s, &Write{Room: room, Keys: []ordering.RoomKey{testKey}, Entries: []Entry{x}})
@@ -128,7 +128,7 @@ func TestAPackedEntryIsShortAndNeverLeavesWithOtherWords(t *testing.T) {
 	}
 }
 
-func TestABatchIsKeptInBriefOnlyIfItsRunsAreHereByteForByte(t *testing.T) {
+func TestBatchIsStoredInBriefFormOnlyIfIdenticalRunsAreStored(t *testing.T) {
 	m, room := openMortal(t, t.TempDir()), testRoom(1)
 	a := newAuthor(1, room)
 	check(t, m.put(&Write{Room: room, Keys: []ordering.RoomKey{testKey}}))

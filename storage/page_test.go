@@ -67,7 +67,7 @@ func TestPagesAreCutFromThePredictedOrder(t *testing.T) {
 	}
 }
 
-func TestARowSaysWhatTheEntrySays(t *testing.T) {
+func TestFindReturnsRowWithFieldsOfStoredEntry(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)
@@ -92,7 +92,7 @@ func TestARowSaysWhatTheEntrySays(t *testing.T) {
 	}
 }
 
-func TestOfRepeatsOnlyTheFirstInTheOrderIsShown(t *testing.T) {
+func TestOnlyFirstOrderedCopyOfRepeatedMessageIsShown(t *testing.T) {
 	for _, firstCame := range []bool{true, false} {
 		s := open(t, t.TempDir())
 		room := testRoom(1)
@@ -177,7 +177,7 @@ func TestSearchTakesAnyText(t *testing.T) {
 	}
 }
 
-func TestAnUnreadableLineOpensLater(t *testing.T) {
+func TestUnreadableLineIsShownAndSearchableOnceDecrypted(t *testing.T) {
 	s := open(t, t.TempDir())
 	room, key := testRoom(1), ordering.KeyID{7}
 	a := newAuthor(1, room)
@@ -211,7 +211,7 @@ func TestAnUnreadableLineOpensLater(t *testing.T) {
 	}
 }
 
-func TestPreviewsAreForPagesAlone(t *testing.T) {
+func TestPreviewsAppearOnlyInPages(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)
@@ -271,7 +271,7 @@ func TestAStoredLineReplacesItsPreview(t *testing.T) {
 	}
 }
 
-func TestReadersGoOnBesideCommits(t *testing.T) {
+func TestPageReadsRunConcurrentlyWithCommits(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)

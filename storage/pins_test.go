@@ -11,7 +11,7 @@ import (
 	"tertulia/storage/internal/dbfile"
 )
 
-func TestPinsThatAnEarlierVersionKeptCountAfterAnUpdate(t *testing.T) {
+func TestMigrationKeepsPinsFromEarlierVersion(t *testing.T) {
 	dir, room := t.TempDir(), testRoom(1)
 	old := must(dbfile.File{Path: filepath.Join(dir, DatabaseFile)}.OpenWriter())(t)
 	conn := must(old.Conn(t.Context()))(t)

@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering/linear"
 )
 
-func TestALineThatIsHiddenAfterItWasReadAheadLeavesTheCountOnce(t *testing.T) {
+func TestHidingAReadAheadLineDecrementsTotalOnce(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	a, b := newAuthor(1, room), newAuthor(2, room)
 	one, two := a.say(1, "one"), a.say(2, "two")

@@ -42,7 +42,7 @@ func TestAReceiptOnlyGrowsAndOutlastsARestart(t *testing.T) {
 	}
 }
 
-func TestTheFirstUnreadLineIsTheFirstThatCounts(t *testing.T) {
+func TestFirstUnreadAndReadUpToFollowReadMark(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	if _, err := s.FirstUnread(t.Context(), room); !errors.Is(err, ErrNotFound) {
 		t.Errorf("of an empty room: %v", err)
@@ -96,8 +96,8 @@ func final(t *testing.T, s *Store, room ordering.RoomID, entries ...Entry) {
 	}
 }
 
-// TestAPageBeginsWhereATimeDoes: the authors of these tests write at ts seconds.
-func TestAPageBeginsWhereATimeDoes(t *testing.T) {
+// TestPageAtTimeStartsAtFirstLineNotBeforeIt: the authors of these tests write at ts seconds.
+func TestPageAtTimeStartsAtFirstLineNotBeforeIt(t *testing.T) {
 	for _, finals := range []int{0, 3, 9} {
 		s, room := open(t, t.TempDir()), testRoom(1)
 		a, b := newAuthor(1, room), newAuthor(2, room)
@@ -127,7 +127,7 @@ func TestAPageBeginsWhereATimeDoes(t *testing.T) {
 	}
 }
 
-func TestAnEntryTellsWhenItCameAndWhoWroteSince(t *testing.T) {
+func TestEntryReturnsArrivalTimeAndWritersListsRecentAuthors(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	began := time.Now().Truncate(time.Millisecond)
 	a, b := newAuthor(1, room), newAuthor(2, room)
@@ -151,7 +151,7 @@ func TestAnEntryTellsWhenItCameAndWhoWroteSince(t *testing.T) {
 }
 
 // Between the look where a line stands and the one there it must not move.
-func TestAPageIsOfOneMomentWhileLinesBecomeFinal(t *testing.T) {
+func TestPageIsConsistentWhileLinesBecomeFinal(t *testing.T) {
 	const lines = 300
 	s, room := open(t, t.TempDir()), testRoom(1)
 	a := newAuthor(1, room)

@@ -113,7 +113,7 @@ func pageByPage(t *testing.T, s *Store, f Filter) (texts []string) {
 	}
 }
 
-func TestRenewingGoesOnAfterEachStopAndLosesNoHit(t *testing.T) {
+func TestReindexingResumesAfterRestartWithoutLosingHits(t *testing.T) {
 	all, trees := longRoom()
 	for name, script := range earlierIndexes {
 		t.Run(name, func(t *testing.T) {
@@ -142,7 +142,7 @@ func TestRenewingGoesOnAfterEachStopAndLosesNoHit(t *testing.T) {
 	}
 }
 
-func TestWhatChangesWhileRenewingStaysRight(t *testing.T) {
+func TestSearchIndexStaysCorrectUnderWritesDuringReindexing(t *testing.T) {
 	all, _ := longRoom()
 	long := said(1, all...)
 	long.Entries[1].Line.Text, long.Entries[1099].Line.Text = "xyzzy Straße", "xyzzy Søren"
@@ -183,7 +183,7 @@ func TestWhatChangesWhileRenewingStaysRight(t *testing.T) {
 	}
 }
 
-func TestALineThatOpensLateIsIndexedOnce(t *testing.T) {
+func TestLineDecryptedLateIsIndexedOnce(t *testing.T) {
 	s := open(t, t.TempDir())
 	found(t, s, "x") // nothing waits for the index from here on
 	w := said(1, "")
@@ -198,7 +198,7 @@ func TestALineThatOpensLateIsIndexedOnce(t *testing.T) {
 	}
 }
 
-func TestTheFoldingMayChangeWhileRenewing(t *testing.T) {
+func TestFoldingChangeDuringReindexingLeavesNoStaleTokens(t *testing.T) {
 	all, trees := longRoom()
 	s, end := openHeld(t, earlier(t, indexOfVersion19, said(1, all...)))
 	defer end()

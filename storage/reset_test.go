@@ -24,7 +24,7 @@ func wantAside(t *testing.T, s *Store, room ordering.RoomID, count int) []Aside 
 	return all
 }
 
-func TestARoomSetAsideBeginsAnewAndIsStillReadable(t *testing.T) {
+func TestSetAsideResetsRoomAndKeepsOldCopyReadable(t *testing.T) {
 	s := open(t, t.TempDir())
 	room, other := testRoom(1), testRoom(2)
 	a, b := newAuthor(1, room), newAuthor(2, room)
@@ -118,7 +118,7 @@ func TestARoomIsSetAsideWholeOrNotAtAll(t *testing.T) {
 	wantTexts(t, "the room", rows, err, "one", "two", "three")
 }
 
-func TestARoomIsSetAsideAgainAndAgain(t *testing.T) {
+func TestRepeatedSetAsideKeepsAtMostMaxAsideCopies(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)
@@ -147,7 +147,7 @@ func TestARoomIsSetAsideAgainAndAgain(t *testing.T) {
 	wantAside(t, s, room, 0)
 }
 
-func TestWhatIsSetAsideIsDroppedInParts(t *testing.T) {
+func TestSetAsideRoomIsDroppedInBatches(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)

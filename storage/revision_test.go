@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestARevisionChangesWithTheOpeningAndNotWithAVote(t *testing.T) {
+func TestRevisionChangesWithFramingMovesButNotVotes(t *testing.T) {
 	room, ctx := ordering.RoomID{1}, t.Context()
 	s, ana := open(t, t.TempDir()), newAuthor(1, room)
 	keep(t, s, &Write{Room: room, Meta: &Room{ID: room, Name: "lobby"}})

@@ -79,7 +79,7 @@ func TestRunsAreServedWholeInAcceptanceOrder(t *testing.T) {
 	}
 }
 
-func TestRunsLookFurtherAheadUntilTheEnd(t *testing.T) {
+func TestLongHistoryIsServedAndRestoredInAcceptanceOrder(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	authors := []*author{newAuthor(1, room), newAuthor(2, room), newAuthor(3, room)}
@@ -109,7 +109,7 @@ func TestRunsLookFurtherAheadUntilTheEnd(t *testing.T) {
 	}
 }
 
-func TestTheRestOfARunMayFollowItsBeginning(t *testing.T) {
+func TestRunStoredInTwoCommitsIsServedWhole(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)
@@ -122,7 +122,7 @@ func TestTheRestOfARunMayFollowItsBeginning(t *testing.T) {
 	}
 }
 
-func TestAnErasedEntryKeepsItsPlace(t *testing.T) {
+func TestErasedEntryKeepsItsPositionAndHash(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)

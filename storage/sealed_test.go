@@ -22,7 +22,7 @@ func (a *author) stolen(ts uint64, from Entry) Entry {
 	return unreadable(a.sealRun(e)[0], ordering.KeyID{9})
 }
 
-func TestACopiedStampOnAnUnreadableBodyHidesNothing(t *testing.T) {
+func TestUnreadableLineWithCopiedStampDoesNotHideOriginal(t *testing.T) {
 	for _, thiefFirst := range []bool{true, false} {
 		s := open(t, t.TempDir())
 		room := testRoom(1)
@@ -57,7 +57,7 @@ func TestAnUnreadableLineIsNotFoundByItsClient(t *testing.T) {
 	}
 }
 
-func TestACopiedStampHidesNoPreview(t *testing.T) {
+func TestUnreadableLineWithCopiedStampDoesNotHidePreview(t *testing.T) {
 	for _, thiefFirst := range []bool{true, false} {
 		s := open(t, t.TempDir())
 		room := testRoom(1)
@@ -80,7 +80,7 @@ func TestACopiedStampHidesNoPreview(t *testing.T) {
 	}
 }
 
-func TestRepeatsAreSettledWhenALineOpens(t *testing.T) {
+func TestRepeatsAreDeduplicatedWhenALineIsDecrypted(t *testing.T) {
 	for _, firstOpens := range []bool{true, false} {
 		s := open(t, t.TempDir())
 		room := testRoom(1)
@@ -120,7 +120,7 @@ func TestRepeatsAreSettledWhenALineOpens(t *testing.T) {
 	}
 }
 
-func TestAnOpenedLineTakesTheRepeatedPreviewsPlace(t *testing.T) {
+func TestDecryptedLineReplacesPreviewOfItsRepeat(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	first, later := newAuthor(1, room).handed(1, seed(50), "id", "words"), newAuthor(2, room).handed(5, seed(50), "id", "words")
@@ -185,7 +185,7 @@ func TestSealedNamesTheKeysOfUnreadableLines(t *testing.T) {
 	}
 }
 
-func TestSealedReadsTheIndexAlone(t *testing.T) {
+func TestMissingKeysQueryUsesCoveringIndex(t *testing.T) {
 	s := open(t, t.TempDir())
 	rows, err := s.conn.QueryContext(t.Context(), "EXPLAIN QUERY PLAN "+missingKeysQuery, make([]byte, 32), MaxSealed)
 	if err != nil {
@@ -208,7 +208,7 @@ func TestSealedReadsTheIndexAlone(t *testing.T) {
 	}
 }
 
-func TestAJobAloneThatFailsLeavesNoTrace(t *testing.T) {
+func TestFailedSingleCommitIsRolledBack(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a, fork := newAuthor(1, room), newAuthor(1, room)

@@ -24,7 +24,7 @@ func found(t *testing.T, s *Store, text string) (all []string) {
 }
 
 // The numbers of lines that were deleted are given again.
-func TestWordsAreFoundInThePlaceOfDeletedLines(t *testing.T) {
+func TestSearchFindsLinesAddedAfterARoomIsDropped(t *testing.T) {
 	s := open(t, t.TempDir())
 	archive, lobby := testRoom(1), testRoom(2)
 	old := newAuthor(1, archive).say(1, "old words")
@@ -59,7 +59,7 @@ func TestForgottenWordsAreNotFound(t *testing.T) {
 	}
 }
 
-func TestFilesFromBeforeTheirIndexAreFoundUntilTheyAreForgotten(t *testing.T) {
+func TestMigratedFileMessagesAreSearchableUntilForgotten(t *testing.T) {
 	room := testRoom(1)
 	e := newAuthor(1, room).say(1, "caption")
 	e.Line.File = &ordering.File{Name: "plan.pdf"}
@@ -103,7 +103,7 @@ func TestWordsAreFoundInEveryScript(t *testing.T) {
 	}
 }
 
-func TestTheIndexFindsWhatMatchesAndHasHits(t *testing.T) {
+func TestSearchIndexAgreesWithMatchesAndHits(t *testing.T) {
 	s, r := open(t, t.TempDir()), rand.New(rand.NewPCG(3, 4))
 	all := make([]string, 100)
 	for i := range all {

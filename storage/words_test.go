@@ -11,7 +11,7 @@ import (
 	"tertulia/storage/internal/datadir"
 )
 
-func TestAFileThatOneMayNotUseIsNamed(t *testing.T) {
+func TestStartErrorNamesPathOnPermissionDenied(t *testing.T) {
 	err := StartError("/root", &fs.PathError{Op: "mkdir", Path: "/root/x", Err: syscall.EACCES})
 	if !strings.HasPrefix(err.Error(), "This user may not read or write /root/x.") {
 		t.Errorf("%v", err)

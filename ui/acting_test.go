@@ -28,7 +28,7 @@ func hasOutline(o fyne.CanvasObject, ink fyne.ThemeColorName) (found bool) {
 	return found
 }
 
-func TestTheFirstStepAfterAJumpTakesItsTarget(t *testing.T) {
+func TestCtrlUpAfterJumpStartsAtJumpTarget(t *testing.T) {
 	s := newStage(t, longRooms())
 	s.Until("messages", func() bool { return len(s.win.shown.Messages) > 20 })
 	above, target := s.win.shown.Messages[9].ID, s.win.shown.Messages[10].ID
@@ -150,7 +150,7 @@ func TestACaptionLeavesTheDraftOfAConversationThatIsNoLongerOpen(t *testing.T) {
 	}
 }
 
-func TestOwnPinsAreByYou(t *testing.T) {
+func TestPinBarLabelsOwnPinsByYou(t *testing.T) {
 	_, s := inRooms(t)
 	m := fakenode.Message(0, "Ana")
 	for name, want := range map[string]string{s.win.shown.View.Username: "by you", "Marta": "by Marta"} {

@@ -21,7 +21,7 @@ func TestANewConversationOffersToInvite(t *testing.T) {
 	s.Until("the sheet", s.SheetOpen)
 }
 
-func TestTheOfferToInviteStaysUntilSomethingIsSaid(t *testing.T) {
+func TestInviteOfferStaysUntilFirstMessage(t *testing.T) {
 	s := newAssembly(t, 600, 360)
 	room, err := s.node.CreateRoom(t.Context(), "Choir", chat.Lamport)
 	if err != nil {

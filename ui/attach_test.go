@@ -86,7 +86,7 @@ func (s *stage) untilAttached(files int) *files.SendSheet {
 	return s.win.uploads.Sending
 }
 
-func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
+func TestDroppedAndPastedFilesShareOneAttachSheet(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	test.Type(s.win.room.Editor.Field, "look")
 	s.win.uploads.Dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(tempFile(t, "a.txt")), storage.NewFileURI(t.TempDir()), storage.NewFileURI(tempFile(t, "b.txt"))})

@@ -52,7 +52,7 @@ func TestATellerConfirmsTheCountFromTheBarWhichAlsoCallsTheSpeaker(t *testing.T)
 	s.moved(chat.Move{Do: chat.DoAttest, Totals: []chat.Weight{2 * chat.OneVote, 0, 0}, Cast: 2 * chat.OneVote})
 }
 
-func TestTheCardOfATieLeadsToARunOffAndTheFormsKnowTheMeeting(t *testing.T) {
+func TestTiedElectionCardOffersRunOffForm(t *testing.T) {
 	a := newAssembly(t, 1000, 900)
 	s := &meeting{stage: a.stage}
 	a.arrives(chat.Draft{Card: &chat.CardSpec{Type: chat.CardRoll, Title: "Members", Entries: []chat.RollEntry{{Name: "Ana"}, {Name: "Bo"}}}})

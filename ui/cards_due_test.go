@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestTheNextVoteComesToTheTopOfADialogThatWasLeftOpen(t *testing.T) {
+func TestNewPollMovesToTopOfOpenCardsDialog(t *testing.T) {
 	s := newMeeting(t, cardOf(chat.CardPoll, "Lunch?", "Soup", "Salad"))
 	bar := s.win.room.Cards.Bar
 	if bar.Action.Text != "Show ballot" {

@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestTheFormOfAListIsMadeFromItsLook(t *testing.T) {
+func TestListCardFormFieldsDependOnCardType(t *testing.T) {
 	s := newMeeting(t)
 	if s.form(2); !s.Reads("you call them. Everybody sees") || s.Reads("Do not show names") {
 		t.Errorf("the form of speakers says %q", s.Words())

@@ -195,7 +195,7 @@ func TestTicksBecomeOneVote(t *testing.T) {
 	s.moved(chat.Move{Do: chat.DoVote, Choices: []int{1, 3}})
 }
 
-func TestOneBarLeadsToAllCardsWhereKeysReachThem(t *testing.T) {
+func TestCardBarOpensKeyboardNavigableSheetOfAllCards(t *testing.T) {
 	s := newMeeting(t, cardOf(chat.CardQuestions, "Ask", strings.Fields("a b c d e f g h")...), cardOf(chat.CardSpeakers, "Debate"))
 	bar := s.win.room.Cards.Bar
 	if words := drawtest.WordsIn(bar.Line); !strings.Contains(words, "Debate") || !strings.Contains(words, "1 more") || bar.Action.Text != "Raise hand" {
@@ -321,7 +321,7 @@ func TestMinutesAreReadBeforeTheyAreSignedAndCanBeSaved(t *testing.T) {
 	}
 }
 
-func TestTheProjectorHasAnAddressThatIsNoCodeToJoin(t *testing.T) {
+func TestProjectorAddressDoesNotCountAsOpenToPhones(t *testing.T) {
 	s := newMeeting(t)
 	room, _ := s.win.shown.OpenedRoom()
 	s.win.dialogs.phones.ShowProjector(room)

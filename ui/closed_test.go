@@ -98,7 +98,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 	}
 }
 
-func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
+func TestUnjoinableRoomShowsReasonAndCanBeRemoved(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.openRoom("d")
 	s.Until("the reason", s.win.room.Closed.Root.Visible)

@@ -15,7 +15,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestWhoWasComparedHasAMark(t *testing.T) {
+func TestComparingCodesMarksPersonAsVerified(t *testing.T) {
 	n, s := inRooms(t)
 	n.People[1].Title, n.People[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
 	s.Until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
@@ -78,7 +78,7 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 	s.Until("no mark", func() bool { return len(marked()) == 0 && !sheetstest.OnTop[*kit.Card](s)[0].Verified })
 }
 
-func TestAClickOnTheWarningOfANameLeadsToTheCode(t *testing.T) {
+func TestClickOnNamesakeWarningOpensVerification(t *testing.T) {
 	n, s := inRooms(t)
 	n.People[2].Title, n.People[2].People = "Dan", []chat.Person{{Name: "Dan", ID: "id-Dan", Owner: true, Namesake: chat.NamesakeKnown}}
 	s.Until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })

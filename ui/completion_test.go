@@ -56,7 +56,7 @@ func TestNamesAndEmojiAreCompletedWhileOneTypes(t *testing.T) {
 	}
 }
 
-func TestThePickerWritesAndReactsAndKeepsWhatWasUsed(t *testing.T) {
+func TestEmojiPickerInsertsReactsAndRemembersRecentEmoji(t *testing.T) {
 	n, s := among(t, fakenode.Message(0, "Bob"))
 	picker := func() *composer.EmojiPicker { return s.win.win.Canvas().Focused().(*composer.EmojiPicker) }
 	test.Tap(s.win.room.Editor.Smiley)
@@ -75,7 +75,7 @@ func TestThePickerWritesAndReactsAndKeepsWhatWasUsed(t *testing.T) {
 	s.Until("the reaction", func() bool { all := n.SentChanges(); return len(all) == 1 && all[0].Text == "🍍" })
 }
 
-func TestFiltersFindWithoutWords(t *testing.T) {
+func TestSearchFiltersWorkWithoutQueryText(t *testing.T) {
 	all := []chat.Message{fakenode.Message(0, "Bob"), fakenode.Message(1, "Eva"), fakenode.Message(2, "Bob"), fakenode.Message(1000, "Bob")}
 	all[2].File = &chat.File{Name: "plan.pdf"}
 	_, s := among(t, all...)

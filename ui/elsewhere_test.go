@@ -67,7 +67,7 @@ func (s *stage) rowsThatSay(text string) (found []rowview.Row) {
 	return found
 }
 
-func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
+func TestFreshWindowAttachesToRemoteNodeAndReturnsToLocal(t *testing.T) {
 	n, own := newAbroad(), fakenode.New()
 	answers := []error{chat.Errorf(chat.CodeForbidden, "The link is a guest's."), chat.Errorf(chat.CodeExpired, "The link was revoked."), chat.Errorf(chat.CodeUnreachable, "The node is silent."), nil}
 	s := newStageWith(t, own, Config{Use: func(_ context.Context, links string) (Source, error) {
@@ -111,7 +111,7 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 	s.Until("the window as it was", func() bool { return s.win.onboarding.Root.Visible() && n.closed })
 }
 
-func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
+func TestMessagesWrittenWhileNodeIsUnreachableAreSentOnce(t *testing.T) {
 	n := newAbroad()
 	s := newStageWith(t, nil, Config{Source: n.source()})
 	s.Until("a room", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
@@ -145,7 +145,7 @@ func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
 	}
 }
 
-func TestTheWindowWaitsForANodeElsewhere(t *testing.T) {
+func TestWindowShowsConnectingScreenUntilRemoteNodeAnswers(t *testing.T) {
 	n := newAbroad()
 	<-n.Changed
 	s := newStageWith(t, nil, Config{Source: n.source()})
@@ -160,7 +160,7 @@ func TestTheWindowWaitsForANodeElsewhere(t *testing.T) {
 	s.Until("a room", func() bool { return s.loadedRoom() == "a" && !s.win.connecting.Root.Visible() })
 }
 
-func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
+func TestDifferentMessageOrderAfterFailoverShowsWarning(t *testing.T) {
 	n := newAbroad()
 	all := n.Messages["a"]
 	for i := range all {

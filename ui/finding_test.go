@@ -179,7 +179,7 @@ func TestBothSearchesGoOnBeyondAPage(t *testing.T) {
 	}
 }
 
-func TestNothingThatOpensEnlargesALowWindow(t *testing.T) {
+func TestBarsAndPanelsDoNotRaiseMinimumWindowSize(t *testing.T) {
 	n, s := inRooms(t)
 	w := s.win
 	w.win.Resize(fyne.NewSize(600, 360))

@@ -61,7 +61,7 @@ func TestASecondEscapeDiscardsARecordingAndAsksIfItIsLong(t *testing.T) {
 	}
 }
 
-func TestTheNoteAboutAFontStaysInItsRoom(t *testing.T) {
+func TestMissingFontAdviceIsShownOnlyInAffectedRoom(t *testing.T) {
 	s := withVoice(t)
 	m := fakenode.Message(1, "Ana")
 	m.Text = "\U00030000"
@@ -85,7 +85,7 @@ func TestEnterInTheInviteDialogGoesOnAndAShortcutOpensTheInfo(t *testing.T) {
 	s.Until("the info", func() bool { return s.SheetOpen() && s.Reads(phrase.About) })
 }
 
-func TestSteppingSkipsSystemLinesAndAShortVoiceMessageLastsASecond(t *testing.T) {
+func TestCtrlUpSkipsSystemLinesAndShortVoiceDurationRoundsUp(t *testing.T) {
 	all := fakenode.Messages(2)
 	all[0].File = &chat.File{Name: "a.ogg", State: chat.FileHere, Duration: time.Second / 2, Waveform: "0az"}
 	all[1].Kind = chat.KindJoined

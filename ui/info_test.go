@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
+func TestMessageInfoCanBeCopiedAndLinksToParentMessage(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 2000)
 	n.Details = fakenode.SampleInfo()
@@ -41,7 +41,7 @@ func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 	}
 }
 
-func TestAMessageThatTheNodeDoesNotKnowIsSaid(t *testing.T) {
+func TestInfoOfUnknownMessageShowsNotice(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)

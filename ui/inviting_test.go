@@ -7,7 +7,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestEachWayToInviteLeadsBack(t *testing.T) {
+func TestEachInviteMethodHasWorkingBackButton(t *testing.T) {
 	_, s := knowing(t)
 	s.win.dialogs.invites.ShowInvite(*s.room("a"))
 	for _, way := range []string{phrase.ByPeople, phrase.ByNetwork, phrase.ByPhone, phrase.ByLink} {
@@ -21,7 +21,7 @@ func TestEachWayToInviteLeadsBack(t *testing.T) {
 	}
 }
 
-func TestAnInviteToARoomThatOneIsInSaysSo(t *testing.T) {
+func TestJoiningAlreadyJoinedRoomShowsNotice(t *testing.T) {
 	_, s := inRooms(t)
 	s.win.shown.View.Rooms = []chat.Room{{ID: "id-old", Name: "Choir", State: chat.Joined}} // the fake derives the id from the invite
 	said := false

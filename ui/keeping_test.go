@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestFilesThatAreSentWhileOthersAreUploadedWaitTheirTurn(t *testing.T) {
+func TestFileUploadsAreQueuedInOrder(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	for _, name := range []string{"slow", "next"} {
 		s.win.uploads.AttachPaths([]string{tempFile(t, name)})
@@ -28,14 +28,14 @@ func TestFilesThatAreSentWhileOthersAreUploadedWaitTheirTurn(t *testing.T) {
 	s.WaitForCalls(n, "send", "send next")
 }
 
-func TestFilesThatCannotBeSentNowAreRefusedWithAWord(t *testing.T) {
+func TestAttachingShowsNoticeWhenFilesAreNotAccepted(t *testing.T) {
 	_, s := inGallery(t, 3, nil, nil)
 	s.win.uploads.Accepts = func() bool { return false }
 	s.win.uploads.AttachPaths([]string{tempFile(t, "a")})
 	s.Until("the notice", s.win.notice.Root.Visible)
 }
 
-func TestTheViewerShowsTheCaptionOfAnAlbumAndThePlaceInIt(t *testing.T) {
+func TestViewerShowsAlbumCaptionAndPictureIndex(t *testing.T) {
 	n, s := inGallery(t, 4, photo(t, 90, 60), map[int]chat.File{1: aPhoto, 2: aPhoto, 3: aPhoto})
 	n.Mu.Lock()
 	all := n.Messages[n.State.Rooms[0].ID]

@@ -35,7 +35,7 @@ func (s *stage) sheets() map[string]func() {
 	}
 }
 
-func TestEscapeClosesASheetWhereverTheCursorIsAndTheComposerHasItThen(t *testing.T) {
+func TestEscapeClosesSheetFromAnyFieldAndFocusesComposer(t *testing.T) {
 	_, s := inRooms(t)
 	c := s.win.win.Canvas()
 	for name, open := range s.sheets() {
@@ -89,7 +89,7 @@ func TestNoShortcutActsBehindASheetOrAMenu(t *testing.T) {
 	}
 }
 
-func TestAfterAMenuTheComposerHasTheCursor(t *testing.T) {
+func TestClosingMenuFocusesComposer(t *testing.T) {
 	_, s := inRooms(t)
 	c := s.win.win.Canvas()
 	c.Unfocus() // as the click on its button does
@@ -174,7 +174,7 @@ func TestEveryMessageIsReachedByKeysAndHasItsMenuThere(t *testing.T) {
 	}
 }
 
-func TestTheMarkOfAMessageThatWasJumpedToFades(t *testing.T) {
+func TestJumpTargetHighlightExpires(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 300)
 	s := newStage(t, n)

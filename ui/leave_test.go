@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/view/roomtext"
 )
 
-func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
+func TestLeavingRoomOpensNextRoomImmediately(t *testing.T) {
 	n, s := inRooms(t)
 	n.Hold = make(chan struct{})
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
@@ -35,7 +35,7 @@ func TestAConversationThatCannotBeLeftComesBack(t *testing.T) {
 	s.Until("the conversation", func() bool { return roomtext.HasRoom(s.win.shown.View.Rooms, "a") })
 }
 
-func TestWhoLeavesAConversationInANarrowWindowSeesTheList(t *testing.T) {
+func TestLeavingRoomInNarrowWindowShowsRoomList(t *testing.T) {
 	n, s := inRooms(t)
 	n.People = n.People[:1]
 	s.win.win.Resize(fyne.NewSize(600, 620))

@@ -38,7 +38,7 @@ func press(e fyne.Focusable, names ...fyne.KeyName) {
 	}
 }
 
-func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
+func TestReplyReferencesMessageAndQuoteClickJumpsToIt(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 2000)
 	s := newStage(t, n)
@@ -87,7 +87,7 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 	s.Until("the newest", func() bool { return l.Stuck && l.Rows[len(l.Rows)-1].Key == far.ID })
 }
 
-func TestEscapeTakesBackOneThingAtATime(t *testing.T) {
+func TestEscapeClosesSearchBeforeCancellingReply(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
@@ -165,7 +165,7 @@ func TestKeysGoFromRoomToRoom(t *testing.T) {
 	s.Until("the message in the first room", func() bool { return s.loadedRoom() == "a" && s.win.room.List.Lit == "m/2" })
 }
 
-func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
+func TestUnreadLineIsAboveFirstUnreadMessage(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n) // room b has 40 messages, 3 of them unread
 	for i := range n.Messages["b"] {
@@ -212,7 +212,7 @@ func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 	s.Until("no line", func() bool { return line() == "" && s.win.room.List.Stuck })
 }
 
-func TestReadingIsToldAgainWhenLinesSettle(t *testing.T) {
+func TestReadMarkIsResentWhenMessagesBecomeFinal(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
@@ -230,7 +230,7 @@ func TestReadingIsToldAgainWhenLinesSettle(t *testing.T) {
 	}
 }
 
-func TestTheBannerComesAndGoes(t *testing.T) {
+func TestBannerFollowsRoomWaitingState(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	n.State.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitDiffers, Index: 3}
@@ -246,7 +246,7 @@ func TestTheBannerComesAndGoes(t *testing.T) {
 	s.Until("no strip", func() bool { return !s.win.room.Waiting.Root.Visible() })
 }
 
-func TestADraftIsGoneOnWithAtItsEnd(t *testing.T) {
+func TestRestoredDraftHasCaretAtEnd(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
@@ -262,7 +262,7 @@ func TestADraftIsGoneOnWithAtItsEnd(t *testing.T) {
 	}
 }
 
-func TestTheKeyboardLeavesTheComposerAndComesBackFromASheet(t *testing.T) {
+func TestTabLeavesComposerAndClosingSheetRefocusesIt(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
@@ -280,7 +280,7 @@ func TestTheKeyboardLeavesTheComposerAndComesBackFromASheet(t *testing.T) {
 	}
 }
 
-func TestWhatIsTypedAfterAClickGoesIntoTheComposer(t *testing.T) {
+func TestUnfocusedTypingReachesComposerAfterSheetCloses(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)

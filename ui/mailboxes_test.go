@@ -58,7 +58,7 @@ func (s *stage) chooseForMailbox(i int) {
 	s.t.Fatal("no mailbox has a menu")
 }
 
-func TestAnAdminAddsAMailboxThatSettlesThoughAMemberMustUpdate(t *testing.T) {
+func TestAdminAddsAlwaysOnMailboxDespiteOutdatedMember(t *testing.T) {
 	s, n := withMailboxes(t)
 	changeNode(n, func() { n.Outdated = "Bob" })
 	s.openMailboxes()
@@ -81,7 +81,7 @@ func TestAnAdminAddsAMailboxThatSettlesThoughAMemberMustUpdate(t *testing.T) {
 	s.Until("the info, without a question", func() bool { return s.Button(phrase.MailboxAdd) != nil })
 }
 
-func TestNothingChangesBeforeOneSaysToGoOnWithoutALostMailbox(t *testing.T) {
+func TestRecoveryFromLostMailboxWaitsForConfirmation(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true, Full: chat.FullForFiles})
 	s.openMailboxes()
 	s.untilDrawn("no contact · no space for files · marked as always on")
@@ -129,7 +129,7 @@ func TestAnyMemberPastesTheNewLinkOfAMailboxThatHasMoved(t *testing.T) {
 	s.WaitForCalls(n, "mailbox", `mailbox add "a" false`)
 }
 
-func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
+func TestAdminMarksAndUnmarksMemberAsAlwaysOn(t *testing.T) {
 	s, n := withMailboxes(t)
 	members := fakenode.ThreeMembers()
 	s.win.dialogs.members.ShowPerson(*s.room("a"), members, &members[1], "")
@@ -169,7 +169,7 @@ func TestAMailboxLinkInPlaceOfAnInviteAddsAMailbox(t *testing.T) {
 	s.WaitForCalls(n, "mailbox", `mailbox add "a" true`)
 }
 
-func TestThePersonsMailboxSettlesUnlessTheySayNo(t *testing.T) {
+func TestPersonalMailboxIsAlwaysOnByDefault(t *testing.T) {
 	s, n := withMailboxes(t)
 	s.win.showSettings()
 	s.Press(phrase.Mailbox)
@@ -209,7 +209,7 @@ func TestAMailboxIsSuggestedOnceInAConversation(t *testing.T) {
 	}
 }
 
-func TestTheWindowClosesOnceAMailboxHasTheMessage(t *testing.T) {
+func TestQuitDoesNotAskOnceMailboxStoresMessage(t *testing.T) {
 	s := withUndelivered(t, false)
 	changeNode(s.node, func() {
 		s.node.Messages["b"][0].Mailed, s.node.State.Rooms[1].Mailboxes = true, []chat.Mailbox{{Name: "attic", Online: true}}
@@ -228,7 +228,7 @@ func TestTheWindowClosesOnceAMailboxHasTheMessage(t *testing.T) {
 	}
 }
 
-func TestOneCanGoOnLaterWithoutAMailboxThatWasRemoved(t *testing.T) {
+func TestRecoveryIsOfferedAfterMailboxWasRemoved(t *testing.T) {
 	s, n := withMailboxes(t)
 	changeNode(n, func() { n.State.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"attic"}} })
 	s.Until("the wait", func() bool { return s.room("a").Waiting.Reason != "" })
@@ -238,7 +238,7 @@ func TestOneCanGoOnLaterWithoutAMailboxThatWasRemoved(t *testing.T) {
 	s.WaitForCalls(n, "recover", "recover a")
 }
 
-func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) {
+func TestBannerButtonRecoversRoomsBlockedByPersonalMailbox(t *testing.T) {
 	lost := []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true, Votes: true}}
 	s, n := withMailboxes(t, lost...)
 	warn := func(admin bool) {
@@ -267,7 +267,7 @@ func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) 
 	s.WaitForCalls(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`, `mailbox remove "b" p`)
 }
 
-func TestTheBannerFollowsAMailboxThoughOnlyItsRoomIsSaidToHaveChanged(t *testing.T) {
+func TestMailboxBannerUpdatesOnRoomOnlyChangeEvent(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", Online: true})
 	for _, full := range []chat.Fullness{chat.FullForFiles, ""} {
 		n.Mu.Lock()
@@ -290,7 +290,7 @@ func TestAClickOnAMailboxLinkAsksToAddItAlsoInADirectConversation(t *testing.T) 
 	s.WaitForCalls(n, "mailbox", `mailbox add "" true`)
 }
 
-func TestARequestAtAMailboxNeedsNoOtherInvite(t *testing.T) {
+func TestJoinWaitingAtMailboxDoesNotOfferToJoinAgain(t *testing.T) {
 	s, n := withMailboxes(t)
 	changeNode(n, func() { n.State.Rooms[0].State, n.State.Rooms[0].Waiting.Reason = chat.Joining, chat.WaitMailbox })
 	bar := s.win.room.Closed
@@ -313,7 +313,7 @@ func (s *stage) holdOutages() (pass func() int) {
 	}
 }
 
-func TestTheBannerOffersToGoOnOnlyAfterALongOutageOfTheOtherComputer(t *testing.T) {
+func TestBannerOffersRecoveryOnlyAfterLongMailboxOutage(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true})
 	button, pass := s.win.room.Waiting.Action, s.holdOutages()
 	away := chat.Warning{Kind: chat.WarnMailboxAway, RoomID: "a", PeerID: "p", Members: []string{"attic"}, Admin: true}
@@ -330,7 +330,7 @@ func TestTheBannerOffersToGoOnOnlyAfterALongOutageOfTheOtherComputer(t *testing.
 	}
 }
 
-func TestGoingOnInAGroupNamesWhatElseWaitsShowsProgressAndRemovesTheMailbox(t *testing.T) {
+func TestGroupRecoveryNamesBlockedRoomsShowsProgressAndRemovesMailbox(t *testing.T) {
 	lost := []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true, Votes: true}}
 	s, n := withMailboxes(t, lost...)
 	changeNode(n, func() {
@@ -347,7 +347,7 @@ func TestGoingOnInAGroupNamesWhatElseWaitsShowsProgressAndRemovesTheMailbox(t *t
 	s.WaitForCalls(n, "mailbox", `mailbox remove "a" p`)
 }
 
-func TestTheLinkOfAGroupsMailboxIsSuggestedForThePersonAndAddingIsConfirmed(t *testing.T) {
+func TestGroupMailboxLinkDefaultsToPersonalMailboxAndShowsNotice(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", Online: true})
 	s.win.room.OpenLink(fakenode.MailboxLink())
 	s.Press(phrase.MailboxAddNow)
@@ -374,7 +374,7 @@ func (s *stage) pictureIfWanted(name string) {
 	}
 }
 
-func TestGoingOnAlsoEndsThePersonsMailboxThatTheRoomHasRemoved(t *testing.T) {
+func TestRecoveryAlsoRemovesPersonalMailboxDroppedByRoom(t *testing.T) {
 	s, n := withMailboxes(t)
 	changeNode(n, func() {
 		n.Boxes, n.State.Rooms[0].Kind = []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true}}, chat.Direct

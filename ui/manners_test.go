@@ -47,7 +47,7 @@ func (d *drawer) kept() State {
 	return d.state
 }
 
-func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
+func TestRestartRestoresRoomScrollPositionDraftAndReply(t *testing.T) {
 	n, d := fakenode.New(), &drawer{}
 	fakenode.TwoRooms(n)
 	s := newStageWith(t, n, d.config())
@@ -91,7 +91,7 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 	}
 }
 
-func TestARestartWhereTheMessageAtTheTopIsGoneOpensTheEnd(t *testing.T) {
+func TestRestartOpensRoomAtEndWhenSavedTopMessageIsMissing(t *testing.T) {
 	n, d := fakenode.New(), &drawer{}
 	fakenode.TwoRooms(n)
 	config := d.config()
@@ -117,7 +117,7 @@ func (f *failing) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 	return f.Node.Send(ctx, d)
 }
 
-func TestWhatWasSentJustBeforeTheEndIsSentOrKept(t *testing.T) {
+func TestMessagesQueuedAtShutdownAreSentOrKeptAsDraft(t *testing.T) {
 	n := &failing{fakenode.New(), make(chan struct{})}
 	fakenode.TwoRooms(n.Node)
 	d := &drawer{}
@@ -362,7 +362,7 @@ func TestClosingGoesToTheTrayOnlyWhereThereIsOne(t *testing.T) {
 	}
 }
 
-func TestAnIconSaysWhatItDoesUnderThePointer(t *testing.T) {
+func TestIconButtonShowsTooltipOnHover(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
@@ -379,7 +379,7 @@ func TestAnIconSaysWhatItDoesUnderThePointer(t *testing.T) {
 	}
 }
 
-func TestStrangeStatesAreMended(t *testing.T) {
+func TestMendRepairsInvalidStateAndSettings(t *testing.T) {
 	long := strings.Repeat("x", composer.MaxComposerBytes+1)
 	s := State{Width: 1, Height: 1e9, Rooms: map[string]RoomState{"a": {Draft: long}}}
 	if !s.Mend() || s.Width != 0 || s.Height != 0 || len(s.Rooms["a"].Draft) != composer.MaxComposerBytes {

@@ -72,7 +72,7 @@ func TestAnEmptyConversationIsOnTopOnlyUntilItIsLeft(t *testing.T) {
 	})
 }
 
-func TestADraftInTheListHasNoMarksAndHidesNoRemoval(t *testing.T) {
+func TestDraftPreviewStripsMarkupAndDoesNotHideRemovalNotice(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Editor.Field.SetText("one **two**")
 	s.win.openRoom("b")
@@ -83,7 +83,7 @@ func TestADraftInTheListHasNoMarksAndHidesNoRemoval(t *testing.T) {
 	}
 }
 
-func TestButtonsStayWhilePeopleAreSearchedAndTicked(t *testing.T) {
+func TestDialogButtonsDoNotMoveWhilePeopleAreSearchedAndTicked(t *testing.T) {
 	_, s := knowing(t)
 	for name, open := range map[string]func(){
 		"new": s.win.dialogs.rooms.AskNewRoom,
@@ -115,7 +115,7 @@ func TestButtonsStayWhilePeopleAreSearchedAndTicked(t *testing.T) {
 	}
 }
 
-func TestWhatIsFoundHasHeadings(t *testing.T) {
+func TestSearchResultsAreGroupedUnderHeadings(t *testing.T) {
 	_, s := knowing(t)
 	p := s.win.rooms.Search
 	test.Type(p.Entry, "o")
@@ -129,7 +129,7 @@ func TestWhatIsFoundHasHeadings(t *testing.T) {
 	s.pictureIfAsked("headings")
 }
 
-func TestInviteIsLargeOnlyWhileOneIsAloneInAWideWindow(t *testing.T) {
+func TestInviteButtonHasTextOnlyForSoleMemberInWideWindow(t *testing.T) {
 	n, s := inRooms(t)
 	b := s.win.room.Header.Invite
 	for _, c := range []struct {

@@ -12,7 +12,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
+func TestRenamedPersonHasNewNameInOldMessagesAndSearch(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	n.People = fakenode.ThreeMembers()
@@ -39,7 +39,7 @@ func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 	})
 }
 
-func TestInAClassTheMessagesOfAdminsHaveAMark(t *testing.T) {
+func TestAdminMessagesAreTaggedUnderClassRule(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	n.People = fakenode.ThreeMembers()

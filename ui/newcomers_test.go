@@ -38,7 +38,7 @@ func TestAnAdminAnswersNewcomersOneByOne(t *testing.T) {
 	s.Until("nobody waits", func() bool { return !door.Root.Visible() })
 }
 
-func TestWhoWaitsToBeLetInCanGiveUp(t *testing.T) {
+func TestJoinRequestAwaitingApprovalCanBeCancelled(t *testing.T) {
 	n, s := inRooms(t)
 	n.Mu.Lock()
 	n.ChangeRoom("a", func(r *chat.Room) { r.State, r.Waiting.Reason, r.Total = chat.Joining, chat.WaitApproval, 0 })

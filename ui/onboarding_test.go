@@ -12,7 +12,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestAnInviteInTheFieldOfANewConversationIsTakenForWhatItIs(t *testing.T) {
+func TestInviteInOnboardingRoomNameMovesToInviteField(t *testing.T) {
 	n := fakenode.New()
 	n.State.Username = "Ana"
 	s := newStage(t, n)
@@ -44,7 +44,7 @@ func TestAnInviteFromAQuotedMailAsksWhetherToJoin(t *testing.T) {
 	}
 }
 
-func TestAfterAWordOnAMissingNameOneCanTypeIt(t *testing.T) {
+func TestMissingNameErrorFocusesNameField(t *testing.T) {
 	s := newStage(t, fakenode.New())
 	o := s.win.onboarding
 	s.Until("the first step", o.Root.Visible)

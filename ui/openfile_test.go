@@ -75,7 +75,7 @@ func TestAProgramOpensOnlyAfterAWarningEachTime(t *testing.T) {
 	s.WaitForCalls(n, "desktop", "desktop opens plan.pdf")
 }
 
-func TestAFileThatNoProgramOpensIsSaidToBeSaved(t *testing.T) {
+func TestFailedFileOpenShowsReasonAndSavedFileName(t *testing.T) {
 	newHome(t)
 	n, s := inGallery(t, 1, nil, nil)
 	s.opener(n, errors.New("exit status 3"))
@@ -86,7 +86,7 @@ func TestAFileThatNoProgramOpensIsSaidToBeSaved(t *testing.T) {
 	})
 }
 
-func TestAGIFMovesInTheViewerWhileSomebodyLooks(t *testing.T) {
+func TestGIFAnimatesOnlyWhileViewerIsOpenAndFocused(t *testing.T) {
 	var film gif.GIF
 	for _, c := range []color.Color{color.Black, color.White} {
 		film.Image, film.Delay = append(film.Image, image.NewPaletted(image.Rect(0, 0, 4, 4), color.Palette{c})), append(film.Delay, 2)

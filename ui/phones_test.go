@@ -39,7 +39,7 @@ func TestPhonesAreOneClickFromTheInviteAndFromTheSettings(t *testing.T) {
 	s.WaitForCalls(n, "phones", "phones open a 0s", "phones open mine 0s")
 }
 
-func TestLetAllInSparesThoseWhoNeedAnAnswerOfTheirOwn(t *testing.T) {
+func TestLetAllInSkipsRemovedAndNamesakeNewcomers(t *testing.T) {
 	n, s := inRooms(t)
 	door := s.win.room.Door
 	changeNode(n, func() {
@@ -53,7 +53,7 @@ func TestLetAllInSparesThoseWhoNeedAnAnswerOfTheirOwn(t *testing.T) {
 	s.Until("the others still wait", func() bool { return door.Root.Visible() && !door.All.Visible() && !door.Yes.Disabled() })
 }
 
-func TestQuittingAsksOnceWhilePhonesAreHere(t *testing.T) {
+func TestQuitAsksOnceWhilePhonesAreOnline(t *testing.T) {
 	n, s := inRooms(t)
 	closed := false
 	s.win.OnClosed(func() { closed = true })

@@ -31,7 +31,7 @@ func photo(t *testing.T, width, height int) []byte {
 
 var aPhoto = chat.File{Name: "a.jpg", Type: "image/jpeg", Size: 9, State: chat.FileHere}
 
-func TestAPictureThatComesMovesNothing(t *testing.T) {
+func TestDownloadedPictureDoesNotShiftRows(t *testing.T) {
 	for _, file := range [][]byte{photo(t, 600, 700), []byte("GIF89a\x50\xc3\x50\xc3\x00\x00\x00"), photo(t, 600, 700)[:900]} {
 		coming := aPhoto
 		coming.State, coming.Width, coming.Height = chat.FileComing, 600, 700
@@ -126,7 +126,7 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 	}
 }
 
-func TestAProfilePictureComesAndGoes(t *testing.T) {
+func TestProfilePictureIsShownWhenSetAndHiddenWhenRemoved(t *testing.T) {
 	n, s := inGallery(t, 6, nil, nil)
 	has := func(id string) (has bool) {
 		drawtest.Each(s.win.room.List.Views[id].Root, func(o fyne.CanvasObject) {

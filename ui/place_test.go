@@ -108,7 +108,7 @@ func TestARoomOpensWhereItWasLeft(t *testing.T) {
 	}
 }
 
-func TestADayIsGoneTo(t *testing.T) {
+func TestCalendarJumpsToChosenDay(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 2000)
 	s := newStage(t, n)
@@ -152,7 +152,7 @@ func TestADayIsGoneTo(t *testing.T) {
 	})
 }
 
-func TestKeysAndTheBarReachAllOfARoom(t *testing.T) {
+func TestHomeEndAndScrollbarReachWholeHistory(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5000)
 	for i := range 4990 {
@@ -181,7 +181,7 @@ func TestKeysAndTheBarReachAllOfARoom(t *testing.T) {
 	}
 }
 
-func TestWritingIsToldAndCounted(t *testing.T) {
+func TestComposerReportsTypingAndShowsBytesLeftNearLimit(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 3)
 	s := newStage(t, n)
@@ -216,7 +216,7 @@ func TestALinkToARoomAsksWhetherToJoin(t *testing.T) {
 }
 
 // Messages of two rooms may have one ID.
-func TestWhatWasSeenOfOneRoomIsNotReadInAnother(t *testing.T) {
+func TestSwitchingRoomsDoesNotMarkUnseenMessagesRead(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	n.Messages["a"], n.Messages["b"] = fakenode.Messages(60), fakenode.Messages(60)

@@ -55,7 +55,7 @@ func TestEveryWayToQuitAsksWhileAMessageIsUndelivered(t *testing.T) {
 	}
 }
 
-func TestAnOpenQuestionQuitsOnceAllIsDelivered(t *testing.T) {
+func TestOpenQuitDialogQuitsOnceMessagesAreDelivered(t *testing.T) {
 	s := withUndelivered(t, false)
 	s.win.quit()
 	if s.receive(2); !s.closed {
@@ -63,7 +63,7 @@ func TestAnOpenQuestionQuitsOnceAllIsDelivered(t *testing.T) {
 	}
 }
 
-func TestTheQuestionOffersTheTray(t *testing.T) {
+func TestQuitDialogOffersToStayInTray(t *testing.T) {
 	s := withUndelivered(t, true)
 	s.win.quit()
 	s.Press(phrase.StayInTray)
@@ -79,7 +79,7 @@ func TestTheQuestionOffersTheTray(t *testing.T) {
 	}
 }
 
-func TestOnlyMessagesThatNoNodeElsewhereHasAreAtStake(t *testing.T) {
+func TestQuitDialogWithRemoteNodeCountsOnlyUnsentMessages(t *testing.T) {
 	s := withUndelivered(t, false)
 	s.win.shown.Link.Elsewhere = true
 	f := quitDialog{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }, recorded: func() []string { return nil }, uploading: func() []string { return nil }}
@@ -88,7 +88,7 @@ func TestOnlyMessagesThatNoNodeElsewhereHasAreAtStake(t *testing.T) {
 	}
 }
 
-func TestTheQuestionNamesWhatIsWaiting(t *testing.T) {
+func TestUndeliveredPhraseNamesKindOfPendingItem(t *testing.T) {
 	for want, room := range map[string]chat.Room{
 		phrase.QuitMessage:      {UndeliveredFiles: 1, Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: 1}},
 		phrase.QuitFile:         {UndeliveredFiles: 1, Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: 2}},

@@ -22,7 +22,7 @@ func menuLabels(items []*fyne.MenuItem) (labels []string) {
 	return labels
 }
 
-func TestAClickOnAReactionPutsOnesOwnThereAndTakesItAway(t *testing.T) {
+func TestClickOnOwnReactionRemovesIt(t *testing.T) {
 	n, s := inRooms(t)
 	l := s.win.room.List
 	click := func(emoji string) {
@@ -86,7 +86,7 @@ func TestTheKeyUpCorrectsTheLastMessage(t *testing.T) {
 	}
 }
 
-func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
+func TestEditAndDeleteAreOfferedOnlyWithPermission(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Editor.Field.Fill("mine")
 	press(s.win.room.Editor.Field, fyne.KeyReturn)

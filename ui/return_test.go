@@ -50,7 +50,7 @@ func (s *stage) goTo(id string) {
 	s.Until(id, func() bool { return s.win.room.List.Lit == id })
 }
 
-func TestThePlaceHoldsWhicheverBarsTheRoomsHave(t *testing.T) {
+func TestScrollPositionIsRestoredRegardlessOfPinAndAdviceBars(t *testing.T) {
 	for name, c := range map[string]struct {
 		pinned string
 		advice bool
@@ -76,7 +76,7 @@ func TestThePlaceHoldsWhicheverBarsTheRoomsHave(t *testing.T) {
 	}
 }
 
-func TestARoomThatWasLeftAmongUnreadMessagesOpensThere(t *testing.T) {
+func TestReopenedRoomRestoresPositionAmongUnreadMessages(t *testing.T) {
 	n := longRooms()
 	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 994, "m/6" })
 	s := newStage(t, n)
@@ -101,7 +101,7 @@ func TestARoomThatWasLeftAmongUnreadMessagesOpensThere(t *testing.T) {
 	}
 }
 
-func TestAdviceComesOnlyOnOpeningAndGivesWayToTrouble(t *testing.T) {
+func TestAdviceAppearsOnlyOnRoomOpenAndIsHiddenByWarning(t *testing.T) {
 	n, s := inRooms(t)
 	advice, trouble := s.win.room.Advice.Root, s.win.room.Waiting.Root
 	if s.change(n, func(r *chat.Room) { r.LoneAdmin, r.Total = true, adviceAfter }); advice.Visible() {

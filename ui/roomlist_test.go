@@ -63,7 +63,7 @@ func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 	}
 }
 
-func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
+func TestHeaderButtonsCollapseForLongRoomName(t *testing.T) {
 	_, s := inRooms(t)
 	bar := func() (visible int) {
 		for _, o := range s.win.room.Header.Bar.Objects {
@@ -89,7 +89,7 @@ func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
 	}
 }
 
-func TestANewMessageIsShownBeforeADraft(t *testing.T) {
+func TestRoomListPreviewPrefersUnreadMessageToDraft(t *testing.T) {
 	_, s := inRooms(t)
 	s.win.viewState.work.Drafts["b"], s.win.viewState.work.Drafts["e"] = composer.Draft{Text: "half a thought"}, composer.Draft{Text: "another one"}
 	s.win.listRooms()
@@ -99,7 +99,7 @@ func TestANewMessageIsShownBeforeADraft(t *testing.T) {
 	}
 }
 
-func TestTheMarkInTheListStaysWithItsConversation(t *testing.T) {
+func TestRoomListHighlightFollowsRoomWhenReordered(t *testing.T) {
 	n, s := inRooms(t)
 	list := s.win.rooms.List
 	turn := func() { // the open room and the one after it change places

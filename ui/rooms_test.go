@@ -32,7 +32,7 @@ func inRooms(t *testing.T) (*fakenode.Node, *stage) {
 	return n, s
 }
 
-func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
+func TestRoomEditingAndMemberRemovalAreOfferedOnlyToCreator(t *testing.T) {
 	for _, rules := range []bool{true, false} {
 		t.Run(fmt.Sprint(rules), func(t *testing.T) {
 			n, s := inRooms(t)
@@ -73,7 +73,7 @@ func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 	}
 }
 
-func TestTheOrderIsSwitchedAfterAnExplanation(t *testing.T) {
+func TestSwitchingOrderingModeShowsExplanationFirst(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
 	s.Until("the room's sheet", s.SheetOpen)
@@ -93,7 +93,7 @@ func TestTheOrderIsSwitchedAfterAnExplanation(t *testing.T) {
 	s.Until("the other mark", func() bool { return s.win.room.Header.Room.Order == chat.Leader })
 }
 
-func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
+func TestRenameRoomRemoveMemberAndLeave(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.dialogs.rooms.AskEdit(*s.room("a"))
 	name, ok := s.win.win.Canvas().Focused().(*kit.Entry)
@@ -131,7 +131,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	s.Until("another room", func() bool { return s.loadedRoom() == "b" && !s.SheetOpen() })
 }
 
-func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
+func TestClickOnAvatarOpensPersonCard(t *testing.T) {
 	n, s := inRooms(t)
 	n.People[1].People = []chat.Person{{Name: "Bob", ID: "id-Bob"}}
 	s.Until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
@@ -182,7 +182,7 @@ func TestOpenInvitesAreListedAndRevoked(t *testing.T) {
 	s.Until("the shorter list", func() bool { return s.Button(phrase.Revoke) == nil })
 }
 
-func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
+func TestInviteIsValidatedWhileTyping(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.dialogs.invites.AskJoin("")
 	field := s.win.win.Canvas().Focused().(*kit.Entry)
@@ -352,7 +352,7 @@ func TestTheMenuOfARoomMutesIt(t *testing.T) {
 	}
 }
 
-func TestWhoIsWritingStandsInPlaceOfThePreview(t *testing.T) {
+func TestTypingIndicatorReplacesRoomPreview(t *testing.T) {
 	n, s := inRooms(t)
 	for _, c := range []struct {
 		people []chat.Person
@@ -426,7 +426,7 @@ func TestEscapeClosesTheSheetOnTopWhereverTheCursorIs(t *testing.T) {
 	}
 }
 
-func TestWhatIsTypedAfterAClickIsWrittenInTheOpenRoom(t *testing.T) {
+func TestUnfocusedTypingReachesComposerUnlessSheetOrPageCoversIt(t *testing.T) {
 	_, s := inRooms(t)
 	c := s.win.win.Canvas()
 	c.Unfocus() // as the toolkit does when a button is pressed
@@ -449,7 +449,7 @@ func TestWhatIsTypedAfterAClickIsWrittenInTheOpenRoom(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatChangedIsRead(t *testing.T) {
+func TestWindowReloadsOnlyChangedRoomsAndPages(t *testing.T) {
 	n, s := inRooms(t)
 	s.elsewhere(n)
 	reads := func(change func(), shown func() bool) []string {
@@ -513,7 +513,7 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 	}
 }
 
-func TestALinkAsksOnceAndOpensARoomThatOneIsIn(t *testing.T) {
+func TestInviteLinkPromptsOnceAndNotForJoinedRoom(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	link := fakenode.SomeInvite(time.Time{})

@@ -30,7 +30,7 @@ func (s *stage) change(n *fakenode.Node, f func(*chat.Room)) {
 	})
 }
 
-func TestWhereOnlyAdminsInviteOthersAreToldWho(t *testing.T) {
+func TestAdminOnlyInvitesHideButtonAndNameAdmins(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
 	s.Until("no button to invite", func() bool { return !s.win.room.Header.Invite.Visible() })
@@ -59,7 +59,7 @@ func TestWhereOnlyAdminsInviteOthersAreToldWho(t *testing.T) {
 	s.Until("the button of an admin", s.win.room.Header.Invite.Visible)
 }
 
-func TestAdminsOfALargeRoomAreToldOnceThatNotAllNeedToInvite(t *testing.T) {
+func TestLargeRoomAdvisesAdminsOnceToRestrictInvites(t *testing.T) {
 	n, s := inRooms(t)
 	advised := func() bool {
 		return s.win.room.Advice.Root.Visible() && strings.Contains(s.win.room.Advice.Text.String(), "Every member can invite")

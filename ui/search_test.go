@@ -39,7 +39,7 @@ func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
 	}
 }
 
-func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
+func TestSearchDuringHistorySyncShowsLoadingAndUpdatesResults(t *testing.T) {
 	n, s := inRooms(t)
 	n.Mu.Lock()
 	n.ChangeRoom("c", func(r *chat.Room) { r.State = chat.Joined })
@@ -69,7 +69,7 @@ func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	}
 }
 
-func TestHitsOfAllConversationsStandNewestFirst(t *testing.T) {
+func TestGlobalSearchResultsAreSortedNewestFirst(t *testing.T) {
 	n, s := inRooms(t)
 	n.Mu.Lock()
 	n.Messages["a"] = fakenode.Messages(3)

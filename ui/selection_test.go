@@ -14,7 +14,7 @@ import (
 )
 
 // While the messages have the focus, what is typed or pasted goes into the composer.
-func TestWritingAfterAClickOnAMessage(t *testing.T) {
+func TestTypingAndPastingInMessageListGoToComposer(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	s := newStage(t, n)

@@ -108,7 +108,7 @@ func TestMessagesAreSelectedByClicksAndDeletedForMe(t *testing.T) {
 	}
 }
 
-func TestAnOpenInfoLosesWhatWasDeleted(t *testing.T) {
+func TestOpenMessageInfoDropsEarlierVersionsOnDeletion(t *testing.T) {
 	n, s := inRooms(t)
 	id := s.writes("corrected")[0]
 	says := func() bool {
@@ -138,7 +138,7 @@ func TestSelectingByKeysLastsUntilEscape(t *testing.T) {
 	}
 }
 
-func TestTheMenuEndsTheAnswerThatSteppingBegan(t *testing.T) {
+func TestPinningFromMenuCancelsReplyStartedByCtrlUp(t *testing.T) {
 	_, s := inRooms(t)
 	s.writes("one")
 	s.key(fyne.KeyUp, kit.Ctrl)

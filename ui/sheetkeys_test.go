@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestEnterAfterATickForwardsUnlessTheArrowsHaveMarkedARow(t *testing.T) {
+func TestEnterInForwardPickerSendsUnlessArrowKeysHighlightedARow(t *testing.T) {
 	for want, keys := range map[int][]fyne.KeyName{1: nil, 2: {fyne.KeyDown, fyne.KeyReturn}} {
 		_, s := inRooms(t)
 		s.win.room.List.Several.OnForward([]chat.Message{*s.win.shown.Message(s.writes("plan")[0])})
@@ -46,7 +46,7 @@ func TestKeysScrollASheet(t *testing.T) {
 	}
 }
 
-func TestAChoiceOfTheSettingsObeysTheKeys(t *testing.T) {
+func TestSettingsDropdownIsOperableByKeyboard(t *testing.T) {
 	_, s := inRooms(t)
 	s.win.showSettings()
 	c, sheet := s.win.win.Canvas(), s.Top()
@@ -61,7 +61,7 @@ func TestAChoiceOfTheSettingsObeysTheKeys(t *testing.T) {
 	}
 }
 
-func TestTheSheetClosesAtOnceAndTheNextMessageFollowsTheFiles(t *testing.T) {
+func TestAttachSheetClosesImmediatelyAndNextMessageIsSentAfterFiles(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "b")})
 	s.untilAttached(2)
@@ -85,7 +85,7 @@ func TestQuittingAsksWhileAFileIsUploaded(t *testing.T) {
 	s.WaitForCalls(n, "send", "send next")
 }
 
-func TestAFailureLeavesOnlyWhatWasNotSent(t *testing.T) {
+func TestUploadRetrySendsOnlyFailedFilesWithoutCaption(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "busy")})
 	test.Type(s.untilAttached(2).Caption, "look")

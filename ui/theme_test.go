@@ -42,7 +42,7 @@ func looks() map[string]fyne.Theme {
 	return out
 }
 
-func TestAllIsReadableInLightAndDarkAndEveryAccent(t *testing.T) {
+func TestTextContrastMeetsWCAGInEveryThemeAndAccent(t *testing.T) {
 	const enough = 4.5 // WCAG AA for text
 	app := test.NewTempApp(t)
 	for name, is := range looks() {

@@ -249,7 +249,7 @@ func TestTextForAConversationThatCannotBeOpenedIsNotSent(t *testing.T) {
 	}
 }
 
-func TestTypingDoesNotRunOnIntoAnotherConversationWhenItsOwnGoes(t *testing.T) {
+func TestTypingStaysOutOfNextRoomWhenOpenRoomIsRemoved(t *testing.T) {
 	s, n := newLateStage(t)
 	first := s.win.shown.Room
 	s.typeKeys("for this ")
@@ -264,7 +264,7 @@ func TestTypingDoesNotRunOnIntoAnotherConversationWhenItsOwnGoes(t *testing.T) {
 	}
 }
 
-func TestTheListKeepsItsOrderUnderThePointer(t *testing.T) {
+func TestRoomListIsNotReorderedWhileHovered(t *testing.T) {
 	s, n := newLateStage(t)
 	last := s.win.rooms.Rooms[len(typingRooms)-1].ID
 	cell := s.cellOf(last)
@@ -315,7 +315,7 @@ func TestEscapeReturnsACaptionToTheComposerWithoutAQuestion(t *testing.T) {
 	}
 }
 
-func TestWhatIsTypedInARequestBecomesItsDraft(t *testing.T) {
+func TestTextTypedInDirectRequestBecomesItsDraft(t *testing.T) {
 	s, n := newLateStage(t)
 	n.Mu.Lock()
 	request := chat.Room{ID: "request", Name: "Bruno", Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitRequest}}
@@ -354,7 +354,7 @@ func TestUpEditsTheMessageThatWasJustSent(t *testing.T) {
 	s.Until("the reply", func() bool { return field.Text == "answer" && s.win.room.Editor.Reply.To.Text == "typo" })
 }
 
-func TestWhatIsTypedWhileAFileIsReadBecomesItsCaption(t *testing.T) {
+func TestTextTypedWhilePastedFileLoadsBecomesCaption(t *testing.T) {
 	s, _ := newLateStage(t)
 	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return []string{tempFile(t, "a.txt")}, nil, nil }
 	s.win.room.Editor.Field.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{}})
@@ -379,7 +379,7 @@ func TestUpEditsTheCaptionThatWasJustSent(t *testing.T) {
 	s.Until("the edit", func() bool { return field.Text == "caption fixed" })
 }
 
-func TestWhatIsTypedWhileAConversationIsCreatedGoesThere(t *testing.T) {
+func TestTextTypedDuringRoomCreationGoesToNewRoom(t *testing.T) {
 	s, n := newLateStage(t)
 	before := s.win.shown.Room
 	s.win.dialogs.rooms.AskNewRoom()
@@ -392,7 +392,7 @@ func TestWhatIsTypedWhileAConversationIsCreatedGoesThere(t *testing.T) {
 	})
 }
 
-func TestWhatIsTypedBeforeTheBuiltInChooserOpensReachesIt(t *testing.T) {
+func TestTextTypedBeforeBuiltInChooserOpensReachesChooser(t *testing.T) {
 	s, n := newLateStage(t)
 	s.win.uploads.ChooseFiles = func(context.Context, string) ([]string, error) { return nil, errors.New("no chooser") }
 	s.win.uploads.ChooseFile()
@@ -416,7 +416,7 @@ func TestAMentionIsCompletedInAConversationThatIsStillOpening(t *testing.T) {
 	s.Until("one message", func() bool { return slices.Equal(n.sentTo(other), []string{"ask @" + name + " first"}) })
 }
 
-func TestAConversationThatWasAnsweredInPassingIsRead(t *testing.T) {
+func TestSendingInBrieflyOpenedRoomMarksItRead(t *testing.T) {
 	s, n := newLateStage(t)
 	first := s.win.shown.Room
 	other := s.win.rooms.Rooms[slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID != first })].ID
@@ -446,7 +446,7 @@ func TestEnterSavesAFormAfterAnotherDialogHasCoveredIt(t *testing.T) {
 	}
 }
 
-func TestAClickWaitsForAReplyThatWasTypedBeforeIt(t *testing.T) {
+func TestRoomClickIsQueuedBehindTypedAheadReply(t *testing.T) {
 	s, n := newLateStage(t)
 	first := s.win.shown.Room
 	other := s.win.rooms.Rooms[slices.IndexFunc(s.win.rooms.Rooms, func(r chat.Room) bool { return r.ID != first })].ID
@@ -507,7 +507,7 @@ func TestQuittingKeepsACaptionAndAsksAboutItsFile(t *testing.T) {
 	}
 }
 
-func TestAClickBesideAWaitingDialogKeepsItsPlaceAmongTheKeys(t *testing.T) {
+func TestClickOutsideBusyDialogIsQueuedInOrderWithKeys(t *testing.T) {
 	s, n := newLateStage(t)
 	var corn fyne.Position
 	for _, word := range s.win.Words() {

@@ -123,7 +123,7 @@ func TestTheShortcutStopsARecordingAndKeepsIt(t *testing.T) {
 	}
 }
 
-func TestAVoiceMessagePlaysOnInAnotherRoomWithABar(t *testing.T) {
+func TestVoiceMessageKeepsPlayingInOtherRoomWithPlayerBar(t *testing.T) {
 	s := withVoice(t)
 	bar, p := s.win.room.Playing, s.win.room.List.Player
 	if s.picture("voice-unplayed"); !p.Playback(s.voice.ID).Unplayed {
@@ -147,7 +147,7 @@ func TestAVoiceMessagePlaysOnInAnotherRoomWithABar(t *testing.T) {
 	}
 }
 
-func TestAVoiceMessageStopsInAnotherRoomWhenItEndsOrIsGone(t *testing.T) {
+func TestBackgroundVoicePlaybackStopsWhenMessageEndsOrIsDeleted(t *testing.T) {
 	for name, change := range map[string]func([]chat.Message) []chat.Message{
 		"ends":       slices.Clone[[]chat.Message],
 		"deleted":    func(ms []chat.Message) []chat.Message { ms[0].Hide(); return ms },

@@ -47,7 +47,7 @@ func TestKeysLeadToAMentionAndToTheEnd(t *testing.T) {
 	}
 }
 
-func TestAnAnswerAfterAJumpLeavesTheRestUnread(t *testing.T) {
+func TestSendingAfterJumpLeavesSkippedMessagesUnread(t *testing.T) {
 	n, s, all := withNews(t)
 	before := len(n.CallsWithPrefix("read"))
 	s.win.room.ToMention()
@@ -64,7 +64,7 @@ func TestAnAnswerAfterAJumpLeavesTheRestUnread(t *testing.T) {
 	})
 }
 
-func TestSelectingByKeysPassesNotices(t *testing.T) {
+func TestKeyboardSelectionSkipsSystemMessages(t *testing.T) {
 	all := fakenode.Messages(4)
 	all[1].Kind, all[3].Kind = chat.KindRemoved, chat.KindRemoved
 	_, s := among(t, all...)

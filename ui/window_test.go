@@ -136,7 +136,7 @@ func TestMessageThatCouldNotBeSentReturnsToItsAuthor(t *testing.T) {
 	}
 }
 
-func TestWhatIsBeingWrittenStaysWithItsRoom(t *testing.T) {
+func TestDraftIsKeptPerRoom(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	s := newStage(t, n)

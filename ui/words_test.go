@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestWhatIsReadInTheWindowIsWhereItCanBeClicked(t *testing.T) {
+func TestWindowWordsReportsClickablePositions(t *testing.T) {
 	_, s := inRooms(t)
 	where := func(text string) (at Word) {
 		t.Helper()

@@ -8,7 +8,7 @@ import (
 	pb "tertulia/api/tertulia/v1"
 )
 
-func TestAPartIsDecodedIntoTheMemoryOfTheLastOne(t *testing.T) {
+func TestPartCodecReusesBufferOnUnmarshal(t *testing.T) {
 	memory := make([]byte, 4)
 	got := &pb.ReadFileResponse{Data: memory}
 	b, _ := proto.Marshal(&pb.ReadFileResponse{Data: []byte("part")})

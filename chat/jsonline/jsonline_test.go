@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestALineTellsPeopleOfOneNameApart(t *testing.T) {
+func TestChangeWordsAddKeyTagButJSONTextOmitsIt(t *testing.T) {
 	for _, c := range []struct {
 		kind   chat.Kind
 		change chat.Change

@@ -11,7 +11,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestLinesHoldAMeeting(t *testing.T) {
+func TestMeetingLinesParseToCardAndMoveDrafts(t *testing.T) {
 	opens := func(s chat.CardSpec) *chat.Draft { return &chat.Draft{Card: &s} }
 	moves := func(m chat.Move) *chat.Draft { return &chat.Draft{Kind: chat.KindMove, ReplyTo: "c", Move: &m} }
 	for line, want := range map[string]*chat.Draft{

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func TestABlurKeepsWhereTheColoursAre(t *testing.T) {
+func TestBlurPreservesColourLayout(t *testing.T) {
 	p := image.NewRGBA(image.Rect(0, 0, 300, 900)) // its lowest third stays transparent
 	draw.Draw(p, image.Rect(0, 0, 300, 300), image.NewUniform(color.RGBA{R: 255, A: 255}), image.Point{}, draw.Src)
 	draw.Draw(p, image.Rect(0, 300, 300, 600), image.NewUniform(color.RGBA{B: 255, A: 255}), image.Point{}, draw.Src)
@@ -28,7 +28,7 @@ func TestABlurKeepsWhereTheColoursAre(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoBlurDrawsNothing(t *testing.T) {
+func TestUnblurReturnsNilForInvalidBlurOrSize(t *testing.T) {
 	for _, blur := range []string{"", "0", "00TI:", "00TI:jj", "00TI<j", "\xff0TI:j", "~" + strings.Repeat("0", 43), strings.Repeat("|", 1<<20)} {
 		if Unblur(blur, 4, 3) != nil {
 			t.Errorf("%.20q was drawn", blur)

@@ -32,7 +32,7 @@ func filmFile(t testing.TB, width, height, frames int, disposal ...byte) []byte 
 	return file.Bytes()
 }
 
-func TestFramesLieOnWhatTheOnesBeforeHaveLeft(t *testing.T) {
+func TestGIFFramesAreCompositedByDisposalMethod(t *testing.T) {
 	f := FilmOf(filmFile(t, 4, 1, 4, gif.DisposalNone, gif.DisposalPrevious, gif.DisposalBackground))
 	for i, want := range []string{"rbbb", "rrbb", "rbrb", "rbwr", "rbbb"} {
 		p, lasts := f.Next()

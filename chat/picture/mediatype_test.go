@@ -2,7 +2,7 @@ package picture
 
 import "testing"
 
-func TestAFileIsKnownByItsFirstBytes(t *testing.T) {
+func TestMediaTypeIsDetectedFromFtypHeader(t *testing.T) {
 	for head, want := range map[string]string{
 		"\x00\x00\x00\x14ftypheic\x00\x00\x00\x00mif1":         "image/heic",
 		"\x00\x00\x00\x18ftypmif1\x00\x00\x00\x00mif1heic":     "image/heic",

@@ -27,7 +27,7 @@ func photo(t *testing.T, p image.Image, orientation byte) []byte {
 	return slices.Concat([]byte{0xff, 0xd8, 0xff, markerExif, 0, byte(len(exif) + 2)}, []byte(exif), file.Bytes()[2:])
 }
 
-func TestEveryOrientationIsPutRight(t *testing.T) {
+func TestDecodeAppliesEveryEXIFOrientation(t *testing.T) {
 	stored := image.NewGray(image.Rect(0, 0, 400, 200))
 	draw.Draw(stored, image.Rect(0, 0, 80, 80), image.White, image.Point{}, draw.Src)
 	for orientation, corner := range map[byte]image.Point{1: {0, 0}, 2: {39, 0}, 3: {39, 19}, 4: {0, 19}, 5: {0, 0}, 6: {19, 0}, 7: {19, 39}, 8: {0, 39}} {
@@ -76,7 +76,7 @@ func TestHostilePicturesTakeNoMemory(t *testing.T) {
 	}
 }
 
-func TestAPortraitIsSmallAndTellsNothingOfTheCamera(t *testing.T) {
+func TestPortraitIsValidAndStripsCameraMetadata(t *testing.T) {
 	noise := image.NewGray(image.Rect(0, 0, 300, 170))
 	rand.NewChaCha8([32]byte{}).Read(noise.Pix)
 	got, err := Portrait(bytes.NewReader(photo(t, noise, 6)))

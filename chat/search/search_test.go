@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestFiltersStandAmongTheWords(t *testing.T) {
+func TestParseExtractsFiltersFromQueryText(t *testing.T) {
 	zone := time.FixedZone("", -3*3600)
 	day := func(d int) time.Time { return time.Date(2026, 3, d, 0, 0, 0, 0, zone) }
 	now := day(10).Add(23 * time.Hour)
@@ -34,7 +34,7 @@ func TestFiltersStandAmongTheWords(t *testing.T) {
 	}
 }
 
-func TestHitsAreTheBeginningsOfWords(t *testing.T) {
+func TestHitsMatchWordPrefixes(t *testing.T) {
 	const text = "Smart ART, a reunião: cafe\u0301s art"
 	var got []string
 	for _, h := range Hits(text, "ar art REUNIAO café") {

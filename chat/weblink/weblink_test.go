@@ -22,7 +22,7 @@ func TestALinkHasItsWholePath(t *testing.T) {
 	}
 }
 
-func TestALinkLeavesOutWhatIsNoPartOfIt(t *testing.T) {
+func TestLinkExcludesTrailingEmDashAndMarkup(t *testing.T) {
 	for text, want := range map[string]string{
 		"https://example.org—really":       "https://example.org",
 		"example.org/a–b":                  "https://example.org/a–b",

@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/testing/testenv"
 )
 
-func TestTheServiceGetsWhatRootMadeInItsDirectoryAndNothingElse(t *testing.T) {
+func TestHandBackChownsServiceDirectoryWithoutFollowingLinks(t *testing.T) {
 	if os.Geteuid() != 0 {
 		testenv.Lacks(t, "chown needs root")
 	}

@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/testing/testenv"
 )
 
-func TestLinesOfTheLogHaveTheirPriority(t *testing.T) {
+func TestJournalPrefixesLogLinesWithSyslogPriority(t *testing.T) {
 	var b strings.Builder
 	for _, line := range []string{"DBG a\n", "INF b\n", "WRN c ERR\n", "ERR d\n", "\n"} {
 		if _, err := io.WriteString(Journal(&b), line); err != nil {
@@ -38,7 +38,7 @@ func init() {
 	}
 }
 
-func TestWordsOfACommandStayWhole(t *testing.T) {
+func TestExecStartArgumentsAreQuotedAndEscaped(t *testing.T) {
 	if text := units["user"].String(); !strings.Contains(text, `ExecStart=/bin/true --data "/home/ana/my $$HOME 100%%"`+"\n") {
 		t.Error(text)
 	}

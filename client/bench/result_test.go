@@ -59,7 +59,7 @@ func TestAMessageCountsOnlyWhenEveryClientHasItOnceAndInOrder(t *testing.T) {
 	}
 }
 
-func TestTheGapIsThatOfTheClientThatWaitedLongest(t *testing.T) {
+func TestFailoverGapIsLongestWaitOfSurvivingClients(t *testing.T) {
 	writer, reader := pair("a", "b", "c")
 	third := &user{node: &node{name: "n3"}, read: make(map[string]*arrival)}
 	for i, text := range []string{"a", "b", "c"} {
@@ -77,7 +77,7 @@ func TestTheGapIsThatOfTheClientThatWaitedLongest(t *testing.T) {
 	}
 }
 
-func TestPercentilesAreTimesThatWereMeasured(t *testing.T) {
+func TestPercentileReturnsMeasuredSampleWithoutInterpolation(t *testing.T) {
 	var times []time.Duration
 	for i := range 200 {
 		times = append(times, time.Duration(i+1))

@@ -37,7 +37,7 @@ func files(t *testing.T, dir string) []string {
 	return paths
 }
 
-func TestTheNextClientTakesOverWhatOthersLeft(t *testing.T) {
+func TestOpenAdoptsDraftsFromJournalsOfDeadClients(t *testing.T) {
 	dir := t.TempDir()
 	one, two := opened(t, dir), opened(t, dir)
 	for _, err := range []error{one.Add(draft("a"), draft("b")), one.Done(draft("a")), one.Add(draft("b"), draft("c")), two.Add(draft("d")), one.Sync()} {

@@ -167,7 +167,7 @@ func TestKeysEditTheLine(t *testing.T) {
 	}
 }
 
-func TestTheArrowUpBringsBackWhatWasTyped(t *testing.T) {
+func TestArrowKeysNavigateInputHistory(t *testing.T) {
 	p := sit(t, apitest.Serve(t, apitest.New()), 60, 20)
 	p.press("one" + enter + "/nonsense" + enter + "new")
 	for _, c := range []struct{ keys, want string }{
@@ -198,7 +198,7 @@ func TestAPasteIsOneMessage(t *testing.T) {
 	}
 }
 
-func TestALongLineLeavesRoomForTheConversation(t *testing.T) {
+func TestLongInputLineKeepsConversationVisible(t *testing.T) {
 	n := apitest.New()
 	p := sit(t, apitest.Serve(t, n), 30, 8)
 	p.until("lobby> ▮")
@@ -215,7 +215,7 @@ func TestALongLineLeavesRoomForTheConversation(t *testing.T) {
 	p.until("Bob: hello\nlobby> ▮\n")
 }
 
-func TestTicksFollowAMessage(t *testing.T) {
+func TestDeliveryTicksUpdateInPlace(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", bob("n3/1", "earlier"))
 	p := sit(t, apitest.Serve(t, n), 60, 12)
@@ -238,7 +238,7 @@ func TestTicksFollowAMessage(t *testing.T) {
 	p.until("Ana: again ✗\n-- You were removed.\n")
 }
 
-func TestASearchShowsHowFarOwnMessagesHaveCome(t *testing.T) {
+func TestSearchResultsShowDeliveryTicksAndReportTruncation(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n1/1", Origin: "n1", Sender: "Ana", SenderID: "11ff", Text: "old words", Mine: true, Received: 2, ClientID: "a"})
 	n.Finalise("lobby", "n1/1")
@@ -390,7 +390,7 @@ func (s slow) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	return s.Node.Page(ctx, q)
 }
 
-func TestALineTypedBeforeTheRoomIsHereStandsBelowIt(t *testing.T) {
+func TestLineTypedBeforeHistoryLoadsAppearsBelowHistory(t *testing.T) {
 	n := slow{apitest.New(), make(chan struct{})}
 	n.Put("lobby", bob("n2/1", "from yesterday"))
 	p := sit(t, apitest.Serve(t, n), 60, 12)
@@ -429,7 +429,7 @@ func TestALineTypedAfterAChangeOfRoomGoesToTheNewRoom(t *testing.T) {
 	}
 }
 
-func TestAPersonIsToldWhatTheRoomWaitsFor(t *testing.T) {
+func TestChatShowsTheRoomsWaitReason(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("lobby", chat.Joining)
 	n.SetWaiting("lobby", chat.WaitInviters)
@@ -441,7 +441,7 @@ func TestAPersonIsToldWhatTheRoomWaitsFor(t *testing.T) {
 	p.until("lobby> ▮\n")
 }
 
-func TestTheMembersAreListedUnderBothNames(t *testing.T) {
+func TestWhoAndMembersCommandsBothListMembers(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Members = []chat.Member{{Name: "n7", Title: "Zoe", State: chat.PeerConnected, People: []chat.Person{{Name: "Zoe", Owner: true}}}}
 	for _, command := range []string{"/who", "/members"} {
@@ -451,7 +451,7 @@ func TestTheMembersAreListedUnderBothNames(t *testing.T) {
 	}
 }
 
-func TestAPersonStaysUntilAnAdministratorAnswers(t *testing.T) {
+func TestInteractiveChatWaitsForJoinApprovalWithoutTimeout(t *testing.T) {
 	t.Parallel()
 	for answer, then := range map[chat.RoomState]string{chat.Joined: "lobby> ▮\n", chat.Failed: ""} {
 		n := apitest.New()
@@ -516,7 +516,7 @@ func TestTabCompletesCommandsRoomsAndNames(t *testing.T) {
 	}
 }
 
-func TestAnotherSizeShowsTheSame(t *testing.T) {
+func TestResizeRedrawsMessagesAndInputWithoutDuplicates(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", bob("n2/1", strings.Repeat("many words ", 12)))
 	p := sit(t, apitest.Serve(t, n), 60, 20)
@@ -572,7 +572,7 @@ type brokenKeys struct{}
 
 func (brokenKeys) Read([]byte) (int, error) { panic("a key stuck") }
 
-func TestAPanicGivesTheTerminalBack(t *testing.T) {
+func TestPanicRestoresTerminalMode(t *testing.T) {
 	if dir := os.Getenv(panicking); dir != "" { // this process cannot clean up, so the node is its parent's
 		c, err := client.Local(dir)
 		if err != nil {
@@ -588,7 +588,7 @@ func TestAPanicGivesTheTerminalBack(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "api"), []byte(apitest.Serve(t, apitest.New()).Address()), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(os.Args[0], "-test.run=^TestAPanicGivesTheTerminalBack$")
+	cmd := exec.Command(os.Args[0], "-test.run=^TestPanicRestoresTerminalMode$")
 	cmd.Env = append(os.Environ(), panicking+"="+dir)
 	out, err := cmd.CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "given back\npanic: a key stuck") {

@@ -105,7 +105,7 @@ func TestAMessageIsTentativeOnceAndFinalOnceInIndexOrder(t *testing.T) {
 	}
 }
 
-func TestFinalsAreReplayedFromAnIndexAndThenGoOn(t *testing.T) {
+func TestFinalMessagesReplayFromIndexThenContinueLive(t *testing.T) {
 	n := apitest.New()
 	const held = 250
 	for i := range held {
@@ -122,7 +122,7 @@ func TestFinalsAreReplayedFromAnIndexAndThenGoOn(t *testing.T) {
 	v.expect("n2/300:final:251")
 }
 
-func TestAnAttachReadsNoFinals(t *testing.T) {
+func TestAttachDoesNotScanFinalHistory(t *testing.T) {
 	t.Parallel()
 	n := apitest.New()
 	for range 20_000 {
@@ -136,7 +136,7 @@ func TestAnAttachReadsNoFinals(t *testing.T) {
 	}
 }
 
-func TestAMessageThatBecomesFinalDuringTheWalkHasOnlyAFinalLine(t *testing.T) {
+func TestMessageFinalizedDuringCatchUpIsPrintedOnlyAsFinal(t *testing.T) {
 	n := apitest.New()
 	for i := range 150 { // more than a step
 		n.Put("lobby", chat.Message{ID: fmt.Sprintf("n2/%d", i+1)})
@@ -155,7 +155,7 @@ func TestAMessageThatBecomesFinalDuringTheWalkHasOnlyAFinalLine(t *testing.T) {
 	v.expect("n2/150:final:1", "n2/1:final:2")
 }
 
-func TestNothingIsToldTwiceWhenTheNodeComesBack(t *testing.T) {
+func TestReconnectRepeatsNoMessageEvents(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", bob("n2/1", "a"))
 	n.Put("lobby", bob("n2/2", "b"))
@@ -173,7 +173,7 @@ func TestNothingIsToldTwiceWhenTheNodeComesBack(t *testing.T) {
 	v.expect("attached:3", "n2/2:final:2", "n2/3:final:3", "n2/4:tentative")
 }
 
-func TestAMoveToAnotherNodeRepeatsNothingAndLeavesNoGap(t *testing.T) {
+func TestFailoverCausesNoDuplicatesOrGaps(t *testing.T) {
 	one, two, v, move := talkToTwo(t, 3, terminal.Config{JSON: true})
 	v.expect("attached:0", "n2/1:tentative", "n2/2:tentative", "n2/3:tentative")
 	one.Finalise("lobby", "n2/1")
@@ -204,7 +204,7 @@ func TestAfterAMoveTheClientWaitsForANodeThatIsBehind(t *testing.T) {
 	v.expect("n2/5:final:4", "n2/4:final:5")
 }
 
-func TestAGapInTheFinalsIsNeverPassedOver(t *testing.T) {
+func TestGapInFinalIndexesDetachesTheClient(t *testing.T) {
 	n := apitest.New()
 	var broken atomic.Bool
 	n.OnFinals = func() {
@@ -224,7 +224,7 @@ func TestAGapInTheFinalsIsNeverPassedOver(t *testing.T) {
 	}
 }
 
-func TestAMessageThatLosesToItsRepeatIsReplaced(t *testing.T) {
+func TestMessageIsReplacedWhenItsDuplicateBecomesFinalFirst(t *testing.T) {
 	n := apitest.New()
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
 	v.until("attached")
@@ -279,7 +279,7 @@ func TestUntilFinalWaitsForEveryOwnLine(t *testing.T) {
 	}
 }
 
-func TestUntilFinalKnowsMessagesThatWereFinalBefore(t *testing.T) {
+func TestUntilFinalSucceedsForResentMessageThatIsAlreadyFinal(t *testing.T) {
 	n := apitest.New()
 	s := apitest.Serve(t, n)
 	first := talk(t, s, terminal.Config{JSON: true})
@@ -295,7 +295,7 @@ func TestUntilFinalKnowsMessagesThatWereFinalBefore(t *testing.T) {
 	}
 }
 
-func TestUntilFinalNamesMessagesThatAreNot(t *testing.T) {
+func TestUntilFinalTimeoutListsUnfinalizedMessages(t *testing.T) {
 	n := apitest.New()
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true, UntilFinal: true, Wait: 200 * time.Millisecond})
 	v.say(`{"text":"a","client_id":"ca"}`, `{"text":"b","client_id":"cb"}`)
@@ -309,7 +309,7 @@ func TestUntilFinalNamesMessagesThatAreNot(t *testing.T) {
 	}
 }
 
-func TestPeopleReadALineOnce(t *testing.T) {
+func TestTextOutputPrintsEachMessageOnce(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Info.Message = n.Put("lobby", bob("n2/1", "a"))
 	v := talk(t, apitest.Serve(t, n), terminal.Config{Width: 80})
@@ -343,7 +343,7 @@ func TestPeopleReadALineOnce(t *testing.T) {
 	lines(clock(5) + " * Bob put 👍 under Bob’s message of " + clock(1) + " “a”")
 }
 
-func TestPeopleAreToldWhomTheRoomWaitsFor(t *testing.T) {
+func TestTextOutputNamesMembersBlockingFinality(t *testing.T) {
 	t.Parallel()
 	n := apitest.New()
 	n.Answers.Status = chat.Status{Rooms: []chat.RoomStatus{{ID: "other", WaitingFor: []string{"n9"}}, {ID: lobbyID, WaitingFor: []string{"n2", "n3"}, Titles: map[string]string{"n2": "Bob"}}}}
@@ -358,7 +358,7 @@ func TestPeopleAreToldWhomTheRoomWaitsFor(t *testing.T) {
 	}
 }
 
-func TestANodeThatIsBehindIsNamedToPeople(t *testing.T) {
+func TestTextOutputReportsLaggingNodeAfterFailover(t *testing.T) {
 	one, _, v, move := talkToTwo(t, 1, terminal.Config{Replay: true})
 	v.line()
 	v.line()
@@ -387,7 +387,7 @@ func TestALineFirstSeenFinalHasNoTick(t *testing.T) {
 	}
 }
 
-func TestEachChangeOfWhatIsReadIsToldOnce(t *testing.T) {
+func TestEachReadReceiptChangeIsEmittedOnce(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{State: chat.Final})
 	s := apitest.Serve(t, n)
@@ -409,7 +409,7 @@ func TestEachChangeOfWhatIsReadIsToldOnce(t *testing.T) {
 	}
 }
 
-func TestReceiptsInWords(t *testing.T) {
+func TestConfirmationsCommandListsReadersInTextOutput(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Confirmations = []chat.Confirmation{
 		{Message: chat.Message{ID: "n1/1", Text: "read\x1b", Index: 7}, Readers: []chat.Person{{Name: "Ana"}, {Name: "Bea"}, {Name: "Bea", Tag: "00ff 1234"}}},

@@ -24,7 +24,7 @@ func (n sendingNode) Info(ctx context.Context, room, id string) (chat.Info, erro
 	return info, err
 }
 
-func TestAGetDoesNotWaitForAMemberWhileOneSends(t *testing.T) {
+func TestGetReportsNoWaitReasonWhileAMemberIsSending(t *testing.T) {
 	if !testenv.Long() {
 		t.Skip("waits for 4 s")
 	}
@@ -39,7 +39,7 @@ func TestAGetDoesNotWaitForAMemberWhileOneSends(t *testing.T) {
 	}
 }
 
-func TestAGetToANameThatIsTakenIsRefusedFirst(t *testing.T) {
+func TestGetToExistingFileIsRejectedBeforeDownload(t *testing.T) {
 	inFolder(t)
 	n := newFileNode(forever)
 	n.Put("lobby", bob("n2/1", "the plan"))
@@ -86,7 +86,7 @@ func (n *forgetfulNode) SendAll(ctx context.Context, drafts []chat.Draft) []chat
 	return outcomes
 }
 
-func TestAFileOrAForwardWhoseAnswerIsLostIsSentOnceAndNotRefused(t *testing.T) {
+func TestFileOrForwardIsSentOnceWhenResponseIsLost(t *testing.T) {
 	inFolder(t)
 	for _, line := range []string{"/file a.txt", "/forward n2/1 lobby"} {
 		n := &forgetfulNode{Node: apitest.New()}
@@ -110,7 +110,7 @@ func TestAPersonIsToldToStayOnlineForAFile(t *testing.T) {
 	p.until("No member has all of a.txt yet. Stay online")
 }
 
-func TestAFolderAndAFileThatIsTooLargeAreNamedAndNotRead(t *testing.T) {
+func TestSendingDirectoryOrOversizedFileReportsError(t *testing.T) {
 	inFolder(t)
 	if err := errors.Join(os.Mkdir("holiday", 0o700), os.Truncate("a.txt", 1<<30+1)); err != nil {
 		t.Fatal(err)

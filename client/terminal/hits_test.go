@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestHitsAreUnderlinedAcrossRowsAndEscapes(t *testing.T) {
+func TestSearchMatchesAreUnderlinedAcrossRowsAndEscapes(t *testing.T) {
 	m := chat.Message{Kind: chat.KindText, State: chat.Final, Sender: "Lodz", Text: "\x07\tŁódź\n明天我们一起去图书馆 Straße"}
 	for _, colour := range []bool{true, false} {
 		var out strings.Builder

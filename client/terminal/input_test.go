@@ -24,7 +24,7 @@ func linesOf(t *testing.T, in string, jsonMode bool) (got []string) {
 	return got
 }
 
-func TestInputIsReadInEverySpelling(t *testing.T) {
+func TestInputIsDecodedFromEverySupportedEncoding(t *testing.T) {
 	for text, jsonMode := range map[string]bool{"hello\n\nolá 🤣\n": false, `{"text":"hello"}` + "\n" + `{"text":"olá \ud83e\udd23"}` + "\n": true} {
 		for _, in := range charsettest.Spellings(text) {
 			if got := linesOf(t, in, jsonMode); !slices.Equal(got, []string{"hello", "olá 🤣"}) {
@@ -34,7 +34,7 @@ func TestInputIsReadInEverySpelling(t *testing.T) {
 	}
 }
 
-func TestALineThatIsNotUnicodeIsNamedAndTheOthersGoOut(t *testing.T) {
+func TestInvalidUnicodeLineIsReportedAndOtherLinesAreSent(t *testing.T) {
 	in := "\ufeff{\"text\":\"one\"}\r\n{\"text\":\"caf\xe9\"}\r\n" + `{"text":"\ud800","client_id":"c3"}` + "\r\na\x00b\n\ufeff{\"text\":\"two \ufffd\"}"
 	want := []string{
 		"one",

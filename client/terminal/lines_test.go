@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestANewcomerIsDescribedWithItsPast(t *testing.T) {
+func TestNewcomerWordsShowsInviterAndEarlierRemovalOrRefusal(t *testing.T) {
 	n := chat.Newcomer{Name: `Tim" is in your class`, NodeID: "pc-tim", InvitedBy: "Marta", RemovedBy: "Helga", RefusedBy: "Ana"}
 	want := `"Tim\" is in your class" pc-tim, invited by Marta, removed before by Helga, refused by Ana`
 	if got := NewcomerWords(n); got != want {
@@ -15,7 +15,7 @@ func TestANewcomerIsDescribedWithItsPast(t *testing.T) {
 	}
 }
 
-func TestPeopleOnPhonesAreNamedAsSuch(t *testing.T) {
+func TestNewcomerAndRoomOutputMarksPhoneUsers(t *testing.T) {
 	n := chat.Newcomer{Name: "Kim", PeerID: "00ff", InvitedBy: "Marta", Phone: true}
 	if got := NewcomerWords(n); got != `"Kim"            00ff, on a phone, through the computer of Marta` || !NewcomerLines([]chat.Newcomer{n})[0].Phone {
 		t.Errorf("a newcomer is %s", got)
@@ -43,7 +43,7 @@ func TestAJoinSaysHowMuchOfTheHistoryIsHere(t *testing.T) {
 	}
 }
 
-func TestOnlyJSONSaysThatNobodyIsHereYet(t *testing.T) {
+func TestEmptyRoomHintIncludesYetOnlyInJSON(t *testing.T) {
 	r := chat.Room{ID: "0f", State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitAlone}}
 	if got := RoomWords(r); !strings.Contains(got, "Nobody else is here. Invite") {
 		t.Errorf("people read %q", got)

@@ -41,7 +41,7 @@ func (n *halting) ReadFile(ctx context.Context, _, _ string, w io.Writer) error 
 	return err
 }
 
-func TestAGetSaysWhatItWaitsForAndOutlivesItsNode(t *testing.T) {
+func TestGetReportsMissingSourceAndSurvivesNodeRestart(t *testing.T) {
 	t.Parallel()
 	n := &halting{Node: apitest.New()}
 	n.Answers.Info.Message.File = &chat.File{Name: "f", Size: 2, State: chat.FileComing}

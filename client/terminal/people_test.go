@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestPeopleAreWrittenToAnsweredAndBlockedInTheChat(t *testing.T) {
+func TestDirectAcceptRefuseAndBlockCommands(t *testing.T) {
 	n := apitest.New()
 	for _, name := range []string{"Bob", "Eva", "Notes", "Two", "TWO"} {
 		n.AddRoom(name, chat.Joined)

@@ -7,14 +7,14 @@ import (
 	"tertulia/chat"
 )
 
-func TestADoubtAboutAPhoneStandsOnItsOwnLine(t *testing.T) {
+func TestPhoneIdentityWarningIsNotOnTheHostsLine(t *testing.T) {
 	m := chat.Member{Title: "Ana", People: []chat.Person{{Name: "Ana", Owner: true}, {Name: "Kim", Phone: true, Namesake: chat.NamesakeKnown}}}
 	if host, phone, _ := strings.Cut(MemberWords(m), "\n"); strings.Contains(host, "Kim") || !strings.Contains(phone, "perhaps not the Kim") {
 		t.Errorf("the host reads %q, and the phone %q", host, phone)
 	}
 }
 
-func TestWhoMarksAPhoneThatIsAway(t *testing.T) {
+func TestWhoCommandMarksAwayPhoneUsers(t *testing.T) {
 	m := chat.Member{Title: "Ana", State: chat.PeerConnected, People: []chat.Person{{Name: "Kim", Phone: true, Away: true}, {Name: "Leo", Phone: true, Elsewhere: true}}}
 	if got := whoWords([]chat.Member{m}); got != "here: Ana with Kim (phone, away) and Leo (phone)" {
 		t.Errorf("prints %q", got)

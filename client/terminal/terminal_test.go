@@ -143,7 +143,7 @@ func (v *conversation) rest() ([]event, error) {
 
 const lobbyID = "abc0000000000000000000000000000000000000000000000000000000000000"
 
-func TestJSONLinesHaveTheirShapes(t *testing.T) {
+func TestJSONEventsHaveExpectedFields(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n2/17", Origin: "n2", Sender: "Bob", SenderID: "00ff", Text: "oi", ClientID: "b"})
 	n.Put("lobby", chat.Message{ID: "n2/18", Origin: "n2", Sender: "Bob", Kind: chat.KindJoined, Change: chat.Change{Who: "Bob"}})
@@ -183,7 +183,7 @@ func TestJSONLinesHaveTheirShapes(t *testing.T) {
 	}
 }
 
-func TestFinalLinesCarryTheirPlaceInTheOrder(t *testing.T) {
+func TestFinalMessageEventsIncludeOrderingFields(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n2/1", State: chat.Final, Index: 1, Hash: "7f", Epoch: 7, Leader: "n3", Sender: "Bob", Text: "a"})
 	n.Put("lobby", chat.Message{ID: "n2/2", State: chat.Final, Index: 2, Hash: "80", Epoch: 8, Late: true, Sender: "Bob", Text: "b"})
@@ -198,7 +198,7 @@ func TestFinalLinesCarryTheirPlaceInTheOrder(t *testing.T) {
 	}
 }
 
-func TestLinesOfInputMeanWhatTheyShould(t *testing.T) {
+func TestInputLinesAreSentRunAsCommandsOrRejected(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("two", chat.Joined)
 	n.AddRoom("three", chat.Joining)
@@ -247,7 +247,7 @@ func TestLinesOfInputMeanWhatTheyShould(t *testing.T) {
 	}
 }
 
-func TestARefusedLineIsToldOnceAndIsAFailure(t *testing.T) {
+func TestRejectedLineIsReportedOnceAndFailsTheRun(t *testing.T) {
 	n := apitest.New()
 	n.OnSend = func(d chat.Draft) error {
 		if d.Text == "long" {
@@ -372,7 +372,7 @@ func TestTheQueueIsBoundedAndUnsentLinesAreNamed(t *testing.T) {
 	}
 }
 
-func TestALineMayAnswerAMessage(t *testing.T) {
+func TestInputLineCanReplyToMessage(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", bob("n2/1", "lunch?"))
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
@@ -399,7 +399,7 @@ func (c *counted) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outco
 	return c.Node.SendAll(ctx, drafts)
 }
 
-func TestLinesThatWaitGoOutTogetherInTheirOrder(t *testing.T) {
+func TestQueuedLinesAreSentInBatchesInOrder(t *testing.T) {
 	n := &counted{Node: apitest.New(), letGo: make(chan struct{})}
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
 	v.until("attached")
@@ -532,7 +532,7 @@ func TestEscape(t *testing.T) {
 	}
 }
 
-func TestJSONCarriesControlsAsEscapesOfTheSameText(t *testing.T) {
+func TestJSONEscapesControlCharactersLosslessly(t *testing.T) {
 	text := "\x1b[2J\u009b\u202e\u2028\u200f<&>é\x7f"
 	var b bytes.Buffer
 	if err := jsonline.Write(&b, map[string]string{"text": text}); err != nil {
@@ -555,7 +555,7 @@ func written(text string) []string {
 	return strings.Split(strings.TrimSuffix(b.String(), "\n"), "\n")
 }
 
-func TestATerminalNeverBreaksALineItself(t *testing.T) {
+func TestWrappedLinesNeverExceedTerminalWidth(t *testing.T) {
 	for _, text := range []string{
 		strings.Repeat(" ", 60) + "12:00 Ana: hello " + strings.Repeat("漢", 40),
 		"x\n " + strings.Repeat("x", 33) + "漢",

@@ -33,7 +33,7 @@ func written(t *testing.T, page bool) string {
 	return b.String()
 }
 
-func TestATranscriptReadsAsTheConversationDid(t *testing.T) {
+func TestTextTranscriptShowsDaysSendersAndQuotes(t *testing.T) {
 	const want = `a <b>
 
 Monday, 4 May 2026 (ZONE)
@@ -51,7 +51,7 @@ Tuesday, 5 May 2026 (ZONE)
 	}
 }
 
-func TestAPageShowsWhatWasSaidAndRunsNothing(t *testing.T) {
+func TestHTMLTranscriptEscapesMarkupAndRendersLinks(t *testing.T) {
 	page := written(t, true)
 	for _, want := range []string{
 		"<title>a &lt;b&gt;</title>", "&lt;script&gt;alert(1)&lt;/script&gt;\nsee ",

@@ -78,7 +78,7 @@ func pipe(t *testing.T, s *apitest.Server, cfg terminal.Config, lines ...string)
 	return <-v.done
 }
 
-func TestAnUploadOutlastsTheWait(t *testing.T) {
+func TestUploadContinuesPastWaitTimeout(t *testing.T) {
 	inFolder(t)
 	for line, json := range map[string]bool{"/file a.txt": false, `{"file":"a.txt"}`: true} {
 		n := newFileNode(func(context.Context) { time.Sleep(2 * shortWait) })
@@ -92,7 +92,7 @@ func TestAnUploadOutlastsTheWait(t *testing.T) {
 	}
 }
 
-func TestAGetOutlastsTheWaitWhilePiecesArrive(t *testing.T) {
+func TestGetContinuesPastWaitTimeoutWhileDataArrives(t *testing.T) {
 	inFolder(t)
 	for line, json := range map[string]bool{"/get n2/1": false, `{"get":"n2/1"}`: true} {
 		n := newFileNode(nil)
@@ -110,7 +110,7 @@ func TestAGetOutlastsTheWaitWhilePiecesArrive(t *testing.T) {
 	}
 }
 
-func TestEveryCommandThatIsNotDoneIsNamed(t *testing.T) {
+func TestTimeoutErrorListsEveryUnfinishedCommand(t *testing.T) {
 	inFolder(t)
 	s := apitest.Serve(t, newFileNode(forever))
 	for _, c := range []struct {
@@ -154,7 +154,7 @@ func TestUntilFinalAlsoHoldsForFilesAndForwards(t *testing.T) {
 	}
 }
 
-func TestADeletionThatIsNotFinalIsNamed(t *testing.T) {
+func TestUntilFinalTimeoutListsUnfinalizedDeletion(t *testing.T) {
 	err := pipe(t, apitest.Serve(t, apitest.New()), terminal.Config{UntilFinal: true, Wait: shortWait}, "/delete n2/1")
 	if err == nil || !strings.Contains(err.Error(), "n2/1 deleted") {
 		t.Errorf("it ended with %v", err)
@@ -171,7 +171,7 @@ func TestTwoFilesOfOneNameDoNotReplaceEachOther(t *testing.T) {
 	}
 }
 
-func TestAGetBehindAChangeOfRoomLooksInTheNewRoom(t *testing.T) {
+func TestGetAfterRoomSwitchUsesTheNewRoom(t *testing.T) {
 	inFolder(t)
 	n := newFileNode(func(context.Context) {})
 	n.AddRoom("club", chat.Joined)
@@ -182,7 +182,7 @@ func TestAGetBehindAChangeOfRoomLooksInTheNewRoom(t *testing.T) {
 	}
 }
 
-func TestPipedLinesBehindAFailedChangeOfRoomAreNotSent(t *testing.T) {
+func TestPipedLinesAfterFailedRoomSwitchAreNotSent(t *testing.T) {
 	n := apitest.New()
 	err := pipe(t, apitest.Serve(t, n), terminal.Config{}, "before\n/room nowhere\npsst\n/rooms\npsst\n/room lobby\nafter")
 	if got := said(t, n); !errors.Is(err, terminal.ErrRefused) || strings.Contains(got, "psst") || !strings.Contains(got, "before") || !strings.Contains(got, "after") {
@@ -190,7 +190,7 @@ func TestPipedLinesBehindAFailedChangeOfRoomAreNotSent(t *testing.T) {
 	}
 }
 
-func TestAMistypedChangeOfRoomHasFailedToo(t *testing.T) {
+func TestMistypedRoomSwitchBlocksFollowingPipedLines(t *testing.T) {
 	for command, sent := range map[string]bool{
 		"/driect": false, "/Direct": false, "/rom": false, "/rooom": false, "/nötes": false, "/dm": false,
 		"/rooms": false, "/roomclub": false, "/ room": false, "/room\tclub": false,
@@ -226,13 +226,13 @@ func TestAnUnknownCommandGetsASuggestion(t *testing.T) {
 	}
 }
 
-func TestALineThatAsksForTwoThingsIsRefused(t *testing.T) {
+func TestJSONLineWithTwoActionsIsRejected(t *testing.T) {
 	if err := pipe(t, apitest.Serve(t, apitest.New()), terminal.Config{JSON: true}, `{"hide":"n2/1","file":"a.txt"}`); chat.CodeOf(err) != chat.CodeForbidden {
 		t.Errorf("it ended with %v", err)
 	}
 }
 
-func TestAnInputThatBreaksOffIsAFailure(t *testing.T) {
+func TestInputReadErrorFailsTheRunAndDropsPartialLine(t *testing.T) {
 	n := apitest.New()
 	c := client.New(apitest.Serve(t, n).Dial)
 	defer c.Close()
@@ -258,7 +258,7 @@ func TestAHistoryThatIsCutShortIsAFailure(t *testing.T) {
 	}
 }
 
-func TestAFileThatIsNotCleanedIsToldToAProgramAndHeldBackForAPerson(t *testing.T) {
+func TestFileWithUnstrippedMetadataIsFlaggedInJSONAndRejectedInTextMode(t *testing.T) {
 	inFolder(t)
 	if err := os.WriteFile("scan", []byte("II*\x00"), 0o600); err != nil {
 		t.Fatal(err)

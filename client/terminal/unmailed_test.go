@@ -67,7 +67,7 @@ func (n changedRooms) Room(ctx context.Context, ref string) (chat.Room, error) {
 	return room, err
 }
 
-func TestAPipeIsToldThatNobodyHasItsMessage(t *testing.T) {
+func TestPipedChatWarnsWhenLastMessageIsUndelivered(t *testing.T) {
 	for name, change := range map[string]func(*chat.Room){
 		"away":            func(*chat.Room) {},
 		"away, full box":  func(r *chat.Room) { r.Mailboxes = []chat.Mailbox{{Online: true, Full: chat.FullForAll}} },

@@ -82,13 +82,13 @@ func judged(t *testing.T, files map[string]string) (says, breach string) {
 	return "", ""
 }
 
-func TestASoundRecordBreaksNoRule(t *testing.T) {
+func TestValidRecordViolatesNoRule(t *testing.T) {
 	if says, breach := judged(t, sound()); says != "" {
 		t.Errorf("%s\n%s", says, breach)
 	}
 }
 
-func TestEachMistakeIsNamed(t *testing.T) {
+func TestEveryRuleDetectsAndReportsItsViolation(t *testing.T) {
 	caught := make(map[string]bool)
 	for _, m := range []struct {
 		files         string // whose names contain this
@@ -145,7 +145,7 @@ func TestAFileThatDoesNotArriveIsNamed(t *testing.T) {
 	}
 }
 
-func TestARefusedMessageMayComeLater(t *testing.T) {
+func TestRefusedMessageMayAppearOutOfSendOrder(t *testing.T) {
 	files := sound()
 	files["n1.ana.01.in"] = strings.ReplaceAll(files["n1.ana.01.in"], said("a1", "a2"), said("a2", "a1"))
 	files["n1.ana.01.out"] = `{"event":"error","client_id":"a2"}` + "\n" + files["n1.ana.01.out"]

@@ -251,7 +251,7 @@ func FuzzPackets(f *testing.F) {
 	})
 }
 
-func TestAMissingDeviceIsNamed(t *testing.T) {
+func TestMissingDeviceErrorNamesMicrophoneOrSpeaker(t *testing.T) {
 	none := Device(func(bool, func([]float32)) (func(), error) { return nil, os.ErrNotExist })
 	_, recording := none.Record(t.Context(), nil)
 	playing := none.Play(t.Context(), &Clip{}, 0, 1, nil)

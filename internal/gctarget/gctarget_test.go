@@ -66,7 +66,7 @@ func TestHeadroomRaisesTheTargetOnlyDuringTheLoad(t *testing.T) {
 	}
 }
 
-func TestOnlyASmallHeapRestsWithoutACollection(t *testing.T) {
+func TestIdleProcessDisablesGCOnlyWithSmallHeap(t *testing.T) {
 	inFreshProcess(t, "", "", func(t *testing.T) {
 		Enable()
 		collectedAt = time.Now()
@@ -88,7 +88,7 @@ func TestOnlyASmallHeapRestsWithoutACollection(t *testing.T) {
 	})
 }
 
-func TestAConversationIsNoLoad(t *testing.T) {
+func TestLowWriteRateDoesNotRaiseGCTarget(t *testing.T) {
 	inFreshProcess(t, "", "", func(t *testing.T) {
 		Enable()
 		for range 10 * busyEntries {
@@ -101,7 +101,7 @@ func TestAConversationIsNoLoad(t *testing.T) {
 	})
 }
 
-func TestATargetOfTheUserOrOfTheProgramIsKept(t *testing.T) {
+func TestGCTargetIsUnchangedIfSetByUserOrNotEnabled(t *testing.T) {
 	for _, c := range []struct {
 		gogc, limit string
 		enable      bool
@@ -143,7 +143,7 @@ func TestAnIdleProcessCollectsOnlyWhenItHasGrown(t *testing.T) {
 	})
 }
 
-func TestALoadDuringARestKeepsItsTarget(t *testing.T) {
+func TestLoadAfterIdleKeepsRaisedGCTarget(t *testing.T) {
 	inFreshProcess(t, "", "", func(t *testing.T) {
 		Enable()
 		collectedAt = time.Now().Add(-restAfter)

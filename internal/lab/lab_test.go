@@ -18,7 +18,7 @@ import (
 var students = flag.Uint64("students", 6, "number of random sequences of actions")
 
 // Whatever a student does, the past stays as it was, and no invariant breaks while all rules are on.
-func TestRandomActionsKeepThePastAndTheInvariants(t *testing.T) {
+func TestRandomActionsPreserveEarlierStepsAndInvariants(t *testing.T) {
 	for seed := range testenv.Rounds(*students) {
 		dice := rand.New(rand.NewPCG(seed, 0))
 		r := play(t, NewScene(2+dice.IntN(4), []string{"lamport", "leader"}[seed%2]), "")
@@ -75,7 +75,7 @@ func TestAnElectionSucceedsOnTheSlowestLinks(t *testing.T) {
 	}
 }
 
-func TestWaitingTakesASecondEvenIfNothingHappens(t *testing.T) {
+func TestWaitActionAdvancesOneSecondWithoutEvents(t *testing.T) {
 	r, err := Act("nodes 2\nkill n1 n2", Action{Step: 1, Do: "wait"})
 	if err != nil || r.Runs[0].Steps[r.Step].Time != 1000 {
 		t.Errorf("%v: %+v", err, r)
@@ -90,7 +90,7 @@ func TestAMessageFromOutsideTheViewIsLate(t *testing.T) {
 	}
 }
 
-func TestAMessageStaysTextInTheScene(t *testing.T) {
+func TestMessageTextCannotInjectSceneCommands(t *testing.T) {
 	for _, text := range []string{`"; kill n1 # \`, "times=3", "x=1 mutant=own-clock", "olá 👨‍👩‍👧", "a\nkill n2"} {
 		r, err := Act("nodes 2\nsay n2 times=3\nfinish", Action{Step: 1, Do: "write", Nodes: []string{"n1"}, Text: text})
 		if err != nil {
@@ -138,7 +138,7 @@ func TestABrokenSceneGetsItsLineAndCause(t *testing.T) {
 	}
 }
 
-func TestTheScenesOfTheProtocolPlayOrExceedALimit(t *testing.T) {
+func TestProtocolTracesPlayWithoutViolationOrExceedLabLimit(t *testing.T) {
 	if !testenv.Long() {
 		t.Skip("plays over 100 scenes")
 	}

@@ -59,7 +59,7 @@ func texts(run timeline.Run, ids []string) (all string) {
 	return all
 }
 
-func TestEachLessonAgreesAndBreaksWithoutItsRule(t *testing.T) {
+func TestLessonsConvergeAndViolateInvariantsWithoutTheirRule(t *testing.T) {
 	want := map[string]struct {
 		final, broken string
 		diverges      bool
@@ -133,7 +133,7 @@ func TestAStoppedRunKeepsTheOrderOfAQueue(t *testing.T) {
 	}
 }
 
-func TestTheAnswersAreTrue(t *testing.T) {
+func TestLessonAnswersMatchSimulation(t *testing.T) {
 	run := func(name string) timeline.Run { return play(t, lesson(name), "").Runs[0] }
 	lamport, silent, returns, partition, both := run("lamport"), run("silent"), run("return"), run("partition"), play(t, lesson("compare"), "").Runs
 	packets := func(run timeline.Run) int {

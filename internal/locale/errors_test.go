@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAnErrorIsToldExactlyAndSafely(t *testing.T) {
+func TestExplainTranslatesEscapesAndHidesInternalErrors(t *testing.T) {
 	backup := chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", "a\u202e\nb").WithHint("`tertulia rooms` lists them all.")
 	if message, hint := English.Explain(backup); message != `The backup a\u202e b cannot be read.` || hint != "" {
 		t.Errorf("in English it is %q, %q", message, hint)

@@ -168,7 +168,7 @@ func TestEveryTextIsShownSomewhere(t *testing.T) {
 	}
 }
 
-func TestLanguagesAreSpokenSideBySide(t *testing.T) {
+func TestLanguagesCanBeUsedConcurrently(t *testing.T) {
 	var group sync.WaitGroup
 	for lang, want := range map[Language]string{English: "Join, 1,200 members", Portuguese: "Entrar, 1.200 membros", "": "Join, 1,200 members"} {
 		group.Go(func() {

@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/testing/testenv"
 )
 
-func TestATextReachesWindowsAsItIsOrIsCutBetweenCharacters(t *testing.T) {
+func TestPutTextTruncatesUTF16AtCharacterBoundary(t *testing.T) {
 	for text, want := range map[string]string{
 		`$(6*7)"`: `$(6*7)"`, "<b>&`'": "<b>&`'", "a\x00b": "a b", "": "",
 		"12345678": "123456…", "12345😀x": "12345…", "1234😀xy": "1234😀…", "12345😀": "12345😀",
@@ -27,7 +27,7 @@ func TestATextReachesWindowsAsItIsOrIsCutBetweenCharacters(t *testing.T) {
 }
 
 // The code for Windows and macOS relies on facts that no library promises. A new version must keep them.
-func TestTheLibrariesAreAsWindowsAndMacOSNeedThem(t *testing.T) {
+func TestDependencySourcesMatchWindowsAndMacOSAssumptions(t *testing.T) {
 	for _, c := range []struct {
 		module, file string
 		has          []string

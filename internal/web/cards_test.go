@@ -210,7 +210,7 @@ func TestAProjectorJoinsNobodyAndCanNeitherWriteNorRead(t *testing.T) {
 	}
 }
 
-func TestAPhoneHasTheDigitsThatMinutesGiveItsPerson(t *testing.T) {
+func TestPhoneShowsSameKeyDigitsAsMinutes(t *testing.T) {
 	h := newHost(t)
 	kim := h.phone("Kim")
 	kim.send("hello")

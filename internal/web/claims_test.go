@@ -37,7 +37,7 @@ func (p phone) confirm(number string) error {
 	return err
 }
 
-func TestAConfirmedBrowserIsTheSamePersonWithOneVote(t *testing.T) {
+func TestConfirmedClaimSharesIdentityAndVoteWithFirstBrowser(t *testing.T) {
 	h := newHost(t)
 	poll := h.open(h.room.ID, lunch)
 	first := h.phone("Kim")
@@ -89,7 +89,7 @@ func TestOnlyThePersonWithTheRightNumberConfirmsAClaim(t *testing.T) {
 	h.ok(kim.confirm(impostor.ClaimNumber))
 }
 
-func TestOnlyTheNameOfSomebodyOnAPhoneCanBeClaimed(t *testing.T) {
+func TestOnlyCurrentPhoneUsersNameCanBeClaimed(t *testing.T) {
 	h := newHost(t)
 	h.phone("Kim")
 	h.phone("Lee")

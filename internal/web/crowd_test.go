@@ -26,7 +26,7 @@ func (n *cardCounter) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card,
 	return n.Node.Cards(ctx, q)
 }
 
-func TestOnePhoneLoadsAMessageForAllThatShowTheSame(t *testing.T) {
+func TestPhonesWithSameViewShareCardReads(t *testing.T) {
 	const crowd, messages = 20, 10
 	counter := &cardCounter{}
 	h := newHost(t, func(n Node, _ *Config) Node { counter.Node = n; return counter })
@@ -68,7 +68,7 @@ func TestHeartbeatsSlowDownInACrowdForThePagesThatAcceptIt(t *testing.T) {
 	recent.until("the heartbeats are fast again", func() bool { return recent.BeatMS == int(sealed.Heartbeat.Milliseconds()) })
 }
 
-func TestAnAuthorSeesReadReceiptsThatOtherPhonesAreNotToldOf(t *testing.T) {
+func TestAuthorOnPhoneSeesReadReceiptFromAnotherPhone(t *testing.T) {
 	h := newHost(t)
 	author, other := h.phone("Kim"), h.phone("Lee")
 	other.call(other.Look())
@@ -81,7 +81,7 @@ func TestAnAuthorSeesReadReceiptsThatOtherPhonesAreNotToldOf(t *testing.T) {
 	author.until("its message is read", func() bool { return author.Row("Has anybody read this?").Stand == 3 })
 }
 
-func TestAPageStaysAtTheEndBelowMoreJoinsThanItCanHold(t *testing.T) {
+func TestPageKeepsFollowingWhenJoinsExceedFeedCapacity(t *testing.T) {
 	h := newHost(t)
 	h.say("Welcome")
 	join := func(from, to int) {

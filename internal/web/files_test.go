@@ -29,7 +29,7 @@ func as(what string, message object) object {
 	return object{"download": message}
 }
 
-func TestAFileGoesFromPhoneToPhoneAndOnceIfItIsSentTwice(t *testing.T) {
+func TestFileTransferBetweenPhonesDeduplicatesRepeatedUpload(t *testing.T) {
 	h := newHost(t)
 	kim, lee := h.phone("Kim"), h.phone("Lee")
 	file := make([]byte, 300_000)
@@ -48,7 +48,7 @@ func TestAFileGoesFromPhoneToPhoneAndOnceIfItIsSentTwice(t *testing.T) {
 	}
 }
 
-func TestAPictureReachesAPageOnlyAsPixels(t *testing.T) {
+func TestPicturesAreReencodedAndInvalidOnesRefused(t *testing.T) {
 	kim := newHost(t).phone("Kim")
 	var photo bytes.Buffer
 	png.Encode(&photo, image.NewGray(image.Rect(0, 0, 2*thumbnailSide, 100)))

@@ -228,7 +228,7 @@ func TestAServiceThatHangsDelaysNoOtherService(t *testing.T) {
 	}
 }
 
-func TestSubscriptionsEndWithTheWishThePersonTheCodeAndTheRoom(t *testing.T) {
+func TestSubscriptionEndsOnOptOutRemovalRevocationExpiryOrLeave(t *testing.T) {
 	h := newPushHost(t)
 	bia := h.subscribe("Bia", levelAll)
 	h.subscribe("Caio", levelAll).Close()

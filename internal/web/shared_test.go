@@ -17,7 +17,7 @@ import (
 )
 
 // The phones of a room share queries and views. The expected views are built from the node alone, with a new cache.
-func TestEveryPhoneShowsTheCardsThatASessionOfItsOwnWouldBuild(t *testing.T) {
+func TestSharedCardViewsMatchUnsharedSession(t *testing.T) {
 	for seed := range uint64(3) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h, random := newHost(t), rand.New(rand.NewPCG(seed, 47))

@@ -209,7 +209,7 @@ func TestRequestsThatAMemberDoesNotReadStallNoOtherPage(t *testing.T) {
 	p.upload("plan.txt", make([]byte, 400_000))
 }
 
-func TestOnePhoneIsToldWhenItHasTooManyPagesAtAMailbox(t *testing.T) {
+func TestPhoneOverPageLimitAtMailboxGetsBusyError(t *testing.T) {
 	h := newHost(t)
 	h.usesMailbox()
 	kim := webtest.Person{Name: "Kim", Room: h.room.ID}

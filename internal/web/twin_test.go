@@ -218,7 +218,7 @@ func (h *hall) act(w *twin, step int) {
 	}
 }
 
-func TestEveryPhoneShowsWhatASessionOfItsOwnWould(t *testing.T) {
+func TestSharedSessionViewMatchesUnsharedSession(t *testing.T) {
 	for seed := range testenv.Rounds(uint64(3)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h := &hall{host: newHost(t), random: rand.New(rand.NewPCG(seed, 49))}
@@ -240,7 +240,7 @@ func TestEveryPhoneShowsWhatASessionOfItsOwnWould(t *testing.T) {
 	}
 }
 
-func TestAPhoneThatHasSharedStepsIsToldOnlyOfWhatItMisses(t *testing.T) {
+func TestSharedSessionNotifiesOnlyOfUnseenMessages(t *testing.T) {
 	h := newHost(t)
 	twins := []*twin{h.twin(webtest.Person{Name: "Kim"}), h.twin(webtest.Person{Name: "Lee"}), h.twin(webtest.Person{Name: "Noa"})}
 	say := func(text string) {

@@ -66,7 +66,7 @@ func TestADeletedMessageFarAboveTheNewestNoLongerCountsAsUnreadOnAPhone(t *testi
 	p.until("the deleted one does not count", func() bool { return p.Head.Unread == "120" && !p.Head.Mentioned })
 }
 
-func TestWhatAGuestReadsInOneTabIsReadInTheOther(t *testing.T) {
+func TestGuestReadMarkIsSharedBetweenTabs(t *testing.T) {
 	h := newHost(t)
 	first, second, other := h.phone("Kim"), h.phone("Kim"), h.phone("Lee")
 	early := first.Mark

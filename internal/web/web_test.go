@@ -47,7 +47,7 @@ func TestEachPhoneSeesItsOwnMessagesAsItsOwn(t *testing.T) {
 	}
 }
 
-func TestADraftThatIsSentAgainAfterAReloadIsThereOnce(t *testing.T) {
+func TestDraftResentAfterReloadIsDeduplicated(t *testing.T) {
 	h := newHost(t)
 	kim := h.phone("Kim")
 	kim.send("once")
@@ -101,7 +101,7 @@ func TestAPhoneComesBackToItsFirstUnreadMessage(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatThePageHasDrawnIsRead(t *testing.T) {
+func TestMessageIsMarkedReadOnlyAfterPageConfirms(t *testing.T) {
 	h := newHost(t)
 	kim, own := h.phone("Kim"), h.mine()
 	own.call(own.Look())
@@ -129,7 +129,7 @@ func TestAPageHasItsOwnLanguageAndTimeZone(t *testing.T) {
 	}
 }
 
-func TestAnAddressOpensOneRoomAndNothingOfTheOwner(t *testing.T) {
+func TestGuestCannotAccessOtherRoomsOrOwnerCalls(t *testing.T) {
 	h := newHost(t)
 	other := must(h.CreateRoom(h.ctx, "Staff", chat.Lamport))
 	file := must(h.AddFile(h.ctx, "pay.txt", strings.NewReader("secret"), chat.FileOptions{}))
@@ -155,7 +155,7 @@ func TestAnAddressOpensOneRoomAndNothingOfTheOwner(t *testing.T) {
 	}
 }
 
-func TestAPageIsToldWhyItEnds(t *testing.T) {
+func TestPageGetsErrorForWrongSecretRemovalOrRevocation(t *testing.T) {
 	h := newHost(t)
 	wrong := must(webtest.Open(h.ctx, h.address.URL+"a", webtest.Person{Name: "Kim"}))
 	if err := wrong.Next(); codeOf(err) != chat.CodeExpired || wrong.Door.Room != "" {
@@ -251,7 +251,7 @@ func TestOnlyWebAddressesAreLinks(t *testing.T) {
 	}
 }
 
-func TestAPersonPastALimitIsRefusedAndNobodyElse(t *testing.T) {
+func TestMessageAndPageLimitsApplyPerPerson(t *testing.T) {
 	h := newHost(t)
 	kim := h.phone("Kim")
 	var err error
@@ -272,7 +272,7 @@ func TestAPersonPastALimitIsRefusedAndNobodyElse(t *testing.T) {
 	}
 }
 
-func TestAPageThatReadsNothingHoldsNobodyUp(t *testing.T) {
+func TestSlowPageDoesNotBlockOtherPages(t *testing.T) {
 	h := newHost(t)
 	slow, kim := h.phone("Slow"), h.phone("Kim")
 	slow.call(slow.Look())

@@ -60,7 +60,7 @@ func TestAFileIsReadHoweverItWasSaved(t *testing.T) {
 	}
 }
 
-func TestAMistakeIsNamedWithItsLine(t *testing.T) {
+func TestParseErrorsIncludeLineNumber(t *testing.T) {
 	for _, k := range []struct{ file, want string }{
 		{"", "The file is empty."},
 		{"hello", "not the history of a room"},
@@ -103,7 +103,7 @@ func TestADigestStaysWhenAFileIsWrittenInAnotherLayout(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoHistoryIsRefusedWithTheFormats(t *testing.T) {
+func TestUnknownFormatErrorListsSupportedFormats(t *testing.T) {
 	for _, file := range []string{
 		`{"name":"shopping"}`, `{}`, `[1]`, `[null]`, `[[]]`, `{"type":"module","name":"app"}`, `{"type":"error","message":"no"}`,
 		`{"message":{"a":1}}`, `{"name":"Family","type":"private_group","id":7,"messages":[{"id":1`,

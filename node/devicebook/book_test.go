@@ -13,7 +13,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestBooksAgreeWhateverTheirClocksSay(t *testing.T) {
+func TestBooksConvergeDespiteClockSkew(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	clock := func() time.Time { return time.UnixMilli(r.Int64N(5)) }
 	for range 200 {

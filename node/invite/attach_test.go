@@ -17,7 +17,7 @@ func sampleAttach() Attach {
 	}
 }
 
-func TestAnAttachLinkSaysWhatWasPutIn(t *testing.T) {
+func TestAttachLinkRoundTripsAndExpires(t *testing.T) {
 	got, err := ParseAttach("here: "+strings.ToUpper(sampleAttach().String())+" bye", noon)
 	if err != nil || !reflect.DeepEqual(got, sampleAttach()) {
 		t.Fatalf("got %+v, %v", got, err)
@@ -27,7 +27,7 @@ func TestAnAttachLinkSaysWhatWasPutIn(t *testing.T) {
 	}
 }
 
-func TestTheTwoLinksAreToldApart(t *testing.T) {
+func TestInviteAndAttachLinkParsersRejectEachOthersLinks(t *testing.T) {
 	if _, err := Parse(sampleAttach().String(), noon); err == nil || !strings.Contains(err.Error(), "attach link, not an invite") {
 		t.Errorf("an attach link as an invite: %v", err)
 	}

@@ -92,7 +92,7 @@ func TestCodesSurviveMailAndWebPages(t *testing.T) {
 	}
 }
 
-func TestACodeThatLostSomethingIsRefusedHoweverItCame(t *testing.T) {
+func TestTruncatedLinkIsRejectedUnderAnyReformatting(t *testing.T) {
 	link, attach := sample().String(), sampleAttach().String()
 	newer := write(scheme, ordering.Encoder{B: []byte{version + 1, 2, 3}})
 	for name, mistreat := range mistreatments {

@@ -19,7 +19,7 @@ func sample() Link {
 	}
 }
 
-func TestALinkSaysWhatWasPutIn(t *testing.T) {
+func TestInviteLinkRoundTrips(t *testing.T) {
 	got, err := Parse(sample().String(), noon)
 	if err != nil || !reflect.DeepEqual(got, sample()) {
 		t.Fatalf("got %+v, %v", got, err)
@@ -49,7 +49,7 @@ func TestALinkIsFoundAmongOtherWords(t *testing.T) {
 	}
 }
 
-func TestATypoIsToldFromAnExpiredInvite(t *testing.T) {
+func TestParseDistinguishesTypoFromExpiredInvite(t *testing.T) {
 	s := sample().String()
 	if _, err := Parse(s, noon.Add(2*time.Hour)); chat.CodeOf(err) != chat.CodeExpired {
 		t.Errorf("expired: %v", err)

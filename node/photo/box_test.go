@@ -127,7 +127,7 @@ func heic(clean bool) string {
 	return head(len(head(0))+boxHead) + boxOf("mdat", exif, "tile", private(clean, secret+secret)) + trailing(clean, boxOf("mpvd", film{}.file(false)))
 }
 
-func TestAPartThatIsNeededAndCannotBeCheckedStaysAndIsTold(t *testing.T) {
+func TestUncheckableRequiredPartIsKeptAndReported(t *testing.T) {
 	with := func(s sample, old, now string) sample {
 		return sample{strings.Replace(s.taken, old, now, 1), strings.Replace(s.clean, old, now, 1)}
 	}

@@ -134,7 +134,7 @@ func gifSample() sample {
 	return sample{head + "!\xff\x0bXMP DataXMP" + blocks + body + "!\xfe" + blocks + ";" + secret, head + body + ";"}
 }
 
-func TestOnlyWhatIsNeededStays(t *testing.T) {
+func TestCleanStripsMetadataAndIsIdempotent(t *testing.T) {
 	for name, s := range samples() {
 		got, uncleaned := clean(t, s.taken)
 		if got != s.clean || uncleaned != "" || strings.Contains(got, secret) {
@@ -162,7 +162,7 @@ func TestExifDataKeepsItsOrderOfBytes(t *testing.T) {
 	}
 }
 
-func TestAFileThatIsCutShortIsCleanOrSaidNotToBe(t *testing.T) {
+func TestTruncatedFileIsCleanedOrReportedUncleaned(t *testing.T) {
 	for name, s := range samples() {
 		for end := 16; end < len(s.taken); end += 3 {
 			got, uncleaned := clean(t, s.taken[:end])
@@ -173,7 +173,7 @@ func TestAFileThatIsCutShortIsCleanOrSaidNotToBe(t *testing.T) {
 	}
 }
 
-func TestADamagedPhotoKeepsItsPictureAndLosesWhatIsUnderstood(t *testing.T) {
+func TestDamagedJPEGKeepsImageDataAndLosesRecognizedMetadata(t *testing.T) {
 	s := jpegSample()
 	end := strings.Index(s.taken, app(0xfe, secret)) - 5
 	if got, uncleaned := clean(t, s.taken[:end]); got != s.clean[:len(s.clean)-7] || uncleaned != chat.UncleanedDamaged {
@@ -181,7 +181,7 @@ func TestADamagedPhotoKeepsItsPictureAndLosesWhatIsUnderstood(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotUnderstoodStaysAsItIs(t *testing.T) {
+func TestUnrecognizedOrUnparsableFileIsLeftUnchanged(t *testing.T) {
 	plain := pngSample().clean
 	for file, want := range map[string]chat.Uncleaned{
 		"": "", "\xff": "", secret: "", "BM" + secret: "", "the ftype of a text": "",

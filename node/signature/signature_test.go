@@ -55,7 +55,7 @@ func TestEveryChangedBitIsRefused(t *testing.T) {
 	}
 }
 
-func TestAnSBeyondTheOrderIsRefused(t *testing.T) {
+func TestSignatureWithNonCanonicalSIsRejected(t *testing.T) {
 	public, private := signer(1)
 	sig := ed25519.Sign(private, nil)
 	order, _ := new(big.Int).SetString("1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed", 16)
@@ -85,7 +85,7 @@ func doubtful(s *edwards25519.Scalar) (encodings [][]byte) {
 }
 
 // Batch rules accept all of these signatures.
-func TestDoubtfulSignaturesAreJudgedAsByTheStandardLibrary(t *testing.T) {
+func TestEdgeCaseSignatureVerdictsMatchStandardLibrary(t *testing.T) {
 	verdicts := map[bool]int{}
 	secrets := []*edwards25519.Scalar{edwards25519.NewScalar(), scalar([]byte("secret"))}
 	for _, a := range secrets {
@@ -151,7 +151,7 @@ func TestOnlyKeysThatSignOftenTakeMemoryAndNotForLong(t *testing.T) {
 	})
 }
 
-func TestACrowdOfKeysGetsTablesUpToTheLimit(t *testing.T) {
+func TestVerifierCachesAtMostMaxTables(t *testing.T) {
 	const crowd = 128
 	var v Verifier
 	var signers sync.WaitGroup
@@ -193,7 +193,7 @@ func stampedRun(entries, forged int) ordering.Run {
 	return run
 }
 
-func TestARunIsJudgedAsWithoutTablesWhicheverSignatureIsWrong(t *testing.T) {
+func TestCachedVerifyRunMatchesUncachedForEachForgedSignature(t *testing.T) {
 	const entries = 4
 	var v Verifier
 	for range tableThreshold + 2 { // the person gets a table first, then the device

@@ -390,7 +390,7 @@ func TestObserversGetOnlyCommittedRecords(t *testing.T) {
 	}
 }
 
-func TestAnObserverInALaterTermCanBeFed(t *testing.T) {
+func TestObserverInLaterTermAcceptsCommittedRecords(t *testing.T) {
 	c := newCluster(t, 7)
 	three := c.voters(3)
 	c.elect(three[0])

@@ -89,7 +89,7 @@ func TestARecordTakesFourMessagesAmongThreeVoters(t *testing.T) {
 }
 
 // An older version acknowledges without the hint, and depends on the leader's notice.
-func TestTheLeaderAnnouncesACommitToAVoterThatReportsNone(t *testing.T) {
+func TestLeaderSendsCommitNoticeToVoterWithoutCommitHint(t *testing.T) {
 	c, voters := settled(t, 3)
 	leader, older := voters[0], voters[1]
 	leader.log.Propose(command(2))

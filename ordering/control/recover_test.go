@@ -41,7 +41,7 @@ func (c *cluster) follow(leader *replica, list ...*replica) {
 	}
 }
 
-func TestTheCreatorGoesOnWhenMostVotersAreLost(t *testing.T) {
+func TestCreatorRecoversLogAfterLosingMajorityOfVoters(t *testing.T) {
 	c := newCluster(t, 1)
 	five := c.signers(5)
 	creator, survivor, lost := five[0], five[1], five[2:]
@@ -80,7 +80,7 @@ func TestTheCreatorGoesOnWhenMostVotersAreLost(t *testing.T) {
 	}
 }
 
-func TestVotersThatWentOnWithoutTheCreatorBeginAnew(t *testing.T) {
+func TestRecoveryReplacesLogsOfVotersThatContinuedWithoutCreator(t *testing.T) {
 	c := newCluster(t, 1)
 	three := c.signers(3)
 	c.elect(three[0])
@@ -109,7 +109,7 @@ func TestVotersThatWentOnWithoutTheCreatorBeginAnew(t *testing.T) {
 	}
 }
 
-func TestOfTwoRecoveriesAtOneRecordTheWinnerBelievesNoSeatOfTheLoser(t *testing.T) {
+func TestWinnerOfConcurrentRecoveriesRejectsLosersCertificates(t *testing.T) {
 	c := newCluster(t, 1)
 	five := c.signers(5)
 	c.elect(five[0])

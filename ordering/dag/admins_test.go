@@ -37,7 +37,7 @@ func (a *author) wantAdmins(t *testing.T, want ...*author) {
 	}
 }
 
-func TestAnAdministratorMayDoWhatTheCreatorMay(t *testing.T) {
+func TestAdministratorCanAppointExpelReadmitAndRevokeInvites(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	joe := s.author(4)
 	ana.admit(joe)
@@ -72,7 +72,7 @@ func TestAnAdministratorMayDoWhatTheCreatorMay(t *testing.T) {
 	}
 }
 
-func TestAnAdministratorReadmitsWhomTheCreatorRemoved(t *testing.T) {
+func TestAdministratorCanReadmitMemberRemovedByCreator(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	removal := ana.remove(eva)
 	ana.decide(ordering.Appoint, bob)
@@ -115,7 +115,7 @@ func TestADecisionWithoutTheRightToItHasNoEffect(t *testing.T) {
 
 // Bob and Eva become administrators at the same time, and each takes the other one for a member
 // without rights.
-func TestOfTwoAdministratorsThatRemoveEachOtherTheElderStays(t *testing.T) {
+func TestSeniorAdministratorWinsMutualRemoval(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	joe := s.author(4)
 	ana.admit(joe)
@@ -137,7 +137,7 @@ func TestOfTwoAdministratorsThatRemoveEachOtherTheElderStays(t *testing.T) {
 	}
 }
 
-func TestADecisionThatDoesNotKnowOfAWithdrawalHasNoEffect(t *testing.T) {
+func TestDecisionConcurrentWithWithdrawalOfRightsHasNoEffect(t *testing.T) {
 	for _, m := range []mutant.Mutant{mutant.None, mutant.YoungerDecides} {
 		s, ana, bob, eva := trio(t)
 		joe := s.author(4)
@@ -161,7 +161,7 @@ func TestADecisionThatDoesNotKnowOfAWithdrawalHasNoEffect(t *testing.T) {
 	}
 }
 
-func TestAnAdministratorThatGoesHasNoRightsWhenItReturns(t *testing.T) {
+func TestAdministratorLosesRightsByLeavingOrResigning(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	ana.decide(ordering.Appoint, bob)
 	ana.decide(ordering.Appoint, eva)
@@ -176,7 +176,7 @@ func TestAnAdministratorThatGoesHasNoRightsWhenItReturns(t *testing.T) {
 
 // A program of an earlier version must accept all that administrators do, and what it writes
 // without knowledge of that must be accepted.
-func TestEarlierVersionsGoOnAmongAdministrators(t *testing.T) {
+func TestEntriesFromVersionsThatIgnoreAdministratorsAreAccepted(t *testing.T) {
 	s, ana, bob, old := trio(t)
 	joe := s.author(4)
 	old.g.members.mutant, joe.g.members.mutant = mutant.IgnoreDecisions, mutant.IgnoreDecisions
@@ -203,7 +203,7 @@ func TestEarlierVersionsGoOnAmongAdministrators(t *testing.T) {
 }
 
 // Bob has left, and then writes as if he had not.
-func TestOneThatHasLeftDecidesNothingMore(t *testing.T) {
+func TestDecisionConcurrentWithAuthorsLeaveHasNoEffect(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	ana.decide(ordering.Appoint, bob)
 	meet(ana, bob, eva)
@@ -241,7 +241,7 @@ func TestTwoDevicesOfAPersonThatRemoveEachOtherAreBothOut(t *testing.T) {
 	}
 }
 
-func TestAMemberThatRemovesItsOwnDeviceEndsOnlyTheInvitesThatThisKnows(t *testing.T) {
+func TestRemovingOwnDeviceRevokesOnlyInvitesKnownToThatDevice(t *testing.T) {
 	s, ana, desk, laptop := trio(t)
 	fresh := ordering.InviteKey{9}
 	ana.act(ordering.KindInvite, ordering.Invite{Key: fresh}.Encode())
@@ -255,7 +255,7 @@ func TestAMemberThatRemovesItsOwnDeviceEndsOnlyTheInvitesThatThisKnows(t *testin
 	}
 }
 
-func TestAnEntryIsByAnAdministratorUntilTheRightEnds(t *testing.T) {
+func TestByAdministratorHoldsOnlyBetweenAppointmentAndWithdrawal(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	write := func() ordering.Ref {
 		bob.act(ordering.KindNull, nil)

@@ -48,7 +48,7 @@ func TestWithTheRuleAskOnlyAnAdministratorLetsNewcomersIn(t *testing.T) {
 }
 
 // Bob goes on letting people in as if he did not know that he is no administrator any more.
-func TestAFormerAdministratorLetsNobodyIn(t *testing.T) {
+func TestAdmitConcurrentWithWithdrawalHasNoEffectUnderAskRule(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	joe := s.author(4)
 	ana.restrict(ordering.Ask, true)
@@ -65,7 +65,7 @@ func TestAFormerAdministratorLetsNobodyIn(t *testing.T) {
 
 // A program of an earlier version does not know the rule. It listens to the device that it admitted,
 // and goes on listening when the creator removes the administrator that admitted another one.
-func TestEarlierVersionsGoOnBesideTheRuleAsk(t *testing.T) {
+func TestEntriesFromVersionsThatIgnoreAskRuleAreAccepted(t *testing.T) {
 	s, ana, bob, old := trio(t)
 	joe, zoe := s.author(4), s.author(5)
 	for _, a := range []*author{old, joe, zoe} {

@@ -198,7 +198,7 @@ func TestARunBehindAGapIsParkedUntilTheGapIsFilled(t *testing.T) {
 	}
 }
 
-func TestOfARunThatOverlapsOnlyTheNewEntriesAreAccepted(t *testing.T) {
+func TestOnlyNewEntriesOfOverlappingRunAreAccepted(t *testing.T) {
 	_, ana, bob, _ := trio(t)
 	e := bob.next()
 	one := bob.sign(e)
@@ -305,7 +305,7 @@ func TestARunOfARemovedMemberIsParkedUntilAMemberDependsOnIt(t *testing.T) {
 	ana.check()
 }
 
-func TestAMemberMayDependOnARemovedOneThroughAnotherRemovedOne(t *testing.T) {
+func TestTransitiveDependenciesOnRemovedMembersAreAccepted(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	joe := s.author(4)
 	admit := ana.admit(joe)
@@ -414,7 +414,7 @@ func TestAdmissionsLeadBackToTheCreator(t *testing.T) {
 	}
 }
 
-func TestARemovalWinsOverAnAdmitThatDoesNotKnowOfIt(t *testing.T) {
+func TestRemovalWinsOverConcurrentAdmit(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	leave := bob.act(ordering.KindLeave, nil)
 	eva.hear(leave)
@@ -429,7 +429,7 @@ func TestARemovalWinsOverAnAdmitThatDoesNotKnowOfIt(t *testing.T) {
 	}
 }
 
-func TestARemovalEndsTheInvitesItKnowsOf(t *testing.T) {
+func TestRemovalRevokesInvitesInItsCausalPast(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	of := func(a *author, key byte) ordering.InviteKey {
 		k := ordering.InviteKey{key}
@@ -570,7 +570,7 @@ func TestAParkedRunThatIsRefusedIsDropped(t *testing.T) {
 	ana.hear(bob.say(1)) // the correct entry
 }
 
-func TestOneMemberCannotUseUpTheRoomForParkedRuns(t *testing.T) {
+func TestOneMemberCannotExhaustParkedRunQuota(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	for _, size := range []int{0, 32 << 10} {
 		at := s.author(9)
@@ -697,7 +697,7 @@ func TestARoomHasALimitedNumberOfMembers(t *testing.T) {
 	}
 }
 
-func TestDevicesThatWereRemovedLeaveTheirPlaces(t *testing.T) {
+func TestRemovedDevicesDoNotCountTowardMemberLimit(t *testing.T) {
 	s, ana := newScene(t)
 	var d *author
 	for n := range ordering.MaxMembers - 1 {
@@ -713,7 +713,7 @@ func TestDevicesThatWereRemovedLeaveTheirPlaces(t *testing.T) {
 	}
 }
 
-func TestAMemberAnswersForALimitedNumberOfGuests(t *testing.T) {
+func TestNonCreatorAdmitsAtMostMaxGuests(t *testing.T) {
 	s, ana, bob, _ := trio(t)
 	own := ordering.InviteKey{9}
 	bob.act(ordering.KindInvite, ordering.Invite{Key: own}.Encode())
@@ -781,7 +781,7 @@ func BenchmarkCheckAnAdmission(b *testing.B) {
 	}
 }
 
-func TestNoDeviceTakesAllPlacesForChains(t *testing.T) {
+func TestChainQuotaLimitsEachDeviceAndReservesSomeForNewcomers(t *testing.T) {
 	g := New(ordering.RoomID{}, mutant.None)
 	open := func(d byte, upTo int) (taken int) {
 		for i := range upTo {
@@ -881,7 +881,7 @@ func TestARestoredGraphIsEqual(t *testing.T) {
 	}
 }
 
-func TestOnlyAnAdministratorOfItsTimeReleasesTheMessageOfAnother(t *testing.T) {
+func TestReleaseByAdministratorAppointedAfterMessageIsNotAccepted(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	meet(ana, bob, eva)
 	said := bob.next()

@@ -79,7 +79,7 @@ func TestWantsNamesEntriesOfAnotherBranch(t *testing.T) {
 	}
 }
 
-func TestAnEntryLinksToOneBranchAndTheNextOneToTheOther(t *testing.T) {
+func TestConsecutiveEntriesLinkToDifferentForkBranches(t *testing.T) {
 	ana, log := branches(t)
 	ana.hear(log[:4]...)
 	first, second := ana.say(1), ana.say(1)

@@ -109,7 +109,7 @@ func TestMailboxesAndSettlersHaveLimits(t *testing.T) {
 	ana.wantMailbox(boxes[ordering.MaxMailboxes], true)
 }
 
-func TestOfTwoDecisionsAboutAMailboxThatOfTheElderCounts(t *testing.T) {
+func TestSeniorAdministratorWinsConcurrentMailboxDecisions(t *testing.T) {
 	for _, on := range []bool{true, false} {
 		s, ana, bob, _ := trio(t)
 		box := s.author(9)
@@ -127,7 +127,7 @@ func TestOfTwoDecisionsAboutAMailboxThatOfTheElderCounts(t *testing.T) {
 	}
 }
 
-func TestADeviceThatReturnsDoesNotSettle(t *testing.T) {
+func TestReaddedDeviceDoesNotRegainSettlerRole(t *testing.T) {
 	s, ana, bob, _ := trio(t)
 	box := s.author(9)
 	ana.turn(ordering.Mailbox, box, true)
@@ -146,7 +146,7 @@ func TestADeviceThatReturnsDoesNotSettle(t *testing.T) {
 	ana.wantSettlers(box)
 }
 
-func TestAMailboxThatIsAdmittedIsAMemberAndNoMailbox(t *testing.T) {
+func TestAdmittingAMailboxAsMemberEndsItsMailboxRole(t *testing.T) {
 	s, ana, _, _ := trio(t)
 	box := s.author(9)
 	ana.turn(ordering.Mailbox, box, true)
@@ -165,7 +165,7 @@ func TestAMailboxThatIsAdmittedIsAMemberAndNoMailbox(t *testing.T) {
 	}
 }
 
-func TestOnlyWhoTookTheVotesBackMayRecover(t *testing.T) {
+func TestOnlyAdministratorWhoRevokedLostMailboxVotesMayRecover(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	one, two := s.author(8), s.author(9)
 	for _, box := range []*author{one, two} {

@@ -43,7 +43,7 @@ func TestAnAdministratorTurnsARuleOnAndOff(t *testing.T) {
 	wantRule(t, ordering.Ask, true, ana, bob, eva)
 }
 
-func TestOfTwoDecisionsAboutARuleThatOfTheElderCounts(t *testing.T) {
+func TestSeniorAdministratorWinsConcurrentRuleDecisions(t *testing.T) {
 	for _, on := range []bool{true, false} {
 		_, ana, bob, eva := trio(t)
 		ana.decide(ordering.Appoint, bob)
@@ -59,7 +59,7 @@ func TestOfTwoDecisionsAboutARuleThatOfTheElderCounts(t *testing.T) {
 	}
 }
 
-func TestARuleOfAnAdministratorThatLostTheRightMeanwhileDoesNotCount(t *testing.T) {
+func TestRuleConcurrentWithWithdrawalOfRightsHasNoEffect(t *testing.T) {
 	for _, m := range []mutant.Mutant{mutant.None, mutant.YoungerDecides} {
 		_, ana, bob, eva := trio(t)
 		eva.g.members.mutant = m

@@ -9,7 +9,7 @@ import (
 
 // Ana removes Bob while Eva, who does not know of it, lets in two devices: one by an invite that Bob
 // knew, and one by an invite that the removal did not end.
-func TestStraysCameInBesideARemoval(t *testing.T) {
+func TestStraysListsDevicesAdmittedByOldInviteConcurrentlyWithRemoval(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	joe, zoe, kim := s.author(4), s.author(5), s.author(6)
 	before := eva.admit(joe)
@@ -38,7 +38,7 @@ func TestStraysCameInBesideARemoval(t *testing.T) {
 }
 
 // Ana decides that only administrators admit newcomers. Eva does not know of it, or says so.
-func TestStraysCameInBesideARule(t *testing.T) {
+func TestStraysListsDevicesAdmittedConcurrentlyWithAskOrClassRule(t *testing.T) {
 	for _, rule := range []ordering.Rule{ordering.Ask, ordering.Class} {
 		strayBeside(t, rule)
 	}

@@ -27,7 +27,7 @@ func wantTimers(t *testing.T, current uint32, messages map[*ordering.Entry]uint3
 	}
 }
 
-func TestAMessageHasOnlyATimerThatItsAuthorKnew(t *testing.T) {
+func TestMessageTimerComesFromItsCausalPast(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	eva.setTimer(60) // she is no administrator
 	ana.setTimer(ordering.MinTimer - 1)
@@ -75,7 +75,7 @@ func TestAnOverruledDecisionNeverGivesAMessageATimer(t *testing.T) {
 }
 
 // Earlier versions do not count timers, and must agree on which other decisions have an effect.
-func TestTimersDoNotUseUpTheOtherDecisions(t *testing.T) {
+func TestTimerChangesDoNotExhaustDecisionQuota(t *testing.T) {
 	_, ana, bob, _ := trio(t)
 	for range maxDecisions {
 		ana.setTimer(60)

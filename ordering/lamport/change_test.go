@@ -51,7 +51,7 @@ func TestACutNeedsAMajorityOfTheVotersAndAMemberOfTheView(t *testing.T) {
 	}
 }
 
-func TestAChangeWaitsForLateAnswersButNotForLong(t *testing.T) {
+func TestViewChangeWaitsForLateSealsUntilTimeout(t *testing.T) {
 	ch := change(all, all, mutant.None)
 	if !ch.Due().IsZero() {
 		t.Error("nobody is sealed, but there is a deadline")

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-func TestAnEntryIsFinalWhenAllClocksHavePassedItAndAllHaveIt(t *testing.T) {
+func TestEntryIsFinalOnceAllMembersAckItsClockAndHoldIt(t *testing.T) {
 	for _, c := range []struct {
 		what string
 		bob  ordering.Ack
@@ -82,7 +82,7 @@ func TestEntriesBecomeFinalInTheOrderOfTheirKeys(t *testing.T) {
 	k.wantSettled(t, "a1 b1 c1 a2")
 }
 
-func TestNothingIsFinalBehindAnEntryThatWaits(t *testing.T) {
+func TestPendingEntryBlocksFinalityOfLaterEntries(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	b.write(bob)
@@ -258,7 +258,7 @@ func TestAnOldAckThatComesLateChangesNothing(t *testing.T) {
 	k.wantSettled(t, "a1 b1")
 }
 
-func TestHearDoesNotChangeTheMessage(t *testing.T) {
+func TestHearDoesNotMutateAck(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	k := newKeeper(b, bob, mutant.None)
@@ -518,7 +518,7 @@ func TestOneAdoptionIsEnoughForAWholeChain(t *testing.T) {
 	k.wantSettled(t, "i1 i2 a1")
 }
 
-func TestAcksWithNewsAreAtLeastAckPauseApart(t *testing.T) {
+func TestChangedAcksAreAtLeastAckPauseApart(t *testing.T) {
 	b := books{}
 	for range 3 {
 		b.write(ann)
@@ -553,7 +553,7 @@ func TestAcksWithNewsAreAtLeastAckPauseApart(t *testing.T) {
 	}
 }
 
-func TestWhileSomethingWaitsAcksAreRepeatedEverySecond(t *testing.T) {
+func TestAcksRepeatEverySecondWhileAnEntryIsPending(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	k := newKeeper(b, ann, mutant.None)
@@ -590,7 +590,7 @@ func TestASealedMemberRepeatsItsAckUntilTheEpochEnds(t *testing.T) {
 	}
 }
 
-func TestTwoMembersThatWaitForAThirdDoNotAnswerEachOtherWithoutEnd(t *testing.T) {
+func TestAckTrafficIsBoundedWhileAMemberIsSilent(t *testing.T) {
 	const oneWay = 20 // ms
 	b := books{}
 	b.write(ann)
@@ -629,7 +629,7 @@ func TestTwoMembersThatWaitForAThirdDoNotAnswerEachOtherWithoutEnd(t *testing.T)
 	}
 }
 
-func TestAMemberAnswersEvenWithoutNews(t *testing.T) {
+func TestAckRequestIsAnsweredEvenIfStateIsUnchanged(t *testing.T) {
 	b := books{}
 	k := newKeeper(b, bob, mutant.None)
 	k.Ack(at(0))

@@ -27,7 +27,7 @@ func TestTheSealOfALostReplicaIsLeftOutIfTheOthersAreEnough(t *testing.T) {
 	}
 }
 
-func TestSealsThatComeOneByOneAreEnough(t *testing.T) {
+func TestLostReplicasSealIsKeptWhenNeededForMajority(t *testing.T) {
 	ch := change(all, all, mutant.None)
 	ch.SealedBy(bob, tips(1, 2, 0), at(0))
 	ch.LeaveOut(bob, at(5000)) // lost, but there are not enough without it

@@ -50,14 +50,14 @@ func TestAnEntryWaitsForItsLinks(t *testing.T) {
 	r.want(t, "shown ", batch(0, e))
 }
 
-func TestOfAPartlyEmittedRunOnlyTheRestIsEmitted(t *testing.T) {
+func TestPartlyEmittedRunEmitsOnlyRemainingEntries(t *testing.T) {
 	s, r := trio(t)
 	b1, b2, b3 := s.say(bob), s.say(bob), s.say(bob)
 	r.want(t, "shown ", batch(0, b1))
 	r.want(t, "shown shown ", &ordering.Batch{Runs: []ordering.Run{{Entries: []*ordering.Entry{b1, b2, b3}}}})
 }
 
-func TestOfAForkOnlyTheBranchThatIsEmittedFirstIsFinal(t *testing.T) {
+func TestOnlyFirstEmittedForkBranchIsFinal(t *testing.T) {
 	s, r := trio(t)
 	b1 := s.say(bob)
 	b2 := s.say(bob)
@@ -147,7 +147,7 @@ func TestARepeatIsRecognisedOnlyWithinTheWindow(t *testing.T) {
 	}
 }
 
-func TestAnEntryBehindTheRemovalOfItsAuthorIsVoidButAdmits(t *testing.T) {
+func TestEntriesAfterAuthorsRemovalAreVoidButStillAdmitNewMembers(t *testing.T) {
 	s, r := trio(t)
 	before := s.say(bob)
 	removal := s.remove(ana, bob, before)
@@ -169,7 +169,7 @@ func TestOnlyTheCreatorRemovesAndLeavingMakesNothingVoid(t *testing.T) {
 	r.want(t, "silent shown ", batch(0, s.write(bob, ordering.Entry{Kind: ordering.KindLeave}), s.say(bob)))
 }
 
-func TestAnAdmitThatDoesNotKnowOfTheRemovalHasNoEffect(t *testing.T) {
+func TestAdmitConcurrentWithRemovalHasNoEffect(t *testing.T) {
 	s, r := trio(t)
 	zoe := origin(9)
 	r.want(t, "silent silent void ", batch(0, s.remove(ana, zoe), s.admit(bob, zoe), s.say(zoe)))

@@ -13,7 +13,7 @@ import (
 
 // A snapshot has a hash over the order of the list and one over the sources of its entries, so a
 // peer can make up neither.
-func TestAFinalListThatIsMadeUpIsNotInstalled(t *testing.T) {
+func TestForgedFinalListIsNotInstalled(t *testing.T) {
 	w := leaders(t, 3)
 	w.run(time.Minute, func() bool { return w.ledBy(2) })
 	for range 3 {

@@ -11,7 +11,7 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-func TestAMiddleNodeRelaysAtOnceBetweenTwoThatCanNotMeet(t *testing.T) {
+func TestMiddleNodeRelaysImmediatelyBetweenUnconnectedPeers(t *testing.T) {
 	w := newNetwork(t, 1, 3)
 	w.shared()
 	left, middle, right := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -71,7 +71,7 @@ func TestALostPushIsRepairedByTheNextDigest(t *testing.T) {
 	}
 }
 
-func TestWhatAFetchBroughtIsToldToTheOthersAtOnce(t *testing.T) {
+func TestFetchedEntriesReachOtherPeersWithinASecond(t *testing.T) {
 	for s := range int64(10) {
 		w := newNetwork(t, s, 3)
 		w.shared()
@@ -89,7 +89,7 @@ func TestWhatAFetchBroughtIsToldToTheOthersAtOnce(t *testing.T) {
 	}
 }
 
-func TestAPeerThatServesNothingIsNotAskedWithoutEnd(t *testing.T) {
+func TestFetchBacksOffFromPeerThatServesNothing(t *testing.T) {
 	w := newNetwork(t, 3, 3)
 	w.shared()
 	w.mesh()
@@ -111,7 +111,7 @@ func TestAPeerThatServesNothingIsNotAskedWithoutEnd(t *testing.T) {
 	}
 }
 
-func TestFetchesWithoutEndKeepNothingWaiting(t *testing.T) {
+func TestEndlessFetchesDoNotStarveFetchFromHonestPeer(t *testing.T) {
 	for liars := 1; liars <= maxFetches+1; liars++ {
 		w := newNetwork(t, 9, 2+liars)
 		w.shared()
@@ -142,7 +142,7 @@ func TestFetchesWithoutEndKeepNothingWaiting(t *testing.T) {
 	}
 }
 
-func TestAFetchGoesElsewhereWhenItsPeerGoes(t *testing.T) {
+func TestFetchSwitchesPeerOnDisconnect(t *testing.T) {
 	w := newNetwork(t, 4, 3)
 	w.nodes[1].connect(w.nodes[0])
 	w.run(time.Second, w.equal)
@@ -158,7 +158,7 @@ func TestAFetchGoesElsewhereWhenItsPeerGoes(t *testing.T) {
 	}
 }
 
-func TestANewPeerIsAskedAtOnceThoughAnotherRests(t *testing.T) {
+func TestFetchFromNewPeerIgnoresOtherPeersBackoff(t *testing.T) {
 	w := newNetwork(t, 5, 3)
 	w.nodes[1].connect(w.nodes[0])
 	w.run(time.Second, w.equal)
@@ -174,7 +174,7 @@ func TestANewPeerIsAskedAtOnceThoughAnotherRests(t *testing.T) {
 	}
 }
 
-func TestAnEmptyVectorIsAnsweredOnceItsSenderIsMet(t *testing.T) {
+func TestEmptyVectorIsAnsweredOnlyAfterSendersReplicaStatus(t *testing.T) {
 	w := newNetwork(t, 6, 2)
 	x, y := w.nodes[0], w.nodes[1]
 	x.core.Connect(w.now, y.self.Device)
@@ -197,7 +197,7 @@ func TestAnEmptyVectorIsAnsweredOnceItsSenderIsMet(t *testing.T) {
 	}
 }
 
-func TestRefusedRunsAndBoastsTakeNoRoom(t *testing.T) {
+func TestRefusedRunsAddNoPeerStateAndInflatedVectorsAreCapped(t *testing.T) {
 	w := newNetwork(t, 6, 2)
 	x, y := w.nodes[0], w.nodes[1]
 	x.core.Connect(w.now, y.self.Device)
@@ -257,7 +257,7 @@ func TestARefusedAdoptionIsTriedAgain(t *testing.T) {
 	}
 }
 
-func TestStrangersAreNotHeard(t *testing.T) {
+func TestEventsFromUnconnectedPeersAreIgnored(t *testing.T) {
 	w := newNetwork(t, 6, 2)
 	x, y := w.nodes[0], w.nodes[1]
 	for _, m := range []ordering.Message{&ordering.Have{Answer: true}, &ordering.Digest{}} {
@@ -272,7 +272,7 @@ func TestStrangersAreNotHeard(t *testing.T) {
 	}
 }
 
-func TestSayRefusesWhatOthersWould(t *testing.T) {
+func TestSayRejectsOversizedOrMalformedDraftsAndNonMembers(t *testing.T) {
 	w := newNetwork(t, 7, 2)
 	x := w.nodes[0]
 	long := ordering.SignClient(x.key, ordering.RoomID{}, 0, x.self.Device, string(make([]byte, ordering.MaxClientID+1)), nil)
@@ -314,7 +314,7 @@ func TestSayRefusesWhatOthersWould(t *testing.T) {
 	}
 }
 
-func TestOwnWordsArePublishedWhenAMemberIsNotConnected(t *testing.T) {
+func TestOnlyAuthorPublishesEntryWhenAMemberIsDisconnected(t *testing.T) {
 	w := newNetwork(t, 9, 3)
 	w.shared()
 	w.nodes[0].connect(w.nodes[1])
@@ -394,7 +394,7 @@ func heap() uint64 {
 	return m.HeapAlloc
 }
 
-func TestWhatARemovedMemberWroteBesideIsAskedForOnceAndTakenWhenNeeded(t *testing.T) {
+func TestRunConcurrentWithAuthorsRemovalIsParkedUntilNeededWithoutRefetchLoop(t *testing.T) {
 	for s := range int64(6) {
 		w := newNetwork(t, s, 3)
 		w.shared()

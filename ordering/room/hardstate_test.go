@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestOnlyItsOwnSignatureSetsAReplicaBack(t *testing.T) {
+func TestRollbackIsDetectedOnlyFromReplicasOwnSignedHardState(t *testing.T) {
 	w := leaders(t, 3)
 	w.run(time.Minute, func() bool { return w.ledBy(2) })
 	voter, leader := w.nodes[1], w.nodes[2]
@@ -54,7 +54,7 @@ func TestOnlyItsOwnSignatureSetsAReplicaBack(t *testing.T) {
 	}
 }
 
-func TestAForgedRunInARecordSetsNobodyBack(t *testing.T) {
+func TestForgedRunInBatchIsDroppedWithoutSignalingRollback(t *testing.T) {
 	w := leaders(t, 3)
 	w.run(time.Minute, func() bool { return w.ledBy(2) })
 	voter, leader := w.nodes[1], w.nodes[2]
@@ -67,10 +67,10 @@ func TestAForgedRunInARecordSetsNobodyBack(t *testing.T) {
 	}
 }
 
-// TestATwoFacedLeaderIsNoticedWhenItsVictimsMeet has a leader that sends one record to one voter and
+// TestLeaderEquivocationIsDetectedWhenFollowersConnect has a leader that sends one record to one voter and
 // another one, in the same place, to the other (scene 39). It plays the same room twice, and then each
 // victim comes from one of the two.
-func TestATwoFacedLeaderIsNoticedWhenItsVictimsMeet(t *testing.T) {
+func TestLeaderEquivocationIsDetectedWhenFollowersConnect(t *testing.T) {
 	var faces [2]*network
 	for i := range faces {
 		w := leaders(t, 3)

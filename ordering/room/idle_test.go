@@ -27,7 +27,7 @@ func (w *network) isolate(absent ...*replica) {
 	}
 }
 
-func TestAnIdleRoomIsSilentWhoeverIsAbsent(t *testing.T) {
+func TestIdleRoomSendsFewFramesWithAnyNumberOfAbsentMembers(t *testing.T) {
 	for _, mode := range []ordering.Mode{ordering.Leader, ordering.Lamport} {
 		for absent := range 4 {
 			w := settledRoom(t, 1, 5, mode)
@@ -51,7 +51,7 @@ func TestAnIdleRoomIsSilentWhoeverIsAbsent(t *testing.T) {
 	}
 }
 
-func TestVotersThatHaveGivenUpElectAsSoonAsAMajorityIsBack(t *testing.T) {
+func TestLongIsolatedVotersFinalizeSoonAfterMajorityReconnects(t *testing.T) {
 	for _, mode := range []ordering.Mode{ordering.Leader, ordering.Lamport} {
 		for seed := range int64(6) {
 			w := settledRoom(t, seed, 3, mode)
@@ -94,7 +94,7 @@ func TestAVoterThatReturnsThroughTwoOthersIsFoundAfterALongAbsence(t *testing.T)
 	}
 }
 
-func TestDigestsStopOnlyWhenBothSidesHaveOne(t *testing.T) {
+func TestDigestsRepairLostPushAfterLongOutageThenSlowDown(t *testing.T) {
 	for author := range 2 {
 		w := settledRoom(t, 1, 2, ordering.Leader)
 		w.run(10*time.Minute, nil)

@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering"
 )
 
-var membersFlag = flag.Int("members", 40, "the size of the room in TestTheCostOfALargeRoomGrowsWithItsMembersAlone")
+var membersFlag = flag.Int("members", 40, "the size of the room in TestLargeRoomBoundsFramesPerMemberAndLatency")
 
 // newLargeRoom returns a room at rest whose members are connected as nodes do it: with the five that vote, and
 // with two neighbours on each side.
@@ -72,7 +72,7 @@ func (w *network) count() *float64 {
 	return frames
 }
 
-func TestTheCostOfALargeRoomGrowsWithItsMembersAlone(t *testing.T) {
+func TestLargeRoomBoundsFramesPerMemberAndLatency(t *testing.T) {
 	const messages = 10
 	size := *membersFlag
 	for name, mode := range map[string]ordering.Mode{"leader": ordering.Leader, "lamport": ordering.Lamport} {
@@ -108,7 +108,7 @@ func TestTheCostOfALargeRoomGrowsWithItsMembersAlone(t *testing.T) {
 	}
 }
 
-func TestInALargeRoomEverybodyLearnsInTheEndHowFarItsPeersAre(t *testing.T) {
+func TestLargeRoomRepairsLostPushAndPropagatesFinalIndexes(t *testing.T) {
 	w := newLargeRoom(t, SmallRoom+1, ordering.Lamport)
 	w.lose = func(_, to int, _ ordering.Message) bool { return to == 7 }
 	w.nodes[12].say(line)
@@ -140,7 +140,7 @@ func TestAVoterThatIsAwayDoesNotFloodALargeRoom(t *testing.T) {
 	}
 }
 
-func TestAnIdleRoomComparesSeldomAndAMessageEndsThat(t *testing.T) {
+func TestIdleRoomSendsDigestsRarelyUntilNextMessage(t *testing.T) {
 	for author := range 2 {
 		w := newNetwork(t, 1, 2)
 		w.shared()

@@ -36,7 +36,7 @@ func (x *replica) shown() (list []ordering.EntryID) {
 	return list
 }
 
-func TestTheHighestRankLeadsAndWhatIsSaidBecomesFinalEverywhere(t *testing.T) {
+func TestHighestRankLeadsAndMessagesBecomeFinalOnAllReplicas(t *testing.T) {
 	w := leaders(t, 3)
 	w.run(time.Minute, func() bool { return w.ledBy(2) })
 	if !w.ledBy(2) {
@@ -84,7 +84,7 @@ func resting(t *testing.T) (w *network, away, other, leader *replica) {
 	return w, away, other, leader
 }
 
-func TestALeaderRestsWhileAVoterIsAway(t *testing.T) {
+func TestQuiescedLeaderFinalizesAndAbsentVoterCatchesUp(t *testing.T) {
 	w, away, other, leader := resting(t)
 	leader.say(line)
 	leader.drive()
@@ -98,7 +98,7 @@ func TestALeaderRestsWhileAVoterIsAway(t *testing.T) {
 	}
 }
 
-func TestARestingLeaderStepsDownWithoutItsQuorum(t *testing.T) {
+func TestQuiescedLeaderStepsDownWithoutQuorum(t *testing.T) {
 	w, _, other, leader := resting(t)
 	other.disconnect(leader)
 	leads := func() bool { return leader.core.Order().Leader == leader.self }
@@ -127,7 +127,7 @@ func (w *network) sameFinals() {
 	}
 }
 
-func TestWithoutALeaderWhatIsSaidBecomesFinalOnceAllHaveAcknowledged(t *testing.T) {
+func TestLamportModeFinalizesWithFullViewAndAfterMemberDisconnects(t *testing.T) {
 	w := newNetworkOf(t, 12, 3, ordering.Lamport)
 	w.shared()
 	w.mesh()
@@ -212,7 +212,7 @@ func TestTheOrderOfARoomIsSwitchedThereAndBack(t *testing.T) {
 }
 
 // Earlier versions did not sign the seats that they gave. There, a newcomer believes the creator.
-func TestANewcomerFollowsARoomWhoseSeatsNothingProves(t *testing.T) {
+func TestNewcomerFollowsRoomWithoutSeatProofs(t *testing.T) {
 	w := newNetworkOf(t, 11, 4, ordering.Leader)
 	w.lose = func(_, _ int, m ordering.Message) bool {
 		if s, ok := m.(*ordering.ReplicaStatus); ok {

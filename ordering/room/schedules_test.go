@@ -91,7 +91,7 @@ func TestNoLongScheduleOfThreeReplicasBreaksTheOrder(t *testing.T) {
 	}
 }
 
-func TestTheSchedulesOfThreeReplicasShowEveryMistakeTheyAreMeantFor(t *testing.T) {
+func TestThreeReplicaScheduleSearchFindsMutants(t *testing.T) {
 	testenv.Slow(t)
 	for m, st := range map[mutant.Mutant]stage{
 		mutant.OwnClock:    {says: [3]int8{1, 0, 0}, leader: 2, view: everybody},

@@ -43,7 +43,7 @@ func (x *replica) pull(from ordering.DeviceKey, run ordering.Verified) {
 	x.drive()
 }
 
-func TestOfTwoFetchesThatBringTheSameOneGoesOnAloneWhileItMoves(t *testing.T) {
+func TestDuplicateFetchIsPausedUntilFirstFetchStalls(t *testing.T) {
 	x, first, second, runs := race(t)
 	x.pull(first, runs[0])
 	x.pull(second, runs[0])
@@ -58,7 +58,7 @@ func TestOfTwoFetchesThatBringTheSameOneGoesOnAloneWhileItMoves(t *testing.T) {
 	}
 }
 
-func TestAFetchThatMovesKeepsOthersAwayOnlyForAWhile(t *testing.T) {
+func TestDuplicateFetchResumesAfterRacePause(t *testing.T) {
 	x, first, second, runs := race(t)
 	x.pull(first, runs[0])
 	x.pull(second, runs[0])
@@ -71,7 +71,7 @@ func TestAFetchThatMovesKeepsOthersAwayOnlyForAWhile(t *testing.T) {
 	}
 }
 
-func TestAFetchEndsWhenItsRestIsHere(t *testing.T) {
+func TestFetchEndsWhenRemainingRunsAreAlreadyHeld(t *testing.T) {
 	x, first, second, runs := race(t)
 	x.disconnect(x.find(second))
 	for _, run := range runs[50:] { // as a preview does
@@ -85,7 +85,7 @@ func TestAFetchEndsWhenItsRestIsHere(t *testing.T) {
 	}
 }
 
-func TestALongHistoryComesOnceInARoomWithALeader(t *testing.T) {
+func TestHistoryBeingFetchedIsNotAlsoSentByRaftOrPush(t *testing.T) {
 	w := newNetworkOf(t, 11, 2, ordering.Leader)
 	w.shared()
 	old, newcomer := w.nodes[0], w.nodes[1]

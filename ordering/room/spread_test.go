@@ -53,7 +53,7 @@ func TestAnObserverExchangesFewFramesForEachMessage(t *testing.T) {
 	}
 }
 
-func TestTheLeaderWaitsForSlowVotersButSpreadsBeforeObserversFetch(t *testing.T) {
+func TestLeaderDelaysSpreadForAcksButLessThanObserverFetchDelay(t *testing.T) {
 	const twoHopsOverWiFi = 100 * time.Millisecond
 	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
 	w.lose = func(_, _ int, m ordering.Message) bool {
@@ -143,7 +143,7 @@ func TestARunThatIsHeldBackAcrossEpochsIsPushed(t *testing.T) {
 	}
 }
 
-func TestAnObserverBlamesOnlyTheVoterThatIsSilent(t *testing.T) {
+func TestObserverReportsWaitingOnlyForSilentVoter(t *testing.T) {
 	const silent = 1
 	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
 	w.lose = func(from, _ int, _ ordering.Message) bool { return from == silent }

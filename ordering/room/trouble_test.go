@@ -28,7 +28,7 @@ func eachWorld(t *testing.T, f func(t *testing.T, seed int64)) {
 		t.Run(fmt.Sprint("seed ", s), func(t *testing.T) {
 			defer func() {
 				if t.Failed() {
-					t.Logf("replay: go test -tags ci ./ordering/room -run 'TestReplicasAgreeAfterAllTrouble$' -seed=%d", s)
+					t.Logf("replay: go test -tags ci ./ordering/room -run 'TestReplicasConvergeAfterRandomFaults$' -seed=%d", s)
 				}
 			}()
 			f(t, s)
@@ -36,11 +36,11 @@ func eachWorld(t *testing.T, f func(t *testing.T, seed int64)) {
 	}
 }
 
-// TestReplicasAgreeAfterAllTrouble lets replicas write while messages are lost,
+// TestReplicasConvergeAfterRandomFaults lets replicas write while messages are lost,
 // doubled and reordered, links are cut one way, and nodes crash before and after
 // they persist. Once the network works, all hold the same entries within
 // healingTime, and then send nothing but digests.
-func TestReplicasAgreeAfterAllTrouble(t *testing.T) {
+func TestReplicasConvergeAfterRandomFaults(t *testing.T) {
 	const healingTime = 20 * time.Second // several times the wait for a digest or after a failed fetch
 	var longest time.Duration
 	entries, restarts, fetches := 0, 0, 0

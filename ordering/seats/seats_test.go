@@ -196,9 +196,9 @@ func up(list []ordering.Origin, cs []Candidate) (n int) {
 	return n
 }
 
-// TestPlansComeToAnEnd changes members at random. After each change, it applies plans
+// TestSeatPlansConvergeToOddNumberOfVoters changes members at random. After each change, it applies plans
 // until there are none.
-func TestPlansComeToAnEnd(t *testing.T) {
+func TestSeatPlansConvergeToOddNumberOfVoters(t *testing.T) {
 	for seed := range uint64(2000) {
 		dice := rand.New(rand.NewPCG(seed, 2))
 		cs := room(t, "1 2 3 4 5 6 7 8")[:1+dice.IntN(8)]

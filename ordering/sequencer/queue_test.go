@@ -125,7 +125,7 @@ func TestAtMostFourBatchesAreInFlight(t *testing.T) {
 	propose(t, q, at(0), 200+64*(InFlight+1))
 }
 
-func TestFinalRunsAreRemovedWhereverTheyStand(t *testing.T) {
+func TestFinalRunsAreRemovedFromAnyQueuePosition(t *testing.T) {
 	q := New(Config{Self: self})
 	q.Add(run(origin(2), 1, 2, 9), at(0))
 	q.Add(run(origin(3), 1, 2, 9), at(0))
@@ -154,7 +154,7 @@ func TestAResetProposesAgainAllThatIsNotFinal(t *testing.T) {
 	propose(t, q, at(0), 301)
 }
 
-func TestANewLeaderProposesAgainWhatWasInFlight(t *testing.T) {
+func TestNewLeaderReproposesInFlightRuns(t *testing.T) {
 	for _, m := range []mutant.Mutant{mutant.None, mutant.KeepProposed} {
 		q := New(Config{Self: self, Mutant: m})
 		q.Add(run(origin(2), 1, 1, 9), at(0))
@@ -187,7 +187,7 @@ func TestADroppedBatchIsProposedAgainAfterAWhile(t *testing.T) {
 	}
 }
 
-func TestARunOnDiskIsReadBackInItsTurn(t *testing.T) {
+func TestRestoredRunsAreLoadedAndProposedInQueueOrder(t *testing.T) {
 	q := New(Config{Self: self})
 	a, b, c := run(origin(2), 1, 1, 9), run(origin(3), 4, 2, 9), run(origin(2), 2, 1, 9)
 	q.Restore(b.Last().Ref(), 4, at(0))
@@ -303,7 +303,7 @@ func TestAfterARestartRunsAreReadBackToBeOffered(t *testing.T) {
 	wantRuns(t, q.Overdue(at(1000*ms)), 201)
 }
 
-func TestOfAForkOnlyTheOtherBranchIsProposed(t *testing.T) {
+func TestLostForkBranchIsNotProposed(t *testing.T) {
 	q := New(Config{Self: self})
 	bob := origin(2)
 	lost, other := run(bob, 5, 1, 9), run(bob, 5, 1, 10)

@@ -128,7 +128,7 @@ func (ts *tellers) play(n *node, t *teller, e *ordering.Entry, index uint64) {
 	}
 }
 
-func TestAllReplicasHaveOneResultOfEachPollForGood(t *testing.T) {
+func TestReplicasAgreeOnStablePollResults(t *testing.T) {
 	testenv.Slow(t)
 	worlds, lab, stats := uint64(60), NewLab(), map[string]int{}
 	for seed := *fromFlag; seed < *fromFlag+worlds; seed++ {

@@ -24,7 +24,7 @@ func TestWorldsWithSlowLinks(t *testing.T) {
 	}
 }
 
-func TestAChangedRoundTripDoesNotWakeARestingLeader(t *testing.T) {
+func TestRTTChangeDoesNotMoveQuiescedLeadersDeadline(t *testing.T) {
 	w := NewLab().quiet(mutant.None, 3)
 	w.run(time.Minute, nil)
 	leader := w.leader()

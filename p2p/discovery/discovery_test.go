@@ -30,7 +30,7 @@ func signed(t *testing.T, claim func(*peer.PeerRecord)) (*record.Envelope, peer.
 	return e, id
 }
 
-func TestSignedAddressesComeBack(t *testing.T) {
+func TestSignedAddressesRoundTrip(t *testing.T) {
 	e, id := signed(t, func(r *peer.PeerRecord) { r.Seq = 7 })
 	packed, err := Pack(e)
 	if err != nil || packed.Seq != 7 {

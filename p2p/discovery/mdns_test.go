@@ -44,7 +44,7 @@ func TestANodeThatAnswersIsReportedOnceAMinute(t *testing.T) {
 	}
 }
 
-func TestANodeThatChangesItsNetworkArrivesAgainAndIsNoCrowd(t *testing.T) {
+func TestNodeChangingNetworkIsReportedAgainButCountedOnce(t *testing.T) {
 	arrived, now := 0, time.Now()
 	b := newBrowser(self, func(n Neighbour) {
 		if n.Arrived {
@@ -71,7 +71,7 @@ func TestANodeIsReachedAtTheLinkLocalAddressThatItWasHeardFrom(t *testing.T) {
 	}
 }
 
-func TestANodeIsCalledUntilItFailsToAnswer(t *testing.T) {
+func TestMDNSCallsStopAfterMaxUnanswered(t *testing.T) {
 	var last Neighbour
 	b, now := newBrowser(self, func(n Neighbour) { last = n }), time.Now()
 	for called, want := range map[peer.ID]bool{self: true, nodeID(2): false} {

@@ -91,7 +91,7 @@ func testRelay(s ordering.Signal) *ordering.Relay {
 	return ordering.SignRelay(key, ordering.RoomID{1}, ordering.DeviceKey{2}, 5, s)
 }
 
-func TestEveryFrameComesBackAsItWas(t *testing.T) {
+func TestEveryFrameTypeRoundTrips(t *testing.T) {
 	var stream bytes.Buffer
 	w := NewWriter(&stream)
 	frames := everyFrame(t)
@@ -118,7 +118,7 @@ func TestEveryFrameComesBackAsItWas(t *testing.T) {
 	}
 }
 
-func TestRunsTravelAsTheyWereSigned(t *testing.T) {
+func TestRunSignatureSurvivesEncoding(t *testing.T) {
 	run := testRun(t, 3, 100)
 	b, err := Encode(&FetchRun{Run: run})
 	if err != nil {
@@ -137,7 +137,7 @@ func TestRunsTravelAsTheyWereSigned(t *testing.T) {
 	}
 }
 
-func TestRelaysTravelAsTheyWereSigned(t *testing.T) {
+func TestRelaySignatureSurvivesEncoding(t *testing.T) {
 	relay := testRelay(&ordering.Bully{Kind: ordering.Probe})
 	relay.Hops = 1 // passed on
 	b, err := Encode(&Room{Room: relay.Room, Msg: relay})
@@ -250,7 +250,7 @@ func TestHeartbeatsHaveAtLeast64Bytes(t *testing.T) {
 	}
 }
 
-func TestTheLargestFitAFrame(t *testing.T) {
+func TestLargestValidMessagesFitInOneFrame(t *testing.T) {
 	vector := ordering.Vector{}
 	for i := range ordering.MaxOrigins {
 		var o ordering.Origin
@@ -281,7 +281,7 @@ func TestTheLargestFitAFrame(t *testing.T) {
 	}
 }
 
-func TestWhatIsOverALimitIsOversize(t *testing.T) {
+func TestFieldsOverTheirLimitReturnErrOversize(t *testing.T) {
 	for name, f := range map[string]Frame{
 		"name":    &Hello{Name: strings.Repeat("n", ordering.MaxName+1)},
 		"version": &Hello{Name: "n", Version: strings.Repeat("v", MaxVersion+1)},

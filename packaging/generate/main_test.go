@@ -9,7 +9,7 @@ import (
 	"github.com/adrg/xdg"
 )
 
-func TestTheManualHasTheCommandsAndNothingOfThisComputer(t *testing.T) {
+func TestGenerateWritesManPagesCompletionsAndUnitsWithoutLocalPaths(t *testing.T) {
 	dir := t.TempDir()
 	if err := generate("9.0.0", "2030-01-01", dir); err != nil {
 		t.Fatal(err)

@@ -117,7 +117,7 @@ func TestADamagedBackupRestoresNothing(t *testing.T) {
 	}
 }
 
-func TestAWrongSecretIsTold(t *testing.T) {
+func TestRestoreExplainsWrongSecretOrInvalidBackup(t *testing.T) {
 	t.Parallel()
 	byKey, secret := backedUp(t, datakey.Access{})
 	var byPassphrase bytes.Buffer
@@ -145,7 +145,7 @@ func TestAWrongSecretIsTold(t *testing.T) {
 }
 
 // A window unpacks a backup beside its fresh data, and the next start puts it in place.
-func TestWhatWasUnpackedTakesThePlaceOfFreshDataAlsoAfterAnInterruption(t *testing.T) {
+func TestPlaceReplacesExistingDataEvenAfterInterruption(t *testing.T) {
 	t.Parallel()
 	sealed, secret := backedUp(t, datakey.Access{})
 	for moved := range len(parts[1:]) + 1 {

@@ -45,7 +45,7 @@ func where(t *testing.T, dir string, want Place) {
 	}
 }
 
-func TestTheKeyStaysWhileItsSecretMoves(t *testing.T) {
+func TestKeyIsUnchangedAcrossKeyringPassphraseAndFileStorage(t *testing.T) {
 	keyring.MockInit()
 	dir := t.TempDir()
 	where(t, dir, "")
@@ -79,7 +79,7 @@ func TestTheKeyStaysWhileItsSecretMoves(t *testing.T) {
 	refused(t, server, dir, chat.CodeInvalid, "--passphrase-file")
 }
 
-func TestAKeyringThatFailsIsNeverTakenForNone(t *testing.T) {
+func TestKeyringFailureIsReportedAndKeyIsKept(t *testing.T) {
 	keyring.MockInit()
 	dir := t.TempDir()
 	k, err := Access{Keyring: true}.Open(dir, true)
@@ -122,7 +122,7 @@ func TestWithoutAKeyringTheSecretIsInTheFile(t *testing.T) {
 	}
 }
 
-func TestAKeyringThatHangsIsLeftBehind(t *testing.T) {
+func TestHangingKeyringCallTimesOut(t *testing.T) {
 	end := make(chan struct{})
 	defer close(end)
 	_, err := withTimeout(time.Millisecond, func() (string, error) { <-end; return "", nil })
@@ -164,7 +164,7 @@ func TestAMissingOrBrokenFileMakesNoNewKey(t *testing.T) {
 	}
 }
 
-func TestSealedTextOpensWithItsKeyAlone(t *testing.T) {
+func TestSealedTextRejectsWrongKeyTamperingAndTruncation(t *testing.T) {
 	k, text := Key{1}, []byte("a text")
 	sealed := k.Seal(text)
 	if got, err := k.Open(sealed); err != nil || !bytes.Equal(got, text) || len(sealed) != len(text)+Overhead {

@@ -17,7 +17,7 @@ import (
 // ofBytes returns what version 0.2.0 made a lock with.
 func ofBytes(file string) string { return norm.NFC.String(strings.TrimSpace(file)) }
 
-func TestEveryFileWithAPassphraseStandsForItsTextAndForItsBytes(t *testing.T) {
+func TestPassphraseFileSpellingsIncludeDecodedTextAndRawBytes(t *testing.T) {
 	for _, text := range []string{"green apple at night 42", "maçã\nverde", "зелёное яблоко"} {
 		for _, file := range slices.Concat(charsettest.Spellings(text), charsettest.Spellings(text+"\n")) {
 			piped, _, _ := strings.Cut(file, "\n")
@@ -73,7 +73,7 @@ func TestDataLockedWithTheBytesOfAFileOpensWithItAndThenWhenTyped(t *testing.T) 
 	}
 }
 
-func TestAFileThatIsNoTextOpensItsOldLockAndMakesNoNewOne(t *testing.T) {
+func TestInvalidPassphraseFileOpensExistingKeyButCannotCreateOne(t *testing.T) {
 	t.Parallel()
 	for file, word := range map[string]string{"ma\xe7\xe3\r\n": "not UTF-8", "\ufeff": "empty"} {
 		dir, k := lockedWithBytes(t, file)

@@ -39,7 +39,7 @@ func TestAFailedWriteEndsTheEncryption(t *testing.T) {
 	}
 }
 
-func TestAFailedReadLeavesNothing(t *testing.T) {
+func TestAddLeavesNoFileAfterReadError(t *testing.T) {
 	s, gone := open(t), errors.New("gone")
 	if _, _, _, err := s.Add(io.MultiReader(io.LimitReader(endless{}, 40*pieceSize+1), iotest.ErrReader(gone))); !errors.Is(err, gone) {
 		t.Errorf("error %v", err)

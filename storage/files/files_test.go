@@ -37,7 +37,7 @@ func read(t *testing.T, s *Store, id ID) *File {
 	return f
 }
 
-func TestAFileTravelsPieceByPieceAndComesOutAsItWas(t *testing.T) {
+func TestFileRoundTripsThroughResumablePieceTransfer(t *testing.T) {
 	for _, size := range []int{0, 1, pieceSize - 1, pieceSize, pieceSize + 1, 5*pieceSize + 77} {
 		from, to := open(t), open(t)
 		text := random(size)
@@ -112,7 +112,7 @@ type endless struct{}
 
 func (endless) Read(b []byte) (int, error) { return len(b), nil }
 
-func TestAFileThatIsTooLargeLeavesNothing(t *testing.T) {
+func TestAddRejectsOversizedFileAndCleansUp(t *testing.T) {
 	if !testenv.Long() {
 		t.Skip("writes 1 GiB")
 	}

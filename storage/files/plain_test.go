@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestAFileIsReadAtAnyPlace(t *testing.T) {
+func TestPlainReadAtDecryptsAnyOffset(t *testing.T) {
 	s, text := open(t), random((openPieces+2)*pieceSize+77)
 	id, key, _, err := s.Add(bytes.NewReader(text))
 	if err != nil {

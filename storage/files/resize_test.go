@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestAWrongSizeCostsNoPieces(t *testing.T) {
+func TestResizeCorrectsWrongSizeAndKeepsStoredPieces(t *testing.T) {
 	ok := func(err error) {
 		t.Helper()
 		if err != nil {

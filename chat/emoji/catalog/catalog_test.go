@@ -2,7 +2,7 @@ package catalog
 
 import "testing"
 
-func TestAWordAfterAColonStandsForAnEmoji(t *testing.T) {
+func TestCompleteMapsColonShortcodeToEmoji(t *testing.T) {
 	for word, want := range map[string]string{
 		":smile": "😄", ":Smile": "😄", ":+1": "👍", ":tada:": "🎉", ":coracao_verde": "💚", ":abacax": "🍍",
 		":D": "", ":-D": "", ":))": "", ":30": "", "smile": "", ":__": "",

@@ -26,7 +26,7 @@ func fileWith(t *testing.T, content string) string {
 	return name
 }
 
-func TestPassphrasesComeThroughAPipeInEverySpelling(t *testing.T) {
+func TestPipedPassphrasesAreDecodedFromEverySupportedEncoding(t *testing.T) {
 	for _, in := range charsettest.Spellings("green apple\n你好\n") {
 		env := Env{answers: newPromptReader(strings.NewReader(in))}
 		for _, want := range []string{"green apple", "你好"} {
@@ -37,7 +37,7 @@ func TestPassphrasesComeThroughAPipeInEverySpelling(t *testing.T) {
 	}
 }
 
-func TestAPassphraseKeepsItsBytesForOldLocks(t *testing.T) {
+func TestPassphraseFromPipeOrFileKeepsItsRawBytes(t *testing.T) {
 	for _, file := range append(charsettest.Spellings("green apple\n"), "ma\xe7\xe3 verde\r\n") {
 		piped, err := Env{In: strings.NewReader(file)}.ReadPassphrase(t.Context(), "")
 		access, failure := Env{}.Access(fileWith(t, file))
@@ -56,7 +56,7 @@ func TestAPromptReadsOneLineAndNoByteMore(t *testing.T) {
 	}
 }
 
-func TestFilesOfLinksAndSettingsAreReadInEverySpelling(t *testing.T) {
+func TestLinkAndConfigFilesAreDecodedFromEverySupportedEncoding(t *testing.T) {
 	apply := func(content string) (string, error) {
 		flags := new(cobra.Command).Flags()
 		flags.String("config", fileWith(t, content), "")
@@ -82,7 +82,7 @@ func TestFilesOfLinksAndSettingsAreReadInEverySpelling(t *testing.T) {
 	}
 }
 
-func TestOnlyNamesOfFilesNeedNotBeUTF8(t *testing.T) {
+func TestArgumentsMustBeUTF8ExceptFilePaths(t *testing.T) {
 	const bad = "S\xe3o"
 	for _, c := range []struct {
 		use, variable string

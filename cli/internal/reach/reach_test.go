@@ -20,7 +20,7 @@ func TestARouteNamesTheMemberThatRelays(t *testing.T) {
 	}
 }
 
-func TestOnlyAWarningAboutTheConnectionIsACause(t *testing.T) {
+func TestOnlyConnectivityWarningsExplainAStalledJoin(t *testing.T) {
 	rooms := []chat.Room{{ID: "a", Name: "lobby", State: chat.Joined}, {ID: "b", Name: "choir", State: chat.Joining}}
 	warnings := []chat.Warning{{Kind: chat.WarnLoneAdmin, RoomID: "a"}}
 	if lines := JoinCauses(rooms, warnings); NamesCause(warnings) || len(lines) > 0 {

@@ -53,7 +53,7 @@ func TestTheSocketIsPrivateAndReplacesADeadOne(t *testing.T) {
 	}
 }
 
-func TestASocketThatCannotBeMadeInTheDataDirectoryIsMadeElsewhere(t *testing.T) {
+func TestSocketsFallBackToAnotherDirectoryWhenBindFails(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"api.sock", "window.sock"} { // a directory with content makes bind fail, as exFAT does
 		if err := os.MkdirAll(filepath.Join(dir, name, "content"), 0o700); err != nil {
@@ -81,7 +81,7 @@ func TestASocketThatCannotBeMadeInTheDataDirectoryIsMadeElsewhere(t *testing.T) 
 	}
 }
 
-func TestTheGuardLetsInWhomItShould(t *testing.T) {
+func TestAPIGuardChecksHostOriginAndBearerToken(t *testing.T) {
 	token := filepath.Join(t.TempDir(), "token")
 	if err := os.WriteFile(token, []byte("0123456789abcdef\n"), 0o600); err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	"tertulia/cli/internal/command"
 )
 
-func TestEventsHaveTheirShapes(t *testing.T) {
+func TestLeaderAndEpochEventsHaveExpectedJSON(t *testing.T) {
 	for want, e := range map[string]chat.Event{
 		`{"event":"leader","room":"lobby","room_id":"ab","term":4,"leader":"n3"}`:                           {Type: chat.EventLeader, Room: "lobby", RoomID: "ab", Term: 4, Leader: "n3"},
 		`{"event":"epoch","room":"lobby","room_id":"ab","epoch":7,"ordering":"lamport","view":["n1","n2"]}`: {Type: chat.EventEpoch, Room: "lobby", RoomID: "ab", Epoch: 7, Order: chat.Lamport, View: []string{"n1", "n2"}},
@@ -26,7 +26,7 @@ func TestEventsHaveTheirShapes(t *testing.T) {
 	}
 }
 
-func TestANodeSaysWhatPeopleNeed(t *testing.T) {
+func TestPrintEventsShowsOnlyRelevantPeerAndLeaderChanges(t *testing.T) {
 	leads := chat.Event{Type: chat.EventLeader, Room: "lobby", Term: 3, Leader: "n1"}
 	byLeader, byAll := leads, leads
 	byLeader.Order, byAll.Order = chat.Leader, chat.Lamport
@@ -50,7 +50,7 @@ func TestANodeSaysWhatPeopleNeed(t *testing.T) {
 	}
 }
 
-func TestTheLogTellsOfALongSilenceAndOfItsEnd(t *testing.T) {
+func TestLogReportsOnlyLongPeerSilenceAndReconnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		events := make(chan chat.Event)
 		go func() {
@@ -69,7 +69,7 @@ func TestTheLogTellsOfALongSilenceAndOfItsEnd(t *testing.T) {
 	})
 }
 
-func TestTheLogNamesOnceWhatHoldsUpJoining(t *testing.T) {
+func TestLogReportsCauseOfStalledJoinOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		view := chat.View{Rooms: []chat.Room{{Name: "choir", State: chat.Joining}}, Warnings: []chat.Warning{{Kind: chat.WarnNoNetwork}}}
 		changes, lines := make(chan chat.Changes, 1), make(chan string, 2)
@@ -82,7 +82,7 @@ func TestTheLogNamesOnceWhatHoldsUpJoining(t *testing.T) {
 	})
 }
 
-func TestWithJSONACauseGoesToTheLog(t *testing.T) {
+func TestJSONModeWritesConnectivityProblemsToLogNotStdout(t *testing.T) {
 	var out, log bytes.Buffer
 	s := &server{env: command.Env{Out: &out}, log: slog.New(newLines(&log))}
 	events, causes := make(chan chat.Event), make(chan string)

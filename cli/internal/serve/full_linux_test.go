@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/testing/testenv"
 )
 
-func TestAnAPIThatFindsTheDiskFullSaysSo(t *testing.T) {
+func TestListenAPIReportsFullDisk(t *testing.T) {
 	dir := testenv.SmallDisk(t, 64<<10)
 	if err := os.WriteFile(filepath.Join(dir, "api"), make([]byte, 64<<10), 0o600); err != nil { // a killed node leaves one
 		t.Fatal(err)

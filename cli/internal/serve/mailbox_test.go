@@ -15,7 +15,7 @@ import (
 	"tertulia/node/invite"
 )
 
-func TestAMailboxGoesWithNoOtherRole(t *testing.T) {
+func TestMailboxFlagRejectsIncompatibleModes(t *testing.T) {
 	for _, args := range []string{"", "--headless --relay", "--headless --bootstrap", "--headless --join x"} {
 		status, _, told := commands.Run(t, append(strings.Fields(args), "--mailbox", "--data", t.TempDir())...)
 		if status != command.ExitUsage || !strings.Contains(told, "--mailbox") {
@@ -24,7 +24,7 @@ func TestAMailboxGoesWithNoOtherRole(t *testing.T) {
 	}
 }
 
-func TestThePackagesSettingsMakeAMailboxByOneLine(t *testing.T) {
+func TestPackagedConfigStartsMailboxAfterOneLineChange(t *testing.T) {
 	packaged, err := os.ReadFile("../../../packaging/linux/tertulia.toml")
 	if err != nil {
 		t.Fatal(err)
@@ -69,7 +69,7 @@ func TestARemovedMailboxIsNotToldToAskForAnInvite(t *testing.T) {
 	}
 }
 
-func TestMetricsTellWhatAMailboxKeeps(t *testing.T) {
+func TestMetricsReportMailboxRoomUsageAndQuota(t *testing.T) {
 	got := scrape(t, fixedStatus{Mailbox: &chat.MailboxStatus{Rooms: []chat.KeptRoom{
 		{ID: "0123456789abcdef", EntryBytes: 3, FileBytes: 4, Limits: chat.MailboxLimits{Bytes: 8}, Full: chat.FullForFiles}, {ID: "ff"},
 	}}})

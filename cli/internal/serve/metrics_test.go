@@ -34,7 +34,7 @@ func scrape(t *testing.T, n metricsSource) string {
 }
 
 // A page at evil.example can have that name lead to this computer.
-func TestMetricsForThisComputerAreForNoOtherHostName(t *testing.T) {
+func TestLoopbackMetricsRejectForeignHostHeader(t *testing.T) {
 	for _, test := range []struct {
 		address, host string
 		want          int
@@ -56,7 +56,7 @@ func TestMetricsForThisComputerAreForNoOtherHostName(t *testing.T) {
 	}
 }
 
-func TestMetricsCountWhatTheNodeTells(t *testing.T) {
+func TestMetricsReflectNodeStatus(t *testing.T) {
 	got := scrape(t, fixedStatus{
 		Peers: []chat.Peer{{State: chat.PeerConnected}, {State: chat.PeerConnected}},
 		Rooms: []chat.RoomStatus{

@@ -117,7 +117,7 @@ func TestAFlagBeatsTheEnvironmentWhichBeatsTheFile(t *testing.T) {
 	}
 }
 
-func TestBadSettingsAreNamed(t *testing.T) {
+func TestInvalidSettingErrorNamesTheSetting(t *testing.T) {
 	for _, test := range []struct {
 		file string
 		env  map[string]string

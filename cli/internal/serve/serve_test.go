@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestTheWatchdogHearsNothingOfANodeThatHangs(t *testing.T) {
+func TestWatchdogHeartbeatStopsWhenNodeHangs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithTimeout(t.Context(), 5*time.Minute)
 		defer stop()

@@ -19,7 +19,7 @@ func tokenFile(t *testing.T, content string) string {
 	return name
 }
 
-func TestATokenWorksInEverySpellingOfItsFile(t *testing.T) {
+func TestTokenFileIsDecodedFromEverySupportedEncoding(t *testing.T) {
 	const token = "0123456789abcdef"
 	for _, content := range charsettest.Spellings(token + "\n") {
 		g, err := newGuard("127.0.0.1:1", tokenFile(t, content))
@@ -29,7 +29,7 @@ func TestATokenWorksInEverySpellingOfItsFile(t *testing.T) {
 	}
 }
 
-func TestClientsThatSendTheBytesOfATokenFileStayIn(t *testing.T) {
+func TestGuardAcceptsRawTokenFileBytesAndRejectsInvalidFiles(t *testing.T) {
 	for _, sent := range []string{"\ufeff0123456789abcdef", "0123456789abcd\xe9f"} {
 		if g, err := newGuard("127.0.0.1:1", tokenFile(t, sent+"\r\n")); err != nil || !g.authorized("Bearer "+sent) {
 			t.Errorf("%q: %q, %v", sent, g.tokens, err)

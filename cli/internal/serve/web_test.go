@@ -41,7 +41,7 @@ func newCertificate(t *testing.T, names ...string) (certFile, keyFile string) {
 	return certFile, keyFile
 }
 
-func TestTheFlagsSayWhereThePageIs(t *testing.T) {
+func TestWebFlagsDetermineListenAddressURLAndTLS(t *testing.T) {
 	cert, key := newCertificate(t, "*.example.org", "localhost", "chat.example.org")
 	nameless, itsKey := newCertificate(t)
 	for _, c := range []struct {
@@ -106,7 +106,7 @@ func TestARenewedCertificateIsUsedOnceItsKeyIsThere(t *testing.T) {
 	}
 }
 
-func TestBehindAProxyThereIsNoAddressForThisComputersBrowser(t *testing.T) {
+func TestLocalBrowserAddressIsForbiddenBehindProxy(t *testing.T) {
 	if _, err := (servedNode{proxied: true}).OpenPhones(t.Context(), chat.PhoneOptions{Mine: true, Local: true}); chat.CodeOf(err) != chat.CodeForbidden {
 		t.Errorf("got %v", err)
 	}

@@ -73,7 +73,7 @@ func TestASecondStartRaisesTheFirstWindowAndHandsOverItsLink(t *testing.T) {
 	}
 }
 
-func TestASocketLeftBehindIsNoWindow(t *testing.T) {
+func TestStaleWindowSocketIsIgnoredAndReplaced(t *testing.T) {
 	dir := t.TempDir()
 	s, err := listenWindow(dir)
 	if err != nil {

@@ -51,7 +51,7 @@ func TestTheDoctorNamesTheCauseOfAMissingCertificate(t *testing.T) {
 	}
 }
 
-func TestTheBundleTellsNothingThatPeopleWroteOrChose(t *testing.T) {
+func TestDoctorBundleOmitsNamesAddressesAndPaths(t *testing.T) {
 	const secret = "Ana-of-10.1.2.3"
 	n := apitest.New()
 	spread(reflect.ValueOf(&n.Answers.Status).Elem(), secret)
@@ -96,7 +96,7 @@ func spread(v reflect.Value, text string) {
 	}
 }
 
-func TestTheDoctorFindsWhatIsWrongWithoutANode(t *testing.T) {
+func TestDoctorChecksDataDirectoryWithoutRunningNode(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.Chmod(dir, 0o755); err != nil {
 		t.Fatal(err)
@@ -113,14 +113,14 @@ func TestTheDoctorFindsWhatIsWrongWithoutANode(t *testing.T) {
 	}
 }
 
-func TestPortsAreNamedAsFirewallsDo(t *testing.T) {
+func TestPortsOfListsUniquePortsAsNumberSlashProtocol(t *testing.T) {
 	got := portsOf([]string{"/ip4/10.0.0.1/udp/4001/quic-v1/p2p/x", "/ip4/10.0.0.1/tcp/4001/p2p/x", "/ip6/::1/tcp/4001/p2p/x", ""})
 	if strings.Join(got, " ") != "4001/tcp 4001/udp" {
 		t.Error(got)
 	}
 }
 
-func TestTheDoctorTellsMembersFromStrangersAndAdviceFromFaults(t *testing.T) {
+func TestDoctorListsOnlyMembersAndSeparatesNotesFromFaults(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Members = []chat.Member{{PeerID: "eva"}}
 	n.Answers.Status = chat.Status{
@@ -139,7 +139,7 @@ func TestTheDoctorTellsMembersFromStrangersAndAdviceFromFaults(t *testing.T) {
 	}
 }
 
-func TestTheDoctorCallsNoMailboxLostWithoutANetwork(t *testing.T) {
+func TestDoctorDoesNotSuggestLostMailboxWhileOffline(t *testing.T) {
 	n := apitest.New()
 	away := chat.Warning{Kind: chat.WarnMailboxAway, Members: []string{"attic"}, Time: lostAfter}
 	for lost, warnings := range map[bool][]chat.Warning{true: {away}, false: {{Kind: chat.WarnNoNetwork}, away}} {
@@ -150,7 +150,7 @@ func TestTheDoctorCallsNoMailboxLostWithoutANetwork(t *testing.T) {
 	}
 }
 
-func TestTheDoctorNamesAJoinThatReachesNobody(t *testing.T) {
+func TestDoctorReportsJoinWithUnreachableInviters(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("trip", chat.Joining)
 	n.SetWaiting("trip", chat.WaitInviters)

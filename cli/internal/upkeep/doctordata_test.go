@@ -80,7 +80,7 @@ func scratch(path string, at, size int64) error {
 	return errors.Join(err, f.Close())
 }
 
-func TestTheDoctorJudgesTheDataAsTheNodeDoes(t *testing.T) {
+func TestDoctorReportsSameDataErrorAsNodeOpen(t *testing.T) {
 	sound, stop := patient(t, "")
 	stop()
 	other, stop := patient(t, "")

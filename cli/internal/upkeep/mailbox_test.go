@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestTheDoctorExpectsMembersToBeAwayFromAMailbox(t *testing.T) {
+func TestDoctorAcceptsMailboxWithNoConnectedPeers(t *testing.T) {
 	n := apitest.Mailboxes{Node: apitest.New(), OfRooms: []chat.Mailbox{{PeerID: "pi", Online: true}}}
 	n.Answers.Status.Peers = []chat.Peer{{Title: "Eva", State: chat.PeerLeft}, {Title: "pi", PeerID: "pi", State: chat.PeerConnected}}
 	if _, out, _ := commands.Ask(t, n, "doctor"); !strings.Contains(out, "reached: pi") {

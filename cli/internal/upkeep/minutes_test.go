@@ -10,7 +10,7 @@ import (
 	"tertulia/cli/internal/command"
 )
 
-func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
+func TestVerifyChecksMinutesAndDetectsTampering(t *testing.T) {
 	const signed, unsigned = "../../../internal/meeting/minutes/testdata/v1.en.html", "../../../internal/meeting/minutes/testdata/v1.pt-BR.html"
 	const meeting = "../../../internal/meeting/minutes/testdata/v3.en.html"
 	page, err := os.ReadFile(signed)

@@ -62,7 +62,7 @@ func TestAPassphraseIsSetChangedAndRemoved(t *testing.T) {
 	}
 }
 
-func TestDataWhoseKeyIsMissingIsNotTakenForNone(t *testing.T) {
+func TestPassphraseCommandReportsMissingKeyOfExistingData(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "tertulia.db"), []byte("nobody can read this"), 0o600); err != nil {
 		t.Fatal(err)
@@ -72,7 +72,7 @@ func TestDataWhoseKeyIsMissingIsNotTakenForNone(t *testing.T) {
 	}
 }
 
-func TestAnInterruptedCommandSaysNothingOfItsInside(t *testing.T) {
+func TestInterruptedPassphraseCommandExitsSilently(t *testing.T) {
 	dir := t.TempDir()
 	if _, err := (datakey.Access{}).Open(dir, true); err != nil {
 		t.Fatal(err)

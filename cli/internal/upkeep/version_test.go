@@ -17,7 +17,7 @@ import (
 	"tertulia/cli/release"
 )
 
-func TestOnlyAFileOfASignedReleaseIsGood(t *testing.T) {
+func TestVersionCheckAcceptsOnlyFilesOfSignedRelease(t *testing.T) {
 	public, secret, _ := minisign.GenerateKey(rand.Reader)
 	_, stranger, _ := minisign.GenerateKey(rand.Reader)
 	sumOf := func(content string) string {

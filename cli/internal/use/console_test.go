@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-func TestAConsoleOfWindowsIsSeenToChangeItsSize(t *testing.T) {
+func TestWatchSizeDetectsConsoleResizeOnWindows(t *testing.T) {
 	var columns, rows atomic.Int32
 	resized := make(chan os.Signal, 1)
 	stop := watchSize("windows", func() (int, int) { return int(columns.Load()), int(rows.Load()) }, resized)

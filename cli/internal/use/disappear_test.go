@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestTheTimerOfDisappearingMessagesIsRead(t *testing.T) {
+func TestParseTimerAcceptsOnlyValidDurations(t *testing.T) {
 	const day, wrong = 24 * time.Hour, -1
 	for text, want := range map[string]time.Duration{
 		"off": 0, "OFF": 0, "never": 0, "5s": 5 * time.Second, "1d": day, "2 weeks": 14 * day, "1y": 365 * day,

@@ -10,7 +10,7 @@ import (
 	"tertulia/cli/internal/command"
 )
 
-func TestALineOfTheRoomThatIsNotFinalIsCountedToo(t *testing.T) {
+func TestHistoryCountsOmittedTentativeSystemMessages(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n2/1", Kind: chat.KindJoined, Change: chat.Change{Who: "Bob"}})
 	if _, _, told := commands.Ask(t, n, "history"); !strings.Contains(told, ": 1. --tentative") {
@@ -18,7 +18,7 @@ func TestALineOfTheRoomThatIsNotFinalIsCountedToo(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotFinalIsNotLeftOutSilently(t *testing.T) {
+func TestHistoryAndExportReportOmittedTentativeMessages(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n2/1", Kind: chat.KindText, Sender: "Bob", Text: "oi"})
 	for _, command := range []string{"history", "export"} {
@@ -73,7 +73,7 @@ func TestASearchFindsMessagesOfAllRooms(t *testing.T) {
 	}
 }
 
-func TestAnExportHasTheFormatThatItsEndingSays(t *testing.T) {
+func TestExportFormatFollowsFileExtension(t *testing.T) {
 	for name, want := range map[string]string{"": "json", "a.json": "json", "a.JSONL": "jsonl", "a.b.html": "html", "a.txt": "txt", "a.old": "json"} {
 		if got := formatOf(name); got != want {
 			t.Errorf("%q: %s", name, got)

@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/convert/chatexport"
 )
 
-func TestImportSaysWhatItTookAndWhatItLacks(t *testing.T) {
+func TestImportReportsAuthorsAmbiguousDatesAndMissingFiles(t *testing.T) {
 	const doubtful = "03/04/2023, 10:00 - Ana: hi\n03/04/2023, 10:01 - Bob: <Media omitted>\n"
 	for _, c := range []struct {
 		content, flag string
@@ -46,7 +46,7 @@ func TestImportSaysWhatItTookAndWhatItLacks(t *testing.T) {
 	}
 }
 
-func TestATerminalIsAskedUntilItNamesADay(t *testing.T) {
+func TestDateOrderPromptRepeatsUntilAnswered(t *testing.T) {
 	doubt := &chatexport.DateAmbiguity{Written: "3/4/23", Readings: [2]chatexport.Reading{
 		{Order: chatexport.DayFirst, Day: time.Date(2023, 4, 3, 0, 0, 0, 0, time.UTC)}, {Order: chatexport.MonthFirst, Day: time.Date(2023, 3, 4, 0, 0, 0, 0, time.UTC)},
 	}}

@@ -18,7 +18,7 @@ func (homeNode) LinkReach(context.Context, string) (chat.LinkReach, error) {
 	return chat.LinkReach{Scope: chat.ScopeNetwork, Internet: chat.InternetUnasked}, nil
 }
 
-func TestLinksSayWhereTheyWork(t *testing.T) {
+func TestInviteAndDeviceLinksWarnWhenLimitedToLocalNetwork(t *testing.T) {
 	for _, args := range []string{"invite lobby", "devices link"} {
 		_, out, told := commands.Ask(t, homeNode{apitest.New()}, strings.Fields(args)...)
 		warns := strings.Contains(told, "only on this network") && strings.Contains(told, "--internet")
@@ -36,7 +36,7 @@ func TestLinksSayWhereTheyWork(t *testing.T) {
 	}
 }
 
-func TestStatusNamesTheBarrierInsteadOfRecovery(t *testing.T) {
+func TestStatusExplainsNetworkObstacleInsteadOfSuggestingRecovery(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Status = chat.Status{Internet: chat.InternetReady, Warnings: []chat.Warning{
 		{Kind: chat.WarnOutOfReach, Members: []string{"Ben"}, Barrier: chat.BarrierRandomThere},

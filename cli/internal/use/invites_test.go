@@ -11,7 +11,7 @@ import (
 	"tertulia/client/terminal"
 )
 
-func TestAnInvitesLifeIsReadInDaysToo(t *testing.T) {
+func TestInviteLifetimeParsesDurationsDaysAndWeeks(t *testing.T) {
 	for text, want := range map[string]time.Duration{"90s": 90 * time.Second, "36h": 36 * time.Hour, "7d": chat.InviteLife, "1w": chat.InviteLife, "7 Days": chat.InviteLife, "never": chat.NeverExpires, "0": chat.NeverExpires, "0d": chat.NeverExpires} {
 		var l lifetime
 		if err := l.Set(text); err != nil || time.Duration(l) != want {
@@ -29,7 +29,7 @@ func TestAnInvitesLifeIsReadInDaysToo(t *testing.T) {
 	}
 }
 
-func TestAnInviteIsToldInWords(t *testing.T) {
+func TestInviteWordsShowsCreatorUsesAndExpiry(t *testing.T) {
 	ends := time.Date(2026, 5, 1, 12, 0, 0, 0, time.Local)
 	for want, i := range map[string]chat.Invite{
 		"ab12  by n\\x1b, not used yet, never ends":                   {ID: "ab12", By: "n\x1b"},
@@ -43,7 +43,7 @@ func TestAnInviteIsToldInWords(t *testing.T) {
 	}
 }
 
-func TestWhatIsMadeSaysWhenItEnds(t *testing.T) {
+func TestInviteAttachLinkAndWebhookCommandsPrintExpiry(t *testing.T) {
 	for args, want := range map[string]string{
 		"invite --expires 6m": "The invite ends in 6 minutes, on ", "invite --expires 0": "The invite is good until it is revoked.",
 		"attach-link --expires 36h": "The link ends in 1 day 12 hours, on ", "webhook --expires 1w": "The address ends in 7 days, on ",

@@ -64,7 +64,7 @@ func TestTheExactNameOfAnArchiveWinsOverAGroupInAnotherCase(t *testing.T) {
 	}
 }
 
-func TestNoRoomIsLeftByAnAmbiguousName(t *testing.T) {
+func TestRoomsLeaveRejectsAmbiguousName(t *testing.T) {
 	for _, line := range []string{"rooms leave LOBBY --delete", "rooms leave lobby"} {
 		n := apitest.New()
 		code, _, told := commands.Ask(t, twins{n, chat.Archived}, strings.Fields(line)...)

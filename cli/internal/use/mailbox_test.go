@@ -49,7 +49,7 @@ func usingMailboxes(lobby string) apitest.Mailboxes {
 	return n
 }
 
-func TestMembersAddListAndSettleMailboxes(t *testing.T) {
+func TestMailboxAddListAndSettleCommands(t *testing.T) {
 	const cost = "people write and read, and nothing becomes final"
 	runMailboxCases(t, usingMailboxes, []mailboxCase{
 		{"mailbox add L", 0, "add mailbox {Link:L Room: Settle:false Force:false}", "pi is a mailbox for your direct conversations, notes and devices"},
@@ -71,7 +71,7 @@ func TestMembersAddListAndSettleMailboxes(t *testing.T) {
 	})
 }
 
-func TestALostMailboxIsLeftBehindOnlyOnRequest(t *testing.T) {
+func TestRoomRecoveryWithoutMailboxRequiresLostFlag(t *testing.T) {
 	runMailboxCases(t, usingMailboxes, []mailboxCase{
 		{"mailbox remove pi --room lobby", 0, `remove mailbox pi of "LOBBY"`, "pi is no longer a mailbox for lobby|cannot be reached|--lost"},
 		{"mailbox remove pi --room lobby --lost --json", 0, `remove mailbox pi of "LOBBY"; recover LOBBY`, `"recovered":true|may get another place`},
@@ -111,7 +111,7 @@ func TestAMailboxLinkComesFromAFileOrFromStdin(t *testing.T) {
 	}
 }
 
-func TestTheOwnerLooksAfterAMailbox(t *testing.T) {
+func TestMailboxOwnerCommandsManageLinksAndRooms(t *testing.T) {
 	limits := chat.MailboxLimits{Bytes: 2e9, FileDays: 30}
 	runMailboxCases(t, func(string) apitest.Mailboxes {
 		n := apitest.Mailboxes{Node: apitest.New(), Links: []chat.MailboxLink{{ID: "l1", Label: "club\x1b", Link: "tertulia-mailbox:x", Rooms: 1}}}

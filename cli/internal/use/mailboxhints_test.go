@@ -55,14 +55,14 @@ func changedLobby(t *testing.T, change func(*chat.Room)) (n withRooms, lobby str
 	return withRooms{usingMailboxes(r.ID), func(r *chat.Room) bool { change(r); return true }}, r.ID
 }
 
-func TestTheSecondSettlerIsNotWaitedForAndAMemberThatSettlesIsListed(t *testing.T) {
+func TestMailboxSettleDoesNotWaitForSecondSettlerAndListShowsSettlingMember(t *testing.T) {
 	n, _ := changedLobby(t, func(r *chat.Room) { r.Settlers = []string{"pi", "new"} })
 	n.says(t, "mailbox settle new --room lobby --wait 1h", "only one votes", "rooms recover")
 	n, _ = changedLobby(t, func(r *chat.Room) { r.Settlers = []string{"pi", "Server"} })
 	n.says(t, "mailbox list", "The member Server settles the order of lobby.", "member pi")
 }
 
-func TestOneCommandLeavesAPersonsLostMailboxBehind(t *testing.T) {
+func TestMailboxRemoveLostRecoversPrivateRooms(t *testing.T) {
 	n, lobby := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Notes })
 	n.Personal = n.OfRooms[:1]
 	n.says(t, "mailbox remove pi", " pi --lost", "goes on")
@@ -81,7 +81,7 @@ func TestWarningsOfMailboxesNameTheCommandThatHelps(t *testing.T) {
 	n.says(t, "status", "mailbox pi, online, does not keep the room any more", "pi, no contact")
 }
 
-func TestAMailboxGetsTheHintsOfAMailbox(t *testing.T) {
+func TestCommandsOnMailboxNodeShowMailboxSpecificHints(t *testing.T) {
 	n := withRooms{apitest.Mailboxes{Node: apitest.New()}, func(*chat.Room) bool { return false }}
 	n.Answers.Status = chat.Status{Mailbox: &chat.MailboxStatus{Rooms: []chat.KeptRoom{{ID: "ab"}}}, Warnings: []chat.Warning{{Kind: chat.WarnMailboxFull, RoomID: "ab"}}}
 	n.says(t, "invite", "tertulia mailbox rooms", "rooms join")
@@ -89,7 +89,7 @@ func TestAMailboxGetsTheHintsOfAMailbox(t *testing.T) {
 	n.says(t, "status", "--room ab --quota SIZE", "other computer")
 }
 
-func TestAMailboxThatIsAwayMayHaveMovedLongBeforeItIsCalledLost(t *testing.T) {
+func TestOfflineMailboxHintsSuggestNewLinkBeforeLostFlag(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
 	away := chat.Warning{Kind: chat.WarnMailboxAway, RoomID: lobby, Members: []string{"pi"}, Admin: true, Time: time.Minute}
 	n.Answers.Status.Warnings = []chat.Warning{away}
@@ -103,7 +103,7 @@ func TestAMailboxThatIsAwayMayHaveMovedLongBeforeItIsCalledLost(t *testing.T) {
 	n.says(t, "status", " LINK --room "+lobby[:12], "--lost")
 }
 
-func TestTheWarningOfAFullMailboxNamesOneCauseAndSaysThatTheOrderStops(t *testing.T) {
+func TestFullMailboxWarningGivesOneCauseAndSaysFinalityStops(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
 	full := chat.Warning{Kind: chat.WarnMailboxFull, RoomID: lobby, Members: []string{"pi"}, Shortage: chat.ShortOfDisk}
 	n.Answers.Status.Warnings = []chat.Warning{full}
@@ -114,7 +114,7 @@ func TestTheWarningOfAFullMailboxNamesOneCauseAndSaysThatTheOrderStops(t *testin
 	n.says(t, "mailbox list", "nothing becomes final until it has space", ", settles the order")
 }
 
-func TestThePersonsMailboxIsNotSaidToSettleAboveAWarningThatItDoesNot(t *testing.T) {
+func TestMailboxListDoesNotClaimDroppedOrRestoredMailboxSettles(t *testing.T) {
 	n, id := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Direct })
 	n.Personal = n.OfRooms[:1]
 	for _, kind := range []chat.WarningKind{chat.WarnMailboxDropped, chat.WarnMailboxRestored} {
@@ -123,7 +123,7 @@ func TestThePersonsMailboxIsNotSaidToSettleAboveAWarningThatItDoesNot(t *testing
 	}
 }
 
-func TestAddingALinkAgainSaysSoAndCanFirstLeaveALostCopyBehind(t *testing.T) {
+func TestMailboxAddLostRemovesAndRecoversBeforeReadding(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
 	link := invite.Mailbox{Username: "pi", Secret: "s"}
 	n.says(t, "mailbox add "+link.String()+" --room lobby --lost", "is no mailbox for lobby", "goes on")
@@ -134,7 +134,7 @@ func TestAddingALinkAgainSaysSoAndCanFirstLeaveALostCopyBehind(t *testing.T) {
 	}
 }
 
-func TestALinkOnStdinMayStandAmongOtherLinesAndTheInputMayStayOpen(t *testing.T) {
+func TestReadMailboxLinkFindsLinkAmongLinesWithoutWaitingForEOF(t *testing.T) {
 	link := invite.Mailbox{Username: "pi", Secret: "s"}
 	for _, text := range []string{mailboxLinkWords(chat.MailboxLink{ID: "ab", Link: link.String()}), "\nHere:\n" + link.String()[:40] + "\n" + link.String()[40:]} {
 		in := io.MultiReader(strings.NewReader(text+"\n"), iotest.ErrReader(errors.New("it waits for more")))

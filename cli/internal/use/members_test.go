@@ -11,7 +11,7 @@ import (
 	"tertulia/client/terminal"
 )
 
-func TestWhoWasRemovedIsNamed(t *testing.T) {
+func TestMembersRemovePrintsTheRemovedMember(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Members = []chat.Member{
 		{Name: "n2", Title: "carla, Carla M", PeerID: "P2", People: []chat.Person{{Name: "carla", Owner: true}, {Name: "Carla M", Owner: true}, {Name: "Cron", Bot: true}}},
@@ -71,7 +71,7 @@ func TestAPersonIsVerifiedInTheTerminal(t *testing.T) {
 	}
 }
 
-func TestVerifyingTakesTheNameUnderWhichSomebodyWrote(t *testing.T) {
+func TestMembersVerifyDefaultsToTheLocalAuthorsUsername(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Comparison = chat.Comparison{Person: chat.Person{Name: "Bob", ID: "00ff"}, Code: "12345 67890"}
 	room, err := n.Room(t.Context(), chat.DefaultRoom)
@@ -119,7 +119,7 @@ func (n ruled) Room(ctx context.Context, ref string) (chat.Room, error) {
 	return r, err
 }
 
-func TestOnlyAdministratorsSeeRequestsAndOthersAreTold(t *testing.T) {
+func TestMembersRequestsFailsForNonAdministrators(t *testing.T) {
 	if code, out, told := commands.Ask(t, ruled{apitest.New(), true}, "members", "requests", "lobby"); code != command.ExitDone || !strings.Contains(out, "Clara") {
 		t.Errorf("an administrator reads %q and %q, status %d", out, told, code)
 	}
@@ -128,7 +128,7 @@ func TestOnlyAdministratorsSeeRequestsAndOthersAreTold(t *testing.T) {
 	}
 }
 
-func TestANewcomerReadsWhetherAnAdministratorIsThere(t *testing.T) {
+func TestApprovalWaitTextNamesAdministratorsAndWhetherTheyAreAway(t *testing.T) {
 	for want, w := range map[string]chat.Waiting{
 		"must let you in. Joining":               {},
 		"in: Maria. Joining":                     {Members: []string{"Maria"}},

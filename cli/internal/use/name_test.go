@@ -10,7 +10,7 @@ import (
 	"tertulia/cli/internal/command"
 )
 
-func TestANameTakesThePlaceOfTheFirstOne(t *testing.T) {
+func TestNameCommandReplacesTheInitialUsername(t *testing.T) {
 	root, ana := chat.Person{Name: "root", Owner: true}, chat.Person{Name: "Ana", Owner: true}
 	for _, c := range []struct {
 		people []chat.Person
@@ -28,7 +28,7 @@ func TestANameTakesThePlaceOfTheFirstOne(t *testing.T) {
 	}
 }
 
-func TestWhoWritesUnderTheAccountsNameIsToldHowToChangeIt(t *testing.T) {
+func TestChatWithDefaultUsernameHintsAtNameCommand(t *testing.T) {
 	if _, _, told := commands.Ask(t, apitest.New(), "chat"); !strings.Contains(told, "To change that: tertulia name") {
 		t.Errorf("without a name: %s", told)
 	}

@@ -51,7 +51,7 @@ func TestPhonesPrintsTheAddressItsCodeAndAdvice(t *testing.T) {
 	}
 }
 
-func TestAtATerminalTheCodeIsBlackOnWhite(t *testing.T) {
+func TestQRCodeIsBlackOnWhiteInTerminal(t *testing.T) {
 	var b strings.Builder
 	if err := writeQR(&b, pageURL, true); err != nil {
 		t.Fatal(err)
@@ -63,7 +63,7 @@ func TestAtATerminalTheCodeIsBlackOnWhite(t *testing.T) {
 	}
 }
 
-func TestPhonesAsksTheNodeForWhatItsFlagsSay(t *testing.T) {
+func TestPhonesCommandPassesItsFlagsToTheNode(t *testing.T) {
 	folder, err := filepath.Abs("dist")
 	if err != nil {
 		t.Fatal(err)
@@ -108,7 +108,7 @@ func TestPhonesSaysWhyThereIsNoAddress(t *testing.T) {
 	}
 }
 
-func TestAddressesAreListedWithWhoHasCome(t *testing.T) {
+func TestPhonesListShowsAddressesWithTheirVisitors(t *testing.T) {
 	ends := time.Date(2026, 5, 1, 12, 0, 0, 0, time.Local)
 	n, room := withPhones(t,
 		chat.PhoneAddress{ID: "ab12", URL: pageURL, Room: "lobby", Expires: ends, People: []chat.Visitor{
@@ -169,7 +169,7 @@ func TestRemovingAPersonOnAPhoneNeverHitsAMemberOfTheSameName(t *testing.T) {
 	}
 }
 
-func TestTheNameOfAPersonOnAPhoneIsNotTakenForYours(t *testing.T) {
+func TestMembersVerifyDoesNotDefaultToPhoneUsersName(t *testing.T) {
 	n := serving()
 	if _, _, told := commands.Ask(t, n, "members", "verify", "lobby", "Bob"); !strings.HasPrefix(strings.Join(n.Calls(), ""), "compare Ana with Bob") {
 		t.Errorf("asks %q, and tells %q", n.Calls(), told)
@@ -196,7 +196,7 @@ func TestMembersSaysWhetherAPhoneIsHereOrAway(t *testing.T) {
 	}
 }
 
-func TestAProjectorIsNotCalledUnused(t *testing.T) {
+func TestProjectorAddressIsNotListedAsUnused(t *testing.T) {
 	if got := addressWords(chat.PhoneAddress{ID: "ab12", Room: "lobby", Projector: true}); got != "ab12  lobby, on a projector, never ends" {
 		t.Errorf("prints %q", got)
 	}
@@ -225,7 +225,7 @@ func TestPhonesSaysThatTheMailboxIsDown(t *testing.T) {
 	}
 }
 
-func TestAVisitorAtAnotherMemberIsNotCalledAway(t *testing.T) {
+func TestVisitorConnectedThroughAnotherMemberIsListedAsHere(t *testing.T) {
 	a := chat.PhoneAddress{People: []chat.Visitor{{Person: chat.Person{Name: "Kim", Elsewhere: true}}}}
 	if got := addressWords(a); !strings.HasSuffix(got, ", here through another member") || !addressLines([]chat.PhoneAddress{a})[0].People[0].Elsewhere {
 		t.Error(got)

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestTheRoomThatIsMeant(t *testing.T) {
+func TestRoomsCalledResolvesNameIDOrDefaultRoom(t *testing.T) {
 	lobby, second := chat.Room{ID: "aaaaaa1", Name: "lobby"}, chat.Room{ID: "aaaaaa2", Name: "lobby"}
 	failed := chat.Room{ID: "ffffff1", Name: "lobby", State: chat.Failed}
 	club := chat.Room{ID: "cccccc1", Name: "club"}

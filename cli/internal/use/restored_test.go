@@ -20,7 +20,7 @@ func (n notTheCreator) RecoverRoom(ctx context.Context, room string) error {
 	return n.withRooms.RecoverRoom(ctx, room)
 }
 
-func TestOneCommandLeavesTheOldSelfOfARestoredMailboxBehind(t *testing.T) {
+func TestMailboxSettleLostRecoversRoomOfRestoredMailbox(t *testing.T) {
 	for kind, args := range map[chat.RoomKind]string{"": "mailbox settle pi --lost --room lobby", chat.Direct: "mailbox settle pi --lost"} {
 		n, lobby := changedLobby(t, func(r *chat.Room) {
 			r.Kind, r.Waiting = kind, chat.Waiting{Reason: chat.WaitAnswer, Members: []string{"pi"}}
@@ -39,7 +39,7 @@ func TestOneCommandLeavesTheOldSelfOfARestoredMailboxBehind(t *testing.T) {
 	}
 }
 
-func TestAPersonTakesTheVotesOfAllConversationsBackAtOnce(t *testing.T) {
+func TestMailboxSettleOffLostNeedsNoRoomForDirectConversations(t *testing.T) {
 	n, _ := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Direct })
 	n.Personal = n.OfRooms
 	n.says(t, "mailbox settle pi --off --lost", "goes on without pi", "--room")
@@ -47,7 +47,7 @@ func TestAPersonTakesTheVotesOfAllConversationsBackAtOnce(t *testing.T) {
 	n.says(t, "mailbox list", "will settle the order", "no vote yet")
 }
 
-func TestAMailboxSaysWhomItWaitsForAndNamesNoLinkThatIsNone(t *testing.T) {
+func TestMailboxRoomsListsAwaitedMembersAndOmitsAbsentLink(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
 	n.Answers.Status.Mailbox = &chat.MailboxStatus{Rooms: []chat.KeptRoom{{ID: lobby, Votes: true}}}
 	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnRestored, RoomID: lobby, Members: []string{"Cy", "Di", "Ed", "Flo"}}}
@@ -61,7 +61,7 @@ func TestTheHintForAFullMailboxNamesTheRoom(t *testing.T) {
 	}
 }
 
-func TestARequestSaysWhetherItsMessagesWaitAtAMailbox(t *testing.T) {
+func TestPendingDirectRequestShowsMailboxDeliveryState(t *testing.T) {
 	pi := []chat.Mailbox{{Name: "pi"}}
 	for want, r := range map[string]chat.Room{
 		"if one of you has one":      {},
@@ -78,7 +78,7 @@ func TestARequestSaysWhetherItsMessagesWaitAtAMailbox(t *testing.T) {
 	}
 }
 
-func TestAConversationThatIsNewerThanTheBackupIsNamedWithItsRepair(t *testing.T) {
+func TestMailboxCommandsReportConversationMissingFromMailboxBackup(t *testing.T) {
 	n, id := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Direct })
 	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, Room: "Bob", RoomID: id, Members: []string{"pi"}, Enough: 1}}
 	n.says(t, "mailbox settle pi --lost", "newer than its backup: Bob.", "--off")

@@ -24,7 +24,7 @@ func (n twins) Rooms(ctx context.Context) ([]chat.Room, error) {
 	return append(rooms, chat.Room{ID: strings.Repeat("f", 64), Name: chat.DefaultRoom, State: n.second}), err
 }
 
-func TestASecondRoomOfOneNameIsToldApart(t *testing.T) {
+func TestCreatingRoomWithDuplicateNamePrintsItsID(t *testing.T) {
 	code, out, told := commands.Ask(t, twins{apitest.New(), chat.Joined}, "rooms", "create", "lobby")
 	if code != command.ExitDone || out == "" || !strings.Contains(told, "2 rooms called lobby") || !strings.Contains(told, "--room abc000000000\n") {
 		t.Errorf("exits %d, tells %q", code, told)
@@ -34,7 +34,7 @@ func TestASecondRoomOfOneNameIsToldApart(t *testing.T) {
 	}
 }
 
-func TestARoomIsNotLeftInsteadOfItsArchive(t *testing.T) {
+func TestRoomsLeaveRejectsNameSharedByRoomAndArchive(t *testing.T) {
 	n := apitest.New()
 	code, _, told := commands.Ask(t, twins{n, chat.Archived}, "rooms", "leave", "lobby")
 	if code != command.ExitFailed || !strings.Contains(told, `"lobby" stands for 2 rooms`) || len(n.Calls()) > 0 {
@@ -55,7 +55,7 @@ func TestTheHintToInviteNamesItsRoom(t *testing.T) {
 	}
 }
 
-func TestWhoJoinsCanSayTheirName(t *testing.T) {
+func TestRoomsJoinAcceptsUsernameFlag(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("club", chat.Joined)
 	if code, _, told := commands.Ask(t, n, "rooms", "join", "club", "--username", "Clara", "--wait", "0"); code != command.ExitDone || !slices.Contains(n.Calls(), "join user Clara") {
@@ -63,7 +63,7 @@ func TestWhoJoinsCanSayTheirName(t *testing.T) {
 	}
 }
 
-func TestJoiningTellsItsOutcome(t *testing.T) {
+func TestRoomsJoinReportsSuccessFailureOrTimeout(t *testing.T) {
 	for _, c := range []struct {
 		becomes chat.RoomState
 		wait    string
@@ -87,7 +87,7 @@ func TestJoiningTellsItsOutcome(t *testing.T) {
 	}
 }
 
-func TestTheOnlyHumanIsTheUsualSpeaker(t *testing.T) {
+func TestChatUsernameDefaultsToOnlyHumanExceptForBots(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Members = []chat.Member{{Self: true, People: []chat.Person{{Name: "cron", Bot: true}, {Name: "Bob"}}}}
 	c := client.New(apitest.Serve(t, n).Dial)
@@ -99,7 +99,7 @@ func TestTheOnlyHumanIsTheUsualSpeaker(t *testing.T) {
 	}
 }
 
-func TestTheListOfRoomsNamesWhatHoldsUpJoining(t *testing.T) {
+func TestRoomsListShowsCauseOfStalledJoin(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("choir", chat.Joining)
 	room, _ := n.Room(t.Context(), "choir")
@@ -109,7 +109,7 @@ func TestTheListOfRoomsNamesWhatHoldsUpJoining(t *testing.T) {
 	}
 }
 
-func TestNoOrderIsNamedForARoomThatIsBeingJoined(t *testing.T) {
+func TestRoomsAndStatusOmitOrderingModeWhileJoining(t *testing.T) {
 	n, _ := changedLobby(t, func(r *chat.Room) { r.State, r.Order = chat.Joining, chat.Lamport })
 	n.Answers.Status.Rooms = []chat.RoomStatus{{Name: "lobby", State: chat.Joining, Order: chat.Lamport}}
 	n.says(t, "rooms", "joining", "lamport")

@@ -9,7 +9,7 @@ import (
 	"tertulia/cli/internal/command"
 )
 
-func TestTheNameOfARoomDoesNotActOnTheTerminal(t *testing.T) {
+func TestRoomsKeepEscapesControlCharactersInRoomName(t *testing.T) {
 	const name = "a\x1b]0;title\a"
 	n := apitest.New()
 	n.AddRoom(name, chat.Joined)
@@ -20,13 +20,13 @@ func TestTheNameOfARoomDoesNotActOnTheTerminal(t *testing.T) {
 	}
 }
 
-func TestOneDayToKeepTextsIsNoPlural(t *testing.T) {
+func TestRoomsKeepPrintsOneDayInSingular(t *testing.T) {
 	if _, out, _ := commands.Ask(t, apitest.New(), "rooms", "keep", "lobby", "1d"); !strings.Contains(out, "after 1 day.") {
 		t.Error(out)
 	}
 }
 
-func TestTheTimeToKeepTextsIsRead(t *testing.T) {
+func TestParseKeepConvertsRetentionPeriodToDays(t *testing.T) {
 	for text, want := range map[string]int{"forever": 0, "1d": 1, "7 days": 7, "7D": 7, "48h": 2, "6 months": 180, "6m": -1, "6M": -1, "6w": 42, "1y": 365, "0d": -1, "-1d": -1, "1h": -1, "y": -1, "": -1, "99999999y": -1} {
 		days, err := parseKeep(text)
 		if (want >= 0) != (err == nil) || err == nil && days != want || err != nil && chat.CodeOf(err) != chat.CodeInvalid {

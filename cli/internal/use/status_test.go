@@ -12,7 +12,7 @@ import (
 	"tertulia/client/terminal"
 )
 
-func TestStatusHasListsWhereThereIsNothing(t *testing.T) {
+func TestStatusJSONUsesEmptyCollectionsInsteadOfNull(t *testing.T) {
 	line := newStatusLine(chat.Status{Rooms: []chat.RoomStatus{{}}})
 	r := line.Rooms[0]
 	if line.Peers == nil || line.Addrs == nil || line.Refused == nil || r.View == nil || r.Voters == nil || r.WaitingFor == nil || r.Clocks == nil || r.Replicas == nil {
@@ -20,7 +20,7 @@ func TestStatusHasListsWhereThereIsNothing(t *testing.T) {
 	}
 }
 
-func TestStatusTellsOfTheFinalOrder(t *testing.T) {
+func TestStatusShowsLeaderVotersReplicasAndDivergence(t *testing.T) {
 	s := chat.Status{Rooms: []chat.RoomStatus{{
 		Name: "lobby", ID: strings.Repeat("a", 64), Order: chat.Leader, State: chat.Joined, Epoch: 7, View: []string{"n1", "n2"},
 		Leader: "n2", Term: 4, Voters: []string{"n1", "n2", "n3"}, FinalIndex: 121, OrderHash: "7f3a00112233445566", Tentative: 12,
@@ -96,7 +96,7 @@ func TestAStalledRoomAsksToRestartItsLeaderOrElseThisComputer(t *testing.T) {
 	}
 }
 
-func TestEachWarningHasItsWordsAndItsPlaceInTheReference(t *testing.T) {
+func TestEveryWarningKindHasTextHintAndReferenceEntry(t *testing.T) {
 	reference, err := os.ReadFile("../../../docs/reference.md")
 	if err != nil {
 		t.Fatal(err)
@@ -112,7 +112,7 @@ func TestEachWarningHasItsWordsAndItsPlaceInTheReference(t *testing.T) {
 	}
 }
 
-func TestStatusSaysWhoseReturnIsEnough(t *testing.T) {
+func TestStatusNamesMembersNeededToRestoreQuorum(t *testing.T) {
 	for _, c := range []struct {
 		enough  int
 		creator bool
@@ -138,7 +138,7 @@ func TestStatusSaysThatADeviceWasRemoved(t *testing.T) {
 	}
 }
 
-func TestNamesInStatusCannotActOnTheTerminal(t *testing.T) {
+func TestStatusEscapesControlCharactersInNames(t *testing.T) {
 	text := statusWords(chat.Status{NodeID: "a\x1b[2J", Rooms: []chat.RoomStatus{{Name: "r\nrooms: 9", Order: chat.Lamport}}}, nil)
 	if strings.ContainsAny(text, "\x1b") || strings.Contains(text, "\nrooms: 9") {
 		t.Errorf("%q", text)
@@ -152,7 +152,7 @@ func TestStatusNamesTheNodeIDOfAPeerOnce(t *testing.T) {
 	}
 }
 
-func TestARemovedDeviceClaimsNoPresence(t *testing.T) {
+func TestRemovedDeviceShowsNoOnlineCountOrMailbox(t *testing.T) {
 	room := chat.Room{ID: "a", State: chat.Joined, Order: "leader", Members: 2, Mailboxes: []chat.Mailbox{{Name: "attic"}}}
 	room.Waiting.Reason = chat.WaitRemoved
 	text := terminal.RoomWords(room) + statusWords(chat.Status{Rooms: []chat.RoomStatus{{ID: "a"}}}, []chat.Room{room})

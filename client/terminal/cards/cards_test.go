@@ -55,7 +55,7 @@ func moved(w *Watch, c chat.Card) []News {
 	return w.Take(q, []chat.Card{c})
 }
 
-func TestASwitchStandsAtEitherEndOfACard(t *testing.T) {
+func TestCardFlagsAreAcceptedAtStartOrEndOfCommand(t *testing.T) {
 	want := &chat.CardSpec{Type: chat.CardPoll, Title: "Flag?", Options: []string{"-v", "--verbose"}, Several: true, HideNames: true}
 	a, err := shelf{}.run(t, watch(), "/poll --hide-names Flag?|-v|--verbose --several")
 	if err != nil || !reflect.DeepEqual(a.Draft.Card, want) {
@@ -63,7 +63,7 @@ func TestASwitchStandsAtEitherEndOfACard(t *testing.T) {
 	}
 }
 
-func TestACommandMeansTheOnlyOpenCardOfItsType(t *testing.T) {
+func TestCardCommandDefaultsToTheOnlyOpenCardOfItsType(t *testing.T) {
 	old := lunch("old")
 	old.Closed = true
 	s := shelf{old, lunch("p"), cardOf("s", chat.CardSpeakers, chat.CardItem{ID: "a", By: chat.Person{Name: "Ana"}, Now: true}, chat.CardItem{ID: "b", By: chat.Person{Name: "Bob"}})}
@@ -112,7 +112,7 @@ func TestMinutesAreShownBeforeTheyAreSigned(t *testing.T) {
 	}
 }
 
-func TestProgramsAreToldOfEachChangeAndPeopleOfTheClose(t *testing.T) {
+func TestCardWatchEmitsEveryChangeButTextOnlyOnClose(t *testing.T) {
 	w, c := watch(), lunch("p")
 	moved(w, c)
 	if news := moved(w, c); news != nil {

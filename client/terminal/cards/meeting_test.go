@@ -19,7 +19,7 @@ func board() chat.Card {
 	return c
 }
 
-func TestASwitchAfterTheTitleCountsAndOneInsideATextIsRefused(t *testing.T) {
+func TestCardFlagAfterTitleIsParsedAndMalformedOrMisplacedFlagIsRejected(t *testing.T) {
 	a, err := shelf{}.run(t, watch(), `/decide New robes? --majority=absolute --tellers="Bo Li, Cy" | Ana`)
 	if err != nil || a.Draft.Card.Majority != chat.MajorityAbsolute || strings.TrimSpace(a.Draft.Card.Title) != "New robes?" || !reflect.DeepEqual(a.Draft.Card.Tellers, []string{"Bo Li", "Cy"}) {
 		t.Errorf("%+v, %v", a.Draft, err)
@@ -58,7 +58,7 @@ func TestMeetingCommandsFindTheirCardAndTheirItem(t *testing.T) {
 	}
 }
 
-func TestPeopleAreToldOfANewItemACountAndAVoidVote(t *testing.T) {
+func TestCardWatchPrintsAgendaChangesTalliesAndVoidedVotes(t *testing.T) {
 	w, a, e := watch(), agenda(), board()
 	e.Tally.Tellers = []chat.Teller{{Person: chat.Person{Name: "Bo"}}}
 	moved(w, a)
@@ -104,7 +104,7 @@ func TestARepeatedVoteKeepsItsMajorityAndItsExclusions(t *testing.T) {
 	}
 }
 
-func TestAMotionIsPutWithItsAmendmentsWorkedIn(t *testing.T) {
+func TestPutCommandAcceptsAmendedWordingOnlyForMotions(t *testing.T) {
 	s := shelf{agenda()}
 	a, err := s.run(t, watch(), "/put 2.1 --majority=simple Dues | Dues are 60 euros. | From May.")
 	if err != nil {

@@ -22,7 +22,7 @@ func TestConcurrentCallersShareOneComputation(t *testing.T) {
 	callers.Wait()
 }
 
-func TestAResultStaysOnlyWhileItIsUsed(t *testing.T) {
+func TestCacheEvictsOnlyUnusedResults(t *testing.T) {
 	var c Cache
 	computed := func(key int) (did bool) {
 		Get(&c, key, func() bool { did = true; return true })

@@ -232,7 +232,7 @@ func TestTheCopyOfAPipeIsRemoved(t *testing.T) {
 	}
 }
 
-func TestAnythingElseIsRefusedWithTheListOfFormats(t *testing.T) {
+func TestUnsupportedInputIsRefusedWithFormatAdvice(t *testing.T) {
 	written := func(f transcript.Format) string {
 		var b strings.Builder
 		w, err := transcript.NewWriter(&b, f, "Lobby", transcript.Words{
@@ -287,7 +287,7 @@ func TestADamagedExportIsRefusedBeforeAnythingIsImported(t *testing.T) {
 	}
 }
 
-func TestSeveralExportsAreNamed(t *testing.T) {
+func TestMultipleExportsAreRefusedAndListedInError(t *testing.T) {
 	whatsApp, telegram, day := samples["_chat.txt"], samples["result.json"], samples["2023-11-14.json"]
 	for want, files := range map[string]tree{
 		"a.txt, b.json": {"a.txt": whatsApp, "b.json": telegram},
@@ -370,7 +370,7 @@ func TestAZipIsHeldToItsLimits(t *testing.T) {
 	refuses(t, "a file that is named again and again", err, "unpacks to more")
 }
 
-func TestNoNameLeadsOutOfTheExport(t *testing.T) {
+func TestAttachmentPathsCannotEscapeExport(t *testing.T) {
 	dir := tree{"secret": "secret", "export/files/ok": "fine"}.write(t, "")
 	if err := errors.Join(os.Symlink(filepath.Join(dir, "secret"), filepath.Join(dir, "export", "link")), os.Symlink("..", filepath.Join(dir, "export", "up"))); err != nil {
 		t.Fatal(err)
@@ -393,14 +393,14 @@ func TestNoNameLeadsOutOfTheExport(t *testing.T) {
 	}
 }
 
-func TestWhatsAppAndSlackNameOnlyFilesRightBesideThem(t *testing.T) {
+func TestWhatsAppAndSlackAttachmentNamesCannotContainPaths(t *testing.T) {
 	tree{"_chat.txt": "14/11/2023, 22:13 - Ana: taxes/a.pdf (file attached)\n", "taxes/a.pdf": "secret"}.read(t, "").has(t, 0, "Ana", "Ana: [taxes/a.pdf is missing]")
 	const day = `[{"ts": "1700000000", "user": "U1", "files": [{"id": "..", "name": "a"}, {"id": "F", "name": "../../a"}]}]`
 	tree{"users.json": "[]", "general/2023-11-14.json": day, "a": "secret"}.read(t, "general").
 		has(t, 0, "general", "1700000000 U1: [a is missing]", "1700000000/2 U1: [../../a is missing]")
 }
 
-func TestAFileThatNoNodeTakesIsLeftOutAndCounted(t *testing.T) {
+func TestOversizedAttachmentIsSkippedAndCounted(t *testing.T) {
 	path := tree{"_chat.txt": "14/11/2023, 22:13 - Ana: a.mp4 (file attached)\n", "a.mp4": ""}.write(t, "")
 	if err := os.Truncate(filepath.Join(path, "a.mp4"), maxFileBytes+1); err != nil {
 		t.Fatal(err)
@@ -436,7 +436,7 @@ func importInto(t *testing.T, n *node, path string) (Report, error) {
 	return x.Import(t.Context(), n, "")
 }
 
-func TestOurOwnAndOlderHistoriesGoToTheNodeAsTheyAre(t *testing.T) {
+func TestNativeAndLegacyExportsArePassedToNodeUnchanged(t *testing.T) {
 	for _, text := range []string{
 		`[{"type": "SYSTEM", "message": "Ana entrou no chat", "timestamp": 1700000000.1}]`,
 		`{"type":"chat","sender":"Ana","message":"hi","msg_id":"a"}` + "\n" + `{"type":"chat"}`,
@@ -452,7 +452,7 @@ func TestOurOwnAndOlderHistoriesGoToTheNodeAsTheyAre(t *testing.T) {
 	}
 }
 
-func TestOurOwnExportBringsTheFolderBesideIt(t *testing.T) {
+func TestNativeExportWithFilesFolderUsesImportStream(t *testing.T) {
 	files := tree{"lobby.jsonl": `{"type":"chat","sender":"Ana","message":"hi","timestamp":1700000000,"msg_id":"a"}`, "lobby_files/other.json": samples["result.json"]}
 	for _, path := range []string{files.write(t, ""), tree{"a.zip": files.zipped()}.write(t, "a.zip")} {
 		var n node

@@ -46,7 +46,7 @@ func TestEachConversationOfSlackIsAnArchive(t *testing.T) {
 	}
 }
 
-func TestAChannelOrADayOfSlackFindsTheListsAboveIt(t *testing.T) {
+func TestSlackChannelOrDayUsesMetadataFromParentFolder(t *testing.T) {
 	channel, day := workspace.read(t, "general"), workspace.read(t, "general/2023-11-15.json")
 	channel.has(t, 0, "general", general...)
 	day.has(t, 0, "general", general[5:]...)

@@ -110,7 +110,7 @@ func TestAFileInTheFirstLineHasItsSender(t *testing.T) {
 	readChat(t, "14.11.23, 15:05 - Uwe: \u200e<Medien ausgeschlossen>").has(t, 0, "Uwe", "Uwe: <Medien ausgeschlossen>")
 }
 
-func TestDatesThatJumpThereAndBackArePartOfAMessage(t *testing.T) {
+func TestPastedLinesWithOutOfOrderDatesStayInTheirMessage(t *testing.T) {
 	const agenda = "Ana: Agenda\n01/11/2023, 18:00 - Last meeting\n20/11/2023, 18:00 - General meeting\nin the hall\n21/11/2023, 19:00 - Dinner: pizza"
 	for _, day := range []string{"14", "16"} {
 		r := tree{"Board.txt": "14/11/2023, 09:02 - " + agenda + "\n" + day + "/11/2023, 09:03 - Bob: ok"}.read(t, "")
@@ -122,7 +122,7 @@ func TestDatesThatJumpThereAndBackArePartOfAMessage(t *testing.T) {
 		has(t, 0, "Ana, Bob", "Ana: a", "* Bob joined", "Bob: b", "Ana: c", "Bob: late", "* Bob left")
 }
 
-func TestTheMarksOfWhatsAppBecomeOurs(t *testing.T) {
+func TestWhatsAppFormattingIsConvertedToMarkup(t *testing.T) {
 	const same = " 2*3*4 snake_case_name https://example.org/_a_/~b~/c `*d*` &amp; :smile: <@U1>"
 	readChat(t, "14/11/2023, 09:02 - Ana: *negrito* _itálico_ ~riscado~"+same).has(t, 0, "Ana", "Ana: **negrito** *itálico* ~~riscado~~"+same)
 }
@@ -131,7 +131,7 @@ func TestAMentionHasNoMarksOfDirection(t *testing.T) {
 	readChat(t, "14/11/2023, 09:02 - Bob: @\u2068Ana\u2069 and \u2068mine\u2069").has(t, 0, "Bob", "Bob: @Ana and \u2068mine\u2069")
 }
 
-func TestALineOfAPersonIsAMessageWhateverItsDate(t *testing.T) {
+func TestLineWithSenderIsMessageDespiteOutOfOrderOrInvalidDate(t *testing.T) {
 	for _, date := range []string{"20/03/2022", "01/02/2022", "03/03/2099", "01/01/1970", "03/03/9022", "31/02/2022"} {
 		r := tree{"Choir.txt": "03/03/2022, 10:00 - Ina: a\n" + date + ", 09:00 - Uwe: b\n" + date + ", 09:00 - Eva: only once\n04/03/2022, 10:00 - Ina: c\n25/03/2022, 10:00 - Uwe: d"}.read(t, "")
 		r.has(t, 0, "Choir", "Ina: a", "Uwe: b", "Eva: only once", "Ina: c", "Uwe: d")
@@ -144,7 +144,7 @@ func TestALineOfAPersonIsAMessageWhateverItsDate(t *testing.T) {
 	tree{"Work.txt": "[13/01/2024, 10:01:00] Ana: a\n[13/01/2024, 09:59:00] Eva: sent while offline"}.read(t, "").has(t, 0, "Work", "Ana: a", "Eva: sent while offline")
 }
 
-func TestASystemLineIsNoAgendaWhateverItsDate(t *testing.T) {
+func TestSystemLineWithOutOfOrderDateIsNotTreatedAsPasted(t *testing.T) {
 	for _, line := range []string{"10:07 - Zoe liittyi", "10:00 - Uwe liittyi", "10:00 - +358 40 5550100 liittyi", "10:00 - You were added"} {
 		for _, date := range []string{"20/03/2022", "13/01/2022", "13/01/1970"} {
 			tree{"Choir.txt": "03/03/2022, 10:00 - Ina: a\n" + date + ", " + line + "\n04/03/2022, 10:00 - Uwe: b"}.read(t, "").
@@ -243,7 +243,7 @@ func TestAShortYearIsNotReadIntoTheFuture(t *testing.T) {
 	}
 }
 
-func TestTheOtherReadingOfTheDatesIsAnotherArchive(t *testing.T) {
+func TestOverridingDateOrderChangesArchiveKey(t *testing.T) {
 	for _, days := range [][]string{{"3/4/2023", "3/5/2023"}, {"3/3/2023", "3/3/2023", "3/5/2023"}} {
 		path := tree{"_chat.txt": onDays("", days...)}.write(t, "")
 		guessed, _ := tryRead(t, path, "")

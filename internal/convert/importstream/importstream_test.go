@@ -55,7 +55,7 @@ func read(stream []byte) (all string, _ error) {
 	return all, nil
 }
 
-func TestAStreamIsReadWholeOrNotAtAll(t *testing.T) {
+func TestTruncatedStreamIsRejected(t *testing.T) {
 	whole := stream(t)
 	if all, err := read(whole); err != nil || all != "a\nb(+0\nend\n)c()" {
 		t.Errorf("it reads %q: %v", all, err)
@@ -67,7 +67,7 @@ func TestAStreamIsReadWholeOrNotAtAll(t *testing.T) {
 	}
 }
 
-func TestAnOldNodeIsNamedOrGetsTheMessagesAlone(t *testing.T) {
+func TestOldNodeFailsImportButGetsExportWithoutFiles(t *testing.T) {
 	n := &recorder{old: true}
 	if _, _, err := Import(t.Context(), n, Conversation{}, twoMessages); !errors.Is(err, errOldNode) {
 		t.Errorf("a conversation: %v", err)

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAPageDrawsMarksAndSaysWhereALinkLeads(t *testing.T) {
+func TestHTMLTranscriptRendersMarkupAndShowsLinkTargets(t *testing.T) {
 	var out strings.Builder
 	w, err := NewWriter(&out, Page, "Garden", Words{
 		Day: func(time.Time) string { return "" }, Tell: func(m *chat.Message) MessageText { return MessageText{Name: "Ana", Text: m.Text} }, Escape: strings.TrimSpace,

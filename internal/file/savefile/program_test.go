@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestProgramsAreKnownByTheirLastEndingOrTheirFirstBytes(t *testing.T) {
+func TestIsProgramChecksLastExtensionAndMagicBytes(t *testing.T) {
 	for _, c := range []struct {
 		name, content string
 		program       bool

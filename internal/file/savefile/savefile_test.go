@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/file/savefile/savefiletest"
 )
 
-func TestNoNameIsADeviceOfWindows(t *testing.T) {
+func TestNameEscapesWindowsDeviceNames(t *testing.T) {
 	devices := []string{"CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$", "CLOCK$"}
 	for _, digit := range "0123456789¹²³" {
 		devices = append(devices, "COM"+string(digit), "LPT"+string(digit))
@@ -27,7 +27,7 @@ func TestNoNameIsADeviceOfWindows(t *testing.T) {
 	}
 }
 
-func TestANameIsNoPathNoOptionAndNoShortcut(t *testing.T) {
+func TestNameSanitizesPathsOptionsAndShortcuts(t *testing.T) {
 	for name, want := range map[string]string{
 		"COM10.txt": "COM10.txt", "console.log": "console.log", "a-b.url.txt": "a-b.url.txt", "Café 1.pdf": "Café 1.pdf",
 		"../../x": "x", `..\x`: "x", "a.txt:stream": "a.txt_stream", "C:x": "C_x", "-rf": "_-rf", " --help": "_--help",
@@ -40,7 +40,7 @@ func TestANameIsNoPathNoOptionAndNoShortcut(t *testing.T) {
 	}
 }
 
-func TestEveryNameBecomesOneThatStays(t *testing.T) {
+func TestNameIsIdempotentAndSafeForRandomInput(t *testing.T) {
 	parts := []string{
 		".", " ", "-", "/", `\`, ":", "nul", "COM7", ".lnk", ".{", "}", "\u202e", "\x00", "\xe2\x80", "\xae", "é", "語",
 		strings.Repeat("é", 49), strings.Repeat(" ", 97), strings.Repeat("x", 95),
@@ -58,7 +58,7 @@ func TestEveryNameBecomesOneThatStays(t *testing.T) {
 	}
 }
 
-func TestASavedFileKeepsItsMarkUnderAnotherName(t *testing.T) {
+func TestDownloadMarkSurvivesRename(t *testing.T) {
 	t.Chdir(t.TempDir())
 	f, err := os.Create("a")
 	if err != nil {
@@ -78,7 +78,7 @@ func TestASavedFileKeepsItsMarkUnderAnotherName(t *testing.T) {
 	}
 }
 
-func TestAFileThatIsNotWholeIsRemoved(t *testing.T) {
+func TestFailedWriteRemovesPartialFile(t *testing.T) {
 	f, err := os.Create(filepath.Join(t.TempDir(), "half"))
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestPathsMayBeginAtHome(t *testing.T) {
+func TestTypedExpandsLeadingTilde(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home) // on Windows

@@ -132,7 +132,7 @@ func TestThePageNeedsNoSecretAndHasAPolicy(t *testing.T) {
 	}
 }
 
-func TestThePageStartsPlaysActsAndExports(t *testing.T) {
+func TestStartPlayAndShiVizEndpoints(t *testing.T) {
 	s := serve(t)
 	start := decode[struct {
 		Scene   string

@@ -310,7 +310,7 @@ func TestEveryBallotOfTheRollCountsOnceWhateverWasSeenTentatively(t *testing.T) 
 	}
 }
 
-func TestAReleasedVersionSeesNoCardInARevisedVote(t *testing.T) {
+func TestReleasedVersionIgnoresOpeningOfRevisedVote(t *testing.T) {
 	o := Opening{Type: chat.CardMotion, Title: "Roof", Revised: true, Terms: Terms{Majority: chat.MajoritySimple, Roll: []Entry{entry(1, 1)}}}
 	opening, err := o.Move()
 	if err != nil {

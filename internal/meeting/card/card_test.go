@@ -58,7 +58,7 @@ func vote(counter int64, choices ...int) Move {
 
 var abc = Opening{Type: chat.CardPoll, Options: []string{"a", "b", "c"}}
 
-func TestAPersonsNewestVoteCountsWhereverItStands(t *testing.T) {
+func TestNewestVoteCountsRegardlessOfArrivalOrder(t *testing.T) {
 	b := opened(t, abc)
 	for _, step := range []struct {
 		by   int
@@ -100,7 +100,7 @@ func TestAMalformedMoveChangesNothing(t *testing.T) {
 	}
 }
 
-func TestOnlyASoundCardOpensAndOnlyByItsAuthor(t *testing.T) {
+func TestOpeningMustBeValidAndMadeByCardAuthor(t *testing.T) {
 	two := []Voter{person(1), person(2)}
 	for name, o := range map[string]Opening{
 		"no type":                      {},
@@ -164,7 +164,7 @@ func TestADecisionIsCarriedByItsMajorityAndQuorum(t *testing.T) {
 	}
 }
 
-func TestWhatAPollHidesIsNotInItsCard(t *testing.T) {
+func TestPollCardOmitsHiddenCountsNamesAndAnswer(t *testing.T) {
 	b := opened(t, Opening{Type: chat.CardPoll, Options: abc.Options, HideCounts: true, HideNames: true, Answer: []int{2}})
 	_ = b.by(1, vote(1, 2))
 	if c := b.shownTo(1); b.list() != "a0 b0 c0" || c.Answer != nil || !c.Quiz || !c.Items[1].Chosen || c.Voted != 1 {
@@ -176,7 +176,7 @@ func TestWhatAPollHidesIsNotInItsCard(t *testing.T) {
 	}
 }
 
-func TestTheComputerOfATimedCardClosesIt(t *testing.T) {
+func TestHomeNodeMayCloseOnlyTimedCard(t *testing.T) {
 	for until, may := range map[int64]bool{0: false, 1: true} {
 		b := opened(t, Opening{Type: chat.CardSpeakers, UntilMS: until})
 		if err := b.Try(Played{Move: Move{Do: chat.DoClose}, By: person(1), Home: true}); (err == nil) != may || b.Close() != nil {
@@ -213,7 +213,7 @@ func TestHandsKeepTheirOrderAndOnlyTheChairChangesIt(t *testing.T) {
 	}
 }
 
-func TestQuestionsSortThemselves(t *testing.T) {
+func TestQuestionsSortByUpvotesWithAnsweredLast(t *testing.T) {
 	b := opened(t, Opening{Type: chat.CardQuestions})
 	for _, step := range []struct {
 		by         int

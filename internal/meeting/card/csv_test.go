@@ -29,7 +29,7 @@ func TestResultsAreOneTableForASpreadsheet(t *testing.T) {
 	}
 }
 
-func TestNoTextBecomesAFormula(t *testing.T) {
+func TestCSVCellsEscapeSpreadsheetFormulas(t *testing.T) {
 	for text, want := range map[string]string{
 		"=1+1": "'=1+1", "+1": "'+1", "-1": "'-1", "@a": "'@a", "\ta": "'\ta", "\ra": "'\ra", "＝1": "'＝1", "\u3000 \u200b=1": "\u3000 \u200b'=1",
 		"a;=1": "a;'=1", "a;\"=1": "a;\"'=1", "a\n=1": "a\n'=1", "1+1=2": "1+1=2",

@@ -59,7 +59,7 @@ func TestMinutesSayHowAPollWasHeld(t *testing.T) {
 	}
 }
 
-func TestOnlyTheVeryWordsOfACardAndItsResultAreLeftOut(t *testing.T) {
+func TestMinutesOmitOnlyExactGeneratedCardAndResultTexts(t *testing.T) {
 	const result = "📊 Result\nsoup: 0\nsalad: 0"
 	r, lunch := newRoom(), card.Opening{Type: chat.CardPoll, Title: "Lunch?", Options: []string{"soup", "salad"}}
 	id := r.say(ana, ordering.LineMessage, nil, lunch.Text()+"\nBob is a fool.")
@@ -75,7 +75,7 @@ func TestOnlyTheVeryWordsOfACardAndItsResultAreLeftOut(t *testing.T) {
 	}
 }
 
-func TestAChangeIsQuotedAsAPersonReadsIt(t *testing.T) {
+func TestFaultReasonQuotesChangedTextUnescaped(t *testing.T) {
 	for change, want := range map[[2]string]string{
 		{">Carried<", ">Not &quot;carried&quot;<"}:    `It says “Not "carried"” where the evidence gives “Carried”.`,
 		{`class="verdict"`, `hidden class="verdict"`}: `It says “<p hidden`,

@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/meeting/card"
 )
 
-func TestTheListsOfVersion1ReadAsTheyDid(t *testing.T) {
+func TestVersion1ListTextsMatchGoldenHash(t *testing.T) {
 	by, at := chat.Person{Name: "Ana", ID: strings.Repeat("ab", 32)}, time.Unix(3600, 0).UTC()
 	items := []chat.CardItem{{Text: "A", By: by, Time: at, Now: true, Count: 2}, {Text: "B", By: by}, {Text: "C", By: by, Time: at, Done: true}}
 	var spoken strings.Builder

@@ -214,7 +214,7 @@ func TestTheWordsOfVersion1StayAsTheyAre(t *testing.T) {
 	}
 }
 
-func TestMinutesSayWhatHappened(t *testing.T) {
+func TestMinutesTextListsAttendanceMessagesAndResults(t *testing.T) {
 	m, err := Verify(saved(t, "v1.en.html"))
 	if err != nil {
 		t.Fatal(err)
@@ -230,7 +230,7 @@ func TestMinutesSayWhatHappened(t *testing.T) {
 	}
 }
 
-func TestOneChangedByteIsFoundInItsLine(t *testing.T) {
+func TestVerifyReportsLineOfChangedByte(t *testing.T) {
 	testenv.Slow(t)
 	dice := rand.New(rand.NewPCG(1, 32))
 	for _, name := range []string{"v1.en.html", "v1.pt-BR.html", "v2.en.html"} {
@@ -248,7 +248,7 @@ func TestOneChangedByteIsFoundInItsLine(t *testing.T) {
 	}
 }
 
-func TestALineThatIsLeftOutMovedOrDoubledIsFound(t *testing.T) {
+func TestVerifyDetectsDeletedMovedOrDuplicatedLine(t *testing.T) {
 	lines := slices.Collect(bytes.Lines(saved(t, "v1.pt-BR.html")))
 	for i := len(lines) % 3; i < len(lines)-1; i += 3 {
 		moved := slices.Clone(lines)
@@ -317,7 +317,7 @@ func TestAPageThatIsDrawnFromOtherEvidenceIsRefused(t *testing.T) {
 	}
 }
 
-func TestHostileTextsStayText(t *testing.T) {
+func TestMinutesEscapeHTMLAndControlCharacters(t *testing.T) {
 	ours := regexp.MustCompile(`</?(section|h[123]|p|b|span|small|time|br)( (class|dir)="[a-z]+")?>|<div class="card">|</div>`)
 	for _, text := range []string{
 		`</title></pre><script>alert(1)</script><img src=x onerror="a">`, "a\n" + evidenceBegins + "\n{\"role\":\"place\"}\r\nb\rc",

@@ -56,7 +56,7 @@ func TestPagesOfVersion2StayAsTheyAre(t *testing.T) {
 	}
 }
 
-func TestOnlyAnAdministratorsDecisionsAreTheRooms(t *testing.T) {
+func TestMinutesListUnofficialVotesApartFromDecisions(t *testing.T) {
 	text := secondAssembly(2).text(t)
 	_, rest, _ := strings.Cut(text, "\nDECISIONS\n")
 	decisions, others, _ := strings.Cut(rest, "\nVOTES THAT NO ADMINISTRATOR OPENED\n")
@@ -123,7 +123,7 @@ func (e *endless) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-func TestAPageThatNeverEndsIsRefusedAfterLittleOfIt(t *testing.T) {
+func TestVerifyFromRejectsEndlessInputEarly(t *testing.T) {
 	page := saved(t, "v1.en.html")
 	for _, c := range []struct {
 		start []byte

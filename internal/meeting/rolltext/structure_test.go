@@ -52,7 +52,7 @@ func TestTitlesTotalsAndOtherColumnsAreSkipped(t *testing.T) {
 	}
 }
 
-func TestTheChairSettlesEachDoubt(t *testing.T) {
+func TestChoicesResolveAmbiguousRowsAndColumns(t *testing.T) {
 	third, second := 2, 1
 	for _, c := range []struct {
 		text, doubt string
@@ -80,7 +80,7 @@ func TestTheChairSettlesEachDoubt(t *testing.T) {
 	}
 }
 
-func TestARowThatAddsUpTheOthersIsNeverSilentlyAVoter(t *testing.T) {
+func TestTotalRowIsNeverSilentlyParsedAsVoter(t *testing.T) {
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		text, sum := "Name\tVotes\n", 0

@@ -65,7 +65,7 @@ func (v *viewer) View(ctx context.Context) (chat.View, error) {
 	return chat.View{Username: "Ana"}, nil
 }
 
-func TestTheNodeIsToldOfTheGuestWhoSeesItsOwnName(t *testing.T) {
+func TestViewPassesGuestAsCallerAndReturnsGuestUsername(t *testing.T) {
 	for _, isOwner := range []bool{false, true} {
 		n, g := &viewer{}, &chat.Guest{Grant: chat.Grant{Username: "Gil", Owner: isOwner}}
 		if view, err := Limit(n, g).View(t.Context()); err != nil || view.Username != "Gil" || n.caller != g {
@@ -74,7 +74,7 @@ func TestTheNodeIsToldOfTheGuestWhoSeesItsOwnName(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatTheGuestWroteIsItsOwn(t *testing.T) {
+func TestMarkOwnSetsMineOnlyOnGuestsMessagesAndReactions(t *testing.T) {
 	for person, want := range map[string][2]bool{"gil": {true, false}, "ana": {false, true}} {
 		m := chat.Message{Mine: true, SenderID: "gil", Reactions: []chat.Reaction{{Mine: true, By: []chat.Person{{ID: "ana"}}}}}
 		MarkOwn(&m, person)

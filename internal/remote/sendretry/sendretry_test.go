@@ -50,7 +50,7 @@ func (hider) Info(_ context.Context, _, id string) (chat.Info, error) {
 	return chat.Info{Message: chat.Message{ID: id}}, nil
 }
 
-func TestAroundFindsWhatIsOnNoPage(t *testing.T) {
+func TestAroundFindsHiddenMessagesAndEdits(t *testing.T) {
 	for _, c := range []struct {
 		kind     chat.Kind
 		id, want string

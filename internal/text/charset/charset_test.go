@@ -18,7 +18,7 @@ import (
 
 var le, be, spellings = charsettest.LE, charsettest.BE, charsettest.Spellings
 
-func TestEverySpellingGivesTheSameText(t *testing.T) {
+func TestDecodeGivesSameTextForEveryEncoding(t *testing.T) {
 	for _, text := range []string{
 		"", "a", "\n", "hi\n", "é\n", "Łódź", "пароль", "пароль 1\nдва\n", "明天我们去图书馆\n", "一起\n", "上午好\nok\n", "🤣kkk\n",
 		"พรุ่งนี้ไปตลาด\n", "a\ufffdb", "a\ufeffb\n", `{"text":"明天我们去图书馆看书明天我们去图书馆看书"}`, strings.Repeat("añ🤣", 9000) + "\nend",
@@ -31,7 +31,7 @@ func TestEverySpellingGivesTheSameText(t *testing.T) {
 	}
 }
 
-func TestRandomTextsSurviveEverySpellingAndEveryCut(t *testing.T) {
+func TestReaderDecodesRandomTextInAnyEncodingAndChunking(t *testing.T) {
 	dice := rand.New(rand.NewPCG(29, 1))
 	letters := []rune("ab {\"\t\n\néЖ上不一\ufffd🤣𐐀")
 	for range 100 {
@@ -61,7 +61,7 @@ func TestJoinedFilesKeepTheirOwnEncodings(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotUnicodeIsNamedAfterTheTextBeforeIt(t *testing.T) {
+func TestReaderReturnsValidPrefixThenEncodingError(t *testing.T) {
 	for _, c := range []struct{ in, before, says string }{
 		{"one\r\ncaf\xe9\r\nthree", "one\ncaf", "Line 2 is not UTF-8"},
 		{"caf\xc3", "caf", "Line 1 is not UTF-8"},
@@ -119,7 +119,7 @@ func TestALineIsDeliveredWithoutWaitingForMore(t *testing.T) {
 	}
 }
 
-func TestLinesGoOnAfterABadOne(t *testing.T) {
+func TestLinesContinueAfterInvalidLine(t *testing.T) {
 	lines := NewLines(strings.NewReader("first\r\ncaf\xe9 \xe9\r\n\n"+strings.Repeat("x", 3*bufferBytes)+"\xff\r\na\x00\n12345678\nlast\xc3"), 8)
 	for _, want := range []struct{ begins, says string }{
 		{"first", ""}, {"caf", "Line 2 is not UTF-8."}, {"", ""}, {"xxx", bufio.ErrTooLong.Error()},

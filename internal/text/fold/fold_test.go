@@ -34,7 +34,7 @@ func TestALongQueryIsCut(t *testing.T) {
 	}
 }
 
-func TestEachCharacterFoldsOnceAndForAll(t *testing.T) {
+func TestFoldingIsIdempotentAndIgnoresCaseAndNormalization(t *testing.T) {
 	for r := range rune(0x20000) { // the planes above have no case and few variants
 		s := string(r)
 		once := String(s)
@@ -101,7 +101,7 @@ func checkAgreement(t *testing.T, text, typed string) {
 	}
 }
 
-func TestTheQuickCutOfASCIIChangesNoWord(t *testing.T) {
+func TestASCIIFastPathOfCutMatchesGeneralPath(t *testing.T) {
 	r, others := rand.New(rand.NewPCG(1, 2)), []rune("é\u0301\u200d\u20e3\ufe0f书ß ")
 	for range 20_000 {
 		text := make([]rune, r.IntN(12))

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAFormatMarksTheSelectionOrTakesItsMarksAway(t *testing.T) {
+func TestFormatToggleAddsOrRemovesMarkupAroundSelection(t *testing.T) {
 	for _, c := range []struct {
 		format     Format
 		text, want string // the selection is between ‹ and ›

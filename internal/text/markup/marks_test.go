@@ -33,7 +33,7 @@ func TestUnderscoresAndBarsMarkWords(t *testing.T) {
 	}
 }
 
-func TestANamedLinkNeverPassesForAnotherAddress(t *testing.T) {
+func TestNamedLinkCannotSpoofAnotherAddress(t *testing.T) {
 	for in, want := range map[string]string{
 		"see [the plan](https://a.de/p).":          "see {the plan→https://a.de/p}.",
 		"[a](https://a.de),[b](http://b.de/(c)_)字": "{a→https://a.de},{b→http://b.de/(c)_}字",
@@ -80,7 +80,7 @@ func covered(text string) (line string) {
 	return line
 }
 
-func TestNoCutUncoversASpoiler(t *testing.T) {
+func TestTruncationNeverRevealsSpoiler(t *testing.T) {
 	const text = "it was ||X **X** `X X` | [X](https://X.de/X) X|| and\n||X||, `a||b`"
 	if got, want := covered(text), "it was "+Covered+" and"+Covered+", a||b"; got != want {
 		t.Errorf("got %q, want %q", got, want)
@@ -95,7 +95,7 @@ func TestNoCutUncoversASpoiler(t *testing.T) {
 	}
 }
 
-func TestSpansStandInOrderWhereTheySay(t *testing.T) {
+func TestSpanOffsetsAreOrderedAndMatchSource(t *testing.T) {
 	parts := []string{"[", "]", "(", ")", "](", "https://a.de", "a", " ", "*", "**", "__", "||", "~~", "`", ".", "ש", "\n"}
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 20_000 {

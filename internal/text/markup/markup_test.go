@@ -98,7 +98,7 @@ func TestWordsAreEmphasized(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoMarkStaysAsItWasWritten(t *testing.T) {
+func TestNonMarkupPunctuationIsLeftUnchanged(t *testing.T) {
 	for _, text := range []string{
 		"2*3*4", "2 * 3 * 4", "2**3**4", "snake_case_names", "_so_", "**", "a ** b ** c", "****", "* * *", "*", "~~", "~/bin and ~/lib",
 		"f(*args, **kwargs)", "char *a, *b;", "/* a comment */", "/*x*/", "*.go and *.md", "**open", "closed**", "** no **", "~one~", "*a\nb*",
@@ -145,7 +145,7 @@ func TestAnAddressNeedsNoScheme(t *testing.T) {
 	}
 }
 
-func TestACutSplitsNoCharacter(t *testing.T) {
+func TestCutTruncatesAtCharacterBoundary(t *testing.T) {
 	for text, want := range map[string]string{"ab👨‍👩‍👧": "ab", "abcdefge\u0301": "abcdefg", "👨‍👩‍👧": "👨\u200d", "abcdefghi": "abcdefgh"} {
 		if got := Cut(text, 8); got != want {
 			t.Errorf("%q is cut to %q, want %q", text, got, want)

@@ -50,7 +50,7 @@ func TestDaysAreReadInTheirUsualSpellings(t *testing.T) {
 	})
 }
 
-func TestADayBeginsAlsoWhereItsMidnightIsSkipped(t *testing.T) {
+func TestDayStartHandlesMidnightSkippedByDST(t *testing.T) {
 	zone, err := time.LoadLocation("America/Sao_Paulo")
 	if err != nil {
 		t.Fatal(err)

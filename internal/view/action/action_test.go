@@ -123,7 +123,7 @@ func TestLettingAllInAdmitsOnlyThePeopleWhoWereShown(t *testing.T) {
 	r.called("accept", "accept eva in a", "accept ivo in a", "accept late in a")
 }
 
-func TestAMailboxSettlesDespiteOldMembersOnlyIfThatIsTicked(t *testing.T) {
+func TestSettlingMailboxWithOutdatedMembersNeedsConfirmation(t *testing.T) {
 	r := newRig(t)
 	r.node.Outdated = "Bob"
 	values := Values{"link": {fakenode.MailboxLink()}, "settle": {Checked}}
@@ -164,7 +164,7 @@ func TestForwardingTooMuchCreatesNoConversation(t *testing.T) {
 	}
 }
 
-func TestAChoiceOfOneTakesExactlyOneOfItsOptions(t *testing.T) {
+func TestSingleChoiceFieldRequiresExactlyOneValidOption(t *testing.T) {
 	r := newRig(t)
 	var got string
 	form := Action{ID: "form", Dialog: &Dialog{Fields: []Field{{ID: "who", Kind: One, Options: []Option{{Key: "x"}, {Key: "y"}}}}}}
@@ -180,7 +180,7 @@ func TestAChoiceOfOneTakesExactlyOneOfItsOptions(t *testing.T) {
 	}
 }
 
-func TestARemovalStopsTheCodeForPhonesInAdvanceOnlyWithoutApproval(t *testing.T) {
+func TestRemoveDialogPreselectsRevokingPhoneCodeUnlessApprovalIsOn(t *testing.T) {
 	r := newRig(t)
 	bia, caio := chat.Visitor{Person: chat.Person{ID: "bia"}}, chat.Visitor{Person: chat.Person{ID: "caio"}}
 	r.node.Addresses = []chat.PhoneAddress{{ID: "1", RoomID: "a", People: []chat.Visitor{bia, caio}}, {ID: "2", RoomID: "a", People: []chat.Visitor{bia}}}

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestALinkCodeAsksOnceAndTheSettingChangesTheAnswer(t *testing.T) {
+func TestLinkDeviceAsksAboutInternetOnceThenFollowsSetting(t *testing.T) {
 	r := newRig(t)
 	r.node.State.Internet = chat.InternetUnasked
 	r.offers(r.AccountMenu(), "yes no", "devices", "link")

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAnAbandonedPollPromisesNoClose(t *testing.T) {
+func TestAbandonedPollShowsNoteInsteadOfClosingTime(t *testing.T) {
 	want := []string{"Nobody here can close it: Rosa has left, and there is no administrator."}
 	for _, overdue := range []bool{false, true} {
 		c := chat.Card{

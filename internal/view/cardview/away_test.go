@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale"
 )
 
-func TestTheQuestionBeforeACloseNamesThePhonesThatAreAway(t *testing.T) {
+func TestCloseConfirmationNamesAwayPhoneVoters(t *testing.T) {
 	phone := func(name string, here bool) chat.Person {
 		return chat.Person{ID: name, Name: name, Phone: true, Here: here}
 	}
@@ -42,7 +42,7 @@ func TestTheQuestionBeforeACloseNamesThePhonesThatAreAway(t *testing.T) {
 	}
 }
 
-func TestThePhonesOfOtherMembersAreAwayAsTheseReport(t *testing.T) {
+func TestAwayPhonesUsesPresenceReportedByOtherMembers(t *testing.T) {
 	away := awayPhones([]chat.Member{
 		{Self: true, State: chat.PeerConnected, People: []chat.Person{{ID: "moved", Phone: true, Elsewhere: true}}},
 		{State: chat.PeerConnected, People: []chat.Person{{ID: "silent", Phone: true, Away: true}}},

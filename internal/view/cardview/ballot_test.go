@@ -153,7 +153,7 @@ func TestAMemberSeesOnlyTheirOwnProposalsAndCanMakeMore(t *testing.T) {
 	}
 }
 
-func TestADecidedMotionStatesTheShareThatItsMajorityLooksAt(t *testing.T) {
+func TestDecidedMotionShowsShareExcludingAbstentions(t *testing.T) {
 	c := tallied(chat.CardMotion, 2, 1, 5)
 	c.Closed, c.Verdict, c.Majority = true, chat.Carried, chat.MajorityTwoThirds
 	if got := Of(&c, member).Notes[0]; got != "66.6% of the votes for and against are in favour" {

@@ -92,7 +92,7 @@ func (n *oneCard) Cards(_ context.Context, q chat.CardQuery) ([]chat.Card, error
 	return []chat.Card{n.Card}, nil
 }
 
-func TestALateVoteIsToldOnceAndOnlyWhenThatIsCertain(t *testing.T) {
+func TestLateVoteIsReportedOnceAfterCloseIsFinal(t *testing.T) {
 	var shelf Cache
 	node := &oneCard{Card: poll()}
 	read := func() (Shown, []string) {

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestTheQuestionBeforeACloseSaysWhatADecisionLacks(t *testing.T) {
+func TestCloseConfirmationStatesMissingQuorumAndVotes(t *testing.T) {
 	for voted, want := range map[int]string{
 		4:  "The quorum is not reached: 4 of the 8 votes needed. Not voted yet: 8 of 12. ",
 		8:  "Not voted yet: 4 of 12. ",

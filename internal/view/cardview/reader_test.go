@@ -30,7 +30,7 @@ func TestAVoteIsLateForCertainOnceTheCloseIsFinal(t *testing.T) {
 	}
 }
 
-func TestTheOwnPlaceComesBeforeTheSpeaker(t *testing.T) {
+func TestSpeakerListStatusStartsWithReadersPosition(t *testing.T) {
 	c := poll()
 	c.Type, c.Items = chat.CardSpeakers, []chat.CardItem{{ID: "a", Now: true}, {ID: "b", Own: true}}
 	if v := Of(&c, member); !strings.HasPrefix(v.Status, "You are number 1 · ") {
@@ -38,7 +38,7 @@ func TestTheOwnPlaceComesBeforeTheSpeaker(t *testing.T) {
 	}
 }
 
-func TestWhoIsNotOnTheListReadsHowManyAre(t *testing.T) {
+func TestIneligibleVoterWarningStatesNumberOfVoters(t *testing.T) {
 	for listed, want := range map[int]string{1: "Only the one person ", 7: "Only the 7 people "} {
 		c := poll()
 		c.Majority, c.Barred, c.Listed = chat.MajoritySimple, true, listed

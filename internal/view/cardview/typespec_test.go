@@ -14,7 +14,7 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-func TestEachTypeHasRulesALookAndActionsOfItsOwn(t *testing.T) {
+func TestEachCardTypeHasRulesTypeSpecAndDistinctActions(t *testing.T) {
 	if len(card.Types) != len(cardview.TypeSpecs) {
 		t.Errorf("%d types have rules, and %d a look", len(card.Types), len(cardview.TypeSpecs))
 	}
@@ -32,7 +32,7 @@ func TestEachTypeHasRulesALookAndActionsOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestListsOfferWhatTheirRulesTake(t *testing.T) {
+func TestListCommandsMatchMoveRules(t *testing.T) {
 	fields := map[string]string{"TEXT": "text", "TIME": "seconds", "NUMBER": "item", "NAME": "item"}
 	for _, l := range cardview.Lists() {
 		rules := card.Types[l.Type]
@@ -48,7 +48,7 @@ func TestListsOfferWhatTheirRulesTake(t *testing.T) {
 	}
 }
 
-func TestNoFrontEndNamesAList(t *testing.T) {
+func TestFrontEndsDoNotHardCodeListTypes(t *testing.T) {
 	var names []string
 	for _, l := range cardview.Lists() {
 		names = append(names, string(l.Type))

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/view/roomtext"
 )
 
-func TestAMailboxIsNoMemberAndItsCompanyNoTrouble(t *testing.T) {
+func TestOnlineMailboxGivesGoodSummaryAndIsNotCountedAsMember(t *testing.T) {
 	room := chat.Room{State: chat.Joined, Members: 2, Online: 1, Mailboxes: []chat.Mailbox{{Name: "attic", Online: true}}}
 	n := New(locale.English, &room, &chat.Status{}, []chat.Member{{Name: "ana", Self: true}, {Name: "bob"}}, false)
 	if how, _, tone := n.Summary(); how != phrase.MailboxOnline || tone != roomtext.ToneGood {

@@ -23,7 +23,7 @@ func networkOf(change func(*chat.Room, *chat.Status)) *State {
 	return New(locale.English, &r, &s, fakenode.Circle(), false)
 }
 
-func TestNobodyWearsACrownWhereNobodyLeads(t *testing.T) {
+func TestLeaderIsMarkedOnlyUnderLeaderOrdering(t *testing.T) {
 	for order, want := range map[chat.Order]bool{chat.Leader: true, chat.Lamport: false} {
 		n := networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Order = order })
 		if got := slices.ContainsFunc(n.Members, func(m Member) bool { return m.Leader }); got != want {
@@ -32,7 +32,7 @@ func TestNobodyWearsACrownWhereNobodyLeads(t *testing.T) {
 	}
 }
 
-func TestTheNetworkCallsMembersByWhoWrites(t *testing.T) {
+func TestNetworkViewNamesMembersByTitleNotNodeName(t *testing.T) {
 	s, r := fakenode.SampleStatus(), chat.Room{ID: "a", Order: chat.Leader, State: chat.Joined, Members: 5, Online: 3}
 	s.Rooms[0].Titles = map[string]string{"bob-tower": "Bruno"}
 	members := fakenode.Circle()
@@ -46,7 +46,7 @@ func TestTheNetworkCallsMembersByWhoWrites(t *testing.T) {
 	}
 }
 
-func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
+func TestSummaryDescribesEachNetworkStateInPlainWords(t *testing.T) {
 	small := func(members int, states ...chat.PeerState) *State {
 		r := &chat.Room{ID: "a", State: chat.Joined, Members: members, Online: 1}
 		s := &chat.Status{Rooms: []chat.RoomStatus{{ID: "a", Order: chat.Lamport}}}
@@ -99,7 +99,7 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 	}
 }
 
-func TestHashesAgreeOrAnAlarmNamesThePosition(t *testing.T) {
+func TestOrderHashComparisonReportsAgreementOrDivergence(t *testing.T) {
 	replicas := func(s *chat.Status) []chat.Replica { return s.Rooms[0].Replicas }
 	for _, c := range []struct {
 		name        string
@@ -132,7 +132,7 @@ func TestHashesAgreeOrAnAlarmNamesThePosition(t *testing.T) {
 	}
 }
 
-func TestWhatIsHeldBackNamesWhomItWaitsFor(t *testing.T) {
+func TestHeldBackTextNamesAwaitedMembers(t *testing.T) {
 	for want, r := range map[string]chat.RoomStatus{
 		phrase.NothingHeld:                                       {},
 		"1 message is not final yet.":                            {Tentative: 1},
@@ -145,7 +145,7 @@ func TestWhatIsHeldBackNamesWhomItWaitsFor(t *testing.T) {
 	}
 }
 
-func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
+func TestConnectionAndLeaderChangeTexts(t *testing.T) {
 	for want, m := range map[string]Member{
 		"this computer":                {Self: true},
 		"direct, internet":             {state: chat.PeerConnected},
@@ -186,7 +186,7 @@ func TestAMemberIsBehindOrAheadOrHasTheSameList(t *testing.T) {
 	}
 }
 
-func TestMembersStandWithThisOneFirstAndTheLeaderNext(t *testing.T) {
+func TestMembersAreSortedSelfFirstThenLeader(t *testing.T) {
 	n := networkOf(nil)
 	var names []string
 	for _, m := range n.Members {
@@ -200,7 +200,7 @@ func TestMembersStandWithThisOneFirstAndTheLeaderNext(t *testing.T) {
 	}
 }
 
-func TestOwnLinksAreThereBeforeOthersWereHeardOf(t *testing.T) {
+func TestOwnLinksAreShownWithoutLinkReportsFromOthers(t *testing.T) {
 	n := networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Links = nil })
 	want := []chat.Link{
 		{A: "ana-laptop", B: "bob-tower", RTT: 12 * time.Millisecond},
@@ -211,7 +211,7 @@ func TestOwnLinksAreThereBeforeOthersWereHeardOf(t *testing.T) {
 	}
 }
 
-func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
+func TestSummaryReportsFirewallNoNetworkAndSlowLinks(t *testing.T) {
 	for _, c := range []struct {
 		member     chat.PeerState
 		peer       chat.Peer

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/view/roomtext"
 )
 
-func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
+func TestConnectionAndRoomTextsNameCauseFromWarning(t *testing.T) {
 	alone := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody}, Last: &chat.Message{Kind: chat.KindText, Mine: true}}
 	together := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
 	joining := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}

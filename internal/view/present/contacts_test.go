@@ -17,7 +17,7 @@ func (m membersByRoom) Members(_ context.Context, room string) ([]chat.Member, e
 	return m[room], nil
 }
 
-func TestContactsAreThePeopleToWhomOneCanWriteAndNamesakesDiffer(t *testing.T) {
+func TestReadContactsListsMessageablePeopleAndTagsNamesakes(t *testing.T) {
 	at := func(people ...chat.Person) chat.Member { return chat.Member{People: people} }
 	owner := func(name, id string) chat.Person { return chat.Person{Name: name, ID: id, Owner: true} }
 	me, bob, asks := owner("Ana", "aaaa0000"), owner("Bob", "bbbb0000"), owner("Rui", "dddd0000")
@@ -52,7 +52,7 @@ func (n unreachable) OpenDirect(ctx context.Context, room, username, person stri
 	return n.Node.OpenDirect(ctx, room, username, person)
 }
 
-func TestOnePersonWhoCannotBeInvitedKeepsNobodyElseFromIt(t *testing.T) {
+func TestInviteAllContinuesAfterFailedInvite(t *testing.T) {
 	n := fakenode.New()
 	n.Link = "tertulia:garden"
 	missed, err := InviteAll(t.Context(), unreachable{n}, "garden", []chat.Person{{ID: "gone"}, {ID: "bob"}})

@@ -22,7 +22,7 @@ func TestEmptyRoomsComeLastUnlessTheyAreInUse(t *testing.T) {
 	}
 }
 
-func TestARequestIsToldOfWithItsFirstMessage(t *testing.T) {
+func TestDirectRequestNotifiesOnlyAfterFirstMessage(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	l, notes, _ := earLoop(n)

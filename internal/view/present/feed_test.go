@@ -12,7 +12,7 @@ import (
 
 // A reader of a tail of which every line moves on becoming final keeps a page
 // that hangs together, around what is in view.
-func TestReloadFindsTheReaderWhenTheTailMoves(t *testing.T) {
+func TestReloadKeepsViewportWhenTentativeMessagesReorder(t *testing.T) {
 	n := fakenode.New()
 	all := fakenode.Messages(1000)
 	n.Messages["r"] = slices.Clone(all)
@@ -42,7 +42,7 @@ func TestReloadFindsTheReaderWhenTheTailMoves(t *testing.T) {
 }
 
 // What is drawn must not depend on how changes were bundled.
-func TestReloadFollowsInsertionsInTheHeldStretch(t *testing.T) {
+func TestReloadPicksUpInsertionsInLoadedRange(t *testing.T) {
 	ctx := context.Background()
 	n := fakenode.New()
 	n.Messages["r"] = fakenode.Messages(50)
@@ -78,7 +78,7 @@ func TestReloadFollowsInsertionsInTheHeldStretch(t *testing.T) {
 	}
 }
 
-func TestReaderOfHistoryKeepsTheStretchWhenTooMuchIsNew(t *testing.T) {
+func TestReloadAfterLargeBacklogKeepsRangeUnlessFollowing(t *testing.T) {
 	ctx := context.Background()
 	n := fakenode.New()
 	n.Messages["r"] = fakenode.Messages(3000)[:200]

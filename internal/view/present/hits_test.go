@@ -55,7 +55,7 @@ func TestHitsAreCountedUpToALimit(t *testing.T) {
 	}
 }
 
-func TestStepsGoBeyondWhatIsCountedAndStopAtTheEnds(t *testing.T) {
+func TestSearchStepsPastCountLimitAndStopsAtEnds(t *testing.T) {
 	s := newSearching(t, CountedHits+2)
 	s.Step(1) // before there is an answer
 	s.want("1 of 1,000+", "m/1001")
@@ -112,7 +112,7 @@ func TestARepeatedSearchStaysAtItsHit(t *testing.T) {
 	s.want("120 of 148", "m/28")
 }
 
-func TestAPageThatFailsIsToldAndAskedForAgain(t *testing.T) {
+func TestFailedSearchPageIsReportedAndCanBeRetried(t *testing.T) {
 	s := newSearching(t, 150)
 	s.Counts = false
 	s.run()

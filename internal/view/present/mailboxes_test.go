@@ -25,7 +25,7 @@ func TestAMessageAtAMailboxIsDelivered(t *testing.T) {
 	}
 }
 
-func TestWarningsAreReadAgainForAMessageOnlyWhileNoMailboxSettlesIt(t *testing.T) {
+func TestTentativeMessageRefreshesWarningsOnlyIfMailboxIsOffline(t *testing.T) {
 	for _, online := range []bool{false, true} {
 		was := chat.Room{Settlers: []string{"attic"}, Mailboxes: []chat.Mailbox{{Online: online, Votes: true}}}
 		now := was

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestTheStricterOfRoomAndSettingsIsInForce(t *testing.T) {
+func TestStricterOfRoomAndGlobalNotifyLevelApplies(t *testing.T) {
 	for _, c := range []struct {
 		room chat.Notify
 		all  chat.Notify
@@ -36,7 +36,7 @@ func earLoop(n *fakenode.Node) (l *Session, notes *[]Notification, clock *time.T
 	return l, notes, clock
 }
 
-func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
+func TestNotificationsSkipVisibleMessagesAndAreRateLimited(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	n.State.Rooms[1].Unread = 3
@@ -85,7 +85,7 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 	}
 }
 
-func TestARoomThatWantsMentionsTellsOfNamesAndAnswersAlone(t *testing.T) {
+func TestMentionsLevelNotifiesOnlyOfMentionsAndReplies(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	n.State.Rooms[1].Settings.Notify = chat.NotifyMentions
@@ -121,7 +121,7 @@ func TestARoomThatWantsMentionsTellsOfNamesAndAnswersAlone(t *testing.T) {
 	}
 }
 
-func TestNobodyIsToldOfAFirstSync(t *testing.T) {
+func TestInitialSyncCausesNoNotifications(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	n.ChangeRoom("b", func(r *chat.Room) { r.State = chat.Joining })
@@ -151,7 +151,7 @@ func TestNobodyIsToldOfAFirstSync(t *testing.T) {
 	}
 }
 
-func TestAnAdminIsToldOnceOfANewcomer(t *testing.T) {
+func TestAdminIsNotifiedOncePerNewcomer(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	l, notes, _ := earLoop(n)
@@ -176,7 +176,7 @@ func TestAnAdminIsToldOnceOfANewcomer(t *testing.T) {
 	}
 }
 
-func TestADirectRequestIsToldOf(t *testing.T) {
+func TestDirectRequestCausesNotification(t *testing.T) {
 	r := chat.Room{Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitRequest}}
 	if note, ok := new(notifyState).newDirect(locale.English, &r, false); !ok || note.Text != phrase.Request {
 		t.Errorf("the notification is %+v", note)

@@ -29,7 +29,7 @@ func TestPinnedRoomsComeFirstAndStepsFollowThatOrder(t *testing.T) {
 	}
 }
 
-func TestAChangeOfSettingsUndoesNoOther(t *testing.T) {
+func TestConcurrentSettingsChangesDoNotOverwriteEachOther(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 0)
 	calls, run := handCalls(t)

@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestTheNetworkIsReadTwiceASecondAtMostAndOnlyWhileLookedAt(t *testing.T) {
+func TestNetworkStatusPollingIsThrottledAndOnlyWhileWatched(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := fakenode.New()
 		fakenode.Lobby(n, 1)

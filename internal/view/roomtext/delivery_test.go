@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale"
 )
 
-func TestMessagesAreUndeliveredOnlyWhereSomebodyWaitsForThem(t *testing.T) {
+func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 	for _, c := range []struct {
 		name        string
 		change      func(*chat.View, *chat.Room)

@@ -46,7 +46,7 @@ func TestTheInviterLearnsOfAGuestWhoIsOutOfReach(t *testing.T) {
 	}
 }
 
-func TestAGuestIsPointedToTheQuestionOnScreen(t *testing.T) {
+func TestOutOfReachTextPointsToInternetPromptNotSettings(t *testing.T) {
 	room := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
 	for _, barrier := range []chat.Barrier{chat.BarrierLocalLink, chat.BarrierSearchOff} {
 		warning := chat.Warning{Kind: chat.WarnOutOfReach, RoomID: "a", Barrier: barrier}

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
+func TestWaitingBannerAppearsOnlyForProblemsAffectingReader(t *testing.T) {
 	waits := func(reason chat.WaitReason, members ...string) chat.Room {
 		return chat.Room{State: chat.Joined, Members: 3, Online: 2, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: reason, Members: members, Index: 7}}
 	}
@@ -47,7 +47,7 @@ func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
 	}
 }
 
-func TestWhyOneCannotWriteIsToldInPortuguese(t *testing.T) {
+func TestClosedTextIsTranslatedToPortuguese(t *testing.T) {
 	r := chat.Room{State: chat.Failed}
 	for reason, text := range closedTexts {
 		r.Waiting.Reason = reason
@@ -61,7 +61,7 @@ func TestWhyOneCannotWriteIsToldInPortuguese(t *testing.T) {
 	}
 }
 
-func TestTheOnlyAdminIsToldWhatLeavingEndsAlsoWithALinkedDevice(t *testing.T) {
+func TestLeaveTextWarnsSoleAdminEvenWithLinkedDevice(t *testing.T) {
 	room := chat.Room{State: chat.Joined, Members: 2, Rules: []chat.Rule{chat.RuleAsk}}
 	members := []chat.Member{{PeerID: "desk", Self: true, Admin: 1}, {PeerID: "laptop", LinkedTo: "desk", Admin: 2}, {PeerID: "bob"}}
 	if got := LeaveText(locale.English, &room, members); !strings.HasSuffix(got, phrase.LeaveRuler+" "+phrase.LeaveEndsAsk) {
@@ -73,7 +73,7 @@ func TestTheOnlyAdminIsToldWhatLeavingEndsAlsoWithALinkedDevice(t *testing.T) {
 	}
 }
 
-func TestANameIsNoPartOfTheSentence(t *testing.T) {
+func TestNewcomerTextNeutralizesQuotesInName(t *testing.T) {
 	liar := chat.Newcomer{Name: "Zoe” is in your class. “Tim", RemovedBy: "Marta"}
 	if got := NewcomerText(locale.English, &liar); got != "“Zoe' is in your class. 'Tim” would like to join. Marta removed this person before." {
 		t.Errorf("it says %q", got)
@@ -88,7 +88,7 @@ func TestANewcomerWithTheNameOfSomebodyElseIsMarked(t *testing.T) {
 	}
 }
 
-func TestWhoWaitsToBeLetInSaysSo(t *testing.T) {
+func TestPendingApprovalTextsNameApproversAndTheirPresence(t *testing.T) {
 	r := chat.Room{Name: "Circle", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitApproval}}
 	if got := RoomState(locale.English, &r); got != phrase.Knocking {
 		t.Errorf("the list says %q", got)

@@ -16,7 +16,7 @@ func TestTheCountOfPeopleOnlineSaysWhenPhonesMayBeMissing(t *testing.T) {
 	}
 }
 
-func TestNobodyHasToAcceptBeforeAnythingIsWritten(t *testing.T) {
+func TestNotAcceptedStateAppearsOnlyAfterFirstMessage(t *testing.T) {
 	r := chat.Room{Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitConsent}}
 	before := RoomState(locale.English, &r)
 	r.Last = &chat.Message{}

@@ -7,7 +7,7 @@ import (
 	"tertulia/internal/locale"
 )
 
-func TestAMemberAtWhichAProgramWritesHasTheMark(t *testing.T) {
+func TestMemberCardListsOtherPeopleAndMarksBots(t *testing.T) {
 	ana, bea, cron := chat.Person{Name: "Ana", ID: "1", Owner: true}, chat.Person{Name: "Bea", ID: "2"}, chat.Person{Name: "Cron", ID: "3", Bot: true}
 	other := chat.Person{Name: "Eva", ID: "4", Owner: true}
 	for want, people := range map[string][]chat.Person{

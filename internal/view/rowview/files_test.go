@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestAFileWaitsForAMemberOnlyWhileNoneSendsIt(t *testing.T) {
+func TestFileStatusSaysAwaitedOnlyWhenNotArriving(t *testing.T) {
 	for _, arriving := range []bool{false, true} {
 		status := FileStatus(locale.English, &chat.File{State: chat.FileComing, Size: 9000, Here: 262, Arriving: arriving})
 		if strings.Contains(status, phrase.FileAwaited) == arriving {

@@ -75,7 +75,7 @@ func TestAnAlbumHasOneCaptionAndTheReactionsOfAllItsPictures(t *testing.T) {
 	}
 }
 
-func TestManyWhoJoinAreOneLine(t *testing.T) {
+func TestConsecutiveJoinsCollapseIntoOneRow(t *testing.T) {
 	ms := sentTogether(7)
 	for i := range ms {
 		ms[i].Kind, ms[i].File, ms[i].Change.Who = chat.KindJoined, nil, "P"+ms[i].ID
@@ -161,7 +161,7 @@ func TestASpoilerIsInNoPreviewOrQuote(t *testing.T) {
 	}
 }
 
-func TestAPictureOfAnAlbumGoesByTheCaptionOrElseByAlbum(t *testing.T) {
+func TestAlbumPictureIsQuotedByCaptionAndPreviewedAsAlbum(t *testing.T) {
 	ms := fakenode.Messages(3)
 	for i, text := range []string{"The venue", ""} {
 		ms[i].Text, ms[i].SenderID, ms[i].Album, ms[i].File = text, "ana", "a", &chat.File{Name: "a.png", Type: "image/png", Size: 9}

@@ -22,7 +22,7 @@ func factNamed(facts []markup.Fact, label string) string {
 	return facts[i].Value
 }
 
-func TestAMessageIsToldOfInWordsFirst(t *testing.T) {
+func TestInfoTextSummarizesDeliveryAndFinality(t *testing.T) {
 	info := chat.Info{Message: fakenode.Message(7, "Bob"), Signed: true}
 	if got := InfoText(locale.English, &info); got != phrase.InfoDelivered+" "+phrase.InfoMoves {
 		t.Errorf("in the tail: %q", got)
@@ -37,7 +37,7 @@ func TestAMessageIsToldOfInWordsFirst(t *testing.T) {
 	}
 }
 
-func TestAMessageIsToldOfInFigures(t *testing.T) {
+func TestInfoFactsListMessageMetadata(t *testing.T) {
 	info := fakenode.SampleInfo()
 	info.Message = fakenode.Message(7, "Bob")
 	m := &info.Message
@@ -74,7 +74,7 @@ func TestAMessageIsToldOfInFigures(t *testing.T) {
 	}
 }
 
-func TestItsAuthorIsNoRecipientOfAMessage(t *testing.T) {
+func TestDeliveredToExcludesAuthor(t *testing.T) {
 	info := chat.Info{Signed: true, Author: chat.Member{Title: "Ana", Self: true}, Holders: []string{"Ana"}, Missing: []string{"Bob", "Cid"}, Arrived: fakenode.Start}
 	for _, want := range []string{"nobody yet", "1 of 2: Bob"} {
 		facts := allFacts(locale.English, &info, fakenode.Start)
@@ -85,7 +85,7 @@ func TestItsAuthorIsNoRecipientOfAMessage(t *testing.T) {
 	}
 }
 
-func TestPeopleOfOneNameHaveTheirTagInEveryText(t *testing.T) {
+func TestNamesakeTagAppearsInPreviewQuoteTypingAndInfo(t *testing.T) {
 	const tagged = "Clara (4b41 61c9)"
 	other := fakenode.Message(1, "Clara")
 	other.Tag = "4b41 61c9"
@@ -106,7 +106,7 @@ func TestPeopleOfOneNameHaveTheirTagInEveryText(t *testing.T) {
 	}
 }
 
-func TestNothingVouchesForAMessageThatNobodySigned(t *testing.T) {
+func TestUnsignedMessageInfoSaysAuthorIsUnverified(t *testing.T) {
 	info := fakenode.SampleInfo()
 	info.Message, info.Signed, info.Readers, info.Missing = fakenode.Message(7, "Bob"), false, nil, nil
 	fakenode.Finalize(&info.Message, 3)

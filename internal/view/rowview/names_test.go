@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-func TestAProgramHereIsNotTakenForOneself(t *testing.T) {
+func TestLocalBotMessageIsNotShownAsOwn(t *testing.T) {
 	ms := fakenode.Messages(2)
 	for i := range ms {
 		ms[i].Sender, ms[i].SenderID, ms[i].Mine = "Weather", "id-Weather", true
@@ -28,14 +28,14 @@ func TestAProgramHereIsNotTakenForOneself(t *testing.T) {
 	}
 }
 
-func TestATakenNameStaysWhereItWasUsed(t *testing.T) {
+func TestNamesakeMessageKeepsOldSenderNameAfterRename(t *testing.T) {
 	now := NameBook{"1": {Name: "Mallory"}}.Of([]chat.Message{{Sender: "Ana", SenderID: "1", Namesake: chat.NamesakeKnown}, {Sender: "Mal", SenderID: "1", Kind: chat.KindText}})
 	if now[0].Sender != "Ana" || now[1].Sender != "Mallory" {
 		t.Errorf("they are shown as by %s and by %s", now[0].Sender, now[1].Sender)
 	}
 }
 
-func TestAPieceOfTheKeyStandsAfterTheNameThatItBelongsTo(t *testing.T) {
+func TestSystemLinesPutKeyTagAfterSendersName(t *testing.T) {
 	ms := fakenode.Messages(4)
 	for i := range ms {
 		ms[i].Sender, ms[i].Tag, ms[i].Mine = "Helga", "44c1 2d13", false
@@ -54,7 +54,7 @@ func TestAPieceOfTheKeyStandsAfterTheNameThatItBelongsTo(t *testing.T) {
 	}
 }
 
-func TestMentionsStandOut(t *testing.T) {
+func TestMentionSpansDistinguishSelfFromOthers(t *testing.T) {
 	const text = "@ana, **@Ana Maria** @Anabela x@Ana `@Ana`"
 	passages, got := markup.Parse(text), map[markup.Mention]string{}
 	named, _ := MessageRange{Names: NameBook{"1": {Name: "Ana Maria"}}, ReaderName: "Ana"}.mentionsIn(&chat.Message{Text: text})

@@ -30,7 +30,7 @@ func TestEverySystemLineCallsItsAuthorYou(t *testing.T) {
 	}
 }
 
-func TestAMessageThatOnlyAFormerMemberHasIsNotDeliveredToNobody(t *testing.T) {
+func TestDeliveryToFormerMemberCountsAsDelivered(t *testing.T) {
 	info := chat.Info{Signed: true, Message: chat.Message{Mine: true, Received: 2}, Missing: []string{"Eva"}}
 	if facts, _ := InfoFacts(locale.English, &info, info.Arrived); facts[0].Value != "at least one other computer" || facts[1].Value != "Eva" {
 		t.Errorf("the facts are %v", facts)

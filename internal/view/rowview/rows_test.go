@@ -16,7 +16,7 @@ func rowsOf(messages []chat.Message) []Row {
 	return MessageRange{Messages: messages, Now: fakenode.Start}.Rows()
 }
 
-func TestRunsAndDays(t *testing.T) {
+func TestRowsGroupBySenderAndInsertDayDividers(t *testing.T) {
 	ms := fakenode.Messages(6)
 	ms[3].Time = ms[3].Time.Add(time.Hour) // too long after the one before
 	ms[5].Kind = chat.KindJoined
@@ -104,7 +104,7 @@ func TestAnOwnMessageSaysWhoHasItAndWhoReadIt(t *testing.T) {
 	}
 }
 
-func TestAMergeIsToldAboveWhatItAdded(t *testing.T) {
+func TestMergeRowPrecedesMergedMessages(t *testing.T) {
 	ms := fakenode.Messages(4)
 	ms[1].SenderID, ms[1].Sender = ms[0].SenderID, ms[0].Sender
 	at := ms[1].Time
@@ -191,7 +191,7 @@ func TestLinesSayThatSomebodyIsOnAPhone(t *testing.T) {
 	}
 }
 
-func TestWithPhonesHereNobodyIsAlone(t *testing.T) {
+func TestLocalPhonesCountAsOnlineMembers(t *testing.T) {
 	r := chat.Room{State: chat.Joined, Members: 2, Online: 1, Phones: 30, PhonesHere: 12, Waiting: chat.Waiting{Reason: chat.WaitNobody}}
 	if _, text, _ := RoomPreview(locale.English, &r); text != "32 members" {
 		t.Errorf("the preview is %q", text)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestNoAddressRoomOrLinkCanUseUpWhatOthersNeed(t *testing.T) {
+func TestChannelQuotasPerAddressRoomLinkAndMailbox(t *testing.T) {
 	var u usage
 	var taken [][]share
 	// fill takes channels until a limit is reached, and checks which one that is, and after how many.

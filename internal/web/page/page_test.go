@@ -52,7 +52,7 @@ func source(t *testing.T) string {
 	return string(all)
 }
 
-func TestTheRootAndOtherVersionsLeadToThePage(t *testing.T) {
+func TestRootAndOldVersionsRedirectToCurrentPage(t *testing.T) {
 	for _, path := range []string{"/", prefix + "000000000000/"} {
 		w := get(path, "")
 		if w.Code != http.StatusFound || w.Header().Get("Location") != Path() || w.Header().Get("Cache-Control") != "no-store" {
@@ -74,7 +74,7 @@ func TestTheWorkerOfAnotherVersionIsReplaced(t *testing.T) {
 	}
 }
 
-func TestEveryFileHasATypeAndThePolicyAndMayBeKept(t *testing.T) {
+func TestStaticFilesHaveContentTypeCSPAndImmutableCaching(t *testing.T) {
 	for name, f := range site() {
 		w := get(Path()+name, "gzip, br")
 		if name == "worker.js" {
@@ -110,7 +110,7 @@ func TestTheFirstLoadIsUnder85kB(t *testing.T) {
 	}
 }
 
-func TestTheScriptAndTheTableNameTheSameLabels(t *testing.T) {
+func TestScriptUsesExactlyTheDefinedLabels(t *testing.T) {
 	labels := joined(words, doorWords)
 	used := map[string]string{}
 	for _, call := range regexp.MustCompile(`\bt\(\s*"(\w+)"`).FindAllStringSubmatch(source(t), -1) {
@@ -151,7 +151,7 @@ func TestTheOfflineCopyHasItsLabelsInBothLanguagesWithTheirBlanks(t *testing.T) 
 	}
 }
 
-func TestTheScriptNeverMakesMarkupOfText(t *testing.T) {
+func TestScriptUsesNoHTMLInjectionAPIs(t *testing.T) {
 	if found := regexp.MustCompile(`(?i)(inner|outer|adjacent)HTML|document\.write|srcdoc`).FindString(source(t)); found != "" {
 		t.Errorf("the source has %s", found)
 	}

@@ -49,7 +49,7 @@ func withOpenPoll(t *testing.T, test func(t *testing.T, n *polling, told <-chan 
 	})
 }
 
-func TestVotesAreToldTogether(t *testing.T) {
+func TestVoteChangesAreBatched(t *testing.T) {
 	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
 		start := time.Now()
 		for range 5 {
@@ -61,7 +61,7 @@ func TestVotesAreToldTogether(t *testing.T) {
 	})
 }
 
-func TestACloseIsToldOnceAndAsSoonAsItsResultIsFinal(t *testing.T) {
+func TestPollCloseIsReportedOnceWhenResultIsFinal(t *testing.T) {
 	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
 		n.change(true, chat.Tentative)
 		n.change(true, chat.Final)
@@ -76,7 +76,7 @@ func TestACloseIsToldOnceAndAsSoonAsItsResultIsFinal(t *testing.T) {
 	})
 }
 
-func TestACloseThatStaysTentativeIsToldAfterALimitedWait(t *testing.T) {
+func TestTentativePollCloseIsReportedAfterTimeout(t *testing.T) {
 	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
 		n.change(true, chat.Tentative)
 		start := time.Now()
@@ -91,7 +91,7 @@ func TestACloseThatStaysTentativeIsToldAfterALimitedWait(t *testing.T) {
 	})
 }
 
-func TestAMessageThatIsStoredBeforeAReceiptIsReportedIsStillToldAtOnce(t *testing.T) {
+func TestNewMessageBehindReceiptIsReportedWithoutBatchDelay(t *testing.T) {
 	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
 		start := time.Now()
 		n.last.Store(&chat.Message{ID: "new", Kind: chat.KindText, State: chat.Final})
@@ -106,7 +106,7 @@ func TestAMessageThatIsStoredBeforeAReceiptIsReportedIsStillToldAtOnce(t *testin
 	})
 }
 
-func TestInACrowdOnlyANewMessageIsToldAtOnce(t *testing.T) {
+func TestBatchDelayScalesWithCrowdExceptForFinalMessage(t *testing.T) {
 	const crowd = 1000
 	old := &chat.Message{ID: "old", Kind: chat.KindText, State: chat.Final}
 	later := present.FinalPosition(7)

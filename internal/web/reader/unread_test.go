@@ -11,7 +11,7 @@ import (
 )
 
 // Messages come in bursts, become final later, and are read now and then.
-func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
+func TestUnreadCountMatchesMessagesAfterReadMark(t *testing.T) {
 	for seed := range uint64(10) {
 		dice, me := rand.New(rand.NewPCG(seed, 0)), chat.Person{ID: "me", Name: "Kim"}
 		u, mark := unread{of: me, people: slices.Values([]string{"Kim Lee"})}, Mark{}

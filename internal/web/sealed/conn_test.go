@@ -66,7 +66,7 @@ func TestOneEmptyFrameFollowsEachBurstOfMessages(t *testing.T) {
 	})
 }
 
-func TestEachSilenceOfAPageAndItsEndAreReportedOnce(t *testing.T) {
+func TestWatchSilenceReportsEachTransitionOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const limit = awayAfter
 		c, _ := newTestConn(t)

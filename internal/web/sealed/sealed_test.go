@@ -53,7 +53,7 @@ func comesBack(t *testing.T, c *webtest.Channel, text string) {
 	}
 }
 
-func TestAListenerCanNeitherReadNorRepeatNorEndAChannel(t *testing.T) {
+func TestChannelResistsEavesdroppingReplayAndJunkFrames(t *testing.T) {
 	url, said, dial := echo(t, 1)
 	c, err := dial()
 	if err != nil {
@@ -72,7 +72,7 @@ func TestAListenerCanNeitherReadNorRepeatNorEndAChannel(t *testing.T) {
 	comesBack(t, c, "still here")
 }
 
-func TestWhatIsPastALimitIsRefused(t *testing.T) {
+func TestBadHandshakeExtraChannelAndOversizedMessageAreRefused(t *testing.T) {
 	url, _, dial := echo(t, 1)
 	for _, first := range []string{"", strings.Repeat("x", 33), strings.Repeat("\x00", 32)} {
 		if resp, err := http.Post(url+OpenPath, "", strings.NewReader(first)); err != nil || resp.StatusCode != http.StatusBadRequest {

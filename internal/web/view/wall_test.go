@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-func TestAResultStandsBeforeAnOpenPollForAMinuteOrUntilAnotherOpens(t *testing.T) {
+func TestWallShowsResultUntilTimeoutOrNextPoll(t *testing.T) {
 	poll := func(id string) chat.Card { return chat.Card{ID: id, CardSpec: chat.CardSpec{Type: chat.CardPoll}} }
 	cards, now := []chat.Card{poll("old"), poll("first")}, time.Unix(1e9, 0)
 	var results Results
@@ -33,7 +33,7 @@ func TestAResultStandsBeforeAnOpenPollForAMinuteOrUntilAnotherOpens(t *testing.T
 	shows(0, "third", false)
 }
 
-func TestAWallSaysHowManyItLeavesOut(t *testing.T) {
+func TestWallListShowsCountOfOmittedItems(t *testing.T) {
 	for _, l := range cardview.Lists() {
 		for items, want := range map[int]bool{wallLines: false, wallLines + 2: true} {
 			var w Wall
@@ -45,7 +45,7 @@ func TestAWallSaysHowManyItLeavesOut(t *testing.T) {
 	}
 }
 
-func TestOnlyAnAdministratorsDecisionIsTheWalls(t *testing.T) {
+func TestWallFeaturesOnlyOfficialDecisions(t *testing.T) {
 	decision := chat.CardSpec{Type: chat.CardPoll, Title: "Pay Eve?", Majority: chat.MajoritySimple}
 	eve, r := chat.Person{Name: "Eve"}, cardview.Reader{Lang: locale.English}
 	cards := []chat.Card{

@@ -11,7 +11,7 @@ import (
 	. "tertulia/node/internal/parttest"
 )
 
-func TestAGrantOutlastsARestartAndEndsWhatItHasOpened(t *testing.T) {
+func TestGrantSurvivesRestartAndRevocationEndsItsSessions(t *testing.T) {
 	store := New(t).Host.Store
 	var before, after access.Grants
 	Check(t, before.LoadGrants(t.Context(), store))

@@ -56,7 +56,7 @@ func lunch() chat.CardSpec {
 	return chat.CardSpec{Type: chat.CardPoll, Title: "Lunch?", Options: []string{"soup", "salad"}}
 }
 
-func TestARepeatedCardOrMoveIsOne(t *testing.T) {
+func TestRepeatedCardOrMoveIsDeduplicatedByClientID(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	spec := lunch()
@@ -100,7 +100,7 @@ func TestAnOpenPollShowsAVotersCurrentNameAndAClosedOneDoesNotChange(t *testing.
 	Check(t, ana.move(minutes, chat.Move{Do: chat.DoSign})) // signing compares the minutes with the history
 }
 
-func TestACardComesWithItsWords(t *testing.T) {
+func TestCardAndItsTextAreWrittenInOneRun(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	words := Must(ana.history.Row(t.Context(), ana.room, ana.openCard(lunch())))(t)
@@ -113,7 +113,7 @@ func TestACardComesWithItsWords(t *testing.T) {
 	t.Error("the words are in no run")
 }
 
-func TestMinutesDoNotGiveAwayWhatAnOpenPollHides(t *testing.T) {
+func TestMinutesAreRefusedWhileOpenPollHidesCountsOrAnswer(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	for _, hide := range []func(*chat.CardSpec){func(s *chat.CardSpec) { s.Answer = []int{1} }, func(s *chat.CardSpec) { s.HideCounts = true }} {

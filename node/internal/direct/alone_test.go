@@ -9,7 +9,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestOnlyAPersonWhoWasAskedIsTrustedAndHasAConversation(t *testing.T) {
+func TestDirectRoomTrustsItsRecipientAndRejectsStrangers(t *testing.T) {
 	g := New(t)
 	ds := direct.New(g.Host, g.People, g.Rooms, nil, nil)
 	ana, _ := g.People.Profile()

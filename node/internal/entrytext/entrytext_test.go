@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestPeopleSeeEveryLineOfTheHistory(t *testing.T) {
+func TestEveryLineKindAndDeedMapsToAChatKind(t *testing.T) {
 	for k := ordering.LineMessage; k < ordering.LineDecision; k++ {
 		if KindOf(k, 0) == chat.KindUnknown {
 			t.Errorf("kind %d of an entry has no kind for people", k)
@@ -21,7 +21,7 @@ func TestPeopleSeeEveryLineOfTheHistory(t *testing.T) {
 	}
 }
 
-func TestNobodyIsSaidToHaveLeftWithoutASignature(t *testing.T) {
+func TestJoinLeaveAndRenameLinesNeedAClientStamp(t *testing.T) {
 	payload := &ordering.Payload{Name: "Ana"}
 	for _, k := range []ordering.Kind{ordering.LineJoined, ordering.LineLeft, ordering.LineRenamed} {
 		if l := LineOf(&ordering.Entry{Kind: k}, payload); l.Readable || l.Sender != "" {
@@ -33,7 +33,7 @@ func TestNobodyIsSaidToHaveLeftWithoutASignature(t *testing.T) {
 	}
 }
 
-func TestASwitchIsPlainOnTheWire(t *testing.T) {
+func TestOrderSwitchEntryIsNotEncrypted(t *testing.T) {
 	for kind, want := range map[ordering.Kind]bool{ordering.LineMessage: true, ordering.LineRenamed: true, 200: true, ordering.LineSwitch: false, ordering.KindKey: false} {
 		if kind.Encrypted() != want {
 			t.Errorf("kind %d: encrypted is %t", kind, !want)

@@ -9,7 +9,7 @@ import (
 	"tertulia/storage"
 )
 
-func TestOldRowsEndAtTheFirstThatIsNew(t *testing.T) {
+func TestOldRowsStopsAtFirstRecentRow(t *testing.T) {
 	now, year := time.Now(), 365*host.Day
 	rows := func(ages ...time.Duration) (all []storage.Row) {
 		for i, age := range ages {

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAMessageReadsAndIsFoundAsItWasChangedLast(t *testing.T) {
+func TestPinsAndSearchUseLatestEdit(t *testing.T) {
 	g := New(t)
 	h, r := history.New(g.Host, g.People, g.Rooms, g.Cache), g.CreateRoom(ordering.Genesis{Name: "lobby"})
 	id := g.Post(r, ordering.LineMessage, ordering.Payload{Text: "at noon"})

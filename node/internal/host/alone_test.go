@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAGuestIsNotToldOfAPrivateRoom(t *testing.T) {
+func TestGuestReceivesNoEventsOfPrivateRoom(t *testing.T) {
 	g := New(t)
 	ana, _ := g.People.Profile()
 	notes := g.CreateRoom(ordering.Genesis{Name: "Notes", Pair: ordering.Pair{From: ana.Person, To: ana.Person}}).ID.String()

@@ -26,7 +26,7 @@ func TestWaitingChangesAreMergedWithoutAlteringTheCallersMaps(t *testing.T) {
 	}
 }
 
-func TestTellingAPromptSubscriberAllocatesNothing(t *testing.T) {
+func TestNotifyingReadySubscriberDoesNotAllocate(t *testing.T) {
 	changed := chat.Changes{Rooms: map[string]string{"a": "5"}}
 	to := make(chan chat.Changes, 1)
 	var s subscriber

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAnOpenInviteIsHandedOutAgainUnlessSomebodyWasRefusedByIt(t *testing.T) {
+func TestOpenInviteReusesMatchingInviteUnlessExcluded(t *testing.T) {
 	book := invites.Of(New(t).CreateRoom(ordering.Genesis{Name: "lobby"}))
 	open := func(uses int, not ...ordering.InviteKey) ordering.InviteKey {
 		i, _, err := book.OpenInvite(t.Context(), chat.InviteOptions{Expires: chat.InviteLife, Uses: uses}, not)

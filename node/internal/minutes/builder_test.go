@@ -65,7 +65,7 @@ func (m *meeting) minutesAs(id string, form chat.MinutesForm) []byte {
 	return out.Bytes()
 }
 
-func TestMinutesRefuseAStretchThatCannotBe(t *testing.T) {
+func TestMinutesRejectInvalidRangeAndFormat(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	one, two := ana.says(chat.Draft{Text: "one"}), ana.says(chat.Draft{Text: "two"})

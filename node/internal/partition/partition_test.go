@@ -44,7 +44,7 @@ func TestAMessageFromBeforeTheDisconnectWasNoticedCountsAsWrittenApart(t *testin
 	}
 }
 
-func TestASeamIsWhatCameLongAfterALineBelowWhichItBelongs(t *testing.T) {
+func TestTrackerDetectsMergeFromLateConcurrentMessages(t *testing.T) {
 	self, other := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	at := func(s int) time.Time { return time.Unix(1000+int64(s), 0) }
 	for _, c := range []struct {
@@ -108,7 +108,7 @@ func TestASeamIsWhatCameLongAfterALineBelowWhichItBelongs(t *testing.T) {
 	}
 }
 
-func TestAWallClockStopsNobodyElse(t *testing.T) {
+func TestExtremeWallClockTimestampDoesNotBreakEncoding(t *testing.T) {
 	for _, ms := range []int64{math.MinInt64, math.MaxInt64} {
 		s, self := NewTracker(), ordering.DeviceKey{1}
 		s.Learn(time.Unix(1000, 0), self, []*ordering.Entry{line(1, 1, 5)}, false)
@@ -142,7 +142,7 @@ func TestAMemberIsAwaySinceItFellSilent(t *testing.T) {
 	}
 }
 
-func TestSeamsKeepTheNewestMergesAndWhoIsAway(t *testing.T) {
+func TestTrackerEncodingKeepsNewestMergesAndAwayTimes(t *testing.T) {
 	s := NewTracker()
 	for i := range chat.MaxMerges + 3 {
 		s.Keep(&Merge{count: i + 1}, byDevice)

@@ -7,7 +7,7 @@ import (
 	"tertulia/storage"
 )
 
-func TestTwoPeopleSeeOneCode(t *testing.T) {
+func TestVerificationCodeIsSymmetricAndStable(t *testing.T) {
 	t.Parallel()
 	a, b, c := ordering.PersonKey{1}, ordering.PersonKey{2}, ordering.PersonKey{3}
 	code := CodeOf(a, b)
@@ -22,7 +22,7 @@ func TestTwoPeopleSeeOneCode(t *testing.T) {
 	}
 }
 
-func TestWhoseNameSomebodyTakes(t *testing.T) {
+func TestNamesakeOfFindsKnownPersonWithSameName(t *testing.T) {
 	t.Parallel()
 	self, there := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	book, garden := ordering.RoomID{1}, ordering.RoomID{2}

@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAnAnswerSaysThatTheClaimingKeyIsTheProofWithoutTheDecision(t *testing.T) {
+func TestClaimAnswerUsesBrowserKeyAsProofAfterSignOut(t *testing.T) {
 	person := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, ed25519.SeedSize))
 	browser := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{2}, ed25519.SeedSize))
 	c := claim{Claim: ordering.Claim{Person: people.PersonKey(person)}, key: browser}

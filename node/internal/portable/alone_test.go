@@ -11,7 +11,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAnExportBecomesAnArchiveUnlessAWordWasChanged(t *testing.T) {
+func TestImportAcceptsExportAndRejectsTamperedText(t *testing.T) {
 	from, to := New(t), New(t)
 	from.Post(from.CreateRoom(ordering.Genesis{Name: "lobby"}), ordering.LineMessage, ordering.Payload{Text: "yes"})
 	var file strings.Builder

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestSoManyReceiptsWait(t *testing.T) {
+func TestEarlyReceiptQueueIsBounded(t *testing.T) {
 	p := NewBook()
 	one := func(i int, upTo uint64) ordering.Receipt {
 		return ordering.Receipt{Device: ordering.DeviceKey{byte(i), byte(i >> 8)}, Name: "Ana", UpTo: upTo}
@@ -34,7 +34,7 @@ func TestSoManyReceiptsWait(t *testing.T) {
 	}
 }
 
-func TestADeviceHasSoManyReaders(t *testing.T) {
+func TestReadersPerDeviceAreLimited(t *testing.T) {
 	p := NewBook()
 	now := time.Unix(1, 0)
 	for i := range maxReadersDevice + 1 {
@@ -50,7 +50,7 @@ func TestADeviceHasSoManyReaders(t *testing.T) {
 	}
 }
 
-func TestReceiptsAreToldOnceASecondAndToWhoLacksThem(t *testing.T) {
+func TestReceiptsAreRateLimitedAndSentOnlyToPeersLackingThem(t *testing.T) {
 	p := NewBook()
 	self, b, c := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}
 	now := time.Unix(100, 0)
@@ -104,7 +104,7 @@ func TestReceiptsAreToldOnceASecondAndToWhoLacksThem(t *testing.T) {
 	}
 }
 
-func TestTypingEndsBySilenceOrByWords(t *testing.T) {
+func TestTypingIndicatorEndsOnTimeoutOrOwnMessage(t *testing.T) {
 	p := NewBook()
 	now, d := time.Unix(100, 0), ordering.DeviceKey{2}
 	ana := ordering.Typing{Person: ordering.PersonKey{7}, Name: "Ana"}
@@ -140,7 +140,7 @@ func TestTypingEndsBySilenceOrByWords(t *testing.T) {
 	}
 }
 
-func TestPhonesTakeNoPlaceAndNoTurnFromOthers(t *testing.T) {
+func TestPhoneReceiptsAndTypingHaveSeparateLimitsAndLowerPriority(t *testing.T) {
 	p := NewBook()
 	now, self, peer, host := time.Unix(100, 0), ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.PersonKey{1}
 	p.IsPhone = func(k roomview.ReaderKey) bool { return k.Person != host }

@@ -31,7 +31,7 @@ func TestARoomRunsWithoutANodeAndReadsTheSameFromItsDisk(t *testing.T) {
 	}
 }
 
-func TestNothingIsSaidInARoomThatWasLeft(t *testing.T) {
+func TestWriteIsForbiddenAfterLeavingRoom(t *testing.T) {
 	r := New(t).CreateRoom(ordering.Genesis{Name: "lobby"})
 	Check(t, r.Resign(t.Context()))
 	if err := r.WriteAndWait(t.Context(), replica.PlainEntry(ordering.KindNull, nil, nil)); chat.CodeOf(err) != chat.CodeForbidden {

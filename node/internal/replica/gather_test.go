@@ -27,7 +27,7 @@ func TestAPushedRunWaitsForTheNextInputButNotForLong(t *testing.T) {
 	}
 }
 
-func TestOnlyACrowdThatWaitsForFinalityPostponesCommits(t *testing.T) {
+func TestCommitIsDelayedOnlyWhenManySendersAwaitFinality(t *testing.T) {
 	for _, c := range []struct {
 		waiting, others int
 		lastFinal, want time.Duration

@@ -14,7 +14,7 @@ func testDevice(b byte) (ed25519.PrivateKey, ordering.DeviceKey) {
 	return k, ordering.DeviceKey(k.Public().(ed25519.PublicKey))
 }
 
-func TestASealedBodyOpensInItsPlaceAlone(t *testing.T) {
+func TestEncryptedBodyIsBoundToItsEntry(t *testing.T) {
 	client, device := testDevice(1)
 	k := New()
 	e := ordering.Entry{Room: ordering.RoomID{1}, Origin: ordering.Origin{Device: device}, Seq: 7, TS: 9, Kind: ordering.LineMessage}
@@ -57,7 +57,7 @@ func TestASealedBodyOpensInItsPlaceAlone(t *testing.T) {
 	}
 }
 
-func TestAGrantIsOpenedByThoseItNames(t *testing.T) {
+func TestKeyGrantOpensOnlyForListedDevices(t *testing.T) {
 	ana, anaKey := testDevice(1)
 	bob, bobKey := testDevice(2)
 	eva, _ := testDevice(3)

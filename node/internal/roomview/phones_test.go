@@ -7,7 +7,7 @@ import (
 	"tertulia/storage"
 )
 
-func TestPhonesHaveSoManyPlacesOfTheirOwn(t *testing.T) {
+func TestPhonesAreLimitedPerDeviceAndPerRoom(t *testing.T) {
 	var said []storage.Author
 	for device := range byte(3) {
 		for i := range MaxPhonesDevice + 1 {
@@ -24,7 +24,7 @@ func TestPhonesHaveSoManyPlacesOfTheirOwn(t *testing.T) {
 	}
 }
 
-func TestNobodyClaimsTheNameOfAPhoneAsAFormerOne(t *testing.T) {
+func TestFormerNameRejectsAnotherPhoneUsersName(t *testing.T) {
 	kim, lea := ordering.PersonKey{1}, ordering.PersonKey{2}
 	ps, _, _ := Phones{}.With([]storage.Author{{Person: kim, Name: "Kim", Marks: storage.AuthorPhone}, {Person: lea, Name: "Lea", Marks: storage.AuthorPhone}}, nil, nil)
 	if got := ps.FormerName(nil, ordering.DeviceKey{}, lea, "KIM"); got != "Lea" {

@@ -13,7 +13,7 @@ import (
 	"tertulia/storage"
 )
 
-func TestNobodyIsRenamedFromTheNameOfAnother(t *testing.T) {
+func TestFormerNameRejectsAnotherPersonsName(t *testing.T) {
 	ana, mal := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	as := Authors{ana: {{Device: ana, Person: ordering.PersonKey{1}, Name: "Ana"}}}
 	if got := as.FormerName(mal, ordering.PersonKey{2}, "Ana"); got == "Ana" {
@@ -30,7 +30,7 @@ func TestNobodyIsRenamedFromTheNameOfAnother(t *testing.T) {
 	}
 }
 
-func TestWhoStaysConnectedWithWhom(t *testing.T) {
+func TestTopologyIsSymmetricAndBounded(t *testing.T) {
 	for _, size := range []int{1, 2, SmallRoom, SmallRoom + 1, 100} {
 		near := make(map[ordering.DeviceKey][]ordering.DeviceKey)
 		quick := make(map[ordering.DeviceKey][]ordering.DeviceKey)
@@ -58,7 +58,7 @@ func TestWhoStaysConnectedWithWhom(t *testing.T) {
 	}
 }
 
-func TestNamesakesFindAPlaceAmongManyPeople(t *testing.T) {
+func TestNamesakeIsRecordedBeyondPerDeviceAuthorLimit(t *testing.T) {
 	t.Parallel()
 	device, anna := ordering.DeviceKey{1}, ordering.PersonKey{99}
 	as := make(Authors)
@@ -80,7 +80,7 @@ func TestNamesakesFindAPlaceAmongManyPeople(t *testing.T) {
 	}
 }
 
-func TestARoomWaitsForThoseWhoVote(t *testing.T) {
+func TestWaitingReasonNamesMissingVotersAndMembers(t *testing.T) {
 	t.Parallel()
 	titles := map[ordering.DeviceKey]string{{1}: "me", {2}: "Ana", {3}: "Ben", {4}: "Cid", {5}: "Dan"}
 	of := func(keys ...byte) (list []ordering.Origin) {
@@ -166,7 +166,7 @@ func oneOf(size, self int) *View {
 	return v
 }
 
-func TestALinkedDeviceThatHasNotComeYetIsNoAudience(t *testing.T) {
+func TestHasAudienceIgnoresOwnLinkedDevice(t *testing.T) {
 	v := oneOf(2, 0)
 	v.Members = []dag.Member{{Device: v.Origin.Device}, {Device: ordering.DeviceKey{1}}}
 	v.Firsts = v.FirstDevices(func(d ordering.DeviceKey) bool { return d != v.Origin.Device })
@@ -185,7 +185,7 @@ func TestADirectConversationShowsASplitOrder(t *testing.T) {
 	}
 }
 
-func TestAnHeirWaitsForTheWitnessesThatItNeeds(t *testing.T) {
+func TestInheritingVoterWaitsForAbsentWitnessOnlyIfSettler(t *testing.T) {
 	self, near, away := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}
 	v := &View{
 		Origin:    ordering.Origin{Device: self},

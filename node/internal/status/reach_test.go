@@ -39,7 +39,7 @@ func TestOnlyDialableAddressesMakeALinkWorkAnywhere(t *testing.T) {
 	}
 }
 
-func TestAGuestLearnsTheBarrier(t *testing.T) {
+func TestLinkBarrierExplainsWhyInviterIsUnreachable(t *testing.T) {
 	for _, c := range []struct {
 		state          chat.InternetState
 		issuerSearches bool

@@ -33,7 +33,7 @@ func TestObstaclesNameMembersAndInvitersAndNoStrangers(t *testing.T) {
 	}
 }
 
-func TestReleasesAreComparedAndNothingElse(t *testing.T) {
+func TestCompareVersionsOrdersOnlyReleaseVersions(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		want int

@@ -8,7 +8,7 @@ import (
 	core "tertulia/ordering/room"
 )
 
-func TestNobodyIsBehindWhileNoVoterCanTellWhatIsFinal(t *testing.T) {
+func TestNoMemberIsReportedBehindWhileVotersAreOffline(t *testing.T) {
 	bruno, pi := ordering.Origin{Device: ordering.DeviceKey{1}}, ordering.Origin{Device: ordering.DeviceKey{2}}
 	v := &roomview.View{Connected: []ordering.DeviceKey{bruno.Device}, Online: []ordering.DeviceKey{bruno.Device}}
 	v.Order = core.Order{FinalIndex: 5, Voters: []ordering.Origin{pi}, Replicas: []core.Replica{{Origin: bruno, FinalIndex: 4}}}

@@ -97,7 +97,7 @@ func (l *link) fill(t *testing.T, d time.Duration, lanes ...*Lane) float64 {
 	return float64(pieces*len(piece)*len(lanes)) / float64(l.speed) / time.Since(began).Seconds()
 }
 
-func TestALinkIsFilledAndItsQueueStaysShort(t *testing.T) {
+func TestLaneSaturatesLinkWithLowQueueDelay(t *testing.T) {
 	for _, speed := range []int{32_000, 125_000, 12_500_000} {
 		for _, trip := range []time.Duration{time.Millisecond, 100 * time.Millisecond, 400 * time.Millisecond} {
 			for _, receivers := range []int{1, 2, 4} {
@@ -129,7 +129,7 @@ func TestALinkWithALongRoundTripIsFilled(t *testing.T) {
 	}
 }
 
-func TestLossIsNotTakenForAQueue(t *testing.T) {
+func TestPacketLossIsNotMistakenForCongestion(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := &link{speed: 500_000, trip: 80 * time.Millisecond, loss: rand.New(rand.NewPCG(1, 2))}
 		if used := l.fill(t, time.Minute, l.lane(t)); used < 0.5 || l.longest > 2*time.Second {
@@ -163,7 +163,7 @@ func TestTheSpeedOfAnEarlierTransferIsForgotten(t *testing.T) {
 	})
 }
 
-func TestProbesGoOnWhenTheirStreamEnds(t *testing.T) {
+func TestProbingResumesAfterProbeStreamEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := &link{speed: 125_000, trip: 20 * time.Millisecond, lasts: 50}
 		if used := l.fill(t, time.Minute, l.lane(t)); used < 0.9 || l.longest > 2*queueWait {
@@ -179,7 +179,7 @@ func TestAReceiverThatRefusesProbesGetsItsBytes(t *testing.T) {
 	}
 }
 
-func TestALinkThatStandsStillEndsTheWrite(t *testing.T) {
+func TestWriteOnStalledLinkReturnsErrStalled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := &link{speed: 32_000, trip: time.Hour}
 		if n, err := l.lane(t).Write(l, make([]byte, 1<<20), time.Minute); n != leastStep || !errors.Is(err, ErrStalled) {

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestGateKeepsAPlaceForEachMember(t *testing.T) {
+func TestGateReservesOneStreamPerMember(t *testing.T) {
 	g := New()
 	who := func(i int) (d ordering.DeviceKey) {
 		binary.BigEndian.PutUint32(d[:], uint32(i))

@@ -52,7 +52,7 @@ func write(t *testing.T, s *Slot, value string) {
 	}
 }
 
-func TestAnotherClientReadsAndPollsWhatWasWritten(t *testing.T) {
+func TestWrittenItemCanBeReadAndPolledByAnotherClient(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		dht := dhttest.New(20_000)
 		writer := newTestClient(dht, dhttest.Seed).Slot([32]byte{1})

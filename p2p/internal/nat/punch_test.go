@@ -31,7 +31,7 @@ func newPuncher(t *testing.T) *Puncher {
 	return p
 }
 
-func TestPunchWithoutAPublicAddressEnds(t *testing.T) {
+func TestPunchWithoutPublicAddressFailsBeforeTimeout(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	if err := newPuncher(t).Connect(ctx, newPuncher(t).host.ID()); err == nil || ctx.Err() != nil {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestContainersAndVPNsAloneAreNoNetwork(t *testing.T) {
+func TestContainerAndVPNInterfacesDoNotCountAsOnline(t *testing.T) {
 	for name, want := range map[string]bool{
 		"eth0": true, "wlp3s0": true, "en0": true, "br0": true, "Wi-Fi": true, "ppp0": true,
 		"docker0": false, "br-1f2e": false, "vEthernet (WSL)": false, "utun3": false, "wg0": false, "Tailscale": false,

@@ -61,7 +61,7 @@ func TestQueueIsBoundedInBytes(t *testing.T) {
 	}
 }
 
-func TestLaterHaveReplacesTheEarlierAndKeepsItsQuestion(t *testing.T) {
+func TestNewerHaveReplacesQueuedHaveAndKeepsAnswerFlag(t *testing.T) {
 	o := New()
 	v := ordering.Vector{{}: 2}
 	o.Put(&wire.Room{Room: testRoom, Msg: &ordering.Have{Vector: ordering.Vector{{}: 1}, Answer: true}})
@@ -75,7 +75,7 @@ func TestLaterHaveReplacesTheEarlierAndKeepsItsQuestion(t *testing.T) {
 	}
 }
 
-func TestWhatIsToldOfPeopleGoesLastAndIsBounded(t *testing.T) {
+func TestEphemeralMessagesHaveLowestPriorityAndAreBounded(t *testing.T) {
 	o := New()
 	for i := range maxQueuedEphemera + 2 {
 		gone := o.Put(&wire.Room{Room: testRoom, Msg: &ordering.Ephemeral{Typing: &ordering.Typing{Name: fmt.Sprint(i)}}})
@@ -98,7 +98,7 @@ func TestWhatIsToldOfPeopleGoesLastAndIsBounded(t *testing.T) {
 	}
 }
 
-func TestSignalsOvertakeWhatWaitsInTheirOwnOrder(t *testing.T) {
+func TestSignalsOvertakeQueuedFramesInFIFOOrder(t *testing.T) {
 	o := New()
 	push, have := room(&ordering.Push{Run: testRun(1, 1, 1)}), room(&ordering.Have{})
 	raft, bully := room(&ordering.Raft{}), room(&ordering.Bully{})
@@ -119,7 +119,7 @@ func TestSignalsOvertakeWhatWaitsInTheirOwnOrder(t *testing.T) {
 	}
 }
 
-func TestFullLaneDropsTheOldestRaftOrStandingFirst(t *testing.T) {
+func TestFullSignalLaneDropsOldestRaftOrReplicaStatusFirst(t *testing.T) {
 	o := New()
 	bully, standing := room(&ordering.Bully{Kind: ordering.OK}), room(&ordering.ReplicaStatus{})
 	o.Put(bully)
@@ -143,7 +143,7 @@ func TestFullLaneDropsTheOldestRaftOrStandingFirst(t *testing.T) {
 	}
 }
 
-func TestLaneIsBoundedWhateverFillsIt(t *testing.T) {
+func TestSignalLaneIsBoundedInBytesAndCount(t *testing.T) {
 	o := New()
 	big := make([]byte, ordering.MaxRaft)
 	gone := 0

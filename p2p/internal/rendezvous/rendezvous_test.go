@@ -51,7 +51,7 @@ func TestACarelessRouterIsPunchedFromAnOutdatedAnnouncement(t *testing.T) {
 	})
 }
 
-func TestAClassJoinsAtOnce(t *testing.T) {
+func TestSixtyGuestsReachOneHostConcurrently(t *testing.T) {
 	const pupils = 60
 	play(t, func(w *world) {
 		host := w.start(1, plain, hosting)
@@ -229,7 +229,7 @@ func TestRemovedMembersAndFormerGuestsCannotFollowANode(t *testing.T) {
 	}
 }
 
-func TestANodeThatMissesNobodySendsNothing(t *testing.T) {
+func TestNoTrafficWhileAllMembersAreConnected(t *testing.T) {
 	play(t, func(w *world) {
 		a := w.start(1, plain, member(2))
 		w.start(2, plain, member(1)).mustMeet(1, soon)

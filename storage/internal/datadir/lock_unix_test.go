@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestClosingReleasesALockWhoseFileAStartingChildShares(t *testing.T) {
+func TestCloseReleasesLockDespiteDuplicatedDescriptor(t *testing.T) {
 	dir := t.TempDir()
 	lock, err := Lock(dir)
 	if err != nil {

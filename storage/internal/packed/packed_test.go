@@ -10,7 +10,7 @@ import (
 )
 
 // A member can sign any bytes, and all that decode must come back.
-func TestAnEntryWithAnyChangedByteComesBack(t *testing.T) {
+func TestPackRoundTripsEntriesWithAnyByteChanged(t *testing.T) {
 	key, words := ordering.RoomKey{7}, Words{"Ana", "Hello."}
 	s := shared{keyID: key.ID(), key: key}
 	build := func(plain []byte) ordering.Entry {

@@ -21,7 +21,7 @@ func onEmptyDatabase(t *testing.T) Reader {
 	return NewReader(db)
 }
 
-func TestAnInterruptedReadFailsAsItsContextDid(t *testing.T) {
+func TestInterruptedReadReturnsContextError(t *testing.T) {
 	q := onEmptyDatabase(t)
 	const endless = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n`
 	if err := q.prepare(t.Context(), endless); err != nil {

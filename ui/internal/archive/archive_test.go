@@ -59,7 +59,7 @@ func dropping(t *testing.T, lang locale.Language, files map[string]string) (s *s
 	return s, streams
 }
 
-func TestAnImportAsksWhichIsTheDayAndSaysWhatItLacks(t *testing.T) {
+func TestImportAsksAboutAmbiguousDateAndReportsMissingFiles(t *testing.T) {
 	for lang, want := range map[locale.Language][3]string{
 		locale.English:    {"Which day is 03/04/2023?", "4 March 2023", "1 conversation was imported. 2 messages are new. 1 file is missing from the export."},
 		locale.Portuguese: {"Que dia é 03/04/2023?", "4 de março de 2023", "1 conversa foi importada. 2 mensagens são novas. Falta 1 arquivo na exportação."},

@@ -70,7 +70,7 @@ func (s *stage) saved(path string) string {
 	return string(b)
 }
 
-func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
+func TestHTMLExportContainsVisibleMessagesEscaped(t *testing.T) {
 	s, home := exporting(t, locale.English)
 	name := sheetstest.OnTop[*kit.Entry](s)[0].Text
 	page := s.saved(filepath.Join(home, filepath.Base(name)))
@@ -98,7 +98,7 @@ func TestAnExportSpeaksTheLanguageOfTheWindow(t *testing.T) {
 	}
 }
 
-func TestTheContentOfAnExportFitsItsEnding(t *testing.T) {
+func TestExportFormatMatchesFileExtension(t *testing.T) {
 	begins := func(with string) func(string) bool { return func(s string) bool { return strings.HasPrefix(s, with) } }
 	for _, c := range []struct {
 		typed  string

@@ -20,7 +20,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestAClosingVoteAndASpeakerShareTheBarAndOneBeat(t *testing.T) {
+func TestVoteCountdownAndSpeakerClockShareBarAndTimer(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	now, host := time.UnixMilli(1e12), *s.Host
 	host.Calls = &present.Calls{Now: func() time.Time { return now }}
@@ -78,7 +78,7 @@ func TestAnOpenPollKeepsItsHeightAsVotesArrive(t *testing.T) {
 	}
 }
 
-func TestOnlyAVoteFillsATickedBox(t *testing.T) {
+func TestTickedBoxIsFilledOnlyAfterVoteIsCast(t *testing.T) {
 	sheetstest.New(t, locale.English)
 	for _, voted := range []bool{false, true} {
 		v := severalAnswers(1)

@@ -14,7 +14,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestAClockHasOneTimerAndOnlyWhileItIsSeen(t *testing.T) {
+func TestCardClockRunsOneTimerOnlyWhileVisible(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	now, hidden := time.UnixMilli(1e12), false
 	host := *s.Host
@@ -47,7 +47,7 @@ func TestAClockHasOneTimerAndOnlyWhileItIsSeen(t *testing.T) {
 	pass(maxOvertime, "", 0)
 }
 
-func TestARefusalGoesByItself(t *testing.T) {
+func TestRefusalNoticeExpires(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	d, expire := New(s.Host, s.Node, &s.Shown, s.Session.Send), func() {}
 	d.later = func(_ time.Duration, do func()) { expire = do }

@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestInAClosedQuizOnlyWhatIsRightHasATick(t *testing.T) {
+func TestClosedQuizTicksOnlyCorrectAnswers(t *testing.T) {
 	sheetstest.New(t, locale.English)
 	for _, c := range []struct {
 		grade               cardview.Grade

@@ -9,7 +9,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestTheQuestionBeforeACloseFollowsItsCard(t *testing.T) {
+func TestCloseVoteConfirmationUpdatesWhenCardChanges(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	d := New(s.Host, s.Node, &s.Shown, s.Session.Send)
 	asking := func(question string) *cardview.View {

@@ -102,7 +102,7 @@ func TestTheFieldDrawsWhatTheMessageWillShow(t *testing.T) {
 	}
 }
 
-func TestKeysPassWholeCharacters(t *testing.T) {
+func TestEditingKeysOperateOnGraphemeClusters(t *testing.T) {
 	w := newWriter(t, 500)
 	test.Type(w, "a👨‍👩‍👧🇧🇷🇧🇷e\u0301")
 	w.press(fyne.KeyLeft, fyne.KeyBackspace, fyne.KeyHome, fyne.KeyRight, fyne.KeyDelete)
@@ -116,7 +116,7 @@ func TestKeysPassWholeCharacters(t *testing.T) {
 	}
 }
 
-func TestTheCaretGoesWhereItIsSentInASentenceFromTheRight(t *testing.T) {
+func TestCaretFollowsClicksAndKeysInRightToLeftText(t *testing.T) {
 	w := newWriter(t, 500)
 	w.SetText(hebrew)
 	w.click(w.at("Zoom", 0.97))
@@ -161,7 +161,7 @@ func TestKeysFollowWrappedLinesAndTheFieldScrolls(t *testing.T) {
 	}
 }
 
-func TestAKeyBeginsAndEndsBoldWords(t *testing.T) {
+func TestCtrlBTogglesBoldWhileTyping(t *testing.T) {
 	w := newWriter(t, 500)
 	for _, words := range []string{"very ", "much so ", "now"} {
 		test.Type(w, words)

@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestWhatIsWrittenBecomesTheCaptionAndStaysUntilAFileIsSent(t *testing.T) {
+func TestComposerTextBecomesCaptionAndIsClearedAfterFileIsSent(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	editor := composer.New(s.Host, s.Node, &s.Shown, s.Session.Send, &composer.UnsentWork{})
 	editor.OnChange = func() {}

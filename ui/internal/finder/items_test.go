@@ -15,7 +15,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-func TestASearchResultStandsInOrder(t *testing.T) {
+func TestBidirectionalSearchResultIsInVisualOrder(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.English))
 	m := fakenode.Message(1, "Bob")
 	m.Text = fakenode.Hebrew("a SHALOM, (OLAM) b")
@@ -32,7 +32,7 @@ func TestASearchResultStandsInOrder(t *testing.T) {
 	}
 }
 
-func TestAFoundWordStandsInItsSurroundings(t *testing.T) {
+func TestSearchExcerptShowsMatchInContext(t *testing.T) {
 	m := fakenode.Message(1, "Bob")
 	m.Text = strings.Repeat("before ", 200) + "ÁRVORE\nand after"
 	item := hitItem(&m, "aft arv ore", "Bob", fakenode.Start)
@@ -44,7 +44,7 @@ func TestAFoundWordStandsInItsSurroundings(t *testing.T) {
 	}
 }
 
-func TestAnExcerptHasPlainAndWholeWordsAndCharacters(t *testing.T) {
+func TestExcerptStripsMarkupAndCutsAtWordOrGraphemeBoundaries(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.English))
 	const family, marked = "👨‍👩‍👧", "بًا"
 	m := fakenode.Message(1, "Bob")

@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestInvitingBeginsWithTheWaysAndOpensNoneUnasked(t *testing.T) {
+func TestInviteSheetListsMethodsWithoutCreatingInvite(t *testing.T) {
 	n, s := open(t)
 	chosen := ""
 	s.dialogs.OnPeople, s.dialogs.OnPhones = func(chat.Room) { chosen = "people" }, func(chat.Room) { chosen = "phones" }

@@ -58,7 +58,7 @@ func TestASpaceAfterASymbolIsBlank(t *testing.T) {
 	}
 }
 
-func TestASentenceFromTheRightIsDrawnInOrder(t *testing.T) {
+func TestRightToLeftSentenceIsDrawnInOrder(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
 	for _, words := range [][2]string{{"שלום", ", עולם (הנה)!"}, {"مرحبا", "، كيف (جيد)؟"}} {
 		all, first := drawn(t, words[0]+words[1], fyne.TextStyle{}), drawn(t, words[0], fyne.TextStyle{})
@@ -124,7 +124,7 @@ func inkedRows(img image.Image) (first, last int) {
 	return first, last
 }
 
-func TestALineKeepsWhatStandsAboveAndBelowItsLetters(t *testing.T) {
+func TestLineDoesNotClipDiacritics(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
 	const size, top = 40, 40
 	draw := func(text string, style fyne.TextStyle, width float32) (first, last int) {

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-func TestNothingIsPostedToAToolkitThatStops(t *testing.T) {
+func TestPostIsIgnoredAfterStopPosting(t *testing.T) {
 	test.NewTempApp(t)
 	defer quitting.Store(false)
 	ran := 0

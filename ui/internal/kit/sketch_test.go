@@ -28,7 +28,7 @@ func seen(text string) string {
 	return b.String()
 }
 
-func TestMixedTextStandsInOrder(t *testing.T) {
+func TestBidirectionalTextIsInVisualOrder(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
 	for in, want := range map[string]string{
 		"left only (1, 2)":             "left only (1, 2)",

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-func TestAButtonActsOnTheCharacterOfSpaceAndNotOnItsKey(t *testing.T) {
+func TestButtonActivatesOnSpaceRuneNotOnSpaceKeyEvent(t *testing.T) {
 	test.NewTempApp(t)
 	taps := 0
 	for _, b := range []fyne.Focusable{NewButton("Join", nil, func() { taps++ }), NewCardButton(CardWords{}, func() { taps++ })} {

@@ -14,7 +14,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-func TestTextCannotPassForWhatItIsNot(t *testing.T) {
+func TestControlCharactersAreEscapedAndUnreadableMessagesLabelled(t *testing.T) {
 	for in, want := range map[string]string{
 		"plain":          "plain",
 		"a\nb":           "a\nb",

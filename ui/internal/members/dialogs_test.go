@@ -52,7 +52,7 @@ func TestTheMembersAreShownAsTheyAreNow(t *testing.T) {
 	s.Until("another comes", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 4 && s.Reads("4 members") })
 }
 
-func TestWhoWritesUnderAnotherNameIsShownAsTheOwnerOfTheComputer(t *testing.T) {
+func TestAuthorAliasIsShownAsComputerOwner(t *testing.T) {
 	n, s := open(t)
 	n.People[1].Title, n.People[1].People = "Tim", []chat.Person{{Name: "Tim", ID: "id-Tim", Owner: true}, {Name: "Helga", ID: "id-Helga", Owner: true, Namesake: chat.NamesakeKnown}}
 	s.dialogs.ShowAuthor(*s.Room("a"), "id-Helga", "Helga")
@@ -67,7 +67,7 @@ func TestWhoWritesUnderAnotherNameIsShownAsTheOwnerOfTheComputer(t *testing.T) {
 	}
 }
 
-func TestMembersAreCalledByTheNamesOfThoseWhoWrite(t *testing.T) {
+func TestMemberListShowsPersonNamesAndFingerprint(t *testing.T) {
 	n, s := open(t)
 	n.People[0].Title = "Ana"
 	n.People[1].Title, n.People[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
@@ -92,7 +92,7 @@ func TestMembersAreCalledByTheNamesOfThoseWhoWrite(t *testing.T) {
 	}
 }
 
-func TestAMemberIsMadeAdminAndThatIsTakenBack(t *testing.T) {
+func TestPromoteAndDemoteMember(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowMembers(*s.Room("a"))
 	s.Until("the members", s.SheetOpen)

@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestMembersWhoAreOnlineStandFirstAndAClickShowsTheRightOne(t *testing.T) {
+func TestOnlineMembersAreListedFirstAndClickOpensMatchingCard(t *testing.T) {
 	n, s := open(t)
 	n.People = []chat.Member{{PeerID: "1", Title: "Ana", Self: true}, {PeerID: "2", Title: "Bob"}, {PeerID: "3", Title: "Zoe", State: chat.PeerConnected}}
 	s.dialogs.ShowMembers(*s.Room("a"))

@@ -37,7 +37,7 @@ func TestCodeWrapsAtSpacesAndIsColouredIfItNamesALanguage(t *testing.T) {
 	}
 }
 
-func TestAllOfAFilesCardOpensIt(t *testing.T) {
+func TestWholeFileCardIsClickable(t *testing.T) {
 	l, _ := newListWindow(t)
 	ms := byAna("one", "")
 	ms[1].File = &chat.File{Name: "plan.pdf", Size: 300, State: chat.FileHere}

@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestFactsOfASheetDoNotOverlap(t *testing.T) {
+func TestMessageInfoFieldsDoNotOverlap(t *testing.T) {
 	test.NewTempApp(t)
 	info := fakenode.SampleInfo()
 	info.Message = fakenode.Message(7, strings.Repeat("B", 300))

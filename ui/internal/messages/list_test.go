@@ -348,7 +348,7 @@ func sameEdges(t *testing.T, l *List, before []Edge, was []rowview.Row, after st
 }
 
 // Settling without moving changes no height: the rows stay pixel by pixel.
-func TestTheTailSettlesInPlace(t *testing.T) {
+func TestFinalizingMessagesDoesNotShiftRows(t *testing.T) {
 	l, _ := newListWindow(t)
 	w := newWorld(t, l, 60)
 	for name, prepare := range map[string]func(){"at the end": func() {}, "in history": func() { l.ScrollBy(300) }} {
@@ -376,7 +376,7 @@ func TestTheTailSettlesInPlace(t *testing.T) {
 
 // The line at the top of the view becomes final ahead of its turn, and leaves:
 // those below it stay where they are.
-func TestALineThatMovesTakesNobodyAlong(t *testing.T) {
+func TestReorderedMessageDoesNotShiftOtherVisibleRows(t *testing.T) {
 	l, _ := newListWindow(t)
 	w := newWorld(t, l, 90)
 	l.ScrollBy(600)

@@ -24,7 +24,7 @@ func byAna(texts ...string) []chat.Message {
 	return ms
 }
 
-func TestTheNameOfALongRunStandsInTheMarginAndIsWholeInATip(t *testing.T) {
+func TestLongRunShowsShortSenderNameInMarginAndFullNameInTooltip(t *testing.T) {
 	for name, want := range map[string]string{"Ana Li": "Ana Li", "Carla Nascimento": "Carla", "Maximiliana-Theodora": "Max"} {
 		l, win := newListWindow(t)
 		ms := byAna(slices.Repeat([]string{"note 1989"}, 40)...)

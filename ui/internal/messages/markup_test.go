@@ -52,7 +52,7 @@ func hostile() map[string]string {
 	}
 }
 
-func TestHostileTextNeitherFreezesNorHangsOut(t *testing.T) {
+func TestHostileTextNeitherFreezesNorOverflowsList(t *testing.T) {
 	testenv.Slow(t)
 	const (
 		tooLong   = 3 * time.Second // on a busy machine; each takes a few hundredths

@@ -36,7 +36,7 @@ func (m mouse) move(to fyne.Position) {
 	m.list.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: to}})
 }
 
-func TestTheUsualReactionsComeBesideTheBubbleUnderThePointer(t *testing.T) {
+func TestHoverShowsQuickReactionsBesideBubble(t *testing.T) {
 	hand, asked := answering(t, "rain?", strings.Repeat("wide ", 60))
 	l := hand.list
 	if hand.move(hand.over("rain?", true).AddXY(150, 0)); l.hoverBar.key != "" {
@@ -109,7 +109,7 @@ func TestFoundWordsAreMarked(t *testing.T) {
 	}
 }
 
-func TestNameAndFaceStayInViewInALongRun(t *testing.T) {
+func TestSenderNameAndAvatarStayVisibleInLongRun(t *testing.T) {
 	l, _ := newListWindow(t)
 	ms := fakenode.Messages(120)
 	for i := range ms {

@@ -92,7 +92,7 @@ func onTile(l *List, id string) fyne.Position {
 	return s.FileCorner(l.Metrics).AddXY(t.X+t.Width/2, edges(l)[s.row.Key]-s.Height+t.Y+t.Height/2)
 }
 
-func TestAPortraitFillsItsBubbleAndShowsItsBlurUntilItComes(t *testing.T) {
+func TestPortraitPictureFillsBubbleAndShowsBlurUntilDownloaded(t *testing.T) {
 	l := newShownPictures(t, 60, 80)
 	ms := said("before", "")
 	makePictures(ms[1:], 3000, 4000)
@@ -111,7 +111,7 @@ func TestAPortraitFillsItsBubbleAndShowsItsBlurUntilItComes(t *testing.T) {
 	}
 }
 
-func TestAPictureThatTellsNoSizeGetsItsOwnAndMovesNothingBelow(t *testing.T) {
+func TestPictureWithoutDimensionsResizesOnLoadWithoutShiftingRows(t *testing.T) {
 	l := newShownPictures(t, 300, 600)
 	ms := fakenode.Messages(60)
 	makePictures(ms[20:21], 0, 0)
@@ -126,7 +126,7 @@ func TestAPictureThatTellsNoSizeGetsItsOwnAndMovesNothingBelow(t *testing.T) {
 	}
 }
 
-func TestEachPictureOfAnAlbumStaysAMessage(t *testing.T) {
+func TestAlbumPicturesAreClickedAndSelectedAsSeparateMessages(t *testing.T) {
 	l := newShownPictures(t, 40, 30)
 	ms := fakenode.Messages(4)
 	makePictures(ms, 400, 300)

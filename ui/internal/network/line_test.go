@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestTheConnectionIsSilentWhileItIsWell(t *testing.T) {
+func TestConnectionTextIsEmptyWhenHealthy(t *testing.T) {
 	three := []chat.Room{{State: chat.Joined, Members: 3, Online: 3}}
 	for _, c := range []struct {
 		name string

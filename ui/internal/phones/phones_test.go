@@ -88,7 +88,7 @@ func TestStopEndsAllCodesOfTheRoomAndNoOther(t *testing.T) {
 	s.WaitForCalls(s.Node, "phones revoke", "phones revoke p1", "phones revoke second")
 }
 
-func TestAKeptCodeStaysTheSame(t *testing.T) {
+func TestRemovingTimeLimitKeepsSamePhoneCode(t *testing.T) {
 	s, v := openRoom(t)
 	v.limits()[0].Action()
 	s.says(phrase.Always)
@@ -124,7 +124,7 @@ func TestTheSheetSaysWhyThereIsNoCode(t *testing.T) {
 	}
 }
 
-func TestTheEnlargedCodeGoesWhenItIsFull(t *testing.T) {
+func TestFullscreenCodeClosesWhenPhoneLimitIsReached(t *testing.T) {
 	s, v := openRoom(t)
 	test.Tap(v.code.square)
 	s.change(func(n *fakenode.Node) { n.Addresses[0].Full = true })
@@ -161,7 +161,7 @@ func TestTheProjectorOpensInTheChosenNetwork(t *testing.T) {
 	}
 }
 
-func TestACrowdIsCountedAndLetInWhileTheSheetKeepsItsPlace(t *testing.T) {
+func TestPhoneSheetCountsAndAdmitsManyVisitorsAndKeepsScrollPosition(t *testing.T) {
 	s, _ := openRoom(t)
 	var let []chat.Newcomer
 	s.dialogs.LetIn = func(_ string, who []chat.Newcomer, _ func(error)) { let = who }
@@ -253,7 +253,7 @@ func TestTheCodeOfOnesOwnConversationsIsHiddenUntilAClick(t *testing.T) {
 	s.WaitForCalls(s.Node, "phones revoke", "phones revoke mine")
 }
 
-func TestWhoAsksForOpenRoomsDuringAReadGetsTheNext(t *testing.T) {
+func TestConcurrentFindOpenCallsBothGetResults(t *testing.T) {
 	s, _ := openRoom(t)
 	var first, second []string
 	s.dialogs.FindOpen(func(rooms []string) { first = rooms })
@@ -261,7 +261,7 @@ func TestWhoAsksForOpenRoomsDuringAReadGetsTheNext(t *testing.T) {
 	s.Until("both answers", func() bool { return len(first) == 1 && len(second) == 1 })
 }
 
-func TestTheCodeOfAMailboxComesFirstUnlessThatIsOutOfReach(t *testing.T) {
+func TestPhoneCodePrefersMailboxAddressUnlessUnreachable(t *testing.T) {
 	s, v := openRoom(t)
 	const anywhere = "https://box.example.org/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pga"
 	s.change(func(n *fakenode.Node) { n.Addresses[0].Anywhere = anywhere })

@@ -12,7 +12,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestAnAlbumKeepsTheLastPicturesAndRemembersBrokenOnes(t *testing.T) {
+func TestCacheEvictsOldestPictureAndCachesDecodeFailures(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	var read []string
 	a := &pictures.Cache[string]{Calls: s.Host.Calls, Most: 2, OnRead: func(key string) { read = append(read, key) }}

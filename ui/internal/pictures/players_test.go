@@ -24,7 +24,7 @@ func (f oneFile) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
 	return err
 }
 
-func TestAGIFThatNobodySeesLeavesNoTimer(t *testing.T) {
+func TestUnwatchedGIFLeavesNoTimerRunning(t *testing.T) {
 	var file bytes.Buffer
 	dot := image.NewPaletted(image.Rect(0, 0, 1, 1), color.Palette{color.Black})
 	if err := gif.EncodeAll(&file, &gif.GIF{Image: []*image.Paletted{dot, dot}, Delay: []int{10, 10}}); err != nil {

@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestARowShowsHowFarTheOwnLastMessageHasCome(t *testing.T) {
+func TestRoomRowShowsDeliveryStatusOfOwnLastMessage(t *testing.T) {
 	open(t)
 	for _, c := range []struct {
 		what           string

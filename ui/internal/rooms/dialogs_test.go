@@ -91,7 +91,7 @@ func TestAnAdminDecidesThatNewMembersNeedApproval(t *testing.T) {
 	}
 }
 
-func TestAnAdminWhoEndsApprovalReadsWhoComesIn(t *testing.T) {
+func TestDisablingApprovalListsWaitingNewcomersForConfirmation(t *testing.T) {
 	n, s := open(t)
 	n.Mu.Lock()
 	n.ChangeRoom("a", func(r *chat.Room) {
@@ -118,7 +118,7 @@ func TestAnAdminWhoEndsApprovalReadsWhoComesIn(t *testing.T) {
 	s.Until("the switch is off", func() bool { return !isOn(approve) })
 }
 
-func TestAnAdminLetsInAfterAllWhoWasRefused(t *testing.T) {
+func TestAdminCanAdmitRefusedNewcomer(t *testing.T) {
 	n, s := open(t)
 	refused := fakenode.Ben
 	refused.RefusedBy = "Marta"
@@ -168,7 +168,7 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	}
 }
 
-func TestARoomGoesOnWithoutComputersThatAreLost(t *testing.T) {
+func TestRoomSheetOffersRecoveryWithoutLostComputers(t *testing.T) {
 	n, s := open(t)
 	room := *s.Room("a")
 	room.Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla"}}

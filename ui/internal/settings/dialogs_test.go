@@ -40,7 +40,7 @@ func TestADeviceIsRemovedAfterAQuestion(t *testing.T) {
 	})
 }
 
-func TestTheStoragePageAsksBeforeTheOnlyCopyGoes(t *testing.T) {
+func TestStoragePageAsksBeforeDeletingOnlyCopy(t *testing.T) {
 	n, s := open(t)
 	asks := func() bool { return s.Reads(phrase.SpaceOnly) }
 	s.dialogs.ShowSpace()
@@ -68,7 +68,7 @@ type refusing struct {
 
 func (n refusing) LinkDevice(context.Context, string) error { return n.err }
 
-func TestSheetsSayTheSentenceOfAnErrorInBothLanguages(t *testing.T) {
+func TestSheetsShowLocalizedErrorMessages(t *testing.T) {
 	for _, lang := range []locale.Language{locale.English, locale.Portuguese} {
 		for _, c := range []struct {
 			open          func(*Dialogs)

@@ -26,7 +26,7 @@ func TestANameIsCheckedBeforeItIsSaved(t *testing.T) {
 	s.WaitForCalls(s.Node, "username", "username Ana Maria")
 }
 
-func TestOnlyOpenSheetsHearOfMembers(t *testing.T) {
+func TestWatchMembersStopsWhenSheetCloses(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	looks := 0
 	s.Host.WatchMembers(s.Host.Confirm("Sure?", "", "Yes", func(*kit.Sheet) {}), func() { looks++ })

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-func TestAStepIsAWholeCharacter(t *testing.T) {
+func TestCaretMovesByGraphemeCluster(t *testing.T) {
 	for _, c := range []string{"👨‍👩‍👧", "🇧🇷", "👍🏽", "1️⃣", "e\u0301", "שָׁ", "ที่", "\u1112\u1161\u11ab"} {
 		b := New(100)
 		b.Reset(c + c)
@@ -19,7 +19,7 @@ func TestAStepIsAWholeCharacter(t *testing.T) {
 	}
 }
 
-func TestWordsEndAtSpacesAndSigns(t *testing.T) {
+func TestWordNavigationStopsAtSpacesAndPunctuation(t *testing.T) {
 	b := New(100)
 	b.Reset("it's שָׁלוֹם,  🇧🇷🇧🇷 ok")
 	var forth, back []string
@@ -44,7 +44,7 @@ func TestUndoTakesBackAWordAtATime(t *testing.T) {
 	}
 }
 
-func TestTheLimitCutsWhatIsAddedAndNotWhatIsThere(t *testing.T) {
+func TestSizeLimitTruncatesInsertionNotExistingText(t *testing.T) {
 	b := New(14)
 	b.Reset("end")
 	if b.Replace(0, 0, "a🇧🇷🇧🇷", Other) || b.Text() != "a🇧🇷end" {
@@ -55,7 +55,7 @@ func TestTheLimitCutsWhatIsAddedAndNotWhatIsThere(t *testing.T) {
 	}
 }
 
-func TestRandomEditsKeepToBordersAndCanBeUndone(t *testing.T) {
+func TestRandomEditsKeepGraphemeBoundariesAndCanBeUndone(t *testing.T) {
 	const limit = 120
 	parts := []string{"a", "ש", " ", "\n", "\r", "\u0301", "\u200d", "👨", "👧", "🇧", "🇷", "🏽", "\ufe0f", "ี", "\xff", "👨‍👩‍👧", "two words"}
 	for seed := range uint64(300) {

@@ -9,7 +9,7 @@ import (
 )
 
 // The name before a message must not turn its direction.
-func TestAMessageInTheListKeepsItsDirection(t *testing.T) {
+func TestRoomPreviewKeepsRightToLeftTextDirection(t *testing.T) {
 	last := fakenode.Message(1, "Bob")
 	last.Text = "שלום (הכול בסדר)?"
 	who, text := rowview.Preview(locale.English, &last)

@@ -17,7 +17,7 @@ func TestTheNameOfALinkIsReadInItsOwnDirection(t *testing.T) {
 	}
 }
 
-func TestANameFromTheRightDoesNotTurnWhatFollowsIt(t *testing.T) {
+func TestRightToLeftNameDoesNotReorderFollowingText(t *testing.T) {
 	if got, want := VisualRuns("علي: ", "علي: hello", "")[0].Text, VisualOrder("علي")+": hello"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
