@@ -271,7 +271,7 @@ classroom: N = 60
 classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; BESIDE=program for another build; as root, 25 minutes
 	@.ci/packages test
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasure' -pupils $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
-	for n in 100 512; do $(PLAIN) go test -tags ci -v -count=1 ./ordering/room -run TestTheCostOfALargeRoom -members $$n; done
+	for n in 100 512; do $(PLAIN) go test -tags ci -v -count=1 ./ordering/room -run TestLargeRoomBoundsFramesPerMemberAndLatency -members $$n; done
 
 absent: N = 20
 absent: bin/tertulia-headless ## the traffic of looking for N (20) absent devices in ROOMS (200) rooms, over M (60) minutes; as root
