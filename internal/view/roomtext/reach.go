@@ -92,6 +92,7 @@ func searchOffText(lang locale.Language, w chat.Warning, remedy string) string {
 	return who + sentences(lang, phrase.BarrierElsewhere, remedy)
 }
 
+// WhoIsOutOfReach returns the sentence that names the people whom a warning reports as unreachable.
 func WhoIsOutOfReach(lang locale.Language, w chat.Warning) string {
 	if w.RoomID != "" {
 		return lang.Tr(phrase.ApartInviter)

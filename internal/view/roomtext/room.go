@@ -223,7 +223,8 @@ func FindRoom(rooms []chat.Room, id string) (room chat.Room, ok bool) {
 // noRoom stands for a room that does not exist. It is never modified.
 var noRoom chat.Room
 
-// RoomIn returns a pointer to the room with the given id, or to noRoom. It avoids copies, because a room is large.
+// RoomIn returns a pointer to the room with the given id, or to a shared zero room that must not be modified.
+// It avoids copies, because a room is large.
 func RoomIn(rooms []chat.Room, id string) *chat.Room {
 	for i := range rooms {
 		if rooms[i].ID == id {

@@ -155,6 +155,7 @@ func (l MessageRange) albumRow(pictures []*chat.Message) Row {
 // minJoins is the minimum number of consecutive join notices that are collapsed into one row.
 const minJoins = 4
 
+// IsJoin reports whether m is the notice that somebody has joined.
 func IsJoin(m *chat.Message) bool { return m.Kind == chat.KindJoined }
 
 // joins returns the consecutive join notices of the same kind that start at message i, or nil if there are

@@ -35,6 +35,7 @@ func (b NameBook) RenamesIn(messages []chat.Message, newer bool) (renames markup
 	return renames
 }
 
+// HasAtSign reports whether text may contain a mention.
 func HasAtSign(text string) bool { return strings.Contains(text, "@") || strings.Contains(text, "＠") }
 
 // mentionsIn returns the @-mentions in m. renamed lists, one per line, the ids of the people whom m mentions by a former name.
