@@ -1,5 +1,3 @@
-//
-// The pure Go library gospell would work everywhere, but needs ten times the memory for Portuguese.
 package spelling
 
 import (

@@ -1,5 +1,7 @@
 // Package spelling checks words against the system's Hunspell dictionaries. It loads the Hunspell library at
 // run time, so the program also starts without it. Only Linux is supported.
+//
+// The pure Go library gospell would work everywhere, but needs ten times the memory for Portuguese.
 package spelling
 
 import (
