@@ -397,7 +397,7 @@ export interface Face {
   portrait?: string;
 }
 
-/** LinkCard is the JSON form of a [present.LinkCard]. The page downloads its picture separately. */
+/** LinkCard is the JSON form of a [rowview.LinkCard]. The page downloads its picture separately. */
 export interface LinkCard {
   url: string;
   site: string;
@@ -489,7 +489,7 @@ export interface Card {
   closes?: number;
 }
 
-/** Reaction is the JSON form of a [present.Reaction]. */
+/** Reaction is the JSON form of a [rowview.Reaction]. */
 export interface Reaction {
   emoji: string;
   count: string;
