@@ -140,7 +140,7 @@ func RoomWaiting(r *chat.Room) string {
 	case hasMessage:
 		return text + "Your last message is saved, and has not reached the mailbox " + List(names) + " yet."
 	case r.Online > 1:
-		return text + "You are both online, so what you write is delivered at once."
+		return text + "You are both online."
 	case !anyMailboxOnline:
 		return text + "What you write goes to the mailbox " + List(names) + " once it can be reached."
 	}

@@ -24,7 +24,7 @@ func TestARequestSaysWhereNewMessagesGoNow(t *testing.T) {
 	for want, r := range map[string]chat.Room{
 		"What you write goes to the mailbox pi.":                        {Online: 1, Mailboxes: online},
 		"What you write goes to the mailbox pi once it can be reached.": {Online: 1, Mailboxes: away},
-		"You are both online, so what you write is delivered at once.":  {Online: 2, Mailboxes: away},
+		"You are both online.":                                          {Online: 2, Mailboxes: away},
 	} {
 		r.Waiting = chat.Waiting{Reason: chat.WaitConsent, Members: []string{"Cy"}}
 		if got := RoomWaiting(&r); got != "Cy has not accepted yet. "+want {
