@@ -7,7 +7,9 @@ set -euo pipefail
 shopt -s inherit_errexit 2>/dev/null || true # the bash of macOS lacks it
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 umask 022
-export LC_ALL=C.UTF-8 TZ=UTC GOFLAGS='-trimpath -buildvcs=false' GOAMD64=v1 GOARM=7 GOARM64=v8.0
+export TZ=UTC GOFLAGS='-trimpath -buildvcs=false' GOAMD64=v1 GOARM=7 GOARM64=v8.0
+# Older Macs lack C.UTF-8, and in a UTF-8 locale the tr of BSD refuses a licence in Latin-1.
+if [ "$(uname -s)" = Darwin ]; then export LC_ALL=C; else export LC_ALL=C.UTF-8; fi
 unset LDFLAGS GOOS GOARCH GOEXPERIMENT CC CGO_CFLAGS CGO_CPPFLAGS CGO_LDFLAGS GZIP ZIPOPT
 
 VERSION=$(sed -n 's/^ *Version = "\(.*\)"/\1/p' FyneApp.toml)
