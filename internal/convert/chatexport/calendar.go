@@ -41,27 +41,40 @@ var (
 	eraYear      = regexp.MustCompile(`(H|R|平成|令和) ?(\d{1,2}|元)`)
 )
 
-// inNumbers rewrites the first date of text that has the name of a month, or a year of the Japanese calendar,
+// withNumericDate rewrites the first date of text that has the name of a month, or a year of the Japanese calendar,
 // as three Gregorian numbers. It returns text unchanged if there is no such date.
-func inNumbers(text string) (numeric string, monthName bool) {
+func withNumericDate(text string) (numeric string, monthName bool) {
 	if !strings.ContainsAny(text, "0123456789") { // fast path for most lines
 		return text, false
 	}
-	named := func(whole, day, name, year, after string) (string, bool) {
-		if len(year) == 2 {
-			year = "20" + year
+	if m := dayThenMonth.FindStringSubmatch(text); m != nil {
+		day, name, year, after := m[1], m[2], m[3], m[4]
+		if date, ok := numericDate(year, name, day); ok {
+			return strings.Replace(text, m[0], date+after, 1), true
 		}
-		return strings.Replace(text, whole, fmt.Sprintf("%s-%d-%s%s", year, months[strings.ToLower(name)], day, after), 1), true
 	}
-	if m := dayThenMonth.FindStringSubmatch(text); m != nil && months[strings.ToLower(m[2])] > 0 {
-		return named(m[0], m[1], m[2], m[3], m[4])
-	}
-	if m := monthThenDay.FindStringSubmatch(text); m != nil && months[strings.ToLower(m[1])] > 0 {
-		return named(m[0], m[2], m[1], m[3], "")
+	if m := monthThenDay.FindStringSubmatch(text); m != nil {
+		name, day, year := m[1], m[2], m[3]
+		if date, ok := numericDate(year, name, day); ok {
+			return strings.Replace(text, m[0], date, 1), true
+		}
 	}
 	if m := eraYear.FindStringSubmatch(text); m != nil {
-		year := eras[m[1]] + number(strings.Replace(m[2], "元", "1", 1))
+		yearOfEra := parseDigits(strings.Replace(m[2], "元", "1", 1)) // 元 is the first year of an era
+		year := eras[m[1]] + yearOfEra
 		return strings.Replace(text, m[0], strconv.Itoa(year), 1), false
 	}
 	return text, false
+}
+
+// numericDate returns a date in the form year-month-day. ok is false if monthName is not the name of a month.
+func numericDate(year, monthName, day string) (date string, ok bool) {
+	month, ok := months[strings.ToLower(monthName)]
+	if !ok {
+		return "", false
+	}
+	if len(year) == 2 {
+		year = "20" + year
+	}
+	return fmt.Sprintf("%s-%d-%s", year, month, day), true
 }

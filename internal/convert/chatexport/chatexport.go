@@ -31,11 +31,12 @@ type Export struct {
 
 // format reads the export format of one chat program.
 type format interface {
-	// conversations calls take for each conversation that has messages.
-	conversations(order Order, take func(importstream.Conversation, messages) error) error
+	// conversations calls visit for each conversation that has messages.
+	conversations(order Order, visit func(importstream.Conversation, messages) error) error
 }
 
-// messages calls emit for each message of a conversation, oldest first, and stops at the first error.
+// messages is a function that calls emit for each message of a conversation, oldest first. It stops at the
+// first error.
 type messages func(emit func(importstream.Message) error) error
 
 // Report says what an import has done.
@@ -74,6 +75,7 @@ func OpenStream(ctx context.Context, r io.Reader) (*Export, error) {
 	return examine(s, name)
 }
 
+// examine finds the export at the path name in s, and validates it. On error, it closes s.
 func examine(s *source, name string) (*Export, error) {
 	x := &Export{source: s}
 	k, name, err := s.find(name)
@@ -94,7 +96,8 @@ func (x *Export) check(k kind, name string) (err error) {
 		var w *whatsApp
 		w, err = openWhatsApp(x.source, name)
 		if err == nil {
-			x.format, x.Doubt = w, w.doubt
+			x.format = w
+			x.Doubt = w.ambiguity
 		}
 	case kindTelegram:
 		x.format, err = openTelegram(x.source, name)
@@ -115,19 +118,21 @@ func (x *Export) Close() { x.source.close() }
 // date order, or "" to use the detected one. On error, the report lists the archives that were completed.
 func (x *Export) Import(ctx context.Context, node importstream.Node, order Order) (Report, error) {
 	s := x.source
-	s.ctx, s.report, s.attachedBytes = ctx, Report{}, 0
-	note := func(room chat.Room, added uint64, err error) error {
+	s.ctx = ctx
+	s.report = Report{}
+	s.attachedBytes = 0
+	addToReport := func(room chat.Room, added uint64, err error) error {
 		if err == nil {
-			s.report.Archives = append(s.report.Archives, Archive{room, added})
+			s.report.Archives = append(s.report.Archives, Archive{Room: room, Added: added})
 		}
 		return err
 	}
 	var err error
 	if x.format == nil {
-		err = note(importstream.ImportFile(ctx, node, s, x.file))
+		err = addToReport(importstream.ImportFile(ctx, node, s, x.file))
 	} else {
 		err = x.format.conversations(order, func(c importstream.Conversation, all messages) error {
-			return note(importstream.Import(ctx, node, c, all.sequence()))
+			return addToReport(importstream.Import(ctx, node, c, all.sequence()))
 		})
 	}
 	if err == nil && len(s.report.Archives) == 0 {
@@ -139,6 +144,7 @@ func (x *Export) Import(ctx context.Context, node importstream.Node, order Order
 // errStop is a sentinel that stops reading early.
 var errStop = errors.New("chatexport: no more is needed")
 
+// sequence returns the messages as an iterator. If reading fails, the last element has the error.
 func (all messages) sequence() iter.Seq2[importstream.Message, error] {
 	return func(yield func(importstream.Message, error) bool) {
 		err := all(func(m importstream.Message) error {
@@ -156,6 +162,7 @@ func (all messages) sequence() iter.Seq2[importstream.Message, error] {
 var errNoMessages = chat.Errorf(chat.CodeInvalid, "There are no messages in the file.")
 
 func rowTooLarge(file string, line int) error {
-	return chat.Errorf(chat.CodeInvalid, "%s has a message of more than %d MB in line %d.", file, maxRowBytes>>20, line).
+	const limitMB = maxRowBytes >> 20
+	return chat.Errorf(chat.CodeInvalid, "%s has a message of more than %d MB in line %d.", file, limitMB, line).
 		WithHint("The text of a message has at most %d bytes. Shorten it in the file.", chat.MaxTextBytes)
 }

@@ -21,14 +21,14 @@ type jsonReader struct {
 	name    string
 	decoder *json.Decoder
 	text    io.Reader
-	failure error // sticky error from reading text
-	read    int64 // bytes passed to the decoder
-	limit   int64 // value of read beyond which the current value is too large
-	lines   int   // newlines passed to the decoder
-	raw     json.RawMessage
+	failure error           // sticky error from reading text
+	read    int64           // bytes passed to the decoder
+	limit   int64           // value of read beyond which the current value is too large
+	lines   int             // newlines passed to the decoder
+	raw     json.RawMessage // the value most recently passed to decode
 }
 
-var errRow = errors.New("chatexport: a value is too large")
+var errValueTooLarge = errors.New("chatexport: a value is too large")
 
 // readJSON opens a file and calls read to consume its top-level value. Trailing data is an error.
 func (s *source) readJSON(name string, read func(*jsonReader) error) error {
@@ -37,13 +37,14 @@ func (s *source) readJSON(name string, read func(*jsonReader) error) error {
 		return err
 	}
 	defer f.Close()
-	j := &jsonReader{name: name, text: transform.NewReader(charset.NewReader(f), hexEscapes{})}
+	text := transform.NewReader(charset.NewReader(f), hexEscapes{})
+	j := &jsonReader{name: name, text: text}
 	j.decoder = json.NewDecoder(j)
 	j.decoder.UseNumber()
 	if err := read(j); err != nil {
 		return err
 	}
-	if j.next() != 0 {
+	if j.peek() != 0 {
 		return j.notJSON(j.line())
 	}
 	if !errors.Is(j.failure, io.EOF) {
@@ -56,7 +57,7 @@ func (s *source) readJSON(name string, read func(*jsonReader) error) error {
 // after each read.
 func (j *jsonReader) Read(b []byte) (n int, err error) {
 	if j.read > j.limit && j.failure == nil {
-		j.failure = errRow
+		j.failure = errValueTooLarge
 	}
 	b = b[:min(len(b), maxRowBytes/16)]
 	for n < len(b) && j.failure == nil {
@@ -72,17 +73,25 @@ func (j *jsonReader) Read(b []byte) (n int, err error) {
 	return n, nil
 }
 
+// resetLimit allows the decoder to read maxRowBytes beyond its current position.
+func (j *jsonReader) resetLimit() { j.limit = j.decoder.InputOffset() + maxRowBytes }
+
+// buffered returns the bytes that the decoder has read but not yet consumed.
+func (j *jsonReader) buffered() []byte {
+	rest, _ := io.ReadAll(j.decoder.Buffered()) // reading from memory cannot fail
+	return rest
+}
+
 // more reports whether the array or the object has another item.
 func (j *jsonReader) more() bool {
-	j.limit = j.decoder.InputOffset() + maxRowBytes
+	j.resetLimit()
 	return j.decoder.More()
 }
 
-// next peeks at the next non-space byte. It returns 0 at the end of the file.
-func (j *jsonReader) next() byte {
-	j.more()
-	rest, _ := io.ReadAll(j.decoder.Buffered())
-	rest = bytes.TrimSpace(rest)
+// peek returns the next non-space byte without consuming it. It returns 0 at the end of the file.
+func (j *jsonReader) peek() byte {
+	j.more() // makes the decoder buffer that byte
+	rest := bytes.TrimSpace(j.buffered())
 	if len(rest) == 0 {
 		return 0
 	}
@@ -90,7 +99,7 @@ func (j *jsonReader) next() byte {
 }
 
 func (j *jsonReader) token() (json.Token, error) {
-	j.limit = j.decoder.InputOffset() + maxRowBytes
+	j.resetLimit()
 	t, err := j.decoder.Token()
 	return t, j.explain(err)
 }
@@ -111,6 +120,7 @@ func (j *jsonReader) object(each func(key string) error) error {
 // array calls each to consume every element of the next array. A value that is not an array is skipped.
 func (j *jsonReader) array(each func() error) error { return j.items('[', each) }
 
+// items calls each for every item of the next value, which is skipped unless it begins with opening.
 func (j *jsonReader) items(opening json.Delim, each func() error) error {
 	t, err := j.token()
 	if err != nil {
@@ -139,7 +149,8 @@ func (j *jsonReader) skip() error {
 
 // skipAfter discards the rest of the value that begins with t.
 func (j *jsonReader) skipAfter(t json.Token) (err error) {
-	for depth := 0; err == nil; t, err = j.token() {
+	depth := 0
+	for {
 		switch t {
 		case json.Delim('{'), json.Delim('['):
 			depth++
@@ -152,18 +163,22 @@ func (j *jsonReader) skipAfter(t json.Token) (err error) {
 		if depth > maxDepth {
 			return errUnknown
 		}
+		t, err = j.token()
+		if err != nil {
+			return err
+		}
 	}
-	return err
 }
 
 // decode decodes the next value into v, or only validates it if v is nil.
 func (j *jsonReader) decode(v any) error {
-	j.limit = j.decoder.InputOffset() + maxRowBytes
+	j.resetLimit()
 	if err := j.decoder.Decode(&j.raw); err != nil {
 		return j.explain(err)
 	}
 	if charset.CheckJSON(j.raw) != nil {
-		return chat.Errorf(chat.CodeInvalid, "%s has half of a character (a lone surrogate) in the message that ends in line %d.", j.name, j.line()).
+		return chat.Errorf(chat.CodeInvalid,
+			"%s has half of a character (a lone surrogate) in the message that ends in line %d.", j.name, j.line()).
 			WithHint("The text was cut or damaged. Write that place again.")
 	}
 	if v != nil && json.Unmarshal(j.raw, v) != nil {
@@ -173,63 +188,75 @@ func (j *jsonReader) decode(v any) error {
 }
 
 // line returns the line number of the decoder's current position.
-func (j *jsonReader) line() int {
-	rest, _ := io.ReadAll(j.decoder.Buffered())
-	return j.lines - bytes.Count(rest, []byte("\n")) + 1
-}
+func (j *jsonReader) line() int { return j.lineOf(j.buffered()) }
+
+// lineOf returns the number of the line in which rest begins. rest must be a suffix of the bytes read so far.
+func (j *jsonReader) lineOf(rest []byte) int { return j.lines - bytes.Count(rest, []byte("\n")) + 1 }
 
 // explain converts a decoder error to a user-facing error.
 func (j *jsonReader) explain(err error) error {
-	if errors.Is(err, errRow) {
-		rest, _ := io.ReadAll(j.decoder.Buffered())
-		return rowTooLarge(j.name, j.lines-bytes.Count(bytes.TrimLeft(rest, " \t\n"), []byte("\n"))+1)
+	if errors.Is(err, errValueTooLarge) {
+		value := bytes.TrimLeft(j.buffered(), " \t\n")
+		return rowTooLarge(j.name, j.lineOf(value))
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return unreadable(j.name, err)
 	}
-	if _, ok := errors.AsType[*json.SyntaxError](err); !ok {
-		return err
+	if _, ok := errors.AsType[*json.SyntaxError](err); ok {
+		return j.notJSON(j.lineOfSyntaxError())
 	}
-	// The error is at the current position or inside the next value. Its Offset omits bytes read through
-	// Token, so decode the buffer again to locate it.
-	rest, _ := io.ReadAll(j.decoder.Buffered())
-	line := j.line()
-	if bad, ok := errors.AsType[*json.SyntaxError](json.NewDecoder(bytes.NewReader(rest)).Decode(new(json.RawMessage))); ok {
-		line += bytes.Count(rest[:min(max(int(bad.Offset)-1, 0), len(rest))], []byte("\n"))
+	return err
+}
+
+// lineOfSyntaxError locates a syntax error at the current position or inside the next value. The Offset of the
+// decoder's error omits bytes read through Token, so the buffer is decoded again.
+func (j *jsonReader) lineOfSyntaxError() int {
+	rest := j.buffered()
+	err := json.NewDecoder(bytes.NewReader(rest)).Decode(new(json.RawMessage))
+	if syntaxErr, ok := errors.AsType[*json.SyntaxError](err); ok {
+		validBytes := min(max(int(syntaxErr.Offset)-1, 0), len(rest))
+		rest = rest[validBytes:]
 	}
-	return j.notJSON(line)
+	return j.lineOf(rest)
 }
 
 func (j *jsonReader) notJSON(line int) error {
-	return chat.Errorf(chat.CodeInvalid, "%s is not JSON in line %d.", j.name, line).WithHint("The file was changed or damaged. Export it again.")
+	return chat.Errorf(chat.CodeInvalid, "%s is not JSON in line %d.", j.name, line).
+		WithHint("The file was changed or damaged. Export it again.")
 }
 
 func (j *jsonReader) notMessage() error {
-	return chat.Errorf(chat.CodeInvalid, "%s has something that is not a message with a time, up to line %d.", j.name, j.line()).WithHint(formatsHint)
+	return chat.Errorf(chat.CodeInvalid,
+		"%s has something that is not a message with a time, up to line %d.", j.name, j.line()).
+		WithHint(formatsHint)
 }
 
 // hexEscapes rewrites escapes such as \x01 to \u0001. Telegram writes control characters that way, although
 // it is invalid JSON.
 type hexEscapes struct{ transform.NopResetter }
 
+// Transform implements [transform.Transformer]. Each step copies either the text before the next backslash, or one
+// escape.
 func (hexEscapes) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
 	for read < len(src) {
-		from, _, _ := bytes.Cut(src[read:], []byte(`\`))
-		from = from[:min(len(from), len(dst)-written)]
-		if len(from) == 0 {
-			from = src[read:min(read+2, len(src))] // a backslash and the escaped character
+		space := len(dst) - written
+		in, _, _ := bytes.Cut(src[read:], []byte(`\`))
+		in = in[:min(len(in), space)]
+		if len(in) == 0 {
+			in = src[read:min(read+2, len(src))] // a backslash and the escaped character
 		}
-		to := from
-		if string(from) == `\x` {
-			to = []byte(`\u00`)
+		out := in
+		if string(in) == `\x` {
+			out = []byte(`\u00`)
 		}
 		switch {
-		case len(to) > len(dst)-written:
+		case len(out) > space:
 			return written, read, transform.ErrShortDst
-		case string(from) == `\` && !atEOF:
+		case string(in) == `\` && !atEOF:
 			return written, read, transform.ErrShortSrc
 		}
-		written, read = written+copy(dst[written:], to), read+len(from)
+		written += copy(dst[written:], out)
+		read += len(in)
 	}
 	return written, read, nil
 }
@@ -239,23 +266,26 @@ func (hexEscapes) Transform(dst, src []byte, atEOF bool) (written, read int, err
 type scalar string
 
 func (s *scalar) UnmarshalJSON(b []byte) error {
-	switch c := b[0]; {
-	case c == '"' && !bytes.Contains(b, []byte(`\`)):
+	first := b[0]
+	isString := first == '"'
+	isNumber := first == '-' || (first >= '0' && first <= '9')
+	switch {
+	case isString && !bytes.Contains(b, []byte(`\`)): // fast path: there is nothing to unescape
 		*s = scalar(b[1 : len(b)-1])
-	case c == '"':
+	case isString:
 		return json.Unmarshal(b, (*string)(s))
-	case c == '-' || c >= '0' && c <= '9':
+	case isNumber:
 		*s = scalar(b)
 	}
 	return nil
 }
 
 // join joins the texts that are not empty.
-func join[T ~string](between string, texts ...T) string {
+func join[T ~string](separator string, texts ...T) string {
 	var b strings.Builder
 	for _, text := range texts {
 		if text != "" && b.Len() > 0 {
-			b.WriteString(between)
+			b.WriteString(separator)
 		}
 		b.WriteString(string(text))
 	}

@@ -12,22 +12,36 @@ import (
 // Phrases that WhatsApp inserts into exports, in common languages.
 var (
 	editedWords = []string{
-		"This message was edited", "Mensagem editada", "Esta mensagem foi editada", "Se editó este mensaje.", "Diese Nachricht wurde bearbeitet.",
-		"Diese Nachricht wurde bearbeitet", "Ce message a été modifié", "Questo messaggio è stato modificato", "Dit bericht is bewerkt", "Сообщение изменено", //nolint:misspell // Italian
+		"This message was edited",
+		"Mensagem editada",
+		"Esta mensagem foi editada",
+		"Se editó este mensaje.",
+		"Diese Nachricht wurde bearbeitet.",
+		"Diese Nachricht wurde bearbeitet",
+		"Ce message a été modifié",
+		"Questo messaggio è stato modificato", //nolint:misspell // Italian
+		"Dit bericht is bewerkt",
+		"Сообщение изменено",
 	}
 	attachedWords = []string{
-		"attached", "anexado", "anexo", "adjunto", "Anhang", "angehängt", "pièce jointe", "allegato", "bijgevoegd", "прикреплено",
-		"file attached", "arquivo anexado", "ficheiro anexado", "archivo adjunto", "Datei angehängt", "fichier joint", "file allegato", "bestand bijgevoegd", "файл добавлен",
+		"attached", "anexado", "anexo", "adjunto", "Anhang", "angehängt",
+		"pièce jointe", "allegato", "bijgevoegd", "прикреплено",
+		"file attached", "arquivo anexado", "ficheiro anexado", "archivo adjunto", "Datei angehängt",
+		"fichier joint", "file allegato", "bestand bijgevoegd", "файл добавлен",
 	}
 )
 
 // withoutEdited removes the "<This message was edited>" suffix from text.
 func withoutEdited(text string) string {
 	body, closed := strings.CutSuffix(strings.TrimRightFunc(text, unicode.IsSpace), ">")
-	if i := strings.LastIndexByte(body, '<'); closed && i >= 0 && slices.Contains(editedWords, body[i+1:]) {
-		return strings.TrimRight(body[:i], " "+directionMarks)
+	if !closed {
+		return text
 	}
-	return text
+	bracket := strings.LastIndexByte(body, '<')
+	if bracket < 0 || !slices.Contains(editedWords, body[bracket+1:]) {
+		return text
+	}
+	return strings.TrimRight(body[:bracket], " "+directionMarks)
 }
 
 var (
@@ -38,33 +52,50 @@ var (
 
 	// iosOmitted matches the iOS placeholders for missing files. The English ones also match without a
 	// Unicode direction mark.
-	iosOmitted = regexp.MustCompile(`^<?(image|video|audio|sticker|GIF|document|Contact card) omitted>?$|[\x{200e}\x{200f}].*(` +
-		`omitted|ocultad[ao]|omitid[ao]|weggelassen|absente?$|omis|omess[ao]|weggelaten|utelämna|pominięt|dahil edilmedi|tidak disertakan|` +
+	iosOmitted = regexp.MustCompile(`^<?(image|video|audio|sticker|GIF|document|Contact card) omitted>?$|` +
+		`[\x{200e}\x{200f}].*(` +
+		`omitted|ocultad[ao]|omitid[ao]|weggelassen|absente?$|omis|omess[ao]|weggelaten|` +
+		`utelämna|pominięt|dahil edilmedi|tidak disertakan|` +
 		`отсутствует|опущен|הושמט|لم يتم إدراج|省略|忽略|略去|含まれていません|생략)`)
 
 	// noticeWords matches keywords of WhatsApp's system notices in common languages.
-	noticeWords = regexp.MustCompile(`(?i)end-to-end|Ende-zu-Ende|ponta a ponta|extremo a extremo|bout en bout|сквозным|uçtan uca|端到端|端對端|エンドツーエンド|종단간|מקצה לקצה|` +
-		`security code|código de segur|Sicherheitsnummer|code de sécurité|codice di sicurezza|beveiligingscode|код безопасности|` +
+	noticeWords = regexp.MustCompile(`(?i)end-to-end|Ende-zu-Ende|ponta a ponta|extremo a extremo|bout en bout|` +
+		`сквозным|uçtan uca|端到端|端對端|エンドツーエンド|종단간|מקצה לקצה|` +
+		`security code|código de segur|Sicherheitsnummer|code de sécurité|codice di sicurezza|` +
+		`beveiligingscode|код безопасности|` +
 		`disappearing messages|mensagens temporárias|mensajes temporales|selbstlöschende|messages éphémères|` +
-		`\b(added|removed|left|joined|created|changed|(un)?blocked|pinned|now an admin|adicion(ou|ado)|removeu|saiu|entrou|criou|mudou|bloqueou|` +
-		`hinzugefügt|entfernt|verlassen|beigetreten|erstellt|geändert)\b|añadió|eliminó a|salió|se unió|creó|cambió`)
+		`\b(added|removed|left|joined|created|changed|(un)?blocked|pinned|now an admin|` +
+		`adicion(ou|ado)|removeu|saiu|entrou|criou|mudou|bloqueou|` +
+		`hinzugefügt|entfernt|verlassen|beigetreten|erstellt|geändert)\b|` +
+		`añadió|eliminó a|salió|se unió|creó|cambió`)
 )
 
-// isOmitted reports whether a message is the placeholder for a file that was not exported.
+// isOmitted reports whether a message is the placeholder for a file that was not exported. line is the first line
+// of the message with its timestamp, and text follows the sender.
 func isOmitted(line, text string) bool {
-	first, _, _ := strings.Cut(text, "\n")
+	// iOS puts a direction mark before the timestamp of a message with a file, and before the placeholder.
 	if strings.HasPrefix(line, "\u200e[") && strings.Contains(text, "\u200e") {
 		return true
 	}
+	first, _, _ := strings.Cut(text, "\n")
+	unmarked := withoutMarks(first)
+	if strings.HasSuffix(unmarked, ">") && androidOmitted.MatchString(unmarked) {
+		return true
+	}
 	isIOS := strings.HasPrefix(strings.TrimLeft(line, directionMarks), "[")
-	return strings.HasSuffix(withoutMarks(first), ">") && androidOmitted.MatchString(withoutMarks(first)) ||
-		(isIOS || strings.Contains(first, "omitted")) && iosOmitted.MatchString(strings.TrimSpace(first))
+	if !isIOS && !strings.Contains(first, "omitted") {
+		return false
+	}
+	return iosOmitted.MatchString(strings.TrimSpace(first))
 }
 
 // isSystemNotice reports whether text generated by WhatsApp is a system notice, such as "Ana left", rather than a
 // placeholder for the sender's call, poll or deleted message.
 func isSystemNotice(text, sender string) bool {
 	text, _, _ = strings.Cut(plainName(text), "\n")
+	if strings.Contains(text, "://") {
+		return false
+	}
 	// The "@" lets chat.Mentions find a leading name even in scripts without spaces.
-	return !strings.Contains(text, "://") && (chat.Mentions("@"+text, sender) || noticeWords.MatchString(text))
+	return chat.Mentions("@"+text, sender) || noticeWords.MatchString(text)
 }

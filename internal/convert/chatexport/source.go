@@ -22,14 +22,14 @@ import (
 	"tertulia/internal/convert/importstream"
 )
 
-// Limits that protect against zip bombs. A zip may unpack to freeBytes or maxRatio times its size, whichever
-// is larger, but never to more than maxUnpackedBytes.
+// Limits that protect against zip bombs. A zip may unpack to baseUnpackedBytes or maxRatio times its size,
+// whichever is larger, but never to more than maxUnpackedBytes. A pipe may bring baseUnpackedBytes.
 const (
-	maxUnpackedBytes = 8 << 30
-	freeBytes        = 1 << 30
-	maxRatio         = 100
-	maxEntries       = 250_000
-	maxIndexBytes    = 32 << 20 // size of the central directory
+	maxUnpackedBytes  = 8 << 30
+	baseUnpackedBytes = 1 << 30
+	maxRatio          = 100
+	maxEntries        = 250_000
+	maxIndexBytes     = 32 << 20 // size of the central directory
 )
 
 // maxFileBytes is the size of the largest attachment that a node accepts.
@@ -41,14 +41,15 @@ const streamName = "chat"
 // source is the folder or zip file that contains an export. Paths cannot escape from it.
 type source struct {
 	ctx     context.Context // cancels reads
-	files   fs.FS
-	name    string // folder name, or zip name without its extension
-	dir     string // path of the folder on disk; "" for a zip or a stream
-	cleanup []func() error
+	files   fs.FS           // the root of the source; enter and enterZip replace it
+	name    string          // folder name, or zip name without its extension
+	dir     string          // path of the folder on disk; "" for a zip or a stream
+	cleanup []func() error  // called by close, in reverse order
 
 	// The total size of attachments has its own limit, because many messages can refer to the same file.
 	attachedBytes, maxAttachedBytes int64
-	report                          Report
+
+	report Report // of the current import
 }
 
 // openSource opens the source that contains the path name, and returns the corresponding path within the
@@ -63,23 +64,35 @@ func openSource(ctx context.Context, name string) (*source, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	dir, err := filepath.EvalSymlinks(name)
-	if err == nil {
-		dir, err = filepath.Abs(dir)
+	if !info.IsDir() && !info.Mode().IsRegular() { // a pipe or a device
+		return copySource(ctx, f)
 	}
-	s, file := &source{ctx: ctx}, "."
-	if !info.IsDir() {
-		dir, file = filepath.Dir(dir), filepath.Base(dir)
-	}
-	if err == nil && (info.IsDir() || info.Mode().IsRegular()) {
-		if err = s.enter(dir); err == nil {
-			return s.unzipped(file)
-		}
-	}
-	if info.IsDir() {
+	s := &source{ctx: ctx}
+	file, err := s.enterFolderOf(name, info.IsDir())
+	switch {
+	case err == nil:
+		return s.unzipped(file)
+	case info.IsDir():
 		return nil, "", err
 	}
-	return copySource(ctx, f) // a pipe, or a file whose folder cannot be opened
+	return copySource(ctx, f) // the file is readable, but its folder is not
+}
+
+// enterFolderOf roots s at the local path name if that is a folder, and otherwise at its parent. It returns the path
+// of name within s.
+func (s *source) enterFolderOf(name string, isDir bool) (string, error) {
+	resolved, err := filepath.EvalSymlinks(name)
+	if err != nil {
+		return "", err
+	}
+	resolved, err = filepath.Abs(resolved)
+	if err != nil {
+		return "", err
+	}
+	if isDir {
+		return ".", s.enter(resolved)
+	}
+	return filepath.Base(resolved), s.enter(filepath.Dir(resolved))
 }
 
 // copySource copies r to a temporary folder and returns that as a source.
@@ -88,9 +101,12 @@ func copySource(ctx context.Context, r io.Reader) (*source, string, error) {
 	if err != nil {
 		return nil, "", cannotCopy(err)
 	}
-	s := &source{ctx: ctx, cleanup: []func() error{func() error { return os.RemoveAll(dir) }}}
+	s := &source{ctx: ctx}
+	s.cleanup = append(s.cleanup, func() error { return os.RemoveAll(dir) })
+
+	// The copy runs in a goroutine, because ctx cannot interrupt a read.
 	copied := make(chan error, 1)
-	go func() { copied <- copyTo(filepath.Join(dir, streamName), r) }() // in a goroutine, because ctx cannot interrupt a read
+	go func() { copied <- copyTo(filepath.Join(dir, streamName), r) }()
 	select {
 	case err = <-copied:
 	case <-ctx.Done():
@@ -103,27 +119,33 @@ func copySource(ctx context.Context, r io.Reader) (*source, string, error) {
 		s.close()
 		return nil, "", err
 	}
-	s.name, s.dir = streamName, ""
+	s.name = streamName
+	s.dir = ""
 	return s.unzipped(streamName)
 }
 
+// copyTo writes the data of r to a new file. It fails if there are more than baseUnpackedBytes.
 func copyTo(name string, r io.Reader) error {
 	f, err := os.Create(name)
 	if err != nil {
 		return cannotCopy(err)
 	}
-	n, err := io.Copy(f, io.LimitReader(r, freeBytes+1))
-	if err = errors.Join(err, f.Close()); err != nil {
+	n, err := io.Copy(f, io.LimitReader(r, baseUnpackedBytes+1))
+	err = errors.Join(err, f.Close())
+	if err != nil {
 		return cannotCopy(err)
 	}
-	if n > freeBytes {
-		return chat.Errorf(chat.CodeInvalid, "A pipe can bring at most %d GB.", freeBytes>>30).WithHint("Save the export as a file, and import that.")
+	if n > baseUnpackedBytes {
+		return chat.Errorf(chat.CodeInvalid, "A pipe can bring at most %d GB.", baseUnpackedBytes>>30).
+			WithHint("Save the export as a file, and import that.")
 	}
 	return nil
 }
 
 func cannotCopy(err error) error {
-	return chat.Errorf(chat.CodeDisk, "The export cannot be copied to %s.", os.TempDir()).WithHint("Save the export as a file, and import that.").WithCause(err)
+	return chat.Errorf(chat.CodeDisk, "The export cannot be copied to %s.", os.TempDir()).
+		WithHint("Save the export as a file, and import that.").
+		WithCause(err)
 }
 
 // enter roots s at the local folder dir.
@@ -132,41 +154,58 @@ func (s *source) enter(dir string) error {
 	if err != nil {
 		return err
 	}
-	s.files, s.name, s.dir, s.maxAttachedBytes = root.FS(), filepath.Base(dir), dir, math.MaxInt64
+	s.files = root.FS()
+	s.name = filepath.Base(dir)
+	s.dir = dir
+	s.maxAttachedBytes = math.MaxInt64
 	s.cleanup = append(s.cleanup, root.Close)
 	return nil
 }
 
 func (s *source) close() {
-	for _, do := range slices.Backward(s.cleanup) {
-		do() //nolint:errcheck // the files were only read
+	for _, release := range slices.Backward(s.cleanup) {
+		release() //nolint:errcheck // the files were only read
 	}
 }
 
-// unzipped roots s at the file name if that is a zip. It returns the path to read within s.
+// unzipped roots s at the file name if that is a zip. It returns s and the path to read within s. On error, it
+// closes s.
 func (s *source) unzipped(name string) (*source, string, error) {
 	if name == "." {
 		return s, name, nil
 	}
 	f, err := s.files.Open(name)
-	if err == nil {
-		s.cleanup = append(s.cleanup, f.Close)
-		var mark [4]byte
-		if n, _ := f.Read(mark[:]); !slices.Contains([]string{"PK\x03\x04", "PK\x05\x06"}, string(mark[:n])) {
-			return s, name, nil
-		}
-		err = s.enterZip(f, name)
-	}
 	if err != nil {
+		s.close()
+		return nil, "", err
+	}
+	s.cleanup = append(s.cleanup, f.Close)
+	if !beginsLikeZip(f) {
+		return s, name, nil
+	}
+	if err := s.enterZip(f, name); err != nil {
 		s.close()
 		return nil, "", err
 	}
 	return s, ".", nil
 }
 
+// beginsLikeZip reads the first bytes of r, and reports whether they are the signature of a zip file.
+func beginsLikeZip(r io.Reader) bool {
+	const (
+		firstEntry = "PK\x03\x04"
+		emptyZip   = "PK\x05\x06"
+	)
+	var head [4]byte
+	n, _ := r.Read(head[:])
+	signature := string(head[:n])
+	return signature == firstEntry || signature == emptyZip
+}
+
 const unpackHint = "Unpack the zip yourself, and import the folder."
 
-var errEntries = chat.Errorf(chat.CodeInvalid, "The zip has too many files; the limit is %d.", maxEntries).WithHint(unpackHint)
+var errTooManyEntries = chat.Errorf(chat.CodeInvalid, "The zip has too many files; the limit is %d.", maxEntries).
+	WithHint(unpackHint)
 
 func tooMuchUnpacked(limit int64) error {
 	return chat.Errorf(chat.CodeInvalid, "The zip unpacks to more than %d GB.", limit>>30).WithHint(unpackHint)
@@ -176,48 +215,68 @@ func tooMuchUnpacked(limit int64) error {
 // rejects an entry that exceeds its declared size.
 func (s *source) enterZip(f fs.File, name string) error {
 	info, err := f.Stat()
-	at, ok := f.(io.ReaderAt)
+	readerAt, ok := f.(io.ReaderAt)
 	if err != nil || !ok {
 		return unreadable(name, err)
 	}
-	index := &limitedReaderAt{at, maxIndexBytes}
-	z, err := zip.NewReader(index, info.Size())
-	if index.left < 0 || err == nil && len(z.File) > maxEntries {
-		return errEntries
+	limited := &limitedReaderAt{from: readerAt, left: maxIndexBytes}
+	z, err := zip.NewReader(limited, info.Size()) // reads the central directory
+	indexTooLarge := limited.left < 0
+	tooManyEntries := err == nil && len(z.File) > maxEntries
+	if indexTooLarge || tooManyEntries {
+		return errTooManyEntries
 	}
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // the zip's fs.FS sanitizes insecure paths
 		return unreadable(name, err)
 	}
-	index.left = math.MaxInt64
-	limit := min(max(freeBytes, maxRatio*info.Size()), maxUnpackedBytes)
-	left := uint64(limit)
-	for _, entry := range z.File {
-		const encrypted = 1
-		switch {
-		case entry.UncompressedSize64 > left:
-			return tooMuchUnpacked(limit)
-		case entry.Flags&encrypted != 0 || entry.Method != zip.Store && entry.Method != zip.Deflate:
-			return chat.Errorf(chat.CodeInvalid, "The zip has a password, or is packed in a way that cannot be read.").WithHint(unpackHint)
-		case !utf8.ValidString(entry.Name):
-			entry.Name, _ = charmap.CodePage437.NewDecoder().String(entry.Name) // cannot fail: CP437 maps every byte
-		}
-		left -= entry.UncompressedSize64
-		entry.Name = norm.NFC.String(entry.Name)
+	limited.left = math.MaxInt64 // the limit was only for the central directory
+
+	limit := min(max(baseUnpackedBytes, maxRatio*info.Size()), maxUnpackedBytes)
+	if err := prepareEntries(z.File, limit); err != nil {
+		return err
 	}
-	s.files, s.name, s.dir, s.maxAttachedBytes = z, stem(name), "", limit
+	s.files = z
+	s.name = stem(name)
+	s.dir = ""
+	s.maxAttachedBytes = limit
 	return nil
 }
 
-// limitedReaderAt fails once it has read more than left.
+// prepareEntries checks that the entries of a zip can be read and unpack to at most limit bytes. It converts their
+// names to UTF-8 in normalization form NFC.
+func prepareEntries(entries []*zip.File, limit int64) error {
+	const encryptedFlag = 1
+	left := uint64(limit)
+	for _, entry := range entries {
+		if entry.UncompressedSize64 > left {
+			return tooMuchUnpacked(limit)
+		}
+		left -= entry.UncompressedSize64
+
+		encrypted := entry.Flags&encryptedFlag != 0
+		knownMethod := entry.Method == zip.Store || entry.Method == zip.Deflate
+		if encrypted || !knownMethod {
+			return chat.Errorf(chat.CodeInvalid, "The zip has a password, or is packed in a way that cannot be read.").
+				WithHint(unpackHint)
+		}
+		if !utf8.ValidString(entry.Name) {
+			entry.Name, _ = charmap.CodePage437.NewDecoder().String(entry.Name) // cannot fail: CP437 maps every byte
+		}
+		entry.Name = norm.NFC.String(entry.Name)
+	}
+	return nil
+}
+
+// limitedReaderAt limits the total number of bytes that are read from a zip.
 type limitedReaderAt struct {
 	from io.ReaderAt
-	left int64
+	left int64 // bytes that may still be read; negative once the limit was exceeded
 }
 
 func (l *limitedReaderAt) ReadAt(b []byte, offset int64) (int, error) {
 	l.left -= int64(len(b))
 	if l.left < 0 {
-		return 0, errEntries
+		return 0, errTooManyEntries
 	}
 	return l.from.ReadAt(b, offset)
 }
@@ -228,7 +287,8 @@ func unreadable(name string, cause error) error {
 	if errors.Is(cause, fs.ErrPermission) {
 		return chat.Errorf(chat.CodeInvalid, "%s cannot be read.", name).WithCause(cause)
 	}
-	return chat.Errorf(chat.CodeInvalid, "%s is damaged or not complete.", name).WithHint("It was not copied whole. Copy or export it again.")
+	return chat.Errorf(chat.CodeInvalid, "%s is damaged or not complete.", name).
+		WithHint("It was not copied whole. Copy or export it again.")
 }
 
 // size returns the size of the named file. found is false unless it is a regular file.
@@ -240,6 +300,7 @@ func (s *source) size(name string) (size int64, found bool) {
 	return info.Size(), true
 }
 
+// has reports whether name is a regular file in s.
 func (s *source) has(name string) bool {
 	_, found := s.size(name)
 	return found
@@ -260,9 +321,10 @@ func (s *source) Open(name string) (fs.File, error) {
 	if err != nil {
 		return nil, unreadable(name, err)
 	}
-	return &sourceFile{f, s, name}, nil
+	return &sourceFile{File: f, source: s, name: name}, nil
 }
 
+// sourceFile is an open file whose reads stop when the source's context is done, and fail with user-facing errors.
 type sourceFile struct {
 	fs.File
 	source *source
@@ -280,20 +342,20 @@ func (f *sourceFile) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// attach returns an attachment that reads from the first path in places that exists. It counts the file in
+// attach returns an attachment that reads from the first of the paths that exists. It counts the file in
 // the report as found, too large or missing.
-func (s *source) attach(name string, places ...string) *importstream.File {
+func (s *source) attach(name string, paths ...string) *importstream.File {
 	file := &importstream.File{Name: name}
-	for _, place := range places {
-		size, found := s.size(place)
+	for _, candidate := range paths {
+		size, found := s.size(candidate)
 		if !found {
-			place = norm.NFC.String(place)
-			size, found = s.size(place)
+			candidate = norm.NFC.String(candidate)
+			size, found = s.size(candidate)
 		}
-		switch {
-		case !found:
+		if !found {
 			continue
-		case size > maxFileBytes:
+		}
+		if size > maxFileBytes {
 			s.report.TooLarge++
 			return file
 		}
@@ -303,7 +365,7 @@ func (s *source) attach(name string, places ...string) *importstream.File {
 			if s.attachedBytes > s.maxAttachedBytes {
 				return nil, tooMuchUnpacked(s.maxAttachedBytes)
 			}
-			return s.Open(place)
+			return s.Open(candidate)
 		}
 		return file
 	}
@@ -311,8 +373,8 @@ func (s *source) attach(name string, places ...string) *importstream.File {
 	return file
 }
 
-// below joins dir and name, or returns "" if name is absolute or escapes dir.
-func below(dir, name string) string {
+// descendantPath joins dir and name, or returns "" if name is absolute or escapes dir.
+func descendantPath(dir, name string) string {
 	name = path.Clean(strings.ReplaceAll(name, `\`, "/"))
 	if !fs.ValidPath(name) {
 		return ""
@@ -320,12 +382,12 @@ func below(dir, name string) string {
 	return path.Join(dir, name)
 }
 
-// within is like below, but returns "" if name contains a path separator.
-func within(dir, name string) string {
+// childPath is like descendantPath, but returns "" if name contains a path separator.
+func childPath(dir, name string) string {
 	if strings.ContainsAny(name, `/\`) {
 		return ""
 	}
-	return below(dir, name)
+	return descendantPath(dir, name)
 }
 
 // folderName returns the base name of a folder in the source.

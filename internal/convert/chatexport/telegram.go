@@ -18,7 +18,8 @@ import (
 // maxChats limits the conversations of one export.
 const maxChats = 20_000
 
-var errChats = chat.Errorf(chat.CodeInvalid, "The export has more than %d conversations.", maxChats).WithHint("Export fewer at a time.")
+var errTooManyChats = chat.Errorf(chat.CodeInvalid, "The export has more than %d conversations.", maxChats).
+	WithHint("Export fewer at a time.")
 
 // deletedAccount is Telegram's display name for a deleted user.
 const deletedAccount = "Deleted Account"
@@ -35,10 +36,11 @@ type telegramChat struct {
 	begins         time.Time // time of the first message; zero if there is none
 }
 
+// openTelegram validates the export in file, and lists its chats.
 func openTelegram(s *source, file string) (*telegram, error) {
 	t := &telegram{source: s, file: file}
-	var begins time.Time
-	err := t.walk(func(j *jsonReader) error {
+	var begins time.Time // time of the first message of the current chat
+	checkMessages := func(j *jsonReader) error {
 		begins = time.Time{}
 		return j.array(func() error {
 			var row telegramHead
@@ -46,104 +48,136 @@ func openTelegram(s *source, file string) (*telegram, error) {
 				return err
 			}
 			at := row.time()
+			lacksTime := at.IsZero() && row.Type != "unsupported"
+			isFirstOfFile := len(t.chats) == 0 && begins.IsZero()
 			switch {
-			case at.IsZero() && row.Type != "unsupported" && len(t.chats) == 0 && begins.IsZero():
+			case lacksTime && isFirstOfFile:
 				return errUnknown // other programs' exports also have a "messages" key
-			case at.IsZero() && row.Type != "unsupported":
+			case lacksTime:
 				return j.notMessage()
 			case begins.IsZero():
 				begins = at
 			}
 			return nil
 		})
-	}, func(c telegramChat) error {
+	}
+	addChat := func(c telegramChat) error {
 		c.begins = begins
 		t.chats = append(t.chats, c)
 		if len(t.chats) > maxChats {
-			return errChats
+			return errTooManyChats
 		}
 		return nil
-	})
+	}
+	err := t.walk(telegramVisitor{readMessages: checkMessages, endChat: addChat})
 	if err == nil && len(t.chats) == 0 {
 		err = errUnknown
 	}
 	return t, err
 }
 
-// walk calls list to consume each chat's "messages" array, and end after the chat's whole object has been
-// read.
-func (t *telegram) walk(list func(*jsonReader) error, end func(telegramChat) error) error {
-	var object func(j *jsonReader, top bool) error
-	object = func(j *jsonReader, top bool) error {
-		var c telegramChat
-		listed := false
-		err := j.object(func(key string) error {
-			switch {
-			case key == "id":
-				return j.decode(&c.id)
-			case key == "name":
-				return j.decode(&c.name)
-			case key == "type":
-				return j.decode(&c.kind)
-			case key == "messages" && listed:
-				return j.notMessage()
-			case key == "messages":
-				listed = true
-				return list(j)
-			case top && !listed && (key == "chats" || key == "left_chats"):
-				return j.object(func(key string) error {
-					if key != "list" {
-						return j.skip()
-					}
-					return j.array(func() error { return object(j, false) })
-				})
-			}
-			return j.skip()
-		})
-		if err != nil || !listed {
-			return err
-		}
-		return end(c)
-	}
-	return t.source.readJSON(t.file, func(j *jsonReader) error { return object(j, true) })
+// telegramVisitor has the callbacks for one pass over the chats of an export.
+type telegramVisitor struct {
+	readMessages func(*jsonReader) error  // must consume the "messages" array of a chat
+	endChat      func(telegramChat) error // called after the whole object of that chat has been read
 }
 
-func (t *telegram) conversations(_ Order, take func(importstream.Conversation, messages) error) error {
-	chats := t.chats
-	return t.walk(func(j *jsonReader) error {
-		if len(chats) == 0 { // the file has changed since the first pass
+// walk reads the file, and calls v for each chat that has a "messages" array.
+func (t *telegram) walk(v telegramVisitor) error {
+	return t.source.readJSON(t.file, func(j *jsonReader) error { return v.readChat(j, true) })
+}
+
+// readChat reads the object of a chat. The top-level object may instead be an account, which has lists of chats.
+func (v telegramVisitor) readChat(j *jsonReader, isTopLevel bool) error {
+	var c telegramChat
+	hasMessages := false
+	err := j.object(func(key string) error {
+		switch key {
+		case "id":
+			return j.decode(&c.id)
+		case "name":
+			return j.decode(&c.name)
+		case "type":
+			return j.decode(&c.kind)
+		case "messages":
+			if hasMessages { // a duplicate key
+				return j.notMessage()
+			}
+			hasMessages = true
+			return v.readMessages(j)
+		case "chats", "left_chats":
+			if isTopLevel && !hasMessages {
+				return v.readChatList(j)
+			}
+		}
+		return j.skip()
+	})
+	if err != nil || !hasMessages {
+		return err
+	}
+	return v.endChat(c)
+}
+
+// readChatList reads an object whose key "list" has an array of chats.
+func (v telegramVisitor) readChatList(j *jsonReader) error {
+	return j.object(func(key string) error {
+		if key != "list" {
+			return j.skip()
+		}
+		return j.array(func() error { return v.readChat(j, false) })
+	})
+}
+
+func (t *telegram) conversations(_ Order, visit func(importstream.Conversation, messages) error) error {
+	remaining := t.chats
+	readMessages := func(j *jsonReader) error {
+		if len(remaining) == 0 { // the file has changed since the first pass
 			return j.notMessage()
 		}
-		c := chats[0]
-		chats = chats[1:]
+		c := remaining[0]
+		remaining = remaining[1:]
 		if c.begins.IsZero() {
 			return j.skip()
 		}
-		return take(c.conversation(), func(emit func(importstream.Message) error) error {
-			at := c.begins
-			return j.array(func() error {
-				var row telegramRow
-				if err := j.decode(&row); err != nil {
-					return err
-				}
-				at = cmp.Or(row.time(), at)
-				return emit(t.message(&row, at, &c))
-			})
+		return visit(c.conversation(), func(emit func(importstream.Message) error) error {
+			return t.emitMessages(j, &c, emit)
 		})
-	}, func(telegramChat) error { return nil })
+	}
+	return t.walk(telegramVisitor{
+		readMessages: readMessages,
+		endChat:      func(telegramChat) error { return nil },
+	})
+}
+
+// emitMessages consumes the "messages" array of c. A message without a time gets that of the previous message.
+func (t *telegram) emitMessages(j *jsonReader, c *telegramChat, emit func(importstream.Message) error) error {
+	at := c.begins
+	return j.array(func() error {
+		var row telegramRow
+		if err := j.decode(&row); err != nil {
+			return err
+		}
+		at = cmp.Or(row.time(), at)
+		return emit(t.message(&row, at, c))
+	})
+}
+
+// displayName returns the name of the chat, or a default for its kind.
+func (c *telegramChat) displayName() string {
+	if c.name != "" {
+		return string(c.name)
+	}
+	switch c.kind {
+	case "saved_messages":
+		return "Saved Messages"
+	case "personal_chat", "bot_chat":
+		return deletedAccount
+	}
+	return "Telegram"
 }
 
 func (c *telegramChat) conversation() importstream.Conversation {
-	name := string(c.name)
-	switch {
-	case name != "":
-	case c.kind == "saved_messages":
-		name = "Saved Messages"
-	case c.kind == "personal_chat" || c.kind == "bot_chat":
-		name = deletedAccount
-	default:
-		name = "Telegram"
-	}
+	name := c.displayName()
 	// Users, groups and channels have separate id spaces, so the key includes the kind. It omits the
 	// visibility, which can change.
 	key := strings.NewReplacer("private_", "", "public_", "").Replace(string(c.kind)) + " " + string(c.id)
@@ -161,6 +195,7 @@ type telegramHead struct {
 	Unix scalar `json:"date_unixtime"`
 }
 
+// time returns the time of the message, or the zero time if it has no valid one.
 func (h *telegramHead) time() time.Time {
 	if t := unixTime(h.Unix); !t.IsZero() {
 		return t
@@ -168,7 +203,8 @@ func (h *telegramHead) time() time.Time {
 	if t, err := time.Parse(time.RFC3339, string(h.Date)); err == nil {
 		return t
 	}
-	t, _ := time.ParseInLocation("2006-01-02T15:04:05", strings.Replace(string(h.Date), " ", "T", 1), zone.Here())
+	date := strings.Replace(string(h.Date), " ", "T", 1)
+	t, _ := time.ParseInLocation("2006-01-02T15:04:05", date, zone.Here())
 	return t
 }
 
@@ -176,12 +212,14 @@ func (h *telegramHead) time() time.Time {
 func unixTime(seconds scalar) time.Time {
 	const year3000 = 32_503_680_000
 	f, err := strconv.ParseFloat(string(seconds), 64)
-	if err != nil || !(f > 0 && f < year3000) {
+	inRange := f > 0 && f < year3000 // false for NaN
+	if err != nil || !inRange {
 		return time.Time{}
 	}
 	return time.UnixMicro(int64(f*1e6 + 0.5))
 }
 
+// telegramRow is one element of a "messages" array.
 type telegramRow struct {
 	telegramHead
 	From      scalar          `json:"from"`
@@ -236,28 +274,43 @@ type telegramList struct {
 	}
 }
 
+// message converts a row of the chat c to a message with the time at.
 func (t *telegram) message(row *telegramRow, at time.Time, c *telegramChat) importstream.Message {
 	m := importstream.Message{ID: string(row.ID), Time: at}
 	if row.Type == "service" || row.Type == "unsupported" {
-		m.System, m.Text = true, join("\n", row.event(), row.text())
+		m.System = true
+		m.Text = join("\n", row.event(), row.text())
 		return m
 	}
-	m.Sender, m.SenderID, m.Text = string(cmp.Or(row.From, deletedAccount)), string(row.FromID), row.content()
-	if row.From == "" && row.FromID == "" && strings.HasSuffix(string(c.kind), "channel") {
+	m.Sender = string(cmp.Or(row.From, deletedAccount))
+	m.SenderID = string(row.FromID)
+	isAnonymous := row.From == "" && row.FromID == ""
+	if isAnonymous && strings.HasSuffix(string(c.kind), "channel") {
 		m.Sender = string(c.name)
 	}
 	if row.ReplyChat == "" {
 		m.ReplyTo = string(row.ReplyTo)
 	}
-	switch place := string(cmp.Or(row.Photo, row.File, row.Card)); {
-	case strings.HasPrefix(place, "("): // "(File not included. …)"
-		m.File = t.source.attach(strings.ReplaceAll(string(cmp.Or(row.FileName, row.MediaType, row.fileKind())), "_message", " message"))
-	case place != "":
-		m.File = t.source.attach(cmp.Or(string(row.FileName), path.Base(place)), below(path.Dir(t.file), place))
-	case m.Text == "":
+	m.Text = row.content()
+	m.File = t.attachment(row)
+	if m.Text == "" && m.File == nil {
 		m.Text = "(a message without text)"
 	}
 	return m
+}
+
+// attachment returns the photo, file or contact card of a row, or nil if it has none.
+func (t *telegram) attachment(row *telegramRow) *importstream.File {
+	file := string(cmp.Or(row.Photo, row.File, row.Card))
+	if file == "" {
+		return nil
+	}
+	if strings.HasPrefix(file, "(") { // "(File not included. …)"
+		name := string(cmp.Or(row.FileName, row.MediaType, row.fileKind()))
+		return t.source.attach(strings.ReplaceAll(name, "_message", " message"))
+	}
+	name := cmp.Or(string(row.FileName), path.Base(file))
+	return t.source.attach(name, descendantPath(path.Dir(t.file), file))
 }
 
 func (r *telegramRow) fileKind() scalar {
@@ -267,12 +320,13 @@ func (r *telegramRow) fileKind() scalar {
 	return "file"
 }
 
+// text returns the text that the sender wrote, in Tertulia's markup.
 func (r *telegramRow) text() string {
 	text := r.Text
 	if text == nil && r.Entities != nil {
 		json.Unmarshal(r.Entities, &text) //nolint:errcheck // it is part of a row that was decoded
 	}
-	return join("\n", marked(text), richText(r.Rich))
+	return join("\n", toMarkup(text), richText(r.Rich))
 }
 
 // content renders the whole message as text, including any location, poll or buttons.
@@ -286,34 +340,45 @@ func (r *telegramRow) content() string {
 	if l := r.Location; l.Latitude != "" {
 		location = fmt.Sprintf("https://www.openstreetmap.org/?mlat=%s&mlon=%s", l.Latitude, l.Longitude)
 	}
-	return join("\n", forwarded, r.text(), string(r.Sticker), join(", ", r.Place, r.Address), location,
-		join(" ", r.Contact.First, r.Contact.Last, r.Contact.Phone), join("\n", r.Game, r.GameText, r.GameLink, r.Invoice.Title, r.Invoice.Description),
-		r.Poll.text(), r.Tasks.text(), buttons(r.Buttons, "\n"))
+	return join("\n",
+		forwarded,
+		r.text(),
+		string(r.Sticker),
+		join(", ", r.Place, r.Address),
+		location,
+		join(" ", r.Contact.First, r.Contact.Last, r.Contact.Phone),
+		join("\n", r.Game, r.GameText, r.GameLink),
+		join("\n", r.Invoice.Title, r.Invoice.Description),
+		r.Poll.text(),
+		r.Tasks.text(),
+		buttons(r.Buttons, "\n"),
+	)
 }
 
 // buttons renders a bot's buttons, one line per row. Link buttons include their URL.
-func buttons(v any, between string) string {
+func buttons(v any, separator string) string {
 	switch v := v.(type) {
 	case []any:
 		texts := make([]string, len(v))
 		for i, item := range v {
 			texts[i] = buttons(item, " | ")
 		}
-		return join(between, texts...)
+		return join(separator, texts...)
 	case map[string]any:
-		switch address, _ := v["data"].(string); v["type"] {
+		switch v["type"] {
 		case "url", "auth", "web_view", "simple_web_view":
-			return entity("text_link", cmp.Or(marked(v["text"]), address), address)
+			address, _ := v["data"].(string)
+			return entityToMarkup("text_link", cmp.Or(toMarkup(v["text"]), address), address)
 		}
-		return marked(v["text"]) // the data of other buttons is only for the bot
+		return toMarkup(v["text"]) // the data of other buttons is only for the bot
 	}
 	return ""
 }
 
 func (l *telegramList) text() string {
-	lines := []string{marked(l.Question), marked(l.Title)}
+	lines := []string{toMarkup(l.Question), toMarkup(l.Title)}
 	for _, a := range l.Answers {
-		lines = append(lines, "- "+join(": ", marked(a.Text), string(a.Voters)))
+		lines = append(lines, "- "+join(": ", toMarkup(a.Text), string(a.Voters)))
 	}
 	return join("\n", lines...)
 }
@@ -351,14 +416,16 @@ func (r *telegramRow) event() string {
 	for i, name := range r.Members {
 		r.Members[i] = cmp.Or(name, deletedAccount)
 	}
-	members, title := join(", ", r.Members...), string(r.Title)
+	members := join(", ", r.Members...)
+	title := string(r.Title)
 	if title != "" {
 		title = "“" + title + "”"
 	}
 	words, known := telegramEvents[r.Action]
 	switch {
 	case !known:
-		return join(": ", string(r.Actor), join(" ", strings.ReplaceAll(string(r.Action), "_", " "), cmp.Or(title, members)))
+		action := strings.ReplaceAll(string(r.Action), "_", " ")
+		return join(": ", string(r.Actor), join(" ", action, cmp.Or(title, members)))
 	case r.Action == "remove_members" && members == actor:
 		return actor + " left"
 	case r.Action == "invite_members" && members == actor:
@@ -367,54 +434,63 @@ func (r *telegramRow) event() string {
 	return join(" ", actor, words, cmp.Or(title, members))
 }
 
-// marked converts Telegram text to Tertulia's markup. text is a string, an entity, or a list of both.
-func marked(text any) string {
+// toMarkup converts Telegram text to Tertulia's markup. text is a string, an entity, or a list of both. An entity is
+// an object with a text and a type, such as "bold".
+func toMarkup(text any) string {
 	switch v := text.(type) {
 	case string:
 		return v
 	case float64:
 		return strconv.FormatFloat(v, 'f', -1, 64)
 	case []any:
-		var b strings.Builder
-		texts := make([]string, len(v))
-		for i, part := range v {
-			texts[i] = ownText(part)
-		}
-		splits := slack.SplitWords(texts)
-		for i, part := range v {
-			s := marked(part)
-			switch entity, _ := part.(map[string]any); entity["type"] {
-			case "bold", "italic", "strikethrough":
-				if splits[i] && texts[i] != "" {
-					s = texts[i]
-				}
-			case "spoiler":
-				// Delimiters inside a word have no effect, so add spaces to keep the spoiler hidden.
-				if splits[i] {
-					s = " " + s + " "
-				}
-			case "pre", "blockquote": // these need separate lines
-				if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
-					b.WriteByte('\n')
-				}
-				if i+1 < len(v) && !beginsLine(v[i+1]) {
-					s += "\n"
-				}
-			}
-			b.WriteString(s)
-		}
-		return b.String()
+		return partsToMarkup(v)
 	case map[string]any:
 		kind, _ := v["type"].(string)
 		address, _ := v["href"].(string)
-		return entity(kind, marked(v["text"]), address)
+		return entityToMarkup(kind, toMarkup(v["text"]), address)
 	}
 	return ""
 }
 
-// ownText returns the plain text of a part. It returns "" for nested parts, and a line break for code blocks
+// partsToMarkup converts a list of strings and entities, and adapts the markup of each entity to its neighbours.
+func partsToMarkup(parts []any) string {
+	plain := make([]string, len(parts))
+	for i, part := range parts {
+		plain[i] = plainText(part)
+	}
+	splitsWord := slack.SplitWords(plain)
+
+	var b strings.Builder
+	for i, part := range parts {
+		s := toMarkup(part)
+		fields, _ := part.(map[string]any)
+		switch fields["type"] {
+		case "bold", "italic", "strikethrough":
+			// Delimiters inside a word would keep a search from finding it, so drop the emphasis.
+			if splitsWord[i] && plain[i] != "" {
+				s = plain[i]
+			}
+		case "spoiler":
+			// Delimiters inside a word have no effect, so add spaces to keep the spoiler hidden.
+			if splitsWord[i] {
+				s = " " + s + " "
+			}
+		case "pre", "blockquote": // these need separate lines
+			if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
+				b.WriteByte('\n')
+			}
+			if i+1 < len(parts) && !beginsLine(parts[i+1]) {
+				s += "\n"
+			}
+		}
+		b.WriteString(s)
+	}
+	return b.String()
+}
+
+// plainText returns the plain text of a part. It returns "" for nested parts, and a line break for code blocks
 // and quotes.
-func ownText(part any) string {
+func plainText(part any) string {
 	if entity, ok := part.(map[string]any); ok {
 		if entity["type"] == "pre" || entity["type"] == "blockquote" {
 			return "\n"
@@ -434,7 +510,8 @@ func beginsLine(part any) bool {
 	return ok && (s == "" || s[0] == '\n')
 }
 
-func entity(kind, text, address string) string {
+// entityToMarkup returns the markup for an entity of the given kind. address is the target of a link.
+func entityToMarkup(kind, text, address string) string {
 	switch kind {
 	case "bold":
 		return slack.Marked("**", text)
@@ -451,7 +528,8 @@ func entity(kind, text, address string) string {
 	case "blockquote":
 		return "> " + strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n", "\n> ")
 	case "text_link":
-		if label := strings.TrimRight(text, " \n"); address != "" && address != label {
+		label := strings.TrimRight(text, " \n")
+		if address != "" && address != label {
 			return label + " (" + address + ")" + text[len(label):]
 		}
 	}
@@ -467,7 +545,7 @@ func richText(block any) string {
 			lines = append(lines, richText(part))
 		}
 	case map[string]any:
-		lines = []string{marked(v["title"]), marked(v["text"])}
+		lines = []string{toMarkup(v["title"]), toMarkup(v["text"])}
 		for _, key := range []string{"blocks", "block", "items", "rows", "cells", "caption"} {
 			lines = append(lines, richText(v[key]))
 		}

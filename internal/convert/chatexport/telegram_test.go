@@ -90,7 +90,7 @@ func FuzzTelegram(f *testing.F) { fuzz(f, "result.json", telegramChatSample, tel
 
 func TestATelegramSpoilerStaysCovered(t *testing.T) {
 	for _, around := range [][2]string{{"it was the ", "!"}, {"the under", "s"}} {
-		text := marked([]any{around[0], map[string]any{"type": "spoiler", "text": "butler"}, around[1]})
+		text := toMarkup([]any{around[0], map[string]any{"type": "spoiler", "text": "butler"}, around[1]})
 		if preview := markup.Preview(text); !strings.Contains(text, "butler") || strings.Contains(preview, "butler") {
 			t.Errorf("%q has the preview %q", text, preview)
 		}

@@ -27,21 +27,21 @@ type datedLine struct {
 // Every line with a stamp that stays text is counted in the report.
 type timeline struct {
 	*whatsApp
-	each func(datedLine) error
+	emit func(datedLine) error
 
 	order    Order     // date order at the current position in the file
 	previous stamp     // timestamp of the previous message
 	last     time.Time // time of the previous message
-	spoken   bool      // the last message is a person's, not a system line
+	byPerson bool      // the last message is a person's, not a system line
 
 	held      []datedLine // dated lines that may be part of a message, buffered until the next message
 	heldBytes int
 }
 
-// datedLines calls each for every line of the export, in order.
-func (w *whatsApp) datedLines(order Order, each func(datedLine) error) error {
-	t := &timeline{whatsApp: w, each: each, order: order, previous: w.dates.first}
-	t.last, _ = t.read(&w.dates.first)
+// datedLines calls emit for every line of the export, in order.
+func (w *whatsApp) datedLines(order Order, emit func(datedLine) error) error {
+	t := &timeline{whatsApp: w, emit: emit, order: order, previous: w.dates.first}
+	t.last, _ = t.timeOf(&w.dates.first)
 	if err := w.lines(t.add); err != nil {
 		return err
 	}
@@ -52,15 +52,15 @@ func (w *whatsApp) datedLines(order Order, each func(datedLine) error) error {
 func (t *timeline) add(number int, line string, at *stamp, rest string) error {
 	l := datedLine{number: number, text: line, rest: rest}
 	if at == nil {
-		return t.keep(l)
+		return t.continueMessage(l)
 	}
 	sender, text := cutSender(rest)
-	wall, order := t.read(at)
+	wall, order := t.timeOf(at)
 	agenda := t.mayBeAgenda(at, sender, text)
 	switch {
 	case t.isPasted(at, sender, wall), agenda && wall.IsZero():
 		t.source.report.Pasted++
-		return t.keep(l)
+		return t.continueMessage(l)
 	case agenda && wall.Sub(t.last).Abs() > maxJump:
 		l.wall = wall
 		return t.hold(l)
@@ -71,24 +71,36 @@ func (t *timeline) add(number int, line string, at *stamp, rest string) error {
 	if err := t.release(l.wall); err != nil {
 		return err
 	}
-	t.order, t.previous, t.last, t.spoken = order, *at, l.wall, sender != ""
-	return t.each(l)
+	t.order = order
+	t.previous = *at
+	t.last = l.wall
+	t.byPerson = sender != ""
+	return t.emit(l)
 }
 
-// read returns the time of a timestamp and its date order, or the zero time if the date is invalid. The order
+// timeOf returns the time of a timestamp and its date order, or the zero time if the date is invalid. The order
 // can change in a file concatenated from several exports, which shows as a different format or as a date that
-// is invalid in the current order. In that case read picks the interpretation closest to the previous
+// is invalid in the current order. In that case timeOf picks the interpretation closest to the previous
 // message.
-func (t *timeline) read(at *stamp) (time.Time, Order) {
-	wall, order := at.wall(t.order), t.order
-	respelled := at.style != t.previous.style || at.fullYear != t.previous.fullYear
-	doubted := at.style != t.previous.style || respelled && (wall.Before(t.last) || t.dates.fewestInvalid() > 0)
-	if !wall.IsZero() && !doubted {
+func (t *timeline) timeOf(at *stamp) (time.Time, Order) {
+	order := t.order
+	wall := at.wall(order)
+	styleChanged := at.style != t.previous.style
+	yearWidthChanged := at.fullYear != t.previous.fullYear
+	looksMisordered := wall.Before(t.last) || t.dates.fewestInvalid() > 0
+	mayHaveNewOrder := styleChanged || (yearWidthChanged && looksMisordered)
+	if !wall.IsZero() && !mayHaveNewOrder {
 		return wall, order
 	}
+
+	// Without any sign of a new format, 31/02/23 is an invalid date and not a day in 2031.
+	mayBeYearFirst := styleChanged || yearWidthChanged || at.fullYear
 	for _, o := range Orders() {
+		if o == YearFirst && !mayBeYearFirst {
+			continue
+		}
 		other := at.wall(o)
-		if other.IsZero() || o == YearFirst && !respelled && !at.fullYear { // 31/02/23 is invalid, not a date in 2031
+		if other.IsZero() {
 			continue
 		}
 		if wall.IsZero() || other.Sub(t.last).Abs() < wall.Sub(t.last).Abs() {
@@ -102,10 +114,15 @@ func (t *timeline) read(at *stamp) (time.Time, Order) {
 // Pasted lines are older than the message that contains them, whereas an appended export has later times and
 // the same senders. A style that is more frequent than the file's first style never counts as pasted.
 func (t *timeline) isPasted(at *stamp, sender string, wall time.Time) bool {
-	if at.style == t.style || at.style == t.previous.style || t.styles[at.style] > t.styles[t.style] {
+	if at.style == t.style || at.style == t.previous.style {
 		return false
 	}
-	return t.written[sender] < 2 || !wall.Truncate(time.Minute).After(t.last)
+	if t.linesByStyle[at.style] > t.linesByStyle[t.style] {
+		return false
+	}
+	isRegularSender := t.linesBySender[sender] >= 2
+	isLater := wall.Truncate(time.Minute).After(t.last)
+	return !isRegularSender || !isLater
 }
 
 // phoneNumber matches how WhatsApp names people who are not among the contacts.
@@ -116,15 +133,20 @@ var phoneNumber = regexp.MustCompile(`\+\d[\d ()-]{6}`)
 // notice, it must contain no WhatsApp keyword or participant name. An item with a colon, such as "Dinner:
 // pizza", qualifies only if it is not the first item and no other line has the same apparent sender.
 func (t *timeline) mayBeAgenda(at *stamp, sender, text string) bool {
-	if !t.spoken || at.clock[1]%15 != 0 || at.clock[2] != 0 || isMarked(text) {
+	onQuarterHour := at.minute%15 == 0 && at.second == 0
+	if !t.byPerson || !onQuarterHour || beginsWithMark(text) {
 		return false
 	}
 	if sender != "" {
+		isFirstItem := len(t.held) == 0
+		if isFirstItem || t.linesBySender[sender] != 1 {
+			return false
+		}
 		file, _ := t.cutFile(text)
-		return len(t.held) > 0 && t.written[sender] == 1 && file == "" && !isOmitted("", text)
+		return file == "" && !isOmitted("", text)
 	}
 	text = plainName(text)
-	for name := range t.written {
+	for name := range t.linesBySender {
 		if strings.Contains(text, name) && chat.Mentions("@"+text, name) {
 			return false
 		}
@@ -132,18 +154,19 @@ func (t *timeline) mayBeAgenda(at *stamp, sender, text string) bool {
 	return !noticeWords.MatchString(text) && !phoneNumber.MatchString(text)
 }
 
-// keep emits a continuation line, or buffers it if a possible agenda is pending.
-func (t *timeline) keep(l datedLine) error {
+// continueMessage emits a line that begins no message, or buffers it if a possible agenda is pending.
+func (t *timeline) continueMessage(l datedLine) error {
 	if len(t.held) > 0 {
 		return t.hold(l)
 	}
-	return t.each(l)
+	return t.emit(l)
 }
 
 // hold buffers a line of a possible agenda. If the buffer exceeds the maximum message size, its lines are
 // released as ordinary messages.
 func (t *timeline) hold(l datedLine) error {
-	t.held, t.heldBytes = append(t.held, l), t.heldBytes+len(l.text)+1
+	t.held = append(t.held, l)
+	t.heldBytes += len(l.text) + len("\n")
 	if t.heldBytes > chat.MaxTextBytes {
 		return t.release(time.Time{})
 	}
@@ -157,16 +180,18 @@ func (t *timeline) release(next time.Time) error {
 	agenda := !next.IsZero() && !next.Before(t.last)
 	for _, l := range t.held {
 		if !l.wall.IsZero() {
-			agenda = agenda && (l.wall.Before(t.last) || l.wall.Sub(next) > maxJump)
+			outOfSequence := l.wall.Before(t.last) || l.wall.Sub(next) > maxJump
+			agenda = agenda && outOfSequence
 			if agenda {
 				l.wall = time.Time{}
 				t.source.report.Pasted++
 			}
 		}
-		if err := t.each(l); err != nil {
+		if err := t.emit(l); err != nil {
 			return err
 		}
 	}
-	t.held, t.heldBytes = t.held[:0], 0
+	t.held = t.held[:0]
+	t.heldBytes = 0
 	return nil
 }

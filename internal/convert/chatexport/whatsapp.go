@@ -38,17 +38,17 @@ type whatsApp struct {
 	source *source
 	file   string
 
-	dates orderDetector
-	order Order
-	doubt *DateAmbiguity
+	dates     orderDetector
+	order     Order          // the detected date order
+	ambiguity *DateAmbiguity // non-nil if another order is possible too
 
-	group   string    // group name that iOS uses as the sender of system notices
-	openers []opening // first messages of the first two senders
-	someone string    // the first sender
+	group       string    // group name that iOS uses as the sender of system notices
+	openers     []opening // first messages of the first two senders
+	firstSender string
 
-	style   style          // style of the first timestamp
-	styles  map[style]int  // the number of lines with a stamp, by its style
-	written map[string]int // the number of lines with a stamp of any style, by sender
+	style         style          // style of the first timestamp
+	linesByStyle  map[style]int  // counts the lines with a timestamp
+	linesBySender map[string]int // counts the lines with a timestamp of any style, for at most maxSenders
 }
 
 // opening is a person's first plain-text message. Exports have no chat id, so these messages serve to
@@ -58,6 +58,7 @@ type opening struct {
 	sender, text string
 }
 
+// beginsLikeWhatsApp reports whether a line near the top of sample begins with a timestamp.
 func beginsLikeWhatsApp(sample string) bool {
 	titles := 0
 	for line := range strings.Lines(sample) {
@@ -67,7 +68,8 @@ func beginsLikeWhatsApp(sample string) bool {
 		if strings.TrimSpace(line) != "" {
 			titles++
 		}
-		if titles > maxTitleLines || strings.HasPrefix(strings.TrimLeft(line, "[ \t"), "{") {
+		isJSON := strings.HasPrefix(strings.TrimLeft(line, "[ \t"), "{")
+		if titles > maxTitleLines || isJSON {
 			break
 		}
 	}
@@ -76,54 +78,82 @@ func beginsLikeWhatsApp(sample string) bool {
 
 // anyMessage loosely matches the first line of a message in any date format: a time, another number and a
 // sender.
-var anyMessage = regexp.MustCompile(`^\P{Nd}{0,20}(\p{Nd}.{0,40}\P{Nd}\p{Nd}{1,2}[:.]\p{Nd}\p{Nd}.{0,20}?|\p{Nd}{1,2}[:.]\p{Nd}\p{Nd}[^\p{Nd}:].{0,30}?\p{Nd}.{0,20}?)(\]| -) ([^:]{1,64}): `)
+var anyMessage = regexp.MustCompile(`^\P{Nd}{0,20}` +
+	`(\p{Nd}.{0,40}\P{Nd}\p{Nd}{1,2}[:.]\p{Nd}\p{Nd}.{0,20}?` + // a number and then a time,
+	`|\p{Nd}{1,2}[:.]\p{Nd}\p{Nd}[^\p{Nd}:].{0,30}?\p{Nd}.{0,20}?)` + // or a time and then a number
+	`(\]| -) ` + // the end of the timestamp
+	`([^:]{1,64}): `) // the sender
 
 // undatedMessage returns the number of the first line near the top of sample that looks like a WhatsApp
 // message, or 0.
 func undatedMessage(sample string) int {
-	lines := strings.SplitN(sample, "\n", maxTitleLines+2)
-	return 1 + slices.IndexFunc(lines[:min(len(lines), maxTitleLines+1)], func(line string) bool {
+	const examined = maxTitleLines + 1
+	lines := strings.SplitN(sample, "\n", examined+1)
+	for i, line := range lines[:min(len(lines), examined)] {
 		m := anyMessage.FindStringSubmatch(line)
-		return m != nil && !logLevel.MatchString(m[3])
-	})
+		if m != nil && !logLevel.MatchString(m[3]) {
+			return i + 1
+		}
+	}
+	return 0
 }
 
+// openWhatsApp makes the first pass over the chat in file. It detects the date order, collects what identifies the
+// chat, and rejects log files, whose lines can look like messages.
 func openWhatsApp(s *source, file string) (*whatsApp, error) {
-	w := &whatsApp{source: s, file: file, styles: map[style]int{}, written: map[string]int{}}
-	undated, isLog := 0, w.nameOfFile() == ""
+	w := &whatsApp{
+		source:        s,
+		file:          file,
+		linesByStyle:  map[style]int{},
+		linesBySender: map[string]int{},
+	}
+	firstUndated := 0               // line number of the first message with an invalid date
+	isLog := w.nameFromFile() == "" // stays true while every message looks like a line of a log
 	err := w.lines(func(number int, line string, at *stamp, rest string) error {
 		if at == nil {
 			return nil
 		}
 		sender, text := cutSender(rest)
-		if sender != "" && (len(w.written) < maxSenders || w.written[sender] > 0) {
-			w.written[strings.Clone(sender)]++
-		}
-		w.styles[at.style]++
+		w.countLine(at.style, sender)
 		w.style = cmp.Or(w.style, at.style)
 		if at.style != w.style {
 			return nil
 		}
-		if dated := w.dates.add(at, number); sender == "" {
+		validDate := w.dates.add(at, number)
+		if sender == "" {
 			return nil
-		} else if dated {
-			w.note(line, at, sender, text)
-		} else {
-			undated = cmp.Or(undated, number)
 		}
-		isLog = isLog && (at.logged || logLevel.MatchString(sender))
+		if validDate {
+			w.noteMessage(line, at, sender, text)
+		} else if firstUndated == 0 {
+			firstUndated = number
+		}
+		isLog = isLog && (at.likeLog || logLevel.MatchString(sender))
 		return nil
 	})
+	hasDatedMessage := w.firstSender != ""
+	hasMessage := hasDatedMessage || firstUndated != 0
 	switch {
 	case err != nil:
 		return nil, err
-	case isLog || w.someone == "" && undated == 0:
+	case isLog || !hasMessage:
 		return nil, errUnknown
-	case w.someone == "":
-		return nil, unknownDate(undated)
+	case !hasDatedMessage:
+		return nil, unknownDate(firstUndated)
 	}
-	w.order, w.doubt = w.dates.result(time.Now())
+	w.order, w.ambiguity = w.dates.result(time.Now())
 	return w, nil
+}
+
+// countLine counts a line with a timestamp. sender is "" for a system notice.
+func (w *whatsApp) countLine(s style, sender string) {
+	w.linesByStyle[s]++
+	if sender == "" {
+		return
+	}
+	if len(w.linesBySender) < maxSenders || w.linesBySender[sender] > 0 {
+		w.linesBySender[strings.Clone(sender)]++ // the clone keeps the key from retaining the whole line
+	}
 }
 
 // logLevel matches a log level in the sender position, to recognize log files.
@@ -134,7 +164,8 @@ func unknownDate(line int) error {
 		WithHint("Set the phone to English, the Gregorian calendar and 24 hours, and export the chat again.")
 }
 
-// lines calls each for every line. at is nil unless the line begins with a stamp.
+// lines calls each for every line, numbered from 1. If the line begins with a timestamp, at is that timestamp and
+// rest is the text after it. Otherwise at is nil.
 func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest string) error) error {
 	f, err := w.source.Open(w.file)
 	if err != nil {
@@ -161,36 +192,44 @@ func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest stri
 	return lines.Err()
 }
 
-// note updates the first sender, group name and opening messages from the first line of a message.
-func (w *whatsApp) note(line string, at *stamp, sender, text string) {
-	if w.someone == "" {
-		w.someone, w.group = sender, sender
+// noteMessage updates the first sender, group name and opening messages from the first line of a message.
+func (w *whatsApp) noteMessage(line string, at *stamp, sender, text string) {
+	// The first sender counts as the group for as long as it sends only system notices.
+	if w.firstSender == "" {
+		w.firstSender = sender
+		w.group = sender
 	}
-	if sender == w.group && !w.isNotice(line, text) {
+	if sender == w.group && !w.hasNoticeForm(line, text) {
 		w.group = ""
 	}
-	if len(w.openers) == 2 || len(w.openers) == 1 && w.openers[0].sender == sender {
+
+	senderHasOpener := len(w.openers) == 1 && w.openers[0].sender == sender
+	if len(w.openers) == 2 || senderHasOpener {
 		return
 	}
 	text = withoutEdited(text)
-	if file, _ := w.cutFile(text); file == "" && !isMarked(text) && !isOmitted(line, text) {
-		w.openers = append(w.openers, opening{*at, sender, strings.TrimSpace(text)})
+	file, _ := w.cutFile(text)
+	isPlainText := file == "" && !beginsWithMark(text) && !isOmitted(line, text)
+	if isPlainText {
+		w.openers = append(w.openers, opening{stamp: *at, sender: sender, text: strings.TrimSpace(text)})
 	}
 }
 
-// isNotice reports whether a text has the form that iOS gives to system lines.
-func (w *whatsApp) isNotice(line, text string) bool {
-	if !isMarked(text) || isMarked(line) {
+// hasNoticeForm reports whether a text has the form that iOS gives to system lines.
+func (w *whatsApp) hasNoticeForm(line, text string) bool {
+	if !beginsWithMark(text) || beginsWithMark(line) {
 		return false
 	}
-	if at, _, _ := cutStamp(line); at.style.end == "-" || isOmitted(line, text) {
+	at, _, _ := cutStamp(line)
+	isAndroid := at.style.terminator == "-"
+	if isAndroid || isOmitted(line, text) {
 		return false
 	}
 	file, _ := w.cutFile(text)
 	return file == ""
 }
 
-func (w *whatsApp) conversations(order Order, take func(importstream.Conversation, messages) error) error {
+func (w *whatsApp) conversations(order Order, visit func(importstream.Conversation, messages) error) error {
 	if order == "" || w.dates.first.date[0] > 99 { // a leading four-digit year is unambiguous
 		order = w.order
 	}
@@ -198,12 +237,13 @@ func (w *whatsApp) conversations(order Order, take func(importstream.Conversatio
 		return err
 	}
 	key := w.key(order)
-	if w.doubt != nil && order != w.order && key == w.key(w.order) {
+	choseOtherOrder := w.ambiguity != nil && order != w.order
+	if choseOtherOrder && key == w.key(w.order) {
 		// A first date such as 3/3 gives the same key in both orders, so add the order to distinguish them.
 		key += string(order)
 	}
 	c := importstream.Conversation{Source: importstream.WhatsApp, Key: key, Name: w.name()}
-	return take(c, func(emit func(importstream.Message) error) error { return w.messages(order, emit) })
+	return visit(c, func(emit func(importstream.Message) error) error { return w.messages(order, emit) })
 }
 
 // key returns an identifier for the chat that is stable across later exports, with or without media.
@@ -212,16 +252,21 @@ func (w *whatsApp) key(order Order) (key string) {
 		key += join("\n", o.stamp.wall(order).Format(time.DateTime), o.sender, o.text) + "\n"
 	}
 	if len(w.openers) < 2 { // one person may have sent the same text to many chats
-		key += w.dates.first.wall(order).Format(time.DateTime) + w.nameOfFile()
+		key += w.dates.first.wall(order).Format(time.DateTime) + w.nameFromFile()
 	}
 	return key
 }
 
 // chatFile matches the name that WhatsApp gives to an export, in the usual languages.
-var chatFile = regexp.MustCompile(`(?i)^(?:(?:\pL+ ){0,2}WhatsApp(?:[ -]\pL+)?(?: -| (?:with|mit|con|com|avec|met|med|dengan|с|з|z|s|مع|עם)) (.+?)|(.+?) ile WhatsApp Sohbeti|[与與](.+?)的 ?WhatsApp.*?|(.+?)との ?WhatsApp.*?)(?: ?\(\d+\))?$`)
+var chatFile = regexp.MustCompile(`(?i)^(?:` +
+	`(?:\pL+ ){0,2}WhatsApp(?:[ -]\pL+)?(?: -| (?:with|mit|con|com|avec|met|med|dengan|с|з|z|s|مع|עם)) (.+?)` +
+	`|(.+?) ile WhatsApp Sohbeti` + // Turkish
+	`|[与與](.+?)的 ?WhatsApp.*?` + // Chinese
+	`|(.+?)との ?WhatsApp.*?` + // Japanese
+	`)(?: ?\(\d+\))?$`) // a copy of the file has a suffix such as " (2)"
 
-// chatIn extracts the chat name from the file or folder name of an export, or returns "".
-func chatIn(name string) string {
+// chatNameIn extracts the chat name from the file or folder name of an export, or returns "".
+func chatNameIn(name string) string {
 	m := chatFile.FindStringSubmatch(strings.ReplaceAll(plainName(name), "_", " "))
 	if m == nil {
 		return ""
@@ -229,60 +274,63 @@ func chatIn(name string) string {
 	return cmp.Or(m[1:]...)
 }
 
-func (w *whatsApp) nameOfFile() string {
-	return cmp.Or(chatIn(stem(w.file)), chatIn(w.source.folderName(path.Dir(w.file))))
+// nameFromFile returns the chat name that is part of the name of the file or of its folder, or "".
+func (w *whatsApp) nameFromFile() string {
+	return cmp.Or(chatNameIn(stem(w.file)), chatNameIn(w.source.folderName(path.Dir(w.file))))
 }
 
-// anyChat matches generic file names such as "_chat".
-var anyChat = regexp.MustCompile(`(?i)^_?chat[ (\d)-]*$`)
+// genericName matches generic file names such as "_chat".
+var genericName = regexp.MustCompile(`(?i)^_?chat[ (\d)-]*$`)
 
+// name returns the best available name for the chat.
 func (w *whatsApp) name() string {
 	var file, people string
-	if !anyChat.MatchString(stem(w.file)) {
+	if !genericName.MatchString(stem(w.file)) {
 		file = stem(w.file)
 	}
 	for _, o := range w.openers {
 		people = join(", ", people, o.sender)
 	}
-	return cmp.Or(w.nameOfFile(), w.group, file, people, w.someone)
+	return cmp.Or(w.nameFromFile(), w.group, file, people, w.firstSender)
 }
 
+// messages makes the second pass over the chat. It joins the lines of each message, and emits the message when the
+// next one begins.
 func (w *whatsApp) messages(order Order, emit func(importstream.Message) error) error {
 	var (
-		first  string // first line of the current message
-		begins = 1    // line number of first
-		wall   time.Time
-		text   strings.Builder
-		ids    = mediaIDs{}
+		first = datedLine{number: 1} // first line of the current message; has no text before the first message
+		text  strings.Builder        // of the current message, after its timestamp
+		ids   = mediaIDs{}
 	)
 	flush := func() error {
 		defer text.Reset()
-		m := importstream.Message{System: true, Text: strings.TrimSpace(text.String())} // text before the first message is a title
-		if first != "" {
-			var media bool
-			m, media = w.message(first, text.String())
-			if media {
-				m.ID = ids.next(m.Sender, wall)
+		if first.text == "" { // text before the first message is a title
+			title := strings.TrimSpace(text.String())
+			if title == "" {
+				return nil
 			}
-		} else if m.Text == "" {
-			return nil
+			return emit(importstream.Message{System: true, Text: title, Time: local(first.wall)})
 		}
-		m.Time = local(wall)
+		m, hasMedia := w.message(first.text, text.String())
+		if hasMedia {
+			m.ID = ids.next(m.Sender, first.wall)
+		}
+		m.Time = local(first.wall)
 		return emit(m)
 	}
 	err := w.datedLines(order, func(l datedLine) error {
-		if !l.wall.IsZero() {
-			wall = cmp.Or(wall, l.wall)
-			err := flush()
-			first, begins, wall = l.text, l.number, l.wall
-			text.WriteString(l.rest)
-			return err
+		if l.wall.IsZero() { // the line continues the current message
+			if text.Len()+len(l.text) > maxRowBytes {
+				return rowTooLarge(w.file, first.number)
+			}
+			text.WriteString("\n" + l.text)
+			return nil
 		}
-		if text.Len()+len(l.text) > maxRowBytes {
-			return rowTooLarge(w.file, begins)
-		}
-		text.WriteString("\n" + l.text)
-		return nil
+		first.wall = cmp.Or(first.wall, l.wall) // a title gets the time of the first message
+		err := flush()
+		first = l
+		text.WriteString(l.rest)
+		return err
 	})
 	if err != nil {
 		return err
@@ -298,45 +346,69 @@ type mediaIDs map[uint64]struct {
 	count int
 }
 
+// next returns the id of the next media message of sender at the time wall.
 func (ids mediaIDs) next(sender string, wall time.Time) string {
 	hash := fnv.New64a()
 	hash.Write([]byte(sender))
-	last := ids[hash.Sum64()]
+	senderHash := hash.Sum64()
+	last := ids[senderHash]
 	if !last.wall.Equal(wall) {
-		last.wall, last.count = wall, 0
+		last.wall = wall
+		last.count = 0
 	}
+	last.count++
 	if len(ids) == maxSenders {
 		clear(ids)
 	}
-	last.count++
-	ids[hash.Sum64()] = last
-	return fmt.Sprintf("%d-%x-%d", wall.Unix(), hash.Sum64(), last.count)
+	ids[senderHash] = last
+	return fmt.Sprintf("%d-%x-%d", wall.Unix(), senderHash, last.count)
 }
 
-// message parses a message. all is the text after the timestamp, and line is the whole first line. media
+// message parses a message. all is the text after the timestamp, and line is the whole first line. hasMedia
 // reports whether the message had an attachment, even if the export omits it.
-func (w *whatsApp) message(line, all string) (m importstream.Message, media bool) {
+func (w *whatsApp) message(line, all string) (m importstream.Message, hasMedia bool) {
 	sender, text := cutSender(all)
 	text = mention.ReplaceAllStringFunc(withoutEdited(text), plainName)
-	if sender == "" || w.isNotice(line, text) && (sender == w.group || isSystemNotice(text, sender)) {
+	if w.isSystemLine(line, sender, text) {
 		return importstream.Message{System: true, Text: withoutMarks(text)}, false
 	}
 	m = importstream.Message{Sender: sender, Text: strings.TrimRightFunc(text, unicode.IsSpace)}
-	if file, caption := w.cutFile(text); file != "" {
-		m.Text, m.File = withoutMarks(caption), w.source.attach(counter.ReplaceAllString(file, "$1"), within(path.Dir(w.file), file))
-	} else if isOmitted(line, m.Text) {
+	file, caption := w.cutFile(text)
+	switch {
+	case file != "":
+		m.Text = withoutMarks(caption)
+		m.File = w.source.attach(withoutCounter(file), w.pathOf(file))
+		hasMedia = true
+	case isOmitted(line, m.Text):
 		w.source.report.Missing++
-		m.Text, media = withoutMarks(text), true
-	} else if isMarked(text) {
+		m.Text = withoutMarks(text)
+		hasMedia = true
+	case beginsWithMark(text):
 		m.Text = withoutMarks(text)
 	}
 	m.Text = slack.Emphasis(m.Text) // WhatsApp uses the same delimiters as Slack
-	return m, media || m.File != nil
+	return m, hasMedia
 }
+
+// isSystemLine reports whether a message is a system notice. On Android, a notice has no sender. On iOS, its sender
+// is the group or the person whom it concerns.
+func (w *whatsApp) isSystemLine(line, sender, text string) bool {
+	if sender == "" {
+		return true
+	}
+	if !w.hasNoticeForm(line, text) {
+		return false
+	}
+	return sender == w.group || isSystemNotice(text, sender)
+}
+
+// pathOf returns the path that an attachment has if it was exported, which is next to the chat's file.
+func (w *whatsApp) pathOf(file string) string { return childPath(path.Dir(w.file), file) }
 
 // mention matches an @-mention, whose name WhatsApp wraps in bidirectional isolates.
 var mention = regexp.MustCompile(`@\x{2068}[^\x{2068}\x{2069}\n]*\x{2069}`)
 
+// afterSender matches the colon that ends the name of the sender.
 var afterSender = regexp.MustCompile(`:(\p{Zs}|$)`)
 
 // cutSender splits a message into sender and text. The sender is "" for a system notice. A colon inside
@@ -355,7 +427,9 @@ func cutSender(all string) (sender, text string) {
 		}
 	}
 	sender = strings.TrimPrefix(plainName(name), "~ ") // "~" marks a sender who is not a contact
-	if quotes%2 == 1 || sender == "" || utf8.RuneCountInString(sender) > 2*chat.MaxNameRunes {
+	colonIsQuoted := quotes%2 == 1
+	isPlausibleName := sender != "" && utf8.RuneCountInString(sender) <= 2*chat.MaxNameRunes
+	if colonIsQuoted || !isPlausibleName {
 		return "", all
 	}
 	return sender, text
@@ -365,67 +439,114 @@ func cutSender(all string) (sender, text string) {
 func plainName(name string) string {
 	return strings.TrimSpace(strings.Map(func(r rune) rune {
 		switch {
-		case r < utf8.RuneSelf:
+		case r < utf8.RuneSelf: // fast path
+			return r
 		case unicode.Is(unicode.Bidi_Control, r):
 			return -1
 		case unicode.Is(unicode.Zs, r):
 			return ' '
-		case r == '\u2011':
+		case r == '\u2011': // non-breaking hyphen
 			return '-'
 		}
 		return r
 	}, name))
 }
 
-func isMarked(text string) bool { return strings.TrimLeft(text, directionMarks) != text }
+// beginsWithMark reports whether text begins with a direction mark, as text that iOS generates does.
+func beginsWithMark(text string) bool { return strings.TrimLeft(text, directionMarks) != text }
 
-var marks = strings.NewReplacer("\u200e", "", "\u200f", "")
+var markRemover = strings.NewReplacer("\u200e", "", "\u200f", "")
 
-func withoutMarks(text string) string { return strings.TrimSpace(marks.Replace(text)) }
+// withoutMarks removes all direction marks from text, and trims its white space.
+func withoutMarks(text string) string { return strings.TrimSpace(markRemover.Replace(text)) }
 
-// sentFiles calls each with the path of every file that the chat names.
-func (w *whatsApp) sentFiles(each func(file string)) error {
+// attachedFiles calls each with the path of every file that the chat names.
+func (w *whatsApp) attachedFiles(each func(file string)) error {
 	return w.lines(func(_ int, _ string, at *stamp, rest string) error {
+		if at == nil {
+			return nil
+		}
 		_, text := cutSender(rest)
-		if file, _ := w.cutFile(text); at != nil && file != "" {
-			each(within(path.Dir(w.file), file))
+		if file, _ := w.cutFile(text); file != "" {
+			each(w.pathOf(file))
 		}
 		return nil
 	})
 }
 
 var (
-	iosFile     = regexp.MustCompile(`([\x{200e}\x{200f}]?)< ?([^<>:：\n]{1,30}?)\p{Zs}?[:：] ?([^<>\n]+\.\w{1,8}) ?>`)
+	// iosFile matches "<attached: photo.jpg>". The groups are an optional direction mark, the label and the file.
+	iosFile = regexp.MustCompile(`([\x{200e}\x{200f}]?)< ?([^<>:：\n]{1,30}?)\p{Zs}?[:：] ?([^<>\n]+\.\w{1,8}) ?>`)
+
+	// androidFile matches a first line such as "photo.jpg (file attached)". The groups are the file and the label.
 	androidFile = regexp.MustCompile(`^[\x{200e}\x{200f}]*([^\n]+\.\w{0,8}) \(([^()\n]{1,30})\)(?:\n|$)`)
-	mediaName   = regexp.MustCompile(`^[A-Z]{3}-\d{8}-WA\d{4}`)
-	counter     = regexp.MustCompile(`^\d{8}-(.+)`) // numeric prefix that iOS adds to file names
+
+	// mediaName matches the names that WhatsApp generates, such as "IMG-20231114-WA0001.jpg".
+	mediaName = regexp.MustCompile(`^[A-Z]{3}-\d{8}-WA\d{4}`)
+
+	iosCounter = regexp.MustCompile(`^\d{8}-(.+)`)
 )
 
-// cutFile splits text into the name of an attachment and its caption. In an unknown language, an attachment
-// is recognized by a preceding direction mark, by WhatsApp's naming pattern, or by the file existing next to
-// the export.
+// withoutCounter removes the numeric prefix that iOS adds to file names.
+func withoutCounter(file string) string { return iosCounter.ReplaceAllString(file, "$1") }
+
+// cutFile splits text into the name of an attachment and its caption. Without an attachment, it returns "" and text.
 func (w *whatsApp) cutFile(text string) (file, caption string) {
-	named := func(file, words string) bool {
-		return slices.Contains(attachedWords, plainName(words)) || mediaName.MatchString(file) || w.source.has(within(path.Dir(w.file), file))
+	file, caption, found := w.cutIOSFile(text)
+	if !found {
+		file, caption, found = w.cutAndroidFile(text)
 	}
-	if strings.Contains(text, ">") {
-		if m := iosFile.FindStringSubmatch(text); m != nil && (m[1] != "" || named(withoutMarks(m[3]), m[2])) {
-			before, after, _ := strings.Cut(text, m[0])
-			file = withoutMarks(m[3])
-			if title, _, _ := strings.Cut(withoutMarks(before), " • "); title == counter.ReplaceAllString(file, "$1") {
-				before = "" // only repeats the file name, with a page count
-			}
-			return file, before + after
-		}
+	if !found {
+		return "", text
 	}
-	if strings.Contains(text, " (") {
-		if m := androidFile.FindStringSubmatch(text); m != nil && named(m[1], m[2]) {
-			caption = strings.TrimSpace(text[len(m[0]):])
-			if title, rest, _ := strings.Cut(caption, "\n"); title == m[1] {
-				caption = rest
-			}
-			return m[1], caption
-		}
+	return file, caption
+}
+
+func (w *whatsApp) cutIOSFile(text string) (file, caption string, found bool) {
+	if !strings.Contains(text, ">") { // fast path
+		return "", "", false
 	}
-	return "", text
+	m := iosFile.FindStringSubmatch(text)
+	if m == nil {
+		return "", "", false
+	}
+	hasDirectionMark := m[1] != "" // only WhatsApp itself writes the mark
+	label := m[2]
+	file = withoutMarks(m[3])
+	if !hasDirectionMark && !w.isAttachment(file, label) {
+		return "", "", false
+	}
+	before, after, _ := strings.Cut(text, m[0])
+	title, _, _ := strings.Cut(withoutMarks(before), " • ")
+	if title == withoutCounter(file) {
+		before = "" // only repeats the file name, with a page count
+	}
+	return file, before + after, true
+}
+
+func (w *whatsApp) cutAndroidFile(text string) (file, caption string, found bool) {
+	if !strings.Contains(text, " (") { // fast path
+		return "", "", false
+	}
+	m := androidFile.FindStringSubmatch(text)
+	if m == nil {
+		return "", "", false
+	}
+	file, label := m[1], m[2]
+	if !w.isAttachment(file, label) {
+		return "", "", false
+	}
+	caption = strings.TrimSpace(text[len(m[0]):])
+	if title, rest, _ := strings.Cut(caption, "\n"); title == file {
+		caption = rest // the first line only repeats the file name
+	}
+	return file, caption, true
+}
+
+// isAttachment reports whether a file name with a label such as "attached" is an attachment, and not text that
+// somebody typed. In an unknown language, an attachment is recognized by WhatsApp's naming pattern, or by the file
+// existing next to the export.
+func (w *whatsApp) isAttachment(file, label string) bool {
+	isKnownLabel := slices.Contains(attachedWords, plainName(label))
+	return isKnownLabel || mediaName.MatchString(file) || w.source.has(w.pathOf(file))
 }
