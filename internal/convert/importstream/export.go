@@ -22,16 +22,17 @@ func ImportFile(ctx context.Context, n Node, files fs.FS, name string) (room cha
 		return room, 0, err
 	}
 	defer file.Close()
-	title, dir := strings.TrimSuffix(path.Base(name), path.Ext(name)), folder.Beside(name)
+	title := strings.TrimSuffix(path.Base(name), path.Ext(name))
+	dir := folder.Beside(name)
 	if info, err := fs.Stat(files, dir); err != nil || !info.IsDir() {
 		return n.Import(ctx, title, file)
 	}
 	room, added, err = send(ctx, n, title, func(w *writer) error {
 		for line, err := range archive.Read(file) {
-			if err == nil {
-				err = w.add(line.Object, fileOf(&line.Record, files, dir))
-			}
 			if err != nil {
+				return err
+			}
+			if err := w.add(line.Object, attachmentOpener(&line.Record, files, dir)); err != nil {
 				return err
 			}
 		}
@@ -48,15 +49,21 @@ func ImportFile(ctx context.Context, n Node, files fs.FS, name string) (room cha
 	return n.Import(ctx, title, again)
 }
 
-// fileOf returns a function that opens the record's attachment, or nil if it is not in dir.
-func fileOf(r *archive.Record, files fs.FS, dir string) func() (io.ReadCloser, error) {
-	id, own := r.FileIn()
-	if own == "" {
+// attachmentOpener returns a function that opens the record's attachment, or nil if it is not in dir.
+func attachmentOpener(r *archive.Record, files fs.FS, dir string) func() (io.ReadCloser, error) {
+	id, fileName := r.FileIn()
+	if fileName == "" {
 		return nil
 	}
-	name := path.Join(dir, folder.Name(&chat.Message{ID: id, File: &chat.File{Name: savefile.Name(own)}}))
-	if info, err := fs.Lstat(files, name); errors.Is(err, fs.ErrNotExist) || err == nil && !info.Mode().IsRegular() {
+	m := &chat.Message{ID: id, File: &chat.File{Name: savefile.Name(fileName)}}
+	name := path.Join(dir, folder.Name(m))
+	info, err := fs.Lstat(files, name)
+	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
+	if err == nil && !info.Mode().IsRegular() {
+		return nil
+	}
+	// After any other error of Lstat, opening the file reports the problem.
 	return func() (io.ReadCloser, error) { return files.Open(name) }
 }

@@ -4,7 +4,6 @@
 package importstream
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
@@ -56,72 +55,91 @@ type Node interface {
 
 // Import creates or extends the archive of a conversation. messages must be ordered oldest first. If the
 // sequence yields an error, Import stops and returns it unchanged.
-func Import(ctx context.Context, n Node, c Conversation, messages iter.Seq2[Message, error]) (room chat.Room, added uint64, err error) {
+func Import(
+	ctx context.Context, n Node, c Conversation, messages iter.Seq2[Message, error],
+) (room chat.Room, added uint64, err error) {
 	return send(ctx, n, c.Name, func(w *writer) error { return c.write(w, messages) })
 }
 
+// write adds a record to the stream for each message.
 func (c Conversation) write(w *writer, messages iter.Seq2[Message, error]) error {
-	var ids idGenerator
 	hash := sha256.Sum256([]byte(c.Source + "\x00" + c.Key))
-	key, number := hex.EncodeToString(hash[:12]), 0
+	key := hex.EncodeToString(hash[:12])
+	var ids idGenerator
+	number := 0 // of the current message, for error messages
 	for m, err := range messages {
 		if err != nil {
 			return err
 		}
-		r := archive.Record{
-			Type:         archive.Chat,
-			Sender:       m.Sender,
-			SenderID:     m.SenderID,
-			Message:      m.Text,
-			Timestamp:    archive.Seconds(m.Time.UnixMilli()),
-			ID:           m.ID,
-			ReplyTo:      m.ReplyTo,
-			Bot:          m.Bot,
-			Room:         c.Name,
-			Node:         c.Source,
-			Conversation: key,
-		}
-		if m.System {
-			r.Type = archive.System
-		}
+		number++
+		r := c.record(&m, key)
 		if r.ID == "" {
 			r.ID = ids.next(&m)
 		}
-		file := cmp.Or(m.File, &File{})
-		r.File = file.Name
-		number++
+		var open func() (io.ReadCloser, error)
+		if m.File != nil {
+			r.File = m.File.Name
+			open = m.File.Open
+		}
 		if err := r.CheckLimits(number); err != nil {
 			return err
 		}
 		object, err := json.Marshal(r)
-		if err == nil {
-			err = w.add(object, file.Open)
-		}
 		if err != nil {
+			return err
+		}
+		if err := w.add(object, open); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// record converts m, except for its attachment. key identifies c among the conversations of all sources.
+func (c Conversation) record(m *Message, key string) archive.Record {
+	r := archive.Record{
+		Type:         archive.Chat,
+		Sender:       m.Sender,
+		SenderID:     m.SenderID,
+		Message:      m.Text,
+		Timestamp:    archive.Seconds(m.Time.UnixMilli()),
+		ID:           m.ID,
+		ReplyTo:      m.ReplyTo,
+		Bot:          m.Bot,
+		Room:         c.Name,
+		Node:         c.Source,
+		Conversation: key,
+	}
+	if m.System {
+		r.Type = archive.System
+	}
+	return r
+}
+
 // idGenerator derives ids from time, sender and text for messages that have none. Different messages get different
 // ids, so an edited message counts as new. The ids are numbers that increase with time, which the node stores
 // fastest.
 type idGenerator struct {
-	time   time.Time
+	time   time.Time                 // of the previous message
 	counts map[[sha256.Size]byte]int // occurrences of each message at the current time
 }
 
-func (n *idGenerator) next(m *Message) string {
+// next returns the id of m. The high bits are the time in seconds. The low bits are a hash of sender and text, plus a
+// counter that distinguishes identical messages.
+func (g *idGenerator) next(m *Message) string {
 	const hashBits = 28
-	if n.counts == nil || !m.Time.Equal(n.time) || len(n.counts) == maxAtOneTime {
-		n.time, n.counts = m.Time, make(map[[sha256.Size]byte]int)
+	isNewTime := g.counts == nil || !m.Time.Equal(g.time)
+	if isNewTime || len(g.counts) == maxAtOneTime {
+		g.time = m.Time
+		g.counts = make(map[[sha256.Size]byte]int)
 	}
-	said := sha256.Sum256([]byte(m.Sender + "\x00" + m.Text))
-	n.counts[said]++
+	hash := sha256.Sum256([]byte(m.Sender + "\x00" + m.Text))
+	g.counts[hash]++
+	low := (binary.BigEndian.Uint64(hash[:]) + uint64(g.counts[hash])) % (1 << hashBits)
+
 	_, offset := m.Time.Zone() // use wall-clock time, so ids do not depend on the importer's zone
-	wall := uint64(uint32(m.Time.Unix() + int64(offset)))
-	return strconv.FormatUint(wall<<hashBits|(binary.BigEndian.Uint64(said[:])+uint64(n.counts[said]))%(1<<hashBits), 10)
+	seconds := uint64(uint32(m.Time.Unix() + int64(offset)))
+	return strconv.FormatUint(seconds<<hashBits|low, 10)
 }
 
 // maxAtOneTime is the maximum number of distinct messages tracked for one timestamp.
