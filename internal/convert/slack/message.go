@@ -45,21 +45,33 @@ func (v Value) String() string {
 	return ""
 }
 
+// field returns a field of an object. It returns the zero Value if v is no object, or lacks the field.
 func (v Value) field(name string) Value {
 	object, _ := v.v.(map[string]any)
 	return Value{object[name]}
 }
 
+// text returns a field of an object as text.
 func (v Value) text(name string) string { return v.field(name).String() }
 
-// each applies text to every element of a list. The list may also be a string that contains JSON.
-func (v Value) each(text func(Value) string) (texts []string) {
-	if s, ok := v.v.(string); ok && v.UnmarshalJSON([]byte(s)) != nil {
-		return nil
+// isTrue reports whether a field of an object is true, or the string "true".
+func (v Value) isTrue(name string) bool { return v.text(name) == "true" }
+
+// items returns the elements of a list, or nil if v is none. The list may also be a string that contains JSON.
+func (v Value) items() []any {
+	if s, ok := v.v.(string); ok {
+		if err := v.UnmarshalJSON([]byte(s)); err != nil { // changes only this copy of v
+			return nil
+		}
 	}
 	list, _ := v.v.([]any)
-	for _, item := range list {
-		texts = append(texts, text(Value{item}))
+	return list
+}
+
+// renderEach returns the result of render for every element of a list.
+func (v Value) renderEach(render func(Value) string) (texts []string) {
+	for _, item := range v.items() {
+		texts = append(texts, render(Value{item}))
 	}
 	return texts
 }
@@ -67,55 +79,86 @@ func (v Value) each(text func(Value) string) (texts []string) {
 // Words returns what Slack would display for m, in Tertulia's markup. If the blocks have text, m.Text is
 // omitted, because Slack then uses it only for notifications.
 func (n Names) Words(m Message) string {
-	text := n.Text
+	convert := n.Text
 	if m.Mrkdwn.String() == "false" {
-		text = n.plain
+		convert = n.plain
 	}
-	return join("\n", n.blocksOr(text(m.Text.String()), m.Blocks), join("\n", m.Attachments.each(n.attachment)...))
+	body := n.blocksOr(convert(m.Text.String()), m.Blocks)
+	attachments := join("\n", m.Attachments.renderEach(n.attachment)...)
+	return join("\n", body, attachments)
 }
 
 // blocksOr returns the text of blocks. The summary comes first if they have only buttons and pictures.
 func (n Names) blocksOr(summary string, blocks Value) string {
-	texts := blocks.each(func(b Value) string {
+	hasProse := false
+	texts := blocks.renderEach(func(b Value) string {
 		text := n.block(b, 1)
-		if strings.TrimSpace(text) != "" && !slices.Contains([]string{"actions", "button", "image", "video"}, b.text("type")) {
-			summary = ""
+		isButtonOrPicture := slices.Contains([]string{"actions", "button", "image", "video"}, b.text("type"))
+		if !isButtonOrPicture && !isBlank(text) {
+			hasProse = true
 		}
 		return text
 	})
-	return join("\n", summary, join("\n", texts...))
+	text := join("\n", texts...)
+	if hasProse {
+		return text
+	}
+	return join("\n", summary, text)
 }
 
-// join joins the texts that are not blank.
-func join(between string, texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return strings.TrimSpace(s) == "" }), between)
+// join joins the texts that are not blank. It modifies texts.
+func join(separator string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, isBlank), separator)
 }
 
+func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
+
+// attachment returns the text of an attachment. In Slack's terms that is not a file, but a card below the message,
+// such as a link preview or a shared message.
 func (n Names) attachment(a Value) string {
-	linked := func(label, address string) string { return link(n.plain(a.text(label)), a.text(address)) }
-	field := func(f Value) string { return join(": ", n.plain(f.text("title")), n.Text(f.text("value"))) }
-	body := join("\n", linked("title", "title_link"), n.Text(a.text("text")), join("\n", a.field("fields").each(field)...))
+	linked := func(labelField, addressField string) string {
+		return link(n.plain(a.text(labelField)), a.text(addressField))
+	}
+	fields := a.field("fields").renderEach(func(f Value) string {
+		return join(": ", n.plain(f.text("title")), n.Text(f.text("value")))
+	})
+	body := join("\n",
+		linked("title", "title_link"),
+		n.Text(a.text("text")),
+		join("\n", fields...),
+	)
 	fallback := ""
 	if body == "" && a.text("pretext") == "" {
 		fallback = n.plain(a.text("fallback"))
 	}
-	text := join("\n", n.Text(a.text("pretext")), linked("author_name", "author_link"), body, n.blocksOr(fallback, a.field("blocks")),
-		a.text("image_url"), n.blocks(a.field("actions"), "\n", 0), n.plain(a.text("footer")))
-	if text != "" && (a.text("is_share") == "true" || a.text("is_msg_unfurl") == "true") {
-		return quoted(text) // a shared message is shown as a quote
+	text := join("\n",
+		n.Text(a.text("pretext")),
+		linked("author_name", "author_link"),
+		body,
+		n.blocksOr(fallback, a.field("blocks")),
+		a.text("image_url"),
+		n.blocks(a.field("actions"), "\n", 0),
+		n.plain(a.text("footer")),
+	)
+	isSharedMessage := a.isTrue("is_share") || a.isTrue("is_msg_unfurl")
+	if text != "" && isSharedMessage {
+		return quoted(text)
 	}
 	return text
 }
 
 func quoted(text string) string { return "> " + strings.ReplaceAll(text, "\n", "\n> ") }
 
-func (n Names) blocks(list Value, between string, depth int) string {
-	return join(between, list.each(func(b Value) string { return n.block(b, depth+1) })...)
+// blocks joins the texts of a list of blocks. depth is the nesting depth of the block that contains the list.
+func (n Names) blocks(list Value, separator string, depth int) string {
+	texts := list.renderEach(func(b Value) string { return n.block(b, depth+1) })
+	return join(separator, texts...)
 }
 
 // block returns the text of a block, or of an element or a text object in one.
 func (n Names) block(b Value, depth int) string {
-	if _, object := b.v.(map[string]any); !object || depth > maxDepth {
+	_, isObject := b.v.(map[string]any)
+	if !isObject || depth > maxDepth {
 		return n.Text(b.String())
 	}
 	part := func(name string) string { return n.block(b.field(name), depth+1) }
@@ -130,16 +173,20 @@ func (n Names) block(b Value, depth int) string {
 	case "divider":
 		return "" // blocks are already on separate lines
 	case "context":
-		return join(" ", b.field("elements").each(func(e Value) string { return n.block(withoutIcon(e), depth+1) })...)
+		texts := b.field("elements").renderEach(func(e Value) string { return n.block(withoutIcon(e), depth+1) })
+		return join(" ", texts...)
 	case "image", "video":
-		return link(cmp.Or(part("title"), b.text("alt_text")), cmp.Or(b.text("image_url"), b.text("title_url"), b.text("video_url")))
+		label := cmp.Or(part("title"), b.text("alt_text"))
+		address := cmp.Or(b.text("image_url"), b.text("title_url"), b.text("video_url"))
+		return link(label, address)
 	case "button":
 		if b.text("url") == "" {
 			return "" // buttons without a URL work only in Slack
 		}
 		return link(part("text"), b.text("url"))
 	case "table":
-		return join("\n", b.field("rows").each(func(row Value) string { return n.blocks(row, " | ", depth) })...)
+		rows := b.field("rows").renderEach(func(row Value) string { return n.blocks(row, " | ", depth) })
+		return join("\n", rows...)
 	case "rich_text_section":
 		return n.inline(b)
 	case "rich_text_quote":
@@ -150,8 +197,12 @@ func (n Names) block(b Value, depth int) string {
 		return n.list(b)
 	}
 	// Generic handling for section, actions and rich_text blocks, and for unknown types.
-	return join("\n", part("title"), part("subtitle"), part("text"), part("body"), parts("fields"),
-		parts("elements"), parts("child_blocks"), parts("actions"), n.block(withoutIcon(b.field("accessory")), depth+1))
+	accessory := n.block(withoutIcon(b.field("accessory")), depth+1)
+	return join("\n",
+		part("title"), part("subtitle"), part("text"), part("body"),
+		parts("fields"), parts("elements"), parts("child_blocks"), parts("actions"),
+		accessory,
+	)
 }
 
 // withoutIcon returns e, or the zero Value if e is an image. Images next to text are decorative.
@@ -162,36 +213,59 @@ func withoutIcon(e Value) Value {
 	return e
 }
 
+// list renders a rich text list, with one line per item.
 func (n Names) list(b Value) string {
-	const deepest = 4 // deepest list level that Tertulia's markup supports
-	indent, _ := strconv.Atoi(b.text("indent"))
-	number, _ := strconv.Atoi(b.text("offset"))
-	return join("\n", b.field("elements").each(func(item Value) string {
-		mark := "- "
+	const maxLevel = 4 // deepest list level that Tertulia's markup supports
+	level, _ := strconv.Atoi(b.text("indent"))
+	indent := strings.Repeat("  ", max(0, min(level, maxLevel)))
+	number, _ := strconv.Atoi(b.text("offset")) // the number of the item before the first
+	lines := b.field("elements").renderEach(func(item Value) string {
 		number++
+		marker := "- "
 		if b.text("style") == "ordered" {
-			mark = strconv.Itoa(number) + ". "
+			marker = strconv.Itoa(number) + ". "
 		}
-		return strings.Repeat("  ", max(0, min(indent, deepest))) + mark + n.inline(item)
-	})...)
+		return indent + marker + n.inline(item)
+	})
+	return join("\n", lines...)
 }
 
 // inline renders the elements of a rich text section. Their text is not escaped, unlike mrkdwn.
 func (n Names) inline(b Value) string {
-	texts := b.field("elements").each(n.element)
-	splits, i := SplitWords(texts), -1
-	return strings.TrimRight(strings.Join(b.field("elements").each(func(e Value) string {
-		i++
-		text := texts[i]
-		for _, s := range [][2]string{{"code", "`"}, {"italic", "*"}, {"bold", "**"}, {"strike", "~~"}} {
-			if e.field("style").text(s[0]) == "true" && (s[0] == "code" || !splits[i]) {
-				text = Marked(s[1], text)
-			}
-		}
-		return text
-	}), ""), "\n")
+	elements := b.field("elements").items()
+	texts := make([]string, len(elements))
+	for i, e := range elements {
+		texts[i] = n.element(Value{e})
+	}
+	splitsWord := SplitWords(texts)
+	for i, e := range elements {
+		texts[i] = styled(texts[i], Value{e}.field("style"), splitsWord[i])
+	}
+	return strings.TrimRight(strings.Join(texts, ""), "\n")
 }
 
+// styled wraps text in the delimiters of a style object. Text that begins or ends inside a word gets no emphasis;
+// see [SplitWords].
+func styled(text string, style Value, splitsWord bool) string {
+	if style.isTrue("code") {
+		text = Marked("`", text)
+	}
+	if splitsWord {
+		return text
+	}
+	if style.isTrue("italic") {
+		text = Marked("*", text)
+	}
+	if style.isTrue("bold") {
+		text = Marked("**", text)
+	}
+	if style.isTrue("strike") {
+		text = Marked("~~", text)
+	}
+	return text
+}
+
+// element returns the text of one element of a rich text section, without its style.
 func (n Names) element(e Value) string {
 	switch kind := e.text("type"); kind {
 	case "link":

@@ -23,9 +23,17 @@ var (
 	unescape = strings.NewReplacer("&amp;", "&", "&lt;", "<", "&gt;", ">").Replace
 
 	// literal matches the parts in which emphasis does not apply: code, <references> and URLs.
-	literal   = regexp.MustCompile("(?s)```.+?```|`[^`\n]+`|" + `<[^<>\n]+>|https?://[^\s<>]*[^\s<>*_~]`)
-	reference = regexp.MustCompile(`<([@#!][^<>|\n]+|(?:[a-zA-Z][a-zA-Z0-9+.-]*://|mailto:|tel:)[^<>|\s]+|\|)(?:\|?([^<>\n]*))>`)
-	codes     = regexp.MustCompile(`(?::[a-z0-9_+-]+:)+`)
+	literal = regexp.MustCompile("(?s)```.+?```|`[^`\n]+`|" + `<[^<>\n]+>|https?://[^\s<>]*[^\s<>*_~]`)
+
+	// reference matches <target> and <target|label>.
+	reference = regexp.MustCompile(`<(` +
+		`[@#!][^<>|\n]+` + // a person, a channel or a command such as !here
+		`|(?:[a-zA-Z][a-zA-Z0-9+.-]*://|mailto:|tel:)[^<>|\s]+` + // a URL
+		`|\|` + // no target
+		`)(?:\|?([^<>\n]*))>`)
+
+	// emojiCodes matches one or more adjacent codes, such as :wave::skin-tone-2:.
+	emojiCodes = regexp.MustCompile(`(?::[a-z0-9_+-]+:)+`)
 
 	emphasis = map[byte]string{'*': "**", '_': "*", '~': "~~"} // Slack's delimiter → Tertulia's
 )
@@ -38,10 +46,10 @@ func Emphasis(mrkdwn string) string {
 	if !strings.ContainsAny(mrkdwn, "*_~") {
 		return mrkdwn
 	}
-	marks := emphasized(mrkdwn)
+	isDelimiter := findDelimiters(mrkdwn)
 	var b strings.Builder
 	for i := range len(mrkdwn) {
-		if marks[i] {
+		if isDelimiter[i] {
 			b.WriteString(emphasis[mrkdwn[i]])
 		} else {
 			b.WriteByte(mrkdwn[i])
@@ -52,27 +60,32 @@ func Emphasis(mrkdwn string) string {
 
 // plain resolves the references, emoji codes and escapes in text. It does not convert emphasis.
 func (n Names) plain(text string) string {
-	return unescape(reference.ReplaceAllStringFunc(outside(literal, text, withEmoji), n.resolve))
+	text = replaceOutside(literal, text, withEmoji)
+	text = reference.ReplaceAllStringFunc(text, n.resolve)
+	return unescape(text)
 }
 
-// outside changes the parts of text that skip does not match.
-func outside(skip *regexp.Regexp, text string, change func(string) string) string {
+// replaceOutside applies change to the parts of text that skip does not match.
+func replaceOutside(skip *regexp.Regexp, text string, change func(string) string) string {
 	var b strings.Builder
 	done := 0
-	for _, at := range skip.FindAllStringIndex(text, -1) {
-		b.WriteString(change(text[done:at[0]]) + text[at[0]:at[1]])
-		done = at[1]
+	for _, match := range skip.FindAllStringIndex(text, -1) {
+		from, to := match[0], match[1]
+		b.WriteString(change(text[done:from]))
+		b.WriteString(text[from:to])
+		done = to
 	}
 	return b.String() + change(text[done:])
 }
 
-// emphasized reports for each byte of text whether it is a matched emphasis delimiter. A pair must be on one
+// findDelimiters reports for each byte of text whether it is a matched emphasis delimiter. A pair must be on one
 // line and enclose whole words. Doubled delimiters are skipped, because they are already valid in Tertulia's
 // markup.
-func emphasized(text string) []bool {
-	marks := make([]bool, len(text))
+func findDelimiters(text string) []bool {
+	isDelimiter := make([]bool, len(text))
+	// Mask code and URLs with as many dots, which keeps all offsets.
 	text = literal.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat(".", len(s)) })
-	open := map[rune]int{}
+	open := map[rune]int{} // offset of the unclosed delimiter of each kind
 	for i, r := range text {
 		if r == '\n' {
 			clear(open)
@@ -81,16 +94,22 @@ func emphasized(text string) []bool {
 			continue
 		}
 		before, after := around(text, i, i+1)
-		switch from, opened := open[r]; {
-		case before == r || after == r:
-		case opened && !unicode.IsSpace(before) && !inWord(after):
-			marks[from], marks[i] = true, true
+		if before == r || after == r {
+			continue
+		}
+		from, isOpen := open[r]
+		canClose := !unicode.IsSpace(before) && !inWord(after)
+		canOpen := !inWord(before) && before != '/' && !unicode.IsSpace(after)
+		switch {
+		case isOpen && canClose:
+			isDelimiter[from] = true
+			isDelimiter[i] = true
 			delete(open, r)
-		case !inWord(before) && before != '/' && !unicode.IsSpace(after):
+		case canOpen:
 			open[r] = i
 		}
 	}
-	return marks
+	return isDelimiter
 }
 
 // around returns the characters before and after text[from:to], using a space at either end of text.
@@ -105,20 +124,29 @@ func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 // SplitWords reports for each part of a text whether it begins or ends inside a word. Emphasis delimiters
 // there would keep a search from finding the word. Scripts without spaces are exempt.
 func SplitWords(parts []string) []bool {
-	spaced := func(r rune) bool {
-		return (inWord(r) || unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r)) &&
-			!unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar)
+	text := strings.Join(parts, "")
+	insideWord := func(offset int) bool {
+		before, after := around(text, offset, offset)
+		return inSpacedWord(before) && inSpacedWord(after)
 	}
-	text, at, splits := strings.Join(parts, ""), 0, make([]bool, len(parts))
-	inside := func(i int) bool {
-		before, after := around(text, i, i)
-		return spaced(before) && spaced(after)
-	}
+	splits := make([]bool, len(parts))
+	at := 0
 	for i, part := range parts {
-		splits[i] = inside(at) || inside(at+len(part))
+		splits[i] = insideWord(at) || insideWord(at+len(part))
 		at += len(part)
 	}
 	return splits
+}
+
+// unspacedScripts lists the scripts that have no spaces between words.
+var unspacedScripts = []*unicode.RangeTable{
+	unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar,
+}
+
+// inSpacedWord reports whether r can be part of a word in a script that separates words with spaces.
+func inSpacedWord(r rune) bool {
+	isAccent := unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r)
+	return (inWord(r) || isAccent) && !unicode.In(r, unspacedScripts...)
 }
 
 // resolve converts a reference such as <@U123>, <!here> or <https://example.org|label> to display text.
@@ -129,7 +157,8 @@ func (n Names) resolve(ref string) string {
 		return label
 	}
 	kind, rest, _ := strings.Cut(target, "^")
-	switch sign := target[:1]; {
+	sign := target[:1]
+	switch {
 	case sign == "@" || sign == "#":
 		return n.mention(sign, target[1:], label)
 	case kind == "!subteam":
@@ -145,6 +174,7 @@ func (n Names) resolve(ref string) string {
 	return link(label, target)
 }
 
+// mention returns sign, which is "@" or "#", followed by the name for id. It falls back to the label, and then to id.
 func (n Names) mention(sign, id, label string) string {
 	return sign + cmp.Or(n[id], strings.TrimPrefix(label, sign), id)
 }
@@ -161,11 +191,11 @@ func link(label, address string) string {
 	return strings.TrimSpace(label + " " + address)
 }
 
-// ownCodes lists the Slack emoji codes that the catalog lacks or maps differently, one "code emoji" pair per
+// slackOnlyCodes lists the Slack emoji codes that the catalog lacks or maps differently, one "code emoji" pair per
 // line. They are the short names from the package emoji-datasource 16.0.0, plus Slack's own simple_smile.
 //
 //go:embed emoji.txt
-var ownCodes string
+var slackOnlyCodes string
 
 var emojiByCode = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
@@ -176,7 +206,7 @@ var emojiByCode = sync.OnceValue(func() map[string]string {
 			}
 		}
 	}
-	for line := range strings.Lines(ownCodes) {
+	for line := range strings.Lines(slackOnlyCodes) {
 		code, emoji, _ := strings.Cut(strings.TrimSpace(line), " ")
 		all[code] = emoji
 	}
@@ -187,28 +217,30 @@ var emojiByCode = sync.OnceValue(func() map[string]string {
 func withEmoji(text string) string {
 	var b strings.Builder
 	done := 0
-	for _, at := range codes.FindAllStringIndex(text, -1) {
-		if before, after := around(text, at[0], at[1]); inWord(before) || inWord(after) {
+	for _, match := range emojiCodes.FindAllStringIndex(text, -1) {
+		from, to := match[0], match[1]
+		if before, after := around(text, from, to); inWord(before) || inWord(after) {
 			continue
 		}
-		b.WriteString(text[done:at[0]])
-		for code := range strings.SplitSeq(text[at[0]+1:at[1]-1], "::") {
+		b.WriteString(text[done:from])
+		for code := range strings.SplitSeq(text[from+1:to-1], "::") {
 			b.WriteString(cmp.Or(emojiByCode()[code], ":"+code+":"))
 		}
-		done = at[1]
+		done = to
 	}
 	return b.String() + text[done:]
 }
 
 var (
-	code         = regexp.MustCompile("(?s)```.+?```|`[^`\n]+`")
+	markdownCode = regexp.MustCompile("(?s)```.+?```|`[^`\n]+`")
 	markdownLink = regexp.MustCompile(`!?\[([^\[\]\n]*)\]\(([^\s()]+)\)`)
 	heading      = regexp.MustCompile(`(?m)^#{1,6} +(.+)$`)
 )
 
 // markdown converts Markdown to Tertulia's markup. Links become "label URL", and headings become bold.
 func markdown(text string) string {
-	return outside(code, text, func(s string) string {
-		return heading.ReplaceAllString(markdownLink.ReplaceAllString(s, "$1 $2"), "**$1**")
+	return replaceOutside(markdownCode, text, func(s string) string {
+		s = markdownLink.ReplaceAllString(s, "$1 $2")
+		return heading.ReplaceAllString(s, "**$1**")
 	})
 }
