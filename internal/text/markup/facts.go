@@ -9,13 +9,13 @@ type Fact struct {
 }
 
 // FactsText formats an introduction and a list of facts as plain text, for sharing.
-func FactsText(words string, facts []Fact) string {
+func FactsText(introduction string, facts []Fact) string {
 	var b strings.Builder
-	b.WriteString(words)
+	b.WriteString(introduction)
 	b.WriteString("\n\n")
 	for _, f := range facts {
 		switch {
-		case f == Fact{}:
+		case f == Fact{}: // an empty line
 		case f.Label == "":
 			b.WriteString("  " + f.Value)
 		default:

@@ -6,19 +6,24 @@ import "strings"
 // markers become plain text, and each named link is followed by its URL.
 func Flat(passages []Passage) (spans []Span) {
 	for i, p := range passages {
-		lead := ""
+		prefix := ""
 		if i > 0 {
-			lead = "\n"
+			prefix = "\n"
 		}
 		if p.Quoted {
-			lead += string(FormatQuote)
+			prefix += string(FormatQuote)
 		} else if p.Item.Text != "" {
-			lead += p.Item.Text + " "
+			prefix += p.Item.Text + " "
 		}
-		spans = append(spans, Span{Text: lead})
+		spans = append(spans, Span{Text: prefix})
 		for j, s := range p.Spans {
 			spans = append(spans, s)
-			if s.Named && (j+1 == len(p.Spans) || p.Spans[j+1].Link != s.Link) {
+			if !s.Named {
+				continue
+			}
+			// A name with mixed emphasis has several spans. The URL follows the last one.
+			endsLink := j+1 == len(p.Spans) || p.Spans[j+1].Link != s.Link
+			if endsLink {
 				spans = append(spans, Span{Text: " (" + s.Link + ")", Emphasis: s.Emphasis & Spoiler})
 			}
 		}
@@ -43,11 +48,11 @@ type Styled struct {
 
 // attributes holds the SGR parameters that start and end each emphasis. A spoiler is grey on grey, so
 // selecting it reveals it.
-var attributes = map[Emphasis][2]string{
-	Bold:    {"1", "22"},
-	Italic:  {"3", "23"},
-	Struck:  {"9", "29"},
-	Spoiler: {"90;100", "39;49"},
+var attributes = map[Emphasis]struct{ on, off string }{
+	Bold:    {on: "1", off: "22"},
+	Italic:  {on: "3", off: "23"},
+	Struck:  {on: "9", off: "29"},
+	Spoiler: {on: "90;100", off: "39;49"},
 }
 
 // ForTerminal returns text without markup, and the ranges to style. Code keeps its backticks.
@@ -65,7 +70,8 @@ func ForTerminal(text string) (plain string, styled []Styled) {
 		}
 		for _, e := range emphases {
 			if s.Emphasis&e != 0 {
-				st.On, st.Off = st.On+"\x1b["+attributes[e][0]+"m", st.Off+"\x1b["+attributes[e][1]+"m"
+				st.On += "\x1b[" + attributes[e].on + "m"
+				st.Off += "\x1b[" + attributes[e].off + "m"
 			}
 		}
 		st.To = b.Len()

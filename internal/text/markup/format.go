@@ -19,95 +19,169 @@ const (
 	FormatQuote   Format = "> "
 )
 
-const markSigns = "*_~|`"
+// isDelimiter reports whether c is a character of an inline delimiter.
+func isDelimiter(c byte) bool { return strings.IndexByte("*_~|`", c) >= 0 }
 
 // Toggle adds or removes the format on text[from:to]. It returns the range to replace and its replacement.
 // The range is extended to whole words, because delimiters inside a word have no effect.
 func (f Format) Toggle(text string, from, to int) (begin, end int, with string) {
-	from, to = f.widen(text, from, to)
-	part := text[from:to]
-	lines := strings.Split(part, "\n")
-	switch {
-	case f == FormatCode && len(part) > 2*len(fence) && strings.HasPrefix(part, fence) && strings.HasSuffix(part, fence):
-		return from, to, strings.Trim(part[len(fence):len(part)-len(fence)], "\n")
-	case f == FormatCode && len(lines) > 1:
-		return from, to, fence + "\n" + part + "\n" + fence
+	if f == FormatQuote {
+		begin, end = widenToLines(text, from, to)
+		return begin, end, toggleQuote(text[begin:end])
 	}
-	for i, line := range lines {
-		rest, quoted := strings.CutPrefix(line, string(FormatQuote))
-		switch words := strings.TrimSpace(rest[itemMark(rest):]); {
-		case f == FormatQuote && strings.HasPrefix(part, string(f)):
-			lines[i] = rest
-		case f == FormatQuote && !quoted:
-			lines[i] = string(f) + line
-		case f != FormatQuote && words != "":
-			at := strings.LastIndex(line, words)
-			lines[i] = line[:at] + f.toggleWords(words) + line[at+len(words):]
+	begin, end = f.widen(text, from, to)
+	part := text[begin:end]
+	if f == FormatCode {
+		if code, ok := cutFences(part); ok {
+			return begin, end, strings.Trim(code, "\n")
+		}
+		if strings.Contains(part, "\n") {
+			return begin, end, fence + "\n" + part + "\n" + fence
 		}
 	}
-	return from, to, strings.Join(lines, "\n")
+	lines := strings.Split(part, "\n")
+	for i, line := range lines {
+		lines[i] = f.toggleLine(line)
+	}
+	return begin, end, strings.Join(lines, "\n")
 }
 
-// widen extends a selection to positions where delimiters are valid, and includes any delimiters already
-// around it.
+// widenToLines extends a selection to whole lines.
+func widenToLines(text string, from, to int) (begin, end int) {
+	begin = strings.LastIndexByte(text[:from], '\n') + 1
+	restOfLine, _, _ := strings.Cut(text[to:], "\n")
+	return begin, to + len(restOfLine)
+}
+
+// toggleQuote unquotes all lines of text if the first one is quoted, and otherwise quotes those that are not.
+func toggleQuote(text string) string {
+	const marker = string(FormatQuote)
+	remove := strings.HasPrefix(text, marker)
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimPrefix(line, marker)
+		if !remove {
+			lines[i] = marker + lines[i]
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// cutFences returns the text between the fences if s is a code block that is not empty.
+func cutFences(s string) (code string, ok bool) {
+	fenced := strings.HasPrefix(s, fence) && strings.HasSuffix(s, fence)
+	if !fenced || len(s) <= 2*len(fence) {
+		return "", false
+	}
+	return s[len(fence) : len(s)-len(fence)], true
+}
+
+// toggleLine toggles an inline format on one line. Its quote or list marker and the surrounding spaces stay outside
+// the delimiters.
+func (f Format) toggleLine(line string) string {
+	unquoted := strings.TrimPrefix(line, string(FormatQuote))
+	words := strings.TrimSpace(unquoted[listMarkerLength(unquoted):])
+	if words == "" {
+		return line
+	}
+	at := strings.LastIndex(line, words)
+	return line[:at] + f.toggleWords(words) + line[at+len(words):]
+}
+
+// widen trims the spaces of a selection, and extends it to positions where the delimiters of an inline format are
+// valid. The result includes any delimiters that are already around it.
 func (f Format) widen(text string, from, to int) (begin, end int) {
-	if f == FormatQuote {
-		rest, _, _ := strings.Cut(text[to:], "\n")
-		return strings.LastIndexByte(text[:from], '\n') + 1, to + len(rest)
+	trimmed := strings.TrimSpace(text[from:to])
+	begin = from + strings.Index(text[from:to], trimmed)
+	end = begin + len(trimmed)
+	if f != FormatCode { // backticks also work inside a word
+		begin = wordStart(text, begin)
+		end = wordEnd(text, end)
 	}
-	part := strings.TrimSpace(text[from:to])
-	from += strings.Index(text[from:to], part)
-	to = from + len(part)
-	for r, n := utf8.DecodeLastRuneInString(text[:from]); n > 0 && f != FormatCode && (!mayPrecedeMark(r) || isPart(r)); {
-		from -= n
-		r, n = utf8.DecodeLastRuneInString(text[:from])
+	for begin > 0 && end < len(text) {
+		enclosed := text[begin-1] == text[end] && isDelimiter(text[end])
+		if !enclosed {
+			break
+		}
+		begin--
+		end++
 	}
-	for r, n := utf8.DecodeRuneInString(text[to:]); n > 0 && f != FormatCode && (!mayFollowMark(r) || isPart(r)); {
-		to += n
-		r, n = utf8.DecodeRuneInString(text[to:])
-	}
-	for from > 0 && to < len(text) && text[from-1] == text[to] && strings.IndexByte(markSigns, text[to]) >= 0 {
-		from, to = from-1, to+1
-	}
-	return from, to
+	return begin, end
 }
 
-// isPart reports whether r is a combining mark of the preceding letter.
-func isPart(r rune) bool { return unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r) }
+// wordStart returns the last offset up to at where an opening delimiter is valid.
+func wordStart(text string, at int) int {
+	for at > 0 {
+		r, size := utf8.DecodeLastRuneInString(text[:at])
+		if mayPrecedeMark(r) && !isAccent(r) {
+			break
+		}
+		at -= size
+	}
+	return at
+}
+
+// wordEnd returns the first offset from at where a closing delimiter is valid.
+func wordEnd(text string, at int) int {
+	for at < len(text) {
+		r, size := utf8.DecodeRuneInString(text[at:])
+		if mayFollowMark(r) && !isAccent(r) {
+			break
+		}
+		at += size
+	}
+	return at
+}
+
+// isAccent reports whether r is a combining mark of the preceding letter.
+func isAccent(r rune) bool { return unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r) }
 
 // toggleWords adds or removes the delimiters of f around part of a line.
 func (f Format) toggleWords(words string) string {
-	mark, n := string(f), 0
-	for 2*n+2 < len(words) && words[n] == words[len(words)-1-n] && strings.IndexByte(markSigns, words[n]) >= 0 {
-		n++
-	}
-	before, inner, after := words[:n], words[n:len(words)-n], words[len(words)-n:]
-	if f == FormatItalic && (strings.Contains(before, "__") || strings.Contains(inner, "*")) {
+	opening, inner, closing := cutDelimiters(words)
+	mark := string(f)
+	if f == FormatItalic && (strings.Contains(opening, "__") || strings.Contains(inner, "*")) {
 		mark = "__" // "*" would merge with the other asterisks
 	}
-	switch count := strings.Count(before, mark); {
-	case count%2 == 1 && !strings.Contains(inner, mark):
-		return strings.Replace(before, mark, "", 1) + inner + strings.Replace(after, mark, "", 1)
-	case mark != "*" && strings.Count(words, mark)%2 == 0 && strings.Contains(inner, mark):
+	markedInside := strings.Contains(inner, mark)
+	whollyFormatted := !markedInside && strings.Count(opening, mark)%2 == 1
+	partlyFormatted := markedInside && mark != "*" && strings.Count(words, mark)%2 == 0
+	switch {
+	case whollyFormatted:
+		return strings.Replace(opening, mark, "", 1) + inner + strings.Replace(closing, mark, "", 1)
+	case partlyFormatted:
 		return mark + strings.ReplaceAll(words, mark, "") + mark
-	case f == FormatCode:
-		return before + mark + inner + mark + after
+	case f == FormatCode: // delimiters inside code would become text
+		return opening + mark + inner + mark + closing
 	}
 	return mark + words + mark
+}
+
+// cutDelimiters splits off the delimiters that mirror each other at both ends of words. inner keeps at least one
+// byte.
+func cutDelimiters(words string) (opening, inner, closing string) {
+	from, to := 0, len(words)
+	for to-from > 2 && words[from] == words[to-1] && isDelimiter(words[from]) {
+		from++
+		to--
+	}
+	return words[:from], words[from:to], words[to:]
 }
 
 // NamedLink returns the markup for a link, adding "https://" if address has no scheme. ok reports whether the
 // result is a clickable link.
 func NamedLink(name, address string) (marked string, ok bool) {
 	address = strings.TrimSpace(address)
-	if !isAddress(address) && !strings.Contains(address, "://") && strings.Contains(address, ".") {
+	hasScheme := isAddress(address) || strings.Contains(address, "://")
+	if !hasScheme && strings.Contains(address, ".") {
 		address = "https://" + address
 	}
-	name = strings.Join(strings.Fields(strings.NewReplacer("[", "(", "]", ")").Replace(name)), " ")
+	name = strings.NewReplacer("[", "(", "]", ")").Replace(name) // a bracket would end the name
+	name = strings.Join(strings.Fields(name), " ")
 	if name == "" {
 		return address, isAddress(address)
 	}
 	marked = "[" + name + "](" + address + ")"
-	_, found := cutNamedLink(marked)
-	return marked, found != "" && found == address
+	_, parsed := cutNamedLink(marked)
+	return marked, parsed != "" && parsed == address
 }

@@ -18,16 +18,17 @@ const maxMarks = 4
 // Visible escapes control, bidirectional and other invisible characters, to prevent spoofing. Line breaks are
 // kept, and tabs become spaces.
 func Visible(s string) string {
-	if isPlain(s) {
+	if isPrintableASCII(s) {
 		return s
 	}
-	odd := func(r rune) bool { return r != '\n' && (IsHidden(r) || emoji.IsMark(r)) }
-	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\t", "    ")
-	if strings.IndexFunc(s, odd) < 0 {
+	s = strings.ReplaceAll(s, "\r\n", "\n")
+	s = strings.ReplaceAll(s, "\t", "    ")
+	mayChange := func(r rune) bool { return needsEscape(r) || emoji.IsMark(r) }
+	if !strings.ContainsFunc(s, mayChange) {
 		return strings.ToValidUTF8(s, "\ufffd")
 	}
 	var b strings.Builder
-	marks := 0
+	marks := 0 // combining marks since the last other character
 	for _, r := range s {
 		if emoji.IsMark(r) {
 			marks++
@@ -35,7 +36,7 @@ func Visible(s string) string {
 			marks = 0
 		}
 		switch {
-		case r != '\n' && IsHidden(r):
+		case needsEscape(r):
 			fmt.Fprintf(&b, "\\u%04x", r)
 		case marks <= maxMarks:
 			b.WriteRune(r)
@@ -44,8 +45,10 @@ func Visible(s string) string {
 	return b.String()
 }
 
-// isPlain reports whether s has only printable ASCII, as most names do.
-func isPlain(s string) bool {
+func needsEscape(r rune) bool { return r != '\n' && IsHidden(r) }
+
+// isPrintableASCII reports whether s has only printable ASCII, as most names do.
+func isPrintableASCII(s string) bool {
 	for i := range len(s) {
 		if s[i] < ' ' || s[i] > '~' {
 			return false
@@ -62,16 +65,25 @@ func VisibleLine(s string) string {
 // IsHidden reports whether r is an invisible character. Joiners are excluded, because emoji and several
 // scripts need them.
 func IsHidden(r rune) bool {
-	switch {
-	case r < 0x7f:
+	if r < 0x7f {
 		return r < ' '
-	case r == '\u200c' || r == '\u200d' || r >= 0xe0020 && r <= 0xe007f: // joiners, and the tag characters of flag emoji
+	}
+	switch r {
+	case '\u200c', '\u200d': // joiners
 		return false
-	case r == '\u115f' || r == '\u1160' || r == '\u3164' || r == '\uffa0': // Hangul fillers, which Unicode classifies as letters
+	case '\u115f', '\u1160', '\u3164', '\uffa0': // Hangul fillers, which Unicode classifies as letters
+		return true
+	case '\u2028', '\u2029': // line and paragraph separators
 		return true
 	}
-	return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' ||
-		unicode.Is(unicode.Cf, r) && !unicode.Is(unicode.Prepended_Concatenation_Mark, r)
+	if 0xe0020 <= r && r <= 0xe007f { // the tag characters of flag emoji
+		return false
+	}
+	if unicode.IsControl(r) {
+		return true
+	}
+	// Format characters are invisible, except for a few such as the Arabic number sign.
+	return unicode.Is(unicode.Cf, r) && !unicode.Is(unicode.Prepended_Concatenation_Mark, r)
 }
 
 // Characters returns the start offsets of the grapheme clusters in s, such as a letter with its accents or a

@@ -66,55 +66,74 @@ const fence = "```"
 // links](https://example.org), and lines that begin with "> " or "- ". Unmatched delimiters are kept as text.
 func Parse(text string) []Passage {
 	var out []Passage
-	at := 0
+	at := 0 // offset of the text that is not parsed yet
 	for {
-		b, found := findBlock(text[at:])
+		rest := text[at:]
+		b, found := findBlock(rest)
 		if !found {
-			return appendLines(out, text[at:], at)
+			return appendLines(out, rest, at)
 		}
-		if b.begins > 0 {
-			out = appendLines(out, strings.TrimSuffix(text[at:at+b.begins], "\n"), at)
+		if b.start > 0 {
+			out = appendLines(out, strings.TrimSuffix(rest[:b.start], "\n"), at)
 		}
-		code := Span{Text: text[at+b.from : at+b.to], At: at + b.from, Manner: MannerBlock}
-		language := strings.TrimSpace(text[at+b.begins+len(fence) : at+b.from])
-		out = append(out, Passage{Text: code.Text, At: code.At, Block: true, Spans: []Span{code}, Language: language})
-		at += b.ends
+		code := Span{Text: rest[b.codeStart:b.codeEnd], At: at + b.codeStart, Manner: MannerBlock}
+		out = append(out, Passage{
+			Text:     code.Text,
+			At:       code.At,
+			Block:    true,
+			Spans:    []Span{code},
+			Language: strings.TrimSpace(rest[b.start+len(fence) : b.codeStart]),
+		})
+		at += b.end
 		if at == len(text) {
 			return out
 		}
 	}
 }
 
-// codeBlock holds the offsets of a code block: begins and ends include the fences, from and to exclude them.
-type codeBlock struct{ begins, from, to, ends int }
+// codeBlock holds the byte offsets of a code block.
+type codeBlock struct {
+	start, end         int // including the fences, and a line break after the closing fence
+	codeStart, codeEnd int // excluding the fences, the language name and their line breaks
+}
 
 // findBlock finds the first fenced code block in text. The opening fence may be followed by a language name.
 func findBlock(text string) (b codeBlock, found bool) {
-	b.begins = strings.Index(text, fence)
-	if b.begins < 0 {
+	b.start = strings.Index(text, fence)
+	if b.start < 0 {
 		return b, false
 	}
-	b.from = b.begins + len(fence)
-	n := strings.Index(text[b.from:], fence)
-	if n < 0 || strings.TrimSpace(text[b.from:b.from+n]) == "" {
+	b.codeStart = b.start + len(fence)
+	content, _, closed := strings.Cut(text[b.codeStart:], fence)
+	if !closed || strings.TrimSpace(content) == "" {
 		return b, false
 	}
-	b.to = b.from + n
-	b.ends = b.to + len(fence)
-	if first, _, ok := strings.Cut(text[b.from:b.to], "\n"); ok && strings.IndexFunc(first, notName) < 0 {
-		b.from += len(first) + 1
+	b.codeEnd = b.codeStart + len(content)
+	b.end = b.codeEnd + len(fence)
+	if firstLine, _, ok := strings.Cut(content, "\n"); ok && isLanguageName(firstLine) {
+		b.codeStart += len(firstLine) + len("\n")
 	}
-	if b.to > b.from && text[b.to-1] == '\n' {
-		b.to--
+	if strings.HasSuffix(text[b.codeStart:b.codeEnd], "\n") {
+		b.codeEnd--
 	}
-	if b.ends < len(text) && text[b.ends] == '\n' {
-		b.ends++
+	if strings.HasPrefix(text[b.end:], "\n") {
+		b.end++
 	}
 	return b, true
 }
 
-func notName(r rune) bool {
-	return r >= utf8.RuneSelf || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("+-#._", r)
+// isLanguageName reports whether s is empty or can name a programming language, as "go" and "c++" do.
+func isLanguageName(s string) bool {
+	for _, r := range s {
+		if r >= utf8.RuneSelf {
+			return false
+		}
+		isAlphanumeric := unicode.IsLetter(r) || unicode.IsDigit(r)
+		if !isAlphanumeric && !strings.ContainsRune("+-#._", r) {
+			return false
+		}
+	}
+	return true
 }
 
 // CloseFence appends a closing fence if truncated text ends inside a code block.
@@ -133,7 +152,7 @@ func appendLines(out []Passage, text string, at int) []Passage {
 		if rest, ok := strings.CutPrefix(line, "> "); ok {
 			p.Quoted = true
 			p.Text = rest
-		} else if n := itemMark(line); n > 0 {
+		} else if n := listMarkerLength(line); n > 0 {
 			p.Item = Span{Text: line[:n], At: p.At}
 			p.Text = line[n+1:]
 		}
@@ -144,73 +163,64 @@ func appendLines(out []Passage, text string, at int) []Passage {
 	return out
 }
 
-// itemMark returns the length of the list marker that begins line, without the space after it, or 0.
-func itemMark(line string) int {
-	const deepest, digits = 8, 3
-	mark := strings.TrimLeft(line, " ")
-	if len(line)-len(mark) > deepest {
+// listMarkerLength returns the length of the list marker that begins line, or 0. The length includes the indentation,
+// but not the space after the marker.
+func listMarkerLength(line string) int {
+	const maxIndent = 8 // spaces
+	unindented := strings.TrimLeft(line, " ")
+	indent := len(line) - len(unindented)
+	if indent > maxIndent {
 		return 0
 	}
-	mark, words, ok := strings.Cut(mark, " ")
-	if !ok || strings.Trim(words, " *-") == "" {
+	marker, words, ok := strings.Cut(unindented, " ")
+	if !ok || strings.Trim(words, " *-") == "" { // "* * *" is not a list
 		return 0
 	}
-	number := strings.TrimRight(mark, ".)")
-	isNumber := number != "" && len(number) <= digits && len(mark) == len(number)+1 &&
-		strings.IndexFunc(number, func(r rune) bool { return r < '0' || r > '9' }) < 0
-	if mark != "-" && mark != "*" && mark != "•" && !isNumber {
+	isBullet := marker == "-" || marker == "*" || marker == "•"
+	if !isBullet && !isItemNumber(marker) {
 		return 0
 	}
-	return len(line) - len(words) - 1
+	return indent + len(marker)
+}
+
+// isItemNumber reports whether marker is a number of up to three digits followed by "." or ")".
+func isItemNumber(marker string) bool {
+	const maxDigits = 3
+	number := strings.TrimRight(marker, ".)")
+	if len(marker) != len(number)+1 {
+		return false
+	}
+	if number == "" || len(number) > maxDigits {
+		return false
+	}
+	return !strings.ContainsFunc(number, func(r rune) bool { return r < '0' || r > '9' })
 }
 
 // spansOf parses the inline markup of a line. at is the offset of the line in the message.
 func spansOf(line string, at int) []Span {
 	s := scanner{line: line, at: at}
 	for i := 0; i < len(line); {
-		switch c := line[i]; c {
+		switch line[i] {
 		case '`':
-			n := codeAt(line[i:])
-			if n > 0 {
-				s.add(i, Span{Text: line[i+1 : i+n-1], At: at + i + 1, Manner: MannerCode}, i+n)
-			}
-			i += max(n, 1)
+			i += max(s.inlineCode(i), 1)
 		case '[':
 			i += max(s.namedLink(i), 1)
 		case '*', '~', '_', '|':
-			n := len(line[i:]) - len(strings.TrimLeft(line[i:], string(c)))
-			s.mark(i, n)
-			i += n
+			i += s.delimiterRun(i)
 		default:
-			n, address := weblink.MailAt(line, i)
-			if address == "" {
-				n, address = weblink.At(line, i)
-			}
-			if address != "" {
-				s.add(i, Span{Text: line[i : i+n], At: at + i, Manner: MannerLink, Link: address}, i+n)
-			}
-			i += n
+			i += s.bareLink(i)
 		}
 	}
 	return s.spans()
 }
 
-// codeAt returns the length of the inline code at the start of s, including backticks, or 0. s must start
-// with a backtick.
-func codeAt(s string) int {
-	if n := strings.IndexByte(s[1:], '`'); n > 0 {
-		return n + 2
-	}
-	return 0
-}
-
 // scanner tokenizes the inline markup of one line.
 type scanner struct {
-	line   string
-	at     int
-	pieces []piece
-	taken  int      // bytes of line consumed so far
-	open   []opener // stack of unclosed delimiters
+	line     string
+	at       int // offset of line in the message
+	pieces   []piece
+	consumed int      // bytes of line that pieces covers
+	open     []opener // stack of unclosed delimiters
 }
 
 // piece is a span, with the emphasis that opens or closes there.
@@ -219,76 +229,135 @@ type piece struct {
 	begins, ends Emphasis
 }
 
-// opener is a delimiter that opens an emphasis if it is closed later.
+// opener is a delimiter that opens an emphasis if it is closed later. Until then, it is a piece of plain text.
 type opener struct {
-	piece int
-	sign  byte
+	piece int  // index in scanner.pieces
+	char  byte // the delimiter's character, such as '*'
 	Emphasis
 }
 
-// add emits any pending plain text, and then the span what, which occupies line[from:to] including its
-// delimiters.
-func (s *scanner) add(from int, what Span, to int) {
-	s.plain(from)
-	s.pieces = append(s.pieces, piece{Span: what})
-	s.taken = to
+// inlineCode parses the code that the backtick at offset i opens. It returns the length with both backticks, or 0 if
+// the code is empty or not closed.
+func (s *scanner) inlineCode(i int) (length int) {
+	code, _, closed := strings.Cut(s.line[i+1:], "`")
+	if !closed || code == "" {
+		return 0
+	}
+	length = len(code) + len("``")
+	s.add(i, i+length, Span{Text: code, At: s.at + i + 1, Manner: MannerCode})
+	return length
 }
 
-// plain emits the unconsumed text before the offset to as plain text.
-func (s *scanner) plain(to int) {
-	if to > s.taken {
-		s.pieces = append(s.pieces, piece{Span: Span{Text: s.line[s.taken:to], At: s.at + s.taken}})
-		s.taken = to
+// bareLink parses the e-mail address or URL at offset i, if there is one. In either case it returns the number of
+// bytes to advance.
+func (s *scanner) bareLink(i int) (length int) {
+	length, address := weblink.MailAt(s.line, i)
+	if address == "" {
+		length, address = weblink.At(s.line, i)
+	}
+	if address != "" {
+		s.add(i, i+length, Span{Text: s.line[i : i+length], At: s.at + i, Manner: MannerLink, Link: address})
+	}
+	return length
+}
+
+// add emits any pending plain text, and then span, which occupies line[from:to] including its delimiters.
+func (s *scanner) add(from, to int, span Span) {
+	s.addPlain(from)
+	s.pieces = append(s.pieces, piece{Span: span})
+	s.consumed = to
+}
+
+// addPlain emits the unconsumed text before the offset to as plain text.
+func (s *scanner) addPlain(to int) {
+	if to > s.consumed {
+		text := Span{Text: s.line[s.consumed:to], At: s.at + s.consumed}
+		s.pieces = append(s.pieces, piece{Span: text})
+		s.consumed = to
 	}
 }
 
-// mark handles n identical delimiter characters at offset i. They close an open emphasis if possible,
-// otherwise open one if possible, and otherwise remain text.
-func (s *scanner) mark(i, n int) {
-	const (
-		most    = 3 // "***" is bold and italic
-		deepest = 64
-	)
-	s.plain(i)
-	before, _ := utf8.DecodeLastRuneInString(s.line[:i])
-	after, _ := utf8.DecodeRuneInString(s.line[i+n:])
-	atStart, atEnd := i == 0, i+n == len(s.line)
-	sign := s.line[i]
-	wanted := emphasisOf(sign, n)
-	length := func(e Emphasis) int {
-		if sign != '*' {
-			return n
+// delimiterRun handles the identical delimiter characters at offset i, and returns their number. They close an open
+// emphasis if possible, otherwise open one if possible, and otherwise remain text.
+func (s *scanner) delimiterRun(i int) (length int) {
+	char := s.line[i]
+	end := i + 1
+	for end < len(s.line) && s.line[end] == char {
+		end++
+	}
+	s.addPlain(i)
+	length = end - i
+	denoted := emphasisOf(char, length)
+	if denoted == 0 {
+		return length
+	}
+	before, after := s.line[:i], s.line[end:]
+	if canClose(before, char, after) && s.closeEmphasis(char, denoted) {
+		return length
+	}
+	if canOpen(before, after) {
+		s.openEmphasis(char, denoted)
+	}
+	return length
+}
+
+// canOpen reports whether a delimiter between the texts before and after can open an emphasis.
+func canOpen(before, after string) bool {
+	next, _ := utf8.DecodeRuneInString(after)
+	if after == "" || unicode.IsSpace(next) {
+		return false
+	}
+	previous, _ := utf8.DecodeLastRuneInString(before)
+	atWordStart := before == "" || mayPrecedeMark(previous)
+	return atWordStart && !endsName(before)
+}
+
+// canClose reports whether a delimiter of the character char between the texts before and after can close an
+// emphasis.
+func canClose(before string, char byte, after string) bool {
+	previous, _ := utf8.DecodeLastRuneInString(before)
+	if before == "" || unicode.IsSpace(previous) {
+		return false
+	}
+	next, _ := utf8.DecodeRuneInString(after)
+	atWordEnd := after == "" || mayFollowMark(next)
+	return atWordEnd && !continuesName(char, after)
+}
+
+// openEmphasis consumes the delimiter of each emphasis in the set wanted, and pushes it on the stack of openers.
+func (s *scanner) openEmphasis(char byte, wanted Emphasis) {
+	const maxOpen = 64 // older openers are dropped, to bound the work of innermostOpener
+	for _, e := range emphases {
+		if wanted&e == 0 {
+			continue
 		}
-		return markLength(e)
+		s.addPlain(s.consumed + delimiterLength(char, e))
+		excess := max(len(s.open)-maxOpen, 0)
+		s.open = append(s.open[excess:], opener{piece: len(s.pieces) - 1, char: char, Emphasis: e})
 	}
-	if n > most || wanted == 0 {
-		return
-	}
-	if !atStart && !unicode.IsSpace(before) && (atEnd || mayFollowMark(after)) && !continuesName(sign, s.line[i+n:]) {
-		for wanted != 0 {
-			j := s.opened(sign, wanted)
-			if j < 0 {
-				break
-			}
-			o := s.open[j]
-			s.open = s.open[:j]
-			s.pieces[o.piece].begins, s.pieces[o.piece].Text = o.Emphasis, ""
-			s.taken += length(o.Emphasis)
-			s.pieces = append(s.pieces, piece{ends: o.Emphasis})
-			wanted &^= o.Emphasis
-			if wanted == 0 {
-				return
-			}
+}
+
+// closeEmphasis closes each emphasis in the set wanted that is open, and consumes its delimiter. It reports whether
+// it has closed any.
+func (s *scanner) closeEmphasis(char byte, wanted Emphasis) (closed bool) {
+	for wanted != 0 {
+		i := s.innermostOpener(char, wanted)
+		if i < 0 {
+			break
 		}
+		o := s.open[i]
+		s.open = s.open[:i] // unclosed delimiters inside the emphasis remain text
+
+		opening := &s.pieces[o.piece]
+		opening.begins = o.Emphasis
+		opening.Text = ""
+
+		s.pieces = append(s.pieces, piece{ends: o.Emphasis})
+		s.consumed += delimiterLength(char, o.Emphasis)
+		wanted &^= o.Emphasis
+		closed = true
 	}
-	if s.taken == i && !atEnd && !unicode.IsSpace(after) && (atStart || mayPrecedeMark(before)) && !endsName(s.line[:i]) {
-		for _, e := range emphases {
-			if wanted&e != 0 {
-				s.plain(s.taken + length(e))
-				s.open = append(s.open[max(len(s.open)-deepest, 0):], opener{len(s.pieces) - 1, sign, e})
-			}
-		}
-	}
+	return closed
 }
 
 // endsName reports whether s ends with a single underscore, as the first part of test_*_x does.
@@ -296,41 +365,48 @@ func endsName(s string) bool { return strings.HasSuffix(s, "_") && !strings.HasS
 
 // continuesName reports whether the delimiter before rest is part of a file name such as *_test.go or
 // __init__.py.
-func continuesName(sign byte, rest string) bool {
-	return strings.HasPrefix(rest, "_") && !strings.HasPrefix(rest, "__") ||
-		sign == '_' && len(rest) > 1 && rest[0] == '.' && rest[1] >= 'a' && rest[1] <= 'z'
+func continuesName(char byte, rest string) bool {
+	if strings.HasPrefix(rest, "_") {
+		return !strings.HasPrefix(rest, "__")
+	}
+	if char != '_' || len(rest) < 2 {
+		return false
+	}
+	return rest[0] == '.' && 'a' <= rest[1] && rest[1] <= 'z' // a file extension
 }
 
-// opened returns the index of the innermost opener with this delimiter and one of the wanted emphases, or -1.
-func (s *scanner) opened(sign byte, wanted Emphasis) int {
+// innermostOpener returns the index of the last opener with this character and one of the wanted emphases, or -1.
+func (s *scanner) innermostOpener(char byte, wanted Emphasis) int {
 	for i, o := range slices.Backward(s.open) {
-		if o.sign == sign && o.Emphasis&wanted != 0 {
+		if o.char == char && o.Emphasis&wanted != 0 {
 			return i
 		}
 	}
 	return -1
 }
 
-// emphasisOf returns the emphasis denoted by n repetitions of mark, or 0.
-func emphasisOf(mark byte, n int) Emphasis {
+// emphasisOf returns the emphasis denoted by n repetitions of char, or 0.
+func emphasisOf(char byte, n int) Emphasis {
 	switch {
-	case mark == '*':
-		return [...]Emphasis{0, Italic, Bold, Bold | Italic}[min(n, 3)]
-	case n != 2:
-		return 0
-	case mark == '~':
-		return Struck
-	case mark == '_':
+	case char == '*' && n == 1:
 		return Italic
-	case mark == '|':
+	case char == '*' && n == 2:
+		return Bold
+	case char == '*' && n == 3:
+		return Bold | Italic
+	case char == '_' && n == 2:
+		return Italic
+	case char == '~' && n == 2:
+		return Struck
+	case char == '|' && n == 2:
 		return Spoiler
 	}
 	return 0
 }
 
-// markLength returns the number of asterisks that denote e.
-func markLength(e Emphasis) int {
-	if e == Italic {
+// delimiterLength returns the number of repetitions of char that denote the single emphasis e.
+func delimiterLength(char byte, e Emphasis) int {
+	if char == '*' && e == Italic {
 		return 1
 	}
 	return 2
@@ -339,28 +415,36 @@ func markLength(e Emphasis) int {
 // spans returns the pieces with their emphasis resolved. Unmatched delimiters are merged into the surrounding
 // text.
 func (s *scanner) spans() []Span {
-	s.plain(len(s.line))
+	s.addPlain(len(s.line))
 	out := make([]Span, 0, len(s.pieces))
-	var depth [Spoiler + 1]int // nesting depth per emphasis
-	for _, t := range s.pieces {
-		depth[t.begins]++
-		depth[t.ends]--
-		if t.Text == "" {
+	var depth [Spoiler + 1]int // nesting depth per emphasis; the element 0 is ignored
+	for _, p := range s.pieces {
+		depth[p.begins]++
+		depth[p.ends]--
+		if p.Text == "" {
 			continue
 		}
 		for _, e := range emphases {
 			if depth[e] > 0 {
-				t.Emphasis |= e
+				p.Emphasis |= e
 			}
 		}
-		if n := len(out) - 1; n >= 0 && t.Manner == MannerPlain && out[n].Manner == MannerPlain && out[n].Emphasis == t.Emphasis && out[n].At+len(out[n].Text) == t.At {
-			from := out[n].At - s.at
-			out[n].Text = s.line[from : t.At-s.at+len(t.Text)]
+		if len(out) > 0 && canMerge(&out[len(out)-1], &p.Span) {
+			last := &out[len(out)-1]
+			from := last.At - s.at
+			last.Text = s.line[from : from+len(last.Text)+len(p.Text)]
 			continue
 		}
-		out = append(out, t.Span)
+		out = append(out, p.Span)
 	}
 	return out
+}
+
+// canMerge reports whether a and b are plain text with the same emphasis, and b directly follows a in the message.
+func canMerge(a, b *Span) bool {
+	bothPlain := a.Manner == MannerPlain && b.Manner == MannerPlain
+	adjacent := a.At+len(a.Text) == b.At
+	return bothPlain && adjacent && a.Emphasis == b.Emphasis
 }
 
 // mayPrecedeMark reports whether an opening delimiter may follow r. Delimiters inside a word, formula or path
@@ -369,10 +453,17 @@ func mayPrecedeMark(r rune) bool {
 	if r < utf8.RuneSelf {
 		return r <= ' ' || strings.ContainsRune(`([{<"'-:;,>|*~_`, r)
 	}
-	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana)
+	inWord := unicode.IsLetter(r) || unicode.IsDigit(r)
+	return !inWord || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana)
 }
 
 // mayFollowMark reports whether r may follow a closing delimiter.
 func mayFollowMark(r rune) bool {
-	return mayPrecedeMark(r) && !strings.ContainsRune("([{<", r) || strings.ContainsRune(")]}.!?", r)
+	switch r {
+	case ')', ']', '}', '.', '!', '?':
+		return true
+	case '(', '[', '{', '<':
+		return false
+	}
+	return mayPrecedeMark(r)
 }

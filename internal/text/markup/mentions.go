@@ -37,6 +37,7 @@ func (m Mentions) Has(name string) bool {
 	return false
 }
 
+// sameName compares names, ignoring case and the encoding of accents.
 func sameName(a, b string) bool { return strings.EqualFold(norm.NFC.String(a), norm.NFC.String(b)) }
 
 // Mark splits the plain-text spans of passages so that each mention is a separate span.
@@ -56,29 +57,35 @@ func (m Mentions) Mark(passages []Passage) {
 
 // NameIn returns a mention without its first character, the "@".
 func NameIn(mention string) string {
-	_, sign := utf8.DecodeRuneInString(mention)
-	return mention[sign:]
+	_, size := utf8.DecodeRuneInString(mention) // the full-width "＠" has three bytes
+	return mention[size:]
 }
 
+// split cuts a plain-text span before and after each mention of one of names. Other spans are returned whole.
 func (m Mentions) split(s Span, names []string) (parts []Span) {
 	if s.Manner != MannerPlain {
 		return []Span{s}
 	}
-	done := 0
-	upTo := func(end int, whom Mention) {
+	done := 0 // bytes of s.Text that are in parts
+	appendUpTo := func(end int, mention Mention) {
 		if end > done {
-			parts = append(parts, Span{Text: s.Text[done:end], At: s.At + done, Emphasis: s.Emphasis, Mention: whom})
+			parts = append(parts, Span{
+				Text:     s.Text[done:end],
+				At:       s.At + done,
+				Emphasis: s.Emphasis,
+				Mention:  mention,
+			})
 		}
 		done = end
 	}
 	for from, to := range Addressed(s.Text, names) {
-		upTo(from, MentionNone)
+		appendUpTo(from, MentionNone)
 		if sameName(NameIn(s.Text[from:to]), m.Me) {
-			upTo(to, MentionMe)
+			appendUpTo(to, MentionMe)
 		} else {
-			upTo(to, MentionOther)
+			appendUpTo(to, MentionOther)
 		}
 	}
-	upTo(len(s.Text), MentionNone)
+	appendUpTo(len(s.Text), MentionNone)
 	return parts
 }

@@ -16,54 +16,82 @@ func (s *scanner) namedLink(i int) (length int) {
 	if address == "" {
 		return 0
 	}
-	from := i + len("[") + len(name) + len("](")
-	to := from + len(address)
-	spans := spansOf(name, s.at+i+len("["))
-	var shown strings.Builder
-	for _, part := range spans {
-		shown.WriteString(part.Text)
-	}
-	plain := Span{Text: address, At: s.at + from, Manner: MannerLink, Link: address}
+	nameStart := i + len("[")
+	addressStart := nameStart + len(name) + len("](")
+	addressEnd := addressStart + len(address)
+	end := addressEnd + len(")")
+
+	nameSpans := spansOf(name, s.at+nameStart)
+	bareAddress := Span{Text: address, At: s.at + addressStart, Manner: MannerLink, Link: address}
 	switch {
-	case !likeAddress.MatchString(shown.String()) && !strings.HasPrefix(strings.ToLower(address), weblink.InviteScheme):
-		for _, part := range spans {
-			part.Manner, part.Link, part.Named = MannerLink, address, true
-			s.add(i, part, to+len(")"))
+	case mayHideAddress(nameSpans, address):
+		for _, span := range nameSpans {
+			span.Manner = MannerLink
+			span.Link = address
+			span.Named = true
+			s.add(i, end, span)
 		}
 	case strings.Contains(name, " "):
-		s.add(from, plain, to)
+		s.add(addressStart, addressEnd, bareAddress) // the name and the brackets remain text
 	default:
-		s.add(i, plain, to+len(")"))
+		s.add(i, end, bareAddress)
 	}
-	return to + len(")") - i
+	return end - i
+}
+
+// mayHideAddress reports whether a link may show its name in place of its address.
+func mayHideAddress(name []Span, address string) bool {
+	var shown strings.Builder
+	for _, span := range name {
+		shown.WriteString(span.Text)
+	}
+	isInvite := strings.HasPrefix(strings.ToLower(address), weblink.InviteScheme)
+	return !isInvite && !likeAddress.MatchString(shown.String())
 }
 
 // likeAddress matches text that resembles a URL: a scheme, a host name with any dot-like character, or an IP
 // address.
-var likeAddress = regexp.MustCompile(`://|[\pL\pN][\pM\p{Cf}]*[.․。．｡ꓸ۔܁܂٠۰][\pM\p{Cf}]*([\p{Latin}\p{Cyrillic}\p{Greek}][\pM\p{Cf}]*){2}|\d(\.\d+){3}`)
+var likeAddress = regexp.MustCompile(`://` +
+	`|[\pL\pN][\pM\p{Cf}]*[.․。．｡ꓸ۔܁܂٠۰][\pM\p{Cf}]*([\p{Latin}\p{Cyrillic}\p{Greek}][\pM\p{Cf}]*){2}` +
+	`|\d(\.\d+){3}`)
 
 // cutNamedLink parses [name](address) at the start of s. address is "" if there is no valid link. Each scan
 // stops where another link could begin, so a line is parsed in linear time.
 func cutNamedLink(s string) (name, address string) {
-	end := 1 + strings.IndexAny(s[1:], "[]")
-	rest, ok := strings.CutPrefix(s[end:], "](")
-	if !ok || strings.Trim(s[1:end], " \u200c\u200d") == "" {
+	s = s[len("["):]
+	nameEnd := strings.IndexAny(s, "[]")
+	if nameEnd < 0 {
 		return "", ""
 	}
-	for i, depth := 0, 0; i < len(rest) && rest[i] != ' ' && !strings.HasPrefix(rest[i:], "]("); i++ {
+	name = s[:nameEnd]
+	rest, ok := strings.CutPrefix(s[nameEnd:], "](")
+	if !ok || strings.Trim(name, " \u200c\u200d") == "" { // the name must have a visible character
+		return "", ""
+	}
+	addressEnd := closingParenthesis(rest)
+	if addressEnd < 0 || !isAddress(rest[:addressEnd]) {
+		return "", ""
+	}
+	return name, rest[:addressEnd]
+}
+
+// closingParenthesis returns the offset of the first unbalanced ")" in s. It returns -1 if there is none before a
+// space or the "](" of another link.
+func closingParenthesis(s string) int {
+	depth := 0
+	for i := range len(s) {
 		switch {
-		case rest[i] == '(':
+		case s[i] == ' ' || strings.HasPrefix(s[i:], "]("):
+			return -1
+		case s[i] == '(':
 			depth++
-		case rest[i] == ')' && depth > 0:
+		case s[i] == ')' && depth == 0:
+			return i
+		case s[i] == ')':
 			depth--
-		case rest[i] == ')':
-			if !isAddress(rest[:i]) {
-				return "", ""
-			}
-			return s[1:end], rest[:i]
 		}
 	}
-	return "", ""
+	return -1
 }
 
 // isAddress reports whether the whole of s is a clickable URL with a scheme.

@@ -21,50 +21,66 @@ type Rename struct {
 // when it was written. Arrival numbers decide which came first, because they respect causality and never change.
 type Renames []Rename
 
-// Note adds the rename that m announces, and reports whether it was new. A join counts as a rename if the newcomer takes
-// a name that somebody else has given up. Note never writes to the old slice, so copies of rs stay valid.
+// Note adds the rename that m announces, and reports whether it was new. A join counts as a rename if the newcomer
+// takes a name that somebody else has given up. Note never writes to the old slice, so copies of rs stay valid.
 func (rs *Renames) Note(m *chat.Message) bool {
-	joined := m.Kind == chat.KindJoined && !m.Change.OwnDevice &&
-		slices.ContainsFunc(*rs, func(r Rename) bool { return r.Old == m.Sender && r.Person != m.SenderID })
-	if m.Kind != chat.KindRenamed && !joined || m.Unreadable {
+	if m.Unreadable {
 		return false
 	}
-	r := Rename{m.SenderID, m.Change.Old, m.Arrival}
+	if m.Kind != chat.KindRenamed && !rs.joinsUnderOldName(m) {
+		return false
+	}
+	r := Rename{Person: m.SenderID, Old: m.Change.Old, Arrival: m.Arrival}
 	if slices.Contains(*rs, r) {
 		return false
 	}
-	*rs = append(slices.Clip((*rs)[max(len(*rs)+1-maxRenames, 0):]), r)
+	excess := max(len(*rs)+1-maxRenames, 0)
+	kept := slices.Clip((*rs)[excess:]) // without spare capacity, append must copy
+	*rs = append(kept, r)
 	return true
+}
+
+// joinsUnderOldName reports whether m announces a newcomer whose name somebody else had before.
+func (rs Renames) joinsUnderOldName(m *chat.Message) bool {
+	if m.Kind != chat.KindJoined || m.Change.OwnDevice {
+		return false
+	}
+	return slices.ContainsFunc(rs, func(r Rename) bool { return r.Old == m.Sender && r.Person != m.SenderID })
 }
 
 // After yields the renames that followed m. There are none if m has not been sent yet.
 func (rs Renames) After(m *chat.Message) iter.Seq[Rename] {
 	return func(yield func(Rename) bool) {
 		for _, r := range rs {
-			if m.Arrival > 0 && r.Arrival > m.Arrival && !yield(r) {
+			isLater := m.Arrival > 0 && r.Arrival > m.Arrival
+			if isLater && !yield(r) {
 				return
 			}
 		}
 	}
 }
 
-// NamesIn returns the names by which m can mention the person who, whose Name must be the current one. The result then
-// is the name that the person had when m was written. The result since is the current name, which an edit may have
-// added. It is "" unless m was edited, the name has changed, and nobody else has given that name up since m was written.
-func (rs Renames) NamesIn(m *chat.Message, who *chat.Person) (then, since string) {
-	var first uint64
-	then, taken := who.Name, false
+// NamesIn returns the names by which m can mention the person who, whose Name must be the current one.
+//
+// original is the name that the person had when m was written. current is the current name, which an edit may have
+// added. It is "" unless m was edited, the name has changed, and nobody else has given that name up since m was
+// written.
+func (rs Renames) NamesIn(m *chat.Message, who *chat.Person) (original, current string) {
+	original = who.Name
+	var earliest uint64  // arrival of the person's first rename after m
+	usedByOther := false // somebody else has had the current name since m was written
 	for r := range rs.After(m) {
 		if r.Person != who.ID {
-			taken = taken || r.Old == who.Name
-		} else if first == 0 || r.Arrival < first {
-			then, first = r.Old, r.Arrival
+			usedByOther = usedByOther || r.Old == who.Name
+		} else if earliest == 0 || r.Arrival < earliest {
+			original = r.Old
+			earliest = r.Arrival
 		}
 	}
-	if m.Edited && !taken && then != who.Name {
-		since = who.Name
+	if m.Edited && !usedByOther && original != who.Name {
+		current = who.Name
 	}
-	return then, since
+	return original, current
 }
 
 // Mentioned is like the function [Mentioned] for the text of m. who and people have the current names.
@@ -72,7 +88,7 @@ func (rs Renames) Mentioned(m *chat.Message, who *chat.Person, people iter.Seq[s
 	if len(rs) == 0 {
 		return Mentioned(m.Text, who.Name, people)
 	}
-	all := func(yield func(string) bool) {
+	oldAndCurrentNames := func(yield func(string) bool) {
 		for r := range rs.After(m) {
 			if !yield(r.Old) {
 				return
@@ -80,6 +96,9 @@ func (rs Renames) Mentioned(m *chat.Message, who *chat.Person, people iter.Seq[s
 		}
 		people(yield)
 	}
-	then, since := rs.NamesIn(m, who)
-	return Mentioned(m.Text, then, all) || since != "" && Mentioned(m.Text, since, all)
+	original, current := rs.NamesIn(m, who)
+	if Mentioned(m.Text, original, oldAndCurrentNames) {
+		return true
+	}
+	return current != "" && Mentioned(m.Text, current, oldAndCurrentNames)
 }

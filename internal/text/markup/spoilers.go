@@ -14,10 +14,13 @@ func Cover(passages []Passage) []Passage {
 	for i := range passages {
 		spans := passages[i].Spans[:0]
 		for _, s := range passages[i].Spans {
-			switch {
-			case s.Emphasis&Spoiler == 0:
+			if s.Emphasis&Spoiler == 0 {
 				spans = append(spans, s)
-			case len(spans) == 0 || spans[len(spans)-1].Emphasis != Spoiler:
+				continue
+			}
+			// A spoiler with other markup inside has several spans, and gets only one cover.
+			followsCover := len(spans) > 0 && spans[len(spans)-1].Emphasis == Spoiler
+			if !followsCover {
 				spans = append(spans, Span{Text: Covered, At: s.At, Emphasis: Spoiler})
 			}
 		}
@@ -33,19 +36,34 @@ func Fold(text string, limitBytes int) string {
 	if len(short) == len(text) {
 		return text
 	}
-	line, _, _ := strings.Cut(text[len(short):], "\n")
-	var last Span
-	if strings.Contains(short, "||") && strings.Count(short, fence)%2 == 0 {
-		for _, p := range Parse(text[:len(short)+len(line)]) {
-			for _, s := range p.Spans {
-				if s.At < len(short) && strings.Trim(text[s.At:min(s.At+len(s.Text), len(short))], " |") != "" {
-					last = s
-				}
+	endsInCodeBlock := strings.Count(short, fence)%2 == 1
+	if endsInCodeBlock || !strings.Contains(short, "||") {
+		return CloseFence(short)
+	}
+	last := lastSpanBefore(text, len(short))
+	if last.Emphasis&Spoiler == 0 {
+		return short
+	}
+	// A closing delimiter counts only directly after a word.
+	end := min(last.At+len(last.Text), len(short))
+	isBarOrSpace := func(r rune) bool { return r == '|' || unicode.IsSpace(r) }
+	return strings.TrimRightFunc(short[:end], isBarOrSpace) + "||"
+}
+
+// lastSpanBefore returns the last span of text that has more than spaces and bars before the offset cut, or the zero
+// Span. It parses up to the end of the line, because the delimiter that closes a spoiler may follow the cut.
+func lastSpanBefore(text string, cut int) (last Span) {
+	restOfLine, _, _ := strings.Cut(text[cut:], "\n")
+	for _, p := range Parse(text[:cut+len(restOfLine)]) {
+		for _, s := range p.Spans {
+			if s.At >= cut {
+				continue
+			}
+			kept := text[s.At:min(s.At+len(s.Text), cut)]
+			if strings.Trim(kept, " |") != "" {
+				last = s
 			}
 		}
 	}
-	if last.Emphasis&Spoiler != 0 {
-		return strings.TrimRightFunc(short[:min(last.At+len(last.Text), len(short))], func(r rune) bool { return r == '|' || unicode.IsSpace(r) }) + "||"
-	}
-	return CloseFence(short)
+	return last
 }
