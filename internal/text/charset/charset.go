@@ -27,7 +27,7 @@ const bufferBytes = 16 << 10
 func NewReader(r io.Reader) io.Reader { return &reader{decoder: newDecoder(r)} }
 
 // NewReaderWithoutNUL is like [NewReader], but drops NUL characters instead of refusing them. It is for
-// files that are known to be text, and that their owner cannot be asked to write again.
+// files that are known to be text and that the user cannot regenerate, such as a chat export.
 func NewReaderWithoutNUL(r io.Reader) io.Reader {
 	d := newDecoder(r)
 	d.dropNUL = true
@@ -36,7 +36,7 @@ func NewReaderWithoutNUL(r io.Reader) io.Reader {
 
 // Decode decodes b like [NewReader]. On error it returns "".
 func Decode(b []byte) (string, error) {
-	d := &decoder{raw: b, ended: io.EOF, line: 1, atStart: true}
+	d := &decoder{raw: b, sourceErr: io.EOF, line: 1, atLineStart: true}
 	text, err := io.ReadAll(&reader{decoder: d})
 	if err != nil {
 		return "", err
@@ -44,14 +44,16 @@ func Decode(b []byte) (string, error) {
 	return string(text), nil
 }
 
+// reader adapts a decoder to io.Reader.
 type reader struct {
 	*decoder
 	text []byte // decoded and not yet delivered
-	err  error
+	err  error  // sticky; returned once text is empty
 }
 
 func (r *reader) Read(p []byte) (int, error) {
-	if len(r.text) == 0 && r.err == nil && len(p) > 0 {
+	needsText := len(r.text) == 0 && len(p) > 0
+	if needsText && r.err == nil {
 		r.text, r.err = r.next()
 	}
 	if len(r.text) == 0 {
@@ -64,29 +66,29 @@ func (r *reader) Read(p []byte) (int, error) {
 
 // decoder converts a source to chunks of UTF-8. It can continue after invalid input.
 type decoder struct {
-	source io.Reader
-	buffer []byte
-	raw    []byte // read and not yet decoded
-	ended  error  // error or EOF from the source
-	piece  []byte // reused buffer for the result of next
+	source    io.Reader
+	buffer    []byte // backs raw
+	raw       []byte // read and not yet decoded
+	sourceErr error  // error or EOF from the source
+	chunk     []byte // reused buffer for the result of next
 
-	encoding encoding
-	line     int  // current line number, starting at 1
-	atStart  bool // at the start of a line
-	afterCR  bool
-	dropNUL  bool
+	encoding    encoding
+	line        int  // current line number, starting at 1
+	atLineStart bool // no character of the current line has been decoded yet
+	afterCR     bool // the previous character was CR, so a following LF belongs to the same line ending
+	dropNUL     bool
 }
 
 func newDecoder(r io.Reader) *decoder {
-	return &decoder{source: r, buffer: make([]byte, bufferBytes), line: 1, atStart: true}
+	return &decoder{source: r, buffer: make([]byte, bufferBytes), line: 1, atLineStart: true}
 }
 
 // fill blocks until it has read more bytes. It returns false if the source has ended.
 func (d *decoder) fill() bool {
-	for d.ended == nil {
+	for d.sourceErr == nil {
 		kept := copy(d.buffer, d.raw)
 		var n int
-		n, d.ended = d.source.Read(d.buffer[kept:])
+		n, d.sourceErr = d.source.Read(d.buffer[kept:])
 		d.raw = d.buffer[:kept+n]
 		if n > 0 {
 			return true
@@ -98,22 +100,22 @@ func (d *decoder) fill() bool {
 // next returns the next chunk of text, and any error that directly follows it. A chunk never extends past a
 // line ending, and is valid until the next call.
 func (d *decoder) next() ([]byte, error) {
-	d.piece = d.piece[:0]
-	for len(d.piece) < bufferBytes {
-		if d.atStart {
-			d.begin()
+	d.chunk = d.chunk[:0]
+	for len(d.chunk) < bufferBytes {
+		if d.atLineStart {
+			d.beginLine()
 		} else if d.encoding == utf8Text && d.copyASCII() {
 			continue
 		}
 		r, size, err := d.peek()
-		if size == 0 && len(d.piece) > 0 {
-			break
-		}
-		if size == 0 && d.fill() {
+		if size == 0 { // no whole character is buffered
+			if len(d.chunk) > 0 {
+				break // return the text instead of blocking
+			}
+			if !d.fill() {
+				return nil, d.endError()
+			}
 			continue
-		}
-		if size == 0 {
-			return nil, d.end()
 		}
 		d.raw = d.raw[size:]
 		if r == '\n' && d.afterCR {
@@ -123,47 +125,63 @@ func (d *decoder) next() ([]byte, error) {
 		if r == 0 && d.dropNUL {
 			continue
 		}
-		d.afterCR, d.atStart = r == '\r', r == '\r' || r == '\n'
+		endsLine := r == '\r' || r == '\n'
+		d.afterCR = r == '\r'
+		d.atLineStart = endsLine
 		if err != nil {
-			return d.piece, err
+			return d.chunk, err
 		}
-		if d.atStart {
+		if endsLine {
 			d.line++
-			return append(d.piece, '\n'), nil
+			return append(d.chunk, '\n'), nil
 		}
-		d.piece = utf8.AppendRune(d.piece, r)
+		d.chunk = utf8.AppendRune(d.chunk, r)
 	}
-	return d.piece, nil
+	return d.chunk, nil
 }
 
 // copyASCII is the fast path for printable ASCII. It reports whether it consumed any bytes.
 func (d *decoder) copyASCII() bool {
 	n := 0
-	for n < min(len(d.raw), bufferBytes) && d.raw[n] >= ' ' && d.raw[n] < utf8.RuneSelf {
+	for _, c := range d.raw[:min(len(d.raw), bufferBytes)] {
+		if c < ' ' || c >= utf8.RuneSelf {
+			break
+		}
 		n++
 	}
-	d.piece, d.raw = append(d.piece, d.raw[:n]...), d.raw[n:]
+	d.chunk = append(d.chunk, d.raw[:n]...)
+	d.raw = d.raw[n:]
 	return n > 0
 }
 
-// begin consumes any BOMs at the start of a line. On the first line, it guesses the encoding if there is no
+// beginLine consumes any BOMs at the start of a line. On the first line, it guesses the encoding if there is no
 // BOM.
-func (d *decoder) begin() {
+func (d *decoder) beginLine() {
 	for {
-		e, size, undecided := mark(d.raw)
+		e, size, undecided := detectBOM(d.raw)
 		if undecided && d.fill() {
 			continue
 		}
 		if size == 0 {
 			break
 		}
-		d.encoding, d.raw = e, d.raw[size:]
+		d.encoding = e
+		d.raw = d.raw[size:]
 	}
 	if d.encoding == unknown {
-		for len(d.raw) < sampleBytes && !bytes.ContainsAny(d.raw, "\r\n") && d.fill() {
-		}
-		d.encoding = guess(d.raw[:min(len(d.raw), sampleBytes)])
+		d.encoding = guess(d.readSample())
 	}
+}
+
+// readSample reads until sampleBytes or a line ending are buffered, or the source ends. It returns at most
+// sampleBytes, without consuming them.
+func (d *decoder) readSample() []byte {
+	for len(d.raw) < sampleBytes && !bytes.ContainsAny(d.raw, "\r\n") {
+		if !d.fill() {
+			break
+		}
+	}
+	return d.raw[:min(len(d.raw), sampleBytes)]
 }
 
 // peek returns the next character or a decoding error, and its size in bytes. The size is 0 if more input is
@@ -182,8 +200,9 @@ func (d *decoder) peek() (r rune, size int, err error) {
 		r, size = peekUTF16(d.raw, binary.LittleEndian)
 	case utf16BE:
 		r, size = peekUTF16(d.raw, binary.BigEndian)
-	case utf32Text:
-		d.raw, d.ended = nil, io.EOF
+	case utf32Text: // unsupported: stop reading, so that endError reports it
+		d.raw = nil
+		d.sourceErr = io.EOF
 		return 0, 0, nil
 	}
 	switch {
@@ -215,20 +234,26 @@ func peekUTF16(b []byte, order binary.ByteOrder) (r rune, size int) {
 
 func isHighSurrogate(r rune) bool { return r >= 0xd800 && r < 0xdc00 }
 
-// end returns the error to report at the end of the source. If the last character is truncated, that is
+// endError returns the error to report at the end of the source. If the last character is truncated, that is
 // reported before io.EOF.
-func (d *decoder) end() error {
-	e, rest := d.encoding, len(d.raw)
-	d.encoding, d.raw = utf8Text, nil
+func (d *decoder) endError() error {
+	e := d.encoding
+	leftover := len(d.raw)
+
+	// Reset the state, so that the next call returns the error of the source.
+	d.encoding = utf8Text
+	d.raw = nil
+
 	switch {
 	case e == utf32Text:
 		return chat.Errorf(chat.CodeInvalid, "Line %d is UTF-32, which cannot be read.", d.line).WithHint(saveHint)
-	case rest == 0 || !errors.Is(d.ended, io.EOF):
-		return d.ended
+	case leftover == 0 || !errors.Is(d.sourceErr, io.EOF):
+		return d.sourceErr
 	case e == utf8Text:
 		return notUTF8(d.line)
-	case rest%2 == 1:
-		return chat.Errorf(chat.CodeInvalid, "Line %d is UTF-16 with an odd number of bytes.", d.line).WithHint(damagedHint)
+	case leftover%2 == 1:
+		return chat.Errorf(chat.CodeInvalid, "Line %d is UTF-16 with an odd number of bytes.", d.line).
+			WithHint(damagedHint)
 	}
 	return halfCharacter(d.line)
 }
@@ -244,5 +269,6 @@ func notUTF8(line int) error {
 }
 
 func halfCharacter(line int) error {
-	return chat.Errorf(chat.CodeInvalid, "Line %d has half of a character (a lone surrogate).", line).WithHint(damagedHint)
+	return chat.Errorf(chat.CodeInvalid, "Line %d has half of a character (a lone surrogate).", line).
+		WithHint(damagedHint)
 }

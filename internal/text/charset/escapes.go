@@ -22,14 +22,18 @@ func CheckJSON(b []byte) error {
 			return nil
 		}
 		b = b[i:]
-		switch r := escaped(b); {
-		case !utf16.IsSurrogate(r):
-			b = b[min(len(b), 2):]
-		case utf16.DecodeRune(r, escaped(b[escapeBytes:])) != utf8.RuneError:
-			b = b[2*escapeBytes:]
-		default:
-			return chat.Errorf(chat.CodeInvalid, "The escape %s is half of a character (a lone surrogate).", string(b[:escapeBytes])).WithHint(damagedHint)
+		first := escaped(b)
+		if !utf16.IsSurrogate(first) {
+			b = b[min(len(b), 2):] // skip the escaped character too, which may be a backslash
+			continue
 		}
+		second := escaped(b[escapeBytes:])
+		if utf16.DecodeRune(first, second) == utf8.RuneError {
+			escape := string(b[:escapeBytes])
+			return chat.Errorf(chat.CodeInvalid, "The escape %s is half of a character (a lone surrogate).", escape).
+				WithHint(damagedHint)
+		}
+		b = b[2*escapeBytes:]
 	}
 }
 
@@ -37,7 +41,7 @@ const escapeBytes = len(`\u0000`)
 
 // escaped returns the value of the \u escape that b begins with, or 0.
 func escaped(b []byte) rune {
-	if len(b) < escapeBytes || b[0] != '\\' || b[1] != 'u' {
+	if len(b) < escapeBytes || string(b[:2]) != `\u` {
 		return 0
 	}
 	n, _ := strconv.ParseUint(string(b[2:escapeBytes]), 16, 16)

@@ -2,6 +2,7 @@ package charset
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"errors"
 	"io"
@@ -24,37 +25,39 @@ func NewLines(r io.Reader, maxBytes int) *Lines {
 // Next returns the next line without its line ending, or io.EOF. On any other error it returns the start of
 // the line. Reading can continue after a [*chat.Error] or [bufio.ErrTooLong].
 func (l *Lines) Next() (string, error) {
-	var line []byte
-	var bad error
-	for size := 0; ; {
-		piece, err := l.decoder.next()
-		ends := len(piece) > 0 && piece[len(piece)-1] == '\n'
-		if ends {
-			piece = piece[:len(piece)-1]
-		}
+	var (
+		line       []byte // the text before the first invalid character
+		invalidErr error  // the error for that character
+		size       int    // bytes of the whole line so far; an invalid character counts as one
+	)
+	for {
+		chunk, err := l.decoder.next()
+		chunk, endsLine := bytes.CutSuffix(chunk, []byte("\n"))
 		_, invalid := errors.AsType[*chat.Error](err)
-		if l.skipping && (err == nil || invalid) {
-			l.skipping = !ends
+		sourceEnded := err != nil && !invalid
+		if l.skipping && !sourceEnded {
+			l.skipping = !endsLine
 			continue
 		}
-		size += len(piece)
-		if bad == nil {
-			line = append(line, piece...)
+		size += len(chunk)
+		if invalidErr == nil {
+			line = append(line, chunk...)
 		}
 		switch {
 		case invalid:
-			bad, size = cmp.Or(bad, err), size+1
-		case errors.Is(err, io.EOF) && size > 0:
-			ends = true
+			invalidErr = cmp.Or(invalidErr, err)
+			size++
+		case errors.Is(err, io.EOF) && size > 0: // the last line has no line ending
+			endsLine = true
 		case err != nil:
 			return string(line), err
 		}
 		if size > l.maxBytes {
-			l.skipping = !ends
-			return string(line), cmp.Or(bad, bufio.ErrTooLong)
+			l.skipping = !endsLine
+			return string(line), cmp.Or(invalidErr, bufio.ErrTooLong)
 		}
-		if ends {
-			return string(line), bad
+		if endsLine {
+			return string(line), invalidErr
 		}
 	}
 }
@@ -62,8 +65,15 @@ func (l *Lines) Next() (string, error) {
 // Finish reads the pending LF from the source if the last line ended with CR. Call it before leaving the rest
 // of the source to another program.
 func (l *Lines) Finish() {
-	for d := l.decoder; d.afterCR; {
-		if _, size, _ := d.peek(); size > 0 || !d.fill() {
+	d := l.decoder
+	if !d.afterCR {
+		return
+	}
+	for {
+		if _, size, _ := d.peek(); size > 0 {
+			return
+		}
+		if !d.fill() {
 			return
 		}
 	}

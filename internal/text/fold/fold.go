@@ -38,24 +38,24 @@ func folded(text string) iter.Seq2[rune, Span] {
 	return func(yield func(rune, Span) bool) {
 		for at := 0; at < len(text); {
 			r, size := utf8.DecodeRuneInString(text[at:])
-			from := Span{at, at + size}
-			letters := ""
+			end := at + size
+			replacement := ""
 			switch {
-			case isInvisible(r):
+			case isInvisible(r): // dropped
 			case isFoldable(r):
-				from.To += lengthOfMarks(text[from.To:])
-				letters = foldCharacter(text[at:from.To])
+				end += lengthOfMarks(text[end:])
+				replacement = foldCharacter(text[at:end])
 			case r == utf8.RuneError || r < utf8.RuneSelf:
-				letters = text[at:from.To]
-			default:
-				letters = width.Fold.String(text[at:from.To])
+				replacement = text[at:end]
+			default: // punctuation, symbols and standalone Korean letters
+				replacement = width.Fold.String(text[at:end])
 			}
-			for _, r := range letters {
-				if !yield(r, from) {
+			for _, out := range replacement {
+				if !yield(out, Span{From: at, To: end}) {
 					return
 				}
 			}
-			at = from.To
+			at = end
 		}
 	}
 }
@@ -69,11 +69,13 @@ func lengthOfMarks(text string) (length int) {
 		if isInvisible(r) {
 			continue
 		}
+		// Some characters become a mark only by decomposition, such as the half-width voicing sign of katakana.
 		first := r
 		if parts := norm.NFKD.PropertiesString(text[at:]).Decomposition(); parts != nil {
 			first, _ = utf8.DecodeRune(parts)
 		}
-		if !isFoldable(r) || !unicode.IsMark(first) && !unicode.Is(syllableEnds, first) {
+		combines := unicode.IsMark(first) || unicode.Is(syllableEnds, first)
+		if !combines || !isFoldable(r) {
 			break
 		}
 		length = at + utf8.RuneLen(r)
@@ -85,11 +87,31 @@ var caseFolder = cases.Fold() // stateless, so safe to share
 
 // foldCharacter folds one letter or digit with its combining marks.
 func foldCharacter(character string) string {
-	if len(character) == 1 {
+	if len(character) == 1 { // fast path for ASCII
 		return strings.ToLower(character)
 	}
-	var plain []byte
-	var base rune
+	var buffer [32]byte // avoids an allocation for all but the longest characters
+	plain := string(appendWithoutOptionalMarks(buffer[:0], character))
+	var b strings.Builder
+	for _, r := range norm.NFC.String(caseFolder.String(plain)) {
+		r = unicode.ToLower(r) // case folding maps Cherokee to upper case
+		usual, isVariant := variants[r]
+		switch {
+		case isVariant:
+			b.WriteString(usual)
+		case unicode.IsDigit(r):
+			b.WriteRune(asciiDigit(r))
+		case !isInvisible(r): // norm inserts an invisible joiner into long runs of marks
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+// appendWithoutOptionalMarks appends the decomposition of character to plain. It drops invisible runes and the marks
+// that people often omit.
+func appendWithoutOptionalMarks(plain []byte, character string) []byte {
+	var base rune // the most recent rune that is no mark, in lower case
 	for _, r := range norm.NFKD.String(character) {
 		switch {
 		case isInvisible(r):
@@ -101,18 +123,7 @@ func foldCharacter(character string) string {
 		}
 		plain = utf8.AppendRune(plain, r)
 	}
-	var b strings.Builder
-	for _, r := range norm.NFC.String(caseFolder.String(string(plain))) {
-		r = unicode.ToLower(r) // case folding maps Cherokee to upper case
-		if usual, ok := variants[r]; ok {
-			b.WriteString(usual)
-		} else if unicode.IsDigit(r) {
-			b.WriteRune(asciiDigit(r))
-		} else if !isInvisible(r) { // norm inserts an invisible joiner into long runs of marks
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
+	return plain
 }
 
 // asciiDigit returns the ASCII digit with the same value as r. Unicode encodes digits in contiguous blocks

@@ -29,8 +29,9 @@ type Phrase struct {
 func ParseQuery(typed string) (q Query) {
 	typed = strings.ToValidUTF8(typed[:min(len(typed), maxQueryBytes)], " ")
 	for field := range strings.FieldsFuncSeq(typed, endsPhrase) {
-		if words := cut(field, nil); words != "" && len(q) < maxPhrases {
-			q = append(q, Phrase{field, words})
+		words := cut(field, nil)
+		if words != "" && len(q) < maxPhrases {
+			q = append(q, Phrase{Typed: field, words: words})
 		}
 	}
 	return q
@@ -53,7 +54,8 @@ func (p Phrase) Tokens() (tokens []string, open bool) {
 	return tokens, true
 }
 
-// needle returns the substring to search for in the output of cut.
+// needle returns the substring to search for in the output of cut. Its leading space anchors the match at the start
+// of a word, and is dropped for a script without spaces.
 func (p Phrase) needle() string {
 	if beginsUnspaced(p.words[1:]) {
 		return p.words[1:]
@@ -64,7 +66,12 @@ func (p Phrase) needle() string {
 // In reports whether text contains all phrases of q.
 func (q Query) In(text string) bool {
 	words := cut(text, nil)
-	return !slices.ContainsFunc(q, func(p Phrase) bool { return !strings.Contains(words, p.needle()) })
+	for _, p := range q {
+		if !strings.Contains(words, p.needle()) {
+			return false
+		}
+	}
+	return true
 }
 
 // Hits returns the sorted, non-overlapping ranges of text that match a phrase of q. A range never separates a
@@ -73,27 +80,34 @@ func (q Query) Hits(text string) []Span {
 	if len(q) == 0 {
 		return nil
 	}
-	var sources, all []Span
+	var sources, hits []Span
 	words := cut(text, &sources)
 	for _, p := range q {
 		needle := p.needle()
-		for at := 0; ; at++ {
+		for at := 0; ; at++ { // advance by one byte, because matches can overlap
 			ahead := strings.Index(words[at:], needle)
 			if ahead < 0 {
 				break
 			}
 			at += ahead
-			all = append(all, Span{sources[at].From, sources[at+len(needle)-1].To})
+			first, last := sources[at], sources[at+len(needle)-1]
+			hits = append(hits, Span{From: first.From, To: last.To})
 		}
 	}
-	slices.SortFunc(all, func(a, b Span) int { return cmp.Compare(a.From, b.From) })
-	hits := all[:0]
-	for _, h := range all {
-		if last := len(hits) - 1; last >= 0 && h.From <= hits[last].To {
-			hits[last].To = max(hits[last].To, h.To)
+	return mergeSpans(hits)
+}
+
+// mergeSpans sorts spans, and merges those that overlap or touch. It works in place.
+func mergeSpans(spans []Span) []Span {
+	slices.SortFunc(spans, func(a, b Span) int { return cmp.Compare(a.From, b.From) })
+	merged := spans[:0]
+	for _, s := range spans {
+		last := len(merged) - 1
+		if last >= 0 && s.From <= merged[last].To {
+			merged[last].To = max(merged[last].To, s.To)
 		} else {
-			hits = append(hits, h)
+			merged = append(merged, s)
 		}
 	}
-	return hits
+	return merged
 }

@@ -13,19 +13,22 @@ func cut(text string, sources *[]Span) string {
 	if sources == nil {
 		words, text = cutASCII(words, text)
 	}
-	var within, wasUnspaced bool
-	for r, from := range folded(text) {
+	var wasInWord, wasUnspaced bool // of the previous rune
+	for r, source := range folded(text) {
 		if !inWord(r) {
-			within = false
+			wasInWord = false
 			continue
 		}
-		now := isUnspaced(r)
-		if !within || now != wasUnspaced {
+		unspaced := isUnspaced(r)
+		beginsWord := !wasInWord || unspaced != wasUnspaced
+		if beginsWord {
 			words = append(words, ' ')
 		}
-		words, within, wasUnspaced = utf8.AppendRune(words, r), true, now
+		words = utf8.AppendRune(words, r)
+		wasInWord = true
+		wasUnspaced = unspaced
 		for sources != nil && len(*sources) < len(words) {
-			*sources = append(*sources, from)
+			*sources = append(*sources, source)
 		}
 	}
 	return string(words)
@@ -34,18 +37,20 @@ func cut(text string, sources *[]Span) string {
 // cutASCII is the fast path of cut. It appends the leading ASCII-only words of text to words, and returns the
 // unprocessed rest.
 func cutASCII(words []byte, text string) (_ []byte, rest string) {
-	begin, before := 0, len(words) // start of the current word in text and in words
+	startInText := 0           // offset of the current word in text
+	startInWords := len(words) // offset of the current word in words
 	for i := range len(text) {
 		switch b := text[i]; {
-		case b >= utf8.RuneSelf:
-			return words[:before], text[begin:]
+		case b >= utf8.RuneSelf: // leave the whole current word to the slow path
+			return words[:startInWords], text[startInText:]
 		case '0' <= b && b <= '9', 'a' <= b && b <= 'z', 'A' <= b && b <= 'Z':
-			if i == begin {
+			if i == startInText {
 				words = append(words, ' ')
 			}
 			words = append(words, b|0x20) // lowercase; digits already have this bit
 		default:
-			begin, before = i+1, len(words)
+			startInText = i + 1
+			startInWords = len(words)
 		}
 	}
 	return words, ""
@@ -58,9 +63,13 @@ func Words(text string) []string { return strings.Fields(cut(text, nil)) }
 // Finds reports whether the folded query word part matches word: as a prefix or, in a script without spaces,
 // as any substring.
 func Finds(part, word string) bool {
-	return strings.HasPrefix(word, part) || beginsUnspaced(part) && strings.Contains(word, part)
+	if beginsUnspaced(part) {
+		return strings.Contains(word, part)
+	}
+	return strings.HasPrefix(word, part)
 }
 
+// beginsUnspaced reports whether word begins with a character of a script without spaces.
 func beginsUnspaced(word string) bool {
 	r, _ := utf8.DecodeRuneInString(word)
 	return isUnspaced(r)
@@ -74,12 +83,14 @@ func Tokens(text string) []string { return tokensOf(Words(text)) }
 // JoinedTokens returns the Tokens of text, separated by spaces.
 func JoinedTokens(text string) string {
 	words := cut(text, nil)
-	if utf8.RuneCountInString(words) < len(words) && strings.ContainsFunc(words, isUnspaced) {
+	isASCII := utf8.RuneCountInString(words) == len(words)
+	if !isASCII && strings.ContainsFunc(words, isUnspaced) {
 		return strings.Join(tokensOf(strings.Fields(words)), " ")
 	}
 	return strings.TrimPrefix(words, " ")
 }
 
+// tokensOf splits folded words as [Tokens] describes.
 func tokensOf(words []string) []string {
 	tokens := make([]string, 0, len(words))
 	for _, word := range words {
@@ -89,7 +100,7 @@ func tokensOf(words []string) []string {
 		}
 		for at, r := range word {
 			next := at + utf8.RuneLen(r)
-			_, size := utf8.DecodeRuneInString(word[next:])
+			_, size := utf8.DecodeRuneInString(word[next:]) // 0 after the last character
 			tokens = append(tokens, word[at:next+size])
 		}
 	}

@@ -1,6 +1,7 @@
 package userinput
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,13 +12,20 @@ import (
 )
 
 var (
-	daysAgo = byName(map[string]int{"today hoje": 0, "yesterday ontem": 1, "anteontem": 2})
+	daysAgo = expandAliases(map[string]int{"today hoje": 0, "yesterday ontem": 1, "anteontem": 2})
 	months  = strings.Fields(`january february march april may june july august september october november december
 		janeiro fevereiro março abril maio junho julho agosto setembro outubro novembro dezembro`)
 
+	// yearFirst matches "2023-1-5" and "20230105".
 	yearFirst = regexp.MustCompile(`^(\d{4})(?:[-/.](\d\d?)[-/.](\d\d?)|(\d\d)(\d\d))$`)
-	yearLast  = regexp.MustCompile(`^(\d\d?)([-/.]) ?(\d\d?)[-/.] ?(\d{4}|\d\d)$`)
-	ordinal   = regexp.MustCompile(`(\d)(?:st|nd|rd|th|º)| (?:de|of) `)
+
+	// yearLast matches "14.11.2023" and "11/14/23".
+	yearLast = regexp.MustCompile(`^(\d\d?)([-/.]) ?(\d\d?)[-/.] ?(\d{4}|\d\d)$`)
+
+	// ordinal matches the filler in "14th of november" and "1º de maio".
+	ordinal = regexp.MustCompile(`(\d)(?:st|nd|rd|th|º)| (?:de|of) `)
+
+	// withMonth matches "14 nov" and "nov 14", each with an optional year.
 	withMonth = regexp.MustCompile(`^(?:(\d\d?)[-/. ]*(\pL{3,})|(\pL{3,})[-/. ]*(\d\d?))(?:[-/., ]+(\d{4}))?$`)
 )
 
@@ -26,14 +34,16 @@ var (
 // the month. A date without a year means its most recent occurrence.
 func Day(text string, now time.Time) (time.Time, error) {
 	var days []time.Time
-	for _, d := range readings(strings.ToLower(spaced(text)), now) {
-		if day, ok := d.begin(now.Location()); ok && !slices.ContainsFunc(days, day.Equal) {
+	for _, d := range readings(strings.ToLower(collapseSpaces(text)), now) {
+		day, exists := d.start(now.Location())
+		if exists && !slices.ContainsFunc(days, day.Equal) {
 			days = append(days, day)
 		}
 	}
 	switch len(days) {
 	case 0:
-		return time.Time{}, chat.Errorf(chat.CodeInvalid, "%q is not a day.", text).WithHint("Write %s, today or yesterday.", now.Format(time.DateOnly))
+		return time.Time{}, chat.Errorf(chat.CodeInvalid, "%q is not a day.", text).
+			WithHint("Write %s, today or yesterday.", now.Format(time.DateOnly))
 	case 1:
 		return days[0], nil
 	}
@@ -42,7 +52,7 @@ func Day(text string, now time.Time) (time.Time, error) {
 
 // NextDay returns the start of the day after t.
 func NextDay(t time.Time) time.Time {
-	next, _ := dateOf(t, 1).begin(t.Location())
+	next, _ := dateOf(t, 1).start(t.Location())
 	return next
 }
 
@@ -52,10 +62,11 @@ type date struct{ year, month, day int }
 // dateOf returns the date some days after t.
 func dateOf(t time.Time, days int) date {
 	y, m, d := time.Date(t.Year(), t.Month(), t.Day()+days, 0, 0, 0, 0, time.UTC).Date()
-	return date{y, int(m), d}
+	return date{year: y, month: int(m), day: d}
 }
 
-func (d date) begin(zone *time.Location) (t time.Time, exists bool) {
+// start returns the first instant of d in zone. exists is false for a date such as February 31.
+func (d date) start(zone *time.Location) (t time.Time, exists bool) {
 	t = time.Date(d.year, time.Month(d.month), d.day, 0, 0, 0, 0, zone)
 	if t.Hour() == 23 { // daylight saving time skipped midnight
 		t = t.Add(time.Hour)
@@ -63,46 +74,100 @@ func (d date) begin(zone *time.Location) (t time.Time, exists bool) {
 	return t, dateOf(t, 0) == d
 }
 
-// readings returns all possible interpretations of s.
+// readings returns all possible interpretations of s, which must be in lower case. They may include invalid dates.
 func readings(s string, now time.Time) []date {
-	n := func(digits string) int {
-		n, _ := strconv.Atoi(digits)
-		return n
-	}
 	if ago, ok := daysAgo[s]; ok {
 		return []date{dateOf(now, -ago)}
 	}
-	if p := yearFirst.FindStringSubmatch(s); p != nil {
-		return []date{{n(p[1]), n(p[2] + p[4]), n(p[3] + p[5])}}
+	if d, ok := parseYearFirst(s); ok {
+		return []date{d}
 	}
-	if p := yearLast.FindStringSubmatch(s); p != nil {
-		first, mark, second, year, short := n(p[1]), p[2], n(p[3]), n(p[4]), len(p[4]) == 2
-		if short {
-			year += 2000
-		}
-		all := []date{{year, second, first}}
-		if mark != "." {
-			all = append(all, date{year, first, second})
-		}
-		if mark == "-" && short {
-			all = append(all, date{2000 + first, second, n(p[4])})
-		}
-		return all
+	if dates := parseYearLast(s); dates != nil {
+		return dates
 	}
-	if p := withMonth.FindStringSubmatch(spaced(ordinal.ReplaceAllString(s, "$1 "))); p != nil {
-		if i := slices.IndexFunc(months, func(m string) bool { return strings.HasPrefix(m, p[2]+p[3]) }); i >= 0 {
-			d := date{n(p[5]), i%12 + 1, n(p[1] + p[4])}
-			if p[5] == "" {
-				d.year = now.Year()
-				if t, _ := d.begin(now.Location()); t.After(now) {
-					d.year--
-				}
-			}
-			return []date{d}
-		}
+	if d, ok := parseWithMonthName(s, now); ok {
+		return []date{d}
 	}
-	if ago, err := Duration(strings.TrimSuffix(strings.TrimPrefix(s, "há "), " ago")); err == nil && ago > 0 && ago%DayLength == 0 {
-		return []date{dateOf(now, -int(ago/DayLength))}
+	if ago, ok := parseDaysAgo(s); ok {
+		return []date{dateOf(now, -ago)}
 	}
 	return nil
+}
+
+func parseYearFirst(s string) (d date, ok bool) {
+	m := yearFirst.FindStringSubmatch(s)
+	if m == nil {
+		return date{}, false
+	}
+	return date{
+		year:  atoi(m[1]),
+		month: atoi(cmp.Or(m[2], m[4])),
+		day:   atoi(cmp.Or(m[3], m[5])),
+	}, true
+}
+
+// parseYearLast returns the dates that three numbers can mean in different countries, or nil if s has another form.
+func parseYearLast(s string) []date {
+	m := yearLast.FindStringSubmatch(s)
+	if m == nil {
+		return nil
+	}
+	first, second, third := atoi(m[1]), atoi(m[3]), atoi(m[4])
+	separator := m[2]
+	shortYear := len(m[4]) == 2
+	year := third
+	if shortYear {
+		year += 2000
+	}
+	dates := []date{{year: year, month: second, day: first}}
+	if separator != "." {
+		dates = append(dates, date{year: year, month: first, day: second})
+	}
+	if separator == "-" && shortYear {
+		dates = append(dates, date{year: 2000 + first, month: second, day: third})
+	}
+	return dates
+}
+
+// parseWithMonthName parses a date whose month is a name, or at least three letters of one. Without a year, it
+// returns the most recent such date.
+func parseWithMonthName(s string, now time.Time) (d date, ok bool) {
+	s = collapseSpaces(ordinal.ReplaceAllString(s, "$1 "))
+	m := withMonth.FindStringSubmatch(s)
+	if m == nil {
+		return date{}, false
+	}
+	day := cmp.Or(m[1], m[4])
+	month := cmp.Or(m[2], m[3])
+	year := m[5]
+	i := slices.IndexFunc(months, func(name string) bool { return strings.HasPrefix(name, month) })
+	if i < 0 {
+		return date{}, false
+	}
+	d = date{year: atoi(year), month: i%12 + 1, day: atoi(day)} // months has twelve names per language
+	if year == "" {
+		d.year = now.Year()
+		if start, _ := d.start(now.Location()); start.After(now) {
+			d.year--
+		}
+	}
+	return d, true
+}
+
+// parseDaysAgo parses a duration of whole days, such as "7 days ago", "há 2 semanas" or "3d".
+func parseDaysAgo(s string) (days int, ok bool) {
+	s = strings.TrimPrefix(s, "há ")
+	s = strings.TrimSuffix(s, " ago")
+	ago, err := Duration(s)
+	isWholeDays := ago > 0 && ago%DayLength == 0
+	if err != nil || !isWholeDays {
+		return 0, false
+	}
+	return int(ago / DayLength), true
+}
+
+// atoi parses the digits that a regular expression has matched. It returns 0 for "".
+func atoi(digits string) int {
+	n, _ := strconv.Atoi(digits)
+	return n
 }

@@ -15,7 +15,7 @@ const DayLength = 24 * time.Hour
 const maxDuration = 100 * 365 * DayLength
 
 var (
-	timeUnits = byName(map[string]time.Duration{
+	timeUnits = expandAliases(map[string]time.Duration{
 		"ms msec millisecond milliseconds":           time.Millisecond,
 		"s sec secs second seconds segundo segundos": time.Second,
 		"m min mins minute minutes minuto minutos":   time.Minute,
@@ -25,38 +25,47 @@ var (
 		"mo month months mês mes meses":              30 * DayLength,
 		"y yr yrs year years ano anos":               365 * DayLength,
 	})
+
+	// timePart matches a number and a unit, and the separator before any further part.
 	timePart = regexp.MustCompile(`^([\d.,]+) ?(\pL+)(?:,? (?:and |e )?)?`)
-	onAClock = regexp.MustCompile(`^(\d+):([0-5]\d)$`)
+
+	// clockForm matches "1:30", which can be hours and minutes, or minutes and seconds.
+	clockForm = regexp.MustCompile(`^(\d+):([0-5]\d)$`)
 )
 
 // Duration parses a duration such as "7 days", "7D", "90 min" or "1h30m". Anything that [time.ParseDuration]
 // accepts keeps its meaning, so "6m" is six minutes.
 func Duration(text string) (time.Duration, error) {
-	rest := spaced(text)
+	rest := collapseSpaces(text)
 	if d, err := time.ParseDuration(rest); err == nil {
 		return d, nil
 	}
-	if part := onAClock.FindStringSubmatch(rest); part != nil {
-		return 0, ambiguous(text, part[1]+"h"+part[2]+"m", part[1]+"m"+part[2]+"s")
+	if m := clockForm.FindStringSubmatch(rest); m != nil {
+		return 0, ambiguous(text, m[1]+"h"+m[2]+"m", m[1]+"m"+m[2]+"s")
 	}
-	wrong := chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text)
-	for sum := 0.0; ; {
-		part := timePart.FindStringSubmatch(rest)
-		if part == nil {
-			return 0, wrong
+	errInvalid := chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text)
+	sum := 0.0 // nanoseconds
+	for {
+		m := timePart.FindStringSubmatch(rest)
+		if m == nil {
+			return 0, errInvalid
 		}
-		n, grouped, ok := number(part[1])
-		unit := timeUnits[strings.ToLower(part[2])]
+		digits, unitName := m[1], m[2]
+		n, grouped, isNumber := parseNumber(digits)
+		unit, isUnit := timeUnits[strings.ToLower(unitName)]
+		if !isNumber || !isUnit {
+			return 0, errInvalid
+		}
 		sum += n * float64(unit)
 		switch {
-		case !ok || unit == 0 || sum > float64(maxDuration):
-			return 0, wrong
+		case sum > float64(maxDuration):
+			return 0, errInvalid
 		case grouped != 0:
-			return 0, ambiguousNumber(text, n, grouped, part[2])
-		case part[2] == "M" && !strings.ContainsAny(text, "hH"):
-			return 0, ambiguous(text, part[1]+"min", part[1]+"months")
+			return 0, ambiguousNumber(text, n, grouped, unitName)
+		case unitName == "M" && !strings.ContainsAny(text, "hH"): // next to hours, "M" means minutes
+			return 0, ambiguous(text, digits+"min", digits+"months")
 		}
-		rest = rest[len(part[0]):]
+		rest = rest[len(m[0]):]
 		if rest == "" {
 			return time.Duration(math.Round(sum)), nil
 		}

@@ -11,12 +11,12 @@ import (
 const Mark = "\ufeff"
 
 // LE returns text as UTF-16, low byte first.
-func LE(text string) string { return wide(binary.LittleEndian, text) }
+func LE(text string) string { return encodeUTF16(binary.LittleEndian, text) }
 
 // BE returns text as UTF-16, high byte first.
-func BE(text string) string { return wide(binary.BigEndian, text) }
+func BE(text string) string { return encodeUTF16(binary.BigEndian, text) }
 
-func wide(order binary.AppendByteOrder, text string) string {
+func encodeUTF16(order binary.AppendByteOrder, text string) string {
 	var b []byte
 	for _, unit := range utf16.Encode([]rune(text)) {
 		b = order.AppendUint16(b, unit)

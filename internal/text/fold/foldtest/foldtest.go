@@ -80,10 +80,12 @@ var Cases = []Case{
 
 // Text returns a random text made of up to n fragments of the texts in Cases.
 func Text(r *rand.Rand, n int) string {
+	separators := []string{"", "", " ", "-"}
 	var b strings.Builder
 	for range 1 + r.IntN(n) {
-		b.WriteString(Piece(r, Cases[r.IntN(len(Cases))].Text))
-		b.WriteString([]string{"", "", " ", "-"}[r.IntN(4)])
+		sample := Cases[r.IntN(len(Cases))].Text
+		b.WriteString(Piece(r, sample))
+		b.WriteString(separators[r.IntN(len(separators))])
 	}
 	return b.String()
 }
