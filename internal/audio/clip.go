@@ -25,18 +25,30 @@ const (
 	maxSamples       = int(MaxDuration/time.Second) * Rate
 	maxPacketSamples = Rate * 120 / 1000 // set by RFC 6716
 	maxPacketBytes   = 61440             // set by RFC 7845
-	headBytes        = 19                // of an identification header for one or two channels
-	atGain           = 16                // offset in that header
+)
+
+// The layout of the identification header, which is the first packet of a file (RFC 7845, section 5.1). The names
+// that begin with "at" are byte offsets.
+const (
+	headMagic  = "OpusHead"
+	atVersion  = 8
+	atChannels = 9
+	atPreSkip  = 10
+	atGain     = 16
+	atMapping  = 18
+	headBytes  = 19 // for one or two channels
 )
 
 // The errors for files that cannot be voice messages.
 var (
 	ErrDamaged error = chat.Errorf(chat.CodeInvalid, "The recording is damaged.")
 	ErrEmpty   error = chat.Errorf(chat.CodeInvalid, "The recording is empty.")
-	ErrFormat  error = chat.Errorf(chat.CodeInvalid, "A voice message must be an uncompressed WAV file or an Ogg Opus file.").WithHint("Send it as a file instead.")
-	ErrTooLong error = chat.Errorf(chat.CodeInvalid, "A voice message can last 30 minutes and take 32 MB at most.").WithHint("Send it as a file instead.")
-
-	ErrWAVRange error = chat.Errorf(chat.CodeInvalid, "A WAV file must have 1 to 8 channels at 8 to 192 kHz.").WithHint("Send it as a file instead.")
+	ErrFormat  error = chat.Errorf(chat.CodeInvalid,
+		"A voice message must be an uncompressed WAV file or an Ogg Opus file.").WithHint("Send it as a file instead.")
+	ErrTooLong error = chat.Errorf(chat.CodeInvalid,
+		"A voice message can last 30 minutes and take 32 MB at most.").WithHint("Send it as a file instead.")
+	ErrWAVRange error = chat.Errorf(chat.CodeInvalid,
+		"A WAV file must have 1 to 8 channels at 8 to 192 kHz.").WithHint("Send it as a file instead.")
 )
 
 // Clip is compressed audio in memory. It is safe for concurrent use.
@@ -44,9 +56,10 @@ type Clip struct {
 	head    []byte // the identification header
 	packets []packet
 	skip    int // samples of the encoder's delay, which precede the audio
-	samples int // samples after those
+	samples int // samples of audio, without that delay and without the padding of the last packet
 }
 
+// packet is one Opus packet.
 type packet struct {
 	data []byte
 	end  int // samples in this packet and all earlier ones
@@ -87,7 +100,7 @@ func Convert(r io.Reader) (*Clip, error) {
 			return err
 		})
 	}
-	return nil, ifEnded(err, ErrFormat)
+	return nil, readFailureOr(err, ErrFormat)
 }
 
 // Load parses the Ogg Opus file that write produces. It verifies the checksums, but does not decode the audio.
@@ -96,13 +109,14 @@ func Load(write func(io.Writer) error) (*Clip, error) {
 	if err := write(&file); err != nil {
 		return nil, err
 	}
-	c, tagged := &Clip{}, false
-	end, err := readOgg(file, func(data []byte) error {
+	c := &Clip{}
+	seenComments := false
+	granule, err := readOgg(file, func(data []byte) error {
 		switch {
 		case c.head == nil:
 			return c.setHead(data)
-		case !tagged: // the comment header is dropped, because it can name people and places
-			tagged = true
+		case !seenComments: // the comment header is dropped, because it can name people and places
+			seenComments = true
 			return nil
 		case len(data) == 0: // some recorders end with an empty packet
 			return nil
@@ -112,10 +126,13 @@ func Load(write func(io.Writer) error) (*Clip, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.samples = int(min(end, int64(c.startOf(len(c.packets))))) - c.skip
+	// The last granule position excludes the padding of the last packet. It may claim more than the packets contain.
+	inPackets := int64(c.startOf(len(c.packets)))
+	c.samples = int(min(granule, inPackets)) - c.skip
 	return c.checked()
 }
 
+// checked returns c, or an error if it is shorter than a millisecond or longer than MaxDuration.
 func (c *Clip) checked() (*Clip, error) {
 	switch {
 	case c.samples < Rate/1000:
@@ -126,28 +143,34 @@ func (c *Clip) checked() (*Clip, error) {
 	return c, nil
 }
 
+// setHead validates and stores the identification header. Only mono and stereo are supported.
 func (c *Clip) setHead(b []byte) error {
-	if len(b) < headBytes || !bytes.HasPrefix(b, []byte("OpusHead")) {
+	if len(b) < headBytes || !bytes.HasPrefix(b, []byte(headMagic)) {
 		return ErrFormat
 	}
-	if version, channels, mapping := b[8], b[9], b[18]; version > 15 || channels < 1 || channels > 2 || mapping != 0 {
+	compatible := b[atVersion] <= 15 // the upper four bits are the major version
+	monoOrStereo := b[atChannels] == 1 || b[atChannels] == 2
+	singleStream := b[atMapping] == 0
+	if !compatible || !monoOrStereo || !singleStream {
 		return ErrFormat
 	}
-	c.head, c.skip = b[:headBytes], int(binary.LittleEndian.Uint16(b[10:]))
+	c.head = b[:headBytes]
+	c.skip = int(binary.LittleEndian.Uint16(b[atPreSkip:]))
 	return nil
 }
 
 // add appends an audio packet.
 func (c *Clip) add(data []byte) error {
 	n := samplesIn(data)
-	if n == 0 || n > maxPacketSamples || len(data) > maxPacketBytes {
+	validLength := n > 0 && n <= maxPacketSamples
+	if !validLength || len(data) > maxPacketBytes {
 		return ErrDamaged
 	}
 	end := c.startOf(len(c.packets)) + n
 	if end > c.skip+maxSamples+maxPacketSamples {
 		return ErrTooLong
 	}
-	c.packets = append(c.packets, packet{data, end})
+	c.packets = append(c.packets, packet{data: data, end: end})
 	return nil
 }
 
@@ -156,22 +179,32 @@ func samplesIn(p []byte) int {
 	if len(p) == 0 {
 		return 0
 	}
-	config := p[0] >> 3
-	frame := 120 << (config & 3) // CELT
-	if config < 12 {
-		frame = [...]int{480, 960, 1920, 2880}[config&3] // SILK
-	} else if config < 16 {
-		frame = 480 << (config & 1) // hybrid
+	return framesIn(p) * samplesPerFrame(p[0]>>3)
+}
+
+// framesIn returns the number of frames in a packet that is not empty, or 0 if the packet is truncated.
+func framesIn(p []byte) int {
+	switch p[0] & 3 {
+	case 0:
+		return 1
+	case 1, 2:
+		return 2
 	}
-	switch code := p[0] & 3; {
-	case code == 0:
-		return frame
-	case code < 3:
-		return 2 * frame
-	case len(p) < 2:
+	if len(p) < 2 {
 		return 0
 	}
-	return int(p[1]&63) * frame
+	return int(p[1] & 63) // the second byte has the count
+}
+
+// samplesPerFrame returns the frame size for the configuration number of a packet.
+func samplesPerFrame(config byte) int {
+	switch {
+	case config < 12: // SILK: 10, 20, 40 or 60 ms
+		return [...]int{480, 960, 1920, 2880}[config&3]
+	case config < 16: // hybrid: 10 or 20 ms
+		return 480 << (config & 1)
+	}
+	return 120 << (config & 3) // CELT: 2.5, 5, 10 or 20 ms
 }
 
 // limitedBuffer collects at most MaxBytes.

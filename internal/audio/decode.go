@@ -20,8 +20,12 @@ type source func() ([]float32, error)
 // from returns a source that begins at the given sample.
 func (c *Clip) from(sample int) source {
 	start, end := c.skip+sample, c.skip+c.samples
-	i := sort.Search(len(c.packets), func(i int) bool { return c.packets[i].end > start-preRoll })
-	decoder, failure := opus.NewDecoderWithOutput(Rate, 1)
+	// next is the index of the next packet to decode. Decoding begins preRoll before start.
+	next := sort.Search(len(c.packets), func(i int) bool { return c.packets[i].end > start-preRoll })
+	decoder, err := opus.NewDecoderWithOutput(Rate, 1)
+	if err != nil {
+		return func() ([]float32, error) { return nil, err }
+	}
 	gain := c.gain()
 	block := make([]float32, maxPacketSamples)
 	return func() (samples []float32, err error) {
@@ -30,18 +34,22 @@ func (c *Clip) from(sample int) source {
 				samples, err = nil, ErrDamaged
 			}
 		}()
-		for failure == nil && len(samples) == 0 && i < len(c.packets) {
-			at, p := c.startOf(i), c.packets[i]
+		for len(samples) == 0 && next < len(c.packets) {
+			p := c.packets[next]
 			if _, err := decoder.DecodeToFloat32(p.data, block); err != nil {
 				return nil, ErrDamaged
 			}
-			to := max(min(p.end, end)-at, 0)
-			samples, i = block[min(max(start-at, 0), to):to], i+1
+			// Keep the part of the packet between start and end, which may be empty.
+			packetStart := c.startOf(next)
+			to := max(min(p.end, end)-packetStart, 0)
+			from := min(max(start-packetStart, 0), to)
+			samples = block[from:to]
+			next++
 		}
-		for j, v := range samples {
-			samples[j] = clamp(v * gain)
+		for i, v := range samples {
+			samples[i] = clamp(v * gain)
 		}
-		return samples, failure
+		return samples, nil
 	}
 }
 
@@ -50,26 +58,37 @@ func (c *Clip) Waveform() (string, error) {
 	var levels [waveformBars]float64
 	loudest := 0.01 // keeps the noise of a silent room flat
 	for i := range levels {
-		next, sum, n := c.from(c.samples/waveformBars*i), 0.0, 0
-		for n < barSamples {
-			block, err := next()
-			if err != nil {
-				return "", err
-			}
-			if len(block) == 0 {
-				break
-			}
-			for _, v := range block {
-				sum += float64(v * v)
-			}
-			n += len(block)
+		level, err := c.loudnessAt(c.samples / waveformBars * i)
+		if err != nil {
+			return "", err
 		}
-		levels[i] = math.Sqrt(sum / float64(max(n, 1)))
-		loudest = max(loudest, levels[i])
+		levels[i] = level
+		loudest = max(loudest, level)
 	}
 	bars := make([]byte, waveformBars)
 	for i, level := range levels {
 		bars[i] = byte(math.Round(255 * level / loudest))
 	}
 	return string(bars), nil
+}
+
+// loudnessAt returns the root mean square of about barSamples that begin at the given sample.
+func (c *Clip) loudnessAt(sample int) (float64, error) {
+	next := c.from(sample)
+	sumOfSquares := 0.0
+	count := 0
+	for count < barSamples {
+		block, err := next()
+		if err != nil {
+			return 0, err
+		}
+		if len(block) == 0 {
+			break
+		}
+		for _, v := range block {
+			sumOfSquares += float64(v * v)
+		}
+		count += len(block)
+	}
+	return math.Sqrt(sumOfSquares / float64(max(count, 1))), nil
 }

@@ -22,71 +22,104 @@ const (
 )
 
 var (
-	errNoSpeaker = chat.Errorf(chat.CodeNotFound, "No speaker or headphones were found.").WithHint("Check the sound settings of this computer.")
+	errNoSpeaker = chat.Errorf(chat.CodeNotFound, "No speaker or headphones were found.").
+			WithHint("Check the sound settings of this computer.")
 
-	errNoMicrophone = chat.Errorf(chat.CodeNotFound, "No microphone was found, or Tertulia may not use it.").WithHint("Check the sound settings of this computer.")
+	errNoMicrophone = chat.Errorf(chat.CodeNotFound, "No microphone was found, or Tertulia may not use it.").
+			WithHint("Check the sound settings of this computer.")
 
 	// macOS opens a microphone that the program may not use, and delivers zeros.
-	errSilence error = chat.Errorf(chat.CodeNotFound, "The microphone has recorded only silence.").WithHint("Check that it is not muted, and that Tertulia may use it.")
+	errSilence error = chat.Errorf(chat.CodeNotFound, "The microphone has recorded only silence.").
+			WithHint("Check that it is not muted, and that Tertulia may use it.")
 
-	errMicrophoneLost error = chat.Errorf(chat.CodeNotFound, "The microphone has stopped working.").WithHint("Check the sound settings of this computer.")
+	errMicrophoneLost error = chat.Errorf(chat.CodeNotFound, "The microphone has stopped working.").
+				WithHint("Check the sound settings of this computer.")
 )
 
 // Play plays c from a position, at a speed from 1 to 2, until its end or until ctx is done. It reports the position
 // periodically.
-func (open Device) Play(ctx context.Context, c *Clip, from time.Duration, speed float64, progress func(time.Duration)) error {
-	next := faster(c.from(int(from*Rate/time.Second)), speed)
-	var (
-		block   []float32
-		failure error
-		silence int
-		played  atomic.Int64
-	)
-	ended := make(chan error, 1)
-	release, err := open(false, func(out []float32) {
-		for len(out) > 0 && silence == 0 {
-			if len(block) == 0 {
-				block, failure = next()
-				if len(block) == 0 {
-					break
-				}
-			}
-			n := copy(out, block)
-			out, block = out[n:], block[n:]
-			played.Add(int64(n))
-		}
-		if silence < drainSamples {
-			silence += len(out)
-			if silence >= drainSamples {
-				ended <- failure
-			}
-		}
-	})
+func (open Device) Play(
+	ctx context.Context, c *Clip, from time.Duration, speed float64, progress func(time.Duration),
+) error {
+	firstSample := int(from * Rate / time.Second)
+	p := &playback{
+		next:  faster(c.from(firstSample), speed),
+		ended: make(chan error, 1),
+	}
+	release, err := open(false, p.fill)
 	if err != nil {
 		return errNoSpeaker.WithCause(err)
 	}
 	defer release()
 	tick := time.NewTicker(progressEvery)
 	defer tick.Stop()
-	for reported, idle := int64(0), time.Duration(0); idle < deviceTimeout; idle += progressEvery {
+	var reported int64     // the value of p.played at the last report
+	var idle time.Duration // since the device last took samples
+	for idle < deviceTimeout {
 		select {
 		case <-ctx.Done():
 			return nil
-		case err := <-ended:
+		case err := <-p.ended:
 			return err
 		case <-tick.C:
 		}
-		if now := played.Load(); now != reported {
-			reported, idle = now, 0
-			progress(min(from+durationOf(int(float64(now)*speed)), c.Duration()))
+		if played := p.played.Load(); played != reported {
+			reported = played
+			idle = 0
+			position := from + durationOf(int(float64(played)*speed))
+			progress(min(position, c.Duration()))
 		}
+		idle += progressEvery
 	}
 	return errNoSpeaker
 }
 
+// playback feeds a source to a speaker.
+type playback struct {
+	played atomic.Int64 // samples of the source that the speaker has taken
+	ended  chan error   // buffered; receives err once, after drainSamples of silence
+
+	// Only the device's goroutine uses these fields.
+	next    source
+	block   []float32 // samples from next that the speaker has not taken yet
+	err     error     // the error with which the source ended, if any
+	silence int       // samples of silence played since the source ended
+}
+
+// fill overwrites the silence in out with the next samples.
+func (p *playback) fill(out []float32) {
+	if p.silence == 0 {
+		out = p.copySamples(out)
+	}
+	if p.silence >= drainSamples {
+		return // the end has been reported
+	}
+	p.silence += len(out)
+	if p.silence >= drainSamples {
+		p.ended <- p.err
+	}
+}
+
+// copySamples copies samples to out until it is full or the source ends. It returns the unfilled rest of out.
+func (p *playback) copySamples(out []float32) (rest []float32) {
+	for len(out) > 0 {
+		if len(p.block) == 0 {
+			p.block, p.err = p.next()
+			if len(p.block) == 0 {
+				break
+			}
+		}
+		n := copy(out, p.block)
+		out = out[n:]
+		p.block = p.block[n:]
+		p.played.Add(int64(n))
+	}
+	return out
+}
+
 // Record records and encodes until ctx is done or [MaxDuration] is reached. It periodically reports the length so far,
-// and the peak level since the last report. If the microphone fails midway, or delivers
-// only zeros, Record returns both a clip and an error.
+// and the peak level since the last report. If the microphone fails midway, or delivers only zeros, Record returns
+// both a clip and an error.
 func (open Device) Record(ctx context.Context, progress func(length time.Duration, peak float32)) (*Clip, error) {
 	e, err := newEncoder()
 	if err != nil {
@@ -101,36 +134,44 @@ func (open Device) Record(ctx context.Context, progress func(length time.Duratio
 	if err != nil {
 		return nil, errNoMicrophone.WithCause(err)
 	}
-	failure := e.record(ctx, blocks, progress)
+	recordErr := e.record(ctx, blocks, progress)
 	release()
 	clip, err := e.finish()
-	if failure != nil {
-		err = failure
+	if recordErr != nil {
+		err = recordErr
 	}
 	return clip, err
 }
 
+// record encodes blocks until the clip has its maximum length, or until ctx is done and no block is left.
 func (e *encoder) record(ctx context.Context, blocks <-chan []float32, progress func(time.Duration, float32)) error {
-	var peak float32
-	var reported time.Duration
+	var peak float32           // since the last report
+	var reported time.Duration // the length at the last report
 	isSilent := true
-	for e.clip.samples < maxSamples && (ctx.Err() == nil || len(blocks) > 0) {
+	for e.clip.samples < maxSamples {
+		if ctx.Err() != nil && len(blocks) == 0 {
+			break
+		}
+		var block []float32
 		select {
 		case <-ctx.Done():
+			continue // encode the blocks that are still queued
 		case <-time.After(deviceTimeout):
 			return errMicrophoneLost
-		case block := <-blocks:
-			if err := e.write(block[:min(len(block), maxSamples-e.clip.samples)]); err != nil {
-				return err
-			}
-			for _, v := range block {
-				peak = max(peak, clamp(v))
-				isSilent = isSilent && v == 0
-			}
-			if length := e.clip.Duration(); length-reported >= progressEvery {
-				progress(length, peak)
-				reported, peak = length, 0
-			}
+		case block = <-blocks:
+		}
+		allowed := min(len(block), maxSamples-e.clip.samples)
+		if err := e.write(block[:allowed]); err != nil {
+			return err
+		}
+		for _, v := range block {
+			peak = max(peak, clamp(v))
+			isSilent = isSilent && v == 0
+		}
+		if length := e.clip.Duration(); length-reported >= progressEvery {
+			progress(length, peak)
+			reported = length
+			peak = 0
 		}
 	}
 	if isSilent && e.clip.samples >= Rate/2 { // a working microphone may begin with zeros

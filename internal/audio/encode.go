@@ -18,8 +18,8 @@ const (
 type encoder struct {
 	opus    *gopus.Encoder
 	clip    Clip
-	pending []float32 // less than a frame
-	packet  [1500]byte
+	pending []float32  // samples that do not fill a frame yet
+	packet  [1500]byte // reused buffer for one encoded frame
 }
 
 func newEncoder() (*encoder, error) {
@@ -35,9 +35,19 @@ func newEncoder() (*encoder, error) {
 		return nil, fmt.Errorf("audio: start the encoder: %w", err)
 	}
 	e := &encoder{opus: opus}
-	head := binary.LittleEndian.AppendUint16([]byte("OpusHead\x01\x01"), uint16(opus.Lookahead()))
-	head = binary.LittleEndian.AppendUint32(head, Rate)
-	return e, e.clip.setHead(append(head, 0, 0, 0))
+	return e, e.clip.setHead(monoHead(opus.Lookahead()))
+}
+
+// monoHead returns the identification header of a mono stream whose encoder delays the audio by preSkip samples.
+func monoHead(preSkip int) []byte {
+	le := binary.LittleEndian
+	head := []byte(headMagic)
+	head = append(head, 1) // version
+	head = append(head, 1) // channels
+	head = le.AppendUint16(head, uint16(preSkip))
+	head = le.AppendUint32(head, Rate)
+	head = le.AppendUint16(head, 0) // gain
+	return append(head, 0)          // channel mapping
 }
 
 // write adds samples. It clips them to their range, and replaces NaN with silence.
@@ -70,6 +80,7 @@ func (e *encoder) finish() (*Clip, error) {
 	return e.clip.checked()
 }
 
+// clamp limits a sample to the range from -1 to 1, and replaces NaN with 0.
 func clamp(v float32) float32 {
 	if math.IsNaN(float64(v)) {
 		return 0

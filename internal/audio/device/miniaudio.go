@@ -20,7 +20,15 @@ const (
 
 // backends are tried in order, and loaded at run time. The default list would end with the null backend, which
 // records silence on a computer that has no microphone.
-var backends = []malgo.Backend{malgo.BackendWasapi, malgo.BackendDsound, malgo.BackendCoreaudio, malgo.BackendPulseaudio, malgo.BackendAlsa, malgo.BackendSndio, malgo.BackendOss}
+var backends = []malgo.Backend{
+	malgo.BackendWasapi,
+	malgo.BackendDsound,
+	malgo.BackendCoreaudio,
+	malgo.BackendPulseaudio,
+	malgo.BackendAlsa,
+	malgo.BackendSndio,
+	malgo.BackendOss,
+}
 
 // System returns the system's default devices. Nothing is connected to the sound server while no device is open.
 func System() audio.Device { return WithMicrophone("") }
@@ -61,11 +69,13 @@ func idOf(system *malgo.AllocatedContext, name string) *malgo.DeviceID {
 	return nil
 }
 
-// open runs the device on a goroutine of its own. Closing waits for the sound server, which may hang, and the caller must
-// still be able to keep its recording.
+// open runs the device on a goroutine of its own. Closing a device waits for the sound server, which may hang. So
+// release gives up after releaseTimeout, and the caller can still keep its recording.
 func open(microphone string, capture bool, exchange func([]float32)) (release func(), err error) {
-	var mu sync.Mutex // guards exchange, which is nil after the release
-	opened, released, closed := make(chan error), make(chan struct{}), make(chan struct{})
+	var mu sync.Mutex               // guards exchange, which is nil after the release
+	opened := make(chan error)      // receives the result of start
+	released := make(chan struct{}) // closed when the caller no longer needs the device
+	closed := make(chan struct{})   // closed when the goroutine ends
 	go func() {
 		defer close(closed)
 		runtime.LockOSThread() // Windows initializes COM for each thread
@@ -98,6 +108,7 @@ func open(microphone string, capture bool, exchange func([]float32)) (release fu
 	}, nil
 }
 
+// start opens and starts a device as [audio.Device] describes. release must be called on the same thread.
 func start(microphone string, capture bool, exchange func([]float32)) (release func(), err error) {
 	system, err := malgo.InitContext(backends, malgo.ContextConfig{}, nil)
 	if err != nil {
@@ -107,7 +118,8 @@ func start(microphone string, capture bool, exchange func([]float32)) (release f
 	release = func() {
 		if device != nil {
 			if runtime.GOOS == "linux" {
-				_ = device.Stop() // wakes the PulseAudio loop, for which Uninit would wait forever if the server has ended
+				// Wake the PulseAudio loop, for which Uninit would wait forever if the server has ended.
+				_ = device.Stop()
 			}
 			device.Uninit()
 		}
@@ -124,15 +136,20 @@ func start(microphone string, capture bool, exchange func([]float32)) (release f
 			config.Capture.DeviceID = unsafe.Pointer(id)
 		}
 	}
-	config.SampleRate, config.PeriodSizeInMilliseconds = audio.Rate, periodMS
-	config.Playback.Format, config.Playback.Channels = malgo.FormatF32, 1
-	config.Capture.Format, config.Capture.Channels = malgo.FormatF32, 1
-	device, err = malgo.InitDevice(system.Context, config, malgo.DeviceCallbacks{Data: func(out, in []byte, _ uint32) {
+	config.SampleRate = audio.Rate
+	config.PeriodSizeInMilliseconds = periodMS
+	config.Playback.Format = malgo.FormatF32
+	config.Playback.Channels = 1
+	config.Capture.Format = malgo.FormatF32
+	config.Capture.Channels = 1
+	onData := func(out, in []byte, _ uint32) {
 		if capture {
-			out = in
+			exchange(asSamples(in))
+		} else {
+			exchange(asSamples(out))
 		}
-		exchange(unsafe.Slice((*float32)(unsafe.Pointer(unsafe.SliceData(out))), len(out)/4))
-	}})
+	}
+	device, err = malgo.InitDevice(system.Context, config, malgo.DeviceCallbacks{Data: onData})
 	if err == nil {
 		err = device.Start()
 	}
@@ -141,4 +158,11 @@ func start(microphone string, capture bool, exchange func([]float32)) (release f
 		return nil, err
 	}
 	return release, nil
+}
+
+// asSamples returns the memory of a device's buffer as samples, without copying it.
+func asSamples(buffer []byte) []float32 {
+	const sampleBytes = 4
+	first := (*float32)(unsafe.Pointer(unsafe.SliceData(buffer)))
+	return unsafe.Slice(first, len(buffer)/sampleBytes)
 }
