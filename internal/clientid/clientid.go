@@ -71,11 +71,12 @@ const PagePrefix = "page/"
 // rule says which lines can have a purpose.
 type rule struct {
 	purpose Purpose
-	kind    ordering.Kind
-	accepts func(argument string) bool
+	kind    ordering.Kind              // the only kind of line that can have the purpose
+	accepts func(argument string) bool // reports whether the rest of the id is well-formed
 }
 
-// rules has every purpose. A prefix comes before any shorter prefix of itself.
+// rules has a rule for every purpose. The first match wins, so a purpose must come before any purpose that is its
+// prefix.
 var rules = []rule{
 	{Linked, ordering.LineJoined, isAny},
 	{Named, ordering.LineJoined, isEmpty},
@@ -113,6 +114,7 @@ func isAny(string) bool { return true }
 
 func isEmpty(argument string) bool { return argument == "" }
 
+// isDigest reports whether argument is a hash of digestBytes in hexadecimal.
 func isDigest(argument string) bool {
 	digest, err := hex.DecodeString(argument)
 	return err == nil && len(digest) == digestBytes
