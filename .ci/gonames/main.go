@@ -26,7 +26,9 @@ func main() {
 	current := load(os.Args[2])
 	report := apidiff.ModuleChanges(load(os.Args[1]), current)
 	aliases := aliasesOf(current)
-	report.Changes = slices.DeleteFunc(report.Changes, func(c apidiff.Change) bool { return onlyRenamed(c.Message, aliases) })
+	report.Changes = slices.DeleteFunc(report.Changes, func(c apidiff.Change) bool {
+		return onlyRenamed(c.Message, aliases)
+	})
 	if err := report.TextIncompatible(os.Stdout, false); err != nil {
 		log.Fatal(err)
 	}
@@ -34,7 +36,11 @@ func main() {
 
 // load returns the packages of a tree that another module can import.
 func load(dir string) *apidiff.Module {
-	config := &packages.Config{Dir: dir, Mode: packages.NeedName | packages.NeedTypes, BuildFlags: []string{"-tags=ci"}}
+	config := &packages.Config{
+		Dir:        dir,
+		Mode:       packages.NeedName | packages.NeedTypes,
+		BuildFlags: []string{"-tags=ci"},
+	}
 	all, err := packages.Load(config, "./...")
 	if err != nil {
 		log.Fatal(err)
@@ -72,7 +78,11 @@ var (
 // onlyRenamed reports whether a message of apidiff is only about types whose old names remain as aliases.
 // Such a change breaks no program, but apidiff follows an alias only within the package that declares it.
 func onlyRenamed(message string, aliases map[string]string) bool {
-	m := typeChange.FindStringSubmatch(message)
+	match := typeChange.FindStringSubmatch(message)
+	if match == nil {
+		return false
+	}
+	oldType, newType := match[1], match[2]
 	resolve := func(name string) string { return cmp.Or(aliases[name], name) }
-	return m != nil && m[1] != m[2] && qualifiedName.ReplaceAllStringFunc(m[1], resolve) == m[2]
+	return oldType != newType && qualifiedName.ReplaceAllStringFunc(oldType, resolve) == newType
 }

@@ -12,36 +12,20 @@ type pkg struct {
 	files []*ast.File
 }
 
-// cycle returns the size of the largest set of files that all depend on each other, or 0.
-func (p *pkg) cycle(set *token.FileSet) int {
-	// Imports stay unresolved: only the package's own names matter.
-	info := types.Info{Uses: make(map[*ast.Ident]types.Object)}
-	config := types.Config{Error: func(error) {}}
-	_, _ = config.Check("", set, p.files, &info)
-
-	type use struct{ from, to *token.File }
-	reaches := make(map[use]bool)
-	for name, object := range info.Uses {
-		reaches[use{set.File(name.Pos()), set.File(object.Pos())}] = true
-	}
+// largestCycle returns the size of the largest set of files that all depend on each other, or 0.
+func (p *pkg) largestCycle(fset *token.FileSet) int {
 	var files []*token.File
 	for _, f := range p.files {
-		files = append(files, set.File(f.Pos()))
+		files = append(files, fset.File(f.Pos()))
 	}
-	for _, via := range files { // Warshall's transitive closure
-		for _, from := range files {
-			for _, to := range files {
-				if reaches[use{from, via}] && reaches[use{via, to}] {
-					reaches[use{from, to}] = true
-				}
-			}
-		}
-	}
+	reaches := p.dependencies(fset)
+	closeTransitively(reaches, files)
 	most := 0
 	for _, a := range files {
 		others := 0
 		for _, b := range files {
-			if a != b && reaches[use{a, b}] && reaches[use{b, a}] {
+			isMutual := reaches[dependency{a, b}] && reaches[dependency{b, a}]
+			if a != b && isMutual {
 				others++
 			}
 		}
@@ -50,4 +34,34 @@ func (p *pkg) cycle(set *token.FileSet) int {
 		}
 	}
 	return most
+}
+
+// dependency means that the file from uses a name that the file to declares.
+type dependency struct{ from, to *token.File }
+
+// dependencies returns the direct dependencies between the files of the package.
+func (p *pkg) dependencies(fset *token.FileSet) map[dependency]bool {
+	// Imports stay unresolved, and the resulting errors are ignored: only the package's own names matter.
+	info := types.Info{Uses: make(map[*ast.Ident]types.Object)}
+	config := types.Config{Error: func(error) {}}
+	_, _ = config.Check("", fset, p.files, &info)
+
+	direct := make(map[dependency]bool)
+	for name, object := range info.Uses {
+		direct[dependency{from: fset.File(name.Pos()), to: fset.File(object.Pos())}] = true
+	}
+	return direct
+}
+
+// closeTransitively adds the indirect dependencies between files to reaches, using Warshall's algorithm.
+func closeTransitively(reaches map[dependency]bool, files []*token.File) {
+	for _, via := range files {
+		for _, from := range files {
+			for _, to := range files {
+				if reaches[dependency{from, via}] && reaches[dependency{via, to}] {
+					reaches[dependency{from, to}] = true
+				}
+			}
+		}
+	}
 }

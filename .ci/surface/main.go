@@ -1,5 +1,5 @@
 // Surface prints the commands, the flags and the schema of the tree that it is built in,
-// one fact on a line. A later version keeps its promise if it prints all these lines too.
+// one fact on a line. A later version is backward compatible if it prints all these lines too.
 //
 // It is also built in the tree of each release, so it can only use names that all of them have.
 package main
@@ -23,17 +23,22 @@ func main() {
 	printCommand(root)
 	protoregistry.GlobalFiles.RangeFilesByPackage("tertulia.v1", func(file protoreflect.FileDescriptor) bool {
 		printTypes(file)
-		for _, service := range all(file.Services()) {
-			for _, m := range all(service.Methods()) {
-				fmt.Printf("call %s takes %s (stream: %t) and returns %s (stream: %t)\n",
-					m.FullName(), m.Input().FullName(), m.IsStreamingClient(), m.Output().FullName(), m.IsStreamingServer())
-			}
-		}
+		printCalls(file)
 		return true
 	})
 }
 
-// printCommand prints a command and those below it, hidden ones too.
+// printCalls prints the methods of every service in a file of the schema.
+func printCalls(file protoreflect.FileDescriptor) {
+	for _, service := range all(file.Services()) {
+		for _, m := range all(service.Methods()) {
+			fmt.Printf("call %s takes %s (stream: %t) and returns %s (stream: %t)\n",
+				m.FullName(), m.Input().FullName(), m.IsStreamingClient(), m.Output().FullName(), m.IsStreamingServer())
+		}
+	}
+}
+
+// printCommand prints a command with its flags and, recursively, its subcommands, including hidden ones.
 func printCommand(cmd *cobra.Command) {
 	path := cmd.CommandPath()
 	fmt.Println("command", path)
@@ -50,17 +55,18 @@ func printCommand(cmd *cobra.Command) {
 	}
 	cmd.LocalFlags().VisitAll(printFlag)
 	cmd.InheritedFlags().VisitAll(printFlag)
-	for _, below := range cmd.Commands() {
-		printCommand(below)
+	for _, sub := range cmd.Commands() {
+		printCommand(sub)
 	}
 }
 
-// scope is a file or a message.
+// scope is a part of the schema that can declare types: a file or a message.
 type scope interface {
 	Enums() protoreflect.EnumDescriptors
 	Messages() protoreflect.MessageDescriptors
 }
 
+// printTypes prints the enums and messages that s declares, including nested ones.
 func printTypes(s scope) {
 	for _, enum := range all(s.Enums()) {
 		for _, value := range all(enum.Values()) {
@@ -84,7 +90,7 @@ func printField(f protoreflect.FieldDescriptor) {
 	if f.Enum() != nil {
 		kind += " " + string(f.Enum().FullName())
 	}
-	if oneof := f.ContainingOneof(); oneof != nil { // also of a field that is declared optional
+	if oneof := f.ContainingOneof(); oneof != nil { // a field that is declared optional has a oneof too
 		kind += " in oneof " + string(oneof.Name())
 	}
 	fmt.Printf("field %s = %d is %s %s (JSON: %s)\n", f.FullName(), f.Number(), f.Cardinality(), kind, f.JSONName())
