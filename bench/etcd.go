@@ -18,20 +18,24 @@ import (
 type etcd struct {
 	nodes
 	clients [size]*clientv3.Client
-	count   atomic.Int64
+	count   atomic.Int64 // messages written so far; makes each key unique
 }
 
-// serveEtcd starts one etcd node in this process, with default settings.
-func serveEtcd(number int, dir string, clients, peers []int) error {
+// serveEtcd starts one etcd node in this process, with default settings. The port lists cover the whole cluster, and
+// number is this node's index in them.
+func serveEtcd(number int, dir string, clientPorts, peerPorts []int) error {
 	cfg := embed.NewConfig()
-	cfg.Name, cfg.Dir, cfg.LogLevel = "n"+strconv.Itoa(number), dir, "fatal"
-	here := func(port int) url.URL { return url.URL{Scheme: "http", Host: local(port)} }
-	cfg.ListenClientUrls = []url.URL{here(clients[number])}
-	cfg.ListenPeerUrls = []url.URL{here(peers[number])}
-	cfg.AdvertiseClientUrls, cfg.AdvertisePeerUrls = cfg.ListenClientUrls, cfg.ListenPeerUrls
+	cfg.Name = "n" + strconv.Itoa(number)
+	cfg.Dir = dir
+	cfg.LogLevel = "fatal"
+	urlOf := func(port int) url.URL { return url.URL{Scheme: "http", Host: loopbackAddr(port)} }
+	cfg.ListenClientUrls = []url.URL{urlOf(clientPorts[number])}
+	cfg.ListenPeerUrls = []url.URL{urlOf(peerPorts[number])}
+	cfg.AdvertiseClientUrls = cfg.ListenClientUrls
+	cfg.AdvertisePeerUrls = cfg.ListenPeerUrls
 	var members []string
-	for i, port := range peers {
-		peer := here(port)
+	for i, port := range peerPorts {
+		peer := urlOf(port)
 		members = append(members, fmt.Sprintf("n%d=%s", i, &peer))
 	}
 	cfg.InitialCluster = strings.Join(members, ",")
@@ -39,16 +43,17 @@ func serveEtcd(number int, dir string, clients, peers []int) error {
 	return err
 }
 
-func local(port int) string { return "127.0.0.1:" + strconv.Itoa(port) }
+func loopbackAddr(port int) string { return "127.0.0.1:" + strconv.Itoa(port) }
 
+// startEtcd starts an etcd cluster with its data in dir, and waits until it has a leader.
 func startEtcd(ctx context.Context, dir string) (cluster, error) {
 	e := &etcd{nodes: nodes{dir: dir}}
-	ports, err := e.startOwn("etcd")
+	ports, err := e.startEmbedded("etcd")
 	if err != nil {
 		return e, err
 	}
 	for i, port := range ports {
-		cfg := clientv3.Config{Endpoints: []string{local(port)}, Logger: zap.NewNop()}
+		cfg := clientv3.Config{Endpoints: []string{loopbackAddr(port)}, Logger: zap.NewNop()}
 		e.clients[i], err = clientv3.New(cfg)
 		if err != nil {
 			return e, err
@@ -65,6 +70,7 @@ func (e *etcd) write(ctx context.Context, node int) error {
 
 func (e *etcd) leader(ctx context.Context) (int, error) { return e.await(ctx, e.findLeader) }
 
+// findLeader returns the index of the leader. It fails if a node does not answer, or if there is no leader.
 func (e *etcd) findLeader(ctx context.Context) (int, error) {
 	leader := -1
 	for i, c := range e.clients {

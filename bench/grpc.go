@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// This file is a client of Tertulia's gRPC service, on the library that etcd's client uses too. It encodes its few
+// This file is a client of Tertulia's gRPC service. It uses the same gRPC library as etcd's client. It encodes its few
 // fields itself, because importing the generated code would tie this module to all of Tertulia's dependencies.
 
 // Field numbers of SendMessageRequest and SendMessageResponse in api/tertulia/v1/tertulia.proto.
@@ -35,7 +35,10 @@ const (
 )
 
 func dialGRPC(address string) (*grpc.ClientConn, error) {
-	return grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDefaultCallOptions(grpc.ForceCodec(encoded{})))
+	return grpc.NewClient(address,
+		grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithDefaultCallOptions(grpc.ForceCodec(rawCodec{})),
+	)
 }
 
 // sendByGRPC sends a message, and returns its final index.
@@ -47,37 +50,46 @@ func sendByGRPC(ctx context.Context, conn *grpc.ClientConn, m message) (index ui
 	return numberIn(response, responseIndex), nil
 }
 
-// sendStream is one call of SendStream, which all authors at a node share, as etcd's share one connection.
+// sendStream is one call of SendStream. All authors at a node share it, just as etcd's authors share one connection.
+// Each request has a tag, which the node repeats in the response.
 type sendStream struct {
 	stream  grpc.ClientStream
-	sending sync.Mutex
-	tags    atomic.Uint64
-	waiting sync.Map // a chan []byte for the outcome, by tag
+	sending sync.Mutex    // serializes the calls of stream.SendMsg
+	lastTag atomic.Uint64 // the tag of the newest request
+	waiting sync.Map      // maps the tag of each unanswered request to a chan []byte for its outcome
 }
 
 func openStream(ctx context.Context, conn *grpc.ClientConn) (*sendStream, error) {
-	stream, err := conn.NewStream(ctx, &grpc.StreamDesc{ClientStreams: true, ServerStreams: true}, "/tertulia.v1.SendService/SendStream")
+	bidirectional := &grpc.StreamDesc{ClientStreams: true, ServerStreams: true}
+	stream, err := conn.NewStream(ctx, bidirectional, "/tertulia.v1.SendService/SendStream")
 	if err != nil {
 		return nil, err
 	}
 	s := &sendStream{stream: stream}
-	go func() { // it ends with the connection
-		for response := []byte(nil); stream.RecvMsg(&response) == nil; {
-			if to, ok := s.waiting.Load(numberIn(response, streamTag)); ok {
-				to.(chan []byte) <- bytesIn(response, streamBody)
-			}
-		}
-	}()
+	go s.receive()
 	return s, nil
+}
+
+// receive passes each outcome to the call of send that waits for it. It returns when the stream ends.
+func (s *sendStream) receive() {
+	var response []byte
+	for s.stream.RecvMsg(&response) == nil {
+		if answer, ok := s.waiting.Load(numberIn(response, streamTag)); ok {
+			answer.(chan []byte) <- bytesIn(response, streamBody)
+		}
+	}
 }
 
 // send sends a message, and returns its final index.
 func (s *sendStream) send(ctx context.Context, m message) (index uint64, err error) {
-	tag, answer := s.tags.Add(1), make(chan []byte, 1)
+	tag := s.lastTag.Add(1)
+	answer := make(chan []byte, 1)
 	s.waiting.Store(tag, answer)
 	defer s.waiting.Delete(tag)
-	request := protowire.AppendVarint(protowire.AppendTag(nil, streamTag, protowire.VarintType), tag)
-	request = protowire.AppendBytes(protowire.AppendTag(request, streamBody, protowire.BytesType), encodeRequest(m))
+	request := protowire.AppendTag(nil, streamTag, protowire.VarintType)
+	request = protowire.AppendVarint(request, tag)
+	request = protowire.AppendTag(request, streamBody, protowire.BytesType)
+	request = protowire.AppendBytes(request, encodeRequest(m))
 	s.sending.Lock()
 	err = s.stream.SendMsg(request)
 	s.sending.Unlock()
@@ -95,31 +107,42 @@ func (s *sendStream) send(ctx context.Context, m message) (index uint64, err err
 	}
 }
 
+// encodeRequest returns a SendMessageRequest that posts m as a bot, and waits until the message is final.
 func encodeRequest(m message) []byte {
 	b := make([]byte, 0, 2*len(m.Text))
-	for number, value := range []string{requestRoom: room, requestUsername: m.Username, requestText: m.Text, requestClientID: m.ClientID} {
+	stringFields := []string{ // indexed by field number
+		requestRoom:     room,
+		requestUsername: m.Username,
+		requestText:     m.Text,
+		requestClientID: m.ClientID,
+	}
+	for number, value := range stringFields {
 		if value != "" {
-			b = protowire.AppendString(protowire.AppendTag(b, protowire.Number(number), protowire.BytesType), value)
+			b = protowire.AppendTag(b, protowire.Number(number), protowire.BytesType)
+			b = protowire.AppendString(b, value)
 		}
 	}
 	for _, number := range []protowire.Number{requestBot, requestUntilFinal} {
-		b = protowire.AppendVarint(protowire.AppendTag(b, number, protowire.VarintType), 1)
+		b = protowire.AppendTag(b, number, protowire.VarintType)
+		b = protowire.AppendVarint(b, 1) // true
 	}
 	return b
 }
 
+// numberIn returns an integer field of an encoded protobuf message, or 0 if the field is missing.
 func numberIn(message []byte, number protowire.Number) uint64 {
-	value, _ := protowire.ConsumeVarint(field(message, number))
+	value, _ := protowire.ConsumeVarint(rawField(message, number))
 	return value
 }
 
+// bytesIn returns a bytes or message field of an encoded protobuf message, or nil if the field is missing.
 func bytesIn(message []byte, number protowire.Number) []byte {
-	value, _ := protowire.ConsumeBytes(field(message, number))
+	value, _ := protowire.ConsumeBytes(rawField(message, number))
 	return value
 }
 
-// field returns the encoded value of a message's field, or nil if the message lacks it.
-func field(message []byte, number protowire.Number) []byte {
+// rawField returns the encoded value of a message's field, or nil if the message lacks it.
+func rawField(message []byte, number protowire.Number) []byte {
 	for {
 		n, _, size := protowire.ConsumeField(message)
 		if size < 0 {
@@ -132,14 +155,14 @@ func field(message []byte, number protowire.Number) []byte {
 	}
 }
 
-// encoded is a gRPC codec for messages that are already encoded.
-type encoded struct{}
+// rawCodec is a gRPC codec for messages that are already encoded.
+type rawCodec struct{}
 
-func (encoded) Name() string { return "proto" }
+func (rawCodec) Name() string { return "proto" }
 
-func (encoded) Marshal(v any) ([]byte, error) { return v.([]byte), nil }
+func (rawCodec) Marshal(v any) ([]byte, error) { return v.([]byte), nil }
 
-func (encoded) Unmarshal(data []byte, v any) error {
+func (rawCodec) Unmarshal(data []byte, v any) error {
 	to, ok := v.(*[]byte)
 	if !ok {
 		return errors.New("a response must be a *[]byte")

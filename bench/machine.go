@@ -19,7 +19,8 @@ type machine struct {
 }
 
 func (m machine) String() string {
-	return fmt.Sprintf("%s, %d cores, Linux %s; a sync of the disk takes %.2f ms", m.Processor, m.Cores, m.Kernel, m.Sync)
+	return fmt.Sprintf("%s, %d cores, Linux %s; a sync of the disk takes %.2f ms",
+		m.Processor, m.Cores, m.Kernel, m.Sync)
 }
 
 // thisMachine describes this computer and the disk that dir is on.
@@ -30,7 +31,8 @@ func thisMachine(dir string) (machine, error) {
 		return m, err
 	}
 	for line := range strings.Lines(string(info)) {
-		if name, value, _ := strings.Cut(line, ":"); strings.TrimSpace(name) == "model name" { // missing on some architectures
+		name, value, _ := strings.Cut(line, ":")
+		if strings.TrimSpace(name) == "model name" { // missing on some architectures
 			m.Processor = strings.TrimSpace(value)
 			break
 		}

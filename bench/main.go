@@ -28,8 +28,10 @@ import (
 
 // program is one of the systems being benchmarked.
 type program struct {
-	key, name string
-	start     func(ctx context.Context, dir string) (cluster, error)
+	key  string // selects the program on the command line, and identifies its saved results
+	name string // label in the table and the chart, in Markdown
+	// start starts a cluster with its data in dir. The caller must end the cluster, even if start fails.
+	start func(ctx context.Context, dir string) (cluster, error)
 }
 
 // cluster is three running nodes of a program.
@@ -49,30 +51,56 @@ type cluster interface {
 	end()
 }
 
+// programs returns all programs in the order of the table. tertulia is the path of Tertulia's executable.
 func programs(tertulia string) []program {
 	return []program{
-		{"leader", "Tertulia, `leader`, gRPC stream", setup{file: tertulia, order: "leader", client: byStream}.start},
-		{"leader-calls", "`leader`, gRPC calls", setup{file: tertulia, order: "leader", client: byCalls}.start},
-		{"leader-json", "`leader`, HTTP with JSON", setup{file: tertulia, order: "leader", client: byJSON}.start},
-		{"lamport", "`lamport`, gRPC stream", setup{file: tertulia, order: "lamport", client: byStream}.start},
-		{"readers", "`leader`, stream, three readers", setup{
-			file:     tertulia,
-			order:    "leader",
-			client:   byStream,
-			attached: true,
-		}.start},
-		{"etcd", "etcd " + version("go.etcd.io/etcd/server/v3"), startEtcd},
-		{"nats", "NATS JetStream " + version("github.com/nats-io/nats-server/v2"), startNATS},
+		{
+			key:   "leader",
+			name:  "Tertulia, `leader`, gRPC stream",
+			start: setup{file: tertulia, order: "leader", client: byStream}.start,
+		},
+		{
+			key:   "leader-calls",
+			name:  "`leader`, gRPC calls",
+			start: setup{file: tertulia, order: "leader", client: byCalls}.start,
+		},
+		{
+			key:   "leader-json",
+			name:  "`leader`, HTTP with JSON",
+			start: setup{file: tertulia, order: "leader", client: byJSON}.start,
+		},
+		{
+			key:   "lamport",
+			name:  "`lamport`, gRPC stream",
+			start: setup{file: tertulia, order: "lamport", client: byStream}.start,
+		},
+		{
+			key:   "readers",
+			name:  "`leader`, stream, three readers",
+			start: setup{file: tertulia, order: "leader", client: byStream, attached: true}.start,
+		},
+		{
+			key:   "etcd",
+			name:  "etcd " + version("go.etcd.io/etcd/server/v3"),
+			start: startEtcd,
+		},
+		{
+			key:   "nats",
+			name:  "NATS JetStream " + version("github.com/nats-io/nats-server/v2"),
+			start: startNATS,
+		},
 	}
 }
 
-// version returns the version of a module in this program.
+// version returns the version of a module that is linked into this executable, or "" if it is unknown.
 func version(module string) string {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		for _, m := range info.Deps {
-			if m.Path == module {
-				return strings.TrimPrefix(m.Version, "v")
-			}
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return ""
+	}
+	for _, m := range info.Deps {
+		if m.Path == module {
+			return strings.TrimPrefix(m.Version, "v")
 		}
 	}
 	return ""
@@ -97,8 +125,10 @@ func run(ctx context.Context, args []string) error {
 	}
 	flags := flag.NewFlagSet("compare", flag.ExitOnError)
 	tertulia := flags.String("program", "bin/tertulia-headless", "the `file` of Tertulia")
-	rounds := flags.Int("rounds", 5, "how often each program is measured; the table has the medians; 0 only draws the results again")
-	out := flags.String("out", "build/compare", "the `directory` for the results, and for the data of the nodes meanwhile")
+	rounds := flags.Int("rounds", 5,
+		"how often each program is measured; the table has the medians; 0 only draws the results again")
+	out := flags.String("out", "build/compare",
+		"the `directory` for the results, and for the data of the nodes meanwhile")
 	profile := flags.String("profile", "", "compare nothing, and write a processor profile of Tertulia to this `file`")
 	flags.Parse(args) //nolint:errcheck // it exits
 
@@ -113,34 +143,40 @@ func run(ctx context.Context, args []string) error {
 	if *profile != "" {
 		return recordProfile(ctx, *tertulia, *out, *profile)
 	}
-	results, err := readResults(filepath.Join(*out, "results.json"))
+	return compare(ctx, all, chosen, *rounds, *out)
+}
+
+// compare measures the chosen programs for the given number of rounds, and prints the table of all programs. It saves
+// the results in the directory out after each measurement, so an interrupted run keeps its complete rounds.
+func compare(ctx context.Context, all, chosen []program, rounds int, out string) error {
+	results, err := readResults(filepath.Join(out, "results.json"))
 	if err != nil {
 		return err
 	}
-	if *rounds > 0 {
-		results.Machine, err = thisMachine(*out)
+	if rounds > 0 {
+		results.Machine, err = thisMachine(out)
 		if err != nil {
 			return err
 		}
 	}
-	for i := range *rounds { // interleave the programs, since machine speed varies over time
+	for i := range rounds { // interleave the programs, since machine speed varies over time
 		for _, p := range chosen {
-			r, err := measure(ctx, p, *out)
+			r, err := measure(ctx, p, out)
 			if err != nil {
 				return fmt.Errorf("%s: %w", p.key, err)
 			}
 			if i == 0 {
 				results.Rounds[p.key] = nil // discard the results of earlier runs
 			}
-			fmt.Fprintf(os.Stderr, "%-12s %d of %d: %s\n", p.key, i+1, *rounds, r)
+			fmt.Fprintf(os.Stderr, "%-12s %d of %d: %s\n", p.key, i+1, rounds, r)
 			results.Rounds[p.key] = append(results.Rounds[p.key], r)
-			if err := results.write(*out, all); err != nil {
+			if err := results.write(out, all); err != nil {
 				return err
 			}
 		}
 	}
 	fmt.Print(results.table(all))
-	return results.write(*out, all)
+	return results.write(out, all)
 }
 
 // choose returns the programs with the given keys and their variants, or all programs if keys is empty.

@@ -14,14 +14,14 @@ import (
 
 // Parameters of a benchmark round. Each author waits for a message to be confirmed before writing the next.
 const (
-	fewAuthors  = 64
-	manyAuthors = 256
-	warmUp      = 2 * time.Second // unmeasured load with fewAuthors
-	alone       = 500             // messages in the single-author latency test
-	crowded     = 4 * time.Second // duration of each of the two throughput tests
-	rest        = 2 * time.Second // idle time before the leader is killed
-	retry       = 20 * time.Millisecond
-	limit       = 30 * time.Second // timeout for one message
+	fewAuthors       = 64
+	manyAuthors      = 256
+	warmUp           = 2 * time.Second       // unmeasured load with fewAuthors
+	latencySamples   = 500                   // messages in the single-author latency test
+	throughputTime   = 4 * time.Second       // duration of each of the two throughput tests
+	idleTime         = 2 * time.Second       // idle time before the leader is killed
+	failoverInterval = 20 * time.Millisecond // time between two attempts to write after the leader was killed
+	writeTimeout     = 30 * time.Second      // timeout for one message
 )
 
 // text is the body of every message.
@@ -31,9 +31,9 @@ var text = strings.Repeat("x", 256)
 type round struct {
 	P50  float64 `json:"p50_ms"` // latency with one author
 	P99  float64 `json:"p99_ms"`
-	Few  float64 `json:"few_per_second"`
-	Many float64 `json:"many_per_second"`
-	Gap  float64 `json:"gap_ms"` // time from killing the leader to the next successful write
+	Few  float64 `json:"few_per_second"`  // throughput with fewAuthors
+	Many float64 `json:"many_per_second"` // throughput with manyAuthors
+	Gap  float64 `json:"gap_ms"`          // time from killing the leader to the next successful write
 
 	// Processor time for each message with manyAuthors, in microseconds.
 	NodesCPU  float64 `json:"nodes_us"`
@@ -57,34 +57,36 @@ func measure(ctx context.Context, p program, dir string) (round, error) {
 	if err != nil {
 		return round{}, err
 	}
-	r, err := play(ctx, c)
+	r, err := runRound(ctx, c)
 	if err != nil {
 		return round{}, c.explain(err)
 	}
 	return r, nil
 }
 
-// play measures a running cluster, and kills one of its nodes at the end.
-func play(ctx context.Context, c cluster) (r round, err error) {
-	if _, err = crowd(ctx, c, fewAuthors, warmUp); err != nil {
+// runRound measures a running cluster, and kills one of its nodes at the end.
+func runRound(ctx context.Context, c cluster) (r round, err error) {
+	if _, err = throughput(ctx, c, fewAuthors, warmUp); err != nil {
 		return r, err
 	}
 	r.P50, r.P99, err = latency(ctx, c)
 	if err != nil {
 		return r, err
 	}
-	r.Few, err = crowd(ctx, c, fewAuthors, crowded)
+	r.Few, err = throughput(ctx, c, fewAuthors, throughputTime)
 	if err != nil {
 		return r, err
 	}
-	start, nodes, client := time.Now(), c.cpu(), cpuOf(os.Getpid())
-	r.Many, err = crowd(ctx, c, manyAuthors, crowded)
+	start := time.Now()
+	nodesBefore := c.cpu()
+	clientBefore := cpuOf(os.Getpid())
+	r.Many, err = throughput(ctx, c, manyAuthors, throughputTime)
 	if err != nil {
 		return r, err
 	}
 	messages := r.Many * time.Since(start).Seconds()
-	r.NodesCPU = float64((c.cpu() - nodes).Microseconds()) / messages
-	r.ClientCPU = float64((cpuOf(os.Getpid()) - client).Microseconds()) / messages
+	r.NodesCPU = float64((c.cpu() - nodesBefore).Microseconds()) / messages
+	r.ClientCPU = float64((cpuOf(os.Getpid()) - clientBefore).Microseconds()) / messages
 	r.Gap, err = failover(ctx, c)
 	return r, err
 }
@@ -95,29 +97,30 @@ func latency(ctx context.Context, c cluster) (p50, p99 float64, err error) {
 	if err != nil {
 		return 0, 0, err
 	}
-	took := make([]float64, alone)
+	follower := (leader + 1) % size
+	took := make([]float64, latencySamples)
 	for i := range took {
 		start := time.Now()
-		if err := writeInTime(ctx, c, (leader+1)%size); err != nil {
+		if err := writeWithTimeout(ctx, c, follower); err != nil {
 			return 0, 0, err
 		}
 		took[i] = milliseconds(time.Since(start))
 	}
 	slices.Sort(took)
-	return took[alone/2], took[alone*99/100], nil
+	return took[latencySamples/2], took[latencySamples*99/100], nil
 }
 
-// crowd runs concurrent authors across all nodes and returns the confirmed messages per second.
-func crowd(ctx context.Context, c cluster, authors int, during time.Duration) (perSecond float64, err error) {
+// throughput runs concurrent authors across all nodes and returns the confirmed messages per second.
+func throughput(ctx context.Context, c cluster, authors int, duration time.Duration) (perSecond float64, err error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
-	var all sync.WaitGroup
+	var writers sync.WaitGroup
 	var count atomic.Int64
 	start := time.Now()
 	for i := range authors {
-		all.Go(func() {
-			for time.Since(start) < during {
-				if err := writeInTime(ctx, c, i%size); err != nil {
+		writers.Go(func() {
+			for time.Since(start) < duration {
+				if err := writeWithTimeout(ctx, c, i%size); err != nil {
 					fail(err)
 					return
 				}
@@ -125,7 +128,7 @@ func crowd(ctx context.Context, c cluster, authors int, during time.Duration) (p
 			}
 		})
 	}
-	all.Wait()
+	writers.Wait()
 	return float64(count.Load()) / time.Since(start).Seconds(), context.Cause(ctx)
 }
 
@@ -133,7 +136,7 @@ func crowd(ctx context.Context, c cluster, authors int, during time.Duration) (p
 // 20 ms, alternating between the remaining nodes.
 func failover(ctx context.Context, c cluster) (gap float64, err error) {
 	select {
-	case <-time.After(rest):
+	case <-time.After(idleTime):
 	case <-ctx.Done():
 		return 0, ctx.Err()
 	}
@@ -141,22 +144,24 @@ func failover(ctx context.Context, c cluster) (gap float64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, limit)
+	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
-	var tries sync.WaitGroup
-	defer tries.Wait()
+	var attempts sync.WaitGroup
+	defer attempts.Wait()
 	success := make(chan time.Time, 1)
-	again := time.NewTicker(retry)
-	defer again.Stop()
+	ticker := time.NewTicker(failoverInterval)
+	defer ticker.Stop()
 	start := time.Now()
 	c.kill(leader)
 	for i := 0; ; i++ {
-		tries.Go(func() {
-			if c.write(ctx, (leader+1+i%(size-1))%size) == nil {
-				select {
-				case success <- time.Now():
-				default: // another write succeeded first
-				}
+		survivor := (leader + 1 + i%(size-1)) % size
+		attempts.Go(func() {
+			if err := c.write(ctx, survivor); err != nil {
+				return
+			}
+			select {
+			case success <- time.Now():
+			default: // another write succeeded first
 			}
 		})
 		select {
@@ -165,13 +170,13 @@ func failover(ctx context.Context, c cluster) (gap float64, err error) {
 			return milliseconds(end.Sub(start)), nil
 		case <-ctx.Done():
 			return 0, errors.New("nothing could be written after the death of the leader")
-		case <-again.C:
+		case <-ticker.C:
 		}
 	}
 }
 
-func writeInTime(ctx context.Context, c cluster, node int) error {
-	ctx, cancel := context.WithTimeout(ctx, limit)
+func writeWithTimeout(ctx context.Context, c cluster, node int) error {
+	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
 	return c.write(ctx, node)
 }

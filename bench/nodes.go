@@ -28,6 +28,8 @@ func serveNode(ctx context.Context, args []string) error {
 	if len(args) != 3+2*size {
 		return errors.New("compare node is only for compare itself")
 	}
+	kind := args[0]
+	dir := args[2]
 	number, err := strconv.Atoi(args[1])
 	if err != nil {
 		return err
@@ -40,10 +42,10 @@ func serveNode(ctx context.Context, args []string) error {
 		}
 	}
 	serve := serveEtcd
-	if args[0] == "nats" {
+	if kind == "nats" {
 		serve = serveNATS
 	}
-	if err := serve(number, args[2], ports[:size], ports[size:]); err != nil {
+	if err := serve(number, dir, ports[:size], ports[size:]); err != nil {
 		return err
 	}
 	<-ctx.Done()
@@ -56,18 +58,20 @@ type nodes struct {
 	procs [size]*process
 }
 
+// process is the operating system's process of one node.
 type process struct {
 	cmd    *exec.Cmd
-	log    bytes.Buffer // captured stderr; complete once ended is closed
-	killed bool
-	ended  chan struct{}
+	log    bytes.Buffer  // captured stderr; complete once ended is closed
+	killed bool          // the benchmark has killed the process on purpose
+	ended  chan struct{} // closed when the process has exited
 }
 
 // start starts node i. Its standard output goes to out, which may be nil. The node is killed when this
 // program exits, even after a crash.
 func (n *nodes) start(i int, out io.Writer, file string, args ...string) error {
 	p := &process{cmd: exec.Command(file, args...), ended: make(chan struct{})}
-	p.cmd.Stdout, p.cmd.Stderr = out, &p.log
+	p.cmd.Stdout = out
+	p.cmd.Stderr = &p.log
 	p.cmd.Env = append(os.Environ(), "TERTULIA_PPROF="+n.profileSocket(i))
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := p.cmd.Start(); err != nil {
@@ -84,8 +88,9 @@ func (n *nodes) start(i int, out io.Writer, file string, args ...string) error {
 // profileSocket returns where node i serves its profiles, if it was built with the tag profile.
 func (n *nodes) profileSocket(i int) string { return filepath.Join(n.dir, strconv.Itoa(i)+".pprof") }
 
-// startOwn starts all nodes of etcd or NATS, and returns the ports for their clients.
-func (n *nodes) startOwn(kind string) (ports []int, err error) {
+// startEmbedded starts all nodes of etcd or NATS, and returns the ports for their clients. Both servers are linked into
+// this executable, so each node is a new process of it; see nodeCommand.
+func (n *nodes) startEmbedded(kind string) (ports []int, err error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
@@ -132,12 +137,15 @@ func (n *nodes) cpu() (sum time.Duration) {
 // cpuOf returns the user and system time of a process, or 0 if the process has ended.
 func cpuOf(pid int) time.Duration {
 	stat, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
-	fields := bytes.Fields(stat[bytes.LastIndexByte(stat, ')')+1:]) // from the third field on
-	if len(fields) < 13 {
+	// The second field is the command name in parentheses, which may contain spaces. Split only the text after it.
+	nameEnd := bytes.LastIndexByte(stat, ')')
+	fields := bytes.Fields(stat[nameEnd+1:])
+	const utimeIndex, stimeIndex = 11, 12 // fields 14 and 15 in proc(5)
+	if len(fields) <= stimeIndex {
 		return 0
 	}
-	user, _ := strconv.Atoi(string(fields[11]))
-	system, _ := strconv.Atoi(string(fields[12]))
+	user, _ := strconv.Atoi(string(fields[utimeIndex]))
+	system, _ := strconv.Atoi(string(fields[stimeIndex]))
 	return time.Duration(user+system) * clockTick
 }
 

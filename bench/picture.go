@@ -12,69 +12,68 @@ var style string
 
 // Layout of the chart, in pixels.
 const (
-	width    = 880
-	margin   = 24
-	barsLeft = 230
-	barsMost = width - barsLeft - 130 // maximum bar length, leaving room for the label
-	barHigh  = 12
-	rowHigh  = 34 // height of a program's two bars plus spacing
+	width        = 880
+	margin       = 24
+	barsLeft     = 230
+	maxBarLength = width - barsLeft - 130 // maximum bar length, leaving room for the label
+	barHeight    = 12
+	rowHeight    = 34 // height of a program's two bars plus spacing
 )
 
 // bar is one measurement of one program in the chart.
 type bar struct {
-	class string
-	value float64
-	unit  string
+	class  string // CSS class in picture.css
+	value  float64
+	format string // format of the label, with one verb for value
+}
+
+// panel is the part of the chart that compares all programs in one respect.
+type panel struct {
+	heading     string
+	explanation string
+	bars        func(medians round) []bar // returns the bars of one program
+}
+
+var panels = []panel{
+	{
+		heading: "Latency with one author",
+		explanation: "Upper bar: half of the messages take at most so long. " +
+			"Lower bar: 99 of 100 do. Shorter is better.",
+		bars: func(m round) []bar {
+			return []bar{{"first", m.P50, "%.1f ms"}, {"second", m.P99, "%.1f ms"}}
+		},
+	},
+	{
+		heading:     "Messages a second",
+		explanation: "Upper bar: 64 authors write at the same time. Lower bar: 256 do. Longer is better.",
+		bars: func(m round) []bar {
+			return []bar{{"first", m.Few, "%.0f"}, {"second", m.Many, "%.0f"}}
+		},
+	},
+	{
+		heading:     "Pause when the leader is killed",
+		explanation: "Until the next message is kept. Shorter is better.",
+		bars: func(m round) []bar {
+			return []bar{{"first", m.Gap, "%.0f ms"}}
+		},
+	},
+}
+
+// panelRow holds the bars of one program in a panel.
+type panelRow struct {
+	name string
+	bars []bar
 }
 
 // picture draws the medians as an SVG picture.
 func (r results) picture(all []program) string {
-	var b strings.Builder
+	var c canvas
 	y := 40
-	write := func(x, y int, class, text string) {
-		fmt.Fprintf(&b, "<text class=%q x=\"%d\" y=\"%d\">%s</text>\n", class, x, y, html.EscapeString(text))
-	}
-	write(margin, y, "title", "Three nodes on one computer, every message on the disk")
-	write(margin, y+22, "muted small", r.Machine.String())
+	c.text(margin, y, "title", "Three nodes on one computer, every message on the disk")
+	c.text(margin, y+22, "muted small", r.Machine.String())
 	y += 40
-	for _, part := range []struct {
-		head, explanation string
-		bars              func(round) []bar
-	}{
-		{"Latency with one author", "Upper bar: half of the messages take at most so long. Lower bar: 99 of 100 do. Shorter is better.",
-			func(m round) []bar { return []bar{{"first", m.P50, "%.1f ms"}, {"second", m.P99, "%.1f ms"}} }},
-		{"Messages a second", "Upper bar: 64 authors write at the same time. Lower bar: 256 do. Longer is better.",
-			func(m round) []bar { return []bar{{"first", m.Few, "%.0f"}, {"second", m.Many, "%.0f"}} }},
-		{"Pause when the leader is killed", "Until the next message is kept. Shorter is better.",
-			func(m round) []bar { return []bar{{"first", m.Gap, "%.0f ms"}} }},
-	} {
-		var names []string
-		var rows [][]bar
-		most := 0.0
-		for _, p := range all {
-			if rounds := r.Rounds[p.key]; len(rounds) > 0 {
-				row := part.bars(median(rounds))
-				names, rows = append(names, strings.ReplaceAll(p.name, "`", "")), append(rows, row)
-				for _, one := range row {
-					most = max(most, one.value)
-				}
-			}
-		}
-		height := 78 + len(rows)*rowHigh
-		fmt.Fprintf(&b, "<rect class=\"card\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"12\"/>\n", margin, y, width-2*margin, height)
-		write(margin+20, y+30, "head", part.head)
-		write(margin+20, y+50, "muted small", part.explanation)
-		for i, row := range rows {
-			middle := y + 80 + i*rowHigh
-			write(margin+20, middle+4, "small", names[i])
-			top := middle - len(row)*barHigh/2
-			for _, one := range row {
-				long := max(1, barsMost*one.value/max(most, 1e-9))
-				fmt.Fprintf(&b, "<rect class=%q x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"%d\"/>\n", one.class, barsLeft, top, long, barHigh-1)
-				write(barsLeft+int(long)+8, top+barHigh/2+4, "number", fmt.Sprintf(one.unit, one.value))
-				top += barHigh
-			}
-		}
+	for _, p := range panels {
+		height := c.panel(y, p, r.panelRows(p, all))
 		y += height + 16
 	}
 	size := fmt.Sprintf(`width="%d" height="%d"`, width, y+8)
@@ -83,5 +82,61 @@ func (r results) picture(all []program) string {
 <style>
 ` + style + `</style>
 <rect class="page" ` + size + `/>
-` + b.String() + "</svg>\n"
+` + c.svg.String() + "</svg>\n"
+}
+
+// panelRows returns a row of the panel for each program that has results.
+func (r results) panelRows(of panel, all []program) []panelRow {
+	var rows []panelRow
+	for _, p := range all {
+		rounds := r.Rounds[p.key]
+		if len(rounds) == 0 {
+			continue
+		}
+		rows = append(rows, panelRow{
+			name: strings.ReplaceAll(p.name, "`", ""),
+			bars: of.bars(median(rounds)),
+		})
+	}
+	return rows
+}
+
+// canvas collects the elements of an SVG picture.
+type canvas struct{ svg strings.Builder }
+
+func (c *canvas) text(x, y int, class, text string) {
+	fmt.Fprintf(&c.svg, "<text class=%q x=\"%d\" y=\"%d\">%s</text>\n", class, x, y, html.EscapeString(text))
+}
+
+// panel draws a panel whose top edge is at y, and returns its height.
+func (c *canvas) panel(y int, p panel, rows []panelRow) (height int) {
+	height = 78 + len(rows)*rowHeight
+	fmt.Fprintf(&c.svg, "<rect class=\"card\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"12\"/>\n",
+		margin, y, width-2*margin, height)
+	c.text(margin+20, y+30, "head", p.heading)
+	c.text(margin+20, y+50, "muted small", p.explanation)
+	largest := 1e-9 // above zero, because bar divides by it
+	for _, row := range rows {
+		for _, b := range row.bars {
+			largest = max(largest, b.value)
+		}
+	}
+	for i, row := range rows {
+		middle := y + 80 + i*rowHeight
+		c.text(margin+20, middle+4, "small", row.name)
+		top := middle - len(row.bars)*barHeight/2
+		for _, b := range row.bars {
+			c.bar(top, b, largest)
+			top += barHeight
+		}
+	}
+	return height
+}
+
+// bar draws a bar and its label. A bar with the value largest has the full length.
+func (c *canvas) bar(top int, b bar, largest float64) {
+	length := max(1, maxBarLength*b.value/largest)
+	fmt.Fprintf(&c.svg, "<rect class=%q x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"%d\"/>\n",
+		b.class, barsLeft, top, length, barHeight-1)
+	c.text(barsLeft+int(length)+8, top+barHeight/2+4, "number", fmt.Sprintf(b.format, b.value))
 }

@@ -15,10 +15,10 @@ import (
 	"github.com/google/pprof/profile"
 )
 
-// This file records the processor profile that guides the compiler in the builds for users.
+// This file records the CPU profile for the profile-guided optimization (PGO) of release builds.
 
-// profiled is how long the nodes are profiled under each load.
-const profiled = 10 * time.Second
+// profileTime is how long the nodes are profiled under each load.
+const profileTime = 10 * time.Second
 
 // loads lists what the nodes do while they are profiled.
 var loads = []struct {
@@ -32,15 +32,16 @@ var loads = []struct {
 	{"lamport", byCalls, fewAuthors},
 }
 
-// recordProfile writes the merged profile of all nodes under all loads to file. program must be built with the tag profile.
+// recordProfile writes the merged profile of all nodes under all loads to file. program must be built with the tag
+// profile.
 func recordProfile(ctx context.Context, program, dir, file string) error {
 	var all []*profile.Profile
 	for _, l := range loads {
-		some, err := profileNodes(ctx, setup{file: program, order: l.order, client: l.client}, l.authors, dir)
+		profiles, err := profileNodes(ctx, setup{file: program, order: l.order, client: l.client}, l.authors, dir)
 		if err != nil {
 			return err
 		}
-		all = append(all, some...)
+		all = append(all, profiles...)
 	}
 	merged, err := profile.Merge(all)
 	if err != nil {
@@ -65,22 +66,25 @@ func profileNodes(ctx context.Context, s setup, authors int, dir string) ([]*pro
 	if err != nil {
 		return nil, err
 	}
-	profiles, errs := make([]*profile.Profile, size), make([]error, size+1)
+	profiles := make([]*profile.Profile, size)
+	errs := make([]error, size+1) // one for each node, and the last for the authors
 	var fetches sync.WaitGroup
 	for i := range size {
-		fetches.Go(func() { profiles[i], errs[i] = fetchProfile(ctx, c.(*tertulia).profileSocket(i)) })
+		socket := c.(*tertulia).profileSocket(i)
+		fetches.Go(func() { profiles[i], errs[i] = fetchProfile(ctx, socket) })
 	}
-	_, errs[size] = crowd(ctx, c, authors, profiled)
+	_, errs[size] = throughput(ctx, c, authors, profileTime)
 	fetches.Wait()
 	return profiles, errors.Join(errs...)
 }
 
+// fetchProfile has the node behind a Unix socket record a CPU profile for profileTime, and returns the reduced profile.
 func fetchProfile(ctx context.Context, socket string) (*profile.Profile, error) {
 	dial := func(ctx context.Context, _, _ string) (net.Conn, error) {
 		return new(net.Dialer).DialContext(ctx, "unix", socket)
 	}
 	node := http.Client{Transport: &http.Transport{DialContext: dial, DisableKeepAlives: true}}
-	res, err := node.Get(fmt.Sprintf("http://node/debug/pprof/profile?seconds=%.0f", profiled.Seconds()))
+	res, err := node.Get(fmt.Sprintf("http://node/debug/pprof/profile?seconds=%.0f", profileTime.Seconds()))
 	if err != nil {
 		return nil, fmt.Errorf("was the program built with the tag profile? %w", err)
 	}
@@ -95,12 +99,16 @@ func fetchProfile(ctx context.Context, socket string) (*profile.Profile, error) 
 // reduce keeps only what the compiler reads: the names and lines of each sample's innermost two frames. The profile
 // then is small, and has no path, address or time of this machine.
 func reduce(p *profile.Profile) {
-	p.Mapping, p.TimeNanos = nil, 0
+	p.Mapping = nil
+	p.TimeNanos = 0
 	for _, l := range p.Location {
-		l.Mapping, l.Address = nil, 0
+		l.Mapping = nil
+		l.Address = 0
 	}
 	for _, s := range p.Sample {
-		s.Location, s.Label, s.NumLabel = s.Location[:min(2, len(s.Location))], nil, nil
+		s.Location = s.Location[:min(2, len(s.Location))]
+		s.Label = nil
+		s.NumLabel = nil
 	}
 	p.Sample = slices.DeleteFunc(p.Sample, func(s *profile.Sample) bool {
 		return slices.ContainsFunc(s.Location, isInHash)

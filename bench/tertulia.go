@@ -31,13 +31,13 @@ type tertulia struct {
 	streams [size]*sendStream
 	readers nodes        // clients that follow the room
 	api     [size]string // API address of each node
-	count   atomic.Int64
+	count   atomic.Int64 // messages written so far; makes each client id unique
 }
 
 // setup selects how Tertulia is measured.
 type setup struct {
-	file     string // the program
-	order    string
+	file     string // path of the executable
+	order    string // the room's ordering mode: leader or lamport
 	client   client
 	attached bool // a client follows the room at each node
 }
@@ -64,39 +64,22 @@ type event struct {
 	Invite string `json:"invite"`
 }
 
+// start starts a Tertulia cluster with its data in dir, and waits until its room has a leader.
 func (s setup) start(ctx context.Context, dir string) (cluster, error) {
 	t := &tertulia{nodes: nodes{dir: dir}, setup: s}
 	t.http.Transport = &http.Transport{MaxIdleConnsPerHost: manyAuthors}
-	secret := filepath.Join(dir, "passphrase") // without a passphrase, nodes would use the user's keyring
-	if err := os.WriteFile(secret, []byte("only for this measurement"), 0o600); err != nil {
+	passphraseFile := filepath.Join(dir, "passphrase") // without a passphrase, nodes would use the user's keyring
+	if err := os.WriteFile(passphraseFile, []byte("only for this measurement"), 0o600); err != nil {
 		return t, err
 	}
 	invite := ""
 	for i := range size {
-		args := []string{
-			"--headless", "--json", "--data", filepath.Join(dir, strconv.Itoa(i)), "--node-id", "n" + strconv.Itoa(i), "--passphrase-file", secret,
-			"--listen", "/ip4/127.0.0.1/tcp/0", "--no-mdns", "--no-dht", "--log", "warn", "--api", "127.0.0.1:0",
-			"--leader-stability", "1s", "--leader-hold", "1s", // make all nodes voters after 1 s instead of 10 s
-		}
-		if i == 0 {
-			args = append(args, "--bootstrap", "--ordering", s.order)
-		} else {
-			args = append(args, "--join", invite)
-		}
-		ready, err := t.startJSON(i, s.file, args)
+		ready, err := t.startJSON(i, s.file, t.nodeArgs(i, passphraseFile, invite))
 		if err != nil {
 			return t, err
 		}
-		t.api[i] = "http://" + ready.API
-		t.grpc[i], err = dialGRPC(ready.API)
-		if err != nil {
+		if err := t.connect(ctx, i, ready.API); err != nil {
 			return t, err
-		}
-		if s.client == byStream {
-			t.streams[i], err = openStream(ctx, t.grpc[i])
-			if err != nil {
-				return t, err
-			}
 		}
 		if i == 0 {
 			invite = ready.Invite
@@ -109,6 +92,38 @@ func (s setup) start(ctx context.Context, dir string) (cluster, error) {
 		return t, t.attach()
 	}
 	return t, nil
+}
+
+// nodeArgs returns the command line of node i. Node 0 creates the room, and the others join it with invite.
+func (t *tertulia) nodeArgs(i int, passphraseFile, invite string) []string {
+	args := []string{
+		"--headless", "--json",
+		"--data", filepath.Join(t.dir, strconv.Itoa(i)),
+		"--node-id", "n" + strconv.Itoa(i),
+		"--passphrase-file", passphraseFile,
+		"--listen", "/ip4/127.0.0.1/tcp/0",
+		"--no-mdns", "--no-dht",
+		"--log", "warn",
+		"--api", "127.0.0.1:0",
+		"--leader-stability", "1s", "--leader-hold", "1s", // make all nodes voters after 1 s instead of 10 s
+	}
+	if i == 0 {
+		return append(args, "--bootstrap", "--ordering", t.order)
+	}
+	return append(args, "--join", invite)
+}
+
+// connect sets up the clients for node i, whose API listens on address.
+func (t *tertulia) connect(ctx context.Context, i int, address string) (err error) {
+	t.api[i] = "http://" + address
+	t.grpc[i], err = dialGRPC(address)
+	if err != nil {
+		return err
+	}
+	if t.client == byStream {
+		t.streams[i], err = openStream(ctx, t.grpc[i])
+	}
+	return err
 }
 
 // startJSON starts a process and decodes its first line of output. For a node, that line has the API address
@@ -134,13 +149,18 @@ func (n *nodes) startJSON(i int, file string, args []string) (ready event, err e
 		defer out.Close()
 		io.Copy(io.Discard, lines) //nolint:errcheck // it ends with the node
 	}()
-	return ready, json.Unmarshal(line, &ready)
+	err = json.Unmarshal(line, &ready)
+	return ready, err
 }
 
 // attach starts a `tertulia chat --json` at each node, and returns when all of them listen.
 func (t *tertulia) attach() error {
 	for i := range size {
-		args := []string{"chat", "--json", "--follow", "--data", filepath.Join(t.dir, strconv.Itoa(i)), "--username", "Reader " + strconv.Itoa(i)}
+		args := []string{
+			"chat", "--json", "--follow",
+			"--data", filepath.Join(t.dir, strconv.Itoa(i)),
+			"--username", "Reader " + strconv.Itoa(i),
+		}
 		if _, err := t.readers.startJSON(i, t.file, args); err != nil {
 			return err
 		}
@@ -150,7 +170,11 @@ func (t *tertulia) attach() error {
 
 // write returns when the message is final at the author's own node.
 func (t *tertulia) write(ctx context.Context, node int) error {
-	m := message{"Author", text, strconv.FormatInt(t.count.Add(1), 10)}
+	m := message{
+		Username: "Author",
+		Text:     text,
+		ClientID: strconv.FormatInt(t.count.Add(1), 10),
+	}
 	var sent struct{ Index uint64 }
 	var err error
 	switch t.client {
@@ -167,9 +191,9 @@ func (t *tertulia) write(ctx context.Context, node int) error {
 	return err
 }
 
-// post sends question as JSON and decodes the response into answer.
-func (t *tertulia) post(ctx context.Context, url string, question, answer any) error {
-	body, err := json.Marshal(question)
+// post sends request as JSON and decodes the response into answer.
+func (t *tertulia) post(ctx context.Context, url string, request, answer any) error {
+	body, err := json.Marshal(request)
 	if err != nil {
 		return err
 	}
@@ -196,6 +220,8 @@ func (t *tertulia) post(ctx context.Context, url string, question, answer any) e
 // leader returns the index of the room's leader. In Lamport mode, the leader only coordinates epoch changes.
 func (t *tertulia) leader(ctx context.Context) (int, error) { return t.await(ctx, t.findLeader) }
 
+// findLeader returns the index of the leader. It fails unless every node reports that all nodes are voters, and that
+// the expected node leads.
 func (t *tertulia) findLeader(ctx context.Context) (int, error) {
 	for i := range size {
 		var status struct {
@@ -211,7 +237,8 @@ func (t *tertulia) findLeader(ctx context.Context) (int, error) {
 			return 0, errors.New("a node is not in the room")
 		}
 		r := status.Rooms[0]
-		if len(r.View) != size || len(r.Voters) != size || r.Leader != slices.Max(r.Voters) {
+		allVote := len(r.View) == size && len(r.Voters) == size
+		if !allVote || r.Leader != slices.Max(r.Voters) {
 			return 0, errors.New("not all nodes take part in the order")
 		}
 	}

@@ -28,10 +28,12 @@ type jami struct {
 	conversation string
 }
 
+// daemon is the client of one Jami daemon.
 type daemon struct {
-	bus          *dbus.Conn
-	account, uri string
-	joined       atomic.Bool
+	bus     *dbus.Conn
+	account string      // the account's id within this daemon
+	uri     string      // the account's public identity, by which others invite it
+	joined  atomic.Bool // the daemon has reported that the conversation is ready
 }
 
 // settings returns account settings that use no public server. The members form a private DHT, which they
@@ -71,17 +73,17 @@ func (j *jami) start(ctx context.Context, m *member) error {
 	if err != nil {
 		return err
 	}
-	if m.number > 0 { // the first member has nobody to announce itself to
-		_, err := d.awaitDetail(ctx, "getVolatileAccountDetails", "Account.deviceAnnounced", func(v string) bool {
-			return v == "true"
-		})
-		return err
+	if m.number == 0 { // the first member has nobody to announce itself to
+		return d.call(ctx, "startConversation", d.account).Store(&j.conversation)
 	}
-	return d.call(ctx, "startConversation", d.account).Store(&j.conversation)
+	isTrue := func(value string) bool { return value == "true" }
+	_, err = d.awaitDetail(ctx, "getVolatileAccountDetails", "Account.deviceAnnounced", isTrue)
+	return err
 }
 
 func (j *jami) join(ctx context.Context, m *member) error {
-	first, d := &j.daemons[0], &j.daemons[m.number]
+	first := &j.daemons[0]
+	d := &j.daemons[m.number]
 	if err := first.call(ctx, "addConversationMember", first.account, j.conversation, d.uri).Err; err != nil {
 		return err
 	}
@@ -103,13 +105,16 @@ func (d *daemon) call(ctx context.Context, method string, args ...any) *dbus.Cal
 	return d.bus.Object(busName, managerPath).CallWithContext(ctx, manager+"."+method, dbus.FlagNoAutoStart, args...)
 }
 
+// start starts a private D-Bus and the Jami daemon on it, and waits until the daemon answers. file is the path of the
+// daemon's executable.
 func (d *daemon) start(ctx context.Context, m *member, file string) error {
 	socket := "unix:path=/run/bus" + strconv.Itoa(m.number)
 	if _, err := m.start(m.command(ctx, "dbus-daemon", "--session", "--nofork", "--address", socket)); err != nil {
 		return err
 	}
 	err := await(ctx, func() (err error) {
-		d.bus, err = dbus.Connect(socket, dbus.WithContext(ctx), dbus.WithSignalHandler(dbus.NewSequentialSignalHandler()))
+		inOrder := dbus.WithSignalHandler(dbus.NewSequentialSignalHandler())
+		d.bus, err = dbus.Connect(socket, dbus.WithContext(ctx), inOrder)
 		return err
 	})
 	if err != nil {
@@ -138,32 +143,43 @@ func (d *daemon) start(ctx context.Context, m *member, file string) error {
 
 // addAccount creates an account and checks that the daemon applied its settings.
 func (d *daemon) addAccount(ctx context.Context) error {
-	names := httptest.NewServer(http.NotFoundHandler())
-	context.AfterFunc(ctx, names.Close)
-	want := settings(names.URL)
+	stub := httptest.NewServer(http.NotFoundHandler())
+	context.AfterFunc(ctx, stub.Close)
+	want := settings(stub.URL)
 	if err := d.call(ctx, "addAccount", want).Store(&d.account); err != nil {
 		return err
 	}
-	got, err := d.awaitDetail(ctx, "getAccountDetails", "Account.username", func(uri string) bool { return uri != "" })
+	isSet := func(uri string) bool { return uri != "" }
+	got, err := d.awaitDetail(ctx, "getAccountDetails", "Account.username", isSet)
 	if err != nil {
 		return err
 	}
 	d.uri = strings.TrimPrefix(got["Account.username"], "ring:")
 	for key, value := range want {
-		if has, known := got[key]; has != value && (known || !strings.HasPrefix(key, "STUN.")) { // non-SIP accounts may omit the STUN settings
-			return fmt.Errorf("the setting %s is %q, not %q", key, has, value)
+		actual, isKnown := got[key]
+		if !isKnown && strings.HasPrefix(key, "STUN.") { // non-SIP accounts may omit the STUN settings
+			continue
+		}
+		if actual != value {
+			return fmt.Errorf("the setting %s is %q, not %q", key, actual, value)
 		}
 	}
 	return nil
 }
 
-// awaitDetail polls the account details until good accepts the value for key, and returns the details.
-func (d *daemon) awaitDetail(ctx context.Context, method, key string, good func(string) bool) (details map[string]string, _ error) {
+// awaitDetail polls the account details until accept returns true for the value of key, and returns the details.
+func (d *daemon) awaitDetail(
+	ctx context.Context, method, key string, accept func(string) bool,
+) (map[string]string, error) {
+	var details map[string]string
 	err := await(ctx, func() error {
-		if err := d.call(ctx, method, d.account).Store(&details); err != nil || good(details[key]) {
+		if err := d.call(ctx, method, d.account).Store(&details); err != nil {
 			return err
 		}
-		return fmt.Errorf("%s is %q", key, details[key])
+		if !accept(details[key]) {
+			return fmt.Errorf("%s is %q", key, details[key])
+		}
+		return nil
 	})
 	return details, err
 }
@@ -182,12 +198,12 @@ func (d *daemon) handle(ctx context.Context, m *member, s *dbus.Signal) (err err
 		var loaded []map[string]string
 		err = dbus.Store(s.Body, new(uint32), &account, &conversation, &loaded)
 		for _, message := range loaded {
-			m.see(message["body"])
+			m.recordArrival(message["body"])
 		}
 	case "messageReceived":
 		var message map[string]string
 		err = dbus.Store(s.Body, &account, &conversation, &message)
-		m.see(message["body"])
+		m.recordArrival(message["body"])
 	}
 	return err
 }

@@ -23,7 +23,8 @@ const maxRun = 9 * time.Minute
 func main() {
 	program := flag.String("program", "bin/tertulia-headless", "the `file` of Tertulia")
 	jamid := flag.String("jamid", "/usr/libexec/jamid", "the `file` of Jami's daemon")
-	out := flag.String("out", "build/compare-jami", "the `directory` for the members' data and logs, which stay after a failure")
+	out := flag.String("out", "build/compare-jami",
+		"the `directory` for the members' data and logs, which stay after a failure")
 	flag.Parse()
 	if err := run(*program, *jamid, *out); err != nil {
 		fmt.Fprintln(os.Stderr, "compare-jami:", err)

@@ -16,8 +16,8 @@ const (
 	size    = 3                   // number of members before the newcomer joins
 	singles = 31                  // messages that are sent one by one
 	burst   = 200                 // messages that are sent back to back
-	history = 3 + singles + burst // total messages; setUp and both rests each send one
-	prefix  = "message "
+	history = 3 + singles + burst // total messages; setUp and both calls of idleCPU each send one
+	prefix  = "message "          // begins the text of every benchmark message
 
 	pause = 100 * time.Millisecond // delay before each single message
 	poll  = 20 * time.Millisecond  // retry interval of await
@@ -27,8 +27,8 @@ const (
 type program interface {
 	// start starts a member, and returns when it can join. Member 0 makes the room.
 	start(ctx context.Context, m *member) error
-	// join adds m to the room on an invite from member 0. From then on, m.see is called for the history and
-	// every new message.
+	// join adds m to the room on an invite from member 0. From then on, m.recordArrival is called for the history
+	// and every new message.
 	join(ctx context.Context, m *member) error
 	// send posts a message as member 0.
 	send(ctx context.Context, text string) error
@@ -37,34 +37,56 @@ type program interface {
 // steps lists the measurements in the order they run, one per table row. Lower is better for all of them.
 var steps = []struct {
 	name string
-	take func(*group, context.Context) (float64, error)
+	run  func(*group, context.Context) (float64, error)
 }{
-	{fmt.Sprintf("a member of a new room from %v to %v after a message, %% of a core", restFrom, restTo), (*group).rest},
-	{"the same after the next message, % of a core", (*group).rest},
-	{"its traffic in that time, MB a day", (*group).lastTraffic},
-	{fmt.Sprintf("a member from %v to %v after that message, %% of a core", longRestFrom, longRestTo), (*group).longRest},
-	{"its traffic in that time, MB a day", (*group).lastTraffic},
-	{fmt.Sprintf("send to seen, median of %d, ms", singles), (*group).median},
-	{fmt.Sprintf("a burst of %d, ms", burst), func(g *group, ctx context.Context) (float64, error) {
-		return g.deliver(ctx, burst)
-	}},
-	{fmt.Sprintf("a newcomer has %d messages, ms", history), (*group).newcomer},
+	{
+		name: fmt.Sprintf("a member of a new room from %v to %v after a message, %% of a core", idleFrom, idleTo),
+		run:  (*group).idleCPU,
+	},
+	{
+		name: "the same after the next message, % of a core",
+		run:  (*group).idleCPU,
+	},
+	{
+		name: "its traffic in that time, MB a day",
+		run:  (*group).lastTraffic,
+	},
+	{
+		name: fmt.Sprintf("a member from %v to %v after that message, %% of a core", longIdleFrom, longIdleTo),
+		run:  (*group).longIdleCPU,
+	},
+	{
+		name: "its traffic in that time, MB a day",
+		run:  (*group).lastTraffic,
+	},
+	{
+		name: fmt.Sprintf("send to seen, median of %d, ms", singles),
+		run:  (*group).medianLatency,
+	},
+	{
+		name: fmt.Sprintf("a burst of %d, ms", burst),
+		run:  (*group).burstTime,
+	},
+	{
+		name: fmt.Sprintf("a newcomer has %d messages, ms", history),
+		run:  (*group).catchUpTime,
+	},
 }
 
 // group holds the running members of one program.
 type group struct {
 	program
 	dir     string
-	fail    context.CancelCauseFunc
-	tasks   sync.WaitGroup
+	fail    context.CancelCauseFunc // aborts the measurement
+	tasks   sync.WaitGroup          // the goroutines of all members
 	members []*member
-	sent    int
+	sent    int // messages sent so far
 
-	restBegan time.Time // when the message before the current rest was sent
-	traffic   float64   // of the last rest that was measured, in MB for each member and day
+	idleSince time.Time // when the message before the current idle period was sent
+	traffic   float64   // traffic in the last idle period that was measured, in MB per member and day
 }
 
-// measure returns a figure for each step.
+// measure runs all steps against p, with the members' data under dir, and returns the result of each step.
 func measure(ctx context.Context, p program, dir string) (figures []float64, _ error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	g := &group{program: p, dir: dir, fail: fail}
@@ -74,7 +96,7 @@ func measure(ctx context.Context, p program, dir string) (figures []float64, _ e
 		return nil, fmt.Errorf("set-up: %w; the logs are in %s", err, dir)
 	}
 	for _, s := range steps {
-		figure, err := s.take(g, ctx)
+		figure, err := s.run(g, ctx)
 		if err := cmp.Or(err, context.Cause(ctx)); err != nil {
 			return nil, fmt.Errorf("%s: %w; the logs are in %s", s.name, err, dir)
 		}
@@ -84,6 +106,7 @@ func measure(ctx context.Context, p program, dir string) (figures []float64, _ e
 	return figures, nil
 }
 
+// setUp starts the first members, joins them in one room, and checks that a message reaches all of them.
 func (g *group) setUp(ctx context.Context) error {
 	for range size {
 		if _, err := g.add(ctx); err != nil {
@@ -121,7 +144,8 @@ func (g *group) deliver(ctx context.Context, count int) (float64, error) {
 	start := time.Now()
 	for range count {
 		g.sent++
-		if err := g.send(ctx, fmt.Sprintf("%s%04d of the garden club, which meets on Sunday at eleven", prefix, g.sent)); err != nil {
+		text := fmt.Sprintf("%s%04d of the garden club, which meets on Sunday at eleven", prefix, g.sent)
+		if err := g.send(ctx, text); err != nil {
 			return 0, err
 		}
 	}
@@ -133,7 +157,7 @@ func (g *group) untilSeen(ctx context.Context, start time.Time, readers ...*memb
 	var longest time.Duration
 	for _, m := range readers {
 		err := await(ctx, func() error {
-			took, err := m.sawAll(g.sent, start)
+			took, err := m.timeToSeeAll(g.sent, start)
 			longest = max(longest, took)
 			return err
 		})
@@ -144,7 +168,8 @@ func (g *group) untilSeen(ctx context.Context, start time.Time, readers ...*memb
 	return 1000 * longest.Seconds(), nil
 }
 
-func (g *group) median(ctx context.Context) (_ float64, err error) {
+// medianLatency sends single messages, and returns the median milliseconds until the other members have seen one.
+func (g *group) medianLatency(ctx context.Context) (_ float64, err error) {
 	took := make([]float64, singles)
 	for i := range took {
 		if err := sleep(ctx, pause); err != nil {
@@ -159,7 +184,13 @@ func (g *group) median(ctx context.Context) (_ float64, err error) {
 	return took[singles/2], nil
 }
 
-func (g *group) newcomer(ctx context.Context) (float64, error) {
+// burstTime sends messages back to back, and returns the milliseconds until the other members have seen them all.
+func (g *group) burstTime(ctx context.Context) (float64, error) {
+	return g.deliver(ctx, burst)
+}
+
+// catchUpTime starts one more member, and returns the milliseconds from its invitation until it has the whole history.
+func (g *group) catchUpTime(ctx context.Context) (float64, error) {
 	m, err := g.add(ctx)
 	if err != nil {
 		return 0, err
@@ -171,7 +202,7 @@ func (g *group) newcomer(ctx context.Context) (float64, error) {
 	return g.untilSeen(ctx, start, m)
 }
 
-// await calls try until it returns nil.
+// await calls try until it returns nil. If ctx ends first, the result includes the last error of try.
 func await(ctx context.Context, try func() error) error {
 	for {
 		err := try()
@@ -184,6 +215,7 @@ func await(ctx context.Context, try func() error) error {
 	}
 }
 
+// sleep waits for d or until ctx ends. It returns the cause if ctx has ended, and nil otherwise.
 func sleep(ctx context.Context, d time.Duration) error {
 	select {
 	case <-ctx.Done():

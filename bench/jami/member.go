@@ -42,14 +42,14 @@ func (m *member) start(cmd *exec.Cmd) (pid int, _ error) {
 		return 0, err
 	}
 	m.tasks.Go(func() {
-		cmd.Wait() //nolint:errcheck // its state says the same
+		cmd.Wait() //nolint:errcheck // ProcessState has the same information
 		m.fail(fmt.Errorf("%s of member %d ended: %s", cmd.Path, m.number, cmd.ProcessState))
 	})
 	return cmd.Process.Pid, nil
 }
 
-// see records when the member first received a benchmark message. Other text is ignored.
-func (m *member) see(text string) {
+// recordArrival records when the member first received a benchmark message. Other text is ignored.
+func (m *member) recordArrival(text string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, known := m.seen[text]; !known && strings.HasPrefix(text, prefix) {
@@ -57,8 +57,8 @@ func (m *member) see(text string) {
 	}
 }
 
-// sawAll returns how long after start the member saw the last of count messages, or an error if it lacks some.
-func (m *member) sawAll(count int, start time.Time) (took time.Duration, _ error) {
+// timeToSeeAll returns how long after start the member saw the last of count messages. It fails if some are missing.
+func (m *member) timeToSeeAll(count int, start time.Time) (took time.Duration, _ error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if len(m.seen) != count {
@@ -70,7 +70,7 @@ func (m *member) sawAll(count int, start time.Time) (took time.Duration, _ error
 	return took, nil
 }
 
-// threadTimes returns the CPU time used by each thread of the given members.
+// threadTimes returns the CPU time used by each thread of the given members, keyed by the thread's schedstat file.
 func threadTimes(members []*member) (map[string]time.Duration, error) {
 	times := make(map[string]time.Duration)
 	for _, m := range members {

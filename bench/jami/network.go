@@ -15,9 +15,9 @@ import (
 // over it.
 const address = "10.76.0.2"
 
-// links is an ip(8) batch script that creates a veth pair with both ends in the namespace. There is no
+// linkScript is an ip(8) batch script that creates a veth pair with both ends in the namespace. There is no
 // gateway.
-const links = `link set lo up
+const linkScript = `link set lo up
 link add cable type veth peer name socket
 address add ` + address + `/24 dev cable
 link set socket up
@@ -25,15 +25,15 @@ link set cable up
 route add 224.0.0.0/4 dev cable
 `
 
-// inside names the environment variable that is set once this program has re-executed itself in the new
+// insideVariable is the environment variable that is set once this program has re-executed itself in the new
 // namespaces.
-const inside = "COMPARE_JAMI_INSIDE"
+const insideVariable = "COMPARE_JAMI_INSIDE"
 
 // isolate re-executes this program in new namespaces, and returns nil only in the re-executed process. That
 // process has PID 1, so all members are killed when it exits.
 func isolate() error {
-	if os.Getenv(inside) == "" {
-		return restart()
+	if os.Getenv(insideVariable) == "" {
+		return reexec()
 	}
 	interfaces, err := net.Interfaces()
 	if err != nil {
@@ -41,24 +41,26 @@ func isolate() error {
 	}
 	for _, i := range interfaces {
 		if i.Flags&net.FlagUp != 0 || os.Getpid() != 1 {
-			return errors.New("the namespaces are not new; unset " + inside)
+			return errors.New("the namespaces are not new; unset " + insideVariable)
 		}
 	}
 	// Hide /run, because the system's resolver and D-Bus sockets would give access to the outside.
 	if err := syscall.Mount("tmpfs", "/run", "tmpfs", 0, ""); err != nil {
 		return fmt.Errorf("hide /run: %w", err)
 	}
-	err = os.WriteFile("/proc/sys/net/ipv6/conf/all/disable_ipv6", []byte("1"), 0) // also applies to interfaces created later
+	// This setting also applies to interfaces that are created later.
+	err = os.WriteFile("/proc/sys/net/ipv6/conf/all/disable_ipv6", []byte("1"), 0)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	ip := exec.Command("ip", "-batch", "-")
-	ip.Stdin, ip.Stderr = strings.NewReader(links), os.Stderr
+	ip.Stdin = strings.NewReader(linkScript)
+	ip.Stderr = os.Stderr
 	return ip.Run()
 }
 
-// restart re-executes this program under unshare(1). It returns only on failure.
-func restart() error {
+// reexec re-executes this program under unshare(1). It returns only on failure.
+func reexec() error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
@@ -71,5 +73,8 @@ func restart() error {
 	if os.Getuid() != 0 {
 		args = append(args, "--map-root-user")
 	}
-	return syscall.Exec(unshare, append(append(args, self), os.Args[1:]...), append(os.Environ(), inside+"=1"))
+	args = append(args, self)
+	args = append(args, os.Args[1:]...)
+	env := append(os.Environ(), insideVariable+"=1")
+	return syscall.Exec(unshare, args, env)
 }

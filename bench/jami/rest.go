@@ -10,31 +10,33 @@ import (
 
 // The periods after a message in which the cost of idle members is measured.
 const (
-	restFrom, restTo         = 5 * time.Second, 25 * time.Second
-	longRestFrom, longRestTo = 45 * time.Second, 105 * time.Second
+	idleFrom, idleTo         = 5 * time.Second, 25 * time.Second
+	longIdleFrom, longIdleTo = 45 * time.Second, 105 * time.Second
 )
 
-// rest sends a message, and returns a member's processor time shortly afterwards.
-func (g *group) rest(ctx context.Context) (float64, error) {
-	g.restBegan = time.Now()
+// idleCPU sends a message, and returns the percentage of a core that an idle member uses shortly afterwards.
+func (g *group) idleCPU(ctx context.Context) (float64, error) {
+	g.idleSince = time.Now()
 	if _, err := g.deliver(ctx, 1); err != nil {
 		return 0, err
 	}
-	if time.Since(g.restBegan) > restFrom {
-		return 0, fmt.Errorf("the message took more than %v", restFrom)
+	if time.Since(g.idleSince) > idleFrom {
+		return 0, fmt.Errorf("the message took more than %v", idleFrom)
 	}
-	return g.measureRest(ctx, restFrom, restTo)
+	return g.measureIdle(ctx, idleFrom, idleTo)
 }
 
-// longRest continues the last rest.
-func (g *group) longRest(ctx context.Context) (float64, error) {
-	return g.measureRest(ctx, longRestFrom, longRestTo)
+// longIdleCPU is like idleCPU for a later period. It sends no message, and so must run right after idleCPU.
+func (g *group) longIdleCPU(ctx context.Context) (float64, error) {
+	return g.measureIdle(ctx, longIdleFrom, longIdleTo)
 }
 
+// lastTraffic returns the traffic that the previous step measured, in MB per member and day.
 func (g *group) lastTraffic(context.Context) (float64, error) { return g.traffic, nil }
 
-// measureRest returns the percentage of a core that a member uses in a period of the rest, and sets g.traffic.
-func (g *group) measureRest(ctx context.Context, from, to time.Duration) (float64, error) {
+// measureIdle returns the percentage of a core that a member uses in a period, and sets g.traffic. The bounds of the
+// period are relative to g.idleSince.
+func (g *group) measureIdle(ctx context.Context, from, to time.Duration) (float64, error) {
 	before, err := g.usageAt(ctx, from)
 	if err != nil {
 		return 0, err
@@ -53,15 +55,15 @@ func (g *group) measureRest(ctx context.Context, from, to time.Duration) (float6
 	return 100 * used.Seconds() / memberSeconds, nil
 }
 
-// usage is what all members have used since their start.
+// usage holds the resources that all members together have used since their start.
 type usage struct {
-	threads map[string]time.Duration
-	bytes   float64
+	threads map[string]time.Duration // CPU time of each thread
+	bytes   float64                  // network traffic
 }
 
-// usageAt waits until the rest has lasted for the given time, and returns the usage then.
-func (g *group) usageAt(ctx context.Context, rested time.Duration) (u usage, err error) {
-	if err := sleep(ctx, rested-time.Since(g.restBegan)); err != nil {
+// usageAt waits until the given time has elapsed since g.idleSince, and returns the usage at that moment.
+func (g *group) usageAt(ctx context.Context, elapsed time.Duration) (u usage, err error) {
+	if err := sleep(ctx, elapsed-time.Since(g.idleSince)); err != nil {
 		return u, err
 	}
 	u.threads, err = threadTimes(g.members)
@@ -73,14 +75,15 @@ func (g *group) usageAt(ctx context.Context, rested time.Duration) (u usage, err
 }
 
 // trafficBytes returns the bytes that the members have sent and received. They share one address, so a packet from one
-// to another passes the loopback interface, and counts for both. Multicast leaves by the cable, and counts for all.
+// to another passes the loopback interface, and counts for both. Multicast leaves by the interface named cable, and
+// counts for all members.
 func trafficBytes() (float64, error) {
 	table, err := os.ReadFile("/proc/self/net/dev")
 	if err != nil {
 		return 0, err
 	}
 	const sentColumn = 8 // the columns before it count what was received
-	membersOf := map[string]float64{"lo": 2, "cable": size}
+	membersPerPacket := map[string]float64{"lo": 2, "cable": size}
 	var total float64
 	for line := range strings.Lines(string(table)) {
 		name, counters, _ := strings.Cut(line, ":")
@@ -92,7 +95,7 @@ func trafficBytes() (float64, error) {
 		if _, err := fmt.Sscan(columns[sentColumn], &sent); err != nil {
 			return 0, fmt.Errorf("read the traffic: %w", err)
 		}
-		total += sent * membersOf[strings.TrimSpace(name)]
+		total += sent * membersPerPacket[strings.TrimSpace(name)]
 	}
 	return total, nil
 }

@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-const messages = "/v1/rooms/lobby/messages"
+const messagesPath = "/v1/rooms/lobby/messages"
 
 // tertulia is a set of nodes driven through the bot API (see docs/bots.md).
 type tertulia struct {
@@ -21,12 +21,20 @@ type tertulia struct {
 }
 
 func (t *tertulia) start(ctx context.Context, m *member) (err error) {
-	secret := filepath.Join(m.dir, "passphrase")
-	if err := os.WriteFile(secret, []byte("only for this measurement"), 0o600); err != nil {
+	passphraseFile := filepath.Join(m.dir, "passphrase")
+	if err := os.WriteFile(passphraseFile, []byte("only for this measurement"), 0o600); err != nil {
 		return err
 	}
-	cmd := m.command(ctx, t.file, "--headless", "--json", "--data", filepath.Join(m.dir, "data"), "--node-id", "n"+strconv.Itoa(m.number),
-		"--passphrase-file", secret, "--listen", "/ip4/"+address+"/tcp/0", "--no-mdns", "--no-dht", "--log", "warn", "--api", "127.0.0.1:0")
+	cmd := m.command(ctx, t.file,
+		"--headless", "--json",
+		"--data", filepath.Join(m.dir, "data"),
+		"--node-id", "n"+strconv.Itoa(m.number),
+		"--passphrase-file", passphraseFile,
+		"--listen", "/ip4/"+address+"/tcp/0",
+		"--no-mdns", "--no-dht",
+		"--log", "warn",
+		"--api", "127.0.0.1:0",
+	)
 	if m.number == 0 {
 		cmd.Args = append(cmd.Args, "--bootstrap")
 	}
@@ -34,22 +42,29 @@ func (t *tertulia) start(ctx context.Context, m *member) (err error) {
 	if err != nil {
 		return err
 	}
-	return await(ctx, func() error {
-		log, err := os.ReadFile(filepath.Join(m.dir, filepath.Base(t.file)+".log"))
-		if err != nil {
-			return err
+	return await(ctx, func() error { return t.readStartupLine(m) })
+}
+
+// readStartupLine fills in the member's element of t.nodes from its log. It fails if the node has not yet printed the
+// address of its API.
+func (t *tertulia) readStartupLine(m *member) error {
+	log, err := os.ReadFile(filepath.Join(m.dir, filepath.Base(t.file)+".log"))
+	if err != nil {
+		return err
+	}
+	node := &t.nodes[m.number]
+	for line := range strings.Lines(string(log)) {
+		err := json.Unmarshal([]byte(line), node)
+		if err == nil && node.API != "" {
+			return nil
 		}
-		for line := range strings.Lines(string(log)) {
-			if n := &t.nodes[m.number]; json.Unmarshal([]byte(line), n) == nil && n.API != "" {
-				return nil
-			}
-		}
-		return fmt.Errorf("member %d is not ready", m.number)
-	})
+	}
+	return fmt.Errorf("member %d is not ready", m.number)
 }
 
 func (t *tertulia) join(ctx context.Context, m *member) error {
-	out, err := m.command(ctx, t.file, "rooms", "join", t.nodes[0].Invite, "--data", filepath.Join(m.dir, "data")).CombinedOutput()
+	cmd := m.command(ctx, t.file, "rooms", "join", t.nodes[0].Invite, "--data", filepath.Join(m.dir, "data"))
+	out, err := cmd.CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("join: %w: %s", err, out)
 	}
@@ -59,13 +74,14 @@ func (t *tertulia) join(ctx context.Context, m *member) error {
 	}
 	m.tasks.Go(func() {
 		defer body.Close()
-		for lines := json.NewDecoder(body); ; {
+		lines := json.NewDecoder(body)
+		for {
 			var line struct{ Text string }
 			if err := lines.Decode(&line); err != nil {
 				m.fail(fmt.Errorf("read at member %d: %w", m.number, err))
 				return
 			}
-			m.see(line.Text)
+			m.recordArrival(line.Text)
 		}
 	})
 	return nil
@@ -83,7 +99,8 @@ func (t *tertulia) send(ctx context.Context, text string) error {
 
 // request reads or writes the room's messages at a node, and returns the body of the answer.
 func (t *tertulia) request(ctx context.Context, node int, method, query, text string) (io.ReadCloser, error) {
-	req, err := http.NewRequestWithContext(ctx, method, "http://"+t.nodes[node].API+messages+query, strings.NewReader(text))
+	url := "http://" + t.nodes[node].API + messagesPath + query
+	req, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(text))
 	if err != nil {
 		return nil, err
 	}
