@@ -25,9 +25,13 @@ func Autostarts(command []string) bool {
 		return false
 	}
 	text, err := bounded.ReadFile(e.file, bounded.SmallFile)
+	if err != nil {
+		return false
+	}
 	// The desktop's settings app disables an entry by adding one of these lines.
-	off := bytes.Contains(text, []byte("\nHidden=true")) || bytes.Contains(text, []byte("\nX-GNOME-Autostart-enabled=false"))
-	return err == nil && !off && bytes.Contains(text, []byte(e.command))
+	isDisabled := bytes.Contains(text, []byte("\nHidden=true")) ||
+		bytes.Contains(text, []byte("\nX-GNOME-Autostart-enabled=false"))
+	return !isDisabled && bytes.Contains(text, []byte(e.command))
 }
 
 // SetAutostart enables or disables running command at login. Each user has a single autostart entry, so
@@ -38,10 +42,11 @@ func SetAutostart(command []string, on bool) error {
 		return err
 	}
 	if !on {
-		if err := os.Remove(e.file); !errors.Is(err, fs.ErrNotExist) {
-			return err
+		err = os.Remove(e.file)
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil
 		}
-		return nil
+		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(e.file), 0o700); err != nil {
 		return err
@@ -51,10 +56,12 @@ func SetAutostart(command []string, on bool) error {
 
 // entry is an autostart file, which makes the desktop run a command at login.
 type entry struct {
-	file, text string
-	command    string // the substring of text that specifies the command
+	file    string // path of the file
+	text    string // content of the file
+	command string // the substring of text that specifies the command
 }
 
+// autostartEntry returns the entry that runs command on an operating system, which is named as in runtime.GOOS.
 func autostartEntry(system string, command []string) (entry, error) {
 	if system == "darwin" {
 		home, err := os.UserHomeDir()
@@ -67,20 +74,25 @@ func autostartEntry(system string, command []string) (entry, error) {
 // desktopEntry builds an entry according to the Desktop Application Autostart Specification. TryExec makes
 // the desktop skip the entry after the program is uninstalled.
 func desktopEntry(config string, command []string) entry {
-	value := strings.NewReplacer(`\`, `\\`, "\n", `\n`)
-	word := strings.NewReplacer(`\`, `\\`, `"`, `\"`, "`", "\\`", `$`, `\$`, `%`, `%%`)
-	words := make([]string, len(command))
-	for i, w := range command {
-		words[i] = word.Replace(w)
-		if strings.ContainsAny(w, " \t\n\"'\\><~|&;$*?#()`") {
-			words[i] = `"` + words[i] + `"`
+	// The format escapes twice: first each argument of the command, and then the value of the key as a whole.
+	argumentEscaper := strings.NewReplacer(`\`, `\\`, `"`, `\"`, "`", "\\`", `$`, `\$`, `%`, `%%`)
+	valueEscaper := strings.NewReplacer(`\`, `\\`, "\n", `\n`)
+	const needQuotes = " \t\n\"'\\><~|&;$*?#()`"
+	arguments := make([]string, len(command))
+	for i, argument := range command {
+		arguments[i] = argumentEscaper.Replace(argument)
+		if strings.ContainsAny(argument, needQuotes) {
+			arguments[i] = `"` + arguments[i] + `"`
 		}
 	}
-	exec := "\nExec=" + value.Replace(strings.Join(words, " ")) + "\n"
+	execLine := "\nExec=" + valueEscaper.Replace(strings.Join(arguments, " ")) + "\n"
+	text := "[Desktop Entry]\nType=Application\nName=Tertulia\nIcon=" + AppID +
+		"\nTryExec=" + valueEscaper.Replace(command[0]) +
+		execLine
 	return entry{
 		file:    filepath.Join(config, "autostart", AppID+".desktop"),
-		text:    "[Desktop Entry]\nType=Application\nName=Tertulia\nIcon=" + AppID + "\nTryExec=" + value.Replace(command[0]) + exec,
-		command: exec,
+		text:    text,
+		command: execLine,
 	}
 }
 

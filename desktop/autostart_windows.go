@@ -23,9 +23,13 @@ func Autostarts(command []string) bool {
 	}
 	defer run.Close()
 	line, _, err := run.GetStringValue(runValue)
-	return err == nil && line == windows.ComposeCommandLine(command) && !switchedOff()
+	if err != nil {
+		return false
+	}
+	return line == windows.ComposeCommandLine(command) && !switchedOff()
 }
 
+// switchedOff reports whether the user has disabled the autostart entry in Windows Settings.
 func switchedOff() bool {
 	approved, err := registry.OpenKey(registry.CURRENT_USER, approvedKey, registry.QUERY_VALUE)
 	if err != nil {
@@ -33,14 +37,20 @@ func switchedOff() bool {
 	}
 	defer approved.Close()
 	state, _, err := approved.GetBinaryValue(runValue)
-	return err == nil && len(state) > 0 && state[0]&1 == 1
+	if err != nil || len(state) == 0 {
+		return false
+	}
+	return state[0]&1 == 1
 }
 
 // SetAutostart enables or disables running command at login. Each user has a single autostart entry, so
 // enabling replaces any previous command.
 func SetAutostart(command []string, on bool) error {
-	if err := errors.Join(deleteValue(runKey), deleteValue(approvedKey)); err != nil || !on {
+	if err := errors.Join(deleteValue(runKey), deleteValue(approvedKey)); err != nil {
 		return err
+	}
+	if !on {
+		return nil
 	}
 	run, _, err := registry.CreateKey(registry.CURRENT_USER, runKey, registry.SET_VALUE)
 	if err != nil {
@@ -50,6 +60,7 @@ func SetAutostart(command []string, on bool) error {
 	return run.SetStringValue(runValue, windows.ComposeCommandLine(command))
 }
 
+// deleteValue removes this program's value from the user's registry key at path. A missing key or value is no error.
 func deleteValue(path string) error {
 	key, err := registry.OpenKey(registry.CURRENT_USER, path, registry.SET_VALUE)
 	if err == nil {

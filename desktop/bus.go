@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	maxNotes = 32              // capacity of the notification queue
-	callWait = 2 * time.Second // timeout of a call on the session bus
+	maxNotes    = 32              // capacity of the notification queue
+	callTimeout = 2 * time.Second // timeout of a call on the session bus
 )
 
 // AppID identifies the program to the desktop. It is also the base name of the .desktop file.
@@ -27,7 +27,7 @@ const AppID = "io.tertulia.Tertulia"
 const (
 	notifyName  = "org.freedesktop.Notifications"
 	notifyPath  = "/org/freedesktop/Notifications"
-	watcherName = "org.kde.StatusNotifierWatcher"
+	watcherName = "org.kde.StatusNotifierWatcher" // has an owner while there is a system tray
 	busName     = "org.freedesktop.DBus"
 )
 
@@ -103,21 +103,23 @@ func busAddress() string {
 
 // watch subscribes to the signals that Run handles, and asks whether there is a tray.
 func (b *Bus) watch() error {
-	ctx, cancel := context.WithTimeout(context.Background(), callWait)
+	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
 	defer cancel()
-	for _, match := range [][]dbus.MatchOption{
+	matches := [][]dbus.MatchOption{
 		{dbus.WithMatchInterface(notifyName), dbus.WithMatchObjectPath(notifyPath)},
 		{dbus.WithMatchInterface(busName), dbus.WithMatchMember("NameOwnerChanged"), dbus.WithMatchArg(0, watcherName)},
-	} {
+	}
+	for _, match := range matches {
 		if err := b.conn.AddMatchSignalContext(ctx, match...); err != nil {
 			return err
 		}
 	}
-	var has bool
-	if err := b.conn.BusObject().CallWithContext(ctx, busName+".NameHasOwner", 0, watcherName).Store(&has); err != nil {
+	var hasTray bool
+	call := b.conn.BusObject().CallWithContext(ctx, busName+".NameHasOwner", 0, watcherName)
+	if err := call.Store(&hasTray); err != nil {
 		return err
 	}
-	b.tray.Store(has)
+	b.tray.Store(hasTray)
 	return nil
 }
 
@@ -146,7 +148,7 @@ func (b *Bus) Run(ctx context.Context) error {
 				slog.Warn("notification not shown", "err", err)
 			}
 		case s, ok := <-signals:
-			if !ok {
+			if !ok { // the connection has ended
 				<-ctx.Done()
 				return nil
 			}
@@ -155,8 +157,9 @@ func (b *Bus) Run(ctx context.Context) error {
 	}
 }
 
+// show displays n in place of the room's previous notification. If n has no text, show only closes the previous one.
 func (b *Bus) show(ctx context.Context, n Note) error {
-	ctx, cancel := context.WithTimeout(ctx, callWait)
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	object := b.conn.Object(notifyName, notifyPath)
 	id := b.ids[n.Room]
@@ -168,16 +171,17 @@ func (b *Bus) show(ctx context.Context, n Note) error {
 		return object.CallWithContext(ctx, notifyName+".CloseNotification", 0, id).Err
 	}
 	text := n.Text
-	if b.takesMarkup(ctx) {
-		text = markup.Replace(text)
+	if b.supportsMarkup(ctx) {
+		text = markupEscaper.Replace(text)
 	}
 	hints := map[string]dbus.Variant{
 		"desktop-entry": dbus.MakeVariant(AppID),
 		"category":      dbus.MakeVariant("im.received"),
 	}
-	const untilTheDesktopDecides = int32(-1) // expiry timeout of the notification
+	const defaultExpiry = int32(-1)        // the notification server decides when the notification expires
+	actions := []string{"default", n.Open} // the key of the action for a click, and its label
 	call := object.CallWithContext(ctx, notifyName+".Notify", 0,
-		"Tertulia", id, AppID, n.Title, text, []string{"default", n.Open}, hints, untilTheDesktopDecides)
+		"Tertulia", id, AppID, n.Title, text, actions, hints, defaultExpiry)
 	if err := call.Store(&id); err != nil {
 		return err
 	}
@@ -185,46 +189,68 @@ func (b *Bus) show(ctx context.Context, n Note) error {
 	return nil
 }
 
-// markup escapes text for notification markup. Quotation marks are not escaped, because GNOME would display
+// markupEscaper escapes text for notification markup. Quotation marks are not escaped, because GNOME would display
 // "&#39;" literally.
-var markup = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
+var markupEscaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
 
-// takesMarkup reports whether the notification server may interpret the body as markup. The result is not
+// supportsMarkup reports whether the notification server may interpret the body as markup. The result is not
 // cached, because the server can be replaced. Titles are never markup.
-func (b *Bus) takesMarkup(ctx context.Context) bool {
-	var can []string
-	err := b.conn.Object(notifyName, notifyPath).CallWithContext(ctx, notifyName+".GetCapabilities", 0).Store(&can)
-	return err != nil || slices.Contains(can, "body-markup")
+func (b *Bus) supportsMarkup(ctx context.Context) bool {
+	var capabilities []string
+	server := b.conn.Object(notifyName, notifyPath)
+	err := server.CallWithContext(ctx, notifyName+".GetCapabilities", 0).Store(&capabilities)
+	return err != nil || slices.Contains(capabilities, "body-markup")
 }
 
 // handle processes a D-Bus signal. It ignores signals about other programs' notifications.
 func (b *Bus) handle(s *dbus.Signal) {
 	switch s.Name {
 	case busName + ".NameOwnerChanged":
-		var name, before, after string
-		if err := dbus.Store(s.Body, &name, &before, &after); err == nil && name == watcherName {
-			b.tray.Store(after != "")
-			b.OnTray(after != "")
-		}
+		b.onNameOwnerChanged(s)
 	case notifyName + ".ActionInvoked":
-		var id uint32
-		var action string
-		if err := dbus.Store(s.Body, &id, &action); err == nil && action == "default" {
-			if room, ok := b.roomOf(id); ok {
-				b.OnOpen(room)
-			}
-		}
+		b.onActionInvoked(s)
 	case notifyName + ".NotificationClosed":
-		var id, reason uint32
-		if err := dbus.Store(s.Body, &id, &reason); err == nil {
-			if room, ok := b.roomOf(id); ok {
-				delete(b.ids, room)
-			}
-		}
+		b.onNotificationClosed(s)
 	}
 }
 
-// roomOf returns the room of a notification, false if it is not ours.
+// onNameOwnerChanged records that the system tray has appeared or disappeared.
+func (b *Bus) onNameOwnerChanged(s *dbus.Signal) {
+	var name, oldOwner, newOwner string
+	err := dbus.Store(s.Body, &name, &oldOwner, &newOwner)
+	if err != nil || name != watcherName {
+		return
+	}
+	hasTray := newOwner != ""
+	b.tray.Store(hasTray)
+	b.OnTray(hasTray)
+}
+
+// onActionInvoked opens the room of a notification that was clicked.
+func (b *Bus) onActionInvoked(s *dbus.Signal) {
+	var id uint32
+	var action string
+	err := dbus.Store(s.Body, &id, &action)
+	if err != nil || action != "default" {
+		return
+	}
+	if room, ok := b.roomOf(id); ok {
+		b.OnOpen(room)
+	}
+}
+
+// onNotificationClosed forgets a notification that is no longer visible.
+func (b *Bus) onNotificationClosed(s *dbus.Signal) {
+	var id, reason uint32
+	if err := dbus.Store(s.Body, &id, &reason); err != nil {
+		return
+	}
+	if room, ok := b.roomOf(id); ok {
+		delete(b.ids, room)
+	}
+}
+
+// roomOf returns the room of a notification. It returns false if the notification belongs to another program.
 func (b *Bus) roomOf(id uint32) (string, bool) {
 	for room, i := range b.ids {
 		if i == id {

@@ -34,26 +34,33 @@ func ChooseFiles(ctx context.Context, title string) ([]string, error) {
 	if err := conn.AddMatchSignal(dbus.WithMatchInterface(portalRequest)); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*callWait) // allow time for the portal service to start
+	ctx, cancel := context.WithTimeout(ctx, 2*callTimeout) // allow time for the portal service to start
 	defer cancel()
 	var request dbus.ObjectPath
 	options := map[string]dbus.Variant{"multiple": dbus.MakeVariant(true)}
-	if err := conn.Object(portalName, portalPath).CallWithContext(ctx, portalChooser+".OpenFile", 0, "", title, options).Store(&request); err != nil {
+	const noParentWindow = ""
+	portal := conn.Object(portalName, portalPath)
+	call := portal.CallWithContext(ctx, portalChooser+".OpenFile", 0, noParentWindow, title, options)
+	if err := call.Store(&request); err != nil {
 		return nil, err
 	}
 	for s := range signals {
 		if s.Path == request {
-			return chosen(s)
+			return chosenPaths(s)
 		}
 	}
 	return nil, errNoChooser
 }
 
-func chosen(response *dbus.Signal) (paths []string, err error) {
-	var ending uint32 // response code; 0 if files were selected
+// chosenPaths returns the local files in the portal's response, or nil if the user cancelled the dialog.
+func chosenPaths(response *dbus.Signal) (paths []string, err error) {
+	var code uint32 // 0 if files were selected
 	var results map[string]dbus.Variant
-	if err := dbus.Store(response.Body, &ending, &results); err != nil || ending != 0 {
+	if err := dbus.Store(response.Body, &code, &results); err != nil {
 		return nil, err
+	}
+	if code != 0 {
+		return nil, nil
 	}
 	uris, _ := results["uris"].Value().([]string)
 	for _, uri := range uris {

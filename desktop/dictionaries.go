@@ -7,10 +7,11 @@ import (
 	"github.com/adrg/xdg"
 )
 
-// DictionaryFolders returns the folders in which Hunspell dictionaries may lie, the user's own first.
+// DictionaryFolders returns the folders that may contain Hunspell dictionaries. The user's own folders come first.
 func DictionaryFolders() []string {
 	folders := filepath.SplitList(os.Getenv("DICPATH"))
-	for _, data := range append([]string{xdg.DataHome}, xdg.DataDirs...) {
+	dataDirs := append([]string{xdg.DataHome}, xdg.DataDirs...)
+	for _, data := range dataDirs {
 		folders = append(folders, filepath.Join(data, "hunspell"), filepath.Join(data, "myspell"))
 	}
 	return folders

@@ -21,78 +21,84 @@ import (
 )
 
 const (
-	maxFileBytes = 4 << 20                // size limit of a file read by Load
-	keepPause    = 500 * time.Millisecond // minimum interval between writes of a File
+	maxFileBytes  = 4 << 20                // size limit of a file read by Load
+	writeInterval = 500 * time.Millisecond // minimum interval between writes of a File
 )
 
-// Load decodes the TOML file name over the defaults in start. A missing file is not an error. If key is not
-// nil, it is used to decrypt the file. The mend callback replaces invalid values and reports whether there
+// Load decodes the TOML file name over the given defaults. A missing file is not an error. If key is not
+// nil, it is used to decrypt the file. The repair callback replaces invalid values and reports whether there
 // were any.
 //
 // If part of the file is invalid, Load renames the file to name.broken and returns the remaining values with
 // a user-facing *chat.Error.
-func Load[T any](name string, key *datakey.Key, start T, mend func(*T) bool) (T, error) {
+func Load[T any](name string, key *datakey.Key, defaults T, repair func(*T) bool) (T, error) {
 	info, err := os.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return start, nil
+		return defaults, nil
 	}
 	if err != nil || !info.Mode().IsRegular() {
-		return start, unreadable(name, err)
+		return defaults, errUnreadable(name, err)
 	}
 	if info.Size() > maxFileBytes {
-		return start, setAside(name, fmt.Errorf("desktop: %s has more than %d bytes", name, maxFileBytes))
+		return defaults, setAside(name, fmt.Errorf("desktop: %s has more than %d bytes", name, maxFileBytes))
 	}
 	text, err := os.ReadFile(name)
 	if err != nil {
-		return start, unreadable(name, err)
+		return defaults, errUnreadable(name, err)
 	}
 	if key != nil {
 		if plain, err := key.Open(text); err == nil { // on failure, assume plaintext from an older version
 			text = plain
 		}
 	}
-	v := start
+	v := defaults
 	meta, err := toml.NewDecoder(charset.NewReader(bytes.NewReader(text))).Decode(&v)
 	if err != nil {
-		return start, setAside(name, fmt.Errorf("desktop: read %s: %w", name, err))
+		return defaults, setAside(name, fmt.Errorf("desktop: read %s: %w", name, err))
 	}
-	mended := mend(&v)
+	wasRepaired := repair(&v)
 	if unknown := meta.Undecoded(); len(unknown) > 0 {
 		return v, setAside(name, fmt.Errorf("desktop: %s has the unknown key %s", name, unknown[0]))
 	}
-	if mended {
+	if wasRepaired {
 		return v, setAside(name, fmt.Errorf("desktop: %s has values that are not allowed", name))
 	}
 	return v, nil
 }
 
-func unreadable(name string, err error) error {
-	return chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).WithHint("The window starts as if it were new.")
+// errUnreadable returns the user-facing error for a file that cannot be read.
+func errUnreadable(name string, cause error) error {
+	return chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).
+		WithCause(cause).
+		WithHint("The window starts as if it were new.")
 }
 
-func setAside(name string, why error) error {
-	aside := name + ".broken"
-	if err := os.Rename(name, aside); err != nil {
-		return unreadable(name, errors.Join(why, err))
+// setAside renames an invalid file to name.broken, so that the next write does not destroy it. It returns the
+// user-facing error that explains this.
+func setAside(name string, cause error) error {
+	newName := name + ".broken"
+	if err := os.Rename(name, newName); err != nil {
+		return errUnreadable(name, errors.Join(cause, err))
 	}
 	e := chat.Errorf(chat.CodeInvalid, "%s was not understood.", name)
-	if chat.CodeOf(why) == chat.CodeInvalid { // an encoding error from package charset
+	if chat.CodeOf(cause) == chat.CodeInvalid { // an encoding error from package charset
 		e = chat.Errorf(chat.CodeInvalid, "%s is not UTF-8 or UTF-16 text.", name)
 	}
-	return e.WithCause(why).WithHint("The file is now called %s. What could not be read is as in a new window.", aside)
+	return e.WithCause(cause).
+		WithHint("The file is now called %s. What could not be read is as in a new window.", newName)
 }
 
 // save atomically writes v as TOML to the file name, readable only by its owner. The file is encrypted unless
 // key is nil. After a power cut it has either the old or the new content.
 func save(name string, key *datakey.Key, v any) error {
 	text, err := toml.Marshal(v)
-	if err == nil && key != nil {
+	if err != nil {
+		return fmt.Errorf("desktop: write %s: %w", name, err)
+	}
+	if key != nil {
 		text = key.Seal(text)
 	}
-	if err == nil {
-		err = atomic.WriteFile(name, bytes.NewReader(text))
-	}
-	if err != nil {
+	if err := atomic.WriteFile(name, bytes.NewReader(text)); err != nil {
 		return fmt.Errorf("desktop: write %s: %w", name, err)
 	}
 	return nil
@@ -103,17 +109,23 @@ type File[T any] struct {
 	Value   T     // the content of the file when it was opened
 	Trouble error // a *chat.Error if the file could not be fully loaded
 
-	name   string
-	key    *datakey.Key
-	newest chan T
-	stop   chan struct{}
-	done   chan struct{}
+	name    string
+	key     *datakey.Key
+	pending chan T        // holds the newest value that is not yet written, if any
+	stop    chan struct{} // closed by Close
+	done    chan struct{} // closed when run has returned
 }
 
 // Open reads the file name as Load does. The caller must close it.
-func Open[T any](name string, key *datakey.Key, start T, mend func(*T) bool) *File[T] {
-	f := &File[T]{name: name, key: key, newest: make(chan T, 1), stop: make(chan struct{}), done: make(chan struct{})}
-	f.Value, f.Trouble = Load(name, key, start, mend)
+func Open[T any](name string, key *datakey.Key, defaults T, repair func(*T) bool) *File[T] {
+	f := &File[T]{
+		name:    name,
+		key:     key,
+		pending: make(chan T, 1),
+		stop:    make(chan struct{}),
+		done:    make(chan struct{}),
+	}
+	f.Value, f.Trouble = Load(name, key, defaults, repair)
 	if f.Trouble != nil {
 		slog.Warn("settings not understood", "err", errors.Unwrap(f.Trouble))
 	}
@@ -128,10 +140,10 @@ func Open[T any](name string, key *datakey.Key, start T, mend func(*T) bool) *Fi
 // concurrently or after Close.
 func (f *File[T]) Keep(v T) {
 	select {
-	case <-f.newest:
+	case <-f.pending:
 	default:
 	}
-	f.newest <- v
+	f.pending <- v
 }
 
 // Close writes any pending value and stops the background writer.
@@ -140,21 +152,22 @@ func (f *File[T]) Close() {
 	<-f.done
 }
 
+// run writes pending values, at most one per writeInterval. After Close, it writes the last value without delay.
 func (f *File[T]) run() {
 	defer close(f.done)
 	for {
 		select {
-		case v := <-f.newest:
+		case v := <-f.pending:
 			f.write(v)
 		case <-f.stop:
 			select {
-			case v := <-f.newest:
+			case v := <-f.pending:
 				f.write(v)
 			default:
 			}
 			return
 		}
-		pause := time.NewTimer(keepPause)
+		pause := time.NewTimer(writeInterval)
 		select {
 		case <-pause.C:
 		case <-f.stop:

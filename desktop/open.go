@@ -9,19 +9,19 @@ import (
 )
 
 // OpenFile opens a file in the desktop's default application. The path is not passed through a shell.
-func OpenFile(ctx context.Context, path string) error { return withWholePath(ctx, path, openFile) }
+func OpenFile(ctx context.Context, path string) error { return withAbsolutePath(ctx, path, openFile) }
 
 // ShowInFolder shows a file in the desktop's file manager, and selects it if possible.
 func ShowInFolder(ctx context.Context, path string) error {
-	return withWholePath(ctx, path, showInFolder)
+	return withAbsolutePath(ctx, path, showInFolder)
 }
 
-// withWholePath calls do with the absolute form of path, so that no program can mistake it for a flag or a
+// withAbsolutePath calls do with the absolute form of path, so that no program can mistake it for a flag or a
 // URL.
-func withWholePath(ctx context.Context, path string, do func(context.Context, string) error) error {
-	whole, err := filepath.Abs(path)
+func withAbsolutePath(ctx context.Context, path string, do func(context.Context, string) error) error {
+	absolute, err := filepath.Abs(path)
 	if err == nil {
-		err = do(ctx, whole)
+		err = do(ctx, absolute)
 	}
 	if err != nil {
 		return fmt.Errorf("desktop: open a file: %w", err)
@@ -29,7 +29,7 @@ func withWholePath(ctx context.Context, path string, do func(context.Context, st
 	return nil
 }
 
-// launch starts cmd and returns its error if it fails within callWait. Otherwise the process keeps running
+// launch starts cmd and returns its error if it fails within callTimeout. Otherwise the process keeps running
 // until the user closes it, and may outlive this program.
 func launch(ctx context.Context, cmd *exec.Cmd) error {
 	if err := cmd.Start(); err != nil {
@@ -40,7 +40,7 @@ func launch(ctx context.Context, cmd *exec.Cmd) error {
 	select {
 	case err := <-ended:
 		return err
-	case <-time.After(callWait):
+	case <-time.After(callTimeout):
 	case <-ctx.Done():
 	}
 	return nil

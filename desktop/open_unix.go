@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	managerName = "org.freedesktop.FileManager1"
-	managerPath = "/org/freedesktop/FileManager1"
-	managerWait = 10 * time.Second // allows time for the file manager to start
+	managerName    = "org.freedesktop.FileManager1"
+	managerPath    = "/org/freedesktop/FileManager1"
+	managerTimeout = 10 * time.Second // allows time for the file manager to start
 )
 
 func openFile(ctx context.Context, path string) error {
@@ -31,10 +31,10 @@ func showInFolder(ctx context.Context, path string) error {
 	if runtime.GOOS == "darwin" {
 		return launch(ctx, exec.Command("/usr/bin/open", "-R", path))
 	}
-	if showItem(ctx, path) == nil {
-		return nil
+	if err := showItem(ctx, path); err != nil {
+		return openFile(ctx, filepath.Dir(path)) // open the folder without selecting the file
 	}
-	return openFile(ctx, filepath.Dir(path))
+	return nil
 }
 
 // showItem asks the file manager on the session bus to select a file.
@@ -43,7 +43,7 @@ func showItem(ctx context.Context, path string) error {
 	if address == "" {
 		return errors.ErrUnsupported
 	}
-	ctx, cancel := context.WithTimeout(ctx, managerWait)
+	ctx, cancel := context.WithTimeout(ctx, managerTimeout)
 	defer cancel()
 	conn, err := dbus.Connect(address, dbus.WithContext(ctx))
 	if err != nil {
@@ -51,5 +51,7 @@ func showItem(ctx context.Context, path string) error {
 	}
 	defer conn.Close()
 	uri := url.URL{Scheme: "file", Path: path}
-	return conn.Object(managerName, managerPath).CallWithContext(ctx, managerName+".ShowItems", 0, []string{uri.String()}, "").Err
+	const noStartupID = ""
+	manager := conn.Object(managerName, managerPath)
+	return manager.CallWithContext(ctx, managerName+".ShowItems", 0, []string{uri.String()}, noStartupID).Err
 }

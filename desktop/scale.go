@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	plainDPI = 96 // DPI at 100% scaling
+	baseDPI  = 96 // DPI at 100% scaling
 	maxScale = 4
 )
 
@@ -20,18 +20,22 @@ func Scale() float64 { return scaleOf(xResources(), os.Getenv("GDK_SCALE")) }
 
 // scaleOf returns the larger of the scale factors set by the X resource Xft.dpi and by GDK_SCALE.
 func scaleOf(resources, gdk string) float64 {
-	whole, _ := strconv.Atoi(gdk)
-	scale := float64(max(whole, 1))
+	gdkScale, _ := strconv.Atoi(gdk)
+	scale := float64(max(gdkScale, 1))
 	for line := range strings.Lines(resources) {
-		if value, ok := strings.CutPrefix(line, "Xft.dpi:"); ok {
-			if dpi, _ := strconv.ParseFloat(strings.TrimSpace(value), 64); dpi/plainDPI > scale {
-				scale = dpi / plainDPI
-			}
+		value, ok := strings.CutPrefix(line, "Xft.dpi:")
+		if !ok {
+			continue
+		}
+		dpi, _ := strconv.ParseFloat(strings.TrimSpace(value), 64)
+		if dpi/baseDPI > scale { // unlike max, this ignores NaN
+			scale = dpi / baseDPI
 		}
 	}
 	return min(scale, maxScale)
 }
 
+// xResources returns the X server's resource database, with a "name: value" pair on each line, or "" on failure.
 func xResources() string {
 	xgb.Logger.SetOutput(io.Discard)
 	conn, err := xgb.NewConn()
@@ -39,9 +43,11 @@ func xResources() string {
 		return ""
 	}
 	defer conn.Close()
-	all, _ := xproto.GetProperty(conn, false, xproto.Setup(conn).Roots[0].Root, xproto.AtomResourceManager, xproto.AtomString, 0, maxXSettings).Reply()
-	if all == nil {
+	root := xproto.Setup(conn).Roots[0].Root
+	request := xproto.GetProperty(conn, false, root, xproto.AtomResourceManager, xproto.AtomString, 0, maxXSettings)
+	property, _ := request.Reply()
+	if property == nil {
 		return ""
 	}
-	return string(all.Value)
+	return string(property.Value)
 }

@@ -22,39 +22,51 @@ const (
 	schemeLight       = 2
 )
 
-// WatchDark calls tell with whether the Linux desktop is in dark mode, initially and after each change, until
+// WatchDark calls report with whether the Linux desktop is in dark mode, initially and after each change, until
 // ctx is cancelled. The XDG portal's preference takes priority over the GTK theme name. The default is light.
-func WatchDark(ctx context.Context, tell func(dark bool)) {
-	schemes, themes := make(chan uint32), make(chan string)
+func WatchDark(ctx context.Context, report func(dark bool)) {
+	schemes := make(chan uint32)
+	themes := make(chan string)
 	go watchPortal(ctx, schemes)
 	go watchXSettings(ctx, themes)
 	var (
-		scheme                            uint32
-		theme                             string
-		heardScheme, heardTheme, told, is bool
+		scheme              uint32
+		theme               string
+		hasScheme, hasTheme bool // the source has sent its first value
+		hasReported         bool
+		wasDark             bool // the value that was last reported
 	)
 	for {
 		select {
 		case scheme = <-schemes:
-			heardScheme = true
+			hasScheme = true
 		case theme = <-themes:
-			heardTheme = true
+			hasTheme = true
 		case <-ctx.Done():
 			return
 		}
-		decided := scheme == schemeDark || scheme == schemeLight
-		if !decided && !(heardScheme && heardTheme) {
+		var dark bool
+		switch {
+		case scheme == schemeDark:
+			dark = true
+		case scheme == schemeLight:
+			dark = false
+		case hasScheme && hasTheme: // the portal has no preference
+			dark = gtkIsDark(theme)
+		default: // wait for the other source
 			continue
 		}
-		if dark := scheme == schemeDark || !decided && gtkIsDark(theme); !told || dark != is {
-			told, is = true, dark
-			tell(dark)
+		if hasReported && dark == wasDark {
+			continue
 		}
+		hasReported = true
+		wasDark = dark
+		report(dark)
 	}
 }
 
-// offer sends v unless ctx ends first.
-func offer[T any](ctx context.Context, to chan<- T, v T) {
+// sendUnlessDone sends v unless ctx ends first.
+func sendUnlessDone[T any](ctx context.Context, to chan<- T, v T) {
 	select {
 	case to <- v:
 	case <-ctx.Done():
@@ -67,29 +79,44 @@ func watchPortal(ctx context.Context, schemes chan<- uint32) {
 	conn, err := dbus.Connect(busAddress(), dbus.WithContext(ctx))
 	if err != nil {
 		slog.Debug("no portal tells the colour scheme", "err", err)
-		offer(ctx, schemes, 0)
+		sendUnlessDone(ctx, schemes, 0)
 		return
 	}
 	defer conn.Close()
 	const maxSignals = 16
 	signals := make(chan *dbus.Signal, maxSignals)
 	conn.Signal(signals)
-	if err := conn.AddMatchSignal(dbus.WithMatchInterface(settingsInterface), dbus.WithMatchMember("SettingChanged"), dbus.WithMatchArg(0, schemeNamespace)); err != nil {
+	err = conn.AddMatchSignal(
+		dbus.WithMatchInterface(settingsInterface),
+		dbus.WithMatchMember("SettingChanged"),
+		dbus.WithMatchArg(0, schemeNamespace),
+	)
+	if err != nil {
 		slog.Debug("the colour scheme is not followed", "err", err)
 	}
-	var value dbus.Variant
-	portal := conn.Object("org.freedesktop.portal.Desktop", "/org/freedesktop/portal/desktop")
-	wait, cancel := context.WithTimeout(ctx, callWait)
-	defer cancel()
-	if err := portal.CallWithContext(wait, settingsInterface+".Read", 0, schemeNamespace, schemeKey).Store(&value); err != nil {
-		slog.Debug("the portal tells no colour scheme", "err", err)
-	}
-	offer(ctx, schemes, schemeIn(value))
+	sendUnlessDone(ctx, schemes, readScheme(ctx, conn))
 	for s := range signals { // until the connection ends
-		if len(s.Body) == 3 && s.Body[0] == schemeNamespace && s.Body[1] == schemeKey {
-			offer(ctx, schemes, schemeIn(s.Body[2]))
+		if len(s.Body) != 3 {
+			continue
+		}
+		namespace, key, value := s.Body[0], s.Body[1], s.Body[2]
+		if namespace == schemeNamespace && key == schemeKey {
+			sendUnlessDone(ctx, schemes, schemeIn(value))
 		}
 	}
+}
+
+// readScheme asks the XDG portal for the current colour scheme. It returns 0 on failure.
+func readScheme(ctx context.Context, conn *dbus.Conn) uint32 {
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	portal := conn.Object(portalName, portalPath)
+	call := portal.CallWithContext(ctx, settingsInterface+".Read", 0, schemeNamespace, schemeKey)
+	var value dbus.Variant
+	if err := call.Store(&value); err != nil {
+		slog.Debug("the portal tells no colour scheme", "err", err)
+	}
+	return schemeIn(value)
 }
 
 // schemeIn extracts the colour scheme from nested D-Bus variants. The portal's Read method wraps it twice.
@@ -113,7 +140,8 @@ func gtkIsDark(announced string) bool {
 	}
 	name = strings.ToLower(name)
 	// Themes named "darker" have only a dark window frame, so they count as light.
-	return strings.Contains(strings.ReplaceAll(name, "darker", ""), "dark") || strings.HasSuffix(name, "inverse")
+	withoutDarker := strings.ReplaceAll(name, "darker", "")
+	return strings.Contains(withoutDarker, "dark") || strings.HasSuffix(name, "inverse")
 }
 
 // gtkSettings reads the user's GTK 3 settings file. The file is not watched, since GTK does not reload it
@@ -123,7 +151,8 @@ func gtkSettings() map[string]string {
 	if err != nil {
 		return nil
 	}
-	text, _ := bounded.ReadFile(filepath.Join(dir, "gtk-3.0", "settings.ini"), bounded.SmallFile) // the file is missing on most desktops
+	file := filepath.Join(dir, "gtk-3.0", "settings.ini")
+	text, _ := bounded.ReadFile(file, bounded.SmallFile) // the file is missing on most desktops
 	settings := map[string]string{}
 	for line := range strings.Lines(string(text)) {
 		key, value, _ := strings.Cut(line, "=")

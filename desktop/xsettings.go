@@ -19,63 +19,90 @@ const maxXSettings = 1 << 16 // maximum property length, in 4-byte words
 
 // watchXSettings sends the name of the GTK theme, "" if none is announced, and sends it again after each change.
 func watchXSettings(ctx context.Context, themes chan<- string) {
-	if err := followXSettings(ctx, func(name string) { offer(ctx, themes, name) }); err != nil {
+	send := func(name string) { sendUnlessDone(ctx, themes, name) }
+	if err := followXSettings(ctx, send); err != nil {
 		slog.Debug("no XSETTINGS tell the theme", "err", err)
-		offer(ctx, themes, "")
+		send("")
 	}
 }
 
-func followXSettings(ctx context.Context, tell func(theme string)) error {
+// followXSettings calls report with the name of the GTK theme, initially and after each X event that may have changed
+// it. It returns nil when ctx or the connection ends, and an error if it cannot start.
+func followXSettings(ctx context.Context, report func(theme string)) error {
 	xgb.Logger.SetOutput(io.Discard)
 	conn, err := xgb.NewConn()
 	if err != nil {
 		return err
 	}
-	hangUp := sync.OnceFunc(conn.Close)
-	defer hangUp()
-	defer context.AfterFunc(ctx, hangUp)()
-	var atoms [2]xproto.Atom
-	for i, name := range []string{fmt.Sprint("_XSETTINGS_S", conn.DefaultScreen), "_XSETTINGS_SETTINGS"} {
-		reply, err := xproto.InternAtom(conn, false, uint16(len(name)), name).Reply()
-		if err != nil || reply == nil {
-			return fmt.Errorf("name %s: %w", name, err)
-		}
-		atoms[i] = reply.Atom
+	closeConn := sync.OnceFunc(conn.Close)
+	defer closeConn()
+	stop := context.AfterFunc(ctx, closeConn)
+	defer stop()
+	selection, err := internAtom(conn, fmt.Sprint("_XSETTINGS_S", conn.DefaultScreen))
+	if err != nil {
+		return err
 	}
-	listen := func(w xproto.Window, events uint32) {
-		xproto.ChangeWindowAttributes(conn, w, xproto.CwEventMask, []uint32{events})
+	property, err := internAtom(conn, "_XSETTINGS_SETTINGS")
+	if err != nil {
+		return err
 	}
 	// A new selection owner is announced on the root window.
-	listen(xproto.Setup(conn).DefaultScreen(conn).Root, xproto.EventMaskStructureNotify)
+	root := xproto.Setup(conn).DefaultScreen(conn).Root
+	selectEvents(conn, root, xproto.EventMaskStructureNotify)
 	for {
-		theme := ""
-		if owner, _ := xproto.GetSelectionOwner(conn, atoms[0]).Reply(); owner != nil && owner.Owner != xproto.WindowNone {
-			listen(owner.Owner, xproto.EventMaskStructureNotify|xproto.EventMaskPropertyChange)
-			if all, _ := xproto.GetProperty(conn, false, owner.Owner, atoms[1], atoms[1], 0, maxXSettings).Reply(); all != nil {
-				theme = xsetting(all.Value, "Net/ThemeName")
-			}
-		}
-		tell(theme)
-		if event, err := conn.WaitForEvent(); event == nil && err == nil { // ignore errors, which come from an owner that has exited
+		report(readAndWatchTheme(conn, selection, property))
+		// Errors are ignored, because they come from requests about an owner that has exited.
+		event, err := conn.WaitForEvent()
+		if event == nil && err == nil { // the connection has ended
 			return nil
 		}
 	}
 }
 
+// readAndWatchTheme returns the theme name that the owner of selection publishes in property, or "". It also
+// subscribes to the events that report a change of the property or the end of the owner.
+func readAndWatchTheme(conn *xgb.Conn, selection, property xproto.Atom) string {
+	owner, _ := xproto.GetSelectionOwner(conn, selection).Reply()
+	if owner == nil || owner.Owner == xproto.WindowNone {
+		return ""
+	}
+	selectEvents(conn, owner.Owner, xproto.EventMaskStructureNotify|xproto.EventMaskPropertyChange)
+	settings, _ := xproto.GetProperty(conn, false, owner.Owner, property, property, 0, maxXSettings).Reply()
+	if settings == nil {
+		return ""
+	}
+	return xsetting(settings.Value, "Net/ThemeName")
+}
+
+// internAtom returns the number by which the X server refers to name.
+func internAtom(conn *xgb.Conn, name string) (xproto.Atom, error) {
+	reply, err := xproto.InternAtom(conn, false, uint16(len(name)), name).Reply()
+	if err != nil || reply == nil {
+		return xproto.AtomNone, fmt.Errorf("name %s: %w", name, err)
+	}
+	return reply.Atom, nil
+}
+
+// selectEvents makes conn receive the events of a window that are in mask.
+func selectEvents(conn *xgb.Conn, window xproto.Window, mask uint32) {
+	xproto.ChangeWindowAttributes(conn, window, xproto.CwEventMask, []uint32{mask})
+}
+
 // xsetting returns the named string setting from XSETTINGS data, or "" if it is missing or data is malformed.
 func xsetting(data []byte, name string) string {
 	const (
-		head         = 12   // header size in bytes, and minimum size of a setting
-		text, colour = 1, 2 // value types; 0 is an integer
+		headerBytes            = 12
+		minSettingBytes        = 12
+		stringType, colourType = 1, 2 // value types; 0 is an integer
 	)
-	if len(data) < head {
+	if len(data) < headerBytes {
 		return ""
 	}
 	var order binary.ByteOrder = binary.LittleEndian
 	if data[0] != 0 {
 		order = binary.BigEndian
 	}
-	data = data[head:]
+	data = data[headerBytes:]
 	// take consumes n bytes and their padding. It returns nil if too few bytes remain.
 	take := func(n uint32) []byte {
 		if uint64(n) > uint64(len(data)) {
@@ -83,23 +110,26 @@ func xsetting(data []byte, name string) string {
 			return nil
 		}
 		part := data[:n]
-		data = data[min(len(data), (int(n)+3)&^3):]
+		padded := xgb.Pad(int(n))
+		data = data[min(len(data), padded):]
 		return part
 	}
-	for len(data) >= head {
-		kind := take(4)
-		key := string(take(uint32(order.Uint16(kind[2:]))))
-		take(4) // the serial number
-		value := take(4)
+	for len(data) >= minSettingBytes {
+		start := take(4)
+		valueType := start[0]
+		keyLength := order.Uint16(start[2:])
+		key := string(take(uint32(keyLength)))
+		take(4)          // the serial number
+		value := take(4) // an integer, the first half of a colour, or the length of a string
 		switch {
-		case value == nil || kind[0] > colour:
+		case value == nil || valueType > colourType:
 			return ""
-		case kind[0] == colour:
+		case valueType == colourType:
 			take(4)
-		case kind[0] == text:
-			value = take(order.Uint32(value))
+		case valueType == stringType:
+			text := take(order.Uint32(value))
 			if key == name {
-				return string(value)
+				return string(text)
 			}
 		}
 	}

@@ -14,9 +14,9 @@ import (
 
 // Windows clipboard formats.
 const (
-	formDIB   = 8
-	formFiles = 15
-	formDIBV5 = 17
+	formatDIB   = 8  // CF_DIB
+	formatFiles = 15 // CF_HDROP
+	formatDIBV5 = 17 // CF_DIBV5
 )
 
 // Opening the clipboard is retried, because another program may briefly hold it.
@@ -30,7 +30,7 @@ var (
 	openClipboard  = user32.NewProc("OpenClipboard")
 	closeClipboard = user32.NewProc("CloseClipboard")
 	getData        = user32.NewProc("GetClipboardData")
-	registerForm   = user32.NewProc("RegisterClipboardFormatW")
+	registerFormat = user32.NewProc("RegisterClipboardFormatW")
 
 	kernel32     = windows.NewLazySystemDLL("kernel32.dll")
 	globalSize   = kernel32.NewProc("GlobalSize")
@@ -42,14 +42,14 @@ var (
 // Paste returns the file paths on the clipboard or, failing that, the picture. Both are nil if it holds
 // neither. Paste must not be called on the GUI goroutine, which may have to serve the request.
 func Paste() (paths []string, picture []byte, err error) {
-	formPNG, _, _ := registerForm.Call(uintptr(unsafe.Pointer(windows.StringToUTF16Ptr("PNG"))))
-	form, data, err := readFirst(formFiles, formPNG, formDIBV5, formDIB)
+	formatPNG, _, _ := registerFormat.Call(uintptr(unsafe.Pointer(windows.StringToUTF16Ptr("PNG"))))
+	format, data, err := readFirst(formatFiles, formatPNG, formatDIBV5, formatDIB)
 	switch {
 	case data == nil:
 		return nil, nil, err
-	case form == formFiles:
+	case format == formatFiles:
 		return winform.Paths(data), nil, nil
-	case form == formPNG:
+	case format == formatPNG:
 		return nil, winform.TrimPNG(data), nil
 	}
 	picture, err = winform.Picture(data)
@@ -61,25 +61,34 @@ func CopyPicture([]byte) error { return errors.ErrUnsupported }
 
 // readFirst returns the clipboard content in the first of the given formats that is available, or nil if none
 // is.
-func readFirst(forms ...uintptr) (form uintptr, data []byte, err error) {
+func readFirst(formats ...uintptr) (format uintptr, data []byte, err error) {
 	runtime.LockOSThread() // the thread that opens the clipboard must close it
 	defer runtime.UnlockOSThread()
-	for try := 1; ; try++ {
-		if opened, _, err := openClipboard.Call(0); opened != 0 {
-			break
-		} else if try == openTries {
-			return 0, nil, fmt.Errorf("clipboard: open: %w", err)
-		}
-		time.Sleep(openPause)
+	if err := openWithRetries(); err != nil {
+		return 0, nil, err
 	}
 	defer closeClipboard.Call() //nolint:errcheck // it is open
-	for _, form := range forms {
-		if memory, _, _ := getData.Call(form); memory != 0 {
+	for _, format := range formats {
+		if memory, _, _ := getData.Call(format); memory != 0 {
 			data, err := copyOf(memory)
-			return form, data, err
+			return format, data, err
 		}
 	}
 	return 0, nil, nil
+}
+
+// openWithRetries opens the clipboard for the current thread, to which the caller must be locked.
+func openWithRetries() error {
+	for try := 1; ; try++ {
+		opened, _, err := openClipboard.Call(0)
+		if opened != 0 {
+			return nil
+		}
+		if try == openTries {
+			return fmt.Errorf("clipboard: open: %w", err)
+		}
+		time.Sleep(openPause)
+	}
 }
 
 // copyOf returns the bytes of a block of global memory.

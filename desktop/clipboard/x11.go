@@ -18,17 +18,20 @@ import (
 )
 
 const (
-	partBytes  = 128 << 10                // bytes sent per X request
-	maxAnswers = 2 * maxBytes / partBytes // event buffer for Paste; each chunk causes an event
-	patience   = 5 * time.Second          // timeout for each reply from the clipboard owner
+	chunkBytes   = 128 << 10                 // bytes sent per X request
+	maxEvents    = 2 * maxBytes / chunkBytes // event buffer for Paste; each chunk causes an event
+	replyTimeout = 5 * time.Second           // timeout for each reply from the clipboard owner
 )
+
+// atomBytes is the size of an atom, the number by which X11 refers to a name.
+const atomBytes = 4
 
 // X11 clipboard formats (selection targets).
 const (
-	formForms = "TARGETS"
-	formFiles = "text/uri-list"
-	formPNG   = "image/png"
-	formJPEG  = "image/jpeg"
+	formatTargets = "TARGETS" // the list of the formats that the clipboard owner offers
+	formatFiles   = "text/uri-list"
+	formatPNG     = "image/png"
+	formatJPEG    = "image/jpeg"
 )
 
 // Paste returns the file paths on the clipboard or, failing that, the picture. Both are nil if it holds
@@ -40,30 +43,51 @@ func Paste() (paths []string, picture []byte, err error) {
 	}
 	x.pasting.Lock()
 	defer x.pasting.Unlock()
-	forms, err := x.read(formForms)
-	offered := make(map[xproto.Atom]bool)
-	for ; len(forms) >= 4; forms = forms[4:] {
-		offered[xproto.Atom(xgb.Get32(forms))] = true
+	offered, err := x.offeredFormats()
+	if err != nil {
+		return nil, nil, err
 	}
-	for _, form := range []string{formFiles, formPNG, formJPEG} {
-		if !offered[x.atoms[form]] {
+	for _, format := range []string{formatFiles, formatPNG, formatJPEG} {
+		if !offered[x.atoms[format]] {
 			continue
 		}
-		data, err := x.read(form)
-		if err != nil || form != formFiles {
-			return nil, data, err
+		data, err := x.read(format)
+		if err != nil {
+			return nil, nil, err
+		}
+		if format != formatFiles {
+			return nil, data, nil
 		}
 		if paths := pathsIn(string(data)); paths != nil {
 			return paths, nil, nil
 		}
 	}
-	return nil, nil, err
+	return nil, nil, nil
+}
+
+// offeredFormats returns the set of formats in which the clipboard content is available.
+func (x *display) offeredFormats() (map[xproto.Atom]bool, error) {
+	list, err := x.read(formatTargets)
+	if err != nil {
+		return nil, err
+	}
+	offered := make(map[xproto.Atom]bool)
+	for len(list) >= atomBytes {
+		offered[xproto.Atom(xgb.Get32(list))] = true
+		list = list[atomBytes:]
+	}
+	return offered, nil
 }
 
 // pathsIn returns the local file paths in a list of URIs.
 func pathsIn(list string) (paths []string) {
 	for line := range strings.Lines(list) {
-		if u, err := url.Parse(strings.TrimRight(line, "\r\n\x00")); err == nil && u.Scheme == "file" && (u.Host == "" || u.Host == "localhost") {
+		u, err := url.Parse(strings.TrimRight(line, "\r\n\x00"))
+		if err != nil {
+			continue
+		}
+		isLocal := u.Host == "" || u.Host == "localhost"
+		if u.Scheme == "file" && isLocal {
 			paths = append(paths, u.Path)
 		}
 	}
@@ -84,22 +108,29 @@ func CopyPicture(png []byte) error {
 type display struct {
 	conn    *xgb.Conn
 	window  xproto.Window
-	atoms   map[string]xproto.Atom
-	copied  atomic.Pointer[[]byte]
-	pasting sync.Mutex // held while reading from the answers channel
-	answers chan xgb.Event
+	atoms   map[string]xproto.Atom // by name
+	copied  atomic.Pointer[[]byte] // the PNG that this program offers, or nil
+	pasting sync.Mutex             // held while reading from the events channel
+	events  chan xgb.Event         // passes the clipboard owner's replies from listen to Paste
 }
 
 // connection returns the shared X11 connection, which is opened on first use. It is never closed, because a
 // clipboard owner that replies to a destroyed window exits with BadWindow, and the owner may be this program.
-var connection = sync.OnceValues(func() (*display, error) {
+var connection = sync.OnceValues(openDisplay)
+
+// openDisplay connects to the X server, creates the invisible window, and starts to handle its events.
+func openDisplay() (*display, error) {
 	xgb.Logger.SetOutput(io.Discard)
 	conn, err := xgb.NewConn()
 	if err != nil {
 		return nil, fmt.Errorf("clipboard: connect: %w", err)
 	}
-	x := &display{conn: conn, atoms: make(map[string]xproto.Atom), answers: make(chan xgb.Event, maxAnswers)}
-	for _, name := range []string{"CLIPBOARD", "INCR", formForms, formFiles, formPNG, formJPEG} {
+	x := &display{
+		conn:   conn,
+		atoms:  make(map[string]xproto.Atom),
+		events: make(chan xgb.Event, maxEvents),
+	}
+	for _, name := range []string{"CLIPBOARD", "INCR", formatTargets, formatFiles, formatPNG, formatJPEG} {
 		reply, err := xproto.InternAtom(conn, false, uint16(len(name)), name).Reply()
 		if err != nil {
 			return nil, fmt.Errorf("clipboard: name %s: %w", name, err)
@@ -110,26 +141,30 @@ var connection = sync.OnceValues(func() (*display, error) {
 	if err != nil {
 		return nil, fmt.Errorf("clipboard: make a window: %w", err)
 	}
-	xproto.CreateWindow(conn, 0, x.window, xproto.Setup(conn).DefaultScreen(conn).Root, 0, 0, 1, 1, 0,
+	root := xproto.Setup(conn).DefaultScreen(conn).Root
+	xproto.CreateWindow(conn, 0, x.window, root, 0, 0, 1, 1, 0,
 		xproto.WindowClassInputOnly, 0, xproto.CwEventMask, []uint32{xproto.EventMaskPropertyChange})
 	go x.listen()
 	return x, nil
-})
+}
 
+// listen handles X events until the connection ends. It serves other programs' requests for the copied picture, and
+// queues the remaining events for Paste.
 func (x *display) listen() {
 	for {
-		switch e, err := x.conn.WaitForEvent(); e := e.(type) {
+		event, err := x.conn.WaitForEvent()
+		switch e := event.(type) {
 		case nil:
 			if err == nil { // the connection has ended
 				return
 			}
 		case xproto.SelectionRequestEvent:
 			x.serve(e)
-		case xproto.SelectionClearEvent:
+		case xproto.SelectionClearEvent: // something else was copied
 			x.copied.Store(nil)
 		default:
 			select {
-			case x.answers <- e:
+			case x.events <- e:
 			default: // the buffer is full, so no Paste is reading
 			}
 		}
@@ -138,20 +173,21 @@ func (x *display) listen() {
 
 // serve answers another program's request for the clipboard content.
 func (x *display) serve(e xproto.SelectionRequestEvent) {
-	switch png := x.copied.Load(); {
-	case png != nil && e.Target == x.atoms[formForms]:
-		forms := make([]byte, 8)
-		xgb.Put32(forms, uint32(x.atoms[formForms]))
-		xgb.Put32(forms[4:], uint32(x.atoms[formPNG]))
-		xproto.ChangeProperty(x.conn, xproto.PropModeReplace, e.Requestor, e.Property, xproto.AtomAtom, 32, 2, forms)
-	case png != nil && e.Target == x.atoms[formPNG]:
+	png := x.copied.Load()
+	switch {
+	case png != nil && e.Target == x.atoms[formatTargets]:
+		formats := make([]byte, 2*atomBytes)
+		xgb.Put32(formats, uint32(x.atoms[formatTargets]))
+		xgb.Put32(formats[atomBytes:], uint32(x.atoms[formatPNG]))
+		xproto.ChangeProperty(x.conn, xproto.PropModeReplace, e.Requestor, e.Property, xproto.AtomAtom, 32, 2, formats)
+	case png != nil && e.Target == x.atoms[formatPNG]:
 		mode := byte(xproto.PropModeReplace)
-		for part := range slices.Chunk(*png, partBytes) {
-			xproto.ChangeProperty(x.conn, mode, e.Requestor, e.Property, e.Target, 8, uint32(len(part)), part)
+		for chunk := range slices.Chunk(*png, chunkBytes) {
+			xproto.ChangeProperty(x.conn, mode, e.Requestor, e.Property, e.Target, 8, uint32(len(chunk)), chunk)
 			mode = xproto.PropModeAppend
 		}
 	default:
-		e.Property = xproto.AtomNone
+		e.Property = xproto.AtomNone // refuses the request
 	}
 	done := xproto.SelectionNotifyEvent{
 		Time:      e.Time,
@@ -165,45 +201,58 @@ func (x *display) serve(e xproto.SelectionRequestEvent) {
 
 // read returns the clipboard content in the named format, or nil if it is unavailable. Large content arrives
 // in chunks (ICCCM 2.7.2).
-func (x *display) read(name string) (all []byte, err error) {
-	for len(x.answers) > 0 {
-		<-x.answers
+func (x *display) read(name string) ([]byte, error) {
+	for len(x.events) > 0 { // discard the events of earlier transfers
+		<-x.events
 	}
-	form := x.atoms[name] // also used as the property that receives the data
-	xproto.ConvertSelection(x.conn, x.window, x.atoms["CLIPBOARD"], form, form, xproto.TimeCurrentTime)
-	for inParts := false; ; inParts = true {
-		if has, err := x.await(form, inParts); !has {
+	format := x.atoms[name] // also used as the property that receives the data
+	xproto.ConvertSelection(x.conn, x.window, x.atoms["CLIPBOARD"], format, format, xproto.TimeCurrentTime)
+	var content []byte
+	isChunked := false
+	for {
+		hasData, err := x.await(format, isChunked)
+		if !hasData {
 			return nil, err
 		}
-		part, err := xproto.GetProperty(x.conn, true, x.window, form, xproto.GetPropertyTypeAny, 0, maxBytes/4).Reply()
-		switch {
-		case err != nil:
+		// Reading deletes the property, which asks the owner for the next chunk.
+		request := xproto.GetProperty(x.conn, true, x.window, format, xproto.GetPropertyTypeAny, 0, maxBytes/4)
+		chunk, err := request.Reply()
+		if err != nil {
 			return nil, fmt.Errorf("clipboard: read %s: %w", name, err)
-		case part.BytesAfter > 0 || len(all)+len(part.Value) > maxBytes:
+		}
+		if chunk.BytesAfter > 0 || len(content)+len(chunk.Value) > maxBytes {
 			return nil, errTooLarge
-		case !inParts && part.Type == x.atoms["INCR"]:
+		}
+		if !isChunked && chunk.Type == x.atoms["INCR"] { // the owner announces that chunks follow
+			isChunked = true
 			continue
 		}
-		all = append(all, part.Value...)
-		if !inParts || len(part.Value) == 0 {
-			return all, nil
+		content = append(content, chunk.Value...)
+		if !isChunked || len(chunk.Value) == 0 { // an empty chunk ends the transfer
+			return content, nil
 		}
 	}
 }
 
-// await waits for the clipboard owner's reply, or for the next chunk if inParts is set. It reports whether
+// await waits for the clipboard owner's reply, or for the next chunk if isChunked is set. It reports whether
 // there is data to read.
-func (x *display) await(form xproto.Atom, inParts bool) (bool, error) {
-	for late := time.After(patience); ; {
+func (x *display) await(format xproto.Atom, isChunked bool) (bool, error) {
+	timeout := time.After(replyTimeout)
+	for {
 		select {
-		case e := <-x.answers:
-			if answer, ok := e.(xproto.SelectionNotifyEvent); ok && !inParts && answer.Target == form {
-				return answer.Property != xproto.AtomNone, nil
+		case event := <-x.events:
+			switch e := event.(type) {
+			case xproto.SelectionNotifyEvent:
+				if !isChunked && e.Target == format {
+					return e.Property != xproto.AtomNone, nil
+				}
+			case xproto.PropertyNotifyEvent:
+				isNewChunk := e.Atom == format && e.State == xproto.PropertyNewValue
+				if isChunked && isNewChunk {
+					return true, nil
+				}
 			}
-			if change, ok := e.(xproto.PropertyNotifyEvent); ok && inParts && change.Atom == form && change.State == xproto.PropertyNewValue {
-				return true, nil
-			}
-		case <-late:
+		case <-timeout:
 			return false, errors.New("clipboard: its owner does not answer")
 		}
 	}

@@ -12,7 +12,9 @@ import (
 	"tertulia/internal/testing/testenv"
 )
 
-const config = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN" "http://www.freedesktop.org/standards/dbus/1.0/busconfig.dtd">
+// config is the configuration of dbus-daemon. StartBus replaces SOCKET with the path of the socket.
+const config = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN" ` +
+	`"http://www.freedesktop.org/standards/dbus/1.0/busconfig.dtd">
 <busconfig>
   <type>session</type>
   <listen>unix:path=SOCKET</listen>
@@ -30,11 +32,12 @@ func StartBus(t testing.TB) string {
 		testenv.Lacks(t, "dbus-daemon is missing: .ci/packages test installs it")
 	}
 	dir := t.TempDir()
-	name := filepath.Join(dir, "bus.conf")
-	if err := os.WriteFile(name, []byte(strings.ReplaceAll(config, "SOCKET", filepath.Join(dir, "bus"))), 0o600); err != nil {
+	configFile := filepath.Join(dir, "bus.conf")
+	configText := strings.ReplaceAll(config, "SOCKET", filepath.Join(dir, "bus"))
+	if err := os.WriteFile(configFile, []byte(configText), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(daemon, "--config-file="+name, "--nofork", "--print-address")
+	cmd := exec.Command(daemon, "--config-file="+configFile, "--nofork", "--print-address")
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -43,8 +46,8 @@ func StartBus(t testing.TB) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		cmd.Process.Kill() //nolint:errcheck // Wait says that it ended
-		cmd.Wait()         //nolint:errcheck // killed
+		cmd.Process.Kill() //nolint:errcheck // the daemon may have exited already
+		cmd.Wait()         //nolint:errcheck // the error only reports the kill
 	})
 	address, err := bufio.NewReader(out).ReadString('\n')
 	if err != nil {

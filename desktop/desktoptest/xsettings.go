@@ -12,22 +12,35 @@ import (
 // XSettings returns XSETTINGS data with the given theme name, preceded by unrelated integer, colour and
 // string settings.
 func XSettings(order binary.AppendByteOrder, theme string) []byte {
-	data := []byte{7: 0} // the byte order, and a serial number
+	const integerType, stringType, colourType = 0, 1, 2
+	data := make([]byte, 8) // the byte order, and a serial number
 	if order == binary.BigEndian {
 		data[0] = 1
 	}
-	data = order.AppendUint32(data, 4)
-	padded := func(text string) []byte { return append([]byte(text), make([]byte, -len(text)&3)...) }
-	add := func(kind byte, name string, value []byte) {
-		data = append(order.AppendUint16(append(data, kind, 0), uint16(len(name))), padded(name)...)
-		data = append(order.AppendUint32(data, 0), value...)
+	data = order.AppendUint32(data, 4) // the number of settings
+	add := func(valueType byte, name string, value []byte) {
+		data = append(data, valueType, 0)
+		data = order.AppendUint16(data, uint16(len(name)))
+		data = appendPadded(data, name)
+		data = order.AppendUint32(data, 0) // the setting's serial number
+		data = append(data, value...)
 	}
-	text := func(s string) []byte { return append(order.AppendUint32(nil, uint32(len(s))), padded(s)...) }
-	add(0, "Xft/DPI", order.AppendUint32(nil, 98304))
-	add(2, "Test/Colour", make([]byte, 8))
-	add(1, "Net/IconThemeName", text("elementary-xfce-dark"))
-	add(1, "Net/ThemeName", text(theme))
+	stringValue := func(s string) []byte {
+		length := order.AppendUint32(nil, uint32(len(s)))
+		return appendPadded(length, s)
+	}
+	add(integerType, "Xft/DPI", order.AppendUint32(nil, 98304))
+	add(colourType, "Test/Colour", make([]byte, 8))
+	add(stringType, "Net/IconThemeName", stringValue("elementary-xfce-dark"))
+	add(stringType, "Net/ThemeName", stringValue(theme))
 	return data
+}
+
+// appendPadded appends text to data, and pads the text with zeros to a multiple of four bytes.
+func appendPadded(data []byte, text string) []byte {
+	padding := make([]byte, xgb.Pad(len(text))-len(text))
+	data = append(data, text...)
+	return append(data, padding...)
 }
 
 // StartXSettings publishes a theme on an X server, as XFCE does, until the test ends. The returned function
@@ -51,11 +64,15 @@ func StartXSettings(t testing.TB, display, theme string) (change func(theme stri
 	}
 	owner, err := xproto.NewWindowId(conn)
 	check(err)
-	check(xproto.CreateWindowChecked(conn, 0, owner, xproto.Setup(conn).DefaultScreen(conn).Root, 0, 0, 1, 1, 0, xproto.WindowClassInputOnly, 0, 0, nil).Check())
+	root := xproto.Setup(conn).DefaultScreen(conn).Root
+	create := xproto.CreateWindowChecked(conn, 0, owner, root, 0, 0, 1, 1, 0, xproto.WindowClassInputOnly, 0, 0, nil)
+	check(create.Check())
 	settings := atom("_XSETTINGS_SETTINGS")
 	change = func(theme string) {
 		data := XSettings(binary.LittleEndian, theme)
-		check(xproto.ChangePropertyChecked(conn, xproto.PropModeReplace, owner, settings, settings, 8, uint32(len(data)), data).Check())
+		size := uint32(len(data))
+		replace := xproto.ChangePropertyChecked(conn, xproto.PropModeReplace, owner, settings, settings, 8, size, data)
+		check(replace.Check())
 	}
 	change(theme)
 	check(xproto.SetSelectionOwnerChecked(conn, owner, atom("_XSETTINGS_S0"), xproto.TimeCurrentTime).Check())

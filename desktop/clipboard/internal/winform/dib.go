@@ -19,10 +19,27 @@ const (
 	alphaEnd  = 56 // headers of at least this size also have an alpha mask
 )
 
-// How the pixels of a bitmap are stored.
+// Offsets of the fields of BITMAPINFOHEADER, in bytes. The first field is the size of the header.
+const (
+	widthOffset       = 4
+	heightOffset      = 8
+	depthOffset       = 14
+	compressionOffset = 16
+	coloursOffset     = 32 // the number of colours in the palette
+)
+
+// The supported values of the compression field, which says how the pixels are stored.
 const (
 	plainPixels  = 0 // BI_RGB
 	maskedPixels = 3 // BI_BITFIELDS
+)
+
+// Indexes into bitmap.masks.
+const (
+	redMask = iota
+	greenMask
+	blueMask
+	alphaMask
 )
 
 var errBitmap = errors.New("clipboard: the bitmap is damaged, compressed or too large")
@@ -30,7 +47,7 @@ var errBitmap = errors.New("clipboard: the bitmap is damaged, compressed or too 
 // bitmap is a parsed device-independent bitmap whose pixel data was checked to be complete.
 type bitmap struct {
 	width, height int
-	topDown       bool
+	topDown       bool      // the first row of pixels is the top one; usually it is the bottom one
 	depth, stride int       // bits per pixel, bytes per row
 	masks         [4]uint32 // bit masks for red, green, blue and alpha
 	palette       []byte    // four bytes per colour: blue, green, red, unused
@@ -44,64 +61,94 @@ func Picture(dib []byte) ([]byte, error) {
 		return nil, errBitmap
 	}
 	p := b.image()
-	if b.masks[3] != 0 && invisible(p) { // many programs declare an alpha mask but leave alpha at zero
-		b.masks[3] = 0
+	if b.masks[alphaMask] != 0 && isFullyTransparent(p) { // many programs declare an alpha mask but leave alpha at zero
+		b.masks[alphaMask] = 0
 		p = b.image()
 	}
 	var file bytes.Buffer
-	err := (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&file, p)
+	encoder := png.Encoder{CompressionLevel: png.BestSpeed}
+	err := encoder.Encode(&file, p)
 	return file.Bytes(), err
 }
 
+// readBitmap parses a device-independent bitmap, which consists of a header, optional masks, a palette and the pixels.
+// It returns false if the bitmap is truncated, compressed or too large.
 func readBitmap(dib []byte) (b bitmap, ok bool) {
 	if len(dib) < infoBytes {
 		return b, false
 	}
-	headBytes, storage, colours := int64(le.Uint32(dib)), le.Uint32(dib[16:]), int64(le.Uint32(dib[32:]))
-	b.width, b.height, b.depth = int(int32(le.Uint32(dib[4:]))), int(int32(le.Uint32(dib[8:]))), int(le.Uint16(dib[14:]))
+	headerBytes := int64(le.Uint32(dib))
+	compression := le.Uint32(dib[compressionOffset:])
+	colours := int64(le.Uint32(dib[coloursOffset:]))
+	b.width = int(int32(le.Uint32(dib[widthOffset:])))
+	b.height = int(int32(le.Uint32(dib[heightOffset:])))
+	b.depth = int(le.Uint16(dib[depthOffset:]))
 	b.topDown = b.height < 0
 	if b.topDown {
 		b.height = -b.height
 	}
-	masked := storage == maskedPixels && (b.depth == 16 || b.depth == 32)
-	if headBytes < infoBytes || !picture.IsSize(b.width, b.height) || !slices.Contains([]int{1, 4, 8, 16, 24, 32}, b.depth) || !masked && storage != plainPixels {
+	if headerBytes < infoBytes || !picture.IsSize(b.width, b.height) || !isSupported(compression, b.depth) {
 		return b, false
 	}
+
+	masked := compression == maskedPixels
 	if masked {
-		headBytes = max(headBytes, infoBytes+maskBytes)
+		headerBytes = max(headerBytes, infoBytes+maskBytes)
 	}
 	if colours == 0 && b.depth <= 8 {
 		colours = 1 << b.depth
 	}
-	b.stride = (b.width*b.depth + 31) / 32 * 4
-	spare := int64(len(dib)) - headBytes - 4*colours - int64(b.stride)*int64(b.height)
-	if spare < 0 {
+	b.stride = (b.width*b.depth + 31) / 32 * 4 // each row is padded to a multiple of 32 bits
+	paletteBytes := 4 * colours
+	pixelBytes := int64(b.stride) * int64(b.height)
+	spareBytes := int64(len(dib)) - headerBytes - paletteBytes - pixelBytes
+	if spareBytes < 0 {
 		return b, false
 	}
-	b.masks = masksOf(dib[:headBytes], b.depth, masked)
-	rest := dib[headBytes:]
+
+	b.masks = masksOf(dib[:headerBytes], b.depth, masked)
+	rest := dib[headerBytes:]
 	// When Windows converts a bitmap to CF_DIBV5, it repeats the masks after the header.
-	if masked && spare >= maskBytes && bytes.HasPrefix(rest, dib[infoBytes:infoBytes+maskBytes]) {
+	mayRepeatMasks := masked && spareBytes >= maskBytes
+	if mayRepeatMasks && bytes.HasPrefix(rest, dib[infoBytes:infoBytes+maskBytes]) {
 		rest = rest[maskBytes:]
 	}
-	b.palette, b.pixels = rest[:4*colours], rest[4*colours:]
+	b.palette = rest[:paletteBytes]
+	b.pixels = rest[paletteBytes:]
 	return b, true
 }
 
-func masksOf(head []byte, depth int, masked bool) [4]uint32 {
+// isSupported reports whether this package can decode pixels with the given compression and bits per pixel.
+func isSupported(compression uint32, depth int) bool {
+	switch compression {
+	case plainPixels:
+		return slices.Contains([]int{1, 4, 8, 16, 24, 32}, depth)
+	case maskedPixels:
+		return depth == 16 || depth == 32
+	}
+	return false
+}
+
+// masksOf returns the bit masks for red, green, blue and alpha. If masked is set, the colour masks come from the
+// header. Otherwise they are the defaults for the depth. The alpha mask is 0 if the bitmap has none.
+func masksOf(header []byte, depth int, masked bool) [4]uint32 {
 	masks := [4]uint32{0xff0000, 0xff00, 0xff}
 	switch {
 	case masked:
-		masks = [4]uint32{le.Uint32(head[infoBytes:]), le.Uint32(head[infoBytes+4:]), le.Uint32(head[infoBytes+8:])}
+		masks[redMask] = le.Uint32(header[infoBytes:])
+		masks[greenMask] = le.Uint32(header[infoBytes+4:])
+		masks[blueMask] = le.Uint32(header[infoBytes+8:])
 	case depth == 16:
-		masks = [4]uint32{0x7c00, 0x3e0, 0x1f}
+		masks = [4]uint32{0x7c00, 0x3e0, 0x1f} // five bits for each colour
 	}
-	if len(head) >= alphaEnd && (masked || depth == 32) {
-		masks[3] = le.Uint32(head[infoBytes+maskBytes:])
+	mayHaveAlpha := masked || depth == 32
+	if mayHaveAlpha && len(header) >= alphaEnd {
+		masks[alphaMask] = le.Uint32(header[infoBytes+maskBytes:])
 	}
 	return masks
 }
 
+// image decodes all pixels.
 func (b *bitmap) image() *image.NRGBA {
 	p := image.NewNRGBA(image.Rect(0, 0, b.width, b.height))
 	for y := range b.height {
@@ -116,23 +163,45 @@ func (b *bitmap) image() *image.NRGBA {
 	return p
 }
 
+// colour decodes pixel x of a row.
 func (b *bitmap) colour(row []byte, x int) color.NRGBA {
-	c, at := color.NRGBA{A: 0xff}, x*b.depth/8
 	if b.depth <= 8 {
-		index := int(row[at]) >> (8 - b.depth - x*b.depth%8) & (1<<b.depth - 1)
-		if entry := 4 * index; entry < len(b.palette) {
-			c.B, c.G, c.R = b.palette[entry], b.palette[entry+1], b.palette[entry+2]
-		}
-		return c
+		return b.paletteColour(row, x)
 	}
+	start := x * b.depth / 8
 	var value [4]byte
-	copy(value[:], row[at:at+b.depth/8])
+	copy(value[:], row[start:start+b.depth/8])
 	pixel := le.Uint32(value[:])
-	c.R, c.G, c.B = channel(pixel, b.masks[0]), channel(pixel, b.masks[1]), channel(pixel, b.masks[2])
-	if b.masks[3] != 0 {
-		c.A = channel(pixel, b.masks[3])
+	c := color.NRGBA{
+		R: channel(pixel, b.masks[redMask]),
+		G: channel(pixel, b.masks[greenMask]),
+		B: channel(pixel, b.masks[blueMask]),
+		A: 0xff,
+	}
+	if b.masks[alphaMask] != 0 {
+		c.A = channel(pixel, b.masks[alphaMask])
 	}
 	return c
+}
+
+// paletteColour decodes pixel x of a row whose pixels are indexes into the palette. An index outside the palette
+// yields black.
+func (b *bitmap) paletteColour(row []byte, x int) color.NRGBA {
+	// A byte may hold several pixels. The leftmost pixel is in the highest bits.
+	bitOffset := x * b.depth
+	shift := 8 - b.depth - bitOffset%8
+	mask := 1<<b.depth - 1
+	index := (int(row[bitOffset/8]) >> shift) & mask
+	entry := 4 * index
+	if entry >= len(b.palette) {
+		return color.NRGBA{A: 0xff}
+	}
+	return color.NRGBA{
+		B: b.palette[entry],
+		G: b.palette[entry+1],
+		R: b.palette[entry+2],
+		A: 0xff,
+	}
 }
 
 // channel extracts the bits of pixel selected by mask and scales them to the range 0 to 255.
@@ -141,10 +210,13 @@ func channel(pixel, mask uint32) uint8 {
 		return 0
 	}
 	shift := bits.TrailingZeros32(mask)
-	return uint8(uint64(pixel&mask>>shift) * 0xff / uint64(mask>>shift))
+	value := uint64((pixel & mask) >> shift)
+	maxValue := uint64(mask >> shift)
+	return uint8(value * 0xff / maxValue)
 }
 
-func invisible(p *image.NRGBA) bool {
+// isFullyTransparent reports whether alpha, the fourth byte of a pixel, is zero in all of p.
+func isFullyTransparent(p *image.NRGBA) bool {
 	for at := 3; at < len(p.Pix); at += 4 {
 		if p.Pix[at] != 0 {
 			return false
