@@ -33,10 +33,10 @@ func main() {
 		os.Exit(2)
 	}
 	for _, rule := range rules {
-		if breach := rule.breach(r); breach != "" {
-			fmt.Printf("broken: %s\n%s\n", rule.says, breach)
+		if violation := rule.check(r); violation != "" {
+			fmt.Printf("broken: %s\n%s\n", rule.statement, violation)
 			os.Exit(1)
 		}
 	}
-	fmt.Printf("all %d rules kept: %s\n", len(rules), r.size())
+	fmt.Printf("all %d rules kept: %s\n", len(rules), r.summary())
 }

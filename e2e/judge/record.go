@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"slices"
 	"strings"
 )
 
@@ -31,7 +30,7 @@ type line struct {
 	Unreadable bool    `json:"unreadable"` // the room's key has not arrived
 	File       present `json:"file"`
 
-	place string // source location, as file:line
+	source string // source location, as file:line
 }
 
 // present records whether a JSON field is set, regardless of its type. The file field needs this, because it
@@ -57,7 +56,7 @@ func (l line) String() string {
 	if len(text) > 40 {
 		text = text[:40] + "…"
 	}
-	return fmt.Sprintf("%s %q of %s at index %d (%s)", l.ID, text, l.Sender, l.Index, l.place)
+	return fmt.Sprintf("%s %q of %s at index %d (%s)", l.ID, text, l.Sender, l.Index, l.source)
 }
 
 // author identifies a client by member node and user name. The same name on another node is a different
@@ -80,36 +79,31 @@ type record struct {
 	files   fs.FS
 }
 
+// finalHistory returns the first member's history at the end of the run. Other rules check that all members agree.
+func (r *record) finalHistory() []line { return r.end[r.members[0]] }
+
+// read loads the files of a test run. The package comment describes their names.
 func read(dir fs.FS) (*record, error) {
-	r := &record{seen: make(map[string][]line), end: make(map[string][]line), files: dir}
+	r := &record{
+		seen:  make(map[string][]line),
+		end:   make(map[string][]line),
+		files: dir,
+	}
 	names, err := fs.Glob(dir, "*.*")
 	if err != nil {
 		return nil, err
 	}
 	for _, name := range names {
-		kind := path.Ext(name)
-		if kind != ".in" && kind != ".history" && kind != ".end" {
-			continue // .out is read together with .in; other files are not checked
+		// A .out file is read together with its .in file. Other files are not checked.
+		switch path.Ext(name) {
+		case ".in":
+			err = r.addClient(name)
+		case ".history", ".end":
+			err = r.addHistory(name)
 		}
-		lines, err := readLines(dir, name)
 		if err != nil {
 			return nil, err
 		}
-		parts := strings.Split(name, ".")
-		member := parts[0]
-		switch kind {
-		case ".in":
-			out, err := readLines(dir, strings.TrimSuffix(name, ".in")+".out")
-			if err != nil {
-				return nil, err
-			}
-			r.clients = append(r.clients, client{author{member, parts[1]}, parts[2], lines, out})
-			lines = out
-		case ".end":
-			r.members = append(r.members, member)
-			r.end[member] = lines
-		}
-		r.seen[member] = append(r.seen[member], lines...)
 	}
 	if len(r.members) == 0 {
 		return nil, fmt.Errorf("no history from the end: there is no file *.end")
@@ -117,8 +111,45 @@ func read(dir fs.FS) (*record, error) {
 	return r, nil
 }
 
-// readLines reads a file of JSON lines. A process that was killed may have left half
-// a line at the end.
+// addClient reads the input file MEMBER.USER.PROCESS.in of a client process, and the matching output file.
+func (r *record) addClient(name string) error {
+	in, err := readLines(r.files, name)
+	if err != nil {
+		return err
+	}
+	out, err := readLines(r.files, strings.TrimSuffix(name, ".in")+".out")
+	if err != nil {
+		return err
+	}
+	parts := strings.Split(name, ".")
+	member := parts[0]
+	r.clients = append(r.clients, client{
+		author:  author{member: member, name: parts[1]},
+		process: parts[2],
+		in:      in,
+		out:     out,
+	})
+	r.seen[member] = append(r.seen[member], out...)
+	return nil
+}
+
+// addHistory reads a member's history dump, from during the run or from its end.
+func (r *record) addHistory(name string) error {
+	lines, err := readLines(r.files, name)
+	if err != nil {
+		return err
+	}
+	member, _, _ := strings.Cut(name, ".")
+	if path.Ext(name) == ".end" {
+		r.members = append(r.members, member)
+		r.end[member] = lines
+	}
+	r.seen[member] = append(r.seen[member], lines...)
+	return nil
+}
+
+// readLines reads a file of JSON lines. It ignores a malformed last line, because a process that was killed may have
+// written only part of it.
 func readLines(dir fs.FS, name string) (lines []line, err error) {
 	file, err := dir.Open(name)
 	if err != nil {
@@ -127,15 +158,15 @@ func readLines(dir fs.FS, name string) (lines []line, err error) {
 	defer file.Close()
 	scanner := bufio.NewScanner(file)
 	scanner.Buffer(nil, maxLine)
-	var broken error
+	var parseErr error // of the previous line
 	for number := 1; scanner.Scan(); number++ {
-		if broken != nil {
-			return nil, broken
+		if parseErr != nil {
+			return nil, parseErr
 		}
-		l := line{place: fmt.Sprintf("%s:%d", name, number)}
-		broken = json.Unmarshal(scanner.Bytes(), &l)
-		if broken != nil {
-			broken = fmt.Errorf("%s: %w", l.place, broken)
+		l := line{source: fmt.Sprintf("%s:%d", name, number)}
+		parseErr = json.Unmarshal(scanner.Bytes(), &l)
+		if parseErr != nil {
+			parseErr = fmt.Errorf("%s: %w", l.source, parseErr)
 			continue
 		}
 		lines = append(lines, l)
@@ -143,14 +174,18 @@ func readLines(dir fs.FS, name string) (lines []line, err error) {
 	return lines, scanner.Err()
 }
 
-// size summarizes how much data was checked.
-func (r *record) size() string {
-	handed, sent := 0, 0
+// summary summarizes how much data was checked.
+func (r *record) summary() string {
+	var submitted, sent int
 	for _, c := range r.clients {
-		handed += len(c.in)
-		sent += len(slices.DeleteFunc(slices.Clone(c.out), func(l line) bool { return l.Event != "sent" }))
+		submitted += len(c.in)
+		for _, l := range c.out {
+			if l.Event == "sent" {
+				sent++
+			}
+		}
 	}
 	saved, _ := fs.ReadDir(r.files, "files/"+r.members[0]) // the directory is missing if no files were sent
 	return fmt.Sprintf("%d members, %d processes of clients, %d lines handed in, %d sent, %d final, %d files",
-		len(r.members), len(r.clients), handed, sent, len(r.end[r.members[0]]), len(saved))
+		len(r.members), len(r.clients), submitted, sent, len(r.finalHistory()), len(saved))
 }

@@ -6,27 +6,28 @@ import (
 	"io/fs"
 )
 
-// rule is one guarantee to check. Its breach function describes a violation, or returns "" if the rule holds.
+// rule is one guarantee to check.
 type rule struct {
-	says   string
-	breach func(*record) string
+	statement string               // the guarantee, as it is printed
+	check     func(*record) string // describes the first violation, or returns "" if the rule holds
 }
 
+// rules lists the guarantees in the order in which they are checked. A check may assume that the earlier rules hold.
 var rules = []rule{
-	{"What is final at a member never changes, also across restarts.", changes},
-	{"All members have the same list, as far as each has it.", differs},
-	{"A message has one place in the list.", twice},
-	{"Each place in the list has an order hash of its own.", hashes},
-	{"In the end all members have the whole list.", incomplete},
-	{"A client hears what is final in the order of the list, without a gap, each once.", gap},
-	{"A client hears a message as tentative once at most, and not after it was final.", backwards},
-	{"Nothing appears that nobody wrote.", invented},
-	{"A client id stands for one message, however often it is handed in.", repeated},
-	{"What a client was handed is sent or refused, unless the client was killed.", unanswered},
-	{"What was refused does not appear.", refused},
-	{"A message that was reported as sent is final at every member in the end.", lost},
-	{"The messages of one author stand in the order in which they were written.", shuffled},
-	{"The file of a message arrives at every member, byte for byte.", damaged},
+	{"What is final at a member never changes, also across restarts.", checkFinalIsStable},
+	{"All members have the same list, as far as each has it.", checkMembersAgree},
+	{"A message has one place in the list.", checkOneIndexPerMessage},
+	{"Each place in the list has an order hash of its own.", checkOrderHashes},
+	{"In the end all members have the whole list.", checkHistoriesComplete},
+	{"A client hears what is final in the order of the list, without a gap, each once.", checkNoGaps},
+	{"A client hears a message as tentative once at most, and not after it was final.", checkTentativeOnlyFirst},
+	{"Nothing appears that nobody wrote.", checkNothingInvented},
+	{"A client id stands for one message, however often it is handed in.", checkNoDuplicates},
+	{"What a client was handed is sent or refused, unless the client was killed.", checkAllAnswered},
+	{"What was refused does not appear.", checkRefusedAreAbsent},
+	{"A message that was reported as sent is final at every member in the end.", checkNothingLost},
+	{"The messages of one author stand in the order in which they were written.", checkAuthorOrder},
+	{"The file of a message arrives at every member, byte for byte.", checkFilesIntact},
 }
 
 // sameAs reports whether two final lines describe the same message. If either is not yet decryptable, only
@@ -35,13 +36,14 @@ func (l line) sameAs(other line) bool {
 	if l.Unreadable || other.Unreadable {
 		return l.ID == other.ID && l.OrderHash == other.OrderHash
 	}
-	l.place, other.place = "", ""
+	l.source = ""
+	other.source = ""
 	return l == other
 }
 
-// clash adds the final lines to list by index. It describes the first line that conflicts with one already
+// firstConflict adds the final lines to list by index. It describes the first line that conflicts with one already
 // there, or returns "".
-func clash(list map[uint64]line, lines []line) string {
+func firstConflict(list map[uint64]line, lines []line) string {
 	for _, l := range lines {
 		if !l.isFinal() {
 			continue
@@ -54,59 +56,67 @@ func clash(list map[uint64]line, lines []line) string {
 	return ""
 }
 
-func changes(r *record) string {
+// checkFinalIsStable finds a member that reported two different final lines for one index.
+func checkFinalIsStable(r *record) string {
 	for _, member := range r.members {
-		if breach := clash(make(map[uint64]line), r.seen[member]); breach != "" {
-			return breach
+		if violation := firstConflict(make(map[uint64]line), r.seen[member]); violation != "" {
+			return violation
 		}
 	}
 	return ""
 }
 
-func differs(r *record) string {
+// checkMembersAgree finds an index for which two members reported different final lines.
+func checkMembersAgree(r *record) string {
 	list := make(map[uint64]line)
 	for _, member := range r.members {
-		if breach := clash(list, r.seen[member]); breach != "" {
-			return breach
+		if violation := firstConflict(list, r.seen[member]); violation != "" {
+			return violation
 		}
 	}
 	return ""
 }
 
-func twice(r *record) string {
-	places := make(map[string]line)
+// checkOneIndexPerMessage finds a message that was reported as final at two different indexes.
+func checkOneIndexPerMessage(r *record) string {
+	byID := make(map[string]line)
 	for _, member := range r.members {
 		for _, l := range r.seen[member] {
 			if !l.isFinal() {
 				continue
 			}
-			if other, ok := places[l.ID]; ok && l.Index != other.Index {
+			if other, ok := byID[l.ID]; ok && l.Index != other.Index {
 				return fmt.Sprintf("%s\n%s", other, l)
 			}
-			places[l.ID] = l
+			byID[l.ID] = l
 		}
 	}
 	return ""
 }
 
-func hashes(r *record) string {
-	list := r.end[r.members[0]]
-	of := make(map[string]line)
-	for _, l := range list {
-		if other, ok := of[l.OrderHash]; ok || len(l.OrderHash) != 64 {
+// checkOrderHashes finds an order hash that is malformed or occurs twice in the final history.
+func checkOrderHashes(r *record) string {
+	const hashDigits = 64
+	byHash := make(map[string]line)
+	for _, l := range r.finalHistory() {
+		other, isDuplicate := byHash[l.OrderHash]
+		if isDuplicate || len(l.OrderHash) != hashDigits {
 			return fmt.Sprintf("%q is the hash of %s\n%s", l.OrderHash, l, other)
 		}
-		of[l.OrderHash] = l
+		byHash[l.OrderHash] = l
 	}
 	return ""
 }
 
-func incomplete(r *record) string {
-	length := len(r.end[r.members[0]])
+// checkHistoriesComplete finds a member whose history at the end has a gap, a tentative or unreadable line, or another
+// length than that of the first member. It also finds a history that was longer earlier in the run.
+func checkHistoriesComplete(r *record) string {
+	length := len(r.finalHistory())
 	for _, member := range r.members {
 		list := r.end[member]
 		for i, l := range list {
-			if !l.isFinal() || l.Unreadable || l.Index != uint64(i+1) {
+			isSettled := l.isFinal() && !l.Unreadable
+			if !isSettled || l.Index != uint64(i+1) {
 				return fmt.Sprintf("place %d of %s has %s", i+1, member, l)
 			}
 		}
@@ -122,13 +132,16 @@ func incomplete(r *record) string {
 	return ""
 }
 
-func gap(r *record) string {
+// checkNoGaps finds a client whose final lines do not have consecutive indexes, starting after the index at which it
+// first attached.
+func checkNoGaps(r *record) string {
 	for _, c := range r.clients {
 		var last uint64
 		attached := false
 		for _, l := range c.out {
 			if l.Event == "attached" && !attached { // after a reconnect, the client resumes where it left off
-				last, attached = l.FinalIndex, true
+				last = l.FinalIndex
+				attached = true
 			}
 			if !l.isFinal() {
 				continue
@@ -142,17 +155,18 @@ func gap(r *record) string {
 	return ""
 }
 
-func backwards(r *record) string {
+// checkTentativeOnlyFirst finds a client that reported a message as tentative after it had already reported it.
+func checkTentativeOnlyFirst(r *record) string {
 	for _, c := range r.clients {
-		heard := make(map[string]line)
+		reported := make(map[string]line)
 		for _, l := range c.out {
 			if l.ID == "" || l.State == "" {
 				continue
 			}
-			if before, ok := heard[l.ID]; ok && !l.isFinal() {
+			if before, ok := reported[l.ID]; ok && !l.isFinal() {
 				return fmt.Sprintf("%s: %s\n%s: %s", before.State, before, l.State, l)
 			}
-			heard[l.ID] = l
+			reported[l.ID] = l
 		}
 	}
 	return ""
@@ -164,7 +178,8 @@ func (r *record) written() map[author][]line {
 	known := make(map[string]bool)
 	for _, c := range r.clients {
 		for _, l := range c.in {
-			if key := fmt.Sprintf("%q %q %q", c.author, l.ClientID, l.Text); !known[key] {
+			key := fmt.Sprintf("%q %q %q", c.author, l.ClientID, l.Text)
+			if !known[key] {
 				known[key] = true
 				written[c.author] = append(written[c.author], l)
 			}
@@ -173,20 +188,24 @@ func (r *record) written() map[author][]line {
 	return written
 }
 
-func invented(r *record) string {
+// checkNothingInvented finds a readable message that matches no input of its author.
+func checkNothingInvented(r *record) string {
 	type message struct {
-		by             author
-		text, clientID string
+		submission
+		text string
 	}
 	written := make(map[message]bool)
 	for by, lines := range r.written() {
 		for _, l := range lines {
-			written[message{by, l.Text, l.ClientID}] = true
+			written[message{submission{by, l.ClientID}, l.Text}] = true
 		}
 	}
 	for _, member := range r.members {
 		for _, l := range r.seen[member] {
-			if l.isMessage() && !l.Unreadable && !written[message{author{l.Origin, l.Sender}, l.Text, l.ClientID}] {
+			if !l.isMessage() || l.Unreadable {
+				continue
+			}
+			if !written[message{l.submission(), l.Text}] {
 				return fmt.Sprintf("%s has %s, and %s was not handed that", member, l, l.Origin)
 			}
 		}
@@ -194,29 +213,56 @@ func invented(r *record) string {
 	return ""
 }
 
-type handed struct {
+// submission identifies a message as its author submitted it. A retry has the same client id.
+type submission struct {
 	by       author
 	clientID string
 }
 
-func repeated(r *record) string {
-	places := make(map[handed]line)
-	for _, l := range r.end[r.members[0]] {
-		key := handed{author{l.Origin, l.Sender}, l.ClientID}
-		if other, ok := places[key]; ok && l.isMessage() {
+// submission returns the submission from which the message in an output line originates.
+func (l line) submission() submission {
+	return submission{
+		by:       author{member: l.Origin, name: l.Sender},
+		clientID: l.ClientID,
+	}
+}
+
+// contentKey returns a key that is the same for an input line and for the message that results from it.
+func (l line) contentKey() string { return l.Text + "\n" + l.ClientID }
+
+// refusals returns the last error event of each submission that was refused at least once.
+func (r *record) refusals() map[submission]line {
+	refusals := make(map[submission]line)
+	for _, c := range r.clients {
+		for _, l := range c.out {
+			if l.Event == "error" {
+				refusals[submission{c.author, l.ClientID}] = l
+			}
+		}
+	}
+	return refusals
+}
+
+// checkNoDuplicates finds a submission that resulted in two messages, in the final history or in the clients' reports.
+func checkNoDuplicates(r *record) string {
+	final := make(map[submission]line)
+	for _, l := range r.finalHistory() {
+		key := l.submission()
+		if other, ok := final[key]; ok && l.isMessage() {
 			return fmt.Sprintf("%s\n%s", other, l)
 		}
-		places[key] = l
+		final[key] = l
 	}
-	sent := make(map[handed]line)
+	sent := make(map[submission]line)
 	for _, c := range r.clients {
 		for _, l := range c.out {
 			if l.Event != "sent" {
 				continue
 			}
-			key := handed{c.author, l.ClientID}
+			key := submission{c.author, l.ClientID}
 			if other, ok := sent[key]; ok && other.ID != l.ID {
-				return fmt.Sprintf("%s was sent as %s (%s), and then as %s (%s)", l.ClientID, other.ID, other.place, l.ID, l.place)
+				return fmt.Sprintf("%s was sent as %s (%s), and then as %s (%s)",
+					l.ClientID, other.ID, other.source, l.ID, l.source)
 			}
 			sent[key] = l
 		}
@@ -224,7 +270,8 @@ func repeated(r *record) string {
 	return ""
 }
 
-func unanswered(r *record) string {
+// checkAllAnswered finds an input line for which the client reported neither success nor an error.
+func checkAllAnswered(r *record) string {
 	newest := make(map[author]client) // each author's last process; earlier ones were killed
 	for _, c := range r.clients {
 		newest[c.author] = c
@@ -241,40 +288,35 @@ func unanswered(r *record) string {
 		}
 		for _, l := range c.in {
 			if !answered[l.ClientID] {
-				return fmt.Sprintf("%q has no answer (%s)", l.ClientID, l.place)
+				return fmt.Sprintf("%q has no answer (%s)", l.ClientID, l.source)
 			}
 		}
 	}
 	return ""
 }
 
-func refused(r *record) string {
-	refusals := make(map[handed]line)
-	for _, c := range r.clients {
-		for _, l := range c.out {
-			if l.Event == "error" {
-				refusals[handed{c.author, l.ClientID}] = l
-			}
-		}
-	}
+// checkRefusedAreAbsent finds a message that appeared although it was refused, and never reported as sent.
+func checkRefusedAreAbsent(r *record) string {
+	refusals := r.refusals()
 	for _, c := range r.clients {
 		for _, l := range c.out {
 			if l.Event == "sent" { // another submission with this client id succeeded
-				delete(refusals, handed{c.author, l.ClientID})
+				delete(refusals, submission{c.author, l.ClientID})
 			}
 		}
 	}
 	for _, member := range r.members {
 		for _, l := range r.seen[member] {
-			if refusal, ok := refusals[handed{author{l.Origin, l.Sender}, l.ClientID}]; ok && l.isMessage() {
-				return fmt.Sprintf("%s has %s, which was refused (%s)", member, l, refusal.place)
+			if refusal, ok := refusals[l.submission()]; ok && l.isMessage() {
+				return fmt.Sprintf("%s has %s, which was refused (%s)", member, l, refusal.source)
 			}
 		}
 	}
 	return ""
 }
 
-func lost(r *record) string {
+// checkNothingLost finds a message that was reported as sent, but is missing from a member's history at the end.
+func checkNothingLost(r *record) string {
 	for _, member := range r.members {
 		has := make(map[string]bool)
 		for _, l := range r.end[member] {
@@ -283,7 +325,7 @@ func lost(r *record) string {
 		for _, c := range r.clients {
 			for _, l := range c.out {
 				if l.Event == "sent" && !has[l.ID] {
-					return fmt.Sprintf("%s lacks %s (%s)", member, l.ID, l.place)
+					return fmt.Sprintf("%s lacks %s (%s)", member, l.ID, l.source)
 				}
 			}
 		}
@@ -291,46 +333,43 @@ func lost(r *record) string {
 	return ""
 }
 
-func shuffled(r *record) string {
-	at := make(map[string]line) // final lines, by text and client id
-	for _, l := range r.end[r.members[0]] {
-		at[l.Text+"\n"+l.ClientID] = l
+// checkAuthorOrder finds two messages of one author whose final order differs from the order of their submission.
+func checkAuthorOrder(r *record) string {
+	final := make(map[string]line) // by contentKey
+	for _, l := range r.finalHistory() {
+		final[l.contentKey()] = l
 	}
-	late := make(map[handed]bool) // refused messages, which are ordered only when resubmitted
-	for _, c := range r.clients {
-		for _, l := range c.out {
-			if l.Event == "error" {
-				late[handed{c.author, l.ClientID}] = true
-			}
-		}
-	}
+	refusals := r.refusals()
 	written := r.written()
 	for _, c := range r.clients {
 		var last line
 		for _, in := range written[c.author] {
-			l, ok := at[in.Text+"\n"+in.ClientID]
-			ok = ok && !late[handed{c.author, in.ClientID}]
-			if ok && l.Index < last.Index {
+			l, isFinal := final[in.contentKey()]
+			// A refused message is ordered only when it is resubmitted, so it may follow later messages.
+			_, wasRefused := refusals[submission{c.author, in.ClientID}]
+			if !isFinal || wasRefused {
+				continue
+			}
+			if l.Index < last.Index {
 				return fmt.Sprintf("%s was written after %s", l, last)
 			}
-			if ok {
-				last = l
-			}
+			last = l
 		}
 	}
 	return ""
 }
 
-func damaged(r *record) string {
-	withFile := make(map[string]bool) // keyed by text and client id
+// checkFilesIntact finds an attached file that a member did not save, or saved with other content.
+func checkFilesIntact(r *record) string {
+	withFile := make(map[string]bool) // by contentKey
 	for _, c := range r.clients {
 		for _, l := range c.in {
-			withFile[l.Text+"\n"+l.ClientID] = bool(l.File)
+			withFile[l.contentKey()] = bool(l.File)
 		}
 	}
 	for _, member := range r.members {
 		for _, l := range r.end[member] {
-			if !withFile[l.Text+"\n"+l.ClientID] {
+			if !withFile[l.contentKey()] {
 				continue
 			}
 			sent, err := fs.ReadFile(r.files, "files/sent/"+l.ClientID)
@@ -342,7 +381,8 @@ func damaged(r *record) string {
 				return fmt.Sprintf("%s lacks the file of %s", member, l)
 			}
 			if !bytes.Equal(saved, sent) {
-				return fmt.Sprintf("%s has other bytes (%d, not %d) as the file of %s", member, len(saved), len(sent), l)
+				return fmt.Sprintf("%s has other bytes (%d, not %d) as the file of %s",
+					member, len(saved), len(sent), l)
 			}
 		}
 	}

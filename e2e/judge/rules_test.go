@@ -75,8 +75,8 @@ func judged(t *testing.T, files map[string]string) (says, breach string) {
 		t.Fatal(err)
 	}
 	for _, rule := range rules {
-		if breach = rule.breach(r); breach != "" {
-			return rule.says, breach
+		if breach = rule.check(r); breach != "" {
+			return rule.statement, breach
 		}
 	}
 	return "", ""
@@ -131,8 +131,8 @@ func TestEveryRuleDetectsAndReportsItsViolation(t *testing.T) {
 		}
 	}
 	for _, rule := range rules {
-		if !caught[rule.says] {
-			t.Errorf("no mistake breaks this rule: %s", rule.says)
+		if !caught[rule.statement] {
+			t.Errorf("no mistake breaks this rule: %s", rule.statement)
 		}
 	}
 }
