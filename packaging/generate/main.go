@@ -25,20 +25,32 @@ func main() {
 	}
 }
 
+// generate writes all files below dir. It continues after a failure, and returns all errors together.
 func generate(version, date, dir string) error {
 	var errs []error
-	in := func(folder string) string {
-		path := filepath.Join(dir, folder)
-		errs = append(errs, os.MkdirAll(path, 0o755))
+	collect := func(err error) { errs = append(errs, err) }
+	makeFolder := func(folder string) (path string) {
+		path = filepath.Join(dir, folder)
+		collect(os.MkdirAll(path, 0o755))
 		return path
 	}
 	root := cli.Commands()
-	errs = append(errs, root.GenBashCompletionFileV2(in("share/bash-completion/completions")+"/tertulia", true))
-	errs = append(errs, root.GenZshCompletionFile(in("share/zsh/site-functions")+"/_tertulia"))
-	errs = append(errs, root.GenFishCompletionFile(in("share/fish/vendor_completions.d")+"/tertulia.fish", true))
-	for folder, system := range map[string]bool{"lib/systemd/system": true, "lib/systemd/user": false} {
-		errs = append(errs, os.WriteFile(in(folder)+"/"+systemd.Name, []byte(systemd.Packaged(system).String()), 0o644))
+
+	const withDescriptions = true
+	bashFile := makeFolder("share/bash-completion/completions") + "/tertulia"
+	collect(root.GenBashCompletionFileV2(bashFile, withDescriptions))
+	zshFile := makeFolder("share/zsh/site-functions") + "/_tertulia"
+	collect(root.GenZshCompletionFile(zshFile))
+	fishFile := makeFolder("share/fish/vendor_completions.d") + "/tertulia.fish"
+	collect(root.GenFishCompletionFile(fishFile, withDescriptions))
+
+	for folder, isSystem := range map[string]bool{"lib/systemd/system": true, "lib/systemd/user": false} {
+		unitFile := makeFolder(folder) + "/" + systemd.Name
+		unit := systemd.Packaged(isSystem).String()
+		collect(os.WriteFile(unitFile, []byte(unit), 0o644))
 	}
-	errs = append(errs, writePages(root, version, date, in("share/man/man1")))
+
+	manFolder := makeFolder("share/man/man1")
+	collect(writePages(root, version, date, manFolder))
 	return errors.Join(errs...)
 }

@@ -15,8 +15,8 @@ import (
 // Manual pages are generated here because cobra/doc parses help text as Markdown, omits the names of flag
 // values, and embeds the home directory of the build machine.
 
-// ending holds the closing sections of the root command's manual page.
-const ending = `.SH FILES
+// closingSections holds the closing sections of the root command's manual page.
+const closingSections = `.SH FILES
 .TP
 .I ~/.local/share/tertulia
 The data of a user.
@@ -37,7 +37,8 @@ All documents.
 func writePages(cmd *cobra.Command, version, date, dir string) error {
 	name := pageName(cmd)
 	var b strings.Builder
-	fmt.Fprintf(&b, ".TH %s 1 %s \"Tertulia %s\" \"Tertulia Manual\"\n.nh\n.ad l\n", strings.ToUpper(name), date, version)
+	fmt.Fprintf(&b, ".TH %s 1 %s \"Tertulia %s\" \"Tertulia Manual\"\n.nh\n.ad l\n",
+		strings.ToUpper(name), date, version)
 	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", roff(name), roff(cmd.Short))
 	fmt.Fprintf(&b, ".SH SYNOPSIS\n.B %s\n", roff(cmd.UseLine()))
 	fmt.Fprintf(&b, ".SH DESCRIPTION\n%s\n", roff(cmp.Or(cmd.Long, cmd.Short+".")))
@@ -63,21 +64,24 @@ func writePages(cmd *cobra.Command, version, date, dir string) error {
 	if cmd.HasParent() {
 		fmt.Fprintf(&b, ".SH SEE ALSO\n.BR %s (1)\n", roff(pageName(cmd.Parent())))
 	} else {
-		b.WriteString(ending)
+		b.WriteString(closingSections)
 	}
 	return os.WriteFile(filepath.Join(dir, name+".1"), []byte(b.String()), 0o644)
 }
 
+// pageName returns the name of a command's manual page, for example "tertulia-rooms-join".
 func pageName(cmd *cobra.Command) string { return strings.ReplaceAll(cmd.CommandPath(), " ", "-") }
 
+// option returns the entry for a flag in the OPTIONS section, or "" if the flag is hidden.
 func option(f *pflag.Flag) string {
 	if f.Hidden {
 		return ""
 	}
 	value, usage := pflag.UnquoteUsage(f)
+	zeroValues := []string{"", "false", "0", "0s", "[]"}
 	switch {
-	case slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue):
-	case f.Name == "data":
+	case slices.Contains(zeroValues, f.DefValue): // such a default is not shown
+	case f.Name == "data": // its real default contains the home directory of the build machine
 		usage += " (default ~/.local/share/tertulia)"
 	default:
 		usage += " (default " + f.DefValue + ")"
@@ -85,8 +89,16 @@ func option(f *pflag.Flag) string {
 	return fmt.Sprintf(".TP\n\\fB%s\\fR \\fI%s\\fR\n%s\n", roff("--"+f.Name), value, roff(usage))
 }
 
-var escapes = strings.NewReplacer(`\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "~", `\(ti`, "\n.", "\n\\&.", "\n\n", "\n.PP\n")
+var roffEscaper = strings.NewReplacer(
+	`\`, `\e`,
+	"-", `\-`,
+	"'", `\(aq`,
+	"`", `\(ga`,
+	"~", `\(ti`,
+	"\n.", "\n\\&.", // a dot at the start of a line would begin a request
+	"\n\n", "\n.PP\n", // an empty line separates paragraphs
+)
 
 // roff escapes text so that a manual page shows it literally. Lines that begin with a space keep their line
 // break.
-func roff(text string) string { return escapes.Replace(text) }
+func roff(text string) string { return roffEscaper.Replace(text) }
