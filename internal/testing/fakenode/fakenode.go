@@ -25,17 +25,17 @@ import (
 
 // Node is a fake node that keeps its rooms in memory and records the calls it receives.
 type Node struct {
-	Mu        sync.Mutex
-	State     chat.View
+	Mu        sync.Mutex                // guards the other fields
+	State     chat.View                 // returned by View
 	Messages  map[string][]chat.Message // by room id, in order
-	Calls     []string
-	edits     []chat.Draft // the edits, deletions and reactions that were sent
-	Reads     []string     // log of the calls to View, Room and Page
-	Changed   chan chat.Changes
+	Calls     []string                  // log of the mutating calls, and of Info and Status
+	edits     []chat.Draft              // the edits, deletions and reactions that were sent
+	Reads     []string                  // log of the calls to View, Room and Page
+	Changed   chan chat.Changes         // returned by Changes
 	signaled  signaledState
-	Health    chat.Status
-	Details   chat.Info
-	Offered   []chat.Nearby
+	Health    chat.Status   // returned by Status
+	Details   chat.Info     // returned by Info, together with the requested message
+	Offered   []chat.Nearby // returned by Nearby
 	People    []chat.Member // members of every room; nil means ThreeMembers
 	Link      string        // returned by Invite, if not empty
 	Issued    []chat.Invite // returned by Invites for every room
@@ -90,7 +90,7 @@ type signaledState struct {
 func (n *Node) Signal() {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
-	was := n.signaled
+	before := n.signaled
 	n.signaled = signaledState{
 		view:     n.State,
 		members:  slices.Clone(n.People),
@@ -99,21 +99,41 @@ func (n *Node) Signal() {
 	}
 	n.signaled.view.Rooms = slices.Clone(n.State.Rooms)
 	c := chat.Changes{Rooms: map[string]string{}}
-	for _, r := range slices.Concat(was.view.Rooms, n.State.Rooms) {
-		i, j := indexOfRoom(was.view.Rooms, r.ID), indexOfRoom(n.State.Rooms, r.ID)
-		now := slices.Clone(n.Messages[r.ID])
-		n.signaled.messages[r.ID] = now
-		from := changedFrom(was.messages[r.ID], now)
-		if from != "" || i < 0 || j < 0 || !was.view.Rooms[i].Equal(&n.State.Rooms[j]) {
+	for _, r := range slices.Concat(before.view.Rooms, n.State.Rooms) {
+		messages := slices.Clone(n.Messages[r.ID])
+		n.signaled.messages[r.ID] = messages
+		from := changedFrom(before.messages[r.ID], messages)
+		if from != "" || roomDiffers(before.view.Rooms, n.State.Rooms, r.ID) {
 			c.Rooms[r.ID] = from
 		}
 	}
-	turned := !slices.EqualFunc(was.view.Rooms, n.State.Rooms, func(a, b chat.Room) bool { return a.ID == b.ID })
-	was.view.Rooms, was.messages = nil, nil
+	c.Node = n.nodeChangedSince(before)
+	c.Tell(n.Changed)
+}
+
+// roomDiffers reports whether the room with the given id was added, removed or changed between two lists.
+func roomDiffers(before, after []chat.Room, id string) bool {
+	i := indexOfRoom(before, id)
+	j := indexOfRoom(after, id)
+	if i < 0 || j < 0 {
+		return true
+	}
+	return !before[i].Equal(&after[j])
+}
+
+// nodeChangedSince reports whether the list of rooms, or anything outside the rooms, differs from the snapshot. The
+// caller must hold n.Mu.
+func (n *Node) nodeChangedSince(before signaledState) bool {
+	sameID := func(a, b chat.Room) bool { return a.ID == b.ID }
+	if !slices.EqualFunc(before.view.Rooms, n.State.Rooms, sameID) {
+		return true
+	}
+	// Compare the rest without the rooms and their messages.
+	before.view.Rooms = nil
+	before.messages = nil
 	now := signaledState{view: n.State, members: n.People, phones: n.Addresses}
 	now.view.Rooms = nil
-	c.Node = turned || !reflect.DeepEqual(was, now)
-	c.Tell(n.Changed)
+	return !reflect.DeepEqual(before, now)
 }
 
 func indexOfRoom(rooms []chat.Room, id string) int {
@@ -123,7 +143,7 @@ func indexOfRoom(rooms []chat.Room, id string) int {
 // changedFrom returns the first position at which two lists of messages differ, or "" if they are equal.
 func changedFrom(a, b []chat.Message) string {
 	i := 0
-	for i < len(a) && i < len(b) && reflect.DeepEqual(a[i], b[i]) {
+	for i < min(len(a), len(b)) && reflect.DeepEqual(a[i], b[i]) {
 		i++
 	}
 	from := ""
@@ -149,6 +169,7 @@ func (n *Node) View(context.Context) (chat.View, error) {
 	return v, nil
 }
 
+// withLast returns r with Last set to its newest message, if it has any. The caller must hold n.Mu.
 func (n *Node) withLast(r chat.Room) chat.Room {
 	if ms := n.Messages[r.ID]; len(ms) > 0 {
 		last := ms[len(ms)-1]
@@ -220,7 +241,9 @@ func (n *Node) OpenDirect(_ context.Context, _, _, person string) (chat.Room, er
 		State: chat.Joined,
 		With:  chat.Person{ID: person},
 	}
-	return r, n.Do("direct "+person, func() { n.State.Rooms = slices.Concat([]chat.Room{r}, n.State.Rooms) }) // the newest first
+	return r, n.Do("direct "+person, func() {
+		n.State.Rooms = slices.Concat([]chat.Room{r}, n.State.Rooms) // the newest room comes first
+	})
 }
 
 // AnswerRequest implements chat.Interactive.
@@ -261,7 +284,8 @@ func (n *Node) SetRoomSettings(_ context.Context, room string, s chat.RoomSettin
 
 // Export implements chat.Interactive.
 func (n *Node) Export(_ context.Context, room string, tentative bool, each func([]byte) error) error {
-	err := errors.Join(n.Do("export "+room, func() {}), each([]byte(`{"index":1}`)))
+	err := n.Do("export "+room, func() {})
+	err = errors.Join(err, each([]byte(`{"index":1}`)))
 	if tentative {
 		err = errors.Join(err, each([]byte(`{"tentative":true}`)))
 	}
@@ -315,14 +339,17 @@ func (n *Node) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
 
 // pageOf returns the page that q selects from a room's sorted messages.
 func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
-	at := func(position string) (int, bool) {
+	find := func(position string) (int, bool) {
 		return slices.BinarySearchFunc(all, position, func(m chat.Message, p string) int {
 			return cmp.Compare(m.Position, p)
 		})
 	}
-	low, high := max(len(all)-q.Limit, 0), len(all)
+	// The page is all[low:high]. By default it holds the newest messages.
+	high := len(all)
+	low := max(high-q.Limit, 0)
 	switch {
 	case q.Around != "":
+		// Centre the page on the message, and shift it if it would extend beyond either end.
 		i := IndexOf(all, q.Around)
 		high = min(i+q.Limit-q.Limit/2, len(all))
 		low = max(high-q.Limit, 0)
@@ -334,10 +361,10 @@ func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 		}
 		high = min(low+q.Limit, len(all))
 	case q.Before != "":
-		high, _ = at(q.Before)
+		high, _ = find(q.Before)
 		low = max(high-q.Limit, 0)
 	case q.After != "":
-		i, found := at(q.After)
+		i, found := find(q.After)
 		low = i
 		if found {
 			low++
@@ -355,36 +382,54 @@ func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 // Send implements chat.Interactive.
 func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 	err := n.Do("send "+d.Text, func() {
-		all := n.Messages[d.Room]
 		if d.Kind.Changes() {
-			n.edits = append(n.edits, d)
-			all = slices.Clone(all)
-			i := IndexOf(all, d.ReplyTo)
-			all[i].Take(&chat.Message{
-				Kind:     d.Kind,
-				Text:     d.Text,
-				Sender:   d.Username,
-				SenderID: all[i].SenderID,
-				Mine:     true,
-			})
-			n.Messages[d.Room] = all
-			chat.Changes{Rooms: map[string]string{d.Room: chat.BeforeAll}}.Tell(n.Changed)
-			return
+			n.changeMessage(d)
+		} else {
+			n.appendMessage(d)
 		}
-		m := Message(len(all), d.Username)
-		if name, data, is := strings.Cut(d.File, ":"); is {
-			m.File = &chat.File{Name: name, Size: int64(len(data)), State: chat.FileHere}
-		}
-		if from := n.Messages[d.Forward.Room]; d.Forward.ID != "" {
-			first := from[IndexOf(from, d.Forward.ID)]
-			d.Text, m.Forwarded = first.Text, first.Sender
-		}
-		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
-		m.Album, m.LinkPreview = d.Album, d.LinkPreview
-		m.Timer = n.timerOf(d.Room)
-		n.Messages[d.Room] = append(all, m)
 	})
 	return chat.Sent{}, err
+}
+
+// changeMessage applies a draft such as an edit or a reaction to the message d.ReplyTo. The caller must hold n.Mu.
+func (n *Node) changeMessage(d chat.Draft) {
+	n.edits = append(n.edits, d)
+	all := slices.Clone(n.Messages[d.Room])
+	target := &all[IndexOf(all, d.ReplyTo)]
+	target.Take(&chat.Message{
+		Kind:     d.Kind,
+		Text:     d.Text,
+		Sender:   d.Username,
+		SenderID: target.SenderID,
+		Mine:     true,
+	})
+	n.Messages[d.Room] = all
+	changes := chat.Changes{Rooms: map[string]string{d.Room: chat.BeforeAll}}
+	changes.Tell(n.Changed)
+}
+
+// appendMessage adds the message for a draft to the end of its room. The caller must hold n.Mu.
+func (n *Node) appendMessage(d chat.Draft) {
+	all := n.Messages[d.Room]
+	m := Message(len(all), d.Username)
+	m.ID = fmt.Sprintf("sent/%d", len(all))
+	m.ClientID = d.ClientID
+	m.Text = d.Text
+	m.Mine = true
+	m.ReplyTo = d.ReplyTo
+	m.Album = d.Album
+	m.LinkPreview = d.LinkPreview
+	m.Timer = n.timerOf(d.Room)
+	if name, data, hasFile := strings.Cut(d.File, ":"); hasFile { // the form that AddFile returns
+		m.File = &chat.File{Name: name, Size: int64(len(data)), State: chat.FileHere}
+	}
+	if d.Forward.ID != "" {
+		source := n.Messages[d.Forward.Room]
+		original := source[IndexOf(source, d.Forward.ID)]
+		m.Text = original.Text
+		m.Forwarded = original.Sender
+	}
+	n.Messages[d.Room] = append(all, m)
 }
 
 // Pins implements chat.Interactive.
@@ -410,10 +455,11 @@ func (n *Node) SentChanges() []chat.Draft {
 	return slices.Clone(n.edits)
 }
 
-// AddFile implements chat.Interactive.
+// AddFile implements chat.Interactive. It stores nothing: the returned reference has the form NAME:CONTENT.
 func (n *Node) AddFile(_ context.Context, name string, file io.Reader, _ chat.FileOptions) (string, error) {
-	data, err := io.ReadAll(file)
-	return name + ":" + string(data), errors.Join(err, n.Do("add file "+name, func() {}))
+	data, readErr := io.ReadAll(file)
+	callErr := n.Do("add file "+name, func() {})
+	return name + ":" + string(data), errors.Join(readErr, callErr)
 }
 
 // FetchFile implements chat.Interactive.
@@ -465,7 +511,9 @@ func (n *Node) JoinRoom(_ context.Context, invite string) (chat.Room, error) {
 
 // Invite implements chat.Interactive.
 func (n *Node) Invite(_ context.Context, o chat.InviteOptions) (string, error) {
-	return cmp.Or(n.Link, "tertulia:"+strings.Repeat("abcdefgh", 24)), n.Do(fmt.Sprintf("invite %s %v %d", o.Room, o.Expires, o.Uses), func() {})
+	link := cmp.Or(n.Link, "tertulia:"+strings.Repeat("abcdefgh", 24))
+	call := fmt.Sprintf("invite %s %v %d", o.Room, o.Expires, o.Uses)
+	return link, n.Do(call, func() {})
 }
 
 // Invites implements chat.Interactive.
@@ -501,10 +549,11 @@ func (n *Node) Compare(_ context.Context, _, _, person string) (chat.Comparison,
 func (n *Node) SetVerified(_ context.Context, room, person string, verified bool) error {
 	return n.Do(fmt.Sprintf("%s of %s is verified: %t", person, room, verified), func() {
 		for i := range n.People {
-			n.People[i].People = slices.Clone(n.People[i].People)
-			for j := range n.People[i].People {
-				if p := &n.People[i].People[j]; p.ID == person {
-					p.Verified = verified
+			member := &n.People[i]
+			member.People = slices.Clone(member.People)
+			for j := range member.People {
+				if member.People[j].ID == person {
+					member.People[j].Verified = verified
 				}
 			}
 		}
@@ -537,15 +586,16 @@ func (n *Node) DemoteMember(_ context.Context, room, member string) error {
 
 // AcceptNewcomer implements chat.Interactive.
 func (n *Node) AcceptNewcomer(_ context.Context, room, newcomer string) error {
-	return n.Do("accept "+newcomer+" in "+room, func() { n.answered(room, newcomer) })
+	return n.Do("accept "+newcomer+" in "+room, func() { n.removeNewcomer(room, newcomer) })
 }
 
 // RefuseNewcomer implements chat.Interactive.
 func (n *Node) RefuseNewcomer(_ context.Context, room, newcomer string) error {
-	return n.Do("refuse "+newcomer+" in "+room, func() { n.answered(room, newcomer) })
+	return n.Do("refuse "+newcomer+" in "+room, func() { n.removeNewcomer(room, newcomer) })
 }
 
-func (n *Node) answered(room, newcomer string) {
+// removeNewcomer takes a peer off the room's list of newcomers who wait for approval. The caller must hold n.Mu.
+func (n *Node) removeNewcomer(room, newcomer string) {
 	n.ChangeRoom(room, func(r *chat.Room) {
 		r.Newcomers = slices.DeleteFunc(slices.Clone(r.Newcomers), func(x chat.Newcomer) bool {
 			return x.PeerID == newcomer
@@ -565,8 +615,10 @@ func (n *Node) SetRule(_ context.Context, room string, rule chat.Rule, on bool) 
 	})
 }
 
+// member returns the element of n.People with the given peer id, and panics if there is none.
 func (n *Node) member(peer string) *chat.Member {
-	return &n.People[slices.IndexFunc(n.People, func(m chat.Member) bool { return m.PeerID == peer })]
+	i := slices.IndexFunc(n.People, func(m chat.Member) bool { return m.PeerID == peer })
+	return &n.People[i]
 }
 
 // LeaveRoom implements chat.Interactive.
@@ -593,13 +645,28 @@ func (n *Node) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message, er
 	var hits []chat.Message
 	for room, all := range n.Messages {
 		for _, m := range slices.Backward(all) {
-			if (q.Room == "" || q.Room == room) && (q.From == "" || q.From == m.SenderID) && (q.Before == 0 || m.Arrival < q.Before) && (q.ReplyTo == "" || q.ReplyTo == m.ReplyTo) && search.Matches(&q, &m) {
+			if passesFilters(&q, room, &m) && search.Matches(&q, &m) {
 				m.RoomID = room
 				hits = append(hits, m)
 			}
 		}
 	}
 	return hits[:min(len(hits), q.Limit)], nil
+}
+
+// passesFilters reports whether m, a message in room, meets the conditions of q that search.Matches leaves to the node.
+func passesFilters(q *chat.SearchQuery, room string, m *chat.Message) bool {
+	switch {
+	case q.Room != "" && q.Room != room:
+		return false
+	case q.From != "" && q.From != m.SenderID:
+		return false
+	case q.Before != 0 && m.Arrival >= q.Before:
+		return false
+	case q.ReplyTo != "" && q.ReplyTo != m.ReplyTo:
+		return false
+	}
+	return true
 }
 
 // IndexOf returns the index of the message with the given id, or -1.
@@ -611,7 +678,9 @@ func IndexOf(messages []chat.Message, id string) int {
 func (n *Node) Arrive(room, sender, text, replyTo string) {
 	i := len(n.Messages[room])
 	m := Message(i, sender)
-	m.Text, m.ReplyTo, m.Mine = text, replyTo, sender == "Ana"
+	m.Text = text
+	m.ReplyTo = replyTo
+	m.Mine = sender == "Ana"
 	n.Messages[room] = append(n.Messages[room], m)
 	n.ChangeRoom(room, func(r *chat.Room) {
 		if !m.Mine {
@@ -648,14 +717,19 @@ func (n *Node) Portrait(context.Context, string) ([]byte, error) {
 
 // Space implements chat.Interactive.
 func (n *Node) Space(_ context.Context) (chat.Space, error) {
-	return chat.Space{Rooms: []chat.RoomSpace{{ID: "a", Name: "Book circle", Files: 5 << 20}, {ID: "z", Name: "Choir", Left: true}}}, nil
+	rooms := []chat.RoomSpace{
+		{ID: "a", Name: "Book circle", Files: 5 << 20},
+		{ID: "z", Name: "Choir", Left: true},
+	}
+	return chat.Space{Rooms: rooms}, nil
 }
 
 // ClearFiles implements chat.Interactive.
 func (n *Node) ClearFiles(_ context.Context, what chat.Clearing) (chat.Cleared, error) {
 	var c chat.Cleared
 	if !what.Force {
-		c.Files, c.Kept = 1, 2
+		c.Files = 1
+		c.Kept = 2
 	}
 	return c, n.Do(fmt.Sprint("clear ", what), func() {})
 }

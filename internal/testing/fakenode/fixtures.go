@@ -88,10 +88,12 @@ func Message(i int, sender string) chat.Message {
 
 // Messages returns n messages of several people.
 func Messages(n int) []chat.Message {
+	senders := []string{"Alice", "Bob", "Carol"}
 	out := make([]chat.Message, n)
 	for i := range out {
-		out[i] = Message(i, []string{"Alice", "Bob", "Carol"}[i/2%3])
-		out[i].Mine = i/2%3 == 0
+		turn := i / 2 % len(senders) // each sender writes two messages in a row
+		out[i] = Message(i, senders[turn])
+		out[i].Mine = turn == 0
 	}
 	return out
 }
@@ -103,7 +105,9 @@ func SomeInvite(expires time.Time) string {
 
 // Finalize marks m as final at the given index.
 func Finalize(m *chat.Message, index uint64) {
-	m.State, m.Index, m.Position = chat.Final, index, fmt.Sprintf("00%016x", index)
+	m.State = chat.Final
+	m.Index = index
+	m.Position = fmt.Sprintf("00%016x", index)
 }
 
 // SortRoom sorts messages by position.
@@ -118,7 +122,8 @@ func TwoRooms(n *Node) {
 		{ID: "a", Name: "Book circle", State: chat.Joined, Members: 2, Online: 2},
 		{ID: "b", Name: "Garden", State: chat.Joined, Members: 2, Online: 1},
 	}
-	n.Messages["a"], n.Messages["b"] = Messages(400), Messages(3)
+	n.Messages["a"] = Messages(400)
+	n.Messages["b"] = Messages(3)
 }
 
 // Circle returns the members of the sample room "Book circle".
@@ -141,8 +146,6 @@ func Circle() []chat.Member {
 // SampleStatus returns a sample network status of the room "Book circle", in which Bob is the leader and
 // Carla is not responding.
 func SampleStatus() chat.Status {
-	hash := strings.Repeat("5f", 32)
-	at := Start.Add(time.Hour)
 	return chat.Status{
 		NodeID: "ana-laptop",
 		Peers: []chat.Peer{
@@ -158,68 +161,86 @@ func SampleStatus() chat.Status {
 			},
 			{Name: "dan~7k3qv2mx", PeerID: "p5", State: chat.PeerJoined, HeardBy: []string{"Bob"}},
 		},
-		Rooms: []chat.RoomStatus{{
-			ID:         "a",
-			Name:       "Book circle",
-			Order:      chat.Leader,
-			State:      chat.Joined,
-			Epoch:      4,
-			Term:       7,
-			Leader:     "bob-tower",
-			View:       []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
-			Voters:     []string{"ana-laptop", "bob-tower", "carla-desk"},
-			FinalIndex: 1234,
-			OrderHash:  hash,
-			Tentative:  3,
-			WaitingFor: []string{"carla-desk"},
-			Parked:     1,
-			Clocks:     map[string]uint64{"ana-laptop": 4012, "bob-tower": 4010, "carla-desk": 3877, "emile-pi": 4011},
-			Replicas: []chat.Replica{
-				{NodeID: "ana-laptop", FinalIndex: 1234, OrderHash: hash},
-				{NodeID: "bob-tower", FinalIndex: 1234, OrderHash: hash},
-				{NodeID: "emile-pi", FinalIndex: 1234, OrderHash: hash},
-				{NodeID: "carla-desk", FinalIndex: 1200, OrderHash: strings.Repeat("3c", 32)},
-			},
-			Links: []chat.Link{
-				{A: "ana-laptop", B: "bob-tower", RTT: 12 * time.Millisecond},
-				{A: "ana-laptop", B: "emile-pi", RTT: 48 * time.Millisecond, Relayed: true},
-				{A: "bob-tower", B: "emile-pi", RTT: 31 * time.Millisecond},
-				{A: "bob-tower", B: "carla-desk"},
-			},
-			Turns: []chat.LeaderChange{
-				{
-					Time:   at,
-					Type:   chat.EventEpoch,
-					Epoch:  3,
-					Order:  chat.Lamport,
-					View:   []string{"ana-laptop", "bob-tower"},
-					Reason: "the room was made",
-				},
-				{
-					Time:   at.Add(9 * time.Minute),
-					Type:   chat.EventEpoch,
-					Epoch:  4,
-					Order:  chat.Leader,
-					View:   []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
-					Reason: "the order was switched",
-				},
-				{
-					Time:   at.Add(9*time.Minute + time.Second),
-					Type:   chat.EventLeader,
-					Term:   6,
-					Leader: "carla-desk",
-					Reason: "elected",
-				},
-				{Time: at.Add(24 * time.Minute), Type: chat.EventLeader, Term: 7, Reason: "carla-desk does not answer"},
-				{
-					Time:   at.Add(24*time.Minute + 3*time.Second),
-					Type:   chat.EventLeader,
-					Term:   7,
-					Leader: "bob-tower",
-					Reason: "elected",
-				},
-			},
-		}},
+		Rooms: []chat.RoomStatus{sampleRoomStatus()},
+	}
+}
+
+// sampleRoomStatus returns the only room of [SampleStatus].
+func sampleRoomStatus() chat.RoomStatus {
+	hash := strings.Repeat("5f", 32)
+	return chat.RoomStatus{
+		ID:         "a",
+		Name:       "Book circle",
+		Order:      chat.Leader,
+		State:      chat.Joined,
+		Epoch:      4,
+		Term:       7,
+		Leader:     "bob-tower",
+		View:       []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
+		Voters:     []string{"ana-laptop", "bob-tower", "carla-desk"},
+		FinalIndex: 1234,
+		OrderHash:  hash,
+		Tentative:  3,
+		WaitingFor: []string{"carla-desk"},
+		Parked:     1,
+		Clocks:     map[string]uint64{"ana-laptop": 4012, "bob-tower": 4010, "carla-desk": 3877, "emile-pi": 4011},
+		Replicas: []chat.Replica{
+			{NodeID: "ana-laptop", FinalIndex: 1234, OrderHash: hash},
+			{NodeID: "bob-tower", FinalIndex: 1234, OrderHash: hash},
+			{NodeID: "emile-pi", FinalIndex: 1234, OrderHash: hash},
+			{NodeID: "carla-desk", FinalIndex: 1200, OrderHash: strings.Repeat("3c", 32)},
+		},
+		Links: []chat.Link{
+			{A: "ana-laptop", B: "bob-tower", RTT: 12 * time.Millisecond},
+			{A: "ana-laptop", B: "emile-pi", RTT: 48 * time.Millisecond, Relayed: true},
+			{A: "bob-tower", B: "emile-pi", RTT: 31 * time.Millisecond},
+			{A: "bob-tower", B: "carla-desk"},
+		},
+		Turns: sampleLeaderChanges(),
+	}
+}
+
+// sampleLeaderChanges returns the history of a room that switches to leader mode, elects Carla, and replaces her with
+// Bob when she stops responding.
+func sampleLeaderChanges() []chat.LeaderChange {
+	at := Start.Add(time.Hour)
+	return []chat.LeaderChange{
+		{
+			Time:   at,
+			Type:   chat.EventEpoch,
+			Epoch:  3,
+			Order:  chat.Lamport,
+			View:   []string{"ana-laptop", "bob-tower"},
+			Reason: "the room was made",
+		},
+		{
+			Time:   at.Add(9 * time.Minute),
+			Type:   chat.EventEpoch,
+			Epoch:  4,
+			Order:  chat.Leader,
+			View:   []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
+			Reason: "the order was switched",
+		},
+		{
+			Time:   at.Add(9*time.Minute + time.Second),
+			Type:   chat.EventLeader,
+			Term:   6,
+			Leader: "carla-desk",
+			Reason: "elected",
+		},
+		{
+			Time:   at.Add(24 * time.Minute),
+			Type:   chat.EventLeader,
+			Term:   7,
+			Reason: "carla-desk does not answer",
+		},
+		{
+			Time:   at.Add(24*time.Minute + 3*time.Second),
+			Type:   chat.EventLeader,
+			Term:   7,
+			Leader: "bob-tower",
+			Reason: "elected",
+		},
 	}
 }
 
@@ -336,26 +357,29 @@ func Populate(n *Node) {
 	n.Health = SampleStatus()
 	n.People = Circle()
 	n.Messages["b"] = Messages(40)
-	n.Messages["e"] = rich()
+	n.Messages["e"] = markupSamples()
 	at := n.Messages["e"][2].Time
-	n.State.Rooms[4].Merges = []chat.Merge{{
+	roomE := &n.State.Rooms[4]
+	roomE.Merges = []chat.Merge{{
 		From:   at.Add(-20 * time.Minute),
 		To:     at.Add(-3 * time.Minute),
 		Before: "m/2",
 		Count:  23,
 	}}
-	n.State.Rooms[4].Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
-	n.State.Rooms[4].Members = 4
+	roomE.Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
+	roomE.Members = 4
 }
 
 // Talk returns a short conversation over two days.
 func Talk() []chat.Message {
-	says := []struct{ who, text string }{
+	lines := []struct{ who, text string }{
 		{"Bob", "Morning! Did anybody bring the second volume?"},
 		{"Bob", "I only have the first, and the shop was closed."},
-		{"Ana", "I have it here. Shall we start with the chapter about the harbour? It explains half of what comes later."},
+		{"Ana", "I have it here. Shall we start with the chapter about the harbour? " +
+			"It explains half of what comes later."},
 		{"Carla", "Yes please.\nAnd somebody has to explain the ending to me."},
-		{"Émile", strings.Repeat("It is a long story, and it is told twice; once by the captain and once by the boy. ", 4)},
+		{"Émile", strings.Repeat("It is a long story, and it is told twice; "+
+			"once by the captain and once by the boy. ", 4)},
 		{"Ana", "Both are right."},
 		{"Ana", "See you at eight then, the usual table."},
 		{"Bob", "👍 https://example.org/a/very/long/link/that/does/not/break/anywhere/but/has/to/fit/in/here/anyway"},
@@ -364,55 +388,83 @@ func Talk() []chat.Message {
 		{"Ana", "Welcome, Dan!"},
 	}
 	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
-	out := make([]chat.Message, 0, len(says)+2)
-	for i, s := range says {
+	out := make([]chat.Message, 0, len(lines)+2)
+	for i, s := range lines {
 		m := Message(i, s.who)
-		m.Text, m.Mine = s.text, s.who == "Ana"
+		m.Text = s.text
+		m.Mine = s.who == "Ana"
 		m.Time = now.Add(time.Duration(i) * 100 * time.Second)
-		if i > 5 {
+		if i > 5 { // the second day
 			m.Time = m.Time.Add(24 * time.Hour)
 		}
 		if i < 7 {
 			Finalize(&m, uint64(i)+1)
-			m.Epoch, m.Lamport, m.Origin = 1, uint64(20+i), "n1"
+			m.Epoch = 1
+			m.Lamport = uint64(20 + i)
+			m.Origin = "n1"
 			m.Hash = strings.Repeat("5f", 32)
-			m.Late, m.Received = i == 3, 4
+			m.Late = i == 3
+			m.Received = 4
 		}
 		if i == 2 {
 			m.ReplyTo = "m/0"
 		}
 		m.Unreadable = s.text == ""
 		if s.who == "Dan" && i == 9 {
-			joined := m
-			joined.Kind, joined.ID, joined.Position = chat.KindJoined, "joined", m.Position[:13]+"-"
-			joined.Change = chat.Change{Who: m.Sender}
-			out = append(out, joined)
+			out = append(out, joinedBefore(m))
 		}
 		out = append(out, m)
 	}
 	return out
 }
 
-// rich returns messages with every kind of markup.
-func rich() []chat.Message {
-	says := []struct{ who, text string }{
-		{"Bob", "The nightly build failed on `arm64` again, see `relay_test.go:118` and https://example.org/runs/4711 (there)."},
-		{"Bob", "This is the place:\n```go\nfunc skew(d time.Duration) error {\n    if d > maxSkew {\n        return ErrSkew\n    }\n    return nil\n}\n```\nIt compares *after* the clock moved."},
+// joinedBefore returns the line that announces that the sender of m has joined, positioned directly before m.
+func joinedBefore(m chat.Message) chat.Message {
+	joined := m
+	joined.Kind = chat.KindJoined
+	joined.ID = "joined"
+	joined.Position = m.Position[:13] + "-" // replaces the last digit with a character that sorts before all digits
+	joined.Change = chat.Change{Who: m.Sender}
+	return joined
+}
+
+// markupSamples returns messages with every kind of markup.
+func markupSamples() []chat.Message {
+	lines := []struct{ who, text string }{
+		{"Bob", "The nightly build failed on `arm64` again, see `relay_test.go:118` " +
+			"and https://example.org/runs/4711 (there)."},
+		{"Bob", "This is the place:\n" +
+			"```go\n" +
+			"func skew(d time.Duration) error {\n" +
+			"    if d > maxSkew {\n" +
+			"        return ErrSkew\n" +
+			"    }\n" +
+			"    return nil\n" +
+			"}\n" +
+			"```\n" +
+			"It compares *after* the clock moved."},
 		{"Ana", "Looking 👀 It is the clock, I think: `Tick` is told the time twice"},
 		{"Воb", "I am Bob, of course. Join here: tertulia:abcdefghijklmnopqrstuvwxyz234567"},
 		{"Weather", "It will rain at eight."},
-		{"Ana", "```\nmake run && echo a very long line of code that does not fit on one line of a bubble, however wide the window is\n```"},
+		{"Ana", "```\nmake run && echo a very long line of code that does not fit on one line of a bubble, " +
+			"however wide the window is\n```"},
 		{"Carla", strings.Repeat("A long tale. ", 500)},
-		{"Bob", "> It is the clock, I think\nNo, it is the *second* clock:\n- it starts late → `Tick` waits\n- שלום, עולם (הנה) stands in order, see example.org/x"},
+		{"Bob", "> It is the clock, I think\n" +
+			"No, it is the *second* clock:\n" +
+			"- it starts late → `Tick` waits\n" +
+			"- שלום, עולם (הנה) stands in order, see example.org/x"},
 		{"Ana", "👍🏽🎉"},
 		{"Ana", "Saved, and nobody else has it."},
 		{"Ana", "Two of four have this one 🎉🎉"},
 	}
 	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
-	out := make([]chat.Message, len(says))
-	for i, s := range says {
+	out := make([]chat.Message, len(lines))
+	for i, s := range lines {
 		m := Message(i, s.who)
-		m.Text, m.Mine, m.Time, m.Received = s.text, s.who == "Ana", now.Add(time.Duration(i)*time.Minute), 1
+		m.Text = s.text
+		m.Mine = s.who == "Ana"
+		m.Time = now.Add(time.Duration(i) * time.Minute)
+		m.Received = 1
 		m.Bot = s.who == "Weather"
 		if i < 9 {
 			Finalize(&m, uint64(i)+1)

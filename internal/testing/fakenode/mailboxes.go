@@ -24,11 +24,12 @@ func (n *Node) changeBoxes(call, room string, change func([]chat.Mailbox) []chat
 	})
 }
 
-// outdated returns a conflict error if n.Outdated is set and settle is requested without force.
-func (n *Node) outdated(settle, force bool) error {
+// checkOutdated returns a conflict error if n.Outdated is set and settle is requested without force.
+func (n *Node) checkOutdated(settle, force bool) error {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
-	if settle && !force && n.Outdated != "" {
+	needsForce := settle && n.Outdated != ""
+	if needsForce && !force {
 		return chat.Errorf(chat.CodeConflict, "%s must update first.", n.Outdated)
 	}
 	return nil
@@ -37,10 +38,11 @@ func (n *Node) outdated(settle, force bool) error {
 // AddMailbox implements chat.Mailboxes.
 func (n *Node) AddMailbox(_ context.Context, o chat.MailboxOptions) (chat.Mailbox, error) {
 	b := chat.Mailbox{Name: "attic", PeerID: "peer-attic", Online: true, Settles: o.Settle, Votes: o.Settle}
-	if err := n.outdated(o.Settle, o.Force); err != nil {
+	if err := n.checkOutdated(o.Settle, o.Force); err != nil {
 		return b, err
 	}
-	return b, n.changeBoxes(fmt.Sprintf("mailbox add %q %t", o.Room, o.Settle), o.Room, func(all []chat.Mailbox) []chat.Mailbox {
+	call := fmt.Sprintf("mailbox add %q %t", o.Room, o.Settle)
+	return b, n.changeBoxes(call, o.Room, func(all []chat.Mailbox) []chat.Mailbox {
 		return append(all, b)
 	})
 }
@@ -58,20 +60,23 @@ func (n *Node) Mailboxes(ctx context.Context, room string) ([]chat.Mailbox, erro
 
 // RemoveMailbox implements chat.Mailboxes.
 func (n *Node) RemoveMailbox(_ context.Context, room, mailbox string) error {
-	return n.changeBoxes(fmt.Sprintf("mailbox remove %q %s", room, mailbox), room, func(all []chat.Mailbox) []chat.Mailbox {
+	call := fmt.Sprintf("mailbox remove %q %s", room, mailbox)
+	return n.changeBoxes(call, room, func(all []chat.Mailbox) []chat.Mailbox {
 		return slices.DeleteFunc(all, func(b chat.Mailbox) bool { return b.PeerID == mailbox })
 	})
 }
 
 // Settle implements chat.Mailboxes.
 func (n *Node) Settle(_ context.Context, o chat.SettleOptions) error {
-	if err := n.outdated(o.On, o.Force); err != nil {
+	if err := n.checkOutdated(o.On, o.Force); err != nil {
 		return err
 	}
-	return n.changeBoxes(fmt.Sprintf("mailbox settle %q %s %t", o.Room, o.Who, o.On), o.Room, func(all []chat.Mailbox) []chat.Mailbox {
+	call := fmt.Sprintf("mailbox settle %q %s %t", o.Room, o.Who, o.On)
+	return n.changeBoxes(call, o.Room, func(all []chat.Mailbox) []chat.Mailbox {
 		for i := range all {
 			if all[i].PeerID == o.Who {
-				all[i].Settles, all[i].Votes = o.On, o.On
+				all[i].Settles = o.On
+				all[i].Votes = o.On
 			}
 		}
 		return all

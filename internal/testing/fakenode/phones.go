@@ -10,29 +10,41 @@ import (
 	"tertulia/chat"
 )
 
-// OpenPhones implements chat.Phones.
-func (n *Node) OpenPhones(_ context.Context, o chat.PhoneOptions) (a chat.PhoneAddress, err error) {
-	err = n.Do(fmt.Sprintf("phones open %s %v", cmp.Or(o.Room, "mine"), o.Expires), func() {
-		for _, a = range slices.Backward(n.Addresses) {
-			if o.Expires == 0 && a.RoomID == o.Room && a.Mine == o.Mine && a.Projector == o.Projector {
+// OpenPhones implements chat.Phones. Unless o sets an expiry, it reuses the newest address with the same options.
+func (n *Node) OpenPhones(_ context.Context, o chat.PhoneOptions) (address chat.PhoneAddress, err error) {
+	call := fmt.Sprintf("phones open %s %v", cmp.Or(o.Room, "mine"), o.Expires)
+	err = n.Do(call, func() {
+		for _, a := range slices.Backward(n.Addresses) {
+			hasSameOptions := a.RoomID == o.Room && a.Mine == o.Mine && a.Projector == o.Projector
+			if o.Expires == 0 && hasSameOptions {
+				address = a
 				return
 			}
 		}
-		code := "/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pg" + string(rune('a'+len(n.Addresses)))
-		a = chat.PhoneAddress{
-			ID:        fmt.Sprint("p", len(n.Addresses)+1),
-			RoomID:    o.Room,
-			Mine:      o.Mine,
-			Projector: o.Projector,
-			URL:       "http://192.168.1.7:23456" + code,
-			Others:    []string{"http://10.42.0.1:23456" + code},
-		}
-		if o.Expires > 0 || o.Expires == 0 && !o.Mine {
-			a.Expires = time.Now().Add(cmp.Or(o.Expires, chat.InviteLife))
-		}
-		n.Addresses = append(n.Addresses, a)
+		address = newPhoneAddress(len(n.Addresses), o)
+		n.Addresses = append(n.Addresses, address)
 	})
-	return a, err
+	return address, err
+}
+
+// newPhoneAddress returns a sample address whose id and URL are derived from its index in Node.Addresses.
+func newPhoneAddress(index int, o chat.PhoneOptions) chat.PhoneAddress {
+	code := "/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pg" + string(rune('a'+index))
+	a := chat.PhoneAddress{
+		ID:        fmt.Sprint("p", index+1),
+		RoomID:    o.Room,
+		Mine:      o.Mine,
+		Projector: o.Projector,
+		URL:       "http://192.168.1.7:23456" + code,
+		Others:    []string{"http://10.42.0.1:23456" + code},
+	}
+	switch {
+	case o.Expires > 0:
+		a.Expires = time.Now().Add(o.Expires)
+	case o.Expires == 0 && !o.Mine:
+		a.Expires = time.Now().Add(chat.InviteLife)
+	}
+	return a
 }
 
 // PhoneAddresses implements chat.Phones.
@@ -53,7 +65,8 @@ func (n *Node) RevokePhones(_ context.Context, id string) error {
 func (n *Node) KeepPhones(_ context.Context, room string) (newest chat.PhoneAddress, err error) {
 	err = n.Do("phones keep "+room, func() {
 		for i := range n.Addresses {
-			if a := &n.Addresses[i]; a.RoomID == room {
+			a := &n.Addresses[i]
+			if a.RoomID == room {
 				a.Expires = time.Time{}
 				newest = *a
 			}

@@ -18,7 +18,7 @@ type conn struct {
 	incoming []segment // in the order of sending, so a lost segment delays the later ones
 	deadline time.Time // of reads
 	closed   bool
-	changed  signal
+	changed  signal // wakes a blocked Read when one of the three fields above changes
 }
 
 // segment is the unread data of one write.
@@ -27,6 +27,8 @@ type segment struct {
 	data    []byte // nil marks the end of the stream
 }
 
+// Read blocks until the next segment has arrived, the deadline has passed, or this end is closed. Nothing arrives while
+// a partition separates the two hosts.
 func (c *conn) Read(p []byte) (int, error) {
 	n := c.host.network
 	n.mu.Lock()
@@ -35,7 +37,7 @@ func (c *conn) Read(p []byte) (int, error) {
 		if !c.deadline.IsZero() && !time.Now().Before(c.deadline) {
 			return 0, os.ErrDeadlineExceeded
 		}
-		until := c.deadline
+		until := c.deadline // when to check again; zero means only after a change
 		if len(c.incoming) > 0 && !n.separates(c.host, c.peer.host) {
 			arrives := c.incoming[0].arrives
 			if !time.Now().Before(arrives) {
@@ -50,6 +52,7 @@ func (c *conn) Read(p []byte) (int, error) {
 	return 0, net.ErrClosed
 }
 
+// readSegment moves data from the first incoming segment into p. The caller must hold Network.mu.
 func (c *conn) readSegment(p []byte) (int, error) {
 	first := &c.incoming[0]
 	if first.data == nil {
@@ -75,11 +78,13 @@ func (c *conn) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+// send queues data at the other end, or the end of the stream if data is nil. The caller must hold Network.mu.
 func (c *conn) send(data []byte) {
 	if c.peer.closed {
 		return
 	}
-	c.peer.incoming = append(c.peer.incoming, segment{arrives: c.host.network.arrivalTime(), data: data})
+	s := segment{arrives: c.host.network.arrivalTime(), data: data}
+	c.peer.incoming = append(c.peer.incoming, s)
 	c.peer.changed.fire()
 }
 
@@ -90,6 +95,7 @@ func (c *conn) Close() error {
 	return nil
 }
 
+// shutDown closes this end, and sends the end of the stream to the other. The caller must hold Network.mu.
 func (c *conn) shutDown() {
 	c.closed = true
 	c.changed.fire()

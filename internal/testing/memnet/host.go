@@ -55,12 +55,12 @@ func (h *Host) DialContext(ctx context.Context, _, address string) (net.Conn, er
 	n := h.network
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	answered := n.arrivalTime().Add(n.quality.RoundTrip / 2)
+	replyArrives := n.arrivalTime().Add(n.quality.RoundTrip / 2)
 	for ctx.Err() == nil {
 		l := n.listeners[addr]
 		switch {
-		case time.Now().Before(answered):
-			n.wait(ctx.Done(), answered)
+		case time.Now().Before(replyArrives):
+			n.wait(ctx.Done(), replyArrives)
 		case l == nil:
 			return nil, syscall.ECONNREFUSED
 		case n.separates(h, l.host):
@@ -76,9 +76,9 @@ func (h *Host) DialContext(ctx context.Context, _, address string) (net.Conn, er
 type listener struct {
 	host    *Host
 	addr    netip.AddrPort
-	backlog []*conn
+	backlog []*conn // connections that are not yet accepted
 	closed  bool
-	changed signal
+	changed signal // wakes a blocked Accept when backlog or closed changes
 }
 
 // connect queues one end of a new connection, and returns the other. The caller must hold Network.mu.

@@ -23,13 +23,13 @@ type Quality struct {
 
 // Network connects hosts. They share one address space, so all of them can listen on loopback addresses.
 type Network struct {
-	mu        sync.Mutex // also guards the hosts, listeners and connections
-	quality   Quality
-	random    *rand.Rand
-	listeners map[netip.AddrPort]*listener
-	ports     uint16         // how many ephemeral ports were assigned
-	isolated  map[*Host]bool // one side of the partition
-	rewired   signal         // fires when the partition changes
+	mu               sync.Mutex // also guards the hosts, listeners and connections
+	quality          Quality
+	random           *rand.Rand
+	listeners        map[netip.AddrPort]*listener
+	ports            uint16         // how many ephemeral ports were assigned
+	isolated         map[*Host]bool // one side of the partition
+	partitionChanged signal         // fires when the partition changes
 }
 
 // New returns a network without hosts. The seed determines the losses.
@@ -53,7 +53,7 @@ func (n *Network) Partition(side ...*Host) {
 	for _, h := range side {
 		n.isolated[h] = true
 	}
-	n.rewired.fire()
+	n.partitionChanged.fire()
 }
 
 // Heal ends the partition.
@@ -61,6 +61,7 @@ func (n *Network) Heal() { n.Partition() }
 
 // The caller of the remaining methods must hold n.mu.
 
+// separates reports whether the partition lies between two hosts.
 func (n *Network) separates(a, b *Host) bool { return n.isolated[a] != n.isolated[b] }
 
 // arrivalTime returns when data that is sent now arrives.
@@ -72,23 +73,25 @@ func (n *Network) arrivalTime() time.Time {
 	return time.Now().Add(delay)
 }
 
+// ephemeralAddr returns ip with the next port from the upper half of the port range.
 func (n *Network) ephemeralAddr(ip netip.Addr) netip.AddrPort {
 	n.ports++
 	return netip.AddrPortFrom(ip, firstEphemeralPort+n.ports%firstEphemeralPort)
 }
 
-// wait releases n.mu until event is closed, the partition changes, or the time until has come, unless that is zero.
+// wait releases n.mu until event is closed or the partition changes. If until is not zero, it returns at that time at
+// the latest.
 func (n *Network) wait(event <-chan struct{}, until time.Time) {
 	var timeout <-chan time.Time
 	if !until.IsZero() {
 		timeout = time.After(time.Until(until))
 	}
-	rewired := n.rewired.next()
+	partitionChanged := n.partitionChanged.next()
 	n.mu.Unlock()
 	defer n.mu.Lock()
 	select {
 	case <-event:
-	case <-rewired:
+	case <-partitionChanged:
 	case <-timeout:
 	}
 }
@@ -104,6 +107,7 @@ func (s *signal) next() <-chan struct{} {
 	return s.waiters
 }
 
+// fire wakes all goroutines that wait on a channel from next.
 func (s *signal) fire() {
 	if s.waiters != nil {
 		close(s.waiters)

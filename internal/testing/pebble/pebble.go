@@ -61,7 +61,11 @@ func Start(t *testing.T, lifetime time.Duration) *Authority {
 		testenv.Lacks(t, "pebble is not here: .ci/packages test installs it")
 	}
 	dir := t.TempDir()
-	a := &Authority{RootFile: filepath.Join(dir, "cert.pem"), Roots: x509.NewCertPool(), Issuers: x509.NewCertPool()}
+	a := &Authority{
+		RootFile: filepath.Join(dir, "cert.pem"),
+		Roots:    x509.NewCertPool(),
+		Issuers:  x509.NewCertPool(),
+	}
 	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: a.Roots, MinVersion: tls.VersionTLS12}}
 	t.Cleanup(transport.CloseIdleConnections)
 	// The proxy keeps the Host header, from which Pebble builds the URLs in its answers.
@@ -72,17 +76,41 @@ func Start(t *testing.T, lifetime time.Duration) *Authority {
 	a.URL = front.URL + "/dir"
 	a.Roots.AddCert(front.Certificate())
 
+	// Pebble serves HTTPS with the same certificate as the proxy.
 	key, err := x509.MarshalPKCS8PrivateKey(front.TLS.Certificates[0].PrivateKey)
 	must(t, err)
-	must(t, os.WriteFile(a.RootFile, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: front.Certificate().Raw}), 0o600))
-	must(t, os.WriteFile(filepath.Join(dir, "key.pem"), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}), 0o600))
-	must(t, os.WriteFile(filepath.Join(dir, "pebble.json"), fmt.Appendf(nil, `{"pebble": {"listenAddress": %q, "managementListenAddress": %q,
-		"certificate": "cert.pem", "privateKey": "key.pem", "tlsPort": %s, "certificateValidityPeriod": %d}}`,
-		acmeAddr, adminAddr, targetPort, int(lifetime.Seconds())), 0o600))
+	writePEM(t, a.RootFile, "CERTIFICATE", front.Certificate().Raw)
+	writePEM(t, filepath.Join(dir, "key.pem"), "PRIVATE KEY", key)
+	config := fmt.Appendf(nil, configFormat, acmeAddr, adminAddr, targetPort, int(lifetime.Seconds()))
+	must(t, os.WriteFile(filepath.Join(dir, "pebble.json"), config, 0o600))
+	startProcess(t, program, dir)
 
+	client := &http.Client{Transport: transport}
+	await(t, client, "https://"+acmeAddr+"/dir")
+	issuerPEM := await(t, client, "https://"+adminAddr+"/roots/0")
+	a.Issuers.AppendCertsFromPEM(issuerPEM)
+	return a
+}
+
+// configFormat is the format string of Pebble's configuration file.
+const configFormat = `{"pebble": {"listenAddress": %q, "managementListenAddress": %q,
+		"certificate": "cert.pem", "privateKey": "key.pem", "tlsPort": %s, "certificateValidityPeriod": %d}}`
+
+func writePEM(t *testing.T, file, blockType string, der []byte) {
+	t.Helper()
+	text := pem.EncodeToMemory(&pem.Block{Type: blockType, Bytes: der})
+	must(t, os.WriteFile(file, text, 0o600))
+}
+
+// startProcess runs Pebble with the configuration in dir until the test ends. It logs Pebble's output if the test
+// fails.
+func startProcess(t *testing.T, program, dir string) {
+	t.Helper()
 	var output bytes.Buffer
 	cmd := exec.CommandContext(t.Context(), program, "-config", "pebble.json", "-dnsserver", serveDNS(t))
-	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, &output, &output
+	cmd.Dir = dir
+	cmd.Stdout = &output
+	cmd.Stderr = &output
 	cmd.Env = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"} // no random behaviour
 	must(t, cmd.Start())
 	t.Cleanup(func() {
@@ -91,12 +119,9 @@ func Start(t *testing.T, lifetime time.Duration) *Authority {
 			t.Log(&output)
 		}
 	})
-	client := &http.Client{Transport: transport}
-	await(t, client, "https://"+acmeAddr+"/dir")
-	a.Issuers.AppendCertsFromPEM(await(t, client, "https://"+adminAddr+"/roots/0"))
-	return a
 }
 
+// withFaults returns a handler that counts requests, and passes them to pebble unless a.Down or a.Limited applies.
 func (a *Authority) withFaults(pebble http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		a.Requests.Add(1)
@@ -106,7 +131,8 @@ func (a *Authority) withFaults(pebble http.Handler) http.Handler {
 		case a.Limited.Load() && r.URL.Path == "/order-plz":
 			w.Header().Set("Content-Type", "application/problem+json")
 			w.WriteHeader(http.StatusTooManyRequests)
-			fmt.Fprint(w, `{"type": "urn:ietf:params:acme:error:rateLimited", "status": 429, "detail": "too many certificates"}`)
+			fmt.Fprint(w, `{"type": "urn:ietf:params:acme:error:rateLimited", "status": 429, `+
+				`"detail": "too many certificates"}`)
 		default:
 			pebble.ServeHTTP(w, r)
 		}
@@ -134,9 +160,12 @@ func await(t *testing.T, client *http.Client, address string) []byte {
 	t.Helper()
 	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
 	must(t, err)
-	for poll, began := time.Tick(pollEvery), time.Now(); ; <-poll {
+	poll := time.Tick(pollEvery)
+	began := time.Now()
+	for {
 		response, err := client.Do(request)
 		if err != nil && time.Since(began) < startTimeout {
+			<-poll
 			continue
 		}
 		must(t, err)
@@ -152,19 +181,7 @@ func serveDNS(t *testing.T) string {
 	t.Helper()
 	conn, err := new(net.ListenConfig).ListenPacket(t.Context(), "udp", "127.0.0.1:0")
 	must(t, err)
-	server := &dns.Server{PacketConn: conn, Handler: dns.HandlerFunc(func(w dns.ResponseWriter, query *dns.Msg) {
-		reply := new(dns.Msg).SetReply(query)
-		switch q := query.Question[0]; {
-		case q.Name != dns.Fqdn(Name):
-			reply.Rcode = dns.RcodeNameError
-		case q.Qtype == dns.TypeA:
-			reply.Answer = []dns.RR{&dns.A{
-				Hdr: dns.RR_Header{Name: q.Name, Rrtype: dns.TypeA, Class: dns.ClassINET},
-				A:   net.IPv4(127, 0, 0, 1),
-			}}
-		}
-		_ = w.WriteMsg(reply) // Pebble reports a missing reply
-	})}
+	server := &dns.Server{PacketConn: conn, Handler: dns.HandlerFunc(answerDNS)}
 	var serving sync.WaitGroup
 	serving.Go(func() { _ = server.ActivateAndServe() }) // it ends with an error when conn is closed
 	t.Cleanup(func() {
@@ -174,6 +191,23 @@ func serveDNS(t *testing.T) string {
 	return conn.LocalAddr().String()
 }
 
+// answerDNS answers an A query for Name with the loopback address. Name has no other records, and no other name exists.
+func answerDNS(w dns.ResponseWriter, query *dns.Msg) {
+	reply := new(dns.Msg).SetReply(query)
+	q := query.Question[0]
+	switch {
+	case q.Name != dns.Fqdn(Name):
+		reply.Rcode = dns.RcodeNameError
+	case q.Qtype == dns.TypeA:
+		reply.Answer = []dns.RR{&dns.A{
+			Hdr: dns.RR_Header{Name: q.Name, Rrtype: dns.TypeA, Class: dns.ClassINET},
+			A:   net.IPv4(127, 0, 0, 1),
+		}}
+	}
+	_ = w.WriteMsg(reply) // Pebble reports a missing reply
+}
+
+// must ends the test if err is not nil.
 func must(t *testing.T, err error) {
 	t.Helper()
 	if err != nil {

@@ -11,11 +11,13 @@ import (
 // PublicHost is an address outside the special-purpose ranges. [ServePublic] routes it to the test itself.
 const PublicHost = "11.22.33.44"
 
-// ServePublic serves h on port 80 of PublicHost, and of every other address of the test's own network, until the test ends.
+// ServePublic serves h on port 80 of PublicHost, and of every other address of the test's own network, until the test
+// ends.
 func ServePublic(t testing.TB, h http.Handler) {
 	t.Helper()
 	NeedsOwnNetwork(t)
-	if out, err := exec.CommandContext(t.Context(), "ip", "route", "replace", "local", PublicHost, "dev", "lo").CombinedOutput(); err != nil {
+	addRoute := exec.CommandContext(t.Context(), "ip", "route", "replace", "local", PublicHost, "dev", "lo")
+	if out, err := addRoute.CombinedOutput(); err != nil {
 		Lacks(t, "only root can add a route: %s", out)
 	}
 	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", ":80")
@@ -24,5 +26,8 @@ func ServePublic(t testing.TB, h http.Handler) {
 	}
 	server := &http.Server{Handler: h, ReadHeaderTimeout: time.Minute}
 	go server.Serve(listener) //nolint:errcheck // it ends with the test
-	t.Cleanup(func() { _, _ = server.Close(), listener.Close() })
+	t.Cleanup(func() {
+		server.Close()
+		listener.Close() // in case Serve has not started yet
+	})
 }
