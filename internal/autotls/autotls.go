@@ -78,6 +78,8 @@ func (m *Manager) TLSConfig() *tls.Config {
 	}
 }
 
+// certificate selects the certificate for a handshake: the challenge certificate if the authority is validating the
+// name, and the issued certificate for any other client.
 func (m *Manager) certificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	if slices.Equal(hello.SupportedProtos, []string{acmez.ACMETLS1Protocol}) {
 		active, ok := certmagic.GetACMEChallenge(m.cfg.Name)
@@ -95,7 +97,8 @@ func (m *Manager) certificate(hello *tls.ClientHelloInfo) (*tls.Certificate, err
 // Run loads or obtains the certificate, and renews it when a third of its lifetime is left. It logs each
 // failure, records it for [LastFailure], and retries with backoff. It returns nil when ctx is done.
 func (m *Manager) Run(ctx context.Context) error {
-	for retry := firstRetry; ; {
+	retry := firstRetry // the delay after the next failure
+	for {
 		err := m.refresh(ctx)
 		if ctx.Err() != nil {
 			return nil //nolint:nilerr // an interrupted attempt is not a failure
@@ -109,7 +112,8 @@ func (m *Manager) Run(ctx context.Context) error {
 			if failure.Cause == RateLimit {
 				retry = lastRetry
 			}
-			wait, retry = retry, min(2*retry, lastRetry)
+			wait = retry
+			retry = min(2*retry, lastRetry)
 			m.report(failure, wait)
 		}
 		select {
@@ -120,11 +124,13 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 }
 
+// report logs a failure and records it for [LastFailure]. retry is the delay before the next attempt.
 func (m *Manager) report(f Failure, retry time.Duration) {
 	if err := f.save(m.cfg.Data); err != nil {
 		m.cfg.Log.Debug("cannot record the failure", "err", err)
 	}
-	m.cfg.Log.Warn("cannot get a certificate", "domain", m.cfg.Name, "cause", f.Cause, "hint", f.Hint, "retry", retry, "err", f.Detail)
+	m.cfg.Log.Warn("cannot get a certificate",
+		"domain", m.cfg.Name, "cause", f.Cause, "hint", f.Hint, "retry", retry, "err", f.Detail)
 }
 
 // refresh serves the stored certificate. It contacts the authority only if that certificate is missing,
@@ -138,9 +144,12 @@ func (m *Manager) refresh(ctx context.Context) error {
 	if err == nil && !stored.NeedsRenewal(magic) {
 		return nil
 	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) { // for example, a crash between writing the key and the certificate
+	// A crash between writing the key and writing the certificate is one cause of damage.
+	isDamaged := err != nil && !errors.Is(err, fs.ErrNotExist)
+	if isDamaged {
 		m.cfg.Log.Warn("replacing a damaged certificate", "domain", m.cfg.Name, "err", err)
-		if err := magic.Storage.Delete(ctx, certmagic.StorageKeys.CertsSitePrefix(magic.Issuers[0].IssuerKey(), m.cfg.Name)); err != nil {
+		storageKey := certmagic.StorageKeys.CertsSitePrefix(magic.Issuers[0].IssuerKey(), m.cfg.Name)
+		if err := magic.Storage.Delete(ctx, storageKey); err != nil {
 			return fmt.Errorf("delete the damaged certificate: %w", err)
 		}
 	}
@@ -159,7 +168,8 @@ func (m *Manager) load(ctx context.Context, magic *certmagic.Config) (certmagic.
 	if err != nil {
 		return stored, err
 	}
-	if old := m.current.Swap(&stored.Certificate); old == nil || !old.Leaf.Equal(stored.Leaf) {
+	old := m.current.Swap(&stored.Certificate)
+	if old == nil || !old.Leaf.Equal(stored.Leaf) {
 		m.cfg.Log.Info("certificate in use", "domain", m.cfg.Name, "expires", stored.Leaf.NotAfter)
 	}
 	return stored, nil
@@ -186,7 +196,7 @@ func (m *Manager) newMagic() (*certmagic.Config, *certmagic.Cache) {
 	// that it finds there.
 	host, digits, _ := net.SplitHostPort(m.cfg.Listen)
 	port, _ := strconv.Atoi(digits)
-	magic.Issuers = []certmagic.Issuer{unattended{certmagic.NewACMEIssuer(magic, certmagic.ACMEIssuer{
+	issuer := certmagic.NewACMEIssuer(magic, certmagic.ACMEIssuer{
 		CA:                        m.cfg.Authority,
 		TrustedRoots:              m.cfg.Roots,
 		Agreed:                    true,
@@ -195,7 +205,8 @@ func (m *Manager) newMagic() (*certmagic.Config, *certmagic.Cache) {
 		AltTLSALPNPort:            port,
 		DisableHTTPChallenge:      true,
 		DisableDistributedSolvers: true,
-	})}}
+	})
+	magic.Issuers = []certmagic.Issuer{unattended{issuer}}
 	return magic, cache
 }
 

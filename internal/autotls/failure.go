@@ -32,10 +32,9 @@ type Failure struct {
 	Detail string `json:"detail"` // the underlying error; may contain untrusted text from the authority
 }
 
-// explain classifies an error of certmagic.
+// explain classifies an error of certmagic, and adds a hint for the operator.
 func explain(cfg Config, err error) Failure {
 	problem, refused := errors.AsType[acme.Problem](err)
-	_, validating := problem.Resource.(acme.Authorization)
 	_, unreachable := errors.AsType[*url.Error](err)
 	failure := func(cause Cause, format string, args ...any) Failure {
 		f := Failure{Cause: cause, Hint: fmt.Sprintf(format, args...), Detail: err.Error()}
@@ -46,17 +45,22 @@ func explain(cfg Config, err error) Failure {
 	}
 	switch {
 	case problem.Type == acme.ProblemTypeRateLimited, problem.Status == http.StatusTooManyRequests:
-		return failure(RateLimit, "The authority has had too many requests for %s or from this address. Wait; a restart does not help.", cfg.Name)
+		return failure(RateLimit,
+			"The authority has had too many requests for %s or from this address. Wait; a restart does not help.",
+			cfg.Name)
 	case problem.Type == acme.ProblemTypeCAA:
 		return failure(DNS, "Allow the authority in the CAA records of %s.", cfg.Name)
-	// Some authorities report a failed lookup as a malformed request.
-	case problem.Type == acme.ProblemTypeDNS, validating && problem.Type == acme.ProblemTypeMalformed && strings.Contains(problem.Detail, "resolv"):
+	case isLookupFailure(problem):
 		return failure(DNS, "Give %s an A or AAAA record with this computer's public address.", cfg.Name)
-	case validating && (problem.Type == acme.ProblemTypeConnection || problem.Type == acme.ProblemTypeTLS || problem.Type == acme.ProblemTypeUnauthorized):
-		return failure(ClosedPort, "TCP port %s of %s must lead to this node, which uses %s. Check the firewall, the router, other web servers, and that every A and AAAA record points here.",
+	case isConnectionFailure(problem):
+		return failure(ClosedPort,
+			"TCP port %s of %s must lead to this node, which uses %s. "+
+				"Check the firewall, the router, other web servers, and that every A and AAAA record points here.",
 			Port, cfg.Name, cfg.Listen)
 	case strings.Contains(err.Error(), "could not start listener"): // certmagic has no type for this error
-		return failure(ClosedPort, "The node cannot listen on %s. On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE.", cfg.Listen)
+		return failure(ClosedPort,
+			"The node cannot listen on %s. On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE.",
+			cfg.Listen)
 	case refused:
 		return failure(Authority, "The authority at %s refused the request.", cfg.Authority)
 	case unreachable:
@@ -65,8 +69,34 @@ func explain(cfg Config, err error) Failure {
 	return failure(Other, "Check the free disk space, and that %s is an ACME directory.", cfg.Authority)
 }
 
+// isLookupFailure reports whether the authority could not resolve the name.
+func isLookupFailure(p acme.Problem) bool {
+	if p.Type == acme.ProblemTypeDNS {
+		return true
+	}
+	// Some authorities report a failed lookup as a malformed request.
+	isMalformed := isFromValidation(p) && p.Type == acme.ProblemTypeMalformed
+	return isMalformed && strings.Contains(p.Detail, "resolv")
+}
+
+// isConnectionFailure reports whether the authority's connection for the challenge reached no server, or the wrong one.
+func isConnectionFailure(p acme.Problem) bool {
+	switch p.Type {
+	case acme.ProblemTypeConnection, acme.ProblemTypeTLS, acme.ProblemTypeUnauthorized:
+		return isFromValidation(p)
+	}
+	return false
+}
+
+// isFromValidation reports whether the problem occurred while the authority was validating the name.
+func isFromValidation(p acme.Problem) bool {
+	_, ok := p.Resource.(acme.Authorization)
+	return ok
+}
+
 func failureFile(data string) string { return filepath.Join(data, folder, "failure.json") }
 
+// save records f in the data directory, where [LastFailure] reads it.
 func (f Failure) save(data string) error {
 	text, err := json.Marshal(f)
 	if err != nil {
@@ -82,8 +112,11 @@ func (f Failure) save(data string) error {
 // or there was none. Another process may call it while the Manager runs.
 func LastFailure(data string) (f Failure, failed bool) {
 	text, err := os.ReadFile(failureFile(data))
-	failed = err == nil && json.Unmarshal(text, &f) == nil
-	return f, failed
+	if err != nil {
+		return Failure{}, false
+	}
+	err = json.Unmarshal(text, &f)
+	return f, err == nil
 }
 
 // ForgetFailure removes the record that LastFailure reads. Call it at each start, because the settings that

@@ -15,20 +15,20 @@ func ParseName(text string) (string, error) {
 		return "", errors.New("is a URL, not a DNS name")
 	case strings.Contains(text, "*"):
 		return "", errors.New("is a wildcard, not one DNS name")
-	case strings.Count(text, ":") > 1:
+	case strings.Count(text, ":") > 1: // IPv6
 		return "", errIPAddress
 	case strings.Contains(text, ":"):
 		return "", errors.New("has a port")
 	}
 	strict := idna.New(idna.MapForLookup(), idna.BidiRule(), idna.VerifyDNSLength(true))
 	name, err := strict.ToASCII(strings.TrimSuffix(text, "."))
-	dot := strings.LastIndexByte(name, '.')
+	lastDot := strings.LastIndexByte(name, '.')
 	switch {
-	case err != nil || dot == len(name)-1:
+	case err != nil || lastDot == len(name)-1:
 		return "", errors.New("is not a valid DNS name")
-	case dot < 0:
+	case lastDot < 0:
 		return "", errors.New("is not a full DNS name")
-	case strings.Trim(name[dot+1:], "0123456789") == "":
+	case strings.Trim(name[lastDot+1:], "0123456789") == "": // the last label is a number, as in IPv4
 		return "", errIPAddress
 	}
 	return name, nil

@@ -19,17 +19,17 @@ const (
 	calmAfter    = 5 * time.Second // time without load after which the usual target returns
 	extraBytes   = 48 << 20        // growth of the heap that is allowed on top of the usual
 	usualPercent = 100             // Go's default GOGC
-	maxPercent   = 400             // bounds the target if the live heap grows between two reviews
+	maxPercent   = 400             // bounds the target if the live heap grows between two calls of adjustTarget
 )
 
 // The collector's target belongs to the process, and so does this state.
 var (
-	mu      sync.Mutex
-	enabled bool
-	begun   time.Time   // start of the current window
-	count   int         // entries in that window
-	busyAt  time.Time   // when there last was load
-	timer   *time.Timer // runs review; nil while the target is the usual one
+	mu          sync.Mutex
+	enabled     bool        // this package may change the target
+	windowStart time.Time   // start of the current window
+	count       int         // entries in that window
+	lastBusy    time.Time   // when there last was load
+	timer       *time.Timer // runs adjustTarget; nil while the target is the usual one
 )
 
 // Enable lets this package change the target, unless the user has set GOGC or GOMEMLIMIT. A program that sets a target
@@ -39,12 +39,14 @@ func Enable() {
 	defer mu.Unlock()
 	enabled = os.Getenv("GOGC") == "" && os.Getenv("GOMEMLIMIT") == ""
 	if enabled && !watching {
-		watching, collectedAt = true, time.Now()
+		watching = true
+		collectedAt = time.Now()
 		watchCollections()
 	}
 }
 
-// Stored records that entries were stored. It sets no timer unless they amount to load.
+// Stored records that entries were stored. If there were enough entries within one window, it raises the target in the
+// background. Below that rate it starts no timer.
 func Stored(entries int) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -52,28 +54,27 @@ func Stored(entries int) {
 		return
 	}
 	now := time.Now()
-	if now.Sub(begun) > window {
-		begun, count = now, 0
+	if now.Sub(windowStart) > window {
+		windowStart = now
+		count = 0
 	}
 	count += entries
 	if count < busyEntries {
 		return
 	}
-	busyAt = now
+	lastBusy = now
 	if timer == nil {
-		timer = time.AfterFunc(0, review)
+		timer = time.AfterFunc(0, adjustTarget)
 	}
 }
 
-// review fits the target to the live heap while the load lasts, and restores it afterwards.
-func review() {
+// adjustTarget fits the target to the live heap while the load lasts, and restores it afterwards.
+func adjustTarget() {
 	mu.Lock()
-	busy := time.Since(busyAt) < calmAfter
+	busy := time.Since(lastBusy) < calmAfter
 	mu.Unlock()
 	if busy {
-		live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-		metrics.Read(live)
-		debug.SetGCPercent(percentFor(live[0].Value.Uint64()))
+		debug.SetGCPercent(percentFor(liveHeapBytes()))
 	} else {
 		debug.SetGCPercent(usualPercent)
 		debug.FreeOSMemory()
@@ -87,7 +88,15 @@ func review() {
 	}
 }
 
+// liveHeapBytes returns the size of the objects that the last collection found to be in use.
+func liveHeapBytes() uint64 {
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(live)
+	return live[0].Value.Uint64()
+}
+
 // percentFor returns the GOGC under load for a live heap of the given size.
 func percentFor(liveBytes uint64) int {
-	return int(min(maxPercent, usualPercent+100*extraBytes/max(1, liveBytes)))
+	extraPercent := 100 * extraBytes / max(1, liveBytes)
+	return int(min(maxPercent, usualPercent+extraPercent))
 }

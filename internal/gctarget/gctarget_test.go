@@ -24,7 +24,7 @@ func inFreshProcess(t *testing.T, gogc, limit string, test func(t *testing.T)) {
 	t.Setenv("GOGC", gogc)
 	t.Setenv("GOMEMLIMIT", limit)
 	defer debug.SetGCPercent(debug.SetGCPercent(usualPercent))
-	enabled, begun, count = false, time.Time{}, 0
+	enabled, windowStart, count = false, time.Time{}, 0
 	watching = true // the tests call afterCollection themselves
 	synctest.Test(t, test)
 }

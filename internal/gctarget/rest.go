@@ -8,8 +8,9 @@ import (
 	"time"
 )
 
-// The Go runtime collects every two minutes even if there is no garbage, unless GOGC is off. That is most of the work of
-// an idle node with many rooms. So a process that rests turns GOGC off, and lets a memory limit start the next collection.
+// The Go runtime collects every two minutes even if there is no garbage, unless GOGC is off. That is most of the work
+// of an idle node with many rooms. So an idle process turns GOGC off, and lets a memory limit start the next
+// collection. This state is called a rest.
 const (
 	restAfter = 110 * time.Second // time between two collections from which the process counts as resting
 	restBytes = 8 << 20           // growth of the process that is allowed during a rest
@@ -27,8 +28,10 @@ var (
 // shortly before the runtime would force the next one.
 func watchCollections() {
 	restTimer := time.AfterFunc(restAfter, func() { restIfSmall(heapBytes()) })
-	garbage := new(*int) // holds a pointer, so that the runtime allocates it alone
-	runtime.AddCleanup(garbage, func(struct{}) {
+	// The next collection frees the sentinel and runs its cleanup. The sentinel holds a pointer, because the runtime
+	// batches small objects without pointers, and frees them only together.
+	sentinel := new(*int)
+	runtime.AddCleanup(sentinel, func(struct{}) {
 		restTimer.Stop()
 		afterCollection(time.Now())
 		watchCollections()
@@ -41,7 +44,8 @@ func afterCollection(now time.Time) {
 	defer mu.Unlock()
 	wasResting := resting
 	isRaised := timer != nil
-	resting = enabled && !isRaised && now.Sub(collectedAt) >= restAfter
+	mayRest := enabled && !isRaised
+	resting = mayRest && now.Sub(collectedAt) >= restAfter
 	collectedAt = now
 	if resting {
 		collectOnlyAfterGrowth()
@@ -56,13 +60,14 @@ func afterCollection(now time.Time) {
 	debug.SetMemoryLimit(math.MaxInt64)
 }
 
-// restIfSmall begins a rest without a collection, given the size of the heap including its garbage. A larger heap is left to
-// the runtime's forced collection, after which the rest begins.
+// restIfSmall begins a rest without a collection, given the size of the heap including its garbage. A larger heap is
+// left to the runtime's forced collection, after which the rest begins.
 func restIfSmall(heap uint64) {
 	mu.Lock()
 	defer mu.Unlock()
 	isRaised := timer != nil
-	if resting || !enabled || isRaised || heap > smallHeap {
+	mayRest := enabled && !isRaised
+	if resting || !mayRest || heap > smallHeap {
 		return
 	}
 	resting = true
@@ -84,7 +89,12 @@ func heapBytes() uint64 {
 
 // usedBytes returns the amount of memory that counts towards the runtime's limit.
 func usedBytes() int64 {
-	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	samples := []metrics.Sample{
+		{Name: "/memory/classes/total:bytes"},
+		{Name: "/memory/classes/heap/released:bytes"},
+	}
 	metrics.Read(samples)
-	return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
+	total := samples[0].Value.Uint64()
+	released := samples[1].Value.Uint64()
+	return int64(total - released)
 }

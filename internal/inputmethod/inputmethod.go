@@ -31,14 +31,23 @@ func (k Key) Rune() rune {
 	return 0
 }
 
+// startsText reports whether the event is the press of a key that types a visible character.
 func (k Key) startsText() bool {
-	return !k.Release && k.Rune() > ' ' && k.Modifiers&shortcutModifiers == 0
+	isShortcut := k.Modifiers&shortcutModifiers != 0
+	isVisible := k.Rune() > ' '
+	return !k.Release && isVisible && !isShortcut
 }
 
 // isModifier reports whether the key is Shift, Control, AltGr or the like.
 func (k Key) isModifier() bool {
-	const shiftLeft, hyperRight, isoLock, isoLast = 0xffe1, 0xffee, 0xfe01, 0xfe13
-	return k.Symbol >= shiftLeft && k.Symbol <= hyperRight || k.Symbol >= isoLock && k.Symbol <= isoLast
+	// The modifiers form two ranges of keysyms.
+	const (
+		shiftLeft, hyperRight = 0xffe1, 0xffee
+		isoLock, isoLast      = 0xfe01, 0xfe13
+	)
+	isBasicModifier := k.Symbol >= shiftLeft && k.Symbol <= hyperRight
+	isISOModifier := k.Symbol >= isoLock && k.Symbol <= isoLast
+	return isBasicModifier || isISOModifier
 }
 
 // An Event comes from the input method. It is a [Commit], a [Composition] or a [Key] that the input method passes on.
@@ -81,7 +90,7 @@ type Router struct {
 	Field  func(startsText bool) *Field
 	Origin func() image.Point // returns the window's top left corner on the screen
 	Type   func(text string)  // passes text to the window, as if it had been typed
-	Press  func(Key)          // passes a key to the window that the input method has made up
+	Press  func(Key)          // passes a key that the input method has generated to the window
 
 	composition Composition
 	shownBy     func(Composition) // shows composition; may be nil
@@ -95,11 +104,13 @@ func (r *Router) Key(k Key) (pass bool) {
 		return true
 	}
 	r.Flush()
-	r.isFinished = r.isFinished && k.Release
-	r.describe(field)
+	if !k.Release {
+		r.isFinished = false
+	}
+	r.sendField(field)
 	isUsed := r.Engine.ProcessKey(k)
 	for _, e := range r.Engine.TakeEvents() {
-		if passed, isKey := e.(Key); isKey && passed.Symbol == k.Symbol && passed.Release == k.Release {
+		if forwardsKey(e, k) { // the input method has handed the key back
 			isUsed = false
 		} else {
 			r.apply(e)
@@ -109,6 +120,15 @@ func (r *Router) Key(k Key) (pass bool) {
 		return true
 	}
 	return !isUsed && r.composition.Text == ""
+}
+
+// forwardsKey reports whether e is the same press or release as k.
+func forwardsKey(e Event, k Key) bool {
+	forwarded, isKey := e.(Key)
+	if !isKey {
+		return false
+	}
+	return forwarded.Symbol == k.Symbol && forwarded.Release == k.Release
 }
 
 // Flush applies the events that have come without a key, for example from a click on a candidate.
@@ -138,6 +158,7 @@ func (r *Router) SetFocus(focused bool) {
 	r.Engine.SetFocus(focused)
 }
 
+// apply passes an event of the input method to the window. It drops the events between Finish and the next key press.
 func (r *Router) apply(e Event) {
 	if r.isFinished {
 		return
@@ -155,18 +176,27 @@ func (r *Router) apply(e Event) {
 	}
 }
 
+// show replaces the unfinished text with c. It clears the field that showed the old text, which may have lost the
+// focus, and shows c in the focused field if that field is able to.
 func (r *Router) show(c Composition) {
 	if r.shownBy != nil {
 		r.shownBy(Composition{})
 	}
-	r.composition, r.shownBy = c, nil
+	r.composition = c
+	r.shownBy = nil
 	field := r.Field(false)
-	if c.Text == "" || field == nil || field.Show == nil {
+	canShow := field != nil && field.Show != nil
+	if c.Text == "" || !canShow {
 		return
 	}
 	r.shownBy = field.Show
 	field.Show(c)
-	r.describe(r.Field(false)) // the field may have grown
+	r.sendField(r.Field(false)) // the field may have grown
 }
 
-func (r *Router) describe(f *Field) { r.Engine.SetField(f.Caret.Add(r.Origin()), f.Show != nil) }
+// sendField tells the input method where the field's caret is on the screen, and whether it shows unfinished text.
+func (r *Router) sendField(f *Field) {
+	caretOnScreen := f.Caret.Add(r.Origin())
+	showsComposition := f.Show != nil
+	r.Engine.SetField(caretOnScreen, showsComposition)
+}

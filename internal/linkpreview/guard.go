@@ -21,14 +21,17 @@ var client = &http.Client{
 		DisableKeepAlives:      true,
 		MaxResponseHeaderBytes: maxHeaderBytes,
 	},
-	CheckRedirect: func(next *http.Request, via []*http.Request) error {
-		if len(via) > maxRedirects {
-			return errors.New("too many redirects")
-		}
-		next.URL.User = nil
-		next.Header.Del("Referer")
-		return nil
-	},
+	CheckRedirect: checkRedirect,
+}
+
+// checkRedirect limits the number of redirects, and removes the credentials and the referrer from the next request.
+func checkRedirect(next *http.Request, via []*http.Request) error {
+	if len(via) > maxRedirects {
+		return errors.New("too many redirects")
+	}
+	next.URL.User = nil
+	next.Header.Del("Referer")
+	return nil
 }
 
 var specialPurpose = ssrf.New()
@@ -44,12 +47,15 @@ func checkAddress(network, address string, conn syscall.RawConn) error {
 		return err
 	}
 	attached, err := net.InterfaceAddrs()
+	if err != nil {
+		return err
+	}
 	for _, a := range attached {
 		if n, ok := a.(*net.IPNet); ok && n.Contains(to.Addr().AsSlice()) {
 			return fmt.Errorf("%w: %s is on a local network", ssrf.ErrProhibitedIP, to.Addr())
 		}
 	}
-	return err
+	return nil
 }
 
 // refuseProxy fails a request for which the environment names a proxy. Through the proxy the address could not be

@@ -26,8 +26,8 @@ import (
 
 // Limits of one preview.
 const (
-	pageWait        = 5 * time.Second // for the page, including its redirects
-	pictureWait     = 3 * time.Second
+	pageTimeout     = 5 * time.Second // for the page, including its redirects
+	pictureTimeout  = 3 * time.Second
 	maxRedirects    = 5
 	maxPageBytes    = 1 << 20 // after decompression; the rest of a page is ignored
 	maxPictureBytes = 5 << 20
@@ -36,36 +36,50 @@ const (
 
 var errNoTitle = errors.New("linkpreview: the page has no title")
 
-// Fetch returns the preview of the page or picture at link. If the page's picture cannot be fetched, the preview has none.
+// Fetch returns the preview of the page or picture at link. If the page's picture cannot be fetched, the preview has
+// none.
 func Fetch(ctx context.Context, link string) (*chat.LinkPreview, error) {
 	if len(link) > chat.MaxPreviewURL {
 		return nil, errors.New("linkpreview: the link is too long")
 	}
-	got, err := get(ctx, link, pageWait)
+	got, err := get(ctx, link, pageTimeout)
 	if err != nil {
 		return nil, err
 	}
 	if got.isPicture {
-		jpeg, err := picture.Portrait(bytes.NewReader(got.body))
-		if err != nil {
-			return nil, fmt.Errorf("linkpreview: read the picture: %w", err)
-		}
-		return &chat.LinkPreview{
-			URL:     link,
-			Title:   oneLine(path.Base(got.url.Path), chat.MaxPreviewTitle),
-			Picture: jpeg,
-		}, nil
+		return previewOfPicture(link, got)
 	}
+	return previewOfPage(ctx, link, got)
+}
+
+// previewOfPicture returns the preview of a link that leads directly to a picture. Its title is the file name.
+func previewOfPicture(link string, got *response) (*chat.LinkPreview, error) {
+	jpeg, err := picture.Portrait(bytes.NewReader(got.body))
+	if err != nil {
+		return nil, fmt.Errorf("linkpreview: read the picture: %w", err)
+	}
+	return &chat.LinkPreview{
+		URL:     link,
+		Title:   oneLine(path.Base(got.url.Path), chat.MaxPreviewTitle),
+		Picture: jpeg,
+	}, nil
+}
+
+// previewOfPage builds a preview from a page's Open Graph, Twitter or plain HTML tags, in that order of preference.
+func previewOfPage(ctx context.Context, link string, got *response) (*chat.LinkPreview, error) {
 	tags := tagsOf(got.text())
+	title := tags.text("og:title", "twitter:title", "title")
+	description := tags.text("og:description", "twitter:description", "description")
 	p := &chat.LinkPreview{
 		URL:         link,
-		Title:       oneLine(tags.text("og:title", "twitter:title", "title"), chat.MaxPreviewTitle),
-		Description: oneLine(tags.text("og:description", "twitter:description", "description"), chat.MaxPreviewDescription),
+		Title:       oneLine(title, chat.MaxPreviewTitle),
+		Description: oneLine(description, chat.MaxPreviewDescription),
 	}
 	if p.Title == "" {
 		return nil, errNoTitle
 	}
-	if image := tags.first("og:image", "og:image:url", "og:image:secure_url", "twitter:image", "twitter:image:src"); image != "" {
+	image := tags.first("og:image", "og:image:url", "og:image:secure_url", "twitter:image", "twitter:image:src")
+	if image != "" {
 		p.Picture = thumbnail(ctx, got.url, image)
 	}
 	return p, nil
@@ -77,7 +91,7 @@ func thumbnail(ctx context.Context, page *url.URL, ref string) []byte {
 	if err != nil {
 		return nil
 	}
-	got, err := get(ctx, at.String(), pictureWait)
+	got, err := get(ctx, at.String(), pictureTimeout)
 	if err != nil {
 		return nil
 	}
@@ -94,12 +108,12 @@ type response struct {
 }
 
 // get fetches a page or a picture. It does not read the body of anything else.
-func get(ctx context.Context, link string, wait time.Duration) (*response, error) {
+func get(ctx context.Context, link string, timeout time.Duration) (*response, error) {
 	to, err := weblink.ForBrowser(link)
 	if err != nil {
 		return nil, fmt.Errorf("linkpreview: %w", err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, wait)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, to.String(), http.NoBody)
 	if err != nil {
@@ -112,32 +126,45 @@ func get(ctx context.Context, link string, wait time.Duration) (*response, error
 		return nil, fmt.Errorf("linkpreview: %w", err)
 	}
 	defer answer.Body.Close()
+	return readResponse(answer)
+}
+
+// readResponse reads the body of a page or a picture up to its size limit. It fails for any other type or status.
+func readResponse(answer *http.Response) (*response, error) {
 	got := &response{url: answer.Request.URL, contentType: answer.Header.Get("Content-Type")}
 	mediaType, _, _ := mime.ParseMediaType(got.contentType) // "" if it is malformed
-	limit := int64(maxPageBytes)
 	got.isPicture = strings.HasPrefix(mediaType, "image/")
+	isPage := mediaType == "text/html" || mediaType == "application/xhtml+xml"
+	isSupported := isPage || got.isPicture
+	if answer.StatusCode != http.StatusOK || !isSupported {
+		return nil, fmt.Errorf("linkpreview: %s answers %d with the type %q",
+			got.url.Host, answer.StatusCode, mediaType)
+	}
+	limit := int64(maxPageBytes)
 	if got.isPicture {
 		limit = maxPictureBytes
 	}
-	if answer.StatusCode != http.StatusOK || !got.isPicture && mediaType != "text/html" && mediaType != "application/xhtml+xml" {
-		return nil, fmt.Errorf("linkpreview: %s answers %d with the type %q", got.url.Host, answer.StatusCode, mediaType)
-	}
-	got.body, err = io.ReadAll(io.LimitReader(answer.Body, limit))
+	body, err := io.ReadAll(io.LimitReader(answer.Body, limit))
 	if err != nil {
 		return nil, fmt.Errorf("linkpreview: read from %s: %w", got.url.Host, err)
 	}
+	got.body = body
 	return got, nil
 }
 
-// text returns the page in UTF-8. The library examines only the first kilobyte of a page whose header names no character
-// set, so a page that is valid UTF-8 as a whole is taken as such, and any other is searched for a later declaration.
+// text returns the page in UTF-8. If the HTTP header names no character set, package charset guesses from the first
+// kilobyte only. In that case, a page that is valid UTF-8 is taken as such, and any other page is searched for a later
+// declaration of its character set.
 func (r *response) text() io.Reader {
 	encoding, _, certain := charset.DetermineEncoding(r.body, r.contentType)
-	if !certain && utf8.Valid(r.body[:bytes.LastIndexByte(r.body, '>')+1]) { // the limit may have cut the last character
-		return bytes.NewReader(r.body)
-	}
 	if !certain {
-		if declared, _ := charset.Lookup(tagsOf(bytes.NewReader(r.body)).charset()); declared != nil {
+		// The size limit may have cut the last character, so the check ends at the last tag.
+		lastTagEnd := bytes.LastIndexByte(r.body, '>') + 1
+		if utf8.Valid(r.body[:lastTagEnd]) {
+			return bytes.NewReader(r.body)
+		}
+		name := tagsOf(bytes.NewReader(r.body)).charset()
+		if declared, _ := charset.Lookup(name); declared != nil {
 			encoding = declared
 		}
 	}
@@ -147,7 +174,8 @@ func (r *response) text() io.Reader {
 // oneLine collapses the white space in text, and shortens the result to at most limit bytes.
 func oneLine(text string, limit int) string {
 	const ellipsis = "…"
-	text = strings.Join(strings.Fields(strings.ToValidUTF8(text, "")), " ")
+	text = strings.ToValidUTF8(text, "")
+	text = strings.Join(strings.Fields(text), " ")
 	if len(text) > limit {
 		return markup.Cut(text, limit-len(ellipsis)) + ellipsis
 	}

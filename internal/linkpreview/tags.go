@@ -10,34 +10,46 @@ import (
 	"golang.org/x/net/html"
 )
 
-// tags maps the name or property of a page's meta elements to their content, and "title" to the page's title. Of several
-// elements with one name, the first counts.
+// tags maps the name or property of a page's meta elements to their content, and "title" to the page's title. Of
+// several elements with one name, the first counts.
 type tags map[string]string
 
+// tagsOf collects the title and the meta elements of an HTML page.
 func tagsOf(page io.Reader) tags {
 	found := tags{}
-	for z := html.NewTokenizer(page); ; {
-		kind := z.Next()
-		if kind == html.ErrorToken {
+	tokenizer := html.NewTokenizer(page)
+	for {
+		kind := tokenizer.Next()
+		if kind == html.ErrorToken { // includes the end of the page
 			return found
 		}
 		if kind != html.StartTagToken && kind != html.SelfClosingTagToken {
 			continue
 		}
-		switch t := z.Token(); {
-		case t.Data == "title" && z.Next() == html.TextToken:
-			found.add("title", z.Token().Data)
-		case t.Data == "meta":
-			attributes := tags{}
-			for _, a := range t.Attr {
-				attributes.add(a.Key, a.Val)
+		element := tokenizer.Token()
+		switch element.Data {
+		case "title":
+			if tokenizer.Next() == html.TextToken {
+				found.add("title", tokenizer.Token().Data)
 			}
-			found.add(strings.ToLower(attributes.first("property", "name", "http-equiv")), attributes["content"])
-			found.add("charset", attributes["charset"])
+		case "meta":
+			found.addMeta(element)
 		}
 	}
 }
 
+// addMeta adds the content of a meta element, and the character set if the element declares one.
+func (t tags) addMeta(element html.Token) {
+	attributes := tags{}
+	for _, a := range element.Attr {
+		attributes.add(a.Key, a.Val)
+	}
+	name := attributes.first("property", "name", "http-equiv")
+	t.add(strings.ToLower(name), attributes["content"])
+	t.add("charset", attributes["charset"])
+}
+
+// add sets the value for name, unless it already has one.
 func (t tags) add(name, value string) {
 	if t[name] == "" {
 		t[name] = strings.TrimSpace(value)

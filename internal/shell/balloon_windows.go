@@ -93,15 +93,15 @@ func (b *balloon) attach() error {
 	if err := setWindowLongPtr.Find(); err != nil { // not available on 32-bit Windows
 		return err
 	}
-	library, _, _ := getWindowLongPtr.Call(window, gwlpWndProc)
-	own := windows.NewCallback(func(window, message, wParam, lParam uintptr) uintptr {
+	libraryProc, _, _ := getWindowLongPtr.Call(window, gwlpWndProc)
+	ownProc := windows.NewCallback(func(window, message, wParam, lParam uintptr) uintptr {
 		if uint32(message) == trayMessage && lParam == ninBalloonUserClick {
 			b.onClick(b.room.Load().(string))
 		}
-		result, _, _ := callWindowProc.Call(library, window, message, wParam, lParam)
+		result, _, _ := callWindowProc.Call(libraryProc, window, message, wParam, lParam)
 		return result
 	})
-	if before, _, err := setWindowLongPtr.Call(window, gwlpWndProc, own); before == 0 {
+	if previous, _, err := setWindowLongPtr.Call(window, gwlpWndProc, ownProc); previous == 0 {
 		return fmt.Errorf("shell: SetWindowLongPtr: %w", err)
 	}
 	b.window = window
@@ -118,7 +118,8 @@ func trayWindow() (window uintptr) {
 			return 0
 		}
 		var process uint32
-		if _, err := windows.GetWindowThreadProcessId(windows.HWND(window), &process); err == nil && process == windows.GetCurrentProcessId() {
+		_, err := windows.GetWindowThreadProcessId(windows.HWND(window), &process)
+		if err == nil && process == windows.GetCurrentProcessId() {
 			return window
 		}
 	}

@@ -37,5 +37,10 @@ func onReopen(f func()) bool {
 		f()
 		return true // keep the default behaviour of restoring a minimized window
 	})
-	return delegate != 0 && delegate.AddMethod(objc.RegisterName("applicationShouldHandleReopen:hasVisibleWindows:"), reopen, "B@:@B")
+	if delegate == 0 {
+		return false
+	}
+	selector := objc.RegisterName("applicationShouldHandleReopen:hasVisibleWindows:")
+	const signature = "B@:@B" // the Objective-C type encoding of reopen
+	return delegate.AddMethod(selector, reopen, signature)
 }

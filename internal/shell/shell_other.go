@@ -23,7 +23,8 @@ func Join(_ fyne.App, on Events) Shell {
 		return Shell{Notify: func(desktop.Note) {}, Run: func(context.Context) {}}
 	}
 	systray.SetOnTapped(on.OnRaise)
-	bus.OnOpen, bus.OnTray = on.OnOpen, func(bool) { on.OnTray() }
+	bus.OnOpen = on.OnOpen
+	bus.OnTray = func(bool) { on.OnTray() }
 	return Shell{
 		Notify:  bus.Notify,
 		HasTray: bus.HasTray,

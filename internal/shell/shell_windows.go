@@ -21,23 +21,27 @@ func Join(a fyne.App, on Events) Shell {
 		Notify: func(n desktop.Note) {
 			select {
 			case notes <- n:
-			default:
+			default: // the queue is full
 			}
 		},
 		HasTray: func() bool { return true },
 		Run: func(ctx context.Context) {
 			systray.SetTooltip(a.Metadata().Name)
-			b := &balloon{onClick: on.OnOpen}
-			for {
-				select {
-				case <-ctx.Done():
-					return
-				case n := <-notes:
-					if err := b.show(n); err != nil {
-						slog.Warn("notification not shown", "err", err)
-					}
-				}
-			}
+			showNotes(ctx, &balloon{onClick: on.OnOpen}, notes)
 		},
+	}
+}
+
+// showNotes shows each queued notification in the balloon, until ctx is done.
+func showNotes(ctx context.Context, b *balloon, notes <-chan desktop.Note) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case n := <-notes:
+			if err := b.show(n); err != nil {
+				slog.Warn("notification not shown", "err", err)
+			}
+		}
 	}
 }

@@ -10,7 +10,7 @@ func Double(previous, limit time.Duration) time.Duration { return min(2*previous
 // Delay returns first doubled n times, but at most limit. A negative n counts as zero.
 func Delay(first, limit time.Duration, n int) time.Duration {
 	delay := min(first, limit)
-	for ; n > 0 && delay < limit; n-- {
+	for i := 0; i < n && delay < limit; i++ {
 		delay = Double(delay, limit)
 	}
 	return delay

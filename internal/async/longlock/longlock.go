@@ -8,8 +8,8 @@ import "sync"
 
 // Mutex is like [sync.Mutex], but is built on a channel. The zero value is unlocked.
 type Mutex struct {
-	once sync.Once
-	held chan struct{}
+	once sync.Once     // creates held
+	held chan struct{} // has room for one value, and is full while the mutex is locked
 }
 
 // Lock waits until the mutex is free, and takes it.

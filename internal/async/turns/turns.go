@@ -18,8 +18,10 @@ type Task struct {
 	run   func()
 
 	// These are guarded by queue.mu.
-	active, again, stopped bool
-	done                   sync.WaitGroup
+	active   bool           // the task is queued or running
+	runAgain bool           // Wake was called while the task was active
+	stopped  bool           // Stop was called
+	done     sync.WaitGroup // has the count 1 while the task is active
 }
 
 // NewTask returns a task that calls run after each Wake.
@@ -32,7 +34,7 @@ func (t *Task) Wake() {
 	switch {
 	case t.stopped:
 	case t.active:
-		t.again = true
+		t.runAgain = true
 	default:
 		t.active = true
 		t.done.Add(1)
@@ -51,12 +53,12 @@ func (t *Task) Stop() {
 // add queues t. The caller must hold q.mu.
 func (q *Queue) add(t *Task) {
 	q.waiting = append(q.waiting, t)
-	q.keepSpare()
+	q.startSpareWorker()
 }
 
-// keepSpare starts a worker unless one is about to run. The scheduler runs it as soon as a processor is free, which
-// is the case if a task blocks. The caller must hold q.mu.
-func (q *Queue) keepSpare() {
+// startSpareWorker starts a worker for the waiting tasks, unless one is about to run. The Go scheduler runs the worker
+// as soon as a processor is free, for example because a task blocks. The caller must hold q.mu.
+func (q *Queue) startSpareWorker() {
 	if !q.starting && len(q.waiting) > 0 {
 		q.starting = true
 		go q.work()
@@ -67,14 +69,17 @@ func (q *Queue) keepSpare() {
 func (q *Queue) work() {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	for q.starting = false; len(q.waiting) > 0; {
+	q.starting = false
+	for len(q.waiting) > 0 {
 		t := q.waiting[0]
-		q.waiting[0], q.waiting, t.again = nil, q.waiting[1:], false
-		q.keepSpare()
+		q.waiting[0] = nil // so that the slice's array does not keep the task alive
+		q.waiting = q.waiting[1:]
+		t.runAgain = false // this run covers every Wake so far
+		q.startSpareWorker()
 		q.mu.Unlock()
 		t.run()
 		q.mu.Lock()
-		t.active = t.again && !t.stopped
+		t.active = t.runAgain && !t.stopped
 		if t.active {
 			q.waiting = append(q.waiting, t)
 		} else {

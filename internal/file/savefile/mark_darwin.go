@@ -13,8 +13,9 @@ import (
 // file before running it. File systems without extended attributes are ignored.
 func mark(f *os.File) error {
 	value := fmt.Appendf(nil, "0081;%08x;Tertulia;", time.Now().Unix())
-	if err := unix.Fsetxattr(int(f.Fd()), "com.apple.quarantine", value, 0); !errors.Is(err, errors.ErrUnsupported) {
-		return err
+	err := unix.Fsetxattr(int(f.Fd()), "com.apple.quarantine", value, 0)
+	if errors.Is(err, errors.ErrUnsupported) {
+		return nil
 	}
-	return nil
+	return err
 }

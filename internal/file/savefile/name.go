@@ -23,28 +23,35 @@ var (
 // Name sanitizes a file name so that it is valid on all systems and cannot disguise its extension. The result
 // is never interpreted as a path, a device or a command-line option. A safe name is returned unchanged.
 func Name(name string) string {
-	name = path.Base(strings.ReplaceAll(strings.ToValidUTF8(name, ""), `\`, "/"))
-	name = strings.Map(func(r rune) rune {
-		switch {
-		case unicode.In(r, unicode.Cc, unicode.Bidi_Control, unicode.Zl, unicode.Zp):
-			return -1
-		case strings.ContainsRune(`<>:"/|?*`, r):
-			return '_'
-		}
-		return r
-	}, name)
+	name = strings.ToValidUTF8(name, "")
+	name = strings.ReplaceAll(name, `\`, "/")
+	name = path.Base(name)
+	name = strings.Map(sanitizeRune, name)
 	name = strings.Trim(name, " .")
 	switch {
 	case name == "":
 		return "file"
 	case len(name) > maxNameBytes:
-		end := path.Ext(name)
-		end = end[:min(len(end), maxNameBytes/2)]
-		return Name(name[:maxNameBytes-len(end)] + end) // the recursive call drops a split UTF-8 sequence
+		extension := path.Ext(name)
+		extension = extension[:min(len(extension), maxNameBytes/2)]
+		stem := name[:maxNameBytes-len(extension)]
+		return Name(stem + extension) // the recursive call drops a split UTF-8 sequence
 	case name[0] == '-', device.MatchString(name), folderSettings.MatchString(name):
 		return Name("_" + name)
 	case shortcut.MatchString(name):
 		return Name(name + ".download")
 	}
 	return name
+}
+
+// sanitizeRune is a mapping for [strings.Map]. It drops control characters and line separators, and replaces the
+// characters that Windows forbids in a file name.
+func sanitizeRune(r rune) rune {
+	switch {
+	case unicode.In(r, unicode.Cc, unicode.Bidi_Control, unicode.Zl, unicode.Zp):
+		return -1
+	case strings.ContainsRune(`<>:"/|?*`, r):
+		return '_'
+	}
+	return r
 }

@@ -12,21 +12,30 @@ import (
 // Write marks the new file f as downloaded, calls content to fill it, and syncs and closes it. On any error
 // it removes the file. The mark survives a rename.
 func Write(f *os.File, content func(io.Writer) error) error {
-	syncer := writeback.New(func() error {
-		defer uncache(f)
-		return writeback.Flush(f)
-	}, f.Sync)
-	err := mark(f) // mark first, so that unmarked content never exists
+	err := markAndFill(f, content)
+	err = errors.Join(err, f.Close())
 	if err != nil {
-		err = &fs.PathError{Op: "mark", Path: f.Name(), Err: err}
-	} else if err = content(syncingWriter{f, syncer}); err == nil {
-		err = syncer.Sync()
-	}
-	syncer.Wait()
-	if err = errors.Join(err, f.Close()); err != nil {
 		os.Remove(f.Name())
 	}
 	return err
+}
+
+// markAndFill marks f as downloaded, calls content to fill it, and syncs it. No background flush is running when it
+// returns, so the caller may close f.
+func markAndFill(f *os.File, content func(io.Writer) error) error {
+	if err := mark(f); err != nil { // mark first, so that unmarked content never exists
+		return &fs.PathError{Op: "mark", Path: f.Name(), Err: err}
+	}
+	flush := func() error {
+		defer uncache(f)
+		return writeback.Flush(f)
+	}
+	syncer := writeback.New(flush, f.Sync)
+	defer syncer.Wait()
+	if err := content(syncingWriter{file: f, syncer: syncer}); err != nil {
+		return err
+	}
+	return syncer.Sync()
 }
 
 // syncingWriter writes to a file and reports each write to the file's Syncer.

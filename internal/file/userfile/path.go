@@ -6,6 +6,7 @@ import (
 	"strings"
 )
 
+// shellEscape matches a backslash before a character that is neither a letter nor a digit.
 var shellEscape = regexp.MustCompile(`\\([^\pL\pN])`)
 
 // Typed normalizes a path that was typed, pasted or dropped without passing through a shell. It expands ~,
@@ -35,8 +36,15 @@ func unquote(text string, unix bool) string {
 // FromHome expands a leading ~ in path to the home directory.
 func FromHome(path string) string {
 	home, err := os.UserHomeDir()
-	if rest, ok := strings.CutPrefix(path, "~"); err == nil && ok && (rest == "" || os.IsPathSeparator(rest[0])) {
-		return home + rest
+	if err != nil {
+		return path
 	}
-	return path
+	rest, hasTilde := strings.CutPrefix(path, "~")
+	if !hasTilde {
+		return path
+	}
+	if rest != "" && !os.IsPathSeparator(rest[0]) { // for example, ~ana
+		return path
+	}
+	return home + rest
 }

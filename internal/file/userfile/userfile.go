@@ -15,12 +15,12 @@ const MaxBytes = 1 << 30
 // NoFolder returns an error if path is a folder.
 func NoFolder(path string) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		return folder(path).WithHint("Name a file in it.")
+		return errFolder(path).WithHint("Name a file in it.")
 	}
 	return nil
 }
 
-func folder(name string) *chat.Error {
+func errFolder(name string) *chat.Error {
 	return chat.Errorf(chat.CodeInvalid, "%s is a folder, not a file.", name)
 }
 
@@ -33,7 +33,7 @@ func TooLarge(name string) error {
 func MaySend(name string, info os.FileInfo) error {
 	switch {
 	case info.IsDir():
-		return folder(name).WithHint("Send the files in it, or pack it into a zip file.")
+		return errFolder(name).WithHint("Send the files in it, or pack it into a zip file.")
 	case info.Size() > MaxBytes:
 		return TooLarge(name)
 	}
@@ -47,8 +47,12 @@ func MaySendFrom(name string, r io.Reader) error {
 		return nil
 	}
 	info, err := f.Stat()
-	if at, _ := f.Seek(0, io.SeekCurrent); err != nil || at > 0 {
-		return nil //nolint:nilerr // reading tells
+	if err != nil {
+		return nil //nolint:nilerr // the caller gets the error when it reads the file
+	}
+	offset, _ := f.Seek(0, io.SeekCurrent)
+	if offset > 0 {
+		return nil
 	}
 	return MaySend(name, info)
 }

@@ -13,10 +13,12 @@ import (
 // disk's cache.
 func Flush(f *os.File) error {
 	err := unix.SyncFileRange(int(f.Fd()), 0, 0, unix.SYNC_FILE_RANGE_WAIT_BEFORE|unix.SYNC_FILE_RANGE_WRITE)
-	switch {
-	case err == nil:
+	if err == nil {
 		return nil
-	case errors.Is(err, errors.ErrUnsupported), errors.Is(err, unix.EPERM), errors.Is(err, unix.EINVAL): // as in some sandboxes
+	}
+	// Some sandboxes do not offer this system call.
+	isUnavailable := errors.Is(err, errors.ErrUnsupported) || errors.Is(err, unix.EPERM) || errors.Is(err, unix.EINVAL)
+	if isUnavailable {
 		return f.Sync()
 	}
 	return &fs.PathError{Op: "sync", Path: f.Name(), Err: err}

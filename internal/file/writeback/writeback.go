@@ -12,8 +12,8 @@ const interval = 8 << 20
 // once.
 type Syncer struct {
 	flush, sync func() error
-	written     atomic.Int64
-	result      chan error // holds the result of the last flush or sync; empty while one runs
+	written     atomic.Int64 // bytes written so far
+	result      chan error   // holds the result of the last flush or sync; empty while one runs
 }
 
 // New returns a Syncer that calls flush in the background, usually for [Flush], and calls sync in Sync. The caller must
@@ -27,7 +27,9 @@ func New(flush, sync func() error) *Syncer {
 // Wrote records a write, and starts a flush if one is due. It first waits for the previous flush, which limits the
 // data that the disk has not received to about three intervals.
 func (s *Syncer) Wrote(bytes int) error {
-	if s.written.Add(int64(bytes))%interval >= int64(bytes) {
+	total := s.written.Add(int64(bytes))
+	isFlushDue := total%interval < int64(bytes) // this write has reached or passed a multiple of interval
+	if !isFlushDue {
 		return nil
 	}
 	if err := <-s.result; err != nil {
@@ -49,4 +51,7 @@ func (s *Syncer) Sync() error {
 }
 
 // Wait returns when no flush is running.
-func (s *Syncer) Wait() { s.result <- <-s.result }
+func (s *Syncer) Wait() {
+	err := <-s.result
+	s.result <- err
+}

@@ -9,5 +9,5 @@ import (
 	"tertulia/internal/inputmethod"
 )
 
-// Attach hooks a window that has the focus. field is for inputmethod.Router.Field.
+// Attach hooks a window that has the focus. field returns the focused text field; see [inputmethod.Router].
 type Attach = func(win fyne.Window, field func(startsText bool) *inputmethod.Field)

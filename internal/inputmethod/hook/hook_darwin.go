@@ -21,13 +21,17 @@ func attach(win fyne.Window, _ func(bool) *inputmethod.Field) {
 		return
 	}
 	content := objc.ID(view.GetCocoaWindow()).Send(objc.RegisterName("contentView"))
-	hasMarkedText, unmarkText := objc.RegisterName("hasMarkedText"), objc.RegisterName("unmarkText")
+	hasMarkedText := objc.RegisterName("hasMarkedText")
+	unmarkText := objc.RegisterName("unmarkText")
+	// Each setter returns the toolkit's callback that it replaces.
 	var passKey glfw.KeyCallback
-	passKey = view.SetKeyCallback(func(w *glfw.Window, key glfw.Key, code int, action glfw.Action, mods glfw.ModifierKey) {
-		if action == glfw.Release || mods&glfw.ModSuper != 0 || !objc.Send[bool](content, hasMarkedText) {
+	onKey := func(w *glfw.Window, key glfw.Key, code int, action glfw.Action, mods glfw.ModifierKey) {
+		alwaysPasses := action == glfw.Release || mods&glfw.ModSuper != 0
+		if alwaysPasses || !objc.Send[bool](content, hasMarkedText) {
 			passKey(w, key, code, action, mods)
 		}
-	})
+	}
+	passKey = view.SetKeyCallback(onKey)
 	var passChar glfw.CharCallback
 	passChar = view.SetCharCallback(func(w *glfw.Window, char rune) {
 		content.Send(unmarkText)

@@ -47,11 +47,14 @@ type hook struct {
 	router *inputmethod.Router // nil until attach
 	keymap keymap
 
+	// These are the toolkit's callbacks, which the hook has replaced.
 	passKey  glfw.KeyCallback
 	passChar glfw.CharCallback
+
 	isPassed bool // the toolkit got the last key that was pressed, and so must get its characters
 }
 
+// attach replaces the window's callbacks for keys, characters, clicks and the focus.
 func (h *hook) attach(view *glfw.Window, engine inputmethod.Engine, field func(bool) *inputmethod.Field) {
 	h.view = view
 	h.router = &inputmethod.Router{
@@ -64,12 +67,13 @@ func (h *hook) attach(view *glfw.Window, engine inputmethod.Engine, field func(b
 	h.passKey = view.SetKeyCallback(h.onKey)
 	h.passChar = view.SetCharCallback(h.onChar)
 	var passClick glfw.MouseButtonCallback
-	passClick = view.SetMouseButtonCallback(func(w *glfw.Window, button glfw.MouseButton, action glfw.Action, mods glfw.ModifierKey) {
+	onClick := func(w *glfw.Window, button glfw.MouseButton, action glfw.Action, mods glfw.ModifierKey) {
 		if action == glfw.Press {
 			h.router.Finish()
 		}
 		passClick(w, button, action, mods)
-	})
+	}
+	passClick = view.SetMouseButtonCallback(onClick)
 	var passFocus glfw.FocusCallback
 	passFocus = view.SetFocusCallback(func(w *glfw.Window, focused bool) {
 		h.router.SetFocus(focused)
@@ -84,6 +88,7 @@ func (h *hook) flush() {
 	}
 }
 
+// onKey offers a key to the input method, and passes it to the toolkit if the router says so.
 func (h *hook) onKey(w *glfw.Window, key glfw.Key, code int, action glfw.Action, mods glfw.ModifierKey) {
 	pass := h.router.Key(h.keymap.keyOf(code, action, mods))
 	if action != glfw.Release {
@@ -100,6 +105,7 @@ func (h *hook) onChar(w *glfw.Window, char rune) {
 	}
 }
 
+// typeText passes text to the toolkit as if it had been typed.
 func (h *hook) typeText(text string) {
 	for _, char := range text {
 		h.passChar(h.view, char)
@@ -114,11 +120,14 @@ var editingKeys = map[uint32]glfw.Key{
 	0xffff: glfw.KeyDelete,
 }
 
+// press passes a key that the input method has generated to the toolkit. It ignores keys that neither edit nor type.
 func (h *hook) press(k inputmethod.Key) {
 	if key, isEditing := editingKeys[k.Symbol]; isEditing {
 		h.passKey(h.view, key, int(k.Code), glfw.Press, 0)
 		h.passKey(h.view, key, int(k.Code), glfw.Release, 0)
-	} else if char := k.Rune(); char != 0 {
+		return
+	}
+	if char := k.Rune(); char != 0 {
 		h.passChar(h.view, char)
 	}
 }

@@ -8,8 +8,8 @@ package hook
 #include <dlfcn.h>
 #include <X11/XKBlib.h>
 
-// lookup returns the keysym of a key, and adds the layout and the locked modifiers to state. Xlib is loaded at run time,
-// as GLFW does, so that the program also starts on a machine without it.
+// lookup returns the keysym of a key, and adds the layout and the locked modifiers to state. Xlib is loaded at run
+// time, as GLFW does, so that the program also starts on a machine without it.
 static unsigned long lookup(void *display, unsigned keycode, unsigned *state) {
 	static Status (*getState)(Display *, unsigned, XkbStatePtr);
 	static Bool (*lookupKeySym)(Display *, KeyCode, unsigned, unsigned *, KeySym *);
@@ -50,6 +50,7 @@ var modifierMasks = map[glfw.ModifierKey]C.uint{
 // keymap restores what GLFW leaves out of a key event: the keysym, the layout and AltGr.
 type keymap struct{ isAltGrHeld bool }
 
+// keyOf converts a key event of GLFW to its X11 form. It must be called for every event, because it tracks AltGr.
 func (m *keymap) keyOf(code int, action glfw.Action, mods glfw.ModifierKey) inputmethod.Key {
 	var state C.uint
 	for modifier, mask := range modifierMasks {

@@ -42,8 +42,10 @@ type Engine struct {
 	conn    *dbus.Conn
 	signals *signalQueue
 
-	context    dbus.BusObject // nil after a failure
-	retryAt    time.Time
+	context dbus.BusObject // the input context, which is this program's session at IBus; nil after a failure
+	retryAt time.Time      // earliest time for the next attempt to create an input context
+
+	// The values that were last set. Only changes of caret and capability are sent.
 	hasFocus   bool
 	caret      image.Rectangle
 	capability uint32
@@ -64,6 +66,7 @@ func Connect(onEvent func()) (*Engine, error) {
 	return e, nil
 }
 
+// open authenticates to the session bus, subscribes to the input method's signals, and creates the input context.
 func (e *Engine) open() error {
 	if err := e.conn.Auth(nil); err != nil {
 		return err
@@ -71,12 +74,14 @@ func (e *Engine) open() error {
 	if err := e.conn.Hello(); err != nil {
 		return err
 	}
-	if err := e.conn.AddMatchSignal(dbus.WithMatchSender(portalName), dbus.WithMatchInterface(contextInterface)); err != nil {
+	err := e.conn.AddMatchSignal(dbus.WithMatchSender(portalName), dbus.WithMatchInterface(contextInterface))
+	if err != nil {
 		return err
 	}
 	return e.createContext()
 }
 
+// createContext asks the portal for a new input context, and sends it the capabilities and the state of the focus.
 func (e *Engine) createContext() error {
 	ctx, cancel := context.WithTimeout(context.Background(), connectTimeout)
 	defer cancel()
@@ -89,21 +94,29 @@ func (e *Engine) createContext() error {
 	e.context = e.conn.Object(portalName, path)
 	e.capability = tracksFocus | showsPreedit
 	e.caret = image.Rectangle{}
-	e.tell("SetCapabilities", e.capability)
+	e.callAsync("SetCapabilities", e.capability)
 	e.SetFocus(e.hasFocus)
 	return nil
 }
 
-// isConnected reports whether there is an input context, and tries to get one if there is none.
-func (e *Engine) isConnected() bool {
-	if e.context == nil && time.Now().After(e.retryAt) && e.createContext() != nil {
-		e.retryAt = time.Now().Add(reconnectPause)
+// ensureContext reports whether there is an input context. If there is none and a retry is due, it tries to create one.
+func (e *Engine) ensureContext() bool {
+	if e.context != nil {
+		return true
 	}
-	return e.context != nil
+	if !time.Now().After(e.retryAt) {
+		return false
+	}
+	if err := e.createContext(); err != nil {
+		e.retryAt = time.Now().Add(reconnectPause)
+		return false
+	}
+	return true
 }
 
-// tell calls a method of the input context, without waiting. The next key finds out about a failure.
-func (e *Engine) tell(method string, args ...any) {
+// callAsync calls a method of the input context without waiting for a reply. A failed input method is only detected by
+// the next call of ProcessKey.
+func (e *Engine) callAsync(method string, args ...any) {
 	if e.context != nil {
 		e.context.Go(contextInterface+"."+method, dbus.FlagNoAutoStart|dbus.FlagNoReplyExpected, nil, args...)
 	}
@@ -111,7 +124,7 @@ func (e *Engine) tell(method string, args ...any) {
 
 // ProcessKey implements [inputmethod.Engine].
 func (e *Engine) ProcessKey(k inputmethod.Key) (isUsed bool) {
-	if !e.isConnected() {
+	if !e.ensureContext() {
 		return false
 	}
 	state := k.Modifiers
@@ -120,13 +133,14 @@ func (e *Engine) ProcessKey(k inputmethod.Key) (isUsed bool) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), keyTimeout)
 	defer cancel()
-	call := e.context.CallWithContext(ctx, contextInterface+".ProcessKeyEvent", dbus.FlagNoAutoStart, k.Symbol, k.Code-keycodeOffset, state)
+	call := e.context.CallWithContext(ctx, contextInterface+".ProcessKeyEvent", dbus.FlagNoAutoStart,
+		k.Symbol, k.Code-keycodeOffset, state)
 	if err := call.Store(&isUsed); err != nil {
 		slog.Warn("the input method does not answer", "err", err)
-		e.tell("FocusOut")
+		e.callAsync("FocusOut")
 		e.context = nil
 		e.signals.abandon()
-		if ctx.Err() != nil { // each further key would wait as long
+		if ctx.Err() != nil { // after a timeout, reconnecting at once would block the window again at each key
 			e.retryAt = time.Now().Add(reconnectPause)
 		}
 		return false
@@ -147,11 +161,11 @@ func (e *Engine) SetField(caret image.Rectangle, showsComposition bool) {
 	}
 	if capability != e.capability {
 		e.capability = capability
-		e.tell("SetCapabilities", capability)
+		e.callAsync("SetCapabilities", capability)
 	}
 	if caret != e.caret {
 		e.caret = caret
-		e.tell("SetCursorLocation", int32(caret.Min.X), int32(caret.Min.Y), int32(caret.Dx()), int32(caret.Dy()))
+		e.callAsync("SetCursorLocation", int32(caret.Min.X), int32(caret.Min.Y), int32(caret.Dx()), int32(caret.Dy()))
 	}
 }
 
@@ -159,25 +173,25 @@ func (e *Engine) SetField(caret image.Rectangle, showsComposition bool) {
 func (e *Engine) SetFocus(focused bool) {
 	e.hasFocus = focused
 	if focused {
-		e.tell("FocusIn")
+		e.callAsync("FocusIn")
 	} else {
-		e.tell("FocusOut")
+		e.callAsync("FocusOut")
 	}
 }
 
 // Reset implements [inputmethod.Engine].
-func (e *Engine) Reset() { e.tell("Reset") }
+func (e *Engine) Reset() { e.callAsync("Reset") }
 
 // signalQueue turns the signals of one input context into events. The connection calls it before it reads the next
 // message, so the events of a key are queued before the reply to that key arrives.
 type signalQueue struct {
-	onEvent func()
+	onEvent func() // called after an event is queued, without holding mu
 
 	mu        sync.Mutex
-	path      dbus.ObjectPath
+	path      dbus.ObjectPath // of the input context; signals from other paths are ignored
 	events    []inputmethod.Event
-	preedit   inputmethod.Composition // the last one, even if it is hidden
-	isVisible bool
+	preedit   inputmethod.Composition // the latest unfinished text, even if it is hidden
+	isVisible bool                    // the input method wants preedit to be shown
 }
 
 func (q *signalQueue) listenTo(path dbus.ObjectPath) {
@@ -193,7 +207,8 @@ func (q *signalQueue) abandon() {
 	if q.isVisible {
 		q.events = append(q.events, inputmethod.Commit(q.preedit.Text))
 	}
-	q.path, q.isVisible = "", false
+	q.path = ""
+	q.isVisible = false
 }
 
 func (q *signalQueue) take() []inputmethod.Event {
@@ -206,21 +221,28 @@ func (q *signalQueue) take() []inputmethod.Event {
 
 // DeliverSignal implements dbus.SignalHandler.
 func (q *signalQueue) DeliverSignal(iface, name string, s *dbus.Signal) {
-	q.mu.Lock()
-	var event inputmethod.Event
-	if iface == contextInterface && s.Path == q.path {
-		event = q.eventOf(name, s.Body)
-	}
-	if event != nil {
-		q.events = append(q.events, event)
-	}
-	q.mu.Unlock()
-	if event != nil {
+	if q.enqueue(iface, name, s) {
 		q.onEvent()
 	}
 }
 
-// eventOf returns the event for a signal, or nil.
+// enqueue queues the event for a signal of the input context, and reports whether there was such an event.
+func (q *signalQueue) enqueue(iface, name string, s *dbus.Signal) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if iface != contextInterface || s.Path != q.path {
+		return false
+	}
+	event := q.eventOf(name, s.Body)
+	if event == nil {
+		return false
+	}
+	q.events = append(q.events, event)
+	return true
+}
+
+// eventOf returns the event for a signal, or nil if the signal is unknown. It also updates the unfinished text. The
+// caller must hold q.mu.
 func (q *signalQueue) eventOf(name string, body []any) inputmethod.Event {
 	switch name {
 	case "CommitText":
@@ -237,7 +259,8 @@ func (q *signalQueue) eventOf(name string, body []any) inputmethod.Event {
 		text := textOf(argument[dbus.Variant](body, 0))
 		characters := []rune(text)
 		caret := min(int(argument[uint32](body, 1)), len(characters))
-		q.preedit = inputmethod.Composition{Text: text, Caret: len(string(characters[:caret]))}
+		caretBytes := len(string(characters[:caret])) // IBus counts characters
+		q.preedit = inputmethod.Composition{Text: text, Caret: caretBytes}
 		q.isVisible = argument[bool](body, 2)
 	case "ShowPreeditText":
 		q.isVisible = true

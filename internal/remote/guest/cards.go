@@ -19,7 +19,7 @@ func LimitCards(n chat.Cards, g *chat.Guest) chat.Cards {
 	if g == nil {
 		return n
 	}
-	return cards{n, g}
+	return cards{node: n, guest: g}
 }
 
 // Cards queries under the guest's username. Only a guest with an owner link may specify another.

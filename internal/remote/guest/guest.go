@@ -40,13 +40,14 @@ type unlimited struct{ chat.Node }
 // one guest must therefore call [MarkOwn] on the results of Page, Pins and Search, and on Room.Last from View
 // and Room. Otherwise the guest sees the host's messages as their own.
 func Limit(n chat.Node, g *chat.Guest) chat.Node {
-	switch {
-	case g == nil:
+	if g == nil {
 		return n
-	case g.Owner:
-		return owner{allowed{n, g}, unlimited{n}}
 	}
-	return limited{allowed: allowed{n, g}}
+	asGuest := allowed{node: n, guest: g}
+	if g.Owner {
+		return owner{allowed: asGuest, unlimited: unlimited{n}}
+	}
+	return limited{allowed: asGuest}
 }
 
 // May reports whether [Limit] or [LimitCards] lets g call the method of that name.
@@ -54,9 +55,9 @@ func May(g *chat.Guest, method string) bool {
 	if g == nil || g.Owner {
 		return true
 	}
-	_, open := reflect.TypeFor[allowed]().MethodByName(method)
-	_, ofCards := reflect.TypeFor[cards]().MethodByName(method)
-	return open || ofCards
+	_, isAllowed := reflect.TypeFor[allowed]().MethodByName(method)
+	_, isCardMethod := reflect.TypeFor[cards]().MethodByName(method)
+	return isAllowed || isCardMethod
 }
 
 // MarkOwn narrows Mine in m and its reactions to the guest whose SenderID is person. The node sets Mine for

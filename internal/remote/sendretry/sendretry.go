@@ -23,7 +23,11 @@ func Batch(drafts []chat.Draft) []chat.Draft {
 	size := 0
 	for i, d := range drafts {
 		size += sizeOf(d)
-		if i > 0 && (d.Room != drafts[0].Room || i == maxBatch || size > maxBatchBytes) {
+		if i == 0 {
+			continue
+		}
+		isFull := i == maxBatch || size > maxBatchBytes
+		if isFull || d.Room != drafts[0].Room {
 			return drafts[:i]
 		}
 	}
@@ -47,7 +51,11 @@ func sizeOf(d chat.Draft) int {
 // Retry calls try until it returns false or ctx is done. The delay between calls starts at first and doubles
 // up to longest.
 func Retry(ctx context.Context, first, longest time.Duration, try func() (again bool)) {
-	for pause := first; try() && Wait(ctx, pause); {
+	pause := first
+	for try() {
+		if !Wait(ctx, pause) {
+			return
+		}
 		pause = backoff.Double(pause, longest)
 	}
 }
@@ -72,10 +80,12 @@ type Reader interface {
 // delivers it.
 func Around(ctx context.Context, n Reader, d chat.Draft, id string, limit int) ([]chat.Message, error) {
 	page, err := n.Page(ctx, chat.PageQuery{Room: d.Room, Around: id, Limit: limit})
-	if !d.Kind.Changes() && chat.CodeOf(err) != chat.CodeNotFound {
+	// Pages omit hidden messages, and changes such as edits. Info returns those too.
+	isOmitted := d.Kind.Changes() || chat.CodeOf(err) == chat.CodeNotFound
+	if !isOmitted {
 		return page.Messages, err
 	}
-	info, err := n.Info(ctx, d.Room, id) // pages omit hidden messages, and changes such as edits
+	info, err := n.Info(ctx, d.Room, id)
 	if err != nil {
 		return nil, err
 	}

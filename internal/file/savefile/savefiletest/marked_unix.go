@@ -16,15 +16,19 @@ import (
 // the mark.
 func WantMark(t *testing.T, path string) {
 	t.Helper()
-	name, want := "user.xdg.origin.url", "tertulia:"
+	attribute := "user.xdg.origin.url"
+	wantPrefix := "tertulia:"
 	if runtime.GOOS == "darwin" {
-		name, want = "com.apple.quarantine", "0081;"
+		attribute = "com.apple.quarantine"
+		wantPrefix = "0081;"
 	}
 	value := make([]byte, 256)
-	n, err := unix.Getxattr(path, name, value)
+	n, err := unix.Getxattr(path, attribute, value)
 	if errors.Is(err, unix.ENOTSUP) {
 		t.Logf("the disk of %s keeps no marks", path)
-	} else if err != nil || !strings.HasPrefix(string(value[:n]), want) {
+		return
+	}
+	if err != nil || !strings.HasPrefix(string(value[:n]), wantPrefix) {
 		t.Errorf("%s is not marked as a file from elsewhere: %v", path, err)
 	}
 }

@@ -18,9 +18,13 @@ func WantMark(t *testing.T, path string) {
 	}
 	defer f.Close()
 	var flags uint32
-	if windows.GetVolumeInformationByHandle(windows.Handle(f.Fd()), nil, 0, nil, nil, &flags, nil, 0) == nil && flags&windows.FILE_NAMED_STREAMS == 0 {
+	err = windows.GetVolumeInformationByHandle(windows.Handle(f.Fd()), nil, 0, nil, nil, &flags, nil, 0)
+	if err == nil && flags&windows.FILE_NAMED_STREAMS == 0 {
 		t.Logf("the disk of %s keeps no marks", path)
-	} else if zone, err := os.ReadFile(path + ":Zone.Identifier"); err != nil || !strings.Contains(string(zone), "ZoneId=3") {
+		return
+	}
+	zone, err := os.ReadFile(path + ":Zone.Identifier")
+	if err != nil || !strings.Contains(string(zone), "ZoneId=3") {
 		t.Errorf("%s is not marked as a file from elsewhere: %v", path, err)
 	}
 }
