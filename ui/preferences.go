@@ -35,7 +35,7 @@ func (p *preferences) show() {
 
 // opens returns a row that replaces the settings by another dialog.
 func (p *preferences) opens(icon fyne.Resource, title string, open func()) *kit.Row {
-	return kit.NewStepRow(icon, kit.Tr(title), "", func() {
+	return kit.NewStepRow(icon, title, "", func() {
 		p.sheet.Hide()
 		open()
 	})
@@ -59,15 +59,16 @@ func (p *preferences) profile() fyne.CanvasObject {
 	rows := kit.Section(kit.Tr(phrase.SectionProfile),
 		kit.NewRow(name, rename),
 		d.settings.PortraitSetting(p.sheet.Notice),
-		p.opens(theme.ComputerIcon(), phrase.Devices, d.settings.ShowDevices))
+		p.opens(theme.ComputerIcon(), kit.Tr(phrase.Devices), d.settings.ShowDevices))
 	if d.phones != nil {
-		rows.Add(p.opens(kit.PhoneIcon, phrase.MyPhoneUse, d.phones.ShowMine))
+		rows.Add(p.opens(kit.PhoneIcon, kit.Tr(phrase.MyPhoneUse), d.phones.ShowMine))
 	}
 	if d.mailboxes != nil {
-		rows.Add(p.opens(theme.MailComposeIcon(), phrase.Mailbox, d.mailboxes.ShowMine))
+		rows.Add(p.opens(theme.MailComposeIcon(), d.Actions().OwnMailboxes().Title, d.mailboxes.ShowMine))
 	}
 	if blocked := p.shown.View.Blocked; len(blocked) > 0 {
-		rows.Add(p.opens(theme.VisibilityOffIcon(), phrase.BlockedPeople, func() { d.members.ShowBlocked(blocked) }))
+		show := func() { d.members.ShowBlocked(blocked) }
+		rows.Add(p.opens(theme.VisibilityOffIcon(), kit.Tr(phrase.BlockedPeople), show))
 	}
 	return rows
 }
@@ -125,26 +126,26 @@ func (p *preferences) general() fyne.CanvasObject {
 
 func (p *preferences) data() fyne.CanvasObject {
 	d, local := p.dialogs, !p.shown.Link.Elsewhere
-	rows := kit.Section(kit.Tr(phrase.SectionData), p.opens(theme.StorageIcon(), phrase.Space, d.settings.ShowSpace))
+	rows := kit.Section(kit.Tr(phrase.SectionData), p.opens(theme.StorageIcon(), kit.Tr(phrase.Space), d.settings.ShowSpace))
 	if p.config.SetPassphrase != nil && local {
 		rows.Add(d.settings.PassphraseSetting())
 	}
 	if p.config.Backup != nil && local {
 		rows.Add(kit.NewStepRow(theme.DocumentSaveIcon(), kit.Tr(phrase.BackupMake), "", d.settings.AskBackup))
 	}
-	rows.Add(p.opens(theme.HistoryIcon(), phrase.Import, d.archive.AskImport))
+	rows.Add(p.opens(theme.HistoryIcon(), kit.Tr(phrase.Import), d.archive.AskImport))
 	return rows
 }
 
 func (p *preferences) advanced() fyne.CanvasObject {
 	rows := kit.Section(kit.Tr(phrase.Advanced))
 	if p.config.Use != nil {
-		remote := p.opens(kit.NetworkIcon, phrase.Elsewhere, p.dialogs.settings.AskRemoteNode)
+		remote := p.opens(kit.NetworkIcon, kit.Tr(phrase.Elsewhere), p.dialogs.settings.AskRemoteNode)
 		rows.Add(remote)
 		if p.shown.Link.Elsewhere {
 			remote.Words.Below = kit.Tr(phrase.Node) + ": " + markup.VisibleLine(p.shown.View.NodeID)
 			remote.Set(remote.Words)
-			rows.Add(p.opens(theme.HomeIcon(), phrase.OwnNode, p.OnOwnNode))
+			rows.Add(p.opens(theme.HomeIcon(), kit.Tr(phrase.OwnNode), p.OnOwnNode))
 		}
 	}
 	if p.config.OpenLab != nil {
@@ -152,7 +153,7 @@ func (p *preferences) advanced() fyne.CanvasObject {
 			p.openLab(p.sheet.Notice)
 		}))
 	}
-	rows.Add(p.opens(theme.InfoIcon(), phrase.AboutProgram, p.dialogs.settings.ShowAbout))
+	rows.Add(p.opens(theme.InfoIcon(), kit.Tr(phrase.AboutProgram), p.dialogs.settings.ShowAbout))
 	return rows
 }
 

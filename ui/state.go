@@ -200,14 +200,9 @@ func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.
 	switch {
 	case needy && !heard.mailbox && m.OnMailbox != nil:
 		heard.mailbox = true
-		a = kit.Advice{
-			Text:   kit.Tr(phrase.MailboxNeeded),
-			Action: kit.Tr(phrase.MailboxAdd),
-			Do:     m.OnMailbox,
-			Heard:  note,
-		}
-		if !action.MayChangeMailboxes(room) {
-			a.Text += " " + kit.Tr(phrase.MailboxAskAdmin)
+		a = kit.Advice{Do: m.OnMailbox, Heard: note}
+		a.Text, a.Action = action.MailboxAdvice(kit.Lang(), room)
+		if a.Action == "" {
 			a.Action = kit.Tr(phrase.Members)
 			a.Do = m.OnMembers
 		}

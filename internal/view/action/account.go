@@ -14,7 +14,8 @@ import (
 // AccountMenu opens the actions that concern no room.
 func (s Set) AccountMenu() Action {
 	devices := Action{ID: "devices", Label: s.Lang.Tr(phrase.DevicesShow), Icon: IconComputer, Load: s.devices}
-	items := offered(s.Write(""), devices, s.myPhone(), s.ownMailboxes(), s.internet(), s.backup())
+	mailboxes := s.showMailboxes(phrase.MailboxShow, s.OwnMailboxes())
+	items := offered(s.Write(""), devices, s.myPhone(), mailboxes, s.internet(), s.backup())
 	return Action{ID: "account", Dialog: &Dialog{Title: s.Lang.Tr(phrase.Settings), Items: items}}
 }
 

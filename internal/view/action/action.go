@@ -5,6 +5,9 @@
 // An [Action] either has an effect or opens a [Dialog], which holds more actions. A front end in the same process
 // calls them directly. A remote front end names an action by the IDs that lead to it, and [Set.Follow] checks each step.
 // An outdated click is therefore refused, and a remote front end needs a connection for its menus.
+//
+// A front end may draw a dialog with widgets of its own, for example to check a link while it is typed. It still takes
+// the texts from the Dialog, finds each field with [Dialog.Field], and passes the input to the dialog's Submit action.
 package action
 
 import (
@@ -116,6 +119,12 @@ const fewItems = 12
 // Searchable reports whether d is a long list. A list that begins with a heading is an overview, and is always drawn whole.
 func (d *Dialog) Searchable() bool { return len(d.Items) > fewItems && d.Items[0].Heading == "" }
 
+// Field returns the field with the given ID, which d must have.
+func (d *Dialog) Field(id string) Field {
+	i := slices.IndexFunc(d.Fields, func(f Field) bool { return f.ID == id })
+	return d.Fields[i]
+}
+
 // Code is a text that people copy, scan or compare.
 type Code struct {
 	Text    string
@@ -180,6 +189,14 @@ func (v Values) Get(id string) string {
 		return ""
 	}
 	return v[id][0]
+}
+
+// SetChecked sets the value of a Check field.
+func (v Values) SetChecked(id string, checked bool) {
+	delete(v, id)
+	if checked {
+		v[id] = []string{Checked}
+	}
 }
 
 // Result says what a front end shows after an action has run.

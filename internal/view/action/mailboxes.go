@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/roster"
 )
 
 // In this file, a room ID of "" stands for the reader's own mailboxes.
@@ -22,29 +23,76 @@ const (
 	IDRecover  = "recover"
 )
 
+// IDs of the fields of [Set.AddMailbox]. FieldForce also applies to [Set.Settle].
+const (
+	FieldLink   = "link"
+	FieldSettle = "settle"
+	FieldForce  = "force"
+)
+
 // MayChangeMailboxes reports whether the reader can change the mailboxes of r.
 func MayChangeMailboxes(r *chat.Room) bool { return roomtext.MayWrite(r) && (r.Admin || r.Private()) }
 
-func (s Set) roomMailboxes(r *chat.Room) Action {
+// MailboxList describes a list of mailboxes, apart from its lines.
+type MailboxList struct {
+	Room      string
+	Title     string
+	About     string
+	Notes     []string
+	MayChange bool
+}
+
+// MayAdd reports whether the reader can add a mailbox while the list has count of them.
+func (l MailboxList) MayAdd(count int) bool { return l.MayChange && count < chat.MaxMailboxes }
+
+func (s Set) mailboxList(room string, mayChange bool) MailboxList {
+	return MailboxList{
+		Room:      room,
+		Title:     s.Lang.Tr(phrase.Mailbox),
+		About:     s.Lang.Tr(phrase.MailboxAbout),
+		MayChange: mayChange,
+	}
+}
+
+// RoomMailboxes describes the list of the mailboxes of r.
+func (s Set) RoomMailboxes(r *chat.Room) MailboxList {
+	list := s.mailboxList(r.ID, MayChangeMailboxes(r))
+	if len(r.Settlers) > 0 { // listed separately, since members can settle the order too
+		list.Notes = append(list.Notes, s.Lang.Tr(phrase.SettledBy, locale.Args{"Names": s.Lang.Names(r.Settlers)}))
+	}
+	if len(r.Mailboxes) == 0 && !list.MayChange {
+		list.Notes = append(list.Notes, s.Lang.Tr(phrase.MailboxAskAdmin))
+	}
+	return list
+}
+
+// OwnMailboxes describes the list of the reader's own mailboxes.
+func (s Set) OwnMailboxes() MailboxList {
+	list := s.mailboxList("", true)
+	list.Notes = []string{s.Lang.Tr(phrase.MailboxMine)}
+	return list
+}
+
+// MailboxAdvice returns the advice for a room that needs a mailbox, and the label of the button that adds one. If the reader
+// may not add one, the label is "" and the advice says whom to ask.
+func MailboxAdvice(lang locale.Language, r *chat.Room) (advice, add string) {
+	advice = lang.Tr(phrase.MailboxNeeded)
+	if !MayChangeMailboxes(r) {
+		return advice + " " + lang.Tr(phrase.MailboxAskAdmin), ""
+	}
+	return advice, lang.Tr(phrase.MailboxAdd)
+}
+
+func (s Set) showRoomMailboxes(r *chat.Room) Action {
 	if !roomtext.MayWrite(r) {
 		return Action{}
 	}
-	var notes []string
-	if len(r.Settlers) > 0 { // listed separately, since members can settle the order too
-		notes = append(notes, s.Lang.Tr(phrase.SettledBy, locale.Args{"Names": s.Lang.Names(r.Settlers)}))
-	}
-	if len(r.Mailboxes) == 0 && !MayChangeMailboxes(r) {
-		notes = append(notes, s.Lang.Tr(phrase.MailboxAskAdmin))
-	}
-	return s.mailboxes(phrase.Mailbox, r.ID, MayChangeMailboxes(r), notes)
+	return s.showMailboxes(phrase.Mailbox, s.RoomMailboxes(r))
 }
 
-func (s Set) ownMailboxes() Action {
-	return s.mailboxes(phrase.MailboxShow, "", true, []string{s.Lang.Tr(phrase.MailboxMine)})
-}
-
-// mailboxes lists the mailboxes of a room. If may is set, it offers to change them.
-func (s Set) mailboxes(label, room string, may bool, notes []string) Action {
+// showMailboxes opens list, with a line for each mailbox.
+func (s Set) showMailboxes(label string, list MailboxList) Action {
+	room := list.Room
 	node := capability.Of(s.Node).Mailboxes
 	if node == nil {
 		return Action{}
@@ -59,12 +107,7 @@ func (s Set) mailboxes(label, room string, may bool, notes []string) Action {
 				return nil, err
 			}
 			boxes, err := node.Mailboxes(ctx, room)
-			d := &Dialog{
-				Title: s.Lang.Tr(phrase.Mailbox),
-				Text:  s.Lang.Tr(phrase.MailboxAbout),
-				Notes: notes,
-				Live:  true,
-			}
+			d := &Dialog{Title: list.Title, Text: list.About, Notes: list.Notes, Live: true}
 			for _, b := range boxes {
 				line := Action{
 					ID:    b.PeerID,
@@ -72,18 +115,13 @@ func (s Set) mailboxes(label, room string, may bool, notes []string) Action {
 					Below: s.MailboxState(&v, room, b),
 					Icon:  IconMailbox,
 				}
-				if may {
+				if list.MayChange {
 					line.Dialog = &Dialog{Title: line.Label, Text: line.Below, Items: s.OfMailbox(&v, room, b)}
 				}
 				d.Items = append(d.Items, line)
 			}
-			if may && len(boxes) < chat.MaxMailboxes {
-				d.Items = append(d.Items, Action{
-					ID:     "add",
-					Label:  s.Lang.Tr(phrase.MailboxAdd),
-					Icon:   IconAdd,
-					Dialog: s.addMailbox(node, room),
-				})
+			if list.MayAdd(len(boxes)) {
+				d.Items = append(d.Items, s.AddMailbox(room))
 			}
 			return d, err
 		},
@@ -124,20 +162,21 @@ func Offline(warnings []chat.Warning) bool {
 
 // OfMailbox returns the actions for a mailbox that the reader may change.
 func (s Set) OfMailbox(v *chat.View, room string, b chat.Mailbox) []Action {
-	switch {
-	case !b.Online && b.Votes && !Offline(v.Warnings): // an offline mailbox cannot hand back its votes
+	if !b.Online && b.Votes && !Offline(v.Warnings) { // an offline mailbox cannot hand back its votes
 		return []Action{s.GoOnWithout(v.Rooms, room, b)}
-	case b.Settles:
-		return []Action{s.Unsettle(room, b), s.removeMailbox(room, b)}
 	}
-	return []Action{s.Settle(room, b), s.removeMailbox(room, b)}
+	return []Action{s.ToggleSettling(room, b), s.removeMailbox(room, b)}
 }
 
-func (s Set) addMailbox(node chat.Mailboxes, room string) *Dialog {
+// The following actions need a node that implements chat.Mailboxes.
+
+// AddMailbox asks for the link of a mailbox, and adds the mailbox to a room. If some members run a version in which nobody
+// can settle the order, the result of submitting is a dialog that also has FieldForce.
+func (s Set) AddMailbox(room string) Action {
 	d := &Dialog{Title: s.Lang.Tr(phrase.MailboxAdd), Notes: []string{s.Lang.Tr(phrase.MailboxHow)}, Fields: []Field{
-		{ID: "link", Kind: Text, Label: s.Lang.Tr(phrase.MailboxLink), About: s.Lang.Tr(phrase.MailboxHint)},
+		{ID: FieldLink, Kind: Text, Label: s.Lang.Tr(phrase.MailboxLink), About: s.Lang.Tr(phrase.MailboxHint)},
 		{
-			ID:    "settle",
+			ID:    FieldSettle,
 			Kind:  Check,
 			Label: s.Lang.Tr(phrase.Settle),
 			About: s.Lang.Tr(phrase.SettleCost),
@@ -146,18 +185,18 @@ func (s Set) addMailbox(node chat.Mailboxes, room string) *Dialog {
 	}}
 	d.Submit = s.submit(phrase.MailboxAddNow, func(ctx context.Context, v Values) (Result, error) {
 		o := chat.MailboxOptions{
-			Link:   v.Get("link"),
+			Link:   v.Get(FieldLink),
 			Room:   room,
-			Settle: v.Get("settle") == Checked,
-			Force:  v.Get("force") == Checked,
+			Settle: v.Get(FieldSettle) == Checked,
+			Force:  v.Get(FieldForce) == Checked,
 		}
-		b, err := node.AddMailbox(ctx, o)
+		b, err := capability.Of(s.Node).Mailboxes.AddMailbox(ctx, o)
 		if o.Settle && !o.Force && chat.CodeOf(err) == chat.CodeConflict {
 			return s.offerForce(d, v, err), nil
 		}
 		return Result{Notice: s.Lang.Tr(phrase.YouAddedMailbox, named(b.Name))}, err
 	})
-	return d
+	return Action{ID: "add", Label: d.Title, Icon: IconAdd, Dialog: d}
 }
 
 // offerForce shows the form d again, with its values and a field that overrides the error: some members run a version
@@ -171,7 +210,7 @@ func (s Set) offerForce(d *Dialog, v Values, err error) Result {
 	who, _ := s.Lang.Explain(err) // the hint applies to the command line
 	again.Title, again.Text = s.Lang.Tr(phrase.SettleOld), who
 	again.Fields = append(again.Fields, Field{
-		ID:    "force",
+		ID:    FieldForce,
 		Kind:  Check,
 		Label: s.Lang.Tr(phrase.SettleAnyway),
 		About: s.Lang.Tr(phrase.SettleOldAbout),
@@ -179,13 +218,29 @@ func (s Set) offerForce(d *Dialog, v Values, err error) Result {
 	return Result{Dialog: &again}
 }
 
-// The following actions need a node that implements chat.Mailboxes.
+// AsSettler describes the member m of r as a mailbox, which is the form that the actions for settling take.
+func AsSettler(r *chat.Room, m *chat.Member) chat.Mailbox {
+	return chat.Mailbox{
+		Name:    m.Title,
+		PeerID:  m.PeerID,
+		Online:  m.Self || m.State == chat.PeerConnected,
+		Settles: roster.Settles(r, m),
+	}
+}
 
-// Settle lets b, which may also describe a member, settle the order of a room.
+// ToggleSettling returns [Set.Unsettle] if b settles the order, and [Set.Settle] otherwise.
+func (s Set) ToggleSettling(room string, b chat.Mailbox) Action {
+	if b.Settles {
+		return s.Unsettle(room, b)
+	}
+	return s.Settle(room, b)
+}
+
+// Settle lets b, which may also describe a member, settle the order of a room. It offers FieldForce as [Set.AddMailbox] does.
 func (s Set) Settle(room string, b chat.Mailbox) Action {
 	d := &Dialog{Title: s.Lang.Tr(phrase.SettleAsk, named(b.Name)), Text: s.Lang.Tr(phrase.SettleCost)}
 	d.Submit = s.submit(phrase.Settle, func(ctx context.Context, v Values) (Result, error) {
-		o := chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: v.Get("force") == Checked}
+		o := chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: v.Get(FieldForce) == Checked}
 		err := capability.Of(s.Node).Mailboxes.Settle(ctx, o)
 		if !o.Force && chat.CodeOf(err) == chat.CodeConflict {
 			return s.offerForce(d, v, err), nil

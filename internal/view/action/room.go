@@ -28,7 +28,7 @@ func (s Set) RoomMenu(room string) Action {
 			s.Rename(&r),
 			s.Describe(&r),
 			s.Timer(&r),
-			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.roomMailboxes(&r),
+			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.showRoomMailboxes(&r),
 		)}
 		if r.Kind == chat.Notes {
 			d.Title = s.Lang.Tr(phrase.Notes)

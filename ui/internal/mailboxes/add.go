@@ -1,7 +1,6 @@
 package mailboxes
 
 import (
-	"context"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"tertulia/internal/view/roomtext"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
 )
 
 // AskAdd opens the dialog that adds a mailbox to a room by its link.
@@ -52,11 +52,13 @@ func hasMailbox(r *chat.Room, link string) bool {
 	return err == nil && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Name == l.Username })
 }
 
-// askLink opens the dialog that adds a mailbox. It reads *room only when the user submits.
+// askLink opens the dialog that adds a mailbox. *room may change until the user submits.
 func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) *kit.Sheet {
 	var s *kit.Sheet
-	settle := kit.NewToggle(kit.Tr(phrase.Settle), true)
-	field, remark := kit.NewEntry(kit.Tr(phrase.MailboxHint)), kit.NewRemark()
+	form := d.Actions().AddMailbox(*room).Dialog
+	linkField, settleField := form.Field(action.FieldLink), form.Field(action.FieldSettle)
+	settle := kit.NewToggle(settleField.Label, settleField.Value == action.Checked)
+	field, remark := kit.NewEntry(linkField.About), kit.NewRemark()
 	check := func() (good bool) {
 		l, err := invite.ParseMailbox(field.Text)
 		if err != nil {
@@ -70,31 +72,22 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 		if !check() || !s.Begin() {
 			return
 		}
-		o := chat.MailboxOptions{Link: field.Text, Room: *room, Settle: settle.Checked}
+		values := action.Values{linkField.ID: {field.Text}}
+		values.SetChecked(settleField.ID, settle.Checked)
 		remark.Set(kit.Tr(phrase.MailboxAsking), false)
-		d.callOrForce(s, o.Settle, func(ctx context.Context, force bool) error {
-			o.Force = force
-			b, err := d.Node.AddMailbox(ctx, o)
-			if err == nil {
-				d.Calls.Post(func() {
-					d.Notice.InfoBriefly(kit.Tr(phrase.YouAddedMailbox, named(b)), "", d.Calls.Post)
-				})
-			}
-			return err
-		}, func() { check() })
+		d.submitOrForce(s, d.Actions().AddMailbox(*room).Dialog, values, func() { check() })
 	}
 	field.OnChanged = func(string) { check() }
 	field.OnSubmitted = func(string) { submit() }
-	about := kit.Small(kit.Tr(phrase.MailboxAbout))
-	body := kit.Column(4, about, kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	about := kit.Small(d.Actions().OwnMailboxes().About)
+	body := kit.Column(4, about, kit.FormField(linkField.Label, field, nil, remark))
 	if link == "" {
-		body.Add(kit.Small(kit.Tr(phrase.MailboxHow)))
+		sheets.AddNotes(body, form.Notes)
 	}
-	cost := kit.Padded(-10, 0, 28, 0, kit.Small(kit.Tr(phrase.SettleCost)))
+	cost := kit.Padded(-10, 0, 28, 0, kit.Small(settleField.About))
 	body.Objects = append(body.Objects, more...)
 	body.Objects = append(body.Objects, settle, cost)
-	title := kit.Tr(phrase.MailboxAdd)
-	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxAddNow), body, submit)
+	s = kit.NewSheet(d.Win, form.Title, kit.Tr(phrase.Cancel), form.Submit.Label, body, submit)
 	s.First = field
 	if link != "" {
 		field.SetText(link)

@@ -8,6 +8,7 @@ package mailboxes
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -15,7 +16,6 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/action"
@@ -42,20 +42,15 @@ type Dialogs struct {
 
 // Section returns the mailbox section of a room's dialog s, and keeps it up to date while s is open.
 func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
-	may, body := action.MayChangeMailboxes(&room), kit.Column(2)
+	body := kit.Column(2)
 	draw := func() {
-		about := kit.Small(kit.Tr(phrase.MailboxAbout))
-		body.Objects = append([]fyne.CanvasObject{about}, d.rows(room.ID, room.Mailboxes, may, func() {})...)
-		if len(room.Settlers) > 0 { // listed separately, since settlers can also be members
-			body.Add(kit.Small(kit.Tr(phrase.SettledBy, locale.Args{"Names": kit.Lang().Names(room.Settlers)})))
-		}
-		switch {
-		case may && len(room.Mailboxes) < chat.MaxMailboxes:
-			body.Add(kit.NewStepRow(theme.ContentAddIcon(), kit.Tr(phrase.MailboxAdd), "", func() {
-				d.AskAdd(room.ID)
-			}))
-		case len(room.Mailboxes) == 0:
-			body.Add(kit.Small(kit.Tr(phrase.MailboxAskAdmin)))
+		list := d.Actions().RoomMailboxes(&room)
+		rows := d.rows(room.ID, room.Mailboxes, list.MayChange, func() {})
+		body.Objects = append([]fyne.CanvasObject{kit.Small(list.About)}, rows...)
+		sheets.AddNotes(body, list.Notes)
+		if list.MayAdd(len(room.Mailboxes)) {
+			add := d.Actions().AddMailbox(room.ID)
+			body.Add(kit.NewStepRow(theme.ContentAddIcon(), add.Label, "", func() { d.AskAdd(room.ID) }))
 		}
 		body.Refresh()
 	}
@@ -63,7 +58,7 @@ func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 	d.WatchMembers(s, func() {
 		now, ok := roomtext.FindRoom(d.Rooms(), room.ID)
 		if ok && (!slices.Equal(now.Mailboxes, room.Mailboxes) || !slices.Equal(now.Settlers, room.Settlers)) {
-			room = now
+			room.Mailboxes, room.Settlers = now.Mailboxes, now.Settlers
 			draw()
 			s.Fit()
 		}
@@ -80,18 +75,19 @@ func (d *Dialogs) ShowMine() {
 			return
 		}
 		var look func()
-		list := kit.Column(2)
-		s := kit.NewSheet(d.Win, kit.Tr(phrase.Mailbox), kit.Tr(phrase.Close), kit.Tr(phrase.MailboxAdd),
-			kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)+" "+kit.Tr(phrase.MailboxMine)), list), func() {
-				d.AskAdd("").OnHide = look
-			})
+		list, add := d.Actions().OwnMailboxes(), d.Actions().AddMailbox("")
+		about := kit.Small(list.About + " " + strings.Join(list.Notes, " "))
+		rows := kit.Column(2)
+		s := kit.NewSheet(d.Win, list.Title, kit.Tr(phrase.Close), add.Label, kit.Column(4, about, rows), func() {
+			d.AskAdd("").OnHide = look
+		})
 		draw := func() {
-			list.Objects = d.rows("", shown, true, look)
+			rows.Objects = d.rows("", shown, list.MayChange, look)
 			if len(shown) == 0 {
-				list.Add(kit.Small(kit.Tr(phrase.MailboxHow)))
+				sheets.AddNotes(rows, add.Dialog.Notes)
 			}
-			list.Refresh()
-			s.ShowAction(len(shown) < chat.MaxMailboxes)
+			rows.Refresh()
+			s.ShowAction(list.MayAdd(len(shown)))
 			s.Fit()
 		}
 		look = sheets.Follow(d.Host, s, read, func(now []chat.Mailbox) {

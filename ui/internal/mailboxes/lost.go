@@ -73,7 +73,7 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 		if err != nil {
 			return
 		}
-		s := d.ask(form.Title, form.Text, phrase.SettleLostWait, phrase.SettleLostGo, func(s *kit.Sheet) {
+		s := d.ask(form.Title, form.Text, kit.Tr(phrase.SettleLostWait), form.Submit.Label, func(s *kit.Sheet) {
 			d.work(s, kit.Tr(phrase.SettleLostBusy, named(b)), func(ctx context.Context) error {
 				_, err := form.Submit.Run(ctx, nil)
 				return err

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/roomtext"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
@@ -34,7 +35,8 @@ func findUnreachable(rooms []chat.Room, link, open string) (room string, b chat.
 // link; the mailbox's role does not change.
 func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet {
 	var s *kit.Sheet
-	field, remark := kit.NewEntry(kit.Tr(phrase.MailboxHint)), kit.NewRemark()
+	linkField := d.Actions().AddMailbox(room).Dialog.Field(action.FieldLink)
+	field, remark := kit.NewEntry(linkField.About), kit.NewRemark()
 	check := func() (good bool) {
 		switch l, err := invite.ParseMailbox(field.Text); {
 		case err != nil:
@@ -67,7 +69,7 @@ func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet 
 	field.OnChanged = func(string) { check() }
 	field.OnSubmitted = func(string) { submit() }
 	about := kit.Small(kit.Tr(phrase.MailboxMovedAbout, named(b)))
-	body := kit.Column(4, about, kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	body := kit.Column(4, about, kit.FormField(linkField.Label, field, nil, remark))
 	title := kit.Tr(phrase.MailboxMoved)
 	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxMovedNow), body, submit)
 	s.First = field

@@ -17,11 +17,11 @@ func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
 	w := roomtext.CauseOf(d.Warnings(), room.ID)
 	repairable := w.Kind == chat.WarnMailboxRestored && w.Admin && len(w.Members) > 0
 	if !repairable || d.offline() {
-		return kit.Tr(phrase.SettleLostGo), goOn
+		return d.Actions().GoOnWithout(d.Rooms(), room.ID, chat.Mailbox{}).Label, goOn
 	}
 	return kit.Tr(phrase.Repair), func() {
 		about := kit.Tr(phrase.RepairAbout, named(chat.Mailbox{Name: w.Members[0]}))
-		d.ask(kit.Tr(phrase.Repair), about, phrase.Cancel, phrase.Repair, func(s *kit.Sheet) {
+		d.ask(kit.Tr(phrase.Repair), about, kit.Tr(phrase.Cancel), kit.Tr(phrase.Repair), func(s *kit.Sheet) {
 			actions := d.Actions()
 			d.work(s, kit.Tr(phrase.Repairing), func(ctx context.Context) error {
 				return d.repair(ctx, actions, w.RoomID, w.Members[0])

@@ -10,18 +10,13 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/action"
-	"tertulia/internal/view/roster"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 
 // AskMember asks for confirmation to give a member the role of settling the room's order, or to take it away.
 func (d *Dialogs) AskMember(room chat.Room, m *chat.Member) {
-	b := chat.Mailbox{
-		Name:    m.Title,
-		PeerID:  m.PeerID,
-		Online:  m.Self || m.State == chat.PeerConnected,
-		Settles: roster.Settles(&room, m),
-	}
+	b := action.AsSettler(&room, m)
 	if b.Settles {
 		d.askRevoke(room.ID, b, d.Actions().Unsettle(room.ID, b).Dialog)
 		return
@@ -36,7 +31,7 @@ func named(b chat.Mailbox) locale.Args { return locale.Args{"Name": markup.Visib
 func (d *Dialogs) ask(title, words, dismiss, act string, do func(*kit.Sheet)) *kit.Sheet {
 	var s *kit.Sheet
 	body := kit.Paragraph(words, theme.SizeNameText, theme.ColorNameForeground, false)
-	s = kit.NewSheet(d.Win, title, kit.Tr(dismiss), kit.Tr(act), body, func() {
+	s = kit.NewSheet(d.Win, title, dismiss, act, body, func() {
 		if s.Begin() {
 			do(s)
 		}
@@ -49,32 +44,30 @@ func (d *Dialogs) ask(title, words, dismiss, act string, do func(*kit.Sheet)) *k
 // askSettle asks whether b shall settle the order. warning precedes the dialog's text.
 func (d *Dialogs) askSettle(room string, b chat.Mailbox, warning string) *kit.Sheet {
 	form := d.Actions().Settle(room, b).Dialog
-	return d.ask(form.Title, warning+form.Text, phrase.Cancel, phrase.Settle, func(s *kit.Sheet) {
-		d.callOrForce(s, true, func(ctx context.Context, force bool) error {
-			return d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: force})
-		}, func() {})
+	return d.ask(form.Title, warning+form.Text, kit.Tr(phrase.Cancel), form.Submit.Label, func(s *kit.Sheet) {
+		d.submitOrForce(s, form, action.Values{}, func() {})
 	})
 }
 
-// callOrForce runs call for the dialog s, and then calls answered. If settles is set and the call fails because
-// some members run an old version, it offers to retry with force.
-func (d *Dialogs) callOrForce(
-	s *kit.Sheet,
-	settles bool,
-	call func(ctx context.Context, force bool) error,
-	answered func(),
-) {
-	d.Calls.Do(func(ctx context.Context) error { return call(ctx, false) }, func(err error) {
+// submitOrForce submits form for the dialog s, and then calls answered. If the result offers [action.FieldForce], it asks
+// for that field in a confirmation above s, and submits again.
+func (d *Dialogs) submitOrForce(s *kit.Sheet, form *action.Dialog, values action.Values, answered func()) {
+	submit := func(ctx context.Context) (action.Result, error) { return form.Submit.Run(ctx, values) }
+	present.Fetch(d.Calls, submit, func(result action.Result, err error) {
 		answered()
-		if !settles || chat.CodeOf(err) != chat.CodeConflict {
+		offer := result.Dialog
+		if offer == nil {
 			s.Done(err)
+			if err == nil {
+				d.ShowResult(result)
+			}
 			return
 		}
 		s.Action.Enable()
-		who, _ := kit.Lang().Explain(err) // drop the hint, which applies to the command line
-		about := who + " " + kit.Tr(phrase.SettleOldAbout)
-		d.ask(kit.Tr(phrase.SettleOld), about, phrase.Cancel, phrase.SettleAnyway, func(sure *kit.Sheet) {
-			d.Calls.Do(func(ctx context.Context) error { return call(ctx, true) }, func(err error) {
+		force := offer.Field(action.FieldForce)
+		d.ask(offer.Title, offer.Text+" "+force.About, kit.Tr(phrase.Cancel), force.Label, func(sure *kit.Sheet) {
+			values.SetChecked(force.ID, true)
+			d.Run(form.Submit, values, func(err error) {
 				sure.Hide()
 				s.Done(err)
 			})

@@ -9,7 +9,6 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
-	"tertulia/internal/view/roster"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -43,11 +42,8 @@ func (d *Dialogs) addActions(s *kit.Sheet, body *fyne.Container, name string, id
 
 // advanced returns the closed section of the dialog s in which an admin decides whether m settles the order of room.
 func (d *Dialogs) advanced(s *kit.Sheet, room chat.Room, m *chat.Member) fyne.CanvasObject {
-	label := phrase.Settle
-	if roster.Settles(&room, m) {
-		label = phrase.SettleStop
-	}
-	fold := kit.NewFold(kit.Tr(phrase.Advanced), kit.NewStepRow(theme.ComputerIcon(), kit.Tr(label), kit.Tr(phrase.SettleAbout), func() {
+	label := d.Actions().ToggleSettling(room.ID, action.AsSettler(&room, m)).Label
+	fold := kit.NewFold(kit.Tr(phrase.Advanced), kit.NewStepRow(theme.ComputerIcon(), label, kit.Tr(phrase.SettleAbout), func() {
 		s.Hide()
 		d.OnSettle(room, m)
 	}))

@@ -111,7 +111,7 @@ func instead(s *kit.Sheet, room chat.Room, ask func(chat.Room)) func() {
 func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Member) (rows []fyne.CanvasObject) {
 	add := func(o fyne.CanvasObject) { rows = append(rows, o) }
 	fold := func(title string, parts ...fyne.CanvasObject) {
-		f := kit.NewFold(kit.Tr(title), kit.Column(0, parts...))
+		f := kit.NewFold(title, kit.Column(0, parts...))
 		f.OnSize = s.Fit
 		add(f.Root)
 	}
@@ -137,7 +137,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	}
 	switch {
 	case roomtext.MayInvite(&room):
-		fold(phrase.WhoJoins, joining, d.ruleForm(&room, members, s.Fail))
+		fold(kit.Tr(phrase.WhoJoins), joining, d.ruleForm(&room, members, s.Fail))
 	case roomtext.MayWrite(&room) && !room.Private():
 		add(d.ruleForm(&room, members, s.Fail))
 	}
@@ -146,7 +146,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 		if (room.Admin || room.Private()) && waitsForFormer(&room, members) {
 			parts = append(parts, d.recoverRow(s, room, kit.Lang().Names(room.Waiting.Members), true))
 		}
-		fold(phrase.Mailbox, parts...)
+		fold(d.Actions().RoomMailboxes(&room).Title, parts...)
 	}
 	creator := slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self })
 	if !room.Private() {
@@ -154,7 +154,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	} else if creator && (room.Waiting.Restored || room.Waiting.Reason == chat.WaitSplit) {
 		add(d.recoverRow(s, room, "", true))
 	}
-	fold(phrase.Advanced, rare)
+	fold(kit.Tr(phrase.Advanced), rare)
 	if a := d.Actions().BlockOther(&room); a.Offered() {
 		add(d.Row(s, a))
 	}

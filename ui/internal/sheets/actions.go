@@ -51,20 +51,24 @@ func (d *Host) Run(a action.Action, values action.Values, done func(error)) {
 	request := func(ctx context.Context) (action.Result, error) { return a.Run(ctx, values) }
 	present.Fetch(d.Calls, request, func(r action.Result, err error) {
 		done(err)
-		if err != nil {
-			return
-		}
-		if r.Notice != "" {
-			d.Notice.InfoBriefly(r.Notice, "", d.Calls.Post)
-		}
-		if r.Room != "" {
-			d.HideMembers()
-			d.OnEnter(chat.Room{ID: r.Room})
-		}
-		if r.Dialog != nil {
-			d.Show(r.Dialog)
+		if err == nil {
+			d.ShowResult(r)
 		}
 	})
+}
+
+// ShowResult shows the result of an action that has succeeded.
+func (d *Host) ShowResult(r action.Result) {
+	if r.Notice != "" {
+		d.Notice.InfoBriefly(r.Notice, "", d.Calls.Post)
+	}
+	if r.Room != "" {
+		d.HideMembers()
+		d.OnEnter(chat.Room{ID: r.Room})
+	}
+	if r.Dialog != nil {
+		d.Show(r.Dialog)
+	}
 }
 
 // Write runs a, which must result in a private room with the given name. The user can type there before a has finished.
@@ -174,10 +178,15 @@ func dialogBody(dialog *action.Dialog) *fyne.Container {
 	if dialog.Code != nil {
 		body.Add(codeView(dialog.Code))
 	}
-	for _, note := range dialog.Notes {
+	AddNotes(body, dialog.Notes)
+	return body
+}
+
+// AddNotes appends notes to body, in small print.
+func AddNotes(body *fyne.Container, notes []string) {
+	for _, note := range notes {
 		body.Add(kit.Small(note))
 	}
-	return body
 }
 
 func codeView(code *action.Code) fyne.CanvasObject {
