@@ -59,7 +59,7 @@ func (p *preferences) profile() fyne.CanvasObject {
 	rows := kit.Section(kit.Tr(phrase.SectionProfile),
 		kit.NewRow(name, rename),
 		d.settings.PortraitSetting(p.sheet.Notice),
-		p.opens(theme.ComputerIcon(), kit.Tr(phrase.Devices), d.settings.ShowDevices))
+		p.opens(theme.ComputerIcon(), d.Actions().DeviceList().Title, d.settings.ShowDevices))
 	if d.phones != nil {
 		rows.Add(p.opens(kit.PhoneIcon, kit.Tr(phrase.MyPhoneUse), d.phones.ShowMine))
 	}
@@ -131,7 +131,7 @@ func (p *preferences) data() fyne.CanvasObject {
 		rows.Add(d.settings.PassphraseSetting())
 	}
 	if p.config.Backup != nil && local {
-		rows.Add(kit.NewStepRow(theme.DocumentSaveIcon(), kit.Tr(phrase.BackupMake), "", d.settings.AskBackup))
+		rows.Add(kit.NewStepRow(theme.DocumentSaveIcon(), d.Actions().Backup().Label, "", d.settings.AskBackup))
 	}
 	rows.Add(p.opens(theme.HistoryIcon(), kit.Tr(phrase.Import), d.archive.AskImport))
 	return rows

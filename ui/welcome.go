@@ -98,7 +98,7 @@ func (w *Window) buildOnboarding() {
 		if w.config.Restore != nil && !w.isRemote() && len(w.shown.View.Rooms) == 0 { // restoring replaces all data
 			ways.Restore = d.AskRestore
 		}
-		ways.Show(w.win)
+		ways.Show(d.Host)
 	}
 	if open := w.dialogs.invites.OnMailbox; open != nil {
 		o.Invite.OnMailbox = func(link string) { open(link) }

@@ -3,7 +3,6 @@ package action
 import (
 	"context"
 	"strings"
-	"unicode/utf8"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -15,18 +14,44 @@ import (
 func (s Set) AccountMenu() Action {
 	devices := Action{ID: "devices", Label: s.Lang.Tr(phrase.DevicesShow), Icon: IconComputer, Load: s.devices}
 	mailboxes := s.showMailboxes(phrase.MailboxShow, s.OwnMailboxes())
-	items := offered(s.Write(""), devices, s.myPhone(), mailboxes, s.internet(), s.backup())
+	items := offered(s.Write(""), devices, s.myPhone(), mailboxes, s.internet(), s.Backup())
 	return Action{ID: "account", Dialog: &Dialog{Title: s.Lang.Tr(phrase.Settings), Items: items}}
 }
 
-func (s Set) devices(ctx context.Context) (*Dialog, error) {
+// DeviceList describes the list of the reader's devices, apart from its lines.
+type DeviceList struct {
+	Title   string
+	About   string
+	Removed string // replaces About if this device was removed
+}
+
+// DeviceList returns the description of the list whose lines are [Set.Device] and [Set.LinkDevice].
+func (s Set) DeviceList() DeviceList {
+	return DeviceList{
+		Title:   s.Lang.Tr(phrase.Devices),
+		About:   s.Lang.Tr(phrase.DevicesAbout),
+		Removed: s.Lang.Tr(phrase.DeviceGone),
+	}
+}
+
+// ReadDevices returns the reader's devices. The list is empty if this device was removed.
+func (s Set) ReadDevices(ctx context.Context) ([]chat.Device, error) {
 	devices, err := s.Node.Devices(ctx)
-	if err != nil && chat.CodeOf(err) != chat.CodeForbidden {
+	if chat.CodeOf(err) == chat.CodeForbidden {
+		return nil, nil
+	}
+	return devices, err
+}
+
+func (s Set) devices(ctx context.Context) (*Dialog, error) {
+	devices, err := s.ReadDevices(ctx)
+	if err != nil {
 		return nil, err
 	}
+	list := s.DeviceList()
 	d := &Dialog{
-		Title: s.Lang.Tr(phrase.Devices),
-		Text:  s.Lang.Tr(phrase.DeviceGone),
+		Title: list.Title,
+		Text:  list.Removed,
 		Notes: s.myPhoneNotes(ctx),
 		Live:  true,
 	}
@@ -42,10 +67,15 @@ func (s Set) devices(ctx context.Context) (*Dialog, error) {
 		if view.Internet == chat.InternetUnasked { // ask first, because a second code would invalidate the first
 			link.Dialog, link.Run = s.InternetQuestion(link.Run), nil
 		}
-		d.Text, d.Items = s.Lang.Tr(phrase.DevicesAbout), append(d.Items, link)
+		d.Text, d.Items = list.About, append(d.Items, link)
 	}
 	if len(devices) == 1 && len(view.Rooms) == 0 {
-		d.Items = append(d.Items, s.joinDevices(view.Internet))
+		join := s.JoinDevices()
+		if view.Internet.IsOff() {
+			label, about := s.Lang.Tr(phrase.Internet), s.Lang.Tr(phrase.InternetAbout)
+			join.Dialog.Fields = append(join.Dialog.Fields, Field{ID: fieldInternet, Kind: Check, Label: label, About: about})
+		}
+		d.Items = append(d.Items, join)
 	}
 	return d, nil
 }
@@ -99,18 +129,20 @@ func (s Set) LinkDevice() Action {
 	}
 }
 
-// joinDevices asks for a code from another device, and makes this node one of that person's devices.
-func (s Set) joinDevices(search chat.InternetState) Action {
+// IDs of the fields of [Set.JoinDevices].
+const (
+	FieldCode     = "code"
+	fieldInternet = "internet" // first turns on the search in other networks; added only while that is off
+)
+
+// JoinDevices asks for a code from another device, and makes this node one of that person's devices.
+func (s Set) JoinDevices() Action {
 	fields := []Field{{
-		ID:    "code",
+		ID:    FieldCode,
 		Kind:  Text,
 		Label: s.Lang.Tr(phrase.DeviceCode),
 		About: s.Lang.Tr(phrase.DeviceCodeHint),
 	}}
-	if search.IsOff() {
-		label, about := s.Lang.Tr(phrase.Internet), s.Lang.Tr(phrase.InternetAbout)
-		fields = append(fields, Field{ID: "internet", Kind: Check, Label: label, About: about})
-	}
 	return Action{
 		ID:    "join",
 		Label: s.Lang.Tr(phrase.DeviceJoin),
@@ -121,65 +153,13 @@ func (s Set) joinDevices(search chat.InternetState) Action {
 			Text:   s.Lang.Tr(phrase.DeviceWhere),
 			Fields: fields,
 			Submit: s.submit(phrase.DeviceJoin, func(ctx context.Context, v Values) (Result, error) {
-				if v.Get("internet") == Checked {
+				if v.Get(fieldInternet) == Checked {
 					if err := s.SetInternet(ctx, true); err != nil {
 						return Result{}, err
 					}
 				}
-				return Result{}, s.Node.LinkDevice(ctx, v.Get("code"))
+				return Result{}, s.Node.LinkDevice(ctx, v.Get(FieldCode))
 			}),
 		},
 	}
-}
-
-// backup asks for the passphrase of a backup. Saving the file is up to the front end.
-func (s Set) backup() Action {
-	if s.Remote {
-		return Action{
-			ID:     "backup",
-			Label:  s.Lang.Tr(phrase.BackupMake),
-			Icon:   IconSave,
-			Dialog: &Dialog{Title: s.Lang.Tr(phrase.Backup), Text: s.Lang.Tr(phrase.BackupOnlyThere)},
-		}
-	}
-	return Action{
-		ID:    "backup",
-		Label: s.Lang.Tr(phrase.BackupMake),
-		Icon:  IconSave,
-		Dialog: &Dialog{
-			Title: s.Lang.Tr(phrase.Backup),
-			Text:  BackupAbout(s.Lang),
-			Notes: []string{s.Lang.Tr(phrase.BackupRestoreHow)},
-			Fields: []Field{{ID: "passphrase", Kind: Secret, Label: s.Lang.Tr(phrase.Passphrase)}, {
-				ID:    "again",
-				Kind:  Secret,
-				Label: s.Lang.Tr(phrase.PassphraseAgain),
-			}},
-			Submit: s.submit(phrase.Save, func(_ context.Context, v Values) (Result, error) {
-				switch passphrase := v.Get("passphrase"); passphrase {
-				case "":
-					return Result{}, s.invalid(phrase.PassphraseNeeded)
-				case v.Get("again"):
-					return Result{Passphrase: passphrase, Notice: BackupNotice(s.Lang, passphrase)}, nil
-				}
-				return Result{}, s.invalid(phrase.PassphraseDiffers)
-			}),
-		},
-	}
-}
-
-// shortPassphrase is the length in characters below which a backup's passphrase gets a warning.
-const shortPassphrase = 12
-
-// BackupAbout introduces the form that makes a backup.
-func BackupAbout(lang locale.Language) string {
-	return lang.Tr(phrase.BackupAbout) + " " + lang.Tr(phrase.BackupAdvice)
-}
-
-// BackupNotice returns the advice or the warning that follows a backup with this passphrase.
-func BackupNotice(lang locale.Language, passphrase string) string {
-	if utf8.RuneCountInString(passphrase) < shortPassphrase {
-		return lang.Tr(phrase.BackupWeak)
-	}
-	return lang.Tr(phrase.BackupKeep)
 }

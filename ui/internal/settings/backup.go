@@ -14,14 +14,12 @@ func (d *Dialogs) AskBackup() {
 	var s *kit.Sheet
 	var file *kit.FileField
 	var next, again *kit.SecretField
+	form := d.Actions().Backup().Dialog
 	submit := func() {
 		switch {
 		case file.Path() == "":
 			file.Refuse(kit.Tr(phrase.FileNeeded))
-		case next.Entry.Text == "":
-			next.Refuse(kit.Tr(phrase.PassphraseNeeded))
-		case next.Entry.Text != again.Entry.Text:
-			again.Refuse(kit.Tr(phrase.PassphraseDiffers))
+		case !d.checkNewPassphrase(next, again):
 		case s.Begin():
 			again.Remark.Set(kit.Tr(phrase.TakesLong), false)
 			path, passphrase := file.Path(), next.Entry.Text
@@ -39,11 +37,11 @@ func (d *Dialogs) AskBackup() {
 			})
 		}
 	}
-	again = kit.NewSecretField(kit.Tr(phrase.PassphraseAgain), submit)
-	next = kit.NewSecretField(kit.Tr(phrase.Passphrase), again.Focus)
+	again = kit.NewSecretField(form.Field(action.FieldAgain).Label, submit)
+	next = kit.NewSecretField(form.Field(action.FieldPassphrase).Label, again.Focus)
 	file = kit.NewFileField(d.Win, kit.FreeName(kit.Tr(phrase.AppName), d.Calls.Now(), ".age"), next.Focus)
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Backup), kit.Tr(phrase.Cancel), kit.Tr(phrase.Save),
-		kit.Column(6, kit.Small(action.BackupAbout(kit.Lang())), file.Root, next.Root, again.Root), submit)
+	s = kit.NewSheet(d.Win, form.Title, kit.Tr(phrase.Cancel), form.Submit.Label,
+		kit.Column(6, kit.Small(form.Text), file.Root, next.Root, again.Root), submit)
 	for _, r := range []*kit.Remark{file.Remark, next.Remark, again.Remark} {
 		r.OnSize = s.Fit
 	}

@@ -26,8 +26,8 @@ import (
 func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
 	var last []chat.Device
 	look := func() {
-		present.Fetch(d.Calls, d.Node.Devices, func(devices []chat.Device, err error) {
-			if err != nil && chat.CodeOf(err) != chat.CodeForbidden {
+		present.Fetch(d.Calls, d.Actions().ReadDevices, func(devices []chat.Device, err error) {
+			if err != nil {
 				s.Fail(err)
 			} else if s.Popup.Visible() && (last == nil || !slices.Equal(devices, last)) {
 				last = devices
@@ -41,17 +41,18 @@ func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
 
 // ShowDevices lists the person's devices, and offers to link and remove one.
 func (d *Dialogs) ShowDevices() {
-	list, about := kit.Column(4), kit.Small(kit.Tr(phrase.DevicesAbout))
+	texts, link := d.Actions().DeviceList(), d.Actions().LinkDevice()
+	list, about := kit.Column(4), kit.Small(texts.About)
 	body := kit.Column(6, about, list)
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), body, func() {
+	s = kit.NewSheet(d.Win, texts.Title, kit.Tr(phrase.Close), link.Label, body, func() {
 		d.linkDevice(s)
 	})
 	s.Show()
 	d.followDevices(s, func(devices []chat.Device) {
 		s.ShowAction(len(devices) > 0)
 		if len(devices) == 0 {
-			kit.SetParagraph(about, kit.Tr(phrase.DeviceGone))
+			kit.SetParagraph(about, texts.Removed)
 		}
 		list.RemoveAll()
 		for _, device := range devices {
@@ -102,7 +103,9 @@ func (d *Dialogs) showLinkCode(list *kit.Sheet) {
 // AskLinkCode asks for a link code from one of the user's existing devices.
 func (d *Dialogs) AskLinkCode() {
 	var s *kit.Sheet
-	code, remark := kit.NewEntry(kit.Tr(phrase.DeviceCodeHint)), kit.NewRemark()
+	form := d.Actions().JoinDevices().Dialog
+	codeField := form.Field(action.FieldCode)
+	code, remark := kit.NewEntry(codeField.About), kit.NewRemark()
 	question := d.NewInternetQuestion(10)
 	showQuestion := func(helps bool) {
 		if question.Set(helps && d.Shown.View.Internet == chat.InternetUnasked) {
@@ -131,7 +134,7 @@ func (d *Dialogs) AskLinkCode() {
 			return
 		}
 		remark.Set(kit.Tr(phrase.DeviceSeeking), false)
-		d.Calls.Do(func(ctx context.Context) error { return d.Node.LinkDevice(ctx, text) }, func(err error) {
+		d.Run(form.Submit, action.Values{codeField.ID: {text}}, func(err error) {
 			if c := chat.CodeOf(err); c == chat.CodeExpired || c == chat.CodeNotFound {
 				s.Action.Enable()
 				remark.Set(kit.Explain(err), true)
@@ -143,9 +146,9 @@ func (d *Dialogs) AskLinkCode() {
 		})
 	}
 	code.OnChanged, code.OnSubmitted = func(text string) { check(text) }, func(string) { submit() }
-	field := kit.FormField(kit.Tr(phrase.DeviceCode), code, nil, remark)
-	body := kit.Column(6, kit.Small(kit.Tr(phrase.DeviceWhere)), field, question.Root)
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), kit.Tr(phrase.DeviceJoin), body, submit)
+	field := kit.FormField(codeField.Label, code, nil, remark)
+	body := kit.Column(6, kit.Small(form.Text), field, question.Root)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), form.Submit.Label, body, submit)
 	remark.OnSize, s.First = s.Fit, code
 	s.Show()
 }
@@ -176,8 +179,6 @@ type Dialogs struct {
 // Node is the part of a node that the settings dialogs use.
 type Node interface {
 	SetPortrait(ctx context.Context, username string, jpeg []byte) error
-	Devices(ctx context.Context) ([]chat.Device, error)
-	LinkDevice(ctx context.Context, code string) error
 	Space(ctx context.Context) (chat.Space, error)
 	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
 	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)

@@ -62,7 +62,7 @@ func TestStoragePageAsksBeforeDeletingOnlyCopy(t *testing.T) {
 
 // refusing is a node that links no device.
 type refusing struct {
-	Node
+	chat.Interactive
 	err error
 }
 
@@ -82,7 +82,8 @@ func TestSheetsShowLocalizedErrorMessages(t *testing.T) {
 			t.Run(string(lang)+" "+c.action, func(t *testing.T) {
 				s := sheetstest.New(t, lang)
 				fail := func(context.Context, string, string) error { return c.err }
-				c.open(&Dialogs{Host: s.Host, Node: refusing{s.Node, c.err}, Backup: fail, Restore: fail})
+				s.Host.Actor = refusing{s.Node, c.err}
+				c.open(&Dialogs{Host: s.Host, Node: s.Node, Backup: fail, Restore: fail})
 				for _, field := range sheetstest.OnTop[*kit.Entry](s) {
 					field.SetText(c.typed)
 				}

@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/ui/internal/kit"
 )
 
@@ -35,12 +36,7 @@ func (d *Dialogs) askPassphrase(changed func()) {
 	var s *kit.Sheet
 	var now, next, again *kit.SecretField
 	submit := func() {
-		switch {
-		case next.Entry.Text == "":
-			next.Refuse(kit.Tr(phrase.PassphraseNeeded))
-		case next.Entry.Text != again.Entry.Text:
-			again.Refuse(kit.Tr(phrase.PassphraseDiffers))
-		default:
+		if d.checkNewPassphrase(next, again) {
 			d.setPassphrase(s, now, next.Entry.Text, changed)
 		}
 	}
@@ -68,6 +64,18 @@ func (d *Dialogs) askPassphrase(changed func()) {
 	}
 	s.First = first.Entry
 	s.Show()
+}
+
+// checkNewPassphrase reports whether a new passphrase and its repetition are valid. If not, it refuses the wrong field.
+func (d *Dialogs) checkNewPassphrase(next, again *kit.SecretField) bool {
+	field, problem := d.Actions().CheckNewPassphrase(next.Entry.Text, again.Entry.Text)
+	switch field {
+	case action.FieldPassphrase:
+		next.Refuse(problem)
+	case action.FieldAgain:
+		again.Refuse(problem)
+	}
+	return problem == ""
 }
 
 // askRemovePassphrase warns about removing the passphrase and asks for the current one. It calls removed on
