@@ -57,11 +57,12 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 		}
 	}
 	actions := m.dialogs.Actions()
-	shared := func(a action.Action, icon fyne.Resource) {
+	custom := func(a action.Action, icon fyne.Resource, do func()) { // for an action that the window draws in its own way
 		if a.Offered() {
-			items = append(items, kit.Item(a.Label, icon, func() { m.take(a) }))
+			items = append(items, kit.Item(a.Label, icon, do))
 		}
 	}
+	shared := func(a action.Action, icon fyne.Resource) { custom(a, icon, func() { m.take(a) }) }
 	sound := fyne.Resource(theme.NewThemedResource(fyne.NewStaticResource("muted.svg", assets.MutedSVG)))
 	if room.Settings.Notify == chat.NotifyNone {
 		sound = kit.BellIcon
@@ -84,9 +85,9 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 		kit.PopMenu(m.dialogs.Win.Canvas(), m.at, desk.NewItems()...)
 	})
 	add(open && actions.MayChair(&room), phrase.ChairPanel, theme.ListIcon(), m.dialogs.OnChair)
-	add(open && actions.Projector(&room).Offered(), phrase.MeetWall, theme.ComputerIcon(), func() {
-		m.dialogs.phones.ShowProjector(room)
-	})
+	if open {
+		custom(actions.Projector(&room), theme.ComputerIcon(), func() { m.dialogs.phones.ShowProjector(room) })
+	}
 	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() {
 		m.dialogs.members.ShowMembers(room)
 	})

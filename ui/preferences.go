@@ -61,7 +61,7 @@ func (p *preferences) profile() fyne.CanvasObject {
 		d.settings.PortraitSetting(p.sheet.Notice),
 		p.opens(theme.ComputerIcon(), d.Actions().DeviceList().Title, d.settings.ShowDevices))
 	if d.phones != nil {
-		rows.Add(p.opens(kit.PhoneIcon, kit.Tr(phrase.MyPhoneUse), d.phones.ShowMine))
+		rows.Add(p.opens(kit.PhoneIcon, d.Actions().MyPhoneCode().Title, d.phones.ShowMine))
 	}
 	if d.mailboxes != nil {
 		rows.Add(p.opens(theme.MailComposeIcon(), d.Actions().OwnMailboxes().Title, d.mailboxes.ShowMine))

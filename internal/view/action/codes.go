@@ -22,8 +22,7 @@ func (s Set) phonesOf(r *chat.Room) (chat.Phones, bool) {
 
 // Projector shows the address of a room's view for a projector.
 func (s Set) Projector(r *chat.Room) Action {
-	phones, ok := s.phonesOf(r)
-	if !ok {
+	if _, ok := s.phonesOf(r); !ok {
 		return Action{}
 	}
 	room := r.ID
@@ -32,33 +31,38 @@ func (s Set) Projector(r *chat.Room) Action {
 		Label: s.Lang.Tr(phrase.MeetWall),
 		Icon:  IconComputer,
 		Load: func(ctx context.Context) (*Dialog, error) {
-			a, err := phones.OpenPhones(ctx, chat.PhoneOptions{Room: room, Projector: true})
+			a, err := s.OpenProjector(ctx, room)
 			if err != nil {
 				return nil, err
 			}
 			if a.URL == "" {
 				return nil, s.invalid(phrase.NoNetwork)
 			}
-			return &Dialog{
-				Title: s.Lang.Tr(phrase.MeetWall),
-				Text:  s.Lang.Tr(phrase.MeetWallAbout),
-				Notes: []string{s.Lang.Tr(phrase.MeetWallWho)},
-				Code: &Code{
-					Text:  a.URL,
-					Lines: Typed(a.URL),
-					Copy:  s.Lang.Tr(phrase.PhonesCopy),
-					Open:  s.Lang.Tr(phrase.Open),
-				},
-				Items: []Action{{
-					ID:    "stop",
-					Label: s.Lang.Tr(phrase.PhonesStop),
-					Icon:  IconBlock,
-					Run: effect(func(ctx context.Context) error {
-						return phones.RevokePhones(ctx, a.ID)
-					}),
-				}},
-			}, nil
+			return s.ProjectorDialog(&a), nil
 		},
+	}
+}
+
+// OpenProjector returns the address of a room's view for a projector. The node must implement chat.Phones.
+func (s Set) OpenProjector(ctx context.Context, room string) (chat.PhoneAddress, error) {
+	return capability.Of(s.Node).Phones.OpenPhones(ctx, chat.PhoneOptions{Room: room, Projector: true})
+}
+
+// ProjectorDialog shows an address that [Set.OpenProjector] has returned. Its only item revokes the address.
+func (s Set) ProjectorDialog(a *chat.PhoneAddress) *Dialog {
+	id := a.ID
+	revoke := func(ctx context.Context) error { return capability.Of(s.Node).Phones.RevokePhones(ctx, id) }
+	return &Dialog{
+		Title: s.Lang.Tr(phrase.MeetWall),
+		Text:  s.Lang.Tr(phrase.MeetWallAbout),
+		Notes: []string{s.Lang.Tr(phrase.MeetWallWho)},
+		Code: &Code{
+			Text:  a.URL,
+			Lines: Typed(a.URL),
+			Copy:  s.Lang.Tr(phrase.PhonesCopy),
+			Open:  s.Lang.Tr(phrase.Open),
+		},
+		Items: []Action{{ID: "stop", Label: s.Lang.Tr(phrase.PhonesStop), Icon: IconBlock, Run: effect(revoke)}},
 	}
 }
 

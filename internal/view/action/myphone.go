@@ -2,7 +2,6 @@ package action
 
 import (
 	"context"
-	"slices"
 
 	"tertulia/chat"
 	"tertulia/internal/capability"
@@ -16,19 +15,10 @@ func (s Set) myPhone() Action {
 	if phones == nil || s.Remote {
 		return Action{}
 	}
-	title := s.Lang.Tr(phrase.MyPhoneUse)
-	stop := Action{
-		ID:    "stop",
-		Label: s.Lang.Tr(phrase.PhonesStop),
-		Icon:  IconBlock,
-		Dialog: s.confirm(
-			s.Lang.Tr(phrase.PhonesStopTitle), s.Lang.Tr(phrase.MyPhoneStopSure), phrase.PhonesStop,
-			func(ctx context.Context) error { return s.stopCodes(ctx, s.myCodes(ctx)) },
-		),
-	}
+	code := s.MyPhoneCode()
 	show := Action{
 		ID:    "show",
-		Label: s.Lang.Tr(phrase.PhonesShow),
+		Label: code.Show,
 		Icon:  IconPhone,
 		Run: func(ctx context.Context, _ Values) (Result, error) {
 			a, err := phones.OpenPhones(ctx, chat.PhoneOptions{Mine: true})
@@ -39,41 +29,39 @@ func (s Set) myPhone() Action {
 				return Result{}, s.invalid(phrase.NoNetwork)
 			}
 			return Result{Dialog: &Dialog{
-				Title: title,
-				Text:  s.Lang.Tr(phrase.MyPhoneSecret),
-				Notes: []string{s.Lang.Tr(phrase.PhonesAdvice)},
-				Items: []Action{stop},
-				Code:  &Code{Text: a.URL, QR: true, Copy: s.Lang.Tr(phrase.PhonesCopy)},
+				Title: code.Title,
+				Text:  code.Warning,
+				Notes: []string{code.Advice},
+				Items: []Action{code.Stop},
+				Code:  &Code{Text: a.URL, QR: true, Copy: code.Copy},
 			}}, nil
 		},
 	}
 	return Action{
 		ID:    "phone",
-		Label: title,
+		Label: code.Title,
 		Icon:  IconPhone,
 		Load: func(ctx context.Context) (*Dialog, error) {
 			d := &Dialog{
-				Title: title,
-				Text:  s.Lang.Tr(phrase.MyPhoneSecret),
+				Title: code.Title,
+				Text:  code.Warning,
 				Notes: s.myPhoneNotes(ctx),
 				Items: []Action{show},
 			}
 			if d.Notes != nil {
-				d.Items = append(d.Items, stop)
+				d.Items = append(d.Items, code.Stop)
 			}
 			return d, nil
 		},
 	}
 }
 
-// myCodes returns the codes that open all of the reader's conversations on another device.
-func (s Set) myCodes(ctx context.Context) []chat.PhoneAddress {
-	return slices.DeleteFunc(s.codesOf(ctx, ""), func(a chat.PhoneAddress) bool { return !a.Mine || a.Local })
-}
-
 // myPhoneNotes says that a code for the reader's phone is active. It returns nil if none is.
 func (s Set) myPhoneNotes(ctx context.Context) []string {
-	codes := s.myCodes(ctx)
+	if capability.Of(s.Node).Phones == nil {
+		return nil
+	}
+	codes, _ := s.ReadPhoneCodes(ctx, "") // ignore the error: a guest has no codes
 	if len(codes) == 0 {
 		return nil
 	}

@@ -34,7 +34,7 @@ type code struct {
 	fullscreen *fullscreenCode
 }
 
-func newCode(h *sheets.Host, title string) *code {
+func newCode(h *sheets.Host, title, copyLabel string) *code {
 	c := &code{
 		picture:    kit.NewQRPicture(),
 		square:     &kit.Tappable{},
@@ -52,7 +52,7 @@ func newCode(h *sheets.Host, title string) *code {
 	background := kit.NewBackground(theme.ColorNameInputBackground, 10)
 	layers := container.NewStack(background, container.NewCenter(c.cover), c.square)
 	c.root = container.NewGridWrap(c.square.Min, layers)
-	c.copier = kit.NewIconButton(kit.Tr(phrase.PhonesCopy), theme.ContentCopyIcon(), func() {
+	c.copier = kit.NewIconButton(copyLabel, theme.ContentCopyIcon(), func() {
 		h.App.Clipboard().SetContent(c.link)
 		c.copier.SetIcon(theme.ConfirmIcon())
 	})

@@ -16,9 +16,9 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/capability"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
@@ -78,18 +78,20 @@ func (d *Dialogs) FollowWindow() {
 
 // ShowRoom shows a room's phone code, creating one if necessary.
 func (d *Dialogs) ShowRoom(room chat.Room) {
-	d.show(kit.Tr(phrase.PhonesIn, locale.Args{"Room": markup.VisibleLine(room.Name)}), room).open(0)
+	d.show(d.Actions().PhoneCode(&room), room).open(0)
 }
 
 // ShowMine opens the dialog for using all of the user's conversations on a phone. No code is created or shown
 // until the user clicks.
-func (d *Dialogs) ShowMine() { d.show(kit.Tr(phrase.MyPhoneUse), chat.Room{}).reload() }
+func (d *Dialogs) ShowMine() { d.show(d.Actions().MyPhoneCode(), chat.Room{}).reload() }
 
 // view is the phone access dialog for one room, or for all of the user's conversations (mine). If there are
 // several addresses, it shows the newest one's code and lists the people of all.
 type view struct {
 	*kit.Sheet
 	dialogs *Dialogs
+	actions action.Set
+	about   action.PhoneCode
 	room    chat.Room // zero if mine is set
 	mine    bool
 
@@ -124,34 +126,36 @@ const (
 	aboveCode = 160 // height reserved for the title and buttons
 )
 
-func (d *Dialogs) show(title string, room chat.Room) *view {
-	v := &view{dialogs: d, room: room, mine: room.ID == ""}
-	v.code, v.access = newCode(d.Host, room.Name), kit.NewRemark()
+func (d *Dialogs) show(about action.PhoneCode, room chat.Room) *view {
+	v := &view{dialogs: d, actions: d.Actions(), about: about, room: room, mine: room.ID == ""}
+	v.code, v.access = newCode(d.Host, room.Name, about.Copy), kit.NewRemark()
 	v.code.cover.OnTapped = func() { v.open(0) }
 	limits := kit.NewMenuButton(v.limits)
 	limits.SetText(kit.Tr(phrase.InviteEnds))
 	v.expiry, v.advice = kit.Small(""), kit.Small("")
 	v.limit = beside(v.expiry, limits)
-	v.stop = kit.NewDangerButton(kit.Tr(phrase.PhonesStop), v.askStop)
+	v.stop = kit.NewDangerButton(about.Stop.Label, func() { d.ShowThen(about.Stop.Dialog, v.Hide) })
 	v.network, v.people = newNetwork(d, !v.mine && !d.Elsewhere), newPeople(d, room)
 
 	words, act := kit.Column(4), kit.Tr(phrase.PhonesPrint)
 	if v.mine {
-		words.Add(kit.Paragraph(kit.Tr(phrase.MyPhoneSecret), theme.SizeNameText, theme.ColorNameForeground, true))
+		words.Add(kit.Paragraph(about.Warning, theme.SizeNameText, theme.ColorNameForeground, true))
 		act = ""
 	}
 	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, v.advice, v.code.address, v.limit)
-	if !v.mine {
-		words.Add(kit.NewStepRow(theme.ComputerIcon(), kit.Tr(phrase.MeetWall), "", func() {
+	if projector := v.actions.Projector(&room); !v.mine && projector.Offered() {
+		words.Add(kit.NewStepRow(theme.ComputerIcon(), projector.Label, "", func() {
 			d.project(room, v.network.chosen, v.Notice)
 		}))
 	}
-	suggestion := kit.Tr(phrase.SharedPhonesSuggest)
-	v.sharing = kit.NewStepRow(theme.AccountIcon(), kit.Tr(phrase.SharedPhones), suggestion, v.askShare)
+	share := v.actions.Rule(&chat.Room{ID: room.ID}, chat.RulePhones) // the row is shown only while the rule is off
+	v.sharing = kit.NewStepRow(theme.AccountIcon(), share.Label, kit.Tr(phrase.SharedPhonesSuggest), func() {
+		d.ShowThen(share.Dialog, v.reload)
+	})
 	words.Add(v.sharing)
 	v.top, v.words = container.NewStack(), words
 	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // leave room for the scroll bar
-	v.Sheet = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, v.body, v.print)
+	v.Sheet = kit.NewSheet(d.Win, about.Title, kit.Tr(phrase.Close), act, v.body, v.print)
 	v.arrange()
 	v.AddButton(v.stop)
 	v.First = v.Dismiss
@@ -175,7 +179,7 @@ func (v *view) follow() {
 		err       error
 	}
 	v.reload = sheets.Follow(v.dialogs.Host, v.Sheet, func(ctx context.Context) (result, error) {
-		addresses, err := v.read(ctx)
+		addresses, err := v.actions.ReadPhoneCodes(ctx, v.room.ID)
 		return result{addresses, err}, nil
 	}, func(now result) {
 		v.lost = chat.CodeOf(now.err) == chat.CodeUnreachable
@@ -199,16 +203,6 @@ func (v *view) arrange() {
 	v.top.Objects = []fyne.CanvasObject{both}
 }
 
-// read fetches the phone addresses that belong to this dialog.
-func (v *view) read(ctx context.Context) ([]chat.PhoneAddress, error) {
-	all, err := v.dialogs.Node.PhoneAddresses(ctx)
-	return slices.DeleteFunc(all, func(a chat.PhoneAddress) bool {
-		isForPhones := !a.Local && !a.Projector
-		matchesDialog := a.Mine == v.mine && a.RoomID == v.room.ID
-		return !isForPhones || !matchesDialog
-	}), err
-}
-
 // open requests the code from the node. A non-zero lifetime creates a new code and revokes the earlier ones.
 func (v *view) open(life time.Duration) {
 	v.opening = true
@@ -216,7 +210,7 @@ func (v *view) open(life time.Duration) {
 	present.Fetch(v.dialogs.Calls, func(ctx context.Context) (chat.PhoneAddress, error) {
 		a, err := v.dialogs.Node.OpenPhones(ctx, chat.PhoneOptions{Room: v.room.ID, Mine: v.mine, Expires: life})
 		if err == nil && life != 0 {
-			err = v.revoke(ctx, a.ID)
+			err = v.actions.RevokePhoneCodes(ctx, v.room.ID, a.ID)
 		}
 		return a, err
 	}, func(a chat.PhoneAddress, err error) {
@@ -233,17 +227,6 @@ func (v *view) open(life time.Duration) {
 	})
 }
 
-// revoke revokes all of this dialog's addresses except the one with the ID keep.
-func (v *view) revoke(ctx context.Context, keep string) error {
-	all, err := v.read(ctx)
-	for i := 0; i < len(all) && err == nil; i++ {
-		if all[i].ID != keep {
-			err = v.dialogs.Node.RevokePhones(ctx, all[i].ID)
-		}
-	}
-	return err
-}
-
 // newest returns the address whose code is shown, or the zero value.
 func (v *view) newest() *chat.PhoneAddress {
 	if len(v.addresses) == 0 {
@@ -256,17 +239,17 @@ func (v *view) draw() {
 	a := v.newest()
 	link := v.network.set(a)
 	room, _ := roomtext.FindRoom(v.dialogs.Rooms(), v.room.ID)
-	advice, scan := phrase.PhonesAdvice, phrase.PhonesSameWiFi
+	advice, scan := v.about.Advice, phrase.PhonesSameWiFi
 	if link != "" && link == a.Anywhere {
-		advice, scan = phrase.AnywhereAdvice, phrase.AnywhereScan
+		advice, scan = kit.Tr(phrase.AnywhereAdvice), phrase.AnywhereScan
 	}
-	kit.SetParagraph(v.advice, kit.Tr(advice))
+	kit.SetParagraph(v.advice, advice)
 	v.code.fullscreen.advice = kit.Tr(scan)
 	switch {
 	case v.opening:
 		v.code.withhold("", "")
 	case !v.opened:
-		v.code.withhold("", kit.Tr(phrase.PhonesShow))
+		v.code.withhold("", v.about.Show)
 	case v.lost:
 		v.code.withhold(kit.Tr(phrase.NodeSeeking), "")
 	case a.ID == "":
@@ -334,12 +317,6 @@ func beside(text fyne.CanvasObject, b *kit.Button) *fyne.Container {
 	return container.NewBorder(nil, nil, nil, container.NewCenter(b), centered)
 }
 
-// askShare offers to let every member's computer serve the room's phones.
-func (v *view) askShare() {
-	room := chat.Room{ID: v.room.ID} // the row is shown only while the rule is off
-	v.dialogs.ShowThen(v.dialogs.Actions().Rule(&room, chat.RulePhones).Dialog, v.reload)
-}
-
 // keep removes the expiry of the room's codes.
 func (v *view) keep(node chat.LastingPhones) {
 	v.dialogs.Calls.Do(func(ctx context.Context) error {
@@ -376,22 +353,6 @@ func (v *view) limits() []*fyne.MenuItem {
 		items = slices.Insert(items, 0, keep, fyne.NewMenuItemSeparator())
 	}
 	return items
-}
-
-func (v *view) askStop() {
-	sure := phrase.PhonesStopSure
-	if v.mine {
-		sure = phrase.MyPhoneStopSure
-	}
-	v.dialogs.Confirm(kit.Tr(phrase.PhonesStopTitle), kit.Tr(sure), kit.Tr(phrase.PhonesStop), func(s *kit.Sheet) {
-		s.Action.Disable()
-		v.dialogs.Calls.Do(func(ctx context.Context) error { return v.revoke(ctx, "") }, func(err error) {
-			s.Done(err)
-			if err == nil {
-				v.Hide()
-			}
-		})
-	})
 }
 
 // print opens a printable poster with the code in the browser.

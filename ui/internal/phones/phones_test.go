@@ -38,7 +38,7 @@ func newStage(t *testing.T) *stage {
 func openRoom(t *testing.T) (*stage, *view) {
 	t.Helper()
 	s := newStage(t)
-	v := s.dialogs.show("", *s.Room("a"))
+	v := s.dialogs.show(s.Host.Actions().PhoneCode(s.Room("a")), *s.Room("a"))
 	v.open(0)
 	s.says(typed)
 	return s, v
@@ -134,7 +134,7 @@ func TestFullscreenCodeClosesWhenPhoneLimitIsReached(t *testing.T) {
 }
 
 // unreachable is a node on another computer that has stopped answering.
-type unreachable struct{ chat.Phones }
+type unreachable struct{ *fakenode.Node }
 
 func (unreachable) PhoneAddresses(context.Context) ([]chat.PhoneAddress, error) {
 	return nil, chat.Errorf(chat.CodeUnreachable, "No node answers.")
@@ -142,8 +142,8 @@ func (unreachable) PhoneAddresses(context.Context) ([]chat.PhoneAddress, error) 
 
 func TestNoCodeIsShownWhileTheNodeDoesNotAnswer(t *testing.T) {
 	s := newStage(t)
-	s.dialogs.Node = unreachable{s.Node}
-	v := s.dialogs.show("", *s.Room("a"))
+	s.Host.Actor = unreachable{s.Node}
+	v := s.dialogs.show(s.Host.Actions().PhoneCode(s.Room("a")), *s.Room("a"))
 	v.open(0)
 	if s.says(phrase.NodeSeeking); v.code.link != "" {
 		t.Errorf("the sheet shows %q", v.code.link)

@@ -14,6 +14,7 @@ import (
 	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
 )
 
 // ShowProjector opens a room's projector view in the browser, and shows its URL for use on another computer.
@@ -22,8 +23,9 @@ func (d *Dialogs) ShowProjector(room chat.Room) { d.project(room, "", d.Notice) 
 // project opens the projector view, reporting early failures in notice. It prefers the address on host,
 // because the projector view shows the join code for the network through which it was opened.
 func (d *Dialogs) project(room chat.Room, host string, notice *kit.Notice) {
+	actions := d.Actions()
 	present.Fetch(d.Calls, func(ctx context.Context) (chat.PhoneAddress, error) {
-		return d.Node.OpenPhones(ctx, chat.PhoneOptions{Room: room.ID, Projector: true})
+		return actions.OpenProjector(ctx, room.ID)
 	}, func(a chat.PhoneAddress, err error) {
 		switch {
 		case err != nil:
@@ -35,36 +37,35 @@ func (d *Dialogs) project(room chat.Room, host string, notice *kit.Notice) {
 			if i := slices.IndexFunc(a.Others, isOnHost); i >= 0 {
 				a.URL = a.Others[i]
 			}
-			d.showProjector(&a)
+			d.showProjector(actions.ProjectorDialog(&a))
 		}
 	})
 }
 
-func (d *Dialogs) showProjector(a *chat.PhoneAddress) {
+func (d *Dialogs) showProjector(dialog *action.Dialog) {
+	code := dialog.Code
 	var s *kit.Sheet
 	open := func() {
-		to, err := url.Parse(a.URL)
+		to, err := url.Parse(code.Text)
 		isWebURL := err == nil && (to.Scheme == "http" || to.Scheme == "https")
 		if !isWebURL || d.App.OpenURL(to) != nil {
 			s.Notice.Warn(kit.Tr(phrase.LinkFailed), "")
 		}
 	}
-	copier := kit.NewIconButton(kit.Tr(phrase.PhonesCopy), theme.ContentCopyIcon(), nil)
+	copier := kit.NewIconButton(code.Copy, theme.ContentCopyIcon(), nil)
 	copier.OnTapped = func() {
-		d.App.Clipboard().SetContent(a.URL)
+		d.App.Clipboard().SetContent(code.Text)
 		copier.SetIcon(theme.ConfirmIcon())
 	}
 	typed := kit.Mono("")
-	kit.SetParagraph(typed, strings.Join(action.Typed(a.URL), "\n"))
+	kit.SetParagraph(typed, strings.Join(code.Lines, "\n"))
 	row := container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed)
 	address := container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), row)
-	about := kit.Small(kit.Tr(phrase.MeetWallAbout))
-	body := kit.Column(4, about, kit.Padded(0, 0, 8, 0, address), kit.Small(kit.Tr(phrase.MeetWallWho)))
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.MeetWall), kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open)
-	stop := kit.NewDangerButton(kit.Tr(phrase.PhonesStop), func() {
-		d.Calls.Do(func(ctx context.Context) error { return d.Node.RevokePhones(ctx, a.ID) }, s.Done)
-	})
-	s.AddButton(stop)
+	body := kit.Column(4, kit.Small(dialog.Text), kit.Padded(0, 0, 8, 0, address))
+	sheets.AddNotes(body, dialog.Notes)
+	s = kit.NewSheet(d.Win, dialog.Title, kit.Tr(phrase.Close), code.Open, body, open)
+	stop := dialog.Items[0]
+	s.AddButton(kit.NewDangerButton(stop.Label, func() { d.Run(stop, nil, s.Done) }))
 	s.First = s.Dismiss
 	s.Show()
 	open()
