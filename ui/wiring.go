@@ -196,13 +196,6 @@ func (w *Window) buildChat() {
 	c.Closed.OnInvite = func() { d.invites.AskJoin("") }
 	c.Closed.OnRemove = w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)
-	c.Door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) { d.rooms.Answer(w.shown.Room, who, yes, done) }
-	c.Door.OnAll = func(who []chat.Newcomer, done func()) {
-		d.rooms.LetIn(w.shown.Room, who, func(err error) {
-			done()
-			w.notice.Fail(err)
-		})
-	}
 	c.List.OnPerson = func(id, name string) {
 		w.forOpen(func(room chat.Room) { d.members.ShowAuthor(room, id, name) })()
 	}

@@ -116,10 +116,10 @@ func TestEndingApprovalAsksFirstIfPeopleAreWaiting(t *testing.T) {
 func TestLettingAllInAdmitsOnlyThePeopleWhoWereShown(t *testing.T) {
 	r := newRig(t)
 	r.room().Newcomers = []chat.Newcomer{{PeerID: "eva"}, {PeerID: "ivo"}, {PeerID: "again", RemovedBy: "Ana"}}
-	shown := r.admitAll(r.room()).ID
+	shown := r.AdmitAll(r.room()).ID
 	r.room().Newcomers = append(r.room().Newcomers, chat.Newcomer{PeerID: "late"})
 	r.refuses(r.RoomMenu("a"), nil, "joins", shown)
-	r.follow(r.RoomMenu("a"), nil, "joins", r.admitAll(r.room()).ID)
+	r.follow(r.RoomMenu("a"), nil, "joins", r.AdmitAll(r.room()).ID)
 	r.called("accept", "accept eva in a", "accept ivo in a", "accept late in a")
 }
 

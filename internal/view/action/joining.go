@@ -13,15 +13,21 @@ import (
 	"tertulia/internal/view/roomtext"
 )
 
-// whoJoins lists the rules for joining r, and the people who wait or were refused.
+// whoJoins opens [Set.JoiningRules] for an administrator.
 func (s Set) whoJoins(r *chat.Room) Action {
 	if !mayGovern(r) {
 		return Action{}
 	}
+	d := s.JoiningRules(r)
+	return Action{ID: "joins", Label: d.Title, Icon: IconPeople, Dialog: d}
+}
+
+// JoiningRules lists the rules for joining r, and the people who wait or were refused.
+func (s Set) JoiningRules(r *chat.Room) *Dialog {
 	d := &Dialog{
 		Title: s.Lang.Tr(phrase.WhoJoins),
 		Live:  true,
-		Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.Rule(r, chat.RulePhones), s.admitAll(r)),
+		Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.Rule(r, chat.RulePhones), s.AdmitAll(r)),
 	}
 	for _, who := range r.Newcomers {
 		text := roomtext.NewcomerText(s.Lang, &who)
@@ -30,7 +36,7 @@ func (s Set) whoJoins(r *chat.Room) Action {
 	for _, who := range r.Refused {
 		d.Items = append(d.Items, s.Readmit(r, who))
 	}
-	return Action{ID: "joins", Label: d.Title, Icon: IconPeople, Dialog: d}
+	return d
 }
 
 // ruleWords has the label of each rule's switch, and the text below it.
@@ -69,22 +75,27 @@ func (s Set) Rule(r *chat.Room, rule chat.Rule) Action {
 
 // Newcomer returns the dialog that admits or refuses a person who waits.
 func (s Set) Newcomer(r *chat.Room, who chat.Newcomer) *Dialog {
-	room := r.ID
+	admit, refuse := s.AnswerNewcomer(r.ID, who.PeerID)
 	return &Dialog{
-		Title: markup.VisibleLine(r.Name),
-		Text:  roomtext.NewcomerText(s.Lang, &who),
-		Items: []Action{{
-			ID:    "refuse",
-			Label: s.Lang.Tr(phrase.Refuse),
-			Icon:  IconBlock,
-			Run: effect(func(ctx context.Context) error {
-				return s.Node.RefuseNewcomer(ctx, room, who.PeerID)
-			}),
-		}},
-		Submit: s.submit(phrase.LetIn, effect(func(ctx context.Context) error {
-			return s.Node.AcceptNewcomer(ctx, room, who.PeerID)
-		})),
+		Title:  markup.VisibleLine(r.Name),
+		Text:   roomtext.NewcomerText(s.Lang, &who),
+		Items:  []Action{refuse},
+		Submit: admit,
 	}
+}
+
+// AnswerNewcomer returns the actions that admit and refuse the newcomer with the given peer ID.
+func (s Set) AnswerNewcomer(room, peer string) (admit, refuse Action) {
+	admit = s.submit(phrase.LetIn, effect(func(ctx context.Context) error {
+		return s.Node.AcceptNewcomer(ctx, room, peer)
+	}))
+	refuse = Action{
+		ID:    "refuse",
+		Label: s.Lang.Tr(phrase.Refuse),
+		Icon:  IconBlock,
+		Run:   effect(func(ctx context.Context) error { return s.Node.RefuseNewcomer(ctx, room, peer) }),
+	}
+	return admit, refuse
 }
 
 // Readmit lets in a person who was refused.
@@ -102,12 +113,17 @@ func (s Set) Readmit(r *chat.Room, who chat.Newcomer) Action {
 	}
 }
 
-// admitAll lets in everybody who waits and gives no cause for a closer look.
-func (s Set) admitAll(r *chat.Room) Action {
-	room, who := r.ID, roomtext.BulkAdmissible(r.Newcomers)
+// AdmitAll lets in everybody who waits and gives no cause for a closer look. It is offered for two or more people.
+func (s Set) AdmitAll(r *chat.Room) Action {
+	who := roomtext.BulkAdmissible(r.Newcomers)
 	if len(who) < 2 {
 		return Action{}
 	}
+	return s.Admit(r.ID, who)
+}
+
+// Admit lets in the given newcomers.
+func (s Set) Admit(room string, who []chat.Newcomer) Action {
 	// The ID is a digest of the people, so that nobody is admitted whom the reader has not seen.
 	digest := sha256.New()
 	for i := range who {
@@ -117,12 +133,12 @@ func (s Set) admitAll(r *chat.Room) Action {
 		ID:    hex.EncodeToString(digest.Sum(nil)),
 		Label: s.Lang.Tr(phrase.LetAllIn, locale.Args{"Count": s.Lang.Number(uint64(len(who)))}),
 		Icon:  IconTick,
-		Run:   effect(func(ctx context.Context) error { return s.LetIn(ctx, room, who) }),
+		Run:   effect(func(ctx context.Context) error { return s.letIn(ctx, room, who) }),
 	}
 }
 
-// LetIn admits newcomers one by one, and skips any who no longer wait.
-func (s Set) LetIn(ctx context.Context, room string, who []chat.Newcomer) error {
+// letIn admits newcomers one by one, and skips any who no longer wait.
+func (s Set) letIn(ctx context.Context, room string, who []chat.Newcomer) error {
 	for i := range who {
 		if err := s.Node.AcceptNewcomer(ctx, room, who[i].PeerID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
 			return err

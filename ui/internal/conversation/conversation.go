@@ -101,7 +101,7 @@ func New(
 		dialogs:   d,
 		Header:    rooms.NewHeader(),
 		Waiting:   kit.NewStrip(),
-		Door:      rooms.NewApprovalBar(),
+		Door:      rooms.NewApprovalBar(d.Host),
 		Claims:    rooms.NewClaimBar(d.Host),
 		Advice:    kit.NewAdviceBar(),
 		List:      messages.NewList(),

@@ -14,7 +14,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
@@ -145,7 +145,7 @@ type inviteList struct {
 
 func (d *Dialogs) newInviteList(room string) *inviteList {
 	l := &inviteList{list: kit.Column(4), dialogs: d, room: room}
-	l.fold = kit.NewFold(kit.Tr(phrase.Invites), l.list)
+	l.fold = kit.NewFold(d.Actions().InviteList(room, nil).Title, l.list)
 	return l
 }
 
@@ -158,23 +158,29 @@ func (l *inviteList) load() {
 			return
 		}
 		l.list.RemoveAll()
-		for _, i := range slices.Backward(open) {
-			words := kit.RowWords{
-				Icon:  theme.MailSendIcon(),
-				Title: markup.VisibleLine(i.By),
-				Below: roomtext.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now()),
-			}
-			revoke := kit.NewDangerButton(kit.Tr(phrase.Revoke), func() { l.revoke(i) })
-			revoke.Hidden = !i.Revocable
-			l.list.Add(kit.WithButton(kit.NewRow(words, nil), revoke))
+		for _, item := range l.dialogs.Actions().InviteList(l.room, open).Items {
+			at := slices.IndexFunc(open, func(i chat.Invite) bool { return i.ID == item.ID })
+			l.list.Add(l.row(item, open[at]))
 		}
 		l.fold.OnSize()
 	})
 }
 
-func (l *inviteList) revoke(i chat.Invite) {
-	revoke := func(ctx context.Context) error { return l.dialogs.Node.RevokeInvite(ctx, l.room, i.ID) }
-	l.dialogs.Calls.Do(revoke, func(err error) {
+// row draws the item that describes i. Its button revokes i without a confirmation.
+func (l *inviteList) row(item action.Action, i chat.Invite) fyne.CanvasObject {
+	var revoke action.Action
+	if item.Dialog != nil {
+		revoke = item.Dialog.Submit
+	}
+	button := kit.NewDangerButton(revoke.Label, func() { l.revoke(revoke, i) })
+	button.Hidden = !revoke.Offered()
+	words := kit.RowWords{Icon: theme.MailSendIcon(), Title: item.Label, Below: item.Below}
+	return kit.WithButton(kit.NewRow(words, nil), button)
+}
+
+// revoke runs the action a, which revokes i.
+func (l *inviteList) revoke(a action.Action, i chat.Invite) {
+	l.dialogs.Run(a, nil, func(err error) {
 		if err != nil {
 			l.OnFail(err)
 			return
@@ -204,7 +210,6 @@ type Dialogs struct {
 type Node interface {
 	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 	Invites(ctx context.Context, room string) ([]chat.Invite, error)
-	RevokeInvite(ctx context.Context, room, id string) error
 	Room(ctx context.Context, ref string) (chat.Room, error)
 	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
 	JoinRoom(ctx context.Context, invite string) (chat.Room, error)

@@ -106,7 +106,7 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	p.welcome = slices.DeleteFunc(roomtext.BulkAdmissible(room.Newcomers), func(n chat.Newcomer) bool {
 		return !n.Phone
 	})
-	p.all.SetText(kit.Tr(phrase.LetAllIn, count(len(p.welcome))))
+	p.all.SetText(p.dialogs.Actions().Admit(room.ID, p.welcome).Label)
 	kit.SetVisible(p.all, len(p.welcome) > 0)
 	return waiting
 }

@@ -137,7 +137,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	}
 	switch {
 	case roomtext.MayInvite(&room):
-		fold(kit.Tr(phrase.WhoJoins), joining, d.ruleForm(&room, members, s.Fail))
+		fold(d.Actions().JoiningRules(&room).Title, joining, d.ruleForm(&room, members, s.Fail))
 	case roomtext.MayWrite(&room) && !room.Private():
 		add(d.ruleForm(&room, members, s.Fail))
 	}

@@ -43,8 +43,6 @@ type Node interface {
 	SwitchOrder(ctx context.Context, room string, order chat.Order) error
 	RecoverRoom(ctx context.Context, room string) error
 	DeleteRoom(ctx context.Context, room string, force bool) error
-	AcceptNewcomer(ctx context.Context, room, newcomer string) error
-	RefuseNewcomer(ctx context.Context, room, newcomer string) error
 	AnswerRequest(ctx context.Context, room string, accept bool) error
 }
 

@@ -1,7 +1,6 @@
 package rooms
 
 import (
-	"context"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -12,38 +11,43 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
 )
 
 // ApprovalBar is the bar that asks an admin to admit or refuse newcomers, one at a time. It is hidden while nobody
 // is waiting.
 type ApprovalBar struct {
-	OnAnswer func(who chat.Newcomer, yes bool, done func())
-	OnAll    func(who []chat.Newcomer, done func())
 	OnResize func() // called when a click may have changed the height
 
 	Root          *fyne.Container
 	Text          *widget.RichText
 	Yes, No, Next *kit.Button
 	All           *kit.Button
-	waiting       []chat.Newcomer
-	asked         int // index in waiting of the displayed newcomer
+
+	host     *sheets.Host
+	room     string // room ID
+	admitAll action.Action
+	waiting  []chat.Newcomer
+	asked    int // index in waiting of the displayed newcomer
 }
 
 // NewApprovalBar returns a hidden bar.
-func NewApprovalBar() *ApprovalBar {
-	d := &ApprovalBar{Text: kit.Paragraph("", theme.SizeNameText, kit.ColorNoticeText, false)}
-	d.Yes = kit.NewButton(kit.Tr(phrase.LetIn), nil, func() { d.answer(true) })
+func NewApprovalBar(host *sheets.Host) *ApprovalBar {
+	d := &ApprovalBar{host: host, Text: kit.Paragraph("", theme.SizeNameText, kit.ColorNoticeText, false)}
+	admit, refuse := host.Actions().AnswerNewcomer("", "") // the labels are the same for every newcomer
+	d.Yes = kit.NewButton(admit.Label, nil, func() { d.answer(true) })
 	d.Yes.Importance = widget.HighImportance
-	d.No = kit.NewButton(kit.Tr(phrase.Refuse), nil, func() { d.answer(false) })
+	d.No = kit.NewButton(refuse.Label, nil, func() { d.answer(false) })
 	d.Next = kit.NewIconButton(kit.Tr(phrase.NextOne), theme.NavigateNextIcon(), func() {
 		d.asked = (d.asked + 1) % len(d.waiting)
 		if d.ask() {
 			d.OnResize()
 		}
 	})
-	d.All = kit.NewButton("", nil, func() { d.OnAll(roomtext.BulkAdmissible(d.waiting), d.pause()) })
+	d.All = kit.NewButton("", nil, func() { d.run(d.admitAll) })
 	buttons := container.NewCenter(container.NewVBox(container.NewHBox(d.Yes, d.No, d.Next), d.All))
 	row := kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text))
 	d.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), row)
@@ -51,19 +55,28 @@ func NewApprovalBar() *ApprovalBar {
 	return d
 }
 
-func (d *ApprovalBar) answer(yes bool) { d.OnAnswer(d.waiting[d.asked], yes, d.pause()) }
+// answer admits or refuses the displayed newcomer.
+func (d *ApprovalBar) answer(yes bool) {
+	admit, refuse := d.host.Actions().AnswerNewcomer(d.room, d.waiting[d.asked].PeerID)
+	if yes {
+		d.run(admit)
+	} else {
+		d.run(refuse)
+	}
+}
 
-// pause disables the buttons and returns a function that re-enables them.
-func (d *ApprovalBar) pause() (done func()) {
+// run runs a, and disables the buttons meanwhile.
+func (d *ApprovalBar) run(a action.Action) {
 	buttons := []*kit.Button{d.Yes, d.No, d.Next, d.All}
 	for _, b := range buttons {
 		b.Disable()
 	}
-	return func() {
+	d.host.Run(a, nil, func(err error) {
 		for _, b := range buttons {
 			b.Enable()
 		}
-	}
+		sheets.Fail(d.host.Notice, err)
+	})
 }
 
 // Set shows the newcomers of r, and reports whether the bar's height may have changed.
@@ -83,11 +96,11 @@ func (d *ApprovalBar) Set(r *chat.Room) bool {
 	}
 	d.waiting, d.asked = r.Newcomers, at
 	kit.SetVisible(d.Next, len(d.waiting) > 1)
-	all := len(roomtext.BulkAdmissible(d.waiting))
-	changed := d.ask() || !d.Root.Visible() || d.All.Visible() != (all > 1)
-	kit.SetVisible(d.All, all > 1)
-	if text := kit.Tr(phrase.LetAllIn, locale.Args{"Count": kit.Lang().Number(uint64(all))}); text != d.All.Text {
-		d.All.SetText(text)
+	d.room, d.admitAll = r.ID, d.host.Actions().AdmitAll(r)
+	changed := d.ask() || !d.Root.Visible() || d.All.Visible() != d.admitAll.Offered()
+	kit.SetVisible(d.All, d.admitAll.Offered())
+	if d.admitAll.Label != d.All.Text {
+		d.All.SetText(d.admitAll.Label)
 	}
 	d.Root.Show()
 	return changed
@@ -128,20 +141,7 @@ func (d *Dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObje
 
 // LetIn admits newcomers one by one, skipping any who are no longer waiting.
 func (d *Dialogs) LetIn(room string, who []chat.Newcomer, done func(error)) {
-	actions := d.Actions()
-	d.Calls.Do(func(ctx context.Context) error { return actions.LetIn(ctx, room, who) }, done)
-}
-
-// Answer admits or refuses a newcomer.
-func (d *Dialogs) Answer(room string, who chat.Newcomer, yes bool, done func()) {
-	answer := d.Node.RefuseNewcomer
-	if yes {
-		answer = d.Node.AcceptNewcomer
-	}
-	d.Calls.Do(func(ctx context.Context) error { return answer(ctx, room, who.PeerID) }, func(err error) {
-		done()
-		d.Notice.Fail(err)
-	})
+	d.Run(d.Actions().Admit(room, who), nil, done)
 }
 
 // AskAbout opens a dialog to admit or refuse a newcomer.
