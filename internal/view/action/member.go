@@ -44,14 +44,20 @@ func (s Set) MemberMenu(room, id string) Action {
 
 func (s Set) memberDialog(r *chat.Room, members []chat.Member, m *chat.Member) *Dialog {
 	card := roster.MemberCard(s.Lang, m)
-	d := &Dialog{
-		Title: card.Title, Text: strings.TrimPrefix(card.Note+" · "+card.Below, " · "),
+	return &Dialog{
+		Title: card.Title,
+		Text:  strings.TrimPrefix(card.Note+" · "+card.Below, " · "),
+		Notes: s.MemberNotes(m),
 		Items: slices.Concat(s.Contact(r, m), []Action{s.Identify(r.ID, m)}, s.Manage(r, members, m)),
 	}
-	if m.LetInBy != "" {
-		d.Notes = []string{s.Lang.Tr(phrase.LetInBy, named(m.LetInBy))}
+}
+
+// MemberNotes returns the small print in the details of m.
+func (s Set) MemberNotes(m *chat.Member) []string {
+	if m.LetInBy == "" {
+		return nil
 	}
-	return d
+	return []string{s.Lang.Tr(phrase.LetInBy, named(m.LetInBy))}
 }
 
 func named(name string) locale.Args { return locale.Args{"Name": markup.VisibleLine(name)} }
@@ -87,18 +93,28 @@ func (s Set) Write(person string) Action {
 
 // Block blocks p after a confirmation, or unblocks p at once.
 func (s Set) Block(p *chat.Person) Action {
-	id, to := p.ID, !p.Blocked
-	set := func(ctx context.Context) error { return s.Node.SetBlocked(ctx, "", id, to) }
+	a := s.ToggleBlock(p)
 	if p.Blocked {
-		return Action{ID: "unblock", Label: s.Lang.Tr(phrase.Unblock), Icon: IconBlock, Run: effect(set)}
+		return a
 	}
-	return Action{
-		ID:     "block",
-		Label:  s.Lang.Tr(phrase.Block),
-		Icon:   IconBlock,
-		Danger: true,
-		Dialog: s.confirm(s.Lang.Tr(phrase.BlockTitle, named(p.Called())), s.Lang.Tr(phrase.BlockAbout), phrase.Block, set),
+	d := &Dialog{
+		Title:  s.Lang.Tr(phrase.BlockTitle, named(p.Called())),
+		Text:   s.Lang.Tr(phrase.BlockAbout),
+		Submit: s.submit(phrase.Block, a.Run),
 	}
+	d.Submit.Danger = true
+	a.Dialog, a.Run = d, nil
+	return a
+}
+
+// ToggleBlock blocks or unblocks p without a confirmation.
+func (s Set) ToggleBlock(p *chat.Person) Action {
+	id, to := p.ID, !p.Blocked
+	set := effect(func(ctx context.Context) error { return s.Node.SetBlocked(ctx, "", id, to) })
+	if p.Blocked {
+		return Action{ID: "unblock", Label: s.Lang.Tr(phrase.Unblock), Icon: IconBlock, Run: set}
+	}
+	return Action{ID: "block", Label: s.Lang.Tr(phrase.Block), Icon: IconBlock, Danger: true, Run: set}
 }
 
 // Manage returns what an administrator can do to m: give or take back the rights of an administrator, and remove it.

@@ -132,14 +132,17 @@ func (s Set) Rename(r *chat.Room) Action {
 	return Action{ID: "rename", Label: s.Lang.Tr(phrase.Rename), Icon: IconEdit, Dialog: s.RenameForm(r)}
 }
 
+// FieldName is the ID of the field of [Set.RenameForm].
+const FieldName = "name"
+
 // RenameForm returns the dialog of [Set.Rename]. It has one field.
 func (s Set) RenameForm(r *chat.Room) *Dialog {
 	room := r.ID
 	return &Dialog{
 		Title:  s.Lang.Tr(phrase.Rename),
-		Fields: []Field{{ID: "name", Kind: Text, Label: s.Lang.Tr(phrase.RoomName), Value: r.Name}},
+		Fields: []Field{{ID: FieldName, Kind: Text, Label: s.Lang.Tr(phrase.RoomName), Value: r.Name}},
 		Submit: s.submit(phrase.Save, func(ctx context.Context, v Values) (Result, error) {
-			name := strings.TrimSpace(v.Get("name"))
+			name := strings.TrimSpace(v.Get(FieldName))
 			if name == "" {
 				return Result{}, s.invalid(phrase.NameNeeded)
 			}

@@ -8,6 +8,9 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
+// FieldDescription is the ID of the field of [Set.Describe].
+const FieldDescription = "description"
+
 // Describe asks for the description of r.
 func (s Set) Describe(r *chat.Room) Action {
 	node := capability.Of(s.Node).RoomProfiles
@@ -18,7 +21,7 @@ func (s Set) Describe(r *chat.Room) Action {
 	if r.Description == "" {
 		label = phrase.DescriptionAdd
 	}
-	field := Field{ID: "description", Kind: Lines, Label: s.Lang.Tr(phrase.DescriptionField), Value: r.Description}
+	field := Field{ID: FieldDescription, Kind: Lines, Label: s.Lang.Tr(phrase.DescriptionField), Value: r.Description}
 	return Action{
 		ID:    "describe",
 		Label: s.Lang.Tr(label),

@@ -106,7 +106,7 @@ func New(
 		Advice:    kit.NewAdviceBar(),
 		List:      messages.NewList(),
 		hint:      kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false),
-		Closed:    rooms.NewReadOnlyBar(),
+		Closed:    rooms.NewReadOnlyBar(d.Actions()),
 		Playing:   voice.NewPlayerBar(),
 	}
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })

@@ -137,9 +137,7 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	m = roster.WithoutPhones(m)
 	card := kit.NewCard(memberWords(m))
 	body := kit.Column(0, kit.Padded(0, 6, 8, 0, card))
-	if m.LetInBy != "" {
-		body.Add(kit.Small(kit.Tr(phrase.LetInBy, locale.Args{"Name": markup.VisibleLine(m.LetInBy)})))
-	}
+	sheets.AddNotes(body, d.Actions().MemberNotes(m))
 	s := kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", body, nil)
 	if remark != "" {
 		body.Add(kit.Paragraph(remark, theme.SizeNameText, theme.ColorNameForeground, false))
@@ -198,5 +196,4 @@ type Dialogs struct {
 // Node is the part of a node that the member dialogs use.
 type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
-	SetBlocked(ctx context.Context, room, person string, blocked bool) error
 }

@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
@@ -28,12 +29,12 @@ type ReadOnlyBar struct {
 }
 
 // NewReadOnlyBar returns a bar that is hidden.
-func NewReadOnlyBar() *ReadOnlyBar {
+func NewReadOnlyBar(actions action.Set) *ReadOnlyBar {
 	c := &ReadOnlyBar{Why: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)}
 	c.Invite = kit.NewButton(kit.Tr(phrase.JoinRoom), nil, func() { c.OnInvite() })
 	c.Remove = kit.NewButton("", nil, func() { c.OnRemove() })
 	c.Buttons = container.New(layout.NewRowWrapLayout(), c.Invite, c.Remove)
-	c.Direct = newDirectBar()
+	c.Direct = newDirectBar(actions)
 	c.Root = kit.Column(2, c.Why, kit.Padded(0, 0, 8, 0, container.NewStack(c.Buttons, c.Direct.Root)))
 	c.Root.Hide()
 	return c

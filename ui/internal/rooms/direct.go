@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
 )
@@ -21,19 +22,19 @@ type DirectBar struct {
 	Accept, refuse, block, unblock, again, remove *kit.Button
 }
 
-func newDirectBar() *DirectBar {
+func newDirectBar(actions action.Set) *DirectBar {
 	b := &DirectBar{Root: container.New(layout.NewRowWrapLayout())}
 	add := func(label string) *kit.Button {
-		x := kit.NewButton(kit.Tr(label), nil, nil)
+		x := kit.NewButton(label, nil, nil)
 		b.Root.Add(x)
 		return x
 	}
-	b.Accept = add(phrase.Accept)
-	b.refuse = add(phrase.Refuse)
-	b.block = add(phrase.Block)
-	b.unblock = add(phrase.Unblock)
-	b.again = add(phrase.WriteAgain)
-	b.remove = add(phrase.RemoveRoom)
+	b.Accept = add(kit.Tr(phrase.Accept))
+	b.refuse = add(kit.Tr(phrase.Refuse))
+	b.block = add(actions.Block(&chat.Person{}).Label)
+	b.unblock = add(actions.Block(&chat.Person{Blocked: true}).Label)
+	b.again = add(kit.Tr(phrase.WriteAgain))
+	b.remove = add(kit.Tr(phrase.RemoveRoom))
 	b.Accept.Importance = widget.HighImportance
 	b.Accept.Refresh()
 	return b
@@ -68,7 +69,7 @@ func (b *DirectBar) Connect(d *Dialogs, forOpen func(func(chat.Room)) func()) {
 		})
 	}
 	b.Accept.OnTapped, b.refuse.OnTapped = answer(true), answer(false)
-	b.block.OnTapped = forOpen(func(r chat.Room) { d.Members.ToggleBlock(r.With) })
+	b.block.OnTapped = forOpen(func(r chat.Room) { d.Do(d.Actions().Block(&r.With)) })
 	b.unblock.OnTapped, b.remove.OnTapped = b.block.OnTapped, forOpen(d.AskLeave)
 	b.again.OnTapped = forOpen(func(r chat.Room) { d.Members.OpenDirect(r.With.ID, r.Name) })
 }

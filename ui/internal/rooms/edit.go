@@ -7,6 +7,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/capability"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -17,16 +18,23 @@ type profileEdit struct {
 	picture           func() (jpeg []byte, err error) // nil if the picture is unchanged
 }
 
+// profileForms holds the dialogs of package action that the form of a group combines.
+type profileForms struct {
+	rename   *action.Dialog
+	describe *action.Dialog // nil if it is not offered
+}
+
 // AskEdit opens the form for a group's name, description and picture.
 func (d *Dialogs) AskEdit(room chat.Room) {
-	name := sheets.NewNameField(kit.Tr(phrase.RoomName), kit.Tr(phrase.RoomNameHint))
+	forms := profileForms{rename: d.Actions().RenameForm(&room), describe: d.Actions().Describe(&room).Dialog}
+	name := sheets.NewNameField(forms.rename.Field(action.FieldName).Label, kit.Tr(phrase.RoomNameHint))
 	name.Entry.SetText(room.Name)
 	description := kit.NewLinesEntry(room.Description)
 	body := kit.Column(6, name.Root)
 	s := kit.NewSheet(d.Win, kit.Tr(phrase.EditRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Save), body, name.Submit)
 	picture := d.NewPictureField(s, room.ID, room.Name)
-	if d.Actions().Describe(&room).Offered() {
-		body.Add(kit.Labelled(kit.Tr(phrase.DescriptionField), description))
+	if forms.describe != nil {
+		body.Add(kit.Labelled(forms.describe.Field(action.FieldDescription).Label, description))
 		body.Add(picture.Root)
 	}
 	name.Remark.OnSize = s.Fit
@@ -36,7 +44,7 @@ func (d *Dialogs) AskEdit(room chat.Room) {
 		}
 		s.HoldKeys()
 		edit := profileEdit{name: to, description: strings.TrimSpace(description.Text), picture: picture.Change()}
-		d.Calls.Do(func(ctx context.Context) error { return d.saveProfile(ctx, &room, edit) }, s.Done)
+		d.Calls.Do(func(ctx context.Context) error { return d.saveProfile(ctx, &room, forms, edit) }, s.Done)
 	}
 	s.First = name.Entry
 	s.Show()
@@ -44,20 +52,21 @@ func (d *Dialogs) AskEdit(room chat.Room) {
 }
 
 // saveProfile saves the parts that differ from room, and updates room, so that a second attempt does not repeat them.
-func (d *Dialogs) saveProfile(ctx context.Context, room *chat.Room, edit profileEdit) error {
-	profiles := capability.Of(d.Actor).RoomProfiles
-	if profiles != nil && edit.description != room.Description {
-		if err := profiles.SetRoomDescription(ctx, room.ID, edit.description); err != nil {
+func (d *Dialogs) saveProfile(ctx context.Context, room *chat.Room, forms profileForms, edit profileEdit) error {
+	values := action.Values{action.FieldName: {edit.name}, action.FieldDescription: {edit.description}}
+	if forms.describe != nil && edit.description != room.Description {
+		if _, err := forms.describe.Submit.Run(ctx, values); err != nil {
 			return err
 		}
 		room.Description = edit.description
 	}
 	if edit.name != room.Name {
-		if err := d.Actor.RenameRoom(ctx, room.ID, edit.name); err != nil {
+		if _, err := forms.rename.Submit.Run(ctx, values); err != nil {
 			return err
 		}
 		room.Name = edit.name
 	}
+	profiles := capability.Of(d.Actor).RoomProfiles
 	if profiles == nil || edit.picture == nil {
 		return nil
 	}
