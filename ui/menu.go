@@ -84,7 +84,9 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	add(open && desk.Offered(&room), phrase.MeetMenu, kit.PollIcon, func() {
 		kit.PopMenu(m.dialogs.Win.Canvas(), m.at, desk.NewItems()...)
 	})
-	add(open && actions.MayChair(&room), phrase.ChairPanel, theme.ListIcon(), m.dialogs.OnChair)
+	if open && actions.MayChair(&room) {
+		custom(actions.MeetingMenu(room.ID), theme.ListIcon(), m.dialogs.OnChair)
+	}
 	if open {
 		custom(actions.Projector(&room), theme.ComputerIcon(), func() { m.dialogs.phones.ShowProjector(room) })
 	}

@@ -169,11 +169,17 @@ var majorityChoices = []chat.Majority{
 }
 
 func (f cardForms) majorityField(chosen chat.Majority) Field {
-	field := f.field("majority", One, phrase.MeetMajority, "")
+	return f.MajorityField(cardview.MotionMajorities, chosen)
+}
+
+// MajorityField asks which majority a decision needs. The key of each option is a chat.Majority, and names has its phrase.
+// An empty chosen stands for the simple majority.
+func (s Set) MajorityField(names map[chat.Majority]string, chosen chat.Majority) Field {
+	field := Field{ID: "majority", Kind: One, Label: s.Lang.Tr(phrase.MeetMajority)}
 	for _, key := range majorityChoices {
 		field.Options = append(field.Options, Option{
 			Key:    string(key),
-			Label:  f.tr(cardview.MotionMajorities[key]),
+			Label:  s.Lang.Tr(names[key]),
 			Chosen: key == cmp.Or(chosen, chat.MajoritySimple),
 		})
 	}

@@ -97,8 +97,8 @@ func (s Set) MissingFile(messages []chat.Message) (*chat.Message, string) {
 	return &messages[i], s.Lang.Tr(phrase.ForwardLater, named(messages[i].File.Name))
 }
 
-// ForwardText returns a preview of the forwarded message, or the count if there are several.
-func (s Set) ForwardText(messages []chat.Message) string {
+// forwardText returns a preview of the forwarded message, or the count if there are several.
+func (s Set) forwardText(messages []chat.Message) string {
 	if len(messages) > 1 {
 		return s.Lang.Tr(phrase.ForwardMany, locale.Args{"Count": len(messages)})
 	}
@@ -115,6 +115,26 @@ func (s Set) ForwardedText(names []string) string {
 	return s.Lang.Tr(phrase.ForwardedTo, locale.Args{"Names": strings.Join(names, ", ")})
 }
 
+// IDs of the fields of [Set.ForwardForm].
+const (
+	FieldRecipients = "to"
+	FieldComment    = "comment"
+)
+
+// ForwardForm returns the form that forwards messages. The caller adds the [Set.Recipients] as options, and sends the
+// [Set.Drafts] when the form is submitted.
+func (s Set) ForwardForm(messages []chat.Message) *Dialog {
+	return &Dialog{
+		Title: s.Lang.Tr(phrase.ForwardTo),
+		Notes: []string{s.forwardText(messages)},
+		Fields: []Field{
+			{ID: FieldRecipients, Kind: Many, Label: s.Lang.Tr(phrase.ForwardHow)},
+			{ID: FieldComment, Kind: Text, Label: s.Lang.Tr(phrase.Comment)},
+		},
+		Submit: s.submit(phrase.Send, nil),
+	}
+}
+
 // ForwardMenu asks for the recipients of messages, and forwards them.
 func (s Set) ForwardMenu(room string, ids []string) Action {
 	return Action{ID: "forward", Load: func(ctx context.Context) (*Dialog, error) {
@@ -122,15 +142,17 @@ func (s Set) ForwardMenu(room string, ids []string) Action {
 		if err != nil {
 			return nil, err
 		}
-		to, err := s.recipientField(ctx)
+		d := s.ForwardForm(messages)
+		to := &d.Fields[0]
+		to.Options, err = s.recipientOptions(ctx)
 		if err != nil {
 			return nil, err
 		}
-		send := func(ctx context.Context, v Values) (Result, error) {
+		d.Submit.Run = func(ctx context.Context, v Values) (Result, error) {
 			drafts, err := s.Drafts(ctx, Forwarding{
 				From:     room,
 				Messages: messages,
-				Comment:  v.Get("comment"),
+				Comment:  v.Get(FieldComment),
 				To:       v[to.ID],
 			})
 			for i := 0; err == nil && i < len(drafts); i++ {
@@ -144,12 +166,7 @@ func (s Set) ForwardMenu(room string, ids []string) Action {
 			}
 			return Result{Notice: s.ForwardedText(names)}, err
 		}
-		return &Dialog{
-			Title:  s.Lang.Tr(phrase.ForwardTo),
-			Notes:  []string{s.ForwardText(messages)},
-			Submit: s.submit(phrase.Send, send),
-			Fields: []Field{to, {ID: "comment", Kind: Text, Label: s.Lang.Tr(phrase.Comment)}},
-		}, nil
+		return d, nil
 	}}
 }
 
@@ -179,11 +196,10 @@ func (s Set) forwardable(ctx context.Context, room string, ids []string) (messag
 	return messages, nil
 }
 
-func (s Set) recipientField(ctx context.Context) (Field, error) {
-	f := Field{ID: "to", Kind: Many, Label: s.Lang.Tr(phrase.ForwardHow)}
+func (s Set) recipientOptions(ctx context.Context) (options []Option, err error) {
 	v, err := s.Node.View(ctx)
 	if err != nil {
-		return f, err
+		return nil, err
 	}
 	contacts, err := present.ReadContacts(ctx, s.Node, v.Rooms)
 	direct := map[string]*present.Contact{}
@@ -196,10 +212,10 @@ func (s Set) recipientField(ctx context.Context) (Field, error) {
 			c = direct[r.Key]
 		}
 		if c != nil {
-			f.Options = append(f.Options, Option{Key: r.Key, Label: c.Title(), Below: c.Known(s.Lang)})
+			options = append(options, Option{Key: r.Key, Label: c.Title(), Below: c.Known(s.Lang)})
 		} else {
-			f.Options = append(f.Options, Option{Key: r.Key, Label: markup.VisibleLine(r.Room.Name)})
+			options = append(options, Option{Key: r.Key, Label: markup.VisibleLine(r.Room.Name)})
 		}
 	}
-	return f, err
+	return options, err
 }

@@ -108,12 +108,13 @@ func (m *meeting) agendaActions(c *chat.Card) agendaActions {
 
 // MeetingMenu opens the chair's panel. Its first button is the next step of the meeting.
 func (s Set) MeetingMenu(room string) Action {
-	return s.load("meeting", chat.CardQuery{Room: room, Newest: recentCards}, func(m *meeting) *Dialog {
+	title := s.Lang.Tr(phrase.ChairPanel)
+	a := s.load("meeting", chat.CardQuery{Room: room, Newest: recentCards}, func(m *meeting) *Dialog {
 		if !mayGovern(&m.room) {
 			return nil
 		}
 		agenda := m.agendaActions(m.agenda)
-		return &Dialog{Title: m.tr(phrase.ChairPanel), Live: true, Items: slices.Concat(
+		return &Dialog{Title: title, Live: true, Items: slices.Concat(
 			m.section(phrase.ChairNow, append(m.now(), m.awaited())...),
 			m.section(phrase.ChairNotes, m.lateNotes()...),
 			m.section(phrase.ChairProposals, agenda.proposals()...),
@@ -123,6 +124,8 @@ func (s Set) MeetingMenu(room string) Action {
 			m.section(phrase.CardAgenda, append(agenda.points(), m.voteActions().newElection(), m.minutes("minutes"), m.hall(), m.end("end"))...),
 		)}
 	})
+	a.Label = title
+	return a
 }
 
 // CardMenu opens the chair's actions for a roll, an agenda, a motion or an election.

@@ -165,26 +165,17 @@ func (m *meeting) minutes(id string) Action {
 			before.Title += ": " + agenda.Title
 		}
 	}
-	fields := []Field{
-		m.field("title", Text, phrase.MeetTitle, before.Title), m.field("place", Text, phrase.MeetPlace, before.Place),
-		m.field("chair", Text, phrase.MeetChair, before.ChairName),
-		m.field("secretary", Text, phrase.MeetSecretary, before.Secretary),
-		m.check("conversation", phrase.MeetConversation, before.Conversation),
+	form := m.MinutesForm(&before)
+	open := func(ctx context.Context, v Values) error {
+		spec := chat.CardSpec{Type: chat.CardMinutes}
+		FillMinutes(&spec, v)
+		return m.open(ctx, v, spec)
 	}
-	a := m.form(id, phrase.ChairMinutes, IconPrint, phrase.ChairMinutes, fields, func(ctx context.Context, v Values) error {
-		return m.open(ctx, v, chat.CardSpec{
-			Type:         chat.CardMinutes,
-			Title:        v.Get("title"),
-			Place:        v.Get("place"),
-			ChairName:    v.Get("chair"),
-			Secretary:    v.Get("secretary"),
-			Conversation: v.Get("conversation") == Checked,
-		})
-	})
+	a := m.form(id, phrase.ChairMinutes, IconPrint, phrase.ChairMinutes, form.Fields, open)
 	var all []chat.Card
 	for _, c := range m.cards {
 		all = append(all, *c)
 	}
-	a.Dialog.Text, a.Dialog.Notes = cardview.OpenVoteWarning(all, m.Lang), []string{m.tr(phrase.MeetEvidence)}
+	a.Dialog.Text, a.Dialog.Notes = cardview.OpenVoteWarning(all, m.Lang), form.Notes
 	return a
 }

@@ -10,14 +10,11 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
-
-var majorities = []chat.Majority{
-	chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous,
-}
 
 func (d *Controller) askDecision() {
 	room, lang := d.shown.Room, kit.Lang()
@@ -36,8 +33,7 @@ func (d *Controller) askDecision() {
 
 // showDecision opens the form for a decision. If the room has a roll, rollNote takes the place of the voters and the quorum.
 func (d *Controller) showDecision(members []chat.Member, rollNote string) {
-	f := d.newForm(chat.CardPoll, phrase.MeetNewDecision, phrase.MeetProposal, "")
-	f.spec.Majority = chat.MajoritySimple
+	f := d.newForm(chat.CardPoll, phrase.MeetNewDecision, kit.Tr(phrase.MeetProposal), "")
 	people, silent := votersOf(members, d.shown.View.Username)
 	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
 	quorum.OnChanged = func(string) { wrong.Set("", false) }
@@ -47,11 +43,7 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 	if rollNote != "" {
 		labels = cardview.MotionMajorities
 	}
-	majorityName := func(m chat.Majority) string { return kit.Tr(labels[m]) }
-	majority := kit.Selection(majorities, f.spec.Majority, majorityName, func(m chat.Majority) {
-		f.spec.Majority = m
-	})
-	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority))
+	f.addMajority(d.Actions().MajorityField(labels, ""))
 	if rollNote != "" {
 		f.add(kit.Small(rollNote))
 		_, start := f.voting(d.Calls.Now)
@@ -88,6 +80,15 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 		return true
 	}
 	f.show()
+}
+
+// addMajority adds a dropdown for the field that chooses the majority.
+func (f *form) addMajority(field action.Field) {
+	choose := func(o action.Option) { f.spec.Majority = chat.Majority(o.Key) }
+	initial := field.Options[slices.IndexFunc(field.Options, func(o action.Option) bool { return o.Chosen })]
+	choose(initial)
+	labelOf := func(o action.Option) string { return o.Label }
+	f.add(kit.Labelled(field.Label, kit.Selection(field.Options, initial, labelOf, choose)))
 }
 
 // votersOf returns the people in a room, sorted by name and excluding bots. silent names the member devices

@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/rowview"
@@ -40,7 +41,8 @@ func (d *Controller) NewItems() []*fyne.MenuItem {
 	}
 	items = append(items, kit.Item(kit.Tr(phrase.CardMinutes), iconOf(chat.CardMinutes), func() { d.askMinutes(nil) }))
 	if room, _ := d.shown.OpenedRoom(); d.Actions().MayChair(&room) {
-		items = append(items, kit.Item(kit.Tr(phrase.ChairPanel), iconOf(chat.CardAgenda), d.OnChair))
+		label := d.Actions().MeetingMenu(room.ID).Label
+		items = append(items, kit.Item(label, iconOf(chat.CardAgenda), d.OnChair))
 	}
 	return items
 }
@@ -56,7 +58,7 @@ type field struct {
 func newField(label, text string, limit int) *field {
 	f := &field{WrappedEntry: kit.NewWrappedEntry(text), remark: kit.NewRemark(), limit: limit}
 	f.OnChanged = func() { f.remark.Set("", false) }
-	f.root = kit.FormField(kit.Tr(label), f.WrappedEntry, nil, f.remark)
+	f.root = kit.FormField(label, f.WrappedEntry, nil, f.remark)
 	return f
 }
 
@@ -92,7 +94,7 @@ type form struct {
 	fill  func() bool // completes spec, and reports whether it can be sent; may be nil
 }
 
-// newForm returns a form that contains only the title field.
+// newForm returns a form that contains only the title field. heading is a phrase, and label is already translated.
 func (d *Controller) newForm(t chat.CardType, heading, label, title string) *form {
 	f := &form{
 		title: newField(label, title, chat.MaxCardText),
@@ -131,9 +133,10 @@ func (f *form) show() {
 	f.title.TypedShortcut(&fyne.ShortcutSelectAll{})
 }
 
-// toggle adds a checkbox bound to on. A non-empty note is shown below it while it is checked.
+// toggle adds a checkbox bound to on. label is already translated. The phrase note, unless it is empty, is shown below
+// the checkbox while it is checked.
 func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
-	t, remark := kit.NewToggle(kit.Tr(label), *on), kit.NewRemark()
+	t, remark := kit.NewToggle(label, *on), kit.NewRemark()
 	remark.OnSize = f.fit
 	t.OnChanged = func(now bool) {
 		*on = now
@@ -148,15 +151,41 @@ func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
 	return t
 }
 
+// addFields adds fields of the kinds Text and Check, and returns a function that reads their values.
+func (f *form) addFields(fields []action.Field) (read func() action.Values) {
+	entries, toggles := map[string]*kit.Entry{}, map[string]*kit.Toggle{}
+	for _, field := range fields {
+		if field.Kind == action.Check {
+			toggles[field.ID] = f.toggle(field.Label, "", new(field.Value == action.Checked))
+			continue
+		}
+		entry := kit.NewEntry(field.About)
+		entry.SetText(field.Value)
+		entry.OnSubmitted = func(string) { f.Action.OnTapped() }
+		entries[field.ID] = entry
+		f.add(kit.Labelled(field.Label, kit.WheelPast(entry)))
+	}
+	return func() action.Values {
+		values := action.Values{}
+		for id, entry := range entries {
+			values[id] = []string{entry.Text}
+		}
+		for id, toggle := range toggles {
+			values.SetChecked(id, toggle.Checked)
+		}
+		return values
+	}
+}
+
 func (d *Controller) askList(l *cardview.List) {
-	f := d.newForm(l.Type, l.Name, phrase.MeetTopic, kit.Tr(l.Topic))
+	f := d.newForm(l.Type, l.Name, kit.Tr(phrase.MeetTopic), kit.Tr(l.Topic))
 	var about []string
 	for _, sentence := range l.About {
 		about = append(about, kit.Tr(sentence))
 	}
 	f.add(kit.Small(strings.Join(about, " ")))
 	if l.Unnamed != "" {
-		f.toggle(phrase.MeetHideNames, l.Unnamed, &f.spec.HideNames)
+		f.toggle(kit.Tr(phrase.MeetHideNames), l.Unnamed, &f.spec.HideNames)
 	}
 	f.show()
 }
@@ -165,7 +194,9 @@ func (d *Controller) askList(l *cardview.List) {
 // a single selected message onward, or the range from the first to the last of several.
 func (d *Controller) askMinutes(selected []chat.Message) {
 	room, _ := d.shown.OpenedRoom()
-	f := d.newForm(chat.CardMinutes, phrase.CardMinutes, phrase.MeetTitle, room.Name)
+	shared := d.Actions().MinutesForm(&chat.CardSpec{Title: room.Name})
+	title := shared.Field(action.FieldTitle)
+	f := d.newForm(chat.CardMinutes, phrase.CardMinutes, title.Label, title.Value)
 	covers, how := kit.Tr(phrase.MeetToday), kit.Tr(phrase.MeetSelect)+" "
 	quote := func(m *chat.Message) string {
 		q := []rune(rowview.QuoteOf(kit.Lang(), m.ID, m).Text)
@@ -182,23 +213,13 @@ func (d *Controller) askMinutes(selected []chat.Message) {
 			f.spec.Last, covers = selected[n-1].ID, kit.Tr(phrase.MeetFromTo, ends)
 		}
 	}
-	lines := []struct {
-		label string
-		value *string
-	}{
-		{phrase.MeetPlace, &f.spec.Place},
-		{phrase.MeetChair, &f.spec.ChairName},
-		{phrase.MeetSecretary, &f.spec.Secretary},
+	read := f.addFields(shared.Fields[1:])
+	f.fill = func() bool {
+		action.FillMinutes(&f.spec, read())
+		return true
 	}
-	for _, line := range lines {
-		entry := kit.NewEntry("")
-		entry.OnChanged = func(text string) { *line.value = text }
-		entry.OnSubmitted = func(string) { f.Action.OnTapped() }
-		f.add(kit.Labelled(kit.Tr(line.label), kit.WheelPast(entry)))
-	}
-	f.toggle(phrase.MeetConversation, "", &f.spec.Conversation)
 	period := kit.Paragraph(covers, theme.SizeNameText, theme.ColorNameForeground, false)
-	f.add(period, kit.Small(how+kit.Tr(phrase.MeetEvidence)))
+	f.add(period, kit.Small(how+strings.Join(shared.Notes, " ")))
 	f.show()
 }
 

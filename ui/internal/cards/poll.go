@@ -23,8 +23,8 @@ var closingTimes = []time.Duration{
 // voting adds the controls shared by polls and decisions. It returns the "hide counts" checkbox, and a
 // function that sets the spec's closing time relative to now.
 func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
-	hide = f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
-	f.toggle(phrase.MeetHideNames, phrase.PollNotSecret, &f.spec.HideNames)
+	hide = f.toggle(kit.Tr(phrase.MeetHideCounts), "", &f.spec.HideCounts)
+	f.toggle(kit.Tr(phrase.MeetHideNames), phrase.PollNotSecret, &f.spec.HideNames)
 	var life time.Duration
 	closes := kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.MeetCloses)}
 	f.add(kit.NewChoiceRow(closes, closingTimes, 0, timeName, func(t time.Duration) { life = t }))
@@ -48,15 +48,15 @@ type options struct {
 }
 
 func (d *Controller) askPoll() {
-	f := d.newForm(chat.CardPoll, phrase.MeetNewPoll, phrase.MeetQuestion, "")
+	f := d.newForm(chat.CardPoll, phrase.MeetNewPoll, kit.Tr(phrase.MeetQuestion), "")
 	o := &options{form: f, root: kit.Column(4), remark: kit.NewRemark()}
 	o.remark.OnSize = f.fit
 	o.grow()
 	o.grow()
 	f.title.OnSubmitted = func() { f.Canvas.Focus(o.lines[0]) }
 	f.add(kit.Labelled(kit.Tr(phrase.MeetOptions), o.root), o.remark.Text)
-	f.toggle(phrase.MeetSeveral, "", &f.spec.Several)
-	quiz := f.toggle(phrase.CardQuiz, phrase.MeetQuizAbout, &o.quiz)
+	f.toggle(kit.Tr(phrase.MeetSeveral), "", &f.spec.Several)
+	quiz := f.toggle(kit.Tr(phrase.CardQuiz), phrase.MeetQuizAbout, &o.quiz)
 	hide, start := f.voting(d.Calls.Now)
 	note, hidden := quiz.OnChanged, false // hidden saves "hide counts" from before quiz mode
 	quiz.OnChanged = func(on bool) {

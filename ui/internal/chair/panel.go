@@ -41,7 +41,7 @@ type choice struct {
 // New returns a panel beside room, which displays shown.
 func New(h *sheets.Host, shown *present.Snapshot, room fyne.CanvasObject) *Panel {
 	p := &Panel{host: h, shown: shown, items: sheets.NewItems(), choices: map[string]choice{}}
-	title := kit.Paragraph(kit.Tr(phrase.ChairPanel), theme.SizeNameText, kit.ColorText, true)
+	title := kit.Paragraph(h.Actions().MeetingMenu(shown.Room).Label, theme.SizeNameText, kit.ColorText, true)
 	closeButton := kit.NewIconButton(kit.Tr(phrase.Close), theme.CancelIcon(), func() { p.choose(false) })
 	head := container.NewBorder(nil, nil, nil, closeButton, title)
 	body := kit.Padded(0, 8, 6, 12, p.items.Root).(*fyne.Container)

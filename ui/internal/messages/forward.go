@@ -3,6 +3,7 @@ package messages
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -25,13 +26,14 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		return
 	}
 	var s *kit.Sheet
-	to := newRecipients()
+	actions := d.Actions()
+	form := actions.ForwardForm(messages)
+	to := newRecipients(form.Field(action.FieldRecipients).Label)
 	comment := kit.NewCaptionEntry("")
-	comment.PlaceHolder = kit.Tr(phrase.Comment)
+	comment.PlaceHolder = form.Field(action.FieldComment).Label
 	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) {
 		field(&fyne.ShortcutPaste{Clipboard: from})
 	}
-	actions := d.Actions()
 	send := func(drafts []chat.Draft, names []string) {
 		keys := s.TakeKeys()
 		defer keys.Replay(s.Canvas.Focused)
@@ -45,7 +47,7 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		}
 		d.Notice.InfoBriefly(actions.ForwardedText(names), "", d.Calls.Post)
 	}
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.ForwardTo), kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), to.Root, func() {
+	s = kit.NewSheet(d.Win, form.Title, kit.Tr(phrase.Cancel), form.Submit.Label, to.Root, func() {
 		if !s.Begin() {
 			return
 		}
@@ -67,10 +69,10 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	names := kit.SmallLine(to.names())
 	const low = 30 // window height, in text sizes, below which the compact layout is used
 	if s.Canvas.Size().Height >= low*kit.TextSizeBody {
-		s.Pin(kit.Column(0, kit.Column(-12, names, kit.SmallLine(actions.ForwardText(messages))), comment))
+		s.Pin(kit.Column(0, kit.Column(-12, names, kit.SmallLine(strings.Join(form.Notes, " "))), comment))
 	} else {
 		s.Title.Hide()
-		to.Entry.SetPlaceHolder(kit.Hint(kit.Tr(phrase.ForwardTo)))
+		to.Entry.SetPlaceHolder(kit.Hint(form.Title))
 		comment.PlaceHolder = kit.Tr(phrase.CommentShort)
 		s.PinBeside(comment)
 	}

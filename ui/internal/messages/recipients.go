@@ -12,11 +12,14 @@ import (
 )
 
 // recipients is the picker for forwarding. It lists writable rooms and known people.
-type recipients struct{ *kit.MultiPicker }
+type recipients struct {
+	*kit.MultiPicker
+	hint string // shown while no recipient is selected
+}
 
-func newRecipients() recipients {
+func newRecipients(hint string) recipients {
 	const inSight = 5 // visible rows
-	return recipients{kit.NewMultiPicker(kit.Tr(phrase.Search), inSight)}
+	return recipients{kit.NewMultiPicker(kit.Tr(phrase.Search), inSight), hint}
 }
 
 // offer lists the recipients.
@@ -45,5 +48,5 @@ func (p recipients) ticked() (keys, names []string) {
 
 // names returns the names of the selected recipients, or a hint if there are none.
 func (p recipients) names() string {
-	return cmp.Or(rooms.TickedText(p.MultiPicker), kit.Tr(phrase.ForwardHow))
+	return cmp.Or(rooms.TickedText(p.MultiPicker), p.hint)
 }
