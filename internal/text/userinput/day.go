@@ -146,12 +146,23 @@ func parseWithMonthName(s string, now time.Time) (d date, ok bool) {
 	}
 	d = date{year: atoi(year), month: i%12 + 1, day: atoi(day)} // months has twelve names per language
 	if year == "" {
-		d.year = now.Year()
-		if start, _ := d.start(now.Location()); start.After(now) {
-			d.year--
-		}
+		d = d.mostRecent(now)
 	}
 	return d, true
+}
+
+// mostRecent returns d in the latest year in which that day exists and has begun. A day that exists in no year is
+// returned as an invalid date.
+func (d date) mostRecent(now time.Time) date {
+	const longestLeapGap = 8 // years, as from 2096 to 2104
+	for back := range longestLeapGap + 1 {
+		d.year = now.Year() - back
+		start, exists := d.start(now.Location())
+		if exists && !start.After(now) {
+			break
+		}
+	}
+	return d
 }
 
 // parseDaysAgo parses a duration of whole days, such as "7 days ago", "há 2 semanas" or "3d".

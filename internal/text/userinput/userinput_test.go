@@ -109,3 +109,14 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestFebruary29WithoutAYearIsTheLastLeapDay(t *testing.T) {
+	now := time.Date(2027, time.January, 1, 12, 0, 0, 0, time.UTC)
+	day, err := Day("feb 29", now)
+	if err != nil || day.Format(time.DateOnly) != "2024-02-29" {
+		t.Errorf("got %v, %v; want 2024-02-29", day, err)
+	}
+	if day, err := Day("feb 30", now); err == nil {
+		t.Errorf("February 30 is read as %v", day)
+	}
+}
