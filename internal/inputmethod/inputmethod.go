@@ -191,7 +191,9 @@ func (r *Router) show(c Composition) {
 	}
 	r.shownBy = field.Show
 	field.Show(c)
-	r.sendField(r.Field(false)) // the field may have grown
+	if grown := r.Field(false); grown != nil { // the text may have resized the field
+		r.sendField(grown)
+	}
 }
 
 // sendField tells the input method where the field's caret is on the screen, and whether it shows unfinished text.
