@@ -49,7 +49,7 @@ func (r *recentFiles) since(id files.ID) (time.Duration, bool) {
 // a slow download ended less than a period ago. ago is the time since then.
 func (c *Cache) HoldsTimer(id files.ID, period time.Duration) (ago time.Duration, holds bool) {
 	ago, wasDownloaded := c.sinceDownload(id)
-	return ago, wasDownloaded && period-ago >= time.Second
+	return ago, wasDownloaded && ago < period
 }
 
 // sinceDownload returns 0 while a file is arriving, and afterwards the time since a slow download ended. It reports
