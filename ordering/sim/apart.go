@@ -15,34 +15,38 @@ type Story interface {
 	Commit(node int, r *room.Ready)
 }
 
-// Apart simulates a full partition. The nodes write together entries while connected, then apart entries with
-// all links cut. The links are then restored one by one, and all nodes must converge. No other faults are
-// injected.
+// Apart simulates a full partition. While connected, the nodes write the number of entries given by together.
+// Then all links are cut, and they write the number given by apart. Finally the links are restored one by one,
+// and all nodes must converge. No other faults are injected.
 func (l *Lab) Apart(opt Options, s Story, together, apart int) Outcome {
 	opt.Faults = new(Faults)
 	w := l.begin(opt)
-	w.story, w.plan.keep = s, room.Keep{} // no snapshots
+	w.story = s
+	w.plan.keep = room.Keep{} // no snapshots
 	write := func(entries int) {
 		for i := range entries {
 			n := w.nodes[i%len(w.nodes)]
-			w.after(within(w.load, 0, w.plan.safety), func() { n.post("story", s.Write(n.i, w.room, n.self.Device)) })
+			w.after(randomDuration(w.loadRand, 0, w.plan.faultTime), func() {
+				n.post("story", s.Write(n.i, w.room, n.self.Device))
+			})
 		}
-		w.run(w.plan.safety, nil)
+		w.run(w.plan.faultTime, nil)
 	}
 	w.createRoom()
 	w.healAll()
 	write(together)
 	w.healAll()
-	const meeting = 3 * time.Second
+	const reconnectTime = 3 * time.Second
 	for i := range w.nodes {
 		for j := range i {
 			w.cut(i, j)
 			w.cut(j, i)
-			w.after(w.plan.safety+within(w.load, 0, meeting), func() { w.heal([]*node{w.nodes[i], w.nodes[j]}) })
+			pair := []*node{w.nodes[i], w.nodes[j]}
+			w.after(w.plan.faultTime+randomDuration(w.loadRand, 0, reconnectTime), func() { w.heal(pair) })
 		}
 	}
 	write(apart)
-	w.run(meeting, nil)
+	w.run(reconnectTime, nil)
 	w.healAll()
 	return w.outcome()
 }

@@ -51,7 +51,7 @@ func (*tellers) Write(int, ordering.RoomID, ordering.DeviceKey) room.Draft { ret
 
 func (ts *tellers) Commit(node int, r *room.Ready) {
 	n, t := ts.w.nodes[node], ts.at[node]
-	if n.older { // it knows no cards
+	if n.oldVersion { // it knows no cards
 		return
 	}
 	if t == nil || t.of != n.self {

@@ -12,63 +12,81 @@ import (
 // disagreement describes why nodes have not yet converged with all their entries final. It returns "" if they
 // have.
 func (w *World) disagreement(nodes []*node) string {
-	want := make(ordering.Vector)
 	for _, n := range nodes {
-		if !n.runs() || n.core == nil {
+		if !n.hasRunningCore() {
 			return fmt.Sprintf("n%d has no core", n.i)
 		}
 		if n.core.Graph().Have()[n.self] > n.disk.have[n.self] {
 			return fmt.Sprintf("n%d has written an entry that its disk has not taken yet", n.i)
 		}
+	}
+	want := w.expectedFinals(nodes)
+	for _, n := range nodes {
+		d := n.disk
+		reference := nodes[0].disk
+		for _, o := range want.Origins() {
+			excused := n.mayLag() && d.have[o] >= want[o]
+			if d.emitted[o].Seq < want[o] && !excused {
+				return fmt.Sprintf("n%d has made %s final up to %d of %d (holds %d)%s",
+					n.i, w.originName(o), d.emitted[o].Seq, want[o], d.have[o], w.describeNodes())
+			}
+		}
+		differs := d.finalCount != reference.finalCount || len(d.emitted) != len(reference.emitted)
+		if differs && !n.mayLag() {
+			return fmt.Sprintf("n%d has %d finals, n%d has %d%s",
+				n.i, d.finalCount, nodes[0].i, reference.finalCount, w.describeNodes())
+		}
+	}
+	return ""
+}
+
+// expectedFinals returns, for each chain of a remaining member, the seq up to which nodes must make it final.
+// That is the highest seq that any of them stores. All nodes must have a core.
+func (w *World) expectedFinals(nodes []*node) ordering.Vector {
+	want := make(ordering.Vector)
+	for _, n := range nodes {
 		for o, seq := range n.disk.have {
-			if w.forger(o) {
+			if w.hasForked(o) {
 				continue // only one branch becomes final
 			}
 			if w.mayFork(o) && slices.Contains(n.core.Graph().Forks(), o) {
 				seq = n.disk.emitted[o].Seq // the longer branch may be the discarded one
 			}
-			if m := w.find(o.Device); m != nil && !m.leaving {
+			if author := w.nodeByDevice(o.Device); author != nil && !author.leaving {
 				want[o] = max(want[o], seq)
 			}
 		}
 	}
-	for _, n := range nodes {
-		for _, o := range want.Origins() {
-			if n.disk.emitted[o].Seq < want[o] && (!n.mayLag() || n.disk.have[o] < want[o]) {
-				return fmt.Sprintf("n%d has made %s final up to %d of %d (holds %d)%s", n.i, w.who(o), n.disk.emitted[o].Seq, want[o], n.disk.have[o], w.describeNodes())
-			}
-		}
-		if !n.mayLag() && (n.disk.index != nodes[0].disk.index || len(n.disk.emitted) != len(nodes[0].disk.emitted)) {
-			return fmt.Sprintf("n%d has %d finals, n%d has %d%s", n.i, n.disk.index, nodes[0].i, nodes[0].disk.index, w.describeNodes())
-		}
-	}
-	return ""
+	return want
 }
 
 // describeNodes describes the state of all nodes, for the text of a failure.
 func (w *World) describeNodes() string {
 	var b strings.Builder
 	for _, n := range w.nodes {
-		fmt.Fprintf(&b, "\n  n%d %s state %d, holds %s, finals %d", n.i, n.name(), n.state, w.vector(n.disk.have), n.disk.index)
+		fmt.Fprintf(&b, "\n  n%d %s state %d, holds %s, finals %d",
+			n.i, n.name(), n.state, w.vector(n.disk.have), n.disk.finalCount)
 		if n.core == nil {
 			b.WriteString(", no core")
 			continue
 		}
 		o := n.core.Order()
 		f := decodeConf(n.disk.control.Conf)
-		fmt.Fprintf(&b, ", term %d leader %s leading %t applied %d commit %d last %d voters %s outgoing %s learners %s",
-			o.Term, w.who(o.Leader), o.Leading, o.Applied, n.disk.control.Hard.Commit, n.disk.last(), w.whoAll(f.voters), w.whoAll(f.outgoing), w.whoAll(f.learners))
-		var with []string
+		fmt.Fprintf(&b, ", term %d leader %s leading %t", o.Term, w.originName(o.Leader), o.Leading)
+		fmt.Fprintf(&b, " applied %d commit %d last %d", o.Applied, n.disk.control.Hard.Commit, n.disk.lastIndex())
+		fmt.Fprintf(&b, " voters %s outgoing %s learners %s",
+			w.originNames(f.voters), w.originNames(f.outgoing), w.originNames(f.learners))
+		var peers []string
 		for j := range w.nodes {
 			if s := n.peerStates[j]; s.session != 0 {
 				mark := ""
 				if s.suspected {
 					mark = "?"
 				}
-				with = append(with, fmt.Sprintf("n%d%s", j, mark))
+				peers = append(peers, fmt.Sprintf("n%d%s", j, mark))
 			}
 		}
-		fmt.Fprintf(&b, " connected %v", with)
+		fmt.Fprintf(&b, " connected %v", peers)
 	}
 	return b.String()
 }
@@ -80,14 +98,16 @@ func (c *canon) checkAgreement(w *World, nodes []*node) {
 		if n.mayLag() {
 			continue
 		}
-		if n.disk.index != uint64(len(c.order)) {
-			w.failf(n.i, "U7", "%d finals were shown, but it has %d", len(c.order), n.disk.index)
+		if n.disk.finalCount != uint64(len(c.order)) {
+			w.failf(n.i, "U7", "%d finals were shown, but it has %d", len(c.order), n.disk.finalCount)
 		}
 		a, b := n.core.Graph(), nodes[0].core.Graph()
-		if a.Sync().Hash() == b.Sync().Hash() && !w.faults.Has(Fork) && a.Clock() != b.Clock() {
+		sameEntries := a.Sync().Hash() == b.Sync().Hash() && !w.faults.Has(Fork)
+		sameVersion := n.oldVersion == nodes[0].oldVersion
+		if sameEntries && a.Clock() != b.Clock() {
 			w.failf(n.i, "U9", "equal entries, but clocks %d and %d", a.Clock(), b.Clock())
 		}
-		if a.Sync().Hash() == b.Sync().Hash() && !w.faults.Has(Fork) && n.older == nodes[0].older && !slices.Equal(a.Known(), b.Known()) {
+		if sameEntries && sameVersion && !slices.Equal(a.Known(), b.Known()) {
 			w.failf(n.i, "U9", "equal entries, but members %v and %v", a.Known(), b.Known())
 		}
 		c.checkMembers(n)
@@ -103,11 +123,11 @@ func (w *World) wrongLeader(nodes []*node) string {
 	}
 	var highest *node
 	for _, o := range confs[0].voters {
-		m := w.owner(o)
+		m := w.nodeByOrigin(o)
 		if m == nil || m.leaving || !slices.Contains(nodes, m) {
 			continue
 		}
-		if highest == nil || m.rank(highest) > 0 {
+		if highest == nil || m.compareRank(highest) > 0 {
 			highest = m
 		}
 	}
@@ -118,8 +138,10 @@ func (w *World) wrongLeader(nodes []*node) string {
 		if n.core == nil {
 			return fmt.Sprintf("n%d has no core", n.i)
 		}
-		if o := n.core.Order(); o.Leader != highest.self && !n.mayLag() {
-			return fmt.Sprintf("n%d follows %s, not n%d, which is %s%s", n.i, w.who(o.Leader), highest.i, highest.name(), w.describeNodes())
+		o := n.core.Order()
+		if o.Leader != highest.self && !n.mayLag() {
+			return fmt.Sprintf("n%d follows %s, not n%d, which is %s%s",
+				n.i, w.originName(o.Leader), highest.i, highest.name(), w.describeNodes())
 		}
 	}
 	return ""
@@ -128,9 +150,10 @@ func (w *World) wrongLeader(nodes []*node) string {
 // maxTakeover returns the time allowed for the highest-ranking voter to become leader. The voter set must
 // stabilize first, and the takeover delay T_hold backs off to 10 min on a flapping link.
 func (w *World) maxTakeover() time.Duration {
-	mayHaveFlapped := w.troubled || w.faults&^Faults(0).With(Walls, Repeat, Join, Double, Unruly, Stall) != 0
+	harmless := Faults(0).With(Walls, Repeat, Join, Double, Unruly, Stall) // these never disconnect nodes
+	mayHaveFlapped := w.extraFaults || w.faults&^harmless != 0
 	if mayHaveFlapped {
 		return 11 * time.Minute
 	}
-	return 5*time.Second + w.hold() + 2*w.stable()
+	return 5*time.Second + w.holdWait() + 2*w.stableWait()
 }

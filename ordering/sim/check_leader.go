@@ -17,35 +17,55 @@ const (
 
 // leadership tracks the most recent leader.
 type leadership struct {
-	of    *node
-	term  uint64
-	since time.Duration // start of its unbroken contact with a majority; -1 if none now
+	leader *node
+	term   uint64
+	since  time.Duration // start of its unbroken contact with a majority; -1 if none now
 }
 
 // checkTransfer checks that a leader transfers to a higher-ranking voter only if that voter is caught up and
 // has been reachable for T_hold (B8, P-6). A leader that is stopping, was removed or is no longer eligible to
 // vote need not wait.
 func (c *canon) checkTransfer(n, to *node) {
-	w := n.w
-	if n.wasUnfit || n.leaving || !n.core.Graph().Keeps(n.self.Device) || !n.entitles(n) || to.rank(n) < 0 {
+	mayHandOverAtOnce := n.wasUnfit || n.leaving || !n.core.Graph().Keeps(n.self.Device) || !n.isEligibleVoter(n)
+	if mayHandOverAtOnce || to.compareRank(n) < 0 {
 		return
 	}
-	side := &n.peerStates[to.i]
-	heard := w.now - side.since
-	if side.suspected && side.since >= n.lookedAt || side.lostAt > n.decided { // decided before the voter was suspected or lost
-		heard = side.lasted
+	stalledUntil := max(n.stallEnd, n.stuckUntil()) // 0 if n's disk never stalled
+	c.checkTargetReachable(n, to, stalledUntil)
+	c.checkTargetCaughtUp(n, to, stalledUntil)
+}
+
+// checkTargetReachable checks that the leader n has been able to reach to, its successor, for T_hold.
+func (c *canon) checkTargetReachable(n, to *node, stalledUntil time.Duration) {
+	w := n.w
+	peer := &n.peerStates[to.i]
+	reachableFor := w.now - peer.since
+	newlySuspected := peer.suspected && peer.since >= n.checkedAt
+	if newlySuspected || peer.lostAt > n.readyAt { // n decided before the voter was suspected or lost
+		reachableFor = peer.reachableFor
 	}
-	stuck := max(n.stall, n.stuckUntil())
-	heldUp := stuck > 0 && w.now-stuck < w.hold() // a disk stall hid the voter's reconnection from the core
-	if least := w.hold() - w.hold()/20; heard < least && !heldUp {
-		w.failf(n.i, "P-6", "n%d hands over to n%d, which has been connected for only %s; the minimum is %s", n.i, to.i, heard.Round(time.Millisecond), w.hold())
+	if stalledUntil > 0 && w.now-stalledUntil < w.holdWait() {
+		return // a disk stall hid the voter's reconnection from the core
 	}
+	minimum := w.holdWait() - w.holdWait()/20 // tolerate clock drift
+	if reachableFor < minimum {
+		w.failf(n.i, "P-6", "n%d hands over to n%d, which has been connected for only %s; the minimum is %s",
+			n.i, to.i, reachableFor.Round(time.Millisecond), w.holdWait())
+	}
+}
+
+// checkTargetCaughtUp checks that the log of to, the successor of the leader n, is at most maxLag behind.
+func (c *canon) checkTargetCaughtUp(n, to *node, stalledUntil time.Duration) {
+	w := n.w
 	allowed := w.withReplyLag(maxLag)
-	if n.continued > 0 && n.continued > w.now-allowed || stuck > 0 && stuck > w.now-timerGrace {
+	recentlyFrozen := n.thawedAt > 0 && n.thawedAt > w.now-allowed
+	recentlyStalled := stalledUntil > 0 && stalledUntil > w.now-timerGrace
+	if recentlyFrozen || recentlyStalled {
 		return // the leader could not send its newest records yet
 	}
-	if had := n.disk.committedBefore(w.now - allowed); to.disk.last() < had {
-		w.failf(n.i, "P-6", "hands over to n%d, which has %d records; %d were committed %s ago", to.i, to.disk.last(), had, allowed)
+	if had := n.disk.committedBefore(w.now - allowed); to.disk.lastIndex() < had {
+		w.failf(n.i, "P-6", "hands over to n%d, which has %d records; %d were committed %s ago",
+			to.i, to.disk.lastIndex(), had, allowed)
 	}
 }
 
@@ -53,79 +73,97 @@ func (c *canon) checkTransfer(n, to *node) {
 // contact with one (P-8). It is called when links or leaders change.
 func (w *World) watchQuorum() {
 	for _, n := range w.nodes {
-		if !n.leading || !n.runs() || w.quorumOf(n) {
-			n.lostAt = -1
+		if !n.leading || !n.isRunning() || w.reachesQuorum(n) {
+			n.quorumLostAt = -1
 			continue
 		}
-		if n.lostAt < 0 {
-			n.lostAt = w.now
-			w.after(w.stepDownLimit()+timerGrace+w.plan.lazy, func() { w.checkStepDown(n, n.lostAt) })
+		if n.quorumLostAt < 0 {
+			n.quorumLostAt = w.now
+			w.after(w.stepDownLimit()+timerGrace+w.plan.timerLateness, func() { w.checkStepDown(n, n.quorumLostAt) })
 		}
 	}
-	r := &w.canon.leadership
+	newest := &w.canon.leadership
+	leader := newest.leader
+	stillLeads := leader != nil && leader.leading && leader.term == newest.term && leader.isRunning()
 	switch {
-	case r.of == nil || !r.of.leading || r.of.term != r.term || !r.of.runs() || !w.hasSteadyQuorum(r.of):
-		r.since = -1
-	case r.since < 0:
-		r.since = w.now
+	case !stillLeads || !w.hasSteadyQuorum(leader):
+		newest.since = -1
+	case newest.since < 0:
+		newest.since = w.now
 	}
 }
 
-// stepDownLimit returns the limit of P-9 for the links of this world.
+// stepDownLimit returns how long a leader may keep leading without a majority (P-9), given this world's links.
 func (w *World) stepDownLimit() time.Duration { return maxStepDown + stepDownLags*w.lag() }
 
-// checkStepDown checks that n has stepped down in time after losing its majority at time then (P-9).
-func (w *World) checkStepDown(n *node, then time.Duration) {
-	if n.lostAt != then || then < 0 || !n.leading || !n.runs() {
+// checkStepDown checks that n has stepped down in time after losing its majority at time lostAt (P-9).
+func (w *World) checkStepDown(n *node, lostAt time.Duration) {
+	stillLost := lostAt >= 0 && n.quorumLostAt == lostAt
+	stillLeads := n.leading && n.isRunning()
+	if !stillLost || !stillLeads {
 		return
 	}
-	if w.now-then < w.stepDownLimit()+timerGrace+w.plan.lazy {
+	if w.now-lostAt < w.stepDownLimit()+timerGrace+w.plan.timerLateness {
 		return // this check was scheduled for an earlier loss
 	}
-	if n.busy || n.stall > w.now-w.stepDownLimit() { // stalled by its disk
-		w.after(maxStepDown, func() { w.checkStepDown(n, then) })
+	if n.busy || n.stallEnd > w.now-w.stepDownLimit() { // stalled by its disk
+		w.after(maxStepDown, func() { w.checkStepDown(n, lostAt) })
 		return
 	}
-	w.failf(n.i, "P-9", "still leads in term %d, %s after it lost its majority", n.term, w.now-then)
+	w.failf(n.i, "P-9", "still leads in term %d, %s after it lost its majority", n.term, w.now-lostAt)
 }
 
-// quorumOf reports whether n and a majority of the voters reach each other, perhaps
+// reachesQuorum reports whether n and a majority of the voters reach each other, perhaps
 // through others.
-func (w *World) quorumOf(n *node) bool {
-	out := w.reach(n.i)
+func (w *World) reachesQuorum(n *node) bool {
+	reachable := w.reachableSet(n.i)
 	return decodeConf(n.disk.control.Conf).majority(func(o ordering.Origin) bool {
-		m := w.owner(o)
-		return m != nil && out&(1<<m.i) != 0 && w.reaches(m.i, n.i)
+		m := w.nodeByOrigin(o)
+		return m != nil && reachable&(1<<m.i) != 0 && w.reaches(m.i, n.i)
 	})
 }
 
 // hasSteadyQuorum reports whether n has had direct, healthy connections to a majority of the voters for at least
 // meetWait. The wait allows for the loss of the first status messages.
 func (w *World) hasSteadyQuorum(n *node) bool {
-	met := w.withReplyLag(meetWait)
+	minAge := w.withReplyLag(meetWait)
 	return decodeConf(n.disk.control.Conf).majority(func(o ordering.Origin) bool {
-		m := w.owner(o)
-		if m == nil || m == n {
-			return m == n
+		m := w.nodeByOrigin(o)
+		if m == nil {
+			return false
 		}
-		a, b := &n.peerStates[m.i], &m.peerStates[n.i]
-		return m.runs() && m.core != nil && w.now-max(a.since, b.since) >= met && a.session != 0 && a.session == b.session && !a.suspected && !b.suspected &&
-			w.links[m.i][n.i].passes && w.links[n.i][m.i].passes
+		return m == n || w.steadilyConnected(n, m, minAge)
 	})
+}
+
+// steadilyConnected reports whether peer is up and has shared a healthy session with n for at least minAge.
+func (w *World) steadilyConnected(n, peer *node, minAge time.Duration) bool {
+	ours, theirs := &n.peerStates[peer.i], &peer.peerStates[n.i]
+	sameSession := ours.session != 0 && ours.session == theirs.session
+	trusted := !ours.suspected && !theirs.suspected
+	heartbeatsPass := w.links[peer.i][n.i].heartbeatsPass && w.links[n.i][peer.i].heartbeatsPass
+	healthy := sameSession && trusted && heartbeatsPass
+	age := w.now - max(ours.since, theirs.since)
+	return peer.hasRunningCore() && healthy && age >= minAge
 }
 
 // checkReplaced is called when n becomes leader. It checks that the previous leader lost contact with its
 // majority or transferred leadership (P-8).
 func (w *World) checkReplaced(n *node, term uint64) {
-	r := &w.canon.leadership
-	if term < r.term {
+	previous := w.canon.leadership
+	if term < previous.term {
 		return // stale term: n was frozen when it won
 	}
-	old, since := r.of, r.since
-	*r = leadership{of: n, term: term, since: -1}
-	steady := w.withReplyLag(steadyAfter)
-	if old == nil || old == n || since < 0 || w.now-max(since, old.stuckUntil()) < steady || old.handedOver(w.now) {
+	w.canon.leadership = leadership{leader: n, term: term, since: -1}
+	old := previous.leader
+	since := previous.since
+	if old == nil || old == n {
 		return
 	}
-	w.failf(n.i, "P-8", "leads in term %d, although a majority has heard the leader n%d for %s", term, old.i, w.now-since)
+	hadSteadyQuorum := since >= 0 && w.now-max(since, old.stuckUntil()) >= w.withReplyLag(steadyAfter)
+	if !hadSteadyQuorum || old.handedOver(w.now) {
+		return
+	}
+	w.failf(n.i, "P-8", "leads in term %d, although a majority has heard the leader n%d for %s",
+		term, old.i, w.now-since)
 }

@@ -15,11 +15,13 @@ import (
 type slot struct {
 	id     ordering.EntryID
 	hash   ordering.Hash
-	order  ordering.Hash
-	stamp  linear.Digest
+	order  ordering.Hash // order hash of the list up to and including this item
+	stamp  linear.Digest // digest of the client's signature, which identifies repeats
 	source ordering.Source
 }
 
+// fate is the outcome of a final entry, on which all replicas must agree. index is its position in the final
+// list, or 0 if it has none.
 type fate struct {
 	fate  linear.Fate
 	index uint64
@@ -28,7 +30,8 @@ type fate struct {
 
 // checkFinal checks an entry that n has just persisted as final.
 func (c *canon) checkFinal(n *node, f *linear.Final) {
-	w, d := n.w, n.disk
+	w := n.w
+	d := n.disk
 	e := c.entries[f.Hash]
 	last := d.emitted[f.ID.Origin]
 	if f.Fate == linear.Lost {
@@ -65,11 +68,17 @@ func (c *canon) checkFinal(n *node, f *linear.Final) {
 	if f.Fate == linear.Shown {
 		c.checkShown(n, f, e)
 	}
+	c.checkSameOutcome(n, f)
+}
+
+// checkSameOutcome checks that other replicas made the same branch final as f, and with the same fate (U1).
+func (c *canon) checkSameOutcome(n *node, f *linear.Final) {
+	w := n.w
 	if first, known := c.emitted[f.ID]; known && first != f.Hash {
 		w.failf(n.i, "U1", "%s is final here on one branch and elsewhere on another", w.id(f.ID))
 	}
 	c.emitted[f.ID] = f.Hash
-	is := fate{f.Fate, f.Index, f.Late}
+	is := fate{fate: f.Fate, index: f.Index, late: f.Late}
 	if was, known := c.fates[f.ID]; known && was != is {
 		w.failf(n.i, "U1", "%s has the fate %v here and %v elsewhere", w.id(f.ID), is, was)
 	}
@@ -108,7 +117,9 @@ func (c *canon) applyRights(d *disk, e *ordering.Entry, creator ordering.DeviceK
 	switch e.Kind {
 	case ordering.KindAdmit:
 		if a, err := ordering.DecodeAdmit(e.Body); err == nil {
-			if is, known := d.admitted[a.Device]; !known || is || e.Origin.Device == creator || c.knowsRemoval(e, a.Device) {
+			isMember, seen := d.admitted[a.Device]
+			wasRemoved := seen && !isMember
+			if !wasRemoved || e.Origin.Device == creator || c.knowsRemoval(e, a.Device) {
 				d.admitted[a.Device] = true
 			}
 		}
@@ -116,30 +127,41 @@ func (c *canon) applyRights(d *disk, e *ordering.Entry, creator ordering.DeviceK
 		if a, err := ordering.DecodeRemove(e.Body); err == nil {
 			d.admitted[a.Device] = false
 		}
-	case ordering.KindGenesis, ordering.KindInvite, ordering.KindRevoke, ordering.KindLeave, ordering.KindKey, ordering.KindNull:
+	case ordering.KindGenesis, ordering.KindInvite, ordering.KindRevoke,
+		ordering.KindLeave, ordering.KindKey, ordering.KindNull:
 	}
 	return void, true
 }
 
-// checkShown checks the next line of the final list.
+// checkShown checks an entry that n has appended to its final list. The entry must match the canonical list, or
+// else extends it.
 func (c *canon) checkShown(n *node, f *linear.Final, e *ordering.Entry) {
-	w, d := n.w, n.disk
-	if f.Index != d.index+1 {
-		w.failf(n.i, "U6", "%s has index %d after %d", w.id(f.ID), f.Index, d.index)
+	w := n.w
+	d := n.disk
+	if f.Index != d.finalCount+1 {
+		w.failf(n.i, "U6", "%s has index %d after %d", w.id(f.ID), f.Index, d.finalCount)
 		return
 	}
-	d.index = f.Index
-	if f.Index <= uint64(len(c.order)) {
-		s := &c.order[f.Index-1]
-		if s.id != f.ID || s.hash != f.Hash {
-			w.failf(n.i, "U1", "index %d is %s here and %s elsewhere", f.Index, w.id(f.ID), w.id(s.id))
-		} else if s.order != f.OrderHash {
-			w.failf(n.i, "U6", "the order hash at %d differs", f.Index)
-		} else if s.source != f.Source {
-			w.failf(n.i, "U1", "index %d has the source %+v here and %+v elsewhere", f.Index, f.Source, s.source)
-		}
+	d.finalCount = f.Index
+	if f.Index > uint64(len(c.order)) {
+		c.extendOrder(n, f, e)
 		return
 	}
+	s := &c.order[f.Index-1]
+	switch {
+	case s.id != f.ID || s.hash != f.Hash:
+		w.failf(n.i, "U1", "index %d is %s here and %s elsewhere", f.Index, w.id(f.ID), w.id(s.id))
+	case s.order != f.OrderHash:
+		w.failf(n.i, "U6", "the order hash at %d differs", f.Index)
+	case s.source != f.Source:
+		w.failf(n.i, "U1", "index %d has the source %+v here and %+v elsewhere", f.Index, f.Source, s.source)
+	}
+}
+
+// extendOrder appends e, which n is the first to show, to the canonical list. It checks the order hash (U6), and
+// that the list has neither the entry nor its message yet (U2).
+func (c *canon) extendOrder(n *node, f *linear.Final, e *ordering.Entry) {
+	w := n.w
 	if _, twice := c.fates[f.ID]; twice {
 		w.failf(n.i, "U2", "%s is shown again at %d", w.id(f.ID), f.Index)
 	}
@@ -147,7 +169,8 @@ func (c *canon) checkShown(n *node, f *linear.Final, e *ordering.Entry) {
 	if f.Index > 1 {
 		before = c.order[f.Index-2].order
 	}
-	if h := ordering.Hash(sha256.Sum256(append(before[:], f.Hash[:]...))); h != f.OrderHash {
+	wantHash := ordering.Hash(sha256.Sum256(append(before[:], f.Hash[:]...)))
+	if f.OrderHash != wantHash {
 		w.failf(n.i, "U6", "the order hash at %d is wrong", f.Index)
 	}
 	stamp := linear.DigestOf(e.Client)
@@ -160,19 +183,25 @@ func (c *canon) checkShown(n *node, f *linear.Final, e *ordering.Entry) {
 	c.order = append(c.order, slot{id: f.ID, hash: f.Hash, order: f.OrderHash, stamp: stamp, source: f.Source})
 }
 
+// parseMark decodes a mark, which is an encoded linear.State without its list of chains.
+func parseMark(mark []byte) (linear.State, error) {
+	return linear.ParseState(append(slices.Clip(mark), 0, 0)) // add an empty list
+}
+
 // checkMark checks n's mark, the persisted state of its linearizer.
 func (c *canon) checkMark(n *node) {
-	w, d := n.w, n.disk
+	w := n.w
+	d := n.disk
 	if len(d.mark) == 0 {
 		return
 	}
-	s, err := linear.ParseState(append(slices.Clip(d.mark), 0, 0)) // a mark is an encoded state minus the chains
+	s, err := parseMark(d.mark)
 	if err != nil {
 		w.failf(n.i, "U7", "the mark on disk cannot be read: %v", err)
 		return
 	}
-	if s.Index != d.index || d.index > 0 && s.OrderHash != c.order[d.index-1].order {
-		w.failf(n.i, "U6", "the mark has %d finals, the disk has %d", s.Index, d.index)
+	if s.Index != d.finalCount || (d.finalCount > 0 && s.OrderHash != c.order[d.finalCount-1].order) {
+		w.failf(n.i, "U6", "the mark has %d finals, the disk has %d", s.Index, d.finalCount)
 	}
 	if s.Applied < d.applied {
 		w.failf(n.i, "U6", "the final list goes back from record %d to %d", d.applied, s.Applied)
@@ -182,7 +211,7 @@ func (c *canon) checkMark(n *node) {
 	}
 	d.applied = s.Applied
 	d.control.LinApplied = max(s.Applied, 1) // a new room counts its first record as applied
-	what := fmt.Sprintf("%d %s", s.Epoch.Mode, w.whoAll(s.Epoch.View))
+	what := fmt.Sprintf("%d %s", s.Epoch.Mode, w.originNames(s.Epoch.View))
 	if was, known := c.views[s.Epoch.N]; known && was != what {
 		w.failf(n.i, "U11", "epoch %d is %s here and %s elsewhere", s.Epoch.N, what, was)
 	}
@@ -191,50 +220,79 @@ func (c *canon) checkMark(n *node) {
 
 // checkInstall checks a snapshot that n has installed, and applies it to n's disk.
 func (c *canon) checkInstall(n *node, in *control.Install) {
-	w, d := n.w, n.disk
-	if in.First != d.index+1 {
-		w.failf(n.i, "U6", "a snapshot has finals from %d on, the disk has %d", in.First, d.index)
+	w := n.w
+	d := n.disk
+	if in.First != d.finalCount+1 {
+		w.failf(n.i, "U6", "a snapshot has finals from %d on, the disk has %d", in.First, d.finalCount)
 		return
 	}
 	for i, l := range in.Order {
 		at := in.First + uint64(i)
-		if at > uint64(len(c.order)) || c.order[at-1].id != l.EntryID || c.order[at-1].hash != in.Entries[i] || c.order[at-1].order != in.Hashes[i] || c.order[at-1].source != l.Source {
+		if !c.matchesInstall(in, i) {
 			w.failf(n.i, "U1", "a snapshot has %s at index %d, with the source %+v", w.id(l.EntryID), at, l.Source)
 			return
 		}
 	}
-	d.index += uint64(len(in.Order))
-	for _, x := range in.Emitted {
-		o, seq := x.Origin, x.Seq
-		for k := seq + 1; k <= d.emitted[o].Seq; k++ {
-			if f := c.fates[ordering.EntryID{Origin: o, Seq: k}]; f.index > 0 { // only entries without an index may be emitted again
-				w.failf(n.i, "U6", "a snapshot sets %s back from %d to %d", w.who(o), d.emitted[o].Seq, seq)
-			}
-		}
-		e := c.entries[x.Hash]
-		if e == nil || d.have[o] < seq {
-			w.failf(n.i, "U7", "a snapshot is installed, but %s/%d is not on disk", w.who(o), seq)
-			return
-		}
-		d.emitted[o] = ordering.Ref{EntryID: ordering.EntryID{Origin: o, Seq: seq}, Hash: e.Hash()}
+	d.finalCount += uint64(len(in.Order))
+	if !c.installEmitted(n, in.Emitted) {
+		return
 	}
 	d.lastViewEntry = ordering.Key{}
 	d.admitted = nil
 	for _, m := range w.nodes { // copy the member set from a disk in the same state
-		if m.disk.applied == in.Saved.LinApplied && m.disk.admitted != nil && m.disk.emittedAs(in.Emitted) {
+		if m.disk.admitted == nil {
+			continue
+		}
+		if m.disk.applied == in.Saved.LinApplied && m.disk.emittedAs(in.Emitted) {
 			d.admitted = maps.Clone(m.disk.admitted)
 		}
 	}
 	mine := c.bit(n.self)
 	for i, x := range c.committed {
 		if i <= in.Saved.Snapshot.Index {
-			x.on |= mine
+			x.storedBy |= mine
 		}
 	}
 	h := in.Saved.Hard
-	if h.Term < d.term || h.Term == d.term && d.vote != 0 && h.Vote != d.vote {
+	if d.contradictsVote(h.Term, h.Vote) {
 		w.failf(n.i, "P-1", "a snapshot removes its vote in term %d", d.term)
 	}
-	d.term, d.vote, d.agreed = h.Term, h.Vote, max(d.agreed, h.Commit)
+	d.term = h.Term
+	d.vote = h.Vote
+	d.checkedCommit = max(d.checkedCommit, h.Commit)
 	w.stats.Installs++
+}
+
+// matchesInstall reports whether item i of a snapshot's final list equals the canonical item at its position.
+func (c *canon) matchesInstall(in *control.Install, i int) bool {
+	position := in.First + uint64(i)
+	if position > uint64(len(c.order)) {
+		return false
+	}
+	want, got := &c.order[position-1], in.Order[i]
+	sameEntry := want.id == got.EntryID && want.hash == in.Entries[i]
+	return sameEntry && want.order == in.Hashes[i] && want.source == got.Source
+}
+
+// installEmitted checks a snapshot's last final entry of each chain, and records it on n's disk. It returns false
+// if one of the entries is not on the disk.
+func (c *canon) installEmitted(n *node, tips []ordering.Ref) bool {
+	w := n.w
+	d := n.disk
+	for _, tip := range tips {
+		o := tip.Origin
+		for seq := tip.Seq + 1; seq <= d.emitted[o].Seq; seq++ {
+			f := c.fates[ordering.EntryID{Origin: o, Seq: seq}]
+			if f.index > 0 { // only entries without an index may be emitted again
+				w.failf(n.i, "U6", "a snapshot sets %s back from %d to %d", w.originName(o), d.emitted[o].Seq, tip.Seq)
+			}
+		}
+		e := c.entries[tip.Hash]
+		if e == nil || d.have[o] < tip.Seq {
+			w.failf(n.i, "U7", "a snapshot is installed, but %s/%d is not on disk", w.originName(o), tip.Seq)
+			return false
+		}
+		d.emitted[o] = ordering.Ref{EntryID: tip.EntryID, Hash: e.Hash()}
+	}
+	return true
 }

@@ -10,15 +10,25 @@ import (
 	"tertulia/ordering/control"
 )
 
+// An encoded ordering.Command begins with a version byte and one of these kinds.
+const (
+	commandEpoch      = 1
+	commandBatch      = 2
+	commandCheckpoint = 3
+)
+
+// isCommand reports whether data begins like an encoded command of the given kind.
+func isCommand(data []byte, kind byte) bool { return len(data) > 1 && data[1] == kind }
+
 // logPos identifies a control log record by its Raft index and term.
 type logPos struct{ index, term uint64 }
 
 // record is a record of the control log.
 type record struct {
 	logPos
-	kind control.RecordKind
-	data []byte
-	on   uint64 // bit set of the origins that ever stored the record
+	kind     control.RecordKind
+	data     []byte
+	storedBy uint64 // bit set of the origins that ever stored the record
 
 	recovery bool // written by a forced recovery, so it needs no quorum (P11)
 }
@@ -26,6 +36,7 @@ type record struct {
 // conf is a Raft configuration. outgoing holds the old voters during a joint configuration.
 type conf struct{ voters, outgoing, learners []ordering.Origin }
 
+// confAt is a configuration with the log index at which it took effect.
 type confAt struct {
 	index uint64
 	conf
@@ -33,27 +44,21 @@ type confAt struct {
 
 // checkLog checks the control log changes s that n has just persisted.
 func (c *canon) checkLog(n *node, s *control.Save) {
-	w, d := n.w, n.disk
-	recovery := n.recovers && len(s.Append) > 0 && s.Hard != nil && s.Hard.Commit == s.Append[len(s.Append)-1].Index
-	if len(s.Append) > 0 && s.Append[0].Index <= d.agreed {
+	w := n.w
+	d := n.disk
+	commitsAll := len(s.Append) > 0 && s.Hard != nil && s.Hard.Commit == s.Append[len(s.Append)-1].Index
+	recovery := n.recovering && commitsAll
+	if len(s.Append) > 0 && s.Append[0].Index <= d.checkedCommit {
 		c.checkOverwrite(n, s.Append[0].Index, recovery)
 	}
 	mine := c.bit(n.self)
-	n.recovers = n.recovers && !recovery
+	if recovery {
+		n.recovering = false
+	}
 	for i := range s.Append {
 		r := &s.Append[i]
-		at := logPos{r.Index, r.Term}
-		x := c.records[at]
-		if x == nil {
-			x = &record{logPos: at, kind: r.Kind, data: r.Data, recovery: recovery}
-			c.records[at] = x
-			if !recovery {
-				c.checkEpoch(n, r)
-			}
-		} else if x.kind != r.Kind || !bytes.Equal(x.data, r.Data) {
-			w.failf(n.i, "P-2", "record %d of term %d differs between two logs", r.Index, r.Term)
-		}
-		x.on |= mine
+		x := c.checkRecord(n, r, recovery)
+		x.storedBy |= mine
 		if batchBy(r) == n.self {
 			c.checkProposal(n, r)
 		}
@@ -62,20 +67,50 @@ func (c *canon) checkLog(n *node, s *control.Save) {
 		c.noteConf(w, s.RaftApplied, decodeConf(s.Conf))
 	}
 	if h := s.Hard; h != nil {
-		if h.Term < d.term || h.Term == d.term && d.vote != 0 && h.Vote != d.vote {
+		if d.contradictsVote(h.Term, h.Vote) {
 			w.failf(n.i, "P-1", "its disk has term %d, vote %x after term %d, vote %x", h.Term, h.Vote, d.term, d.vote)
 		}
 		d.term, d.vote = h.Term, h.Vote
 	}
-	if commit := d.control.Hard.Commit; commit > d.agreed {
+	c.checkCommitIndex(n)
+}
+
+// checkRecord checks a record that n has appended to its log, and returns the canonical copy. Records with the
+// same index and term must be equal in all logs (P-2).
+func (c *canon) checkRecord(n *node, r *control.Record, isRecovery bool) *record {
+	at := logPos{index: r.Index, term: r.Term}
+	if known := c.records[at]; known != nil {
+		if known.kind != r.Kind || !bytes.Equal(known.data, r.Data) {
+			n.w.failf(n.i, "P-2", "record %d of term %d differs between two logs", r.Index, r.Term)
+		}
+		return known
+	}
+	c.records[at] = &record{logPos: at, kind: r.Kind, data: r.Data, recovery: isRecovery}
+	if !isRecovery {
+		c.checkEpoch(n, r)
+	}
+	return c.records[at]
+}
+
+// contradictsVote reports whether storing term and vote would lower d's term, or change its vote within a term.
+func (d *disk) contradictsVote(term, vote uint64) bool {
+	changesVote := term == d.term && d.vote != 0 && vote != d.vote
+	return term < d.term || changesVote
+}
+
+// checkCommitIndex checks the records that n has marked as committed since the last call.
+func (c *canon) checkCommitIndex(n *node) {
+	w := n.w
+	d := n.disk
+	if commit := d.control.Hard.Commit; commit > d.checkedCommit {
 		d.commits = append(d.commits, commitAt{w.now, commit})
 	}
 	log := d.control.Log
 	if len(log) == 0 {
-		d.agreed = max(d.agreed, d.control.Hard.Commit)
+		d.checkedCommit = max(d.checkedCommit, d.control.Hard.Commit)
 		return
 	}
-	for i := max(d.agreed+1, log[0].Index); i <= d.control.Hard.Commit; i++ {
+	for i := max(d.checkedCommit+1, log[0].Index); i <= d.control.Hard.Commit; i++ {
 		k := i - log[0].Index
 		if k >= uint64(len(log)) {
 			w.failf(n.i, "P-2", "the commit index is %d, behind the end of the log", d.control.Hard.Commit)
@@ -83,20 +118,21 @@ func (c *canon) checkLog(n *node, s *control.Save) {
 		}
 		c.checkCommitted(n, logPos{i, log[k].Term})
 	}
-	d.agreed = max(d.agreed, d.control.Hard.Commit)
+	d.checkedCommit = max(d.checkedCommit, d.control.Hard.Commit)
 }
 
 // checkOverwrite checks that n may replace its committed records from index on, and forgets them. Only a recovery may
-// do that, and only if no replica that goes on has applied them (P11).
+// do that, and only if no other replica with the same history has applied them (P11).
 func (c *canon) checkOverwrite(n *node, index uint64, isRecovery bool) {
 	hasApplied := func(m *node) bool {
-		return m != n && m.history() == c && m.core != nil && m.core.Order().Applied >= index
+		sameHistory := m != n && m.history() == c
+		return sameHistory && m.core != nil && m.core.Order().Applied >= index
 	}
 	if !isRecovery || slices.ContainsFunc(n.w.nodes, hasApplied) {
 		n.w.failf(n.i, "P-2", "overwrites record %d, which was committed", index)
 	}
 	maps.DeleteFunc(c.committed, func(i uint64, _ *record) bool { return i >= index })
-	n.disk.agreed = index - 1
+	n.disk.checkedCommit = index - 1
 }
 
 // checkProposal checks that a leader proposes a batch only after a record of its term is
@@ -117,7 +153,8 @@ func (c *canon) checkProposal(n *node, r *control.Record) {
 // none.
 func batchBy(r *control.Record) (o ordering.Origin) {
 	const head = 2 + 8 // version, kind, epoch
-	if r.Kind == control.KindNormal && len(r.Data) >= head+ordering.OriginSize && r.Data[1] == 2 {
+	isBatch := r.Kind == control.KindNormal && isCommand(r.Data, commandBatch)
+	if isBatch && len(r.Data) >= head+ordering.OriginSize {
 		copy(o.Device[:], r.Data[head:])
 		copy(o.Instance[:], r.Data[head+ordering.DeviceSize:])
 	}
@@ -137,14 +174,16 @@ func (c *canon) checkCommitted(n *node, at logPos) {
 		}
 		return
 	}
-	if x.kind == control.KindNormal && len(x.data) > 1 && x.data[1] == 3 {
+	if x.kind == control.KindNormal && isCommand(x.data, commandCheckpoint) {
 		if m, err := ordering.DecodeCommand(x.data); err == nil {
 			c.applyCheckpoint(n, m.(*ordering.Checkpoint))
 		}
 	}
 	c.committed[at.index] = x
-	if !x.recovery && !n.recovers && !c.onMajority(x) { // a recovery also commits records of uncertain status
-		w.failf(n.i, "P-4", "record %d of term %d is committed, but only on the disks of %s", at.index, at.term, c.holders(w, x))
+	needsQuorum := !x.recovery && !n.recovering // a recovery also commits records of uncertain status
+	if needsQuorum && !c.onMajority(x) {
+		w.failf(n.i, "P-4", "record %d of term %d is committed, but only on the disks of %s",
+			at.index, at.term, c.holders(w, x))
 	}
 }
 
@@ -162,30 +201,35 @@ func (c *canon) applyCheckpoint(n *node, m *ordering.Checkpoint) {
 // onMajority reports whether a majority of the voters has stored x. A leader may apply a configuration change
 // after committing later records, so the two preceding configurations also count.
 func (c *canon) onMajority(x *record) bool {
-	k, _ := slices.BinarySearchFunc(c.confs, x.index, func(a confAt, i uint64) int { return cmp.Compare(a.index, i) })
+	k, _ := c.searchConfs(x.index)
 	for _, a := range c.confs[max(0, k-2):min(len(c.confs), k+1)] {
-		if a.majority(func(o ordering.Origin) bool { return x.on&c.bit(o) != 0 }) {
+		if a.majority(func(o ordering.Origin) bool { return x.storedBy&c.bit(o) != 0 }) {
 			return true
 		}
 	}
 	return false
 }
 
+// searchConfs returns the position in c.confs at which a configuration with the given log index is, or belongs.
+func (c *canon) searchConfs(index uint64) (position int, found bool) {
+	return slices.BinarySearchFunc(c.confs, index, func(a confAt, i uint64) int { return cmp.Compare(a.index, i) })
+}
+
 // holders formats the origins that have ever stored x.
 func (c *canon) holders(w *World, x *record) string {
 	var on []ordering.Origin
 	for o := range c.origins {
-		if x.on&c.bit(o) != 0 {
+		if x.storedBy&c.bit(o) != 0 {
 			on = append(on, o)
 		}
 	}
 	slices.SortFunc(on, ordering.Origin.Compare)
-	return w.whoAll(on)
+	return w.originNames(on)
 }
 
 // noteConf records the Raft configuration at index and checks that the replicas agree on it.
 func (c *canon) noteConf(w *World, index uint64, f conf) {
-	k, known := slices.BinarySearchFunc(c.confs, index, func(a confAt, i uint64) int { return cmp.Compare(a.index, i) })
+	k, known := c.searchConfs(index)
 	if known {
 		if !c.confs[k].equal(f) {
 			w.failf(-1, "P-3", "the seats at %d differ between two replicas", index)
@@ -197,22 +241,28 @@ func (c *canon) noteConf(w *World, index uint64, f conf) {
 	}
 	c.confs = slices.Insert(c.confs, k, confAt{index, f})
 	w.checkSeats(f)
-	w.note(-1, "seats at %d: voters %s outgoing %s learners %s", index, w.whoAll(f.voters), w.whoAll(f.outgoing), w.whoAll(f.learners))
+	w.note(-1, "seats at %d: voters %s outgoing %s learners %s",
+		index, w.originNames(f.voters), w.originNames(f.outgoing), w.originNames(f.learners))
 }
 
 func (f conf) equal(g conf) bool {
-	return slices.Equal(f.voters, g.voters) && slices.Equal(f.outgoing, g.outgoing) && slices.Equal(f.learners, g.learners)
+	return slices.Equal(f.voters, g.voters) &&
+		slices.Equal(f.outgoing, g.outgoing) &&
+		slices.Equal(f.learners, g.learners)
 }
+
+// changing reports whether a change of the voters is in progress.
+func (f conf) changing() bool { return len(f.outgoing) > 0 || len(f.learners) > 0 }
 
 // majority reports whether a condition holds for a majority of the voters. In a joint
 // configuration, it must hold for both majorities.
 func (f conf) majority(holds func(ordering.Origin) bool) bool {
-	return mostOf(f.voters, holds) && mostOf(f.outgoing, holds)
+	return isMajorityOf(f.voters, holds) && isMajorityOf(f.outgoing, holds)
 }
 
-// mostOf reports whether a condition holds for more than half of a list, or the list is
+// isMajorityOf reports whether a condition holds for more than half of a list, or the list is
 // empty.
-func mostOf(list []ordering.Origin, holds func(ordering.Origin) bool) bool {
+func isMajorityOf(list []ordering.Origin, holds func(ordering.Origin) bool) bool {
 	n := 0
 	for _, o := range list {
 		if holds(o) {

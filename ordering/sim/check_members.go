@@ -7,47 +7,93 @@ import "tertulia/ordering"
 // administrator made after the removal.
 func (c *canon) checkAdmit(n *node, e *ordering.Entry) {
 	a, err := ordering.DecodeAdmit(e.Body)
-	if e.Kind != ordering.KindAdmit || err != nil || c.judged[e.Hash()] {
+	if e.Kind != ordering.KindAdmit || err != nil || c.checkedAdmits[e.Hash()] {
 		return
 	}
-	c.judged[e.Hash()] = true
-	w, past := n.w, c.past(e)
-	var by *ordering.Entry // the first entry that made the invite
-	for _, x := range past {
-		i, err := ordering.DecodeInvite(x.Body)
-		g, err2 := ordering.DecodeGenesis(x.Body)
-		if x.Kind == ordering.KindInvite && err == nil && i.Key == a.Invite || x.Kind == ordering.KindGenesis && err2 == nil && g.Invite == a.Invite {
-			if by == nil || x.Key().Compare(by.Key()) < 0 {
-				by = x
-			}
-		}
-	}
-	if by == nil {
+	c.checkedAdmits[e.Hash()] = true
+	w := n.w
+	past := c.past(e)
+	inviteEntry := firstInviteEntry(past, a.Invite)
+	if inviteEntry == nil {
 		w.failf(n.i, "H6", "%s uses an invite that nobody made", w.id(e.ID()))
 		return
 	}
-	inviteKnew := c.past(by)
+	inviter := inviteEntry.Origin.Device
+	invitePast := c.past(inviteEntry)
 	for _, x := range past {
-		r, err := ordering.DecodeRemove(x.Body)
-		if x.Kind != ordering.KindRemove || err != nil {
+		removed, isRemove := removedBy(x)
+		if !isRemove {
 			continue
 		}
-		if c.past(x)[by.Hash()] != nil || r.Device == by.Origin.Device && inviteKnew[x.Hash()] == nil {
+		inviteBeforeRemoval := c.past(x)[inviteEntry.Hash()] != nil
+		inviteAfterRemoval := invitePast[x.Hash()] != nil
+		inviterRemoved := removed == inviter && !inviteAfterRemoval
+		if inviteBeforeRemoval || inviterRemoved {
 			w.failf(n.i, "H6", "%s uses an invite that %s has ended", w.id(e.ID()), w.id(x.ID()))
 		}
-		if r.Device != a.Device || c.readmitted(past, x, a.Device) {
+		if removed != a.Device || c.readmitted(past, x, a.Device) {
 			continue
 		}
-		if !c.appointed(past, e.Origin.Device) || !c.appointed(past, by.Origin.Device) || inviteKnew[x.Hash()] == nil {
+		byAdmins := c.appointed(past, e.Origin.Device) && c.appointed(past, inviter)
+		if !byAdmins || !inviteAfterRemoval {
 			w.failf(n.i, "H6", "%s readmits the device that %s removed", w.id(e.ID()), w.id(x.ID()))
 		}
 	}
 }
 
+// firstInviteEntry returns the entry in past that created the invite key, or nil. Of several, it returns the one
+// that sorts first.
+func firstInviteEntry(past map[ordering.Hash]*ordering.Entry, key ordering.InviteKey) *ordering.Entry {
+	var first *ordering.Entry
+	for _, e := range past {
+		if !createsInvite(e, key) {
+			continue
+		}
+		if first == nil || e.Key().Compare(first.Key()) < 0 {
+			first = e
+		}
+	}
+	return first
+}
+
+// createsInvite reports whether e is an Invite or Genesis entry with the given invite key.
+func createsInvite(e *ordering.Entry, key ordering.InviteKey) bool {
+	if e.Kind == ordering.KindInvite {
+		i, err := ordering.DecodeInvite(e.Body)
+		return err == nil && i.Key == key
+	}
+	if e.Kind == ordering.KindGenesis {
+		g, err := ordering.DecodeGenesis(e.Body)
+		return err == nil && g.Invite == key
+	}
+	return false
+}
+
+// isAdmitOf reports whether e is an Admit entry for device.
+func isAdmitOf(e *ordering.Entry, device ordering.DeviceKey) bool {
+	if e.Kind != ordering.KindAdmit {
+		return false
+	}
+	a, err := ordering.DecodeAdmit(e.Body)
+	return err == nil && a.Device == device
+}
+
+// removedBy returns the device that e removes, if e is a Remove entry. Only the creator writes those.
+func removedBy(e *ordering.Entry) (device ordering.DeviceKey, ok bool) {
+	if e.Kind != ordering.KindRemove {
+		return device, false
+	}
+	r, err := ordering.DecodeRemove(e.Body)
+	if err != nil {
+		return device, false
+	}
+	return r.Device, true
+}
+
 // readmitted reports whether past contains an Admit of d that causally follows removal.
 func (c *canon) readmitted(past map[ordering.Hash]*ordering.Entry, removal *ordering.Entry, d ordering.DeviceKey) bool {
 	for _, x := range past {
-		if a, err := ordering.DecodeAdmit(x.Body); x.Kind == ordering.KindAdmit && err == nil && a.Device == d && c.past(x)[removal.Hash()] != nil {
+		if isAdmitOf(x, d) && c.past(x)[removal.Hash()] != nil {
 			return true
 		}
 	}
@@ -59,14 +105,15 @@ func (c *canon) readmitted(past map[ordering.Hash]*ordering.Entry, removal *orde
 func (c *canon) knowsRemoval(admit *ordering.Entry, d ordering.DeviceKey) bool {
 	past := c.past(admit)
 	for _, x := range past {
-		if r, err := ordering.DecodeRemove(x.Body); x.Kind == ordering.KindRemove && err == nil && r.Device == d && !c.readmitted(past, x, d) {
+		removed, isRemove := removedBy(x)
+		if isRemove && removed == d && !c.readmitted(past, x, d) {
 			return true
 		}
 	}
 	return false
 }
 
-// past returns the causal past of an entry.
+// past returns the causal past of e by hash: all entries on which e depends, directly or indirectly.
 func (c *canon) past(e *ordering.Entry) map[ordering.Hash]*ordering.Entry {
 	past := make(map[ordering.Hash]*ordering.Entry)
 	for todo := []*ordering.Entry{e}; len(todo) > 0; {
@@ -89,19 +136,23 @@ func (c *canon) past(e *ordering.Entry) map[ordering.Hash]*ordering.Entry {
 // checkMembers checks that the graph and the final list of n agree on who was removed, if only the
 // creator decided about that (H6).
 func (c *canon) checkMembers(n *node) {
-	w, d := n.w, n.disk
+	w := n.w
+	d := n.disk
 	if d.admitted == nil || w.creator().instance > 0 { // a restored backup of the creator may have readmitted a device
 		return
 	}
-	if w.forger(w.creator().self) && d.emitted[w.creator().self].Seq < d.have[w.creator().self] { // convergence does not wait for a forked chain
-		return
+	creator := w.creator().self
+	if w.hasForked(creator) && d.emitted[creator].Seq < d.have[creator] {
+		return // convergence does not wait for a forked chain
 	}
 	for _, m := range n.core.Graph().Known() {
-		if m.Former && !m.Removed || c.othersDecided(m.Device) { // leaving does not void a device's entries
+		left := m.Former && !m.Removed // leaving does not void a device's entries
+		if left || c.othersDecided(m.Device) {
 			continue
 		}
 		if d.admitted[m.Device] == m.Removed {
-			w.failf(n.i, "H6", "%s: removed is %t in the graph, but member is %t in the final list", m.Name, m.Removed, d.admitted[m.Device])
+			w.failf(n.i, "H6", "%s: removed is %t in the graph, but member is %t in the final list",
+				m.Name, m.Removed, d.admitted[m.Device])
 		}
 	}
 }

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"tertulia/ordering"
@@ -12,61 +13,66 @@ import (
 
 // setRule makes the administrator n turn a rule on or off.
 func (n *node) setRule(r ordering.Rule, on bool) {
-	n.decidesOn(ordering.Decision{Deed: ordering.Restrict, Rule: r, On: on})
+	n.postDecision(ordering.Decision{Deed: ordering.Restrict, Rule: r, On: on})
 }
 
 // changeClass makes a random administrator turn the class rule on or off.
 func (s *injection) changeClass() {
-	if admins := s.admins(); len(admins) > 0 && !s.alwaysClass {
-		admins[s.k%len(admins)].setRule(ordering.Class, s.k%3 > 0)
+	admins := s.admins()
+	if len(admins) == 0 || s.alwaysClass {
+		return
 	}
+	admin := admins[s.variant%len(admins)]
+	admin.setRule(ordering.Class, s.variant%3 > 0)
 }
 
 // isClass reports whether the class rule is on according to n's graph.
 func (n *node) isClass() bool { return n.core.Graph().HasRule(ordering.Class) }
 
-// entitles reports whether m is eligible to vote according to n's graph.
-func (n *node) entitles(m *node) bool {
+// isEligibleVoter reports whether m is eligible to vote according to n's graph.
+func (n *node) isEligibleVoter(m *node) bool {
 	if len(n.core.Graph().Settlers()) > 0 {
-		return n.settles(m)
+		return n.isSettler(m)
 	}
 	return !m.mailbox && (!n.isClass() || n.isAdmin(m))
 }
 
-// entitled returns the number of nodes eligible to vote. known is false if the nodes disagree.
-func (w *World) entitled() (k int, known bool) {
-	k = -1
+// eligibleVoters returns the number of nodes eligible to vote. known is false if the nodes disagree.
+func (w *World) eligibleVoters() (count int, known bool) {
 	for _, n := range w.staying() {
 		if n.core == nil {
 			continue
 		}
-		mine := 0
+		eligible := 0 // according to n
 		for _, m := range w.staying() {
-			if n.entitles(m) && !m.lingers && m.priority != room.NoSeat {
-				mine++
+			if n.isEligibleVoter(m) && !m.lingers && m.priority != room.NoSeat {
+				eligible++
 			}
 		}
-		if k >= 0 && mine != k {
+		if known && eligible != count {
 			return 0, false
 		}
-		k = mine
+		count = eligible
+		known = true
 	}
-	return k, k >= 0
+	return count, known
 }
 
-// intruder describes a non-administrator that has a seat or is in the view of a class. It returns "" if there
+// nonAdminInClass describes a non-administrator that has a seat or is in the view of a class. It returns "" if there
 // is none.
-func (w *World) intruder(nodes []*node) string {
+func (w *World) nonAdminInClass(nodes []*node) string {
 	for _, n := range nodes {
 		if n.core == nil {
 			return fmt.Sprintf("n%d has no core", n.i)
 		}
 		f := w.canon.newestConfs(1)[0]
-		for _, list := range [][]ordering.Origin{f.voters, f.outgoing, f.learners, n.core.Order().View} {
-			for _, o := range list {
-				if n.isClass() && !n.core.Graph().IsAdmin(o.Device) && len(n.core.Graph().Settlers()) == 0 {
-					return fmt.Sprintf("n%d is in a class with %s%s", n.i, w.who(o), w.describeNodes())
-				}
+		adminsOnly := n.isClass() && len(n.core.Graph().Settlers()) == 0
+		if !adminsOnly {
+			continue
+		}
+		for _, o := range slices.Concat(f.voters, f.outgoing, f.learners, n.core.Order().View) {
+			if !n.core.Graph().IsAdmin(o.Device) {
+				return fmt.Sprintf("n%d is in a class with %s%s", n.i, w.originName(o), w.describeNodes())
 			}
 		}
 	}
@@ -76,6 +82,6 @@ func (w *World) intruder(nodes []*node) string {
 // awaitClass waits, after all faults are healed, until only administrators take part in ordering a class.
 func (w *World) awaitClass(all []*node) {
 	if w.fail == nil {
-		w.await("H5", 60*time.Second+2*w.hold()+2*w.stable(), func() string { return w.intruder(all) })
+		w.await("H5", w.convergenceLimit(time.Minute), func() string { return w.nonAdminInClass(all) })
 	}
 }

@@ -12,17 +12,22 @@ import (
 // Header size and kinds of Raft messages as package control encodes them: version, kind, instance, Raft ID
 // and term, followed by up to three numbers that depend on the kind.
 const (
-	raftHead       = 2 + ordering.InstanceSize + 8 + 8
-	raftApp        = 1
-	raftAppResp    = 2
-	raftVote       = 3
-	raftVoteResp   = 4
-	raftHeartbeat  = 8
-	raftTimeoutNow = 10
-	raftFeed       = 11
+	raftHead          = 2 + ordering.InstanceSize + 8 + 8
+	raftApp           = 1
+	raftAppResp       = 2
+	raftVote          = 3
+	raftVoteResp      = 4
+	raftHeartbeat     = 8
+	raftHeartbeatResp = 9
+	raftTimeoutNow    = 10
+	raftFeed          = 11
 )
 
-var raftKinds = []string{"?", "app", "appresp", "vote", "voteresp", "prevote", "prevoteresp", "snap", "heartbeat", "heartbeatresp", "timeoutnow", "feed", "feedsnap"}
+// raftKinds has the trace's name for each kind of Raft message.
+var raftKinds = []string{
+	"?", "app", "appresp", "vote", "voteresp", "prevote", "prevoteresp",
+	"snap", "heartbeat", "heartbeatresp", "timeoutnow", "feed", "feedsnap",
+}
 
 var bullyNames = [...]string{
 	ordering.Election:    "ELECTION",
@@ -34,19 +39,21 @@ var bullyNames = [...]string{
 
 // parseRaftHeader decodes the kind and term of a Raft message. For a response, it also returns the acknowledged
 // index and whether it is a rejection.
-func parseRaftHeader(b []byte) (kind uint8, term, number uint64, refused bool) {
+func parseRaftHeader(b []byte) (kind uint8, term, index uint64, refused bool) {
 	if len(b) < raftHead {
 		return 0, 0, 0, false
 	}
-	kind, term = b[1], binary.BigEndian.Uint64(b[raftHead-8:])
+	kind = b[1]
+	term = binary.BigEndian.Uint64(b[raftHead-8:])
 	rest := b[raftHead:]
 	if kind == raftAppResp && len(rest) >= 9 {
-		number, rest = binary.BigEndian.Uint64(rest), rest[8:]
+		index = binary.BigEndian.Uint64(rest)
+		rest = rest[8:]
 	}
 	if len(rest) > 0 {
 		refused = rest[0] == 1
 	}
-	return kind, term, number, refused
+	return kind, term, index, refused
 }
 
 // describeRaft formats an encoded Raft message for the trace.
@@ -57,10 +64,16 @@ func describeRaft(b []byte) string {
 	kind := raftKinds[b[1]]
 	s := fmt.Sprintf("%s term=%d", kind, binary.BigEndian.Uint64(b[raftHead-8:]))
 	b = b[raftHead:]
+	// number and flag each add the next field of the message to s.
 	number := func(name string) {
 		if len(b) >= 8 {
 			s += fmt.Sprintf(" %s=%d", name, binary.BigEndian.Uint64(b))
 			b = b[8:]
+		}
+	}
+	flag := func(name string) {
+		if len(b) > 0 && b[0] == 1 {
+			s += " " + name
 		}
 	}
 	switch kind {
@@ -73,27 +86,21 @@ func describeRaft(b []byte) string {
 		}
 	case "appresp":
 		number("index")
-		if len(b) > 0 && b[0] == 1 {
-			s += " reject"
-		}
+		flag("reject")
 	case "vote", "prevote":
 		number("last")
 		number("lastterm")
-		if len(b) > 0 && b[0] == 1 {
-			s += " transfer"
-		}
+		flag("transfer")
 	case "voteresp", "prevoteresp":
-		if len(b) > 0 && b[0] == 1 {
-			s += " reject"
-		}
+		flag("reject")
 	case "heartbeat":
 		number("commit")
 	}
 	return s
 }
 
-// who returns an origin's name in the trace, such as n2. One apostrophe is appended for each later instance.
-func (w *World) who(o ordering.Origin) string {
+// originName returns an origin's name in the trace, such as n2. One apostrophe is appended for each later instance.
+func (w *World) originName(o ordering.Origin) string {
 	if o == (ordering.Origin{}) {
 		return "none"
 	}
@@ -105,24 +112,35 @@ func (w *World) who(o ordering.Origin) string {
 	return o.Tag()
 }
 
-func (w *World) whoAll(os []ordering.Origin) string {
+// deviceName returns a device's name in the trace, which is that of its first instance.
+func (w *World) deviceName(d ordering.DeviceKey) string {
+	return w.originName(ordering.Origin{Device: d, Instance: ordering.Instance{1}})
+}
+
+// originNames formats origins for the trace, such as {n0 n2}.
+func (w *World) originNames(os []ordering.Origin) string {
 	var s []string
 	for _, o := range os {
-		s = append(s, w.who(o))
+		s = append(s, w.originName(o))
 	}
 	return "{" + strings.Join(s, " ") + "}"
 }
 
-func (w *World) id(id ordering.EntryID) string { return fmt.Sprintf("%s/%d", w.who(id.Origin), id.Seq) }
+// id formats an entry ID for the trace, such as n2/7.
+func (w *World) id(id ordering.EntryID) string {
+	return fmt.Sprintf("%s/%d", w.originName(id.Origin), id.Seq)
+}
 
+// vector formats a version vector for the trace, such as [n0:3 n2:7].
 func (w *World) vector(v ordering.Vector) string {
 	var s []string
 	for _, o := range v.Origins() {
-		s = append(s, fmt.Sprintf("%s:%d", w.who(o), v[o]))
+		s = append(s, fmt.Sprintf("%s:%d", w.originName(o), v[o]))
 	}
 	return "[" + strings.Join(s, " ") + "]"
 }
 
+// names formats nodes for the trace, such as n0,n2.
 func names(ns []*node) string {
 	var s []string
 	for _, n := range ns {
@@ -143,19 +161,17 @@ func (w *World) describe(m ordering.Message) string {
 	case *ordering.Raft:
 		return "raft " + describeRaft(m.Data)
 	case *ordering.Bully:
-		return fmt.Sprintf("%s term=%d last=%d@%d leader=%s", bullyNames[m.Kind], m.Term, m.LastIndex, m.LastTerm, w.who(m.Leader))
+		return fmt.Sprintf("%s term=%d last=%d@%d leader=%s",
+			bullyNames[m.Kind], m.Term, m.LastIndex, m.LastTerm, w.originName(m.Leader))
 	case *ordering.ReplicaStatus:
-		return fmt.Sprintf("standing leader=%s term=%d commit=%d last=%d@%d applied=%d final=%d", w.who(m.Leader), m.Term, m.Commit, m.LastIndex, m.LastTerm, m.Applied, m.FinalIndex)
+		return fmt.Sprintf("standing leader=%s term=%d commit=%d last=%d@%d applied=%d final=%d",
+			w.originName(m.Leader), m.Term, m.Commit, m.LastIndex, m.LastTerm, m.Applied, m.FinalIndex)
 	case *ordering.Relay:
 		what := "?"
 		if s, err := ordering.DecodeSignal(m.Data); err == nil {
 			what = w.describe(s)
 		}
-		return fmt.Sprintf("relay %s to %s, hops %d: %s", w.who(ordering.Origin{
-			Device:   m.From,
-			Instance: ordering.Instance{1},
-		}),
-			w.who(ordering.Origin{Device: m.To, Instance: ordering.Instance{1}}), m.Hops, what)
+		return fmt.Sprintf("relay %s to %s, hops %d: %s", w.deviceName(m.From), w.deviceName(m.To), m.Hops, what)
 	}
 	return w.describeEpochMessage(m)
 }
@@ -177,7 +193,7 @@ func (w *World) describeRecord(r *control.Record) string {
 		}
 		return s
 	case *ordering.Epoch:
-		return fmt.Sprintf("epoch %d %s", c.N, w.whoAll(c.View)) + w.describeEpoch(c)
+		return fmt.Sprintf("epoch %d %s", c.N, w.originNames(c.View)) + w.describeEpoch(c)
 	case *ordering.Checkpoint:
 		return fmt.Sprintf("checkpoint %d", c.Index)
 	}
@@ -205,17 +221,18 @@ func (w *World) describeEpochMessage(m ordering.Message) string {
 	case *ordering.CutHave:
 		return fmt.Sprintf("CUTHAVE epoch=%d term=%d have=%s", m.Epoch, m.Term, describeTips(m.Have))
 	case *ordering.Attestation:
-		return fmt.Sprintf("attestation of %s final=%d", w.who(m.From), m.FinalIndex)
+		return fmt.Sprintf("attestation of %s final=%d", w.originName(m.From), m.FinalIndex)
 	case *ordering.Votes:
 		s := "votes"
 		for _, p := range m.Pledges {
-			s += fmt.Sprintf(" %s:%d:%x", w.who(p.Origin), p.Term, p.Vote>>48)
+			s += fmt.Sprintf(" %s:%d:%x", w.originName(p.Origin), p.Term, p.Vote>>48)
 		}
 		return s
 	}
 	return "?"
 }
 
+// describeTips formats the seqs of chain tips for the trace.
 func describeTips(tips []ordering.Tip) string {
 	var s []string
 	for _, t := range tips {

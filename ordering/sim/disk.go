@@ -15,29 +15,29 @@ import (
 // disk models a replica's persistent state. Commits are atomic. It stores only the length of the final list,
 // since every commit is checked to be a prefix of the canonical list.
 type disk struct {
-	runs    []dag.Accepted
-	have    ordering.Vector
-	clock   uint64 // highest ts
-	control control.Saved
-	mark    []byte
-	seal    []byte
-	applied uint64 // last log record applied to the final list, from mark
-	index   uint64 // entries in the final list
-	emitted map[ordering.Origin]ordering.Ref
-	seen    map[ordering.Origin]ordering.Seen
-	removal ordering.Ref // this device's removal, if received without its causal past
-	synced  *disk        // the state that survives a power cut; nil if fully synced
+	runs       []dag.Accepted                   // in the order of acceptance
+	have       ordering.Vector                  // highest stored seq of each chain
+	clock      uint64                           // highest Lamport timestamp
+	control    control.Saved                    // Raft's state and log
+	mark       []byte                           // encoded state of the linearizer; see parseMark
+	seal       []byte                           // encoded seal of the last sealed epoch; see parseSeal
+	applied    uint64                           // last log record applied to the final list, from mark
+	finalCount uint64                           // entries in the final list
+	emitted    map[ordering.Origin]ordering.Ref // last final entry of each chain
+	seen       map[ordering.Origin]ordering.Seen
+	removal    ordering.Ref // this device's removal, if received without its causal past
+	synced     *disk        // the state that survives a power cut; nil if fully synced
 
 	attestations []byte
 
 	// State used only by the invariant checks.
 	term, vote    uint64
-	agreed        uint64 // committed records up to here were checked
+	checkedCommit uint64 // committed records up to here were checked
 	commits       []commitAt
 	admitted      map[ordering.DeviceKey]bool // membership according to the final list; false means removed
 	epoch         uint64                      // epoch of the newest final entry
 	frozen        bool                        // a committed checkpoint had the wrong order hash
-	open          uint64                      // current epoch, from mark
+	openEpoch     uint64                      // current epoch, from mark
 	lastViewEntry ordering.Key                // key of the newest final entry written by a Lamport view member
 	lastViewEpoch uint64                      // the epoch of that entry
 }
@@ -74,7 +74,8 @@ func (d *disk) outline() (_ []byte, rest []dag.Accepted) {
 	}
 	var entries []*ordering.Entry
 	for rest = d.runs; len(rest) > 0; rest = rest[1:] {
-		if last := rest[0].Run.Run().Last(); last.Seq > d.emitted[last.Origin].Seq {
+		last := rest[0].Run.Run().Last()
+		if last.Seq > d.emitted[last.Origin].Seq {
 			break
 		}
 		entries = append(entries, rest[0].Entries()...)
@@ -90,7 +91,8 @@ func (d *disk) image() *disk {
 	c.have = d.have.Clone()
 	c.control.Log = slices.Clone(d.control.Log)
 	c.admitted = maps.Clone(d.admitted)
-	c.emitted, c.seen = maps.Clone(d.emitted), maps.Clone(d.seen)
+	c.emitted = maps.Clone(d.emitted)
+	c.seen = maps.Clone(d.seen)
 	return &c
 }
 
@@ -101,11 +103,12 @@ func (d *disk) saved(c *canon) room.Saved {
 	for _, o := range slices.SortedFunc(maps.Keys(d.emitted), ordering.Origin.Compare) {
 		s.Emitted = append(s.Emitted, d.emitted[o])
 	}
-	for i := d.index - min(d.index, linear.Window) + 1; i <= d.index; i++ {
+	firstRecent := d.finalCount - min(d.finalCount, linear.Window) + 1
+	for i := firstRecent; i <= d.finalCount; i++ {
 		x := &c.order[i-1]
 		s.Recent = append(s.Recent, linear.Recent{Index: i, ID: x.id, Stamp: x.stamp, OrderHash: x.order})
 	}
-	for i := uint64(ordering.CheckpointEvery); i <= d.index; i += ordering.CheckpointEvery {
+	for i := uint64(ordering.CheckpointEvery); i <= d.finalCount; i += ordering.CheckpointEvery {
 		s.Kept = append(s.Kept, ordering.Checkpoint{Index: i, Hash: c.order[i-1].order})
 	}
 	for _, o := range slices.SortedFunc(maps.Keys(d.seen), ordering.Origin.Compare) {
@@ -128,18 +131,23 @@ func (d *disk) stores(h ordering.Hash) bool {
 	})
 }
 
-// page returns up to most of the runs that wants ask for, in acceptance order.
-func (d *disk) page(wants []ordering.Want, most int) []ordering.Verified {
+// page returns the runs that wants ask for: first those requested by their tip, then ranges of chains in acceptance
+// order. The ranges end when the page has maxRuns runs, or when they would exceed pageBytes.
+func (d *disk) page(wants []ordering.Want, maxRuns int) []ordering.Verified {
 	var page []ordering.Verified
 	after := make(map[ordering.Origin]uint64, len(wants))
 	asked := make(map[ordering.Origin]bool, len(wants))
 	for _, w := range wants {
 		if w.Tip == (ordering.Tip{}) {
-			after[w.Origin], asked[w.Origin] = w.After, true
+			after[w.Origin] = w.After
+			asked[w.Origin] = true
 			continue
 		}
+		isWanted := func(e *ordering.Entry) bool {
+			return e.Origin == w.Origin && ordering.TipOf(e.Seq, e.Hash()) == w.Tip
+		}
 		for _, a := range d.runs {
-			if slices.ContainsFunc(a.Run.Run().Entries, func(e *ordering.Entry) bool { return e.Origin == w.Origin && ordering.TipOf(e.Seq, e.Hash()) == w.Tip }) {
+			if slices.ContainsFunc(a.Run.Run().Entries, isWanted) {
 				page = append(page, a.Run)
 				break
 			}
@@ -148,11 +156,12 @@ func (d *disk) page(wants []ordering.Want, most int) []ordering.Verified {
 	size := 0
 	for _, a := range d.runs {
 		run := a.Run.Run()
-		if o := run.Origin(); !asked[o] || run.Last().Seq <= after[o] {
+		o := run.Origin()
+		if !asked[o] || run.Last().Seq <= after[o] {
 			continue
 		}
 		size += run.Size()
-		if len(page) >= most || size > pageBytes {
+		if len(page) >= maxRuns || size > pageBytes {
 			break
 		}
 		page = append(page, a.Run)
@@ -160,49 +169,44 @@ func (d *disk) page(wants []ordering.Want, most int) []ordering.Verified {
 	return page
 }
 
-// listed returns up to most items of the final list after the given index.
-func (d *disk) listed(c *canon, after uint64, most int) []ordering.Listed {
+// listed returns up to limit items of the final list after the given index.
+func (d *disk) listed(c *canon, after uint64, limit int) []ordering.Listed {
 	var part []ordering.Listed
-	for i := after; i < d.index && len(part) < most; i++ {
+	for i := after; i < d.finalCount && len(part) < limit; i++ {
 		part = append(part, ordering.Listed{EntryID: c.order[i].id, Source: c.order[i].source})
 	}
 	return part
 }
 
-// latency returns how long the next commit takes.
-func (n *node) latency() time.Duration {
+// commitLatency returns how long the next commit takes.
+func (n *node) commitLatency() time.Duration {
 	if n.w.plan.teaching {
 		return 0
 	}
 	d := 300*time.Microsecond + time.Duration(n.rng.Int64N(int64(n.w.plan.fsync)))
-	if n.stall > n.w.now {
-		d += n.stall - n.w.now
+	if n.stallEnd > n.w.now {
+		d += n.stallEnd - n.w.now
 	}
 	return d
 }
 
 // apply commits a Ready to the disk, and checks the result.
 func (n *node) apply(r *room.Ready) {
-	d, w := n.disk, n.w
+	d := n.disk
+	w := n.w
 	w.stats.Commits++
 	w.rec.commit(n, r)
 	if w.story != nil {
 		w.story.Commit(n.i, r)
 	}
+	// A commit with Follows is not synced, so a power cut restores the state before it.
 	if !r.Follows {
 		d.synced = nil
 	} else if d.synced == nil {
 		d.synced = d.image()
 	}
 	for _, a := range r.Persist {
-		d.runs = append(d.runs, a)
-		run := a.Run.Run()
-		w.runs[run.Last().Hash()] = a.Run
-		for _, e := range a.Entries() {
-			n.history().checkEntry(n, e, a.Branch != ordering.Hash{})
-			d.have[e.Origin] = max(d.have[e.Origin], e.Seq)
-			d.clock = max(d.clock, e.TS)
-		}
+		n.storeRun(a)
 	}
 	d.control.Apply(r.Control)
 	n.history().checkLog(n, &r.Control)
@@ -228,10 +232,24 @@ func (n *node) apply(r *room.Ready) {
 	n.history().checkEpochCommit(n, r)
 }
 
+// storeRun adds a run to n's disk and checks its entries.
+func (n *node) storeRun(a dag.Accepted) {
+	d := n.disk
+	d.runs = append(d.runs, a)
+	n.w.runs[a.Run.Run().Last().Hash()] = a.Run
+	onSideBranch := a.Branch != ordering.Hash{}
+	for _, e := range a.Entries() {
+		n.history().checkEntry(n, e, onSideBranch)
+		d.have[e.Origin] = max(d.have[e.Origin], e.Seq)
+		d.clock = max(d.clock, e.TS)
+	}
+}
+
 // install replaces n's control log and linearizer state with a snapshot.
 func (n *node) install(i *control.Install) {
 	d := n.disk
-	d.control, d.mark = i.Saved, i.Mark
+	d.control = i.Saved
+	d.mark = i.Mark
 	d.control.Log = slices.Clone(i.Saved.Log)
 	n.history().checkInstall(n, i)
 }

@@ -37,25 +37,25 @@ func ParseOrdering(s string) (Ordering, error) {
 
 // OrderingOf returns the ordering that a seed chooses.
 func OrderingOf(seed uint64) Ordering {
-	return Ordering(newRand(seed, ofOrdering).IntN(len(orderingNames)))
+	return Ordering(newRand(seed, streamOrdering).IntN(len(orderingNames)))
 }
 
 // Further stream IDs for [newRand].
 const (
-	ofOrdering = 2000 + iota
-	ofEpochs
-	ofOlder
-	ofMailboxes
+	streamOrdering = 2000 + iota
+	streamEpochs
+	streamOldVersions
+	streamMailboxes
 )
 
-// epochs configures the faults specific to Lamport epochs, which are injected in the second phase.
-type epochs struct {
+// epochPlan configures the faults specific to Lamport epochs, which are injected in the second phase.
+type epochPlan struct {
 	rng           *rand.Rand
-	begins        ordering.Mode
-	switches      int     // number of mode switches
-	redeliverRate float64 // probability that an epoch message is redelivered late
-	crashRate     float64 // probability of a crash or freeze at a step of a view change
-	act           int     // the phase in which these faults are active
+	initialMode   ordering.Mode // the mode in which the room is created
+	switches      int           // number of mode switches
+	redeliverRate float64       // probability that an epoch message is redelivered late
+	crashRate     float64       // probability of a crash or freeze at a step of a view change
+	phase         int           // the phase in which these faults are active
 }
 
 // Range of delays for a redelivered message.
@@ -68,16 +68,18 @@ const (
 // it draws no random number.
 func (w *World) chooseOrdering() {
 	e := &w.epochs
-	e.begins, e.act = ordering.Leader, -1
+	e.initialMode = ordering.Leader
+	e.phase = -1
 	if w.opt.Ordering == Led {
 		return
 	}
-	r := newRand(w.opt.Seed, ofEpochs)
-	e.rng, e.begins = r, ordering.Lamport
+	r := newRand(w.opt.Seed, streamEpochs)
+	e.rng = r
+	e.initialMode = ordering.Lamport
 	if w.opt.Ordering == Mixed {
 		e.switches = 1 + r.IntN(6)
 		if r.IntN(3) == 0 {
-			e.begins = ordering.Leader
+			e.initialMode = ordering.Leader
 		}
 	}
 	if r.IntN(2) == 0 {
@@ -87,8 +89,8 @@ func (w *World) chooseOrdering() {
 		e.crashRate = r.Float64() / 5
 	}
 	if r.IntN(4) > 0 && w.plan.waits != (room.Waits{}) { // more view changes
-		w.plan.waits.Evict = within(r, 50*time.Millisecond, time.Second)
-		w.plan.waits.Readmit = within(r, 50*time.Millisecond, w.plan.waits.Stable)
+		w.plan.waits.Evict = randomDuration(r, 50*time.Millisecond, time.Second)
+		w.plan.waits.Readmit = randomDuration(r, 50*time.Millisecond, w.plan.waits.Stable)
 	}
 	w.plan.messages *= 1 + r.IntN(3)
 }
@@ -99,15 +101,15 @@ func (w *World) planEpochs() {
 	if w.opt.Ordering == Led {
 		return
 	}
-	e.act = w.act
+	e.phase = w.phase
 	for range e.switches {
 		mode := ordering.Mode(1 + e.rng.IntN(2))
-		w.during(time.Duration(e.rng.Int64N(int64(w.plan.safety))), func() { w.switchTo(mode) })
+		w.afterInPhase(time.Duration(e.rng.Int64N(int64(w.plan.faultTime))), func() { w.switchTo(mode) })
 	}
 }
 
 // epochFaults reports whether epoch faults are currently enabled.
-func (w *World) epochFaults() bool { return w.opt.Ordering != Led && w.epochs.act == w.act }
+func (w *World) epochFaults() bool { return w.opt.Ordering != Led && w.epochs.phase == w.phase }
 
 // switchTo makes the creator request an ordering mode.
 func (w *World) switchTo(mode ordering.Mode) {
@@ -117,25 +119,30 @@ func (w *World) switchTo(mode ordering.Mode) {
 // maybeRedeliver randomly schedules a late duplicate of an epoch message, which may arrive in a later session.
 func (w *World) maybeRedeliver(from, to *node, m ordering.Message) {
 	e := &w.epochs
-	if !w.epochFaults() || e.redeliverRate == 0 || !aboutEpoch(m) || e.rng.Float64() > e.redeliverRate {
+	if !w.epochFaults() || !aboutEpoch(m) {
 		return
 	}
-	instance, receiver := from.instance, to.instance
-	w.during(within(e.rng, redeliverMin, redeliverMax), func() {
-		if from.instance != instance {
+	if e.redeliverRate == 0 || e.rng.Float64() > e.redeliverRate {
+		return
+	}
+	fromInstance, toInstance := from.instance, to.instance
+	w.afterInPhase(randomDuration(e.rng, redeliverMin, redeliverMax), func() {
+		if from.instance != fromInstance {
 			return
 		}
 		to.input(func() {
-			if to.core != nil && to.instance == receiver {
-				if w.tracing() {
-					w.note(to.i, "<- n%d late: %s", from.i, w.describe(m))
-				}
-				to.deliverSignal(from, m)
+			if to.core == nil || to.instance != toInstance {
+				return
 			}
+			if w.tracing() {
+				w.note(to.i, "<- n%d late: %s", from.i, w.describe(m))
+			}
+			to.deliverSignal(from, m)
 		})
 	})
 }
 
+// aboutEpoch reports whether m is an Ack or a message of a view change.
 func aboutEpoch(m ordering.Message) bool {
 	switch m.(type) {
 	case *ordering.Ack, *ordering.SealAsk, *ordering.SealOK, *ordering.CutWant, *ordering.CutHave:
@@ -148,20 +155,25 @@ func aboutEpoch(m ordering.Message) bool {
 func (n *node) maybeCrashInViewChange(r *room.Ready) {
 	w := n.w
 	e := &w.epochs
-	if !w.epochFaults() || e.crashRate == 0 || !changesView(r) || e.rng.Float64() > e.crashRate {
+	if !w.epochFaults() || !changesView(r) {
 		return
 	}
-	w.troubled = true
-	back := within(e.rng, 10*time.Millisecond, 3*time.Second)
+	if e.crashRate == 0 || e.rng.Float64() > e.crashRate {
+		return
+	}
+	w.extraFaults = true
+	downtime := randomDuration(e.rng, 10*time.Millisecond, 3*time.Second)
 	if e.rng.IntN(4) == 0 {
-		w.during(time.Duration(e.rng.Int64N(int64(5*time.Millisecond))), n.freeze)
-		w.during(back, n.thaw)
+		w.afterInPhase(randomDuration(e.rng, 0, 5*time.Millisecond), n.freeze)
+		w.afterInPhase(downtime, n.thaw)
 		return
 	}
-	at := []boundary{duringCommit, afterCommit, betweenSends, beforeAdvance}
-	n.dieAt, n.dieIn, n.restartIn = at[e.rng.IntN(len(at))], 1, back
-	if n.dieAt == betweenSends {
-		n.dieIn += e.rng.IntN(3)
+	points := []crashPoint{duringCommit, afterCommit, betweenSends, beforeAdvance}
+	n.crashAt = points[e.rng.IntN(len(points))]
+	n.crashCountdown = 1
+	n.restartDelay = downtime
+	if n.crashAt == betweenSends {
+		n.crashCountdown += e.rng.IntN(3)
 	}
 }
 
@@ -189,7 +201,8 @@ func changesView(r *room.Ready) bool {
 		}
 	}
 	for _, m := range r.Send {
-		if _, ack := m.Msg.(*ordering.Ack); !ack && aboutEpoch(m.Msg) {
+		_, isAck := m.Msg.(*ordering.Ack)
+		if !isAck && aboutEpoch(m.Msg) {
 			return true
 		}
 	}
@@ -198,7 +211,7 @@ func changesView(r *room.Ready) bool {
 
 // epochOf returns the Epoch in a record of the control log, or nil.
 func epochOf(data []byte) *ordering.Epoch {
-	if len(data) < 2 || data[1] != 1 {
+	if !isCommand(data, commandEpoch) {
 		return nil
 	}
 	c, err := ordering.DecodeCommand(data)
@@ -209,24 +222,27 @@ func epochOf(data []byte) *ordering.Epoch {
 	return e
 }
 
-// meetsViews reports whether the nodes include a member of the open view and of each view
+// canCloseEpochs reports whether the nodes include a member of the open view and of each view
 // that may come next. Without one, nobody can close the epoch (L9).
-func (w *World) meetsViews(nodes []*node) bool {
+func (w *World) canCloseEpochs(nodes []*node) bool {
 	if w.opt.Ordering == Led {
 		return true
 	}
-	open := uint64(0)
-	for n := range w.canon.epochs.views {
-		open = max(open, n)
+	open := uint64(0) // the newest epoch that any replica has entered
+	for epoch := range w.canon.epochs.views {
+		open = max(open, epoch)
 	}
-	meets := func(e view) bool {
-		return e.mode == ordering.Leader || slices.ContainsFunc(nodes, func(n *node) bool { return slices.Contains(e.members, n.self) })
+	canClose := func(v view) bool {
+		inView := func(n *node) bool { return slices.Contains(v.members, n.self) }
+		return v.mode == ordering.Leader || slices.ContainsFunc(nodes, inView)
 	}
-	if e, known := w.canon.epochs.views[open]; known && !meets(e) {
+	if v, known := w.canon.epochs.views[open]; known && !canClose(v) {
 		return false
 	}
 	for _, x := range w.canon.records {
-		if e := epochOf(x.data); e != nil && e.N > open && !meets(view{e.Mode, e.View}) {
+		e := epochOf(x.data)
+		isUpcoming := e != nil && e.N > open
+		if isUpcoming && !canClose(view{mode: e.Mode, members: e.View}) {
 			return false
 		}
 	}
@@ -236,19 +252,7 @@ func (w *World) meetsViews(nodes []*node) bool {
 // wrongMode returns "" if all nodes are in the most recently requested mode, and otherwise describes one that
 // is not.
 func (w *World) wrongMode(nodes []*node) string {
-	want := w.epochs.begins
-	for i := range w.canon.order {
-		e := w.canon.entries[w.canon.order[i].hash]
-		if s, err := ordering.DecodeSwitch(e.Body); e.Kind == ordering.LineSwitch && err == nil {
-			want = s.Mode
-		}
-		if d, err := ordering.DecodeDecision(e.Body); e.Kind == ordering.LineDecision && err == nil && d.Deed == ordering.Reorder {
-			hadRight := func(n *node) bool { return n.core != nil && n.core.Graph().Decided(e.Ref()) }
-			if slices.ContainsFunc(nodes, hadRight) {
-				want = d.Mode
-			}
-		}
-	}
+	want := w.requestedMode(nodes)
 	if w.ledByMailbox(w.creator()) {
 		want = ordering.Leader
 	}
@@ -257,16 +261,41 @@ func (w *World) wrongMode(nodes []*node) string {
 			return fmt.Sprintf("n%d has no core", n.i)
 		}
 		if o := n.core.Order(); o.Mode != want {
-			return fmt.Sprintf("n%d is in mode %d, not %d, in epoch %d%s", n.i, o.Mode, want, o.Epoch, w.describeNodes())
+			return fmt.Sprintf("n%d is in mode %d, not %d, in epoch %d%s",
+				n.i, o.Mode, want, o.Epoch, w.describeNodes())
 		}
 	}
 	return ""
 }
 
+// requestedMode returns the mode of the last valid request in the final list, or else the room's initial mode.
+// An administrator's request is valid if one of nodes has accepted the decision.
+func (w *World) requestedMode(nodes []*node) ordering.Mode {
+	mode := w.epochs.initialMode
+	for i := range w.canon.order {
+		e := w.canon.entries[w.canon.order[i].hash]
+		if e.Kind == ordering.LineSwitch {
+			if s, err := ordering.DecodeSwitch(e.Body); err == nil {
+				mode = s.Mode
+			}
+		}
+		d, isDecision := decisionOf(e)
+		if !isDecision || d.Deed != ordering.Reorder {
+			continue
+		}
+		accepted := func(n *node) bool { return n.core != nil && n.core.Graph().Decided(e.Ref()) }
+		if slices.ContainsFunc(nodes, accepted) {
+			mode = d.Mode
+		}
+	}
+	return mode
+}
+
 // awaitMode waits, after all faults are healed, until the room is in the most recently requested mode.
 func (w *World) awaitMode(all []*node) {
-	if w.opt.Ordering != Mixed && !w.anySettled() || w.fail != nil {
+	modeMayChange := w.opt.Ordering == Mixed || w.anySettled()
+	if !modeMayChange || w.fail != nil {
 		return
 	}
-	w.await("U8", 30*time.Second+2*w.stable(), func() string { return w.wrongMode(all) + w.disagreement(all) })
+	w.await("U8", 30*time.Second+2*w.stableWait(), func() string { return w.wrongMode(all) + w.disagreement(all) })
 }

@@ -9,23 +9,32 @@ import (
 )
 
 const (
-	maxInbox   = 1024 // queued inputs; further ones are dropped
-	maxInputs  = 256  // inputs handled per commit
-	probeEvery = time.Second
-	loadTime   = time.Millisecond // latency of a local disk read
+	maxInbox         = 1024 // queued inputs; further ones are dropped
+	maxInputs        = 256  // inputs handled per commit
+	diskPollInterval = time.Second
+	loadTime         = time.Millisecond // latency of a local disk read
 )
 
-// boundary is a step in the handling of a Ready at which a process may die.
-type boundary uint8
+// crashPoint is a step in the handling of a Ready at which a process may die.
+type crashPoint uint8
 
 const (
-	beforeCommit boundary = iota
-	duringCommit          // the commit may be on disk, but nothing else has happened
-	afterCommit           // before any message is sent
+	beforeCommit crashPoint = iota
+	duringCommit            // the commit may be on disk, but nothing else has happened
+	afterCommit             // before any message is sent
 	betweenSends
 	beforeAdvance
-	boundaries
+	numCrashPoints
 )
+
+// crashPointTexts describes each crash point for the trace.
+var crashPointTexts = [numCrashPoints]string{
+	beforeCommit:  "before the commit",
+	duringCommit:  "during the commit",
+	afterCommit:   "after the commit",
+	betweenSends:  "between two sends",
+	beforeAdvance: "before it advances",
+}
 
 // input queues do on n's event loop. It is dropped if the process is down or the inbox is full.
 func (n *node) input(do func()) {
@@ -42,28 +51,21 @@ func (n *node) input(do func()) {
 
 // tick is called at the deadline of the core.
 func (n *node) tick() {
-	n.due = -1
+	n.nextTick = -1
 	n.drive()
 }
 
-// drive handles the inputs and the Readys of the core, until a commit begins or nothing
-// is left.
+// drive is n's event loop. It passes inputs to the core and handles each room.Ready that results, until a commit
+// begins or no work is left. A nested call returns immediately.
 func (n *node) drive() {
 	if n.driving {
 		return
 	}
 	n.driving = true
-	for n.runs() && !n.busy && n.w.fail == nil {
-		taken := 0
-		for len(n.inbox) > 0 && taken < maxInputs && n.runs() {
-			f := n.inbox[0]
-			n.inbox[0] = nil
-			n.inbox = n.inbox[1:]
-			f()
-			taken++
-		}
-		if n.core == nil || !n.runs() {
-			if len(n.inbox) > 0 && n.runs() {
+	for n.isRunning() && !n.busy && n.w.fail == nil {
+		n.handleInputs()
+		if !n.hasRunningCore() {
+			if len(n.inbox) > 0 && n.isRunning() {
 				continue
 			}
 			break
@@ -73,7 +75,7 @@ func (n *node) drive() {
 		if r.Empty() {
 			n.core.Advance(n.clock())
 			if n.leading && n.core.Order().Transferring != n.transferee { // a transfer may begin without a message
-				n.decided = n.w.now
+				n.readyAt = n.w.now
 				n.history().checkCore(n)
 			}
 			if len(n.inbox) == 0 {
@@ -81,16 +83,30 @@ func (n *node) drive() {
 			}
 			continue
 		}
-		n.handle(&r)
+		n.handleReady(&r)
 	}
 	n.driving = false
 	n.planTick()
 }
 
+// handleInputs runs up to maxInputs queued inputs. It stops early if an input ends or suspends the process.
+func (n *node) handleInputs() {
+	for range maxInputs {
+		if len(n.inbox) == 0 || !n.isRunning() {
+			return
+		}
+		do := n.inbox[0]
+		n.inbox[0] = nil
+		n.inbox = n.inbox[1:]
+		do()
+	}
+}
+
 // planTick sets the time of the next tick.
 func (n *node) planTick() {
-	n.due = -1
-	if n.core == nil || n.busy || !n.runs() || n.w.fail != nil {
+	n.nextTick = -1
+	canTick := n.hasRunningCore() && !n.busy
+	if !canTick || n.w.fail != nil {
 		return
 	}
 	d := n.core.Deadline()
@@ -98,122 +114,122 @@ func (n *node) planTick() {
 		return
 	}
 	late := time.Duration(0)
-	if n.w.plan.lazy > 0 {
-		late = time.Duration(n.rng.Int64N(int64(n.w.plan.lazy)))
+	if n.w.plan.timerLateness > 0 {
+		late = time.Duration(n.rng.Int64N(int64(n.w.plan.timerLateness)))
 	}
-	n.due = n.w.now + n.until(d) + late
+	n.nextTick = n.w.now + n.until(d) + late
 }
 
-// handle commits a Ready, then sends its messages.
-func (n *node) handle(r *room.Ready) {
+// handleReady commits a Ready, then sends its messages.
+func (n *node) handleReady(r *room.Ready) {
 	w := n.w
-	n.decided = w.now
+	n.readyAt = w.now
 	n.checkPosts(r)
 	n.maybeCrashInViewChange(r)
-	if n.dies(beforeCommit) {
+	if n.crashIfDue(beforeCommit) {
 		return
 	}
 	n.ackEarly(r)
 	if !r.Durable() {
-		n.finish(r)
+		n.finishReady(r)
 		return
 	}
-	if n.full {
-		n.breakDown()
+	if n.diskFull {
+		n.discardCore()
 		return
 	}
-	n.busy, n.began, n.commit = true, n.w.now, r
-	life, generation := n.life, n.generation
-	if n.dies(duringCommit) {
+	n.busy = true
+	n.commitStartedAt = n.w.now
+	n.commit = r
+	incarnation := n.incarnation
+	generation := n.generation
+	if n.crashIfDue(duringCommit) {
 		return
 	}
-	w.after(n.latency(), func() {
-		if n.life != life || n.generation != generation || n.commit != r {
-			return
+	w.after(n.commitLatency(), func() {
+		sameCore := n.incarnation == incarnation && n.generation == generation
+		if sameCore && n.commit == r {
+			n.completeCommit(r)
 		}
-		n.commit = nil
-		n.stuckTo = n.stuckUntil()
-		if n.full { // the disk filled up during the commit
-			n.whenRunning(n.breakDown)
-			return
+	})
+}
+
+// completeCommit is called when the disk has finished writing r. A suspended process reacts when it resumes.
+func (n *node) completeCommit(r *room.Ready) {
+	n.commit = nil
+	n.slowCommitEnd = n.stuckUntil()
+	if n.diskFull { // the disk filled up during the commit
+		n.whenRunning(n.discardCore)
+		return
+	}
+	n.apply(r)
+	n.whenRunning(func() {
+		n.busy = false
+		if !n.crashIfDue(afterCommit) {
+			n.finishReady(r)
 		}
-		n.apply(r)
-		n.whenRunning(func() {
-			n.busy = false
-			if !n.dies(afterCommit) {
-				n.finish(r)
-			}
-		})
 	})
 }
 
 // stuckUntil returns the latest time at which n was blocked in a commit long enough for peers to suspect it.
 func (n *node) stuckUntil() time.Duration {
-	if n.busy && n.w.now-n.began >= suspectLeast {
+	if n.busy && n.w.now-n.commitStartedAt >= minSuspectDelay {
 		return n.w.now
 	}
-	return n.stuckTo
+	return n.slowCommitEnd
 }
 
 // whenRunning calls f now if n is running, and otherwise when it resumes.
 func (n *node) whenRunning(f func()) {
-	if !n.runs() {
-		n.onContinue = f
+	if !n.isRunning() {
+		n.onResume = f
 		return
 	}
 	f()
 	n.drive()
 }
 
-// dies kills n if a crash is due at this boundary, and reports whether it did.
-func (n *node) dies(at boundary) bool {
-	if n.dieIn == 0 || n.dieAt != at {
+// crashIfDue kills n if a crash is due at this point, and reports whether it did.
+func (n *node) crashIfDue(at crashPoint) bool {
+	if n.crashCountdown == 0 || n.crashAt != at {
 		return false
 	}
-	n.dieIn--
-	if n.dieIn > 0 {
+	n.crashCountdown--
+	if n.crashCountdown > 0 {
 		return false
 	}
-	n.w.note(n.i, "dies: %s", [boundaries]string{"before the commit", "during the commit", "after the commit", "between two sends", "before it advances"}[at])
+	n.w.note(n.i, "dies: %s", crashPointTexts[at])
 	n.kill()
-	n.w.during(n.restartIn, n.start)
+	n.w.afterInPhase(n.restartDelay, n.start)
 	return true
 }
 
-// finish does everything that follows the commit.
-func (n *node) finish(r *room.Ready) {
+// finishReady does everything that follows the commit of r: it sends messages, starts fetches, checks events, and
+// advances the core.
+func (n *node) finishReady(r *room.Ready) {
 	w := n.w
 	if w.tracing() && r.Durable() {
 		n.noteCommit(r)
 	}
 	for _, m := range r.Send {
 		n.send(m)
-		if n.dies(betweenSends) || w.fail != nil {
+		if n.crashIfDue(betweenSends) || w.fail != nil {
 			return
 		}
 	}
-	for _, run := range r.Publish {
-		n.publish(run)
-	}
-	if r.Fetch != nil {
-		n.serve(*r.Fetch)
-	}
-	if r.FetchFinals != nil {
-		n.serveFinals(*r.FetchFinals)
-	}
-	if r.Load != nil {
-		n.load(r.Load)
-	}
-	setBack := false
+	n.startTransfers(r)
+	rolledBack := false
 	for _, e := range r.Events {
-		setBack = setBack || e.Kind == room.RolledBack
-		n.history().event(n, e)
+		if e.Kind == room.RolledBack {
+			rolledBack = true
+		}
+		n.history().checkEvent(n, e)
 	}
-	if n.dies(beforeAdvance) {
+	if n.crashIfDue(beforeAdvance) {
 		return
 	}
 	switch {
-	case setBack:
+	case rolledBack:
 		w.note(n.i, "was set back: a new instance")
 		n.renew()
 		return
@@ -224,6 +240,22 @@ func (n *node) finish(r *room.Ready) {
 	n.core.Advance(n.clock())
 	n.history().checkCore(n)
 	n.updatePeers()
+}
+
+// startTransfers starts the gossip, fetches and disk reads that r requests.
+func (n *node) startTransfers(r *room.Ready) {
+	for _, run := range r.Publish {
+		n.publish(run)
+	}
+	if r.Fetch != nil {
+		n.fetchRuns(*r.Fetch)
+	}
+	if r.FetchFinals != nil {
+		n.fetchFinals(*r.FetchFinals)
+	}
+	if r.Load != nil {
+		n.load(r.Load)
+	}
 }
 
 // load reads runs back from the node's own disk.
@@ -243,26 +275,30 @@ func (n *node) load(wants []ordering.Want) {
 	})
 }
 
-// breakDown throws the core away after a failed commit, since it has state that is not on disk.
-func (n *node) breakDown() {
+// discardCore throws the core away after a failed commit, since it has state that is not on disk.
+func (n *node) discardCore() {
 	n.w.note(n.i, "the disk takes no writes")
-	n.core, n.busy, n.commit, n.due = nil, false, nil, -1
+	n.core = nil
+	n.busy = false
+	n.commit = nil
+	n.nextTick = -1
 	n.pendingPosts = nil
 	n.generation++
-	n.history().ended(n)
+	n.history().noteCoreStopped(n)
 	n.scheduleHeartbeat()
-	n.probe()
+	n.pollFailedDisk()
 }
 
-// probe polls the failed disk every second and reloads the core once it is writable.
-func (n *node) probe() {
-	life, generation := n.life, n.generation
-	n.w.after(probeEvery, func() {
-		if n.life != life || n.generation != generation {
+// pollFailedDisk polls the failed disk every second and reloads the core once it is writable.
+func (n *node) pollFailedDisk() {
+	incarnation := n.incarnation
+	generation := n.generation
+	n.w.after(diskPollInterval, func() {
+		if n.incarnation != incarnation || n.generation != generation {
 			return
 		}
-		if n.full || !n.runs() {
-			n.probe()
+		if n.diskFull || !n.isRunning() {
+			n.pollFailedDisk()
 			return
 		}
 		n.w.note(n.i, "the disk takes writes again")

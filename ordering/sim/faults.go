@@ -46,8 +46,11 @@ const (
 )
 
 var faultNames = [numFaults]string{
-	"kill", "boundary", "freeze", "sleep", "drain", "cut", "shape", "jam", "loss", "double", "unruly", "slow", "nervous",
-	"stall", "full", "oldimage", "wipe", "walls", "drift", "join", "leave", "remove", "repeat", "flap", "fork", "return", "liar", "lose", "admins", "class",
+	"kill", "boundary", "freeze", "sleep", "drain",
+	"cut", "shape", "jam", "loss", "double", "unruly", "slow", "nervous",
+	"stall", "full", "oldimage", "wipe",
+	"walls", "drift",
+	"join", "leave", "remove", "repeat", "flap", "fork", "return", "liar", "lose", "admins", "class",
 }
 
 // Faults is a set of fault classes.
@@ -119,29 +122,26 @@ func chooseFaults(seed uint64, r *rand.Rand) Faults {
 	}
 	var f Faults
 	for range n {
-		f = f.With(Fault(r.IntN(int(Fork))))
+		f = f.With(Fault(r.IntN(int(Fork)))) // Fork and the classes after it are chosen separately
 	}
 	if f.Has(OldImage) {
 		// A rollback is detected only by reaching a peer that saw the lost state (docs/protocol/entries.md#set-back),
 		// so exclude the faults that disconnect peers.
 		f &= Faults(0).With(OldImage, Double, Stall, Walls, Drift, Join, Repeat, Unruly)
 	}
+	// maybeAdd adds x in one of oneIn worlds, unless f has a class that conflicts with x.
+	maybeAdd := func(x Fault, oneIn int, conflicts ...Fault) {
+		chosen := newRand(seed, int(x)).IntN(oneIn) == 0
+		if chosen && f&Faults(0).With(conflicts...) == 0 {
+			f = f.With(x)
+		}
+	}
 	// A forked node restarts with an empty disk, so no other disk may be lost in the same world.
-	if newRand(seed, int(Fork)).IntN(12) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove) == 0 {
-		f = f.With(Fork)
-	}
+	maybeAdd(Fork, 12, OldImage, Wipe, Leave, Remove)
 	// A liar must remain a member and keep its disk.
-	if newRand(seed, int(Liar)).IntN(8) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove, Fork) == 0 {
-		f = f.With(Liar)
-	}
-	if newRand(seed, int(Lose)).IntN(8) == 0 && f&Faults(0).With(OldImage, Fork, Liar) == 0 {
-		f = f.With(Lose)
-	}
-	if newRand(seed, int(Admins)).IntN(4) == 0 && f&Faults(0).With(OldImage, Wipe, Fork, Liar, Lose) == 0 {
-		f = f.With(Admins)
-	}
-	if newRand(seed, int(Class)).IntN(6) == 0 && f&Faults(0).With(OldImage, Fork, Lose) == 0 {
-		f = f.With(Class)
-	}
+	maybeAdd(Liar, 8, OldImage, Wipe, Leave, Remove, Fork)
+	maybeAdd(Lose, 8, OldImage, Fork, Liar)
+	maybeAdd(Admins, 4, OldImage, Wipe, Fork, Liar, Lose)
+	maybeAdd(Class, 6, OldImage, Fork, Lose)
 	return f
 }

@@ -16,26 +16,37 @@ var errTimeout = errors.New("sim: timed out")
 // response, and a function that runs on n when the response arrives. If either message is lost, n calls failed
 // after fetchTimeout.
 func (n *node) roundTrip(peer *node, read func() ([]ordering.Run, func()), failed func(error)) {
-	w, life, session := n.w, n.life, n.peerStates[peer.i].session
+	w := n.w
+	incarnation := n.incarnation
+	session := n.peerStates[peer.i].session
 	there, back := w.links[n.i][peer.i], w.links[peer.i][n.i]
-	end := func(d time.Duration, f func()) {
+	// completeAfter runs f on n's event loop after d, unless n has restarted or has no core.
+	completeAfter := func(d time.Duration, f func()) {
 		w.after(d, func() {
 			n.input(func() {
-				if n.life == life && n.core != nil {
+				if n.incarnation == incarnation && n.core != nil {
 					f()
 				}
 			})
 		})
 	}
-	fail := func() { end(fetchTimeout+replyLags*w.lagBetween(n.i, peer.i), func() { failed(errTimeout) }) }
-	reach := func() bool {
-		lost := there.loss > 0 && w.net.Float64() < there.loss
-		return n.life == life && session != 0 && n.peerStates[peer.i].session == session && peer.peerStates[n.i].session == session &&
-			peer.runs() && there.open() && back.open() && !lost
+	fail := func() {
+		timeout := fetchTimeout + replyLags*w.lagBetween(n.i, peer.i)
+		completeAfter(timeout, func() { failed(errTimeout) })
+	}
+	// getsThrough decides whether the request or the response arrives.
+	getsThrough := func() bool {
+		if there.loss > 0 && w.netRand.Float64() < there.loss {
+			return false
+		}
+		sameSession := n.peerStates[peer.i].session == session && peer.peerStates[n.i].session == session
+		connected := n.incarnation == incarnation && session != 0 && sameSession
+		linksOpen := there.open() && back.open()
+		return connected && linksOpen && peer.isRunning()
 	}
 	request := w.rec.send(n, peer, chatHeader("FETCH"))
 	w.after(w.transitTime(there), request.intercept(func() {
-		if !reach() {
+		if !getsThrough() {
 			request.lose()
 			fail()
 			return
@@ -44,22 +55,23 @@ func (n *node) roundTrip(peer *node, read func() ([]ordering.Run, func()), faile
 		runs, handle := read()
 		response := w.rec.send(peer, n, chatHeader("FETCHED"), runs...)
 		w.after(w.transitTime(back), response.intercept(func() {
-			if !reach() {
+			if !getsThrough() {
 				response.lose()
 				fail()
 				return
 			}
-			end(0, func() { response.receive(handle) })
+			completeAfter(0, func() { response.receive(handle) })
 		}, fail))
 	}, fail))
 }
 
-// serve answers a fetch with a page from the peer's disk.
-func (n *node) serve(f room.Fetch) {
-	w, peer := n.w, n.w.find(f.From)
+// fetchRuns fetches a page of runs from a peer's disk and passes it to n's core.
+func (n *node) fetchRuns(f room.Fetch) {
+	w := n.w
+	peer := n.w.nodeByDevice(f.From)
 	w.note(n.i, "  fetch from n%d", peer.i)
 	n.roundTrip(peer, func() (runs []ordering.Run, handle func()) {
-		page := peer.disk.page(f.Wants, 1+w.net.IntN(pageRuns))
+		page := peer.disk.page(f.Wants, 1+w.netRand.IntN(pageRuns))
 		if peer.seesAsFormer(n) || peer.withholdsEntries || n.mailboxFull {
 			page = nil
 		}
@@ -69,19 +81,20 @@ func (n *node) serve(f room.Fetch) {
 		return runs, func() {
 			w.note(n.i, "fetched %d runs from n%d", len(page), peer.i)
 			for _, v := range page {
-				n.checkRefusal(n.core.Pulled(n.clock(), f.From, n.erased(peer, v)))
+				n.checkRefusal(n.core.Pulled(n.clock(), f.From, n.maybeErase(peer, v)))
 			}
 			n.core.Fetched(n.clock(), f.From, nil)
 		}
 	}, func(err error) { n.core.Fetched(n.clock(), f.From, err) })
 }
 
-// serveFinals answers a fetch of a part of the final list.
-func (n *node) serveFinals(f room.FetchFinals) {
-	w, peer := n.w, n.w.find(f.From)
+// fetchFinals fetches a part of a peer's final list and passes it to n's core.
+func (n *node) fetchFinals(f room.FetchFinals) {
+	w := n.w
+	peer := n.w.nodeByDevice(f.From)
 	w.note(n.i, "  fetch finals after %d from n%d", f.After, peer.i)
 	n.roundTrip(peer, func() (runs []ordering.Run, handle func()) {
-		part := peer.disk.listed(peer.history(), f.After, 1+w.net.IntN(pageFinals))
+		part := peer.disk.listed(peer.history(), f.After, 1+w.netRand.IntN(pageFinals))
 		if peer.seesAsFormer(n) {
 			part = nil
 		}

@@ -11,17 +11,22 @@ import (
 func (n *node) forgeFor(to *node, m ordering.Message) ordering.Message {
 	w := n.w
 	p, ok := m.(*ordering.Push)
-	if !ok || p.Run.Origin() != n.self || len(w.nodes) < 3 {
+	isOwnPush := ok && p.Run.Origin() == n.self
+	if !isOwnPush || len(w.nodes) < 3 {
 		return m
 	}
 	last := p.Run.Last()
-	if n.forge && last.Kind == ordering.LineMessage && !w.forger(n.self) && w.expendable(n) && !w.anyRolledBack() {
-		n.forge, n.rolledBack = false, true // cleared when n detects the fork
+	forkIsDue := n.forkPending && last.Kind == ordering.LineMessage && !w.hasForked(n.self)
+	if forkIsDue && w.expendable(n) && !w.anyRolledBack() {
+		n.forkPending = false
+		n.rolledBack = true // cleared when n detects the fork
 		w.forged[last.Hash()] = n.otherBranch(p.Run)
 		w.forgers[n.self] = true
 		w.note(n.i, "says %s in two ways", w.id(last.ID()))
 	}
-	if run, ok := w.forged[last.Hash()]; ok && (to.i+n.i)%2 == 0 {
+	run, forked := w.forged[last.Hash()]
+	getsOtherBranch := (to.i+n.i)%2 == 0
+	if forked && getsOtherBranch {
 		w.runs[run.Run().Last().Hash()] = run
 		return &ordering.Push{Run: run.Run()}
 	}
@@ -47,8 +52,8 @@ func (w *World) anyRolledBack() bool {
 	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.rolledBack })
 }
 
-// forger reports whether an origin has forked because of the fault Fork.
-func (w *World) forger(o ordering.Origin) bool { return w.forgers[o] }
+// hasForked reports whether an origin has forked because of the fault Fork.
+func (w *World) hasForked(o ordering.Origin) bool { return w.forgers[o] }
 
 // mayFork reports whether the chain of an origin may have two branches.
-func (w *World) mayFork(o ordering.Origin) bool { return w.forger(o) || w.faults.Has(OldImage) }
+func (w *World) mayFork(o ordering.Origin) bool { return w.hasForked(o) || w.faults.Has(OldImage) }

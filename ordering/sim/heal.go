@@ -11,21 +11,21 @@ import (
 // leader returns a node that leads, or nil.
 func (w *World) leader() *node {
 	for _, n := range w.nodes {
-		if n.runs() && n.leading {
+		if n.isRunning() && n.leading {
 			return n
 		}
 	}
 	return nil
 }
 
-// highest returns the node of the highest rank.
-func (w *World) highest() *node {
-	return slices.MaxFunc(w.nodes, func(a, b *node) int { return a.rank(b) })
+// highestRanked returns the node of the highest rank.
+func (w *World) highestRanked() *node {
+	return slices.MaxFunc(w.nodes, func(a, b *node) int { return a.compareRank(b) })
 }
 
-// rank compares two nodes by rank. It does not use election.Rank, which it helps to
-// check.
-func (n *node) rank(m *node) int {
+// compareRank returns a positive number if n outranks m, and a negative one if m outranks n. It does not use
+// election.Rank, which it helps to check.
+func (n *node) compareRank(m *node) int {
 	if n.priority != m.priority {
 		return int(n.priority) - int(m.priority)
 	}
@@ -35,11 +35,11 @@ func (n *node) rank(m *node) int {
 // allConnected reports whether all nodes are running and connected, with none suspected.
 func (w *World) allConnected() bool {
 	for _, n := range w.nodes {
-		if !n.runs() || n.core == nil {
+		if !n.hasRunningCore() {
 			return false
 		}
 		for j := range w.nodes {
-			if j != n.i && (n.peerStates[j].session == 0 || n.peerStates[j].suspected) {
+			if j != n.i && !n.peerStates[j].trusted() {
 				return false
 			}
 		}
@@ -50,10 +50,11 @@ func (w *World) allConnected() bool {
 // expendable reports whether the room keeps a majority of the voters if n loses its
 // disk.
 func (w *World) expendable(n *node) bool {
-	if n.leaving || n.rolledBack || n.settled && !n.mailbox { // a settler may be about to become the only voter (M3)
+	mayBecomeSoleVoter := n.everSettler && !n.mailbox // a member that was designated as a voter (M3)
+	if n.leaving || n.rolledBack || mayBecomeSoleVoter {
 		return false
 	}
-	return w.majority(func(m *node) bool { return m != n && !m.leaving && m.state != gone && m.state != notStarted })
+	return w.isVoterMajority(func(m *node) bool { return m != n && !m.leaving && m.exists() })
 }
 
 // onlyHolder reports whether no single other node has all of n's entries. Wiping n could then lose final
@@ -67,22 +68,22 @@ func (n *node) onlyHolder() bool {
 	return true
 }
 
-// majority reports whether the chosen nodes are a majority of the voters in every
+// isVoterMajority reports whether the chosen nodes are a majority of the voters in every
 // configuration that may hold now or soon: the newest ones, and those on the disks, each
 // with and without its learners.
-func (w *World) majority(chosen func(*node) bool) bool {
+func (w *World) isVoterMajority(chosen func(*node) bool) bool {
 	confs := w.canon.newestConfs(3)
 	for _, n := range w.nodes {
 		if n.state != notStarted {
 			confs = append(confs, decodeConf(n.disk.control.Conf))
 		}
 	}
-	is := func(o ordering.Origin) bool {
-		n := w.owner(o)
+	isChosen := func(o ordering.Origin) bool {
+		n := w.nodeByOrigin(o)
 		return n != nil && chosen(n)
 	}
 	for _, c := range confs {
-		if !c.majority(is) || !mostOf(slices.Concat(c.voters, c.learners), is) {
+		if !c.majority(isChosen) || !isMajorityOf(slices.Concat(c.voters, c.learners), isChosen) {
 			return false
 		}
 	}
@@ -95,22 +96,22 @@ func (w *World) majority(chosen func(*node) bool) bool {
 func (w *World) chooseMajority(r *rand.Rand) []*node {
 	var chosen []*node
 	enough := func() bool {
-		return w.meetsViews(chosen) && w.majority(func(m *node) bool { return slices.Contains(chosen, m) })
+		return w.canCloseEpochs(chosen) && w.isVoterMajority(func(m *node) bool { return slices.Contains(chosen, m) })
 	}
 	for _, i := range r.Perm(len(w.nodes)) {
-		if n := w.nodes[i]; n.state != gone && n.state != notStarted && !n.leaving && !n.rolledBack && len(n.disk.have) > 0 {
-			chosen = append(chosen, n)
-			if !w.seatsMayChange() && enough() && !slices.ContainsFunc(chosen, w.convicted) {
-				break
-			}
+		n := w.nodes[i]
+		hasIntactDisk := !n.rolledBack && len(n.disk.have) > 0
+		if !n.exists() || n.leaving || !hasIntactDisk {
+			continue
+		}
+		chosen = append(chosen, n)
+		if !w.seatsMayChange() && enough() && !slices.ContainsFunc(chosen, w.isProvenLiar) {
+			break
 		}
 	}
 	if len(chosen) > 1 { // drop isolated nodes, e.g. one that knows only the creator as a member
-		chosen = slices.DeleteFunc(slices.Clone(chosen), func(n *node) bool {
-			return !slices.ContainsFunc(chosen, func(m *node) bool {
-				return m != n && n.connectsTo(m) && (n.core != nil || n.disk.admits(m)) && (!n.mailbox || !m.older) // older versions do not use mailboxes
-			})
-		})
+		isolated := func(n *node) bool { return !slices.ContainsFunc(chosen, n.canSyncWith) }
+		chosen = slices.DeleteFunc(slices.Clone(chosen), isolated)
 	}
 	if !enough() {
 		return nil
@@ -119,8 +120,21 @@ func (w *World) chooseMajority(r *rand.Rand) []*node {
 	return chosen
 }
 
+// canSyncWith reports whether n would exchange entries with m once both are repaired.
+func (n *node) canSyncWith(m *node) bool {
+	if m == n || !n.connectsTo(m) {
+		return false
+	}
+	if n.mailbox && m.oldVersion {
+		return false // older versions do not use mailboxes
+	}
+	return n.core != nil || n.disk.admits(m)
+}
+
+// seatsMayChange reports whether the set of voters may still change: it does not have the size that the number
+// of eligible nodes calls for, a change is in progress, or the leader may replace absent voters.
 func (w *World) seatsMayChange() bool {
-	want, known := w.entitled()
+	want, known := w.eligibleVoters()
 	switch {
 	case !known || w.anySettled():
 		return true
@@ -132,7 +146,7 @@ func (w *World) seatsMayChange() bool {
 		want = 1
 	}
 	for _, f := range w.canon.newestConfs(1) {
-		if len(f.voters) != want || len(f.outgoing)+len(f.learners) > 0 {
+		if len(f.voters) != want || f.changing() {
 			return true
 		}
 	}
@@ -153,24 +167,25 @@ func (w *World) isolate(r *rand.Rand, healed []*node) {
 		if slices.Contains(healed, n) {
 			continue
 		}
-		w.troubled = true
-		out, in := r.IntN(2) == 0, r.IntN(2) == 0
+		w.extraFaults = true
+		cutOutgoing := r.IntN(2) == 0
+		cutIncoming := r.IntN(2) == 0
 		switch r.IntN(4) {
 		case 0:
 			n.kill()
 		case 1:
 			n.freeze()
-			out, in = false, false
+			cutOutgoing, cutIncoming = false, false
 		case 2:
-			out, in = true, true
+			cutOutgoing, cutIncoming = true, true
 		}
 		for _, m := range healed {
-			w.clear(n.i, m.i)
-			w.clear(m.i, n.i)
-			if out {
+			w.repairLink(n.i, m.i)
+			w.repairLink(m.i, n.i)
+			if cutOutgoing {
 				w.cut(n.i, m.i)
 			}
-			if in {
+			if cutIncoming {
 				w.cut(m.i, n.i)
 			}
 		}
@@ -178,11 +193,16 @@ func (w *World) isolate(r *rand.Rand, healed []*node) {
 	w.heal(healed)
 }
 
-// clear ends all faults of a link.
-func (w *World) clear(i, j int) {
+// repairLink ends all faults of a link.
+func (w *World) repairLink(i, j int) {
 	l := w.links[i][j]
-	l.cuts, l.jams, l.loss, l.double, l.slow, l.reorders = 0, 0, 0, 0, 0, false
-	w.release(l)
+	l.cuts = 0
+	l.jams = 0
+	l.loss = 0
+	l.duplication = 0
+	l.slow = 0
+	l.reorders = false
+	w.flushLink(l)
 	w.refresh(i, j)
 }
 
@@ -191,30 +211,28 @@ func (w *World) heal(nodes []*node) {
 	for _, a := range nodes {
 		for _, b := range nodes {
 			if a != b {
-				w.clear(a.i, b.i)
+				w.repairLink(a.i, b.i)
 			}
 		}
 	}
 	for _, n := range nodes {
-		n.stall, n.dieIn = min(n.stall, w.now), 0 // keep the stall's end time for the checks
+		n.stallEnd = min(n.stallEnd, w.now) // keep the stall's end time for the checks
+		n.crashCountdown = 0
 		n.setDisk(false, false)
 		if n.draining {
 			n.draining = false
-			n.health()
+			n.queueHealthReport()
 			n.scheduleHeartbeat()
 		}
 		n.thaw()
 		n.wake(0)
 		n.revive()
-		for j := range w.nodes {
-			if j != n.i {
-				w.scheduleDial(n.i, j)
-			}
-		}
+		n.dialAll()
 	}
 }
 
-// convicted reports whether any node has proof that n lied, which excludes n from all views.
-func (w *World) convicted(n *node) bool {
-	return n.lies && slices.ContainsFunc(w.nodes, func(m *node) bool { return m.core != nil && slices.Contains(m.core.Order().Forks, n.self) })
+// isProvenLiar reports whether any node has proof that n lied, which excludes n from all views.
+func (w *World) isProvenLiar(n *node) bool {
+	hasProof := func(m *node) bool { return m.core != nil && slices.Contains(m.core.Order().Forks, n.self) }
+	return n.isLiar && slices.ContainsFunc(w.nodes, hasProof)
 }

@@ -50,7 +50,7 @@ func (w *World) planFaults() {
 			continue
 		}
 		for range 1 + r.IntN(maxInjections[x]) {
-			w.during(time.Duration(r.Int64N(int64(w.plan.safety))), func() { w.inject(x, r) })
+			w.afterInPhase(time.Duration(r.Int64N(int64(w.plan.faultTime))), func() { w.inject(x, r) })
 		}
 	}
 }
@@ -58,40 +58,42 @@ func (w *World) planFaults() {
 // injection holds the random parameters of one fault injection.
 type injection struct {
 	*World
-	r           *rand.Rand
-	node, other *node
-	brief       time.Duration // approximate duration of the fault
-	k           int           // random number for choosing a variant
+	r        *rand.Rand
+	node     *node         // the node that the fault affects
+	other    *node         // a second node, for faults that need two
+	duration time.Duration // approximate duration of the fault
+	variant  int           // random number for choosing a variant
 }
 
 // inject injects one fault of class x.
 func (w *World) inject(x Fault, r *rand.Rand) {
-	n := w.nodes[r.IntN(len(w.nodes))]
+	n := pick(r, w.nodes)
 	if r.IntN(3) == 0 { // bias towards the leader
 		if l := w.leader(); l != nil {
 			n = l
 		}
 	}
-	s := &injection{World: w, r: r, node: n, other: w.nodes[(n.i+1+r.IntN(len(w.nodes)-1))%len(w.nodes)]}
-	s.brief = within(r, 50*time.Millisecond, 6*time.Second)
+	offset := 1 + r.IntN(len(w.nodes)-1)
+	s := &injection{World: w, r: r, node: n, other: w.nodes[(n.i+offset)%len(w.nodes)]}
+	s.duration = randomDuration(r, 50*time.Millisecond, 6*time.Second)
 	if r.IntN(3) == 0 {
-		s.brief = within(r, 10*time.Millisecond, 500*time.Millisecond)
+		s.duration = randomDuration(r, 10*time.Millisecond, 500*time.Millisecond)
 	}
-	s.k = r.IntN(1 << 20)
+	s.variant = r.IntN(1 << 20)
 	w.note(n.i, "fault: %s", faultNames[x])
 	switch x {
 	case Kill, Boundary, Freeze, Sleep, Drain:
-		s.hitProcess(x)
+		s.injectProcessFault(x)
 	case Cut, Shape, Jam, Loss, Double, Unruly, Slow, Nervous, Flap:
-		s.hitNetwork(x)
+		s.injectNetworkFault(x)
 	case Stall, Full, OldImage, Wipe:
-		s.hitDisk(x)
+		s.injectDiskFault(x)
 	case Walls, Drift:
-		s.hitClocks(x)
+		s.injectClockFault(x)
 	case Join, Leave, Remove, Fork:
 		s.changeMembers(x)
 	case Liar:
-		s.lie(r)
+		s.injectLie(r)
 	case Admins:
 		s.decide()
 	case Class:
@@ -100,107 +102,121 @@ func (w *World) inject(x Fault, r *rand.Rand) {
 	}
 }
 
-func (s *injection) hitProcess(x Fault) {
-	n, brief := s.node, s.brief
+// injectProcessFault injects a fault that ends or suspends processes.
+func (s *injection) injectProcessFault(x Fault) {
+	n := s.node
+	brief := s.duration
 	//exhaustive:ignore
 	switch x {
 	case Kill:
-		if s.k%8 == 0 { // kill all nodes at once
+		if s.variant%8 == 0 { // kill all nodes at once
 			for _, n := range s.nodes {
 				n.kill()
-				s.during(brief+time.Duration(n.i)*time.Duration(s.k%100)*time.Millisecond, n.revive)
+				stagger := time.Duration(n.i) * time.Duration(s.variant%100) * time.Millisecond
+				s.afterInPhase(brief+stagger, n.revive)
 			}
 			return
 		}
 		n.kill()
-		s.during(brief, n.revive)
+		s.afterInPhase(brief, n.revive)
 	case Boundary:
-		n.dieAt, n.dieIn, n.restartIn = boundary(s.k%int(boundaries)), 1+s.k/16%20, brief
+		n.crashAt = crashPoint(s.variant % int(numCrashPoints))
+		n.crashCountdown = 1 + s.variant/16%20
+		n.restartDelay = brief
 	case Freeze:
 		n.freeze()
-		s.during(brief, n.thaw)
+		s.afterInPhase(brief, n.thaw)
 	case Sleep:
 		sleepers := []*node{n}
-		if s.k%4 == 0 {
+		if s.variant%4 == 0 {
 			sleepers = s.nodes
 		}
 		for _, n := range sleepers {
 			n.sleep()
-			s.during(brief, func() { n.wake(time.Duration(s.k%10) * time.Hour) })
+			s.afterInPhase(brief, func() { n.wake(time.Duration(s.variant%10) * time.Hour) })
 		}
 	case Drain:
-		n.drain(func() { s.during(brief, n.revive) })
+		n.drain(func() { s.afterInPhase(brief, n.revive) })
 	}
 }
 
-func (s *injection) hitNetwork(x Fault) {
-	r, n, other, brief := s.r, s.node, s.other, s.brief
+// injectNetworkFault injects a fault of links or of the failure detector.
+func (s *injection) injectNetworkFault(x Fault) {
+	r := s.r
+	n := s.node
+	other := s.other
+	brief := s.duration
 	there, back := s.links[n.i][other.i], s.links[other.i][n.i]
 	//exhaustive:ignore
 	switch x {
 	case Cut:
 		s.cutFor(brief, [][2]int{{n.i, other.i}})
 	case Shape:
-		s.cutFor(brief+time.Second, s.shape(r))
+		s.cutFor(brief+time.Second, s.randomTopologyCuts(r))
 	case Jam:
 		s.jam(n.i, other.i)
-		s.during(brief, func() { s.unjam(n.i, other.i) })
+		s.afterInPhase(brief, func() { s.unjam(n.i, other.i) })
 	case Loss:
 		p := r.Float64() / 3
 		there.loss, back.loss = p, p
-		s.during(2*brief, func() { there.loss, back.loss = 0, 0 })
+		s.afterInPhase(2*brief, func() { there.loss, back.loss = 0, 0 })
 	case Double:
-		there.double, back.double = r.Float64()/2, r.Float64()/2
+		there.duplication = r.Float64() / 2
+		back.duplication = r.Float64() / 2
 	case Unruly:
 		there.reorders, back.reorders = true, true
 	case Slow:
-		there.slow = within(r, time.Millisecond, 300*time.Millisecond)
-		back.slow = within(r, time.Millisecond, 300*time.Millisecond)
-		s.during(2*brief, func() { there.slow, back.slow = 0, 0 })
+		there.slow = randomDuration(r, time.Millisecond, 300*time.Millisecond)
+		back.slow = randomDuration(r, time.Millisecond, 300*time.Millisecond)
+		s.afterInPhase(2*brief, func() { there.slow, back.slow = 0, 0 })
 	case Nervous:
 		n.falseAlarm(other, brief/2)
 	case Flap:
-		s.flap(r, s.highest())
+		s.flap(r, s.highestRanked())
 	}
 }
 
-func (s *injection) hitDisk(x Fault) {
+// injectDiskFault injects a fault of a disk. It destroys data only if the room can survive that.
+func (s *injection) injectDiskFault(x Fault) {
 	n := s.node
 	//exhaustive:ignore
 	switch x {
 	case Stall:
-		n.stall = s.now + s.brief/2
+		n.stallEnd = s.now + s.duration/2
 	case Full:
-		n.setDisk(s.k%3 > 0, true)
-		s.during(s.brief, func() { n.setDisk(false, false) })
+		n.setDisk(s.variant%3 > 0, true)
+		s.afterInPhase(s.duration, func() { n.setDisk(false, false) })
 	case OldImage:
 		if s.allConnected() && s.expendable(n) {
 			n.rollBackLater(s.r)
 		}
 	case Wipe:
-		if n.state != gone && n.state != notStarted && s.expendable(n) && !n.onlyHolder() {
+		if n.exists() && s.expendable(n) && !n.onlyHolder() {
 			n.kill()
 			n.renew()
 		}
 	}
 }
 
-func (s *injection) hitClocks(x Fault) {
+// injectClockFault makes all monotonic clocks drift by up to 1 %, or sets all wall clocks wrong.
+func (s *injection) injectClockFault(x Fault) {
 	if x == Drift {
 		for _, n := range s.nodes {
-			n.base, n.since = n.clock(), s.now
-			n.ppm = s.r.Int64N(20_000) - 10_000
+			n.clockBase = n.clock()
+			n.clockBaseAt = s.now
+			n.driftPPM = s.r.Int64N(20_000) - 10_000
 		}
 		return
 	}
 	for _, n := range s.nodes {
-		n.wall = within(s.r, -time.Hour, time.Hour)
+		n.wallError = randomDuration(s.r, -time.Hour, time.Hour)
 	}
-	if s.k%2 == 0 {
-		s.node.wall = time.Unix(0, 0).Sub(time.Unix(1_700_000_000, 0)) // 1970
+	if s.variant%2 == 0 {
+		s.node.wallError = wallErrorTo1970()
 	}
 }
 
+// changeMembers makes a member join, leave, get removed or fork its chain.
 func (s *injection) changeMembers(x Fault) {
 	n := s.node
 	//exhaustive:ignore
@@ -214,22 +230,24 @@ func (s *injection) changeMembers(x Fault) {
 			}
 		}
 	case Leave:
-		if !n.creator && !n.mailbox && n.runs() && s.expendable(n) {
+		mayLeave := !n.creator && !n.mailbox
+		if mayLeave && n.isRunning() && s.expendable(n) {
 			n.post("leave", room.Draft{Kind: ordering.KindLeave})
 			n.leaving = true
-			n.drain(n.vanish)
+			n.drain(n.stopPermanently)
 		}
 	case Remove:
-		switch l := s.leader(); {
-		case s.k%4 == 0:
+		leader := s.leader()
+		switch {
+		case s.variant%4 == 0:
 			s.atHandOver = s.remove
-		case s.k%4 == 1 && l != nil:
-			s.remove(l)
+		case s.variant%4 == 1 && leader != nil:
+			s.remove(leader)
 		default:
 			s.remove(n)
 		}
 	case Fork:
-		n.forge = true
+		n.forkPending = true
 	}
 }
 
@@ -238,8 +256,9 @@ func (w *World) lateJoiners() (late []*node) {
 	if !w.faults.Has(Join) {
 		return nil
 	}
+	limit := min(2, len(w.nodes)-1)
 	for _, n := range w.nodes {
-		if !n.creator && len(late) < 2 && len(late) < len(w.nodes)-1 {
+		if !n.creator && len(late) < limit {
 			late = append(late, n)
 		}
 	}
@@ -253,8 +272,8 @@ func (n *node) revive() {
 	}
 }
 
-// vanish stops n permanently.
-func (n *node) vanish() {
+// stopPermanently stops n permanently.
+func (n *node) stopPermanently() {
 	n.kill()
 	n.state = gone
 }
@@ -264,39 +283,58 @@ func (w *World) cutFor(d time.Duration, links [][2]int) {
 	for _, l := range links {
 		w.cut(l[0], l[1])
 	}
-	w.during(d, func() {
+	w.afterInPhase(d, func() {
 		for _, l := range links {
 			w.uncut(l[0], l[1])
 		}
 	})
 }
 
-// shape returns the links to cut to give the network a random topology.
-func (w *World) shape(r *rand.Rand) (cuts [][2]int) {
-	n := len(w.nodes)
-	at := r.Perm(n)
-	half := 1 + r.IntN(n-1)
-	kind := r.IntN(6)
-	w.note(-1, "shape %s of %v, %d", [...]string{"split", "isolate", "bridge", "chain", "ring", "star"}[kind], at, half)
-	joined := func(a, b int) bool { // positions in the topology, a < b
-		switch kind {
-		case 0: // two halves
-			return (a < half) == (b < half)
-		case 1: // one isolated node
-			return a > 0
-		case 2: // two halves bridged by one node
-			return a == 0 || (a <= half) == (b <= half)
-		case 3:
-			return b == a+1
-		case 4:
-			return b == a+1 || a == 0 && b == n-1
-		}
-		return a == 0 // a star
+// topology is a shape that the fault Shape gives the network.
+type topology int
+
+const (
+	twoHalves topology = iota
+	oneIsolated
+	bridgedHalves // two halves that are connected through one node
+	chainOfNodes
+	ringOfNodes
+	starOfNodes
+)
+
+var topologyNames = [...]string{"split", "isolate", "bridge", "chain", "ring", "star"}
+
+// connects reports whether the positions a < b are linked in a topology of n nodes. half is the size of the first
+// half. The isolated node, the bridge and the center of the star are at position 0.
+func (t topology) connects(a, b, half, n int) bool {
+	switch t {
+	case twoHalves:
+		return (a < half) == (b < half)
+	case oneIsolated:
+		return a > 0
+	case bridgedHalves:
+		return a == 0 || (a <= half) == (b <= half)
+	case chainOfNodes:
+		return b == a+1
+	case ringOfNodes:
+		return b == a+1 || (a == 0 && b == n-1)
+	case starOfNodes:
+		return a == 0
 	}
+	return false
+}
+
+// randomTopologyCuts returns the links to cut to give the network a random topology.
+func (w *World) randomTopologyCuts(r *rand.Rand) (cuts [][2]int) {
+	n := len(w.nodes)
+	nodeAt := r.Perm(n) // by position in the topology
+	half := 1 + r.IntN(n-1)
+	kind := topology(r.IntN(len(topologyNames)))
+	w.note(-1, "shape %s of %v, %d", topologyNames[kind], nodeAt, half)
 	for a := range n {
 		for b := a + 1; b < n; b++ {
-			if !joined(a, b) {
-				cuts = append(cuts, [2]int{at[a], at[b]}, [2]int{at[b], at[a]})
+			if !kind.connects(a, b, half, n) {
+				cuts = append(cuts, [2]int{nodeAt[a], nodeAt[b]}, [2]int{nodeAt[b], nodeAt[a]})
 			}
 		}
 	}
@@ -306,16 +344,20 @@ func (w *World) shape(r *rand.Rand) (cuts [][2]int) {
 // falseAlarm makes n wrongly suspect a live peer for the duration d.
 func (n *node) falseAlarm(peer *node, d time.Duration) {
 	s := &n.peerStates[peer.i]
-	if !n.runs() || s.session == 0 || s.suspected {
+	if !n.isRunning() || !s.trusted() {
 		return
 	}
-	session, life := s.session, n.life
+	session := s.session
+	incarnation := n.incarnation
 	n.suspect(peer, true)
 	var end func()
 	end = func() {
+		sameSession := n.incarnation == incarnation && s.session == session
+		if !sameSession || !n.w.links[peer.i][n.i].heartbeatsPass {
+			return // the real failure detector has taken over
+		}
 		switch {
-		case n.life != life || s.session != session || !n.w.links[peer.i][n.i].passes:
-		case !n.runs():
+		case !n.isRunning():
 			n.w.after(hangUpAfter, end) // try again once n is running
 		case d > hangUpAfter:
 			n.hangUp(peer)
@@ -328,15 +370,16 @@ func (n *node) falseAlarm(peer *node, d time.Duration) {
 
 // rollBackLater snapshots n's disk now and schedules a rollback to that snapshot.
 func (n *node) rollBackLater(r *rand.Rand) {
-	image, instance := n.disk.image(), n.instance
+	image := n.disk.image()
+	instance := n.instance
 	w := n.w
-	w.during(within(r, 500*time.Millisecond, 5*time.Second), func() {
+	w.afterInPhase(randomDuration(r, 500*time.Millisecond, 5*time.Second), func() {
 		if !w.allConnected() || n.instance != instance || !w.expendable(n) {
 			return
 		}
 		n.kill()
 		w.note(n.i, "its disk is set back from %d entries to %d", n.disk.have.Count(), image.have.Count())
-		w.during(3*time.Second, func() { // let n's last messages propagate first
+		w.afterInPhase(3*time.Second, func() { // let n's last messages propagate first
 			n.disk = image
 			n.rolledBack = true
 			n.revive()
@@ -346,7 +389,7 @@ func (n *node) rollBackLater(r *rand.Rand) {
 
 // flap repeatedly cuts and restores all of n's links until the phase ends.
 func (w *World) flap(r *rand.Rand, n *node) {
-	period := within(r, 500*time.Millisecond, 9*time.Second)
+	period := randomDuration(r, 500*time.Millisecond, 9*time.Second)
 	var all [][2]int
 	for j := range w.nodes {
 		if j != n.i {
@@ -356,7 +399,7 @@ func (w *World) flap(r *rand.Rand, n *node) {
 	var again func()
 	again = func() {
 		w.cutFor(period, all)
-		w.during(2*period, again)
+		w.afterInPhase(2*period, again)
 	}
 	again()
 }

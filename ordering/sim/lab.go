@@ -18,18 +18,20 @@ var invite = ordering.InviteKey{1}
 type Lab struct {
 	devices []ed25519.PrivateKey
 	people  []ed25519.PrivateKey
-	stamps  map[stampOf]*ordering.Stamp
-	genes   map[genesisOf]ordering.Verified
+	stamps  map[stampKey]*ordering.Stamp
+	geneses map[genesisKey]ordering.Verified
 }
 
-type stampOf struct {
+// stampKey is the key of a cached client stamp.
+type stampKey struct {
 	room   ordering.RoomID
 	node   ordering.DeviceKey
 	person int
 	text   string
 }
 
-type genesisOf struct {
+// genesisKey is the key of a cached genesis entry.
+type genesisKey struct {
 	creator, number int
 	mode            ordering.Mode
 }
@@ -39,8 +41,8 @@ const maxStamps = 100_000
 
 // NewLab returns a Lab with deterministic keys.
 func NewLab() *Lab {
-	l := &Lab{stamps: make(map[stampOf]*ordering.Stamp), genes: make(map[genesisOf]ordering.Verified)}
-	for i := range maxCrowd {
+	l := &Lab{stamps: make(map[stampKey]*ordering.Stamp), geneses: make(map[genesisKey]ordering.Verified)}
+	for i := range maxScriptNodes {
 		l.devices = append(l.devices, keyOf(byte(1+i)))
 	}
 	for i := range 3 {
@@ -49,6 +51,7 @@ func NewLab() *Lab {
 	return l
 }
 
+// keyOf derives a deterministic key from b.
 func keyOf(b byte) ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{b}, ed25519.SeedSize))
 }
@@ -65,19 +68,19 @@ func (l *Lab) origin(i, instance int) ordering.Origin {
 // genesis returns the genesis entry and ID of the room created by the node with index creator. They depend
 // only on the arguments, not on the seed.
 func (l *Lab) genesis(creator, number int, mode ordering.Mode) (ordering.Verified, ordering.RoomID) {
-	k := genesisOf{creator, number, mode}
-	g, ok := l.genes[k]
+	k := genesisKey{creator, number, mode}
+	g, ok := l.geneses[k]
 	if !ok {
-		g = room.Found(l.origin(creator, 0), l.devices[creator],
-			ordering.Genesis{Name: "room", Mode: mode, NodeName: nodeName(number), Invite: invite}, time.Unix(1_000_000, 0))
-		l.genes[k] = g
+		content := ordering.Genesis{Name: "room", Mode: mode, NodeName: nodeName(number), Invite: invite}
+		g = room.Found(l.origin(creator, 0), l.devices[creator], content, time.Unix(1_000_000, 0))
+		l.geneses[k] = g
 	}
 	return g, ordering.RoomID(g.Run().Last().Hash())
 }
 
 // stamp returns person's client signature for submitting text to node.
 func (l *Lab) stamp(r ordering.RoomID, node ordering.DeviceKey, person int, text string) *ordering.Stamp {
-	k := stampOf{r, node, person, text}
+	k := stampKey{r, node, person, text}
 	s, ok := l.stamps[k]
 	if !ok {
 		if len(l.stamps) >= maxStamps {

@@ -17,21 +17,21 @@ const (
 	maxMailboxFaults = 10 // mailbox faults per world
 )
 
-// box is the mailbox-related state of a node.
-type box struct {
+// mailboxState is the mailbox-related state of a node.
+type mailboxState struct {
 	mailbox          bool
 	mailboxFull      bool // out of space for runs
 	withholdsEntries bool // withholds entries from peers
-	settled          bool // was designated as a settler at some point
+	everSettler      bool // was designated as a settler at some point
 }
 
 // addMailboxes adds one to three mailbox nodes, if enabled, and turns off the fault classes that are not
-// simulated with mailboxes.
+// simulated with mailboxes. numbers holds unused node numbers, counted from 0.
 func (w *World) addMailboxes(numbers []int) {
 	if !w.opt.Mailboxes {
 		return
 	}
-	w.mailboxRand = newRand(w.opt.Seed, ofMailboxes)
+	w.mailboxRand = newRand(w.opt.Seed, streamMailboxes)
 	w.faults &^= Faults(0).With(OldImage, Fork, Liar, Lose)
 	for _, number := range numbers[:1+w.mailboxRand.IntN(maxMailboxes)] {
 		n := w.newNode(len(w.nodes), number+1, false)
@@ -40,8 +40,8 @@ func (w *World) addMailboxes(numbers []int) {
 	}
 }
 
-// split partitions nodes into mailboxes and members.
-func split(nodes []*node) (mailboxes, members []*node) {
+// splitMailboxes partitions nodes into mailboxes and members.
+func splitMailboxes(nodes []*node) (mailboxes, members []*node) {
 	for _, n := range nodes {
 		if n.mailbox {
 			mailboxes = append(mailboxes, n)
@@ -52,27 +52,28 @@ func split(nodes []*node) (mailboxes, members []*node) {
 	return mailboxes, members
 }
 
+// pick returns a random one of nodes.
 func pick(r *rand.Rand, nodes []*node) *node { return nodes[r.IntN(len(nodes))] }
 
 // setMailbox makes the administrator n add or remove the mailbox m.
 func (n *node) setMailbox(m *node, on bool) {
-	n.decidesOn(ordering.Decision{Deed: ordering.Mailbox, Device: m.self.Device, Name: m.name(), On: on})
+	n.postDecision(ordering.Decision{Deed: ordering.Mailbox, Device: m.self.Device, Name: m.name(), On: on})
 }
 
 // setSettler makes the administrator n designate m as a settler, or revoke that.
 func (n *node) setSettler(m *node, on bool) {
-	m.settled = m.settled || on
-	n.decidesOn(ordering.Decision{Deed: ordering.Settle, Device: m.self.Device, Name: m.name(), On: on})
+	m.everSettler = m.everSettler || on
+	n.postDecision(ordering.Decision{Deed: ordering.Settle, Device: m.self.Device, Name: m.name(), On: on})
 }
 
-// settles reports whether m is a settler (a designated voter) according to n's graph.
-func (n *node) settles(m *node) bool {
+// isSettler reports whether m is a settler (a designated voter) according to n's graph.
+func (n *node) isSettler(m *node) bool {
 	return slices.Contains(n.core.Graph().Settlers(), m.self.Device)
 }
 
 // anySettled reports whether any node was ever designated as a settler.
 func (w *World) anySettled() bool {
-	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.settled })
+	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.everSettler })
 }
 
 // chooseSettlers designates all mailboxes as settlers in half of the worlds. It runs at the end of the first
@@ -81,11 +82,11 @@ func (w *World) chooseSettlers() {
 	if !w.opt.Mailboxes || w.mailboxRand.IntN(2) == 0 {
 		return
 	}
-	mailboxes, _ := split(w.nodes)
+	mailboxes, _ := splitMailboxes(w.nodes)
 	for _, m := range mailboxes {
 		w.creator().setSettler(m, true)
 	}
-	w.run(within(w.mailboxRand, 0, 3*w.stable()), nil)
+	w.run(randomDuration(w.mailboxRand, 0, 3*w.stableWait()), nil)
 }
 
 // planMailboxes schedules the mailbox faults.
@@ -94,51 +95,72 @@ func (w *World) planMailboxes() {
 		return
 	}
 	for range w.mailboxRand.IntN(maxMailboxFaults + 1) {
-		w.during(within(w.mailboxRand, 0, w.plan.safety), w.hitMailbox)
+		w.afterInPhase(randomDuration(w.mailboxRand, 0, w.plan.faultTime), w.injectMailboxFault)
 	}
 }
 
-func (w *World) hitMailbox() {
-	r, admin := w.mailboxRand, w.creator()
-	mailboxes, members := split(w.nodes)
-	m, brief := pick(r, mailboxes), within(r, 50*time.Millisecond, 6*time.Second)
+// injectMailboxFault injects one random mailbox fault, or makes an administrator change a mailbox or a settler.
+func (w *World) injectMailboxFault() {
+	r := w.mailboxRand
+	mailboxes, members := splitMailboxes(w.nodes)
+	m := pick(r, mailboxes)
+	duration := randomDuration(r, 50*time.Millisecond, 6*time.Second)
+	admin := w.creator()
 	if admins := w.admins(); len(admins) > 0 {
 		admin = pick(r, admins)
 	}
-	decides := admin.runs() && admin.core != nil && !admin.older
-	switch k := r.IntN(10); {
-	case k == 0:
+	canDecide := admin.hasRunningCore() && !admin.oldVersion
+	variant := r.IntN(10)
+	switch {
+	case variant == 0:
 		m.kill()
-		w.during(brief, m.revive)
-	case k == 1:
+		w.afterInPhase(duration, m.revive)
+	case variant == 1:
 		m.setMailboxFull(true)
-		w.during(brief, func() { m.setMailboxFull(false) })
-	case k == 2:
+		w.afterInPhase(duration, func() { m.setMailboxFull(false) })
+	case variant == 2:
 		m.withholdsEntries = true
-		w.during(brief, func() { m.withholdsEntries = false })
-	case k == 3: // the members sleep, and wake one at a time
+		w.afterInPhase(duration, func() { m.withholdsEntries = false })
+	case variant == 3: // the members sleep, and wake one at a time
 		for i, n := range members {
 			n.sleep()
-			w.during(time.Duration(i)*brief/2, func() { n.wake(0) })
-			w.during(time.Duration(i+1)*brief/2, n.sleep)
+			w.afterInPhase(time.Duration(i)*duration/2, func() { n.wake(0) })
+			w.afterInPhase(time.Duration(i+1)*duration/2, n.sleep)
 		}
-	case !decides:
-	case k == 4 && m.runs() && !m.leaving && admin.core.Graph().IsMailbox(m.self.Device):
-		admin.removes(m)
-		if w.expendable(m) {
-			(&injection{World: w, r: r, brief: brief, k: r.IntN(1 << 20)}).planDeparture(m)
-		} else {
-			m.leaving, m.lingers = true, true // keep it running so that it can hand over its vote
-		}
-	case k == 5:
-		m = pick(r, members)
-		fallthrough
+	case !canDecide: // the remaining variants need an administrator
+	case variant == 4 && admin.canRemoveMailbox(m):
+		w.removeMailbox(admin, m, duration)
+	case variant == 5:
+		admin.toggleSettler(pick(r, members))
 	default:
-		if !m.older && !m.leaving { // check leaving, since a full disk may have lost m's removal
-			admin.setSettler(m, !admin.settles(m))
-		}
+		admin.toggleSettler(m)
 	}
-	w.troubled = true
+	w.extraFaults = true
+}
+
+// canRemoveMailbox reports whether m is running and is still a mailbox according to n's graph.
+func (n *node) canRemoveMailbox(m *node) bool {
+	return m.isRunning() && !m.leaving && n.core.Graph().IsMailbox(m.self.Device)
+}
+
+// removeMailbox makes admin remove the mailbox m. duration scales the time after which m may stop.
+func (w *World) removeMailbox(admin, m *node, duration time.Duration) {
+	admin.remove(m)
+	if !w.expendable(m) {
+		m.leaving = true
+		m.lingers = true // keep it running so that it can hand over its vote
+		return
+	}
+	r := w.mailboxRand
+	s := &injection{World: w, r: r, duration: duration, variant: r.IntN(1 << 20)}
+	s.planDeparture(m)
+}
+
+// toggleSettler makes the administrator n designate m as a settler, or revoke that if m is one already.
+func (n *node) toggleSettler(m *node) {
+	if !m.oldVersion && !m.leaving { // check leaving, since a full disk may have lost m's removal
+		n.setSettler(m, !n.isSettler(m))
+	}
 }
 
 // setMailboxFull sets whether the mailbox n is full. A full mailbox rejects runs and yields leadership if there are
@@ -146,21 +168,21 @@ func (w *World) hitMailbox() {
 func (n *node) setMailboxFull(full bool) {
 	n.w.note(n.i, "is full: %t", full)
 	n.mailboxFull = full
-	n.health()
+	n.queueHealthReport()
 }
 
-// yields reports whether the full mailbox n should give up leadership by reporting its disk as unwritable.
-func (n *node) yields() bool { return n.mailboxFull && len(n.core.Order().Voters) > 1 }
+// yieldsLeadership reports whether the full mailbox n should give up leadership by reporting its disk as unwritable.
+func (n *node) yieldsLeadership() bool { return n.mailboxFull && len(n.core.Order().Voters) > 1 }
 
 // refuses reports whether n drops m. A full mailbox without a seat drops Raft messages, because their records
 // contain runs.
 func (n *node) refuses(m ordering.Message) bool {
-	_, records := m.(*ordering.Raft)
-	return records && n.mailboxFull && !n.core.HasSeat(n.self.Device)
+	_, isRaft := m.(*ordering.Raft)
+	return isRaft && n.mailboxFull && !n.core.HasSeat(n.self.Device)
 }
 
-// keepsBack reports whether n suppresses m because it is a mailbox that withholds entries.
-func (n *node) keepsBack(m ordering.Message) bool {
+// withholdsPush reports whether n suppresses m because it is a mailbox that withholds entries.
+func (n *node) withholdsPush(m ordering.Message) bool {
 	_, push := m.(*ordering.Push)
 	return push && n.withholdsEntries
 }
@@ -173,9 +195,9 @@ func (w *World) healMailboxes() {
 		if n.mailboxFull {
 			n.setMailboxFull(false)
 		}
-		if n.older && w.anySettled() {
+		if n.oldVersion && w.anySettled() {
 			n.kill()
-			n.older = false
+			n.oldVersion = false
 		}
 	}
 }
@@ -185,35 +207,35 @@ func (w *World) healMailboxes() {
 //   - if only mailboxes vote, its own message becomes final (M3)
 //   - what a sole voter made final is also final for later members (M14)
 func (w *World) takeTurns() {
-	mailboxes, members := split(w.staying())
-	if len(mailboxes) == 0 || w.anyOlder() || !w.creator().core.Graph().IsMailbox(mailboxes[0].self.Device) {
+	mailboxes, members := splitMailboxes(w.staying())
+	if len(mailboxes) == 0 || w.anyOldVersion() {
 		return
 	}
-	w.act++
-	w.troubled = true
-	final := !slices.ContainsFunc(w.canon.newestConfs(1)[0].voters, func(o ordering.Origin) bool {
-		return !slices.Contains(mailboxes, w.owner(o))
-	})
-	final = final && !slices.ContainsFunc(members, w.creator().settles) // a member may be about to become a voter
+	mailbox := mailboxes[0]
+	if !w.creator().core.Graph().IsMailbox(mailbox.self.Device) {
+		return
+	}
+	w.phase++
+	w.extraFaults = true
+	// A member that is a settler may be about to become a voter.
+	onlyMailboxesVote := w.allOwnedBy(w.canon.newestConfs(1)[0].voters, mailboxes) &&
+		!slices.ContainsFunc(members, w.creator().isSettler)
 	for _, n := range members {
 		n.kill()
 	}
 	w.mailboxRand.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
 	var attested uint64 // final index when the last sole voter went offline
 	for _, n := range members[:min(len(members), 3)] {
-		w.run(within(w.mailboxRand, 0, 3*time.Second), nil)
+		w.run(randomDuration(w.mailboxRand, 0, 3*time.Second), nil)
 		n.revive()
 		w.messages++
 		n.post("alone", w.draft(n, w.messages))
-		w.await("M1", 30*time.Second, func() string { return w.unmailed(n, mailboxes[0]) })
-		w.await("M14", 30*time.Second, func() string { return w.unattested(n, attested) })
-		if final {
-			w.await("M3", 30*time.Second, func() string { return w.disagreement([]*node{n, mailboxes[0]}) })
+		w.await("M1", 30*time.Second, func() string { return w.mailboxMismatch(n, mailbox) })
+		w.await("M14", 30*time.Second, func() string { return w.missingAttested(n, attested) })
+		if onlyMailboxesVote {
+			w.await("M3", 30*time.Second, func() string { return w.disagreement([]*node{n, mailbox}) })
 		} else if w.fail == nil && slices.Equal(n.core.Order().Voters, []ordering.Origin{n.self}) {
-			w.run(3*time.Second, nil)
-			index := n.disk.index
-			w.run(2*time.Second, nil)
-			if n.disk.index == index && mailboxes[0].disk.index == index && n.core.HasSeat(n.self.Device) {
+			if index, ok := w.awaitAttestation(n, mailbox); ok {
 				attested = index
 			}
 		}
@@ -224,22 +246,59 @@ func (w *World) takeTurns() {
 	}
 }
 
+// allOwnedBy reports whether each of origins is the current origin of one of nodes.
+func (w *World) allOwnedBy(origins []ordering.Origin, nodes []*node) bool {
+	for _, o := range origins {
+		if !slices.Contains(nodes, w.nodeByOrigin(o)) {
+			return false
+		}
+	}
+	return true
+}
+
+// awaitAttestation gives a sole voter time to attest its final list to mailbox, and returns the length of the list.
+// ok is true if the list stopped growing, the mailbox has all of it, and the voter still has its seat.
+func (w *World) awaitAttestation(voter, mailbox *node) (index uint64, ok bool) {
+	w.run(3*time.Second, nil)
+	index = voter.disk.finalCount
+	w.run(2*time.Second, nil)
+	inSync := voter.disk.finalCount == index && mailbox.disk.finalCount == index
+	return index, inSync && voter.core.HasSeat(voter.self.Device)
+}
+
 // loseSettlers is an extra phase in which all settlers are lost permanently. An administrator revokes their
 // role and recovers the room without them (M5).
 func (w *World) loseSettlers() {
 	if !w.anySettled() {
 		return
 	}
-	r, c, voters := w.mailboxRand, w.creator(), w.canon.newestConfs(1)[0].voters
-	lost := slices.DeleteFunc(w.staying(), func(n *node) bool { return !c.settles(n) })
-	_, heirs := split(slices.DeleteFunc(w.staying(), c.settles))
-	if len(heirs) == 0 || slices.ContainsFunc(voters, func(o ordering.Origin) bool { return !slices.Contains(lost, w.owner(o)) }) {
+	r := w.mailboxRand
+	creator := w.creator()
+	voters := w.canon.newestConfs(1)[0].voters
+	settlers := slices.DeleteFunc(w.staying(), func(n *node) bool { return !creator.isSettler(n) })
+	_, heirs := splitMailboxes(slices.DeleteFunc(w.staying(), creator.isSettler))
+	if len(heirs) == 0 || !w.allOwnedBy(voters, settlers) {
 		return
 	}
-	w.act++
+	w.phase++
 	heir := pick(r, heirs)
-	if !c.isAdmin(heir) {
-		c.decides(ordering.Appoint, heir)
+	w.ensureAdmin(heir)
+	soleVoterIsMailbox := len(voters) == 1 && settlers[0].mailbox && w.nodeByOrigin(voters[0]) == settlers[0]
+	if soleVoterIsMailbox && r.IntN(2) == 0 {
+		if !w.rollBackMailbox(settlers[0], heirs) {
+			return
+		}
+	}
+	if w.losePermanently(settlers) {
+		w.recoverFromLostSettlers(heir, voters)
+	}
+}
+
+// ensureAdmin makes the creator appoint heir if necessary, and waits until all nodes agree.
+func (w *World) ensureAdmin(heir *node) {
+	creator := w.creator()
+	if !creator.isAdmin(heir) {
+		creator.decide(ordering.Appoint, heir)
 	}
 	w.await("U8", 30*time.Second, func() string {
 		if !heir.isAdmin(heir) {
@@ -247,26 +306,34 @@ func (w *World) loseSettlers() {
 		}
 		return w.disagreement(w.staying())
 	})
-	if len(voters) == 1 && lost[0].mailbox && w.owner(voters[0]) == lost[0] && r.IntN(2) == 0 && !w.restore(lost[0], heirs) {
-		return
-	}
+}
+
+// losePermanently stops the nodes in lost for good, shortly after some posts. It returns false if they have data
+// that no other node has, since no recovery can preserve that.
+func (w *World) losePermanently(lost []*node) bool {
+	r := w.mailboxRand
 	for range r.IntN(8) {
-		w.during(within(r, 0, 50*time.Millisecond), w.postRandom)
+		w.afterInPhase(randomDuration(r, 0, 50*time.Millisecond), w.postRandom)
 	}
-	w.run(within(r, 0, 60*time.Millisecond), nil)
-	if !w.run(5*time.Second, func() bool { return !w.unshared(lost...) }) {
-		return
+	w.run(randomDuration(r, 0, 60*time.Millisecond), nil)
+	shared := w.run(5*time.Second, func() bool { return !w.haveUnreplicatedData(lost...) })
+	if !shared {
+		return false
 	}
 	for _, n := range lost {
 		n.leaving = true
-		n.vanish()
+		n.stopPermanently()
 	}
-	if w.unshared(lost...) { // their in-flight commits may have completed
-		return
-	}
+	return !w.haveUnreplicatedData(lost...) // their in-flight commits may have completed
+}
+
+// recoverFromLostSettlers makes the administrator heir revoke all settlers and recover the room. The voters must
+// then change from oldVoters, and the remaining nodes must converge.
+func (w *World) recoverFromLostSettlers(heir *node, oldVoters []ordering.Origin) {
 	for _, d := range heir.core.Graph().Settlers() {
-		if m := w.find(d); m.mailbox && r.IntN(2) == 0 {
-			heir.removes(m)
+		m := w.nodeByDevice(d)
+		if m.mailbox && w.mailboxRand.IntN(2) == 0 {
+			heir.remove(m)
 		} else {
 			heir.setSettler(m, false)
 		}
@@ -274,8 +341,9 @@ func (w *World) loseSettlers() {
 	w.run(time.Second, nil)
 	w.tryToRecover(heir)
 	all := w.staying()
-	w.await("U15", 2*time.Minute+2*w.hold()+2*w.stable(), func() string {
-		if f := w.canon.newestConfs(1)[0]; !slices.Contains(f.voters, heir.self) && slices.Equal(f.voters, voters) {
+	w.await("U15", w.convergenceLimit(2*time.Minute), func() string {
+		voters := w.canon.newestConfs(1)[0].voters
+		if !slices.Contains(voters, heir.self) && slices.Equal(voters, oldVoters) {
 			return "the administrator has not gone on yet"
 		}
 		return w.disagreement(all)
@@ -286,38 +354,43 @@ func (w *World) loseSettlers() {
 	}
 }
 
-// restore rolls the sole voting mailbox m back to a backup. The first member it then meets has missed the
+// rollBackMailbox rolls the sole voting mailbox m back to a backup. The first member it then meets has missed the
 // newer finals (M13). It reports whether the scenario can continue, which requires m to detect the rollback
 // once the others return.
-func (w *World) restore(m *node, members []*node) bool {
+func (w *World) rollBackMailbox(m *node, members []*node) bool {
 	if len(members) < 2 || w.fail != nil {
 		return w.fail == nil
 	}
-	r, instance := w.mailboxRand, m.instance
+	r := w.mailboxRand
+	instance := m.instance
 	r.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
 	late, writer := members[0], members[1]
 	late.kill()
-	w.run(within(r, 0, 5*time.Second), nil)
+	w.run(randomDuration(r, 0, 5*time.Second), nil)
 	image := m.disk.image()
 	w.messages++
 	writer.post("after the backup", w.draft(writer, w.messages))
-	w.await("M3", 30*time.Second, func() string { return w.unmailed(writer, m) + w.disagreement([]*node{writer, m}) })
+	w.await("M3", 30*time.Second, func() string {
+		return w.mailboxMismatch(writer, m) + w.disagreement([]*node{writer, m})
+	})
 	for _, n := range w.staying() {
 		if n != m {
 			n.kill()
 		}
 	}
-	if w.unshared(m) { // the rollback would lose that data
+	if w.haveUnreplicatedData(m) { // the rollback would lose that data
 		return false
 	}
 	m.kill()
 	w.faults = w.faults.With(OldImage)
-	m.disk, m.rolledBack, m.copied = image, true, true
+	m.disk = image
+	m.rolledBack = true
+	m.copied = true
 	m.revive()
 	late.revive()
 	w.messages++
 	late.post("alone", w.draft(late, w.messages))
-	w.run(within(r, time.Second, 10*time.Second), nil)
+	w.run(randomDuration(r, time.Second, 10*time.Second), nil)
 	w.heal(w.staying())
 	w.await("M13", 30*time.Second, func() string {
 		if m.instance == instance {
@@ -329,17 +402,18 @@ func (w *World) restore(m *node, members []*node) bool {
 	return w.fail == nil
 }
 
-// unshared reports whether the nodes in lost have finals or records that no other node has. Their whole log
+// haveUnreplicatedData reports whether the nodes in lost have finals or records that no other node has. Their whole log
 // counts, since a sole voter commits everything it appends.
-func (w *World) unshared(lost ...*node) bool {
-	var theirs, ours uint64
+func (w *World) haveUnreplicatedData(lost ...*node) bool {
+	var lostLast, othersCommit uint64 // highest log indexes
 	var origins []ordering.Origin
 	for _, n := range w.nodes {
 		if slices.Contains(lost, n) {
-			theirs, origins = max(theirs, n.disk.last()), append(origins, n.self)
+			lostLast = max(lostLast, n.disk.lastIndex())
+			origins = append(origins, n.self)
 		} else {
-			ours = max(ours, n.disk.control.Hard.Commit)
+			othersCommit = max(othersCommit, n.disk.control.Hard.Commit)
 		}
 	}
-	return theirs > ours || w.holdUniqueData(origins)
+	return lostLast > othersCommit || w.holdUniqueData(origins)
 }

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"slices"
 	"time"
 
 	"tertulia/ordering"
@@ -11,9 +10,9 @@ import (
 // This file simulates admitting and removing members. The H6 checks, in check_members.go, walk the causal
 // past of an Admit themselves instead of using package dag.
 
-// admits makes n admit joiner. It uses the room's initial invite, or a new one if a removal has invalidated
+// admit makes n admit joiner. It uses the room's initial invite, or a new one if a removal has invalidated
 // that.
-func (n *node) admits(joiner *node) {
+func (n *node) admit(joiner *node) {
 	if joiner.mailbox {
 		n.setMailbox(joiner, true)
 		return
@@ -23,17 +22,19 @@ func (n *node) admits(joiner *node) {
 		key = ordering.InviteKey{2, byte(n.core.NextSeq()), byte(n.core.NextSeq() >> 8)}
 		n.post("invite", room.Draft{Kind: ordering.KindInvite, Body: ordering.Invite{Key: key}.Encode()})
 	}
-	n.admitsBy(key, joiner)
+	n.admitWithInvite(key, joiner)
 }
 
-func (n *node) admitsBy(key ordering.InviteKey, joiner *node) {
+// admitWithInvite makes n admit joiner with the given invite, whether or not that is valid.
+func (n *node) admitWithInvite(key ordering.InviteKey, joiner *node) {
 	n.post("admit", room.Draft{
 		Kind: ordering.KindAdmit,
 		Body: ordering.Admit{Device: joiner.self.Device, Invite: key, Name: joiner.name()}.Encode(),
 	})
 }
 
-func (n *node) removes(member *node) {
+// remove makes n post the removal of a member or mailbox.
+func (n *node) remove(member *node) {
 	if member.mailbox {
 		n.setMailbox(member, false)
 		return
@@ -41,50 +42,73 @@ func (n *node) removes(member *node) {
 	n.post("remove", room.Draft{Kind: ordering.KindRemove, Body: ordering.Remove{Device: member.self.Device}.Encode()})
 }
 
-// comeBack readmits the removed node n and restarts it with its old disk. n.leaving is cleared once all other
+// rejoin readmits the removed node n and restarts it with its old disk. n.leaving is cleared once all other
 // nodes see n as a member.
-func (w *World) comeBack(n *node) {
-	c := w.readmitter(n)
-	again := func(f func()) { w.during(300*time.Millisecond, f) }
-	if n.state != gone || c.core == nil || !c.allPersisted() {
-		again(func() { w.comeBack(n) })
+func (w *World) rejoin(n *node) {
+	const retryDelay = 300 * time.Millisecond
+	admitter := w.readmitter(n)
+	admitterIsReady := admitter.core != nil && admitter.allPersisted()
+	if n.state != gone || !admitterIsReady {
+		w.afterInPhase(retryDelay, func() { w.rejoin(n) })
 		return
 	}
 	w.note(n.i, "comes back")
-	if !c.core.Graph().Keeps(n.self.Device) {
-		c.admits(n)
-	}
+	admitter.admitIfAbsent(n)
 	n.state = dead
 	n.start()
-	var look func()
-	look = func() {
-		if w.known(n) {
+	var poll func()
+	poll = func() {
+		if w.isReadmittedEverywhere(n) {
 			n.leaving = false
 			return
 		}
-		if c := w.readmitter(n); c.core != nil && c.allPersisted() && !c.core.Graph().Keeps(n.self.Device) {
-			c.admits(n) // the earlier admitter was removed or demoted
-		}
-		again(look)
+		w.readmitter(n).admitIfAbsent(n) // the earlier admitter may have been removed or demoted
+		w.afterInPhase(retryDelay, poll)
 	}
-	again(look)
+	w.afterInPhase(retryDelay, poll)
 }
 
-// known reports whether every remaining node has all removals of n and still considers n a member.
-func (w *World) known(n *node) bool {
+// admitIfAbsent makes n admit joiner, unless joiner is in the room already, or n has no core or unsaved posts.
+func (n *node) admitIfAbsent(joiner *node) {
+	isReady := n.core != nil && n.allPersisted()
+	if isReady && !n.core.Graph().Keeps(joiner.self.Device) {
+		n.admit(joiner)
+	}
+}
+
+// isReadmittedEverywhere reports whether every remaining node has all removals of n and still considers n a member.
+func (w *World) isReadmittedEverywhere(n *node) bool {
 	var removals []ordering.Ref
 	for _, e := range w.canon.entries {
-		if gone, removes := e.Excludes(); removes && gone == n.self.Device {
+		if removed, removes := e.Excludes(); removes && removed == n.self.Device {
 			removals = append(removals, e.Ref())
 		}
 	}
-	return !slices.ContainsFunc(w.staying(), func(m *node) bool {
-		return !m.leaving && (m.core == nil || !m.allPersisted() || !m.core.Graph().Keeps(n.self.Device) ||
-			slices.ContainsFunc(removals, func(r ordering.Ref) bool { return !m.core.Graph().HoldsRef(r) }))
-	})
+	for _, m := range w.staying() {
+		if m.leaving {
+			continue
+		}
+		if m.core == nil || !m.allPersisted() {
+			return false
+		}
+		if !m.core.Graph().Keeps(n.self.Device) || !m.holdsAll(removals) {
+			return false
+		}
+	}
+	return true
 }
 
-// admits reports whether d contains the entry that admitted m.
+// holdsAll reports whether n's graph contains all entries in refs.
+func (n *node) holdsAll(refs []ordering.Ref) bool {
+	for _, r := range refs {
+		if !n.core.Graph().HoldsRef(r) {
+			return false
+		}
+	}
+	return true
+}
+
+// admits reports whether d contains the entry that admitted m. The creator needs no such entry.
 func (d *disk) admits(m *node) bool {
 	for _, run := range d.runs {
 		for _, e := range run.Entries() {

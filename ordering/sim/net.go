@@ -14,21 +14,22 @@ const maxHeld = 512
 
 // link carries messages from node i to node j.
 type link struct {
-	i, j     int
-	cuts     int // number of active faults that cut the link
-	jams     int // number of active faults that stall the link
-	delay    time.Duration
-	jitter   time.Duration
-	slow     time.Duration // extra delay from a fault
-	loss     float64
-	double   float64
-	reorders bool          // messages may be reordered
-	last     time.Duration // arrival time of the last message sent
-	held     []func()
-	clear    bool // the sender runs, and the link is open
-	passes   bool // heartbeats get through
+	i, j           int
+	cuts           int // number of active faults that cut the link
+	jams           int // number of active faults that stall the link
+	delay          time.Duration
+	jitter         time.Duration
+	slow           time.Duration // extra delay from a fault
+	loss           float64       // probability that a message is lost
+	duplication    float64       // probability that a message is duplicated
+	reorders       bool          // messages may be reordered
+	lastArrival    time.Duration // arrival time of the last message sent
+	held           []func()      // deliveries that are buffered until the link opens
+	usable         bool          // the sender runs, and the link is open
+	heartbeatsPass bool          // heartbeats get through
 }
 
+// newLink returns a link from node i to node j with a random delay and jitter.
 func (w *World) newLink(i, j int, r *rand.Rand) *link {
 	l := &link{i: i, j: j}
 	l.delay = 200*time.Microsecond + time.Duration(r.Int64N(int64(w.plan.delay)))
@@ -36,13 +37,14 @@ func (w *World) newLink(i, j int, r *rand.Rand) *link {
 	return l
 }
 
+// open reports whether no fault blocks the link.
 func (l *link) open() bool { return l.cuts == 0 && l.jams == 0 }
 
 // transitTime returns a random transit time for one message on l.
 func (w *World) transitTime(l *link) time.Duration {
 	d := l.delay + l.slow
 	if l.jitter > 0 {
-		d += time.Duration(w.net.Int64N(int64(l.jitter)))
+		d += time.Duration(w.netRand.Int64N(int64(l.jitter)))
 	}
 	return d
 }
@@ -50,53 +52,61 @@ func (w *World) transitTime(l *link) time.Duration {
 // send checks m against the invariants and sends it over the simulated link.
 func (n *node) send(m room.Envelope) {
 	w := n.w
-	to := w.find(m.To)
+	to := w.nodeByDevice(m.To)
 	if to == nil || to == n {
 		w.failf(n.i, "U14", "sends to an unknown node: %s", w.describe(m.Msg))
 		return
 	}
 	w.stats.Messages++
 	n.history().checkSent(n, m.Msg)
-	s, l := n.peerStates[to.i].session, w.links[n.i][to.i]
+	session := n.peerStates[to.i].session
 	if w.tracing() {
-		fate := ""
-		if s == 0 {
-			fate = " (not connected)"
+		remark := ""
+		if session == 0 {
+			remark = " (not connected)"
 		}
-		w.note(n.i, "  -> n%d %s%s", to.i, w.describe(m.Msg), fate)
+		w.note(n.i, "  -> n%d %s%s", to.i, w.describe(m.Msg), remark)
 	}
-	if s == 0 || n.withholds(m) || n.keepsBack(m.Msg) {
+	if session == 0 || n.withholds(m) || n.withholdsPush(m.Msg) {
 		return
 	}
-	m.Msg = n.forgeFor(to, m.Msg)
+	n.sendOverLink(to, session, n.forgeFor(to, m.Msg))
+}
+
+// sendOverLink transmits m, subject to the link's loss and duplication. A signal is encoded and decoded first, to
+// test its wire format.
+func (n *node) sendOverLink(to *node, session int, m ordering.Message) {
+	w := n.w
+	l := w.links[n.i][to.i]
 	copies := 1
-	if l.loss > 0 && w.net.Float64() < l.loss {
+	if l.loss > 0 && w.netRand.Float64() < l.loss {
 		return
 	}
-	if l.double > 0 && w.net.Float64() < l.double {
+	if l.duplication > 0 && w.netRand.Float64() < l.duplication {
 		copies = 2
 	}
-	if sig, ok := m.Msg.(ordering.Signal); ok { // round-trip through the wire encoding
-		back, err := ordering.DecodeSignal(ordering.EncodeSignal(sig))
+	if signal, ok := m.(ordering.Signal); ok {
+		decoded, err := ordering.DecodeSignal(ordering.EncodeSignal(signal))
 		if err != nil {
-			w.failf(n.i, "U14", "sends a signal that cannot be decoded: %s: %v", w.describe(m.Msg), err)
+			w.failf(n.i, "U14", "sends a signal that cannot be decoded: %s: %v", w.describe(m), err)
 			return
 		}
-		m.Msg = back
+		m = decoded
 	}
 	for range copies {
-		n.transmit(to, s, m.Msg)
+		n.transmit(to, session, m)
 	}
-	if n.lies && len(n.replayable) < maxReplayable {
-		n.replayable = append(n.replayable, m.Msg)
+	if n.isLiar && len(n.replayable) < maxReplayable {
+		n.replayable = append(n.replayable, m)
 	}
-	w.maybeRedeliver(n, to, m.Msg)
+	w.maybeRedeliver(n, to, m)
 }
 
 // transmit puts one copy of m on the link to a peer.
 func (n *node) transmit(to *node, session int, m ordering.Message) {
 	p := n.w.rec.sendMessage(n, to, m)
-	if !n.w.carry(n.w.links[n.i][to.i], p.intercept(func() { to.deliver(n, session, m, p) }, nil)) {
+	arrive := p.intercept(func() { to.deliver(n, session, m, p) }, nil)
+	if !n.w.carry(n.w.links[n.i][to.i], arrive) {
 		p.lose()
 	}
 }
@@ -112,8 +122,8 @@ func (w *World) carry(l *link, arrive func()) bool {
 	}
 	at := w.now + w.transitTime(l)
 	if !l.reorders {
-		at = max(at, l.last)
-		l.last = at
+		at = max(at, l.lastArrival)
+		l.lastArrival = at
 	}
 	w.after(at-w.now, arrive)
 	return true
@@ -136,7 +146,7 @@ func (n *node) deliver(from *node, session int, m ordering.Message, p *packet) {
 			p.receive(func() { n.receive(from.self.Device, push.Run) })
 			return
 		}
-		if n.lies {
+		if n.isLiar {
 			m = n.stripEvidence(m)
 		}
 		p.receive(func() { n.deliverSignal(from, m) })
@@ -152,11 +162,25 @@ func (n *node) deliverSignal(from *node, m ordering.Message) {
 	}
 	n.w.note(n.i, "refuses %s: %v", n.w.describe(m), err)
 	n.w.stats.Refused++
-	var refusal *ordering.Refusal
-	renewed := from.lies || n.instance > 0 || n.w.faults.Has(Wipe) || n.w.faults.Has(OldImage) || n.w.faults.Has(Fork) // some peers still talk to the old instance
-	if !renewed && errors.As(err, &refusal) && (refusal.Reason == ordering.Malformed || refusal.Reason == ordering.Oversize || refusal.Reason == ordering.BadSignature) {
+	// After a node restarts as a new instance, some peers still talk to the old one.
+	faults := n.w.faults
+	mayBeRenewed := n.instance > 0 || faults.Has(Wipe) || faults.Has(OldImage) || faults.Has(Fork)
+	if from.isLiar || mayBeRenewed {
+		return
+	}
+	if rejectsAsInvalid(err) {
 		n.w.failf(n.i, "U8", "refuses the signal of an honest replica: %s: %v", n.w.describe(m), err)
 	}
+}
+
+// rejectsAsInvalid reports whether err refuses a message that no correct replica could have sent.
+func rejectsAsInvalid(err error) bool {
+	var refusal *ordering.Refusal
+	if !errors.As(err, &refusal) {
+		return false
+	}
+	reason := refusal.Reason
+	return reason == ordering.Malformed || reason == ordering.Oversize || reason == ordering.BadSignature
 }
 
 // receive hands a run to the core. It was verified when it was written.
@@ -179,15 +203,16 @@ func (n *node) checkRefusal(err error) {
 	var refusal *ordering.Refusal
 	if errors.As(err, &refusal) {
 		mayFork := n.w.faults.Has(OldImage) || n.w.faults.Has(Fork)
-		if refusal.Reason == ordering.Duplicate || refusal.Reason == ordering.Fork && mayFork {
+		expectedFork := refusal.Reason == ordering.Fork && mayFork
+		if refusal.Reason == ordering.Duplicate || expectedFork {
 			return
 		}
 	}
 	n.w.failf(n.i, "U8", "refuses an honest run: %v", err)
 }
 
-// find returns the node of a device, or nil.
-func (w *World) find(d ordering.DeviceKey) *node {
+// nodeByDevice returns the node of a device, or nil.
+func (w *World) nodeByDevice(d ordering.DeviceKey) *node {
 	for _, n := range w.nodes {
 		if n.self.Device == d {
 			return n
@@ -196,8 +221,8 @@ func (w *World) find(d ordering.DeviceKey) *node {
 	return nil
 }
 
-// release sends the messages that a link held back, if it is open now.
-func (w *World) release(l *link) {
+// flushLink sends the messages that a link held back, if it is open now.
+func (w *World) flushLink(l *link) {
 	if !l.open() {
 		return
 	}
@@ -211,26 +236,31 @@ func (w *World) release(l *link) {
 // cut cuts the link from i to j. Calls nest, and each is undone by [World.uncut].
 func (w *World) cut(i, j int) {
 	l := w.links[i][j]
-	w.change(l, &l.cuts, 1)
+	w.adjustFaultCount(l, &l.cuts, 1)
 }
+
+// uncut undoes one call of cut.
 func (w *World) uncut(i, j int) {
 	l := w.links[i][j]
-	w.change(l, &l.cuts, -1)
+	w.adjustFaultCount(l, &l.cuts, -1)
 }
 
 // jam makes the link from i to j buffer its messages. Calls nest, and each is undone by unjam.
 func (w *World) jam(i, j int) {
 	l := w.links[i][j]
-	w.change(l, &l.jams, 1)
-}
-func (w *World) unjam(i, j int) {
-	l := w.links[i][j]
-	w.change(l, &l.jams, -1)
+	w.adjustFaultCount(l, &l.jams, 1)
 }
 
-func (w *World) change(l *link, faults *int, by int) {
+// unjam undoes one call of jam.
+func (w *World) unjam(i, j int) {
+	l := w.links[i][j]
+	w.adjustFaultCount(l, &l.jams, -1)
+}
+
+// adjustFaultCount adds by to one of l's fault counters, and applies the effect on buffered messages and heartbeats.
+func (w *World) adjustFaultCount(l *link, faults *int, by int) {
 	*faults = max(0, *faults+by)
-	w.release(l)
+	w.flushLink(l)
 	w.refresh(l.i, l.j)
 }
 
@@ -238,7 +268,10 @@ func (w *World) change(l *link, faults *int, by int) {
 func (n *node) publish(r ordering.Run) {
 	w := n.w
 	for _, to := range w.nodes {
-		if to == n || to.core == nil || n.seesAsFormer(to) || to.mailbox && !n.connectsTo(to) || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
+		if !n.gossipsTo(to) {
+			continue
+		}
+		if w.netRand.IntN(3) == 0 { // gossip is unreliable
 			continue
 		}
 		p := w.rec.sendMessage(n, to, &ordering.Push{Run: r})
@@ -252,9 +285,18 @@ func (n *node) publish(r ordering.Run) {
 	}
 }
 
-// owner returns the node whose current origin is o, or nil.
-func (w *World) owner(o ordering.Origin) *node {
-	if n := w.find(o.Device); n != nil && n.self == o {
+// gossipsTo reports whether n's gossip can reach the node to.
+func (n *node) gossipsTo(to *node) bool {
+	if to == n || to.core == nil {
+		return false
+	}
+	excluded := n.seesAsFormer(to) || (to.mailbox && !n.connectsTo(to))
+	return !excluded && n.w.reaches(n.i, to.i)
+}
+
+// nodeByOrigin returns the node whose current origin is o, or nil.
+func (w *World) nodeByOrigin(o ordering.Origin) *node {
+	if n := w.nodeByDevice(o.Device); n != nil && n.self == o {
 		return n
 	}
 	return nil

@@ -2,9 +2,11 @@ package sim
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/ordering/room"
 )
 
@@ -22,11 +24,7 @@ func (n *node) post(what string, drafts ...room.Draft) {
 		}
 		refs, err := n.core.Say(n.clock(), n.wallClock(), drafts...)
 		if err != nil {
-			var refusal *ordering.Refusal
-			gone := errors.As(err, &refusal) && refusal.Reason == ordering.NotAllowed // e.g. removing a device that is not a member
-			if n.core.Graph().IsMember(n.self.Device) && !errors.Is(err, room.ErrSetBack) && !gone {
-				n.w.failf(n.i, "U10", "a member cannot write: %v", err)
-			}
+			n.checkPostError(err)
 			n.w.note(n.i, "cannot say: %v", err)
 			return
 		}
@@ -38,20 +36,29 @@ func (n *node) post(what string, drafts ...room.Draft) {
 	})
 }
 
+// checkPostError checks that n's core had a valid reason to reject a post (U10).
+func (n *node) checkPostError(err error) {
+	var refusal *ordering.Refusal
+	// For example, removing a device that is not a member is not allowed.
+	notAllowed := errors.As(err, &refusal) && refusal.Reason == ordering.NotAllowed
+	rolledBack := errors.Is(err, room.ErrSetBack)
+	if n.isMember(n) && !rolledBack && !notAllowed {
+		n.w.failf(n.i, "U10", "a member cannot write: %v", err)
+	}
+}
+
 // allPersisted reports whether everything posted at n has been persisted.
 func (n *node) allPersisted() bool { return len(n.pendingPosts) == 0 && !n.busy }
 
 // checkPosts checks that r persists everything posted since the previous Ready (U10).
 func (n *node) checkPosts(r *room.Ready) {
-	for _, s := range n.pendingPosts {
-		found := false
-		for _, a := range r.Persist {
-			if run := a.Run.Run(); run.Origin() == n.self && run.Last().Hash() == s.last.Hash {
-				found = true
-			}
-		}
-		if !found {
-			n.w.failf(n.i, "U10", "%s, written after %s, is not in the next commit", n.w.id(s.last.EntryID), s.at)
+	for _, post := range n.pendingPosts {
+		persisted := slices.ContainsFunc(r.Persist, func(a dag.Accepted) bool {
+			run := a.Run.Run()
+			return run.Origin() == n.self && run.Last().Hash() == post.last.Hash
+		})
+		if !persisted {
+			n.w.failf(n.i, "U10", "%s, written after %s, is not in the next commit", n.w.id(post.last.EntryID), post.at)
 		}
 	}
 	n.pendingPosts = n.pendingPosts[:0]

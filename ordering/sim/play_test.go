@@ -88,13 +88,13 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"old-link": afterRemoval(func(_, member, gone *node) { // the removed member comes back with a new device
 		stranger := *gone
 		stranger.self = gone.w.lab.origin(8, 0)
-		member.admitsBy(invite, &stranger)
+		member.admitWithInvite(invite, &stranger)
 	}),
 	"readmit": afterRemoval(func(creator, member, gone *node) {
 		fresh := ordering.InviteKey{2}
 		creator.post("invite", room.Draft{Kind: ordering.KindInvite, Body: ordering.Invite{Key: fresh}.Encode()})
 		gone.w.run(time.Second, nil)
-		member.admitsBy(fresh, gone)
+		member.admitWithInvite(fresh, gone)
 	}),
 	"checkpoint": staged(func(s *stage) {
 		for range ordering.CheckpointEvery / 16 {
@@ -125,7 +125,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 		if s.log.ProposeChange(control.Change{Learn: []ordering.Origin{a}}) && s.log.ProposeChange(control.Change{Learn: []ordering.Origin{b}}) {
 			s.rest()
 			if c := s.log.Status().Conf; len(c.Learners) != 2 { // raft replaced the second change by an empty record
-				s.w.failf(0, "P-3", "a change of seats counts as done, but is not: learners %s", s.w.whoAll(c.Learners))
+				s.w.failf(0, "P-3", "a change of seats counts as done, but is not: learners %s", s.w.originNames(c.Learners))
 			}
 		}
 		return s.w.fail
@@ -165,7 +165,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 		s.log.Compact(s.index)
 		s.rest()
 		if f := decodeConf(s.saved.Snapshot.Conf); s.saved.Snapshot.Index == s.index && len(f.learners) > 0 {
-			s.w.failf(0, "P-3", "a snapshot as of record %d has the seats of a later one: learners %s", s.index, s.w.whoAll(f.learners))
+			s.w.failf(0, "P-3", "a snapshot as of record %d has the seats of a later one: learners %s", s.index, s.w.originNames(f.learners))
 		}
 		return s.w.fail
 	},
@@ -331,7 +331,7 @@ func afterRemoval(scene func(creator, member, gone *node)) func(*Lab, mutant.Mut
 		w := l.quiet(m, 3)
 		c := w.creator()
 		member, gone := w.nodes[(c.i+1)%3], w.nodes[(c.i+2)%3]
-		c.removes(gone)
+		c.remove(gone)
 		w.run(time.Second, nil)
 		scene(c, member, gone)
 		w.run(time.Second, nil)
@@ -353,7 +353,7 @@ func (l *Lab) quietRoom(m mutant.Mutant, n int, o Ordering) *World {
 			seed++
 			continue
 		}
-		w.plan.stream, w.plan.warm = false, 13500*time.Millisecond
+		w.plan.stream, w.plan.setupTime = false, 13500*time.Millisecond
 		w.plan.waits = room.Waits{Stable: time.Second, Hold: time.Second}
 		w.createRoom()
 		return w

@@ -16,29 +16,47 @@ func (n *node) start() {
 		return
 	}
 	if n.disk.synced != nil {
-		n.disk = n.disk.synced
+		n.disk = n.disk.synced // unsynced commits are lost
 	}
-	n.life++
+	n.incarnation++
 	n.state = running
-	if n.life > 1 {
+	if n.incarnation > 1 {
 		w.stats.Restarts++
 		if w.faults.Has(Drift) { // a reboot resets the monotonic clock
-			n.base, n.since = time.Unix(1_000_000_000+n.rng.Int64N(1_000_000_000), 0), w.now
+			n.clockBase = time.Unix(1_000_000_000+n.rng.Int64N(1_000_000_000), 0)
+			n.clockBaseAt = w.now
 		}
 	}
-	n.inbox, n.busy, n.commit, n.beatDue, n.onContinue, n.draining, n.dieIn = nil, false, nil, false, nil, false, 0
-	for j := range n.peerStates {
-		n.peerStates[j] = peerState{watch: n.peerStates[j].watch + 1}
-	}
-	w.note(n.i, "starts as %s, instance %d, with %d entries and %d finals", n.name(), n.instance, n.disk.have.Count(), n.disk.index)
+	n.inbox = nil
+	n.busy = false
+	n.commit = nil
+	n.beatDue = false
+	n.onResume = nil
+	n.draining = false
+	n.crashCountdown = 0
+	n.resetPeerStates()
+	w.note(n.i, "starts as %s, instance %d, with %d entries and %d finals",
+		n.name(), n.instance, n.disk.have.Count(), n.disk.finalCount)
 	n.reload()
 	w.refreshAll(n.i)
-	for j := range w.nodes {
+	n.dialAll()
+	n.drive()
+}
+
+// resetPeerStates forgets all sessions and cancels the failure detector's timers.
+func (n *node) resetPeerStates() {
+	for j := range n.peerStates {
+		n.peerStates[j] = peerState{timerVersion: n.peerStates[j].timerVersion + 1}
+	}
+}
+
+// dialAll schedules a connection attempt to every other node.
+func (n *node) dialAll() {
+	for j := range n.w.nodes {
 		if j != n.i {
-			w.scheduleDial(n.i, j)
+			n.w.scheduleDial(n.i, j)
 		}
 	}
-	n.drive()
 }
 
 // reload builds a new core from the disk and registers the connected peers with it.
@@ -49,47 +67,37 @@ func (n *node) reload() {
 		Self:        n.self,
 		Key:         w.lab.devices[n.i],
 		Priority:    n.priority,
-		Seed:        uint64(n.i)<<32 | uint64(n.life),
+		Seed:        uint64(n.i)<<32 | uint64(n.incarnation),
 		Waits:       w.plan.waits,
 		Keep:        w.plan.keep,
-		Small:       w.small(),
+		Small:       w.smallRoomLimit(),
 		Mutant:      n.injectedBug(),
 		Predecessor: n.predecessor,
 	}, n.disk.saved(n.history()))
 	n.generation++
 	n.membersVersion = -1
 	n.pendingPosts = nil
-	outline, rest := n.disk.outline()
-	if err := n.core.RestoreOutline(outline, func(*ordering.Entry) {}); err != nil {
-		w.failf(n.i, "U7", "it cannot read its outline: %v", err)
-	}
-	for _, a := range rest {
-		for _, e := range a.Entries() {
-			run := 0
-			if e == a.Run.Run().Last() {
-				run = len(a.Run.Run().Entries)
-			}
-			n.core.Restore(e, run, a.Branch != ordering.Hash{})
-		}
-	}
+	n.restoreGraph()
 	if err := n.core.Resume(n.clock()); err != nil {
 		w.failf(n.i, "U7", "it cannot resume from its disk: %v", err)
 		return
 	}
-	n.history().resumed(n)
+	n.history().checkResumed(n)
 	if n.copied {
 		n.copied = false
 		n.core.AwaitMember()
 	}
 	n.core.ShowRemoval(n.clock(), n.disk.removal)
-	if n.creator && n.instance == 0 && len(n.disk.runs) == 0 {
+	foundsRoom := n.creator && n.instance == 0 && len(n.disk.runs) == 0
+	if foundsRoom {
 		if err := n.core.Receive(n.clock(), n.self.Device, w.genesis); err != nil {
 			w.failf(n.i, "U10", "founding: %v", err)
 		}
 	}
-	n.unfit, n.wasUnfit = false, false
+	n.unfit = false
+	n.wasUnfit = false
 	if !n.diskOK() || n.draining || n.mailboxFull {
-		n.tellHealth()
+		n.reportHealth()
 	}
 	for j, peer := range w.nodes {
 		if n.peerStates[j].session != 0 {
@@ -99,28 +107,51 @@ func (n *node) reload() {
 	}
 }
 
+// restoreGraph loads the entries on n's disk into its new core.
+func (n *node) restoreGraph() {
+	outline, rest := n.disk.outline()
+	if err := n.core.RestoreOutline(outline, func(*ordering.Entry) {}); err != nil {
+		n.w.failf(n.i, "U7", "it cannot read its outline: %v", err)
+	}
+	for _, a := range rest {
+		run := a.Run.Run()
+		onSideBranch := a.Branch != ordering.Hash{}
+		for _, e := range a.Entries() {
+			runLength := 0 // set only for the entry that ends the run
+			if e == run.Last() {
+				runLength = len(run.Entries)
+			}
+			n.core.Restore(e, runLength, onSideBranch)
+		}
+	}
+}
+
 // end terminates the process and puts n in state s.
 func (n *node) end(s state) {
 	n.w.note(n.i, "ends")
-	n.state, n.core, n.inbox, n.busy, n.commit, n.onContinue, n.due = s, nil, nil, false, nil, nil, -1
+	n.state = s
+	n.core = nil
+	n.inbox = nil
+	n.busy = false
+	n.commit = nil
+	n.onResume = nil
+	n.nextTick = -1
 	n.pendingPosts = nil
-	n.life++
-	for j := range n.peerStates {
-		n.peerStates[j] = peerState{watch: n.peerStates[j].watch + 1}
-	}
-	n.history().ended(n)
+	n.incarnation++
+	n.resetPeerStates()
+	n.history().noteCoreStopped(n)
 	n.w.refreshAll(n.i)
 }
 
 // kill terminates the process immediately. A commit in progress is randomly kept or lost.
 func (n *node) kill() {
-	if n.state == dead || n.state == gone || n.state == notStarted {
+	if n.state == dead || !n.exists() {
 		return
 	}
 	if n.commit != nil {
 		r := n.commit
 		n.commit = nil
-		if n.rng.IntN(2) == 0 && !n.full {
+		if n.rng.IntN(2) == 0 && !n.diskFull {
 			n.w.note(n.i, "the commit under way was made")
 			n.apply(r)
 		}
@@ -133,64 +164,79 @@ func (n *node) renew() {
 	n.end(dead)
 	n.instance++
 	n.self = n.w.lab.origin(n.i, n.instance)
-	n.disk, n.doomed = newDisk(), nil
-	n.recovers = n.predecessor != ordering.Origin{}
+	n.disk = newDisk()
+	n.doomed = nil
+	n.recovering = n.predecessor != ordering.Origin{}
 	n.w.after(100*time.Millisecond, n.start)
 }
 
 // drain shuts n down gracefully. It notifies the peers, waits up to maxDrain for the core to allow the exit,
 // and finally calls then.
 func (n *node) drain(then func()) {
-	if !n.runs() {
+	if !n.isRunning() {
 		return
 	}
 	n.draining = true
 	n.w.note(n.i, "is about to end")
 	n.scheduleHeartbeat()
-	n.health()
-	life, began := n.life, n.w.now
-	var look func()
-	look = func() {
-		if n.life != life || !n.draining {
+	n.queueHealthReport()
+	incarnation := n.incarnation
+	began := n.w.now
+	var poll func()
+	poll = func() {
+		if n.incarnation != incarnation || !n.draining {
 			return
 		}
-		if n.w.now-began < n.w.withReplyLag(maxDrain) && (!n.runs() || n.core != nil && !n.core.MayLeave()) {
-			n.w.after(beatEvery, look)
+		timedOut := n.w.now-began >= n.w.withReplyLag(maxDrain)
+		if !timedOut && !n.mayExit() {
+			n.w.after(heartbeatInterval, poll)
 			return
 		}
 		n.kill()
 		then()
 	}
-	n.w.after(beatEvery+time.Duration(n.rng.Int64N(int64(beatEvery))), look)
+	n.w.after(randomDuration(n.rng, heartbeatInterval, 2*heartbeatInterval), poll)
+}
+
+// mayExit reports whether n can complete a graceful shutdown now.
+func (n *node) mayExit() bool {
+	if !n.isRunning() {
+		return false
+	}
+	return n.core == nil || n.core.MayLeave()
 }
 
 // freeze suspends the process until thaw.
 func (n *node) freeze() {
-	if !n.runs() {
+	if !n.isRunning() {
 		return
 	}
 	n.w.note(n.i, "is stopped")
-	n.state, n.due = frozen, -1
+	n.state = frozen
+	n.nextTick = -1
 	n.w.refreshAll(n.i)
 }
 
+// thaw resumes a frozen process.
 func (n *node) thaw() {
 	if n.state != frozen {
 		return
 	}
 	n.w.note(n.i, "is continued")
-	n.continued = n.w.now
+	n.thawedAt = n.w.now
 	n.resume()
 }
 
 // sleep suspends the machine, pausing its monotonic clock.
 func (n *node) sleep() {
-	if !n.runs() {
+	if !n.isRunning() {
 		return
 	}
 	n.w.note(n.i, "falls asleep")
-	n.base, n.since = n.clock(), n.w.now
-	n.state, n.due = asleep, -1
+	n.clockBase = n.clock()
+	n.clockBaseAt = n.w.now
+	n.state = asleep
+	n.nextTick = -1
 	n.w.refreshAll(n.i)
 }
 
@@ -199,9 +245,9 @@ func (n *node) wake(extra time.Duration) {
 	if n.state != asleep {
 		return
 	}
-	n.w.note(n.i, "wakes after %s", n.w.now-n.since+extra)
-	n.since = n.w.now
-	n.wall += extra
+	n.w.note(n.i, "wakes after %s", n.w.now-n.clockBaseAt+extra)
+	n.clockBaseAt = n.w.now
+	n.wallError += extra
 	n.state = running
 	if n.core != nil {
 		n.core.Woke(n.clock())
@@ -216,34 +262,38 @@ func (n *node) resume() {
 	w := n.w
 	w.refreshAll(n.i)
 	for j, peer := range w.nodes {
-		s := &n.peerStates[j]
-		if s.session == 0 {
-			continue
-		}
-		peer.scheduleHeartbeat()
-		if !w.links[j][n.i].passes {
-			n.scheduleSuspicion(peer, suspectLeast+time.Duration(w.net.Int64N(int64(suspectMost-suspectLeast))), false)
-		} else if peer.peerStates[n.i].session != s.session && w.links[n.i][j].open() {
-			session := s.session
-			w.after(w.transitTime(w.links[n.i][j])+w.transitTime(w.links[j][n.i]), func() {
-				if n.runs() && s.session == session {
-					n.closeSession(peer)
-				}
-			})
-		}
-		w.scheduleDial(n.i, j)
-	}
-	for j := range w.nodes {
-		if j != n.i {
-			w.scheduleDial(n.i, j)
+		if n.peerStates[j].session != 0 {
+			n.recheckSession(peer)
 		}
 	}
+	n.dialAll()
 	n.scheduleHeartbeat()
-	if f := n.onContinue; f != nil {
-		n.onContinue = nil
+	if f := n.onResume; f != nil {
+		n.onResume = nil
 		f()
 	}
 	n.drive()
+}
+
+// recheckSession makes n, which has just resumed, find out whether its session with peer still works.
+func (n *node) recheckSession(peer *node) {
+	w := n.w
+	s := &n.peerStates[peer.i]
+	session := s.session
+	there, back := w.links[n.i][peer.i], w.links[peer.i][n.i]
+	peer.scheduleHeartbeat()
+	closedByPeer := peer.peerStates[n.i].session != session
+	switch {
+	case !back.heartbeatsPass:
+		n.scheduleSuspicion(peer, randomDuration(w.netRand, minSuspectDelay, maxSuspectDelay), false)
+	case closedByPeer && there.open(): // the peer answers the next packet with a reset
+		w.after(w.transitTime(there)+w.transitTime(back), func() {
+			if n.isRunning() && s.session == session {
+				n.closeSession(peer)
+			}
+		})
+	}
+	w.scheduleDial(n.i, peer.i)
 }
 
 // recover makes n recover the room without its lost voters (P11).
@@ -253,29 +303,31 @@ func (n *node) recover() {
 			return
 		}
 		err := n.core.Recover(n.clock())
-		n.recovers = err == nil
+		n.recovering = err == nil
 		n.w.note(n.i, "goes on alone: %v", err)
 	})
 }
 
-// setDisk sets the state of the disk.
+// setDisk sets whether n's disk is full, so that commits fail, and whether it is nearly full.
 func (n *node) setDisk(full, low bool) {
-	n.full, n.low = full, low
+	n.diskFull = full
+	n.diskLow = low
 	n.scheduleHeartbeat()
-	n.health()
+	n.queueHealthReport()
 }
 
-// health reports n's disk and shutdown status to its core.
-func (n *node) health() {
+// queueHealthReport queues a report of n's disk and shutdown status to its core.
+func (n *node) queueHealthReport() {
 	n.input(func() {
 		if n.core != nil {
-			n.tellHealth()
+			n.reportHealth()
 		}
 	})
 }
 
-func (n *node) tellHealth() {
-	writes := n.diskOK() && !n.yields()
+// reportHealth reports n's disk and shutdown status to its core. It must run on n's event loop.
+func (n *node) reportHealth() {
+	writes := n.diskOK() && !n.yieldsLeadership()
 	n.unfit = !writes || n.draining
 	n.wasUnfit = n.wasUnfit || n.unfit
 	n.core.Health(n.clock(), writes, n.draining)

@@ -31,10 +31,15 @@ const (
 func Record(text string, rules map[string]mutant.Mutant) (timeline.Run, error) {
 	s := NewLab().newScript()
 	r := &recorder{s: s, entries: make(map[ordering.Hash]timeline.Entry), originals: make(map[contentKey]*packet)}
-	s.rec, s.mutantNames = r, rules
+	s.rec = r
+	s.mutantNames = rules
 	var lines []scriptLine
 	for _, b := range splitScript(text) {
-		lines = append(lines, slices.DeleteFunc(b.commands, func(l scriptLine) bool { return len(l.words) == 0 })...)
+		for _, l := range b.commands {
+			if len(l.words) > 0 {
+				lines = append(lines, l)
+			}
+		}
 	}
 	if len(lines) == 0 {
 		return r.run, errors.New(`line 1: the scene has no commands; begin with "nodes 3"`)
@@ -56,35 +61,41 @@ type recorder struct {
 	s    *script
 	run  timeline.Run
 	step timeline.Step // the step that is being recorded
-	line int
+	line int           // number of the script line that is being run
 
 	nodes     []recordedNode // nil until the room exists
 	entries   map[ordering.Hash]timeline.Entry
 	inFlight  []*packet
-	originals map[contentKey]*packet
-	violated  []string // invariants
+	originals map[contentKey]*packet // the packet that later ones with the same content repeat
+	violated  []string               // invariants
 
-	events, instants, packets, writes int
-	limitErr                          error
+	events, instants, packets, writes int   // counts so far
+	limitErr                          error // set when a count exceeds its limit
 }
 
+// active reports whether events are being recorded.
 func (r *recorder) active() bool { return r != nil && r.nodes != nil }
 
 // play runs one command of the script.
 func (r *recorder) play(l scriptLine) (err error) {
 	defer func() { // a core with a deliberate bug, or a check that continues after a violation, may panic
-		if p := recover(); p != nil && len(r.violated) > 0 {
+		p := recover()
+		if p == nil {
+			return
+		}
+		if len(r.violated) > 0 {
 			r.s.w.fail = &Failure{Invariant: "panic"}
-		} else if p != nil {
+		} else {
 			err = fmt.Errorf("the simulator cannot run this command here: %v", p)
 		}
 	}()
 	r.line = l.number
 	err = r.s.execute(l)
+	unmetExpectation := errors.Is(err, errConditionFailed) || errors.Is(err, errNoPacket)
 	switch {
 	case r.limitErr != nil:
 		return r.limitErr
-	case len(r.violated) > 0 && (errors.Is(err, errNotSo) || errors.Is(err, errNoPacket)): // a consequence of the violation
+	case unmetExpectation && len(r.violated) > 0: // a consequence of the violation, not a mistake in the script
 	case err != nil:
 		return err
 	case !r.active():
@@ -103,7 +114,8 @@ func (r *recorder) play(l scriptLine) (err error) {
 // start begins the timeline, once the room exists.
 func (r *recorder) start() {
 	w := r.s.w
-	r.run.Ordering, r.run.Rule = modeNames[w.epochs.begins], string(w.opt.Mutant)
+	r.run.Ordering = modeNames[w.epochs.initialMode]
+	r.run.Rule = string(w.opt.Mutant)
 	for name, m := range r.s.mutantNames {
 		if m == w.opt.Mutant {
 			r.run.Rule = name
@@ -116,13 +128,14 @@ func (r *recorder) start() {
 		r.run.Nodes = append(r.run.Nodes, n.label())
 		r.nodes = append(r.nodes, recordedNode{condition: conditionOf(n)})
 	}
-	r.emit(nil, timeline.Event{Kind: timeline.Start, Peers: w.labels(^w.bits(w.canon.newestConfs(1)[0].voters))})
+	nonVoters := ^w.bits(w.canon.newestConfs(1)[0].voters)
+	r.emit(nil, timeline.Event{Kind: timeline.Start, Peers: w.labels(nonVoters)})
 }
 
-// limit stops the run with an error if count exceeds most.
-func (r *recorder) limit(count, most int, what string) {
-	if count > most && r.limitErr == nil {
-		r.limitErr = fmt.Errorf("a run can have at most %d %s", most, what)
+// limit stops the run with an error if count exceeds maximum.
+func (r *recorder) limit(count, maximum int, what string) {
+	if count > maximum && r.limitErr == nil {
+		r.limitErr = fmt.Errorf("a run can have at most %d %s", maximum, what)
 		r.s.w.fail = &Failure{Invariant: "limit"}
 	}
 }
@@ -146,10 +159,13 @@ func (r *recorder) checkWrite(n *node, text string, times, size int) error {
 func (r *recorder) emit(n *node, e timeline.Event) {
 	r.events++
 	r.limit(r.events, timeline.MaxEvents, "events")
-	r.step.Time, r.step.Line = float64(r.s.w.now-r.s.began)/float64(time.Millisecond), r.line
-	e.Step, e.Time = len(r.run.Steps), r.step.Time
+	r.step.Time = float64(r.s.w.now-r.s.began) / float64(time.Millisecond)
+	r.step.Line = r.line
+	e.Step = len(r.run.Steps)
+	e.Time = r.step.Time
 	if n != nil {
-		e.Node, e.Clock = n.label(), cmp.Or(e.Clock, n.lamportClock())
+		e.Node = n.label()
+		e.Clock = cmp.Or(e.Clock, n.lamportClock())
 	}
 	r.step.Events = append(r.step.Events, e)
 }
@@ -161,7 +177,9 @@ func (r *recorder) endStep() {
 	}
 	r.instants++
 	r.limit(r.instants, maxRecordedInstants, "steps")
-	r.limit(int((r.s.w.now-r.s.began+time.Minute-1)/time.Minute), timeline.MaxMinutes, "simulated minutes")
+	elapsed := r.s.w.now - r.s.began
+	minutes := int((elapsed + time.Minute - 1) / time.Minute) // rounded up
+	r.limit(minutes, timeline.MaxMinutes, "simulated minutes")
 	if !r.active() {
 		return
 	}
@@ -171,7 +189,8 @@ func (r *recorder) endStep() {
 	r.sweepPackets()
 	if len(r.step.Events) > 0 {
 		r.noteStates()
-		r.run.Steps, r.step = append(r.run.Steps, r.step), timeline.Step{}
+		r.run.Steps = append(r.run.Steps, r.step)
+		r.step = timeline.Step{}
 	}
 }
 
@@ -191,7 +210,7 @@ func (r *recorder) entry(e *ordering.Entry) timeline.Entry {
 		x = r.describeEntry(e)
 		r.entries[e.Hash()] = x
 		r.limit(len(r.entries), maxRecordedEntries, "entries")
-		r.emit(r.s.w.find(e.Origin.Device), timeline.Event{Kind: timeline.Write, Entry: new(x), Clock: e.TS})
+		r.emit(r.s.w.nodeByDevice(e.Origin.Device), timeline.Event{Kind: timeline.Write, Entry: new(x), Clock: e.TS})
 	}
 	return x
 }
@@ -215,14 +234,19 @@ func (r *recorder) commit(n *node, ready *room.Ready) {
 		r.emit(n, timeline.Event{Kind: timeline.Final, Entry: &x, Position: f.Index, Late: f.Late})
 		rn := &r.nodes[n.i]
 		rn.divergence = cmp.Or(rn.divergence, r.divergence(n, x, int(f.Index)))
-		rn.final = append(rn.final[:min(len(rn.final), int(f.Index)-1)], x) // a mutant may use a position again
+		kept := min(len(rn.final), int(f.Index)-1) // a mutant may use a position again
+		rn.final = append(rn.final[:kept], x)
 	}
 }
 
 // divergence finds another node whose final list has a different entry than x at the given position.
 func (r *recorder) divergence(n *node, x timeline.Entry, position int) *timeline.Divergence {
 	for _, m := range r.s.w.nodes {
-		if list := r.nodes[m.i].final; m != n && m.doomed == n.doomed && len(list) >= position && list[position-1] != x {
+		if m == n || m.doomed != n.doomed {
+			continue
+		}
+		list := r.nodes[m.i].final
+		if len(list) >= position && list[position-1] != x {
 			return &timeline.Divergence{
 				Position: uint64(position),
 				Nodes:    [2]string{m.label(), n.label()},
@@ -254,7 +278,8 @@ func (r *recorder) violation(f *Failure) bool {
 
 // readable rewrites a checker's finding with the scene's node names, and with texts instead of entry IDs.
 func (r *recorder) readable(detail string) string {
-	return regexp.MustCompile(`n\d+/\d+| in epoch \d+`).ReplaceAllStringFunc(r.s.renumber(detail), func(found string) string {
+	entryOrEpoch := regexp.MustCompile(`n\d+/\d+| in epoch \d+`)
+	return entryOrEpoch.ReplaceAllStringFunc(r.s.renumber(detail), func(found string) string {
 		if found[0] == ' ' {
 			return "" // the lab shows views, but not their numbers
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"tertulia/internal/lab/timeline"
 	"tertulia/ordering"
@@ -21,6 +22,7 @@ type packet struct {
 	repeats []*packet // later packets with the same content, which the script controls together with this one
 }
 
+// packetState is the position of a packet on its way to the receiver.
 type packetState uint8
 
 const (
@@ -41,7 +43,9 @@ func (r *recorder) send(from, to *node, header timeline.Packet, runs ...ordering
 	r.noteChanges(from)
 	r.packets++
 	p := &packet{Packet: header, rec: r, to: to}
-	p.ID, p.From, p.To = r.packets, from.label(), to.label()
+	p.ID = r.packets
+	p.From = from.label()
+	p.To = to.label()
 	for _, run := range runs {
 		for _, e := range run.Entries {
 			p.Entries = append(p.Entries, r.entry(e))
@@ -62,7 +66,8 @@ func (r *recorder) sendMessage(from, to *node, m ordering.Message) *packet {
 	}
 	header, content := headerOf(m, to)
 	key := contentKey{from, to, from.peerStates[to.i].session, content}
-	if first := r.originals[key]; content != "" && first != nil && (!first.finished() || first.state == received && header.Type == "ACK") {
+	first := r.originals[key]
+	if content != "" && first != nil && first.absorbsRepeat(header) {
 		p := r.send(from, to, timeline.Packet{Type: "REPEAT", Layer: timeline.Background, Fixed: true})
 		first.repeats = append(first.repeats, p)
 		if first.state == withheld {
@@ -83,13 +88,23 @@ func (r *recorder) sendMessage(from, to *node, m ordering.Message) *packet {
 	return p
 }
 
+// absorbsRepeat reports whether a new packet with the given header and p's content counts as a repeat of p.
+// It does while p is under way. An ACK also does after p was received, since it then has no further effect.
+func (p *packet) absorbsRepeat(header timeline.Packet) bool {
+	return !p.finished() || (p.state == received && header.Type == "ACK")
+}
+
 // confirmed returns the entries that n's Ack covers, and that some member of the view has not made final yet.
 func (r *recorder) confirmed(n *node, ack *ordering.Ack) (list []timeline.Entry) {
 	view := n.history().epochs.views[ack.Epoch].members
 	for _, a := range n.disk.runs {
 		for _, e := range a.Entries() {
-			waits := func(o ordering.Origin) bool { return n.w.find(o.Device).disk.emitted[e.Origin].Seq < e.Seq }
-			if i := slices.Index(view, e.Origin); i >= 0 && i < len(ack.Have) && e.Seq <= ack.Have[i].Seq && slices.ContainsFunc(view, waits) {
+			i := slices.Index(view, e.Origin)
+			covered := i >= 0 && i < len(ack.Have) && e.Seq <= ack.Have[i].Seq
+			notFinalAt := func(o ordering.Origin) bool {
+				return n.w.nodeByDevice(o.Device).disk.emitted[e.Origin].Seq < e.Seq
+			}
+			if covered && slices.ContainsFunc(view, notFinalAt) {
 				list = append(list, r.entry(e))
 			}
 		}
@@ -97,7 +112,7 @@ func (r *recorder) confirmed(n *node, ack *ordering.Ack) (list []timeline.Entry)
 	return list
 }
 
-// contentKey identifies the packets of one connection that say the same.
+// contentKey identifies the packets of one connection that have the same content.
 type contentKey struct {
 	from, to *node
 	session  int
@@ -110,7 +125,8 @@ func (p *packet) intercept(arrive, onDrop func()) func() {
 	if p == nil {
 		return arrive
 	}
-	p.arrive, p.onDrop = arrive, onDrop
+	p.arrive = arrive
+	p.onDrop = onDrop
 	return func() {
 		if p.state == flying {
 			p.deliver()
@@ -133,16 +149,19 @@ func (p *packet) receive(handle func()) {
 	r.step.Events[at].Clock = p.to.lamportClock()
 }
 
+// hold keeps the packet from arriving until the script delivers or drops it.
 func (p *packet) hold() {
 	p.state = withheld
 	p.rec.emit(nil, timeline.Event{Kind: timeline.Hold, Packet: new(p.Packet)})
 }
 
+// deliver passes the packet to its receiver now.
 func (p *packet) deliver() {
 	p.state = arrived
 	p.arrive()
 }
 
+// drop discards the packet at the script's request.
 func (p *packet) drop() {
 	p.lose()
 	if p.onDrop != nil {
@@ -150,6 +169,7 @@ func (p *packet) drop() {
 	}
 }
 
+// lose records that the packet will never be received.
 func (p *packet) lose() {
 	if p != nil {
 		p.state = lost
@@ -167,6 +187,7 @@ func (r *recorder) sweepPackets() {
 	})
 }
 
+// chatHeader returns the header of a packet in the lab's chat layer.
 func chatHeader(name string) timeline.Packet {
 	return timeline.Packet{Type: name, Layer: timeline.Chat}
 }
@@ -178,12 +199,16 @@ func headerOf(m ordering.Message, to *node) (p timeline.Packet, content string) 
 	case *ordering.Push:
 		return chatHeader("MESSAGE"), fmt.Sprint(m.Run.Last().Hash())
 	case *ordering.Ack:
-		p.Type, p.Layer, p.Clock = "ACK", timeline.Chat, m.Clock
+		p.Type = "ACK"
+		p.Layer = timeline.Chat
+		p.Clock = m.Clock
 		content = fmt.Sprint(m.Epoch, m.Clock, m.Have)
 	case *ordering.Bully:
-		p.Type, p.Term = bullyNames[m.Kind], m.Term
+		p.Type = bullyNames[m.Kind]
+		p.Term = m.Term
 		if m.Kind != ordering.Probe {
-			p.Layer, content = timeline.Bully, fmt.Sprint(p.Type, m.Term)
+			p.Layer = timeline.Bully
+			content = fmt.Sprint(p.Type, m.Term)
 		}
 	case *ordering.Raft:
 		p = raftHeader(m.Data)
@@ -203,7 +228,9 @@ func headerOf(m ordering.Message, to *node) (p timeline.Packet, content string) 
 		p.Type = "HAVE"
 	case *ordering.Relay:
 		p.Type = "RELAY"
-		if inner, err := ordering.DecodeSignal(m.Data); err == nil && m.To == to.self.Device { // the last hop
+		inner, err := ordering.DecodeSignal(m.Data)
+		isLastHop := m.To == to.self.Device
+		if err == nil && isLastHop {
 			p, _ = headerOf(inner, to)
 			p.Relayed = true
 		}
@@ -211,17 +238,23 @@ func headerOf(m ordering.Message, to *node) (p timeline.Packet, content string) 
 	return p, content
 }
 
-// raftTypes has the lab's name for each of raftKinds. A response gets OK or NO appended.
-var raftTypes = [...]string{"OTHER", "APPEND", "APPEND-", "VOTE", "VOTE-", "PREVOTE", "PREVOTE-", "SNAPSHOT", "PING", "PING-OK", "HANDOVER", "FEED", "SNAPSHOT"}
+// raftTypes has the lab's name for each of raftKinds. A name that ends in "-" is a response, and gets OK or NO
+// appended.
+var raftTypes = [...]string{
+	"OTHER", "APPEND", "APPEND-", "VOTE", "VOTE-", "PREVOTE", "PREVOTE-",
+	"SNAPSHOT", "PING", "PING-OK", "HANDOVER", "FEED", "SNAPSHOT",
+}
 
+// raftHeader gives an encoded Raft message its name and layer in the lab.
 func raftHeader(data []byte) timeline.Packet {
 	kind, term, _, refused := parseRaftHeader(data)
 	if int(kind) >= len(raftTypes) {
 		kind = 0
 	}
 	p := timeline.Packet{Type: raftTypes[kind], Layer: timeline.Raft, Term: term}
-	switch response := p.Type[len(p.Type)-1] == '-'; {
-	case kind == raftHeartbeat || kind == raftHeartbeat+1:
+	response := strings.HasSuffix(p.Type, "-")
+	switch {
+	case kind == raftHeartbeat || kind == raftHeartbeatResp:
 		p.Layer = timeline.Background
 	case kind == raftTimeoutNow:
 		p.Layer = timeline.Bully // it replaces the election that a returning node starts in the textbook

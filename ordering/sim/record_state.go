@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering/control"
 )
 
-// recordedNode is what the timeline says about a node so far.
+// recordedNode is a node's state as recorded in the timeline so far.
 type recordedNode struct {
 	condition  condition
 	state      timeline.State
@@ -25,13 +25,15 @@ type condition struct {
 	cut, suspects, view uint32 // bit sets of node indexes
 }
 
+// conditionOf returns n's current condition.
 func conditionOf(n *node) condition {
 	c := condition{status: "crashed", term: n.disk.control.Hard.Term}
 	for j, l := range n.w.links[n.i] {
 		if !l.open() {
 			c.cut |= 1 << j
 		}
-		if s := &n.peerStates[j]; j != n.i && n.core != nil && (s.suspected || s.session == 0) {
+		isPeer := j != n.i && n.core != nil
+		if isPeer && !n.peerStates[j].trusted() {
 			c.suspects |= 1 << j
 		}
 	}
@@ -39,7 +41,7 @@ func conditionOf(n *node) condition {
 		return c
 	}
 	c.status = "running"
-	if !n.runs() {
+	if !n.isRunning() {
 		c.status = "frozen"
 	}
 	o := n.core.Order()
@@ -66,13 +68,13 @@ func conditionOf(n *node) condition {
 func (r *recorder) noteChanges(n *node) {
 	was, is := r.nodes[n.i].condition, conditionOf(n)
 	r.nodes[n.i].condition = is
-	peers := func(kind timeline.Kind, set uint32) {
+	emitPeers := func(kind timeline.Kind, set uint32) {
 		if set != 0 {
 			r.emit(n, timeline.Event{Kind: kind, Peers: n.w.labels(set)})
 		}
 	}
-	peers(timeline.Cut, is.cut&^was.cut)
-	peers(timeline.Mend, was.cut&^is.cut)
+	emitPeers(timeline.Cut, is.cut&^was.cut)
+	emitPeers(timeline.Mend, was.cut&^is.cut)
 	switch {
 	case is.status == was.status:
 	case is.status == "crashed":
@@ -86,13 +88,14 @@ func (r *recorder) noteChanges(n *node) {
 	default:
 		r.emit(n, timeline.Event{Kind: timeline.Thaw})
 	}
-	peers(timeline.Suspect, is.suspects&^was.suspects)
-	peers(timeline.Trust, was.suspects&^is.suspects)
-	if is.role != "" && (is.role != was.role || is.role == "candidate" && is.term != was.term) {
+	emitPeers(timeline.Suspect, is.suspects&^was.suspects)
+	emitPeers(timeline.Trust, was.suspects&^is.suspects)
+	newCandidacy := is.role == "candidate" && is.term != was.term
+	if is.role != "" && (is.role != was.role || newCandidacy) {
 		r.emit(n, timeline.Event{Kind: timeline.Role, Role: is.role, Term: is.term})
 	}
 	if is.view != was.view {
-		peers(timeline.View, is.view)
+		emitPeers(timeline.View, is.view)
 	}
 }
 
@@ -107,8 +110,10 @@ func (r *recorder) noteStates() {
 	}
 }
 
+// stateOf returns n's state as the lab displays it.
 func (r *recorder) stateOf(n *node, logs leaderLogs) timeline.State {
-	w, c := n.w, r.nodes[n.i].condition
+	w := n.w
+	c := r.nodes[n.i].condition
 	s := timeline.State{
 		Node:     n.label(),
 		Status:   c.status,
@@ -131,7 +136,8 @@ func (r *recorder) stateOf(n *node, logs leaderLogs) timeline.State {
 	if n.core == nil {
 		return s
 	}
-	o, in := n.core.Order(), n.core.Inspect()
+	o := n.core.Order()
+	in := n.core.Inspect()
 	s.Leader = w.label(o.Leader)
 	for _, m := range w.nodes {
 		if c.view&(1<<m.i) != 0 {
@@ -171,15 +177,16 @@ func unsaved(before, now *timeline.State) (list []timeline.Queued) {
 // finalList returns n's final list. A snapshot or a replaced disk changes the list without Final events.
 func (r *recorder) finalList(n *node) []timeline.Entry {
 	rn := &r.nodes[n.i]
-	if n.w.fail == nil && uint64(len(rn.final)) != n.disk.index {
+	if n.w.fail == nil && uint64(len(rn.final)) != n.disk.finalCount {
 		rn.final = nil
-		for _, x := range n.history().order[:n.disk.index] {
+		for _, x := range n.history().order[:n.disk.finalCount] {
 			rn.final = append(rn.final, r.entries[x.hash])
 		}
 	}
 	return rn.final
 }
 
+// lamportClock returns the clock of n's core, or that on its disk if it has no core.
 func (n *node) lamportClock() uint64 {
 	if n.core == nil {
 		return n.disk.clock
@@ -190,8 +197,9 @@ func (n *node) lamportClock() uint64 {
 // label returns the node's name in a timeline, which is the same for all its instances.
 func (n *node) label() string { return "n" + strconv.Itoa(n.number) }
 
+// label returns the timeline's name for the node of o, or "" if there is none.
 func (w *World) label(o ordering.Origin) string {
-	if n := w.find(o.Device); n != nil {
+	if n := w.nodeByDevice(o.Device); n != nil {
 		return n.label()
 	}
 	return ""
@@ -207,9 +215,10 @@ func (w *World) labels(set uint32) (list []string) {
 	return list
 }
 
+// bits returns the nodes of origins as a bit set of node indexes.
 func (w *World) bits(origins []ordering.Origin) (set uint32) {
 	for _, o := range origins {
-		if n := w.find(o.Device); n != nil {
+		if n := w.nodeByDevice(o.Device); n != nil {
 			set |= 1 << n.i
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering/room"
 )
 
-// waits says why the i-th entry of n's hold-back queue is not final.
+// waits returns the reasons why the i-th entry of n's hold-back queue is not final.
 func (n *node) waits(o *room.Order, in *room.Inspection, i int, logs leaderLogs) (list []timeline.Wait) {
 	add := func(reason timeline.Reason, origins []ordering.Origin) {
 		if len(origins) > 0 {
@@ -36,14 +36,15 @@ func (n *node) waits(o *room.Order, in *room.Inspection, i int, logs leaderLogs)
 	return list
 }
 
-// leaderWait says how far an entry has got on its way through the log of the leader that n follows.
+// leaderWait returns the step at which an entry waits in leader mode: election, proposal, replication or commit.
 func (n *node) leaderWait(o *room.Order, entry ordering.Hash, logs leaderLogs) timeline.Wait {
 	w := n.w
-	leader := w.owner(o.Leader)
+	leader := w.nodeByOrigin(o.Leader)
 	if leader == nil || leader.core == nil || leader.core.Order().Role != control.Leader {
 		return n.electionWait()
 	}
-	st, index := logs.of(leader).status, logs.of(leader).index[entry]
+	st := logs.of(leader).status
+	index := logs.of(leader).index[entry]
 	switch {
 	case index == 0:
 		return timeline.Wait{Reason: timeline.NotProposed, Leader: leader.label()}
@@ -62,7 +63,8 @@ func (n *node) leaderWait(o *room.Order, entry ordering.Hash, logs leaderLogs) t
 // electionWait names the voters that have not voted for a candidate that n can reach.
 func (n *node) electionWait() timeline.Wait {
 	for _, candidate := range n.w.nodes {
-		if candidate.core == nil || !n.w.reaches(candidate.i, n.i) || candidate.core.Order().Role != control.Candidate {
+		isCandidate := candidate.core != nil && candidate.core.Order().Role == control.Candidate
+		if !isCandidate || !n.w.reaches(candidate.i, n.i) {
 			continue
 		}
 		var voted []ordering.Origin
@@ -76,9 +78,15 @@ func (n *node) electionWait() timeline.Wait {
 	return timeline.Wait{Reason: timeline.NoLeader}
 }
 
-// majorityWait says how many more voters n needs beyond those in done. If it needs none, the reason is otherwise.
-func (n *node) majorityWait(reason timeline.Reason, voters, done []ordering.Origin, otherwise timeline.Reason) timeline.Wait {
-	all, have := n.w.bits(voters), n.w.bits(done)
+// majorityWait returns a Wait for the voters that n needs for a majority, beyond those in done. If n has a majority
+// already, it returns a Wait with the reason otherwise.
+func (n *node) majorityWait(
+	reason timeline.Reason,
+	voters, done []ordering.Origin,
+	otherwise timeline.Reason,
+) timeline.Wait {
+	all := n.w.bits(voters)
+	have := n.w.bits(done)
 	need := len(voters)/2 + 1 - bits.OnesCount32(all&have)
 	if need <= 0 {
 		return timeline.Wait{Reason: otherwise}
@@ -89,11 +97,13 @@ func (n *node) majorityWait(reason timeline.Reason, voters, done []ordering.Orig
 // leaderLogs caches the decoded logs of the leaders during one step.
 type leaderLogs map[*node]*leaderLog
 
+// leaderLog is the decoded Raft log of one leader.
 type leaderLog struct {
 	status control.Status
 	index  map[ordering.Hash]uint64 // the last record that proposes each entry
 }
 
+// of returns the log of the leader n, and decodes it on first use.
 func (logs leaderLogs) of(n *node) *leaderLog {
 	if logs[n] != nil {
 		return logs[n]

@@ -22,11 +22,18 @@ type event struct {
 type events []event
 
 func (q events) Len() int { return len(q) }
+
 func (q events) Less(i, j int) bool {
-	return q[i].at < q[j].at || q[i].at == q[j].at && q[i].order < q[j].order
+	if q[i].at != q[j].at {
+		return q[i].at < q[j].at
+	}
+	return q[i].order < q[j].order
 }
+
 func (q events) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
-func (q *events) Push(x any)   { *q = append(*q, x.(event)) }
+
+func (q *events) Push(x any) { *q = append(*q, x.(event)) }
+
 func (q *events) Pop() any {
 	old := *q
 	e := old[len(old)-1]
@@ -38,14 +45,14 @@ func (q *events) Pop() any {
 // after calls do after d in virtual time.
 func (w *World) after(d time.Duration, do func()) {
 	w.scheduled++
-	heap.Push(&w.events, event{w.now + max(0, d), w.scheduled, do})
+	heap.Push(&w.events, event{at: w.now + max(0, d), order: w.scheduled, do: do})
 }
 
-// during is like after, but skips do if the phase has changed by then.
-func (w *World) during(d time.Duration, do func()) {
-	act := w.act
+// afterInPhase is like after, but skips do if the phase has changed by then.
+func (w *World) afterInPhase(d time.Duration, do func()) {
+	phase := w.phase
 	w.after(d, func() {
-		if w.act == act {
+		if w.phase == phase {
 			do()
 		}
 	})
@@ -54,32 +61,26 @@ func (w *World) during(d time.Duration, do func()) {
 // run advances virtual time by d, stopping early if done returns true, and reports whether it did. done is
 // polled every 50 ms and may be nil.
 func (w *World) run(d time.Duration, done func() bool) bool {
-	const askEvery = 50 * time.Millisecond
-	end, ask := w.now+d, w.now
-	ticks := 0
+	const pollInterval = 50 * time.Millisecond
+	end := w.now + d
+	nextPoll := w.now
+	ticks := 0 // since time last advanced
 	for w.fail == nil {
-		if done != nil && w.now >= ask {
+		if done != nil && w.now >= nextPoll {
 			if done() {
 				return true
 			}
-			ask = w.now + askEvery
+			nextPoll = w.now + pollInterval
 		}
-		next, who := end, (*node)(nil)
+		limit := end
 		if done != nil {
-			next = min(end, ask)
+			limit = min(end, nextPoll)
 		}
-		limit := next
-		if len(w.events) > 0 {
-			next = min(next, w.events[0].at)
-		}
-		for _, n := range w.nodes {
-			if n.due >= 0 && n.due < next {
-				next, who = n.due, n
-			}
-		}
+		next, ticking := w.nextStep(limit)
 		if next > w.now {
 			w.rec.endStep()
-			w.now, ticks = next, 0
+			w.now = next
+			ticks = 0
 		}
 		w.stats.Steps++
 		if w.stats.Steps > maxSteps {
@@ -87,13 +88,13 @@ func (w *World) run(d time.Duration, done func() bool) bool {
 			break
 		}
 		switch {
-		case who != nil:
+		case ticking != nil:
 			ticks++
 			if ticks > maxTicks {
-				w.failf(who.i, "U14", "more than %d ticks at one moment", maxTicks)
+				w.failf(ticking.i, "U14", "more than %d ticks at one moment", maxTicks)
 				return false
 			}
-			who.tick()
+			ticking.tick()
 		case len(w.events) > 0 && w.events[0].at <= next:
 			e := heap.Pop(&w.events).(event)
 			e.do()
@@ -108,10 +109,30 @@ func (w *World) run(d time.Duration, done func() bool) bool {
 	return false
 }
 
+// nextStep returns the time of the next event or tick, but at most limit. If a tick comes strictly first, it also
+// returns the node whose tick that is.
+func (w *World) nextStep(limit time.Duration) (at time.Duration, ticking *node) {
+	at = limit
+	if len(w.events) > 0 {
+		at = min(at, w.events[0].at)
+	}
+	for _, n := range w.nodes {
+		if n.nextTick >= 0 && n.nextTick < at {
+			at = n.nextTick
+			ticking = n
+		}
+	}
+	return at, ticking
+}
+
 // finishInstant handles everything that is due now, in the same order as run, without advancing time.
 func (w *World) finishInstant() {
-	for w.run(0, nil); w.fail == nil; w.run(0, nil) {
-		i := slices.IndexFunc(w.nodes, func(n *node) bool { return n.due >= 0 && n.due <= w.now })
+	for {
+		w.run(0, nil)
+		if w.fail != nil {
+			return
+		}
+		i := slices.IndexFunc(w.nodes, func(n *node) bool { return n.nextTick >= 0 && n.nextTick <= w.now })
 		if i < 0 {
 			return
 		}

@@ -68,31 +68,35 @@ type block struct {
 	commands []scriptLine
 }
 
+// scriptLine is one command of a script.
 type scriptLine struct {
 	number    int
 	text      string
 	words     []string
-	openQuote bool
+	openQuote bool // a closing quotation mark is missing
 }
 
 // splitScript parses a script, without the expected traces.
 func splitScript(text string) (blocks []block) {
 	var b block
-	trace := false
+	inTrace := false
 	// A line of a trace begins with a time, a position, a node or a verdict. Any other line ends the trace.
 	traceLinePattern := regexp.MustCompile(`^\s*(n?\d|ok$|FAILED )`)
 	for i, line := range strings.Split(strings.TrimSuffix(text, "\n"), "\n") {
+		isLeadingComment := strings.HasPrefix(line, "#") && len(b.commands) == 0
 		switch {
-		case trace && traceLinePattern.MatchString(line):
+		case inTrace && traceLinePattern.MatchString(line): // skip the expected trace
 		case line == "----":
-			blocks, b, trace = append(blocks, b), block{}, true
-		case line == "" || strings.HasPrefix(line, "#") && len(b.commands) == 0:
-			trace = false
+			blocks = append(blocks, b)
+			b = block{}
+			inTrace = true
+		case line == "" || isLeadingComment:
+			inTrace = false
 			b.before += line + "\n"
 		default:
-			trace = false
+			inTrace = false
 			words, openQuote := splitWords(line)
-			b.commands = append(b.commands, scriptLine{i + 1, line, words, openQuote})
+			b.commands = append(b.commands, scriptLine{number: i + 1, text: line, words: words, openQuote: openQuote})
 		}
 	}
 	if len(b.commands) > 0 || b.before != "" {
@@ -105,13 +109,14 @@ func splitScript(text string) (blocks []block) {
 // backslash protects the next character.
 func splitWords(line string) (words []string, openQuote bool) {
 	var word strings.Builder
-	quoted, escaped, any := false, false, false
+	var quoted, escaped bool
+	inWord := false // a word has begun, even if it is still empty, as in ""
 	flush := func() {
-		if any {
+		if inWord {
 			words = append(words, word.String())
 		}
 		word.Reset()
-		any = false
+		inWord = false
 	}
 	for _, r := range line {
 		switch {
@@ -121,14 +126,15 @@ func splitWords(line string) (words []string, openQuote bool) {
 		case r == '\\' && quoted:
 			escaped = true
 		case r == '"':
-			quoted, any = !quoted, true
+			quoted = !quoted
+			inWord = true
 		case unicode.IsSpace(r) && !quoted:
 			flush()
-		case r == '#' && !quoted && !any:
+		case r == '#' && !quoted && !inWord:
 			return words, false
 		default:
 			word.WriteRune(r)
-			any = true
+			inWord = true
 		}
 	}
 	flush()
@@ -141,8 +147,8 @@ type script struct {
 	w            *World
 	errs         []error
 	texts        map[ordering.Hash]string // display text by entry hash
-	images       map[*node]*disk
-	imageHistory *canon // the history at the last image
+	images       map[*node]*disk          // saved by the image command
+	imageHistory *canon                   // the history at the last image
 	marked       mark
 	heals        int           // how often heal was called
 	lastAt       time.Duration // the argument of the last at command
@@ -158,42 +164,113 @@ func (l *Lab) newScript() *script {
 
 // mark is the state saved by the "mark" command, as a baseline for later conditions.
 type mark struct {
-	leaders  int
-	messages int
-	term     uint64
-	order    int
-	index    []uint64
+	leaders  int      // Stats.Leaders
+	messages int      // Stats.Messages
+	term     uint64   // the highest term
+	order    int      // length of the canonical final list
+	index    []uint64 // length of each node's final list
 }
 
-// commands returns the commands by name. Args do not include the name.
-func commands() map[string]func(s *script, args []string) error {
-	return map[string]func(s *script, args []string) error{
-		"room": (*script).room, "say": (*script).say, "run": (*script).runFor, "until": (*script).until, "expect": (*script).expect, "mark": (*script).mark,
-		"cut": linkwise((*World).cut), "mend": linkwise((*World).uncut), "jam": linkwise((*World).jam), "unjam": linkwise((*World).unjam),
-		"isolate": (*script).isolate, "split": (*script).split, "chain": (*script).chain, "heal": (*script).heal, "toggle": (*script).toggle,
-		"kill": (*script).kill, "restart": each((*node).revive), "freeze": each((*node).freeze), "thaw": each((*node).thaw),
-		"sleep": each((*node).sleep), "wake": (*script).wake, "drain": each(func(n *node) { n.drain(func() {}) }), "nervous": (*script).nervous,
-		"full": each(func(n *node) { n.setDisk(true, true) }), "low": each(func(n *node) { n.setDisk(false, true) }), "free": each(func(n *node) {
-			n.setDisk(false, false)
-		}),
-		"image": (*script).image, "restore": (*script).restore, "inherit": (*script).inherit, "wipe": (*script).wipe, "wall": (*script).wall,
-		"join": (*script).join, "invite": (*script).invite, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
-		"appoint": decides(ordering.Appoint), "withdraw": decides(ordering.Withdraw), "expel": decides(ordering.Expel), "unlink": (*script).unlink,
-		"copied":   each(func(n *node) { n.copied = true }),
+// command implements a command of a script. args does not include the command's name.
+type command = func(s *script, args []string) error
+
+// commands returns the commands by name.
+func commands() map[string]command {
+	return map[string]command{
+		// Setup, messages and time.
+		"room":   (*script).room,
+		"say":    (*script).say,
+		"run":    (*script).runFor,
+		"until":  (*script).until,
+		"expect": (*script).expect,
+		"mark":   (*script).mark,
+
+		// Links.
+		"cut":     linkwise((*World).cut),
+		"mend":    linkwise((*World).uncut),
+		"jam":     linkwise((*World).jam),
+		"unjam":   linkwise((*World).unjam),
+		"isolate": (*script).isolate,
+		"split":   (*script).split,
+		"chain":   (*script).chain,
+		"heal":    (*script).heal,
+		"toggle":  (*script).toggle,
+		"nervous": (*script).nervous,
+
+		// Processes and clocks.
+		"kill":    (*script).kill,
+		"restart": each((*node).revive),
+		"freeze":  each((*node).freeze),
+		"thaw":    each((*node).thaw),
+		"sleep":   each((*node).sleep),
+		"wake":    (*script).wake,
+		"drain":   each(func(n *node) { n.drain(func() {}) }),
+		"wall":    (*script).wall,
+
+		// Disks and recovery.
+		"full":    each(func(n *node) { n.setDisk(true, true) }),
+		"low":     each(func(n *node) { n.setDisk(false, true) }),
+		"free":    each(func(n *node) { n.setDisk(false, false) }),
+		"image":   (*script).image,
+		"restore": (*script).restore,
+		"inherit": (*script).inherit,
+		"copied":  each(func(n *node) { n.copied = true }),
+		"wipe":    (*script).wipe,
+		"recover": (*script).recover,
+		"doomed":  (*script).doomed,
+
+		// Members, administrators and mailboxes.
+		"join":     (*script).join,
+		"invite":   (*script).invite,
+		"admit":    (*script).admit,
+		"switch":   (*script).switchMode,
+		"remove":   (*script).remove,
+		"readmit":  (*script).readmit,
+		"appoint":  decides(ordering.Appoint),
+		"withdraw": decides(ordering.Withdraw),
+		"expel":    decides(ordering.Expel),
+		"unlink":   (*script).unlink,
+		"ask":      restricts(ordering.Ask, "ask"),
+		"class":    restricts(ordering.Class, "class"),
+		"mailbox":  (*script).mailbox,
+		"settle":   (*script).settle,
+
+		// Misbehavior.
+		"poison":   (*script).poison,
+		"fork":     (*script).fork,
+		"twin":     (*script).twin,
+		"lie":      (*script).lie,
+		"backdate": (*script).backdate,
+		"crowd":    (*script).crowd,
+		"claim":    (*script).claim,
 		"stubborn": each(func(n *node) { n.ignoresRemoval = true }),
-		"ask":      restricts(ordering.Ask, "ask"), "class": restricts(ordering.Class, "class"), "claim": (*script).claim, "admit": (*script).admit,
-		"mailbox": (*script).mailbox, "settle": (*script).settle, "doomed": (*script).doomed,
-		"finals": (*script).finals, "status": (*script).status, "disk": (*script).disk, "frames": (*script).setFrames,
-		"crash": (*script).kill, "write": (*script).say, "partition": (*script).split, // as on the buttons of the lab
-		"nodes": (*script).nodes, "at": (*script).runTo, "slow": (*script).slow, "finish": (*script).finish,
-		"hold": packetwise((*packet).hold), "drop": packetwise((*packet).drop), "deliver": packetwise((*packet).deliver),
+
+		// Output.
+		"finals": (*script).finals,
+		"status": (*script).status,
+		"disk":   (*script).disk,
+		"frames": (*script).setFrames,
+
+		// The lab. The first three are aliases that match its buttons.
+		"crash":     (*script).kill,
+		"write":     (*script).say,
+		"partition": (*script).split,
+		"nodes":     (*script).nodes,
+		"at":        (*script).runTo,
+		"slow":      (*script).slow,
+		"finish":    (*script).finish,
+		"hold":      packetwise((*packet).hold),
+		"drop":      packetwise((*packet).drop),
+		"deliver":   packetwise((*packet).deliver),
 	}
 }
 
 // execute runs one command, unless the world has failed.
 func (s *script) execute(l scriptLine) error {
 	name := l.words[0]
-	f, creates := commands()[name], name == "room" || name == "nodes"
+	f := commands()[name]
+	creates := name == "room" || name == "nodes"
+	takesNoArgs := name == "heal" || name == "finish" || name == "mark"
 	switch {
 	case f == nil:
 		return fmt.Errorf("no command is called %.30q", name)
@@ -203,7 +280,7 @@ func (s *script) execute(l scriptLine) error {
 		return errors.New(`a scene begins with room or nodes, as in "nodes 3"`)
 	case s.w != nil && creates:
 		return errors.New("the room already exists")
-	case len(l.words) > 1 && (name == "heal" || name == "finish" || name == "mark"):
+	case takesNoArgs && len(l.words) > 1:
 		return fmt.Errorf("%s takes no arguments", name)
 	case s.failed():
 		return nil
@@ -233,26 +310,26 @@ func (s *script) do(l scriptLine) {
 	}
 }
 
-func (middle) Uint64() uint64 { return 1<<63 - 1 }
-
-// pass advances virtual time event by event and traces the changes. It stops after d or when done returns
+// advance advances virtual time event by event and traces the changes. It stops after d or when done returns
 // true.
-func (s *script) pass(d time.Duration, done func() bool) bool {
+func (s *script) advance(d time.Duration, done func() bool) bool {
 	w := s.w
-	for end := w.now + d; ; {
+	end := w.now + d
+	for {
 		if done != nil && done() {
 			return true
 		}
 		if w.now >= end || w.fail != nil {
 			return false
 		}
+		// Run until just after the next event or tick, and for at least a nanosecond.
 		next := end
 		if len(w.events) > 0 {
 			next = min(next, w.events[0].at+1)
 		}
 		for _, n := range w.nodes {
-			if n.due >= 0 {
-				next = min(next, n.due+1)
+			if n.nextTick >= 0 {
+				next = min(next, n.nextTick+1)
 			}
 		}
 		w.run(max(next, w.now+1)-w.now, nil)

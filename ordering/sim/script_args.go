@@ -21,6 +21,7 @@ type arguments struct {
 	keys  map[string]string
 }
 
+// parseArgs separates key=value pairs from the other words.
 func parseArgs(args []string) *arguments {
 	o := &arguments{keys: make(map[string]string)}
 	for _, a := range args {
@@ -40,6 +41,7 @@ func (o *arguments) key(name string) string {
 	return v
 }
 
+// duration removes the named key and stores its value in d. If the key is absent, d is unchanged.
 func (o *arguments) duration(name string, d *time.Duration) error {
 	v := o.key(name)
 	if v == "" {
@@ -50,6 +52,7 @@ func (o *arguments) duration(name string, d *time.Duration) error {
 	return err
 }
 
+// number removes the named key and stores its value in k. If the key is absent, k is unchanged.
 func (o *arguments) number(name string, k *int) error {
 	v := o.key(name)
 	if v == "" {
@@ -71,6 +74,7 @@ func (o *arguments) unused() error {
 	return nil
 }
 
+// find returns the node with a name such as n2 or n2', or nil.
 func (s *script) find(name string) *node {
 	for _, n := range s.w.nodes {
 		if fmt.Sprintf("n%d", n.number) == strings.TrimRight(name, "'") {
@@ -80,8 +84,8 @@ func (s *script) find(name string) *node {
 	return nil
 }
 
-// list returns nodes by their names, separated by commas. "all" means all nodes.
-func (s *script) list(names string) (list []*node, err error) {
+// nodeList returns nodes by their names, separated by commas. "all" means all nodes.
+func (s *script) nodeList(names string) (list []*node, err error) {
 	switch names {
 	case "":
 		return nil, nil
@@ -101,8 +105,8 @@ func (s *script) list(names string) (list []*node, err error) {
 	return list, nil
 }
 
-// one returns the node named by args[at].
-func (s *script) one(args []string, at int) (*node, error) {
+// nodeArg returns the node named by args[at].
+func (s *script) nodeArg(args []string, at int) (*node, error) {
 	if at >= len(args) {
 		return nil, fmt.Errorf("a name is missing")
 	}
@@ -112,6 +116,7 @@ func (s *script) one(args []string, at int) (*node, error) {
 	return nil, fmt.Errorf("no node is called %s", args[at])
 }
 
+// oneNumber parses args, which must consist of exactly one integer.
 func oneNumber(args []string) (int, error) {
 	if len(args) != 1 {
 		return 0, fmt.Errorf("want a number")
@@ -119,13 +124,14 @@ func oneNumber(args []string) (int, error) {
 	return strconv.Atoi(args[0])
 }
 
-func durationUpTo(text string, most time.Duration) (time.Duration, error) {
+// durationUpTo parses a duration between zero and limit.
+func durationUpTo(text string, limit time.Duration) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
 		return 0, fmt.Errorf("%.30q is not a duration such as 50ms or 2s", text)
 	}
-	if d > most {
-		return 0, fmt.Errorf("%s is longer than the limit of %s", text, most)
+	if d > limit {
+		return 0, fmt.Errorf("%s is longer than the limit of %s", text, limit)
 	}
 	return d, nil
 }

@@ -19,17 +19,19 @@ import (
 // times appends a counter to each text, and size pads it with dots. The same text posted at two nodes counts
 // as one client message submitted twice.
 func (s *script) say(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	o := parseArgs(args[min(2, len(args)):])
-	if err != nil || len(args) < 2 || len(o.words) > 0 || strings.TrimSpace(args[1]) == "" {
+	hasOneText := len(args) >= 2 && len(o.words) == 0 && strings.TrimSpace(args[1]) != ""
+	if err != nil || !hasOneText {
 		return usage(err, `a node and a text, as in: say n1 "hello"`)
 	}
-	times, size, every := 1, 0, time.Duration(0)
+	times := 1
+	var size int
+	var every time.Duration
 	counted := o.keys["times"] != ""
-	for _, err := range []error{o.number("times", &times), o.number("size", &size), o.duration("every", &every), o.unused()} {
-		if err != nil {
-			return err
-		}
+	err = cmp.Or(o.number("times", &times), o.number("size", &size), o.duration("every", &every), o.unused())
+	if err != nil {
+		return err
 	}
 	if err := s.rec.checkWrite(n, args[1], times, size); err != nil {
 		return err
@@ -50,7 +52,8 @@ func (s *script) say(args []string) error {
 
 // speak posts one message at n. A suspended process handles it when it resumes.
 func (s *script) speak(n *node, text string, size int) {
-	if !n.runs() && n.state != frozen && n.state != asleep {
+	suspended := n.state == frozen || n.state == asleep
+	if !n.isRunning() && !suspended {
 		s.traceEvent(fmt.Sprintf("is not there to say %q", text), n.title())
 		return
 	}
@@ -88,7 +91,7 @@ func (s *script) runFor(args []string) error {
 		return fmt.Errorf("want a duration")
 	}
 	d, err := durationUpTo(args[0], s.maxWait())
-	s.pass(d, nil)
+	s.advance(d, nil)
 	return err
 }
 
@@ -101,15 +104,15 @@ func (s *script) mark([]string) error {
 		order:    len(s.w.canon.order),
 	}
 	for _, n := range s.w.nodes {
-		s.marked.index = append(s.marked.index, n.disk.index)
+		s.marked.index = append(s.marked.index, n.disk.finalCount)
 	}
 	return nil
 }
 
 // each returns a command that does something to each named node.
-func each(do func(*node)) func(*script, []string) error {
+func each(do func(*node)) command {
 	return func(s *script, args []string) error {
-		list, err := s.list(strings.Join(args, ","))
+		list, err := s.nodeList(strings.Join(args, ","))
 		if len(list) == 0 {
 			return usage(err, "the name of a node")
 		}
@@ -120,29 +123,34 @@ func each(do func(*node)) func(*script, []string) error {
 	}
 }
 
-var boundaryNames = []string{"before-commit", "during-commit", "after-commit", "between-sends", "before-advance"}
+// crashPointNames has the script's name for each crash point.
+var crashPointNames = []string{"before-commit", "during-commit", "after-commit", "between-sends", "before-advance"}
 
 // kill implements "kill n1 n2". With "kill n3 at=after-commit nth=2", the node instead dies the nth time it
 // reaches that step.
 func (s *script) kill(args []string) error {
 	o := parseArgs(args)
-	at, nth := o.key("at"), 1
-	if err := cmp.Or(o.number("nth", &nth), o.unused()); err != nil || len(o.words) == 0 {
+	at := o.key("at")
+	nth := 1
+	err := cmp.Or(o.number("nth", &nth), o.unused())
+	if err != nil || len(o.words) == 0 {
 		return usage(err, "the name of a node")
 	}
-	list, err := s.list(strings.Join(o.words, ","))
+	list, err := s.nodeList(strings.Join(o.words, ","))
 	if err != nil || at == "" {
 		for _, n := range list {
 			n.kill()
 		}
 		return err
 	}
-	k := slices.Index(boundaryNames, at)
+	k := slices.Index(crashPointNames, at)
 	if k < 0 {
-		return fmt.Errorf("at is one of %s", strings.Join(boundaryNames, ", "))
+		return fmt.Errorf("at is one of %s", strings.Join(crashPointNames, ", "))
 	}
 	for _, n := range list {
-		n.dieAt, n.dieIn, n.restartIn = boundary(k), nth, 1000*time.Hour
+		n.crashAt = crashPoint(k)
+		n.crashCountdown = nth
+		n.restartDelay = 1000 * time.Hour
 	}
 	return nil
 }
@@ -152,7 +160,7 @@ func (s *script) wake(args []string) error {
 	if len(args) != 2 {
 		return fmt.Errorf("want names and a duration")
 	}
-	list, err := s.list(args[0])
+	list, err := s.nodeList(args[0])
 	if err != nil {
 		return err
 	}
@@ -165,11 +173,11 @@ func (s *script) wake(args []string) error {
 
 // nervous implements "nervous n1 n3 500ms": n1 wrongly suspects n3 for that long.
 func (s *script) nervous(args []string) error {
-	a, err := s.one(args, 0)
+	a, err := s.nodeArg(args, 0)
 	if err != nil {
 		return err
 	}
-	b, err := s.one(args, 1)
+	b, err := s.nodeArg(args, 1)
 	if err != nil || len(args) != 3 {
 		return usage(err, "two names and a duration")
 	}
@@ -182,7 +190,7 @@ func (s *script) nervous(args []string) error {
 
 // image saves a copy of a node's disk for the restore command.
 func (s *script) image(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err == nil {
 		s.images[n] = n.disk.image()
 		s.imageHistory = s.w.canon.branch()
@@ -192,7 +200,7 @@ func (s *script) image(args []string) error {
 
 // restore restarts a node from the disk saved by the image command.
 func (s *script) restore(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil {
 		return err
 	}
@@ -206,13 +214,13 @@ func (s *script) restore(args []string) error {
 // inherit restores a node's image as a new instance, which inherits the vote of the old one (P14).
 // With "inherit n1 doomed", the node is checked against the history of the image until it starts over.
 func (s *script) inherit(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil {
 		return err
 	}
 	n.kill()
 	n.predecessor = n.self
-	n.recovers = true
+	n.recovering = true
 	n.instance++
 	n.self = s.w.lab.origin(n.i, n.instance)
 	err = s.restore(args)
@@ -224,7 +232,7 @@ func (s *script) inherit(args []string) error {
 
 // wipe empties a disk and restarts the node, as the same instance.
 func (s *script) wipe(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err == nil {
 		s.replace(n, newDisk())
 	}
@@ -235,29 +243,30 @@ func (s *script) wipe(args []string) error {
 func (s *script) replace(n *node, d *disk) {
 	n.kill()
 	s.w.faults = s.w.faults.With(OldImage)
-	n.disk, n.rolledBack = d, true
+	n.disk = d
+	n.rolledBack = true
 	n.doomed = nil // the old disk is from before the partition
-	s.shown[n.i].index = d.index
+	s.shown[n.i].index = d.finalCount
 	n.revive()
 }
 
 // wall sets a wall clock: wall n3 1970, or wall n3 -5h.
 func (s *script) wall(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil || len(args) != 2 {
 		return usage(err, "a name and 1970 or a duration")
 	}
 	if args[1] == "1970" {
-		n.wall = time.Unix(0, 0).Sub(time.Unix(1_700_000_000, 0))
+		n.wallError = wallErrorTo1970()
 		return nil
 	}
-	n.wall, err = time.ParseDuration(args[1])
+	n.wallError, err = time.ParseDuration(args[1])
 	return err
 }
 
 // join admits nodes that were absent and starts them.
 func (s *script) join(args []string) error {
-	list, err := s.list(strings.Join(args, ","))
+	list, err := s.nodeList(strings.Join(args, ","))
 	for _, n := range list {
 		s.w.admit(n)
 		n.start()
@@ -270,9 +279,9 @@ func (s *script) invite(args []string) error {
 	if len(args) != 2 {
 		return fmt.Errorf("want a member and a newcomer, not %q", args)
 	}
-	both, err := s.list(strings.Join(args, ","))
+	both, err := s.nodeList(strings.Join(args, ","))
 	if err == nil {
-		both[0].admits(both[1])
+		both[0].admit(both[1])
 		both[1].start()
 	}
 	return err
@@ -280,29 +289,29 @@ func (s *script) invite(args []string) error {
 
 // remove makes the creator remove a member, which keeps running.
 func (s *script) remove(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil {
 		return err
 	}
 	n.leaving = true
-	s.w.creator().removes(n)
+	s.w.creator().remove(n)
 	return nil
 }
 
 // readmit makes the creator readmit a removed member.
 func (s *script) readmit(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil {
 		return err
 	}
 	n.leaving = false
-	s.w.creator().admits(n)
+	s.w.creator().admit(n)
 	return nil
 }
 
 // recover implements "recover n1": n1 recovers the room without its lost voters.
 func (s *script) recover(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err == nil {
 		n.recover()
 	}
@@ -312,7 +321,7 @@ func (s *script) recover(args []string) error {
 // doomed implements "doomed n2,n4". It marks a partition whose order a recovery will discard. Its nodes are
 // checked against a separate history until each restarts as a new instance.
 func (s *script) doomed(args []string) error {
-	list, err := s.list(strings.Join(args, ","))
+	list, err := s.nodeList(strings.Join(args, ","))
 	side := s.w.canon.branch()
 	for _, n := range list {
 		n.doomed = side
@@ -322,12 +331,13 @@ func (s *script) doomed(args []string) error {
 
 // poison implements "poison n1 n2 TS": n1 sends n2 an entry with the invalid timestamp TS.
 func (s *script) poison(args []string) error {
-	a, err := s.one(args, 0)
+	a, err := s.nodeArg(args, 0)
 	if err != nil {
 		return err
 	}
-	b, err := s.one(args, 1)
-	if err != nil || len(args) != 3 || a.core == nil || b.core == nil {
+	b, err := s.nodeArg(args, 1)
+	bothHaveCores := err == nil && a.core != nil && b.core != nil
+	if !bothHaveCores || len(args) != 3 {
 		return usage(err, "two names of nodes that run, and a ts")
 	}
 	var ts uint64
@@ -335,7 +345,9 @@ func (s *script) poison(args []string) error {
 		return err
 	}
 	e := a.core.Graph().Next(a.self)
-	e.TS, e.Kind, e.Body = ts, ordering.LineMessage, []byte("poison")
+	e.TS = ts
+	e.Kind = ordering.LineMessage
+	e.Body = []byte("poison")
 	e.Client = ordering.SignClient(s.lab.people[0], s.w.room, 0, a.self.Device, "poison", e.Body)
 	run := ordering.SignRun(s.lab.devices[a.i], ordering.Seal(e))
 	s.w.runs[run.Run().Last().Hash()] = run
@@ -357,9 +369,10 @@ func reasonOf(err error) string {
 
 // fork makes a member sign two versions of its next message and send the second to half of its peers.
 func (s *script) fork(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err == nil {
-		s.w.faults, n.forge = s.w.faults.With(Fork), true
+		s.w.faults = s.w.faults.With(Fork)
+		n.forkPending = true
 	}
 	return err
 }
@@ -372,30 +385,33 @@ func (s *script) fork(args []string) error {
 func (s *script) lie(args []string) error {
 	o := parseArgs(args)
 	every := time.Duration(0)
-	if err := o.duration("every", &every); err != nil || len(o.words) != 3 {
+	err := o.duration("every", &every)
+	if err != nil || len(o.words) != 3 {
 		return usage(err, "a name, a lie and names")
 	}
-	n, err := s.one(o.words, 0)
+	n, err := s.nodeArg(o.words, 0)
 	if err != nil {
 		return err
 	}
-	to, err := s.list(o.words[2])
+	to, err := s.nodeList(o.words[2])
 	if err != nil {
 		return err
 	}
-	n.lies, n.idle = true, n.idle || o.words[1] == "idle"
-	if n.idle {
+	name := o.words[1]
+	n.isLiar = true
+	n.withholdsRaft = n.withholdsRaft || name == "idle"
+	if n.withholdsRaft {
 		return nil
 	}
-	if o.words[1] == "silent" {
+	if name == "silent" {
 		for _, m := range to {
-			n.mute |= 1 << m.i
+			n.ackMuted |= 1 << m.i
 		}
 		return nil
 	}
-	k := slices.IndexFunc(lies, func(l lie) bool { return l.name == o.words[1] })
+	k := slices.IndexFunc(lies, func(l lie) bool { return l.name == name })
 	if k < 0 {
-		return fmt.Errorf("no lie is called %s", o.words[1])
+		return fmt.Errorf("no lie is called %s", name)
 	}
 	var again func()
 	again = func() {
@@ -415,13 +431,14 @@ func (s *script) lie(args []string) error {
 // backdate implements "backdate n4": n4 writes an entry that depends only on its own previous entry, ignoring
 // the clock it has acknowledged.
 func (s *script) backdate(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil || n.core == nil {
 		return usage(err, "the name of a node that runs")
 	}
-	n.lies = true
+	n.isLiar = true
 	e := n.core.Graph().Next(n.self)
-	e.Kind, e.Deps = ordering.LineJoined, nil
+	e.Kind = ordering.LineJoined
+	e.Deps = nil
 	e.TS = n.core.Graph().ClockOf(n.self) + 1
 	run := ordering.SignRun(s.lab.devices[n.i], ordering.Seal(e))
 	s.texts[run.Run().Last().Hash()] = "backdated"
@@ -433,27 +450,32 @@ func (s *script) backdate(args []string) error {
 // another member's next entry. Their entries have the highest timestamps but depend on nothing newer than
 // n2's last entry.
 func (s *script) crowd(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil || n.core == nil {
 		return usage(err, "the name of a node that runs")
 	}
-	n.lies = true
+	n.isLiar = true
 	n.input(func() {
 		g := n.core.Graph()
-		link, ts := ordering.Ref{EntryID: ordering.EntryID{Origin: n.self, Seq: g.Have()[n.self]}}, g.ClockOf(n.self)
-		link.Hash, _ = g.HashOf(link.EntryID)
+		// Each new entry depends only on dep, whose timestamp is ts.
+		dep := ordering.Ref{EntryID: ordering.EntryID{Origin: n.self, Seq: g.Have()[n.self]}}
+		dep.Hash, _ = g.HashOf(dep.EntryID)
+		ts := g.ClockOf(n.self)
 		write := func(chain int) *ordering.Entry {
 			o := n.self
 			o.Instance[0] = byte(chain + 100)
 			e := g.Next(o)
-			e.Kind, e.Deps, e.TS = ordering.KindNull, []ordering.Ref{link}, ts+1
+			e.Kind = ordering.KindNull
+			e.Deps = []ordering.Ref{dep}
+			e.TS = ts + 1
 			x := ordering.Seal(e)
 			n.checkRefusal(n.core.Receive(n.clock(), n.self.Device, ordering.SignRun(s.lab.devices[n.i], x)))
 			return x
 		}
 		for clock := g.Clock(); ts < clock; { // raise ts with a sequence of linked entries
 			x := write(int(ts % 2))
-			link, ts = x.Ref(), x.TS
+			dep = x.Ref()
+			ts = x.TS
 		}
 		for i := range ordering.MaxDeps {
 			write(i + 2)
@@ -465,15 +487,15 @@ func (s *script) crowd(args []string) error {
 // twin implements "twin n2 n1": n2 creates another room with the same name, mode and invite, and sends its
 // genesis to n1.
 func (s *script) twin(args []string) error {
-	a, err := s.one(args, 0)
+	a, err := s.nodeArg(args, 0)
 	if err != nil {
 		return err
 	}
-	b, err := s.one(args, 1)
+	b, err := s.nodeArg(args, 1)
 	if err != nil || b.core == nil {
 		return usage(err, "two names of nodes that run")
 	}
-	run, id := s.lab.genesis(a.i, a.number, s.w.epochs.begins)
+	run, id := s.lab.genesis(a.i, a.number, s.w.epochs.initialMode)
 	s.traceEvent(fmt.Sprintf("founds a room of the same name: the same room id is %t", id == s.w.room), a.title())
 	b.input(func() {
 		if err := b.core.Receive(b.clock(), a.self.Device, run); err != nil {

@@ -15,12 +15,12 @@ import (
 // untilWait is the default timeout of the "until" command.
 const untilWait = time.Minute
 
-// holds returns "" if a condition holds, or else why it does not.
-type holds func() string
+// predicate returns "" if a condition holds, or else why it does not.
+type predicate func() string
 
 // conditions returns the conditions by name. Args do not include the name.
-func conditions() map[string]func(s *script, args []string) (holds, error) {
-	return map[string]func(s *script, args []string) (holds, error){
+func conditions() map[string]func(s *script, args []string) (predicate, error) {
+	return map[string]func(s *script, args []string) (predicate, error){
 		"rest":      (*script).isRest,
 		"leader":    (*script).isLeader,
 		"led":       (*script).isLed,
@@ -54,25 +54,16 @@ func conditions() map[string]func(s *script, args []string) (holds, error) {
 	}
 }
 
-var errNotSo = errors.New("does not hold")
+var errConditionFailed = errors.New("does not hold")
 
 // expect asserts a condition:
 //   - "expect COND" or "expect not COND": now
 //   - "expect COND within 2s": at some point in the next 2s
 //   - "expect COND for 2s": throughout the next 2s
 func (s *script) expect(args []string) error {
-	var within, during time.Duration
-	if k := len(args); k > 2 && (args[k-2] == "within" || args[k-2] == "for") {
-		d, err := time.ParseDuration(args[k-1])
-		if err != nil || d > maxScriptWait {
-			return fmt.Errorf("%q is not a duration up to %s", args[k-1], maxScriptWait)
-		}
-		if args[k-2] == "for" {
-			during = d
-		} else {
-			within = d
-		}
-		args = args[:k-2]
+	args, within, during, err := cutTimeClause(args)
+	if err != nil {
+		return err
 	}
 	why, err := s.condition(args)
 	if err != nil {
@@ -81,36 +72,58 @@ func (s *script) expect(args []string) error {
 	var held bool
 	switch {
 	case within > 0:
-		held = s.pass(within, func() bool { return why() == "" })
+		held = s.advance(within, func() bool { return why() == "" })
 	case during > 0:
-		held = !s.pass(during, func() bool { return why() != "" })
+		held = !s.advance(during, func() bool { return why() != "" })
 	default:
 		held = why() == ""
 	}
 	if !held && s.w.fail == nil {
-		return fmt.Errorf("%w after %s: %s", errNotSo, max(within, during), why())
+		return fmt.Errorf("%w after %s: %s", errConditionFailed, max(within, during), why())
 	}
 	return nil
 }
 
+// cutTimeClause removes a trailing "within 2s" or "for 2s" from args, and returns its duration as within or during.
+func cutTimeClause(args []string) (rest []string, within, during time.Duration, err error) {
+	if len(args) < 3 {
+		return args, 0, 0, nil
+	}
+	rest = args[:len(args)-2]
+	keyword, value := args[len(args)-2], args[len(args)-1]
+	if keyword != "within" && keyword != "for" {
+		return args, 0, 0, nil
+	}
+	d, err := time.ParseDuration(value)
+	if err != nil || d > maxScriptWait {
+		return nil, 0, 0, fmt.Errorf("%q is not a duration up to %s", value, maxScriptWait)
+	}
+	if keyword == "for" {
+		return rest, 0, d, nil
+	}
+	return rest, d, 0, nil
+}
+
 // until is like expect, but defaults to "within 1m".
 func (s *script) until(args []string) error {
-	if k := len(args); k < 3 || args[k-2] != "within" {
+	hasTimeout := len(args) >= 3 && args[len(args)-2] == "within"
+	if !hasTimeout {
 		args = append(slices.Clone(args), "within", untilWait.String())
 	}
 	return s.expect(args)
 }
 
-func (s *script) condition(args []string) (holds, error) {
-	not := len(args) > 1 && args[0] == "not"
-	if not {
+// condition parses a condition with its arguments, which may be preceded by "not".
+func (s *script) condition(args []string) (predicate, error) {
+	negated := len(args) > 1 && args[0] == "not"
+	if negated {
 		args = args[1:]
 	}
 	if len(args) == 0 || conditions()[args[0]] == nil {
 		return nil, fmt.Errorf("no such condition: %s", strings.Join(args, " "))
 	}
 	why, err := conditions()[args[0]](s, args[1:])
-	if err != nil || !not {
+	if err != nil || !negated {
 		return why, err
 	}
 	return func() string {
@@ -123,11 +136,11 @@ func (s *script) condition(args []string) (holds, error) {
 
 // isRest implements "rest": the running nodes agree, the voter set is complete, and the highest-ranking voter
 // leads.
-func (s *script) isRest([]string) (holds, error) { return s.unsettled, nil }
+func (s *script) isRest([]string) (predicate, error) { return s.unsettled, nil }
 
 // isLeader implements "leader n3": n3 leads, and no node leads in a higher term.
-func (s *script) isLeader(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isLeader(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	return func() string {
 		if l := s.leader(); l != n.title() {
 			return "the leader is " + l
@@ -137,8 +150,8 @@ func (s *script) isLeader(args []string) (holds, error) {
 }
 
 // isCaughtUp implements "caughtup n4": n4 considers none of its peers to be catching up (L11).
-func (s *script) isCaughtUp(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isCaughtUp(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	return func() string {
 		for _, r := range n.core.Order().Replicas {
 			if r.CatchingUp {
@@ -150,8 +163,8 @@ func (s *script) isCaughtUp(args []string) (holds, error) {
 }
 
 // isForks implements "forks n2": n2 has proof of a fork.
-func (s *script) isForks(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isForks(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	return func() string {
 		if len(n.core.Order().Forks) == 0 {
 			return "it knows no fork"
@@ -161,7 +174,7 @@ func (s *script) isForks(args []string) (holds, error) {
 }
 
 // isLed implements "led": there is a leader.
-func (s *script) isLed([]string) (holds, error) {
+func (s *script) isLed([]string) (predicate, error) {
 	return func() string {
 		if s.leader() == "" {
 			return "nobody leads"
@@ -171,12 +184,12 @@ func (s *script) isLed([]string) (holds, error) {
 }
 
 // isFollowed implements "followed n3 [by n1,n2]": n1 and n2, or all running nodes, regard n3 as the leader.
-func (s *script) isFollowed(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isFollowed(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	if err != nil {
 		return nil, err
 	}
-	by, err := s.at(args[1:], "by")
+	by, err := s.optionalNodes(args[1:], "by")
 	return func() string {
 		for _, m := range by() {
 			if m.core == nil || m.core.Order().Leader != n.self {
@@ -188,7 +201,7 @@ func (s *script) isFollowed(args []string) (holds, error) {
 }
 
 // isElections implements "elections 2": exactly 2 leaders were elected since the last "mark".
-func (s *script) isElections(args []string) (holds, error) {
+func (s *script) isElections(args []string) (predicate, error) {
 	k, err := oneNumber(args)
 	return func() string {
 		if got := s.w.stats.Leaders - s.marked.leaders; got != k {
@@ -199,7 +212,7 @@ func (s *script) isElections(args []string) (holds, error) {
 }
 
 // isTraffic implements "traffic 50": the nodes have sent at most 50 frames since the last "mark".
-func (s *script) isTraffic(args []string) (holds, error) {
+func (s *script) isTraffic(args []string) (predicate, error) {
 	limit, err := oneNumber(args)
 	return func() string {
 		if got := s.w.stats.Messages - s.marked.messages; got > limit {
@@ -210,7 +223,7 @@ func (s *script) isTraffic(args []string) (holds, error) {
 }
 
 // isTerm implements "term same": the highest term is unchanged since the last "mark".
-func (s *script) isTerm(args []string) (holds, error) {
+func (s *script) isTerm(args []string) (predicate, error) {
 	if len(args) != 1 || args[0] != "same" {
 		return nil, fmt.Errorf("want same")
 	}
@@ -222,20 +235,20 @@ func (s *script) isTerm(args []string) (holds, error) {
 	}, nil
 }
 
-// at parses an optional trailing node list such as "at n1,n2". The default is all running nodes.
-func (s *script) at(args []string, word string) (func() []*node, error) {
+// optionalNodes parses an optional trailing node list such as "at n1,n2". The default is all running nodes.
+func (s *script) optionalNodes(args []string, word string) (func() []*node, error) {
 	if len(args) == 0 {
-		return s.up, nil
+		return s.runningMembers, nil
 	}
 	if len(args) != 2 || args[0] != word {
 		return nil, fmt.Errorf("want %s and names", word)
 	}
-	list, err := s.list(args[1])
+	list, err := s.nodeList(args[1])
 	return func() []*node { return list }, err
 }
 
-// places returns the indexes of a text in the final list.
-func (s *script) places(text string) (at []uint64) {
+// positions returns the indexes of a text in the final list.
+func (s *script) positions(text string) (at []uint64) {
 	for i := range s.w.canon.order {
 		if s.texts[s.w.canon.order[i].hash] == text {
 			at = append(at, uint64(i)+1)
@@ -245,18 +258,18 @@ func (s *script) places(text string) (at []uint64) {
 }
 
 // isFinal implements `final "text" [at n1,n2]`: the message is final on those nodes, or on all running nodes.
-func (s *script) isFinal(args []string) (holds, error) {
+func (s *script) isFinal(args []string) (predicate, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("want a text")
 	}
-	where, err := s.at(args[1:], "at")
+	where, err := s.optionalNodes(args[1:], "at")
 	return func() string {
-		places := s.places(args[0])
+		places := s.positions(args[0])
 		if len(places) == 0 {
 			return "it is final nowhere"
 		}
 		for _, n := range where() {
-			if n.disk.index < places[0] {
+			if n.disk.finalCount < places[0] {
 				return n.title() + " has no such final"
 			}
 		}
@@ -266,14 +279,14 @@ func (s *script) isFinal(args []string) (holds, error) {
 
 // isNews implements "news at n3" (n3's final list has grown since the last "mark") and "news from n3" (a
 // message by n3 has become final since then).
-func (s *script) isNews(args []string) (holds, error) {
-	n, err := s.one(args, 1)
-	if err != nil || args[0] != "at" && args[0] != "from" {
+func (s *script) isNews(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 1)
+	if err != nil || (args[0] != "at" && args[0] != "from") {
 		return nil, usage(err, "at or from and a name")
 	}
 	return func() string {
 		if args[0] == "at" {
-			if n.disk.index > s.marked.index[n.i] {
+			if n.disk.finalCount > s.marked.index[n.i] {
 				return ""
 			}
 			return "nothing new is final there"
@@ -288,10 +301,10 @@ func (s *script) isNews(args []string) (holds, error) {
 }
 
 // isOnce implements `once "text"`: the message is in the final list exactly once.
-func (s *script) isOnce(args []string) (holds, error) {
+func (s *script) isOnce(args []string) (predicate, error) {
 	return func() string {
 		for _, text := range args {
-			if k := len(s.places(text)); k != 1 {
+			if k := len(s.positions(text)); k != 1 {
 				return fmt.Sprintf("%q is there %d times", text, k)
 			}
 		}
@@ -300,7 +313,7 @@ func (s *script) isOnce(args []string) (holds, error) {
 }
 
 // isAll implements `all "text" 40`: "text 1" to "text 40" are in the final list, once each and in order.
-func (s *script) isAll(args []string) (holds, error) {
+func (s *script) isAll(args []string) (predicate, error) {
 	if len(args) != 2 {
 		return nil, fmt.Errorf("want a text and a number")
 	}
@@ -316,10 +329,10 @@ func (s *script) isAll(args []string) (holds, error) {
 }
 
 // isLate implements `late "text"`: the message is final and marked late.
-func (s *script) isLate(args []string) (holds, error) {
+func (s *script) isLate(args []string) (predicate, error) {
 	return func() string {
 		for _, text := range args {
-			places := s.places(text)
+			places := s.positions(text)
 			if len(places) == 0 || !s.w.canon.fates[s.w.canon.order[places[0]-1].id].late {
 				return fmt.Sprintf("%q is not marked", text)
 			}
@@ -329,11 +342,11 @@ func (s *script) isLate(args []string) (holds, error) {
 }
 
 // isOrder implements `order "a" "b"`: the messages are in the final list, once each and in this order.
-func (s *script) isOrder(args []string) (holds, error) {
+func (s *script) isOrder(args []string) (predicate, error) {
 	return func() string {
 		before := uint64(0)
 		for _, text := range args {
-			places := s.places(text)
+			places := s.positions(text)
 			if len(places) != 1 || places[0] < before {
 				return fmt.Sprintf("%q is at %d, after %d", text, places, before)
 			}
@@ -344,7 +357,7 @@ func (s *script) isOrder(args []string) (holds, error) {
 }
 
 // isLast implements `last "text" 40`: the final list ends with "text 1" to "text 40", in order.
-func (s *script) isLast(args []string) (holds, error) {
+func (s *script) isLast(args []string) (predicate, error) {
 	if len(args) != 2 {
 		return nil, fmt.Errorf("want a text and a number")
 	}
@@ -353,7 +366,8 @@ func (s *script) isLast(args []string) (holds, error) {
 		order := s.w.canon.order
 		for i := range k {
 			want := fmt.Sprintf("%s %d", args[0], i+1)
-			if at := len(order) - k + i; at < 0 || s.texts[order[at].hash] != want {
+			at := len(order) - k + i
+			if at < 0 || s.texts[order[at].hash] != want {
 				return fmt.Sprintf("%q is not at %d", want, at+1)
 			}
 		}
@@ -362,9 +376,9 @@ func (s *script) isLast(args []string) (holds, error) {
 }
 
 // isSettled implements "settled": no running node has an entry that waits for its place.
-func (s *script) isSettled([]string) (holds, error) {
+func (s *script) isSettled([]string) (predicate, error) {
 	return func() string {
-		for _, n := range s.up() {
+		for _, n := range s.runningMembers() {
 			if waiting := n.core.Order().Tentative; waiting > 0 {
 				return fmt.Sprintf("%s has %d tentative entries", n.title(), waiting)
 			}
@@ -374,14 +388,14 @@ func (s *script) isSettled([]string) (holds, error) {
 }
 
 // isFinals implements "finals equal": all running nodes have the whole final list.
-func (s *script) isFinals(args []string) (holds, error) {
+func (s *script) isFinals(args []string) (predicate, error) {
 	if len(args) != 1 || args[0] != "equal" {
 		return nil, fmt.Errorf("want equal")
 	}
 	return func() string {
-		for _, n := range s.up() {
-			if n.disk.index != uint64(len(s.w.canon.order)) {
-				return fmt.Sprintf("%s has %d of %d", n.title(), n.disk.index, len(s.w.canon.order))
+		for _, n := range s.runningMembers() {
+			if n.disk.finalCount != uint64(len(s.w.canon.order)) {
+				return fmt.Sprintf("%s has %d of %d", n.title(), n.disk.finalCount, len(s.w.canon.order))
 			}
 		}
 		return ""
@@ -389,11 +403,11 @@ func (s *script) isFinals(args []string) (holds, error) {
 }
 
 // isShown implements `shown "text" [at n1]`: n1, or every running node, has the message, tentative or final.
-func (s *script) isShown(args []string) (holds, error) {
+func (s *script) isShown(args []string) (predicate, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("want a text")
 	}
-	where, err := s.at(args[1:], "at")
+	where, err := s.optionalNodes(args[1:], "at")
 	return func() string {
 		for _, n := range where() {
 			has := func(a dag.Accepted) bool {
@@ -410,8 +424,8 @@ func (s *script) isShown(args []string) (holds, error) {
 }
 
 // isWaits implements "waits n1 n2,n3": n1 reports that it is waiting for n2 and n3. The list may be "nobody".
-func (s *script) isWaits(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isWaits(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	if err != nil || len(args) != 2 {
 		return nil, usage(err, "a name and names")
 	}
@@ -427,7 +441,7 @@ func (s *script) isWaits(args []string) (holds, error) {
 }
 
 // isVoters implements "voters n1,n2,n3": these are the voters, and no configuration change is in progress.
-func (s *script) isVoters(args []string) (holds, error) {
+func (s *script) isVoters(args []string) (predicate, error) {
 	return func() string {
 		f := s.w.canon.newestConfs(1)[0]
 		if got := s.seatsOf(f); got != "voters "+strings.Join(args, ",") {
@@ -438,7 +452,7 @@ func (s *script) isVoters(args []string) (holds, error) {
 }
 
 // isJoint implements "joint": Raft is in a joint configuration.
-func (s *script) isJoint([]string) (holds, error) {
+func (s *script) isJoint([]string) (predicate, error) {
 	return func() string {
 		if f := s.w.canon.newestConfs(1)[0]; len(f.outgoing) == 0 {
 			return s.seatsOf(f)
@@ -448,8 +462,8 @@ func (s *script) isJoint([]string) (holds, error) {
 }
 
 // isInstance implements "instance n3 2": n3 runs as its second instance.
-func (s *script) isInstance(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isInstance(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -463,7 +477,7 @@ func (s *script) isInstance(args []string) (holds, error) {
 }
 
 // isInstalls implements "installs 1": exactly 1 snapshot has been installed.
-func (s *script) isInstalls(args []string) (holds, error) {
+func (s *script) isInstalls(args []string) (predicate, error) {
 	k, err := oneNumber(args)
 	return func() string {
 		if got := s.w.stats.Installs; got != k {
@@ -474,8 +488,8 @@ func (s *script) isInstalls(args []string) (holds, error) {
 }
 
 // isDead implements "dead n3": n3 was killed and has not restarted.
-func (s *script) isDead(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isDead(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	return func() string {
 		if n.state != dead {
 			return "it lives"
@@ -485,8 +499,8 @@ func (s *script) isDead(args []string) (holds, error) {
 }
 
 // isClock implements "clock n2 100": n2's Lamport clock is below 100.
-func (s *script) isClock(args []string) (holds, error) {
-	n, err := s.one(args, 0)
+func (s *script) isClock(args []string) (predicate, error) {
+	n, err := s.nodeArg(args, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -500,12 +514,12 @@ func (s *script) isClock(args []string) (holds, error) {
 }
 
 // isEpoch implements "epoch 3" and "epoch lamport": all running nodes are in that epoch or mode.
-func (s *script) isEpoch(args []string) (holds, error) {
+func (s *script) isEpoch(args []string) (predicate, error) {
 	if len(args) != 1 {
 		return nil, fmt.Errorf("want a number, lamport or leader")
 	}
 	return func() string {
-		for _, n := range s.up() {
+		for _, n := range s.runningMembers() {
 			o := n.core.Order()
 			is := modeNames[o.Mode]
 			if args[0] != is && args[0] != fmt.Sprint(o.Epoch) {

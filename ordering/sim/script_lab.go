@@ -43,7 +43,7 @@ func (s *script) nodes(args []string) error {
 		return err
 	}
 	s.w.plan.teaching = true
-	s.pass(faultWait-s.w.now%time.Second, nil) // let the packets of the setup arrive
+	s.advance(faultWait-s.w.now%time.Second, nil) // let the packets of the setup arrive
 	s.began = s.w.now
 	return nil
 }
@@ -55,7 +55,7 @@ func (s *script) runTo(args []string) error {
 		return usage(err, "a time that is not before the previous one, "+s.lastAt.String())
 	}
 	s.lastAt = t
-	s.pass(s.began+t-s.w.now, nil)
+	s.advance(s.began+t-s.w.now, nil)
 	s.w.finishInstant()
 	return nil
 }
@@ -78,7 +78,7 @@ func (s *script) slow(args []string) error {
 
 // packetwise returns a command such as "drop n1>n3 ACK 2", which acts on the second oldest ACK in flight on
 // that link. The number defaults to 1.
-func packetwise(do func(*packet)) func(*script, []string) error {
+func packetwise(do func(*packet)) command {
 	return func(s *script, args []string) error {
 		if len(args) == 2 {
 			args = append(args, "1")
@@ -87,28 +87,32 @@ func packetwise(do func(*packet)) func(*script, []string) error {
 		if err != nil {
 			return errors.New("want a link and a type of packet, such as n1>n3 ACK")
 		}
-		switch p := s.findPacket(args[0], args[1], nth); {
-		case p == nil:
+		p := s.findPacket(args[0], args[1], nth)
+		if p == nil {
 			return fmt.Errorf("%w: %.20s %.20s", errNoPacket, args[0], args[1])
-		case p.state == arrived:
-			return fmt.Errorf("the packet has already reached %s, which has not read it yet", p.To)
-		default:
-			for _, q := range append([]*packet{p}, p.repeats...) {
-				if q.state == flying || q.state == withheld {
-					do(q)
-				}
-			}
-			return nil
 		}
+		if p.state == arrived {
+			return fmt.Errorf("the packet has already reached %s, which has not read it yet", p.To)
+		}
+		for _, q := range append([]*packet{p}, p.repeats...) {
+			if q.state == flying || q.state == withheld {
+				do(q)
+			}
+		}
+		return nil
 	}
 }
 
+// findPacket returns the nth oldest packet of the named type that a script can control on a link such as "n1>n3".
+// It returns nil if there is none.
 func (s *script) findPacket(link, name string, nth int) *packet {
 	if s.rec == nil {
 		return nil
 	}
 	for _, p := range s.rec.inFlight {
-		if !p.finished() && !p.Fixed && p.From+">"+p.To == link && strings.EqualFold(p.Type, name) {
+		controllable := !p.finished() && !p.Fixed
+		matches := p.From+">"+p.To == link && strings.EqualFold(p.Type, name)
+		if controllable && matches {
 			nth--
 			if nth == 0 {
 				return p
@@ -119,7 +123,7 @@ func (s *script) findPacket(link, name string, nth int) *packet {
 }
 
 // isSent implements "sent n1>n2 OK": such a packet is in flight.
-func (s *script) isSent(args []string) (holds, error) {
+func (s *script) isSent(args []string) (predicate, error) {
 	if len(args) != 2 {
 		return nil, errors.New("want a link and a type of packet, such as n1>n3 ACK")
 	}
@@ -134,42 +138,68 @@ func (s *script) isSent(args []string) (holds, error) {
 // finish runs until nothing more of interest happens. If a majority is connected and no packet is held, that
 // majority must elect a leader and finalize its entries (U8).
 func (s *script) finish([]string) error {
-	anyPacket := func(state packetState) bool {
-		return s.rec != nil && slices.ContainsFunc(s.rec.inFlight, func(p *packet) bool { return p.state == state && (state == withheld || p.Layer != timeline.Background) })
-	}
 	group := s.connectedMajority()
-	whole := len(group) == len(s.up())
-	if !whole || group == nil {
-		s.pass(faultWait, nil)
+	includesAll := len(group) == len(s.runningMembers())
+	if !includesAll || group == nil {
+		s.advance(faultWait, nil)
 	}
 	if group == nil {
 		return nil
 	}
 	progressed := false
-	s.pass(progressWait, func() bool {
-		stalled := s.w.stalled(group) != ""
-		progressed = progressed || !stalled
-		return !stalled && !anyPacket(flying) && !slices.ContainsFunc(group, (*node).trustsSilentPeer) && (!whole || s.unsettled() == "")
+	s.advance(progressWait, func() bool {
+		if s.w.stalled(group) != "" {
+			return false
+		}
+		progressed = true
+		if s.anyPacket((*packet).inForeground) || slices.ContainsFunc(group, (*node).trustsSilentPeer) {
+			return false
+		}
+		return !includesAll || s.unsettled() == ""
 	})
-	if !progressed && !anyPacket(withheld) && slices.Equal(group, s.connectedMajority()) {
+	if progressed || s.anyPacket((*packet).isHeld) {
+		return nil
+	}
+	if slices.Equal(group, s.connectedMajority()) {
 		s.w.failf(-1, "U8", "%s after %s, although a majority is connected", s.w.stalled(group), progressWait)
 	}
 	return nil
 }
 
+// anyPacket reports whether a recorded packet in flight satisfies match.
+func (s *script) anyPacket(match func(*packet) bool) bool {
+	return s.rec != nil && slices.ContainsFunc(s.rec.inFlight, match)
+}
+
+// inForeground reports whether p is moving along its link and is not background traffic.
+func (p *packet) inForeground() bool { return p.state == flying && p.Layer != timeline.Background }
+
+// isHeld reports whether the script holds p back.
+func (p *packet) isHeld() bool { return p.state == withheld }
+
 // connectedMajority returns running nodes that include most voters and have open links among them, or nil.
 func (s *script) connectedMajority() []*node {
 	w := s.w
-	for _, first := range s.up() {
-		group := slices.DeleteFunc(s.up(), func(n *node) bool { return !w.links[first.i][n.i].open() })
-		connected := !slices.ContainsFunc(group, func(a *node) bool {
-			return slices.ContainsFunc(group, func(b *node) bool { return !w.links[a.i][b.i].open() })
-		})
-		if connected && w.canon.newestConfs(1)[0].majority(func(o ordering.Origin) bool { return slices.Contains(group, w.owner(o)) }) {
+	for _, first := range s.runningMembers() {
+		group := slices.DeleteFunc(s.runningMembers(), func(n *node) bool { return !w.links[first.i][n.i].open() })
+		inGroup := func(o ordering.Origin) bool { return slices.Contains(group, w.nodeByOrigin(o)) }
+		if w.allLinksOpen(group) && w.canon.newestConfs(1)[0].majority(inGroup) {
 			return group
 		}
 	}
 	return nil
+}
+
+// allLinksOpen reports whether all links among the nodes in group are open.
+func (w *World) allLinksOpen(group []*node) bool {
+	for _, a := range group {
+		for _, b := range group {
+			if !w.links[a.i][b.i].open() {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // stalled returns "" if the nodes follow one of their own and have empty queues, or else what is missing.
@@ -178,8 +208,9 @@ func (w *World) stalled(group []*node) string {
 		if n.core == nil {
 			continue
 		}
-		switch o := n.core.Order(); {
-		case !slices.Contains(group, w.owner(o.Leader)):
+		o := n.core.Order()
+		switch {
+		case !slices.Contains(group, w.nodeByOrigin(o.Leader)):
 			return fmt.Sprintf("n%d has no leader", n.i)
 		case o.Tentative > 0:
 			return fmt.Sprintf("n%d still has messages that are not final", n.i)
@@ -191,7 +222,6 @@ func (w *World) stalled(group []*node) string {
 // trustsSilentPeer reports whether n has yet to notice that it no longer hears a peer.
 func (n *node) trustsSilentPeer() bool {
 	return slices.ContainsFunc(n.w.nodes, func(peer *node) bool {
-		s := &n.peerStates[peer.i]
-		return s.session != 0 && !s.suspected && !n.w.links[peer.i][n.i].passes
+		return n.peerStates[peer.i].trusted() && !n.w.links[peer.i][n.i].heartbeatsPass
 	})
 }

@@ -9,33 +9,31 @@ import (
 
 // linkwise returns a command that does something to links: "n1 n2" means both directions,
 // "n1>n2" only one.
-func linkwise(do func(w *World, i, j int)) func(*script, []string) error {
+func linkwise(do func(w *World, i, j int)) command {
 	return func(s *script, args []string) error {
 		from, to, oneWay := strings.Cut(strings.Join(args, " "), ">")
 		if !oneWay {
 			from, to, _ = strings.Cut(from, " ")
 		}
-		for _, names := range [][2]string{{from, to}} {
-			a, err := s.list(names[0])
-			if err != nil {
-				return err
-			}
-			b, err := s.list(names[1])
-			if err != nil {
-				return err
-			}
-			if len(a) == 0 || len(b) == 0 {
-				return fmt.Errorf("want two names")
-			}
-			for _, a := range a {
-				for _, b := range b {
-					if a == b {
-						continue
-					}
-					do(s.w, a.i, b.i)
-					if !oneWay {
-						do(s.w, b.i, a.i)
-					}
+		senders, err := s.nodeList(from)
+		if err != nil {
+			return err
+		}
+		receivers, err := s.nodeList(to)
+		if err != nil {
+			return err
+		}
+		if len(senders) == 0 || len(receivers) == 0 {
+			return fmt.Errorf("want two names")
+		}
+		for _, a := range senders {
+			for _, b := range receivers {
+				if a == b {
+					continue
+				}
+				do(s.w, a.i, b.i)
+				if !oneWay {
+					do(s.w, b.i, a.i)
 				}
 			}
 		}
@@ -56,7 +54,7 @@ func (s *script) cutExcept(joined func(a, b *node) bool) {
 
 // isolate cuts all links of a node: isolate n1.
 func (s *script) isolate(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil || len(args) > 1 {
 		return usage(err, "the name of one node")
 	}
@@ -71,7 +69,7 @@ func (s *script) split(args []string) error {
 	}
 	side := make(map[*node]int)
 	for i, names := range args {
-		list, err := s.list(names)
+		list, err := s.nodeList(names)
 		if err != nil {
 			return err
 		}
@@ -88,7 +86,7 @@ func (s *script) split(args []string) error {
 
 // chain cuts all links except between neighbours: chain n2 n1 n3.
 func (s *script) chain(args []string) error {
-	list, err := s.list(strings.Join(args, ","))
+	list, err := s.nodeList(strings.Join(args, ","))
 	s.cutExcept(func(a, b *node) bool {
 		i, j := slices.Index(list, a), slices.Index(list, b)
 		return i-j == 1 || j-i == 1
@@ -102,7 +100,7 @@ func (s *script) heal([]string) error {
 	for i := range s.w.nodes {
 		for j := range s.w.nodes {
 			if i != j {
-				s.w.clear(i, j)
+				s.w.repairLink(i, j)
 			}
 		}
 	}
@@ -112,7 +110,7 @@ func (s *script) heal([]string) error {
 // toggle implements "toggle n3 8s": it alternately cuts and restores n3's links every 8s until the "heal"
 // command.
 func (s *script) toggle(args []string) error {
-	n, err := s.one(args, 0)
+	n, err := s.nodeArg(args, 0)
 	if err != nil || len(args) != 2 {
 		return usage(err, "a name and a period")
 	}

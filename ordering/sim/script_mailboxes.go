@@ -7,7 +7,8 @@ func (s *script) mailbox(args []string) error {
 	if err != nil {
 		return err
 	}
-	m.mailbox, m.leaving = true, !on
+	m.mailbox = true
+	m.leaving = !on
 	n.setMailbox(m, on)
 	s.labelLastEntry(n, "mailbox "+m.title()+" "+args[2])
 	if m.state == notStarted {
@@ -28,11 +29,11 @@ func (s *script) settle(args []string) error {
 
 // parseOnOff parses the arguments "ACTOR TARGET on|off".
 func (s *script) parseOnOff(args []string) (n, m *node, on bool, err error) {
-	n, err = s.one(args, 0)
+	n, err = s.nodeArg(args, 0)
 	if err != nil {
 		return nil, nil, false, err
 	}
-	m, err = s.one(args, 1)
+	m, err = s.nodeArg(args, 1)
 	if err != nil || len(args) != 3 || n.core == nil {
 		return nil, nil, false, usage(err, "the name of a node that runs, another name, and on or off")
 	}

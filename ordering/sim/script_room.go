@@ -15,8 +15,10 @@ import (
 	"tertulia/ordering/room"
 )
 
-// middle is a rand.Source that always returns the midpoint of its range.
-type middle struct{}
+// midpointSource is a rand.Source that always returns the midpoint of its range.
+type midpointSource struct{}
+
+func (midpointSource) Uint64() uint64 { return 1<<63 - 1 }
 
 // room creates the script's world:
 //
@@ -26,44 +28,39 @@ type middle struct{}
 // all replicas. The command returns once the voter set is complete and the highest-ranking voter leads.
 func (s *script) room(args []string) error {
 	o := parseArgs(args)
-	p := plan{
-		waits: room.Waits{Stable: time.Second, Hold: 2 * time.Second, Readmit: time.Second},
-		fsync: 1,
-		delay: time.Millisecond,
-	}
-	for key, d := range map[string]*time.Duration{
-		"stable": &p.waits.Stable, "hold": &p.waits.Hold, "evict": &p.waits.Evict, "readmit": &p.waits.Readmit, "replace": &p.waits.Replace, "delay": &p.delay,
-	} {
-		if err := o.duration(key, d); err != nil {
-			return err
-		}
+	p, err := parsePlan(o)
+	if err != nil {
+		return err
 	}
 	begins, err := modeOf(cmp.Or(o.key("ordering"), "leader"))
 	if err != nil {
 		return fmt.Errorf("%w; the lab also takes ordering=both", err)
 	}
-	absent, rule := o.key("absent"), o.key("mutant")
-	mistake := cmp.Or(s.mutantNames[rule], mutant.Mutant(rule))
-	if mistake != mutant.None && !slices.Contains(mutant.All(), mistake) {
+	absent := o.key("absent")
+	rule := o.key("mutant")
+	bug := cmp.Or(s.mutantNames[rule], mutant.Mutant(rule))
+	if bug != mutant.None && !slices.Contains(mutant.All(), bug) {
 		return fmt.Errorf("no rule is called %.40q", rule)
 	}
-	least, most := 1, maxCrowd
+	least, most := 1, maxScriptNodes
 	if s.rec != nil {
 		least, most = timeline.MinNodes, timeline.MaxNodes
 	}
-	if err := o.unused(); err != nil || len(o.words) < least || len(o.words) > most {
+	err = o.unused()
+	if err != nil || len(o.words) < least || len(o.words) > most {
 		return usage(err, fmt.Sprintf("%d to %d nodes", least, most))
 	}
-	s.w = s.lab.scriptWorld(p, mistake)
+	s.w = s.lab.scriptWorld(p, bug)
 	w := s.w
-	w.epochs.begins, w.rec = begins, s.rec
+	w.epochs.initialMode = begins
+	w.rec = s.rec
 	for i, name := range o.words {
 		number, err := strconv.Atoi(strings.TrimPrefix(name, "n"))
 		if err != nil || name != "n"+strconv.Itoa(number) || s.find(name) != nil {
 			return fmt.Errorf("%q is not a name like n1, or it stands twice", name)
 		}
 		if i == 0 {
-			w.genesis, w.room = s.lab.genesis(0, number, w.epochs.begins)
+			w.genesis, w.room = s.lab.genesis(0, number, w.epochs.initialMode)
 		}
 		w.addNode(number)
 	}
@@ -71,10 +68,33 @@ func (s *script) room(args []string) error {
 	return s.startRoom(absent)
 }
 
+// parsePlan returns the timing of a script's world. It removes the keys that override the defaults from o.
+func parsePlan(o *arguments) (plan, error) {
+	p := plan{
+		waits: room.Waits{Stable: time.Second, Hold: 2 * time.Second, Readmit: time.Second},
+		fsync: 1,
+		delay: time.Millisecond,
+	}
+	fields := map[string]*time.Duration{
+		"stable":  &p.waits.Stable,
+		"hold":    &p.waits.Hold,
+		"evict":   &p.waits.Evict,
+		"readmit": &p.waits.Readmit,
+		"replace": &p.waits.Replace,
+		"delay":   &p.delay,
+	}
+	for key, field := range fields {
+		if err := o.duration(key, field); err != nil {
+			return plan{}, err
+		}
+	}
+	return p, nil
+}
+
 // startRoom starts all nodes but the absent ones, and waits until the room is at rest.
 func (s *script) startRoom(absent string) error {
 	w := s.w
-	late, err := s.list(absent)
+	late, err := s.nodeList(absent)
 	if err != nil {
 		return err
 	}
@@ -85,7 +105,7 @@ func (s *script) startRoom(absent string) error {
 			n.start()
 		}
 	}
-	ok := s.pass(maxScriptWait, func() bool { return s.unsettled() == "" })
+	ok := s.advance(maxScriptWait, func() bool { return s.unsettled() == "" })
 	s.lines = nil // the trace begins here
 	s.out.Reset()
 	s.began = w.now
@@ -95,13 +115,14 @@ func (s *script) startRoom(absent string) error {
 	if !ok {
 		return fmt.Errorf("does not come to rest: %s", s.unsettled())
 	}
-	s.traceEvent("at rest: "+s.seatsOf(w.canon.newestConfs(1)[0])+fmt.Sprintf(", %s leads term %d", s.leader(), s.term()), "")
+	seats := s.seatsOf(w.canon.newestConfs(1)[0])
+	s.traceEvent(fmt.Sprintf("at rest: %s, %s leads term %d", seats, s.leader(), s.term()), "")
 	return s.mark(nil)
 }
 
 // scriptWorld returns an empty world with randomness disabled.
 func (l *Lab) scriptWorld(p plan, m mutant.Mutant) *World {
-	w := l.emptyWorld(Options{Mutant: m}, rand.New(middle{}), rand.New(middle{}))
+	w := l.emptyWorld(Options{Mutant: m}, rand.New(midpointSource{}), rand.New(midpointSource{}))
 	w.plan = p
 	return w
 }
@@ -110,8 +131,10 @@ func (l *Lab) scriptWorld(p plan, m mutant.Mutant) *World {
 func (w *World) addNode(number int) {
 	i := len(w.nodes)
 	n := w.newNode(i, number, i == 0)
-	n.rng, n.phase = rand.New(middle{}), time.Duration(i)*beatEvery/maxNodes
-	w.nodes, w.links = append(w.nodes, n), append(w.links, nil)
+	n.rng = rand.New(midpointSource{})
+	n.beatOffset = time.Duration(i) * heartbeatInterval / maxNodes
+	w.nodes = append(w.nodes, n)
+	w.links = append(w.links, nil)
 	for j := range i {
 		w.links[j] = append(w.links[j], &link{i: j, j: i, delay: w.plan.delay})
 	}
@@ -120,16 +143,16 @@ func (w *World) addNode(number int) {
 	}
 }
 
-// up returns the nodes that run and are members.
-func (s *script) up() []*node {
+// runningMembers returns the nodes that run and are members.
+func (s *script) runningMembers() []*node {
 	return slices.DeleteFunc(slices.Clone(s.w.nodes), func(n *node) bool {
-		return !n.runs() || n.core == nil || n.leaving
+		return !n.isRunning() || n.core == nil || n.leaving
 	})
 }
 
 // term returns the highest term of the running nodes.
 func (s *script) term() (t uint64) {
-	for _, n := range s.up() {
+	for _, n := range s.runningMembers() {
 		t = max(t, n.disk.control.Hard.Term)
 	}
 	return t
@@ -139,9 +162,10 @@ func (s *script) term() (t uint64) {
 func (s *script) leader() string {
 	best := ""
 	var term uint64
-	for _, n := range s.up() {
+	for _, n := range s.runningMembers() {
 		if n.leading && n.term > term {
-			best, term = n.title(), n.term
+			best = n.title()
+			term = n.term
 		}
 	}
 	return best
@@ -150,7 +174,8 @@ func (s *script) leader() string {
 // unsettled returns "" if the running nodes agree, the voter set is complete and all follow the
 // highest-ranking voter. Otherwise it describes what is missing.
 func (s *script) unsettled() string {
-	w, all := s.w, s.up()
+	w := s.w
+	all := s.runningMembers()
 	if why := w.disagreement(all); why != "" {
 		return why
 	}
@@ -159,28 +184,41 @@ func (s *script) unsettled() string {
 			return fmt.Sprintf("%s knows %d members", n.title(), k)
 		}
 	}
-	want := len(all)
-	want = min(want, 5)
-	if want%2 == 0 {
-		want--
+	voters := min(len(all), 5)
+	if voters%2 == 0 {
+		voters--
 	}
-	if f := w.canon.newestConfs(1); len(f) == 0 || len(f[0].voters) < want || len(f[0].outgoing)+len(f[0].learners) > 0 {
-		return "seats are not filled"
-	} else if i := slices.IndexFunc(f[0].voters, func(o ordering.Origin) bool { return w.owner(o) == nil }); i >= 0 {
-		return s.name(f[0].voters[i]) + " votes, but has ended"
+	if why := s.missingVoters(voters); why != "" {
+		return why
 	}
 	if s.leader() == "" {
 		return "nobody leads"
 	}
-	if len(all) <= w.small() {
-		want = len(all)
+	viewSize := voters // in a large room, only voters are in the view
+	if len(all) <= w.smallRoomLimit() {
+		viewSize = len(all)
 	}
 	for _, n := range all {
-		if o := n.core.Order(); len(o.View) < want || len(o.WaitingFor) > 0 {
+		if o := n.core.Order(); len(o.View) < viewSize || len(o.WaitingFor) > 0 {
 			return n.title() + " has a view of " + s.names(o.View)
 		}
 	}
 	return w.wrongLeader(all)
+}
+
+// missingVoters returns "" if there are at least want voters, all of them current instances, and no configuration
+// change is in progress. Otherwise it describes what is missing.
+func (s *script) missingVoters(want int) string {
+	confs := s.w.canon.newestConfs(1)
+	if len(confs) == 0 || len(confs[0].voters) < want || confs[0].changing() {
+		return "seats are not filled"
+	}
+	for _, o := range confs[0].voters {
+		if s.w.nodeByOrigin(o) == nil {
+			return s.name(o) + " votes, but has ended"
+		}
+	}
+	return ""
 }
 
 // modeOf reads the name of a mode.

@@ -18,13 +18,22 @@ func (s *script) finals([]string) error {
 	return nil
 }
 
+// stateTexts describes each process state for the status command.
+var stateTexts = [...]string{
+	notStarted: "has not joined",
+	running:    "runs",
+	frozen:     "is stopped",
+	asleep:     "sleeps",
+	dead:       "is dead",
+	gone:       "is gone",
+}
+
 // status shows the state of all nodes.
 func (s *script) status([]string) error {
 	s.flush(0)
 	for _, n := range s.w.nodes {
-		is := [...]string{"has not joined", "runs", "is stopped", "sleeps", "is dead", "is gone"}[n.state]
-		if n.core == nil || !n.runs() {
-			fmt.Fprintf(&s.out, "  %s %s: %d finals\n", n.title(), is, n.disk.index)
+		if !n.hasRunningCore() {
+			fmt.Fprintf(&s.out, "  %s %s: %d finals\n", n.title(), stateTexts[n.state], n.disk.finalCount)
 			continue
 		}
 		o := n.core.Order()
@@ -39,7 +48,8 @@ func (s *script) status([]string) error {
 		if w := s.names(o.WaitingFor); w != "" {
 			waits = ", waits for " + w
 		}
-		fmt.Fprintf(&s.out, "  %s %s in term %d: %d finals, %d tentative%s\n", n.title(), lead, o.Term, o.FinalIndex, o.Tentative, waits)
+		fmt.Fprintf(&s.out, "  %s %s in term %d: %d finals, %d tentative%s\n",
+			n.title(), lead, o.Term, o.FinalIndex, o.Tentative, waits)
 	}
 	return nil
 }
@@ -47,7 +57,7 @@ func (s *script) status([]string) error {
 // disk shows what nodes have on disk.
 func (s *script) disk(args []string) error {
 	s.flush(0)
-	list, err := s.list(strings.Join(args, ","))
+	list, err := s.nodeList(strings.Join(args, ","))
 	for _, n := range list {
 		d := n.disk
 		var chains []string
@@ -55,8 +65,11 @@ func (s *script) disk(args []string) error {
 			chains = append(chains, fmt.Sprintf("%s:%d", s.name(o), d.have[o]))
 		}
 		slices.Sort(chains)
-		fmt.Fprintf(&s.out, "  %s holds %s with clock %d; log to %d@%d, term %d, commit %d, seats as of %d, list as of %d; %d finals\n",
-			n.title(), strings.Join(chains, " "), d.clock, d.last(), d.lastTerm(), d.control.Hard.Term, d.control.Hard.Commit, d.control.RaftApplied, d.applied, d.index)
+		hard := d.control.Hard
+		fmt.Fprintf(&s.out, "  %s holds %s with clock %d;", n.title(), strings.Join(chains, " "), d.clock)
+		fmt.Fprintf(&s.out, " log to %d@%d, term %d, commit %d,", d.lastIndex(), d.lastTerm(), hard.Term, hard.Commit)
+		fmt.Fprintf(&s.out, " seats as of %d, list as of %d; %d finals\n",
+			d.control.RaftApplied, d.applied, d.finalCount)
 	}
 	return err
 }
@@ -68,7 +81,8 @@ const electionFrames = "ELECTION|OK |ALIVE|COORDINATOR|PROBE|vote|timeoutnow"
 // frames election, or a regular expression.
 func (s *script) setFrames(args []string) error {
 	what := strings.Join(args, " ")
-	s.w.opt.Trace, s.frames = nil, nil
+	s.w.opt.Trace = nil
+	s.frames = nil
 	switch what {
 	case "off":
 		return nil

@@ -40,18 +40,18 @@ type traceLine struct {
 
 // nodeView is a node's state as last shown in the trace.
 type nodeView struct {
-	forks    int // number of forks it has detected
-	state    state
-	instance int
-	core     bool
-	leading  bool
-	term     uint64
-	leader   ordering.Origin
-	stood    uint64 // the last term in which it was a candidate
-	index    uint64
-	epoch    uint64
-	seats    string
-	waits    string
+	forks         int // number of forks it has detected
+	state         state
+	instance      int
+	core          bool // it has a core, so its disk takes writes
+	leading       bool
+	term          uint64
+	leader        ordering.Origin
+	candidateTerm uint64 // the last term in which it was a candidate
+	index         uint64 // length of its final list
+	epoch         uint64
+	seats         string
+	waits         string
 }
 
 // traceChanges adds to the trace what has changed. A recorded script has no trace.
@@ -81,47 +81,71 @@ func (s *script) traceChanges() {
 	})
 }
 
-// traceNode adds to the trace what has changed at a node.
+// traceNode adds to the trace how n differs from was, its state as last shown, and updates was.
 func (s *script) traceNode(n *node, was *nodeView) {
+	s.traceProcess(n, was)
+	if n.hasRunningCore() {
+		s.traceOrder(n, was)
+	}
+}
+
+// traceProcess adds to the trace how n's instance, process state and disk have changed.
+func (s *script) traceProcess(n *node, was *nodeView) {
 	me := n.title()
 	if n.instance != was.instance {
 		s.traceEvent(fmt.Sprintf("goes on as %s", me), strings.TrimSuffix(me, "'"))
 		*was = nodeView{instance: n.instance, state: was.state}
 	}
 	if n.state != was.state {
-		s.traceEvent(map[state]string{
-			running: fmt.Sprintf("runs, with %d finals", n.disk.index),
+		texts := map[state]string{
+			running: fmt.Sprintf("runs, with %d finals", n.disk.finalCount),
 			frozen:  "is stopped",
 			asleep:  "sleeps",
 			dead:    "is dead",
 			gone:    "is gone",
-		}[n.state], me)
-		if n.state == dead || was.state == dead || was.state == notStarted {
-			*was = nodeView{instance: n.instance, core: true, index: n.disk.index, epoch: was.epoch, seats: was.seats}
+		}
+		s.traceEvent(texts[n.state], me)
+		startedOrEnded := n.state == dead || was.state == dead || was.state == notStarted
+		if startedOrEnded {
+			*was = nodeView{
+				instance: n.instance,
+				core:     true,
+				index:    n.disk.finalCount,
+				epoch:    was.epoch,
+				seats:    was.seats,
+			}
 		}
 		was.state = n.state
 	}
-	if !n.runs() {
+	hasCore := n.core != nil
+	if !n.isRunning() || hasCore == was.core {
 		return
 	}
-	if core := n.core != nil; core != was.core {
-		s.traceEvent(map[bool]string{true: "has a disk that takes writes again", false: "has a disk that takes no writes"}[core], me)
-		was.core, was.leading, was.leader = core, false, ordering.Origin{}
+	if hasCore {
+		s.traceEvent("has a disk that takes writes again", me)
+	} else {
+		s.traceEvent("has a disk that takes no writes", me)
 	}
-	if n.core == nil {
-		return
-	}
+	was.core = hasCore
+	was.leading = false
+	was.leader = ordering.Origin{}
+}
+
+// traceOrder adds to the trace how the state of n's core has changed.
+func (s *script) traceOrder(n *node, was *nodeView) {
+	me := n.title()
 	o := n.core.Order()
 	if len(o.Forks) > was.forks {
 		s.traceEvent(fmt.Sprintf("has the proof that %s forked", s.name(o.Forks[len(o.Forks)-1])), me)
 	}
 	was.forks = len(o.Forks)
 	s.traceLeader(n, was, &o)
-	if was.index < n.disk.index {
-		s.traceEvent("final "+s.formatFinals(n.history(), was.index, n.disk.index), me)
-		was.index = n.disk.index
+	if was.index < n.disk.finalCount {
+		s.traceEvent("final "+s.formatFinals(n.history(), was.index, n.disk.finalCount), me)
+		was.index = n.disk.finalCount
 	}
-	if seats := s.seatsOf(conf{o.Voters, o.Outgoing, o.Learners}); seats != was.seats && len(o.Voters) > 0 {
+	seats := s.seatsOf(conf{voters: o.Voters, outgoing: o.Outgoing, learners: o.Learners})
+	if seats != was.seats && len(o.Voters) > 0 {
 		s.traceEvent("seats: "+seats, me)
 		was.seats = seats
 	}
@@ -138,17 +162,18 @@ func (s *script) traceNode(n *node, was *nodeView) {
 // traceLeader adds to the trace how a node's view of the leader has changed.
 func (s *script) traceLeader(n *node, was *nodeView, o *room.Order) {
 	me := n.title()
-	if o.Role == control.Candidate && o.Term != was.stood {
+	if o.Role == control.Candidate && o.Term != was.candidateTerm {
 		s.traceEvent(fmt.Sprintf("stands in term %d", o.Term), me)
-		was.stood = o.Term
+		was.candidateTerm = o.Term
 	}
-	switch leading := n.leading; {
-	case leading && (!was.leading || was.term != n.term):
+	switch {
+	case n.leading && (!was.leading || was.term != n.term):
 		s.traceEvent(fmt.Sprintf("leads term %d", n.term), me)
-	case !leading && was.leading:
+	case !n.leading && was.leading:
 		s.traceEvent(fmt.Sprintf("leads term %d no more", was.term), me)
 	}
-	was.leading, was.term = n.leading, n.term
+	was.leading = n.leading
+	was.term = n.term
 	if o.Leader == was.leader {
 		return
 	}
@@ -164,7 +189,8 @@ func (s *script) traceLeader(n *node, was *nodeView, o *room.Order) {
 // traceEvent adds an event to the trace, merging it with an identical buffered event of other nodes. who may be
 // empty.
 func (s *script) traceEvent(what, who string) {
-	if s.onlyLeader && !strings.HasPrefix(what, "leads") && !strings.HasPrefix(what, "stands") {
+	aboutLeader := strings.HasPrefix(what, "leads") || strings.HasPrefix(what, "stands")
+	if s.onlyLeader && !aboutLeader {
 		return
 	}
 	for i := range s.lines {
@@ -173,12 +199,12 @@ func (s *script) traceEvent(what, who string) {
 			return
 		}
 	}
-	s.lines = append(s.lines, traceLine{s.w.now, []string{who}, what})
+	s.lines = append(s.lines, traceLine{at: s.w.now, who: []string{who}, what: what})
 }
 
-// flush writes the buffered lines whose age exceeds older, or all of them if older is 0.
-func (s *script) flush(older time.Duration) {
-	for len(s.lines) > 0 && (older == 0 || s.lines[0].at+older < s.w.now) {
+// flush writes the buffered lines whose age exceeds minAge, or all of them if minAge is 0.
+func (s *script) flush(minAge time.Duration) {
+	for len(s.lines) > 0 && (minAge == 0 || s.lines[0].at+minAge < s.w.now) {
 		t := s.lines[0]
 		s.lines = s.lines[1:]
 		slices.Sort(t.who)
@@ -205,7 +231,8 @@ func (s *script) showFrames() {
 		if err != nil {
 			continue // not a line of the world's trace
 		}
-		fmt.Fprintf(&s.out, "%8.3f   %s\n", seconds-s.began.Seconds(), s.renumber(strings.Replace(what, "   -> ", " > ", 1)))
+		frame := s.renumber(strings.Replace(what, "   -> ", " > ", 1))
+		fmt.Fprintf(&s.out, "%8.3f   %s\n", seconds-s.began.Seconds(), frame)
 	}
 	s.w.opt.Trace.line = nil
 }
@@ -221,59 +248,87 @@ func (s *script) renumber(text string) string {
 // formatFinals formats the final list in the index range (after, upTo]. Consecutively numbered messages by one
 // author are collapsed into a range.
 func (s *script) formatFinals(c *canon, after, upTo uint64) string {
-	type part struct {
-		from, to, first, last string
-		by                    string
-		prefix                string
-		count                 int
-	}
-	var parts []part
+	var ranges []finalRange
 	for i := after + 1; i <= upTo; i++ {
-		x := &c.order[i-1]
-		text, by := s.texts[x.hash], s.name(x.id.Origin)
-		if c.fates[x.id].late {
-			by += ", late"
+		next := s.rangeAt(c, i)
+		if last := len(ranges) - 1; last >= 0 && ranges[last].continuesWith(next) {
+			ranges[last].extend(next)
+		} else {
+			ranges = append(ranges, next)
 		}
-		prefix, count := text, 0
-		if k := strings.LastIndexByte(text, ' '); k > 0 {
-			if c, err := strconv.Atoi(text[k+1:]); err == nil {
-				prefix, count = text[:k], c
-			}
-		}
-		at := strconv.FormatUint(i, 10)
-		if n := len(parts); n > 0 && count > 1 {
-			if p := &parts[n-1]; p.prefix == prefix && p.by == by && p.count == count-1 {
-				p.to, p.last, p.count = at, text, count
-				continue
-			}
-		}
-		parts = append(parts, part{at, at, text, text, by, prefix, count})
 	}
 	var list []string
-	for _, p := range parts {
-		if p.from == p.to {
-			list = append(list, fmt.Sprintf("%s %q (%s)", p.from, p.first, p.by))
-		} else {
-			list = append(list, fmt.Sprintf("%s-%s %q to %q (%s)", p.from, p.to, p.first, p.last, p.by))
-		}
+	for _, r := range ranges {
+		list = append(list, r.String())
 	}
-	if k := len(list); k > maxParts {
-		list = append(list[:maxParts-1:maxParts-1], fmt.Sprintf("%d more", k-maxParts), list[k-1])
+	if len(list) > maxParts { // keep the first ranges and the last one
+		omitted := fmt.Sprintf("%d more", len(list)-maxParts)
+		list = slices.Concat(list[:maxParts-1], []string{omitted, list[len(list)-1]})
 	}
 	return strings.Join(list, ", ")
+}
+
+// finalRange is a part of the final list with consecutively numbered messages by one author, such as "hi 1" to
+// "hi 9".
+type finalRange struct {
+	from, to            uint64 // indexes in the final list
+	firstText, lastText string
+	author              string // followed by ", late" for late messages
+	prefix              string // the texts without their numbers
+	number              int    // the number in lastText; 0 if it has none
+}
+
+// rangeAt returns the range that consists of the message at index in c's final list.
+func (s *script) rangeAt(c *canon, index uint64) finalRange {
+	x := &c.order[index-1]
+	text := s.texts[x.hash]
+	r := finalRange{from: index, to: index, firstText: text, lastText: text, author: s.name(x.id.Origin), prefix: text}
+	if c.fates[x.id].late {
+		r.author += ", late"
+	}
+	if space := strings.LastIndexByte(text, ' '); space > 0 {
+		if number, err := strconv.Atoi(text[space+1:]); err == nil {
+			r.prefix = text[:space]
+			r.number = number
+		}
+	}
+	return r
+}
+
+// continuesWith reports whether next is the message that follows r in its numbered series.
+func (r *finalRange) continuesWith(next finalRange) bool {
+	sameSeries := next.prefix == r.prefix && next.author == r.author
+	return sameSeries && next.number > 1 && next.number == r.number+1
+}
+
+// extend adds next to the end of r.
+func (r *finalRange) extend(next finalRange) {
+	r.to = next.to
+	r.lastText = next.lastText
+	r.number = next.number
+}
+
+// String formats the range for the trace.
+func (r *finalRange) String() string {
+	if r.from == r.to {
+		return fmt.Sprintf("%d %q (%s)", r.from, r.firstText, r.author)
+	}
+	return fmt.Sprintf("%d-%d %q to %q (%s)", r.from, r.to, r.firstText, r.lastText, r.author)
 }
 
 // title returns the name of a node in a script, with a prime for each later instance.
 func (n *node) title() string { return fmt.Sprintf("n%d", n.number) + strings.Repeat("'", n.instance) }
 
+// name returns the name of an origin in a script, such as n2 or n2'.
 func (s *script) name(o ordering.Origin) string {
-	n := s.w.find(o.Device)
+	n := s.w.nodeByDevice(o.Device)
 	if n == nil {
 		return o.Tag()
 	}
 	return fmt.Sprintf("n%d", n.number) + strings.Repeat("'", int(o.Instance[0])-1)
 }
 
+// names returns the sorted names of origins, separated by commas.
 func (s *script) names(os []ordering.Origin) string {
 	var list []string
 	for _, o := range os {
@@ -283,6 +338,7 @@ func (s *script) names(os []ordering.Origin) string {
 	return strings.Join(list, ",")
 }
 
+// seatsOf formats a Raft configuration for a script's trace.
 func (s *script) seatsOf(f conf) string {
 	text := "voters " + s.names(f.voters)
 	if len(f.outgoing) > 0 {

@@ -10,25 +10,28 @@ import (
 
 // Timing of the modeled failure detector (B1) and connections.
 const (
-	beatEvery    = 100 * time.Millisecond // heartbeat interval
-	suspectLeast = 300 * time.Millisecond // minimum silence before a peer is suspected
-	suspectMost  = 400 * time.Millisecond
-	resetLeast   = 60 * time.Millisecond // minimum time to detect a crash through a connection reset
-	resetMost    = 90 * time.Millisecond
-	hangUpAfter  = time.Second // how long a peer is suspected before the session ends
-	dialMost     = 200 * time.Millisecond
+	heartbeatInterval = 100 * time.Millisecond // heartbeat interval
+	minSuspectDelay   = 300 * time.Millisecond // minimum silence before a peer is suspected
+	maxSuspectDelay   = 400 * time.Millisecond
+	minResetDelay     = 60 * time.Millisecond // minimum time to detect a crash through a connection reset
+	maxResetDelay     = 90 * time.Millisecond
+	hangUpAfter       = time.Second // how long a peer is suspected before the session ends
+	maxDialDelay      = 200 * time.Millisecond
 )
 
 // peerState is one node's view of its connection to a peer.
 type peerState struct {
-	session   int // 0: not connected
-	suspected bool
-	since     time.Duration   // when suspected changed, or the session began
-	lasted    time.Duration   // how long the peer was reachable before it was suspected or lost
-	lostAt    time.Duration   // when the peer was last suspected or lost
-	health    room.PeerHealth // peer health from its last heartbeat
-	watch     int             // incremented to cancel pending failure detector timers
+	session      int // 0: not connected
+	suspected    bool
+	since        time.Duration   // when suspected changed, or the session began
+	reachableFor time.Duration   // how long the peer was reachable before it was suspected or lost
+	lostAt       time.Duration   // when the peer was last suspected or lost
+	health       room.PeerHealth // peer health from its last heartbeat
+	timerVersion int             // incremented to cancel pending failure detector timers
 }
+
+// trusted reports whether the peer is connected and not suspected.
+func (s *peerState) trusted() bool { return s.session != 0 && !s.suspected }
 
 // refresh recomputes whether heartbeats from i reach j, which requires a session. If that has changed, it
 // schedules the reaction of j's failure detector.
@@ -38,29 +41,30 @@ func (w *World) refresh(i, j int) {
 	}
 	l := w.links[i][j]
 	from, to := w.nodes[i], w.nodes[j]
-	clear := from.runs() && l.open()
-	if clear && !l.clear {
+	usable := from.isRunning() && l.open()
+	if usable && !l.usable {
 		w.scheduleDial(i, j)
 	}
-	l.clear = clear
-	s := from.peerStates[j].session
-	passes := clear && s != 0 && (to.peerStates[i].session == s || to.peerStates[i].session == 0)
-	if passes == l.passes {
+	l.usable = usable
+	sending, receiving := from.peerStates[j].session, to.peerStates[i].session
+	inSession := sending != 0 && (receiving == sending || receiving == 0)
+	passes := usable && inSession
+	if passes == l.heartbeatsPass {
 		return
 	}
-	l.passes = passes
+	l.heartbeatsPass = passes
 	w.topologyChanged = true
 	if passes {
 		from.scheduleHeartbeat()
-		to.regain(from, w.transitTime(l)+time.Duration(w.net.Int64N(int64(beatEvery))))
+		to.scheduleTrust(from, w.transitTime(l)+time.Duration(w.netRand.Int64N(int64(heartbeatInterval))))
 		return
 	}
-	least, most := suspectLeast, suspectMost
+	least, most := minSuspectDelay, maxSuspectDelay
 	reset := from.state == dead && l.open() && w.links[j][i].open()
 	if reset {
-		least, most = resetLeast, resetMost
+		least, most = minResetDelay, maxResetDelay
 	}
-	to.scheduleSuspicion(from, least+time.Duration(w.net.Int64N(int64(most-least))), reset)
+	to.scheduleSuspicion(from, randomDuration(w.netRand, least, most), reset)
 }
 
 // refreshAll refreshes all links from and to a node.
@@ -74,10 +78,12 @@ func (w *World) refreshAll(i int) {
 // scheduleSuspicion makes n suspect peer after the given delay and later close the session. reset means that the
 // connection was reset, so the session closes almost immediately.
 func (n *node) scheduleSuspicion(peer *node, after time.Duration, reset bool) {
-	w, s := n.w, &n.peerStates[peer.i]
-	s.watch++
-	watch, life := s.watch, n.life
-	stale := func() bool { return n.life != life || s.watch != watch || !n.runs() }
+	w := n.w
+	s := &n.peerStates[peer.i]
+	s.timerVersion++
+	watch := s.timerVersion
+	incarnation := n.incarnation
+	stale := func() bool { return n.incarnation != incarnation || s.timerVersion != watch || !n.isRunning() }
 	if reset {
 		after += w.lagBetween(n.i, peer.i) // the reset arrives after the messages in flight
 	} else {
@@ -100,13 +106,15 @@ func (n *node) scheduleSuspicion(peer *node, after time.Duration, reset bool) {
 	})
 }
 
-// regain makes n stop suspecting peer after the given delay.
-func (n *node) regain(peer *node, after time.Duration) {
+// scheduleTrust makes n stop suspecting peer after the given delay.
+func (n *node) scheduleTrust(peer *node, after time.Duration) {
 	s := &n.peerStates[peer.i]
-	s.watch++
-	watch, life := s.watch, n.life
+	s.timerVersion++
+	watch := s.timerVersion
+	incarnation := n.incarnation
 	n.w.after(after, func() {
-		if n.life == life && s.watch == watch && s.suspected && s.session != 0 {
+		stale := n.incarnation != incarnation || s.timerVersion != watch
+		if !stale && s.suspected && s.session != 0 {
 			n.suspect(peer, false)
 		}
 	})
@@ -119,9 +127,11 @@ func (n *node) suspect(peer *node, yes bool) {
 		return
 	}
 	if yes {
-		s.lasted, s.lostAt = n.w.now-s.since, n.w.now
+		s.reachableFor = n.w.now - s.since
+		s.lostAt = n.w.now
 	}
-	s.suspected, s.since = yes, n.w.now
+	s.suspected = yes
+	s.since = n.w.now
 	n.w.topologyChanged = true
 	n.w.note(n.i, "suspects n%d: %t", peer.i, yes)
 	n.observe(peer)
@@ -135,9 +145,9 @@ func (n *node) observe(peer *node) {
 		if n.core == nil || s.session == 0 {
 			return
 		}
-		v := s.health
-		v.Suspected = s.suspected
-		n.core.Observe(n.clock(), peer.self.Device, v)
+		health := s.health
+		health.Suspected = s.suspected
+		n.core.Observe(n.clock(), peer.self.Device, health)
 	})
 }
 
@@ -149,19 +159,26 @@ func (w *World) scheduleDial(i, j int) {
 	}
 	a.dialing[b.i] = true
 	handshakes := 5*time.Millisecond + dialLags*w.lagBetween(i, j)
-	w.after(handshakes+time.Duration(w.net.Int64N(int64(dialMost))), func() {
+	w.after(handshakes+time.Duration(w.netRand.Int64N(int64(maxDialDelay))), func() {
 		a.dialing[b.i] = false
 		w.dial(a, b)
 	})
 }
 
+// dial opens a new session between a and b, if they can connect and have none. b's side opens one transit time
+// after a's.
 func (w *World) dial(a, b *node) {
 	there, back := w.links[a.i][b.i], w.links[b.i][a.i]
-	sa, sb := &a.peerStates[b.i], &b.peerStates[a.i]
-	if !a.runs() || !b.runs() || !there.open() || !back.open() || !a.connectsTo(b) || !b.connectsTo(a) {
+	bothRun := a.isRunning() && b.isRunning()
+	linksOpen := there.open() && back.open()
+	if !bothRun || !linksOpen {
 		return
 	}
-	if sa.session != 0 && sa.session == sb.session {
+	if !a.connectsTo(b) || !b.connectsTo(a) {
+		return
+	}
+	sideA, sideB := &a.peerStates[b.i], &b.peerStates[a.i]
+	if sideA.session != 0 && sideA.session == sideB.session {
 		return
 	}
 	a.closeSession(b)
@@ -170,10 +187,10 @@ func (w *World) dial(a, b *node) {
 	session := w.sessions
 	a.openSession(b, session)
 	w.after(w.transitTime(there), func() {
-		if sa.session != session || !b.runs() {
+		if sideA.session != session || !b.isRunning() {
 			return
 		}
-		if sb.session == 0 {
+		if sideB.session == 0 {
 			b.openSession(a, session)
 		}
 	})
@@ -181,8 +198,11 @@ func (w *World) dial(a, b *node) {
 
 // openSession begins n's side of a session.
 func (n *node) openSession(peer *node, session int) {
-	w, s := n.w, &n.peerStates[peer.i]
-	s.session, s.suspected, s.since = session, false, w.now
+	w := n.w
+	s := &n.peerStates[peer.i]
+	s.session = session
+	s.suspected = false
+	s.since = w.now
 	w.topologyChanged = true
 	// Re-evaluate [World.hasSteadyQuorum] once meetWait has passed.
 	w.after(w.withReplyLag(meetWait), func() { w.topologyChanged = true })
@@ -199,8 +219,8 @@ func (n *node) openSession(peer *node, session int) {
 	n.showRemoval(peer)
 	n.scheduleHeartbeat()
 	peer.scheduleHeartbeat()
-	if !w.links[peer.i][n.i].passes {
-		n.scheduleSuspicion(peer, suspectMost, false)
+	if !w.links[peer.i][n.i].heartbeatsPass {
+		n.scheduleSuspicion(peer, maxSuspectDelay, false)
 	}
 }
 
@@ -211,7 +231,7 @@ func (n *node) hangUp(peer *node) {
 	n.closeSession(peer)
 	if w.links[n.i][peer.i].open() {
 		w.after(w.transitTime(w.links[n.i][peer.i]), func() {
-			if peer.peerStates[n.i].session == session && peer.runs() {
+			if peer.peerStates[n.i].session == session && peer.isRunning() {
 				peer.closeSession(n)
 			}
 		})
@@ -226,11 +246,14 @@ func (n *node) closeSession(peer *node) {
 		return
 	}
 	if !s.suspected {
-		s.lasted, s.lostAt = n.w.now-s.since, n.w.now
+		s.reachableFor = n.w.now - s.since
+		s.lostAt = n.w.now
 	}
-	s.session, s.suspected, s.health = 0, false, room.PeerHealth{}
+	s.session = 0
+	s.suspected = false
+	s.health = room.PeerHealth{}
 	n.w.topologyChanged = true
-	s.watch++
+	s.timerVersion++
 	n.w.note(n.i, "disconnected from n%d", peer.i)
 	device := peer.self.Device
 	n.input(func() {
@@ -248,47 +271,50 @@ func (n *node) scheduleHeartbeat() {
 		return
 	}
 	n.beatDue = true
-	life := n.life
-	n.w.after(beatEvery-(n.w.now+n.phase)%beatEvery, func() {
-		if n.life != life {
+	incarnation := n.incarnation
+	untilNextBeat := heartbeatInterval - (n.w.now+n.beatOffset)%heartbeatInterval
+	n.w.after(untilNextBeat, func() {
+		if n.incarnation != incarnation {
 			return
 		}
 		n.beatDue = false
-		if n.runs() {
-			n.beat()
+		if n.isRunning() {
+			n.sendHeartbeats()
 		}
 	})
 }
 
-func (n *node) beat() {
+// sendHeartbeats sends a heartbeat with n's health to each connected peer.
+func (n *node) sendHeartbeats() {
 	w := n.w
-	v := room.PeerHealth{DiskOK: n.diskOK(), Draining: n.draining}
-	for j := range w.nodes {
-		if s := &n.peerStates[j]; s.session != 0 && !s.suspected {
-			v.Hears = append(v.Hears, w.nodes[j].self.Device)
+	common := room.PeerHealth{DiskOK: n.diskOK(), Draining: n.draining}
+	for j, peer := range w.nodes {
+		if n.peerStates[j].trusted() {
+			common.Hears = append(common.Hears, peer.self.Device)
 		}
 	}
 	for j, peer := range w.nodes {
-		s, l := n.peerStates[j].session, w.links[n.i][j]
-		if s == 0 || !l.passes {
+		session := n.peerStates[j].session
+		l := w.links[n.i][j]
+		if session == 0 || !l.heartbeatsPass {
 			continue
 		}
-		v := v
-		v.RTT = w.measuredRTT(n.i, j)
+		health := common
+		health.RTT = w.measuredRTT(n.i, j)
 		p := w.rec.send(n, peer, timeline.Packet{Type: "HEARTBEAT", Layer: timeline.Background, Fixed: true})
 		w.after(w.transitTime(l), p.intercept(func() {
-			if peer.peerStates[n.i].session != s || !peer.runs() {
+			if peer.peerStates[n.i].session != session || !peer.isRunning() {
 				p.lose()
 				return
 			}
-			p.receive(func() { peer.peerStates[n.i].health = v })
+			p.receive(func() { peer.peerStates[n.i].health = health })
 			peer.observe(n)
 		}, nil))
 	}
 }
 
-// measuredRTT returns the round-trip time that nodes i and j use for their timeouts. The extra delays of random
-// worlds are brief, so they take the nodes by surprise. Those of the lab last, so the nodes measure them.
+// measuredRTT returns the round-trip time that nodes i and j use for their timeouts. It includes a link's extra
+// delay only in the lab, where that delay lasts long enough to be measured.
 func (w *World) measuredRTT(i, j int) time.Duration {
 	there, back := w.links[i][j], w.links[j][i]
 	if w.rec == nil {
@@ -299,17 +325,18 @@ func (w *World) measuredRTT(i, j int) time.Duration {
 
 // reaches reports whether a message of i can get to j, perhaps through others.
 func (w *World) reaches(i, j int) bool {
-	return w.reach(i)&(1<<j) != 0
+	return w.reachableSet(i)&(1<<j) != 0
 }
 
-// reach returns the nodes that a message of i can get to, as a set of bits.
-func (w *World) reach(i int) uint32 {
-	seen, next := uint32(1<<i), []int{i}
+// reachableSet returns the nodes that a message of i can get to, as a set of bits.
+func (w *World) reachableSet(i int) uint32 {
+	seen := uint32(1 << i)
+	next := []int{i}
 	for len(next) > 0 {
 		k := next[0]
 		next = next[1:]
 		for j := range w.nodes {
-			if seen&(1<<j) == 0 && w.links[k][j].passes && w.nodes[j].runs() {
+			if seen&(1<<j) == 0 && w.links[k][j].heartbeatsPass && w.nodes[j].isRunning() {
 				seen |= 1 << j
 				next = append(next, j)
 			}

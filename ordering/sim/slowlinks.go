@@ -8,7 +8,7 @@ import (
 
 // This file simulates links with long round trips (B14).
 
-// The time that phases and checks get in addition, in multiples of [World.lag].
+// Extra time that phases and checks get, in multiples of [World.lag].
 const (
 	warmLags     = 30 // for the first voters to get their seats
 	faultLags    = 10 // for the fault phase
@@ -24,7 +24,7 @@ func (w *World) slowDownLinks() {
 	if w.opt.RTT <= 0 {
 		return
 	}
-	r := newRand(w.opt.Seed, ofSlowLinks)
+	r := newRand(w.opt.Seed, streamSlowLinks)
 	allSlow := r.IntN(3) == 0
 	uplinks := make([]time.Duration, len(w.nodes))
 	for i := range uplinks {
@@ -40,8 +40,8 @@ func (w *World) slowDownLinks() {
 			l.jitter += extra / 4
 		}
 	}
-	w.plan.warm += time.Duration(r.IntN(warmLags)) * w.lag()
-	w.plan.safety += faultLags * w.lag()
+	w.plan.setupTime += time.Duration(r.IntN(warmLags)) * w.lag()
+	w.plan.faultTime += faultLags * w.lag()
 }
 
 // lagBetween returns the lag that nodes i and j measure.

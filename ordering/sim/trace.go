@@ -43,6 +43,7 @@ type Trace struct {
 	dropped int
 }
 
+// add appends a line. Old lines are dropped in batches, so up to twice Keep lines are stored.
 func (t *Trace) add(s string) {
 	if t.Keep > 0 && len(t.line) >= 2*t.Keep {
 		t.dropped += len(t.line) - t.Keep
@@ -53,7 +54,8 @@ func (t *Trace) add(s string) {
 
 // WriteTo writes the lines.
 func (t *Trace) WriteTo(w io.Writer) (int64, error) {
-	lines, dropped := t.line, t.dropped
+	lines := t.line
+	dropped := t.dropped
 	if t.Keep > 0 && len(lines) > t.Keep {
 		dropped += len(lines) - t.Keep
 		lines = lines[len(lines)-t.Keep:]
