@@ -399,8 +399,8 @@ func (s *script) lie(args []string) error {
 	}
 	name := o.words[1]
 	n.isLiar = true
-	n.withholdsRaft = n.withholdsRaft || name == "idle"
-	if n.withholdsRaft {
+	if name == "idle" {
+		n.withholdsRaft = true
 		return nil
 	}
 	if name == "silent" {

@@ -65,6 +65,7 @@ func TestAScriptFailsIfAConditionDoesNotHold(t *testing.T) {
 		{"room n1 n2 n3\nsay n1 \"x\"\nexpect not final \"x\" for 1s", `final x`},
 		{"room n1 n2 n3\nkill n3\nexpect followed n3 by n1 for 2s", "does not follow"},
 		{"room n1 n2 n3\ndance", "no command"},
+		{"room n1 n2 n3\nlie n2 idle all\nlie n2 dance all", "no lie is called"},
 		{"room n1 n2 mutant=own-clok", "no rule is called"},
 	} {
 		script := c.commands + "\n----\nok\n"
