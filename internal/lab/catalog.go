@@ -9,17 +9,14 @@ import (
 //go:embed catalog.toml
 var catalogFile string
 
-// Text is a text by language: "en" or "pt-BR".
-type Text map[string]string
-
 // Lesson is a question, a scene that answers it, and a task.
 type Lesson struct {
 	Name     string `json:"name"`
 	Rule     string `json:"rule"` // the rule that the scene depends on
-	Title    Text   `json:"title"`
-	Question Text   `json:"question"`
-	Task     Text   `json:"task"`
-	Answer   Text   `json:"answer"`
+	Title    string `json:"title"`
+	Question string `json:"question"`
+	Task     string `json:"task"`
+	Answer   string `json:"answer"`
 	Scene    string `json:"scene"`
 }
 
@@ -27,16 +24,16 @@ type Lesson struct {
 type Rule struct {
 	Name     string `json:"name"`
 	Ordering string `json:"ordering,omitempty"` // set if the rule matters in only one order
-	Title    Text   `json:"title"`              // what the nodes do instead
-	About    Text   `json:"about"`
+	Title    string `json:"title"`              // what the nodes do instead
+	About    string `json:"about"`
 	Mutant   string `json:"-"` // its name in package mutant, if that differs
 }
 
-// Catalog holds the teaching material.
+// Catalog holds the teaching material, in English. The page translates it.
 type Catalog struct {
-	Lessons    []Lesson        `json:"lessons"`
-	Rules      []Rule          `json:"rules"`
-	Invariants map[string]Text `json:"invariants"` // what the common invariants promise, by name
+	Lessons    []Lesson          `json:"lessons"`
+	Rules      []Rule            `json:"rules"`
+	Invariants map[string]string `json:"invariants"` // what the common invariants promise, by name
 }
 
 // Load parses the built-in catalog.

@@ -86,7 +86,7 @@ func TestLessonsConvergeAndViolateInvariantsWithoutTheirRule(t *testing.T) {
 			diverges := false
 			for _, rule := range catalog.Rules { // every lesson must play with every rule
 				for _, e := range eventsOf(play(t, l.Scene, rule.Name).Runs[0], timeline.Violation) {
-					if catalog.Invariants[e.Invariant] == nil {
+					if catalog.Invariants[e.Invariant] == "" {
 						t.Errorf("%s has no description", e.Invariant)
 					}
 					if rule.Name == l.Rule {
@@ -190,9 +190,9 @@ func TestAQueuedMessageNamesWhatItWaitsFor(t *testing.T) {
 	}
 }
 
-func TestAllTextsHaveBothLanguages(t *testing.T) {
+func TestNoTextIsMissing(t *testing.T) {
 	c := Load()
-	var all []Text
+	var all []string
 	for _, l := range c.Lessons {
 		all = append(all, l.Title, l.Question, l.Task, l.Answer)
 	}
@@ -202,9 +202,7 @@ func TestAllTextsHaveBothLanguages(t *testing.T) {
 	for _, text := range c.Invariants {
 		all = append(all, text)
 	}
-	for _, text := range all {
-		if text["en"] == "" || text["pt-BR"] == "" {
-			t.Errorf("incomplete: %v", text)
-		}
+	if i := slices.Index(all, ""); i >= 0 {
+		t.Errorf("a text is missing after %q", all[max(i-1, 0)])
 	}
 }

@@ -20,7 +20,7 @@ func (l Language) AwaitedNames(w *chat.Waiting) (names string, some int) {
 	switch {
 	case w.Enough == 1 && all > 1: // any one of them is enough
 		last := min(all, maxNamed) - 1
-		before := markup.VisibleLine(strings.Join(w.Members[:last], ", "))
+		before := markup.VisibleLine(strings.Join(w.Members[:last], l.Tr(phrase.ListSeparator)))
 		return l.Tr(phrase.EitherName, Args{"Names": before, "Last": markup.VisibleLine(w.Members[last])}), 1
 	case w.Enough > 1 && w.Enough < all:
 		return l.Tr(phrase.SomeOfAll, Args{"Some": l.Number(uint64(w.Enough)), "All": l.Names(w.Members)}), w.Enough
@@ -38,14 +38,15 @@ func (l Language) Names(names []string) string {
 	for _, name := range named {
 		shown = append(shown, markup.VisibleLine(name))
 	}
+	separator := l.Tr(phrase.ListSeparator)
 	if more := len(names) - len(shown); more > 0 {
-		return l.Tr(phrase.MoreNames, Args{"Names": strings.Join(shown, ", "), "Count": l.Number(uint64(more))})
+		return l.Tr(phrase.MoreNames, Args{"Names": strings.Join(shown, separator), "Count": l.Number(uint64(more))})
 	}
 	if len(shown) < 2 {
 		return strings.Join(shown, "")
 	}
 	last := len(shown) - 1
-	return l.Tr(phrase.LastName, Args{"Names": strings.Join(shown[:last], ", "), "Last": shown[last]})
+	return l.Tr(phrase.LastName, Args{"Names": strings.Join(shown[:last], separator), "Last": shown[last]})
 }
 
 // Expiry formats the expiry time of an invite. A zero t means that it never expires.
@@ -114,12 +115,20 @@ func (l Language) Number(n uint64) string {
 	return s
 }
 
+// DecimalMark returns the character that precedes the fraction of a number.
+func (l Language) DecimalMark() string { return l.Tr(phrase.Decimal) }
+
+// Weight formats a number of votes, which may have a fraction.
+func (l Language) Weight(w chat.Weight) string {
+	return strings.Replace(w.String(), ".", l.DecimalMark(), 1)
+}
+
 // Size formats a size in kilobytes, rounded up.
 func (l Language) Size(bytes int) string { return l.Number(uint64((bytes+1023)/1024)) + " KB" }
 
 // FileSize formats a file size with a suitable unit.
 func (l Language) FileSize(bytes int64) string {
-	return strings.Replace(chat.SizeText(bytes), ".", l.Tr(phrase.Decimal), 1)
+	return strings.Replace(chat.SizeText(bytes), ".", l.DecimalMark(), 1)
 }
 
 // Clock formats t as "15:04".
@@ -175,9 +184,10 @@ func (l Language) ShortTime(t, now time.Time) string {
 	case DayOf(t) == DayOf(now):
 		return Clock(t)
 	case t.After(now.AddDate(0, 0, -6)) && t.Before(now):
-		return string([]rune(l.Tr(t.Weekday().String()))[:3])
+		weekday := []rune(l.Tr(t.Weekday().String()))
+		return string(weekday[:min(len(weekday), 3)])
 	}
-	return t.Format("02/01/06")
+	return t.Format(l.Tr(phrase.ShortDate))
 }
 
 // Absence returns "last seen …" for an absent person, or "not connected" if seen is zero.

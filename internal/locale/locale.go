@@ -1,89 +1,72 @@
-// Package locale translates the texts of package phrase, and formats plurals, numbers, dates and lists of
-// names. A [Language] is a plain value, so one process can serve users with different languages. The package
-// depends on no UI toolkit or node.
+// Package locale translates texts and errors, and formats plurals, numbers, dates and lists of names. Each language
+// is one file in the folder translations. A [Language] is a plain value, so one process can serve users with different
+// languages. The package depends on no UI toolkit or node.
 package locale
 
 import (
 	"cmp"
-	"embed"
+	"encoding/json"
 	"fmt"
-	"io/fs"
+	"maps"
 	"strings"
-	"sync"
-
-	"github.com/nicksnyder/go-i18n/v2/i18n"
-	"github.com/nicksnyder/go-i18n/v2/i18n/template"
-	"golang.org/x/text/language"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 )
 
-// Language is a supported language, identified by its IETF tag. The zero value is English. Its methods are
-// safe for concurrent use.
+// Language is a supported language, identified by its IETF tag. The zero value and unknown tags behave like English.
+// Its methods are safe for concurrent use.
 type Language string
 
-// The languages.
-const (
-	English    Language = "en"
-	Portuguese Language = "pt-BR"
-)
+// English is the language of the source code, and the fallback for missing translations.
+const English Language = "en"
 
-// Match returns the language for a tag such as "pt-PT". It is English if no other fits.
+// Portuguese is the tag of Brazilian Portuguese.
+const Portuguese Language = "pt-BR"
+
+// Languages returns the supported languages: English, and then the others in the order of their tags.
+func Languages() []Language {
+	all := make([]Language, len(files))
+	for i, f := range files {
+		all[i] = f.language
+	}
+	return all
+}
+
+// Find returns the language with the given tag, or else the first one that differs only in its region or script. For
+// example, "en-GB" finds English. If there is none, Find returns English and false.
+func Find(tag string) (lang Language, ok bool) {
+	lang = English
+	for _, f := range files {
+		if baseOf(string(f.language)) != baseOf(tag) {
+			continue
+		}
+		if strings.EqualFold(string(f.language), tag) {
+			return f.language, true
+		}
+		if !ok {
+			lang, ok = f.language, true
+		}
+	}
+	return lang, ok
+}
+
+// Match returns the language that [Find] returns for a tag.
 func Match(tag string) Language {
-	if code, _, _ := strings.Cut(tag, "-"); code == "pt" {
-		return Portuguese
-	}
-	return English
+	lang, _ := Find(tag)
+	return lang
 }
 
-//go:embed translations
-var translations embed.FS
-
-// Catalog returns the window's texts in the language, as a message file of go-i18n.
-func (l Language) Catalog() []byte {
-	name := "translations/en.json"
-	if l == Portuguese {
-		name = "translations/pt-BR.json"
+// baseOf returns the first part of a tag such as "en-GB" or "en_GB".
+func baseOf(tag string) string {
+	if end := strings.IndexAny(tag, "-_"); end >= 0 {
+		return tag[:end]
 	}
-	data, err := translations.ReadFile(name)
-	if err != nil {
-		panic(err) // the file is embedded
-	}
-	return data
+	return tag
 }
 
-// catalog holds the translations of one language. It is read-only.
-type catalog struct {
-	texts   map[string]string // without plural forms
-	plurals *i18n.Localizer
-}
-
-// Each catalog is read when its language is first used.
-var english, portuguese = sync.OnceValue(English.load), sync.OnceValue(Portuguese.load)
-
-func (l Language) catalog() *catalog {
-	if l == Portuguese {
-		return portuguese()
-	}
-	return english()
-}
-
-func (l Language) load() *catalog {
-	bundle := i18n.NewBundle(language.Make(string(l)))
-	c := &catalog{texts: make(map[string]string), plurals: i18n.NewLocalizer(bundle, string(l))}
-	names, _ := fs.Glob(translations, "translations/*"+string(l)+".json") // the pattern is valid
-	for _, name := range names {
-		file, err := bundle.LoadMessageFileFS(translations, name)
-		if err != nil {
-			panic(err) // the file is embedded
-		}
-		for _, m := range file.Messages {
-			c.texts[m.ID] = m.Other
-		}
-	}
-	return c
-}
+// Name returns the language's name for itself. It does not load the translations, so a menu can cheaply list all languages.
+func (l Language) Name() string { return l.file().name() }
 
 // Args holds the values for the placeholders of a text, by name.
 type Args map[string]any
@@ -119,8 +102,46 @@ func fill(text string, blanks Args) string {
 
 // Plural returns the form of a text that fits the number n.
 func (l Language) Plural(key string, n int, blanks Args) string {
-	text, _ := l.catalog().plurals.Localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateParser: template.IdentityParser{}}) // missing forms are caught by a test
-	return fill(cmp.Or(text, key), blanks)
+	c := l.catalog()
+	text := cmp.Or(c.plurals[key].form(n), c.texts[key], key)
+	return fill(text, blanks)
+}
+
+// LabPrefix begins the keys of the lab's texts. It keeps them apart from equal texts of the chat, which may need other
+// translations.
+const LabPrefix = "lab|"
+
+// Section returns the entries whose keys begin with prefix, for a page that translates in the browser. The keys lose
+// the prefix. Each text is a map of its plural forms, in which "other" is always present.
+func (l Language) Section(prefix string) map[string]map[string]string {
+	c := l.catalog()
+	section := map[string]map[string]string{}
+	for key, text := range c.texts {
+		name, ok := strings.CutPrefix(key, prefix)
+		if !ok {
+			continue
+		}
+		forms := map[string]string{otherForm: text}
+		maps.Copy(forms, c.plurals[key].forms)
+		section[name] = forms
+	}
+	return section
+}
+
+// toolkitTexts lists the keys of Fyne's own texts that the window replaces, such as those in the menu of a text field.
+var toolkitTexts = []string{
+	"Advanced", "Cancel", "Copy", "Create Folder", "Cut", "Enter filename", "File", "Folder", "New Folder", "Open",
+	"Paste", "Quit", "Redo", "Save", "Select all", "Show Hidden Files", "Undo", "file.name", "file.parent",
+}
+
+// Catalog returns the translations of the toolkit's own texts, as a message file for Fyne.
+func (l Language) Catalog() []byte {
+	texts := make(map[string]string, len(toolkitTexts))
+	for _, key := range toolkitTexts {
+		texts[key] = l.Tr(key)
+	}
+	data, _ := json.Marshal(texts) // strings always encode
+	return data
 }
 
 // OrderName returns the label of a room's ordering mode.

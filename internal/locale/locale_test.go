@@ -1,7 +1,6 @@
 package locale
 
 import (
-	"encoding/json"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -18,6 +17,8 @@ import (
 
 	"tertulia/internal/locale/phrase"
 )
+
+const portuguese Language = "pt-BR"
 
 // phrases returns the source of package phrase as one file.
 func phrases(t *testing.T) *ast.File {
@@ -38,8 +39,7 @@ func phrases(t *testing.T) *ast.File {
 func texts(t *testing.T) []string {
 	t.Helper()
 	file := phrases(t)
-	out := []string{"Cut", "Paste", "Select all", "Undo", "Redo"}                                                                 // the toolkit's, in the menu of a field
-	out = append(out, "Folder", "New Folder", "Create Folder", "Enter filename", "Show Hidden Files", "file.name", "file.parent") // and where files are chosen
+	out := slices.Clone(toolkitTexts)
 	ast.Inspect(file, func(n ast.Node) bool {
 		spec, ok := n.(*ast.ValueSpec)
 		if !ok || len(spec.Values) != 1 {
@@ -63,68 +63,6 @@ func texts(t *testing.T) []string {
 		out = append(out, m.String())
 	}
 	return out
-}
-
-func translation(t *testing.T, name string) map[string]any {
-	t.Helper()
-	parts, _ := fs.Glob(translations, "translations/*"+name+".json")
-	var out map[string]any
-	for _, part := range parts {
-		data, err := translations.ReadFile(part)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := json.Unmarshal(data, &out); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return out
-}
-
-// blanks lists what a text has to be filled with.
-func blanks(v any) []string {
-	field := regexp.MustCompile(`\{\{\.\w+\}\}`)
-	switch v := v.(type) {
-	case string:
-		out := field.FindAllString(v, -1)
-		slices.Sort(out)
-		return out
-	case map[string]any:
-		return append(append([]string{}, blanks(v["one"])...), blanks(v["other"])...)
-	}
-	return []string{"neither a text nor its plural forms"}
-}
-
-func TestEveryTextIsInBothLanguages(t *testing.T) {
-	all := texts(t)
-	if len(all) < 100 {
-		t.Fatalf("only %d texts found in package phrase", len(all))
-	}
-	english := translation(t, "en")
-	for _, text := range all {
-		if _, listed := english[text]; !listed { // an English text is its own key
-			english[text] = text
-		}
-	}
-	for name, file := range map[string]map[string]any{"en": english, "pt-BR": translation(t, "pt-BR")} {
-		for _, text := range all {
-			if v, ok := file[text]; !ok || v == "" {
-				t.Errorf("%s.json lacks %q", name, text)
-			} else if got, want := blanks(v), blanks(english[text]); !slices.Equal(got, want) {
-				t.Errorf("%s.json: %q has the blanks %v, want %v", name, text, got, want)
-			}
-		}
-		for key := range file {
-			if !slices.Contains(all, key) {
-				t.Errorf("%s.json has %q, which is nowhere shown", name, key)
-			}
-		}
-	}
-	for key, text := range english {
-		if s, ok := text.(string); ok && s != key {
-			t.Errorf("en.json says %q for %q", s, key)
-		}
-	}
 }
 
 func TestCountsAndDaysInWords(t *testing.T) {
@@ -170,7 +108,7 @@ func TestEveryTextIsShownSomewhere(t *testing.T) {
 
 func TestLanguagesCanBeUsedConcurrently(t *testing.T) {
 	var group sync.WaitGroup
-	for lang, want := range map[Language]string{English: "Join, 1,200 members", Portuguese: "Entrar, 1.200 membros", "": "Join, 1,200 members"} {
+	for lang, want := range map[Language]string{English: "Join, 1,200 members", portuguese: "Entrar, 1.200 membros", "": "Join, 1,200 members"} {
 		group.Go(func() {
 			for range 100 {
 				if got := lang.Tr(phrase.Join) + ", " + lang.Members(1200); got != want {

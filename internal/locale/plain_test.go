@@ -10,7 +10,7 @@ import (
 func TestNoTextOfTheWindowSpeaksOfNodesOrPeers(t *testing.T) {
 	jargon := regexp.MustCompile(`(?i)(^|[^.\pL])(nodes?|peers?|tentative|nó|relé|on-line)($|\PL)`)
 	for _, text := range texts(t) {
-		for _, lang := range []Language{English, Portuguese} {
+		for _, lang := range []Language{English, portuguese} {
 			if said := lang.Tr(text); jargon.MatchString(said) {
 				t.Errorf("%s: %q", lang, said)
 			}
@@ -19,7 +19,7 @@ func TestNoTextOfTheWindowSpeaksOfNodesOrPeers(t *testing.T) {
 }
 
 func TestAReceivedInviteIsANounInPortuguese(t *testing.T) {
-	if got := Portuguese.Tr(phrase.InviteTo, Args{"Room": "Horta"}); got != "Convite para “Horta”" {
+	if got := portuguese.Tr(phrase.InviteTo, Args{"Room": "Horta"}); got != "Convite para “Horta”" {
 		t.Errorf("it reads %q", got)
 	}
 }

@@ -30,8 +30,8 @@ func printCatalog(out io.Writer, json bool) error {
 		lines = append(lines, catalogLine{
 			Kind:  "lesson",
 			Name:  l.Name,
-			Title: l.Title["en"],
-			About: l.Question["en"],
+			Title: l.Title,
+			About: l.Question,
 			Rule:  l.Rule,
 		})
 	}
@@ -39,8 +39,8 @@ func printCatalog(out io.Writer, json bool) error {
 		lines = append(lines, catalogLine{
 			Kind:     "rule",
 			Name:     r.Name,
-			Title:    r.Title["en"],
-			About:    r.About["en"],
+			Title:    r.Title,
+			About:    r.About,
 			Ordering: r.Ordering,
 		})
 	}

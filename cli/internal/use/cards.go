@@ -14,6 +14,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/client/terminal/cards"
+	"tertulia/internal/locale"
 	"tertulia/internal/meeting/card"
 )
 
@@ -80,10 +81,14 @@ func cardsCommand(env command.Env) *cobra.Command {
 
 // checkLanguage returns an error unless the value of a --language flag names a language of the program.
 func checkLanguage(language string) error {
-	if language != "en" && language != "pt-BR" {
-		return chat.Errorf(chat.CodeInvalid, "--language is `en` or `pt-BR`, not `%s`.", language)
+	var tags []string
+	for _, lang := range locale.Languages() {
+		if string(lang) == language {
+			return nil
+		}
+		tags = append(tags, "`"+string(lang)+"`")
 	}
-	return nil
+	return chat.Errorf(chat.CodeInvalid, "--language is %s, not `%s`.", strings.Join(tags, " or "), language)
 }
 
 func cardWords(c *chat.Card, whole bool) string {

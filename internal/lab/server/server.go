@@ -150,6 +150,9 @@ func serveFile(w http.ResponseWriter, r *http.Request) {
 		http.NotFound(w, r)
 		return
 	}
+	if name == "/index.html" {
+		data = withLanguages(data)
+	}
 	// Package mime's results depend on the system. Other types are detected from the content.
 	types := map[string]string{
 		".js":   "text/javascript",

@@ -17,6 +17,7 @@ import (
 
 	"tertulia/internal/lab"
 	"tertulia/internal/lab/timeline"
+	"tertulia/internal/locale"
 )
 
 const scene = "nodes 2 ordering=lamport\nsay n1 \"Olá\"\nfinish\n"
@@ -129,6 +130,27 @@ func TestThePageNeedsNoSecretAndHasAPolicy(t *testing.T) {
 	}
 	if got := call(t, s, "GET /server.go", ""); got.status != http.StatusNotFound {
 		t.Errorf("a file outside the bundle has status %d", got.status)
+	}
+}
+
+func TestThePageHasTheTextsOfAllLanguages(t *testing.T) {
+	page, err := bundle.ReadFile("bundle/index.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rest, _ := strings.Cut(string(withLanguages(page)), `id="languages">`)
+	data, _, _ := strings.Cut(rest, "</script>")
+	var all []language
+	if err := json.Unmarshal([]byte(data), &all); err != nil {
+		t.Fatal(err)
+	}
+	if len(all) != len(locale.Languages()) || all[0].Tag != locale.English {
+		t.Fatalf("the page has %d languages, or English is not the first", len(all))
+	}
+	for _, l := range all[1:] {
+		if l.Texts["Lessons"]["other"] == "" {
+			t.Errorf("%s has no texts", l.Tag)
+		}
 	}
 }
 

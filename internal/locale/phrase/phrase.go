@@ -2,8 +2,8 @@
 // translates them.
 package phrase
 
-// Each constant is both the English text and its key in ../translations/LANGUAGE.json. Plural forms are
-// defined in those files for every language, including English.
+// Each constant is both the English text and its key in ../translations/LANGUAGE.json. The exceptions are texts
+// with plural forms, and English words with two meanings: their constant is only a key, and en.json has the text.
 const (
 	AppName = "Tertulia"
 
@@ -550,6 +550,9 @@ const (
 	DayOfYear = "{{.Weekday}}, {{.Day}} {{.Month}} {{.Year}}"
 	Thousands = ","
 	Decimal   = "."
+	ShortDate = "02/01/06" // a layout of package time
+
+	ListSeparator = ", "
 
 	Passphrase           = "Passphrase"
 	PassphraseAsk        = "Your messages are locked"

@@ -1,6 +1,5 @@
-// Package words formats node states, warnings and errors as sentences. The terminal and the API share the
-// English ones, and graphical front ends pass their language to [Error]. The package depends on no UI toolkit
-// or node.
+// Package words formats node states and warnings as the English sentences that the terminal and the API share. The
+// package depends on no UI toolkit or node.
 package words
 
 import (

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 func init() {
@@ -247,11 +249,11 @@ func HasBegun(agenda *chat.Card) bool {
 
 // meetingEnded returns the message that is posted when the agenda of a meeting closes.
 func meetingEnded(language string) string {
-	return Types[chat.CardAgenda].emoji + " " + In(language)("The meeting has ended.", "A reunião foi encerrada.")
+	return Types[chat.CardAgenda].emoji + " " + wordsOf(language).meetingEnded
 }
 
-func agendaTable(c *chat.Card, say Translator) [][]string {
-	rows := [][]string{{say("Item", "Item"), say("Motion", "Proposta"), say("Began (UTC)", "Início (UTC)")}}
+func agendaTable(c *chat.Card, lang locale.Language) [][]string {
+	rows := [][]string{{lang.Tr(phrase.TableItem), lang.Tr(phrase.TableMotion), lang.Tr(phrase.TableBegan)}}
 	topic := ""
 	for i := range c.Items {
 		if item := &c.Items[i]; item.Parent == "" {

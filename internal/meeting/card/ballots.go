@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/ordering"
 )
 
@@ -337,22 +339,28 @@ func (b *ballotBox) showNames(c *chat.Card, to *Reader, choices bool) {
 }
 
 // ballotTable returns the CSV rows of a motion or an election. result names the outcome of each option.
-func ballotTable(c *chat.Card, say Translator, result func(option int) string) [][]string {
-	rows := [][]string{{say("Title", "Título"), say("Option", "Opção"), say("Votes", "Votos"), say("Voters", "Votantes"), say("Result", "Resultado")}}
+func ballotTable(c *chat.Card, lang locale.Language, result func(option int) string) [][]string {
+	rows := [][]string{{
+		lang.Tr(phrase.TableTitle),
+		lang.Tr(phrase.TableOption),
+		lang.Tr(phrase.TableVotes),
+		lang.Tr(phrase.TableVoters),
+		lang.Tr(phrase.TableResult),
+	}}
 	for i, item := range c.Items {
-		outcome := say("Open", "Em aberto")
+		outcome := lang.Tr(phrase.TableOpen)
 		if c.Closed {
-			outcome = result(i+1) + pick(c.State == chat.Final, "", " ("+say("provisional", "provisório")+")")
+			outcome = result(i+1) + pick(c.State == chat.Final, "", " ("+lang.Tr(phrase.TableProvisional)+")")
 		}
-		rows = append(rows, []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, WeightIn(item.Weight, c.Language), ""), namesCell(item.People), outcome})
+		rows = append(rows, []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, lang.Weight(item.Weight), ""), namesCell(item.People), outcome})
 	}
-	absent := WeightIn(c.Roll.Eligible()-c.Tally.Cast, c.Language)
+	absent := lang.Weight(c.Roll.Eligible() - c.Tally.Cast)
 	if c.Listed > 0 {
-		rows = append(rows, []string{c.Title, say("Did not vote", "Não votaram"), absent, namesCell(c.Missing), ""})
+		rows = append(rows, []string{c.Title, lang.Tr(phrase.TableDidNotVote), absent, namesCell(c.Missing), ""})
 	}
 	if len(c.Excluded) > 0 {
-		excluded := WeightIn(c.Roll.Excluded, c.Language)
-		rows = append(rows, []string{c.Title, say("Excluded", "Impedidos"), excluded, strings.Join(c.Excluded, ", "), ""})
+		excluded := lang.Weight(c.Roll.Excluded)
+		rows = append(rows, []string{c.Title, lang.Tr(phrase.TableExcluded), excluded, strings.Join(c.Excluded, ", "), ""})
 	}
 	return rows
 }

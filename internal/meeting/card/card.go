@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/ordering"
 )
 
@@ -35,12 +36,12 @@ type Type struct {
 	// Since is the first version of the minutes format that includes this type, or 0 if none does. Types must
 	// not be added to an existing version.
 	Since int
-	// Record returns the section of the minutes for a list card. called formats people's names.
-	Record func(c *chat.Card, say Translator, called func(...chat.Person) string) (heading string, lines []Line)
+	// Record returns the section of the minutes for a list card, in a language of words.go. called formats people's names.
+	Record func(c *chat.Card, language string, called func(...chat.Person) string) (heading string, lines []Line)
 
-	emoji string                                        // emoji at the start of the card's messages
-	open  func(*Opening, *undoLog) (rules, error)       // validates the opening and creates the state
-	table func(c *chat.Card, say Translator) [][]string // returns the CSV rows, including the header
+	emoji string                                              // emoji at the start of the card's messages
+	open  func(*Opening, *undoLog) (rules, error)             // validates the opening and creates the state
+	table func(c *chat.Card, lang locale.Language) [][]string // returns the CSV rows, including the header
 
 	meeting bool                  // the type takes its settings from Opening.Terms, and its arguments from Move.Details
 	text    func(*Opening) string // for such a type, returns what follows the title in the card's message

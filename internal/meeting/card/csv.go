@@ -8,21 +8,23 @@ import (
 	"unicode"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 )
 
 // CSV writes a card's results as a table in the given language. It includes only the names that c contains;
-// see [chat.CardQuery.Names]. Portuguese output is separated by semicolons, which spreadsheets expect where
-// the comma is the decimal mark.
+// see [chat.CardQuery.Names]. If the language's decimal mark is the comma, the cells are separated by
+// semicolons, as spreadsheets then expect.
 func CSV(w io.Writer, c *chat.Card, language string) error {
+	lang := locale.Match(language)
 	out, separators := csv.NewWriter(w), ";\t\r\n"
-	if wordsOf(language) == &portuguese {
+	if lang.DecimalMark() == "," {
 		out.Comma, separators = ';', separators+","
 	}
 	translated := *c
 	translated.Language, translated.Items = language, itemsIn(c, language)
 	var rows [][]string
 	if t, known := Types[c.Type]; known {
-		rows = t.table(&translated, In(language))
+		rows = t.table(&translated, lang)
 	}
 	for _, row := range rows {
 		for i := range row {

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 func init() {
@@ -17,7 +19,7 @@ func init() {
 		meeting: true,
 		Moves:   ballotMoves,
 		text: func(o *Opening) string {
-			return "\n" + fmt.Sprintf(In(o.Language)("Seats: %d", "Vagas: %d"), o.Terms.Seats) + numberedLines(o.Terms.Items)
+			return "\n" + fmt.Sprintf(wordsOf(o.Language).seatCount, o.Terms.Seats) + numberedLines(o.Terms.Items)
 		},
 	}
 }
@@ -95,7 +97,7 @@ func Against(candidates int, language string) string {
 	if candidates == 1 {
 		return wordsOf(language).choices[chat.VoteAgainst-1]
 	}
-	return In(language)("None of them", "Nenhum deles")
+	return wordsOf(language).noneOfThem
 }
 
 // SecondRound returns the candidates and the seats of the vote that follows a closed election, or nil if it needs none.
@@ -152,17 +154,17 @@ func elect(votes []chat.Weight, seats int) (elected, tied []int) {
 	return elected, tied
 }
 
-func electionTable(c *chat.Card, say Translator) [][]string {
-	return ballotTable(c, say, func(option int) string {
+func electionTable(c *chat.Card, lang locale.Language) [][]string {
+	return ballotTable(c, lang, func(option int) string {
 		switch {
 		case c.Verdict != "":
 			return Verdict(c, c.Language)[0]
 		case slices.Contains(c.Tally.Elected, option):
-			return say("Elected", "Eleito(a)")
+			return lang.Tr(phrase.TableElected)
 		case slices.Contains(c.Tally.Tied, option):
-			return say("Tied", "Empate")
+			return lang.Tr(phrase.TableTied)
 		}
-		return pick(option <= len(c.Options), say("Not elected", "Não eleito(a)"), "")
+		return pick(option <= len(c.Options), lang.Tr(phrase.TableNotElected), "")
 	})
 }
 

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/ordering"
 )
 
@@ -95,8 +97,13 @@ func (ms *minutes) show(c *chat.Card, to *Reader) {
 	}
 }
 
-func minutesTable(c *chat.Card, say Translator) [][]string {
-	rows := [][]string{{say("Title", "Título"), say("Name", "Nome"), say("Key", "Chave"), say("Time (UTC)", "Hora (UTC)")}}
+func minutesTable(c *chat.Card, lang locale.Language) [][]string {
+	rows := [][]string{{
+		lang.Tr(phrase.TableTitle),
+		lang.Tr(phrase.TableName),
+		lang.Tr(phrase.TableKey),
+		lang.Tr(phrase.TableTime),
+	}}
 	for _, s := range c.Items {
 		rows = append(rows, []string{c.Title, s.By.Called(), "#" + s.By.ID, timeCell(s.Time)}) // "#" keeps spreadsheets from parsing the id as a number
 	}

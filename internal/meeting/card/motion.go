@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 )
 
 func init() {
@@ -68,7 +69,7 @@ func (m motion) show(c *chat.Card, to *Reader) {
 
 func motionText(o *Opening) (text string) {
 	if o.Terms.Amends != "" {
-		text = "\n" + fmt.Sprintf(In(o.Language)("Amendment to: %s", "Emenda a: %s"), oneLine(o.Terms.Amends))
+		text = "\n" + fmt.Sprintf(wordsOf(o.Language).amends, oneLine(o.Terms.Amends))
 	}
 	if o.Terms.Text != "" {
 		text += "\n" + o.Terms.Text
@@ -76,6 +77,6 @@ func motionText(o *Opening) (text string) {
 	return text + numberedLines(wordsOf(o.Language).choices[:])
 }
 
-func motionTable(c *chat.Card, say Translator) [][]string {
-	return ballotTable(c, say, func(int) string { return wordsOf(c.Language).verdicts[c.Verdict] })
+func motionTable(c *chat.Card, lang locale.Language) [][]string {
+	return ballotTable(c, lang, func(int) string { return wordsOf(c.Language).verdicts[c.Verdict] })
 }

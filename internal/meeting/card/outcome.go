@@ -5,12 +5,14 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 // outcomeOf returns the sentences that state the outcome of a closed motion or election, in the card's language. There
 // is at least one.
 func outcomeOf(c *chat.Card) (lines []string) {
-	say, t := In(c.Language), c.Tally
+	w, t := wordsOf(c.Language), c.Tally
 	names := func(numbers []int) string {
 		var all []string
 		for _, n := range numbers {
@@ -20,28 +22,28 @@ func outcomeOf(c *chat.Card) (lines []string) {
 	}
 	switch open := c.Seats - len(t.Elected); {
 	case c.Verdict == chat.Voided:
-		return []string{wordsOf(c.Language).verdicts[chat.Voided] + ": " + oneLine(t.VoidReason)}
+		return []string{w.verdicts[chat.Voided] + ": " + oneLine(t.VoidReason)}
 	case c.Type == chat.CardMotion:
-		lines = []string{wordsOf(c.Language).verdicts[c.Verdict]}
+		lines = []string{w.verdicts[c.Verdict]}
 	case c.Verdict == chat.NoQuorum:
-		lines = []string{say("Nobody is elected: too few voted", "Ninguém foi eleito: faltou quórum")}
+		lines = []string{w.noneElectedFewVoted}
 	default:
 		if len(t.Elected) > 0 {
-			lines = append(lines, say("Elected: ", "Eleitos: ")+names(t.Elected))
+			lines = append(lines, w.elected+names(t.Elected))
 		}
 		if len(t.Tied) > 0 {
-			seats := pick(open == 1, say("the last seat", "a última vaga"), fmt.Sprintf(say("the last %d seats", "as últimas %d vagas"), open))
-			lines = append(lines, fmt.Sprintf(say("Tie for %s: %s", "Empate para %s: %s"), seats, names(t.Tied)))
+			seats := pick(open == 1, w.lastSeat, fmt.Sprintf(w.lastSeats, open))
+			lines = append(lines, fmt.Sprintf(w.tie, seats, names(t.Tied)))
 		} else if open > 0 && t.Majority != "" {
-			lines = append(lines, fmt.Sprintf(say("Seats not filled, for lack of the required majority: %d", "Vagas não preenchidas, por falta da maioria exigida: %d"), open))
+			lines = append(lines, fmt.Sprintf(w.unfilledNoMajority, open))
 		} else if open > 0 {
-			lines = append(lines, fmt.Sprintf(say("Seats not filled: %d", "Vagas não preenchidas: %d"), open))
+			lines = append(lines, fmt.Sprintf(w.unfilled, open))
 		}
 	}
 	if len(t.Tellers) > 0 {
-		lines = append(lines, say("Counted on paper", "Apurada em papel"))
+		lines = append(lines, w.onPaper)
 	} else if c.ByHands {
-		lines = append(lines, say("Counted by a show of hands", "Apurada por mãos levantadas"))
+		lines = append(lines, w.byHands)
 	}
 	return lines
 }
@@ -61,18 +63,18 @@ func Verdict(c *chat.Card, language string) []string {
 	if c.Verdict != chat.NoQuorum || c.Roll.Attending == 0 {
 		return lines
 	}
-	say := In(language)
-	lines[0] = say("Not carried: too few were present", "Não aprovada: faltou quórum de presença")
+	w := wordsOf(language)
+	lines[0] = w.notCarriedFewPresent
 	if c.Type == chat.CardElection {
-		lines[0] = say("Nobody is elected: too few were present", "Ninguém foi eleito: faltou quórum de presença")
+		lines[0] = w.noneElectedFewPresent
 	}
 	return lines
 }
 
 // VoidNotice returns the message that announces that a vote was voided after its close.
 func VoidNotice(o *Opening, reason string) string {
-	notice := In(o.Language)("The vote on “%s” is void: %s", "A votação de “%s” foi anulada: %s")
-	return Types[o.Type].emoji + " " + fmt.Sprintf(notice, oneLine(o.Title), oneLine(reason))
+	blanks := locale.Args{"Title": oneLine(o.Title), "Reason": oneLine(reason)}
+	return Types[o.Type].emoji + " " + locale.Match(o.Language).Tr(phrase.ReportVoid, blanks)
 }
 
 // tallyResult is [Result] for a motion or an election.

@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/ordering"
 )
 
@@ -214,15 +216,21 @@ func verdictOf(majority chat.Majority, yes, no, all int64) chat.Verdict {
 	return chat.NotCarried
 }
 
-func pollTable(c *chat.Card, say Translator) [][]string {
+func pollTable(c *chat.Card, lang locale.Language) [][]string {
 	w := wordsOf(c.Language)
-	result := say("Open", "Em aberto")
+	result := lang.Tr(phrase.TableOpen)
 	if c.Closed {
-		result = pick(c.Verdict != "", w.verdicts[c.Verdict], w.closed) + pick(c.State == chat.Final, "", " ("+say("provisional", "provisório")+")")
+		result = pick(c.Verdict != "", w.verdicts[c.Verdict], w.closed) + pick(c.State == chat.Final, "", " ("+lang.Tr(phrase.TableProvisional)+")")
 	}
-	rows := [][]string{{say("Title", "Título"), say("Option", "Opção"), say("Votes", "Votos"), say("Voters", "Votantes"), say("Result", "Resultado")}}
+	rows := [][]string{{
+		lang.Tr(phrase.TableTitle),
+		lang.Tr(phrase.TableOption),
+		lang.Tr(phrase.TableVotes),
+		lang.Tr(phrase.TableVoters),
+		lang.Tr(phrase.TableResult),
+	}}
 	if c.Quiz {
-		rows[0] = append(rows[0], say("Right answer", "Resposta certa"))
+		rows[0] = append(rows[0], lang.Tr(phrase.TableRightAnswer))
 	}
 	for i, item := range c.Items {
 		row := []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, strconv.Itoa(item.Count), ""), namesCell(item.People), result}
@@ -232,21 +240,26 @@ func pollTable(c *chat.Card, say Translator) [][]string {
 		rows = append(rows, row)
 	}
 	if c.Majority != "" {
-		rows = append(rows, []string{c.Title, say("Did not vote", "Não votaram"), strconv.Itoa(c.Listed - c.Voted), namesCell(c.Missing), result})
-		addTerms(rows, c, say)
+		rows = append(rows, []string{c.Title, lang.Tr(phrase.TableDidNotVote), strconv.Itoa(c.Listed - c.Voted), namesCell(c.Missing), result})
+		addTerms(rows, c, lang)
 	}
 	return rows
 }
 
 // addTerms appends columns with a decision's number of voters, quorum, required majority and opening time.
-func addTerms(rows [][]string, c *chat.Card, say Translator) {
+func addTerms(rows [][]string, c *chat.Card, lang locale.Language) {
 	majority := map[chat.Majority]string{
-		chat.MajoritySimple:    say("more for than against", "mais votos a favor do que contra"),
-		chat.MajorityTwoThirds: say("two thirds of the votes for and against", "dois terços dos votos a favor e contra"),
-		chat.MajorityAbsolute:  say("more than half of those who may vote", "mais da metade de quem pode votar"),
-		chat.MajorityUnanimous: say("nobody against", "nenhum voto contra"),
+		chat.MajoritySimple:    lang.Tr(phrase.TableSimple),
+		chat.MajorityTwoThirds: lang.Tr(phrase.TableTwoThirds),
+		chat.MajorityAbsolute:  lang.Tr(phrase.TableAbsolute),
+		chat.MajorityUnanimous: lang.Tr(phrase.TableUnanimous),
 	}[c.Majority]
-	rows[0] = append(rows[0], say("May vote", "Podem votar"), say("Quorum", "Quórum"), say("Majority needed", "Maioria necessária"), say("Opened (UTC)", "Aberta em (UTC)"))
+	rows[0] = append(rows[0],
+		lang.Tr(phrase.TableMayVote),
+		lang.Tr(phrase.TableQuorum),
+		lang.Tr(phrase.TableMajority),
+		lang.Tr(phrase.TableOpened),
+	)
 	for i := 1; i < len(rows); i++ {
 		rows[i] = append(rows[i], strconv.Itoa(c.Listed), pick(c.Quorum > 0, strconv.Itoa(c.Quorum), ""), majority, timeCell(c.Time))
 	}

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/ordering"
 )
 
@@ -134,21 +136,27 @@ func (qs *questions) show(c *chat.Card, to *Reader) {
 	c.Items = append(c.Items, answered...)
 }
 
-func questionsTable(c *chat.Card, say Translator) [][]string {
+func questionsTable(c *chat.Card, lang locale.Language) [][]string {
 	rows := [][]string{{
-		say("Title", "Título"), say("Question", "Pergunta"), say("Votes", "Votos"), say("Name", "Nome"), say("Time (UTC)", "Hora (UTC)"), say("State", "Situação"),
+		lang.Tr(phrase.TableTitle),
+		lang.Tr(phrase.TableQuestion),
+		lang.Tr(phrase.TableVotes),
+		lang.Tr(phrase.TableName),
+		lang.Tr(phrase.TableTime),
+		lang.Tr(phrase.TableState),
 	}}
 	for _, q := range c.Items {
-		state := pick(q.Done, say("Answered", "Respondida"), say("Open", "Em aberto"))
+		state := pick(q.Done, lang.Tr(phrase.TableAnswered), lang.Tr(phrase.TableOpen))
 		rows = append(rows, []string{c.Title, q.Text, strconv.Itoa(q.Count), q.By.Called(), timeCell(q.Time), state})
 	}
 	return rows
 }
 
-func questionsRecord(c *chat.Card, say Translator, called func(...chat.Person) string) (heading string, lines []Line) {
+func questionsRecord(c *chat.Card, language string, called func(...chat.Person) string) (heading string, lines []Line) {
+	w := wordsOf(language)
 	for _, q := range c.Items {
-		votes := pick(q.Count == 0, "", strconv.Itoa(q.Count)+say(" vote", " voto")+pick(q.Count == 1, "", "s"))
-		lines = append(lines, Line{q.Text, "", []string{pick(c.HideNames, "", called(q.By)), votes, pick(q.Done, say("answered", "respondida"), "")}})
+		votes := pick(q.Count == 0, "", strconv.Itoa(q.Count)+w.vote+pick(q.Count == 1, "", "s"))
+		lines = append(lines, Line{q.Text, "", []string{pick(c.HideNames, "", called(q.By)), votes, pick(q.Done, w.answered, "")}})
 	}
-	return say("Questions", "Perguntas"), lines
+	return w.questions, lines
 }

@@ -1,11 +1,12 @@
 package card
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 // The node that closed a card posts its result as a reply, because earlier versions can only show text. Readers
@@ -14,15 +15,15 @@ import (
 // Report returns the result of a card as text for people, in the given language. Unlike Result, it has the title and
 // says whether the count is final, so it can be read without the card. Its wording may change between versions.
 func Report(c *chat.Card, language string) string {
-	say, w := In(language), wordsOf(language)
+	lang, w := locale.Match(language), wordsOf(language)
 	head := Types[c.Type].emoji + " "
 	switch {
 	case !c.Closed:
-		return head + say("Still open", "Ainda em aberto") + ": " + oneLine(c.Title)
+		return head + lang.Tr(phrase.ReportOpen) + ": " + oneLine(c.Title)
 	case c.Type == chat.CardAgenda:
 		return meetingEnded(language)
 	case c.State != chat.Final:
-		head += say("Provisional result", "Resultado provisório")
+		head += lang.Tr(phrase.ReportProvisional)
 	default:
 		head += pick(c.Type.IsVote(), w.result, w.closed)
 	}
@@ -36,8 +37,8 @@ func Report(c *chat.Card, language string) string {
 		lines = append(lines[:1+len(c.Items)], Verdict(c, language)...)
 	}
 	if (c.Verdict != "" || c.Tally != nil) && c.Unofficial {
-		head += say(" (unofficial)", " (não oficial)") // quotes and previews cut off the last line
-		lines = append(lines, fmt.Sprintf(say("Opened by %s, not by an administrator.", "Aberta por %s, não por um administrador."), c.Author.Called()))
+		head += lang.Tr(phrase.ReportUnofficial) // quotes and previews cut off the last line
+		lines = append(lines, lang.Tr(phrase.ReportOpenedBy, locale.Args{"Name": c.Author.Called()}))
 	}
 	lines[0] = head + ": " + oneLine(c.Title)
 	return strings.Join(lines, "\n")

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/fold"
 	"tertulia/ordering"
 )
@@ -189,20 +191,17 @@ func (b *Board) Roll() (entries []Entry, quorum string) {
 	return nil, ""
 }
 
-func rollTable(c *chat.Card, say Translator) [][]string {
-	rows := [][]string{{say("Name", "Nome"), say("Votes", "Votos"), say("Present", "Presente"), say("Represented by", "Representado por")}}
-	for _, e := range c.Roll.Entries {
-		rows = append(rows, []string{e.Name, WeightIn(e.Weight, c.Language), pick(e.Present, "✓", ""), e.Proxy})
-	}
-	return rows
+// RollHeader returns the first row that [CSV] writes for a roll.
+func RollHeader(lang locale.Language) []string {
+	return []string{lang.Tr(phrase.TableName), lang.Tr(phrase.TableVotes), lang.Tr(phrase.TablePresent), lang.Tr(phrase.TableProxy)}
 }
 
-// WeightIn formats a weight with the decimal mark of a language.
-func WeightIn(w chat.Weight, language string) string {
-	if wordsOf(language) == &english {
-		return w.String()
+func rollTable(c *chat.Card, lang locale.Language) [][]string {
+	rows := [][]string{RollHeader(lang)}
+	for _, e := range c.Roll.Entries {
+		rows = append(rows, []string{e.Name, lang.Weight(e.Weight), pick(e.Present, "✓", ""), e.Proxy})
 	}
-	return strings.Replace(w.String(), ".", ",", 1)
+	return rows
 }
 
 // plainApostrophes replaces the characters that keyboards and spreadsheets write for an apostrophe.

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 func init() {
@@ -140,21 +142,27 @@ func (s *speakers) show(c *chat.Card, to *Reader) {
 	}
 }
 
-func speakersTable(c *chat.Card, say Translator) [][]string {
-	rows := [][]string{{say("Title", "Título"), say("Name", "Nome"), say("Time (UTC)", "Hora (UTC)"), say("State", "Situação")}}
+func speakersTable(c *chat.Card, lang locale.Language) [][]string {
+	rows := [][]string{{
+		lang.Tr(phrase.TableTitle),
+		lang.Tr(phrase.TableName),
+		lang.Tr(phrase.TableTime),
+		lang.Tr(phrase.TableState),
+	}}
 	for _, s := range c.Items {
-		state := pick(s.Done, say("Has spoken", "Já falou"), pick(s.Now, say("Speaking", "Falando"), say("Waiting", "Aguardando")))
+		state := pick(s.Done, lang.Tr(phrase.TableHasSpoken), pick(s.Now, lang.Tr(phrase.TableSpeaking), lang.Tr(phrase.TableWaiting)))
 		rows = append(rows, []string{c.Title, s.By.Called(), timeCell(s.Time), state})
 	}
 	return rows
 }
 
-func speakersRecord(c *chat.Card, say Translator, called func(...chat.Person) string) (string, []Line) {
+func speakersRecord(c *chat.Card, language string, called func(...chat.Person) string) (string, []Line) {
+	w := wordsOf(language)
 	var done, others []Line
 	for _, s := range c.Items {
-		line := Line{called(s.By), "", []string{say("was not called", "não teve a palavra")}}
+		line := Line{called(s.By), "", []string{w.notCalled}}
 		if s.Done || s.Now {
-			line.Value, line.Notes = s.Time.Format("15:04"), []string{say("spoke", "falou")}
+			line.Value, line.Notes = s.Time.Format("15:04"), []string{w.spoke}
 		}
 		if s.Done {
 			done = append(done, line)
@@ -162,5 +170,5 @@ func speakersRecord(c *chat.Card, say Translator, called func(...chat.Person) st
 			others = append(others, line)
 		}
 	}
-	return say("Speakers", "Oradores"), append(done, others...)
+	return w.speakers, append(done, others...)
 }

@@ -9,51 +9,8 @@ import (
 )
 
 // A card and its result are also posted as plain text, which search, quotes and older versions display.
-// Minutes abbreviate messages that match this wording exactly, so changing it breaks the verification of
-// saved minutes.
-
-// words holds the fixed strings of a card's text form in one language.
-type words struct {
-	result, closed string
-	choices        [chat.VoteAbstain]string
-	verdicts       map[chat.Verdict]string
-}
-
-var (
-	english = words{
-		"Result", "Closed", [...]string{"For", "Against", "Abstain"},
-		map[chat.Verdict]string{
-			chat.Carried:    "Carried",
-			chat.NotCarried: "Not carried",
-			chat.NoQuorum:   "Not carried: too few voted",
-			chat.Voided:     "Void",
-		},
-	}
-	portuguese = words{
-		"Resultado", "Encerrado", [...]string{"A favor", "Contra", "Abstenção"},
-		map[chat.Verdict]string{
-			chat.Carried:    "Aprovada",
-			chat.NotCarried: "Rejeitada",
-			chat.NoQuorum:   "Não aprovada: faltou quórum",
-			chat.Voided:     "Anulada",
-		},
-	}
-)
-
-func wordsOf(language string) *words {
-	if strings.HasPrefix(language, "pt") {
-		return &portuguese
-	}
-	return &english
-}
-
-// Translator selects the English or Portuguese version of a text.
-type Translator func(english, portuguese string) string
-
-// In returns the [Translator] function for a language.
-func In(language string) Translator {
-	return func(en, pt string) string { return pick(wordsOf(language) == &english, en, pt) }
-}
+// Minutes abbreviate messages that match this text exactly, so changing its layout or its wording in words.go
+// breaks the verification of saved minutes.
 
 // Text returns the plain-text form of the card.
 func (o *Opening) Text() string {
@@ -79,7 +36,7 @@ func numberedLines(options []string) string {
 // TranslateChoices returns the message of a poll in the given language if its options are those of a decision.
 // It returns any other text unchanged.
 func TranslateChoices(text, language string) string {
-	for _, w := range []*words{&english, &portuguese} {
+	for _, w := range allWords {
 		if title, ok := strings.CutSuffix(text, numberedLines(w.choices[:])); ok {
 			return title + numberedLines(wordsOf(language).choices[:])
 		}

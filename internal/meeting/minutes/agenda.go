@@ -43,7 +43,7 @@ func agendaOf(l layout) *agenda {
 func (a *agenda) takeTurns(speakers *chat.Card) chat.Card {
 	rest := *speakers
 	rest.Items = nil
-	a.turnsLabel, _ = card.Types[rest.Type].Record(&rest, card.In(a.words.language), a.names.list)
+	a.turnsLabel, _ = card.Types[rest.Type].Record(&rest, a.words.language, a.names.list)
 	for _, turn := range speakers.Items {
 		if i := a.itemAt(turn.Time); i >= 0 && (turn.Done || turn.Now) {
 			a.turns[i] = append(a.turns[i], turn)

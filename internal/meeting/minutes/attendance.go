@@ -41,7 +41,7 @@ func (a attendance) blocks() []block {
 		list = append(list, block{shape: group, label: label, text: joined(late[label])})
 	}
 	add(x.partly, groups.partlyPresent)
-	add(a.say("By proxy for part of the meeting", "Por procuração em parte da reunião"), groups.partlyRepresented)
+	add(a.revisedWords.partlyByProxy, groups.partlyRepresented)
 	add(a.unlistedGroup())
 	add(x.absent, groups.absent)
 	named := r.Entries
@@ -210,8 +210,7 @@ func (a attendance) changedAttendance() string {
 	if a.version() < 4 || !slices.ContainsFunc(a.Cards, differs) {
 		return ""
 	}
-	return a.say("These are the last figures of the meeting. Each vote was judged by the attendance at its opening.",
-		"Estes são os últimos números da reunião. Cada votação considerou a presença em sua abertura.")
+	return a.revisedWords.lastFigures
 }
 
 // unlistedGroup names the result of Unlisted, from version 4 on.
@@ -222,5 +221,5 @@ func (a attendance) unlistedGroup() (label string, names []string) {
 	for _, e := range a.Unlisted() {
 		names = append(names, e.Name)
 	}
-	return a.say("Attended a vote, and were then taken off the roll", "Presentes em votação, depois retirados da lista"), names //nolint:misspell // it is not English
+	return a.revisedWords.takenOffRoll, names //nolint:misspell // it is not English
 }

@@ -242,24 +242,22 @@ func (r cardRecord) majorityRule() string {
 	if r.version() < 4 {
 		return when(c.Majority != "", fmt.Sprintf(r.words.needs, r.words.majorities[c.Majority]))
 	}
-	ofEligible := r.say("more than half of the %s votes of those present or represented who may vote",
-		"mais da metade dos %s votos dos presentes ou representados que podem votar") //nolint:misspell // it is not English
+	ofEligible := r.revisedWords.halfOfPresent //nolint:misspell // it is not English
 	if c.Roll.Attending == 0 {
-		ofEligible = r.say("more than half of the %s votes of those on the roll who may vote",
-			"mais da metade dos %s votos de quem está na lista e pode votar")
+		ofEligible = r.revisedWords.halfOfRoll
 	}
 	rule := r.words.majorities[c.Majority]
 	switch t := c.Tally; {
 	case c.Majority == chat.MajorityAbsolute, t.Majority == chat.MajorityAbsolute:
 		rule = fmt.Sprintf(ofEligible, r.weight(c.Roll.Eligible()))
 	case t.Majority == chat.MajoritySimple:
-		rule = r.say("more than half of the valid votes, without abstentions", "mais da metade dos votos válidos, sem as abstenções")
+		rule = r.revisedWords.halfOfValid
 	case t.Majority == chat.MajorityTwoThirds:
-		rule = r.say("two thirds of the valid votes, without abstentions", "dois terços dos votos válidos, sem as abstenções")
+		rule = r.revisedWords.twoThirdsOfValid
 	case t.Majority == chat.MajorityUnanimous:
-		rule = r.say("all valid votes, without abstentions", "todos os votos válidos, sem as abstenções")
+		rule = r.revisedWords.allValid
 	case c.Type == chat.CardElection:
-		return r.say("Those with the most votes are elected.", "São eleitos os mais votados.")
+		return r.revisedWords.mostVotes
 	}
 	return fmt.Sprintf(r.words.needs, rule)
 }
@@ -270,8 +268,8 @@ func (r cardRecord) chairsPart() string {
 	if r.version() < 4 {
 		return when(t.ByChair > 0, fmt.Sprintf(r.meetingWords.byChair, t.ByChair))
 	}
-	entered := r.say("The chair entered the ballots of: %s.", "A mesa registrou os votos de: %s.")
-	excluded := r.say("Excluded from this vote because of a conflict of interest: %s.", "Impedidos de votar por conflito de interesses: %s.")
+	entered := r.revisedWords.chairEntered
+	excluded := r.revisedWords.excluded
 	return sentences(
 		when(t.ByChair > 0, fmt.Sprintf(entered, joined(t.EnteredFor))),
 		when(len(c.Excluded) > 0, fmt.Sprintf(excluded, joined(c.Excluded))),
@@ -288,7 +286,7 @@ func (r cardRecord) casterNotes() map[string]string {
 	}
 	if r.version() >= 4 {
 		for _, name := range c.Tally.EnteredFor {
-			casters[name] = r.say("entered by the chair", "registrado pela mesa")
+			casters[name] = r.revisedWords.byChair
 		}
 	}
 	return casters
@@ -300,7 +298,7 @@ func (r cardRecord) blankRow() []block {
 	if r.version() < 4 || c.Tally.Blank == 0 {
 		return nil
 	}
-	row := block{shape: count, label: r.say("Blank or invalid", "Brancos ou nulos"), text: r.weight(c.Tally.Blank)}
-	row.note = when(c.Seats > 1, r.say("at least", "no mínimo"))
+	row := block{shape: count, label: r.revisedWords.blank, text: r.weight(c.Tally.Blank)}
+	row.note = when(c.Seats > 1, r.revisedWords.atLeast)
 	return []block{row}
 }

@@ -66,7 +66,7 @@ func (r cardRecord) closingTime() string {
 // list returns the record of a card that is no vote, such as a list of speakers.
 func (r cardRecord) list(state string) []block {
 	c := r.card
-	heading, lines := card.Types[c.Type].Record(c, card.In(r.words.language), r.names.list)
+	heading, lines := card.Types[c.Type].Record(c, r.words.language, r.names.list)
 	list := []block{{shape: subject, label: heading, text: c.Title}}
 	for _, l := range lines {
 		list = append(list, block{shape: count, label: l.Label, text: l.Value, note: notes(l.Notes...)})

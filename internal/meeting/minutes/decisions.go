@@ -96,7 +96,7 @@ func (l layout) outcome(c *chat.Card) []string {
 func (l layout) earlierVoids(c *chat.Card) string {
 	voided := slices.DeleteFunc(l.earlierVerdicts(c), func(v chat.Verdict) bool { return v != chat.Voided })
 	if len(voided) > 1 && l.version() >= 4 {
-		return fmt.Sprintf(l.say("%d earlier votes were voided", "%d votações anteriores foram anuladas"), len(voided))
+		return fmt.Sprintf(l.revisedWords.earlierVoided, len(voided))
 	}
 	return when(len(voided) > 0, l.meetingWords.afterVoid)
 }

@@ -59,19 +59,7 @@ type layout struct {
 	words        *words
 	addedWords   *addedWords   // since version 2
 	meetingWords *meetingWords // since version 3
-}
-
-func layoutOf(m *Minutes) layout {
-	if strings.HasPrefix(m.Opening.Language, "pt") {
-		return layout{m, &portuguese, &addedPortuguese, &meetingPortuguese}
-	}
-	return layout{m, &english, &addedEnglish, &meetingEnglish}
-}
-
-// say chooses between the two wordings of a text that version 4 adds. Changing such a text breaks the verification of
-// saved version 4 pages.
-func (l layout) say(english, portuguese string) string {
-	return card.In(l.Opening.Language)(english, portuguese)
+	revisedWords *revisedWords // since version 4
 }
 
 // parts returns the whole document.

@@ -73,8 +73,7 @@ func (l layout) replaced() (list []block) {
 	if l.version() < 4 {
 		return nil
 	}
-	form := l.say("These minutes replace those drawn up on %s at %s, whose digest begins with %s.",
-		"Esta ata substitui a lavrada em %s, às %s, cujo código de verificação começa com %s.")
+	form := l.revisedWords.replaces
 	for _, earlier := range l.Opening.Terms.Added.Replaces {
 		drawn := l.local(earlier.DrawnMS)
 		text := fmt.Sprintf(form, l.meetingWords.date(drawn), drawn.Format("15:04"), earlier.Digest[:shownDigits])

@@ -74,9 +74,7 @@ func (l layout) meetingProof() []block {
 	x := l.meetingWords
 	paragraphs := slices.Clone(x.proves[footerParagraphs:])
 	if l.version() >= 4 {
-		paragraphs = append(paragraphs, l.say(
-			"A ballot that the chair entered counts unless a ballot of its owner arrived before the close.",
-			"Um voto registrado pela mesa conta, a menos que um voto do próprio titular tenha chegado antes do encerramento."))
+		paragraphs = append(paragraphs, l.revisedWords.chairBallotCounts)
 	}
 	paragraphs = append(paragraphs, either(HasConversation(l.Opening), x.withMessages, x.withoutMessages))
 	proof := []block{{shape: section, text: l.words.proof}}

@@ -75,9 +75,7 @@ func (l layout) caution() string {
 			list += "  " + oneLine(c.Title+": "+fmt.Sprintf(l.addedWords.openedBy, l.names.list(c.Author))) + "\n"
 		}
 	}
-	return when(list != "", l.say(
-		"An earlier version drew up these minutes. It lists every decision, even if no administrator opened it.",
-		"Uma versão anterior lavrou esta ata. Ela lista todas as deliberações, mesmo as que nenhum administrador abriu.")+"\n"+list+"\n")
+	return when(list != "", l.revisedWords.earlierVersion+"\n"+list+"\n")
 }
 
 func (p *part) text() string {

@@ -32,7 +32,7 @@ func (r *room) begin(text string) {
 
 // cooperative is the annual meeting of twelve members. Nine attend, two have given proxies, and one has 2.5 votes.
 func cooperative(language string) *room {
-	r, say, done := newRoom(), card.In(language), card.Move{Do: chat.DoClose}
+	r, say, done := newRoom(), sayIn(language), card.Move{Do: chat.DoClose}
 	r.version = 3
 	people, roll := []member{ana, bob, cid}, []card.Entry{}
 	for _, name := range []string{"Dora Lima", "Elias Novak", "Fátima Rocha", "Gil Santos", "Helen Okafor", "Ivo Martins", "Júlia Prado", "Karl Weber", "Lena Costa"} {
@@ -268,5 +268,15 @@ func TestKeysArePrintedOnlyInTheFooter(t *testing.T) {
 	wantInOrder(t, body, "{title Minutes Annual", "{account  The treasurer", "{count For 11.5 10 ballots · Ana", "{verdict  Carried }", "Signed electronically by Ana Ribeiro (21 September 2026), Cid")
 	if key := Digits(cid.voter().Key); strings.Contains(body, key) || !strings.Contains(footer, key) || !strings.Contains(m.Summary(), key) {
 		t.Errorf("the blocks are %s\nand then %s", body, footer)
+	}
+}
+
+// sayIn returns a function that chooses between the two wordings of a text in a test's meeting.
+func sayIn(language string) func(english, portuguese string) string {
+	return func(english, portuguese string) string {
+		if language == "pt-BR" {
+			return portuguese
+		}
+		return english
 	}
 }

@@ -13,7 +13,7 @@ import (
 func correctedMeeting(language string) *room {
 	r := newRoom()
 	r.version = 4
-	say := card.In(language)
+	say := sayIn(language)
 	people := []member{ana, bob, cid, eve}
 	var roll []card.Entry
 	for _, p := range people {

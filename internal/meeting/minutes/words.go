@@ -1,6 +1,8 @@
 package minutes
 
 import (
+	"strings"
+
 	"tertulia/chat"
 )
 
@@ -193,3 +195,12 @@ var (
 		administrators: "Só uma votação aberta por um administrador consta como deliberação. Quem assinou confirma quem era administrador.",
 	}
 )
+
+// layoutOf selects the wording of the minutes. The wording is frozen, because minutes are verified by rendering them
+// again. It is therefore not in the files of package locale, and every other language gets English minutes.
+func layoutOf(m *Minutes) layout {
+	if strings.HasPrefix(m.Opening.Language, "pt") {
+		return layout{m, &portuguese, &addedPortuguese, &meetingPortuguese, &revisedPortuguese}
+	}
+	return layout{m, &english, &addedEnglish, &meetingEnglish, &revisedEnglish}
+}

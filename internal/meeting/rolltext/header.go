@@ -3,6 +3,10 @@ package rolltext
 import (
 	"slices"
 	"strings"
+	"sync"
+
+	"tertulia/internal/locale"
+	"tertulia/internal/meeting/card"
 )
 
 // This file finds the header of a table.
@@ -10,11 +14,17 @@ import (
 // maxTitleRows limits the rows above a header.
 const maxTitleRows = 8
 
-// exports maps the headers that card.CSV writes to their decimal marks.
-var exports = map[string]string{"Name,Votes,Present,Represented by": ".", "Nome,Votos,Presente,Representado por": ","}
+// exports maps the headers that card.CSV writes to their decimal marks. If languages share a header, the first one counts.
+var exports = sync.OnceValue(func() map[string]string {
+	marks := map[string]string{}
+	for _, lang := range slices.Backward(locale.Languages()) {
+		marks[strings.Join(card.RollHeader(lang), ",")] = lang.DecimalMark()
+	}
+	return marks
+})
 
 // decimalMark returns the decimal mark that the header implies, or "".
-func (t *table) decimalMark() string { return exports[strings.Join(t.header.cells, ",")] }
+func (t *table) decimalMark() string { return exports()[strings.Join(t.header.cells, ",")] }
 
 func (t *table) isExport() bool { return t.decimalMark() != "" }
 

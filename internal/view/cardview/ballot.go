@@ -338,7 +338,7 @@ func (r Reader) voteless(roll *chat.Roll, otherwise string) string {
 	return r.tr(otherwise)
 }
 
-func (r Reader) weight(w chat.Weight) string { return card.WeightIn(w, string(r.Lang)) }
+func (r Reader) weight(w chat.Weight) string { return r.Lang.Weight(w) }
 
 func isCast(b chat.Ballot) bool { return b.Abstained || len(b.Choices) > 0 }
 

@@ -55,13 +55,14 @@ type file struct {
 
 func newFile(data []byte) file { return file{data, sync.OnceValue(func() []byte { return zip(data) })} }
 
-// translated returns index.html with the labels of a single language, by the first part of the language's tag.
-var translated = sync.OnceValue(func() map[string]file {
+// translated returns index.html with the labels of a single language, for each language.
+var translated = sync.OnceValue(func() map[locale.Language]file {
 	data, _ := embedded.ReadFile("static/index.html") // the file is embedded
-	return map[string]file{
-		"en": newFile(withWords(data, locale.English)),
-		"pt": newFile(withWords(data, locale.Portuguese)),
+	pages := map[locale.Language]file{}
+	for _, lang := range locale.Languages() {
+		pages[lang] = newFile(withWords(data, lang))
 	}
+	return pages
 })
 
 // indexFor returns index.html in the browser's language, which keeps the first load small. The service worker does not ask
@@ -70,12 +71,11 @@ func indexFor(r *http.Request) file {
 	if strings.Contains(r.Header.Get("Accept"), "text/html") {
 		for tag := range strings.SplitSeq(strings.ToLower(r.Header.Get("Accept-Language")), ",") { // browsers sort by preference
 			tag, _, _ = strings.Cut(strings.TrimSpace(tag), ";")
-			tag, _, _ = strings.Cut(tag, "-")
-			if f, ok := translated()[tag]; ok {
-				return f
+			if lang, ok := locale.Find(tag); ok {
+				return translated()[lang]
 			}
 		}
-		return translated()["en"]
+		return translated()[locale.English]
 	}
 	return site()["index.html"]
 }
@@ -87,7 +87,7 @@ var site = sync.OnceValue(func() map[string]file {
 	for _, name := range names {
 		data, _ := embedded.ReadFile(name) // Glob has just found the file
 		if path.Ext(name) == ".html" {
-			data = withWords(data, locale.English, locale.Portuguese)
+			data = withWords(data, locale.Languages()...)
 		}
 		files[path.Base(name)] = newFile(data)
 	}

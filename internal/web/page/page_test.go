@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"tertulia/internal/locale"
 )
 
 func get(path, encoding string) *httptest.ResponseRecorder {
@@ -96,7 +98,10 @@ func TestStaticFilesHaveContentTypeCSPAndImmutableCaching(t *testing.T) {
 }
 
 func TestTheFirstLoadIsUnder85kB(t *testing.T) {
-	size := max(navigate("en", "gzip").Body.Len(), navigate("pt", "gzip").Body.Len())
+	size := 0
+	for _, lang := range locale.Languages() {
+		size = max(size, navigate(string(lang), "gzip").Body.Len())
+	}
 	for _, named := range regexp.MustCompile(`(?:src|rel="(?:icon|stylesheet|modulepreload)" href)="([^"]+)"`).FindAllStringSubmatch(get(Path(), "").Body.String(), -1) {
 		w := get(Path()+named[1], "gzip")
 		if w.Code != http.StatusOK {
@@ -127,7 +132,7 @@ func TestScriptUsesExactlyTheDefinedLabels(t *testing.T) {
 }
 
 func TestABrowserLoadsOnlyTheLabelsOfItsLanguage(t *testing.T) {
-	for languages, portuguese := range map[string]bool{"": false, "de": false, "en-GB,pt;q=0.9": false, "pt-PT,en;q=0.9": true, "es, PT;q=0.8": true} {
+	for languages, portuguese := range map[string]bool{"": false, "tlh": false, "en-GB,pt;q=0.9": false, "pt-PT,en;q=0.9": true, "tlh, PT;q=0.8": true} {
 		w := navigate(languages, "")
 		page := w.Body.String()
 		if strings.Contains(page, "Você é {Name}.") != portuguese || strings.Contains(page, "You are {Name}.") == portuguese {

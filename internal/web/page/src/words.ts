@@ -1,10 +1,12 @@
 // Translated UI strings. ../words.go embeds them in the HTML, and its test checks that each is used in a call of t.
 const all: Record<string, Record<string, string>> = JSON.parse(document.getElementById("words")?.textContent ?? "{}");
 
-const preferred = [...navigator.languages, navigator.language].find((tag) => /^(pt|en)\b/i.test(tag));
-const wanted = preferred?.toLowerCase().startsWith("pt") ? "pt-BR" : "en";
-/** The language of the page. If the HTML lacks the wanted one, it is the language that the HTML has. */
-export const lang = wanted in all ? wanted : (Object.keys(all)[0] ?? wanted);
+const offered = Object.keys(all);
+const baseOf = (tag: string) => tag.toLowerCase().split(/[-_]/)[0];
+const match = (wanted: string) =>
+  offered.find((tag) => tag.toLowerCase() === wanted.toLowerCase()) ?? offered.find((tag) => baseOf(tag) === baseOf(wanted));
+/** The language of the page: the first of the browser's languages that the HTML has, or else English, or else its only one. */
+export const lang = [...navigator.languages, navigator.language].map(match).find(Boolean) ?? (all.en ? "en" : offered[0]) ?? "en";
 
 /** Adds labels that the node has sent. */
 export const addWords = (more?: Record<string, string>) => Object.assign(all[lang] ?? {}, more);

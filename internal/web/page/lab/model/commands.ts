@@ -1,5 +1,6 @@
 // The commands that need the server.
 import { words } from "../words/words";
+import { languages } from "./languages";
 import { momentsOf } from "./replay";
 import { findMoment, now, restoreState, type Snapshot, state, update } from "./state";
 import type { Action, Lesson, Result, Start } from "./types";
@@ -61,7 +62,7 @@ export function begin() {
   const language = new URLSearchParams(location.search).get("lang");
   history.replaceState(null, "", location.pathname);
   restoreState();
-  if (language === "en" || language === "pt-BR") update({ language });
+  if (language && languages.some(({ tag }) => tag === language)) update({ language });
   enqueue(async () => {
     const start: Start = await (await request("start")).json();
     update({ start });

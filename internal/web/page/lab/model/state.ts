@@ -1,6 +1,8 @@
 // The page's state and the movements of the cursor. Every update renders the page again.
+
+import { matchLanguage } from "./languages";
 import type { Moment, Shown } from "./replay";
-import type { Language, Start } from "./types";
+import type { Start } from "./types";
 
 /** What Undo and a reload restore. */
 export type Snapshot = { scene: string; lesson: string; cursor: number };
@@ -26,7 +28,7 @@ export const state = {
   dialog: undefined as "newRun" | "rules" | "partition" | "files" | "scene" | "glossary" | undefined,
   error: "",
   discardNotice: "unseen" as "unseen" | "showing" | "seen",
-  language: (navigator.language.startsWith("pt") ? "pt-BR" : "en") as Language,
+  language: matchLanguage(navigator.language).tag,
   /** Undefined follows the system. */
   theme: undefined as "light" | "dark" | undefined,
 };

@@ -1,7 +1,7 @@
 // The JSON that the server sends. The Go packages internal/lab and internal/lab/timeline document the fields.
 
-export type Language = "en" | "pt-BR";
-export type Text = Record<Language, string>;
+/** An English text, to be translated with tr. */
+type Text = string;
 export type Ordering = "lamport" | "leader";
 export type Layer = "chat" | "bully" | "raft" | "background";
 export type Role = "leader" | "candidate" | "pre-candidate" | "follower" | "observer";

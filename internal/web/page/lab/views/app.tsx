@@ -1,9 +1,11 @@
 // The frame of the page: its header, the lesson, and notices.
 import { useState } from "preact/hooks";
 import { openLesson, switchOff } from "../model/commands";
+import { languages } from "../model/languages";
 import { now, openDialog, state, update } from "../model/state";
 import type { Catalog } from "../model/types";
-import { translated, words } from "../words/words";
+import { buttonLabel, tr } from "../words/translate";
+import { words } from "../words/words";
 import { Button, Icon } from "./button";
 import { Dialog } from "./dialogs";
 import { Flights } from "./flights";
@@ -46,7 +48,7 @@ export function App() {
 function Header({ catalog }: { catalog: Catalog }) {
   const w = words();
   const isDark = state.theme ? state.theme === "dark" : systemIsDark.matches;
-  const language = state.language === "en" ? "pt-BR" : "en";
+  const otherLanguages = languages.filter(({ tag }) => tag !== state.language);
   return (
     <header class="bar">
       <img src="icon.svg" alt="" width={24} height={24} />
@@ -54,7 +56,7 @@ function Header({ catalog }: { catalog: Catalog }) {
       <nav class="row grow" aria-label={w.lessons}>
         <span class="muted">{w.lessons}</span>
         {catalog.lessons.map((lesson, i) => {
-          const title = `${i + 1}. ${translated(lesson.title)}`;
+          const title = `${i + 1}. ${tr(lesson.title)}`;
           return (
             <Button
               key={lesson.name}
@@ -73,9 +75,12 @@ function Header({ catalog }: { catalog: Catalog }) {
           {w.dialogs[name]}
         </Button>
       ))}
-      <Button lang={language} onClick={() => update({ language })}>
-        {w.otherLanguage}
-      </Button>
+      {otherLanguages.map((other, i) => (
+        // The key is the position, so that a button keeps the focus when its language changes.
+        <Button key={i} lang={other.tag} onClick={() => update({ language: other.tag })}>
+          {buttonLabel(other)}
+        </Button>
+      ))}
       <Button
         aria-label={w.darkTheme}
         title={w.darkTheme}
@@ -104,15 +109,15 @@ function Lesson({ catalog, ruleOff }: { catalog: Catalog; ruleOff?: string }) {
         <h2>
           {lesson ? (
             <>
-              <b class="sound">{translated(lesson.title)} · </b>
-              {translated(lesson.question)}
+              <b class="sound">{tr(lesson.title)} · </b>
+              {tr(lesson.question)}
             </>
           ) : (
             <b class="sound">{w.ownRun}</b>
           )}
         </h2>
         <p>
-          <b>{w.task}</b> {lesson ? translated(lesson.task) : openingComment || w.ownTask}
+          <b>{w.task}</b> {lesson ? tr(lesson.task) : openingComment || w.ownTask}
         </p>
       </div>
       <div class="row">
@@ -121,11 +126,11 @@ function Lesson({ catalog, ruleOff }: { catalog: Catalog; ruleOff?: string }) {
             class="switch"
             role="switch"
             aria-checked={!!ruleOff}
-            title={rule && translated(rule.about)}
+            title={rule && tr(rule.about)}
             onClick={() => switchOff(ruleOff ? "" : ruleName)}
           >
             <span>
-              <b>{w.breakIt}</b> {rule ? translated(rule.title) : ruleName}
+              <b>{w.breakIt}</b> {rule ? tr(rule.title) : ruleName}
             </span>
           </Button>
         )}
@@ -137,7 +142,7 @@ function Lesson({ catalog, ruleOff }: { catalog: Catalog; ruleOff?: string }) {
       </div>
       {lesson && answered && (
         <p class="answer" role="note">
-          {translated(lesson.answer)}
+          {tr(lesson.answer)}
         </p>
       )}
     </div>

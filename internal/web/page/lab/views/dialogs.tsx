@@ -4,7 +4,8 @@ import { act, editScene, newRun, openFile, save, saveShiViz, switchOff } from ".
 import type { Position } from "../model/replay";
 import { now, openDialog, state } from "../model/state";
 import type { Start } from "../model/types";
-import { translated, words } from "../words/words";
+import { tr } from "../words/translate";
+import { words } from "../words/words";
 import { Button, Choice } from "./button";
 
 type Props = { at: Position; start: Start };
@@ -72,15 +73,9 @@ function Rules({ at, start }: Props) {
     <div class="choices">
       <Choice name={w.allRules} about={w.allRulesAbout} aria-pressed={!off} onClick={() => switchOff("")} />
       {start.catalog.rules.map(({ name, title, about, ordering }) => {
-        const sentence = translated(about) + (ordering ? ` (${w.orderings[ordering]})` : "");
+        const sentence = tr(about) + (ordering ? ` (${w.orderings[ordering]})` : "");
         return (
-          <Choice
-            key={name}
-            name={translated(title)}
-            about={sentence}
-            aria-pressed={name === off}
-            onClick={() => switchOff(name)}
-          />
+          <Choice key={name} name={tr(title)} about={sentence} aria-pressed={name === off} onClick={() => switchOff(name)} />
         );
       })}
     </div>

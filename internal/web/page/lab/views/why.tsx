@@ -2,14 +2,15 @@
 import type { Position } from "../model/replay";
 import { state } from "../model/state";
 import type { Entry, NodeState, Reason, Violation } from "../model/types";
-import type { en } from "../words/en";
-import { list, promiseName, translated, words } from "../words/words";
+import type { Dictionary } from "../words/dictionary";
+import { tr } from "../words/translate";
+import { list, promiseName, words } from "../words/words";
 
 const lamportSection = "what-tertulia-does";
 const leaderSection = "what-tertulia-does-1";
 
 /** The name of the rule behind each reason, and the section of docs/algorithms.md that explains it. */
-const sources: Record<Reason, [keyof typeof en.rules, string]> = {
+const sources: Record<Reason, [keyof Dictionary["rules"], string]> = {
   clock: ["stability", lamportSection],
   gap: ["stability", lamportSection],
   stored: ["storage", lamportSection],
@@ -95,7 +96,7 @@ function Broken({ violation: { invariant, detail, divergence } }: { violation: V
       <h2 class="warning">⚠ {w.says.violation(promiseName(invariant))}</h2>
       {promise && (
         <p>
-          {w.promise} {translated(promise)}
+          {w.promise} {tr(promise)}
         </p>
       )}
       {sides ? (

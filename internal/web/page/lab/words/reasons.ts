@@ -2,7 +2,8 @@
 import type { Replay } from "../model/replay";
 import { state } from "../model/state";
 import type { Entry, Packet, Reason, RunEvent } from "../model/types";
-import { entryName, list, translated, words } from "./words";
+import { tr } from "./translate";
+import { entryName, list, words } from "./words";
 
 /** The kinds of events, the one that best explains a step first. */
 const significance: RunEvent["event"][] = [
@@ -82,7 +83,7 @@ function reasonFor(e: RunEvent, replay: Replay): string {
       return timeoutReason(node, e.step, replay);
     case "violation": {
       const rule = state.start?.catalog.rules.find(({ name }) => name === replay.run.rule);
-      return reasons.violation(rule && translated(rule.title));
+      return reasons.violation(rule && tr(rule.title));
     }
     case "suspect":
       return suspicionReason(e.step, replay);

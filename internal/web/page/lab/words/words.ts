@@ -1,17 +1,15 @@
-// Chooses the dictionary, and turns the run's data into labels and sentences.
-import { state } from "../model/state";
-import type { Entry, Packet, RunEvent, Text } from "../model/types";
-import { en } from "./en";
-import { pt } from "./pt";
+// Turns the run's data into labels and sentences.
+import type { Entry, Packet, RunEvent } from "../model/types";
+import { dictionary } from "./dictionary";
+import { language, perLanguage } from "./translate";
 
-export const words = () => (state.language === "pt-BR" ? pt : en);
-export const translated = (text: Text) => text[state.language];
-const listFormats = { en: new Intl.ListFormat("en"), "pt-BR": new Intl.ListFormat("pt-BR") };
-export const list = (items: string[] = []) => listFormats[state.language].format(items);
+export const words = perLanguage(dictionary);
+const listFormat = perLanguage(({ tag }) => new Intl.ListFormat(tag));
+export const list = (items: string[] = []) => listFormat().format(items);
 
 export function duration(ms: number, digits = 3): string {
   const text = ms < 1000 ? `${Number(ms.toFixed(1))} ms` : `${Number((ms / 1000).toFixed(digits))} s`;
-  return text.replace(".", words().decimalPoint);
+  return text.replace(".", language().decimalMark);
 }
 
 /** Cuts out the middle of a long text, because similar messages often differ at the end. */
@@ -39,7 +37,7 @@ export function packetName({ type, entries = [], stored, clock, relayed }: Packe
 /** Describes an event. For a packet, the nodes are its receivers; otherwise they are all nodes with such an event. */
 function sentence(e: RunEvent, nodes: string[]): string {
   const { says, roles } = words();
-  const who = { names: list(nodes), many: nodes.length > 1 };
+  const who = { Nodes: list(nodes), Count: nodes.length };
   switch (e.event) {
     case "start":
       return e.peers ? `${says.start} ${says.observers(list(e.peers))}` : says.start;

@@ -1,4 +1,4 @@
-package words
+package locale
 
 import (
 	"go/ast"
@@ -51,7 +51,7 @@ type source struct {
 func readSource(t *testing.T) *source {
 	t.Helper()
 	src := &source{calls: map[string][]scoped[*ast.CallExpr]{}, values: map[string][]scoped[ast.Expr]{}}
-	tree, fset := os.DirFS("../../.."), token.NewFileSet()
+	tree, fset := os.DirFS("../.."), token.NewFileSet()
 	visit := func(name string, d fs.DirEntry, err error) error {
 		skip := slices.Contains(neverInWindow, name)
 		switch {
