@@ -46,12 +46,12 @@ WEEKS := $(UNIT) -count=1 -timeout 0 -artifacts -outputdir $(CURDIR)/bin ./node/
 BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 
 # The end-to-end tests of `make test`, by the beginnings of their names. They need only the headless program.
-SHORT_E2E := ThreeHundredMessages|NothingSentIsLost|WhatAKilledClientHadTaken|APassphraseOpens
+SHORT_E2E := ThreeHundredMessages|NothingSentIsLost|KilledClientResends|LockedDataNeedsPassphrase
 # Those of `make check`.
-MAIN_E2E := $(SHORT_E2E)|$(shell echo TheFirstMinute APersonLivesADay WhenTheLeaderDies \
-	LamportAllWriteAtOnce WhatWasChangedApart AFileArrivesByteForByte ACircleThatWasKilled AnAdministratorLetsNewcomersIn \
-	TwoBehindRouters TheDataAndThePeersOfEveryVersion InstallPutsAll \
-	APhoneScansTheCode InputMethod WhatIsTypedAfterAClick TheLabShowsABrokenRule TwoHomesMeetByALink TheFirstInviteOfAHome AHomeWithOnlyWebPorts | tr ' ' '|')
+MAIN_E2E := $(SHORT_E2E)|$(shell echo FirstRunJoins WindowSupportsEverydayUse LeaderFailureUnderLoad \
+	LamportAllWriteAtOnce ChangesMadeWhileDisconnected AFileArrivesByteForByte AllNodesReconnectAfter AnAdministratorLetsNewcomersIn \
+	PeersBehindNAT DataAndPeersOfEvery InstallPutsAll \
+	APhoneScansTheCode InputMethod TextTypedAfterClick LabShowsInvariantViolation TwoHomesMeetByALink TheFirstInviteOfAHome AHomeWithOnlyWebPorts | tr ' ' '|')
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim weeks weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests short-e2e unit-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \

@@ -12,7 +12,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAPostedFileNamesItsAlbum(t *testing.T) {
+func TestFileUploadPassesAlbumParameterToDraft(t *testing.T) {
 	n := apitest.New()
 	var album string
 	n.OnSend = func(d chat.Draft) error { album = d.Album; return nil }

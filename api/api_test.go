@@ -488,7 +488,7 @@ func TestHistoryMissesNothingThatBecomesFinalWhileItIsRead(t *testing.T) {
 	}
 }
 
-func TestServeEndsWithOpenStreams(t *testing.T) {
+func TestServeShutsDownCleanlyAndEndsOpenStreams(t *testing.T) {
 	n := apitest.New()
 	c, s := start(t, n)
 	stream := must(c.Attach(t.Context(), client.Attach{Room: "lobby"}))(t)

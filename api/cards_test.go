@@ -159,7 +159,7 @@ func TestCardCallsOnUnsupportingNodeAskForNewerVersion(t *testing.T) {
 	}
 }
 
-func TestThePlainFormOpensCardsAndMakesMoves(t *testing.T) {
+func TestPlainAPIParsesJSONBodiesIntoCardAndMoveDrafts(t *testing.T) {
 	n := apitest.New()
 	var got chat.Draft
 	n.OnSend = func(d chat.Draft) error { got = d; return nil }

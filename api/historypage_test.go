@@ -22,7 +22,7 @@ func (n endless) Finals(_ context.Context, _ string, after uint64, limit int) (l
 	return list, nil
 }
 
-func TestAPageOfAHistoryHasManyShortMessagesOrFewLongOnes(t *testing.T) {
+func TestHistoryPageHoldsFewerMessagesWhenTextsAreLong(t *testing.T) {
 	for length, want := range map[int]int{64: chat.MaxPage, chat.MaxTextBytes: pageFinals} {
 		page, err := history(t.Context(), endless{text: strings.Repeat("x", length)}, &pb.HistoryRequest{})
 		next, _ := parsePageToken(page.GetNextPageToken())

@@ -61,7 +61,7 @@ func TestMailboxCallsSurviveTheAPIRoundTrip(t *testing.T) {
 	}
 }
 
-func TestANodeWithoutMailboxesAsksForANewerVersion(t *testing.T) {
+func TestMailboxCallsOnUnsupportingNodeAskForNewerVersion(t *testing.T) {
 	c, _ := start(t, apitest.New())
 	_, list := c.Mailboxes(t.Context(), "")
 	for _, err := range []error{list, c.DropKeptRoom(t.Context(), "ab")} {

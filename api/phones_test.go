@@ -51,7 +51,7 @@ func TestPhoneCallsSurviveTheAPIRoundTrip(t *testing.T) {
 	}
 }
 
-func TestANodeWithoutPhonesAsksForANewerVersion(t *testing.T) {
+func TestPhoneCallsOnUnsupportingNodeAskForNewerVersion(t *testing.T) {
 	older := httptest.NewUnstartedServer(http.NotFoundHandler())
 	older.Config.Protocols = new(http.Protocols)
 	older.Config.Protocols.SetUnencryptedHTTP2(true)
@@ -73,7 +73,7 @@ func TestANodeWithoutPhonesAsksForANewerVersion(t *testing.T) {
 	}
 }
 
-func TestOnlyTheNodesComputerOffersInstallersAndOpensItsBrowser(t *testing.T) {
+func TestOnlyLocalCallersMayOfferInstallersOrOpenLocalAddress(t *testing.T) {
 	handler := api.NewHandler(apitest.Phones{Node: apitest.New(), Addresses: make([]chat.PhoneAddress, 1)}, slog.New(slog.DiscardHandler))
 	overTCP := context.WithValue(t.Context(), http.LocalAddrContextKey, &net.TCPAddr{IP: net.ParseIP("192.0.2.1"), Port: 80})
 	for _, c := range []struct {

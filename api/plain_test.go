@@ -114,7 +114,7 @@ func TestServerSentEventsUseFinalIndexAsEventID(t *testing.T) {
 	}
 }
 
-func TestAStreamSaysWhyItEnds(t *testing.T) {
+func TestPlainStreamEndsWithErrorEventWhenNodeStops(t *testing.T) {
 	_, s := start(t, apitest.New())
 	next := plain(t, s, "", "Accept", "*/*")
 	next()
@@ -176,7 +176,7 @@ func TestPlainAPIAcceptsMessagesInSeveralContentTypes(t *testing.T) {
 	}
 }
 
-func TestABotGetsTheFileOfAMessage(t *testing.T) {
+func TestPlainAPIServesMessageFileAsAttachment(t *testing.T) {
 	n := apitest.New()
 	_, s := start(t, n)
 	ask := func() *http.Response {

@@ -51,7 +51,7 @@ func (n holding) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 	return chat.Sent{ClientID: d.ClientID}, nil
 }
 
-func TestACallWaitsUntilItsMessageIsFinal(t *testing.T) {
+func TestSendMessageReturnsFinalIndexOnlyWithUntilFinal(t *testing.T) {
 	service := tertuliav1connect.NewChatServiceClient(httpClient(apitest.Serve(t, placing{apitest.New()}), true), "http://localhost", connect.WithGRPC())
 	for waits, want := range map[bool]uint64{true: 7, false: 0} {
 		resp := must(service.SendMessage(t.Context(), connect.NewRequest(&pb.SendMessageRequest{Text: "final", UntilFinal: waits})))(t)
@@ -61,7 +61,7 @@ func TestACallWaitsUntilItsMessageIsFinal(t *testing.T) {
 	}
 }
 
-func TestAStreamAnswersEveryMessageAndOutlivesARejectedOne(t *testing.T) {
+func TestSendStreamAnswersEveryMessageAndContinuesAfterRejection(t *testing.T) {
 	const count = 300 // more than the node handles at once
 	n := apitest.New()
 	stream := openSendStream(t.Context(), apitest.Serve(t, n))

@@ -33,7 +33,7 @@ func TestTheTableHasTheMedianOfEachValue(t *testing.T) {
 	}
 }
 
-func TestThePictureIsSVG(t *testing.T) {
+func TestResultsChartIsWellFormedSVG(t *testing.T) {
 	for _, r := range []results{measured, {}} {
 		picture := r.picture(compared)
 		d := xml.NewDecoder(strings.NewReader(picture))

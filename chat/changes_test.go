@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestTellMergesUnreceivedChanges(t *testing.T) {
+func TestTellMergesChangesStillPendingInChannel(t *testing.T) {
 	to := make(chan Changes, 1)
 	shared := map[string]string{"a": "", "b": "0105"}
 	Changes{Rooms: shared}.Tell(to)

@@ -20,7 +20,7 @@ func TestAMentionNeedsNoSpaceInScriptsThatHaveNone(t *testing.T) {
 	}
 }
 
-func TestTheLongerNameOfAnotherPersonIsNoMention(t *testing.T) {
+func TestNameInsideAnotherPersonsLongerNameIsNotAMention(t *testing.T) {
 	people := slices.Values([]string{"Eva", "EVA", "@Eva", "Eva Lima", "Maria Eva", "Eva-Lotta", "佐藤", "佐藤花子"})
 	for _, c := range []struct {
 		text, name string

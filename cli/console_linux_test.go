@@ -113,7 +113,7 @@ func TestChatRestoresTerminalModeOnSignalOrEOF(t *testing.T) {
 	}
 }
 
-func TestATerminalGetsDaysAndHintsThatAPipeDoesNot(t *testing.T) {
+func TestDateHeadersAndHintsArePrintedToTerminalButNotToPipe(t *testing.T) {
 	n, dir := apitest.New(), t.TempDir()
 	n.Put("lobby", chat.Message{Kind: chat.KindText, Sender: "Ana", Text: "birthday"})
 	n.Put("lobby", chat.Message{Kind: chat.KindText, Sender: "Bob", Text: "cake"})

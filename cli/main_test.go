@@ -19,7 +19,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"tertulia": func() { Main(Build{Version: "test"}) }})
 }
 
-func TestCommands(t *testing.T) {
+func TestCommandLineScriptsInTestdataPass(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata",
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){

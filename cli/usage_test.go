@@ -148,7 +148,7 @@ func TestEveryCommandReadsDataDirectoryFromConfigFile(t *testing.T) {
 	}
 }
 
-func TestFlagsOfTheOlderProgramsAreAnsweredWithOurCommands(t *testing.T) {
+func TestLegacyChatProgramFlagsGetEquivalentCommandsAsHints(t *testing.T) {
 	for args, want := range map[string][]string{
 		"--id 2 --port=50052 --peers 1:localhost:50051": {
 			": tertulia --headless --data node-2 --node-id 2 --port 50052 --bootstrap --ordering leader\n",

@@ -46,7 +46,7 @@ func TestCursorDropsTentativeEntriesAndDuplicatesOnceFinal(t *testing.T) {
 	}
 }
 
-func TestACursorIsBounded(t *testing.T) {
+func TestCursorRemembersLimitedNumberOfTentativeMessages(t *testing.T) {
 	c := new(Cursor)
 	c.attach("p", 0, 0)
 	m := chat.Message{State: chat.Tentative}

@@ -64,7 +64,7 @@ func TestLocalSaysHowToStartANode(t *testing.T) {
 	}
 }
 
-func TestCommandsCanBeCopiedAsTheyArePrinted(t *testing.T) {
+func TestShellWordQuotesArgumentsSafelyForShell(t *testing.T) {
 	if _, err := exec.LookPath("sh"); err != nil {
 		t.Skip("there is no shell")
 	}
@@ -79,7 +79,7 @@ func TestCommandsCanBeCopiedAsTheyArePrinted(t *testing.T) {
 	}
 }
 
-func TestTheLastMessagesComeOldestFirst(t *testing.T) {
+func TestLastReturnsNewestMessagesInChronologicalOrder(t *testing.T) {
 	n := apitest.New()
 	const held = chat.MaxPage + 500
 	for range held {

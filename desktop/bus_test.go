@@ -131,7 +131,7 @@ func TestANotificationIsShownReplacedClickedAndTakenAway(t *testing.T) {
 	}
 }
 
-func TestATextIsEscapedUnlessTheServerSaysThatItHasNoMarkup(t *testing.T) {
+func TestNotificationTextIsEscapedUnlessServerLacksMarkupSupport(t *testing.T) {
 	t.Setenv("DBUS_SESSION_BUS_ADDRESS", desktoptest.StartBus(t))
 	server := &fakeServer{conn: join(t, notifyName), shown: make(chan shown, 1), can: make(chan []string, 1)}
 	if err := server.conn.Export(server, notifyPath, notifyName); err != nil {

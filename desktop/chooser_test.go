@@ -10,7 +10,7 @@ import (
 	"tertulia/desktop/desktoptest"
 )
 
-func TestThePortalChoosesSeveralFiles(t *testing.T) {
+func TestChooseFilesReturnsPathsSelectedInDesktopPortal(t *testing.T) {
 	t.Setenv("DBUS_SESSION_BUS_ADDRESS", desktoptest.StartBus(t))
 	conn, err := dbus.Connect(busAddress())
 	if err != nil {

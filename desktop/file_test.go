@@ -122,7 +122,7 @@ func TestCloseWritesLastKeptValue(t *testing.T) {
 	}
 }
 
-func TestAFileFromNotepadIsLoaded(t *testing.T) {
+func TestLoadAcceptsBOMAndUTF16ButRejectsWindows1252(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "f.toml")
 	load := func(content string) (liking, error) {
 		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {

@@ -2,7 +2,7 @@ package desktop
 
 import "testing"
 
-func TestTheScaleIsTheDesktops(t *testing.T) {
+func TestScaleIsDerivedFromXftDPIAndGDKScale(t *testing.T) {
 	for _, c := range []struct {
 		resources, gdk string
 		want           float64

@@ -71,7 +71,7 @@ func writtenFile(t *testing.T, name string, content []byte) string {
 	return path
 }
 
-func TestPicturesGoAsOneAlbumAndFilesOpenOnTheDesktop(t *testing.T) {
+func TestWindowSendsPicturesAsAlbumAndOpensFilesWithDesktopApps(t *testing.T) {
 	opener := writtenFile(t, "xdg-open", []byte("#!/bin/sh\nprintf '%s\\n' \"$@\" >>\"$0.log\"\n"))
 	bus := desktoptest.StartBus(t)
 	manager, err := dbus.Connect(bus)

@@ -206,7 +206,7 @@ func TestMessagesArriveOnceInOrderDespiteNodeAndClientCrashes(t *testing.T) {
 	}
 }
 
-func TestWhatAKilledClientHadTakenIsSaidOnce(t *testing.T) {
+func TestKilledClientResendsJournaledMessagesExactlyOnce(t *testing.T) {
 	members := gather(t, nil, "n1")
 	ana := newTraveller(t, members[0].attachLink())
 	ana.client.expect("attached", 1, event("attached"))

@@ -78,7 +78,7 @@ func TestBackupOfRunningNodeRestoresElsewhereWithoutForking(t *testing.T) {
 	}
 }
 
-func TestABackupFromAFullDiskNamesTheDiskOfTheData(t *testing.T) {
+func TestBackupErrorNamesFullDataDisk(t *testing.T) {
 	if os.Geteuid() != 0 {
 		testenv.Lacks(t, "root, to mount a small disk")
 	}
@@ -97,7 +97,7 @@ func TestABackupFromAFullDiskNamesTheDiskOfTheData(t *testing.T) {
 	}
 }
 
-func TestTheNodeOfAReleaseFollowsARestoredOnlyVoter(t *testing.T) {
+func TestTheNodeOfAReleaseConvergesWithSoleVoterRestoredFromBackup(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release string) {
 		lost, old := newMember(t, "ana"), newMember(t, "old").with(release)
 		old.up("--join", lost.up("--bootstrap").Invite)

@@ -15,7 +15,7 @@ import (
 )
 
 // The programs of docs/bots.md run as they stand there.
-func TestTheBotsOfThePageAnswerEachQuestionOnce(t *testing.T) {
+func TestBotsFromManualPageAnswerEachQuestionOnceAcrossRestarts(t *testing.T) {
 	page, err := os.ReadFile("../docs/bots.md")
 	if err != nil {
 		t.Fatal(err)

@@ -34,7 +34,7 @@ func (m *member) reads(args ...string) string {
 
 // What three members edit, delete, pin and react to while they are apart reads the same everywhere once they meet,
 // and no disk has what they deleted.
-func TestWhatWasChangedApartReadsTheSameEverywhere(t *testing.T) {
+func TestChangesMadeWhileDisconnectedConvergeOnAllNodes(t *testing.T) {
 	members := gather(t, nil, "n1", "n2", "n3")
 	// Each deletes its last message. The index shortens a word by what it shares with the one before, so the end counts.
 	words := [4]string{"plugh", "plugh", "plugh", "xyzzy"}

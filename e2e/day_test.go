@@ -15,7 +15,7 @@ import (
 
 // From the double click to a conversation: a name, and the click on a link that
 // somebody sent. The room nearby is in the pictures of make shots.
-func TestTheFirstMinuteTakesANameAndALink(t *testing.T) {
+func TestFirstRunJoinsByInviteLinkAndSendsWithinAMinute(t *testing.T) {
 	other := newMember(t, "n1")
 	invite := other.up("--bootstrap").Invite
 	w := newWindow(newDesktop(t), newMember(t, "ana"), "")
@@ -47,7 +47,7 @@ type day struct {
 	bruno  *process  // talks in the garden at n1
 }
 
-func TestAPersonLivesADayInTheWindow(t *testing.T) {
+func TestWindowSupportsEverydayUseFromInviteToRestart(t *testing.T) {
 	bus := newSessionBus(t)
 	d := &day{t: t, bus: bus, w: newWindow(newDesktop(t), newMember(t, "ana"), bus.address), n1: newMember(t, "n1"), n2: newMember(t, "n2")}
 	d.all = []*member{d.w.member, d.n1, d.n2}

@@ -10,7 +10,7 @@ import (
 
 const oneMessageScene = "nodes 3 ordering=lamport\nslow n1>n3 40ms\nsay n1 \"A\"\nfinish\n"
 
-func TestTheLabShowsABrokenRule(t *testing.T) {
+func TestLabShowsInvariantViolationWhenRuleIsSwitchedOff(t *testing.T) {
 	p := openLab(t, "lamport")
 	p.sees(labSound)
 	p.do("lacks", named("note", ""))
@@ -60,7 +60,7 @@ func TestTheLabStepsByButtonsAndKeys(t *testing.T) {
 	p.stepsTo(labCaption("n1 sends A to n2 and n3."))
 }
 
-func TestTheLabReachesTheBeginningOfALongRun(t *testing.T) {
+func TestLabScrollsToEarliestEventsOfLongRun(t *testing.T) {
 	p := openLab(t, sceneFile(t, oneMessageScene+strings.Repeat("say n2 \"B\"\nfinish\n", 8)))
 	p.clicks(button("To the end"))
 	written, final := labDiagram.with(button("A at n1")), labMessage("n1", "Final", "A")
@@ -104,7 +104,7 @@ func TestTheLabExplainsAHeldMessage(t *testing.T) {
 	p.isAccessible("the algorithms")
 }
 
-func TestTheLabActsOnNodesAndTheNetwork(t *testing.T) {
+func TestLabControlsWriteMessagesAndPartitionNetwork(t *testing.T) {
 	p := openLab(t, "lamport")
 	p.clicks(button("New run"), named("radio", "4"), named("radio", "Leader order"), button("Run"))
 	p.clicks(labCard("n4").with(button("Write")))
@@ -131,7 +131,7 @@ func TestTheLabActsOnNodesAndTheNetwork(t *testing.T) {
 	}
 }
 
-func TestTheLabSavesAndOpens(t *testing.T) {
+func TestLabSavesDiagramsAndSavesAndReopensScenes(t *testing.T) {
 	p := openLab(t, "bully")
 	p.clicks(button("To the end"))
 	for _, layer := range []struct {

@@ -272,7 +272,7 @@ func TestIsolatedMembersMessagesAreOrderedAfterMajoritysAndMarkedLate(t *testing
 	}
 }
 
-func TestSwitchOfTheOrderWhileAMemberIsKilled(t *testing.T) {
+func TestOrderingSwitchConvergesWhileAMemberIsKilled(t *testing.T) {
 	members := peers(t, "n1", "n2", "n3")
 	a, b, c := members[0], members[1], members[2]
 	watch := b.attach("reader")

@@ -44,7 +44,7 @@ func deaths(t *testing.T) int {
 // Whoever leads dies, by a kill or by being stopped, while all write. What is
 // measured is the time until a client of each survivor reads the next final line
 // that another leader ordered.
-func TestWhenTheLeaderDiesUnderLoadTheRoomGoesOn(t *testing.T) {
+func TestLeaderFailureUnderLoadRecoversQuicklyWithoutLoss(t *testing.T) {
 	for _, how := range []struct {
 		name   string
 		die    func(*member)

@@ -137,7 +137,7 @@ func TestFiveWhoAreNeverOnlineTogetherHaveOneFinalOrder(t *testing.T) {
 	box.knowsNoneOf(append(keys, "a secret", "secret-plan", content)...)
 }
 
-func TestTwoWhoAreNeverOnlineTogetherTalkDirectly(t *testing.T) {
+func TestDirectMessagesPassThroughMailboxWhenPeersAreNeverOnlineTogether(t *testing.T) {
 	t.Parallel()
 	box, two := newMember(t, "box"), gather(t, nil, "n1", "n2")
 	ana, bob, link := two[0], two[1], box.up("--mailbox").Mailbox
@@ -196,7 +196,7 @@ func TestMailboxStoresAndRelaysForPeersBehindStrictRouters(t *testing.T) {
 	})
 }
 
-func TestTheNodeOfAReleaseGoesOnBesideAMailboxAndGivesItNoKey(t *testing.T) {
+func TestTheNodeOfAReleaseWorksInRoomWithMailboxAndSendsItNoKey(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release string) {
 		old, ana, bob, box := newMember(t, "old").with(release), newMember(t, "ana"), newMember(t, "bob"), newMember(t, "box")
 		meet([]*member{old, ana, bob}, nil)

@@ -10,7 +10,7 @@ import (
 )
 
 // With the flags that people use nobody chooses a port.
-func TestACircleThatWasKilledMeetsAgain(t *testing.T) {
+func TestAllNodesReconnectAfterBeingKilledAndRestarted(t *testing.T) {
 	var members []*member
 	var invite string
 	for i := range 5 {

@@ -64,14 +64,14 @@ func TestHomesWithoutTheInternetFlagAreToldThatTheInviteIsLocal(t *testing.T) {
 	}
 }
 
-func TestClassmatesWhoGoHomeWithoutTheInternetFlagAreToldOfIt(t *testing.T) {
+func TestMembersWhoMoveToHomeNetworksGetHintAboutInternetFlag(t *testing.T) {
 	t.Parallel()
 	ana, _, _ := newInternet(t).goHomeFromSchool(upnpHome, (*home).up)
 	ana.waitUntil("the others are missed", func() bool { return ana.connected() == 0 })
 	ana.explains(saysInternetFlag.MatchString, "status", "doctor")
 }
 
-func TestAHomeThatCannotBePunchedIsToldTheCause(t *testing.T) {
+func TestHomeNodeReportsWhyHolePunchingFails(t *testing.T) {
 	t.Parallel()
 	for _, kind := range []homeKind{randomHome, webHome} {
 		t.Run(kind.name, func(t *testing.T) {

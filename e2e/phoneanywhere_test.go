@@ -21,7 +21,7 @@ import (
 	"tertulia/internal/web/webtest"
 )
 
-func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
+func TestPhoneLeavingForHomeContinuesThroughMailbox(t *testing.T) {
 	t.Parallel()
 	wifi := newVillage(t)
 	host, phone := wifi.laptop(0), wifi.laptop(1)

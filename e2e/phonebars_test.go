@@ -11,7 +11,7 @@ import (
 
 var nextBar = part{{Role: "button", Begins: "Next notice"}}
 
-func TestASmallPageShowsOneBarAndNeverAPinInsteadOfAVote(t *testing.T) {
+func TestSmallPageShowsOneBannerAndPrefersVoteOverPin(t *testing.T) {
 	s := newStudy(t)
 	pin, ballot, letIn := saying("button", "Pinned message"), dock.with(button("Show ballot")), button("Let in")
 	shows := func(screen string, front part, covered ...part) {

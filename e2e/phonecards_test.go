@@ -81,7 +81,7 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 	bia.do("holds", `!document.querySelector(".missed")`)
 }
 
-func TestAPhoneVotesWithEachTickAndCountsDownToTheClose(t *testing.T) {
+func TestPhoneSubmitsVoteOnEachCheckboxTapAndPollShowsCountdown(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	far := h.village.laptop(2)

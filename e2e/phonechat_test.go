@@ -143,7 +143,7 @@ func TestALongHistoryScrollsOnAPhoneWithoutJumps(t *testing.T) {
 	p.do("holds", `document.title === "lobby"`)
 }
 
-func TestThePageSaysThatChromiumHoldsADocumentBack(t *testing.T) {
+func TestPageShowsHintWhenChromiumBlocksDocumentDownload(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	p, hint := h.joins(h.address, "Bia"), saying("status", "choose “Keep”")
@@ -159,7 +159,7 @@ func TestThePageSaysThatChromiumHoldsADocumentBack(t *testing.T) {
 	p.sees(hint)
 }
 
-func TestAPhoneRefusesALargeFileAndOffersInstallers(t *testing.T) {
+func TestPhoneRejectsOversizedFileAndCanDownloadInstallers(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	installer := fileWith(t, "tertulia_1.0.0_amd64.deb", []byte("!<arch>\nthe program"))

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestAPersonContinuesInAnotherBrowser(t *testing.T) {
+func TestUserMovesToSecondBrowserByConfirmationNumber(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	first := h.joins(h.address, "Dora")
@@ -50,7 +50,7 @@ func (h *hall) joinsBesideDora() *webPage {
 	return p
 }
 
-func TestAnAdministratorConfirmsAPersonWhoseBrowserIsLostAndMergesTwoEntries(t *testing.T) {
+func TestAdminConfirmsReplacementBrowserAndMergesDuplicateUser(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	h.joins(h.address, "Dora").writes("From the lost phone")

@@ -10,7 +10,7 @@ import (
 
 var dueBallot = named("dialog", "Voting")
 
-func TestABallotOpensByItselfAndSaysWhetherTheVoteIsCounted(t *testing.T) {
+func TestBallotOpensAutomaticallyAndShowsWhetherVoteWasSent(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	far := h.village.laptop(2)

@@ -15,7 +15,7 @@ func (p *webPage) movesAfter(d time.Duration) {
 	p.do("evaluate", fmt.Sprintf(`localStorage.setItem("tertulia/moveMs", %d)`, d.Milliseconds()))
 }
 
-func TestAPhoneMovesToAnotherMemberUntilItsCodeEnds(t *testing.T) {
+func TestPhoneFailsOverToAnotherMemberUntilItsCodeIsRevoked(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	second := h.village.laptop(2)

@@ -121,7 +121,7 @@ func TestPhoneDeliversMessagesExactlyOnceAcrossNetworkLoss(t *testing.T) {
 	p.do("holds", `document.querySelector("textarea")?.value === "Half a thought"`)
 }
 
-func TestAPhoneGoesOnThroughAnotherMember(t *testing.T) {
+func TestPhoneFailsOverToAnotherMemberWhenItsHostIsLost(t *testing.T) {
 	t.Parallel()
 	for name, lose := range map[string]func(*laptop){
 		"the node is killed":  func(l *laptop) { l.kill() },

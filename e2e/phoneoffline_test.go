@@ -230,7 +230,7 @@ func (p *webPage) callsUnknownCopy(readAs string) {
 	}`, readAs))
 }
 
-func TestAtAnOlderNodeThePageKeepsOnlyTheRowsOnItsScreen(t *testing.T) {
+func TestPageCachesOnlyLoadedRowsIfNodeLacksOfflineCopySupport(t *testing.T) {
 	t.Parallel()
 	h := newSecureHall(t)
 	h.counts(120)
@@ -246,7 +246,7 @@ func TestAtAnOlderNodeThePageKeepsOnlyTheRowsOnItsScreen(t *testing.T) {
 	p.sees(row("Note 120"))
 }
 
-func TestThePageAsksForItsCopyAgainIfTheNodeWasBusy(t *testing.T) {
+func TestPageRetriesOfflineCopyRequestAfterBusyError(t *testing.T) {
 	t.Parallel()
 	h := newSecureHall(t)
 	h.counts(120)

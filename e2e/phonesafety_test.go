@@ -78,7 +78,7 @@ func TestPhoneFilesArriveIntactAndTrafficContainsNoPlaintext(t *testing.T) {
 }
 
 // What would run or load opens a dialog, breaks the policy or makes a request. Each of these fails a page's test.
-func TestMarkupStaysTextOnAPhone(t *testing.T) {
+func TestHTMLAndScriptsInUserContentAreInertOnPhone(t *testing.T) {
 	t.Parallel()
 	const (
 		markup = `<img id=planted src=x onerror=alert(1)>`

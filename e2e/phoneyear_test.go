@@ -92,7 +92,7 @@ func getsNoPush(t *testing.T, b *pushtest.Browser) {
 	}
 }
 
-func TestPhonesGoOnAndAreNotifiedOnceWhileTheChairIsOff(t *testing.T) {
+func TestPhonesKeepWorkingAndAreNotifiedOnceWhileChairsNodeIsOffline(t *testing.T) {
 	t.Parallel()
 	a := newAssociation(t, "")
 	second, bruno := a.admits("Bruno")
@@ -136,7 +136,7 @@ func TestPhonesGoOnAndAreNotifiedOnceWhileTheChairIsOff(t *testing.T) {
 	p.erases("Through another member")
 }
 
-func TestACodeThatAnotherMemberHasNeverSeenIsNotCalledInvalid(t *testing.T) {
+func TestJoinCodeUnknownToFallbackMemberIsNotReportedAsInvalid(t *testing.T) {
 	t.Parallel()
 	a := newAssociation(t, "")
 	second, _ := a.admits("Bruno")

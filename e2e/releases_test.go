@@ -124,7 +124,7 @@ func lacks(place string, was, is any) (missing []string) {
 
 // A release writes rooms of both orders under a passphrase. The program under test opens
 // what a crash leaves, what a proper end leaves, and a backup.
-func TestTheDataOfAReleaseOpensWhole(t *testing.T) {
+func TestDataOfAReleaseOpensIntactAfterShutdownCrashOrRestore(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release string) {
 		dir, file := t.TempDir(), randomFile(t, 300<<10)
 		phrase, backup := filepath.Join(dir, "phrase"), filepath.Join(dir, "backup")
@@ -185,7 +185,7 @@ func TestTheNodeOfAReleaseSharesRoomsWithNewOnes(t *testing.T) {
 	})
 }
 
-func TestTheNodeOfAReleaseHearsPeopleOnPhones(t *testing.T) {
+func TestTheNodeOfAReleaseReceivesMessagesFromPhoneUsers(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release string) {
 		old, host := newMember(t, "old").with(release), newMember(t, "host")
 		host.up("--web", fmt.Sprintf("127.0.0.1:%d", freePort(t)), "--join", old.up("--bootstrap").Invite)

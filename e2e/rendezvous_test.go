@@ -113,7 +113,7 @@ func (w *internet) goHomeFromSchool(kind homeKind, up func(*home, ...string) lin
 	return ana, ben, cleo
 }
 
-func TestClassmatesWhoGoHomeFindEachOther(t *testing.T) {
+func TestMembersWhoMetOnLANReconnectFromHomeViaDHT(t *testing.T) {
 	t.Parallel()
 	ana, ben, cleo := newInternet(t).withDHT(smallDHT).goHomeFromSchool(plainHome, (*home).upWithDHT)
 	ana.talksWith(ben, "at home")
@@ -141,7 +141,7 @@ func TestADeviceAtAnotherHomeIsLinkedAndFoundAgain(t *testing.T) {
 
 func hasJoined(r chat.Room) bool { return r.State == chat.Joined }
 
-func TestADirectConversationBetweenHomesOutlastsTheirGroup(t *testing.T) {
+func TestDirectChatBetweenHomesReconnectsAfterRemovalFromSharedRoom(t *testing.T) {
 	t.Parallel()
 	ana, ben := friendsAtHome(t, plainHome, plainHome)
 	ana.command("rooms", "direct", ben.name, "--username", ana.name)

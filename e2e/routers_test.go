@@ -72,7 +72,7 @@ func (m *member) never(other string, states ...string) {
 	}
 }
 
-func TestTwoBehindRoutersTalkAtOnceAndSoonDirectly(t *testing.T) {
+func TestPeersBehindNATExchangeMessagesAtOnceThenConnectDirectly(t *testing.T) {
 	town := newStreet(t)
 	carla, ana, bruno := town.open().member("carla"), town.behind(homeRouter).member("ana"), town.behind(homeRouter).member("bruno")
 	carla.up()

@@ -30,7 +30,7 @@ func TestASecondNodeOnADirectoryIsRefused(t *testing.T) {
 
 // Both programs start where there is no GL, X11 or Wayland library: what is left
 // of the system is the C library.
-func TestBothProgramsStartInABareRoot(t *testing.T) {
+func TestBothBinariesStartInChrootWithoutGraphicsLibraries(t *testing.T) {
 	if os.Getuid() != 0 {
 		testenv.Lacks(t, "chroot needs root")
 	}
@@ -109,7 +109,7 @@ func TestStartWithoutDisplayFailsWithShortErrorAndHint(t *testing.T) {
 	}
 }
 
-func TestAPassphraseOpensTheData(t *testing.T) {
+func TestLockedDataNeedsPassphraseUntilPassphraseIsRemoved(t *testing.T) {
 	m := newMember(t, "n1")
 	file := filepath.Join(t.TempDir(), "passphrase")
 	if err := os.WriteFile(file, []byte("correct horse\n"), 0o600); err != nil {

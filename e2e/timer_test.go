@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func TestTheNodeOfAReleaseIsNamedForATimerAndObeysItsDeletions(t *testing.T) {
+func TestTheNodeOfAReleaseIsListedAsIgnoringDisappearingTimerButAppliesDeletions(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release string) {
 		ana, old := newMember(t, "ana"), newMember(t, "old").with(release)
 		old.up("--join", ana.up("--bootstrap").Invite)

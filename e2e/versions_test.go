@@ -76,7 +76,7 @@ func newKeptMember(t *testing.T, name string) *member {
 	return m
 }
 
-func TestTheDataAndThePeersOfEveryVersionAreUnderstood(t *testing.T) {
+func TestDataAndPeersOfEveryRecordedVersionStayCompatible(t *testing.T) {
 	all, err := os.ReadDir(versions)
 	must(t, err)
 	if now := newMember(t, "any").version(); !slices.ContainsFunc(all, func(e os.DirEntry) bool { return e.Name() == now }) {
@@ -119,7 +119,7 @@ func meetVersion(t *testing.T, folder string) {
 }
 
 // The program of commit ababdbb made testdata/format1: a room of each order, and the final lines that it showed.
-func TestTheDataOfFormatOneOpensWhole(t *testing.T) {
+func TestDataInFormatOneOpensWithHistoryIntact(t *testing.T) {
 	var finals map[string][]string // by room
 	text, err := os.ReadFile("testdata/format1/finals.json")
 	must(t, err)

@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/testing/testenv"
 )
 
-func TestOnALightDesktopAPersonInvitesInEachWayAndIsAskedBeforeQuittingTooEarly(t *testing.T) {
+func TestWindowFollowsDesktopThemeInvitesAndWarnsOnQuitWithUndeliveredMessage(t *testing.T) {
 	testenv.NeedsOwnNetwork(t)
 	w, witness := newWindow(newDesktop(t), newMember(t, "ana"), ""), newMember(t, "n1")
 	setTheme := desktoptest.StartXSettings(t, w.display, "Greybird")

@@ -26,7 +26,7 @@ func (w *window) pastes(text, all string) {
 	w.composes(all)
 }
 
-func TestAPersonWritesHebrewEmojiAndFormats(t *testing.T) {
+func TestComposerHandlesHebrewEmojiAndFormatting(t *testing.T) {
 	w, witness := newWindow(newDesktop(t), newMember(t, "ana"), ""), newMember(t, "n1")
 	w.open("--join", witness.up("--bootstrap").Invite)
 	w.write("Ana")
@@ -80,7 +80,7 @@ func TestAPersonWritesHebrewEmojiAndFormats(t *testing.T) {
 	w.close()
 }
 
-func TestWhatIsTypedAfterAClickInAStalledWindowReachesTheClickedConversation(t *testing.T) {
+func TestTextTypedAfterClickInStalledWindowGoesToClickedConversation(t *testing.T) {
 	w, _ := lobbyWithWitness(t)
 	if _, err := w.node.CreateRoom(t.Context(), "Garden", chat.Lamport); err != nil {
 		t.Fatal(err)

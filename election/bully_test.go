@@ -73,7 +73,7 @@ func (s *script) hear(from int, k ordering.BullyKind, term uint64, want string) 
 
 const round2 = "0<PROBE 1<PROBE 3<ELECTION 4<ELECTION" // a round of voter 2
 
-func TestAVoterThatHearsALeaderIsQuiet(t *testing.T) {
+func TestVoterWithLiveLeaderStartsNoElection(t *testing.T) {
 	s := newScript(t, 2)
 	s.Leader = origin(0) // of the lowest rank
 	s.after(time.Hour, "")
@@ -84,7 +84,7 @@ func TestAVoterThatHearsALeaderIsQuiet(t *testing.T) {
 	s.hear(3, ordering.Probe, 4, "3<ALIVE")
 }
 
-func TestARelayedMessageKeepsTheLeaderFor500ms(t *testing.T) {
+func TestRelayedLeaderMessageDefersSuspicionBy500ms(t *testing.T) {
 	s := newScript(t, 2)
 	s.Leader = origin(4)
 	s.Voters[4].Heard = false
@@ -111,7 +111,7 @@ func TestElectionTargetsVotersByDescendingRankThenCampaigns(t *testing.T) {
 	s.after(1, round2+" campaign") // no leader was heard for T_co
 }
 
-func TestTheHighestCampaignsAtOnceAndAgainAfterALoss(t *testing.T) {
+func TestHighestRankedVoterCampaignsAtOnceAndRetriesAfterLosing(t *testing.T) {
 	s := newScript(t, 4)
 	const round = "0<PROBE 1<PROBE 2<PROBE 3<PROBE campaign"
 	s.after(0, round)
@@ -145,7 +145,7 @@ func TestVoterDelaysCampaignAfterGrantingVote(t *testing.T) {
 	s.after(time.Millisecond, "0<PROBE 1<PROBE 2<PROBE 3<PROBE campaign")
 }
 
-func TestAVoterOfALostLeaderCampaignsAtOnce(t *testing.T) {
+func TestHighestRankedVoterCampaignsAtOnceWhenLeaderIsLost(t *testing.T) {
 	s := newScript(t, 4)
 	s.Leader, s.Voted = origin(1), true
 	s.after(0, "")
@@ -153,7 +153,7 @@ func TestAVoterOfALostLeaderCampaignsAtOnce(t *testing.T) {
 	s.after(time.Minute, "0<PROBE 1<PROBE 2<PROBE 3<PROBE campaign")
 }
 
-func TestAVoterWithAnOldLogIsNotTheTarget(t *testing.T) {
+func TestVoterWithStaleLogIsSkippedAsElectionTarget(t *testing.T) {
 	s := newScript(t, 2)
 	s.Voters[3].Eligible = false
 	s.Voters[4].LastIndex = 15 // a report from before the election does not count
@@ -162,7 +162,7 @@ func TestAVoterWithAnOldLogIsNotTheTarget(t *testing.T) {
 	s.did("the target reports its log", round2+" campaign")
 }
 
-func TestNobodyIsTheTargetWithoutAMajority(t *testing.T) {
+func TestNoCampaignStartsWithoutReachableMajority(t *testing.T) {
 	s := newScript(t, 4)
 	for i := range s.Voters {
 		s.Voters[i].Eligible = false
@@ -174,7 +174,7 @@ func TestNobodyIsTheTargetWithoutAMajority(t *testing.T) {
 	s.after(1, round)
 }
 
-func TestALeaderThatAsksForALeaderIsForgotten(t *testing.T) {
+func TestLeaderIsForgottenWhenItSendsProbeInCurrentTerm(t *testing.T) {
 	s := newScript(t, 2)
 	s.Leader = origin(4)
 	s.hear(4, ordering.Probe, 3, "4<ALIVE") // sent before it led
@@ -230,7 +230,7 @@ func leader(t *testing.T) *script {
 	return s
 }
 
-func TestATakeoverWaitsForHoldEligibilityAndCatchUp(t *testing.T) {
+func TestTakeoverWaitsForHoldTimeEligibilityAndLogCatchUp(t *testing.T) {
 	s := leader(t)
 	s.Voters[4].CaughtUp = true
 	s.after(0, "")
@@ -269,7 +269,7 @@ func TestLowerVotersDoNotTakeOver(t *testing.T) {
 	s.after(time.Hour, "")
 }
 
-func TestTheHoldDoublesWithEachFlapUpTo10Minutes(t *testing.T) {
+func TestTakeoverHoldDoublesWithEachFlapUpTo10Minutes(t *testing.T) {
 	s := newScript(t, 2)
 	s.Leader = origin(3)
 	s.after(0, "")

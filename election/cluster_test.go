@@ -672,7 +672,7 @@ func TestALeaderThatLeavesHandsOverWithoutAnElection(t *testing.T) {
 	}
 }
 
-func TestALeaderThatHearsNobodyIsReplaced(t *testing.T) {
+func TestLeaderThatReceivesNoMessagesIsReplaced(t *testing.T) {
 	w := newWorld(1, time.Second, mutant.None)
 	w.run(3 * time.Second)
 	for i := range 4 {
@@ -684,7 +684,7 @@ func TestALeaderThatHearsNobodyIsReplaced(t *testing.T) {
 	}
 }
 
-func TestRelaysMakeAnElectionUnnecessary(t *testing.T) {
+func TestBrokenLinkToLeaderCausesNoElectionWhenMessagesAreRelayed(t *testing.T) {
 	w := newWorld(1, time.Second, mutant.None)
 	w.run(3 * time.Second)
 	elections := w.elections
@@ -716,7 +716,7 @@ func (w *world) sleepTogether(d time.Duration) int {
 	return w.elections - elections
 }
 
-func TestMutantsAreFound(t *testing.T) {
+func TestSimulationDetectsEachElectionMutant(t *testing.T) {
 	random := func(m mutant.Mutant) func() bool {
 		return func() bool {
 			for seed := uint64(1); seed <= 400; seed++ {

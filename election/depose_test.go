@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestVotersDeposeAFormerMemberInTurn(t *testing.T) {
+func TestVotersDeposeLeaderThatIsNoLongerAMemberInRankOrder(t *testing.T) {
 	const turn = 280 * time.Millisecond // 2 T_camp
 	for self, wait := range map[int]time.Duration{3: deposeAfter, 2: deposeAfter + turn, 0: deposeAfter + 3*turn} {
 		s := newScript(t, self)
@@ -25,7 +25,7 @@ func TestVotersDeposeAFormerMemberInTurn(t *testing.T) {
 	}
 }
 
-func TestOnlyAMemberThatCanLeadDeposes(t *testing.T) {
+func TestFormerOrIneligibleVoterDoesNotDeposeLeader(t *testing.T) {
 	for _, unfit := range []func(*Voter){func(v *Voter) { v.Former = true }, func(v *Voter) { v.Eligible = false }} {
 		s := newScript(t, 3)
 		s.Leader, s.Voters[4].Former = origin(4), true

@@ -72,7 +72,7 @@ func TestJitterLengthensTheTimeoutUpTo2s(t *testing.T) {
 	}
 }
 
-func TestAnOutageIsNotJitter(t *testing.T) {
+func TestOutageDoesNotInflateAdaptiveTimeout(t *testing.T) {
 	l := newLink()
 	l.beats(t, Interval, 2*time.Second)
 	l.silence(t)
@@ -90,7 +90,7 @@ func TestAnOutageIsNotJitter(t *testing.T) {
 	}
 }
 
-func TestAnIdleLinkBeatsSlowlyAndIsSuspectedAfter3s(t *testing.T) {
+func TestIdleLinkSlowsHeartbeatsAndTimesOutAfter3s(t *testing.T) {
 	l := newLink()
 	l.beats(t, Interval, idleAfter-Interval)
 	if l.Interval() != Interval {
@@ -106,7 +106,7 @@ func TestAnIdleLinkBeatsSlowlyAndIsSuspectedAfter3s(t *testing.T) {
 	}
 }
 
-func TestALinkOffersTheIdleRateSoonerIfNobodyWrites(t *testing.T) {
+func TestIdleHeartbeatRateIsOfferedSoonerWithoutRecentEntries(t *testing.T) {
 	for _, c := range []struct{ lastEntry, want time.Duration }{{0, offerAfter}, {-time.Minute, offerSoon}} {
 		l := newLink()
 		began := l.now
@@ -190,7 +190,7 @@ func TestHeartbeatIntervalAndTimeoutGrowOnIdleAndCalmLinks(t *testing.T) {
 	}
 }
 
-func TestAskOnCalmLinkSuspectsPeerAfterAnswerWait(t *testing.T) {
+func TestUnansweredHeartbeatRequestOnCalmLinkCausesSuspicion(t *testing.T) {
 	for _, c := range []struct {
 		answers  bool
 		late     time.Duration // this process looks, after the deadline

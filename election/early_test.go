@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestAHeartbeatThatWasSentEarlyIsNoJitter(t *testing.T) {
+func TestEarlyHeartbeatsDoNotLengthenTimeout(t *testing.T) {
 	now := time.Unix(1, 0)
 	d := NewDetector(now)
 	for range 50 {

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestSuspicionFollowsTheRoundTripUpTo3s(t *testing.T) {
+func TestSuspicionTimeoutScalesWithRoundTripTimeUpToMaxRTT(t *testing.T) {
 	for rtt, want := range map[time.Duration]time.Duration{
 		time.Millisecond:       300 * time.Millisecond,
 		FastRTT:                300 * time.Millisecond,

@@ -32,7 +32,7 @@ func suspicionTime(d *Detector, now time.Time) time.Time {
 	return now
 }
 
-func TestAnOnDemandLinkSlowsDownWithinHalfAMinute(t *testing.T) {
+func TestUnusedOnDemandLinkSlowsHeartbeatsTo20sWithin30s(t *testing.T) {
 	for unused, want := range map[time.Duration]time.Duration{
 		time.Second:      Interval,
 		3 * time.Second:  time.Second,
@@ -74,7 +74,7 @@ func TestTrafficOnIdleOnDemandLinkRestoresFastFailureDetection(t *testing.T) {
 	}
 }
 
-func TestADoubtedPeerMustAnswerWithinThreeSeconds(t *testing.T) {
+func TestFailureHintMakesPeerSuspectedUnlessItAnswersWithin3s(t *testing.T) {
 	d, now := onDemandLink(t, time.Hour)
 	now = now.Add(time.Second)
 	if !d.Doubt(now) || d.Doubt(now) {
@@ -91,7 +91,7 @@ func TestADoubtedPeerMustAnswerWithinThreeSeconds(t *testing.T) {
 	}
 }
 
-func TestDoubtOnCalmLinkSuspectsSilentPeerWithinFourSeconds(t *testing.T) {
+func TestFailureHintOnCalmLinkSuspectsSilentPeerWithin4s(t *testing.T) {
 	now := time.Now()
 	d := NewDetector(now)
 	d.Calm(now, true)

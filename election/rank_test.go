@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestRanksRunFromLowToHigh(t *testing.T) {
+func TestRankComparesPriorityThenNaturalNameOrderThenDeviceKey(t *testing.T) {
 	ranks := []Rank{
 		{Priority: -1, Name: "node100"},
 		{Name: ""},

@@ -90,7 +90,7 @@ func TestMemberTitleIgnoresLaterUsernamesOnItsDevice(t *testing.T) {
 	})
 }
 
-func TestAChosenNameStaysTheMembersNameWhenABotUsesIt(t *testing.T) {
+func TestMemberKeepsChosenNameWhenItsBotUsesSameName(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "harbour", "late", "server")

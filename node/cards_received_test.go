@@ -7,7 +7,7 @@ import (
 )
 
 // The window tells by this count that a vote waits to be sent.
-func TestTheInfoOfAVoteCountsTheMembersThatHaveIt(t *testing.T) {
+func TestVoteInfoCountsMembersThatReceivedIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, _, _ := meeting(t)

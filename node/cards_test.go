@@ -85,7 +85,7 @@ func (r *rig) untilTold(id, want string) {
 	})
 }
 
-func TestAPollHasOneResultForEverybody(t *testing.T) {
+func TestAllMembersComputeSamePollResult(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)
@@ -150,7 +150,7 @@ func TestOfflineVoteAfterCloseIsNotCountedAndMarkedLateForVoter(t *testing.T) {
 	})
 }
 
-func TestACardClosesAtItsTime(t *testing.T) {
+func TestTimedCardClosesAtItsDeadline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, _ := meeting(t)

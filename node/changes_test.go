@@ -22,7 +22,7 @@ func (r *rig) shown(id string) chat.Message {
 	return must(r.Info(r.t.Context(), lobby, id))(r.t).Message
 }
 
-func TestAMessageIsCorrectedByItsAuthorAndNobodyElse(t *testing.T) {
+func TestOnlyAuthorCanEditMessage(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -92,7 +92,7 @@ func TestADeletedMessageIsGoneFromEveryDisk(t *testing.T) {
 }
 
 // What three members change while they are apart reads the same everywhere once they meet.
-func TestChangesOfMembersThatWereApartSettleAlike(t *testing.T) {
+func TestEditsDeletionsAndReactionsMadeOfflineConverge(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -170,7 +170,7 @@ func TestADeletionMayBeRepeatedUnderItsClientID(t *testing.T) {
 	})
 }
 
-func TestAReactionIsMineUntilTheLastLocalPersonWithdrawsIt(t *testing.T) {
+func TestReactionCountsAsOwnUntilLastLocalUserWithdrawsIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

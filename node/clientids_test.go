@@ -37,7 +37,7 @@ func TestReservedClientIDsAreRefused(t *testing.T) {
 	})
 }
 
-func TestOtherClientIDsHaveNoEffect(t *testing.T) {
+func TestUnreservedClientIDsAreTreatedAsOrdinaryMessages(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]
@@ -67,7 +67,7 @@ func TestAClientIDCannotHideAnotherPersonsPromotion(t *testing.T) {
 	})
 }
 
-func TestAnImportedIDDoesNotMakeAMessageAResult(t *testing.T) {
+func TestImportedMessageWithResultClientIDStaysOrdinaryText(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

@@ -117,7 +117,7 @@ func BenchmarkCode(b *testing.B) {
 	}
 }
 
-func TestAPersonIsFoundByEveryNameThatIsShown(t *testing.T) {
+func TestCompareResolvesPersonByNameOrKeyTag(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"tertulia/storage/files"
 )
 
-func TestDeletingARoomIsFinishedAtTheNextStart(t *testing.T) {
+func TestInterruptedRoomDeletionCompletesAtNextStart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, ctx := party(t, "n1")[0], t.Context()
@@ -52,7 +52,7 @@ func TestReplayedRequestDoesNotRecreateDeletedDirectRoom(t *testing.T) {
 	})
 }
 
-func TestAnUnansweredRequestFetchesNoFiles(t *testing.T) {
+func TestUnacceptedDirectRequestDownloadsNoFiles(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()
@@ -69,7 +69,7 @@ func TestAnUnansweredRequestFetchesNoFiles(t *testing.T) {
 	})
 }
 
-func TestLeavingIsFinishedAtTheNextStart(t *testing.T) {
+func TestInterruptedLeaveCompletesAtNextStart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, ctx := party(t, "n1")[0], t.Context()
@@ -80,7 +80,7 @@ func TestLeavingIsFinishedAtTheNextStart(t *testing.T) {
 	})
 }
 
-func TestLeavingIsFinishedWithoutItsCaller(t *testing.T) {
+func TestLeaveCompletesDespiteCancelledContext(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]
@@ -91,7 +91,7 @@ func TestLeavingIsFinishedWithoutItsCaller(t *testing.T) {
 	})
 }
 
-func TestAMessageIsDeliveredAfterLeaving(t *testing.T) {
+func TestPendingMessageIsStillDeliveredAfterAuthorLeaves(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")

@@ -146,7 +146,7 @@ func TestAnAdministratorRemovesAPersonWithAllDevices(t *testing.T) {
 	})
 }
 
-func TestALinkedDeviceAsksWhereAdministratorsLetNewcomersIn(t *testing.T) {
+func TestLinkedDeviceNeedsAdminApprovalInRoomThatRequiresIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := anaWithBob(t)
@@ -160,7 +160,7 @@ func TestALinkedDeviceAsksWhereAdministratorsLetNewcomersIn(t *testing.T) {
 	})
 }
 
-func TestALinkCodeLinksOneEmptyDeviceThatCanBeRemoved(t *testing.T) {
+func TestLinkCodeIsSingleUseExpiresAndLinksOnlyEmptyDevice(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ctx := t.Context()
@@ -204,7 +204,7 @@ func TestARemovedDeviceGetsNoDirectMessagesThroughAnotherRoom(t *testing.T) {
 	})
 }
 
-func TestNotesBecomeFinalAfterTheDeviceThatOrderedThemWasRemoved(t *testing.T) {
+func TestNotesRoomFinalizesAfterItsVoterDeviceIsRemoved(t *testing.T) {
 	t.Parallel()
 	for _, state := range []string{"lost", "running"} {
 		t.Run(state, func(t *testing.T) {
@@ -240,7 +240,7 @@ func TestNotesBecomeFinalAfterTheDeviceThatOrderedThemWasRemoved(t *testing.T) {
 	}
 }
 
-func TestAMistypedNameDoesNotBecomeTheOwnerOfADevice(t *testing.T) {
+func TestLinkCodeRejectsUnknownUsername(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -280,7 +280,7 @@ func TestDirectRoomFinalizesAfterItsOnlyVoterDeviceIsRemoved(t *testing.T) {
 	})
 }
 
-func TestARequestArrivesAfterTheDeviceThatMadeItWasRemoved(t *testing.T) {
+func TestDirectRequestArrivesAfterItsSendingDeviceWasRemoved(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		desk, bob := anaWithBob(t)

@@ -253,7 +253,7 @@ func TestADirectRequestIsAnsweredOnAnyLinkedDevice(t *testing.T) {
 	})
 }
 
-func TestADirectRequestReachesTheOwnerOfAHeadlessNodeWhoHasOnlyJoined(t *testing.T) {
+func TestDirectRequestReachesHeadlessNodesOwnerWhoNeverWrote(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := acquainted(t, "Ana")[0], start(t, loopback(t, "n2"))

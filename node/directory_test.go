@@ -15,7 +15,7 @@ import (
 	"tertulia/storage"
 )
 
-func TestADirectoryWhoseFilesDoNotBelongTogetherIsRefusedAndLeftAlone(t *testing.T) {
+func TestDataDirectoryWithMismatchedKeysOrDatabaseIsRefusedUnmodified(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		used := func(name string) Config {

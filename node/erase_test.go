@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestADeletionThatComesWhileTextsAreErasedIsNotMissed(t *testing.T) {
+func TestDeletionDuringErasurePassIsNotMissed(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))

@@ -131,7 +131,7 @@ func TestExportVerifiesAndTamperingIsDetected(t *testing.T) {
 	})
 }
 
-func TestAnArchiveIsReadAndExportedAsTheRoomItCameFrom(t *testing.T) {
+func TestImportedArchiveReadsAndReexportsLikeOriginalRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, _, room := conversation(t)

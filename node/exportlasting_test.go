@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestALastingExportOmitsDisappearingMessagesAndCanBeVerified(t *testing.T) {
+func TestExportWithoutDisappearingMessagesOmitsThemAndVerifies(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

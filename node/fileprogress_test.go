@@ -37,7 +37,7 @@ func haltingPair(t *testing.T) (a, b *rig, goOn chan struct{}) {
 	return nodes[0], nodes[1], goOn
 }
 
-func TestAFileIsArrivingOnlyWhileAMemberSendsIt(t *testing.T) {
+func TestFileArrivingFlagIsSetOnlyWhileAMemberSendsIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b, _ := haltingPair(t)

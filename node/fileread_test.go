@@ -57,7 +57,7 @@ func haltRead(t *testing.T) haltedRead {
 	return h
 }
 
-func TestATemporaryFileIsWrittenDuringTheDownload(t *testing.T) {
+func TestReadFileStreamsDataWhileDownloadIsInProgress(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		h := haltRead(t)
@@ -81,7 +81,7 @@ func TestAReadDuringTheDownloadFailsWhenTheDownloadIsCancelled(t *testing.T) {
 	})
 }
 
-func TestTheDownloadOutlivesItsReaderAndAnOrdinaryWriterWaitsForIt(t *testing.T) {
+func TestDownloadSurvivesCancelledReadAndNonStreamingReadWaitsForIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		h := haltRead(t)

@@ -46,7 +46,7 @@ func (r *rig) fillDisk() int {
 	return 0
 }
 
-func TestAFullDiskStopsWritingAndNotReading(t *testing.T) {
+func TestFullDiskFailsWritesButAllowsReadsAndRecovers(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

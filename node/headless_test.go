@@ -44,7 +44,7 @@ func TestMemberTitleSkipsUserWhoLeft(t *testing.T) {
 	})
 }
 
-func TestAMemberWithoutAPersonIsNotCalledUnknown(t *testing.T) {
+func TestOpenDirectErrorExplainsThatMemberNodeHasNoUser(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1", "n2")[0]
@@ -56,7 +56,7 @@ func TestAMemberWithoutAPersonIsNotCalledUnknown(t *testing.T) {
 	})
 }
 
-func TestNoOrderIsClaimedWhileARoomIsJoined(t *testing.T) {
+func TestOrderingModeIsEmptyWhileRoomIsBeingJoined(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))

@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestHidingARoomEndsTheOffersThatNeighboursHold(t *testing.T) {
+func TestHidingRoomFromLANInvalidatesInvitesOfferedToNeighbours(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := acquainted(t, "Ana", "Bob")[0]

@@ -183,7 +183,7 @@ func TestExportsOfOneConversationAreMergedInAnyOrder(t *testing.T) {
 	})
 }
 
-func TestMessagesWithoutIdsOrWithTheSameAreAllKept(t *testing.T) {
+func TestImportKeepsMessagesWithMissingOrDuplicateIDs(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))
@@ -202,7 +202,7 @@ func TestMessagesWithoutIdsOrWithTheSameAreAllKept(t *testing.T) {
 	})
 }
 
-func TestAFailedImportLeavesAllAsItWas(t *testing.T) {
+func TestFailedImportLeavesNoRoomsOrFilesBehind(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))
@@ -308,7 +308,7 @@ func TestLegacyImportKeepsSystemLinesAndReadReceipts(t *testing.T) {
 	})
 }
 
-func TestTwoConversationsThatBeginAlikeAreTwoArchives(t *testing.T) {
+func TestConversationsWithSimilarBeginningsImportAsSeparateArchives(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))
@@ -324,7 +324,7 @@ func TestTwoConversationsThatBeginAlikeAreTwoArchives(t *testing.T) {
 	})
 }
 
-func TestAnArchiveThatShowsEveryRowAsAMessageIsRecognisedAndMended(t *testing.T) {
+func TestReimportRepairsArchiveStoredByVersion020(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))

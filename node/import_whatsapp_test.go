@@ -7,7 +7,7 @@ import (
 	"tertulia/internal/convert/importstream"
 )
 
-func TestChatsOfWhatsAppThatBeginAlikeAreTwoArchives(t *testing.T) {
+func TestWhatsAppChatsWithSameBeginningImportAsSeparateArchives(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))

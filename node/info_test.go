@@ -2,7 +2,7 @@ package node
 
 import "testing"
 
-func TestInfoClaimsNoSignatureForAMessageOfAnotherProgram(t *testing.T) {
+func TestInfoReportsThirdPartyImportedMessageAsUnsigned(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))

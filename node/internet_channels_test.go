@@ -24,7 +24,7 @@ func (r *rig) groupSecret() replica.GroupSecret {
 	return must(r.inner().GroupSecret(r.t.Context()))(r.t)
 }
 
-func TestARemovalClosesTheChannelsOfTheMemberAndOfOldInvites(t *testing.T) {
+func TestRemovalClosesRendezvousChannelsOfRemovedMemberAndOldInvites(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -53,7 +53,7 @@ func TestARemovalClosesTheChannelsOfTheMemberAndOfOldInvites(t *testing.T) {
 	})
 }
 
-func TestARoomsChannelIsUsedWhileAMemberIsAbsentAndChangesWithARemoval(t *testing.T) {
+func TestRoomRendezvousChannelIsActiveWhileMemberIsAbsentAndRotatesOnRemoval(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -72,7 +72,7 @@ func TestARoomsChannelIsUsedWhileAMemberIsAbsentAndChangesWithARemoval(t *testin
 	})
 }
 
-func TestAMailboxUsesTheRoomsCurrentChannelUntilItIsRemoved(t *testing.T) {
+func TestMailboxFollowsRoomsRendezvousChannelUntilItIsRemoved(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

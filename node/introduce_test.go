@@ -45,7 +45,7 @@ func TestReturningMemberSyncsWithMemberAdmittedInItsAbsence(t *testing.T) {
 	})
 }
 
-func TestOnlyAMemberVouches(t *testing.T) {
+func TestUnknownDeviceIsTrustedOnlyWithAdmissionSignedByMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3", "n4")

@@ -19,7 +19,7 @@ func (r *rig) linkTo(o chat.InviteOptions) invite.Link {
 	return must(invite.Parse(r.invite(o), time.Now()))(r.t)
 }
 
-func TestAnInviteEndsAfterAWeekUnlessAskedOtherwise(t *testing.T) {
+func TestInviteExpiresAfterAWeekByDefault(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -47,7 +47,7 @@ func TestAnInviteEndsAfterAWeekUnlessAskedOtherwise(t *testing.T) {
 	})
 }
 
-func TestARemovalEndsInvites(t *testing.T) {
+func TestRemovingMemberRevokesExistingInvites(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

@@ -39,7 +39,7 @@ func TestAddressesLearnedFromMemberSurviveRestart(t *testing.T) {
 	})
 }
 
-func TestAnExpiredInviteIsRefusedByLinkAndByMember(t *testing.T) {
+func TestExpiredInviteIsRejectedLocallyAndByAdmittingMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
@@ -167,7 +167,7 @@ func TestPendingJoinCompletesWhenInviterComesOnline(t *testing.T) {
 	})
 }
 
-func TestLeavingARoomThatIsBeingJoinedEndsIt(t *testing.T) {
+func TestLeavingCancelsPendingJoin(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
@@ -197,7 +197,7 @@ func TestLeavingARoomThatIsBeingJoinedEndsIt(t *testing.T) {
 	})
 }
 
-func TestAnyMemberAdmits(t *testing.T) {
+func TestNonCreatorCanAdmitNewcomerWhileCreatorIsOffline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -224,7 +224,7 @@ func TestAnyMemberAdmits(t *testing.T) {
 	})
 }
 
-func TestALateJoinerSeesTheNewestFirstAndThenAll(t *testing.T) {
+func TestLateJoinerSeesNewestMessagesFirstThenFullHistory(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -301,7 +301,7 @@ func TestInvalidInviteInConfigFailsStartup(t *testing.T) {
 	})
 }
 
-func TestABootstrapNodeKeepsALobby(t *testing.T) {
+func TestBootstrapNodeCreatesLobbyOnceAndKeepsItAcrossRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		cfg := loopback(t, "n1")
@@ -323,7 +323,7 @@ func TestABootstrapNodeKeepsALobby(t *testing.T) {
 	})
 }
 
-func TestABootstrapNodeThatJoinsALobbyHasNoOther(t *testing.T) {
+func TestBootstrapNodeWithJoinInviteCreatesNoSecondLobby(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		first := loopback(t, "n1")
@@ -362,7 +362,7 @@ func TestRejoiningMemberSeesLatestRoomName(t *testing.T) {
 	})
 }
 
-func TestTheRoomSeesAMemberLeaveAndComeBack(t *testing.T) {
+func TestLeaveAndRejoinAppearAsSystemLines(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
@@ -388,7 +388,7 @@ func TestTheRoomSeesAMemberLeaveAndComeBack(t *testing.T) {
 	})
 }
 
-func TestAJoinThatStallsAsksAgainHoweverBusyItsRoomIs(t *testing.T) {
+func TestStalledJoinRetriesEvenWhileRoomGoroutineIsBusy(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
@@ -410,7 +410,7 @@ func TestAJoinThatStallsAsksAgainHoweverBusyItsRoomIs(t *testing.T) {
 	})
 }
 
-func TestAJoinThatOvertookItsOwnLeaveAsksAgainSoon(t *testing.T) {
+func TestRejoinRacingWithOwnLeaveIsRetriedSoon(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

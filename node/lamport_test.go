@@ -191,7 +191,7 @@ func (r *rig) untilOrder(order chat.Order) {
 	r.until(fmt.Sprintf("the order is %s", order), func() bool { return r.state(lobby).Order == order && r.status().Order == order })
 }
 
-func TestTheOrderIsSwitchedThereAndBackWhileAllWrite(t *testing.T) {
+func TestSwitchingOrderingModeUnderLoadConverges(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -244,7 +244,7 @@ func TestTheOrderIsSwitchedThereAndBackWhileAllWrite(t *testing.T) {
 	})
 }
 
-func TestOnlyTheCreatorSwitchesTheOrder(t *testing.T) {
+func TestOnlyCreatorCanSwitchOrderingMode(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := round(t, "n1", "n2")
@@ -263,7 +263,7 @@ func TestOnlyTheCreatorSwitchesTheOrder(t *testing.T) {
 	})
 }
 
-func TestASwitchOutlivesARestart(t *testing.T) {
+func TestOrderingModeSwitchSurvivesRestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, hurried(t, "n1"))

@@ -11,7 +11,7 @@ import (
 	core "tertulia/ordering/room"
 )
 
-func TestALeaderWithAFullDiskLeadsNoMore(t *testing.T) {
+func TestLeaderWithFullDiskStepsDownUntilSpaceIsFreed(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

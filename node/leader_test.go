@@ -271,7 +271,7 @@ func TestHighestNumberedNodeLeadsAndFinalOrderConverges(t *testing.T) {
 	})
 }
 
-func TestAMessageHandedToTwoNodesAppearsOnce(t *testing.T) {
+func TestSameMessageSentThroughTwoNodesIsDeduplicated(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := court(t, "n1", "n2", "n3")
@@ -472,7 +472,7 @@ func TestFinalLeaderOrderSurvivesRestart(t *testing.T) {
 	})
 }
 
-func TestALeaderThatStopsHandsOver(t *testing.T) {
+func TestLeaderTransfersLeadershipOnGracefulShutdown(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -536,7 +536,7 @@ func (r *rig) remove(who *rig) {
 	}
 }
 
-func TestALeaderThatIsRemovedLeadsNoMore(t *testing.T) {
+func TestRemovedLeaderIsReplaced(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, leader := court(t, "n1", "n2", "n3", "n4")
@@ -562,7 +562,7 @@ func TestALeaderThatIsRemovedLeadsNoMore(t *testing.T) {
 	})
 }
 
-func TestAVoterThatIsRemovedVotesNoMore(t *testing.T) {
+func TestRoomFinalizesWithoutRemovedVoter(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, leader := court(t, "n1", "n2", "n3", "n4")

@@ -25,7 +25,7 @@ func (r *rig) countLines(kind chat.Kind) int {
 	return len(slices.DeleteFunc(r.lines(), func(m chat.Message) bool { return m.Kind != kind }))
 }
 
-func TestADeviceLeavesWhenAMemberShowsItThatItsPersonLeft(t *testing.T) {
+func TestLinkedDeviceLeavesRoomOnLearningThatItsUserLeft(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, desk, laptop := bobWithLaptopOff(t)
@@ -67,7 +67,7 @@ func TestADeviceStaysIfItsPersonLeftAndReturnedWhileItWasOff(t *testing.T) {
 	})
 }
 
-func TestTheEndOfApprovalWithTheLastAdministratorIsInTheHistory(t *testing.T) {
+func TestLastAdminLeavingEndsApprovalRuleWithSystemLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := anaWithBob(t)
@@ -79,7 +79,7 @@ func TestTheEndOfApprovalWithTheLastAdministratorIsInTheHistory(t *testing.T) {
 	})
 }
 
-func TestMembersAreWarnedIfApprovalLapsesWithoutALine(t *testing.T) {
+func TestMembersAreWarnedIfApprovalRuleLapsesWithoutSystemLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob := anaWithBob(t)
@@ -89,7 +89,7 @@ func TestMembersAreWarnedIfApprovalLapsesWithoutALine(t *testing.T) {
 	})
 }
 
-func TestARestoredDeviceNamesTheLinkedDeviceThatItWaitsFor(t *testing.T) {
+func TestRestoredDeviceReportsWaitingForLinkedDeviceInsteadOfStall(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := acquainted(t, "Ana")[0]

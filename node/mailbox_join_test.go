@@ -40,7 +40,7 @@ func (r *rig) untilWaiting(count int) {
 	r.until("so many newcomers wait", func() bool { return must(r.Status(r.t.Context()))(r.t).Mailbox.Rooms[0].Requests == count })
 }
 
-func TestANewcomerJoinsWithoutMeetingAMember(t *testing.T) {
+func TestNewcomerJoinsThroughMailboxWithoutBeingOnlineWithAnyMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]
@@ -132,7 +132,7 @@ func TestAMailboxRemembersThatANewcomerWasRefused(t *testing.T) {
 	})
 }
 
-func TestARequestEndsWithItsInvite(t *testing.T) {
+func TestJoinRequestAtMailboxFailsWhenInviteIsRevoked(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, _ := strict(t)

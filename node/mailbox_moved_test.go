@@ -74,7 +74,7 @@ func TestMembersFindAMailboxThatHasMovedByItsName(t *testing.T) {
 	})
 }
 
-func TestANameToListenOnIsAnnouncedAndABadNameIsRefused(t *testing.T) {
+func TestDNSListenNameIsAnnouncedAndInvalidNameIsRefused(t *testing.T) {
 	t.Parallel()
 	cfg := loopback(t, "box")
 	cfg.DNSName = "https://box.test"
@@ -143,7 +143,7 @@ func TestAMemberPassesOnAMailboxsNewAddressAfterItsOwnRestart(t *testing.T) {
 	ana.until("it has the new address", func() bool { return slices.ContainsFunc(ana.host.Net.AddrsOf(box.device()), isNew) })
 }
 
-func TestTheNewLinkOfAMailboxWritesThatItsAddressChanged(t *testing.T) {
+func TestAddingMovedMailboxLinkWritesAddressChangedLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

@@ -102,7 +102,7 @@ func TestDirectConversationWorksThroughRecipientsMailbox(t *testing.T) {
 	})
 }
 
-func TestARequestAtAGroupsMailboxCanBeRefused(t *testing.T) {
+func TestDirectRequestThroughGroupsMailboxCanBeRefused(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := acquainted(t, "Ana", "Bob")
@@ -124,7 +124,7 @@ func TestARequestAtAGroupsMailboxCanBeRefused(t *testing.T) {
 	})
 }
 
-func TestRequestsThatCrossAtAMailboxBecomeOneConversation(t *testing.T) {
+func TestSimultaneousDirectRequestsThroughMailboxMergeIntoOneRoom(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -160,7 +160,7 @@ func TestRequestsThatCrossAtAMailboxBecomeOneConversation(t *testing.T) {
 	})
 }
 
-func TestAMailboxTakesFewRequestsAndOnlyForItsUsers(t *testing.T) {
+func TestMailboxLimitsDirectRequestsAndAcceptsThemOnlyForItsUsers(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := acquainted(t, "Ana", "Bob")
@@ -245,7 +245,7 @@ func TestNonAdminCanConnectToRoomsMailboxByItsLink(t *testing.T) {
 	})
 }
 
-func TestSettlingNamesTheMembersThatHaveToUpdate(t *testing.T) {
+func TestEnablingSettlerWithOutdatedMembersFailsUnlessForced(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		old := loopback(t, "n2")
@@ -269,7 +269,7 @@ func TestSettlingNamesTheMembersThatHaveToUpdate(t *testing.T) {
 	})
 }
 
-func TestARequestWaitsAtTheMailboxForEachNameOfANode(t *testing.T) {
+func TestMailboxStoresDirectRequestForAnyUsernameOfRecipientsNode(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := acquainted(t, "Ana", "Bob")

@@ -49,7 +49,7 @@ func isMailed(m chat.Message) bool { return m.Mailed }
 
 func (r *rig) kept() *replica.Room { return r.rooms.All()[0] }
 
-func TestAMessageWaitsAtAMailboxThatCannotReadIt(t *testing.T) {
+func TestMailboxDeliversMessageToOfflineMemberWithoutHoldingRoomKey(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")
@@ -147,7 +147,7 @@ func TestNeedsMailboxWarningAppearsAfterADayWithoutFinality(t *testing.T) {
 	})
 }
 
-func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
+func TestRestoredMailboxFinalizesNothingUntilAllMembersReconnect(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -195,7 +195,7 @@ func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
 	})
 }
 
-func TestARepeatedDecisionAboutAMailboxShowsNoLine(t *testing.T) {
+func TestRepeatedMailboxRemovalAddsNoSecondSystemLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]
@@ -234,7 +234,7 @@ func TestMemberLearnsFinalityFromMailboxAttestation(t *testing.T) {
 }
 
 // A busy mailbox may notice that a member has gone before it handles that member's last messages.
-func TestAMailboxKeepsAnAttestationThatItHandlesAfterTheSignerHasGone(t *testing.T) {
+func TestMailboxSavesAttestationProcessedAfterSignerDisconnected(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]
@@ -256,7 +256,7 @@ func TestAMailboxKeepsAnAttestationThatItHandlesAfterTheSignerHasGone(t *testing
 	})
 }
 
-func TestAMessageStillWaitsAtTheMailboxAfterItsAuthorRestarts(t *testing.T) {
+func TestStoredAtMailboxStatusSurvivesAuthorsRestart(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

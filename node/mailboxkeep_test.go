@@ -71,7 +71,7 @@ func (r *rig) restartedLater(prefix, field string, days int) *rig {
 	return r.again()
 }
 
-func TestAFileWaitsAtAMailboxUntilItsDaysAreOver(t *testing.T) {
+func TestMailboxKeepsFileUntilRetentionPeriodEnds(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, box, link := mailboxOfTwo(t, false)
@@ -153,7 +153,7 @@ func TestMailboxErasesMessagesDeletedWhileItWasOffline(t *testing.T) {
 	}
 }
 
-func TestAFileStaysAtAMailboxUntilAnAdministratorHasDeletedItsLastMessage(t *testing.T) {
+func TestMailboxKeepsFileUntilLastMessageReferencingItIsDeleted(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, box, _ := mailboxOfTwo(t, false)
@@ -216,7 +216,7 @@ func TestMailboxReportsFullAndResumesWhenQuotaIsRaised(t *testing.T) {
 	})
 }
 
-func TestAMailboxLeavesSpaceOnItsDisk(t *testing.T) {
+func TestMailboxReportsFullWhenFreeDiskSpaceIsLow(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		var free atomic.Uint64
@@ -282,7 +282,7 @@ func TestAMailboxDropsARoomThatAllHaveLeft(t *testing.T) {
 	})
 }
 
-func TestAMailboxDropsARoomThatDoesNotNameItWithinADay(t *testing.T) {
+func TestMailboxDropsRoomThatHasNotAddedItWithinADay(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

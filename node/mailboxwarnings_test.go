@@ -23,7 +23,7 @@ func (r *rig) untilWarned(kind chat.WarningKind) (found chat.Warning) {
 	return found
 }
 
-func TestAFullMailboxWarnsItsOwnerAndCountsOnlyMembers(t *testing.T) {
+func TestFullMailboxWarnsItsOwnerAndIsNotCountedAsMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]
@@ -41,7 +41,7 @@ func TestAFullMailboxWarnsItsOwnerAndCountsOnlyMembers(t *testing.T) {
 	})
 }
 
-func TestTheWarningOfAFullMailboxNamesTheQuotaAndWhetherTheOrderStops(t *testing.T) {
+func TestFullMailboxWarningReportsQuotaAndWhetherFinalityStops(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		for _, settle := range []bool{false, true} {
@@ -84,7 +84,7 @@ func TestMemberIsWarnedWhenConnectedMailboxDropsRoom(t *testing.T) {
 	})
 }
 
-func TestTheWarningOfASettlerThatIsAwaySaysThatItIsAMember(t *testing.T) {
+func TestOfflineSoleVoterWarningIdentifiesItAsMemberNotMailbox(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		all := party(t, "n1", "n2")
@@ -106,7 +106,7 @@ func TestTheWarningOfASettlerThatIsAwaySaysThatItIsAMember(t *testing.T) {
 	})
 }
 
-func TestAMailboxThatLostARoomGetsItAgainFromAMemberOtherThanItsCreator(t *testing.T) {
+func TestNonCreatorAdminCanReaddMailboxThatDroppedRoom(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -130,7 +130,7 @@ func TestAMailboxThatLostARoomGetsItAgainFromAMemberOtherThanItsCreator(t *testi
 	})
 }
 
-func TestAMailboxThatNeverSawItsRemovalKeepsTheRoomThatIsAddedAgain(t *testing.T) {
+func TestReaddedMailboxThatMissedItsRemovalKeepsRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

@@ -21,7 +21,7 @@ func (r *rig) connectedRooms() (ids []string) {
 	return ids
 }
 
-func TestWithManyRoomsTheUsedOneReconnectsFirst(t *testing.T) {
+func TestRoomWithNewMessageReconnectsBeforeIdleRooms(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		const rooms = 17
@@ -57,7 +57,7 @@ func TestWithManyRoomsTheUsedOneReconnectsFirst(t *testing.T) {
 	})
 }
 
-func TestARoomIsAnnouncedOnlyWhileAMemberIsAbsent(t *testing.T) {
+func TestRoomCountsAsCompleteOnlyIfEveryMemberIsOnline(t *testing.T) {
 	self, connected, distant := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}
 	v := &roomview.View{
 		Origin:    ordering.Origin{Device: self},

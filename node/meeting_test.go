@@ -161,7 +161,7 @@ func TestAPaperBallotClosesOnceItsTellersHaveConfirmedTheCount(t *testing.T) {
 	})
 }
 
-func TestASettingThatACardWouldIgnoreIsRefused(t *testing.T) {
+func TestCardOptionThatDoesNotApplyToItsTypeIsRefused(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := hosts(t, "Ana")[0]

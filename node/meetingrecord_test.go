@@ -137,7 +137,7 @@ func TestARepeatedVoteKeepsTheAmendedWording(t *testing.T) {
 	})
 }
 
-func TestAVoidRunOffLeavesTheFirstRoundAndItsSeats(t *testing.T) {
+func TestVoidingRunOffKeepsFirstRoundResultAndRemainingSeats(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, _ := meeting(t)

@@ -59,7 +59,7 @@ func payloadsIn(t *testing.T, page []byte) (all string) {
 	return all
 }
 
-func TestMinutesAreTheSameForEverybodyAndOutliveDeletions(t *testing.T) {
+func TestMinutesAreIdenticalForAllMembersAndVerifyAfterDeletions(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -256,7 +256,7 @@ func TestMinutesWithWrongDigestCannotBeSignedOrRendered(t *testing.T) {
 	})
 }
 
-func TestMinutesWaitUntilTheirEndAndEachCloseIsFinal(t *testing.T) {
+func TestMinutesAreRefusedUntilLastMessageAndPollClosesAreFinal(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid := meeting(t)

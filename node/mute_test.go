@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAMuteForATimeOutlivesARestartAndEndsAsTheRoomWasBefore(t *testing.T) {
+func TestTimedMuteSurvivesRestartAndRestoresPreviousNotifyLevel(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := acquainted(t, "Ana", "Bob")[0]

@@ -163,7 +163,7 @@ func TestRenameToKnownNameRaisesNamesakeWarning(t *testing.T) {
 	})
 }
 
-func TestNamesakesWhoWereThereBeforeAreNotWarnedOf(t *testing.T) {
+func TestNewcomerGetsNoWarningForPreexistingDuplicateNames(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := start(t, loopback(t, "n1"))

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestTheOverviewAgreesWithTheViewButReadsNoMessages(t *testing.T) {
+func TestOverviewMatchesViewWithoutLoadingMessages(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, compareOverviewWithView)
 }

@@ -363,7 +363,7 @@ func TestPageQueryStartsAtGivenTimestamp(t *testing.T) {
 	})
 }
 
-func TestTheCreatorGivesARoomAnotherName(t *testing.T) {
+func TestCreatorCanRenameRoomAndOrdinaryMemberCannot(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -510,7 +510,7 @@ func BenchmarkView(b *testing.B) {
 }
 
 // Ana uses two nodes from elsewhere, with one key.
-func TestAGuestOfTwoNodesIsOnePerson(t *testing.T) {
+func TestGuestUsingSameKeyOnTwoNodesHasOneIdentity(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

@@ -35,7 +35,7 @@ func TestPhoneAddressAndItsUsersSurviveRestart(t *testing.T) {
 	})
 }
 
-func TestTheNodeListensOnlyWhileAnAddressIsValid(t *testing.T) {
+func TestPhonePortIsOpenOnlyWhileAJoinAddressIsValid(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -70,7 +70,7 @@ func TestTheNodeListensOnlyWhileAnAddressIsValid(t *testing.T) {
 	})
 }
 
-func TestATakenPortIsGivenUpOnlyWhileNoAddressNamesIt(t *testing.T) {
+func TestOccupiedPortIsReplacedOnlyAfterItsAddressesAreRevoked(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -112,7 +112,7 @@ func TestOpenPhonesRejectsInvalidOptionsAndTooManyAddresses(t *testing.T) {
 	})
 }
 
-func TestALocalAddressLetsOneBrowserInForEachCall(t *testing.T) {
+func TestLocalAddressAdmitsOneNewBrowserPerOpenCall(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -147,7 +147,7 @@ func TestALocalAddressLetsOneBrowserInForEachCall(t *testing.T) {
 	})
 }
 
-func TestAKeptAddressNoLongerExpires(t *testing.T) {
+func TestKeepPhonesRemovesExpiryFromJoinAddressesExceptProjectors(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]

@@ -77,7 +77,7 @@ func (r *rig) phoneVotes(p *phone, card string, choices ...int) {
 	must(r.Send(p.ctx, chat.Draft{Room: lobby, Kind: chat.KindMove, ReplyTo: card, Move: &chat.Move{Do: chat.DoVote, Choices: choices}}))(r.t)
 }
 
-func TestAnAdministratorConfirmsABrowserWhileTheKeyIsAtAThirdComputer(t *testing.T) {
+func TestAdminConfirmsNewBrowserWhoseUsersKeyIsOnAThirdNode(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea", "Cai")
@@ -119,7 +119,7 @@ func TestAnAdministratorConfirmsABrowserWhileTheKeyIsAtAThirdComputer(t *testing
 	})
 }
 
-func TestABrowserAtOneComputerConfirmsABrowserAtAnother(t *testing.T) {
+func TestPhoneUserConfirmsNewBrowserConnectedToAnotherNode(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea", "Cai")
@@ -156,7 +156,7 @@ func TestBrowserWithRefusedClaimGetsErrorAndCanJoinUnderAnotherName(t *testing.T
 	})
 }
 
-func TestClaimsAreLimited(t *testing.T) {
+func TestPendingBrowserClaimsAreLimitedToMaxClaims(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -175,7 +175,7 @@ func TestClaimsAreLimited(t *testing.T) {
 	})
 }
 
-func TestMergedEntriesHaveOneVoteAndClosedResultsStay(t *testing.T) {
+func TestMergedUsersHaveOneVoteAndClosedResultsAreUnchanged(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -223,7 +223,7 @@ func TestMergedEntriesHaveOneVoteAndClosedResultsStay(t *testing.T) {
 	})
 }
 
-func TestAPhoneMergedIntoAComputerLosesItsVoteAndGetsNoKey(t *testing.T) {
+func TestPhoneUserMergedIntoDesktopUserLosesVoteAndGetsNoKey(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -248,7 +248,7 @@ func TestAPhoneMergedIntoAComputerLosesItsVoteAndGetsNoKey(t *testing.T) {
 	})
 }
 
-func TestAMemberWithoutRightsCannotTakeOverAPerson(t *testing.T) {
+func TestIdentityMergeByNonAdminIsIgnored(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Eve")

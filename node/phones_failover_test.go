@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestACodeHasNotExpiredWhenAnotherMemberStopsServingIt(t *testing.T) {
+func TestJoinCodeIsUnreachableNotExpiredWhenFallbackMemberStopsServing(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -60,7 +60,7 @@ func TestAPhoneIsPresentOnlyUnderTheMemberThatServesIt(t *testing.T) {
 	})
 }
 
-func TestTheAddressOfAMailboxIsKeptAndMarkedWhileTheMailboxIsDown(t *testing.T) {
+func TestMailboxJoinURLIsKeptAndMarkedDownWhileMailboxIsOffline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		free := must(socketsOf(t).Listen("127.0.0.1:0"))(t)

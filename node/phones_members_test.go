@@ -162,7 +162,7 @@ func TestLateJoinerLearnsPhoneAddressesOfOfflineMembers(t *testing.T) {
 	})
 }
 
-func TestAMemberOnAllInterfacesIsNamedByTheAddressOfItsConnection(t *testing.T) {
+func TestMemberListeningOnAllInterfacesIsListedWithItsConnectionsIP(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "Ana", "Bea")
@@ -176,7 +176,7 @@ func TestAMemberOnAllInterfacesIsNamedByTheAddressOfItsConnection(t *testing.T) 
 	})
 }
 
-func TestAddressesEndWithTheRightToInvite(t *testing.T) {
+func TestJoinAddressesExpireWhenTheirOwnerLosesRightToInvite(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea", "Cai")
@@ -204,7 +204,7 @@ func TestAddressesEndWithTheRightToInvite(t *testing.T) {
 	})
 }
 
-func TestAnAdministratorElsewhereAnswersAPhone(t *testing.T) {
+func TestAdminOnAnotherNodeAcceptsOrRefusesPhoneJoinRequest(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -275,7 +275,7 @@ func TestPhonesAwaitingApprovalAreLimitedToMaxAskers(t *testing.T) {
 	})
 }
 
-func TestARemovedPhoneIsOutAtEveryMember(t *testing.T) {
+func TestRemovedPhoneUserIsRefusedByEveryMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea", "Cai")
@@ -320,7 +320,7 @@ func TestARemovedPhoneIsOutAtEveryMember(t *testing.T) {
 	})
 }
 
-func TestARemovalOutlastsTheRightOfItsAdministrator(t *testing.T) {
+func TestPhoneUserStaysRemovedAfterRemovingAdminIsDemoted(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -429,7 +429,7 @@ func TestThePhonesOfAMemberThatLeavesAreTakenOffTheListOfSpeakers(t *testing.T) 
 	})
 }
 
-func TestTheOnlyChairTakesItsPeopleOffTheListOfSpeakersBeforeItLeaves(t *testing.T) {
+func TestSoleChairRemovesItsUsersFromSpeakerListBeforeLeaving(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, cid, eve := meetingWithAPhone(t)

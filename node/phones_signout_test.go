@@ -30,7 +30,7 @@ func (r *rig) untilSignOuts(count int) {
 	r.until("the sign-out is shown", func() bool { return len(r.phoneLines(chat.KindSignedOut)) == count })
 }
 
-func TestALostPhoneIsSignedOutAtEveryMemberAndItsPersonContinues(t *testing.T) {
+func TestLostPhoneIsSignedOutEverywhereAndUserContinuesInNewBrowser(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea", "Cai")
@@ -78,7 +78,7 @@ func TestALostPhoneIsSignedOutAtEveryMemberAndItsPersonContinues(t *testing.T) {
 	})
 }
 
-func TestASignOutAlsoEndsTheBrowsersThatWereConfirmedOrMergedBefore(t *testing.T) {
+func TestSignOutAlsoRevokesPreviouslyConfirmedOrMergedBrowsers(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := hosts(t, "Ana")[0]
@@ -111,7 +111,7 @@ func TestASignOutAlsoEndsTheBrowsersThatWereConfirmedOrMergedBefore(t *testing.T
 	})
 }
 
-func TestEveryMemberServesTheCodeOfAnAdministratorWhoIsOff(t *testing.T) {
+func TestMembersServeOfflineAdminsJoinCodeWhenPhonesRuleIsOn(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea", "Cai")
@@ -163,7 +163,7 @@ func TestEveryMemberServesTheCodeOfAnAdministratorWhoIsOff(t *testing.T) {
 	})
 }
 
-func TestAPhoneUsersPollClosesAtAnotherComputerThatHasServedThem(t *testing.T) {
+func TestPhoneUsersTimedPollIsClosedByAnotherNodeWhenHostIsOffline(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -179,7 +179,7 @@ func TestAPhoneUsersPollClosesAtAnotherComputerThatHasServedThem(t *testing.T) {
 	})
 }
 
-func TestABrowserThatIsConfirmedAtAnotherComputerGetsItsProof(t *testing.T) {
+func TestBrowserConfirmedByAnotherNodeAfterSignOutCanSignIn(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea", "Cai")

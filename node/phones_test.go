@@ -127,7 +127,7 @@ func (r *rig) phonesAt(member *rig) []string {
 	return chat.NamesOf(slices.DeleteFunc(members[0].People, func(p chat.Person) bool { return !p.Phone }))
 }
 
-func TestAPhoneJoinsOnceAndWritesAsAnotherPerson(t *testing.T) {
+func TestPhoneUserJoinsOnceWithIdentityDistinctFromHost(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")
@@ -235,7 +235,7 @@ func TestPhoneCannotUseTakenNameAndStaysDistinctFromSameNamedHost(t *testing.T) 
 	})
 }
 
-func TestPhonesReadAndWriteBesideTheirHost(t *testing.T) {
+func TestPhoneUsersReadReceiptsAndTypingAreTrackedSeparatelyFromHost(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bea")

@@ -144,7 +144,7 @@ func TestImportedPictureKeepsExportedMetadataOrIsMeasured(t *testing.T) {
 	})
 }
 
-func TestTheListHasTheCaptionOfAnAlbum(t *testing.T) {
+func TestRoomsLastMessageCarriesItsAlbumsCaption(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]

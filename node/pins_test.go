@@ -34,7 +34,7 @@ func (r *rig) exportHas(what string) (has bool) {
 	return has
 }
 
-func TestInAClassOnlyThePinsOfAdministratorsCount(t *testing.T) {
+func TestClassRoomCountsOnlyAdministratorsPins(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -60,7 +60,7 @@ func TestInAClassOnlyThePinsOfAdministratorsCount(t *testing.T) {
 	})
 }
 
-func TestADeletedMessageMakesRoomForAnotherPin(t *testing.T) {
+func TestDeletingPinnedMessageFreesPinSlot(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]
@@ -75,7 +75,7 @@ func TestADeletedMessageMakesRoomForAnotherPin(t *testing.T) {
 	})
 }
 
-func TestAForwardedFileReachesAnotherRoomAndOutlivesItsFirstMessage(t *testing.T) {
+func TestForwardedFileSurvivesDeletionOfOriginalMessage(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]
@@ -99,7 +99,7 @@ func TestAForwardedFileReachesAnotherRoomAndOutlivesItsFirstMessage(t *testing.T
 	})
 }
 
-func TestAHiddenMessageIsGoneHereAndStillReachesOthers(t *testing.T) {
+func TestLocallyHiddenMessageStillSyncsToOtherMembers(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]
@@ -145,7 +145,7 @@ func TestADeletedMessageIsNotUnread(t *testing.T) {
 	})
 }
 
-func TestADeletedMessageLeavesNoKeyInExportsAndNoUnknownLine(t *testing.T) {
+func TestErasedMessageLeavesNoFileKeyInExportAndNoUnknownLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]

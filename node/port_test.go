@@ -44,7 +44,7 @@ func TestANodeKeepsThePortOfItsFirstStart(t *testing.T) {
 	}
 }
 
-func TestAPortThatIsAskedForAndTakenIsRefused(t *testing.T) {
+func TestOpenFailsIfConfiguredPortIsInUse(t *testing.T) {
 	t.Parallel()
 	taken := start(t, loopback(t, "n1")).addr
 	cfg := loopback(t, "n2")
@@ -61,7 +61,7 @@ func TestAPortThatIsAskedForAndTakenIsRefused(t *testing.T) {
 	}
 }
 
-func TestAFreshInviteLeadsToMembersThatMoved(t *testing.T) {
+func TestNewInviteReconnectsMembersWhosePortsChanged(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]

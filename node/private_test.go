@@ -29,7 +29,7 @@ func (r *rig) founds(from, to *rig) *replica.Room {
 	return must(r.rooms.Find(r.t.Context(), made.ID))(r.t)
 }
 
-func TestNoInviteLeadsIntoAPrivateRoom(t *testing.T) {
+func TestJoiningForeignPrivateRoomByInviteFails(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, ctx := acquainted(t, "Ana", "Bob", "Eve"), t.Context()
@@ -62,7 +62,7 @@ func (r *rig) foundsNotes(first byte) *replica.Room {
 	}
 }
 
-func TestNothingIsMergedIntoAPrivateRoomWithOutsiders(t *testing.T) {
+func TestNotesAreNotMergedIntoRoomContainingOutsiders(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := acquainted(t, "Ana")[0]
@@ -136,7 +136,7 @@ func TestGuestsSeeNoRoomThatMayBePrivate(t *testing.T) {
 	})
 }
 
-func TestClearingSparesAFileThatWasForwardedToNotes(t *testing.T) {
+func TestClearFilesKeepsFileForwardedToNotes(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, ctx, data := acquainted(t, "Ana", "Bob"), t.Context(), randomBytes(1000)

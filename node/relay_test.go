@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestARelayIsInNoRoom(t *testing.T) {
+func TestRelayNodeCannotCreateOrJoinRooms(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		member := start(t, loopback(t, "n1"))
@@ -34,7 +34,7 @@ func TestARelayIsInNoRoom(t *testing.T) {
 	})
 }
 
-func TestTheRelaysOfTheLastStartAreUsed(t *testing.T) {
+func TestConfiguredRelaysAreRememberedUntilCleared(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		n := start(t, loopback(t, "n1"))

@@ -75,7 +75,7 @@ func TestNobodyCanDecryptADeletedMessageAndNewcomersHaveTheSameOrder(t *testing.
 }
 
 // A member signs large messages once more, in one run that is small because they are released.
-func TestAnOverlappingRunOfReleasedMessagesKeepsNoNewcomerOut(t *testing.T) {
+func TestNewcomerCanJoinAfterDeletedMessagesAreResignedInOverlappingRun(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

@@ -99,7 +99,7 @@ func TestInviteAcceptedBeforeLearningOfRemovalReadmitsMember(t *testing.T) {
 	})
 }
 
-func TestAnUnknownDeviceRemovesOnlyWithAChainOfAppointments(t *testing.T) {
+func TestRemovalByUnknownDeviceNeedsAppointmentChainFromCreator(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -179,7 +179,7 @@ func TestRemovalNoticeNeedsCreatorsSignatureAndMatchingTarget(t *testing.T) {
 	})
 }
 
-func TestARemovedMemberWaitsForTheCreator(t *testing.T) {
+func TestRemovedMembersRejoinWaitsForCreator(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

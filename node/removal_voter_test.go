@@ -6,7 +6,7 @@ import (
 )
 
 // The removed node never gets the past of its removal, so its graph goes on taking it for a member.
-func TestTheOnlyVoterGivesUpItsSeatWhenItIsShownItsRemoval(t *testing.T) {
+func TestSoleVoterHandsOverItsSeatOnLearningOfItsRemoval(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

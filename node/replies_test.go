@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAMessageCountsTheRepliesThatASearchLists(t *testing.T) {
+func TestReplyCountMatchesReplySearchResults(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "ana", "bob")

@@ -280,7 +280,7 @@ func TestRefusalByOneAdminPropagatesToOtherAdmins(t *testing.T) {
 	})
 }
 
-func TestAFreshInviteIsANewRequest(t *testing.T) {
+func TestRefusedNewcomerCanRequestAgainWithNewInvite(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, _ := strict(t)
@@ -324,7 +324,7 @@ func TestJoinRequestOfRemovedMemberNamesTheRemover(t *testing.T) {
 	})
 }
 
-func TestFewNewcomersAreShownAtATime(t *testing.T) {
+func TestPendingJoinRequestsAreLimitedAndExpire(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)

@@ -97,7 +97,7 @@ func unalarmed(log *alarms, nodes ...*rig) {
 // pledgeEvery is the pause between two pledges of a member (docs/protocol/entries.md#pledge).
 const pledgeEvery = 100 * time.Millisecond
 
-func TestARestoredServerRaisesNoAlarm(t *testing.T) {
+func TestServerRestoredFromBackupConvergesWithoutFalseAlarm(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name     string
@@ -182,7 +182,7 @@ func TestRestoredServerFinalizesAfterRemovingAwaitedMember(t *testing.T) {
 }
 
 // A copy of the files, as a snapshot of the machine is, cannot know what it is.
-func TestAnOlderImageOfAServerThatHandedOverRaisesNoAlarm(t *testing.T) {
+func TestServerRolledBackToDiskImageAfterHandoverRaisesNoFalseAlarm(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, log := watched(t, chat.Leader, 2)

@@ -87,7 +87,7 @@ func TestPollResultIsRecomputedLocallyIgnoringForgedText(t *testing.T) {
 	})
 }
 
-func TestTheQuestionAndTheOptionsFindAResultOnce(t *testing.T) {
+func TestSearchByPollQuestionOrOptionReturnsResultMessageOnce(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana, bob, _ := meeting(t)
@@ -111,7 +111,7 @@ func TestTheQuestionAndTheOptionsFindAResultOnce(t *testing.T) {
 	})
 }
 
-func TestAResultOfNoClosedCardShowsNoneOfItsText(t *testing.T) {
+func TestForgedResultTextIsHiddenUnlessItsCardIsClosed(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

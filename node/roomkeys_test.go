@@ -161,7 +161,7 @@ func (r *rig) handsOut(k ordering.RoomKey, to ...*rig) {
 }
 
 // Otherwise the words of those others would be unreadable for everybody that did not get the key.
-func TestAMemberCannotMakeOthersChangeTheKey(t *testing.T) {
+func TestMemberCannotForceOthersToSwitchRoomKey(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
@@ -205,7 +205,7 @@ func TestAMemberCannotMakeOthersChangeTheKey(t *testing.T) {
 	})
 }
 
-func TestAllMembersAreAskedUntilNoKeyIsMissing(t *testing.T) {
+func TestMissingRoomKeysAreRequestedFromEveryMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")

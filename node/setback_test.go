@@ -364,7 +364,7 @@ func TestOrphanedMessageIsRepostedOnlyUntilFinal(t *testing.T) {
 	})
 }
 
-func TestDeleteForMeFollowsAMessageThatIsPostedAgain(t *testing.T) {
+func TestLocallyHiddenMessageStaysHiddenWhenRepostedAfterRestore(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n2", "n1") // the creator has the only vote, so it keeps its instance after a restore

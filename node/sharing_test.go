@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestFetchedRunsAreVerifiedAndTakenInOrder(t *testing.T) {
+func TestFetchedRunsAreAppliedInOrderUntilFirstBadSignature(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))

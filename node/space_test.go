@@ -68,7 +68,7 @@ func TestClearFilesKeepsOnlyCopyAndClearedOrCancelledFilesAreNotRefetched(t *tes
 	})
 }
 
-func TestLimitsClearTheOldestFilesOfOthers(t *testing.T) {
+func TestStorageLimitsEvictOldestReceivedFiles(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -114,7 +114,7 @@ func (s spoiler) ServeFile(ctx context.Context, d ordering.DeviceKey, req wire.F
 	})
 }
 
-func TestAWrongPieceIsRefusedAndItsSenderNamed(t *testing.T) {
+func TestCorruptFilePieceIsRejectedAndWarningNamesSender(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		cfg := loopback(t, "n1")

@@ -162,7 +162,7 @@ func TestAcknowledgedSendsSurviveRestart(t *testing.T) {
 	})
 }
 
-func TestTheNodeIDOfADirectoryIsFixed(t *testing.T) {
+func TestDataDirectoryRejectsDifferentNodeID(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		r := start(t, loopback(t, "n1"))
@@ -178,7 +178,7 @@ func TestTheNodeIDOfADirectoryIsFixed(t *testing.T) {
 	})
 }
 
-func TestACopiedDirectoryWritesAsAnotherInstance(t *testing.T) {
+func TestDataDirectoryCopiedToAnotherMachineWritesAsNewInstance(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -322,7 +322,7 @@ func TestMessagesWrittenDuringPartitionMerge(t *testing.T) {
 	})
 }
 
-func TestTextsUpToTheLimitGoThrough(t *testing.T) {
+func TestMaximumSizeMessagesAreDeliveredAndInvalidDraftsRejected(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

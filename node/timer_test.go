@@ -34,7 +34,7 @@ func (r *rig) untilOnly(ids ...string) {
 	})
 }
 
-func TestOnlyMessagesWrittenUnderATimerDisappearWithTheirFilesAndWords(t *testing.T) {
+func TestOnlyMessagesSentWhileTimerIsOnDisappearWithFilesAndIndexEntries(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		ana, bob, box, _ := mailboxOfTwo(t, false)

@@ -102,7 +102,7 @@ func (r *rig) storesText(word string) bool {
 	return strings.Contains(strings.Join(texts, " "), word)
 }
 
-func TestTimerWaitsForTheOnlyReader(t *testing.T) {
+func TestDisappearingMessageIsKeptUntilOnlyRecipientReceivesIt(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2")
 		ana, bob := nodes[0], nodes[1]
@@ -127,7 +127,7 @@ func TestTimerWaitsForTheOnlyReader(t *testing.T) {
 	})
 }
 
-func TestTimerKeepsTextEditAndFileForALateMemberWithoutTheAuthor(t *testing.T) {
+func TestLateMemberGetsDisappearingTextEditAndFileWhileAuthorIsOffline(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
 		ana, bob, eva := nodes[0], nodes[1], nodes[2]
@@ -156,7 +156,7 @@ func TestTimerKeepsTextEditAndFileForALateMemberWithoutTheAuthor(t *testing.T) {
 	})
 }
 
-func TestTimerDeliversThroughAMailboxThatStartsWithAWrongDate(t *testing.T) {
+func TestDisappearingMessageIsDeliveredByMailboxWithWrongDate(t *testing.T) {
 	t.Parallel()
 	for name, settles := range map[string]bool{"voting": true, "not voting": false} {
 		t.Run(name, func(t *testing.T) {
@@ -185,7 +185,7 @@ func TestTimerDeliversThroughAMailboxThatStartsWithAWrongDate(t *testing.T) {
 	}
 }
 
-func TestTimerTellsTheAuthorOfAnUndeliveredMessage(t *testing.T) {
+func TestAuthorIsWarnedOfDisappearingMessageErasedUndelivered(t *testing.T) {
 	t.Parallel()
 	for name, authorGivesUp := range map[string]bool{"by itself": true, "by the late member": false} {
 		t.Run(name, func(t *testing.T) {
@@ -227,7 +227,7 @@ func TestTimerTellsTheAuthorOfAnUndeliveredMessage(t *testing.T) {
 	}
 }
 
-func TestTimerOfAFastClockErasesNothingForOthers(t *testing.T) {
+func TestMemberWithFastClockDoesNotExpireMessagesForOthers(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
@@ -247,7 +247,7 @@ func TestTimerOfAFastClockErasesNothingForOthers(t *testing.T) {
 	})
 }
 
-func TestTimerKeepsItsPeriodWhenTheDateIsCorrected(t *testing.T) {
+func TestDisappearingMessageKeepsItsLifetimeWhenSystemDateIsCorrected(t *testing.T) {
 	t.Parallel()
 	for name, offset := range map[string]time.Duration{"ahead": wrongByYear, "behind": -wrongByYear} {
 		t.Run(name, func(t *testing.T) {
@@ -311,7 +311,7 @@ func TestTimerShowsNewcomersOnlyWhatHasNotExpired(t *testing.T) {
 	})
 }
 
-func TestTimerGivesTheAskedPersonAWholePeriod(t *testing.T) {
+func TestDirectRequestRecipientSeesDisappearingMessageForFullPeriod(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob")
@@ -332,7 +332,7 @@ func TestTimerGivesTheAskedPersonAWholePeriod(t *testing.T) {
 	})
 }
 
-func TestTimerSurvivesARestore(t *testing.T) {
+func TestExpiredMessagesStayErasedAfterRestoreFromBackup(t *testing.T) {
 	t.Parallel()
 	for _, kind := range []string{"backup", "copied directory"} {
 		t.Run(kind, func(t *testing.T) {
@@ -382,7 +382,7 @@ func TestAShortTimerSurvivesARestoreThatFollowsAtOnce(t *testing.T) {
 	})
 }
 
-func TestTimerIgnoresAnEarlyOrFalseExpiry(t *testing.T) {
+func TestEarlyExpiryIsIgnoredAndExpiryOfLastingMessageActsAsDeletion(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
 		ana, bob := nodes[0], nodes[1]
@@ -405,7 +405,7 @@ func TestTimerIgnoresAnEarlyOrFalseExpiry(t *testing.T) {
 	})
 }
 
-func TestTimerErasesALateEditAndThenWritesNothing(t *testing.T) {
+func TestLateEditOfExpiredMessageIsErasedAndIdleRoomAddsNoEntries(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		ana, bob, _, _ := mailboxOfTwo(t, true)
@@ -454,7 +454,7 @@ func TestTimerErasesMoreThanAPageOfMessages(t *testing.T) {
 	})
 }
 
-func TestTimerDoesNotCountALinkedDeviceAsAReader(t *testing.T) {
+func TestDeliveryToOwnLinkedDeviceDoesNotStartDisappearingTimer(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob")
@@ -472,7 +472,7 @@ func TestTimerDoesNotCountALinkedDeviceAsAReader(t *testing.T) {
 	})
 }
 
-func TestTimerErasesExpiredTextBeforeTheNodeRuns(t *testing.T) {
+func TestExpiredTextIsErasedOnOpenBeforeNodeRuns(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		ana := timedParty(t, "n1")[0]
 		ana.say("secret")
@@ -489,7 +489,7 @@ func TestTimerErasesExpiredTextBeforeTheNodeRuns(t *testing.T) {
 	})
 }
 
-func TestTimerHidesAWaitingMessageFromNewcomersWhoGiveItNoTick(t *testing.T) {
+func TestUndeliveredDisappearingMessageIsHiddenFromLaterJoiners(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := hosts(t, "n1", "n2")
 		ana, bob := nodes[0], nodes[1]
@@ -530,7 +530,7 @@ func TestTimerHidesAWaitingMessageFromNewcomersWhoGiveItNoTick(t *testing.T) {
 	})
 }
 
-func TestTimerEndsTheWarningAboutAFileThatNobodyFetched(t *testing.T) {
+func TestUploadWarningEndsWhenUnfetchedFileDisappears(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")

@@ -24,7 +24,7 @@ func sendsWithoutFile(author, relay, reader *rig, data []byte) (id string, _ *ri
 	return id, reader
 }
 
-func TestTimerWaitsForTheFile(t *testing.T) {
+func TestDisappearingMessageIsKeptUntilItsFileIsAvailable(t *testing.T) {
 	t.Parallel()
 	for name, fetchBelow := range map[string]int64{"automatic download": chat.DefaultFetchBelow, "on request": 1} {
 		t.Run(name, func(t *testing.T) {
@@ -47,7 +47,7 @@ func TestTimerWaitsForTheFile(t *testing.T) {
 	}
 }
 
-func TestTimerWaitsForAFileThatTheAuthorsOtherDeviceLacks(t *testing.T) {
+func TestDisappearingMessageIsKeptWhileOnlyOfflineAuthorDeviceHasFile(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob", "Eva")
@@ -66,7 +66,7 @@ func TestTimerWaitsForAFileThatTheAuthorsOtherDeviceLacks(t *testing.T) {
 	})
 }
 
-func TestTimerWarnsOfAFileThatNeverArrived(t *testing.T) {
+func TestAuthorIsWarnedOfDisappearingFileThatNeverArrived(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
@@ -90,7 +90,7 @@ func TestTimerWarnsOfAFileThatNeverArrived(t *testing.T) {
 	})
 }
 
-func TestTimerWarnsOfAPhoneUserWhoWasAway(t *testing.T) {
+func TestAuthorIsWarnedWhenAwayPhoneUserMissesDisappearingMessage(t *testing.T) {
 	t.Parallel()
 	for name, hostIsOff := range map[string]bool{"host runs": false, "host is off": true} {
 		t.Run(name, func(t *testing.T) {
@@ -125,7 +125,7 @@ func TestTimerWarnsOfAPhoneUserWhoWasAway(t *testing.T) {
 	}
 }
 
-func TestTimerWarnsOfAPhoneUserWhoLeftBeforeAnEdit(t *testing.T) {
+func TestAuthorIsWarnedWhenPhoneUserMissesEditOfDisappearingMessage(t *testing.T) {
 	timerTest(t, func(t *testing.T) {
 		nodes := hosts(t, "n1", "n2")
 		ana, bob := nodes[0], nodes[1]
@@ -148,7 +148,7 @@ func TestTimerWarnsOfAPhoneUserWhoLeftBeforeAnEdit(t *testing.T) {
 	})
 }
 
-func TestTimerTakesNoReadReceiptFromANewcomer(t *testing.T) {
+func TestNewcomersReadReceiptDoesNotCoverEarlierDisappearingMessage(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := hosts(t, "n1", "n2")
@@ -172,7 +172,7 @@ func TestTimerTakesNoReadReceiptFromANewcomer(t *testing.T) {
 	})
 }
 
-func TestTimerKeepsAMessageForAMemberWhoReturnedUnknownToItsAuthor(t *testing.T) {
+func TestDisappearingMessageReachesMemberWhoseRejoinAuthorMissed(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
@@ -188,7 +188,7 @@ func TestTimerKeepsAMessageForAMemberWhoReturnedUnknownToItsAuthor(t *testing.T)
 	})
 }
 
-func TestTimerHidesAnExpiredMessageFromTheGuestOfAMemberWhoWasAway(t *testing.T) {
+func TestExpiredMessageIsHiddenFromNewcomerInvitedByLaggingMember(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
@@ -208,7 +208,7 @@ func TestTimerHidesAnExpiredMessageFromTheGuestOfAMemberWhoWasAway(t *testing.T)
 	})
 }
 
-func TestTimerWarnsOfAnEditThatCameTooLate(t *testing.T) {
+func TestAuthorIsWarnedOfEditSentAfterMessageDisappearedForRecipient(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		ana, bob, _, _ := mailboxOfTwo(t, true)
@@ -227,7 +227,7 @@ func TestTimerWarnsOfAnEditThatCameTooLate(t *testing.T) {
 	})
 }
 
-func TestTimerWarnsOfAnEditThatWasErasedBeforeItsReaderReturned(t *testing.T) {
+func TestAuthorIsWarnedOfEditThatExpiredWhileRecipientWasOffline(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := timedParty(t, "n1", "n2", "n3")
@@ -245,7 +245,7 @@ func TestTimerWarnsOfAnEditThatWasErasedBeforeItsReaderReturned(t *testing.T) {
 	})
 }
 
-func TestALinkedDeviceHidesAMessageWhoseEditItHasMissed(t *testing.T) {
+func TestMessageDisappearsOnLinkedDeviceThatMissedItsEdit(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {
 		nodes := acquainted(t, "Ana", "Bob")
@@ -266,7 +266,7 @@ func TestALinkedDeviceHidesAMessageWhoseEditItHasMissed(t *testing.T) {
 	})
 }
 
-func TestTimerWaitsForADownloadThatTheReaderHasStarted(t *testing.T) {
+func TestDisappearingMessageIsKeptWhileItsFileIsDownloading(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	const period = 5 * time.Second

@@ -81,7 +81,7 @@ func TestKeyGrantedByRemovedMemberIsNotUsedForEncryption(t *testing.T) {
 	})
 }
 
-func TestARoomWhoseHistoryIsHereIsJoinedAfterACrashInBetween(t *testing.T) {
+func TestJoinCompletesAfterCrashBetweenHistorySyncAndStateSave(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -160,7 +160,7 @@ func TestARoomIsEnteredOnceHoweverOftenItsInviteIsPasted(t *testing.T) {
 	})
 }
 
-func TestARoomHasOneGoroutine(t *testing.T) {
+func TestStartingRunningRoomAgainIsNoOp(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -173,7 +173,7 @@ func TestARoomHasOneGoroutine(t *testing.T) {
 	})
 }
 
-func TestABadAddressInAnInviteIsRefusedAndHarmsNoStart(t *testing.T) {
+func TestInviteWithInvalidAddressIsRefusedAndDoesNotBlockStartup(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))
@@ -193,7 +193,7 @@ func TestABadAddressInAnInviteIsRefusedAndHarmsNoStart(t *testing.T) {
 	})
 }
 
-func TestABrokenRoomWaitsForItsDiskWithoutSpinning(t *testing.T) {
+func TestRoomWithFailedDiskWaitsForNextProbeWithoutBusyLooping(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := start(t, loopback(t, "n1"))

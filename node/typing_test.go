@@ -6,7 +6,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestTypingEndsWithACorrection(t *testing.T) {
+func TestTypingIndicatorEndsWhenEditIsSent(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

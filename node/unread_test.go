@@ -28,7 +28,7 @@ func TestAMessageThatWasDeletedDuringAnAbsenceIsNeitherUnreadNorTheLast(t *testi
 	})
 }
 
-func TestADeletionThatIsNotFinalTakesAMessageFromTheUnread(t *testing.T) {
+func TestTentativeDeletionDecrementsUnreadCount(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -44,7 +44,7 @@ func TestADeletionThatIsNotFinalTakesAMessageFromTheUnread(t *testing.T) {
 	})
 }
 
-func TestManyUnreadMessagesAreCountedAndTheirMentionsNamed(t *testing.T) {
+func TestUnreadCountAndMentionsAreExactBeyondMaxUnread(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a := party(t, "n1")[0]

@@ -8,7 +8,7 @@ import (
 	"tertulia/node/internal/replica"
 )
 
-func TestASenderMayWaitForTheIndex(t *testing.T) {
+func TestSendUntilFinalReturnsFinalIndexOrZeroOnTimeout(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes, _ := court(t, "n1", "n2", "n3")

@@ -124,7 +124,7 @@ func TestFileOnOwnLinkedDeviceDoesNotCountAsDelivered(t *testing.T) {
 	})
 }
 
-func TestAPhonesFileKeepsItsHostOnline(t *testing.T) {
+func TestPhoneUsersFileIsUndeliveredUntilAnotherMemberFetchesIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := hosts(t, "Ana", "Bob")

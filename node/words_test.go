@@ -57,7 +57,7 @@ func TestRoomWaitingReasonFollowsMembersOnlineState(t *testing.T) {
 	})
 }
 
-func TestAPersonKeepsEverythingUnderAnotherName(t *testing.T) {
+func TestRenamedUserKeepsIdentityAndOwnMessages(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
@@ -151,7 +151,7 @@ func TestServerTitleComesFromOwnerNotGuestsOrBots(t *testing.T) {
 	})
 }
 
-func TestJoinedAndLeftAreLinesOfTheRoom(t *testing.T) {
+func TestJoinUserAndLeaveUserEachWriteOneSystemLine(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")
@@ -194,7 +194,7 @@ func TestReadPositionNeverMovesBackward(t *testing.T) {
 	})
 }
 
-func TestRepliesAndPagesPointAtMessages(t *testing.T) {
+func TestReplyToAndPageQueriesResolveMessageIDs(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2")

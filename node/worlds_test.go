@@ -132,7 +132,7 @@ func (q *quarrel) check(n *rig, order []ordering.EntryID) {
 	}
 }
 
-func TestChangesSettleByTheFinalOrderInSimulatedWorlds(t *testing.T) {
+func TestEditsAndDeletionsResolveByFinalOrderInSimulation(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	lab := sim.NewLab()

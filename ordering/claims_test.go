@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestOlderVersionsReadTheMergeOfAnEntryAsItsRemoval(t *testing.T) {
+func TestMergeDecisionDecodesAsRemovalForOlderVersions(t *testing.T) {
 	long := strings.Repeat("n", MaxName)
 	for _, name := range []string{long, ""} {
 		want := Merge{Dismissal{By: long, Person: PersonKey{1}, Name: name}, PersonKey{2}, long}
@@ -30,7 +30,7 @@ func TestOlderVersionsReadTheMergeOfAnEntryAsItsRemoval(t *testing.T) {
 	}
 }
 
-func TestTheNewestClaimAnswersFitAFullNotice(t *testing.T) {
+func TestFullNoticeKeepsNewestClaimAnswersWithinSizeLimit(t *testing.T) {
 	s := Serving{HasPresent: true, Claims: make([]Claim, MaxClaims)}
 	for i := range MaxClaimAnswers {
 		s.ClaimAnswers = append(s.ClaimAnswers, ClaimAnswer{Claim{Browser: PersonKey{byte(i)}}, make([]byte, MaxSealedKey)})

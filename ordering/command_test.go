@@ -50,7 +50,7 @@ func commands() map[string]Command {
 	}
 }
 
-func TestADecodedCommandIsEqual(t *testing.T) {
+func TestCommandEncodingRoundTripsAndMatchesGoldenDigests(t *testing.T) {
 	pinned := map[string]string{
 		"epoch":         "82553dbc8433981e",
 		"epoch, no cut": "35714196d9a8a9d4",

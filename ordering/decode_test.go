@@ -61,7 +61,7 @@ func TestAnEncodingWithAWrongLengthIsRefused(t *testing.T) {
 	}
 }
 
-func TestAnEntryIsRefusedWhen(t *testing.T) {
+func TestDecodeEntryRejectsInvalidFields(t *testing.T) {
 	ref := func(b byte, seq uint64) Ref { return Ref{EntryID{origin(b), seq}, fill(b)} }
 	sorted := []Ref{ref(1, 1), ref(3, 1), ref(4, 1)}
 	slices.SortFunc(sorted, func(a, b Ref) int { return a.Origin.Compare(b.Origin) })
@@ -321,7 +321,7 @@ func randomEntry(r *rand.Rand) Entry {
 	return e
 }
 
-func TestADecodedEntryIsEqual(t *testing.T) {
+func TestEntryEncodingRoundTrips(t *testing.T) {
 	r := rand.New(rand.NewSource(1))
 	for range 500 {
 		e := Seal(randomEntry(r))
@@ -374,7 +374,7 @@ func TestKeyBytesSortLikeKeys(t *testing.T) {
 	}
 }
 
-func TestAParsedIDIsEqual(t *testing.T) {
+func TestEntryIDRoundTripsAndMalformedIDsAreRejected(t *testing.T) {
 	id := EntryID{origin(1), 42}
 	tag, seq, err := ParseEntryID(id.String())
 	if err != nil || tag != OriginTag(id.Origin) || seq != 42 {

@@ -13,7 +13,7 @@ func keyOf(b byte) ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{b}, ed25519.SeedSize))
 }
 
-func TestADecodedEphemeralIsEqual(t *testing.T) {
+func TestEphemeralEncodingRoundTrips(t *testing.T) {
 	for name, m := range map[string]*Ephemeral{
 		"nothing": {},
 		"typing":  {Typing: &Typing{Person: PersonKey{7}, Name: "Ana"}},
@@ -59,7 +59,7 @@ func TestDecodeEphemeralChecksLimits(t *testing.T) {
 	}
 }
 
-func TestAReceiptNeedsBothSignatures(t *testing.T) {
+func TestReceiptNeedsSignaturesOfBothPersonAndDevice(t *testing.T) {
 	room := RoomID{3}
 	good := SignReceipt(keyOf(1), keyOf(2), room, "Ana", 5)
 	if !good.Verify(room) {

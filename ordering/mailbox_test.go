@@ -13,7 +13,7 @@ func longestMailbox() Decision {
 	return Decision{Deed: Mailbox, By: name, Device: DeviceKey{7}, Name: name, On: true, Addrs: addrs}
 }
 
-func TestDecisionsAboutMailboxesAreReadAsTheyWereWritten(t *testing.T) {
+func TestMailboxDecisionEncodingRoundTrips(t *testing.T) {
 	for _, want := range []Decision{
 		longestMailbox(),
 		{Deed: Mailbox, By: "Ana", Device: DeviceKey{7}, Name: "box"},
@@ -40,7 +40,7 @@ func TestAMailboxWithTooManyOrTooLongAddressesIsRefused(t *testing.T) {
 	}
 }
 
-func TestOnlyAddingAndRemovingAMailboxIncludesAndExcludesIt(t *testing.T) {
+func TestIncludesAndExcludesAreSetOnlyByMailboxAddAndRemove(t *testing.T) {
 	box := DeviceKey{7}
 	for _, deed := range []AdminAction{Mailbox, Settle} {
 		for _, on := range []bool{true, false} {

@@ -39,7 +39,7 @@ func TestServingEncodesPresentListAfterOlderFields(t *testing.T) {
 	}
 }
 
-func TestTheLargestServingFitsANoticeAndLongerListsAreRefused(t *testing.T) {
+func TestLargestServingPayloadFitsInNoticeAndOversizedListsAreRefused(t *testing.T) {
 	most := Serving{Page: Page{URL: strings.Repeat("u", MaxPageURL)}, Addresses: make([]Address, MaxAddresses), Answers: make([]Answer, MaxAnswers)}
 	most.HasPresent, most.Present = true, make([]PersonPrefix, MaxPresent)
 	for range MaxAskers {

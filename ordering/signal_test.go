@@ -32,7 +32,7 @@ func signals() map[string]Signal {
 	}
 }
 
-func TestADecodedSignalIsEqual(t *testing.T) {
+func TestSignalEncodingRoundTripsAndMatchesGoldenDigests(t *testing.T) {
 	pinned := map[string]string{
 		"raft":     "a4fa39283415381c",
 		"bully":    "d31e25a5d76029fd",
@@ -71,7 +71,7 @@ func TestADecodedSignalIsEqual(t *testing.T) {
 	}
 }
 
-func TestBundlesAreAppendedToTheFieldsOfEarlierVersions(t *testing.T) {
+func TestForwardedAcksAreEncodedAfterOlderFields(t *testing.T) {
 	ack := *signals()["ack"].(*Ack)
 	ack.Others = []ForwardedAck{{From: origin(2), Clock: 991, Have: ack.Have}}
 	status := *signals()["standing"].(*ReplicaStatus)
@@ -116,7 +116,7 @@ func TestDecodeSignalChecksLimits(t *testing.T) {
 	}
 }
 
-func TestARelayNeedsTheSignatureOfItsAuthor(t *testing.T) {
+func TestRelayedSignalVerifiesOnlyWithAuthorsSignature(t *testing.T) {
 	room, to := RoomID(fill(0x77)), origin(2).Device
 	r := SignRelay(key(1), room, to, 9, signals()["bully"])
 	if r.Hops != MaxHops || r.From != origin(1).Device || !r.Verify() {
@@ -144,7 +144,7 @@ func TestARelayNeedsTheSignatureOfItsAuthor(t *testing.T) {
 	}
 }
 
-func TestAPledgeNeedsTheSignatureOfItsReplica(t *testing.T) {
+func TestSignedHardStateSignatureCoversEveryField(t *testing.T) {
 	room := RoomID(fill(0x77))
 	if !pledge().Verify(room) || pledge().Verify(RoomID{}) {
 		t.Error("a pledge counts in one room")
@@ -166,7 +166,7 @@ func TestAPledgeNeedsTheSignatureOfItsReplica(t *testing.T) {
 	}
 }
 
-func TestANewerPledgeCoversTheOlder(t *testing.T) {
+func TestNewerSignedHardStateCoversOlderButNotViceVersa(t *testing.T) {
 	now := pledge()
 	for name, older := range map[string]func(*SignedHardState){
 		"the same":               func(*SignedHardState) {},

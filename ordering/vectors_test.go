@@ -146,7 +146,7 @@ func again[B interface{ Encode() []byte }](decode func([]byte) (B, error)) func(
 	}
 }
 
-func TestTheEncodingIsThatOfTheVectors(t *testing.T) {
+func TestEncodingMatchesGoldenVectors(t *testing.T) {
 	const file = "testdata/vectors.json"
 	got, err := json.MarshalIndent(vectors(), "", "  ")
 	if err != nil {
@@ -210,7 +210,7 @@ func TestEntriesOfVersionOneDecodeAndVerify(t *testing.T) {
 	}
 }
 
-func TestTheVectorsDecodeToTheSameBytes(t *testing.T) {
+func TestGoldenVectorsDecodeAndReencodeToSameBytes(t *testing.T) {
 	list := readVectors(t, "testdata/vectors.json")
 	if len(list) < 14 {
 		t.Fatalf("only %d vectors", len(list))

@@ -7,7 +7,7 @@ import (
 
 const voiceTail = sectionsMarker + "\x01\x00\x00\x00\x06\x00\x00\x05\xdc\x00\xff"
 
-func TestAVoiceMessageIsAPlainFileWithTrailingBytesForOlderVersions(t *testing.T) {
+func TestVoiceMessageDecodesAsPlainFileForOlderVersions(t *testing.T) {
 	file := File{Name: "a.ogg", Voice: Voice{1500, "\x00\xff"}}
 	b := Payload{Name: "Ana", File: &file, Later: []byte("more")}.Encode()
 	if earlier := (Payload{Name: "Ana", File: &File{Name: "a.ogg"}, Later: []byte(voiceTail + "more")}).Encode(); !bytes.Equal(b, earlier) {

@@ -41,7 +41,7 @@ func (x *node) beforeTheNextBeat(t *testing.T) {
 	}
 }
 
-func TestStrangersHaveACalmLinkUnlessOneIsABootstrapNode(t *testing.T) {
+func TestStrangersUseSlowHeartbeatsUnlessOneIsABootstrapNode(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	a.Remember(b.Self(), b.Addrs())
 	if err := a.connManager.open(t.Context(), b.Self(), patience); err != nil {
@@ -65,7 +65,7 @@ func TestCalmLinkReportsNewPeerBeforeNextHeartbeat(t *testing.T) {
 	a.beforeTheNextBeat(t)
 }
 
-func TestAnAuthorGetsAHeartbeatOnACalmLink(t *testing.T) {
+func TestPushOnSlowHeartbeatLinkTriggersEarlyHeartbeatReply(t *testing.T) {
 	a, b := calmPair(t)
 	s, asked := a.session(b.Self()), time.Now().Add(time.Second)
 	eventually(t, "a heartbeat", func() bool {
@@ -182,7 +182,7 @@ func TestAddressesLearnedBeforeMembershipAreKept(t *testing.T) {
 	a.await(t, "up", c.Self())
 }
 
-func TestALinkIsIdleSoonAfterAMessageAndQuickWithTheNext(t *testing.T) {
+func TestHeartbeatsSlowDownWhenIdleAndSpeedUpOnNextMessage(t *testing.T) {
 	a, b := pair(t)
 	both := func(interval time.Duration) func() bool {
 		return func() bool { return a.intervalWith(b) == interval && b.intervalWith(a) == interval }
@@ -193,7 +193,7 @@ func TestALinkIsIdleSoonAfterAMessageAndQuickWithTheNext(t *testing.T) {
 	eventually(t, "the link is quick", both(100*time.Millisecond))
 }
 
-func TestACalmLinkReportsALostMemberAfterAPause(t *testing.T) {
+func TestSlowHeartbeatLinkReportsLostMemberAfterDelay(t *testing.T) {
 	a, b := calmPair(t)
 	s := &session{k: a.connManager, beat: beat{calm: true, told: []ordering.DeviceKey{b.Self()}}}
 	before := time.Now()

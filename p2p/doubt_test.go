@@ -7,7 +7,7 @@ import (
 	"tertulia/p2p/internal/netwatch"
 )
 
-func TestLosingTheNetworkRequestsAHeartbeatOnARestingLink(t *testing.T) {
+func TestNetworkLossRequestsHeartbeatOnIdleLink(t *testing.T) {
 	a, b := pair(t)
 	eventually(t, "the link slows down", func() bool { return a.intervalWith(b) > time.Second })
 	a.handleNetworkChange(netwatch.State{}, netwatch.State{})

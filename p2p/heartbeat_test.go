@@ -27,7 +27,7 @@ func replyTimes(start time.Time, arrivals []time.Time, interval time.Duration) [
 	return append(sent, answerDue(sent[len(sent)-1], receivedAt, interval))
 }
 
-func TestRepliesFallInStepWithThePeersHeartbeats(t *testing.T) {
+func TestHeartbeatRepliesSynchronizeWithPeersHeartbeats(t *testing.T) {
 	const interval = 20 * time.Second
 	start := time.Unix(1000, 0)
 	for phase := time.Duration(0); phase < 3*interval; phase += interval / 16 {
@@ -65,7 +65,7 @@ func sessionAfterHeartbeat(self, peer ordering.DeviceKey, f *wire.Heartbeat) *se
 	return s
 }
 
-func TestOnlyTheHigherKeyRepliesAndNeverToAReleasedVersion(t *testing.T) {
+func TestOnlyHigherKeyEchoesHeartbeatsAndNeverToOlderVersion(t *testing.T) {
 	low, high := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	current, released := &wire.Heartbeat{OnDemand: true}, &wire.Heartbeat{}
 

@@ -129,7 +129,7 @@ func TestKilledProcessIsDownAndUpAgainAfterItsRestart(t *testing.T) {
 	}
 }
 
-func TestProcessRestartedAtOnceIsUpBeforeItsSilenceIsJudged(t *testing.T) {
+func TestProcessRestartedImmediatelyReconnectsWithin3s(t *testing.T) {
 	for name, listen := range map[string][]string{"tcp": onTCP, "quic": onQUIC} {
 		t.Run(name, func(t *testing.T) {
 			a := start(t, 1, func(c *Config) { c.Listen = listen })
@@ -153,7 +153,7 @@ func TestProcessRestartedAtOnceIsUpBeforeItsSilenceIsJudged(t *testing.T) {
 	}
 }
 
-func TestAProcessStopsSoon(t *testing.T) {
+func TestProcessShutsDownWithin2s(t *testing.T) {
 	_, b := pair(t)
 	began := time.Now()
 	if err := b.stop(); err != nil {
@@ -164,7 +164,7 @@ func TestAProcessStopsSoon(t *testing.T) {
 	}
 }
 
-func TestAProcessJudgesSilenceAlsoWhileItsWriterWaits(t *testing.T) {
+func TestProcessDetectsSilentPeerEvenWhileWriterIsBlocked(t *testing.T) {
 	a := start(t, 1)
 	fake, d, _ := mute(t, a)
 	defer fake.Close()

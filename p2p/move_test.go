@@ -47,7 +47,7 @@ func (x *node) way(to *node) Peer {
 	return Peer{}
 }
 
-func TestAMemberRelaysUntilThereIsADirectWay(t *testing.T) {
+func TestSessionMovesFromRelayToDirectConnectionWithoutLoss(t *testing.T) {
 	a, b := apart(t)
 	both := [][2]*node{{a, b}, {b, a}}
 	a.Remember(b.Self(), b.Addrs())

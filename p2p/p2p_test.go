@@ -310,7 +310,7 @@ func testRun(seed byte, seq uint64, body int) ordering.Run {
 	return ordering.SignRun(key, e).Run()
 }
 
-func TestHelloGoesBothWays(t *testing.T) {
+func TestBothPeersReceiveEachOthersHello(t *testing.T) {
 	for name, listen := range map[string][]string{"tcp": onTCP, "quic": onQUIC, "both": onBoth} {
 		t.Run(name, func(t *testing.T) {
 			a := start(t, 1, func(c *Config) { c.Listen = listen })
@@ -327,7 +327,7 @@ func TestHelloGoesBothWays(t *testing.T) {
 	}
 }
 
-func TestOneSidedMembershipConnects(t *testing.T) {
+func TestPeersConnectWhenOnlyOneKnowsTheOtherAsMember(t *testing.T) {
 	for _, seeds := range [][2]byte{{1, 2}, {2, 1}} { // whichever key is the smaller
 		a, b := start(t, seeds[0]), start(t, seeds[1])
 		a.Remember(b.Self(), b.Addrs())
@@ -484,7 +484,7 @@ func TestKilledPeerIsDownAndUpAgainAfterItsRestart(t *testing.T) {
 }
 
 // A restored backup may run while the original still does.
-func TestTwoProgramsOfOneDeviceDoNotTakeTurns(t *testing.T) {
+func TestTwoInstancesWithSameDeviceKeyAreDetectedAndDoNotFlap(t *testing.T) {
 	a, original := pair(t)
 	restored := start(t, 2)
 	befriend(a, restored)
@@ -517,7 +517,7 @@ func TestTwoProgramsOfOneDeviceDoNotTakeTurns(t *testing.T) {
 }
 
 // The alarm asks people to stop one of two programs.
-func TestTwinReportIsAcceptedOnlyFromMembers(t *testing.T) {
+func TestDuplicateDeviceReportIsAcceptedOnlyFromMembers(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	b.Remember(a.Self(), a.Addrs())
 	b.keeps([]ordering.DeviceKey{a.Self()}) // for a, b is a stranger
@@ -888,7 +888,7 @@ func TestFetchBelowMinimumRateFailsAsTooSlow(t *testing.T) {
 }
 
 // On a slow link, a piece takes longer than another frame may.
-func TestAPieceOfAFileMayTakeLong(t *testing.T) {
+func TestFilePieceMayArriveAfterNormalRequestTimeout(t *testing.T) {
 	if !testenv.Long() {
 		t.Skip("waits for 11 s")
 	}
@@ -1188,7 +1188,7 @@ func TestHealthMayBeSetBeforeRun(t *testing.T) {
 	}
 }
 
-func TestAPortThatAnotherProgramHasIsFoundOut(t *testing.T) {
+func TestCheckListenReportsPortInUseAndInvalidAddresses(t *testing.T) {
 	free := []string{"/ip4/127.0.0.1/tcp/0", "/ip4/127.0.0.1/udp/0/quic-v1"}
 	if err := CheckListen(Config{Listen: free}); err != nil {
 		t.Error(err)
@@ -1217,7 +1217,7 @@ func TestAPortThatAnotherProgramHasIsFoundOut(t *testing.T) {
 	}
 }
 
-func TestPeerIDsAndDevicesConvert(t *testing.T) {
+func TestDeviceKeyConvertsToPeerIDAndBack(t *testing.T) {
 	d := ordering.DeviceKey(testKey(1).Public().(ed25519.PublicKey))
 	id, err := peer.Decode(PeerIDOf(d))
 	if err != nil {

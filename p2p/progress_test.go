@@ -21,7 +21,7 @@ func TestFileProgressIsReportedBeforePieceIsComplete(t *testing.T) {
 	}
 }
 
-func TestTheCallerOfFileMayKeepThePieces(t *testing.T) {
+func TestFilePieceBuffersAreNotReusedAfterCallback(t *testing.T) {
 	a, b := pair(t)
 	put(a.scribe, &a.scribe.file, func(_ wire.FileRequest, send func(wire.Frame) error) error {
 		return errors.Join(send(&wire.FilePiece{Data: []byte("the first")}), send(&wire.FilePiece{Index: 1, Data: []byte("second")}))

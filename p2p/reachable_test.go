@@ -14,7 +14,7 @@ import (
 	"tertulia/p2p/internal/transports"
 )
 
-func TestOnlyAPublicNameOpensALocalNodeToTheInternet(t *testing.T) {
+func TestLocalNodeCountsAsInternetReachableOnlyWithPublicDNSName(t *testing.T) {
 	for name, want := range map[string]bool{"": false, "box.local": false, "box.example.org": true} {
 		if got := start(t, 1, func(c *Config) { c.DNSName = name }).OpenToInternet(); got != want {
 			t.Errorf("with the name %q: open is %t", name, got)
@@ -22,7 +22,7 @@ func TestOnlyAPublicNameOpensALocalNodeToTheInternet(t *testing.T) {
 	}
 }
 
-func TestMappedAddressIsOpenOnlyIfPublic(t *testing.T) {
+func TestMappedAddressCountsAsReachableOnlyIfPublic(t *testing.T) {
 	for text, want := range map[string]bool{"/ip4/1.2.3.4/tcp/1": true, "/ip4/192.168.0.2/tcp/1": false} {
 		external := ma.StringCast(text)
 		b := &base{own: netaddr.NewOwn()}
@@ -37,7 +37,7 @@ func TestMappedAddressIsOpenOnlyIfPublic(t *testing.T) {
 	}
 }
 
-func TestRelayAddressIsOpenOnlyAtABootstrapNode(t *testing.T) {
+func TestRelayAddressCountsAsReachableOnlyViaBootstrapNode(t *testing.T) {
 	for _, bootstrap := range []bool{false, true} {
 		relay, x := start(t, 1, func(c *Config) { c.Bootstrap = bootstrap }), start(t, 2)
 		x.Meet(relay.Addrs())

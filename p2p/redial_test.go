@@ -71,7 +71,7 @@ func startResolving(t *testing.T) *node {
 	})
 }
 
-func TestWithoutBudgetOnlyKnocksFindAPeer(t *testing.T) {
+func TestExhaustedRedialBudgetAllowsOnlyTCPProbesAndLocalDials(t *testing.T) {
 	for name, c := range map[string]struct {
 		listen []string
 		host   string
@@ -101,7 +101,7 @@ func TestWithoutBudgetOnlyKnocksFindAPeer(t *testing.T) {
 	}
 }
 
-func TestKnockFailsIfAnotherNodeListensAtAddress(t *testing.T) {
+func TestPresenceProbeFailsIfAnotherNodeListensAtAddress(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	other := start(t, 3, func(c *Config) { c.Listen = onTCP })
 	if a.answersAt(t.Context(), b.host.ID(), other.host.Addrs()[0], patience) {
@@ -109,7 +109,7 @@ func TestKnockFailsIfAnotherNodeListensAtAddress(t *testing.T) {
 	}
 }
 
-func TestAKnownRemoteAddressDoesNotEndTheBackoff(t *testing.T) {
+func TestRelearningKnownRemoteAddressDoesNotResetBackoff(t *testing.T) {
 	a, b := startResolving(t), start(t, 2)
 	info := peer.AddrInfo{ID: b.host.ID(), Addrs: []ma.Multiaddr{ma.StringCast("/dns4/peer.test/tcp/1")}}
 	if first, second := a.learnAddrs(info), a.learnAddrs(info); !first || second {
@@ -117,7 +117,7 @@ func TestAKnownRemoteAddressDoesNotEndTheBackoff(t *testing.T) {
 	}
 }
 
-func TestRepeatedJoinsKeepToTheBudget(t *testing.T) {
+func TestRepeatedJoinAttemptsRespectRedialBudget(t *testing.T) {
 	for _, c := range []struct {
 		listen []string
 		found  bool

@@ -79,7 +79,7 @@ func TestHangingDialDoesNotBlockConnectionByNewRoute(t *testing.T) {
 	}
 }
 
-func TestTheLargerKeyDialsANeighbourToo(t *testing.T) {
+func TestNodeWithLargerKeyAlsoDialsLANNeighbour(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	if a.Self().Compare(b.Self()) < 0 {
 		a, b = b, a
@@ -199,7 +199,7 @@ func TestRelayReservationToleratesClockSkew(t *testing.T) {
 	}
 }
 
-func TestAMemberWithAnotherVersionIsAnObstacle(t *testing.T) {
+func TestProtocolVersionMismatchIsReportedAsConnectionObstacle(t *testing.T) {
 	for version, want := range map[int]error{1: ErrOlder, 3: ErrNewer} {
 		told := wake.New()
 		a := start(t, 1, func(c *Config) { c.CausesChanged = told.Wake })

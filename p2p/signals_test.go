@@ -89,7 +89,7 @@ func TestDigestAndReplicaStatusDoNotCountAsTraffic(t *testing.T) {
 	}
 }
 
-func TestTypingIsTrafficOnlyWithAPeerThatCountsItToo(t *testing.T) {
+func TestTypingCountsAsLinkActivityOnlyIfPeerSupportsIt(t *testing.T) {
 	var s session
 	typing, receipts := room(&ordering.Ephemeral{Typing: &ordering.Typing{}}), room(&ordering.Ephemeral{})
 	if s.isTraffic(typing) {

@@ -15,7 +15,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestPushesWaitInTheOutboxUntilTheFirstAreConfirmed(t *testing.T) {
+func TestFurtherPushesAreHeldUntilFirstIsAcknowledged(t *testing.T) {
 	a := start(t, 1)
 	fake, d, s := mute(t, a)
 	defer fake.Close()
@@ -39,7 +39,7 @@ func TestPushesWaitInTheOutboxUntilTheFirstAreConfirmed(t *testing.T) {
 	}
 }
 
-func TestAFileWaitsForItsProbes(t *testing.T) {
+func TestFileTransferBlocksUntilFlowControlProbeIsAnswered(t *testing.T) {
 	a, b := pair(t)
 	probed := make(chan struct{}, 1)
 	b.host.SetStreamHandler(ping.ID, func(network.Stream) { probed <- struct{}{} }) // and no answer
@@ -92,7 +92,7 @@ func (d dribble) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestAPartOfAFrameIsASignOfLife(t *testing.T) {
+func TestPartialFrameClearsSuspicionOfPeer(t *testing.T) {
 	a := start(t, 1)
 	fake, d, s := mute(t, a)
 	defer fake.Close()

@@ -143,7 +143,7 @@ func ended(t *testing.T, s network.Stream) {
 	}
 }
 
-func TestStrangersHaveLittleTimeForARequest(t *testing.T) {
+func TestStrangersIdleStreamsTimeOutQuickly(t *testing.T) {
 	a := start(t, 1)
 	a.idle = 200 * time.Millisecond
 	h, _ := stranger(t, 2, a)

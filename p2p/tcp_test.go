@@ -12,7 +12,7 @@ import (
 	quicgo "github.com/quic-go/quic-go"
 )
 
-func TestANeighbourIsDialledFromANewPort(t *testing.T) {
+func TestLANNeighbourIsDialledFromEphemeralPort(t *testing.T) {
 	a, b := start(t, 1), start(t, 2, func(c *Config) { c.Listen = onTCP })
 	a.Meet(b.Addrs())
 	a.await(t, "up", b.Self())

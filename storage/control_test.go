@@ -135,7 +135,7 @@ func TestStoredControlStateMatchesSavedApplyModel(t *testing.T) {
 	}
 }
 
-func TestARoomWithoutAControlLogHasNone(t *testing.T) {
+func TestControlReturnsEmptyStateForRoomWithoutLog(t *testing.T) {
 	s := open(t, t.TempDir())
 	saved, mark, err := s.Control(t.Context(), testRoom(1))
 	if err != nil || mark != nil || fmt.Sprintf("%+v", saved) != fmt.Sprintf("%+v", control.Saved{}) {
@@ -143,7 +143,7 @@ func TestARoomWithoutAControlLogHasNone(t *testing.T) {
 	}
 }
 
-func TestAFoundedLogIsReadBackAndOpens(t *testing.T) {
+func TestInitialControlLogSurvivesRestart(t *testing.T) {
 	s := openAgain(t)
 	room := testRoom(1)
 	creator := newAuthor(1, room).origin

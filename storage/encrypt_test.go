@@ -72,7 +72,7 @@ func TestEncryptingPlainDatabaseKeepsCommitsFromItsWAL(t *testing.T) {
 }
 
 // The child encrypts a plain database and is killed as soon as its copy has so many bytes.
-func TestEncryptingOutlastsAKill(t *testing.T) {
+func TestEncryptingPlainDatabaseSurvivesKill(t *testing.T) {
 	last := bytes.Repeat([]byte("goodbye all "), 1<<19)
 	dir := plainDir(t, last)
 	for _, length := range []int64{0, 1, 4 << 20, 1 << 40} {

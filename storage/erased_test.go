@@ -95,7 +95,7 @@ func TestErasedTextLeavesNoCopyAfterRowsMove(t *testing.T) {
 	wantNone("after the next change")
 }
 
-func TestTheRepeatOfAnErasedLineIsFound(t *testing.T) {
+func TestRepeatsOfErasedReturnsDuplicateOfErasedMessage(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	for _, a := range []*author{newAuthor(1, room), newAuthor(2, room)} {
 		ts := uint64(a.origin.Instance[0]) * 10
@@ -106,7 +106,7 @@ func TestTheRepeatOfAnErasedLineIsFound(t *testing.T) {
 	wantTexts(t, "repeats", rows, err, "secret")
 }
 
-func TestTheVoidEditOfAnErasedLineIsFound(t *testing.T) {
+func TestRepeatsOfErasedReturnsVoidEditOfErasedMessage(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	a := newAuthor(1, room)
 	for i, text := range []string{"secret", "kept"} {

@@ -40,7 +40,7 @@ func TestARunningTimerSurvivesTheUpgrade(t *testing.T) {
 	}
 }
 
-func TestAMessageAlsoDisappearsFromACopyThatWasSetAside(t *testing.T) {
+func TestDisappearAlsoErasesTextInSetAsideCopy(t *testing.T) {
 	s, w, ctx := open(t, t.TempDir()), oneMessage(), t.Context()
 	e := w.Entries[0].Entry
 	must(0, s.Commit(ctx, w))(t)
@@ -55,7 +55,7 @@ func TestAMessageAlsoDisappearsFromACopyThatWasSetAside(t *testing.T) {
 	}
 }
 
-func TestAWithheldMessageIsUnreadOnceItIsRevealed(t *testing.T) {
+func TestWithheldMessageCountsAsUnreadOnlyOnceRevealed(t *testing.T) {
 	s, w, ctx := open(t, t.TempDir()), oneMessage(), t.Context()
 	message := &w.Entries[0]
 	id := message.Entry.ID()

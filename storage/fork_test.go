@@ -92,7 +92,7 @@ func TestInstalledSnapshotSelectsShownForkBranch(t *testing.T) {
 	wantLines(t, s, room, "installed", "one", "deux", "three")
 }
 
-func TestRunsOfAllBranchesAreServed(t *testing.T) {
+func TestRunsAreServedFromEveryForkBranch(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	chain, beside := forked(t, s, room)

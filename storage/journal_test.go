@@ -238,7 +238,7 @@ func TestANewAuthorIsJournaledAndSurvivesAKill(t *testing.T) {
 	}
 }
 
-func TestAnErasureShortensTheDelayOfMaintenance(t *testing.T) {
+func TestErasureSchedulesMaintenanceSooner(t *testing.T) {
 	m := openMortal(t, t.TempDir())
 	m.w.scrub = false
 	check(t, m.put(&Write{Room: ordering.RoomID{1}, Mark: []byte("1")}))

@@ -99,7 +99,7 @@ func TestKillKeepsAcknowledgedCommitsAndReleasesLock(t *testing.T) {
 	}
 }
 
-func TestAKillBeforeTheFirstTableIsNoDamage(t *testing.T) {
+func TestDatabaseOpensAfterKillDuringFirstTransaction(t *testing.T) {
 	dir := t.TempDir()
 	key, err := datakey.Access{}.Open(dir, true)
 	if err != nil {
@@ -155,7 +155,7 @@ func TestADirectoryIsPrivate(t *testing.T) {
 	}
 }
 
-func TestShortKeyIDsAndRoomsBeingJoinedMoveToVersionSeven(t *testing.T) {
+func TestMigrationToVersion7ConvertsShortKeyIDsAndPendingJoins(t *testing.T) {
 	dir, room, short := t.TempDir(), testRoom(1), ordering.KeyID{1, 2, 3, 4, 5, 6, 7, 8}
 	old, err := dbfile.File{Path: filepath.Join(dir, DatabaseFile)}.OpenWriter()
 	if err != nil {
@@ -198,7 +198,7 @@ func TestShortKeyIDsAndRoomsBeingJoinedMoveToVersionSeven(t *testing.T) {
 	}
 }
 
-func TestAFailedMigrationLeavesTheVersionBefore(t *testing.T) {
+func TestFailedMigrationStepIsRolledBack(t *testing.T) {
 	s, err := Open(t.TempDir(), datakey.Access{})
 	if err != nil {
 		t.Fatal(err)
@@ -289,7 +289,7 @@ func TestForeignNewerOrCorruptDatabaseIsRefusedUnmodified(t *testing.T) {
 	}
 }
 
-func TestRoomsSettingsAndPeersAreKept(t *testing.T) {
+func TestRoomsSettingsAndPeersSurviveReopen(t *testing.T) {
 	dir := t.TempDir()
 	room := Room{
 		ID: testRoom(1), Name: "lobby", State: "joining", Reason: "asking", Invite: "tertulia:x", Via: ordering.DeviceKey{3},

@@ -103,7 +103,7 @@ func TestPagingWorksFromStaleTailPlace(t *testing.T) {
 	wantTexts(t, "by arrival", rows, err, "1", "2", "3")
 }
 
-func TestAFinalThatDoesNotFitIsRefused(t *testing.T) {
+func TestInconsistentFinalRecordIsRefusedAndRolledBack(t *testing.T) {
 	room := testRoom(1)
 	a := newAuthor(1, room)
 	one, two, three := a.say(1, "one"), a.say(2, "two"), a.say(3, "three")
@@ -179,7 +179,7 @@ func resume(t *testing.T, s *Store, room ordering.RoomID, mark []byte) *linear.L
 	return l
 }
 
-func TestAListResumesFromTheDiskAndFromASnapshot(t *testing.T) {
+func TestFinalListResumesFromDiskAndFromSnapshot(t *testing.T) {
 	s := open(t, t.TempDir())
 	founder := newAuthor(1, ordering.RoomID{})
 	genesis := founder.entry(1, ordering.KindGenesis, nil, "")

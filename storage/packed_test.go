@@ -75,7 +75,7 @@ func wantSigned(t *testing.T, s *Store, when string, want []Entry) {
 	}
 }
 
-func TestPackedEntriesStayAsTheyWereSigned(t *testing.T) {
+func TestPackedEntriesLoadExactlyAsSigned(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	all := variousMessages(newAuthor(1, room))
 	keep(t, s, &Write{Room: room, Keys: []ordering.RoomKey{testKey}, Entries: all[:100]})
@@ -164,7 +164,7 @@ func TestBatchIsStoredInBriefFormOnlyIfIdenticalRunsAreStored(t *testing.T) {
 	}
 }
 
-func TestBothEncodingsOfAnOutlinesFinalsAreRead(t *testing.T) {
+func TestOutlineFinalsDecodeFromBriefAndLongEncodings(t *testing.T) {
 	var want []linear.Recent
 	var finals []outlinedFinal
 	var entries []*ordering.Entry

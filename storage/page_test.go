@@ -12,7 +12,7 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-func TestPagesAreCutFromThePredictedOrder(t *testing.T) {
+func TestPagesListTentativeLinesInPredictedFinalOrder(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a, b := newAuthor(1, room), newAuthor(2, room)
@@ -131,7 +131,7 @@ func TestOnlyFirstOrderedCopyOfRepeatedMessageIsShown(t *testing.T) {
 	}
 }
 
-func TestSearchTakesAnyText(t *testing.T) {
+func TestSearchTreatsQuerySyntaxAndInvalidBytesAsPlainText(t *testing.T) {
 	s := open(t, t.TempDir())
 	room, other := testRoom(1), testRoom(2)
 	a, b := newAuthor(1, room), newAuthor(2, other)

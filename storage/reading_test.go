@@ -12,7 +12,7 @@ import (
 	"tertulia/storage/datakey"
 )
 
-func TestAReceiptOnlyGrowsAndOutlastsARestart(t *testing.T) {
+func TestReadReceiptNeverMovesBackAndSurvivesRestart(t *testing.T) {
 	dir, room := t.TempDir(), testRoom(1)
 	s := must(Open(dir, datakey.Access{}))(t)
 	stop := run(t, s)
@@ -194,7 +194,7 @@ func TestPageIsConsistentWhileLinesBecomeFinal(t *testing.T) {
 	}
 }
 
-func TestOnlyReadingAdvancesTheReceipt(t *testing.T) {
+func TestReadReceiptAdvancesOnlyOverLinesThatWereRead(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	a := newAuthor(1, room)
 	ignored, read, readEarly, late := a.say(1, "blocked"), a.say(2, "read"), a.say(5, "read early"), newAuthor(2, room).say(4, "late")

@@ -98,7 +98,7 @@ func TestSetAsideResetsRoomAndKeepsOldCopyReadable(t *testing.T) {
 	}
 }
 
-func TestARoomIsSetAsideWholeOrNotAtAll(t *testing.T) {
+func TestSetAsideIsAtomic(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)
@@ -198,7 +198,7 @@ const wordsOfVersionFour = withoutMoves + `DROP TABLE dismissed; DROP INDEX line
 	CREATE INDEX lines_shown ON entries (room, place, was_read) WHERE hidden = 0 AND place IS NOT NULL;
 	PRAGMA user_version = 4;`
 
-func TestWordsOfVersionFourAreFoundByRoom(t *testing.T) {
+func TestSearchIndexMigratedFromVersion4FiltersByRoom(t *testing.T) {
 	dir := t.TempDir()
 	s, err := Open(dir, datakey.Access{})
 	if err != nil {

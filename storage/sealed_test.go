@@ -47,7 +47,7 @@ func TestUnreadableLineWithCopiedStampDoesNotHideOriginal(t *testing.T) {
 	}
 }
 
-func TestAnUnreadableLineIsNotFoundByItsClient(t *testing.T) {
+func TestClientIDLookupIgnoresUndecryptedLines(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	said := newAuthor(2, room).handed(5, seed(50), "id", "words")
@@ -139,7 +139,7 @@ func TestDecryptedLineReplacesPreviewOfItsRepeat(t *testing.T) {
 	}
 }
 
-func TestSealedNamesTheKeysOfUnreadableLines(t *testing.T) {
+func TestSealedListsKeyIDsNeededByUndecryptedLines(t *testing.T) {
 	s := open(t, t.TempDir())
 	room, other := testRoom(1), testRoom(2)
 	a, b := newAuthor(1, room), newAuthor(2, other)
@@ -229,7 +229,7 @@ func TestFailedSingleCommitIsRolledBack(t *testing.T) {
 	wantTexts(t, "page", rows, err, "one", "fine")
 }
 
-func TestPreviewsAreSeenAfterARestart(t *testing.T) {
+func TestPreviewLinesSurviveRestartUntilCleared(t *testing.T) {
 	dir := t.TempDir()
 	room := testRoom(1)
 	a := newAuthor(1, room)

@@ -43,7 +43,7 @@ func TestSearchFindsLinesAddedAfterARoomIsDropped(t *testing.T) {
 	}
 }
 
-func TestForgottenWordsAreNotFound(t *testing.T) {
+func TestSearchOmitsErasedMessages(t *testing.T) {
 	s := open(t, t.TempDir())
 	room := testRoom(1)
 	a := newAuthor(1, room)

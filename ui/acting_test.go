@@ -40,7 +40,7 @@ func TestCtrlUpAfterJumpStartsAtJumpTarget(t *testing.T) {
 	}
 }
 
-func TestJumpButtonsStayInsideALowList(t *testing.T) {
+func TestJumpButtonsStayInsideMessageListInShortWindow(t *testing.T) {
 	_, s, all := withNews(t)
 	view := s.win.room
 	view.Pins.Set(all[:1], true)
@@ -58,7 +58,7 @@ func TestJumpButtonsStayInsideALowList(t *testing.T) {
 	s.pictureIfAsked("acting-jump")
 }
 
-func TestLettersWithoutAFontAreBoxesAndAreExplainedOnce(t *testing.T) {
+func TestMissingGlyphsAreDrawnAsBoxesWithOneTimeFontNotice(t *testing.T) {
 	m := fakenode.Message(0, "Ana")
 	m.Text = "see \U00030000\U00030001\U00030002 你好，世界" // common fonts lack the first three
 	_, s := among(t, m)
@@ -114,7 +114,7 @@ func TestTheCaptionOfAnAlbumIsCopiedFromAnyPicture(t *testing.T) {
 	}
 }
 
-func TestTheChooserOpensWhereItWasClosed(t *testing.T) {
+func TestFileChooserReopensInLastFolder(t *testing.T) {
 	_, s := inGallery(t, 3, nil, nil)
 	folder := filepath.Dir(tempFile(t, "a.txt")) + files.Separator
 	s.win.uploads.ChooseFile()
@@ -125,7 +125,7 @@ func TestTheChooserOpensWhereItWasClosed(t *testing.T) {
 	s.Until("the file again", func() bool { return s.draws("a.txt") })
 }
 
-func TestAReadableExportCanBeOpenedAndItsDialogTakesTheFocusRing(t *testing.T) {
+func TestExportSavedDialogOffersOpenAndTakesFocusRingFromComposer(t *testing.T) {
 	_, s := inRooms(t)
 	field := s.win.room.Editor.Field
 	s.win.room.ShowSaved("Exported", "/a/b.html", "", true)
@@ -138,7 +138,7 @@ func TestAReadableExportCanBeOpenedAndItsDialogTakesTheFocusRing(t *testing.T) {
 	}
 }
 
-func TestACaptionLeavesTheDraftOfAConversationThatIsNoLongerOpen(t *testing.T) {
+func TestSendingCaptionClearsItsRoomsDraftAfterSwitchingRooms(t *testing.T) {
 	s := newStage(t, longRooms())
 	s.Until("the first room", func() bool { return s.loadedRoom() == "a" })
 	s.win.room.Editor.Field.SetText("Look")

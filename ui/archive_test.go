@@ -48,7 +48,7 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	s.WaitForCalls(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
 }
 
-func TestANewcomerImportsFromTheFirstScreenAndUnderThePlus(t *testing.T) {
+func TestImportIsOfferedInOnboardingAndNewConversationDialog(t *testing.T) {
 	n := fakenode.New()
 	n.State.Username = "Ana"
 	s := newStage(t, n)

@@ -132,7 +132,7 @@ func (s *stage) untilPlaceholder(name string, fits func(*chat.File) bool) (key s
 func isNotSent(f *chat.File) bool  { return f.State == chat.FileFailed }
 func isUploaded(f *chat.File) bool { return f.State == chat.FileComing && f.Here == f.Size }
 
-func TestAFailedFileCanBeReviewedAndCancelReturnsTheCaption(t *testing.T) {
+func TestFailedUploadReopensForReviewAndCancelRestoresCaption(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	test.Type(s.win.room.Editor.Field, "look")
 	gone := tempFile(t, "gone")
@@ -160,7 +160,7 @@ func TestAFailedFileCanBeReviewedAndCancelReturnsTheCaption(t *testing.T) {
 	}
 }
 
-func TestNoFileOfABatchIsSentBeforeADamagedOneIsWarnedOf(t *testing.T) {
+func TestDamagedFileWarningHoldsBackWholeUploadBatch(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	s.win.uploads.AttachPaths([]string{tempFile(t, "whole"), tempFile(t, "cut")})
 	s.untilAttached(2)

@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/drawtest"
 )
 
-func TestTheHolderOfAProxyTicksNoMoreThanTheSeatsOnEachBallot(t *testing.T) {
+func TestProxyBallotLimitsSelectionToNumberOfSeats(t *testing.T) {
 	agenda := cardOf(chat.CardAgenda, "Annual meeting", "Board", "Pay the board", "Other business")
 	agenda.Items[0].Number, agenda.Items[0].Now, agenda.Items[1].Parent, agenda.Items[2].Number = 1, true, "1", 2
 	election := cardOf(chat.CardElection, "The new board", "Ada", "Bo", "Cy", "Abstain")
@@ -32,7 +32,7 @@ func TestTheHolderOfAProxyTicksNoMoreThanTheSeatsOnEachBallot(t *testing.T) {
 	}
 }
 
-func TestATellerConfirmsTheCountFromTheBarWhichAlsoCallsTheSpeaker(t *testing.T) {
+func TestCardBarAnnouncesSpeakersTurnAndLetsTellerConfirmCount(t *testing.T) {
 	speakers := cardOf(chat.CardSpeakers, "Debate", "Ana")
 	speakers.Items[0].Now, speakers.Items[0].Own = true, true
 	roll := cardOf(chat.CardRoll, "Members")

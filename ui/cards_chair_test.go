@@ -14,7 +14,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestTheMenuOfASpeakerNamesThem(t *testing.T) {
+func TestSpeakerMenuShowsNameAndMovesSpeakerUp(t *testing.T) {
 	speakers := cardOf(chat.CardSpeakers, "Debate", "Kim", "Leo")
 	speakers.Chair = true
 	s := newMeeting(t, speakers)
@@ -30,7 +30,7 @@ func TestTheMenuOfASpeakerNamesThem(t *testing.T) {
 	s.moved(chat.Move{Do: chat.DoUp, Item: "2"})
 }
 
-func TestAVoteThatOpensComesIntoSightInTheSheet(t *testing.T) {
+func TestNewPollIsScrolledIntoViewInOpenCardsSheet(t *testing.T) {
 	speakers := cardOf(chat.CardSpeakers, "Debate", strings.Fields("Kim b c d e f")...)
 	speakers.Seconds, speakers.Items[0].Now, speakers.Items[0].Time = 60, true, time.Now()
 	s := newMeeting(t, cardOf(chat.CardQuestions, "Ask", strings.Fields("a b c d e f")...), speakers)

@@ -16,7 +16,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestTheFormOfADecisionScrollsAsOneAndFollowsTheFocus(t *testing.T) {
+func TestDecisionFormScrollsFocusedFieldIntoView(t *testing.T) {
 	s := newMeeting(t)
 	s.node.change(func() {
 		s.node.People = s.node.People[:1]
@@ -74,7 +74,7 @@ func TestTheFormOfADecisionScrollsAsOneAndFollowsTheFocus(t *testing.T) {
 	}
 }
 
-func TestTheBarKeepsTheSpeakerWhileNewerQuestionsAreOpen(t *testing.T) {
+func TestCardBarShowsCurrentSpeakerDespiteNewerQuestionList(t *testing.T) {
 	speakers := cardOf(chat.CardSpeakers, "Budget", "Dora", "Emil")
 	speakers.Chair, speakers.Items[0].Now = true, true
 	bar := newMeeting(t, speakers, cardOf(chat.CardQuestions, "Ask")).win.room.Cards.Bar

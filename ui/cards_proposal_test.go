@@ -8,7 +8,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestAProposalKeepsItsLinesAndSurvivesARefusal(t *testing.T) {
+func TestProposalFormKeepsMultilineTextAfterRejection(t *testing.T) {
 	agenda := cardOf(chat.CardAgenda, "Assembly", "Roof")
 	agenda.Items[0].Point, agenda.Items[0].Number, agenda.Items[0].Now = chat.PointItem, 1, true
 	s := newMeeting(t, agenda)

@@ -159,7 +159,7 @@ func (s *meeting) press(keys ...fyne.KeyName) {
 	}
 }
 
-func TestAClickVotesAndARefusalLeavesTheComposerEmpty(t *testing.T) {
+func TestClickCastsVoteAndRejectedVoteIsNotRestoredToComposer(t *testing.T) {
 	poll := cardOf(chat.CardPoll, "Lunch?", "soup", "salad")
 	poll.Chair = true
 	s := newMeeting(t, poll)
@@ -185,7 +185,7 @@ func TestAClickVotesAndARefusalLeavesTheComposerEmpty(t *testing.T) {
 	}
 }
 
-func TestTicksBecomeOneVote(t *testing.T) {
+func TestCheckedOptionsAreSentAsOneVote(t *testing.T) {
 	poll := cardOf(chat.CardPoll, "Days?", "Monday", "Tuesday", "Friday")
 	poll.Several, poll.Items[1].Chosen = true, true
 	s := newMeeting(t, poll)
@@ -234,7 +234,7 @@ func TestCardBarOpensKeyboardNavigableSheetOfAllCards(t *testing.T) {
 	}
 }
 
-func TestTheFormOfAPollGrowsAndLosesNothing(t *testing.T) {
+func TestPollFormAddsOptionFieldsAndKeepsInputAfterErrors(t *testing.T) {
 	s := newMeeting(t)
 	lines := s.form(0)
 	test.Type(s.win.win.Canvas().Focused(), "Capital?")
@@ -262,7 +262,7 @@ func TestTheFormOfAPollGrowsAndLosesNothing(t *testing.T) {
 	}
 }
 
-func TestADecisionNamesThePeopleWhoAreTicked(t *testing.T) {
+func TestDecisionFormValidatesQuorumAndSendsCheckedVoters(t *testing.T) {
 	s := newMeeting(t)
 	lines := s.form(1)
 	if !s.Reads("ten names") || !s.Reads("until they write something here: Carla") {
@@ -379,7 +379,7 @@ func TestAPostedResultNamesOnlyTheTitleAndTheOutcome(t *testing.T) {
 	}
 }
 
-func TestTheQuestionBeforeARemovalSaysThatABallotStillCounts(t *testing.T) {
+func TestRemoveMemberDialogNotesThatBallotStillCounts(t *testing.T) {
 	s := newMeeting(t, cardOf(chat.CardPoll, "Lunch?", "soup", "salad"))
 	room, _ := s.win.shown.OpenedRoom()
 	s.win.dialogs.Do(s.win.dialogs.Actions().Remove(&room, &chat.Member{Title: "Bruno", PeerID: "2"}))

@@ -150,7 +150,7 @@ func TestTheChairRunsAMeetingFromThePanelBesideTheConversation(t *testing.T) {
 	}
 }
 
-func TestInASmallWindowTheChairFindsOneOf500AndOpensAPaperBallot(t *testing.T) {
+func TestChairSearchesRollOf500AndOpensPaperBallotInSmallWindow(t *testing.T) {
 	s := newAssembly(t, 600, 360)
 	sheet := []string{"Name\tVotes"}
 	for i := range 500 {

@@ -14,7 +14,7 @@ import (
 	"tertulia/ui/internal/files"
 )
 
-func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
+func TestChooserSelectsFilesByKeyboardAndWarnsOfTIFFMetadata(t *testing.T) {
 	_, s := inGallery(t, 3, nil, nil)
 	folder := filepath.Dir(tempFile(t, "a b.txt"))
 	if err := os.WriteFile(filepath.Join(folder, "scan"), []byte("II*\x00"), 0o600); err != nil {
@@ -32,7 +32,7 @@ func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
 	}
 }
 
-func TestAFileIsSavedOnce(t *testing.T) {
+func TestOpeningAndSavingSameFileWritesOneCopy(t *testing.T) {
 	_, s := inGallery(t, 3, []byte("zip"), nil)
 	home := t.TempDir()
 	t.Setenv("HOME", home)

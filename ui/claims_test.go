@@ -34,7 +34,7 @@ func TestAnAdminConfirmsANewBrowserByItsNumberOrRefusesIt(t *testing.T) {
 	s.Until("the bar is gone", answered)
 }
 
-func TestMergingNeedsAChoiceOfTheRemainingEntry(t *testing.T) {
+func TestMergingUsersRequiresChoosingWhichOneRemains(t *testing.T) {
 	n, s := inRooms(t)
 	changeNode(n, func() { n.People[1].People = fakenode.OnPhones(2) })
 	room := *s.room("a")

@@ -39,7 +39,7 @@ func TestEscapeAsksBeforeItDiscardsWhatWasWritten(t *testing.T) {
 	}
 }
 
-func TestAShortWindowShowsOneBarAndStepsThroughTheOthers(t *testing.T) {
+func TestShortWindowShowsOneBannerAndCyclesThroughTheOthers(t *testing.T) {
 	_, s := inRooms(t)
 	view := s.win.room
 	shows := func(text string) (found bool) {

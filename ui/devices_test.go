@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestANewDeviceTakesOnlyAWholeLinkCode(t *testing.T) {
+func TestLinkDeviceDialogRejectsTruncatedCode(t *testing.T) {
 	s := newStage(t, fakenode.New())
 	s.Until("the welcome", s.win.onboarding.Root.Visible)
 	s.win.onboarding.Return.OnTapped()

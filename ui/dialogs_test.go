@@ -16,7 +16,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestAMenuLeavesTheConversationInSight(t *testing.T) {
+func TestOpenMenuDoesNotStopMessagesFromBeingMarkedRead(t *testing.T) {
 	_, s := inRooms(t)
 	s.win.menu.showForOpen(fyne.Position{})
 	s.Until("the menu", s.SheetOpen)
@@ -90,7 +90,7 @@ func TestTheInfoOfADirectConversationIsTheProfileOfThePerson(t *testing.T) {
 	s.Until("the question", func() bool { return s.Button(phrase.Remove) != nil })
 }
 
-func TestOnePictureIsChosenByKeysAmongThumbnails(t *testing.T) {
+func TestPictureChooserShowsThumbnailsAndSelectsWithEnter(t *testing.T) {
 	_, s := inRooms(t)
 	home := filepath.Dir(tempFile(t, "a.pdf"))
 	t.Setenv("HOME", home)

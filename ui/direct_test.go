@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
+func TestPersonDialogCanBlockOrOpenDirectConversation(t *testing.T) {
 	n, s := inRooms(t)
 	m := chat.Member{Title: "Bob", People: []chat.Person{{Name: "Bob", ID: "bob", Owner: true}}}
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
@@ -28,7 +28,7 @@ func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
 	}
 }
 
-func TestADirectRequestStandsInPlaceOfTheComposer(t *testing.T) {
+func TestDirectRequestReplacesComposerUntilAccepted(t *testing.T) {
 	n, s := inRooms(t)
 	n.Mu.Lock()
 	n.ChangeRoom("a", func(r *chat.Room) { r.Kind, r.Waiting = chat.Direct, chat.Waiting{Reason: chat.WaitRequest} })

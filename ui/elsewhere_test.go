@@ -188,7 +188,7 @@ func TestDifferentMessageOrderAfterFailoverShowsWarning(t *testing.T) {
 	}
 }
 
-func TestAFurtherLinkIsAddedWhileTheNodeIsSilent(t *testing.T) {
+func TestAddingAttachLinkWhileNodeIsUnreachableDeliversQueuedMessage(t *testing.T) {
 	first, second := newAbroad(), newAbroad()
 	used := attachLink("Ana")
 	s := newStageWith(t, nil, Config{Source: first.source(), Links: func() string { return used }, Use: func(_ context.Context, links string) (Source, error) {

@@ -141,7 +141,7 @@ func (n *profileNode) SetRoomPicture(_ context.Context, _ string, jpeg []byte) e
 	return nil
 }
 
-func TestOneFormSavesTheNameTheDescriptionAndTheCroppedPicture(t *testing.T) {
+func TestRoomEditFormSavesNameDescriptionAndCroppedPicture(t *testing.T) {
 	wide := image.NewRGBA(image.Rect(0, 0, 300, 100))
 	draw.Draw(wide, wide.Rect, image.White, image.Point{}, draw.Src)
 	draw.Draw(wide, image.Rect(0, 0, 100, 100), image.NewUniform(color.Black), image.Point{}, draw.Src)
@@ -182,7 +182,7 @@ func TestOneFormSavesTheNameTheDescriptionAndTheCroppedPicture(t *testing.T) {
 	}
 }
 
-func TestAWindowWithoutItsRoomListSaysThatTheNetworkIsGone(t *testing.T) {
+func TestNoNetworkWarningIsShownOnceAtEveryWindowSize(t *testing.T) {
 	n, s := inRooms(t)
 	n.Mu.Lock()
 	n.State.Warnings = []chat.Warning{{Kind: chat.WarnNoNetwork}}

@@ -46,7 +46,7 @@ func knowing(t *testing.T) (*fakenode.Node, *stage) {
 	return n, s
 }
 
-func TestRoomsArePinnedAndArchivedAndTheKeysFollowTheList(t *testing.T) {
+func TestPinAndArchiveReorderRoomListAndShortcutsFollowIt(t *testing.T) {
 	_, s := inRooms(t)
 	s.chooseFor("e", phrase.PinRoom)
 	s.chooseFor("b", phrase.ArchiveRoom)
@@ -84,7 +84,7 @@ func TestTheOpenRoomStaysMarkedAsUnreadUntilItIsChosenAgain(t *testing.T) {
 	s.Until("that b is read", func() bool { return len(n.CallsWithPrefix("read b")) > 0 })
 }
 
-func TestAPersonIsFoundByNameAndThenOnlyTheirConversation(t *testing.T) {
+func TestSearchListsPersonUntilDirectConversationReplacesThem(t *testing.T) {
 	_, s := knowing(t)
 	p := s.win.rooms.Search
 	test.Type(p.Entry, "zo")
@@ -130,7 +130,7 @@ func TestANewConversationInvitesThePeopleWhoAreTicked(t *testing.T) {
 	s.Until("that she is there already", func() bool { return s.SheetOpen() && s.Reads(phrase.InviteKnownNone) })
 }
 
-func TestAnInviteJoinsWithoutAQuestionOnlyInAnAcceptedDirectConversation(t *testing.T) {
+func TestInviteLinkJoinsWithoutConfirmationOnlyInAcceptedDirectConversation(t *testing.T) {
 	for _, why := range []chat.WaitReason{"", chat.WaitRequest} {
 		n, s := inRooms(t)
 		s.change(n, func(r *chat.Room) { r.Kind, r.Waiting.Reason, r.Members = chat.Direct, why, 2 })
@@ -144,7 +144,7 @@ func TestAnInviteJoinsWithoutAQuestionOnlyInAnAcceptedDirectConversation(t *test
 	}
 }
 
-func TestBothSearchesGoOnBeyondAPage(t *testing.T) {
+func TestRoomAndGlobalSearchLoadResultsBeyondFirstPage(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 143)
 	s := newStage(t, n)

@@ -18,7 +18,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestEnterOnAWholeFileNameOpensItWithTheTickedFiles(t *testing.T) {
+func TestEnterOnExactFileNameOpensItWithAlreadyCheckedFiles(t *testing.T) {
 	_, s := among(t, fakenode.Message(0, "Ana"))
 	folder := t.TempDir() + files.Separator
 	for _, name := range []string{"ab.txt", "b.txt", "cat.txt"} {
@@ -75,7 +75,7 @@ func TestMissingFontAdviceIsShownOnlyInAffectedRoom(t *testing.T) {
 	}
 }
 
-func TestEnterInTheInviteDialogGoesOnAndAShortcutOpensTheInfo(t *testing.T) {
+func TestEnterAdvancesInviteDialogAndCtrlShiftIOpensRoomInfo(t *testing.T) {
 	s := withVoice(t)
 	s.win.room.Header.OnInvite()
 	press(s.win.win.Canvas().Focused(), fyne.KeyReturn)

@@ -31,7 +31,7 @@ func TestTheInviteDialogAsksAboutTheInternetAndRenewsItsLink(t *testing.T) {
 	s.Until("no question above the room", func() bool { return !s.win.room.Internet.Root.Visible() })
 }
 
-func TestALinkCodeFollowsTheQuestionAboutTheInternet(t *testing.T) {
+func TestDeviceLinkCodeIsShownAfterInternetPrompt(t *testing.T) {
 	n, s := undecided(t)
 	s.win.dialogs.settings.ShowDevices()
 	s.Press(phrase.DeviceLink)
@@ -54,7 +54,7 @@ func TestTheSettingSwitchesTheInternetOnAndOff(t *testing.T) {
 	s.WaitForCalls(n, "internet", "internet true", "internet false")
 }
 
-func TestAWaitingGuestIsNotAskedToJoinAgain(t *testing.T) {
+func TestPendingJoinLabelsButtonAsAnotherInvite(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	n.ChangeRoom("a", func(r *chat.Room) { r.State, r.Waiting.Reason = chat.Joining, chat.WaitInviters })

@@ -54,7 +54,7 @@ func (s *stage) draws(words string) bool {
 	return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return strings.HasPrefix(w.Text, words) })
 }
 
-func TestPinsAreCopiedAndPrintedWhole(t *testing.T) {
+func TestPinnedMessagesAreCopiedAndPrintedInFull(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
 	t.Setenv("TMP", dir)

@@ -128,7 +128,7 @@ func TestShortcutsGoToConversations(t *testing.T) {
 	}
 }
 
-func TestEveryMessageIsReachedByKeysAndHasItsMenuThere(t *testing.T) {
+func TestCtrlUpReachesEveryMessageAndMenuKeyOpensItsMenu(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 300)
 	n.Messages["lobby"][297].Kind = chat.KindJoined

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestTheSettingsOpenTheLabAndShowAFailure(t *testing.T) {
+func TestSettingsButtonOpensLabAndReportsBrowserFailure(t *testing.T) {
 	results := make(chan error, 2)
 	results <- errors.New("no browser")
 	results <- nil

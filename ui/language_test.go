@@ -9,7 +9,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestTheNotesAreRenamedWithTheLanguage(t *testing.T) {
+func TestNotesRoomNameFollowsUILanguage(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 1)
 	n.State.Rooms[0].Kind = chat.Notes

@@ -25,7 +25,7 @@ func TestLeavingRoomOpensNextRoomImmediately(t *testing.T) {
 	s.WaitForCalls(n, "leave ", "leave room a")
 }
 
-func TestAConversationThatCannotBeLeftComesBack(t *testing.T) {
+func TestRoomReappearsInListWhenLeavingFails(t *testing.T) {
 	n, s := inRooms(t)
 	n.Mu.Lock()
 	n.Fail = errors.New("busy")

@@ -99,7 +99,7 @@ func TestNoLinkIsFetchedBeforeTheUserHasAgreed(t *testing.T) {
 	}
 }
 
-func TestAMessageWaitsBrieflyForItsPreviewAndIsNeverLostOrOvertaken(t *testing.T) {
+func TestSendWaitsBrieflyForLinkPreviewAndKeepsMessageOrder(t *testing.T) {
 	s := newPreviewStage(t, previewsOn)
 	if s.enter("https://example.org/"); !s.sent("https://example.org/") || s.fetched.Load() != 1 {
 		t.Errorf("no preview after %d fetches", s.fetched.Load())

@@ -135,7 +135,7 @@ func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
 	})
 }
 
-func TestKeysGoFromRoomToRoom(t *testing.T) {
+func TestAltArrowsAndCtrlKSwitchRooms(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	s := newStage(t, n)

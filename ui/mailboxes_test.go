@@ -388,7 +388,7 @@ func TestRecoveryAlsoRemovesPersonalMailboxDroppedByRoom(t *testing.T) {
 	s.WaitForCalls(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`)
 }
 
-func TestAMailboxThatIsOnlineIsRemovedAfterOneQuestion(t *testing.T) {
+func TestRemovingOnlineMailboxNeedsOneConfirmation(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Online: true, Settles: true, Votes: true})
 	s.openMailboxes()
 	s.chooseForMailbox(1)

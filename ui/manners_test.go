@@ -152,7 +152,7 @@ func TestMessagesQueuedAtShutdownAreSentOrKeptAsDraft(t *testing.T) {
 	}
 }
 
-func TestNamesAreFoundAsWords(t *testing.T) {
+func TestMentionsMatchWholeNamesIgnoringCase(t *testing.T) {
 	for _, c := range []struct {
 		text, name string
 		want       bool
@@ -209,7 +209,7 @@ func TestANarrowWindowShowsOnePaneWithAWayBack(t *testing.T) {
 	visible("Alt+Left", true, false, true)
 }
 
-func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
+func TestSettingsApplyImmediatelyAndAreSaved(t *testing.T) {
 	t.Cleanup(func() {
 		kit.SetTextSize("normal")
 	})
@@ -332,7 +332,7 @@ func TestDiagnosticsHaveNothingPrivate(t *testing.T) {
 	}
 }
 
-func TestClosingGoesToTheTrayOnlyWhereThereIsOne(t *testing.T) {
+func TestCloseHidesWindowToTrayOnlyWhileTrayExists(t *testing.T) {
 	n, d := fakenode.New(), &drawer{}
 	fakenode.TwoRooms(n)
 	config := d.config()

@@ -28,7 +28,7 @@ func (s *stage) pictureIfAsked(name string) {
 	}
 }
 
-func TestShortcutsWorkAfterOneIsRemoved(t *testing.T) {
+func TestShortcutsWorkAfterUserIsRemovedFromRoom(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.Waiting.Reason = chat.WaitRemoved; r.Members++ })
 	if got := s.win.win.Canvas().Focused(); got != s.win.room.List {
@@ -55,7 +55,7 @@ func TestEscapeDoesNotSkipUnreadMessages(t *testing.T) {
 	}
 }
 
-func TestAnEmptyConversationIsOnTopOnlyUntilItIsLeft(t *testing.T) {
+func TestEmptyConversationSortsFirstOnlyWhileOpen(t *testing.T) {
 	_, s := knowing(t)
 	first := func() string { return s.win.rooms.Rooms[0].ID }
 	s.win.dialogs.members.OpenDirect("zoe", "Zoe")
@@ -145,7 +145,7 @@ func TestInviteButtonHasTextOnlyForSoleMemberInWideWindow(t *testing.T) {
 	}
 }
 
-func TestTheOnlyAdminOfAYoungRoomGetsNoAdvice(t *testing.T) {
+func TestSoleAdminAdviceIsHiddenWhileRoomHasFewMessages(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.LoneAdmin, r.Total = true, adviceAfter-1 })
 	s.reopen()

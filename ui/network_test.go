@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/drawtest"
 )
 
-func TestTheNetworkOpensInPlaceOfTheMessagesAndFollowsChanges(t *testing.T) {
+func TestNetworkPageReplacesMessageListAndUpdatesLive(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	s := newStage(t, n)

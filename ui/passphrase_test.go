@@ -61,7 +61,7 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 	}
 }
 
-func TestEnterRemovesNoPassphrase(t *testing.T) {
+func TestEnterWithEmptyNewPassphraseDoesNotRemovePassphrase(t *testing.T) {
 	opens := "first"
 	s := underLock(t, &opens)
 	s.Press(kit.Tr(phrase.Passphrase))

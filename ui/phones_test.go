@@ -24,7 +24,7 @@ func changeNode(n *fakenode.Node, change func()) {
 	n.Signal()
 }
 
-func TestPhonesAreOneClickFromTheInviteAndFromTheSettings(t *testing.T) {
+func TestPhoneCodeOpensFromInviteDialogAndFromSettings(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Header.OnInvite()
 	if made := n.CallsWithPrefix("phones"); made != nil {
@@ -127,7 +127,7 @@ func TestPicturesOfPhones(t *testing.T) {
 	}
 }
 
-func TestTheSheetOfPhonesFollowsTheSizeOfTheWindow(t *testing.T) {
+func TestPhonesSheetResizesWithWindow(t *testing.T) {
 	_, s := inRooms(t)
 	small, large := fyne.NewSize(600, 360), fyne.NewSize(1100, 680)
 	s.win.win.Resize(small)
@@ -145,7 +145,7 @@ func TestTheSheetOfPhonesFollowsTheSizeOfTheWindow(t *testing.T) {
 	}
 }
 
-func TestAClickOnAWaitingPhoneOffersBothAnswers(t *testing.T) {
+func TestClickOnWaitingPhoneUserOffersAdmitAndRefuse(t *testing.T) {
 	for button, call := range map[string]string{phrase.LetIn: "accept", phrase.Refuse: "refuse"} {
 		t.Run(call, func(t *testing.T) {
 			n, s := inRooms(t)

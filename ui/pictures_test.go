@@ -55,7 +55,7 @@ func TestDownloadedPictureDoesNotShiftRows(t *testing.T) {
 	}
 }
 
-func TestAPictureOpensLargeAndLeadsToTheOthers(t *testing.T) {
+func TestPictureViewerZoomsPansAndStepsThroughPictures(t *testing.T) {
 	n, s := inGallery(t, 400, photo(t, 1400, 900), map[int]chat.File{7: aPhoto, 399: aPhoto})
 	s.clickFile("m/399")
 	v := s.win.room.Downloads.Viewer

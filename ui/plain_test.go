@@ -25,7 +25,7 @@ func TestTheFirstScreenChangesItsLanguageAndKeepsWhatWasTyped(t *testing.T) {
 	}
 }
 
-func TestTheHeaderShowsThatACodeForPhonesIsValid(t *testing.T) {
+func TestHeaderShowsPhonesIndicatorWhileRoomHasJoinCode(t *testing.T) {
 	n, s := inRooms(t)
 	shown := func() bool {
 		for _, w := range s.win.Words() {

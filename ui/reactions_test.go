@@ -55,7 +55,7 @@ func TestClickOnOwnReactionRemovesIt(t *testing.T) {
 	}
 }
 
-func TestTheKeyUpCorrectsTheLastMessage(t *testing.T) {
+func TestUpArrowEditsLastOwnMessage(t *testing.T) {
 	n, s := inRooms(t)
 	c := s.win.room.Editor.Field
 	c.Fill("see you at eihgt")

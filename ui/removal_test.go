@@ -9,7 +9,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestARemovalHidesTheRoomAndStopsItsCodeUnlessThatIsUnticked(t *testing.T) {
+func TestRemovingMemberHidesRoomFromLANAndRevokesJoinCodeUnlessUnchecked(t *testing.T) {
 	for _, ticked := range []bool{true, false} {
 		n, s := inRooms(t)
 		n.Mu.Lock()

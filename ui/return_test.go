@@ -122,7 +122,7 @@ func TestAdviceAppearsOnlyOnRoomOpenAndIsHiddenByWarning(t *testing.T) {
 	}
 }
 
-func TestNoTipIsDrawnBelowASheet(t *testing.T) {
+func TestTooltipsAreHiddenWhileSheetIsOpen(t *testing.T) {
 	_, s := inRooms(t)
 	content := s.win.win.Content().(*fyne.Container)
 	tips := []*kit.Tip{s.win.room.List.Tip, content.Layout.(*kit.RootLayout).Tip}

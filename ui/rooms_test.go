@@ -217,7 +217,7 @@ func TestInviteIsValidatedWhileTyping(t *testing.T) {
 	s.WaitForCalls(n, "join", "join "+fakenode.SomeInvite(time.Time{}))
 }
 
-func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
+func TestExternalInviteLinkNeverJoinsWithoutConfirmation(t *testing.T) {
 	n := fakenode.New()
 	s := newStage(t, n)
 	link := fakenode.SomeInvite(time.Time{})
@@ -253,7 +253,7 @@ func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
 	}
 }
 
-func TestALinkFromOutsideWaitsForTheRooms(t *testing.T) {
+func TestExternalInviteLinkIsOfferedOnceAfterRoomsLoad(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Populate(n)
 	s := newStage(t, n)
@@ -480,7 +480,7 @@ func TestWindowReloadsOnlyChangedRoomsAndPages(t *testing.T) {
 	}
 }
 
-func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
+func TestSoleAdminIsAdvisedToAppointAnotherUntilDismissed(t *testing.T) {
 	n, s := inRooms(t)
 	bar := s.win.room.Advice
 	change := func(f func(*chat.Room)) {

@@ -34,7 +34,7 @@ func (b *browser) OpenURL(u *url.URL) error {
 	return nil
 }
 
-func TestOnlyWebAddressesInASCIILeaveTheWindow(t *testing.T) {
+func TestOnlyWebLinksAreOpenedAndNonASCIIIsPercentEncoded(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 1)
 	s := newStage(t, n)

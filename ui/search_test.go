@@ -14,7 +14,7 @@ import (
 	"tertulia/internal/view/present"
 )
 
-func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
+func TestRoomListSearchFieldSearchesAllConversations(t *testing.T) {
 	_, s := inRooms(t)
 	p := s.win.rooms.Search
 	if p.Root.Visible() || !s.win.rooms.List.Visible() {

@@ -26,7 +26,7 @@ func (s *stage) writes(texts ...string) (ids []string) {
 	return ids
 }
 
-func TestTheBarGoesThroughThePinsFromTheNewest(t *testing.T) {
+func TestPinBarCyclesThroughPinsNewestFirst(t *testing.T) {
 	_, s := inRooms(t)
 	ids, bar := s.writes("one", "two"), s.win.room.Pins
 	for _, id := range ids {
@@ -70,7 +70,7 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 	}
 }
 
-func TestAForwardGoesWithItsCommentToAllThatAreTicked(t *testing.T) {
+func TestForwardSendsCommentAndMessageToAllCheckedRooms(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.List.Several.OnForward([]chat.Message{*s.win.shown.Message(s.writes("plan")[0])})
 	c, a := s.win.win.Canvas(), s.room("a").Name

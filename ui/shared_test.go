@@ -11,7 +11,7 @@ import (
 	"tertulia/ui/internal/files"
 )
 
-func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
+func TestSharedMediaPageListsPicturesFilesAndLinks(t *testing.T) {
 	all := fakenode.Messages(files.SharedPageSize + 4)
 	all[0].Text = "see example.org and https://example.net/x."
 	all[1].File = &chat.File{Name: "plan.pdf", State: chat.FileElsewhere}

@@ -13,7 +13,7 @@ func TestTheMenuOfAFieldSpeaksTheChosenLanguage(t *testing.T) {
 	}
 }
 
-func TestEveryChoiceHasAName(t *testing.T) {
+func TestEverySettingsOptionHasDisplayName(t *testing.T) {
 	var all []any
 	all = append(all, anys(allLanguages)...)
 	all = append(all, anys(allLooks)...)

@@ -116,7 +116,7 @@ func TestTheFocusIsSeenOnEveryButton(t *testing.T) {
 	}
 }
 
-func TestTheNetworkIsReadableInLightAndDark(t *testing.T) {
+func TestNetworkPageColoursMeetWCAGContrastInEveryTheme(t *testing.T) {
 	const (
 		text = 4.5 // WCAG AA for text
 		mark = 3.0 // and for what else carries a meaning

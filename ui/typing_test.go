@@ -235,7 +235,7 @@ func TestTextTypedAfterAnEarlyEnterInTheSearchGoesToTheResult(t *testing.T) {
 	s.Until("the draft", func() bool { return s.draftOf("with-zoe") == "more" })
 }
 
-func TestTextForAConversationThatCannotBeOpenedIsNotSent(t *testing.T) {
+func TestTypedTextReturnsToDraftWhenConversationFailsToOpen(t *testing.T) {
 	s, n := newLateStage(t)
 	first := s.win.shown.Room
 	n.Mu.Lock()
@@ -284,7 +284,7 @@ func TestRoomListIsNotReorderedWhileHovered(t *testing.T) {
 	s.Until("the new order", func() bool { return s.win.rooms.Rooms[0].ID == last })
 }
 
-func TestALatePasteStaysWithItsConversation(t *testing.T) {
+func TestPasteFinishingAfterRoomSwitchGoesToOriginalRoom(t *testing.T) {
 	s, n := newLateStage(t)
 	first := s.win.shown.Room
 	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return nil, nil, nil }

@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestUnreadMessagesAreNotSkipped(t *testing.T) {
+func TestReturningToListStopsAtFirstUnreadMessage(t *testing.T) {
 	for name, c := range map[string]struct {
 		count       int
 		leave, back func(*Window)
@@ -94,7 +94,7 @@ func TestAJumpPastUnreadMessagesLeavesThemUnread(t *testing.T) {
 	s.Until("the end", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+all[99].Position) })
 }
 
-func TestAMentionIsOfferedUntilItWasInView(t *testing.T) {
+func TestMentionButtonStaysUntilMentionHasBeenVisible(t *testing.T) {
 	n, s, all := withNews(t)
 	s.win.room.ToNewest()
 	s.Until("the end", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+all[99].Position) })

@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/drawtest"
 )
 
-func TestTheFilterKeepsUnreadRoomsAndTheOpenOneUntilEscape(t *testing.T) {
+func TestUnreadFilterListsUnreadRoomsAndOpenRoomUntilEscape(t *testing.T) {
 	_, s := inRooms(t)
 	s.chooseFor("b", phrase.ArchiveRoom)
 	s.lists("acde")

@@ -37,7 +37,7 @@ func TestTheQuoteOfAReplyDisappearsWithItsMessage(t *testing.T) {
 	}
 }
 
-func TestOnlyAChangedEditSurvivesItsMessage(t *testing.T) {
+func TestEditOfVanishedMessageIsKeptAsDraftOnlyIfModified(t *testing.T) {
 	for _, typed := range []string{"", " and more"} {
 		n := fakenode.New()
 		fakenode.Lobby(n, 5)

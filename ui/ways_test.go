@@ -14,7 +14,7 @@ import (
 	"tertulia/ui/internal/sheetstest"
 )
 
-func TestKeysLeadToAMentionAndToTheEnd(t *testing.T) {
+func TestKeyboardJumpsToMentionAndToNewestMessage(t *testing.T) {
 	for name, keys := range map[string]func(*stage, *kit.Round){
 		"enter": func(s *stage, b *kit.Round) {
 			s.win.win.Canvas().Focus(b)
@@ -75,7 +75,7 @@ func TestKeyboardSelectionSkipsSystemMessages(t *testing.T) {
 	}
 }
 
-func TestASheetWhoseFocusedPartIsGoneFocusesClose(t *testing.T) {
+func TestSheetFocusesCloseButtonWhenFocusedWidgetIsRemoved(t *testing.T) {
 	_, s := inRooms(t)
 	c := s.win.win.Canvas()
 	for _, covered := range []bool{false, true} {
@@ -98,7 +98,7 @@ func TestASheetWhoseFocusedPartIsGoneFocusesClose(t *testing.T) {
 	}
 }
 
-func TestAdviceCoversNoMessageAndLeadsToTheMembers(t *testing.T) {
+func TestSoleAdminAdviceBarCoversNoMessageAndOpensMemberList(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.LoneAdmin, r.Total = true, adviceAfter })
 	s.reopen()
@@ -111,7 +111,7 @@ func TestAdviceCoversNoMessageAndLeadsToTheMembers(t *testing.T) {
 	s.Until("the members", s.SheetOpen)
 }
 
-func TestALowWindowShowsSeveralRecipients(t *testing.T) {
+func TestForwardPickerShowsAtLeastThreeRecipientsInShortWindow(t *testing.T) {
 	_, s := inRooms(t)
 	id := s.writes("plan")[0]
 	s.win.settings.TextSize = TextLargest

@@ -46,7 +46,7 @@ func TestOnboardingAsksForNameThenRoomAndOpensIt(t *testing.T) {
 	}
 }
 
-func TestANodeThatHasARoomAlreadyAsksForTheNameAlone(t *testing.T) {
+func TestOnboardingAsksOnlyForNameIfNodeAlreadyHasARoom(t *testing.T) {
 	n := fakenode.New()
 	n.State.Rooms = []chat.Room{{ID: "r1", Name: "lobby", State: chat.Joined, Members: 1}}
 	n.Messages["r1"] = fakenode.Messages(3)
@@ -61,7 +61,7 @@ func TestANodeThatHasARoomAlreadyAsksForTheNameAlone(t *testing.T) {
 	}
 }
 
-func TestJoiningByInviteShowsProgressThenOneCanWrite(t *testing.T) {
+func TestJoiningByInviteShowsProgressThenFocusesComposer(t *testing.T) {
 	n := fakenode.New()
 	n.State.Username = "Ana"
 	s := newStage(t, n)
@@ -120,7 +120,7 @@ func TestSentMessageIsShownAndReadIsMarked(t *testing.T) {
 	s.Until("read mark", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+last.Position) })
 }
 
-func TestMessageThatCouldNotBeSentReturnsToItsAuthor(t *testing.T) {
+func TestFailedSendRestoresTextToComposer(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)

@@ -6,7 +6,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestANodeLiteralWorks(t *testing.T) {
+func TestFakeNodeIsUsableWithoutConstructor(t *testing.T) {
 	n := &Node{Name: "mine"}
 	n.AddRoom("a", chat.Joined)
 	n.Put("a", chat.Message{Text: "hello"})

@@ -10,7 +10,7 @@ import (
 )
 
 // The pickers compare their emoji with those of reactions, so both must have the same spelling.
-func TestEverySpellingOfAnEmojiQualifiesAsTheCatalogHasIt(t *testing.T) {
+func TestQualifiedNormalizesVariationSelectorsToCatalogForm(t *testing.T) {
 	all := []string{"✌🏽", "🕵🏿\u200d♀\ufe0f"} // the catalog has no skin tones
 	for _, e := range slices.Concat(catalog.Groups()...) {
 		all = append(all, e.Text)

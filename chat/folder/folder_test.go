@@ -22,7 +22,7 @@ func (oneFile) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
 	return err
 }
 
-func TestTheFilesOfAnExportAreMarkedAndHaveSafeNames(t *testing.T) {
+func TestSaveSanitizesFileNamesAndMarksFilesAsDownloaded(t *testing.T) {
 	dir := t.TempDir()
 	if saved, _, err := Save(t.Context(), oneFile("../a:b.lnk"), "lobby", false, dir); saved != 1 || err != nil {
 		t.Fatalf("Save = %d, %v", saved, err)
@@ -40,7 +40,7 @@ func (n deleting) ReadFile(ctx context.Context, room, id string, w io.Writer) er
 	return n.oneFile.ReadFile(ctx, room, id, w)
 }
 
-func TestAListCountsTheFilesThatAreAbsentOrDeletedMeanwhile(t *testing.T) {
+func TestListSaveCountsAbsentAndDeletedFilesAsMissing(t *testing.T) {
 	var list List
 	here := &chat.File{Name: "plan.txt", State: chat.FileHere}
 	for _, m := range []chat.Message{

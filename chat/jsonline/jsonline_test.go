@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestChangeWordsAddKeyTagButJSONTextOmitsIt(t *testing.T) {
+func TestSystemLineTextHasKeyTagForPeopleButNotInJSON(t *testing.T) {
 	for _, c := range []struct {
 		kind   chat.Kind
 		change chat.Change

@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestLinesAboutMailboxesHaveTheirKindAndWords(t *testing.T) {
+func TestMailboxSystemLinesHaveExpectedKindAndText(t *testing.T) {
 	for kind, want := range map[chat.Kind]string{
 		chat.KindMailboxAdded:   "Ana added the mailbox pi, which keeps messages but cannot read them",
 		chat.KindMailboxRemoved: "Ana removed the mailbox pi",
@@ -20,7 +20,7 @@ func TestLinesAboutMailboxesHaveTheirKindAndWords(t *testing.T) {
 	}
 }
 
-func TestAMessageSaysThatAMailboxHasIt(t *testing.T) {
+func TestMessageJSONHasMailedFlagOnlyIfMailboxStoresIt(t *testing.T) {
 	for _, mailed := range []bool{false, true} {
 		var b strings.Builder
 		if err := Write(&b, MessageOf(chat.Message{Kind: chat.KindText, Mailed: mailed})); err != nil || strings.Contains(b.String(), `"mailed":true`) != mailed {

@@ -64,7 +64,7 @@ func TestMeetingLinesParseToCardAndMoveDrafts(t *testing.T) {
 	}
 }
 
-func TestAMessageMayHaveAFieldWithTheNameOfALaterVerb(t *testing.T) {
+func TestMessageWithFieldNamedLikeMeetingVerbIsNotParsedAsCard(t *testing.T) {
 	for name := range strings.FieldsSeq("roll agenda motion election enrol strike quorum present absent proxy add revise drop raise begin show void tally attest note propose admit") {
 		for _, says := range []string{"text", "delete", "file"} {
 			if got, err := OfCard(fmt.Appendf(nil, `{%q:"x",%q:"y"}`, says, name), time.Time{}); got != nil || err != nil {
@@ -74,7 +74,7 @@ func TestAMessageMayHaveAFieldWithTheNameOfALaterVerb(t *testing.T) {
 	}
 }
 
-func TestVotesByTheRollAreWrittenWithBallotsAndWeightsApart(t *testing.T) {
+func TestCardJSONReportsBallotCountsAndWeightsSeparately(t *testing.T) {
 	const one = chat.OneVote
 	items := []chat.CardItem{{Text: "a", Count: 2, Weight: 3 * one}, {Text: "b", Count: 1, Weight: one}, {Text: "c", Count: 1, Weight: one / 2, Chosen: true}}
 	onPaper := []chat.CardItem{{Weight: 3 * one}, {Weight: one}, {}}

@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestLinesOpenCardsAndMakeMoves(t *testing.T) {
+func TestJSONLinesParseToCardAndMoveDrafts(t *testing.T) {
 	now := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 	opens := func(s chat.CardSpec) *chat.Draft { return &chat.Draft{Card: &s} }
 	moves := func(m chat.Move) *chat.Draft { return &chat.Draft{Kind: chat.KindMove, ReplyTo: "c", Move: &m} }
@@ -34,7 +34,7 @@ func TestLinesOpenCardsAndMakeMoves(t *testing.T) {
 	}
 }
 
-func TestAWrongLineOfACardNamesItsMistake(t *testing.T) {
+func TestInvalidCardLineErrorNamesTheOffendingField(t *testing.T) {
 	for line, want := range map[string]string{
 		`{"vote":"c","close":"c"}`:                                      `"close" does not go with "vote"`,
 		`{"poll":"P","options":[],"text":"hi"}`:                         `"text" does not go with "poll"`,

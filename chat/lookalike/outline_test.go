@@ -2,7 +2,7 @@ package lookalike
 
 import "testing"
 
-func TestNamesThatLookAlikeHaveOneOutline(t *testing.T) {
+func TestLookalikeNamesNormalizeToSameOutline(t *testing.T) {
 	for _, same := range [][]string{
 		{"Bob", "bob", "B o b", "Воb", "Βοb", "B\u200bob", "B\u043eb", "Bób", "ᴮob", "Bob.", "B0b", "Bob\u3164"},
 		{"Carla", "Car1a", "CarIa", "Cаrlа"},

@@ -46,7 +46,7 @@ func TestGIFFramesAreCompositedByDisposalMethod(t *testing.T) {
 	}
 }
 
-func TestAGIFBeyondTheLimitsStaysStill(t *testing.T) {
+func TestSingleFrameOrOversizedGIFIsNotAnimated(t *testing.T) {
 	for name, file := range map[string][]byte{
 		"one frame": filmFile(t, 4, 1, 1), "too many frames": filmFile(t, 4, 1, maxFrames+1), "too large": filmFile(t, 60000, 60000, 2), "no GIF": []byte("GIF89a"),
 	} {

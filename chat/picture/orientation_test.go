@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestAPNGAndAWebPAreTurnedToo(t *testing.T) {
+func TestDecodeAppliesEXIFOrientationToPNGAndWebP(t *testing.T) {
 	const exif = "MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00\x06\x00\x00\x00\x00\x00\x00"
 	var b bytes.Buffer
 	if err := png.Encode(&b, image.NewGray(image.Rect(0, 0, 2, 1))); err != nil {

@@ -41,7 +41,7 @@ func TestDecodeAppliesEveryEXIFOrientation(t *testing.T) {
 	}
 }
 
-func TestHostilePicturesTakeNoMemory(t *testing.T) {
+func TestOversizedOrCorruptPicturesAreRejectedWithoutLargeAllocation(t *testing.T) {
 	var small bytes.Buffer
 	if err := png.Encode(&small, image.NewGray(image.Rect(0, 0, 1, 1))); err != nil {
 		t.Fatal(err)

@@ -31,7 +31,7 @@ func TestAWebPKeepsItsTransparency(t *testing.T) {
 	}
 }
 
-func TestAWebPCannotHideTheSizeOfItsFrame(t *testing.T) {
+func TestWebPWithHugeFrameIsRejectedDespiteSmallCanvas(t *testing.T) {
 	huge := strings.Replace(lossyPixel, "\x01\x00\x01\x00", "\xff\x3f\xff\x3f", 1)
 	for chunks, want := range map[string]error{
 		huge: ErrTooLarge, canvas("\x00") + huge: ErrBroken, lossyPixel[:20]: ErrBroken,

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestALinkHasItsWholePath(t *testing.T) {
+func TestLinkKeepsNonASCIIPathAndExcludesSurroundingPunctuation(t *testing.T) {
 	for _, path := range []string{
 		"Bose–Einstein", "Москва_—_Тула", "दिल्ली", "กรุงเทพ", "தமிழ்", "cafe\u0301.pdf", "می\u200cروم", "അവന്\u200d", "L’Aquila", "ジョン・レノン", "བོད་ཡིག",
 		"Операция_«Ы»", "25°C", "a-🎉-b", "?v=aB3_", "#object.__init__",

@@ -71,7 +71,7 @@ func TestOpenAdoptsDraftsFromJournalsOfDeadClients(t *testing.T) {
 	}
 }
 
-func TestAJournalIsPrivateAndBounded(t *testing.T) {
+func TestJournalFileHasMode0600AndLimitsNumberOfDrafts(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "attached")
 	j := opened(t, dir)
 	defer j.Close()

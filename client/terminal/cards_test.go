@@ -25,7 +25,7 @@ func (polling) Minutes(context.Context, string, string, chat.MinutesForm, io.Wri
 	return nil
 }
 
-func TestAPersonNamesOneOfSeveralPollsByItsNumber(t *testing.T) {
+func TestVoteCommandRequiresPollNumberWhenSeveralAreOpen(t *testing.T) {
 	n, sent := polling{apitest.New()}, make(chan chat.Draft, 1)
 	n.OnSend = func(d chat.Draft) error { sent <- d; return nil }
 	p := sit(t, apitest.Serve(t, n), 100, 30)

@@ -26,7 +26,7 @@ func TestAPersonIsToldWhyAMessageWaits(t *testing.T) {
 	}
 }
 
-func TestAPersonIsToldWhenMessagesArriveAgain(t *testing.T) {
+func TestChatPrintsNoticeWhenDeliveryResumes(t *testing.T) {
 	t.Parallel()
 	n := apitest.New()
 	p := sit(t, apitest.Serve(t, n), 250, 10)

@@ -254,7 +254,7 @@ func TestSearchResultsShowDeliveryTicksAndReportTruncation(t *testing.T) {
 	p.until("Bob: word 25.\n-- the newest 20 with “word”; there are more")
 }
 
-func TestMessagesAreNamedByTheirNumbers(t *testing.T) {
+func TestCommandsReferToMessagesByDisplayedNumber(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", bob("n2/1", "lunch?"))
 	n.Put("lobby", chat.Message{Kind: chat.KindJoined, Sender: "Eva", Change: chat.Change{Who: "Eva"}})
@@ -289,7 +289,7 @@ func TestMessagesAreNamedByTheirNumbers(t *testing.T) {
 	}
 }
 
-func TestAMessageKeepsItsNumber(t *testing.T) {
+func TestMessageNumbersAreStableAcrossSearchHistoryAndRoomSwitch(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("two", chat.Joined)
 	n.Put("lobby", bob("n2/1", "hello"))

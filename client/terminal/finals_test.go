@@ -187,7 +187,7 @@ func TestFailoverCausesNoDuplicatesOrGaps(t *testing.T) {
 	v.expect("n2/2:final:3", "n2/4:final:4")
 }
 
-func TestAfterAMoveTheClientWaitsForANodeThatIsBehind(t *testing.T) {
+func TestFailoverToLaggingNodeRepeatsNoFinalMessages(t *testing.T) {
 	one, two, v, move := talkToTwo(t, 4, terminal.Config{JSON: true})
 	v.expect("attached:0", "n2/1:tentative", "n2/2:tentative", "n2/3:tentative", "n2/4:tentative")
 	one.Finalise("lobby", "n2/1", "n2/2", "n2/3")
@@ -378,7 +378,7 @@ func TestTextOutputReportsLaggingNodeAfterFailover(t *testing.T) {
 	}
 }
 
-func TestALineFirstSeenFinalHasNoTick(t *testing.T) {
+func TestMessageFirstSeenAsFinalIsPrintedWithoutStatusMark(t *testing.T) {
 	var b bytes.Buffer
 	p := terminal.Printer{Out: &b}
 	p.Message(chat.Message{Kind: chat.KindText, Sender: "Bob", Text: "x", State: chat.Final, Index: 1})

@@ -54,7 +54,7 @@ func TestGetToExistingFileIsRejectedBeforeDownload(t *testing.T) {
 	p.until("the file is saved as soon as it is here")
 }
 
-func TestAGetShowsItsProgressAndSaysHowToGoOnWhenInterrupted(t *testing.T) {
+func TestGetCommandShowsProgressAndResumeHintOnInterrupt(t *testing.T) {
 	inFolder(t)
 	n := newFileNode(forever)
 	n.Put("lobby", bob("n2/1", "the plan"))
@@ -100,7 +100,7 @@ func TestFileOrForwardIsSentOnceWhenResponseIsLost(t *testing.T) {
 	}
 }
 
-func TestAPersonIsToldToStayOnlineForAFile(t *testing.T) {
+func TestFileCommandWarnsToStayOnlineUntilAMemberHasTheFile(t *testing.T) {
 	inFolder(t)
 	n := apitest.New()
 	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnUpload, File: "a.txt"}}

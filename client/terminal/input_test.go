@@ -74,7 +74,7 @@ func TestAnObjectOnSeveralLinesIsSentWholeOrNotAtAll(t *testing.T) {
 	}
 }
 
-func TestABrokenLineIsRefusedWhileTheInputStaysOpen(t *testing.T) {
+func TestMalformedJSONLineIsRejectedWithoutWaitingForEOF(t *testing.T) {
 	for line, wait := range map[string]time.Duration{`{"text":"a"`: 0, `{"text":`: 0, "{": objectPause} {
 		synctest.Test(t, func(t *testing.T) {
 			r, w := io.Pipe()

@@ -6,7 +6,7 @@ import (
 	"tertulia/api/apitest"
 )
 
-func TestAMessageAtAMailboxGetsItsTick(t *testing.T) {
+func TestMessageStoredAtMailboxShowsDeliveredTick(t *testing.T) {
 	t.Parallel()
 	n := apitest.New()
 	p := sit(t, apitest.Serve(t, n), 60, 12)

@@ -14,7 +14,7 @@ import (
 	"tertulia/client/terminal"
 )
 
-func TestTheSameIDInAnotherRoomHasAnotherNumber(t *testing.T) {
+func TestSameMessageIDInAnotherRoomGetsNewDisplayNumber(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("two", chat.Joined)
 	n.Put("lobby", bob("n2/1", "here"))
@@ -72,7 +72,7 @@ func (n merging) Rooms(ctx context.Context) ([]chat.Room, error) {
 	return slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Name == "lobby" && len(rooms) > 1 }), err
 }
 
-func TestAChatGoesOnInTheSuccessorOfItsRoom(t *testing.T) {
+func TestChatSwitchesToRoomThatReplacesItsMergedRoom(t *testing.T) {
 	n := apitest.New()
 	n.SetWaiting("lobby", chat.WaitConsent)
 	p := sit(t, apitest.Serve(t, merging{n}), 60, 30)

@@ -271,7 +271,7 @@ func TestRejectedLineIsReportedOnceAndFailsTheRun(t *testing.T) {
 	}
 }
 
-func TestAQuietChatPrintsOnlyProblems(t *testing.T) {
+func TestQuietModePrintsOnlyErrors(t *testing.T) {
 	v := talk(t, apitest.Serve(t, apitest.New()), terminal.Config{Quiet: true})
 	v.say("one", "/nonsense")
 	v.stdin.Close()
@@ -336,7 +336,7 @@ func TestNothingIsLostOrRepeatedWhileTheNodeIsAway(t *testing.T) {
 	}
 }
 
-func TestTheQueueIsBoundedAndUnsentLinesAreNamed(t *testing.T) {
+func TestSendQueueIsBoundedAndExitErrorListsUnsentLines(t *testing.T) {
 	n := apitest.New()
 	n.OnSend = func(chat.Draft) error { return chat.Errorf(chat.CodeBusy, "Later.") }
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
@@ -430,7 +430,7 @@ func TestQueuedLinesAreSentInBatchesInOrder(t *testing.T) {
 	}
 }
 
-func TestTheEndOfInputWaitsNoLongerThanAsked(t *testing.T) {
+func TestUnsentMessageAtEOFFailsAfterWaitTimeout(t *testing.T) {
 	n := apitest.New()
 	n.OnSend = func(chat.Draft) error { return chat.Errorf(chat.CodeUnreachable, "Nobody.") }
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true, Wait: 100 * time.Millisecond})
@@ -442,7 +442,7 @@ func TestTheEndOfInputWaitsNoLongerThanAsked(t *testing.T) {
 	}
 }
 
-func TestFollowListensUntilItIsStopped(t *testing.T) {
+func TestFollowModeKeepsPrintingMessagesAfterEOF(t *testing.T) {
 	n := apitest.New()
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true, Follow: true})
 	v.say("one")
@@ -512,7 +512,7 @@ func TestAPipeGetsPlainLinesThatCannotBeForged(t *testing.T) {
 	}
 }
 
-func TestEscape(t *testing.T) {
+func TestEscapeReplacesControlAndBidiCharacters(t *testing.T) {
 	for in, want := range map[string]string{
 		"plain ñ 漢 🙂":         "plain ñ 漢 🙂",
 		"\x00\x1f\x7f":        `\x00\x1f\x7f`,

@@ -135,7 +135,7 @@ func TestTimeoutErrorListsEveryUnfinishedCommand(t *testing.T) {
 	}
 }
 
-func TestUntilFinalAlsoHoldsForFilesAndForwards(t *testing.T) {
+func TestUntilFinalAlsoWaitsForFilesAndForwards(t *testing.T) {
 	inFolder(t)
 	for line, room := range map[string]string{"/file a.txt": "lobby", "/forward n2/1 club": "club"} {
 		n := apitest.New()
@@ -245,7 +245,7 @@ func TestInputReadErrorFailsTheRunAndDropsPartialLine(t *testing.T) {
 	}
 }
 
-func TestAHistoryThatIsCutShortIsAFailure(t *testing.T) {
+func TestHistoryReplayThatTimesOutFailsTheRun(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{State: chat.Final, Index: 1, Text: "a"})
 	stuck := make(chan struct{})

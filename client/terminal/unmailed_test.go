@@ -37,7 +37,7 @@ func answerTo(t *testing.T, n chat.Node, line string) string {
 	return all.String()
 }
 
-func TestASenderIsToldThatAFileDoesNotWaitAtTheMailbox(t *testing.T) {
+func TestSenderIsWarnedWhenMailboxHasNotStoredFile(t *testing.T) {
 	inFolder(t)
 	for full, want := range map[chat.Fullness]string{chat.FullForFiles: "a.txt does not wait at the mailbox", "": "a.txt has not reached the mailbox"} {
 		if got := answerTo(t, withMailbox{newFileNode(func(context.Context) {}), chat.Mailbox{Full: full}}, "/file a.txt"); !strings.Contains(got, want) {
@@ -46,7 +46,7 @@ func TestASenderIsToldThatAFileDoesNotWaitAtTheMailbox(t *testing.T) {
 	}
 }
 
-func TestAPipeIsToldToNameAMessageByItsID(t *testing.T) {
+func TestMessageNumberInPipedCommandGetsHintToUseID(t *testing.T) {
 	for _, line := range []string{"/delete 7", "/get 6"} {
 		if got := answerTo(t, apitest.New(), line); !strings.Contains(got, "history --json") {
 			t.Errorf("%s: %s", line, got)
@@ -83,7 +83,7 @@ func TestPipedChatWarnsWhenLastMessageIsUndelivered(t *testing.T) {
 	}
 }
 
-func TestAProgramIsToldThatAFileDoesNotWaitAtTheMailbox(t *testing.T) {
+func TestJSONSentEventReportsWhyMailboxHasNotStoredFile(t *testing.T) {
 	inFolder(t)
 	for full, want := range map[chat.Fullness]string{chat.FullForFiles: "full", "": "pending"} {
 		v := talk(t, apitest.Serve(t, withMailbox{newFileNode(func(context.Context) {}), chat.Mailbox{Full: full}}), terminal.Config{JSON: true})

@@ -137,7 +137,7 @@ func TestEveryRuleDetectsAndReportsItsViolation(t *testing.T) {
 	}
 }
 
-func TestAFileThatDoesNotArriveIsNamed(t *testing.T) {
+func TestMissingFileIsReportedAsViolation(t *testing.T) {
 	files := sound()
 	delete(files, "files/n1/b1")
 	if says, breach := judged(t, files); !strings.HasPrefix(breach, "n1 lacks the file of n2/1") {
@@ -154,7 +154,7 @@ func TestRefusedMessageMayAppearOutOfSendOrder(t *testing.T) {
 	}
 }
 
-func TestARecordWithoutAnEndIsNotJudged(t *testing.T) {
+func TestUnfinishedRecordIsRejected(t *testing.T) {
 	if _, err := read(fstest.MapFS{"n1.01.history": {Data: []byte(made)}}); err == nil {
 		t.Error("it was read")
 	}

@@ -132,7 +132,7 @@ func speech(t testing.TB) []byte {
 	return tool(t, []byte("The meeting moves to Thursday at seven. Please bring the keys of the garden shed."), "espeak-ng --stdout")
 }
 
-func TestSpeechIsSmallAndDecodesAsWithLibopus(t *testing.T) {
+func TestEncodedSpeechIsCompactAndDecodesLikeLibopus(t *testing.T) {
 	c := convert(t, speech(t))
 	if perMinute := float64(len(c.Ogg())) / c.Duration().Minutes(); perMinute > 300_000 {
 		t.Errorf("a minute takes %.0f bytes", perMinute)
@@ -160,7 +160,7 @@ func TestSpeechIsSmallAndDecodesAsWithLibopus(t *testing.T) {
 	}
 }
 
-func TestFilesOfOpusencPlayAndLoseTheirTags(t *testing.T) {
+func TestOpusencFilesDecodeAndHaveTagsStripped(t *testing.T) {
 	for _, options := range []string{"--bitrate 12", "--bitrate 256 --framesize 60", "--framesize 2.5", "--bitrate 32 --framesize 40"} {
 		c := convert(t, tool(t, tone(t, "-r 44100 -b 16 -c 2"), "opusenc --quiet --artist Ana "+options+" - -"))
 		if bytes.Contains(c.Ogg(), []byte("Ana")) || c.Duration() != time.Second {
@@ -191,7 +191,7 @@ func TestAClipBecomesAWAVFileOfTheAnnouncedSize(t *testing.T) {
 	isTone(t, opusdec(t, convert(t, tool(t, file.Bytes(), "opusenc --quiet - -"))))
 }
 
-func TestBadFilesGetTheirOwnError(t *testing.T) {
+func TestConvertReturnsSpecificErrorForEachKindOfBadFile(t *testing.T) {
 	wav := tone(t, "-r 8000 -b 16")
 	c := convert(t, wav)
 	ogg := c.Ogg()

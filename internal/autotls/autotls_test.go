@@ -204,7 +204,7 @@ func TestAFailureNamesItsCause(t *testing.T) {
 	})
 }
 
-func TestStoppingInterruptsARequestAndIsNoFailure(t *testing.T) {
+func TestCancellationAbortsACMERequestWithoutRecordingFailure(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	silent := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -224,7 +224,7 @@ func TestStoppingInterruptsARequestAndIsNoFailure(t *testing.T) {
 }
 
 // Pebble does not use all the error types of RFC 8555, section 6.7.
-func TestTheStandardErrorTypesHaveACause(t *testing.T) {
+func TestACMEProblemTypesMapToFailureCauses(t *testing.T) {
 	for kind, want := range map[string]Cause{
 		acme.ProblemTypeDNS: DNS, acme.ProblemTypeCAA: DNS, acme.ProblemTypeConnection: ClosedPort, acme.ProblemTypeTLS: ClosedPort,
 		acme.ProblemTypeRejectedIdentifier: Authority, acme.ProblemTypeServerInternal: Authority,

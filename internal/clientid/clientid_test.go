@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestPurposeAndReservationDependOnKindAndArgument(t *testing.T) {
+func TestClientIDPurposeAndReservedStatusDependOnEntryKindAndID(t *testing.T) {
 	message := ordering.EntryID{Seq: 7}.String()
 	for _, c := range []struct {
 		kind     ordering.Kind

@@ -29,7 +29,7 @@ func inFreshProcess(t *testing.T, gogc, limit string, test func(t *testing.T)) {
 	synctest.Test(t, test)
 }
 
-func TestTheTargetIsRaisedWhileTheLoadLasts(t *testing.T) {
+func TestGCTargetIsRaisedUnderWriteLoadAndResetAfterwards(t *testing.T) {
 	inFreshProcess(t, "", "", func(t *testing.T) {
 		Enable()
 		for range 10 {

@@ -48,7 +48,7 @@ func composing(t *testing.T, text string) (*Router, *script) {
 	return r, s
 }
 
-func TestAnUnusedKeyDoesNotReachTheWindowWhileTextIsUnfinished(t *testing.T) {
+func TestUnhandledKeyIsSwallowedDuringComposition(t *testing.T) {
 	r, s := composing(t, "ni")
 	s.uses = false
 	if r.Key(Key{Symbol: enter}) {
@@ -56,7 +56,7 @@ func TestAnUnusedKeyDoesNotReachTheWindowWhileTextIsUnfinished(t *testing.T) {
 	}
 }
 
-func TestAKeyThatIsPassedOnFollowsTheCommittedText(t *testing.T) {
+func TestForwardedKeyIsDeliveredAfterCommittedText(t *testing.T) {
 	r, s := composing(t, "한")
 	s.reply = []Event{Commit("한"), Key{Symbol: enter}}
 	if !r.Key(Key{Symbol: enter}) || s.typed != "한" || s.shown != "" {
@@ -64,7 +64,7 @@ func TestAKeyThatIsPassedOnFollowsTheCommittedText(t *testing.T) {
 	}
 }
 
-func TestAClickTypesTheUnfinishedTextOnce(t *testing.T) {
+func TestFinishCommitsCompositionExactlyOnce(t *testing.T) {
 	r, s := composing(t, "한")
 	r.Finish()
 	s.queued = []Event{Commit("한")} // some engines commit when they are reset

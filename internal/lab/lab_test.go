@@ -53,14 +53,14 @@ func randomAction(dice *rand.Rand, run timeline.Run, from int) Action {
 	return a
 }
 
-func TestAHeldAcknowledgementBlocksUntilItIsDelivered(t *testing.T) {
+func TestHeldAckBlocksFinalityUntilDelivered(t *testing.T) {
 	run := play(t, "nodes 3\nsay n1 A\nuntil sent n2>n1 ACK\nhold n2>n1 ACK\nat 3s\ndeliver n2>n1 ACK", "").Runs[0]
 	if before, after := stateAt(run, "n1", 2999), stateAt(run, "n1", 3000); len(before.Final) != 0 || len(after.Final) != 1 {
 		t.Errorf("final at n1: %v, then %v", before.Final, after.Final)
 	}
 }
 
-func TestARunLastsUntilACrashIsNoticedAndKeepsItsComments(t *testing.T) {
+func TestCrashActionRunsUntilPeersSuspectNodeAndKeepsSceneComments(t *testing.T) {
 	r, err := Act("nodes 3 ordering=leader\nfinish\n# my answer", Action{Do: "crash", Nodes: []string{"n1"}})
 	if err != nil || len(eventsOf(r.Runs[0], timeline.Suspect)) != 2 || !strings.Contains(r.Scene, "# my answer") {
 		t.Errorf("%v: %+v", err, r)
@@ -82,7 +82,7 @@ func TestWaitActionAdvancesOneSecondWithoutEvents(t *testing.T) {
 	}
 }
 
-func TestAMessageFromOutsideTheViewIsLate(t *testing.T) {
+func TestMessageFromMinorityPartitionIsMarkedLateAfterHeal(t *testing.T) {
 	run := play(t, "nodes 3\npartition n1 n2,n3\nwrite n1 A\nwrite n2 B\nrun 2s\nheal\nfinish", "").Runs[0]
 	finals := eventsOf(run, timeline.Final)
 	if len(finals) != 6 || slices.ContainsFunc(finals, func(e timeline.Event) bool { return e.Late != (e.Entry.Text == "A") }) {
@@ -103,7 +103,7 @@ func TestMessageTextCannotInjectSceneCommands(t *testing.T) {
 	}
 }
 
-func TestABrokenSceneGetsItsLineAndCause(t *testing.T) {
+func TestInvalidSceneErrorGivesLineNumberAndCause(t *testing.T) {
 	for scene, want := range map[string]string{
 		"":                                  "line 1: the scene has no commands",
 		"# a\n\nsay n1 A":                   "line 3: a scene begins with",
@@ -138,7 +138,7 @@ func TestABrokenSceneGetsItsLineAndCause(t *testing.T) {
 	}
 }
 
-func TestProtocolTracesPlayWithoutViolationOrExceedLabLimit(t *testing.T) {
+func TestProtocolTracesWithinLabLimitsPlayWithoutViolation(t *testing.T) {
 	if !testenv.Long() {
 		t.Skip("plays over 100 scenes")
 	}

@@ -59,7 +59,7 @@ func texts(run timeline.Run, ids []string) (all string) {
 	return all
 }
 
-func TestLessonsConvergeAndViolateInvariantsWithoutTheirRule(t *testing.T) {
+func TestEachLessonConvergesWithItsRuleAndViolatesInvariantsWithoutIt(t *testing.T) {
 	want := map[string]struct {
 		final, broken string
 		diverges      bool
@@ -101,7 +101,7 @@ func TestLessonsConvergeAndViolateInvariantsWithoutTheirRule(t *testing.T) {
 	}
 }
 
-func TestABrokenRunShowsEachArrivedMessageAsQueuedOrFinal(t *testing.T) {
+func TestRunWithDisabledRuleShowsEachArrivedMessageAsQueuedOrFinal(t *testing.T) {
 	for _, l := range Load().Lessons {
 		run := play(t, l.Scene, l.Rule).Runs[0]
 		for _, node := range run.Nodes {
@@ -119,7 +119,7 @@ func TestABrokenRunShowsEachArrivedMessageAsQueuedOrFinal(t *testing.T) {
 	}
 }
 
-func TestAStoppedRunKeepsTheOrderOfAQueue(t *testing.T) {
+func TestHoldBackQueueKeepsItsOrderWhenRunStopsEarly(t *testing.T) {
 	run := play(t, lesson("hold-back"), "blind-clock").Runs[0]
 	var ids []string
 	for _, q := range stateAt(run, "n2", atEnd).Queue {

@@ -25,7 +25,7 @@ func TestExplainTranslatesEscapesAndHidesInternalErrors(t *testing.T) {
 	}
 }
 
-func TestAnErrorReadsExactlyInBothLanguages(t *testing.T) {
+func TestErrorMessagesAndHintsMatchExpectedTextInBothLanguages(t *testing.T) {
 	e := func(format string, args ...any) *chat.Error { return chat.Errorf(chat.CodeInvalid, format, args...) }
 	for name, c := range map[string]struct {
 		err    error

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestNamesAreJoinedAsASentenceDoes(t *testing.T) {
+func TestNamesAreJoinedWithCommasAndLongListsAreAbbreviated(t *testing.T) {
 	for want, names := range map[string][]string{
 		"":                           nil,
 		"Bob":                        {"Bob"},

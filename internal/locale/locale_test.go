@@ -65,7 +65,7 @@ func texts(t *testing.T) []string {
 	return out
 }
 
-func TestCountsAndDaysInWords(t *testing.T) {
+func TestMemberCountsAndRelativeDaysAreFormatted(t *testing.T) {
 	for n, want := range map[int]string{1: "1 member", 2: "2 members", 1200: "1,200 members"} {
 		if got := English.Members(n); got != want {
 			t.Errorf("textOfMembers(%d) = %q, want %q", n, got, want)

@@ -7,7 +7,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestNoTextOfTheWindowSpeaksOfNodesOrPeers(t *testing.T) {
+func TestUITextsAvoidJargonLikeNodeOrPeer(t *testing.T) {
 	jargon := regexp.MustCompile(`(?i)(^|[^.\pL])(nodes?|peers?|tentative|nó|relé|on-line)($|\PL)`)
 	for _, text := range texts(t) {
 		for _, lang := range []Language{English, portuguese} {

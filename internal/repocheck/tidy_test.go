@@ -155,7 +155,7 @@ var outsideFuncs = map[string][]string{
 	"crypto/ed25519": {"GenerateKey"},
 }
 
-func TestTidyTree(t *testing.T) {
+func TestRepositorySourceObeysTidyRules(t *testing.T) {
 	src, err := readSource(os.DirFS(repoRoot))
 	if err != nil {
 		t.Fatal(err)
@@ -209,7 +209,7 @@ var sound = map[string]string{
 	"election/bully.go":        `package election; import _ "tertulia/ordering"`,
 }
 
-func TestTidySoundTreeHasNoFindings(t *testing.T) {
+func TestTidyReportsNothingForConformingTree(t *testing.T) {
 	if got := findingsWith(t, nil); len(got) > 0 {
 		t.Errorf("findings in a tree that keeps every rule:\n%s", strings.Join(got, "\n"))
 	}
@@ -275,7 +275,7 @@ var breaches = []struct {
 	{"global without value", "ordering/x.go", `package ordering; var last int`, "global last has no value"},
 }
 
-func TestTidyEveryRuleCanFail(t *testing.T) {
+func TestTidyReportsViolationOfEveryRule(t *testing.T) {
 	for _, c := range breaches {
 		t.Run(c.name, func(t *testing.T) {
 			extra := map[string]string{c.file: c.source, "ordering/room/table.go": `package room; var table = map[int]int{1: 1}`}

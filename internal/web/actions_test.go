@@ -149,7 +149,7 @@ func TestAnActionThatIsNotOnOfferIsRefused(t *testing.T) {
 	}
 }
 
-func TestAListStaysOpenAndShowsTheEffectOfItsAction(t *testing.T) {
+func TestSettingsDialogStaysOpenAndShowsEffectOfAction(t *testing.T) {
 	h := newHost(t)
 	a := h.mine().act(h.roomMenu(), nil, "joins", "ask on")
 	if a.Dialog == nil || !slices.Equal(a.Path, []string{"joins"}) || !*a.Dialog.Items[0].On || !slices.Contains(h.now().Rules, chat.RuleAsk) {
@@ -195,7 +195,7 @@ func TestALimitedWriterFailsBeyondItsLimit(t *testing.T) {
 	}
 }
 
-func TestAListIsStaleWhenANewcomerArrivesButNotWhenAMessageDoes(t *testing.T) {
+func TestOpenDialogIsStaleAfterJoinRequestButNotAfterMessage(t *testing.T) {
 	choir, garden := chat.Room{ID: "choir"}, chat.Room{ID: "garden", Rules: []chat.Rule{chat.RuleAsk}}
 	written, asked := garden, garden
 	written.Total, asked.Newcomers = 1, []chat.Newcomer{{Name: "Bia"}}

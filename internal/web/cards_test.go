@@ -64,7 +64,7 @@ func TestEachPhoneSeesItsOwnVoteAndALateOneIsRefused(t *testing.T) {
 	}
 }
 
-func TestAPhoneOpensADecisionForSomePeopleAndClosesIt(t *testing.T) {
+func TestPhoneUserOpensAndClosesDecisionRestrictedToListedVoters(t *testing.T) {
 	h := newHost(t)
 	lee, kim := h.phone("Lee"), h.phone("Kim")
 	var voters []view.Item
@@ -127,7 +127,7 @@ func TestAnAdministratorWhoClosesAPhonesPollEarlyPostsItsResult(t *testing.T) {
 	}
 }
 
-func TestAnOpenCardFarUpInTheConversationIsDocked(t *testing.T) {
+func TestOpenCardOutsideLoadedMessagesIsDockedAndAcceptsVotes(t *testing.T) {
 	h := newHost(t)
 	id := h.open(h.room.ID, lunch)
 	for range 2 * pageMessages {
@@ -191,7 +191,7 @@ func TestAProjectorShowsTheCodeAndTheCardsAndNamesNoVoter(t *testing.T) {
 	}
 }
 
-func TestAProjectorJoinsNobodyAndCanNeitherWriteNorRead(t *testing.T) {
+func TestProjectorAddsNoUserAndCannotSendVoteOrReadMessages(t *testing.T) {
 	h := newHost(t)
 	id := h.open(h.room.ID, lunch)
 	p, _ := h.projector()

@@ -65,7 +65,7 @@ func TestConfirmedClaimSharesIdentityAndVoteWithFirstBrowser(t *testing.T) {
 	}
 }
 
-func TestOnlyThePersonWithTheRightNumberConfirmsAClaim(t *testing.T) {
+func TestBrowserClaimIsConfirmedOnlyByClaimedUserWithCorrectNumber(t *testing.T) {
 	h := newHost(t)
 	kim, lee := h.phone("Kim"), h.phone("Lee")
 	impostor, genuine := h.claim("Kim", "impostor"), h.claim("Kim", "real")

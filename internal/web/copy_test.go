@@ -39,7 +39,7 @@ func (p phone) copyOf(room string, sums []string) (rows []view.Row, kept int) {
 	return rows, kept
 }
 
-func TestACopyHasTheNewestMessagesAndRepeatsNoStoredRow(t *testing.T) {
+func TestOfflineCopyHasNewestMessagesAndSkipsAlreadyCachedRows(t *testing.T) {
 	h := newHost(t)
 	p := h.phone("Bia")
 	for i := range reader.CopyMessages + 50 {
@@ -61,7 +61,7 @@ func TestACopyHasTheNewestMessagesAndRepeatsNoStoredRow(t *testing.T) {
 	}
 }
 
-func TestACopyMarksNothingAsRead(t *testing.T) {
+func TestOfflineCopyMarksNothingAsRead(t *testing.T) {
 	h := newHost(t)
 	bia := h.phone("Bia")
 	bia.send("unread")
@@ -73,7 +73,7 @@ func TestACopyMarksNothingAsRead(t *testing.T) {
 	own.until("the list says so", func() bool { return own.Rooms[0].Unread == "2" })
 }
 
-func TestAGuestGetsNoCopyOfAnotherRoom(t *testing.T) {
+func TestGuestCannotFetchOfflineCopyOfAnotherRoom(t *testing.T) {
 	h := newHost(t)
 	other := must(h.CreateRoom(h.ctx, "Private", chat.Lamport))
 	if _, err := h.phone("Bia").Call(object{"call": "copy", "room": other.ID}); codeOf(err) != chat.CodeNotFound {
@@ -81,7 +81,7 @@ func TestAGuestGetsNoCopyOfAnotherRoom(t *testing.T) {
 	}
 }
 
-func TestCopiesForGuestsAreRateLimitedButNotThoseForTheOwner(t *testing.T) {
+func TestOfflineCopyRequestsAreRateLimitedForGuestsButNotOwner(t *testing.T) {
 	now := time.Now() // the limit's clock stands still, so that a slow machine earns no more copies
 	h := newHost(t, func(n Node, cfg *Config) Node {
 		cfg.copyClock = func() time.Time { return now }
@@ -124,7 +124,7 @@ func TestCopiesForGuestsAreRateLimitedButNotThoseForTheOwner(t *testing.T) {
 	}
 }
 
-func TestACopyLeavesOutDisappearingMessagesAndTheScreenSaysWhenTheyEnd(t *testing.T) {
+func TestOfflineCopyOmitsDisappearingMessagesAndLiveRowsCarryExpiry(t *testing.T) {
 	h := newHost(t)
 	p := h.phone("Bia")
 	h.say("lasting")

@@ -81,7 +81,7 @@ func TestAuthorOnPhoneSeesReadReceiptFromAnotherPhone(t *testing.T) {
 	author.until("its message is read", func() bool { return author.Row("Has anybody read this?").Stand == 3 })
 }
 
-func TestPageKeepsFollowingWhenJoinsExceedFeedCapacity(t *testing.T) {
+func TestPageKeepsShowingNewMessagesWhenJoinLinesExceedFeedCapacity(t *testing.T) {
 	h := newHost(t)
 	h.say("Welcome")
 	join := func(from, to int) {

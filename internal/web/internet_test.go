@@ -7,7 +7,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestOnlyTheOwnerDecidesAboutTheInternet(t *testing.T) {
+func TestOnlyOwnerCanChangeInternetSetting(t *testing.T) {
 	h := newHost(t)
 	no := object{"call": "internet", "yes": false}
 	if _, err := h.phone("Kim").Call(no); codeOf(err) != chat.CodeForbidden {
@@ -29,7 +29,7 @@ func TestOnlyTheOwnerDecidesAboutTheInternet(t *testing.T) {
 	}
 }
 
-func TestThePageSaysWhereAnInviteWorks(t *testing.T) {
+func TestPageReportsNetworkReachOfInviteLink(t *testing.T) {
 	h := newHost(t)
 	if a := h.mine().call(object{"call": "invite", "room": h.room.ID}); a.Reach != phrase.WorksOnComputer {
 		t.Errorf("an invite with loopback addresses: %q", a.Reach)

@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestAProjectorChoosesACodeThatAdmitsPeopleInItsOwnNetwork(t *testing.T) {
+func TestProjectorPicksUsableJoinURLOnItsOwnNetwork(t *testing.T) {
 	const wired, hotspot = "http://192.168.1.7:23456/#old", "http://10.42.0.1:23456/#old"
 	old := chat.PhoneAddress{RoomID: "a", URL: wired, Others: []string{hotspot}}
 	full := chat.PhoneAddress{RoomID: "a", URL: "http://192.168.1.7:23456/#full", Full: true}
@@ -27,7 +27,7 @@ func TestAProjectorChoosesACodeThatAdmitsPeopleInItsOwnNetwork(t *testing.T) {
 	}
 }
 
-func TestAProjectorFollowsACodeThatIsRenewedOrExpires(t *testing.T) {
+func TestProjectorUpdatesJoinCodeOnRenewalOrExpiry(t *testing.T) {
 	h := newHost(t)
 	p, _ := h.projector()
 	renewed := must(h.OpenPhones(h.ctx, chat.PhoneOptions{Room: h.room.ID, Expires: time.Hour}))

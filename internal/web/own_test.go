@@ -6,7 +6,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestCheckingACodeReportsItsEndAndMakesNoNewOne(t *testing.T) {
+func TestCheckingRevokedCodeReturnsExpiredWithoutCreatingNewOne(t *testing.T) {
 	h := newHost(t)
 	own := h.mine()
 	for call, revoke := range map[string]func() error{

@@ -139,7 +139,7 @@ func TestAPhoneIsPushedMentionsRepliesAndVotesButNotTheRest(t *testing.T) {
 	}
 }
 
-func TestABurstIsOnePushAndDoesNotReplaceAMention(t *testing.T) {
+func TestMessageBurstSendsOnePushAndMentionUsesSeparateTopic(t *testing.T) {
 	h := newPushHost(t)
 	bia := h.browserOf(h.phone("Bia"), h.address, "updates.push.services.mozilla.com", levelAll)
 	h.ok(bia.tell())
@@ -274,7 +274,7 @@ func TestABadSubscriptionIsRefusedAndNotStored(t *testing.T) {
 	h.stores(0)
 }
 
-func TestABrowserHasOneSubscriptionAndAPersonALimitedNumber(t *testing.T) {
+func TestPushSubscriptionsAreOnePerBrowserAndLimitedPerPerson(t *testing.T) {
 	h := newPushHost(t)
 	first := h.subscribe("Bia", levelImportant)
 	h.ok(first.tell())
@@ -345,7 +345,7 @@ func TestAnOldMessageThatArrivesLateIsNotPushed(t *testing.T) {
 	bia.gets("Garden", "Caio: @Bia today")
 }
 
-func TestWithoutASubscriptionThePagesOwnNotificationsFollowTheLevel(t *testing.T) {
+func TestInPageNotificationsFollowLevelWithoutPushSubscription(t *testing.T) {
 	h := newPushHost(t)
 	p := h.phone("Bia")
 	p.call(object{"call": "push", "push": object{"level": levelImportant}})
@@ -380,7 +380,7 @@ func (n *countingNode) Since(ctx context.Context, room string, arrival uint64, l
 	return n.Node.Since(ctx, room, arrival, limit)
 }
 
-func TestAllSubscriptionsOfAFullNodeShareOneReadAndLeaveNoTimer(t *testing.T) {
+func TestMaxSubscriptionsShareOneReadAndIdlePusherSetsNoTimer(t *testing.T) {
 	h := newPushHost(t)
 	h.subscribe("Bia", levelAll).Close()
 	records := must(h.PushSubscriptions(h.ctx))
@@ -410,7 +410,7 @@ func TestAllSubscriptionsOfAFullNodeShareOneReadAndLeaveNoTimer(t *testing.T) {
 	}
 }
 
-func TestOnlyAPublicNameIsGivenAsTheContact(t *testing.T) {
+func TestOnlyPublicDNSOriginIsUsedAsPushContact(t *testing.T) {
 	for origin, isPublic := range map[string]bool{
 		"https://chat.example.org:8443": true,
 		"https://192.168.1.7:8443":      false,

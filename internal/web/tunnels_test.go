@@ -134,7 +134,7 @@ func TestAMailboxForwardsOnlyToItsOwnRooms(t *testing.T) {
 	}
 }
 
-func TestATunnelEndsWithTheLastAddress(t *testing.T) {
+func TestMailboxTunnelClosesWhenLastJoinAddressIsRevoked(t *testing.T) {
 	h := newHost(t)
 	h.usesMailbox()
 	p := must(h.through(h.address.Anywhere, webtest.Person{Name: "Kim"}))
@@ -189,7 +189,7 @@ func TestAFullRoomRefusesNewPagesAndDoesNotAffectAnotherRoomOfItsMember(t *testi
 	other.upload("recipe.txt", []byte("flour"))
 }
 
-func TestRequestsThatAMemberDoesNotReadStallNoOtherPage(t *testing.T) {
+func TestPageFloodingTunnelDoesNotStallOtherPages(t *testing.T) {
 	h := newHost(t)
 	h.usesMailbox()
 	// A page that sends more calls than its rate limit allows leaves the rest of its request unread in the tunnel.

@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/web/webtest"
 )
 
-func TestAMessageThatWasWrittenOfflineLeavesTheDividerWhereItIs(t *testing.T) {
+func TestSendingMessageQueuedOfflineDoesNotMoveUnreadDivider(t *testing.T) {
 	h := newHost(t)
 	p := h.phone("Kim")
 	p.call(p.Look())

@@ -188,7 +188,7 @@ func TestAPhoneWaitsUntilItIsLetInFromTheOwnersPage(t *testing.T) {
 	kim.final("for members")
 }
 
-func TestTheOwnPageCreatesInvitesAndSearchesEverywhere(t *testing.T) {
+func TestOwnersPageCanCreateRoomInviteAndSearchAllRooms(t *testing.T) {
 	h := newHost(t)
 	h.say(strings.Repeat("filler ", 500) + "needle")
 	own := h.mine()
@@ -220,7 +220,7 @@ func TestTheOwnPageCreatesInvitesAndSearchesEverywhere(t *testing.T) {
 	}
 }
 
-func TestARoomIsLeftThoughThePageIsClosedMeanwhile(t *testing.T) {
+func TestLeavingRoomCompletesEvenIfPageIsClosedMeanwhile(t *testing.T) {
 	h := newHost(t)
 	own := h.mine()
 	if !strings.Contains(own.Head.LeaveAbout, "only member") {

@@ -39,7 +39,7 @@ func in(t *testing.T, e encoding.Encoding, text string) string {
 	return s
 }
 
-func TestAFileIsReadHoweverItWasSaved(t *testing.T) {
+func TestArchiveIsReadInAnyEncodingLineEndingAndLayout(t *testing.T) {
 	lines := strings.NewReplacer("[\n", "", "]\n", "", "},\n", "}\n").Replace(earlier)
 	for name, file := range map[string]string{
 		"as it was written":        earlier,
@@ -84,7 +84,7 @@ func TestParseErrorsIncludeLineNumber(t *testing.T) {
 	}
 }
 
-func TestADigestStaysWhenAFileIsWrittenInAnotherLayout(t *testing.T) {
+func TestRecordDigestIgnoresJSONFormatting(t *testing.T) {
 	b, err := Record{Type: Chat, Sender: "Ana", Message: "<oi> é 👋\n", Timestamp: Seconds(1734567890123), ID: "x/1", Late: true}.Encode()
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestTheInternetSectionIsOptional(t *testing.T) {
+func TestInviteParsesWithOrWithoutItsInternetSection(t *testing.T) {
 	link := sample()
 	link.Internet = true
 	link.DHTNodes = []netip.AddrPort{netip.MustParseAddrPort("192.0.2.7:6881")}

@@ -148,7 +148,7 @@ func TestUncheckableRequiredPartIsKeptAndReported(t *testing.T) {
 	}
 }
 
-func TestAFilmWhoseTablesAreWrongKeepsAllItsData(t *testing.T) {
+func TestVideoWithCorruptSampleTablesKeepsItsMediaData(t *testing.T) {
 	taken := film{}.file(false)
 	data := find((&container{Plan: &Plan{file: source{file: strings.NewReader(taken), size: int64(len(taken))}}}).topBoxes(), "mdat")
 	for name, wrong := range map[string]string{

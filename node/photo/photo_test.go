@@ -153,7 +153,7 @@ func TestCleanStripsMetadataAndIsIdempotent(t *testing.T) {
 	}
 }
 
-func TestExifDataKeepsItsOrderOfBytes(t *testing.T) {
+func TestCleanedExifKeepsByteOrderAndOrientation(t *testing.T) {
 	const head, turned = "II*\x00\x08\x00\x00\x00", "\x12\x01\x03\x00\x01\x00\x00\x00\x06\x00\x00\x00"
 	data := head + "\x02\x00" + "\x0f\x01\x02\x00\x04\x00\x00\x00CAM\x00" + turned + zeros(4)
 	s := source{file: strings.NewReader(data), size: int64(len(data))}
@@ -252,7 +252,7 @@ func samePixels(a, b image.Image) bool {
 	return slices.Equal(pixels(a), pixels(b))
 }
 
-func TestAWrongByteNeverSpoilsAPicture(t *testing.T) {
+func TestCleanPreservesPixelsOfPicturesWithOneCorruptByte(t *testing.T) {
 	random, all := rand.New(rand.NewPCG(1, 2)), samples()
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		for range 200 {

@@ -126,7 +126,7 @@ func FuzzATableMultipliesAsTheLibraryDoes(f *testing.F) {
 	})
 }
 
-func TestOnlyKeysThatSignOftenTakeMemoryAndNotForLong(t *testing.T) {
+func TestPrecomputedTableIsBuiltOnlyForFrequentSignersAndExpires(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var v Verifier
 		tables := func() int {

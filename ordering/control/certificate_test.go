@@ -29,7 +29,7 @@ func finish(l *Log) {
 	}
 }
 
-func TestSeatProofRequiresValidCertificateAndYieldsToLog(t *testing.T) {
+func TestSeatProofNeedsValidCertificateAndIsOverriddenByLog(t *testing.T) {
 	creator := seated(t, 1, ordering.Origin{})
 	voter, newcomer, liar := seated(t, 2, creator.cfg.Self), seated(t, 3, creator.cfg.Self), seated(t, 4, creator.cfg.Self)
 	creator.Campaign()

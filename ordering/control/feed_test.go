@@ -2,7 +2,7 @@ package control
 
 import "testing"
 
-func TestAnAttestedSnapshotCountsOnlyIfItsSignerHasASeatAndItIsAhead(t *testing.T) {
+func TestAttestedSnapshotIsAcceptedOnlyIfNewerAndFromSeatHolder(t *testing.T) {
 	c := newCluster(t, 1)
 	all := c.voters(3)
 	away := all[2].disk.Clone()

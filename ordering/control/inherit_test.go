@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAnInheritedSeatIsProvenAndCannotPassForARecovery(t *testing.T) {
+func TestInheritedVoterSeatVerifiesButIsNotAcceptedAsRecovery(t *testing.T) {
 	c := newCluster(t, 1)
 	old := c.signers(1)[0]
 	c.elect(old)

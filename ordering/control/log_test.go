@@ -34,7 +34,7 @@ func TestASoleVoterLeadsAndCommitsAlone(t *testing.T) {
 	}
 }
 
-func TestARecordWithoutAMajorityIsLost(t *testing.T) {
+func TestUncommittedRecordOfIsolatedLeaderIsDiscarded(t *testing.T) {
 	c := newCluster(t, 1)
 	three := c.voters(3)
 	c.elect(three[0])
@@ -111,7 +111,7 @@ func TestThreeReplicasSurviveRestarts(t *testing.T) {
 // Replicas crash at any step, before or after the Save is on disk, while messages are
 // lost, doubled and reordered. No committed record is lost, and all replicas apply the
 // same records.
-func TestAReplicaMayCrashAtAnyStep(t *testing.T) {
+func TestCommittedRecordsSurviveRandomCrashes(t *testing.T) {
 	const seeds = 60
 	total := uint64(0)
 	for seed := range uint64(seeds) {
@@ -560,7 +560,7 @@ func TestAnInvalidChangeOfSeatsHasNoEffect(t *testing.T) {
 	}
 }
 
-func TestConfIsAlwaysEqualToThatOfRaft(t *testing.T) {
+func TestTrackedConfigurationMatchesRaftsAfterMembershipChanges(t *testing.T) {
 	c := newCluster(t, 11)
 	one := c.add(member(1), Found(testRoom, member(1), []byte("founded")))
 	c.elect(one)
@@ -602,7 +602,7 @@ func TestAnotherInstanceHasAnotherRaftID(t *testing.T) {
 	}
 }
 
-func TestMutantsForgetTheTermAndTheVote(t *testing.T) {
+func TestForgetVoteAndForgetTermMutantsPersistWrongHardState(t *testing.T) {
 	for m, want := range map[mutant.Mutant]Hard{
 		mutant.ForgetVote: {Term: 2, Commit: 1},
 		mutant.ForgetTerm: {Term: 1, Commit: 1},
@@ -637,7 +637,7 @@ func (c *cluster) queueUntilVote(list []*replica) {
 	}
 }
 
-func TestAVoteIsSaved(t *testing.T) {
+func TestGrantedVoteIsPersistedInHardState(t *testing.T) {
 	c := newCluster(t, 1)
 	three := c.voters(3)
 	three[0].log.Campaign()

@@ -31,7 +31,7 @@ func settled(t *testing.T, count byte) (*cluster, []*replica) {
 
 func hasCommittedAll(r *replica) bool { return r.log.Status().Commit == r.log.Status().LastIndex }
 
-func TestAVoterCommitsARecordByItselfOnlyIfTwoAreAMajority(t *testing.T) {
+func TestFollowerCommitsWithoutLeadersNoticeOnlyIfTwoVotersAreAMajority(t *testing.T) {
 	for count, want := range map[byte]bool{2: true, 3: true, 4: false, 5: false} {
 		c, voters := settled(t, count)
 		voters[0].log.Propose(command(2))
@@ -78,7 +78,7 @@ func TestAVoterWaitsForTheLeadersCommitWhileTheSeatsChange(t *testing.T) {
 	}
 }
 
-func TestARecordTakesFourMessagesAmongThreeVoters(t *testing.T) {
+func TestCommitAmongThreeVotersTakesFourMessages(t *testing.T) {
 	c, voters := settled(t, 3)
 	before := c.steps
 	voters[0].log.Propose(command(2))

@@ -152,7 +152,7 @@ func sorted(list []ordering.Origin) []ordering.Origin {
 	return list
 }
 
-func TestARecoveryVoidsUnappliedCommandsAndReplacesTheLogsThatHaveThem(t *testing.T) {
+func TestRecoveryVoidsUnappliedCommandsAndReplacesLogsContainingThem(t *testing.T) {
 	c := newCluster(t, 1)
 	five := c.signers(5)
 	creator, survivor := five[0], five[1]

@@ -21,7 +21,7 @@ func encoded(from ordering.Origin, to uint64, m *raftpb.Message, fed bool) []byt
 	return encodeMessage(from, m, fed)
 }
 
-func TestStepRefuses(t *testing.T) {
+func TestStepRejectsInvalidRaftMessagesWithSpecificReasons(t *testing.T) {
 	c := newCluster(t, 1)
 	three := c.voters(3)
 	c.elect(three[0])
@@ -132,7 +132,7 @@ func TestADeviceCannotUseTheRaftIDOfAnother(t *testing.T) {
 	}
 }
 
-func TestRecordsOfAnOldLeaderAreNoDivergence(t *testing.T) {
+func TestStaleAppendFromOldLeaderIsNotReportedAsDivergence(t *testing.T) {
 	c := newCluster(t, 1)
 	three := c.voters(3)
 	c.elect(three[0])
@@ -161,7 +161,7 @@ func TestRecordsOfAnOldLeaderAreNoDivergence(t *testing.T) {
 	c.same([]uint64{2}, three...)
 }
 
-func TestADecodedMessageHasTheSameEncoding(t *testing.T) {
+func TestEveryRaftMessageKindReencodesToSameBytes(t *testing.T) {
 	c := newCluster(t, 1)
 	cfg := Config{Room: testRoom}
 	c.voters(3)
@@ -334,7 +334,7 @@ func mutate(t *testing.T, seed uint64, script []byte) {
 	check()
 }
 
-func TestChangedMessagesDoNoHarm(t *testing.T) {
+func TestMutatedRaftMessagesNeverAlterCommittedRecordsOrCorruptDisk(t *testing.T) {
 	n := uint64(300)
 	if !testenv.Long() {
 		n = 100
@@ -349,7 +349,7 @@ func TestChangedMessagesDoNoHarm(t *testing.T) {
 	}
 }
 
-func TestARecordThatIsResentAfterAnErasureIsNoDivergence(t *testing.T) {
+func TestRecordResentAfterErasureIsNotReportedAsDivergence(t *testing.T) {
 	c := newCluster(t, 1)
 	three := c.voters(3)
 	leader, l := three[0], three[1].log

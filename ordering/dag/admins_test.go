@@ -89,7 +89,7 @@ func TestAdministratorCanReadmitMemberRemovedByCreator(t *testing.T) {
 	ana.hear(eva.say(1))
 }
 
-func TestADecisionWithoutTheRightToItHasNoEffect(t *testing.T) {
+func TestUnauthorizedAdminDecisionHasNoEffect(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	ana.decide(ordering.Appoint, bob)
 	meet(ana, bob, eva)
@@ -223,7 +223,7 @@ func TestDecisionConcurrentWithAuthorsLeaveHasNoEffect(t *testing.T) {
 }
 
 // Nobody can tell which of the two the thief has. Each removal has reached a member that answered it.
-func TestTwoDevicesOfAPersonThatRemoveEachOtherAreBothOut(t *testing.T) {
+func TestLinkedDevicesThatRemoveEachOtherAreBothRemoved(t *testing.T) {
 	s, desk, laptop, eva := trio(t)
 	joe := s.author(4)
 	desk.admit(joe)
@@ -255,7 +255,7 @@ func TestRemovingOwnDeviceRevokesOnlyInvitesKnownToThatDevice(t *testing.T) {
 	}
 }
 
-func TestByAdministratorHoldsOnlyBetweenAppointmentAndWithdrawal(t *testing.T) {
+func TestEntryCountsAsAdministratorsOnlyBetweenAppointmentAndWithdrawal(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	write := func() ordering.Ref {
 		bob.act(ordering.KindNull, nil)

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-func TestWithTheRuleAskOnlyAnAdministratorLetsNewcomersIn(t *testing.T) {
+func TestOnlyAdministratorsAdmitNewcomersUnderApprovalRule(t *testing.T) {
 	for _, m := range []mutant.Mutant{mutant.None, mutant.AnyoneAdmits} {
 		s, ana, bob, eva := trio(t)
 		joe, zoe := s.author(4), s.author(5)

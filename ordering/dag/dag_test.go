@@ -11,7 +11,7 @@ import (
 )
 
 // Each case returns a run and the graph that refuses it.
-func TestARunIsRefusedWhen(t *testing.T) {
+func TestInvalidRunsAreRefusedWithReasonAndLeaveGraphUnchanged(t *testing.T) {
 	line := ordering.LineJoined
 	hash := ordering.Hash{9}
 	type giver func(s *scene, ana, bob, eva *author) (*author, ordering.Verified)
@@ -213,7 +213,7 @@ func TestOnlyNewEntriesOfOverlappingRunAreAccepted(t *testing.T) {
 	}
 }
 
-func TestOnlyTheMemberThatAdmitsChecksTheTimeOfAnInvite(t *testing.T) {
+func TestInviteExpiryIsCheckedOnlyByAdmittingMember(t *testing.T) {
 	s, ana, bob, _ := trio(t)
 	old := ordering.InviteKey{5}
 	bob.act(ordering.KindInvite, ordering.Invite{Key: old, ExpiresMS: 1}.Encode())
@@ -231,7 +231,7 @@ func TestOnlyTheMemberThatAdmitsChecksTheTimeOfAnInvite(t *testing.T) {
 	}
 }
 
-func TestTwoMembersTogetherMayExceedTheUsesOfAnInvite(t *testing.T) {
+func TestConcurrentAdmissionsMayExceedInviteUseLimit(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	once := ordering.InviteKey{5}
 	invite := ana.act(ordering.KindInvite, ordering.Invite{Key: once, Uses: 1}.Encode())
@@ -249,7 +249,7 @@ func TestTwoMembersTogetherMayExceedTheUsesOfAnInvite(t *testing.T) {
 	}
 }
 
-func TestAllGraphsChooseTheSameOfTwoInvitesWithOneKey(t *testing.T) {
+func TestInvitesWithDuplicateKeyResolveSameInAnyArrivalOrder(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	invite := ordering.InviteKey{5}
 	one := bob.act(ordering.KindInvite, ordering.Invite{Key: invite, Uses: 1}.Encode())
@@ -333,7 +333,7 @@ func TestTransitiveDependenciesOnRemovedMembersAreAccepted(t *testing.T) {
 	}
 }
 
-func TestAParkedRunOfAMemberIsAcceptedAlsoAfterARemoval(t *testing.T) {
+func TestParkedRunNeededByMemberIsAcceptedAfterItsAuthorIsRemoved(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	one, two := bob.say(1), bob.say(1)
 	eva.hear(one, two)
@@ -347,7 +347,7 @@ func TestAParkedRunOfAMemberIsAcceptedAlsoAfterARemoval(t *testing.T) {
 	ana.check()
 }
 
-func TestAParkedRunOfALaterMemberCountsAsADependency(t *testing.T) {
+func TestParkedRunOfNotYetAdmittedMemberUnblocksRemovedAuthorsEntry(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	joe := s.author(4)
 	one := bob.say(1)
@@ -365,7 +365,7 @@ func TestAParkedRunOfALaterMemberCountsAsADependency(t *testing.T) {
 	ana.check()
 }
 
-func TestADeviceThatLeftReturnsByANewAdmit(t *testing.T) {
+func TestDeviceThatLeftCanBeReadmitted(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	again := s.instance(2, 2) // bob's device with a fresh data directory
 	again.hear(ana.log...)
@@ -390,7 +390,7 @@ func TestADeviceThatLeftReturnsByANewAdmit(t *testing.T) {
 	ana.check()
 }
 
-func TestAdmissionsLeadBackToTheCreator(t *testing.T) {
+func TestAdmissionsReturnsChainOfAdmitsFromCreator(t *testing.T) {
 	s, ana, bob, eva := trio(t)
 	dan := s.author(4)
 	first := ana.log[len(ana.log)-1].Run().First().Ref() // of eva, by ana
@@ -539,7 +539,7 @@ func TestOnlyTheCreatorReadmitsByAnInviteMadeAfterTheRemoval(t *testing.T) {
 	eva.check()
 }
 
-func TestOnlyTheCreatorWritesTheLineAboutARemoval(t *testing.T) {
+func TestRemovalSystemLineIsAcceptedOnlyFromCreatorAfterRemoval(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	line := ordering.Removed{Device: bob.origin.Device, Name: "Bob"}.Encode()
 	if err := ana.take(ana.origin.Device, ana.acting(ordering.LineRemoved, line)); reason(err) != ordering.NotAllowed {
@@ -649,7 +649,7 @@ func TestADeviceMakesALimitedNumberOfInvites(t *testing.T) {
 	ana.admit(bob)
 }
 
-func TestADeviceReturnsALimitedNumberOfTimes(t *testing.T) {
+func TestDeviceCanRejoinAtMostMaxReturnsTimes(t *testing.T) {
 	_, ana := newScene(t)
 	bob := ana.author(2)
 	for n := range MaxReturns + 1 {
@@ -803,7 +803,7 @@ func TestChainQuotaLimitsEachDeviceAndReservesSomeForNewcomers(t *testing.T) {
 	}
 }
 
-func TestNextLinksToTheHighestHeadsFirst(t *testing.T) {
+func TestNextEntryDependsOnHighestHeadsUpToMaxDeps(t *testing.T) {
 	s, ana := newScene(t)
 	const n = ordering.MaxDeps + 20
 	var others []*author
@@ -866,7 +866,7 @@ func TestNextLinksToTheHighestHeadsFirst(t *testing.T) {
 	}
 }
 
-func TestARestoredGraphIsEqual(t *testing.T) {
+func TestGraphRestoredFromEntriesEqualsOriginal(t *testing.T) {
 	_, ana, bob, _ := trio(t)
 	ana.hear(bob.say(3))
 	ana.say(2)
@@ -881,7 +881,7 @@ func TestARestoredGraphIsEqual(t *testing.T) {
 	}
 }
 
-func TestReleaseByAdministratorAppointedAfterMessageIsNotAccepted(t *testing.T) {
+func TestErasureSignedByAdminAppointedAfterMessageIsNotAccepted(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	meet(ana, bob, eva)
 	said := bob.next()

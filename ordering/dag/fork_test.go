@@ -50,7 +50,7 @@ func TestBothBranchesOfAForkAreAccepted(t *testing.T) {
 	}
 }
 
-func TestWantsNamesEntriesOfAnotherBranch(t *testing.T) {
+func TestWantsListsMissingEntriesOfOtherForkBranch(t *testing.T) {
 	ana, log := branches(t)
 	ana.hear(log[0], log[1])
 	ana.hear(log[4])
@@ -92,7 +92,7 @@ func TestConsecutiveEntriesLinkToDifferentForkBranches(t *testing.T) {
 	ana.check()
 }
 
-func TestAnEntryThatAMemberDependsOnIsAcceptedBeyondTheLimitOfForks(t *testing.T) {
+func TestForkLimitIsWaivedForEntryThatAMemberDependsOn(t *testing.T) {
 	_, ana, bob, eva := trio(t)
 	e := bob.next()
 	ana.hear(bob.say(1))

@@ -32,7 +32,7 @@ func (a *author) wantSettlers(settlers ...*author) {
 	}
 }
 
-func TestOnlyAdministratorsDecideAboutMailboxes(t *testing.T) {
+func TestOnlyAdministratorsAddRemoveOrConfigureMailboxes(t *testing.T) {
 	for _, class := range []bool{false, true} {
 		s, ana, bob, eva := trio(t)
 		box := s.author(9)
@@ -52,7 +52,7 @@ func TestOnlyAdministratorsDecideAboutMailboxes(t *testing.T) {
 	}
 }
 
-func TestInARoomOfTwoEitherPersonDecidesAboutMailboxes(t *testing.T) {
+func TestEitherPersonInDirectRoomMayManageMailboxes(t *testing.T) {
 	s := &scene{t: t, open: ordering.InviteKey{1}}
 	ana, bob, box := s.author(1), s.author(2), s.author(9)
 	genesis := ordering.Genesis{Name: "room", Mode: ordering.Lamport, NodeName: "node-1", Invite: s.open, Pair: ordering.Pair{From: ordering.PersonKey{1}, To: ordering.PersonKey{2}}}

@@ -277,7 +277,7 @@ func FuzzAccept(f *testing.F) {
 	f.Fuzz(mischief)
 }
 
-func TestNoInputBreaksTheGraph(t *testing.T) {
+func TestGraphKeepsInvariantsUnderRandomAdversarialInput(t *testing.T) {
 	eachWorld(t, func(t *testing.T, r *rand.Rand) {
 		b := make([]byte, 600)
 		r.Read(b)

@@ -47,7 +47,7 @@ func TestMessageTimerComesFromItsCausalPast(t *testing.T) {
 	}
 }
 
-func TestOfConcurrentTimersTheLongestCountsUntilSomebodyDecidesAgain(t *testing.T) {
+func TestLongestOfConcurrentDisappearingTimersWinsUntilNextChange(t *testing.T) {
 	for _, c := range [][3]uint32{{60, 3600, 3600}, {3600, 60, 3600}, {60, 0, 0}, {0, 60, 0}} {
 		_, ana, bob, eva := trio(t)
 		ana.decide(ordering.Appoint, bob)
@@ -62,7 +62,7 @@ func TestOfConcurrentTimersTheLongestCountsUntilSomebodyDecidesAgain(t *testing.
 	}
 }
 
-func TestAnOverruledDecisionNeverGivesAMessageATimer(t *testing.T) {
+func TestTimerChangeByDemotedAdminNeverMakesMessageDisappear(t *testing.T) {
 	for _, c := range [][2]uint32{{0, 60}, {60, 0}} {
 		_, ana, bob, eva := trio(t)
 		ana.decide(ordering.Appoint, bob)

@@ -21,7 +21,7 @@ func tips(seqs ...uint64) (list []ordering.Tip) {
 	return list
 }
 
-func TestACutNeedsAMajorityOfTheVotersAndAMemberOfTheView(t *testing.T) {
+func TestCutNeedsSealsFromVoterMajorityAndOneViewMember(t *testing.T) {
 	dan := member(4)
 	for _, c := range []struct {
 		what   string
@@ -108,7 +108,7 @@ func TestTheCutMustBeOnTheDisksOfAMajorityOfTheVoters(t *testing.T) {
 	}
 }
 
-func TestOnlySealsOfThisViewFromReplicasThatWereAskedCount(t *testing.T) {
+func TestCutIgnoresSealsFromStrangersOrOtherViews(t *testing.T) {
 	ch := change(all[:2], all, mutant.None)
 	if asked := ch.Asked(); !slices.Equal(asked, all) {
 		t.Errorf("asked: %v", asked)
@@ -126,7 +126,7 @@ func TestOnlySealsOfThisViewFromReplicasThatWereAskedCount(t *testing.T) {
 	}
 }
 
-func TestReplicasAreAskedAgainUntilTheyAnswer(t *testing.T) {
+func TestSealRequestIsRepeatedTenTimesASecond(t *testing.T) {
 	ch := change(all, all, mutant.None)
 	asks := 0
 	for ms := range 1000 {

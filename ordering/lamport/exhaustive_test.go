@@ -564,7 +564,7 @@ func TestNoScheduleOfASmallRoomBreaksTheOrder(t *testing.T) {
 	}
 }
 
-func TestTheSearchFindsMutants(t *testing.T) {
+func TestExhaustiveSearchDetectsMutants(t *testing.T) {
 	collectLess(t)
 	for m, s := range map[mutant.Mutant]stage{
 		mutant.NoViewMember: {writers: []ordering.Origin{cat}, leaders: []ordering.Origin{ann}, next: all,

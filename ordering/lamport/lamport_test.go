@@ -49,7 +49,7 @@ func TestAnEntryThatAMemberLacksIsNotFinal(t *testing.T) {
 	}
 }
 
-func TestAClockCountsOnlyWithTheEntriesOfItsMember(t *testing.T) {
+func TestMembersAckedClockCountsOnlyOnceItsEarlierEntriesArrive(t *testing.T) {
 	for m, want := range map[mutant.Mutant]string{mutant.None: "", mutant.BlindClock: "b1"} {
 		b := books{}
 		b.write(ann)
@@ -101,7 +101,7 @@ func TestPendingEntryBlocksFinalityOfLaterEntries(t *testing.T) {
 	}
 }
 
-func TestAnAckOfAnotherBranchDoesNotCount(t *testing.T) {
+func TestAckForAnotherForkBranchDoesNotCount(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	k := newKeeper(b, cat, mutant.None)
@@ -132,7 +132,7 @@ func TestAnEntryThatIsNotOnDiskIsNotFinal(t *testing.T) {
 	}
 }
 
-func TestTheOwnClockAloneMakesNothingFinal(t *testing.T) {
+func TestOwnClockWithoutAcksFinalizesNothing(t *testing.T) {
 	for m, want := range map[mutant.Mutant]string{mutant.None: "", mutant.OwnClock: "b1"} {
 		b := books{}
 		b.write(ann)
@@ -143,7 +143,7 @@ func TestTheOwnClockAloneMakesNothingFinal(t *testing.T) {
 	}
 }
 
-func TestAReplicaOutsideTheViewFollowsTheAcksOfTheView(t *testing.T) {
+func TestReplicaOutsideViewFinalizesFromViewsAcksAndSendsNone(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	k := newKeeper(b, eve, mutant.None)
@@ -158,7 +158,7 @@ func TestAReplicaOutsideTheViewFollowsTheAcksOfTheView(t *testing.T) {
 	}
 }
 
-func TestASealedMemberAcknowledgesOnlyItsSeal(t *testing.T) {
+func TestSealedMembersAcksStayFrozenAtItsSeal(t *testing.T) {
 	for m, want := range map[mutant.Mutant]string{mutant.None: "", mutant.NoFreeze: "a1", mutant.OwnAckMoves: "a1"} {
 		b := books{}
 		b.write(ann)
@@ -181,7 +181,7 @@ func TestASealedMemberAcknowledgesOnlyItsSeal(t *testing.T) {
 	}
 }
 
-func TestAnEntryInAllSealsIsStillFinal(t *testing.T) {
+func TestEntryAckedByAllBeforeSealingStillBecomesFinal(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	k := newKeeper(b, bob, mutant.None)
@@ -228,7 +228,7 @@ func TestASealEndsWithItsEpoch(t *testing.T) {
 	}
 }
 
-func TestAnyMembersSealIsKnownUntilTheEpochEnds(t *testing.T) {
+func TestPeersSealIsRememberedUntilEpochEnds(t *testing.T) {
 	b := books{}
 	k := newKeeper(b, bob, mutant.None)
 	a := b.ack(1, 0, 0, 0, 0)
@@ -326,7 +326,7 @@ func TestAcksOfAnotherViewOrOfStrangersDoNotCount(t *testing.T) {
 	}
 }
 
-func TestACausalPastFromOutsideTheViewComesBeforeTheFirstNativeThatLinksToIt(t *testing.T) {
+func TestEntriesFromOutsideViewAreOrderedBeforeFirstViewEntryDependingOnThem(t *testing.T) {
 	b := books{}
 	b.write(eve)
 	b.write(eve)
@@ -354,7 +354,7 @@ func TestTheCausalPastIsSortedByKey(t *testing.T) {
 	k.wantSettled(t, "h1 i1 i2 h2 a1")
 }
 
-func TestAnEntryFromOutsideTheViewWaitsForALink(t *testing.T) {
+func TestEntryFromOutsideViewStaysPendingUntilViewMemberDependsOnIt(t *testing.T) {
 	b := books{}
 	b.write(eve)
 	b.write(ann)
@@ -368,7 +368,7 @@ func TestAnEntryFromOutsideTheViewWaitsForALink(t *testing.T) {
 	}
 }
 
-func TestACutHasTheNativesUpToItAndTheirCausalPast(t *testing.T) {
+func TestCutContainsViewEntriesUpToItsTipsAndTheirCausalPast(t *testing.T) {
 	b := books{}
 	b.write(eve)
 	b.write(ann)
@@ -385,7 +385,7 @@ func TestACutHasTheNativesUpToItAndTheirCausalPast(t *testing.T) {
 	}
 }
 
-func TestAnEntryBehindTheCutIsANativeOfTheNextEpochOfItsAuthor(t *testing.T) {
+func TestEntryAfterCutBecomesFinalInNextEpochThatIncludesItsAuthor(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	b.write(bob)
@@ -400,7 +400,7 @@ func TestAnEntryBehindTheCutIsANativeOfTheNextEpochOfItsAuthor(t *testing.T) {
 	k.wantSettled(t, "b1")
 }
 
-func TestInALeaderEpochThereAreNoNativesAndNoAcks(t *testing.T) {
+func TestLeaderEpochSendsNoAcksAndFinalizesNothingByLamportOrder(t *testing.T) {
 	b := books{}
 	b.write(ann)
 	k := newKeeper(b, ann, mutant.None)
@@ -471,7 +471,7 @@ func permute(list []string, do func([]string)) {
 	}
 }
 
-func TestTheMembersOfTheViewAdoptInTurn(t *testing.T) {
+func TestViewMembersAdoptOutsideEntriesWithDelayStaggeredByRank(t *testing.T) {
 	for rank, o := range all {
 		b := books{}
 		b.write(eve)
@@ -502,7 +502,7 @@ func TestTheMembersOfTheViewAdoptInTurn(t *testing.T) {
 	}
 }
 
-func TestOneAdoptionIsEnoughForAWholeChain(t *testing.T) {
+func TestDependingOnOutsideChainsTipFinalizesWholeChain(t *testing.T) {
 	b := books{}
 	b.write(eve)
 	b.write(eve)

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-func TestTheSealOfALostReplicaIsLeftOutIfTheOthersAreEnough(t *testing.T) {
+func TestCutOmitsSilentReplicasSealIfOthersFormQuorum(t *testing.T) {
 	ch := change(all, all, mutant.None)
 	ch.SealedBy(ann, tips(1, 0, 0), at(0))
 	ch.SealedBy(bob, tips(1, 2, 0), at(0)) // only bob has b2

@@ -34,7 +34,7 @@ func TestEntriesGetIndexesInTheOrderOfTheBatch(t *testing.T) {
 
 func hashOf(e *ordering.Entry) []byte { h := e.Hash(); return h[:] }
 
-func TestAnEntryBehindAGapIsSkipped(t *testing.T) {
+func TestEntryAfterSequenceGapIsSkipped(t *testing.T) {
 	s, r := trio(t)
 	b1, b2, b3 := s.say(bob), s.say(bob), s.say(bob)
 	r.want(t, "skipped ", batch(0, b2))
@@ -42,7 +42,7 @@ func TestAnEntryBehindAGapIsSkipped(t *testing.T) {
 	r.want(t, "shown shown ", batch(0, b1, b2, b3)) // b1 is final
 }
 
-func TestAnEntryWaitsForItsLinks(t *testing.T) {
+func TestEntryIsSkippedUntilItsDependenciesAreFinal(t *testing.T) {
 	s, r := trio(t)
 	b := s.say(bob)
 	e := s.say(eva, b)
@@ -97,7 +97,7 @@ func TestAnEpochHasOnlyOneSuccessor(t *testing.T) {
 	}
 }
 
-func TestARepeatGetsNoIndex(t *testing.T) {
+func TestDuplicateClientMessageGetsNoIndex(t *testing.T) {
 	s, r := trio(t)
 	say := func(o ordering.Origin, c *ordering.Stamp) *ordering.Entry {
 		return s.write(o, ordering.Entry{Kind: ordering.LineMessage, Client: c})
@@ -115,7 +115,7 @@ func TestARepeatGetsNoIndex(t *testing.T) {
 	r.want(t, "repeat ", batch(0, say(ana, stamp(8, 1))))
 }
 
-func TestARepeatIsRecognisedOnlyWithinTheWindow(t *testing.T) {
+func TestDuplicateIsDetectedOnlyWithinDeduplicationWindow(t *testing.T) {
 	s, r := trio(t)
 	say := func(o ordering.Origin, c *ordering.Stamp) *ordering.Entry {
 		return s.write(o, ordering.Entry{Kind: ordering.LineMessage, Client: c})
@@ -163,7 +163,7 @@ func TestEntriesAfterAuthorsRemovalAreVoidButStillAdmitNewMembers(t *testing.T) 
 	r.want(t, "silent void ", batch(0, s.admit(eva, bob), s.say(bob))) // eva cannot readmit bob
 }
 
-func TestOnlyTheCreatorRemovesAndLeavingMakesNothingVoid(t *testing.T) {
+func TestNonCreatorsRemovalAndVoluntaryLeaveVoidNoEntries(t *testing.T) {
 	s, r := trio(t)
 	r.want(t, "silent shown ", batch(0, s.remove(bob, eva), s.say(eva)))
 	r.want(t, "silent shown ", batch(0, s.write(bob, ordering.Entry{Kind: ordering.KindLeave}), s.say(bob)))
@@ -175,7 +175,7 @@ func TestAdmitConcurrentWithRemovalHasNoEffect(t *testing.T) {
 	r.want(t, "silent silent void ", batch(0, s.remove(ana, zoe), s.admit(bob, zoe), s.say(zoe)))
 }
 
-func TestAnEntryIsLateIfItSortsBeforeAnotherOfAnEarlierEpoch(t *testing.T) {
+func TestEntryIsMarkedLateIfItSortsBeforeAnEntryOfAnEarlierEpoch(t *testing.T) {
 	s, r := trio(t)
 	at := func(o ordering.Origin, ts uint64) *ordering.Entry {
 		return s.write(o, ordering.Entry{Kind: ordering.LineJoined, TS: ts})
@@ -218,7 +218,7 @@ func filled(t *testing.T, n uint64) (*scene, *replica) {
 	return s, r
 }
 
-func TestAnotherOrderHashFreezesTheList(t *testing.T) {
+func TestCheckpointHashMismatchMarksListDivergedAndFreezesIt(t *testing.T) {
 	s, r := filled(t, 600)
 	own, _ := r.HashAt(512)
 	r.want(t, "", &ordering.Checkpoint{Index: 512, Hash: own})
@@ -266,7 +266,7 @@ func TestACheckpointAheadIsComparedWhenTheListReachesIt(t *testing.T) {
 	}
 }
 
-func TestCompareNeedsAKeptOrderHash(t *testing.T) {
+func TestCompareReportsDivergenceOnlyAtIndexWithStoredHash(t *testing.T) {
 	_, r := filled(t, 20)
 	r.Compare(21, ordering.Hash{1})
 	r.Compare(20, r.OrderHash())
@@ -281,7 +281,7 @@ func TestCompareNeedsAKeptOrderHash(t *testing.T) {
 	}
 }
 
-func TestRecordsWithoutACommandAdvanceApplied(t *testing.T) {
+func TestEmptyRecordAdvancesAppliedIndex(t *testing.T) {
 	_, r := trio(t)
 	if a := r.Apply(9, 1, nil); fates(a) != "" || r.Applied() != 9 {
 		t.Fatalf("%q, applied %d", fates(a), r.Applied())

@@ -311,7 +311,7 @@ func (w *world) play(r *rand.Rand, m mutant.Mutant) error {
 	return nil
 }
 
-func TestAListIsEqualToTheReference(t *testing.T) {
+func TestListMatchesReferenceModelInRandomWorlds(t *testing.T) {
 	from, to := int64(1), *worlds+1
 	if *seed != 0 {
 		from, to = *seed, *seed+1
@@ -333,7 +333,7 @@ func TestAListIsEqualToTheReference(t *testing.T) {
 	}
 }
 
-func TestMutantsAreFound(t *testing.T) {
+func TestReferenceModelDetectsEachMutant(t *testing.T) {
 	for _, m := range []mutant.Mutant{
 		mutant.DeliverGaps, mutant.IgnoreDeps, mutant.AnyBranch, mutant.AnyEpoch, mutant.AnyBase, mutant.EmitTwice, mutant.ApplyAgain,
 		mutant.RestartIndex, mutant.ShowRepeats, mutant.ForgetWindow, mutant.KeepRemoved, mutant.VoidAdmits, mutant.StaleAdmission, mutant.NoReturn,

@@ -19,13 +19,13 @@ var hooked = []string{"election", "ordering/control", "ordering/dag", "ordering/
 // constructors lists the functions that take a Mutant. It is their last parameter, and is called m.
 var constructors = []string{"dag.New", "dag.newMembership", "lamport.NewChange"}
 
-func TestOnlyHooksCompareMutants(t *testing.T) { checkProgram(t, comparesOutsideHooks) }
+func TestMutantComparisonsAppearOnlyInHookCode(t *testing.T) { checkProgram(t, comparesOutsideHooks) }
 
 // The program only ever copies one Mutant to another, so all of them keep the zero value, None, whatever the
 // input is. The test reads the source of all platforms and build tags.
 func TestNoFlagSettingOrMessageCanEnableAMutant(t *testing.T) { checkProgram(t, mayEnable) }
 
-func TestTheRulesFindViolations(t *testing.T) {
+func TestMutantSourceChecksDetectSampleViolations(t *testing.T) {
 	for _, c := range []struct {
 		rule      rule
 		file, src string

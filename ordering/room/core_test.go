@@ -224,7 +224,7 @@ func TestRefusedRunsAddNoPeerStateAndInflatedVectorsAreCapped(t *testing.T) {
 	}
 }
 
-func TestARefusedAdoptionIsTriedAgain(t *testing.T) {
+func TestRefusedAdoptionOfOutsideEntriesIsRescheduled(t *testing.T) {
 	w := newNetwork(t, 8, 2)
 	w.shared()
 	w.mesh()

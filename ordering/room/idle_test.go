@@ -68,7 +68,7 @@ func TestLongIsolatedVotersFinalizeSoonAfterMajorityReconnects(t *testing.T) {
 	}
 }
 
-func TestAVoterThatReturnsThroughTwoOthersIsFoundAfterALongAbsence(t *testing.T) {
+func TestLongAbsentVoterCatchesUpWhenReachableOnlyThroughTwoHops(t *testing.T) {
 	w := settledRoom(t, 1, 4, ordering.Leader)
 	var voters []*replica
 	var observer *replica

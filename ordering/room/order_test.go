@@ -179,7 +179,7 @@ func TestLamportModeFinalizesWithFullViewAndAfterMemberDisconnects(t *testing.T)
 	w.sameFinals()
 }
 
-func TestTheOrderOfARoomIsSwitchedThereAndBack(t *testing.T) {
+func TestSwitchingBetweenLeaderAndLamportOrderingConverges(t *testing.T) {
 	w := newNetworkOf(t, 13, 3, ordering.Lamport)
 	w.shared()
 	w.mesh()

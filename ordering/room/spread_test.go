@@ -96,7 +96,7 @@ func TestAnObserverOfAnEarlierVersionGetsItsAcksDirectly(t *testing.T) {
 	}
 }
 
-func TestOnlyASeatHolderMayPassOnAcks(t *testing.T) {
+func TestForwardedAcksCountOnlyFromSeatHolder(t *testing.T) {
 	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
 	var bundle *ordering.Ack
 	w.lose = func(_, to int, m ordering.Message) bool {
@@ -123,7 +123,7 @@ func TestOnlyASeatHolderMayPassOnAcks(t *testing.T) {
 	}
 }
 
-func TestARunThatIsHeldBackAcrossEpochsIsPushed(t *testing.T) {
+func TestRunHeldBackDuringEpochChangeIsPushedToObservers(t *testing.T) {
 	w := newLargeRoom(t, SmallRoom+4, ordering.Lamport)
 	leader, observer := w.nodes[largeLeader], w.nodes[someObserver]
 	w.lose = func(_, _ int, m ordering.Message) bool {

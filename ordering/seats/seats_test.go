@@ -94,7 +94,7 @@ func (p Plan) text() string {
 	return strings.Join(s, ", ")
 }
 
-func TestNextStep(t *testing.T) {
+func TestNextPlansExpectedVoterAndLearnerChanges(t *testing.T) {
 	for _, c := range []struct {
 		name, voters, learners, room, want string // the first voter leads
 	}{

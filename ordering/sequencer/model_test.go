@@ -277,7 +277,7 @@ func (w *world) play() error {
 	return nil
 }
 
-func TestEverythingBecomesFinal(t *testing.T) {
+func TestEveryRunBecomesFinalInRandomWorlds(t *testing.T) {
 	from, to := int64(1), *worlds+1
 	if *seed != 0 {
 		from, to = *seed, *seed+1
@@ -289,7 +289,7 @@ func TestEverythingBecomesFinal(t *testing.T) {
 	}
 }
 
-func TestMutantsAreFound(t *testing.T) {
+func TestRandomWorldsDetectEachMutant(t *testing.T) {
 	for _, m := range []mutant.Mutant{mutant.ForwardAndForget, mutant.KeepProposed, mutant.LostTail} {
 		t.Run(string(m), func(t *testing.T) {
 			for n := int64(1); n <= 200; n++ {

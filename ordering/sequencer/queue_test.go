@@ -142,7 +142,7 @@ func TestFinalRunsAreRemovedFromAnyQueuePosition(t *testing.T) {
 	}
 }
 
-func TestAResetProposesAgainAllThatIsNotFinal(t *testing.T) {
+func TestResetReproposesRunsThatAreNotFinal(t *testing.T) {
 	q := New(Config{Self: self})
 	q.Add(run(origin(2), 1, 1, 9), at(0))
 	q.Add(run(origin(3), 1, 1, 9), at(0))
@@ -261,7 +261,7 @@ func TestRunsInMemoryStayWithinTheirLimit(t *testing.T) {
 	check()
 }
 
-func TestARunThatIsNotFinalIsOfferedEverySecond(t *testing.T) {
+func TestNonFinalRunIsResentEverySecond(t *testing.T) {
 	for _, m := range []mutant.Mutant{mutant.None, mutant.LostTail} {
 		q := New(Config{Self: self, Mutant: m})
 		q.Add(run(origin(2), 1, 1, 50_000), at(0))
@@ -291,7 +291,7 @@ func TestARunThatIsNotFinalIsOfferedEverySecond(t *testing.T) {
 	}
 }
 
-func TestAfterARestartRunsAreReadBackToBeOffered(t *testing.T) {
+func TestRestoredRunsAreLoadedFromDiskBeforeBeingResent(t *testing.T) {
 	q := New(Config{Self: self})
 	a := run(origin(2), 1, 1, 9)
 	q.Restore(a.Last().Ref(), 1, at(0))

@@ -453,7 +453,7 @@ func mutants(t testing.TB) map[string]mutant.Mutant {
 }
 
 // In this world, a newcomer is killed while it knows only the creator, which then stays away.
-func TestANewcomerThatKnowsNobodyNeedNotCatchUp(t *testing.T) {
+func TestSimAllowsNewcomerWithNoReachablePeerToStayBehind(t *testing.T) {
 	const seed = 500014440
 	if o := NewLab().Play(Options{Seed: seed, Ordering: OrderingOf(seed), Large: true}); o.Failure != nil {
 		t.Fatal(o.Failure)

@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-func TestWorldsWithSlowLinks(t *testing.T) {
+func TestWorldsWithSlowLinksKeepTheInvariants(t *testing.T) {
 	worlds := uint64(300)
 	if testing.Short() {
 		worlds = 8

@@ -32,7 +32,7 @@ func answer(t *testing.T, node int, name string, ttl uint32, more ...string) []b
 	return packet
 }
 
-func TestANodeThatAnswersIsReportedOnceAMinute(t *testing.T) {
+func TestAnsweringNodeIsReportedAtMostOncePerMinute(t *testing.T) {
 	found, now := 0, time.Now()
 	b := newBrowser(self, func(Neighbour) { found++ })
 	ours := answer(t, 1, "a."+mdnsName, 1)
@@ -97,7 +97,7 @@ func TestMDNSCallsStopAfterMaxUnanswered(t *testing.T) {
 	}
 }
 
-func TestANodeThatHasFoundOthersAsksRarely(t *testing.T) {
+func TestMDNSQueriesSlowDownOnceOtherNodesAreFound(t *testing.T) {
 	for found, want := range map[bool]int{false: 30, true: 3} {
 		b, now := newBrowser(self, func(Neighbour) {}), time.Now()
 		b.question(now)

@@ -343,7 +343,7 @@ func TestUnknownAndMalformedFramesDoNotEndTheStream(t *testing.T) {
 	}
 }
 
-func TestVectorHasOneEncoding(t *testing.T) {
+func TestNonCanonicalVectorEncodingIsRejected(t *testing.T) {
 	a, b := ordering.EntryID{Origin: ordering.Origin{Device: ordering.DeviceKey{1}}, Seq: 5}, ordering.EntryID{Origin: ordering.Origin{Device: ordering.DeviceKey{2}}, Seq: 5}
 	for name, ends := range map[string][]ordering.EntryID{"descending": {b, a}, "twice": {a, a}, "zero": {{}}} {
 		e := ordering.Encoder{B: []byte{kinds[typeOf(&Room{Msg: &ordering.Have{}})]}}

@@ -182,7 +182,7 @@ func TestPlaceReplacesExistingDataEvenAfterInterruption(t *testing.T) {
 	}
 }
 
-func TestASavedBackupNeverReplacesAFileUnasked(t *testing.T) {
+func TestSaveOverwritesExistingBackupOnlyWhenAsked(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	name, lock := filepath.Join(dir, "b.age"), Lock{Passphrase: "x", work: 10}

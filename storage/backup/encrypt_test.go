@@ -47,7 +47,7 @@ func TestABackupOpensWithEverySpellingOfItsSecret(t *testing.T) {
 	}
 }
 
-func TestABackupLockedWithTheBytesOfAFileOpensWithIt(t *testing.T) {
+func TestLegacyBackupEncryptedWithRawPassphraseFileBytesStillOpens(t *testing.T) {
 	for _, file := range append(charsettest.Spellings("green\napple\n"), "ma\xe7\xe3\r\n", "\x00\x9f\x01\n\xfe", "\ufeff") {
 		to, err := age.NewScryptRecipient(strings.TrimSpace(file)) // as version 0.2.0 did
 		if err != nil {

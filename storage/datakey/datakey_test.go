@@ -108,7 +108,7 @@ func TestKeyringFailureIsReportedAndKeyIsKept(t *testing.T) {
 	must(t, k, Access{Keyring: true}, dir)
 }
 
-func TestWithoutAKeyringTheSecretIsInTheFile(t *testing.T) {
+func TestKeyFallsBackToFileWhenKeyringIsUnavailable(t *testing.T) {
 	keyring.MockInitWithError(errors.New("no such service"))
 	dir := t.TempDir()
 	k, err := Access{Keyring: true}.Open(dir, true)
@@ -131,7 +131,7 @@ func TestHangingKeyringCallTimesOut(t *testing.T) {
 	}
 }
 
-func TestAMissingOrBrokenFileMakesNoNewKey(t *testing.T) {
+func TestMissingOrCorruptKeyFileIsAnErrorAndIsNotRecreated(t *testing.T) {
 	dir := t.TempDir()
 	if _, err := (Access{}).Open(dir, false); chat.CodeOf(err) != chat.CodeDisk {
 		t.Errorf("without the file: %v", err)

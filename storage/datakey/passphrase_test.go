@@ -33,7 +33,7 @@ func TestPassphraseFileSpellingsIncludeDecodedTextAndRawBytes(t *testing.T) {
 	}
 }
 
-func TestAPassphraseFromNotepadOpensWhenTyped(t *testing.T) {
+func TestPassphraseFromUTF16FileMatchesTypedPassphrase(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	k, err := Access{Passphrase: charsettest.BE("\ufeffgreen apple at night 42\r\n")}.Open(dir, true)
@@ -56,7 +56,7 @@ func lockedWithBytes(t *testing.T, file string) (dir string, k Key) {
 	return dir, k
 }
 
-func TestDataLockedWithTheBytesOfAFileOpensWithItAndThenWhenTyped(t *testing.T) {
+func TestLegacyKeyLockedWithRawFileBytesIsUpgradedToAcceptTypedPassphrase(t *testing.T) {
 	t.Parallel()
 	file := charsettest.LE("\ufeffgreen apple\r\n")
 	dir, k := lockedWithBytes(t, file)

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 )
 
-func TestPiecesThatAreEncryptedAtOnceAreStoredInTheirOrder(t *testing.T) {
+func TestPiecesEncryptedConcurrentlyAreStoredInOrder(t *testing.T) {
 	s, text := open(t), random(40*pieceSize+77)
 	id, key, _, err := s.Add(iotest.HalfReader(bytes.NewReader(text)))
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAPersonHasOneKeyAtAllNodes(t *testing.T) {
+func TestAttachedUserKeepsOneIdentityKeyAcrossNodesAndRestarts(t *testing.T) {
 	dir := t.TempDir()
 	link := func(node byte, name string) string {
 		return accountOf(invite.Attach{Node: invite.Peer{Device: ordering.DeviceKey{node}}, Username: name})

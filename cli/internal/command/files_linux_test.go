@@ -11,7 +11,7 @@ import (
 )
 
 // A shell passes <(command) as such a name. The pipe stays open, so a reader that waits for its end never returns.
-func TestAnEndlessPipeInPlaceOfASmallFileIsRefused(t *testing.T) {
+func TestReadSecretRejectsOversizedPipeWithoutWaitingForEOF(t *testing.T) {
 	r, w, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)

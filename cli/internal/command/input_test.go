@@ -113,7 +113,7 @@ func TestArgumentsMustBeUTF8ExceptFilePaths(t *testing.T) {
 	}
 }
 
-func TestAPathOfWindowsInDoubleQuotesGetsAHint(t *testing.T) {
+func TestDoubleQuotedWindowsPathInConfigGetsBackslashHint(t *testing.T) {
 	for line, refused := range map[string]bool{
 		`data = "C:\Users\ana"`: true, `data = "D:\chat"`: true, `data = "C:\temp\new"`: true, `join = ["@C:\temp"]`: true,
 		`data = 'C:\temp\new'`: false, `data = "C:\\temp"`: false, `join = ["tertulia:a\nb"]`: false,
@@ -129,7 +129,7 @@ func TestAPathOfWindowsInDoubleQuotesGetsAHint(t *testing.T) {
 	}
 }
 
-func TestAFileInPlaceOfALinkGetsAHint(t *testing.T) {
+func TestFilePathGivenAsLinkGetsHintToPrefixItWithAtSign(t *testing.T) {
 	name := fileWith(t, "tertulia:abc")
 	_, err := ReadLink(name)
 	if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.HasSuffix(e.Hint, "@"+name) {

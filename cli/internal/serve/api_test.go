@@ -13,7 +13,7 @@ import (
 	"tertulia/client"
 )
 
-func TestTheSocketIsPrivateAndReplacesADeadOne(t *testing.T) {
+func TestAPISocketHasMode0600AndReplacesStaleSocket(t *testing.T) {
 	short := t.TempDir()
 	long := filepath.Join(t.TempDir(), strings.Repeat("d", 120))
 	if err := os.Mkdir(long, 0o700); err != nil {

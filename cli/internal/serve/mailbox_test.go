@@ -62,7 +62,7 @@ func startsAsMailbox(t *testing.T, dir string, flags ...string) {
 	}
 }
 
-func TestARemovedMailboxIsNotToldToAskForAnInvite(t *testing.T) {
+func TestRemovalEventOnMailboxNodeUsesMailboxWording(t *testing.T) {
 	e := chat.Event{Type: chat.EventRoom, State: chat.StateRemoved, Waiting: chat.Waiting{Reason: chat.WaitRemoved}}
 	if words := eventWords((&server{mailbox: true}).forDisplay(e)); !strings.Contains(words, "this mailbox was removed") {
 		t.Error(words)

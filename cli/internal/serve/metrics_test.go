@@ -109,7 +109,7 @@ func realNode(t *testing.T) *node.Node {
 }
 
 // A name in a query that the node does not serve would be an empty panel for ever.
-func TestTheDashboardAsksForMetricsThatARealNodeServes(t *testing.T) {
+func TestDashboardQueriesUseOnlyMetricsThatNodeExports(t *testing.T) {
 	n := realNode(t)
 	ctx := t.Context()
 	finals := n.Changes(ctx)

@@ -42,7 +42,7 @@ func TestGuardAcceptsRawTokenFileBytesAndRejectsInvalidFiles(t *testing.T) {
 	}
 }
 
-func TestAClickedInviteMayHaveCapitalsOrEscapes(t *testing.T) {
+func TestInviteArgumentIsNormalizedFromUppercaseOrURLEscapes(t *testing.T) {
 	link := invite.Link{Name: "Garden"}.String()
 	for arg, want := range map[string]string{
 		link: link, strings.ToUpper(link): link, strings.Replace(link, ":", "%3A", 1) + "/": link, "Tertulia:cut": "tertulia:cut", "stauts": "",

@@ -64,7 +64,7 @@ func TestWebFlagsDetermineListenAddressURLAndTLS(t *testing.T) {
 	}
 }
 
-func TestWrongFlagsOfThePageAreExplained(t *testing.T) {
+func TestInvalidWebPageFlagsGetSpecificErrors(t *testing.T) {
 	cert, key := newCertificate(t, "example.org")
 	_, otherKey := newCertificate(t, "example.org")
 	for flags, want := range map[webFlags]string{
@@ -86,7 +86,7 @@ func TestWrongFlagsOfThePageAreExplained(t *testing.T) {
 	}
 }
 
-func TestARenewedCertificateIsUsedOnceItsKeyIsThere(t *testing.T) {
+func TestRenewedCertificateIsServedOnceMatchingKeyIsWritten(t *testing.T) {
 	cert, key := newCertificate(t, "old.example.org")
 	c, err := loadCertificate(cert, key, noLog)
 	if err != nil {

@@ -128,7 +128,7 @@ func TestDoctorReportsSameDataErrorAsNodeOpen(t *testing.T) {
 	}
 }
 
-func TestTheDoctorLooksIntoTheDataBesideARunningNode(t *testing.T) {
+func TestDoctorDetectsDatabaseCorruptionWhileNodeRuns(t *testing.T) {
 	dir, _ := patient(t, "")
 	if _, out, _ := commands.Run(t, "doctor", "--data", dir); !strings.Contains(out, "and not damaged") {
 		t.Errorf("sound data:\n%s", out)

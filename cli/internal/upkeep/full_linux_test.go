@@ -7,7 +7,7 @@ import (
 	"tertulia/internal/testing/testenv"
 )
 
-func TestTheDoctorFindsLittleSpaceWhereTheNodeWarnsOfIt(t *testing.T) {
+func TestDoctorReportsNearlyFullDisk(t *testing.T) {
 	dir := testenv.SmallDisk(t, 400<<20)
 	var x examination
 	x.machine.durableWrite = durableWrite

@@ -2,7 +2,7 @@ package use
 
 import "testing"
 
-func TestTheAddressOfAWebhookWorksWhereTheNodeListens(t *testing.T) {
+func TestWebhookURLIsDerivedFromAPIListenAddress(t *testing.T) {
 	for served, want := range map[string][2]string{
 		"127.0.0.1:9000":      {"http://127.0.0.1:9000/v1/hooks/T", ""},
 		"[::]:9000":           {"http://127.0.0.1:9000/v1/hooks/T", ""},

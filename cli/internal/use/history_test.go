@@ -81,7 +81,7 @@ func TestExportFormatFollowsFileExtension(t *testing.T) {
 	}
 }
 
-func TestAnExportSaysWhatIsWrongWithItsOutput(t *testing.T) {
+func TestExportWarnsOfUnknownExtensionAndRejectsFolderAsOutput(t *testing.T) {
 	n, dir := apitest.New(), t.TempDir()
 	csv := filepath.Join(dir, "a.csv")
 	if code, _, told := commands.Ask(t, n, "export", "--output", csv); code != command.ExitDone || !strings.Contains(told, "The format is JSON") {

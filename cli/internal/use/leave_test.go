@@ -49,7 +49,7 @@ func TestTheOnlyAdministratorIsWarnedBeforeLeaving(t *testing.T) {
 	}
 }
 
-func TestTheExactNameOfAnArchiveWinsOverAGroupInAnotherCase(t *testing.T) {
+func TestExactCaseMatchChoosesBetweenArchiveAndRoomOfSameName(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("Lobby", chat.Archived)
 	rooms, _ := n.Rooms(t.Context())

@@ -40,7 +40,7 @@ func TestMembersRemovePrintsTheRemovedMember(t *testing.T) {
 	}
 }
 
-func TestAPersonIsVerifiedInTheTerminal(t *testing.T) {
+func TestMembersVerifyShowsCodeAndSetsOrClearsVerifiedMark(t *testing.T) {
 	n := apitest.New()
 	n.Answers.View.Username = "Bob"
 	n.Answers.Comparison = chat.Comparison{Person: chat.Person{Name: "Ana", ID: "00ff"}, Code: "12345 67890"}
@@ -142,7 +142,7 @@ func TestApprovalWaitTextNamesAdministratorsAndWhetherTheyAreAway(t *testing.T) 
 	}
 }
 
-func TestMembersSaysWhyItListsNobody(t *testing.T) {
+func TestMembersExplainsEmptyListForJoiningOrFailedRoom(t *testing.T) {
 	for state, want := range map[chat.RoomState]string{chat.Joining: "still being joined", chat.Failed: "could not be joined"} {
 		n := apitest.New()
 		n.AddRoom("club", state)

@@ -28,7 +28,7 @@ func withPhones(t *testing.T, a ...chat.PhoneAddress) (apitest.Phones, string) {
 	return n, room.ID
 }
 
-func TestPhonesPrintsTheAddressItsCodeAndAdvice(t *testing.T) {
+func TestPhonesCommandPrintsURLQRCodeAndWiFiAdvice(t *testing.T) {
 	n, _ := withPhones(t, chat.PhoneAddress{URL: pageURL, Others: []string{"http://10.0.0.1:23456/#a"}, Expires: apitest.Start})
 	status, out, told := commands.Ask(t, n, "phones", "lobby")
 	lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")

@@ -39,7 +39,7 @@ func TestRoomsCalledResolvesNameIDOrDefaultRoom(t *testing.T) {
 	}
 }
 
-func TestAPersonChoosesAmongRoomsOfOneName(t *testing.T) {
+func TestAmbiguousRoomNamePromptsUserToChoose(t *testing.T) {
 	rooms := []chat.Room{{ID: "aaaaaaaaaaaa1", Name: "lobby", Members: 1}, {ID: "bbbbbbbbbbbb1", Name: "lobby", Members: 3}}
 	for answers, want := range map[string]string{"\n": "bbbbbbbbbbbb1", "2\n": "aaaaaaaaaaaa1", "9\nx\n1\n": "bbbbbbbbbbbb1", "": ""} {
 		in := strings.NewReader(answers + "hello\n")

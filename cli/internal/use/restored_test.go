@@ -55,7 +55,7 @@ func TestMailboxRoomsListsAwaitedMembersAndOmitsAbsentLink(t *testing.T) {
 	n.says(t, "mailbox rooms", "when these have been online: Cy, Di, Ed, Flo.", "by link")
 }
 
-func TestTheHintForAFullMailboxNamesTheRoom(t *testing.T) {
+func TestFullMailboxHintIncludesRoomAndQuotaFlags(t *testing.T) {
 	if _, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnMailboxFull, RoomID: "ab", Members: []string{"pi"}}); !strings.Contains(hint, "--room ab --quota") || !strings.Contains(hint, "32 MiB") {
 		t.Error(hint)
 	}

@@ -42,7 +42,7 @@ func TestRoomsLeaveRejectsNameSharedByRoomAndArchive(t *testing.T) {
 	}
 }
 
-func TestTheHintToInviteNamesItsRoom(t *testing.T) {
+func TestInviteHintInRoomListIncludesRoomFlag(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("club", chat.Joined)
 	n.SetWaiting("club", chat.WaitAlone)

@@ -88,7 +88,7 @@ func TestStatusNamesAMailboxThatMayHaveMovedInsteadOfBlamingTheNetwork(t *testin
 	}
 }
 
-func TestAStalledRoomAsksToRestartItsLeaderOrElseThisComputer(t *testing.T) {
+func TestStallWarningSuggestsRestartingLeaderOrLocalNode(t *testing.T) {
 	for want, leader := range map[string][]string{"Restart Tertulia at Ana.": {"Ana"}, "Restart Tertulia on this computer.": nil} {
 		if text := statusWords(chat.Status{Warnings: []chat.Warning{{Kind: chat.WarnStalled, Members: leader}}}, nil); !strings.Contains(text, want) {
 			t.Errorf("no %q in %s", want, text)

@@ -34,7 +34,7 @@ func TestACommandWaitsForANodeThatStarts(t *testing.T) {
 	}
 }
 
-func TestCommandsUseTheNodeOfTheWindowUnlessTheyAreToldAnother(t *testing.T) {
+func TestCommandsUseWindowsSavedAttachLinksUnlessDataFlagIsGiven(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.MkdirAll(filepath.Join(dir, "attached"), 0o700); err != nil {
 		t.Fatal(err)

@@ -18,7 +18,7 @@ func preparedAgenda() chat.Card {
 	return c
 }
 
-func TestDraftsNotesAndProposalsAreTypedByTheirNumbers(t *testing.T) {
+func TestDraftNoteAndProposeCommandsResolveAgendaItemNumbers(t *testing.T) {
 	election := board()
 	election.Tally.Deviceless = []chat.Ballot{{For: "Dora"}}
 	s := shelf{preparedAgenda(), election}
@@ -44,7 +44,7 @@ func TestDraftsNotesAndProposalsAreTypedByTheirNumbers(t *testing.T) {
 	}
 }
 
-func TestAnElectionAndItsRunOffKeepTheirDraftAndTheShowOfHands(t *testing.T) {
+func TestPutAndRunoffCommandsKeepDraftAndByHandsSetting(t *testing.T) {
 	tied := board()
 	tied.Draft, tied.ByHands, tied.Tally.Tied = "v", true, []int{1, 2}
 	for _, line := range []string{"/put 2.2 --by-hands", "/runoff #e"} {
@@ -55,7 +55,7 @@ func TestAnElectionAndItsRunOffKeepTheirDraftAndTheShowOfHands(t *testing.T) {
 	}
 }
 
-func TestTheAgendaMarksAProposal(t *testing.T) {
+func TestAgendaOutputMarksProposalAwaitingAdmission(t *testing.T) {
 	a, err := shelf{preparedAgenda()}.run(t, watch(), "/agenda")
 	if text := strings.Join(a.Words, "\n"); err != nil || strings.Count(text, "/admit") != 1 || !strings.Contains(text, "2.3 Bell ← awaits /admit") {
 		t.Errorf("%v:\n%s", err, text)
@@ -70,7 +70,7 @@ func TestTheChairIsToldWhoseBallotsRemainToBeEntered(t *testing.T) {
 	}
 }
 
-func TestTheChairSeesACorrectedWording(t *testing.T) {
+func TestCardWatchPrintsEditedAgendaWording(t *testing.T) {
 	w, c := watch(), preparedAgenda()
 	moved(w, c)
 	c.Items[2].Text = "Roof\nFor 8,000."

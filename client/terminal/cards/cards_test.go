@@ -133,7 +133,7 @@ func TestCardWatchEmitsEveryChangeButTextOnlyOnClose(t *testing.T) {
 	}
 }
 
-func TestAVoteFindsItsPollAndItsOptionByTheText(t *testing.T) {
+func TestVoteCommandSelectsPollAndOptionByOptionText(t *testing.T) {
 	plots := cardOf("n", chat.CardPoll, chat.CardItem{Text: "12"}, chat.CardItem{Text: "24"}, chat.CardItem{Text: "36"})
 	s := shelf{lunch("p"), cardOf("d", chat.CardPoll, chat.CardItem{Text: "For"}, chat.CardItem{Text: "Against"}), plots}
 	for line, want := range map[string]string{"/vote for": "d[1]", "/vote #n 24": "n[2]", "/vote #n 36, 12": "n[3 1]", "/vote #n 3": "n[3]"} {
@@ -149,7 +149,7 @@ func TestAVoteFindsItsPollAndItsOptionByTheText(t *testing.T) {
 	}
 }
 
-func TestClosingAnAbandonedPollSaysWhyNobodyCan(t *testing.T) {
+func TestCloseCommandOnAbandonedPollReportsThatAuthorLeft(t *testing.T) {
 	c := lunch("p")
 	c.Abandoned, c.Author.Name = true, "Rosa"
 	if _, err := (shelf{c}).run(t, watch(), "/close"); chat.CodeOf(err) != chat.CodeForbidden || !strings.Contains(err.Error(), "Rosa has left") {

@@ -31,7 +31,7 @@ func TestCardFlagAfterTitleIsParsedAndMalformedOrMisplacedFlagIsRejected(t *test
 	}
 }
 
-func TestMeetingCommandsFindTheirCardAndTheirItem(t *testing.T) {
+func TestMeetingCommandsResolveTargetCardAndItem(t *testing.T) {
 	other := agenda()
 	other.ID, other.Unofficial = "x", true
 	s := shelf{agenda(), other, board()}

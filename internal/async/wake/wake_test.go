@@ -2,7 +2,7 @@ package wake
 
 import "testing"
 
-func TestABusyGoroutineSeesOneWakeForMany(t *testing.T) {
+func TestRepeatedWakesCoalesceIntoOneSignal(t *testing.T) {
 	s := New()
 	s.Wake()
 	s.Wake()

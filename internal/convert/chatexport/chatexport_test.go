@@ -182,7 +182,7 @@ var samples = tree{
 	"2023-11-14.json": "[\n" + `{"user": "U1", "text": "Olá 🌱", "ts": "1700000000.000100", "user_profile": {"real_name": "Zoë"}}` + "\n]\n",
 }
 
-func TestEveryEncodingAndWrappingGivesTheSameConversation(t *testing.T) {
+func TestExportParsesIdenticallyInEveryEncodingAndContainer(t *testing.T) {
 	for name, text := range samples {
 		file := "garden/" + name
 		want := tree{file: text}.read(t, file).String()
@@ -219,7 +219,7 @@ func TestEveryEncodingAndWrappingGivesTheSameConversation(t *testing.T) {
 	}
 }
 
-func TestTheCopyOfAPipeIsRemoved(t *testing.T) {
+func TestTemporaryCopyOfPipedExportIsRemoved(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
 	for _, text := range []string{samples["_chat.txt"], "nonsense"} {
@@ -305,7 +305,7 @@ func TestMultipleExportsAreRefusedAndListedInError(t *testing.T) {
 	refuses(t, "zips of any name", err, ": a.zip, b.txt.")
 }
 
-func TestAnExportThatWasSentInAChatIsNoSecondExport(t *testing.T) {
+func TestExportFileAttachedInsideChatIsNotImportedAsAnotherChat(t *testing.T) {
 	whatsApp, telegram, day := samples["_chat.txt"], samples["result.json"], samples["2023-11-14.json"]
 	sending := whatsApp
 	for _, name := range []string{"result.json", "WhatsApp Chat with A.txt", "WhatsApp Chat - B.zip", "_chat.txt"} {
@@ -339,7 +339,7 @@ func claiming(content string, flags uint16, sizes ...uint64) string {
 	return b.String()
 }
 
-func TestAZipIsHeldToItsLimits(t *testing.T) {
+func TestZipOverSizeOrEntryLimitsIsRefused(t *testing.T) {
 	text := strings.Repeat(samples["_chat.txt"], 1000)
 	var many bytes.Buffer
 	z := zip.NewWriter(&many)
@@ -462,7 +462,7 @@ func TestNativeExportWithFilesFolderUsesImportStream(t *testing.T) {
 	}
 }
 
-func TestAnImportThatFailsReportsWhatWasComplete(t *testing.T) {
+func TestFailedImportReportsArchivesCompletedSoFar(t *testing.T) {
 	day := samples["2023-11-14.json"]
 	report, err := importInto(t, new(node), tree{"a/2023-11-14.json": day, "full/2023-11-14.json": day, "z/2023-11-14.json": day}.write(t, ""))
 	if !errors.Is(err, errFull) || len(report.Archives) != 1 || report.Archives[0].Room.Name != "a" {

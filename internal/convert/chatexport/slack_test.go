@@ -36,7 +36,7 @@ var general = []string{
 	"1700090001.000100/2 Ana: https://example.org/b.pdf [b.pdf is missing]",
 }
 
-func TestEachConversationOfSlackIsAnArchive(t *testing.T) {
+func TestEachSlackConversationBecomesItsOwnArchive(t *testing.T) {
 	for _, r := range []result{workspace.read(t, ""), tree{"a.zip": workspace.zipped()}.read(t, "a.zip"), workspace.inside("Export").read(t, "")} {
 		r.has(t, 0, "Ana, Bob", "1700000000.000100 Bob: psst")
 		r.has(t, 1, "general", general...)
@@ -55,7 +55,7 @@ func TestSlackChannelOrDayUsesMetadataFromParentFolder(t *testing.T) {
 	}
 }
 
-func TestADayOfSlackAloneHasNamesTimesAndTexts(t *testing.T) {
+func TestSingleSlackDayFileYieldsSendersTimesAndTexts(t *testing.T) {
 	const day = `[{"type": "message", "user": "U01", "text": "Good morning", "ts": "1700000000.000100", "user_profile": {"real_name": "Ana"}},
 		{"type": "message", "user": "U02", "text": "Hello", "ts": 1700000060.0002}]`
 	r := tree{"2023-11-14.json": day, "other.pdf": ""}.read(t, "2023-11-14.json")
@@ -65,7 +65,7 @@ func TestADayOfSlackAloneHasNamesTimesAndTexts(t *testing.T) {
 	}
 }
 
-func TestABotOfSlackHasTheNameThatTheExportGivesItAnywhere(t *testing.T) {
+func TestSlackBotNameIsResolvedFromAnywhereInExport(t *testing.T) {
 	tree{
 		"users.json": `[{"id": "U1", "name": "ana"}, {"id": "U2", "name": "timer", "profile": {"bot_id": "B2"}}]`,
 		"ops/2024-01-05.json": `[

@@ -30,7 +30,7 @@ var telegramChatSample = `{"messages": [` + strings.ReplaceAll(`
 {"id": 15, "type": "message", NOW, "from": "Ana", "rich_message": {"blocks": [{"type": "paragraph", "text": {"type": "bold", "text": {"type": "plain", "text": "Rules"}}}]}}
 `, "NOW", `"date": "1999-01-01T00:00:00", "date_unixtime": "1700000000"`) + `], "name": "Garden", "type": "private_group", "id": 4001}`
 
-func TestTelegramHasNamesTimesRepliesAndAllKindsOfContent(t *testing.T) {
+func TestTelegramImportKeepsSendersTimesRepliesAndAllContentTypes(t *testing.T) {
 	files := tree{"result.json": telegramChatSample, "photos/photo_1.jpg": "roses", "files/plan (1).pdf": "plan"}
 	for _, r := range []result{files.read(t, "result.json"), tree{"a.zip": files.inside("ChatExport").zipped()}.read(t, "a.zip")} {
 		r.has(t, 0, "Garden",
@@ -73,7 +73,7 @@ func TestTelegramsOwnEscapesOfControlCharactersAreRead(t *testing.T) {
 	tree{"result.json": export}.read(t, "").has(t, 0, "Garden", "Ana: "+strings.Repeat("a\f\\x0C\"é", times))
 }
 
-func TestEmphasisInsideAWordLeavesTheWordWhole(t *testing.T) {
+func TestEmphasisInsideAWordIsDroppedToKeepWordIntact(t *testing.T) {
 	const export = `{"name": "Garden", "messages": [{"date_unixtime": "1700000000", "from": "Ana", "text": [{"type": "bold", "text": "Н"}, "", "овости un",
 		{"type": "italic", "text": "tied"}, " ", {"type": "bold", "text": "whole"}, ", 很", {"type": "bold", "text": "重要"}]}]}`
 	tree{"result.json": export}.read(t, "").has(t, 0, "Garden", "Ana: Новости untied **whole**, 很**重要**")

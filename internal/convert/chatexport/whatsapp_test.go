@@ -24,7 +24,7 @@ func TestWhatsAppFromIOSHasNamesTimesAndTexts(t *testing.T) {
 	}
 }
 
-func TestSpacesThatDoNotBreakAreSpacesAroundASender(t *testing.T) {
+func TestNonBreakingSpacesInMessageHeaderAreTreatedAsSpaces(t *testing.T) {
 	readChat(t, strings.ReplaceAll("14/11/2023, 22:13 - Ana Silva: hi", " ", "\u00a0")).has(t, 0, "Ana Silva", "Ana Silva: hi")
 }
 
@@ -88,7 +88,7 @@ func TestEverySpellingOfDatesGivesTheSameConversation(t *testing.T) {
 	}
 }
 
-func TestADateThatCannotBeReadIsNamed(t *testing.T) {
+func TestUnparsableDateErrorNamesItsLine(t *testing.T) {
 	const name = "WhatsApp Chat with Ana.txt"
 	for _, date := range []string{"۱۴۰۲/۸/۲۳،\u200f ۱۵:۰۵", "14/11/23, 3:05 tea-time", "14 marrask. 2023, 15:05", "3:05PM, Nov 14"} {
 		for _, path := range []string{name, ""} {
@@ -100,7 +100,7 @@ func TestADateThatCannotBeReadIsNamed(t *testing.T) {
 	}
 }
 
-func TestAFileInTheFirstLineHasItsSender(t *testing.T) {
+func TestAttachmentInFirstLineIsAttributedToItsSender(t *testing.T) {
 	for _, text := range []string{
 		"14.11.23, 15:05 - Uwe: \u200ea.png (Datei angehängt)\n14.11.23, 15:06 - Ina: hi",
 		"[14.11.23, 15:05:00] Uwe: \u200e<Anhang: a.png>\n[14.11.23, 15:06:00] Ina: hi",
@@ -127,7 +127,7 @@ func TestWhatsAppFormattingIsConvertedToMarkup(t *testing.T) {
 	readChat(t, "14/11/2023, 09:02 - Ana: *negrito* _itálico_ ~riscado~"+same).has(t, 0, "Ana", "Ana: **negrito** *itálico* ~~riscado~~"+same)
 }
 
-func TestAMentionHasNoMarksOfDirection(t *testing.T) {
+func TestBidiIsolatesAroundMentionsAreStripped(t *testing.T) {
 	readChat(t, "14/11/2023, 09:02 - Bob: @\u2068Ana\u2069 and \u2068mine\u2069").has(t, 0, "Bob", "Bob: @Ana and \u2068mine\u2069")
 }
 
@@ -153,7 +153,7 @@ func TestSystemLineWithOutOfOrderDateIsNotTreatedAsPasted(t *testing.T) {
 	}
 }
 
-func TestTheOrderOfDatesCanChangeWithinAFile(t *testing.T) {
+func TestDateFormatMayChangeWithinAFile(t *testing.T) {
 	want := []time.Time{at(2022, 4, 29, 10, 0, 0), at(2022, 4, 30, 10, 0, 0), at(2022, 5, 2, 10, 0, 0), at(2022, 5, 13, 10, 0, 0), at(2022, 6, 1, 10, 0, 0)}
 	for _, days := range [][]string{
 		{"4/29/22", "30/4/22", "2/5/22", "13/5/22", "1/6/22"},
@@ -168,11 +168,11 @@ func TestTheOrderOfDatesCanChangeWithinAFile(t *testing.T) {
 	}
 }
 
-func TestANULDoesNotRefuseTheChat(t *testing.T) {
+func TestNULBytesAreDroppedInsteadOfFailingImport(t *testing.T) {
 	readChat(t, "14/11/2023, 09:02 - Ana: a\x00b\n\x0014/11/2023, 09:03 - Bob: c\n\x00\x00\x00").has(t, 0, "Ana, Bob", "Ana: ab", "Bob: c")
 }
 
-func TestANoticeThatIOSFilesUnderAPersonIsASystemLine(t *testing.T) {
+func TestIOSNoticeAttributedToAPersonBecomesSystemLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"Your security code with Uwe changed.": "* ", "Kod zabezpieczeń dla Uwe został zmieniony.": "* ", "Uweさんが退出しました": "* ", "You blocked this contact": "* ",
 		"Voice call, 3 min": "Uwe: ", "POLL:\nHas Uwe left?": "Uwe: ", "Location: https://example.org/?q=Uwe": "Uwe: ",
@@ -201,7 +201,7 @@ func onDays(suffix string, days ...string) (text string) {
 	return text
 }
 
-func TestTheWholeFileDecidesBetweenDayAndMonth(t *testing.T) {
+func TestDayMonthOrderIsInferredFromWholeFile(t *testing.T) {
 	for _, c := range []struct {
 		name, text string
 		first      string
@@ -232,7 +232,7 @@ func TestTheWholeFileDecidesBetweenDayAndMonth(t *testing.T) {
 	}
 }
 
-func TestAShortYearIsNotReadIntoTheFuture(t *testing.T) {
+func TestTwoDigitYearIsNotInterpretedAsFutureDate(t *testing.T) {
 	for day, want := range map[string]Order{"23/11/28": YearFirst, "28/11/23": DayFirst} {
 		var v orderDetector
 		s, _, _ := cutStamp(onDays("", day))
@@ -257,7 +257,7 @@ func TestOverridingDateOrderChangesArchiveKey(t *testing.T) {
 	refuses(t, "an order that the dates deny", err, "Line 2", "14/4/2023")
 }
 
-func TestALongerExportIsTheSameChatAndAnotherChatIsNot(t *testing.T) {
+func TestChatKeyIsStableForLongerExportAndDiffersBetweenChats(t *testing.T) {
 	const (
 		notice = "14/11/2023, 22:12 - Messages and calls are end-to-end encrypted.\n"
 		ana    = "14/11/2023, 22:13 - Ana: Happy new year\n"
@@ -273,7 +273,7 @@ func TestALongerExportIsTheSameChatAndAnotherChatIsNot(t *testing.T) {
 	}
 }
 
-func TestAnExportWithMediaHasTheIDsOfOneWithout(t *testing.T) {
+func TestMessageIDsAreEqualInExportsWithAndWithoutMedia(t *testing.T) {
 	const lines = "14/11/2023, 22:13 - Ana: FILE\n14/11/2023, 22:14 - Bob: FILE\n14/11/2023, 22:13 - Ana: FILE\n14/11/2023, 22:14 - Ana: FILE\n"
 	with, without := readChat(t, strings.ReplaceAll(lines, "FILE", "a.jpg (file attached)\nroses")), readChat(t, strings.ReplaceAll(lines, "FILE", "<Media omitted>"))
 	if !slices.Equal(with.ids, without.ids) || len(slices.Compact(slices.Sorted(slices.Values(with.ids)))) != 4 {
@@ -369,7 +369,7 @@ func TestAnArchiveOfWhatsAppHasTheNameOfItsChat(t *testing.T) {
 	tree{"WhatsApp Chat - Choir.zip": tree{"_chat.txt": text}.zipped()}.read(t, "WhatsApp Chat - Choir.zip").has(t, 0, "Choir", "Zoë: Olá 🌱\nand more", "Bob: 你好")
 }
 
-func TestAMessageOfEndlessLinesIsRefused(t *testing.T) {
+func TestMultilineMessageOver1MBIsRefused(t *testing.T) {
 	_, err := tryRead(t, tree{"_chat.txt": samples["_chat.txt"] + strings.Repeat(strings.Repeat("a", 999)+"\n", 2000)}.write(t, ""), "")
 	refuses(t, "2 MB in short lines", err, "more than 1 MB in line 3")
 }

@@ -70,7 +70,7 @@ var messages = []struct{ name, json, want string }{
 	{"too deep", `{"text":"a","blocks":` + strings.Repeat(`[{"elements":`, 50) + `["b"]` + strings.Repeat(`}]`, 50) + `}`, "a"},
 }
 
-func TestAMessageHasTheWordsThatSlackShows(t *testing.T) {
+func TestMessageJSONConvertsToTextThatSlackDisplays(t *testing.T) {
 	for _, test := range messages {
 		var m Message
 		if err := json.Unmarshal([]byte(test.json), &m); err != nil {

@@ -44,7 +44,7 @@ func FuzzAMessageIsEscapedAsByATemplate(f *testing.F) {
 	})
 }
 
-func TestShortAndLongMessagesAreQuotedAlike(t *testing.T) {
+func TestReplyQuoteIsTruncatedIdenticallyForShortAndLongOriginals(t *testing.T) {
 	for _, length := range []int{quoteRunes, keptBytes} {
 		var out strings.Builder
 		w, _ := NewWriter(&out, Page, "Garden", plainWords)

@@ -29,7 +29,7 @@ func (r *settling) Page(_ context.Context, q chat.PageQuery) (page chat.Page, _ 
 	return page, nil
 }
 
-func TestAMessageThatBecomesFinalMeanwhileIsReadOnce(t *testing.T) {
+func TestMessageFinalizedDuringReadIsDeliveredOnce(t *testing.T) {
 	want := []string{"0", "1", "2", "3", "4", "5", "6", "7", "8"}
 	for final := range len(want) + 1 {
 		for step := range 6 {

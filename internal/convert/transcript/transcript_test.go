@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestAZoneIsNamedWithItsOffset(t *testing.T) {
+func TestTimeZoneLabelIncludesUTCOffset(t *testing.T) {
 	for want, zone := range map[string]*time.Location{
 		"UTC": time.UTC, "JST, UTC+09:00": time.FixedZone("JST", 9*3600), "UTC-03:00": time.FixedZone("-03", -3*3600),
 	} {

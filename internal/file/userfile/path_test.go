@@ -17,7 +17,7 @@ func TestTypedExpandsLeadingTilde(t *testing.T) {
 	}
 }
 
-func TestPathsLoseTheirQuoting(t *testing.T) {
+func TestTypedPathsHaveShellQuotingRemoved(t *testing.T) {
 	for text, want := range map[string]string{
 		`"C:\a b\(1).pdf"`: `C:\a b\(1).pdf`, `'/a b/it'\''s'`: "/a b/it's", `/a\ b/\(1\)\\.pdf`: `/a b/(1)\.pdf`, `it's "x"`: `it's "x"`, `"`: `"`,
 	} {

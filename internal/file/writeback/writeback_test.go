@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 )
 
-func TestWritingGoesOnDuringOneFlushButNotDuringTwo(t *testing.T) {
+func TestWriterBlocksOnlyWhenSecondFlushIsDueDuringFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		disk := make(chan error)
 		s := New(func() error { return <-disk }, nil)

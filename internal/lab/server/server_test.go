@@ -82,7 +82,7 @@ func encode(r request) string {
 	return string(data)
 }
 
-func TestOnlyTheLabsOwnPageIsAnswered(t *testing.T) {
+func TestAPIAcceptsOnlyLabPagesSecretOriginAndHost(t *testing.T) {
 	s := serve(t)
 	if !strings.HasPrefix(s.URL(), "http://127.0.0.1:") {
 		t.Errorf("it listens on %s", s.URL())
@@ -118,7 +118,7 @@ func TestTheAddressForTheBrowserWorksOnceAndLacksTheSecret(t *testing.T) {
 	}
 }
 
-func TestThePageNeedsNoSecretAndHasAPolicy(t *testing.T) {
+func TestPageFilesAreServedWithoutSecretAndWithCSPHeader(t *testing.T) {
 	s := serve(t)
 	types := map[string]string{"": "text/html", ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".txt": "text/plain", ".svg": "image/svg", ".png": "image/png"}
 	names, _ := fs.Glob(bundle, "bundle/*")
@@ -190,7 +190,7 @@ func TestASceneSavedOnWindowsOpens(t *testing.T) {
 	}
 }
 
-func TestABadRequestGetsItsCause(t *testing.T) {
+func TestBadRequestResponseStatesTheCause(t *testing.T) {
 	s := serve(t)
 	for _, c := range []struct {
 		route, body, want string
@@ -211,7 +211,7 @@ func TestABadRequestGetsItsCause(t *testing.T) {
 	}
 }
 
-func TestSimulationsTakeTurnsAndAbandonedOnesAreSkipped(t *testing.T) {
+func TestSimulationsRunOneAtATimeAndCancelledOnesAreSkipped(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var started atomic.Int32
 		s, finish := &Server{secret: "x", turn: make(chan struct{}, 1)}, make(chan error)

@@ -18,7 +18,7 @@ func TestWaitingSaysHowManyMembersMustAnswer(t *testing.T) {
 	}
 }
 
-func TestARequestSaysWhereNewMessagesGoNow(t *testing.T) {
+func TestPendingDirectRequestTextSaysWhereMessagesAreDelivered(t *testing.T) {
 	online := []chat.Mailbox{{Name: "pi", Online: true}}
 	away := []chat.Mailbox{{Name: "pi"}}
 	for want, r := range map[string]chat.Room{

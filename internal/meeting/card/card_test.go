@@ -185,7 +185,7 @@ func TestHomeNodeMayCloseOnlyTimedCard(t *testing.T) {
 	}
 }
 
-func TestHandsKeepTheirOrderAndOnlyTheChairChangesIt(t *testing.T) {
+func TestSpeakerListKeepsHandRaiseOrderAndOnlyChairReordersIt(t *testing.T) {
 	b := opened(t, Opening{Type: chat.CardSpeakers})
 	of := func(do chat.Action, i int) Move { return Move{Do: do, Item: person(i).ID()} }
 	for _, step := range []struct {
@@ -260,7 +260,7 @@ func anyMove(r *rand.Rand, items []chat.CardItem) Played {
 	return Played{Move: Decode(m.Encode()), By: person(r.IntN(6)), Admin: r.IntN(5) == 0, Time: time.Unix(r.Int64N(1000), 0)}
 }
 
-func TestACardDependsOnItsFinalMovesAloneAndNeverChangesOnceFinal(t *testing.T) {
+func TestCardStateDependsOnlyOnFinalMovesAndIsImmutableOnceFinal(t *testing.T) {
 	several := abc
 	several.Several = true
 	cards := []Opening{abc, several, {Type: chat.CardPoll, Majority: chat.MajoritySimple, Voters: []Voter{person(1), person(2), person(3)}}, {Type: chat.CardSpeakers}, {Type: chat.CardQuestions}}

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestResultsAreOneTableForASpreadsheet(t *testing.T) {
+func TestCardResultsExportAsCSVTable(t *testing.T) {
 	people := []chat.Person{{Name: "=Ana"}, {Name: "Bob"}}
 	for want, c := range map[string]chat.Card{
 		"Title,Option,Votes,Voters,Result,May vote,Quorum,Majority needed,Opened (UTC)\r\n\"A \"\"roof\"\"\",For,2,\"'=Ana, Bob\",Carried,3,2,more for than against,1970-01-01 01:00:00\r\n\"A \"\"roof\"\"\",Did not vote,1,Bob,Carried,3,2,more for than against,1970-01-01 01:00:00\r\n": {

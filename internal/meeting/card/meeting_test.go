@@ -52,7 +52,7 @@ func TestAQuorumIsTheLeastWeightThatSatisfiesItsRule(t *testing.T) {
 	}
 }
 
-func TestARollCountsThosePresentWithTheirProxies(t *testing.T) {
+func TestRollAttendanceIncludesProxiesAndInvalidEntriesAreRefused(t *testing.T) {
 	enrol := func(entries ...Entry) Move { return Move{Do: chat.DoEnrol, Details: Details{Roll: entries}} }
 	holder, absent := entry(1, 2), Entry{Name: "Absent", Weight: 3 * chat.OneVote, Proxy: "P1"}
 	b := board(t, chat.CardRoll, Terms{Roll: []Entry{holder, entry(2, 1), absent}, Quorum: ">50%"})
@@ -131,7 +131,7 @@ func TestAnElectionNamesWhoIsElectedAndWhoTies(t *testing.T) {
 	}
 }
 
-func TestAPaperCountMustFitTheRoll(t *testing.T) {
+func TestPaperTallyInconsistentWithRollIsRefused(t *testing.T) {
 	tally := func(cast chat.Weight, totals ...chat.Weight) Move {
 		for i := range totals {
 			totals[i] *= chat.OneVote
@@ -145,7 +145,7 @@ func TestAPaperCountMustFitTheRoll(t *testing.T) {
 	b.must(t, 0, tally(5, 4, 3, 1, 1))
 }
 
-func TestTheFieldsOfAMeetingCannotInvalidateAPoll(t *testing.T) {
+func TestPlainPollIgnoresMalformedMeetingFields(t *testing.T) {
 	b := New("id", person(0).Key)
 	if err := b.by(0, Decode(`{"do":"open","card":{"type":"poll","title":"T","options":["a","b"],"terms":{"seats":"x"}},"details":7}`)); err != nil {
 		t.Fatal(err)

@@ -39,7 +39,7 @@ var mutants = []struct{ bug, file, right, wrong string }{
 	{"C17: abstentions count against a candidate", "election.go", "e.cast - e.weights[len(e.weights)-1] -", "e.cast -"},
 }
 
-func TestTheRecountDetectsEachMutant(t *testing.T) {
+func TestReferenceRecountDetectsEachMutant(t *testing.T) {
 	if !testenv.Long() {
 		t.Skip("compiles the package once for each mutant")
 	}

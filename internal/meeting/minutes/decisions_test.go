@@ -63,7 +63,7 @@ func TestARewordedMotionHasBothWordings(t *testing.T) {
 		"by “Less”.\nOriginal wording:\n  > Levy of 120\n  > It is 120.\nWording as amended:\n  > Levy of 90\n  > "+long+"\n")
 }
 
-func TestTheSummaryFollowsTheAgendaAndARepeatIsMarked(t *testing.T) {
+func TestDecisionSummaryFollowsAgendaOrderAndMarksRepeatedVote(t *testing.T) {
 	r, done := club(), card.Move{Do: chat.DoClose}
 	r.move(ana, r.motion("Adjourn", card.Terms{}), done)
 	r.begin("Party")

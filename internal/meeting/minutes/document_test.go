@@ -20,7 +20,7 @@ func (r *room) text(t *testing.T) string {
 	return m.Text()
 }
 
-func TestNamesAndDecisionsComeFirstAndKeysLast(t *testing.T) {
+func TestMinutesListAttendeesAndDecisionsFirstAndKeysLast(t *testing.T) {
 	r := newRoom()
 	r.open(cid, card.Opening{Type: chat.CardPoll, Title: "Lunch?", Options: []string{"soup", "salad"}})
 	roof := r.open(ana, card.Opening{Type: chat.CardPoll, Title: "Roof?", Majority: chat.MajoritySimple, Voters: []card.Voter{ana.voter(), bob.voter(), cid.voter()}})
@@ -47,7 +47,7 @@ func TestNamesAndDecisionsComeFirstAndKeysLast(t *testing.T) {
 	}
 }
 
-func TestMinutesSayHowAPollWasHeld(t *testing.T) {
+func TestMinutesStatePollTypeMultipleChoiceAndTimedClose(t *testing.T) {
 	r := newRoom()
 	spec := chat.CardSpec{Type: chat.CardPoll, Title: "Primes?", Options: []string{"2", "3", "4"}, Several: true, Answer: []int{1, 2}, Until: time.Unix(1, 0)}
 	r.move(ana, r.open(ana, *card.OpeningOf(&spec)), card.Move{Do: chat.DoClose})

@@ -261,7 +261,7 @@ func TestVerifyDetectsDeletedMovedOrDuplicatedLine(t *testing.T) {
 	faultOf(t, "more", append(bytes.Join(lines, nil), "<p>Carried"...))
 }
 
-func TestAChangedLetterOrCountNamesItsMessage(t *testing.T) {
+func TestVerifyIdentifiesMessageWhoseTextOrCountWasAltered(t *testing.T) {
 	for message, change := range map[uint64][2]string{12: {"costs 900", "costs 100"}, 14: {"<span>2</span>", "<span>3</span>"}} {
 		if f := faultOf(t, change[1], bytes.Replace(saved(t, "v1.en.html"), []byte(change[0]), []byte(change[1]), 1)); f.Message != message {
 			t.Errorf("%s: %v", change[1], f)
@@ -278,7 +278,7 @@ func TestLineEndsTrailingWhiteSpaceAndAByteOrderMarkDoNotMatter(t *testing.T) {
 	}
 }
 
-func TestAPageThatIsDrawnFromOtherEvidenceIsRefused(t *testing.T) {
+func TestVerifyRejectsPageRenderedFromTamperedEvidence(t *testing.T) {
 	r := assembly()
 	good := r.drawUp(t, "Assembly", "en", ana, bob)
 	last := len(good) - 1

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/meeting/card"
 )
 
-func TestAVoteStatesItsQuorumAndItsShare(t *testing.T) {
+func TestMinutesStateQuorumAndShareInFavourOfEachVote(t *testing.T) {
 	for _, c := range []struct {
 		present      bool
 		quorum, want string
@@ -31,7 +31,7 @@ func TestAVoteStatesItsQuorumAndItsShare(t *testing.T) {
 	}
 }
 
-func TestAnElectionHasOnlyTotals(t *testing.T) {
+func TestMinutesShowElectionTotalsWithoutVoterNames(t *testing.T) {
 	r := club()
 	r.elect(2, card.Opening{Terms: card.Terms{Quorum: "3"}})
 	wantInOrder(t, r.text(t), "  Xavier: 1\n  Yara: 0\n  Abstain: 0\n  Did not vote: 1\n", "2 of 4, so the quorum of 3 was not met. Votes cast: 1.")

@@ -66,7 +66,7 @@ func TestMinutesListUnofficialVotesApartFromDecisions(t *testing.T) {
 	}
 }
 
-func TestEvidenceThatMakesADecisionOfficialIsRefused(t *testing.T) {
+func TestVerifyRejectsForgedAdminFlagOnDecision(t *testing.T) {
 	evidence := secondAssembly(2).drawUp(t, "Assembly", "en", ana)
 	for i := range evidence {
 		if _, m, _ := moveIn(&evidence[i]); m.Card != nil && m.Card.Title == "Pay Eve?" {
@@ -90,7 +90,7 @@ func TestMinutesBeginWithTheVotesThatHaveNoResult(t *testing.T) {
 }
 
 // A change of these results makes saved pages fail.
-func TestFormattingIsRenderedAndOtherMarksStay(t *testing.T) {
+func TestMarkupIsRenderedAndNonMarkupPunctuationIsKept(t *testing.T) {
 	for text, want := range map[string]string{
 		"**a** *b* __c__ ~~d~~ ||e|| `*f*`": "<strong>a</strong> <em>b</em> <em>c</em> <s>d</s> e <code>*f*</code>",
 		"***a***, **b *c***!":               "<em><strong>a</strong></em>, <strong>b </strong><em><strong>c</strong></em>!",

@@ -161,7 +161,7 @@ func TestMinutesFollowTheAgenda(t *testing.T) {
 	}
 }
 
-func TestACardStaysWithAnItemThatWasRenumberedOrReworded(t *testing.T) {
+func TestCardStaysUnderItsAgendaItemAfterRenumberingOrRewording(t *testing.T) {
 	r := cooperative("en")
 	a := r.terms.Agenda
 	a[1], a[2] = card.AgendaItem{Topic: "2. The roof of the warehouse"}, card.AgendaItem{Topic: "3. Finances", BeganMS: a[1].BeganMS}
@@ -180,7 +180,7 @@ func TestSigningChangesOnlyTheSignatures(t *testing.T) {
 	}
 }
 
-func TestTheDigestCoversEveryTerm(t *testing.T) {
+func TestDigestChangesWithEveryMeetingField(t *testing.T) {
 	digests := map[string]bool{}
 	for i, change := range []func(*card.Terms){
 		func(*card.Terms) {}, func(c *card.Terms) { c.Place = "" }, func(c *card.Terms) { c.Chair = "" }, func(c *card.Terms) { c.Secretary = "" },
@@ -215,7 +215,7 @@ func TestMalformedTermsAreRefused(t *testing.T) {
 	}
 }
 
-func TestLeavingOutTheConversationHidesNoMove(t *testing.T) {
+func TestMinutesWithoutChatTextStillDetectOmittedMoves(t *testing.T) {
 	good := cooperative("en").drawUp(t, "Assembly", "en", ana)
 	at := slices.IndexFunc(good, func(x Exhibit) bool { _, m, _ := moveIn(&x); return m.Details.For != "" })
 	opening := slices.IndexFunc(good, func(x Exhibit) bool { _, m, _ := moveIn(&x); return m.Opens() == chat.CardElection })
@@ -246,7 +246,7 @@ func TestVersion2IgnoresTheCardsAndTermsOfAMeeting(t *testing.T) {
 	}
 }
 
-func TestAChangedWeightProxyOrOutcomeIsFound(t *testing.T) {
+func TestVerifyDetectsAlteredWeightProxyOrOutcome(t *testing.T) {
 	for old, changed := range map[string]string{"<span>11.5<": "<span>12.5<", "(by Bob Hale)": "(by Gil Santos)", "Elected: Dora Lima": "Elected: Gil Santos", "Mill Lane</span>": "Mill Road</span>"} {
 		faultOf(t, changed, bytes.Replace(saved(t, "v3.en.html"), []byte(old), []byte(changed), 1))
 	}

@@ -76,7 +76,7 @@ func TestMinutesOfVersion4StateTheAppliedRules(t *testing.T) {
 		"Buy a bell")
 }
 
-func TestSpeakersWhoWereNotCalledStayWithTheirItem(t *testing.T) {
+func TestUncalledSpeakersAreListedUnderTheirAgendaItem(t *testing.T) {
 	r := newRoom()
 	r.version = 4
 	r.begin("Water")

@@ -65,7 +65,7 @@ func TestNamesAndWeightsAreReadAsSpreadsheetsWriteThem(t *testing.T) {
 	}
 }
 
-func TestADoubtfulWeightIsAnErrorThatNamesItsRow(t *testing.T) {
+func TestAmbiguousOrMalformedRollErrorNamesItsRow(t *testing.T) {
 	for text, want := range map[string]string{
 		"\nAna\t101\nBo\t102":         `"101" in row 2 is a number`,
 		"Ana,1,5\nBo,1,5":             `"5" in row 1 is a number`,

@@ -97,7 +97,7 @@ func TestTotalRowIsNeverSilentlyParsedAsVoter(t *testing.T) {
 	}
 }
 
-func TestACorrectedExportReplacesTheRoll(t *testing.T) {
+func TestReimportingEditedRollExportYieldsItsChanges(t *testing.T) {
 	current := []chat.RollEntry{
 		{Name: "Eva", Weight: chat.OneVote, Present: true},
 		{Name: "Omar", Weight: chat.OneVote, Proxy: "Eva"},
@@ -169,7 +169,7 @@ func TestAnUnusableWorkbookIsRefused(t *testing.T) {
 	}
 }
 
-func TestAnotherSpellingOfANameAddsNoVoterUnnoticed(t *testing.T) {
+func TestVariantSpellingOfNameDoesNotSilentlyAddVoter(t *testing.T) {
 	current := []chat.RollEntry{{Name: "Siobhán O’Neill", Weight: chat.OneVote}, {Name: "José Núñez", Weight: chat.OneVote}}
 	changesTo := func(text string) (Changes, error) {
 		r, _ := Read(text, Choices{})

@@ -10,7 +10,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestABatchEndsAtALimitOrAnotherRoomAndIsNeverEmpty(t *testing.T) {
+func TestBatchStopsAtSizeLimitOrRoomChangeAndIsNeverEmpty(t *testing.T) {
 	long := chat.Draft{Text: strings.Repeat("x", maxBatchBytes+1)}
 	for want, drafts := range map[int][]chat.Draft{
 		1:        {long, {}},
@@ -24,7 +24,7 @@ func TestABatchEndsAtALimitOrAnotherRoomAndIsNeverEmpty(t *testing.T) {
 	}
 }
 
-func TestRetryEndsWithSuccessOrItsContextButTriesOnce(t *testing.T) {
+func TestRetryTriesAtLeastOnceAndStopsOnSuccessOrCancel(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	for want, ctx := range map[int]context.Context{1: ended, 3: t.Context()} {
@@ -50,7 +50,7 @@ func (hider) Info(_ context.Context, _, id string) (chat.Info, error) {
 	return chat.Info{Message: chat.Message{ID: id}}, nil
 }
 
-func TestAroundFindsHiddenMessagesAndEdits(t *testing.T) {
+func TestAroundLookupReturnsHiddenMessagesAndEdits(t *testing.T) {
 	for _, c := range []struct {
 		kind     chat.Kind
 		id, want string

@@ -54,7 +54,7 @@ func TestReaderDecodesRandomTextInAnyEncodingAndChunking(t *testing.T) {
 	}
 }
 
-func TestJoinedFilesKeepTheirOwnEncodings(t *testing.T) {
+func TestConcatenatedFilesAreDecodedByTheirOwnBOMs(t *testing.T) {
 	in := "zero\n\ufeffone\r\n" + le("\ufefftwo\r\n") + be("\ufeffthree\n") + "\ufefffour"
 	if got, err := Decode([]byte(in)); got != "zero\none\ntwo\nthree\nfour" || err != nil {
 		t.Errorf("got %q, %v", got, err)
@@ -132,7 +132,7 @@ func TestLinesContinueAfterInvalidLine(t *testing.T) {
 	}
 }
 
-func TestEscapesOfHalfCharactersAreRefused(t *testing.T) {
+func TestCheckJSONRejectsUnpairedSurrogateEscapes(t *testing.T) {
 	for in, ok := range map[string]bool{
 		`"\ud83e\udd23"`: true, `"\\ud800"`: true, `"\ufffd\u00e9\n"`: true, `"\`: true, `"\ud8`: true,
 		`"\ud800"`: false, `"\uDC00\uD800"`: false, `"\\\ud83e\n"`: false, `"\ud83e\udd23\udd23"`: false, "\"\xe9\"": false,

@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/text/fold/foldtest"
 )
 
-func TestAQueryFindsWhatReadersExpect(t *testing.T) {
+func TestQueryHitsMatchExpectedRangesInSampleTexts(t *testing.T) {
 	for _, c := range foldtest.Cases {
 		q := ParseQuery(c.Query)
 		var hits []string

@@ -35,7 +35,7 @@ func TestFormatToggleAddsOrRemovesMarkupAroundSelection(t *testing.T) {
 	}
 }
 
-func TestALinkIsMadeOnlyOfAnAddress(t *testing.T) {
+func TestNamedLinkAcceptsOnlyValidWebAddress(t *testing.T) {
 	for _, c := range [][3]string{
 		{"the [new]\nplan", " example.org/x ", "[the (new) plan](https://example.org/x)"},
 		{"", "http://example.org", "http://example.org"},

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestUnderscoresAndBarsMarkWords(t *testing.T) {
+func TestDoubleUnderscoresMakeItalicAndDoubleBarsMakeSpoiler(t *testing.T) {
 	for in, want := range map[string]string{
 		"an __italic__ word.":         "an i<italic> word.",
 		"it was ||the butler||!":      "it was h<the butler>!",

@@ -78,7 +78,7 @@ func marked(text string) string {
 	return b.String()
 }
 
-func TestWordsAreEmphasized(t *testing.T) {
+func TestBoldItalicStrikethroughQuotesAndListsAreParsed(t *testing.T) {
 	for in, want := range map[string]string{
 		"a **bold** word":                   "a b<bold> word",
 		"*Italic*, ~~struck~~.":             "i<Italic>, s<struck>.",
@@ -110,7 +110,7 @@ func TestNonMarkupPunctuationIsLeftUnchanged(t *testing.T) {
 	}
 }
 
-func TestAnAddressNeedsNoScheme(t *testing.T) {
+func TestBareDomainsAndEmailAddressesBecomeLinks(t *testing.T) {
 	for in, want := range map[string]string{
 		"see example.org/x.":               "https://example.org/x",
 		"(www.uni.example.de)":             "https://www.uni.example.de",

@@ -137,7 +137,7 @@ func TestSettlingMailboxWithOutdatedMembersNeedsConfirmation(t *testing.T) {
 	r.called("mailbox", `mailbox add "a" true`)
 }
 
-func TestALostMailboxThatVotesCanOnlyBeGivenUp(t *testing.T) {
+func TestOfflineVotingMailboxOffersOnlyRecoveryAction(t *testing.T) {
 	r := newRig(t)
 	r.room().Mailboxes = []chat.Mailbox{{Name: "attic", PeerID: "attic", Online: true, Settles: true, Votes: true}}
 	r.offers(r.RoomMenu("a"), "unsettle remove", "mailboxes", "attic")
@@ -151,7 +151,7 @@ func TestALostMailboxThatVotesCanOnlyBeGivenUp(t *testing.T) {
 	r.called("", `mailbox remove "a" attic`, "recover a")
 }
 
-func TestForwardingTooMuchCreatesNoConversation(t *testing.T) {
+func TestForwardOverDraftLimitFailsBeforeCreatingDirectRoom(t *testing.T) {
 	r := newRig(t)
 	f := Forwarding{From: "a", Messages: make([]chat.Message, present.MaxDrafts/2), To: []string{"a", toPerson + "bob"}, Comment: "Look"}
 	if _, err := r.Drafts(t.Context(), f); err == nil {
@@ -202,7 +202,7 @@ func TestAShortPassphraseOfABackupGetsAWarning(t *testing.T) {
 	}
 }
 
-func TestOnlyAReaderAtTheComputerCanShowTheCodeForTheirPhone(t *testing.T) {
+func TestOwnPhoneCodeCanBeShownOnlyLocally(t *testing.T) {
 	r := newRig(t)
 	r.node.Addresses = []chat.PhoneAddress{{ID: "local", Mine: true, Local: true}}
 	r.offers(r.AccountMenu(), "show", "phone")

@@ -154,7 +154,7 @@ func (c *chair) enrols(pairs ...string) {
 	c.fills(c.fills(c.picks("Set up"), pairs...))
 }
 
-func TestARollIsSavedOnlyAsItWasShown(t *testing.T) {
+func TestEditedRollIsPreviewedAgainBeforeSaving(t *testing.T) {
 	c := newChair(t)
 	shown := c.fills(c.picks("Set up"), "names", "Name\tVotes\nCy\t2.5\nBo\t1", "everybody", Checked, "quorum", "> 50%")
 	c.reads(shown, "Names: 3. Votes: 4.5.", "Cy (2.5) · Bo (1) · Ana")
@@ -165,7 +165,7 @@ func TestARollIsSavedOnlyAsItWasShown(t *testing.T) {
 	c.reads(c.fills(shown), "0 of 5: The quorum of 3 is not met")
 }
 
-func TestTheChairKeepsAttendanceProxiesAndWeights(t *testing.T) {
+func TestChairEditsAttendanceProxiesAndWeights(t *testing.T) {
 	c := newChair(t)
 	c.enrols("names", "Ana\nRobert\nCy", "quorum", "2/3")
 	c.reads(c.picks("Mark all"), "1 of 3:")
@@ -184,7 +184,7 @@ func TestTheChairKeepsAttendanceProxiesAndWeights(t *testing.T) {
 	c.reads(c.fills(c.picks("Votes present", "…Cy", "Take off")), "0 of 2")
 }
 
-func TestEachStepOfAMeetingIsOneClick(t *testing.T) {
+func TestChairPanelOffersNextStepThroughoutMeeting(t *testing.T) {
 	c := newChair(t)
 	c.enrols("everybody", Checked)
 	c.fills(c.picks("Write the agenda"), "items", "Accounts\r\n\r\nRoof\r\n")
@@ -222,7 +222,7 @@ func TestEachStepOfAMeetingIsOneClick(t *testing.T) {
 	c.reads(c.picks("Call Bo"), "End the turn: Bo is speaking", "*End the meeting")
 }
 
-func TestATieOnPaperOffersARunOffWithTheSameTellers(t *testing.T) {
+func TestTiedPaperElectionOffersRunOffWithSameTellers(t *testing.T) {
 	c := newChair(t)
 	if _, err := c.try(c.picks("New election"), "title", "Board", "candidates", "bo", "way", "paper", "tellers", c.idOf("Bo")); err == nil {
 		t.Error("a candidate counts the votes")
@@ -249,7 +249,7 @@ func (c *chair) idOf(name string) string {
 	return ""
 }
 
-func TestARetriedFormHasItsEffectOnce(t *testing.T) {
+func TestResubmittedFormIsIdempotent(t *testing.T) {
 	c := newChair(t)
 	c.fills(c.picks("Write the agenda"), "items", "Board")
 	election, item := c.picks("New election"), c.picks("Add an item")
@@ -277,7 +277,7 @@ func TestANumberWithTheOtherDecimalMarkIsRefused(t *testing.T) {
 	}
 }
 
-func TestThePanelNamesThoseWhoAreOnlineWithoutABallot(t *testing.T) {
+func TestChairPanelLinksOnlineMemberWithoutBallotToRollEntry(t *testing.T) {
 	c := newChair(t)
 	c.enrols("names", "Ana\nRobert\nCy")
 	c.picks("Present or", "Ana")
@@ -330,7 +330,7 @@ func TestPeopleWithoutADeviceVoteThroughTheChairOrByHand(t *testing.T) {
 	c.reads(c.picks("Close the vote"), "Elected: Ed")
 }
 
-func TestEachItemHasItsOwnSpeakers(t *testing.T) {
+func TestNextAgendaItemClosesSpeakerListAndOpensANewOne(t *testing.T) {
 	c := newChair(t)
 	c.fills(c.picks("Write the agenda"), "items", "Roof\nBoard")
 	c.picks("Begin the meeting")
@@ -343,7 +343,7 @@ func TestEachItemHasItsOwnSpeakers(t *testing.T) {
 	}
 }
 
-func TestTheEndClosesTheListsAndLeadsToNotesAndMinutes(t *testing.T) {
+func TestEndingMeetingClosesOpenCardsAndOffersMinutes(t *testing.T) {
 	c := newChair(t)
 	c.fills(c.picks("Write the agenda"), "items", "Roof")
 	c.picks("Begin the meeting")
@@ -364,7 +364,7 @@ func TestTheEndClosesTheListsAndLeadsToNotesAndMinutes(t *testing.T) {
 	}
 }
 
-func TestTheNextMeetingBeginsWithoutTheLastAttendance(t *testing.T) {
+func TestNewMeetingResetsAttendance(t *testing.T) {
 	c := newChair(t)
 	c.enrols("everybody", Checked)
 	c.picks("Mark all")
@@ -373,7 +373,7 @@ func TestTheNextMeetingBeginsWithoutTheLastAttendance(t *testing.T) {
 	c.reads(c.fills(c.picks("Write the agenda"), "items", "Board"), "0 of 2")
 }
 
-func TestAVoteHasTheMajorityOfItsDraftAndEndsTheSpeakersTurn(t *testing.T) {
+func TestPuttingMotionToVoteUsesItsMajorityAndEndsSpeakersTurn(t *testing.T) {
 	c := newChair(t)
 	c.fills(c.picks("Write the agenda"), "items", "Rules")
 	c.fills(c.picks("1. Rules", "Add a motion"), "title", "Change them", "majority", "two-thirds")
@@ -393,7 +393,7 @@ func TestANameOnTheRollMatchesWithoutItsAccents(t *testing.T) {
 	c.reads(c.picks("Mark all"), "1 of 2")
 }
 
-func TestAWeightedShowOfHandsThatCountsHeadsIsQuestioned(t *testing.T) {
+func TestClosingWeightedShowOfHandsWarnsIfTallyLooksLikeHeadCount(t *testing.T) {
 	c := newChair(t)
 	c.enrols("names", "Name,Votes\nCy,40\nDi,25")
 	c.fills(c.picks("New election"), "title", "Board", "candidates", "Ed", "way", "hands")

@@ -38,7 +38,7 @@ func offers(v *View) (moves []chat.Action) {
 	return slices.Compact(moves)
 }
 
-func TestACardOffersWhatItsReaderMayDo(t *testing.T) {
+func TestCardOffersOnlyActionsPermittedToViewer(t *testing.T) {
 	hands := []chat.CardItem{{ID: "a", Now: true}, {ID: "b"}, {ID: "c"}}
 	for name, c := range map[string]struct {
 		change func(*chat.Card)
@@ -117,7 +117,7 @@ func TestLateVoteIsReportedOnceAfterCloseIsFinal(t *testing.T) {
 	}
 }
 
-func TestAClosedQuizSaysWhatIsRightAndThatTheOwnAnswerIsWrong(t *testing.T) {
+func TestClosedQuizMarksCorrectAnswerAndViewersWrongAnswer(t *testing.T) {
 	c := poll()
 	c.Quiz, c.Answer = true, []int{1}
 	if open := Of(&c, member).Items; open[0].Grade != "" || open[1].Grade != "" {
@@ -129,7 +129,7 @@ func TestAClosedQuizSaysWhatIsRightAndThatTheOwnAnswerIsWrong(t *testing.T) {
 	}
 }
 
-func TestADecisionHasCountsWithoutShares(t *testing.T) {
+func TestDecisionShowsVoteCountsWithoutPercentages(t *testing.T) {
 	c := poll()
 	if got := Of(&c, member).Items[1]; got.Share != "67%" {
 		t.Errorf("a poll has %+v", got)

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestOnlyAnOpenCardHasAClock(t *testing.T) {
+func TestOnlyOpenCardShowsClosingTime(t *testing.T) {
 	c := poll()
 	c.Until = member.Now.Add(time.Minute)
 	if v := Of(&c, member); v.ClosesMS != c.Until.UnixMilli() {
@@ -20,7 +20,7 @@ func TestOnlyAnOpenCardHasAClock(t *testing.T) {
 	}
 }
 
-func TestAVoteIsLateForCertainOnceTheCloseIsFinal(t *testing.T) {
+func TestVoteIsShownAsLateOnlyOnceCloseIsFinal(t *testing.T) {
 	c := poll()
 	c.Closed, c.Late = true, true
 	early := Of(&c, member)

@@ -16,7 +16,7 @@ type openCards []chat.Card
 
 func (o openCards) Cards(context.Context, chat.CardQuery) ([]chat.Card, error) { return o, nil }
 
-func TestARemovalDuringAVoteSaysThatTheBallotCounts(t *testing.T) {
+func TestMemberRemovalNotesMentionOpenPollOrSpeakerList(t *testing.T) {
 	for cardType, want := range map[chat.CardType][]string{chat.CardPoll: {phrase.RemovalBallot}, chat.CardSpeakers: {phrase.RemovalHand}, chat.CardQuestions: nil} {
 		if got := RemovalNotes(t.Context(), openCards{{CardSpec: chat.CardSpec{Type: cardType}}}, "r", locale.English); !slices.Equal(got, want) {
 			t.Errorf("with an open %s, the notes are %q", cardType, got)

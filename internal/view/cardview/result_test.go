@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/meeting/card"
 )
 
-func TestTheResultOfAPhonesDecisionDoesNotPassForAnAdministrators(t *testing.T) {
+func TestResultOfPhoneUsersDecisionIsMarkedUnofficial(t *testing.T) {
 	c := chat.Card{
 		CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: "Shed?", Majority: chat.MajoritySimple},
 		Author:   chat.Person{ID: "c", Name: "Caio"}, Unofficial: true, Closed: true, State: chat.Final, Verdict: chat.Carried,
@@ -42,7 +42,7 @@ func TestTheTextOfADecisionHasItsChoicesInTheReadersLanguage(t *testing.T) {
 	}
 }
 
-func TestThePostedResultOfAListIsOneLine(t *testing.T) {
+func TestPostedResultOfSpeakerOrQuestionListIsOneLine(t *testing.T) {
 	items := []chat.CardItem{{Text: "When?", By: chat.Person{Name: "Ana"}, Done: true}, {Text: "Why?", By: chat.Person{Name: "Bo"}}}
 	for want, c := range map[string]chat.Card{
 		"Nobody has spoken":          {CardSpec: chat.CardSpec{Type: chat.CardSpeakers}},

@@ -175,7 +175,7 @@ func TestConnectionAndLeaderChangeTexts(t *testing.T) {
 	}
 }
 
-func TestAMemberIsBehindOrAheadOrHasTheSameList(t *testing.T) {
+func TestMemberIsLabelledBehindAheadOrSameByFinalIndex(t *testing.T) {
 	n := networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Replicas[2].FinalIndex = 1235 })
 	var got []string
 	for i := range n.Members {
@@ -232,7 +232,7 @@ func TestSummaryReportsFirewallNoNetworkAndSlowLinks(t *testing.T) {
 	}
 }
 
-func TestEachReaderHasTheNetworkInTheirLanguage(t *testing.T) {
+func TestNetworkViewUsesViewersLanguage(t *testing.T) {
 	s, r := fakenode.SampleStatus(), chat.Room{ID: "a", State: chat.Joined}
 	n := New(locale.Portuguese, &r, &s, fakenode.Circle(), true)
 	if got := n.Row(&n.Members[0]); !strings.HasPrefix(got, locale.Portuguese.Tr(phrase.YourNode)) {
@@ -243,7 +243,7 @@ func TestEachReaderHasTheNetworkInTheirLanguage(t *testing.T) {
 	}
 }
 
-func TestAWaitingGuestGetsTheSameAdviceAsInTheConversation(t *testing.T) {
+func TestNetworkSummaryForPendingJoinMatchesConversationAdvice(t *testing.T) {
 	room := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
 	warnings := []chat.Warning{{Kind: chat.WarnOutOfReach, RoomID: "a", Barrier: chat.BarrierBlocked}}
 	_, want := roomtext.RoomTexts(locale.English, &chat.View{Warnings: warnings}, &room)

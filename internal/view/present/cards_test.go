@@ -47,7 +47,7 @@ func cardOf(t chat.CardType, title string, items ...chat.CardItem) chat.Card {
 
 var shedVote = chat.Draft{Room: "r", Kind: chat.KindMove, ReplyTo: "Shed", Move: &chat.Move{Do: chat.DoVote}}
 
-func TestACardSaysThatAVoteWaitsUntilAnotherMemberHasIt(t *testing.T) {
+func TestCardWarnsOfUnsentVoteUntilAnotherMemberReceivesIt(t *testing.T) {
 	n, s, room := cardSession(cardOf(chat.CardPoll, "Shed"))
 	says := func(when, want string) {
 		t.Helper()
@@ -69,7 +69,7 @@ func TestACardSaysThatAVoteWaitsUntilAnotherMemberHasIt(t *testing.T) {
 	says("after the delivery", "")
 }
 
-func TestALateVoteNamesItsCard(t *testing.T) {
+func TestLateVoteErrorNamesThePoll(t *testing.T) {
 	n, s, room := cardSession(cardOf(chat.CardPoll, "Shed"))
 	var said []string
 	s.OnRefused = func(_ chat.Draft, err error) { said = append(said, err.Error()) }
@@ -83,7 +83,7 @@ func TestALateVoteNamesItsCard(t *testing.T) {
 	}
 }
 
-func TestAnOpenVoteComesFirstAndThenTheSpeaker(t *testing.T) {
+func TestDockedCardsListOpenVotesFirstThenActiveSpeakerList(t *testing.T) {
 	_, s, room := cardSession(cardOf(chat.CardPoll, "due"), cardOf(chat.CardPoll, "voted", chat.CardItem{Chosen: true}),
 		cardOf(chat.CardSpeakers, "speaking", chat.CardItem{Now: true}), cardOf(chat.CardSpeakers, "empty"), cardOf(chat.CardQuestions, "questions"))
 	var got []string

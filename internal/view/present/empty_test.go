@@ -7,7 +7,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestEmptyRoomsComeLastUnlessTheyAreInUse(t *testing.T) {
+func TestEmptyRoomsSortLastUnlessOpenOrJoining(t *testing.T) {
 	asks := chat.Waiting{Reason: chat.WaitRequest}
 	listed, _ := Arrange([]chat.Room{
 		{ID: "e", State: chat.Joined}, {ID: "d", State: chat.Joined}, {ID: "s", State: chat.Joined, Waiting: asks}, {ID: "j", State: chat.Joining},

@@ -46,7 +46,7 @@ func (s *searching) want(count, went string) {
 	}
 }
 
-func TestHitsAreCountedUpToALimit(t *testing.T) {
+func TestSearchResultCountIsCappedAt1000(t *testing.T) {
 	for n, count := range map[int]string{0: "No results", 1: "1 result", PageHits: "100 results", 143: "143 results", CountedHits: "1,000 results", CountedHits + 1: "1,000+ results"} {
 		s := newSearching(t, n)
 		if s.want(count, ""); len(s.Listed()) != min(n, PageHits) {
@@ -71,7 +71,7 @@ func TestSearchStepsPastCountLimitAndStopsAtEnds(t *testing.T) {
 	}
 }
 
-func TestScrollingListsPageAfterPage(t *testing.T) {
+func TestScrollingLoadsSearchResultsPageByPage(t *testing.T) {
 	s := newSearching(t, 250)
 	s.Counts = false
 	for _, want := range []int{100, 200, 250, 250} {
@@ -98,7 +98,7 @@ func TestANewQueryCancelsTheOneBefore(t *testing.T) {
 	}
 }
 
-func TestARepeatedSearchStaysAtItsHit(t *testing.T) {
+func TestRerunningSearchKeepsCurrentResultSelected(t *testing.T) {
 	s := newSearching(t, 150)
 	s.Go(120)
 	s.want("121 of 150", "m/29")

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/view/rowview"
 )
 
-func TestAMessageAtAMailboxIsDelivered(t *testing.T) {
+func TestMessageStoredAtMailboxIsShownAsDelivered(t *testing.T) {
 	lang, m := locale.English, chat.Message{Kind: chat.KindText, Text: "hi", Mine: true, Received: 1, Mailed: true}
 	room := chat.Room{State: chat.Joined, Members: 2, Online: 1, Last: &m, Mailboxes: []chat.Mailbox{{Online: true}}}
 	row := rowIn(rowview.MessageRange{Lang: lang, Room: room}, m)

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/view/rowview"
 )
 
-func TestNotificationsAndTicksTellPeopleOfOneNameApart(t *testing.T) {
+func TestNotificationsAndReadReceiptsAddKeyTagToDuplicateNames(t *testing.T) {
 	const tagged = "Clara (4b41 61c9)"
 	other := fakenode.Message(1, "Clara")
 	other.Tag = "4b41 61c9"

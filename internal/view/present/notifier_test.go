@@ -183,7 +183,7 @@ func TestDirectRequestCausesNotification(t *testing.T) {
 	}
 }
 
-func TestAMessageOfABlockedPersonIsSilent(t *testing.T) {
+func TestBlockedPersonsMessageCausesNoNotification(t *testing.T) {
 	var n notifyState
 	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
 	if n.collect([]chat.Message{m}, false, func(*chat.Message) bool { return true }); n.count > 0 {

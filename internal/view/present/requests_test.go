@@ -2,7 +2,7 @@ package present
 
 import "testing"
 
-func TestScrollingIsReportedAgainAfterTheQueueWasFull(t *testing.T) {
+func TestViewportUpdateIsQueuedAgainAfterRequestQueueWasFull(t *testing.T) {
 	s := &Session{requests: make(chan *request, 1)}
 	s.inView.Store(&inView{})
 	s.ask(request{kind: reqRefresh})

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestPinnedRoomsComeFirstAndStepsFollowThatOrder(t *testing.T) {
+func TestPinnedRoomsSortFirstAndNextRoomFollowsListOrder(t *testing.T) {
 	listed, archived := Arrange([]chat.Room{
 		{ID: "a"}, {ID: "b", Name: "B", Unread: 3, Settings: chat.RoomSettings{Archived: true}}, {ID: "c", Settings: chat.RoomSettings{Pinned: true}},
 		{ID: "d", Settings: chat.RoomSettings{MarkedUnread: true}}, {ID: "e", Name: "E", Settings: chat.RoomSettings{Archived: true, Pinned: true}},
@@ -49,7 +49,7 @@ func TestConcurrentSettingsChangesDoNotOverwriteEachOther(t *testing.T) {
 	}
 }
 
-func TestMergedMessagesMoveTheirRoomUp(t *testing.T) {
+func TestRoomMovesUpInListAfterPartitionMerge(t *testing.T) {
 	now := time.Now()
 	listed, _ := Arrange([]chat.Room{
 		{ID: "recent", Last: &chat.Message{Time: now.Add(-time.Minute)}},

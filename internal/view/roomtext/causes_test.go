@@ -38,7 +38,7 @@ func TestTheBannerOfAnUploadNamesAVoiceMessageAndTheOtherPerson(t *testing.T) {
 	}
 }
 
-func TestOnlyItsOwnRoomReportsUndeliveredMessagesBesideOtherCauses(t *testing.T) {
+func TestUndeliveredWarningIsAppendedOnlyToAffectedRoomsBanner(t *testing.T) {
 	v := chat.View{Warnings: []chat.Warning{
 		{Kind: chat.WarnUndelivered, RoomID: "a", Members: []string{"Bob"}, Count: 2},
 		{Kind: chat.WarnUpload, RoomID: "a", File: "plan.pdf"},

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestAWaitingGuestReadsTheNextStep(t *testing.T) {
+func TestPendingJoinTextGivesRemedyForEachNetworkBarrier(t *testing.T) {
 	room := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
 	for barrier, want := range map[chat.Barrier]string{
 		chat.BarrierLocalLink:   phrase.RemedyAlsoThere,
@@ -28,7 +28,7 @@ func TestAWaitingGuestReadsTheNextStep(t *testing.T) {
 	}
 }
 
-func TestTheInviterLearnsOfAGuestWhoIsOutOfReach(t *testing.T) {
+func TestInvitersBannerReportsUnreachableInvitee(t *testing.T) {
 	room := chat.Room{ID: "a", State: chat.Joined}
 	view := chat.View{Internet: chat.InternetRandomPorts}
 	if banner, _ := RoomTexts(locale.English, &view, &room); banner != "" {

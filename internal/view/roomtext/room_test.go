@@ -47,7 +47,7 @@ func TestWaitingBannerAppearsOnlyForProblemsAffectingReader(t *testing.T) {
 	}
 }
 
-func TestClosedTextIsTranslatedToPortuguese(t *testing.T) {
+func TestClosedRoomReasonsAreTranslatedToPortuguese(t *testing.T) {
 	r := chat.Room{State: chat.Failed}
 	for reason, text := range closedTexts {
 		r.Waiting.Reason = reason

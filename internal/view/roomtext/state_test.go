@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestTheCountOfPeopleOnlineSaysWhenPhonesMayBeMissing(t *testing.T) {
+func TestOnlineCountSaysAtLeastWhenPhonePresenceIsIncomplete(t *testing.T) {
 	for here, want := range map[int]string{0: "12 members, at least 3 online", 9: "12 members, 12 online"} {
 		if got := RoomState(locale.English, &chat.Room{State: chat.Joined, Members: 3, Online: 3, Phones: 9, PhonesHere: here}); got != want {
 			t.Errorf("got %q, want %q", got, want)

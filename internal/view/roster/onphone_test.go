@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale"
 )
 
-func TestPeopleOnPhonesHaveACardEachAfterTheMembers(t *testing.T) {
+func TestPhoneUsersAreListedIndividuallyAfterMembers(t *testing.T) {
 	kim, leo := chat.Person{Name: "Kim", ID: "k", Phone: true}, chat.Person{Name: "Leo", ID: "l", Tag: "1a2b", Phone: true}
 	got := Cards(locale.English, []chat.Member{
 		{Title: "Bea", PeerID: "B", People: []chat.Person{{Name: "Bea", ID: "b", Owner: true}, kim}},
@@ -42,7 +42,7 @@ func TestAPhoneIsShownWithTheMemberThatServesItNow(t *testing.T) {
 	}
 }
 
-func TestAPhoneThatIsOnlineIsNotSaidToWriteThroughAComputerThatIsOff(t *testing.T) {
+func TestOnlinePhoneUsersEntryOmitsOfflineHost(t *testing.T) {
 	for _, kim := range []chat.Person{{ID: "k", Name: "Kim", Phone: true, Here: true}, {ID: "k", Name: "Kim", Phone: true, Elsewhere: true}} {
 		cards := Cards(locale.English, []chat.Member{{PeerID: "off", Title: "Rosa", People: []chat.Person{kim}}})
 		if cards[0].Title != "Kim" || cards[0].Below != "on a phone" {

@@ -103,7 +103,7 @@ func TestPhonesThatJoinThroughDifferentComputersAreOneLineThatNamesNoComputer(t 
 	}
 }
 
-func TestAPictureKeepsItsShapeUnlessItIsAStrip(t *testing.T) {
+func TestPictureBoxKeepsAspectRatioUnlessItIsExtreme(t *testing.T) {
 	for _, c := range []struct {
 		width, height int
 		want          Box
@@ -148,7 +148,7 @@ func TestTilesFillTheAlbumWithoutOverlap(t *testing.T) {
 	}
 }
 
-func TestASpoilerIsInNoPreviewOrQuote(t *testing.T) {
+func TestSpoilerIsMaskedInPreviewsAndQuotes(t *testing.T) {
 	var lang locale.Language
 	for _, text := range []string{"it was ||the butler||", "it was ||the butler " + strings.Repeat("and so on ", 40) + "indeed||"} {
 		m := &chat.Message{ID: "m", Kind: chat.KindText, Text: text}
@@ -176,7 +176,7 @@ func TestAlbumPictureIsQuotedByCaptionAndPreviewedAsAlbum(t *testing.T) {
 	}
 }
 
-func TestAMessageDoesNotWaitForAMemberThatIsGone(t *testing.T) {
+func TestMessageShowsNoDeliveryStateOnceAllOtherMembersAreGone(t *testing.T) {
 	ms := fakenode.Messages(3)
 	for i := range ms {
 		ms[i].Mine, ms[i].Received, ms[i].State = true, 1, chat.Final

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-func TestAnInviteInAMessageIsALinkWithItsName(t *testing.T) {
+func TestInviteInMessageIsShownAsLinkWithRoomName(t *testing.T) {
 	link := fakenode.SomeInvite(time.Time{})
 	text := "- Come: " + link + ", **all** of you!\n" + link + " again, and tertulia:abcdefgh0123"
 	passages := markup.Parse(text)

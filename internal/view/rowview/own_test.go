@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale"
 )
 
-func TestEverySystemLineCallsItsAuthorYou(t *testing.T) {
+func TestOwnSystemLinesSayYouInsteadOfAuthorsName(t *testing.T) {
 	for _, m := range []chat.Message{
 		{Kind: chat.KindLeft}, {Kind: chat.KindRenamed}, {Kind: chat.KindPortrait}, {Kind: chat.KindRemoved}, {Kind: chat.KindTitle},
 		{Kind: chat.KindPromoted}, {Kind: chat.KindDemoted}, {Kind: chat.KindRevoked}, {Kind: chat.KindTimer}, {Kind: chat.KindOrdering},

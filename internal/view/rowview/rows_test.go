@@ -37,7 +37,7 @@ func TestRowsGroupBySenderAndInsertDayDividers(t *testing.T) {
 	}
 }
 
-func TestAPreviewHasNoMarks(t *testing.T) {
+func TestPreviewStripsMarkup(t *testing.T) {
 	const text = "so **bold** and `code`:\n```go\na := 1\nb := 2\n```\n> or 2*3*4\n- one"
 	if got, want := OneLine(locale.English, text), "so bold and code: a := 1 b := 2 or 2*3*4 - one"; got != want {
 		t.Errorf("oneLine = %q, want %q", got, want)
@@ -143,7 +143,7 @@ func TestRowsWithTheSameReactionsAreEqual(t *testing.T) {
 	}
 }
 
-func TestANamesakeOnAPhoneHasNoCodeToCompare(t *testing.T) {
+func TestDuplicateNameWarningForPhoneUserOmitsCodeComparison(t *testing.T) {
 	joined := chat.Message{ID: "1", Kind: chat.KindJoined, Sender: "Ada", Namesake: chat.NamesakeKnown, Change: chat.Change{Phone: true}}
 	said := chat.Message{ID: "2", Kind: chat.KindText, Sender: "Ada", SenderID: "p", Namesake: chat.NamesakeVerified}
 	for _, m := range []chat.Message{joined, said} {
@@ -175,7 +175,7 @@ func TestDecisionsAboutMailboxesAreSystemLines(t *testing.T) {
 	}
 }
 
-func TestLinesSayThatSomebodyIsOnAPhone(t *testing.T) {
+func TestJoinTextsIndicatePhoneUserAndHostComputer(t *testing.T) {
 	joined := func(at string) string {
 		return RowOf(locale.English, &chat.Message{Kind: chat.KindJoined, Change: chat.Change{Who: "Kim", At: at, Phone: true}}).Text
 	}

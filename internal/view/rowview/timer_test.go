@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-func TestAWaitingMessageShowsItsTimer(t *testing.T) {
+func TestDisappearingMessageShowsItsLifetimeBeforeDelivery(t *testing.T) {
 	r := RowOf(locale.English, &chat.Message{Kind: chat.KindText, Text: "hi", Timer: time.Hour})
 	tip := TipOf(locale.English, &r)
 	if !strings.HasPrefix(r.Footer, timerMark) || !strings.HasSuffix(tip, "Disappears: 1 hour after delivery") {

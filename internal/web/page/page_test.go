@@ -68,7 +68,7 @@ func TestRootAndOldVersionsRedirectToCurrentPage(t *testing.T) {
 	}
 }
 
-func TestTheWorkerOfAnotherVersionIsReplaced(t *testing.T) {
+func TestOldVersionsServiceWorkerURLServesCurrentWorker(t *testing.T) {
 	w := get(prefix+"000000000000/worker.js", "")
 	h := w.Header()
 	if !strings.Contains(w.Body.String(), Path()) || h.Get("Cache-Control") != "no-store" || h.Get("Service-Worker-Allowed") != "/" {
@@ -144,7 +144,7 @@ func TestABrowserLoadsOnlyTheLabelsOfItsLanguage(t *testing.T) {
 	}
 }
 
-func TestTheOfflineCopyHasItsLabelsInBothLanguagesWithTheirBlanks(t *testing.T) {
+func TestCachedPageEmbedsLabelsInBothLanguagesWithPlaceholders(t *testing.T) {
 	_, rest, _ := strings.Cut(get(Path(), "").Body.String(), `id="words">`)
 	data, _, _ := strings.Cut(rest, "</script>")
 	var all map[string]map[string]string
@@ -163,7 +163,7 @@ func TestScriptUsesNoHTMLInjectionAPIs(t *testing.T) {
 }
 
 // Safari before 15.4 drops a whole rule if one of its selectors has :focus-visible.
-func TestFocusVisibleOnlyAddsToTheStyle(t *testing.T) {
+func TestFocusVisibleSelectorsNeverShareCSSRuleWithOtherSelectors(t *testing.T) {
 	for _, rule := range regexp.MustCompile(`[^{}]*:focus-visible[^{}]*`).FindAllString(get(Path()+"page.css", "").Body.String(), -1) {
 		for selector := range strings.SplitSeq(rule, ",") {
 			if !strings.Contains(selector, ":focus-visible") || strings.Contains(selector, ":not(:focus-visible") {

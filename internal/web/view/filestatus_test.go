@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/view/rowview"
 )
 
-func TestAPhoneDoesNotShowTheDownloadOfTheComputerAsItsOwn(t *testing.T) {
+func TestPhoneAttributesDownloadProgressToHostComputer(t *testing.T) {
 	const size, here = 30_000_000, 2_000_000
 	lang := locale.English
 	for want, f := range map[string]chat.File{

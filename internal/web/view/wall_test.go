@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-func TestWallShowsResultUntilTimeoutOrNextPoll(t *testing.T) {
+func TestProjectorShowsResultUntilTimeoutOrNextPoll(t *testing.T) {
 	poll := func(id string) chat.Card { return chat.Card{ID: id, CardSpec: chat.CardSpec{Type: chat.CardPoll}} }
 	cards, now := []chat.Card{poll("old"), poll("first")}, time.Unix(1e9, 0)
 	var results Results
@@ -33,7 +33,7 @@ func TestWallShowsResultUntilTimeoutOrNextPoll(t *testing.T) {
 	shows(0, "third", false)
 }
 
-func TestWallListShowsCountOfOmittedItems(t *testing.T) {
+func TestProjectorListShowsCountOfOmittedItems(t *testing.T) {
 	for _, l := range cardview.Lists() {
 		for items, want := range map[int]bool{wallLines: false, wallLines + 2: true} {
 			var w Wall
@@ -45,7 +45,7 @@ func TestWallListShowsCountOfOmittedItems(t *testing.T) {
 	}
 }
 
-func TestWallFeaturesOnlyOfficialDecisions(t *testing.T) {
+func TestProjectorFeaturesOnlyOfficialDecisions(t *testing.T) {
 	decision := chat.CardSpec{Type: chat.CardPoll, Title: "Pay Eve?", Majority: chat.MajoritySimple}
 	eve, r := chat.Person{Name: "Eve"}, cardview.Reader{Lang: locale.English}
 	cards := []chat.Card{
@@ -75,7 +75,7 @@ func TestWallFeaturesOnlyOfficialDecisions(t *testing.T) {
 	}
 }
 
-func TestTheWallFollowsTheAgendaAndItsChair(t *testing.T) {
+func TestProjectorShowsCurrentAgendaItemOrCardChosenByChair(t *testing.T) {
 	cards := []chat.Card{
 		{ID: "agenda", CardSpec: chat.CardSpec{Type: chat.CardAgenda}, Items: []chat.CardItem{
 			{ID: "1", Number: 1, Text: "Roof", Now: true}, {ID: "draft", Parent: "1", Text: "Mend it\nWith slate."}, {ID: "2", Number: 2, Text: "Other"},
@@ -105,7 +105,7 @@ func TestTheWallFollowsTheAgendaAndItsChair(t *testing.T) {
 	shows("", "2. Other", "agenda")
 }
 
-func TestTheWallFollowsADebateFromBeforeTheMeetingToItsEnd(t *testing.T) {
+func TestProjectorShowsEachStageOfMeetingFromStartToEnd(t *testing.T) {
 	cards := []chat.Card{{ID: "agenda", CardSpec: chat.CardSpec{Type: chat.CardAgenda}, Items: []chat.CardItem{
 		{ID: "1", Number: 1, Text: "Roof", Point: chat.PointItem},
 		{ID: "proposal", Parent: "1", Text: "Sell it", Point: chat.PointMotion, Proposed: true},

@@ -117,7 +117,7 @@ func TestABrowserDecryptsPayloadsUpToTheLimit(t *testing.T) {
 	}
 }
 
-func TestTheHeadersHaveTheLifeTheUrgencyAndAHashOfTheTopic(t *testing.T) {
+func TestPushHeadersCarryTTLUrgencyAndHashedTopic(t *testing.T) {
 	for host, topicLength := range map[string]int{"updates.push.services.mozilla.com": 32, "fcm.googleapis.com": 0, "web.push.apple.com": 0} {
 		b, send := subscribe(t, host)
 		if err := send(t.Context(), Message{TTL: time.Hour, Topic: "garden"}); err != nil {
@@ -145,7 +145,7 @@ func TestTheStatusDecidesBetweenDeletingRetryingAndGivingUp(t *testing.T) {
 	}
 }
 
-func TestTheStatusWithWhichWindowsThrottlesIsRetried(t *testing.T) {
+func TestStatus406FromWindowsPushServiceIsTemporary(t *testing.T) {
 	b, send := subscribe(t, "db5.notify.windows.com")
 	b.Answers <- pushtest.Status(http.StatusNotAcceptable)
 	err := send(t.Context(), Message{})
@@ -154,7 +154,7 @@ func TestTheStatusWithWhichWindowsThrottlesIsRetried(t *testing.T) {
 	}
 }
 
-func TestARequestThatBreaksOffIsTemporaryAndKeepsTheEndpointSecret(t *testing.T) {
+func TestAbortedRequestIsTemporaryErrorThatOmitsEndpoint(t *testing.T) {
 	b, send := subscribe(t, "fcm.googleapis.com")
 	b.Answers <- func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }
 	err := send(t.Context(), Message{})

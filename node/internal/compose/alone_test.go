@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestEachDraftOfABatchHasItsOwnOutcome(t *testing.T) {
+func TestSendAllReportsSeparateResultForEachDraft(t *testing.T) {
 	g := New(t)
 	g.CreateRoom(ordering.Genesis{Name: "lobby"})
 	s := compose.New(g.Host, g.People, g.Rooms, history.New(g.Host, g.People, g.Rooms, g.Cache), g.Cache, nil, func(room string) string { return room })

@@ -10,7 +10,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestADeviceThatIsAloneListsItselfAndAnswersNoStranger(t *testing.T) {
+func TestUnlinkedDeviceListsOnlyItselfAndRefusesStrangers(t *testing.T) {
 	g := New(t)
 	ds := devices.New(g.Host, g.People, g.Rooms, nil)
 	if list := Must(ds.Devices(t.Context()))(t); len(list) != 1 || !list[0].Self || list[0].Name != "n1" {

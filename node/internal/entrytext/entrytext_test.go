@@ -41,7 +41,7 @@ func TestOrderSwitchEntryIsNotEncrypted(t *testing.T) {
 	}
 }
 
-func TestOnlyTheRequesterCanAddAMailboxWithoutALine(t *testing.T) {
+func TestMailboxSystemLineIsHiddenOnlyIfDirectRoomsRequesterSignedIt(t *testing.T) {
 	pair := ordering.Pair{From: ordering.PersonKey{1}, To: ordering.PersonKey{2}}
 	decision := ordering.Decision{Deed: ordering.Settle, By: "Ana", Name: "box", Device: ordering.DeviceKey{3}, On: true}
 	for signer, hidden := range map[ordering.PersonKey]bool{pair.From: true, pair.To: false} {

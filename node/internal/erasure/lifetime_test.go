@@ -9,7 +9,7 @@ import (
 	"tertulia/storage"
 )
 
-func TestOnlyAConcurrentDecisionExtendsATimer(t *testing.T) {
+func TestOnlyConcurrentTimerChangeExtendsMessageLifetime(t *testing.T) {
 	row := func(index, ts uint64, wallMS int64) storage.Row {
 		return storage.Row{Final: linear.Final{Index: index}, TS: ts, WallMS: wallMS}
 	}
@@ -33,7 +33,7 @@ func TestOnlyAConcurrentDecisionExtendsATimer(t *testing.T) {
 	}
 }
 
-func TestAFinalDecisionPrecedesATentativeMessage(t *testing.T) {
+func TestFinalTimerChangeAppliesToTentativeMessage(t *testing.T) {
 	off := ordering.EntryID{Seq: 2}
 	decisions := map[ordering.EntryID]storage.Row{off: {Final: linear.Final{Index: 9}, TS: 20}}
 	timer := dag.EntryTimer{Seconds: 60, Unseen: []dag.Timer{{ID: off}}}

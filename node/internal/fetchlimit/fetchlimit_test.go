@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestAMemberFetchesARoomThreeTimesADayAtFullSpeed(t *testing.T) {
+func TestMemberIsThrottledAfterFetchingThreeTimesRoomSizeInADay(t *testing.T) {
 	size, measured := 100<<20, 0
 	s := Limiter{Measure: func(context.Context) (int, error) { measured++; return size, nil }}
 	now, one, other := time.Unix(1e9, 0), ordering.DeviceKey{1}, ordering.DeviceKey{2}

@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestWaitingChangesAreMergedWithoutAlteringTheCallersMaps(t *testing.T) {
+func TestPendingChangesAreMergedWithoutMutatingCallersMaps(t *testing.T) {
 	first := chat.Changes{Rooms: map[string]string{"a": "5", "b": ""}}
 	second := chat.Changes{Node: true, Rooms: map[string]string{"a": "3", "c": "7"}}
 	want := first.And(second)

@@ -7,7 +7,7 @@ import (
 	"tertulia/node/invite"
 )
 
-func TestAMemberWithAForwardedPortIsNamedFirst(t *testing.T) {
+func TestInviteListsPubliclyReachablePeersFirst(t *testing.T) {
 	want := []string{"/ip4/11.0.0.1/tcp/4001", "/ip6/3fff::1/tcp/4001", "/ip4/127.0.0.1/tcp/4001"}
 	var peers []invite.Peer
 	for _, addr := range slices.Backward(want) {

@@ -35,7 +35,7 @@ func serve[Request, Reply any](t *testing.T, m *Mailbox, from ordering.DeviceKey
 	return reply, nil
 }
 
-func TestALetterNeedsALinkAndReachesOneDevice(t *testing.T) {
+func TestEncryptedLetterNeedsMailboxSecretAndIsReadableOnlyByRecipient(t *testing.T) {
 	box, l := newMailbox(t)
 	ana, bob := parttest.New(t).Host, parttest.New(t).Host
 	leave := func(secret string, sealed []byte) error {

@@ -21,7 +21,7 @@ func boxLink(n byte) invite.Mailbox {
 	return invite.Mailbox{Node: at, Secret: "secret", Username: fmt.Sprint("box", n)}
 }
 
-func TestARemovedMailboxFreesItsPlaceInAFullList(t *testing.T) {
+func TestRemovingMailboxFreesSlotInFullList(t *testing.T) {
 	g := parttest.New(t)
 	p := loadPersonal(t, g)
 	add := func(n byte) error { return p.choose(t.Context(), choice{at: boxLink(n)}, true) }
@@ -38,7 +38,7 @@ func TestARemovedMailboxFreesItsPlaceInAFullList(t *testing.T) {
 	}
 }
 
-func TestALinkedDeviceFollowsEachSettingOfAMailbox(t *testing.T) {
+func TestMailboxSettingsSyncToLinkedDevice(t *testing.T) {
 	desktop, laptop := loadPersonal(t, parttest.New(t)), loadPersonal(t, parttest.New(t))
 	l := boxLink(1)
 	for _, c := range []choice{{at: l}, {at: l, Settle: true}, {at: l, Settle: true, Force: true}, {at: l, Removed: true}} {

@@ -82,7 +82,7 @@ func TestMinutesRejectInvalidRangeAndFormat(t *testing.T) {
 	}
 }
 
-func TestMinutesReachBackToAPollThatClosesInThem(t *testing.T) {
+func TestMinutesIncludeEarlierPollThatClosesWithinTheirRange(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	ana.says(chat.Draft{Text: "Small talk."})
@@ -95,7 +95,7 @@ func TestMinutesReachBackToAPollThatClosesInThem(t *testing.T) {
 	}
 }
 
-func TestALaterDeletionRemovesTheTextAndKeepsTheDigest(t *testing.T) {
+func TestDeletingMessageRemovesItFromMinutesWithoutChangingDigest(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	secret := ana.says(chat.Draft{Text: "My PIN is 1234"})

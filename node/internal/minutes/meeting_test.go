@@ -71,7 +71,7 @@ func TestMinutesCoverTheLastMeetingFromItsFirstItemToItsEnd(t *testing.T) {
 	}
 }
 
-func TestAVoteOnADraftOpensTheMeeting(t *testing.T) {
+func TestMinutesStartAtFirstVoteOnAgendaMotion(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	ana.decide(chat.CardSpec{Title: "Earlier"})
@@ -91,7 +91,7 @@ func TestAVoteOnADraftOpensTheMeeting(t *testing.T) {
 	}
 }
 
-func TestMinutesThatAreTooLongNameTheLongestNote(t *testing.T) {
+func TestOversizedMinutesErrorNamesLongestNote(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	agenda := ana.agenda(slices.Repeat([]string{"Roof" + strings.Repeat("!", 256)}, chat.MaxAgendaItems)...)

@@ -40,7 +40,7 @@ func TestMinutesCoverAMeetingThatRunsPastMidnight(t *testing.T) {
 	})
 }
 
-func TestAnAgendaThatWasPreparedLongBeforeDoesNotOpenTheMeeting(t *testing.T) {
+func TestMinutesStartWhenAgendaBeginsNotWhenItWasPrepared(t *testing.T) {
 	overDays(t, func(_ *testing.T, ana *meeting, at func(time.Duration)) {
 		agenda := ana.agenda("Roof")
 		ana.openCard(lunch())
@@ -51,7 +51,7 @@ func TestAnAgendaThatWasPreparedLongBeforeDoesNotOpenTheMeeting(t *testing.T) {
 	})
 }
 
-func TestMinutesReachBackTwelveHoursForAListThatIsStillInUse(t *testing.T) {
+func TestMinutesIncludeActiveSpeakerListOpenedUpTo12HoursEarlier(t *testing.T) {
 	for age, covered := range map[time.Duration]bool{12*time.Hour - time.Minute: true, 12*time.Hour + time.Minute: false} {
 		overDays(t, func(_ *testing.T, ana *meeting, at func(time.Duration)) {
 			floor := ana.openCard(chat.CardSpec{Type: chat.CardSpeakers, Title: "Floor"})
@@ -63,7 +63,7 @@ func TestMinutesReachBackTwelveHoursForAListThatIsStillInUse(t *testing.T) {
 	}
 }
 
-func TestAVoteTwelveHoursAfterAMeetingMakesTheMinutesCoverToday(t *testing.T) {
+func TestMinutesCoverTodayIfVoteIsOver12HoursAfterLastMeeting(t *testing.T) {
 	for pause, today := range map[time.Duration]bool{12*time.Hour - time.Minute: false, 12*time.Hour + time.Minute: true} {
 		overDays(t, func(_ *testing.T, ana *meeting, at func(time.Duration)) {
 			at(20 * time.Hour)

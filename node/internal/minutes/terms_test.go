@@ -30,7 +30,7 @@ func (m *meeting) drawUp(spec chat.CardSpec) (verified *minutes.Minutes, plainte
 	return verified, plaintext
 }
 
-func TestTheConversationIsLeftOutUnlessItIsAskedFor(t *testing.T) {
+func TestMinutesOmitChatMessagesUnlessRequested(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	first := ana.says(chat.Draft{Username: "Kim", Text: "Some gossip"})
@@ -46,7 +46,7 @@ func TestTheConversationIsLeftOutUnlessItIsAskedFor(t *testing.T) {
 	}
 }
 
-func TestMinutesKeepVersion2IfThatLosesNothing(t *testing.T) {
+func TestMinutesUseFormatVersion2UnlessNewerFeaturesAreNeeded(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	first := ana.openCard(lunch())

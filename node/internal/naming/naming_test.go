@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestNoNameLooksVerified(t *testing.T) {
+func TestCheckMarksAreStrippedFromDisplayNames(t *testing.T) {
 	t.Parallel()
 	if got := Shown("Carla ✓", "?"); got != "Carla" {
 		t.Errorf("shown as %q", got)
@@ -28,7 +28,7 @@ func TestNamesOfFilesAreSafe(t *testing.T) {
 	}
 }
 
-func TestARoomWhoseNameCannotBeShownHasItsID(t *testing.T) {
+func TestRoomWithEmptyOrUnsafeNameIsShownByItsID(t *testing.T) {
 	id := ordering.RoomID{0xab}
 	for name, want := range map[string]string{"Círculo": "Círculo", "\u202eevil": "ab0000000000", "a\nb": "ab0000000000", "": "ab0000000000"} {
 		if got := OfRoom(name, id); got != want {

@@ -19,7 +19,7 @@ func line(d byte, seq, ts uint64) *ordering.Entry {
 // byDevice places the messages of lower devices first.
 func byDevice(id ordering.EntryID) []byte { return id.Origin.Device[:] }
 
-func TestAMergeIsShownAboveItsFirstMessageInTheHistory(t *testing.T) {
+func TestMergeMarkerPrecedesFirstMergedMessageInHistoryOrder(t *testing.T) {
 	s := NewTracker()
 	s.Record(line(1, 1, 9))
 	s.Restored()
@@ -31,7 +31,7 @@ func TestAMergeIsShownAboveItsFirstMessageInTheHistory(t *testing.T) {
 	}
 }
 
-func TestAMessageFromBeforeTheDisconnectWasNoticedCountsAsWrittenApart(t *testing.T) {
+func TestOwnMessageJustBeforeDetectedDisconnectCountsAsPartOfPartition(t *testing.T) {
 	self, other := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	for author, want := range map[byte]bool{self[0]: true, 3: false} {
 		s, start := NewTracker(), time.Now()
@@ -123,7 +123,7 @@ func TestExtremeWallClockTimestampDoesNotBreakEncoding(t *testing.T) {
 	}
 }
 
-func TestAMemberIsAwaySinceItFellSilent(t *testing.T) {
+func TestAwayTimeStartsWhenMemberBecameUnresponsive(t *testing.T) {
 	at := func(s int) time.Time { return time.Unix(1000+int64(s), 0) }
 	s, d := NewTracker(), ordering.DeviceKey{2}
 	s.Connected(at(0), d)
@@ -159,7 +159,7 @@ func TestTrackerEncodingKeepsNewestMergesAndAwayTimes(t *testing.T) {
 	back.Decode([]byte("{"))
 }
 
-func TestALongSilenceIsASeparationThoughTheConnectionHeld(t *testing.T) {
+func TestLongSilenceCountsAsPartitionEvenIfConnectionStaysOpen(t *testing.T) {
 	self, other := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	line := func(d ordering.DeviceKey, ts uint64) []*ordering.Entry {
 		return []*ordering.Entry{{Origin: ordering.Origin{Device: d}, TS: ts, Kind: ordering.LineMessage}}

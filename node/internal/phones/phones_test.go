@@ -18,7 +18,7 @@ func loadService(t *testing.T, g *parttest.Fixture, cfg Config) *Service {
 	return parttest.Must(Load(t.Context(), g.Host, g.People, g.Rooms, cfg, g.People.Rename))(t)
 }
 
-func TestOnlyPackagesOfTheProgramAreOffered(t *testing.T) {
+func TestOnlyTertuliaInstallersInFolderAreOffered(t *testing.T) {
 	g := parttest.New(t)
 	a, folder := loadService(t, g, Config{}), t.TempDir()
 	offered := []string{"Tertulia-0.3.0-windows-amd64-setup.exe", "tertulia-0.3.0-linux-amd64.tar.gz", "tertulia_0.3.0_amd64.deb"}

@@ -2,7 +2,7 @@ package phones
 
 import "testing"
 
-func TestWhichNamesAreSimilar(t *testing.T) {
+func TestSimilarNamesIncludeAbbreviationsAndTypos(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		want bool

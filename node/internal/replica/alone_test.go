@@ -11,7 +11,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestARoomRunsWithoutANodeAndReadsTheSameFromItsDisk(t *testing.T) {
+func TestReplicaRunsStandaloneAndReloadsSameOrderFromDisk(t *testing.T) {
 	g := New(t)
 	r := g.CreateRoom(ordering.Genesis{Name: "lobby"})
 	g.Post(r, ordering.LineMessage, ordering.Payload{Text: "hello"})

@@ -8,7 +8,7 @@ import (
 	"tertulia/node/internal/host"
 )
 
-func TestAPushedRunWaitsForTheNextInputButNotForLong(t *testing.T) {
+func TestAwaitRecordReturnsOnNextInputTimeoutOrDeadline(t *testing.T) {
 	const never = time.Hour
 	for _, c := range []struct{ input, deadline, want time.Duration }{
 		{recordWait / 2, never, recordWait / 2},

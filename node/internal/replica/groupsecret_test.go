@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering/dag"
 )
 
-func TestAConcurrentRemovalChangesTheGenerationAndAnAdmissionDoesNot(t *testing.T) {
+func TestGroupSecretGenerationChangesOnRemovalButNotOnAdmission(t *testing.T) {
 	var latest ordering.Key
 	members := []dag.Member{{Device: ordering.DeviceKey{1}, Former: true}, {Device: ordering.DeviceKey{2}}}
 	before := generation(latest, members[:1], nil)

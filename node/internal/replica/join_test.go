@@ -11,7 +11,7 @@ import (
 
 // The proof of a fork has only the first run of each branch. A replica that stores the losing branch first may
 // never receive the rest of that branch, while the admitting member reports the length of the winning one.
-func TestAJoinCompletesWhenOnlyASideBranchReachesTheReportedHead(t *testing.T) {
+func TestJoinCompletesWhenReportedHeadIsOnAnotherForkBranch(t *testing.T) {
 	g := New(t)
 	r := g.CreateRoom(ordering.Genesis{Name: "lobby"})
 	p, via := r.Probe(), ordering.DeviceKey{7}

@@ -8,7 +8,7 @@ import (
 	core "tertulia/ordering/room"
 )
 
-func TestWaitingReportsKeepAnEndedSuspicionAndTheNewestState(t *testing.T) {
+func TestQueuedHealthReportsCollapseToLastSuspicionAndNewestState(t *testing.T) {
 	news := peerNews{added: wake.New()}
 	for i, suspected := range []bool{false, true, false, true, false, false} {
 		news.addReport(healthReport{health: core.PeerHealth{Suspected: suspected, RTT: time.Duration(i)}})

@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestRepeatedMergesAreFollowedAndACycleIsNot(t *testing.T) {
+func TestMergedPeopleResolveTransitivelyAndCyclesResolveToNobody(t *testing.T) {
 	a, b, c := ordering.PersonKey{1}, ordering.PersonKey{2}, ordering.PersonKey{3}
 	merge := func(ms MergedPeople, person, into ordering.PersonKey) MergedPeople {
 		ms, _ = ms.With(ordering.Merge{Dismissal: ordering.Dismissal{Person: person}, Into: into})

@@ -24,7 +24,7 @@ func TestPhonesAreLimitedPerDeviceAndPerRoom(t *testing.T) {
 	}
 }
 
-func TestFormerNameRejectsAnotherPhoneUsersName(t *testing.T) {
+func TestClaimedFormerNameOfAnotherPhoneUserIsIgnored(t *testing.T) {
 	kim, lea := ordering.PersonKey{1}, ordering.PersonKey{2}
 	ps, _, _ := Phones{}.With([]storage.Author{{Person: kim, Name: "Kim", Marks: storage.AuthorPhone}, {Person: lea, Name: "Lea", Marks: storage.AuthorPhone}}, nil, nil)
 	if got := ps.FormerName(nil, ordering.DeviceKey{}, lea, "KIM"); got != "Lea" {

@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering/dag"
 )
 
-func TestARoomNamesTheAwaitedDeviceOfAPersonWithSeveral(t *testing.T) {
+func TestWaitingReasonNamesDeviceWhenPersonHasSeveral(t *testing.T) {
 	laptop, desk, bo, cy := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}, ordering.DeviceKey{4}
 	for name, c := range map[string]struct {
 		self, online, awaited ordering.DeviceKey

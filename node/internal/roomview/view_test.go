@@ -13,7 +13,7 @@ import (
 	"tertulia/storage"
 )
 
-func TestFormerNameRejectsAnotherPersonsName(t *testing.T) {
+func TestClaimedFormerNameOfAnotherPersonIsIgnored(t *testing.T) {
 	ana, mal := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	as := Authors{ana: {{Device: ana, Person: ordering.PersonKey{1}, Name: "Ana"}}}
 	if got := as.FormerName(mal, ordering.PersonKey{2}, "Ana"); got == "Ana" {
@@ -119,7 +119,7 @@ func TestWaitingReasonNamesMissingVotersAndMembers(t *testing.T) {
 	}
 }
 
-func TestOnlyAMajorityOfVotersMustAnswerALeader(t *testing.T) {
+func TestWaitingReasonAsksForMajorityOfVotersOnlyInLeaderMode(t *testing.T) {
 	t.Parallel()
 	for mode, want := range map[ordering.Mode]int{ordering.Leader: 2, ordering.Lamport: 0} {
 		v := View{Meta: storage.Room{State: string(chat.Joined)}, Self: true, Member: make(map[ordering.DeviceKey]bool)}
@@ -175,7 +175,7 @@ func TestHasAudienceIgnoresOwnLinkedDevice(t *testing.T) {
 	}
 }
 
-func TestADirectConversationShowsASplitOrder(t *testing.T) {
+func TestDirectRoomKeepsDivergedOrderAsWaitingReason(t *testing.T) {
 	v := oneOf(2, 0)
 	v.Self, v.Pair.Kind, v.Pair.Agreed = true, chat.Direct, true
 	v.Room = chat.Room{State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitSplit}}

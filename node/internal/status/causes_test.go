@@ -6,7 +6,7 @@ import (
 	"tertulia/p2p"
 )
 
-func TestOnlyAnAnsweringMemberDisprovesALostNetwork(t *testing.T) {
+func TestOnlyResponsiveMemberCountsAsEvidenceOfWorkingNetwork(t *testing.T) {
 	silentMember := p2p.Peer{Member: true, State: p2p.Suspected}
 	stranger := p2p.Peer{State: p2p.Connected}
 	member := p2p.Peer{Member: true, State: p2p.Connected}

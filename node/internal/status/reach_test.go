@@ -17,7 +17,7 @@ const (
 	publicAddr = "/ip4/192.0.1.1/tcp/4001"
 )
 
-func TestOnlyDialableAddressesMakeALinkWorkAnywhere(t *testing.T) {
+func TestLinkScopeIsAnywhereOnlyWithPublicAddressOfOnlinePeer(t *testing.T) {
 	for addr, want := range map[string]chat.LinkScope{
 		"/ip4/127.0.0.1/tcp/1":         chat.ScopeComputer,
 		homeAddr:                       chat.ScopeNetwork,
@@ -63,7 +63,7 @@ func TestLinkBarrierExplainsWhyInviterIsUnreachable(t *testing.T) {
 	}
 }
 
-func TestSightingsAreReportedUnlessAnotherMemberBridgesThem(t *testing.T) {
+func TestUnreachablePeerWarningIsSuppressedIfAnotherMemberReachesIt(t *testing.T) {
 	member, bridge := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	guest, inviter := ordering.DeviceKey{3}, ordering.DeviceKey{4}
 	s := search{state: chat.InternetReady, sightings: map[ordering.DeviceKey]p2p.Sighting{
@@ -94,7 +94,7 @@ func TestSightingsAreReportedUnlessAnotherMemberBridgesThem(t *testing.T) {
 	}
 }
 
-func TestOnlyLastingCutOffsAreReported(t *testing.T) {
+func TestRoomDisconnectionIsReportedOnlyAfterGracePeriod(t *testing.T) {
 	var c cutOffs
 	start := time.Now()
 	rooms := []*chat.Room{{ID: "joined"}, {ID: "joining", Waiting: chat.Waiting{Reason: chat.WaitAdmission}}}

@@ -11,7 +11,7 @@ import (
 	"tertulia/p2p"
 )
 
-func TestObstaclesNameMembersAndInvitersAndNoStrangers(t *testing.T) {
+func TestConnectionWarningsCoverMembersAndInvitersButNotStrangers(t *testing.T) {
 	ana, ben, cleo, inviter, stranger := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}, ordering.DeviceKey{4}, ordering.DeviceKey{5}
 	joined := &roomview.View{
 		Self: true, Member: map[ordering.DeviceKey]bool{ana: true, ben: true, cleo: true},

@@ -17,7 +17,7 @@ type run struct {
 	want    time.Duration   // timer time since the previous run
 }
 
-func TestTimerTimeAcrossStarts(t *testing.T) {
+func TestElapsedTimeAcrossRestartsToleratesWrongSystemDate(t *testing.T) {
 	right := []time.Duration{0}
 	for name, runs := range map[string][]run{
 		"right":               {{0, nil, day}, {0, right, day}},
@@ -52,7 +52,7 @@ func TestTimerTimeAcrossStarts(t *testing.T) {
 	}
 }
 
-func TestOnlyRunningTimeOrAConfirmedDateEndsADeadline(t *testing.T) {
+func TestDeadlineIgnoresClockJumpUntilPeersConfirmIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var offset time.Duration
 		c := New(func() time.Time { return time.Now().Add(offset) }, State{})
@@ -75,7 +75,7 @@ func TestOnlyRunningTimeOrAConfirmedDateEndsADeadline(t *testing.T) {
 	})
 }
 
-func TestACorrectedDateDoesNotCutANewTimerShort(t *testing.T) {
+func TestCorrectingSystemDateDoesNotShortenNewTimer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		saved := New(time.Now, State{}).Read().State
 		time.Sleep(day)
@@ -87,7 +87,7 @@ func TestACorrectedDateDoesNotCutANewTimerShort(t *testing.T) {
 	})
 }
 
-func TestTwoDifferentSlowDatesAddNoTime(t *testing.T) {
+func TestRestartsWithDifferentPastDatesDoNotInflateElapsedTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		saved := New(time.Now, State{}).Read().State
 		slow := New(wallclock.Clock{Offset: -10 * day}.Now, saved)

@@ -106,7 +106,7 @@ const (
 	maxMutantSeeds = 100
 )
 
-func TestEachMutantFitsTheSource(t *testing.T) { patchSources(t) }
+func TestEachMutantPatchAppliesToCurrentSource(t *testing.T) { patchSources(t) }
 
 func TestWeeksCatchMutants(t *testing.T) {
 	if !testenv.Long() {

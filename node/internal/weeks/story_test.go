@@ -124,7 +124,7 @@ func TestStoriesUseEveryAction(t *testing.T) {
 	}
 }
 
-func TestShorteningKeepsOnlyTheStepsThatMatter(t *testing.T) {
+func TestShrinkingStoryKeepsOnlyStepsNeededToReproduceFailure(t *testing.T) {
 	needed := parseStory(t, "ana say g1 m900\nbob say g1 m901")
 	long := slices.Concat(plan(1), needed[:1], plan(2), needed[1:])
 	short := long.shorten(200, func(s story) bool {

@@ -44,7 +44,7 @@ func TestWeeks(t *testing.T) {
 }
 
 // Each story in testdata reproduces a fault that is fixed.
-func TestSavedStories(t *testing.T) {
+func TestSavedRegressionStoriesPass(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	files, err := filepath.Glob("testdata/*.story")

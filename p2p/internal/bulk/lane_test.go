@@ -118,7 +118,7 @@ func TestLaneSaturatesLinkWithLowQueueDelay(t *testing.T) {
 	}
 }
 
-func TestALinkWithALongRoundTripIsFilled(t *testing.T) {
+func TestLaneSaturatesLinkWithLongRoundTrip(t *testing.T) {
 	for _, trip := range []time.Duration{1300 * time.Millisecond, 3 * time.Second} {
 		synctest.Test(t, func(t *testing.T) {
 			l := &link{speed: 125_000, trip: trip}
@@ -150,7 +150,7 @@ func TestStreamsOfOneLaneShareItsWindow(t *testing.T) {
 	})
 }
 
-func TestTheSpeedOfAnEarlierTransferIsForgotten(t *testing.T) {
+func TestRateEstimateIsDiscardedAfterIdlePause(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := &link{speed: 12_500_000, trip: time.Millisecond}
 		lane := l.lane(t)
@@ -172,7 +172,7 @@ func TestProbingResumesAfterProbeStreamEnds(t *testing.T) {
 	})
 }
 
-func TestAReceiverThatRefusesProbesGetsItsBytes(t *testing.T) {
+func TestWriteSucceedsWhenReceiverRefusesProbes(t *testing.T) {
 	lane := NewLane(func() (io.ReadWriteCloser, error) { return nil, errors.New("refused") })
 	if n, err := lane.Write(io.Discard, make([]byte, 1<<20), time.Minute); n != 1<<20 || err != nil {
 		t.Errorf("%d bytes, %v", n, err)
@@ -188,7 +188,7 @@ func TestWriteOnStalledLinkReturnsErrStalled(t *testing.T) {
 	})
 }
 
-func TestALongFrameThatArrivesSlowlyDoesNotOpenTheWindow(t *testing.T) {
+func TestSlowlyAcknowledgedLargeFrameDoesNotGrowWindow(t *testing.T) {
 	var w Window
 	now := time.Now()
 	w.Sent(now, 64<<10)

@@ -170,7 +170,7 @@ func TestEndlessReferralsAreBoundedAndStayOutOfTheLocalNetwork(t *testing.T) {
 	})
 }
 
-func TestOneNodeGetsAtMostHalfOfThePacketsThatCauseABan(t *testing.T) {
+func TestPacketRateToOneDHTNodeStaysBelowHalfOfBanThreshold(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newTestClient(dhttest.New(1), dhttest.Seed)
 		slot := c.Slot([32]byte{1})
@@ -183,7 +183,7 @@ func TestOneNodeGetsAtMostHalfOfThePacketsThatCauseABan(t *testing.T) {
 	})
 }
 
-func TestTheMappingFollowsTheMajorityOfRecentReports(t *testing.T) {
+func TestObservedNATMappingFollowsMajorityOfRecentReports(t *testing.T) {
 	for _, c := range []struct {
 		ports []uint16
 		want  uint16 // 0 for random ports
@@ -203,7 +203,7 @@ func TestTheMappingFollowsTheMajorityOfRecentReports(t *testing.T) {
 	}
 }
 
-func TestANodeWithADerivedIDIsPreferredToACloserOne(t *testing.T) {
+func TestNodeWithBEP42IDIsPreferredToCloserNodeWithoutOne(t *testing.T) {
 	derived := contact{addr: netip.MustParseAddrPort("124.31.75.21:1")} // the first example of BEP 42
 	derived.id = nodeID{0: 0x5f, 1: 0xbf, 2: 0xbf, 19: 1}
 	var target nodeID
@@ -212,7 +212,7 @@ func TestANodeWithADerivedIDIsPreferredToACloserOne(t *testing.T) {
 	}
 }
 
-func TestALookupGoesOnThroughNodesWithoutADerivedID(t *testing.T) {
+func TestLookupStillQueriesCloserNodesWithoutBEP42ID(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newTestClient(dhttest.New(1))
 		l := &lookup{client: c.Client, updates: make(chan candidate, 2*maxQueries)}
@@ -250,7 +250,7 @@ func FuzzParseReply(f *testing.F) {
 	})
 }
 
-func TestIndependentLookupsAgreeOnTheHolders(t *testing.T) {
+func TestItemsWrittenByOneClientAreFoundByAnotherWithDifferentSeeds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		dht := dhttest.New(100_000)
 		a, b := newTestClient(dht, dhttest.Seed), newTestClient(dht, "198.18.200.1:6881", "198.18.200.2:6881")

@@ -39,7 +39,7 @@ func TestPunchWithoutPublicAddressFailsBeforeTimeout(t *testing.T) {
 	}
 }
 
-func TestAddressOfTheOtherTransportIsGuessed(t *testing.T) {
+func TestPublicQUICAddressIsGuessedFromObservedTCPAddress(t *testing.T) {
 	observed := []ma.Multiaddr{
 		ma.StringCast("/ip4/5.6.7.8/tcp/4001"),
 		ma.StringCast("/ip4/1.2.3.4/tcp/4001"),

@@ -12,7 +12,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-func TestADNSNameGetsThePortsOfTheNodeOrItsOwn(t *testing.T) {
+func TestDNSNameUsesListenPortsUnlessItSpecifiesAPort(t *testing.T) {
 	for name, want := range map[string]string{
 		"Box.Example.org.":      "[/dns/box.example.org/tcp/4001 /dns/box.example.org/udp/4002/quic-v1]",
 		"box.example.org:14001": "[/dns/box.example.org/tcp/14001 /dns/box.example.org/udp/14001/quic-v1]",
@@ -30,7 +30,7 @@ func TestADNSNameGetsThePortsOfTheNodeOrItsOwn(t *testing.T) {
 	}
 }
 
-func TestEachDialAsksForTheNameAgainAndNoneWaitsForASilentServer(t *testing.T) {
+func TestResolverRequeriesOnEachDialWithoutBlockingOnSilentServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		answers := make(chan string, 1)
 		r := NewResolver(func(ctx context.Context, _ string) ([]net.IPAddr, error) {

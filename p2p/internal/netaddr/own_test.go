@@ -8,7 +8,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-func TestAnAddressThatIsGoneLeavesTheHostsListAtOnce(t *testing.T) {
+func TestRemovedInterfaceAddressIsDroppedFromOwnAddressesAtOnce(t *testing.T) {
 	o := NewOwn()
 	o.ListensOn([]ma.Multiaddr{ma.StringCast("/ip4/0.0.0.0/tcp/4001")})
 	o.had[netip.MustParseAddr("192.0.2.7")] = time.Now()

@@ -22,7 +22,7 @@ func TestContainerAndVPNInterfacesDoNotCountAsOnline(t *testing.T) {
 	}
 }
 
-func TestAWakeIsReportedThoughNothingChanged(t *testing.T) {
+func TestWakeFromSleepIsReportedEvenIfAddressesAreUnchanged(t *testing.T) {
 	w := New()
 	ctx, stop := context.WithCancel(t.Context())
 	w.Woke()

@@ -14,7 +14,7 @@ import (
 
 var testRoom = ordering.RoomID{42}
 
-func TestTheSameRoomsAreSentOnce(t *testing.T) {
+func TestUnchangedRoomListIsNotSentAgain(t *testing.T) {
 	o := New()
 	for i := range 2 {
 		if o.Share(&wire.Rooms{IDs: []ordering.RoomID{testRoom}}); (o.Take() != nil) != (i == 0) {
@@ -162,7 +162,7 @@ func TestSignalLaneIsBoundedInBytesAndCount(t *testing.T) {
 	}
 }
 
-func TestOnAFullLinkOnlyBulkWaitsAndThenTextGoesFirst(t *testing.T) {
+func TestCongestedLinkSendsOnlySmallSignalsThenTextBeforeBulk(t *testing.T) {
 	other := ordering.RoomID{9}
 	long, short := room(&ordering.Raft{Data: make([]byte, 2*fewBytes)}), room(&ordering.Raft{Data: []byte{1}})
 	push, ack := room(&ordering.Push{Run: testRun(1, 1, 2*fewBytes)}), room(&ordering.Ack{})
@@ -201,7 +201,7 @@ func testKey(seed byte) ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{seed}, ed25519.SeedSize))
 }
 
-func TestOnlyTheLastNoticeOfEachDeviceWaits(t *testing.T) {
+func TestNewerNoticeReplacesQueuedNoticeOfSameDevice(t *testing.T) {
 	o := New()
 	notice := func(device byte, version uint64) *wire.Room {
 		return &wire.Room{Room: testRoom, Msg: &ordering.Notice{Device: ordering.DeviceKey{device}, Version: version}}

@@ -40,7 +40,7 @@ func searchFor(b *Budget, peers int, from time.Time, length time.Duration) (byte
 	return bytes, longest
 }
 
-func TestADayCostsUnder5MBForAnyNumberOfAbsentPeers(t *testing.T) {
+func TestRedialTrafficStaysUnder5MBADayForAnyNumberOfAbsentPeers(t *testing.T) {
 	for _, peers := range []int{1, 5, 50, 500} {
 		bytes, longest := searchFor(&Budget{}, peers, start, day)
 		t.Logf("%d peers: %d bytes, each tried every %v", peers, bytes, longest)

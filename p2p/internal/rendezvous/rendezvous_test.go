@@ -41,7 +41,7 @@ func TestAWaitingGuestReachesAHostThatStartsLater(t *testing.T) {
 	})
 }
 
-func TestACarelessRouterIsPunchedFromAnOutdatedAnnouncement(t *testing.T) {
+func TestHolePunchSucceedsDespiteOutdatedAnnouncedAddress(t *testing.T) {
 	play(t, func(w *world) {
 		host := w.start(1, careless, hosting)
 		time.Sleep(5 * time.Minute)
@@ -92,7 +92,7 @@ func TestMembersMeetAgainAfterMovingRestartingAndADayApart(t *testing.T) {
 	})
 }
 
-func TestANewcomerMeetsAMemberThatDoesNotKnowIt(t *testing.T) {
+func TestNewcomerConnectsToMemberThatHasNotLearnedOfItsAdmission(t *testing.T) {
 	channels := map[byte][]Channel{1: {group, member(3)}, 2: {group, member(1), member(3)}}
 	for first, second := range map[byte]byte{1: 2, 2: 1} {
 		play(t, func(w *world) {
@@ -158,7 +158,7 @@ func TestBothSidesLearnThatARouterRandomisesPorts(t *testing.T) {
 	})
 }
 
-func TestAChangeOfNetworkDiscardsTheSightings(t *testing.T) {
+func TestNetworkChangeClearsListOfPeersSeenOnline(t *testing.T) {
 	play(t, func(w *world) {
 		a, b := w.start(1, plain, member(2)), w.start(2, random, member(1))
 		time.Sleep(2 * time.Minute)
@@ -174,7 +174,7 @@ func TestAChangeOfNetworkDiscardsTheSightings(t *testing.T) {
 	})
 }
 
-func TestALeftoverCallDoesNotShowADeviceAsOnline(t *testing.T) {
+func TestStalePunchRequestDoesNotMarkDeviceOnline(t *testing.T) {
 	play(t, func(w *world) {
 		a, b := w.start(1, plain, member(2)), w.start(2, plain, member(1))
 		a.mustMeet(2, soon)
@@ -206,7 +206,7 @@ func TestMembersMeetOnceTheNetworkAllowsIt(t *testing.T) {
 	}
 }
 
-func TestRemovedMembersAndFormerGuestsCannotFollowANode(t *testing.T) {
+func TestRemovedMembersAndFormerGuestsCannotLearnNodesNewAddress(t *testing.T) {
 	for granted, used := range map[Channel]Channel{member(2): member(1), hosting: invited, group: group} {
 		play(t, func(w *world) {
 			a := w.start(1, plain, granted, member(3))

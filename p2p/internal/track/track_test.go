@@ -27,7 +27,7 @@ type relayed struct{ network.Conn }
 
 func (relayed) RemoteMultiaddr() ma.Multiaddr { return ma.StringCast("/p2p-circuit") }
 
-func TestAMoveLosesNoByteAndEndsTheOldStreamFirst(t *testing.T) {
+func TestStreamMigrationLosesNoBytesAndClosesOldStreamFirst(t *testing.T) {
 	old, next := &stream{in: strings.NewReader("ab")}, &stream{in: strings.NewReader("cd")}
 	k, moves := New(old), 0
 	k.Moved = func() { moves++ }

@@ -44,7 +44,7 @@ func useProxy(t *testing.T, serve func(target string, client net.Conn)) {
 	})
 }
 
-func TestWebSocketDialLeavesTheNameToTheProxy(t *testing.T) {
+func TestWebSocketDialLetsProxyResolveHostName(t *testing.T) {
 	box, member := newHost(t), newHost(t)
 	handler, err := ListenWeb(box.Network(), unresolvable)
 	if err != nil {

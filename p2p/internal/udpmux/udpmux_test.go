@@ -18,7 +18,7 @@ func listen(t *testing.T) (*Mux, *socket) {
 	return m, conn.(*socket)
 }
 
-func TestInterceptedPacketsAreHiddenFromBothWaysOfReading(t *testing.T) {
+func TestInterceptedPacketsAreHiddenFromReadFromAndReadBatch(t *testing.T) {
 	m, s := listen(t)
 	for _, packet := range []string{"ours", "first", "ours", "second"} {
 		m.Send([]byte(packet), addrPort(s.LocalAddr()))

@@ -11,7 +11,7 @@ import (
 )
 
 // On a file system without permissions, every directory is open to others.
-func TestAnOpenDirectoryIsRefusedOnlyForFilesOfOtherPrograms(t *testing.T) {
+func TestWorldAccessibleDirectoryIsRefusedOnlyIfItHasForeignFiles(t *testing.T) {
 	for name, refused := range map[string]bool{"lock": false, "key.json": false, "._key.json": false, "attached": false, "thesis.odt": true, ".bashrc": true} {
 		dir := t.TempDir()
 		if err := os.Chmod(dir, 0o777); err != nil {

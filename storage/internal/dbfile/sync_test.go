@@ -37,7 +37,7 @@ func (f spiedFile) Sync(flags vfs.SyncFlag) error {
 }
 
 // On macOS, the driver uses F_FULLFSYNC only for SYNC_FULL. SQLite passes the same flags on all systems.
-func TestEverySyncOfTheDatabaseEmptiesTheCacheOfTheDrive(t *testing.T) {
+func TestEveryDatabaseSyncUsesFullSyncFlag(t *testing.T) {
 	synced := map[string]bool{}
 	defer vfs.Register(encryptedVFS, vfs.Find(encryptedVFS))
 	vfs.Register(encryptedVFS, encrypted{adiantum.Wrap(syncSpy{vfs.Find(""), func(file string, flags vfs.SyncFlag) {

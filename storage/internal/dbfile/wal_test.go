@@ -22,7 +22,7 @@ func (f *countedFile) Sync(vfs.SyncFlag) error {
 	return nil
 }
 
-func TestOnlyTheFramesOfALazyCommitAreNotSynced(t *testing.T) {
+func TestLazyCommitSkipsSyncForFramesButNotForWALHeaderOrCheckpoint(t *testing.T) {
 	f := &countedFile{}
 	w := &Log{File: f, Lazy: true}
 	for _, step := range []struct {

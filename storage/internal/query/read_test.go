@@ -36,7 +36,7 @@ func TestInterruptedReadReturnsContextError(t *testing.T) {
 	}
 }
 
-func TestASnapshotNeedsNoSecondConnection(t *testing.T) {
+func TestSnapshotQueriesReuseTheSnapshotsConnection(t *testing.T) {
 	q := onEmptyDatabase(t)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()

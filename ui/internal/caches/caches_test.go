@@ -16,7 +16,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestSharedFontsDrawTheSame(t *testing.T) {
+func TestSharingFallbackFontsDoesNotChangeRendering(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("light", "teal", locale.English))
 	for _, style := range []fyne.TextStyle{{Bold: true}, {Italic: true}, {Bold: true, Italic: true}, {Monospace: true}, kit.StyleFor("سلام", fyne.TextStyle{})} {
 		c := test.NewTempWindow(t, &canvas.Text{Text: "a → b 🎉 👍🏽 1️⃣ שלום سلام", TextSize: 20, TextStyle: style, Color: color.Black}).Canvas()
@@ -49,7 +49,7 @@ func setTexture(key textKey, texture uint32, c fyne.Canvas, free func())
 //go:linkname readClock fyne.io/fyne/v2/internal/cache.refreshNow
 func readClock() time.Time
 
-func TestASweeperFreesOnlyTextsThatLeftTheWindow(t *testing.T) {
+func TestSweeperFreesOnlyTexturesOfTextNoLongerVisible(t *testing.T) {
 	test.NewTempApp(t)
 	c, now := test.NewTempWindow(t, NewSweeper()).Canvas(), time.Now()
 	cacheClock = func() time.Time { return now }

@@ -10,7 +10,7 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-func TestKeysEmphasizeWhatIsSelected(t *testing.T) {
+func TestCtrlBAndCtrlIToggleMarkupAroundSelection(t *testing.T) {
 	test.NewTempApp(t)
 	c := newField()
 	test.NewTempWindow(t, c).Resize(fyne.NewSize(400, 200))
@@ -47,7 +47,7 @@ func TestKeysEmphasizeWhatIsSelected(t *testing.T) {
 	}
 }
 
-func TestCopyTakesWhatIsSelectedInTheList(t *testing.T) {
+func TestCopyUsesMessageListSelectionIfComposerHasNone(t *testing.T) {
 	test.NewTempApp(t)
 	c := newField()
 	test.NewTempWindow(t, c).Resize(fyne.NewSize(400, 200))

@@ -78,7 +78,7 @@ func (w *writer) at(text string, part float32) fyne.Position {
 	return t.Position().AddXY(t.Size().Width*part, t.Size().Height/2)
 }
 
-func TestTheFieldDrawsWhatTheMessageWillShow(t *testing.T) {
+func TestComposerDrawsBidiTextInSameOrderAsSentMessage(t *testing.T) {
 	w := newWriter(t, 500)
 	for _, text := range []string{hebrew, "مرحبا (Ana) 12 👨‍👩‍👧!", "see שלום, עולם (now)", "שלום https://a.de/x, `a(b)`", "a\tb\u202ec"} {
 		w.SetText("")
@@ -131,7 +131,7 @@ func TestCaretFollowsClicksAndKeysInRightToLeftText(t *testing.T) {
 	}
 }
 
-func TestClicksSelectAWordAndAParagraph(t *testing.T) {
+func TestDoubleClickSelectsWordAndTripleClickSelectsParagraph(t *testing.T) {
 	w := newWriter(t, 500)
 	w.SetText("one two three\nfour")
 	at, got := w.at("two", 0.45), []string{}
@@ -186,7 +186,7 @@ func TestADisabledFieldKeepsItsText(t *testing.T) {
 	}
 }
 
-func TestRandomUseLeavesTheSelectionBetweenCharacters(t *testing.T) {
+func TestRandomEditingKeepsSelectionOnGraphemeBoundaries(t *testing.T) {
 	w := newWriter(t, 120)
 	parts := []string{"word", "שלום", "مرحبا", " ", "      ", "\n", "\t", "\u0301", "\u202e", "👨‍👩‍👧", "🇧", "12", "(", "**", "`", "```", "> ", "- ", "[a](https://a.de)"}
 	keys := []fyne.KeyName{fyne.KeyLeft, fyne.KeyRight, fyne.KeyUp, fyne.KeyDown, fyne.KeyHome, fyne.KeyEnd, fyne.KeyBackspace, fyne.KeyDelete, fyne.KeyB, fyne.KeyI, fyne.KeyM, fyne.KeyPeriod}

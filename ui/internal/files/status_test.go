@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-func TestAFileNameKeepsItsBeginningAndItsEndAndFillsItsPlace(t *testing.T) {
+func TestLongFileNameIsElidedInTheMiddleToFitWidth(t *testing.T) {
 	test.NewTempApp(t)
 	const name = "Minutes of the general assembly, version 12.pdf"
 	if got := FitFileName(name, FileNameWidth(name)); got != name {

@@ -48,7 +48,7 @@ func TestARoomIsShownOnTheNetworkAndHiddenAgain(t *testing.T) {
 	s.Until("it is hidden", func() bool { return !s.Room("a").Settings.Nearby && s.Reads("Make “") })
 }
 
-func TestAllWaysAreInSightInTheSmallestWindow(t *testing.T) {
+func TestAllInviteMethodsFitInSmallestWindow(t *testing.T) {
 	s := sheetstest.New(t, locale.Portuguese)
 	s.Host.Win.Resize(fyne.NewSize(600, 360))
 	(&Dialogs{Host: s.Host, OnPeople: func(chat.Room) {}, OnPhones: func(chat.Room) {}}).ShowInvite(*s.Room("a"))
@@ -57,7 +57,7 @@ func TestAllWaysAreInSightInTheSmallestWindow(t *testing.T) {
 	}
 }
 
-func TestASecondEnterLeavesTheRoomVisible(t *testing.T) {
+func TestSecondEnterClosesNearbySheetInsteadOfHidingRoom(t *testing.T) {
 	_, s := open(t)
 	s.dialogs.showNearby(*s.Room("a"))
 	enter := func() { s.Host.Win.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn}) }

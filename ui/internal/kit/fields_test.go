@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-func TestALineIsEditedByWholeCharacters(t *testing.T) {
+func TestEntryEditsByGraphemeCluster(t *testing.T) {
 	test.NewTempApp(t)
 	e := NewEntry("")
 	test.NewTempWindow(t, e)

@@ -46,7 +46,7 @@ func inked(img image.Image, x int) (ink, colour int) {
 	return ink, colour
 }
 
-func TestASpaceAfterASymbolIsBlank(t *testing.T) {
+func TestSpaceAfterSymbolDrawsNoGlyph(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
 	for _, style := range []fyne.TextStyle{{}, {Bold: true}, {Italic: true}, {Monospace: true}} {
 		for _, symbol := range []string{"→", "←", "≤", "✓", "⌘", "👍"} {

@@ -39,7 +39,7 @@ func TestANoticeFloatsOverTheMessagesAndMovesNothing(t *testing.T) {
 	}
 }
 
-func TestAMenuHasRedItemsAndReadableKeys(t *testing.T) {
+func TestMenuDrawsDestructiveItemsRedAndShortcutsLegibly(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme("light", "teal", locale.English))
 	win := test.NewTempWindow(t, Bare())
 	win.Resize(fyne.NewSize(400, 300))

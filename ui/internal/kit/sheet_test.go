@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/testing/fakenode"
 )
 
-func TestACodeIsBlackOnWhiteWithItsQuietZoneAtAnySize(t *testing.T) {
+func TestQRCodeIsBlackOnWhiteWithQuietZoneAtAnySize(t *testing.T) {
 	test.NewTempApp(t)
 	link := fakenode.LongInvite()
 	p := NewQRPicture()

@@ -27,7 +27,7 @@ func open(t *testing.T) (*fakenode.Node, *stage) {
 	return s.Node, &stage{s, &Dialogs{Host: s.Host, Node: s.Node}}
 }
 
-func TestTheMembersAreShownAsTheyAreNow(t *testing.T) {
+func TestMemberListUpdatesLive(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowMembers(*s.Room("a"))
 	s.Until("the members", s.SheetOpen)
@@ -117,7 +117,7 @@ func TestPromoteAndDemoteMember(t *testing.T) {
 	s.WaitForCalls(n, "demote", "demote peer-n2 in a")
 }
 
-func TestAnElderAdminIsNotOfferedForRemoval(t *testing.T) {
+func TestRemoveButtonIsHiddenForSeniorAdmin(t *testing.T) {
 	n, s := open(t)
 	n.People[0].Creator, n.People[0].Admin, n.People[1].Creator, n.People[1].Admin = false, 2, true, 1
 	s.dialogs.ShowMembers(*s.Room("a"))
@@ -131,7 +131,7 @@ func TestAnElderAdminIsNotOfferedForRemoval(t *testing.T) {
 	}
 }
 
-func TestASenderInAnArchiveIsOnlyAName(t *testing.T) {
+func TestArchiveSenderDialogShowsNameWithoutMemberActions(t *testing.T) {
 	n, s := open(t)
 	n.People[1].People = []chat.Person{{Name: "Tim", ID: "id-Tim", Owner: true}}
 	s.dialogs.ShowAuthor(chat.Room{ID: "a", State: chat.Archived}, "id-Tim", "Tim")

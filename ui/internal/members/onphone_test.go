@@ -59,7 +59,7 @@ func TestAMemberThatIsNoAdminRemovesOnlyThePhonesThatItServes(t *testing.T) {
 	}
 }
 
-func TestApprovalIsNotRecommendedWhereItIsOn(t *testing.T) {
+func TestRemoveDialogDoesNotSuggestApprovalIfAlreadyEnabled(t *testing.T) {
 	n, s := open(t)
 	n.Mu.Lock()
 	n.People[1].People = fakenode.OnPhones(1)

@@ -51,7 +51,7 @@ func TestWholeFileCardIsClickable(t *testing.T) {
 	}
 }
 
-func TestRowsFollowTheColoursOfTheRoomInLightAndDark(t *testing.T) {
+func TestAvatarsUseRoomsColourAssignmentInLightAndDarkThemes(t *testing.T) {
 	l, win := newListWindow(t)
 	t.Cleanup(func() { kit.Seating = nil })
 	ms := byAna("Hello", "ask @Bia about it", "```go\nfor i := range 12 { // each month\n\tfmt.Println(\"month\", i)\n}\n```", "Good", "See you", "")

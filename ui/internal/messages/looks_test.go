@@ -43,7 +43,7 @@ func TestLongRunShowsShortSenderNameInMarginAndFullNameInTooltip(t *testing.T) {
 	}
 }
 
-func TestADirectConversationShowsNeitherNameNorFace(t *testing.T) {
+func TestDirectConversationHidesSenderNamesAndAvatars(t *testing.T) {
 	l, _ := newListWindow(t)
 	l.SetRows(rowview.MessageRange{Messages: byAna("one", "two"), Room: chat.Room{Kind: chat.Direct}, Now: fakenode.Start}.Rows(), false, false)
 	if words := drawtest.WordsIn(l.content); strings.Contains(words, "Ana") || l.hasAvatar(2, 3) || l.Shape(1).Top.X != kit.PadEdge {
@@ -51,7 +51,7 @@ func TestADirectConversationShowsNeitherNameNorFace(t *testing.T) {
 	}
 }
 
-func TestAFewEmojiHaveNoBubble(t *testing.T) {
+func TestMessageOfUpToThreeEmojiHasNoBubble(t *testing.T) {
 	l, _ := newListWindow(t)
 	l.SetRows(rowsOf(byAna("🍕", "🍕🍕🍕", "🍕🍕🍕🍕", "a 🍕")), false, false)
 	for i, want := range []bool{false, false, true, true} {
@@ -61,7 +61,7 @@ func TestAFewEmojiHaveNoBubble(t *testing.T) {
 	}
 }
 
-func TestAnInviteIsACardThatJoins(t *testing.T) {
+func TestInviteLinkIsDrawnAsClickableJoinCard(t *testing.T) {
 	link := invite.Link{Name: "Kitchen"}.String()
 	for text, card := range map[string]bool{link: true, "come: " + link: true, "||" + link + "||": false} {
 		hand, asked := answering(t, text)

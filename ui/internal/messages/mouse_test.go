@@ -62,7 +62,7 @@ func TestHoverShowsQuickReactionsBesideBubble(t *testing.T) {
 	}
 }
 
-func TestADoubleClickRepliesBesideTheTextAndSelectsOnIt(t *testing.T) {
+func TestDoubleClickSelectsWordOnTextAndRepliesBesideIt(t *testing.T) {
 	hand, asked := answering(t, "rain today")
 	hand.clicks(hand.over("today", false).AddXY(5, 0), 2)
 	if got := hand.list.SelectedText(); got != "today" || len(*asked) > 0 {
@@ -96,7 +96,7 @@ func TestASpoilerIsCoveredUntilItIsClicked(t *testing.T) {
 	}
 }
 
-func TestFoundWordsAreMarked(t *testing.T) {
+func TestSearchMatchesAreHighlighted(t *testing.T) {
 	hand, _ := answering(t, "a Café by the sea")
 	l := hand.list
 	v := l.Views[l.Rows[1].Key]

@@ -188,7 +188,7 @@ func TestAGIFMovesOnlyWhileItCanBeSeen(t *testing.T) {
 	}
 }
 
-func TestScrollingKeepsTheThumbnailsInViewAndAFewMore(t *testing.T) {
+func TestThumbnailCacheKeepsOnlyVisiblePicturesPlusSpares(t *testing.T) {
 	l := newShownPictures(t, 48, 27)
 	ms := fakenode.Messages(3 * spareThumbnails)
 	for i := range ms {

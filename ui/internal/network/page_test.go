@@ -44,7 +44,7 @@ func TestMembersOfTheGraphDoNotOverlap(t *testing.T) {
 	}
 }
 
-func TestRoundTripsTouchNeitherMembersNorEachOther(t *testing.T) {
+func TestRoundTripLabelsOverlapNeitherMembersNorEachOther(t *testing.T) {
 	test.NewTempApp(t)
 	for n := 2; n <= maxGraph; n++ {
 		at := placeVertices(n, 560)
@@ -77,7 +77,7 @@ func TestRoundTripsTouchNeitherMembersNorEachOther(t *testing.T) {
 	}
 }
 
-func TestDashesCoverALineInPieces(t *testing.T) {
+func TestDashesSplitsLineIntoSegmentsAndGaps(t *testing.T) {
 	got := dashes(fyne.NewPos(0, 0), fyne.NewPos(0, 20), 7, 5)
 	want := [][2]fyne.Position{{{X: 0, Y: 0}, {X: 0, Y: 7}}, {{X: 0, Y: 12}, {X: 0, Y: 19}}}
 	if len(got) != len(want) {

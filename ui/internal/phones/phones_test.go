@@ -56,7 +56,7 @@ func (s *stage) change(do func(*fakenode.Node)) {
 	s.Node.Signal()
 }
 
-func TestTheCodeIsCopiedAndEnlargedInTheChosenNetwork(t *testing.T) {
+func TestJoinCodeForChosenNetworkCanBeCopiedAndShownFullscreen(t *testing.T) {
 	s, v := openRoom(t)
 	s.Press(phrase.PhonesMore)
 	s.says("TCP port 23456")
@@ -76,7 +76,7 @@ func TestTheCodeIsCopiedAndEnlargedInTheChosenNetwork(t *testing.T) {
 	}
 }
 
-func TestStopEndsAllCodesOfTheRoomAndNoOther(t *testing.T) {
+func TestStopRevokesOnlyThisRoomsJoinCodes(t *testing.T) {
 	s, _ := openRoom(t)
 	s.change(func(n *fakenode.Node) {
 		n.Addresses = append(n.Addresses, chat.PhoneAddress{ID: "b", RoomID: "b"}, chat.PhoneAddress{ID: "mine", Mine: true}, chat.PhoneAddress{ID: "second", RoomID: "a"})
@@ -190,7 +190,7 @@ func TestPhoneSheetCountsAndAdmitsManyVisitorsAndKeepsScrollPosition(t *testing.
 	}
 }
 
-func TestInstallersAreOfferedAtTheShortAddress(t *testing.T) {
+func TestOfferingInstallersShowsDownloadURLWithoutJoinCode(t *testing.T) {
 	s, v := openRoom(t)
 	s.Press(phrase.PhonesMore)
 	v.network.offer("/srv/installers")
@@ -224,7 +224,7 @@ func TestPrintOpensAFileWithTheCode(t *testing.T) {
 	s.says(filepath.Base(b.opened.Path))
 }
 
-func TestANewAddressWarnsOfPrintedSheets(t *testing.T) {
+func TestAddressChangeWarnsThatPrintedCodesAreOutdated(t *testing.T) {
 	s, _ := openRoom(t)
 	if s.Reads(phrase.PhonesMoved) {
 		t.Error("it warns from the start")
@@ -233,7 +233,7 @@ func TestANewAddressWarnsOfPrintedSheets(t *testing.T) {
 	s.says(phrase.PhonesMoved)
 }
 
-func TestTheCodeOfOnesOwnConversationsIsHiddenUntilAClick(t *testing.T) {
+func TestOwnersPersonalJoinCodeIsHiddenUntilClicked(t *testing.T) {
 	s := newStage(t)
 	s.change(func(n *fakenode.Node) {
 		n.Addresses = []chat.PhoneAddress{

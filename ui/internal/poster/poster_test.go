@@ -15,7 +15,7 @@ import (
 
 const address = "http://192.168.1.7:23456/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pga"
 
-func TestThePageHasTheCodeAndTheRoomsNameAsText(t *testing.T) {
+func TestPosterPageContainsQRCodeAndEscapedRoomName(t *testing.T) {
 	data, err := Page(locale.Portuguese, "<script>x</script>", address, false, time.Date(2027, 1, 2, 12, 0, 0, 0, time.UTC))
 	if err != nil {
 		t.Fatal(err)
@@ -39,7 +39,7 @@ func TestThePageHasTheCodeAndTheRoomsNameAsText(t *testing.T) {
 	}
 }
 
-func TestAFileIsPrivateAndRemovedAgain(t *testing.T) {
+func TestPosterFileHasMode0600AndIsRemovedByRemoveAll(t *testing.T) {
 	var f Files
 	path, err := f.Save([]byte(address))
 	if err != nil {

@@ -31,7 +31,7 @@ func open(t *testing.T) (*fakenode.Node, *stage) {
 
 func isOn(r *kit.Row) bool { return r.Words.End.Name() == kit.SwitchIcon(true).Name() }
 
-func TestTheInfoHighlightsNoRowAndEndsWithLeavingInRed(t *testing.T) {
+func TestRoomInfoHasNoPrimaryRowAndEndsWithRedLeaveRow(t *testing.T) {
 	_, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
@@ -45,7 +45,7 @@ func TestTheInfoHighlightsNoRowAndEndsWithLeavingInRed(t *testing.T) {
 	s.Until("the question", func() bool { return s.Button(phrase.LeaveConfirm) != nil })
 }
 
-func TestTextsAreErasedOnlyAfterAWarning(t *testing.T) {
+func TestEnablingMessageRetentionLimitNeedsConfirmation(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
@@ -137,7 +137,7 @@ func TestAdminCanAdmitRefusedNewcomer(t *testing.T) {
 	s.WaitForCalls(n, "accept", "accept peer-ben in a")
 }
 
-func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
+func TestRoomSettingsAreSavedSeriallyAndRevertOnFailure(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the room's sheet", s.SheetOpen)
@@ -186,7 +186,7 @@ func TestRoomSheetOffersRecoveryWithoutLostComputers(t *testing.T) {
 	s.WaitForCalls(n, "recover", "recover a")
 }
 
-func TestTheCreatorRepairsASplitOrder(t *testing.T) {
+func TestRepairingDivergedOrderNeedsConfirmationAndCallsRecover(t *testing.T) {
 	n, s := open(t)
 	room := *s.Room("a")
 	room.Waiting = chat.Waiting{Reason: chat.WaitSplit, Members: []string{"Carla"}}

@@ -6,7 +6,7 @@ import (
 	"tertulia/chat"
 )
 
-func TestWaitsForFormerIsFalseForCurrentMembersDevice(t *testing.T) {
+func TestAwaitedDeviceOfCurrentMemberIsNotTreatedAsFormerVoter(t *testing.T) {
 	members := []chat.Member{{Title: "Ana", Name: "laptop"}}
 	for awaited, isFormer := range map[string]bool{"Ana": false, "Ana (laptop)": false, "Ana (box)": true} {
 		room := chat.Room{Waiting: chat.Waiting{Reason: chat.WaitReturn, Members: []string{awaited}}}

@@ -48,7 +48,7 @@ func TestTheHeaderSaysWhoIsThereAndWhetherPhonesCanJoin(t *testing.T) {
 	}
 }
 
-func TestEveryChoiceOfARoomHasAName(t *testing.T) {
+func TestEveryNotifyLevelAndOrderingModeHasDisplayName(t *testing.T) {
 	for _, n := range notifies {
 		if kit.Lang().NotifyName(n) == string(n) {
 			t.Errorf("%q has none", n)

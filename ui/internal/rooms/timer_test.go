@@ -9,7 +9,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestTheTimerIsSetFromTheDetailsOfARoomAfterItsLimitsAreShown(t *testing.T) {
+func TestDisappearingTimerDialogShowsCaveatsAndSavesChoice(t *testing.T) {
 	n, s := open(t)
 	s.Host.Actor = fakenode.WithTimers{Node: n}
 	s.dialogs.ShowRoom(*s.Room("a"))

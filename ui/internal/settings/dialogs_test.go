@@ -26,7 +26,7 @@ func open(t *testing.T) (*fakenode.Node, *stage) {
 	return s.Node, &stage{s, &Dialogs{Host: s.Host, Node: s.Node, Shown: &s.Shown, DeleteRoom: (&rooms.Dialogs{Host: s.Host, Node: s.Node}).DeleteRoom}}
 }
 
-func TestADeviceIsRemovedAfterAQuestion(t *testing.T) {
+func TestRemovingDeviceNeedsConfirmation(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowDevices()
 	s.Until("the devices", func() bool { return strings.Contains(s.Words(), "laptop") })
@@ -106,7 +106,7 @@ func (c *converting) Space(context.Context) (chat.Space, error) {
 	return chat.Space{Unconverted: c.left}, nil
 }
 
-func TestTheStoragePageFollowsAConversion(t *testing.T) {
+func TestStoragePageShowsDatabaseConversionProgress(t *testing.T) {
 	_, s := open(t)
 	s.dialogs.Node = &converting{s.dialogs.Node, 80}
 	s.dialogs.ShowSpace()

@@ -33,7 +33,7 @@ func folderWith(t *testing.T, files map[string]string) []string {
 	return []string{filepath.Join(dir, "missing"), dir}
 }
 
-func TestAWordIsRightIfAnyDictionaryHasIt(t *testing.T) {
+func TestWordIsAcceptedIfAnyDictionaryContainsIt(t *testing.T) {
 	c := debian(t, "en_US.UTF-8", "pt-BR")
 	for word := range strings.FieldsSeq("ok Ok received Walking doesn't doesn’t well-known corações falávamos dá-lo Escolha-os ex-presidente VOCÊ voce\u0302 привет שלום 你好") {
 		if c.Misspelt(word) {
@@ -92,7 +92,7 @@ func TestEachLanguageGetsTheNearestUsableDictionary(t *testing.T) {
 	}
 }
 
-func TestAbbreviationsAndWordsWithAMiddleDotAreRight(t *testing.T) {
+func TestAbbreviationsAndWordsWithMiddleDotAreNotFlagged(t *testing.T) {
 	debian(t)
 	c := New(folderWith(t, map[string]string{"ca.aff": "SET UTF-8\n", "ca.dic": "3\nDra.\ncol·legi\nfi\n"}), []string{"ca"})
 	var wrong []string

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-func TestTheNameOfALinkIsReadInItsOwnDirection(t *testing.T) {
+func TestRightToLeftLinkLabelIsLaidOutRightToLeft(t *testing.T) {
 	test.NewTempApp(t)
 	lines, _ := NewRuler(14).Flow(markup.Parse("||[שלום](https://a.de)|| עולם"), 1000)
 	last := lines[0].Runs[len(lines[0].Runs)-1]

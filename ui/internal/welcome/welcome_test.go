@@ -14,7 +14,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-func TestThePageAsksForANameAndThenForARoom(t *testing.T) {
+func TestWelcomePageAsksForUsernameThenRoom(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("light", "teal", locale.English))
 	var answers []string
 	var focused fyne.Focusable

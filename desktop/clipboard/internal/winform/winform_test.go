@@ -100,7 +100,7 @@ func FuzzABitmapIsRefusedOrBecomesAPNG(f *testing.F) {
 	})
 }
 
-func TestCopiedFilesAreReadUpToTheEmptyName(t *testing.T) {
+func TestPathsParsesDropFilesListUpToDoubleNULTerminator(t *testing.T) {
 	drop := []byte{0: 20, 16: 1, 19: 0}
 	for _, unit := range utf16.Encode([]rune("C:\\maçã 🍎.png\x00D:\\b\x00\x00spare\x00")) {
 		drop = le.AppendUint16(drop, unit)
