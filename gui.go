@@ -98,7 +98,8 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		},
 		Restore: func(ctx context.Context, file, passphrase string) error {
 			if rooms, err := w.Node.Rooms(ctx); err != nil || len(rooms) > 0 {
-				return cmp.Or(err, error(chat.Errorf(chat.CodeConflict, "There are rooms here already.")))
+				return cmp.Or(err, error(chat.Errorf(chat.CodeConflict,
+					"A backup cannot be restored here, because this node already has rooms.")))
 			}
 			err := backup.UnpackFile(ctx, w.Dir, file, passphrase, datakey.Access{Keyring: desktop.HasKeyring()})
 			restored.Store(err == nil)

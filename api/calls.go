@@ -25,7 +25,7 @@ func (s *service) SendMessages(
 	req *connect.Request[pb.SendMessagesRequest],
 ) (*connect.Response[pb.SendMessagesResponse], error) {
 	if len(req.Msg.GetMessages()) > chat.MaxPage {
-		return nil, chat.Errorf(chat.CodeInvalid, "SendMessages takes at most %d messages.", chat.MaxPage)
+		return nil, chat.Errorf(chat.CodeInvalid, "SendMessages accepts at most %d messages.", chat.MaxPage)
 	}
 	drafts := make([]chat.Draft, len(req.Msg.GetMessages()))
 	for i, m := range req.Msg.GetMessages() {

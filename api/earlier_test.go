@@ -36,7 +36,7 @@ func TestLegacyFieldsKeepTheirJSONNamesAndValues(t *testing.T) {
 		t.Errorf("the reason of an event is %q", got)
 	}
 	for want, v := range map[string]chat.View{
-		"The disk takes no writes":        {Online: 1},
+		"The disk is not writable":        {Online: 1},
 		"Connected with one other member": {Healthy: true, Online: 1},
 		"Connected with 2 other members":  {Healthy: true, Online: 2},
 		"Nobody can be reached":           {Healthy: true, Rooms: []chat.Room{waiting}},

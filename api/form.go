@@ -144,8 +144,10 @@ func (f form) asJSON(known ...string) ([]byte, error) {
 			return nil, errFile
 		}
 		if !slices.Contains(known, name) {
-			return nil, chat.Errorf(chat.CodeInvalid, "There is no field %q.", name).
-				WithHint("There are: %s. An & in a text is written %%26, as by curl --data-urlencode.", strings.Join(known, ", "))
+			return nil, chat.Errorf(chat.CodeInvalid, "The field %q is unknown.", name).
+				WithHint(
+					"Valid fields are: %s. Encode an & in a text as %%26, for example with curl "+
+						"--data-urlencode.", strings.Join(known, ", "))
 		}
 		object[name] = strings.TrimRight(f[name], "\n")
 		if on, err := strconv.ParseBool(f[name]); name == "on" && err == nil {

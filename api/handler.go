@@ -107,7 +107,7 @@ func (s *service) open() (release func(), err error) {
 	case s.streams <- struct{}{}:
 		return func() { <-s.streams }, nil
 	default:
-		return nil, chat.Errorf(chat.CodeBusy, "The node serves %d streams already.", maxStreams).
+		return nil, chat.Errorf(chat.CodeBusy, "The node has reached its limit of %d open streams.", maxStreams).
 			WithHint("Close a client and try again.")
 	}
 }

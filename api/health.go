@@ -60,11 +60,11 @@ func (h *health) serveReady(w http.ResponseWriter, _ *http.Request) {
 	case err == nil:
 		fmt.Fprintln(w, "The node is ready.")
 	case chat.CodeOf(err) == chat.CodeDisk:
-		http.Error(w, "The disk takes no writes.", http.StatusServiceUnavailable)
+		http.Error(w, "The disk is not writable.", http.StatusServiceUnavailable)
 	case chat.CodeOf(err) == chat.CodeUnreachable:
 		http.Error(w, "The node is stopping.", http.StatusServiceUnavailable)
 	default:
-		http.Error(w, "The node does not answer.", http.StatusServiceUnavailable)
+		http.Error(w, "The node is not responding.", http.StatusServiceUnavailable)
 	}
 }
 

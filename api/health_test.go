@@ -18,8 +18,9 @@ func TestHealthEndpointsReportReadinessWithoutErrorDetails(t *testing.T) {
 		grpc   string
 	}{
 		{nil, 200, "The node is ready.", "SERVING"},
-		{chat.Errorf(chat.CodeDisk, "This user may not write /home/ana."), 503, "The disk takes no writes.", "NOT_SERVING"},
-		{context.DeadlineExceeded, 503, "The node does not answer.", "NOT_SERVING"},
+		{chat.Errorf(chat.CodeDisk, "This user may not write /home/ana."), 503,
+			"The disk is not writable.", "NOT_SERVING"},
+		{context.DeadlineExceeded, 503, "The node is not responding.", "NOT_SERVING"},
 	} {
 		mux, checks := http.NewServeMux(), 0
 		HandleHealth(mux, func(context.Context) error { checks++; return c.err })

@@ -33,8 +33,8 @@ func parsePageToken(b []byte) (pageToken, error) {
 	index, tail, ok := strings.Cut(string(b), "/")
 	i, err := strconv.ParseUint(index, 10, 64)
 	if !ok || err != nil {
-		return pageToken{}, chat.Errorf(chat.CodeInvalid, "The page token does not come from this node.").
-			WithHint("Begin without one.")
+		return pageToken{}, chat.Errorf(chat.CodeInvalid, "The page token was not issued by this node.").
+			WithHint("Start again without a page token.")
 	}
 	return pageToken{i, tail}, nil
 }

@@ -51,8 +51,8 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 		return err
 	}))
 	mux.HandleFunc(HookPath, s.plain(func(http.ResponseWriter, *http.Request) error {
-		return chat.Errorf(chat.CodeNotFound, "An incoming webhook takes a POST to %sTOKEN.", HookPath).
-			WithHint("Make one with: tertulia webhook")
+		return chat.Errorf(chat.CodeNotFound, "Send webhook messages with a POST to %sTOKEN.", HookPath).
+			WithHint("Create a webhook with: tertulia webhook")
 	}))
 	return mux
 }

@@ -34,7 +34,7 @@ func receiveFile[Req, Resp any](
 	}
 	defer release()
 	if !stream.Receive() {
-		return nil, cmp.Or[error](stream.Err(), chat.Errorf(chat.CodeInvalid, "The call has no file."))
+		return nil, cmp.Or[error](stream.Err(), chat.Errorf(chat.CodeInvalid, "The request contains no file."))
 	}
 	first := stream.Msg()
 	file := &upload[Req]{conn: stream.Conn(), part: part, rest: *part(first)}

@@ -46,7 +46,8 @@ func (s phoneService) OpenPhones(
 	if s.lasting != nil && req.Msg.GetKeep() {
 		roomOnly := chat.PhoneOptions{Room: o.Room}
 		if o != roomOnly {
-			return nil, chat.Errorf(chat.CodeInvalid, "Only the code of a room can be kept, and it gets no other lifetime.")
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"Only a room's code can be made permanent, and no expiry time can be set with it.")
 		}
 		open = func(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
 			return s.lasting.KeepPhones(ctx, o.Room)

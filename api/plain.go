@@ -37,12 +37,12 @@ const (
 	defaultBotName    = "bot"            // default username of a sender
 )
 
-const filesHint = "A file goes to /v1/rooms/ROOM/files, as by curl -F file=@plan.pdf."
+const filesHint = "Upload files to /v1/rooms/ROOM/files, for example with curl -F file=@plan.pdf."
 
 var (
 	errEmpty = chat.Errorf(chat.CodeInvalid, "The message is empty.").
-			WithHint(`Its words go in the field text: {"text":"…"} or text=…`)
-	errFile = chat.Errorf(chat.CodeInvalid, "This address takes no file.").WithHint(filesHint)
+			WithHint(`Put the message in the text field: {"text":"…"} or text=…`)
+	errFile = chat.Errorf(chat.CodeInvalid, "This endpoint does not accept files.").WithHint(filesHint)
 
 	jsonStart = regexp.MustCompile(`^\s*'?\{\s*("|text\s*:)`) // also matches quotes mangled by Windows shells
 )
@@ -55,8 +55,8 @@ func (s *service) handlePlain(mux *http.ServeMux) {
 	mux.HandleFunc("PUT /v1/rooms/{room}/files/{name}", s.plain(s.addPlain)) // curl -T adds the name to files/
 	mux.HandleFunc("GET /v1/rooms/{room}/files/{id...}", s.plain(s.readPlain))
 	mux.HandleFunc("/v1/", s.plain(func(_ http.ResponseWriter, r *http.Request) error {
-		return chat.Errorf(chat.CodeNotFound, "There is nothing at %s %s.", r.Method, r.URL.Path).
-			WithHint("GET /v1/rooms/ROOM/messages reads, and POST sends. " + filesHint)
+		return chat.Errorf(chat.CodeNotFound, "There is no endpoint %s %s.", r.Method, r.URL.Path).
+			WithHint("Use GET /v1/rooms/ROOM/messages to read messages, and POST to send one. " + filesHint)
 	}))
 }
 
@@ -122,7 +122,7 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 	case !forwards:
 		d.Room = room
 	case d.Room == "":
-		return chat.Errorf(chat.CodeInvalid, "It is not said where the message is forwarded to.").
+		return chat.Errorf(chat.CodeInvalid, "The room to forward the message to is missing.").
 			WithHint(`Add "to":"ROOM".`)
 	default:
 		d.Forward.Room = room
@@ -218,7 +218,7 @@ func botDraft(said jsonline.Said, until string) (chat.Draft, error) {
 	d.Username, d.Bot = cmp.Or(d.Username, defaultBotName), true
 	d.UntilFinal = until == "final"
 	if !d.UntilFinal && cmp.Or(until, "sent") != "sent" {
-		return d, chat.Errorf(chat.CodeInvalid, "until is sent or final, not %q.", until)
+		return d, chat.Errorf(chat.CodeInvalid, "The parameter until must be sent or final, not %q.", until)
 	}
 	return d, nil
 }
@@ -234,10 +234,10 @@ func readBody(r *http.Request) ([]byte, error) {
 	}
 	if _, long := errors.AsType[*http.MaxBytesError](err); long {
 		return nil, chat.Errorf(chat.CodeInvalid, "The request is longer than %d bytes.", maxRequestBytes).
-			WithHint("Send a text in parts. " + filesHint)
+			WithHint("Split a long text into several messages. " + filesHint)
 	}
 	if err != nil {
-		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "The request ended too early.", Err: err}
+		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "The request body is incomplete.", Err: err}
 	}
 	return decodeBody(r, body)
 }
@@ -251,7 +251,7 @@ func notJSON(err error) error {
 		field := cmp.Or(strings.TrimPrefix(e.Field, "Said."), "the body")
 		mistake = fmt.Sprintf("%s cannot be a JSON %s", field, e.Value)
 	}
-	return chat.Errorf(chat.CodeInvalid, "The request is not JSON as it should be: %s.", mistake).
+	return chat.Errorf(chat.CodeInvalid, "The JSON in the request is invalid: %s.", mistake).
 		WithHint(`Send {"text":"…"} with \" for a quote and \n for a line break, or plain text with Content-Type: text/plain.`)
 }
 
@@ -276,8 +276,8 @@ func query(r *http.Request, known ...string) (url.Values, error) {
 	q := r.URL.Query()
 	for name := range q {
 		if !slices.Contains(known, name) {
-			return nil, chat.Errorf(chat.CodeInvalid, "There is no parameter %q.", name).
-				WithHint("There are: %s", strings.Join(known, ", "))
+			return nil, chat.Errorf(chat.CodeInvalid, "The parameter %q is unknown.", name).
+				WithHint("Valid parameters are: %s", strings.Join(known, ", "))
 		}
 	}
 	return q, nil
@@ -317,8 +317,8 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 	if text := cmp.Or(lastEventID, q.Get("from")); text != "" {
 		index, err := strconv.ParseUint(text, 10, 63)
 		if err != nil {
-			return nil, false, chat.Errorf(chat.CodeInvalid, "%q is no index of a message.", text).
-				WithHint("The first message has the index 1.")
+			return nil, false, chat.Errorf(chat.CodeInvalid, "%q is not a valid message index.", text).
+				WithHint("Message indexes start at 1.")
 		}
 		if lastEventID == "" {
 			index = max(index, 1) - 1
@@ -330,7 +330,8 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 	if text := q.Get("tentative"); text != "" {
 		tentative, err = strconv.ParseBool(text)
 		if err != nil {
-			return nil, false, chat.Errorf(chat.CodeInvalid, "tentative is true or false, not %q.", text)
+			return nil, false, chat.Errorf(chat.CodeInvalid,
+				"The parameter tentative must be true or false, not %q.", text)
 		}
 	}
 	return req, tentative, nil

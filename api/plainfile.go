@@ -91,7 +91,7 @@ func openPostedFile(r *http.Request) (*postedFile, error) {
 	p.name = cmp.Or(p.fields.Get("name"), p.name)
 	if p.name == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "The file has no name.").
-			WithHint("Name it in the address: files?name=plan.pdf")
+			WithHint("Add the file name to the URL: files?name=plan.pdf")
 	}
 	return p, checkFields(url.Values{"name": {p.name}})
 }
@@ -101,8 +101,8 @@ func (p *postedFile) readFields() (*multipart.Part, error) {
 	file, err := p.form.readUntilFile(p.parts, fileFields)
 	for name, value := range p.form {
 		if err == nil && !slices.Contains(fileFields, name) {
-			err = chat.Errorf(chat.CodeInvalid, "There is no field %q.", name).
-				WithHint("There are: file, %s", strings.Join(fileFields, ", "))
+			err = chat.Errorf(chat.CodeInvalid, "The field %q is unknown.", name).
+				WithHint("Valid fields are: file, %s", strings.Join(fileFields, ", "))
 		}
 		p.fields.Set(name, strings.TrimRight(value, "\n"))
 	}
@@ -119,9 +119,9 @@ func (p *postedFile) finish() error {
 	switch {
 	case file != nil:
 		return chat.Errorf(chat.CodeInvalid, "The form has more than one file.").
-			WithHint("Send each in a request of its own.")
+			WithHint("Send each file in a separate request.")
 	case name != p.fields.Get("name") || keep != p.fields.Get("keep_metadata"):
-		return chat.Errorf(chat.CodeInvalid, "name and keep_metadata must come before the file.").
+		return chat.Errorf(chat.CodeInvalid, "The fields name and keep_metadata must come before the file.").
 			WithHint("Put the file last in the form.")
 	}
 	return err
@@ -155,7 +155,7 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	}
 	f := info.Message.File
 	if f == nil {
-		return chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
+		return chat.Errorf(chat.CodeNotFound, "This message has no attached file.")
 	}
 	h := w.Header()
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))

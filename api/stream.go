@@ -228,7 +228,8 @@ func (d *messageStream) sendFinals(last uint64) (int, error) {
 	for i := range messages {
 		m := &messages[i]
 		if m.Index != d.index+1 {
-			return 0, chat.Errorf(chat.CodeInternal, "In the node's final list, index %d follows %d.", m.Index, d.index)
+			return 0, chat.Errorf(chat.CodeInternal,
+				"The node's final messages are out of sequence: index %d follows %d.", m.Index, d.index)
 		}
 		if err := d.out.message(m); err != nil {
 			return 0, err

@@ -42,6 +42,6 @@ func (c Content) Check() error {
 	case "", HasFile, HasPicture, HasDocument, HasLink:
 		return nil
 	}
-	return Errorf(CodeInvalid, "Messages cannot be found by having %q.", string(c)).
-		WithHint("Write file, picture, document or link.")
+	return Errorf(CodeInvalid, "%q is not a content type that you can search for.", string(c)).
+		WithHint("Use file, picture, document or link.")
 }

@@ -31,7 +31,8 @@ const DeliveryLimit = 30 * 24 * time.Hour
 func CheckTimer(d time.Duration) error {
 	valid := d >= MinTimer && d <= MaxTimer && d%time.Second == 0
 	if d != 0 && !valid {
-		return Errorf(CodeInvalid, "Messages can disappear after 5 seconds to 365 days, in whole seconds.")
+		return Errorf(CodeInvalid,
+			"The timer for disappearing messages must be between 5 seconds and 365 days, in whole seconds.")
 	}
 	return nil
 }

@@ -24,7 +24,7 @@ func ParseWeight(text string) (Weight, error) {
 	fits := len(whole) <= 12 && len(fraction) <= weightDecimals
 	onlyDigits := strings.Trim(whole+fraction, "0123456789") == ""
 	if whole == "" || !fits || !onlyDigits {
-		return 0, Errorf(CodeInvalid, "%q is not a number of votes.", text).
+		return 0, Errorf(CodeInvalid, "%q is not a valid number of votes.", text).
 			WithHint("Write a number such as 2 or 1.25, with at most six decimals.")
 	}
 	n, err := strconv.ParseInt(whole+fraction+strings.Repeat("0", weightDecimals-len(fraction)), 10, 64)

@@ -37,10 +37,12 @@ func explainLegacyFlags(env command.Env, cmd *cobra.Command) error {
 	env.Tell(legacyFlags[i]+" is a flag of an older chat program.", "")
 	if legacyFlags[i] == "--servers" {
 		links := strings.Repeat(",LINK", strings.Count(given["--servers"], ",")+1)[1:]
-		env.Tell("A link takes the place of a server's address. Make one at each server: tertulia attach-link"+name, "")
+		env.Tell(
+			"Use an attach link instead of a server address. "+
+				"Create a link on each server: tertulia attach-link"+name, "")
 		serverData := with("--data", cmp.Or(given["--data"], "DIR"))
-		return chat.Errorf(chat.CodeInvalid, "Then talk: tertulia chat --connect %s", links).
-			WithHint("On the server's own computer, this is enough: tertulia chat%s%s", serverData, name)
+		return chat.Errorf(chat.CodeInvalid, "Then start chatting: tertulia chat --connect %s", links).
+			WithHint("On the server itself, you only need: tertulia chat%s%s", serverData, name)
 	}
 	id := cmp.Or(given["--id"], given["--node-id"])
 	port := cmp.Or(given["--node-port"], given["--port"])
@@ -54,8 +56,10 @@ func explainLegacyFlags(env command.Env, cmd *cobra.Command) error {
 		order = " --ordering leader"
 	}
 	env.Tell("Start the first node: "+node+" --bootstrap"+order, "")
-	return chat.Errorf(chat.CodeInvalid, "It prints an invite, which takes the place of addresses. Start each other node: %s --join INVITE", node).
-		WithHint("Then talk: tertulia chat%s%s", data, name)
+	return chat.Errorf(chat.CodeInvalid,
+		"The first node prints an invite, which you use instead of addresses. "+
+			"Start each other node with: %s --join INVITE", node).
+		WithHint("Then start chatting: tertulia chat%s%s", data, name)
 }
 
 // flagValues returns the flags in args, each with what follows it.

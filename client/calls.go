@@ -242,7 +242,8 @@ func (c *Client) sendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 	}
 	resp, err := call(ctx, service.SendMessages, req)
 	if told := len(resp.GetOutcomes()); err == nil && told != len(drafts) {
-		err = chat.Errorf(chat.CodeInternal, "The node answered for %d messages instead of %d.", told, len(drafts))
+		err = chat.Errorf(chat.CodeInternal,
+			"The node returned results for %d messages instead of %d.", told, len(drafts))
 	}
 	if err != nil {
 		return failed(len(drafts), err)

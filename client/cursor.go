@@ -88,11 +88,16 @@ func (c *Cursor) isNew(m chat.Message) (bool, error) {
 		return !known, nil
 	}
 	if m.Index == c.index && c.hash != "" && m.Hash != c.hash {
-		return false, chat.Errorf(chat.CodeInternal, "This node has another order than the node before: they differ at message %d or earlier.", m.Index).WithCause(ErrOver).
-			WithHint("Nothing more is shown, so that nothing wrong is. Keep the data directories of both, compare them with `tertulia verify`, and report this.")
+		return false, chat.Errorf(chat.CodeInternal,
+			"This node has a different message order than the previous node: they differ at message "+
+				"%d or earlier.", m.Index).WithCause(ErrOver).
+			WithHint(
+				"Output has stopped to avoid showing a wrong order. Keep the data directories of both nodes, compare " +
+					"them with `tertulia verify`, and report the problem.")
 	}
 	if m.Index > c.index+1 {
-		return false, chat.Errorf(chat.CodeInternal, "The node left out the final messages between %d and %d.", c.index, m.Index)
+		return false, chat.Errorf(chat.CodeInternal,
+			"The node skipped the final messages between %d and %d.", c.index, m.Index)
 	}
 	return m.Index > c.index, nil
 }

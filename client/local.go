@@ -57,7 +57,7 @@ func Local(dir string) (*Client, error) {
 	token, err := bounded.ReadFile(tokenFile, bounded.SmallFile)
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeForbidden, "The node's token cannot be read.").WithCause(err).
-			WithHint("Its file is %s.", tokenFile)
+			WithHint("The token file is %s.", tokenFile)
 	}
 	// Decode only UTF-16. Nodes of every version use any other token file as is.
 	if text, err := charset.Decode(token); err == nil && slices.Contains(token, 0) {
@@ -111,10 +111,10 @@ func ShellWord(s string) string {
 func noNode(dir string, cause error) error {
 	if errors.Is(cause, fs.ErrPermission) {
 		return chat.Errorf(chat.CodeForbidden, "The node on %s belongs to another user.", dir).WithCause(cause).
-			WithHint("Run this as the user who started it, as with: sudo -u USER tertulia …")
+			WithHint("Run this command as the user who started the node, for example: sudo -u USER tertulia …")
 	}
-	return chat.Errorf(chat.CodeUnreachable, "No node runs on %s.", dir).WithCause(cause).
-		WithHint("Start one with: tertulia --headless --data %s", ShellWord(dir))
+	return chat.Errorf(chat.CodeUnreachable, "No node is running on %s.", dir).WithCause(cause).
+		WithHint("Start a node with: tertulia --headless --data %s", ShellWord(dir))
 }
 
 // bearer sends a token with every request.

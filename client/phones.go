@@ -33,7 +33,7 @@ func (c *Client) KeepPhones(ctx context.Context, room string) (chat.PhoneAddress
 	address := schema.ChatPhoneAddress(resp.GetAddress())
 	if err == nil && !address.Expires.IsZero() {
 		return address, chat.Errorf(chat.CodeLater, "This node cannot remove the expiry of a code.").
-			WithHint("Update Tertulia on its computer.")
+			WithHint("Update Tertulia on the node's computer.")
 	}
 	return address, orNoPhones(err)
 }

@@ -76,7 +76,7 @@ func (c *Client) Attach(ctx context.Context, a Attach) (*Stream, error) {
 	first := stream.Msg().GetAttached()
 	if first == nil {
 		s.Close()
-		return nil, chat.Errorf(chat.CodeInternal, "The node did not say which room it attached to.")
+		return nil, chat.Errorf(chat.CodeInternal, "The node's response does not identify the room.")
 	}
 	s.Attached = Attached{
 		NodeID:     first.GetNodeId(),

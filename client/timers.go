@@ -50,7 +50,7 @@ func (c *Client) ExportLasting(ctx context.Context, room string, tentative bool,
 func refuseDisappearing(m chat.Message) error {
 	if m.WillDisappear() {
 		return chat.Errorf(chat.CodeInvalid, "This version cannot leave disappearing messages out of an export.").
-			WithHint("Update Tertulia on its computer.")
+			WithHint("Update Tertulia on the node's computer.")
 	}
 	return nil
 }

@@ -70,7 +70,7 @@ func Load[T any](name string, key *datakey.Key, defaults T, repair func(*T) bool
 func errUnreadable(name string, cause error) error {
 	return chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).
 		WithCause(cause).
-		WithHint("The window starts as if it were new.")
+		WithHint("The window starts with its default settings.")
 }
 
 // setAside renames an invalid file to name.broken, so that the next write does not destroy it. It returns the
@@ -80,12 +80,14 @@ func setAside(name string, cause error) error {
 	if err := os.Rename(name, newName); err != nil {
 		return errUnreadable(name, errors.Join(cause, err))
 	}
-	e := chat.Errorf(chat.CodeInvalid, "%s was not understood.", name)
+	e := chat.Errorf(chat.CodeInvalid, "The contents of %s are invalid.", name)
 	if chat.CodeOf(cause) == chat.CodeInvalid { // an encoding error from package charset
 		e = chat.Errorf(chat.CodeInvalid, "%s is not UTF-8 or UTF-16 text.", name)
 	}
 	return e.WithCause(cause).
-		WithHint("The file is now called %s. What could not be read is as in a new window.", newName)
+		WithHint(
+			"The file has been renamed to %s. Settings that could not be read have been reset to "+
+				"their defaults.", newName)
 }
 
 // save atomically writes v as TOML to the file name, readable only by its owner. The file is encrypted unless

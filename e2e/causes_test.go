@@ -19,13 +19,13 @@ func TestAComputerWithoutANetworkSaysSo(t *testing.T) {
 	a.addInterface("docker0", "172.17.0.1/16")
 	meet([]*member{a.member, b.member}, nil)
 	a.removeAdapter()
-	a.warns("This computer has no network.", true)
+	a.warns("This computer is not connected to a network.", true)
 	b.warns("Nobody answers.", true)
 	if status := b.command("status"); strings.Contains(status, "has no network") || strings.Contains(status, "firewall") {
 		t.Errorf("the member that stayed names a cause:\n%s", status)
 	}
 	a.addAdapter()
-	a.warns("This computer has no network.", false)
+	a.warns("This computer is not connected to a network.", false)
 }
 
 func TestJoinBlockedByFirewallsReportsPortsAndSucceedsWhenOneOpens(t *testing.T) {

@@ -28,7 +28,7 @@ func TestUserMovesToSecondBrowserByConfirmationNumber(t *testing.T) {
 	field := named("textbox", "Number that your other browser shows")
 	first.do("fill", field, "1234")
 	first.taps(button("Confirm"))
-	first.sees(saying("alert", "No browser is waiting with this number."))
+	first.sees(saying("alert", "No browser is waiting to be confirmed with this number."))
 	first.do("fill", field, number)
 	first.taps(button("Confirm"))
 

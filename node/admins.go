@@ -15,7 +15,7 @@ import (
 )
 
 // memberCalled resolves name to one member (see chat.MembersCalled) and checks that this device may
-// administer it. about describes the action for error messages, as in "remove others". It also returns the
+// administer it. about describes the action for error messages, as in "remove other members". It also returns the
 // affected devices: all of that person's, unless name is a node id or names an additional linked device.
 func (n *Node) memberCalled(
 	ctx context.Context,
@@ -39,12 +39,12 @@ func (n *Node) memberCalled(
 		for _, m := range found {
 			nodes = append(nodes, m.Name)
 		}
-		return m, d, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d members of %s: %s.",
+		return m, d, chat.Errorf(chat.CodeAmbiguous, "%q matches %d members of %s: %s.",
 			name, len(found), v.Meta.Name, strings.Join(nodes, ", ")).
-			WithHint("Name one by its node id or its peer id: `tertulia members --json`.")
+			WithHint("Specify the member by node id or peer id; see `tertulia members --json`.")
 	case len(found) == 0:
 		return m, d, chat.Errorf(chat.CodeNotFound, "%s has no member %q.", v.Meta.Name, name).
-			WithHint("`tertulia members` lists them.")
+			WithHint("`tertulia members` lists the members.")
 	}
 	if err := v.RequireAdmin(about); err != nil {
 		return m, d, err
@@ -52,14 +52,15 @@ func (n *Node) memberCalled(
 	m = found[0]
 	self := members[slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })]
 	if !m.Self && !self.Outranks(&m) {
-		err := chat.Errorf(chat.CodeForbidden, "%s has been an administrator for longer than you, and keeps that right.",
+		err := chat.Errorf(chat.CodeForbidden,
+			"%s has been an administrator for longer than you, so you cannot remove them or their rights.",
 			m.Title)
 		admins := v.Admins()
 		seniority := max(0, slices.Index(admins, m.Title))
 		if elders := admins[:seniority]; len(elders) > 0 {
 			return m, d, err.WithHint("Ask %s.", strings.Join(elders, " or "))
 		}
-		return m, d, err.WithHint("Nobody can take it from the person that made the room.")
+		return m, d, err.WithHint("The creator of a room cannot lose administrator rights.")
 	}
 	at := slices.IndexFunc(v.Members, func(x dag.Member) bool { return p2p.PeerIDOf(x.Device) == m.PeerID })
 	device := v.Members[at].Device
@@ -90,14 +91,14 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.Ad
 	if err != nil {
 		return err
 	}
-	m, devices, err := n.memberCalled(ctx, r, member, "decide who else is one")
+	m, devices, err := n.memberCalled(ctx, r, member, "grant or remove admin rights")
 	switch {
 	case err != nil:
 		return err
 	case (m.Admin > 0) == (deed == ordering.Appoint): // the member already has the requested role
 		return nil
 	case m.Creator:
-		return chat.Errorf(chat.CodeForbidden, "The person that made a room stays its administrator.")
+		return chat.Errorf(chat.CodeForbidden, "The creator of a room always remains an administrator.")
 	}
 	if deed == ordering.Withdraw {
 		n.endRules(ctx, r, devices)
@@ -135,12 +136,13 @@ func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	if meant, err := n.phones.Remove(ctx, r, member, chat.MembersCalled(members, member)); meant {
 		return err
 	}
-	m, devices, err := n.memberCalled(ctx, r, member, "remove others")
+	m, devices, err := n.memberCalled(ctx, r, member, "remove other members")
 	if err != nil {
 		return err
 	}
 	if m.Self {
-		return chat.Errorf(chat.CodeInvalid, "This is your own device.").WithHint("To go, use `tertulia rooms leave`.")
+		return chat.Errorf(chat.CodeInvalid, "This is your own device.").WithHint(
+			"To leave the room, use `tertulia rooms leave`.")
 	}
 	v := r.View()
 	for _, d := range slices.Backward(devices) {
@@ -188,15 +190,16 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 	if err != nil {
 		return err
 	}
-	if err := r.View().RequireAdmin("switch its order"); err != nil {
+	if err := r.View().RequireAdmin("change its ordering mode"); err != nil {
 		return err
 	}
 	// A voting mailbox requires leader mode (M4).
 	if v := r.View(); mode == ordering.Lamport && slices.ContainsFunc(v.Settlers, v.IsMailbox) {
 		return chat.Errorf(chat.CodeConflict,
-			"While a mailbox settles the order of %s, the room has a leader, and this switch has no effect.",
+			"The ordering mode cannot be changed while a mailbox settles the order of %s, because the room must then "+
+				"have a leader.",
 			v.Meta.Name).
-			WithHint("Take the votes back from the mailbox first.")
+			WithHint("First stop the mailbox from settling the order.")
 	}
 	has, err := r.HasOrder(ctx, mode)
 	if err != nil || has {

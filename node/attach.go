@@ -32,8 +32,8 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 		o.Room = r.ID.String()
 		o.Owner = false
 	default:
-		return granted, "", chat.Errorf(chat.CodeInvalid, "There is no kind of link or token %q.", o.Kind).
-			WithHint("It is client or hook.")
+		return granted, "", chat.Errorf(chat.CodeInvalid, "%q is not a valid kind of link or token.", o.Kind).
+			WithHint("Use client or hook.")
 	}
 	granted, secret, err = n.grants.AddGrant(ctx, o)
 	if err != nil || o.Kind == chat.GrantHook {

@@ -42,11 +42,12 @@ func writeBackup(ctx context.Context, w io.Writer, dir string, s *storage.Store)
 // write to that directory.
 func (n *Node) SealedBackup(ctx context.Context, keyFile string, w io.Writer) error {
 	if filepath.Base(keyFile) != keyFile {
-		return chat.Errorf(chat.CodeInvalid, "The key of a backup lies in the data directory.")
+		return chat.Errorf(chat.CodeInvalid, "The backup key file must be directly in the data directory.")
 	}
 	f, err := os.Open(filepath.Join(n.host.Dir, keyFile))
 	if err != nil {
-		return &chat.Error{Code: chat.CodeNotFound, Message: "There is no such key in the data directory.", Err: err}
+		return &chat.Error{Code: chat.CodeNotFound, Message: "The key file was not found in the " +
+			"data directory.", Err: err}
 	}
 	defer f.Close()
 	key, err := io.ReadAll(io.LimitReader(f, maxKeyBytes))

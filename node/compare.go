@@ -25,7 +25,8 @@ func (n *Node) Compare(ctx context.Context, room, username, person string) (chat
 		return chat.Comparison{}, err
 	}
 	if other == own {
-		return chat.Comparison{}, chat.Errorf(chat.CodeInvalid, "%s is you.", name).WithHint("Name somebody else.")
+		return chat.Comparison{}, chat.Errorf(chat.CodeInvalid, "%s is you.", name).WithHint(
+			"Specify a different person.")
 	}
 	select { // computing a code is expensive, so allow one at a time
 	case n.comparing <- struct{}{}:
@@ -50,7 +51,7 @@ func (n *Node) SetVerified(ctx context.Context, room, person string, verified bo
 		return err
 	}
 	if own, err := n.ownPerson(ctx, r, ""); verified && err == nil && own == key {
-		return chat.Errorf(chat.CodeInvalid, "%s is you.", name).WithHint("Name somebody else.")
+		return chat.Errorf(chat.CodeInvalid, "%s is you.", name).WithHint("Specify a different person.")
 	}
 	return n.markVerified(ctx, key, verified)
 }
@@ -72,6 +73,6 @@ func (n *Node) ownPerson(ctx context.Context, r *replica.Room, username string) 
 	if key, ok := n.people.UsedKey(ctx, name); ok && r.Knows(key) {
 		return people.PersonKey(key), nil
 	}
-	return own, chat.Errorf(chat.CodeNotFound, "%s has not joined %s here.", name, r.View().Meta.Name).
-		WithHint("Use the name under which you write, with --username.")
+	return own, chat.Errorf(chat.CodeNotFound, "%s has not joined %s on this computer.", name, r.View().Meta.Name).
+		WithHint("Specify the name that you write under with --username.")
 }

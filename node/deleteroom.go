@@ -32,17 +32,18 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 	left := slices.DeleteFunc(slices.Clone(n.rooms.All()), func(r *replica.Room) bool { return !r.View().IsLeft() })
 	r, err := registry.FindAmong(left, ref)
 	if chat.CodeOf(err) == chat.CodeNotFound {
-		err = chat.Errorf(chat.CodeNotFound, "This node has left no room %q.", ref).
-			WithHint("Leave it first. `tertulia space` lists the rooms that can be deleted.")
+		err = chat.Errorf(chat.CodeNotFound, "%q is not a room that this node has left.", ref).
+			WithHint("Leave the room first. `tertulia space` lists the rooms that can be deleted.")
 	}
 	if err != nil {
 		return nil, err
 	}
 	if v := r.View(); v.StillNeeded() && !force {
 		return nil, chat.Errorf(chat.CodeConflict,
-			"This node left %s before others had taken over. They may still need its last messages, or its vote.",
+			"This node left %s before other members had taken over from it. "+
+				"They may still need its last messages, or its vote on the message order.",
 			v.Meta.Name).
-			WithHint("To delete it all the same: tertulia rooms delete %.12s --force", r.ID.String())
+			WithHint("To delete the room anyway: tertulia rooms delete %.12s --force", r.ID.String())
 	}
 	return r, n.endRoom(ctx, r)
 }

@@ -64,8 +64,8 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 	refusesTooLate := v.Pair.Agreed && !accept
 	switch {
 	case !ok || v.Pair.Kind != chat.Direct || refusesTooLate:
-		return chat.Errorf(chat.CodeNotFound, "%s is no request that waits for an answer.", v.Meta.Name).
-			WithHint("`tertulia rooms` shows those that do.")
+		return chat.Errorf(chat.CodeNotFound, "%s is not a pending chat request.", v.Meta.Name).
+			WithHint("`tertulia rooms` shows the pending requests.")
 	case v.Pair.Agreed:
 		return nil
 	case accept:

@@ -72,14 +72,14 @@ func readInvite(text string, now time.Time) (invite.Link, error) {
 	for _, p := range l.Peers {
 		for _, a := range p.Addrs {
 			if p2p.CheckAddr(a) != nil {
-				return l, chat.Errorf(chat.CodeInvalid, "This invite names an address that cannot be read: %q.", a).
+				return l, chat.Errorf(chat.CodeInvalid, "This invite contains an invalid address: %q.", a).
 					WithHint("Ask for a new one.")
 			}
 		}
 	}
 	if len(l.Peers) == 0 {
-		return l, chat.Errorf(chat.CodeInvalid, "This invite names nobody to ask.").
-			WithHint("Ask for a new one from a node that is on the network.")
+		return l, chat.Errorf(chat.CodeInvalid, "This invite contains no member to connect to.").
+			WithHint("Ask for a new invite from a node that is connected to a network.")
 	}
 	return l, nil
 }

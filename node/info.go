@@ -136,11 +136,12 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	switch s.Notify {
 	case chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone:
 	default:
-		return chat.Errorf(chat.CodeInvalid, "There is no way to notify called %q.", s.Notify).
-			WithHint("It is mentions, none, or nothing for all.")
+		return chat.Errorf(chat.CodeInvalid, "%q is not a valid notification setting.", s.Notify).
+			WithHint("Use mentions or none, or leave it empty to be notified of all messages.")
 	}
 	if s.KeepDays < 0 {
-		return chat.Errorf(chat.CodeInvalid, "Texts are kept for a number of days, or 0 for ever.")
+		return chat.Errorf(chat.CodeInvalid,
+			"The number of days to keep messages must be positive, or 0 to keep them forever.")
 	}
 	if s.Notify != chat.NotifyNone || s.MutedUntil < 0 {
 		s.MutedUntil = 0

@@ -13,7 +13,7 @@ func checkInternetSeeds(seeds []string) error {
 	for _, seed := range seeds {
 		if err := p2p.CheckInternetSeed(seed); err != nil {
 			return chat.Errorf(chat.CodeInvalid, "%q is not the address of a DHT node.", seed).WithCause(err).
-				WithHint("Write it as --internet-seed dht.example.org:6881.")
+				WithHint("Use this format: --internet-seed dht.example.org:6881.")
 		}
 	}
 	return nil

@@ -23,8 +23,8 @@ func (n *Node) Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 		return "", r.WhyClosed(ctx)
 	}
 	if o.Uses < 0 || o.Uses > 1<<31-1 {
-		return "", chat.Errorf(chat.CodeInvalid, "An invite's number of uses is above zero.").
-			WithHint("Leave it out for any number.")
+		return "", chat.Errorf(chat.CodeInvalid, "The number of uses of an invite must be greater than zero.").
+			WithHint("Omit the number to allow unlimited uses.")
 	}
 	if o.Expires == 0 {
 		o.Expires = chat.InviteLife
@@ -81,11 +81,11 @@ func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 	switch {
 	case at < 0:
 		return chat.Errorf(chat.CodeNotFound, "%s has no invite %q.", v.Meta.Name, id).
-			WithHint("`tertulia invite list` lists those that are open.")
+			WithHint("`tertulia invite list` lists the active invites.")
 	case !v.MayRevoke(standing[at]):
 		return chat.Errorf(chat.CodeForbidden,
-			"Only the member that made this invite, or an administrator of %s, can revoke it.", v.Meta.Name).
-			WithHint("It was made by %s.", v.Titles[standing[at].By])
+			"Only the member who created this invite, or an administrator of %s, can revoke it.", v.Meta.Name).
+			WithHint("The invite was created by %s.", v.Titles[standing[at].By])
 	}
 	key := standing[at].Key
 	s := replica.PlainEntry(ordering.KindRevoke, ordering.Revoke{Key: key}.Encode(), nil)

@@ -67,8 +67,9 @@ func (n *Node) createFromGenesis(ctx context.Context, g ordering.Genesis) (chat.
 // open persists a new room, registers it and starts it.
 func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 	if len(n.rooms.All()) >= registry.MaxRooms && !n.host.Mailbox { // a mailbox has its own limit
-		return chat.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d rooms already.", registry.MaxRooms).
-			WithHint("Leave one and delete it first.")
+		return chat.Room{}, chat.Errorf(chat.CodeBusy,
+			"This node has reached its limit of %d rooms.", registry.MaxRooms).
+			WithHint("Leave one of them and delete it first.")
 	}
 	if err := n.afterDeletion(ctx, w); err != nil {
 		return chat.Room{}, err

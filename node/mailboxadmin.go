@@ -10,8 +10,8 @@ import (
 
 var _ chat.MailboxAdmin = (*Node)(nil)
 
-var errMailbox = chat.Errorf(chat.CodeForbidden, "This node is a mailbox: it is a member of no room.").
-	WithHint("Start another node, with another --data, without --mailbox.")
+var errMailbox = chat.Errorf(chat.CodeForbidden, "This node is a mailbox, so it is not a member of any room.").
+	WithHint("Start a separate node with a different --data directory and without --mailbox.")
 
 // checkMailbox rejects a configuration that would make a mailbox join or create a room.
 func checkMailbox(cfg Config, mailbox bool) error {
@@ -36,8 +36,8 @@ func (n *Node) mayEnter() error {
 func (n *Node) requireMailboxOwner(ctx context.Context) error {
 	switch {
 	case !n.host.Mailbox:
-		return chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").
-			WithHint("Start one with --mailbox and its own --data.")
+		return chat.Errorf(chat.CodeInvalid, "This node is not a mailbox.").
+			WithHint("Start a mailbox with --mailbox and its own --data directory.")
 	case !host.IsOwner(ctx):
 		return chat.Errorf(chat.CodeForbidden, "Only the owner of this mailbox can do that.")
 	}

@@ -43,7 +43,7 @@ func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added cha
 	if i := slices.IndexFunc(all, func(b chat.Mailbox) bool { return b.PeerID == peerID }); i >= 0 {
 		return all[i], nil
 	}
-	return added, chat.Errorf(chat.CodeConflict, "%s could not be made a mailbox of %s.",
+	return added, chat.Errorf(chat.CodeConflict, "%s could not be added as a mailbox for %s.",
 		l.Username, r.View().Meta.Name)
 }
 
@@ -77,7 +77,7 @@ func (n *Node) RemoveMailbox(ctx context.Context, room, mailbox string) error {
 	d, found := mailing.Find(r, mailbox)
 	if !found {
 		return chat.Errorf(chat.CodeNotFound, "%s has no mailbox %q.", r.View().Meta.Name, mailbox).
-			WithHint("`tertulia mailbox list` lists them.")
+			WithHint("`tertulia mailbox list` lists the mailboxes.")
 	}
 	return n.mailing.Remove(ctx, r, d)
 }
@@ -96,7 +96,7 @@ func (n *Node) Settle(ctx context.Context, o chat.SettleOptions) error {
 	}
 	d, found := mailing.Find(r, o.Who)
 	if !found {
-		_, devices, err := n.memberCalled(ctx, r, o.Who, "say who settles its order")
+		_, devices, err := n.memberCalled(ctx, r, o.Who, "choose who settles its message order")
 		if err != nil {
 			return err
 		}

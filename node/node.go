@@ -315,8 +315,8 @@ func (n *Node) load(ctx context.Context) error {
 		}
 	}
 	if n.cfg.Relay && len(metas) > 0 {
-		return chat.Errorf(chat.CodeInvalid, "A relay is in no room, and this data directory has rooms.").
-			WithHint("Name another directory with --data.")
+		return chat.Errorf(chat.CodeInvalid, "This data directory contains rooms, so it cannot be used for a relay.").
+			WithHint("Use a different data directory with --data.")
 	}
 	if err := n.mailbox.Load(ctx); err != nil {
 		return err

@@ -26,7 +26,8 @@ func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool
 	if _, own := n.people.KeyOf(c.Key); !blocked {
 		c.Name = ""
 	} else if own {
-		return chat.Errorf(chat.CodeInvalid, "%s writes on this node.", c.Name).WithHint("Name somebody else.")
+		return chat.Errorf(chat.CodeInvalid, "%s is a user of this node.", c.Name).WithHint(
+			"Specify a different person.")
 	}
 	return n.block(ctx, c.Key, c.Name)
 }

@@ -56,7 +56,9 @@ func checkDNSName(name string) error {
 		return nil
 	}
 	return chat.Errorf(chat.CodeInvalid, "%q is not a DNS name of at most %d characters.", name, p2p.MaxDNSName).
-		WithHint("Write it as --dns-name box.example.org, or as box.example.org:4001 if a router forwards another port.")
+		WithHint(
+			"Use this format: --dns-name box.example.org, or box.example.org:4001 if a router forwards a " +
+				"different port.")
 }
 
 func drawPort() int { return lowestPort + rand.IntN(highestPort-lowestPort+1) }
@@ -65,17 +67,20 @@ func cannotListen(refused *p2p.ListenError, cfg *p2p.Config) error {
 	port := strconv.Itoa(cfg.Port)
 	switch {
 	case refused.Own && errors.Is(refused, syscall.EADDRINUSE):
-		return chat.Errorf(chat.CodeUnreachable, "Port %s is taken by another program.", port).WithCause(refused).
-			WithHint("Name another with --port or in the settings, or none: the node finds a free one.")
+		return chat.Errorf(chat.CodeUnreachable, "Port %s is in use by another program.", port).WithCause(refused).
+			WithHint(
+				"Choose another port with --port or in the settings, or set no port so that the node picks a free one.")
 	case len(cfg.Listen) == 0:
 		return chat.Errorf(chat.CodeUnreachable, "The node cannot listen on port %s.", port).WithCause(refused).
-			WithHint("Another program may have it. Name another with --port, or none: the node finds a free one.")
+			WithHint(
+				"Another program may be using the port. Choose another with --port, or set no port so that the node " +
+					"picks a free one.")
 	case p2p.CheckAddr(refused.Addr) != nil:
 		quoted := strconv.Quote(refused.Addr)
-		return chat.Errorf(chat.CodeInvalid, "The node cannot listen on %s: that is no address.", quoted).
+		return chat.Errorf(chat.CodeInvalid, "The node cannot listen on %s, because the address is invalid.", quoted).
 			WithCause(refused).
-			WithHint("An address is written as /ip4/0.0.0.0/tcp/4001 or /ip4/0.0.0.0/udp/4001/quic-v1.")
+			WithHint("Use an address such as /ip4/0.0.0.0/tcp/4001 or /ip4/0.0.0.0/udp/4001/quic-v1.")
 	}
 	return chat.Errorf(chat.CodeUnreachable, "The node cannot listen on %s.", refused.Addr).WithCause(refused).
-		WithHint("Another program may have the port, or the address is not this machine's.")
+		WithHint("Another program may be using the port, or the address does not belong to this computer.")
 }

@@ -53,7 +53,8 @@ func cleanPortrait(jpeg []byte) ([]byte, error) {
 			return clean, nil
 		}
 	}
-	return nil, chat.Errorf(chat.CodeInvalid, "A profile picture is a square JPEG of at most %d pixels a side and %d bytes.",
+	return nil, chat.Errorf(chat.CodeInvalid,
+		"A profile picture must be a square JPEG of at most %d pixels per side and %d bytes.",
 		chat.MaxPortraitSide, chat.MaxPortraitBytes).
-		WithHint("This makes one of any picture: tertulia picture set FILE")
+		WithHint("To convert a picture automatically: tertulia picture set FILE")
 }

@@ -10,7 +10,8 @@ import (
 
 var _ chat.Internet = (*Node)(nil)
 
-var errInternetOwner = chat.Errorf(chat.CodeForbidden, "Only the owner of this computer decides how it finds people.")
+var errInternetOwner = chat.Errorf(chat.CodeForbidden,
+	"Only the owner of this computer can change how it finds people.")
 
 // SetInternet implements chat.Internet.
 func (n *Node) SetInternet(ctx context.Context, on bool) error {

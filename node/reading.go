@@ -59,7 +59,7 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 	}
 	if row.Final.Index == 0 {
 		return chat.Errorf(chat.CodeBusy, "The message is not final yet.").
-			WithHint("Confirm it when it is: until then it may stand elsewhere.")
+			WithHint("Mark the message as read once it is final. Until then, its position can change.")
 	}
 	key, err := n.people.ClientKey(ctx, name)
 	if err != nil {

@@ -36,9 +36,10 @@ func (n *Node) recoverOrder(ctx context.Context, r *replica.Room) error {
 	err := r.RecoverOrder(ctx)
 	switch {
 	case errors.Is(err, core.ErrNotCreator):
-		return cmp.Or(v.RequireCreator("go on without the others"), err)
+		return cmp.Or(v.RequireCreator("continue without the missing members"), err)
 	case errors.Is(err, core.ErrNotLost):
-		return chat.Errorf(chat.CodeInvalid, "%s does not need this: enough members can be reached to make messages final.",
+		return chat.Errorf(chat.CodeInvalid,
+			"%s does not need recovery: enough members can be reached to make messages final.",
 			v.Meta.Name)
 	case err != nil:
 		return err
@@ -62,7 +63,7 @@ func (n *Node) recoverOrder(ctx context.Context, r *replica.Room) error {
 			return ctx.Err()
 		}
 	}
-	return chat.Errorf(chat.CodeBusy, "%s still fetches what other members have.", v.Meta.Name).
+	return chat.Errorf(chat.CodeBusy, "%s is still downloading messages from other members.", v.Meta.Name).
 		WithHint("Try again in a minute.")
 }
 

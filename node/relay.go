@@ -12,8 +12,8 @@ import (
 
 const relayWait = 3 * time.Second // how long startup waits for a relay
 
-var errRelay = chat.Errorf(chat.CodeForbidden, "This node is a relay: it is in no room.").
-	WithHint("Start another node, with another --data, without --relay.")
+var errRelay = chat.Errorf(chat.CodeForbidden, "This node is a relay, so it is not a member of any room.").
+	WithHint("Start a separate node with a different --data directory and without --relay.")
 
 // chooseRelays returns and persists the configured relays, or returns the saved ones if none is configured.
 // Configuring an empty string clears the saved list.

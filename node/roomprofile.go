@@ -22,7 +22,7 @@ var _ chat.RoomProfiles = (*Node)(nil)
 func (n *Node) SetRoomDescription(ctx context.Context, room, text string) error {
 	text = strings.TrimSpace(text)
 	if !utf8.ValidString(text) || utf8.RuneCountInString(text) > chat.MaxDescriptionRunes {
-		return chat.Errorf(chat.CodeInvalid, "A description is UTF-8 text of at most %d characters.",
+		return chat.Errorf(chat.CodeInvalid, "A description must be UTF-8 text of at most %d characters.",
 			chat.MaxDescriptionRunes)
 	}
 	return n.setRoomProfile(ctx, room, chat.RoomDescription, text, func(p *roomview.Profile) bool {

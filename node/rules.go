@@ -42,7 +42,7 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 		}
 		return r.Refresh(ctx) // so that the caller's next read sees the change
 	}
-	return chat.Errorf(chat.CodeInvalid, "No room has the rule %q.", rule)
+	return chat.Errorf(chat.CodeInvalid, "%q is not a valid room rule.", rule)
 }
 
 // endRules turns off a room's rules if all its administrators are in losing, the devices about to lose that

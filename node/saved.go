@@ -46,7 +46,7 @@ func OpenSaved(
 	}
 	if err != nil {
 		return nil, nil, chat.Errorf(chat.CodeForbidden, "%s cannot be read.", path).WithCause(err).
-			WithHint("See whether this user may read it.")
+			WithHint("Check that this user has permission to read it.")
 	}
 	done = func() error { return nil }
 	if !info.IsDir() {
@@ -57,12 +57,14 @@ func OpenSaved(
 		return []*SavedRoom{r}, done, nil
 	}
 	if !storage.Exists(path) {
-		return nil, nil, chat.Errorf(chat.CodeNotFound, "There is no data of Tertulia in %s.", path)
+		return nil, nil, chat.Errorf(chat.CodeNotFound, "There is no Tertulia data in %s.", path)
 	}
 	store, err := storage.Open(path, access)
 	if chat.CodeOf(err) == chat.CodeBusy {
-		return nil, nil, chat.Errorf(chat.CodeBusy, "A node uses %s.", path).
-			WithHint("End it first. Or check an export: `tertulia export ROOM --output FILE`, then `tertulia verify FILE`.")
+		return nil, nil, chat.Errorf(chat.CodeBusy, "%s is in use by a running node.", path).
+			WithHint(
+				"Stop the node first. Or verify an export instead: `tertulia export ROOM --output FILE`, then " +
+					"`tertulia verify FILE`.")
 	}
 	if err != nil {
 		return nil, nil, err

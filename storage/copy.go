@@ -19,8 +19,8 @@ const copyName = DatabaseFile + ".copy"
 // when use returns.
 func (s *Store) WithCopy(ctx context.Context, without []string, use func(name string) error) error {
 	if !s.copying.TryLock() {
-		return chat.Errorf(chat.CodeBusy, "Another backup of %s is being made.", s.dir).
-			WithHint("Wait until it is done.")
+		return chat.Errorf(chat.CodeBusy, "Another backup of %s is in progress.", s.dir).
+			WithHint("Wait until that backup is finished.")
 	}
 	defer s.copying.Unlock()
 	if err := s.catchUp(ctx); err != nil {

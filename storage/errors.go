@@ -16,7 +16,7 @@ func StartError(dir string, err error) error {
 		return &chat.Error{
 			Code:    chat.CodeDisk,
 			Message: "The disk is full.",
-			Hint:    "Free some space and start again.",
+			Hint:    "Free some disk space and start Tertulia again.",
 			Err:     err,
 		}
 	}

@@ -20,7 +20,7 @@ func TestStartErrorNamesPathOnPermissionDenied(t *testing.T) {
 
 func TestAStartOnAFullDiskSaysToStartAgain(t *testing.T) {
 	err := StartError("/data", datadir.Explain("/data", syscall.ENOSPC))
-	if e, ok := errors.AsType[*chat.Error](err); !ok || e.Hint != "Free some space and start again." {
+	if e, ok := errors.AsType[*chat.Error](err); !ok || e.Hint != "Free some disk space and start Tertulia again." {
 		t.Errorf("%v", err)
 	}
 }

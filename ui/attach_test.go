@@ -53,7 +53,7 @@ func (g *gallery) AddFile(ctx context.Context, name string, file io.Reader, o ch
 // Send refuses a file called "busy" until it has been added a second time.
 func (g *gallery) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 	if strings.HasPrefix(d.File, "busy") && len(g.CallsWithPrefix("add file busy")) < 2 {
-		return chat.Sent{}, chat.Errorf(chat.CodeBusy, "Too many files are fetched already.")
+		return chat.Sent{}, chat.Errorf(chat.CodeBusy, "Too many files are being downloaded.")
 	}
 	return g.Node.Send(ctx, d)
 }

@@ -28,7 +28,7 @@ func TestABackupIsMadeInTheSettings(t *testing.T) {
 	s := newStageWith(t, n, Config{Backup: func(_ context.Context, file, passphrase string) error {
 		if there {
 			there = false
-			return chat.Errorf(chat.CodeConflict, "There is already a file %s.", "b.age")
+			return chat.Errorf(chat.CodeConflict, "A file called %s already exists.", "b.age")
 		}
 		asked = []string{file, passphrase}
 		return nil
@@ -57,7 +57,8 @@ func TestABackupIsMadeInTheSettings(t *testing.T) {
 }
 
 func TestAFreshWindowRestoresABackup(t *testing.T) {
-	answers := []error{chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", "/backup.age"), chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup."), nil}
+	answers := []error{chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", "/backup.age"), chat.Errorf(chat.CodeForbidden,
+		"The passphrase is wrong for this backup."), nil}
 	var asked []string
 	s := newStageWith(t, fakenode.New(), Config{Restore: func(_ context.Context, file, passphrase string) error {
 		asked = append(asked, file+" "+passphrase)
@@ -69,7 +70,8 @@ func TestAFreshWindowRestoresABackup(t *testing.T) {
 	s.win.onboarding.Return.OnTapped()
 	s.Press(kit.Tr(phrase.Restore))
 	fields := sheetstest.OnTop[*kit.Entry](s)
-	for i, told := range []string{"The backup /backup.age cannot be read.", "This is not the passphrase of the backup.", ""} {
+	for i, told := range []string{"The backup /backup.age cannot be read.",
+		"The passphrase is wrong for this backup.", ""} {
 		fields[0].SetText("/backup.age")
 		fields[1].SetText("secret")
 		s.Press(kit.Tr(phrase.RestoreDo))

@@ -145,7 +145,7 @@ const (
 // Language is the language of the user interface: a supported language, or the system's.
 type Language string
 
-// The languages.
+// The system's language, and two of the supported ones. The tag of any other supported language is valid too.
 const (
 	LanguageSystem     Language = "system"
 	LanguageEnglish    Language = "en"
@@ -157,7 +157,7 @@ var (
 	allTextSizes = []TextSize{TextSmall, TextNormal, TextLarge, TextLargest}
 	allAccents   = []Accent{AccentTeal, AccentBlue, AccentViolet, AccentRose, AccentAmber}
 	allAlerts    = []Alert{AlertAll, AlertMentions, AlertNone}
-	allLanguages = []Language{LanguageSystem, LanguageEnglish, LanguagePortuguese}
+	allLanguages = append([]Language{LanguageSystem}, translatedLanguages()...)
 )
 
 // Settings are the user's preferences.

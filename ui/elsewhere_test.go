@@ -170,7 +170,7 @@ func TestDifferentMessageOrderAfterFailoverShowsWarning(t *testing.T) {
 	s.Until("a room", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
 	move := func(peer, hash string) {
 		n.lose(chat.Errorf(chat.CodeUnreachable, "silent")) // so that no look at the old node is under way
-		s.Until("the node is lost", func() bool { return strings.Contains(s.connection(), "does not answer") })
+		s.Until("the node is lost", func() bool { return strings.Contains(s.connection(), "is not responding") })
 		n.Node.Mu.Lock()
 		n.State.PeerID, n.Messages["a"] = peer, slices.Clone(all)
 		n.Messages["a"][len(all)-1].Hash = hash

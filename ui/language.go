@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/lang"
 
 	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
 )
 
@@ -18,6 +19,23 @@ func setToolkitLanguage(l locale.Language) error {
 		return fmt.Errorf("ui: load translations: %w", err)
 	}
 	return nil
+}
+
+// translatedLanguages returns the languages that package locale has a file for.
+func translatedLanguages() []Language {
+	var all []Language
+	for _, l := range locale.Languages() {
+		all = append(all, Language(l))
+	}
+	return all
+}
+
+// name returns the label of l in menus. Each language is named in that language.
+func (l Language) name() string {
+	if l == LanguageSystem {
+		return kit.Tr(phrase.AsSystem)
+	}
+	return locale.Language(l).Name()
 }
 
 // resolve returns the actual language for l, looking up the system locale for LanguageSystem.
@@ -38,8 +56,8 @@ func (s Settings) apply(app fyne.App) error {
 
 // languageMenu returns the menu that chooses the language on the first screen.
 func languageMenu(choose func(Language)) (items []*fyne.MenuItem) {
-	for _, l := range []Language{LanguageEnglish, LanguagePortuguese} {
-		item := fyne.NewMenuItem(nameOf(l), func() { choose(l) })
+	for _, l := range translatedLanguages() {
+		item := fyne.NewMenuItem(l.name(), func() { choose(l) })
 		item.Checked = l.resolve() == kit.Lang()
 		items = append(items, item)
 	}

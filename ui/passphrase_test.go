@@ -20,7 +20,7 @@ func underLock(t *testing.T, opens *string) *stage {
 		HasPassphrase: func() bool { return *opens != "" },
 		SetPassphrase: func(now, next string) error {
 			if now != *opens {
-				return chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the data in %s.", "/data")
+				return chat.Errorf(chat.CodeForbidden, "The passphrase is wrong for the data in %s.", "/data")
 			}
 			*opens = next
 			return nil

@@ -87,7 +87,7 @@ func (p *preferences) appearance() fyne.CanvasObject {
 	now := p.settings
 	accent := newSwatches(now.Accent, func(a Accent) { p.OnChange(func(s *Settings) { s.Accent = a }) })
 	return kit.Section(kit.Tr(phrase.Look),
-		kit.NewChoiceRow(titled(languageIcon, phrase.Language), allLanguages, now.Language, nameOf, func(l Language) {
+		kit.NewChoiceRow(titled(languageIcon, phrase.Language), allLanguages, now.Language, Language.name, func(l Language) {
 			again(func(s *Settings) { s.Language = l })
 		}),
 		kit.NewChoiceRow(titled(theme.VisibilityIcon(), phrase.Theme), allLooks, now.Look, nameOf, func(l Look) {
@@ -278,24 +278,21 @@ func (w *Window) changeSettings(change func(*Settings)) {
 
 // choiceNames maps each setting value to the phrase that labels it.
 var choiceNames = map[any]string{
-	LanguageSystem:     phrase.AsSystem,
-	LanguageEnglish:    phrase.English,
-	LanguagePortuguese: phrase.Portuguese,
-	LookSystem:         phrase.AsSystem,
-	LookLight:          phrase.Light,
-	LookDark:           phrase.Dark,
-	TextSmall:          phrase.Small,
-	TextNormal:         phrase.Normal,
-	TextLarge:          phrase.Large,
-	TextLargest:        phrase.Largest,
-	AccentTeal:         phrase.Teal,
-	AccentBlue:         phrase.Blue,
-	AccentViolet:       phrase.Violet,
-	AccentRose:         phrase.Rose,
-	AccentAmber:        phrase.Amber,
-	AlertAll:           phrase.AllMessages,
-	AlertMentions:      phrase.Mentions,
-	AlertNone:          phrase.None,
+	LookSystem:    phrase.AsSystem,
+	LookLight:     phrase.Light,
+	LookDark:      phrase.Dark,
+	TextSmall:     phrase.Small,
+	TextNormal:    phrase.Normal,
+	TextLarge:     phrase.Large,
+	TextLargest:   phrase.Largest,
+	AccentTeal:    phrase.Teal,
+	AccentBlue:    phrase.Blue,
+	AccentViolet:  phrase.Violet,
+	AccentRose:    phrase.Rose,
+	AccentAmber:   phrase.Amber,
+	AlertAll:      phrase.AllMessages,
+	AlertMentions: phrase.Mentions,
+	AlertNone:     phrase.None,
 }
 
 func nameOf[T any](choice T) string {

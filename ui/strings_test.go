@@ -15,7 +15,6 @@ func TestTheMenuOfAFieldSpeaksTheChosenLanguage(t *testing.T) {
 
 func TestEverySettingsOptionHasDisplayName(t *testing.T) {
 	var all []any
-	all = append(all, anys(allLanguages)...)
 	all = append(all, anys(allLooks)...)
 	all = append(all, anys(allTextSizes)...)
 	all = append(all, anys(allAccents)...)

@@ -6,8 +6,8 @@ import (
 )
 
 // ErrNoCards is returned if the node does not implement [chat.Cards].
-var ErrNoCards error = chat.Errorf(chat.CodeLater, "The node that runs has no polls.").
-	WithHint("Install a newer version on its computer, and start it again.")
+var ErrNoCards error = chat.Errorf(chat.CodeLater, "The running node does not support polls.").
+	WithHint("Update Tertulia on the node's computer, and restart the node.")
 
 // CardSpec converts s, which may be nil, to its protobuf form.
 func CardSpec(s *chat.CardSpec) *pb.CardSpec {

@@ -38,7 +38,8 @@ func Error(err error) error {
 func Detail(err error) *pb.Error {
 	told, ok := errors.AsType[*chat.Error](err)
 	if !ok {
-		told = chat.Errorf(chat.CodeInternal, "The node could not do it.").WithHint("The node's log says why.")
+		told = chat.Errorf(chat.CodeInternal, "The node had an internal error.").WithHint(
+			"See the node's log for details.")
 	}
 	return &pb.Error{
 		Code:          string(told.Code),
@@ -102,15 +103,15 @@ func ChatError(err error) error {
 	if connect.CodeOf(err) == connect.CodeUnauthenticated {
 		return &chat.Error{
 			Code:    chat.CodeForbidden,
-			Message: "The node wants a token.",
-			Hint:    "Give the file that its --api-token-file names.",
+			Message: "The node requires a valid API token.",
+			Hint:    "Use the token from the node's --api-token-file.",
 			Err:     err,
 		}
 	}
 	return &chat.Error{
 		Code:    chat.CodeUnreachable,
-		Message: "The node does not answer.",
-		Hint:    "See whether it still runs: tertulia status",
+		Message: "The node is not responding.",
+		Hint:    "Check that the node is still running: tertulia status",
 		Err:     err,
 	}
 }

@@ -6,8 +6,8 @@ import (
 )
 
 // ErrNoMailboxes is returned if the node does not implement [chat.Mailboxes] or [chat.MailboxAdmin].
-var ErrNoMailboxes error = chat.Errorf(chat.CodeLater, "The node that runs does not know mailboxes.").
-	WithHint("Install a newer version on its computer, and start it again.")
+var ErrNoMailboxes error = chat.Errorf(chat.CodeLater, "The running node does not support mailboxes.").
+	WithHint("Update Tertulia on the node's computer, and restart the node.")
 
 // Mailbox converts b to its protobuf form.
 func Mailbox(b chat.Mailbox) *pb.Mailbox {

@@ -256,4 +256,4 @@ func chatNewcomer(n *pb.Newcomer) chat.Newcomer {
 
 // ErrNoRoomProfiles is the error of a node that does not implement [chat.RoomProfiles].
 var ErrNoRoomProfiles = chat.Errorf(chat.CodeInvalid, "This node cannot set a picture or a description.").
-	WithHint("Update Tertulia on its computer.")
+	WithHint("Update Tertulia on the node's computer.")

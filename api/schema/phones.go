@@ -8,8 +8,8 @@ import (
 )
 
 // ErrNoPhones is returned if the node does not implement [chat.Phones].
-var ErrNoPhones error = chat.Errorf(chat.CodeLater, "The node that runs cannot serve phones.").
-	WithHint("Install a newer version on its computer, and start it again.")
+var ErrNoPhones error = chat.Errorf(chat.CodeLater, "The running node does not support access from phones.").
+	WithHint("Update Tertulia on the node's computer, and restart the node.")
 
 // PhoneAddress converts a to its protobuf form.
 func PhoneAddress(a chat.PhoneAddress) *pb.PhoneAddress {

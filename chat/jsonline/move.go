@@ -92,8 +92,8 @@ func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 	case len(names) == 0:
 		return nil, nil
 	case len(names) > 1:
-		return nil, chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", names[0], names[1]).
-			WithHint("Write a line for each.")
+		return nil, chat.Errorf(chat.CodeInvalid, "%q cannot be combined with %q.", names[0], names[1]).
+			WithHint("Put each action on a separate line.")
 	}
 	name := names[0]
 	v := verbs[name]
@@ -156,7 +156,7 @@ func (o object) move(name string) (*chat.Draft, *chat.Error) {
 func (o object) candidateLines(names []string) (string, *chat.Error) {
 	switch {
 	case o["wording"] != nil:
-		return "", chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", "wording", "candidates")
+		return "", chat.Errorf(chat.CodeInvalid, "%q cannot be combined with %q.", "wording", "candidates")
 	case strings.Contains(strings.Join(names, ""), "\n"):
 		return "", wrongValue("candidates", `["Ana","Bo"]`)
 	}
@@ -256,12 +256,12 @@ func (o object) check(name string, v verb) *chat.Error {
 	}
 	for _, field := range slices.Sorted(maps.Keys(o)) {
 		if field != name && !slices.Contains(common, field) && !slices.Contains(own, field) {
-			return chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", field, name).
-				WithHint("There are: %s.", strings.Join(append(own, "client_id"), ", "))
+			return chat.Errorf(chat.CodeInvalid, "%q cannot be combined with %q.", field, name).
+				WithHint("Allowed fields are: %s.", strings.Join(append(own, "client_id"), ", "))
 		}
 	}
 	if v.opens == "" && o.hasEnd() {
-		return chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", "until", name)
+		return chat.Errorf(chat.CodeInvalid, "%q cannot be combined with %q.", "until", name)
 	}
 	for field := range strings.FieldsSeq(v.needs) {
 		if o[field] == nil && string(o["abstain"]) != "true" && o["draft"] == nil { // these replace choices and candidates
@@ -298,7 +298,7 @@ func (o object) read(into map[string]any) *chat.Error {
 }
 
 func wrongValue(name, like string) *chat.Error {
-	return chat.Errorf(chat.CodeInvalid, "The field %q has a wrong value.", name).
+	return chat.Errorf(chat.CodeInvalid, "The field %q has an invalid value.", name).
 		WithHint("Write it like this: %s", `"`+name+`":`+like)
 }
 
@@ -321,7 +321,7 @@ func (o object) end(now time.Time) (end time.Time, problem *chat.Error) {
 		return end, nil
 	}
 	if !end.IsZero() {
-		return end, chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", "closes_in", "until")
+		return end, chat.Errorf(chat.CodeInvalid, "%q cannot be combined with %q.", "closes_in", "until")
 	}
 	var text string
 	if json.Unmarshal(o["closes_in"], &text) != nil {

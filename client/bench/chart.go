@@ -79,7 +79,7 @@ func (p *picture) latencies(results []Result) {
 		}
 	}
 	plot := float64(len(results)+groups) * rowHeight
-	p.card(plot+136, "How long a message takes", "Dot: half of the messages take at most so long. Line: 99 of 100 do. Tick: the slowest one.")
+	p.card(plot+136, "How long a message takes", "Dot: median. Line: 99th percentile. Tick: slowest message.")
 	top := p.y + 76
 	legend := float64(chartMargin + 20)
 	series := []struct{ class, words string }{

@@ -38,14 +38,14 @@ func startGroup(ctx context.Context, program string, nodes int, order chat.Order
 	if err != nil {
 		return g, ctx, &chat.Error{
 			Code:    chat.CodeDisk,
-			Message: "There is no place for the data of the nodes.",
-			Hint:    "Name a directory in TMPDIR.",
+			Message: "The temporary directory for the nodes' data cannot be created.",
+			Hint:    "Set TMPDIR to a writable directory.",
 			Err:     err,
 		}
 	}
 	// With a passphrase of their own, the nodes leave nothing in the person's keyring.
 	if err := os.WriteFile(g.passphrase(), []byte(rand.Text()), 0o600); err != nil {
-		return g, ctx, &chat.Error{Code: chat.CodeDisk, Message: "The disk takes no files in " + g.dir + ".", Err: err}
+		return g, ctx, &chat.Error{Code: chat.CodeDisk, Message: "Files cannot be written in " + g.dir + ".", Err: err}
 	}
 	invite := ""
 	for i := range nodes {
@@ -65,7 +65,7 @@ func startGroup(ctx context.Context, program string, nodes int, order chat.Order
 			return g, ctx, err
 		}
 	}
-	return g, ctx, g.await(ctx, "The nodes did not come together in a room", g.isReady)
+	return g, ctx, g.await(ctx, "The nodes did not all join the room", g.isReady)
 }
 
 func (g *group) passphrase() string { return filepath.Join(g.dir, "passphrase") }

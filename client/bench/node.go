@@ -65,8 +65,8 @@ func (g *group) start(ctx context.Context, n *node, more ...string) (invite stri
 		select {
 		case <-n.killed:
 		default:
-			g.fail(chat.Errorf(chat.CodeInternal, "Node %s ended by itself.", n.name).
-				WithHint("It said: %s", lastLine(n.dir+".log")))
+			g.fail(chat.Errorf(chat.CodeInternal, "Node %s exited unexpectedly.", n.name).
+				WithHint("Last line of its log: %s", lastLine(n.dir+".log")))
 		}
 	}()
 	select {

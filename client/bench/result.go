@@ -52,7 +52,7 @@ func (r Result) Sound() bool {
 // killedRole describes the killed node's role, for the report.
 func (r Result) killedRole() string {
 	if r.Order == chat.Lamport {
-		return "moved the epochs"
+		return "advanced the epochs"
 	}
 	return "led"
 }

@@ -76,7 +76,7 @@ func (g *group) users(ctx context.Context, writers int) (users []*user, err erro
 		}
 		users = append(users, u)
 	}
-	return users, g.await(ctx, "The nodes did not agree", isSettled)
+	return users, g.await(ctx, "The nodes did not agree on the order", isSettled)
 }
 
 // write runs the writers with the load l, killing the leader meanwhile if l.kill is set.
@@ -110,7 +110,7 @@ func (g *group) killLeader(ctx context.Context) (*death, error) {
 	}
 	i := slices.IndexFunc(g.nodes, func(n *node) bool { return n.name == rooms[0].Leader })
 	if i < 0 {
-		return nil, chat.Errorf(chat.CodeInternal, "Nobody leads the room.")
+		return nil, chat.Errorf(chat.CodeInternal, "The room has no leader.")
 	}
 	d := &death{node: g.nodes[i], at: time.Now()}
 	d.node.kill()

@@ -112,7 +112,7 @@ func (u *user) write(ctx context.Context, run int, l load, enough <-chan struct{
 // send retries a message until the node has persisted it. The text doubles as the client id, which makes
 // retries idempotent.
 func (u *user) send(ctx context.Context, text string) error {
-	tooSlow := chat.Errorf(chat.CodeBusy, "Node %s did not take a message within %s.", u.node.name, sendLimit)
+	tooSlow := chat.Errorf(chat.CodeBusy, "Node %s did not accept a message within %s.", u.node.name, sendLimit)
 	ctx, cancel := context.WithTimeoutCause(ctx, sendLimit, tooSlow)
 	defer cancel()
 	for {

@@ -210,7 +210,7 @@ func (j *Journal) Add(drafts ...chat.Draft) error {
 	}
 	if len(j.drafts)+len(fresh) > MaxDrafts {
 		return chat.Errorf(chat.CodeBusy, "%d messages are not final yet.", len(j.drafts)).
-			WithHint("More can be sent when some are; see: tertulia status")
+			WithHint("You can send more messages when some of these are final; see: tertulia status")
 	}
 	var err error
 	if j.file == nil {
@@ -220,7 +220,7 @@ func (j *Journal) Add(drafts ...chat.Draft) error {
 		err = j.write(fresh)
 	}
 	if err != nil {
-		return chat.Errorf(chat.CodeDisk, "The message cannot be kept on this computer's disk.").WithCause(err).
+		return chat.Errorf(chat.CodeDisk, "The message cannot be saved to this computer's disk.").WithCause(err).
 			WithHint("Free some space in %s.", j.dir)
 	}
 	for _, r := range fresh {

@@ -137,7 +137,7 @@ func (in *input) resolveCard(c *cards.Command, p *pane) *chat.Error {
 	inRange := n >= 1 && n <= lastNumber
 	if !inRange || p.ids[n].ID == "" || p.ids[n].Room != p.room {
 		return chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).
-			WithHint("/cards lists the open ones.")
+			WithHint("/cards shows the open polls and lists.")
 	}
 	in.argument = "#" + p.ids[n].ID + " " + rest
 	return nil

@@ -76,7 +76,7 @@ func (k *deliveryMonitor) explainLater() {
 func (k *deliveryMonitor) unstuck() {
 	delivered := k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead)
 	if k.lastCause != "" && delivered {
-		k.print.status("Your messages arrive again.")
+		k.print.status("Your messages are being delivered again.")
 	}
 	k.lastCause = ""
 }

@@ -39,5 +39,5 @@ func TestChatPrintsNoticeWhenDeliveryResumes(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.SetReceived("lobby", page.Messages[0].ID, 2)
-	p.until("Your messages arrive again.")
+	p.until("Your messages are being delivered again.")
 }

@@ -30,35 +30,35 @@ var commandHelp = func() []helpLine {
 
 // builtinHelp lists every command except those that card types define.
 var builtinHelp = []helpLine{
-	{"/reply MESSAGE TEXT", "answer a message, named by its number"},
-	{"/edit MESSAGE TEXT", "correct what you wrote"},
+	{"/reply MESSAGE TEXT", "reply to the message with this number"},
+	{"/edit MESSAGE TEXT", "edit one of your messages"},
 	{"/delete MESSAGE", "delete a message for everybody"},
-	{"/hide MESSAGES", "delete messages on this node alone, as in /hide 12,14"},
-	{"/forward MESSAGES ROOM", "send messages on to another room"},
+	{"/hide MESSAGES", "delete messages on this node only, as in /hide 12,14"},
+	{"/forward MESSAGES ROOM", "forward messages to another room"},
 	{"/pin MESSAGE", "pin a message for everybody"},
-	{"/unpin MESSAGE", "take its pin away"},
-	{"/pins", "the pinned messages"},
-	{"/react MESSAGE [EMOJI]", "put an emoji under a message, or take it away"},
-	{"/file PATH", "send a file of this computer"},
-	{"/original PATH", "the same, but a photo keeps its place and camera"},
+	{"/unpin MESSAGE", "unpin a message"},
+	{"/pins", "list the pinned messages"},
+	{"/react MESSAGE [EMOJI]", "add or remove an emoji reaction"},
+	{"/file PATH", "send a file from this computer"},
+	{"/original PATH", "send a file without removing location and camera data"},
 	{"/voice PATH", "send a WAV or Ogg Opus file as a voice message"},
-	{"/get MESSAGE [PATH]", "save the file that comes with a message"},
-	{"/cancel MESSAGE", "stop fetching that file"},
-	{"/history [N]", "the last messages"},
+	{"/get MESSAGE [PATH]", "save the file attached to a message"},
+	{"/cancel MESSAGE", "stop downloading a message's file"},
+	{"/history [N]", "show the latest messages"},
 	{"/search WORDS", "find messages; /search alone lists the filters"},
-	{"/who", "the members of the room"},
-	{"/rooms", "the rooms of this node"},
-	{"/room NAME", "talk in another room"},
-	{"/direct NAME", "talk with one person"},
-	{"/notes", "write for yourself alone"},
-	{"/block NAME", "hear no more from a person"},
-	{"/unblock NAME", "hear from them again"},
+	{"/who", "list the members of the room"},
+	{"/rooms", "list the rooms of this node"},
+	{"/room NAME", "switch to another room"},
+	{"/direct NAME", "open a direct conversation with a person"},
+	{"/notes", "open your private notes"},
+	{"/block NAME", "block a person"},
+	{"/unblock NAME", "unblock a person"},
 	{"/read [MESSAGE]", "tell the others that you have read up to a message"},
-	{"/confirmations [MESSAGE]", "who has read a message, or your last ones"},
-	{"/accept [NAME]", "say yes to who asks to join, or to write with you"},
-	{"/refuse [NAME]", "say no"},
-	{"/help", "this list"},
-	{"/quit", "leave when everything is sent"},
+	{"/confirmations [MESSAGE]", "show who has read a message, or your latest messages"},
+	{"/accept [NAME]", "accept a request to join or to start a direct conversation"},
+	{"/refuse [NAME]", "refuse a request to join or to start a direct conversation"},
+	{"/help", "show this list"},
+	{"/quit", "quit after all messages are sent"},
 }
 
 // commands runs the slash commands that neither send a message nor transfer a file.
@@ -89,8 +89,8 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 		return func() { c.print.replyWho(room, members) }, err
 	case "/rooms":
 		if in.argument != "" {
-			return nil, chat.Errorf(chat.CodeInvalid, "/rooms takes no name.").
-				WithHint("/room NAME goes to another room.")
+			return nil, chat.Errorf(chat.CodeInvalid, "/rooms does not accept a room name.").
+				WithHint("Use /room NAME to switch to another room.")
 		}
 		rooms, err := c.node.Rooms(c.ctx)
 		return func() { c.print.replyRooms(rooms) }, err
@@ -116,11 +116,11 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 // answerNewcomer accepts or refuses a request to join the room.
 func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err error) {
 	if in.argument == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of somebody who asks.", in.command)
+		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of the person who made the request.", in.command)
 	}
 	if in.command == "/accept" {
 		err = c.node.AcceptNewcomer(c.ctx, room.ID, in.argument)
-		return func() { c.print.replyDone("accept", room, in.argument+" may come in") }, err
+		return func() { c.print.replyDone("accept", room, in.argument+" can now join") }, err
 	}
 	err = c.node.RefuseNewcomer(c.ctx, room.ID, in.argument)
 	return func() { c.print.replyDone("refuse", room, in.argument+" was refused") }, err
@@ -157,7 +157,8 @@ func (c *commands) history(argument string, room chat.Room) (show func(), err er
 	if argument != "" {
 		lines, err = strconv.Atoi(argument)
 		if err != nil || lines < 1 || lines > chat.MaxPage {
-			return nil, chat.Errorf(chat.CodeInvalid, "/history takes a number from 1 to %d.", chat.MaxPage)
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"The number after /history must be between 1 and %d.", chat.MaxPage)
 		}
 	}
 	page, err := c.node.Page(c.ctx, chat.PageQuery{Room: room.ID, Limit: lines})

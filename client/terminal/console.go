@@ -198,7 +198,9 @@ func (c *console) handleEvent(e chat.Event) {
 		c.print.status(ClaimWords(e))
 	}
 	if e.Type == chat.EventRequest {
-		c.print.status(fmt.Sprintf("%s would like to write with you. /accept %.12s or /refuse %.12[2]s", quoted(e.Title), e.RoomID))
+		c.print.status(fmt.Sprintf(
+			"%s wants to start a direct conversation with you. "+
+				"/accept %.12s or /refuse %.12[2]s", quoted(e.Title), e.RoomID))
 	}
 	if e.Type == chat.EventTwin {
 		message, hint := WarningWords(chat.Warning{Kind: chat.WarnTwin})

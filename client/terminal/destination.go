@@ -19,11 +19,11 @@ func (in input) switchesRoom() bool {
 func (c *commands) changeRoom(in input, from chat.Room) (show func(), err error) {
 	next, err := c.destination(in, from)
 	if err == nil && next.State != chat.Joined && next.State != chat.Archived {
-		err = chat.Errorf(chat.CodeUnreachable, "The room %s is not joined yet.", next.Name).
-			WithHint("Try again when /rooms shows it joined.")
+		err = chat.Errorf(chat.CodeUnreachable, "This node has not joined the room %s yet.", next.Name).
+			WithHint("Try again when /rooms shows the room as joined.")
 	}
 	if e := new(chat.Error); errors.As(err, &e) && c.print.pane != nil {
-		return nil, chat.Errorf(e.Code, "%s You still write in %s.", e.Message, quoted(from.Name)).
+		return nil, chat.Errorf(e.Code, "%s Your messages still go to %s.", e.Message, quoted(from.Name)).
 			WithHint("%s", e.Hint)
 	}
 	return func() {
@@ -41,12 +41,13 @@ func (c *commands) destination(in input, from chat.Room) (next chat.Room, err er
 		})
 		return next, err
 	case in.command == "/notes" && in.argument != "":
-		return next, chat.Errorf(chat.CodeInvalid, "/notes takes no text.").
-			WithHint("It goes to your notes; then write there.")
+		return next, chat.Errorf(chat.CodeInvalid, "/notes must be on a line by itself.").
+			WithHint("Enter /notes to switch to your notes, then type the text.")
 	case in.command == "/notes":
 		return c.node.OpenDirect(c.ctx, "", c.username, "")
 	case in.argument == "":
-		return next, chat.Errorf(chat.CodeInvalid, "/room needs the name of a room.").WithHint("/rooms lists them.")
+		return next, chat.Errorf(chat.CodeInvalid, "/room needs the name of a room.").WithHint(
+			"/rooms lists the rooms.")
 	}
 	return c.roomCalled(in.argument)
 }
@@ -63,8 +64,8 @@ func (c *commands) roomCalled(ref string) (chat.Room, error) {
 	case len(rooms) == 0:
 		return room, err
 	case slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Name != rooms[0].Name }):
-		return room, chat.Errorf(chat.CodeAmbiguous, "%s stands for %d rooms.", quoted(ref), len(rooms)).
-			WithHint("Write the name as /rooms does.")
+		return room, chat.Errorf(chat.CodeAmbiguous, "%s matches %d rooms.", quoted(ref), len(rooms)).
+			WithHint("Write the name exactly as /rooms shows it.")
 	}
 	return c.node.Room(c.ctx, rooms[0].Name)
 }

@@ -12,7 +12,7 @@ import (
 func RequestWords(room, name string) string { return words.Request(room, name) }
 
 func outsiderWords(names []string) string {
-	return "CAREFUL: somebody else was let into this conversation, and can read it: " + words.List(names) + "."
+	return "WARNING: somebody else has been added to this conversation, and can read it: " + words.List(names) + "."
 }
 
 // privateWords returns the room list's label for a direct conversation or for notes.

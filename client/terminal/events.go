@@ -30,7 +30,9 @@ func (p *Printer) attached(a client.Attached, index uint64) {
 	}
 	p.status(text)
 	if a.FinalIndex < index {
-		p.status(fmt.Sprintf("this node has %d of %d final messages; new ones appear when it has the rest", a.FinalIndex, index))
+		p.status(fmt.Sprintf(
+			"this node has %d of %d final messages; new messages will appear once it "+
+				"has caught up", a.FinalIndex, index))
 	}
 }
 

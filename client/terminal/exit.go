@@ -49,7 +49,8 @@ func (s *session) tellUndelivered() {
 		hasReaders := r.Members > 1 && r.Kind != chat.Notes || r.Kind == chat.Direct
 		alone := r.Online <= 1 && r.PhonesHere == 0
 		if hasReaders && alone && !slices.ContainsFunc(r.Mailboxes, takes) {
-			s.print.status("Nobody else has your last message in " + r.Name + " yet. Leave the node running: it sends the message when somebody can be reached.")
+			s.print.status(
+				"Nobody else has received your last message in " + r.Name + " yet. Leave the node running: it sends the message when somebody can be reached.")
 		}
 	}
 }
@@ -66,7 +67,7 @@ func (s *session) unfinished() error {
 	})
 	var undone []string
 	if len(commands) > 0 {
-		undone = append(undone, "Not known to be done: "+s.names(commands)+".")
+		undone = append(undone, "These commands may not have completed: "+s.names(commands)+".")
 	}
 	replayCutShort := s.expired && s.cfg.Replay && !s.listener.caughtUp
 	if replayCutShort && s.console == nil {
@@ -75,9 +76,10 @@ func (s *session) unfinished() error {
 	if len(undone) == 0 {
 		return s.unfinishedMessages()
 	}
-	hint := "See whether the node and other members can be reached: tertulia status. --wait gives them more time."
+	hint := "Check that the node and other members can be reached: tertulia status. Use --wait to wait longer."
 	if s.console != nil && !slices.ContainsFunc(commands, func(in input) bool { return in.command != "/get" }) {
-		hint = "A new chat numbers the messages anew. Find the file with /search NAME, and /get it again; what has arrived is kept."
+		hint = "Message numbers change when chat restarts. Find the file with /search NAME, and /get it again; the " +
+			"part already downloaded is kept."
 	}
 	if told, ok := errors.AsType[*chat.Error](s.unfinishedMessages()); ok {
 		undone, hint = append(undone, told.Message), cmp.Or(told.Hint, hint)
@@ -127,16 +129,17 @@ func (s *session) unsent(lines []input, refused string) error {
 	if len(lines) > 1 {
 		count = fmt.Sprintf("%d messages are", len(lines))
 	}
-	hint := "Send them again with the same client_id: messages that had arrived are not repeated."
+	hint := "Send the messages again with the same client_id; those that already arrived are not duplicated."
 	if !s.cfg.JSON {
-		hint = "See what arrived with: tertulia history --tentative --last 20"
+		hint = "Check which messages arrived with: tertulia history --tentative --last 20"
 	}
 	switch {
 	case s.node.Keeps():
 		if s.cfg.UntilFinal {
 			goal = "final"
 		}
-		hint = "Do not send them again: they are kept here, and go out with the next `chat` to this node."
+		hint = "Do not send the messages again: they are saved on this computer, and are sent the next time you run " +
+			"`chat` with this node."
 	case s.cfg.UntilFinal:
 		goal = "final"
 		hint = "A message on the node becomes final when enough members can be reached; see: tertulia status. " + hint
@@ -144,7 +147,7 @@ func (s *session) unsent(lines []input, refused string) error {
 	if !s.ended && s.full() && s.console == nil {
 		refused += fmt.Sprintf(" The input after %s was not read.", s.named(lines[len(lines)-1]))
 	}
-	text := fmt.Sprintf("%s not known to be %s: %s. %s", count, goal, s.names(lines), strings.TrimSpace(refused))
+	text := fmt.Sprintf("%s not confirmed as %s: %s. %s", count, goal, s.names(lines), strings.TrimSpace(refused))
 	return chat.Errorf(chat.CodeUnreachable, "%s", strings.TrimSpace(text)).WithHint("%s", hint)
 }
 

@@ -48,7 +48,7 @@ type transfers struct {
 // send uploads a local file and sends it with d. The returned function prints the result and calls done.
 func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, chat.Sent)) (show func(), err error) {
 	if in.argument == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the file to send.", in.command)
+		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the path of the file to send.", in.command)
 	}
 	path := in.path(in.argument)
 	file, err := os.Open(path)
@@ -111,12 +111,13 @@ func notCleaned(path string, why chat.Uncleaned) error {
 	case chat.UncleanedFormat:
 		what = "this kind of file"
 	case chat.UncleanedDamaged:
-		what = "a file that is damaged"
+		what = "a damaged file"
 	case chat.UncleanedPart:
 		what = "all of its parts, such as subtitles"
 	}
-	return chat.Errorf(chat.CodeInvalid, "%s was not sent: place and camera data cannot be removed from %s.", filepath.Base(path), what).
-		WithHint("/original PATH sends it as it is.")
+	return chat.Errorf(chat.CodeInvalid,
+		"%s was not sent: location and camera data cannot be removed from %s.", filepath.Base(path), what).
+		WithHint("Use /original PATH to send the file unchanged.")
 }
 
 // path converts a path as written in the input line to a file system path.
@@ -129,7 +130,7 @@ func (in input) path(text string) string {
 
 func unreadable(path string, err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
-		return chat.Errorf(chat.CodeNotFound, "There is no file %s.", path)
+		return chat.Errorf(chat.CodeNotFound, "The file %s does not exist.", path)
 	}
 	return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("The file %s cannot be read.", path), Err: err}
 }
@@ -138,7 +139,7 @@ func unreadable(path string, err error) error {
 func (t *transfers) get(in input, room chat.Room) (show func(), err error) {
 	begun := sync.OnceFunc(func() {
 		if t.print.pane != nil {
-			t.post(t.ctx, func() { t.print.status("the file is saved as soon as it is here") })
+			t.post(t.ctx, func() { t.print.status("the file will be saved as soon as it is downloaded") })
 		}
 	})
 	if now, _ := t.node.Room(t.ctx, room.ID); now.Online > 1 { // the first piece may be on its way
@@ -156,7 +157,7 @@ func (t *transfers) get(in input, room chat.Room) (show func(), err error) {
 func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(), err error) {
 	id, path, _ := strings.Cut(in.argument, " ")
 	if id == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/get needs the message that the file comes with.")
+		return nil, chat.Errorf(chat.CodeInvalid, "/get needs the number or id of the message with the file.")
 	}
 	info, err := t.node.Info(t.ctx, room.ID, id)
 	if err != nil {
@@ -170,7 +171,7 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 		return nil, chat.ErrDeleted
 	}
 	if f == nil {
-		return nil, chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
+		return nil, chat.Errorf(chat.CodeNotFound, "This message has no attached file.")
 	}
 	path = in.path(strings.TrimSpace(path))
 	if path == "" {
@@ -213,8 +214,8 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 // vacant returns an error if path exists. message is the number or id given to /get, for the hint.
 func vacant(path, message string) error {
 	if _, err := os.Lstat(path); err == nil {
-		return chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).
-			WithHint("Save it under another name: /get %s NAME", message)
+		return chat.Errorf(chat.CodeConflict, "The file %s already exists.", path).
+			WithHint("Save the file under another name: /get %s NAME", message)
 	}
 	return nil
 }
@@ -302,11 +303,11 @@ func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func
 // cancelFile ends the fetch of a file. A /get that waits for it fails.
 func (t *transfers) cancelFile(id string, room chat.Room) (show func(), err error) {
 	if id == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/cancel needs the message that the file comes with.")
+		return nil, chat.Errorf(chat.CodeInvalid, "/cancel needs the number or id of the message with the file.")
 	}
 	return func() {
 		if !t.print.JSON {
-			t.print.status("the file is not being fetched any more")
+			t.print.status("the download has been cancelled")
 		}
 	}, t.node.CancelFile(t.ctx, room.ID, id)
 }
@@ -318,9 +319,9 @@ func (p *Printer) sentFile(s chat.Sent, name string, uncleaned chat.Uncleaned, u
 		line.Uncleaned, line.Unmailed = uncleaned, unmailed
 		p.json(line)
 	case unmailed == mailboxFull:
-		p.status(name + " does not wait at the mailbox: it has no space. Stay online until the others have the file.")
+		p.status(name + " was not stored because the mailbox is full. Stay online until the others have the file.")
 	case unmailed == mailboxPending:
-		p.status(name + " has not reached the mailbox yet. Stay online until it has.")
+		p.status(name + " has not reached the mailbox yet. Stay online until the upload is complete.")
 	}
 }
 
@@ -334,7 +335,7 @@ func (p *Printer) stalled(line fileLine, f *chat.File) {
 		p.json(line)
 		return
 	}
-	p.status("nothing of " + f.Name + " arrives: waiting for a member that has it")
+	p.status("the download of " + f.Name + " has stalled: waiting for a member who has the file")
 }
 
 func (p *Printer) saved(id string, f *chat.File, path string) {

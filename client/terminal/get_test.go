@@ -51,7 +51,7 @@ func TestGetToExistingFileIsRejectedBeforeDownload(t *testing.T) {
 		t.Errorf("it promises the file:\n%s", got)
 	}
 	p.press("/get 1 b.txt" + enter)
-	p.until("the file is saved as soon as it is here")
+	p.until("the file will be saved as soon as it is downloaded")
 }
 
 func TestGetCommandShowsProgressAndResumeHintOnInterrupt(t *testing.T) {
@@ -61,7 +61,7 @@ func TestGetCommandShowsProgressAndResumeHintOnInterrupt(t *testing.T) {
 	p := sit(t, apitest.Serve(t, n), 100, 20)
 	p.until("  1 Bob: the plan")
 	p.press("/get 1 b.txt" + enter)
-	p.until("the file is saved as soon as it is here")
+	p.until("the file will be saved as soon as it is downloaded")
 	n.here.Store(1 << 19)
 	p.until("plan.pdf: " + chat.SizeText(1<<19) + " of " + chat.SizeText(1<<20))
 	p.press(ctrlC)
@@ -80,7 +80,7 @@ func (n *forgetfulNode) SendAll(ctx context.Context, drafts []chat.Draft) []chat
 	outcomes := n.Node.SendAll(ctx, drafts)
 	for i, d := range drafts {
 		if _, again := n.asked.LoadOrStore(d.ClientID, true); !again {
-			outcomes[i] = chat.Outcome{Err: chat.Errorf(chat.CodeUnreachable, "The node does not answer.")}
+			outcomes[i] = chat.Outcome{Err: chat.Errorf(chat.CodeUnreachable, "The node is not responding.")}
 		}
 	}
 	return outcomes

@@ -43,7 +43,7 @@ func GrantWords(g chat.Grant) string {
 		used = "used on " + zone.Local(g.Used).Format(minuteLayout)
 	}
 	if g.Owner {
-		what = ", an owner"
+		what = ", with owner rights"
 	}
 	if g.Room != "" {
 		what = " in " + Escape(g.Room)
@@ -56,9 +56,9 @@ const minuteLayout = "2 January 2006 at 15:04"
 // endWords formats the expiry of a grant or invite. The zero time means never.
 func endWords(t time.Time) string {
 	if t.IsZero() {
-		return "never ends"
+		return "never expires"
 	}
-	return "ends on " + zone.Local(t).Format(minuteLayout)
+	return "expires on " + zone.Local(t).Format(minuteLayout)
 }
 
 // timeOrNone returns a time for JSON, and "" for the zero time.

@@ -62,8 +62,9 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		name, argument, _ := strings.Cut(line[1:], " ")
 		return input{command: "/" + name, meant: intended("/" + name), argument: strings.TrimSpace(argument)}, true
 	case jsonMode && array.MatchString(line):
-		return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A JSON array was not sent.").
-			WithHint("Write each of its objects on a line, as jq -c '.[]' does.")}, true
+		return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid,
+			"The line was not sent, because JSON arrays are not supported.").
+			WithHint("Write each object on its own line, for example with jq -c '.[]'.")}, true
 	case jsonMode && strings.HasPrefix(line, "{"):
 		return parseObject(line), true
 	}
@@ -88,7 +89,7 @@ func parseObject(line string) input {
 	if err := json.Unmarshal([]byte(line), &said); err != nil {
 		return input{
 			text: quote(line),
-			problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
+			problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not valid JSON and was not sent.").
 				WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`),
 		}
 	}
@@ -110,8 +111,8 @@ func parseObject(line string) input {
 		return input{
 			text:     quote(line),
 			clientID: said.ClientID,
-			problem: chat.Errorf(chat.CodeInvalid, "A JSON line asks for several things, and none was done.").
-				WithHint("Write a line for each."),
+			problem: chat.Errorf(chat.CodeInvalid, "A JSON line contains more than one action, so it was ignored.").
+				WithHint("Put each action on a separate line."),
 		}
 	case said.Hide != "":
 		return input{command: "/hide", argument: said.Hide, clientID: said.ClientID}

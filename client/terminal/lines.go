@@ -78,7 +78,7 @@ func MemberWords(m chat.Member) string {
 	}
 	switch {
 	case m.Creator:
-		text += ", made the room"
+		text += ", created the room"
 	case m.Admin > 0:
 		text += ", administrator"
 	}

@@ -164,7 +164,7 @@ func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 func (l *listener) nowAttached(a client.Attached, index uint64) {
 	l.attached = true
 	if l.console != nil && l.console.pane.welcomed {
-		l.print.status("connected again")
+		l.print.status("reconnected")
 		return
 	}
 	if !l.cfg.Quiet {

@@ -94,10 +94,12 @@ func (p *Printer) warnOfName(m chat.Message) {
 	known, before := "whom you know", ""
 	switch m.Namesake {
 	case chat.NamesakeVerified:
-		known, before = "whom you verified", "CAREFUL: "
+		known, before = "whom you verified", "WARNING: "
 	case chat.NamesakeKnown:
 	case chat.NamesakeOwn:
-		p.status(fmt.Sprintf("somebody wrote under your name, %s. If it was not you at another computer, see who it was: tertulia members %.12s", m.Sender, m.RoomID))
+		p.status(fmt.Sprintf(
+			"somebody sent a message under your name, %s. If it was not you on another computer, check who it was: "+
+				"tertulia members %.12s", m.Sender, m.RoomID))
 		return
 	default:
 		return

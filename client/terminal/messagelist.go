@@ -30,8 +30,9 @@ func splitMessageList(argument string) (messages []string, rest string) {
 func (c *commands) hide(argument string, room chat.Room) (show func(), err error) {
 	ids, rest := splitMessageList(argument)
 	if len(ids) == 0 || rest != "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/hide needs messages, with only commas between them.").
-			WithHint("As in: /hide 12,14")
+		return nil, chat.Errorf(chat.CodeInvalid,
+			"/hide needs message numbers or ids, separated by commas without spaces.").
+			WithHint("Example: /hide 12,14")
 	}
 	return func() {
 		if c.print.pane != nil {
@@ -40,7 +41,7 @@ func (c *commands) hide(argument string, room chat.Room) (show func(), err error
 		if c.print.JSON {
 			c.print.reply("hide", room, reply{ID: strings.Join(ids, ",")})
 		} else {
-			c.print.status(count(uint64(len(ids)), "message") + " deleted on this node alone")
+			c.print.status(count(uint64(len(ids)), "message") + " deleted on this node only")
 		}
 	}, c.node.Hide(c.ctx, room.ID, ids)
 }
@@ -58,8 +59,8 @@ func (p *pane) hide(ids []string) {
 func (s *session) forward(in input, room chat.Room) (show func(), err error) {
 	ids, name := splitMessageList(in.argument)
 	if len(ids) == 0 || name == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/forward needs messages and a room.").
-			WithHint("As in: /forward 12,14 club")
+		return nil, chat.Errorf(chat.CodeInvalid, "/forward needs message numbers or ids, and a room.").
+			WithHint("Example: /forward 12,14 club")
 	}
 	to, err := s.node.Room(s.ctx, name)
 	if chat.CodeOf(err) == chat.CodeNotFound && strings.EqualFold(name, chat.NotesName) {

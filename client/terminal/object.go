@@ -73,7 +73,8 @@ func (o *jsonJoiner) add(line string, problem *input) {
 		o.flush()
 		o.send(input{
 			text: quote(line),
-			problem: chat.Errorf(chat.CodeInvalid, "A line belongs to a refused JSON object and was not sent.").
+			problem: chat.Errorf(chat.CodeInvalid,
+				"A line was not sent, because it is part of a rejected JSON object.").
 				WithHint("Write each object on one line, of at most %d bytes.", maxLineBytes),
 		})
 	case o.pretty:

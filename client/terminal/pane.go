@@ -299,7 +299,7 @@ func (p *pane) idOf(number string) (string, *chat.Error) {
 		return "", chat.Errorf(chat.CodeNotFound, "There is no message to read yet.")
 	case i == nil:
 		return "", chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).
-			WithHint("The number stands between the time and the name.")
+			WithHint("A message's number is shown between the time and the sender's name.")
 	case i.ID == "":
 		return "", chat.Errorf(chat.CodeBusy, "Message %d has not been sent yet.", n)
 	}

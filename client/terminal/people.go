@@ -27,7 +27,7 @@ func withPerson(in input, room chat.Room, f func(where string) error) error {
 func (c *commands) block(in input, room chat.Room) (show func(), err error) {
 	blocked, words := in.command == "/block", " is not blocked"
 	if blocked {
-		words = " is blocked; /unblock ends that"
+		words = " is blocked; use /unblock to undo this"
 	}
 	err = withPerson(in, room, func(where string) error {
 		return c.node.SetBlocked(c.ctx, where, in.argument, blocked)
@@ -62,8 +62,11 @@ func (c *commands) answer(in input, room chat.Room) (show func(), err error) {
 	case len(requests) == 0:
 		return c.answerNewcomer(in, room)
 	case len(requests) > 1 || knocks:
-		return nil, chat.Errorf(chat.CodeAmbiguous, "Several who ask are called %s.", quoted(in.argument)).
-			WithHint("Name a direct conversation by its id in /rooms. Answer a newcomer with `tertulia members %s`.", in.command[1:])
+		return nil, chat.Errorf(chat.CodeAmbiguous,
+			"There are several requests from people called %s.", quoted(in.argument)).
+			WithHint(
+				"For a direct conversation, use its id from /rooms. "+
+					"For a request to join, use `tertulia members %s`.", in.command[1:])
 	}
 	return c.answerRequest(requests[0], in.command == "/accept", requests[0].ID == room.ID)
 }
@@ -81,7 +84,7 @@ func (c *commands) answerRequest(request chat.Room, accept, open bool) (show fun
 	case accept && open:
 		to, words = "accept", " is accepted"
 	case accept:
-		to, words = "accept", " is accepted; to write there: /room "+request.ID[:min(12, len(request.ID))]
+		to, words = "accept", " is accepted; to open the conversation: /room "+request.ID[:min(12, len(request.ID))]
 	case open:
 		move, err = c.changeRoom(input{command: "/notes"}, request)
 	}

@@ -200,5 +200,5 @@ func (p *Printer) replyHelp() {
 	for _, c := range commandHelp {
 		p.status(fmt.Sprintf("%-24s %s", c.usage, c.what))
 	}
-	p.status("Anything else is a message; // begins a message with a slash.")
+	p.status("Any other line is sent as a message. To start a message with a slash, type //.")
 }

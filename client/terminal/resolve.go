@@ -17,8 +17,9 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 	first, _, _ := strings.Cut(in.argument, " ")
 	isNumber := first != "" && strings.Trim(first, "0123456789") == ""
 	if p == nil && namesMessage[in.command] && isNumber {
-		return chat.Errorf(chat.CodeNotFound, "Messages have numbers only at a terminal, so %s names none.", first).
-			WithHint("Name the message by its id, which tertulia history --json shows.")
+		return chat.Errorf(chat.CodeNotFound,
+			"Message numbers such as %s only work in an interactive terminal.", first).
+			WithHint("Use the message's id instead, which tertulia history --json shows.")
 	}
 	switch in.command {
 	case "/read", "/confirmations":
@@ -29,8 +30,8 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 		name, text, _ := strings.Cut(in.argument, " ")
 		text = strings.TrimSpace(text)
 		if text == "" {
-			return chat.Errorf(chat.CodeInvalid, "/reply needs a message and your answer to it.").
-				WithHint("As in: /reply 12 I agree.")
+			return chat.Errorf(chat.CodeInvalid, "/reply needs a message number or id, and the text of your reply.").
+				WithHint("Example: /reply 12 I agree.")
 		}
 		*in = input{text: text, replyTo: name}
 	case "/get", "/cancel":
@@ -99,12 +100,13 @@ func (in *input) change() *chat.Error {
 	case in.command == "/react" && name != "":
 		changed.kind, changed.text = chat.KindReacted, cmp.Or(text, "👍")
 	case in.command == "/edit":
-		return chat.Errorf(chat.CodeInvalid, "/edit needs a message and what it says from now on.").
-			WithHint("As in: /edit 12 See you at eight.")
+		return chat.Errorf(chat.CodeInvalid, "/edit needs a message number or id, and the new text.").
+			WithHint("Example: /edit 12 See you at eight.")
 	case wordless[in.command] != "":
-		return chat.Errorf(chat.CodeInvalid, "%s needs one message.", in.command).WithHint("As in: %s 12", in.command)
+		return chat.Errorf(chat.CodeInvalid,
+			"%s needs exactly one message number or id.", in.command).WithHint("Example: %s 12", in.command)
 	default:
-		return chat.Errorf(chat.CodeInvalid, "/react needs a message.").WithHint("As in: /react 12 👍")
+		return chat.Errorf(chat.CodeInvalid, "/react needs a message number or id.").WithHint("Example: /react 12 👍")
 	}
 	*in = changed
 	return nil

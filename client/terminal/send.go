@@ -114,7 +114,8 @@ func (s *session) refuse(in input, why error) {
 func (s *session) refuseAfterFailedSwitch(in input) bool {
 	astray := s.switchFailed && (in.command == "" || in.transfer != nil)
 	if astray {
-		s.refuse(in, chat.Errorf(chat.CodeInvalid, "Left out, because the change of room before it has failed: %s", s.named(in)))
+		s.refuse(in, chat.Errorf(chat.CodeInvalid,
+			"Not sent, because the preceding room switch failed: %s", s.named(in)))
 	}
 	return astray
 }

@@ -139,7 +139,10 @@ func (s *session) end(quit bool) {
 		s.after(s.cfg.Wait, s.expire)
 	}
 	if s.console != nil {
-		s.after(slowWait, func() { s.print.status("leaving as soon as everything is sent; Ctrl-C leaves now") })
+		s.after(slowWait, func() {
+			s.print.status(
+				"quitting as soon as all messages are sent; press Ctrl-C to quit now")
+		})
 	}
 }
 

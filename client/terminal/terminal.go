@@ -63,7 +63,8 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 		print.status(joiningWords(room))
 		if room.Waiting.Reason == chat.WaitApproval && !told {
 			told = true
-			print.status("The chat begins then. Ctrl-C leaves it; joining goes on.")
+			print.status(
+				"The chat starts once you are approved. Ctrl-C quits the chat, but the node keeps trying to join.")
 		}
 	})
 	if err != nil {
@@ -71,7 +72,7 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 	}
 	if room.State == chat.Joining {
 		reason := WaitingWords(room.ID, room.Waiting)
-		return chat.Errorf(chat.CodeUnreachable, "The room %s is still being joined. %s", room.Name, reason).
+		return chat.Errorf(chat.CodeUnreachable, "This node is still joining the room %s. %s", room.Name, reason).
 			WithHint("Wait longer with --wait.")
 	}
 	ctx, cancel := context.WithCancel(ctx)

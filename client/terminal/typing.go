@@ -14,7 +14,7 @@ func (s *session) openConsole(c *Console) error {
 	if err != nil {
 		return &chat.Error{
 			Code:    chat.CodeInternal,
-			Message: "The terminal does not send single keys.",
+			Message: "The terminal cannot be switched to raw input mode.",
 			Hint:    "Try: TERM=dumb tertulia chat",
 			Err:     err,
 		}
@@ -89,8 +89,9 @@ func (s *session) enterLine(line string) {
 	switch {
 	case !ok:
 	case s.full():
-		busy := chat.Errorf(chat.CodeBusy, "%d messages wait for the node already; this one was not taken.", maxQueue)
-		s.print.problem(busy.WithHint("The arrow up brings it back."), "")
+		busy := chat.Errorf(chat.CodeBusy,
+			"This message was not sent, because %d messages are already waiting for the node.", maxQueue)
+		s.print.problem(busy.WithHint("Press the Up arrow key to get the message back."), "")
 	case in.quits():
 		s.end(true)
 	case in.command == "/help": // works even while the node is unreachable

@@ -10,7 +10,8 @@ import (
 )
 
 func uploadWarning(file string) (message, hint string) {
-	return fmt.Sprintf("No member has all of %s yet.", file), "Stay online until somebody has downloaded it."
+	return fmt.Sprintf("No member has fully downloaded %s yet.", file),
+		"Stay online until somebody has downloaded the file."
 }
 
 // mailWait is how long to wait for a file to reach a mailbox before warning the sender.

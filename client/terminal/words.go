@@ -41,7 +41,7 @@ const progressInterval = 5 * time.Second
 func joiningWords(room chat.Room) string {
 	text := WaitingWords(room.ID, room.Waiting)
 	if p := room.Progress; room.Waiting.Reason == chat.WaitHistory && p.Want > 0 {
-		text += fmt.Sprintf(" %d of %d entries are here.", p.Have, p.Want)
+		text += fmt.Sprintf(" %d of %d entries have been downloaded.", p.Have, p.Want)
 	}
 	return text
 }

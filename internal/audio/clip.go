@@ -46,7 +46,7 @@ var (
 	ErrFormat  error = chat.Errorf(chat.CodeInvalid,
 		"A voice message must be an uncompressed WAV file or an Ogg Opus file.").WithHint("Send it as a file instead.")
 	ErrTooLong error = chat.Errorf(chat.CodeInvalid,
-		"A voice message can last 30 minutes and take 32 MB at most.").WithHint("Send it as a file instead.")
+		"A voice message can be at most 30 minutes long and 32 MB in size.").WithHint("Send it as a file instead.")
 	ErrWAVRange error = chat.Errorf(chat.CodeInvalid,
 		"A WAV file must have 1 to 8 channels at 8 to 192 kHz.").WithHint("Send it as a file instead.")
 )

@@ -25,12 +25,13 @@ var (
 	errNoSpeaker = chat.Errorf(chat.CodeNotFound, "No speaker or headphones were found.").
 			WithHint("Check the sound settings of this computer.")
 
-	errNoMicrophone = chat.Errorf(chat.CodeNotFound, "No microphone was found, or Tertulia may not use it.").
-			WithHint("Check the sound settings of this computer.")
+	errNoMicrophone = chat.Errorf(chat.CodeNotFound,
+		"No microphone was found, or Tertulia does not have permission to use it.").
+		WithHint("Check the sound settings of this computer.")
 
 	// macOS opens a microphone that the program may not use, and delivers zeros.
 	errSilence error = chat.Errorf(chat.CodeNotFound, "The microphone has recorded only silence.").
-			WithHint("Check that it is not muted, and that Tertulia may use it.")
+			WithHint("Check that the microphone is not muted, and that Tertulia has permission to use it.")
 
 	errMicrophoneLost error = chat.Errorf(chat.CodeNotFound, "The microphone has stopped working.").
 				WithHint("Check the sound settings of this computer.")

@@ -46,23 +46,25 @@ func explain(cfg Config, err error) Failure {
 	switch {
 	case problem.Type == acme.ProblemTypeRateLimited, problem.Status == http.StatusTooManyRequests:
 		return failure(RateLimit,
-			"The authority has had too many requests for %s or from this address. Wait; a restart does not help.",
+			"The certificate authority has received too many requests for %s or from this address. "+
+				"Wait for its rate limit to reset; restarting does not help.",
 			cfg.Name)
 	case problem.Type == acme.ProblemTypeCAA:
-		return failure(DNS, "Allow the authority in the CAA records of %s.", cfg.Name)
+		return failure(DNS, "Allow the certificate authority in the CAA records of %s.", cfg.Name)
 	case isLookupFailure(problem):
 		return failure(DNS, "Give %s an A or AAAA record with this computer's public address.", cfg.Name)
 	case isConnectionFailure(problem):
 		return failure(ClosedPort,
-			"TCP port %s of %s must lead to this node, which uses %s. "+
-				"Check the firewall, the router, other web servers, and that every A and AAAA record points here.",
+			"TCP port %s of %s must be routed to this node, which listens on %s. "+
+				"Check the firewall, the router and other web servers, and that every A and AAAA record points to "+
+				"this computer.",
 			Port, cfg.Name, cfg.Listen)
 	case strings.Contains(err.Error(), "could not start listener"): // certmagic has no type for this error
 		return failure(ClosedPort,
 			"The node cannot listen on %s. On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE.",
 			cfg.Listen)
 	case refused:
-		return failure(Authority, "The authority at %s refused the request.", cfg.Authority)
+		return failure(Authority, "The certificate authority at %s refused the request.", cfg.Authority)
 	case unreachable:
 		return failure(Authority, "Check that this computer can reach %s and trusts its certificate.", cfg.Authority)
 	}

@@ -34,7 +34,7 @@ func TestErrorMessagesAndHintsMatchExpectedTextInBothLanguages(t *testing.T) {
 		"no arguments": {e("The message is empty."), "The message is empty.|", "A mensagem está vazia.|"},
 		"wrapped":      {fmt.Errorf("send: %w", e("The message is empty.")), "The message is empty.|", "A mensagem está vazia.|"},
 		"English words": {
-			e("%s has %d characters.", "The room's name", 70).WithHint("Enter at most %d.", 64),
+			e("%s has %d characters.", "The room's name", 70).WithHint("Enter at most %d characters.", 64),
 			"The conversation’s name has 70 characters.|Enter at most 64.", "O nome da conversa tem 70 caracteres.|Digite no máximo 64.",
 		},
 		"people's texts and names": {
@@ -50,11 +50,12 @@ func TestErrorMessagesAndHintsMatchExpectedTextInBothLanguages(t *testing.T) {
 			"This invite expired on 3 March 2026 at 09:05.|", "Este convite expirou em 03/03/2026, às 09:05.|",
 		},
 		"a command is reworded": {
-			e("%s could not be let in.", "Ana").WithHint("Make a new invite: tertulia invite"),
+			e("%s could not be let in.", "Ana").WithHint("Create a new invite: tertulia invite"),
 			"Ana could not be let in.|Make a new invite.", "Não foi possível deixar Ana entrar.|Crie um novo convite.",
 		},
 		"a command is left out": {
-			e("%s is you.", "Ana").WithHint("Say so with --username %s.", "Ana"), "Ana is you.|", "Ana é você.|",
+			e("%s is you.", "Ana").WithHint(
+				"Specify the owner with --username %s.", "Ana"), "Ana is you.|", "Ana é você.|",
 		},
 		"an older node": {
 			&chat.Error{Message: "Ana is you.", Hint: "Say so with --username Ana."}, "Ana is you.|", "Ana is you.|",

@@ -21,7 +21,7 @@ type Language string
 // English is the language of the source code, and the fallback for missing translations.
 const English Language = "en"
 
-// Portuguese is the tag of Brazilian Portuguese.
+// Portuguese is the tag of Brazilian Portuguese. Only tests need to name it.
 const Portuguese Language = "pt-BR"
 
 // Languages returns the supported languages: English, and then the others in the order of their tags.

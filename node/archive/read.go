@@ -100,7 +100,10 @@ func withFormats(err error) error {
 	if !ok {
 		return err
 	}
-	return told.WithHint("Tertulia reads its own json and jsonl exports, the JSON histories of the two older programs, WhatsApp’s text export, Telegram’s result.json and Slack’s export. For the last three, use the window or the import command; the API does not read them.")
+	return told.WithHint(
+		"Tertulia can import its own json and jsonl exports, the JSON histories of its two predecessors, WhatsApp’s " +
+			"text export, Telegram’s result.json and Slack’s export. " +
+			"For the last three, use the window or the import command; the API does not support them.")
 }
 
 // next returns the next line, or io.EOF when there is none.
@@ -116,7 +119,8 @@ func (r *reader) next() (Line, error) {
 	}
 	r.read++
 	if charset.CheckJSON(object) != nil {
-		return Line{}, r.wrong("has half of a character", "The text was cut or damaged. Write that place again.")
+		return Line{}, r.wrong(
+			"contains an incomplete Unicode character", "The text is truncated or damaged. Retype the affected part.")
 	}
 	var compact bytes.Buffer
 	err := json.Compact(&compact, object)
@@ -132,10 +136,12 @@ func (r *reader) next() (Line, error) {
 	case !known && r.read == 1:
 		return Line{}, errNoHistory
 	case ok && bad.Field != "":
-		return Line{}, chat.Errorf(chat.CodeInvalid, "Message %d (line %d) has a %s as its %q.",
+		return Line{}, chat.Errorf(chat.CodeInvalid,
+			"Message %d (line %d) has a value of the wrong type (%s) in the field %q.",
 			r.read, r.line(), bad.Value, bad.Field)
 	}
-	return Line{}, r.wrong("is not a message", "A message is a JSON object with type, sender, message, timestamp and msg_id.")
+	return Line{}, r.wrong(
+		"is not a valid message", "A message must be a JSON object with type, sender, message, timestamp and msg_id.")
 }
 
 // end checks that the file is properly terminated, and returns io.EOF if so.
@@ -146,7 +152,8 @@ func (r *reader) end() error {
 		}
 		r.array = false
 		if r.objects.More() {
-			return r.wrong("is not the last thing in the file", "The file goes on after the end of its array.")
+			return r.wrong("is followed by unexpected data",
+				"The file contains more data after the end of the JSON array.")
 		}
 	}
 	if _, err := r.objects.Token(); !errors.Is(err, io.EOF) { // More reports neither errors nor a stray bracket
@@ -165,21 +172,23 @@ func (r *reader) wrong(what, hint string) error {
 // mistake converts a decoding error into a message for users, with the position in the file.
 func (r *reader) mistake(err error) error {
 	if limit, ok := errors.AsType[tooLarge](err); ok {
-		return chat.Errorf(chat.CodeInvalid, "Message %d (after line %d) has more than %d MB.",
+		return chat.Errorf(chat.CodeInvalid, "Message %d (after line %d) is larger than %d MB.",
 			r.read+1, r.line(), int(limit>>20)).
-			WithHint("A message may have %d bytes of text. Shorten it in the file.", chat.MaxTextBytes)
+			WithHint(
+				"The text of a message can be at most %d bytes long. "+
+					"Shorten the message in the file.", chat.MaxTextBytes)
 	}
 	if told, ok := errors.AsType[*chat.Error](err); ok {
 		return told
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return chat.Errorf(chat.CodeInvalid, "The file ends in the middle, after message %d (line %d).",
+		return chat.Errorf(chat.CodeInvalid, "The file ends unexpectedly after message %d (line %d).",
 			r.read, r.line()).
-			WithHint("It was not copied whole. Copy or export it again.")
+			WithHint("The file may have been only partly copied. Copy or export it again.")
 	}
 	if bad, ok := errors.AsType[*json.SyntaxError](err); ok {
 		offset := max(bad.Offset, r.objects.InputOffset())
-		err := chat.Errorf(chat.CodeInvalid, "Line %d is not JSON: %s.", r.text.at(offset), bad)
+		err := chat.Errorf(chat.CodeInvalid, "Line %d is not valid JSON: %s.", r.text.at(offset), bad)
 		if r.read == 0 {
 			return withFormats(err)
 		}

@@ -83,9 +83,9 @@ func (r *Record) looksLikeRecord(first bool) bool {
 // position in the file, for the error message.
 func (r *Record) CheckLimits(number int) error {
 	if len(r.Message) > chat.MaxTextBytes {
-		return chat.Errorf(chat.CodeInvalid, "Message %d has %d bytes of text. A message may have %d.",
+		return chat.Errorf(chat.CodeInvalid, "Message %d has %d bytes of text, but the limit is %d.",
 			number, len(r.Message), chat.MaxTextBytes).
-			WithHint("It begins with “%.40s”. Shorten it in the file.", r.Message)
+			WithHint("The message begins with “%.40s”. Shorten it in the file.", r.Message)
 	}
 	return nil
 }

@@ -50,7 +50,7 @@ func ParseAttach(s string, now time.Time) (Attach, error) {
 		version: attachVersion,
 		name:    "attach link",
 		read:    readAttach,
-		none:    "An attach link begins with %q. On the other computer, make one with: tertulia attach-link",
+		none:    "An attach link begins with %q. On the other computer, create one with: tertulia attach-link",
 	})
 	if err == nil {
 		return a, expired("attach link", a.Expires, now)
@@ -78,8 +78,8 @@ func parseAttachLinks(s string, now time.Time) ([]Attach, error) {
 		return nil, err
 	}
 	if len(texts) > maxAttachLinks {
-		return nil, chat.Errorf(chat.CodeInvalid, "These are %d attach links.", len(texts)).
-			WithHint("Use at most %d.", maxAttachLinks)
+		return nil, chat.Errorf(chat.CodeInvalid, "Too many attach links were given (%d).", len(texts)).
+			WithHint("Use at most %d links.", maxAttachLinks)
 	}
 	var links []Attach
 	for _, text := range texts {
@@ -97,7 +97,7 @@ func parseAttachLinks(s string, now time.Time) ([]Attach, error) {
 		if l.Username != links[0].Username {
 			return nil, chat.Errorf(chat.CodeConflict, "These attach links are for different people: %s and %s.",
 				links[0].Username, l.Username).
-				WithHint("Use links that were made with the same --username.")
+				WithHint("Use links that were created with the same --username.")
 		}
 	}
 	return links, nil

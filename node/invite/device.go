@@ -17,7 +17,7 @@ func (d Device) String() string { return Attach(d).write(deviceScheme) }
 // ParseDevice reads the first link code in s, as Parse reads an invite. It does not check expiry; the issuing
 // device does that.
 func ParseDevice(s string) (Device, error) {
-	const hint = "A link code begins with %q. On your other device, make one with: tertulia devices link"
+	const hint = "A link code begins with %q. On your other device, create one with: tertulia devices link"
 	a, err := find(s, form[Attach]{
 		scheme:  deviceScheme,
 		version: attachVersion,

@@ -82,14 +82,15 @@ func Parse(s string, now time.Time) (Link, error) {
 		version: version,
 		name:    "invite",
 		read:    read,
-		none:    "An invite begins with %q. Ask a member for one.",
+		none:    "An invite begins with %q. Ask a member for an invite.",
 	})
 	if err != nil && len(after(attachScheme, s)) > 0 {
 		return l, chat.Errorf(chat.CodeInvalid, "This is an attach link, not an invite: it lets a client use a node on another computer.").
 			WithHint("Use it with: tertulia chat --connect LINK")
 	}
 	if err != nil && len(after(deviceScheme, s)) > 0 {
-		return l, chat.Errorf(chat.CodeInvalid, "This is a link code, not an invite: it links a new device to one that you have.").
+		return l, chat.Errorf(chat.CodeInvalid,
+			"This is a link code, not an invite: it links a new device to one of your existing devices.").
 			WithHint("Use it with: tertulia devices join CODE")
 	}
 	if err != nil && len(after(mailboxScheme, s)) > 0 {

@@ -145,7 +145,7 @@ func parse[T any](s string, f form[T]) (link T, err error) {
 		return link, mistyped
 	}
 	if b[0] != f.version && hasChecksum(b) {
-		return link, chat.Errorf(chat.CodeInvalid, "This %s was made by a newer version.", f.name).
+		return link, chat.Errorf(chat.CodeInvalid, "This %s was created by a newer version of Tertulia.", f.name).
 			WithHint("Update Tertulia and try again.")
 	}
 	read, rest, ok := f.read(b[1:])

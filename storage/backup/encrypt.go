@@ -65,8 +65,9 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 	for _, text := range l.Recipients {
 		found, err := age.ParseRecipients(charset.NewReader(strings.NewReader(text)))
 		if err != nil {
-			return nil, chat.Errorf(chat.CodeInvalid, "%q is not the public key of a recipient.", text).WithCause(err).
-				WithHint("age-keygen makes a pair of keys. The public one begins with age1.")
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"%q is not a valid public key for a recipient.", text).WithCause(err).
+				WithHint("Create a key pair with age-keygen. The public key begins with age1.")
 		}
 		all = append(all, found...)
 	}
@@ -77,11 +78,11 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 func MaySave(name string, replace bool) error {
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
 		return chat.Errorf(chat.CodeConflict, "%s is a folder, not a file.", name).
-			WithHint("Name a file in it, such as %s.", filepath.Join(name, "tertulia.age"))
+			WithHint("Specify a file inside the folder, such as %s.", filepath.Join(name, "tertulia.age"))
 	}
 	if _, err := os.Lstat(name); err == nil && !replace {
-		return chat.Errorf(chat.CodeConflict, "There is already a file %s.", name).
-			WithHint("Take another name, or write over it with --replace.")
+		return chat.Errorf(chat.CodeConflict, "A file called %s already exists.", name).
+			WithHint("Choose another name, or overwrite the file with --replace.")
 	}
 	return nil
 }
@@ -136,12 +137,12 @@ func notWritten(name string, err error) error {
 	e := chat.Errorf(chat.CodeDisk, "The backup cannot be written to %s.", name).WithCause(err)
 	switch {
 	case storage.IsFull(err):
-		e = chat.Errorf(chat.CodeDisk, "The disk is full, so there is no backup in %s.", name).WithCause(err)
-		return e.WithHint("Free some space, or name a file on another disk.")
+		e = chat.Errorf(chat.CodeDisk, "The disk is full, so the backup was not saved to %s.", name).WithCause(err)
+		return e.WithHint("Free some space, or choose a file on another disk.")
 	case errors.Is(err, fs.ErrNotExist):
-		return e.WithHint("There is no folder %s.", filepath.Dir(name))
+		return e.WithHint("The folder %s does not exist.", filepath.Dir(name))
 	}
-	return e.WithHint("Look at the disk, and at who may write in %s.", filepath.Dir(name))
+	return e.WithHint("Check the disk and the write permissions of %s.", filepath.Dir(name))
 }
 
 // NeedsKey reports whether the backup in r needs a secret key rather than a passphrase. It does not advance
@@ -150,8 +151,8 @@ func NeedsKey(r *bufio.Reader) (bool, error) {
 	head, _ := r.Peek(len(ageHead) + len(passphraseHead)) // a short file yields a short head
 	rest, ok := strings.CutPrefix(string(head), ageHead)
 	if !ok {
-		return false, chat.Errorf(chat.CodeInvalid, "This file is not a backup of Tertulia.").
-			WithHint("A backup is what `tertulia backup` writes.")
+		return false, chat.Errorf(chat.CodeInvalid, "This file is not a Tertulia backup.").
+			WithHint("Choose a file that was created with `tertulia backup`.")
 	}
 	return rest != passphraseHead, nil
 }
@@ -171,10 +172,10 @@ func open(r *bufio.Reader, secret string) (io.Reader, error) {
 	var identities []age.Identity
 	switch isKey := strings.Contains(datakey.Typed(secret), secretKey); {
 	case byKey && !isKey:
-		return nil, chat.Errorf(chat.CodeInvalid, "This backup opens with a secret key, not with a passphrase.").
-			WithHint("The key begins with %s. Name the file that has it with --identity FILE.", secretKey)
+		return nil, chat.Errorf(chat.CodeInvalid, "This backup needs a secret key, not a passphrase.").
+			WithHint("The secret key begins with %s. Specify the key file with --identity FILE.", secretKey)
 	case !byKey && isKey:
-		return nil, chat.Errorf(chat.CodeInvalid, "This backup opens with a passphrase, not with a secret key.")
+		return nil, chat.Errorf(chat.CodeInvalid, "This backup needs a passphrase, not a secret key.")
 	case byKey:
 		identities, err = age.ParseIdentities(strings.NewReader(datakey.Typed(secret)))
 	default:
@@ -184,13 +185,14 @@ func open(r *bufio.Reader, secret string) (io.Reader, error) {
 		}
 	}
 	if err != nil || len(identities) == 0 {
-		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "This is no secret that opens a backup.", Err: err}
+		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "This is not a valid passphrase " +
+			"or secret key.", Err: err}
 	}
 	archive, err := age.Decrypt(r, identities...)
 	if _, wrong := errors.AsType[*age.NoIdentityMatchError](err); wrong && byKey {
-		return nil, chat.Errorf(chat.CodeForbidden, "This is not the key of the backup.")
+		return nil, chat.Errorf(chat.CodeForbidden, "The secret key is wrong for this backup.")
 	} else if wrong {
-		wrongPassphrase := chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup.")
+		wrongPassphrase := chat.Errorf(chat.CodeForbidden, "The passphrase is wrong for this backup.")
 		return nil, datakey.Refusal(wrongPassphrase, secret)
 	}
 	if err != nil {
@@ -202,8 +204,8 @@ func open(r *bufio.Reader, secret string) (io.Reader, error) {
 func damaged(err error) error {
 	return &chat.Error{
 		Code:    chat.CodeInvalid,
-		Message: "The backup is damaged or not complete.",
+		Message: "The backup is damaged or incomplete.",
 		Err:     err,
-		Hint:    "Copy it once more from where it was made, or take another backup. Nothing was restored.",
+		Hint:    "Copy the backup again from its original location, or use another backup. Nothing was restored.",
 	}
 }

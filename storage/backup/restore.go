@@ -42,7 +42,7 @@ func MayRestore(dir string) error {
 	}
 	if slices.ContainsFunc(found, func(f fs.DirEntry) bool { return f.Name() != unpacking }) {
 		return chat.Errorf(chat.CodeConflict, "%s is not empty.", dir).
-			WithHint("Name another directory with --data, or move this one away first.")
+			WithHint("Choose another directory with --data, or move this directory elsewhere first.")
 	}
 	return nil
 }
@@ -137,8 +137,9 @@ func extract(to string, plain io.Reader) error {
 		}
 		known := h.Name == lockedKey || slices.Contains(parts, h.Name) || isAttachment(h.Name)
 		if !known || !h.FileInfo().Mode().IsRegular() {
-			return chat.Errorf(chat.CodeInvalid, "This Tertulia does not know the file %q in the backup.", h.Name).
-				WithHint("Take the version that made the backup, or a newer one.")
+			return chat.Errorf(chat.CodeInvalid,
+				"This version of Tertulia does not recognise the file %q in the backup.", h.Name).
+				WithHint("Use the version of Tertulia that created the backup, or a newer one.")
 		}
 		if err := writeFile(filepath.Join(to, h.Name), archive); err != nil {
 			return err
@@ -216,12 +217,12 @@ func notRestored(dir string, err error) error {
 			Code:    chat.CodeDisk,
 			Message: "The disk is full. Nothing was restored.",
 			Err:     err,
-			Hint:    "Free some space, or name a directory on another disk with --data.",
+			Hint:    "Free some space, or choose a directory on another disk with --data.",
 		}
 	}
 	if e, ok := errors.AsType[*chat.Error](err); ok {
 		return e
 	}
 	return chat.Errorf(chat.CodeDisk, "The backup cannot be restored to %s.", dir).WithCause(err).
-		WithHint("Look at the disk, and at who may write there.")
+		WithHint("Check the disk and the directory's write permissions.")
 }

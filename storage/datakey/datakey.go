@@ -122,8 +122,10 @@ func (a Access) Open(dir string, fresh bool) (Key, error) {
 	}
 	if s.Place == "" {
 		if !fresh {
-			return Key{}, chat.Errorf(chat.CodeDisk, "The key to the data in %s is missing.", dir).
-				WithHint("Restore the file %s from a backup. Nobody can read the data without it; another directory begins anew.", FileName)
+			return Key{}, chat.Errorf(chat.CodeDisk, "The encryption key for the data in %s is missing.", dir).
+				WithHint(
+					"Restore the file %s from a backup. The data cannot be read without it. "+
+						"To start over, use another directory.", FileName)
 		}
 		var k Key
 		rand.Read(k[:])
@@ -194,7 +196,7 @@ func (s keyFile) write(dir string) error {
 	name := filepath.Join(dir, FileName)
 	if err := atomic.WriteFile(name, bytes.NewReader(s.text())); err != nil {
 		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err).
-			WithHint("Look at the space on the disk, and at who may write there.")
+			WithHint("Check the free disk space and the directory's write permissions.")
 	}
 	return nil
 }
@@ -234,13 +236,16 @@ func wrongSecret(dir string, p Place) error {
 		return keyringFailed(dir, errors.New("datakey: the keyring has another secret"))
 	}
 	return chat.Errorf(chat.CodeDisk, "%s is damaged.", filepath.Join(dir, FileName)).
-		WithHint("Restore the file from a backup. Nobody can read the data without it.")
+		WithHint("Restore the file from a backup. The data cannot be read without it.")
 }
 
 // Foreign returns the error for a key file that does not match the data in dir.
 func Foreign(dir string) error {
-	return chat.Errorf(chat.CodeDisk, "%s does not belong to the data beside it.", filepath.Join(dir, FileName)).
-		WithHint("Restore the %s that was saved with this data. Do not delete the data: that key opens it.", FileName)
+	return chat.Errorf(chat.CodeDisk,
+		"The key file %s does not match the data in its directory.", filepath.Join(dir, FileName)).
+		WithHint(
+			"Restore the %s that was saved with this data. Do not delete the data: the right key file can "+
+				"still unlock it.", FileName)
 }
 
 // read loads key.json from dir. It returns the zero value if the file does not exist.
@@ -252,14 +257,14 @@ func read(dir string) (keyFile, error) {
 	}
 	if err != nil {
 		return keyFile{}, chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).
-			WithHint("Run this as the user to whom the data belongs.")
+			WithHint("Run this command as the user who owns the data.")
 	}
 	var s keyFile
 	if err := json.Unmarshal(text, &s); err != nil || s.Place == "" {
 		return keyFile{}, wrongSecret(dir, InFile)
 	}
 	if s.Version > version {
-		return keyFile{}, chat.Errorf(chat.CodeInvalid, "%s was written by a newer Tertulia.", name).
+		return keyFile{}, chat.Errorf(chat.CodeInvalid, "%s was written by a newer version of Tertulia.", name).
 			WithHint("Update Tertulia.")
 	}
 	return s, nil

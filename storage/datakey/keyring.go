@@ -50,12 +50,15 @@ func (a Access) fromKeyring(dir string, salt []byte) (Key, error) {
 
 // keyringFailed returns the user-facing error for a keyring that is locked, missing or lacks the secret.
 func keyringFailed(dir string, err error) error {
-	e := chat.Errorf(chat.CodeUnreachable, "The key to the data in %s is in a keyring that does not open here.", dir)
+	e := chat.Errorf(chat.CodeUnreachable,
+		"The key for the data in %s is stored in a system keyring that is locked or unavailable.", dir)
 	if errors.Is(err, keyring.ErrNotFound) {
-		e = chat.Errorf(chat.CodeUnreachable, "The keyring here does not have the key to the data in %s.", dir)
+		e = chat.Errorf(chat.CodeUnreachable,
+			"This computer's keyring does not contain the key for the data in %s.", dir)
 	}
-	return e.WithCause(err).WithHint("Unlock the keyring of the desktop where the data was made, as the same user. " +
-		"To open the data elsewhere, set a passphrase there first: tertulia passphrase")
+	return e.WithCause(err).WithHint(
+		"Unlock the keyring on the desktop where the data was created, as the same user. " +
+			"To open the data elsewhere, first set a passphrase on that desktop: tertulia passphrase")
 }
 
 // withTimeout calls ask with a timeout, because a keyring may hang. On timeout, ask's goroutine is abandoned.

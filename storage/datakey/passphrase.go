@@ -38,7 +38,9 @@ func Spellings(passphrase string) []string {
 func CheckPassphrase(passphrase string) error {
 	if _, err := charset.Decode([]byte(passphrase)); err != nil {
 		return chat.Errorf(chat.CodeInvalid, "The passphrase is not UTF-8 or UTF-16 text.").WithCause(err).
-			WithHint("Its file may be in an older encoding, such as Windows-1252 (ANSI), or damaged. Save it as UTF-8.")
+			WithHint(
+				"The passphrase file may be damaged, or in an older encoding such as Windows-1252 (ANSI). " +
+					"Save it as UTF-8.")
 	}
 	if Typed(passphrase) == "" {
 		return chat.Errorf(chat.CodeInvalid, "The passphrase is empty.")
@@ -49,7 +51,8 @@ func CheckPassphrase(passphrase string) error {
 // Refusal returns the "wrong passphrase" error wrong, adding a hint if passphrase is not valid text.
 func Refusal(wrong *chat.Error, passphrase string) error {
 	if _, err := charset.Decode([]byte(passphrase)); err != nil {
-		return wrong.WithCause(err).WithHint("It is not UTF-8 or UTF-16 text. Save its file as UTF-8.")
+		return wrong.WithCause(err).WithHint(
+			"The passphrase is not UTF-8 or UTF-16 text. Save the passphrase file as UTF-8.")
 	}
 	return wrong
 }
@@ -58,8 +61,8 @@ func Refusal(wrong *chat.Error, passphrase string) error {
 // saves the key under the normalized text, so that the passphrase can be typed from then on.
 func (a Access) openByPassphrase(dir string, s keyFile) (Key, error) {
 	if a.Passphrase == "" {
-		return Key{}, chat.Errorf(chat.CodeInvalid, "The data in %s needs its passphrase.", dir).
-			WithHint("Name the file that has it with --passphrase-file FILE.")
+		return Key{}, chat.Errorf(chat.CodeInvalid, "A passphrase is required to unlock the data in %s.", dir).
+			WithHint("Specify a file that contains the passphrase with --passphrase-file FILE.")
 	}
 	for i, spelling := range Spellings(a.Passphrase) {
 		secret := derive(spelling, s.Salt)
@@ -76,7 +79,7 @@ func (a Access) openByPassphrase(dir string, s keyFile) (Key, error) {
 		}
 		return k, nil
 	}
-	wrongPassphrase := chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the data in %s.", dir)
+	wrongPassphrase := chat.Errorf(chat.CodeForbidden, "The passphrase is wrong for the data in %s.", dir)
 	return Key{}, Refusal(wrongPassphrase, a.Passphrase)
 }
 

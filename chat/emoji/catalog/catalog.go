@@ -25,6 +25,14 @@ type Emoji struct {
 	named, words []string // search words: from codes and names, and those plus keywords
 }
 
+// NameIn returns the emoji's name in the language with the given tag, or in English if the table lacks that language.
+func (e *Emoji) NameIn(language string) string {
+	if language == "pt-BR" {
+		return e.Portuguese
+	}
+	return e.English
+}
+
 // Groups returns all emoji, grouped and ordered as in Unicode. The result must not be modified.
 var Groups = sync.OnceValue(func() (groups [][]*Emoji) {
 	for lines := range strings.SplitSeq(strings.TrimSpace(table), "\n\n") {

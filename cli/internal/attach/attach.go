@@ -67,23 +67,24 @@ func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error)
 		})
 		switch {
 		case errors.Is(err, p2p.ErrOlder):
-			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has an older Tertulia, which serves no clients.").
-				WithHint("Update it.")
+			return nil, chat.Errorf(chat.CodeUnreachable,
+				"The other computer runs an older version of Tertulia, which does not support attach links.").
+				WithHint("Update Tertulia on that computer.")
 		case errors.Is(err, p2p.ErrNewer):
-			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has a newer Tertulia.").
-				WithHint("Update this one.")
+			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer runs a newer version of Tertulia.").
+				WithHint("Update Tertulia on this computer.")
 		case err != nil:
 			return nil, &chat.Error{
 				Code:    chat.CodeUnreachable,
-				Message: "The node of the attach link does not answer.",
-				Hint:    "See whether it runs and has a connection.",
+				Message: "The node that this attach link points to is not responding.",
+				Hint:    "Check that the node is running and online.",
 				Err:     err,
 			}
 		case reply.Refused == wire.RefusedLink:
-			return nil, chat.Errorf(chat.CodeForbidden, "The node does not accept this attach link any more: it was revoked or has expired.").
-				WithHint("Make a new one on the other computer with: tertulia attach-link")
+			return nil, chat.Errorf(chat.CodeForbidden, "This attach link has been revoked or has expired.").
+				WithHint("Create a new link on the other computer with: tertulia attach-link")
 		case reply.Refused != "":
-			return nil, chat.Errorf(chat.CodeBusy, "The node has no place for another client just now.").
+			return nil, chat.Errorf(chat.CodeBusy, "The node cannot accept more clients right now.").
 				WithHint("Try again in a moment.")
 		}
 		same, err := r.keep(accountOf(link), reply.Person)
@@ -147,7 +148,7 @@ func (r *Remote) check(ctx context.Context) error {
 			return &chat.Error{
 				Code:    chat.CodeExpired,
 				Message: "An attach link was revoked or has expired.",
-				Hint:    "Make a new one on the other computer.",
+				Hint:    "Create a new link on the other computer.",
 				Err:     err,
 			}
 		case chat.CodeOf(err) != chat.CodeUnreachable:

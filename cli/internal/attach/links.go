@@ -75,7 +75,8 @@ func Use(ctx context.Context, data, links string) (*client.Client, error) {
 	}
 	if err := atomic.WriteFile(linksFile(data), strings.NewReader(links)); err != nil {
 		r.Close()
-		return nil, chat.Errorf(chat.CodeDisk, "The links cannot be kept in %s.", attachedDir(data)).WithCause(err)
+		return nil, chat.Errorf(chat.CodeDisk,
+			"The attach links cannot be saved in %s.", attachedDir(data)).WithCause(err)
 	}
 	return r.withJournal(ctx)
 }

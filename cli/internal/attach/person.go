@@ -51,7 +51,7 @@ func (p *person) read() (map[string]string, error) {
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeDisk, "The keys in %s cannot be read.", filepath.Join(p.dir, personsFile)).
 			WithCause(err).
-			WithHint("Remove the file to go on as a new person.")
+			WithHint("Delete that file to continue with a new identity.")
 	}
 	return known, nil
 }
@@ -90,7 +90,7 @@ func (p *person) keep(place string, key personSeed) (same bool, err error) {
 	}
 	known[place] = text
 	if err := p.write(known); err != nil {
-		return false, chat.Errorf(chat.CodeDisk, "The key of the attach link cannot be kept in %s.", p.dir).
+		return false, chat.Errorf(chat.CodeDisk, "The key for the attach link cannot be saved in %s.", p.dir).
 			WithCause(err)
 	}
 	p.key = key

@@ -16,7 +16,7 @@ func ShareSetting(cmd *cobra.Command, name string) {
 // addConfig gives --config to cmd and the commands below it, if they have --data.
 func addConfig(cmd *cobra.Command) {
 	if cmd.Flags().Lookup("data") != nil && cmd.Flags().Lookup("config") == nil {
-		PathFlag(cmd, new(string), "config", "", "take --data from this TOML `FILE` with the node's settings")
+		PathFlag(cmd, new(string), "config", "", "read the value of --data from the node's TOML settings `FILE`")
 		ShareSetting(cmd, "data")
 	}
 	for _, sub := range cmd.Commands() {

@@ -43,15 +43,16 @@ func DefaultData() string {
 func CheckData(dir string) error {
 	if dir == "" && DefaultData() != "" {
 		return chat.Errorf(chat.CodeInvalid, "--data is empty.").
-			WithHint("Name a directory with --data DIR, or leave it out.")
+			WithHint("Specify a directory with --data DIR, or omit the flag.")
 	}
 	if dir == "" {
-		return chat.Errorf(chat.CodeInvalid, "There is no home directory to keep data in.").
-			WithHint("Name a directory with --data DIR, or set HOME.")
+		return chat.Errorf(chat.CodeInvalid, "No home directory was found to store the data in.").
+			WithHint("Specify a directory with --data DIR, or set HOME.")
 	}
 	info, err := os.Stat(dir)
 	if err == nil && !info.IsDir() || errors.Is(err, syscall.ENOTDIR) {
-		return chat.Errorf(chat.CodeInvalid, "%s is not a directory.", dir).WithHint("Name another with --data DIR.")
+		return chat.Errorf(chat.CodeInvalid, "%s is not a directory.", dir).WithHint(
+			"Choose another directory with --data DIR.")
 	}
 	return nil
 }
@@ -78,7 +79,7 @@ func WithServiceHint(ctx context.Context, err error, dir string) error {
 	case dir == systemd.StateDirectory:
 		return e.WithHint("Start the service: sudo systemctl enable --now tertulia")
 	case dir == DefaultData() && !storage.Exists(dir):
-		return e.WithHint("To ask the service of this computer, run the command with sudo.")
+		return e.WithHint("To use this computer's system service, run the command with sudo.")
 	}
 	return err
 }
@@ -89,7 +90,7 @@ func ServiceFailure(ctx context.Context, dir string) error {
 		return nil
 	}
 	return chat.Errorf(chat.CodeUnreachable, "The service has failed.").
-		WithHint("Its log says why: sudo journalctl -u tertulia -n 20")
+		WithHint("See the log for the cause: sudo journalctl -u tertulia -n 20")
 }
 
 // SystemUsername is the name of the operating system's user.
@@ -109,7 +110,7 @@ func SystemUsername() string {
 func OpenFile(name string) (*os.File, error) {
 	f, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, chat.Errorf(chat.CodeNotFound, "There is no file %s.", name)
+		return nil, chat.Errorf(chat.CodeNotFound, "The file %s does not exist.", name)
 	}
 	if err != nil {
 		return nil, &chat.Error{
@@ -121,7 +122,8 @@ func OpenFile(name string) (*os.File, error) {
 	}
 	if info, err := f.Stat(); err == nil && info.IsDir() {
 		f.Close()
-		return nil, chat.Errorf(chat.CodeInvalid, "%s is a folder, not a file.", name).WithHint("Name a file in it.")
+		return nil, chat.Errorf(chat.CodeInvalid, "%s is a folder, not a file.", name).WithHint(
+			"Specify a file inside the folder.")
 	}
 	return f, nil
 }
@@ -183,11 +185,11 @@ func readText(what, name string, most int64) (string, error) {
 func readSmall(what, name string, most int64) (string, error) {
 	wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The %s cannot be read from %s.", what, name)}
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		return "", wrong.WithHint("It is a folder. Name a file in it.")
+		return "", wrong.WithHint("That path is a folder. Specify a file inside it.")
 	}
 	text, err := bounded.ReadFile(name, most)
 	if errors.Is(err, bounded.ErrTooLarge) {
-		return "", wrong.WithHint("The file has more than %d bytes, so it is another one.", most)
+		return "", wrong.WithHint("The file is larger than %d bytes. Check that it is the right file.", most)
 	}
 	wrong.Err = err
 	if err != nil {
@@ -202,7 +204,8 @@ func ReadHint(err error) string {
 	case errors.Is(err, fs.ErrNotExist):
 		return "There is no such file."
 	case errors.Is(err, fs.ErrPermission):
-		return fmt.Sprintf("The user %q may not read it. Change its owner, group or permissions.", SystemUsername())
+		return fmt.Sprintf(
+			"The user %q is not allowed to read the file. Change its owner, group or permissions.", SystemUsername())
 	}
-	return "Look at the disk: " + err.Error()
+	return "Check the disk: " + err.Error()
 }

@@ -79,7 +79,7 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 	}
 	// With a trailing newline, the passphrase must still fit in a passphrase file.
 	if errors.Is(err, bufio.ErrTooLong) || len(datakey.Typed(text)) >= maxSecretBytes {
-		return "", chat.Errorf(chat.CodeInvalid, "A passphrase is shorter than %d bytes.", maxSecretBytes).
+		return "", chat.Errorf(chat.CodeInvalid, "A passphrase must be shorter than %d bytes.", maxSecretBytes).
 			WithHint("Nothing was changed.")
 	}
 	if errors.Is(err, io.EOF) || err == nil && strings.TrimSpace(text) == "" {

@@ -25,8 +25,8 @@ func AwaitLocal(ctx context.Context, dir string) (*client.Client, error) {
 			return nil, WithServiceHint(ctx, err, dir)
 		}
 		if time.Now().After(limit) {
-			return nil, chat.Errorf(chat.CodeUnreachable, "A program uses %s, but does not answer yet.", dir).
-				WithHint("If it is a node that starts, try again in a moment.")
+			return nil, chat.Errorf(chat.CodeUnreachable, "A program is using %s, but is not responding yet.", dir).
+				WithHint("If a node is still starting, try again in a moment.")
 		}
 		if !WaitFor(ctx, nil, startPoll) {
 			return nil, ctx.Err()

@@ -54,7 +54,8 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 	}
 	var file map[string]any
 	if _, err := toml.Decode(text, &file); err != nil {
-		wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The file %s is not TOML.", name), Err: err}
+		wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf(
+			"The file %s is not valid TOML.", name), Err: err}
 		if at, ok := errors.AsType[toml.ParseError](err); ok {
 			hint := fmt.Sprintf("Line %d: %s.", at.Position.Line, at.Message)
 			if strings.Contains(at.Message, `'\`) {
@@ -78,11 +79,11 @@ func checkKeys(flags *pflag.FlagSet, name string, file map[string]any) error {
 		if isFlag && !reserved {
 			continue
 		}
-		err := chat.Errorf(chat.CodeInvalid, "The file %s has a setting that does not exist.", name)
+		err := chat.Errorf(chat.CodeInvalid, "The file %s contains an unknown setting.", name)
 		if near := similarFlags(flags, key); key != "" && !isFlag && len(near) > 0 {
 			return err.WithHint("Did you mean %q instead of %q?", nearest(key, near), key)
 		}
-		return err.WithHint("Remove %q; the settings are the flags in: tertulia --help", key)
+		return err.WithHint("Remove %q. The valid settings are the flags listed by: tertulia --help", key)
 	}
 	return nil
 }
@@ -132,8 +133,8 @@ func fileValues(flag *pflag.Flag, value any) ([]string, error) {
 	case string, bool, int64:
 		return []string{fmt.Sprint(value)}, nil
 	}
-	return nil, chat.Errorf(chat.CodeInvalid, "The setting %s cannot have such a value.", flag.Name).
-		WithHint("It takes %s.", valuesOf(flag))
+	return nil, chat.Errorf(chat.CodeInvalid, "The setting %s has a value of the wrong type.", flag.Name).
+		WithHint("The value must be %s.", valuesOf(flag))
 }
 
 // checkPaths refuses a path in which TOML has turned \t, \n or their like into a control character.
@@ -157,7 +158,7 @@ func set(flags *pflag.FlagSet, name, source string, values []string) error {
 			return &chat.Error{
 				Code:    chat.CodeInvalid,
 				Message: fmt.Sprintf("The %s cannot be %q.", source, value),
-				Hint:    fmt.Sprintf("It takes %s.", valuesOf(flags.Lookup(name))),
+				Hint:    fmt.Sprintf("The value must be %s.", valuesOf(flags.Lookup(name))),
 				Err:     err,
 			}
 		}
@@ -197,8 +198,8 @@ func (v *pathValue) Set(path string) error {
 
 // NodeFlags adds --data and --json to a command that is about a node of this computer.
 func NodeFlags(cmd *cobra.Command, data *string, json *bool) {
-	PathFlag(cmd, data, "data", DefaultData(), "the node that runs on this `DIR`")
-	cmd.Flags().BoolVar(json, "json", false, "one JSON object a line")
+	PathFlag(cmd, data, "data", DefaultData(), "use the node with this data `DIR`")
+	cmd.Flags().BoolVar(json, "json", false, "print JSON, one object per line")
 }
 
 // ParseOrder reads the value of --ordering.
@@ -210,5 +211,5 @@ func ParseOrder(name string) (chat.Order, error) {
 		return "", chat.Errorf(chat.CodeInvalid, "--ordering is missing.").
 			WithHint("Write: --ordering lamport, or: --ordering leader")
 	}
-	return "", chat.Errorf(chat.CodeInvalid, "--ordering is `lamport` or `leader`, not `%s`.", name)
+	return "", chat.Errorf(chat.CodeInvalid, "--ordering must be `lamport` or `leader`, not `%s`.", name)
 }

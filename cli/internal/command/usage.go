@@ -39,23 +39,23 @@ func takesArguments(cmd *cobra.Command, args []string) error {
 		if cmd.HasSubCommands() && (len(wanted) == 0 || len(similar(cmd, args[0])) > 0) {
 			return Unknown(cmd, args[0])
 		}
-		err := chat.Errorf(chat.CodeInvalid, "%q is one word too many.", args[len(wanted)])
+		err := chat.Errorf(chat.CodeInvalid, "Unexpected extra argument %q.", args[len(wanted)])
 		if room := cmd.Flags().Lookup("room"); room != nil && !room.Changed && cmd.Parent().Name() == "mailbox" {
-			return err.WithHint("If it is the room, write: --room %s", client.ShellWord(args[len(wanted)]))
+			return err.WithHint("To specify a room, use: --room %s", client.ShellWord(args[len(wanted)]))
 		}
 		if len(wanted) == 0 {
-			return err.WithHint("Write: %s", cmd.CommandPath())
+			return err.WithHint("Usage: %s", cmd.CommandPath())
 		}
-		return err.WithHint("Write: %s, with quotes around a name of several words.", usageOf(cmd))
+		return err.WithHint("Usage: %s (put quotes around a name that contains spaces).", usageOf(cmd))
 	}
 	for i, name := range wanted {
 		if i < len(args) && args[i] == "" {
 			return chat.Errorf(chat.CodeInvalid, "%s is empty.", strings.Trim(name, "[].")).
-				WithHint("Write: %s", usageOf(cmd))
+				WithHint("Usage: %s", usageOf(cmd))
 		}
 		if i >= len(args) && !strings.HasPrefix(name, "[") {
 			return chat.Errorf(chat.CodeInvalid, "%s is missing.", strings.TrimSuffix(name, "...")).
-				WithHint("Write: %s", usageOf(cmd))
+				WithHint("Usage: %s", usageOf(cmd))
 		}
 	}
 	return nil
@@ -104,16 +104,16 @@ func flagMistake(cmd *cobra.Command, err error) error {
 	if bare, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		name, _ := pflag.UnquoteUsage(bare.GetFlag())
 		return chat.Errorf(chat.CodeInvalid, "--%s needs a value.", bare.GetFlag().Name).
-			WithHint("Write: --%s %s", bare.GetFlag().Name, name)
+			WithHint("Usage: --%s %s", bare.GetFlag().Name, name)
 	}
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		if two, ok := errors.AsType[userinput.AmbiguousError](err); ok {
 			return two
 		}
 		return chat.Errorf(chat.CodeInvalid, "--%s cannot be %q.", bad.GetFlag().Name, bad.GetValue()).
-			WithHint("It takes %s.", valuesOf(bad.GetFlag()))
+			WithHint("The value must be %s.", valuesOf(bad.GetFlag()))
 	}
-	return chat.Errorf(chat.CodeInvalid, "The flags cannot be read: %s.", err).
+	return chat.Errorf(chat.CodeInvalid, "The flags are invalid: %s.", err).
 		WithHint("See: %s --help", cmd.CommandPath())
 }
 
@@ -149,26 +149,26 @@ func valuesOf(flag *pflag.Flag) string {
 	case "int":
 		return "a whole number"
 	case "uint64":
-		return "a whole number from 0 on"
+		return "a whole number, 0 or greater"
 	case "duration":
-		return "a time, as 90s, 30m or 24h"
+		return "a duration, such as 90s, 30m or 24h"
 	case "life":
-		return "a time, as 90m, 24h, 30d or 1y; 0 = for ever"
+		return "a duration, such as 90m, 24h, 30d or 1y, or 0 for no expiry"
 	case "intSlice":
-		return "one whole number or several, as 1,5,10"
+		return "one or more whole numbers, such as 1,5,10"
 	case "durationSlice":
-		return "one time or several, as 0,10ms"
+		return "one or more durations, such as 0,10ms"
 	case "stringArray":
-		return "one text or several"
+		return "a string or a list of strings"
 	}
-	return "a text"
+	return "a string"
 }
 
 // helpCommand returns `tertulia help`, which also explains when a command does not exist.
 func helpCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:    "help [COMMAND] [COMMAND]",
-		Short:  "Explain a command",
+		Short:  "Show help for a command",
 		Hidden: true,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			about, rest, err := cmd.Root().Find(args)

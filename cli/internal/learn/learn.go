@@ -35,14 +35,17 @@ func Command(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "lab [NAME|FILE]",
 		Short: "Watch Lamport clocks and Bully elections in a simulator, and break them",
-		Long: "Open a lesson or a scene file in this computer's browser; the FILE - is stdin. The lab runs until Ctrl+C, and uses none of your data.\n" +
-			"With --json or --shiviz, the exit status is 1 if an invariant broke. It is 2 if the scene cannot be played.",
+		Long: "Open a lesson or a scene file in this computer's browser. " +
+			"If FILE is -, the scene is read from stdin.\n" +
+			"The lab runs until you press Ctrl+C, and uses none of your data.\n" +
+			"With --json or --shiviz, the exit status is 1 if an invariant was violated. " +
+			"It is 2 if the scene cannot be played.",
 		Example: "  tertulia lab bully\n  tertulia lab lamport --json --break own-clock\n  tertulia lab ties --scene > mine.scene",
 	}
 	set := cmd.Flags()
 	set.BoolVar(&f.list, "list", false, "list the lessons, and the rules that can be switched off")
 	set.StringVar(&f.rule, "break", "", "switch this `RULE` off")
-	set.BoolVar(&f.json, "json", false, "print the events, one JSON object a line")
+	set.BoolVar(&f.json, "json", false, "print the events as JSON, one object per line")
 	set.BoolVar(&f.shiviz, "shiviz", false, "print a log for ShiViz")
 	set.BoolVar(&f.scene, "scene", false, "print the scene")
 	set.BoolVar(&f.print, "print", false, "print the page's address without opening a browser")
@@ -85,7 +88,7 @@ func (f flags) check(name string) error {
 	case len(modes) > 1:
 		return chat.Errorf(chat.CodeInvalid, "--%s and --%s cannot be used together.", modes[0], modes[1])
 	case f.list && (name != "" || f.rule != ""):
-		return chat.Errorf(chat.CodeInvalid, "--list takes no lesson, file or rule.")
+		return chat.Errorf(chat.CodeInvalid, "--list cannot be combined with a lesson, file or rule.")
 	case name == "" && !f.list && needsScene:
 		return chat.Errorf(chat.CodeInvalid, "--%s needs a lesson or a file.", modes[0]).WithHint(listHint)
 	case f.rule != "" && !slices.ContainsFunc(lab.Load().Rules, func(r lab.Rule) bool { return r.Name == f.rule }):
@@ -115,7 +118,7 @@ func run(ctx context.Context, env command.Env, f flags, name string) error {
 		first := result.Runs[0]
 		inOtherOrder := rule.Ordering != "" && rule.Ordering != first.Ordering
 		if len(result.Runs) == 1 && rule.Name == first.Rule && inOtherOrder {
-			message := fmt.Sprintf("The rule %s matters only in the %s order, but this scene starts in the %s order.",
+			message := fmt.Sprintf("The rule %s only affects %s ordering, but this scene starts with %s ordering.",
 				rule.Name, rule.Ordering, first.Ordering)
 			env.Tell(message, "")
 		}

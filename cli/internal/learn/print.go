@@ -101,6 +101,6 @@ func verdict(runs []timeline.Run) error {
 		detail = fmt.Sprintf("position %d has %q at %s, but %q at %s",
 			d.Position, d.Entries[0].Text, d.Nodes[0], d.Entries[1].Text, d.Nodes[1])
 	}
-	return chat.Errorf(chat.CodeConflict, "Invariant %s broke after %.0f ms in the %s order: %s.",
+	return chat.Errorf(chat.CodeConflict, "Invariant %s was violated after %.0f ms with %s ordering: %s.",
 		e.Invariant, e.Time, e.Ordering, strings.TrimSuffix(detail, "."))
 }

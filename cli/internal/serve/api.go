@@ -30,7 +30,7 @@ const (
 	minTokenBytes      = 16  // of an API token
 )
 
-const addressHint = "An address is host and port, as 127.0.0.1:8080."
+const addressHint = "Write the address as host:port, such as 127.0.0.1:8080."
 
 // socket is a listener, of the API or of the window, with the files that belong to it.
 type socket struct {
@@ -78,7 +78,7 @@ func (s *socket) writeAddress(name, text string) error {
 		// freed a little space.
 		if !storage.Fits(filepath.Dir(name), 1<<20) {
 			return chat.Errorf(chat.CodeDisk, "The disk is full.").
-				WithHint("Free some space and start again.").
+				WithHint("Free some disk space and start Tertulia again.").
 				WithCause(err)
 		}
 		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err)
@@ -98,12 +98,15 @@ func (s *socket) listenTCP(address string) (err error) {
 func listen(flag, address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
 	if errors.Is(err, os.ErrPermission) {
-		return nil, chat.Errorf(chat.CodeUnreachable, "The node may not listen on %s.", address).WithCause(err).
-			WithHint("On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE, which the system service has. Or name another address with %s.", flag)
+		return nil, chat.Errorf(chat.CodeUnreachable,
+			"The node is not permitted to listen on %s.", address).WithCause(err).
+			WithHint(
+				"On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE, which the system service "+
+					"has. Or choose another address with %s.", flag)
 	}
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeUnreachable, "The node cannot listen on %s.", address).WithCause(err).
-			WithHint("Another program may have the port. Name another address with %s.", flag)
+			WithHint("Another program may be using the port. Choose another address with %s.", flag)
 	}
 	return l, nil
 }
@@ -129,7 +132,7 @@ func checkPorts(f nodeFlags, page pageSetup) error {
 func (s *socket) listenUnix(dir string) error {
 	err := s.listenPrivate(dir, "api.sock")
 	if e, ok := errors.AsType[*chat.Error](err); ok && e.Hint == "" {
-		return e.WithHint("Name an address with --api, as 127.0.0.1:0.")
+		return e.WithHint("Specify an address with --api, such as 127.0.0.1:0.")
 	}
 	return err
 }
@@ -154,7 +157,7 @@ func (s *socket) listenPrivate(dir, name string) error {
 		}
 		os.Remove(private)
 	}
-	return chat.Errorf(chat.CodeDisk, "Nothing can listen on %s.", path).WithCause(err)
+	return chat.Errorf(chat.CodeDisk, "The socket %s cannot be created.", path).WithCause(err)
 }
 
 // socketParents returns the directories in which a socket's temporary directory may be made, the
@@ -224,14 +227,15 @@ func newGuard(address, tokenFile string) (guard, error) {
 	}
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return guard{}, chat.Errorf(chat.CodeInvalid, "--api has no address %q.", address).
+		return guard{}, chat.Errorf(chat.CodeInvalid, "The --api address %q is invalid.", address).
 			WithCause(err).
 			WithHint(addressHint)
 	}
 	if tokenFile == "" {
 		if !loopback(host) {
-			return guard{}, chat.Errorf(chat.CodeInvalid, "The API is not served on %s without a token: others could reach it.", address).
-				WithHint("Use 127.0.0.1, or name a file with a token: --api-token-file FILE")
+			return guard{}, chat.Errorf(chat.CodeInvalid,
+				"Serving the API on %s requires a token, because other computers could reach that address.", address).
+				WithHint("Use 127.0.0.1, or specify a token file: --api-token-file FILE")
 		}
 		return guard{tcp: true}, nil
 	}
@@ -267,7 +271,7 @@ func readTokens(file string) (tokens []string, err error) {
 	return tokens, nil
 }
 
-const tokenHint = "Make one with: head -c 32 /dev/urandom | base64"
+const tokenHint = "Generate a token with: head -c 32 /dev/urandom | base64"
 
 // authorized reports whether an Authorization header value holds an accepted token.
 func (g guard) authorized(header string) bool {
@@ -291,15 +295,16 @@ func (g guard) wrap(next http.Handler) http.Handler {
 		switch {
 		case g.tokens != nil && !g.authorized(r.Header.Get("Authorization")):
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			refusal := chat.Errorf(chat.CodeForbidden, "The API wants a token.").
+			refusal := chat.Errorf(chat.CodeForbidden, "The API requires a valid token.").
 				WithHint("Send the header: Authorization: Bearer TOKEN")
 			api.WriteError(w, http.StatusUnauthorized, refusal)
 		case g.tokens == nil && !toLocalhost(r):
-			refusal := chat.Errorf(chat.CodeForbidden, "Without a token, the API answers to localhost only.").
+			refusal := chat.Errorf(chat.CodeForbidden,
+				"Without a token, the API only accepts requests addressed to localhost.").
 				WithHint("Start the node with --api-token-file FILE.")
 			api.WriteError(w, http.StatusForbidden, refusal)
 		case pages.Check(asPost) != nil:
-			refusal := chat.Errorf(chat.CodeForbidden, "The API does not answer to pages of other origins.")
+			refusal := chat.Errorf(chat.CodeForbidden, "The API does not accept cross-origin requests from web pages.")
 			api.WriteError(w, http.StatusForbidden, refusal)
 		default:
 			next.ServeHTTP(w, r)

@@ -55,9 +55,10 @@ func (c *certificate) load() error {
 	pair, err := tls.X509KeyPair(chain, key)
 	if err != nil {
 		reason := strings.TrimPrefix(err.Error(), "tls: ")
-		return chat.Errorf(chat.CodeInvalid, "%s and %s are not a certificate and its key: %s.",
+		return chat.Errorf(chat.CodeInvalid, "%s and %s are not a valid certificate and key pair: %s.",
 			c.files[0], c.files[1], reason).
-			WithHint("--web-cert takes the chain of certificates, and --web-key the key without a password, both as PEM.")
+			WithHint(
+				"--web-cert must contain the certificate chain, and --web-key the unencrypted key, both in PEM format.")
 	}
 	if time.Now().After(pair.Leaf.NotAfter) { // no error: the node must serve its rooms until the renewal
 		c.log.Warn("certificate has expired", "file", c.files[0], "on", pair.Leaf.NotAfter)

@@ -15,8 +15,9 @@ import (
 	"tertulia/node"
 )
 
-var errDomainWithoutPage = chat.Errorf(chat.CodeInvalid, "--domain is for the page for phones, which a relay does not serve.").
-	WithHint("Give --domain to a member or a mailbox. To put a DNS name into links, use --dns-name.")
+var errDomainWithoutPage = chat.Errorf(chat.CodeInvalid,
+	"--domain cannot be used on a relay, because a relay does not serve the web page for phones.").
+	WithHint("Use --domain on a member's node or on a mailbox. To put a DNS name into links, use --dns-name.")
 
 // pageSetup is the result of the flags for the page.
 type pageSetup struct {
@@ -30,7 +31,7 @@ func (f webFlags) setUp(dir string, log *slog.Logger) (p pageSetup, err error) {
 	if f.domain == "" {
 		if f.acmeURL != "" || f.acmeRoot != "" {
 			return p, chat.Errorf(chat.CodeInvalid, "--acme-url and --acme-root need --domain.").
-				WithHint("Add it, as in: --domain chat.example.org")
+				WithHint("Add --domain, for example: --domain chat.example.org")
 		}
 		p.place, p.server, err = f.configs(log)
 		return p, err
@@ -53,16 +54,16 @@ func (f webFlags) setUp(dir string, log *slog.Logger) (p pageSetup, err error) {
 func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 	switch {
 	case f.cert != "" || f.key != "":
-		return cfg, chat.Errorf(chat.CodeInvalid, "--domain excludes --web-cert and --web-key.").
-			WithHint("Leave out both files: --domain gets its own certificate.")
+		return cfg, chat.Errorf(chat.CodeInvalid, "--domain cannot be combined with --web-cert or --web-key.").
+			WithHint("Omit both flags: with --domain, the node obtains its own certificate.")
 	case f.url != "":
-		return cfg, chat.Errorf(chat.CodeInvalid, "--domain and --web-url exclude each other.").
-			WithHint("Behind a proxy that has the certificate, leave out --domain. Otherwise leave out --web-url.")
+		return cfg, chat.Errorf(chat.CodeInvalid, "--domain and --web-url cannot be used together.").
+			WithHint("If a proxy in front of the node has the certificate, omit --domain. Otherwise omit --web-url.")
 	}
 	cfg.Name, err = autotls.ParseName(f.domain)
 	if err != nil {
 		return cfg, chat.Errorf(chat.CodeInvalid, "--domain %q %v.", f.domain, err).
-			WithHint("Write it as --domain chat.example.org")
+			WithHint("Example: --domain chat.example.org")
 	}
 	host, port, err := splitWeb(f.listen)
 	if err != nil {
@@ -73,8 +74,8 @@ func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 	authority, err := url.Parse(f.acmeURL)
 	isHTTPS := err == nil && authority.Scheme == "https" && authority.Hostname() != ""
 	if f.acmeURL != "" && !isHTTPS {
-		return cfg, chat.Errorf(chat.CodeInvalid, "--acme-url has no HTTPS address %q.", f.acmeURL).
-			WithHint("Write it as https://ca.example.org/acme/directory")
+		return cfg, chat.Errorf(chat.CodeInvalid, "--acme-url must be an HTTPS URL, not %q.", f.acmeURL).
+			WithHint("Example: https://ca.example.org/acme/directory")
 	}
 	if f.acmeRoot == "" {
 		return cfg, nil
@@ -85,8 +86,8 @@ func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 	}
 	cfg.Roots = x509.NewCertPool()
 	if !cfg.Roots.AppendCertsFromPEM(roots) {
-		return cfg, chat.Errorf(chat.CodeInvalid, "%s has no certificate.", f.acmeRoot).
-			WithHint("--acme-root takes the authority's root certificate as PEM.")
+		return cfg, chat.Errorf(chat.CodeInvalid, "%s contains no certificate.", f.acmeRoot).
+			WithHint("--acme-root must contain the root certificate of the certificate authority, in PEM format.")
 	}
 	return cfg, nil
 }

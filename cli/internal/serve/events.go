@@ -79,10 +79,10 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		case s.flags.relay:
 			s.say(relayWords(ready.Addrs)...)
 		case ready.NoRoom:
-			s.say("It is in no room yet.", "Join one: tertulia rooms join"+data+" INVITE",
-				"Or make one: tertulia rooms create"+data+" NAME")
+			s.say("This node is not in any room yet.", "Join a room: tertulia rooms join"+data+" INVITE",
+				"Or create a room: tertulia rooms create"+data+" NAME")
 		default:
-			s.say("Talk here: " + s.env.Name + " chat" + data)
+			s.say("Start chatting: " + s.env.Name + " chat" + data)
 		}
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -240,9 +240,9 @@ func peerWords(s chat.PeerState) string {
 	case chat.PeerConnected:
 		return "is connected"
 	case chat.PeerSuspected:
-		return "does not answer"
+		return "is not responding"
 	case chat.PeerLeft:
-		return "is not connected any more"
+		return "is no longer connected"
 	case chat.PeerForked:
 	}
 	return "is " + string(s)
@@ -259,7 +259,8 @@ func eventWords(e chat.Event) string {
 	case chat.EventRoom:
 		words := terminal.WaitingWords(e.RoomID, e.Waiting)
 		if e.State == chat.StateRemoved {
-			explanation := cmp.Or(words, "this mailbox was removed. It deletes the room when the members have taken over.")
+			explanation := cmp.Or(words,
+				"this mailbox was removed. It will delete its copy of the room once the members have taken over.")
 			return fmt.Sprintf("Room %s: %s", e.Room, explanation)
 		}
 		if words != "" {
@@ -271,9 +272,9 @@ func eventWords(e chat.Event) string {
 			return ""
 		}
 		if e.Leader == "" {
-			return fmt.Sprintf("Room %s: nobody leads, term %d.", e.Room, e.Term)
+			return fmt.Sprintf("Room %s: no leader, term %d.", e.Room, e.Term)
 		}
-		return fmt.Sprintf("Room %s: %s leads, term %d.", e.Room, e.Leader, e.Term)
+		return fmt.Sprintf("Room %s: %s is the leader, term %d.", e.Room, e.Leader, e.Term)
 	case chat.EventEpoch:
 		members := command.Count(len(e.View), "member")
 		return fmt.Sprintf("Room %s: epoch %d begins, with %s (%s).", e.Room, e.Epoch, members, e.Order)
@@ -294,9 +295,12 @@ func eventWords(e chat.Event) string {
 // relayWords returns the startup lines that explain how others can use this relay.
 func relayWords(addrs []string) []string {
 	best := slices.MinFunc(addrs, func(a, b string) int { return int(p2p.ReachOf(a)) - int(p2p.ReachOf(b)) })
-	words := []string{"It relays for everybody that knows its address. Members use it with: --use-relay " + best}
+	words := []string{"This node is a relay for anybody who knows its address. " +
+		"Members use it with: --use-relay " + best}
 	if p2p.ReachOf(best) != p2p.ReachWorld {
-		words = append(words, "That is an address of the local network. For members elsewhere, put this computer's public one in its place.")
+		words = append(words,
+			"This address only works on the local network. For members elsewhere, use this computer's public IP "+
+				"address instead.")
 	}
 	return words
 }
@@ -308,13 +312,15 @@ const mailboxGCPercent = 40
 // mailboxWords returns the startup lines that explain how others can use this mailbox. data is the --data
 // flag that selects the node.
 func mailboxWords(ready readyLine, data string) []string {
-	words := []string{"It is a mailbox. Its link: " + ready.Mailbox}
+	words := []string{"This node is a mailbox. Its link: " + ready.Mailbox}
 	if ready.Mailbox == "" {
-		words[0] = "It is a mailbox. Show its links: tertulia mailbox links" + data
+		words[0] = "This node is a mailbox. Show its links: tertulia mailbox links" + data
 	}
-	words = append(words, "To use it, paste the link under Conversation info, or run on the other computer: tertulia mailbox add LINK --room ROOM")
+	words = append(words,
+		"To use the mailbox, paste the link under Conversation info, or run on the other computer: tertulia mailbox "+
+			"add LINK --room ROOM")
 	if !slices.ContainsFunc(ready.Addrs, func(a string) bool { return p2p.ReachOf(a) == p2p.ReachWorld }) {
-		words = append(words, "It has no public address so far. Members in other networks need one to reach it.")
+		words = append(words, "The mailbox has no public address yet, so members in other networks cannot reach it.")
 	}
 	return words
 }
@@ -359,7 +365,7 @@ func nodeChanges(changes <-chan chat.Changes) bool {
 	return false
 }
 
-// delayedEvents delays each "does not answer" event by chat.BriefSilence, so that short outages are not printed.
+// delayedEvents delays each "is not responding" event by chat.BriefSilence, so that short outages are not printed.
 type delayedEvents []delayedEvent // the oldest first
 
 type delayedEvent struct {

@@ -28,7 +28,7 @@ func newLogger(w io.Writer, spec string) (*slog.Logger, error) {
 		}
 		var level slog.Level
 		if err := level.UnmarshalText([]byte(word)); err != nil {
-			return nil, chat.Errorf(chat.CodeInvalid, "--log has no level %q.", word).
+			return nil, chat.Errorf(chat.CodeInvalid, "The --log level %q is unknown.", word).
 				WithHint("Levels are debug, info, warn and error, as in: --log p2p=debug,room=info")
 		}
 		if name == "" {

@@ -39,8 +39,8 @@ func metricsHandler(n metricsSource, b command.Build, address string) http.Handl
 	local := err == nil && loopback(host)
 	mux.HandleFunc("/metrics", func(w http.ResponseWriter, r *http.Request) {
 		if local && !toLocalhost(r) {
-			refusal := chat.Errorf(chat.CodeForbidden, "The metrics are for this computer only.").
-				WithHint("Ask 127.0.0.1, or start the node with another address after --metrics.")
+			refusal := chat.Errorf(chat.CodeForbidden, "The metrics are only available from this computer.").
+				WithHint("Connect to 127.0.0.1, or start the node with another --metrics address.")
 			api.WriteError(w, http.StatusForbidden, refusal)
 			return
 		}
@@ -62,13 +62,13 @@ type nodeCollector struct {
 // Node and room metrics. Room metrics are labelled with the room's name and an id prefix.
 var (
 	buildDesc = prometheus.NewDesc("tertulia_build_info",
-		"Always 1; the labels say what runs.", []string{"version", "commit"}, nil)
+		"Always 1; the labels give the version and commit.", []string{"version", "commit"}, nil)
 	diskFreeDesc = prometheus.NewDesc("tertulia_disk_free_bytes",
-		"What the disk of the data directory still has.", nil, nil)
-	diskUsedDesc = prometheus.NewDesc("tertulia_disk_used_bytes", "What the data directory takes.", nil, nil)
+		"Free bytes on the disk of the data directory.", nil, nil)
+	diskUsedDesc = prometheus.NewDesc("tertulia_disk_used_bytes", "Size of the data directory in bytes.", nil, nil)
 	refusedDesc  = prometheus.NewDesc("tertulia_refused_total", "Entries refused, by reason.", []string{"reason"}, nil)
 	warningsDesc = prometheus.NewDesc("tertulia_warnings",
-		"What `tertulia status` warns of, by kind.", []string{"kind"}, nil)
+		"Warnings shown by `tertulia status`, by kind.", []string{"kind"}, nil)
 	messagesDesc = prometheus.NewDesc("tertulia_messages_total", "Messages held in all rooms.", nil, nil)
 	peersDesc    = prometheus.NewDesc("tertulia_peers", "Peers known, by state.", []string{"state"}, nil)
 	finalDesc    = roomDesc("final_index", "Index of the last final message.")
@@ -82,9 +82,9 @@ var (
 var (
 	keptRoomsDesc = prometheus.NewDesc("tertulia_mailbox_rooms", "Rooms that this mailbox keeps.", nil, nil)
 	keptBytesDesc = prometheus.NewDesc("tertulia_mailbox_room_bytes",
-		"What a room takes, by kind: entries or files.", []string{"room_id", "kind"}, nil)
+		"Bytes stored for a room, by kind: entries or files.", []string{"room_id", "kind"}, nil)
 	quotaDesc = prometheus.NewDesc("tertulia_mailbox_room_quota_bytes",
-		"What a room may take.", []string{"room_id"}, nil)
+		"Storage quota of a room in bytes.", []string{"room_id"}, nil)
 	fullDesc = prometheus.NewDesc("tertulia_mailbox_room_full",
 		"0 while a room has space, 1 if it has none for files, 2 if it has none at all.", []string{"room_id"}, nil)
 )

@@ -68,46 +68,58 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "tertulia",
 		Short: "Group chat without a server",
-		Long: "Tertulia is a group chat without a server. Without a command it opens the window; the node runs inside it.\n" +
-			"Every flag is also a variable in the environment (--node-id is TERTULIA_NODE_ID) and a key in the file of\n" +
-			"--config (node-id). Flags override the environment, which overrides the file.",
+		Long: "Tertulia is a group chat without a server. Without a command, it opens the window and runs a node " +
+			"inside it.\nEvery flag can also be set as an environment variable (--node-id is TERTULIA_NODE_ID) or as " +
+			"a key in the\n--config file (node-id). Flags override the environment, which overrides the file.",
 		Args: linkOrNothing,
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&f.headless, "headless", false, "run a node without a window")
 	flags.BoolVar(&f.tray, "tray", false, "start hidden in the system tray, if there is one")
-	flags.BoolVar(&f.json, "json", false, "with --headless: events as JSON lines on stdout")
+	flags.BoolVar(&f.json, "json", false, "with --headless: print events to stdout as JSON lines")
 	command.PathFlag(cmd, &f.config, "config", "", "read settings from this TOML `FILE`")
-	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "keep everything in this `DIR`")
-	flags.StringVar(&f.nodeID, "node-id", "", "the node's `NAME`, fixed at the first start; empty = the host's name")
-	flags.IntVar(&f.priority, "priority", 0, "rank in elections; the highest leads, and among equals the highest node id")
+	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "store all data in this `DIR`")
+	flags.StringVar(&f.nodeID, "node-id", "", "the node's `NAME`, fixed at the first start; empty = the host name")
+	flags.IntVar(&f.priority, "priority", 0,
+		"priority in leader elections; the highest wins, and the highest node id breaks a tie")
 	flags.IntVar(&f.port, "port", 0, "TCP and QUIC port; 0 = reuse the port chosen at the first start")
 	flags.StringArrayVar(&f.listen, "listen", nil, "listen on this `MULTIADDR` instead of all interfaces; may be repeated")
-	flags.StringVar(&f.dnsName, "dns-name", "", "the DNS `NAME` of this computer, or NAME:PORT; links and invites carry it, so that members find the node after its address has changed")
-	flags.BoolVar(&f.bootstrap, "bootstrap", false, "serve as bootstrap and relay; create the room lobby when there is none")
+	flags.StringVar(&f.dnsName, "dns-name", "",
+		"the DNS `NAME` of this computer, or NAME:PORT; included in links and invites, so that members can find the "+
+			"node after its IP address changes")
+	flags.BoolVar(&f.bootstrap, "bootstrap", false,
+		"act as a bootstrap node and relay, and create the room \"lobby\" if it does not exist")
 	flags.BoolVar(&f.relay, "relay", false, "with --headless: only relay traffic between nodes that cannot connect directly; join no room")
-	flags.BoolVar(&f.mailbox, "mailbox", false, "with --headless: keep the encrypted messages and files of rooms for members who are away, and relay for them; join no room")
-	flags.StringArrayVar(&f.useRelay, "use-relay", nil, "be found through the relay with this `ADDR`, which it prints; kept for later starts, until you give an empty one; may be repeated")
-	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport), "order of the lobby when it is created: lamport or leader")
+	flags.BoolVar(&f.mailbox, "mailbox", false,
+		"with --headless: store encrypted messages and files for offline members, and act as their relay; join no room")
+	flags.StringArrayVar(&f.useRelay, "use-relay", nil,
+		"be reachable through the relay at this `ADDR`, which the relay prints at startup; remembered until you pass "+
+			"an empty value; may be repeated")
+	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport),
+		"ordering of the room \"lobby\" when it is created: lamport or leader")
 	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second,
-		"how long a member must be continuously online before it may vote in rooms ordered by a leader")
+		"how long a member must be continuously online before it can become a voter in rooms with leader ordering")
 	command.DurationFlag(cmd, &f.hold, "leader-hold", 10*time.Second,
-		"how long a member of higher rank must be online before it replaces the leader; doubles if it keeps disconnecting")
-	flags.StringArrayVar(&f.join, "join", nil, "join by this `INVITE`, or by the one in @FILE; may be repeated")
+		"how long a member with higher priority must be online before it replaces the leader; doubles if that member "+
+			"keeps disconnecting")
+	flags.StringArrayVar(&f.join, "join", nil,
+		"join a room with this `INVITE`, or read the invite from @FILE; may be repeated")
 	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
 	flags.BoolVar(&f.noDHT, "no-dht", false, "do not look for peers in the distributed hash table")
 	flags.BoolVar(&f.internet, "internet", false,
 		"find members in other networks through the public BitTorrent DHT, whose nodes see this computer's address")
 	flags.StringArrayVar(&f.seeds, "internet-seed", nil,
-		"enter that DHT at `HOST:PORT` instead of the built-in seeds; does not imply --internet; may be repeated")
+		"join the BitTorrent DHT through `HOST:PORT` instead of the built-in seeds; does not imply --internet; "+
+			"may be repeated")
 	command.PathFlag(cmd, &f.phrase, "passphrase-file", "",
-		"open the data with the passphrase in this `FILE`; data without a passphrase gets this one")
+		"unlock the data with the passphrase in this `FILE`; also sets the passphrase if the data has none")
 	flags.StringVar(&f.api, "api", "", "serve the HTTP API on this `ADDR`; empty = a unix socket in the data directory")
 	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "",
 		"require the token in this `FILE` for API calls; needed if other computers can reach --api")
 	flags.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics on this `ADDR`")
 	f.web.add(cmd)
-	flags.StringVar(&f.log, "log", "info", "`LEVEL` of the log (debug, info, warn, error), or by package: p2p=debug,room=info")
+	flags.StringVar(&f.log, "log", "info",
+		"log `LEVEL` (debug, info, warn, error), or levels by package: p2p=debug,room=info")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := command.ApplyConfig(cmd.Flags(), env.Getenv); err != nil {
 			return err
@@ -144,7 +156,9 @@ func inviteIn(arg string) string {
 // window already, runNode raises that one instead.
 func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags, link string) error {
 	if f.headless && link != "" {
-		return chat.Errorf(chat.CodeInvalid, "A link is for the window.").WithHint("Without one, name it with --join.")
+		return chat.Errorf(chat.CodeInvalid,
+			"An invite link cannot be passed as an argument with --headless.").WithHint(
+			"Pass the invite with --join instead.")
 	}
 	cfg, err := nodeConfig(env, f)
 	if err != nil {
@@ -219,16 +233,17 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--json needs --headless.")
 	}
 	if f.tray && f.headless {
-		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--tray and --headless exclude each other.")
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--tray and --headless cannot be used together.")
 	}
 	if f.port < 0 || f.port > 65535 {
-		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--port is 0 to 65535, not %d.", f.port)
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--port must be between 0 and 65535, not %d.", f.port)
 	}
 	if f.stability < time.Millisecond || f.hold < time.Millisecond {
-		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--leader-stability and --leader-hold are at least 1ms.")
+		return node.Config{}, chat.Errorf(chat.CodeInvalid,
+			"--leader-stability and --leader-hold must be at least 1ms.")
 	}
 	if _, _, err := net.SplitHostPort(f.metrics); f.metrics != "" && err != nil {
-		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--metrics has no address %q.", f.metrics).
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "The --metrics address %q is invalid.", f.metrics).
 			WithCause(err).
 			WithHint(addressHint)
 	}
@@ -248,7 +263,8 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 	}
 	dir, err := filepath.Abs(f.data)
 	if err != nil {
-		return node.Config{}, &chat.Error{Code: chat.CodeInvalid, Message: "--data names no directory.", Err: err}
+		return node.Config{}, &chat.Error{Code: chat.CodeInvalid, Message: "--data is not a valid " +
+			"directory path.", Err: err}
 	}
 	access, err := env.Access(f.phrase)
 	if err != nil {
@@ -293,19 +309,21 @@ func checkRelay(f nodeFlags) error {
 	switch {
 	case f.mailbox && !f.headless:
 		return chat.Errorf(chat.CodeInvalid, "--mailbox needs --headless.").
-			WithHint("A mailbox has no conversations to show. To use one: tertulia mailbox add LINK")
+			WithHint(
+				"A mailbox has no conversations to show in a window. " +
+					"To add a mailbox that runs elsewhere: tertulia mailbox add LINK")
 	case f.mailbox && f.relay:
-		return chat.Errorf(chat.CodeInvalid, "--mailbox and --relay exclude each other.").
-			WithHint("Leave out --relay: a mailbox relays for its rooms.")
+		return chat.Errorf(chat.CodeInvalid, "--mailbox and --relay cannot be used together.").
+			WithHint("Omit --relay: a mailbox already acts as a relay for its rooms.")
 	case f.mailbox && (f.bootstrap || len(f.join) > 0):
-		return chat.Errorf(chat.CodeInvalid, "A mailbox is no member of a room.").
-			WithHint("Leave out --mailbox, or else --bootstrap and --join.")
+		return chat.Errorf(chat.CodeInvalid, "A mailbox cannot create or join rooms.").
+			WithHint("Omit either --mailbox, or --bootstrap and --join.")
 	case f.relay && !f.headless:
 		return chat.Errorf(chat.CodeInvalid, "--relay needs --headless.").
-			WithHint("A relay has no conversations to show.")
+			WithHint("A relay has no conversations to show in a window.")
 	case f.relay && (f.bootstrap || len(f.join) > 0):
-		return chat.Errorf(chat.CodeInvalid, "A relay is in no room.").
-			WithHint("Leave out --relay, or else --bootstrap and --join.")
+		return chat.Errorf(chat.CodeInvalid, "A relay cannot create or join rooms.").
+			WithHint("Omit either --relay, or --bootstrap and --join.")
 	case f.relay && !f.mailbox && f.web.domain != "":
 		return errDomainWithoutPage
 	}

@@ -175,7 +175,8 @@ func (s *stopAt) Write(b []byte) (int, error) {
 
 func TestANodeInNoRoomSaysHowToGetIntoOne(t *testing.T) {
 	for _, c := range []struct{ flag, last, want string }{
-		{"--log=error", " --data ", "It is in no room yet."}, {"--json", "ready", `"no_room":true`}, {"--bootstrap", " --data ", "Talk here"},
+		{"--log=error", " --data ",
+			"This node is not in any room yet."}, {"--json", "ready", `"no_room":true`}, {"--bootstrap", " --data ", "Talk here"},
 	} {
 		ctx, stop := context.WithCancel(t.Context())
 		out := &stopAt{text: c.last, stop: stop}

@@ -19,9 +19,11 @@ func openCommand(env command.Env, f *nodeFlags) *cobra.Command {
 	var json bool
 	cmd := &cobra.Command{
 		Use:   "open",
-		Short: "Show your conversations in this computer's browser; start a node if none runs",
-		Long: "Show your conversations in this computer's browser, or in the one that BROWSER names. The address lets one browser in.\n" +
-			"If no node runs on the data directory, one runs here until Ctrl+C, with the settings of the environment and of --config.",
+		Short: "Open your conversations in this computer's browser, starting a node if needed",
+		Long: "Open your conversations in the default browser, or in the browser set in BROWSER. " +
+			"The address works for one browser only.\n" +
+			"If no node is running on the data directory, this command runs a node until you press Ctrl+C, with the " +
+			"settings\nfrom the environment and --config.",
 	}
 	command.NodeFlags(cmd, &data, &json)
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
@@ -49,7 +51,7 @@ func openCommand(env command.Env, f *nodeFlags) *cobra.Command {
 		}
 		f.headless, f.tray = true, false
 		f.whenUp = func(ctx context.Context, n chat.Phones) error {
-			env.Tell("Tertulia runs here until you press Ctrl+C. Keep this terminal open.", "")
+			env.Tell("Tertulia is running until you press Ctrl+C. Keep this terminal open.", "")
 			return showPage(ctx, env, n, json)
 		}
 		return runNode(ctx, env, Desktop{}, *f, "")

@@ -163,10 +163,10 @@ func heartbeat(ctx context.Context, every time.Duration, check func(context.Cont
 func (s *server) statusLine(ctx context.Context) string {
 	view, err := s.node.Overview(ctx)
 	if err != nil {
-		return "The node does not answer."
+		return "The node is not responding."
 	}
 	if !view.Healthy {
-		return "The disk takes no writes."
+		return "The disk is not writable."
 	}
 	status := fmt.Sprintf("Node %s: rooms %d, members connected %d", view.NodeID, len(view.Rooms), view.Online)
 	return terminal.Escape(status)

@@ -28,13 +28,16 @@ type webFlags struct {
 }
 
 func (f *webFlags) add(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.listen, "web", "", "serve the page for phones on this `ADDR`; empty = all interfaces, and a port that the node keeps")
-	cmd.Flags().StringVar(&f.url, "web-url", "", "the `URL` at which phones reach the page, as behind a proxy")
+	cmd.Flags().StringVar(&f.listen, "web", "",
+		"serve the web page for phones on this `ADDR`; empty = all interfaces, on a port that the node remembers")
+	cmd.Flags().StringVar(&f.url, "web-url", "",
+		"the `URL` at which phones reach the web page, for example behind a proxy")
 	command.PathFlag(cmd, &f.cert, "web-cert", "",
 		"serve the page over HTTPS, with the certificate in this PEM `FILE`; it is read again when it changes")
-	command.PathFlag(cmd, &f.key, "web-key", "", "the key of --web-cert is in this PEM `FILE`")
+	command.PathFlag(cmd, &f.key, "web-key", "", "read the private key for --web-cert from this PEM `FILE`")
 	cmd.Flags().StringVar(&f.domain, "domain", "", "serve the page at https://`NAME` on port 443, with a certificate that is obtained and renewed automatically; accepts the terms of the certificate authority")
-	cmd.Flags().StringVar(&f.acmeURL, "acme-url", "", "get the certificate of --domain from the ACME directory at this `URL`; empty = Let's Encrypt")
+	cmd.Flags().StringVar(&f.acmeURL, "acme-url", "",
+		"get the certificate for --domain from the ACME directory at this `URL`; empty = Let's Encrypt")
 	command.PathFlag(cmd, &f.acmeRoot, "acme-root", "",
 		"verify the server of --acme-url with the root certificate in this PEM `FILE`")
 }
@@ -55,8 +58,8 @@ func (f webFlags) configs(log *slog.Logger) (place node.WebConfig, page web.Conf
 		page.Proxied = place.URL != ""
 		return place, page, nil
 	case f.cert == "" || f.key == "":
-		return place, page, chat.Errorf(chat.CodeInvalid, "--web-cert and --web-key go together.").
-			WithHint("Name both files. It may be the same one twice.")
+		return place, page, chat.Errorf(chat.CodeInvalid, "--web-cert and --web-key must be used together.").
+			WithHint("Specify both flags. They can point to the same file.")
 	}
 	cert, err := loadCertificate(f.cert, f.key, log)
 	if err != nil {
@@ -77,7 +80,7 @@ func splitWeb(address string) (host, port string, err error) {
 	host, port, err = net.SplitHostPort(cmp.Or(address, ":"))
 	number, wrong := strconv.ParseUint(cmp.Or(port, "0"), 10, 16)
 	if err = cmp.Or(err, wrong); err != nil {
-		return "", "", chat.Errorf(chat.CodeInvalid, "--web has no address %q.", address).
+		return "", "", chat.Errorf(chat.CodeInvalid, "The --web address %q is invalid.", address).
 			WithCause(err).
 			WithHint(addressHint)
 	}
@@ -96,13 +99,13 @@ func publicURL(text string, withCertificate bool) (string, error) {
 	isWeb := err == nil && (u.Scheme == "http" || u.Scheme == "https")
 	switch {
 	case !isWeb || u.Hostname() == "" || u.User != nil:
-		return "", chat.Errorf(chat.CodeInvalid, "--web-url has no web address %q.", text).
-			WithHint("Write it as https://chat.example.org")
+		return "", chat.Errorf(chat.CodeInvalid, "--web-url must be an HTTP or HTTPS URL, not %q.", text).
+			WithHint("Example: https://chat.example.org")
 	case strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "":
-		return "", chat.Errorf(chat.CodeInvalid, "The page must be at the root of its host, not at %s.", text).
-			WithHint("Give it a name of its own, as https://chat.example.org")
+		return "", chat.Errorf(chat.CodeInvalid, "The web page must be at the root of its host, not at %s.", text).
+			WithHint("Give the web page its own host name, such as https://chat.example.org")
 	case withCertificate && u.Scheme != "https":
-		return "", chat.Errorf(chat.CodeInvalid, "With --web-cert, --web-url begins with https://.")
+		return "", chat.Errorf(chat.CodeInvalid, "With --web-cert, --web-url must begin with https://.")
 	}
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }
@@ -117,7 +120,8 @@ type servedNode struct {
 // OpenPhones refuses an address that would let nobody in: behind a proxy, no browser counts as local.
 func (s servedNode) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
 	if o.Local && s.proxied {
-		return chat.PhoneAddress{}, chat.Errorf(chat.CodeForbidden, "With --web-url, the node cannot tell this computer's browser from others.").
+		return chat.PhoneAddress{}, chat.Errorf(chat.CodeForbidden,
+			"With --web-url, the node cannot distinguish this computer's browser from other browsers.").
 			WithHint("Get an address for any browser: tertulia phones --mine")
 	}
 	return s.Node.OpenPhones(ctx, o)

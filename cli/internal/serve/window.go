@@ -104,14 +104,18 @@ func (s *server) autostart() ([]string, error) {
 // panic instead.
 func (d Desktop) mayOpenWindow() error {
 	if d.OpenWindow == nil {
-		return chat.Errorf(chat.CodeLater, "This build has no window.").
-			WithHint("Use it in your browser with `tertulia open`. Or start a node with --headless, and talk with `tertulia chat`. The window is in the package for desktops.")
+		return chat.Errorf(chat.CodeLater, "This build of Tertulia has no desktop window.").
+			WithHint(
+				"Use Tertulia in your browser with `tertulia open`. Or start a node with --headless, and chat with " +
+					"`tertulia chat`. For the window, install the desktop package.")
 	}
 	if runtime.GOOS == "windows" || runtime.GOOS == "darwin" || os.Getenv("DISPLAY") != "" {
 		return nil
 	}
 	return chat.Errorf(chat.CodeUnreachable, "There is no X11 display to open a window on.").
-		WithHint("Use --headless, or start it from a desktop (with Wayland, XWayland gives the display). For a browser instead: tertulia open")
+		WithHint(
+			"Use --headless, or start Tertulia from a desktop session (Wayland needs XWayland). " +
+				"To use a browser instead: tertulia open")
 }
 
 // listenWindow opens the socket of the window on dir. The caller holds the lock of dir.
@@ -178,7 +182,7 @@ func serveStart(conn net.Conn, raise func(link string), words func() any) error 
 // invite link, unless that is "". raiseWindow reports whether there is such a window.
 func raiseWindow(ctx context.Context, dir, link string) (bool, error) {
 	if len(link) >= maxRaiseBytes || strings.ContainsAny(link, "\r\n") {
-		return false, chat.Errorf(chat.CodeInvalid, "The link is no invite.")
+		return false, chat.Errorf(chat.CodeInvalid, "The link is not a valid invite.")
 	}
 	path, ok := windowPath(dir)
 	if !ok {

@@ -30,25 +30,26 @@ func backupCommand(env command.Env) *cobra.Command {
 	var f backupFlags
 	cmd := &cobra.Command{
 		Use:   "backup FILE",
-		Short: "Write an encrypted copy of all data to a file",
-		Long: `Writes an encrypted copy of all data to a new file, or to stdout if FILE is -.
-The node may run meanwhile, and people may go on writing. The copy opens on every
-computer, with the passphrase that you choose now. It is an age file, so a backup
-that is made every night needs no secret: --recipient names a public key of
-age-keygen.`,
+		Short: "Write an encrypted backup of all data to a file",
+		Long: `Writes an encrypted backup of all data to a new file, or to stdout if FILE is -.
+The node can keep running, and people can keep chatting. You can restore the backup
+on any computer, with the passphrase that you choose now. The backup is an age file,
+so automatic backups need no stored secret: pass a public key from age-keygen
+with --recipient.`,
 	}
-	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "copy the data in this `DIR`")
-	command.PathFlag(cmd, &f.phrase, "passphrase-file", "", "the copy opens with the passphrase in this `FILE`")
-	cmd.Flags().StringArrayVar(&f.recipients, "recipient", nil, "the copy opens with the secret key to this public `KEY`; may be repeated")
-	cmd.Flags().BoolVar(&f.replace, "replace", false, "write over a file that is there already")
+	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "back up the data in this `DIR`")
+	command.PathFlag(cmd, &f.phrase, "passphrase-file", "", "encrypt the backup with the passphrase in this `FILE`")
+	cmd.Flags().StringArrayVar(&f.recipients, "recipient", nil,
+		"encrypt the backup to this age public `KEY`; may be repeated")
+	cmd.Flags().BoolVar(&f.replace, "replace", false, "overwrite the file if it already exists")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error { return backUp(ctx, env, f, args[0]) })
 	return cmd
 }
 
 func backUp(ctx context.Context, env command.Env, f backupFlags, file string) error {
 	if file == "-" && command.IsTerminal(env.Out) {
-		return chat.Errorf(chat.CodeInvalid, "A terminal cannot show a backup.").
-			WithHint("Name a file, or lead the output into a program.")
+		return chat.Errorf(chat.CodeInvalid, "A backup cannot be written to a terminal.").
+			WithHint("Specify a file, or pipe the output to a program.")
 	}
 	if err := command.CheckData(f.data); err != nil {
 		return err
@@ -69,11 +70,12 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 	lock := backup.Lock{Recipients: f.recipients}
 	switch {
 	case len(f.recipients) > 0 && f.phrase != "":
-		return chat.Errorf(chat.CodeInvalid, "A backup opens with a passphrase or with keys, not with both.")
+		return chat.Errorf(chat.CodeInvalid,
+			"A backup can be encrypted with a passphrase or with keys, but not with both.")
 	case f.phrase != "":
 		lock.Passphrase, err = command.ReadPassphraseFile(f.phrase)
 	case len(f.recipients) == 0:
-		lock.Passphrase, err = newPassphrase(ctx, env, "Passphrase of the backup: ")
+		lock.Passphrase, err = newPassphrase(ctx, env, "Backup passphrase: ")
 	}
 	if err != nil {
 		return err
@@ -94,7 +96,7 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 		env.Tell("Interrupted. No backup was made.", "")
 		return ctx.Err()
 	case err == nil && file != "-":
-		fmt.Fprintf(env.Out, "The backup is in %s (%.1f MB).\n", file, float64(size)/1e6)
+		fmt.Fprintf(env.Out, "Saved the backup to %s (%.1f MB).\n", file, float64(size)/1e6)
 	}
 	return err
 }
@@ -118,13 +120,13 @@ func copyOf(ctx context.Context, env command.Env, dir string) (func(io.Writer) e
 		return nil, err
 	} else if !encrypted {
 		noData := chat.Errorf(chat.CodeNotFound, "There is no data in %s.", dir).
-			WithHint("Name its directory with --data DIR.")
+			WithHint("Specify the data directory with --data DIR.")
 		return nil, command.WithServiceHint(ctx, noData, dir)
 	}
 	access := datakey.Access{Keyring: env.Build.Keyring}
 	place, err := datakey.Where(dir)
 	if err == nil && place == datakey.Passphrase {
-		access.Passphrase, err = env.ReadPassphrase(ctx, "Passphrase of the data: ")
+		access.Passphrase, err = env.ReadPassphrase(ctx, "Passphrase to unlock the data: ")
 	}
 	return func(w io.Writer) error { return node.Backup(ctx, w, dir, access) }, err
 }
@@ -133,16 +135,16 @@ func restoreCommand(env command.Env) *cobra.Command {
 	var data, phrase, identity string
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Make a new data directory from a backup",
-		Long: `Makes a new data directory from a backup, or from stdin if FILE is -. The whole file
-is checked first, and data that is there already is never touched. The node goes on
-as the same member, and gets from the others what came after the backup. Never
-start the old data directory again.`,
+		Short: "Restore a backup into a new data directory",
+		Long: `Restores a backup into a new data directory. If FILE is -, the backup is read from stdin.
+The whole file is checked first, and existing data is never overwritten. The node
+continues as the same member, and gets newer messages from the other members. Never
+start a node with the old data directory again.`,
 	}
-	command.PathFlag(cmd, &data, "data", command.DefaultData(), "make this `DIR`")
-	command.PathFlag(cmd, &phrase, "passphrase-file", "", "the backup opens with the passphrase in this `FILE`")
+	command.PathFlag(cmd, &data, "data", command.DefaultData(), "restore into this new `DIR`")
+	command.PathFlag(cmd, &phrase, "passphrase-file", "", "decrypt the backup with the passphrase in this `FILE`")
 	command.PathFlag(cmd, &identity, "identity", "",
-		"the backup opens with the secret key in this `FILE`, as age-keygen writes it")
+		"decrypt the backup with the secret key in this `FILE`, created by age-keygen")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		dir, err := command.AbsData(data)
 		if err != nil {
@@ -178,11 +180,16 @@ start the old data directory again.`,
 		if err != nil {
 			return command.InFile(err)
 		}
-		fmt.Fprintf(env.Out, "The data is in %s. Start Tertulia with it, and never again with the data that the backup was made of.\n", dir)
-		env.Tell("It does not know who was removed since the backup, until it has met a member who does.",
-			"Ask for a new invite to each group that you joined or made since. Notes that you began since are not restored.")
+		fmt.Fprintf(env.Out,
+			"Restored the data to %s. Start Tertulia with this directory, and never use the original data "+
+				"directory again.\n", dir)
+		env.Tell(
+			"Members who were removed after the backup still count as members here, until this node syncs with an "+
+				"up-to-date member.",
+			"Ask for a new invite to each group that you joined or created after the backup. "+
+				"Notes that you started after the backup are not restored.")
 		if place, err := datakey.Where(dir); err == nil && place == datakey.Passphrase {
-			fmt.Fprintln(env.Out, "It opens with the passphrase that it had there.")
+			fmt.Fprintln(env.Out, "The restored data has the same passphrase as the original data.")
 		}
 		return nil
 	})
@@ -206,11 +213,11 @@ func backupSecret(
 	case phrase != "":
 		return command.ReadPassphraseFile(phrase)
 	case byKey:
-		return "", chat.Errorf(chat.CodeInvalid, "This backup opens with a secret key.").
-			WithHint("Name the file that has it with --identity FILE.")
+		return "", chat.Errorf(chat.CodeInvalid, "A secret key is needed to decrypt this backup.").
+			WithHint("Specify the key file with --identity FILE.")
 	case fromInput:
 		return "", chat.Errorf(chat.CodeInvalid, "The passphrase of the backup is missing.").
-			WithHint("Name the file that has it with --passphrase-file FILE.")
+			WithHint("Specify a file that contains the passphrase with --passphrase-file FILE.")
 	}
-	return env.ReadPassphrase(ctx, "Passphrase of the backup: ")
+	return env.ReadPassphrase(ctx, "Backup passphrase: ")
 }

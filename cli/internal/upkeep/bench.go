@@ -31,22 +31,26 @@ func benchCommand(env command.Env) *cobra.Command {
 	var f benchFlags
 	cmd := &cobra.Command{
 		Use:   "bench",
-		Short: "Measure a room under load",
-		Long: "Measure a room under load. This starts some nodes on this computer that only talk to each other, has clients\n" +
-			"write to them, and notes when each message is on the disk of its node, at all other nodes, and final at all\n" +
-			"nodes. Then it kills the leader while the clients write. Nothing of your own conversations is touched.",
+		Short: "Measure the performance of a room under load",
+		Long: "Measure the performance of a room under load. This command starts isolated test nodes on this " +
+			"computer, and has\nclients send messages to them. It measures when each message is stored on its own " +
+			"node, has reached all other nodes,\n" +
+			"and is final on all nodes. Then it kills the leader while the clients are sending. " +
+			"Your own conversations are not affected.",
 	}
 	flags := cmd.Flags()
-	flags.IntVar(&f.Nodes, "nodes", 3, "how many nodes the room has")
-	flags.IntSliceVar(&f.Clients, "clients", []int{1, 5, 10}, "how many clients write at once; one measurement for each `NUMBER`")
-	flags.IntVar(&f.Messages, "messages", 100, "how many messages each client writes")
+	flags.IntVar(&f.Nodes, "nodes", 3, "number of nodes in the room")
+	flags.IntSliceVar(&f.Clients, "clients", []int{1, 5, 10},
+		"`NUMBER` of clients that send at the same time; each number in a list is measured separately")
+	flags.IntVar(&f.Messages, "messages", 100, "number of messages that each client sends")
 	command.DurationsFlag(cmd, &f.Intervals, "interval", []time.Duration{0, 10 * time.Millisecond},
-		"`TIME` from one message of a client to the next; 0 = no pause")
-	flags.StringVar(&f.ordering, "ordering", "both", "the order of the room: lamport, leader or both")
-	flags.BoolVar(&f.KillLeader, "kill-leader", true, "then kill the leader while clients write; needs 3 nodes")
-	command.PathFlag(cmd, &f.csv, "csv", "", "write the results to this `FILE`, for a spreadsheet")
-	command.PathFlag(cmd, &f.svg, "svg", "", "draw the results to this `FILE`")
-	flags.BoolVar(&f.json, "json", false, "one JSON object a line")
+		"`TIME` between two messages of a client; 0 = no pause")
+	flags.StringVar(&f.ordering, "ordering", "both", "ordering to measure: lamport, leader or both")
+	flags.BoolVar(&f.KillLeader, "kill-leader", true,
+		"also measure killing the leader while clients are sending; needs 3 nodes")
+	command.PathFlag(cmd, &f.csv, "csv", "", "write the results to this CSV `FILE`")
+	command.PathFlag(cmd, &f.svg, "svg", "", "write a chart of the results to this SVG `FILE`")
+	flags.BoolVar(&f.json, "json", false, "print JSON, one object per line")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		if err := f.check(cmd.Flags().Changed("kill-leader")); err != nil {
 			return err
@@ -66,30 +70,32 @@ func (f *benchFlags) check(killAsked bool) error {
 	if f.ordering != "both" {
 		order := chat.Order(f.ordering)
 		if !slices.Contains(f.Orders, order) {
-			return chat.Errorf(chat.CodeInvalid, "--ordering is `lamport`, `leader` or `both`, not `%s`.", f.ordering)
+			return chat.Errorf(chat.CodeInvalid,
+				"--ordering must be `lamport`, `leader` or `both`, not `%s`.", f.ordering)
 		}
 		f.Orders = []chat.Order{order}
 	}
 	most := 0
 	for _, n := range f.Clients {
 		if n < 1 || n > bench.MaxClients {
-			return chat.Errorf(chat.CodeInvalid, "--clients are 1 to %d, not %d.", bench.MaxClients, n)
+			return chat.Errorf(chat.CodeInvalid, "--clients must be between 1 and %d, not %d.", bench.MaxClients, n)
 		}
 		most = max(most, n)
 	}
 	for _, d := range f.Intervals {
 		if d < 0 || d > bench.MaxInterval {
-			return chat.Errorf(chat.CodeInvalid, "--interval is 0 to %s, not %s.", bench.MaxInterval, d)
+			return chat.Errorf(chat.CodeInvalid, "--interval must be between 0 and %s, not %s.", bench.MaxInterval, d)
 		}
 	}
 	switch {
 	case f.Nodes < 1 || f.Nodes > bench.MaxNodes:
-		return chat.Errorf(chat.CodeInvalid, "--nodes is 1 to %d, not %d.", bench.MaxNodes, f.Nodes)
+		return chat.Errorf(chat.CodeInvalid, "--nodes must be between 1 and %d, not %d.", bench.MaxNodes, f.Nodes)
 	case f.Messages < 1 || f.Messages > bench.MaxMessages/most:
-		return chat.Errorf(chat.CodeInvalid, "--messages is 1 to %d with %d clients, not %d.",
+		return chat.Errorf(chat.CodeInvalid, "--messages must be between 1 and %d with %d clients, not %d.",
 			bench.MaxMessages/most, most, f.Messages)
 	case f.Nodes < bench.MinNodesToKill && f.KillLeader && killAsked:
-		return chat.Errorf(chat.CodeInvalid, "--kill-leader needs %d nodes: fewer do not go on without one.",
+		return chat.Errorf(chat.CodeInvalid,
+			"--kill-leader needs at least %d nodes: a smaller room cannot continue after losing a node.",
 			bench.MinNodesToKill)
 	}
 	f.KillLeader = f.KillLeader && f.Nodes >= bench.MinNodesToKill
@@ -147,7 +153,7 @@ func (f benchFlags) save(results []bench.Result, about string) error {
 			return &chat.Error{
 				Code:    chat.CodeDisk,
 				Message: fmt.Sprintf("The results cannot be written to %s.", name),
-				Hint:    "Name another file.",
+				Hint:    "Choose another file name.",
 				Err:     err,
 			}
 		}
@@ -169,8 +175,11 @@ func conclude(env command.Env, results []bench.Result, f benchFlags) error {
 		}
 	}
 	if sum.Lost+sum.Repeated+sum.Misplaced+differ > 0 {
-		return chat.Errorf(chat.CodeInternal, "Of %s, %d were lost, %d repeated and %d in another place than elsewhere. In %d of %d measurements, the nodes did not end with the same order.",
-			command.Count(sum.Messages, "message"), sum.Lost, sum.Repeated, sum.Misplaced, differ, len(results)).WithHint("This must not happen: please report it.")
+		return chat.Errorf(chat.CodeInternal,
+			"Of %s, %d were lost, %d were duplicated and %d had different positions on different nodes. "+
+				"In %d of %d measurements, the nodes did not end with the same order.",
+			command.Count(sum.Messages, "message"), sum.Lost, sum.Repeated, sum.Misplaced, differ, len(results)).WithHint(
+			"This is a bug. Please report it.")
 	}
 	if !f.json {
 		fmt.Fprintf(env.Out, "\nAll %s became final at every node, once each and in the same order.\n",

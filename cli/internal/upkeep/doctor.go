@@ -61,11 +61,12 @@ func (f finding) mark() string {
 func doctorCommand(env command.Env, m machine) *cobra.Command {
 	var json bool
 	var data, bundle, phrase string
-	cmd := &cobra.Command{Use: "doctor", Short: "Check data, disk, network and clock, and say what to do"}
+	cmd := &cobra.Command{Use: "doctor", Short: "Check the data, disk, network and clock, and suggest fixes"}
 	command.NodeFlags(cmd, &data, &json)
 	command.PathFlag(cmd, &bundle, "bundle", "",
-		"write a report to this `FILE`, without names, texts, addresses or secrets")
-	command.PathFlag(cmd, &phrase, "passphrase-file", "", "look into the data with the passphrase in this `FILE`")
+		"write a diagnostic report to this `FILE`, without names, message texts, addresses or secrets")
+	command.PathFlag(cmd, &phrase, "passphrase-file", "",
+		"unlock the data for checking with the passphrase in this `FILE`")
 	command.ShareSetting(cmd, "passphrase-file")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		if err := command.CheckData(data); err != nil {
@@ -158,8 +159,8 @@ func (x *examination) examineDisk(dir string) {
 	x.write, err = x.machine.durableWrite(dir)
 	if err != nil {
 		cause := cmp.Or(errors.Unwrap(err), err)
-		x.problem("disk", fmt.Sprintf("The disk takes no writes: %v.", cause),
-			"Free some space, or look at the permissions of "+dir)
+		x.problem("disk", fmt.Sprintf("The disk is not writable: %v.", cause),
+			"Free some space, or check the permissions of "+dir)
 		return
 	}
 	if x.free < storage.LowSpace {
@@ -168,11 +169,12 @@ func (x *examination) examineDisk(dir string) {
 	}
 	rounded := x.write.Round(10 * time.Microsecond)
 	if x.write > slowDisk {
-		x.problem("disk", fmt.Sprintf("A durable write takes %s, and each message waits for one.", rounded),
-			"Put the data on a faster disk: memory cards are slow.")
+		x.problem("disk", fmt.Sprintf(
+			"The disk is slow: a synced write takes %s, which delays every message.", rounded),
+			"Move the data to a faster disk. Memory cards are slow.")
 		return
 	}
-	x.pass("disk", "%d MB free, a durable write takes %s", x.free/1e6, rounded)
+	x.pass("disk", "%d MB free, a synced write takes %s", x.free/1e6, rounded)
 }
 
 // durableWrite returns the median latency of a small write and fsync in dir.
@@ -212,9 +214,10 @@ func (x *examination) examineNetwork() {
 		message, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnNoNetwork})
 		x.problem("network", message, hint)
 	case len(addrs) == 0:
-		x.pass("network", "no router has given this computer an address, so it reaches only the members on the same cable or Wi-Fi")
+		x.pass("network",
+			"no router has assigned this computer an address, so it can only reach members on the same cable or Wi-Fi")
 	default:
-		x.pass("network", "this computer has %s", strings.Join(addrs, ", "))
+		x.pass("network", "this computer's addresses: %s", strings.Join(addrs, ", "))
 	}
 }
 
@@ -228,7 +231,7 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 			x.failed("node", failure)
 			return
 		}
-		x.pass("node", "none runs here now, so ports, members and clock were not looked at")
+		x.pass("node", "not running, so ports, members and clock were not checked")
 		return
 	}
 	if err != nil {
@@ -242,16 +245,17 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 		return
 	}
 	x.status = &s
-	x.pass("node", "%s has run for %s", s.NodeID, s.Uptime.Round(time.Second))
+	x.pass("node", "%s has been running for %s", s.NodeID, s.Uptime.Round(time.Second))
 	ports := strings.Join(portsOf(s.Addrs), ", ")
 	switch s.Outside {
 	case chat.OutsideYes:
 		x.pass("ports", "%s; other networks can reach this node", ports)
 	case chat.OutsideNo:
 		x.problem("ports", "Other networks cannot reach this node: a router (NAT) or a firewall is in between.",
-			"Members there reach it by a detour, or not at all. In the router and the firewall, let in: "+ports)
+			"Members in other networks can only connect indirectly, or not at all. "+
+				"Open these ports in the router and the firewall: "+ports)
 	default:
-		x.pass("ports", "%s; whether other networks can reach them has not been tested", ports)
+		x.pass("ports", "%s; reachability from other networks has not been tested", ports)
 	}
 	x.examineInternet(s.Internet)
 	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
@@ -296,7 +300,7 @@ func (x *examination) examineWarnings(s *chat.Status) {
 		// Do not suggest recovery while there is no sign that the voters are lost for good.
 		early := w.Kind == chat.WarnMajority && w.Barrier == "" && s.Uptime < lostAfter
 		if early || waits && reach.NamesCause(s.Warnings) {
-			hint = "People can go on writing. Their messages become final then."
+			hint = "People can keep sending messages, which become final when enough voters can be reached again."
 		}
 		x.findings = append(x.findings, finding{
 			Check:   "warning",
@@ -364,26 +368,27 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 			away++
 		}
 	}
-	firewall := "A firewall may also block them. In the one here, let in: " + ports + ", and 5353/udp (mDNS)."
+	firewall := "A firewall may also be blocking the connection. " +
+		"Open these ports in this computer's firewall: " + ports + ", and 5353/udp (mDNS)."
 	asking := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitInviters })
 	if asking >= 0 && !reach.NamesCause(s.Warnings) {
 		x.problem("joining", fmt.Sprintf("None of the members in the invite to %s can be reached.", rooms[asking].Name),
-			"Look whether they run, and whether the invite is from this network. "+firewall)
+			"Check that their nodes are running, and that the invite was created on this network. "+firewall)
 	}
 	switch {
 	case s.Mailbox != nil:
-		x.pass("mailbox", "it keeps %s; their members may be away", command.Count(len(s.Mailbox.Rooms), "room"))
+		x.pass("mailbox", "stores %s; the members may be offline", command.Count(len(s.Mailbox.Rooms), "room"))
 	case len(members) == 0 && asking >= 0:
 	case len(members) == 0:
-		x.pass("members", "nobody else is in a room of this node yet")
+		x.pass("members", "this node's rooms have no other members yet")
 	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
 		x.problem("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
-			"Look whether they run, and whether this computer is online. "+words.Elsewhere(s.Internet)+" "+firewall)
+			"Check that the other nodes are running, and that this computer is online. "+words.Elsewhere(s.Internet)+" "+firewall)
 	default:
 		x.pass("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {
-			x.pass("clock", "it agrees with those of the members")
+			x.pass("clock", "matches the clocks of the other members")
 		}
 	}
 }
@@ -417,7 +422,8 @@ func writeBundle(env command.Env, name string, x *examination) error {
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrExist) {
-		return chat.Errorf(chat.CodeInvalid, "%s is there already.", name).WithHint("Name another file with --bundle.")
+		return chat.Errorf(chat.CodeInvalid, "%s already exists.", name).WithHint(
+			"Choose another file name with --bundle.")
 	}
 	if err == nil {
 		err = errors.Join(jsonline.Write(f, bundleOf(env, x)), f.Close())
@@ -425,6 +431,8 @@ func writeBundle(env command.Env, name string, x *examination) error {
 	if err != nil {
 		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Err: err}
 	}
-	fmt.Fprintf(env.Err, "Wrote %s. It has no names, texts, addresses or secrets: you can attach it to a question.\n", name)
+	fmt.Fprintf(env.Err,
+		"Wrote %s. The report contains no names, message texts, addresses or secrets, so you can attach it when you "+
+			"ask for help.\n", name)
 	return nil
 }

@@ -24,7 +24,8 @@ func doctorAccess(ctx context.Context, env command.Env, data, file string, json 
 	place, _ := datakey.Where(data)
 	needsPassphrase := place == datakey.Passphrase && file == ""
 	if needsPassphrase && !json && command.IsTerminal(env.In) {
-		access.Passphrase, _ = env.ReadPassphrase(ctx, "Passphrase of the data (Enter skips its check): ") // on error, the check is reported as skipped
+		access.Passphrase, _ = env.ReadPassphrase(ctx,
+			"Passphrase to unlock the data (press Enter to skip the data check): ") // on error, the check is reported as skipped
 	}
 	return access, err
 }
@@ -40,14 +41,17 @@ func (x *examination) examineOwner(dir string) bool {
 	switch open := info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows"; {
 	case open && !x.machine.hasPermissions(dir):
 		x.findings = append(x.findings, finding{
-			Check:   "data",
-			advice:  true,
-			Message: fmt.Sprintf("The file system of %s has no permissions, so others on this computer can look into it.", dir),
-			Hint:    "A passphrase keeps them from reading the data: tertulia passphrase --data " + client.ShellWord(dir),
+			Check:  "data",
+			advice: true,
+			Message: fmt.Sprintf(
+				"The file system of %s does not support permissions, so other users of this computer can access "+
+					"the directory.", dir),
+			Hint: "Set a passphrase so that other users cannot read the data: tertulia " +
+				"passphrase --data " + client.ShellWord(dir),
 		})
 	case open:
-		x.problem("data", fmt.Sprintf("Others on this computer can look into %s.", dir),
-			"Close it: chmod 700 "+client.ShellWord(dir))
+		x.problem("data", fmt.Sprintf("Other users of this computer can access %s.", dir),
+			"Restrict access: chmod 700 "+client.ShellWord(dir))
 	case err == nil && os.Geteuid() != 0 && owner != command.SystemUsername():
 		x.problem("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner),
 			fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))
@@ -62,32 +66,33 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 	err := node.Examine(ctx, dir, access)
 	switch ofKey := errors.Is(err, storage.ErrKey); {
 	case ofKey && x.key == datakey.Passphrase && access.Passphrase == "":
-		x.skipped("It was not checked for damage: that needs its passphrase.",
-			"Name the file that has it with --passphrase-file FILE.")
+		x.skipped("The data was not checked for damage, because the check needs the passphrase.",
+			"Specify a file that contains the passphrase with --passphrase-file FILE.")
 	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir): // the running node could open the keyring
-		x.skipped("It was not checked for damage: its keyring does not open here.",
-			"Run this with the program for desktops, on the desktop where the node runs.")
+		x.skipped("The data was not checked for damage, because the keyring that holds its key cannot be opened here.",
+			"Run this command with the desktop build of Tertulia, in the desktop session where the node runs.")
 	case ofKey:
-		x.problem("data", "A node cannot start with it, because of a key.", "")
+		x.problem("data", "A node cannot start with this data, because of a problem with an encryption key.", "")
 		x.failed("key", err)
 		return
 	case err != nil:
 		x.failed("data", err)
 	case slices.ContainsFunc(x.findings, func(f finding) bool { return f.Check == "data" }): // examineOwner has reported loose permissions
 	case x.key == "" && !storage.Exists(dir):
-		x.pass("data", "%s, closed to others; there is no database yet", dir)
+		x.pass("data", "%s, not accessible to other users; there is no database yet", dir)
 	default:
-		x.pass("data", "%s, closed to others and not damaged", dir)
+		x.pass("data", "%s, not accessible to other users and not damaged", dir)
 	}
 	switch x.key {
 	case datakey.Passphrase:
-		x.pass("key", "a passphrase opens the data")
+		x.pass("key", "the data is protected by a passphrase")
 	case datakey.InKeyring:
-		x.pass("key", "the system's keyring opens the data")
+		x.pass("key", "stored in the system keyring")
 	case datakey.InFile:
-		x.pass("key", "it lies beside the data: whoever takes the disk can read everything. A passphrase prevents that")
+		x.pass("key",
+			"stored next to the data, so anybody with the disk can read everything. Set a passphrase to prevent that")
 	default:
-		x.pass("key", "there is none yet")
+		x.pass("key", "no key has been created yet")
 	}
 }
 

@@ -35,7 +35,8 @@ func isMinutes(path string) (bool, error) {
 	switch beginning, _ := in.Peek(minutes.SniffLen); {
 	case bytes.HasPrefix(beginning, []byte("%PDF-")):
 		return false, command.InFile(chat.Errorf(chat.CodeInvalid, "%s is a PDF, and a PDF cannot be checked.", path).
-			WithHint("Ask for the .html file of the minutes. Only that has the evidence."))
+			WithHint(
+				"Ask for the .html file of the minutes. Only that file contains the evidence needed for the check."))
 	case !minutes.IsPage(beginning):
 		return false, nil
 	}
@@ -70,20 +71,20 @@ func verifyMinutes(env command.Env, path string, asJSON bool) error {
 		}
 		return terminal.ErrRefused // the failure was already printed
 	case refused:
-		fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("%s: not sound. %v", path, fault)))
+		fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("%s: verification failed. %v", path, fault)))
 		return terminal.ErrRefused
 	case err != nil:
 		return err
 	case asJSON:
 		return jsonline.Write(env.Out, lineOfMinutes(m))
 	}
-	signed := "Nobody has signed them."
+	signed := "Nobody has signed the minutes."
 	if len(m.Signers) > 0 {
 		signed = "Signed with " + command.Count(len(m.Signers), "key") + "."
 	}
-	verdict := "the minutes are sound, and the votes were counted again."
+	verdict := "the minutes are valid, and the votes were recounted."
 	if len(warningsAbout(m)) > 0 {
-		verdict = "the minutes are unaltered, and the votes were counted again, but see the warning below."
+		verdict = "the minutes are unaltered, and the votes were recounted, but see the warning below."
 	}
 	fmt.Fprintf(env.Out, "%s: %s %s\n\n", terminal.Escape(path), verdict, signed)
 	for line := range strings.SplitSeq(m.Summary(), "\n") {
@@ -99,7 +100,9 @@ func verifyMinutes(env command.Env, path string, asJSON bool) error {
 	if m.Unshown > 0 {
 		fmt.Fprintf(env.Out, "Entries whose text the minutes leave out: %d.\n", m.Unshown)
 	}
-	fmt.Fprintln(env.Out, "Keys are not passports: anybody can make minutes with new keys under these names.\nAsk the people for the digits of their keys, and compare them.")
+	fmt.Fprintln(env.Out,
+		"A signature does not prove who signed: anybody can create minutes with new keys under these names.\n"+
+			"Ask the signers for the digits of their keys, and compare them with those in the minutes.")
 	return nil
 }
 
@@ -110,10 +113,14 @@ func warningsAbout(m *minutes.Minutes) (warnings []string) {
 		names = append(names, e.Name)
 	}
 	if len(names) > 0 && m.Opening.Stretch.Version < 4 {
-		warnings = append(warnings, "The attendance is not that of the meeting. It leaves out people who attended a vote: "+strings.Join(names, ", ")+".")
+		warnings = append(warnings,
+			"The attendance list is incomplete. It omits these people, who were present "+
+				"for a vote: "+strings.Join(names, ", ")+".")
 	}
 	if m.Uncounted > 0 {
-		warnings = append(warnings, "An earlier version drew up these minutes, and left out "+command.Count(m.Uncounted, "vote")+".")
+		warnings = append(warnings,
+			"These minutes were created by an earlier version of Tertulia, "+
+				"which left out "+command.Count(m.Uncounted, "vote")+".")
 	}
 	return warnings
 }

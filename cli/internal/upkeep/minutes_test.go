@@ -33,7 +33,7 @@ func TestVerifyChecksMinutesAndDetectsTampering(t *testing.T) {
 	}{
 		{[]string{signed}, 0, "Signed with 3 keys."},
 		{[]string{signed, "--json"}, 0, `"counts":[2,1,0],"voted":3,"listed":4,"quorum":3,"majority":"two-thirds","verdict":"carried"`},
-		{[]string{unsigned}, 0, "Nobody has signed them."},
+		{[]string{unsigned}, 0, "Nobody has signed the minutes."},
 		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
 		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
 		{[]string{"../../../internal/meeting/minutes/testdata/v2.en.html", "--json"}, 0, `"majority":"simple","author":{"name":"Eve"`},

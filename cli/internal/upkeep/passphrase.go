@@ -17,12 +17,13 @@ func passphraseCommand(env command.Env) *cobra.Command {
 	var remove bool
 	cmd := &cobra.Command{
 		Use:   "passphrase",
-		Short: "Set, change or remove the passphrase that opens the data",
-		Long: "Set, change or remove the passphrase that opens the data. A node may run meanwhile.\n" +
-			"Without a terminal, stdin has the passphrase now, if there is one, and then the new one, each on a line.",
+		Short: "Set, change or remove the passphrase that protects the data",
+		Long: "Set, change or remove the passphrase that protects the data. The node can keep running.\n" +
+			"Without a terminal, pass the current passphrase (if any) and then the new passphrase on stdin, " +
+			"one per line.",
 	}
-	command.PathFlag(cmd, &data, "data", command.DefaultData(), "the data in this `DIR`")
-	cmd.Flags().BoolVar(&remove, "remove", false, "let the data open without a passphrase")
+	command.PathFlag(cmd, &data, "data", command.DefaultData(), "change the passphrase of the data in this `DIR`")
+	cmd.Flags().BoolVar(&remove, "remove", false, "remove the passphrase")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		dir, err := command.AbsData(data)
 		if err != nil {
@@ -44,11 +45,11 @@ func setPassphrase(ctx context.Context, env command.Env, dir string, remove bool
 	}
 	if place == "" && !encrypted {
 		return chat.Errorf(chat.CodeNotFound, "There is no encrypted data in %s yet.", dir).
-			WithHint("Start Tertulia there first.")
+			WithHint("Start Tertulia with this data directory first.")
 	}
 	a := datakey.Access{Keyring: env.Build.Keyring}
 	if place == datakey.Passphrase {
-		a.Passphrase, err = env.ReadPassphrase(ctx, "Passphrase now: ")
+		a.Passphrase, err = env.ReadPassphrase(ctx, "Current passphrase: ")
 		if err != nil {
 			return err
 		}
@@ -60,10 +61,11 @@ func setPassphrase(ctx context.Context, env command.Env, dir string, remove bool
 		if err := a.SetPassphrase(dir, ""); err != nil {
 			return err
 		}
-		fmt.Fprintln(env.Out, "The data opens without a passphrase now.")
+		fmt.Fprintln(env.Out, "The passphrase has been removed.")
 		place, err := datakey.Where(dir)
 		if place == datakey.InFile {
-			fmt.Fprintln(env.Out, "There is no keyring here, so anybody who has the directory can read the data from now on.")
+			fmt.Fprintln(env.Out,
+				"No system keyring is available, so anybody with access to the directory can now read the data.")
 		}
 		return err
 	}
@@ -74,10 +76,11 @@ func setPassphrase(ctx context.Context, env command.Env, dir string, remove bool
 	if err := a.SetPassphrase(dir, next); err != nil {
 		return err
 	}
-	fmt.Fprintln(env.Out, "The data opens with the new passphrase now. If you forget it, the data is lost.\n"+
-		"An older copy of key.json still opens the data with what it needed then.\n"+
-		"A node that starts without a window or a terminal now needs --passphrase-file FILE.\n"+
-		"If it has such a file already, write the new passphrase into it: with the old one it will not start again.")
+	fmt.Fprintln(env.Out,
+		"The new passphrase is set. If you forget it, the data is lost.\n"+
+			"An older copy of key.json can still unlock the data without the new passphrase.\n"+
+			"A node that starts without a window or a terminal now needs --passphrase-file FILE.\n"+
+			"If the node already uses such a file, put the new passphrase in it, or the node will not start again.")
 	return nil
 }
 
@@ -87,9 +90,9 @@ func newPassphrase(ctx context.Context, env command.Env, prompt string) (string,
 	if err != nil || !command.IsTerminal(env.In) {
 		return next, err
 	}
-	again, err := env.ReadPassphrase(ctx, "Once more: ")
+	again, err := env.ReadPassphrase(ctx, "Repeat the passphrase: ")
 	if err == nil && again != next {
-		err = chat.Errorf(chat.CodeInvalid, "The two are not the same.").WithHint("Nothing was changed.")
+		err = chat.Errorf(chat.CodeInvalid, "The passphrases do not match.").WithHint("Nothing was changed.")
 	}
 	return next, err
 }

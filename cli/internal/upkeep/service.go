@@ -34,20 +34,21 @@ type serviceFlags struct {
 }
 
 func serviceCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "service", Short: "Start a node with the computer, as a service of systemd"}
+	cmd := &cobra.Command{Use: "service", Short: "Run a node as a systemd service that starts with the computer"}
 	cmd.RunE = func(*cobra.Command, []string) error { return cmd.Help() }
 	var f serviceFlags
 	add := func(use, short string, do func(context.Context, service) error) *cobra.Command {
 		sub := &cobra.Command{Use: use, Short: short}
-		sub.Flags().BoolVar(&f.system, "system", false, "a service of the computer; the default for root")
-		sub.Flags().BoolVar(&f.user, "user", false, "a service of this user; the default for others")
+		sub.Flags().BoolVar(&f.system, "system", false, "use the system-wide service; the default for root")
+		sub.Flags().BoolVar(&f.user, "user", false,
+			"use this user's own service; the default for users other than root")
 		sub.RunE = env.Action(func(ctx context.Context, _ []string) error {
 			if _, err := os.Stat("/run/systemd/system"); err != nil && !f.print { // see sd_booted(3)
 				none := chat.Errorf(chat.CodeNotFound, "This computer does not run systemd.")
 				if use == "install" {
 					dataDir := cmp.Or(f.data, command.DefaultData(), "DIR")
 					args := append([]string{env.Name}, nodeArguments(dataDir, f.config, f.phrase)...)
-					return none.WithHint("Have whatever starts its programs run this: %s", strings.Join(args, " "))
+					return none.WithHint("Configure your init system to run: %s", strings.Join(args, " "))
 				}
 				return none
 			}
@@ -60,23 +61,28 @@ func serviceCommand(env command.Env) *cobra.Command {
 		cmd.AddCommand(sub)
 		return sub
 	}
-	install := add("install", "Write the unit, and start the node now and whenever the computer starts",
+	install := add("install", "Install the systemd unit, and start the node now and whenever the computer starts",
 		func(ctx context.Context, s service) error { return s.install(ctx) })
 	command.PathFlag(install, &f.data, "data", "",
-		"keep everything in this `DIR`; empty = "+systemd.StateDirectory+", or the usual place of this user")
-	command.PathFlag(install, &f.config, "config", "", "the node reads its settings from this TOML `FILE`")
-	command.PathFlag(install, &f.phrase, "passphrase-file", "", "the passphrase in this `FILE` opens the data")
-	install.Flags().BoolVar(&f.replace, "replace", false, "replace a unit that is there, with all changes made to it")
-	install.Flags().BoolVar(&f.print, "print", false, "print the unit and change nothing")
-	add("uninstall", "Stop the node and remove the unit; the data stays", func(ctx context.Context, s service) error {
-		return s.uninstall(ctx)
-	})
-	add("status", "Show what systemd knows of the node, and the end of its log", func(ctx context.Context, s service) error {
-		if s.systemctl(ctx, "status", systemd.Name) != nil {
-			return terminal.ErrRefused // not running; systemctl has printed that
-		}
-		return nil
-	})
+		"store all data in this `DIR`; empty = "+systemd.StateDirectory+", or the user's default data directory for "+
+			"a user service")
+	command.PathFlag(install, &f.config, "config", "", "make the node read its settings from this TOML `FILE`")
+	command.PathFlag(install, &f.phrase, "passphrase-file", "",
+		"make the node unlock its data with the passphrase in this `FILE`")
+	install.Flags().BoolVar(&f.replace, "replace", false,
+		"overwrite an existing unit file, discarding any changes made to it")
+	install.Flags().BoolVar(&f.print, "print", false, "print the unit file and change nothing")
+	add("uninstall",
+		"Stop the node and remove the systemd unit; the data is kept", func(ctx context.Context, s service) error {
+			return s.uninstall(ctx)
+		})
+	add("status",
+		"Show the systemd status of the node, and its latest log lines", func(ctx context.Context, s service) error {
+			if s.systemctl(ctx, "status", systemd.Name) != nil {
+				return terminal.ErrRefused // not running; systemctl has printed that
+			}
+			return nil
+		})
 	return cmd
 }
 
@@ -90,7 +96,7 @@ type service struct {
 // newService chooses between the system unit and the user unit, and checks permissions.
 func newService(env command.Env, f *serviceFlags) (service, error) {
 	if f.system && f.user {
-		return service{}, chat.Errorf(chat.CodeInvalid, "--system and --user exclude each other.")
+		return service{}, chat.Errorf(chat.CodeInvalid, "--system and --user cannot be used together.")
 	}
 	f.system = f.system || !f.user && os.Geteuid() == 0
 	s := service{env: env, serviceFlags: f, file: filepath.Join(xdg.ConfigHome, "systemd/user", systemd.Name)}
@@ -101,8 +107,8 @@ func newService(env command.Env, f *serviceFlags) (service, error) {
 		return s, nil
 	}
 	if f.system && os.Geteuid() != 0 {
-		return s, chat.Errorf(chat.CodeForbidden, "Only root can change the services of the computer.").
-			WithHint("Use sudo, or --user for a service of your own.")
+		return s, chat.Errorf(chat.CodeForbidden, "Only root can change system-wide services.").
+			WithHint("Use sudo, or add --user for a service under your own account.")
 	}
 	return s, nil
 }
@@ -125,14 +131,14 @@ func (s service) install(ctx context.Context) error {
 		return err
 	}
 	if s.packaged() {
-		return chat.Errorf(chat.CodeConflict, "The package has installed the service already.").
+		return chat.Errorf(chat.CodeConflict, "The service is already installed by the Tertulia package.").
 			WithHint("Its settings are in /etc/tertulia.toml. Start it with: sudo systemctl enable --now tertulia")
 	}
 	old, err := bounded.ReadFile(s.file, bounded.SmallFile)
 	switch {
 	case err == nil && string(old) != text && !s.replace:
-		return chat.Errorf(chat.CodeConflict, "%s is there already and says something else.", s.file).
-			WithHint("To replace it, with all changes made to it, add --replace.")
+		return chat.Errorf(chat.CodeConflict, "%s already exists with different content.", s.file).
+			WithHint("To overwrite the file and discard any changes made to it, add --replace.")
 	case err != nil && !errors.Is(err, os.ErrNotExist):
 		return &chat.Error{
 			Code:    chat.CodeDisk,
@@ -156,7 +162,7 @@ func (s service) install(ctx context.Context) error {
 			return err
 		}
 	}
-	fmt.Fprintf(s.env.Out, "The node runs, and starts with the computer. Its data is in %s\n\n", s.data)
+	fmt.Fprintf(s.env.Out, "The node is running, and will start with the computer. Its data is in %s\n\n", s.data)
 	where := ""
 	if s.data != command.DefaultData() {
 		where = " --data " + client.ShellWord(s.data)
@@ -165,14 +171,14 @@ func (s service) install(ctx context.Context) error {
 	if s.system {
 		name = "sudo " + name
 	}
-	fmt.Fprintf(s.env.Out, "See how it is:     %s status%s\n", name, where)
+	fmt.Fprintf(s.env.Out, "Check its status:  %s status%s\n", name, where)
 	fmt.Fprintf(s.env.Out, "Invite others:     %s invite%s\n", name, where)
 	if s.system {
 		fmt.Fprintln(s.env.Out, "Read its log:      sudo journalctl -u tertulia")
 		return nil
 	}
 	fmt.Fprintln(s.env.Out, "Read its log:      journalctl --user -u tertulia")
-	fmt.Fprintln(s.env.Out, "Also run it while you are not logged in: loginctl enable-linger")
+	fmt.Fprintln(s.env.Out, "Keep the node running while you are logged out: loginctl enable-linger")
 	return nil
 }
 
@@ -209,14 +215,17 @@ func (s service) unit() (systemd.Unit, error) {
 		s.data = command.DefaultData()
 	case s.system:
 		if !worldExecutable(own) {
-			return u, chat.Errorf(chat.CodeInvalid, "%s is in a place that other users cannot reach, and the service runs as another user.", own).
-				WithHint("Copy it first: install %s /usr/local/bin/tertulia", own)
+			return u, chat.Errorf(chat.CodeInvalid, "The service runs as another user, who cannot access %s.", own).
+				WithHint("Copy the program first: install %s /usr/local/bin/tertulia", own)
 		}
 		if s.data == "" || s.data == systemd.StateDirectory {
 			s.data = systemd.StateDirectory
 		} else if u.User, err = systemd.Owner(s.data); err != nil || u.User == "root" {
-			return u, chat.Errorf(chat.CodeInvalid, "%s does not belong to a user that the service could run as.", s.data).
-				WithHint("Give it to one (chown -R USER %s), or move it to %s and leave out --data.", s.data, systemd.StateDirectory)
+			return u, chat.Errorf(chat.CodeInvalid,
+				"%s must belong to a user other than root, because the service runs as that user.", s.data).
+				WithHint(
+					"Change the owner (chown -R USER %s), or move the directory to %s and "+
+						"omit --data.", s.data, systemd.StateDirectory)
 		} else {
 			u.Data = s.data
 		}
@@ -257,11 +266,13 @@ func worldExecutable(path string) bool {
 
 func (s service) uninstall(ctx context.Context) error {
 	if s.packaged() {
-		return chat.Errorf(chat.CodeConflict, "The service belongs to the package.").
-			WithHint("Stop it for good with: sudo systemctl disable --now tertulia")
+		return chat.Errorf(chat.CodeConflict,
+			"The service was installed by the Tertulia package, so this command cannot remove it.").
+			WithHint("To stop and disable the service: sudo systemctl disable --now tertulia")
 	}
 	if _, err := os.Stat(s.file); err != nil {
-		return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("There is no %s.", s.file), Err: err}
+		return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf(
+			"The service is not installed: %s was not found.", s.file), Err: err}
 	}
 	if err := s.systemctl(ctx, "disable", "--now", systemd.Name); err != nil {
 		return err
@@ -269,7 +280,7 @@ func (s service) uninstall(ctx context.Context) error {
 	if err := os.Remove(s.file); err != nil {
 		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be removed.", s.file), Err: err}
 	}
-	fmt.Fprintf(s.env.Out, "Removed %s; the data stays where it is.\n", s.file)
+	fmt.Fprintf(s.env.Out, "Removed %s. The data was not deleted.\n", s.file)
 	return s.systemctl(ctx, "daemon-reload")
 }
 
@@ -286,7 +297,7 @@ func (s service) systemctl(ctx context.Context, args ...string) error {
 		return &chat.Error{
 			Code:    chat.CodeInternal,
 			Message: fmt.Sprintf("`%s` failed.", line),
-			Hint:    "The log says why: " + s.env.Name + " service status",
+			Hint:    "See the log for the cause: " + s.env.Name + " service status",
 			Err:     err,
 		}
 	}

@@ -23,17 +23,18 @@ func verifyCommand(env command.Env) *cobra.Command {
 	var asJSON, askedJSON bool
 	cmd := &cobra.Command{
 		Use:   "verify DIR|FILE [OTHER]",
-		Short: "Check data, an export or minutes, or compare two histories",
-		Long: `Checks that nothing was changed or lost in a data directory that no node uses, or in a file of
-tertulia export. With OTHER it compares the two, and names the first message that differs. The exit
-status is 0 if all is sound and nothing differs, otherwise 1. After a crash it first completes the
-database from the files beside it, as a start of the node does.
+		Short: "Verify a data directory, an export or minutes, or compare two histories",
+		Long: `Checks that nothing was changed or lost in a data directory that is not in use, or in a file from
+tertulia export. With OTHER, it compares the two and shows the first message that differs. The exit
+status is 0 if everything is intact and nothing differs, otherwise 1. After a crash, it first
+recovers the database from the files next to it, as a node does at startup.
 
-Of a page of minutes, it counts the votes again, names who signed, and finds the line that was
-changed. That needs no node and no data.`,
+For a file of minutes, it recounts the votes, lists the signers, and finds the line that was
+changed, if any. This needs no node and no data directory.`,
 	}
-	command.PathFlag(cmd, &phrase, "passphrase-file", "", "open a data directory with the passphrase in this `FILE`")
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print what minutes prove as JSON")
+	command.PathFlag(cmd, &phrase, "passphrase-file", "",
+		"unlock the data directory with the passphrase in this `FILE`")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print the result of verifying minutes as JSON")
 	cmd.PreRun = func(*cobra.Command, []string) { askedJSON = asJSON } // runs before the environment can set the flag
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		for _, path := range args {
@@ -41,14 +42,16 @@ changed. That needs no node and no data.`,
 			case err != nil:
 				return err
 			case isPage && len(args) > 1:
-				return chat.Errorf(chat.CodeInvalid, "%s has minutes, which are checked by themselves.", path).
-					WithHint("Name only that file.")
+				return chat.Errorf(chat.CodeInvalid,
+					"%s contains minutes, which cannot be compared with another file.", path).
+					WithHint("Specify only the file with the minutes.")
 			case isPage:
 				return verifyMinutes(env, path, asJSON)
 			}
 		}
 		if askedJSON {
-			return chat.Errorf(chat.CodeInvalid, "--json is for a page of minutes, and %s is none.", args[0])
+			return chat.Errorf(chat.CodeInvalid,
+				"--json only works with minutes, and %s is not a file of minutes.", args[0])
 		}
 		saved := make([][]*node.SavedRoom, len(args))
 		for i, path := range args {
@@ -89,7 +92,7 @@ func openSaved(ctx context.Context, env command.Env, path, phrase string) ([]*no
 
 func verify(ctx context.Context, env command.Env, path string, rooms []*node.SavedRoom) error {
 	if len(rooms) == 0 {
-		fmt.Fprintln(env.Out, "There are no rooms here.")
+		fmt.Fprintln(env.Out, "No rooms were found.")
 	}
 	sound := true
 	for _, r := range rooms {
@@ -102,8 +105,9 @@ func verify(ctx context.Context, env command.Env, path string, rooms []*node.Sav
 		sound = report(env, nameOf(r, path), found, r.Name == "") && sound
 		if r.Differs > 0 {
 			sound = false
-			fmt.Fprintf(env.Out, "  From message %d on, another member has another order. To see the difference, get an export of that\n"+
-				"  member, then: %s\n", r.Differs, env.Adapt("tertulia verify "+path+" OTHER"))
+			fmt.Fprintf(env.Out,
+				"  From message %d on, another member has the messages in a different order. "+
+					"To see the difference, get an\n  export from that member, then run: %s\n", r.Differs, env.Adapt("tertulia verify "+path+" OTHER"))
 		}
 	}
 	if !sound {
@@ -121,15 +125,15 @@ func report(env command.Env, name string, found node.Checked, isFile bool) bool 
 	switch {
 	case found.Err != nil:
 		message, hint := terminal.Words(found.Err)
-		fmt.Fprintf(env.Out, "%s: not sound after message %d. %s %s\n",
+		fmt.Fprintf(env.Out, "%s: verification failed after message %d. %s %s\n",
 			name, found.Messages, terminal.Escape(message), terminal.Escape(hint))
 		return false
 	case found.Messages > 0 && found.OrderHash == "":
-		fmt.Fprintf(env.Out, "%s: %d messages. None is signed, so nothing shows whether they were changed.\n",
+		fmt.Fprintf(env.Out, "%s: %d messages. They are not signed, so they cannot be checked for changes.\n",
 			name, found.Messages)
 		return !isFile
 	}
-	fmt.Fprintf(env.Out, "%s: %d messages, all sound. Order hash: %s\n", name, found.Messages, found.OrderHash)
+	fmt.Fprintf(env.Out, "%s: %d messages, all intact. Order hash: %s\n", name, found.Messages, found.OrderHash)
 	return true
 }
 

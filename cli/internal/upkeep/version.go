@@ -23,14 +23,15 @@ func versionCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Print version, commit and build kind, or check a download",
-		Long: "Prints version, commit and build kind. Tertulia never updates itself, and asks nobody for new versions.\n" +
-			"With --check it tells whether a file is a part of a signed release. SHA256SUMS and SHA256SUMS.minisig\n" +
-			"must lie in the same folder as the file.",
+		Long: "Prints version, commit and build kind. Tertulia never updates itself, and never checks for new " +
+			"versions.\nWith --check, it verifies that a file belongs to a signed release. " +
+			"SHA256SUMS and SHA256SUMS.minisig\nmust be in the same folder as the file.",
 	}
-	cmd.Flags().BoolVar(&json, "json", false, "one JSON object")
-	command.PathFlag(cmd, &check, "check", "", "check this downloaded `FILE` against the signed sums beside it")
+	cmd.Flags().BoolVar(&json, "json", false, "print the result as JSON")
+	command.PathFlag(cmd, &check, "check", "",
+		"verify this downloaded `FILE` against the signed checksums in the same folder")
 	command.PathFlag(cmd, &key, "key", "",
-		"with --check: trust this public `KEY`, or the one in this file, instead of the built-in one")
+		"with --check: trust this public `KEY` (or key file) instead of the built-in key")
 	cmd.RunE = env.Action(func(context.Context, []string) error {
 		switch {
 		case check != "":
@@ -38,7 +39,7 @@ func versionCommand(env command.Env) *cobra.Command {
 		// Fail, so that a script with an empty file name does not take the exit status for a passed check.
 		case cmd.Flags().Changed("check") || cmd.Flags().Changed("key"):
 			return chat.Errorf(chat.CodeInvalid, "The file to check is missing.").
-				WithHint("Write: tertulia version --check FILE")
+				WithHint("Usage: tertulia version --check FILE")
 		}
 		if json {
 			return jsonline.Write(env.Out, struct {
@@ -70,8 +71,11 @@ func checkDownload(env command.Env, file, key string, json bool) error {
 	}
 	name, err := sums.Find(download)
 	if errors.Is(err, release.ErrUnlisted) {
-		return chat.Errorf(chat.CodeForbidden, "%s is not a file of %s: it is incomplete, changed, or of another version.", file, sums.Title).
-			WithHint("Do not use it. Download it again, with the %s and %s of its version.", release.SumsFile, release.SignatureFile)
+		return chat.Errorf(chat.CodeForbidden,
+			"%s does not match any file of %s: it is incomplete, modified, or from another version.", file, sums.Title).
+			WithHint(
+				"Do not use this file. Download it again, together with the %s and %s of the "+
+					"same version.", release.SumsFile, release.SignatureFile)
 	}
 	if err != nil {
 		return &chat.Error{
@@ -89,7 +93,8 @@ func checkDownload(env command.Env, file, key string, json bool) error {
 			Key     string `json:"key"`
 		}{file, name, sums.Title, sums.KeyID})
 	}
-	verdict := fmt.Sprintf("The file is good. It is %s of %s, signed by the key %s.", name, sums.Title, sums.KeyID)
+	verdict := fmt.Sprintf(
+		"The file is authentic. It is %s of %s, signed with the key %s.", name, sums.Title, sums.KeyID)
 	_, err = fmt.Fprintln(env.Out, terminal.Escape(verdict))
 	return err
 }
@@ -112,10 +117,10 @@ func openSums(dir, key string) (release.Sums, error) {
 	sums, err := release.Open(public, text, signature)
 	switch name := filepath.Join(dir, release.SumsFile); {
 	case errors.Is(err, release.ErrKey):
-		return sums, chat.Errorf(chat.CodeInvalid, "--key is neither a public key nor a file that has one.").
+		return sums, chat.Errorf(chat.CodeInvalid, "--key must be a public key, or a file that contains one.").
 			WithHint("A key has 56 characters and begins with RW.")
 	case errors.Is(err, release.ErrOtherKey):
-		return sums, chat.Errorf(chat.CodeForbidden, "%s was signed by another key.", name).WithHint(distrust)
+		return sums, chat.Errorf(chat.CodeForbidden, "%s was not signed with the trusted key.", name).WithHint(distrust)
 	case errors.Is(err, release.ErrSignature):
 		return sums, chat.Errorf(chat.CodeForbidden, "%s and its signature do not match.", name).WithHint(distrust)
 	}
@@ -124,8 +129,8 @@ func openSums(dir, key string) (release.Sums, error) {
 
 func releaseKey(given string) (string, error) {
 	if given == "" && release.Key == "" {
-		return "", chat.Errorf(chat.CodeNotFound, "This program was built without a key for releases.").
-			WithHint("Ask the people who made the release for their public key, and name it with --key.")
+		return "", chat.Errorf(chat.CodeNotFound, "This build of Tertulia has no built-in key for verifying releases.").
+			WithHint("Ask the people who made the release for their public key, and pass it with --key.")
 	}
 	if given == "" {
 		return release.Key, nil

@@ -25,16 +25,21 @@ func cardsCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "cards [ROOM] [ID]",
 		Short: "List the polls, elections, lists and minutes of a room, or show one",
-		Long:  fmt.Sprintf("List the voter roll of a room, its open votes, lists and minutes and the newest %d, or show one with all names.", chat.MaxCards),
+		Long: fmt.Sprintf(
+			"List a room's voter roll, its open votes, lists and minutes, and its %d newest cards. "+
+				"With an ID, show that card with all names.", chat.MaxCards),
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().BoolVar(&csv, "csv", false, "print the card with this ID for a spreadsheet")
-	cmd.Flags().StringVar(&language, "language", "", "the `LANGUAGE` of --csv: en (with commas) or pt-BR (with semicolons); empty = that of the card")
-	cmd.Flags().StringVar(&q.Username, "username", "", "the `NAME` whose votes are marked; empty = that of the node's person")
+	cmd.Flags().BoolVar(&csv, "csv", false, "print the card with the given ID as CSV, for a spreadsheet")
+	cmd.Flags().StringVar(&language, "language", "",
+		"the `LANGUAGE` of --csv: en (with commas) or pt-BR (with semicolons); empty = the card's language")
+	cmd.Flags().StringVar(&q.Username, "username", "",
+		"mark the votes of the person with this `NAME`; empty = your name on this node")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		one := len(args) == 2
 		if csv && (!one || flags.json) {
-			return chat.Errorf(chat.CodeInvalid, "--csv needs a room and the id of a card, and goes without --json.").
+			return chat.Errorf(chat.CodeInvalid,
+				"--csv needs a room and a card id, and cannot be combined with --json.").
 				WithHint("tertulia cards ROOM lists the ids.")
 		}
 		if err := checkLanguage(cmp.Or(language, "en")); err != nil {

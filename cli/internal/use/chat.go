@@ -21,32 +21,36 @@ func chatCommand(env command.Env) *cobra.Command {
 	var until string
 	cmd := &cobra.Command{
 		Use:   "chat",
-		Short: "Talk in a room of a running node",
-		Long: "Talk in a room of a running node. Every line of stdin is a message; /help lists the commands.\n" +
-			"With --json, stdout carries one event a line, and a line of stdin may be\n" +
+		Short: "Chat in a room of a running node",
+		Long: "Chat in a room of a running node. Each line of stdin is sent as a message; /help lists the commands.\n" +
+			"With --json, events are printed to stdout, one per line, and a line of stdin can be\n" +
 			"{\"text\":\"…\",\"client_id\":\"…\",\"reply_to\":\"ID\"}.",
 	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &cfg.Room)
-	cmd.Flags().StringVar(&cfg.Username, "username", "", "the `NAME` to talk under; empty = that of the node's person, else the system's")
-	cmd.Flags().BoolVar(&cfg.Bot, "bot", false, "a program writes: others see a mark beside its name")
-	cmd.Flags().BoolVar(&cfg.Quiet, "quiet", false, "print only what goes wrong, as for cron")
+	cmd.Flags().StringVar(&cfg.Username, "username", "",
+		"the `NAME` to chat under; empty = your name on this node, or else your login name")
+	cmd.Flags().BoolVar(&cfg.Bot, "bot", false, "mark the sender as a bot, which others see next to the name")
+	cmd.Flags().BoolVar(&cfg.Quiet, "quiet", false, "print only errors, for example in a cron job")
 	command.DurationFlag(cmd, &cfg.Wait, "wait", defaultWait,
-		"`TIME` to wait at the end for what is not done or not final, apart from files that move; programs also wait that long for a room that is being joined")
-	cmd.Flags().StringVar(&until, "until", "sent", "what every line waits for at the end: sent or final")
-	cmd.Flags().BoolVar(&cfg.Follow, "follow", false, "go on listening after the end of stdin")
-	cmd.Flags().Uint64Var(&cfg.From, "from", 0, "first show the final messages from this `INDEX` on")
+		"`TIME` to wait before exiting for unfinished commands and messages, except active file transfers; in "+
+			"scripts, also the time to wait for a room to be joined")
+	cmd.Flags().StringVar(&until, "until", "sent",
+		"the state that every message must reach before the command exits: sent or final")
+	cmd.Flags().BoolVar(&cfg.Follow, "follow", false, "keep printing new messages after stdin ends")
+	cmd.Flags().Uint64Var(&cfg.From, "from", 0, "first print the final messages, starting at this `INDEX`")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		switch until {
 		case "sent":
 		case "final":
 			cfg.UntilFinal = true
 		default:
-			return chat.Errorf(chat.CodeInvalid, "--until is `sent` or `final`, not `%s`.", until)
+			return chat.Errorf(chat.CodeInvalid, "--until must be `sent` or `final`, not `%s`.", until)
 		}
 		wantsMessages := flags.json || cfg.Follow || cmd.Flags().Changed("from")
 		if cfg.Quiet && wantsMessages {
-			return chat.Errorf(chat.CodeInvalid, "--quiet prints no messages, so it does not go with --json, --follow or --from.")
+			return chat.Errorf(chat.CodeInvalid,
+				"--quiet prints no messages, so it cannot be combined with --json, --follow or --from.")
 		}
 		c, err := flags.open(ctx)
 		if err != nil {

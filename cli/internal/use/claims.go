@@ -17,27 +17,28 @@ func claimCommands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
 		claimsCommand(env),
 		claimCommand(env, "confirm ROOM NAME NUMBER",
-			"Let a new browser continue as a person on a phone, by the number that it shows",
+			"Confirm that a new browser belongs to a phone user, with the number that the browser shows",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
 				return continuesAs(args[0]), c.ConfirmClaim(ctx, room, args[0], args[1])
 			}),
-		claimCommand(env, "deny ROOM NAME", "Refuse the browsers that ask to continue as a person on a phone",
+		claimCommand(env, "deny ROOM NAME", "Refuse requests from new browsers to continue as a phone user",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
-				return "No new browser continues as " + args[0] + ".", c.RefuseClaim(ctx, room, args[0])
+				return "Refused all requests from new browsers to continue as " + args[0] + ".", c.RefuseClaim(ctx, room, args[0])
 			}),
 		claimCommand(env, "sign-out ROOM NAME [NUMBER]",
-			"Sign out the lost phone of a person, who stays; NUMBER confirms their new browser", signOut),
+			"Sign out a person's lost phone without removing the person; NUMBER confirms their new browser", signOut),
 		claimCommand(env, "merge ROOM NAME INTO",
-			"Merge a person on a phone into their other entry; this cannot be undone",
+			"Merge a phone user's duplicate entry into their other entry; this cannot be undone",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
-				done := args[0] + " is merged into " + args[1] + ". Closed results do not change."
+				done := args[0] + " has been merged into " + args[1] + ". The results of closed votes do not change."
 				return done, c.MergePeople(ctx, room, args[0], args[1])
 			}),
 	}
 }
 
 func continuesAs(name string) string {
-	return "That browser continues as " + name + ". It waits for their key if all computers through which they have written are off."
+	return "The new browser now continues as " + name + ". If all computers that this person has connected through " +
+		"are offline, the browser has to wait for their key."
 }
 
 func signOut(ctx context.Context, c *client.Client, room string, args []string) (done string, err error) {
@@ -47,8 +48,9 @@ func signOut(ctx context.Context, c *client.Client, room string, args []string) 
 		return done, c.SignOut(ctx, room, name, args[1])
 	}
 	const (
-		howToReturn = "In a new one, they enter their name and choose “That is me”, and an administrator confirms it."
-		finderRisk  = "Whoever has the lost phone can still join under another name, unless newcomers need approval or you revoke the code."
+		howToReturn = "To sign in again, they enter their name in a new browser and choose “That is me”, and an " +
+			"administrator confirms the request."
+		finderRisk = "Whoever has the lost phone can still join under another name, unless newcomers need approval or you revoke the code."
 	)
 	done = fmt.Sprintf("The browsers of %s are signed out. %s %s", name, howToReturn, finderRisk)
 	return done, c.SignOut(ctx, room, name, "")
@@ -90,7 +92,7 @@ func claimsCommand(env command.Env) *cobra.Command {
 	var room string
 	cmd := &cobra.Command{
 		Use:   "claims",
-		Short: "List the people as whom a new browser asks to continue; only administrators know",
+		Short: "List requests from new browsers to continue as an existing person (administrators only)",
 	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
@@ -100,8 +102,8 @@ func claimsCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if !room.Admin {
-			return chat.Errorf(chat.CodeForbidden, "Only administrators of %s see these requests.", room.Name).
-				WithHint("Who they are: tertulia members %.12s", room.ID)
+			return chat.Errorf(chat.CodeForbidden, "Only administrators of %s can see these requests.", room.Name).
+				WithHint("To see who the administrators are: tertulia members %.12s", room.ID)
 		}
 		return printAll(env, flags.json, room.Claims, func(c chat.Claim) string {
 			return terminal.Escape(fmt.Sprintf("%-16s %s, through the computer of %s", c.Name, c.PersonID, c.Through))

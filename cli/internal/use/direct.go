@@ -12,19 +12,21 @@ import (
 	"tertulia/client/terminal"
 )
 
-const whereUsage = "`NAME` of a room in which the person writes; empty = any"
+const whereUsage = "`NAME` of the room in which to look for the person; empty = all rooms"
 
 // directCommands returns the subcommands of `rooms` for direct conversations and notes.
 func directCommands(env command.Env) []*cobra.Command {
 	var room string
-	direct := openCommand(env, "direct MEMBER", "Open the conversation with one person; you can write there at once", &room)
+	direct := openCommand(env, "direct MEMBER",
+		"Open a direct conversation with a person; you can send messages right away", &room)
 	direct.Flags().StringVar(&room, "room", "", whereUsage)
 	return []*cobra.Command{
 		direct,
-		openCommand(env, "notes", "Open your notes, a room for you alone", &room),
-		requestCommand(env, "accept ID", "Accept a direct conversation that somebody asks for",
-			"Accepted. You can write there now.", true),
-		requestCommand(env, "refuse ID", "Refuse one; that person cannot ask again for a week",
+		openCommand(env, "notes", "Open your notes, a private room just for you", &room),
+		requestCommand(env, "accept ID", "Accept a request for a direct conversation",
+			"Accepted. You can now send messages in this conversation.", true),
+		requestCommand(env, "refuse ID",
+			"Refuse a request for a direct conversation; the person cannot ask again for a week",
 			"Refused. That person cannot ask again for a week.", false),
 	}
 }
@@ -33,7 +35,7 @@ func openCommand(env command.Env, use, short string, where *string) *cobra.Comma
 	var username string
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.Flags().StringVar(&username, "username", "", "your `NAME`; needed only if several people use this node")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		person := ""
 		if len(args) > 0 {
@@ -47,7 +49,7 @@ func openCommand(env command.Env, use, short string, where *string) *cobra.Comma
 			return err
 		}
 		if !flags.json {
-			defer env.Tell(fmt.Sprintf("Write there: tertulia chat %.12s", room.ID), "")
+			defer env.Tell(fmt.Sprintf("To send messages: tertulia chat %.12s", room.ID), "")
 		}
 		return printRooms(env, flags.json, room)
 	})
@@ -72,7 +74,7 @@ func requestCommand(env command.Env, use, short, done string, accept bool) *cobr
 
 // blockCommands returns the subcommands of `members` for blocking people.
 func blockCommands(env command.Env) []*cobra.Command {
-	list := &cobra.Command{Use: "blocked", Short: "List the people whom you have blocked"}
+	list := &cobra.Command{Use: "blocked", Short: "List the people you have blocked"}
 	flags := addClientFlags(list)
 	list.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		view, err := c.View(ctx)
@@ -83,9 +85,9 @@ func blockCommands(env command.Env) []*cobra.Command {
 	})
 	return []*cobra.Command{
 		list,
-		blockCommand(env, "block PERSON", "Get no direct messages from a person, and hide what they write in groups",
+		blockCommand(env, "block PERSON", "Block a person's direct messages, and hide their messages in groups",
 			"%s is blocked.\n", true),
-		blockCommand(env, "unblock PERSON", "Hear from a blocked person again", "%s is not blocked.\n", false),
+		blockCommand(env, "unblock PERSON", "Unblock a person", "%s is not blocked.\n", false),
 	}
 }
 

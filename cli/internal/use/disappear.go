@@ -16,22 +16,21 @@ import (
 	"tertulia/internal/text/userinput"
 )
 
-var timerLimits = fmt.Sprintf(`Each person has a message for the whole time, from when it reaches their computer.
-A phone shows it only during that time; you are warned if its user missed it.
-For a computer that is away, members and mailboxes keep it encrypted for %s; a
-computer that is off or alone erases that copy later.
-Polls, other cards and minutes stay. Nothing can erase copies, forwarded messages,
-screenshots, backups, exports, or what a modified program keeps.`, jsonline.TimerWords(chat.DeliveryLimit))
+var timerLimits = fmt.Sprintf(`For each person, the timer starts when the message reaches their computer.
+A phone shows the message only while the timer runs; you are warned if its user missed it.
+Members and mailboxes keep an encrypted copy for offline computers for %s. A computer
+that is switched off or disconnected erases that copy later.
+Polls, other cards and minutes do not disappear. Tertulia cannot erase copies, forwarded
+messages, screenshots, backups, exports, or anything that a modified program keeps.`, jsonline.TimerWords(chat.DeliveryLimit))
 
 func roomDisappearCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "disappear NAME [TIME|off]",
 		Short: "Make new messages disappear for everybody after a time",
-		Long: `Makes the messages that are written from now on disappear for everybody after a
-time from 5 seconds to 365 days, such as 1h, 1d or 1w. Their files go with them.
-Earlier messages keep the timer that they were written under, also after "off".
-Without a time, shows the setting. Only an administrator, or either person of a
-direct conversation, can change it.
+		Long: `Makes new messages and their files disappear for everybody after a time between
+5 seconds and 365 days, such as 1h, 1d or 1w. Earlier messages keep the timer that
+they were sent with, even after "off". Without a time, shows the current setting.
+Only an administrator, or either person in a direct conversation, can change it.
 
 ` + timerLimits,
 	}

@@ -32,22 +32,25 @@ func exportCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "export [ROOM]",
 		Short: "Write the history of a room to a file",
-		Long: `Writes the final messages of a room, with what shows that nobody changed them. The formats
-json and jsonl (an object a line) are for programs, and for tertulia import and verify. The
-formats txt and html are for people. The format history is the JSON of the two older programs,
-without signatures. With --output, the files that this node has go into a folder beside it.
-Disappearing messages stay in the export, unless you pass --no-disappearing.`,
+		Long: `Exports the final messages of a room, with proof that nobody has changed them. The formats
+json and jsonl (one object per line) are for programs, and for tertulia import and verify. The
+formats txt and html are for reading. The format history is the JSON of the two older chat programs,
+without signatures. With --output, the attachments stored on this node are saved in a folder next to
+the export. Disappearing messages stay in the export, unless you pass --no-disappearing.`,
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&format, "format", "", "`FORMAT`: json, jsonl, txt, html or history; empty = by the ending of --output, else json")
-	command.PathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
-	cmd.Flags().BoolVar(&tentative, "tentative", false, "append what is not final yet")
-	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out the files that came with messages")
+	cmd.Flags().StringVar(&format, "format", "",
+		"`FORMAT`: json, jsonl, txt, html or history; empty = from the extension of --output, or else json")
+	command.PathFlag(cmd, &output, "output", "",
+		"write to this `FILE`, leaving no partial file on failure; empty = stdout")
+	cmd.Flags().BoolVar(&tentative, "tentative", false, "also include messages that are not final yet")
+	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out attached files")
 	cmd.Flags().BoolVar(&noDisappearing, "no-disappearing", false, "leave out disappearing messages and their files")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		f := transcript.Format(cmp.Or(format, formatOf(output)))
 		if !slices.Contains(transcript.Formats(), f) && f != transcript.History {
-			return chat.Errorf(chat.CodeInvalid, "--format is `json`, `jsonl`, `txt`, `html` or `history`, not `%s`.", format)
+			return chat.Errorf(chat.CodeInvalid,
+				"--format must be `json`, `jsonl`, `txt`, `html` or `history`, not `%s`.", format)
 		}
 		if err, ok := errors.AsType[*chat.Error](userfile.NoFolder(output)); ok {
 			err.Code = chat.CodeDisk // same code as for any other unwritable output
@@ -74,8 +77,9 @@ Disappearing messages stay in the export, unless you pass --no-disappearing.`,
 			return err
 		}
 		if _, known := transcript.FormatOf(output); !known && output != "" && format == "" {
-			env.Tell(fmt.Sprintf("The format is JSON, because the ending of %s is not known.", output),
-				"For people, end the name with .txt or .html. --format also chooses.")
+			env.Tell(fmt.Sprintf(
+				"The export is in JSON format, because the extension of %s is not recognized.", output),
+				"For a readable export, use a file name that ends in .txt or .html, or choose a format with --format.")
 		}
 		if !tentative {
 			tellTentative(ctx, env, c, id)
@@ -109,7 +113,7 @@ func (x *export) tellDisappearing(env command.Env) {
 	case x.noDisappearing:
 		env.Tell(fmt.Sprintf("Left out %s.", count), "")
 	default:
-		env.Tell(fmt.Sprintf("The export keeps %s for good.", count), "--no-disappearing leaves such messages out.")
+		env.Tell(fmt.Sprintf("The export permanently keeps %s.", count), "--no-disappearing leaves such messages out.")
 	}
 }
 
@@ -124,7 +128,7 @@ func exportFiles(ctx context.Context, env command.Env, x *export) error {
 	if missing > 0 {
 		leftOut := command.Count(missing, "file")
 		env.Tell(fmt.Sprintf("Left out %s that this node does not have.", leftOut),
-			"Fetch what you need with /get in `tertulia chat`, and export again.")
+			"Download the files that you need with /get in `tertulia chat`, and export again.")
 	}
 	return err
 }
@@ -228,7 +232,7 @@ func cannotWrite(name string, err error) error {
 	return &chat.Error{
 		Code:    chat.CodeDisk,
 		Message: fmt.Sprintf("%s cannot be written.", name),
-		Hint:    "Look at the directory, its permissions and the space on the disk.",
+		Hint:    "Check the directory, its permissions and the free disk space.",
 		Err:     err,
 	}
 }

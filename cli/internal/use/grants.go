@@ -27,14 +27,18 @@ func attachLinkCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "attach-link",
 		Short: "Create a link for using this node from another computer; list and revoke such links",
-		Long: "Print a link with which a client on another machine uses this node, as with:\n" +
+		Long: "Create a link that lets a client on another computer use this node, for example:\n" +
 			"tertulia chat --connect LINK\n" +
-			"Whoever has the link reads all rooms of the node, and writes under one name.",
+			"Anybody with the link can read all rooms of the node, and send messages under one name.",
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&o.Username, "username", "", "the `NAME` of the person it is for; empty = the one chosen in the window, else the system's")
-	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` the link is good for, as 24h or 30d; 0 = for ever")
-	cmd.Flags().BoolVar(&o.Owner, "owner", false, "for your own device: it may do all that this computer may; without --expires the link is good until it is revoked")
+	cmd.Flags().StringVar(&o.Username, "username", "",
+		"the `NAME` of the person who will use the link; empty = the name chosen in the window, or else "+
+			"your login name")
+	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` until the link expires, such as 24h or 30d; 0 = never")
+	cmd.Flags().BoolVar(&o.Owner, "owner", false,
+		"give the link the same rights as this computer, for your own device; without --expires, the link is valid "+
+			"until revoked")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		if o.Username == "" {
 			view, err := c.View(ctx)
@@ -61,8 +65,8 @@ func attachLinkCommand(env command.Env) *cobra.Command {
 		return err
 	})
 	cmd.AddCommand(
-		grantListCommand(env, chat.GrantClient, "List the attach links that are valid now"),
-		grantRevokeCommand(env, "End an attach link, and the conversations that it opened"),
+		grantListCommand(env, chat.GrantClient, "List the valid attach links"),
+		grantRevokeCommand(env, "Revoke an attach link, and disconnect the clients that use it"),
 	)
 	return cmd
 }
@@ -73,18 +77,18 @@ func webhookCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "webhook",
 		Short: "Create a URL that lets another program post to a room; list and revoke such URLs",
-		Long: "Create a URL that lets another program post to a room: text, JSON with \"text\", or what it would send\n" +
-			"to Slack. Whoever has the address can post there, under one name, and do nothing else.",
+		Long: "Create a URL that lets another program post to a room: plain text, JSON with \"text\", or a Slack\n" +
+			"webhook payload. Anybody with the URL can post to that room under one name, and do nothing else.",
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().Lookup("connect").Hidden = true // --connect is rejected below, with an explanation
 	roomArgument(cmd, &o.Room)
 	cmd.Flags().StringVar(&o.Username, "username", "webhook", "the `NAME` under which the program posts")
-	cmd.Flags().Var(&expires, "expires", "`TIME` the address is good for, as 24h or 30d; 0 = for ever")
+	cmd.Flags().Var(&expires, "expires", "`TIME` until the webhook expires, such as 24h or 30d; 0 = never")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		if flags.remote != nil {
-			return chat.Errorf(chat.CodeInvalid, "Only the node's own computer knows where programs reach it.").
-				WithHint("Run this there, without --connect.")
+			return chat.Errorf(chat.CodeInvalid, "A webhook can only be created on the node's own computer.").
+				WithHint("Run this command on the node's computer, without --connect.")
 		}
 		served, err := client.LocalAddress(flags.data)
 		if err != nil {
@@ -111,16 +115,18 @@ func webhookCommand(env command.Env) *cobra.Command {
 		fmt.Fprintln(env.Out, url)
 		printExpiry(env, "address", granted.Expires, o.Expires)
 		if socket == "" {
-			env.Tell("The address is shown only now. Try it: curl -d 'It works.' "+url, "")
+			env.Tell("The address is shown only once. Try it: curl -d 'It works.' "+url, "")
 		} else {
-			env.Tell("The address is shown only now. It works when the node has a port: start it with --api "+hookPort+".",
+			env.Tell(
+				"The address is shown only once. It only works if the node listens on a port: start the "+
+					"node with --api "+hookPort+".",
 				"Until then, curl can post through the socket: curl --unix-socket '"+socket+"' -d 'It works.' "+url)
 		}
 		return nil
 	})
 	cmd.AddCommand(
 		grantListCommand(env, chat.GrantHook, "List the active webhooks"),
-		grantRevokeCommand(env, "End an address: nothing can post by it any more"),
+		grantRevokeCommand(env, "Revoke a webhook, so that its URL stops working"),
 	)
 	return cmd
 }

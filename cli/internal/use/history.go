@@ -28,14 +28,15 @@ func historyCommand(env command.Env) *cobra.Command {
 	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &q.Room)
-	cmd.Flags().Uint64Var(&q.From, "from", 1, "the first `INDEX` wanted")
-	cmd.Flags().Uint64Var(&q.Limit, "limit", 0, "this many indexes; 0 = all")
-	cmd.Flags().Uint64Var(&last, "last", 0, "only the last so many")
-	cmd.Flags().BoolVar(&q.Tentative, "tentative", false, "append what is not final yet, in the order it would take now")
-	cmd.Flags().BoolVar(&days, "days", false, "a line with the date before each day; a terminal has it anyway")
+	cmd.Flags().Uint64Var(&q.From, "from", 1, "start at the message with this `INDEX`")
+	cmd.Flags().Uint64Var(&q.Limit, "limit", 0, "print at most this many messages; 0 = all")
+	cmd.Flags().Uint64Var(&last, "last", 0, "print only this many of the latest messages")
+	cmd.Flags().BoolVar(&q.Tentative, "tentative", false,
+		"also print messages that are not final yet, in their current order")
+	cmd.Flags().BoolVar(&days, "days", false, "print the date before each day's messages; always on in a terminal")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		if last > 0 && (cmd.Flags().Changed("from") || cmd.Flags().Changed("limit")) {
-			return chat.Errorf(chat.CodeInvalid, "--last goes without --from and --limit.")
+			return chat.Errorf(chat.CodeInvalid, "--last cannot be combined with --from or --limit.")
 		}
 		c, err := flags.open(ctx)
 		if err != nil {
@@ -81,20 +82,21 @@ func historyCommand(env command.Env) *cobra.Command {
 func tellTentative(ctx context.Context, env command.Env, c *client.Client, room string) {
 	switch tail, err := transcript.Tentative(ctx, c, room); {
 	case err != nil: // the command has succeeded even without the count
-		env.Tell("Messages that are not final yet were left out, if there are any. --tentative includes them.", "")
+		env.Tell("Any messages that are not final yet were left out. Add --tentative to include them.", "")
 	case len(tail) > 0:
-		env.Tell(fmt.Sprintf("Messages left out since they are not final yet: %d. --tentative includes them.", len(tail)), "")
+		env.Tell(fmt.Sprintf(
+			"Messages left out because they are not final yet: %d. Add --tentative to include them.", len(tail)), "")
 	}
 }
 
 const defaultFound = 50 // messages that `search` prints
 
 var searchFilters = []struct{ name, usage string }{
-	{"from", "only messages of the person with this `NAME`"},
+	{"from", "only messages from the person with this `NAME`"},
 	{"has", "only messages with this `CONTENT`: file, picture, document or link"},
-	{"on", "only messages of this `DAY`: 2026-03-01, 1 Mar 2026, today or 7 days ago"},
-	{"since", "only messages of this `DAY` or later"},
-	{"until", "only messages of this `DAY` or earlier"},
+	{"on", "only messages from this `DAY`: 2026-03-01, 1 Mar 2026, today or 7 days ago"},
+	{"since", "only messages from this `DAY` or later"},
+	{"until", "only messages from this `DAY` or earlier"},
 }
 
 func searchCommand(env command.Env) *cobra.Command {
@@ -102,12 +104,13 @@ func searchCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "search [WORD]...",
 		Short: "Find messages by words, person, day or content",
-		Long: "Print the newest messages that have all these words, or words that begin so, the newest last. Case\n" +
-			"and accents do not matter, and names of files count. With a filter, no word is needed.",
+		Long: "Print the newest messages that contain all these words, or words that begin with them, newest last.\n" +
+			"Case and accents are ignored, and file names are searched too. With a filter, no word is needed.",
 		Example: "  tertulia search soup --from Ana\n  tertulia search --has picture --since 2026-03-01",
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&q.Room, "room", "", "`NAME` of a room, its id or at least 6 characters of that; empty = all rooms")
+	cmd.Flags().StringVar(&q.Room, "room", "",
+		"`NAME` or id of a room (at least 6 characters of the id); empty = all rooms")
 	cmd.Flags().IntVar(&q.Limit, "limit", defaultFound, fmt.Sprintf("print at most `N` messages, up to %d",
 		chat.MaxPage))
 	for _, f := range searchFilters {
@@ -115,7 +118,7 @@ func searchCommand(env command.Env) *cobra.Command {
 	}
 	cmd.PreRunE = func(_ *cobra.Command, args []string) error {
 		if q.Limit < 1 || q.Limit > chat.MaxPage {
-			return chat.Errorf(chat.CodeInvalid, "--limit is a number from 1 to %d.", chat.MaxPage)
+			return chat.Errorf(chat.CodeInvalid, "--limit must be between 1 and %d.", chat.MaxPage)
 		}
 		return readQuery(&q, cmd, args)
 	}
@@ -144,12 +147,12 @@ func searchCommand(env command.Env) *cobra.Command {
 		print.Found(found)
 		switch {
 		case !q.Until.IsZero() && !q.Since.Before(q.Until):
-			env.Tell("No message can be found: --since is later than --until.", "Swap the two days.")
+			env.Tell("The --since date must not be later than the --until date.", "Swap the two dates.")
 		case print.Err != nil || flags.json:
 		case len(found) == 0:
 			env.Tell("No message was found.", searchHint(q.Text, command.IsTerminal(env.Out)))
 		case len(found) == q.Limit && q.Limit < chat.MaxPage:
-			env.Tell("There may be older ones.", fmt.Sprintf("To see more, add: --limit %d", chat.MaxPage))
+			env.Tell("There may be older matches.", fmt.Sprintf("To see more, add: --limit %d", chat.MaxPage))
 		}
 		return print.Err
 	})
@@ -160,9 +163,9 @@ func searchCommand(env command.Env) *cobra.Command {
 func searchHint(text string, atTerminal bool) string {
 	switch {
 	case text != "" && len(search.Words(text)) == 0:
-		return "Only words and numbers are searched, not emoji or signs."
+		return "Only words and numbers are searched, not emoji or symbols."
 	case text != "" && atTerminal:
-		return `Words are found by their beginnings: "birth" finds "birthday", but "day" does not.`
+		return `The search matches the beginnings of words: "birth" finds "birthday", but "day" does not.`
 	}
 	return ""
 }

@@ -25,8 +25,9 @@ func importCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "import FILE",
 		Short: "Import an exported chat as a read-only archive",
-		Long: `Makes an archive of each conversation in FILE: a room that you can read and search, but not
-write in. FILE is a file, a folder, a zip, or - for stdin. These are read, with the files beside them:
+		Long: `Creates an archive for each conversation in FILE. An archive is a room that you can read and search,
+but not write in. FILE is a file, a folder, a zip, or - for stdin. These exports are supported,
+including their attachments:
 
   WhatsApp          the text of "Export chat", from Android or iOS
   Telegram Desktop  result.json, of one chat or of the account
@@ -34,14 +35,15 @@ write in. FILE is a file, a folder, a zip, or - for stdin. These are read, with 
   Tertulia          an export as json or jsonl
   older programs    the JSON history
 
-Importing again adds what is new. Nobody else sees an archive. To delete it: tertulia rooms leave ID`,
+Importing again adds only new messages. Nobody else sees an archive. To delete it: tertulia rooms leave ID`,
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&dates, "date-order", "", "`ORDER` of day, month and year in WhatsApp's dates: dmy, mdy or ymd; empty = as the dates show")
+	cmd.Flags().StringVar(&dates, "date-order", "",
+		"`ORDER` of day, month and year in WhatsApp's dates: dmy, mdy or ymd; empty = detect from the dates")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		order := chatexport.Order(strings.ToLower(dates))
 		if order != "" && !slices.Contains(chatexport.Orders(), order) {
-			return chat.Errorf(chat.CodeInvalid, "--date-order is `dmy`, `mdy` or `ymd`, not `%s`.", dates)
+			return chat.Errorf(chat.CodeInvalid, "--date-order must be `dmy`, `mdy` or `ymd`, not `%s`.", dates)
 		}
 		x, err := openExport(ctx, env, args[0])
 		if err != nil {
@@ -91,7 +93,7 @@ func openExport(ctx context.Context, env command.Env, name string) (x *chatexpor
 	case told || ctx.Err() != nil:
 		return nil, command.InFile(err)
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, chat.Errorf(chat.CodeNotFound, "There is no file %s.", name)
+		return nil, chat.Errorf(chat.CodeNotFound, "The file %s does not exist.", name)
 	}
 	return nil, &chat.Error{
 		Code:    chat.CodeForbidden,
@@ -107,11 +109,11 @@ func askOrder(ctx context.Context, env command.Env, d *chatexport.DateAmbiguity)
 	for {
 		first := d.Readings[0].Day.Format(importedDay)
 		second := d.Readings[1].Day.Format(importedDay)
-		fmt.Fprintf(env.Err, "Is %s (1) %s or (2) %s? ", terminal.Escape(d.Written), first, second)
+		fmt.Fprintf(env.Err, "Does the date %s mean (1) %s or (2) %s? ", terminal.Escape(d.Written), first, second)
 		answer, err := command.ReadLine(ctx, env.In)
 		if errors.Is(err, io.EOF) {
 			return "", chat.Errorf(chat.CodeInvalid, "Nothing was imported.").
-				WithHint("Answer 1 or 2, or give --date-order.")
+				WithHint("Answer 1 or 2, or use --date-order.")
 		}
 		if err != nil {
 			return "", err
@@ -125,7 +127,9 @@ func askOrder(ctx context.Context, env command.Env, d *chatexport.DateAmbiguity)
 func tellDoubt(env command.Env, d *chatexport.DateAmbiguity, room chat.Room) {
 	taken, other := d.Readings[0], d.Readings[1]
 	env.Tell(fmt.Sprintf("The dates are ambiguous: they do not show the order of day, month and year. %s was read as %s.", d.Written, taken.Day.Format(importedDay)),
-		fmt.Sprintf("If it is %s, import again with --date-order %s, and delete this archive: tertulia rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))
+		fmt.Sprintf(
+			"If the correct date is %s, import again with --date-order %s, and delete this archive: tertulia "+
+				"rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))
 }
 
 // printImport prints the imported archives, and notes anything that was skipped or adjusted.
@@ -134,26 +138,32 @@ func printImport(env command.Env, json bool, report chatexport.Report) error {
 	for _, a := range report.Archives {
 		rooms = append(rooms, a.Room)
 		if a.Added == 0 && report.Files > 0 {
-			env.Tell(fmt.Sprintf("The archive %s has all of these messages already. Any files that it lacked were added.", a.Room.Name), "")
+			env.Tell(fmt.Sprintf(
+				"The archive %s already contains all of these messages. "+
+					"Any missing files were added.", a.Room.Name), "")
 		} else if a.Added == 0 {
-			env.Tell(fmt.Sprintf("The archive %s has all of this already.", a.Room.Name), "")
+			env.Tell(fmt.Sprintf("The archive %s already contains everything in this export.", a.Room.Name), "")
 		} else if a.Added > a.Room.Total && !json {
-			env.Tell(fmt.Sprintf("Read %d messages. The archive counts %d: edits, reactions and the like have no line of their own.", a.Added, a.Room.Total), "")
+			env.Tell(fmt.Sprintf(
+				"Read %d messages. The archive shows %d, because edits, reactions and similar entries are not "+
+					"counted separately.", a.Added, a.Room.Total), "")
 		} else if a.Added < a.Room.Total && !json {
 			added := command.Count(int(a.Added), "message")
 			env.Tell(fmt.Sprintf("Added %s to the archive %s.", added, a.Room.Name), "")
 		}
 	}
 	if report.Missing > 0 {
-		env.Tell(fmt.Sprintf("The export lacks %s that its messages name.", command.Count(report.Missing, "file")),
-			"Files are taken if they lie beside the export or in its zip. Nothing is downloaded.")
+		env.Tell(fmt.Sprintf(
+			"The export is missing %s that its messages refer to.", command.Count(report.Missing, "file")),
+			"Attachments are imported only if they are next to the export or in its zip. Nothing is downloaded.")
 	}
 	if report.TooLarge > 0 {
-		env.Tell(fmt.Sprintf("Left out %s of more than 1 GiB.", command.Count(report.TooLarge, "file")), "")
+		env.Tell(fmt.Sprintf("Skipped %s larger than 1 GiB.", command.Count(report.TooLarge, "file")), "")
 	}
 	if report.Undated > 0 {
 		undated := command.Count(report.Undated, "message")
-		env.Tell(fmt.Sprintf("Found %s with a date that cannot be read. Each has the time of the message before it.", undated), "")
+		env.Tell(fmt.Sprintf(
+			"Found %s with an unreadable date. The time of the previous message was used instead.", undated), "")
 	}
 	if report.Pasted > 0 {
 		pasted := command.Count(report.Pasted, "line")

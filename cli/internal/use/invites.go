@@ -25,8 +25,9 @@ func inviteCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "invite", Short: "Create an invite to a room; list and revoke invites"}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &o.Room)
-	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` the invite is good for, as 24h or 30d; 0 = for ever")
-	cmd.Flags().Uint64Var(&uses, "uses", 0, "how many devices may use it; 0 = any `NUMBER`")
+	cmd.Flags().Var((*lifetime)(&o.Expires), "expires",
+		"`TIME` until the invite expires, such as 24h or 30d; 0 = never")
+	cmd.Flags().Uint64Var(&uses, "uses", 0, "maximum `NUMBER` of devices that can use the invite; 0 = no limit")
 	cmd.RunE = inRoom(env, flags, &o.Room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
 		o.Room, o.Uses = id, int(uses)
 		invite, err := c.Invite(ctx, o)
@@ -69,7 +70,7 @@ func inviteListCommand(env command.Env) *cobra.Command {
 
 func inviteRevokeCommand(env command.Env) *cobra.Command {
 	var room string
-	cmd := &cobra.Command{Use: "revoke ID", Short: "End an invite: nobody comes in by it any more"}
+	cmd := &cobra.Command{Use: "revoke ID", Short: "Revoke an invite, so that nobody else can join with it"}
 	flags := addClientFlags(cmd)
 	roomFlag(cmd, &room)
 	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, args []string) error {
@@ -101,11 +102,11 @@ const minuteLayout = "2 January 2006 at 15:04"
 // because scripts read stdout.
 func printExpiry(env command.Env, what string, end time.Time, life time.Duration) {
 	if end.IsZero() {
-		env.Tell(fmt.Sprintf("The %s is good until it is revoked.", what), "")
+		env.Tell(fmt.Sprintf("The %s is valid until it is revoked.", what), "")
 		return
 	}
 	date := zone.Local(end).Format(minuteLayout)
-	env.Tell(fmt.Sprintf("The %s ends in %s, on %s.", what, lengthWords(life), date), "")
+	env.Tell(fmt.Sprintf("The %s expires in %s, on %s.", what, lengthWords(life), date), "")
 }
 
 // lengthWords returns d as "1 hour 30 minutes".

@@ -19,9 +19,9 @@ import (
 
 func roomLeaveCommand(env command.Env) *cobra.Command {
 	var erase, sure bool
-	cmd := &cobra.Command{Use: "leave NAME", Short: "Leave a room for good"}
-	cmd.Flags().BoolVar(&erase, "delete", false, "also delete its messages and files from this node")
-	cmd.Flags().BoolVar(&sure, "yes", false, "leave without a question, also as the only administrator")
+	cmd := &cobra.Command{Use: "leave NAME", Short: "Leave a room permanently"}
+	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
+	cmd.Flags().BoolVar(&sure, "yes", false, "leave without asking for confirmation, even as the only administrator")
 	flags := addClientFlags(cmd)
 	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
 		was, err := c.Room(ctx, room)
@@ -36,7 +36,9 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 		lastAdmin := was.Admin && chat.IsLastAdmin(members)
 		servesPhones := roomtext.MayWrite(&was) && roster.ServesPhones(&was, members)
 		if servesPhones {
-			env.Tell("People on phones take part through your computer. When you leave, they are disconnected and need another member's code.", "")
+			env.Tell(
+				"People on phones are connected through your computer. "+
+					"When you leave, they are disconnected and need a code from another member.", "")
 		}
 		if lastAdmin {
 			warnLastAdmin(env, &was, asks)
@@ -61,10 +63,10 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 	room, ok := roomtext.FindRoom(roomtext.Undelivered(&view), id)
 	switch {
 	case ok && room.UndeliveredFiles > 0:
-		env.Tell(fmt.Sprintf("A file that you sent in %s has reached nobody yet.", room.Name),
+		env.Tell(fmt.Sprintf("Nobody has received a file that you sent in %s yet.", room.Name),
 			"Keep this node running, and do not delete the room, until somebody has downloaded the file.")
 	case ok:
-		env.Tell(fmt.Sprintf("Your last message in %s has reached nobody yet.", room.Name),
+		env.Tell(fmt.Sprintf("Nobody has received your last message in %s yet.", room.Name),
 			"Keep this node running, and do not delete the room, until a member has been online.")
 	}
 }
@@ -72,9 +74,12 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 // warnLastAdmin explains the consequences of the only administrator leaving. If asks is set, a confirmation
 // prompt follows, so it also suggests promoting someone first.
 func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
-	warning := fmt.Sprintf("You are the only administrator of %s. Without you, nobody can rename it, remove members or close the votes that you leave open, and no more group decisions are possible. You do not get the right back if you return.", room.Name)
+	warning := fmt.Sprintf(
+		"You are the only administrator of %s. Without you, nobody can rename the room, remove members or close the "+
+			"votes that you leave open, and no more group decisions are possible. "+
+			"You will not be an administrator again if you rejoin.", room.Name)
 	if slices.Contains(room.Rules, chat.RuleAsk) {
-		warning += " The approval of newcomers ends: whoever has an invite can join."
+		warning += " Newcomers will no longer need approval: anybody with an invite can join."
 	}
 	if slices.Contains(room.Rules, chat.RuleClass) {
 		warning += " Every member can then invite people."
@@ -83,18 +88,19 @@ func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 		env.Tell(warning, "")
 		return
 	}
-	env.Tell(warning, fmt.Sprintf("To hand the room over first: tertulia members promote %.12s MEMBER", room.ID))
+	env.Tell(warning, fmt.Sprintf(
+		"To make somebody else an administrator first: tertulia members promote %.12s MEMBER", room.ID))
 }
 
 // confirmLeaving prompts for confirmation, and returns an error unless the user agrees.
 func confirmLeaving(ctx context.Context, env command.Env) error {
-	fmt.Fprint(env.Err, "Leave all the same? [y/N] ")
+	fmt.Fprint(env.Err, "Leave anyway? [y/N] ")
 	answer, err := command.ReadLine(ctx, env.In)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return err
 	}
 	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(answer)) {
-		return chat.Errorf(chat.CodeConflict, "The room was not left.")
+		return chat.Errorf(chat.CodeConflict, "Cancelled. You are still in the room.")
 	}
 	return nil
 }

@@ -23,8 +23,8 @@ const personal = "your direct conversations, notes and devices"
 func mailboxCommand(env command.Env) *cobra.Command {
 	cmd := mailboxListCommand(env)
 	cmd.Use, cmd.Short = "mailbox", "Use or manage a mailbox, a server that stores messages for offline members"
-	cmd.Long = `A mailbox keeps the encrypted messages and files of rooms, so members need not be
-online together. It cannot read them. To run one: tertulia --headless --mailbox
+	cmd.Long = `A mailbox stores the encrypted messages and files of rooms, so members do not have to be
+online at the same time. It cannot read them. To run a mailbox: tertulia --headless --mailbox
 
 Members use add, list, remove and settle. The owner of a mailbox uses links, rooms,
 limits and drop.`
@@ -42,12 +42,13 @@ func inRoomOrPersonal(
 ) {
 	var ref string
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&ref, "room", "", "`NAME` of the room, its id or at least 6 characters of that; without it: "+personal)
+	cmd.Flags().StringVar(&ref, "room", "",
+		"`NAME` or id of the room (at least 6 characters of the id); if omitted: "+personal)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		m := mailboxScope{env: env, node: c, json: flags.json}
 		if flags.given("room") && ref == "" {
 			return chat.Errorf(chat.CodeInvalid, "--room is empty.").
-				WithHint("Name a room. Leave --room out for %s.", personal)
+				WithHint("Specify a room, or omit --room for %s.", personal)
 		}
 		if ref != "" {
 			id, err := roomID(ctx, env, c, ref)
@@ -136,7 +137,7 @@ func markDropped(lines []mailboxLine, warnings []chat.Warning, rooms []chat.Room
 			private := slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.ID == w.RoomID && r.Private() })
 			switch {
 			case l.RoomID == "" && private && w.StopsSettling():
-				lines[i].stopped = ", makes nothing final in some conversations"
+				lines[i].stopped = ", cannot make messages final in some conversations"
 			case w.RoomID != l.RoomID:
 			case w.Kind == chat.WarnMailboxDropped:
 				lines[i].Dropped = true
@@ -149,7 +150,7 @@ func markDropped(lines []mailboxLine, warnings []chat.Warning, rooms []chat.Room
 }
 
 var stoppedWords = map[chat.WarningKind]string{
-	chat.WarnMailboxWaits:    ", makes nothing final for now",
+	chat.WarnMailboxWaits:    ", cannot make messages final at the moment",
 	chat.WarnMailboxRestored: ", was restored from an older backup",
 }
 
@@ -188,7 +189,7 @@ func (l mailboxLine) state() string {
 func (l mailboxLine) remarks() string {
 	switch full := fullWords[l.Full]; {
 	case l.Dropped:
-		return ", does not keep the room any more"
+		return ", no longer stores the room"
 	case l.stopped != "":
 		return l.stopped + full
 	case l.Settles && l.Votes:
@@ -196,9 +197,9 @@ func (l mailboxLine) remarks() string {
 	case l.Settles && l.RoomID == "":
 		return ", will settle the order of your conversations" + full
 	case l.Settles:
-		return ", is to settle the order, but has no vote yet" + full
+		return ", chosen to settle the order, but not a voter yet" + full
 	case l.Votes:
-		return ", still has to hand back its vote" + full
+		return ", still a voter until it hands back its vote" + full
 	default:
 		return full
 	}
@@ -209,7 +210,7 @@ var fullWords = map[chat.Fullness]string{chat.FullForFiles: ", no space for file
 func mailboxListCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "list",
-		Short: "List the mailboxes of a room; without --room, your own and those of all groups",
+		Short: "List the mailboxes of a room; without --room, list your personal mailboxes and those of all groups",
 	}
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, _ []string) error {
 		boxes, err := m.node.Mailboxes(ctx, m.room.ID)
@@ -231,10 +232,11 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 		switch {
 		case m.json || len(lines) > 0:
 		case isMailbox(ctx, m.node):
-			env.Tell("This node is a mailbox, and uses none.", errMailbox.Hint)
+			env.Tell("This node is a mailbox itself, and does not use other mailboxes.", errMailbox.Hint)
 		default:
-			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.",
-				"Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
+			env.Tell(cmp.Or(m.room.Name, "This node")+" does not use a mailbox.",
+				"Add a mailbox: tertulia mailbox add LINK --room ROOM. "+
+					"Without --room, the mailbox is used for "+personal+".")
 		}
 		view, _ := m.node.View(ctx) // on error, a mailbox that dropped the room is shown as away
 		lines = markDropped(lines, view.Warnings, rooms)
@@ -254,7 +256,7 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 func tellMoved(env command.Env, lines []mailboxLine) {
 	if i := slices.IndexFunc(lines, func(l mailboxLine) bool { return !l.Online && !l.Dropped }); i >= 0 {
 		env.Tell(lines[i].Name+" cannot be reached.",
-			"If it has moved, paste its new link: tertulia mailbox add LINK"+roomInHint(lines[i].RoomID))
+			"If the mailbox has a new address, add its new link: tertulia mailbox add LINK"+roomInHint(lines[i].RoomID))
 	}
 }
 
@@ -282,15 +284,18 @@ func mailboxAddCommand(env command.Env) *cobra.Command {
 	var flags settleFlags
 	cmd := &cobra.Command{
 		Use:   "add LINK",
-		Short: "Use a mailbox by its link, by @FILE that has one, or by - for stdin",
+		Short: "Add a mailbox by its link; use @FILE to read the link from a file, or - for stdin",
 		Long: `With --room, an administrator adds the mailbox to a group, and all members use it.
-Without --room, it keeps ` + personal + `.
+Without --room, the mailbox stores ` + personal + `.
 
-If a mailbox has moved, any member can add its new link. Those who meet that
-member then find the mailbox too.`,
+If a mailbox has a new address, any member can add its new link. Other members get
+the new address when they connect to that member.`,
 	}
-	cmd.Flags().BoolVar(&settle, "settle", false, "give it the room's votes, too; see tertulia mailbox settle --help")
-	cmd.Flags().BoolVar(&lost, "lost", false, "it has lost the room, as after a restore from an older backup: first do what remove --lost does")
+	cmd.Flags().BoolVar(&settle, "settle", false,
+		"also let the mailbox settle the order of messages; see tertulia mailbox settle --help")
+	cmd.Flags().BoolVar(&lost, "lost", false,
+		"add a mailbox again that has lost the room, for example after a restore from an older backup; runs remove "+
+			"--lost first")
 	flags.add(cmd)
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, args []string) error {
 		link, err := readMailboxLink(ctx, env, args[0])
@@ -319,15 +324,15 @@ member then find the mailbox too.`,
 			if err != nil {
 				return err
 			}
-			settles = " It will get the votes by itself, and then settle the order."
+			settles = " It will become a voter automatically, and then settle the order."
 			if added.Votes {
 				settles = " It settles the order."
 			}
 			defer m.tellCost()
 		}
-		words := "%s is a mailbox for %s now. It keeps messages and files, and cannot read them.%s"
+		words := "%s is now a mailbox for %s. It stores messages and files, but cannot read them.%s"
 		if hasMailbox(before, link) {
-			words = "%s was reached, and stays a mailbox for %s. Those who meet you learn its address.%s"
+			words = "%s was reached, and is still a mailbox for %s. Members get its address when they connect to you.%s"
 		}
 		return printResult(env, m.json, mailboxLines(&m.room, added)[0], words, added.Name, m.about(), settles)
 	})
@@ -356,8 +361,8 @@ func (m *mailboxScope) removeLostCopy(ctx context.Context, link string) error {
 	}
 	b, known := mailboxCalled(boxes, l.PeerID())
 	if !known {
-		return chat.Errorf(chat.CodeNotFound, "%s is no mailbox for %s.", l.Username, m.about()).
-			WithHint("Leave out --lost to add it.")
+		return chat.Errorf(chat.CodeNotFound, "%s is not a mailbox for %s.", l.Username, m.about()).
+			WithHint("To add the mailbox, omit --lost.")
 	}
 	_, _, err = m.removeAndRecover(ctx, b.Name, true)
 	return err
@@ -372,7 +377,7 @@ func readMailboxLink(ctx context.Context, env command.Env, arg string) (string, 
 		return err == nil
 	})
 	if err == nil && link == "" {
-		return "", chat.Errorf(chat.CodeInvalid, "The input has no link.")
+		return "", chat.Errorf(chat.CodeInvalid, "The input contains no link.")
 	}
 	return link, err
 }
@@ -382,8 +387,9 @@ func mailboxRemoveCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "remove NAME",
 		Short: "Stop using a mailbox",
-		Long: `A mailbox that settles the order hands the votes back. If it is lost for good, it
-cannot: --lost lets the room go on without the voters that cannot be reached.
+		Long: `A mailbox that settles the order must hand the voter role back to the members. If the
+mailbox is permanently lost, use --lost: the room then continues without the voters
+that cannot be reached.
 
 ` + recoveryRisk,
 	}
@@ -443,7 +449,9 @@ func (m *mailboxScope) remove(
 	was, known := mailboxCalled(boxes, name)
 	if !known && slices.Contains(m.room.Settlers, name) {
 		return was, nil, chat.Errorf(chat.CodeNotFound, "%s is a member, not a mailbox.", name).
-			WithHint("Take its votes back: tertulia mailbox settle %s --room %.12s --off. If it is lost for good, add --lost.", client.ShellWord(name), m.room.ID)
+			WithHint(
+				"To stop this member from settling the order: tertulia mailbox settle %s --room %.12s --off. "+
+					"If its computer is permanently lost, add --lost.", client.ShellWord(name), m.room.ID)
 	}
 	if lost && m.room.ID == "" {
 		private, err = m.privateRoomsOf(ctx, was)

@@ -58,7 +58,7 @@ func TestMailboxAddListAndSettleCommands(t *testing.T) {
 		{"mailbox add L --room nowhere", command.ExitFailed, "", "nowhere"},
 		{"mailbox add L lobby", command.ExitUsage, "", "--room lobby"},
 		{"mailbox add L --room lobby --settle", 0, "add mailbox {Link:L Room:LOBBY Settle:true Force:false}", "It settles the order."},
-		{"mailbox add -", command.ExitUsage, "", "The input has no link."},
+		{"mailbox add -", command.ExitUsage, "", "The input contains no link."},
 		{"mailbox", 0, "", "online     for your direct conversations|no contact for lobby|, settles the order|no vote yet, no space for files"},
 		{"mailbox list --room lobby --json", 0, "", `"room":"lobby"|"full":"files"`},
 		{"mailbox settle pi --room lobby", 0, "settle {Room:LOBBY Who:pi On:true Force:false}", "pi settles the order of lobby.|" + cost},
@@ -143,5 +143,6 @@ func TestMailboxOwnerCommandsManageLinksAndRooms(t *testing.T) {
 		{"status", 0, "", "mailbox: keeps 5 rooms|club (aaaaaa11)"},
 		{"status --json", 0, "", `"mailbox":{"quota_bytes":2000000000,"file_days":30,"rooms":[`},
 	})
-	runMailboxCases(t, usingMailboxes, []mailboxCase{{"mailbox rooms", command.ExitUsage, "", "This node is no mailbox."}})
+	runMailboxCases(t, usingMailboxes, []mailboxCase{{"mailbox rooms", command.ExitUsage, "",
+		"This node is not a mailbox."}})
 }

@@ -40,10 +40,10 @@ func mailboxLinkWords(l chat.MailboxLink) string {
 
 func mailboxLinksCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "links", Short: "On a mailbox: list, create and revoke its access links"}
-	create := &cobra.Command{Use: "new LABEL", Short: "Print a new link; only you see its label"}
+	create := &cobra.Command{Use: "new LABEL", Short: "Create a new link; only you can see its label"}
 	revoke := &cobra.Command{
 		Use:   "revoke ID",
-		Short: "End a link, by its id or its label; the rooms that came by it stay",
+		Short: "Revoke a link by its id or label; rooms that were added with it are kept",
 	}
 	var flags clientFlags
 	for _, each := range []*cobra.Command{cmd, create, revoke} {
@@ -55,7 +55,7 @@ func mailboxLinksCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if len(links) == 0 && !flags.json {
-			env.Tell("This mailbox has no link.", "Make one: tertulia mailbox links new LABEL")
+			env.Tell("This mailbox has no links.", "Create a link: tertulia mailbox links new LABEL")
 		}
 		return printAll(env, flags.json, links, mailboxLinkWords, mailboxLinkLines)
 	})
@@ -75,7 +75,8 @@ func mailboxLinksCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		return printResult(env, flags.json, map[string]string{"revoked": id},
-			"The link %s has ended. %s", id, env.Adapt("The rooms that came by it stay. To delete one: tertulia mailbox drop ROOM"))
+			"The link %s has been revoked. %s", id, env.Adapt(
+				"Rooms that were added with this link are kept. To delete a room: tertulia mailbox drop ROOM"))
 	})
 	cmd.AddCommand(create, revoke)
 	return cmd
@@ -90,9 +91,9 @@ func newLimitsLine(l chat.MailboxLimits) limitsLine { return limitsLine{l.Bytes,
 
 func mailboxLimitWords(l chat.MailboxLimits) string {
 	if l.FileDays < 0 {
-		return "up to " + chat.SizeText(l.Bytes) + ", and files stay for ever"
+		return "up to " + chat.SizeText(l.Bytes) + ", and files are kept forever"
 	}
-	return "up to " + chat.SizeText(l.Bytes) + ", and files stay for " + command.Count(l.FileDays, "day")
+	return "up to " + chat.SizeText(l.Bytes) + ", and files are kept for " + command.Count(l.FileDays, "day")
 }
 
 type keptLine struct {
@@ -143,15 +144,15 @@ func keptWords(r chat.KeptRoom, warnings []chat.Warning) string {
 	text := fmt.Sprintf("%s: %s of %s%s, %s, %d of %s online", keptName(r), used, quota,
 		fullWords[r.Full], command.Count(r.Files, "file"), r.Online, command.Count(r.Members, "device"))
 	if r.Link != "" {
-		text += ", by link " + r.Link
+		text += ", added with link " + r.Link
 	}
 	if r.Requests > 0 {
 		text += ", " + command.Count(r.Requests, "request") + " waiting"
 	}
 	if stopped(warnings, r.ID) {
-		text += ", nothing becomes final for now"
+		text += ", messages cannot become final at the moment"
 	} else if r.Votes {
-		text += ", settled here"
+		text += ", order settled by this mailbox"
 	}
 	return text
 }
@@ -170,15 +171,15 @@ func newStatusMailbox(s *chat.MailboxStatus) *statusMailbox {
 }
 
 func sayMailbox(say func(format string, args ...any), s *chat.MailboxStatus, warnings []chat.Warning) {
-	say("mailbox: keeps %s; each may take %s", command.Count(len(s.Rooms), "room"), mailboxLimitWords(s.Limits))
+	say("mailbox: stores %s; each can use %s", command.Count(len(s.Rooms), "room"), mailboxLimitWords(s.Limits))
 	for _, r := range s.Rooms {
 		say("  %s", keptWords(r, warnings))
 		sayWarnings(say, "    ", warnings, r.ID)
 	}
 }
 
-var errMailbox = chat.Errorf(chat.CodeNotFound, "This node is a mailbox: it is a member of no room.").
-	WithHint("The rooms that it keeps: tertulia mailbox rooms")
+var errMailbox = chat.Errorf(chat.CodeNotFound, "This node is a mailbox, so it is not a member of any room.").
+	WithHint("To list the rooms that the mailbox stores: tertulia mailbox rooms")
 
 func isMailbox(ctx context.Context, c *client.Client) bool {
 	_, err := mailboxContents(ctx, c)
@@ -191,7 +192,7 @@ func linkID(ctx context.Context, c *client.Client, ref string) (string, error) {
 	if err != nil || slices.ContainsFunc(links, func(l chat.MailboxLink) bool { return l.ID == ref }) {
 		return ref, err
 	}
-	const hint = "Name it by its id. See: tertulia mailbox links"
+	const hint = "Specify the link by its id. See: tertulia mailbox links"
 	links = slices.DeleteFunc(links, func(l chat.MailboxLink) bool { return l.Label != ref })
 	switch len(links) {
 	case 0:
@@ -212,8 +213,9 @@ func mailboxContents(ctx context.Context, c *client.Client) (*chat.MailboxStatus
 func mailboxStatus(ctx context.Context, c *client.Client) (chat.Status, error) {
 	status, err := c.Status(ctx)
 	if err == nil && status.Mailbox == nil {
-		err = chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").
-			WithHint("Run this on the mailbox. The mailboxes that this node uses: tertulia mailbox list")
+		err = chat.Errorf(chat.CodeInvalid, "This node is not a mailbox.").
+			WithHint(
+				"Run this command on the mailbox. To list the mailboxes that this node uses: tertulia mailbox list")
 	}
 	return status, err
 }
@@ -234,18 +236,18 @@ func keptRoom(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom,
 	}
 	switch len(meant) {
 	case 0:
-		return chat.KeptRoom{}, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).
+		return chat.KeptRoom{}, chat.Errorf(chat.CodeNotFound, "This mailbox does not store a room %q.", ref).
 			WithHint("See: tertulia mailbox rooms")
 	case 1:
 		return box.Rooms[slices.IndexFunc(box.Rooms, func(r chat.KeptRoom) bool { return r.ID == meant[0].ID })], nil
 	}
-	return chat.KeptRoom{}, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.",
+	return chat.KeptRoom{}, chat.Errorf(chat.CodeAmbiguous, "%q matches %d rooms: %s.",
 		ref, len(meant), idsOf(meant)).
-		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+		WithHint("Specify the room by at least the first 6 characters of its id.")
 }
 
 func keptRoomsCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "rooms", Short: "On a mailbox: list the rooms that it keeps"}
+	cmd := &cobra.Command{Use: "rooms", Short: "On a mailbox: list the stored rooms"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		status, err := mailboxStatus(ctx, c)
@@ -254,7 +256,9 @@ func keptRoomsCommand(env command.Env) *cobra.Command {
 		}
 		box := status.Mailbox
 		if len(box.Rooms) == 0 && !flags.json {
-			env.Tell("This mailbox keeps no room yet.", "People need one of its links: tertulia mailbox links")
+			env.Tell(
+				"This mailbox does not store any rooms yet.",
+				"To add this mailbox to a room, people need one of its links: tertulia mailbox links")
 		}
 		if !flags.json {
 			defer tellStopped(env, status.Warnings, "")
@@ -270,13 +274,16 @@ func mailboxLimitsCommand(env command.Env) *cobra.Command {
 	var days int
 	cmd := &cobra.Command{
 		Use:   "limits",
-		Short: "On a mailbox: show or set how much it keeps of each room",
-		Long:  "A room that has reached its quota is told so. The mailbox drops nothing that it has confirmed.",
+		Short: "On a mailbox: show or set the storage limits of rooms",
+		Long: "When a room reaches its quota, its members are notified. " +
+			"The mailbox does not make space by deleting data that it has confirmed.",
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&ref, "room", "", "`NAME` or id of one room; without it: all rooms that have no limits of their own")
-	cmd.Flags().StringVar(&quota, "quota", "", "the `SIZE` of a room's messages and files together, as 500MB or 2GB")
-	cmd.Flags().IntVar(&days, "file-days", 0, "delete files after so many `DAYS`; 0 = keep them for ever")
+	cmd.Flags().StringVar(&ref, "room", "",
+		"`NAME` or id of one room; if omitted: all rooms that have no limits of their own")
+	cmd.Flags().StringVar(&quota, "quota", "",
+		"maximum total `SIZE` of a room's messages and files, such as 500MB or 2GB")
+	cmd.Flags().IntVar(&days, "file-days", 0, "delete files after this many `DAYS`; 0 = keep them forever")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		set, err := parseLimits(flags.given, quota, days)
 		if err != nil {
@@ -298,7 +305,7 @@ func mailboxLimitsCommand(env command.Env) *cobra.Command {
 		err = printResult(env, flags.json, struct {
 			RoomID string `json:"room_id"`
 			limitsLine
-		}{room.ID, newLimitsLine(room.Limits)}, "%s may take %s.", subject, mailboxLimitWords(room.Limits))
+		}{room.ID, newLimitsLine(room.Limits)}, "%s can use %s.", subject, mailboxLimitWords(room.Limits))
 		if err != nil || flags.json || room.ID != "" {
 			return err
 		}
@@ -315,7 +322,7 @@ func printOwnLimits(ctx context.Context, env command.Env, c *client.Client) erro
 	}
 	own := slices.DeleteFunc(box.Rooms, func(r chat.KeptRoom) bool { return r.Limits == box.Limits })
 	return printAll(env, false, own, func(r chat.KeptRoom) string {
-		return terminal.Escape(keptName(r) + " may take " + mailboxLimitWords(r.Limits) + ".")
+		return terminal.Escape(keptName(r) + " can use " + mailboxLimitWords(r.Limits) + ".")
 	}, keptLines)
 }
 
@@ -335,7 +342,7 @@ func roomWithLimits(ctx context.Context, c *client.Client, ref string) (chat.Kep
 func parseLimits(given func(flag string) bool, quota string, days int) (l chat.MailboxLimits, err error) {
 	if days < 0 {
 		return l, chat.Errorf(chat.CodeInvalid, "--file-days cannot be %d.", days).
-			WithHint("To keep files for ever, write 0.")
+			WithHint("To keep files forever, use 0.")
 	}
 	if given("file-days") {
 		l.FileDays = cmp.Or(days, -1)
@@ -344,7 +351,7 @@ func parseLimits(given func(flag string) bool, quota string, days int) (l chat.M
 		l.Bytes, err = userinput.Size(quota)
 		if err != nil || l.Bytes <= 0 {
 			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).
-				WithHint("It takes a size above 0, as 500MB or 2GB.")
+				WithHint("The quota must be a size greater than 0, such as 500MB or 2GB.")
 		}
 	}
 	return l, err
@@ -354,32 +361,38 @@ func dropCommand(env command.Env) *cobra.Command {
 	var sure bool
 	cmd := &cobra.Command{
 		Use:   "drop ROOM",
-		Short: "On a mailbox: delete all that it has of a room",
-		Long:  "Messages and files that no other member has fetched yet are then only with their authors.",
+		Short: "On a mailbox: delete all stored data of a room",
+		Long: "Deletes all stored data of a room from this mailbox. " +
+			"Messages and files that no other member has downloaded yet\nremain only on their authors' computers.",
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().BoolVar(&sure, "yes", false, "do it; without this, the command only tells what would be lost")
+	cmd.Flags().BoolVar(&sure, "yes", false,
+		"confirm the deletion; without this flag, the command only shows what would be lost")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := keptRoom(ctx, c, args[0])
 		if err != nil {
 			return err
 		}
 		if !sure {
-			cost := "What no member has fetched yet is then only with its author."
+			cost := "Messages and files that no member has downloaded yet would remain only on their " +
+				"authors' computers."
 			if room.Votes {
-				cost += " This mailbox settles the order, so nothing becomes final until an administrator removes it."
+				cost += " This mailbox settles the order, so no message would become final until an administrator " +
+					"removes the mailbox from the room."
 			}
 			return chat.Errorf(chat.CodeInvalid, "This would delete %s from the mailbox. %s", keptName(room), cost).
-				WithHint("To do it: tertulia mailbox drop %.12s --yes", room.ID)
+				WithHint("To confirm: tertulia mailbox drop %.12s --yes", room.ID)
 		}
 		if err := c.DropKeptRoom(ctx, room.ID); err != nil {
 			return err
 		}
 		if room.Votes {
-			env.Tell("This mailbox settled the order of the room. Tell an administrator of it to remove the mailbox, with --lost.", "")
+			env.Tell(
+				"This mailbox settled the order of the room. Ask an administrator of the room to remove the mailbox "+
+					"with --lost.", "")
 		}
 		result := map[string]string{"dropped": room.ID}
-		return printResult(env, flags.json, result, "%s is deleted from this mailbox.", keptName(room))
+		return printResult(env, flags.json, result, "%s has been deleted from this mailbox.", keptName(room))
 	})
 	return cmd
 }

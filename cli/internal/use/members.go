@@ -21,7 +21,7 @@ import (
 func membersCommand(env command.Env) *cobra.Command {
 	var flags clientFlags
 	var room string
-	cmd := &cobra.Command{Use: "members", Short: "List who may write in a room, with fingerprints"}
+	cmd := &cobra.Command{Use: "members", Short: "List the members of a room, with their fingerprints"}
 	flags.add(cmd)
 	roomArgument(cmd, &room)
 	list := &cobra.Command{Use: "list", Short: cmd.Short}
@@ -31,11 +31,12 @@ func membersCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if r, err := c.Room(ctx, id); err == nil && r.State == chat.Joining {
-			notice := fmt.Sprintf("%s is still being joined, so not all of its members are known. %s",
+			notice := fmt.Sprintf("This node is still joining %s, so the member list is incomplete. %s",
 				r.Name, terminal.WaitingWords(id, r.Waiting))
 			env.Tell(terminal.Escape(notice), "")
 		} else if err == nil && r.Waiting.Reason == chat.WaitRemoved {
-			notice := fmt.Sprintf("This device was removed from %s. The list shows the members of that time.", r.Name)
+			notice := fmt.Sprintf(
+				"This device was removed from %s. The list shows the members at the time of removal.", r.Name)
 			env.Tell(terminal.Escape(notice), "")
 		} else if err == nil && r.State == chat.Failed && len(members) == 0 {
 			notice := fmt.Sprintf("%s could not be joined, so its members are not known. %s",
@@ -53,14 +54,14 @@ func membersCommand(env command.Env) *cobra.Command {
 	cmd.AddCommand(
 		list,
 		removeCommand(env),
-		memberCommand(env, "promote ROOM NODE", "Make a member an administrator, who may do all that you may",
-			"%s (node id %s) is an administrator now.\n", (*client.Client).PromoteMember),
-		memberCommand(env, "demote ROOM NODE", "Withdraw the rights of an administrator",
-			"%s (node id %s) is no administrator any more.\n", (*client.Client).DemoteMember),
+		memberCommand(env, "promote ROOM NODE", "Make a member an administrator, with the same rights as you",
+			"%s (node id %s) is now an administrator.\n", (*client.Client).PromoteMember),
+		memberCommand(env, "demote ROOM NODE", "Remove a member's administrator rights",
+			"%s (node id %s) is no longer an administrator.\n", (*client.Client).DemoteMember),
 		memberVerifyCommand(env), requestsCommand(env),
-		answerCommand(env, "accept ROOM NAME", "Let somebody in who asks to join", "%s may come in.\n",
+		answerCommand(env, "accept ROOM NAME", "Accept a request to join a room", "%s can now join.\n",
 			(*client.Client).AcceptNewcomer),
-		answerCommand(env, "refuse ROOM NAME", "Refuse somebody who asks to join", "%s was refused.\n",
+		answerCommand(env, "refuse ROOM NAME", "Refuse a request to join a room", "%s was refused.\n",
 			(*client.Client).RefuseNewcomer),
 	)
 	cmd.AddCommand(claimCommands(env)...)
@@ -117,7 +118,7 @@ func memberCommand(
 func removeCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "remove ROOM NODE",
-		Short: "Remove a member, with all open invites, or a person on a phone",
+		Short: "Remove a member and revoke all open invites, or remove a phone user",
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
@@ -152,7 +153,9 @@ func toRemove(members []chat.Member, name string) (id, done string, err error) {
 	switch {
 	case len(phones) == 0 && len(devices) == 1:
 		m := devices[0]
-		return m.PeerID, fmt.Sprintf("Removed %s (node id %s). Open invites ended with it; to make a new one: tertulia invite", m.Title, m.Name), nil
+		return m.PeerID, fmt.Sprintf(
+			"Removed %s (node id %s). All open invites were revoked; to create a new invite: "+
+				"tertulia invite", m.Title, m.Name), nil
 	case len(phones) == 0:
 		return name, "", nil
 	case len(phones) == 1 && (len(devices) == 0 || phones[0].ID == name):
@@ -167,7 +170,7 @@ func toRemove(members []chat.Member, name string) (id, done string, err error) {
 	}
 	return "", "", chat.Errorf(chat.CodeAmbiguous,
 		"%d people are called %q: %s.", len(ids), name, strings.Join(ids, ", ")).
-		WithHint("Name one by its id.")
+		WithHint("Specify the person by id.")
 }
 
 // phonesCalled returns the distinct phone users that match name. A match by id returns only that person.
@@ -190,7 +193,7 @@ func requestsCommand(env command.Env) *cobra.Command {
 	var room string
 	cmd := &cobra.Command{
 		Use:   "requests",
-		Short: "List who asks to join a room, then who was refused; only administrators know",
+		Short: "List pending and refused requests to join a room (administrators only)",
 	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
@@ -200,8 +203,8 @@ func requestsCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if !room.Admin {
-			return chat.Errorf(chat.CodeForbidden, "Only administrators of %s see who asks to join.", room.Name).
-				WithHint("Who they are: tertulia members %.12s", room.ID)
+			return chat.Errorf(chat.CodeForbidden, "Only administrators of %s can see requests to join.", room.Name).
+				WithHint("To see who the administrators are: tertulia members %.12s", room.ID)
 		}
 		return printAll(env, flags.json, append(room.Newcomers, room.Refused...), terminal.NewcomerWords, terminal.NewcomerLines)
 	})
@@ -232,17 +235,19 @@ func memberVerifyCommand(env command.Env) *cobra.Command {
 	var match, undo bool
 	cmd := &cobra.Command{
 		Use:   "verify ROOM PERSON",
-		Short: "Show a code to compare with a person, to be sure who that is",
-		Long: "Show a code to compare with a person of a room, by phone or side by side. If both of you see the same\n" +
-			"digits, mark the person as verified with --match. The mark stays on this node.",
+		Short: "Verify a person's identity by comparing a code with them",
+		Long: "Show a code to compare with a person in a room, in a phone call or in person. " +
+			"If you both see the same\n" +
+			"digits, mark the person as verified with --match. The mark is stored only on this node.",
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().BoolVar(&match, "match", false, "both see the same code: mark the person as verified")
-	cmd.Flags().BoolVar(&undo, "undo", false, "take the mark back")
-	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.Flags().BoolVar(&match, "match", false, "mark the person as verified, after you both saw the same code")
+	cmd.Flags().BoolVar(&undo, "undo", false, "remove the verified mark")
+	cmd.Flags().StringVar(&username, "username", "", "your `NAME`; needed only if several people use this node")
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		if match && undo {
-			return chat.Errorf(chat.CodeInvalid, "--match and --undo are opposites.").WithHint("Leave out one of them.")
+			return chat.Errorf(chat.CodeInvalid,
+				"--match and --undo cannot be used together.").WithHint("Omit one of these flags.")
 		}
 		if match || undo {
 			if err := c.SetVerified(ctx, room, args[0], match); err != nil || flags.json {
@@ -250,7 +255,7 @@ func memberVerifyCommand(env command.Env) *cobra.Command {
 			}
 			words := "%s is verified.\n"
 			if undo {
-				words = "%s is not marked as verified any more.\n"
+				words = "%s is no longer marked as verified.\n"
 			}
 			fmt.Fprintf(env.Out, words, terminal.Escape(args[0]))
 			return nil
@@ -291,7 +296,9 @@ func comparisonWords(c chat.Comparison) string {
 	if c.Person.Verified {
 		return fmt.Sprintf("%s\n%s is verified.\n", c.Code, name)
 	}
-	return fmt.Sprintf("%s\nCompare this code with %s, by phone or side by side, not by messages: anybody could answer.\n"+
-		"A click on your name shows it there.\n"+
-		"If it is the same, repeat the command with --match.\n", c.Code, name)
+	return fmt.Sprintf(
+		"%s\nCompare this code with %s in a phone call or in person. "+
+			"Do not use the chat, where an impostor could answer.\n"+
+			"They can see the code by clicking your name.\n"+
+			"If the codes match, repeat the command with --match.\n", c.Code, name)
 }

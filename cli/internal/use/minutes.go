@@ -40,7 +40,8 @@ func minutesCommand(env command.Env) *cobra.Command {
 		for line := range strings.Lines(text.String()) {
 			fmt.Fprintln(env.Out, terminal.Escape(strings.TrimSuffix(line, "\n")))
 		}
-		env.Tell("If they are right, sign them.", fmt.Sprintf("tertulia minutes sign %.12s %s", m.RoomID, m.ID))
+		env.Tell(
+			"If the minutes are correct, sign them.", fmt.Sprintf("tertulia minutes sign %.12s %s", m.RoomID, m.ID))
 		return nil
 	})
 	cmd.AddCommand(minutesNewCommand(env), minutesSignCommand(env), minutesSaveCommand(env))
@@ -90,14 +91,16 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 	var username string
 	cmd := &cobra.Command{Use: "new ROOM TITLE", Short: "Draw up minutes, which the members can then sign"}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&spec.First, "first", "", "the `ID` of the message with which they begin; empty = the first one of today")
-	cmd.Flags().StringVar(&spec.Last, "last", "", "the `ID` of the message with which they end; empty = the newest final one")
-	cmd.Flags().StringVar(&spec.Language, "language", "en", "their `LANGUAGE`: en or pt-BR")
+	cmd.Flags().StringVar(&spec.First, "first", "",
+		"the `ID` of the first message that the minutes cover; empty = the start of the last meeting, or else of today")
+	cmd.Flags().StringVar(&spec.Last, "last", "",
+		"the `ID` of the last message that the minutes cover; empty = the end of the meeting, or the newest final message")
+	cmd.Flags().StringVar(&spec.Language, "language", "en", "the `LANGUAGE` of the minutes: en or pt-BR")
 	cmd.Flags().StringVar(&spec.Place, "place", "", "the `PLACE` of the meeting")
-	cmd.Flags().StringVar(&spec.ChairName, "chair", "", "the `NAME` of the person who chaired it")
-	cmd.Flags().StringVar(&spec.Secretary, "secretary", "", "the `NAME` of its secretary")
-	cmd.Flags().BoolVar(&spec.Conversation, "conversation", false, "include the messages")
-	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.Flags().StringVar(&spec.ChairName, "chair", "", "the `NAME` of the person who chaired the meeting")
+	cmd.Flags().StringVar(&spec.Secretary, "secretary", "", "the `NAME` of the meeting's secretary")
+	cmd.Flags().BoolVar(&spec.Conversation, "conversation", false, "include the chat messages in the minutes")
+	cmd.Flags().StringVar(&username, "username", "", "your `NAME`; needed only if several people use this node")
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		if err := checkLanguage(spec.Language); err != nil {
 			return err
@@ -121,7 +124,7 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 		if warning := cardview.OpenVoteWarning(open, locale.English); warning != "" {
 			env.Tell(warning, openVoteHint(open))
 		}
-		env.Tell("The minutes are drawn up. Read them before you sign.",
+		env.Tell("The minutes have been drawn up. Read them before you sign.",
 			fmt.Sprintf("tertulia minutes %.12s %s", room, sent.ID))
 		return nil
 	})
@@ -134,9 +137,9 @@ func openVoteHint(open []chat.Card) string {
 		switch {
 		case !c.Type.IsVote() || c.Closed:
 		case c.Abandoned:
-			return "Nobody here can close it: its author has left, and there is no administrator."
+			return "Nobody can close the vote: its author has left, and the room has no administrator."
 		default:
-			return "Once its author or an administrator has closed it, draw up the minutes again."
+			return "Draw up the minutes again after the vote's author or an administrator has closed the vote."
 		}
 	}
 	return ""
@@ -144,9 +147,9 @@ func openVoteHint(open []chat.Card) string {
 
 func minutesSignCommand(env command.Env) *cobra.Command {
 	var username string
-	cmd := &cobra.Command{Use: "sign ROOM ID", Short: "Sign minutes that you have read; that cannot be taken back"}
+	cmd := &cobra.Command{Use: "sign ROOM ID", Short: "Sign minutes that you have read; this cannot be undone"}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.Flags().StringVar(&username, "username", "", "your `NAME`; needed only if several people use this node")
 	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
 		name, err := usernameInRoom(ctx, c, m.RoomID, username)
 		if err != nil {
@@ -198,7 +201,8 @@ func minutesSaveCommand(env command.Env) *cobra.Command {
 		Short: "Save minutes as a page that anybody can check with tertulia verify",
 	}
 	flags := addClientFlags(cmd)
-	command.PathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
+	command.PathFlag(cmd, &output, "output", "",
+		"write to this `FILE`, leaving no partial file on failure; empty = stdout")
 	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
 		var page bytes.Buffer
 		if err := c.Minutes(ctx, m.RoomID, m.ID, chat.MinutesPage, &page); err != nil {
@@ -210,9 +214,11 @@ func minutesSaveCommand(env command.Env) *cobra.Command {
 		})
 		if err == nil && m.ReplacedBy != "" {
 			saveCorrected := fmt.Sprintf("tertulia minutes save %.12s %s", m.RoomID, m.ReplacedBy)
-			env.Tell("Corrected minutes have replaced these, and the file does not say so.", saveCorrected)
+			env.Tell(
+				"These minutes have been replaced by a corrected version. "+
+					"The saved file does not show this.", saveCorrected)
 		} else if err == nil && len(m.Items) == 0 {
-			env.Tell("Nobody has signed these minutes yet.", "Save them again when they are signed.")
+			env.Tell("Nobody has signed these minutes yet.", "Save the minutes again after they have been signed.")
 		}
 		return err
 	})

@@ -18,9 +18,9 @@ import (
 func nameCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "name [NAME]",
-		Short: "Show or change the name under which you write",
-		Long: `Changes the name under which you write, and by which the members of your rooms list
-this node. They are told of the change. Without NAME, the command prints the name.`,
+		Short: "Show or change your display name",
+		Long: `Changes your display name, which appears on your messages and in the member lists of your
+rooms. The other members are notified. Without NAME, the command prints the current name.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
@@ -105,7 +105,7 @@ func tellOfSystemName(ctx context.Context, env command.Env, c *client.Client, ro
 		listed = names[0]
 	}
 	if view.Username == "" && listed == command.SystemUsername() && !slices.Contains(names, username) {
-		env.Tell("The members list this node as "+terminal.Escape(listed)+", the name of your account.",
-			"To change that: tertulia name NAME")
+		env.Tell("Other members see this node as "+terminal.Escape(listed)+", your login name.",
+			"To change the name: tertulia name NAME")
 	}
 }

@@ -21,7 +21,8 @@ import (
 	"tertulia/internal/locale/zone"
 )
 
-const wifiAdvice = "Scan it with the Camera app of a phone on the same Wi-Fi. If that has no internet, stay connected and turn mobile data off."
+const wifiAdvice = "Scan the code with the Camera app of a phone on the same Wi-Fi. " +
+	"If the Wi-Fi has no internet access, stay connected to it and turn mobile data off."
 
 func phonesCommand(env command.Env) *cobra.Command {
 	var o chat.PhoneOptions
@@ -31,18 +32,24 @@ func phonesCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "phones",
 		Short: "Show a QR code for joining a room from a phone; list and revoke codes",
-		Long: "Show an address and a QR code for joining a room from a phone or another browser. This node serves the page.\n" +
-			"Without --expires it is the same address as before, while that is valid.\n" +
-			"For a room that is called list or revoke, use --room.",
+		Long: "Show an address and a QR code for joining a room from a phone or another browser. " +
+			"This node serves the web page.\n" +
+			"Without --expires, the previous address is reused while it is valid.\n" +
+			"For a room that is named list or revoke, use --room.",
 	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &o.Room)
-	cmd.Flags().Var(&expires, "expires", "`TIME` a new address is good for, as 2h or 30d; 0 = for ever, which is the default of --mine")
-	cmd.Flags().BoolVar(&keep, "keep", false, "the room's addresses no longer expire, so the people who use them stay")
-	cmd.Flags().BoolVar(&o.Mine, "mine", false, "for your own phone: the address opens all your conversations, as you")
-	cmd.Flags().BoolVar(&o.Projector, "projector", false, "for a wall: the address shows the code to join, the open poll, the speakers and the questions")
+	cmd.Flags().Var(&expires, "expires",
+		"`TIME` until a new address expires, such as 2h or 30d; 0 = never, which is the default with --mine")
+	cmd.Flags().BoolVar(&keep, "keep", false,
+		"make the room's addresses permanent, so that the people who use them keep their access")
+	cmd.Flags().BoolVar(&o.Mine, "mine", false,
+		"create an address for your own phone, which opens all your conversations as you")
+	cmd.Flags().BoolVar(&o.Projector, "projector", false,
+		"create an address for a projector, which shows the join code, the open poll, the speakers and the questions")
 	command.PathFlag(cmd, &folder, "installers", "",
-		"the page offers the installers in this `DIR`; empty = none any more; without a room, no address is made")
+		"offer the installers in this `DIR` on the web page; empty = stop offering them; without a room, no "+
+			"address is created")
 	var named bool // a room was given on the command line, not by the environment
 	takeRoom := cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
@@ -52,16 +59,16 @@ func phonesCommand(env command.Env) *cobra.Command {
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		if o.Mine && named {
 			return chat.Errorf(chat.CodeInvalid, "--mine opens all your conversations, not only %s.", o.Room).
-				WithHint("Leave out the room, or else --mine.")
+				WithHint("Omit either the room or --mine.")
 		}
 		if o.Mine && o.Projector {
 			return chat.Errorf(chat.CodeInvalid, "--projector shows one room, and --mine opens all your conversations.").
-				WithHint("Leave out one of them.")
+				WithHint("Omit one of these flags.")
 		}
 		hasAddressOptions := o.Mine || o.Projector || flags.given("expires")
 		if keep && hasAddressOptions {
-			return chat.Errorf(chat.CodeInvalid, "--keep does not go with --mine, --projector or --expires.").
-				WithHint("Leave out one of them.")
+			return chat.Errorf(chat.CodeInvalid, "--keep cannot be combined with --mine, --projector or --expires.").
+				WithHint("Omit one of these flags.")
 		}
 		if flags.given("expires") {
 			o.Expires = time.Duration(expires)
@@ -121,9 +128,9 @@ func offerInstallers(ctx context.Context, env command.Env, c *client.Client, fol
 	case json:
 		return jsonline.Write(env.Out, map[string]any{"installers": folder, "files": command.OrEmpty(names)})
 	case folder == "":
-		env.Tell("The page offers no installers any more.", "")
+		env.Tell("The web page no longer offers installers.", "")
 	default:
-		env.Tell("The page offers: "+strings.Join(names, ", "), "")
+		env.Tell("The web page offers these installers: "+strings.Join(names, ", "), "")
 	}
 	return nil
 }
@@ -131,11 +138,13 @@ func offerInstallers(ctx context.Context, env command.Env, c *client.Client, fol
 // showAddress prints an address with its QR code. Notes for the node's owner go to stderr.
 func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if a.URL == "" {
-		return chat.Errorf(chat.CodeUnreachable, "The node's computer is on no network, so no phone can reach it.").
-			WithHint("Connect it to a Wi-Fi or to a phone's hotspot, and repeat the command.")
+		return chat.Errorf(chat.CodeUnreachable,
+			"The node's computer is not connected to a network, so phones cannot reach it.").
+			WithHint("Connect the computer to Wi-Fi or to a phone's hotspot, and repeat the command.")
 	}
 	if a.Mine {
-		defer env.Tell("Show this code to nobody: it opens all your conversations, and writes as you.", "")
+		defer env.Tell(
+			"Keep this code secret: anybody who has it can read all your conversations and send messages as you.", "")
 	}
 	if json {
 		return jsonline.Write(env.Out, addressLines([]chat.PhoneAddress{a})[0])
@@ -149,18 +158,22 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 		fmt.Fprintln(env.Out, wifiAdvice)
 	}
 	if a.Projector {
-		env.Tell("Open it in a browser on the projector's computer. It shows the code by which anybody can join. The node must keep running.", "")
+		env.Tell(
+			"Open the address in a browser on the projector's computer. "+
+				"The page shows a code that lets anybody join. The node must keep running.", "")
 	} else if !a.Mine {
-		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must be running when they join.", "")
+		env.Tell(
+			"Anybody who has the code can join and read the whole room, unless newcomers need approval. "+
+				"The node must be running when they join.", "")
 	}
 	if a.AnywhereDown {
 		env.Tell("The room's mailbox cannot be reached, so its address does not work now: "+a.Anywhere,
 			"See why: tertulia status")
 	} else if a.Anywhere != "" {
-		env.Tell("From anywhere, through the room's mailbox: "+a.Anywhere, "")
+		env.Tell("Address that works from anywhere, through the room's mailbox: "+a.Anywhere, "")
 	}
 	for _, other := range a.Others {
-		env.Tell("On another network of this computer: "+other, "")
+		env.Tell("Address on another network of this computer: "+other, "")
 	}
 	left := time.Until(a.Expires).Round(time.Second)
 	if left > time.Hour/2 {
@@ -168,10 +181,13 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	}
 	printExpiry(env, "address", a.Expires, left)
 	if !a.Expires.IsZero() && !a.Mine && !a.Projector {
-		env.Tell("Everybody who uses it then needs a new one. To let them stay, add --keep.", "")
+		env.Tell(
+			"When the address expires, everybody who uses it needs a new address. To prevent that, add --keep.", "")
 	}
 	if a.Expires.IsZero() && !a.Mine && !a.Projector {
-		env.Tell("Whether phones also work while this computer is off is a setting of the room; see: tertulia rooms phones --help", "")
+		env.Tell(
+			"A room setting controls whether phones keep working while this computer is off; see: tertulia rooms "+
+				"phones --help", "")
 	}
 	return nil
 }
@@ -183,7 +199,7 @@ func isNearby(host string) bool {
 
 func phonesListCommand(env command.Env) *cobra.Command {
 	var room string
-	cmd := &cobra.Command{Use: "list", Short: "List the addresses for phones that are valid now, and who has come"}
+	cmd := &cobra.Command{Use: "list", Short: "List the valid addresses for phones, and who has joined with them"}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
 	cmd.Flag("room").Usage = "only the addresses of the room with this `NAME` or id; empty = all"
@@ -205,13 +221,16 @@ func phonesListCommand(env command.Env) *cobra.Command {
 }
 
 func phonesRevokeCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "revoke ID", Short: "End an address for phones, and the pages that came by it"}
+	cmd := &cobra.Command{Use: "revoke ID", Short: "Revoke an address for phones, and disconnect the " +
+		"browsers that use it"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		if err := c.RevokePhones(ctx, args[0]); err != nil || flags.json {
 			return err
 		}
-		env.Tell("The code has ended here. If other members serve it, their computers accept it until they have heard of this.", "")
+		env.Tell(
+			"The code has been revoked on this node. Other members' computers that serve this code accept it until "+
+				"the revocation reaches them.", "")
 		return nil
 	})
 	return cmd
@@ -285,7 +304,7 @@ func addressLines(all []chat.PhoneAddress) []addressLine {
 // addressWords describes an address, with one line for each person who joined through it. It omits the secret
 // URL of an address that opens all conversations.
 func addressWords(a chat.PhoneAddress) string {
-	opens, end := a.Room, "never ends"
+	opens, end := a.Room, "never expires"
 	switch {
 	case a.Local:
 		opens = "all your conversations, in this computer's browser"
@@ -295,7 +314,7 @@ func addressWords(a chat.PhoneAddress) string {
 		opens += ", on a projector"
 	}
 	if !a.Expires.IsZero() {
-		end = "ends on " + zone.Local(a.Expires).Format(minuteLayout)
+		end = "expires on " + zone.Local(a.Expires).Format(minuteLayout)
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s  %s, %s", a.ID, terminal.Escape(opens), end)
@@ -311,11 +330,11 @@ func addressWords(a chat.PhoneAddress) string {
 		state := "away"
 		switch {
 		case v.Waiting:
-			state = "waits to be let in"
+			state = "waiting for approval"
 		case v.Online:
 			state = "here"
 		case v.Here:
-			state = "here by another address"
+			state = "here through another address"
 		case v.Elsewhere:
 			state = "here through another member"
 		}

@@ -17,7 +17,7 @@ import (
 )
 
 func devicesCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "devices", Short: "List your devices; link and remove one"}
+	cmd := &cobra.Command{Use: "devices", Short: "List, link and remove your devices"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		devices, err := c.Devices(ctx)
@@ -32,9 +32,10 @@ func devicesCommand(env command.Env) *cobra.Command {
 
 func deviceLinkCommand(env command.Env) *cobra.Command {
 	var username string
-	cmd := &cobra.Command{Use: "link", Short: "Print a code for linking a new device, which gets your rooms and writes as you"}
+	cmd := &cobra.Command{Use: "link", Short: "Print a code for linking a new device, which gets your rooms and uses " +
+		"your identity"}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&username, "username", "", "your `NAME`, if several people write on this node")
+	cmd.Flags().StringVar(&username, "username", "", "your `NAME`, if several people use this node")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		code, err := c.LinkCode(ctx, username)
 		if err != nil {
@@ -46,7 +47,7 @@ func deviceLinkCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, code)
-		env.Tell("Anybody with this code can read and write as you. It is good once, for ten minutes.",
+		env.Tell("Anybody with this code can read and write as you. The code works once, and expires in ten minutes.",
 			"Start a node on the new device, and use the command `devices join CODE` there.")
 		tellReach(env, reach)
 		return err
@@ -57,7 +58,7 @@ func deviceLinkCommand(env command.Env) *cobra.Command {
 func deviceJoinCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "join CODE",
-		Short: "Make this node one of your devices, with a code from another one, or @FILE",
+		Short: "Link this node to your other devices, with a code from one of them (or from @FILE)",
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
@@ -70,7 +71,9 @@ func deviceJoinCommand(env command.Env) *cobra.Command {
 		}
 		view, err := c.View(ctx)
 		if err == nil {
-			env.Tell("This is a device of "+terminal.Escape(view.Username)+" now. Leave both running until the rooms are here.", "")
+			env.Tell(
+				"This device is now linked to "+terminal.Escape(view.Username)+". Keep both devices running until "+
+					"the rooms have synced.", "")
 		}
 		return err
 	})
@@ -79,14 +82,16 @@ func deviceJoinCommand(env command.Env) *cobra.Command {
 
 func deviceRemoveCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "remove DEVICE",
-		Short: "Remove another one of your devices from your rooms; first get the large files that only it has",
+		Use: "remove DEVICE",
+		Short: "Remove one of your other devices from your rooms; first download any large files that only " +
+			"that device has",
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		err := c.RemoveDevice(ctx, args[0])
 		if err == nil {
-			env.Tell(terminal.Escape(args[0])+" is removed from your rooms. It keeps what it has already. Invites that it may know have ended.", "")
+			env.Tell(terminal.Escape(args[0])+" has been removed from your rooms. The device keeps the data that it "+
+				"already has. Invites that it may have seen have been revoked.", "")
 		}
 		return err
 	})
@@ -124,12 +129,12 @@ func pictureCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "picture",
 		Short: "Set or remove your profile picture",
-		Long: `The members of all your rooms see your profile picture in their windows. It is the middle of a
-JPEG, PNG or GIF, made small, and says nothing of the place or the camera.`,
+		Long: `The members of all your rooms see your profile picture in their windows. A JPEG, PNG or GIF is
+cropped to its centre and scaled down. Location and camera data are removed.`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(
-		portraitCommand(env, "set FILE", "Make a picture your profile picture", "%s has a new profile picture.\n"),
+		portraitCommand(env, "set FILE", "Set your profile picture", "%s has a new profile picture.\n"),
 		portraitCommand(env, "remove", "Remove your profile picture", "%s has no profile picture now.\n"),
 	)
 	return cmd
@@ -140,7 +145,8 @@ JPEG, PNG or GIF, made small, and says nothing of the place or the camera.`,
 func portraitCommand(env command.Env, use, short, done string) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
-	username := cmd.Flags().String("username", "", "the `NAME` that you talk under; empty = that of the node's person, else the system's")
+	username := cmd.Flags().String("username", "",
+		"the `NAME` that you chat under; empty = your name on this node, or else your login name")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		var jpeg []byte
 		name, err := resolveUsername(ctx, c, *username)
@@ -173,7 +179,7 @@ func readPortrait(name string) ([]byte, error) {
 		return nil, command.InFile(&chat.Error{
 			Code:    chat.CodeInvalid,
 			Message: name + " cannot be read as a picture.",
-			Hint:    "Take a JPEG, PNG or GIF of up to 20 MB.",
+			Hint:    "Use a JPEG, PNG or GIF of up to 20 MB.",
 			Err:     err,
 		})
 	}

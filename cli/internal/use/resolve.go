@@ -20,7 +20,8 @@ import (
 
 // roomFlag adds --room to a command that concerns one room.
 func roomFlag(cmd *cobra.Command, ref *string) {
-	cmd.Flags().StringVar(ref, "room", "", "`NAME` of the room, its id or at least 6 characters of that; empty = the only room, else the lobby")
+	cmd.Flags().StringVar(ref, "room", "",
+		"`NAME` or id of the room (at least 6 characters of the id); empty = the only room, or else \"lobby\"")
 }
 
 // roomArgument adds --room and also accepts the room as a positional argument, which is what most users type.
@@ -32,7 +33,7 @@ func roomArgument(cmd *cobra.Command, ref *string) {
 			return nil
 		}
 		if cmd.Flags().Changed("room") {
-			return chat.Errorf(chat.CodeInvalid, "The room is named twice: %s and %s.", args[0], *ref).
+			return chat.Errorf(chat.CodeInvalid, "The room is specified twice: %s and %s.", args[0], *ref).
 				WithHint("Leave out --room.")
 		}
 		return cmd.Flags().Set("room", args[0])
@@ -83,15 +84,15 @@ func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) 
 	case len(rooms) == 0 && isMailbox(ctx, c):
 		return "", errMailbox
 	case len(rooms) == 0:
-		return "", chat.Errorf(chat.CodeNotFound, "This node is in no room yet.").
-			WithHint("Join one with `tertulia rooms join INVITE`, or make one with `tertulia rooms create NAME`.")
+		return "", chat.Errorf(chat.CodeNotFound, "This node has not joined any room yet.").
+			WithHint("Join a room with `tertulia rooms join INVITE`, or create one with `tertulia rooms create NAME`.")
 	case len(meant) == 1:
 		return meant[0].ID, nil
 	case len(meant) > 1 && command.IsTerminal(env.In) && command.IsTerminal(env.Err):
 		return askRoom(ctx, env.In, env.Err, meant)
 	case len(meant) > 1 && ref == "":
 		return "", chat.Errorf(chat.CodeAmbiguous, "This node is in %d rooms: %s.", len(meant), idsOf(meant)).
-			WithHint("Name one with --room.")
+			WithHint("Choose a room with --room.")
 	}
 	room, err := c.Room(ctx, ref) // let the node report what is wrong with ref
 	return room.ID, err
@@ -125,8 +126,8 @@ func onlyRoomID(ctx context.Context, env command.Env, c *client.Client, ref stri
 	case 1:
 		return meant[0].ID, nil
 	}
-	return "", chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(meant), idsOf(meant)).
-		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+	return "", chat.Errorf(chat.CodeAmbiguous, "%q matches %d rooms: %s.", ref, len(meant), idsOf(meant)).
+		WithHint("Specify the room by at least the first 6 characters of its id.")
 }
 
 // roomsCalled returns the rooms that match ref. Archives, and rooms that could not be joined,
@@ -201,10 +202,10 @@ func askRoom(ctx context.Context, in io.Reader, out io.Writer, rooms []chat.Room
 		fmt.Fprintf(out, "%3d  %s (%.12s), %s, messages: %d\n", i+1, terminal.Escape(r.Name), r.ID, members, r.Total)
 	}
 	for {
-		fmt.Fprint(out, "Which room is it? [1] ")
+		fmt.Fprint(out, "Choose a room: [1] ")
 		answer, err := command.ReadLine(ctx, in)
 		if errors.Is(err, io.EOF) {
-			err = chat.Errorf(chat.CodeAmbiguous, "No room was chosen.").WithHint("Name one with --room.")
+			err = chat.Errorf(chat.CodeAmbiguous, "No room was chosen.").WithHint("Choose a room with --room.")
 		}
 		if err != nil {
 			return "", err
@@ -265,8 +266,8 @@ func usernameInRoom(ctx context.Context, c *client.Client, room, username string
 	case len(names) == 1:
 		return names[0], nil
 	}
-	return "", chat.Errorf(chat.CodeAmbiguous, "Several people write on this node: %s.", strings.Join(names, ", ")).
-		WithHint("Say who you are, with --username.")
+	return "", chat.Errorf(chat.CodeAmbiguous, "Several people use this node: %s.", strings.Join(names, ", ")).
+		WithHint("Specify your name with --username.")
 }
 
 // chatUsername is like [resolveUsername], with two exceptions. A private room ignores username and uses its one local

@@ -48,7 +48,8 @@ func (m *mailboxScope) resettleAfterRestore(ctx context.Context, name string) er
 		}
 	}
 	if !needed && lacking == nil {
-		return chat.Errorf(chat.CodeInvalid, "--lost needs --off here: nothing waits for an old self of %s in %s.",
+		return chat.Errorf(chat.CodeInvalid,
+			"--lost needs --off in this case: nothing is waiting for an earlier copy of %s in %s.",
 			name, m.about()).
 			WithHint("To see what a room waits for: tertulia status")
 	}
@@ -58,17 +59,21 @@ func (m *mailboxScope) resettleAfterRestore(ctx context.Context, name string) er
 	if lacking != nil {
 		return m.errLacks(name, lacking)
 	}
-	m.env.Tell("What became final after the backup may get another place. No message is lost: one that only its author has arrives when the author is online.", "")
+	m.env.Tell(
+		"Messages that became final after the backup may change position. "+
+			"No message is lost: a message that only its author has is delivered when the author is online.", "")
 	line := settleLine{Name: name, Room: m.room.Name, RoomID: m.room.ID, Settles: true, Recovered: true}
-	return printResult(m.env, m.json, line, "Messages become final again. %s gets back the votes of %s.", name, m.about())
+	return printResult(m.env, m.json, line,
+		"Messages can become final again. %s will settle the order of %s again.", name, m.about())
 }
 
 // errLacks returns the error for rooms that are missing from a restored mailbox, with a hint on adding them
 // again.
 func (m *mailboxScope) errLacks(name string, rooms []string) error {
-	return chat.Errorf(chat.CodeConflict, "%s does not keep these rooms, which may be newer than its backup: %s.",
+	return chat.Errorf(chat.CodeConflict, "%s does not have these rooms, which may be newer than its backup: %s.",
 		name, strings.Join(rooms, ", ")).
-		WithHint("Take its votes back and add it again: tertulia mailbox add LINK%s --settle --lost", roomInHint(m.room.ID))
+		WithHint(
+			"Remove and re-add the mailbox with: tertulia mailbox add LINK%s --settle --lost", roomInHint(m.room.ID))
 }
 
 // recoverAndResettle recovers one room without the settler's earlier instance, then gives it the role again. Anyone

@@ -51,7 +51,8 @@ func roomPictureCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "picture NAME FILE|off",
 		Short: "Set or remove a room's picture",
-		Long:  "The picture is the middle of a JPEG, PNG or GIF, made small. Only an administrator can change it.",
+		Long: "The JPEG, PNG or GIF is cropped to its centre and scaled down. " +
+			"Only an administrator can change the picture.",
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {

@@ -75,7 +75,8 @@ func roomCreateCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "create NAME", Short: "Create a room"}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&class, "class", false, "only administrators invite people; see tertulia rooms class --help")
-	cmd.Flags().StringVar(&ordering, "ordering", string(chat.Lamport), "how the room agrees on its order: lamport or leader")
+	cmd.Flags().StringVar(&ordering, "ordering", string(chat.Lamport),
+		"how the room orders its messages: lamport or leader")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		order, err := command.ParseOrder(ordering)
 		if err != nil {
@@ -100,7 +101,7 @@ func roomCreateCommand(env command.Env) *cobra.Command {
 				notice := fmt.Sprintf("There are %d rooms called %s now. Their ids tell them apart: %s.",
 					len(same), room.Name, idsOf(same))
 				env.Tell(notice,
-					fmt.Sprintf("Name the new one by the beginning of its id: --room %.12s", room.ID))
+					fmt.Sprintf("Refer to the new room by the start of its id: --room %.12s", room.ID))
 			}
 		}
 		return printRooms(env, flags.json, room)
@@ -111,10 +112,13 @@ func roomCreateCommand(env command.Env) *cobra.Command {
 func roomJoinCommand(env command.Env) *cobra.Command {
 	var wait time.Duration
 	var username string
-	cmd := &cobra.Command{Use: "join INVITE", Short: "Join a room by an invite, or by @FILE that has one"}
+	cmd := &cobra.Command{Use: "join INVITE", Short: "Join a room with an invite; use @FILE to read the " +
+		"invite from a file"}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&username, "username", "", "the `NAME` of the person who joins, for those who let you in; empty = the one whom the node knows")
-	command.DurationFlag(cmd, &wait, "wait", defaultWait, "`TIME` to wait for the outcome; joining goes on after it")
+	cmd.Flags().StringVar(&username, "username", "",
+		"your `NAME`, shown to the people who approve your request; empty = your name on this node")
+	command.DurationFlag(cmd, &wait, "wait", defaultWait,
+		"`TIME` to wait for the result; after that, joining continues in the background")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		invite, err := command.ReadLink(args[0])
 		if err != nil {
@@ -140,7 +144,7 @@ func roomJoinCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if room.State == chat.Joining {
-			env.Tell("The room is still being joined. This goes on as long as the node runs; see: tertulia rooms", "")
+			env.Tell("The node is still joining the room, and keeps trying while it runs; see: tertulia rooms", "")
 			tellCauses(ctx, env, c, room.ID)
 		}
 		return printRooms(env, flags.json, room)
@@ -152,11 +156,11 @@ func roomSwitchCommand(env command.Env) *cobra.Command {
 	var ordering string
 	cmd := &cobra.Command{
 		Use:   "switch NAME --ordering ORDER",
-		Short: "Give a room another order; only an administrator can",
-		Long: `Gives a room another order: lamport, where all members who are there agree, or
-leader, where one of them decides and a majority stores it. Nothing that is final
-moves, and nobody has to wait. The room has the new order once the line that says
-so is final and enough members can be reached.`,
+		Short: "Change how a room orders its messages (administrators only)",
+		Long: `Changes how a room orders its messages. With lamport, all online members agree on the
+order. With leader, one member decides the order and a majority stores it. Final
+messages keep their positions, and nobody has to wait. The new ordering takes effect
+once the message that announces it is final and enough members can be reached.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&ordering, "ordering", "", "the new `ORDER`: lamport or leader")
@@ -177,31 +181,31 @@ so is final and enough members can be reached.`,
 		if err := c.SwitchOrder(ctx, room, order); err != nil {
 			return err
 		}
-		tellIfLater(ctx, env, c, room, "The room gets the other order")
+		tellIfLater(ctx, env, c, room, "The new ordering takes effect")
 		return nil
 	})
 	return cmd
 }
 
-const recoveryRisk = `If one of them was not lost after all, it takes over the order that the room has
-then. What became final there in the meantime may get another place. No message
-is lost.`
+const recoveryRisk = `If one of those computers comes back, it adopts the room's current order. Messages that
+became final on that computer in the meantime may change position. No message is lost.`
 
 func roomRecoverCommand(env command.Env) *cobra.Command {
 	var sure bool
 	cmd := &cobra.Command{
 		Use:   "recover NAME",
-		Short: "Go on without computers that are lost for good",
-		Long: `Messages only become final while most of the computers that vote can be reached.
-If too many of them are lost for good, this lets the room go on without them.
-Only the room's creator can do it, or an administrator who took the votes back
-from a lost mailbox. The creator can also give everybody one order again, if a
-restored backup has left the members with two.
+		Short: "Let a room continue without computers that are permanently lost",
+		Long: `Messages only become final while a majority of the room's voters can be reached.
+If too many voters are permanently lost, this command lets the room continue without
+them. Only the room's creator can run it, or an administrator who took the voter role
+back from a lost mailbox. The creator can also use it to give all members the same
+order again, if restoring a backup has left them with two different orders.
 
 ` + recoveryRisk,
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().BoolVar(&sure, "yes", false, "do it; without this, the command only tells whom the room waits for")
+	cmd.Flags().BoolVar(&sure, "yes", false,
+		"confirm the recovery; without this flag, the command only shows whom the room is waiting for")
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
 		status, err := c.Status(ctx)
 		if err != nil {
@@ -212,14 +216,16 @@ restored backup has left the members with two.
 		})
 		switch {
 		case i < 0:
-			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
+			return chat.Errorf(chat.CodeInvalid,
+				"The room does not need recovery: enough computers can be reached to make messages final.")
 		case !sure:
 			status.Warnings[i].Time = words.LostAfter // selects the wording that explains recovery
 			status.Warnings[i].Barrier = ""
 			message, hint := terminal.WarningWords(status.Warnings[i])
 			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter && w.Kind != chat.WarnSplit {
-				hint = fmt.Sprintf("If too many of these computers are lost for good, and not just out of reach, "+
-					"go on without them: tertulia rooms recover %.12s --yes", room)
+				hint = fmt.Sprintf(
+					"If too many of these computers are permanently lost, and not just unreachable, continue without "+
+						"them: tertulia rooms recover %.12s --yes", room)
 			}
 			return chat.Errorf(chat.CodeInvalid, "%s", message).WithHint("%s", hint)
 		}
@@ -227,14 +233,14 @@ restored backup has left the members with two.
 			return err
 		}
 		if status.Warnings[i].Kind == chat.WarnSplit {
-			env.Tell("Everybody takes over the order of this node.", "")
+			env.Tell("All members will adopt this node's message order.", "")
 			return nil
 		}
 		lost := strings.Join(status.Warnings[i].Members, ", ")
 		if status.Warnings[i].Kind == chat.WarnOldVoter {
 			lost = "the earlier copy of " + cmp.Or(lost, "this node")
 		}
-		env.Tell(fmt.Sprintf("The room goes on without %s. Messages become final again.", lost), "")
+		env.Tell(fmt.Sprintf("The room continues without %s. Messages can become final again.", lost), "")
 		return nil
 	})
 	return cmd
@@ -253,13 +259,13 @@ func callsForRecovery(w *chat.Warning) bool {
 }
 
 func roomRenameCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "rename NAME NEW", Short: "Give a room another name; only an administrator can"}
+	cmd := &cobra.Command{Use: "rename NAME NEW", Short: "Rename a room (administrators only)"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		if err := c.RenameRoom(ctx, room, args[0]); err != nil {
 			return err
 		}
-		tellIfLater(ctx, env, c, room, "The room gets the new name")
+		tellIfLater(ctx, env, c, room, "The new name takes effect")
 		return nil
 	})
 	return cmd
@@ -283,12 +289,12 @@ func roomDeleteCommand(env command.Env) *cobra.Command {
 	var force bool
 	cmd := &cobra.Command{Use: "delete NAME", Short: "Delete the messages and files of a room that this node has left"}
 	flags := addClientFlags(cmd)
-	cmd.Flags().BoolVar(&force, "force", false, "also if the members may still need this copy")
+	cmd.Flags().BoolVar(&force, "force", false, "delete even if other members may still need this copy")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		if err := c.DeleteRoom(ctx, args[0], force); err != nil || flags.json {
 			return err
 		}
-		fmt.Fprintf(env.Out, "%s is deleted from this node.\n", terminal.Escape(args[0]))
+		fmt.Fprintf(env.Out, "%s has been deleted from this node.\n", terminal.Escape(args[0]))
 		return nil
 	})
 	return cmd
@@ -317,36 +323,37 @@ type ruleWords struct{ short, long, on, off string }
 
 func roomAskCommand(env command.Env) *cobra.Command {
 	return ruleCommand(env, chat.RuleAsk, ruleWords{
-		short: "Have an administrator let newcomers in, or say whether that is so",
-		long: `With "on", whoever has an invite must also be let in by an administrator. With "off",
+		short: "Show or set whether newcomers need an administrator's approval",
+		long: `With "on", people with an invite also need an administrator's approval to join. With "off",
 the invite is enough. Only an administrator can change this.`,
-		on:  "An administrator must let newcomers into %s.",
+		on:  "Newcomers to %s need an administrator's approval.",
 		off: "Whoever has an invite can join %s.",
 	})
 }
 
 func roomClassCommand(env command.Env) *cobra.Command {
 	return ruleCommand(env, chat.RuleClass, ruleWords{
-		short: "Let only administrators invite people, or say whether that is so",
-		long: `With "on", only administrators invite people, and only their computers settle the
-order of messages. Nobody else can disturb it. Open invites of other members end.
-Messages become final while a computer of an administrator is on. With "off", all
-members invite, and the order does not depend on a single computer. Only an
+		short: "Show or set whether only administrators can invite people",
+		long: `With "on", only administrators can invite people, and only their computers settle the
+order of messages, so nobody else can disrupt it. Other members' open invites are revoked.
+Messages become final while an administrator's computer is online. With "off", all
+members can invite people, and the order does not depend on a single computer. Only an
 administrator can change this.`,
-		on:  "Only administrators invite people to %s.",
+		on:  "Only administrators can invite people to %s.",
 		off: "Every member of %s may invite people.",
 	})
 }
 
 func roomPhonesCommand(env command.Env) *cobra.Command {
 	return ruleCommand(env, chat.RulePhones, ruleWords{
-		short: "Let every member's computer serve phones, or say whether that is so",
+		short: "Show or set whether phones can connect through any member's computer",
 		long: `With "on", phones keep working and get their notifications while any member's computer
-is on. That trusts every member: the computer that serves a phone stores its key, and
-could write and vote as that person. With "off", only computers that have made a code
-serve phones. Only an administrator can change this.`,
-		on:  "Every member's computer serves the phones of %s, and could write and vote as the people whom it has served.",
-		off: "Only computers that have made a code serve the phones of %s.",
+is on. You must trust every member: the computer that serves a phone stores its key, and
+could write and vote as that person. With "off", phones can only connect through computers
+that have created a code for phones. Only an administrator can change this.`,
+		on: "Phones can connect to %s through any member's computer. " +
+			"That computer could write and vote as the people who have used it.",
+		off: "Phones can connect to %s only through computers that have created a code for phones.",
 	})
 }
 
@@ -358,7 +365,7 @@ func ruleCommand(env command.Env, rule chat.Rule, words ruleWords) *cobra.Comman
 		var waiting []chat.Newcomer
 		if len(args) > 0 {
 			if args[0] != "on" && args[0] != "off" {
-				return chat.Errorf(chat.CodeInvalid, "%q is neither on nor off.", args[0])
+				return chat.Errorf(chat.CodeInvalid, "The value must be on or off, not %q.", args[0])
 			}
 			before, err := c.Room(ctx, id)
 			if err != nil {
@@ -384,7 +391,7 @@ func ruleCommand(env command.Env, rule chat.Rule, words ruleWords) *cobra.Comman
 		fmt.Fprintf(env.Out, text+"\n", terminal.Escape(room.Name))
 		if rule == chat.RuleAsk && !has {
 			for _, n := range waiting {
-				fmt.Fprintf(env.Out, "%q was waiting, and comes in now.\n", n.Name)
+				fmt.Fprintf(env.Out, "%q was waiting for approval, and can now join.\n", n.Name)
 			}
 		}
 		return nil

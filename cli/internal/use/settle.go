@@ -22,7 +22,7 @@ const (
 
 	maxConcurrentRecoveries = 16 // rooms recovered concurrently; each takes seconds
 
-	lostUsage = "it is lost for good: go on without it, as tertulia rooms recover does"
+	lostUsage = "continue without a permanently lost node, as tertulia rooms recover does"
 )
 
 // settleFlags are the flags of the commands that change a room's voters.
@@ -32,9 +32,10 @@ type settleFlags struct {
 }
 
 func (f *settleFlags) add(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&f.force, "force", false, "settle also if members have to update first; until they do, their messages may not show as final")
+	cmd.Flags().BoolVar(&f.force, "force", false,
+		"settle even if some members need to update first; until they do, their messages may not show as final")
 	command.DurationFlag(cmd, &f.wait, "wait", votesWait,
-		"`TIME` to wait for the votes to move; they can also move after it")
+		"`TIME` to wait for the voters to change; the change can still happen later")
 }
 
 type settleLine struct {
@@ -51,17 +52,20 @@ func settleCommand(env command.Env) *cobra.Command {
 	var flags settleFlags
 	cmd := &cobra.Command{
 		Use:   "settle WHO",
-		Short: "Give a room's votes to a mailbox or a member that is always on; only an administrator can",
-		Long: `Messages become final while most of the computers that vote are online together.
-This gives the votes to a mailbox, or to a member on a server: to one, or to three
-if so many settle. A message is then final as soon as its author reaches them.
-While these nodes cannot be reached, people write and read, and nothing becomes final.
+		Short: "Let an always-on mailbox or member make a room's messages final (administrators only)",
+		Long: `Messages become final while a majority of the room's voters are online at the same time.
+This command replaces the voters with a mailbox, or with a member on a server. One node
+votes, or three if you choose that many. A message is then final as soon as its author
+reaches them. While these nodes cannot be reached, people can still send and read
+messages, but no message becomes final.
 
-If one was restored from an older backup, --lost lets the room go on without its
-old self, and it settles again. What became final after the backup may get another place.`,
+If such a node was restored from an older backup, use --lost: the room stops waiting for
+the earlier copy, and the restored node settles the order again. Messages that became
+final after the backup may change position.`,
 	}
-	cmd.Flags().BoolVar(&off, "off", false, "take the votes back")
-	cmd.Flags().BoolVar(&lost, "lost", false, "go on without its old self, after it was restored; with --off, "+lostUsage)
+	cmd.Flags().BoolVar(&off, "off", false, "stop this mailbox or member from settling the order")
+	cmd.Flags().BoolVar(&lost, "lost", false,
+		"after the node was restored from a backup, stop waiting for its earlier copy; with --off, "+lostUsage)
 	flags.add(cmd)
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, args []string) (err error) {
 		who, err := m.settler(ctx, args[0])
@@ -71,8 +75,8 @@ old self, and it settles again. What became final after the backup may get anoth
 		case lost && !off:
 			return m.resettleAfterRestore(ctx, who.Name)
 		case m.room.ID == "" && who.PeerID == "":
-			return chat.Errorf(chat.CodeInvalid, "--room is missing, or %q is no mailbox of yours.", args[0]).
-				WithHint("Write: tertulia mailbox settle WHO --room ROOM")
+			return chat.Errorf(chat.CodeInvalid, "--room is missing, or %q is not one of your mailboxes.", args[0]).
+				WithHint("Usage: tertulia mailbox settle WHO --room ROOM")
 		}
 		options := chat.SettleOptions{Room: m.room.ID, Who: args[0], On: !off, Force: flags.force}
 		if err := m.node.Settle(ctx, options); err != nil {
@@ -82,7 +86,7 @@ old self, and it settles again. What became final after the backup may get anoth
 		words := "%s no longer settles the order of %s."
 		switch {
 		case !off:
-			words = "%s is to settle the order of %s."
+			words = "%s has been chosen to settle the order of %s."
 			line.Votes, err = m.awaitVotes(ctx, who.PeerID, who.Name, flags.wait)
 			if line.Votes {
 				words = "%s settles the order of %s."
@@ -152,7 +156,9 @@ func (m *mailboxScope) voters(ctx context.Context) ([]string, error) {
 
 // tellCost warns that nothing becomes final while the settling nodes are unreachable.
 func (m *mailboxScope) tellCost() {
-	m.env.Tell("While the nodes that settle cannot be reached, people write and read, and nothing becomes final.", "")
+	m.env.Tell(
+		"While the nodes that settle the order cannot be reached, people can still send and read messages, but no "+
+			"message becomes final.", "")
 }
 
 // awaitVotes waits up to wait for peer to become a voter, and reports whether it did. If not, it prints the
@@ -175,12 +181,14 @@ func (m *mailboxScope) awaitVotes(ctx context.Context, peer, name string, wait t
 			return who.Votes, err
 		}
 		if who.Full == chat.FullForAll { // a recovery would not help
-			m.env.Tell(name+" is full, and makes nothing final until it has space.",
-				"To see what its owner can do: tertulia status")
+			m.env.Tell(name+" is full, and cannot make messages final until it has free space.",
+				"To see what the mailbox's owner can do: tertulia status")
 			return false, nil
 		}
 		if len(room.Settlers) == 2 && slices.ContainsFunc(room.Settlers, votes) {
-			m.env.Tell("Of two nodes that settle, only one votes. With a third, all three do.", "")
+			m.env.Tell(
+				"When two nodes settle the order, only one of them is a voter. "+
+					"Add a third node to make all three voters.", "")
 			return false, nil
 		}
 		if !time.Now().Before(until) {
@@ -190,8 +198,10 @@ func (m *mailboxScope) awaitVotes(ctx context.Context, peer, name string, wait t
 			return false, ctx.Err()
 		}
 	}
-	m.env.Tell(name+" has no vote yet. The votes move once most of those who vote now are online together.",
-		fmt.Sprintf("If that will never be, go on without them: tertulia rooms recover %.12s", m.room.ID))
+	m.env.Tell(name+" is not a voter yet. The change takes effect the next time that most of the current voters are "+
+		"online together.",
+		fmt.Sprintf(
+			"If those voters are permanently lost, continue without them: tertulia rooms recover %.12s", m.room.ID))
 	return false, nil
 }
 
@@ -209,22 +219,26 @@ func (m *mailboxScope) tellRecovery(name string, err error) (bool, error) {
 	}
 	switch {
 	case err == nil:
-		m.env.Tell(subject+" goes on without "+name+". Messages become final again.", "")
-		m.env.Tell("If it was not lost after all, what became final there in the meantime may get another place. Messages that only it has may never arrive.", "")
+		m.env.Tell(subject+" continues without "+name+". Messages can become final again.", "")
+		m.env.Tell(
+			"If that node comes back, messages that became final on it in the meantime may change position. "+
+				"Messages that only that node has may never arrive.", "")
 		return true, nil
 	case chat.CodeOf(err) == chat.CodeInvalid:
 		m.env.Tell("The room did not need --lost: enough voters can be reached.", "")
 		return false, nil
 	}
-	m.env.Tell(name+" no longer settles the order, but the room could not go on without its vote yet.", "")
+	m.env.Tell(name+" no longer settles the order, but the room has not been able to continue without "+
+		"that voter yet.", "")
 	return false, err
 }
 
 // tellAway warns that an unreachable voter cannot hand back its vote. again is the subcommand to repeat with
 // --lost.
 func (m *mailboxScope) tellAway(name, again string) {
-	m.env.Tell(name+" has a vote, and cannot be reached. Messages may not become final until it is back and hands the vote over.",
-		"If it is lost for good: tertulia mailbox "+again+roomInHint(m.room.ID)+" --lost")
+	m.env.Tell(name+" is a voter, and cannot be reached. Messages may not become final until it is back online and "+
+		"hands over its vote.",
+		"If that node is permanently lost: tertulia mailbox "+again+roomInHint(m.room.ID)+" --lost")
 }
 
 // privateRoomsOf returns the ids of the notes and direct rooms in which box is a voter, even if it has been

@@ -32,7 +32,7 @@ func spaceCommand(env command.Env) *cobra.Command {
 		limits := limitWords(s.Limits)
 		if box, err := mailboxContents(ctx, c); err == nil {
 			hint := env.Adapt("See: tertulia mailbox limits")
-			limits = "Each room without limits of its own may take " + mailboxLimitWords(box.Limits) + ". " + hint
+			limits = "Each room without limits of its own can use " + mailboxLimitWords(box.Limits) + ". " + hint
 		}
 		return printSpace(env, s, limits)
 	})
@@ -81,12 +81,12 @@ func printSpace(env command.Env, s chat.Space, limits string) error {
 	if s.Unconverted > 0 {
 		fmt.Fprintln(w, conversionWords(s.Unconverted))
 	}
-	fmt.Fprintf(w, "This node takes %s, and %s are free.\n%s\n\nMESSAGES\tFILES\tROOM\n",
+	fmt.Fprintf(w, "This node uses %s of disk space, and %s are free.\n%s\n\nMESSAGES\tFILES\tROOM\n",
 		size(s.Used), size(s.Free), limits)
 	for _, r := range s.Rooms {
 		name := terminal.Escape(r.Name)
 		if r.Left {
-			name += env.Adapt(fmt.Sprintf(", which you left: tertulia rooms delete %.12s", r.ID))
+			name += env.Adapt(fmt.Sprintf(", which you left; to delete it: tertulia rooms delete %.12s", r.ID))
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\n", size(r.Messages), size(r.Files), name)
 	}
@@ -105,24 +105,24 @@ func limitWords(l chat.FileLimits) string {
 		when = append(when, fmt.Sprintf("after %dd without use", l.Days))
 	}
 	if l.Bytes > 0 {
-		when = append(when, "when they take more than "+chat.SizeText(l.Bytes))
+		when = append(when, "when they use more than "+chat.SizeText(l.Bytes))
 	}
 	if len(when) == 0 {
-		return "Files stay until you clear them."
+		return "Files are kept until you clear them."
 	}
-	return "Files of others are cleared " + strings.Join(when, ", and ") + "."
+	return "Files from other people are cleared " + strings.Join(when, ", and ") + "."
 }
 
 func spaceClearCommand(env command.Env) *cobra.Command {
 	var force bool
 	cmd := &cobra.Command{
 		Use:   "clear ROOM [MESSAGE]",
-		Short: "Take the files of a room off this disk, or that of one message",
-		Long: `Takes files off this disk. Their messages stay, and /get fetches a file again. A file
-stays unless a member that is online has it, too.`,
+		Short: "Delete the files of a room, or of one message, from this disk",
+		Long: `Deletes files from this disk. Their messages are kept, and /get downloads a file again.
+A file is only deleted if a member who is online also has a copy.`,
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().BoolVar(&force, "force", false, "also files that may be nowhere else")
+	cmd.Flags().BoolVar(&force, "force", false, "also delete files that may have no other copy")
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		cleared, err := c.ClearFiles(ctx, chat.Clearing{Room: room, Message: strings.Join(args, ""), Force: force})
 		if err != nil {
@@ -136,10 +136,10 @@ stays unless a member that is online has it, too.`,
 func spaceLimitCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "limit TIME SIZE",
-		Short: "Clear files that were not used for a time, or that take too much, as 90d 5GB",
-		Long: `Has this node clear files that were not used for TIME (90d, 6w, 1y or forever), and the
-oldest ones while all take more than SIZE (500MB, 5GB or none). It keeps the files that
-it has sent, and those that no member that is online has.`,
+		Short: "Automatically clear files that are unused for a time or exceed a total size, such as 90d 5GB",
+		Long: `Makes this node clear files that have not been used for TIME (90d, 6w, 1y or forever), and
+the oldest files while the total exceeds SIZE (500MB, 5GB or none). The node keeps files
+that it sent, and files of which no online member has a copy.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) (err error) {
@@ -171,7 +171,7 @@ func printCleared(env command.Env, c chat.Cleared, json bool) error {
 	fmt.Fprintf(env.Out, "Cleared %s (%s).\n", command.Count(c.Files, "file"), chat.SizeText(c.Bytes))
 	if c.Kept > 0 {
 		env.Tell(fmt.Sprintf("Kept %s: no member that is online has a copy.", command.Count(c.Kept, "file")),
-			"To risk losing a file for good: tertulia space clear ROOM --force")
+			"To clear files even if they may be lost permanently: tertulia space clear ROOM --force")
 	}
 	return nil
 }
@@ -179,11 +179,11 @@ func printCleared(env command.Env, c chat.Cleared, json bool) error {
 func roomKeepCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "keep NAME TIME",
-		Short: "Erase the texts of a room here after a time, as 1y or 90d; forever = never",
-		Long: `Has this node erase the texts of messages that are older than TIME: 90d, 6w, 1y, or
-forever to erase none. They can be read and found here no longer. Each message keeps
-its place, and its encrypted form, which new members need. Other members may keep
-their texts.`,
+		Short: "Erase a room's message texts on this node after a time, such as 1y or 90d; forever = keep them",
+		Long: `Makes this node erase the text of messages that are older than TIME: 90d, 6w, 1y, or
+forever to erase none. Those messages can no longer be read or searched on this node.
+Each message keeps its position and its encrypted form, which new members need. Other
+members may keep their copies.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
@@ -201,9 +201,10 @@ their texts.`,
 			return err
 		}
 		if days == 0 {
-			fmt.Fprintf(env.Out, "This node keeps all texts of %s from now on.\n", terminal.Escape(room.Name))
+			fmt.Fprintf(env.Out, "This node keeps all message texts of %s from now on.\n", terminal.Escape(room.Name))
 		} else {
-			fmt.Fprintf(env.Out, "This node erases the texts of %s after %s. Other members may keep theirs.\n",
+			fmt.Fprintf(env.Out,
+				"This node erases the message texts of %s after %s. Other members may keep their copies.\n",
 				terminal.Escape(room.Name), command.Count(days, "day"))
 		}
 		return nil
@@ -216,16 +217,17 @@ func parseKeep(text string) (days int, err error) {
 	if userinput.Forever(text) {
 		return 0, nil
 	}
-	const hint = "Write 90d, 6w, 6 months, 1y or forever."
+	const hint = "Use a value such as 90d, 6w, 6 months, 1y or forever."
 	d, err := userinput.Duration(text)
 	if _, two := errors.AsType[userinput.AmbiguousError](err); two {
 		return 0, err
 	}
 	switch {
 	case d <= 0:
-		return 0, chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text).WithHint(hint)
+		return 0, chat.Errorf(chat.CodeInvalid, "%q is not a valid duration.", text).WithHint(hint)
 	case d%userinput.DayLength != 0:
-		return 0, chat.Errorf(chat.CodeInvalid, "%q is %s, but this counts in whole days.", text, lengthWords(d)).
+		return 0, chat.Errorf(chat.CodeInvalid,
+			"%q is %s, but the duration must be a whole number of days.", text, lengthWords(d)).
 			WithHint(hint)
 	}
 	return int(d / userinput.DayLength), nil
@@ -234,10 +236,10 @@ func parseKeep(text string) (days int, err error) {
 func roomFetchCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "fetch NAME [SIZE]",
-		Short: "Fetch the files of a room at once below a size, as 50MB; none = on request",
-		Long: `Has this node fetch new files at once if they are smaller than SIZE: 500kB, 50MB, 2GB, or
-none. Others come when somebody asks for them. At first it is 8MiB. Without SIZE, the
-command says what it is now.`,
+		Short: "Download a room's files automatically below a size, such as 50MB; none = only on request",
+		Long: `Makes this node download new files automatically if they are smaller than SIZE: 500kB, 50MB,
+2GB, or none. Other files are downloaded on request. The default is 8MiB. Without SIZE, the
+command shows the current setting.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
@@ -259,10 +261,10 @@ command says what it is now.`,
 		case flags.json:
 			return jsonline.Write(env.Out, map[string]any{"room": room.Name, "room_id": id, "fetch_below": below})
 		case below == 0:
-			fmt.Fprintf(env.Out, "Files of %s are only fetched when somebody asks for them.\n",
+			fmt.Fprintf(env.Out, "Files in %s are only downloaded on request.\n",
 				terminal.Escape(room.Name))
 		default:
-			fmt.Fprintf(env.Out, "Files of %s are fetched at once below %s.\n",
+			fmt.Fprintf(env.Out, "Files in %s are downloaded automatically if they are smaller than %s.\n",
 				terminal.Escape(room.Name), chat.SizeText(below))
 		}
 		return nil
@@ -271,6 +273,7 @@ command says what it is now.`,
 }
 
 func conversionWords(percentLeft int) string {
-	return fmt.Sprintf("Converting older messages to take less space: %d%% done. You can use the node, or stop it.",
+	return fmt.Sprintf(
+		"Converting older messages to use less space: %d%% done. You can keep using the node, or stop it.",
 		100-percentLeft)
 }

@@ -261,14 +261,14 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 		say("    %s", terminal.WaitingWords(r.ID, waiting))
 	}
 	if r.Parked > 0 {
-		say("    %d held back until what they answer is here", r.Parked)
+		say("    %d held back until the earlier entries that they depend on arrive", r.Parked)
 	}
 	if len(r.WaitingFor) > 0 {
-		say("    waits for %s", strings.Join(r.WaitingFor, ", "))
+		say("    waiting for %s", strings.Join(r.WaitingFor, ", "))
 	}
 	switch {
 	case r.Leader != "" && r.Order == chat.Lamport:
-		say("    nobody orders; %s moves it from epoch to epoch, term %d", r.Leader, r.Term)
+		say("    no leader orders the messages; %s advances the epochs, term %d", r.Leader, r.Term)
 	case r.Leader != "":
 		say("    led by %s, term %d", r.Leader, r.Term)
 	case r.Order == chat.Leader:
@@ -286,7 +286,7 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 	for _, o := range r.Replicas {
 		differs := ""
 		if o.Diverged {
-			differs = ", ALARM: another order than here"
+			differs = ", ALARM: order differs from this node's"
 		}
 		say("    %s: %d final, order %.12s%s", o.NodeID, o.FinalIndex, o.OrderHash, differs)
 	}
@@ -399,11 +399,13 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 		say("  %s", aloneWords(rooms, s.Internet))
 	}
 	if apart {
-		say("  Some members are reached only through others. If that lasts, a router is in the way.")
+		say(
+			"  Some members can only be reached through other members. " +
+				"If this continues, a router is blocking direct connections.")
 		say("  Messages still arrive. To connect directly, open this node's port in your router, or use a relay (--use-relay).")
 	}
 	if r := s.Relay; r.Connections > 0 || r.Bytes > 0 {
-		say("relays for others: %d connections now, %.1f MB since the start", r.Connections, float64(r.Bytes)/1e6)
+		say("relaying for others: %d connections now, %.1f MB since the start", r.Connections, float64(r.Bytes)/1e6)
 	}
 }
 
@@ -411,9 +413,11 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 func aloneWords(rooms []chat.Room, search chat.InternetState) string {
 	for _, r := range rooms {
 		if len(r.Mailboxes) > 0 && r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved {
-			return fmt.Sprintf("The mailbox %s may be off, or may have moved. No member answers either, so check this computer's connection, too. "+
-				"To add the mailbox's new link: tertulia mailbox add LINK --room %.12s", r.Mailboxes[0].Name, r.ID)
+			return fmt.Sprintf(
+				"The mailbox %s may be offline, or may have a new address. "+
+					"No member is responding either, so also check this computer's connection. "+
+					"To add the mailbox's new link: tertulia mailbox add LINK --room %.12s", r.Mailboxes[0].Name, r.ID)
 		}
 	}
-	return "Nobody answers. The others may be off, or out of reach. " + words.Elsewhere(search)
+	return "No other node is responding. The others may be offline or unreachable. " + words.Elsewhere(search)
 }

@@ -52,7 +52,8 @@ func addClientFlags(cmd *cobra.Command) *clientFlags {
 
 func (f *clientFlags) add(cmd *cobra.Command) {
 	command.NodeFlags(cmd, &f.data, &f.json)
-	cmd.Flags().StringVar(&f.connect, "connect", "", "nodes on other machines instead, by their attach `LINKS`, separated by commas; or @FILE")
+	cmd.Flags().StringVar(&f.connect, "connect", "",
+		"use remote nodes through these comma-separated attach `LINKS`, or read the links from @FILE")
 	other := f.given // set if another command shares these flags
 	f.given = func(flag string) bool { return cmd.Flags().Changed(flag) || other != nil && other(flag) }
 }

@@ -19,7 +19,7 @@ func pointNumbered(agenda *chat.Card, number string) (*chat.CardItem, error) {
 		return numbers[item.ID] == strings.TrimSuffix(number, ".")
 	})
 	if i < 0 {
-		return nil, chat.Errorf(chat.CodeNotFound, "The agenda has no number %q.", number).
+		return nil, chat.Errorf(chat.CodeNotFound, "The agenda has no entry with the number %q.", number).
 			WithHint("/agenda shows the numbers.")
 	}
 	return &agenda.Items[i], nil
@@ -98,7 +98,8 @@ func withDraftSwitches(m *chat.Move, text string) (string, error) {
 		name, value, hasValue := strings.Cut(strings.ReplaceAll(word, `"`, ""), "=")
 		switch seats, _ := strconv.Atoi(value); {
 		case m.Do == chat.DoPropose:
-			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint("A proposal has no switches.")
+			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint(
+				"A proposal does not accept switches.")
 		case name == "--mover" && hasValue:
 			m.Mover = value
 		case name == "--seconder" && hasValue:
@@ -109,7 +110,7 @@ func withDraftSwitches(m *chat.Move, text string) (string, error) {
 			m.Seats = seats
 		default:
 			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).
-				WithHint(`A draft has --mover=Ana, --seconder="Bo Li" and --majority=two-thirds, or --seats=2.`)
+				WithHint(`The switches for a draft are --mover=Ana, --seconder="Bo Li" and --majority=two-thirds, or --seats=2.`)
 		}
 		text = text[:at[0]] + text[at[1]:]
 	}
@@ -135,8 +136,9 @@ func putDraft(s *chat.CardSpec, agenda *chat.Card, argument string) error {
 		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.").
 			WithHint("Write /admit %s first.", number)
 	case amended != "" && p.Point == chat.PointElection:
-		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").
-			WithHint("Correct its text instead.")
+		return chat.Errorf(chat.CodeInvalid,
+			"The wording put to the vote can differ from the agenda only if an amendment to the motion was carried.").
+			WithHint("Edit its text on the agenda instead.")
 	case amended != "":
 		s.Title, s.Text = card.SplitMotion(paragraphs(amended))
 	case p.Point == chat.PointElection:

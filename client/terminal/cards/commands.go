@@ -31,40 +31,42 @@ type Command struct {
 // Commands lists all card commands in the order of the help.
 var Commands = slices.Concat([]Command{
 	{
-		Usage:    "/poll TITLE | A | B",
-		What:     "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m",
+		Usage: "/poll TITLE | A | B",
+		What: "open a poll; switches before the title: --several --hide-counts --hide-names --answer=2 " +
+			"--closes-in=5m",
 		cardType: chat.CardPoll,
 		fillSpec: options,
 	},
 	{
 		Usage:    "/decide TITLE [| VOTER]…",
-		What:     "open a decision; before the title also: --quorum=5 --majority=two-thirds",
+		What:     "open a decision; additional switches before the title: --quorum=5 --majority=two-thirds",
 		cardType: chat.CardPoll,
 		fillSpec: voters,
 	},
 	{
-		Usage:         "/vote NUMBERS",
-		What:          "vote; also /vote abstain, /vote none to take it back, and /vote 2 as NAME for a proxy, or as the chair for a person without a working device",
+		Usage: "/vote NUMBERS",
+		What: "cast your vote; /vote abstain abstains, /vote none withdraws your vote, and /vote 2 as NAME " +
+			"votes as a proxy or, for the chair, for a person without a working device",
 		cardType:      chat.CardPoll,
 		do:            chat.DoVote,
 		parseArgument: ballot,
 	},
 	{
 		Usage: "/close",
-		What:  "end a vote or a list; with the number of the agenda's message, as in /close #12, end the meeting",
+		What:  "close a vote or a list; to end the meeting, give the agenda's message number, as in /close #12",
 		do:    chat.DoClose,
 	},
 }, listCommands(), meetingCommands, []Command{
 	{
 		Usage:    "/minutes TITLE",
-		What:     `make the minutes of the meeting, or else of today; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`,
+		What:     `draw up the minutes of the meeting, or else of today; switches before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`,
 		cardType: chat.CardMinutes,
 		fillSpec: titled,
 	},
-	{Usage: "/sign", What: "read minutes; a second /sign signs them", cardType: chat.CardMinutes, do: chat.DoSign},
+	{Usage: "/sign", What: "show the minutes; enter /sign again to sign them", cardType: chat.CardMinutes, do: chat.DoSign},
 	{
 		Usage: "/cards [#MESSAGE]",
-		What:  "show the open polls and lists; if there are several, name one as in /vote #12 1",
+		What:  "show the open polls and lists; if several are open, choose one by number, as in /vote #12 1",
 	},
 })
 
@@ -155,7 +157,7 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	hasStrayArgument := !c.takesArgument() && rest != ""
 	switch {
 	case lacksArgument, hasStrayArgument:
-		return nil, chat.Errorf(chat.CodeInvalid, "The command is written like this: %s", c.Usage)
+		return nil, chat.Errorf(chat.CodeInvalid, "Incorrect arguments. Usage: %s", c.Usage)
 	case c.fillSpec != nil && rest != "":
 		return a, nil
 	}
@@ -188,7 +190,7 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	}
 	if id != "" && len(a.cards) == 0 {
 		return nil, chat.Errorf(chat.CodeNotFound, "No %s has that number or id.", c.noun()).
-			WithHint("/cards lists the open ones. In piped input, give the whole id.")
+			WithHint("/cards shows the open polls and lists. In piped input, give the full id.")
 	}
 	if c.do == chat.DoVote {
 		a.chooseByOption()
@@ -292,18 +294,21 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 		return shown, nil
 	case len(a.cards) == 0:
 		return Answer{}, chat.Errorf(chat.CodeNotFound, "No %s is open.", a.noun()).
-			WithHint("/help says how to open one.")
+			WithHint("/help lists the commands for opening one.")
 	case len(a.cards) > 1:
 		var names []string
 		for _, c := range a.cards {
 			names = append(names, w.name(c.ID)+" “"+c.Title+"”")
 		}
-		return Answer{}, chat.Errorf(chat.CodeAmbiguous, "Several are open: %s.", strings.Join(names, ", ")).
-			WithHint("Name one, as in: %s", strings.TrimSpace(a.name()+" "+w.name(w.example(a).ID)+" "+a.argument))
+		return Answer{}, chat.Errorf(chat.CodeAmbiguous,
+			"More than one vote or list is open: %s.", strings.Join(names, ", ")).
+			WithHint(
+				"Specify which one, for example: %s", strings.TrimSpace(a.name()+" "+w.name(w.example(a).ID)+" "+a.argument))
 	}
 	c, m := &a.cards[0], &chat.Move{Do: a.do}
 	if a.do == chat.DoClose && c.Abandoned {
-		return Answer{}, chat.Errorf(chat.CodeForbidden, "Nobody here can close it: %s has left, and there is no administrator.", c.Author.Called())
+		return Answer{}, chat.Errorf(chat.CodeForbidden,
+			"Nobody can close this vote or list: %s has left, and the room has no administrator.", c.Author.Called())
 	}
 	if a.opens != nil {
 		spec, err := a.derived(c, chat.CardMotion)
@@ -375,7 +380,7 @@ func hasAll(c *chat.Card, choices []int) bool {
 
 func numbersIn(text string) (all []int, err error) {
 	wrong := chat.Errorf(chat.CodeInvalid, "%q is not the number of an option.", text).
-		WithHint("Write 2, or 1,3 for several.")
+		WithHint("Write a number such as 2, or 1,3 for several options.")
 	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
 		n, err := strconv.Atoi(word)
 		if err != nil {
@@ -416,7 +421,7 @@ func numbered(m *chat.Move, _ *chat.Card, n numbers, argument string) error {
 }
 
 func errNotListed(argument string) error {
-	return chat.Errorf(chat.CodeNotFound, "%q is not on the list.", argument).WithHint("/cards shows it.")
+	return chat.Errorf(chat.CodeNotFound, "%q is not on the list.", argument).WithHint("/cards shows the list.")
 }
 
 func seconds(m *chat.Move, _ *chat.Card, _ numbers, argument string) error {

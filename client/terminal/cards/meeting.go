@@ -14,8 +14,9 @@ import (
 
 var meetingCommands = []Command{
 	{
-		Usage:    "/roll [PATH]",
-		What:     "show the voter roll, or add the names and weights of an .xlsx or CSV file; before the path: --names=2 --votes=3 --skip=1,9 --keep=4",
+		Usage: "/roll [PATH]",
+		What: "show the voter roll, or add the names and weights from an .xlsx or CSV file; switches before the " +
+			"path: --names=2 --votes=3 --skip=1,9 --keep=4",
 		cardType: chat.CardRoll,
 	},
 	{
@@ -27,14 +28,14 @@ var meetingCommands = []Command{
 	},
 	{
 		Usage:         "/strike NAME",
-		What:          "take somebody off the roll",
+		What:          "remove a person from the voter roll",
 		cardType:      chat.CardRoll,
 		do:            chat.DoStrike,
 		parseArgument: entry,
 	},
 	{
 		Usage:         "/present [NAME [| PERSON]]",
-		What:          "mark somebody as present, or all who are online; PERSON is their name in the room",
+		What:          "mark a person as present, or everybody who is online; PERSON is their name in the room",
 		cardType:      chat.CardRoll,
 		do:            chat.DoPresent,
 		parseArgument: entry,
@@ -83,7 +84,7 @@ var meetingCommands = []Command{
 	},
 	{
 		Usage:         "/revise NUMBER TITLE [| TEXT]",
-		What:          "correct an item or a draft, with the switches of /draft; 0 is the title of the agenda",
+		What:          "edit an item or a draft, with the switches of /draft; number 0 is the title of the agenda",
 		cardType:      chat.CardAgenda,
 		do:            chat.DoRevise,
 		parseArgument: pointWithText,
@@ -109,17 +110,17 @@ var meetingCommands = []Command{
 		do:            chat.DoNote,
 		parseArgument: pointWithNote,
 	},
-	{Usage: "/raise NUMBER", What: "move it up", cardType: chat.CardAgenda, do: chat.DoRaise, parseArgument: point},
+	{Usage: "/raise NUMBER", What: "move an entry up the agenda", cardType: chat.CardAgenda, do: chat.DoRaise, parseArgument: point},
 	{
 		Usage:         "/drop NUMBER",
-		What:          "take it off the agenda",
+		What:          "remove an entry from the agenda",
 		cardType:      chat.CardAgenda,
 		do:            chat.DoDrop,
 		parseArgument: point,
 	},
 	{
 		Usage:         "/begin [NUMBER]",
-		What:          "go to an item, or to the next one",
+		What:          "start an agenda item, or the next item",
 		cardType:      chat.CardAgenda,
 		do:            chat.DoBegin,
 		parseArgument: point,
@@ -133,8 +134,9 @@ var meetingCommands = []Command{
 	},
 
 	{
-		Usage:    "/put NUMBER [TITLE | TEXT]",
-		What:     "put a draft to the vote, with the switches of /motion; TITLE and TEXT are a motion with its carried amendments worked in; a repeat keeps the earlier rules",
+		Usage: "/put NUMBER [TITLE | TEXT]",
+		What: "put a draft to the vote, with the switches of /motion; TITLE and TEXT give the motion's wording " +
+			"including its adopted amendments; a repeated vote keeps the earlier rules",
 		cardType: chat.CardAgenda,
 		opens:    putDraft,
 	},
@@ -145,27 +147,30 @@ var meetingCommands = []Command{
 		fillSpec: worded,
 	},
 	{
-		Usage:    "/elect TITLE | A | B",
-		What:     "open an election; before the title: --seats=2 --majority=simple --quorum=50% --exclude=Ana --tellers=Ana,Bo --by-hands",
+		Usage: "/elect TITLE | A | B",
+		What: "open an election; switches before the title: --seats=2 --majority=simple --quorum=50% " +
+			"--exclude=Ana --tellers=Ana,Bo --by-hands --live",
 		cardType: chat.CardElection,
 		fillSpec: options,
 	},
 	{
-		Usage:    "/runoff [SWITCHES]",
-		What:     "open an election between the tied candidates, or the strongest without a majority",
+		Usage: "/runoff [SWITCHES]",
+		What: "open a run-off election between the tied candidates, or between the leading candidates if they " +
+			"lack a majority",
 		cardType: chat.CardElection,
 		opens:    runoff,
 	},
 	{
-		Usage:         "/tally TOTALS",
-		What:          "enter the count of paper or hands, abstentions last: 7 4 1; with several seats, add the ballots: 9 7 4 1 of 12",
+		Usage: "/tally TOTALS",
+		What: "enter the totals of a paper ballot or show of hands, abstentions last: 7 4 1; with several " +
+			"seats, add the number of ballots: 9 7 4 1 of 12",
 		cardType:      chat.CardMotion,
 		do:            chat.DoTally,
 		parseArgument: totals,
 	},
 	{
 		Usage:         "/attest TOTALS",
-		What:          "confirm that count as a teller",
+		What:          "confirm the entered totals as a teller",
 		cardType:      chat.CardMotion,
 		do:            chat.DoAttest,
 		parseArgument: totals,
@@ -182,16 +187,17 @@ var meetingCommands = []Command{
 // missing holds the errors for commands that find no card of their type.
 var missing = map[chat.CardType]error{
 	chat.CardRoll: chat.Errorf(chat.CodeNotFound, "The room has no voter roll.").
-		WithHint("An administrator starts one with /roll PATH or /enrol Ana | Bo."),
+		WithHint("An administrator can create a voter roll with /roll PATH or /enrol Ana | Bo."),
 	chat.CardAgenda: chat.Errorf(chat.CodeNotFound, "The room has no open agenda.").
-		WithHint("Start one with /agenda TITLE | ITEM | ITEM."),
+		WithHint("Open an agenda with /agenda TITLE | ITEM | ITEM."),
 	chat.CardMotion: chat.Errorf(chat.CodeNotFound, "No such motion or election is open.").
-		WithHint("Name a closed one by its message, as in /void #12 REASON."),
+		WithHint("For a closed motion or election, give its message number, as in /void #12 REASON."),
 	chat.CardElection: errNoTie,
 }
 
 var errNoTie = chat.Errorf(chat.CodeNotFound, "There is no tie to resolve.").
-	WithHint("/runoff follows the newest election, or another one as in /runoff #12.")
+	WithHint(
+		"/runoff applies to the newest election. For another election, give its message number, as in /runoff #12.")
 
 // Read is like node.Cards, but a long roll comes with its entries too.
 func Read(ctx context.Context, node chat.Cards, q chat.CardQuery) ([]chat.Card, error) {
@@ -247,8 +253,9 @@ func typedEntries(argument string) (entries []chat.RollEntry, err error) {
 		if weighted {
 			e.Weight, err = chat.ParseWeight(strings.TrimSpace(votes))
 			if err != nil || e.Weight == 0 {
-				return nil, cmp.Or[error](err, chat.Errorf(chat.CodeInvalid, "The weight of %s is 0.", e.Name).
-					WithHint("/strike takes somebody off the roll."))
+				return nil, cmp.Or[error](err, chat.Errorf(chat.CodeInvalid,
+					"The voting weight of %s must be greater than 0.", e.Name).
+					WithHint("Use /strike to remove a person from the voter roll."))
 			}
 		}
 		entries = append(entries, e)
@@ -276,8 +283,8 @@ func entry(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 	name, m.Text = strings.TrimSpace(name), strings.TrimSpace(m.Text)
 	i := slices.IndexFunc(c.Roll.Entries, func(e chat.RollEntry) bool { return card.IsSameName(e.Name, name) })
 	if i < 0 {
-		return chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name).
-			WithHint("/roll shows it. Two names are separated by |.")
+		return chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", name).
+			WithHint("/roll shows the voter roll. Separate two names with |.")
 	}
 	m.Item = c.Roll.Entries[i].Name
 	return nil
@@ -294,8 +301,8 @@ func runoff(s *chat.CardSpec, c *chat.Card, rest string) error {
 	case len(candidates) == 0:
 		return errNoTie
 	case rest != "":
-		return chat.Errorf(chat.CodeInvalid, "/runoff takes only switches.").
-			WithHint("Name an election as in /runoff #12.")
+		return chat.Errorf(chat.CodeInvalid, "/runoff accepts only switches, not a title or candidates.").
+			WithHint("To choose an election, give its message number, as in /runoff #12.")
 	}
 	s.Type = chat.CardElection
 	s.Title = c.Title + " (run-off)"

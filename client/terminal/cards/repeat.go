@@ -20,7 +20,7 @@ func (a *Asked) readClosedVotes(ctx context.Context, node chat.Cards, q chat.Car
 	a.recent, err = node.Cards(ctx, chat.CardQuery{Room: q.Room, Username: q.Username, Newest: chat.MaxCards})
 	if last := lastVote(a.recent, func(*chat.Card) bool { return true }); voidsLast && last != nil {
 		return chat.Errorf(chat.CodeNotFound, "No motion or election is open.").
-			WithHint("To void the last one, “%s”, write: /void #%s %s", last.Title, last.ID, a.argument)
+			WithHint("To void the most recent vote, “%s”, write: /void #%s %s", last.Title, last.ID, a.argument)
 	}
 	return err
 }

@@ -36,7 +36,7 @@ func tableIn(argument string) (*rolltext.Reading, error) {
 	case table.Problem() != nil:
 		return nil, withSwitchHint(table)
 	case len(table.Entries) == 0:
-		return nil, chat.Errorf(chat.CodeInvalid, "The file %s has no names.", path)
+		return nil, chat.Errorf(chat.CodeInvalid, "The file %s contains no names.", path)
 	}
 	return table, nil
 }
@@ -78,7 +78,9 @@ func choicesIn(argument string) (rolltext.Choices, error) {
 		}
 		if err != nil {
 			return choices, chat.Errorf(chat.CodeInvalid, "%s cannot be used.", strings.TrimSpace(found[0])).
-				WithHint("Name columns as in --names=2,1 --votes=3 or --votes=none, and rows as in --skip=1,9 --keep=4.")
+				WithHint(
+					"Choose columns with --names=2,1 and --votes=3 (or --votes=none), and rows with --skip=1,9 " +
+						"or --keep=4.")
 		}
 	}
 	return choices, nil
@@ -95,7 +97,9 @@ func withSwitchHint(table *rolltext.Reading) error {
 		for i, label := range table.Labels {
 			columns = append(columns, fmt.Sprintf("%d %q", i+1, label))
 		}
-		return problem.WithHint("Choose as in /roll %s PATH, or with --votes=none. The columns are %s.", switchesFor(table), strings.Join(columns, ", "))
+		return problem.WithHint(
+			"Choose the columns, as in /roll %s PATH, or use --votes=none. "+
+				"The columns are %s.", switchesFor(table), strings.Join(columns, ", "))
 	}
 	var rows []string
 	for _, remark := range table.Remarks {
@@ -162,7 +166,7 @@ func understood(table *rolltext.Reading, changes rolltext.Changes) []string {
 	}
 	votes := "the file has no votes"
 	if table.Columns.Weight != rolltext.None {
-		votes = fmt.Sprintf("votes from column %d: %s in all", table.Columns.Weight+1, total)
+		votes = fmt.Sprintf("votes from column %d: %s in total", table.Columns.Weight+1, total)
 	}
 	nameColumns := strings.Join(names, " and ")
 	lines := []string{fmt.Sprintf("names from column %s: %d; %s", nameColumns, len(table.Entries), votes)}
@@ -176,10 +180,10 @@ func understood(table *rolltext.Reading, changes rolltext.Changes) []string {
 	}
 	if len(changes.Strike) > 0 {
 		struck := markup.VisibleLine(strings.Join(changes.Strike, ", "))
-		lines = append(lines, "not in this exported roll, and so taken off: "+struck)
+		lines = append(lines, "removed from the roll, because they are not in this exported roll: "+struck)
 	}
 	if len(changes.Moves()) == 0 {
-		lines = append(lines, "the roll has all this already")
+		lines = append(lines, "the voter roll already contains these entries")
 	}
 	return lines
 }

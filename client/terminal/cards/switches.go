@@ -61,7 +61,7 @@ func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string,
 		}
 	}
 	if stray := straySwitch.FindStringSubmatch(text); stray != nil {
-		return nil, "", chat.Errorf(chat.CodeInvalid, "%s stands inside a text.", stray[1]).
+		return nil, "", chat.Errorf(chat.CodeInvalid, "The switch %s is in the middle of the text.", stray[1]).
 			WithHint("Put switches before the title, with = before a value, as in --quorum=5. A value with spaces needs quotation marks, and --exclude can be repeated.")
 	}
 	return s, strings.TrimSpace(text), nil
@@ -109,8 +109,10 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 		s.Seats = number
 	default:
 		return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).
-			WithHint("There are --several, --hide-counts, --hide-names, --live, --answer=2, --closes-in=5m, " +
-				`--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --exclude=Ana,Bo, --by-hands, --place="Town hall", --chair=Ana, --secretary=Bo and --conversation.`)
+			WithHint(
+				"The valid switches are --several, --hide-counts, --hide-names, --live, --answer=2, --closes-in=5m, " +
+					"--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --exclude=Ana,Bo, --by-hands, " +
+					"--place=\"Town hall\", --chair=Ana, --secretary=Bo and --conversation.")
 	}
 	return err
 }

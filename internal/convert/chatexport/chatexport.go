@@ -163,6 +163,6 @@ var errNoMessages = chat.Errorf(chat.CodeInvalid, "There are no messages in the 
 
 func rowTooLarge(file string, line int) error {
 	const limitMB = maxRowBytes >> 20
-	return chat.Errorf(chat.CodeInvalid, "%s has a message of more than %d MB in line %d.", file, limitMB, line).
-		WithHint("The text of a message has at most %d bytes. Shorten it in the file.", chat.MaxTextBytes)
+	return chat.Errorf(chat.CodeInvalid, "%s contains a message larger than %d MB on line %d.", file, limitMB, line).
+		WithHint("A message can have at most %d bytes of text. Shorten the message in the file.", chat.MaxTextBytes)
 }

@@ -431,8 +431,8 @@ func (v *orderDetector) fewestInvalid() int {
 func (v *orderDetector) checkOrder(order Order) error {
 	for _, t := range v.tallies {
 		if t.order == order && t.invalid > v.fewestInvalid() {
-			return chat.Errorf(chat.CodeInvalid, "Line %d has the date %s, which is none in the order %s.",
-				t.line, t.example, string(order)).WithHint("Leave out --date-order.")
+			return chat.Errorf(chat.CodeInvalid, "Line %d has the date %s, which is not valid in the date order %s.",
+				t.line, t.example, string(order)).WithHint("Omit --date-order.")
 		}
 	}
 	return nil

@@ -35,8 +35,8 @@ const (
 	sampleBytes    = 16 << 10 // prefix of a file used to detect its kind
 )
 
-const formatsHint = "These can be imported: WhatsApp's text export, Telegram's result.json, Slack's export, " +
-	"Tertulia's json or jsonl, and the older programs' JSON."
+const formatsHint = "Supported formats: WhatsApp's text export, Telegram's result.json, Slack's export, Tertulia's " +
+	"json or jsonl, and the JSON histories of Tertulia's predecessors."
 
 // readableExport recognizes Tertulia's human-readable exports, by the day heading of the text format or the CSS of
 // the HTML format.
@@ -44,11 +44,11 @@ var readableExport = regexp.MustCompile(`UTC([+-]\d\d:\d\d)?\)\n\d\d:\d\d  |colo
 
 var (
 	errUnknown = chat.Errorf(chat.CodeInvalid,
-		"This is not an export of a chat that can be imported.").WithHint(formatsHint)
+		"This is not a chat export in a supported format.").WithHint(formatsHint)
 	errTelegramHTML = chat.Errorf(chat.CodeInvalid,
-		"This is Telegram's export as HTML. Export the chat again, with JSON as the format.").WithHint(formatsHint)
+		"Telegram's HTML export cannot be imported. Export the chat again in JSON format.").WithHint(formatsHint)
 	errReadableExport = chat.Errorf(chat.CodeInvalid,
-		"This is Tertulia's export for people to read. Export the history again as json.").WithHint(formatsHint)
+		"Tertulia's text and HTML exports cannot be imported. Export the history again as json.").WithHint(formatsHint)
 )
 
 // find returns the kind and path of the export at name, which is a file or a folder to search.
@@ -86,7 +86,7 @@ func (s *source) severalExports(exports []string) error {
 	if len(exports) > maxListed {
 		exports = append(exports[:maxListed], "…")
 	}
-	return chat.Errorf(chat.CodeInvalid, "There are several exports here: %s.", strings.Join(exports, ", ")).
+	return chat.Errorf(chat.CodeInvalid, "Several exports were found: %s.", strings.Join(exports, ", ")).
 		WithHint("Import one file at a time.")
 }
 

@@ -178,8 +178,9 @@ func (j *jsonReader) decode(v any) error {
 	}
 	if charset.CheckJSON(j.raw) != nil {
 		return chat.Errorf(chat.CodeInvalid,
-			"%s has half of a character (a lone surrogate) in the message that ends in line %d.", j.name, j.line()).
-			WithHint("The text was cut or damaged. Write that place again.")
+			"%s contains an incomplete Unicode character (a lone surrogate) in the message that "+
+				"ends on line %d.", j.name, j.line()).
+			WithHint("The text is truncated or damaged. Retype the affected part.")
 	}
 	if v != nil && json.Unmarshal(j.raw, v) != nil {
 		return j.notMessage()
@@ -221,13 +222,13 @@ func (j *jsonReader) lineOfSyntaxError() int {
 }
 
 func (j *jsonReader) notJSON(line int) error {
-	return chat.Errorf(chat.CodeInvalid, "%s is not JSON in line %d.", j.name, line).
+	return chat.Errorf(chat.CodeInvalid, "%s contains invalid JSON on line %d.", j.name, line).
 		WithHint("The file was changed or damaged. Export it again.")
 }
 
 func (j *jsonReader) notMessage() error {
 	return chat.Errorf(chat.CodeInvalid,
-		"%s has something that is not a message with a time, up to line %d.", j.name, j.line()).
+		"%s contains an item that is not a message with a timestamp, on or before line %d.", j.name, j.line()).
 		WithHint(formatsHint)
 }
 

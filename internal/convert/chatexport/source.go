@@ -136,15 +136,16 @@ func copyTo(name string, r io.Reader) error {
 		return cannotCopy(err)
 	}
 	if n > baseUnpackedBytes {
-		return chat.Errorf(chat.CodeInvalid, "A pipe can bring at most %d GB.", baseUnpackedBytes>>30).
-			WithHint("Save the export as a file, and import that.")
+		return chat.Errorf(chat.CodeInvalid,
+			"An export that is read from a pipe can be at most %d GB.", baseUnpackedBytes>>30).
+			WithHint("Save the export as a file, and import that file.")
 	}
 	return nil
 }
 
 func cannotCopy(err error) error {
 	return chat.Errorf(chat.CodeDisk, "The export cannot be copied to %s.", os.TempDir()).
-		WithHint("Save the export as a file, and import that.").
+		WithHint("Save the export as a file, and import that file.").
 		WithCause(err)
 }
 
@@ -256,7 +257,8 @@ func prepareEntries(entries []*zip.File, limit int64) error {
 		encrypted := entry.Flags&encryptedFlag != 0
 		knownMethod := entry.Method == zip.Store || entry.Method == zip.Deflate
 		if encrypted || !knownMethod {
-			return chat.Errorf(chat.CodeInvalid, "The zip has a password, or is packed in a way that cannot be read.").
+			return chat.Errorf(chat.CodeInvalid,
+				"The zip is password-protected, or uses an unsupported compression method.").
 				WithHint(unpackHint)
 		}
 		if !utf8.ValidString(entry.Name) {
@@ -287,8 +289,8 @@ func unreadable(name string, cause error) error {
 	if errors.Is(cause, fs.ErrPermission) {
 		return chat.Errorf(chat.CodeInvalid, "%s cannot be read.", name).WithCause(cause)
 	}
-	return chat.Errorf(chat.CodeInvalid, "%s is damaged or not complete.", name).
-		WithHint("It was not copied whole. Copy or export it again.")
+	return chat.Errorf(chat.CodeInvalid, "%s is damaged or incomplete.", name).
+		WithHint("The file may have been only partly copied. Copy or export it again.")
 }
 
 // size returns the size of the named file. found is false unless it is a regular file.

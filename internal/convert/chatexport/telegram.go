@@ -19,7 +19,7 @@ import (
 const maxChats = 20_000
 
 var errTooManyChats = chat.Errorf(chat.CodeInvalid, "The export has more than %d conversations.", maxChats).
-	WithHint("Export fewer at a time.")
+	WithHint("Export fewer conversations at a time.")
 
 // deletedAccount is Telegram's display name for a deleted user.
 const deletedAccount = "Deleted Account"

@@ -161,7 +161,7 @@ var logLevel = regexp.MustCompile(`(^|\.)(TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|E
 
 func unknownDate(line int) error {
 	return chat.Errorf(chat.CodeInvalid, "The date in line %d cannot be read.", line).
-		WithHint("Set the phone to English, the Gregorian calendar and 24 hours, and export the chat again.")
+		WithHint("Set the phone to English, the Gregorian calendar and 24-hour time, and export the chat again.")
 }
 
 // lines calls each for every line, numbered from 1. If the line begins with a timestamp, at is that timestamp and

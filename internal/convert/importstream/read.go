@@ -16,7 +16,7 @@ import (
 // close to it.
 const maxRecordBytes = 32 << 20
 
-var errTruncated = chat.Errorf(chat.CodeInvalid, "The file broke off before its end.").WithHint("Send it again.")
+var errTruncated = chat.Errorf(chat.CodeInvalid, "The file was only partly received.").WithHint("Send the file again.")
 
 // Reader parses the input of a node's Import, which is either a stream of this package or a file of package
 // archive.

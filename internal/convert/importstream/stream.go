@@ -22,8 +22,8 @@ const (
 // oldNodeMessage is the error message with which version 0.2.0 rejects a stream.
 const oldNodeMessage = "This is not the history of a room."
 
-var errOldNode = chat.Errorf(chat.CodeInvalid, "The node is too old to import this.").
-	WithHint("Update Tertulia there, and start it again.")
+var errOldNode = chat.Errorf(chat.CodeInvalid, "The node's version is too old to import this file.").
+	WithHint("Update Tertulia on the computer that stores the conversations, and restart it.")
 
 // send pipes the stream that write produces into n.Import. If both fail, it returns the error of write, which is
 // the cause.

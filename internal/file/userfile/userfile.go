@@ -15,7 +15,7 @@ const MaxBytes = 1 << 30
 // NoFolder returns an error if path is a folder.
 func NoFolder(path string) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		return errFolder(path).WithHint("Name a file in it.")
+		return errFolder(path).WithHint("Specify a file inside the folder.")
 	}
 	return nil
 }
@@ -26,14 +26,16 @@ func errFolder(name string) *chat.Error {
 
 // TooLarge returns the error for a file of more than MaxBytes.
 func TooLarge(name string) error {
-	return chat.Errorf(chat.CodeInvalid, "%s is too large: a file may have 1 GiB.", name).WithHint("Send it in parts.")
+	return chat.Errorf(chat.CodeInvalid,
+		"%s is too large: a file can be at most 1 GiB.", name).WithHint(
+		"Split it into smaller parts, and send them separately.")
 }
 
 // MaySend returns an error for a folder, and for a file that is too large.
 func MaySend(name string, info os.FileInfo) error {
 	switch {
 	case info.IsDir():
-		return errFolder(name).WithHint("Send the files in it, or pack it into a zip file.")
+		return errFolder(name).WithHint("Send the files inside the folder, or pack the folder into a zip file.")
 	case info.Size() > MaxBytes:
 		return TooLarge(name)
 	}

@@ -14,7 +14,7 @@ const (
 	AnywhereDown    = "The mailbox cannot be reached, so this code does not work now."
 	AnywhereOffline = "There is no connection to {{.Address}}. This page keeps trying."
 	AnywhereRefused = "This code does not work at this address."
-	AnywhereNobody  = "The computer behind this code is off, or has stopped the code. This page keeps trying. Another member’s code may work."
+	AnywhereNobody  = "The computer that made this code is off, or has stopped the code. This page keeps trying. Another member’s code may work."
 	AnywhereMove    = "Use from anywhere"
 	AnywhereAbout   = "This address works only on this Wi-Fi. At {{.Address}}, you stay the same person and can also write from home. The owner of that mailbox supplies the page, and could change it to read and write as you."
 
@@ -28,7 +28,7 @@ const (
 	ClaimConfirmed    = "You can now continue in your other browser."
 	ClaimLine         = "{{.Name}} confirmed another browser as their own"
 	ClaimLost         = "If you no longer have that browser, show this number to an admin of the conversation, who can confirm it too."
-	ClaimAwaitsKey    = "An admin has confirmed that you are {{.Name}}. Your key is on the computer of {{.Members}}. You can continue once that computer and the one behind this code are on together, or with a code of that computer."
+	ClaimAwaitsKey    = "An admin has confirmed that you are {{.Name}}. Your key is on the computer of {{.Members}}. You can continue when that computer and the one that made this code are both online, or by scanning a code from that computer."
 	ClaimKeyLost      = "An admin has confirmed that you are {{.Name}}, but no member’s computer stores that person’s key. Ask the admin to remove {{.Name}}, and join as a new person."
 	ClaimStartOver    = "Join as a new person"
 	ClaimAdminLine    = "{{.By}} confirmed that a new browser belongs to {{.Name}}"
@@ -51,8 +51,8 @@ const (
 	AnywhereAway      = "No member’s computer can be reached, on the Wi-Fi or through the mailbox. This page keeps trying."
 	ClaimOwnLine      = "You confirmed another browser as your own"
 	MergeVotes        = "Closed results do not change. In open polls, the vote of {{.Name}} stops counting, so check that the remaining entry has voted. A fixed list of voters still shows {{.Name}}, as not having voted."
-	PhonesEndForAll   = "People who have joined with the code then need a new one, and stay the same person."
-	PageCodeEnds      = "This code ends soon ({{.When}}). To go on after that, ask {{.Name}} for a new one."
+	PhonesEndForAll   = "People who joined with this code will need a new code, but keep their identity."
+	PageCodeEnds      = "This code expires soon ({{.When}}). To continue after that, ask {{.Name}} for a new one."
 	PhonesKeep        = "Keep this code for good"
 	PageReturn        = "Return to {{.Room}}"
 	PhonesFromHome    = "To write from home and get notifications, phones need a mailbox with a web address."
@@ -89,7 +89,7 @@ const (
 
 // A hall without internet.
 const (
-	AnywhereLocal     = "The mailbox cannot be reached, so this is the code for this Wi-Fi. People who usually write through the mailbox scan it too, and stay who they are."
+	AnywhereLocal     = "The mailbox cannot be reached, so this is the code for this Wi-Fi. People who usually connect through the mailbox can scan it too, and keep their identity."
 	AnywhereOffer     = "This address works only on this Wi-Fi. You can also write from home."
 	AnywhereLater     = "The mailbox cannot be reached now. Try again later."
 	AnywhereNotNow    = "Not now"
@@ -103,7 +103,7 @@ const (
 	HallGoOn          = "You can hold the meeting. Results stay provisional for now."
 	HallMailboxAbout  = "{{.Names}} makes results final, and cannot be reached. As soon as this computer has the internet, for example through a phone’s hotspot, they become final. Do not remove the mailbox for this."
 	HallMembersAbout  = "Results become final when more of these computers can be reached: {{.Names}}."
-	HallProvisional   = "Meanwhile people vote, and you close votes and go on as usual. Every ballot that you see at the close counts. Only one that is still on its way from another computer can be added. Draw up the minutes afterwards."
+	HallProvisional   = "Meanwhile, people can vote, and you can close votes and continue as usual. Every ballot that you see when you close a vote counts. Only ballots still on their way from another computer can be added later. Draw up the minutes once the results are final."
 	HallPrepare       = "Prepare a meeting without internet"
 	HallPrepareAbout  = "This computer will make results final in place of {{.Name}}, so it needs no internet for that. Until you undo this here, no message is confirmed while this computer is off."
 	HallEnd           = "Let {{.Name}} confirm messages again"
@@ -118,5 +118,5 @@ const (
 
 // Messages that stay behind in a hall.
 const (
-	HallUnsent = "What you wrote without a connection stays at {{.Address}}. It is sent when you open the conversation there with the internet."
+	HallUnsent = "Messages that you wrote offline are saved in this browser for {{.Address}}. They are sent when you open the conversation at that address with an internet connection."
 )

@@ -33,7 +33,7 @@ const (
 	CardSoFar            = "{{.Votes}} so far"
 	CardAbandoned        = "Nobody here can close it: {{.Name}} has left, and there is no administrator."
 	CardStaysInMinutes   = "Minutes still show a poll or list in full if it is already closed or already in them."
-	CardCollecting       = "It closes when the computer that posted it, or an administrator's, has collected what was sent in time. {{.Name}} can also close it, unless they have left the room."
+	CardCollecting       = "It closes when the computer that posted it, or an administrator's computer, has collected everything that was sent before the deadline. {{.Name}} can also close it, unless they have left the conversation."
 	CardAwaitsMailbox    = "Not closed yet: votes that were cast in time may be at a mailbox that cannot be reached ({{.Names}}). It closes by itself once they are fetched."
 	CardCloseUncollected = "Votes that are still at the mailbox will not count."
 )
@@ -60,7 +60,7 @@ const (
 	PollNoVotes       = "No votes"
 	PollVotedOf       = "{{.Some}} of {{.All}} have voted"
 	PollHidden        = "Results are shown after the close."
-	PollNotSecret     = "This is no secret ballot: members' computers keep the signed votes, and minutes carry them."
+	PollNotSecret     = "This is not a secret ballot: members' computers store the signed votes, and the minutes include them."
 	PollRight         = "Right answer"
 	PollOwnRight      = "Your answer is right"
 	PollOwnWrong      = "Your answer is wrong"
@@ -116,7 +116,7 @@ const (
 	AskReopen    = "Mark as open"
 	AskAnswered  = "Answered"
 	AskNone      = "No questions yet"
-	AskNotSecret = "Names are not shown, but members' computers keep who asked."
+	AskNotSecret = "Names are not shown, but members' computers record who asked each question."
 )
 
 // Minutes.

@@ -113,7 +113,7 @@ const (
 	ChairNotesChanged   = "The notes have changed since the last minutes"
 	ChairCastSpoiled    = "All ballots, if some were spoiled"
 	ChairCast           = "All ballots, including abstentions and spoiled ones"
-	ChairProposalLate   = "This came too late: the vote has been opened."
+	ChairProposalLate   = "This proposal arrived too late: the vote has already opened."
 	ChairDeclineSure    = "Decline “{{.Name}}”? The proposal is removed."
 	ChairDecideProposal = "Decide on a proposal first"
 	ChairMeetingName    = "Name of the meeting (optional)"
@@ -121,7 +121,7 @@ const (
 	ChairTallyWeights   = "Add up the weights of the ballots. Do not count heads."
 	ChairSameWording    = "The wording is unchanged. Work the amendments in, or tick that it needs no change."
 	ChairKeepWording    = "The wording needs no change"
-	ChairUnnamedAbout   = "Screens and printed minutes show only totals. This is no secret vote: the members' computers and the file of the minutes keep the signed ballots, and different weights can reveal who voted how."
+	ChairUnnamedAbout   = "Screens and printed minutes show only totals. This is not a secret vote: the members' computers and the file of the minutes store the signed ballots, and different weights can reveal who voted how."
 	ChairWay            = "How people vote"
 	ChairDevices        = "On their phones and computers"
 	ChairTellerRuns     = "{{.Name}} is a candidate. Choose another teller."
@@ -149,8 +149,8 @@ const (
 	ChairRollHeading      = "Skipped unless you tick it: it looks like a heading or a remark."
 	ChairRollSkipped      = "Skipped as titles, headings or totals: {{.Text}}"
 	ChairRollDoubt        = "Some of this is a guess. Check the columns and the rows below."
-	ChairRollStrikes      = "Not in this exported roll, and so taken off: {{.Names}}"
-	ChairRollUnchanged    = "The roll has all this already."
+	ChairRollStrikes      = "These people are not in the exported roll, and will be removed: {{.Names}}"
+	ChairRollUnchanged    = "Nothing has changed: the roll already contains these entries."
 )
 
 // A file in a form.

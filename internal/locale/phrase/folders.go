@@ -10,6 +10,6 @@ const (
 	FolderTaken       = "Another folder has this name."
 	FolderRename      = "Rename folder"
 	FolderDelete      = "Remove folder"
-	FolderDeleteAbout = "The folder “{{.Name}}” goes away. Its conversations stay."
+	FolderDeleteAbout = "The folder “{{.Name}}” will be deleted. Its conversations are kept."
 	FolderEmpty       = "This folder is empty. Right-click a conversation under “All” to add it."
 )

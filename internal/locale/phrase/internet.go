@@ -36,17 +36,17 @@ const (
 	BarrierLocalLink   = "For now, the invite works only on that computer’s own network."
 	BarrierElsewhere   = "It may be off, or in another network."
 	BarrierBlocked     = "This network blocks direct connections (UDP), or has no internet."
-	BarrierRandomHere  = "The router here randomises ports, as mobile hotspots often do."
-	BarrierRandomThere = "The router there randomises ports, as mobile hotspots often do."
+	BarrierRandomHere  = "This network's router randomises ports, as mobile hotspots often do."
+	BarrierRandomThere = "The other side's router randomises ports, as mobile hotspots often do."
 	BarrierNotFound    = "It may be off, its network or settings may keep it from being found, or the invite is no longer valid."
-	BarrierRouters     = "The routers in between let no connection through."
+	BarrierRouters     = "The routers between the two computers are blocking the connection."
 )
 
 // What helps.
 const (
 	RemedyBoth      = "“Find people over the internet” is off here. To connect across networks, turn it on in the settings. The other side needs it too."
 	RemedyHere      = "Turn on “Find people over the internet” in the settings."
-	RemedyInviter   = "Ask its owner to turn on “Find people over the internet” in the settings. The invite stays good. If it is on already, ask for a new invite."
+	RemedyInviter   = "Ask its owner to turn on “Find people over the internet” in the settings. The invite remains valid. If the setting is already on, ask for a new invite."
 	RemedyMoveHere  = "Try another network."
 	RemedyAbove     = "Choose “Turn on” above."
 	RemedyAlsoThere = "The person who invited you had it off too, and must also turn it on."

@@ -4,13 +4,13 @@ package phrase
 const (
 	PushImportant      = "Mentions, replies and votes"
 	PushImportantOwn   = "Mentions, direct messages and votes"
-	PushAbout          = "A notification is encrypted, and goes through the maker of your browser."
+	PushAbout          = "Notifications are encrypted, and are delivered through your browser maker’s push service."
 	PushOnlyOpen       = "For now, notifications come only while this page is open."
 	PushNeedsHTTPS     = "Notifications need an https address, which this page does not have."
 	PushNeedsHome      = "On an iPhone or iPad, notifications need this page on the home screen."
 	PushStopped        = "Notifications have stopped. Open the page to renew them."
 	PushUnknownService = "This browser uses an unknown push service."
-	PushFull           = "This computer notifies too many browsers already."
+	PushFull           = "This computer cannot send notifications to any more browsers."
 
 	HomeAdd       = "Add to home screen"
 	HomeSteps     = "Open your browser’s menu, and choose “Add to Home Screen”."

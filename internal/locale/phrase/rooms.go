@@ -12,5 +12,5 @@ const (
 	RemoveHide    = "Hide the conversation from this network"
 	RemoveHideWhy = "It is visible on this network, so {{.Name}} could come back under another name."
 	RemoveStop    = "Stop the code for phones"
-	RemoveStopWhy = "{{.Name}} could come back by that code. Stopping it also disconnects everybody who uses it."
+	RemoveStopWhy = "{{.Name}} could join again with that code. Stopping it also disconnects everybody who uses it."
 )

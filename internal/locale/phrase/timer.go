@@ -19,10 +19,10 @@ const (
 	TimerCannot    = "People can still copy, forward or photograph a message, and backups keep it."
 	InfoDisappears = "Disappears"
 
-	TimerDelivery     = "Each person has a message for the whole period, from when it reaches their computer."
-	TimerPhones       = "A phone shows it only during that period."
+	TimerDelivery     = "For each person, the timer starts when the message reaches their computer."
+	TimerPhones       = "A phone shows the message only during that period."
 	TimerCopies       = "For a computer that is away, members and mailboxes keep an encrypted copy for {{.Time}}."
-	TimerCopiesLater  = "A computer that is off or alone erases it later."
+	TimerCopiesLater  = "A computer that is off or not connected to other members erases its copy later."
 	TimerWaits        = "{{.Time}} after delivery"
 	TimerOriginalGone = "The original message has disappeared"
 	TimerExportOmit   = "Leave them out"

@@ -10,7 +10,7 @@ const (
 const (
 	FileNotSent      = "Not sent. Click to review"
 	FilesNotSent     = "Some files were not sent to {{.Name}}."
-	FilesNotSentHint = "Click one of them there to review and send them."
+	FilesNotSentHint = "Open that conversation and click one of the files to review and send them."
 	QuitUploading    = "Files for {{.Rooms}} are not sent yet. If you quit, you must attach them again."
 )
 

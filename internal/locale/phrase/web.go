@@ -12,7 +12,7 @@ const (
 	WebCodeOpen    = "Anyone on this network who scans the code can join, and read the whole conversation."
 	WebCodeAsk     = "Anyone on this network who scans the code can ask to join. An admin then lets them in."
 	WebCodeCame    = "People who joined with this code: {{.Count}}."
-	WebManyFiles   = "Too many files are on their way."
+	WebManyFiles   = "Too many files are being transferred."
 	WebMoreMembers = "There are {{.Count}} more. Type a name to find them."
 
 	WebFullAddress = "Too many phones on your network are in this conversation. Try mobile data or another Wi-Fi. The page keeps trying."

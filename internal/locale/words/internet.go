@@ -6,14 +6,14 @@ import "tertulia/chat"
 const (
 	searchHint = "Start the nodes on both sides with --internet, " +
 		`or turn on "Find people over the internet" in the window's settings.`
-	detourHint = "Move to another network, or connect through a member with a public address, " +
-		"a mailbox or a relay (--use-relay)."
+	detourHint = "Switch to another network, or connect through a member with a public address, a mailbox or a relay " +
+		"(--use-relay)."
 	hotspotHint = "Use a home Wi-Fi instead of a mobile hotspot, or connect through a member with a public address, " +
 		"a mailbox or a relay (--use-relay)."
-	reinviteHint = " Joining through one of them takes a new invite."
+	reinviteHint = " To join through one of these, a new invite is needed."
 
-	udpBlocked = "This network blocks UDP, or has no internet."
-	randomHere = "The router here randomises ports, as mobile hotspots often do."
+	udpBlocked = "This network blocks UDP, or has no internet access."
+	randomHere = "This network's router randomises ports, as mobile hotspots often do."
 )
 
 // LinkReach says from where an invite or a link code works, and how to widen that. It returns "" if the scope is
@@ -25,7 +25,7 @@ func LinkReach(r chat.LinkReach) (message, hint string) {
 		return "It works from anywhere.", ""
 	case chat.ScopeSearch:
 		if r.Internet == chat.InternetStarting {
-			return "It works on this network. Whether it works from others is still being checked.",
+			return "It works on this network. Tertulia is still checking whether it works from other networks.",
 				"The other side needs --internet too. To see the result: tertulia status"
 		}
 		return "It works from most other networks too, if the other side also uses --internet.", ""
@@ -54,7 +54,7 @@ func InternetState(s chat.InternetState) (message, hint string) {
 	case chat.InternetReady:
 		return search + "is on.", ""
 	case chat.InternetBlocked:
-		return search + "gets no answer. " + udpBlocked, detourHint
+		return search + "is getting no response. " + udpBlocked, detourHint
 	case chat.InternetRandomPorts:
 		return search + "is on, but few of them can be reached. " + randomHere, hotspotHint
 	}
@@ -64,17 +64,18 @@ func InternetState(s chat.InternetState) (message, hint string) {
 // Elsewhere says what helps if absent members are running in other networks.
 func Elsewhere(s chat.InternetState) string {
 	if s.IsOff() {
-		return "Members in other networks need --internet on both sides, a mailbox or a relay (--use-relay)."
+		return "To reach members in other networks, use --internet on both sides, a mailbox or a relay (--use-relay)."
 	}
-	return "Members in other networks need --internet too, a mailbox or a relay (--use-relay). " +
-		"If they have that and are running, ask for a new invite: the members may have changed, or removed this device."
+	return "Members in other networks also need --internet, a mailbox or a relay (--use-relay). " +
+		"If they have one of these and are online, ask for a new invite: the members may have changed, or may have " +
+		"removed this device."
 }
 
 // OutOfReach describes a warning of the kind chat.WarnOutOfReach or chat.WarnGuestOutOfReach.
 func OutOfReach(w chat.Warning) (message, hint string) {
 	cause, hint := barrier(w.Barrier)
 	if len(w.Members) > 0 {
-		return "Recently online, but out of reach: " + List(w.Members) + ". " + cause, hint
+		return "Recently online, but unreachable: " + List(w.Members) + ". " + cause, hint
 	}
 	if hint == detourHint || hint == hotspotHint {
 		hint += reinviteHint
@@ -90,20 +91,22 @@ func barrier(b chat.Barrier) (cause, hint string) {
 	case chat.BarrierLocalLink:
 		return "The invite has only local addresses, so the inviter must be running on the same network.", searchHint
 	case chat.BarrierSearchOff:
-		return "This node does not search other networks.", searchHint
+		return "This node does not search for members in other networks.", searchHint
 	case chat.BarrierInviterOff:
-		return "The invite was made without the search in other networks.",
-			searchHint + " The invite stays good. If they have the search on already, ask for a new invite."
+		return "The invite was created while the search for members in other networks was off.",
+			searchHint + " The invite remains valid. If the inviter has already turned the search on, ask for " +
+				"a new invite."
 	case chat.BarrierBlocked:
 		return udpBlocked, detourHint
 	case chat.BarrierRandomHere:
 		return randomHere, hotspotHint
 	case chat.BarrierRandomThere:
-		return "The router there randomises ports, as mobile hotspots often do.", hotspotHint
+		return "The other side's router randomises ports, as mobile hotspots often do.", hotspotHint
 	case chat.BarrierNotFound:
-		return "Perhaps its node is stopped or lacks --internet, its network blocks UDP, or the invite is no longer valid.",
+		return "The other node may be stopped or running without --internet, its network may block UDP, or the " +
+				"invite may no longer be valid.",
 			"If the inviter is online, ask for a new invite. Without UDP, the room needs a mailbox or a relay."
 	case chat.BarrierRouters:
 	}
-	return "The routers in between let no connection through.", detourHint
+	return "The routers between the two computers are blocking the connection.", detourHint
 }

@@ -147,7 +147,8 @@ func (a *agenda) add(m *Played, parent *point) error {
 	case len(a.points) >= chat.MaxAgendaItems:
 		return errFull
 	case p.proposer != nil && !a.takesProposalFrom(p.proposer):
-		return chat.Errorf(chat.CodeInvalid, "Too many proposals are waiting.").WithHint("Wait until the chair has admitted or declined them.")
+		return chat.Errorf(chat.CodeInvalid, "Too many proposals are waiting.").WithHint(
+			"Wait until the chair has admitted or declined the pending proposals.")
 	}
 	set(a.journal, &a.points, append(slices.Clip(a.points), p))
 	return nil

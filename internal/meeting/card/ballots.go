@@ -54,9 +54,9 @@ func newBallotBox(o *Opening, j *undoLog, options, seats int) (*ballotBox, error
 	case added.Malformed:
 		return nil, errNoSuchMove
 	case len(t.Roll) == 0 && needsRoll:
-		return nil, chat.Errorf(chat.CodeInvalid, "Nobody is on the roll.")
+		return nil, chat.Errorf(chat.CodeInvalid, "The voter roll is empty.")
 	case t.ByHands && len(t.Tellers) > 0:
-		return nil, chat.Errorf(chat.CodeInvalid, "A vote is either on paper or by a show of hands.")
+		return nil, chat.Errorf(chat.CodeInvalid, "A vote cannot be both on paper and by a show of hands.")
 	}
 	b := &ballotBox{
 		Terms:   t,
@@ -82,7 +82,7 @@ func (b *ballotBox) handOutBallots(revised bool) error {
 	excluded := map[string]bool{}
 	for _, name := range b.added.Excluded {
 		if _, isOnRoll := at[name]; !isOnRoll {
-			return chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name)
+			return chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", name)
 		}
 		excluded[name] = true
 	}
@@ -119,7 +119,7 @@ func (b *ballotBox) handOutBallots(revised bool) error {
 		}
 	}
 	if len(excluded) > 0 && len(b.eligible) == 0 {
-		return chat.Errorf(chat.CodeInvalid, "Everybody who could vote is excluded.")
+		return chat.Errorf(chat.CodeInvalid, "All eligible voters are excluded from this vote.")
 	}
 	return nil
 }
@@ -150,8 +150,10 @@ func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (entry i
 	case b.isExcluded(person):
 		err = chat.Errorf(chat.CodeForbidden, "The chair has excluded you from this vote because of a conflict of interest.")
 	case proxyFor != "":
-		err = chat.Errorf(chat.CodeForbidden, "You cast no ballot for %q in this vote.", proxyFor).
-			WithHint("That needs their proxy. The chair who opened the vote can also enter the ballots of those who were present then.")
+		err = chat.Errorf(chat.CodeForbidden, "You cannot cast a ballot for %q in this vote.", proxyFor).
+			WithHint(
+				"You need that person's proxy. The chair who opened the vote can also enter ballots for people who " +
+					"were present when it opened.")
 	default:
 		err = errNotListed
 	}
@@ -215,15 +217,16 @@ func (b *ballotBox) choicesOf(m *Move) ([]int, error) {
 	against := b.againstOption()
 	switch {
 	case m.Details.Abstain && len(m.Choices) > 0:
-		return nil, chat.Errorf(chat.CodeInvalid, "A ballot that abstains has no ticks.")
+		return nil, chat.Errorf(chat.CodeInvalid, "You cannot both abstain and choose an option.")
 	case m.Details.Abstain:
 		return []int{len(b.counts)}, nil
 	case len(m.Choices) > b.seats && b.seats == 1:
 		return nil, errOnlyOne
 	case len(m.Choices) > b.seats:
-		return nil, chat.Errorf(chat.CodeInvalid, "The ballot has %d ticks, but there are only %d seats.", len(m.Choices), b.seats)
+		return nil, chat.Errorf(chat.CodeInvalid,
+			"The ballot selects %d candidates, but there are only %d seats.", len(m.Choices), b.seats)
 	case against > 0 && len(m.Choices) > 1 && slices.Contains(m.Choices, against):
-		return nil, chat.Errorf(chat.CodeInvalid, "A ballot against all candidates has no other ticks.")
+		return nil, chat.Errorf(chat.CodeInvalid, "You cannot both vote against all candidates and choose a candidate.")
 	}
 	return m.Choices, checkNumbers(m.Choices, numbered)
 }

@@ -143,7 +143,7 @@ func (b *Board) play(m *Played) error {
 	case b.isBallot() && (m.Do == chat.DoVoid || m.Do == chat.DoClose && m.Details.Void):
 		return b.void(m)
 	case counted && m.Counter < b.counters[about]:
-		return chat.Errorf(chat.CodeInvalid, "A later move has replaced this one.")
+		return chat.Errorf(chat.CodeInvalid, "This action has been replaced by a later one.")
 	case b.closed != nil && m.Do == chat.DoVote:
 		put(&b.journal, b.late, m.By.Key, true)
 		return ErrLate
@@ -193,11 +193,11 @@ func (b *Board) void(m *Played) error {
 	case !m.chair:
 		return errNotChair
 	case b.voided != nil:
-		return chat.Errorf(chat.CodeExpired, "This vote is void already.")
+		return chat.Errorf(chat.CodeExpired, "This vote has already been voided.")
 	case b.closed == nil && m.Do != chat.DoClose:
 		return errNoSuchMove
 	case checkText(m.Text, chat.MaxCardText) != nil:
-		return chat.Errorf(chat.CodeInvalid, "Voiding a vote needs a reason of at most %d bytes.", chat.MaxCardText)
+		return chat.Errorf(chat.CodeInvalid, "To void a vote, give a reason of at most %d bytes.", chat.MaxCardText)
 	case b.closed == nil:
 		set(&b.journal, &b.closed, m)
 	}
@@ -290,15 +290,22 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 
 // Errors for moves that have no effect.
 var (
-	ErrNoCard = chat.Errorf(chat.CodeNotFound, "This message is no poll, list or minutes.").WithHint("`tertulia cards` lists them.")
-	ErrLate   = chat.Errorf(chat.CodeExpired, "The poll takes no more votes. Your last vote came too late, and does not count.")
-	ErrClosed = chat.Errorf(chat.CodeExpired, "This is closed already.")
+	ErrNoCard = chat.Errorf(chat.CodeNotFound,
+		"This message is not a poll, a list or minutes.").WithHint(
+		"`tertulia cards` shows the polls, lists and minutes.")
+	ErrLate = chat.Errorf(chat.CodeExpired,
+		"The poll no longer accepts votes. Your last vote arrived too late, and does not count.")
+	ErrClosed = chat.Errorf(chat.CodeExpired, "This poll, vote or list is already closed.")
 
-	errNotChair   = chat.Errorf(chat.CodeForbidden, "Only its author or an administrator can do this.")
-	errNoSuchMove = chat.Errorf(chat.CodeInvalid, "That cannot be done with this message.")
-	errNoSuchItem = chat.Errorf(chat.CodeNotFound, "That is not on the list.")
-	errNotListed  = chat.Errorf(chat.CodeForbidden, "You are not on the list of those who may vote.").WithHint("The list was fixed when the vote began.")
-	errOnlyOne    = chat.Errorf(chat.CodeInvalid, "Only one option can be chosen.")
-	errNoOptions  = chat.Errorf(chat.CodeInvalid, "In a decision, people vote for, vote against or abstain.").WithHint("For other options, open a poll.")
-	errFull       = chat.Errorf(chat.CodeInvalid, "The list is full.").WithHint("Ask for a new one.")
+	errNotChair = chat.Errorf(chat.CodeForbidden,
+		"Only the person who opened this, or an administrator, can do that.")
+	errNoSuchMove = chat.Errorf(chat.CodeInvalid, "This action is not available for this message.")
+	errNoSuchItem = chat.Errorf(chat.CodeNotFound, "That item is not on the list.")
+	errNotListed  = chat.Errorf(chat.CodeForbidden,
+		"You are not on the list of eligible voters.").WithHint(
+		"The list of voters cannot change after the vote has opened.")
+	errOnlyOne   = chat.Errorf(chat.CodeInvalid, "Only one option can be chosen.")
+	errNoOptions = chat.Errorf(chat.CodeInvalid,
+		"The only options in a decision are for, against and abstain.").WithHint("For other options, open a poll.")
+	errFull = chat.Errorf(chat.CodeInvalid, "The list is full.").WithHint("Ask for a new one.")
 )

@@ -24,7 +24,8 @@ func init() {
 	}
 }
 
-var errCandidates = chat.Errorf(chat.CodeInvalid, "An election has 1 to %d candidates.", chat.MaxCandidates)
+var errCandidates = chat.Errorf(chat.CodeInvalid,
+	"An election must have between 1 and %d candidates.", chat.MaxCandidates)
 
 // election is the state of an election (C12).
 type election struct{ *ballotBox }
@@ -35,7 +36,8 @@ func newElection(o *Opening, j *undoLog) (rules, error) {
 	case len(t.Items) == 0 || len(t.Items) > chat.MaxCandidates:
 		return nil, errCandidates
 	case t.Seats < 1 || t.Seats > len(t.Items):
-		return nil, chat.Errorf(chat.CodeInvalid, "An election with %d candidates has 1 to %d seats.", len(t.Items), len(t.Items))
+		return nil, chat.Errorf(chat.CodeInvalid,
+			"An election with %d candidates must have between 1 and %d seats.", len(t.Items), len(t.Items))
 	case t.Majority != "":
 		return nil, errNoSuchMove // its majority is among the added terms
 	}

@@ -137,7 +137,7 @@ func (o *Opening) Move() (Move, error) {
 		return m, err
 	}
 	if len(m.Encode()) > ordering.MaxText {
-		return m, chat.Errorf(chat.CodeInvalid, "The list of voters is too long.").WithHint("Name fewer people.")
+		return m, chat.Errorf(chat.CodeInvalid, "The list of voters is too long.").WithHint("Choose fewer voters.")
 	}
 	return m, nil
 }
@@ -146,17 +146,18 @@ func (o *Opening) rules(j *undoLog) (rules, error) {
 	t, known := Types[o.Type]
 	switch {
 	case !known:
-		return nil, chat.Errorf(chat.CodeInvalid, "There is no card of the type %q.", o.Type)
+		return nil, chat.Errorf(chat.CodeInvalid, "%q is not a valid card type.", o.Type)
 	case o.UntilMS < 0 || o.UntilMS > maxMS || len(o.Language) > maxLanguage:
-		return nil, chat.Errorf(chat.CodeInvalid, "The closing time or the language cannot be used.")
+		return nil, chat.Errorf(chat.CodeInvalid, "The closing time or the language is invalid.")
 	case o.Type != chat.CardPoll && (len(o.Options)+len(o.Answer)+len(o.Voters) > 0 || o.Several || o.HideCounts || o.Majority != "" || o.Quorum != 0):
-		return nil, chat.Errorf(chat.CodeInvalid, "Only a poll has options, voters and counts.")
+		return nil, chat.Errorf(chat.CodeInvalid, "Options, voters and counting settings can only be set for a poll.")
 	}
 	if err := checkText(o.Title, chat.MaxCardText); err != nil {
 		return nil, err
 	}
 	if t.meeting && o.UntilMS > 0 && (!o.Type.IsVote() || o.Terms.isEntered()) {
-		return nil, chat.Errorf(chat.CodeInvalid, "A roll, an agenda, a paper ballot or a show of hands has no closing time.")
+		return nil, chat.Errorf(chat.CodeInvalid,
+			"You cannot set a closing time for a voter roll, an agenda, a paper ballot or a show of hands.")
 	}
 	return t.open(o, j)
 }
@@ -171,11 +172,12 @@ func (o *Opening) Topic() string { return pick(len(o.Terms.Topic) <= maxTopic, o
 func checkText(s string, limit int) error {
 	switch {
 	case strings.Trim(s, " \t\r\n") == "":
-		return chat.Errorf(chat.CodeInvalid, "A title, option or question is empty.")
+		return chat.Errorf(chat.CodeInvalid, "A title, option or question must not be empty.")
 	case !utf8.ValidString(s):
 		return chat.Errorf(chat.CodeInvalid, "The message is not UTF-8 text.").WithHint("Convert it to UTF-8.")
 	case len(s) > limit:
-		return chat.Errorf(chat.CodeInvalid, "A text has %d bytes; at most %d are allowed here.", len(s), limit).WithHint("Make it shorter.")
+		return chat.Errorf(chat.CodeInvalid,
+			"The text is %d bytes long; at most %d are allowed here.", len(s), limit).WithHint("Shorten the text.")
 	}
 	return nil
 }

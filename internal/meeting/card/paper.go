@@ -16,7 +16,8 @@ type paperCount struct {
 func checkTellers(tellers []Voter) error {
 	for i, t := range tellers {
 		if i >= chat.MaxTellers || slices.ContainsFunc(tellers[:i], func(other Voter) bool { return other.Key == t.Key }) {
-			return chat.Errorf(chat.CodeInvalid, "A paper ballot has 1 to %d tellers, each named once.", chat.MaxTellers)
+			return chat.Errorf(chat.CodeInvalid,
+				"A paper ballot must have between 1 and %d tellers, with no duplicates.", chat.MaxTellers)
 		}
 	}
 	return nil
@@ -42,16 +43,21 @@ func (b *ballotBox) playPaper(m *Played) error {
 // option, so only an election with several seats needs Details.Cast.
 func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	if len(d.Totals) != len(b.weights) && b.againstOption() > 0 {
-		return 0, chat.Errorf(chat.CodeInvalid, "A count has %d totals: one for each candidate, then the votes against, and the abstentions last.", len(b.weights))
+		return 0, chat.Errorf(chat.CodeInvalid,
+			"The count must have %d totals, in this order: one for each candidate, the votes against, and the "+
+				"abstentions.", len(b.weights))
 	}
 	if len(d.Totals) != len(b.weights) {
-		return 0, chat.Errorf(chat.CodeInvalid, "A count has %d totals: one for each option, with the abstentions last.", len(b.weights))
+		return 0, chat.Errorf(chat.CodeInvalid,
+			"The count must have %d totals: one for each option, with the abstentions last.", len(b.weights))
 	}
 	limit := b.summary.Eligible()
 	if len(b.Roll) == 0 {
 		limit = chat.MaxWeight
 	}
-	errOverRoll := chat.Errorf(chat.CodeInvalid, "These totals need more than the %s ballots that could have been cast.", limit).WithHint("The list was fixed when the vote began.")
+	errOverRoll := chat.Errorf(chat.CodeInvalid,
+		"These totals would require more than the %s ballots that could have been cast.", limit).WithHint(
+		"The list of voters cannot change after the vote has opened.")
 	if slices.Max(d.Totals) > limit || d.Cast > limit {
 		return 0, errOverRoll
 	}
@@ -67,9 +73,11 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	least := unticked + max(slices.Max(ticks), whole+(rest+chat.Weight(b.seats)-1)/chat.Weight(b.seats))
 	switch {
 	case d.Cast == 0 && b.seats > 1 && least > 0:
-		return 0, chat.Errorf(chat.CodeInvalid, "With several seats, a count must also say how many ballots were cast.")
+		return 0, chat.Errorf(chat.CodeInvalid,
+			"In an election with several seats, the count must include the number of ballots cast.")
 	case d.Cast != 0 && d.Cast < least:
-		return 0, chat.Errorf(chat.CodeInvalid, "These totals need at least %s ballots, not %s.", least, d.Cast)
+		return 0, chat.Errorf(chat.CodeInvalid,
+			"These totals require at least %s ballots, but the number of ballots entered is %s.", least, d.Cast)
 	case least > limit:
 		return 0, errOverRoll
 	}
@@ -121,7 +129,8 @@ func (b *ballotBox) attest(m *Played) error {
 	case !b.paper.entered:
 		return errNotEntered
 	case err != nil || cast != b.cast || !slices.Equal(m.Details.Totals, b.weights):
-		return chat.Errorf(chat.CodeInvalid, "These are not the totals that the chair has entered.").WithHint("Look at the count again.")
+		return chat.Errorf(chat.CodeInvalid,
+			"These totals differ from the totals that the chair entered.").WithHint("Check the count again.")
 	case !slices.Contains(b.paper.confirmed, m.By.Key):
 		set(b.journal, &b.paper.confirmed, append(slices.Clip(b.paper.confirmed), m.By.Key))
 	}
@@ -134,7 +143,8 @@ func (b *ballotBox) mayClose() error {
 		return errNotEntered
 	}
 	if len(b.paper.confirmed) < len(b.Tellers) {
-		return chat.Errorf(chat.CodeInvalid, "Not all tellers have confirmed the count.").WithHint("Wait for them, or void the vote.")
+		return chat.Errorf(chat.CodeInvalid, "Not all tellers have confirmed the count.").WithHint(
+			"Wait for the remaining tellers, or void the vote.")
 	}
 	return nil
 }

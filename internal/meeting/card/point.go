@@ -57,9 +57,11 @@ func newPoint(m *Played, parent *point) (point, error) {
 		election := *parent // a nomination that could not be admitted is refused at once
 		return p, cmp.Or(p.check(), election.addCandidate(p.text))
 	case parent.of == chat.PointElection:
-		return p, chat.Errorf(chat.CodeInvalid, "An election cannot be amended.").WithHint("Correct its text instead.")
+		return p, chat.Errorf(chat.CodeInvalid, "An election cannot be amended.").WithHint(
+			"Edit its text on the agenda instead.")
 	default:
-		return p, chat.Errorf(chat.CodeInvalid, "An amendment cannot be amended.").WithHint("Correct its text instead.")
+		return p, chat.Errorf(chat.CodeInvalid, "An amendment cannot be amended.").WithHint(
+			"Edit its text on the agenda instead.")
 	}
 	return p, p.check()
 }
@@ -69,13 +71,15 @@ func (p *point) check() error {
 	isMotion := p.of == chat.PointMotion || p.of == chat.PointAmendment
 	switch {
 	case p.mover+p.seconder+string(p.majority) != "" && !isMotion:
-		return chat.Errorf(chat.CodeInvalid, "Only a motion or an amendment has a mover, a seconder and a majority.")
+		return chat.Errorf(chat.CodeInvalid,
+			"Only a motion or an amendment can have a mover, a seconder or a required majority.")
 	case (p.seats != 0) != (p.of == chat.PointElection) || p.seats < 0 || p.seats > chat.MaxCandidates:
-		return chat.Errorf(chat.CodeInvalid, "An election has 1 to %d seats, and nothing else on an agenda has any.", chat.MaxCandidates)
+		return chat.Errorf(chat.CodeInvalid,
+			"An election must have between 1 and %d seats. Other agenda items cannot have seats.", chat.MaxCandidates)
 	case p.note != "" && checkText(p.note, chat.MaxNoteText) != nil:
 		return checkText(p.note, chat.MaxNoteText)
 	case p.of == chat.PointNomination && strings.Contains(p.text, "\n"):
-		return chat.Errorf(chat.CodeInvalid, "A nomination is one name, on one line.")
+		return chat.Errorf(chat.CodeInvalid, "A nomination must be a single name on one line.")
 	case p.of == chat.PointItem || p.of == chat.PointNomination:
 		return checkText(p.text, chat.MaxOptionText)
 	}
@@ -107,7 +111,9 @@ func checkAllNotes(points []point) error {
 		size += len(points[i].note)
 	}
 	if size > chat.MaxAllNotes {
-		return chat.Errorf(chat.CodeInvalid, "The notes of this agenda have %d bytes together; at most %d are allowed.", size, chat.MaxAllNotes).WithHint("Make it shorter.")
+		return chat.Errorf(chat.CodeInvalid,
+			"The notes on this agenda total %d bytes; at most %d are allowed.", size, chat.MaxAllNotes).WithHint(
+			"Shorten the text.")
 	}
 	return nil
 }

@@ -48,9 +48,9 @@ func newPoll(o *Opening, j *undoLog) (rules, error) {
 	}
 	switch {
 	case len(o.Voters) > 0 || o.Quorum != 0:
-		return nil, chat.Errorf(chat.CodeInvalid, "Only a decision has voters and a quorum.")
+		return nil, chat.Errorf(chat.CodeInvalid, "Only a decision can have a list of voters or a quorum.")
 	case len(o.Options) < 2 || len(o.Options) > chat.MaxOptions:
-		return nil, chat.Errorf(chat.CodeInvalid, "A poll has 2 to %d options.", chat.MaxOptions)
+		return nil, chat.Errorf(chat.CodeInvalid, "A poll must have between 2 and %d options.", chat.MaxOptions)
 	}
 	if err := checkOptions(o.Options); err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func checkOptions(options []string) error {
 			return err
 		}
 		if slices.Contains(options[:i], option) {
-			return chat.Errorf(chat.CodeInvalid, "The option %q is there twice.", option)
+			return chat.Errorf(chat.CodeInvalid, "The option %q appears twice.", option)
 		}
 	}
 	return nil
@@ -72,7 +72,8 @@ func checkOptions(options []string) error {
 
 func checkMajority(m chat.Majority) error {
 	if !slices.Contains([]chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}, m) {
-		return chat.Errorf(chat.CodeInvalid, "There is no majority %q.", m).WithHint("It is simple, two-thirds, absolute or unanimous.")
+		return chat.Errorf(chat.CodeInvalid,
+			"%q is not a valid type of majority.", m).WithHint("Use simple, two-thirds, absolute or unanimous.")
 	}
 	return nil
 }
@@ -90,9 +91,11 @@ func (p *poll) initDecision() error {
 	case len(p.Options)+len(p.Answer) > 0 || p.Several:
 		return errNoOptions
 	case len(p.Voters) == 0 || len(p.Voters) > chat.MaxVoters || len(p.listed) < len(p.Voters):
-		return chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.", chat.MaxVoters)
+		return chat.Errorf(chat.CodeInvalid,
+			"A decision must have between 1 and %d voters, with no duplicates.", chat.MaxVoters)
 	case p.Quorum < 0 || p.Quorum > len(p.Voters):
-		return chat.Errorf(chat.CodeInvalid, "The quorum is %d, but the list of voters has %d.", p.Quorum, len(p.Voters))
+		return chat.Errorf(chat.CodeInvalid,
+			"The quorum is %d, but the number of voters is only %d.", p.Quorum, len(p.Voters))
 	}
 	return nil
 }
@@ -108,7 +111,8 @@ func (p *poll) checkChoices(choices []int) error {
 func checkNumbers(choices []int, options int) error {
 	for i, c := range choices {
 		if c < 1 || c > options || slices.Contains(choices[:i], c) {
-			return chat.Errorf(chat.CodeInvalid, "The options have the numbers 1 to %d, and each is chosen once.", options)
+			return chat.Errorf(chat.CodeInvalid,
+				"Choose options by their numbers, from 1 to %d, and do not repeat a number.", options)
 		}
 	}
 	return nil

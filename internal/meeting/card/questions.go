@@ -92,9 +92,9 @@ func (qs *questions) ask(m *Played) error {
 	id := hex.EncodeToString(sum[:8])
 	switch {
 	case slices.ContainsFunc(qs.list, func(q *question) bool { return q.id == id }):
-		return chat.Errorf(chat.CodeInvalid, "You have asked that already.")
+		return chat.Errorf(chat.CodeInvalid, "You have already asked this question.")
 	case qs.asked[m.By.Key] >= chat.MaxAsked:
-		return chat.Errorf(chat.CodeInvalid, "One person asks at most %d questions.", chat.MaxAsked)
+		return chat.Errorf(chat.CodeInvalid, "Each person can ask at most %d questions.", chat.MaxAsked)
 	case len(qs.list) >= chat.MaxCardItems:
 		return errFull
 	}

@@ -28,7 +28,9 @@ func ParseQuorum(rule string, total chat.Weight, whole bool) (chat.Weight, error
 	part, err := chat.ParseWeight(above)
 	all, other := chat.ParseWeight(below)
 	if err != nil || other != nil || len(rule) > maxQuorumText || all == 0 || isShare && (part > all || more && part == all) {
-		return 0, chat.Errorf(chat.CodeInvalid, "The quorum %q cannot be used.", rule).WithHint("Write a number of votes or a share, such as 7, 2/3, 50%% or >50%%.")
+		return 0, chat.Errorf(chat.CodeInvalid,
+			"The quorum %q is invalid.", rule).WithHint(
+			"Enter a number of votes or a share, such as 7, 2/3, 50%% or >50%%.")
 	}
 	step := chat.Weight(1)
 	if whole {

@@ -51,7 +51,7 @@ func (r *roll) play(m *Played) error {
 	switch m.Do {
 	case chat.DoEnrol:
 		if len(m.Details.Roll) == 0 {
-			return chat.Errorf(chat.CodeInvalid, "No entry of the roll would change.")
+			return chat.Errorf(chat.CodeInvalid, "There are no changes to the voter roll.")
 		}
 		entries = withEntries(entries, m.Details.Roll)
 	case chat.DoStrike:
@@ -117,7 +117,7 @@ func namesOf(entries []Entry) (names []string) {
 // SummaryOf validates a roll and its quorum rule, and returns their totals. The result has no entries.
 func SummaryOf(entries []Entry, quorum string) (sum chat.Roll, err error) {
 	if len(entries) > chat.MaxRoll {
-		return sum, chat.Errorf(chat.CodeInvalid, "A roll has at most %d entries.", chat.MaxRoll)
+		return sum, chat.Errorf(chat.CodeInvalid, "A voter roll can have at most %d entries.", chat.MaxRoll)
 	}
 	at, keys, held, whole := indexByName(entries), map[Key]bool{}, map[string]int{}, true
 	for i, e := range entries {
@@ -125,15 +125,18 @@ func SummaryOf(entries []Entry, quorum string) (sum chat.Roll, err error) {
 		held[e.Proxy]++
 		switch {
 		case checkText(e.Name, ordering.MaxName) != nil || strings.ContainsAny(e.Name, "\r\n"):
-			return sum, chat.Errorf(chat.CodeInvalid, "A name on the roll is empty, too long, or has several lines.")
+			return sum, chat.Errorf(chat.CodeInvalid,
+				"A name on the voter roll is empty, is too long, or contains a line break.")
 		case at[e.Name] != i:
-			return sum, chat.Errorf(chat.CodeInvalid, "%q is on the roll twice.", e.Name)
+			return sum, chat.Errorf(chat.CodeInvalid, "%q is on the voter roll twice.", e.Name)
 		case e.Weight <= 0 || e.Weight > chat.MaxWeight:
-			return sum, chat.Errorf(chat.CodeInvalid, "The weight of %q must be above 0, and at most %s.", e.Name, chat.MaxWeight)
+			return sum, chat.Errorf(chat.CodeInvalid,
+				"The voting weight of %q must be greater than 0 and at most %s.", e.Name, chat.MaxWeight)
 		case keys[e.Key] && e.Key != Key{}:
-			return sum, chat.Errorf(chat.CodeInvalid, "The person who votes as %q already has another entry.", e.Name).WithHint("Give that entry a weight or a proxy instead.")
+			return sum, chat.Errorf(chat.CodeInvalid,
+				"The person who votes as %q already has another entry on the voter roll.", e.Name).WithHint("Give that entry a weight or a proxy instead.")
 		case e.Proxy != "" && !isOnRoll:
-			return sum, chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", e.Proxy)
+			return sum, chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", e.Proxy)
 		case e.Proxy != "" && entries[holder].Proxy != "":
 			return sum, chat.Errorf(chat.CodeInvalid, "%q cannot both give and hold a proxy.", e.Proxy)
 		case e.Proxy != "" && held[e.Proxy] > chat.MaxProxies:

@@ -59,7 +59,8 @@ func (s *speakers) play(m *Played) error {
 	switch i := slices.IndexFunc(s.waiting, named); {
 	case m.Do == chat.DoTime:
 		if m.Seconds < 0 || m.Seconds > int(chat.MaxSpeakTime.Seconds()) {
-			return chat.Errorf(chat.CodeInvalid, "A speaker has at most %d minutes.", int(chat.MaxSpeakTime.Minutes()))
+			return chat.Errorf(chat.CodeInvalid,
+				"The speaking time can be at most %d minutes.", int(chat.MaxSpeakTime.Minutes()))
 		}
 		set(s.journal, &s.seconds, m.Seconds)
 	case m.Do == chat.DoLower:

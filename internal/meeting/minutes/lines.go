@@ -29,9 +29,9 @@ func readLines(page io.Reader) (lines []string, err error) {
 		}
 		switch {
 		case n == 1 && (bytes.HasPrefix(line, []byte("\xff\xfe")) || bytes.HasPrefix(line, []byte("\xfe\xff"))):
-			return nil, &Fault{Line: 1, Reason: "The file was saved as UTF-16. Minutes are UTF-8."}
+			return nil, &Fault{Line: 1, Reason: "The file was saved as UTF-16, but minutes must be UTF-8."}
 		case n > maxLines:
-			return nil, &Fault{Line: n, Reason: "The file has more lines than minutes can have."}
+			return nil, &Fault{Line: n, Reason: "The file has too many lines to be valid minutes."}
 		case ended && len(line) == 0:
 		case ended:
 			return append(lines, string(line)), nil
@@ -41,9 +41,9 @@ func readLines(page io.Reader) (lines []string, err error) {
 	}
 	switch {
 	case errors.Is(in.Err(), bufio.ErrTooLong):
-		return nil, &Fault{Line: len(lines) + 1, Reason: "The line is longer than any line of minutes."}
+		return nil, &Fault{Line: len(lines) + 1, Reason: "The line is too long to be part of valid minutes."}
 	case limited.N == 0:
-		return nil, &Fault{Line: len(lines), Reason: "The file is larger than minutes can be."}
+		return nil, &Fault{Line: len(lines), Reason: "The file is too large to be valid minutes."}
 	}
 	return lines, in.Err()
 }

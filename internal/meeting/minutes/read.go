@@ -103,9 +103,9 @@ func (r *reading) takePlace(x *Exhibit) error {
 	p, err := ordering.DecodePayload(x.Payload)
 	switch {
 	case shown && err != nil, x.Gone && !r.deleted[x.Index]:
-		return x.fault("Its text is missing, and nothing shows that it was deleted.")
+		return x.fault("The message's text is missing, and there is no evidence that it was deleted.")
 	case !shown && len(x.Payload) > 0:
-		return x.fault("It has a text that does not belong in the minutes.")
+		return x.fault("The entry contains text that does not belong in the minutes.")
 	case wanted && (x.Unread || isStrayEdit):
 		r.Unshown++
 	}
@@ -140,7 +140,7 @@ func (r *reading) takePlace(x *Exhibit) error {
 func applyEdit(target *recordedMessage, edit *Exhibit, text string) error {
 	isNamed := target != nil && target.Index == edit.About
 	if !isNamed || target.Entry.Client.Key != edit.Entry.Client.Key {
-		return edit.fault("It corrects another message.")
+		return edit.fault("The edit belongs to a different message.")
 	}
 	if text != "" {
 		target.payload.Text = text

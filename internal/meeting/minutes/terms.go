@@ -39,15 +39,15 @@ func (r *reading) checkTerms() error {
 	}
 	switch {
 	case decoding != nil:
-		return opening.fault("Its terms cannot be read.")
+		return opening.fault("The meeting details cannot be read.")
 	case err != nil:
-		return opening.fault("Its roll or its quorum is malformed.")
+		return opening.fault("The voter roll or the quorum is malformed.")
 	case max(len(t.Place), len(t.Chair), len(t.Secretary)) > chat.MaxOptionText:
-		return opening.fault("Its place, chair or secretary is too long.")
+		return opening.fault("The name of the place, chair or secretary is too long.")
 	case t.EndedMS < 0 || len(t.Agenda) > chat.MaxAgendaItems || slices.ContainsFunc(t.Agenda, badItem):
-		return opening.fault("Its agenda is malformed.")
+		return opening.fault("The agenda is malformed.")
 	case r.version() >= 4 && !areWellFormed(&t.Added):
-		return opening.fault("Its list of replaced minutes is malformed.")
+		return opening.fault("The list of replaced minutes is malformed.")
 	}
 	if len(t.Roll) > 0 {
 		roll.Entries = new(card.Reader{Person: personOf}).Shown(t.Roll)

@@ -75,13 +75,13 @@ func VerifyFrom(page io.Reader) (*Minutes, error) {
 	drawn := m.pageLines()
 	for i, want := range drawn {
 		if i == len(lines) {
-			return nil, &Fault{Line: i, Reason: "The file ends too early."}
+			return nil, &Fault{Line: i, Reason: "The file is incomplete."}
 		} else if lines[i] != want.text {
 			return nil, &Fault{i + 1, want.message, want.part, difference(lines[i], want.text)}
 		}
 	}
 	if len(lines) > len(drawn) {
-		return nil, &Fault{Line: len(drawn) + 1, Reason: "Something was added behind the end."}
+		return nil, &Fault{Line: len(drawn) + 1, Reason: "Content was added after the end of the minutes."}
 	}
 	return m, nil
 }
@@ -107,7 +107,8 @@ func difference(got, want string) string {
 	cut := func(s string) string {
 		return when(at > around, "…") + oneLine(strings.ToValidUTF8(s[max(0, at-around):min(len(s), at+around)], "")) + when(len(s) > at+around, "…")
 	}
-	return fmt.Sprintf("It says “%s” where the evidence gives “%s”.", cut(got), cut(want))
+	return fmt.Sprintf(
+		"The file says “%s”, but according to the signed evidence it should say “%s”.", cut(got), cut(want))
 }
 
 // parse extracts the exhibits from a page. It returns an error if there are none.
@@ -124,17 +125,17 @@ func parse(lines []string) (evidence []Exhibit, err error) {
 				return nil, &Fault{
 					Line:   i + 1,
 					Part:   fmt.Sprintf("evidence after message %d", evidence[n-1].Index),
-					Reason: "It cannot be read.",
+					Reason: "The evidence cannot be read.",
 				}
 			}
-			return nil, &Fault{i + 1, x.Index, "evidence", "It cannot be read."}
+			return nil, &Fault{i + 1, x.Index, "evidence", "The evidence cannot be read."}
 		}
 		evidence = append(evidence, x)
 	}
 	if len(evidence) == 0 {
 		return nil, &Fault{
 			Line:   min(max(first, 0)+1, len(lines)),
-			Reason: "The evidence is missing. The page was cut off, or another program has written it anew.",
+			Reason: "The signed evidence is missing. The file was truncated, or rewritten by another program.",
 		}
 	}
 	return evidence, nil
@@ -174,12 +175,12 @@ func check(evidence []Exhibit) (*Minutes, error) {
 		return nil, &Fault{
 			Line:    evidence[len(evidence)-1].line + 1,
 			Message: c.next(),
-			Reason:  "Its evidence is missing.",
+			Reason:  "The evidence for this message is missing.",
 		}
 	}
 	m, err := Read(c.room, c.author, c.opening, evidence)
 	if err == nil && m.Digest != s.Digest {
-		return nil, evidence[0].fault("The evidence gives other minutes than those that were drawn up and signed.")
+		return nil, evidence[0].fault("The evidence does not match the minutes that were drawn up and signed.")
 	}
 	return m, err
 }
@@ -191,9 +192,9 @@ func (c *checker) next() uint64 { return c.opening.Stretch.First + uint64(len(c.
 func (c *checker) take(x *Exhibit) string {
 	switch {
 	case (c.opening == nil) != (x.Role == Opening):
-		return "The evidence does not begin with the one opening of the minutes."
+		return "The evidence must begin with the entry that opens the minutes, and contain it only once."
 	case x.Role != Opening && c.next() <= c.opening.Stretch.Last && (x.Role != Place || x.Index != c.next()):
-		return fmt.Sprintf("Message %d belongs here. A line was left out or moved.", c.next())
+		return fmt.Sprintf("Message %d was expected here. A line was removed or moved.", c.next())
 	}
 	if reason := c.findEntry(x); reason != "" {
 		return reason
@@ -210,7 +211,7 @@ func (c *checker) take(x *Exhibit) string {
 	case Signature:
 		return c.sign(x)
 	}
-	return "It cannot be read."
+	return "The evidence cannot be read."
 }
 
 // findEntry sets x.Entry, and checks that the entry is signed and matches x.Payload. It returns the reason
@@ -222,7 +223,7 @@ func (c *checker) findEntry(x *Exhibit) string {
 			_, err = ordering.VerifyRun(run)
 		}
 		if err != nil {
-			return "Its signature does not hold."
+			return "The signature is invalid."
 		}
 		for _, e := range run.Entries {
 			c.entries[e.Hash()] = e
@@ -233,13 +234,13 @@ func (c *checker) findEntry(x *Exhibit) string {
 	}
 	switch e := x.Entry; {
 	case e == nil:
-		return "Nobody has signed it."
+		return "The entry is not signed."
 	case x.Role != Opening && e.Room != c.room && e.Hash() != ordering.Hash(c.room):
-		return "It is from another room."
+		return "The entry is from another room."
 	case len(x.Payload) == 0:
 	case e.Kind.Encrypted() && (e.Client == nil || sha256.Sum256(x.Payload) != e.Client.Hash),
 		!e.Kind.Encrypted() && !isBodyOf(e, x.Payload):
-		return "Its text is not the one that was signed."
+		return "The text differs from the text that was signed."
 	}
 	return ""
 }
@@ -259,9 +260,9 @@ func (c *checker) open(x *Exhibit) string {
 	p, m, ok := moveIn(x)
 	switch {
 	case !ok || m.Opens() != chat.CardMinutes:
-		return "It opens no minutes."
+		return "The entry is not the opening entry of minutes."
 	case m.Card.Stretch.Version > Version:
-		return "A later version of Tertulia has drawn up these minutes. Update this one."
+		return "These minutes were drawn up by a newer version of Tertulia. Update Tertulia."
 	}
 	c.room, c.card, c.opening, c.author = x.Entry.Room, *p.ReplyTo, m.Card, card.Voter{Key: x.Entry.Client.Key, Name: p.Name}
 	_, _ = hex.Decode(c.order[:], []byte(m.Card.Stretch.Before)) // already validated by m.Opens
@@ -273,9 +274,9 @@ func (c *checker) place(x *Exhibit) string {
 	c.places, c.order = append(c.places, x), ordering.NextOrderHash(c.order, x.Entry.Hash())
 	switch {
 	case c.next() > s.Last+1:
-		return "It is no part of the stretch."
+		return "The message is outside the range that the minutes cover."
 	case x.Index == s.Last && c.order.String() != s.Order:
-		return "The messages up to here are not those that were signed, or stand in another order."
+		return "The messages up to this point differ from those that were signed, or are in a different order."
 	}
 	return ""
 }
@@ -289,7 +290,7 @@ func (c *checker) appoint(x *Exhibit) string {
 	case err == nil && x.Entry.Kind == ordering.LineDecision && d.Deed == ordering.Appoint && c.admins[x.Entry.Origin.Device]:
 		c.admins[d.Device] = true
 	default:
-		return "No administrator has made this appointment."
+		return "This appointment was not made by an administrator."
 	}
 	return ""
 }
@@ -297,7 +298,7 @@ func (c *checker) appoint(x *Exhibit) string {
 func (c *checker) delete(x *Exhibit) string {
 	at := x.Index - c.opening.Stretch.First
 	if at >= uint64(len(c.places)) || !c.places[at].IsMessage() || !c.deletes(x, c.places[at].Entry) {
-		return "Neither its author nor an administrator has signed its deletion."
+		return "The deletion was not signed by the message's author or by an administrator."
 	}
 	return ""
 }
@@ -323,9 +324,9 @@ func (c *checker) deletes(x *Exhibit, message *ordering.Entry) bool {
 func (c *checker) sign(x *Exhibit) string {
 	switch p, m, ok := moveIn(x); {
 	case !ok || *p.ReplyTo != c.card || !c.opening.Stretch.SignedBy(&m):
-		return "It is no signature of these minutes."
+		return "The entry is not a signature for these minutes."
 	case c.signed[x.Entry.Client.Key]:
-		return "This signature is there twice."
+		return "This signature appears twice."
 	}
 	c.signed[x.Entry.Client.Key] = true
 	return ""

@@ -32,7 +32,7 @@ func (r *Reading) ChangesTo(current []chat.RollEntry) (Changes, error) {
 			holders := slices.Concat(kept, r.Entries)
 			i := indexOf(holders, e.Proxy)
 			if i < 0 {
-				return Changes{}, chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", e.Proxy)
+				return Changes{}, chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", e.Proxy)
 			}
 			e.Proxy = holders[i].Name
 			if stored := indexOf(current, e.Proxy); stored >= 0 {
@@ -84,8 +84,9 @@ func (r *Reading) checkAccents(kept, enrolled []chat.RollEntry) error {
 	for _, e := range enrolled {
 		similar, found := omitted[card.NameKey(e.Name)]
 		if found && indexOf(kept, e.Name) < 0 {
-			return chat.Errorf(chat.CodeInvalid, "%q may be %q, who is on the roll already.", e.Name, similar).
-				WithHint("Spell the name as on the roll. If they are two people, list both.")
+			return chat.Errorf(chat.CodeInvalid,
+				"%q may be the same person as %q, who is already on the voter roll.", e.Name, similar).
+				WithHint("Spell the name exactly as on the voter roll. If they are different people, list both.")
 		}
 	}
 	return nil

@@ -51,7 +51,8 @@ func (t *table) nameColumns(c Columns) ([]int, error) {
 	case len(candidates) == 0 && t.header.find(nameHeading) >= 0:
 		return []int{t.header.find(nameHeading)}, nil
 	case len(candidates) == 0:
-		return []int{0}, chat.Errorf(chat.CodeInvalid, "No column has names. The first has %q.", t.rows[0].cell(0))
+		return []int{0}, chat.Errorf(chat.CodeInvalid,
+			"No column with names was found. The first column contains %q.", t.rows[0].cell(0))
 	case t.hasHeadings():
 		if known := t.knownNameColumns(candidates); known != nil {
 			return known, nil
@@ -151,7 +152,8 @@ func (t *table) weightColumn(c Columns) (int, error) {
 	}
 	switch {
 	case len(known) > 1:
-		return known[0], chat.Errorf(chat.CodeInvalid, "Row %d names two columns of votes: %q and %q.", t.header.number, t.header.cells[known[0]], t.header.cells[known[1]])
+		return known[0], chat.Errorf(chat.CodeInvalid,
+			"Row %d has two headings for the votes column: %q and %q.", t.header.number, t.header.cells[known[0]], t.header.cells[known[1]])
 	case len(known) == 1:
 		return known[0], nil
 	case len(unknown) == 0:

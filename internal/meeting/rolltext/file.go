@@ -20,7 +20,8 @@ func TextOf(file io.Reader) (string, error) {
 	case err != nil:
 		return "", err
 	case len(raw) > MaxBytes:
-		return "", chat.Errorf(chat.CodeInvalid, "The file of a roll has at most %d bytes.", MaxBytes).WithHint("Copy the names into a new workbook, or paste the cells.")
+		return "", chat.Errorf(chat.CodeInvalid,
+			"A voter roll file can be at most %d bytes.", MaxBytes).WithHint("Copy the names into a new workbook, or paste the cells.")
 	case bytes.HasPrefix(raw, []byte(zipSignature)):
 		return textOfWorkbook(raw)
 	case bytes.HasPrefix(raw, []byte(oldWorkbookSignature)):

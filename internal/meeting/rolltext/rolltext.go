@@ -16,7 +16,7 @@ import (
 // MaxBytes limits the size of a text or a file.
 const MaxBytes = 1 << 20
 
-var errTooLong = chat.Errorf(chat.CodeInvalid, "A roll has at most %d entries.", chat.MaxRoll)
+var errTooLong = chat.Errorf(chat.CodeInvalid, "A voter roll can have at most %d entries.", chat.MaxRoll)
 
 // None stands for a column that a table lacks.
 const None = -1
@@ -134,9 +134,11 @@ func (t *table) entries(voters []row, c Columns) (entries []chat.RollEntry, err 
 		case e.Name == "":
 			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has no name.", r.number)
 		case seen[key]:
-			return nil, chat.Errorf(chat.CodeInvalid, "Row %d repeats the name %q.", r.number, e.Name).WithHint("Make the names differ, or add up their votes in one row.")
+			return nil, chat.Errorf(chat.CodeInvalid, "Row %d repeats the name %q.", r.number, e.Name).WithHint(
+				"Use distinct names, or combine their votes in one row.")
 		case !e.Present && !no.MatchString(mark):
-			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has %q instead of yes or no for the attendance.", r.number, mark)
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"Row %d has %q in the attendance column, which must be yes or no.", r.number, mark)
 		case e.Present && e.Proxy != "":
 			return nil, chat.Errorf(chat.CodeInvalid, "Row %d says that %q is both present and represented.", r.number, e.Name).WithHint("Clear one of the two cells.")
 		}
@@ -152,5 +154,5 @@ func (t *table) checkWidth(r row) error {
 		return nil
 	}
 	return chat.Errorf(chat.CodeInvalid, "Row %d has more cells than the header.", r.number).
-		WithHint("Name every column, and put quotation marks around a cell that has a comma.")
+		WithHint("Give every column a heading, and put quotation marks around cells that contain a comma.")
 }

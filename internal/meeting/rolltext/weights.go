@@ -122,13 +122,20 @@ func weightsOf(rows []row, column int, decimalMark string) ([]chat.Weight, error
 		scaled.Div(scaled, big.NewInt(s.whole))
 		switch {
 		case len(s.readings) == 0:
-			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has %q instead of a number of votes.", r.number, cell).WithHint("Write a number above 0, with at most six decimals.")
+			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has %q instead of a number of votes.", r.number, cell).WithHint(
+				"Enter a number greater than 0, with at most six decimal places.")
 		case s.sign != first.sign:
-			return nil, chat.Errorf(chat.CodeInvalid, "The rows %d and %d state their votes in different units.", rows[0].number, r.number).WithHint("Write all as numbers, as percentages or as fractions.")
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"Rows %d and %d give their votes in different units.", rows[0].number, r.number).WithHint(
+				"Use the same unit in all rows: numbers, percentages or fractions.")
 		case !isClear:
-			return nil, chat.Errorf(chat.CodeInvalid, "It is not clear whether %q in row %d has decimals or thousands.", cell, r.number).WithHint("Write thousands as 1250, and decimals as 1.2500.")
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"It is not clear whether %q in row %d uses a decimal separator or a "+
+					"thousands separator.", cell, r.number).WithHint("Write thousands as 1250, and decimals as 1.2500.")
 		case scaled.Cmp(big.NewInt(int64(chat.MaxWeight))) > 0:
-			return nil, chat.Errorf(chat.CodeInvalid, "The fractions have no common denominator that is small enough.").WithHint("Write them with the same denominator, such as 1000.")
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"The common denominator of the fractions is too large.").WithHint(
+				"Write all fractions with the same denominator, such as 1000.")
 		}
 		weights[i] = chat.Weight(scaled.Int64())
 	}

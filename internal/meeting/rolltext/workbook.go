@@ -43,7 +43,7 @@ func textOfWorkbook(raw []byte) (text string, err error) {
 		case strings.TrimSpace(content) == "":
 		case filledSheet != "":
 			return "", chat.Errorf(chat.CodeInvalid, "It is not clear whether the roll is in the sheet %q or %q.", filledSheet, sheet).
-				WithHint("Save that sheet as CSV, or paste its cells.")
+				WithHint("Save the sheet with the voter roll as CSV, or paste its cells.")
 		default:
 			filledSheet, text = sheet, content
 		}

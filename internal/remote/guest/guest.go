@@ -12,7 +12,7 @@ import (
 
 // ErrRefused is returned by every method that a guest may not call.
 var ErrRefused error = chat.Errorf(chat.CodeForbidden, "This attach link is for reading and writing alone.").
-	WithHint("Do it on the node's own computer, or use a link made with: tertulia attach-link --owner")
+	WithHint("Do this on the node's own computer, or use a link created with: tertulia attach-link --owner")
 
 // limited is the node of an ordinary guest. It deliberately does not embed [chat.Node], so a new method fails
 // to compile until it is added to allowed or refused.

@@ -209,7 +209,8 @@ func (d *decoder) peek() (r rune, size int, err error) {
 	case utf16.IsSurrogate(r):
 		err = halfCharacter(d.line)
 	case r == 0 && size > 0:
-		err = chat.Errorf(chat.CodeInvalid, "Line %d has a NUL byte, so it is not text.", d.line).WithHint(saveHint)
+		err = chat.Errorf(chat.CodeInvalid,
+			"Line %d contains a NUL byte, so it is not valid text.", d.line).WithHint(saveHint)
 	}
 	return r, size, err
 }
@@ -246,13 +247,14 @@ func (d *decoder) endError() error {
 
 	switch {
 	case e == utf32Text:
-		return chat.Errorf(chat.CodeInvalid, "Line %d is UTF-32, which cannot be read.", d.line).WithHint(saveHint)
+		return chat.Errorf(chat.CodeInvalid,
+			"Line %d is encoded as UTF-32, which is not supported.", d.line).WithHint(saveHint)
 	case leftover == 0 || !errors.Is(d.sourceErr, io.EOF):
 		return d.sourceErr
 	case e == utf8Text:
 		return notUTF8(d.line)
 	case leftover%2 == 1:
-		return chat.Errorf(chat.CodeInvalid, "Line %d is UTF-16 with an odd number of bytes.", d.line).
+		return chat.Errorf(chat.CodeInvalid, "Line %d is invalid UTF-16: it has an odd number of bytes.", d.line).
 			WithHint(damagedHint)
 	}
 	return halfCharacter(d.line)
@@ -260,7 +262,7 @@ func (d *decoder) endError() error {
 
 const (
 	saveHint    = "Save or send the text as UTF-8."
-	damagedHint = "The text was cut or damaged. Write that place again."
+	damagedHint = "The text is truncated or damaged. Retype the affected part."
 )
 
 func notUTF8(line int) error {
@@ -269,6 +271,6 @@ func notUTF8(line int) error {
 }
 
 func halfCharacter(line int) error {
-	return chat.Errorf(chat.CodeInvalid, "Line %d has half of a character (a lone surrogate).", line).
+	return chat.Errorf(chat.CodeInvalid, "Line %d contains an incomplete Unicode character (a lone surrogate).", line).
 		WithHint(damagedHint)
 }

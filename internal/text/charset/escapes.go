@@ -30,7 +30,8 @@ func CheckJSON(b []byte) error {
 		second := escaped(b[escapeBytes:])
 		if utf16.DecodeRune(first, second) == utf8.RuneError {
 			escape := string(b[:escapeBytes])
-			return chat.Errorf(chat.CodeInvalid, "The escape %s is half of a character (a lone surrogate).", escape).
+			return chat.Errorf(chat.CodeInvalid,
+				"The escape sequence %s is an incomplete Unicode character (a lone surrogate).", escape).
 				WithHint(damagedHint)
 		}
 		b = b[2*escapeBytes:]

@@ -42,8 +42,8 @@ func Day(text string, now time.Time) (time.Time, error) {
 	}
 	switch len(days) {
 	case 0:
-		return time.Time{}, chat.Errorf(chat.CodeInvalid, "%q is not a day.", text).
-			WithHint("Write %s, today or yesterday.", now.Format(time.DateOnly))
+		return time.Time{}, chat.Errorf(chat.CodeInvalid, "%q is not a valid date.", text).
+			WithHint("Enter a date such as %s, or today or yesterday.", now.Format(time.DateOnly))
 	case 1:
 		return days[0], nil
 	}

@@ -43,7 +43,7 @@ func Duration(text string) (time.Duration, error) {
 	if m := clockForm.FindStringSubmatch(rest); m != nil {
 		return 0, ambiguous(text, m[1]+"h"+m[2]+"m", m[1]+"m"+m[2]+"s")
 	}
-	errInvalid := chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text)
+	errInvalid := chat.Errorf(chat.CodeInvalid, "%q is not a valid duration.", text)
 	sum := 0.0 // nanoseconds
 	for {
 		m := timePart.FindStringSubmatch(rest)

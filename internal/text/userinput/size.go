@@ -42,7 +42,8 @@ func Size(text string) (int64, error) {
 	inRange := bytes >= 1 && bytes <= maxSize // false for NaN and for an unknown unit
 	switch {
 	case !ok || !inRange:
-		return 0, chat.Errorf(chat.CodeInvalid, "%q is no size.", text).WithHint("Write 500kB, 50MB, 2GB or none.")
+		return 0, chat.Errorf(chat.CodeInvalid,
+			"%q is not a valid size.", text).WithHint("Enter a size such as 500kB, 50MB or 2GB, or none.")
 	case grouped != 0:
 		return 0, ambiguousNumber(text, n, grouped, unit)
 	}

@@ -19,7 +19,7 @@ func (e AmbiguousError) Unwrap() error { return e.error }
 // ambiguous returns an AmbiguousError. one and other are unambiguous spellings of the two meanings.
 func ambiguous(text, one, other string) error {
 	err := chat.Errorf(chat.CodeInvalid, "%q can mean %s or %s.", text, one, other).
-		WithHint("Write the one that you mean.")
+		WithHint("Enter the value that you mean.")
 	return AmbiguousError{err}
 }
 

@@ -11,7 +11,6 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 )
@@ -121,13 +120,13 @@ func (f cardForms) askMove(id, label, question string, c *chat.Card, move chat.M
 	}
 }
 
-func (f cardForms) weight(w chat.Weight) string { return card.WeightIn(w, string(f.Lang)) }
+func (f cardForms) weight(w chat.Weight) string { return f.Lang.Weight(w) }
 
 // parseWeight reads a number with the reader's decimal mark. The other mark is refused, because it may separate thousands.
 func (f cardForms) parseWeight(text string) (chat.Weight, error) {
 	text = strings.TrimSpace(text)
 	number := text
-	if f.Lang == locale.Portuguese {
+	if f.Lang.DecimalMark() == "," {
 		number = strings.NewReplacer(",", ".", ".", ",").Replace(text)
 	}
 	w, err := chat.ParseWeight(cmp.Or(number, "0"))

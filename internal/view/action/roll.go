@@ -178,8 +178,5 @@ func (m rollActions) quorumField(rule string) Field {
 
 func (m rollActions) quorumRule(v Values) string {
 	rule := strings.ReplaceAll(v.Get("quorum"), " ", "")
-	if m.Lang == locale.Portuguese {
-		return strings.ReplaceAll(rule, ",", ".")
-	}
-	return rule
+	return strings.ReplaceAll(rule, m.Lang.DecimalMark(), ".")
 }

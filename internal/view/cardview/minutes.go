@@ -14,7 +14,7 @@ func init() {
 	TypeSpecs[chat.CardMinutes] = TypeSpec{
 		draw: drawMinutes,
 		Noun: "record of minutes",
-		How:  "/sign shows them, and signs them the second time",
+		How:  "/sign shows the minutes; a second /sign signs them",
 		Icon: "M4 4h16v2H4z M4 9h16v2H4z M4 14h16v2H4z M4 19h9v2H4z",
 	}
 }

@@ -14,7 +14,7 @@ func init() {
 	TypeSpecs[chat.CardPoll] = TypeSpec{
 		draw:     drawPoll,
 		Noun:     "poll",
-		How:      "/vote NUMBER votes; /close ends it",
+		How:      "/vote NUMBER casts your vote; /close ends the poll",
 		Numbered: true,
 	}
 }

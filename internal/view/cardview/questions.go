@@ -10,7 +10,7 @@ func init() {
 	TypeSpecs[chat.CardQuestions] = TypeSpec{
 		draw:     drawQuestions,
 		Noun:     "list of questions",
-		How:      "/ask TEXT asks, /upvote NUMBER supports a question; the chair has /answered",
+		How:      "/ask TEXT asks a question, /upvote NUMBER supports one; the chair can use /answered",
 		Numbered: true,
 		Icon:     "M6.5 8.5a5.5 5.5 0 1 1 8.6 4.5c-1.2 0.9-1.7 1.5-1.7 3h-2.8c0-2.7 1.2-4 2.8-5.2a2.7 2.7 0 1 0-4.1-2.3z M10.5 18h3v3h-3z",
 		List: &List{
@@ -26,7 +26,7 @@ func init() {
 			Commands: []Command{
 				{chat.DoAsk, "/ask TEXT", "ask a question"},
 				{chat.DoUpvote, "/upvote NUMBER", "support a question"},
-				{chat.DoUnvote, "/unvote NUMBER", "take that back"},
+				{chat.DoUnvote, "/unvote NUMBER", "withdraw your support for a question"},
 				{chat.DoAnswer, "/answered NUMBER", "mark a question as answered"},
 			},
 		},

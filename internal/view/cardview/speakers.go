@@ -14,7 +14,7 @@ func init() {
 	TypeSpecs[chat.CardSpeakers] = TypeSpec{
 		draw: drawSpeakers,
 		Noun: "list of speakers",
-		How:  "/hand raises your hand, /lower lowers it; the chair has /next, /up and /time",
+		How:  "/hand raises your hand, /lower lowers it; the chair can use /next, /up and /time",
 		Icon: "M9 5a3 3 0 0 1 6 0v6a3 3 0 0 1-6 0z M5 11h2a5 5 0 0 0 10 0h2a7 7 0 0 1-6 6.9V22h-2v-4.1A7 7 0 0 1 5 11z",
 		List: &List{
 			Type:    chat.CardSpeakers,
@@ -27,10 +27,10 @@ func init() {
 			Outline: "M9 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8M2 20c1-6 13-6 14 0m1-15a4 4 0 0 1 0 6m2 5c2 1 3 2 3 4",
 			Commands: []Command{
 				{chat.DoHand, "/hand", "raise your hand"},
-				{chat.DoLower, "/lower [NAME]", "lower it, or that of another"},
+				{chat.DoLower, "/lower [NAME]", "lower your hand, or somebody else's"},
 				{chat.DoNext, "/next [NAME]", "call the next speaker"},
 				{chat.DoUp, "/up NAME", "move a speaker up"},
-				{chat.DoTime, "/time TIME", "give each speaker a time, as 2m; 0 = no limit"},
+				{chat.DoTime, "/time TIME", "set the speaking time, such as 2m; 0 = no limit"},
 			},
 		},
 	}

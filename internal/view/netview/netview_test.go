@@ -154,7 +154,7 @@ func TestConnectionAndLeaderChangeTexts(t *testing.T) {
 		"reached through others":       {state: chat.PeerLeft, apart: true},
 		"through a relay":              {state: chat.PeerConnected, relayed: true},
 		"through a relay, < 1 ms":      {state: chat.PeerConnected, relayed: true, rtt: 300 * time.Microsecond},
-		"does not answer":              {state: chat.PeerSuspected, rtt: time.Second},
+		"is not responding":            {state: chat.PeerSuspected, rtt: time.Second},
 		"not connected":                {state: chat.PeerJoined},
 	} {
 		if got := m.connection(); got != want {

@@ -19,7 +19,7 @@ func Fetch[T any](c *Calls, call func(context.Context) (T, error), done func(T, 
 }
 
 // Busy returns the error for a queue that is full.
-func Busy() error { return chat.Errorf(chat.CodeBusy, "Too many things are under way.") }
+func Busy() error { return chat.Errorf(chat.CodeBusy, "Too many operations are in progress.") }
 
 // Calls runs node calls in the background and delivers their results on the reader's (UI) goroutine.
 type Calls struct {

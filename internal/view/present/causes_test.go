@@ -19,8 +19,10 @@ func TestConnectionAndRoomTextsNameCauseFromWarning(t *testing.T) {
 		warning              chat.Warning
 		line, banner, closed string
 	}{
-		{alone, chat.Warning{Kind: chat.WarnNoNetwork}, "This computer has no network.", "once it has one", ""},
-		{joining, chat.Warning{Kind: chat.WarnNoNetwork}, "This computer has no network.", "", "This computer has no network."},
+		{alone, chat.Warning{Kind: chat.WarnNoNetwork},
+			"This computer is not connected to a network.", "once it has one", ""},
+		{joining, chat.Warning{Kind: chat.WarnNoNetwork},
+			"This computer is not connected to a network.", "", "This computer is not connected to a network."},
 		{alone, chat.Warning{Kind: chat.WarnFirewall, Members: []string{"Ana"}, Port: 14001, OwnPort: 14002}, "14002 here, or 14001 there", phrase.WaitNobody, ""},
 		{joining, chat.Warning{Kind: chat.WarnFirewall, RoomID: "a", Port: 14001, OwnPort: 14002}, "", "", "14002 here, or 14001 there"},
 		{alone, chat.Warning{Kind: chat.WarnTooOld, Members: []string{"Ana"}}, "Ana", phrase.WaitNobody, ""},

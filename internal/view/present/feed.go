@@ -343,7 +343,7 @@ func (f *Feed) find(ctx context.Context, id string) (chat.Message, error) {
 		return chat.Message{}, err
 	}
 	if len(p.Messages) == 0 {
-		return chat.Message{}, chat.Errorf(chat.CodeNotFound, "This message is not here.")
+		return chat.Message{}, chat.Errorf(chat.CodeNotFound, "This message was not found.")
 	}
 	return p.Messages[0], nil
 }

@@ -99,8 +99,9 @@ func (g *Grants) AddGrant(ctx context.Context, o chat.GrantOptions) (chat.Grant,
 		}
 	}
 	if len(g.list(func(storedGrant) bool { return true })) >= maxGrants {
-		return chat.Grant{}, "", chat.Errorf(chat.CodeBusy, "This node has %d links and tokens already.", maxGrants).
-			WithHint("Revoke those that nobody needs.")
+		return chat.Grant{}, "", chat.Errorf(chat.CodeBusy,
+			"This node has reached its limit of %d links and tokens.", maxGrants).
+			WithHint("Revoke the ones that are no longer needed.")
 	}
 	id := make([]byte, 6)
 	rand.Read(id)
@@ -159,7 +160,7 @@ func (g *Grants) RevokeGrant(ctx context.Context, id string) error {
 	found := g.list(func(one storedGrant) bool { return one.ID == id })
 	if len(found) == 0 {
 		return chat.Errorf(chat.CodeNotFound, "There is no link or token %q.", id).
-			WithHint("`tertulia attach-link list` and `tertulia webhook list` list them.")
+			WithHint("`tertulia attach-link list` and `tertulia webhook list` show the links and tokens.")
 	}
 	return g.remove(ctx, found[0])
 }
@@ -176,7 +177,7 @@ func (g *Grants) UseGrant(
 	g.mu.Unlock()
 	if !ok || one.Kind != kind || one.expired() {
 		return granted, nil, chat.Errorf(chat.CodeForbidden,
-			"This link or token is not valid here: it was revoked, its time is over, or it is for another node.").
+			"This link or token is not valid: it was revoked, has expired, or is for another node.").
 			WithHint("Ask the person who runs the node for a new one.")
 	}
 	_ = g.noteUse(ctx, one.Hash) // a full disk must not deny access

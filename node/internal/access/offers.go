@@ -52,8 +52,9 @@ func (f *Offers) To(d ordering.DeviceKey, l invite.Link) (invite.Link, error) {
 		}
 	}
 	if len(f.made) >= maxOffers {
-		return l, chat.Errorf(chat.CodeBusy, "This node has made %d offers already.", maxOffers).
-			WithHint("They end within an hour.")
+		return l, chat.Errorf(chat.CodeBusy,
+			"This node has reached its limit of %d pending invites for nearby devices.", maxOffers).
+			WithHint("These invites expire within an hour.")
 	}
 	rand.Read(l.Secret[:])
 	l.Expires = time.UnixMilli(now.Add(OfferLifetime).UnixMilli())

@@ -74,9 +74,9 @@ func (m *meeting) checkRound(t *card.Terms, draft *chat.CardItem) error {
 	}
 	isElected := func(name string) bool { return slices.Contains(elected, name) }
 	if len(elected) > 0 && (len(elected)+t.Seats > seats || slices.ContainsFunc(t.Items, isElected)) {
-		return chat.Errorf(chat.CodeInvalid, "%d of %d seats are filled already, by %s.",
+		return chat.Errorf(chat.CodeInvalid, "%d of %d seats are already filled, by %s.",
 			len(elected), seats, strings.Join(elected, ", ")).
-			WithHint("Hold a run-off among the others, or void the earlier rounds first.")
+			WithHint("Hold a run-off among the remaining candidates, or void the earlier rounds first.")
 	}
 	return nil
 }
@@ -100,7 +100,7 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		case amendment.Parent != draft.ID || amendment.Proposed:
 		case !isDecided(amendment):
 			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", titleOf(amendment)).
-				WithHint("Put it to the vote, or take it off the agenda.")
+				WithHint("Put the amendment to the vote, or remove it from the agenda.")
 		case amendment.Verdict == chat.Carried:
 			// The wording is included, because the text of the motion may still have what the amendment replaces.
 			name, wording := card.SplitMotion(amendment.Text)
@@ -123,8 +123,9 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		return nil
 	}
 	if len(t.Amended) == 0 {
-		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").
-			WithHint("Correct its text instead.")
+		return chat.Errorf(chat.CodeInvalid,
+			"The wording put to the vote can differ from the agenda only if an amendment to the motion was carried.").
+			WithHint("Edit its text on the agenda instead.")
 	}
 	t.Original = draft.Text
 	return nil
@@ -165,7 +166,7 @@ func (m *meeting) checkRevision(draft *chat.CardItem, text string) error {
 	if !slices.ContainsFunc(m.agenda.Items, amendsDraft) {
 		return nil
 	}
-	return chat.Errorf(chat.CodeInvalid, "%q has been amended, so the minutes need its original wording.",
+	return chat.Errorf(chat.CodeInvalid, "%q has been amended, so its original wording must be kept for the minutes.",
 		titleOf(draft)).
 		WithHint("Give the new wording when you put the motion to the vote.")
 }
@@ -182,6 +183,6 @@ func titleOf(p *chat.CardItem) string {
 }
 
 func errVoted(p *chat.CardItem) error {
-	return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", titleOf(p)).
-		WithHint("To vote again, void that vote first.")
+	return chat.Errorf(chat.CodeInvalid, "%q has already been put to the vote.", titleOf(p)).
+		WithHint("To vote again, void the earlier vote first.")
 }

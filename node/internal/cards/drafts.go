@@ -23,10 +23,12 @@ func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, s
 	case !spec.Until.IsZero() && spec.Until.Before(k.host.Now()):
 		return card.Move{}, chat.Errorf(chat.CodeInvalid, "The closing time has passed.")
 	case len(spec.Voters) > chat.MaxVoters:
-		return card.Move{}, chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.",
+		return card.Move{}, chat.Errorf(chat.CodeInvalid,
+			"A decision must have between 1 and %d voters, with no duplicates.",
 			chat.MaxVoters)
 	case spec.Draft != "" && (!r.View().Room.Admin || !host.IsOwner(ctx)):
-		return card.Move{}, chat.Errorf(chat.CodeForbidden, "Only an administrator can put a motion of the agenda to the vote.")
+		return card.Move{}, chat.Errorf(chat.CodeForbidden,
+			"Only an administrator can put a motion on the agenda to the vote.")
 	}
 	o, err := k.openingOf(ctx, r, by, *spec)
 	if err != nil {
@@ -106,11 +108,13 @@ func (t *roomCards) hidesNothingUpTo(ctx context.Context, index uint64) error {
 			continue
 		}
 		if o.Type != chat.CardPoll {
-			return chat.Errorf(chat.CodeInvalid, "The vote %q is still open, and minutes would show its hidden counts.",
+			return chat.Errorf(chat.CodeInvalid,
+				"The vote %q is still open, and the minutes would reveal its hidden counts.",
 				o.Title).
 				WithHint("Close the vote first.")
 		}
-		return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.",
+		return chat.Errorf(chat.CodeInvalid,
+			"The poll %q is still open, and the minutes would reveal its hidden counts or its right answer.",
 			o.Title).
 			WithHint("Close the poll first.")
 	}
@@ -158,7 +162,7 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 		case over && m.Do != chat.DoClose:
 			return chat.Errorf(chat.CodeExpired, "The closing time has passed.")
 		case len(m.Encode()) > ordering.MaxText:
-			return chat.Errorf(chat.CodeInvalid, "The move is too long.")
+			return chat.Errorf(chat.CodeInvalid, "This action contains too much data to be sent.")
 		}
 		return b.Try(card.Played{
 			Move:  m,
@@ -199,9 +203,10 @@ func (b *board) complete(
 		m.Details.ID = strings.ToLower(rand.Text()[:pointIDLength])
 	case of == chat.CardPoll && m.Do == chat.DoVoid:
 		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election can be voided.").
-			WithHint("Close this vote, and open another.")
+			WithHint("Close this vote, and open a new one.")
 	case of == chat.CardPoll && (m.Details.For != "" || m.Details.Abstain):
-		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election has proxies and blank ballots.")
+		return m, chat.Errorf(chat.CodeInvalid,
+			"Proxy votes and blank ballots are only possible in a motion or an election.")
 	case m.Do == chat.DoVoid && b.Close() == nil && of.IsVote():
 		m.Do, m.Details.Void = chat.DoClose, true
 	}

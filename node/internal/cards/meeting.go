@@ -219,7 +219,8 @@ func (m *meeting) completeVote(
 		t.Majority = cmp.Or(t.Majority, chat.MajoritySimple)
 	}
 	if sum, err := card.SummaryOf(t.Roll, t.Quorum); err == nil && len(t.Roll) > 0 && sum.Quorum > sum.Total {
-		return chat.Errorf(chat.CodeInvalid, "The quorum is %s, but the roll has only %s votes.", sum.Quorum, sum.Total)
+		return chat.Errorf(chat.CodeInvalid,
+			"The quorum is %s, but the voter roll has only %s votes.", sum.Quorum, sum.Total)
 	}
 	return nil
 }
@@ -232,9 +233,9 @@ func completeMinutes(o *card.Opening, spec *chat.CardSpec) error {
 	t.Secretary = strings.TrimSpace(spec.Secretary)
 	t.Conversation = spec.Conversation
 	if size := max(len(t.Place), len(t.Chair), len(t.Secretary)); size > chat.MaxOptionText {
-		return chat.Errorf(chat.CodeInvalid, "A text has %d bytes; at most %d are allowed here.",
+		return chat.Errorf(chat.CodeInvalid, "The text is %d bytes long; at most %d are allowed here.",
 			size, chat.MaxOptionText).
-			WithHint("Make it shorter.")
+			WithHint("Shorten the text.")
 	}
 	return nil
 }
@@ -272,7 +273,8 @@ func checkFields(spec *chat.CardSpec) error {
 		(hasHeading || spec.Conversation) && spec.Type != chat.CardMinutes,
 		len(spec.Options) > 0 && isRoll,
 		len(spec.Voters) > 0 && !spec.Type.IsVote():
-		return chat.Errorf(chat.CodeInvalid, "A setting does not go with a card of the type %q.", spec.Type)
+		return chat.Errorf(chat.CodeInvalid,
+			"One of the settings cannot be used with a card of the type %q.", spec.Type)
 	}
 	return nil
 }

@@ -79,12 +79,15 @@ func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into 
 		majorities := []chat.Majority{o.Majority, o.Terms.Majority, o.AddedTerms().Majority}
 		switch {
 		case retired.proxies || retired.mayVote && !b.ballotOf(into).mayVote:
-			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", o.Title).
-				WithHint("Merge them the other way round, or after the vote has closed.")
+			return chat.Errorf(chat.CodeInvalid,
+				"The entry that would be removed has voting rights in %q that the remaining entry "+
+					"does not have.", o.Title).
+				WithHint("Merge the entries in the opposite direction, or wait until the vote has closed.")
 		case retired.mayVote && slices.Contains(majorities, chat.MajorityAbsolute):
-			return chat.Errorf(chat.CodeInvalid, "%q needs more than half of a list that has this person twice.",
+			return chat.Errorf(chat.CodeInvalid,
+				"%q requires an absolute majority, and this person is on its list of voters twice.",
 				o.Title).
-				WithHint("Delete that decision, merge the entries, and open it again.")
+				WithHint("Delete that decision, merge the entries, and open the decision again.")
 		}
 		return nil
 	})

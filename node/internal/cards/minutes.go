@@ -146,7 +146,7 @@ func (t *roomCards) replacementOf(ctx context.Context, b *board) (string, error)
 func (t *roomCards) checkNotReplaced(ctx context.Context, b *board) error {
 	later, err := t.replacementOf(ctx, b)
 	if later != "" {
-		return chat.Errorf(chat.CodeExpired, "Corrected minutes have replaced these.").
+		return chat.Errorf(chat.CodeExpired, "These minutes have been replaced by a corrected version.").
 			WithHint("Read and sign the newer minutes.")
 	}
 	return err

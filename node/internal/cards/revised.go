@@ -71,7 +71,9 @@ func checkEnterable(o *card.Opening, by card.Voter, m *card.Move) error {
 	if i < 0 || t.Roll[i].Proxy != "" || t.Roll[i].Key == (card.Key{}) {
 		return nil
 	}
-	return chat.Errorf(chat.CodeForbidden, "You cannot enter the ballot of %q, because a member had an earlier version when this vote began.",
+	return chat.Errorf(chat.CodeForbidden,
+		"You cannot enter a ballot for %q, because a member was using an older version of Tertulia when this "+
+			"vote opened.",
 		m.Details.For).
 		WithHint("Void the vote, and repeat it by a show of hands or on paper.")
 }

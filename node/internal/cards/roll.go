@@ -100,7 +100,7 @@ func findEntry(entries []card.Entry, name string) (int, error) {
 		i = slices.IndexFunc(entries, func(x card.Entry) bool { return card.IsSameName(x.Name, name) })
 	}
 	if i < 0 {
-		return 0, chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name)
+		return 0, chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", name)
 	}
 	return i, nil
 }
@@ -135,7 +135,7 @@ func (e *rollEditor) link(i int, ref string) error {
 // enrol adds entries, or updates those that have their names. See chat.Move.Replace for replace.
 func (e *rollEditor) enrol(wanted []chat.RollEntry, replace bool) error {
 	if len(wanted) > chat.MaxRoll {
-		return chat.Errorf(chat.CodeInvalid, "A roll has at most %d entries.", chat.MaxRoll)
+		return chat.Errorf(chat.CodeInvalid, "A voter roll can have at most %d entries.", chat.MaxRoll)
 	}
 	named := map[int]bool{}
 	for _, w := range wanted {
@@ -145,7 +145,7 @@ func (e *rollEditor) enrol(wanted []chat.RollEntry, replace bool) error {
 			i, e.entries = len(e.entries), append(e.entries, card.Entry{Name: name})
 		}
 		if named[i] {
-			return chat.Errorf(chat.CodeInvalid, "%q is on the roll twice.", name)
+			return chat.Errorf(chat.CodeInvalid, "%q is on the voter roll twice.", name)
 		}
 		named[i] = true
 		e.update(i, func(entry *card.Entry) {

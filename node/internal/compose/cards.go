@@ -31,9 +31,9 @@ func checkCardDraft(d *chat.Draft) error {
 	opens, moves := d.Card != nil, d.Move != nil
 	switch {
 	case hasContent, opens == moves, !kindMatches(d):
-		return chat.Errorf(chat.CodeInvalid, "A card or a move is sent by itself, without a text or a file.")
+		return chat.Errorf(chat.CodeInvalid, "Send either a card or an action on a card, without text or a file.")
 	case moves && d.ReplyTo == "":
-		return chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
+		return chat.Errorf(chat.CodeInvalid, "The message id is missing.").WithHint("Specify the message by its id.")
 	}
 	return nil
 }

@@ -22,28 +22,28 @@ func (s *Sender) mayChange(
 	by ordering.PersonKey,
 ) (ordering.Kind, error) {
 	if of == nil {
-		return 0, chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
+		return 0, chat.Errorf(chat.CodeInvalid, "The message id is missing.").WithHint("Specify the message by its id.")
 	}
 	m := s.history.MessageOf(ctx, r, *of)
 	decides := r.View().Room.Admin && host.IsOwner(ctx)
 	own := of.ClientKey == by
 	switch {
 	case !m.Kind.Said():
-		return 0, chat.Errorf(chat.CodeInvalid, "Only what people wrote can be changed.")
+		return 0, chat.Errorf(chat.CodeInvalid, "Only messages written by people can be changed.")
 	case m.Deleted() && !s.usedClientID(ctx, r, by, d.ClientID):
 		return 0, chat.Errorf(chat.CodeNotFound, "%s has deleted the message.", m.DeletedBy.Called())
 	case d.Kind.Pins() && !s.usedClientID(ctx, r, by, d.ClientID):
 		return entrytext.ChangeKinds[d.Kind], s.history.MayPin(ctx, r, d.Kind == chat.KindPinned && !m.Pinned, decides)
 	case d.Kind == chat.KindEdited && m.Forwarded != "":
-		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be corrected.")
+		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be edited.")
 	case d.Kind == chat.KindEdited && m.Card != "":
-		return 0, chat.Errorf(chat.CodeForbidden, "A poll, a list or minutes cannot be corrected.").
+		return 0, chat.Errorf(chat.CodeForbidden, "Polls, lists and minutes cannot be edited.").
 			WithHint("Close it, and open a new one.")
 	case d.Kind == chat.KindEdited && entrytext.IsResult(of):
-		return 0, chat.Errorf(chat.CodeForbidden, "A result cannot be corrected.").
-			WithHint("Every member counts the votes.")
+		return 0, chat.Errorf(chat.CodeForbidden, "The result of a vote cannot be edited.").
+			WithHint("Results are counted automatically by every member's computer.")
 	case d.Kind == chat.KindEdited && !own:
-		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can correct this message.", m.Author())
+		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can edit this message.", m.Author())
 	case d.Kind == chat.KindDeleted && !own && !decides:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s or an administrator can delete this message.", m.Author())
 	case d.Kind == chat.KindDeleted && !own:

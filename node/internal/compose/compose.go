@@ -169,30 +169,30 @@ func (s *Sender) firstUpload(
 func checkDraft(d *chat.Draft) error {
 	switch {
 	case d.Kind.Changes() && d.File != "":
-		return chat.Errorf(chat.CodeInvalid, "A file comes with a message of its own.")
+		return chat.Errorf(chat.CodeInvalid, "A file can only be attached to a new message.")
 	case d.Forward.ID != "":
 		hasOwnContent := d.Text != "" || d.File != "" || d.ReplyTo != ""
 		if hasOwnContent || !cmp.Or(d.Kind, chat.KindText).Said() {
-			return chat.Errorf(chat.CodeInvalid, "A message is forwarded as it is.").
-				WithHint("Send your own words as another message.")
+			return chat.Errorf(chat.CodeInvalid, "Nothing can be added to a forwarded message.").
+				WithHint("Send your comment as a separate message.")
 		}
 	case d.Kind == chat.KindDeleted || d.Kind.Pins():
 		d.Text = ""
 	case d.Kind == chat.KindReacted || d.Kind == chat.KindUnreacted:
 		d.Text = emoji.Qualified(d.Text) // older versions show each spelling as a reaction of its own
 		if !emoji.IsOne(d.Text) {
-			return chat.Errorf(chat.CodeInvalid, "A reaction is one emoji.").WithHint("As in: 👍")
+			return chat.Errorf(chat.CodeInvalid, "A reaction must be a single emoji.").WithHint("Example: 👍")
 		}
 	case d.Kind != "" && d.Kind != chat.KindText && d.Kind != chat.KindEdited:
-		return chat.Errorf(chat.CodeInvalid, "Nobody can write a line of the kind %q.", d.Kind)
+		return chat.Errorf(chat.CodeInvalid, "Messages of the kind %q cannot be sent.", d.Kind)
 	case strings.TrimSpace(d.Text) == "" && d.File == "":
 		return chat.Errorf(chat.CodeInvalid, "The message is empty.")
 	case !utf8.ValidString(d.Text):
 		return chat.Errorf(chat.CodeInvalid, "The message is not UTF-8 text.").WithHint("Convert it to UTF-8.")
 	case len(d.Text) > chat.MaxTextBytes:
-		return chat.Errorf(chat.CodeInvalid, "The message has %d bytes; at most %d can be sent.",
+		return chat.Errorf(chat.CodeInvalid, "The message is %d bytes long; at most %d can be sent.",
 			len(d.Text), chat.MaxTextBytes).
-			WithHint("Send it in parts.")
+			WithHint("Split it into smaller parts, and send them separately.")
 	}
 	return nil
 }
@@ -204,7 +204,8 @@ func (s *Sender) sendAll(ctx context.Context, r *replica.Room, drafts []chat.Dra
 	messages := make([]replica.Message, 0, len(drafts))
 	for i, d := range drafts {
 		if d.Room != drafts[0].Room {
-			outcomes[i].Err = chat.Errorf(chat.CodeInvalid, "Messages sent together are for one room.")
+			outcomes[i].Err = chat.Errorf(chat.CodeInvalid,
+				"Messages that are sent together must all be for the same room.")
 			continue
 		}
 		m, err := s.messageFrom(ctx, r, d)

@@ -31,14 +31,14 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 	case m.Deleted():
 		return chat.ErrDeleted
 	case !m.Kind.Said() || m.Text == "" && m.File == nil:
-		return chat.Errorf(chat.CodeNotFound, "The message has nothing to forward.")
+		return chat.Errorf(chat.CodeNotFound, "The message has no text or file that can be forwarded.")
 	case len(p.Text)+len(p.From) > chat.MaxTextBytes:
 		return chat.Errorf(chat.CodeInvalid, "The message is too long to be forwarded.").
-			WithHint("Copy it, and send it in parts.")
+			WithHint("Copy the text, and send it as several messages.")
 	case m.File != nil && m.File.State != chat.FileHere: // the target room can fetch the file only from this node
 		s.cache.Fetch(r, row.ID.Origin.Device, row.Line.File)
 		return chat.Errorf(chat.CodeNotFound, "%s is not on this computer yet.", m.File.Name).
-			WithHint("It is being fetched. Forward it when it is here.")
+			WithHint("The file is being downloaded. Forward it when the download is complete.")
 	case m.File != nil:
 		p.File = new(*s.history.FileOf(ctx, r, &row))
 		// Forwarded pictures form a new album, separate from the original.

@@ -14,9 +14,12 @@ func checkLinkPreview(d *chat.Draft) error {
 	switch p := d.LinkPreview; {
 	case p == nil:
 	case d.Kind.Changes() || d.File != "" || !slices.Contains(weblink.In(d.Text), p.URL):
-		return chat.Errorf(chat.CodeInvalid, "A link preview needs a new message without a file, whose text has the link.")
+		return chat.Errorf(chat.CodeInvalid,
+			"A link preview can only be added to a new message that contains the link and has no file.")
 	case !entrytext.IsLinkPreview(p):
-		return chat.Errorf(chat.CodeInvalid, "A link preview has a title of 1 to %d bytes, a description of at most %d, and a picture like a profile picture.",
+		return chat.Errorf(chat.CodeInvalid,
+			"A link preview must have a title of 1 to %d bytes and a description of at most %d bytes. "+
+				"Its picture has the same limits as a profile picture.",
 			chat.MaxPreviewTitle, chat.MaxPreviewDescription)
 	}
 	return nil

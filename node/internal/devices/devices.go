@@ -163,7 +163,7 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 		return "", replica.ErrUnlinked
 	}
 	if len(ds.Book().Linked()) >= chat.MaxDevices {
-		return "", chat.Errorf(chat.CodeBusy, "You have %d devices already.", chat.MaxDevices).
+		return "", chat.Errorf(chat.CodeBusy, "You have reached the limit of %d devices.", chat.MaxDevices).
 			WithHint("Remove one first.")
 	}
 	name, err := ds.people.Person(ctx, username)
@@ -174,8 +174,8 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 		return "", err
 	}
 	if name != ds.people.Chosen() {
-		return "", chat.Errorf(chat.CodeForbidden, "This is a device of %s, not of %s.", ds.people.Chosen(), name).
-			WithHint("Only its own person can link it with others.")
+		return "", chat.Errorf(chat.CodeForbidden, "This device belongs to %s, not to %s.", ds.people.Chosen(), name).
+			WithHint("Only the owner of a device can link it to other devices.")
 	}
 	ds.host.Net.AwaitPorts(ctx)
 	code := invite.Device{
@@ -201,8 +201,8 @@ func (ds *Devices) chooseOwner(ctx context.Context, name string, explicit bool) 
 	names := ds.people.Names()
 	isFirstUser := len(names) == 0 && explicit
 	if !isFirstUser && !slices.Contains(names, name) {
-		return chat.Errorf(chat.CodeInvalid, "This node does not know whose device it is.").
-			WithHint("Say so with --username %s.", cmp.Or(strings.Join(names, " or "), "NAME"))
+		return chat.Errorf(chat.CodeInvalid, "The owner of this node is not known.").
+			WithHint("Specify the owner with --username %s.", cmp.Or(strings.Join(names, " or "), "NAME"))
 	}
 	return ds.node.SetUsername(ctx, name)
 }
@@ -247,16 +247,17 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	inUse := func(r *replica.Room) bool { return !r.IsArchive() && !r.View().Removed }
 	switch {
 	case code.Node.Device == ds.host.Device:
-		return chat.Errorf(chat.CodeInvalid, "This device has made the code itself.").
-			WithHint("Enter it on the new device.")
+		return chat.Errorf(chat.CodeInvalid, "This link code was created on this device.").
+			WithHint("Enter the code on the new device.")
 	case len(ds.Book()) > 0 && ds.Removed():
 		return replica.ErrUnlinked
 	case len(ds.Book().Linked()) > 1:
-		return chat.Errorf(chat.CodeConflict, "This is a linked device of %s already.", ds.people.Chosen()).
-			WithHint("Remove it on one of the others first.")
+		return chat.Errorf(chat.CodeConflict,
+			"This device is already linked to other devices of %s.", ds.people.Chosen()).
+			WithHint("First remove this device, using one of the other linked devices.")
 	case slices.ContainsFunc(ds.rooms.Readable(ctx), inUse):
-		return chat.Errorf(chat.CodeConflict, "Only a device that is in no room can be linked.").
-			WithHint("Leave its rooms first, or start with another --data directory.")
+		return chat.Errorf(chat.CodeConflict, "A device can only be linked if it is not in any room.").
+			WithHint("Leave all rooms on this device first, or start with a different --data directory.")
 	}
 	ds.setLinking(&code)
 	defer ds.setLinking(nil)
@@ -285,13 +286,13 @@ func (ds *Devices) requestLink(ctx context.Context, code invite.Device) (wire.De
 	switch {
 	case err != nil || reply.Refused == wire.RefusedBusy:
 		ds.host.Log.Debug("could not link", "err", err)
-		return reply, chat.Errorf(chat.CodeNotFound, "Your other device does not answer.").
-			WithHint("Leave Tertulia running there, and put both on the same network.")
+		return reply, chat.Errorf(chat.CodeNotFound, "Your other device is not responding.").
+			WithHint("Keep Tertulia running on the other device, and connect both devices to the same network.")
 	case reply.Refused == wire.RefusedRemoved:
 		return reply, replica.ErrUnlinked
 	case reply.Refused != "":
-		return reply, chat.Errorf(chat.CodeExpired, "This link code was used already, or is too old.").
-			WithHint("Make a new one on your other device.")
+		return reply, chat.Errorf(chat.CodeExpired, "This link code has already been used, or has expired.").
+			WithHint("Create a new link code on your other device.")
 	}
 	return reply, nil
 }
@@ -304,21 +305,22 @@ func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
 	switch {
 	case len(found) > 1:
 		return chat.Errorf(chat.CodeAmbiguous, "%d of your devices are called %q.", len(found), device).
-			WithHint("Name one by its peer id: `tertulia devices --json`.")
+			WithHint("Specify the device by its peer id; see `tertulia devices --json`.")
 	case len(found) == 0 && (device == ds.host.NodeID || device == ds.host.PeerID()):
-		return chat.Errorf(chat.CodeInvalid, "A device does not remove itself.").
-			WithHint("Remove it on one of your other devices.")
+		return chat.Errorf(chat.CodeInvalid, "You cannot remove the device that you are using.").
+			WithHint("Use one of your other devices to remove this one.")
 	case len(found) == 0:
-		return chat.Errorf(chat.CodeNotFound, "You have no device %q.", device).
-			WithHint("`tertulia devices` lists them.")
+		return chat.Errorf(chat.CodeNotFound, "You have no device called %q.", device).
+			WithHint("`tertulia devices` lists your devices.")
 	}
 	if err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Remove(found[0].Key, now) }); err != nil {
 		return err
 	}
 	if _, given := ds.Book().Consent(found[0].Key, ds.host.Device); !given {
-		return chat.Errorf(chat.CodeForbidden, "%s is unlinked, but still in your rooms: it has never met this device.",
+		return chat.Errorf(chat.CodeForbidden,
+			"%s has been unlinked, but is still in your rooms, because it has never connected to this device.",
 			naming.Shown(found[0].Name, "?")).
-			WithHint("Start the device that linked it, or have an administrator remove it.")
+			WithHint("Start the device that linked it, or ask an administrator to remove it.")
 	}
 	return ds.expelRemoved(ctx)
 }

@@ -79,9 +79,10 @@ func (ds *Conversations) Prepare(ctx context.Context, username string, other reg
 	homes := ds.rooms.DevicesOf(other.Key)
 	delete(homes, ds.host.Device)
 	if len(homes) == 0 {
-		return chat.Errorf(chat.CodeForbidden, "%s writes at the computer of somebody else, who could read along.",
+		return chat.Errorf(chat.CodeForbidden,
+			"%s uses somebody else's computer, whose owner could read your direct messages.",
 			other.Name).
-			WithHint("Direct messages need a node on each side.")
+			WithHint("For direct messages, each person needs their own node.")
 	}
 	return ds.node.JoinUser(ctx, other.Room.ID.String(), username)
 }

@@ -170,7 +170,8 @@ func ModeOf(o chat.Order) (ordering.Mode, error) {
 	case chat.Leader:
 		return ordering.Leader, nil
 	}
-	return 0, chat.Errorf(chat.CodeInvalid, "There is no order %q.", o).WithHint("A room's order is lamport or leader.")
+	return 0, chat.Errorf(chat.CodeInvalid,
+		"%q is not a valid ordering mode.", o).WithHint("A room's ordering mode must be lamport or leader.")
 }
 
 // RulesOf returns the rules that are on in a room.

@@ -136,7 +136,7 @@ func (r wholeReader) Read(b []byte) (int, error) {
 	}
 	n, err := r.from.Read(b)
 	if errors.Is(err, io.ErrUnexpectedEOF) {
-		err = chat.Errorf(chat.CodeInvalid, "The file broke off before its end.").WithHint("Send it again.")
+		err = chat.Errorf(chat.CodeInvalid, "The file was only partly received.").WithHint("Send the file again.")
 	}
 	return n, err
 }

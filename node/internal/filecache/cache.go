@@ -256,7 +256,8 @@ func (c *Cache) FileFrom(d *chat.Draft) (*ordering.File, error) {
 			return f, nil
 		}
 	}
-	return nil, chat.Errorf(chat.CodeNotFound, "The file of the message is not on this node.").WithHint("Add it again.")
+	return nil, chat.Errorf(chat.CodeNotFound,
+		"The attached file is not stored on this node.").WithHint("Attach the file again.")
 }
 
 // Cancel stops a download and deletes the partial file. A complete file is kept.

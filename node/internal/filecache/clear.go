@@ -45,7 +45,8 @@ func (c *Cache) ClearRoom(ctx context.Context, r *replica.Room, only *ordering.F
 // SetFileLimits saves the age and size limits for stored files, and evicts the files that exceed them.
 func (c *Cache) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error) {
 	if l.Days < 0 || l.Bytes < 0 {
-		return chat.Cleared{}, chat.Errorf(chat.CodeInvalid, "A limit is a number of days or bytes, or 0 for none.")
+		return chat.Cleared{}, chat.Errorf(chat.CodeInvalid,
+			"A limit must be a positive number of days or bytes, or 0 for no limit.")
 	}
 	b, err := json.Marshal(l)
 	if err == nil {

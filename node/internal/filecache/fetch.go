@@ -29,8 +29,8 @@ const (
 	spareDisk          = 32 << 20 // bytes of disk space reserved for messages
 )
 
-var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.").
-	WithHint("Free some space, and ask for the file again.")
+var errNoSpace = chat.Errorf(chat.CodeDisk, "There is not enough disk space for the file.").
+	WithHint("Free some space, and download the file again.")
 
 // Fetch is the download of one file.
 type Fetch struct {
@@ -95,7 +95,8 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 		err := c.download(ctx, x)
 		switch {
 		case wanted.Err() != nil:
-			x.err = chat.Errorf(chat.CodeNotFound, "The download was cancelled, or its message was deleted or has disappeared.")
+			x.err = chat.Errorf(chat.CodeNotFound,
+				"The download was cancelled, or the message with the file was deleted or has disappeared.")
 		case ctx.Err() != nil:
 			x.err = host.ErrStopping
 		case err != nil:
@@ -141,11 +142,12 @@ func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
 	case errors.Is(err, errNoSpace) || storage.IsFull(err):
 		return chat.FileDiskFull, errNoSpace
 	case errors.Is(err, files.ErrSize) || errors.Is(err, files.ErrTooLarge):
-		return chat.FileInvalid, chat.Errorf(chat.CodeNotFound, "The file is not what its message says.").
-			WithHint("Ask its sender to send it again.")
+		return chat.FileInvalid, chat.Errorf(chat.CodeNotFound,
+			"The file's size is invalid, or does not match the size stated in the message.").
+			WithHint("Ask the sender to send the file again.")
 	}
-	return chat.FileDisk, chat.Errorf(chat.CodeDisk, "The disk does not take the file.").WithCause(err).
-		WithHint("Look at the disk and the permissions of %s.", c.host.Dir)
+	return chat.FileDisk, chat.Errorf(chat.CodeDisk, "The file cannot be written to the disk.").WithCause(err).
+		WithHint("Check the disk and the permissions of %s.", c.host.Dir)
 }
 
 // download downloads a file, retrying with backoff until it is complete, all claims have failed or ctx is done.

@@ -24,7 +24,7 @@ func (c *Cache) Read(ctx context.Context, r *replica.Room, row *storage.Row, w i
 	}
 	f, err := c.Store.Read(files.ID(row.Line.File.ID))
 	if err != nil {
-		return chat.Errorf(chat.CodeBusy, "Too many files are fetched already.").WithHint("Try again in a moment.")
+		return chat.Errorf(chat.CodeBusy, "Too many files are being downloaded.").WithHint("Try again in a moment.")
 	}
 	defer f.Close()
 	if err = f.WriteRest(w, row.Line.File.Key, written); err == nil {

@@ -25,7 +25,9 @@ func (h *History) Hide(ctx context.Context, ref string, ids []string) error {
 		case err != nil:
 			return err
 		case row.Line.Changes:
-			return chat.Errorf(chat.CodeInvalid, "%s only changes another message.", id).WithHint("Name that message.")
+			return chat.Errorf(chat.CodeInvalid,
+				"%s is a change to another message, so it cannot be deleted separately.", id).WithHint(
+				"Specify the original message.")
 		case row.Arrival == 0: // a preview
 			return r.WhyClosed(ctx)
 		}

@@ -68,7 +68,8 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 		return chat.Page{}, err
 	}
 	if q.Limit < 0 || q.Limit > chat.MaxPage {
-		return chat.Page{}, chat.Errorf(chat.CodeInvalid, "A page has 1 to %d messages.", chat.MaxPage)
+		return chat.Page{}, chat.Errorf(chat.CodeInvalid,
+			"The page size must be between 1 and %d messages.", chat.MaxPage)
 	}
 	sq := storage.Query{Limit: cmp.Or(q.Limit, 100), At: q.At}
 	sq.Before, err = PositionBytes(q.Before)
@@ -166,7 +167,7 @@ func PositionBytes(s string) ([]byte, error) {
 	}
 	b, err := hex.DecodeString(s)
 	if err != nil || !storage.IsPlace(b) {
-		return nil, chat.Errorf(chat.CodeInvalid, "%q is not a position in a room.", s)
+		return nil, chat.Errorf(chat.CodeInvalid, "%q is not a valid position in a room.", s)
 	}
 	return b, nil
 }
@@ -190,7 +191,7 @@ func (h *History) FileIn(ctx context.Context, ref, id string) (*replica.Room, st
 	case m.Deleted():
 		err = chat.ErrDeleted
 	case m.File == nil:
-		err = chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
+		err = chat.Errorf(chat.CodeNotFound, "This message has no attached file.")
 	}
 	return r, row, err
 }

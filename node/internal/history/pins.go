@@ -36,7 +36,7 @@ func (h *History) Pinned(ctx context.Context, r *replica.Room) (pins []chat.Mess
 func (h *History) MayPin(ctx context.Context, r *replica.Room, adds, admin bool) error {
 	v := r.View()
 	if v.Pinners() != nil && !admin {
-		return chat.Errorf(chat.CodeForbidden, "In %s, only administrators pin messages.", v.Meta.Name).
+		return chat.Errorf(chat.CodeForbidden, "In %s, only administrators can pin messages.", v.Meta.Name).
 			WithHint("Ask %s.", strings.Join(v.Admins(), " or "))
 	}
 	if !adds {
@@ -44,8 +44,8 @@ func (h *History) MayPin(ctx context.Context, r *replica.Room, adds, admin bool)
 	}
 	pins, err := h.Pinned(ctx, r)
 	if len(pins) >= chat.MaxPins {
-		return chat.Errorf(chat.CodeInvalid, "%d messages are pinned already.", chat.MaxPins).
-			WithHint("Unpin one first.")
+		return chat.Errorf(chat.CodeInvalid, "The limit of %d pinned messages has been reached.", chat.MaxPins).
+			WithHint("Unpin a message first.")
 	}
 	return err
 }

@@ -25,7 +25,7 @@ func (h *History) Portrait(ctx context.Context, person string) ([]byte, error) {
 	}
 	i := slices.IndexFunc(shown, func(p storage.Portrait) bool { return hex.EncodeToString(p.Person[:8]) == person })
 	if i < 0 {
-		return nil, chat.Errorf(chat.CodeNotFound, "There is no profile picture of %q.", person)
+		return nil, chat.Errorf(chat.CodeNotFound, "%q has no profile picture.", person)
 	}
 	p, err := h.host.Store.Portrait(ctx, shown[i].Person)
 	return p.Picture, err

@@ -42,7 +42,7 @@ func (h *History) countReplies(
 func (h *History) repliedTo(ctx context.Context, r *replica.Room, list string) (ids []ordering.EntryID, err error) {
 	for id := range strings.SplitSeq(list, " ") {
 		if len(ids) == chat.MaxAlbum {
-			return nil, chat.Errorf(chat.CodeInvalid, "The replies to at most %d messages can be listed together.",
+			return nil, chat.Errorf(chat.CodeInvalid, "Replies can be listed for at most %d messages at once.",
 				chat.MaxAlbum)
 		}
 		row, err := h.Row(ctx, r, id)

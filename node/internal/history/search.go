@@ -34,7 +34,7 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 	}
 	if q.ReplyTo != "" {
 		if q.Room == "" {
-			return nil, chat.Errorf(chat.CodeInvalid, "A search for replies must say where to search.")
+			return nil, chat.Errorf(chat.CodeInvalid, "To search for replies, specify the conversation to search in.")
 		}
 		filter.RepliesTo, err = h.repliedTo(ctx, s.rooms[0], q.ReplyTo)
 		if err != nil {
@@ -203,7 +203,7 @@ func (h *History) personsCalled(ctx context.Context, rooms []*replica.Room, name
 		return similar, nil
 	}
 	return nil, chat.Errorf(chat.CodeNotFound, "Nobody here is called %q.", name).
-		WithHint("Write the name that the person has now, or its beginning.")
+		WithHint("Enter the person's current name, or the beginning of it.")
 }
 
 func (h *History) writersOf(ctx context.Context, r *replica.Room) ([]storage.Author, error) {

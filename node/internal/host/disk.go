@@ -31,8 +31,8 @@ func (h *diskHealth) SetError(err error) {
 	if !ok {
 		e = &chat.Error{
 			Code:    chat.CodeDisk,
-			Message: "The disk takes no writes",
-			Hint:    "Free some space or check the disk, then send again what was refused. No restart is needed.",
+			Message: "The disk is not writable",
+			Hint:    "Free some space or check the disk, then resend the messages that failed. No restart is needed.",
 			Err:     err,
 		}
 	}
@@ -56,7 +56,7 @@ func (h *diskHealth) DiskError() error {
 	if e := h.diskState.Load(); e != nil {
 		return e
 	}
-	return chat.Errorf(chat.CodeDisk, "The disk takes no writes.").WithHint("Try again in a moment.")
+	return chat.Errorf(chat.CodeDisk, "The disk is not writable.").WithHint("Try again in a moment.")
 }
 
 // DiskFails reports whether the last write has failed.

@@ -135,4 +135,4 @@ func (h *Host) HasDeleted(ctx context.Context, room ordering.RoomID) bool {
 const Day = 24 * time.Hour
 
 // ErrStopping is returned by calls made while the node shuts down.
-var ErrStopping = chat.Errorf(chat.CodeUnreachable, "The node is stopping.").WithHint("Start it again.")
+var ErrStopping = chat.Errorf(chat.CodeUnreachable, "The node is stopping.").WithHint("Start Tertulia again.")

@@ -101,7 +101,7 @@ func loadNodeID(ctx context.Context, want string, s *storage.Store) (string, err
 	}
 	if len(kept) > 0 && string(kept) != want {
 		return "", chat.Errorf(chat.CodeInvalid, "This directory belongs to the node %q, not %q.", kept, want).
-			WithHint("Leave out --node-id, or take another --data directory for another node.")
+			WithHint("Omit --node-id, or use a different --data directory for the new node.")
 	}
 	return want, s.Put(ctx, settingNodeID, []byte(want))
 }
@@ -141,17 +141,19 @@ func ReadSeed(path string, data datakey.Key, known []byte, first bool) (seed []b
 		seed, err = data.Open(b)
 	}
 	if err != nil || len(seed) != ed25519.SeedSize {
-		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is damaged, or of another directory.", path).
+		return nil, false, chat.Errorf(chat.CodeDisk,
+			"The device key %s is damaged, or belongs to another data directory.", path).
 			WithHint(restoreKey)
 	}
 	if known != nil && !bytes.Equal(known, ed25519.NewKeyFromSeed(seed).Public().(ed25519.PublicKey)) {
-		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is of another directory.", path).
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s belongs to another data directory.", path).
 			WithHint(restoreKey)
 	}
 	return seed, sealed, nil
 }
 
-const restoreKey = "Restore the file from a backup. Without it this device cannot go on as the same member; with another --data directory it can join anew."
+const restoreKey = "Restore the file from a backup. Without the key, this device cannot continue as the same member, " +
+	"but it can join as a new member with a different --data directory."
 
 func saveKey(path string, data datakey.Key, seed []byte) (ed25519.PrivateKey, error) {
 	if err := atomic.WriteFile(path, bytes.NewReader(data.Seal(seed))); err != nil {

@@ -42,8 +42,8 @@ func (m *Mailbox) NewLink(ctx context.Context, label string) (made chat.MailboxL
 		return made, err
 	}
 	if len(all) >= maxLinks {
-		return made, chat.Errorf(chat.CodeInvalid, "This mailbox has %d links already.", maxLinks).
-			WithHint("Revoke one first.")
+		return made, chat.Errorf(chat.CodeInvalid, "This mailbox has reached its limit of %d links.", maxLinks).
+			WithHint("Revoke a link first.")
 	}
 	l := newLink(label, m.host.Now())
 	if err := m.put(ctx, host.SettingMailboxLink+l.ID, l); err != nil {

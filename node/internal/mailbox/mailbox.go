@@ -71,8 +71,8 @@ func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 	}
 	rooms, err := s.Rooms(ctx)
 	if err == nil && len(rooms) > 0 {
-		err = chat.Errorf(chat.CodeInvalid, "A mailbox is a member of no room, and this data directory has rooms.").
-			WithHint("Name another directory with --data.")
+		err = chat.Errorf(chat.CodeInvalid, "This data directory contains rooms, so it cannot be used for a mailbox.").
+			WithHint("Use a different data directory with --data.")
 	}
 	if err != nil {
 		return false, err

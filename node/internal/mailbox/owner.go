@@ -78,7 +78,7 @@ func votes(v *roomview.View, d ordering.DeviceKey) bool {
 // SetLimits applies the nonzero fields of l to one room, or to the defaults if room is empty.
 func (m *Mailbox) SetLimits(ctx context.Context, room string, l chat.MailboxLimits) error {
 	if l.Bytes < 0 {
-		return chat.Errorf(chat.CodeInvalid, "A quota is a number of bytes above 0.")
+		return chat.Errorf(chat.CodeInvalid, "The quota must be greater than 0 bytes.")
 	}
 	m.rooms.Entering.Lock()
 	defer m.rooms.Entering.Unlock()
@@ -116,8 +116,8 @@ func (m *Mailbox) DropRoom(ctx context.Context, room string) error {
 func (m *Mailbox) find(ref string) (*replica.Room, error) {
 	r, err := registry.FindAmong(m.rooms.All(), ref)
 	if ref == "" || chat.CodeOf(err) == chat.CodeNotFound {
-		return nil, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).
-			WithHint("`tertulia status` lists its rooms.")
+		return nil, chat.Errorf(chat.CodeNotFound, "This mailbox does not store a room %q.", ref).
+			WithHint("`tertulia status` lists the mailbox's rooms.")
 	}
 	return r, err
 }

@@ -70,7 +70,8 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	v := r.View()
 	d := l.Node.Device
 	if !v.IsMailbox(d) && len(v.Room.Mailboxes) >= chat.MaxMailboxes {
-		return chat.Errorf(chat.CodeInvalid, "%s has %d mailboxes already.", v.Meta.Name, chat.MaxMailboxes).
+		return chat.Errorf(chat.CodeInvalid,
+			"%s has reached the limit of %d mailboxes.", v.Meta.Name, chat.MaxMailboxes).
 			WithHint("Remove one first.")
 	}
 	genesis, err := r.GenesisRun(ctx)
@@ -109,15 +110,18 @@ func explain(err error, name string) error {
 	switch refusal, answered := errors.AsType[mailbox.Refusal](err); {
 	case !answered:
 		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot be reached.", name).WithCause(err).
-			WithHint("Check that it runs, and that its port is open. If it has moved, ask its owner for the new link.")
+			WithHint(
+				"Check that the mailbox is running and that its port is open. " +
+					"If it has moved, ask its owner for the new link.")
 	case refusal == mailbox.NoPlace:
-		return chat.Errorf(chat.CodeBusy, "The mailbox %s has no place for another room.", name).
-			WithHint("Ask its owner.")
+		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot accept any more rooms.", name).
+			WithHint("Contact the mailbox's owner.")
 	case refusal == mailbox.UnknownLink:
-		return chat.Errorf(chat.CodeForbidden, "The mailbox %s does not accept this link any more.", name).
-			WithHint("Ask its owner for a new one.")
+		return chat.Errorf(chat.CodeForbidden, "The mailbox %s no longer accepts this link.", name).
+			WithHint("Ask the mailbox's owner for a new link.")
 	}
-	return chat.Errorf(chat.CodeBusy, "The mailbox %s has refused.", name).WithCause(err).WithHint("Ask its owner.")
+	return chat.Errorf(chat.CodeBusy,
+		"The mailbox %s refused the request.", name).WithCause(err).WithHint("Contact the mailbox's owner.")
 }
 
 // Find returns the room's mailbox with the given name or peer ID.

@@ -40,7 +40,9 @@ func (c *Client) AllKnowSettling(r *replica.Room) error {
 	slices.Sort(names)
 	outdated := strings.Join(slices.Compact(names), ", ")
 	return chat.Errorf(chat.CodeConflict, "These members have to update Tertulia first: %s.", outdated).
-		WithHint("Until they do, their messages may not become final for them. To go on anyway, add --force.")
+		WithHint(
+			"Until they update, their messages may not become final on their computers. " +
+				"To continue anyway, add --force.")
 }
 
 // Use adds a mailbox to a room and, if settle is set, makes it a designated voter. For a member without that
@@ -78,7 +80,9 @@ func (c *Client) MaySettle(r *replica.Room, d ordering.DeviceKey, force bool) er
 	case err != nil || slices.Contains(v.Settlers, d):
 		return err
 	case len(v.Settlers) >= chat.MaxSettlers:
-		return chat.Errorf(chat.CodeInvalid, "The votes of %s lie with %d computers already.", v.Meta.Name, chat.MaxSettlers)
+		return chat.Errorf(chat.CodeInvalid,
+			"The message order of %s is already settled by %d computers, which "+
+				"is the limit.", v.Meta.Name, chat.MaxSettlers)
 	case force:
 		return nil
 	}

@@ -99,7 +99,7 @@ func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
 	return p.edit(ctx, func(l *list) error {
 		same := func(old choice) bool { return old.device() == c.device() }
 		if used := l.used(); !c.Removed && len(used) >= chat.MaxMailboxes && !slices.ContainsFunc(used, same) {
-			return chat.Errorf(chat.CodeInvalid, "You have %d mailboxes already.", chat.MaxMailboxes).
+			return chat.Errorf(chat.CodeInvalid, "You have reached the limit of %d mailboxes.", chat.MaxMailboxes).
 				WithHint("Remove one first.")
 		}
 		c.Link = c.at.String()
@@ -123,7 +123,7 @@ func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
 func (p *Personal) Add(ctx context.Context, l invite.Mailbox, settle, force bool) (chat.Mailbox, error) {
 	h := p.client.host
 	if h.Mailbox {
-		return chat.Mailbox{}, chat.Errorf(chat.CodeInvalid, "A mailbox has no mailboxes of its own.")
+		return chat.Mailbox{}, chat.Errorf(chat.CodeInvalid, "A mailbox cannot use other mailboxes.")
 	}
 	checksVersions := settle && !force
 	for _, r := range p.client.rooms.All() {
@@ -185,8 +185,8 @@ func (p *Personal) Settle(ctx context.Context, o chat.SettleOptions) error {
 func (p *Personal) change(ctx context.Context, name string, edit func(*choice)) error {
 	c, found := p.find(name)
 	if !found {
-		return chat.Errorf(chat.CodeNotFound, "You have no mailbox %q.", name).
-			WithHint("`tertulia mailbox list` lists them.")
+		return chat.Errorf(chat.CodeNotFound, "You have no mailbox called %q.", name).
+			WithHint("`tertulia mailbox list` lists the mailboxes.")
 	}
 	edit(&c)
 	return p.choose(ctx, c, true)

@@ -44,14 +44,15 @@ type Builder struct {
 var (
 	errNotFinal = chat.Errorf(chat.CodeInvalid, "The order of the last messages is not final yet.").
 			WithHint("Try again in a moment.")
-	errNotHere = chat.Errorf(chat.CodeInvalid, "This computer does not have all messages of these minutes yet.").
-			WithHint("Try again in a moment.")
-	errTooLong = chat.Errorf(chat.CodeInvalid, "That is too much for one set of minutes.").
-			WithHint("Begin them with a later message.")
-	errArchive = chat.Errorf(chat.CodeInvalid, "An archive lacks the evidence for minutes.").
-			WithHint("Ask a member for the saved page.")
-	errDiffer = chat.Errorf(chat.CodeInvalid, "These minutes do not agree with the history on this computer.").
-			WithHint("Ask for new minutes.")
+	errNotHere = chat.Errorf(chat.CodeInvalid,
+		"This computer has not yet received all the messages that these minutes cover.").
+		WithHint("Try again in a moment.")
+	errTooLong = chat.Errorf(chat.CodeInvalid, "There is too much content for one set of minutes.").
+			WithHint("Start the minutes at a later message.")
+	errArchive = chat.Errorf(chat.CodeInvalid, "An archive does not contain the signed evidence that minutes require.").
+			WithHint("Ask a member for the saved file of the minutes.")
+	errDiffer = chat.Errorf(chat.CodeInvalid, "These minutes do not match the history on this computer.").
+			WithHint("Ask for the minutes to be drawn up again.")
 )
 
 // DrawUp fills in the range, version and digest of a new minutes card. first and last are message IDs; see
@@ -114,7 +115,7 @@ func (c *Builder) settleRange(ctx context.Context, s *card.MinutesRange, first, 
 		return err
 	}
 	if s.First > s.Last {
-		return chat.Errorf(chat.CodeInvalid, "The minutes would end before they begin.")
+		return chat.Errorf(chat.CodeInvalid, "The last message of the minutes must not come before the first.")
 	}
 	return c.extendToPolls(ctx, s)
 }
@@ -130,9 +131,13 @@ func (c *Builder) notFinal() error {
 	case w.Restored, !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):
 		return errNotFinal
 	case w.Enough > 0 && w.Enough < len(w.Members):
-		return errNotFinal.WithHint("It waits for %d of these to be online: %s. Until then, minutes can end with an earlier message.", w.Enough, names)
+		return errNotFinal.WithHint(
+			"The order becomes final when %d of these members are online: %s. "+
+				"Until then, you can end the minutes at an earlier message.", w.Enough, names)
 	default:
-		return errNotFinal.WithHint("It waits for %s to be online. Until then, minutes can end with an earlier message.", names)
+		return errNotFinal.WithHint(
+			"The order becomes final when these members are online: %s. "+
+				"Until then, you can end the minutes at an earlier message.", names)
 	}
 }
 
@@ -179,8 +184,8 @@ func (c *Builder) beginning(ctx context.Context, id string) (uint64, error) {
 	case err != nil:
 		return 0, err
 	case len(rows) == 0 || rows[0].WallMS < today.UnixMilli():
-		return 0, chat.Errorf(chat.CodeInvalid, "Nothing was said today.").
-			WithHint("Choose the message with which the minutes begin.")
+		return 0, chat.Errorf(chat.CodeInvalid, "There are no messages from today.").
+			WithHint("Choose the first message that the minutes should cover.")
 	case rows[0].Index == 0:
 		return 0, c.notFinal()
 	}
@@ -243,8 +248,9 @@ func (c *Builder) finals(ctx context.Context, first, last uint64) (rows []storag
 func (c *Builder) Check(ctx context.Context, id string) error {
 	m, err := c.read(ctx, id, false)
 	if err == nil && m.Uncounted > 0 {
-		return chat.Errorf(chat.CodeInvalid, "These minutes leave out a vote, because an earlier version of Tertulia has drawn them up.").
-			WithHint("Ask for new minutes.")
+		return chat.Errorf(chat.CodeInvalid,
+			"These minutes are missing a vote, because they were drawn up by an older version of Tertulia.").
+			WithHint("Ask for the minutes to be drawn up again.")
 	}
 	return err
 }
@@ -252,7 +258,7 @@ func (c *Builder) Check(ctx context.Context, id string) error {
 // Write writes the minutes of a card, or nothing if they differ from the local history.
 func (c *Builder) Write(ctx context.Context, id string, form chat.MinutesForm, w io.Writer) error {
 	if form != chat.MinutesPage && form != chat.MinutesText && form != chat.MinutesBlocks {
-		return chat.Errorf(chat.CodeInvalid, "Minutes are written as html or as text.")
+		return chat.Errorf(chat.CodeInvalid, "The format of the minutes must be html or text.")
 	}
 	m, err := c.read(ctx, id, form == chat.MinutesPage)
 	if err != nil {
@@ -287,11 +293,11 @@ func (c *Builder) read(ctx context.Context, id string, offices bool) (*minutes.M
 	case err != nil:
 		return nil, err
 	case o.Type != chat.CardMinutes:
-		return nil, chat.Errorf(chat.CodeInvalid, "This message is no minutes.")
+		return nil, chat.Errorf(chat.CodeInvalid, "This message does not contain minutes.")
 	case c.Room.IsArchive():
 		return nil, errArchive
 	case o.Stretch.Version > minutes.Version:
-		return nil, chat.Errorf(chat.CodeInvalid, "A later version of Tertulia has drawn up these minutes.")
+		return nil, chat.Errorf(chat.CodeInvalid, "These minutes were drawn up by a newer version of Tertulia.")
 	}
 	f, err := c.gather(ctx, o.Stretch)
 	if err != nil {

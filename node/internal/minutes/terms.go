@@ -155,15 +155,16 @@ func checkSize(o *card.Opening) error {
 	for _, item := range o.Terms.Agenda {
 		notes += len(item.Note)
 	}
-	err := chat.Errorf(chat.CodeInvalid, "The agenda, its notes and the roll are %d bytes too long for minutes.",
+	err := chat.Errorf(chat.CodeInvalid,
+		"The agenda, its notes and the voter roll exceed the size limit for minutes by %d bytes.",
 		excess)
 	if notes < excess {
-		return err.WithHint("Shorten the notes, the items of the agenda, and the names on the roll.")
+		return err.WithHint("Shorten the notes, the agenda items, and the names on the voter roll.")
 	}
 	longest := slices.MaxFunc(o.Terms.Agenda, func(a, b card.AgendaItem) int {
 		return cmp.Compare(len(a.Note), len(b.Note))
 	})
-	return err.WithHint("Shorten the notes. The longest is that of %q.", longest.Topic)
+	return err.WithHint("Shorten the notes. The longest note is on the item %q.", longest.Topic)
 }
 
 // omitConversation removes the plaintext of all messages and edits. It returns the people who are then left without a name,

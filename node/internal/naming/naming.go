@@ -28,13 +28,13 @@ func Clean(what, name string) (string, error) {
 	switch {
 	case !utf8.ValidString(name), strings.ContainsFunc(name, invisible):
 		return "", chat.Errorf(chat.CodeInvalid, "%s has characters that cannot be shown.", what).
-			WithHint("Use letters, digits, spaces and signs.")
+			WithHint("Use only letters, digits, spaces and punctuation.")
 	case n == 0:
 		return "", chat.Errorf(chat.CodeInvalid, "%s is empty.", what).
 			WithHint("Enter 1 to %d characters.", chat.MaxNameRunes)
 	case n > chat.MaxNameRunes:
 		return "", chat.Errorf(chat.CodeInvalid, "%s has %d characters.", what, n).
-			WithHint("Enter at most %d.", chat.MaxNameRunes)
+			WithHint("Enter at most %d characters.", chat.MaxNameRunes)
 	}
 	return name, nil
 }
@@ -99,8 +99,9 @@ func TagOf(d ordering.DeviceKey, have ordering.Vector) string {
 func OfNode(text string) (string, error) {
 	name, err := Clean("The node id", text)
 	if err == nil && strings.Contains(name, "~") {
-		err = chat.Errorf(chat.CodeInvalid, "The node id %q has a ~, which marks members of one name.", name).
-			WithHint("Take a --node-id without it.")
+		err = chat.Errorf(chat.CodeInvalid,
+			"The node id %q must not contain ~, which is used to tell apart members with the same name.", name).
+			WithHint("Choose a --node-id without ~.")
 	}
 	return name, err
 }

@@ -83,7 +83,7 @@ func (p *Persons) ClientKey(ctx context.Context, username string) (ed25519.Priva
 		return g.Key, nil
 	case !g.Owner:
 		return nil, chat.Errorf(chat.CodeForbidden, "This attach link is for %s, not for %s.", g.Username, username).
-			WithHint("Leave out --username, or ask for a link for that name.")
+			WithHint("Omit --username, or ask for a link for that name.")
 	}
 	return p.keyFor(ctx, username, NewClientKey)
 }
@@ -115,8 +115,8 @@ func (p *Persons) keyFor(
 		return k, nil
 	}
 	if known >= maxClients {
-		return nil, chat.Errorf(chat.CodeBusy, "This node knows %d names already.", maxClients).
-			WithHint("Use one of them, or another node.")
+		return nil, chat.Errorf(chat.CodeBusy, "This node has reached its limit of %d usernames.", maxClients).
+			WithHint("Use an existing username, or another node.")
 	}
 	k = create()
 	if err := p.store.Put(ctx, host.SettingClient+username, k.Seed()); err != nil {

@@ -153,7 +153,8 @@ func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address,
 	case !host.IsOwner(ctx):
 		return nil, errGuest
 	case o.Mine == (o.Room != ""), o.Local && !o.Mine, o.Projector && o.Mine:
-		return nil, chat.Errorf(chat.CodeInvalid, "An address opens either one room or all of your own.")
+		return nil, chat.Errorf(chat.CodeInvalid,
+			"An address for phones must be either for one room or for all of your rooms.")
 	}
 	a := newAddress(b.host.Now())
 	a.Mine = o.Mine
@@ -185,8 +186,8 @@ func (b *addressBook) draft(ctx context.Context, o chat.PhoneOptions) (*address,
 // add starts listening for a new address and persists it. The caller must hold b.changing.
 func (b *addressBook) add(ctx context.Context, a *address) error {
 	if len(b.addresses) >= MaxAddresses {
-		return chat.Errorf(chat.CodeBusy, "This node has %d addresses for phones already.", MaxAddresses).
-			WithHint("Revoke those that nobody needs.")
+		return chat.Errorf(chat.CodeBusy, "This node has reached its limit of %d addresses for phones.", MaxAddresses).
+			WithHint("Revoke the ones that are no longer needed.")
 	}
 	all := append(slices.Clone(b.addresses), a)
 	text, err := json.Marshal(a)
@@ -243,8 +244,8 @@ func (b *addressBook) Revoke(ctx context.Context, id string) error {
 	b.refreshAddresses(ctx)
 	i := slices.IndexFunc(b.addresses, func(a *address) bool { return a.ID == id })
 	if i < 0 {
-		return chat.Errorf(chat.CodeNotFound, "There is no address %q for phones.", id).
-			WithHint("`tertulia phones list` lists them.")
+		return chat.Errorf(chat.CodeNotFound, "The address %q for phones was not found.", id).
+			WithHint("`tertulia phones list` lists the addresses.")
 	}
 	a := b.addresses[i]
 	if err := b.erase(ctx, a); err != nil {

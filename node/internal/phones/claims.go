@@ -34,12 +34,13 @@ const claimTTL = 10 * time.Minute
 
 // Errors that end a claim or a session.
 var (
-	errClaimExpired = chat.Errorf(chat.CodeInvalid, "The number was not confirmed in time.").
+	errClaimExpired = chat.Errorf(chat.CodeInvalid, "The number shown by this browser was not confirmed in time.").
 			WithHint("Enter your name to try again.")
 	errClaimRefused = chat.Errorf(chat.CodeInvalid, "An administrator has refused this request.").
-			WithHint("If you are that person, talk to them, and try again in ten minutes.")
+			WithHint("If you are that person, talk to an admin, and try again in ten minutes.")
 	// errMerged makes a page reconnect. It then receives the key of the person that it was merged into.
-	errMerged = chat.Errorf(chat.CodeBusy, "An administrator has merged this entry with another.")
+	errMerged = chat.Errorf(chat.CodeBusy,
+		"An administrator has merged your entry in the member list with another entry.")
 )
 
 // claim is the state of an ordering.Claim at the node that serves the browser.
@@ -156,20 +157,21 @@ func claimed(v *roomview.View, browser ordering.PersonKey, name string) (*roomvi
 	into, merged := v.MergedPeople.Into(browser)
 	switch p := v.Phones.Find(into); {
 	case merged && p == nil:
-		return nil, chat.Errorf(chat.CodeForbidden, "An administrator has merged this entry with your entry on a computer.").
+		return nil, chat.Errorf(chat.CodeForbidden,
+			"An administrator has merged your phone's entry in the member list with your computer's entry.").
 			WithHint("To write from this phone, choose “Use on my phone” in the settings of that computer.")
 	case p != nil && p.Removed():
 		return nil, roomview.ErrDismissed
 	case merged:
 		return p, nil
 	case p != nil:
-		return nil, chat.Errorf(chat.CodeInvalid, "This browser is already %s here.", p.Name).
-			WithHint("An administrator can merge two entries.")
+		return nil, chat.Errorf(chat.CodeInvalid, "This browser has already joined as %s.", p.Name).
+			WithHint("An administrator can merge two entries in the member list.")
 	}
 	if p := holderOf(v, name); p != nil {
 		return p, nil
 	}
-	return nil, chat.Errorf(chat.CodeInvalid, "Nobody on a phone has that name here.")
+	return nil, chat.Errorf(chat.CodeInvalid, "Nobody with that name has joined from a phone.")
 }
 
 // openClaim creates or resumes a browser's claim, and counts one more waiting page.
@@ -269,7 +271,7 @@ func (rm *room) settle(v *roomview.View, c *claim) {
 		c.err = errMerged
 		return
 	case personIsGone || browserHasJoined:
-		c.err = chat.Errorf(chat.CodeInvalid, "Nobody on a phone has that name here.")
+		c.err = chat.Errorf(chat.CodeInvalid, "Nobody with that name has joined from a phone.")
 		return
 	case confirmed:
 		c.status = chat.ClaimStatus{Name: p.Name}

@@ -162,7 +162,8 @@ func (cs *browserClaims) claimNumbered(
 	number := strings.Join(strings.Fields(strings.ReplaceAll(typed, "-", " ")), "")
 	found := slices.DeleteFunc(cs.claimsOn(v, person), func(c ordering.Claim) bool { return numberOf(c) != number })
 	if len(found) != 1 {
-		return ordering.Claim{}, chat.Errorf(chat.CodeNotFound, "No browser is waiting with this number.").
+		return ordering.Claim{}, chat.Errorf(chat.CodeNotFound,
+			"No browser is waiting to be confirmed with this number.").
 			WithHint("Check the number. If it is right, choose “That is me” again in the new browser.")
 	}
 	return found[0], nil
@@ -258,7 +259,8 @@ func (cs *browserClaims) confirmation(
 	isOtherDevice := func(d ordering.DeviceKey) bool { return d != cs.host.Device }
 	if key == nil && !slices.ContainsFunc(keyHolders(v, p), isOtherDevice) {
 		return nil, chat.Errorf(chat.CodeInvalid, "No member's computer stores the key of %s.", p.Name).
-			WithHint("Remove that entry, so that the person does not count twice when they join again.")
+			WithHint(
+				"Remove that person from the member list, so that they are not counted twice when they join again.")
 	}
 	return func(by string) []byte {
 		return ordering.Merge{
@@ -277,7 +279,7 @@ func (cs *browserClaims) RefuseClaim(ctx context.Context, room, person string) e
 	}
 	claims := cs.claimsOn(r.View(), p.Person)
 	if len(claims) == 0 {
-		return chat.Errorf(chat.CodeNotFound, "No browser asks to continue as %s.", p.Name)
+		return chat.Errorf(chat.CodeNotFound, "No browser is asking to continue as %s.", p.Name)
 	}
 	defer cs.reconcile()
 	for _, c := range claims {

@@ -43,14 +43,14 @@ func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) e
 	p.scheme = schemeOf(cfg.TLS)
 	p.public = strings.TrimRight(cfg.URL, "/")
 	if cfg.URL != "" && !isBase(p.public) {
-		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).
-			WithHint("Write it as https://chat.example.org.")
+		return chat.Errorf(chat.CodeInvalid, "%q is not a valid address for the web page.", cfg.URL).
+			WithHint("Use an address such as https://chat.example.org.")
 	}
 	name, digits, err := net.SplitHostPort(cmp.Or(cfg.Listen, ":"))
 	port, portErr := strconv.ParseUint(cmp.Or(digits, "0"), 10, 16)
 	if err != nil || portErr != nil {
-		return chat.Errorf(chat.CodeInvalid, "The page cannot be served at %q.", cfg.Listen).
-			WithHint("Write it as 192.168.1.7:8080, or as :8080 for all networks.")
+		return chat.Errorf(chat.CodeInvalid, "The web page cannot be served at %q.", cfg.Listen).
+			WithHint("Use an address such as 192.168.1.7:8080, or :8080 for all networks.")
 	}
 	switch ip, _ := netip.ParseAddr(name); {
 	case name == "localhost":
@@ -158,7 +158,7 @@ func (p *endpoint) listen(
 		p.port.Store(cmp.Or(kept, p.port.Load()))
 		addr := p.toBind(addresses)[0]
 		err = chat.Errorf(chat.CodeUnreachable, "The node cannot listen for phones on %s.", addr).WithCause(err).
-			WithHint("Another program may have the port, or the address is not this machine's.")
+			WithHint("Another program may be using the port, or the address does not belong to this computer.")
 	} else if p.port.Load() != kept {
 		err = store.Put(ctx, host.SettingPagePort, []byte(strconv.Itoa(int(p.port.Load()))))
 	}

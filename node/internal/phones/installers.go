@@ -49,8 +49,8 @@ func (o *installerOffer) OfferInstallers(ctx context.Context, folder string) (na
 			return nil, chat.Errorf(chat.CodeInvalid, "The folder %s cannot be read.", folder).WithCause(err)
 		}
 		if len(found) == 0 {
-			return nil, chat.Errorf(chat.CodeNotFound, "The folder %s has no installer of Tertulia.", folder).
-				WithHint("Put them there under the names that they were downloaded with.")
+			return nil, chat.Errorf(chat.CodeNotFound, "The folder %s contains no Tertulia installers.", folder).
+				WithHint("Put the downloaded installers in the folder without renaming them.")
 		}
 		for _, i := range found {
 			names = append(names, i.Name)

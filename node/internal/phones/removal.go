@@ -41,7 +41,7 @@ func (ds *decisions) Remove(
 		return err != nil, err
 	}
 	if !p.At(ds.host.Device) {
-		if err := v.RequireAdmin("remove others"); err != nil {
+		if err := v.RequireAdmin("remove other members"); err != nil {
 			return true, err
 		}
 	}
@@ -105,7 +105,7 @@ func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview
 		if len(ids) > 1 {
 			list := strings.Join(ids, ", ")
 			return nil, chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), who, list).
-				WithHint("Name one by the node id, or by the sender_id in `tertulia members --json`.")
+				WithHint("Specify the person by node id, or by the sender_id in `tertulia members --json`.")
 		}
 		return found, nil
 	}
@@ -121,12 +121,13 @@ func (ds *decisions) administered(ctx context.Context, room, who string) (*repli
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := r.View().RequireAdmin("decide who is the same person"); err != nil {
+	if err := r.View().RequireAdmin("confirm that two entries or browsers are the same person"); err != nil {
 		return nil, nil, err
 	}
 	p, err := phoneCalled(r.View(), who, nil)
 	if p == nil {
-		return nil, nil, cmp.Or[error](err, chat.Errorf(chat.CodeNotFound, "Nobody on a phone is called %q here.", who))
+		return nil, nil, cmp.Or[error](err, chat.Errorf(chat.CodeNotFound,
+			"Nobody called %q has joined from a phone.", who))
 	}
 	return r, p, nil
 }
@@ -147,9 +148,9 @@ func (ds *decisions) Merge(
 	case err != nil:
 		return err
 	case key == p.Person:
-		return chat.Errorf(chat.CodeInvalid, "Name two different entries.")
+		return chat.Errorf(chat.CodeInvalid, "An entry cannot be merged with itself.")
 	case len(v.MergedPeople) >= roomview.MaxMerges:
-		return chat.Errorf(chat.CodeInvalid, "This room has as many merged entries as it can have.")
+		return chat.Errorf(chat.CodeInvalid, "This room has reached its limit of merged member entries.")
 	}
 	if err := check(r, p.Person, key); err != nil {
 		return err

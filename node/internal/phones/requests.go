@@ -130,8 +130,9 @@ func (rs *joinRequests) ask(id ordering.RoomID, person ordering.PersonKey, name 
 			maps.DeleteFunc(rm.requests, func(_ ordering.PersonKey, q *request) bool { return q.pages == 0 })
 		}
 		if len(rm.requests) >= ordering.MaxAskers {
-			return nil, nil, chat.Errorf(chat.CodeBusy, "%d people are waiting to be let in already.", ordering.MaxAskers).
-				WithHint("Try again when they are in.")
+			return nil, nil, chat.Errorf(chat.CodeBusy,
+				"%d people are already waiting to be let in, which is the limit.", ordering.MaxAskers).
+				WithHint("Try again after they have been let in.")
 		}
 		rm.requests[person] = &request{since: rs.host.Now(), changed: make(chan struct{})}
 	}
@@ -331,7 +332,7 @@ func (rs *joinRequests) Answer(r *replica.Room, who string, accept bool) (meant 
 		return false, nil
 	case len(found)+others > 1:
 		return true, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found)+others, who).
-			WithHint("Name one by its peer id: `tertulia members requests --json`.")
+			WithHint("Specify the newcomer by peer id; see `tertulia members requests --json`.")
 	}
 	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return a.Person == found[0].person })
 	given := answer{Answer: ordering.Answer{Person: found[0].person, Accepted: accept}, at: rs.host.Now()}

@@ -22,7 +22,7 @@ func keyOfSeed(seed [ed25519.SeedSize]byte) ordering.PersonKey {
 }
 
 // errProofUnknown is temporary, so the page keeps its person and tries again.
-var errProofUnknown = chat.Errorf(chat.CodeBusy, "This computer has not learned yet that this browser was confirmed.")
+var errProofUnknown = chat.Errorf(chat.CodeBusy, "This computer has not yet received the confirmation of this browser.")
 
 // checkSignedIn returns why a browser that presents the key of person and the proof p is refused, or nil.
 func checkSignedIn(v *roomview.View, person ordering.PersonKey, p proof) error {

@@ -31,7 +31,7 @@ const maxJoining = 256
 // Errors that end or reject a session.
 var (
 	errExpired = chat.Errorf(chat.CodeExpired, "This address is not valid any more.").WithHint("Ask for a new code.")
-	errFull    = chat.Errorf(chat.CodeBusy, "This room has as many people on phones as it can have.")
+	errFull    = chat.Errorf(chat.CodeBusy, "This room has reached its limit of people on phones.")
 )
 
 // visit is the session of one open page, admitted or awaiting admission.
@@ -218,7 +218,7 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	case a.Local && len(a.tickets) == 0:
 		return nil, "", errExpired
 	case len(a.visitors) >= places:
-		return nil, "", chat.Errorf(chat.CodeBusy, "%d people have come by this address already.", places).
+		return nil, "", chat.Errorf(chat.CodeBusy, "This address has reached its limit of %d people.", places).
 			WithHint("Ask for a new code.")
 	default:
 		x.visitor = &visitor{Came: now}
@@ -254,14 +254,14 @@ func (vs *visits) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	_, own := vs.people.KeyOf(person)
 	switch known := v.Phones.Find(person); {
 	case !v.Inside():
-		return "", chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).
-			WithHint("Wait until its history is here.")
+		return "", chat.Errorf(chat.CodeBusy, "This computer is still joining %s.", v.Meta.Name).
+			WithHint("Wait until the history has been downloaded.")
 	case known != nil && known.Removed():
 		return "", roomview.ErrDismissed
 	case known != nil && wanted == "":
 		return known.Name, nil
 	case own:
-		return "", chat.Errorf(chat.CodeInvalid, "%s writes on this node.", wanted)
+		return "", chat.Errorf(chat.CodeInvalid, "%s is a user of this node.", wanted)
 	case known == nil && !v.Phones.HasCapacity(vs.host.Device):
 		return "", errFull
 	}
@@ -277,7 +277,7 @@ func (vs *visits) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 		if holder := v.Phones.Find(owner); taken && holder != nil {
 			name = holder.Name // as its holder spells it
 		}
-		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).
+		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is already called %s.", name).
 			WithHint("Add your surname or an initial.")
 	}
 	return name, nil

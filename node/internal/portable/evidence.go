@@ -37,7 +37,7 @@ func (ev *verifier) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Paylo
 		return nil, nil, err
 	}
 	if digest, err := archive.DigestOf(l.Object); err != nil || digest != l.Digest {
-		return nil, nil, changed(&l.Record, "its node, or another fact around it, is not the one that was exported")
+		return nil, nil, changed(&l.Record, "its node or other metadata differs from what was exported")
 	}
 	return e, p, nil
 }
@@ -52,18 +52,18 @@ func (ev *verifier) check(r *archive.Record) (*ordering.Entry, *ordering.Payload
 		misnumbered = r.Index != 0 || r.SeqNumber != 0
 	}
 	if misnumbered {
-		return nil, nil, chat.Errorf(chat.CodeInvalid, "After message %d comes message %d.", ev.index-1, r.Index).
-			WithHint("Messages are missing, or stand in another order.")
+		return nil, nil, chat.Errorf(chat.CodeInvalid, "Message %d is followed by message %d.", ev.index-1, r.Index).
+			WithHint("Messages are missing or out of order.")
 	}
 	r.Index = ev.index
 	for _, b := range r.Runs {
 		if !ev.take(b) {
-			return nil, nil, changed(r, "its signature does not hold, or something before it is missing")
+			return nil, nil, changed(r, "its signature is invalid, or an earlier entry is missing")
 		}
 	}
 	e := ev.entry(r)
 	if e == nil {
-		return nil, nil, changed(r, "nobody has signed a message with its id")
+		return nil, nil, changed(r, "there is no signed message with its id")
 	}
 	p, err := checkWords(r, e)
 	if err != nil {
@@ -76,9 +76,9 @@ func (ev *verifier) check(r *archive.Record) (*ordering.Entry, *ordering.Payload
 	}
 	switch {
 	case r.Timestamp != archive.Seconds(e.WallMS):
-		return nil, nil, changed(r, "its time is not the one that was signed")
+		return nil, nil, changed(r, "its time differs from the signed time")
 	case r.Lamport != e.TS, r.SeqNumber != 0 && r.SeqNumber != r.Index, r.OrderHash != hash:
-		return nil, nil, changed(r, "its place in the order is not the one that it had")
+		return nil, nil, changed(r, "its position differs from its original position")
 	}
 	return e, p, nil
 }
@@ -152,11 +152,11 @@ func (ev *verifier) entry(r *archive.Record) (found *ordering.Entry) {
 // checkWords checks a record's type, sender, text and other visible fields against the signed entry.
 func checkWords(r *archive.Record, e *ordering.Entry) (*ordering.Payload, error) {
 	if r.Type != typeOf(e) {
-		return nil, changed(r, "its type is not the one that was signed")
+		return nil, changed(r, "its type differs from the signed type")
 	}
 	if !e.Kind.Encrypted() {
 		if name, text := signedText(e, nil); r.Message != text || r.Sender != name {
-			return nil, changed(r, "its text is not the one that was signed, “"+text+"”")
+			return nil, changed(r, "its text differs from the signed text, “"+text+"”")
 		}
 		return nil, nil
 	}
@@ -178,13 +178,13 @@ func checkWords(r *archive.Record, e *ordering.Entry) (*ordering.Payload, error)
 	p.Text = r.Message
 	switch {
 	case r.Sender != p.Name:
-		return nil, changed(r, "its name is not the one that was signed, “"+p.Name+"”")
+		return nil, changed(r, "its sender's name differs from the signed name, “"+p.Name+"”")
 	case r.Bot != p.Bot:
-		return nil, changed(r, "it does not say rightly whether a program wrote it")
+		return nil, changed(r, "its bot flag differs from the signed flag")
 	case r.ReplyTo != replyTo:
-		return nil, changed(r, "it answered another message")
+		return nil, changed(r, "it was originally a reply to a different message")
 	case sha256.Sum256(p.Encode()) != e.Client.Hash:
-		return nil, changed(r, "its text is not the one that was signed")
+		return nil, changed(r, "its text differs from the signed text")
 	}
 	return &p, nil
 }

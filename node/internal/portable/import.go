@@ -19,7 +19,7 @@ import (
 )
 
 var errImporting = chat.Errorf(chat.CodeBusy, "The node is importing another file.").
-	WithHint("Wait until that is done, then try again.")
+	WithHint("Wait until that import is finished, then try again.")
 
 // ImportFile imports a history file as a new archive, or merges it into an earlier import of the same
 // conversation. It returns the archive and the number of new messages. On error, the archives are unchanged.
@@ -143,7 +143,7 @@ func (i *importer) follow(ctx context.Context, l *SavedLine) error {
 		case sameMessage(&was.Record, &l.Record):
 			same = append(same, old)
 		case l.Entry != nil:
-			return chat.Errorf(chat.CodeConflict, "Message %d (%s) is another one in the archive %s, which is here already.",
+			return chat.Errorf(chat.CodeConflict, "Message %d (%s) differs from its copy in the existing archive %s.",
 				l.Index, quote(&l.Record), old.View().Meta.Name).
 				WithHint("To replace the archive, remove it first: tertulia rooms leave %.12s", old.ID)
 		}
@@ -263,7 +263,7 @@ func (i *importer) keepFile(ctx context.Context, l *SavedLine) (f *ordering.File
 	case l.payload != nil && l.payload.File != nil:
 		f = l.payload.File
 		if err = i.cache.Restore(ctx, f, content); errors.Is(err, files.ErrWrong) {
-			err = changed(&l.Record, "its file is not the one that was signed")
+			err = changed(&l.Record, "its file differs from the signed file")
 		}
 	}
 	if f != nil && err == nil {
@@ -343,8 +343,9 @@ func (i *importer) complete(ctx context.Context) (meta storage.Room, err error) 
 func (i *importer) newArchive() (storage.Room, error) {
 	all, id := i.rooms.Archives(), i.id
 	if len(all) >= maxArchives {
-		return storage.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d archives already.", maxArchives).
-			WithHint("Remove one first: tertulia rooms leave NAME")
+		return storage.Room{}, chat.Errorf(chat.CodeBusy,
+			"This node has reached its limit of %d archives.", maxArchives).
+			WithHint("Remove an archive first: tertulia rooms leave NAME")
 	}
 	for slices.ContainsFunc(all, func(r *replica.Room) bool { return r.ID == id }) {
 		id = sha256.Sum256(id[:])

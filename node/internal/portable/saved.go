@@ -85,7 +85,7 @@ func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
 			case signed:
 				l.Entry, l.payload, err = ev.checkLine(&line)
 			case line.Timestamp < 0 || line.Timestamp >= year10000:
-				err = chat.Errorf(chat.CodeInvalid, "The timestamp of message %d is not in seconds since 1970.", index)
+				err = chat.Errorf(chat.CodeInvalid, "The timestamp of message %d must be in seconds since 1970.", index)
 			}
 			l.Index = index
 			if !yield(l, err) || err != nil {
@@ -123,7 +123,8 @@ func StoredLines(
 			}
 			if stored := line.row.Line; err == nil && stored.Readable {
 				if stored.Text != line.said.Text || stored.Sender != line.said.Sender {
-					err = changed(&line.Record, "people here read “"+entrytext.Beginning(stored.Text)+"”")
+					err = changed(&line.Record,
+						"the text shown on this computer is “"+entrytext.Beginning(stored.Text)+"”")
 				}
 			}
 			if !yield(l, err) || err != nil {
@@ -132,7 +133,8 @@ func StoredLines(
 		}
 		for run, err := range x.rest(ctx) {
 			if err == nil && !ev.take(run.Bytes()) {
-				err = chat.Errorf(chat.CodeInvalid, "The signature of entry %s does not hold, or an entry before it is missing.",
+				err = chat.Errorf(chat.CodeInvalid,
+					"The signature of entry %s is invalid, or an earlier entry is missing.",
 					run.Last().ID())
 			}
 			if err != nil {
@@ -141,7 +143,8 @@ func StoredLines(
 			}
 		}
 		if ev.index > 0 && ev.order != list.OrderHash() {
-			yield(SavedLine{}, chat.Errorf(chat.CodeInvalid, "The order hash of the room is not that of its last message."))
+			yield(SavedLine{}, chat.Errorf(chat.CodeInvalid,
+				"The room's order hash does not match the order hash of its last message."))
 		}
 	}
 }

@@ -74,15 +74,15 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 			found = c
 		case found.Key != key:
 			return found, chat.Errorf(chat.CodeAmbiguous, "Several people are called %q.", person).
-				WithHint("Say where the person writes, with --room.")
+				WithHint("Use --room to specify a room that the person is in.")
 		}
 	}
 	if found.Room == nil && silent != nil {
 		return found, silent
 	}
 	if found.Room == nil {
-		return found, chat.Errorf(chat.CodeNotFound, "Nobody called %q writes in a room of this node.", person).
-			WithHint("`tertulia members` lists the members, and with --json all who write.")
+		return found, chat.Errorf(chat.CodeNotFound, "Nobody called %q was found in this node's rooms.", person).
+			WithHint("`tertulia members` lists the members; add --json to list everybody who writes in the room.")
 	}
 	return found, nil
 }

@@ -108,17 +108,17 @@ func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 	case 0:
 		err := chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref)
 		if ref != "" && slices.ContainsFunc(rooms, hasIDPrefix) {
-			return nil, err.WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+			return nil, err.WithHint("Specify the room by at least the first 6 characters of its id.")
 		}
-		return nil, err.WithHint("`tertulia rooms` lists the rooms; an invite lets this node join another.")
+		return nil, err.WithHint("`tertulia rooms` lists this node's rooms. To join another room, you need an invite.")
 	}
 	ids := make([]string, len(found))
 	for i, r := range found {
 		ids[i] = r.ID.String()[:12]
 	}
 	list := strings.Join(ids, ", ")
-	return nil, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(found), list).
-		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+	return nil, chat.Errorf(chat.CodeAmbiguous, "%q matches %d rooms: %s.", ref, len(found), list).
+		WithHint("Specify the room by at least the first 6 characters of its id.")
 }
 
 // MaxRooms is the maximum number of rooms on a node.
@@ -138,7 +138,7 @@ func (g *Registry) FindToWrite(ctx context.Context, ref string) (*replica.Room, 
 	r, err := g.Find(ctx, ref)
 	if err == nil && r.IsArchive() {
 		name := r.View().Meta.Name
-		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive. Nobody can write or change anything there.", name)
+		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive, so it is read-only.", name)
 	}
 	if guest := host.PhoneOf(ctx); err == nil && guest != nil && guest.Key != nil {
 		if p := r.View().Phones.Find(people.PersonKey(guest.Key)); p != nil && p.Removed() {
@@ -182,7 +182,7 @@ func (g *Registry) mergedError(ctx context.Context, ref string) error {
 	}
 	for _, r := range g.All() {
 		if v := r.View(); v.Merged() && strings.HasPrefix(v.Room.ID, ref) {
-			return chat.Errorf(chat.CodeNotFound, "This conversation goes on under another id.").
+			return chat.Errorf(chat.CodeNotFound, "This conversation now has a different id.").
 				WithHint("Open it by its name: %q", v.Room.Name)
 		}
 	}

@@ -201,7 +201,7 @@ func (r *Room) Accept(ctx context.Context, who string) error {
 	reply, err := await(ctx, r.calls, answer)
 	if err == nil && reply.Refused != "" {
 		return chat.Errorf(chat.CodeForbidden, "%s could not be let in.", x.name()).
-			WithHint("Make a new invite: tertulia invite")
+			WithHint("Create a new invite: tertulia invite")
 	}
 	return err
 }
@@ -238,11 +238,11 @@ func (r *Room) requestOf(ctx context.Context, who string) (x request, err error)
 	case err != nil:
 		return x, err
 	case len(found) == 0:
-		return x, chat.Errorf(chat.CodeNotFound, "Nobody called %q asks to join %s.", who, v.Meta.Name).
-			WithHint("`tertulia members requests` lists who does.")
+		return x, chat.Errorf(chat.CodeNotFound, "Nobody called %q is asking to join %s.", who, v.Meta.Name).
+			WithHint("`tertulia members requests` lists the pending requests.")
 	case len(found) > 1:
 		return x, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found), who).
-			WithHint("Name one by its peer id: `tertulia members requests --json`.")
+			WithHint("Specify the newcomer by peer id; see `tertulia members requests --json`.")
 	}
 	return found[0], nil
 }

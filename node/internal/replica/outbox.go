@@ -152,14 +152,14 @@ func (o *outbox) closed() error {
 		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.state.removedBy()), name).
 			WithHint("Only an administrator can let you in again: ask %s for a new invite.", strings.Join(v.Admins(), " or "))
 	case o.state.meta.Reason == roomview.ReasonMerging || o.state.meta.Reason == roomview.ReasonMerged:
-		return chat.Errorf(chat.CodeBusy, "Two conversations with %s have just become one.", name).
-			WithHint("Send again.")
+		return chat.Errorf(chat.CodeBusy, "Your two conversations with %s have just been merged.", name).
+			WithHint("Send the message again.")
 	case o.state.meta.State == roomview.StateLeft, g.MemberCount() > 0 && o.state.meta.State == string(chat.Joined):
 		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", name).
 			WithHint("Ask an administrator for a new invite.")
 	}
-	return chat.Errorf(chat.CodeBusy, "%s is still being joined.", name).
-		WithHint("Wait until its history is here, then try again.")
+	return chat.Errorf(chat.CodeBusy, "This computer is still joining %s.", name).
+		WithHint("Wait until the history has been downloaded, then try again.")
 }
 
 // repeats holds the content hash for a client id, and the later entries of the same batch that duplicate it.
@@ -175,8 +175,9 @@ func (o *outbox) repeated(s *PendingEntry, pending map[string]*repeats) bool {
 		return false
 	}
 	conflict := func() error {
-		return chat.Errorf(chat.CodeConflict, "The client id %q was used with another text or file.", s.Client.ID).
-			WithHint("Take a new id for a new message.")
+		return chat.Errorf(chat.CodeConflict,
+			"The client id %q has already been used for a different text or file.", s.Client.ID).
+			WithHint("Use a new client id for each new message.")
 	}
 	key := string(s.Client.Key[:]) + s.Client.ID
 	if p, ok := pending[key]; ok {
@@ -249,8 +250,9 @@ func (o *outbox) writeRun(says []*PendingEntry, key ordering.RoomKey) []*Pending
 	if err != nil {
 		err = fmt.Errorf("node: say: %w", err)
 		if errors.Is(err, core.ErrSetBack) {
-			err = chat.Errorf(chat.CodeBusy, "This data directory is an older copy: %s is about to be fetched anew.", o.state.meta.Name).
-				WithHint("Send again in a moment.")
+			err = chat.Errorf(chat.CodeBusy,
+				"This data directory is an outdated copy, so %s is about to be downloaded again.", o.state.meta.Name).
+				WithHint("Send the message again in a moment.")
 		}
 		for _, s := range said {
 			s.Reply(ordering.Ref{}, false, err)
@@ -300,5 +302,5 @@ func (r *Room) WriteAndWait(ctx context.Context, says ...*PendingEntry) error {
 }
 
 // ErrUnlinked is returned on a device that its owner has removed from their linked devices.
-var ErrUnlinked = chat.Errorf(chat.CodeForbidden, "You removed this device on another one of yours.").
+var ErrUnlinked = chat.Errorf(chat.CodeForbidden, "This device has been removed from your linked devices.").
 	WithHint("To use this computer again, link it with an empty data directory.")

@@ -103,7 +103,8 @@ func (r *Room) AuthorIn(ctx context.Context, username string) (string, error) {
 	}
 	own, ok := r.People.ProfileOf(v.Pair.Own)
 	if !ok {
-		return "", chat.Errorf(chat.CodeForbidden, "%s is a conversation of other people.", v.Meta.Name)
+		return "", chat.Errorf(chat.CodeForbidden,
+			"%s is a private conversation that belongs to other people.", v.Meta.Name)
 	}
 	return own.Name, nil
 }

@@ -118,8 +118,10 @@ func (r *Room) leaveAfterRefetch(ctx context.Context) error {
 	if err := r.leaving.commit(ctx, leaveListed, &storage.Write{Room: r.ID}, r.Host.Store.Commit); err != nil {
 		return err
 	}
-	return chat.Errorf(chat.CodeBusy, "%s is being fetched again after a restore. You will leave it when that is done.", r.View().Meta.Name).
-		WithHint("To stop at once, leave it again. The members then go on listing you.")
+	return chat.Errorf(chat.CodeBusy,
+		"%s is being downloaded again after a restore. "+
+			"You will leave it when the download is complete.", r.View().Meta.Name).
+		WithHint("To leave immediately, repeat the action. You will then still appear in the others' member list.")
 }
 
 // mustDelayLeave reports whether this device has yet to inherit the only vote. The room is then marked as left, without

@@ -211,11 +211,13 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 	}
 	if len(called) == 0 && v.HasSilentMember(ref) {
 		return key, "", chat.Errorf(chat.CodeNotFound, "%s is a member of %s, but nobody has opened the room on that computer yet.", ref, v.Meta.Name).
-			WithHint("Only then is the person known here. Ask them to open it, or to write a message there.")
+			WithHint(
+				"Ask them to open the conversation or to send a message in it, so that this computer can " +
+					"identify them.")
 	}
 	if len(called) == 0 {
-		return key, "", chat.Errorf(chat.CodeNotFound, "Nobody called %q writes in %s.", ref, v.Meta.Name).
-			WithHint("`tertulia members` lists the members, and with --json all who write.")
+		return key, "", chat.Errorf(chat.CodeNotFound, "Nobody called %q was found in %s.", ref, v.Meta.Name).
+			WithHint("`tertulia members` lists the members; add --json to list everybody who writes in the room.")
 	}
 	var ids []string
 	for key, name = range called {
@@ -225,7 +227,7 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 		slices.Sort(ids)
 		list := strings.Join(ids, ", ")
 		return key, "", chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(called), ref, list).
-			WithHint("Name one by the node id, or by the sender_id in `tertulia members --json`.")
+			WithHint("Specify the person by node id, or by the sender_id in `tertulia members --json`.")
 	}
 	return key, name, nil
 }

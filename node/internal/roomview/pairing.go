@@ -140,16 +140,18 @@ func (v *View) MayTalk() error {
 	switch with := v.Room.With; {
 	case v.Pair.Blocked:
 		return chat.Errorf(chat.CodeForbidden, "You have blocked %s.", with.Called()).
-			WithHint("To end that: tertulia members unblock %s", with.ID)
+			WithHint("To unblock them: tertulia members unblock %s", with.ID)
 	case v.Over():
 		return chat.Errorf(chat.CodeForbidden, "%s has refused or left this conversation.", with.Called()).
-			WithHint("After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct %s", with.ID)
+			WithHint(
+				"After a refusal, requests are ignored for a week. "+
+					"To start a new conversation: tertulia rooms direct %s", with.ID)
 	}
 	return nil
 }
 
 // OnlyInGroups returns the error for attempting act in a private room.
 func OnlyInGroups(v *View, act string) error {
-	return chat.Errorf(chat.CodeForbidden, "%s is no group, so nobody can %s.", v.Meta.Name, act).
-		WithHint("To make a group: tertulia rooms create NAME")
+	return chat.Errorf(chat.CodeForbidden, "%s is not a group, so nobody can %s.", v.Meta.Name, act).
+		WithHint("To create a group: tertulia rooms create NAME")
 }

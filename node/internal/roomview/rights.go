@@ -21,13 +21,14 @@ func (v *View) RequireAdmin(act string) error {
 	case v.Private():
 		return OnlyInGroups(v, act)
 	case len(v.Members) == 0:
-		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).
-			WithHint("Wait until its history is here.")
+		return chat.Errorf(chat.CodeBusy, "This computer is still joining %s.", v.Meta.Name).
+			WithHint("Wait until the history has been downloaded.")
 	case v.IsAdmin(v.Origin.Device):
 		return nil
 	case len(admins) == 0:
-		return chat.Errorf(chat.CodeForbidden, "Only an administrator can %s, and %s has none any more.", act, v.Meta.Name).
-			WithHint("Make a new room.")
+		return chat.Errorf(chat.CodeForbidden,
+			"Only an administrator can %s, and %s no longer has an administrator.", act, v.Meta.Name).
+			WithHint("Create a new room.")
 	}
 	return chat.Errorf(chat.CodeForbidden, "Only an administrator of %s can %s.", v.Meta.Name, act).
 		WithHint("Ask %s.", strings.Join(admins, " or "))
@@ -96,11 +97,11 @@ func (v *View) RequireCreator(act string) error {
 	made := slices.IndexFunc(v.Members, func(m dag.Member) bool { return m.Device == v.Founder })
 	switch {
 	case made < 0:
-		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).
-			WithHint("Wait until its history is here.")
+		return chat.Errorf(chat.CodeBusy, "This computer is still joining %s.", v.Meta.Name).
+			WithHint("Wait until the history has been downloaded.")
 	case v.Members[made].Device != v.Origin.Device:
-		return chat.Errorf(chat.CodeForbidden, "Only the member that made %s can %s.", v.Meta.Name, act).
-			WithHint("That is %s.", v.TitleOf(v.Members[made].Device))
+		return chat.Errorf(chat.CodeForbidden, "Only the member who created %s can %s.", v.Meta.Name, act).
+			WithHint("The creator is %s.", v.TitleOf(v.Members[made].Device))
 	}
 	return nil
 }

@@ -247,14 +247,17 @@ func (rp *Reporter) hasNetwork() bool {
 
 // ExplainSilentDevice replaces err, which says that the issuer of code did not answer, if a barrier is known.
 func (rp *Reporter) ExplainSilentDevice(ctx context.Context, code invite.Device, err error) error {
-	silent := chat.Errorf(chat.CodeNotFound, "Your other device does not answer.")
+	silent := chat.Errorf(chat.CodeNotFound, "Your other device is not responding.")
 	switch rp.search(ctx).linkBarrier(code.Internet, code.Node) {
 	case chat.BarrierLocalLink, chat.BarrierSearchOff, chat.BarrierInviterOff:
-		return silent.WithHint("Leave it running. Put both on the same network, or start both with --internet.")
+		return silent.WithHint(
+			"Keep Tertulia running on the other device. Connect both devices to the same network, or start both " +
+				"with --internet.")
 	case chat.BarrierBlocked:
-		return silent.WithHint("This network blocks UDP, or has no internet. Put both devices on the same network.")
+		return silent.WithHint(
+			"This network blocks UDP, or has no internet access. Connect both devices to the same network.")
 	case chat.BarrierRandomHere, chat.BarrierRandomThere, chat.BarrierRouters:
-		return silent.WithHint("A router lets no connection through. Put both devices on the same network.")
+		return silent.WithHint("A router is blocking the connection. Connect both devices to the same network.")
 	case chat.BarrierNotFound:
 	}
 	return err

@@ -52,8 +52,8 @@ func MakePrivate(dir string) error {
 	if others, err := foreign(dir); err != nil {
 		return err
 	} else if others {
-		return chat.Errorf(chat.CodeInvalid, "%s has other files in it and can be read by others.", dir).
-			WithHint("Name a directory of its own with --data; it is made if it is not there.")
+		return chat.Errorf(chat.CodeInvalid, "%s contains unrelated files, and can be read by other users.", dir).
+			WithHint("Choose a directory just for Tertulia with --data. It is created if it does not exist.")
 	}
 	return Chmod(dir, 0o700)
 }

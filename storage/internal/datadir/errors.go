@@ -11,7 +11,8 @@ import (
 )
 
 // restore is the hint shown for a lost or damaged database.
-const restore = "Restore a backup into another directory: tertulia restore FILE --data DIR. Without one, begin anew there, and have yourself invited again."
+const restore = "Restore a backup into another directory: tertulia restore FILE --data DIR. " +
+	"If you have no backup, start over in a new directory and ask for new invites."
 
 // fullBytes is the free space below which a disk counts as full. SQLite maps this much at a time.
 const fullBytes = 32 << 10
@@ -29,7 +30,7 @@ func Damaged(path string, err error) error {
 
 // Gone returns the user-facing error for a database that has disappeared.
 func Gone(path string) error {
-	return chat.Errorf(chat.CodeDisk, "The database %s is gone.", path).WithHint(restore)
+	return chat.Errorf(chat.CodeDisk, "The database %s is missing.", path).WithHint(restore)
 }
 
 // ResultCode returns SQLite's primary result code, 0 for other errors.
@@ -68,7 +69,8 @@ func Explain(path string, err error) error {
 			Code:    chat.CodeDisk,
 			Message: "The disk is full.",
 			Err:     err,
-			Hint:    "Free some space, then send again what was refused. What was already written is safe, and no restart is needed.",
+			Hint: "Free some space, then resend the messages that failed. " +
+				"Saved messages are safe, and no restart is needed.",
 		}
 	case IsDamage(err):
 		return Damaged(path, err)
@@ -76,11 +78,12 @@ func Explain(path string, err error) error {
 		if denied, ok := errors.AsType[*fs.PathError](err); ok {
 			path = denied.Path
 		}
-		return chat.Errorf(chat.CodeDisk, "This user may not read or write %s.", path).WithCause(err).
+		return chat.Errorf(chat.CodeDisk,
+			"This user does not have permission to read or write %s.", path).WithCause(err).
 			WithHint("Change its owner or permissions, or choose another directory with --data.")
 	default:
-		return chat.Errorf(chat.CodeDisk, "The disk does not take writes.").WithCause(err).
-			WithHint("Look at the disk and the permissions of %s.", path)
+		return chat.Errorf(chat.CodeDisk, "Writing to the disk failed.").WithCause(err).
+			WithHint("Check the disk and the permissions of %s.", path)
 	}
 }
 
@@ -94,6 +97,6 @@ func causedByFullDisk(path string, err error) bool {
 
 // FullForBackup explains that a backup failed with err because the disk of the data directory dir is full.
 func FullForBackup(dir string, err error) error {
-	return chat.Errorf(chat.CodeDisk, "The disk of %s is full.", dir).WithCause(err).
-		WithHint("For a moment, a backup needs as much free space there as the database has.")
+	return chat.Errorf(chat.CodeDisk, "The disk that contains %s is full.", dir).WithCause(err).
+		WithHint("A backup temporarily needs as much free space on that disk as the database takes up.")
 }

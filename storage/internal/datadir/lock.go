@@ -53,8 +53,8 @@ func Lock(dir string) (io.Closer, error) {
 	}
 	f.Close()
 	if errors.Is(err, filelock.ErrLocked) {
-		return nil, chat.Errorf(chat.CodeBusy, "Another Tertulia runs on %s.", dir).
-			WithHint("Use its window, end it first, or choose another directory with --data.")
+		return nil, chat.Errorf(chat.CodeBusy, "Another instance of Tertulia is already using %s.", dir).
+			WithHint("Use the running instance, quit it first, or choose another directory with --data.")
 	}
 	return nil, Explain(dir, fmt.Errorf("storage: lock %s: %w", path, err))
 }

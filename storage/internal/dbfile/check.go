@@ -85,12 +85,14 @@ func checkSchema(ctx context.Context, db *sql.DB, path string) (empty bool, _ er
 		return false, CheckFailed(path, err)
 	}
 	if app != applicationID && (app != 0 || tables != 0) {
-		return false, chat.Errorf(chat.CodeInvalid, "%s is not a database of Tertulia.", path).
-			WithHint("Move the file away, or choose another directory with --data.")
+		return false, chat.Errorf(chat.CodeInvalid, "%s is not a Tertulia database.", path).
+			WithHint("Move the file elsewhere, or choose another directory with --data.")
 	}
 	if newest := len(Migrations); version > newest {
-		return false, chat.Errorf(chat.CodeInvalid, "%s was written by a newer Tertulia (version %d of the database; this one knows %d).", path, version, newest).
-			WithHint("Update Tertulia. The file has not been touched.")
+		return false, chat.Errorf(chat.CodeInvalid,
+			"%s was written by a newer version of Tertulia (database version %d; this version "+
+				"supports up to %d).", path, version, newest).
+			WithHint("Update Tertulia. The file has not been changed.")
 	}
 	if tables == 0 {
 		return true, mayBeNew(path)

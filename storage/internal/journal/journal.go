@@ -84,8 +84,11 @@ func (j *File) Read(decode func(*ordering.Decoder)) error {
 			j.Last = number
 		}
 		if d.Err != nil {
-			return chat.Errorf(chat.CodeDisk, "%s is damaged. It has the messages of the last moments before a crash.", j.Path).
-				WithHint("Move the file away and try again. Messages that another member has come back from there.")
+			return chat.Errorf(chat.CodeDisk,
+				"%s is damaged. It contains the last messages from before a crash.", j.Path).
+				WithHint(
+					"Move the file elsewhere and try again. Messages that other members received will be " +
+						"downloaded from them.")
 		}
 	}
 	return nil

@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat/emoji/catalog"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
 )
@@ -75,12 +74,7 @@ func (p *EmojiPicker) TypedKey(e *fyne.KeyEvent) {
 	}
 }
 
-func emojiName(e *catalog.Emoji) string {
-	if kit.Lang() == locale.Portuguese {
-		return e.Portuguese
-	}
-	return e.English
-}
+func emojiName(e *catalog.Emoji) string { return e.NameIn(string(kit.Lang())) }
 
 // ChooseEmoji opens the emoji picker, records the choice as recently used and passes it to use.
 func (e *Editor) ChooseEmoji(corner fyne.Position, use func(emoji string)) {

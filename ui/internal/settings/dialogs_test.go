@@ -75,9 +75,12 @@ func TestSheetsShowLocalizedErrorMessages(t *testing.T) {
 			typed, action string
 			err           error
 		}{
-			{(*Dialogs).AskLinkCode, fakenode.DeviceCode, phrase.DeviceJoin, chat.Errorf(chat.CodeExpired, "This link code was used already, or is too old.")},
-			{(*Dialogs).AskBackup, "x", phrase.Save, chat.Errorf(chat.CodeDisk, "The disk is full, so there is no backup in %s.", "x")},
-			{(*Dialogs).AskRestore, "x", phrase.RestoreDo, chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup.")},
+			{(*Dialogs).AskLinkCode, fakenode.DeviceCode, phrase.DeviceJoin, chat.Errorf(chat.CodeExpired,
+				"This link code has already been used, or has expired.")},
+			{(*Dialogs).AskBackup, "x", phrase.Save, chat.Errorf(chat.CodeDisk,
+				"The disk is full, so the backup was not saved to %s.", "x")},
+			{(*Dialogs).AskRestore, "x", phrase.RestoreDo, chat.Errorf(chat.CodeForbidden,
+				"The passphrase is wrong for this backup.")},
 		} {
 			t.Run(string(lang)+" "+c.action, func(t *testing.T) {
 				s := sheetstest.New(t, lang)

@@ -109,10 +109,10 @@ func WriteTrouble(err error) string {
 	case file == nil:
 		return ""
 	case errors.Is(err, fs.ErrExist):
-		conflict := chat.Errorf(chat.CodeConflict, "There is already a file %s.", kit.ToHome(file.Path))
-		return kit.Explain(conflict.WithHint("Take another name."))
+		conflict := chat.Errorf(chat.CodeConflict, "A file called %s already exists.", kit.ToHome(file.Path))
+		return kit.Explain(conflict.WithHint("Choose another name."))
 	default:
 		return kit.Explain(chat.Errorf(chat.CodeDisk, "%s cannot be written.", kit.ToHome(file.Path)).
-			WithHint("Look at the directory, its permissions and the space on the disk."))
+			WithHint("Check the directory, its permissions and the free disk space."))
 	}
 }

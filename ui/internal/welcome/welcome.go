@@ -60,10 +60,7 @@ func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
 	picture.SetMinSize(fyne.NewSize(72, 72))
 	o.Return = kit.NewButton(kit.Tr(phrase.DeviceHave), nil, func() { o.OnReturn() })
 	o.Language, o.Languages = kit.NewMenuButton(languages), languages
-	o.Language.SetText(kit.Tr(phrase.English))
-	if kit.Lang() == locale.Portuguese {
-		o.Language.SetText(kit.Tr(phrase.Portuguese))
-	}
+	o.Language.SetText(kit.Lang().Name())
 	settings := kit.NewButton(kit.Tr(phrase.Settings), theme.SettingsIcon(), func() { o.OnSettings() })
 	for _, b := range []*kit.Button{o.Import, o.Return, o.Language, settings} {
 		b.Importance = widget.LowImportance
