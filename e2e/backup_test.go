@@ -92,7 +92,7 @@ func TestBackupErrorNamesFullDataDisk(t *testing.T) {
 	}
 	secret := writtenFile(t, "passphrase", []byte("what nobody guesses\n"))
 	told, status := tertulia(t, "backup", secret+".age", "--data", m.dir, "--passphrase-file", secret)
-	if status == 0 || !strings.Contains(told, "The disk of "+m.dir+" is full") {
+	if status == 0 || !strings.Contains(told, "The disk that contains "+m.dir+" is full") {
 		t.Errorf("backup ended with %d: %s", status, told)
 	}
 }

@@ -20,8 +20,8 @@ func TestAComputerWithoutANetworkSaysSo(t *testing.T) {
 	meet([]*member{a.member, b.member}, nil)
 	a.removeAdapter()
 	a.warns("This computer is not connected to a network.", true)
-	b.warns("Nobody answers.", true)
-	if status := b.command("status"); strings.Contains(status, "has no network") || strings.Contains(status, "firewall") {
+	b.warns("No other node is responding.", true)
+	if status := b.command("status"); strings.Contains(status, "not connected to a network") || strings.Contains(status, "firewall") {
 		t.Errorf("the member that stayed names a cause:\n%s", status)
 	}
 	a.addAdapter()
@@ -37,13 +37,13 @@ func TestJoinBlockedByFirewallsReportsPortsAndSucceedsWhenOneOpens(t *testing.T)
 	newcomer.up("--port", "4002")
 	invite := strings.TrimSpace(inviter.command("invite"))
 	newcomer.command("rooms", "join", invite, "--wait", "0s")
-	newcomer.warns("TCP port 4002 here, or 4001 there", true)
+	newcomer.warns("TCP port 4002 here, or port 4001 there", true)
 	again := exec.Command(newcomer.program(), "rooms", "join", invite, "--wait", "0s", "--data", newcomer.dir)
-	if said, _ := again.CombinedOutput(); !strings.Contains(string(said), "a firewall blocks") {
+	if said, _ := again.CombinedOutput(); !strings.Contains(string(said), "a firewall is blocking") {
 		t.Errorf("rooms join says: %s", said)
 	}
 	chat := exec.Command(newcomer.program(), "chat", "--username", "Bob", "--wait", "1s", "--data", newcomer.dir)
-	if said, _ := chat.CombinedOutput(); !strings.Contains(string(said), "a firewall blocks") {
+	if said, _ := chat.CombinedOutput(); !strings.Contains(string(said), "a firewall is blocking") {
 		t.Errorf("chat says: %s", said)
 	}
 	run(t, "", "ip", "netns", "exec", newcomer.namespace, "nft", "delete", "table", "inet", "laptop")

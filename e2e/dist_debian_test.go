@@ -102,7 +102,7 @@ func TestDistServer(t *testing.T) {
 				t.Errorf("systemd-analyze: %s", out)
 			}
 			server.says("tertulia", `stat -c %U /proc/"$(systemctl show -P MainPID tertulia)"`)
-			server.says("installed the service already", `! tertulia service install`)
+			server.says("service is already installed", `! tertulia service install`)
 			server.says("with sudo", `! runuser -u daemon -- env HOME=/tmp tertulia status`)
 
 			// It comes back after a stop, a kill, a restore by root, and a restart of the computer.
@@ -176,6 +176,6 @@ func TestDistSignature(t *testing.T) {
 	here.run(`mkdir "$1/dist"; cp ../dist/tertulia* "$1/dist"; git clone -q .. "$1/checkout"; mv "$1/dist" "$1/checkout"; cp ../packaging/sign "$1/checkout/packaging"
 		cd "$1/checkout"; minisign -G -W -f -p cli/release/key.pub -s ../secret; packaging/sign ../secret; make bin/tertulia-headless`, dir)
 	const check = `cd "$1/checkout"; for file in dist/tertulia*; do bin/tertulia-headless version --check "$file"; done`
-	here.says("The file is good.", check, dir)
-	here.says("is not a file of Tertulia", `cd "$1/checkout"; set -- dist/*setup.exe; printf x >>"$1"; ! bin/tertulia-headless version --check "$1"`, dir)
+	here.says("The file is authentic.", check, dir)
+	here.says("does not match any file of Tertulia", `cd "$1/checkout"; set -- dist/*setup.exe; printf x >>"$1"; ! bin/tertulia-headless version --check "$1"`, dir)
 }

@@ -78,7 +78,7 @@ func TestABotHoldsAnElection(t *testing.T) {
 	id := n1.opensCard("Ana", `{"election":"Board","candidates":["Ana","Bo","Cy"],"seats":2}`)
 	bob := n1.attach("Bob")
 	fmt.Fprintf(bob.stdin, `{"vote":%q,"choices":[1,2,3]}`+"\n", id)
-	if refusal := bob.expect("the refusal", 1, event("error")); !strings.Contains(refusal.Message, "3 ticks") {
+	if refusal := bob.expect("the refusal", 1, event("error")); !strings.Contains(refusal.Message, "selects 3 candidates") {
 		t.Errorf("Bob is told %+v", refusal)
 	}
 	n1.pipes("Bob", fmt.Sprintf(`{"vote":%q,"choices":[1,3]}`, id))

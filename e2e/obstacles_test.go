@@ -9,7 +9,7 @@ import (
 
 // The words by which the terminal names an obstacle, and the way around it.
 var (
-	saysUDPBlocked   = regexp.MustCompile(`blocks UDP`)
+	saysUDPBlocked   = regexp.MustCompile(`(blocks|may block) UDP`)
 	saysRandomPorts  = regexp.MustCompile(`randomises ports`)
 	saysNextStep     = regexp.MustCompile(`mailbox|relay`)
 	saysLocalOnly    = regexp.MustCompile(`only on this network|only local addresses`)

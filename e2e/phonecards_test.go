@@ -69,7 +69,7 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 	bia.isAccessible("a closed poll")
 	bia.picture("late")
 	notice := saying("alert", "Lunch?")
-	bia.sees(notice.with(wording("came too late")))
+	bia.sees(notice.with(wording("arrived too late")))
 
 	saved := filepath.Join(t.TempDir(), "result")
 	bia.taps(button("More: Lunch?"))

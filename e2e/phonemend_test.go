@@ -179,7 +179,7 @@ func TestPhoneKeepsPendingMessagesInViewAndCanForgetItsIdentity(t *testing.T) {
 	eva := h.opens(h.address, device{})
 	isRefused := func() {
 		t.Helper()
-		eva.sees(saying("alert", "Somebody here is called Dora already."))
+		eva.sees(saying("alert", "Somebody here is already called Dora."))
 		if name := ask[string](eva, "value", nameField); name != "Dora" {
 			t.Errorf("the field has %q", name)
 		}

@@ -108,7 +108,7 @@ func TestPhoneDeliversMessagesExactlyOnceAcrossNetworkLoss(t *testing.T) {
 	h.village.drop(fmt.Sprintf("iifname %q ip protocol tcp tcp flags & psh == psh drop\n", h.host.port))
 	p.taps(button("Send"))
 	p.acts("Not for you", "Cancel sending")
-	p.sees(wording("It may have been sent already"))
+	p.sees(wording("The message may have been sent already"))
 	h.village.drop("")
 	p.writes("Never mind")
 	p.showsOnce("Never mind")

@@ -94,7 +94,7 @@ func (p *webPage) subscribes(service *pushtest.Service) *pushtest.Browser {
 	b := service.Subscribe(pushHost, key)
 	p.do("supply", b)
 	p.taps(part{{Role: "button", Begins: "(Menu|Settings)$"}}, button("Notifications"))
-	p.sees(wording("A notification is encrypted"))
+	p.sees(wording("Notifications are encrypted"))
 	p.isAccessible("the choice of notifications")
 	p.do("press", "Escape")
 	return b
