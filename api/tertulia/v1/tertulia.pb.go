@@ -181,8 +181,8 @@ type Message struct {
 	Room   string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId string `protobuf:"bytes,3,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
 	// One of: text, joined, left, renamed, removed, ordering, title, promoted, demoted, revoked, rule,
-	// notice, mailbox-added, mailbox-removed, settles, unsettled, same-person, signed-out, timer, unknown. These further kinds modify
-	// the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
+	// notice, mailbox-added, mailbox-removed, settles, unsettled, same-person, signed-out, timer, picture, unknown.
+	// These further kinds modify the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
 	Kind string `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The node that wrote it.
 	Origin string `protobuf:"bytes,5,opt,name=origin,proto3" json:"origin,omitempty"`
@@ -13176,8 +13176,8 @@ type CardSpec struct {
 	Voters []string `protobuf:"bytes,11,rep,name=voters,proto3" json:"voters,omitempty"`
 	// How many eligible voters must vote, including abstentions.
 	Quorum int64 `protobuf:"varint,12,opt,name=quorum,proto3" json:"quorum,omitempty"`
-	// The ids of the first and last message that minutes cover. They default to today's first message and
-	// the newest final message.
+	// The ids of the first and last message that minutes cover. By default, minutes cover the last meeting, or
+	// else the messages from the start of today to the newest final one.
 	First string `protobuf:"bytes,13,opt,name=first,proto3" json:"first,omitempty"`
 	Last  string `protobuf:"bytes,14,opt,name=last,proto3" json:"last,omitempty"`
 	// The first entries of a roll. Not returned in Card.spec.
