@@ -64,7 +64,7 @@ func TestJuniorAdminCannotDemoteOrRemoveSeniorAdmin(t *testing.T) {
 		b.promote(c)
 		err := c.DemoteMember(t.Context(), lobby, "n2")
 		wantCode(t, err, chat.CodeForbidden)
-		if want := "n2 has been an administrator for longer than you, and keeps that right. Ask n1."; status.InWords(err) != want {
+		if want := "n2 has been an administrator for longer than you, so you cannot remove them or their rights. Ask n1."; status.InWords(err) != want {
 			t.Errorf("told %q", status.InWords(err))
 		}
 		wantCode(t, b.RemoveMember(t.Context(), lobby, "n1"), chat.CodeForbidden)

@@ -42,13 +42,13 @@ func TestDataDirectoryWithMismatchedKeysOrDatabaseIsRefusedUnmodified(t *testing
 			changed map[string][]byte // nil: missing
 			told    string
 		}{
-			{"another key", map[string][]byte{key: otherKey}, "key.json does not belong to the data beside it."},
+			{"another key", map[string][]byte{key: otherKey}, "key.json does not match the data in its directory."},
 			{"no device key", map[string][]byte{device: nil}, "identity.key is missing."},
-			{"the device key of another directory", map[string][]byte{device: otherDevice}, "identity.key is damaged, or of another directory."},
-			{"an old device key of another directory", map[string][]byte{device: []byte(strings.Repeat("0a", 32))}, "identity.key is of another directory."},
-			{"no database", map[string][]byte{database: nil}, "tertulia.db is gone."},
-			{"an empty database", map[string][]byte{database: {}}, "tertulia.db is gone."},
-			{"the device key alone", map[string][]byte{database: nil, key: nil}, "tertulia.db is gone."},
+			{"the device key of another directory", map[string][]byte{device: otherDevice}, "identity.key is damaged, or belongs to another data directory."},
+			{"an old device key of another directory", map[string][]byte{device: []byte(strings.Repeat("0a", 32))}, "identity.key belongs to another data directory."},
+			{"no database", map[string][]byte{database: nil}, "tertulia.db is missing."},
+			{"an empty database", map[string][]byte{database: {}}, "tertulia.db is missing."},
+			{"the device key alone", map[string][]byte{database: nil, key: nil}, "tertulia.db is missing."},
 			{"a database damaged in the middle", map[string][]byte{database: broken}, "tertulia.db is damaged."},
 		} {
 			for name, text := range whole {
@@ -73,7 +73,7 @@ func TestDataDirectoryWithMismatchedKeysOrDatabaseIsRefusedUnmodified(t *testing
 				continue
 			}
 			e, ok := errors.AsType[*chat.Error](err)
-			if !ok || !strings.HasSuffix(e.Message, c.told) || !strings.Contains(e.Hint, "Restore") || strings.Contains(e.Hint, "away") {
+			if !ok || !strings.HasSuffix(e.Message, c.told) || !strings.Contains(e.Hint, "Restore") || strings.Contains(e.Hint, "elsewhere") {
 				t.Errorf("%s: %v", c.name, err)
 			}
 			for name, text := range c.changed {

@@ -244,7 +244,7 @@ func TestImportIncludesAttachmentsAndRejectsModifiedOnes(t *testing.T) {
 		dir := ana.saveWithFiles("plans")
 		saved := must(filepath.Glob(filepath.Join(dir, "room_files", "*")))(t)[0]
 		must(0, os.WriteFile(saved, []byte("nap"), 0o600))(t)
-		if _, _, err := importstream.ImportFile(t.Context(), eva, os.DirFS(dir), "room.json"); err == nil || !strings.Contains(err.Error(), "its file is not the one") {
+		if _, _, err := importstream.ImportFile(t.Context(), eva, os.DirFS(dir), "room.json"); err == nil || !strings.Contains(err.Error(), "its file differs from the signed file") {
 			t.Errorf("a changed file: %v", err)
 		}
 		eva.keepsOnly(0, 0)

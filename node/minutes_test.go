@@ -249,7 +249,7 @@ func TestMinutesWithWrongDigestCannotBeSignedOrRendered(t *testing.T) {
 		id := ana.openAsIs(opening)
 		caughtUp(ana, bob)
 		for _, err := range []error{bob.move(id, chat.Move{Do: chat.DoSign}), bob.Minutes(t.Context(), lobby, id, chat.MinutesText, new(bytes.Buffer))} {
-			if err == nil || !strings.Contains(err.Error(), "do not agree") {
+			if err == nil || !strings.Contains(err.Error(), "do not match") {
 				t.Errorf("got %v", err)
 			}
 		}

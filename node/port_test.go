@@ -51,7 +51,7 @@ func TestOpenFailsIfConfiguredPortIsInUse(t *testing.T) {
 	cfg.Port, _ = strconv.Atoi(taken[strings.LastIndex(taken, "/")+1:])
 	_, err := Open(cfg)
 	wantCode(t, err, chat.CodeUnreachable)
-	if want := "Port " + strconv.Itoa(cfg.Port) + " is taken by another program."; err == nil || !strings.HasPrefix(status.InWords(err), want) {
+	if want := "Port " + strconv.Itoa(cfg.Port) + " is in use by another program."; err == nil || !strings.HasPrefix(status.InWords(err), want) {
 		t.Errorf("told %v, want %q", err, want)
 	}
 	for listen, code := range map[string]chat.Code{taken: chat.CodeUnreachable, "nonsense": chat.CodeInvalid} {

@@ -13,7 +13,7 @@ import (
 
 func TestStartErrorNamesPathOnPermissionDenied(t *testing.T) {
 	err := StartError("/root", &fs.PathError{Op: "mkdir", Path: "/root/x", Err: syscall.EACCES})
-	if !strings.HasPrefix(err.Error(), "This user may not read or write /root/x.") {
+	if !strings.HasPrefix(err.Error(), "This user does not have permission to read or write /root/x.") {
 		t.Errorf("%v", err)
 	}
 }

@@ -29,7 +29,7 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	s.win.dialogs.archive.AskExport(*s.room("a"))
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText(path)
 	s.Press(phrase.Save)
-	s.Until("a refusal", func() bool { return s.Reads("There is already a file ~/book.jsonl. Take another name.") })
+	s.Until("a refusal", func() bool { return s.Reads("A file called ~/book.jsonl already exists. Choose another name.") })
 	s.closeSheets()
 
 	s.win.showSettings()

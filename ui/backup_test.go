@@ -45,7 +45,7 @@ func TestABackupIsMadeInTheSettings(t *testing.T) {
 	}
 	fields[2].SetText("first")
 	s.Press(kit.Tr(phrase.Save))
-	s.Until("the answer", func() bool { return s.Reads("There is already a file b.age.") })
+	s.Until("the answer", func() bool { return s.Reads("A file called b.age already exists.") })
 	s.Press(kit.Tr(phrase.Save))
 	s.Until("it says so", func() bool { return s.Reads(kit.Tr(phrase.BackupMade)) })
 	if len(asked) != 2 || filepath.Dir(asked[0]) != home || !strings.HasSuffix(asked[0], ".age") || asked[0] == kit.FromHome(taken) || asked[1] != "first" {

@@ -14,7 +14,7 @@ func TestListCardFormFieldsDependOnCardType(t *testing.T) {
 	}
 	s.Press("Cancel")
 	s.form(3)
-	if s.tick("Do not show names", 0); !s.Reads("keep who asked") {
+	if s.tick("Do not show names", 0); !s.Reads("record who asked") {
 		t.Errorf("the form of questions says %q", s.Words())
 	}
 	s.Press("Create")

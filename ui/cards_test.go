@@ -246,7 +246,7 @@ func TestPollFormAddsOptionFieldsAndKeepsInputAfterErrors(t *testing.T) {
 	test.Type(sheetstest.OnTop[*kit.Entry](s)[2], "Brasília")
 	s.tick("Quiz", 0)
 	s.tick("Do not show names", 0)
-	if s.Press("Create"); !s.Reads("which answer is right") || !s.Reads("no secret ballot") {
+	if s.Press("Create"); !s.Reads("which answer is right") || !s.Reads("not a secret ballot") {
 		t.Errorf("the form says %q", s.Words())
 	}
 	s.tick("Right answer", 0)
@@ -265,7 +265,7 @@ func TestPollFormAddsOptionFieldsAndKeepsInputAfterErrors(t *testing.T) {
 func TestDecisionFormValidatesQuorumAndSendsCheckedVoters(t *testing.T) {
 	s := newMeeting(t)
 	lines := s.form(1)
-	if !s.Reads("ten names") || !s.Reads("until they write something here: Carla") {
+	if !s.Reads("under several names") || !s.Reads("until they write something here: Carla") {
 		t.Errorf("the form says %q", s.Words())
 	}
 	test.Type(s.win.win.Canvas().Focused(), "Buy it")

@@ -40,7 +40,7 @@ func TestARemovedMemberIsToldSoInPlaceOfTheComposer(t *testing.T) {
 	}
 	s.closeSheets()
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
-	if !strings.Contains(s.Words(), "messages are there again if you come back") {
+	if !strings.Contains(s.Words(), "If you keep its messages, they reappear when you join again") {
 		t.Errorf("it does not say what becomes of the messages, but %q", s.Words())
 	}
 	s.Press(phrase.Remove)

@@ -260,7 +260,7 @@ func TestBannerButtonRecoversRoomsBlockedByPersonalMailbox(t *testing.T) {
 	s.pictureIfWanted("mailbox-lost")
 	test.Tap(banner.Action)
 	s.Until("the question", func() bool {
-		return s.Reads(phrase.SettleLostMine) && s.Reads("It also holds up "+roomtext.QuotedName("Choir"))
+		return s.Reads(phrase.SettleLostMine) && s.Reads("Messages are also waiting for it in "+roomtext.QuotedName("Choir"))
 	})
 	s.Press(phrase.SettleLostGo)
 	s.WaitForCalls(n, "recover", "recover a", "recover b")
@@ -339,7 +339,7 @@ func TestGroupRecoveryNamesBlockedRoomsShowsProgressAndRemovesMailbox(t *testing
 	s.Until("the direct conversation", func() bool { return s.room("b").Private() })
 	s.openMailboxes()
 	s.chooseForMailbox(0)
-	s.Until("the question", func() bool { return s.Reads("It also holds up your conversation with Ana.") })
+	s.Until("the question", func() bool { return s.Reads("Messages are also waiting for it in your conversation with Ana.") })
 	if test.Tap(s.Button(phrase.SettleLostGo)); !s.Reads("Going on without attic…") || !s.Button(phrase.SettleLostWait).Disabled() {
 		t.Errorf("meanwhile, the sheet reads %q", s.Words())
 	}

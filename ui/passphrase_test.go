@@ -50,7 +50,7 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 	s.Until("the settings say so", func() bool { return s.Reads(kit.Tr(phrase.PassphraseSaved)) })
 	s.Press(kit.Tr(phrase.Passphrase))
 	enter("wrong", "second", "second")
-	s.Until("the answer", func() bool { return s.Reads("This is not the passphrase of the data in /data.") })
+	s.Until("the answer", func() bool { return s.Reads("The passphrase is wrong for the data in /data.") })
 	if s.win.win.Canvas().Focused() != sheetstest.OnTop[*kit.Entry](s)[0] || opens != "first" {
 		t.Errorf("the data opens with %q after a wrong one, or the cursor is not there", opens)
 	}

@@ -35,15 +35,15 @@ func TestErrorMessagesAndHintsMatchExpectedTextInBothLanguages(t *testing.T) {
 		"wrapped":      {fmt.Errorf("send: %w", e("The message is empty.")), "The message is empty.|", "A mensagem está vazia.|"},
 		"English words": {
 			e("%s has %d characters.", "The room's name", 70).WithHint("Enter at most %d characters.", 64),
-			"The conversation’s name has 70 characters.|Enter at most 64.", "O nome da conversa tem 70 caracteres.|Digite no máximo 64.",
+			"The conversation’s name has 70 characters.|Enter at most 64 characters.", "O nome da conversa tem 70 caracteres.|Digite no máximo 64 caracteres.",
 		},
 		"people's texts and names": {
 			e("Only an administrator of %s can %s.", "invite {{.2}}", "rename it").WithHint("Ask %s.", "Ana or Bia"),
 			"Only an admin of invite {{.2}} can rename it.|Ask Ana or Bia.", "Só admins de invite {{.2}} podem mudar o nome.|Peça a Ana ou Bia.",
 		},
 		"words that quote": {
-			e("Message %d (%s) was changed: %s.", 3, "Ana", "people here read “the “room””"),
-			"Message 3 (Ana) was changed: people here read “the “room””.|", "A mensagem 3 (Ana) foi alterada: as pessoas aqui leram “the “room””.|",
+			e("Message %d (%s) was changed: %s.", 3, "Ana", "the text shown on this computer is “the “room””"),
+			"Message 3 (Ana) was changed: the text shown on this computer is “the “room””.|", "A mensagem 3 (Ana) foi alterada: as pessoas aqui leram “the “room””.|",
 		},
 		"a time": {
 			e("This %s expired on %s.", "invite", "3 March 2026 at 09:05"),
@@ -51,7 +51,7 @@ func TestErrorMessagesAndHintsMatchExpectedTextInBothLanguages(t *testing.T) {
 		},
 		"a command is reworded": {
 			e("%s could not be let in.", "Ana").WithHint("Create a new invite: tertulia invite"),
-			"Ana could not be let in.|Make a new invite.", "Não foi possível deixar Ana entrar.|Crie um novo convite.",
+			"Ana could not be let in.|Create a new invite.", "Não foi possível deixar Ana entrar.|Crie um novo convite.",
 		},
 		"a command is left out": {
 			e("%s is you.", "Ana").WithHint(

@@ -64,17 +64,17 @@ func TestParseErrorsIncludeLineNumber(t *testing.T) {
 	for _, k := range []struct{ file, want string }{
 		{"", "The file is empty."},
 		{"hello", "not the history of a room"},
-		{strings.Replace(earlier, `1734567891`, `"noon"`, 1), `Message 2 (line 3) has a string as its "timestamp"`},
+		{strings.Replace(earlier, `1734567891`, `"noon"`, 1), `Message 2 (line 3) has a value of the wrong type (string) in the field "timestamp"`},
 		{strings.Replace(earlier, `"José"`, "\"Jos\xe9\"", 1), "Line 3 is not UTF-8"},
-		{strings.Replace(earlier, `José`, `Jos\ud83d`, 1), "Message 2 (line 3) has half of a character"},
-		{strings.Replace(earlier, `"msg_id": "b-1"`, `"msg_id" "b-1"`, 1), "Line 3 is not JSON"},
-		{earlier[:len(earlier)-3], "ends in the middle, after message 2 (line 3)"},
-		{earlier[:250], "ends in the middle, after message 1 (line 2)"},
-		{strings.Replace(earlier, "}\n]", "},\n1]", 1), "Message 3 (line 4) is not a message"},
-		{strings.Replace(earlier, "}\n]", "},\n{}]", 1), "Message 3 (line 4) is not a message"},
-		{`{"type":"CHAT","message":"a"}]`, "Line 1 is not JSON"},
+		{strings.Replace(earlier, `José`, `Jos\ud83d`, 1), "Message 2 (line 3) contains an incomplete Unicode character"},
+		{strings.Replace(earlier, `"msg_id": "b-1"`, `"msg_id" "b-1"`, 1), "Line 3 is not valid JSON"},
+		{earlier[:len(earlier)-3], "ends unexpectedly after message 2 (line 3)"},
+		{earlier[:250], "ends unexpectedly after message 1 (line 2)"},
+		{strings.Replace(earlier, "}\n]", "},\n1]", 1), "Message 3 (line 4) is not a valid message"},
+		{strings.Replace(earlier, "}\n]", "},\n{}]", 1), "Message 3 (line 4) is not a valid message"},
+		{`{"type":"CHAT","message":"a"}]`, "Line 1 is not valid JSON"},
 		{`{"type":"CHAT","message":"a"}` + "\n\xe9", "Line 2 is not UTF-8"},
-		{earlier + earlier, "goes on after the end"},
+		{earlier + earlier, "more data after the end"},
 	} {
 		_, err := read(k.file)
 		told, ok := errors.AsType[*chat.Error](err)

@@ -129,13 +129,13 @@ func TestRestoreExplainsWrongSecretOrInvalidBackup(t *testing.T) {
 		sealed       []byte
 		secret, told string
 	}{
-		{byKey, other, "not the key"},
+		{byKey, other, "secret key is wrong"},
 		{byKey, "a passphrase", "--identity"},
-		{byPassphrase.Bytes(), "sao joao", "not the passphrase"},
-		{byPassphrase.Bytes(), secret, "opens with a passphrase"},
-		{byPassphrase.Bytes(), "Sa\u0303o Joa\u0303o\n", "not complete"}, // it opens, and there is nothing in it
-		{[]byte("a letter"), "", "not a backup"},
-		{nil, "", "not a backup"},
+		{byPassphrase.Bytes(), "sao joao", "passphrase is wrong"},
+		{byPassphrase.Bytes(), secret, "needs a passphrase"},
+		{byPassphrase.Bytes(), "Sa\u0303o Joa\u0303o\n", "incomplete"}, // it opens, and there is nothing in it
+		{[]byte("a letter"), "", "not a Tertulia backup"},
+		{nil, "", "not a Tertulia backup"},
 	} {
 		err := Restore(t.Context(), t.TempDir(), bytes.NewReader(c.sealed), c.secret, datakey.Access{})
 		if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.Contains(e.Message+e.Hint, c.told) {

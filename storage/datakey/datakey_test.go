@@ -66,7 +66,7 @@ func TestKeyIsUnchangedAcrossKeyringPassphraseAndFileStorage(t *testing.T) {
 	must(t, k, Access{Passphrase: "Sa\u0303o Joa\u0303o"}, dir) // from another keyboard
 	must(t, k, Access{Passphrase: " São João\n"}, dir)          // from a file
 	refused(t, desktop, dir, chat.CodeInvalid, "--passphrase-file")
-	refused(t, Access{Passphrase: "sao joao"}, dir, chat.CodeForbidden, "not the passphrase")
+	refused(t, Access{Passphrase: "sao joao"}, dir, chat.CodeForbidden, "passphrase is wrong")
 
 	if err := (Access{Passphrase: "São João"}).SetPassphrase(dir, ""); err != nil {
 		t.Fatal(err)
@@ -97,7 +97,7 @@ func TestKeyringFailureIsReportedAndKeyIsKept(t *testing.T) {
 	keyring.MockInitWithError(errors.New("locked"))
 	refused(t, Access{Keyring: true}, dir, chat.CodeUnreachable, "Unlock")
 	keyring.MockInit() // of another user
-	refused(t, Access{Keyring: true}, dir, chat.CodeUnreachable, "does not have the key")
+	refused(t, Access{Keyring: true}, dir, chat.CodeUnreachable, "does not contain the key")
 	if err := putInKeyring(s.Salt, Key{1}); err != nil {
 		t.Fatal(err)
 	}

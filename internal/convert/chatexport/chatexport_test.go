@@ -253,7 +253,7 @@ func TestUnsupportedInputIsRefusedWithFormatAdvice(t *testing.T) {
 		"pages/messages.html": `<!DOCTYPE html><body><div class="page_wrap">`,
 	}
 	dir := files.write(t, "")
-	advice := map[string]string{"lobby.txt": "as json", "lobby.html": "as json", "list.txt": "not an export", "shop.html": "not an export", "pages": "with JSON as the format", "pages/messages.html": "with JSON as the format"}
+	advice := map[string]string{"lobby.txt": "as json", "lobby.html": "as json", "list.txt": "not a chat export", "shop.html": "not a chat export", "pages": "in JSON format", "pages/messages.html": "in JSON format"}
 	for _, name := range append(slices.Collect(maps.Keys(files)), "holiday", "pages") {
 		_, err := Open(t.Context(), filepath.Join(dir, name))
 		refuses(t, name, err, "WhatsApp", "Telegram", "Slack", "jsonl", advice[name])
@@ -269,18 +269,18 @@ func TestADamagedExportIsRefusedBeforeAnythingIsImported(t *testing.T) {
 	for _, c := range []struct{ content, want string }{
 		{"", "empty"},
 		{"[]", "no messages"},
-		{`{"messages": [` + first, "not complete"},
-		{`{"messages": [` + first + ",\n{\n\"id\": 2\n\"text\": 3}]}", "not JSON in line 4"},
-		{`{"messages": [` + first + "]}\n\n{}", "not JSON in line 3"},
+		{`{"messages": [` + first, "incomplete"},
+		{`{"messages": [` + first + ",\n{\n\"id\": 2\n\"text\": 3}]}", "invalid JSON on line 4"},
+		{`{"messages": [` + first + "]}\n\n{}", "invalid JSON on line 3"},
 		{`{"messages": [` + first + ",\n" + `{"id": 2, "date": "yesterday"}]}`, "line 2"},
 		{`{"messages": [` + first + ",\n" + `{"text": "caf` + "\xe9" + `"}]}`, "Line 2 is not UTF-8"},
-		{`{"messages": [` + first + ",\n" + `{"text": "\ud83c"}]}`, "half of a character"},
-		{`{"messages": [` + first + ",\n" + `{"text": "` + long + `"}]}`, "more than 1 MB in line 2"},
-		{`[{"ts": "1700000000.1"},` + "\n" + `{"ts": "1700000000.2", "text": "` + long + `"}]`, "more than 1 MB in line 2"},
+		{`{"messages": [` + first + ",\n" + `{"text": "\ud83c"}]}`, "incomplete Unicode character"},
+		{`{"messages": [` + first + ",\n" + `{"text": "` + long + `"}]}`, "larger than 1 MB on line 2"},
+		{`[{"ts": "1700000000.1"},` + "\n" + `{"ts": "1700000000.2", "text": "` + long + `"}]`, "larger than 1 MB on line 2"},
 		{`[{"ts": "1700000000.1"}, {"ts": "NaN"}]`, "not a message"},
 		{"14/11/2023, 22:13 - Ana: a\n14/11/2023, 22:14 - Jos\xe9: b\n", "Line 2 is not UTF-8"},
-		{"14/11/2023, 22:13 - Ana: a\n14/11/2023, 22:14 - Bob: " + long, "more than 1 MB in line 2"},
-		{samples.zipped()[:100], "not complete"},
+		{"14/11/2023, 22:13 - Ana: a\n14/11/2023, 22:14 - Bob: " + long, "larger than 1 MB on line 2"},
+		{samples.zipped()[:100], "incomplete"},
 	} {
 		_, err := Open(t.Context(), tree{"export": c.content}.write(t, "export"))
 		refuses(t, c.content[:min(len(c.content), 100)], err, c.want)
@@ -298,7 +298,7 @@ func TestMultipleExportsAreRefusedAndListedInError(t *testing.T) {
 	} {
 		for _, path := range []string{files.write(t, ""), tree{"a.zip": files.zipped()}.write(t, "a.zip")} {
 			_, err := Open(t.Context(), path)
-			refuses(t, want, err, "There are several exports here: "+want+".")
+			refuses(t, want, err, "Several exports were found: "+want+".")
 		}
 	}
 	_, err := Open(t.Context(), tree{"a.zip": tree{"result.json": telegram}.zipped(), "b.txt": whatsApp, "photos.zip": tree{"a.jpg": "x"}.zipped()}.write(t, ""))

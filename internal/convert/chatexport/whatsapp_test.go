@@ -93,7 +93,7 @@ func TestUnparsableDateErrorNamesItsLine(t *testing.T) {
 	for _, date := range []string{"۱۴۰۲/۸/۲۳،\u200f ۱۵:۰۵", "14/11/23, 3:05 tea-time", "14 marrask. 2023, 15:05", "3:05PM, Nov 14"} {
 		for _, path := range []string{name, ""} {
 			_, err := tryRead(t, tree{name: date + " - Ana: hi\n"}.write(t, path), "")
-			refuses(t, date, err, "The date in line 1 cannot be read", "24 hours")
+			refuses(t, date, err, "The date in line 1 cannot be read", "24-hour time")
 		}
 		_, err := tryRead(t, tree{"export": date + " - Ana: hi\n"}.write(t, "export"), "")
 		refuses(t, date+" in a file of another name", err, "The date in line 1 cannot be read")
@@ -371,7 +371,7 @@ func TestAnArchiveOfWhatsAppHasTheNameOfItsChat(t *testing.T) {
 
 func TestMultilineMessageOver1MBIsRefused(t *testing.T) {
 	_, err := tryRead(t, tree{"_chat.txt": samples["_chat.txt"] + strings.Repeat(strings.Repeat("a", 999)+"\n", 2000)}.write(t, ""), "")
-	refuses(t, "2 MB in short lines", err, "more than 1 MB in line 3")
+	refuses(t, "2 MB in short lines", err, "larger than 1 MB on line 3")
 }
 
 func FuzzWhatsApp(f *testing.F) {

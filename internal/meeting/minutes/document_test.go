@@ -77,8 +77,8 @@ func TestMinutesOmitOnlyExactGeneratedCardAndResultTexts(t *testing.T) {
 
 func TestFaultReasonQuotesChangedTextUnescaped(t *testing.T) {
 	for change, want := range map[[2]string]string{
-		{">Carried<", ">Not &quot;carried&quot;<"}:    `It says “Not "carried"” where the evidence gives “Carried”.`,
-		{`class="verdict"`, `hidden class="verdict"`}: `It says “<p hidden`,
+		{">Carried<", ">Not &quot;carried&quot;<"}:    `The file says “Not "carried"”, but according to the signed evidence it should say “Carried”.`,
+		{`class="verdict"`, `hidden class="verdict"`}: `The file says “<p hidden`,
 	} {
 		if f := faultOf(t, want, bytes.Replace(saved(t, "v1.en.html"), []byte(change[0]), []byte(change[1]), 1)); !strings.HasPrefix(f.Reason, want) {
 			t.Errorf("got %s, want %s", f.Reason, want)

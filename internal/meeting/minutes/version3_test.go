@@ -202,6 +202,10 @@ func TestMalformedTermsAreRefused(t *testing.T) {
 	r := cooperative("en")
 	good := r.drawUp(t, "Assembly", "en")
 	p, _, _ := moveIn(&good[0])
+	reasons := []string{
+		"The meeting details cannot be read.", "The voter roll or the quorum is malformed.",
+		"The name of the place, chair or secretary is too long.", "The agenda is malformed.",
+	}
 	for _, change := range [][2]string{
 		{`"w":2.5`, `"w":"many"`}, {`"w":2.5`, `"w":0`}, {`"x":"Bob Hale"`, `"x":"Nobody"`}, {`">50%"`, `"1/0"`}, {`"began":`, `"began":-`},
 		{`"5. Any other business"`, `""`}, {"Community hall", strings.Repeat("a", chat.MaxOptionText)}, {`"agenda":[`, `"agenda":[7,`},
@@ -209,7 +213,7 @@ func TestMalformedTermsAreRefused(t *testing.T) {
 	} {
 		evidence := slices.Clone(good)
 		evidence[0] = r.line(Opening, ana, ordering.LineMove, p.ReplyTo, strings.Replace(p.Text, change[0], change[1], 1))
-		if f := faultOf(t, change[1], pageOf(evidence)); !strings.HasPrefix(f.Reason, "Its ") || f.Part != "evidence of the opening" {
+		if f := faultOf(t, change[1], pageOf(evidence)); !slices.Contains(reasons, f.Reason) || f.Part != "evidence of the opening" {
 			t.Errorf("%s: %v", change[1], f)
 		}
 	}

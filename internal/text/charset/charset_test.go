@@ -67,12 +67,12 @@ func TestReaderReturnsValidPrefixThenEncodingError(t *testing.T) {
 		{"caf\xc3", "caf", "Line 1 is not UTF-8"},
 		{"\xef", "", "Line 1 is not UTF-8"},
 		{"a\xed\xa0\x80", "a", "Line 1 is not UTF-8"},
-		{"abc\x00def\n", "abc", "Line 1 has a NUL"},
-		{"ok\n\x00bad\n", "ok\n", "Line 2 has a NUL"},
-		{le("\ufeffa\n\x00"), "a\n", "Line 2 has a NUL"},
-		{le("\ufeffa\n") + "\x00\xd8" + le("b"), "a\n", "Line 2 has half of a character"},
-		{be("ab") + "\xdc\x00", "ab", "Line 1 has half of a character"},
-		{le("ab") + "\x00\xd8", "ab", "Line 1 has half of a character"},
+		{"abc\x00def\n", "abc", "Line 1 contains a NUL"},
+		{"ok\n\x00bad\n", "ok\n", "Line 2 contains a NUL"},
+		{le("\ufeffa\n\x00"), "a\n", "Line 2 contains a NUL"},
+		{le("\ufeffa\n") + "\x00\xd8" + le("b"), "a\n", "Line 2 contains an incomplete Unicode character"},
+		{be("ab") + "\xdc\x00", "ab", "Line 1 contains an incomplete Unicode character"},
+		{le("ab") + "\x00\xd8", "ab", "Line 1 contains an incomplete Unicode character"},
 		{le("\ufeffab") + "c", "ab", "odd number of bytes"},
 		{"\xff\xfe\x00\x00a\x00\x00\x00", "", "UTF-32"},
 		{"\x00\x00\xfe\xff\x00\x00\x00a", "", "UTF-32"},
@@ -123,7 +123,7 @@ func TestLinesContinueAfterInvalidLine(t *testing.T) {
 	lines := NewLines(strings.NewReader("first\r\ncaf\xe9 \xe9\r\n\n"+strings.Repeat("x", 3*bufferBytes)+"\xff\r\na\x00\n12345678\nlast\xc3"), 8)
 	for _, want := range []struct{ begins, says string }{
 		{"first", ""}, {"caf", "Line 2 is not UTF-8."}, {"", ""}, {"xxx", bufio.ErrTooLong.Error()},
-		{"a", "Line 5 has a NUL byte, so it is not text."}, {"12345678", ""}, {"last", "Line 7 is not UTF-8."}, {"", "EOF"},
+		{"a", "Line 5 contains a NUL byte, so it is not valid text."}, {"12345678", ""}, {"last", "Line 7 is not UTF-8."}, {"", "EOF"},
 	} {
 		line, err := lines.Next()
 		if !strings.HasPrefix(line, want.begins) || err == nil && (want.says != "" || line != want.begins) || err != nil && err.Error() != want.says {

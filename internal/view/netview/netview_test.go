@@ -113,14 +113,14 @@ func TestOrderHashComparisonReportsAgreementOrDivergence(t *testing.T) {
 		}, "same on 5 of 5", ""},
 		{"another hash at the same position", func(_ *chat.Room, s *chat.Status) {
 			replicas(s)[1].OrderHash = "00"
-		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs at position 1,234, or before it already. bob-tower got another order."},
+		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs at position 1,234 or earlier. The message order is different for bob-tower."},
 		{"a replica that was found out elsewhere", func(_ *chat.Room, s *chat.Status) {
 			replicas(s)[3].Diverged = true
-		}, "same on 3 of 5; 1 differs; 1 cannot be compared yet", "The order differs at position 1,200, or before it already. carla-desk got another order."},
+		}, "same on 3 of 5; 1 differs; 1 cannot be compared yet", "The order differs at position 1,200 or earlier. The message order is different for carla-desk."},
 		{"the first position is known", func(_ *chat.Room, s *chat.Status) {
 			s.Rooms[0].Diverged = 1017
 			replicas(s)[1].Diverged = true
-		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs from position 1,017 on. bob-tower got another order."},
+		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs from position 1,017 on. The message order is different for bob-tower."},
 	} {
 		n := networkOf(c.change)
 		if got := n.agreed(); got != c.text {

@@ -64,7 +64,7 @@ func TestWarningsAboutMailboxesSayWhatToDo(t *testing.T) {
 		"attic no longer keeps":                                       {Kind: chat.WarnMailboxDropped},
 		"attic was probably restored":                                 {Kind: chat.WarnMailboxWaits},
 		"until an admin repairs":                                      {Kind: chat.WarnMailboxRestored},
-		"once it has met attic":                                       {Kind: chat.WarnRestored},
+		"once it has connected to attic":                              {Kind: chat.WarnRestored},
 	} {
 		w.Members = []string{"attic"}
 		if text := CauseText(locale.English, []chat.Warning{w}, ""); !strings.Contains(text, want) {
