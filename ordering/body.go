@@ -148,7 +148,9 @@ type Payload struct {
 	File     *File     // the attachment, or nil
 	From     string    // the original author's name, if forwarded
 	Releases []Release // in a deletion: signatures that authorize erasure
-	Later    []byte    // unknown trailing fields, kept because they are signed
+	// Later holds the remaining bytes, still encoded: the section of a link preview (see [LinkPreviewIn]), and any
+	// fields that are malformed or unknown to this version. They are kept unchanged because they are signed.
+	Later []byte
 }
 
 // File describes an attachment and holds the key that decrypts it.

@@ -11,15 +11,6 @@ type Voice struct {
 	Waveform   string // one byte of loudness for each equal part
 }
 
-// The fields that follow the picture in a payload are sections. sectionsMarker precedes the first. Each section is a tag
-// byte and a byte string, and the tags ascend. Older versions try to read the marker as a picture. It declares a blur
-// that is too long, so they find no picture and keep all the bytes in [Payload.Later].
-const (
-	sectionsMarker = "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff"
-	voiceSection   = 1
-	linkSection    = 2
-)
-
 func (e *Encoder) voice(v Voice) {
 	if v.DurationMS == 0 {
 		return
