@@ -1,10 +1,6 @@
 package chat
 
-import (
-	"slices"
-
-	"tertulia/chat/emoji"
-)
+import "slices"
 
 // maxReactions is how many different emoji are shown under a message.
 const maxReactions = 20
@@ -14,53 +10,6 @@ type Reaction struct {
 	Emoji string // normalized with [emoji.Qualified]
 	By    []Person
 	Mine  bool // By includes a local user
-}
-
-// Take applies the change c (an edit, deletion, pin or reaction) to m. Changes must be applied in room order.
-// Take assumes one local user. A caller with several must recompute Reaction.Mine from Reaction.By.
-func (m *Message) Take(c *Message) {
-	by := Person{Name: c.Sender, ID: c.SenderID, Tag: c.Tag}
-	switch {
-	case m.Deleted() || m.Hidden: // the message cannot change
-	case c.Hidden || c.Change.Overruled: // the change does not count
-	case c.Kind == KindEdited:
-		m.Text = c.Text
-		m.Edited = true
-	case c.Kind == KindDeleted:
-		m.empty()
-		m.DeletedBy = by
-	case c.Kind == KindPinned:
-		m.Pinned = true
-		m.PinnedBy = by
-	case c.Kind == KindUnpinned:
-		m.Pinned = false
-		m.PinnedBy = Person{}
-	case c.Kind == KindReacted:
-		m.react(emoji.Qualified(c.Text), by, c.Mine)
-	case c.Kind == KindUnreacted:
-		m.unreact(emoji.Qualified(c.Text), by, c.Mine)
-	}
-}
-
-// Hide clears m's content, leaving a hidden placeholder.
-func (m *Message) Hide() {
-	m.empty()
-	m.Hidden = true
-}
-
-func (m *Message) empty() {
-	m.Text = ""
-	m.File = nil
-	m.Forwarded = ""
-	m.Edited = false
-	m.Reactions = nil
-	m.LinkPreview = nil
-	m.Replies = 0
-	m.Album = ""
-	m.Card = ""
-	m.Result = nil
-	m.Pinned = false
-	m.PinnedBy = Person{}
 }
 
 func (m *Message) react(sign string, by Person, mine bool) {
