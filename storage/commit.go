@@ -57,6 +57,9 @@ type Entry struct {
 }
 
 // Line is the decrypted content of an entry that is part of the chat history.
+//
+// A new field needs a column (columns.go) and a case in Line.fitsJournal. If the field is content that must be erased
+// with the text, it also belongs in eraseContent, applyTimers and restoreContent.
 type Line struct {
 	Sender    string
 	SenderKey [32]byte

@@ -13,7 +13,7 @@ import (
 // storeExpiry stores the record of a new disappearing message. A record exists already if the room is being fetched
 // again after a rollback.
 func (t *writer) storeExpiry(room int64, x *Expiry) {
-	t.Exec(`INSERT OR IGNORE`+intoExpiring, t.expiryValues(room, x)...)
+	t.Exec(insertExpiry, t.expiryValues(room, x)...)
 	if x.Stage != StageWithheld {
 		return
 	}

@@ -12,24 +12,26 @@ import (
 )
 
 const (
-	lineColumns = `readable, sealed_by, sender_key, reply, sender, text, bot, file, forwarded`
-
 	addTotal = `UPDATE rooms SET total = total + ? WHERE num = ?`
 	countRun = `SELECT count(DISTINCT seq) FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ?`
 )
 
 // A statement opens a cursor on each index of entries, so rows are inserted several at a time.
-const (
-	rowsAtOnce = 64
-	rowValues  = 36
-)
+const rowsAtOnce = 64
+
+// insertedColumns are the columns of a new row of entries, in the order of appendRow.
+const insertedColumns = `num, context, room, origin, seq, run, sig, bytes,
+	place, stamp, payload, arrived_ms, branch, hidden, was_read,
+	record, about, about_seq, pin, move, ` + lineColumns + `, ` + finalColumns
+
+// openedColumns are the columns that openLine replaces.
+const openedColumns = `stamp, payload, about, about_seq, move, ` + lineColumns
 
 var (
-	rowParameters = `(?` + strings.Repeat(`, ?`, rowValues-1) + `)`
-	insertRow     = `INSERT OR IGNORE INTO entries (num, context, room, origin, seq, run, sig, bytes,
-		place, stamp, payload, arrived_ms, branch, hidden, was_read,
-		record, about, about_seq, pin, move, ` + lineColumns + `, ` + finalColumns + `) VALUES ` + rowParameters
-	insertRows = insertRow + strings.Repeat(`, `+rowParameters, rowsAtOnce-1)
+	rowValues    = countColumns(insertedColumns)
+	insertRow    = `INSERT OR IGNORE` + intoTable(`entries`, insertedColumns)
+	insertRows   = insertRow + strings.Repeat(`, (`+placeholders(insertedColumns)+`)`, rowsAtOnce-1)
+	updateOpened = `UPDATE entries SET (` + openedColumns + `) = (` + placeholders(openedColumns) + `) WHERE num = ?`
 )
 
 var errPlaceTaken = errors.New("another entry has its place")
@@ -155,7 +157,8 @@ func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
 
 // insert inserts r and returns its row number, or 0 if a row with the same origin, seq and branch exists.
 func (t *writer) insert(room int64, r *newRow) int64 {
-	_, num := t.Exec(insertRow, t.appendRow(make(args, 0, rowValues), room, r)...)
+	const capacity = 48 // more than rowValues; only a constant capacity keeps the values off the heap
+	_, num := t.Exec(insertRow, t.appendRow(make(args, 0, capacity), room, r)...)
 	return num
 }
 
@@ -178,7 +181,7 @@ func (t *writer) insertAll(room int64, rows []newRow) {
 	}
 }
 
-// appendRow appends the values that insertRow takes.
+// appendRow appends the values of insertedColumns.
 func (t *writer) appendRow(values args, room int64, r *newRow) args {
 	e := r.Entry.Entry
 	var sig []byte
@@ -274,11 +277,8 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	t.storePortrait(room, o.ID.Origin.Device, o.Line.Portrait)
 	t.delta.invalidates = true
 	about, aboutSeq := t.about(&o.Line)
-	const updateLine = `UPDATE entries
-		SET (stamp, payload, about, about_seq, move, ` + lineColumns + `) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-		WHERE num = ?`
 	values := appendLine(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, &o.Line)
-	t.Exec(updateLine, append(values, num)...)
+	t.Exec(updateOpened, append(values, num)...)
 	if !hidden {
 		fewer := t.deduplicate(room, num, place, st)
 		if !o.Line.Changes {
@@ -323,34 +323,6 @@ func (l *Line) indexedBytes() int {
 		return len(l.Text) + len(" ") + len(l.File.Name)
 	}
 	return len(l.Text) + len(l.LinkWords)
-}
-
-// appendLine appends the values of lineColumns. l is nil for a control entry.
-func appendLine(values args, l *Line) args {
-	if l == nil {
-		l = &Line{}
-	}
-	var sealedBy, senderKey, reply []byte
-	if l.KeyID != (ordering.KeyID{}) {
-		sealedBy = l.KeyID[:]
-	}
-	if l.SenderKey != ([32]byte{}) {
-		senderKey = l.SenderKey[:]
-	}
-	if l.ReplyTo != nil {
-		var e ordering.Encoder
-		e.ID(*l.ReplyTo)
-		reply = e.B
-	}
-	text := l.Text
-	if !l.Readable {
-		text = ""
-	}
-	var file []byte
-	if l.File != nil && l.Readable {
-		file = l.File.Encode()
-	}
-	return append(values, l.Readable, sealedBy, senderKey, reply, l.Sender, text, l.Bot, file, l.Forwarded)
 }
 
 // deduplicate deduplicates the shown line num. If another shown line has the same stamp, the one later in room

@@ -3,6 +3,7 @@ package storage
 import (
 	"context"
 	"math"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/ordering"
@@ -61,11 +62,19 @@ const (
 	expiryColumns = `since_ms, due_ms, seconds, stage, review, predates, reported, delivered,
 		drop_uptime_ms, drop_date_ms`
 	selectExpiries = `SELECT ` + originBytes + `, seq, revision, ` + expiryColumns + ` FROM expiring e `
-	intoExpiring   = ` INTO expiring (room, origin, seq, ` + expiryColumns + `)
-		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`
 
 	inRoom = ` WHERE room = ` + roomNum + ` `
 	ofLine = ` WHERE room = ?1 AND origin = ?2 AND seq = ?3 ` // takes the values of lineKey
+)
+
+// These statements take the values of expiryValues.
+var (
+	intoExpiring  = intoTable(`expiring`, `room, origin, seq, `+expiryColumns)
+	insertExpiry  = `INSERT OR IGNORE` + intoExpiring
+	replaceExpiry = `INSERT OR REPLACE` + intoExpiring
+	// updateExpiry also takes the revision. SQLite numbers each plain "?" after the highest parameter before it.
+	updateExpiry = `UPDATE expiring SET (` + expiryColumns + `)
+		= (?4` + strings.Repeat(`, ?`, countColumns(expiryColumns)-1) + `)` + ofLine + `AND revision = ?`
 )
 
 func (x *Expiry) columns() []any {
@@ -92,7 +101,7 @@ func (s *Store) SaveExpiries(ctx context.Context, room ordering.RoomID, list []E
 			if x.DueMS == 0 {
 				t.Exec(`DELETE FROM expiring`+ofLine, t.lineKey(num, x.ID)...)
 			} else {
-				t.Exec(`INSERT OR REPLACE`+intoExpiring, t.expiryValues(num, &x)...)
+				t.Exec(replaceExpiry, t.expiryValues(num, &x)...)
 			}
 		}
 		t.Exec(`INSERT INTO expiry_scans (room, up_to) VALUES (?1, ?2)
@@ -131,8 +140,7 @@ func (s *Store) UpdateExpiries(ctx context.Context, room ordering.RoomID, list [
 				t.Exec(`DELETE FROM expiring`+ofLine+`AND revision = ?4`, t.lineKey(num, x.ID, x.revision)...)
 				continue
 			}
-			t.Exec(`UPDATE expiring SET (`+expiryColumns+`) = (?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)`+
-				ofLine+`AND revision = ?14`, append(t.expiryValues(num, &x), x.revision)...)
+			t.Exec(updateExpiry, append(t.expiryValues(num, &x), x.revision)...)
 		}
 	})
 }

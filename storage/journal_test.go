@@ -259,10 +259,11 @@ func without(a, b []string) []string {
 	return slices.DeleteFunc(slices.Clone(a), func(s string) bool { return slices.Contains(b, s) })
 }
 
-// A field that forecast.take and record.encode do not know would be lost.
+// A field that tailCache.take and record.encode do not handle would be lost. The fields of Line are covered by
+// TestEveryFieldOfLineIsStoredAndReadBack.
 func TestJournalCoversEveryFieldOfWrite(t *testing.T) {
 	for of, fields := range map[reflect.Type]int{
-		reflect.TypeFor[Write](): 16, reflect.TypeFor[Entry](): 8, reflect.TypeFor[Line](): 15,
+		reflect.TypeFor[Write](): 16, reflect.TypeFor[Entry](): 8,
 		reflect.TypeFor[control.Save](): 7, reflect.TypeFor[ordering.Seen](): 4, reflect.TypeFor[ordering.Source](): 4,
 		reflect.TypeFor[Author](): 5, reflect.TypeFor[Namesake](): 3,
 	} {

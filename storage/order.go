@@ -129,14 +129,16 @@ func (x *emission) put(f *linear.Final, e *stored, place []byte, hidden bool, re
 		r.read = read
 		return
 	}
-	x.Exec(`UPDATE entries SET (place, was_read, `+finalColumns+`) = (?2, ?3, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?1`,
-		x.appendFinal(append(make(args, 0, 10), e.num, place, int(read)), f)...)
+	x.Exec(updateFinal, x.appendFinal(append(make(args, 0, 10), e.num, place, int(read)), f)...)
 	if hidden != e.hidden { // updated separately: SQLite rewrites every index on an assigned column
 		x.hide(e.num, hidden)
 	}
 }
 
 const finalColumns = `final, fate, order_hash, epoch, term, leader, late`
+
+var updateFinal = `UPDATE entries SET (place, was_read, ` + finalColumns + `)
+	= (?2, ?3, ` + placeholders(finalColumns) + `) WHERE num = ?1`
 
 // appendFinal appends the values of finalColumns. f is nil for a tentative entry.
 func (t *writer) appendFinal(values args, f *linear.Final) args {

@@ -59,10 +59,12 @@ func (t *writer) preview(room int64, x *Entry) {
 		}
 		t.Exec(dropSamePreview, room, st.client, st.payload)
 	}
-	t.Exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`)
-		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-		appendLine(args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}, x.Line)...)
+	values := args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}
+	t.Exec(insertPreview, appendLine(values, x.Line)...)
 }
+
+var insertPreview = `INSERT OR REPLACE` +
+	intoTable(`previews`, `room, origin, seq, place, stamp, payload, bytes, `+lineColumns)
 
 const dropSamePreview = `DELETE FROM previews WHERE room = ? AND stamp = ? AND payload = ?`
 

@@ -13,6 +13,12 @@ import (
 // duplicate, edit, file, link preview, forwarded or disappearing message, or setting. Such a write can go to the
 // journal, because it cannot fail validation in the database later, and its rows can be served without a query.
 
+// fitsJournal reports whether encodeEntry stores all of l. The journal's format of a line is frozen, so a line that
+// uses any other field must go directly to the database.
+func (l *Line) fitsJournal() bool {
+	return !l.Changes && l.File == nil && l.Forwarded == "" && l.LinkWords == ""
+}
+
 // maxLookups limits how many finals of a routine write may need a database lookup for their entry.
 const maxLookups = 512
 
@@ -97,11 +103,7 @@ func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bo
 		if x.Line == nil {
 			continue
 		}
-		if x.Expiry != nil {
-			return false
-		}
-		textOnly := x.Line.File == nil && x.Line.Forwarded == "" && x.Line.LinkWords == ""
-		if x.Line.Changes || !textOnly {
+		if x.Expiry != nil || !x.Line.fitsJournal() {
 			return false
 		}
 		if !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {

@@ -1,12 +1,8 @@
 package storage
 
 import (
-	"bytes"
-
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
-	"tertulia/storage/internal/packed"
-	"tertulia/storage/internal/query"
 )
 
 // Row is a line of a room's history together with the metadata of its entry.
@@ -41,50 +37,6 @@ func (r Row) Place() []byte {
 		return FinalPlace(r.Final.Index)
 	}
 	return tailPlace(r.Key())
-}
-
-// Column lists that match Row.columns: for the entries table (aliased e), for the previews table, and for a
-// subquery of either.
-const (
-	rowColumns = `e.num, e.hidden, e.final, coalesce(e.fate, 0) AS fate, e.order_hash,
-		e.epoch, e.term, ` + leaderBytes + ` AS leader, coalesce(e.late, 0) AS late,
-		e.readable, e.sealed_by, ` + packed.SenderKey + ` AS sender_key,
-		e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
-		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + whyDismissed + ` AS dismissed,
-		` + packed.Bytes + ` AS bytes`
-	previewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash,
-		NULL AS epoch, NULL AS term, NULL AS leader, 0 AS late,
-		` + lineColumns + `, 0 AS changes, 0 AS changed, NULL AS dismissed, bytes`
-	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late,
-		` + lineColumns + `, changes, changed, dismissed, bytes`
-
-	isChanged = `EXISTS (SELECT 1 FROM entries c INDEXED BY lines_changing
-		WHERE c.room = e.room AND c.about = e.origin AND c.about_seq = e.seq AND c.about IS NOT NULL AND c.hidden = 0)`
-)
-
-func (r *Row) columns() []any {
-	return []any{
-		&r.Arrival, &r.Hidden, (*query.Unsigned)(&r.Index), &r.Fate, query.Array(r.OrderHash[:]),
-		(*query.Unsigned)(&r.Epoch), (*query.Unsigned)(&r.Term), query.Origin(&r.Leader), &r.Late,
-		&r.Line.Readable, query.Array(r.Line.KeyID[:]), query.Array(r.Line.SenderKey[:]), query.Blob(r.Line.scanReply),
-		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, query.Blob(r.Line.scanFile), &r.Line.Forwarded,
-		&r.Line.Changes, &r.Changed, (*dismissal)(r), query.Blob(r.scanEntry),
-	}
-}
-
-func (l *Line) scanReply(b []byte) error {
-	if len(b) == ordering.IDSize {
-		id := decodeID(b)
-		l.ReplyTo = &id
-	}
-	return nil
-}
-
-func (l *Line) scanFile(b []byte) (err error) {
-	if b != nil {
-		l.File, err = ordering.DecodeFile(bytes.Clone(b))
-	}
-	return err
 }
 
 func (r *Row) scanEntry(b []byte) error {
