@@ -82,7 +82,7 @@ func (s *Store) Changes(
 	return rows, err
 }
 
-// FilesNamed returns the IDs of all files attached to stored lines or previews, and those of KeptFiles.
+// FilesNamed returns the IDs of all files attached to stored lines or join previews, and those of KeptFiles.
 func (s *Store) FilesNamed(ctx context.Context) (map[ordering.Hash]bool, error) {
 	const selectFiles = `SELECT file FROM entries INDEXED BY lines_files WHERE file IS NOT NULL
 		UNION ALL SELECT file FROM previews WHERE file IS NOT NULL`

@@ -86,7 +86,7 @@ const (
 		` + packed.SenderKey + ` AS sender_key, e.text, ` + plainLineColumns + `,
 		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + whyDismissed + ` AS dismissed,
 		` + packed.Bytes + ` AS bytes`
-	previewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash,
+	joinPreviewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash,
 		NULL AS epoch, NULL AS term, NULL AS leader, 0 AS late,
 		` + lineColumns + `, 0 AS changes, 0 AS changed, NULL AS dismissed, bytes`
 	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late,

@@ -32,7 +32,7 @@ const (
 // room for every journaled write.
 const minFreeBytes = 16 * journal.MaxBytes
 
-// committer persists jobs. Routine writes (see routine.go) are appended to the journal, and a separate
+// committer persists jobs. Routine writes (see journalrules.go) are appended to the journal, and a separate
 // goroutine flushes them to the database in batches. All other jobs go directly to the database, after the
 // journal's backlog. The fields are guarded by turn.
 type committer struct {

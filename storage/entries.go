@@ -138,7 +138,7 @@ type newRow struct {
 	emitted   *linear.Final // nil if the entry is tentative
 }
 
-// newRow returns the row of a tentative entry, and removes the previews that it replaces.
+// newRow returns the row of a tentative entry, and removes the join previews that it replaces.
 func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
 	r := newRow{Entry: x, stored: stored{num: num, read: firstFlag(x), lines: 1}, arrivedMS: arrivedMS}
 	if x.Line == nil {
@@ -151,7 +151,7 @@ func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
 		r.lines = 0
 		r.move = x.Line.Move
 	}
-	t.dropPreviewsOf(room, r.place, r.stamp)
+	t.dropJoinPreviewsOf(room, r.place, r.stamp)
 	return r
 }
 
@@ -285,7 +285,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 			t.count(room, fewer)
 		}
 	}
-	t.dropPreviewsOf(room, place, st)
+	t.dropJoinPreviewsOf(room, place, st)
 	t.storeLinkWords(num, &o.Line)
 	t.words.Opened(num)
 }

@@ -11,7 +11,7 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Forget erases the text, the file key and preview, and the search terms of the lines with the given
+// Forget erases the text, the file's key and metadata, and the search terms of the lines with the given
 // Row.Arrival values, and marks the lines as read. The signed entries remain, encrypted with the room key,
 // because other members may still fetch them.
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {

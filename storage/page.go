@@ -23,7 +23,7 @@ type Query struct {
 	Limit int // 1 to chat.MaxPage
 }
 
-// Page returns the lines and previews that q selects, and whether older and newer lines exist. Final lines
+// Page returns the lines and join previews that q selects, and whether older and newer lines exist. Final lines
 // come first, then tentative lines in their predicted order. Hidden and dismissed lines are omitted. It
 // returns ErrNotFound if q.Around is not stored.
 func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows []Row, older, newer bool, err error) {
@@ -34,7 +34,7 @@ func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows [
 	defer end()
 	const text = `SELECT EXISTS (SELECT 1 FROM previews WHERE room = ` + roomNum + `),
 		EXISTS (SELECT 1 FROM gaps WHERE room = ` + roomNum + `)`
-	columns := func(p *pager) []any { return []any{&p.previews, &p.gaps} }
+	columns := func(p *pager) []any { return []any{&p.joinPreviews, &p.gaps} }
 	p, err := query.First(ctx, now, "previews", text, args{room[:]}, columns)
 	if err != nil {
 		return nil, false, false, err
@@ -45,10 +45,10 @@ func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows [
 
 // pager reads the pages of a room from one snapshot.
 type pager struct {
-	now      query.Reader
-	room     ordering.RoomID
-	previews bool // whether the room has previews
-	gaps     bool // whether the room has gaps
+	now          query.Reader
+	room         ordering.RoomID
+	joinPreviews bool // whether the room has join previews
+	gaps         bool // whether the room has gaps
 }
 
 func (p *pager) page(ctx context.Context, q Query) (rows []Row, older, newer bool, err error) {
@@ -168,10 +168,10 @@ func bisect(low, high uint64, before func(uint64) (bool, error)) (uint64, error)
 
 // side holds the SQL queries for the lines before or after a place.
 type side struct {
-	lines, withPreviews string
-	gap                 string // selects the nearest gap that has places on this side of ?2
-	end                 []byte // lies beyond all places
-	backward            bool
+	lines, withJoinPreviews string
+	gap                     string // selects the nearest gap that has places on this side of ?2
+	end                     []byte // lies beyond all places
+	backward                bool
 }
 
 var (
@@ -184,10 +184,10 @@ func newSide(lines, gaps, order string, end []byte) side {
 	near := ` AND ` + lines + ` ORDER BY place ` + order + ` LIMIT ?3`
 	return side{
 		lines: `SELECT ` + rowColumns + fromPaged + near,
-		withPreviews: `SELECT ` + rowNames + ` FROM (
+		withJoinPreviews: `SELECT ` + rowNames + ` FROM (
 			SELECT * FROM (SELECT ` + rowColumns + `, place` + fromPaged + near + `)
 			UNION ALL
-			SELECT * FROM (SELECT ` + previewColumns + `, place FROM previews WHERE room = ` + roomNum + near + `)
+			SELECT * FROM (SELECT ` + joinPreviewColumns + `, place FROM previews WHERE room = ` + roomNum + near + `)
 			) ORDER BY place ` + order + ` LIMIT ?3`,
 		gap: `SELECT low, high FROM gaps
 			WHERE room = ` + roomNum + ` AND ` + gaps + ` ORDER BY low ` + order + ` LIMIT 1`,
@@ -200,8 +200,8 @@ func newSide(lines, gaps, order string, end []byte) side {
 // there are more.
 func (p *pager) read(ctx context.Context, s side, place []byte, limit int) (rows []Row, more bool, err error) {
 	text := s.lines
-	if p.previews {
-		text = s.withPreviews
+	if p.joinPreviews {
+		text = s.withJoinPreviews
 	}
 	for place != nil && len(rows) <= limit {
 		stop, resume, err := p.nextGap(ctx, s, place)

@@ -68,7 +68,7 @@ func (s *Store) Since(ctx context.Context, room ordering.RoomID, arrival uint64,
 		args{room[:], query.Number(arrival), clampLimit(limit)}, (*Row).columns)
 }
 
-// Find returns the line or preview with the given origin tag and seq, even if it is hidden. It returns
+// Find returns the line or join preview with the given origin tag and seq, even if it is hidden. It returns
 // ErrNotFound if there is none.
 func (s *Store) Find(ctx context.Context, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
 	if row, known := s.lineCache.line(room, originTag, seq); known {
@@ -80,7 +80,7 @@ func (s *Store) Find(ctx context.Context, room ordering.RoomID, originTag string
 func readLine(ctx context.Context, q query.Reader, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
 	const named = ` WHERE room = ` + roomNum + ` AND origin IN (SELECT num FROM origins WHERE tag = ?2) AND seq = ?3`
 	const text = `SELECT ` + rowColumns + ` FROM entries e` + named + ` AND branch = 0 AND place IS NOT NULL
-		UNION ALL SELECT ` + previewColumns + ` FROM previews` + named + ` LIMIT 1`
+		UNION ALL SELECT ` + joinPreviewColumns + ` FROM previews` + named + ` LIMIT 1`
 	r, err := query.First(ctx, q, "line", text, args{room[:], originTag, query.Number(seq)}, (*Row).columns)
 	if err == nil && r.ID == (ordering.EntryID{}) {
 		err = ErrNotFound

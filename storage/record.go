@@ -7,7 +7,7 @@ import (
 	"tertulia/storage/internal/journal"
 )
 
-// record is a routine write (see routine.go) as stored in the journal. Later versions must be able to decode
+// record is a routine write (see journalrules.go) as stored in the journal. Later versions must be able to decode
 // it, because the program may be killed and then upgraded.
 type record struct {
 	*Write

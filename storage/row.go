@@ -7,7 +7,7 @@ import (
 
 // Row is a line of a room's history together with the metadata of its entry.
 type Row struct {
-	Arrival uint64 // increases in storage order; 0 for a preview
+	Arrival uint64 // increases in storage order; 0 for a join preview
 	// Final holds the entry's ID, hash and position in the final list. Fate is 0 if the entry is tentative or
 	// an installed snapshot omitted it from the list. Stamp and Of are not set.
 	linear.Final

@@ -35,17 +35,17 @@ type writer struct {
 	clock     *wallclock.Clock
 	journaled uint64 // number of the newest journal record in the database
 
-	rooms      map[ordering.RoomID]int64
-	origins    map[ordering.Origin]int64
-	previewed  map[previewKey]bool            // superset of the stored previews; nil if not loaded
-	asides     map[int64][]int64              // set-aside copies, by room number
-	deltas     map[ordering.RoomID]*lineDelta // line changes in this transaction
-	delta      *lineDelta                     // line changes in the room being written
-	changes    bool                           // the current Write has lines that modify others
-	grown      map[int64]bool                 // rooms that may need a new summary of their entries (outline.go)
-	converting bool                           // the packer may have rows to convert
-	scrub      bool                           // the WAL needs truncating, e.g. after an erasure
-	scrubAt    time.Time                      // earliest time for the next attempt to truncate
+	rooms        map[ordering.RoomID]int64
+	origins      map[ordering.Origin]int64
+	joinPreviews map[joinPreviewKey]bool        // superset of the stored join previews; nil if not loaded
+	asides       map[int64][]int64              // set-aside copies, by room number
+	deltas       map[ordering.RoomID]*lineDelta // line changes in this transaction
+	delta        *lineDelta                     // line changes in the room being written
+	changes      bool                           // the current Write has lines that modify others
+	grown        map[int64]bool                 // rooms that may need a new summary of their entries (outline.go)
+	converting   bool                           // the packer may have rows to convert
+	scrub        bool                           // the WAL needs truncating, e.g. after an erasure
+	scrubAt      time.Time                      // earliest time for the next attempt to truncate
 }
 
 // newWriter returns a writer that has exclusive use of conn until it is closed.
@@ -72,7 +72,7 @@ func (t *writer) resetCaches() {
 	t.rooms = map[ordering.RoomID]int64{}
 	t.origins = map[ordering.Origin]int64{}
 	t.packer = packed.Packer{DB: t.Writer}
-	t.previewed = nil
+	t.joinPreviews = nil
 	t.asides = map[int64][]int64{}
 	t.words.Unindexed++ // assume that the search index is behind
 }

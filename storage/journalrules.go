@@ -9,6 +9,8 @@ import (
 	"tertulia/storage/internal/query"
 )
 
+// This file decides which writes may go into the journal. All others go directly to the database.
+//
 // A write is "routine" if it only appends to chains, the final list, the control log and the authors. It contains no fork,
 // duplicate, edit, file, link preview, forwarded or disappearing message, or setting. Such a write can go to the
 // journal, because it cannot fail validation in the database later, and its rows can be served without a query.

@@ -7,8 +7,10 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// MaxPreviews limits the preview lines stored for a room that is being joined. The earliest in the predicted
-// order are dropped first.
+// A "join preview" is a line that is shown while its room is being joined, before its entry can be committed. The
+// table previews holds these lines. They are unrelated to link previews, of which only Line.LinkWords is a column.
+
+// MaxPreviews limits the join previews stored for a room. The earliest in the predicted order are dropped first.
 const MaxPreviews = 1000
 
 // Preview stores lines for display while the room is being joined and their causal past is still missing.
@@ -19,25 +21,25 @@ func (s *Store) Preview(ctx context.Context, room ordering.RoomID, entries []Ent
 		num := t.room(room)
 		for i := range entries {
 			if l := entries[i].Line; l != nil && !l.Changes {
-				t.preview(num, &entries[i])
+				t.storeJoinPreview(num, &entries[i])
 			}
 		}
-		t.previewed = nil
+		t.joinPreviews = nil
 		t.Exec(`DELETE FROM previews WHERE room = ?1 AND place <
 			(SELECT place FROM previews WHERE room = ?1 ORDER BY place DESC LIMIT 1 OFFSET ?2)`, num, MaxPreviews-1)
 	})
 }
 
-// ClearPreview removes the room's previews.
+// ClearPreview removes the room's join previews.
 func (s *Store) ClearPreview(ctx context.Context, room ordering.RoomID) error {
 	return s.do(ctx, "clear preview of room "+room.String(), func(t *writer) {
-		t.previewed = nil
+		t.joinPreviews = nil
 		t.Exec(`DELETE FROM previews WHERE room = (SELECT num FROM rooms WHERE id = ?)`, room[:])
 	})
 }
 
-// preview stores x's line as a preview, unless the entry or a duplicate of it is already stored.
-func (t *writer) preview(room int64, x *Entry) {
+// storeJoinPreview stores x's line as a join preview, unless the entry or a duplicate of it is already stored.
+func (t *writer) storeJoinPreview(room int64, x *Entry) {
 	e := x.Entry
 	origin := t.origin(e.Origin)
 	var n int
@@ -57,28 +59,28 @@ func (t *writer) preview(room int64, x *Entry) {
 		if earlier {
 			return
 		}
-		t.Exec(dropSamePreview, room, st.client, st.payload)
+		t.Exec(dropSameJoinPreview, room, st.client, st.payload)
 	}
 	values := args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}
-	t.Exec(insertPreview, appendLine(values, x.Line)...)
+	t.Exec(insertJoinPreview, appendLine(values, x.Line)...)
 }
 
-var insertPreview = `INSERT OR REPLACE` +
+var insertJoinPreview = `INSERT OR REPLACE` +
 	intoTable(`previews`, `room, origin, seq, place, stamp, payload, bytes, `+lineColumns)
 
-const dropSamePreview = `DELETE FROM previews WHERE room = ? AND stamp = ? AND payload = ?`
+const dropSameJoinPreview = `DELETE FROM previews WHERE room = ? AND stamp = ? AND payload = ?`
 
-// previewKey is a map key that identifies a preview by either its place or its stamp.
-type previewKey struct {
+// joinPreviewKey is a map key that identifies a join preview by either its place or its stamp.
+type joinPreviewKey struct {
 	room  int64
 	place string
 	stamp stamp
 }
 
-// dropPreviewsOf removes the previews that a stored line replaces.
-func (t *writer) dropPreviewsOf(room int64, place []byte, st stamp) {
-	if t.previewed == nil {
-		t.previewed = map[previewKey]bool{}
+// dropJoinPreviewsOf removes the join previews that a stored line replaces.
+func (t *writer) dropJoinPreviewsOf(room int64, place []byte, st stamp) {
+	if t.joinPreviews == nil {
+		t.joinPreviews = map[joinPreviewKey]bool{}
 		type preview struct {
 			room  int64
 			place []byte
@@ -87,14 +89,14 @@ func (t *writer) dropPreviewsOf(room int64, place []byte, st stamp) {
 		columns := func(p *preview) []any { return []any{&p.room, &p.place, &p.stamp.client, &p.stamp.payload} }
 		previews := query.FindAll(t.Writer, `SELECT room, place, stamp, payload FROM previews`, nil, columns)
 		for _, p := range previews {
-			t.previewed[previewKey{room: p.room, place: string(p.place)}] = true
-			t.previewed[previewKey{room: p.room, stamp: p.stamp}] = true
+			t.joinPreviews[joinPreviewKey{room: p.room, place: string(p.place)}] = true
+			t.joinPreviews[joinPreviewKey{room: p.room, stamp: p.stamp}] = true
 		}
 	}
-	if t.previewed[previewKey{room: room, place: string(place)}] {
+	if t.joinPreviews[joinPreviewKey{room: room, place: string(place)}] {
 		t.Exec(`DELETE FROM previews WHERE room = ? AND place = ?`, room, place)
 	}
-	if st.client != nil && t.previewed[previewKey{room: room, stamp: st}] {
-		t.Exec(dropSamePreview, room, st.client, st.payload)
+	if st.client != nil && t.joinPreviews[joinPreviewKey{room: room, stamp: st}] {
+		t.Exec(dropSameJoinPreview, room, st.client, st.payload)
 	}
 }
