@@ -14,7 +14,6 @@ var notInRows = map[string]bool{"Move": true, "Portrait": true, "Report": true, 
 // Each line sets only one field, because any field that keeps a line out of the journal would mask the others.
 func TestEveryFieldOfLineIsStoredAndReadBack(t *testing.T) {
 	s := open(t, t.TempDir())
-	m := openMortal(t, t.TempDir())
 	ctx := t.Context()
 	for i, field := range reflect.VisibleFields(reflect.TypeFor[Line]()) {
 		if notInRows[field.Name] {
@@ -39,13 +38,12 @@ func TestEveryFieldOfLineIsStoredAndReadBack(t *testing.T) {
 		check(t, s.do(ctx, "bypass the journal", func(w *writer) { w.apply(direct) }))
 		compare(s, "in a direct write", "columns.go")
 
+		m := openMortal(t, t.TempDir())
 		check(t, m.put(&Write{Room: a.room, Entries: direct.Entries}))
-		journaled := len(m.backlog) > 0
-		if field.Name == "Text" && !journaled {
-			t.Error("a plain text was not journaled, so the journal is not tested")
+		if want.fitsJournal() && len(m.backlog) == 0 {
+			t.Errorf("Line.%s bypassed the journal, so the journal is not tested", field.Name)
 		}
-		m = m.die(nil)
-		compare(m.Store, "after a kill", "Line.fitsJournal")
+		compare(m.die(nil).Store, "after a kill", "Line.fitsJournal")
 
 		commit(t, s, a.room, next(Line{})...)
 		check(t, s.Commit(ctx, &Write{Room: a.room, Opened: []Opened{{ID: a.last.ID(), Line: want}}}))

@@ -268,7 +268,7 @@ func TestJournalCoversEveryFieldOfWrite(t *testing.T) {
 		reflect.TypeFor[Author](): 5, reflect.TypeFor[Namesake](): 3,
 	} {
 		if of.NumField() != fields {
-			t.Errorf("%s has %d fields: add the new one to record.go, or have journalrules.go refuse it", of, of.NumField())
+			t.Errorf("%s has %d fields: add the new one to record.go, or refuse it in journalrules.go", of, of.NumField())
 		}
 	}
 }
