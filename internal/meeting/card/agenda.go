@@ -45,7 +45,7 @@ type agenda struct {
 	title   string
 	points  []point
 	current string // the id of the current item, or ""
-	shown   string // see chat.DoShow
+	shown   string // the id of what the chair has put on the projector, or ""; see chat.DoShow
 }
 
 func newAgenda(o *Opening, j *undoLog) (rules, error) {
@@ -54,7 +54,7 @@ func newAgenda(o *Opening, j *undoLog) (rules, error) {
 		return nil, errFull
 	}
 	for i, text := range o.Terms.Items {
-		p := point{id: strconv.Itoa(i + 1), of: chat.PointItem, text: text}
+		p := point{id: strconv.Itoa(i + 1), kind: chat.PointItem, text: text}
 		if err := p.check(); err != nil {
 			return nil, err
 		}
@@ -63,16 +63,19 @@ func newAgenda(o *Opening, j *undoLog) (rules, error) {
 	return a, nil
 }
 
+// find returns the index of the point with the given id, or -1.
 func (a *agenda) find(id string) int {
 	return slices.IndexFunc(a.points, func(p point) bool { return p.id == id })
 }
 
 func (a *agenda) play(m *Played) error {
-	i := a.find(m.Item)
-	withdraws := m.Do == chat.DoDrop && i >= 0 && a.points[i].proposer != nil && a.points[i].proposer.Key == m.By.Key
-	switch {
-	case !m.chair && m.Do != chat.DoPropose && !withdraws:
+	isOpenToMembers := m.Do == chat.DoPropose || a.withdrawsOwnProposal(m)
+	if !m.chair && !isOpenToMembers {
 		return errNotChair
+	}
+
+	// These moves do not refer to an existing point.
+	switch {
 	case m.Do == chat.DoShow && len(m.Item) <= maxShownID:
 		set(a.journal, &a.shown, m.Item)
 		return nil
@@ -81,11 +84,11 @@ func (a *agenda) play(m *Played) error {
 	case m.Do == chat.DoAdd && m.Item == "":
 		return a.add(m, nil)
 	case m.Do == chat.DoRevise && m.Item == chat.AgendaTitle:
-		err := checkText(m.Text, chat.MaxCardText)
-		if err == nil {
-			set(a.journal, &a.title, m.Text)
-		}
-		return err
+		return a.setTitle(m.Text)
+	}
+
+	i := a.find(m.Item)
+	switch {
 	case i < 0:
 		return errNoSuchItem
 	case m.Do == chat.DoAdd || m.Do == chat.DoPropose:
@@ -94,46 +97,86 @@ func (a *agenda) play(m *Played) error {
 		return a.begin(i, m.Time)
 	}
 	points, err := a.edited(m, i)
-	if err == nil {
-		set(a.journal, &a.points, points)
+	if err != nil {
+		return err
 	}
-	return err
+	set(a.journal, &a.points, points)
+	return nil
 }
 
-// edited returns a copy of the points, in which the move m has changed points[i].
+// withdrawsOwnProposal reports whether m drops a pending proposal that its sender made.
+func (a *agenda) withdrawsOwnProposal(m *Played) bool {
+	i := a.find(m.Item)
+	if m.Do != chat.DoDrop || i < 0 {
+		return false
+	}
+	proposer := a.points[i].proposer
+	return proposer != nil && proposer.Key == m.By.Key
+}
+
+func (a *agenda) setTitle(title string) error {
+	if err := checkText(title, chat.MaxCardText); err != nil {
+		return err
+	}
+	set(a.journal, &a.title, title)
+	return nil
+}
+
+// edited returns a copy of the points, in which the move m has changed points[i]. The copy must be discarded if
+// there is an error.
 func (a *agenda) edited(m *Played, i int) ([]point, error) {
 	points := slices.Clone(a.points)
-	switch p := &points[i]; {
+	p := &points[i]
+	switch {
 	case m.Do == chat.DoRevise:
-		d := &m.Details
-		p.text, p.mover, p.seconder, p.majority, p.seats = m.Text, d.Mover, d.Seconder, d.Majority, d.Seats
+		p.text = m.Text
+		p.mover = m.Details.Mover
+		p.seconder = m.Details.Seconder
+		p.majority = m.Details.Majority
+		p.seats = m.Details.Seats
 		return points, p.check()
-	case m.Do == chat.DoNote && p.of == chat.PointItem:
-		p.note, p.noted = m.Text, m.Time
+	case m.Do == chat.DoNote && p.kind == chat.PointItem:
+		p.note = m.Text
+		p.noted = m.Time
 		return points, cmp.Or(p.check(), checkAllNotes(points))
-	case m.Do == chat.DoAdmit && p.of == chat.PointNomination:
-		err := points[a.find(p.parent)].addCandidate(p.text)
+	case m.Do == chat.DoAdmit && p.kind == chat.PointNomination:
+		election := &points[a.find(p.parent)]
+		err := election.addCandidate(p.text)
 		return slices.Delete(points, i, i+1), err
 	case m.Do == chat.DoAdmit && p.proposer != nil:
-		p.proposer, p.seconder = nil, m.Details.Seconder
+		p.proposer = nil
+		p.seconder = m.Details.Seconder
 		return points, p.check()
 	case m.Do == chat.DoDrop:
-		gone := map[string]bool{m.Item: true}
-		for _, p := range a.outline() {
-			gone[p.id] = gone[p.id] || gone[p.parent]
-		}
-		points = slices.DeleteFunc(points, func(p point) bool { return gone[p.id] })
+		dropped := a.subtree(m.Item)
+		return slices.DeleteFunc(points, func(p point) bool { return dropped[p.id] }), nil
 	case m.Do == chat.DoRaise:
-		for above := i - 1; above >= 0; above-- {
-			if points[above].parent == p.parent && points[above].proposer == nil {
-				points[above], points[i] = points[i], points[above]
-				break
-			}
-		}
-	default:
-		return nil, errNoSuchMove
+		moveUp(points, i)
+		return points, nil
 	}
-	return points, nil
+	return nil, errNoSuchMove
+}
+
+// subtree returns the set of ids of a point and of all points below it.
+func (a *agenda) subtree(id string) map[string]bool {
+	ids := map[string]bool{id: true}
+	for _, p := range a.outline() { // a parent comes before its children
+		if ids[p.parent] {
+			ids[p.id] = true
+		}
+	}
+	return ids
+}
+
+// moveUp swaps points[i] with the nearest earlier sibling that is not a pending proposal, if there is one.
+func moveUp(points []point, i int) {
+	for above := i - 1; above >= 0; above-- {
+		isSibling := points[above].parent == points[i].parent
+		if isSibling && points[above].proposer == nil {
+			points[above], points[i] = points[i], points[above]
+			return
+		}
+	}
 }
 
 // add appends the point that m adds or proposes below parent, or an item if parent is nil.
@@ -158,8 +201,13 @@ func (a *agenda) add(m *Played, parent *point) error {
 func (a *agenda) takesProposalFrom(by *Voter) bool {
 	all, own := 0, 0
 	for i := range a.points {
-		if other := a.points[i].proposer; other != nil {
-			all, own = all+1, own+pick(other.Key == by.Key, 1, 0)
+		proposer := a.points[i].proposer
+		if proposer == nil {
+			continue
+		}
+		all++
+		if proposer.Key == by.Key {
+			own++
 		}
 	}
 	return all < chat.MaxProposals && own < chat.MaxOwnProposals
@@ -169,16 +217,17 @@ func (a *agenda) takesProposalFrom(by *Voter) bool {
 // after the last item.
 func (a *agenda) next() int {
 	for i := a.find(a.current) + 1; i < len(a.points); i++ {
-		if a.points[i].of == chat.PointItem {
+		if a.points[i].kind == chat.PointItem {
 			return i
 		}
 	}
 	return -1
 }
 
-// begin makes points[i] the current item, and lets the projector choose again.
+// begin makes points[i] the current item, and clears what the chair has put on the projector. An item keeps the time
+// at which it first began.
 func (a *agenda) begin(i int, at time.Time) error {
-	if i < 0 || a.points[i].of != chat.PointItem {
+	if i < 0 || a.points[i].kind != chat.PointItem {
 		return errNoSuchItem
 	}
 	if a.points[i].began.IsZero() {
@@ -210,13 +259,14 @@ func (a *agenda) outline() []point {
 }
 
 func (a *agenda) show(c *chat.Card, to *Reader) {
-	c.Title, c.Shown = a.title, a.shown
+	c.Title = a.title
+	c.Shown = a.shown
 	number := 0
 	for _, p := range a.outline() {
 		item := chat.CardItem{
 			ID:       p.id,
 			Parent:   p.parent,
-			Point:    p.of,
+			Point:    p.kind,
 			Text:     p.text,
 			Time:     p.began,
 			Now:      p.id == a.current && !c.Closed,
@@ -228,11 +278,14 @@ func (a *agenda) show(c *chat.Card, to *Reader) {
 			Seats:    p.seats,
 		}
 		if by := p.proposer; by != nil {
-			item.Proposed, item.By, item.Own = true, to.Person(*by), by.Key == to.Key
+			item.Proposed = true
+			item.By = to.Person(*by)
+			item.Own = by.Key == to.Key
 		}
-		if p.of == chat.PointItem {
+		if p.kind == chat.PointItem {
 			number++
-			item.Number, item.Done = number, !p.began.IsZero() && !item.Now
+			item.Number = number
+			item.Done = !p.began.IsZero() && !item.Now
 		}
 		c.Items = append(c.Items, item)
 	}
@@ -257,7 +310,8 @@ func agendaTable(c *chat.Card, lang locale.Language) [][]string {
 	rows := [][]string{{lang.Tr(phrase.TableItem), lang.Tr(phrase.TableMotion), lang.Tr(phrase.TableBegan)}}
 	topic := ""
 	for i := range c.Items {
-		if item := &c.Items[i]; item.Parent == "" {
+		item := &c.Items[i]
+		if item.Parent == "" {
 			topic = TopicOf(item)
 			rows = append(rows, []string{topic, "", timeCell(item.Time)})
 		} else if !item.Proposed {

@@ -16,29 +16,29 @@ import (
 type ballotBox struct {
 	*Terms
 	journal  *undoLog
-	added    AddedTerms // see Opening.AddedTerms
-	summary  chat.Roll
-	seats    int           // options that one ballot may choose
-	casts    map[Key][]int // for each person, the entries for which they vote, their own first
-	eligible []eligibleEntry
+	added    AddedTerms      // the terms that only a revised vote has; see Opening.AddedTerms
+	summary  chat.Roll       // the totals and the quorum of the roll
+	seats    int             // options that one ballot may choose
+	casts    map[Key][]int   // for each person, the entries for which they vote, their own first
+	eligible []eligibleEntry // the entries that have a ballot, in the order of the roll
 	// deviceless lists the entries whose ballots Terms.Recorder enters: those that attend, but whose caster has no key.
 	deviceless []int
 	// enterable lists the entries whose ballots Terms.Recorder may enter until their casters vote (C15).
 	enterable []int
 
-	ballots [][]int // for each entry, its choices; the last option abstains
-	byChair []bool  // for each entry, whether the chair has entered its ballot
-	counts  []int   // ballots for each option
-	weights []chat.Weight
-	voted   int
-	cast    chat.Weight
+	ballots [][]int       // for each entry, its choices; the last option abstains
+	byChair []bool        // for each entry, whether the chair has entered its ballot
+	counts  []int         // ballots for each option
+	weights []chat.Weight // for each option, the weight of its ballots
+	voted   int           // number of non-empty ballots
+	cast    chat.Weight   // weight of the non-empty ballots
 
 	paper paperCount
 }
 
 // eligibleEntry is an entry of the roll that has a ballot.
 type eligibleEntry struct {
-	index  int
+	index  int // position in Terms.Roll
 	caster Key // the person who casts the ballot; zero if that entry has no device
 }
 
@@ -46,11 +46,13 @@ type eligibleEntry struct {
 func newBallotBox(o *Opening, j *undoLog, options, seats int) (*ballotBox, error) {
 	t := &o.Terms
 	summary, err := SummaryOf(t.Roll, t.Quorum)
-	added := o.AddedTerms()
-	needsRoll := !t.isEntered() || t.Majority == chat.MajorityAbsolute || added.Majority == chat.MajorityAbsolute
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
+	}
+	added := o.AddedTerms()
+	needsAbsoluteMajority := t.Majority == chat.MajorityAbsolute || added.Majority == chat.MajorityAbsolute
+	needsRoll := !t.isEntered() || needsAbsoluteMajority
+	switch {
 	case added.Malformed:
 		return nil, errNoSuchMove
 	case len(t.Roll) == 0 && needsRoll:
@@ -76,21 +78,21 @@ func newBallotBox(o *Opening, j *undoLog, options, seats int) (*ballotBox, error
 	return b, checkTellers(t.Tellers)
 }
 
-// handOutBallots decides which entries have a ballot, and who may cast it (C10, C15, C16).
+// handOutBallots decides which entries have a ballot, and who may cast it (C10, C15, C16). An entry's caster is the
+// holder of its proxy, or else the entry itself. If the chair has taken attendance, the caster must be present.
 func (b *ballotBox) handOutBallots(revised bool) error {
-	t, at := b.Terms, indexByName(b.Roll)
+	indexOf := indexByName(b.Roll)
 	excluded := map[string]bool{}
 	for _, name := range b.added.Excluded {
-		if _, isOnRoll := at[name]; !isOnRoll {
+		if _, isOnRoll := indexOf[name]; !isOnRoll {
 			return chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", name)
 		}
 		excluded[name] = true
 	}
-	hasRecorder := t.Recorder != Key{}
-	for i, e := range t.Roll {
+	for i, e := range b.Roll {
 		caster := e
 		if e.Proxy != "" {
-			caster = t.Roll[at[e.Proxy]]
+			caster = b.Roll[indexOf[e.Proxy]]
 		}
 		if !caster.Present && b.summary.Attending > 0 {
 			continue
@@ -99,24 +101,12 @@ func (b *ballotBox) handOutBallots(revised bool) error {
 			b.summary.Excluded += e.Weight
 			continue
 		}
-		if excluded[caster.Name] { // the person who gave the proxy keeps their vote, and instructs the chair
-			caster.Key, caster.Present = Key{}, true
+		if excluded[caster.Name] {
+			// The person who gave the proxy keeps their vote. The chair enters it, as for someone without a device.
+			caster.Key = Key{}
+			caster.Present = true
 		}
-		b.eligible = append(b.eligible, eligibleEntry{i, caster.Key})
-		switch {
-		case caster.Key == Key{} && caster.Present && hasRecorder:
-			b.deviceless = append(b.deviceless, i)
-			continue
-		case caster.Key == Key{}:
-			continue
-		case e.Proxy == "":
-			b.casts[caster.Key] = slices.Insert(b.casts[caster.Key], 0, i)
-		default:
-			b.casts[caster.Key] = append(b.casts[caster.Key], i)
-		}
-		if revised && hasRecorder && caster.Key != t.Recorder {
-			b.enterable = append(b.enterable, i)
-		}
+		b.assignBallot(i, caster, revised)
 	}
 	if len(excluded) > 0 && len(b.eligible) == 0 {
 		return chat.Errorf(chat.CodeInvalid, "All eligible voters are excluded from this vote.")
@@ -124,19 +114,47 @@ func (b *ballotBox) handOutBallots(revised bool) error {
 	return nil
 }
 
-// topicOf keeps the counter of each ballot separate, so that a vote for one entry never replaces a vote for another.
-func (b *ballotBox) topicOf(m *Move) string { return m.Details.For }
+// assignBallot gives the entry Roll[i] a ballot, and records who may fill it in: the caster, the chair who opened
+// the vote (Terms.Recorder), or both.
+func (b *ballotBox) assignBallot(i int, caster Entry, revised bool) {
+	b.eligible = append(b.eligible, eligibleEntry{index: i, caster: caster.Key})
+	hasRecorder := b.Recorder != Key{}
+	hasDevice := caster.Key != Key{}
+	if !hasDevice {
+		if caster.Present && hasRecorder {
+			b.deviceless = append(b.deviceless, i)
+		}
+		return
+	}
+
+	if b.Roll[i].Proxy == "" {
+		b.casts[caster.Key] = slices.Insert(b.casts[caster.Key], 0, i)
+	} else {
+		b.casts[caster.Key] = append(b.casts[caster.Key], i)
+	}
+	recorderMayEnter := revised && hasRecorder
+	if recorderMayEnter && caster.Key != b.Recorder {
+		b.enterable = append(b.enterable, i)
+	}
+}
+
+// ballotName returns the entry for which m votes, or "" for the sender's own. Each ballot thus has its own counter,
+// and a vote for one entry never replaces a vote for another.
+func (b *ballotBox) ballotName(m *Move) string { return m.Details.For }
 
 // entryOf returns the index of the entry for which a person votes with the given Details.For, and whether the person
 // enters that ballot as the chair.
 func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (entry int, byChair bool, err error) {
 	for _, i := range b.casts[Key(person)] {
-		if e := &b.Roll[i]; proxyFor == "" && e.Key == Key(person) || e.Name == proxyFor && e.Proxy != "" {
+		e := &b.Roll[i]
+		isOwnBallot := proxyFor == "" && e.Key == Key(person)
+		isProxyBallot := e.Name == proxyFor && e.Proxy != ""
+		if isOwnBallot || isProxyBallot {
 			return i, false, nil
 		}
 	}
-	isNamed := func(i int) bool { return b.Roll[i].Name == proxyFor }
 	if Key(person) == b.Recorder {
+		isNamed := func(i int) bool { return b.Roll[i].Name == proxyFor }
 		if at := slices.IndexFunc(b.deviceless, isNamed); at >= 0 {
 			return b.deviceless[at], true, nil
 		}
@@ -144,20 +162,23 @@ func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (entry i
 			return b.enterable[at], true, nil
 		}
 	}
+	return 0, false, b.noBallotError(person, proxyFor)
+}
+
+// noBallotError explains why a person cannot vote for the entry proxyFor, or for themselves if proxyFor is empty.
+func (b *ballotBox) noBallotError(person ordering.PersonKey, proxyFor string) error {
 	switch {
 	case slices.Contains(b.added.Excluded, proxyFor):
-		err = chat.Errorf(chat.CodeForbidden, "%q is excluded from this vote.", proxyFor)
+		return chat.Errorf(chat.CodeForbidden, "%q is excluded from this vote.", proxyFor)
 	case b.isExcluded(person):
-		err = chat.Errorf(chat.CodeForbidden, "The chair has excluded you from this vote because of a conflict of interest.")
+		return chat.Errorf(chat.CodeForbidden,
+			"The chair has excluded you from this vote because of a conflict of interest.")
 	case proxyFor != "":
-		err = chat.Errorf(chat.CodeForbidden, "You cannot cast a ballot for %q in this vote.", proxyFor).
-			WithHint(
-				"You need that person's proxy. The chair who opened the vote can also enter ballots for people who " +
-					"were present when it opened.")
-	default:
-		err = errNotListed
+		return chat.Errorf(chat.CodeForbidden, "You cannot cast a ballot for %q in this vote.", proxyFor).WithHint(
+			"You need that person's proxy. The chair who opened the vote can also enter ballots for people who " +
+				"were present when it opened.")
 	}
-	return 0, false, err
+	return errNotListed
 }
 
 // isExcluded reports whether a person's own entry is excluded from the vote.
@@ -174,6 +195,8 @@ func (b *ballotBox) isCastByOwner(entry int) bool {
 	return len(b.ballots[entry]) > 0 && !b.byChair[entry]
 }
 
+// play applies a vote, which replaces the earlier ballot of the same entry. If the chair enters the totals instead,
+// playPaper handles the move.
 func (b *ballotBox) play(m *Played) error {
 	switch {
 	case b.isEntered():
@@ -186,7 +209,8 @@ func (b *ballotBox) play(m *Played) error {
 		return err
 	}
 	if byChair && b.isCastByOwner(entry) {
-		return chat.Errorf(chat.CodeForbidden, "The ballot of %q has been cast already, and the chair cannot change it.", m.Details.For)
+		return chat.Errorf(chat.CodeForbidden,
+			"The ballot of %q has been cast already, and the chair cannot change it.", m.Details.For)
 	}
 	choices, err := b.choicesOf(&m.Move)
 	if err != nil {
@@ -207,14 +231,15 @@ func (b *ballotBox) againstOption() int {
 	return len(b.Items) + 1
 }
 
-// choicesOf validates a vote, and returns its options. The choices of a motion include the abstention, while an election
-// has a flag for it.
+// choicesOf validates a vote, and returns its options. The choices of a motion include the abstention, while an
+// election has a flag for it.
 func (b *ballotBox) choicesOf(m *Move) ([]int, error) {
-	numbered := len(b.counts)
-	if b.Majority == "" {
+	numbered := len(b.counts) // the options that may be chosen by number
+	if b.isElection() {
 		numbered--
 	}
 	against := b.againstOption()
+	opposesAll := against > 0 && slices.Contains(m.Choices, against)
 	switch {
 	case m.Details.Abstain && len(m.Choices) > 0:
 		return nil, chat.Errorf(chat.CodeInvalid, "You cannot both abstain and choose an option.")
@@ -225,7 +250,7 @@ func (b *ballotBox) choicesOf(m *Move) ([]int, error) {
 	case len(m.Choices) > b.seats:
 		return nil, chat.Errorf(chat.CodeInvalid,
 			"The ballot selects %d candidates, but there are only %d seats.", len(m.Choices), b.seats)
-	case against > 0 && len(m.Choices) > 1 && slices.Contains(m.Choices, against):
+	case opposesAll && len(m.Choices) > 1:
 		return nil, chat.Errorf(chat.CodeInvalid, "You cannot both vote against all candidates and choose a candidate.")
 	}
 	return m.Choices, checkNumbers(m.Choices, numbered)
@@ -244,24 +269,20 @@ func (b *ballotBox) count(entry, sign int) {
 	}
 }
 
+// isElection reports whether the vote is an election. Only a motion sets Terms.Majority.
+func (b *ballotBox) isElection() bool { return b.Majority == "" }
+
 func (b *ballotBox) hasQuorum() bool { return b.summary.Turnout(b.cast) >= b.summary.Quorum }
 
 // showOptions fills in the state of the vote. options are the texts of all options, including the abstention.
 func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
-	summary, own := b.summary, b.casts[Key(to.Key)]
-	summary.Holder = to.holder(b.Roll)
-	if to.Names {
-		summary.Entries = to.Shown(b.Roll)
-	}
-	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended, Original: b.Original, Mover: b.Mover, Seconder: b.Seconder}
-	c.Draft, c.Excluded = b.Draft, b.added.Excluded
-	c.Tally.Majority, c.Tally.ViewerExcluded = b.added.Majority, b.isExcluded(to.Key)
-	c.HideCounts, c.Voted, c.Listed, c.Barred = b.HideCounts, b.voted, len(b.eligible), len(own) == 0 || b.isEntered()
-	counted := c.Closed || !b.HideCounts || b.isEntered()
+	b.showSummary(c, to)
+	countsVisible := c.Closed || !b.HideCounts || b.isEntered()
 	for i, text := range options {
 		item := chat.CardItem{ID: strconv.Itoa(i + 1), Text: text}
-		if counted {
-			item.Count, item.Weight = b.counts[i], b.weights[i]
+		if countsVisible {
+			item.Count = b.counts[i]
+			item.Weight = b.weights[i]
 		}
 		c.Items = append(c.Items, item)
 	}
@@ -269,17 +290,56 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 		b.showPaper(c, to)
 		return
 	}
-	for _, i := range own {
-		c.Tally.Ballots = append(c.Tally.Ballots, b.ballotOf(i))
-		for _, choice := range b.ballots[i] {
-			c.Items[choice-1].Chosen = c.Items[choice-1].Chosen || b.Roll[i].Proxy == ""
-		}
-	}
+	b.showOwnBallots(c, to)
 	b.showEntered(c.Tally, to)
-	b.showNames(c, to, counted && !c.HideNames && (b.voted <= chat.MaxNamed || to.Names))
+
+	choicesPublic := countsVisible && !c.HideNames
+	namesFit := b.voted <= chat.MaxNamed || to.Names
+	b.showNames(c, to, choicesPublic && namesFit)
 }
 
-// showEntered names the entries whose ballots the chair has entered. For that chair, it lists the ballots that can be entered.
+// showSummary fills in the roll, the terms and the turnout of the vote, and whether the reader may take part.
+func (b *ballotBox) showSummary(c *chat.Card, to *Reader) {
+	summary := b.summary
+	summary.Holder = to.holder(b.Roll)
+	if to.Names {
+		summary.Entries = to.Shown(b.Roll)
+	}
+	c.Roll = &summary
+	c.Tally = &chat.Tally{
+		Cast:           b.cast,
+		Amends:         b.Amends,
+		Amended:        b.Amended,
+		Original:       b.Original,
+		Mover:          b.Mover,
+		Seconder:       b.Seconder,
+		Majority:       b.added.Majority,
+		ViewerExcluded: b.isExcluded(to.Key),
+	}
+	c.Draft = b.Draft
+	c.Excluded = b.added.Excluded
+	c.HideCounts = b.HideCounts
+	c.Voted = b.voted
+	c.Listed = len(b.eligible)
+	c.Barred = len(b.casts[Key(to.Key)]) == 0 || b.isEntered()
+}
+
+// showOwnBallots lists the ballots that the reader casts. Only the reader's own ballot marks options as chosen;
+// those cast as a proxy do not.
+func (b *ballotBox) showOwnBallots(c *chat.Card, to *Reader) {
+	for _, i := range b.casts[Key(to.Key)] {
+		c.Tally.Ballots = append(c.Tally.Ballots, b.ballotOf(i))
+		if b.Roll[i].Proxy != "" {
+			continue
+		}
+		for _, choice := range b.ballots[i] {
+			c.Items[choice-1].Chosen = true
+		}
+	}
+}
+
+// showEntered names the entries whose ballots the chair has entered. For that chair, it lists the ballots that can be
+// entered.
 func (b *ballotBox) showEntered(t *chat.Tally, to *Reader) {
 	for i, byChair := range b.byChair {
 		if byChair {
@@ -305,6 +365,7 @@ func (b *ballotBox) showEntered(t *chat.Tally, to *Reader) {
 	}
 }
 
+// ballotOf returns an entry's ballot as its caster sees it.
 func (b *ballotBox) ballotOf(entry int) chat.Ballot {
 	e := &b.Roll[entry]
 	ballot := chat.Ballot{
@@ -313,24 +374,30 @@ func (b *ballotBox) ballotOf(entry int) chat.Ballot {
 		Choices: b.ballots[entry],
 		ByChair: b.byChair[entry],
 	}
-	if b.Majority == "" && slices.Contains(ballot.Choices, len(b.counts)) {
-		ballot.Choices, ballot.Abstained = nil, true
+	abstention := len(b.counts)
+	if b.isElection() && slices.Contains(ballot.Choices, abstention) {
+		ballot.Choices = nil
+		ballot.Abstained = true
 	}
 	return ballot
 }
 
-// showNames lists the entries that have not voted and, if choices is set, those that chose each option. Each has the name of
-// the entry, and the id of the person who votes for it.
-func (b *ballotBox) showNames(c *chat.Card, to *Reader, choices bool) {
+// showNames lists the entries that have not voted and, if withChoices is set, those that chose each option. Each has
+// the name of the entry, and the id of the person who votes for it.
+func (b *ballotBox) showNames(c *chat.Card, to *Reader, withChoices bool) {
 	for _, e := range b.eligible {
 		i := e.index
 		missing := len(b.ballots[i]) == 0
-		if missing && len(c.Missing) == chat.MaxNamed && !to.Names || !missing && !choices {
+		missingListFull := len(c.Missing) == chat.MaxNamed && !to.Names
+		if missing && missingListFull {
+			continue
+		}
+		if !missing && !withChoices {
 			continue
 		}
 		person := chat.Person{Name: b.Roll[i].Name} // names on a roll are unique, so they need no tag
-		if key := e.caster; key != (Key{}) {
-			person.ID = Voter{Key: ordering.PersonKey(key)}.ID()
+		if e.caster != (Key{}) {
+			person.ID = Voter{Key: ordering.PersonKey(e.caster)}.ID()
 		}
 		if missing {
 			c.Missing = append(c.Missing, person)
@@ -353,9 +420,10 @@ func ballotTable(c *chat.Card, lang locale.Language, result func(option int) str
 	for i, item := range c.Items {
 		outcome := lang.Tr(phrase.TableOpen)
 		if c.Closed {
-			outcome = result(i+1) + pick(c.State == chat.Final, "", " ("+lang.Tr(phrase.TableProvisional)+")")
+			outcome = result(i+1) + provisionalSuffix(c, lang)
 		}
-		rows = append(rows, []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, lang.Weight(item.Weight), ""), namesCell(item.People), outcome})
+		votes := pick(c.Closed || !c.HideCounts, lang.Weight(item.Weight), "")
+		rows = append(rows, []string{c.Title, item.Text, votes, namesCell(item.People), outcome})
 	}
 	absent := lang.Weight(c.Roll.Eligible() - c.Tally.Cast)
 	if c.Listed > 0 {
@@ -363,7 +431,8 @@ func ballotTable(c *chat.Card, lang locale.Language, result func(option int) str
 	}
 	if len(c.Excluded) > 0 {
 		excluded := lang.Weight(c.Roll.Excluded)
-		rows = append(rows, []string{c.Title, lang.Tr(phrase.TableExcluded), excluded, strings.Join(c.Excluded, ", "), ""})
+		names := strings.Join(c.Excluded, ", ")
+		rows = append(rows, []string{c.Title, lang.Tr(phrase.TableExcluded), excluded, names, ""})
 	}
 	return rows
 }

@@ -1,7 +1,7 @@
-// Package card implements the rules of cards: polls, lists of speakers or questions, minutes, and the roll,
-// agenda, motions and elections of a formal meeting (docs/protocol/cards.md#cards). A [Move] is an action on a card, such as a vote, and a card's state is a pure
-// function of its moves in room order. A [Board] applies the moves, and can roll back those that are not
-// final. The package uses no disk, network or clock.
+// Package card implements the rules of cards: polls, lists of speakers or questions, minutes, and the roll, agenda,
+// motions and elections of a formal meeting (docs/protocol/cards.md#cards). A [Move] is an action on a card, such as a
+// vote, and a card's state is a pure function of its moves in room order. A [Board] applies the moves, and can roll
+// back those that are not final. The package uses no disk, network or clock.
 //
 // A card is stored as two entries in one commit: a text message, which versions without cards show, and the move that
 // opens it. A motion or an election copies the voter roll into that move. Each card then depends on its own moves
@@ -36,7 +36,8 @@ type Type struct {
 	// Since is the first version of the minutes format that includes this type, or 0 if none does. Types must
 	// not be added to an existing version.
 	Since int
-	// Record returns the section of the minutes for a list card, in a language of words.go. called formats people's names.
+	// Record returns the section of the minutes for a list card, in a language of words.go.
+	// The function called formats the names of people.
 	Record func(c *chat.Card, language string, called func(...chat.Person) string) (heading string, lines []Line)
 
 	emoji string                                              // emoji at the start of the card's messages
@@ -51,8 +52,8 @@ type Type struct {
 type Fields struct {
 	Needs, Takes string // the required and the optional fields, separated by spaces
 
-	counted bool // see Move.Counter
-	anybody bool // the chair has no special rights for it; implied by counted
+	counted bool // a person's repeated moves with this action are ordered by Move.Counter
+	anybody bool // the chair has no special rights for this action; implied by counted
 }
 
 // Line is an item of a list in minutes.
@@ -76,7 +77,7 @@ type Played struct {
 	Home  bool   // sent from the device that created the card
 	Index uint64 // final index; 0 while this or an earlier move may still change
 
-	chair bool
+	chair bool // the sender is the card's author or an administrator; set by Board.play
 }
 
 // Reader identifies the person for whom a card is shown.
@@ -93,22 +94,28 @@ type Board struct {
 	author  ordering.PersonKey
 	journal undoLog
 
-	opened, closed *Played
-	voided         *Played // the move that voided a motion or an election
-	rules          rules
-	counters       map[topic]int64
-	late           map[ordering.PersonKey]bool
+	opened   *Played                     // the move that opened the card, or nil
+	closed   *Played                     // the move that closed the card, or nil
+	voided   *Played                     // the move that voided a motion or an election, or nil
+	rules    rules                       // nil until the card is opened
+	counters map[counterKey]int64        // the highest Move.Counter accepted for each key
+	late     map[ordering.PersonKey]bool // the people who voted after the card had closed
 }
 
-// topic is the key under which a person's later move replaces their earlier one.
-type topic struct {
+// counterKey is the key under which a person's later move replaces their earlier one.
+type counterKey struct {
 	person ordering.PersonKey
 	item   string
 }
 
 // New returns an empty Board for the message id.
 func New(id string, author ordering.PersonKey) *Board {
-	return &Board{id: id, author: author, counters: map[topic]int64{}, late: map[ordering.PersonKey]bool{}}
+	return &Board{
+		id:       id,
+		author:   author,
+		counters: map[counterKey]int64{},
+		late:     map[ordering.PersonKey]bool{},
+	}
 }
 
 // Play applies the next move in room order, or returns the reason why it has no effect. Final moves must be
@@ -130,60 +137,83 @@ func (b *Board) Try(m Played) error {
 // Rewind undoes all moves that are not final.
 func (b *Board) Rewind() { b.journal.undoTo(0) }
 
+// play applies the rules that all cards share, and passes every other move to the rules of the card's type.
+// The order of the checks decides which error a move gets.
 func (b *Board) play(m *Played) error {
 	m.chair = m.Admin || m.By.Key == b.author
-	about, counted := b.topicOf(m.By.Key, &m.Move), m.counted()
-	switch {
-	case m.Do == doOpen:
+	if m.Do == doOpen {
 		return b.open(m)
-	case b.opened == nil:
+	}
+	if b.opened == nil {
 		return ErrNoCard
-	case m.Details.malformed && Types[b.Opening().Type].meeting:
+	}
+
+	cardType := b.Opening().Type
+	key := b.counterKeyOf(m.By.Key, &m.Move)
+	hasCounter := m.counted()
+	voids := m.Do == chat.DoVoid || (m.Do == chat.DoClose && m.Details.Void)
+	allowedAfterClose := m.Do == chat.DoNote && cardType == chat.CardAgenda
+	switch {
+	case m.Details.malformed && Types[cardType].meeting:
 		return errNoSuchMove
-	case b.isBallot() && (m.Do == chat.DoVoid || m.Do == chat.DoClose && m.Details.Void):
+	case voids && b.isBallot():
 		return b.void(m)
-	case counted && m.Counter < b.counters[about]:
+	case hasCounter && m.Counter < b.counters[key]:
 		return chat.Errorf(chat.CodeInvalid, "This action has been replaced by a later one.")
 	case b.closed != nil && m.Do == chat.DoVote:
 		put(&b.journal, b.late, m.By.Key, true)
 		return ErrLate
-	case b.closed != nil && (m.Do != chat.DoNote || b.Opening().Type != chat.CardAgenda):
+	case b.closed != nil && !allowedAfterClose:
 		return ErrClosed
 	case m.Do == chat.DoClose:
-		if !m.chair && (!m.Home || b.Until().IsZero()) {
-			return errNotChair
-		}
-		if box, ok := b.rules.(ballotRules); ok && box.mayClose() != nil {
-			return box.mayClose()
-		}
-		set(&b.journal, &b.closed, m)
-		return nil
+		return b.close(m)
 	}
+
 	if err := b.rules.play(m); err != nil {
 		return err
 	}
-	if counted {
-		put(&b.journal, b.counters, about, m.Counter)
+	if hasCounter {
+		put(&b.journal, b.counters, key, m.Counter)
 	}
+	return nil
+}
+
+// close closes the card. The chair may close any card. A card with a closing time may also be closed from the
+// device that created it.
+func (b *Board) close(m *Played) error {
+	closesOnSchedule := m.Home && !b.Until().IsZero()
+	if !m.chair && !closesOnSchedule {
+		return errNotChair
+	}
+	if box, ok := b.rules.(ballotRules); ok {
+		if err := box.mayClose(); err != nil {
+			return err
+		}
+	}
+	set(&b.journal, &b.closed, m)
 	return nil
 }
 
 // ballotRules are the rules of a motion or an election.
 type ballotRules interface {
-	topicOf(m *Move) string // the ballot that a vote replaces
+	// ballotName identifies which of the sender's ballots a vote replaces.
+	ballotName(m *Move) string
+	// mayClose returns the reason why the vote cannot close yet, or nil.
 	mayClose() error
 }
 
+// isBallot reports whether the card is a motion or an election.
 func (b *Board) isBallot() bool {
 	_, ok := b.rules.(ballotRules)
 	return ok
 }
 
-func (b *Board) topicOf(by ordering.PersonKey, m *Move) topic {
+// counterKeyOf returns the key of the counter that orders the move m among the moves of the person by.
+func (b *Board) counterKeyOf(by ordering.PersonKey, m *Move) counterKey {
 	if box, ok := b.rules.(ballotRules); ok {
-		return topic{by, box.topicOf(m)}
+		return counterKey{person: by, item: box.ballotName(m)}
 	}
-	return topic{by, m.Item}
+	return counterKey{person: by, item: m.Item}
 }
 
 // void voids a motion or an election (C14). An open vote is voided by a closing move, so that its opening and closing
@@ -198,23 +228,29 @@ func (b *Board) void(m *Played) error {
 		return errNoSuchMove
 	case checkText(m.Text, chat.MaxCardText) != nil:
 		return chat.Errorf(chat.CodeInvalid, "To void a vote, give a reason of at most %d bytes.", chat.MaxCardText)
-	case b.closed == nil:
+	}
+	if b.closed == nil {
 		set(&b.journal, &b.closed, m)
 	}
 	set(&b.journal, &b.voided, m)
 	return nil
 }
 
+// open applies the move that creates the card. Only the message's author may make that move, and only once.
 func (b *Board) open(m *Played) error {
-	if b.opened != nil || m.By.Key != b.author || m.Card == nil {
+	if b.opened != nil {
 		return errNoSuchMove
 	}
-	r, err := m.Card.rules(&b.journal)
-	if err == nil {
-		set(&b.journal, &b.opened, m)
-		set(&b.journal, &b.rules, r)
+	if m.By.Key != b.author || m.Card == nil {
+		return errNoSuchMove
 	}
-	return err
+	state, err := m.Card.rules(&b.journal)
+	if err != nil {
+		return err
+	}
+	set(&b.journal, &b.opened, m)
+	set(&b.journal, &b.rules, state)
+	return nil
 }
 
 // Counter returns the [Move.Counter] to use for the person's next move m, made at the given time.
@@ -222,7 +258,7 @@ func (b *Board) Counter(by ordering.PersonKey, m *Move, at time.Time) int64 {
 	if !m.counted() {
 		return 0
 	}
-	return max(at.UnixMilli(), b.counters[b.topicOf(by, m)]+1)
+	return max(at.UnixMilli(), b.counters[b.counterKeyOf(by, m)]+1)
 }
 
 // Opening returns the card's fixed parameters, or nil if no move has opened the card.
@@ -273,17 +309,24 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 		Late:   b.late[to.Key],
 	}
 	if end := b.closed; end != nil {
-		c.Closed, c.ClosedBy, c.ClosedAt, c.Index = true, to.Person(end.By), end.Time, end.Index
+		c.Closed = true
+		c.ClosedBy = to.Person(end.By)
+		c.ClosedAt = end.Time
+		c.Index = end.Index
 		if end.Index > 0 {
 			c.State = chat.Final
 		}
 	}
 	b.rules.show(&c, &to)
 	if v := b.voided; v != nil {
-		c.Verdict, c.Tally.VoidReason, c.Tally.VoidedBy, c.Tally.Elected, c.Tally.Tied = chat.Voided, v.Text, to.Person(v.By), nil, nil
+		c.Verdict = chat.Voided
+		c.Tally.VoidReason = v.Text
+		c.Tally.VoidedBy = to.Person(v.By)
+		c.Tally.Elected = nil
+		c.Tally.Tied = nil
 	}
 	if !c.Closed && to.Key != b.author {
-		c.Answer = nil
+		c.Answer = nil // only the author sees the solution of an open quiz
 	}
 	return c, true
 }

@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 // CSV writes a card's results as a table in the given language. It includes only the names that c contains;
@@ -16,12 +17,15 @@ import (
 // semicolons, as spreadsheets then expect.
 func CSV(w io.Writer, c *chat.Card, language string) error {
 	lang := locale.Match(language)
-	out, separators := csv.NewWriter(w), ";\t\r\n"
+	out := csv.NewWriter(w)
+	separators := ";\t\r\n" // characters at which a spreadsheet might split a cell
 	if lang.DecimalMark() == "," {
-		out.Comma, separators = ';', separators+","
+		out.Comma = ';'
+		separators += ","
 	}
 	translated := *c
-	translated.Language, translated.Items = language, itemsIn(c, language)
+	translated.Language = language
+	translated.Items = itemsIn(c, language)
 	var rows [][]string
 	if t, known := Types[c.Type]; known {
 		rows = t.table(&translated, lang)
@@ -31,6 +35,7 @@ func CSV(w io.Writer, c *chat.Card, language string) error {
 			row[i] = plainCell(row[i], separators)
 		}
 	}
+	// The byte order mark tells spreadsheets that the file is UTF-8.
 	if _, err := io.WriteString(w, "\uFEFF"); err != nil {
 		return err
 	}
@@ -38,6 +43,7 @@ func CSV(w io.Writer, c *chat.Card, language string) error {
 	return out.WriteAll(rows)
 }
 
+// pick returns a if first is true, and b otherwise. Both are always evaluated.
 func pick[T any](first bool, a, b T) T {
 	if first {
 		return a
@@ -45,6 +51,15 @@ func pick[T any](first bool, a, b T) T {
 	return b
 }
 
+// provisionalSuffix returns the remark that follows the result of a closed card until the close is final.
+func provisionalSuffix(c *chat.Card, lang locale.Language) string {
+	if c.State == chat.Final {
+		return ""
+	}
+	return " (" + lang.Tr(phrase.TableProvisional) + ")"
+}
+
+// timeCell formats t in UTC. The zero time gives an empty cell.
 func timeCell(t time.Time) string { return pick(t.IsZero(), "", t.UTC().Format(time.DateTime)) }
 
 func namesCell(people []chat.Person) string {
@@ -60,13 +75,21 @@ func namesCell(people []chat.Person) string {
 // cell.
 func plainCell(text, separators string) string {
 	var cell strings.Builder
-	begins := true
+	atCellStart := true // only ignorable characters have followed the start of text or the last separator
 	for i, r := range text {
-		if begins && (strings.ContainsRune("=+-@＝＋－＠﹦﹢﹣﹫−", r) || i == 0 && (r == '\t' || r == '\r')) {
+		isFormulaSign := strings.ContainsRune("=+-@＝＋－＠﹦﹢﹣﹫−", r)
+		isLeadingControl := i == 0 && (r == '\t' || r == '\r')
+		if atCellStart && (isFormulaSign || isLeadingControl) {
 			cell.WriteByte('\'')
 		}
 		cell.WriteRune(r)
-		begins = strings.ContainsRune(separators, r) || begins && (r == '"' || unicode.IsSpace(r) || !unicode.IsGraphic(r))
+
+		isIgnorable := r == '"' || unicode.IsSpace(r) || !unicode.IsGraphic(r)
+		if strings.ContainsRune(separators, r) {
+			atCellStart = true
+		} else if !isIgnorable {
+			atCellStart = false
+		}
 	}
 	return cell.String()
 }

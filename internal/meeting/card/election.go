@@ -44,31 +44,37 @@ func newElection(o *Opening, j *undoLog) (rules, error) {
 	if err := checkOptions(t.Items); err != nil {
 		return nil, err
 	}
-	options := len(t.Items) + 1
+	options := len(t.Items) + 1 // the candidates and the abstention
 	if majority := o.AddedTerms().Majority; majority != "" {
 		if err := checkMajority(majority); err != nil {
 			return nil, err
 		}
-		options++
+		options++ // the vote against all candidates
 	}
 	box, err := newBallotBox(o, j, options, t.Seats)
 	return election{box}, err
 }
 
 func (e election) show(c *chat.Card, to *Reader) {
-	c.Options, c.Seats, c.Several = e.Items, e.Seats, e.Seats > 1
+	c.Options = e.Items
+	c.Seats = e.Seats
+	c.Several = e.Seats > 1
+
 	options := slices.Clone(e.Items)
 	if e.againstOption() > 0 {
 		options = append(options, Against(len(e.Items), c.Language))
 	}
-	e.showOptions(c, to, append(options, wordsOf(c.Language).choices[chat.VoteAbstain-1]))
-	switch {
-	case !c.Closed:
-	case !e.hasQuorum():
-		c.Verdict = chat.NoQuorum
-	default:
-		c.Tally.Elected, c.Tally.Tied = elect(e.qualifyingVotes(), e.Seats)
+	options = append(options, wordsOf(c.Language).choices[chat.VoteAbstain-1])
+	e.showOptions(c, to, options)
+
+	if !c.Closed {
+		return
 	}
+	if !e.hasQuorum() {
+		c.Verdict = chat.NoQuorum
+		return
+	}
+	c.Tally.Elected, c.Tally.Tied = elect(e.qualifyingVotes(), e.Seats)
 }
 
 // qualifyingVotes returns the votes of each candidate, or 0 for a candidate who lacks the required majority (C17).
@@ -77,9 +83,12 @@ func (e election) qualifyingVotes() []chat.Weight {
 	if e.added.Majority == "" {
 		return votes
 	}
-	valid := e.cast - e.weights[len(e.weights)-1] - e.blank()
+	abstentions := e.weights[len(e.weights)-1]
+	valid := e.cast - abstentions - e.blank()
+	eligible := e.summary.Eligible()
 	for i, own := range votes {
-		if verdictOf(e.added.Majority, int64(own), int64(valid-own), int64(e.summary.Eligible())) != chat.Carried {
+		against := valid - own // every valid ballot without the candidate counts against them
+		if verdictOf(e.added.Majority, int64(own), int64(against), int64(eligible)) != chat.Carried {
 			votes[i] = 0
 		}
 	}
@@ -89,9 +98,9 @@ func (e election) qualifyingVotes() []chat.Weight {
 // CountCandidates returns how many of the items of an election are candidates.
 func CountCandidates(c *chat.Card) int {
 	if c.Tally.Majority != "" {
-		return len(c.Items) - 2
+		return len(c.Items) - 2 // without the vote against all candidates and the abstention
 	}
-	return len(c.Items) - 1
+	return len(c.Items) - 1 // without the abstention
 }
 
 // Against returns the text of the option that votes against all of an election's candidates.
@@ -103,8 +112,8 @@ func Against(candidates int, language string) string {
 }
 
 // SecondRound returns the candidates and the seats of the vote that follows a closed election, or nil if it needs none.
-// These are the tied candidates. If seats are left for lack of a majority, they are the strongest of the others: twice as
-// many as there are seats left, and those who tie with the last of them.
+// These are the tied candidates. If seats are left for lack of a majority, they are the strongest of the others: twice
+// as many as there are seats left, and those who tie with the last of them.
 func SecondRound(c *chat.Card) (candidates []int, seats int) {
 	if c.Type != chat.CardElection || c.Verdict != "" {
 		return nil, 0
@@ -114,9 +123,20 @@ func SecondRound(c *chat.Card) (candidates []int, seats int) {
 	if len(t.Tied) > 0 || t.Majority == "" {
 		return t.Tied, seats
 	}
-	if !c.Closed || seats == 0 || len(c.Options) <= c.Seats { // without a rival, the voters have rejected the candidate
+	if !c.Closed || seats == 0 {
 		return nil, 0
 	}
+	if len(c.Options) <= c.Seats { // without a rival, the voters have rejected the candidate
+		return nil, 0
+	}
+	candidates = runnersUp(c, 2*seats)
+	return candidates, min(seats, len(candidates))
+}
+
+// runnersUp returns the numbers of the n strongest candidates who were not elected, and of those who tie with the
+// last of them. It leaves out candidates without a vote. At least one candidate must be unelected.
+func runnersUp(c *chat.Card, n int) (candidates []int) {
+	t := c.Tally
 	var votes []chat.Weight
 	for i := range c.Options {
 		if !slices.Contains(t.Elected, i+1) {
@@ -124,20 +144,22 @@ func SecondRound(c *chat.Card) (candidates []int, seats int) {
 		}
 	}
 	slices.Sort(votes)
-	least := max(votes[max(len(votes)-2*seats, 0)], 1)
+	nthStrongest := max(len(votes)-n, 0)
+	least := max(votes[nthStrongest], 1)
 	for i := range c.Options {
 		if !slices.Contains(t.Elected, i+1) && c.Items[i].Weight >= least {
 			candidates = append(candidates, i+1)
 		}
 	}
-	return candidates, min(seats, len(candidates))
+	return candidates
 }
 
-// elect returns the numbers of the elected candidates, and of those who tie for the remaining seats. A candidate without
-// a vote is neither.
+// elect returns the numbers of the elected candidates, and of those who tie for the remaining seats. A candidate
+// without a vote is neither.
 func elect(votes []chat.Weight, seats int) (elected, tied []int) {
 	for i, own := range votes {
-		ahead, level := 0, 0 // level includes the candidate
+		ahead := 0 // candidates with more votes
+		level := 0 // candidates with the same votes, including this one
 		for _, other := range votes {
 			if other > own {
 				ahead++
@@ -147,6 +169,7 @@ func elect(votes []chat.Weight, seats int) (elected, tied []int) {
 		}
 		switch {
 		case own == 0 || ahead >= seats:
+			// The candidate has lost.
 		case ahead+level <= seats:
 			elected = append(elected, i+1)
 		default:
@@ -170,11 +193,13 @@ func electionTable(c *chat.Card, lang locale.Language) [][]string {
 	})
 }
 
-// LetOpposeSoleCandidate makes an election with one candidate, whose totals the chair enters, require a majority. Its count
-// then has the votes against. A node does the same for a vote with ballots, but not for totals that a program may send.
+// LetOpposeSoleCandidate makes an election require a simple majority if it has one candidate and the chair enters its
+// totals. The count then includes the votes against. A node does this by itself for a vote with ballots, but not for
+// entered totals, because a program may send those.
 func LetOpposeSoleCandidate(s *chat.CardSpec) {
 	isEntered := s.ByHands || len(s.Tellers) > 0
-	if s.Type == chat.CardElection && isEntered && len(s.Options) == 1 && s.Majority == "" {
+	hasSoleCandidate := s.Type == chat.CardElection && len(s.Options) == 1
+	if hasSoleCandidate && isEntered && s.Majority == "" {
 		s.Majority = chat.MajoritySimple
 	}
 }

@@ -4,6 +4,7 @@ package card
 // copying the card.
 type undoLog []func()
 
+// undoTo undoes the newest changes, until the log has the given length.
 func (j *undoLog) undoTo(length int) {
 	for i := len(*j) - 1; i >= length; i-- {
 		(*j)[i]()
@@ -19,6 +20,7 @@ func set[T any](j *undoLog, to *T, value T) {
 	*to = value
 }
 
+// put assigns value to in[key] and records the undo.
 func put[K comparable, V any](j *undoLog, in map[K]V, key K, value V) {
 	was, had := in[key]
 	*j = append(*j, func() {

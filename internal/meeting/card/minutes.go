@@ -1,7 +1,6 @@
 package card
 
 import (
-	"slices"
 	"strings"
 
 	"tertulia/chat"
@@ -52,42 +51,72 @@ func (s *MinutesRange) SignedBy(m *Move) bool {
 
 // minutes is the state of a minutes card. It records each person's first signature.
 type minutes struct {
-	journal *undoLog
-	stretch *MinutesRange
-	terms   *Terms
-	signed  map[ordering.PersonKey]bool
-	list    []*Played
+	journal    *undoLog
+	covered    *MinutesRange
+	terms      *Terms
+	signed     map[ordering.PersonKey]bool
+	signatures []*Played // in room order
 }
 
 func newMinutes(o *Opening, j *undoLog) (rules, error) {
-	s := o.Stretch
-	noHash := func(h string) bool { return len(h) != 2*ordering.HashSize || strings.Trim(h, "0123456789abcdef") != "" }
-	if s == nil || s.Version < 1 || s.First == 0 || s.Last < s.First || s.Last-s.First >= chat.MaxMinutes || s.Zone < -maxZone || s.Zone > maxZone ||
-		len(s.Room) > ordering.MaxName || slices.ContainsFunc([]string{s.Before, s.Order, s.Digest}, noHash) {
+	if o.Stretch == nil || !o.Stretch.isValid() {
 		return nil, errNoSuchMove
 	}
-	return &minutes{journal: j, stretch: s, terms: &o.Terms, signed: map[ordering.PersonKey]bool{}}, nil
+	return &minutes{
+		journal: j,
+		covered: o.Stretch,
+		terms:   &o.Terms,
+		signed:  map[ordering.PersonKey]bool{},
+	}, nil
+}
+
+// isValid reports whether the fields of s are well-formed and within their limits.
+func (s *MinutesRange) isValid() bool {
+	switch {
+	case s.Version < 1:
+		return false
+	case s.First == 0 || s.Last < s.First:
+		return false
+	case s.Last-s.First >= chat.MaxMinutes:
+		return false
+	case s.Zone < -maxZone || s.Zone > maxZone:
+		return false
+	case len(s.Room) > ordering.MaxName:
+		return false
+	}
+	return isHexHash(s.Before) && isHexHash(s.Order) && isHexHash(s.Digest)
+}
+
+// isHexHash reports whether text is a hash in lower-case hex.
+func isHexHash(text string) bool {
+	return len(text) == 2*ordering.HashSize && strings.Trim(text, "0123456789abcdef") == ""
 }
 
 func (ms *minutes) play(m *Played) error {
 	switch {
-	case !ms.stretch.SignedBy(&m.Move):
+	case !ms.covered.SignedBy(&m.Move):
 		return errNoSuchMove
 	case ms.signed[m.By.Key]:
 		return chat.Errorf(chat.CodeInvalid, "You have signed these minutes already.")
-	case len(ms.list) >= chat.MaxBallots:
+	case len(ms.signatures) >= chat.MaxBallots:
 		return errFull
 	}
 	put(ms.journal, ms.signed, m.By.Key, true)
-	set(ms.journal, &ms.list, append(ms.list, m))
+	set(ms.journal, &ms.signatures, append(ms.signatures, m))
 	return nil
 }
 
 func (ms *minutes) show(c *chat.Card, to *Reader) {
-	if t := ms.terms; max(len(t.Place), len(t.Chair), len(t.Secretary)) <= chat.MaxOptionText { // the rules accept any terms
-		c.Place, c.ChairName, c.Secretary, c.Conversation = t.Place, t.Chair, t.Secretary, t.Conversation || ms.stretch.Version < 3
+	// newMinutes accepts any terms, so terms with an overlong text are left out here.
+	t := ms.terms
+	longest := max(len(t.Place), len(t.Chair), len(t.Secretary))
+	if longest <= chat.MaxOptionText {
+		c.Place = t.Place
+		c.ChairName = t.Chair
+		c.Secretary = t.Secretary
+		c.Conversation = t.Conversation || ms.covered.Version < 3 // earlier formats always include the messages
 	}
-	for _, m := range ms.list {
+	for _, m := range ms.signatures {
 		c.Items = append(c.Items, chat.CardItem{
 			ID:   m.By.ID(),
 			By:   to.Person(m.By),
@@ -105,7 +134,8 @@ func minutesTable(c *chat.Card, lang locale.Language) [][]string {
 		lang.Tr(phrase.TableTime),
 	}}
 	for _, s := range c.Items {
-		rows = append(rows, []string{c.Title, s.By.Called(), "#" + s.By.ID, timeCell(s.Time)}) // "#" keeps spreadsheets from parsing the id as a number
+		id := "#" + s.By.ID // "#" keeps spreadsheets from parsing the id as a number
+		rows = append(rows, []string{c.Title, s.By.Called(), id, timeCell(s.Time)})
 	}
 	return rows
 }

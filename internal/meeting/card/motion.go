@@ -29,7 +29,7 @@ var ballotMoves = map[chat.Action]Fields{
 	chat.DoAttest: {Needs: "totals", Takes: "cast"},
 }
 
-// motion is the state of a decision by the roll (C11).
+// motion is the state of a for/against vote in which the entries of a voter roll vote with their weights (C11).
 type motion struct{ *ballotBox }
 
 func newMotion(o *Opening, j *undoLog) (rules, error) {
@@ -56,17 +56,27 @@ func newMotion(o *Opening, j *undoLog) (rules, error) {
 }
 
 func (m motion) show(c *chat.Card, to *Reader) {
-	c.Options, c.Majority, c.Text = slices.Clone(wordsOf(c.Language).choices[:]), m.Majority, m.Text
+	c.Options = slices.Clone(wordsOf(c.Language).choices[:])
+	c.Majority = m.Majority
+	c.Text = m.Text
 	m.showOptions(c, to, c.Options)
-	switch {
-	case !c.Closed:
-	case !m.hasQuorum():
-		c.Verdict = chat.NoQuorum
-	default:
-		c.Verdict = verdictOf(m.Majority, int64(m.weights[chat.VoteFor-1]), int64(m.weights[chat.VoteAgainst-1]), int64(m.summary.Eligible()))
+	if c.Closed {
+		c.Verdict = m.verdict()
 	}
 }
 
+// verdict returns the outcome of the motion. The majority is measured in weights, not in ballots.
+func (m motion) verdict() chat.Verdict {
+	if !m.hasQuorum() {
+		return chat.NoQuorum
+	}
+	yes := int64(m.weights[chat.VoteFor-1])
+	no := int64(m.weights[chat.VoteAgainst-1])
+	return verdictOf(m.Majority, yes, no, int64(m.summary.Eligible()))
+}
+
+// motionText returns what follows the title in a motion's message: the motion that it amends, its wording, and the
+// three choices.
 func motionText(o *Opening) (text string) {
 	if o.Terms.Amends != "" {
 		text = "\n" + fmt.Sprintf(wordsOf(o.Language).amends, oneLine(o.Terms.Amends))

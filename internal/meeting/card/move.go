@@ -51,8 +51,8 @@ type Opening struct {
 	Stretch    *MinutesRange `json:"stretch,omitempty"`
 	Terms      Terms         `json:"terms,omitzero"`
 
-	// Revised marks a motion or an election that follows the rules C15 to C17. It is stored as a suffix of the type, so that
-	// released versions see no card, and cannot count another result.
+	// Revised marks a motion or an election that follows the rules C15 to C17. It is stored as a suffix of the
+	// type, so that released versions see no card, and cannot count another result.
 	Revised bool `json:"-"`
 }
 
@@ -74,7 +74,13 @@ const (
 
 // MoveOf converts a [chat.Move] to its stored form, leaving Counter and the entries of a roll unset.
 func MoveOf(m *chat.Move) Move {
-	move := Move{Do: m.Do, Choices: m.Choices, Item: m.Item, Text: strings.TrimSpace(m.Text), Seconds: m.Seconds}
+	move := Move{
+		Do:      m.Do,
+		Choices: m.Choices,
+		Item:    m.Item,
+		Text:    strings.TrimSpace(m.Text),
+		Seconds: m.Seconds,
+	}
 	move.Details = Details{
 		For:      m.For,
 		Abstain:  m.Abstain,
@@ -82,8 +88,9 @@ func MoveOf(m *chat.Move) Move {
 		Cast:     m.Cast,
 		Majority: m.Majority,
 		Seats:    m.Seats,
+		Mover:    strings.TrimSpace(m.Mover),
+		Seconder: strings.TrimSpace(m.Seconder),
 	}
-	move.Details.Mover, move.Details.Seconder = strings.TrimSpace(m.Mover), strings.TrimSpace(m.Seconder)
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
 		move.Item = ""
 	}
@@ -120,9 +127,14 @@ func OpeningOf(s *chat.CardSpec) *Opening {
 			o.Terms.Quorum = strconv.Itoa(s.Quorum)
 		}
 		if s.Type == chat.CardElection {
-			o.Terms.Majority, o.Terms.Added.Majority = "", s.Majority
+			o.Terms.Majority = ""
+			o.Terms.Added.Majority = s.Majority
 		}
-		o.Options, o.Majority, o.HideCounts, o.Quorum = nil, "", false, 0
+		// These settings are now in Terms. Only a poll may have them in the Opening itself.
+		o.Options = nil
+		o.Majority = ""
+		o.HideCounts = false
+		o.Quorum = 0
 	}
 	if !s.Until.IsZero() {
 		o.UntilMS = s.Until.UnixMilli()
@@ -142,33 +154,46 @@ func (o *Opening) Move() (Move, error) {
 	return m, nil
 }
 
+// rules validates o and returns the initial state of its card, which records its changes in j.
 func (o *Opening) rules(j *undoLog) (rules, error) {
 	t, known := Types[o.Type]
+	untilInRange := o.UntilMS >= 0 && o.UntilMS <= maxMS
 	switch {
 	case !known:
 		return nil, chat.Errorf(chat.CodeInvalid, "%q is not a valid card type.", o.Type)
-	case o.UntilMS < 0 || o.UntilMS > maxMS || len(o.Language) > maxLanguage:
+	case !untilInRange || len(o.Language) > maxLanguage:
 		return nil, chat.Errorf(chat.CodeInvalid, "The closing time or the language is invalid.")
-	case o.Type != chat.CardPoll && (len(o.Options)+len(o.Answer)+len(o.Voters) > 0 || o.Several || o.HideCounts || o.Majority != "" || o.Quorum != 0):
+	case o.Type != chat.CardPoll && o.hasPollSettings():
 		return nil, chat.Errorf(chat.CodeInvalid, "Options, voters and counting settings can only be set for a poll.")
 	}
 	if err := checkText(o.Title, chat.MaxCardText); err != nil {
 		return nil, err
 	}
-	if t.meeting && o.UntilMS > 0 && (!o.Type.IsVote() || o.Terms.isEntered()) {
+	takesBallots := o.Type.IsVote() && !o.Terms.isEntered()
+	mayHaveClosingTime := !t.meeting || takesBallots
+	if o.UntilMS > 0 && !mayHaveClosingTime {
 		return nil, chat.Errorf(chat.CodeInvalid,
 			"You cannot set a closing time for a voter roll, an agenda, a paper ballot or a show of hands.")
 	}
 	return t.open(o, j)
 }
 
+// hasPollSettings reports whether o sets any field that only a poll may set.
+func (o *Opening) hasPollSettings() bool {
+	hasOptions := len(o.Options) > 0 || len(o.Answer) > 0
+	hasCountingSettings := o.Several || o.HideCounts
+	hasDecisionSettings := len(o.Voters) > 0 || o.Majority != "" || o.Quorum != 0
+	return hasOptions || hasCountingSettings || hasDecisionSettings
+}
+
 // maxTopic limits the name of an agenda item with its number, in bytes.
 const maxTopic = chat.MaxOptionText + len("200. ")
 
-// Topic returns the agenda item that the card belongs to, or "". A topic that is too long counts as none, because the first
-// card types must stay valid whatever their terms are.
+// Topic returns the agenda item that the card belongs to, or "". An overlong topic is ignored rather than rejected,
+// because versions that do not know Terms accept the card, and all versions must agree.
 func (o *Opening) Topic() string { return pick(len(o.Terms.Topic) <= maxTopic, o.Terms.Topic, "") }
 
+// checkText returns an error if s is blank, is not UTF-8, or is longer than limit bytes.
 func checkText(s string, limit int) error {
 	switch {
 	case strings.Trim(s, " \t\r\n") == "":
@@ -198,15 +223,21 @@ func (m *Move) Encode() string {
 
 // Decode parses the text of a move's entry. For malformed text it returns the zero Move, which has no effect.
 func Decode(text string) (m Move) {
-	if json.Unmarshal([]byte(text), &m) != nil || m.Counter < 0 || m.Counter > maxMS {
+	if err := json.Unmarshal([]byte(text), &m); err != nil {
+		return Move{}
+	}
+	if m.Counter < 0 || m.Counter > maxMS {
 		return Move{}
 	}
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
-		m.Item = ""
+		m.Item = "" // these actions take no item, and one would give the move a separate counter
 	}
-	if o := m.Card; o != nil && (o.Type == chat.CardMotion+revisedSuffix || o.Type == chat.CardElection+revisedSuffix) {
-		o.Type = o.Type[:len(o.Type)-len(revisedSuffix)]
-		o.Revised = true
+	if o := m.Card; o != nil {
+		isRevised := o.Type == chat.CardMotion+revisedSuffix || o.Type == chat.CardElection+revisedSuffix
+		if isRevised {
+			o.Type = o.Type[:len(o.Type)-len(revisedSuffix)]
+			o.Revised = true
+		}
 	}
 	return m
 }
@@ -230,7 +261,9 @@ func (m *Move) OpensIn(version int) chat.CardType {
 	switch {
 	case t == "":
 		return ""
-	case version < 3 && Types[t].meeting, version < 4 && m.Card.Revised:
+	case version < 3 && Types[t].meeting:
+		return ""
+	case version < 4 && m.Card.Revised:
 		return ""
 	}
 	return t
@@ -247,19 +280,29 @@ func (o *Opening) AddedTerms() AddedTerms {
 // OpeningPrefix returns the beginning of the text of the moves with which a node opens cards of a type.
 func OpeningPrefix(t chat.CardType) string { return `{"do":"open","card":{"type":"` + string(t) + `"` }
 
-// OpensOrCloses reports whether m is one of the moves that determine which cards are open or void. They include the count
-// of a paper ballot, which cannot close before its tellers have confirmed it.
+// OpensOrCloses reports whether m is one of the moves that determine which cards are open or void. They include the
+// count of a paper ballot, which cannot close before its tellers have confirmed it.
 func (m *Move) OpensOrCloses() bool {
-	return m.Do == doOpen || m.Do == chat.DoClose || m.Do == chat.DoVoid || m.Do == chat.DoTally || m.Do == chat.DoAttest
+	endsCard := m.Do == chat.DoClose || m.Do == chat.DoVoid
+	countsPaper := m.Do == chat.DoTally || m.Do == chat.DoAttest
+	return m.Do == doOpen || endsCard || countsPaper
 }
 
 // DependsOnAdmin reports whether the effect of the move may depend on Played.Admin.
 func (m *Move) DependsOnAdmin() bool {
-	return !m.counted() && !m.fields().anybody && m.Do != doOpen && m.Do != ""
+	if m.Do == doOpen || m.Do == "" {
+		return false
+	}
+	return !m.counted() && !m.fields().anybody
 }
 
-func (m *Move) counted() bool { return m.fields().counted || m.Do == chat.DoLower && m.Item == "" }
+// counted reports whether Move.Counter orders m among its sender's moves.
+func (m *Move) counted() bool {
+	lowersOwnHand := m.Do == chat.DoLower && m.Item == ""
+	return m.fields().counted || lowersOwnHand
+}
 
+// fields returns the description of m's action, or the zero Fields if no card type has that action.
 func (m *Move) fields() Fields {
 	for _, t := range Types {
 		if f, has := t.Moves[m.Do]; has {
@@ -284,9 +327,12 @@ func (v Voter) MarshalText() ([]byte, error) {
 func (v *Voter) UnmarshalText(text []byte) error {
 	digits, name, _ := strings.Cut(string(text), " ")
 	key, err := base64.RawURLEncoding.DecodeString(digits)
-	if err != nil || len(key) != len(v.Key) || name == "" || len(name) > ordering.MaxName {
+	validKey := err == nil && len(key) == len(v.Key)
+	validName := name != "" && len(name) <= ordering.MaxName
+	if !validKey || !validName {
 		return errors.New("card: malformed voter")
 	}
-	v.Key, v.Name = ordering.PersonKey(key), name
+	v.Key = ordering.PersonKey(key)
+	v.Name = name
 	return nil
 }

@@ -12,35 +12,18 @@ import (
 // outcomeOf returns the sentences that state the outcome of a closed motion or election, in the card's language. There
 // is at least one.
 func outcomeOf(c *chat.Card) (lines []string) {
-	w, t := wordsOf(c.Language), c.Tally
-	names := func(numbers []int) string {
-		var all []string
-		for _, n := range numbers {
-			all = append(all, oneLine(c.Options[n-1]))
-		}
-		return strings.Join(all, ", ")
-	}
-	switch open := c.Seats - len(t.Elected); {
+	w := wordsOf(c.Language)
+	switch {
 	case c.Verdict == chat.Voided:
-		return []string{w.verdicts[chat.Voided] + ": " + oneLine(t.VoidReason)}
+		return []string{w.verdicts[chat.Voided] + ": " + oneLine(c.Tally.VoidReason)}
 	case c.Type == chat.CardMotion:
 		lines = []string{w.verdicts[c.Verdict]}
 	case c.Verdict == chat.NoQuorum:
 		lines = []string{w.noneElectedFewVoted}
 	default:
-		if len(t.Elected) > 0 {
-			lines = append(lines, w.elected+names(t.Elected))
-		}
-		if len(t.Tied) > 0 {
-			seats := pick(open == 1, w.lastSeat, fmt.Sprintf(w.lastSeats, open))
-			lines = append(lines, fmt.Sprintf(w.tie, seats, names(t.Tied)))
-		} else if open > 0 && t.Majority != "" {
-			lines = append(lines, fmt.Sprintf(w.unfilledNoMajority, open))
-		} else if open > 0 {
-			lines = append(lines, fmt.Sprintf(w.unfilled, open))
-		}
+		lines = electionOutcome(c, w)
 	}
-	if len(t.Tellers) > 0 {
+	if len(c.Tally.Tellers) > 0 {
 		lines = append(lines, w.onPaper)
 	} else if c.ByHands {
 		lines = append(lines, w.byHands)
@@ -48,16 +31,44 @@ func outcomeOf(c *chat.Card) (lines []string) {
 	return lines
 }
 
-// Outcome returns the sentences that state the outcome of a closed motion or election, in a language. Minutes print them,
-// so their wording must not change.
+// electionOutcome returns the sentences that say who is elected, and why any seats remain unfilled.
+func electionOutcome(c *chat.Card, w *words) (lines []string) {
+	t := c.Tally
+	if len(t.Elected) > 0 {
+		lines = append(lines, w.elected+candidateNames(c, t.Elected))
+	}
+	unfilled := c.Seats - len(t.Elected)
+	switch {
+	case len(t.Tied) > 0:
+		seats := pick(unfilled == 1, w.lastSeat, fmt.Sprintf(w.lastSeats, unfilled))
+		lines = append(lines, fmt.Sprintf(w.tie, seats, candidateNames(c, t.Tied)))
+	case unfilled > 0 && t.Majority != "":
+		lines = append(lines, fmt.Sprintf(w.unfilledNoMajority, unfilled))
+	case unfilled > 0:
+		lines = append(lines, fmt.Sprintf(w.unfilled, unfilled))
+	}
+	return lines
+}
+
+// candidateNames joins the names of the candidates with the given numbers, which count from 1.
+func candidateNames(c *chat.Card, numbers []int) string {
+	var names []string
+	for _, n := range numbers {
+		names = append(names, oneLine(c.Options[n-1]))
+	}
+	return strings.Join(names, ", ")
+}
+
+// Outcome returns the sentences that state the outcome of a closed motion or election, in a language. Minutes print
+// them, so their wording must not change.
 func Outcome(c *chat.Card, language string) []string {
 	translated := *c
 	translated.Language = language
 	return outcomeOf(&translated)
 }
 
-// Verdict is like [Outcome], but says that too few were present if the quorum was measured against the attendance. Minutes
-// print it from version 4 on.
+// Verdict is like [Outcome], but says that too few were present if the quorum was measured against the attendance.
+// Minutes print it from version 4 on.
 func Verdict(c *chat.Card, language string) []string {
 	lines := Outcome(c, language)
 	if c.Verdict != chat.NoQuorum || c.Roll.Attending == 0 {

@@ -7,15 +7,18 @@ import (
 	"tertulia/ordering"
 )
 
-// paperCount is the state of a vote that is counted on paper or by a show of hands (C13). The totals themselves are in the ballotBox.
+// paperCount is the state of a vote that is counted on paper or by a show of hands (C13). The totals themselves are in
+// the ballotBox.
 type paperCount struct {
-	entered   bool
+	entered   bool                 // the chair has entered totals
 	confirmed []ordering.PersonKey // the tellers who have confirmed the current totals
 }
 
+// checkTellers returns an error if there are too many tellers, or if one is listed twice.
 func checkTellers(tellers []Voter) error {
 	for i, t := range tellers {
-		if i >= chat.MaxTellers || slices.ContainsFunc(tellers[:i], func(other Voter) bool { return other.Key == t.Key }) {
+		isDuplicate := slices.ContainsFunc(tellers[:i], func(other Voter) bool { return other.Key == t.Key })
+		if i >= chat.MaxTellers || isDuplicate {
 			return chat.Errorf(chat.CodeInvalid,
 				"A paper ballot must have between 1 and %d tellers, with no duplicates.", chat.MaxTellers)
 		}
@@ -23,6 +26,7 @@ func checkTellers(tellers []Voter) error {
 	return nil
 }
 
+// playPaper applies a move to a vote whose totals the chair enters. Such a vote accepts no individual ballots.
 func (b *ballotBox) playPaper(m *Played) error {
 	//exhaustive:ignore
 	switch m.Do {
@@ -32,7 +36,8 @@ func (b *ballotBox) playPaper(m *Played) error {
 		return b.attest(m)
 	case chat.DoVote:
 		if b.ByHands {
-			return chat.Errorf(chat.CodeInvalid, "This vote is by a show of hands.").WithHint("Raise your hand when the chair asks.")
+			return chat.Errorf(chat.CodeInvalid, "This vote is by a show of hands.").WithHint(
+				"Raise your hand when the chair asks.")
 		}
 		return chat.Errorf(chat.CodeInvalid, "This vote is on paper.").WithHint("Hand your ballot to a teller.")
 	}
@@ -62,17 +67,14 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 		return 0, errOverRoll
 	}
 	ticks, unticked := b.splitTotals(d.Totals)
-	// The ticks need this many ballots if each ballot has as many as it may. The sum is divided piecewise, so that it cannot overflow.
-	var whole, rest chat.Weight
-	for _, t := range ticks {
-		whole, rest = whole+t/chat.Weight(b.seats), rest+t%chat.Weight(b.seats)
-		if whole > limit {
-			return 0, errOverRoll
-		}
+	ticked, ok := ballotsForTicks(ticks, chat.Weight(b.seats), limit)
+	if !ok {
+		return 0, errOverRoll
 	}
-	least := unticked + max(slices.Max(ticks), whole+(rest+chat.Weight(b.seats)-1)/chat.Weight(b.seats))
+	least := unticked + ticked
+	needsCast := b.seats > 1 && least > 0
 	switch {
-	case d.Cast == 0 && b.seats > 1 && least > 0:
+	case d.Cast == 0 && needsCast:
 		return 0, chat.Errorf(chat.CodeInvalid,
 			"In an election with several seats, the count must include the number of ballots cast.")
 	case d.Cast != 0 && d.Cast < least:
@@ -82,6 +84,23 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 		return 0, errOverRoll
 	}
 	return max(d.Cast, least), nil
+}
+
+// ballotsForTicks returns the least weight of ballots that can produce the given totals, if a ballot may tick up to
+// seats options, each at most once. It gives up and returns false as soon as its running sum exceeds limit. The
+// caller must still compare the result with limit.
+func ballotsForTicks(ticks []chat.Weight, seats, limit chat.Weight) (least chat.Weight, ok bool) {
+	// Compute sum(ticks)/seats, rounded up. Each total is divided separately, so that the sum cannot overflow.
+	var quotients, remainders chat.Weight
+	for _, total := range ticks {
+		quotients += total / seats
+		remainders += total % seats
+		if quotients > limit {
+			return 0, false
+		}
+	}
+	fullBallots := quotients + (remainders+seats-1)/seats
+	return max(slices.Max(ticks), fullBallots), true
 }
 
 // splitTotals returns the totals of the options that share a ballot, and the sum of those that take a whole ballot: the
@@ -122,22 +141,27 @@ func (b *ballotBox) tally(m *Played) error {
 
 // attest records that a teller has signed the current totals.
 func (b *ballotBox) attest(m *Played) error {
-	cast, err := b.castOf(&m.Details)
-	switch {
-	case !slices.ContainsFunc(b.Tellers, func(t Voter) bool { return t.Key == m.By.Key }):
+	isTeller := slices.ContainsFunc(b.Tellers, func(t Voter) bool { return t.Key == m.By.Key })
+	if !isTeller {
 		return chat.Errorf(chat.CodeForbidden, "Only a teller can confirm the count.")
-	case !b.paper.entered:
+	}
+	if !b.paper.entered {
 		return errNotEntered
-	case err != nil || cast != b.cast || !slices.Equal(m.Details.Totals, b.weights):
+	}
+	cast, err := b.castOf(&m.Details)
+	sameCount := cast == b.cast && slices.Equal(m.Details.Totals, b.weights)
+	if err != nil || !sameCount {
 		return chat.Errorf(chat.CodeInvalid,
 			"These totals differ from the totals that the chair entered.").WithHint("Check the count again.")
-	case !slices.Contains(b.paper.confirmed, m.By.Key):
+	}
+	if !slices.Contains(b.paper.confirmed, m.By.Key) {
 		set(b.journal, &b.paper.confirmed, append(slices.Clip(b.paper.confirmed), m.By.Key))
 	}
 	return nil
 }
 
-// mayClose keeps a show of hands open until it has a count, and a paper ballot until all its tellers have confirmed the count.
+// mayClose keeps a show of hands open until it has a count, and a paper ballot until all its tellers have confirmed the
+// count.
 func (b *ballotBox) mayClose() error {
 	if b.ByHands && !b.paper.entered {
 		return errNotEntered
@@ -149,8 +173,11 @@ func (b *ballotBox) mayClose() error {
 	return nil
 }
 
+// showPaper fills in the state of the count and of its tellers. Entered totals are never hidden.
 func (b *ballotBox) showPaper(c *chat.Card, to *Reader) {
-	c.Tally.Entered, c.ByHands, c.HideCounts = b.paper.entered, b.ByHands, false
+	c.ByHands = b.ByHands
+	c.HideCounts = false
+	c.Tally.Entered = b.paper.entered
 	c.Tally.Blank = b.blank()
 	for _, t := range b.Tellers {
 		c.Tally.Tellers = append(c.Tally.Tellers, chat.Teller{

@@ -10,9 +10,10 @@ import (
 
 // point is an entry of an agenda: an item, or something below an item (C9).
 type point struct {
-	id, parent string
-	of         chat.PointType
-	text       string
+	id     string
+	parent string // the id of the point above, or "" for an item
+	kind   chat.PointType
+	text   string
 
 	began time.Time // when an item first became current
 	note  string    // of an item
@@ -24,8 +25,8 @@ type point struct {
 	proposer        *Voter        // nil unless the point awaits the chair's admission
 }
 
-// newPoint returns the point that m adds or proposes below parent. The type of the parent determines that of the point, and
-// a nil parent makes it an item.
+// newPoint returns the point that m adds or proposes below parent. The type of the parent determines that of the point,
+// and a nil parent makes it an item.
 func newPoint(m *Played, parent *point) (point, error) {
 	d := &m.Details
 	p := point{
@@ -39,24 +40,34 @@ func newPoint(m *Played, parent *point) (point, error) {
 	}
 	proposed := m.Do == chat.DoPropose
 	if proposed {
-		p = point{id: p.id, parent: p.parent, text: p.text, mover: m.By.Name, proposer: &m.By}
+		// A proposal ignores the other details, and its sender is the mover.
+		p = point{
+			id:       d.ID,
+			parent:   m.Item,
+			text:     m.Text,
+			mover:    m.By.Name,
+			proposer: &m.By,
+		}
 	}
+	isReservedID := p.id == "" || p.id == chat.AgendaTitle
 	switch {
-	case p.id == "" || p.id == chat.AgendaTitle || len(p.id) > maxPointID:
+	case isReservedID || len(p.id) > maxPointID:
 		return p, errNoSuchMove
 	case parent == nil:
-		p.of = chat.PointItem
+		p.kind = chat.PointItem
 	case parent.proposer != nil:
 		return p, chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.")
-	case parent.of == chat.PointItem:
-		p.of = pick(p.seats != 0, chat.PointElection, chat.PointMotion)
-	case parent.of == chat.PointMotion:
-		p.of = chat.PointAmendment
-	case parent.of == chat.PointElection && proposed:
-		p.of, p.mover = chat.PointNomination, ""
-		election := *parent // a nomination that could not be admitted is refused at once
+	case parent.kind == chat.PointItem:
+		p.kind = pick(p.seats != 0, chat.PointElection, chat.PointMotion)
+	case parent.kind == chat.PointMotion:
+		p.kind = chat.PointAmendment
+	case parent.kind == chat.PointElection && proposed:
+		p.kind = chat.PointNomination
+		p.mover = ""
+		// Add the candidate to a copy, so that a nomination that could not be admitted is refused at once.
+		election := *parent
 		return p, cmp.Or(p.check(), election.addCandidate(p.text))
-	case parent.of == chat.PointElection:
+	case parent.kind == chat.PointElection:
 		return p, chat.Errorf(chat.CodeInvalid, "An election cannot be amended.").WithHint(
 			"Edit its text on the agenda instead.")
 	default:
@@ -66,29 +77,41 @@ func newPoint(m *Played, parent *point) (point, error) {
 	return p, p.check()
 }
 
+// isMotion reports whether p is a motion or an amendment.
+func (p *point) isMotion() bool { return p.kind == chat.PointMotion || p.kind == chat.PointAmendment }
+
 // check returns an error if the fields of p do not fit its type, or exceed their limits.
 func (p *point) check() error {
-	isMotion := p.of == chat.PointMotion || p.of == chat.PointAmendment
+	isElection := p.kind == chat.PointElection
+	hasMotionFields := p.mover != "" || p.seconder != "" || p.majority != ""
+	hasSeats := p.seats != 0
+	seatsInRange := p.seats >= 0 && p.seats <= chat.MaxCandidates
 	switch {
-	case p.mover+p.seconder+string(p.majority) != "" && !isMotion:
+	case hasMotionFields && !p.isMotion():
 		return chat.Errorf(chat.CodeInvalid,
 			"Only a motion or an amendment can have a mover, a seconder or a required majority.")
-	case (p.seats != 0) != (p.of == chat.PointElection) || p.seats < 0 || p.seats > chat.MaxCandidates:
+	case hasSeats != isElection || !seatsInRange:
 		return chat.Errorf(chat.CodeInvalid,
 			"An election must have between 1 and %d seats. Other agenda items cannot have seats.", chat.MaxCandidates)
 	case p.note != "" && checkText(p.note, chat.MaxNoteText) != nil:
 		return checkText(p.note, chat.MaxNoteText)
-	case p.of == chat.PointNomination && strings.Contains(p.text, "\n"):
+	case p.kind == chat.PointNomination && strings.Contains(p.text, "\n"):
 		return chat.Errorf(chat.CodeInvalid, "A nomination must be a single name on one line.")
-	case p.of == chat.PointItem || p.of == chat.PointNomination:
+	case p.kind == chat.PointItem || p.kind == chat.PointNomination:
 		return checkText(p.text, chat.MaxOptionText)
 	}
+	return p.checkDraft()
+}
+
+// checkDraft validates the text and the terms of a motion, an amendment or an election.
+func (p *point) checkDraft() error {
 	title, wording := SplitMotion(p.text)
 	if err := cmp.Or(checkText(p.text, chat.MaxMotionText), checkText(title, chat.MaxCardText)); err != nil {
 		return err
 	}
-	if isMotion {
-		return cmp.Or(checkMovers(p.mover, p.seconder), checkMajority(cmp.Or(p.majority, chat.MajoritySimple)))
+	if p.isMotion() {
+		majority := cmp.Or(p.majority, chat.MajoritySimple)
+		return cmp.Or(checkMovers(p.mover, p.seconder), checkMajority(majority))
 	}
 	// The draft may have fewer candidates than seats, because more can be nominated.
 	candidates := CandidatesIn(wording)
@@ -121,7 +144,10 @@ func checkAllNotes(points []point) error {
 // checkMovers validates the names of a motion's mover and seconder, which may be empty.
 func checkMovers(names ...string) error {
 	for _, name := range names {
-		if err := checkText(name, chat.MaxOptionText); name != "" && err != nil {
+		if name == "" {
+			continue
+		}
+		if err := checkText(name, chat.MaxOptionText); err != nil {
 			return err
 		}
 	}

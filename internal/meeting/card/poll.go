@@ -42,7 +42,12 @@ type ballot struct {
 }
 
 func newPoll(o *Opening, j *undoLog) (rules, error) {
-	p := &poll{Opening: o, journal: j, counts: make([]int, len(o.Options)), ballots: map[ordering.PersonKey]ballot{}}
+	p := &poll{
+		Opening: o,
+		journal: j,
+		counts:  make([]int, len(o.Options)),
+		ballots: map[ordering.PersonKey]ballot{},
+	}
 	if o.Majority != "" {
 		return p, p.initDecision()
 	}
@@ -58,6 +63,7 @@ func newPoll(o *Opening, j *undoLog) (rules, error) {
 	return p, p.checkChoices(o.Answer)
 }
 
+// checkOptions returns an error if the text of an option is invalid or appears twice.
 func checkOptions(options []string) error {
 	for i, option := range options {
 		if err := checkText(option, chat.MaxOptionText); err != nil {
@@ -71,7 +77,8 @@ func checkOptions(options []string) error {
 }
 
 func checkMajority(m chat.Majority) error {
-	if !slices.Contains([]chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}, m) {
+	known := []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}
+	if !slices.Contains(known, m) {
 		return chat.Errorf(chat.CodeInvalid,
 			"%q is not a valid type of majority.", m).WithHint("Use simple, two-thirds, absolute or unanimous.")
 	}
@@ -80,17 +87,21 @@ func checkMajority(m chat.Majority) error {
 
 // initDecision validates and initializes p as a decision, which is a for/against vote with a fixed list of voters.
 func (p *poll) initDecision() error {
-	p.counts, p.listed = make([]int, chat.VoteAbstain), map[ordering.PersonKey]bool{}
+	p.counts = make([]int, chat.VoteAbstain)
+	p.listed = map[ordering.PersonKey]bool{}
 	for _, v := range p.Voters {
 		p.listed[v.Key] = true
 	}
 	if err := checkMajority(p.Majority); err != nil {
 		return err
 	}
+	hasOptions := len(p.Options) > 0 || len(p.Answer) > 0
+	votersInRange := len(p.Voters) > 0 && len(p.Voters) <= chat.MaxVoters
+	hasDuplicates := len(p.listed) < len(p.Voters)
 	switch {
-	case len(p.Options)+len(p.Answer) > 0 || p.Several:
+	case hasOptions || p.Several:
 		return errNoOptions
-	case len(p.Voters) == 0 || len(p.Voters) > chat.MaxVoters || len(p.listed) < len(p.Voters):
+	case !votersInRange || hasDuplicates:
 		return chat.Errorf(chat.CodeInvalid,
 			"A decision must have between 1 and %d voters, with no duplicates.", chat.MaxVoters)
 	case p.Quorum < 0 || p.Quorum > len(p.Voters):
@@ -110,7 +121,8 @@ func (p *poll) checkChoices(choices []int) error {
 // checkNumbers checks that choices are distinct numbers of options.
 func checkNumbers(choices []int, options int) error {
 	for i, c := range choices {
-		if c < 1 || c > options || slices.Contains(choices[:i], c) {
+		inRange := c >= 1 && c <= options
+		if !inRange || slices.Contains(choices[:i], c) {
 			return chat.Errorf(chat.CodeInvalid,
 				"Choose options by their numbers, from 1 to %d, and do not repeat a number.", options)
 		}
@@ -136,51 +148,67 @@ func (p *poll) play(m *Played) error {
 	}
 	p.count(was.choices, -1)
 	p.count(m.Choices, 1)
-	put(p.journal, p.ballots, m.By.Key, ballot{m.By.Name, m.Choices})
+	put(p.journal, p.ballots, m.By.Key, ballot{name: m.By.Name, choices: m.Choices})
 	return nil
 }
 
-func (p *poll) count(choices []int, by int) {
+// count adds a ballot to the totals, or subtracts it if sign is -1.
+func (p *poll) count(choices []int, sign int) {
 	for _, c := range choices {
-		set(p.journal, &p.counts[c-1], p.counts[c-1]+by)
+		set(p.journal, &p.counts[c-1], p.counts[c-1]+sign)
 	}
 	if len(choices) > 0 {
-		set(p.journal, &p.voted, p.voted+by)
+		set(p.journal, &p.voted, p.voted+sign)
 	}
 }
 
 func (p *poll) show(c *chat.Card, to *Reader) {
-	c.Options, c.Several, c.HideCounts, c.Answer, c.Voted = p.Options, p.Several, p.HideCounts, p.Answer, p.voted
+	c.Options = p.Options
+	c.Several = p.Several
+	c.HideCounts = p.HideCounts
+	c.Answer = p.Answer
+	c.Voted = p.voted
 	c.Quiz = len(p.Answer) > 0
 	if p.listed != nil {
 		p.showDecision(c, to)
 	}
-	counted := c.Closed || !p.HideCounts
+	countsVisible := c.Closed || !p.HideCounts
 	for i, option := range c.Options {
 		item := chat.CardItem{
 			ID:     strconv.Itoa(i + 1),
 			Text:   option,
 			Chosen: slices.Contains(p.ballots[to.Key].choices, i+1),
 		}
-		if counted {
+		if countsVisible {
 			item.Count = p.counts[i]
 		}
 		c.Items = append(c.Items, item)
 	}
-	if !counted || p.HideNames || p.voted > chat.MaxNamed && !to.Names {
-		return
+	choicesPublic := countsVisible && !p.HideNames
+	namesFit := p.voted <= chat.MaxNamed || to.Names
+	if choicesPublic && namesFit {
+		p.showVoters(c, to)
 	}
+}
+
+// showVoters lists under each option the people who chose it.
+func (p *poll) showVoters(c *chat.Card, to *Reader) {
 	for _, key := range p.voters {
+		voter := Voter{Key: key, Name: p.ballots[key].name}
 		for _, choice := range p.ballots[key].choices {
 			item := &c.Items[choice-1]
-			item.People = append(item.People, to.Person(Voter{key, p.ballots[key].name}))
+			item.People = append(item.People, to.Person(voter))
 		}
 	}
 }
 
+// showDecision fills in what a decision has beyond a poll: its terms, the people who have not voted, and its verdict.
 func (p *poll) showDecision(c *chat.Card, to *Reader) {
 	c.Options = slices.Clone(wordsOf(p.Language).choices[:])
-	c.Majority, c.Quorum, c.Listed, c.Barred = p.Majority, p.Quorum, len(p.Voters), !p.listed[to.Key]
+	c.Majority = p.Majority
+	c.Quorum = p.Quorum
+	c.Listed = len(p.Voters)
+	c.Barred = !p.listed[to.Key]
 	for _, v := range p.Voters {
 		if len(c.Missing) == chat.MaxNamed && !to.Names {
 			break
@@ -198,7 +226,9 @@ func (p *poll) verdict() chat.Verdict {
 	if p.voted < p.Quorum {
 		return chat.NoQuorum
 	}
-	return verdictOf(p.Majority, int64(p.counts[chat.VoteFor-1]), int64(p.counts[chat.VoteAgainst-1]), int64(len(p.Voters)))
+	yes := int64(p.counts[chat.VoteFor-1])
+	no := int64(p.counts[chat.VoteAgainst-1])
+	return verdictOf(p.Majority, yes, no, int64(len(p.Voters)))
 }
 
 // verdictOf applies a majority rule to the votes for and against, out of all that could have been cast.
@@ -224,7 +254,7 @@ func pollTable(c *chat.Card, lang locale.Language) [][]string {
 	w := wordsOf(c.Language)
 	result := lang.Tr(phrase.TableOpen)
 	if c.Closed {
-		result = pick(c.Verdict != "", w.verdicts[c.Verdict], w.closed) + pick(c.State == chat.Final, "", " ("+lang.Tr(phrase.TableProvisional)+")")
+		result = pick(c.Verdict != "", w.verdicts[c.Verdict], w.closed) + provisionalSuffix(c, lang)
 	}
 	rows := [][]string{{
 		lang.Tr(phrase.TableTitle),
@@ -237,14 +267,16 @@ func pollTable(c *chat.Card, lang locale.Language) [][]string {
 		rows[0] = append(rows[0], lang.Tr(phrase.TableRightAnswer))
 	}
 	for i, item := range c.Items {
-		row := []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, strconv.Itoa(item.Count), ""), namesCell(item.People), result}
+		votes := pick(c.Closed || !c.HideCounts, strconv.Itoa(item.Count), "")
+		row := []string{c.Title, item.Text, votes, namesCell(item.People), result}
 		if c.Quiz {
 			row = append(row, pick(slices.Contains(c.Answer, i+1), "✓", ""))
 		}
 		rows = append(rows, row)
 	}
 	if c.Majority != "" {
-		rows = append(rows, []string{c.Title, lang.Tr(phrase.TableDidNotVote), strconv.Itoa(c.Listed - c.Voted), namesCell(c.Missing), result})
+		missing := strconv.Itoa(c.Listed - c.Voted)
+		rows = append(rows, []string{c.Title, lang.Tr(phrase.TableDidNotVote), missing, namesCell(c.Missing), result})
 		addTerms(rows, c, lang)
 	}
 	return rows
@@ -264,7 +296,8 @@ func addTerms(rows [][]string, c *chat.Card, lang locale.Language) {
 		lang.Tr(phrase.TableMajority),
 		lang.Tr(phrase.TableOpened),
 	)
+	quorum := pick(c.Quorum > 0, strconv.Itoa(c.Quorum), "")
 	for i := 1; i < len(rows); i++ {
-		rows[i] = append(rows[i], strconv.Itoa(c.Listed), pick(c.Quorum > 0, strconv.Itoa(c.Quorum), ""), majority, timeCell(c.Time))
+		rows[i] = append(rows[i], strconv.Itoa(c.Listed), quorum, majority, timeCell(c.Time))
 	}
 }

@@ -35,10 +35,10 @@ func init() {
 
 // questions is the state of a Q&A card: the questions asked and their upvotes.
 type questions struct {
-	journal *undoLog
-	unnamed bool
-	list    []*question // in room order
-	asked   map[ordering.PersonKey]int
+	journal   *undoLog
+	hideNames bool
+	list      []*question                // in room order
+	asked     map[ordering.PersonKey]int // questions per person, including removed ones
 }
 
 type question struct {
@@ -46,40 +46,49 @@ type question struct {
 	by       Voter
 	at       time.Time
 	votes    map[ordering.PersonKey]bool
-	count    int
+	count    int // number of true values in votes
 	answered bool
 }
 
 func newQuestions(o *Opening, j *undoLog) (rules, error) {
-	return &questions{journal: j, unnamed: o.HideNames, asked: map[ordering.PersonKey]int{}}, nil
+	return &questions{journal: j, hideNames: o.HideNames, asked: map[ordering.PersonKey]int{}}, nil
 }
 
 func (qs *questions) play(m *Played) error {
-	i := slices.IndexFunc(qs.list, func(q *question) bool { return q.id == m.Item })
-	switch {
-	case m.Do == chat.DoAsk:
+	if m.Do == chat.DoAsk {
 		return qs.ask(m)
-	case !slices.Contains([]chat.Action{chat.DoUpvote, chat.DoUnvote, chat.DoAnswer, chat.DoReopen, chat.DoRemove}, m.Do):
+	}
+	actionsOnQuestion := []chat.Action{chat.DoUpvote, chat.DoUnvote, chat.DoAnswer, chat.DoReopen, chat.DoRemove}
+	if !slices.Contains(actionsOnQuestion, m.Do) {
 		return errNoSuchMove
-	case i < 0:
+	}
+	i := slices.IndexFunc(qs.list, func(q *question) bool { return q.id == m.Item })
+	if i < 0 {
 		return errNoSuchItem
 	}
-	switch q := qs.list[i]; {
-	case m.Do == chat.DoUpvote && !q.votes[m.By.Key]:
-		put(qs.journal, q.votes, m.By.Key, true)
-		set(qs.journal, &q.count, q.count+1)
-	case m.Do == chat.DoUnvote && q.votes[m.By.Key]:
-		put(qs.journal, q.votes, m.By.Key, false)
-		set(qs.journal, &q.count, q.count-1)
+
+	q := qs.list[i]
+	mayRemove := m.chair || q.by.Key == m.By.Key
+	switch {
 	case m.Do == chat.DoUpvote || m.Do == chat.DoUnvote:
-	case m.Do == chat.DoRemove && (m.chair || q.by.Key == m.By.Key):
+		qs.setUpvote(q, m.By.Key, m.Do == chat.DoUpvote)
+	case m.Do == chat.DoRemove && mayRemove:
 		set(qs.journal, &qs.list, slices.Concat(qs.list[:i], qs.list[i+1:]))
 	case !m.chair:
 		return errNotChair
-	default:
+	default: // chat.DoAnswer or chat.DoReopen
 		set(qs.journal, &q.answered, m.Do == chat.DoAnswer)
 	}
 	return nil
+}
+
+// setUpvote adds or retracts a person's upvote. It is idempotent.
+func (qs *questions) setUpvote(q *question, by ordering.PersonKey, upvoted bool) {
+	if q.votes[by] == upvoted {
+		return
+	}
+	put(qs.journal, q.votes, by, upvoted)
+	set(qs.journal, &q.count, q.count+pick(upvoted, 1, -1))
 }
 
 // ask adds a question. Its id is a hash of author and text, so the id is the same whichever node submitted
@@ -109,6 +118,7 @@ func (qs *questions) ask(m *Played) error {
 	return nil
 }
 
+// show lists the open questions before the answered ones, and the most upvoted first within each group.
 func (qs *questions) show(c *chat.Card, to *Reader) {
 	var answered []chat.CardItem
 	for _, q := range qs.list {
@@ -121,7 +131,7 @@ func (qs *questions) show(c *chat.Card, to *Reader) {
 			Own:    q.by.Key == to.Key,
 			Done:   q.answered,
 		}
-		if !qs.unnamed {
+		if !qs.hideNames {
 			item.By = to.Person(q.by)
 		}
 		if q.answered {
@@ -152,11 +162,18 @@ func questionsTable(c *chat.Card, lang locale.Language) [][]string {
 	return rows
 }
 
+// questionsRecord implements Type.Record. It returns a line for each question.
 func questionsRecord(c *chat.Card, language string, called func(...chat.Person) string) (heading string, lines []Line) {
 	w := wordsOf(language)
 	for _, q := range c.Items {
-		votes := pick(q.Count == 0, "", strconv.Itoa(q.Count)+w.vote+pick(q.Count == 1, "", "s"))
-		lines = append(lines, Line{q.Text, "", []string{pick(c.HideNames, "", called(q.By)), votes, pick(q.Done, w.answered, "")}})
+		asker := pick(c.HideNames, "", called(q.By))
+		votes := ""
+		if q.Count != 0 {
+			plural := pick(q.Count == 1, "", "s")
+			votes = strconv.Itoa(q.Count) + w.vote + plural
+		}
+		answered := pick(q.Done, w.answered, "")
+		lines = append(lines, Line{Label: q.Text, Notes: []string{asker, votes, answered}})
 	}
 	return w.questions, lines
 }

@@ -15,7 +15,8 @@ import (
 // Report returns the result of a card as text for people, in the given language. Unlike Result, it has the title and
 // says whether the count is final, so it can be read without the card. Its wording may change between versions.
 func Report(c *chat.Card, language string) string {
-	lang, w := locale.Match(language), wordsOf(language)
+	lang := locale.Match(language)
+	w := wordsOf(language)
 	head := Types[c.Type].emoji + " "
 	switch {
 	case !c.Closed:
@@ -28,15 +29,18 @@ func Report(c *chat.Card, language string) string {
 		head += pick(c.Type.IsVote(), w.result, w.closed)
 	}
 	translated := *c
-	translated.Language, translated.Items = language, itemsIn(c, language)
+	translated.Language = language
+	translated.Items = itemsIn(c, language)
 	for i := range translated.Items {
 		translated.Items[i].Text = oneLine(translated.Items[i].Text) // so that an option cannot fake a verdict line
 	}
 	lines := strings.Split(Result(&translated), "\n")
 	if c.Tally != nil {
+		// Keep the heading and the line of each item, and replace the outcome with the more precise Verdict.
 		lines = append(lines[:1+len(c.Items)], Verdict(c, language)...)
 	}
-	if (c.Verdict != "" || c.Tally != nil) && c.Unofficial {
+	isFormalVote := c.Verdict != "" || c.Tally != nil
+	if isFormalVote && c.Unofficial {
 		head += lang.Tr(phrase.ReportUnofficial) // quotes and previews cut off the last line
 		lines = append(lines, lang.Tr(phrase.ReportOpenedBy, locale.Args{"Name": c.Author.Called()}))
 	}
@@ -61,4 +65,5 @@ func itemsIn(c *chat.Card, language string) []chat.CardItem {
 	return items
 }
 
+// oneLine trims text, and replaces each run of white space, including line breaks, with one space.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -46,7 +46,8 @@ func (r *roll) play(m *Played) error {
 	if !m.chair {
 		return errNotChair
 	}
-	entries, quorum := r.entries, r.summary.QuorumRule
+	entries := r.entries
+	quorum := r.summary.QuorumRule
 	//exhaustive:ignore
 	switch m.Do {
 	case chat.DoEnrol:
@@ -73,9 +74,11 @@ func (r *roll) play(m *Played) error {
 	return nil
 }
 
-// withEntries returns a copy of entries in which changed replaces those with the same names, and follows the others.
+// withEntries returns a copy of entries with the changes applied. Each element of changed replaces the entry with the
+// same name, or is appended if there is none.
 func withEntries(entries, changed []Entry) []Entry {
-	entries, at := slices.Clone(entries), indexByName(entries)
+	at := indexByName(entries)
+	entries = slices.Clone(entries)
 	for _, e := range changed {
 		if i, known := at[e.Name]; known {
 			entries[i] = e
@@ -99,6 +102,7 @@ func withoutEntry(entries []Entry, name string) (rest []Entry) {
 	return rest
 }
 
+// indexByName maps each name to the index of its entry. If a name appears twice, the last entry wins.
 func indexByName(entries []Entry) map[string]int {
 	at := make(map[string]int, len(entries))
 	for i, e := range entries {
@@ -119,38 +123,78 @@ func SummaryOf(entries []Entry, quorum string) (sum chat.Roll, err error) {
 	if len(entries) > chat.MaxRoll {
 		return sum, chat.Errorf(chat.CodeInvalid, "A voter roll can have at most %d entries.", chat.MaxRoll)
 	}
-	at, keys, held, whole := indexByName(entries), map[Key]bool{}, map[string]int{}, true
+	checker := rollChecker{
+		entries:     entries,
+		indexOf:     indexByName(entries),
+		seenKeys:    map[Key]bool{},
+		proxiesHeld: map[string]int{},
+	}
+	wholeVotes := true // no weight is a fraction of a vote
 	for i, e := range entries {
-		holder, isOnRoll := at[e.Proxy]
-		held[e.Proxy]++
-		switch {
-		case checkText(e.Name, ordering.MaxName) != nil || strings.ContainsAny(e.Name, "\r\n"):
-			return sum, chat.Errorf(chat.CodeInvalid,
-				"A name on the voter roll is empty, is too long, or contains a line break.")
-		case at[e.Name] != i:
-			return sum, chat.Errorf(chat.CodeInvalid, "%q is on the voter roll twice.", e.Name)
-		case e.Weight <= 0 || e.Weight > chat.MaxWeight:
-			return sum, chat.Errorf(chat.CodeInvalid,
-				"The voting weight of %q must be greater than 0 and at most %s.", e.Name, chat.MaxWeight)
-		case keys[e.Key] && e.Key != Key{}:
-			return sum, chat.Errorf(chat.CodeInvalid,
-				"The person who votes as %q already has another entry on the voter roll.", e.Name).WithHint("Give that entry a weight or a proxy instead.")
-		case e.Proxy != "" && !isOnRoll:
-			return sum, chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", e.Proxy)
-		case e.Proxy != "" && entries[holder].Proxy != "":
-			return sum, chat.Errorf(chat.CodeInvalid, "%q cannot both give and hold a proxy.", e.Proxy)
-		case e.Proxy != "" && held[e.Proxy] > chat.MaxProxies:
-			return sum, chat.Errorf(chat.CodeInvalid, "Nobody can hold more than %d proxies.", chat.MaxProxies)
+		if err := checker.check(i); err != nil {
+			return sum, err
 		}
-		keys[e.Key], sum.Total = true, sum.Total+e.Weight
-		sum.Weighted, whole = sum.Weighted || e.Weight != chat.OneVote, whole && e.Weight%chat.OneVote == 0
-		if e.Proxy == "" && e.Present || e.Proxy != "" && entries[holder].Present {
+		sum.Total += e.Weight
+		if e.Weight != chat.OneVote {
+			sum.Weighted = true
+		}
+		if e.Weight%chat.OneVote != 0 {
+			wholeVotes = false
+		}
+		caster := e
+		if e.Proxy != "" {
+			caster = entries[checker.indexOf[e.Proxy]]
+		}
+		if caster.Present {
 			sum.Attending += e.Weight
 		}
 	}
 	sum.QuorumRule = quorum
-	sum.Quorum, err = ParseQuorum(quorum, sum.Total, whole)
+	sum.Quorum, err = ParseQuorum(quorum, sum.Total, wholeVotes)
 	return sum, err
+}
+
+// rollChecker validates the entries of a roll, one after the other.
+type rollChecker struct {
+	entries     []Entry
+	indexOf     map[string]int // see indexByName
+	seenKeys    map[Key]bool   // the keys of the entries checked so far
+	proxiesHeld map[string]int // for each holder's name, the proxies given by the entries checked so far
+}
+
+// check validates entries[i]. It must be called once for each entry, in order.
+func (c *rollChecker) check(i int) error {
+	e := c.entries[i]
+	switch {
+	case checkText(e.Name, ordering.MaxName) != nil || strings.ContainsAny(e.Name, "\r\n"):
+		return chat.Errorf(chat.CodeInvalid,
+			"A name on the voter roll is empty, is too long, or contains a line break.")
+	case c.indexOf[e.Name] != i:
+		return chat.Errorf(chat.CodeInvalid, "%q is on the voter roll twice.", e.Name)
+	case e.Weight <= 0 || e.Weight > chat.MaxWeight:
+		return chat.Errorf(chat.CodeInvalid,
+			"The voting weight of %q must be greater than 0 and at most %s.", e.Name, chat.MaxWeight)
+	case c.seenKeys[e.Key] && e.Key != Key{}:
+		return chat.Errorf(chat.CodeInvalid,
+			"The person who votes as %q already has another entry on the voter roll.", e.Name).WithHint(
+			"Give that entry a weight or a proxy instead.")
+	}
+	c.seenKeys[e.Key] = true
+	if e.Proxy == "" {
+		return nil
+	}
+
+	c.proxiesHeld[e.Proxy]++
+	holder, isOnRoll := c.indexOf[e.Proxy]
+	switch {
+	case !isOnRoll:
+		return chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", e.Proxy)
+	case c.entries[holder].Proxy != "":
+		return chat.Errorf(chat.CodeInvalid, "%q cannot both give and hold a proxy.", e.Proxy)
+	case c.proxiesHeld[e.Proxy] > chat.MaxProxies:
+		return chat.Errorf(chat.CodeInvalid, "Nobody can hold more than %d proxies.", chat.MaxProxies)
+	}
+	return nil
 }
 
 // Shown returns the entries of a roll as a reader sees them.
@@ -158,7 +202,7 @@ func (to *Reader) Shown(entries []Entry) (list []chat.RollEntry) {
 	for _, e := range entries {
 		shown := chat.RollEntry{Name: e.Name, Weight: e.Weight, Present: e.Present, Proxy: e.Proxy}
 		if e.Key != (Key{}) {
-			shown.Person = to.Person(Voter{ordering.PersonKey(e.Key), e.Name})
+			shown.Person = to.Person(Voter{Key: ordering.PersonKey(e.Key), Name: e.Name})
 		}
 		list = append(list, shown)
 	}
@@ -167,13 +211,16 @@ func (to *Reader) Shown(entries []Entry) (list []chat.RollEntry) {
 
 // holder returns the name of the entry to which the reader has given a proxy, or "".
 func (to *Reader) holder(entries []Entry) string {
-	for i := range entries {
-		if e := &entries[i]; e.Proxy != "" && e.Key != (Key{}) && e.Key == Key(to.Key) {
+	for _, e := range entries {
+		if e.Proxy != "" && to.owns(e) {
 			return e.Proxy
 		}
 	}
 	return ""
 }
+
+// owns reports whether e is the reader's own entry. An entry without a device belongs to no reader.
+func (to *Reader) owns(e Entry) bool { return e.Key != Key{} && e.Key == Key(to.Key) }
 
 func (r *roll) show(c *chat.Card, to *Reader) {
 	sum := r.summary
@@ -181,8 +228,9 @@ func (r *roll) show(c *chat.Card, to *Reader) {
 	if to.Names || len(r.entries) <= chat.MaxNamed {
 		sum.Entries = to.Shown(r.entries)
 	}
-	c.Roll, c.Listed = &sum, len(r.entries)
-	c.Barred = !slices.ContainsFunc(r.entries, func(e Entry) bool { return e.Key != Key{} && e.Key == Key(to.Key) })
+	c.Roll = &sum
+	c.Listed = len(r.entries)
+	c.Barred = !slices.ContainsFunc(r.entries, to.owns)
 }
 
 // Roll returns the entries and the quorum rule of a roll, or nothing if b is another card. The caller must not modify
@@ -196,7 +244,12 @@ func (b *Board) Roll() (entries []Entry, quorum string) {
 
 // RollHeader returns the first row that [CSV] writes for a roll.
 func RollHeader(lang locale.Language) []string {
-	return []string{lang.Tr(phrase.TableName), lang.Tr(phrase.TableVotes), lang.Tr(phrase.TablePresent), lang.Tr(phrase.TableProxy)}
+	return []string{
+		lang.Tr(phrase.TableName),
+		lang.Tr(phrase.TableVotes),
+		lang.Tr(phrase.TablePresent),
+		lang.Tr(phrase.TableProxy),
+	}
 }
 
 func rollTable(c *chat.Card, lang locale.Language) [][]string {

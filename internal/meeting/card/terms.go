@@ -12,12 +12,12 @@ import (
 // The fields that the cards of a meeting need are nested in one field of an opening and one of a move. Both are decoded
 // leniently, because the earlier card types ignore unknown fields: a malformed value must not invalidate a poll.
 
-// Terms holds the settings of an Opening that the first card types lack.
+// Terms holds the settings of an Opening that were added for formal meetings.
 type Terms struct {
 	// Topic is the agenda item that was current at the opening. Any type of card may have it.
 	Topic string `json:"topic,omitempty"`
 
-	Roll   []Entry  `json:"roll,omitempty"`   // the first entries of a roll, or a copy of the roll for a vote or minutes
+	Roll   []Entry  `json:"roll,omitempty"`   // a roll's first entries, or a copy of the roll for a vote or minutes
 	Quorum string   `json:"quorum,omitempty"` // see [ParseQuorum]
 	Items  []string `json:"items,omitempty"`  // the first items of an agenda, or the candidates of an election
 
@@ -31,7 +31,7 @@ type Terms struct {
 	HideCounts bool          `json:"hide_counts,omitempty"`
 	Tellers    []Voter       `json:"tellers,omitempty"` // if set, the vote is counted on paper
 	ByHands    bool          `json:"by_hands,omitempty"`
-	Recorder   Key           `json:"recorder,omitzero"` // who enters the ballots of those who attend without a device
+	Recorder   Key           `json:"recorder,omitzero"` // enters the ballots of attendees without a device
 	Mover      string        `json:"mover,omitempty"`
 	Seconder   string        `json:"seconder,omitempty"`
 
@@ -44,7 +44,7 @@ type Terms struct {
 	Conversation bool         `json:"conversation,omitempty"`
 	Agenda       []AgendaItem `json:"agenda,omitempty"`
 	EndedMS      int64        `json:"ended,omitempty"`   // when the chair ended the meeting, or 0
-	Writers      []Voter      `json:"writers,omitempty"` // those who only wrote messages, if the minutes leave the conversation out
+	Writers      []Voter      `json:"writers,omitempty"` // people who only wrote messages, unless Conversation is set
 }
 
 // AddedTerms holds the terms that only revised votes and minutes of version 4 have. Released versions ignore them, so a
@@ -91,7 +91,7 @@ func (t *Terms) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-// Details holds the arguments of a Move that the first card types lack.
+// Details holds the arguments of a Move that were added for formal meetings.
 type Details struct {
 	For     string        `json:"for,omitempty"` // the entry for which a proxy votes
 	Abstain bool          `json:"abstain,omitempty"`
@@ -106,7 +106,7 @@ type Details struct {
 	Majority chat.Majority `json:"majority,omitempty"`
 	Seats    int           `json:"seats,omitempty"`
 
-	malformed bool
+	malformed bool // the JSON could not be decoded, and all other fields are empty
 }
 
 // UnmarshalJSON implements json.Unmarshaler. A move with malformed details has no effect on the cards of a meeting.

@@ -49,7 +49,8 @@ func TranslateChoices(text, language string) string {
 func Result(c *chat.Card) string {
 	if c.Tally != nil {
 		return tallyResult(c)
-	} else if c.Type == chat.CardAgenda {
+	}
+	if c.Type == chat.CardAgenda {
 		return meetingEnded(c.Language)
 	}
 	w := wordsOf(c.Language)

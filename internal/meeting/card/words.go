@@ -103,6 +103,7 @@ var portuguese = words{
 // allWords lists the languages of the frozen wording.
 var allWords = []*words{&english, &portuguese}
 
+// wordsOf returns the frozen wording for a language tag: Portuguese if it starts with "pt", and English otherwise.
 func wordsOf(language string) *words {
 	if strings.HasPrefix(language, "pt") {
 		return &portuguese
