@@ -12,119 +12,20 @@ import (
 
 // WarningWords returns the English text of a warning, and a hint on how to resolve it.
 func WarningWords(w chat.Warning) (message, hint string) {
-	people := words.List(w.Members)
 	switch w.Kind {
-	case chat.WarnOrder:
-		return fmt.Sprintf(
-				"ALARM: from message %d on, the final order on this node differs from another member's.", w.Index),
-			"Do not change the data directory. To see the difference, export the room on this node and on another " +
-				"member's node, and compare the exports: tertulia verify FILE OTHER"
-	case chat.WarnDisk:
-		return "The disk is not writable, so new messages cannot be sent or stored.",
-			"Free some space or check the disk, then resend the messages that failed. No restart is needed."
-	case chat.WarnDiskLow:
-		return fmt.Sprintf("The disk has only %d MB left.", w.Bytes/1e6),
-			"Free some space. When the disk is full, new messages cannot be sent or stored."
-	case chat.WarnMajority:
-		return "Messages cannot become final until " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
-	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach:
-		return words.OutOfReach(w)
-	case chat.WarnSplit:
-		hint = "People can keep sending messages. The node that created the room can make all members adopt its order"
-		if w.Creator {
-			hint = "People can keep sending messages. To make all members adopt this node's order"
-		}
-		return words.Split, fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
-	case chat.WarnOldVoter:
-		hint = "People can keep sending messages. If the earlier copy is permanently gone, the node that created the " +
-			"room can continue without it"
-		if w.Creator {
-			hint = "People can keep sending messages. If the earlier copy is permanently gone, continue without it"
-		}
-		return words.OldVoter(w.Members), fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
-	case chat.WarnNoApproval:
-		return fmt.Sprintf(
-				"%s no longer has an administrator, so newcomers need no approval: anybody with an "+
-					"invite can join.", w.Room),
-			"To require approval again, create a new room."
-	case chat.WarnFork:
-		return fmt.Sprintf(
-				"Two computers are using the identity of %s, or one computer sent conflicting messages to different "+
-					"members. That node no longer takes part in ordering messages.", people),
-			"If the data directory was copied, stop the node that uses the copy."
-	case chat.WarnStray:
-		return fmt.Sprintf(
-				"%s joined through a member who had not yet received the administrators' latest decisions. "+
-					"This may be a removed person using another computer.", people),
-			"Find out who this person is. Then remove the member (tertulia members remove), or compare codes " +
-				"(tertulia members verify)."
-	case chat.WarnWrongPiece:
-		return fmt.Sprintf(
-				"%s sent corrupt pieces of a file. The pieces were rejected, and are being requested from "+
-					"other members.", people),
-			"That computer is faulty, or runs a modified program. " +
-				"Ask its owner, or remove the member: tertulia members remove ROOM NODE"
-	case chat.WarnOutsider:
-		return outsiderWords(w.Members),
-			"This warning can appear temporarily when one of you adds a new computer. " +
-				"If it does not go away, leave the conversation."
-	case chat.WarnTwin:
-		return "A copy or restored backup of this node's data is also running, on another computer or in another " +
-				"directory. Members can connect to only one of the two nodes at a time.",
-			"Stop the node that you no longer need, and never start it again."
-	case chat.WarnBehind:
-		return fmt.Sprintf(
-				"Final messages from this node have not reached %s for %s, despite an "+
-					"open connection.", people, formatDuration(w.Time)),
-			"Check the disk and the log on that member's computer."
-	case chat.WarnClock:
-		side := "ahead of"
-		if w.Time < 0 {
-			side = "behind"
-		}
-		return fmt.Sprintf(
-				"This computer's clock is %s %s the clock of %s.", formatDuration(w.Time.Abs()), side, people),
-			"Correct the clock that is wrong, because messages show its time. On Linux: timedatectl set-ntp true"
-	case chat.WarnUnreachable:
-		return "This node is meant to help other nodes find each other, but cannot be reached from other networks.",
-			"Open the node's port in the firewall and the router, for TCP and UDP."
-	case chat.WarnCertificate:
-		return fmt.Sprintf("The node cannot get a certificate for --domain (cause: %s): %s", w.Cause, w.Detail), w.Hint
-	case chat.WarnOlder:
-		return fmt.Sprintf("An older version of Tertulia is used by %s.", people), "Ask them to update Tertulia."
-	case chat.WarnName:
-		return fmt.Sprintf(
-				"Somebody is using the name %s with a new identity. It is either a different person, or the person you "+
-					"know on a new computer.", people),
-			"Call the person you know, and compare the verification code: tertulia members verify ROOM PERSON"
-	case chat.WarnOwnName:
-		return fmt.Sprintf("Somebody is sending messages under your name: %s.", people),
-			"If that is not you on another computer, tell the others, and check who it is: tertulia members ROOM"
-	case chat.WarnLoneAdmin:
-		return fmt.Sprintf(
-				"Only this node can remove members of %s or rename the room. "+
-					"If this computer is lost, nobody can.", w.Room),
-			"Make somebody else an administrator, too: tertulia members promote ROOM NODE"
-	case chat.WarnNewcomer:
-		names := make([]string, len(w.Members))
-		for i, name := range w.Members {
-			names[i] = quoted(name)
-		}
-		return newcomerWarning(w.Room, words.List(names))
-	case chat.WarnNewer:
-		return fmt.Sprintf("A newer version of Tertulia is used by %s.", people), "Update Tertulia on this computer."
-	case chat.WarnNoNetwork:
-		return "This computer is not connected to a network.",
-			"Connect by cable or Wi-Fi. Messages that you write in the meantime are delivered once you are connected."
-	case chat.WarnFirewall:
-		return firewallWarning(w)
-	case chat.WarnTooOld:
-		return fmt.Sprintf(
-				"The version of Tertulia used by %s is too old to communicate with this node.", people),
-			"Ask them to update Tertulia."
-	case chat.WarnTooNew:
-		return fmt.Sprintf("This version of Tertulia is too old to communicate with %s.", people),
-			"Update Tertulia on this computer."
+	case chat.WarnOrder, chat.WarnMajority, chat.WarnSplit, chat.WarnOldVoter, chat.WarnBehind, chat.WarnStalled:
+		return orderWarning(w)
+	case chat.WarnDisk, chat.WarnDiskLow, chat.WarnClock, chat.WarnTwin:
+		return computerWarning(w)
+	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach, chat.WarnUnreachable, chat.WarnCertificate,
+		chat.WarnNoNetwork, chat.WarnFirewall:
+		return networkWarning(w)
+	case chat.WarnFork, chat.WarnStray, chat.WarnWrongPiece, chat.WarnOutsider, chat.WarnName, chat.WarnOwnName:
+		return trustWarning(w)
+	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
+		return adminWarning(w)
+	case chat.WarnOlder, chat.WarnNewer, chat.WarnTooOld, chat.WarnTooNew:
+		return versionWarning(w)
 	case chat.WarnUndelivered:
 		return undeliveredWarning(w)
 	case chat.WarnEditUndelivered:
@@ -133,16 +34,218 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return uploadWarning(w.File)
 	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnMailboxUnreached, chat.WarnNeedsMailbox,
 		chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
-		return words.MailboxWarning(w, client.ShellWord(words.List(w.Members[:min(1, len(w.Members))])))
-	case chat.WarnStalled:
-		where := "on this computer"
-		if len(w.Members) > 0 {
-			where = "at " + people
-		}
-		return fmt.Sprintf(
-				"No message has become final for %s, although enough members are online.", formatDuration(w.Time)),
-			fmt.Sprintf("No message is lost. Restart Tertulia %s. If that does not help, report it with: tertulia doctor --bundle FILE", where)
+		first := words.List(w.Members[:min(1, len(w.Members))])
+		return words.MailboxWarning(w, client.ShellWord(first))
 	}
+	return unknownWarning(w)
+}
+
+// orderWarning implements WarningWords for the warnings about the order of messages.
+func orderWarning(w chat.Warning) (message, hint string) {
+	people := words.List(w.Members)
+	//exhaustive:ignore
+	switch w.Kind {
+	case chat.WarnOrder:
+		message = fmt.Sprintf("ALARM: from message %d on, the final order on this node differs from another member's.",
+			w.Index)
+		hint = "Do not change the data directory. " +
+			"To see the difference, export the room on this node and on another member's node, " +
+			"and compare the exports: tertulia verify FILE OTHER"
+		return message, hint
+	case chat.WarnMajority:
+		return "Messages cannot become final until " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
+	case chat.WarnSplit:
+		return splitWarning(w)
+	case chat.WarnOldVoter:
+		return oldVoterWarning(w)
+	case chat.WarnBehind:
+		message = fmt.Sprintf("Final messages from this node have not reached %s for %s, despite an open connection.",
+			people, formatDuration(w.Time))
+		hint = "Check the disk and the log on that member's computer."
+		return message, hint
+	case chat.WarnStalled:
+		return stalledWarning(w)
+	}
+	return unknownWarning(w)
+}
+
+// computerWarning implements WarningWords for the warnings about this computer's disk, clock and data directory.
+func computerWarning(w chat.Warning) (message, hint string) {
+	//exhaustive:ignore
+	switch w.Kind {
+	case chat.WarnDisk:
+		return "The disk is not writable, so new messages cannot be sent or stored.",
+			"Free some space or check the disk, then resend the messages that failed. No restart is needed."
+	case chat.WarnDiskLow:
+		return fmt.Sprintf("The disk has only %d MB left.", w.Bytes/1e6),
+			"Free some space. When the disk is full, new messages cannot be sent or stored."
+	case chat.WarnClock:
+		return clockWarning(w)
+	case chat.WarnTwin:
+		message = "A copy or restored backup of this node's data is also running, " +
+			"on another computer or in another directory. Members can connect to only one of the two nodes at a time."
+		hint = "Stop the node that you no longer need, and never start it again."
+		return message, hint
+	}
+	return unknownWarning(w)
+}
+
+// networkWarning implements WarningWords for the warnings about the network.
+func networkWarning(w chat.Warning) (message, hint string) {
+	//exhaustive:ignore
+	switch w.Kind {
+	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach:
+		return words.OutOfReach(w)
+	case chat.WarnUnreachable:
+		return "This node is meant to help other nodes find each other, but cannot be reached from other networks.",
+			"Open the node's port in the firewall and the router, for TCP and UDP."
+	case chat.WarnCertificate:
+		return fmt.Sprintf("The node cannot get a certificate for --domain (cause: %s): %s", w.Cause, w.Detail), w.Hint
+	case chat.WarnNoNetwork:
+		return "This computer is not connected to a network.",
+			"Connect by cable or Wi-Fi. Messages that you write in the meantime are delivered once you are connected."
+	case chat.WarnFirewall:
+		return firewallWarning(w)
+	}
+	return unknownWarning(w)
+}
+
+// trustWarning implements WarningWords for the warnings about members who may be faulty or impostors.
+func trustWarning(w chat.Warning) (message, hint string) {
+	people := words.List(w.Members)
+	//exhaustive:ignore
+	switch w.Kind {
+	case chat.WarnFork:
+		message = fmt.Sprintf("Two computers are using the identity of %s, "+
+			"or one computer sent conflicting messages to different members. "+
+			"That node no longer takes part in ordering messages.", people)
+		hint = "If the data directory was copied, stop the node that uses the copy."
+		return message, hint
+	case chat.WarnStray:
+		message = fmt.Sprintf(
+			"%s joined through a member who had not yet received the administrators' latest decisions. "+
+				"This may be a removed person using another computer.", people)
+		hint = "Find out who this person is. " +
+			"Then remove the member (tertulia members remove), or compare codes (tertulia members verify)."
+		return message, hint
+	case chat.WarnWrongPiece:
+		message = fmt.Sprintf("%s sent corrupt pieces of a file. "+
+			"The pieces were rejected, and are being requested from other members.", people)
+		hint = "That computer is faulty, or runs a modified program. " +
+			"Ask its owner, or remove the member: tertulia members remove ROOM NODE"
+		return message, hint
+	case chat.WarnOutsider:
+		return outsiderWords(w.Members),
+			"This warning can appear temporarily when one of you adds a new computer. " +
+				"If it does not go away, leave the conversation."
+	case chat.WarnName:
+		message = fmt.Sprintf("Somebody is using the name %s with a new identity. "+
+			"It is either a different person, or the person you know on a new computer.", people)
+		hint = "Call the person you know, and compare the verification code: tertulia members verify ROOM PERSON"
+		return message, hint
+	case chat.WarnOwnName:
+		return fmt.Sprintf("Somebody is sending messages under your name: %s.", people),
+			"If that is not you on another computer, tell the others, and check who it is: tertulia members ROOM"
+	}
+	return unknownWarning(w)
+}
+
+// adminWarning implements WarningWords for the warnings about the administration of a room.
+func adminWarning(w chat.Warning) (message, hint string) {
+	//exhaustive:ignore
+	switch w.Kind {
+	case chat.WarnNoApproval:
+		message = fmt.Sprintf(
+			"%s no longer has an administrator, so newcomers need no approval: anybody with an invite can join.",
+			w.Room)
+		hint = "To require approval again, create a new room."
+		return message, hint
+	case chat.WarnLoneAdmin:
+		message = fmt.Sprintf("Only this node can remove members of %s or rename the room. "+
+			"If this computer is lost, nobody can.", w.Room)
+		hint = "Make somebody else an administrator, too: tertulia members promote ROOM NODE"
+		return message, hint
+	case chat.WarnNewcomer:
+		return newcomersWarning(w)
+	}
+	return unknownWarning(w)
+}
+
+// versionWarning implements WarningWords for the warnings about different versions of the program.
+func versionWarning(w chat.Warning) (message, hint string) {
+	people := words.List(w.Members)
+	//exhaustive:ignore
+	switch w.Kind {
+	case chat.WarnOlder:
+		return fmt.Sprintf("An older version of Tertulia is used by %s.", people), "Ask them to update Tertulia."
+	case chat.WarnNewer:
+		return fmt.Sprintf("A newer version of Tertulia is used by %s.", people), "Update Tertulia on this computer."
+	case chat.WarnTooOld:
+		message = fmt.Sprintf("The version of Tertulia used by %s is too old to communicate with this node.", people)
+		hint = "Ask them to update Tertulia."
+		return message, hint
+	case chat.WarnTooNew:
+		return fmt.Sprintf("This version of Tertulia is too old to communicate with %s.", people),
+			"Update Tertulia on this computer."
+	}
+	return unknownWarning(w)
+}
+
+// splitWarning reports that the members have different final orders.
+func splitWarning(w chat.Warning) (message, hint string) {
+	hint = "People can keep sending messages. The node that created the room can make all members adopt its order"
+	if w.Creator {
+		hint = "People can keep sending messages. To make all members adopt this node's order"
+	}
+	return words.Split, fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
+}
+
+// oldVoterWarning reports that a restored node's earlier copy still has its vote.
+func oldVoterWarning(w chat.Warning) (message, hint string) {
+	hint = "People can keep sending messages. " +
+		"If the earlier copy is permanently gone, the node that created the room can continue without it"
+	if w.Creator {
+		hint = "People can keep sending messages. If the earlier copy is permanently gone, continue without it"
+	}
+	return words.OldVoter(w.Members), fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
+}
+
+// clockWarning reports that this computer's clock differs from that of other members.
+func clockWarning(w chat.Warning) (message, hint string) {
+	side := "ahead of"
+	if w.Time < 0 {
+		side = "behind"
+	}
+	message = fmt.Sprintf("This computer's clock is %s %s the clock of %s.",
+		formatDuration(w.Time.Abs()), side, words.List(w.Members))
+	hint = "Correct the clock that is wrong, because messages show its time. On Linux: timedatectl set-ntp true"
+	return message, hint
+}
+
+// newcomersWarning reports that people are waiting to be admitted.
+func newcomersWarning(w chat.Warning) (message, hint string) {
+	names := make([]string, len(w.Members))
+	for i, name := range w.Members {
+		names[i] = quoted(name)
+	}
+	return newcomerWarning(w.Room, words.List(names))
+}
+
+// stalledWarning reports that no message becomes final, although enough members are online.
+func stalledWarning(w chat.Warning) (message, hint string) {
+	where := "on this computer"
+	if len(w.Members) > 0 {
+		where = "at " + words.List(w.Members)
+	}
+	message = fmt.Sprintf("No message has become final for %s, although enough members are online.",
+		formatDuration(w.Time))
+	hint = fmt.Sprintf("No message is lost. Restart Tertulia %s. "+
+		"If that does not help, report it with: tertulia doctor --bundle FILE", where)
+	return message, hint
+}
+
+// unknownWarning describes a kind of warning that only a newer version of the program knows.
+func unknownWarning(w chat.Warning) (message, hint string) {
 	return "The node reports a warning that this version of Tertulia does not recognize (" + string(w.Kind) + ").",
 		"Update Tertulia to see the details."
 }
@@ -175,24 +278,26 @@ func undeliveredWarning(w chat.Warning) (message, hint string) {
 	}
 	return fmt.Sprintf("%s erased in %s without a confirmed delivery to %s.", what, w.Room, words.List(w.Members)),
 		fmt.Sprintf(
-			"A disappearing message is kept for %s for an offline computer, but for a phone only until its timer "+
-				"ends. Send the message again if it still matters.",
+			"A disappearing message is kept for %s for an offline computer, "+
+				"but for a phone only until its timer ends. Send the message again if it still matters.",
 			jsonline.TimerWords(chat.DeliveryLimit))
 }
 
 func firewallWarning(w chat.Warning) (message, hint string) {
-	who, there := "the inviter", "there"
+	who := "the inviter"
+	there := "there"
 	if len(w.Members) > 0 {
 		who = words.List(w.Members)
 	}
 	if len(w.Members) > 1 {
 		there = "at " + w.Members[0]
 	}
-	return fmt.Sprintf(
-			"This computer can see %s on the local network, but a firewall is blocking the connection.", who),
-		fmt.Sprintf(
-			"Allow Tertulia through the firewall on either side: TCP port %d here, or port %d %s. "+
-				"On Windows, allow it on public networks, too.", w.OwnPort, w.Port, there)
+	message = fmt.Sprintf(
+		"This computer can see %s on the local network, but a firewall is blocking the connection.", who)
+	hint = fmt.Sprintf(
+		"Allow Tertulia through the firewall on either side: TCP port %d here, or port %d %s. "+
+			"On Windows, allow it on public networks, too.", w.OwnPort, w.Port, there)
+	return message, hint
 }
 
 // NewcomerWarning returns the text for a join request, and a hint on how an administrator can answer it.
@@ -203,16 +308,16 @@ func NewcomerWarning(e chat.Event) (message, hint string) {
 
 // ClaimWords describes an event of type chat.EventClaim, and says how to answer it.
 func ClaimWords(e chat.Event) string {
-	return fmt.Sprintf(
-		"A new browser asks to continue as %s in %s. Ask that person for the number shown in the browser, then run: "+
-			"tertulia members confirm %.12s %s NUMBER",
+	return fmt.Sprintf("A new browser asks to continue as %s in %s. "+
+		"Ask that person for the number shown in the browser, then run: tertulia members confirm %.12s %s NUMBER",
 		quoted(e.Title), e.Room, e.RoomID, e.PersonID)
 }
 
 func newcomerWarning(room, people string) (message, hint string) {
-	return fmt.Sprintf("%s would like to join %s.", people, room),
-		"See the requests: tertulia members requests ROOM. Accept: tertulia members accept ROOM NAME. " +
-			"Refuse: tertulia members refuse ROOM NAME"
+	message = fmt.Sprintf("%s would like to join %s.", people, room)
+	hint = "See the requests: tertulia members requests ROOM. Accept: tertulia members accept ROOM NAME. " +
+		"Refuse: tertulia members refuse ROOM NAME"
+	return message, hint
 }
 
 // removedBefore returns a sentence stating that the administrator by removed the newcomer earlier, or "" if
@@ -242,7 +347,8 @@ func lateEditWarning(w chat.Warning) (message, hint string) {
 	if w.Count > 1 {
 		what = fmt.Sprintf("%d edits", w.Count)
 	}
-	return fmt.Sprintf(
-			"%s in %s came too late for %s: the message had already disappeared for them.", what, w.Room, words.List(w.Members)),
-		"They may have read the earlier text. Write the correction as a new message."
+	message = fmt.Sprintf("%s in %s came too late for %s: the message had already disappeared for them.",
+		what, w.Room, words.List(w.Members))
+	hint = "They may have read the earlier text. Write the correction as a new message."
+	return message, hint
 }

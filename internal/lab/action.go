@@ -30,7 +30,7 @@ func Act(scene string, a Action) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	if a.Run < 0 || a.Run >= len(old.Runs) || a.Step < 0 || a.Step >= len(old.Runs[a.Run].Steps) {
+	if !hasStep(old.Runs, a.Run, a.Step) {
 		return Result{}, errors.New("the run has no such step")
 	}
 	run := &old.Runs[a.Run]
@@ -42,10 +42,12 @@ func Act(scene string, a Action) (Result, error) {
 		return Result{}, err
 	}
 	lines := append(linesUpTo(old.Scene, run, a.Step), command)
-	comments := slices.DeleteFunc(strings.Split(old.Scene, "\n")[len(lines)-1:], func(line string) bool {
+	discarded := strings.Split(old.Scene, "\n")[len(lines)-1:]
+	comments := slices.DeleteFunc(discarded, func(line string) bool {
 		return !strings.HasPrefix(strings.TrimSpace(line), "#")
 	})
-	result, err := Play(strings.Join(slices.Concat(lines, []string{"finish"}, comments), "\n") + "\n")
+	rewritten := slices.Concat(lines, []string{"finish"}, comments)
+	result, err := Play(strings.Join(rewritten, "\n") + "\n")
 	if err != nil {
 		return Result{}, err
 	}
@@ -57,27 +59,46 @@ func Act(scene string, a Action) (Result, error) {
 	return result, nil
 }
 
+// hasStep reports whether the indexes of a run and of a step in it are in range.
+func hasStep(runs []timeline.Run, run, step int) bool {
+	if run < 0 || run >= len(runs) {
+		return false
+	}
+	return step >= 0 && step < len(runs[run].Steps)
+}
+
 // linesUpTo returns the lines of a scene that plays run up to the given step and no further.
 func linesUpTo(scene string, run *timeline.Run, step int) []string {
 	lines := strings.Split(scene, "\n")[:run.Steps[step].Line]
 	last := len(lines) - 1
-	if !slices.Contains([]string{"at", "run", "until", "expect", "finish"}, strings.Fields(lines[last])[0]) {
+	verb := strings.Fields(lines[last])[0]
+	if !slices.Contains([]string{"at", "run", "until", "expect", "finish"}, verb) {
 		return lines // the command takes no time
 	}
+	endsWait := func(e timeline.Event) bool { return e.Kind == timeline.Waited }
 	for _, s := range run.Steps[:step+1] {
-		if s.Line == len(lines) && slices.ContainsFunc(s.Events, func(e timeline.Event) bool { return e.Kind == timeline.Waited }) {
+		if s.Line == len(lines) && slices.ContainsFunc(s.Events, endsWait) {
 			return lines // the command has ended
 		}
 	}
+	ms := timeAfter(run, step)
+	at := time.Duration(math.Round(ms * float64(time.Millisecond)))
+	lines[last] = "at " + at.String()
+	return lines
+}
+
+// timeAfter returns a time, in milliseconds, at which a step has happened. It rounds the time of the step up to a
+// whole millisecond or microsecond, if the result is still before the next step.
+func timeAfter(run *timeline.Run, step int) float64 {
 	ms := run.Steps[step].Time
-	for _, perMs := range []float64{1, 1000} { // prefer a round time, if no step comes before it
-		if round := math.Ceil(ms*perMs) / perMs; step+1 == len(run.Steps) || round < run.Steps[step+1].Time {
-			ms = round
-			break
+	isLast := step+1 == len(run.Steps)
+	for _, unitsPerMs := range []float64{1, 1000} {
+		rounded := math.Ceil(ms*unitsPerMs) / unitsPerMs
+		if isLast || rounded < run.Steps[step+1].Time {
+			return rounded
 		}
 	}
-	lines[last] = "at " + time.Duration(math.Round(ms*float64(time.Millisecond))).String()
-	return lines
+	return ms
 }
 
 // command returns the action as a line of a scene.

@@ -39,11 +39,7 @@ func Play(scene string) (Result, error) {
 		rules[r.Name] = mutant.Mutant(cmp.Or(r.Mutant, r.Name))
 	}
 	result := Result{Scene: strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(scene)}
-	variants := []string{result.Scene}
-	if before, header, after := splitHeader(result.Scene); slices.Contains(strings.Fields(header), "ordering=both") {
-		variants = []string{before + setOption(header, "ordering", "lamport") + after, before + setOption(header, "ordering", "leader") + after}
-	}
-	for _, text := range variants {
+	for _, text := range variants(result.Scene) {
 		run, err := sim.Record(text, rules)
 		if err != nil {
 			return Result{}, err
@@ -51,6 +47,18 @@ func Play(scene string) (Result, error) {
 		result.Runs = append(result.Runs, run)
 	}
 	return result, nil
+}
+
+// variants returns the scenes to play: one for each order if scene has ordering=both, or else only scene.
+func variants(scene string) []string {
+	before, header, after := splitHeader(scene)
+	if !slices.Contains(strings.Fields(header), "ordering=both") {
+		return []string{scene}
+	}
+	return []string{
+		before + setOption(header, "ordering", "lamport") + after,
+		before + setOption(header, "ordering", "leader") + after,
+	}
 }
 
 // WithRule returns the scene with the named rule switched off, and all others on. rule may be empty.
@@ -65,18 +73,22 @@ func WithRule(scene, rule string) (string, error) {
 	return before + setOption(header, "mutant", rule) + after, nil
 }
 
-// splitHeader finds the command that creates the room, without its comment.
+// splitHeader splits a scene around its header, the command that creates the room. The header excludes a comment on
+// its line, and is "" if the scene has no such command.
 func splitHeader(scene string) (before, header, after string) {
-	at := regexp.MustCompile(`(?:^|[\r\n])[\t\pZ]*((?:nodes|room)\b[^#\r\n]*[^#\s])`).FindStringSubmatchIndex(scene)
+	pattern := regexp.MustCompile(`(?:^|[\r\n])[\t\pZ]*((?:nodes|room)\b[^#\r\n]*[^#\s])`)
+	at := pattern.FindStringSubmatchIndex(scene)
 	if at == nil {
 		return scene, "", ""
 	}
-	return scene[:at[2]], scene[at[2]:at[3]], scene[at[3]:]
+	start, end := at[2], at[3]
+	return scene[:start], scene[start:end], scene[end:]
 }
 
 // setOption replaces key=value in a command, or removes it if value is empty.
 func setOption(command, key, value string) string {
-	command = regexp.MustCompile(`[\s\pZ]+`+key+`=("[^"]*"|[^\s\pZ]*)`).ReplaceAllString(command, "")
+	option := regexp.MustCompile(`[\s\pZ]+` + key + `=("[^"]*"|[^\s\pZ]*)`)
+	command = option.ReplaceAllString(command, "")
 	if value == "" {
 		return command
 	}

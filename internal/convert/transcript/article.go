@@ -9,7 +9,15 @@ import (
 )
 
 // escaper replaces the characters that html/template replaces in text and in quoted attributes.
-var escaper = strings.NewReplacer("\x00", "\ufffd", `"`, "&#34;", "&", "&amp;", "'", "&#39;", "+", "&#43;", "<", "&lt;", ">", "&gt;")
+var escaper = strings.NewReplacer(
+	"\x00", "\ufffd",
+	`"`, "&#34;",
+	"&", "&amp;",
+	"'", "&#39;",
+	"+", "&#43;",
+	"<", "&lt;",
+	">", "&gt;",
+)
 
 // tags is trusted HTML. Only constants convert to it implicitly, so user text cannot be passed by accident.
 type tags string
@@ -71,6 +79,7 @@ func (a *article) paragraph(parts []part) {
 
 func (a *article) add(t tags) { a.buf.WriteString(string(t)) }
 
+// when adds t if applies is true.
 func (a *article) when(applies bool, t tags) {
 	if applies {
 		a.add(t)
@@ -91,6 +100,8 @@ func (a *article) optional(before tags, s string, after tags) {
 	}
 }
 
+// template adds the output of a template in page.html, and records the first error.
 func (a *article) template(name string, data any) {
-	a.err = cmp.Or(a.err, pageParts.ExecuteTemplate(&a.buf, name, data))
+	err := pageParts.ExecuteTemplate(&a.buf, name, data)
+	a.err = cmp.Or(a.err, err)
 }

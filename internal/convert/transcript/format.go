@@ -30,7 +30,8 @@ func Formats() []Format { return []Format{Page, Text, JSON, JSONLines} }
 
 // FormatOf returns the format that corresponds to the extension of name, if any.
 func FormatOf(name string) (f Format, known bool) {
-	f = Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(name), ".")))
+	extension := strings.TrimPrefix(filepath.Ext(name), ".")
+	f = Format(strings.ToLower(extension))
 	return f, slices.Contains(Formats(), f)
 }
 

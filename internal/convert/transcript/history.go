@@ -33,18 +33,12 @@ func WriteHistory(out io.Writer, room chat.Room, read func(each func(chat.Messag
 	var rows uint64
 	return WriteObjects(out, JSON, func(each func([]byte) error) error {
 		return read(func(m chat.Message) error {
-			if !isLine(&m) || m.Unreadable || m.Deleted() || m.Forgotten() {
+			lacksText := m.Unreadable || m.Deleted() || m.Forgotten()
+			if !isLine(&m) || lacksText {
 				return nil
 			}
 			rows++
-			r := row{"SYSTEM", "", jsonline.ChangeWords(&m), float64(m.Time.UnixMilli()) / 1000, m.ID, m.Lamport, m.Origin, rows, m.Leader}
-			if m.Kind.Said() {
-				r.Type, r.Sender, r.Message = "CHAT", m.Author(), withFile(&m)
-			}
-			if room.State == chat.Archived && m.ClientID != "" { // keep the original id of an imported message
-				r.ID = m.ClientID
-			}
-			object, err := json.Marshal(r)
+			object, err := json.Marshal(newRow(&room, &m, rows))
 			if err != nil {
 				return err
 			}
@@ -53,14 +47,39 @@ func WriteHistory(out io.Writer, room chat.Room, read func(each func(chat.Messag
 	})
 }
 
+// newRow converts a message of room. seqNumber is the position of the row in the file, counting from 1.
+func newRow(room *chat.Room, m *chat.Message, seqNumber uint64) row {
+	r := row{
+		Type:      "SYSTEM",
+		Message:   jsonline.ChangeWords(m),
+		Timestamp: float64(m.Time.UnixMilli()) / 1000,
+		ID:        m.ID,
+		Lamport:   m.Lamport,
+		Node:      m.Origin,
+		SeqNumber: seqNumber,
+		Leader:    m.Leader,
+	}
+	if m.Kind.Said() {
+		r.Type = "CHAT"
+		r.Sender = m.Author()
+		r.Message = withFile(m)
+	}
+	if room.State == chat.Archived && m.ClientID != "" { // keep the original id of an imported message
+		r.ID = m.ClientID
+	}
+	return r
+}
+
 // withFile returns the text of m, prefixed with the attachment's name if that fits in the size limit.
 func withFile(m *chat.Message) string {
-	if m.File != nil {
-		if text := strings.TrimSpace("[" + m.File.Name + "] " + m.Text); len(text) <= chat.MaxTextBytes {
-			return text
-		}
+	if m.File == nil {
+		return m.Text
 	}
-	return m.Text
+	text := strings.TrimSpace("[" + m.File.Name + "] " + m.Text)
+	if len(text) > chat.MaxTextBytes {
+		return m.Text
+	}
+	return text
 }
 
 // inASCII escapes the non-ASCII characters in a JSON object, as the legacy programs did, because they read

@@ -30,12 +30,18 @@ func Read(ctx context.Context, n Node, room string, each func(chat.Message) erro
 		delete(waiting, m.ID)
 		return true, each(m)
 	})
+	if err != nil {
+		return err
+	}
 	for _, m := range tail {
-		if err == nil && waiting[m.ID] {
-			err = each(m)
+		if !waiting[m.ID] {
+			continue
+		}
+		if err := each(m); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // Tentative returns the messages of a room that are not final, in their current order.

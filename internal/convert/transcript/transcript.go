@@ -54,10 +54,10 @@ type Writer struct {
 	Tentative int    // number of tentative messages written so far
 
 	out    io.Writer
-	page   bool
+	page   bool // the format is HTML
 	words  Words
-	day    string // date heading of the previous message
-	last   chat.Message
+	day    string                   // date heading of the previous message
+	last   chat.Message             // the previous message; zero after a heading, which ends a group
 	quotes map[string]func() string // lazily computed quotes, by message id
 	order  []string                 // ids of the stored quotes, oldest first, for eviction
 
@@ -71,8 +71,14 @@ var pageParts = template.Must(template.New("page").Parse(pageText))
 
 // NewWriter writes the beginning of a transcript in the format Page or Text.
 func NewWriter(out io.Writer, f Format, title string, words Words) (*Writer, error) {
-	w := &Writer{out: out, page: f == Page, words: words, quotes: make(map[string]func() string)}
-	return w, w.write("begin", struct{ Title, Language string }{title, words.Language}, words.Escape(title)+"\n")
+	w := &Writer{
+		out:    out,
+		page:   f == Page,
+		words:  words,
+		quotes: make(map[string]func() string),
+	}
+	head := struct{ Title, Language string }{Title: title, Language: words.Language}
+	return w, w.write("begin", head, words.Escape(title)+"\n")
 }
 
 // Add writes the next message.
@@ -80,8 +86,11 @@ func (w *Writer) Add(m chat.Message) error {
 	if !isLine(&m) {
 		return nil
 	}
-	if day := w.words.Day(zone.Local(m.Time)) + " (" + zoneOf(zone.Local(m.Time)) + ")"; day != w.day {
-		w.day, w.last = day, chat.Message{}
+	local := zone.Local(m.Time)
+	day := w.words.Day(local) + " (" + zoneOf(local) + ")"
+	if day != w.day {
+		w.day = day
+		w.last = chat.Message{}
 		if err := w.write("day", day, "\n"+day+"\n"); err != nil {
 			return err
 		}
@@ -107,7 +116,10 @@ func (w *Writer) Add(m chat.Message) error {
 
 // isLine reports whether m is displayed as a separate message, unlike an edit or a hidden message.
 func isLine(m *chat.Message) bool {
-	return !m.Kind.Changes() && !m.Implied && !m.Hidden && (m.Kind != chat.KindPortrait || m.Change.New != "")
+	if m.Kind.Changes() || m.Implied || m.Hidden {
+		return false
+	}
+	return m.Kind != chat.KindPortrait || m.Change.New != ""
 }
 
 // zoneOf formats the time zone of t, such as "JST, UTC+09:00". Every date heading includes it, because
@@ -178,9 +190,18 @@ func (w *Writer) line(m *chat.Message) line {
 	} else if m.ReplyTo != "" {
 		l.Quote = w.words.Earlier
 	}
-	l.Follows = !l.System && w.last.Kind.Said() && w.last.SenderID == m.SenderID && w.last.Sender == m.Sender && w.last.Bot == m.Bot &&
-		m.ReplyTo == "" && m.Time.Sub(w.last.Time).Abs() < groupGap
+	l.Follows = !l.System && continuesGroup(&w.last, m)
 	return l
+}
+
+// continuesGroup reports whether m can be shown under the sender's name of the previous message.
+func continuesGroup(previous, m *chat.Message) bool {
+	if !previous.Kind.Said() || m.ReplyTo != "" {
+		return false
+	}
+	sameName := previous.Sender == m.Sender && previous.Bot == m.Bot
+	sameSender := previous.SenderID == m.SenderID && sameName
+	return sameSender && m.Time.Sub(previous.Time).Abs() < groupGap
 }
 
 // remember stores a message so that later replies can quote it. Most messages get no reply, so the quotes of
@@ -223,7 +244,8 @@ func (l line) text(escape func(string) string) string {
 	if l.System {
 		b.WriteString("* " + escape(l.Text))
 	} else {
-		b.WriteString(strings.ReplaceAll(escape(l.Name), ":", `\x3a`)) // escaped, because a colon marks the end of the name
+		// A colon marks the end of the name, so colons within the name are escaped.
+		b.WriteString(strings.ReplaceAll(escape(l.Name), ":", `\x3a`))
 		if l.Bot != "" {
 			b.WriteString(" [" + l.Bot + "]")
 		}
@@ -267,7 +289,8 @@ func (l line) Parts() (parts []part) {
 		return []part{{Text: l.Text}}
 	}
 	for _, s := range markup.Flat(markup.Parse(l.Text)) {
-		p := part{Text: s.Text, Code: s.Manner == markup.MannerCode || s.Manner == markup.MannerBlock}
+		isCode := s.Manner == markup.MannerCode || s.Manner == markup.MannerBlock
+		p := part{Text: s.Text, Code: isCode}
 		if strings.HasPrefix(strings.ToLower(s.Link), "http") {
 			p.Link = s.Link
 		}

@@ -67,26 +67,32 @@ func (s *Server) api(call func(w http.ResponseWriter, body []byte) error) http.H
 
 // describe sends the teaching material, the first scene and the limits.
 func (s *Server) describe(w http.ResponseWriter, _ []byte) error {
-	send(w, http.StatusOK, struct {
+	type description struct {
 		Start
 		Catalog lab.Catalog    `json:"catalog"`
 		Limits  map[string]int `json:"limits"`
-	}{s.start, lab.Load(), map[string]int{
-		"minNodes":  timeline.MinNodes,
-		"maxNodes":  timeline.MaxNodes,
-		"sceneSize": timeline.MaxSceneSize,
-		"text":      timeline.MaxText,
-	}})
+	}
+	send(w, http.StatusOK, description{
+		Start:   s.start,
+		Catalog: lab.Load(),
+		Limits: map[string]int{
+			"minNodes":  timeline.MinNodes,
+			"maxNodes":  timeline.MaxNodes,
+			"sceneSize": timeline.MaxSceneSize,
+			"text":      timeline.MaxText,
+		},
+	})
 	return nil
 }
 
 // play sends the result of a [request].
 func play(w http.ResponseWriter, body []byte) error {
 	result, err := simulate(body)
-	if err == nil {
-		send(w, http.StatusOK, result)
+	if err != nil {
+		return err
 	}
-	return err
+	send(w, http.StatusOK, result)
+	return nil
 }
 
 // open sends the result of an uploaded scene file.
@@ -96,20 +102,22 @@ func open(w http.ResponseWriter, body []byte) error {
 		return err
 	}
 	result, err := lab.Play(scene)
-	if err == nil {
-		send(w, http.StatusOK, result)
+	if err != nil {
+		return err
 	}
-	return err
+	send(w, http.StatusOK, result)
+	return nil
 }
 
 // export sends the result of a [request] as a ShiViz log.
 func export(w http.ResponseWriter, body []byte) error {
 	result, err := simulate(body)
-	if err == nil {
-		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-		_, _ = io.WriteString(w, shiviz.Log(result.Runs)) // fails only if the browser has disconnected
+	if err != nil {
+		return err
 	}
-	return err
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	_, _ = io.WriteString(w, shiviz.Log(result.Runs)) // fails only if the browser has disconnected
+	return nil
 }
 
 // request asks to play a scene. If Ordering is set, a new scene with that many Nodes replaces Scene.
@@ -121,6 +129,7 @@ type request struct {
 	Action   *lab.Action `json:"action"`
 }
 
+// simulate decodes a [request] and plays its scene.
 func simulate(body []byte) (lab.Result, error) {
 	var r request
 	err := json.Unmarshal(body, &r)

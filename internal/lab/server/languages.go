@@ -15,8 +15,8 @@ type language struct {
 	Texts       map[string]map[string]string `json:"texts"` // the plural forms of each text, by its English wording
 }
 
-// withLanguages inserts the lab's texts in all languages into the HTML. The page does not request them from the API,
-// because it also needs them to say that the API has refused it.
+// withLanguages inserts the lab's texts in all languages into the HTML. The page does not request the texts from the
+// API, because it also needs them to report that the API has refused a request.
 func withLanguages(page []byte) []byte {
 	var all []language
 	for _, lang := range locale.Languages() {

@@ -63,7 +63,12 @@ func Listen(start Start) (*Server, error) {
 	if err != nil {
 		return nil, fmt.Errorf("lab: %w", err)
 	}
-	return &Server{listener: l, secret: rand.Text(), start: start, turn: make(chan struct{}, 1)}, nil
+	return &Server{
+		listener: l,
+		secret:   rand.Text(),
+		start:    start,
+		turn:     make(chan struct{}, 1),
+	}, nil
 }
 
 func (s *Server) origin() string { return "http://" + s.listener.Addr().String() }
@@ -101,8 +106,10 @@ func (s *Server) Serve(ctx context.Context) error {
 		ReadTimeout:    readTimeout,
 		WriteTimeout:   writeTimeout,
 	}
-	defer context.AfterFunc(ctx, func() { srv.Close() })()
-	if err := srv.Serve(netutil.LimitListener(s.listener, maxConnections)); ctx.Err() == nil {
+	stop := context.AfterFunc(ctx, func() { srv.Close() })
+	defer stop()
+	err := srv.Serve(netutil.LimitListener(s.listener, maxConnections))
+	if ctx.Err() == nil {
 		return fmt.Errorf("lab: %w", err)
 	}
 	return nil
@@ -123,7 +130,10 @@ func (s *Server) handler() http.Handler {
 		h.Set("Referrer-Policy", "no-referrer")
 		h.Set("Cache-Control", "no-store")
 		// Checking Host defeats DNS rebinding, in which a web site points its own name at 127.0.0.1.
-		if origin := r.Header.Get("Origin"); "http://"+r.Host != s.origin() || origin != "" && origin != s.origin() {
+		foreignHost := "http://"+r.Host != s.origin()
+		origin := r.Header.Get("Origin")
+		foreignOrigin := origin != "" && origin != s.origin()
+		if foreignHost || foreignOrigin {
 			refuse(w, http.StatusForbidden, "The lab answers only its own page, at "+s.origin()+".")
 			return
 		}
@@ -131,6 +141,7 @@ func (s *Server) handler() http.Handler {
 	})
 }
 
+// enter redeems a one-time URL, and redirects the browser to the page.
 func (s *Server) enter(w http.ResponseWriter, r *http.Request) {
 	if !s.redeem(r.PathValue("ticket")) {
 		http.Error(w, "This address works only once. Open the lab again.", http.StatusForbidden)

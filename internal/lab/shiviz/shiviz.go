@@ -39,13 +39,21 @@ func Log(runs []timeline.Run) string {
 		}
 		for _, step := range run.Steps {
 			for _, e := range step.Events {
-				if (e.Node != "" || e.Kind == timeline.Violation) && (e.Packet == nil || e.Packet.Layer != timeline.Background) {
+				if isLogged(e) {
 					x.add(e, describe(e))
 				}
 			}
 		}
 	}
 	return b.String()
+}
+
+// isLogged reports whether e belongs in the log: it happened at a node or is a broken invariant, and it is not about
+// a background packet.
+func isLogged(e timeline.Event) bool {
+	hasHost := e.Node != "" || e.Kind == timeline.Violation
+	isBackground := e.Packet != nil && e.Packet.Layer == timeline.Background
+	return hasHost && !isBackground
 }
 
 // execution writes the events of one run.
@@ -57,7 +65,8 @@ type execution struct {
 
 // add advances the vector clock of the event's host and writes a line.
 func (x execution) add(e timeline.Event, text string) {
-	host, clock := cmp.Or(e.Node, checker), vector{}
+	host := cmp.Or(e.Node, checker)
+	clock := vector{}
 	maps.Copy(clock, x.clocks[host])
 	if e.Kind == timeline.Receive {
 		for other, count := range x.sent[e.Packet.ID] {

@@ -94,10 +94,14 @@ type Layer string
 
 // The comments list the packet types of each layer.
 const (
-	Chat       Layer = "chat"       // MESSAGE, ACK, FETCH, FETCHED
-	Bully      Layer = "bully"      // ELECTION, OK, COORDINATOR, ALIVE, HANDOVER
-	Raft       Layer = "raft"       // PREVOTE, VOTE, APPEND, each also with -OK and -NO; FEED, SNAPSHOT; SEAL, CUT, also with -OK
-	Background Layer = "background" // HEARTBEAT, PING, PING-OK, PROBE, STATUS, DIGEST, HAVE, RELAY, REPEAT, OTHER
+	// MESSAGE, ACK, FETCH, FETCHED
+	Chat Layer = "chat"
+	// ELECTION, OK, COORDINATOR, ALIVE, HANDOVER
+	Bully Layer = "bully"
+	// PREVOTE, VOTE, APPEND, each also with -OK and -NO; FEED, SNAPSHOT; SEAL, CUT, also with -OK
+	Raft Layer = "raft"
+	// HEARTBEAT, PING, PING-OK, PROBE, STATUS, DIGEST, HAVE, RELAY, REPEAT, OTHER
+	Background Layer = "background"
 )
 
 // Packet is a network message between two nodes. It is in flight from its Send event until its Receive or
@@ -111,7 +115,8 @@ type Packet struct {
 	Layer   Layer   `json:"layer"`
 	Entries []Entry `json:"entries,omitempty"` // for MESSAGE and FETCHED
 	Clock   uint64  `json:"clock,omitempty"`   // for ACK
-	Stored  []Entry `json:"stored,omitempty"`  // for ACK: what it confirms, without the entries that are final in the whole view
+	// Stored lists, for an ACK, the entries that it confirms, except those that are final in the whole view.
+	Stored  []Entry `json:"stored,omitempty"`
 	Term    uint64  `json:"term,omitempty"`
 	Relayed bool    `json:"relayed,omitempty"` // the last hop of a detour between two nodes without a connection
 	Fixed   bool    `json:"fixed,omitempty"`   // cannot be held, dropped or delivered early
@@ -126,10 +131,11 @@ type Divergence struct {
 
 // State is the state of one node. It refers to entries by the IDs of their Write events.
 type State struct {
-	Node     string   `json:"node"`
-	Status   string   `json:"status"` // "running", "frozen" or "crashed"; a crashed node shows only what is on its disk
-	Clock    uint64   `json:"clock"`
-	Role     string   `json:"role,omitempty"` // "leader", "candidate", "pre-candidate", "follower", or "observer" if it is not a voter
+	Node   string `json:"node"`
+	Status string `json:"status"` // "running", "frozen" or "crashed"; a crashed node shows only what is on its disk
+	Clock  uint64 `json:"clock"`
+	// Role is "leader", "candidate", "pre-candidate", "follower", or "observer" if the node is not a voter.
+	Role     string   `json:"role,omitempty"`
 	Term     uint64   `json:"term"`
 	Leader   string   `json:"leader,omitempty"`
 	Cut      []string `json:"cut,omitempty"`      // the nodes that its packets cannot reach

@@ -6,8 +6,8 @@ import "tertulia/chat"
 const (
 	searchHint = "Start the nodes on both sides with --internet, " +
 		`or turn on "Find people over the internet" in the window's settings.`
-	detourHint = "Switch to another network, or connect through a member with a public address, a mailbox or a relay " +
-		"(--use-relay)."
+	detourHint = "Switch to another network, or connect through a member with a public address, " +
+		"a mailbox or a relay (--use-relay)."
 	hotspotHint = "Use a home Wi-Fi instead of a mobile hotspot, or connect through a member with a public address, " +
 		"a mailbox or a relay (--use-relay)."
 	reinviteHint = " To join through one of these, a new invite is needed."
@@ -67,8 +67,8 @@ func Elsewhere(s chat.InternetState) string {
 		return "To reach members in other networks, use --internet on both sides, a mailbox or a relay (--use-relay)."
 	}
 	return "Members in other networks also need --internet, a mailbox or a relay (--use-relay). " +
-		"If they have one of these and are online, ask for a new invite: the members may have changed, or may have " +
-		"removed this device."
+		"If they have one of these and are online, ask for a new invite: " +
+		"the members may have changed, or may have removed this device."
 }
 
 // OutOfReach describes a warning of the kind chat.WarnOutOfReach or chat.WarnGuestOutOfReach.
@@ -86,6 +86,7 @@ func OutOfReach(w chat.Warning) (message, hint string) {
 	return "The inviter cannot be reached. " + cause, hint
 }
 
+// barrier explains why two nodes in different networks cannot connect, and what helps.
 func barrier(b chat.Barrier) (cause, hint string) {
 	switch b {
 	case chat.BarrierLocalLink:
@@ -94,8 +95,8 @@ func barrier(b chat.Barrier) (cause, hint string) {
 		return "This node does not search for members in other networks.", searchHint
 	case chat.BarrierInviterOff:
 		return "The invite was created while the search for members in other networks was off.",
-			searchHint + " The invite remains valid. If the inviter has already turned the search on, ask for " +
-				"a new invite."
+			searchHint + " The invite remains valid. " +
+				"If the inviter has already turned the search on, ask for a new invite."
 	case chat.BarrierBlocked:
 		return udpBlocked, detourHint
 	case chat.BarrierRandomHere:
@@ -103,8 +104,8 @@ func barrier(b chat.Barrier) (cause, hint string) {
 	case chat.BarrierRandomThere:
 		return "The other side's router randomises ports, as mobile hotspots often do.", hotspotHint
 	case chat.BarrierNotFound:
-		return "The other node may be stopped or running without --internet, its network may block UDP, or the " +
-				"invite may no longer be valid.",
+		return "The other node may be stopped or running without --internet, its network may block UDP, " +
+				"or the invite may no longer be valid.",
 			"If the inviter is online, ask for a new invite. Without UDP, the room needs a mailbox or a relay."
 	case chat.BarrierRouters:
 	}

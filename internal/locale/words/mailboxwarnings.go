@@ -16,86 +16,136 @@ const LostAfter = 5 * time.Minute
 // MailboxWarning returns the English message and hint for a mailbox warning. first is the first of w.Members,
 // quoted for the shell.
 func MailboxWarning(w chat.Warning, first string) (message, hint string) {
-	names := List(w.Members)
-	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)
-	switch {
-	case w.Kind == chat.WarnRestored:
-		return "This node was restored or moved. It will settle the message order of " + cmp.Or(w.Room, "a private conversation") + " again once these members have been online: " + strings.Join(w.Members, ", ") + ".",
-			"This node still stores messages in the meantime. If one of these devices is permanently lost, an " +
-				"administrator must remove it from the room."
-	case w.Kind == chat.WarnMailboxWaits && len(w.Members) == 0:
-		return "This mailbox was chosen to settle the message order of " + cmp.Or(w.Room, "a private conversation") + ", but is not a voter there yet, so messages are waiting to become final.",
-			fmt.Sprintf(
-				"The mailbox becomes a voter when most voters are online at the same time. "+
-					"If it was restored from an older backup, an administrator must run this on the other computer: "+
-					"tertulia mailbox settle NAME --room %.12s --lost", w.RoomID)
-	case w.Kind == chat.WarnMailboxWaits:
-		return names + " is online, but is not making messages final. It was probably restored or moved, and is " +
-				"waiting until every member's device has been online.",
-			"People can keep sending and reading messages. To see which devices are missing, its owner can run this " +
-				"on the other computer: tertulia status"
-	case w.Kind == chat.WarnMailboxRestored:
-		hint = "An administrator can remove it as a voter"
-		if w.Admin {
-			hint = "Remove it as a voter"
-		}
-		return names + " was restored from an older backup. It settles the message order, so no messages can " +
-				"become final.",
-			fmt.Sprintf(
-				"Messages that became final after the backup may change position. "+
-					"Without --room, the command applies to all direct conversations and notes. "+
-					"%s, and let it settle the order again: tertulia mailbox settle %s --room "+
-					"%.12s --lost", hint, first, w.RoomID)
-	case w.Kind == chat.WarnMailboxFull:
+	//exhaustive:ignore
+	switch w.Kind {
+	case chat.WarnRestored:
+		return nodeRestored(w)
+	case chat.WarnMailboxWaits:
+		return mailboxNotVoting(w)
+	case chat.WarnMailboxRestored:
+		return mailboxRestored(w, first)
+	case chat.WarnMailboxFull:
 		return fullMessage(w), fullHint(w)
-	case w.Kind == chat.WarnMailboxUnreached:
-		return "The mailbox " + names + " cannot be reached. Messages are delivered only while people are online at " +
-			"the same time.", movedHint(w)
-	case w.Kind == chat.WarnMailboxDropped && w.Enough > 0:
-		return "The mailbox " + names + " no longer stores this room. It settled the message order, so no messages " +
-				"can become final.",
-			fmt.Sprintf(
-				"The mailbox may have been restored from a backup that is older than the room. "+
-					"Its owner can show its link with `mailbox links`. An administrator can then remove it as a voter "+
-					"and add it again: tertulia mailbox add LINK --room %.12s --settle --lost. "+
-					"To continue without the mailbox: %s --lost", w.RoomID, remove)
-	case w.Kind == chat.WarnMailboxDropped:
-		return "The mailbox " + names + " no longer stores this room.",
-			"An administrator can add the mailbox's link again, or remove the mailbox: " + remove
-	case w.Kind == chat.WarnNeedsMailbox:
-		return "No message has become final for a day, because a majority of members is never online at the same time.",
-			fmt.Sprintf(
-				"A mailbox can settle the message order instead. Start a mailbox on a computer that is always on: "+
-					"tertulia --headless --mailbox. Then an administrator must add it: tertulia mailbox add LINK --room "+
-					"%.12s --settle", w.RoomID)
+	case chat.WarnMailboxUnreached:
+		message = "The mailbox " + List(w.Members) + " cannot be reached. " +
+			"Messages are delivered only while people are online at the same time."
+		return message, movedHint(w)
+	case chat.WarnMailboxDropped:
+		return mailboxDropped(w, first)
+	case chat.WarnNeedsMailbox:
+		return needsMailbox(w)
 	}
+	return mailboxAway(w, first)
+}
+
+// roomName returns the name of the warning's room, or a description if the room has no name.
+func roomName(w chat.Warning) string { return cmp.Or(w.Room, "a private conversation") }
+
+// removeCommand returns the command that removes a mailbox from the warning's room.
+func removeCommand(w chat.Warning, mailbox string) string {
+	return fmt.Sprintf("tertulia mailbox remove %s --room %.12s", mailbox, w.RoomID)
+}
+
+// nodeRestored describes chat.WarnRestored.
+func nodeRestored(w chat.Warning) (message, hint string) {
+	message = "This node was restored or moved. It will settle the message order of " + roomName(w) +
+		" again once these members have been online: " + strings.Join(w.Members, ", ") + "."
+	hint = "This node still stores messages in the meantime. " +
+		"If one of these devices is permanently lost, an administrator must remove it from the room."
+	return message, hint
+}
+
+// mailboxNotVoting describes chat.WarnMailboxWaits. If w has no members, the mailbox is this node.
+func mailboxNotVoting(w chat.Warning) (message, hint string) {
+	if len(w.Members) == 0 {
+		message = "This mailbox was chosen to settle the message order of " + roomName(w) +
+			", but is not a voter there yet, so messages are waiting to become final."
+		hint = fmt.Sprintf("The mailbox becomes a voter when most voters are online at the same time. "+
+			"If it was restored from an older backup, an administrator must run this on the other computer: "+
+			"tertulia mailbox settle NAME --room %.12s --lost", w.RoomID)
+		return message, hint
+	}
+	message = List(w.Members) + " is online, but is not making messages final. " +
+		"It was probably restored or moved, and is waiting until every member's device has been online."
+	hint = "People can keep sending and reading messages. " +
+		"To see which devices are missing, its owner can run this on the other computer: tertulia status"
+	return message, hint
+}
+
+// mailboxRestored describes chat.WarnMailboxRestored. mailbox is the mailbox's name, quoted for the shell.
+func mailboxRestored(w chat.Warning, mailbox string) (message, hint string) {
+	action := "An administrator can remove it as a voter"
+	if w.Admin {
+		action = "Remove it as a voter"
+	}
+	message = List(w.Members) + " was restored from an older backup. " +
+		"It settles the message order, so no messages can become final."
+	hint = fmt.Sprintf("Messages that became final after the backup may change position. "+
+		"Without --room, the command applies to all direct conversations and notes. "+
+		"%s, and let it settle the order again: tertulia mailbox settle %s --room %.12s --lost",
+		action, mailbox, w.RoomID)
+	return message, hint
+}
+
+// mailboxDropped describes chat.WarnMailboxDropped. mailbox is the mailbox's name, quoted for the shell.
+func mailboxDropped(w chat.Warning, mailbox string) (message, hint string) {
+	names := List(w.Members)
+	remove := removeCommand(w, mailbox)
+	if w.Enough > 0 {
+		message = "The mailbox " + names + " no longer stores this room. " +
+			"It settled the message order, so no messages can become final."
+		hint = fmt.Sprintf("The mailbox may have been restored from a backup that is older than the room. "+
+			"Its owner can show its link with `mailbox links`. "+
+			"An administrator can then remove it as a voter and add it again: "+
+			"tertulia mailbox add LINK --room %.12s --settle --lost. "+
+			"To continue without the mailbox: %s --lost", w.RoomID, remove)
+		return message, hint
+	}
+	return "The mailbox " + names + " no longer stores this room.",
+		"An administrator can add the mailbox's link again, or remove the mailbox: " + remove
+}
+
+// needsMailbox describes chat.WarnNeedsMailbox.
+func needsMailbox(w chat.Warning) (message, hint string) {
+	message = "No message has become final for a day, because a majority of members is never online at the same time."
+	hint = fmt.Sprintf("A mailbox can settle the message order instead. "+
+		"Start a mailbox on a computer that is always on: tertulia --headless --mailbox. "+
+		"Then an administrator must add it: tertulia mailbox add LINK --room %.12s --settle", w.RoomID)
+	return message, hint
+}
+
+// mailboxAway describes chat.WarnMailboxAway: the mailbox or member that settles the order cannot be reached. name is
+// its name, quoted for the shell.
+func mailboxAway(w chat.Warning, name string) (message, hint string) {
 	who := "an administrator can take"
 	if w.Admin {
 		who = "take"
 	}
-	if w.Member {
-		remove = fmt.Sprintf("tertulia mailbox settle %s --room %.12s --off", first, w.RoomID)
-	}
+	remove := removeCommand(w, name)
 	hint = "People can keep sending and reading messages."
-	if !w.Member {
+	if w.Member {
+		remove = fmt.Sprintf("tertulia mailbox settle %s --room %.12s --off", name, w.RoomID)
+	} else {
 		hint += " " + movedHint(w)
 	}
 	if w.Time >= LostAfter {
-		hint = strings.TrimSuffix(hint, ".") + ". If it is permanently lost, " + who + " away its " +
-			"role as voter: " + remove + " --lost"
+		hint = strings.TrimSuffix(hint, ".") +
+			". If it is permanently lost, " + who + " away its role as voter: " + remove + " --lost"
 	}
-	return "Messages cannot become final until " + names + " can be reached, because it settles the " +
-		"message order.", hint
+	message = "Messages cannot become final until " + List(w.Members) +
+		" can be reached, because it settles the message order."
+	return message, hint
 }
 
 // movedHint explains how to reconnect to a mailbox whose address may have changed.
 func movedHint(w chat.Warning) string {
 	paste := fmt.Sprintf(
-		"ask its owner for the new link. Any member can add the link, and the others learn the new address when they "+
-			"connect to that member: tertulia mailbox add LINK --room %.12s", w.RoomID)
+		"ask its owner for the new link. "+
+			"Any member can add the link, and the others learn the new address when they connect to that member: "+
+			"tertulia mailbox add LINK --room %.12s", w.RoomID)
 	if w.DNSName != "" {
-		return "The DNS name " + w.DNSName + " is looked up on every attempt. If the mailbox now has a different " +
-			"name or port, " + paste
+		return "The DNS name " + w.DNSName + " is looked up on every attempt. " +
+			"If the mailbox now has a different name or port, " + paste
 	}
 	return "If the mailbox has moved to another address, " + paste
 }
@@ -106,11 +156,12 @@ func fullMessage(w chat.Warning) string {
 	if len(w.Members) > 0 {
 		message = "The mailbox " + List(w.Members)
 	}
-	why := map[chat.Shortage]string{
+	causes := map[chat.Shortage]string{
 		chat.ShortOfDisk:  ": its disk is nearly full",
 		chat.ShortOfQuota: ": the room has reached its quota",
 		chat.ShortOfFiles: ": the room has too many files stored there",
-	}[w.Shortage]
+	}
+	why := causes[w.Shortage]
 	if w.OnlyFiles {
 		return message + " has no space for files" + why + ". It still accepts messages."
 	}
@@ -123,13 +174,15 @@ func fullMessage(w chat.Warning) string {
 
 // fullHint says what the owner of a full mailbox can do.
 func fullHint(w chat.Warning) string {
-	who, where := "You", ""
+	who := "You"
+	where := ""
 	if len(w.Members) > 0 {
-		who, where = "The mailbox's owner", ", on the other computer"
+		who = "The mailbox's owner"
+		where = ", on the other computer"
 	}
 	reserve := fmt.Sprintf(
-		"The mailbox always keeps %d MiB of its disk free, and stores files only while %d "+
-			"MiB are free. ", chat.MailboxSpareOfEntries>>20, chat.MailboxSpareOfFiles>>20)
+		"The mailbox always keeps %d MiB of its disk free, and stores files only while %d MiB are free. ",
+		chat.MailboxSpareOfEntries>>20, chat.MailboxSpareOfFiles>>20)
 	limits := fmt.Sprintf("%s: tertulia mailbox limits --room %.12s", where, w.RoomID)
 	switch w.Shortage {
 	case chat.ShortOfDisk:

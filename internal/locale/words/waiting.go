@@ -10,13 +10,15 @@ import (
 	"tertulia/chat"
 )
 
+// Parts of sentences that several texts share.
+const (
+	askForInvite     = " Ask an administrator for a new invite." // in some rooms, only administrators can invite
+	joiningContinues = " Joining continues when "
+)
+
 // Waiting explains what a room is waiting for and what the user can do, or returns "" if it is not waiting.
 // room is the room's id.
 func Waiting(room string, w chat.Waiting) string {
-	const (
-		newInvite = " Ask an administrator for a new invite." // under the class rule, only administrators can invite
-		continues = " Joining continues when "
-	)
 	switch w.Reason {
 	case "":
 		return ""
@@ -25,76 +27,125 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitNobody:
 		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
 	case chat.WaitReturn:
-		if w.Restored {
-			return OldVoter(w.Members) + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
-		}
-		return "Messages become final when " + Returned(w.Members, w.Enough) + "."
+		return waitingForReturn(room, w)
 	case chat.WaitAnswer:
-		if w.Enough > 0 && w.Enough < len(w.Members) {
-			return fmt.Sprintf("Messages become final after an answer from any %d of %s.", w.Enough, List(w.Members))
-		}
-		return "Messages become final after an answer from " + List(w.Members) + "."
+		return waitingForAnswer(w)
 	case chat.WaitSplit:
 		return Split + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
 	case chat.WaitDiffers:
-		return fmt.Sprintf("From message %d on, the order here differs from that of another member. Nothing more becomes final here. To see the difference, export the room on both computers and compare: tertulia verify FILE OTHER", w.Index)
+		return fmt.Sprintf("From message %d on, the order here differs from that of another member. "+
+			"Nothing more becomes final here. "+
+			"To see the difference, export the room on both computers and compare: tertulia verify FILE OTHER", w.Index)
 	case chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked:
 		return direct(room, w)
 	case chat.WaitArchive:
 		return "This is an archive. Nobody can write in it."
 	case chat.WaitRemoved:
-		if w.Unlinked {
-			return "You removed this device on another one of yours. It gets no new messages. To use this computer again, link it with an empty data directory."
-		}
-		if len(w.Members) == 0 {
-			return "You were removed from this room. To come back, ask an administrator for a new invite."
-		}
-		return List(w.Members) + " removed you from this room. To come back, ask " + List(w.Members) + " for a new invite."
+		return removed(w)
 	case chat.WaitUnaccepted:
 		return "The others do not get your messages, because " + List(w.Members) +
 			" let you in and was removed before they learned of you. Ask one of them for a new invite."
-	case chat.WaitAdmission:
-		return "Asking a member to let this computer in."
-	case chat.WaitInviters:
-		return "None of the members in the invite can be reached." + continues + "one can."
-	case chat.WaitMember:
-		return "The computers that answer are not in the room any more." + continues + "a member can be reached."
-	case chat.WaitInvite:
-		return "The members that answer do not know this invite yet." + continues + "they do."
-	case chat.WaitOlder:
-		return "The members that answer have an older Tertulia." + continues + "one of them updates it."
-	case chat.WaitCreator:
-		return "Only an administrator can let you in again: " + List(w.Members) + "." + continues + "one can be reached."
-	case chat.WaitApproval:
-		return approval(w) + continues + "one lets you in."
-	case chat.WaitMailbox:
-		return "Your request waits at the room's mailbox." + continues + "a member comes online."
 	case chat.WaitHistory:
 		return "Fetching the history."
 	case chat.WaitRestored:
 		return "This data directory is an older copy. The node is fetching what is missing."
+	case chat.WaitAdmission, chat.WaitInviters, chat.WaitMember, chat.WaitInvite, chat.WaitOlder, chat.WaitCreator,
+		chat.WaitApproval, chat.WaitMailbox:
+		return joinPending(w)
+	case chat.WaitExpired, chat.WaitRevoked, chat.WaitUsedUp, chat.WaitUnknown, chat.WaitTooOften, chat.WaitFull,
+		chat.WaitWrong, chat.WaitNewer, chat.WaitDeclined, chat.WaitDisk:
+		return joinFailed(w)
+	}
+	return unknownReason(w)
+}
+
+// waitingForReturn names the absent members without whom no message becomes final.
+func waitingForReturn(room string, w chat.Waiting) string {
+	if w.Restored {
+		return OldVoter(w.Members) + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
+	}
+	return "Messages become final when " + Returned(w.Members, w.Enough) + "."
+}
+
+// waitingForAnswer names the members who must answer before messages become final.
+func waitingForAnswer(w chat.Waiting) string {
+	if w.Enough > 0 && w.Enough < len(w.Members) {
+		return fmt.Sprintf("Messages become final after an answer from any %d of %s.", w.Enough, List(w.Members))
+	}
+	return "Messages become final after an answer from " + List(w.Members) + "."
+}
+
+// removed says who removed this device from the room, and how to come back.
+func removed(w chat.Waiting) string {
+	if w.Unlinked {
+		return "You removed this device on another one of yours. It gets no new messages. " +
+			"To use this computer again, link it with an empty data directory."
+	}
+	if len(w.Members) == 0 {
+		return "You were removed from this room. To come back, ask an administrator for a new invite."
+	}
+	who := List(w.Members)
+	return who + " removed you from this room. To come back, ask " + who + " for a new invite."
+}
+
+// joinPending implements Waiting for a join that is still in progress.
+func joinPending(w chat.Waiting) string {
+	//exhaustive:ignore
+	switch w.Reason {
+	case chat.WaitAdmission:
+		return "Asking a member to let this computer in."
+	case chat.WaitInviters:
+		return "None of the members in the invite can be reached." + joiningContinues + "one can."
+	case chat.WaitMember:
+		return "The computers that answer are not in the room any more." +
+			joiningContinues + "a member can be reached."
+	case chat.WaitInvite:
+		return "The members that answer do not know this invite yet." + joiningContinues + "they do."
+	case chat.WaitOlder:
+		return "The members that answer have an older Tertulia." + joiningContinues + "one of them updates it."
+	case chat.WaitCreator:
+		return "Only an administrator can let you in again: " + List(w.Members) + "." +
+			joiningContinues + "one can be reached."
+	case chat.WaitApproval:
+		return approval(w) + joiningContinues + "one lets you in."
+	case chat.WaitMailbox:
+		return "Your request waits at the room's mailbox." + joiningContinues + "a member comes online."
+	}
+	return unknownReason(w)
+}
+
+// joinFailed implements Waiting for a join that was refused or has failed.
+func joinFailed(w chat.Waiting) string {
+	//exhaustive:ignore
+	switch w.Reason {
 	case chat.WaitExpired:
-		return "The invite has expired." + newInvite
+		return "The invite has expired." + askForInvite
 	case chat.WaitRevoked:
-		return "The invite was revoked." + newInvite
+		return "The invite was revoked." + askForInvite
 	case chat.WaitUsedUp:
-		return "The invite has no uses left." + newInvite
+		return "The invite has no uses left." + askForInvite
 	case chat.WaitUnknown:
-		return "The members do not know this invite." + newInvite
+		return "The members do not know this invite." + askForInvite
 	case chat.WaitTooOften:
 		return "This device left the room too often to come back."
 	case chat.WaitFull:
 		return "The room is full."
 	case chat.WaitWrong:
-		return "The computer that answered does not have this room." + newInvite
+		return "The computer that answered does not have this room." + askForInvite
 	case chat.WaitNewer:
 		return "This room needs a newer Tertulia. Update this one, then join again."
 	case chat.WaitDeclined:
-		return "An administrator did not let you in. If they change their mind, you join automatically. To ask again, you need a new invite."
+		return "An administrator did not let you in. If they change their mind, you join automatically. " +
+			"To ask again, you need a new invite."
 	case chat.WaitDisk:
 		return "The room could not be saved on the disk. Free some space, then join again."
 	}
-	return "The room could not be joined (" + string(w.Reason) + ")." + newInvite // unknown reason from a newer version
+	return unknownReason(w)
+}
+
+// unknownReason describes a reason that only a newer version of the program knows.
+func unknownReason(w chat.Waiting) string {
+	return "The room could not be joined (" + string(w.Reason) + ")." + askForInvite
 }
 
 // ForPrograms converts a result of [Waiting] or [RoomWaiting] to the wording that was released in JSON and in
@@ -133,7 +184,8 @@ func RoomWaiting(r *chat.Room) string {
 	case hasMessage && r.Last.Received > 1:
 		return text + "Your last message has been delivered."
 	case len(names) == 0:
-		return text + "Your messages are saved, and sent when you are both online, or through a mailbox if one of you has one."
+		return text + "Your messages are saved, and sent when you are both online, " +
+			"or through a mailbox if one of you has one."
 	case hasMessage && r.Last.Mailed:
 		return text + "Your messages wait at the mailbox " + List(names) + "."
 	case hasMessage:
@@ -154,17 +206,21 @@ func direct(room string, w chat.Waiting) string {
 	case chat.WaitRequest:
 		return Request(room, other)
 	case chat.WaitConsent:
-		return other + " has not accepted yet. Your messages are saved, and sent when you are both online, or through a mailbox if you have one."
+		return other + " has not accepted yet. " +
+			"Your messages are saved, and sent when you are both online, or through a mailbox if you have one."
 	case chat.WaitBlocked:
 		return "You have blocked " + other + ". To end that: tertulia members unblock PERSON"
 	}
-	return other + " has refused or left this conversation. After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct MEMBER"
+	return other + " has refused or left this conversation. After a refusal, requests are ignored for a week. " +
+		"To begin another: tertulia rooms direct MEMBER"
 }
 
 // Request announces a request for a direct conversation, and explains how to answer it. room is the
 // conversation's id.
 func Request(room, name string) string {
-	return fmt.Sprintf("%s would like to write with you. Answer with `tertulia rooms accept %.12s` or `tertulia rooms refuse %.12[2]s`.", strconv.Quote(name), room)
+	return fmt.Sprintf("%s would like to write with you. "+
+		"Answer with `tertulia rooms accept %.12s` or `tertulia rooms refuse %.12[2]s`.",
+		strconv.Quote(name), room)
 }
 
 // approval names the administrators who can admit the user, and says if they are unreachable.

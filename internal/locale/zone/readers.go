@@ -9,7 +9,7 @@ import (
 const maxNamed = 1024
 
 var (
-	naming  sync.Mutex
+	namedMu sync.Mutex                     // guards named
 	named   = make(map[any]*time.Location) // keyed by zone name or by offset
 	readers sync.Map                       // set of the locations in named
 )
@@ -17,15 +17,17 @@ var (
 // OfReader returns the time zone of a remote reader. It looks the zone up by name, and falls back to offset,
 // in minutes east of UTC. [Local] does not convert times in such a zone.
 func OfReader(name string, offset int) *time.Location {
-	const day = 24 * 60
-	naming.Lock()
-	defer naming.Unlock()
+	const day = 24 * 60 // minutes
+	namedMu.Lock()
+	defer namedMu.Unlock()
 	if named[name] != nil {
 		return named[name]
 	}
 	var key any = name
 	place, err := time.LoadLocation(name)
-	if err != nil || place == time.UTC || place == time.Local || len(named) >= maxNamed {
+	// The process shares time.UTC and time.Local, so they cannot mark a time as a remote reader's.
+	isShared := place == time.UTC || place == time.Local
+	if err != nil || isShared || len(named) >= maxNamed {
 		offset %= day
 		key = offset
 		if named[key] != nil {

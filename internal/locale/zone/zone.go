@@ -27,6 +27,7 @@ func Local(t time.Time) time.Time {
 // Now returns the current time in the system's time zone, without a monotonic clock reading.
 func Now() time.Time { return Local(time.Now()) }
 
+// cache holds the system's zone for up to maxAge.
 type cache struct {
 	ask func() *time.Location // reads the system's zone; called with mu held
 
@@ -39,7 +40,8 @@ func (c *cache) at(now time.Time) *time.Location {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if now.Sub(c.asked).Abs() >= maxAge {
-		c.zone, c.asked = c.ask(), now
+		c.zone = c.ask()
+		c.asked = now
 	}
 	return c.zone
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 )
 
+// follow returns a function that reports the system's zone.
 func follow() func() *time.Location { return followFile("/etc/localtime") }
 
 // followFile returns a function that loads the zone from the named file. The function returns time.Local
@@ -28,10 +29,16 @@ func followFile(name string) func() *time.Location {
 			return zone
 		}
 		if errors.Is(err, fs.ErrNotExist) {
-			zone, last = time.UTC, nil
-		} else if next, err := time.LoadLocationFromTZData("Local", data); err == nil { // on error, the file may be half written
-			zone, last = next, data
+			zone = time.UTC
+			last = nil
+			return zone
 		}
+		next, err := time.LoadLocationFromTZData("Local", data)
+		if err != nil { // the file may be half written
+			return zone
+		}
+		zone = next
+		last = data
 		return zone
 	}
 }

@@ -23,13 +23,14 @@ const (
 )
 
 var (
-	numeric = regexp.MustCompile(`(?i)^[-+]?[.,]?\d[\d.,' ]*(/ ?\d[\d.,' ]*|e[-+]?\d+)? ?(%|‰|votes?|votos?|shares?|cotas?)?$`)
-	yes     = regexp.MustCompile(`(?i)^(✓|✔|x|y|yes|s|sim|true|verdadeiro|1|presente?)$`)
-	no      = regexp.MustCompile(`(?i)^(|-|–|✗|n|no|n[aã]o|false|falso|0|absent|not present|ausente)$`)
+	numeric = regexp.MustCompile(`(?i)^[-+]?[.,]?\d[\d.,' ]*(/ ?\d[\d.,' ]*|e[-+]?\d+)?` +
+		` ?(%|‰|votes?|votos?|shares?|cotas?)?$`)
+	yes = regexp.MustCompile(`(?i)^(✓|✔|x|y|yes|s|sim|true|verdadeiro|1|presente?)$`)
+	no  = regexp.MustCompile(`(?i)^(|-|–|✗|n|no|n[aã]o|false|falso|0|absent|not present|ausente)$`)
 )
 
 func typeOf(cell string) cellType {
-	first, _, _ := strings.Cut(cell, " ")
+	isOneWord := !strings.Contains(cell, " ")
 	switch {
 	case cell == "":
 		return blank
@@ -37,7 +38,7 @@ func typeOf(cell string) cellType {
 		return number
 	case strings.Contains(cell, "@"), !strings.ContainsFunc(cell, unicode.IsLetter):
 		return code
-	case cell == first && strings.ContainsFunc(cell, unicode.IsDigit) && !isNickname(cell):
+	case isOneWord && strings.ContainsFunc(cell, unicode.IsDigit) && !isNickname(cell):
 		return code
 	case yes.MatchString(cell), no.MatchString(cell):
 		return mark
@@ -67,7 +68,7 @@ func typeIn(rows []row, column int) cellType {
 	return best
 }
 
-// cellsIn returns the cells of a column that have a type.
+// cellsIn returns the cells of a column that have the given type.
 func cellsIn(rows []row, column int, of cellType) (cells []string) {
 	for _, r := range rows {
 		if cell := r.cell(column); typeOf(cell) == of {
@@ -81,21 +82,29 @@ func countDistinct(cells []string) int {
 	return len(slices.Compact(slices.Sorted(slices.Values(cells))))
 }
 
+// oneOf compiles alternatives into an expression that must match a whole text.
 func oneOf(words string) *regexp.Regexp { return regexp.MustCompile("^(" + words + ")$") }
 
 // Known headings and words, in the form that plain returns.
 var (
 	nameHeading   = oneOf(`((full|member|owner|voter)s? )?names?|nomes?( completo| d[oa] \w+)?`)
-	personHeading = oneOf(`(member|owner|voter|person|shareholder|membro|socio|associado|cooperado|condomino|proprietario|eleitor|titular)s?`)
+	personHeading = oneOf(`(member|owner|voter|person|shareholder|` +
+		`membro|socio|associado|cooperado|condomino|proprietario|eleitor|titular)s?`)
 	firstHeading  = oneOf(`(first|given|fore) ?names?|first|primeiro nome|prenome|nome proprio`)
 	lastHeading   = oneOf(`(last|family|sur) ?names?|last|sobrenome|apelidos|ultimo nome`)
 	weightHeading = oneOf(`%|((number|no|n|numero|qtd|quantidade|total) (of |de )?|voting |vote )?` +
-		`(vote|weight|share|percent|percentage|voto|peso|cota|quota|acoe|fracao|fracao ideal|permilagem|percentual|porcentagem)s?( d[eo] voto)?( %)?`)
+		`(vote|weight|share|percent|percentage|` +
+		`voto|peso|cota|quota|acoe|fracao|fracao ideal|permilagem|percentual|porcentagem)s?` +
+		`( d[eo] voto)?( %)?`)
 	presentHeading = oneOf(`presente?`)
 	proxyHeading   = oneOf(`represented by|proxy|representad[oa] por|procurador`)
 	// otherHeading matches the columns whose numbers are certainly not weights.
-	otherHeading = oneOf(`#|no?|nr|number|numero|((no?|numero) d[aeo] )?(id|member|membership|flat|apartment|apt|unit|house|lot|plot|block|floor|room|phone|telephone|` +
-		`mobile|zip|postcode|year|age|apto?|ap|apartamento|unidade|casa|lote|bloco|andar|sala|tel|telefone|celular|cpf|cnpj|rg|nif|cep|matricula|codigo|ano|idade)( (no|nr|number|id|#))?`)
+	otherHeading = oneOf(`#|no?|nr|number|numero|((no?|numero) d[aeo] )?` +
+		`(id|member|membership|flat|apartment|apt|unit|house|lot|plot|block|floor|room|` +
+		`phone|telephone|mobile|zip|postcode|year|age|` +
+		`apto?|ap|apartamento|unidade|casa|lote|bloco|andar|sala|` +
+		`tel|telefone|celular|cpf|cnpj|rg|nif|cep|matricula|codigo|ano|idade)` +
+		`( (no|nr|number|id|#))?`)
 	totalName = oneOf(`(grand |sub ?)?totals?|total geral|totais|sum|soma`)
 	totalWord = regexp.MustCompile(`\b((sub)?totals?|totais|sum|soma)\b`)
 
@@ -117,7 +126,7 @@ func plain(heading string) string {
 	return strings.Join(strings.Fields(strings.Map(simplify, decomposed)), " ")
 }
 
-// find returns the first column whose cell is a known heading, or None.
+// find returns the first column whose cell matches heading, or None.
 func (r row) find(heading *regexp.Regexp) int {
 	return slices.IndexFunc(r.cells, func(cell string) bool { return heading.MatchString(plain(cell)) })
 }

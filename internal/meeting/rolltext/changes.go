@@ -1,7 +1,6 @@
 package rolltext
 
 import (
-	"cmp"
 	"slices"
 
 	"tertulia/chat"
@@ -14,8 +13,8 @@ type Changes struct {
 	Strike []string         // the entries that an exported roll no longer has
 }
 
-// ChangesTo returns how the roll with the entries current becomes what the table says. A column that the table lacks changes
-// nothing.
+// ChangesTo returns the changes that make current, the entries of an existing roll, agree with the table. A column
+// that the table lacks changes nothing.
 func (r *Reading) ChangesTo(current []chat.RollEntry) (Changes, error) {
 	var changes Changes
 	kept := current
@@ -35,7 +34,7 @@ func (r *Reading) ChangesTo(current []chat.RollEntry) (Changes, error) {
 				return Changes{}, chat.Errorf(chat.CodeNotFound, "%q is not on the voter roll.", e.Proxy)
 			}
 			e.Proxy = holders[i].Name
-			if stored := indexOf(current, e.Proxy); stored >= 0 {
+			if stored := indexOf(current, e.Proxy); stored >= 0 { // keep the spelling on the roll
 				e.Proxy = current[stored].Name
 			}
 		}
@@ -45,13 +44,10 @@ func (r *Reading) ChangesTo(current []chat.RollEntry) (Changes, error) {
 			continue
 		}
 		was := current[i]
-		if r.Columns.Present == None {
-			e.Present = was.Present && e.Proxy == ""
-		}
-		if r.Columns.Proxy == None && (r.Columns.Present == None || !e.Present) {
-			e.Proxy = was.Proxy
-		}
-		if e.Present != was.Present || e.Proxy != was.Proxy || cmp.Or(e.Weight, was.Weight) != was.Weight {
+		e = r.fillMissingColumns(e, was)
+		attendanceChanged := e.Present != was.Present || e.Proxy != was.Proxy
+		weightChanged := e.Weight != 0 && e.Weight != was.Weight
+		if attendanceChanged || weightChanged {
 			changes.Enrol = append(changes.Enrol, e)
 		}
 	}
@@ -61,7 +57,22 @@ func (r *Reading) ChangesTo(current []chat.RollEntry) (Changes, error) {
 	return changes, nil
 }
 
-// Moves returns the moves that make the changes. The additions come first, so that nothing is lost if they are refused.
+// fillMissingColumns returns e with the attendance and the proxy of the existing entry was, where the table has no
+// column for them. A value is not taken over if the voter would then be both present and represented.
+func (r *Reading) fillMissingColumns(e, was chat.RollEntry) chat.RollEntry {
+	hasPresentColumn := r.Columns.Present != None
+	if !hasPresentColumn {
+		e.Present = was.Present && e.Proxy == ""
+	}
+	isMarkedPresent := hasPresentColumn && e.Present
+	if r.Columns.Proxy == None && !isMarkedPresent {
+		e.Proxy = was.Proxy
+	}
+	return e
+}
+
+// Moves returns the moves that make the changes. The additions come first, so that nothing is lost if they are
+// refused.
 func (c Changes) Moves() (moves []chat.Move) {
 	if len(c.Enrol) > 0 {
 		moves = append(moves, chat.Move{Do: chat.DoEnrol, Roll: c.Enrol, Replace: true})
@@ -72,8 +83,8 @@ func (c Changes) Moves() (moves []chat.Move) {
 	return moves
 }
 
-// checkAccents refuses the new entries of a table if one differs only in its accents from an entry that the table leaves
-// out. The two may be one person, who would then have two votes.
+// checkAccents refuses the new entries of a table if one differs only in its accents from an entry that the table
+// leaves out. The two may be one person, who would then have two votes.
 func (r *Reading) checkAccents(kept, enrolled []chat.RollEntry) error {
 	omitted := make(map[string]string)
 	for _, e := range kept {

@@ -11,17 +11,20 @@ import (
 
 // This file decides what each column holds.
 
-// chooseColumns returns the likeliest columns, and the doubt about those that choices leaves open.
+// chooseColumns returns the likeliest columns, unless choices overrides them. The error explains why a column that
+// was inferred may be wrong; the columns are usable even then.
 func (t *table) chooseColumns(choices Choices) (Columns, error) {
 	c := Columns{Present: t.header.find(presentHeading), Proxy: t.header.find(proxyHeading)}
 	var nameDoubt, weightDoubt error
 	c.Name, nameDoubt = t.nameColumns(c)
 	if choices.Name != nil {
-		c.Name, nameDoubt = choices.Name, nil
+		c.Name = choices.Name
+		nameDoubt = nil
 	}
 	c.Weight, weightDoubt = t.weightColumn(c)
 	if choices.Weight != nil {
-		c.Weight, weightDoubt = *choices.Weight, nil
+		c.Weight = *choices.Weight
+		weightDoubt = nil
 	}
 	return c, cmp.Or(nameDoubt, weightDoubt)
 }
@@ -37,11 +40,13 @@ func (t *table) missingColumn(c Columns) int {
 
 func (t *table) hasHeadings() bool { return len(t.header.cells) > 1 }
 
-// nameColumns returns at least one column.
+// nameColumns returns the columns that hold the parts of the names. It returns at least one column, even with an
+// error, which reports a doubt.
 func (t *table) nameColumns(c Columns) ([]int, error) {
 	var candidates []int
 	for column := range t.width() {
-		if typeIn(t.rows, column) == words && column != c.Present && column != c.Proxy {
+		isTaken := column == c.Present || column == c.Proxy
+		if !isTaken && typeIn(t.rows, column) == words {
 			candidates = append(candidates, column)
 		}
 	}
@@ -95,8 +100,8 @@ func (t *table) inferNameColumns(candidates []int) ([]int, error) {
 		return candidates, nil
 	}
 	first, second := candidates[0], candidates[1]
-	if !t.hasHeadings() && second == first+1 && (t.typed || !t.mostlyHas(first, isFullName)) && !t.isLabelColumn(first) && !t.isLabelColumn(second) {
-		return []int{first, second}, nil // as in "Silva, Ana"
+	if t.areNameParts(first, second) {
+		return []int{first, second}, nil
 	}
 	personal := slices.DeleteFunc(slices.Clone(candidates), t.isLabelColumn)
 	if len(personal) > 1 {
@@ -111,7 +116,21 @@ func (t *table) inferNameColumns(candidates []int) ([]int, error) {
 		return personal, nil
 	}
 	labels := t.labels()
-	return []int{first}, chat.Errorf(chat.CodeInvalid, "It is not clear whether the names are in column %d (%q) or %d (%q).", first+1, labels[first], second+1, labels[second])
+	return []int{first}, chat.Errorf(chat.CodeInvalid,
+		"It is not clear whether the names are in column %d (%q) or %d (%q).",
+		first+1, labels[first], second+1, labels[second])
+}
+
+// areNameParts reports whether two columns of a table without headings are adjacent and hold the two parts of each
+// name, as in "Silva, Ana".
+func (t *table) areNameParts(first, second int) bool {
+	if t.hasHeadings() || second != first+1 {
+		return false
+	}
+	if !t.typed && t.mostlyHas(first, isFullName) {
+		return false
+	}
+	return !t.isLabelColumn(first) && !t.isLabelColumn(second)
 }
 
 // isLabelColumn reports whether a column of words has labels such as "Flat 12" or roles that repeat, instead of names.
@@ -126,6 +145,7 @@ func (t *table) mostlyHas(column int, has func(string) bool) bool {
 	return 2*count(cells, has) > len(cells)
 }
 
+// count returns the number of elements for which has is true.
 func count[T any](all []T, has func(T) bool) (n int) {
 	for _, one := range all {
 		if has(one) {
@@ -135,9 +155,9 @@ func count[T any](all []T, has func(T) bool) (n int) {
 	return n
 }
 
-// weightColumn returns the column of the weights, or None.
-func (t *table) weightColumn(c Columns) (int, error) {
-	var known, unknown []int
+// weightCandidates returns the columns that may hold weights: those with a known heading for weights, and other
+// columns of numbers whose meaning is unknown.
+func (t *table) weightCandidates(c Columns) (known, unknown []int) {
 	for column := range t.width() {
 		heading := plain(t.header.cell(column))
 		switch {
@@ -150,10 +170,17 @@ func (t *table) weightColumn(c Columns) (int, error) {
 			unknown = append(unknown, column)
 		}
 	}
+	return known, unknown
+}
+
+// weightColumn returns the column of the weights, or None. The error reports a doubt.
+func (t *table) weightColumn(c Columns) (int, error) {
+	known, unknown := t.weightCandidates(c)
 	switch {
 	case len(known) > 1:
 		return known[0], chat.Errorf(chat.CodeInvalid,
-			"Row %d has two headings for the votes column: %q and %q.", t.header.number, t.header.cells[known[0]], t.header.cells[known[1]])
+			"Row %d has two headings for the votes column: %q and %q.",
+			t.header.number, t.header.cells[known[0]], t.header.cells[known[1]])
 	case len(known) == 1:
 		return known[0], nil
 	case len(unknown) == 0:
@@ -161,17 +188,21 @@ func (t *table) weightColumn(c Columns) (int, error) {
 	}
 	// Without a heading, a column is taken for weights only if its numbers could be nothing else.
 	doubtful := unknown[0]
-	if numbers := cellsIn(t.rows, doubtful, number); areShares(numbers) || !t.hasHeadings() && areWeights(numbers) {
+	numbers := cellsIn(t.rows, doubtful, number)
+	if areShares(numbers) || (!t.hasHeadings() && areWeights(numbers)) {
 		if len(unknown) == 1 {
 			return doubtful, nil
 		}
 		doubtful = unknown[1]
 	}
-	if heading := t.header.cell(doubtful); t.hasHeadings() && heading != "" {
+	heading := t.header.cell(doubtful)
+	if t.hasHeadings() && heading != "" {
 		return None, chat.Errorf(chat.CodeInvalid, "It is not clear whether the column %q holds votes.", heading)
 	}
-	r := t.rows[slices.IndexFunc(t.rows, func(r row) bool { return typeOf(r.cell(doubtful)) == number })]
-	return None, chat.Errorf(chat.CodeInvalid, "It is not clear whether %q in row %d is a number of votes.", r.cell(doubtful), r.number)
+	firstNumber := slices.IndexFunc(t.rows, func(r row) bool { return typeOf(r.cell(doubtful)) == number })
+	r := t.rows[firstNumber]
+	return None, chat.Errorf(chat.CodeInvalid,
+		"It is not clear whether %q in row %d is a number of votes.", r.cell(doubtful), r.number)
 }
 
 // isNumbering reports whether numbers are whole and increasing, as the numbers of rows or flats are.
@@ -179,8 +210,9 @@ func isNumbering(numbers []string) bool {
 	var before string
 	for _, n := range numbers {
 		n = strings.TrimSuffix(n, ".")
-		isGreater := len(n) > len(before) || len(n) == len(before) && n > before
-		if strings.Trim(n, "0123456789") != "" || !isGreater {
+		isWhole := strings.Trim(n, "0123456789") == ""
+		isGreater := len(n) > len(before) || (len(n) == len(before) && n > before)
+		if !isWhole || !isGreater {
 			return false
 		}
 		before = n
@@ -192,15 +224,16 @@ func isNumbering(numbers []string) bool {
 func areShares(numbers []string) bool {
 	_, whole, _ := strings.Cut(numbers[0], "/")
 	isShare := func(n string) bool {
-		return strings.HasSuffix(n, "‰") || strings.HasSuffix(whole, "000") && strings.HasSuffix(n, "/"+whole)
+		isRoundFraction := strings.HasSuffix(whole, "000") && strings.HasSuffix(n, "/"+whole)
+		return strings.HasSuffix(n, "‰") || isRoundFraction
 	}
 	return count(numbers, isShare) == len(numbers)
 }
 
 var small = regexp.MustCompile(`^[1-9]\d?$`)
 
-// areWeights reports whether numbers without a heading cannot be flat or membership numbers: one has decimals or a percent
-// sign, or they are small and not all different.
+// areWeights reports whether numbers without a heading cannot be flat or membership numbers: one has decimals or a
+// percent sign, or they are small and not all different.
 func areWeights(numbers []string) bool {
 	if slices.ContainsFunc(numbers, func(n string) bool { return strings.ContainsAny(n, ".,%") }) {
 		return true

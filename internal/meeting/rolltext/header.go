@@ -14,11 +14,13 @@ import (
 // maxTitleRows limits the rows above a header.
 const maxTitleRows = 8
 
-// exports maps the headers that card.CSV writes to their decimal marks. If languages share a header, the first one counts.
+// exports maps the header of an exported roll (see card.CSV) in each language to that language's decimal mark. If
+// several languages have the same header, the first language counts.
 var exports = sync.OnceValue(func() map[string]string {
 	marks := map[string]string{}
 	for _, lang := range slices.Backward(locale.Languages()) {
-		marks[strings.Join(card.RollHeader(lang), ",")] = lang.DecimalMark()
+		header := strings.Join(card.RollHeader(lang), ",")
+		marks[header] = lang.DecimalMark()
 	}
 	return marks
 })
@@ -26,6 +28,7 @@ var exports = sync.OnceValue(func() map[string]string {
 // decimalMark returns the decimal mark that the header implies, or "".
 func (t *table) decimalMark() string { return exports()[strings.Join(t.header.cells, ",")] }
 
+// isExport reports whether the table has the header of an exported roll.
 func (t *table) isExport() bool { return t.decimalMark() != "" }
 
 // findHeader moves the header, the rows above it and its repetitions out of t.rows.
@@ -37,7 +40,12 @@ func (t *table) findHeader(choices Choices) {
 	header := t.rows[at]
 	isVoter, isChosen := choices.Voters[header.number]
 	if isVoter {
-		t.above = []Remark{{Row: header.number, Text: header.text(), Reason: Header, Kept: true}}
+		t.above = []Remark{{
+			Row:    header.number,
+			Text:   header.text(),
+			Reason: Header,
+			Kept:   true,
+		}}
 		return
 	}
 	for _, r := range t.rows[:at] {
@@ -53,22 +61,14 @@ func (t *table) findHeader(choices Choices) {
 	t.rows = slices.DeleteFunc(t.rows[at+1:], func(other row) bool { return slices.Equal(other.cells, header.cells) })
 }
 
-// headerIndex returns the index of the header in t.rows, or -1. Of several rows with known headings, it takes the widest,
-// because a title can be a word such as "Members". doubtful reports that the row could also be a voter.
+// headerIndex returns the index of the header in t.rows, or -1. doubtful reports that the row could also be a voter.
 func (t *table) headerIndex() (at int, doubtful bool) {
 	top := t.rows[:min(len(t.rows), maxTitleRows+1)]
-	at = -1
-	for i, r := range top {
-		if !r.hasKnownHeadings(t.rows[i+1:]) {
-			continue
-		}
-		if at < 0 || len(r.filled()) > len(top[at].filled()) || i == at+1 && len(r.filled()) == 1 && len(top[at].filled()) == 1 {
-			at = i
-		}
-	}
-	if at >= 0 && len(top[at].filled()) > 1 {
+	at = t.knownHeaderIndex(top)
+	if at >= 0 && top[at].hasSeveralCells() {
 		return at, false
 	}
+	// A single known word may be a title, so look below it for a header in unknown words.
 	for i := at + 1; i < len(top); i++ {
 		if top[i].standsOverValues(t.rows[i+1:]) && !slices.ContainsFunc(top[at+1:i], row.hasSeveralCells) {
 			return i, slices.ContainsFunc(top[i].cells, isFullName)
@@ -77,17 +77,39 @@ func (t *table) headerIndex() (at int, doubtful bool) {
 	return at, false
 }
 
+// knownHeaderIndex returns the index of a row with known headings in top, the first rows of t, or -1. Of several such
+// rows it takes the widest, because a title can be a word such as "Members".
+func (t *table) knownHeaderIndex(top []row) int {
+	best, bestWidth := -1, 0
+	for i, r := range top {
+		if !r.hasKnownHeadings(t.rows[i+1:]) {
+			continue
+		}
+		width := len(r.filled())
+		bothSingle := width == 1 && bestWidth == 1
+		followsTitle := bothSingle && i == best+1
+		if best < 0 || width > bestWidth || followsTitle {
+			best = i
+			bestWidth = width
+		}
+	}
+	return best
+}
+
 func (r row) hasSeveralCells() bool { return len(r.filled()) > 1 }
 
-// hasKnownHeadings reports whether r names the columns of the rows below it in known words. A word such as "Owner" or "Cota"
-// can also be a role or a surname, so it needs support.
+// hasKnownHeadings reports whether r names the columns of the rows below it in known words. A word such as "Owner" or
+// "Cota" can also be a role or a surname, so it counts only together with other evidence.
 func (r row) hasKnownHeadings(below []row) bool {
 	if slices.ContainsFunc(r.cells, numeric.MatchString) {
 		return false
 	}
-	weight, person := r.find(weightHeading), r.find(personHeading)
+	weight := r.find(weightHeading)
+	person := r.find(personHeading)
 	switch {
-	case r.find(nameHeading) >= 0, r.find(firstHeading) >= 0 && r.find(lastHeading) >= 0, person == 0:
+	case r.find(nameHeading) >= 0, person == 0:
+		return true
+	case r.find(firstHeading) >= 0 && r.find(lastHeading) >= 0:
 		return true
 	case weight >= 0 && person >= 0:
 		return true
@@ -109,11 +131,13 @@ func (r row) standsOverValues(below []row) bool {
 		case number:
 			return false
 		case words, mark, code:
-			of := typeIn(below, column)
 			if typeOf(cell) == code && cell != "#" {
 				return false
 			}
-			contrasts = contrasts || of == number || of == code
+			typeBelow := typeIn(below, column)
+			if typeBelow == number || typeBelow == code {
+				contrasts = true
+			}
 		}
 	}
 	return contrasts

@@ -1,9 +1,9 @@
-// Package rolltext reads the entries of a voter roll from text that was typed or pasted, from a CSV file, or from an Excel
-// workbook.
+// Package rolltext reads the entries of a voter roll from text that was typed or pasted, from a CSV file, or from an
+// Excel workbook.
 //
 // It decides by the structure of the table: the type of each column, and the rows that differ from the others. Known
-// headings and words only support that. Where a wrong guess would add a voter or change a weight, it reports a doubt, which
-// the chair settles with [Choices].
+// headings and words are only supporting evidence. Where a wrong guess would add a voter or change a weight, it
+// reports a doubt, which the chair of the meeting resolves with [Choices].
 package rolltext
 
 import (
@@ -46,16 +46,16 @@ const (
 	Chosen  Reason = "chosen"  // Choices leaves out a row that would be a voter
 )
 
-// Remark is about a row that is not plainly a voter.
+// Remark describes a row that is not a voter, or may not be one.
 type Remark struct {
 	Row      int // counting from 1
 	Text     string
 	Reason   Reason
-	Doubtful bool // the row could also be a voter, and Choices does not say
+	Doubtful bool // the row could also be a voter, and Choices does not decide it
 	Kept     bool // Choices makes the row a voter all the same
 }
 
-// Reading is what was understood of a table.
+// Reading is the result of [Read]: the entries of a table, and how its rows and columns were interpreted.
 type Reading struct {
 	Entries []chat.RollEntry // the weights are 0 if the table has none
 	Labels  []string         // for each column its heading, or else its first cell
@@ -70,8 +70,8 @@ type Reading struct {
 	Fault error
 }
 
-// Read reads a table with one voter in each row. Cells are separated by tabs, semicolons or commas. It returns an error only
-// if text is no table; see [Reading.Problem].
+// Read reads a table with one voter in each row. Cells are separated by tabs, semicolons or commas. It returns an
+// error only if text cannot be read as a table; see [Reading.Problem] for doubts and faults in the content.
 func Read(text string, choices Choices) (*Reading, error) {
 	if len(text) > MaxBytes {
 		return nil, errTooLong
@@ -86,7 +86,8 @@ func Read(text string, choices Choices) (*Reading, error) {
 	r := new(Reading)
 	t.findHeader(choices)
 	t.splitSingleLine()
-	r.Labels, r.IsExport = t.labels(), t.isExport()
+	r.Labels = t.labels()
+	r.IsExport = t.isExport()
 	r.Columns, r.ColumnDoubt = t.chooseColumns(choices)
 	if column := t.missingColumn(r.Columns); column >= 0 {
 		return nil, chat.Errorf(chat.CodeInvalid, "The table has no column %d.", column+1)
@@ -103,13 +104,16 @@ func (r *Reading) Problem() error {
 		return r.ColumnDoubt
 	}
 	i := slices.IndexFunc(r.Remarks, func(remark Remark) bool { return remark.Doubtful })
-	switch {
-	case i < 0:
+	if i < 0 {
 		return r.Fault
-	case r.Remarks[i].Reason == Total:
-		return chat.Errorf(chat.CodeInvalid, "It is not clear whether row %d (%q) is a voter or a total.", r.Remarks[i].Row, r.Remarks[i].Text)
 	}
-	return chat.Errorf(chat.CodeInvalid, "It is not clear whether row %d (%q) is a voter or a heading.", r.Remarks[i].Row, r.Remarks[i].Text)
+	doubt := r.Remarks[i]
+	if doubt.Reason == Total {
+		return chat.Errorf(chat.CodeInvalid,
+			"It is not clear whether row %d (%q) is a voter or a total.", doubt.Row, doubt.Text)
+	}
+	return chat.Errorf(chat.CodeInvalid,
+		"It is not clear whether row %d (%q) is a voter or a heading.", doubt.Row, doubt.Text)
 }
 
 // entries converts the rows of the voters.
@@ -126,21 +130,27 @@ func (t *table) entries(voters []row, c Columns) (entries []chat.RollEntry, err 
 		if err := t.checkWidth(r); err != nil {
 			return nil, err
 		}
-		e := chat.RollEntry{Name: t.nameIn(r, c), Weight: weights[i], Proxy: r.cell(c.Proxy)}
 		mark := r.cell(c.Present)
-		e.Present = yes.MatchString(mark)
+		e := chat.RollEntry{
+			Name:    t.nameIn(r, c),
+			Weight:  weights[i],
+			Present: yes.MatchString(mark),
+			Proxy:   r.cell(c.Proxy),
+		}
 		key := strings.ToLower(e.Name)
 		switch {
 		case e.Name == "":
 			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has no name.", r.number)
 		case seen[key]:
-			return nil, chat.Errorf(chat.CodeInvalid, "Row %d repeats the name %q.", r.number, e.Name).WithHint(
-				"Use distinct names, or combine their votes in one row.")
+			return nil, chat.Errorf(chat.CodeInvalid, "Row %d repeats the name %q.", r.number, e.Name).
+				WithHint("Use distinct names, or combine their votes in one row.")
 		case !e.Present && !no.MatchString(mark):
 			return nil, chat.Errorf(chat.CodeInvalid,
 				"Row %d has %q in the attendance column, which must be yes or no.", r.number, mark)
 		case e.Present && e.Proxy != "":
-			return nil, chat.Errorf(chat.CodeInvalid, "Row %d says that %q is both present and represented.", r.number, e.Name).WithHint("Clear one of the two cells.")
+			return nil, chat.Errorf(chat.CodeInvalid,
+				"Row %d says that %q is both present and represented.", r.number, e.Name).
+				WithHint("Clear one of the two cells.")
 		}
 		seen[key] = true
 		entries = append(entries, e)
@@ -150,7 +160,8 @@ func (t *table) entries(voters []row, c Columns) (entries []chat.RollEntry, err 
 
 // checkWidth refuses a row with more cells than the header, because a comma may have split one of them.
 func (t *table) checkWidth(r row) error {
-	if len(t.header.cells) < 2 || len(r.cells) <= len(t.header.cells) || t.separator != ',' {
+	fits := len(r.cells) <= len(t.header.cells)
+	if fits || !t.hasHeadings() || t.separator != ',' {
 		return nil
 	}
 	return chat.Errorf(chat.CodeInvalid, "Row %d has more cells than the header.", r.number).

@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-// This file tells voters from totals, headings and remarks.
+// This file distinguishes the rows of voters from totals, headings and remarks.
 
 // sortRows returns the rows that are voters, and the remarks on all others. A doubtful row is left out.
 func (t *table) sortRows(c Columns, choices Choices) (voters []row, remarks []Remark) {
@@ -39,12 +39,12 @@ func (t *table) sortRows(c Columns, choices Choices) (voters []row, remarks []Re
 	return voters, remarks
 }
 
-// judge compares each row of a table with the others.
+// judge classifies each row of a table by comparing it with the other rows.
 type judge struct {
 	*table
 	columns Columns
-	names   []string
-	// traits has, for each of nameTraits, whether it is unusual in this table.
+	names   []string // the name in each row
+	// traits reports, for each of nameTraits, whether at most half of the names have that trait.
 	traits []bool
 	// weights has the approximate weight of each row, or 0. It is nil if the table has no weights.
 	weights []chat.Weight
@@ -53,7 +53,7 @@ type judge struct {
 	types      []cellType // of each column
 }
 
-// nameTraits are what headings and remarks have, and the names of people usually lack.
+// nameTraits test for properties that are common in headings and remarks, but rare in the names of people.
 var nameTraits = []func(string) bool{hasDigit, hasLowerCaseWord, isUpperCase, hasPunctuation}
 
 func newJudge(t *table, c Columns) *judge {
@@ -67,38 +67,46 @@ func newJudge(t *table, c Columns) *judge {
 	for column := range t.width() {
 		j.types = append(j.types, typeIn(t.rows, column))
 		isMostlyNumbers := 2*len(cellsIn(t.rows, column, number)) > len(t.rows)
-		j.hasNumbers = j.hasNumbers || isMostlyNumbers && !slices.Contains(c.Name, column)
+		if isMostlyNumbers && !slices.Contains(c.Name, column) {
+			j.hasNumbers = true
+		}
 	}
 	if c.Weight != None {
 		j.weights = approximateValues(t.rows, c.Weight)
-		j.hasNumbers = j.hasNumbers || slices.ContainsFunc(j.weights, func(w chat.Weight) bool { return w > 0 })
+		j.hasNumbers = j.hasNumbers || slices.ContainsFunc(j.weights, isPositive)
 	}
 	return j
 }
 
-// judge returns why row i is no voter, or "" if it is one. doubtful reports that the evidence is not conclusive.
+func isPositive(w chat.Weight) bool { return w > 0 }
+
+// judge returns why row i is not a voter, or "" if it is a voter. doubtful reports that the evidence is not
+// conclusive. The first case that applies decides.
 func (j *judge) judge(i int) (reason Reason, doubtful bool) {
 	if j.isExport() {
 		return "", false
 	}
-	r, name := j.rows[i], j.names[i]
-	saysTotal := slices.ContainsFunc(r.cells, func(cell string) bool { return totalWord.MatchString(plain(cell)) })
+	r := j.rows[i]
+	name := j.names[i]
+	saysTotal := slices.ContainsFunc(r.cells, hasTotalWord)
 	isOdd := j.hasOddName(i)
+	looksLikeTotal := saysTotal || isOdd || name == ""
 	switch {
 	case totalName.MatchString(plain(r.filled()[0])), totalName.MatchString(plain(name)):
 		return Total, false
 	case j.isIdentified(i) && !saysTotal:
 		return "", false
 	case j.isSumOfAll(i):
-		return Total, !saysTotal && !isOdd && name != ""
-	case j.isSumOfSection(i) && (saysTotal || isOdd || name == ""):
+		return Total, !looksLikeTotal
+	case j.isSumOfSection(i) && looksLikeTotal:
 		return Total, false
 	case saysTotal:
 		return Total, !j.countsTheOthers(i)
 	case j.isSumOfSection(i) && j.endsSection(i):
 		return Total, true
 	case j.lacksValues(i):
-		return Unusual, !isOdd || j.columns.Weight != None && isFullName(name)
+		mayLackOnlyWeight := j.columns.Weight != None && isFullName(name)
+		return Unusual, !isOdd || mayLackOnlyWeight
 	case isOdd && !j.hasOwnValues(i):
 		return Unusual, true
 	case j.standsOut(i):
@@ -107,18 +115,33 @@ func (j *judge) judge(i int) (reason Reason, doubtful bool) {
 	return "", false
 }
 
-// isIdentified reports whether row i has a name and, like the other rows, a number before it or a code such as an address.
+// hasTotalWord reports whether a cell contains a word such as "total" or "sum".
+func hasTotalWord(cell string) bool { return totalWord.MatchString(plain(cell)) }
+
+// isIdentified reports whether row i has a name and, like the other rows, an identifier: either a number before the
+// name, or a code such as an email address.
 func (j *judge) isIdentified(i int) bool {
 	for column, cell := range j.rows[i].cells {
-		isKey := j.types[column] == code || j.types[column] == number && column < j.columns.Name[0]
-		if isKey && column != j.columns.Weight && typeOf(cell) == j.types[column] && !j.isSumIn(i, column) {
+		if !j.holdsIdentifiers(column) {
+			continue
+		}
+		if typeOf(cell) == j.types[column] && !j.isSumIn(i, column) {
 			return j.names[i] != ""
 		}
 	}
 	return false
 }
 
-// isSumIn reports whether row i is the last one, and has the sum of a column.
+// holdsIdentifiers reports whether a column, other than that of the weights, has codes, or numbers before the names.
+func (j *judge) holdsIdentifiers(column int) bool {
+	if column == j.columns.Weight {
+		return false
+	}
+	isNumberBeforeName := j.types[column] == number && column < j.columns.Name[0]
+	return j.types[column] == code || isNumberBeforeName
+}
+
+// isSumIn reports whether row i is the last row, and its cell in column is the sum of the cells above.
 func (j *judge) isSumIn(i, column int) bool {
 	if i+1 < len(j.rows) {
 		return false
@@ -127,6 +150,7 @@ func (j *judge) isSumIn(i, column int) bool {
 	return addUpTo(values[:i], values[i]) && !isNumbering(cellsIn(j.rows, column, number))
 }
 
+// hasOddName reports whether the name in row i has one of the nameTraits that are unusual in this table.
 func (j *judge) hasOddName(i int) bool {
 	for trait, has := range nameTraits {
 		if j.traits[trait] && has(j.names[i]) {
@@ -141,28 +165,34 @@ func (j *judge) lacksValues(i int) bool {
 	return j.hasNumbers && !j.rows[i].hasSeveralCells() && j.names[i] != ""
 }
 
-// hasOwnValues reports whether row i has more than a name and a weight, as a voter with a flat or an address does. It is also
-// true for a weight in the middle of the table, where a total is unlikely.
+// hasOwnValues reports whether row i has more than a name and a weight, such as a flat number or an address. It also
+// reports true for a row with a weight in the middle of a section, where a total is unlikely.
 func (j *judge) hasOwnValues(i int) bool {
 	r := j.rows[i]
 	for column, cell := range r.cells {
 		isOther := column != j.columns.Weight && !slices.Contains(j.columns.Name, column)
-		if isOther && cell != "" && typeOf(cell) == j.types[column] {
+		if !isOther || cell == "" {
+			continue
+		}
+		if typeOf(cell) == j.types[column] {
 			return true
 		}
 	}
-	return r.cell(j.columns.Weight) != "" && i > 0 && !j.endsSection(i)
+	if i == 0 || r.cell(j.columns.Weight) == "" {
+		return false
+	}
+	return !j.endsSection(i)
 }
 
-// isSumOfAll reports whether row i is the first or the last one with a weight, and has that of all the others together.
+// isSumOfAll reports whether row i is the first or the last row with a weight, and that weight is the sum of all
+// other weights, with or without the subtotals.
 func (j *judge) isSumOfAll(i int) bool {
 	values := j.weights
 	if values == nil || values[i] == 0 {
 		return false
 	}
-	isFilled := func(v chat.Weight) bool { return v > 0 }
 	before, after := values[:i], values[i+1:]
-	if slices.ContainsFunc(before, isFilled) && slices.ContainsFunc(after, isFilled) {
+	if slices.ContainsFunc(before, isPositive) && slices.ContainsFunc(after, isPositive) {
 		return false
 	}
 	var others, withoutSubtotals []chat.Weight
@@ -178,27 +208,43 @@ func (j *judge) isSumOfAll(i int) bool {
 	return addUpTo(others, values[i]) || addUpTo(withoutSubtotals, values[i])
 }
 
-// isSumOfSection reports whether the weight of row i is that of the rows above it, back to a gap, a heading or an earlier sum.
+// isSumOfSection reports whether the weight of row i is a subtotal: the sum of the rows above it, back to the start
+// of their section.
 func (j *judge) isSumOfSection(i int) bool {
 	values := j.weights
 	if values == nil || values[i] == 0 {
 		return false
 	}
 	var sum chat.Weight
-	for first := i - 1; first >= 0 && values[first] > 0 && sum <= values[i]; first-- {
+	for first := i - 1; first >= 0; first-- {
+		if values[first] <= 0 || sum > values[i] {
+			return false
+		}
 		sum += values[first]
-		startsSection := first == 0 || values[first-1] == 0 || j.rows[first].afterGap || j.hasOddName(first-1) || j.names[first-1] == ""
-		if startsSection || totalWord.MatchString(plain(j.names[first-1])) {
+		if j.startsSection(first) {
 			return addUpTo(values[first:i], values[i])
 		}
 	}
 	return false
 }
 
-// addUpTo reports whether at least two values add up to total. Shares are often rounded, so it allows a small difference
-// unless all values are whole.
+// startsSection reports whether row i is the first row, or follows a gap, a heading or a total. The table must have
+// weights.
+func (j *judge) startsSection(i int) bool {
+	if i == 0 || j.rows[i].afterGap {
+		return true
+	}
+	above := i - 1
+	if j.weights[above] == 0 || j.names[above] == "" {
+		return true
+	}
+	return j.hasOddName(above) || hasTotalWord(j.names[above])
+}
+
+// addUpTo reports whether at least two values add up to total. Shares are often rounded, so it allows a small
+// difference unless all values are whole.
 func addUpTo(values []chat.Weight, total chat.Weight) bool {
-	const roundingPart = 500
+	const roundingPart = 500 // the sum may differ from the total by one part in 500
 	var sum, tolerance chat.Weight
 	for _, v := range values {
 		sum += v
@@ -206,7 +252,8 @@ func addUpTo(values []chat.Weight, total chat.Weight) bool {
 			tolerance = total / roundingPart
 		}
 	}
-	return count(values, func(v chat.Weight) bool { return v > 0 }) > 1 && max(sum-total, total-sum) <= tolerance
+	difference := max(sum-total, total-sum)
+	return count(values, isPositive) > 1 && difference <= tolerance
 }
 
 // endsSection reports whether the table ends after row i, or goes on with a gap, a heading or a total.
@@ -214,30 +261,38 @@ func (j *judge) endsSection(i int) bool {
 	if i+1 == len(j.rows) {
 		return true
 	}
-	return j.rows[i+1].afterGap || j.lacksValues(i+1) || totalWord.MatchString(plain(j.names[i+1]))
+	return j.rows[i+1].afterGap || j.lacksValues(i+1) || hasTotalWord(j.names[i+1])
 }
 
 // countsTheOthers reports whether row i is a last row such as "Total: 12 members".
 func (j *judge) countsTheOthers(i int) bool {
-	return i+1 == len(j.rows) && slices.ContainsFunc(j.rows[i].cells, hasDigit) && j.rows[i].cell(j.columns.Weight) == ""
+	if i+1 != len(j.rows) {
+		return false
+	}
+	r := j.rows[i]
+	return slices.ContainsFunc(r.cells, hasDigit) && r.cell(j.columns.Weight) == ""
 }
 
-// standsOut reports whether row i may be a title or a heading in a plain list: it is set off by blank rows, or it begins a
-// list of full names with a single word.
+// standsOut reports whether row i may be a title or a heading in a plain list: it is set off by blank rows, or it is
+// a single word at the start of a list of full names.
 func (j *judge) standsOut(i int) bool {
 	const minOthers = 2
 	if len(j.rows) <= minOthers || j.rows[i].hasSeveralCells() {
 		return false
 	}
-	begins := i == 0 && j.header.cells == nil || j.rows[i].afterGap
-	if !begins {
+	beginsTable := i == 0 && j.header.cells == nil
+	if !beginsTable && !j.rows[i].afterGap {
+		return false
+	}
+	fullNames := count(j.names, isFullName)
+	if fullNames < minOthers {
 		return false
 	}
 	gaps := count(j.rows, func(r row) bool { return r.afterGap })
-	isSetOff := (i+1 == len(j.rows) || j.rows[i+1].afterGap) && 2*gaps < len(j.rows)
-	fullNames := count(j.names, isFullName)
-	isOnlyWord := !isFullName(j.names[i]) && fullNames >= minOthers && 2*fullNames > len(j.rows)
-	return isSetOff && fullNames >= minOthers || isOnlyWord
+	precedesGap := i+1 == len(j.rows) || j.rows[i+1].afterGap
+	isSetOff := precedesGap && 2*gaps < len(j.rows)
+	isOnlyWord := !isFullName(j.names[i]) && 2*fullNames > len(j.rows)
+	return isSetOff || isOnlyWord
 }
 
 func hasDigit(name string) bool { return strings.ContainsFunc(name, unicode.IsDigit) }
@@ -249,12 +304,16 @@ func isUpperCase(name string) bool {
 	return count([]rune(name), unicode.IsUpper) >= minLetters && !strings.ContainsFunc(name, unicode.IsLower)
 }
 
-// hasLowerCaseWord reports whether a word begins in lower case, apart from a particle such as "da" or "van".
+// hasLowerCaseWord reports whether one of several words is all in lower case, apart from a particle such as "da" or
+// "van".
 func hasLowerCaseWord(name string) bool {
 	const maxParticle = 3
 	words := strings.Fields(name)
 	return len(words) > 1 && slices.ContainsFunc(words, func(word string) bool {
-		return utf8.RuneCountInString(word) > maxParticle && !strings.ContainsFunc(word, unicode.IsUpper) && strings.ContainsFunc(word, unicode.IsLower)
+		if utf8.RuneCountInString(word) <= maxParticle {
+			return false
+		}
+		return !strings.ContainsFunc(word, unicode.IsUpper) && strings.ContainsFunc(word, unicode.IsLower)
 	})
 }
 
@@ -264,5 +323,8 @@ func isFullName(cell string) bool {
 		first, _ := utf8.DecodeRuneInString(word)
 		return unicode.IsUpper(first)
 	}
-	return count(strings.Fields(cell), isCapitalized) > 1 && !hasDigit(cell) && !hasLowerCaseWord(cell) && !hasPunctuation(cell)
+	if count(strings.Fields(cell), isCapitalized) < 2 {
+		return false
+	}
+	return !hasDigit(cell) && !hasLowerCaseWord(cell) && !hasPunctuation(cell)
 }

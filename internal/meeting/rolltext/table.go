@@ -43,10 +43,11 @@ func (r row) filled() []string {
 
 func (r row) text() string { return strings.Join(r.filled(), ", ") }
 
+// table is a text that has been split into rows and cells.
 type table struct {
-	rows      []row // without the header and the rows above it, once findHeader has run
-	header    row   // zero if there is none
-	above     []Remark
+	rows      []row    // without the header and the rows above it, once findHeader has run
+	header    row      // zero if there is none
+	above     []Remark // about the header and the rows above it
 	separator rune
 	typed     bool // the cells are separated by a comma and a space, as in "Silva, Ana"
 }
@@ -61,14 +62,16 @@ func (t *table) width() int {
 
 var (
 	quoted        = regexp.MustCompile(`"[^"]*"`)
-	separatorLine = regexp.MustCompile(`^"?sep=."?\n`)        // Excel's hint
-	guardedSign   = regexp.MustCompile(`(^|[;,] ?)'([-=+@])`) // see card.CSV
+	separatorLine = regexp.MustCompile(`^"?sep=."?\n`)        // names the separator, for Excel
+	guardedSign   = regexp.MustCompile(`(^|[;,] ?)'([-=+@])`) // card.CSV adds the ' to prevent a formula
 	listMarker    = regexp.MustCompile(`^(\d{1,3}[.)]|\d{1,3} [-–]|[-–•*·]) `)
 	plainText     = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\uFEFF", "", "\u200B", "")
 )
 
+// split normalizes text, detects its separator, and splits it into rows and cells.
 func split(text string) (*table, error) {
-	text = separatorLine.ReplaceAllString(norm.NFC.String(plainText.Replace(text)), "\n")
+	text = norm.NFC.String(plainText.Replace(text))
+	text = separatorLine.ReplaceAllString(text, "\n")
 	bare := quoted.ReplaceAllString(text, `""`)
 	t := &table{separator: separatorOf(bare)}
 	t.typed = t.separator == ',' && strings.Contains(bare, ", ")
@@ -78,7 +81,8 @@ func split(text string) (*table, error) {
 		t.rows, err = readRows(text, t.separator, true)
 	}
 	if bad, ok := errors.AsType[*csv.ParseError](err); ok {
-		err = chat.Errorf(chat.CodeInvalid, "Row %d has a quotation mark that does not enclose a whole cell.", bad.StartLine)
+		err = chat.Errorf(chat.CodeInvalid,
+			"Row %d has a quotation mark that does not enclose a whole cell.", bad.StartLine)
 	}
 	if err == nil && t.width() > maxColumns {
 		err = chat.Errorf(chat.CodeInvalid, "The table has more than %d columns.", maxColumns)
@@ -87,8 +91,8 @@ func split(text string) (*table, error) {
 	return t, err
 }
 
-// separatorOf returns the separator of a text without quoted cells. Names and numbers can have commas, so a semicolon or a tab
-// wins unless it is in far fewer lines.
+// separatorOf returns the separator of a text without quoted cells. Names and numbers can have commas, so a semicolon
+// or a tab is preferred unless it occurs in far fewer lines.
 func separatorOf(text string) rune {
 	linesWith := map[rune]int{}
 	for line := range strings.Lines(text) {
@@ -108,17 +112,21 @@ func separatorOf(text string) rune {
 	return best
 }
 
+// readRows parses text as CSV, and returns the rows that are not blank. If lazy is set, a quotation mark may occur
+// inside a cell.
 func readRows(text string, separator rune, lazy bool) (rows []row, err error) {
 	in := csv.NewReader(strings.NewReader(text))
 	in.Comma = separator
 	in.FieldsPerRecord = -1
 	in.LazyQuotes = lazy
 	in.TrimLeadingSpace = separator != '\t'
-	for nextLine := 1; ; {
+	nextLine := 1 // the line after the last row that was not blank
+	for {
 		cells, err := in.Read()
 		if errors.Is(err, io.EOF) {
 			return rows, nil
-		} else if err != nil {
+		}
+		if err != nil {
 			return nil, err
 		}
 		var r row
@@ -130,7 +138,8 @@ func readRows(text string, separator rune, lazy bool) (rows []row, err error) {
 				return nil, &csv.ParseError{StartLine: r.number, Err: csv.ErrQuote}
 			}
 			lines += strings.Count(cell, "\n")
-			cells[i] = guardedSign.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2")
+			oneLine := strings.Join(strings.Fields(cell), " ")
+			cells[i] = guardedSign.ReplaceAllString(oneLine, "$1$2")
 			if cells[i] != "" {
 				r.cells = cells[:i+1]
 			}
@@ -161,11 +170,12 @@ func (t *table) removeListMarkers() {
 // splitSingleLine makes a row of each name in a single typed line such as "Ana, Bo, Cy".
 func (t *table) splitSingleLine() {
 	const maxNameParts = 2
-	if len(t.rows) != 1 || !t.typed || len(t.header.cells) > 1 {
+	if len(t.rows) != 1 || !t.typed || t.hasHeadings() {
 		return
 	}
 	only := t.rows[0]
-	if len(only.cells) <= maxNameParts || slices.ContainsFunc(only.cells, func(cell string) bool { return typeOf(cell) != words }) {
+	isNotName := func(cell string) bool { return typeOf(cell) != words }
+	if len(only.cells) <= maxNameParts || slices.ContainsFunc(only.cells, isNotName) {
 		return
 	}
 	t.rows = nil

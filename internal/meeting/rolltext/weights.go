@@ -28,6 +28,7 @@ type share struct {
 	whole    int64                  // the denominator of a fraction, or else 1
 }
 
+// shareIn parses a cell. The result has no readings if the cell is not a valid weight.
 func shareIn(cell string) share {
 	s := share{readings: map[string]chat.Weight{}, whole: 1}
 	limit := chat.MaxWeight
@@ -37,12 +38,15 @@ func shareIn(cell string) share {
 	case isFraction && !denominator.MatchString(whole):
 		return s
 	case isFraction:
-		votes, _ := chat.ParseWeight(ungrouped.Replace(whole)) // denominator has checked it
-		s.sign, s.whole = "/", int64(votes/chat.OneVote)
+		votes, _ := chat.ParseWeight(ungrouped.Replace(whole)) // cannot fail, because whole matches denominator
+		s.sign = "/"
+		s.whole = int64(votes / chat.OneVote)
 	case strings.HasSuffix(text, "%"):
-		s.sign, limit = "%", 100*chat.OneVote
+		s.sign = "%"
+		limit = 100 * chat.OneVote
 	case strings.HasSuffix(text, "‰"):
-		s.sign, limit = "‰", 1000*chat.OneVote
+		s.sign = "‰"
+		limit = 1000 * chat.OneVote
 	}
 	text = strings.TrimSpace(strings.TrimSuffix(text, s.sign))
 	for mark, notation := range notations {
@@ -50,8 +54,13 @@ func shareIn(cell string) share {
 		if parts == nil {
 			continue
 		}
-		w, err := chat.ParseWeight("0" + ungrouped.Replace(parts[1]) + "." + strings.TrimRight(parts[2], "0"))
-		if err == nil && w > 0 && w <= limit {
+		integer := "0" + ungrouped.Replace(parts[1])
+		decimals := strings.TrimRight(parts[2], "0")
+		w, err := chat.ParseWeight(integer + "." + decimals)
+		if err != nil {
+			continue
+		}
+		if w > 0 && w <= limit {
 			s.readings[mark] = w
 		}
 	}
@@ -71,7 +80,8 @@ func marksUsed(rows []row, column int) map[string]bool {
 	return used
 }
 
-// value returns the number of s. A number with two readings takes the only decimal mark in used; ok is false without one.
+// value returns the number that s stands for. If s has two readings, the decimal mark that the column uses decides.
+// ok is false if used has both marks or neither.
 func (s share) value(used map[string]bool) (w chat.Weight, ok bool) {
 	point, comma := s.readings["."], s.readings[","]
 	switch {
@@ -85,7 +95,8 @@ func (s share) value(used map[string]bool) (w chat.Weight, ok bool) {
 	return comma, true
 }
 
-// approximateValues returns the value of each row in a column, for finding sums. It is 0 for a cell without a valid weight.
+// approximateValues returns the value of each row in a column, for finding sums. The value is 0 for a cell without a
+// valid weight.
 func approximateValues(rows []row, column int) []chat.Weight {
 	const precision = 1000 // keeps the digits of small fractions
 	used := marksUsed(rows, column)
@@ -104,8 +115,8 @@ func approximateValues(rows []row, column int) []chat.Weight {
 	return values
 }
 
-// weightsOf returns the weight of each row, or zeros if the column is empty. Fractions are brought to their least common
-// denominator, so 125/1000 has the weight 125. decimalMark is "" unless the header implies one.
+// weightsOf returns the weight of each row, or zeros if the column is empty. Fractions are brought to their least
+// common denominator, so 125/1000 has the weight 125. decimalMark is "" unless the header implies one.
 func weightsOf(rows []row, column int, decimalMark string) ([]chat.Weight, error) {
 	weights := make([]chat.Weight, len(rows))
 	if !slices.ContainsFunc(rows, func(r row) bool { return r.cell(column) != "" }) {
@@ -113,7 +124,8 @@ func weightsOf(rows []row, column int, decimalMark string) ([]chat.Weight, error
 	}
 	used := marksUsed(rows, column)
 	used[decimalMark] = true
-	first, common := shareIn(rows[0].cell(column)), commonDenominator(rows, column)
+	first := shareIn(rows[0].cell(column))
+	common := commonDenominator(rows, column)
 	for i, r := range rows {
 		cell := r.cell(column)
 		s := shareIn(cell)
@@ -122,26 +134,27 @@ func weightsOf(rows []row, column int, decimalMark string) ([]chat.Weight, error
 		scaled.Div(scaled, big.NewInt(s.whole))
 		switch {
 		case len(s.readings) == 0:
-			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has %q instead of a number of votes.", r.number, cell).WithHint(
-				"Enter a number greater than 0, with at most six decimal places.")
+			return nil, chat.Errorf(chat.CodeInvalid, "Row %d has %q instead of a number of votes.", r.number, cell).
+				WithHint("Enter a number greater than 0, with at most six decimal places.")
 		case s.sign != first.sign:
 			return nil, chat.Errorf(chat.CodeInvalid,
-				"Rows %d and %d give their votes in different units.", rows[0].number, r.number).WithHint(
-				"Use the same unit in all rows: numbers, percentages or fractions.")
+				"Rows %d and %d give their votes in different units.", rows[0].number, r.number).
+				WithHint("Use the same unit in all rows: numbers, percentages or fractions.")
 		case !isClear:
 			return nil, chat.Errorf(chat.CodeInvalid,
-				"It is not clear whether %q in row %d uses a decimal separator or a "+
-					"thousands separator.", cell, r.number).WithHint("Write thousands as 1250, and decimals as 1.2500.")
+				"It is not clear whether %q in row %d uses a decimal separator or a thousands separator.",
+				cell, r.number).
+				WithHint("Write thousands as 1250, and decimals as 1.2500.")
 		case scaled.Cmp(big.NewInt(int64(chat.MaxWeight))) > 0:
-			return nil, chat.Errorf(chat.CodeInvalid,
-				"The common denominator of the fractions is too large.").WithHint(
-				"Write all fractions with the same denominator, such as 1000.")
+			return nil, chat.Errorf(chat.CodeInvalid, "The common denominator of the fractions is too large.").
+				WithHint("Write all fractions with the same denominator, such as 1000.")
 		}
 		weights[i] = chat.Weight(scaled.Int64())
 	}
 	return weights, nil
 }
 
+// commonDenominator returns the least common multiple of the denominators in a column.
 func commonDenominator(rows []row, column int) *big.Int {
 	common := big.NewInt(1)
 	for _, r := range rows {

@@ -20,12 +20,18 @@ var errUnreadableWorkbook = chat.Errorf(chat.CodeInvalid, "The workbook cannot b
 // textOfWorkbook returns the only sheet of a workbook that has content, with tabs between its cells.
 func textOfWorkbook(raw []byte) (text string, err error) {
 	defer func() {
-		if recover() != nil { // the library indexes its tables with numbers from the file
-			text, err = "", errUnreadableWorkbook
+		// A damaged file can make the library panic, because it uses numbers from the file as indexes.
+		if recover() != nil {
+			text = ""
+			err = errUnreadableWorkbook
 		}
 	}()
 	// With equal limits, the library keeps everything in memory, and writes no temporary file.
-	options := excelize.Options{RawCellValue: true, UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxUnpacked}
+	options := excelize.Options{
+		RawCellValue:      true,
+		UnzipSizeLimit:    maxUnpacked,
+		UnzipXMLSizeLimit: maxUnpacked,
+	}
 	book, err := excelize.OpenReader(bytes.NewReader(raw), options)
 	if err != nil {
 		return "", errUnreadableWorkbook.WithCause(err)
@@ -42,10 +48,12 @@ func textOfWorkbook(raw []byte) (text string, err error) {
 			return "", err
 		case strings.TrimSpace(content) == "":
 		case filledSheet != "":
-			return "", chat.Errorf(chat.CodeInvalid, "It is not clear whether the roll is in the sheet %q or %q.", filledSheet, sheet).
+			return "", chat.Errorf(chat.CodeInvalid,
+				"It is not clear whether the roll is in the sheet %q or %q.", filledSheet, sheet).
 				WithHint("Save the sheet with the voter roll as CSV, or paste its cells.")
 		default:
-			filledSheet, text = sheet, content
+			filledSheet = sheet
+			text = content
 		}
 	}
 	if len(book.GetSheetList()) == 0 {
@@ -54,6 +62,7 @@ func textOfWorkbook(raw []byte) (text string, err error) {
 	return text, nil
 }
 
+// textOfSheet returns a line for each row of a sheet, with tabs between the cells.
 func textOfSheet(book *excelize.File, sheet string) (string, error) {
 	rows, err := book.Rows(sheet)
 	if err != nil {
@@ -63,12 +72,13 @@ func textOfSheet(book *excelize.File, sheet string) (string, error) {
 	var text strings.Builder
 	for number := 1; rows.Next(); number++ {
 		cells, err := rows.Columns(excelize.Options{RawCellValue: true})
+		isOverLimit := number > maxRows || text.Len() > MaxBytes
 		switch {
 		case err != nil:
 			return "", errUnreadableWorkbook.WithCause(err)
 		case len(cells) > maxColumns:
 			return "", chat.Errorf(chat.CodeInvalid, "The table has more than %d columns.", maxColumns)
-		case len(cells) > 0 && (number > maxRows || text.Len() > MaxBytes):
+		case len(cells) > 0 && isOverLimit:
 			return "", errTooLong
 		case number > maxRows: // a formatted sheet can have a million empty rows
 			continue
@@ -89,15 +99,19 @@ func textOfSheet(book *excelize.File, sheet string) (string, error) {
 
 var storedDecimal = regexp.MustCompile(`^\d+(\.\d+)?[eE]-\d+$|^\d+\.\d+$`)
 
-// plainNumber rounds a stored number to the decimals of a weight, and writes it so that its point cannot be taken for a
-// separator of thousands. It returns any other cell unchanged.
+// plainNumber rounds a stored number to the decimals of a weight, and writes it so that its point cannot be taken for
+// a thousands separator. It returns any other cell unchanged.
 func plainNumber(cell string) string {
-	const decimals, groupSize = 6, 3
+	const (
+		decimals  = 6 // of a weight
+		groupSize = 3 // digits after a thousands separator
+	)
 	value, err := strconv.ParseFloat(cell, 64)
 	if err != nil || !storedDecimal.MatchString(cell) {
 		return cell
 	}
-	whole, fraction, _ := strings.Cut(strconv.FormatFloat(value, 'f', decimals, 64), ".")
+	rounded := strconv.FormatFloat(value, 'f', decimals, 64)
+	whole, fraction, _ := strings.Cut(rounded, ".")
 	fraction = strings.TrimRight(fraction, "0")
 	switch len(fraction) {
 	case 0:
