@@ -89,11 +89,11 @@ func (c *Cursor) isNew(m chat.Message) (bool, error) {
 	}
 	if m.Index == c.index && c.hash != "" && m.Hash != c.hash {
 		return false, chat.Errorf(chat.CodeInternal,
-			"This node has a different message order than the previous node: they differ at message "+
-				"%d or earlier.", m.Index).WithCause(ErrOver).
+			"This node has a different message order than the previous node: they differ at message %d or earlier.",
+			m.Index).WithCause(ErrOver).
 			WithHint(
-				"Output has stopped to avoid showing a wrong order. Keep the data directories of both nodes, compare " +
-					"them with `tertulia verify`, and report the problem.")
+				"Output has stopped to avoid showing a wrong order. Keep the data directories of both nodes, " +
+					"compare them with `tertulia verify`, and report the problem.")
 	}
 	if m.Index > c.index+1 {
 		return false, chat.Errorf(chat.CodeInternal,

@@ -51,7 +51,9 @@ func Packaged(system bool) Unit {
 //go:embed tertulia.service
 var unitText string
 
-var unit = template.Must(template.New(Name).Funcs(template.FuncMap{"quote": quote, "argument": argument}).Parse(unitText))
+var unit = template.Must(template.New(Name).
+	Funcs(template.FuncMap{"quote": quote, "argument": argument}).
+	Parse(unitText))
 
 // String returns the content of the unit file.
 func (u Unit) String() string {

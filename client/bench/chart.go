@@ -65,7 +65,8 @@ func (p *picture) text(x, y float64, class, text string) {
 
 // card draws the background and heading of a panel of the given height.
 func (p *picture) card(height float64, head, explanation string) {
-	p.add(`<rect class="card" x="%d" y="%.1f" width="%d" height="%.1f" rx="12"/>`, chartMargin, p.y, chartWidth-2*chartMargin, height)
+	p.add(`<rect class="card" x="%d" y="%.1f" width="%d" height="%.1f" rx="12"/>`,
+		chartMargin, p.y, chartWidth-2*chartMargin, height)
 	p.text(chartMargin+20, p.y+32, "head", head)
 	p.text(chartMargin+20, p.y+52, "muted small", explanation)
 }
@@ -143,7 +144,8 @@ func (p *picture) span(class string, s scale, y float64, times []time.Duration) 
 	median := s.x(Percentile(times, 50))
 	most := s.x(Percentile(times, 99))
 	worst := s.x(Percentile(times, 100))
-	p.add(`<g class="%s"><path class="mark" d="M%.1f %.1fH%.1fM%.1f %.1fv4"/><circle class="mark" cx="%.1f" cy="%.1f" r="2.5"/></g>`,
+	p.add(`<g class="%s"><path class="mark" d="M%.1f %.1fH%.1fM%.1f %.1fv4"/>`+
+		`<circle class="mark" cx="%.1f" cy="%.1f" r="2.5"/></g>`,
 		class, median, y, most, worst, y-2, median, y)
 }
 

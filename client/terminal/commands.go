@@ -81,7 +81,8 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 	case "/search":
 		if in.argument == "" {
 			return nil, chat.Errorf(chat.CodeInvalid, "/search needs the words to look for.").
-				WithHint("Filters work, too: from:NAME, has:file, has:picture, has:link, on:today, since:2026-03-01, until:yesterday")
+				WithHint("Filters work, too: " +
+					"from:NAME, has:file, has:picture, has:link, on:today, since:2026-03-01, until:yesterday")
 		}
 		return c.search(in.argument, room)
 	case "/who", "/members":

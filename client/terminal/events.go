@@ -31,8 +31,8 @@ func (p *Printer) attached(a client.Attached, index uint64) {
 	p.status(text)
 	if a.FinalIndex < index {
 		p.status(fmt.Sprintf(
-			"this node has %d of %d final messages; new messages will appear once it "+
-				"has caught up", a.FinalIndex, index))
+			"this node has %d of %d final messages; new messages will appear once it has caught up",
+			a.FinalIndex, index))
 	}
 }
 

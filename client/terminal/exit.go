@@ -50,7 +50,8 @@ func (s *session) tellUndelivered() {
 		alone := r.Online <= 1 && r.PhonesHere == 0
 		if hasReaders && alone && !slices.ContainsFunc(r.Mailboxes, takes) {
 			s.print.status(
-				"Nobody else has received your last message in " + r.Name + " yet. Leave the node running: it sends the message when somebody can be reached.")
+				"Nobody else has received your last message in " + r.Name + " yet. " +
+					"Leave the node running: it sends the message when somebody can be reached.")
 		}
 	}
 }
@@ -78,8 +79,8 @@ func (s *session) unfinished() error {
 	}
 	hint := "Check that the node and other members can be reached: tertulia status. Use --wait to wait longer."
 	if s.console != nil && !slices.ContainsFunc(commands, func(in input) bool { return in.command != "/get" }) {
-		hint = "Message numbers change when chat restarts. Find the file with /search NAME, and /get it again; the " +
-			"part already downloaded is kept."
+		hint = "Message numbers change when chat restarts. " +
+			"Find the file with /search NAME, and /get it again; the part already downloaded is kept."
 	}
 	if told, ok := errors.AsType[*chat.Error](s.unfinishedMessages()); ok {
 		undone, hint = append(undone, told.Message), cmp.Or(told.Hint, hint)
@@ -138,8 +139,8 @@ func (s *session) unsent(lines []input, refused string) error {
 		if s.cfg.UntilFinal {
 			goal = "final"
 		}
-		hint = "Do not send the messages again: they are saved on this computer, and are sent the next time you run " +
-			"`chat` with this node."
+		hint = "Do not send the messages again: " +
+			"they are saved on this computer, and are sent the next time you run `chat` with this node."
 	case s.cfg.UntilFinal:
 		goal = "final"
 		hint = "A message on the node becomes final when enough members can be reached; see: tertulia status. " + hint

@@ -111,7 +111,8 @@ func MemberWords(m chat.Member) string {
 	return text
 }
 
-// presenceWords says whether a person on a phone is here or away. It returns "" if the serving member does not report that.
+// presenceWords says whether a person on a phone is here or away. It returns "" if the serving member does not
+// report that.
 func presenceWords(p chat.Person) string {
 	switch {
 	case p.Here, p.Elsewhere:
@@ -158,7 +159,8 @@ func NewcomerLines(ns []chat.Newcomer) []NewcomerLine {
 func NewcomerWords(n chat.Newcomer) string {
 	text := fmt.Sprintf("%-16s %s", quoted(n.Name), Escape(n.NodeID))
 	if n.Phone {
-		text = fmt.Sprintf("%-16s %s, on a phone, through the computer of %s", quoted(n.Name), Escape(n.PeerID), Escape(n.InvitedBy))
+		text = fmt.Sprintf("%-16s %s, on a phone, through the computer of %s",
+			quoted(n.Name), Escape(n.PeerID), Escape(n.InvitedBy))
 	} else if n.InvitedBy != "" {
 		text += ", invited by " + Escape(n.InvitedBy)
 	}
@@ -289,7 +291,8 @@ func RoomLines(rs []chat.Room) []RoomLine {
 // RoomWords describes a room.
 func RoomWords(r chat.Room) string {
 	if r.State == chat.Archived {
-		return fmt.Sprintf("%-20s %s  archive, %s", Escape(r.Name), r.ID[:min(len(r.ID), 12)], count(r.Total, "message"))
+		return fmt.Sprintf("%-20s %s  archive, %s",
+			Escape(r.Name), r.ID[:min(len(r.ID), 12)], count(r.Total, "message"))
 	}
 	about := fmt.Sprintf("%-7s  %d of %d online", r.Order, r.Online, r.Members)
 	if r.Phones > 0 {

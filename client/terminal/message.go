@@ -104,7 +104,8 @@ func (p *Printer) warnOfName(m chat.Message) {
 	default:
 		return
 	}
-	p.status(fmt.Sprintf("%sthis %s is not the %s %s, or has a new computer. Compare the code: tertulia members verify %.12s %s",
+	p.status(fmt.Sprintf(
+		"%sthis %s is not the %s %s, or has a new computer. Compare the code: tertulia members verify %.12s %s",
 		before, m.Sender, m.Sender, known, m.RoomID, m.SenderID))
 }
 

@@ -16,7 +16,8 @@ const objectPause = time.Second
 
 var (
 	jsonString = regexp.MustCompile(`"(\\.|[^"\\])*("|$)`)
-	objectRest = regexp.MustCompile(`^\s*("[^"]*"\s*:|,\s*"|".*[,}]\s*$|[]}][]},\s]*$)`) // a field, a last value or closing brackets
+	// objectRest matches a field, a last value or closing brackets.
+	objectRest = regexp.MustCompile(`^\s*("[^"]*"\s*:|,\s*"|".*[,}]\s*$|[]}][]},\s]*$)`)
 	opening    = regexp.MustCompile(`^[{[][ \t]*$`)
 	array      = regexp.MustCompile(`^\[\s*\{\s*"`) // start of an array of objects
 	indented   = regexp.MustCompile(`^([\s"]|$)`)

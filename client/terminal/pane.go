@@ -178,7 +178,8 @@ func (p *pane) change(m chat.Message, known bool) {
 		p.screen.update(i.block)
 	}
 	for _, result := range p.items {
-		if m.Kind == chat.KindDeleted && result.Result != nil && result.ReplyTo == m.ReplyTo { // deleting a card also deletes its posted result
+		// Deleting a card also deletes its posted result.
+		if m.Kind == chat.KindDeleted && result.Result != nil && result.ReplyTo == m.ReplyTo {
 			result.Take(&m)
 			p.screen.update(result.block)
 		}

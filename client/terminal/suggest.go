@@ -94,11 +94,14 @@ func noCommand(in input) error {
 	i := slices.IndexFunc(commandHelp, isMeant)
 	switch {
 	case !strings.HasPrefix(in.command, "/"):
-		return chat.Errorf(chat.CodeInvalid, "The line looks like %s, but does not begin with a slash; it was not sent.", in.meant).
-			WithHint("Write %s at the very beginning of the line. To send it as a message, write /%s.", in.meant, in.meant)
+		return chat.Errorf(chat.CodeInvalid,
+			"The line looks like %s, but does not begin with a slash; it was not sent.", in.meant).
+			WithHint("Write %s at the very beginning of the line. To send it as a message, write /%s.",
+				in.meant, in.meant)
 	case i >= 0:
 		return err.WithHint(
-			"Did you mean %s (%s)? To start a message with a slash, type //.", commandHelp[i].usage, commandHelp[i].what)
+			"Did you mean %s (%s)? To start a message with a slash, type //.",
+			commandHelp[i].usage, commandHelp[i].what)
 	}
 	return err.WithHint("/help lists the commands. To start a message with a slash, type //.")
 }

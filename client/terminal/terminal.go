@@ -56,7 +56,8 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 		wait = noTimeout
 	}
 	room, err := AwaitRoom(ctx, c, cfg.Room, wait, func(room chat.Room) {
-		c.JoinUser(ctx, room.ID, cfg.Username) //nolint:errcheck // members read who asks; an older node cannot tell them
+		// This shows the members who is asking to join.
+		c.JoinUser(ctx, room.ID, cfg.Username) //nolint:errcheck // an older node cannot tell the members
 		if cfg.Console == nil {
 			return
 		}

@@ -34,7 +34,8 @@ func (t *transfers) awaitMailbox(ref, id string) string {
 	}
 	hasSpace := func(b chat.Mailbox) bool { return b.Full == "" }
 	for changes, open := t.node.Changes(ctx), true; open; _, open = <-changes {
-		page, _ := t.node.Page(ctx, chat.PageQuery{Room: ref, Around: id, Limit: 1}) // an error counts as not yet mailed
+		// An error counts as not yet mailed.
+		page, _ := t.node.Page(ctx, chat.PageQuery{Room: ref, Around: id, Limit: 1})
 		if slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.ID == id && m.Mailed }) {
 			return ""
 		}

@@ -12,7 +12,8 @@ func openDefault(_ context.Context, link string, _ func(string) (string, bool)) 
 	if err != nil {
 		return err
 	}
-	return windows.ShellExecute(0, nil, target, nil, nil, windows.SW_SHOWNORMAL) // like clicking a link; no command line is parsed
+	// Like clicking a link; no command line is parsed.
+	return windows.ShellExecute(0, nil, target, nil, nil, windows.SW_SHOWNORMAL)
 }
 
 // detached returns process attributes that keep Ctrl+C in the terminal from reaching the browser.

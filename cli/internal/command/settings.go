@@ -142,7 +142,8 @@ func checkPaths(flag *pflag.Flag, values []string) error {
 	_, isPath := flag.Value.(*pathValue)
 	for _, value := range values {
 		if (isPath || strings.HasPrefix(value, "@")) && strings.ContainsFunc(value, unicode.IsControl) {
-			return chat.Errorf(chat.CodeInvalid, "The path in the setting %s has a tab, a line break or another control character.", flag.Name).
+			return chat.Errorf(chat.CodeInvalid,
+				"The path in the setting %s has a tab, a line break or another control character.", flag.Name).
 				WithHint(backslashHint)
 		}
 	}

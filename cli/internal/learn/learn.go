@@ -40,7 +40,9 @@ func Command(env command.Env) *cobra.Command {
 			"The lab runs until you press Ctrl+C, and uses none of your data.\n" +
 			"With --json or --shiviz, the exit status is 1 if an invariant was violated. " +
 			"It is 2 if the scene cannot be played.",
-		Example: "  tertulia lab bully\n  tertulia lab lamport --json --break own-clock\n  tertulia lab ties --scene > mine.scene",
+		Example: "  tertulia lab bully\n" +
+			"  tertulia lab lamport --json --break own-clock\n" +
+			"  tertulia lab ties --scene > mine.scene",
 	}
 	set := cmd.Flags()
 	set.BoolVar(&f.list, "list", false, "list the lessons, and the rules that can be switched off")

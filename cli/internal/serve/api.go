@@ -101,8 +101,8 @@ func listen(flag, address string) (net.Listener, error) {
 		return nil, chat.Errorf(chat.CodeUnreachable,
 			"The node is not permitted to listen on %s.", address).WithCause(err).
 			WithHint(
-				"On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE, which the system service "+
-					"has. Or choose another address with %s.", flag)
+				"On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE, "+
+					"which the system service has. Or choose another address with %s.", flag)
 	}
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeUnreachable, "The node cannot listen on %s.", address).WithCause(err).

@@ -299,8 +299,8 @@ func relayWords(addrs []string) []string {
 		"Members use it with: --use-relay " + best}
 	if p2p.ReachOf(best) != p2p.ReachWorld {
 		words = append(words,
-			"This address only works on the local network. For members elsewhere, use this computer's public IP "+
-				"address instead.")
+			"This address only works on the local network. "+
+				"For members elsewhere, use this computer's public IP address instead.")
 	}
 	return words
 }
@@ -317,8 +317,8 @@ func mailboxWords(ready readyLine, data string) []string {
 		words[0] = "This node is a mailbox. Show its links: tertulia mailbox links" + data
 	}
 	words = append(words,
-		"To use the mailbox, paste the link under Conversation info, or run on the other computer: tertulia mailbox "+
-			"add LINK --room ROOM")
+		"To use the mailbox, paste the link under Conversation info, or run on the other computer: "+
+			"tertulia mailbox add LINK --room ROOM")
 	if !slices.ContainsFunc(ready.Addrs, func(a string) bool { return p2p.ReachOf(a) == p2p.ReachWorld }) {
 		words = append(words, "The mailbox has no public address yet, so members in other networks cannot reach it.")
 	}

@@ -68,9 +68,11 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "tertulia",
 		Short: "Group chat without a server",
-		Long: "Tertulia is a group chat without a server. Without a command, it opens the window and runs a node " +
-			"inside it.\nEvery flag can also be set as an environment variable (--node-id is TERTULIA_NODE_ID) or as " +
-			"a key in the\n--config file (node-id). Flags override the environment, which overrides the file.",
+		Long: "Tertulia is a group chat without a server. " +
+			"Without a command, it opens the window and runs a node inside it.\n" +
+			"Every flag can also be set as an environment variable (--node-id is TERTULIA_NODE_ID) " +
+			"or as a key in the\n" +
+			"--config file (node-id). Flags override the environment, which overrides the file.",
 		Args: linkOrNothing,
 	}
 	flags := cmd.Flags()
@@ -83,25 +85,27 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.IntVar(&f.priority, "priority", 0,
 		"priority in leader elections; the highest wins, and the highest node id breaks a tie")
 	flags.IntVar(&f.port, "port", 0, "TCP and QUIC port; 0 = reuse the port chosen at the first start")
-	flags.StringArrayVar(&f.listen, "listen", nil, "listen on this `MULTIADDR` instead of all interfaces; may be repeated")
+	flags.StringArrayVar(&f.listen, "listen", nil,
+		"listen on this `MULTIADDR` instead of all interfaces; may be repeated")
 	flags.StringVar(&f.dnsName, "dns-name", "",
-		"the DNS `NAME` of this computer, or NAME:PORT; included in links and invites, so that members can find the "+
-			"node after its IP address changes")
+		"the DNS `NAME` of this computer, or NAME:PORT; "+
+			"included in links and invites, so that members can find the node after its IP address changes")
 	flags.BoolVar(&f.bootstrap, "bootstrap", false,
 		"act as a bootstrap node and relay, and create the room \"lobby\" if it does not exist")
-	flags.BoolVar(&f.relay, "relay", false, "with --headless: only relay traffic between nodes that cannot connect directly; join no room")
+	flags.BoolVar(&f.relay, "relay", false,
+		"with --headless: only relay traffic between nodes that cannot connect directly; join no room")
 	flags.BoolVar(&f.mailbox, "mailbox", false,
 		"with --headless: store encrypted messages and files for offline members, and act as their relay; join no room")
 	flags.StringArrayVar(&f.useRelay, "use-relay", nil,
-		"be reachable through the relay at this `ADDR`, which the relay prints at startup; remembered until you pass "+
-			"an empty value; may be repeated")
+		"be reachable through the relay at this `ADDR`, which the relay prints at startup; "+
+			"remembered until you pass an empty value; may be repeated")
 	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport),
 		"ordering of the room \"lobby\" when it is created: lamport or leader")
 	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second,
 		"how long a member must be continuously online before it can become a voter in rooms with leader ordering")
 	command.DurationFlag(cmd, &f.hold, "leader-hold", 10*time.Second,
-		"how long a member with higher priority must be online before it replaces the leader; doubles if that member "+
-			"keeps disconnecting")
+		"how long a member with higher priority must be online before it replaces the leader; "+
+			"doubles if that member keeps disconnecting")
 	flags.StringArrayVar(&f.join, "join", nil,
 		"join a room with this `INVITE`, or read the invite from @FILE; may be repeated")
 	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
@@ -263,8 +267,11 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 	}
 	dir, err := filepath.Abs(f.data)
 	if err != nil {
-		return node.Config{}, &chat.Error{Code: chat.CodeInvalid, Message: "--data is not a valid " +
-			"directory path.", Err: err}
+		return node.Config{}, &chat.Error{
+			Code:    chat.CodeInvalid,
+			Message: "--data is not a valid directory path.",
+			Err:     err,
+		}
 	}
 	access, err := env.Access(f.phrase)
 	if err != nil {

@@ -22,8 +22,9 @@ func openCommand(env command.Env, f *nodeFlags) *cobra.Command {
 		Short: "Open your conversations in this computer's browser, starting a node if needed",
 		Long: "Open your conversations in the default browser, or in the browser set in BROWSER. " +
 			"The address works for one browser only.\n" +
-			"If no node is running on the data directory, this command runs a node until you press Ctrl+C, with the " +
-			"settings\nfrom the environment and --config.",
+			"If no node is running on the data directory, this command runs a node until you press Ctrl+C, " +
+			"with the settings\n" +
+			"from the environment and --config.",
 	}
 	command.NodeFlags(cmd, &data, &json)
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {

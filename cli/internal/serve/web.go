@@ -35,7 +35,9 @@ func (f *webFlags) add(cmd *cobra.Command) {
 	command.PathFlag(cmd, &f.cert, "web-cert", "",
 		"serve the page over HTTPS, with the certificate in this PEM `FILE`; it is read again when it changes")
 	command.PathFlag(cmd, &f.key, "web-key", "", "read the private key for --web-cert from this PEM `FILE`")
-	cmd.Flags().StringVar(&f.domain, "domain", "", "serve the page at https://`NAME` on port 443, with a certificate that is obtained and renewed automatically; accepts the terms of the certificate authority")
+	cmd.Flags().StringVar(&f.domain, "domain", "",
+		"serve the page at https://`NAME` on port 443, with a certificate that is obtained and renewed automatically; "+
+			"accepts the terms of the certificate authority")
 	cmd.Flags().StringVar(&f.acmeURL, "acme-url", "",
 		"get the certificate for --domain from the ACME directory at this `URL`; empty = Let's Encrypt")
 	command.PathFlag(cmd, &f.acmeRoot, "acme-root", "",

@@ -106,8 +106,8 @@ func (d Desktop) mayOpenWindow() error {
 	if d.OpenWindow == nil {
 		return chat.Errorf(chat.CodeLater, "This build of Tertulia has no desktop window.").
 			WithHint(
-				"Use Tertulia in your browser with `tertulia open`. Or start a node with --headless, and chat with " +
-					"`tertulia chat`. For the window, install the desktop package.")
+				"Use Tertulia in your browser with `tertulia open`. Or start a node with --headless, " +
+					"and chat with `tertulia chat`. For the window, install the desktop package.")
 	}
 	if runtime.GOOS == "windows" || runtime.GOOS == "darwin" || os.Getenv("DISPLAY") != "" {
 		return nil
@@ -250,7 +250,8 @@ func restart() error {
 	if err != nil {
 		return err
 	}
-	args := slices.DeleteFunc(slices.Clone(os.Args), func(arg string) bool { return arg == "--tray" }) // the user expects the window to appear
+	// The user expects the window to appear.
+	args := slices.DeleteFunc(slices.Clone(os.Args), func(arg string) bool { return arg == "--tray" })
 	if runtime.GOOS == "windows" {
 		return exec.Command(own, args[1:]...).Start()
 	}

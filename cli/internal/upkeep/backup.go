@@ -181,11 +181,11 @@ start a node with the old data directory again.`,
 			return command.InFile(err)
 		}
 		fmt.Fprintf(env.Out,
-			"Restored the data to %s. Start Tertulia with this directory, and never use the original data "+
-				"directory again.\n", dir)
+			"Restored the data to %s. "+
+				"Start Tertulia with this directory, and never use the original data directory again.\n", dir)
 		env.Tell(
-			"Members who were removed after the backup still count as members here, until this node syncs with an "+
-				"up-to-date member.",
+			"Members who were removed after the backup still count as members here, "+
+				"until this node syncs with an up-to-date member.",
 			"Ask for a new invite to each group that you joined or created after the backup. "+
 				"Notes that you started after the backup are not restored.")
 		if place, err := datakey.Where(dir); err == nil && place == datakey.Passphrase {

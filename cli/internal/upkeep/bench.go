@@ -32,9 +32,10 @@ func benchCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "bench",
 		Short: "Measure the performance of a room under load",
-		Long: "Measure the performance of a room under load. This command starts isolated test nodes on this " +
-			"computer, and has\nclients send messages to them. It measures when each message is stored on its own " +
-			"node, has reached all other nodes,\n" +
+		Long: "Measure the performance of a room under load. " +
+			"This command starts isolated test nodes on this computer, and has\n" +
+			"clients send messages to them. " +
+			"It measures when each message is stored on its own node, has reached all other nodes,\n" +
 			"and is final on all nodes. Then it kills the leader while the clients are sending. " +
 			"Your own conversations are not affected.",
 	}
@@ -112,7 +113,8 @@ func runBench(ctx context.Context, env command.Env, f benchFlags) error {
 	}
 	about := fmt.Sprintf("%s in one room on this computer (%s/%s, %s). Each client writes %s.",
 		command.Count(f.Nodes, "node"),
-		runtime.GOOS, runtime.GOARCH, command.Count(runtime.NumCPU(), "processor"), command.Count(f.Messages, "message"))
+		runtime.GOOS, runtime.GOARCH, command.Count(runtime.NumCPU(), "processor"),
+		command.Count(f.Messages, "message"))
 	if !f.json {
 		fmt.Fprintf(env.Out, "%s\nTimes are in milliseconds, from the moment when a client begins to send.\n\n%s\n",
 			about, bench.Head)
@@ -178,8 +180,8 @@ func conclude(env command.Env, results []bench.Result, f benchFlags) error {
 		return chat.Errorf(chat.CodeInternal,
 			"Of %s, %d were lost, %d were duplicated and %d had different positions on different nodes. "+
 				"In %d of %d measurements, the nodes did not end with the same order.",
-			command.Count(sum.Messages, "message"), sum.Lost, sum.Repeated, sum.Misplaced, differ, len(results)).WithHint(
-			"This is a bug. Please report it.")
+			command.Count(sum.Messages, "message"), sum.Lost, sum.Repeated, sum.Misplaced, differ, len(results)).
+			WithHint("This is a bug. Please report it.")
 	}
 	if !f.json {
 		fmt.Fprintf(env.Out, "\nAll %s became final at every node, once each and in the same order.\n",

@@ -384,7 +384,8 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
 		x.problem("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
-			"Check that the other nodes are running, and that this computer is online. "+words.Elsewhere(s.Internet)+" "+firewall)
+			"Check that the other nodes are running, and that this computer is online. "+
+				words.Elsewhere(s.Internet)+" "+firewall)
 	default:
 		x.pass("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {
@@ -432,7 +433,7 @@ func writeBundle(env command.Env, name string, x *examination) error {
 		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Err: err}
 	}
 	fmt.Fprintf(env.Err,
-		"Wrote %s. The report contains no names, message texts, addresses or secrets, so you can attach it when you "+
-			"ask for help.\n", name)
+		"Wrote %s. The report contains no names, message texts, addresses or secrets, "+
+			"so you can attach it when you ask for help.\n", name)
 	return nil
 }

@@ -25,7 +25,7 @@ func doctorAccess(ctx context.Context, env command.Env, data, file string, json 
 	needsPassphrase := place == datakey.Passphrase && file == ""
 	if needsPassphrase && !json && command.IsTerminal(env.In) {
 		access.Passphrase, _ = env.ReadPassphrase(ctx,
-			"Passphrase to unlock the data (press Enter to skip the data check): ") // on error, the check is reported as skipped
+			"Passphrase to unlock the data (press Enter to skip the data check): ") // an error skips the check
 	}
 	return access, err
 }
@@ -44,10 +44,10 @@ func (x *examination) examineOwner(dir string) bool {
 			Check:  "data",
 			advice: true,
 			Message: fmt.Sprintf(
-				"The file system of %s does not support permissions, so other users of this computer can access "+
-					"the directory.", dir),
-			Hint: "Set a passphrase so that other users cannot read the data: tertulia " +
-				"passphrase --data " + client.ShellWord(dir),
+				"The file system of %s does not support permissions, "+
+					"so other users of this computer can access the directory.", dir),
+			Hint: "Set a passphrase so that other users cannot read the data: " +
+				"tertulia passphrase --data " + client.ShellWord(dir),
 		})
 	case open:
 		x.problem("data", fmt.Sprintf("Other users of this computer can access %s.", dir),
@@ -68,7 +68,8 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 	case ofKey && x.key == datakey.Passphrase && access.Passphrase == "":
 		x.skipped("The data was not checked for damage, because the check needs the passphrase.",
 			"Specify a file that contains the passphrase with --passphrase-file FILE.")
-	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir): // the running node could open the keyring
+	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir):
+		// The running node could open the keyring.
 		x.skipped("The data was not checked for damage, because the keyring that holds its key cannot be opened here.",
 			"Run this command with the desktop build of Tertulia, in the desktop session where the node runs.")
 	case ofKey:
@@ -77,7 +78,8 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 		return
 	case err != nil:
 		x.failed("data", err)
-	case slices.ContainsFunc(x.findings, func(f finding) bool { return f.Check == "data" }): // examineOwner has reported loose permissions
+	case slices.ContainsFunc(x.findings, func(f finding) bool { return f.Check == "data" }):
+		// examineOwner has reported loose permissions.
 	case x.key == "" && !storage.Exists(dir):
 		x.pass("data", "%s, not accessible to other users; there is no database yet", dir)
 	default:

@@ -114,8 +114,8 @@ func warningsAbout(m *minutes.Minutes) (warnings []string) {
 	}
 	if len(names) > 0 && m.Opening.Stretch.Version < 4 {
 		warnings = append(warnings,
-			"The attendance list is incomplete. It omits these people, who were present "+
-				"for a vote: "+strings.Join(names, ", ")+".")
+			"The attendance list is incomplete. "+
+				"It omits these people, who were present for a vote: "+strings.Join(names, ", ")+".")
 	}
 	if m.Uncounted > 0 {
 		warnings = append(warnings,

@@ -64,8 +64,8 @@ func serviceCommand(env command.Env) *cobra.Command {
 	install := add("install", "Install the systemd unit, and start the node now and whenever the computer starts",
 		func(ctx context.Context, s service) error { return s.install(ctx) })
 	command.PathFlag(install, &f.data, "data", "",
-		"store all data in this `DIR`; empty = "+systemd.StateDirectory+", or the user's default data directory for "+
-			"a user service")
+		"store all data in this `DIR`; empty = "+systemd.StateDirectory+
+			", or the user's default data directory for a user service")
 	command.PathFlag(install, &f.config, "config", "", "make the node read its settings from this TOML `FILE`")
 	command.PathFlag(install, &f.phrase, "passphrase-file", "",
 		"make the node unlock its data with the passphrase in this `FILE`")
@@ -224,8 +224,8 @@ func (s service) unit() (systemd.Unit, error) {
 			return u, chat.Errorf(chat.CodeInvalid,
 				"%s must belong to a user other than root, because the service runs as that user.", s.data).
 				WithHint(
-					"Change the owner (chown -R USER %s), or move the directory to %s and "+
-						"omit --data.", s.data, systemd.StateDirectory)
+					"Change the owner (chown -R USER %s), or move the directory to %s and omit --data.",
+					s.data, systemd.StateDirectory)
 		} else {
 			u.Data = s.data
 		}

@@ -107,7 +107,8 @@ func verify(ctx context.Context, env command.Env, path string, rooms []*node.Sav
 			sound = false
 			fmt.Fprintf(env.Out,
 				"  From message %d on, another member has the messages in a different order. "+
-					"To see the difference, get an\n  export from that member, then run: %s\n", r.Differs, env.Adapt("tertulia verify "+path+" OTHER"))
+					"To see the difference, get an\n"+
+					"  export from that member, then run: %s\n", r.Differs, env.Adapt("tertulia verify "+path+" OTHER"))
 		}
 	}
 	if !sound {

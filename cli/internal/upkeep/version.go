@@ -23,9 +23,10 @@ func versionCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Print version, commit and build kind, or check a download",
-		Long: "Prints version, commit and build kind. Tertulia never updates itself, and never checks for new " +
-			"versions.\nWith --check, it verifies that a file belongs to a signed release. " +
-			"SHA256SUMS and SHA256SUMS.minisig\nmust be in the same folder as the file.",
+		Long: "Prints version, commit and build kind. " +
+			"Tertulia never updates itself, and never checks for new versions.\n" +
+			"With --check, it verifies that a file belongs to a signed release. SHA256SUMS and SHA256SUMS.minisig\n" +
+			"must be in the same folder as the file.",
 	}
 	cmd.Flags().BoolVar(&json, "json", false, "print the result as JSON")
 	command.PathFlag(cmd, &check, "check", "",
@@ -74,8 +75,8 @@ func checkDownload(env command.Env, file, key string, json bool) error {
 		return chat.Errorf(chat.CodeForbidden,
 			"%s does not match any file of %s: it is incomplete, modified, or from another version.", file, sums.Title).
 			WithHint(
-				"Do not use this file. Download it again, together with the %s and %s of the "+
-					"same version.", release.SumsFile, release.SignatureFile)
+				"Do not use this file. Download it again, together with the %s and %s of the same version.",
+				release.SumsFile, release.SignatureFile)
 	}
 	if err != nil {
 		return &chat.Error{
@@ -113,7 +114,8 @@ func openSums(dir, key string) (release.Sums, error) {
 	if err != nil {
 		return release.Sums{}, err
 	}
-	const distrust = "Do not use these files. Download them again; if that does not help, tell the people that you got them from."
+	const distrust = "Do not use these files. " +
+		"Download them again; if that does not help, tell the people that you got them from."
 	sums, err := release.Open(public, text, signature)
 	switch name := filepath.Join(dir, release.SumsFile); {
 	case errors.Is(err, release.ErrKey):
@@ -146,7 +148,8 @@ func releaseKey(given string) (string, error) {
 func readBeside(dir, name string) ([]byte, error) {
 	f, err := command.OpenFile(filepath.Join(dir, name))
 	if e, ok := errors.AsType[*chat.Error](err); ok && e.Code == chat.CodeNotFound {
-		return nil, e.WithHint("Download %s and %s into the same folder as the file.", release.SumsFile, release.SignatureFile)
+		return nil, e.WithHint("Download %s and %s into the same folder as the file.",
+			release.SumsFile, release.SignatureFile)
 	}
 	if err != nil {
 		return nil, err

@@ -33,8 +33,8 @@ func chatCommand(env command.Env) *cobra.Command {
 	cmd.Flags().BoolVar(&cfg.Bot, "bot", false, "mark the sender as a bot, which others see next to the name")
 	cmd.Flags().BoolVar(&cfg.Quiet, "quiet", false, "print only errors, for example in a cron job")
 	command.DurationFlag(cmd, &cfg.Wait, "wait", defaultWait,
-		"`TIME` to wait before exiting for unfinished commands and messages, except active file transfers; in "+
-			"scripts, also the time to wait for a room to be joined")
+		"`TIME` to wait before exiting for unfinished commands and messages, except active file transfers; "+
+			"in scripts, also the time to wait for a room to be joined")
 	cmd.Flags().StringVar(&until, "until", "sent",
 		"the state that every message must reach before the command exits: sent or final")
 	cmd.Flags().BoolVar(&cfg.Follow, "follow", false, "keep printing new messages after stdin ends")

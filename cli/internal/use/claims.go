@@ -23,7 +23,8 @@ func claimCommands(env command.Env) []*cobra.Command {
 			}),
 		claimCommand(env, "deny ROOM NAME", "Refuse requests from new browsers to continue as a phone user",
 			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
-				return "Refused all requests from new browsers to continue as " + args[0] + ".", c.RefuseClaim(ctx, room, args[0])
+				return "Refused all requests from new browsers to continue as " + args[0] + ".",
+					c.RefuseClaim(ctx, room, args[0])
 			}),
 		claimCommand(env, "sign-out ROOM NAME [NUMBER]",
 			"Sign out a person's lost phone without removing the person; NUMBER confirms their new browser", signOut),
@@ -37,8 +38,9 @@ func claimCommands(env command.Env) []*cobra.Command {
 }
 
 func continuesAs(name string) string {
-	return "The new browser now continues as " + name + ". If all computers that this person has connected through " +
-		"are offline, the browser has to wait for their key."
+	return "The new browser now continues as " + name + ". " +
+		"If all computers that this person has connected through are offline, " +
+		"the browser has to wait for their key."
 }
 
 func signOut(ctx context.Context, c *client.Client, room string, args []string) (done string, err error) {
@@ -48,9 +50,10 @@ func signOut(ctx context.Context, c *client.Client, room string, args []string) 
 		return done, c.SignOut(ctx, room, name, args[1])
 	}
 	const (
-		howToReturn = "To sign in again, they enter their name in a new browser and choose “That is me”, and an " +
-			"administrator confirms the request."
-		finderRisk = "Whoever has the lost phone can still join under another name, unless newcomers need approval or you revoke the code."
+		howToReturn = "To sign in again, they enter their name in a new browser and choose “That is me”, " +
+			"and an administrator confirms the request."
+		finderRisk = "Whoever has the lost phone can still join under another name, " +
+			"unless newcomers need approval or you revoke the code."
 	)
 	done = fmt.Sprintf("The browsers of %s are signed out. %s %s", name, howToReturn, finderRisk)
 	return done, c.SignOut(ctx, room, name, "")

@@ -21,7 +21,8 @@ A phone shows the message only while the timer runs; you are warned if its user 
 Members and mailboxes keep an encrypted copy for offline computers for %s. A computer
 that is switched off or disconnected erases that copy later.
 Polls, other cards and minutes do not disappear. Tertulia cannot erase copies, forwarded
-messages, screenshots, backups, exports, or anything that a modified program keeps.`, jsonline.TimerWords(chat.DeliveryLimit))
+messages, screenshots, backups, exports, or anything that a modified program keeps.`,
+	jsonline.TimerWords(chat.DeliveryLimit))
 
 func roomDisappearCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
@@ -68,7 +69,8 @@ Only an administrator, or either person in a direct conversation, can change it.
 			terminal.Escape(room.Name), jsonline.TimerWords(room.Timer), timerLimits)
 		if len(ignoring) > 0 {
 			outdated := terminal.Escape(strings.Join(ignoring, ", "))
-			fmt.Fprintf(env.Out, "These members have an older version, which keeps some or all of the messages: %s.\n", outdated)
+			fmt.Fprintf(env.Out, "These members have an older version, which keeps some or all of the messages: %s.\n",
+				outdated)
 		}
 		return nil
 	})

@@ -33,12 +33,12 @@ func attachLinkCommand(env command.Env) *cobra.Command {
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&o.Username, "username", "",
-		"the `NAME` of the person who will use the link; empty = the name chosen in the window, or else "+
-			"your login name")
+		"the `NAME` of the person who will use the link; "+
+			"empty = the name chosen in the window, or else your login name")
 	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` until the link expires, such as 24h or 30d; 0 = never")
 	cmd.Flags().BoolVar(&o.Owner, "owner", false,
-		"give the link the same rights as this computer, for your own device; without --expires, the link is valid "+
-			"until revoked")
+		"give the link the same rights as this computer, for your own device; "+
+			"without --expires, the link is valid until revoked")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
 		if o.Username == "" {
 			view, err := c.View(ctx)
@@ -118,8 +118,8 @@ func webhookCommand(env command.Env) *cobra.Command {
 			env.Tell("The address is shown only once. Try it: curl -d 'It works.' "+url, "")
 		} else {
 			env.Tell(
-				"The address is shown only once. It only works if the node listens on a port: start the "+
-					"node with --api "+hookPort+".",
+				"The address is shown only once. "+
+					"It only works if the node listens on a port: start the node with --api "+hookPort+".",
 				"Until then, curl can post through the socket: curl --unix-socket '"+socket+"' -d 'It works.' "+url)
 		}
 		return nil

@@ -126,10 +126,11 @@ func askOrder(ctx context.Context, env command.Env, d *chatexport.DateAmbiguity)
 
 func tellDoubt(env command.Env, d *chatexport.DateAmbiguity, room chat.Room) {
 	taken, other := d.Readings[0], d.Readings[1]
-	env.Tell(fmt.Sprintf("The dates are ambiguous: they do not show the order of day, month and year. %s was read as %s.", d.Written, taken.Day.Format(importedDay)),
+	env.Tell(fmt.Sprintf("The dates are ambiguous: they do not show the order of day, month and year. "+
+		"%s was read as %s.", d.Written, taken.Day.Format(importedDay)),
 		fmt.Sprintf(
-			"If the correct date is %s, import again with --date-order %s, and delete this archive: tertulia "+
-				"rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))
+			"If the correct date is %s, import again with --date-order %s, and delete this archive: "+
+				"tertulia rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))
 }
 
 // printImport prints the imported archives, and notes anything that was skipped or adjusted.
@@ -145,8 +146,9 @@ func printImport(env command.Env, json bool, report chatexport.Report) error {
 			env.Tell(fmt.Sprintf("The archive %s already contains everything in this export.", a.Room.Name), "")
 		} else if a.Added > a.Room.Total && !json {
 			env.Tell(fmt.Sprintf(
-				"Read %d messages. The archive shows %d, because edits, reactions and similar entries are not "+
-					"counted separately.", a.Added, a.Room.Total), "")
+				"Read %d messages. "+
+					"The archive shows %d, because edits, reactions and similar entries are not counted separately.",
+				a.Added, a.Room.Total), "")
 		} else if a.Added < a.Room.Total && !json {
 			added := command.Count(int(a.Added), "message")
 			env.Tell(fmt.Sprintf("Added %s to the archive %s.", added, a.Room.Name), "")
@@ -167,7 +169,8 @@ func printImport(env command.Env, json bool, report chatexport.Report) error {
 	}
 	if report.Pasted > 0 {
 		pasted := command.Count(report.Pasted, "line")
-		env.Tell(fmt.Sprintf("Found %s with a date in what looks like pasted text or an agenda. Each is kept as a part of the message before it.", pasted), "")
+		env.Tell(fmt.Sprintf("Found %s with a date in what looks like pasted text or an agenda. "+
+			"Each is kept as a part of the message before it.", pasted), "")
 	}
 	return printRooms(env, json, rooms...)
 }

@@ -32,7 +32,8 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 		if err != nil && was.Admin {
 			return err
 		}
-		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err) // never prompt in scripts, which expect success
+		// Never prompt in scripts, which expect success.
+		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err)
 		lastAdmin := was.Admin && chat.IsLastAdmin(members)
 		servesPhones := roomtext.MayWrite(&was) && roster.ServesPhones(&was, members)
 		if servesPhones {
@@ -75,8 +76,8 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 // prompt follows, so it also suggests promoting someone first.
 func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 	warning := fmt.Sprintf(
-		"You are the only administrator of %s. Without you, nobody can rename the room, remove members or close the "+
-			"votes that you leave open, and no more group decisions are possible. "+
+		"You are the only administrator of %s. Without you, nobody can rename the room, "+
+			"remove members or close the votes that you leave open, and no more group decisions are possible. "+
 			"You will not be an administrator again if you rejoin.", room.Name)
 	if slices.Contains(room.Rules, chat.RuleAsk) {
 		warning += " Newcomers will no longer need approval: anybody with an invite can join."

@@ -294,8 +294,8 @@ the new address when they connect to that member.`,
 	cmd.Flags().BoolVar(&settle, "settle", false,
 		"also let the mailbox settle the order of messages; see tertulia mailbox settle --help")
 	cmd.Flags().BoolVar(&lost, "lost", false,
-		"add a mailbox again that has lost the room, for example after a restore from an older backup; runs remove "+
-			"--lost first")
+		"add a mailbox again that has lost the room, for example after a restore from an older backup; "+
+			"runs remove --lost first")
 	flags.add(cmd)
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, args []string) error {
 		link, err := readMailboxLink(ctx, env, args[0])

@@ -363,7 +363,8 @@ func dropCommand(env command.Env) *cobra.Command {
 		Use:   "drop ROOM",
 		Short: "On a mailbox: delete all stored data of a room",
 		Long: "Deletes all stored data of a room from this mailbox. " +
-			"Messages and files that no other member has downloaded yet\nremain only on their authors' computers.",
+			"Messages and files that no other member has downloaded yet\n" +
+			"remain only on their authors' computers.",
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&sure, "yes", false,
@@ -374,11 +375,11 @@ func dropCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		if !sure {
-			cost := "Messages and files that no member has downloaded yet would remain only on their " +
-				"authors' computers."
+			cost := "Messages and files that no member has downloaded yet " +
+				"would remain only on their authors' computers."
 			if room.Votes {
-				cost += " This mailbox settles the order, so no message would become final until an administrator " +
-					"removes the mailbox from the room."
+				cost += " This mailbox settles the order, " +
+					"so no message would become final until an administrator removes the mailbox from the room."
 			}
 			return chat.Errorf(chat.CodeInvalid, "This would delete %s from the mailbox. %s", keptName(room), cost).
 				WithHint("To confirm: tertulia mailbox drop %.12s --yes", room.ID)
@@ -388,8 +389,8 @@ func dropCommand(env command.Env) *cobra.Command {
 		}
 		if room.Votes {
 			env.Tell(
-				"This mailbox settled the order of the room. Ask an administrator of the room to remove the mailbox "+
-					"with --lost.", "")
+				"This mailbox settled the order of the room. "+
+					"Ask an administrator of the room to remove the mailbox with --lost.", "")
 		}
 		result := map[string]string{"dropped": room.ID}
 		return printResult(env, flags.json, result, "%s has been deleted from this mailbox.", keptName(room))

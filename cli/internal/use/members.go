@@ -206,7 +206,8 @@ func requestsCommand(env command.Env) *cobra.Command {
 			return chat.Errorf(chat.CodeForbidden, "Only administrators of %s can see requests to join.", room.Name).
 				WithHint("To see who the administrators are: tertulia members %.12s", room.ID)
 		}
-		return printAll(env, flags.json, append(room.Newcomers, room.Refused...), terminal.NewcomerWords, terminal.NewcomerLines)
+		return printAll(env, flags.json, append(room.Newcomers, room.Refused...),
+			terminal.NewcomerWords, terminal.NewcomerLines)
 	})
 	return cmd
 }

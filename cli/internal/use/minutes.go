@@ -94,7 +94,8 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 	cmd.Flags().StringVar(&spec.First, "first", "",
 		"the `ID` of the first message that the minutes cover; empty = the start of the last meeting, or else of today")
 	cmd.Flags().StringVar(&spec.Last, "last", "",
-		"the `ID` of the last message that the minutes cover; empty = the end of the meeting, or the newest final message")
+		"the `ID` of the last message that the minutes cover; "+
+			"empty = the end of the meeting, or the newest final message")
 	cmd.Flags().StringVar(&spec.Language, "language", "en", "the `LANGUAGE` of the minutes: en or pt-BR")
 	cmd.Flags().StringVar(&spec.Place, "place", "", "the `PLACE` of the meeting")
 	cmd.Flags().StringVar(&spec.ChairName, "chair", "", "the `NAME` of the person who chaired the meeting")
@@ -120,7 +121,8 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, minutesLine{ID: sent.ID})
 		}
 		fmt.Fprintln(env.Out, sent.ID)
-		open, _ := c.Cards(ctx, chat.CardQuery{Room: room, Open: true}) // the minutes exist, so an error only costs the warning
+		// The minutes exist, so an error only costs the warning.
+		open, _ := c.Cards(ctx, chat.CardQuery{Room: room, Open: true})
 		if warning := cardview.OpenVoteWarning(open, locale.English); warning != "" {
 			env.Tell(warning, openVoteHint(open))
 		}
@@ -177,7 +179,8 @@ func minutesSignCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// ownDigits returns the digits that minutes print for the key of a person who writes on this node, or "" if they are not known.
+// ownDigits returns the digits that minutes print for the key of a person who writes on this node, or "" if they are
+// not known.
 func ownDigits(ctx context.Context, c *client.Client, room, name string) string {
 	members, _ := c.Members(ctx, room) // the minutes are signed, whether or not this fails
 	for _, m := range members {

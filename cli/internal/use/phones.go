@@ -48,8 +48,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 	cmd.Flags().BoolVar(&o.Projector, "projector", false,
 		"create an address for a projector, which shows the join code, the open poll, the speakers and the questions")
 	command.PathFlag(cmd, &folder, "installers", "",
-		"offer the installers in this `DIR` on the web page; empty = stop offering them; without a room, no "+
-			"address is created")
+		"offer the installers in this `DIR` on the web page; empty = stop offering them; "+
+			"without a room, no address is created")
 	var named bool // a room was given on the command line, not by the environment
 	takeRoom := cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
@@ -62,7 +62,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 				WithHint("Omit either the room or --mine.")
 		}
 		if o.Mine && o.Projector {
-			return chat.Errorf(chat.CodeInvalid, "--projector shows one room, and --mine opens all your conversations.").
+			return chat.Errorf(chat.CodeInvalid,
+				"--projector shows one room, and --mine opens all your conversations.").
 				WithHint("Omit one of these flags.")
 		}
 		hasAddressOptions := o.Mine || o.Projector || flags.given("expires")
@@ -186,8 +187,8 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	}
 	if a.Expires.IsZero() && !a.Mine && !a.Projector {
 		env.Tell(
-			"A room setting controls whether phones keep working while this computer is off; see: tertulia rooms "+
-				"phones --help", "")
+			"A room setting controls whether phones keep working while this computer is off; "+
+				"see: tertulia rooms phones --help", "")
 	}
 	return nil
 }
@@ -221,16 +222,18 @@ func phonesListCommand(env command.Env) *cobra.Command {
 }
 
 func phonesRevokeCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{Use: "revoke ID", Short: "Revoke an address for phones, and disconnect the " +
-		"browsers that use it"}
+	cmd := &cobra.Command{
+		Use:   "revoke ID",
+		Short: "Revoke an address for phones, and disconnect the browsers that use it",
+	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		if err := c.RevokePhones(ctx, args[0]); err != nil || flags.json {
 			return err
 		}
 		env.Tell(
-			"The code has been revoked on this node. Other members' computers that serve this code accept it until "+
-				"the revocation reaches them.", "")
+			"The code has been revoked on this node. "+
+				"Other members' computers that serve this code accept it until the revocation reaches them.", "")
 		return nil
 	})
 	return cmd

@@ -32,8 +32,10 @@ func devicesCommand(env command.Env) *cobra.Command {
 
 func deviceLinkCommand(env command.Env) *cobra.Command {
 	var username string
-	cmd := &cobra.Command{Use: "link", Short: "Print a code for linking a new device, which gets your rooms and uses " +
-		"your identity"}
+	cmd := &cobra.Command{
+		Use:   "link",
+		Short: "Print a code for linking a new device, which gets your rooms and uses your identity",
+	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&username, "username", "", "your `NAME`, if several people use this node")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
@@ -72,8 +74,8 @@ func deviceJoinCommand(env command.Env) *cobra.Command {
 		view, err := c.View(ctx)
 		if err == nil {
 			env.Tell(
-				"This device is now linked to "+terminal.Escape(view.Username)+". Keep both devices running until "+
-					"the rooms have synced.", "")
+				"This device is now linked to "+terminal.Escape(view.Username)+". "+
+					"Keep both devices running until the rooms have synced.", "")
 		}
 		return err
 	})
@@ -83,15 +85,15 @@ func deviceJoinCommand(env command.Env) *cobra.Command {
 func deviceRemoveCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "remove DEVICE",
-		Short: "Remove one of your other devices from your rooms; first download any large files that only " +
-			"that device has",
+		Short: "Remove one of your other devices from your rooms; " +
+			"first download any large files that only that device has",
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		err := c.RemoveDevice(ctx, args[0])
 		if err == nil {
-			env.Tell(terminal.Escape(args[0])+" has been removed from your rooms. The device keeps the data that it "+
-				"already has. Invites that it may have seen have been revoked.", "")
+			env.Tell(terminal.Escape(args[0])+" has been removed from your rooms. "+
+				"The device keeps the data that it already has. Invites that it may have seen have been revoked.", "")
 		}
 		return err
 	})

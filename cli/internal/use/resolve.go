@@ -252,8 +252,8 @@ func humansHere(ctx context.Context, c *client.Client, room string) (names []str
 	return names, err
 }
 
-// usernameInRoom is like [resolveUsername], but for one room. If the default name has not written there, it returns the only
-// local user who has, and fails if there are several.
+// usernameInRoom is like [resolveUsername], but for one room. If the default name has not written there, it returns
+// the only local user who has, and fails if there are several.
 func usernameInRoom(ctx context.Context, c *client.Client, room, username string) (string, error) {
 	usual, err := resolveUsername(ctx, c, username)
 	if err != nil || username != "" {

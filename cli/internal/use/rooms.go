@@ -112,8 +112,10 @@ func roomCreateCommand(env command.Env) *cobra.Command {
 func roomJoinCommand(env command.Env) *cobra.Command {
 	var wait time.Duration
 	var username string
-	cmd := &cobra.Command{Use: "join INVITE", Short: "Join a room with an invite; use @FILE to read the " +
-		"invite from a file"}
+	cmd := &cobra.Command{
+		Use:   "join INVITE",
+		Short: "Join a room with an invite; use @FILE to read the invite from a file",
+	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&username, "username", "",
 		"your `NAME`, shown to the people who approve your request; empty = your name on this node")
@@ -224,8 +226,8 @@ order again, if restoring a backup has left them with two different orders.
 			message, hint := terminal.WarningWords(status.Warnings[i])
 			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter && w.Kind != chat.WarnSplit {
 				hint = fmt.Sprintf(
-					"If too many of these computers are permanently lost, and not just unreachable, continue without "+
-						"them: tertulia rooms recover %.12s --yes", room)
+					"If too many of these computers are permanently lost, and not just unreachable, "+
+						"continue without them: tertulia rooms recover %.12s --yes", room)
 			}
 			return chat.Errorf(chat.CodeInvalid, "%s", message).WithHint("%s", hint)
 		}

@@ -157,8 +157,8 @@ func (m *mailboxScope) voters(ctx context.Context) ([]string, error) {
 // tellCost warns that nothing becomes final while the settling nodes are unreachable.
 func (m *mailboxScope) tellCost() {
 	m.env.Tell(
-		"While the nodes that settle the order cannot be reached, people can still send and read messages, but no "+
-			"message becomes final.", "")
+		"While the nodes that settle the order cannot be reached, people can still send and read messages, "+
+			"but no message becomes final.", "")
 }
 
 // awaitVotes waits up to wait for peer to become a voter, and reports whether it did. If not, it prints the
@@ -198,8 +198,8 @@ func (m *mailboxScope) awaitVotes(ctx context.Context, peer, name string, wait t
 			return false, ctx.Err()
 		}
 	}
-	m.env.Tell(name+" is not a voter yet. The change takes effect the next time that most of the current voters are "+
-		"online together.",
+	m.env.Tell(name+" is not a voter yet. "+
+		"The change takes effect the next time that most of the current voters are online together.",
 		fmt.Sprintf(
 			"If those voters are permanently lost, continue without them: tertulia rooms recover %.12s", m.room.ID))
 	return false, nil
@@ -228,16 +228,16 @@ func (m *mailboxScope) tellRecovery(name string, err error) (bool, error) {
 		m.env.Tell("The room did not need --lost: enough voters can be reached.", "")
 		return false, nil
 	}
-	m.env.Tell(name+" no longer settles the order, but the room has not been able to continue without "+
-		"that voter yet.", "")
+	m.env.Tell(name+" no longer settles the order, "+
+		"but the room has not been able to continue without that voter yet.", "")
 	return false, err
 }
 
 // tellAway warns that an unreachable voter cannot hand back its vote. again is the subcommand to repeat with
 // --lost.
 func (m *mailboxScope) tellAway(name, again string) {
-	m.env.Tell(name+" is a voter, and cannot be reached. Messages may not become final until it is back online and "+
-		"hands over its vote.",
+	m.env.Tell(name+" is a voter, and cannot be reached. "+
+		"Messages may not become final until it is back online and hands over its vote.",
 		"If that node is permanently lost: tertulia mailbox "+again+roomInHint(m.room.ID)+" --lost")
 }
 

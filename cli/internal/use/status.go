@@ -402,7 +402,8 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 		say(
 			"  Some members can only be reached through other members. " +
 				"If this continues, a router is blocking direct connections.")
-		say("  Messages still arrive. To connect directly, open this node's port in your router, or use a relay (--use-relay).")
+		say("  Messages still arrive. " +
+			"To connect directly, open this node's port in your router, or use a relay (--use-relay).")
 	}
 	if r := s.Relay; r.Connections > 0 || r.Bytes > 0 {
 		say("relaying for others: %d connections now, %.1f MB since the start", r.Connections, float64(r.Bytes)/1e6)

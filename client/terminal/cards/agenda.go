@@ -89,7 +89,8 @@ func pointWithText(m *chat.Move, c *chat.Card, _ numbers, argument string) error
 func paragraphs(text string) string { return strings.Join(trimmed(strings.Split(text, "|")), "\n") }
 
 // draftSwitch matches any switch at the start of a text, and the switches of a draft anywhere.
-var draftSwitch = regexp.MustCompile(`^\s*` + anySwitch + `|\s--(?:mover|seconder|majority|seats)\b(?:="[^"]*"|=[^\s|]*)?`)
+var draftSwitch = regexp.MustCompile(`^\s*` + anySwitch +
+	`|\s--(?:mover|seconder|majority|seats)\b(?:="[^"]*"|=[^\s|]*)?`)
 
 // withDraftSwitches applies the switches in text to m, and returns the remaining text.
 func withDraftSwitches(m *chat.Move, text string) (string, error) {
@@ -110,7 +111,8 @@ func withDraftSwitches(m *chat.Move, text string) (string, error) {
 			m.Seats = seats
 		default:
 			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).
-				WithHint(`The switches for a draft are --mover=Ana, --seconder="Bo Li" and --majority=two-thirds, or --seats=2.`)
+				WithHint(`The switches for a draft are ` +
+					`--mover=Ana, --seconder="Bo Li" and --majority=two-thirds, or --seats=2.`)
 		}
 		text = text[:at[0]] + text[at[1]:]
 	}
@@ -144,7 +146,8 @@ func putDraft(s *chat.CardSpec, agenda *chat.Card, argument string) error {
 	case p.Point == chat.PointElection:
 		s.Type = chat.CardElection
 		_, wording := card.SplitMotion(p.Text)
-		if candidates := card.CandidatesIn(wording); len(candidates) == 1 && !p.Done { // see card.LetOpposeSoleCandidate
+		// See card.LetOpposeSoleCandidate.
+		if candidates := card.CandidatesIn(wording); len(candidates) == 1 && !p.Done {
 			s.Options = candidates
 		}
 	}

@@ -19,11 +19,12 @@ import (
 type Command struct {
 	Usage, What string
 
-	cardType      chat.CardType // card type that the command applies to; "" for any
-	fillSpec      func(s *chat.CardSpec, parts []string)
-	title         string // default title
-	do            chat.Action
-	parseArgument func(m *chat.Move, c *chat.Card, n numbers, argument string) error // parses the argument; nil if there is none
+	cardType chat.CardType // card type that the command applies to; "" for any
+	fillSpec func(s *chat.CardSpec, parts []string)
+	title    string // default title
+	do       chat.Action
+	// parseArgument is nil if the command takes no argument.
+	parseArgument func(m *chat.Move, c *chat.Card, n numbers, argument string) error
 	// opens returns the new card for a command that derives it from the card c, such as a run-off.
 	opens func(s *chat.CardSpec, c *chat.Card, argument string) error
 }
@@ -32,8 +33,8 @@ type Command struct {
 var Commands = slices.Concat([]Command{
 	{
 		Usage: "/poll TITLE | A | B",
-		What: "open a poll; switches before the title: --several --hide-counts --hide-names --answer=2 " +
-			"--closes-in=5m",
+		What: "open a poll; switches before the title: " +
+			"--several --hide-counts --hide-names --answer=2 --closes-in=5m",
 		cardType: chat.CardPoll,
 		fillSpec: options,
 	},
@@ -45,8 +46,8 @@ var Commands = slices.Concat([]Command{
 	},
 	{
 		Usage: "/vote NUMBERS",
-		What: "cast your vote; /vote abstain abstains, /vote none withdraws your vote, and /vote 2 as NAME " +
-			"votes as a proxy or, for the chair, for a person without a working device",
+		What: "cast your vote; /vote abstain abstains, /vote none withdraws your vote, " +
+			"and /vote 2 as NAME votes as a proxy or, for the chair, for a person without a working device",
 		cardType:      chat.CardPoll,
 		do:            chat.DoVote,
 		parseArgument: ballot,
@@ -58,12 +59,18 @@ var Commands = slices.Concat([]Command{
 	},
 }, listCommands(), meetingCommands, []Command{
 	{
-		Usage:    "/minutes TITLE",
-		What:     `draw up the minutes of the meeting, or else of today; switches before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`,
+		Usage: "/minutes TITLE",
+		What: `draw up the minutes of the meeting, or else of today; ` +
+			`switches before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`,
 		cardType: chat.CardMinutes,
 		fillSpec: titled,
 	},
-	{Usage: "/sign", What: "show the minutes; enter /sign again to sign them", cardType: chat.CardMinutes, do: chat.DoSign},
+	{
+		Usage:    "/sign",
+		What:     "show the minutes; enter /sign again to sign them",
+		cardType: chat.CardMinutes,
+		do:       chat.DoSign,
+	},
 	{
 		Usage: "/cards [#MESSAGE]",
 		What:  "show the open polls and lists; if several are open, choose one by number, as in /vote #12 1",
@@ -236,7 +243,8 @@ func (c *Command) appliesTo(card *chat.Card) bool {
 }
 
 // mayMean reports whether a card can be the command's implicit target. Minutes stay open forever, so they are
-// excluded for /close and once they are replaced or signed by the user. /close also spares the agenda, which lasts all meeting.
+// excluded for /close and once they are replaced or signed by the user. /close also spares the agenda, which lasts
+// all meeting.
 func (c *Command) mayMean(card *chat.Card) bool {
 	switch {
 	case card.Type == chat.CardAgenda:
@@ -303,7 +311,8 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 		return Answer{}, chat.Errorf(chat.CodeAmbiguous,
 			"More than one vote or list is open: %s.", strings.Join(names, ", ")).
 			WithHint(
-				"Specify which one, for example: %s", strings.TrimSpace(a.name()+" "+w.name(w.example(a).ID)+" "+a.argument))
+				"Specify which one, for example: %s",
+				strings.TrimSpace(a.name()+" "+w.name(w.example(a).ID)+" "+a.argument))
 	}
 	c, m := &a.cards[0], &chat.Move{Do: a.do}
 	if a.do == chat.DoClose && c.Abandoned {
@@ -312,7 +321,8 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 	}
 	if a.opens != nil {
 		spec, err := a.derived(c, chat.CardMotion)
-		if err == nil && spec.Type == chat.CardElection && c.Type == chat.CardAgenda { // only the draft tells which defaults apply
+		// Only the draft tells which defaults apply.
+		if err == nil && spec.Type == chat.CardElection && c.Type == chat.CardAgenda {
 			spec, err = a.derived(c, chat.CardElection)
 		}
 		if err == nil {

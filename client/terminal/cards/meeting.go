@@ -15,8 +15,8 @@ import (
 var meetingCommands = []Command{
 	{
 		Usage: "/roll [PATH]",
-		What: "show the voter roll, or add the names and weights from an .xlsx or CSV file; switches before the " +
-			"path: --names=2 --votes=3 --skip=1,9 --keep=4",
+		What: "show the voter roll, or add the names and weights from an .xlsx or CSV file; " +
+			"switches before the path: --names=2 --votes=3 --skip=1,9 --keep=4",
 		cardType: chat.CardRoll,
 	},
 	{
@@ -76,8 +76,9 @@ var meetingCommands = []Command{
 		parseArgument: text,
 	},
 	{
-		Usage:         "/draft NUMBER TITLE [| TEXT]",
-		What:          "draft a motion for item 2, or an amendment to motion 2.1; also --mover=Ana --seconder=Bo --majority=two-thirds; --seats=2 TITLE | A | B drafts an election",
+		Usage: "/draft NUMBER TITLE [| TEXT]",
+		What: "draft a motion for item 2, or an amendment to motion 2.1; " +
+			"also --mover=Ana --seconder=Bo --majority=two-thirds; --seats=2 TITLE | A | B drafts an election",
 		cardType:      chat.CardAgenda,
 		do:            chat.DoAdd,
 		parseArgument: pointWithText,
@@ -110,7 +111,13 @@ var meetingCommands = []Command{
 		do:            chat.DoNote,
 		parseArgument: pointWithNote,
 	},
-	{Usage: "/raise NUMBER", What: "move an entry up the agenda", cardType: chat.CardAgenda, do: chat.DoRaise, parseArgument: point},
+	{
+		Usage:         "/raise NUMBER",
+		What:          "move an entry up the agenda",
+		cardType:      chat.CardAgenda,
+		do:            chat.DoRaise,
+		parseArgument: point,
+	},
 	{
 		Usage:         "/drop NUMBER",
 		What:          "remove an entry from the agenda",
@@ -135,35 +142,37 @@ var meetingCommands = []Command{
 
 	{
 		Usage: "/put NUMBER [TITLE | TEXT]",
-		What: "put a draft to the vote, with the switches of /motion; TITLE and TEXT give the motion's wording " +
-			"including its adopted amendments; a repeated vote keeps the earlier rules",
+		What: "put a draft to the vote, with the switches of /motion; " +
+			"TITLE and TEXT give the motion's wording including its adopted amendments; " +
+			"a repeated vote keeps the earlier rules",
 		cardType: chat.CardAgenda,
 		opens:    putDraft,
 	},
 	{
-		Usage:    "/motion TITLE [| TEXT]",
-		What:     "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, --by-hands a show of hands, and --exclude=Ana,Bo records a conflict of interest",
+		Usage: "/motion TITLE [| TEXT]",
+		What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, " +
+			"--by-hands a show of hands, and --exclude=Ana,Bo records a conflict of interest",
 		cardType: chat.CardMotion,
 		fillSpec: worded,
 	},
 	{
 		Usage: "/elect TITLE | A | B",
-		What: "open an election; switches before the title: --seats=2 --majority=simple --quorum=50% " +
-			"--exclude=Ana --tellers=Ana,Bo --by-hands --live",
+		What: "open an election; switches before the title: " +
+			"--seats=2 --majority=simple --quorum=50% --exclude=Ana --tellers=Ana,Bo --by-hands --live",
 		cardType: chat.CardElection,
 		fillSpec: options,
 	},
 	{
 		Usage: "/runoff [SWITCHES]",
-		What: "open a run-off election between the tied candidates, or between the leading candidates if they " +
-			"lack a majority",
+		What: "open a run-off election between the tied candidates, " +
+			"or between the leading candidates if they lack a majority",
 		cardType: chat.CardElection,
 		opens:    runoff,
 	},
 	{
 		Usage: "/tally TOTALS",
-		What: "enter the totals of a paper ballot or show of hands, abstentions last: 7 4 1; with several " +
-			"seats, add the number of ballots: 9 7 4 1 of 12",
+		What: "enter the totals of a paper ballot or show of hands, abstentions last: 7 4 1; " +
+			"with several seats, add the number of ballots: 9 7 4 1 of 12",
 		cardType:      chat.CardMotion,
 		do:            chat.DoTally,
 		parseArgument: totals,
@@ -333,7 +342,8 @@ func totals(m *chat.Move, _ *chat.Card, _ numbers, argument string) (err error) 
 	return err
 }
 
-// ballot parses a vote. In a motion or an election it may abstain, and may name the owner of the ballot after a | or "as".
+// ballot parses a vote. In a motion or an election it may abstain, and may name the owner of the ballot after a | or
+// "as".
 func ballot(m *chat.Move, c *chat.Card, n numbers, argument string) error {
 	if c.Tally == nil {
 		return choices(m, c, n, argument)

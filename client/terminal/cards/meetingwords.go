@@ -100,7 +100,8 @@ func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 		}
 	}
 	if names != nil {
-		lines = append(lines, "  Without a device: "+strings.Join(names, ", ")+"; enter each ballot as in /vote NUMBER as "+names[0])
+		lines = append(lines, "  Without a device: "+strings.Join(names, ", ")+
+			"; enter each ballot as in /vote NUMBER as "+names[0])
 	}
 	return lines
 }
@@ -117,7 +118,8 @@ func how(c *chat.Card) string {
 	}
 	switch {
 	case !t.Entered && t.Majority != "":
-		return "the chair enters the count with /tally " + example + ": the candidates, the votes against, and the abstentions"
+		return "the chair enters the count with /tally " + example +
+			": the candidates, the votes against, and the abstentions"
 	case !t.Entered:
 		return "the chair enters the count with /tally " + example + ", the abstentions last"
 	case c.ByHands:

@@ -10,7 +10,8 @@ import (
 
 // This file has what the commands take from votes that are closed.
 
-// readClosedVotes reads the newest cards for a command that may need them. If no vote is open, /void names the last one in its hint.
+// readClosedVotes reads the newest cards for a command that may need them. If no vote is open, /void names the last
+// one in its hint.
 func (a *Asked) readClosedVotes(ctx context.Context, node chat.Cards, q chat.CardQuery, namesCard bool) (err error) {
 	putsDraft := a.opens != nil && a.cardType == chat.CardAgenda
 	voidsLast := a.do == chat.DoVoid && !namesCard && len(a.cards) == 0
@@ -43,8 +44,8 @@ func (a *Asked) keepRulesOfRepeatedVote(s *chat.CardSpec) {
 	}
 }
 
-// keepRules fills in the rules that no switch has set with those of an earlier vote, so that a secret vote stays on paper.
-// The quorum is left out, because a repeat follows the roll.
+// keepRules fills in the rules that no switch has set with those of an earlier vote, so that a secret vote stays on
+// paper. The quorum is left out, because a repeat follows the roll.
 func keepRules(s *chat.CardSpec, earlier *chat.Card) {
 	s.HideCounts = s.HideCounts || earlier.HideCounts
 	s.HideNames = s.HideNames || earlier.HideNames

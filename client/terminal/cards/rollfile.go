@@ -14,7 +14,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// This file imports a roll from a file. A terminal cannot ask, so a doubt is an error that names the switch that settles it.
+// This file imports a roll from a file. A terminal cannot ask, so a doubt is an error that names the switch that
+// settles it.
 
 var rollSwitch = regexp.MustCompile(`(?:^|\s)--(names|votes|skip|keep)=(\S*)`)
 
@@ -79,8 +80,8 @@ func choicesIn(argument string) (rolltext.Choices, error) {
 		if err != nil {
 			return choices, chat.Errorf(chat.CodeInvalid, "%s cannot be used.", strings.TrimSpace(found[0])).
 				WithHint(
-					"Choose columns with --names=2,1 and --votes=3 (or --votes=none), and rows with --skip=1,9 " +
-						"or --keep=4.")
+					"Choose columns with --names=2,1 and --votes=3 (or --votes=none), " +
+						"and rows with --skip=1,9 or --keep=4.")
 		}
 	}
 	return choices, nil
@@ -111,7 +112,8 @@ func withSwitchHint(table *rolltext.Reading) error {
 		return problem
 	}
 	doubtful := strings.Join(rows, ",")
-	return problem.WithHint("Write /roll --skip=%s PATH to leave out the doubtful rows, or --keep=%s to enrol them.", doubtful, doubtful)
+	return problem.WithHint("Write /roll --skip=%s PATH to leave out the doubtful rows, or --keep=%s to enrol them.",
+		doubtful, doubtful)
 }
 
 // switchesFor returns the switches that choose the likeliest columns of a table.

@@ -15,8 +15,9 @@ import (
 
 const (
 	anySwitch   = `--[^\s=|]*(?:="[^"]*"|=[^\s|]*)?`
-	knownSwitch = `--(?:several|hide-counts|hide-names|live|by-hands|conversation|majority|answer|closes-in|quorum|seats|tellers|exclude|place|chair|secretary)`
-	lastSwitch  = `\s(` + knownSwitch + `(?:="[^"]*"|=[^\s|]*)?)\s*`
+	knownSwitch = `--(?:several|hide-counts|hide-names|live|by-hands|conversation|` +
+		`majority|answer|closes-in|quorum|seats|tellers|exclude|place|chair|secretary)`
+	lastSwitch = `\s(` + knownSwitch + `(?:="[^"]*"|=[^\s|]*)?)\s*`
 )
 
 var (
@@ -62,7 +63,8 @@ func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string,
 	}
 	if stray := straySwitch.FindStringSubmatch(text); stray != nil {
 		return nil, "", chat.Errorf(chat.CodeInvalid, "The switch %s is in the middle of the text.", stray[1]).
-			WithHint("Put switches before the title, with = before a value, as in --quorum=5. A value with spaces needs quotation marks, and --exclude can be repeated.")
+			WithHint("Put switches before the title, with = before a value, as in --quorum=5. " +
+				"A value with spaces needs quotation marks, and --exclude can be repeated.")
 	}
 	return s, strings.TrimSpace(text), nil
 }
@@ -89,7 +91,8 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 		*flags[word] = true
 	case word == "--live":
 		s.HideCounts, s.HideNames = false, false
-	case value != "" && name == "--quorum" && notNumber == nil && s.Type == chat.CardPoll: // a rule would make a decision a motion
+	case value != "" && name == "--quorum" && notNumber == nil && s.Type == chat.CardPoll:
+		// A rule would make a decision a motion.
 		s.Quorum = number
 	case value != "" && texts[name] != nil:
 		*texts[name] = value
