@@ -48,6 +48,7 @@
     <control>pointing</control>
   </supports>
   <releases>
+    <release version="0.4.0" date="2027-01-01"/>
     <release version="0.3.0" date="2026-12-28"/>
     <release version="0.2.0" date="2026-12-25"/>
     <release version="0.1.0" date="2026-11-22" type="development"/>
