@@ -36,11 +36,11 @@ func TestLegacyFieldsKeepTheirJSONNamesAndValues(t *testing.T) {
 		t.Errorf("the reason of an event is %q", got)
 	}
 	for want, v := range map[string]chat.View{
-		"The disk is not writable":        {Online: 1},
-		"Connected with one other member": {Healthy: true, Online: 1},
-		"Connected with 2 other members":  {Healthy: true, Online: 2},
-		"Nobody can be reached":           {Healthy: true, Rooms: []chat.Room{waiting}},
-		"Not connected with anybody yet":  {Healthy: true},
+		"The disk is not writable":      {Online: 1},
+		"Connected to one other member": {Healthy: true, Online: 1},
+		"Connected to 2 other members":  {Healthy: true, Online: 2},
+		"Nobody can be reached":         {Healthy: true, Rooms: []chat.Room{waiting}},
+		"Not connected to anybody yet":  {Healthy: true},
 	} {
 		if got := schema.View(v).GetNetwork(); !strings.HasPrefix(got, want) {
 			t.Errorf("the network is %q, want %q", got, want)

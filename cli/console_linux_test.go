@@ -124,7 +124,7 @@ func TestDateHeadersAndHintsArePrintedToTerminalButNotToPipe(t *testing.T) {
 		return exec.Command("tertulia", append(strings.Fields(args), "--data", dir)...)
 	}
 	day := apitest.Start.Local().Format("-- Monday, 2 January 2006")
-	for args, want := range map[string]string{"history --tentative": day, "search day": "by their beginnings"} {
+	for args, want := range map[string]string{"history --tentative": day, "search day": "matches the beginnings of words"} {
 		person, program := pseudoTerminal(t)
 		cmd := tertulia(args)
 		cmd.Stdout, cmd.Stderr = program, program

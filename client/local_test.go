@@ -57,8 +57,8 @@ func TestLocalSaysHowToStartANode(t *testing.T) {
 		_, err := client.Local(dir)
 		told, ok := errors.AsType[*chat.Error](err)
 		if !ok || told.Code != chat.CodeUnreachable ||
-			told.Message != "No node runs on "+dir+"." ||
-			told.Hint != "Start one with: tertulia --headless --data "+dir {
+			told.Message != "No node is running on "+dir+"." ||
+			told.Hint != "Start a node with: tertulia --headless --data "+dir {
 			t.Errorf("got %#v", err)
 		}
 	}

@@ -46,17 +46,17 @@ func TestMeetingLinesParseToCardAndMoveDrafts(t *testing.T) {
 		}
 	}
 	for line, want := range map[string]string{
-		`{"roll":"R","voters":[{"name":"Bo","shares":2}]}`:      `"voters" has a wrong value`,
-		`{"roll":"R","voters":[{"name":"Bo","weight":0}]}`:      `"voters" has a wrong value`,
-		`{"election":"E","options":["a"]}`:                      `"options" does not go`,
+		`{"roll":"R","voters":[{"name":"Bo","shares":2}]}`:      `"voters" has an invalid value`,
+		`{"roll":"R","voters":[{"name":"Bo","weight":0}]}`:      `"voters" has an invalid value`,
+		`{"election":"E","options":["a"]}`:                      `"options" cannot be combined`,
 		`{"vote":"c","abstain":false}`:                          `needs the field "choices"`,
 		`{"revise":"c","item":"1"}`:                             `needs the field "title"`,
 		`{"election":"E"}`:                                      `needs the field "candidates"`,
-		`{"add":"c","title":"T","candidates":["A\nB"]}`:         `"candidates" has a wrong value`,
-		`{"add":"c","title":"T","candidates":[],"wording":"w"}`: `"wording" does not go`,
-		`{"absent":"c","item":""}`:                              `"item" has a wrong value`,
+		`{"add":"c","title":"T","candidates":["A\nB"]}`:         `"candidates" has an invalid value`,
+		`{"add":"c","title":"T","candidates":[],"wording":"w"}`: `"wording" cannot be combined`,
+		`{"absent":"c","item":""}`:                              `"item" has an invalid value`,
 		`{"present":"c","person":"Bo"}`:                         `needs the field "item"`,
-		`{"tally":"c","totals":[-1]}`:                           `"totals" has a wrong value`,
+		`{"tally":"c","totals":[-1]}`:                           `"totals" has an invalid value`,
 	} {
 		if _, err := OfCard([]byte(line), time.Time{}); err == nil || !strings.Contains(err.Message, want) {
 			t.Errorf("%s: %v", line, err)

@@ -36,18 +36,18 @@ func TestJSONLinesParseToCardAndMoveDrafts(t *testing.T) {
 
 func TestInvalidCardLineErrorNamesTheOffendingField(t *testing.T) {
 	for line, want := range map[string]string{
-		`{"vote":"c","close":"c"}`:                                      `"close" does not go with "vote"`,
-		`{"poll":"P","options":[],"text":"hi"}`:                         `"text" does not go with "poll"`,
-		`{"poll":"P","options":[],"hide_count":true}`:                   `"hide_count" does not go`,
-		`{"decision":"D","options":["a"]}`:                              `"options" does not go`,
+		`{"vote":"c","close":"c"}`:                                      `"close" cannot be combined with "vote"`,
+		`{"poll":"P","options":[],"text":"hi"}`:                         `"text" cannot be combined with "poll"`,
+		`{"poll":"P","options":[],"hide_count":true}`:                   `"hide_count" cannot be combined`,
+		`{"decision":"D","options":["a"]}`:                              `"options" cannot be combined`,
 		`{"vote":"c"}`:                                                  `needs the field "choices"`,
-		`{"vote":"c","choices":2}`:                                      `"choices" has a wrong value`,
-		`{"vote":"c","choices":[1.5]}`:                                  `"choices" has a wrong value`,
-		`{"close":true}`:                                                `"close" has a wrong value`,
-		`{"speakers":"S","closes_in":-1}`:                               `"closes_in" has a wrong value`,
-		`{"speakers":"S","until":"soon"}`:                               `"until" has a wrong value`,
-		`{"hand":"c","until":"2030-01-01T01:00:00Z"}`:                   `"until" does not go`,
-		`{"speakers":"S","closes_in":1,"until":"2030-01-01T01:00:00Z"}`: `"closes_in" does not go with "until"`,
+		`{"vote":"c","choices":2}`:                                      `"choices" has an invalid value`,
+		`{"vote":"c","choices":[1.5]}`:                                  `"choices" has an invalid value`,
+		`{"close":true}`:                                                `"close" has an invalid value`,
+		`{"speakers":"S","closes_in":-1}`:                               `"closes_in" has an invalid value`,
+		`{"speakers":"S","until":"soon"}`:                               `"until" has an invalid value`,
+		`{"hand":"c","until":"2030-01-01T01:00:00Z"}`:                   `"until" cannot be combined`,
+		`{"speakers":"S","closes_in":1,"until":"2030-01-01T01:00:00Z"}`: `"closes_in" cannot be combined with "until"`,
 	} {
 		if _, err := OfCard([]byte(line), time.Time{}); err == nil || !strings.Contains(err.Message, want) {
 			t.Errorf("%s: %v", line, err)

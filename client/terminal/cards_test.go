@@ -31,7 +31,7 @@ func TestVoteCommandRequiresPollNumberWhenSeveralAreOpen(t *testing.T) {
 	p := sit(t, apitest.Serve(t, n), 100, 30)
 	p.until("#2 “Dinner?” · Poll")
 	p.press("/vote 1" + enter)
-	p.until("Name one, as in: /vote #1 1")
+	p.until("Specify which one, for example: /vote #1 1")
 	p.press("/vote #2 1" + enter)
 	if d := <-sent; d.ReplyTo != "Dinner?" || d.Move == nil || d.Move.Choices[0] != 1 {
 		t.Errorf("the node gets %+v", d)

@@ -9,9 +9,9 @@ import (
 
 func TestAPersonIsToldWhyAMessageWaits(t *testing.T) {
 	for want, warnings := range map[string][]chat.Warning{
-		"14002 here, or 14001 there":   {{Kind: chat.WarnFirewall, Members: []string{"Bob"}, Port: 14001, OwnPort: 14002}},
-		"This computer has no network": {{Kind: chat.WarnNoNetwork}},
-		"Nobody else can be reached":   {{Kind: chat.WarnStalled, RoomID: "another"}},
+		"14002 here, or port 14001 there":             {{Kind: chat.WarnFirewall, Members: []string{"Bob"}, Port: 14001, OwnPort: 14002}},
+		"This computer is not connected to a network": {{Kind: chat.WarnNoNetwork}},
+		"Nobody else can be reached":                  {{Kind: chat.WarnStalled, RoomID: "another"}},
 	} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()

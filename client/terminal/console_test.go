@@ -272,7 +272,7 @@ func TestCommandsReferToMessagesByDisplayedNumber(t *testing.T) {
 	p.press("/reply 9 no" + enter)
 	p.until("-- No message here has the number 9.")
 	p.press("/reply 1" + enter)
-	p.until("-- /reply needs a message and your answer to it.")
+	p.until("-- /reply needs a message number or id, and the text of \n-- your reply.")
 	p.press("/forward 1,2 lobby" + enter)
 	p.until("-- 2 messages forwarded to lobby")
 	p.press("/hide 1,4" + enter)
@@ -458,7 +458,7 @@ func TestInteractiveChatWaitsForJoinApprovalWithoutTimeout(t *testing.T) {
 		n.AddRoom("lobby", chat.Joining)
 		n.SetWaiting("lobby", chat.WaitApproval)
 		p := sitFor(t, apitest.Serve(t, n), time.Millisecond, 100, 20)
-		p.until("-- The chat begins then.")
+		p.until("-- The chat starts once")
 		select {
 		case err := <-p.done:
 			t.Fatalf("the chat ended while an administrator was asked: %v", err)
@@ -542,9 +542,9 @@ func TestAPersonMayWriteWhileTheNodeIsAway(t *testing.T) {
 	s.Stop()
 	p.until("-- not connected")
 	p.press("one" + enter + "two" + enter + ctrlD)
-	p.until("Ctrl-C leaves now")
+	p.until("press Ctrl-C \n-- to quit now")
 	s.Start()
-	p.until("-- connected again")
+	p.until("-- reconnected")
 	if err := p.ends(); err != nil {
 		t.Error(err)
 	}
@@ -602,11 +602,11 @@ func TestAnAdministratorAnswersNewcomersInTheChat(t *testing.T) {
 	p := sit(t, apitest.Serve(t, n), 80, 20)
 	p.until(`-- "Ben" would like to join lobby. Eve removed this member before.`)
 	p.press("/accept Ben" + enter)
-	p.until("-- Ben may come in")
+	p.until("-- Ben can now join")
 	p.press("/refuse Eva" + enter)
 	p.until("-- Eva was refused")
 	p.press("/refuse" + enter)
-	p.until("-- /refuse needs the name of somebody who asks.")
+	p.until("-- /refuse needs the name of the person who made the request.")
 	p.press(ctrlD)
 	if err := p.ends(); err != nil {
 		t.Error(err)

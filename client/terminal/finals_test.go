@@ -304,7 +304,7 @@ func TestUntilFinalTimeoutListsUnfinalizedMessages(t *testing.T) {
 	n.Finalise("lobby", "n1/2")
 	v.stdin.Close()
 	_, err := v.rest()
-	if chat.CodeOf(err) != chat.CodeUnreachable || !strings.Contains(err.Error(), "1 message is not known to be final: “a” (ca)") {
+	if chat.CodeOf(err) != chat.CodeUnreachable || !strings.Contains(err.Error(), "1 message is not confirmed as final: “a” (ca)") {
 		t.Errorf("ended with %v", err)
 	}
 }
@@ -331,7 +331,7 @@ func TestTextOutputPrintsEachMessageOnce(t *testing.T) {
 	m = bob("n2/3", "it is me")
 	m.Namesake, m.RoomID, m.SenderID = chat.NamesakeVerified, "", "00ff"
 	room := n.Put("lobby", m).RoomID[:12]
-	lines(clock(3)+" Bob: it is me", "-- CAREFUL: this Bob is not the Bob whom you verified, or has a new computer. ",
+	lines(clock(3)+" Bob: it is me", "-- WARNING: this Bob is not the Bob whom you verified, or has a new computer. ",
 		"-- Compare the code: tertulia members verify "+room+" 00ff")
 	m = bob("n2/4", "me again")
 	m.Tag = "00ff 1234"
@@ -371,7 +371,7 @@ func TestTextOutputReportsLaggingNodeAfterFailover(t *testing.T) {
 		if strings.HasPrefix(line, "-- not connected") || line == "-- in lobby" {
 			continue
 		}
-		if line != "-- this node has 0 of 1 final messages; new ones appear when it has the rest" {
+		if line != "-- this node has 0 of 1 final messages; new messages will appear once it has caught up" {
 			t.Errorf("got %q", line)
 		}
 		return

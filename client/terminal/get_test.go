@@ -107,7 +107,7 @@ func TestFileCommandWarnsToStayOnlineUntilAMemberHasTheFile(t *testing.T) {
 	p := sit(t, apitest.Serve(t, n), 100, 20)
 	p.until("lobby> ▮")
 	p.press("/file a.txt" + enter)
-	p.until("No member has all of a.txt yet. Stay online")
+	p.until("No member has fully downloaded a.txt yet. Stay online")
 }
 
 func TestSendingDirectoryOrOversizedFileReportsError(t *testing.T) {
@@ -116,7 +116,7 @@ func TestSendingDirectoryOrOversizedFileReportsError(t *testing.T) {
 		t.Fatal(err)
 	}
 	v := talk(t, apitest.Serve(t, apitest.New()), terminal.Config{JSON: true})
-	for path, want := range map[string]string{"holiday": "holiday is a folder, not a file.", "a.txt": "a.txt is too large: a file may have 1 GiB."} {
+	for path, want := range map[string]string{"holiday": "holiday is a folder, not a file.", "a.txt": "a.txt is too large: a file can be at most 1 GiB."} {
 		v.say(`{"file":"` + path + `"}`)
 		if e := v.until("error"); e["message"] != want || e["hint"] == nil {
 			t.Errorf("%s: %v", path, e)
@@ -138,7 +138,7 @@ func TestATypedPathMayHaveQuotes(t *testing.T) {
 		v.say(line)
 		v.until("sent")
 	}
-	for line, want := range map[string]string{`/file "no.txt"`: "There is no file no.txt.", `{"file":"'a.txt'"}`: "There is no file 'a.txt'."} {
+	for line, want := range map[string]string{`/file "no.txt"`: "The file no.txt does not exist.", `{"file":"'a.txt'"}`: "The file 'a.txt' does not exist."} {
 		v.say(line)
 		if e := v.until("error"); e["message"] != want {
 			t.Errorf("%s: %v", line, e)

@@ -39,8 +39,8 @@ func TestInvalidUnicodeLineIsReportedAndOtherLinesAreSent(t *testing.T) {
 	want := []string{
 		"one",
 		"! Line 2 is not UTF-8. The line was not sent.",
-		`c3! The escape \ud800 is half of a character (a lone surrogate). The line was not sent.`,
-		"! Line 4 has a NUL byte, so it is not text. The line was not sent.",
+		`c3! The escape sequence \ud800 is an incomplete Unicode character (a lone surrogate). The line was not sent.`,
+		"! Line 4 contains a NUL byte, so it is not valid text. The line was not sent.",
 		"two \ufffd",
 	}
 	if got := linesOf(t, in, true); !slices.Equal(got, want) {
@@ -49,8 +49,8 @@ func TestInvalidUnicodeLineIsReportedAndOtherLinesAreSent(t *testing.T) {
 }
 
 func TestAnObjectOnSeveralLinesIsSentWholeOrNotAtAll(t *testing.T) {
-	const broken, rest = "! A line that begins with { is not JSON and was not sent.", "! A line belongs to a refused JSON object and was not sent."
-	const list = "! A JSON array was not sent."
+	const broken, rest = "! A line that begins with { is not valid JSON and was not sent.", "! A line was not sent, because it is part of a rejected JSON object."
+	const list = "! The line was not sent, because JSON arrays are not supported."
 	long := `"a":"` + strings.Repeat("x", maxLineBytes/2) + `",` + "\n"
 	for in, want := range map[string][]string{
 		"{\r\n    \"text\":  \"pretty\"\r\n}\r\n{\n\"text\": \"a } \\\" {\"\n}\n \"plain\"": {"pretty", `a } " {`, ` "plain"`},

@@ -38,7 +38,7 @@ func TestARoomThatIsBeingJoinedSaysWhatItWaitsFor(t *testing.T) {
 
 func TestAJoinSaysHowMuchOfTheHistoryIsHere(t *testing.T) {
 	room := chat.Room{Waiting: chat.Waiting{Reason: chat.WaitHistory}, Progress: chat.Progress{Have: 549, Want: 3007}}
-	if got := joiningWords(room); got != "Fetching the history. 549 of 3007 entries are here." {
+	if got := joiningWords(room); got != "Fetching the history. 549 of 3007 entries have been downloaded." {
 		t.Error(got)
 	}
 }

@@ -18,7 +18,7 @@ func TestDirectAcceptRefuseAndBlockCommands(t *testing.T) {
 	p := sit(t, apitest.Serve(t, n), 160, 40)
 	for _, step := range [][2]string{
 		{"/msg Bob psst", "/direct NAME"},
-		{"/room two", `stands for 2 rooms. You still write in "lobby".`},
+		{"/room two", `matches 2 rooms. Your messages still go to "lobby".`},
 		{"/direct", "/direct needs the name of a person."},
 		{"/blo" + tab + "Zed", "Zed is blocked"},
 		{"/unblock Zed", "Zed is not blocked"},

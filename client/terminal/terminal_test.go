@@ -362,7 +362,7 @@ func TestSendQueueIsBoundedAndExitErrorListsUnsentLines(t *testing.T) {
 	}
 	v.stop()
 	_, err := v.rest()
-	if err == nil || !strings.Contains(err.Error(), "1000 messages are not known to be sent") || !strings.Contains(err.Error(), "“line 0”") ||
+	if err == nil || !strings.Contains(err.Error(), "1000 messages are not confirmed as sent") || !strings.Contains(err.Error(), "“line 0”") ||
 		!strings.Contains(err.Error(), "The input after “line 999”") {
 		t.Errorf("ended with %v", err)
 	}

@@ -39,7 +39,7 @@ func answerTo(t *testing.T, n chat.Node, line string) string {
 
 func TestSenderIsWarnedWhenMailboxHasNotStoredFile(t *testing.T) {
 	inFolder(t)
-	for full, want := range map[chat.Fullness]string{chat.FullForFiles: "a.txt does not wait at the mailbox", "": "a.txt has not reached the mailbox"} {
+	for full, want := range map[chat.Fullness]string{chat.FullForFiles: "a.txt was not stored because the mailbox is full", "": "a.txt has not reached the mailbox"} {
 		if got := answerTo(t, withMailbox{newFileNode(func(context.Context) {}), chat.Mailbox{Full: full}}, "/file a.txt"); !strings.Contains(got, want) {
 			t.Error(got)
 		}
@@ -77,7 +77,7 @@ func TestPipedChatWarnsWhenLastMessageIsUndelivered(t *testing.T) {
 		"a mailbox is on": func(r *chat.Room) { r.Mailboxes = []chat.Mailbox{{Online: true}} },
 	} {
 		got := answerTo(t, changedRooms{apitest.New(), change}, "hello")
-		if strings.Contains(got, "Nobody else has your last message in lobby") != strings.HasPrefix(name, "away") {
+		if strings.Contains(got, "Nobody else has received your last message in lobby") != strings.HasPrefix(name, "away") {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

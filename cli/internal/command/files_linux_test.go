@@ -20,7 +20,7 @@ func TestReadSecretRejectsOversizedPipeWithoutWaitingForEOF(t *testing.T) {
 	defer w.Close()
 	go w.WriteString(strings.Repeat("a", maxSecretBytes+1))
 	_, err = ReadSecret("token", fmt.Sprintf("/dev/fd/%d", r.Fd()))
-	if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.Contains(e.Hint, "more than 4096 bytes") {
+	if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.Contains(e.Hint, "larger than 4096 bytes") {
 		t.Errorf("got %v, want a refusal by size", err)
 	}
 }

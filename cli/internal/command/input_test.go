@@ -77,7 +77,7 @@ func TestLinkAndConfigFilesAreDecodedFromEverySupportedEncoding(t *testing.T) {
 		t.Errorf("Windows-1252: %v", err)
 	}
 	_, err := ReadLink("@" + t.TempDir())
-	if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.Contains(e.Hint, "It is a folder") {
+	if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.Contains(e.Hint, "That path is a folder") {
 		t.Errorf("a folder: %v", err)
 	}
 }

@@ -45,7 +45,7 @@ func TestPrintEventsShowsOnlyRelevantPeerAndLeaderChanges(t *testing.T) {
 	close(events)
 	var out bytes.Buffer
 	(&server{env: command.Env{Out: &out}}).printEvents(events, nil)
-	if want := "ben has joined.|ben is connected.|Room lobby: n1 leads, term 3.|ben is not connected any more."; strings.Join(withoutTime(out.String()), "|") != want {
+	if want := "ben has joined.|ben is connected.|Room lobby: n1 is the leader, term 3.|ben is no longer connected."; strings.Join(withoutTime(out.String()), "|") != want {
 		t.Errorf("got %s", out.String())
 	}
 }
@@ -63,7 +63,7 @@ func TestLogReportsOnlyLongPeerSilenceAndReconnection(t *testing.T) {
 		}()
 		var out bytes.Buffer
 		(&server{env: command.Env{Out: &out}}).printEvents(events, nil)
-		if strings.Join(withoutTime(out.String()), "|") != "ben does not answer.|ben is connected." {
+		if strings.Join(withoutTime(out.String()), "|") != "ben is not responding.|ben is connected." {
 			t.Errorf("got %s", out.String())
 		}
 	})
@@ -76,7 +76,7 @@ func TestLogReportsCauseOfStalledJoinOnce(t *testing.T) {
 		changes <- chat.Changes{Node: true}
 		close(changes)
 		watchCauses(t.Context(), changes, func(context.Context) (chat.View, error) { return view, nil }, lines)
-		if len(lines) != 1 || !strings.HasPrefix(<-lines, "Room choir: This computer has no network.") {
+		if len(lines) != 1 || !strings.HasPrefix(<-lines, "Room choir: This computer is not connected to a network.") {
 			t.Error("the cause is not named once")
 		}
 	})

@@ -176,7 +176,7 @@ func (s *stopAt) Write(b []byte) (int, error) {
 func TestANodeInNoRoomSaysHowToGetIntoOne(t *testing.T) {
 	for _, c := range []struct{ flag, last, want string }{
 		{"--log=error", " --data ",
-			"This node is not in any room yet."}, {"--json", "ready", `"no_room":true`}, {"--bootstrap", " --data ", "Talk here"},
+			"This node is not in any room yet."}, {"--json", "ready", `"no_room":true`}, {"--bootstrap", " --data ", "Start chatting"},
 	} {
 		ctx, stop := context.WithCancel(t.Context())
 		out := &stopAt{text: c.last, stop: stop}

@@ -70,7 +70,7 @@ func TestOpenRunsANodeWithItsSettingsUntilItIsInterrupted(t *testing.T) {
 		t.Errorf("%s answers %s; a node runs on the data: %t", link, page.Status, storage.InUse(dir))
 	}
 	interrupt()
-	if got := <-status; got != command.ExitDone || told.String() != "Tertulia runs here until you press Ctrl+C. Keep this terminal open.\n" || storage.InUse(dir) {
+	if got := <-status; got != command.ExitDone || told.String() != "Tertulia is running until you press Ctrl+C. Keep this terminal open.\n" || storage.InUse(dir) {
 		t.Errorf("exits %d, tells %s", got, &told)
 	}
 }

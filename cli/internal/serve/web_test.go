@@ -68,16 +68,16 @@ func TestInvalidWebPageFlagsGetSpecificErrors(t *testing.T) {
 	cert, key := newCertificate(t, "example.org")
 	_, otherKey := newCertificate(t, "example.org")
 	for flags, want := range map[webFlags]string{
-		{listen: "8080"}:                            "--web has no address",
-		{listen: ":70000"}:                          "--web has no address",
-		{url: "example.org"}:                        "--web-url has no web address",
+		{listen: "8080"}:                            "The --web address",
+		{listen: ":70000"}:                          "The --web address",
+		{url: "example.org"}:                        "--web-url must be an HTTP or HTTPS URL",
 		{url: "https://example.org/chat"}:           "at the root",
 		{url: "http://a.org", cert: cert, key: key}: "https://",
-		{cert: cert}:                                "go together",
-		{key: key}:                                  "go together",
+		{cert: cert}:                                "must be used together",
+		{key: key}:                                  "must be used together",
 		{cert: cert + "s", key: key}:                "The certificate cannot be read",
 		{cert: cert, key: filepath.Dir(key)}:        "The key cannot be read",
-		{cert: key, key: cert}:                      "are not a certificate and its key",
+		{cert: key, key: cert}:                      "are not a valid certificate and key pair",
 		{cert: cert, key: otherKey}:                 "does not match",
 	} {
 		if _, _, err := flags.configs(noLog); chat.CodeOf(err) != chat.CodeInvalid || !strings.Contains(err.Error(), want) {

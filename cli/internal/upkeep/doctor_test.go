@@ -68,7 +68,7 @@ func TestDoctorBundleOmitsNamesAddressesAndPaths(t *testing.T) {
 	if !strings.Contains(string(b), `"final_index":4711`) || strings.Contains(string(b), "Ana") || strings.Contains(string(b), "10.1.2.3") || strings.Contains(string(b), filepath.Dir(file)) {
 		t.Errorf("%s", b)
 	}
-	if _, _, errs := commands.Ask(t, n, "doctor", "--bundle", file); !strings.Contains(errs, "is there already") {
+	if _, _, errs := commands.Ask(t, n, "doctor", "--bundle", file); !strings.Contains(errs, "already exists") {
 		t.Errorf("a file was replaced: %s", errs)
 	}
 }
@@ -102,7 +102,7 @@ func TestDoctorChecksDataDirectoryWithoutRunningNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	status, out, _ := commands.Run(t, "doctor", "--data", dir)
-	if status != command.ExitFailed || !strings.Contains(out, "chmod 700 "+dir) || !strings.Contains(out, "a durable write takes") {
+	if status != command.ExitFailed || !strings.Contains(out, "chmod 700 "+dir) || !strings.Contains(out, "a synced write takes") {
 		t.Errorf("%d: %s", status, out)
 	}
 	if err := os.Chmod(dir, 0o700); err != nil {
@@ -134,7 +134,7 @@ func TestDoctorListsOnlyMembersAndSeparatesNotesFromFaults(t *testing.T) {
 		t.Errorf("%d: %s", status, out)
 	}
 	n.Answers.Status.Peers[0].State, n.Answers.Status.Uptime = chat.PeerLeft, lostAfter
-	if _, out, _ = commands.Ask(t, n, "doctor"); !strings.Contains(out, "let in: 14002/tcp") || !strings.Contains(out, "rooms recover") {
+	if _, out, _ = commands.Ask(t, n, "doctor"); !strings.Contains(out, "firewall: 14002/tcp") || !strings.Contains(out, "rooms recover") {
 		t.Error(out)
 	}
 }
@@ -156,7 +156,7 @@ func TestDoctorReportsJoinWithUnreachableInviters(t *testing.T) {
 	n.SetWaiting("trip", chat.WaitInviters)
 	n.Answers.Status = chat.Status{Addrs: []string{"/ip4/10.0.0.1/tcp/14002"}}
 	status, out, _ := commands.Ask(t, n, "doctor")
-	if status != command.ExitFailed || !strings.Contains(out, "invite to trip") || !strings.Contains(out, "let in: 14002/tcp") || strings.Contains(out, "nobody else is") {
+	if status != command.ExitFailed || !strings.Contains(out, "invite to trip") || !strings.Contains(out, "firewall: 14002/tcp") || strings.Contains(out, "no other members yet") {
 		t.Errorf("%d: %s", status, out)
 	}
 }

@@ -157,13 +157,13 @@ func TestTheDoctorSaysWhenItLacksThePassphrase(t *testing.T) {
 		}
 		return out
 	}
-	if _, out, _ := commands.Run(t, "doctor", "--data", dir); !strings.Contains(out, "?      data      It was not checked") {
+	if _, out, _ := commands.Run(t, "doctor", "--data", dir); !strings.Contains(out, "?      data      The data was not checked") {
 		t.Errorf("without it:\n%s", out)
 	}
 	if out := examine(dir, "seven blue kettles"); !strings.Contains(out, "and not damaged") {
 		t.Errorf("with it:\n%s", out)
 	}
-	if out := examine(dir, "six red kettles"); !strings.Contains(out, "WRONG  key       This is not the passphrase") {
+	if out := examine(dir, "six red kettles"); !strings.Contains(out, "WRONG  key       The passphrase is wrong") {
 		t.Errorf("with another one:\n%s", out)
 	}
 	open, stop := patient(t, "")

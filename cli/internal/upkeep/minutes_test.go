@@ -34,7 +34,7 @@ func TestVerifyChecksMinutesAndDetectsTampering(t *testing.T) {
 		{[]string{signed}, 0, "Signed with 3 keys."},
 		{[]string{signed, "--json"}, 0, `"counts":[2,1,0],"voted":3,"listed":4,"quorum":3,"majority":"two-thirds","verdict":"carried"`},
 		{[]string{unsigned}, 0, "Nobody has signed the minutes."},
-		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
+		{[]string{changed}, command.ExitFailed, ", message 12: The file says"},
 		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
 		{[]string{"../../../internal/meeting/minutes/testdata/v2.en.html", "--json"}, 0, `"majority":"simple","author":{"name":"Eve"`},
 		{[]string{meeting}, 0, "Secret ballot on paper. The tellers confirmed the count: Bob Hale, Fátima Rocha.\nElected: Helen Okafor"},
@@ -46,8 +46,8 @@ func TestVerifyChecksMinutesAndDetectsTampering(t *testing.T) {
 		{[]string{meeting, "--json"}, 0, `"opened":"2026-09-21T11:18`},
 		{[]string{huge}, command.ExitFailed, "is larger than"},
 		{[]string{printed}, command.ExitFailed, "Ask for the .html file"},
-		{[]string{signed, changed}, command.ExitUsage, "checked by themselves"},
-		{[]string{"minutes.go", "--json"}, command.ExitUsage, "is for a page of minutes"},
+		{[]string{signed, changed}, command.ExitUsage, "cannot be compared with another file"},
+		{[]string{"minutes.go", "--json"}, command.ExitUsage, "only works with minutes"},
 	} {
 		if status, out, told := commands.Run(t, append([]string{"verify"}, c.args...)...); status != c.status || !strings.Contains(out+told, c.says) {
 			t.Errorf("%v: status %d, and\n%s%s", c.args, status, out, told)

@@ -19,7 +19,7 @@ func TestAPassphraseIsSetChangedAndRemoved(t *testing.T) {
 	keyring.MockInit()
 	build := command.Build{Keyring: true}
 	dir := t.TempDir()
-	if status, _, stderr := commands.Run(t, "passphrase", "--data", dir); status != command.ExitFailed || !strings.Contains(stderr, "Start Tertulia there") {
+	if status, _, stderr := commands.Run(t, "passphrase", "--data", dir); status != command.ExitFailed || !strings.Contains(stderr, "Start Tertulia with this data directory") {
 		t.Errorf("without data: %d, %s", status, stderr)
 	}
 	key, err := datakey.Access{}.Open(dir, true)
@@ -32,13 +32,13 @@ func TestAPassphraseIsSetChangedAndRemoved(t *testing.T) {
 		status   int
 		opens    string // afterwards, "": without
 	}{
-		{"first one\n", "with the new passphrase", nil, command.ExitDone, "first one"},
+		{"first one\n", "new passphrase is set", nil, command.ExitDone, "first one"},
 		{"first one\n" + strings.Repeat("x", 100_000) + "\n", "shorter than 4096 bytes", nil, command.ExitUsage, "first one"},
-		{"first\nsecond\n", "not the passphrase", nil, command.ExitFailed, "first one"},
+		{"first\nsecond\n", "passphrase is wrong", nil, command.ExitFailed, "first one"},
 		{"first one\n\n", "Nothing was changed", nil, command.ExitUsage, "first one"},
-		{"first one\nsecond\n", "with the new passphrase", nil, command.ExitDone, "second"},
+		{"first one\nsecond\n", "new passphrase is set", nil, command.ExitDone, "second"},
 		{"", "Nothing was changed", []string{"--remove"}, command.ExitUsage, "second"},
-		{"second\n", "without a passphrase", []string{"--remove"}, command.ExitDone, ""},
+		{"second\n", "passphrase has been removed", []string{"--remove"}, command.ExitDone, ""},
 	} {
 		var told bytes.Buffer
 		status := commands.RunIn(t.Context(), command.Env{In: strings.NewReader(c.in), Out: &told, Err: &told, Build: build, Args: append([]string{"passphrase", "--data", dir}, c.args...)})
@@ -67,7 +67,7 @@ func TestPassphraseCommandReportsMissingKeyOfExistingData(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "tertulia.db"), []byte("nobody can read this"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if status, _, stderr := commands.Run(t, "passphrase", "--data", dir); status != command.ExitFailed || !strings.Contains(stderr, "The key to the data in "+dir+" is missing.") {
+	if status, _, stderr := commands.Run(t, "passphrase", "--data", dir); status != command.ExitFailed || !strings.Contains(stderr, "The encryption key for the data in "+dir+" is missing.") {
 		t.Errorf("%d, %s", status, stderr)
 	}
 }

@@ -39,16 +39,16 @@ func TestVersionCheckAcceptsOnlyFilesOfSignedRelease(t *testing.T) {
 		says                             string
 	}{
 		{"good", "good", good, sign(secret, good), public.String(), 0, "It is tertulia_9.0.0_amd64.deb of Tertulia 9.0.0"},
-		{"a key in a file", "good", good, sign(secret, good), keyFile, 0, "The file is good."},
-		{"a changed file", "evil", good, sign(secret, good), keyFile, 1, "is not a file of Tertulia 9.0.0"},
+		{"a key in a file", "good", good, sign(secret, good), keyFile, 0, "The file is authentic."},
+		{"a changed file", "evil", good, sign(secret, good), keyFile, 1, "does not match any file of Tertulia 9.0.0"},
 		{"changed sums", "evil", evil, sign(secret, good), keyFile, 1, "do not match"},
 		{"a changed version", "good", good, strings.Replace(sign(secret, good), "9.0.0", "9.0.1", 1), keyFile, 1, "do not match"},
-		{"signed by a stranger", "evil", evil, sign(stranger, evil), keyFile, 1, "another key"},
+		{"signed by a stranger", "evil", evil, sign(stranger, evil), keyFile, 1, "not signed with the trusted key"},
 		{"a web page as the signature", "good", good, "<html>", keyFile, 1, "do not match"},
 		{"no signature", "good", good, "", keyFile, 1, "into the same folder"},
 		{"no sums", "good", "", sign(secret, good), keyFile, 1, "into the same folder"},
-		{"no file", "", good, sign(secret, good), keyFile, 1, "There is no file"},
-		{"no key", "good", good, sign(secret, good), "RWnonsense", 2, "neither a public key nor a file"},
+		{"no file", "", good, sign(secret, good), keyFile, 1, "does not exist"},
+		{"no key", "good", good, sign(secret, good), "RWnonsense", 2, "must be a public key, or a file"},
 		{"the program's own key", "good", good, sign(secret, good), "", 1, " key"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

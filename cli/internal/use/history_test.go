@@ -13,7 +13,7 @@ import (
 func TestHistoryCountsOmittedTentativeSystemMessages(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n2/1", Kind: chat.KindJoined, Change: chat.Change{Who: "Bob"}})
-	if _, _, told := commands.Ask(t, n, "history"); !strings.Contains(told, ": 1. --tentative") {
+	if _, _, told := commands.Ask(t, n, "history"); !strings.Contains(told, ": 1. Add --tentative") {
 		t.Errorf("it tells %q", told)
 	}
 }
@@ -22,7 +22,7 @@ func TestHistoryAndExportReportOmittedTentativeMessages(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n2/1", Kind: chat.KindText, Sender: "Bob", Text: "oi"})
 	for _, command := range []string{"history", "export"} {
-		if _, _, told := commands.Ask(t, n, command); !strings.Contains(told, ": 1. --tentative") {
+		if _, _, told := commands.Ask(t, n, command); !strings.Contains(told, ": 1. Add --tentative") {
 			t.Errorf("%s tells %q", command, told)
 		}
 		if _, _, told := commands.Ask(t, n, command, "--tentative"); told != "" {
@@ -45,13 +45,13 @@ func TestASearchFindsMessagesOfAllRooms(t *testing.T) {
 	}{
 		{"search tomato soup", "-- lobby, DAY\nTIME Ana: tomato soup …\nTIME Bob: no, tomato soup again …\n-- club, DAY\nTIME Eva: tomato soup recipe …\n", ""},
 		{"search tomato --room club", "-- club, DAY\nTIME Eva: tomato soup recipe …\n", ""},
-		{"search tomato --limit 1", "-- club, DAY\nTIME Eva: tomato soup recipe …\n", "There may be older ones.\nhint: To see more, add: --limit 1000\n"},
+		{"search tomato --limit 1", "-- club, DAY\nTIME Eva: tomato soup recipe …\n", "There may be older matches.\nhint: To see more, add: --limit 1000\n"},
 		{"search --from Ana --on " + apitest.Start.Local().Format("2006-01-02"), "-- lobby, DAY\nTIME Ana: tomato soup …\n", ""},
 		{"search tomato --until 2001-01-01", "", "No message was found.\n"},
 		{"search tomato --since 2201-01-01", "", "No message was found.\n"},
 		{"search tomato has:link", "", "No message was found.\n"},
-		{"search 🎉 €", "", "No message was found.\nhint: Only words and numbers are searched, not emoji or signs.\n"},
-		{"search --since 2001-01-02 --until 2001-01-01", "", "No message can be found: --since is later than --until.\nhint: Swap the two days.\n"},
+		{"search 🎉 €", "", "No message was found.\nhint: Only words and numbers are searched, not emoji or symbols.\n"},
+		{"search --since 2001-01-02 --until 2001-01-01", "", "The --since date must not be later than the --until date.\nhint: Swap the two dates.\n"},
 		{"search onion", "", "No message was found.\n"},
 	} {
 		code, out, told := commands.Ask(t, n, strings.Fields(c.args)...)
@@ -65,7 +65,7 @@ func TestASearchFindsMessagesOfAllRooms(t *testing.T) {
 	}
 	for args, want := range map[string]string{
 		"search":                     "There is nothing to search for.\nhint: Add a word, or a filter such as: --has file\n",
-		"search tomato --limit 1001": "--limit is a number from 1 to 1000.\n",
+		"search tomato --limit 1001": "--limit must be between 1 and 1000.\n",
 	} {
 		if code, _, told := commands.Run(t, strings.Fields(args)...); code != command.ExitUsage || told != want {
 			t.Errorf("%s: exits %d, tells %s", args, code, told)
@@ -84,7 +84,7 @@ func TestExportFormatFollowsFileExtension(t *testing.T) {
 func TestExportWarnsOfUnknownExtensionAndRejectsFolderAsOutput(t *testing.T) {
 	n, dir := apitest.New(), t.TempDir()
 	csv := filepath.Join(dir, "a.csv")
-	if code, _, told := commands.Ask(t, n, "export", "--output", csv); code != command.ExitDone || !strings.Contains(told, "The format is JSON") {
+	if code, _, told := commands.Ask(t, n, "export", "--output", csv); code != command.ExitDone || !strings.Contains(told, "The export is in JSON format") {
 		t.Errorf("an unknown ending: exits %d, tells %q", code, told)
 	}
 	if _, _, told := commands.Ask(t, n, "export", "--output", csv, "--format", "txt"); told != "" {

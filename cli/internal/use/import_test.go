@@ -22,7 +22,7 @@ func TestImportReportsAuthorsAmbiguousDatesAndMissingFiles(t *testing.T) {
 		told          []string
 	}{
 		{"[14/11/2023, 22:13:20] Ana: Good morning\r\n[14/11/2023, 22:14:20] Bob: Hello\r\n", "--json", 0, "Ana, Bob", nil},
-		{doubtful, "--json", 0, "Ana", []string{"03/04/2023 was read as 3 April 2023", "If it is 4 March 2023, import again with --date-order mdy", "lacks 1 file"}},
+		{doubtful, "--json", 0, "Ana", []string{"03/04/2023 was read as 3 April 2023", "If the correct date is 4 March 2023, import again with --date-order mdy", "is missing 1 file"}},
 		{"03/04/2023, 10:00 - Ana: hi\n", "--date-order=MDY", 0, "Ana", nil},
 		{doubtful, "--date-order=us", 2, "", []string{"`dmy`, `mdy` or `ymd`"}},
 		{`{"name":"not a chat"}`, "--json", 1, "", []string{"WhatsApp", "Telegram", "Slack", "jsonl"}},
@@ -41,7 +41,7 @@ func TestImportReportsAuthorsAmbiguousDatesAndMissingFiles(t *testing.T) {
 			}
 		}
 	}
-	if status, _, told := commands.Ask(t, apitest.New(), "import", filepath.Join(t.TempDir(), "none")); status != 1 || !strings.Contains(told, "There is no file") {
+	if status, _, told := commands.Ask(t, apitest.New(), "import", filepath.Join(t.TempDir(), "none")); status != 1 || !strings.Contains(told, "does not exist") {
 		t.Error(status, told)
 	}
 }
@@ -52,7 +52,7 @@ func TestDateOrderPromptRepeatsUntilAnswered(t *testing.T) {
 	}}
 	var asked bytes.Buffer
 	order, err := askOrder(t.Context(), command.Env{In: strings.NewReader("\n2\n"), Err: &asked}, doubt)
-	if order != chatexport.MonthFirst || err != nil || asked.String() != strings.Repeat("Is 3/4/23 (1) 3 April 2023 or (2) 4 March 2023? ", 2) {
+	if order != chatexport.MonthFirst || err != nil || asked.String() != strings.Repeat("Does the date 3/4/23 mean (1) 3 April 2023 or (2) 4 March 2023? ", 2) {
 		t.Error(order, err, asked.String())
 	}
 	if _, err := askOrder(t.Context(), command.Env{In: strings.NewReader(""), Err: &asked}, doubt); err == nil {

@@ -45,8 +45,8 @@ func TestStatusExplainsNetworkObstacleInsteadOfSuggestingRecovery(t *testing.T) 
 	}}
 	_, out, _ := commands.Ask(t, n, "status")
 	for _, want := range []string{
-		"networks is on", "out of reach: Ben", "randomises ports", "home Wi-Fi", "mailbox", "--internet",
-		"lost for good, see: tertulia rooms",
+		"networks is on", "unreachable: Ben", "randomises ports", "home Wi-Fi", "mailbox", "--internet",
+		"permanently lost, see: tertulia rooms",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)

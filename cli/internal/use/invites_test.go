@@ -32,10 +32,10 @@ func TestInviteLifetimeParsesDurationsDaysAndWeeks(t *testing.T) {
 func TestInviteWordsShowsCreatorUsesAndExpiry(t *testing.T) {
 	ends := time.Date(2026, 5, 1, 12, 0, 0, 0, time.Local)
 	for want, i := range map[string]chat.Invite{
-		"ab12  by n\\x1b, not used yet, never ends":                   {ID: "ab12", By: "n\x1b"},
-		"ab12  by n1, used once, ends on 1 May 2026 at 12:00":         {ID: "ab12", By: "n1", Used: 1, Expires: ends},
-		"ab12  by n1, used 1 of 5 times, ends on 1 May 2026 at 12:00": {ID: "ab12", By: "n1", Used: 1, Uses: 5, Expires: ends},
-		"ab12  by n1, used 12 times, never ends":                      {ID: "ab12", By: "n1", Used: 12},
+		"ab12  by n\\x1b, not used yet, never expires":                   {ID: "ab12", By: "n\x1b"},
+		"ab12  by n1, used once, expires on 1 May 2026 at 12:00":         {ID: "ab12", By: "n1", Used: 1, Expires: ends},
+		"ab12  by n1, used 1 of 5 times, expires on 1 May 2026 at 12:00": {ID: "ab12", By: "n1", Used: 1, Uses: 5, Expires: ends},
+		"ab12  by n1, used 12 times, never expires":                      {ID: "ab12", By: "n1", Used: 12},
 	} {
 		if got := terminal.InviteWords(i); got != want {
 			t.Errorf("told %q, want %q", got, want)
@@ -45,8 +45,8 @@ func TestInviteWordsShowsCreatorUsesAndExpiry(t *testing.T) {
 
 func TestInviteAttachLinkAndWebhookCommandsPrintExpiry(t *testing.T) {
 	for args, want := range map[string]string{
-		"invite --expires 6m": "The invite ends in 6 minutes, on ", "invite --expires 0": "The invite is good until it is revoked.",
-		"attach-link --expires 36h": "The link ends in 1 day 12 hours, on ", "webhook --expires 1w": "The address ends in 7 days, on ",
+		"invite --expires 6m": "The invite expires in 6 minutes, on ", "invite --expires 0": "The invite is valid until it is revoked.",
+		"attach-link --expires 36h": "The link expires in 1 day 12 hours, on ", "webhook --expires 1w": "The address expires in 7 days, on ",
 	} {
 		if _, out, told := commands.Ask(t, granting{apitest.New()}, strings.Fields(args)...); !strings.HasPrefix(told, want) || strings.Count(out, "\n") != 1 {
 			t.Errorf("%s prints %q, and tells %q", args, out, told)

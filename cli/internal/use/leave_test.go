@@ -36,8 +36,8 @@ func TestTheOnlyAdministratorIsWarnedBeforeLeaving(t *testing.T) {
 		told     string
 	}{
 		{nil, 0, nil, "only administrator"},
-		{ask, 0, nil, "approval of newcomers ends"},
-		{ask, 0, []string{"--yes"}, "approval of newcomers ends"},
+		{ask, 0, nil, "Newcomers will no longer need approval"},
+		{ask, 0, []string{"--yes"}, "Newcomers will no longer need approval"},
 		{ask, 3, nil, ""},
 	} {
 		n := administered{apitest.New(), c.rules, c.bobAdmin}
@@ -80,7 +80,7 @@ func TestLeavingWarnsOfAnUndeliveredMessage(t *testing.T) {
 		room, _ := n.Room(t.Context(), "lobby")
 		room.Members, room.Last = 2, &chat.Message{Kind: chat.KindText, Mine: true, Received: received}
 		n.Answers.View.Rooms = []chat.Room{room}
-		if code, _, told := commands.Ask(t, n, "rooms", "leave", "lobby"); code != command.ExitDone || strings.Contains(told, "reached nobody") != warns {
+		if code, _, told := commands.Ask(t, n, "rooms", "leave", "lobby"); code != command.ExitDone || strings.Contains(told, "Nobody has received") != warns {
 			t.Errorf("with %d receivers it exits %d, tells %q", received, code, told)
 		}
 	}

@@ -50,20 +50,20 @@ func usingMailboxes(lobby string) apitest.Mailboxes {
 }
 
 func TestMailboxAddListAndSettleCommands(t *testing.T) {
-	const cost = "people write and read, and nothing becomes final"
+	const cost = "people can still send and read messages, but no message becomes final"
 	runMailboxCases(t, usingMailboxes, []mailboxCase{
-		{"mailbox add L", 0, "add mailbox {Link:L Room: Settle:false Force:false}", "pi is a mailbox for your direct conversations, notes and devices"},
+		{"mailbox add L", 0, "add mailbox {Link:L Room: Settle:false Force:false}", "pi is now a mailbox for your direct conversations, notes and devices"},
 		{"mailbox add L --room lobby --settle --force --json", 0, "add mailbox {Link:L Room:LOBBY Settle:true Force:true}", `"name":"pi"|"votes":true|` + cost},
 		{"mailbox add L --room=", command.ExitUsage, "", "--room is empty"},
 		{"mailbox add L --room nowhere", command.ExitFailed, "", "nowhere"},
 		{"mailbox add L lobby", command.ExitUsage, "", "--room lobby"},
 		{"mailbox add L --room lobby --settle", 0, "add mailbox {Link:L Room:LOBBY Settle:true Force:false}", "It settles the order."},
 		{"mailbox add -", command.ExitUsage, "", "The input contains no link."},
-		{"mailbox", 0, "", "online     for your direct conversations|no contact for lobby|, settles the order|no vote yet, no space for files"},
+		{"mailbox", 0, "", "online     for your direct conversations|no contact for lobby|, settles the order|not a voter yet, no space for files"},
 		{"mailbox list --room lobby --json", 0, "", `"room":"lobby"|"full":"files"`},
 		{"mailbox settle pi --room lobby", 0, "settle {Room:LOBBY Who:pi On:true Force:false}", "pi settles the order of lobby.|" + cost},
 		{"mailbox settle srv --room lobby", 0, "settle {Room:LOBBY Who:srv On:true Force:false}", "Server settles the order of lobby."},
-		{"mailbox settle new --room lobby --wait 0", 0, "settle {Room:LOBBY Who:new On:true Force:false}", "new is to settle|online together|tertulia rooms recover"},
+		{"mailbox settle new --room lobby --wait 0", 0, "settle {Room:LOBBY Who:new On:true Force:false}", "new has been chosen to settle|online together|tertulia rooms recover"},
 		{"mailbox settle pi", command.ExitUsage, "", "--room is missing"},
 		{"members lobby", 0, "", ", settles the order"},
 		{"members lobby --json", 0, "", `"settles":true`},
@@ -74,17 +74,17 @@ func TestMailboxAddListAndSettleCommands(t *testing.T) {
 func TestRoomRecoveryWithoutMailboxRequiresLostFlag(t *testing.T) {
 	runMailboxCases(t, usingMailboxes, []mailboxCase{
 		{"mailbox remove pi --room lobby", 0, `remove mailbox pi of "LOBBY"`, "pi is no longer a mailbox for lobby|cannot be reached|--lost"},
-		{"mailbox remove pi --room lobby --lost --json", 0, `remove mailbox pi of "LOBBY"; recover LOBBY`, `"recovered":true|may get another place`},
-		{"mailbox remove gone --room lobby --lost", 0, "recover LOBBY", "goes on without gone"},
+		{"mailbox remove pi --room lobby --lost --json", 0, `remove mailbox pi of "LOBBY"; recover LOBBY`, `"recovered":true|may change position`},
+		{"mailbox remove gone --room lobby --lost", 0, "recover LOBBY", "continues without gone"},
 		{"mailbox remove typo --room lobby --lost", command.ExitFailed, "", "no such mailbox"},
 		{"mailbox remove pi --lost", 0, `remove mailbox pi of ""`, "No private conversation needed"},
 		{"mailbox settle srv --room lobby --off", 0, "settle {Room:LOBBY Who:srv On:false Force:false}", "no longer settles|srv --off --room|--lost"},
-		{"mailbox settle srv --room lobby --off --lost", 0, "settle {Room:LOBBY Who:srv On:false Force:false}; recover LOBBY", "goes on without Server"},
+		{"mailbox settle srv --room lobby --off --lost", 0, "settle {Room:LOBBY Who:srv On:false Force:false}; recover LOBBY", "continues without Server"},
 		{"mailbox settle srv --room lobby --lost", command.ExitUsage, "", "--lost needs --off"},
 	})
 	for code, c := range map[chat.Code]mailboxCase{
 		chat.CodeInvalid: {status: command.ExitDone, says: "did not need --lost"},
-		chat.CodeBusy:    {status: command.ExitFailed, says: "could not go on|Why."},
+		chat.CodeBusy:    {status: command.ExitFailed, says: "has not been able to continue|Why."},
 	} {
 		c.args, c.calls = "mailbox remove pi --room lobby --lost", `remove mailbox pi of "LOBBY"; recover LOBBY`
 		runMailboxCases(t, func(lobby string) apitest.Mailboxes {
@@ -123,24 +123,24 @@ func TestMailboxOwnerCommandsManageLinksAndRooms(t *testing.T) {
 	}, []mailboxCase{
 		{"mailbox links", 0, "", "l1  club|used by 1 room|tertulia-mailbox:x"},
 		{"mailbox links new club --json", 0, "new link club", `"link":"tertulia-mailbox:x"`},
-		{"mailbox links revoke l1", 0, "revoke link l1", "stay"},
-		{"mailbox rooms", 0, "", ", full|1 of 3 devices online, by link l1, settled here|a private conversation (cccccc33)"},
+		{"mailbox links revoke l1", 0, "revoke link l1", "are kept"},
+		{"mailbox rooms", 0, "", ", full|1 of 3 devices online, added with link l1, order settled by this mailbox|a private conversation (cccccc33)"},
 		{"mailbox rooms --json", 0, "", `"quota_bytes":5000000,"file_days":0`},
 		{"mailbox limits", 0, "", "Each room|30 days"},
 		{"mailbox limits --quota 2GB", 0, `limits "" {Bytes:2000000000 FileDays:0}`, "Each room"},
-		{"mailbox limits --room club --file-days 0", 0, `limits "aaaaaa11" {Bytes:0 FileDays:-1}`, "for ever"},
+		{"mailbox limits --room club --file-days 0", 0, `limits "aaaaaa11" {Bytes:0 FileDays:-1}`, "forever"},
 		{"mailbox limits --quota none", command.ExitUsage, "", "--quota cannot"},
-		{"mailbox limits --quota much --file-days 3", command.ExitUsage, "", "a size above 0"},
-		{"mailbox limits --file-days -1", command.ExitUsage, "", "write 0"},
-		{"mailbox drop aaaaaa11", command.ExitUsage, "", "would delete club|nothing becomes final|aaaaaa11 --yes"},
-		{"mailbox limits --quota 0", command.ExitUsage, "", "a size above 0"},
-		{"mailbox limits", 0, "", "club (aaaaaa11) may take up to 5 MB"},
+		{"mailbox limits --quota much --file-days 3", command.ExitUsage, "", "a size greater than 0"},
+		{"mailbox limits --file-days -1", command.ExitUsage, "", "use 0"},
+		{"mailbox drop aaaaaa11", command.ExitUsage, "", "would delete club|no message would become final|aaaaaa11 --yes"},
+		{"mailbox limits --quota 0", command.ExitUsage, "", "a size greater than 0"},
+		{"mailbox limits", 0, "", "club (aaaaaa11) can use up to 5 MB"},
 		{"mailbox links revoke club\x1b --json", 0, "revoke link l1", `"revoked":"l1"`},
 		{"mailbox links revoke choir", command.ExitFailed, "", "tertulia mailbox links"},
-		{"mailbox drop aaaaaa11 --yes", 0, "drop aaaaaa11", "club (aaaaaa11) is deleted|--lost"},
+		{"mailbox drop aaaaaa11 --yes", 0, "drop aaaaaa11", "club (aaaaaa11) has been deleted|--lost"},
 		{"mailbox drop twin\x1b", command.ExitFailed, "", "dddddd44|eeeeee55"},
-		{"mailbox drop nothing", command.ExitFailed, "", "keeps no room"},
-		{"status", 0, "", "mailbox: keeps 5 rooms|club (aaaaaa11)"},
+		{"mailbox drop nothing", command.ExitFailed, "", "does not store a room"},
+		{"status", 0, "", "mailbox: stores 5 rooms|club (aaaaaa11)"},
 		{"status --json", 0, "", `"mailbox":{"quota_bytes":2000000000,"file_days":30,"rooms":[`},
 	})
 	runMailboxCases(t, usingMailboxes, []mailboxCase{{"mailbox rooms", command.ExitUsage, "",

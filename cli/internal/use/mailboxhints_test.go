@@ -57,7 +57,7 @@ func changedLobby(t *testing.T, change func(*chat.Room)) (n withRooms, lobby str
 
 func TestMailboxSettleDoesNotWaitForSecondSettlerAndListShowsSettlingMember(t *testing.T) {
 	n, _ := changedLobby(t, func(r *chat.Room) { r.Settlers = []string{"pi", "new"} })
-	n.says(t, "mailbox settle new --room lobby --wait 1h", "only one votes", "rooms recover")
+	n.says(t, "mailbox settle new --room lobby --wait 1h", "only one of them is a voter", "rooms recover")
 	n, _ = changedLobby(t, func(r *chat.Room) { r.Settlers = []string{"pi", "Server"} })
 	n.says(t, "mailbox list", "The member Server settles the order of lobby.", "member pi")
 }
@@ -65,12 +65,12 @@ func TestMailboxSettleDoesNotWaitForSecondSettlerAndListShowsSettlingMember(t *t
 func TestMailboxRemoveLostRecoversPrivateRooms(t *testing.T) {
 	n, lobby := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Notes })
 	n.Personal = n.OfRooms[:1]
-	n.says(t, "mailbox remove pi", " pi --lost", "goes on")
-	n.says(t, "mailbox remove pi --lost", "goes on without pi", "--room")
+	n.says(t, "mailbox remove pi", " pi --lost", "continues without")
+	n.says(t, "mailbox remove pi --lost", "continues without pi", "--room")
 	if calls := n.Calls(); calls[len(calls)-1] != "recover "+lobby {
 		t.Error(calls)
 	}
-	n.says(t, "mailbox remove srv --lost", "no such mailbox", "goes on")
+	n.says(t, "mailbox remove srv --lost", "no such mailbox", "continues without")
 }
 
 func TestWarningsOfMailboxesNameTheCommandThatHelps(t *testing.T) {
@@ -78,7 +78,7 @@ func TestWarningsOfMailboxesNameTheCommandThatHelps(t *testing.T) {
 	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: lobby, Members: []string{"srv"}, Admin: true, Member: true, Time: time.Hour}}
 	n.says(t, "status", " srv --room "+lobby[:12]+" --off --lost", "mailbox remove")
 	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, RoomID: lobby, Members: []string{"pi"}}}
-	n.says(t, "status", "mailbox pi, online, does not keep the room any more", "pi, no contact")
+	n.says(t, "status", "mailbox pi, online, no longer stores the room", "pi, no contact")
 }
 
 func TestCommandsOnMailboxNodeShowMailboxSpecificHints(t *testing.T) {
@@ -95,7 +95,7 @@ func TestOfflineMailboxHintsSuggestNewLinkBeforeLostFlag(t *testing.T) {
 	n.Answers.Status.Warnings = []chat.Warning{away}
 	n.says(t, "status", "new link", "--lost")
 	n.says(t, "rooms recover lobby", "--lost", "does not need")
-	n.says(t, "mailbox list --room lobby", "paste its new link", "--lost")
+	n.says(t, "mailbox list --room lobby", "add its new link", "--lost")
 	n.Answers.Status.Warnings[0].Time, n.Answers.Status.Warnings[0].DNSName = time.Hour, "pi.test"
 	n.says(t, "status", "pi.test is looked up", "another address")
 	n.says(t, "status", "--lost", "another address")
@@ -111,7 +111,7 @@ func TestFullMailboxWarningGivesOneCauseAndSaysFinalityStops(t *testing.T) {
 	full.Shortage, full.Enough = chat.ShortOfQuota, 1
 	n.Answers.View.Warnings = []chat.Warning{full}
 	n.says(t, "mailbox list", "--quota SIZE", "disk")
-	n.says(t, "mailbox list", "nothing becomes final until it has space", ", settles the order")
+	n.says(t, "mailbox list", "no messages can become final until it has space", ", settles the order")
 }
 
 func TestMailboxListDoesNotClaimDroppedOrRestoredMailboxSettles(t *testing.T) {
@@ -119,16 +119,16 @@ func TestMailboxListDoesNotClaimDroppedOrRestoredMailboxSettles(t *testing.T) {
 	n.Personal = n.OfRooms[:1]
 	for _, kind := range []chat.WarningKind{chat.WarnMailboxDropped, chat.WarnMailboxRestored} {
 		n.Answers.View.Warnings = []chat.Warning{{Kind: kind, RoomID: id, Members: []string{"pi"}, Enough: 1}}
-		n.says(t, "mailbox list", "devices, makes nothing final in some conversations", "devices, settles")
+		n.says(t, "mailbox list", "devices, cannot make messages final in some conversations", "devices, settles")
 	}
 }
 
 func TestMailboxAddLostRemovesAndRecoversBeforeReadding(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
 	link := invite.Mailbox{Username: "pi", Secret: "s"}
-	n.says(t, "mailbox add "+link.String()+" --room lobby --lost", "is no mailbox for lobby", "goes on")
+	n.says(t, "mailbox add "+link.String()+" --room lobby --lost", "is not a mailbox for lobby", "continues without")
 	n.OfRooms[0].PeerID = link.PeerID()
-	n.says(t, "mailbox add "+link.String()+" --room lobby --settle --lost", "stays a mailbox", "Leave out")
+	n.says(t, "mailbox add "+link.String()+" --room lobby --settle --lost", "is still a mailbox", "omit --lost")
 	if calls := n.Calls(); len(calls) != 3 || !strings.HasPrefix(calls[0], "remove mailbox pi") || calls[1] != "recover "+lobby || !strings.Contains(calls[2], "Settle:true") {
 		t.Error(calls)
 	}

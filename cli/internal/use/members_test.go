@@ -22,8 +22,8 @@ func TestMembersRemovePrintsTheRemovedMember(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ who, told, asked string }{
-		{"carla", "Removed carla, Carla M (node id n2). Open invites ended with it; to make a new one: tertulia invite --data ", "P2"},
-		{"n3", "Removed Carla M (node id n3). Open invites ended with it; to make a new one: tertulia invite --data ", "P3"},
+		{"carla", "Removed carla, Carla M (node id n2). All open invites were revoked; to create a new invite: tertulia invite --data ", "P2"},
+		{"n3", "Removed Carla M (node id n3). All open invites were revoked; to create a new invite: tertulia invite --data ", "P3"},
 		{"Carla M (4b41 61c9)", "Removed Carla M (node id n3). ", "P3"},
 		{"4b4161c9", "Removed Carla M (node id n3). ", "P3"},
 		{"Carla M", "", "Carla M"}, // the node refuses what stands for several
@@ -52,11 +52,11 @@ func TestMembersVerifyShowsCodeAndSetsOrClearsVerifiedMark(t *testing.T) {
 		flags       []string
 		told, asked string
 	}{
-		{nil, "12345 67890\nCompare this code with Ana, by phone or side by side, not by messages: anybody could answer.\nA click on your name shows it there.\n" +
-			"If it is the same, repeat the command with --match.\n", "compare Bob with Ana in " + room.ID},
+		{nil, "12345 67890\nCompare this code with Ana in a phone call or in person. Do not use the chat, where an impostor could answer.\nThey can see the code by clicking your name.\n" +
+			"If the codes match, repeat the command with --match.\n", "compare Bob with Ana in " + room.ID},
 		{[]string{"--json", "--username", "Eva"}, `{"name":"Ana","sender_id":"00ff","code":"12345 67890","verified":false}` + "\n", "compare Eva with Ana in " + room.ID},
 		{[]string{"--match"}, "Ana is verified.\n", "Ana of " + room.ID + " is verified: true"},
-		{[]string{"--undo"}, "Ana is not marked as verified any more.\n", "Ana of " + room.ID + " is verified: false"},
+		{[]string{"--undo"}, "Ana is no longer marked as verified.\n", "Ana of " + room.ID + " is verified: false"},
 	} {
 		code, out, errs := commands.Ask(t, n, append([]string{"members", "verify", "lobby", "Ana"}, c.flags...)...)
 		if code != command.ExitDone || out != c.told {
@@ -100,7 +100,7 @@ func TestMembersVerifyDefaultsToTheLocalAuthorsUsername(t *testing.T) {
 		}
 	}
 	n.Answers.Members[1].People = here("Ana", "Eva")
-	if code, _, told := commands.Ask(t, n, "members", "verify", "lobby", "Bob"); code != command.ExitFailed || !strings.HasPrefix(told, "Several people write on this node: Ana, Eva.\n") {
+	if code, _, told := commands.Ask(t, n, "members", "verify", "lobby", "Bob"); code != command.ExitFailed || !strings.HasPrefix(told, "Several people use this node: Ana, Eva.\n") {
 		t.Errorf("exits %d, tells %s", code, told)
 	}
 }
@@ -123,7 +123,7 @@ func TestMembersRequestsFailsForNonAdministrators(t *testing.T) {
 	if code, out, told := commands.Ask(t, ruled{apitest.New(), true}, "members", "requests", "lobby"); code != command.ExitDone || !strings.Contains(out, "Clara") {
 		t.Errorf("an administrator reads %q and %q, status %d", out, told, code)
 	}
-	if code, out, told := commands.Ask(t, ruled{apitest.New(), false}, "members", "requests", "lobby"); code != command.ExitFailed || out != "" || !strings.Contains(told, "Only administrators of lobby see") {
+	if code, out, told := commands.Ask(t, ruled{apitest.New(), false}, "members", "requests", "lobby"); code != command.ExitFailed || out != "" || !strings.Contains(told, "Only administrators of lobby can see") {
 		t.Errorf("another member reads %q and %q, status %d", out, told, code)
 	}
 }
@@ -143,7 +143,7 @@ func TestApprovalWaitTextNamesAdministratorsAndWhetherTheyAreAway(t *testing.T) 
 }
 
 func TestMembersExplainsEmptyListForJoiningOrFailedRoom(t *testing.T) {
-	for state, want := range map[chat.RoomState]string{chat.Joining: "still being joined", chat.Failed: "could not be joined"} {
+	for state, want := range map[chat.RoomState]string{chat.Joining: "still joining", chat.Failed: "could not be joined"} {
 		n := apitest.New()
 		n.AddRoom("club", state)
 		if code, out, told := commands.Ask(t, n, "members", "club", "--json"); code != command.ExitDone || out != "" || !strings.Contains(told, want) {

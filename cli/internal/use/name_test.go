@@ -29,7 +29,7 @@ func TestNameCommandReplacesTheInitialUsername(t *testing.T) {
 }
 
 func TestChatWithDefaultUsernameHintsAtNameCommand(t *testing.T) {
-	if _, _, told := commands.Ask(t, apitest.New(), "chat"); !strings.Contains(told, "To change that: tertulia name") {
+	if _, _, told := commands.Ask(t, apitest.New(), "chat"); !strings.Contains(told, "To change the name: tertulia name") {
 		t.Errorf("without a name: %s", told)
 	}
 	if _, _, told := commands.Ask(t, apitest.New(), "chat", "--username", "Ana Lima"); told != "" {

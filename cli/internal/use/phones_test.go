@@ -33,7 +33,7 @@ func TestPhonesCommandPrintsURLQRCodeAndWiFiAdvice(t *testing.T) {
 	status, out, told := commands.Ask(t, n, "phones", "lobby")
 	lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")
 	if status != command.ExitDone || lines[0] != pageURL || lines[len(lines)-1] != wifiAdvice ||
-		!strings.Contains(told, "The address ends in ") || !strings.Contains(told, "http://10.0.0.1:23456/#a") {
+		!strings.Contains(told, "The address expires in ") || !strings.Contains(told, "http://10.0.0.1:23456/#a") {
 		t.Fatalf("exits %d, prints\n%s%s", status, out, told)
 	}
 	code, err := qr.Encode(pageURL, qr.L)
@@ -77,10 +77,10 @@ func TestPhonesCommandPassesItsFlagsToTheNode(t *testing.T) {
 		{"", "until it is revoked", []string{lobby + "0s Projector:false}"}},
 		{"lobby --expires 2h", "", []string{lobby + "2h0m0s Projector:false}"}},
 		{"--room lobby --expires 0", "", []string{lobby + "-1ms Projector:false}"}},
-		{"--mine", "it opens all your conversations", []string{"open phones {Room: Mine:true Local:false Expires:0s Projector:false}"}},
+		{"--mine", "can read all your conversations", []string{"open phones {Room: Mine:true Local:false Expires:0s Projector:false}"}},
 		{"lobby --projector", "", []string{lobby + "0s Projector:true}"}},
-		{"--installers dist", `The page offers: a.deb, b\x1b.exe`, []string{offer}},
-		{"--installers=", "no installers any more", []string{`offer ""`}},
+		{"--installers dist", `The web page offers these installers: a.deb, b\x1b.exe`, []string{offer}},
+		{"--installers=", "no longer offers installers", []string{`offer ""`}},
 		{"lobby --installers dist", "", []string{offer, lobby + "0s Projector:false}"}},
 		{"revoke ab12", "", []string{"revoke phones ab12"}},
 	} {
@@ -97,13 +97,13 @@ func TestPhonesSaysWhyThereIsNoAddress(t *testing.T) {
 	n, _ := withPhones(t, chat.PhoneAddress{})
 	for args, want := range map[string]string{
 		"lobby --mine": "not only lobby", "--mine --room lobby": "not only lobby", "nowhere": "nowhere",
-		"lobby": "no network", "--json": "no network", "--installers \xff": "not UTF-8",
+		"lobby": "not connected to a network", "--json": "not connected to a network", "--installers \xff": "not UTF-8",
 	} {
 		if status, out, told := commands.Ask(t, n, strings.Fields("phones "+args)...); status == command.ExitDone || out != "" || !strings.Contains(told, want) {
 			t.Errorf("%q exits %d, prints %q and tells %q", args, status, out, told)
 		}
 	}
-	if status, _, told := commands.Run(t, "phones", "--data", t.TempDir()); status != command.ExitFailed || !strings.HasPrefix(told, "No node runs") {
+	if status, _, told := commands.Run(t, "phones", "--data", t.TempDir()); status != command.ExitFailed || !strings.HasPrefix(told, "No node is running") {
 		t.Errorf("without a node it exits %d, and tells %q", status, told)
 	}
 }
@@ -118,9 +118,9 @@ func TestPhonesListShowsAddressesWithTheirVisitors(t *testing.T) {
 		}},
 		chat.PhoneAddress{ID: "cd34", URL: "http://h/#secret", Mine: true})
 	n.Addresses[0].RoomID = room
-	lobby := "ab12  lobby, ends on 1 May 2026 at 12:00  " + pageURL + "\n" +
-		"  Kim\\x1b            01, here\n  Lu                 02, waits to be let in\n  Mo                 03, away\n"
-	for args, want := range map[string]string{"list": lobby + "cd34  all your conversations, never ends, not used yet\n", "list lobby": lobby} {
+	lobby := "ab12  lobby, expires on 1 May 2026 at 12:00  " + pageURL + "\n" +
+		"  Kim\\x1b            01, here\n  Lu                 02, waiting for approval\n  Mo                 03, away\n"
+	for args, want := range map[string]string{"list": lobby + "cd34  all your conversations, never expires, not used yet\n", "list lobby": lobby} {
 		if _, out, told := commands.Ask(t, n, strings.Fields("phones "+args)...); out != want {
 			t.Errorf("%s prints\n%s%swant\n%s", args, out, told, want)
 		}
@@ -197,7 +197,7 @@ func TestMembersSaysWhetherAPhoneIsHereOrAway(t *testing.T) {
 }
 
 func TestProjectorAddressIsNotListedAsUnused(t *testing.T) {
-	if got := addressWords(chat.PhoneAddress{ID: "ab12", Room: "lobby", Projector: true}); got != "ab12  lobby, on a projector, never ends" {
+	if got := addressWords(chat.PhoneAddress{ID: "ab12", Room: "lobby", Projector: true}); got != "ab12  lobby, on a projector, never expires" {
 		t.Errorf("prints %q", got)
 	}
 }

@@ -42,17 +42,17 @@ func TestMailboxSettleLostRecoversRoomOfRestoredMailbox(t *testing.T) {
 func TestMailboxSettleOffLostNeedsNoRoomForDirectConversations(t *testing.T) {
 	n, _ := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Direct })
 	n.Personal = n.OfRooms
-	n.says(t, "mailbox settle pi --off --lost", "goes on without pi", "--room")
+	n.says(t, "mailbox settle pi --off --lost", "continues without pi", "--room")
 	n.says(t, "mailbox settle pi --room lobby", "of the conversation with lobby", "order of lobby")
-	n.says(t, "mailbox list", "will settle the order", "no vote yet")
+	n.says(t, "mailbox list", "will settle the order", "not a voter yet")
 }
 
 func TestMailboxRoomsListsAwaitedMembersAndOmitsAbsentLink(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
 	n.Answers.Status.Mailbox = &chat.MailboxStatus{Rooms: []chat.KeptRoom{{ID: lobby, Votes: true}}}
 	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnRestored, RoomID: lobby, Members: []string{"Cy", "Di", "Ed", "Flo"}}}
-	n.says(t, "mailbox rooms", "nothing becomes final for now", "settled here")
-	n.says(t, "mailbox rooms", "when these have been online: Cy, Di, Ed, Flo.", "by link")
+	n.says(t, "mailbox rooms", "messages cannot become final at the moment", "settled by this mailbox")
+	n.says(t, "mailbox rooms", "once these members have been online: Cy, Di, Ed, Flo.", "added with link")
 }
 
 func TestFullMailboxHintIncludesRoomAndQuotaFlags(t *testing.T) {
@@ -82,5 +82,5 @@ func TestMailboxCommandsReportConversationMissingFromMailboxBackup(t *testing.T)
 	n, id := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Direct })
 	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, Room: "Bob", RoomID: id, Members: []string{"pi"}, Enough: 1}}
 	n.says(t, "mailbox settle pi --lost", "newer than its backup: Bob.", "--off")
-	n.says(t, "mailbox list", "Bob: The mailbox pi does not keep", "--off")
+	n.says(t, "mailbox list", "Bob: The mailbox pi no longer stores", "--off")
 }

@@ -37,7 +37,7 @@ func TestCreatingRoomWithDuplicateNamePrintsItsID(t *testing.T) {
 func TestRoomsLeaveRejectsNameSharedByRoomAndArchive(t *testing.T) {
 	n := apitest.New()
 	code, _, told := commands.Ask(t, twins{n, chat.Archived}, "rooms", "leave", "lobby")
-	if code != command.ExitFailed || !strings.Contains(told, `"lobby" stands for 2 rooms`) || len(n.Calls()) > 0 {
+	if code != command.ExitFailed || !strings.Contains(told, `"lobby" matches 2 rooms`) || len(n.Calls()) > 0 {
 		t.Errorf("exits %d, tells %q, calls %q", code, told, n.Calls())
 	}
 }
@@ -72,7 +72,7 @@ func TestRoomsJoinReportsSuccessFailureOrTimeout(t *testing.T) {
 	}{
 		{chat.Joined, "1m", command.ExitDone, ""},
 		{chat.Failed, "1m", command.ExitFailed, "could not be joined"},
-		{chat.Joining, "10ms", command.ExitDone, "still being joined"},
+		{chat.Joining, "10ms", command.ExitDone, "still joining"},
 	} {
 		n := apitest.New()
 		asked := n.Changes(t.Context())
@@ -104,7 +104,7 @@ func TestRoomsListShowsCauseOfStalledJoin(t *testing.T) {
 	n.AddRoom("choir", chat.Joining)
 	room, _ := n.Room(t.Context(), "choir")
 	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnFirewall, RoomID: room.ID, Port: 14001, OwnPort: 14002}}
-	if _, out, errs := commands.Ask(t, n, "rooms"); strings.Count(out, " online") != 1 || !strings.Contains(errs, "14002 here, or 14001 there") {
+	if _, out, errs := commands.Ask(t, n, "rooms"); strings.Count(out, " online") != 1 || !strings.Contains(errs, "14002 here, or port 14001 there") {
 		t.Errorf("%s%s", out, errs)
 	}
 }

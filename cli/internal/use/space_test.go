@@ -38,7 +38,7 @@ func TestParseKeepConvertsRetentionPeriodToDays(t *testing.T) {
 func TestSpaceCommandOnMailboxPrintsMailboxLimits(t *testing.T) {
 	n := apitest.New()
 	n.Answers.Status.Mailbox = &chat.MailboxStatus{Limits: chat.MailboxLimits{Bytes: 1e9, FileDays: 30}}
-	if _, out, _ := commands.Ask(t, n, "space"); !strings.Contains(out, "files stay for 30 days") || strings.Contains(out, "until you clear") {
+	if _, out, _ := commands.Ask(t, n, "space"); !strings.Contains(out, "files are kept for 30 days") || strings.Contains(out, "until you clear") {
 		t.Error(out)
 	}
 }

@@ -28,7 +28,7 @@ func TestStatusShowsLeaderVotersReplicasAndDivergence(t *testing.T) {
 	}}}
 	text := statusWords(s, nil)
 	for _, want := range []string{
-		"lobby (aaaaaaaaaaaa), leader, joined: 121 final, 12 not yet\n", "waits for n3\n", "led by n2, term 4\n", "voters: n1, n2, n3\n",
+		"lobby (aaaaaaaaaaaa), leader, joined: 121 final, 12 not yet\n", "waiting for n3\n", "led by n2, term 4\n", "voters: n1, n2, n3\n",
 		"epoch 7, view: n1, n2\n", "n1: 121 final, order 7f3a00112233\n", "n2: 120 final, order 7e3a00112233\n",
 	} {
 		if !strings.Contains(text, want) {
@@ -68,14 +68,14 @@ func TestStatusSaysHowEachPeerIsReachedOrWhyNot(t *testing.T) {
 	text := statusWords(s, nil)
 	for _, want := range []string{
 		"Ana (n1) ", "directly, on the local network", "directly, over the internet", "through Ana", "through a relay",
-		"connected with Ana, n2, but not with this computer\n", "use a relay", "relays for others: 2 connections now, 1.5 MB",
+		"connected with Ana, n2, but not with this computer\n", "use a relay", "relaying for others: 2 connections now, 1.5 MB",
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in %s", want, text)
 		}
 	}
 	s.Peers = []chat.Peer{{Name: "n1", Title: "n1", State: chat.PeerLeft}}
-	if text := statusWords(s, nil); !strings.Contains(text, "Nobody answers") {
+	if text := statusWords(s, nil); !strings.Contains(text, "No other node is responding") {
 		t.Errorf("alone, it says %s", text)
 	}
 }
@@ -83,7 +83,7 @@ func TestStatusSaysHowEachPeerIsReachedOrWhyNot(t *testing.T) {
 func TestStatusNamesAMailboxThatMayHaveMovedInsteadOfBlamingTheNetwork(t *testing.T) {
 	s := chat.Status{Peers: []chat.Peer{{Name: "attic", Title: "attic", State: chat.PeerLeft}}}
 	text := statusWords(s, []chat.Room{{ID: "a", State: chat.Joined, Mailboxes: []chat.Mailbox{{Name: "attic"}}}})
-	if strings.Contains(text, "Nobody answers") || !strings.Contains(text, "The mailbox attic may be off, or may have moved") {
+	if strings.Contains(text, "No other node is responding") || !strings.Contains(text, "The mailbox attic may be offline, or may have a new address") {
 		t.Errorf("it says %s", text)
 	}
 }
@@ -103,7 +103,7 @@ func TestEveryWarningKindHasTextHintAndReferenceEntry(t *testing.T) {
 	}
 	for _, kind := range chat.WarningKinds {
 		text := statusWords(chat.Status{Warnings: []chat.Warning{{Kind: kind, Members: []string{"Ana"}, Time: -time.Hour}}}, nil)
-		if !strings.Contains(text, "  warning: ") || !strings.Contains(text, "  hint: ") || strings.Contains(text, "does not know") {
+		if !strings.Contains(text, "  warning: ") || !strings.Contains(text, "  hint: ") || strings.Contains(text, "does not recognize") {
 			t.Errorf("%s: %s", kind, text)
 		}
 		if !strings.Contains(string(reference), "\n| `"+string(kind)+"` | ") {
@@ -133,7 +133,7 @@ func TestStatusNamesMembersNeededToRestoreQuorum(t *testing.T) {
 func TestStatusSaysThatADeviceWasRemoved(t *testing.T) {
 	s := chat.Status{Rooms: []chat.RoomStatus{{Name: "lobby", ID: "ab", State: chat.Joined, WaitingFor: []string{"n1"}}}}
 	text := statusWords(s, []chat.Room{{ID: "ab", Waiting: chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Ana"}}}})
-	if !strings.Contains(text, "Ana removed you") || strings.Contains(text, "joined") || strings.Contains(text, "waits for") {
+	if !strings.Contains(text, "Ana removed you") || strings.Contains(text, "joined") || strings.Contains(text, "waiting for") {
 		t.Errorf("it tells %s", text)
 	}
 }
