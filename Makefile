@@ -287,7 +287,7 @@ history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for 
 
 transfer: N = 3
 transfer: bin/tertulia-headless ## N (3) times 1 GiB from node to node, and by scp; needs OpenSSH and 5 GB of disk
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run TestTheSpeedOfALargeFile -transfers $(N)
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run TestLargeFileTransferIsTimedAgainstSCP -transfers $(N)
 
 phones: N = 300
 phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message; BESIDE=program for another build in the same run

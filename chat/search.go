@@ -43,5 +43,5 @@ func (c Content) Check() error {
 		return nil
 	}
 	return Errorf(CodeInvalid, "%q is not a content type that you can search for.", string(c)).
-		WithHint("Use file, picture, document or link.")
+		WithHint("The valid types are file, picture, document and link.")
 }

@@ -24,7 +24,7 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 	w.clickOn(phrase.PollAgainst)
 	w.read("1 of 1 have voted")
 	w.clickOn(phrase.PollEnd)
-	w.read("Close it for everybody?")
+	w.read("Close this poll or list for everybody?")
 	w.clickOn(phrase.PollEnd)
 	eventually(t, "the verdict at the other member", func() bool { return strings.Contains(witness.command("history"), phrase.NotCarried) })
 	w.read("For 0 · Against 1 · Abstain 0")

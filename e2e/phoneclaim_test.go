@@ -109,7 +109,7 @@ func TestAnAdministratorAnswersClaimsAndMergesOnTheirOwnPage(t *testing.T) {
 func TestPermanentCodeNeverExpiresAndBareURLLinksBackToRoom(t *testing.T) {
 	s := newStudy(t)
 	dora := s.hall.joins(s.hall.address, "Dora")
-	s.taps(button("Menu"), item("Invite phones"), button("Keep this code for good"))
+	s.taps(button("Menu"), item("Invite phones"), button("Make this code permanent"))
 	s.sees(wording("Never expires"))
 	if listed := s.host.command("phones", "list", "--json"); strings.Contains(listed, `"expires"`) || !strings.Contains(listed, "Dora") {
 		t.Errorf("the codes are %s", listed)

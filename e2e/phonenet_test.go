@@ -185,7 +185,7 @@ func TestAProjectorHidesItsCodeWhileTheNodeDoesNotAnswer(t *testing.T) {
 	h := newHall(t, "chromium")
 	wall := h.projector()
 	h.host.plug(false)
-	wall.sees(saying("status", "The computer does not answer."))
+	wall.sees(saying("status", "The computer is not responding."))
 	wall.do("holds", `!document.querySelector(".qr, code")`)
 	wall.picture("wall-lost")
 	h.host.plug(true)

@@ -68,7 +68,7 @@ func (p *webPage) reopens(address string) {
 }
 
 var (
-	noAnswer = saying("status", "The computer does not answer.")
+	noAnswer = saying("status", "The computer is not responding.")
 	waiting  = named("img", "Waiting to be sent")
 )
 
@@ -181,7 +181,7 @@ func TestOwnersPageSwitchesConversationsOffline(t *testing.T) {
 
 	h.stop(p)
 	p.do("reload")
-	p.sees(named("navigation", "Conversations").with(wording("The computer does not answer.")))
+	p.sees(named("navigation", "Conversations").with(wording("The computer is not responding.")))
 	p.picture("list")
 	p.taps(saying("button", "lobby"))
 	p.sees(row("A note in the lobby"))

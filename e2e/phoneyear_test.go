@@ -249,7 +249,7 @@ func TestAMeetingIsHeldInAHallWithoutInternet(t *testing.T) {
 	own.do("holds", fmt.Sprintf(`document.querySelector(".sheet input").value === %q`, address.URL))
 	own.do("press", "Escape")
 	own.taps(button("Menu"), button("Chair the meeting"))
-	own.sees(wording("Results wait for the mailbox box"))
+	own.sees(wording("Results not final: cannot reach mailbox box"))
 
 	p.reopens(address.URL)
 	p.taps(named("link", "I already write here from this phone"), button("Continue as Bia"))

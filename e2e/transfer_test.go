@@ -37,7 +37,7 @@ func startSSH(t *testing.T) (scp func(from, to string) error) {
 	return scp
 }
 
-func TestTheSpeedOfALargeFile(t *testing.T) {
+func TestLargeFileTransferIsTimedAgainstSCP(t *testing.T) {
 	if *transfersFlag == 0 {
 		t.Skip("a measurement: make transfer")
 	}

@@ -33,7 +33,7 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 		o.Owner = false
 	default:
 		return granted, "", chat.Errorf(chat.CodeInvalid, "%q is not a valid kind of link or token.", o.Kind).
-			WithHint("Use client or hook.")
+			WithHint("The kind must be \"client\" (an attach link) or \"hook\" (a webhook).")
 	}
 	granted, secret, err = n.grants.AddGrant(ctx, o)
 	if err != nil || o.Kind == chat.GrantHook {

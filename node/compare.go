@@ -74,5 +74,5 @@ func (n *Node) ownPerson(ctx context.Context, r *replica.Room, username string) 
 		return people.PersonKey(key), nil
 	}
 	return own, chat.Errorf(chat.CodeNotFound, "%s has not joined %s on this computer.", name, r.View().Meta.Name).
-		WithHint("Specify the name that you write under with --username.")
+		WithHint("Use --username to specify the name under which you joined.")
 }

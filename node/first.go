@@ -73,7 +73,7 @@ func readInvite(text string, now time.Time) (invite.Link, error) {
 		for _, a := range p.Addrs {
 			if p2p.CheckAddr(a) != nil {
 				return l, chat.Errorf(chat.CodeInvalid, "This invite contains an invalid address: %q.", a).
-					WithHint("Ask for a new one.")
+					WithHint("Ask for a new invite.")
 			}
 		}
 	}

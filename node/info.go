@@ -137,7 +137,7 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	case chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone:
 	default:
 		return chat.Errorf(chat.CodeInvalid, "%q is not a valid notification setting.", s.Notify).
-			WithHint("Use mentions or none, or leave it empty to be notified of all messages.")
+			WithHint("Set it to \"mentions\" or \"none\", or leave it empty to be notified of all messages.")
 	}
 	if s.KeepDays < 0 {
 		return chat.Errorf(chat.CodeInvalid,

@@ -69,7 +69,7 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 	if len(n.rooms.All()) >= registry.MaxRooms && !n.host.Mailbox { // a mailbox has its own limit
 		return chat.Room{}, chat.Errorf(chat.CodeBusy,
 			"This node has reached its limit of %d rooms.", registry.MaxRooms).
-			WithHint("Leave one of them and delete it first.")
+			WithHint("To make space, leave one of your conversations and delete it.")
 	}
 	if err := n.afterDeletion(ctx, w); err != nil {
 		return chat.Room{}, err

@@ -68,7 +68,7 @@ type rttScribe struct{ *scribe }
 
 func (s rttScribe) PeerRTTChanged(d ordering.DeviceKey) { s.calls <- said{"rtt", d, nil} }
 
-func TestASessionOverASlowLinkFollowsItsRoundTrip(t *testing.T) {
+func TestTimeoutsGrowWithRoundTripTimeOnSlowLink(t *testing.T) {
 	testenv.Slow(t)
 	const rtt = 2 * attemptShort
 	a := start(t, 1, func(c *Config) { c.Handler = rttScribe{c.Handler.(*scribe)} })

@@ -128,7 +128,7 @@ func TestPackedEntryIsCompactAndFailsToLoadIfTextIsAltered(t *testing.T) {
 	}
 }
 
-func TestBatchIsStoredInBriefFormOnlyIfIdenticalRunsAreStored(t *testing.T) {
+func TestControlLogBatchRefersToEntriesOnlyIfAllItsRunsAreStored(t *testing.T) {
 	m, room := openMortal(t, t.TempDir()), testRoom(1)
 	a := newAuthor(1, room)
 	check(t, m.put(&Write{Room: room, Keys: []ordering.RoomKey{testKey}}))

@@ -87,7 +87,7 @@ func TestRecoveryFromLostMailboxWaitsForConfirmation(t *testing.T) {
 	s.untilDrawn("no contact · no space for files · marked as always on")
 	s.pictureIfWanted("mailbox-info")
 	s.chooseForMailbox(0)
-	s.Until("the offer", func() bool { return s.Reads("lost for good") })
+	s.Until("the offer", func() bool { return s.Reads("permanently lost") })
 	if len(n.CallsWithPrefix("recover"))+len(n.CallsWithPrefix("mailbox")) > 0 {
 		t.Error("it went on unasked")
 	}
@@ -260,7 +260,7 @@ func TestBannerButtonRecoversRoomsBlockedByPersonalMailbox(t *testing.T) {
 	s.pictureIfWanted("mailbox-lost")
 	test.Tap(banner.Action)
 	s.Until("the question", func() bool {
-		return s.Reads(phrase.SettleLostMine) && s.Reads("Messages are also waiting for it in "+roomtext.QuotedName("Choir"))
+		return s.Reads(phrase.SettleLostMine) && s.Reads("Messages are also waiting for that computer in "+roomtext.QuotedName("Choir"))
 	})
 	s.Press(phrase.SettleLostGo)
 	s.WaitForCalls(n, "recover", "recover a", "recover b")
@@ -339,8 +339,10 @@ func TestGroupRecoveryNamesBlockedRoomsShowsProgressAndRemovesMailbox(t *testing
 	s.Until("the direct conversation", func() bool { return s.room("b").Private() })
 	s.openMailboxes()
 	s.chooseForMailbox(0)
-	s.Until("the question", func() bool { return s.Reads("Messages are also waiting for it in your conversation with Ana.") })
-	if test.Tap(s.Button(phrase.SettleLostGo)); !s.Reads("Going on without attic…") || !s.Button(phrase.SettleLostWait).Disabled() {
+	s.Until("the question", func() bool {
+		return s.Reads("Messages are also waiting for that computer in your conversation with Ana.")
+	})
+	if test.Tap(s.Button(phrase.SettleLostGo)); !s.Reads("Giving up attic as lost…") || !s.Button(phrase.SettleLostWait).Disabled() {
 		t.Errorf("meanwhile, the sheet reads %q", s.Words())
 	}
 	s.WaitForCalls(n, "recover", "recover a")
@@ -404,7 +406,7 @@ func TestALostComputerIsNotTakenForAMailboxOfTheSameName(t *testing.T) {
 	})
 	s.Until("the button", s.win.room.Waiting.Action.Visible)
 	test.Tap(s.win.room.Waiting.Action)
-	s.Until("the question", func() bool { return s.Reads("lost for good") })
+	s.Until("the question", func() bool { return s.Reads("permanently lost") })
 	s.Press(phrase.SettleLostGo)
 	s.WaitForCalls(n, "recover", "recover a")
 	s.WaitForCalls(n, "mailbox", `mailbox settle "a" q false`)

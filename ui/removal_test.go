@@ -20,7 +20,7 @@ func TestRemovingMemberHidesRoomFromLANAndRevokesJoinCodeUnlessUnchecked(t *test
 		n.Signal()
 		s.Until("it is visible", func() bool { return s.room("a").Settings.Nearby })
 		s.win.dialogs.Do(s.win.dialogs.Actions().Remove(s.room("a"), &bob))
-		s.Until("both warnings", func() bool { return s.Reads("visible on this network") && s.Reads("with that code") })
+		s.Until("both warnings", func() bool { return s.Reads("visible on this network") && s.Reads("could join again with the code") })
 		s.picture("removal")
 		if !ticked {
 			for _, tick := range sheetstest.OnTop[*kit.Toggle](s) {

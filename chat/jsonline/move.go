@@ -163,6 +163,7 @@ func (o object) candidateLines(names []string) (string, *chat.Error) {
 	return strings.Join(names, "\n"), nil
 }
 
+// opening returns the draft that opens a card of the type of. The object's field called name holds the card's title.
 func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Draft, *chat.Error) {
 	s := &chat.CardSpec{Type: of}
 	into := map[string]any{

@@ -74,7 +74,7 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 	if room.State == chat.Joining {
 		reason := WaitingWords(room.ID, room.Waiting)
 		return chat.Errorf(chat.CodeUnreachable, "This node is still joining the room %s. %s", room.Name, reason).
-			WithHint("Wait longer with --wait.")
+			WithHint("To wait longer for the room, specify a longer time with --wait.")
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	s, err := newSession(ctx, c, cfg, &print)

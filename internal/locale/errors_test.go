@@ -50,8 +50,9 @@ func TestErrorMessagesAndHintsMatchExpectedTextInBothLanguages(t *testing.T) {
 			"This invite expired on 3 March 2026 at 09:05.|", "Este convite expirou em 03/03/2026, às 09:05.|",
 		},
 		"a command is reworded": {
-			e("%s could not be let in.", "Ana").WithHint("Create a new invite: tertulia invite"),
-			"Ana could not be let in.|Create a new invite.", "Não foi possível deixar Ana entrar.|Crie um novo convite.",
+			e("%s could not be let in.", "Ana").WithHint(
+				"Send that person a new invite, so that they can ask to join again. Create it with: tertulia invite"),
+			"Ana could not be let in.|Send that person a new invite, so that they can ask to join again.", "Não foi possível deixar Ana entrar.|Crie um novo convite.",
 		},
 		"a command is left out": {
 			e("%s is you.", "Ana").WithHint(

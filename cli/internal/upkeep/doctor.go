@@ -383,11 +383,11 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 		x.pass("members", "this node's rooms have no other members yet")
 	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
-		x.problem("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
+		x.problem("members", fmt.Sprintf("No other node can be reached. Offline: %d.", away),
 			"Check that the other nodes are running, and that this computer is online. "+
 				words.Elsewhere(s.Internet)+" "+firewall)
 	default:
-		x.pass("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
+		x.pass("members", "reached: %s. Offline: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {
 			x.pass("clock", "matches the clocks of the other members")
 		}

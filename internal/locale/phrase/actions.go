@@ -10,7 +10,7 @@ const (
 	BackupRestoreHow  = "To restore a backup, quit Tertulia and run these commands with a new FOLDER:\ntertulia restore FILE --data FOLDER\ntertulia open --data FOLDER\nFrom then on, start it with the second one. On macOS and Windows, type “tertulia-headless” for “tertulia”."
 	BackupAdvice      = "Choose a passphrase of several words."
 	BackupWeak        = "This passphrase is short, so anybody who gets the file could guess it. Make a new backup with a longer one, and delete this file."
-	RemoveStopAsk     = "With that code, {{.Name}} can only ask to join again. Stopping it disconnects everybody who uses it."
+	RemoveStopAsk     = "With the code for phones, {{.Name}} can only ask to join again. Stopping the code disconnects everybody who uses it."
 	InviteHistory     = "New members can read the earlier messages."
 	InvitesNone       = "No invite for a computer is active."
 	InviteRevokeSure  = "Nobody can join with this invite any more. People who have joined stay."

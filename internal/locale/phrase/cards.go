@@ -31,9 +31,9 @@ const (
 const (
 	CardOverdue          = "Time is up, not closed yet"
 	CardSoFar            = "{{.Votes}} so far"
-	CardAbandoned        = "Nobody here can close it: {{.Name}} has left, and there is no administrator."
-	CardStaysInMinutes   = "Minutes still show a poll or list in full if it is already closed or already in them."
-	CardCollecting       = "It closes when the computer that posted it, or an administrator's computer, has collected everything that was sent before the deadline. {{.Name}} can also close it, unless they have left the conversation."
+	CardAbandoned        = "Nobody can close this poll or list: {{.Name}}, who opened it, has left, and there is no administrator."
+	CardStaysInMinutes   = "Minutes still show a poll or list in full if it is already closed, or already included in minutes."
+	CardCollecting       = "This poll or list closes when the computer that posted it, or an administrator's computer, has collected everything that was sent before the deadline. {{.Name}} can also close it, unless they have left the conversation."
 	CardAwaitsMailbox    = "Not closed yet: votes that were cast in time may be at a mailbox that cannot be reached ({{.Names}}). It closes by itself once they are fetched."
 	CardCloseUncollected = "Votes that are still at the mailbox will not count."
 )
@@ -44,10 +44,10 @@ const (
 	CardClosed         = "Closed"
 	CardFinal          = "Final result"
 	CardProvisional    = "Provisional result"
-	CardProvisionalWhy = "It becomes final when enough members' computers have confirmed it."
-	CardLate           = "Your last vote arrived after the close and does not count."
+	CardProvisionalWhy = "The result becomes final when enough members' computers have confirmed it."
+	CardLate           = "Your last vote arrived after voting closed, so it does not count."
 	CardEnd            = "Close it"
-	CardEndSure        = "Close it for everybody? It cannot be opened again."
+	CardEndSure        = "Close this poll or list for everybody? It cannot be opened again."
 )
 
 // Polls and decisions.
@@ -59,7 +59,7 @@ const (
 	PollEnd           = "Close the vote"
 	PollNoVotes       = "No votes"
 	PollVotedOf       = "{{.Some}} of {{.All}} have voted"
-	PollHidden        = "Results are shown after the close."
+	PollHidden        = "Results are shown after voting closes."
 	PollNotSecret     = "This is not a secret ballot: members' computers store the signed votes, and the minutes include them."
 	PollRight         = "Right answer"
 	PollOwnRight      = "Your answer is right"
@@ -123,7 +123,7 @@ const (
 const (
 	MinutesSign     = "Sign"
 	MinutesReadSign = "Read and sign"
-	MinutesRead     = "Read them"
+	MinutesRead     = "Read minutes"
 	MinutesSave     = "Save as a page"
 	MinutesSigners  = "Who signed"
 	MinutesNone     = "No signatures yet"

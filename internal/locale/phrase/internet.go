@@ -34,11 +34,11 @@ const (
 // Why they are out of reach.
 const (
 	BarrierLocalLink   = "For now, the invite works only on that computer’s own network."
-	BarrierElsewhere   = "It may be off, or in another network."
+	BarrierElsewhere   = "The other computer may be off, or on another network."
 	BarrierBlocked     = "This network blocks direct connections (UDP), or has no internet."
 	BarrierRandomHere  = "This network's router randomises ports, as mobile hotspots often do."
 	BarrierRandomThere = "The other side's router randomises ports, as mobile hotspots often do."
-	BarrierNotFound    = "It may be off, its network or settings may keep it from being found, or the invite is no longer valid."
+	BarrierNotFound    = "The other computer may be off, its network or settings may keep it from being found, or the invite is no longer valid."
 	BarrierRouters     = "The routers between the two computers are blocking the connection."
 )
 
@@ -46,14 +46,14 @@ const (
 const (
 	RemedyBoth      = "“Find people over the internet” is off here. To connect across networks, turn it on in the settings. The other side needs it too."
 	RemedyHere      = "Turn on “Find people over the internet” in the settings."
-	RemedyInviter   = "Ask its owner to turn on “Find people over the internet” in the settings. The invite remains valid. If the setting is already on, ask for a new invite."
+	RemedyInviter   = "Ask that computer’s owner to turn on “Find people over the internet” in the settings. The invite remains valid. If the setting is already on, ask for a new invite."
 	RemedyMoveHere  = "Try another network."
 	RemedyAbove     = "Choose “Turn on” above."
-	RemedyAlsoThere = "The person who invited you had it off too, and must also turn it on."
+	RemedyAlsoThere = "The person who invited you also had “Find people over the internet” off, and must turn it on too."
 	RemedyWiFiHere  = "Try another network, such as a home Wi-Fi instead of a hotspot."
-	RemedyWiFiThere = "Ask them to try another network, such as a home Wi-Fi instead of a hotspot."
+	RemedyWiFiThere = "Ask the other person to try another network, such as a home Wi-Fi instead of a hotspot."
 	RemedyWait      = "Keep Tertulia open. If the other side is online, ask for a new invite."
-	RemedyDetour    = "A mailbox, or a member whom both can reach, also helps."
+	RemedyDetour    = "The two computers can also connect through a mailbox, or through a member whom both can reach."
 	RemedyNewInvite = "Joining then continues by itself, if the other computer is on. Otherwise, an admin can add a mailbox under Conversation info, and then send a new invite."
 )
 

@@ -4,9 +4,9 @@ package phrase
 const (
 	ProjectorJoin   = "Scan to join"
 	ProjectorCamera = "Use the Camera app"
-	ProjectorLost   = "The computer does not answer. If its address has changed, open the projector again from there."
+	ProjectorLost   = "The computer is not responding. If its address has changed, open the projector page again from that computer."
 	ProjectorEnded  = "This meeting has ended"
 	ProjectorMore   = "and {{.Count}} more"
-	PageKey         = "Your key in minutes: {{.Digits}}"
+	PageKey         = "Your key in the minutes: {{.Digits}}"
 	PageOption      = "Option {{.Count}}"
 )

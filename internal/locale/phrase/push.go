@@ -16,5 +16,5 @@ const (
 	HomeSteps     = "Open your browser’s menu, and choose “Add to Home Screen”."
 	HomeStepsIOS  = "Tap Share, then “Add to Home Screen”. If the new icon asks for your name, enter the same one and choose “That is me”."
 	PushOn        = "Notifications are on."
-	HomeMoveFirst = "First move to the address that also works from home, and add that page."
+	HomeMoveFirst = "First switch to the address that also works from home, then add that page to the home screen."
 )

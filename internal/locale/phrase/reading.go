@@ -7,6 +7,6 @@ const (
 	PinBarByYou = "by you"
 	QuotePart   = "Quote selected text"
 	FontMissing = "A font is missing."
-	FontInstall = "Install one for this language and restart Tertulia."
-	FontPackage = "Install {{.Name}} (Debian, Ubuntu) and restart Tertulia."
+	FontInstall = "Install a font for this language and restart Tertulia."
+	FontPackage = "Install the font package {{.Name}} (Debian, Ubuntu) and restart Tertulia."
 )

@@ -10,7 +10,7 @@ const (
 	OfferIf       = "Make “{{.Room}}” visible, and anybody on this network can join without an invite."
 	OfferIfAsk    = "Make “{{.Room}}” visible, and anybody on this network can ask to join. An admin then lets them in."
 	RemoveHide    = "Hide the conversation from this network"
-	RemoveHideWhy = "It is visible on this network, so {{.Name}} could come back under another name."
+	RemoveHideWhy = "The conversation is visible on this network, so {{.Name}} could come back under another name."
 	RemoveStop    = "Stop the code for phones"
-	RemoveStopWhy = "{{.Name}} could join again with that code. Stopping it also disconnects everybody who uses it."
+	RemoveStopWhy = "{{.Name}} could join again with the code for phones. Stopping the code also disconnects everybody who uses it."
 )

@@ -20,13 +20,13 @@ const (
 	InfoDisappears = "Disappears"
 
 	TimerDelivery     = "For each person, the timer starts when the message reaches their computer."
-	TimerPhones       = "A phone shows the message only during that period."
+	TimerPhones       = "A phone shows the message only until the timer runs out."
 	TimerCopies       = "For a computer that is away, members and mailboxes keep an encrypted copy for {{.Time}}."
 	TimerCopiesLater  = "A computer that is off or not connected to other members erases its copy later."
 	TimerWaits        = "{{.Time}} after delivery"
 	TimerOriginalGone = "The original message has disappeared"
 	TimerExportOmit   = "Leave them out"
-	TimerExportKeep   = "Keep them in the file for good"
+	TimerExportKeep   = "Keep them in the file permanently"
 	PluralTimerLost   = "timer undelivered"
 
 	PluralTimerLateEdit = "timer late edit"

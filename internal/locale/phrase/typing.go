@@ -22,5 +22,5 @@ const (
 
 // Texts of the list of keyboard shortcuts.
 const (
-	KeysNeedNoDialog = "While a dialog or a menu is open, close it first with Esc."
+	KeysNeedNoDialog = "Shortcuts do not work while a dialog or a menu is open. Press Esc to close it."
 )

@@ -78,7 +78,7 @@ func waitingForAnswer(w chat.Waiting) string {
 // removed says who removed this device from the room, and how to come back.
 func removed(w chat.Waiting) string {
 	if w.Unlinked {
-		return "You removed this device on another one of yours. It gets no new messages. " +
+		return "You removed this device using another of your devices, so it gets no new messages. " +
 			"To use this computer again, link it with an empty data directory."
 	}
 	if len(w.Members) == 0 {

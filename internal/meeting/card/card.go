@@ -350,5 +350,5 @@ var (
 	errOnlyOne   = chat.Errorf(chat.CodeInvalid, "Only one option can be chosen.")
 	errNoOptions = chat.Errorf(chat.CodeInvalid,
 		"The only options in a decision are for, against and abstain.").WithHint("For other options, open a poll.")
-	errFull = chat.Errorf(chat.CodeInvalid, "The list is full.").WithHint("Ask for a new one.")
+	errFull = chat.Errorf(chat.CodeInvalid, "The list is full.").WithHint("Ask for a new list to be opened.")
 )

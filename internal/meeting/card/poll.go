@@ -80,7 +80,8 @@ func checkMajority(m chat.Majority) error {
 	known := []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}
 	if !slices.Contains(known, m) {
 		return chat.Errorf(chat.CodeInvalid,
-			"%q is not a valid type of majority.", m).WithHint("Use simple, two-thirds, absolute or unanimous.")
+			"%q is not a valid type of majority.", m).WithHint(
+			"The majority must be simple, two-thirds, absolute or unanimous.")
 	}
 	return nil
 }

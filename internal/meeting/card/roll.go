@@ -177,7 +177,7 @@ func (c *rollChecker) check(i int) error {
 	case c.seenKeys[e.Key] && e.Key != Key{}:
 		return chat.Errorf(chat.CodeInvalid,
 			"The person who votes as %q already has another entry on the voter roll.", e.Name).WithHint(
-			"Give that entry a weight or a proxy instead.")
+			"To give that person more votes, raise the weight of their existing entry, or record a proxy.")
 	}
 	c.seenKeys[e.Key] = true
 	if e.Proxy == "" {

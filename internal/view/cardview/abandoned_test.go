@@ -9,7 +9,7 @@ import (
 )
 
 func TestAbandonedPollShowsNoteInsteadOfClosingTime(t *testing.T) {
-	want := []string{"Nobody here can close it: Rosa has left, and there is no administrator."}
+	want := []string{"Nobody can close this poll or list: Rosa, who opened it, has left, and there is no administrator."}
 	for _, overdue := range []bool{false, true} {
 		c := chat.Card{
 			CardSpec: chat.CardSpec{Type: chat.CardPoll, Until: time.Unix(9, 0), HideCounts: true},

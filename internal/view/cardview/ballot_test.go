@@ -49,7 +49,7 @@ func TestTheHolderOfAProxyIsRemindedUntilEveryBallotIsCast(t *testing.T) {
 	c := tallied(chat.CardElection, 1, 0, 0, 0)
 	c.Tally.Ballots = []chat.Ballot{{Choices: []int{1}}, {For: "Dora"}}
 	v := Of(&c, member)
-	if !v.Due || v.Warning != "Still to cast: Proxy for Dora" || !strings.HasPrefix(v.Status, "1 ballot left") || v.Ballots[1].For != "Dora" {
+	if !v.Due || v.Warning != "Ballots still to cast: Proxy for Dora" || !strings.HasPrefix(v.Status, "1 ballot left") || v.Ballots[1].For != "Dora" {
 		t.Errorf("with a ballot missing, the view is %+v", v)
 	}
 	c.Tally.Ballots[1].Abstained = true

@@ -86,7 +86,7 @@ func TestSummaryDescribesEachNetworkStateInPlainWords(t *testing.T) {
 		{"all away", away, phrase.Nobody, phrase.ReachNobody, roomtext.ToneWaiting},
 		{
 			"held back", held, "2 of 3 are connected.",
-			phrase.ReachSome + " Until n2’s computer is on, the newest messages may change places.", roomtext.ToneGood,
+			phrase.ReachSome + " Until n2’s computer is on, the order of the newest messages may change.", roomtext.ToneGood,
 		},
 		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, roomtext.ToneWaiting},
 		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, roomtext.ToneWaiting},
@@ -137,7 +137,7 @@ func TestHeldBackTextNamesAwaitedMembers(t *testing.T) {
 		phrase.NothingHeld:                                       {},
 		"1 message is not final yet.":                            {Tentative: 1},
 		"2 messages are not final yet: they wait for n2 and n3.": {Tentative: 2, WaitingFor: []string{"n2", "n3"}},
-		"1 message is not final yet: it waits for n2. 2 more wait for earlier messages.": {Tentative: 1, WaitingFor: []string{"n2"}, Parked: 2},
+		"1 message is not final yet: it waits for n2. 2 more messages are waiting for earlier messages.": {Tentative: 1, WaitingFor: []string{"n2"}, Parked: 2},
 	} {
 		if got := (&State{Status: r}).held(); got != want {
 			t.Errorf("held = %q, want %q", got, want)

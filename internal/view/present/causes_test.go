@@ -20,7 +20,7 @@ func TestConnectionAndRoomTextsNameCauseFromWarning(t *testing.T) {
 		line, banner, closed string
 	}{
 		{alone, chat.Warning{Kind: chat.WarnNoNetwork},
-			"This computer is not connected to a network.", "once it has one", ""},
+			"This computer is not connected to a network.", "once it is connected", ""},
 		{joining, chat.Warning{Kind: chat.WarnNoNetwork},
 			"This computer is not connected to a network.", "", "This computer is not connected to a network."},
 		{alone, chat.Warning{Kind: chat.WarnFirewall, Members: []string{"Ana"}, Port: 14001, OwnPort: 14002}, "14002 here, or 14001 there", phrase.WaitNobody, ""},

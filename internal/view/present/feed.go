@@ -96,9 +96,9 @@ func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 	return nil
 }
 
-// fillScreen is like LoadOlder for a feed that begins with join notices and must keep the newest messages. The notices
-// collapse into one row and fill no screen, so it reads back to the next other message. If that is too far, it
-// only sets f.crowded.
+// fillScreen extends a feed that begins with join notices, which collapse into one row and so cannot fill a screen.
+// It reloads the feed from the newest message back to the message before those notices. If that would take more than
+// FeedMessages, it leaves the feed unchanged and sets f.crowded.
 func (f *Feed) fillScreen(ctx context.Context) error {
 	p, err := f.page(ctx, chat.PageQuery{Limit: FeedMessages})
 	if err != nil {

@@ -23,7 +23,7 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		}, true, "Bob gets your request and your messages once you are connected"},
 		{"no network", func(v *chat.View, r *chat.Room) {
 			r.Kind, r.Waiting.Reason, v.Warnings = chat.Direct, "", []chat.Warning{{Kind: chat.WarnNoNetwork}}
-		}, true, "no network. Keep Tertulia open"},
+		}, true, "not connected to a network. Keep Tertulia open"},
 		{"on its way", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = "" }, true, ""},
 		{"a file on its way", func(v *chat.View, r *chat.Room) {
 			r.Last.Received, r.UndeliveredFiles, v.Warnings = 2, 1, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}

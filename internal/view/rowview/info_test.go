@@ -32,7 +32,7 @@ func TestInfoTextSummarizesDeliveryAndFinality(t *testing.T) {
 		t.Errorf("final: %q", got)
 	}
 	info.Message.Late, info.Missing = true, []string{"n4", "n5"}
-	if got, want := InfoText(locale.English, &info), "n4 and n5 do not have it yet. "+phrase.InfoLate; got != want {
+	if got, want := InfoText(locale.English, &info), "n4 and n5 have not received this message yet. "+phrase.InfoLate; got != want {
 		t.Errorf("late: %q, want %q", got, want)
 	}
 }

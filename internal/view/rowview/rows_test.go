@@ -164,7 +164,8 @@ func TestTheLineOfAMovedMailboxSaysThatItsAddressChanged(t *testing.T) {
 func TestDecisionsAboutMailboxesAreSystemLines(t *testing.T) {
 	for kind, want := range map[chat.Kind]string{
 		chat.KindMailboxAdded: "Ana added the mailbox attic", chat.KindMailboxRemoved: "Ana removed the mailbox attic",
-		chat.KindSettles: "Ana marked attic as always on", chat.KindUnsettled: "Ana removed the always-on mark from attic",
+		chat.KindSettles:   "Ana marked attic as always on, so that computer confirms messages",
+		chat.KindUnsettled: "Ana decided that attic no longer confirms messages as an always-on computer",
 	} {
 		if r := (MessageRange{Lang: locale.English}).row(&chat.Message{Kind: kind, Change: chat.Change{By: "Ana", Who: "attic"}}); r.Kind != RowSystem || r.Text != want {
 			t.Errorf("%s reads %q", kind, r.Text)

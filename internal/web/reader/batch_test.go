@@ -106,7 +106,7 @@ func TestNewMessageBehindReceiptIsReportedWithoutBatchDelay(t *testing.T) {
 	})
 }
 
-func TestBatchDelayScalesWithCrowdExceptForFinalMessage(t *testing.T) {
+func TestBatchDelayGrowsWithReadersButFinalizedMessagesGoAtOnce(t *testing.T) {
 	const crowd = 1000
 	old := &chat.Message{ID: "old", Kind: chat.KindText, State: chat.Final}
 	later := present.FinalPosition(7)

@@ -14,9 +14,10 @@ func TestAGuestIsToldWhyNothingIsMarkedAsRead(t *testing.T) {
 		last    chat.State
 		want    string
 	}{
-		{chat.Waiting{Reason: chat.WaitNobody, Away: true, Members: []string{"Ana"}}, chat.Tentative, "Read marks are waiting for Ana to come online. Messages still arrive."},
-		{chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana", "Bo"}, Enough: 1}, chat.Tentative, "Read marks are waiting for Ana or Bo to come online. Messages still arrive."},
-		{chat.Waiting{Reason: chat.WaitNobody, Away: true, Members: []string{"Ana", "Bo"}}, chat.Tentative, "Read marks are waiting for other computers to come online. Messages still arrive."},
+		{chat.Waiting{Reason: chat.WaitNobody, Away: true, Members: []string{"Ana"}}, chat.Tentative, "Messages cannot be marked as read until Ana can be reached. Messages still arrive."},
+		{chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana", "Bo"}, Enough: 1}, chat.Tentative, "Messages cannot be marked as read until Ana or Bo can be reached. Messages still arrive."},
+		{chat.Waiting{Reason: chat.WaitNobody, Away: true, Members: []string{"Ana", "Bo"}}, chat.Tentative,
+			"Messages cannot be marked as read until other computers come online. Messages still arrive."},
 		{chat.Waiting{Reason: chat.WaitNobody, Away: true}, chat.Final, ""},
 		{chat.Waiting{Reason: chat.WaitNobody}, chat.Tentative, ""}, // this computer is the only voter
 	} {

@@ -178,7 +178,7 @@ func (g *Grants) UseGrant(
 	if !ok || one.Kind != kind || one.expired() {
 		return granted, nil, chat.Errorf(chat.CodeForbidden,
 			"This link or token is not valid: it was revoked, has expired, or is for another node.").
-			WithHint("Ask the person who runs the node for a new one.")
+			WithHint("Ask the person who runs the node for a new link or token.")
 	}
 	_ = g.noteUse(ctx, one.Hash) // a full disk must not deny access
 	return one.Grant, one.ended, nil

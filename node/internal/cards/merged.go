@@ -82,7 +82,9 @@ func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into 
 			return chat.Errorf(chat.CodeInvalid,
 				"The entry that would be removed has voting rights in %q that the remaining entry "+
 					"does not have.", o.Title).
-				WithHint("Merge the entries in the opposite direction, or wait until the vote has closed.")
+				WithHint(
+					"Swap the two member entries, so that the one with the voting rights remains. " +
+						"Or merge them after the vote has closed.")
 		case retired.mayVote && slices.Contains(majorities, chat.MajorityAbsolute):
 			return chat.Errorf(chat.CodeInvalid,
 				"%q requires an absolute majority, and this person is on its list of voters twice.",

@@ -38,7 +38,7 @@ func (s *Sender) mayChange(
 		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be edited.")
 	case d.Kind == chat.KindEdited && m.Card != "":
 		return 0, chat.Errorf(chat.CodeForbidden, "Polls, lists and minutes cannot be edited.").
-			WithHint("Close it, and open a new one.")
+			WithHint("Close the poll or list and open a new one, or draw up new minutes.")
 	case d.Kind == chat.KindEdited && entrytext.IsResult(of):
 		return 0, chat.Errorf(chat.CodeForbidden, "The result of a vote cannot be edited.").
 			WithHint("Results are counted automatically by every member's computer.")

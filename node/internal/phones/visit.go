@@ -30,8 +30,9 @@ const maxJoining = 256
 
 // Errors that end or reject a session.
 var (
-	errExpired = chat.Errorf(chat.CodeExpired, "This address is not valid any more.").WithHint("Ask for a new code.")
-	errFull    = chat.Errorf(chat.CodeBusy, "This room has reached its limit of people on phones.")
+	errExpired = chat.Errorf(chat.CodeExpired, "This address is not valid any more.").WithHint(
+		"Ask a member for a new QR code to join with.")
+	errFull = chat.Errorf(chat.CodeBusy, "This room has reached its limit of people on phones.")
 )
 
 // visit is the session of one open page, admitted or awaiting admission.
@@ -219,7 +220,7 @@ func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 		return nil, "", errExpired
 	case len(a.visitors) >= places:
 		return nil, "", chat.Errorf(chat.CodeBusy, "This address has reached its limit of %d people.", places).
-			WithHint("Ask for a new code.")
+			WithHint("Ask a member for a new QR code to join with.")
 	default:
 		x.visitor = &visitor{Came: now}
 		a.visitors[x.person] = x.visitor

@@ -201,7 +201,8 @@ func (r *Room) Accept(ctx context.Context, who string) error {
 	reply, err := await(ctx, r.calls, answer)
 	if err == nil && reply.Refused != "" {
 		return chat.Errorf(chat.CodeForbidden, "%s could not be let in.", x.name()).
-			WithHint("Create a new invite: tertulia invite")
+			WithHint(
+				"Send that person a new invite, so that they can ask to join again. Create it with: tertulia invite")
 	}
 	return err
 }

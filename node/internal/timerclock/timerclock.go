@@ -192,7 +192,8 @@ func (r Reading) After(d time.Duration) storage.Deadline {
 	return deadline
 }
 
-// Reached returns the latest deadline that has passed.
+// Reached returns the present moment as a cutoff, for finding the deadlines that have passed. The cutoff includes the
+// date only if the date is confirmed and the node has had time to catch up; otherwise only the uptime counts.
 func (r Reading) Reached() storage.Deadline {
 	if r.Confirmed && r.catchUpLeft == 0 {
 		return r.After(0)

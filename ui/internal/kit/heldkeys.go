@@ -53,7 +53,8 @@ type ClickTarget interface {
 	ClickAction() func()
 }
 
-// holdClick holds back a click on the window behind the dialog, because the user takes the dialog for closed.
+// holdClick queues a click on the window behind a dialog that is still waiting for the node. The user assumes that the
+// dialog has closed, so the click is replayed when it does.
 func (s *Sheet) holdClick(at fyne.Position) {
 	var action func()
 	walkVisible(s.Canvas.Content(), func(o fyne.CanvasObject, pos, clipPos fyne.Position, clipSize fyne.Size) bool {

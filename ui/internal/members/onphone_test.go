@@ -36,7 +36,7 @@ func TestOneOfManyPeopleOnPhonesIsFoundAndRemoved(t *testing.T) {
 	}
 	s.Press(phrase.RemoveMember)
 	s.Until("the question", func() bool { return s.Button(phrase.Remove) != nil && s.Reads("another name") })
-	if !s.Reads("could come back under another name") || !s.Reads("ask n2 to end the code") {
+	if !s.Reads("could come back under another name") || !s.Reads("ask n2 to stop the code") {
 		t.Errorf("the question is %q", s.Words())
 	}
 	s.Press(phrase.Remove)
