@@ -23,7 +23,8 @@ func (n *Node) Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 		return "", r.WhyClosed(ctx)
 	}
 	if o.Uses < 0 || o.Uses > 1<<31-1 {
-		return "", chat.Errorf(chat.CodeInvalid, "The number of uses of an invite must be greater than zero.").
+		return "", chat.Errorf(chat.CodeInvalid,
+			"The number of uses of an invite must be between 1 and 2,147,483,647.").
 			WithHint("Omit the number to allow unlimited uses.")
 	}
 	if o.Expires == 0 {

@@ -111,7 +111,7 @@ func TestSearchByPollQuestionOrOptionReturnsResultMessageOnce(t *testing.T) {
 	})
 }
 
-func TestForgedResultTextIsHiddenUnlessItsCardIsClosed(t *testing.T) {
+func TestForgedResultReadsStillOpenForOpenCardAndIsBlankWithoutCard(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		ana := party(t, "n1")[0]

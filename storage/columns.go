@@ -10,7 +10,7 @@ import (
 )
 
 // This file maps the fields of a Line to the columns that the tables entries and previews share. To store a new
-// field, add a migration for both tables. Then add the field after Forwarded in plainLineColumns, appendLine and
+// field, add a migration for both tables. Then add it as the line's last column in plainLineColumns, appendLine and
 // Row.columns, which must have the same order. The statements that write or read a whole line follow from these.
 
 const (

@@ -145,8 +145,8 @@ func (x *emission) indexOf(id ordering.EntryID) uint64 {
 	return uint64(final.Int64)
 }
 
-// ForgetSeen keeps the tentative lines that the user has seen as read, but no longer lets them advance the read
-// receipt. Call it before storing a history that counts as read, because that history may be ordered before them.
+// ForgetSeen stops the tentative lines that the user has already seen from advancing the read receipt. The lines stay
+// read. Call it before storing a history that counts as read, because that history may be ordered before those lines.
 func (s *Store) ForgetSeen(ctx context.Context, id ordering.RoomID) error {
 	return s.do(ctx, "forget what was seen in room "+id.String(), func(t *writer) {
 		room := t.room(id)

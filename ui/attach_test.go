@@ -91,7 +91,7 @@ func TestDroppedAndPastedFilesShareOneAttachSheet(t *testing.T) {
 	test.Type(s.win.room.Editor.Field, "look")
 	s.win.uploads.Dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(tempFile(t, "a.txt")), storage.NewFileURI(t.TempDir()), storage.NewFileURI(tempFile(t, "b.txt"))})
 	sheet := s.untilAttached(2)
-	if !strings.Contains(s.Words(), "is a folder, not a file. Send the files in it") || sheet.Metadata.Visible() {
+	if !strings.Contains(s.Words(), "is a folder, not a file. Send the files inside the folder") || sheet.Metadata.Visible() {
 		t.Errorf("the sheet says %q", s.Words())
 	}
 	copied := photo(t, 90, 60)

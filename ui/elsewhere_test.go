@@ -116,7 +116,7 @@ func TestMessagesWrittenWhileNodeIsUnreachableAreSentOnce(t *testing.T) {
 	s := newStageWith(t, nil, Config{Source: n.source()})
 	s.Until("a room", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
 	n.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
-	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
+	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 is not responding.") })
 	if room, _ := s.win.shown.OpenedRoom(); room.Online != 0 {
 		t.Errorf("while the node is silent, %d are shown online", room.Online)
 	}
@@ -197,7 +197,7 @@ func TestAddingAttachLinkWhileNodeIsUnreachableDeliversQueuedMessage(t *testing.
 	}})
 	s.Until("a room", func() bool { return s.loadedRoom() == "a" && len(s.win.shown.Rows) > 0 })
 	first.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
-	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
+	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 is not responding.") })
 	s.win.room.Editor.Send("waiting")
 	s.Until("the message is in the list", func() bool { return len(s.rowsThatSay("waiting")) == 1 })
 	s.win.showSettings()

@@ -96,7 +96,7 @@ func (n mergingPolls) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card,
 	return n.polling.Cards(ctx, q)
 }
 
-func TestAChatShowsTheCardsOfTheSuccessorOfItsRoom(t *testing.T) {
+func TestChatShowsPollsOfRoomThatReplacesItsMergedRoom(t *testing.T) {
 	n := apitest.New()
 	n.SetWaiting("lobby", chat.WaitConsent)
 	p := sit(t, apitest.Serve(t, mergingPolls{polling{n}}), 60, 30)

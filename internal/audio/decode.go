@@ -72,7 +72,8 @@ func (c *Clip) Waveform() (string, error) {
 	return string(bars), nil
 }
 
-// loudnessAt returns the root mean square of about barSamples that begin at the given sample.
+// loudnessAt returns the root mean square of the sound from the given sample on. It measures about barSamples samples,
+// however much of the clip one bar of the waveform stands for.
 func (c *Clip) loudnessAt(sample int) (float64, error) {
 	next := c.from(sample)
 	sumOfSquares := 0.0

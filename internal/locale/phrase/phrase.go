@@ -451,7 +451,7 @@ const (
 	Clock          = "Clock"
 	FinalColumn    = "Final"
 	OrderColumn    = "Order"
-	MoreMembers    = "The list below has all {{.Count}} members."
+	MoreMembers    = "The graph shows only some members. All {{.Count}} are listed below."
 	NotKnownYet    = "Loading…"
 
 	Settings         = "Settings"
@@ -511,7 +511,7 @@ const (
 	KeyEmphasis = "Bold and italic words"
 	KeyNext     = "Next conversation"
 	KeyPrevious = "Previous conversation"
-	KeyNumber   = "One of the first nine conversations"
+	KeyNumber   = "Go to conversation 1 to 9"
 	KeyUnread   = "Previous and next conversation with new messages"
 	KeyEscape   = "Close or leave what is open"
 	KeyClose    = "Close the window"
@@ -704,7 +704,7 @@ const (
 
 // Explanations of why messages are not delivered or do not become final.
 const (
-	NoNetwork       = "This computer is not connected to a network."
+	NoNetwork       = "This computer has no network."
 	NoNetworkWait   = "Not delivered yet: this computer is not connected to a network. Keep Tertulia open, and your messages are sent once it is connected."
 	NoNetworkJoin   = "This computer is not connected to a network. You join as soon as it is connected."
 	Firewall        = "A firewall blocks the connection with {{.Names}}. Allow Tertulia on one side: TCP port {{.Own}} here, or {{.Port}} there. On Windows, allow it on public networks, too."

@@ -31,7 +31,7 @@ const (
 	SearchPeople      = "Search people"
 	InviteKnown       = "Invite people you know"
 	InviteKnownHow    = "Each gets an invite as a direct message. It works for 7 days."
-	InviteKnownChoose = "Click on a person to choose."
+	InviteKnownChoose = "Select the people to invite."
 	InviteKnownSend   = "Send invites"
 	InviteKnownNone   = "Everybody you know is in this conversation already."
 	InviteKnownFull   = "Up to {{.Count}} people can be invited at once."

@@ -2,7 +2,7 @@ package phrase
 
 // Texts about input whose conversation is not open any more.
 const (
-	RoomGone      = "{{.Name}} is no longer on this computer"
+	RoomGone      = "The conversation {{.Name}} is no longer on this computer"
 	RoomGoneDraft = "This text was not sent."
 )
 

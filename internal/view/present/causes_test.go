@@ -20,9 +20,9 @@ func TestConnectionAndRoomTextsNameCauseFromWarning(t *testing.T) {
 		line, banner, closed string
 	}{
 		{alone, chat.Warning{Kind: chat.WarnNoNetwork},
-			"This computer is not connected to a network.", "once it is connected", ""},
+			"This computer has no network.", "once it is connected", ""},
 		{joining, chat.Warning{Kind: chat.WarnNoNetwork},
-			"This computer is not connected to a network.", "", "This computer is not connected to a network."},
+			"This computer has no network.", "", "This computer is not connected to a network."},
 		{alone, chat.Warning{Kind: chat.WarnFirewall, Members: []string{"Ana"}, Port: 14001, OwnPort: 14002}, "14002 here, or 14001 there", phrase.WaitNobody, ""},
 		{joining, chat.Warning{Kind: chat.WarnFirewall, RoomID: "a", Port: 14001, OwnPort: 14002}, "", "", "14002 here, or 14001 there"},
 		{alone, chat.Warning{Kind: chat.WarnTooOld, Members: []string{"Ana"}}, "Ana", phrase.WaitNobody, ""},

@@ -25,7 +25,7 @@ func (l pipeListener) Accept() (net.Conn, error) {
 func (pipeListener) Close() error   { return nil }
 func (pipeListener) Addr() net.Addr { return &net.TCPAddr{} }
 
-func TestChannelUsesRoomTunnelOrTimesOutOnFallback(t *testing.T) {
+func TestChannelWithoutRoomTunnelBorrowsAnotherForLimitedTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var g Gateway
 		mux := http.NewServeMux()

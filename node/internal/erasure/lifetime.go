@@ -79,7 +79,7 @@ func (t *roomTimers) reviewPage(ctx context.Context, messages []*message) error 
 	return t.dropCiphertext(ctx, released)
 }
 
-// setPeriod gives m its reviewed period in seconds, which is 0 if the message stays.
+// setPeriod sets how long m lives, in seconds; 0 means for ever. A running timer keeps its start, and gets a new deadline.
 func (m *message) setPeriod(seconds uint32) {
 	m.Seconds = seconds
 	m.Review = storage.ReviewWhenFinal

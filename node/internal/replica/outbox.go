@@ -152,7 +152,8 @@ func (o *outbox) closed() error {
 		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.state.removedBy()), name).
 			WithHint("Only an administrator can let you in again: ask %s for a new invite.", strings.Join(v.Admins(), " or "))
 	case o.state.meta.Reason == roomview.ReasonMerging || o.state.meta.Reason == roomview.ReasonMerged:
-		return chat.Errorf(chat.CodeBusy, "Your two conversations with %s have just been merged.", name).
+		return chat.Errorf(chat.CodeBusy,
+			"The message was not sent, because your two conversations with %s have just been merged.", name).
 			WithHint("Send the message again.")
 	case o.state.meta.State == roomview.StateLeft, g.MemberCount() > 0 && o.state.meta.State == string(chat.Joined):
 		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", name).

@@ -30,8 +30,9 @@ func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
 	}
 }
 
-// repair recovers a room whose settling computer was restored from a backup, and then gives that computer the
-// settling role again. Anybody but the room's creator must end the role before recovering.
+// repair recovers a room whose order is made final by the computer called who, after that computer was restored from a
+// backup. Anybody but the room's creator must withdraw the computer's role before recovering, so repair gives the role
+// back at the end, even if the recovery has failed.
 func (d *Dialogs) repair(ctx context.Context, actions action.Set, room, who string) error {
 	err := d.Actor.RecoverRoom(ctx, room)
 	if chat.CodeOf(err) == chat.CodeForbidden {
