@@ -22,7 +22,7 @@ func TestSecondAdminManagesRoomWhileCreatorIsOffline(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3")
 		a, b, c := nodes[0], nodes[1], nodes[2]
-		if err := b.RemoveMember(t.Context(), lobby, "n3"); status.InWords(err) != "Only an administrator of lobby can remove others. Ask n1." {
+		if err := b.RemoveMember(t.Context(), lobby, "n3"); status.InWords(err) != "Only an administrator of lobby can remove other members. Ask n1." {
 			t.Errorf("told %q", status.InWords(err))
 		}
 		a.promote(b)

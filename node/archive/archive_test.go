@@ -122,7 +122,7 @@ func TestAHugeRowIsRefusedBeforeItIsRead(t *testing.T) {
 	var last error
 	for _, last = range Read(io.MultiReader(strings.NewReader(strings.TrimSuffix(earlier, "\n]\n")+",\n"+`{"type":"CHAT","message":"`), text)) {
 	}
-	if last == nil || !strings.Contains(last.Error(), "Message 3 (after line 3) has more than 1 MB") || text.Len() < 19<<20 {
+	if last == nil || !strings.Contains(last.Error(), "Message 3 (after line 3) is larger than 1 MB") || text.Len() < 19<<20 {
 		t.Errorf("%v, with %d bytes left", last, text.Len())
 	}
 	longest := `{"type":"CHAT","message":"` + strings.Repeat(`\u0001`, chat.MaxTextBytes-1) + `\\","runs":["` + strings.Repeat(strings.Repeat("AAAA", 90_000)+`","`, 4) + `"]}`
