@@ -13,7 +13,7 @@ import (
 // string settings.
 func XSettings(order binary.AppendByteOrder, theme string) []byte {
 	const integerType, stringType, colourType = 0, 1, 2
-	data := make([]byte, 8) // the byte order, and a serial number
+	data := []byte{0, 0, 0, 0, 0, 0, 0, 0} // the byte order, and a serial number
 	if order == binary.BigEndian {
 		data[0] = 1
 	}

@@ -37,8 +37,8 @@ func releasedBy(key ed25519.PrivateKey, v ordering.Verified) ordering.Verified {
 	run := v.Run()
 	e := run.Last()
 	release := ordering.SignRelease(key, e.Room, e.Client.Key, e.Client.Hash)
-	unchanged := slices.Clone(run.Entries[:len(run.Entries)-1])
-	run.Entries = append(unchanged, e.Release(release))
+	run.Entries = slices.Clone(run.Entries)
+	run.Entries[len(run.Entries)-1] = e.Release(release)
 
 	// The run's signature was already verified with the body.
 	skipSignature := func(ed25519.PublicKey, []byte, []byte) bool { return true }

@@ -221,5 +221,5 @@ func (a attendance) unlistedGroup() (label string, names []string) {
 	for _, e := range a.Unlisted() {
 		names = append(names, e.Name)
 	}
-	return a.revisedWords.takenOffRoll, names //nolint:misspell // it is not English
+	return a.revisedWords.takenOffRoll, names
 }

@@ -242,7 +242,7 @@ func (r cardRecord) majorityRule() string {
 	if r.version() < 4 {
 		return when(c.Majority != "", fmt.Sprintf(r.words.needs, r.words.majorities[c.Majority]))
 	}
-	ofEligible := r.revisedWords.halfOfPresent //nolint:misspell // it is not English
+	ofEligible := r.revisedWords.halfOfPresent
 	if c.Roll.Attending == 0 {
 		ofEligible = r.revisedWords.halfOfRoll
 	}

@@ -33,8 +33,8 @@ var revisedEnglish = revisedWords{
 var revisedPortuguese = revisedWords{
 	partlyByProxy:     "Por procuração em parte da reunião",
 	lastFigures:       "Estes são os últimos números da reunião. Cada votação considerou a presença em sua abertura.",
-	takenOffRoll:      "Presentes em votação, depois retirados da lista",
-	halfOfPresent:     "mais da metade dos %s votos dos presentes ou representados que podem votar",
+	takenOffRoll:      "Presentes em votação, depois retirados da lista",                            //nolint:misspell // it is not English
+	halfOfPresent:     "mais da metade dos %s votos dos presentes ou representados que podem votar", //nolint:misspell // it is not English
 	halfOfRoll:        "mais da metade dos %s votos de quem está na lista e pode votar",
 	halfOfValid:       "mais da metade dos votos válidos, sem as abstenções",
 	twoThirdsOfValid:  "dois terços dos votos válidos, sem as abstenções",
