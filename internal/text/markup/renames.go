@@ -36,7 +36,7 @@ func (rs *Renames) Note(m *chat.Message) bool {
 	}
 	excess := max(len(*rs)+1-maxRenames, 0)
 	kept := slices.Clip((*rs)[excess:]) // without spare capacity, append must copy
-	*rs = append(kept, r) //nolint:gocritic // earlier copies of the slice must not change
+	*rs = append(kept, r)               //nolint:gocritic // earlier copies of the slice must not change
 	return true
 }
 
