@@ -5,6 +5,7 @@ package e2e
 import (
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -100,9 +101,18 @@ func TestTheNodeOfAReleaseReadsAFormalMeetingAsText(t *testing.T) {
 		ana.pipes("Ana", "/elect --seats=2 Board | A | B | C\n/vote 1,2\n/close")
 		ana.pipes("Ana", "/motion --tellers=Ana Sell the van\n/tally 1 2.5 0\n/attest 1 2.5 0\n/close")
 		ana.pipes("Ana", "/motion Buy a bell\n/void Too early")
-		for _, text := range []string{
-			"👥 Members\n1. Ana\n2. Eva", "📋 Assembly\n1. Building", "Mend the roof\nFor 9,000.", "For: 2.5", "Board\nSeats: 2\n1. A", "Elected: A, B", "Counted on paper", "Too early",
-		} {
+		texts := []string{"👥 Members\n1. Ana\n2. Eva", "📋 Assembly\n1. Building", "Mend the roof\nFor 9,000.", "Board\nSeats: 2\n1. A"}
+		results := []string{"For: 2.5", "Elected: A, B", "Counted on paper", "Too early"}
+		if filepath.Base(release) == "0.3.0" {
+			// That version shows only results that it has counted itself (C5), and cannot count these cards.
+			eventually(t, "the release marks each result as unreadable", func() bool {
+				unreadable := slices.DeleteFunc(old.listed(), func(l line) bool { return !l.Unreadable })
+				return len(unreadable) == len(results)
+			})
+		} else {
+			texts = append(texts, results...)
+		}
+		for _, text := range texts {
 			eventually(t, fmt.Sprintf("the release reads %q", text), func() bool {
 				return slices.ContainsFunc(old.listed(), func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, text) })
 			})
