@@ -29,7 +29,8 @@ func attachLinkCommand(env command.Env) *cobra.Command {
 		Short: "Create a link for using this node from another computer; list and revoke such links",
 		Long: "Create a link that lets a client on another computer use this node, for example:\n" +
 			"tertulia chat --connect LINK\n" +
-			"Anybody with the link can read all rooms of the node, and send messages under one name.",
+			"Anybody with the link can read all groups of the node, and send messages under one name.\n" +
+			"They also get the signing key of that name, so use --username if the link is for another person.",
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&o.Username, "username", "",
