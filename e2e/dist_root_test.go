@@ -119,12 +119,13 @@ func boot(t *testing.T, root string) (inside shell, network []string, halt func(
 	return inside, []string{"nsenter", "--net", "--target", first}, halt
 }
 
-// versionBefore builds the last commit of the version before this one. It returns the folder with its programs, and its number.
+// versionBefore builds the newest other version that .ci/releases lists. It returns the folder with its programs, and its number.
 func versionBefore(t *testing.T) (bin, version string) {
 	t.Helper()
 	here := shell{t: t}
-	commit := here.run(`git rev-parse "$(git log -1 --format=%H -G'^Version' -- ../FyneApp.toml)^"`)
-	version = here.run(`git show "$1:FyneApp.toml" | sed -n 's/^Version = "\(.*\)"/\1/p'`, commit)
+	current := here.run(`sed -n 's/^Version = "\(.*\)"/\1/p' ../FyneApp.toml`)
+	release := here.run(`grep '^[0-9]' ../.ci/releases | grep -v "^$1 " | tail -n 1`, current)
+	version, commit, _ := strings.Cut(release, " ")
 	source, err := filepath.Abs(filepath.Join(os.TempDir(), "tertulia-"+commit))
 	must(t, err)
 	here.run(`[ -x "$2/bin/tertulia-headless" ] || { mkdir -p "$2"; git -C .. archive "$1" | tar -x -C "$2"; make -C "$2" build VERSION="v$3" COMMIT="$1"; }`, commit, source, version)
@@ -152,7 +153,7 @@ func friendBefore(t *testing.T, within ...string) (*member, string) {
 	return m, m.expect("ready", 1, event("ready")).Invite
 }
 
-// stopwatch returns a function that logs the time since now, for the table in docs/install.md.
+// stopwatch returns a function that logs the time since now.
 func stopwatch(t *testing.T) func(what string) {
 	began := time.Now()
 	return func(what string) { t.Logf("TIME %s: %.1f s", what, time.Since(began).Seconds()) }
