@@ -5,7 +5,6 @@ package e2e
 import (
 	"fmt"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -101,26 +100,63 @@ func TestTheNodeOfAReleaseReadsAFormalMeetingAsText(t *testing.T) {
 		ana.pipes("Ana", "/elect --seats=2 Board | A | B | C\n/vote 1,2\n/close")
 		ana.pipes("Ana", "/motion --tellers=Ana Sell the van\n/tally 1 2.5 0\n/attest 1 2.5 0\n/close")
 		ana.pipes("Ana", "/motion Buy a bell\n/void Too early")
-		texts := []string{"👥 Members\n1. Ana\n2. Eva", "📋 Assembly\n1. Building", "Mend the roof\nFor 9,000.", "Board\nSeats: 2\n1. A"}
-		results := []string{"For: 2.5", "Elected: A, B", "Counted on paper", "Too early"}
-		if filepath.Base(release) == "0.3.0" {
-			// That version shows only results that it has counted itself (C5), and cannot count these cards.
-			eventually(t, "the release marks each result as unreadable", func() bool {
-				unreadable := slices.DeleteFunc(old.listed(), func(l line) bool { return !l.Unreadable })
-				return len(unreadable) == len(results)
-			})
-		} else {
-			texts = append(texts, results...)
-		}
-		for _, text := range texts {
-			eventually(t, fmt.Sprintf("the release reads %q", text), func() bool {
-				return slices.ContainsFunc(old.listed(), func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, text) })
-			})
+		for _, text := range []string{
+			"👥 Members\n1. Ana\n2. Eva", "📋 Assembly\n1. Building", "Mend the roof\nFor 9,000.", "For: 2.5", "Board\nSeats: 2\n1. A", "Elected: A, B", "Counted on paper", "Too early",
+		} {
+			old.listsText(text)
 		}
 		old.say("Bob", "after", 1)
 		if old.settles("lobby", "after 0").Hash != ana.settles("lobby", "after 0").Hash {
 			t.Error("the orders differ")
 		}
 		old.refusedNothing()
+	})
+}
+
+// A node that has restarted does not know the versions of absent members.
+func TestTheNodeOfAReleaseReadsTheResultOfAVoteThatItMissed(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		old, ana := newMember(t, "old").with(release), newMember(t, "ana")
+		old.up("--join", ana.up("--bootstrap").Invite)
+		old.say("Bob", "before", 1)
+		ana.settles("lobby", "before 0")
+		old.stop()
+		ana.stop()
+
+		ana.up()
+		ana.pipes("Ana", "/enrol Ana | Eva\n/motion --tellers=Ana Sell the van\n/tally 2 0 0\n/attest 2 0 0\n/close")
+		ana.listsText("Counted on paper")
+		old.up()
+		old.listsText("Counted on paper")
+	})
+}
+
+func TestTheNodeOfAReleaseWithFormalMeetingsSignsTheirMinutes(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		old, ana := newMember(t, "old").with(release), newMember(t, "ana")
+		help, _ := exec.Command(release, "minutes", "new", "--help").Output() // fails in a release without minutes
+		if !strings.Contains(string(help), "--secretary") {
+			t.Skip("this release has no formal meetings")
+		}
+		old.up("--join", ana.up("--bootstrap").Invite)
+		old.say("Bob", "before", 1)
+		ana.settles("lobby", "before 0")
+		ana.pipes("Ana", "/enrol Ana | Bob\n/motion Sell the van\n/vote for\n/close")
+		old.listsText("Carried")
+
+		id := strings.Fields(ana.command("minutes", "new", "lobby", "Assembly"))[0]
+		ana.say("Ana", "after", 1)
+		old.settles("lobby", "after 0")
+		old.command("minutes", "sign", "lobby", id)
+	})
+}
+
+// listsText waits until the history has a message that contains text.
+func (m *member) listsText(text string) {
+	m.t.Helper()
+	eventually(m.t, fmt.Sprintf("%q at %s", text, m.name), func() bool {
+		return slices.ContainsFunc(m.listed(), func(l line) bool {
+			return l.Event == "message" && strings.Contains(l.Text, text)
+		})
 	})
 }

@@ -58,15 +58,12 @@ type line struct {
 	Reader   string `json:"reader"`
 	UpTo     uint64 `json:"up_to"`
 	ReplyTo  string `json:"reply_to"`
-
-	Unreadable bool `json:"unreadable"`
-
-	Bot    bool   `json:"bot"`
-	To     string `json:"to"` // which command a reply is to
-	File   any    `json:"file"`
-	Card   string `json:"card"`
-	Counts [2]int `json:"counts"` // of the first options
-	Closed bool   `json:"closed"`
+	Bot      bool   `json:"bot"`
+	To       string `json:"to"` // which command a reply is to
+	File     any    `json:"file"`
+	Card     string `json:"card"`
+	Counts   [2]int `json:"counts"` // of the first options
+	Closed   bool   `json:"closed"`
 
 	at time.Time // when it was read
 

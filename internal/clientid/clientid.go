@@ -60,7 +60,7 @@ const (
 	Open    Purpose = "tertulia/open/"    // the move that opens a card; see [OfOpening]
 	Close   Purpose = "tertulia/close/"   // the move that closes a card at its deadline
 	Result  Purpose = "tertulia/result/"  // a card's result; readers replace its text with their own count
-	Outcome Purpose = "tertulia/outcome/" // like Result, for a revised vote; released versions show its text
+	Outcome Purpose = "tertulia/outcome/" // like Result, in a formal meeting; earlier versions show its text
 	Void    Purpose = "tertulia/void/"    // the notice that a closed vote was voided
 	Expired Purpose = "tertulia/expired/" // the deletion of a message whose timer has ended
 )

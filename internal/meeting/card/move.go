@@ -178,6 +178,9 @@ func (o *Opening) rules(j *undoLog) (rules, error) {
 	return t.open(o, j)
 }
 
+// IsFormal reports whether o opens a card of a formal meeting: a roll, an agenda, a motion or an election.
+func (o *Opening) IsFormal() bool { return Types[o.Type].meeting }
+
 // hasPollSettings reports whether o sets any field that only a poll may set.
 func (o *Opening) hasPollSettings() bool {
 	hasOptions := len(o.Options) > 0 || len(o.Answer) > 0

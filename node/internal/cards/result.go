@@ -10,6 +10,7 @@ import (
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
 )
 
 // Count returns the tallied card to display in the message that announces its result. The card is the same
@@ -40,12 +41,10 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, work *pendingWork) error {
 	id, closer := closed.message.ID.String(), closed.Close().By
 	name := k.usernameFor(ctx, closer)
-	clientID := clientid.Result.ID(id)
-	if closed.Opening().Revised {
-		clientID = clientid.Outcome.ID(id)
-	}
-	if posted, err := k.hasPosted(ctx, t, name, clientID); posted || err != nil {
-		return err
+	for _, clientID := range clientid.OfResult(id) {
+		if posted, err := k.hasPosted(ctx, t, name, clientID); posted || err != nil {
+			return err
+		}
 	}
 	phones := &t.room.View().Phones
 	phone := phones.Find(closer.Key)
@@ -54,7 +53,7 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 	}
 	var guest *chat.Guest
 	if phone != nil {
-		if _, posted, err := t.store.Client(ctx, t.room.ID, phone.Person, clientID); posted || err != nil {
+		if _, posted, err := t.history.ResultBy(ctx, t.room, phone.Person, closed.message.ID); posted || err != nil {
 			return err
 		}
 		guest = k.guestOf(ctx, t, phone)
@@ -79,10 +78,33 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 			Username: name,
 			Text:     card.Result(&c),
 			ReplyTo:  id,
-			ClientID: clientID,
+			ClientID: k.resultPurpose(closed.Opening(), t.room.View()).ID(id),
 		})
 	}
 	return nil
+}
+
+// resultPurpose chooses the client id for the posted result of a card (C5). Version 0.3.0 hides the text of a
+// [clientid.Result] even if it cannot count the card, so the cards of a formal meeting get a [clientid.Outcome].
+//
+// The exception is a room whose oldest known member has formal meetings but no revised votes. That version counts the
+// card itself, and could not sign minutes that cover an Outcome.
+func (k *Manager) resultPurpose(o *card.Opening, v *roomview.View) clientid.Purpose {
+	switch {
+	case !o.IsFormal():
+		return clientid.Result
+	case o.Revised, k.hasMemberWithoutMeetings(v):
+		return clientid.Outcome
+	case k.hasOlderMember(v):
+		return clientid.Result
+	}
+	return clientid.Outcome // an absent member may run any version
+}
+
+// hasMemberWithoutMeetings reports whether a member is known to run a version without formal meetings. Nodes do not
+// announce that feature, but it was released together with timers.
+func (k *Manager) hasMemberWithoutMeetings(v *roomview.View) bool {
+	return k.anyOtherMember(v, func(d ordering.DeviceKey) bool { return k.host.Net.LacksTimers(d) })
 }
 
 // guestOf returns the identity with which this node can write for a phone user. It returns nil if the person was removed,

@@ -7,15 +7,21 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
 )
 
-// This file decides whether a new motion or election follows the revised rules (C15 to C17). Released versions show such a
+// This file decides whether a new motion or election follows the revised rules (C15 to C17). Earlier versions show such a
 // vote only as text, so their users cannot take part.
 
 // hasOlderMember reports whether a member is known to run a version without revised votes.
 func (k *Manager) hasOlderMember(v *roomview.View) bool {
+	return k.anyOtherMember(v, func(d ordering.DeviceKey) bool { return k.host.Net.LacksRevisedVotes(d) })
+}
+
+// anyOtherMember reports whether matches is true for any member except this device.
+func (k *Manager) anyOtherMember(v *roomview.View, matches func(ordering.DeviceKey) bool) bool {
 	for device := range v.Member {
-		if device != k.host.Device && k.host.Net.LacksRevisedVotes(device) {
+		if device != k.host.Device && matches(device) {
 			return true
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/meeting/minutes"
 	"tertulia/ordering"
@@ -62,7 +63,14 @@ func (c *Builder) versionFor(t *card.Terms, rows []storage.Row) int {
 		})
 	}
 	hasTerms := !t.Conversation || t.Place+t.Chair+t.Secretary != "" || len(t.Roll)+len(t.Agenda) > 0
+	// Earlier formats record an outcome as an ordinary message. Deleting its card would erase that message without
+	// evidence, and so change the digest.
+	hasOutcome := slices.ContainsFunc(rows, func(row storage.Row) bool {
+		return clientid.Outcome.Marks(row.Kind, row.ClientID)
+	})
 	switch {
+	case hasOutcome:
+		return minutes.Version
 	case !hasTerms && knowsAllCards(2):
 		return 2
 	case c.HasOlderMember && knowsAllCards(3):

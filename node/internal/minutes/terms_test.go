@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/meeting/minutes"
 	. "tertulia/node/internal/parttest"
 )
@@ -64,6 +65,25 @@ func TestMinutesUseFormatVersion2UnlessNewerFeaturesAreNeeded(t *testing.T) {
 	wantVersion(4, chat.CardSpec{Conversation: true})
 	first = ana.says(chat.Draft{Text: "Good night."})
 	wantVersion(2, chat.CardSpec{Conversation: true})
+}
+
+func TestMinutesThatCoverAPostedOutcomeUseFormatVersion4(t *testing.T) {
+	t.Parallel()
+	ana := newMeeting(t)
+	motion := ana.openCard(chat.CardSpec{Type: chat.CardMotion, Title: "Mend the roof"})
+	Check(t, ana.move(motion, chat.Move{Do: chat.DoClose}))
+	first := ana.says(chat.Draft{Text: "The result follows."})
+	outcome := chat.Draft{Room: lobby, Text: "Rejected", ClientID: clientid.Outcome.ID(motion)}
+	Must(ana.sender.SendReserved(t.Context(), outcome))(t)
+	ana.says(chat.Draft{Text: "Good night."})
+
+	m, plaintext := ana.drawUp(chat.CardSpec{First: first, Conversation: true})
+	if version := m.Opening.Stretch.Version; version != 4 {
+		t.Errorf("the minutes have version %d", version)
+	}
+	if strings.Contains(plaintext, outcome.Text) {
+		t.Error("the minutes depend on the text of the outcome, which is erased with its card")
+	}
 }
 
 func TestMinutesHaveTheAgendaThatWasUsedInTheirRange(t *testing.T) {
