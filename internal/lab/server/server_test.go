@@ -236,3 +236,13 @@ func TestSimulationsRunOneAtATimeAndCancelledOnesAreSkipped(t *testing.T) {
 		}
 	})
 }
+
+func TestTheAlgorithmsPageLoadsNoScript(t *testing.T) {
+	page, err := bundle.ReadFile("bundle/algorithms.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if strings.Contains(string(page), "<script") {
+		t.Error("the page has a script")
+	}
+}

@@ -24,7 +24,7 @@ const renderer = {
 
 const body = marked.use({ renderer }).parse(readFileSync(0, "utf8"));
 const page = readFileSync(new URL("index.html", import.meta.url), "utf8")
-  .replace(/ *<script.*\n/, "")
+  .replaceAll(/ *<script.*\n/g, "")
   .replace("<title>", "<title>Algorithms · ")
   .replace("<body>", () => `<body><main class="prose">\n${body}</main>`);
 process.stdout.write(page);
