@@ -27,10 +27,33 @@ type Card struct {
 // People who are online come first.
 func Cards(lang locale.Language, members []chat.Member) []Card {
 	members = chat.ByPerson(members)
-	var cards []Card
+	cards := append(memberCards(lang, members), phoneCards(lang, members)...)
+	return onlineFirst(cards)
+}
+
+// CardsForGuest is like [Cards] for a phone user, to whom the local node is just another member.
+func CardsForGuest(lang locale.Language, members []chat.Member) []Card {
+	shown := slices.Clone(members)
+	for i := range shown {
+		if shown[i].Self {
+			shown[i].Self = false
+			shown[i].State = chat.PeerConnected
+		}
+	}
+	cards := memberCards(lang, chat.ByPerson(shown))
+	// The presence of a phone is relative to the local node, so these cards need the original members.
+	cards = append(cards, phoneCards(lang, chat.ByPerson(members))...)
+	return onlineFirst(cards)
+}
+
+func memberCards(lang locale.Language, members []chat.Member) (cards []Card) {
 	for i := range members {
 		cards = append(cards, MemberCard(lang, &members[i]))
 	}
+	return cards
+}
+
+func phoneCards(lang locale.Language, members []chat.Member) (cards []Card) {
 	below := map[*chat.Member]string{} // cached, because hundreds of people may share a host
 	for _, p := range OnPhones(members) {
 		if p.isServedByAnother() {
@@ -42,6 +65,10 @@ func Cards(lang locale.Language, members []chat.Member) []Card {
 		}
 		cards = append(cards, p.card(lang, below[p.Host]))
 	}
+	return cards
+}
+
+func onlineFirst(cards []Card) []Card {
 	online := slices.DeleteFunc(slices.Clone(cards), func(c Card) bool { return !c.Online })
 	return append(online, slices.DeleteFunc(cards, func(c Card) bool { return c.Online })...)
 }

@@ -82,13 +82,11 @@ func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message)
 func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed string) (list []Member) {
 	beginnings := search.Words(typed)
 	room, _ := s.OpenedRoom()
-	members = slices.Clone(members)
-	for i := range members {
-		if m := &members[i]; m.Self && !sc.Mine { // to a guest, the local node is just another member
-			m.Self, m.State = false, chat.PeerConnected
-		}
+	cardsOf := roster.CardsForGuest
+	if sc.Mine {
+		cardsOf = roster.Cards
 	}
-	for _, c := range roster.Cards(sc.Lang, members) {
+	for _, c := range cardsOf(sc.Lang, members) {
 		if !search.Begin(search.Words(c.Title), beginnings) {
 			continue
 		}
@@ -99,7 +97,7 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 			Note:      c.Note,
 			Below:     c.Below,
 			Online:    c.Online,
-			MayRemove: mayRemove(members, &c),
+			MayRemove: sc.Mine && mayRemove(members, &c),
 		}
 		if about := (locale.Args{"Name": c.Title, "Room": markup.VisibleLine(room.Name)}); line.MayRemove && c.Phone {
 			line.RemoveAbout = sc.Lang.Tr(phrase.PhoneRemoveSure, about)
