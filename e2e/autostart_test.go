@@ -18,8 +18,7 @@ func TestTheWindowStartsWithTheComputerInTheTray(t *testing.T) {
 	w.introduce("Ana")
 	w.shows("lobby")
 	w.keys("ctrl+comma")
-	w.scrollSettings()
-	w.clickOn(label(t, "textAutostartTray"))
+	w.clickOnSetting(label(t, "textAutostartTray"))
 	var command string
 	eventually(t, "an entry for the desktop", func() bool {
 		entry, _ := os.ReadFile(filepath.Join(w.home, "autostart/io.tertulia.Tertulia.desktop"))

@@ -57,8 +57,7 @@ func TestWindowFailsOverBetweenRemoteNodesAndResendsAfterCrash(t *testing.T) {
 	w.picture("elsewhere")
 
 	w.clickOn(label(t, "textSettings"))
-	w.scrollSettings()
-	w.clickOn(label(t, "textOwnNode"))
+	w.clickOnSetting(label(t, "textOwnNode"))
 	w.read(label(t, "textWelcome"))
 	w.close()
 }

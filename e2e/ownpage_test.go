@@ -490,10 +490,17 @@ func TestThePageSendsTypedTextToSelectedConversationWhileNodeIsStalled(t *testin
 	s.sees(saying("heading", "Choir"), row("Sopranos first"))
 	s.do("holds", `document.querySelector(".composer textarea").value === "and then"`)
 
-	// The pointer rests on the list, so a new message moves no row.
+	// A new message moves no row while the pointer moves over the list, but only after the pointer has come to rest.
+	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("Choir")`)
+	s.do("evaluate", `{
+		const move = () => document.querySelector(".rooms ul").dispatchEvent(new PointerEvent("pointermove"));
+		move();
+		window.moving = setInterval(move, 100);
+	}`)
 	s.his.writes("Anybody there?")
 	s.sees(rooms.with(saying("button", "Anybody there?")))
 	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("Choir")`)
+	s.do("evaluate", `clearInterval(window.moving)`)
 	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("lobby")`)
 }
 

@@ -176,7 +176,7 @@ func TestPhoneRejectsOversizedFileAndCanDownloadInstallers(t *testing.T) {
 	large := fileWith(t, "film.mkv", nil)
 	must(t, os.Truncate(large, 64<<20+1))
 	p.chooses("Files", large)
-	p.sees(saying("status", "film.mkv is too large. A file can have up to"))
+	p.sees(saying("status", "film.mkv is too large. A file can be at most"))
 	p.writes("It was too large")
 	h.ana.hearsFrom("Bia", "It was too large")
 	if n := h.ana.count(func(l line) bool { return l.File != nil }); n > 0 {

@@ -97,7 +97,7 @@ func TestThePageOpensOfflineWithItsLastMessages(t *testing.T) {
 	h.stop(p)
 	p.reopens(h.address)
 	p.do("seesInView", row("The last word"))
-	p.sees(noAnswer, row("Note 065"), row("Lunch?").with(wording("There is no connection.")))
+	p.sees(noAnswer, row("Note 065"), row("Lunch?").with(wording("There is no connection, so")))
 	if n := ask[int](p, "evaluate", `document.querySelectorAll(".message, .system").length`); n != 200 {
 		t.Errorf("the page shows %d messages", n)
 	}

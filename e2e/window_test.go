@@ -348,12 +348,20 @@ func (w *window) press(text, button string) {
 	w.do("mousemove", "--window", w.id, fmt.Sprint(at.X), fmt.Sprint(at.Y), "click", button)
 }
 
-// scrollSettings brings the end of the open settings into sight.
-func (w *window) scrollSettings() {
+// clickOnSetting scrolls down the open settings until a text is in sight, and clicks on that text.
+func (w *window) clickOnSetting(text string) {
 	w.screen.t.Helper()
-	w.clickOn(label(w.screen.t, "textLook")) // the wheel turns what is under the pointer
-	w.do("click", "--repeat", "20", "--delay", "20", wheelDown)
-	w.still()
+	scroll := func() {
+		w.do("click", "--repeat", "3", "--delay", "20", wheelDown)
+		w.still()
+	}
+	w.clickOn(label(w.screen.t, "textLook")) // the wheel scrolls the widget under the pointer
+	eventually(w.screen.t, fmt.Sprintf("%q in the settings", text), func() bool {
+		scroll()
+		return slices.ContainsFunc(w.words(), func(o ui.Word) bool { return o.Text == text })
+	})
+	scroll() // the text may be partly hidden at the lower edge
+	w.clickOn(text)
 }
 
 // choose clicks on a text and then on an item of the menu that opens.
