@@ -80,7 +80,8 @@ func TestDistServer(t *testing.T) {
 	before := packageBefore(t, deb, "tertulia-headless")
 	for _, suite := range debians {
 		t.Run(suite, func(t *testing.T) {
-			dir, _ := newRoot(t, suite, "systemd", "man-db", "curl", "rpm")
+			// The booted system has no network, so it cannot fetch the certificates that the package asks for.
+			dir, _ := newRoot(t, suite, "systemd", "man-db", "curl", "rpm", "ca-certificates")
 			shell{t: t}.run(`cp "$1" "$4/srv/new.deb"; cp "$2" "$4/srv/before.deb"; cp "$3" "$4/srv/new.rpm"`, deb, before, rpm, dir)
 			server, _, halt := boot(t, dir)
 			healthy := func() {
