@@ -134,8 +134,7 @@ func TestTheNodeOfAReleaseReadsTheResultOfAVoteThatItMissed(t *testing.T) {
 func TestTheNodeOfAReleaseWithFormalMeetingsSignsTheirMinutes(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release string) {
 		old, ana := newMember(t, "old").with(release), newMember(t, "ana")
-		help, _ := exec.Command(release, "minutes", "new", "--help").Output() // fails in a release without minutes
-		if !strings.Contains(string(help), "--secretary") {
+		if !hasFormalMeetings(release) {
 			t.Skip("this release has no formal meetings")
 		}
 		old.up("--join", ana.up("--bootstrap").Invite)
@@ -149,6 +148,32 @@ func TestTheNodeOfAReleaseWithFormalMeetingsSignsTheirMinutes(t *testing.T) {
 		old.settles("lobby", "after 0")
 		old.command("minutes", "sign", "lobby", id)
 	})
+}
+
+func TestTheNodeOfAReleaseHasItsBallotEnteredUnlessItCanVote(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		old, ana := newMember(t, "old").with(release), newMember(t, "ana")
+		old.up("--join", ana.up("--bootstrap").Invite)
+		old.say("Bob", "before", 1)
+		ana.settles("lobby", "before 0")
+		ana.pipes("Ana", "/enrol Ana | Bob | Eva\n/proxy Eva | Bob\n/present Ana\n/present Bob\n/motion Sell the van")
+		const ballots = "/vote against as Bob\n/vote against as Eva"
+		if !hasFormalMeetings(release) {
+			ana.pipes("Ana", ballots+"\n/close")
+			old.listsText("Against: 2")
+			return
+		}
+		chair := ana.attach("Ana")
+		fmt.Fprintln(chair.stdin, ballots)
+		chair.expect("the cause of both refusals", 2, func(l line) bool {
+			return strings.Contains(l.Message, "older version")
+		})
+	})
+}
+
+func hasFormalMeetings(release string) bool {
+	help, _ := exec.Command(release, "minutes", "new", "--help").Output() // fails in a release without minutes
+	return strings.Contains(string(help), "--secretary")
 }
 
 // listsText waits until the history has a message that contains text.

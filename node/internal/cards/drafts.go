@@ -151,7 +151,7 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 		if err := t.checkUndecided(ctx, b, &m); err != nil {
 			return err
 		}
-		if err := checkEnterable(b.Opening(), by, &m); err != nil {
+		if err := b.checkEnterable(r, by, &m); err != nil {
 			return err
 		}
 		m.Counter = b.Counter(by.Key, &m, made)

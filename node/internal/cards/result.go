@@ -10,7 +10,6 @@ import (
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
-	"tertulia/ordering"
 )
 
 // Count returns the tallied card to display in the message that announces its result. The card is the same
@@ -93,18 +92,12 @@ func (k *Manager) resultPurpose(o *card.Opening, v *roomview.View) clientid.Purp
 	switch {
 	case !o.IsFormal():
 		return clientid.Result
-	case o.Revised, k.hasMemberWithoutMeetings(v):
+	case o.Revised, k.anyOtherMember(v, k.lacksMeetings):
 		return clientid.Outcome
 	case k.hasOlderMember(v):
 		return clientid.Result
 	}
 	return clientid.Outcome // an absent member may run any version
-}
-
-// hasMemberWithoutMeetings reports whether a member is known to run a version without formal meetings. Nodes do not
-// announce that feature, but it was released together with timers.
-func (k *Manager) hasMemberWithoutMeetings(v *roomview.View) bool {
-	return k.anyOtherMember(v, func(d ordering.DeviceKey) bool { return k.host.Net.LacksTimers(d) })
 }
 
 // guestOf returns the identity with which this node can write for a phone user. It returns nil if the person was removed,
