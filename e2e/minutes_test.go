@@ -30,6 +30,9 @@ func TestASecretaryDrawsUpSignsAndVerifiesMinutes(t *testing.T) {
 			t.Errorf("the signer is given the digits %q", digits)
 		}
 		n1.command("minutes", "save", "lobby", id, "--output", page)
+		if told := run("", "minutes", "save", "--output", page+".pdf", "--data", n1.dir); !strings.Contains(told, "as a web page") {
+			t.Errorf("saving under the name of a PDF says %q", told)
+		}
 		out := run("", "verify", page)
 		for _, want := range []string{"Signed with 1 key.", "Place: Hall\nChair: Bo\nSecretary: Cy\n", "\nCarried\n", digits} {
 			if !strings.Contains(out, want) {

@@ -61,7 +61,12 @@ func (f finding) mark() string {
 func doctorCommand(env command.Env, m machine) *cobra.Command {
 	var json bool
 	var data, bundle, phrase string
-	cmd := &cobra.Command{Use: "doctor", Short: "Check the data, disk, network and clock, and suggest fixes"}
+	cmd := &cobra.Command{
+		Use:   "doctor",
+		Short: "Check the data, disk, network and clock, and suggest fixes",
+		Long: "Checks the data, disk, network and clock, and suggests fixes.\n" +
+			"The exit status is 1 if a line is marked \"WRONG\" or \"note\".",
+	}
 	command.NodeFlags(cmd, &data, &json)
 	command.PathFlag(cmd, &bundle, "bundle", "",
 		"write a diagnostic report to this `FILE`, without names, message texts, addresses or secrets")

@@ -22,6 +22,10 @@ func TestVerifyChecksMinutesAndDetectsTampering(t *testing.T) {
 	if err := os.WriteFile(printed, []byte("%PDF-1.4\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+	encrypted := filepath.Join(t.TempDir(), "encrypted")
+	if err := os.WriteFile(encrypted, []byte("age-encryption.org/v1\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	huge := filepath.Join(t.TempDir(), "huge.html")
 	if os.WriteFile(huge, page, 0o600) != nil || os.Truncate(huge, 500e6) != nil {
 		t.Fatal("could not make a sparse file")
@@ -45,6 +49,7 @@ func TestVerifyChecksMinutesAndDetectsTampering(t *testing.T) {
 		{[]string{meeting, "--json"}, 0, `"notes":["","The treasurer`},
 		{[]string{meeting, "--json"}, 0, `"opened":"2026-09-21T11:18`},
 		{[]string{huge}, command.ExitFailed, "is larger than"},
+		{[]string{encrypted}, command.ExitFailed, "To check a backup"},
 		{[]string{printed}, command.ExitFailed, "Ask for the .html file"},
 		{[]string{signed, changed}, command.ExitUsage, "cannot be compared with another file"},
 		{[]string{"minutes.go", "--json"}, command.ExitUsage, "only works with minutes"},

@@ -41,6 +41,8 @@ changed, if any. This needs no node and no data directory.`,
 			switch isPage, err := isMinutes(path); {
 			case err != nil:
 				return err
+			case command.IsAgeFile(path):
+				return errEncrypted(path)
 			case isPage && len(args) > 1:
 				return chat.Errorf(chat.CodeInvalid,
 					"%s contains minutes, which cannot be compared with another file.", path).
@@ -68,6 +70,13 @@ changed, if any. This needs no node and no data directory.`,
 		return compare(ctx, env, args, saved)
 	})
 	return cmd
+}
+
+func errEncrypted(path string) error {
+	err := chat.Errorf(chat.CodeInvalid, "%s is a backup or another encrypted file, and was not checked.", path).
+		WithHint("To check a backup, restore it into an empty directory with `tertulia restore --data DIR FILE`, " +
+			"and verify that directory.")
+	return command.InFile(err)
 }
 
 func openSaved(ctx context.Context, env command.Env, path, phrase string) ([]*node.SavedRoom, func() error, error) {

@@ -202,11 +202,15 @@ func transcribe(ctx context.Context, x *export, out io.Writer, page bool) error 
 }
 
 // writeTo calls write with the named file, or with stdout if name is "". The file is replaced atomically,
-// once it is complete and synced.
+// once it is complete and synced. A backup is never replaced.
 func writeTo(env command.Env, name string, write func(io.Writer) error) error {
 	if name == "" {
 		out := bufio.NewWriter(env.Out)
 		return errors.Join(write(out), out.Flush())
+	}
+	if command.IsAgeFile(name) {
+		return chat.Errorf(chat.CodeInvalid, "%s is a backup or another encrypted file, and was not replaced.", name).
+			WithHint("Choose another name for --output.")
 	}
 	f, err := os.CreateTemp(filepath.Dir(name), ".tertulia-*")
 	if err != nil {

@@ -66,3 +66,18 @@ func TestHistoryShowsTimersAndDisappearedOriginals(t *testing.T) {
 		}
 	}
 }
+
+func TestExportDoesNotReplaceABackup(t *testing.T) {
+	const backup = "age-encryption.org/v1\n-> scrypt"
+	path := filepath.Join(t.TempDir(), "saved")
+	if err := os.WriteFile(path, []byte(backup), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	code, _, told := commands.Ask(t, withSecret(), "export", "--output", path)
+	if code != command.ExitUsage || !strings.Contains(told, "was not replaced") {
+		t.Errorf("exits %d, tells %q", code, told)
+	}
+	if file, _ := os.ReadFile(path); string(file) != backup {
+		t.Errorf("the file is now %q", file)
+	}
+}

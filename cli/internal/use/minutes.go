@@ -16,6 +16,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/convert/transcript"
 	"tertulia/internal/locale"
 	"tertulia/internal/meeting/minutes"
 	"tertulia/internal/view/cardview"
@@ -215,15 +216,22 @@ func minutesSaveCommand(env command.Env) *cobra.Command {
 			_, err := page.WriteTo(out)
 			return err
 		})
-		if err == nil && m.ReplacedBy != "" {
+		if err != nil {
+			return err
+		}
+		if format, _ := transcript.FormatOf(output); output != "" && format != transcript.Page {
+			env.Tell("The minutes were saved as a web page, whatever the name of the file suggests.",
+				"Use a name that ends in .html. For a PDF, print the page from a browser.")
+		}
+		if m.ReplacedBy != "" {
 			saveCorrected := fmt.Sprintf("tertulia minutes save %.12s %s", m.RoomID, m.ReplacedBy)
 			env.Tell(
 				"These minutes have been replaced by a corrected version. "+
 					"The saved file does not show this.", saveCorrected)
-		} else if err == nil && len(m.Items) == 0 {
+		} else if len(m.Items) == 0 {
 			env.Tell("Nobody has signed these minutes yet.", "Save the minutes again after they have been signed.")
 		}
-		return err
+		return nil
 	})
 	return cmd
 }
