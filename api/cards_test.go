@@ -77,7 +77,7 @@ func TestCardsAndMovesSurviveTheAPIRoundTrip(t *testing.T) {
 		Items: []chat.CardItem{{
 			ID: "1", Text: "a", By: kim, Time: apitest.Start, Count: 1, People: []chat.Person{kim}, Chosen: true, Own: true, Now: true, Done: true,
 			Weight: 7, Number: 2, Parent: "p", Card: "v", Verdict: chat.Voided, Point: chat.PointMotion, Note: "n", Mover: "Ana", Seconder: "Bo", Seats: 3, Proposed: true,
-			Majority: chat.MajorityAbsolute, NotedAt: apitest.Start,
+			Majority: chat.MajorityAbsolute, NotedAt: apitest.Start, Provisional: true,
 		}},
 		Topic: "1. Roof", Shown: "s", Roll: &chat.Roll{Entries: entries, Total: 9, Attending: 8, Quorum: 6, QuorumRule: "2/3", Weighted: true},
 		Tally: &chat.Tally{

@@ -260,6 +260,7 @@ type CardItem struct {
 	Majority        Majority
 	Seats           int  // of an election
 	Proposed        bool // By has proposed the point, and the chair has not admitted it yet
+	Provisional     bool // the close of the vote is not final, so Verdict may still change
 }
 
 // MinutesForm is an output format for minutes.

@@ -190,6 +190,7 @@ func card(c chat.Card) *pb.Card {
 				Seconder:    i.Seconder,
 				Seats:       int64(i.Seats),
 				Proposed:    i.Proposed,
+				Provisional: i.Provisional,
 				Majority:    string(i.Majority),
 				NotedUnixMs: UnixMS(i.NotedAt),
 			}
@@ -250,8 +251,10 @@ func chatCard(c *pb.Card) chat.Card {
 				Seconder: i.GetSeconder(),
 				Seats:    int(i.GetSeats()),
 				Proposed: i.GetProposed(),
-				Majority: chat.Majority(i.GetMajority()),
-				NotedAt:  ChatTime(i.GetNotedUnixMs()),
+
+				Provisional: i.GetProvisional(),
+				Majority:    chat.Majority(i.GetMajority()),
+				NotedAt:     ChatTime(i.GetNotedUnixMs()),
 			}
 		}),
 	}

@@ -117,6 +117,8 @@ type point struct {
 	Seats      int            `json:"seats,omitempty"`
 	Candidates *[]string      `json:"candidates,omitempty"` // a pointer, because the released cardItem is comparable
 	Proposed   bool           `json:"proposed,omitempty"`
+
+	Provisional bool `json:"provisional,omitempty"`
 }
 
 func pointOf(item *chat.CardItem) point {
@@ -132,6 +134,8 @@ func pointOf(item *chat.CardItem) point {
 		Majority: item.Majority,
 		Seats:    item.Seats,
 		Proposed: item.Proposed,
+
+		Provisional: item.Provisional,
 	}
 	p.Title, p.Wording = card.SplitMotion(item.Text)
 	if item.Point == chat.PointElection {

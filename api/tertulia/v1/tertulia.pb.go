@@ -14475,7 +14475,9 @@ type CardItem struct {
 	// The majority that a drafted motion needs, as in CardSpec.
 	Majority string `protobuf:"bytes,22,opt,name=majority,proto3" json:"majority,omitempty"`
 	// When the note last changed.
-	NotedUnixMs   int64 `protobuf:"varint,23,opt,name=noted_unix_ms,json=notedUnixMs,proto3" json:"noted_unix_ms,omitempty"`
+	NotedUnixMs int64 `protobuf:"varint,23,opt,name=noted_unix_ms,json=notedUnixMs,proto3" json:"noted_unix_ms,omitempty"`
+	// The close of the vote is not final, so `verdict` may still change.
+	Provisional   bool `protobuf:"varint,24,opt,name=provisional,proto3" json:"provisional,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -14669,6 +14671,13 @@ func (x *CardItem) GetNotedUnixMs() int64 {
 		return x.NotedUnixMs
 	}
 	return 0
+}
+
+func (x *CardItem) GetProvisional() bool {
+	if x != nil {
+		return x.Provisional
+	}
+	return false
 }
 
 type CardsRequest struct {
@@ -17235,7 +17244,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05shown\x18\x19 \x01(\tR\x05shown\x12)\n" +
 	"\x11closed_at_unix_ms\x18\x1a \x01(\x03R\x0eclosedAtUnixMs\x12\x1f\n" +
 	"\vreplaced_by\x18\x1b \x01(\tR\n" +
-	"replacedBy\"\xcc\x04\n" +
+	"replacedBy\"\xee\x04\n" +
 	"\bCardItem\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12#\n" +
@@ -17261,7 +17270,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05seats\x18\x14 \x01(\x03R\x05seats\x12\x1a\n" +
 	"\bproposed\x18\x15 \x01(\bR\bproposed\x12\x1a\n" +
 	"\bmajority\x18\x16 \x01(\tR\bmajority\x12\"\n" +
-	"\rnoted_unix_ms\x18\x17 \x01(\x03R\vnotedUnixMs\"\xbe\x01\n" +
+	"\rnoted_unix_ms\x18\x17 \x01(\x03R\vnotedUnixMs\x12 \n" +
+	"\vprovisional\x18\x18 \x01(\bR\vprovisional\"\xbe\x01\n" +
 	"\fCardsRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\x12\x10\n" +

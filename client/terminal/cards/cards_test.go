@@ -170,3 +170,33 @@ func TestTotalsArePrintedAgainIfTheFinalResultDiffersFromTheProvisionalOne(t *te
 		t.Errorf("the final result is told as %+v", news)
 	}
 }
+
+func TestARefusedCommandHasAHintThatFitsTheOpenCard(t *testing.T) {
+	for _, c := range []struct {
+		open       chat.Card
+		line, hint string
+	}{
+		{lunch("p"), "/vote yes", `1 "soup", 2 "salad"`},
+		{cardOf("a", chat.CardAgenda), "/close", "/close #a"},
+	} {
+		_, err := shelf{c.open}.run(t, watch(), c.line)
+		refusal, ok := errors.AsType[*chat.Error](err)
+		if !ok || !strings.Contains(refusal.Hint, c.hint) {
+			t.Errorf("%s: %#v", c.line, err)
+		}
+	}
+}
+
+func TestTheAgendaIsFetchedAgainWhenAVerdictBecomesFinal(t *testing.T) {
+	w := watch()
+	moved(w, cardOf("agenda", chat.CardAgenda))
+	vote := lunch("vote")
+	vote.Draft, vote.Closed, vote.Verdict = "roof", true, chat.Carried
+	moved(w, vote)
+
+	vote.State = chat.Final
+	moved(w, vote)
+	if q, _ := w.Next(); !slices.Contains(q.IDs, "agenda") {
+		t.Errorf("the next query is %+v", q)
+	}
+}

@@ -3,6 +3,7 @@ package cards
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -146,6 +147,7 @@ type Asked struct {
 	argument string
 	cards    []chat.Card // cards to show, or candidates for the move
 	minutes  string
+	agenda   string            // id of the open agenda, if it was fetched
 	recent   []chat.Card       // for /put: the newest cards, which may have an earlier vote on the draft
 	entries  []chat.RollEntry  // for /enrol
 	table    *rolltext.Reading // for /roll PATH
@@ -186,6 +188,7 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	if err := a.prepare(found); err != nil {
 		return nil, err
 	}
+	a.agenda = openAgenda(found)
 	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool {
 		return !c.appliesTo(&card) || id == "" && !c.mayMean(&card)
 	})
@@ -208,6 +211,16 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 		a.minutes = text.String()
 	}
 	return a, err
+}
+
+// openAgenda returns the id of the newest open agenda among cards, or "".
+func openAgenda(cards []chat.Card) string {
+	for _, c := range slices.Backward(cards) {
+		if c.Type == chat.CardAgenda && !c.Closed {
+			return c.ID
+		}
+	}
+	return ""
 }
 
 // chooseByOption narrows a.cards to the polls with an option whose text matches the vote, if there are any. A
@@ -300,6 +313,9 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 			shown.Words = append(shown.Words, w.full(&a.cards[i], viewOf(&a.cards[i], a.cardType != ""))...)
 		}
 		return shown, nil
+	case len(a.cards) == 0 && a.do == chat.DoClose && a.agenda != "":
+		return Answer{}, chat.Errorf(chat.CodeNotFound, "No %s is open.", a.noun()).
+			WithHint("To end the meeting, close its agenda: /close %s", w.name(a.agenda))
 	case len(a.cards) == 0:
 		return Answer{}, chat.Errorf(chat.CodeNotFound, "No %s is open.", a.noun()).
 			WithHint("/help lists the commands for opening one.")
@@ -376,7 +392,20 @@ func choices(m *chat.Move, c *chat.Card, _ numbers, argument string) (err error)
 	if argument == "none" {
 		return nil
 	}
-	return err // nil for numbers out of range, which the node rejects
+	if err != nil {
+		return chat.Errorf(chat.CodeInvalid, "%q is not one of the options.", argument).
+			WithHint("Write the number or the text of an option: %s.", listOptions(c))
+	}
+	return nil // the node rejects numbers that are out of range
+}
+
+// listOptions returns the options of a vote with their numbers, on one line.
+func listOptions(c *chat.Card) string {
+	var all []string
+	for i, option := range c.Items {
+		all = append(all, fmt.Sprintf("%d %q", i+1, option.Text))
+	}
+	return strings.Join(all, ", ")
 }
 
 // optionCalled returns the number of the option with a text, or 0.

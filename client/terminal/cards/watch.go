@@ -138,7 +138,8 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 		if k.line.ID == "" && !c.Closed {
 			n.Until = c.Until
 		}
-		if c.Draft != "" && (k.line.ID == "" || k.line.Verdict != c.Verdict) {
+		resultChanged := k.line.Verdict != line.Verdict || k.line.State != line.State
+		if c.Draft != "" && (k.line.ID == "" || resultChanged) {
 			w.staleAgendas()
 		}
 		k.line, k.late = line, k.late || n.Late

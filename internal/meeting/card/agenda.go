@@ -80,7 +80,7 @@ func (a *agenda) play(m *Played) error {
 		set(a.journal, &a.shown, m.Item)
 		return nil
 	case m.Do == chat.DoBegin && m.Item == "":
-		return a.begin(a.next(), m.Time)
+		return a.beginNext(m.Time)
 	case m.Do == chat.DoAdd && m.Item == "":
 		return a.add(m, nil)
 	case m.Do == chat.DoRevise && m.Item == chat.AgendaTitle:
@@ -224,10 +224,20 @@ func (a *agenda) next() int {
 	return -1
 }
 
+// beginNext begins the item after the current one.
+func (a *agenda) beginNext(at time.Time) error {
+	i := a.next()
+	if i < 0 {
+		return chat.Errorf(chat.CodeNotFound, "The agenda has no further item.").
+			WithHint("To end the meeting, close the agenda.")
+	}
+	return a.begin(i, at)
+}
+
 // begin makes points[i] the current item, and clears what the chair has put on the projector. An item keeps the time
 // at which it first began.
 func (a *agenda) begin(i int, at time.Time) error {
-	if i < 0 || a.points[i].kind != chat.PointItem {
+	if a.points[i].kind != chat.PointItem {
 		return errNoSuchItem
 	}
 	if a.points[i].began.IsZero() {

@@ -160,6 +160,9 @@ func DraftState(point *chat.CardItem, lang locale.Language) string {
 	if point.Majority != "" && point.Majority != chat.MajoritySimple {
 		kind = join(kind, r.tr(MotionMajorities[point.Majority]))
 	}
+	if point.Provisional {
+		kind = join(kind, r.tr(phrase.CardProvisional))
+	}
 	switch {
 	case point.Proposed:
 		return join(kind, r.tr(phrase.ProposedBy, locale.Args{"Name": nameOf(&point.By)}))
