@@ -24,6 +24,7 @@ func TestUsageErrorsPrintMessageAndHint(t *testing.T) {
 		{"nonsense", `There is no command "nonsense".`, "See: tertulia --help"},
 		{"stauts", `There is no command "stauts".`, "Did you mean: tertulia status"},
 		{"chta --username Ana", `There is no command "chta".`, "Did you mean: tertulia chat"},
+		{"join", `There is no command "join".`, "Did you mean: tertulia devices join, or tertulia rooms join"},
 		{"headless", `There is no command "headless".`, "Did you mean: tertulia --headless"},
 		{"rooms lst", `There is no command "rooms lst".`, "Did you mean: tertulia rooms list"},
 		{"help nonsense", `There is no command "nonsense".`, "See: tertulia --help"},

@@ -70,10 +70,25 @@ func Unknown(cmd *cobra.Command, name string) error {
 	if near := similar(cmd, name); len(near) > 0 {
 		return err.WithHint("Did you mean: %s %s", cmd.CommandPath(), nearest(name, near))
 	}
+	if paths := nestedCommands(cmd, name); len(paths) > 0 {
+		return err.WithHint("Did you mean: %s", strings.Join(paths, ", or "))
+	}
 	if cmd.Flags().Lookup(name) != nil {
 		return err.WithHint("Did you mean: %s --%s", cmd.CommandPath(), name)
 	}
 	return err.WithHint("See: %s --help", cmd.CommandPath())
+}
+
+// nestedCommands returns the paths of the commands with the given name that are two levels below cmd.
+func nestedCommands(cmd *cobra.Command, name string) (paths []string) {
+	for _, group := range cmd.Commands() {
+		for _, nested := range group.Commands() {
+			if nested.Name() == name && nested.IsAvailableCommand() {
+				paths = append(paths, nested.CommandPath())
+			}
+		}
+	}
+	return paths
 }
 
 // similar returns the subcommands of cmd whose names resemble name.

@@ -69,7 +69,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 		Use:   "tertulia",
 		Short: "Group chat without a server",
 		Long: "Tertulia is a group chat without a server. " +
-			"Without a command, it opens the window and runs a node inside it.\n" +
+			"Without a command, it runs a node: in a window, or with --headless.\n" +
 			"Every flag can also be set as an environment variable (--node-id is TERTULIA_NODE_ID) " +
 			"or as a key in the\n" +
 			"--config file (node-id). Flags override the environment, which overrides the file.",

@@ -42,7 +42,7 @@ the export. Disappearing messages stay in the export, unless you pass --no-disap
 	cmd.Flags().StringVar(&format, "format", "",
 		"`FORMAT`: json, jsonl, txt, html or history; empty = from the extension of --output, or else json")
 	command.PathFlag(cmd, &output, "output", "",
-		"write to this `FILE`, leaving no partial file on failure; empty = stdout")
+		"create or replace this `FILE`, leaving no partial file on failure; empty = stdout")
 	cmd.Flags().BoolVar(&tentative, "tentative", false, "also include messages that are not final yet")
 	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out attached files")
 	cmd.Flags().BoolVar(&noDisappearing, "no-disappearing", false, "leave out disappearing messages and their files")

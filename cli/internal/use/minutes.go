@@ -206,7 +206,7 @@ func minutesSaveCommand(env command.Env) *cobra.Command {
 	}
 	flags := addClientFlags(cmd)
 	command.PathFlag(cmd, &output, "output", "",
-		"write to this `FILE`, leaving no partial file on failure; empty = stdout")
+		"create or replace this `FILE`, leaving no partial file on failure; empty = stdout")
 	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
 		var page bytes.Buffer
 		if err := c.Minutes(ctx, m.RoomID, m.ID, chat.MinutesPage, &page); err != nil {
