@@ -172,12 +172,16 @@ func TestTotalsArePrintedAgainIfTheFinalResultDiffersFromTheProvisionalOne(t *te
 }
 
 func TestARefusedCommandHasAHintThatFitsTheOpenCard(t *testing.T) {
+	election := cardOf("e", chat.CardElection)
+	election.Tally = &chat.Tally{}
 	for _, c := range []struct {
 		open       chat.Card
 		line, hint string
 	}{
 		{lunch("p"), "/vote yes", `1 "soup", 2 "salad"`},
 		{cardOf("a", chat.CardAgenda), "/close", "/close #a"},
+		{cardOf("m", chat.CardMotion), "/tally 1 1 0", "counted automatically"},
+		{election, "/runoff", "Close it first"},
 	} {
 		_, err := shelf{c.open}.run(t, watch(), c.line)
 		refusal, ok := errors.AsType[*chat.Error](err)
@@ -198,5 +202,13 @@ func TestTheAgendaIsFetchedAgainWhenAVerdictBecomesFinal(t *testing.T) {
 	moved(w, vote)
 	if q, _ := w.Next(); !slices.Contains(q.IDs, "agenda") {
 		t.Errorf("the next query is %+v", q)
+	}
+}
+
+func TestAnUnofficialRollSaysThatVotesDoNotUseIt(t *testing.T) {
+	roll := cardOf("r", chat.CardRoll)
+	roll.Unofficial = true
+	if hint := how(&roll); !strings.Contains(hint, "do not use this roll") {
+		t.Errorf("the hint is %q", hint)
 	}
 }

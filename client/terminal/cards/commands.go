@@ -129,6 +129,8 @@ func (c *Command) takesArgument() bool {
 	return c.fillSpec != nil || c.parseArgument != nil || c.opens != nil || c.cardType == chat.CardRoll
 }
 
+func (c *Command) takesTotals() bool { return c.do == chat.DoTally || c.do == chat.DoAttest }
+
 // Split splits argument into a leading card reference, or "", and the rest. The reference needs a # prefix,
 // unless the command takes no other argument.
 func (c *Command) Split(argument string) (card, rest string) {
@@ -264,7 +266,7 @@ func (c *Command) mayMean(card *chat.Card) bool {
 		return c.do != chat.DoClose
 	case c.cardType == chat.CardElection && c.opens != nil: // a run-off follows the last round that stands
 		return card.Verdict == ""
-	case c.do == chat.DoTally || c.do == chat.DoAttest:
+	case c.takesTotals():
 		return card.IsEntered()
 	case card.Type != chat.CardMinutes:
 		return true
@@ -303,6 +305,8 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 			card.LetOpposeSoleCandidate(spec)
 		}
 		return Answer{Draft: &chat.Draft{Card: spec}}, err
+	case len(a.cards) == 0 && a.takesTotals():
+		return Answer{}, errNoTotals
 	case len(a.cards) == 0 && missing[a.cardType] != nil:
 		return Answer{}, missing[a.cardType]
 	case shows && len(a.cards) == 0:

@@ -195,7 +195,7 @@ var meetingCommands = []Command{
 
 // missing holds the errors for commands that find no card of their type.
 var missing = map[chat.CardType]error{
-	chat.CardRoll: chat.Errorf(chat.CodeNotFound, "The room has no voter roll.").
+	chat.CardRoll: chat.Errorf(chat.CodeNotFound, "The room has no official voter roll.").
 		WithHint("An administrator can create a voter roll with /roll PATH or /enrol Ana | Bo."),
 	chat.CardAgenda: chat.Errorf(chat.CodeNotFound, "The room has no open agenda.").
 		WithHint("Open an agenda with /agenda TITLE | ITEM | ITEM."),
@@ -203,6 +203,9 @@ var missing = map[chat.CardType]error{
 		WithHint("For a closed motion or election, give its message number, as in /void #12 REASON."),
 	chat.CardElection: errNoTie,
 }
+
+var errNoTotals = chat.Errorf(chat.CodeNotFound, "No vote by a show of hands or on paper is open.").
+	WithHint("Other votes are counted automatically, and end with /close.")
 
 var errNoTie = chat.Errorf(chat.CodeNotFound, "There is no tie to resolve.").
 	WithHint(
@@ -307,6 +310,8 @@ func worded(s *chat.CardSpec, parts []string) {
 func runoff(s *chat.CardSpec, c *chat.Card, rest string) error {
 	candidates, seats := card.SecondRound(c)
 	switch {
+	case len(candidates) == 0 && !c.Closed:
+		return chat.Errorf(chat.CodeNotFound, "The election is still open.").WithHint("Close it first, with /close.")
 	case len(candidates) == 0:
 		return errNoTie
 	case rest != "":

@@ -108,6 +108,9 @@ func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 
 // how returns the hint on how to take part in an open card.
 func how(c *chat.Card) string {
+	if c.Type == chat.CardRoll && c.Unofficial {
+		return "votes do not use this roll, because no administrator created it"
+	}
 	t := c.Tally
 	if !c.IsEntered() {
 		return cardview.TypeSpecs[c.Type].How
