@@ -174,3 +174,15 @@ func TestAFullRollFitsIntoTheOpeningOfAnElection(t *testing.T) {
 		t.Errorf("%d bytes: %v", len(m.Encode()), err)
 	}
 }
+
+func TestTheMessageOfAMotionListsTheAmendmentsThatItsWordingLacks(t *testing.T) {
+	o := OpeningOf(&chat.CardSpec{Type: chat.CardMotion, Title: "Pump", Text: "Spend 500."})
+	o.Terms.Amended = []string{"Cheaper: Spend 300."}
+	if got := o.Message(); !strings.Contains(got, "Spend 500.\nWith the carried amendments: Cheaper: Spend 300.\n1. For") {
+		t.Errorf("the message is %q", got)
+	}
+	o.Terms.Original, o.Terms.Text = o.Terms.Text, "Spend 300."
+	if got := o.Message(); got != o.Text() {
+		t.Errorf("after rewording, the message is %q", got)
+	}
+}

@@ -61,7 +61,7 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 		limit = chat.MaxWeight
 	}
 	errOverRoll := chat.Errorf(chat.CodeInvalid,
-		"These totals would require more than the %s ballots that could have been cast.", limit).WithHint(
+		"These totals would require more than the %s votes that could have been cast.", limit).WithHint(
 		"The list of voters cannot change after the vote has opened.")
 	if slices.Max(d.Totals) > limit || d.Cast > limit {
 		return 0, errOverRoll

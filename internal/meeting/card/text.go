@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 // A card and its result are also posted as plain text, which search, quotes and older versions display.
@@ -22,6 +24,20 @@ func (o *Opening) Text() string {
 		options = wordsOf(o.Language).choices[:]
 	}
 	return Types[o.Type].emoji + " " + o.Title + numberedLines(options)
+}
+
+// Message returns the text that a node posts for the card. It is [Opening.Text], except that a motion also lists the
+// carried amendments that its wording lacks. Minutes do not abbreviate that longer form, so its wording may change.
+func (o *Opening) Message() string {
+	wasReworded := o.Terms.Original != ""
+	if len(o.Terms.Amended) == 0 || wasReworded {
+		return o.Text()
+	}
+	amendments := locale.Args{"Titles": strings.Join(o.Terms.Amended, "; ")}
+	note := locale.Match(o.Language).Tr(phrase.MotionAmended, amendments)
+	extended := *o
+	extended.Terms.Text = strings.TrimSpace(o.Terms.Text + "\n" + note)
+	return extended.Text()
 }
 
 // numberedLines returns a numbered list of options, with a line break before each.

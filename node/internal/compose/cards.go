@@ -88,7 +88,7 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{ID: earlier.Line.ReplyTo.String(), ClientID: d.ClientID, Duplicate: true}, nil
 	}
 	d.Card = nil
-	d.Text = opening.Card.Text()
+	d.Text = opening.Card.Message()
 	m, err := s.messageFrom(ctx, r, d)
 	if err != nil {
 		return chat.Sent{}, err
