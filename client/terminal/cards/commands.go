@@ -215,10 +215,10 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	return a, err
 }
 
-// openAgenda returns the id of the newest open agenda among cards, or "".
+// openAgenda returns the id of the newest official agenda among cards that is open, or "".
 func openAgenda(cards []chat.Card) string {
 	for _, c := range slices.Backward(cards) {
-		if c.Type == chat.CardAgenda && !c.Closed {
+		if c.Type == chat.CardAgenda && !c.Closed && !c.Unofficial {
 			return c.ID
 		}
 	}
