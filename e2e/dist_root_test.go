@@ -16,7 +16,7 @@ import (
 )
 
 // The tests in dist_*_test.go install what `make dist` has built, on systems that have nothing else. They need root and
-// Debian's packages, and take five minutes. `make dist-test` runs them.
+// Debian's packages, and take about 20 minutes. `make dist-test` runs them.
 
 const (
 	installPatience = 10 * time.Minute
