@@ -127,3 +127,18 @@ func TestSendWaitsBrieflyForLinkPreviewAndKeepsMessageOrder(t *testing.T) {
 		t.Error("a removed preview was sent")
 	}
 }
+
+func TestFileDoesNotOvertakeATextThatWaitsForItsLinkPreview(t *testing.T) {
+	s := newPreviewStage(t, previewsOn)
+	s.enter("https://slow.example/")
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a.txt")})
+	s.Until("the dialog", s.SheetOpen)
+	s.typeKeys("caption\n")
+	s.Until("both messages", func() bool {
+		all := s.win.shown.Messages
+		return len(all) == 5 && strings.HasPrefix(all[4].ID, "sent/")
+	})
+	if last := s.win.shown.Messages[4].Text; last != "caption" {
+		t.Errorf("the last message is %q", last)
+	}
+}

@@ -88,7 +88,7 @@ func (w *Window) connect(s Source) {
 func (w *Window) newFileQueue(l *connection) *files.Queue {
 	return &files.Queue{
 		Calls:     l.Calls,
-		Node:      l.source.Node,
+		Node:      l.orderedNode(),
 		Later:     l.later,
 		OnChange:  l.SetPlaceholders,
 		OnPause:   func(b *files.Batch) { w.uploads.Paused(w.listedRoom(b.Draft.Room).Name) },

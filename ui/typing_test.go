@@ -96,14 +96,19 @@ func (n *lateNode) sentTo(room string) (texts []string) {
 
 var typingRooms = []string{"apples", "beans", "corn", "dates"}
 
-func newLateStage(t *testing.T) (*stage, *lateNode) {
-	t.Helper()
+func newLateNode() *lateNode {
 	n := &lateNode{Node: fakenode.New()}
 	n.State.Username = "Ana"
 	for _, id := range typingRooms {
 		n.State.Rooms = append(n.State.Rooms, chat.Room{ID: id, Name: id, State: chat.Joined, Members: 3})
 		n.Messages[id] = fakenode.Messages(3)
 	}
+	return n
+}
+
+func newLateStage(t *testing.T) (*stage, *lateNode) {
+	t.Helper()
+	n := newLateNode()
 	s := newStage(t, n)
 	t.Cleanup(func() { n.setShut(false) })
 	s.Until("the first room", func() bool { return len(s.win.shown.Messages) > 0 })
@@ -377,6 +382,31 @@ func TestUpEditsTheCaptionThatWasJustSent(t *testing.T) {
 	s.typeKeys(" fixed")
 	n.setShut(false)
 	s.Until("the edit", func() bool { return field.Text == "caption fixed" })
+}
+
+// slowTextNode takes longer to accept a text than a file.
+type slowTextNode struct{ *lateNode }
+
+func (n slowTextNode) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
+	if d.File == "" {
+		time.Sleep(time.Second)
+	}
+	return n.lateNode.Send(ctx, d)
+}
+
+func TestFileDoesNotOvertakeAnEarlierText(t *testing.T) {
+	n := slowTextNode{newLateNode()}
+	s := newStage(t, n)
+	s.Until("the first room", func() bool { return len(s.win.shown.Messages) > 0 })
+	room := s.win.shown.Room
+	s.typeKeys("older\n")
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a.txt")})
+	s.Until("the dialog", s.SheetOpen)
+	s.typeKeys("caption\n")
+	s.Until("both messages", func() bool { return len(n.sentTo(room)) == 2 })
+	if sent := n.sentTo(room); sent[0] != "older" {
+		t.Errorf("the node received the messages in the order %q", sent)
+	}
 }
 
 func TestTextTypedDuringRoomCreationGoesToNewRoom(t *testing.T) {

@@ -235,7 +235,7 @@ func (w *Window) addVoice(previous *conversation.View) {
 		r = previous.Downloads.Voice
 	}
 	c := w.room
-	r = voice.NewRecorder(w.dialogs.Host, w.config.Audio, w.session.source.Node, &w.shown, c.ShowPlayback, r)
+	r = voice.NewRecorder(w.dialogs.Host, w.config.Audio, w.session.orderedNode(), &w.shown, c.ShowPlayback, r)
 	r.Draft, r.Hidden = c.Caption, func() bool { return w.hidden || !w.roomShown() }
 	if use := w.config.UseMicrophone; use != nil {
 		r.Microphone = func() audio.Device { return use(w.settings.Microphone) }

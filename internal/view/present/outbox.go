@@ -83,6 +83,9 @@ func (o *outbox) in(room string) []outgoing {
 // Inherit queues drafts that an earlier session could not deliver to its remote nodes. Call it before Run.
 func (s *Session) Inherit(drafts []chat.Draft) {
 	s.inherited = drafts
+	for i := range drafts {
+		s.backlog.add(drafts[i].Room)
+	}
 }
 
 // persistDrafts persists each draft so that it survives a restart, then adds it to the outbox for display and
@@ -91,6 +94,7 @@ func (s *Session) persistDrafts(ctx context.Context, kept chan<- chat.Draft) {
 	keep := func(d chat.Draft) {
 		if err := s.persist(d); err != nil {
 			s.refuse(d, err)
+			s.backlog.done(d.Room)
 			return
 		}
 		s.outbox.add(d)

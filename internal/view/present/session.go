@@ -104,6 +104,7 @@ type Session struct {
 	requests  chan *request
 	task      *turns.Task // set by Start
 	drafts    chan chat.Draft
+	backlog   backlog
 	outbox    outbox
 	votes     votes
 	inherited []chat.Draft                // unsent drafts of the previous session
@@ -246,6 +247,7 @@ func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []ch
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(flushTimeout, cancel) })()
 	var unsent []chat.Draft
 	send := func(d chat.Draft) {
+		defer s.backlog.done(d.Room)
 		switch err := s.sendWithRetry(ctx, last, d); {
 		case err == nil:
 			s.outbox.markSent(d.ClientID)
@@ -734,10 +736,12 @@ func (s *Session) Send(d chat.Draft) bool {
 	if s.persist != nil {
 		d.ClientID, d.Written = cmp.Or(d.ClientID, rand.Text()), s.Now()
 	}
+	s.backlog.add(d.Room)
 	select {
 	case s.drafts <- d:
 		return true
 	default:
+		s.backlog.done(d.Room)
 		return false
 	}
 }

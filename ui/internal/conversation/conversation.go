@@ -240,6 +240,7 @@ func (c *View) SetFront(front bool) {
 // Caption returns the draft to send files with, and a function to call once they are on their way. The
 // composer's text becomes the caption, and that function clears it.
 func (c *View) Caption() (d chat.Draft, sent func()) {
+	c.Editor.Previews.Flush() // the files must not overtake a message that waits for its link preview
 	was := c.Editor.Draft()
 	d = chat.Draft{Room: c.shown.Room, Username: c.shown.View.Username}
 	if !was.Reply.Edits {
