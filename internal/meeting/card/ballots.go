@@ -165,6 +165,20 @@ func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (entry i
 	return 0, false, b.noBallotError(person, proxyFor)
 }
 
+// BallotOwner returns the name on the roll whose ballot a person casts with the given Details.For. It returns false
+// if the person cannot cast such a ballot.
+func (b *Board) BallotOwner(person ordering.PersonKey, proxyFor string) (string, bool) {
+	box, ok := b.rules.(ballotRules)
+	if !ok || b.Opening().Terms.isEntered() {
+		return "", false
+	}
+	entry, _, err := box.entryOf(person, proxyFor)
+	if err != nil {
+		return "", false
+	}
+	return b.Opening().Terms.Roll[entry].Name, true
+}
+
 // noBallotError explains why a person cannot vote for the entry proxyFor, or for themselves if proxyFor is empty.
 func (b *ballotBox) noBallotError(person ordering.PersonKey, proxyFor string) error {
 	switch {

@@ -198,6 +198,8 @@ func (b *Board) close(m *Played) error {
 type ballotRules interface {
 	// ballotName identifies which of the sender's ballots a vote replaces.
 	ballotName(m *Move) string
+	// entryOf returns the index of the roll's entry for which a person votes.
+	entryOf(person ordering.PersonKey, proxyFor string) (entry int, byChair bool, err error)
 	// mayClose returns the reason why the vote cannot close yet, or nil.
 	mayClose() error
 }

@@ -27,7 +27,7 @@ func (o *Opening) Text() string {
 }
 
 // Message returns the text that a node posts for the card. It is [Opening.Text], except that a motion also lists the
-// carried amendments that its wording lacks. Minutes do not abbreviate that longer form, so its wording may change.
+// carried amendments that its text lacks. Saved minutes do not depend on that list, so its format may change.
 func (o *Opening) Message() string {
 	wasReworded := o.Terms.Original != ""
 	if len(o.Terms.Amended) == 0 || wasReworded {

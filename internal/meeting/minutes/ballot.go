@@ -84,9 +84,9 @@ func (r cardRecord) isRepeat() bool {
 
 // circumstances returns the paragraph below the counts: the turnout, the rule, and anything that was not routine.
 func (r cardRecord) circumstances(state string) string {
-	x, c, late := r.meetingWords, r.card, r.latecomers()
-	lateVoters := slices.Concat(late.uncounted, late.changed)
-	lateNames := when(namesVoters(c), r.names.list(lateVoters...))
+	x, c := r.meetingWords, r.card
+	lateCount, lateNames := r.lateBallots()
+	late := either(namesVoters(c) && lateNames != "", lateNames, strconv.Itoa(lateCount))
 	return sentences(
 		when(c.Seats > 0, fmt.Sprintf(x.seats, c.Seats)),
 		r.turnout(),
@@ -95,9 +95,33 @@ func (r cardRecord) circumstances(state string) string {
 		r.chairsPart(),
 		state,
 		when(c.HideCounts && !c.Closed, r.words.hidden),
-		when(len(lateVoters) > 0, fmt.Sprintf(x.late, cmp.Or(lateNames, strconv.Itoa(len(lateVoters))))),
+		when(lateCount > 0, fmt.Sprintf(x.late, late)),
 		when(c.Verdict == chat.Voided, fmt.Sprintf(x.voidedBy, r.names.list(c.Tally.VoidedBy))),
 	)
+}
+
+// lateBallots counts and names the ballots that came after the close. Before version 5, it names their senders instead, even
+// if a sender voted for somebody else.
+func (r cardRecord) lateBallots() (count int, names string) {
+	if r.version() < 5 {
+		late := r.latecomers()
+		senders := slices.Concat(late.uncounted, late.changed)
+		return len(senders), r.names.list(senders...)
+	}
+	var list []string
+	for _, vote := range r.message.late {
+		name, hasBallot := r.message.board.BallotOwner(vote.Key, vote.castFor)
+		if !hasBallot {
+			continue
+		}
+		if vote.castFor != "" {
+			name = fmt.Sprintf(r.clarifiedWords.lateFor, name, r.names.list(personOf(vote.Voter)))
+		}
+		list = append(list, name)
+	}
+	slices.Sort(list)
+	list = slices.Compact(list)
+	return len(list), joined(list)
 }
 
 // countingMethod returns a remark if the vote was taken on paper or by a show of hands.
@@ -171,11 +195,12 @@ func (r cardRecord) counts() (rows []block) {
 	}
 	rows = append(rows, r.blankRow()...)
 	if len(c.Missing) > 0 {
+		ballots := when(r.version() >= 5, r.numberOfBallots(len(c.Missing)))
 		rows = append(rows, block{
 			shape: count,
 			label: w.missing,
 			text:  r.weight(c.Roll.Eligible() - c.Tally.Cast),
-			note:  voters(c.Missing),
+			note:  notes(ballots, voters(c.Missing)),
 		})
 	}
 	return rows
@@ -232,8 +257,11 @@ func (r cardRecord) share() string {
 		return ""
 	}
 	tenths := new(big.Int).Mul(big.NewInt(int64(yes)), big.NewInt(1000)) // the weights of a large roll would overflow
-	tenths.Quo(tenths, big.NewInt(int64(all)))
-	return fmt.Sprintf(form, r.weight(chat.Weight(tenths.Int64())*chat.OneVote/10))
+	remainder := new(big.Int)
+	tenths.QuoRem(tenths, big.NewInt(int64(all)), remainder)
+	percent := r.weight(chat.Weight(tenths.Int64()) * chat.OneVote / 10)
+	notesRounding := r.version() >= 5 && remainder.Sign() != 0
+	return sentences(fmt.Sprintf(form, percent), when(notesRounding, r.clarifiedWords.roundedDown))
 }
 
 // majorityRule returns the sentence that says what a motion or a candidate needs.

@@ -137,6 +137,12 @@ func (r cardRecord) missingRow(late latecomers) block {
 	}
 }
 
+// lateVote is a vote that came after the close.
+type lateVote struct {
+	card.Voter        // the sender
+	castFor    string // the name on the roll, if the sender voted as a proxy or as the chair
+}
+
 // latecomers lists the eligible voters who voted after a poll was closed.
 type latecomers struct {
 	uncounted []chat.Person
@@ -154,9 +160,9 @@ func (r cardRecord) latecomers() (late latecomers) {
 		switch {
 		case c.Barred:
 		case slices.ContainsFunc(c.Items, func(i chat.CardItem) bool { return i.Chosen }):
-			late.changed = append(late.changed, personOf(v))
+			late.changed = append(late.changed, personOf(v.Voter))
 		default:
-			late.uncounted = append(late.uncounted, personOf(v))
+			late.uncounted = append(late.uncounted, personOf(v.Voter))
 		}
 	}
 	return late

@@ -56,10 +56,11 @@ func withoutEmpty(blocks ...block) []block {
 // layout arranges minutes as parts and blocks, in their language. It does not modify the Minutes.
 type layout struct {
 	*Minutes
-	words        *words
-	addedWords   *addedWords   // since version 2
-	meetingWords *meetingWords // since version 3
-	revisedWords *revisedWords // since version 4
+	words          *words
+	addedWords     *addedWords     // since version 2
+	meetingWords   *meetingWords   // since version 3
+	revisedWords   *revisedWords   // since version 4
+	clarifiedWords *clarifiedWords // since version 5
 }
 
 // parts returns the whole document.
@@ -110,9 +111,10 @@ func (l layout) unofficialResults(heading, explanation string) []block {
 // isUnofficialVote reports whether c is a decision, a motion or an election that no administrator opened.
 func isUnofficialVote(c *chat.Card) bool { return (c.Majority != "" || c.Tally != nil) && c.Unofficial }
 
-// keys lists all who were present, with the digits of their keys.
+// keys lists all who signed an entry of the covered range, with the digits of their keys.
 func (l layout) keys() []block {
-	list := []block{{shape: section, text: l.words.keys}}
+	heading := either(l.version() >= 5, l.clarifiedWords.keys, l.words.keys)
+	list := []block{{shape: section, text: heading}}
 	for _, v := range l.Present {
 		list = append(list, block{shape: person, label: l.names.withoutDigits(v), text: Digits(v.Key)})
 	}

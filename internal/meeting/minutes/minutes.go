@@ -24,7 +24,9 @@ import (
 //
 // Version 4 adds revised votes, the ballots that no total accounts for, and the minutes that are replaced. It names all who
 // attended a vote, and words each rule as it was applied.
-const Version = 4
+//
+// Version 5 names a late ballot after its owner, counts the missing ballots, and says when a percentage is rounded.
+const Version = 5
 
 // Minutes is the record of a range of a room's final order.
 type Minutes struct {
@@ -72,7 +74,7 @@ type recordedMessage struct {
 	card            int                // index in Minutes.Cards
 	closer          ordering.DeviceKey // device that closed the card
 	closed          time.Time          // closing time, by that device's clock
-	late            []card.Voter       // people who voted after the close
+	late            []lateVote
 }
 
 // timeOf returns the author's wall-clock time of x in the minutes' time zone, clamped to a four-digit year.

@@ -192,7 +192,7 @@ func (r *reading) play(target *recordedMessage, x *Exhibit, by card.Voter, text 
 	case errors.Is(err, card.ErrLate) && move.Do == chat.DoVote:
 		abstains := move.Details.Abstain && target.board.Opening().Type != chat.CardPoll
 		if len(move.Choices) > 0 || abstains {
-			target.late = append(target.late, by)
+			target.late = append(target.late, lateVote{Voter: by, castFor: move.Details.For})
 		}
 	}
 }

@@ -200,7 +200,7 @@ var (
 // again. It is therefore not in the files of package locale, and every other language gets English minutes.
 func layoutOf(m *Minutes) layout {
 	if strings.HasPrefix(m.Opening.Language, "pt") {
-		return layout{m, &portuguese, &addedPortuguese, &meetingPortuguese, &revisedPortuguese}
+		return layout{m, &portuguese, &addedPortuguese, &meetingPortuguese, &revisedPortuguese, &clarifiedPortuguese}
 	}
-	return layout{m, &english, &addedEnglish, &meetingEnglish, &revisedEnglish}
+	return layout{m, &english, &addedEnglish, &meetingEnglish, &revisedEnglish, &clarifiedEnglish}
 }

@@ -37,7 +37,7 @@ type Builder struct {
 	RollAt func(ctx context.Context, index uint64) (entries []card.Entry, quorum string, err error)
 	// Corrected returns the minutes that a person's new minutes with the range s replace.
 	Corrected func(ctx context.Context, by ordering.PersonKey, s *card.MinutesRange) ([]Earlier, error)
-	// HasOlderMember reports that a member can sign minutes of version 3, but not of version 4.
+	// HasOlderMember reports that a member can sign minutes of version 3, but of no later version.
 	HasOlderMember bool
 }
 

@@ -59,15 +59,15 @@ func TestMinutesUseFormatVersion2UnlessNewerFeaturesAreNeeded(t *testing.T) {
 		}
 	}
 	wantVersion(2, chat.CardSpec{Conversation: true})
-	wantVersion(4, chat.CardSpec{})
-	wantVersion(4, chat.CardSpec{Conversation: true, Secretary: "Ana"})
+	wantVersion(5, chat.CardSpec{})
+	wantVersion(5, chat.CardSpec{Conversation: true, Secretary: "Ana"})
 	ana.openCard(chat.CardSpec{Type: chat.CardElection, Title: "Board", Options: []string{"Eva"}})
-	wantVersion(4, chat.CardSpec{Conversation: true})
+	wantVersion(5, chat.CardSpec{Conversation: true})
 	first = ana.says(chat.Draft{Text: "Good night."})
 	wantVersion(2, chat.CardSpec{Conversation: true})
 }
 
-func TestMinutesThatCoverAPostedOutcomeUseFormatVersion4(t *testing.T) {
+func TestMinutesThatCoverAPostedOutcomeUseTheNewestFormat(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	motion := ana.openCard(chat.CardSpec{Type: chat.CardMotion, Title: "Mend the roof"})
@@ -78,7 +78,7 @@ func TestMinutesThatCoverAPostedOutcomeUseFormatVersion4(t *testing.T) {
 	ana.says(chat.Draft{Text: "Good night."})
 
 	m, plaintext := ana.drawUp(chat.CardSpec{First: first, Conversation: true})
-	if version := m.Opening.Stretch.Version; version != 4 {
+	if version := m.Opening.Stretch.Version; version != 5 {
 		t.Errorf("the minutes have version %d", version)
 	}
 	if strings.Contains(plaintext, outcome.Text) {
