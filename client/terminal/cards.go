@@ -23,6 +23,7 @@ const (
 	// overduePause is how long after its closing time a card is read again. By then it is closed, unless the
 	// close is delayed.
 	overduePause = 7 * time.Second
+	voteGrace    = 2 * time.Second // how long a vote may stay undelivered without a warning
 )
 
 // cardReader prints the cards of the present room when they appear or change.
@@ -34,13 +35,16 @@ type cardReader struct {
 	cfg          Config
 	refuse       func(input, error)
 
+	room    string           // room id
 	votes   map[string]input // last vote sent, by card id
 	reading bool
 	readAt  time.Time
 }
 
 func (r *cardReader) enter(room chat.Room) {
-	r.Watch, r.votes = cards.NewWatch(room, r.print.cardName), make(map[string]input)
+	r.room = room.ID
+	r.Watch = cards.NewWatch(room, r.print.cardName)
+	r.votes = make(map[string]input)
 }
 
 // sent records that the node accepted the input line under the message id.
@@ -48,10 +52,34 @@ func (r *cardReader) sent(in input, id string) {
 	r.Sent(&chat.Draft{Card: in.card, Move: in.move, ReplyTo: in.replyTo}, id)
 	if in.move != nil && in.move.Do == chat.DoVote && len(r.votes) < maxRemembered {
 		r.votes[in.replyTo] = in
+		r.watchDelivery(id)
 	}
 	if in.deletesCard {
 		r.print.status(phrase.CardStaysInMinutes)
 	}
+}
+
+// watchDelivery warns if the vote with the given message id has not left this node after voteGrace. The card shows
+// such a vote like any other, although the chair may close the card without it.
+func (r *cardReader) watchDelivery(id string) {
+	if r.cfg.JSON || r.cfg.Quiet {
+		return
+	}
+	room := r.room
+	check := func() {
+		info, err := r.node.Info(r.ctx, room, id)
+		if err != nil { // the listener reports a lost connection
+			return
+		}
+		vote := &info.Message
+		isOnlyHere := vote.Received == 1 && !vote.Mailed
+		if isOnlyHere && vote.State != chat.Final {
+			r.post(r.ctx, func() {
+				r.print.status("Your vote has not reached another member yet. It counts only if it arrives before the close.")
+			})
+		}
+	}
+	r.after(voteGrace, func() { r.spawn(check) })
 }
 
 // read asks the node for the cards that may have changed. It makes one request at a time.
@@ -98,11 +126,19 @@ func (r *cardReader) show(all []cards.News) {
 			r.after(max(time.Until(news.Until), 0)+overduePause, func() { watch.Stale(news.Line.ID) })
 		}
 		if vote, sent := r.votes[news.Line.ID]; news.Late && sent {
-			r.refuse(vote, card.ErrLate)
+			r.refuse(vote, lateError(vote.move))
 		} else if news.Late && !r.cfg.JSON && !r.cfg.Quiet {
 			r.print.problem(card.ErrLate, "")
 		}
 	}
+}
+
+// lateError returns the error for a vote that arrived after the close.
+func lateError(vote *chat.Move) error {
+	if vote.For == "" {
+		return card.ErrLate
+	}
+	return chat.Errorf(chat.CodeExpired, "The ballot that you sent for %q arrived too late, and does not count.", vote.For)
 }
 
 // settled reports whether all card changes caused by the input have been printed.

@@ -46,3 +46,17 @@ func TestDeletingAPollSaysThatMinutesKeepIt(t *testing.T) {
 	p.press("/delete 1" + enter)
 	p.until("-- Minutes still show a poll")
 }
+
+// cutOff is a node whose messages reach no other member.
+type cutOff struct{ polling }
+
+func (cutOff) Info(context.Context, string, string) (chat.Info, error) {
+	return chat.Info{Message: chat.Message{State: chat.Tentative, Received: 1}}, nil
+}
+
+func TestUndeliveredVoteGetsAWarning(t *testing.T) {
+	p := sit(t, apitest.Serve(t, cutOff{polling{apitest.New()}}), 120, 30)
+	p.until("#2 “Dinner?” · Poll")
+	p.press("/vote #2 1" + enter)
+	p.until("Your vote has not reached another member yet.")
+}

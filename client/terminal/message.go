@@ -180,6 +180,7 @@ func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 	if width > 0 {
 		width -= len(indent) + columns(f.tail)
 	}
+	isCard := m.Card != "" || m.Result != nil
 	var rows []string
 	switch {
 	case m.Kind.Changes() && f.about != "":
@@ -222,6 +223,10 @@ func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 		rows[i] = indent + rows[i]
 	}
 	rows[0] = p.dim(lead) + rows[0][len(lead):]
-	rows[len(rows)-1] += p.dim(f.tail)
+	tailRow := len(rows) - 1
+	if isCard { // after the last option, a tick would look like a vote for that option
+		tailRow = 0
+	}
+	rows[tailRow] += p.dim(f.tail)
 	return rows
 }

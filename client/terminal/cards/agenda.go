@@ -134,6 +134,9 @@ func putDraft(s *chat.CardSpec, agenda *chat.Card, argument string) error {
 	switch {
 	case err != nil:
 		return err
+	case p.Parent == "":
+		return chat.Errorf(chat.CodeInvalid, "%s is an item of the agenda, not a motion or an election.", number).
+			WithHint("The motions and elections of this item have numbers such as %s.1. /agenda shows them.", number)
 	case p.Proposed:
 		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.").
 			WithHint("Write /admit %s first.", number)

@@ -118,3 +118,18 @@ func TestPutCommandAcceptsAmendedWordingOnlyForMotions(t *testing.T) {
 		t.Errorf("an election with another wording: %v", err)
 	}
 }
+
+func TestChairSeesEachEnteredBallot(t *testing.T) {
+	w, election := watch(), board()
+	q := chat.CardQuery{IDs: []string{election.ID}}
+	w.Take(q, []chat.Card{election})
+	election.Voted = 2
+	election.Tally = &chat.Tally{
+		Deviceless: []chat.Ballot{{For: "Dora", Choices: []int{2}, ByChair: true}},
+		Enterable:  []chat.Ballot{{For: "Gil", Abstained: true, ByChair: true}, {For: "Hana"}},
+	}
+	printed := strings.Join(w.Take(q, []chat.Card{election})[0].Words, "\n")
+	if !strings.HasSuffix(printed, "  Entered for Dora: Flo\n  Entered for Gil: Abstain") {
+		t.Errorf("the chair reads:\n%s", printed)
+	}
+}

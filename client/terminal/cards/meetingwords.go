@@ -74,6 +74,24 @@ func details(c *chat.Card, v *cardview.View, n numbers) []string {
 	return proxyLines(c, v)
 }
 
+// enteredLines returns a line for each ballot that the reader has entered as the chair.
+func enteredLines(c *chat.Card) (lines []string) {
+	for _, b := range slices.Concat(c.Tally.Deviceless, c.Tally.Enterable) {
+		if !b.ByChair {
+			continue
+		}
+		var chosen []string
+		for i, item := range c.Items {
+			isAbstention := i == len(c.Items)-1
+			if slices.Contains(b.Choices, i+1) || b.Abstained && isAbstention {
+				chosen = append(chosen, item.Text)
+			}
+		}
+		lines = append(lines, "  "+markup.VisibleLine("Entered for "+b.For+": "+strings.Join(chosen, ", ")))
+	}
+	return lines
+}
+
 // proxyLines returns a line for each ballot of a reader who holds proxies, and one for the ballots that the chair
 // has yet to enter.
 func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
@@ -93,6 +111,7 @@ func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 	if c.Tally == nil || c.Closed {
 		return lines
 	}
+	lines = append(lines, enteredLines(c)...)
 	var names []string
 	for _, b := range c.Tally.Deviceless {
 		if len(b.Choices) == 0 && !b.Abstained {

@@ -47,6 +47,10 @@ func textOfFile(path string) (string, error) {
 		return "", err
 	}
 	file, err := os.Open(path)
+	if os.IsNotExist(err) {
+		return "", chat.Errorf(chat.CodeNotFound, "The file %s does not exist.", path).
+			WithHint("To type the names, write /enrol Ana | Bo.")
+	}
 	if err != nil {
 		return "", chat.Errorf(chat.CodeNotFound, "The file %s cannot be read.", path).
 			WithHint("To type the names, write /enrol Ana | Bo.").WithCause(err)

@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
 )
 
@@ -134,6 +135,10 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 			Line:  line,
 			Words: w.words(c, k, slices.Contains(q.IDs, c.ID)),
 			Late:  c.Late && c.State == chat.Final && !k.late,
+		}
+		if n.Late && cardview.VotesForOthers(c) {
+			n.Words = append(n.Words, "  "+phrase.CardLateBallots)
+			n.Words = append(n.Words, k.details...)
 		}
 		if k.line.ID == "" && !c.Closed {
 			n.Until = c.Until

@@ -14,7 +14,8 @@ func init() {
 	TypeSpecs[chat.CardAgenda] = TypeSpec{
 		draw: drawAgenda,
 		Noun: "agenda",
-		How:  "/begin [NUMBER], /add TEXT, /draft NUMBER TITLE | TEXT, /put NUMBER, /propose NUMBER TEXT; /close with the #number of this card ends the meeting",
+		How: "/propose NUMBER TEXT proposes a motion; the chair can use /begin, /add, /draft and /put, " +
+			"and ends the meeting with /close and the #number of this card",
 		Icon: "M4 5h3v3H4z M9 5.5h11v2H9z M4 10.5h3v3H4z M9 11h11v2H9z M4 16h3v3H4z M9 16.5h11v2H9z",
 	}
 }

@@ -14,7 +14,7 @@ func init() {
 	TypeSpecs[chat.CardPoll] = TypeSpec{
 		draw:     drawPoll,
 		Noun:     "poll",
-		How:      "/vote NUMBER casts your vote; /close ends the poll",
+		How:      "/vote NUMBER casts your vote; the author can /close the poll",
 		Numbered: true,
 	}
 }
@@ -96,7 +96,11 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 		v.Notes = append(v.Notes, r.tr(phrase.PollHidden))
 	}
 	if c.Late {
-		v.Warning, v.Late = r.tr(phrase.CardLate), v.Final
+		v.Warning = r.tr(phrase.CardLate)
+		if VotesForOthers(c) {
+			v.Warning = r.tr(phrase.CardLateBallots)
+		}
+		v.Late = v.Final
 	}
 	if votes && c.Several {
 		v.Actions = append(v.Actions, Action{
@@ -120,6 +124,15 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 	if counted {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollCSV), Needs: NeedsCSV})
 	}
+}
+
+// VotesForOthers reports whether the reader of a card may send ballots of other people, as a proxy or as the chair.
+func VotesForOthers(c *chat.Card) bool {
+	if c.Tally == nil {
+		return false
+	}
+	ballots := slices.Concat(c.Tally.Ballots, c.Tally.Deviceless, c.Tally.Enterable)
+	return slices.ContainsFunc(ballots, func(b chat.Ballot) bool { return b.For != "" })
 }
 
 func option(c *chat.Card, i int, r Reader, votes, counted bool) Item {

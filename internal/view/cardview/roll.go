@@ -14,7 +14,7 @@ func init() {
 	TypeSpecs[chat.CardRoll] = TypeSpec{
 		draw: drawRoll,
 		Noun: "roll",
-		How:  "/present [NAME], /absent NAME, /proxy GIVER | HOLDER, /quorum 50%",
+		How:  "the chair can use /present [NAME], /absent NAME, /proxy GIVER | HOLDER and /quorum 50%",
 		Icon: "M12 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8z M4 20c0-8 16-8 16 0z",
 	}
 }
