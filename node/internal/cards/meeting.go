@@ -108,7 +108,7 @@ func setVotes(agenda *chat.Card, votes []chat.Card) {
 		}
 		draft.Card = c.ID
 		draft.Verdict = c.Verdict
-		draft.Provisional = c.Verdict != "" && c.State != chat.Final
+		draft.Provisional = c.Closed && c.State != chat.Final
 		draft.Done = c.Closed
 		if c.Tally.Original != "" && !hasFailed(c.Verdict) {
 			draft.Text = c.Title + "\n" + c.Text
