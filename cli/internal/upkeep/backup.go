@@ -3,6 +3,7 @@ package upkeep
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -76,6 +77,9 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 		lock.Passphrase, err = command.ReadPassphraseFile(f.phrase)
 	case len(f.recipients) == 0:
 		lock.Passphrase, err = newPassphrase(ctx, env, "Backup passphrase: ")
+		if refusal, ok := errors.AsType[*chat.Error](err); ok && !command.IsTerminal(env.In) {
+			err = refusal.WithHint("No backup was made. In a script, use --passphrase-file FILE or --recipient KEY.")
+		}
 	}
 	if err != nil {
 		return err

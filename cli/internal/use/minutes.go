@@ -41,8 +41,11 @@ func minutesCommand(env command.Env) *cobra.Command {
 		for line := range strings.Lines(text.String()) {
 			fmt.Fprintln(env.Out, terminal.Escape(strings.TrimSuffix(line, "\n")))
 		}
-		env.Tell(
-			"If the minutes are correct, sign them.", fmt.Sprintf("tertulia minutes sign %.12s %s", m.RoomID, m.ID))
+		hasSigned := slices.ContainsFunc(m.Items, func(signature chat.CardItem) bool { return signature.Own })
+		if !hasSigned {
+			sign := fmt.Sprintf("tertulia minutes sign %.12s %s", m.RoomID, m.ID)
+			env.Tell("If the minutes are correct, sign them.", sign)
+		}
 		return nil
 	})
 	cmd.AddCommand(minutesNewCommand(env), minutesSignCommand(env), minutesSaveCommand(env))
@@ -68,6 +71,7 @@ func withMinutes(
 			return err
 		}
 		q := chat.CardQuery{Room: room, Newest: chat.MaxCards}
+		q.Username, _ = usernameInRoom(ctx, c, room, "") // the name only marks the user's own signature
 		missing := chat.Errorf(chat.CodeNotFound, "There are no minutes among the newest cards of this room.")
 		if len(args) > 1 {
 			q.Newest = 0
@@ -82,6 +86,9 @@ func withMinutes(
 			if m.Type == chat.CardMinutes {
 				return do(ctx, c, &m)
 			}
+		}
+		if len(args) > 1 && strings.HasSuffix(args[1], ".html") {
+			return missing.WithHint("To name a file, write `tertulia minutes save ROOM --output FILE`.")
 		}
 		return missing.WithHint("`tertulia cards` lists ids, and `tertulia minutes new ROOM TITLE` draws up minutes.")
 	})
