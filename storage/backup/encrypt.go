@@ -13,6 +13,7 @@ import (
 	"filippo.io/age"
 
 	"tertulia/chat"
+	"tertulia/internal/file/userfile"
 	"tertulia/internal/text/charset"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
@@ -80,6 +81,10 @@ func MaySave(name string, replace bool) error {
 		return chat.Errorf(chat.CodeConflict, "%s is a folder, not a file.", name).
 			WithHint("Specify a file inside the folder, such as %s.", filepath.Join(name, "tertulia.age"))
 	}
+	if userfile.IsSpecial(name) {
+		return chat.Errorf(chat.CodeConflict, "%s is not a file.", name).
+			WithHint("`tertulia backup -` writes to stdout, which you can redirect to a device or a pipe.")
+	}
 	if _, err := os.Lstat(name); err == nil && !replace {
 		return chat.Errorf(chat.CodeConflict, "A file called %s already exists.", name).
 			WithHint("Choose another name, or overwrite the file with --replace.")
@@ -96,7 +101,8 @@ func Save(name string, replace bool, lock Lock, write func(io.Writer) error) (si
 	if _, err := lock.recipients(); err != nil {
 		return 0, err
 	}
-	f, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".part-*") // mode 0600
+	target := userfile.Target(name)
+	f, err := os.CreateTemp(filepath.Dir(target), filepath.Base(target)+".part-*") // mode 0600
 	if err != nil {
 		return 0, notWritten(name, err)
 	}
@@ -113,7 +119,7 @@ func Save(name string, replace bool, lock Lock, write func(io.Writer) error) (si
 	if err := errors.Join(buffered.Flush(), f.Sync(), f.Close()); err != nil {
 		return 0, notWritten(name, err)
 	}
-	if err := os.Rename(f.Name(), name); err != nil {
+	if err := os.Rename(f.Name(), target); err != nil {
 		return 0, notWritten(name, err)
 	}
 	return w.size, nil

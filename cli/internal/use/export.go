@@ -1,7 +1,6 @@
 package use
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"context"
@@ -9,12 +8,10 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/natefinch/atomic"
 	"github.com/spf13/cobra"
 
 	"tertulia/chat"
@@ -199,44 +196,4 @@ func transcribe(ctx context.Context, x *export, out io.Writer, page bool) error 
 		err = t.End()
 	}
 	return err
-}
-
-// writeTo calls write with the named file, or with stdout if name is "". The file is replaced atomically,
-// once it is complete and synced. A backup is never replaced.
-func writeTo(env command.Env, name string, write func(io.Writer) error) error {
-	if name == "" {
-		out := bufio.NewWriter(env.Out)
-		return errors.Join(write(out), out.Flush())
-	}
-	if command.IsAgeFile(name) {
-		return chat.Errorf(chat.CodeInvalid, "%s is a backup or another encrypted file, and was not replaced.", name).
-			WithHint("Choose another name for --output.")
-	}
-	f, err := os.CreateTemp(filepath.Dir(name), ".tertulia-*")
-	if err != nil {
-		return cannotWrite(name, err)
-	}
-	defer os.Remove(f.Name()) // no-op after the rename
-	out := bufio.NewWriter(f)
-	err = write(out)
-	if err == nil {
-		err = errors.Join(out.Flush(), f.Sync())
-	}
-	err = errors.Join(err, f.Close())
-	if err == nil {
-		err = atomic.ReplaceFile(f.Name(), name)
-	}
-	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
-		return cannotWrite(name, err)
-	}
-	return err
-}
-
-func cannotWrite(name string, err error) error {
-	return &chat.Error{
-		Code:    chat.CodeDisk,
-		Message: fmt.Sprintf("%s cannot be written.", name),
-		Hint:    "Check the directory, its permissions and the free disk space.",
-		Err:     err,
-	}
 }
