@@ -240,7 +240,7 @@ func (a *Asked) chooseByOption() {
 func (w *Watch) example(a *Asked) *chat.Card {
 	i := slices.IndexFunc(a.cards, func(c chat.Card) bool {
 		if a.argument == "" || a.parseArgument == nil {
-			return false
+			return c.Type.IsVote()
 		}
 		var m chat.Move
 		err := a.parseArgument(&m, &c, w.of(&c).numbers, a.argument)

@@ -133,3 +133,17 @@ func TestChairSeesEachEnteredBallot(t *testing.T) {
 		t.Errorf("the chair reads:\n%s", printed)
 	}
 }
+
+func TestOnlyTheChairIsToldOfARaisedHand(t *testing.T) {
+	for _, isChair := range []bool{true, false} {
+		w, list := watch(), cardOf("s", chat.CardSpeakers)
+		list.Chair = isChair
+		q := chat.CardQuery{IDs: []string{list.ID}}
+		w.Take(q, []chat.Card{list})
+		list.Items = []chat.CardItem{{ID: "b", By: chat.Person{Name: "Bo"}}}
+		printed := strings.Join(w.Take(q, []chat.Card{list})[0].Words, "\n")
+		if strings.Contains(printed, "1 hand") != isChair {
+			t.Errorf("the reader is the chair: %t, and reads %q", isChair, printed)
+		}
+	}
+}

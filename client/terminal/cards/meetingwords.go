@@ -119,7 +119,7 @@ func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 		}
 	}
 	if names != nil {
-		lines = append(lines, "  Without a device: "+strings.Join(names, ", ")+
+		lines = append(lines, "  Without a device: "+strings.Join(names, " · ")+
 			"; enter each ballot as in /vote NUMBER as "+names[0])
 	}
 	return lines

@@ -185,7 +185,7 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 	}
 	was, shown := k.gist, k.details
 	k.details = details(c, v, k.numbers)
-	k.gist = gistOf(v)
+	k.gist = gistOf(c, v)
 	if c.Late {
 		v.Warning = "" // reported through News.Late
 	}
@@ -236,7 +236,9 @@ func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
 	}
 	lines = append(lines, body(c, v, w.of(c).numbers)...)
 	abandoned := c.Abandoned && c.Type != chat.CardMinutes
-	if !c.Closed && !c.Overdue && !abandoned {
+	onlyWatches := c.Barred && !c.Chair && !c.IsEntered()
+	takesMoves := !c.Closed && !c.Overdue && !abandoned
+	if takesMoves && !onlyWatches {
 		lines = append(lines, "  "+how(c))
 	}
 	return lines

@@ -97,14 +97,19 @@ type marks struct{ strong, chosen, faint, asked bool }
 // gist is the part of a card's state whose changes are printed.
 type gist struct {
 	kind, verdict string
-	closed, final bool
+	closed        bool
+	final         bool // set only for a vote, because a closed list looks the same once it is final
 	due           bool
+	listStatus    string           // for the chair, the number of raised hands or of signatures
 	totals        string           // of a closed vote; they can change until the close is final
 	items         map[string]marks // omits items without marks
 }
 
-func gistOf(v *cardview.View) gist {
-	g := gist{kind: v.Kind, verdict: v.Verdict, closed: v.Closed, final: v.Final, due: v.Due, items: map[string]marks{}}
+func gistOf(c *chat.Card, v *cardview.View) gist {
+	g := gist{kind: v.Kind, verdict: v.Verdict, closed: v.Closed, final: v.Final && c.Type.IsVote(), due: v.Due, items: map[string]marks{}}
+	if c.Chair && (c.Type == chat.CardSpeakers || c.Type == chat.CardMinutes) {
+		g.listStatus = v.Status
+	}
 	for _, item := range v.Items {
 		if m := (marks{item.Strong, item.Chosen, item.Faint, item.Mark == cardview.MarkUpvote}); m != (marks{}) {
 			g.items[item.ID] = m
@@ -132,7 +137,7 @@ func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth b
 		}
 	}
 	itemsChanged := len(changed) > 0 || len(g.items) != len(was.items)
-	headChanged := g.kind != was.kind || g.verdict != was.verdict
+	headChanged := g.kind != was.kind || g.verdict != was.verdict || g.listStatus != was.listStatus
 	stateChanged := g.closed != was.closed || g.final != was.final || g.due != was.due
 	return changed, itemsChanged || headChanged || stateChanged
 }

@@ -98,6 +98,9 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 	for i := range m.agenda.Items {
 		switch amendment := &m.agenda.Items[i]; {
 		case amendment.Parent != draft.ID || amendment.Proposed:
+		case isBeingVotedOn(amendment):
+			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", titleOf(amendment)).
+				WithHint("Close the vote on the amendment.")
 		case !isDecided(amendment):
 			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", titleOf(amendment)).
 				WithHint("Put the amendment to the vote, or remove it from the agenda.")
