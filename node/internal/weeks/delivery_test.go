@@ -328,7 +328,7 @@ func (s *screen) agreesWithPeers() error {
 // lastingLines describes the lines that have no timer. The others disappear at a different time on each device.
 func (s *screen) lastingLines() []string {
 	return describeLines(filter(s.lines, func(line chat.Message) bool {
-		mayExpire := slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.id == line.ID && m.mayExpire() })
+		mayExpire := slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.hasID(line.ID) && m.mayExpire() })
 		return !mayExpire && !s.model.mayBeBlank(&line)
 	}))
 }

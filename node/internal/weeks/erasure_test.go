@@ -196,7 +196,9 @@ func (w *world) permittedSecrets(d *device) set[string] {
 	for _, m := range w.messages() {
 		s := d.screens[m.room]
 		_, wasMember := m.room.members[d.person]
-		if wasMember && (!s.isActive() || s.showsText(m) || m.mayBeCut()) {
+		// Only a final deletion erases a text, and nothing becomes final on a device that the members do not accept.
+		isOutside := !s.isActive() || s.isUnaccepted() && !m.room.members[d.person]
+		if wasMember && (isOutside || s.showsText(m) || m.mayBeCut()) {
 			m.addSecrets(permitted)
 		}
 	}
@@ -286,6 +288,7 @@ func (w *world) checkDatabases() {
 	for _, d := range w.devices {
 		maps.Copy(permitted[d], w.permittedSecrets(d)) // a restored device may have fetched a message meanwhile
 	}
+	w.traceScreens() // a failure cannot do that after the nodes have stopped
 	w.stopAll()
 	for _, d := range w.devices {
 		for table, content := range w.dumpDatabase(d) {

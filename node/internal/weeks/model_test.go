@@ -145,6 +145,10 @@ func (m *message) allRevisions() revisions {
 	return all
 }
 
+// hasID reports whether a line's id is one of the message's. If a restored device has posted the message again, either
+// copy may be the one that becomes final.
+func (m *message) hasID(id string) bool { return id == m.id || slices.Contains(m.formerIDs, id) }
+
 func (m *message) mayExpire() bool { return m.shortest < forever }
 func (m *message) mayBeCut() bool  { return m.texts[0].mayBeCut }
 
@@ -165,7 +169,7 @@ func (m *message) hasDoubtfulDeletion() bool {
 
 // mayBeBlank reports whether a line is that of a message with a doubtful deletion.
 func (r *room) mayBeBlank(line *chat.Message) bool {
-	return slices.ContainsFunc(r.messages, func(m *message) bool { return m.id == line.ID && m.hasDoubtfulDeletion() })
+	return slices.ContainsFunc(r.messages, func(m *message) bool { return m.hasID(line.ID) && m.hasDoubtfulDeletion() })
 }
 
 func (c *localCopy) wasShown() bool { return !c.shownAt.IsZero() }

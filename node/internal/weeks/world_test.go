@@ -179,10 +179,14 @@ func (w *world) must(err error) {
 }
 
 func (w *world) fail(promise string, err error) {
+	w.traceScreens()
+	w.t.Fatalf("after step %d, this promise is broken: %s\n%v", w.played, promise, err)
+}
+
+func (w *world) traceScreens() {
 	for _, s := range w.screens() {
 		w.trace("%s", s.describe())
 	}
-	w.t.Fatalf("after step %d, this promise is broken: %s\n%v", w.played, promise, err)
 }
 
 func (w *world) trace(format string, args ...any) {
