@@ -24,7 +24,7 @@ const (
 	Accept         = "Accept"
 	NotAccepted    = "has not accepted yet"
 	WaitRequest    = "{{.Names}} wants to chat with you. Until you accept, they won’t know that you have seen their messages."
-	WaitOver       = "{{.Names}} has left this conversation."
+	WaitOver       = "{{.Names}} has refused or left this conversation. After a refusal, requests are ignored for a week."
 	WaitBlocked    = "You have blocked {{.Names}}."
 	Outsiders      = "Careful: this chat is no longer just between the two of you. It can also be read by {{.Names}}."
 	Block          = "Block"
@@ -353,7 +353,7 @@ const (
 
 	WaitNobody    = "Not delivered yet: nobody else can be reached. Keep Tertulia open, and your messages are sent as soon as somebody can be reached."
 	WaitOther     = "Not delivered yet: {{.Name}} cannot be reached. Keep Tertulia open, and your messages are sent as soon as {{.Name}} is back."
-	WaitConsent   = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected."
+	WaitConsent   = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected, unless they refused you in the past week."
 	WaitDiffers   = "Something is wrong: this conversation is not the same for everybody. The command “tertulia verify” shows the difference."
 	WouldJoin     = "{{.Name}} would like to join."
 	WouldJoinBy   = "{{.Name}} would like to join, invited by {{.By}}."
@@ -582,7 +582,7 @@ const (
 	RestoreAbout = "This restores all conversations in the backup. Afterwards, do not use the installation of Tertulia that the backup came from."
 
 	Export      = "Export history"
-	ExportAbout = "One file with all messages of this conversation. Anyone who has the file can read them."
+	ExportAbout = "One file with all messages of this conversation. Any exported attachments go into a folder beside it. Anyone who has the export can read it."
 	ExportMade  = "The history is exported"
 	ExportKeep  = "To read the exported file in Tertulia, choose “Import a history” in the settings."
 	Import      = "Import a history"
@@ -599,7 +599,7 @@ const (
 
 	ExportPage     = "Open the file in a browser to read it, print it or save it as a PDF."
 	ExportText     = "Every text editor opens the file."
-	ExportNotFinal = "The newest messages ({{.Count}}) are not confirmed yet. They are marked."
+	ExportNotFinal = "The newest messages ({{.Count}}) have no final position yet. The export marks them."
 	Format         = "Format"
 	FormatPage     = "Page to read and print"
 	FormatText     = "Plain text"

@@ -167,6 +167,9 @@ func OldVoter(members []string) string {
 	return who + " was restored or moved, and its earlier copy still has the vote on the order. Nothing becomes final."
 }
 
+// refusalRule explains why a request may not arrive. The sender cannot tell a refusal from a departure.
+const refusalRule = "After a refusal, requests are ignored for a week."
+
 // RoomWaiting is like [Waiting], but also uses the room's mailboxes and last message for a more precise text.
 func RoomWaiting(r *chat.Room) string {
 	if r.Waiting.Reason != chat.WaitConsent {
@@ -185,7 +188,7 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "Your last message has been delivered."
 	case len(names) == 0:
 		return text + "Your messages are saved, and sent when you are both online, " +
-			"or through a mailbox if one of you has one."
+			"or through a mailbox if one of you has one. " + refusalRule
 	case hasMessage && r.Last.Mailed:
 		return text + "Your messages wait at the mailbox " + List(names) + "."
 	case hasMessage:
@@ -207,12 +210,12 @@ func direct(room string, w chat.Waiting) string {
 		return Request(room, other)
 	case chat.WaitConsent:
 		return other + " has not accepted yet. " +
-			"Your messages are saved, and sent when you are both online, or through a mailbox if you have one."
+			"Your messages are saved, and sent when you are both online, or through a mailbox if you have one. " + refusalRule
 	case chat.WaitBlocked:
 		return "You have blocked " + other + ". To end that: tertulia members unblock PERSON"
 	}
-	return other + " has refused or left this conversation. After a refusal, requests are ignored for a week. " +
-		"To begin another: tertulia rooms direct MEMBER"
+	return other + " has refused or left this conversation. " + refusalRule +
+		" To begin another: tertulia rooms direct MEMBER"
 }
 
 // Request announces a request for a direct conversation, and explains how to answer it. room is the

@@ -20,7 +20,7 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		{"on its way to one person", func(_ *chat.View, r *chat.Room) { r.Kind, r.Waiting.Reason, r.Online = chat.Direct, "", 2 }, true, ""},
 		{"a request", func(_ *chat.View, r *chat.Room) {
 			r.Kind, r.Members, r.Waiting.Reason = chat.Direct, 1, chat.WaitConsent
-		}, true, "Bob gets your request and your messages once you are connected"},
+		}, true, "Bob gets your request and your messages once you are connected, unless they refused"},
 		{"no network", func(v *chat.View, r *chat.Room) {
 			r.Kind, r.Waiting.Reason, v.Warnings = chat.Direct, "", []chat.Warning{{Kind: chat.WarnNoNetwork}}
 		}, true, "not connected to a network. Keep Tertulia open"},

@@ -85,7 +85,7 @@ func TestHTMLExportContainsVisibleMessagesEscaped(t *testing.T) {
 	if strings.Contains(page, "<script") || strings.Contains(page, `onload="`) || strings.Contains(page, "kept from view") || strings.Count(page, "<i>") != 2 {
 		t.Errorf("something got through:\n%s", page)
 	}
-	if files, _ := filepath.Glob(filepath.Join(home, "*_files", "*")); len(files) != 1 || !s.Reads("messages (2) are not confirmed yet. They are marked.") {
+	if files, _ := filepath.Glob(filepath.Join(home, "*_files", "*")); len(files) != 1 || !s.Reads("messages (2) have no final position yet.") {
 		t.Errorf("the files are %q, and the window says %q", files, s.Words())
 	}
 }
