@@ -138,7 +138,7 @@ main-e2e: page-tools
 nightly: export TEST_NO_FLAKES := 1
 nightly: build ## all end-to-end tests, the long tests, 4,700 more worlds, 500 weeks, vet for other systems; a flaky test fails it
 	@.ci/packages check
-	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'cross-vet long-tests'
+	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'race-build cross-vet long-tests'
 	@$(MAKE) weeks N=500
 
 long-tests:
