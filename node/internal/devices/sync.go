@@ -74,7 +74,7 @@ func (ds *Devices) Run(ctx context.Context) {
 func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	b.Observe(people.ChoiceName, ds.people.Chosen(), now)
 	for _, r := range ds.rooms.All() {
-		if v := r.View(); v.Inside() {
+		if v := r.View(); isStaying(v) {
 			b.Observe(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, now)
 			// Timed mutes are not synchronized. Another device would stay muted while this one is off.
 			if s := v.Room.Settings; s.MutedUntil == 0 {
@@ -91,6 +91,10 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	observeAll(b, people.ChoiceBlocked, ds.people.Blocks.All(), now)
 	observeAll(b, people.ChoiceMailbox, ds.node.MailboxFacts(), now)
 }
+
+// isStaying reports whether this device is in a room that the person has not left. A restored device remains a member
+// of a left room until it has caught up and can write its Leave entry.
+func isStaying(v *roomview.View) bool { return v.Inside() && !v.Leaving }
 
 // reopenLostInvites makes this device ask again for the person's rooms whose invites no member knows. The device that
 // wrote such an invite was restored from a backup before it had passed the invite on.
@@ -309,8 +313,8 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 		if link := linkToLeave(ctx, r, d); link != "" && len(reply.Invites) < wire.MaxInvites {
 			reply.Invites = append(reply.Invites, link)
 		}
-		inside := r != nil && r.View().Inside()
-		if !inside || !removable || len(reply.Invites) == wire.MaxInvites {
+		stays := r != nil && isStaying(r.View())
+		if !stays || !removable || len(reply.Invites) == wire.MaxInvites {
 			continue
 		}
 		if link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {
