@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -36,7 +37,10 @@ func backupCommand(env command.Env) *cobra.Command {
 The node can keep running, and people can keep chatting. You can restore the backup
 on any computer, with the passphrase that you choose now. The backup is an age file,
 so automatic backups need no stored secret: pass a public key from age-keygen
-with --recipient.`,
+with --recipient.
+
+If the data has a passphrase and no node is running, the command also asks for
+that passphrase, or reads it from stdin.`,
 	}
 	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "back up the data in this `DIR`")
 	command.PathFlag(cmd, &f.phrase, "passphrase-file", "", "encrypt the backup with the passphrase in this `FILE`")
@@ -56,7 +60,7 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 		return err
 	}
 	if file != "-" { // fail before prompting for a passphrase
-		if err := backup.MaySave(file, f.replace); err != nil {
+		if err := f.checkTarget(file); err != nil {
 			return err
 		}
 	}
@@ -77,9 +81,7 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 		lock.Passphrase, err = command.ReadPassphraseFile(f.phrase)
 	case len(f.recipients) == 0:
 		lock.Passphrase, err = newPassphrase(ctx, env, "Backup passphrase: ")
-		if refusal, ok := errors.AsType[*chat.Error](err); ok && !command.IsTerminal(env.In) {
-			err = refusal.WithHint("No backup was made. In a script, use --passphrase-file FILE or --recipient KEY.")
-		}
+		err = withScriptHint(env, err, "No backup was made. In a script, use --passphrase-file FILE or --recipient KEY.")
 	}
 	if err != nil {
 		return err
@@ -103,6 +105,30 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 		fmt.Fprintf(env.Out, "Saved the backup to %s (%.1f MB).\n", file, float64(size)/1e6)
 	}
 	return err
+}
+
+// checkTarget returns an error if the backup must not be saved under the name file.
+func (f backupFlags) checkTarget(file string) error {
+	if err := backup.MaySave(file, f.replace); err != nil {
+		return err
+	}
+	target, _ := os.Stat(file) // SameFile is false if a file is missing
+	passphraseFile, _ := os.Stat(f.phrase)
+	if os.SameFile(target, passphraseFile) {
+		return chat.Errorf(chat.CodeInvalid, "%s contains the passphrase of the backup, and was not replaced.", file).
+			WithHint("Choose another name for the backup.")
+	}
+	return command.ProtectNodeFile(file)
+}
+
+// withScriptHint replaces the hint of an error from a passphrase prompt if there is no terminal, where nobody has seen
+// the prompt. err may be nil.
+func withScriptHint(env command.Env, err error, hint string) error {
+	refusal, ok := errors.AsType[*chat.Error](err)
+	if !ok || command.IsTerminal(env.In) {
+		return err
+	}
+	return refusal.WithHint("%s", hint)
 }
 
 // copyOf returns a function that writes a copy of the data in dir. If a node is running there, the node makes
@@ -131,6 +157,8 @@ func copyOf(ctx context.Context, env command.Env, dir string) (func(io.Writer) e
 	place, err := datakey.Where(dir)
 	if err == nil && place == datakey.Passphrase {
 		access.Passphrase, err = env.ReadPassphrase(ctx, "Passphrase to unlock the data: ")
+		err = withScriptHint(env, err, "No node is running, so the data's own passphrase is needed too. "+
+			"Pass it on stdin, as in `tertulia backup … < FILE`, or start the node.")
 	}
 	return func(w io.Writer) error { return node.Backup(ctx, w, dir, access) }, err
 }
@@ -223,5 +251,6 @@ func backupSecret(
 		return "", chat.Errorf(chat.CodeInvalid, "The passphrase of the backup is missing.").
 			WithHint("Specify a file that contains the passphrase with --passphrase-file FILE.")
 	}
-	return env.ReadPassphrase(ctx, "Backup passphrase: ")
+	passphrase, err := env.ReadPassphrase(ctx, "Backup passphrase: ")
+	return passphrase, withScriptHint(env, err, "Nothing was changed. In a script, use --passphrase-file FILE.")
 }

@@ -67,6 +67,24 @@ func TestHistoryShowsTimersAndDisappearedOriginals(t *testing.T) {
 	}
 }
 
+func TestExportIntoADataDirectoryRefusesOnlyTheNodesOwnFiles(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "tertulia.db"), []byte("data"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]int{
+		"tertulia.db": command.ExitUsage,
+		"key.json":    command.ExitUsage,
+		"files/ab12":  command.ExitUsage,
+		"lobby.json":  0,
+	} {
+		code, _, told := commands.Ask(t, withSecret(), "export", "--output", filepath.Join(dir, name))
+		if code != want {
+			t.Errorf("%s: exits %d, tells %q", name, code, told)
+		}
+	}
+}
+
 func TestExportDoesNotReplaceABackup(t *testing.T) {
 	const backup = "age-encryption.org/v1\n-> scrypt"
 	path := filepath.Join(t.TempDir(), "saved")

@@ -19,9 +19,14 @@ import (
 
 func roomLeaveCommand(env command.Env) *cobra.Command {
 	var erase, sure bool
-	cmd := &cobra.Command{Use: "leave NAME", Short: "Leave a room permanently"}
+	cmd := &cobra.Command{
+		Use:   "leave NAME",
+		Short: "Leave a room permanently",
+		Long: `Leaves a room permanently. In a terminal, the command asks first if you are the only
+administrator, or if phones are connected through this node. In a script, it never asks.`,
+	}
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
-	cmd.Flags().BoolVar(&sure, "yes", false, "leave without asking for confirmation, even as the only administrator")
+	cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation in a terminal")
 	flags := addClientFlags(cmd)
 	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
 		was, err := c.Room(ctx, room)
@@ -50,8 +55,14 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 				return err
 			}
 		}
-		if err := c.LeaveRoom(ctx, room); err != nil || !erase || was.State == chat.Archived {
+		if err := c.LeaveRoom(ctx, room); err != nil {
 			return err
+		}
+		if lastAdmin || servesPhones { // the warning alone could be taken for a refusal
+			env.Tell(fmt.Sprintf("You have left %s.", was.Name), "")
+		}
+		if !erase || was.State == chat.Archived {
+			return nil
 		}
 		return c.DeleteRoom(ctx, room, false)
 	})

@@ -18,7 +18,7 @@ import (
 )
 
 // writeTo calls write with the file that --output names, or with stdout if name is "". It never replaces a backup,
-// a device or a pipe.
+// a node's data, a device or a pipe.
 func writeTo(env command.Env, name string, write func(io.Writer) error) error {
 	var err error
 	switch {
@@ -30,6 +30,9 @@ func writeTo(env command.Env, name string, write func(io.Writer) error) error {
 	case userfile.IsSpecial(name):
 		err = writeInPlace(name, write)
 	default:
+		if err := command.ProtectNodeFile(name); err != nil {
+			return err
+		}
 		err = replaceFile(userfile.Target(name), write)
 	}
 	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {

@@ -84,7 +84,7 @@ func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) 
 	case len(rooms) == 0 && isMailbox(ctx, c):
 		return "", errMailbox
 	case len(rooms) == 0:
-		return "", chat.Errorf(chat.CodeNotFound, "This node has not joined any room yet.").
+		return "", chat.Errorf(chat.CodeNotFound, "This node is not a member of any room.").
 			WithHint("Join a room with `tertulia rooms join INVITE`, or create one with `tertulia rooms create NAME`.")
 	case len(meant) == 1:
 		return meant[0].ID, nil
