@@ -1,9 +1,13 @@
 package command
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"tertulia/chat"
 	"tertulia/internal/file/userfile"
@@ -19,7 +23,7 @@ var nodeFiles = []string{
 	storage.DatabaseFile + "-shm",
 	datakey.FileName,
 	"tertulia.recent",
-	"identity.key",
+	storage.DeviceKeyFile,
 	"window.toml",
 	"settings.toml",
 	"api",
@@ -44,4 +48,30 @@ func ProtectNodeFile(path string) error {
 		}
 	}
 	return nil
+}
+
+// ProtectSettings returns an error if path is the node's settings file, or a file that those settings or the
+// environment name, such as the passphrase file. Call it from an [Env.Action], which has read --config.
+func (env Env) ProtectSettings(cmd *cobra.Command, path string) (refusal error) {
+	cmd.Root().Flags().VisitAll(func(flag *pflag.Flag) {
+		if _, isPath := flag.Value.(*pathValue); !isPath {
+			return
+		}
+		fromEnvironment, _ := env.Getenv(variable(flag.Name))
+		if IsSameFile(path, flag.Value.String()) || IsSameFile(path, fromEnvironment) {
+			refusal = chat.Errorf(chat.CodeInvalid, "%s is the node's --%s, and was not replaced.", path, flag.Name).
+				WithHint("Choose another file name.")
+		}
+	})
+	return refusal
+}
+
+// IsSameFile reports whether two paths lead to the same regular file.
+func IsSameFile(a, b string) bool {
+	first, err := os.Stat(a)
+	if err != nil || !first.Mode().IsRegular() {
+		return false
+	}
+	second, err := os.Stat(b)
+	return err == nil && os.SameFile(first, second)
 }

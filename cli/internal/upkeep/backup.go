@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -47,7 +46,12 @@ that passphrase, or reads it from stdin.`,
 	cmd.Flags().StringArrayVar(&f.recipients, "recipient", nil,
 		"encrypt the backup to this age public `KEY`; may be repeated")
 	cmd.Flags().BoolVar(&f.replace, "replace", false, "overwrite the file if it already exists")
-	cmd.RunE = env.Action(func(ctx context.Context, args []string) error { return backUp(ctx, env, f, args[0]) })
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		if err := env.ProtectSettings(cmd, args[0]); err != nil {
+			return err
+		}
+		return backUp(ctx, env, f, args[0])
+	})
 	return cmd
 }
 
@@ -112,9 +116,7 @@ func (f backupFlags) checkTarget(file string) error {
 	if err := backup.MaySave(file, f.replace); err != nil {
 		return err
 	}
-	target, _ := os.Stat(file) // SameFile is false if a file is missing
-	passphraseFile, _ := os.Stat(f.phrase)
-	if os.SameFile(target, passphraseFile) {
+	if command.IsSameFile(file, f.phrase) {
 		return chat.Errorf(chat.CodeInvalid, "%s contains the passphrase of the backup, and was not replaced.", file).
 			WithHint("Choose another name for the backup.")
 	}

@@ -53,6 +53,9 @@ the export. Disappearing messages stay in the export, unless you pass --no-disap
 			err.Code = chat.CodeDisk // same code as for any other unwritable output
 			return err
 		}
+		if err := env.ProtectSettings(cmd, output); err != nil {
+			return err
+		}
 		c, err := flags.open(ctx)
 		if err != nil {
 			return err

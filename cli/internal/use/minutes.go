@@ -215,6 +215,9 @@ func minutesSaveCommand(env command.Env) *cobra.Command {
 	command.PathFlag(cmd, &output, "output", "",
 		"create or replace this `FILE`, leaving no partial file on failure; empty = stdout")
 	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
+		if err := env.ProtectSettings(cmd, output); err != nil {
+			return err
+		}
 		var page bytes.Buffer
 		if err := c.Minutes(ctx, m.RoomID, m.ID, chat.MinutesPage, &page); err != nil {
 			return err

@@ -15,6 +15,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/internal/file/userfile"
+	"tertulia/storage"
 )
 
 // writeTo calls write with the file that --output names, or with stdout if name is "". It never replaces a backup,
@@ -76,10 +77,14 @@ func replaceFile(name string, write func(io.Writer) error) error {
 }
 
 func cannotWrite(name string, err error) error {
+	hint := "Check the directory, its permissions and the free disk space."
+	if storage.IsFull(err) {
+		hint = "The disk is full. Free some space, or choose another disk."
+	}
 	return &chat.Error{
 		Code:    chat.CodeDisk,
 		Message: fmt.Sprintf("%s cannot be written.", name),
-		Hint:    "Check the directory, its permissions and the free disk space.",
+		Hint:    hint,
 		Err:     err,
 	}
 }
