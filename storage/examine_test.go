@@ -60,3 +60,17 @@ func TestExamineFindsDamageInEveryPage(t *testing.T) {
 		t.Errorf("%d damaged pages pass, and only %d are not in use", passed, free)
 	}
 }
+
+func TestCopyOfADamagedDatabaseNamesTheDamage(t *testing.T) {
+	m := openMortal(t, t.TempDir())
+	check(t, m.Close())
+	broken := bytes.Clone(m.file(DatabaseFile))
+	broken[9000] ^= 1 // in a page that opening does not read
+	check(t, os.WriteFile(filepath.Join(m.dir, DatabaseFile), broken, 0o600))
+	s := must(Open(m.dir, datakey.Access{}))(t)
+	defer s.Close()
+	err := s.WithCopy(t.Context(), nil, func(string) error { return nil })
+	if err == nil || !strings.Contains(err.Error(), DatabaseFile+" is damaged") {
+		t.Errorf("the error is %v", err)
+	}
+}

@@ -67,17 +67,30 @@ func (d File) CopyTo(ctx context.Context, to File) error {
 	if err != nil {
 		return fmt.Errorf("storage: copy %s: %w", d.Path, err)
 	}
+	err = to.quickCheck(ctx)
+	if err == nil {
+		return nil
+	}
+	if ofOriginal := d.quickCheck(ctx); datadir.IsDamage(ofOriginal) {
+		return datadir.Damaged(d.Path, ofOriginal)
+	}
+	// The cause is not wrapped, so that callers do not take a damaged copy for a damaged original.
+	if datadir.IsDamage(err) {
+		return fmt.Errorf("storage: the copy of %s is damaged: %s", d.Path, err.Error())
+	}
+	return fmt.Errorf("storage: read the copy of %s: %w", d.Path, err)
+}
+
+// quickCheck verifies the structure of the database.
+func (d File) quickCheck(ctx context.Context) error {
 	var found string
-	err = to.Use(ctx, func(conn *sql.Conn) error {
+	err := d.Use(ctx, func(conn *sql.Conn) error {
 		return conn.QueryRowContext(ctx, "PRAGMA quick_check(1)").Scan(&found)
 	})
 	if err == nil && found != "ok" {
-		err = errors.New(found)
+		return fmt.Errorf("%w: %s", sqlite3.CORRUPT, found)
 	}
-	if err != nil {
-		return fmt.Errorf("storage: read the copy of %s: %w", d.Path, err)
-	}
-	return nil
+	return err
 }
 
 // copyPages copies a consistent snapshot of a database, unaffected by concurrent writes.
