@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -167,8 +168,8 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, 
 		return err
 	}
 	w.Put = map[string][]byte{host.SettingMailboxRoom + id.String(): b}
-	if !m.add(id, k) {
-		m.host.Log.Warn("this mailbox has no place for another room", "most", MaxRooms, "on_trial", link == "")
+	if err := m.add(id, k); err != nil {
+		m.host.Log.Warn("this mailbox has no place for another room", "err", err, "most", MaxRooms, "on_trial", link == "")
 		return NoPlace
 	}
 	if _, err = m.node.Open(context.WithoutCancel(ctx), w); err != nil && m.rooms.Room(id) == nil {
@@ -199,8 +200,8 @@ func founding(id ordering.RoomID, genesis []byte) (*storage.Write, error) {
 	return &storage.Write{Room: id, Meta: &meta, Entries: []storage.Entry{{Entry: first, Run: 1, Sig: run.Sig}}}, nil
 }
 
-// add registers a room, or returns false if the mailbox has no capacity for it.
-func (m *Mailbox) add(id ordering.RoomID, k *storedRoom) bool {
+// add registers a room, or returns the reason why the mailbox has no capacity for it.
+func (m *Mailbox) add(id ordering.RoomID, k *storedRoom) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	onTrial := 0
@@ -209,12 +210,16 @@ func (m *Mailbox) add(id ordering.RoomID, k *storedRoom) bool {
 			onTrial++
 		}
 	}
-	tooManyOnTrial := k.Link == "" && onTrial >= maxOnTrial
-	if len(m.kept) >= MaxRooms || m.disk == chat.FullForAll || tooManyOnTrial {
-		return false
+	switch {
+	case m.disk == chat.FullForAll:
+		return errors.New("the disk has too little free space")
+	case len(m.kept) >= MaxRooms:
+		return errors.New("the limit of rooms is reached")
+	case k.Link == "" && onTrial >= maxOnTrial:
+		return errors.New("the limit of trial rooms is reached")
 	}
 	m.kept[id] = k
-	return true
+	return nil
 }
 
 func (m *Mailbox) forget(id ordering.RoomID) {
