@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/client/terminal/cards"
 )
 
 // reply is the answer to a command as JSON. Which fields it has depends on the command.
@@ -197,7 +198,12 @@ func (p *Printer) replyHelp() {
 		p.reply("help", chat.Room{}, reply{Commands: names})
 		return
 	}
-	for _, c := range commandHelp {
+	p.status("Polls, lists and meetings:")
+	for _, c := range cards.Commands {
+		p.status(fmt.Sprintf("%-24s %s", c.Usage, c.What))
+	}
+	p.status("Messages, files and rooms:") // last, so that the everyday commands stay on the screen
+	for _, c := range builtinHelp {
 		p.status(fmt.Sprintf("%-24s %s", c.usage, c.what))
 	}
 	p.status("Any other line is sent as a message. To start a message with a slash, type //.")
