@@ -64,8 +64,9 @@ func serviceCommand(env command.Env) *cobra.Command {
 	install := add("install", "Install the systemd unit, and start the node now and whenever the computer starts",
 		func(ctx context.Context, s service) error { return s.install(ctx) })
 	command.PathFlag(install, &f.data, "data", "",
-		"store all data in this `DIR`; empty = "+systemd.StateDirectory+
+		"store all data in this `DIR`; empty = the setting in --config, or else "+systemd.StateDirectory+
 			", or the user's default data directory for a user service")
+	command.ShareSetting(install, "data") // the unit always has --data, which would override the file
 	command.PathFlag(install, &f.config, "config", "", "make the node read its settings from this TOML `FILE`")
 	command.PathFlag(install, &f.phrase, "passphrase-file", "",
 		"make the node unlock its data with the passphrase in this `FILE`")
