@@ -25,7 +25,7 @@ func (n *Node) Backup(ctx context.Context, w io.Writer) error {
 
 // Backup is like [Node.Backup], for a data directory that no running node is using.
 func Backup(ctx context.Context, w io.Writer, dir string, access datakey.Access) error {
-	s, err := storage.Open(dir, access)
+	s, err := storage.OpenUnconverted(dir, access)
 	if err != nil {
 		return err
 	}

@@ -59,7 +59,7 @@ func OpenSaved(
 	if !storage.Exists(path) {
 		return nil, nil, chat.Errorf(chat.CodeNotFound, "There is no Tertulia data in %s.", path)
 	}
-	store, err := storage.Open(path, access)
+	store, err := storage.OpenUnconverted(path, access)
 	if chat.CodeOf(err) == chat.CodeBusy {
 		return nil, nil, chat.Errorf(chat.CodeBusy, "%s is in use by a running node.", path).
 			WithHint(

@@ -26,7 +26,7 @@ func (s *Store) WithCopy(ctx context.Context, without []string, use func(name st
 	if err := s.catchUp(ctx); err != nil {
 		return err
 	}
-	from := dbfile.File{Path: filepath.Join(s.dir, DatabaseFile), Key: s.Key.Database()}
+	from := s.completeDatabase()
 	to := dbfile.File{Path: filepath.Join(s.dir, copyName), Key: from.Key}
 	if err := to.Remove(); err != nil { // a killed process may have left a copy
 		return datadir.Explain(s.dir, err)

@@ -158,7 +158,7 @@ func NeedsKey(r *bufio.Reader) (bool, error) {
 	rest, ok := strings.CutPrefix(string(head), ageHead)
 	if !ok {
 		return false, chat.Errorf(chat.CodeInvalid, "This file is not a Tertulia backup.").
-			WithHint("Choose a file that was created with `tertulia backup`.")
+			WithHint("Choose a file that was created with the backup command.")
 	}
 	return rest != passphraseHead, nil
 }
