@@ -46,9 +46,9 @@ func TestDataDirectoryWithMismatchedKeysOrDatabaseIsRefusedUnmodified(t *testing
 			{"no device key", map[string][]byte{device: nil}, "identity.key is missing."},
 			{"the device key of another directory", map[string][]byte{device: otherDevice}, "identity.key is damaged, or belongs to another data directory."},
 			{"an old device key of another directory", map[string][]byte{device: []byte(strings.Repeat("0a", 32))}, "identity.key belongs to another data directory."},
-			{"no database", map[string][]byte{database: nil}, "tertulia.db is missing."},
-			{"an empty database", map[string][]byte{database: {}}, "tertulia.db is missing."},
-			{"the device key alone", map[string][]byte{database: nil, key: nil}, "tertulia.db is missing."},
+			{"no database", map[string][]byte{database: nil}, "tertulia.db is missing or empty."},
+			{"an empty database", map[string][]byte{database: {}}, "tertulia.db is missing or empty."},
+			{"the device key alone", map[string][]byte{database: nil, key: nil}, "tertulia.db is missing or empty."},
 			{"a database damaged in the middle", map[string][]byte{database: broken}, "tertulia.db is damaged."},
 		} {
 			for name, text := range whole {

@@ -247,7 +247,7 @@ func TestForeignNewerOrCorruptDatabaseIsRefusedUnmodified(t *testing.T) {
 			whole(t, dir, good)
 			return []byte("hello, this is a letter")
 		}, chat.CodeDisk, "tertulia restore"},
-		{"without its key", "", func(t *testing.T, _ string) []byte { return whole(t, t.TempDir(), good) }, chat.CodeDisk, "key.json from a backup"},
+		{"without its key", "", func(t *testing.T, _ string) []byte { return whole(t, t.TempDir(), good) }, chat.CodeDisk, "copy key.json from there"},
 		{"cut short", "", func(t *testing.T, dir string) []byte { b := whole(t, dir, good); return b[:len(b)/2] }, chat.CodeDisk, "tertulia restore"},
 		{"a broken schema", "", func(t *testing.T, dir string) []byte {
 			b := whole(t, dir, good)

@@ -124,7 +124,7 @@ func (a Access) Open(dir string, fresh bool) (Key, error) {
 		if !fresh {
 			return Key{}, chat.Errorf(chat.CodeDisk, "The encryption key for the data in %s is missing.", dir).
 				WithHint(
-					"Restore the file %s from a backup. The data cannot be read without it. "+
+					"Restore a backup into another directory, and copy %s from there. The data cannot be read without it. "+
 						"To start over, use another directory.", FileName)
 		}
 		var k Key
@@ -236,7 +236,7 @@ func wrongSecret(dir string, p Place) error {
 		return keyringFailed(dir, errors.New("datakey: the keyring has another secret"))
 	}
 	return chat.Errorf(chat.CodeDisk, "%s is damaged.", filepath.Join(dir, FileName)).
-		WithHint("Restore the file from a backup. The data cannot be read without it.")
+		WithHint("Restore a backup into another directory, and copy the file from there. The data cannot be read without it.")
 }
 
 // Foreign returns the error for a key file that does not match the data in dir.

@@ -28,6 +28,9 @@ func (env Env) Adapt(text string) string {
 		if node == "" || strings.Contains(text, "the other computer") { // local flags do not apply on another computer
 			continue
 		}
+		if strings.HasPrefix(text[done:], "--headless --data ") { // the node needs its other settings too
+			b.WriteString(configIn(env.Args))
+		}
 		if words, ok := asksNode(env.Commands(env), text[done:]); ok {
 			b.WriteString(words + node)
 			done += len(words)
@@ -83,4 +86,18 @@ func nodeIn(args []string) (flag string) {
 		}
 	}
 	return flag
+}
+
+// configIn returns the --config flag in args with a trailing space, or "" if there is none.
+func configIn(args []string) string {
+	for i, arg := range args {
+		name, value, whole := strings.Cut(arg, "=")
+		if !whole && i+1 < len(args) {
+			value = args[i+1]
+		}
+		if name == "--config" && value != "" {
+			return "--config " + client.ShellWord(value) + " "
+		}
+	}
+	return ""
 }

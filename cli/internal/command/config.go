@@ -1,6 +1,8 @@
 package command
 
 import (
+	"strings"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -16,24 +18,30 @@ func ShareSetting(cmd *cobra.Command, name string) {
 // addConfig gives --config to cmd and the commands below it, if they have --data.
 func addConfig(cmd *cobra.Command) {
 	if cmd.Flags().Lookup("data") != nil && cmd.Flags().Lookup("config") == nil {
-		PathFlag(cmd, new(string), "config", "", "read the value of --data from the node's TOML settings `FILE`")
 		ShareSetting(cmd, "data")
+		names := strings.Join(sharedFlags(cmd), " and --")
+		PathFlag(cmd, new(string), "config", "", "read --"+names+" from the node's TOML settings `FILE`")
 	}
 	for _, sub := range cmd.Commands() {
 		addConfig(sub)
 	}
 }
 
+// sharedFlags returns the names of the flags of cmd that [ShareSetting] has marked.
+func sharedFlags(cmd *cobra.Command) (names []string) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if _, ok := f.Annotations[sharedAnnotation]; ok {
+			names = append(names, f.Name)
+		}
+	})
+	return names
+}
+
 // applyShared fills cmd's unset shared flags from the --config file. The file's other settings are validated
 // but not applied, because flags such as --json and --ordering mean something different to the node.
 func applyShared(cmd *cobra.Command) error {
 	own, node := cmd.Flags(), cmd.Root().Flags()
-	var shared []string
-	own.VisitAll(func(f *pflag.Flag) {
-		if _, ok := f.Annotations[sharedAnnotation]; ok {
-			shared = append(shared, f.Name)
-		}
-	})
+	shared := sharedFlags(cmd)
 	if len(shared) == 0 || !own.Changed("config") {
 		return nil
 	}

@@ -50,9 +50,13 @@ func ProtectNodeFile(path string) error {
 	return nil
 }
 
-// ProtectSettings returns an error if path is the node's settings file, or a file that those settings or the
-// environment name, such as the passphrase file. Call it from an [Env.Action], which has read --config.
+// ProtectSettings returns an error if path is the node's settings file, a file that those settings or the environment
+// name, or a file with the passphrase of the data. Call it from an [Env.Action], which has read --config.
 func (env Env) ProtectSettings(cmd *cobra.Command, path string) (refusal error) {
+	if unlocksData(path, cmd.Flags().Lookup("data").Value.String()) {
+		return chat.Errorf(chat.CodeInvalid, "%s contains the passphrase of the data, and was not replaced.", path).
+			WithHint("Choose another file name.")
+	}
 	cmd.Root().Flags().VisitAll(func(flag *pflag.Flag) {
 		if _, isPath := flag.Value.(*pathValue); !isPath {
 			return
@@ -64,6 +68,24 @@ func (env Env) ProtectSettings(cmd *cobra.Command, path string) (refusal error) 
 		}
 	})
 	return refusal
+}
+
+// unlocksData reports whether the file at path contains the passphrase of the data in dir.
+func unlocksData(path, dir string) bool {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	place, err := datakey.Where(dir)
+	if err != nil || place != datakey.Passphrase {
+		return false
+	}
+	passphrase, err := ReadPassphraseFile(path)
+	if err != nil {
+		return false
+	}
+	_, err = datakey.Access{Passphrase: passphrase, ReadOnly: true}.Open(dir, false)
+	return err == nil
 }
 
 // IsSameFile reports whether two paths lead to the same regular file.

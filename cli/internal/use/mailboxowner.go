@@ -351,7 +351,7 @@ func parseLimits(given func(flag string) bool, quota string, days int) (l chat.M
 		l.Bytes, err = userinput.Size(quota)
 		if err != nil || l.Bytes <= 0 {
 			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).
-				WithHint("The quota must be a size greater than 0, such as 500MB or 2GB.")
+				WithHint("The quota must be a size greater than 0 with a unit, such as 500MB or 2GB.")
 		}
 	}
 	return l, err

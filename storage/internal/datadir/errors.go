@@ -30,7 +30,7 @@ func Damaged(path string, err error) error {
 
 // Gone returns the user-facing error for a database that has disappeared.
 func Gone(path string) error {
-	return chat.Errorf(chat.CodeDisk, "The database %s is missing.", path).WithHint(restore)
+	return chat.Errorf(chat.CodeDisk, "The database %s is missing or empty.", path).WithHint(restore)
 }
 
 // ResultCode returns SQLite's primary result code, 0 for other errors.
