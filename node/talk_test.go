@@ -78,6 +78,23 @@ func TestNodesExchangeMessagesOverQUIC(t *testing.T) {
 	}
 }
 
+func TestStoppedMemberIsNeverReportedAsConnectedWithOthers(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2", "n3")
+		time.Sleep(time.Minute) // each node learns whom the others hear
+		nodes[2].stop()
+		for range 100 {
+			for _, p := range nodes[0].reporter.PeerList() {
+				if len(p.HeardBy) > 0 {
+					t.Fatalf("%s is said to be connected with %q", p.Name, p.HeardBy)
+				}
+			}
+			time.Sleep(100 * time.Millisecond)
+		}
+	})
+}
+
 func TestMessageIsRelayedToMemberUnreachableFromAuthor(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -315,6 +315,7 @@ func (k *connManager) run(s *session, hello *wire.Hello) {
 	l := s.link
 	if l.cur == s {
 		l.cur = nil
+		l.ended = time.Now()
 	}
 	if state := s.status(); state.rtt > 0 {
 		l.lastRTT = state.timeoutRTT

@@ -179,4 +179,5 @@ type Peer struct {
 	DiskOK   bool
 	Draining bool
 	Hears    []ordering.DeviceKey
+	Ended    time.Time // when the last session ended; zero if none has
 }

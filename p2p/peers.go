@@ -30,6 +30,7 @@ type link struct {
 	kept      bool        // [connManager.keep] is running for this peer
 	cur       *session    // current session; its handshake may be incomplete
 	began     time.Time   // when cur was set
+	ended     time.Time   // when cur was last cleared
 	last      wire.Hello  // the peer's latest hello
 	replaced  uint64      // boot ID of the process whose session a newer process replaced
 	returns   int         // how often the replaced process has reconnected
@@ -317,6 +318,7 @@ func (p *peers) Peers() []Peer {
 			Member:  l.member,
 			Name:    l.last.Name,
 			Version: l.last.Version,
+			Ended:   l.ended,
 		}
 		if s := l.session(); s != nil {
 			s.describe(&x)

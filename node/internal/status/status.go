@@ -187,6 +187,9 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 	return s, err
 }
 
+// hearsLag is how long other peers may go on reporting that they hear a node after it has stopped.
+const hearsLag = 5 * time.Second
+
 // PeerList returns the connected peers and the expected peers that are offline, sorted by name.
 func (rp *Reporter) PeerList() []chat.Peer {
 	var list []chat.Peer
@@ -208,6 +211,9 @@ func (rp *Reporter) PeerList() []chat.Peer {
 		}
 		if slices.ContainsFunc(peers, func(o p2p.Peer) bool { return o.Member && o.Device == p.Via }) {
 			c.Via = rp.rooms.TitleOf(p.Via)
+		}
+		if time.Since(p.Ended) < hearsLag {
+			hearers = nil
 		}
 		for _, d := range hearers {
 			c.HeardBy = append(c.HeardBy, rp.rooms.TitleOf(d))
