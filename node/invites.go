@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 )
@@ -76,6 +77,9 @@ func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 	standing, _, err := invites.Of(r).Invites(ctx)
 	if err != nil {
 		return err
+	}
+	if link, err := invite.Parse(id, time.Time{}); err == nil { // after a leak, the link is what the user has
+		id = invites.ID(link.PublicKey())
 	}
 	v := r.View()
 	at := slices.IndexFunc(standing, func(i dag.Invite) bool { return invites.ID(i.Key) == id })

@@ -133,6 +133,7 @@ func TestInvitesAreListedAndRevoked(t *testing.T) {
 			t.Errorf("as the other sees them: %+v", seen)
 		}
 		wantCode(t, b.RevokeInvite(t.Context(), lobby, first.ID), chat.CodeForbidden)
+		wantCode(t, b.RevokeInvite(t.Context(), lobby, first.Link), chat.CodeForbidden)
 		wantCode(t, b.RevokeInvite(t.Context(), lobby, "nothing"), chat.CodeNotFound)
 		if err := a.RevokeInvite(t.Context(), lobby, second.ID); err != nil {
 			t.Fatal(err)

@@ -17,12 +17,18 @@ import (
 	"tertulia/internal/locale/words"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/userinput"
+	"tertulia/node/invite"
 )
 
 func inviteCommand(env command.Env) *cobra.Command {
 	var uses uint64
 	o := chat.InviteOptions{Expires: chat.InviteLife}
-	cmd := &cobra.Command{Use: "invite", Short: "Create an invite to a room; list and revoke invites"}
+	cmd := &cobra.Command{
+		Use:   "invite",
+		Short: "Create an invite to a room; list and revoke invites",
+		Long: `Prints an invite to a room. Without --uses, it prints an earlier invite again if that one
+expires at about the same time. For an invite that you can revoke separately, pass --uses.`,
+	}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &o.Room)
 	cmd.Flags().Var((*lifetime)(&o.Expires), "expires",
@@ -30,27 +36,37 @@ func inviteCommand(env command.Env) *cobra.Command {
 	cmd.Flags().Uint64Var(&uses, "uses", 0, "maximum `NUMBER` of devices that can use the invite; 0 = no limit")
 	cmd.RunE = inRoom(env, flags, &o.Room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
 		o.Room, o.Uses = id, int(uses)
-		invite, err := c.Invite(ctx, o)
+		link, err := c.Invite(ctx, o)
 		if err != nil {
 			return err
 		}
-		line := map[string]string{"invite": invite}
-		reach := addReach(ctx, c, invite, line)
+		line := map[string]string{"invite": link}
+		reach := addReach(ctx, c, link, line)
 		var end time.Time
 		if o.Expires > 0 {
-			end = time.Now().Add(o.Expires)
+			end = expiryOf(link, o.Expires)
 			line["expires"] = jsonline.Time(end)
 		}
 		if flags.json {
 			return jsonline.Write(env.Out, line)
 		}
-		_, err = fmt.Fprintln(env.Out, invite)
-		printExpiry(env, "invite", end, o.Expires)
+		_, err = fmt.Fprintln(env.Out, link)
+		elapsed := (o.Expires - time.Until(end)).Truncate(time.Minute) // 0 unless the invite is reused
+		printExpiry(env, "invite", end, o.Expires-elapsed)
 		tellReach(env, reach)
 		return err
 	})
 	cmd.AddCommand(inviteListCommand(env), inviteRevokeCommand(env))
 	return cmd
+}
+
+// expiryOf returns when an invite expires. A reused invite expires before the requested lifetime has passed.
+func expiryOf(link string, requested time.Duration) time.Time {
+	parsed, err := invite.Parse(link, time.Time{})
+	if err != nil { // the node may be newer than this program
+		return time.Now().Add(requested)
+	}
+	return parsed.Expires
 }
 
 func inviteListCommand(env command.Env) *cobra.Command {
