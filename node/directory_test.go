@@ -85,6 +85,26 @@ func TestDataDirectoryWithMismatchedKeysOrDatabaseIsRefusedUnmodified(t *testing
 	})
 }
 
+func TestVerifyingADamagedDatabaseNamesTheDamage(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		cfg := loopback(t, "n1")
+		r := start(t, cfg)
+		r.create(lobby)
+		r.stop()
+		path := filepath.Join(cfg.Dir, storage.DatabaseFile)
+		database := must(os.ReadFile(path))(t)
+		database[9000] ^= 1 // in the table of rooms
+		if err := os.WriteFile(path, database, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		_, _, err := OpenSaved(t.Context(), cfg.Dir, cfg.Access)
+		if err == nil || !strings.Contains(err.Error(), "tertulia.db is damaged.") {
+			t.Errorf("the error is %v", err)
+		}
+	})
+}
+
 func TestNodeStartsAfterInterruptedFirstStart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

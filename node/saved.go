@@ -80,20 +80,34 @@ func OpenSaved(
 			r.Differs, _ = list.Diverged()
 		}
 		r.lines = func(ctx context.Context) iter.Seq2[portable.SavedLine, error] {
-			return portable.StoredLines(ctx, store, m, list, damage)
+			return explainDamage(path, portable.StoredLines(ctx, store, m, list, damage))
 		}
 		if m.State == string(chat.Archived) {
 			r.lines = func(ctx context.Context) iter.Seq2[portable.SavedLine, error] {
-				return portable.Check(portable.ArchivedLines(ctx, store, m.ID))
+				return explainDamage(path, portable.Check(portable.ArchivedLines(ctx, store, m.ID)))
 			}
 			r.identify(ctx)
 		}
 		rooms = append(rooms, r)
 	}
 	if err != nil {
-		return nil, nil, errors.Join(err, store.Close())
+		return nil, nil, errors.Join(storage.StartError(path, err), store.Close())
 	}
 	return rooms, store.Close, nil
+}
+
+// explainDamage replaces the database errors among lines with errors for the user. dir is the data directory.
+func explainDamage(dir string, lines iter.Seq2[portable.SavedLine, error]) iter.Seq2[portable.SavedLine, error] {
+	return func(yield func(portable.SavedLine, error) bool) {
+		for line, err := range lines {
+			if err != nil {
+				err = storage.StartError(dir, err)
+			}
+			if !yield(line, err) {
+				return
+			}
+		}
+	}
 }
 
 // identify sets r.ID from the first signed line. It ignores errors, which Check reports.
