@@ -271,6 +271,8 @@ func TestCommandsReferToMessagesByDisplayedNumber(t *testing.T) {
 	p.until("  4 Bob, to 3: good")
 	p.press("/reply 9 no" + enter)
 	p.until("-- No message here has the number 9.")
+	p.press("/edit Who has it?" + enter)
+	p.until(`"Who" is not the number of a message.`)
 	p.press("/reply 1" + enter)
 	p.until("-- /reply needs a message number or id, and the text of \n-- your reply.")
 	p.press("/forward 1,2 lobby" + enter)

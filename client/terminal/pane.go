@@ -298,6 +298,9 @@ func (p *pane) idOf(number string) (string, *chat.Error) {
 	switch {
 	case i == nil && number == "":
 		return "", chat.Errorf(chat.CodeNotFound, "There is no message to read yet.")
+	case i == nil && err != nil:
+		return "", chat.Errorf(chat.CodeNotFound, "%q is not the number of a message.", number).
+			WithHint("The number comes first, as in /reply 5 TEXT. It is shown between the time and the sender's name.")
 	case i == nil:
 		return "", chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).
 			WithHint("A message's number is shown between the time and the sender's name.")

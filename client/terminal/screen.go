@@ -11,6 +11,10 @@ import (
 // maxBlocks is how many blocks above the line being typed can be drawn again.
 const maxBlocks = 300
 
+// eraseDown erases the cursor's row and all rows below it. It erases from the second column, after a space, because
+// tmux copies the screen to its history when an erasure starts in the top left corner.
+const eraseDown = "\r \x1b[J\r"
+
 // screen draws an input line at the bottom of a terminal, and blocks of text above it. A block can be redrawn
 // until it scrolls off screen.
 type screen struct {
@@ -104,7 +108,7 @@ func (s *screen) draw(from int) {
 		up += b.rows
 	}
 	var out strings.Builder
-	out.WriteString(upwards(up) + "\r\x1b[J")
+	out.WriteString(upwards(up) + eraseDown)
 	for _, b := range s.blocks[from:] {
 		rows := b.text(s.columns)
 		b.rows = len(rows)

@@ -164,10 +164,20 @@ func (s *session) finish() {
 		s.after(showWait, func() {
 			s.lastWait = false
 			if s.received == before {
-				s.awaited = ""
+				s.giveUpOnEcho()
 			}
 		})
 	}
+}
+
+// giveUpOnEcho stops waiting for the stream to show the last message, which the node has accepted. The echo is missing
+// if, for example, the disk became full right after the message was stored.
+func (s *session) giveUpOnEcho() {
+	if s.awaited != "" && !s.cfg.JSON && !s.cfg.Quiet {
+		s.print.status("Your last message is saved, but the node has not shown it yet. Do not send it again. " +
+			"If it stays missing, see: tertulia status")
+	}
+	s.awaited = ""
 }
 
 // returnToUnfinal switches to a room in which one of the user's messages is not final yet, unless the current

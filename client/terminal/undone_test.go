@@ -281,3 +281,24 @@ func TestFileWithUnstrippedMetadataIsFlaggedInJSONAndRejectedInTextMode(t *testi
 		}
 	}
 }
+
+// echolessNode accepts messages, but never shows them.
+type echolessNode struct{ *apitest.Node }
+
+func (echolessNode) Send(context.Context, chat.Draft) (chat.Sent, error) {
+	return chat.Sent{ID: "saved"}, nil
+}
+
+func (echolessNode) SendAll(context.Context, []chat.Draft) []chat.Outcome {
+	return []chat.Outcome{{Sent: chat.Sent{ID: "saved"}}}
+}
+
+func TestSavedMessageWithoutAnEchoIsReportedAsSaved(t *testing.T) {
+	v := talk(t, apitest.Serve(t, echolessNode{apitest.New()}), terminal.Config{})
+	v.line()
+	v.say("hello")
+	v.stdin.Close()
+	if line := v.line(); !strings.Contains(line, "Your last message is saved") {
+		t.Errorf("the session prints %q", line)
+	}
+}

@@ -106,7 +106,14 @@ type gist struct {
 }
 
 func gistOf(c *chat.Card, v *cardview.View) gist {
-	g := gist{kind: v.Kind, verdict: v.Verdict, closed: v.Closed, final: v.Final && c.Type.IsVote(), due: v.Due, items: map[string]marks{}}
+	g := gist{
+		kind:    v.Kind,
+		verdict: v.Verdict,
+		closed:  v.Closed,
+		final:   v.Final && c.Type.IsVote(),
+		due:     v.Due,
+		items:   map[string]marks{},
+	}
 	if c.Chair && (c.Type == chat.CardSpeakers || c.Type == chat.CardMinutes) {
 		g.listStatus = v.Status
 	}
