@@ -100,7 +100,7 @@ type gist struct {
 	closed        bool
 	final         bool // set only for a vote, because a closed list looks the same once it is final
 	due           bool
-	listStatus    string           // for the chair, the number of raised hands or of signatures
+	listStatus    string           // for the chair, a count such as that of raised hands or of signatures
 	totals        string           // of a closed vote; they can change until the close is final
 	items         map[string]marks // omits items without marks
 }
@@ -114,7 +114,8 @@ func gistOf(c *chat.Card, v *cardview.View) gist {
 		due:     v.Due,
 		items:   map[string]marks{},
 	}
-	if c.Chair && (c.Type == chat.CardSpeakers || c.Type == chat.CardMinutes) {
+	isList := cardview.TypeSpecs[c.Type].List != nil
+	if c.Chair && (isList || c.Type == chat.CardMinutes) {
 		g.listStatus = v.Status
 	}
 	for _, item := range v.Items {
