@@ -79,6 +79,10 @@ func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 		return err
 	}
 	if link, err := invite.Parse(id, time.Time{}); err == nil { // after a leak, the link is what the user has
+		if link.Room != r.ID {
+			return chat.Errorf(chat.CodeNotFound, "This link is an invite to %q, not to %s.", link.Name, r.View().Meta.Name).
+				WithHint("The invite was not revoked. Revoke it where it was created.")
+		}
 		id = invites.ID(link.PublicKey())
 	}
 	v := r.View()

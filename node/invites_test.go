@@ -2,6 +2,7 @@ package node
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -135,6 +136,10 @@ func TestInvitesAreListedAndRevoked(t *testing.T) {
 		wantCode(t, b.RevokeInvite(t.Context(), lobby, first.ID), chat.CodeForbidden)
 		wantCode(t, b.RevokeInvite(t.Context(), lobby, first.Link), chat.CodeForbidden)
 		wantCode(t, b.RevokeInvite(t.Context(), lobby, "nothing"), chat.CodeNotFound)
+		other := must(a.CreateRoom(t.Context(), "other", chat.Lamport))(t)
+		if err := a.RevokeInvite(t.Context(), other.ID, first.Link); err == nil || !strings.Contains(err.Error(), "not to other") {
+			t.Errorf("revoking the link of another room gives %v", err)
+		}
 		if err := a.RevokeInvite(t.Context(), lobby, second.ID); err != nil {
 			t.Fatal(err)
 		}
