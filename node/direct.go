@@ -71,10 +71,7 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 	case accept:
 		id := r.JoinedID(ctx, own.Name)
 		joined := r.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name})
-		if err := r.WriteAndWait(ctx, joined); err != nil {
-			return err
-		}
-		return r.Refresh(ctx) // so that the caller's next read sees the change
+		return r.WriteAndWait(ctx, joined)
 	}
 	if err := n.directs.Refuse(ctx, v.Pair.Other); err != nil {
 		return err

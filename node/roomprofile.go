@@ -69,8 +69,5 @@ func (n *Node) setRoomProfile(
 	}
 	id := clientid.RoomProfile.ID(field + "/" + uuid.NewString()[:18])
 	entry := r.StampedEntry(key, ordering.LinePortrait, id, ordering.Payload{Name: name, Text: text})
-	if err := r.WriteAndWait(ctx, entry); err != nil {
-		return err
-	}
-	return r.Refresh(ctx) // so that the caller's next read sees the change
+	return r.WriteAndWait(ctx, entry)
 }

@@ -37,10 +37,7 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 		if err != nil {
 			return err
 		}
-		if err := r.WriteAndWait(ctx, s); err != nil {
-			return err
-		}
-		return r.Refresh(ctx) // so that the caller's next read sees the change
+		return r.WriteAndWait(ctx, s)
 	}
 	return chat.Errorf(chat.CodeInvalid, "%q is not a valid room rule.", rule)
 }

@@ -37,10 +37,7 @@ func (n *Node) SetTimer(ctx context.Context, ref string, d time.Duration) error 
 	if err != nil {
 		return err
 	}
-	if err := r.WriteAndWait(ctx, s); err != nil {
-		return err
-	}
-	return r.Refresh(ctx) // so that the caller's next read sees the change
+	return r.WriteAndWait(ctx, s)
 }
 
 // IgnoringTimer implements chat.Timers.

@@ -218,7 +218,7 @@ func (cs *browserClaims) ConfirmBrowser(ctx context.Context, number, read string
 	// The line is written first, so that a key is never passed on without the room's knowledge.
 	id := clientid.Browser.ID(uuid.NewString())
 	line := r.StampedEntry(guest.Key, ordering.LineJoined, id, ordering.Payload{Name: p.Name})
-	if err := writeAndPublish(ctx, r, line); err != nil {
+	if err := r.WriteAndWait(ctx, line); err != nil {
 		return err
 	}
 	defer cs.wake.Wake()

@@ -63,7 +63,7 @@ func (ds *decisions) decide(ctx context.Context, r *replica.Room, body func(by s
 	entry := replica.PlainEntry(ordering.LineDecision, body(by), nil)
 	entry.Client = ordering.SignClient(key, r.ID, 0, ds.host.Device, uuid.NewString(), entry.Body)
 	defer ds.reconcile()
-	return writeAndPublish(ctx, r, entry)
+	return r.WriteAndWait(ctx, entry)
 }
 
 // nameInLine returns a person's name for the text of a decision, with its tag if the name is shared.

@@ -20,7 +20,6 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
-	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
 
@@ -300,7 +299,7 @@ func (vs *visits) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 	// an older version without phone support already stored a line under the first.
 	for _, id := range []string{clientid.Phone.ID(""), clientid.Phone.ID("/" + vs.host.Origin().Tag())} {
 		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasCapacity(vs.host.Device) {
-			err := writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
+			err := r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
 			// On a conflict, another page of this person joined first.
 			if err != nil && chat.CodeOf(err) != chat.CodeConflict {
 				return err
@@ -312,16 +311,9 @@ func (vs *visits) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 		return errFull
 	case known.Name != name:
 		payload := ordering.Payload{Name: name, Text: known.Name}
-		return writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineRenamed, uuid.NewString(), payload))
+		return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineRenamed, uuid.NewString(), payload))
 	}
 	return nil
-}
-
-// writeAndPublish writes entry and waits until it is durable and visible in the room's view.
-func writeAndPublish(ctx context.Context, r *replica.Room, entry *replica.PendingEntry) error {
-	said := r.WriteAndWait(ctx, entry)
-	_, err := replica.Inspect(ctx, r, func(*core.Core) bool { return true }) // barrier: the room publishes its view before the next call
-	return cmp.Or(said, err)
 }
 
 // enter persists the visitor and marks the session as online. It also stores a phone user's key, so that an administrator

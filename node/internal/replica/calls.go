@@ -23,6 +23,12 @@ import (
 // View returns the room's latest published snapshot, or nil until the room is loaded.
 func (r *Room) View() *roomview.View { return r.view.Load() }
 
+// awaitView waits until View shows every write that the room has confirmed. The room confirms a write as soon as it is
+// durable, and publishes the view afterwards, but before it takes the next call.
+func (r *Room) awaitView(ctx context.Context) {
+	_ = r.calls.do(ctx, func() error { return nil }) // the write has succeeded, even if the wait is cut short
+}
+
 // Inspect runs f on the room's goroutine and returns its result. f must not modify the core.
 func Inspect[T any](ctx context.Context, r *Room, f func(*core.Core) T) (T, error) {
 	return ask(ctx, r.calls, func() T { return f(r.core) })

@@ -288,7 +288,8 @@ func (o *outbox) fail(err error) {
 	o.queued = nil
 }
 
-// WriteAndWait writes entries in one batch and waits until they are durable. It returns the last entry's error.
+// WriteAndWait writes entries in one batch and waits until they are durable and View shows them. It returns the last
+// entry's error.
 func (r *Room) WriteAndWait(ctx context.Context, says ...*PendingEntry) error {
 	answer := make(chan error, 1)
 	for _, s := range says {
@@ -299,6 +300,7 @@ func (r *Room) WriteAndWait(ctx context.Context, says ...*PendingEntry) error {
 		return err
 	}
 	failed, err := await(ctx, r.calls, answer)
+	r.awaitView(ctx)
 	return cmp.Or(err, failed)
 }
 

@@ -16,7 +16,7 @@ import (
 	"tertulia/storage"
 )
 
-// Expel removes a device from the room and waits until the removal is durable.
+// Expel removes a device from the room and waits until the removal is durable and View shows it.
 func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title string) error {
 	decision := ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}
 	removal, err := r.AdminEntry(ctx, decision, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
@@ -35,6 +35,7 @@ func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title strin
 		return err
 	}
 	failed, err := await(ctx, r.calls, answer)
+	r.awaitView(ctx)
 	return cmp.Or(err, failed)
 }
 

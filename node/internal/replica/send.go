@@ -44,11 +44,13 @@ func (r *Room) Knows(key ed25519.PrivateKey) bool {
 }
 
 // Send writes messages in one batch and fills in each Outcome. A returned error applies to all messages that
-// have no outcome yet. began is the time of submission, for the latency metric.
+// have no outcome yet. began is the time of submission, for the latency metric. When Send returns, View lists the
+// authors of the messages.
 func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) error {
 	type answer struct {
 		to    *Message
 		pause <-chan struct{} // result of outbox.pause
+		stale bool            // the view lacks a change of the room's people, such as a new author
 		chat.Outcome
 	}
 	answers := make(chan answer, len(messages))
@@ -68,7 +70,12 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 			if err == nil {
 				o.Sent = chat.Sent{ID: ref.EntryID.String(), ClientID: m.Client.ID, Duplicate: duplicate}
 			}
-			answers <- answer{m, r.outbox.pause(ordering.PersonKey(m.Client.Key)), o}
+			answers <- answer{
+				to:      m,
+				pause:   r.outbox.pause(ordering.PersonKey(m.Client.Key)),
+				stale:   r.views.hasStaleMembers(),
+				Outcome: o,
+			}
 		}
 		says = append(says, m.PendingEntry)
 	}
@@ -76,6 +83,7 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 		return err
 	}
 	var pause <-chan struct{}
+	stale := false
 	for range messages {
 		a, err := await(ctx, r.calls, answers)
 		if err != nil {
@@ -86,10 +94,14 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 			r.Metrics.Tentative.Observe(r.Host.Since(began).Seconds())
 		}
 		pause = a.pause
+		stale = stale || a.stale
 		if a.Err == nil && a.to.Final != nil {
 			r.awaitFinal(ctx, a.to.PendingEntry, &a.to.Outcome.Sent)
 			pause = nil
 		}
+	}
+	if stale { // most messages are spared this wait
+		r.awaitView(ctx)
 	}
 	r.pace(ctx, pause)
 	return nil

@@ -56,7 +56,7 @@ type views struct {
 func (vs *views) publish() {
 	g := vs.state.core.Graph()
 	old := vs.view.Load()
-	if vs.lines.shownMembersVersion != g.MembersVersion() {
+	if vs.hasStaleMembers() {
 		vs.strangers.endVouching()
 	}
 	v := &roomview.View{
@@ -81,7 +81,7 @@ func (vs *views) publish() {
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
 	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)
 	v.Guests = vs.guests(&v.Order)
-	sameMembers := old != nil && vs.lines.shownMembersVersion == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
+	sameMembers := old != nil && !vs.hasStaleMembers() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
 		copyMembers(v, old)
 	} else {
@@ -105,6 +105,11 @@ func (vs *views) publish() {
 	vs.emitRemoved(old)
 	vs.notifyPairChange(old, v, !sameMembers)
 	vs.notifyChanges(old, v, !sameMembers)
+}
+
+// hasStaleMembers reports whether the fields that fillMembers sets have changed since the last snapshot.
+func (vs *views) hasStaleMembers() bool {
+	return vs.lines.shownMembersVersion != vs.state.core.Graph().MembersVersion()
 }
 
 // needsOtherPeers reports whether the node must review its connections after the view changed from old to v.
