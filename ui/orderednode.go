@@ -7,8 +7,8 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// orderedNode is the node for files and voice messages, which bypass the session's queue of drafts. It keeps such a
-// message from overtaking a text that the user sent earlier.
+// orderedNode is the node for files, voice messages and dialogs, which bypass the session's queue of drafts. It keeps
+// their messages from overtaking a text or a vote that the user sent earlier.
 type orderedNode struct {
 	Node
 	session *present.Session
@@ -21,6 +21,9 @@ func (n orderedNode) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) 
 	}
 	return n.Node.Send(ctx, d)
 }
+
+// Unwrap implements capability.Wrapper.
+func (n orderedNode) Unwrap() chat.Interactive { return n.Node }
 
 func (c *connection) orderedNode() orderedNode {
 	return orderedNode{Node: c.source.Node, session: c.Session}

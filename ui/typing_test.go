@@ -384,11 +384,11 @@ func TestUpEditsTheCaptionThatWasJustSent(t *testing.T) {
 	s.Until("the edit", func() bool { return field.Text == "caption fixed" })
 }
 
-// slowTextNode takes longer to accept a text than a file.
+// slowTextNode takes longer to accept the text "older" than any other message.
 type slowTextNode struct{ *lateNode }
 
 func (n slowTextNode) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
-	if d.File == "" {
+	if d.Text == "older" {
 		time.Sleep(time.Second)
 	}
 	return n.lateNode.Send(ctx, d)
@@ -405,6 +405,21 @@ func TestFileDoesNotOvertakeAnEarlierText(t *testing.T) {
 	s.typeKeys("caption\n")
 	s.Until("both messages", func() bool { return len(n.sentTo(room)) == 2 })
 	if sent := n.sentTo(room); sent[0] != "older" {
+		t.Errorf("the node received the messages in the order %q", sent)
+	}
+}
+
+func TestMessageFromADialogDoesNotOvertakeAnEarlierText(t *testing.T) {
+	n := slowTextNode{newLateNode()}
+	s := newStage(t, n)
+	s.Until("the first room", func() bool { return len(s.win.shown.Messages) > 0 })
+	room := s.win.shown.Room
+	s.typeKeys("older\n")
+	forwarded := chat.Draft{Room: room, Text: "newer"}
+	if _, err := s.win.dialogs.Actions().Node.Send(t.Context(), forwarded); err != nil {
+		t.Fatal(err)
+	}
+	if sent := n.sentTo(room); !slices.Equal(sent, []string{"older", "newer"}) {
 		t.Errorf("the node received the messages in the order %q", sent)
 	}
 }

@@ -58,7 +58,7 @@ func newDialogs(w *Window) *dialogs {
 		Win:      w.win,
 		Calls:    l.Calls,
 		Notice:   w.notice,
-		Actor:    node,
+		Actor:    l.orderedNode(),
 		Settings: &present.Settings{Calls: l.Calls, Node: node},
 		MarkRead: l.MarkRoomRead,
 	}
@@ -145,7 +145,7 @@ func (w *Window) buildChat() {
 		Open:           w.config.OpenFile,
 		Reveal:         w.config.ShowInFolder,
 	}
-	desk := cards.New(d.Host, node, &w.shown, w.session.Send)
+	desk := cards.New(d.Host, w.session.orderedNode(), &w.shown, w.session.Send)
 	desk.Hidden = func() bool { return w.hidden || w.room.Cards != desk || !w.roomShown() }
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
 	c.InSight = w.atRoom

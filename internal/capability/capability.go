@@ -21,9 +21,17 @@ type Set struct {
 	Timers          chat.Timers
 }
 
+// Wrapper is a node that overrides some calls of another node, and has the optional interfaces of that node.
+type Wrapper interface {
+	Unwrap() chat.Interactive
+}
+
 // Of returns the optional interfaces of node. It accepts any value, because most callers hold the node as a narrower
 // interface than [chat.Node].
 func Of(node any) Set {
+	if wrapper, ok := node.(Wrapper); ok {
+		return Of(wrapper.Unwrap())
+	}
 	var s Set
 	s.Cards, _ = node.(chat.Cards)
 	s.Claims, _ = node.(chat.Claims)

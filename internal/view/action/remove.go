@@ -89,7 +89,7 @@ func (s Set) removal(load func(context.Context) (*Dialog, error)) Action {
 
 // removalNotes explains how a removal affects the open votes and speaker lists of a room.
 func (s Set) removalNotes(ctx context.Context, room string) []string {
-	if node, ok := s.Node.(cardview.Node); ok {
+	if node := capability.Of(s.Node).Cards; node != nil {
 		return cardview.RemovalNotes(ctx, node, room, s.Lang)
 	}
 	return nil
