@@ -75,7 +75,8 @@ func (r *cardReader) watchDelivery(id string) {
 		isOnlyHere := vote.Received == 1 && !vote.Mailed
 		if isOnlyHere && vote.State != chat.Final {
 			r.post(r.ctx, func() {
-				r.print.status("Your vote has not reached another member yet. It counts only if it arrives before the close.")
+				r.print.status("Your vote has not reached another member yet. " +
+					"It does not count if another member closes the voting before it arrives.")
 			})
 		}
 	}

@@ -93,5 +93,6 @@ func lateVote(card *cardview.View) error {
 	if len(title) > maxTitleRunes {
 		title = append(title[:maxTitleRunes], '…')
 	}
-	return chat.Errorf(chat.CodeExpired, "Your last vote on “%s” arrived too late, and does not count.", string(title))
+	return chat.Errorf(chat.CodeExpired,
+		"A vote that you sent on “%s” arrived too late, and does not count.", string(title))
 }
