@@ -1,6 +1,7 @@
 package command
 
 import (
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -65,18 +66,28 @@ func asksNode(cmd *cobra.Command, text string) (words string, ok bool) {
 	return text[:len(text)-len(rest)], needsNode && !selectsNode
 }
 
+// flagValues yields each argument that may be a flag with a value, in the form "--name=value" or "--name value".
+func flagValues(args []string) iter.Seq2[string, string] {
+	return func(yield func(name, value string) bool) {
+		for i, arg := range args {
+			if arg == "--" {
+				return
+			}
+			name, value, whole := strings.Cut(arg, "=")
+			if !whole && i+1 < len(args) {
+				value = args[i+1]
+			}
+			if value != "" && !yield(name, value) {
+				return
+			}
+		}
+	}
+}
+
 // nodeIn returns the flag in args that selects the node, formatted for appending to a suggested command.
 func nodeIn(args []string) (flag string) {
-	for i, arg := range args {
-		if arg == "--" {
-			break
-		}
-		name, value, whole := strings.Cut(arg, "=")
-		if !whole && i+1 < len(args) {
-			value = args[i+1]
-		}
+	for name, value := range flagValues(args) {
 		switch {
-		case value == "":
 		case name == "--data", name == "--config" && flag == "":
 			flag = " " + name + " " + client.ShellWord(value)
 		case name == "--connect" && strings.HasPrefix(value, "@"):
@@ -90,12 +101,8 @@ func nodeIn(args []string) (flag string) {
 
 // configIn returns the --config flag in args with a trailing space, or "" if there is none.
 func configIn(args []string) string {
-	for i, arg := range args {
-		name, value, whole := strings.Cut(arg, "=")
-		if !whole && i+1 < len(args) {
-			value = args[i+1]
-		}
-		if name == "--config" && value != "" {
+	for name, value := range flagValues(args) {
+		if name == "--config" {
 			return "--config " + client.ShellWord(value) + " "
 		}
 	}
