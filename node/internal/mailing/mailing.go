@@ -114,7 +114,7 @@ func explain(err error, name string) error {
 				"Check that the mailbox is running and that its port is open. " +
 					"If it has moved, ask its owner for the new link.")
 	case refusal == mailbox.NoPlace:
-		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot accept any more rooms.", name).
+		return chat.Errorf(chat.CodeBusy, "The mailbox %s is low on disk space, or has reached one of its limits.", name).
 			WithHint("Contact the mailbox's owner.")
 	case refusal == mailbox.UnknownLink:
 		return chat.Errorf(chat.CodeForbidden, "The mailbox %s no longer accepts this link.", name).
