@@ -31,6 +31,8 @@ func TestUsageErrorsPrintMessageAndHint(t *testing.T) {
 		{"--no-such-flag", "`tertulia` has no flag --no-such-flag.", "See: tertulia --help"},
 		{"chat --usrname Ana", "`tertulia chat` has no flag --usrname.", "Did you mean: --username"},
 		{"chat --rom x", "`tertulia chat` has no flag --rom.", "Did you mean: --room"},
+		{"-port 4", "`tertulia` has no flag -p.", "Did you mean: --port"},
+		{"--mailbox false", `There is no command "false".`, "If this is the value of a flag, join the two with an equals sign: --FLAG=false"},
 		{"chat -x", "`tertulia chat` has no flag -x.", "See: tertulia chat --help"},
 		{"chat --room", "--room needs a value.", "Usage: --room NAME"},
 		{"chat hello world", `Unexpected extra argument "world".`, "Usage: tertulia chat [ROOM] (put quotes around a name that contains spaces)."},

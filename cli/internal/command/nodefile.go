@@ -50,8 +50,8 @@ func ProtectNodeFile(path string) error {
 	return nil
 }
 
-// ProtectSettings returns an error if path is the node's settings file, a file that those settings or the environment
-// name, or a file with the passphrase of the data. Call it from an [Env.Action], which has read --config.
+// ProtectSettings returns an error if path is a node's settings file, a file that --config or the environment
+// names, or a file with the passphrase of the data. Call it from an [Env.Action], which has read --config.
 func (env Env) ProtectSettings(cmd *cobra.Command, path string) (refusal error) {
 	if unlocksData(path, cmd.Flags().Lookup("data").Value.String()) {
 		return chat.Errorf(chat.CodeInvalid, "%s contains the passphrase of the data, and was not replaced.", path).
@@ -67,7 +67,21 @@ func (env Env) ProtectSettings(cmd *cobra.Command, path string) (refusal error) 
 				WithHint("Choose another file name.")
 		}
 	})
+	if refusal == nil && isSettingsFile(cmd.Root().Flags(), path) {
+		return chat.Errorf(chat.CodeInvalid, "%s contains a node's settings, and was not replaced.", path).
+			WithHint("Choose another file name.")
+	}
 	return refusal
+}
+
+// isSettingsFile reports whether path is a TOML file that sets some of the node's flags and nothing else.
+func isSettingsFile(flags *pflag.FlagSet, path string) bool {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	settings, err := readConfig(flags, path)
+	return err == nil && len(settings) > 0
 }
 
 // unlocksData reports whether the file at path contains the passphrase of the data in dir.

@@ -27,3 +27,17 @@ func TestFileWithThePassphraseOfTheDataIsProtectedWithoutConfig(t *testing.T) {
 		}
 	}
 }
+
+func TestSettingsFileIsProtectedWithoutConfig(t *testing.T) {
+	cmd := &cobra.Command{}
+	cmd.Flags().String("data", t.TempDir(), "")
+	for content, isProtected := range map[string]bool{"data = 'club'\n": true, "# Minutes\n": false, "x = 1\n": false} {
+		path := filepath.Join(t.TempDir(), "file")
+		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if err := (Env{}).ProtectSettings(cmd, path); (err != nil) != isProtected {
+			t.Errorf("%q: %v", content, err)
+		}
+	}
+}

@@ -36,9 +36,18 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 	if name == "" {
 		return applySettings(flags, getenv, nil)
 	}
+	file, err := readConfig(flags, name)
+	if err != nil {
+		return err
+	}
+	return applySettings(flags, getenv, file)
+}
+
+// readConfig returns the settings in the file with the given name.
+func readConfig(flags *pflag.FlagSet, name string) (map[string]any, error) {
 	info, err := os.Stat(name)
 	if err != nil {
-		return &chat.Error{
+		return nil, &chat.Error{
 			Code:    chat.CodeInvalid,
 			Message: fmt.Sprintf("The file %s cannot be read.", name),
 			Hint:    ReadHint(err),
@@ -46,29 +55,38 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 		}
 	}
 	if info.Size() > maxConfigBytes {
-		return chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", name, maxConfigBytes)
+		return nil, chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", name, maxConfigBytes)
 	}
 	text, err := readText("settings", name, maxConfigBytes)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var file map[string]any
 	if _, err := toml.Decode(text, &file); err != nil {
-		wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf(
-			"The file %s is not valid TOML.", name), Err: err}
-		if at, ok := errors.AsType[toml.ParseError](err); ok {
-			hint := fmt.Sprintf("Line %d: %s.", at.Position.Line, at.Message)
-			if strings.Contains(at.Message, `'\`) {
-				hint += " " + backslashHint
-			}
-			return wrong.WithHint("%s", hint)
+		return nil, &chat.Error{
+			Code:    chat.CodeInvalid,
+			Message: fmt.Sprintf("The file %s is not valid TOML.", name),
+			Hint:    syntaxHint(err),
+			Err:     err,
 		}
-		return wrong
 	}
-	if err := checkKeys(flags, name, file); err != nil {
-		return err
+	return file, checkKeys(flags, name, file)
+}
+
+// syntaxHint says where a TOML file is wrong, and how to correct the usual mistakes.
+func syntaxHint(err error) string {
+	at, ok := errors.AsType[toml.ParseError](err)
+	if !ok {
+		return ""
 	}
-	return applySettings(flags, getenv, file)
+	hint := fmt.Sprintf("Line %d: %s.", at.Position.Line, at.Message)
+	switch {
+	case strings.HasPrefix(at.Message, "expected value"):
+		return hint + ` Write true, false, a number, or a text in straight quotes ("like this").`
+	case strings.Contains(at.Message, `'\`):
+		return hint + " " + backslashHint
+	}
+	return hint
 }
 
 // checkKeys returns an error for the first key of file that is not a setting. name is the file's path.
@@ -80,6 +98,9 @@ func checkKeys(flags *pflag.FlagSet, name string, file map[string]any) error {
 			continue
 		}
 		err := chat.Errorf(chat.CodeInvalid, "The file %s contains an unknown setting.", name)
+		if _, isSection := file[key].(map[string]any); isSection {
+			return err.WithHint("The file cannot have sections, such as %q. Write each setting as: name = value", key)
+		}
 		if near := similarFlags(flags, key); key != "" && !isFlag && len(near) > 0 {
 			return err.WithHint("Did you mean %q instead of %q?", nearest(key, near), key)
 		}

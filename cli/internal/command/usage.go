@@ -67,6 +67,9 @@ func usageOf(cmd *cobra.Command) string { return cmd.Parent().CommandPath() + " 
 func Unknown(cmd *cobra.Command, name string) error {
 	typed := strings.TrimPrefix(cmd.CommandPath()+" "+name, cmd.Root().Name()+" ")
 	err := chat.Errorf(chat.CodeInvalid, "There is no command %q.", typed)
+	if name == "true" || name == "false" {
+		return err.WithHint("If this is the value of a flag, join the two with an equals sign: --FLAG=%s", name)
+	}
 	if near := similar(cmd, name); len(near) > 0 {
 		return err.WithHint("Did you mean: %s %s", cmd.CommandPath(), nearest(name, near))
 	}
@@ -140,6 +143,10 @@ func noFlag(cmd *cobra.Command, unknown *pflag.NotExistError) error {
 		name = name[1:]
 	}
 	err := chat.Errorf(chat.CodeInvalid, "`%s` has no flag %s.", cmd.CommandPath(), name)
+	long, _, _ := strings.Cut(unknown.GetSpecifiedShortnames(), "=")
+	if cmd.Flags().Lookup(long) != nil { // a long flag with one dash
+		return err.WithHint("Did you mean: --%s", long)
+	}
 	if near := similarFlags(cmd.Flags(), unknown.GetSpecifiedName()); len(near) > 0 && !isShort {
 		return err.WithHint("Did you mean: --%s", nearest(unknown.GetSpecifiedName(), near))
 	}

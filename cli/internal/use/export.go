@@ -123,7 +123,7 @@ func exportFiles(ctx context.Context, env command.Env, x *export) error {
 		return cannotWrite(x.folder, err)
 	}
 	if saved > 0 {
-		env.Tell(fmt.Sprintf("Saved %s in %s.", command.Count(saved, "file"), x.folder), "")
+		env.Tell(fmt.Sprintf("Saved %s in %s.", command.Count(saved, "attached file"), x.folder), "")
 	}
 	if missing > 0 {
 		leftOut := command.Count(missing, "file")
