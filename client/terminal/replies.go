@@ -206,5 +206,6 @@ func (p *Printer) replyHelp() {
 	for _, c := range builtinHelp {
 		p.status(fmt.Sprintf("%-24s %s", c.usage, c.what))
 	}
+	p.status("Marks on your messages: … not delivered yet, ✓ delivered, ✓✓ read, ✗ not sent.")
 	p.status("Any other line is sent as a message. To start a message with a slash, type //.")
 }

@@ -198,7 +198,8 @@ func open(r *bufio.Reader, secret string) (io.Reader, error) {
 	if _, wrong := errors.AsType[*age.NoIdentityMatchError](err); wrong && byKey {
 		return nil, chat.Errorf(chat.CodeForbidden, "The secret key is wrong for this backup.")
 	} else if wrong {
-		wrongPassphrase := chat.Errorf(chat.CodeForbidden, "The passphrase is wrong for this backup.")
+		wrongPassphrase := chat.Errorf(chat.CodeForbidden, "The passphrase is wrong for this backup.").
+			WithHint("Use the passphrase that was chosen when the backup was made.")
 		return nil, datakey.Refusal(wrongPassphrase, secret)
 	}
 	if err != nil {

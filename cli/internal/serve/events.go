@@ -277,7 +277,8 @@ func eventWords(e chat.Event) string {
 		return fmt.Sprintf("Room %s: %s is the leader, term %d.", e.Room, e.Leader, e.Term)
 	case chat.EventEpoch:
 		members := command.Count(len(e.View), "member")
-		return fmt.Sprintf("Room %s: epoch %d begins, with %s (%s).", e.Room, e.Epoch, members, e.Order)
+		return fmt.Sprintf("Room %s: epoch %d begins, with %s taking part in the order (%s).",
+			e.Room, e.Epoch, members, e.Order)
 	case chat.EventNewcomer:
 		message, hint := terminal.NewcomerWarning(e)
 		return message + " " + hint

@@ -109,7 +109,8 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.StringArrayVar(&f.join, "join", nil,
 		"join a room with this `INVITE`, or read the invite from @FILE; may be repeated")
 	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
-	flags.BoolVar(&f.noDHT, "no-dht", false, "do not look for peers in the distributed hash table")
+	flags.BoolVar(&f.noDHT, "no-dht", false,
+		"do not ask other Tertulia nodes for the addresses of members; --internet is a separate setting")
 	flags.BoolVar(&f.internet, "internet", false,
 		"find members in other networks through the public BitTorrent DHT, whose nodes see this computer's address")
 	flags.StringArrayVar(&f.seeds, "internet-seed", nil,
