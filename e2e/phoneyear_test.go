@@ -161,6 +161,10 @@ func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	lost, subscription := a.joinsAndSubscribes("Bia Costa")
 	lost.writes("From the lost phone")
 	lost.knowsServers("Bruno")
+	bruno.hearsFrom("Bia Costa", "From the lost phone")
+	lost.do("evaluate", `{ window.fetch = () => new Promise(() => {}); }`) // the next message stays in the outbox
+	lost.writes("Never sent")
+	lost.do("stores", "Never sent", true)
 	lost.do("close")
 
 	phone := a.chromium.opens(second.addressAtMailbox().Anywhere, device{})
@@ -181,7 +185,9 @@ func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	a.chair.stop()
 	lost.do("open", a.address)
 	lost.sees(saying("status", "An admin has signed this browser out."), button("Sign in again"))
+	lost.sees(wording("had not sent yet are discarded"))
 	lost.erases("From the lost phone")
+	lost.erases("Never sent")
 	phone.do("open", second.addressAtMailbox().Anywhere)
 	phone.writes("From the new phone")
 	bruno.hearsFrom("Bia Costa", "From the new phone")

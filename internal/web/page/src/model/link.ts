@@ -153,6 +153,7 @@ export function forget(): void {
     expired: undefined,
     declined: undefined,
     signedOut: undefined,
+    discardedUnsent: undefined,
     read: undefined,
     news: [],
   });
@@ -469,6 +470,12 @@ async function answers(server: Route): Promise<boolean> {
   }
 }
 
+/** Erases the outbox of a browser that is signed out. The outbox also holds texts that were sent recently. */
+function discardOutbox() {
+  if (!allTaken()) update({ discardedUnsent: true });
+  dropAll();
+}
+
 /** Acts on a refusal. Returns true if this server is not to be tried again. */
 function refused(refusal: Refusal, server: Server): boolean {
   const hasExpired = refusal.code === "expired" && server === own;
@@ -477,6 +484,7 @@ function refused(refusal: Refusal, server: Server): boolean {
     saved.set("entered");
     saved.set("claim");
     const { signedOut } = refusal;
+    if (signedOut) discardOutbox();
     last = server; // the next sign-in names this server, and tries it first
     update({ host: server.host });
     update({ stage: "ended", notice: reason(refusal), declined: refusal.code === "forbidden", signedOut, sheet: undefined });

@@ -22,6 +22,8 @@ export interface State {
   /** The name of `holder` only resembles the one that was entered. */
   isSimilar?: boolean;
   signedOut?: boolean;
+  /** The sign-out has discarded messages that no node had accepted. */
+  discardedUnsent?: boolean;
   handover?: Handover;
   /** The number with which the person can confirm this browser, while it claims to be them. */
   claimNumber?: string;

@@ -2,7 +2,6 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Handover, handoverAddress } from "../model/hall";
 import { claim, enterAs, forget } from "../model/link";
-import { allTaken } from "../model/outbox";
 import { common, saved } from "../model/saved";
 import { state, update } from "../model/state";
 import { onLocalNetwork, parseCode } from "../net/code";
@@ -59,7 +58,7 @@ export function Door() {
             {t("ClaimStartOver")}
           </button>
         )}
-        {stage === "ended" && state.signedOut && !allTaken() && <p class="muted">{t("SignedOutUnsent")}</p>}
+        {stage === "ended" && state.discardedUnsent && <p class="muted">{t("SignedOutUnsent")}</p>}
         {stage === "ended" && state.signedOut && (
           <button type="button" class="button" onClick={forget}>
             {t("SignInAgain")}
