@@ -182,6 +182,7 @@ func TestAGuestAndAMemberWhoWasAwayFindAMovedMailboxThatTheyNeverMet(t *testing.
 	ana.uses(box.upWithDHT("--mailbox").Mailbox, false)
 	invite := ana.invite()
 	ana.types(ana.name, "lobby", "we have a mailbox")
+	ana.untilRoom("lobby", "the mailbox has the message", func(r chat.Room) bool { return r.Last.Mailed })
 
 	stopOvernight(ana, box)
 	box.upWithDHT()
@@ -190,6 +191,7 @@ func TestAGuestAndAMemberWhoWasAwayFindAMovedMailboxThatTheyNeverMet(t *testing.
 		return r.Waiting.Reason == chat.WaitMailbox
 	})
 	ben.upWithDHT()
+	ben.untilRoom("lobby", "it has found the mailbox", func(r chat.Room) bool { return len(r.Mailboxes) == 1 })
 	ben.has("lobby", "we have a mailbox")
 	cleo.joined()
 }
