@@ -54,7 +54,7 @@ MAIN_E2E := $(SHORT_E2E)|$(shell echo FirstRunJoins WindowSupportsEverydayUse Le
 	APhoneScansTheCode InputMethod TextTypedAfterClick LabShowsInvariantViolation TwoHomesMeetByALink TheFirstInviteOfAHome AHomeWithOnlyWebPorts | tr ' ' '|')
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim weeks weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
-	install uninstall short-tests short-e2e unit-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
+	install uninstall short-tests short-e2e unit-tests pure-tests long-tests long-weeks main-e2e other-e2e race-build long-race cross-vet \
 	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom rest phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
 ##@ Every day
@@ -138,7 +138,9 @@ main-e2e: page-tools
 nightly: export TEST_NO_FLAKES := 1
 nightly: build ## all end-to-end tests, the long tests, 4,700 more worlds, 500 weeks, vet for other systems; a flaky test fails it
 	@.ci/packages check
-	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'race-build cross-vet long-tests'
+	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'race-build cross-vet long-tests long-weeks'
+
+long-weeks:
 	@$(MAKE) weeks N=500
 
 long-tests:
