@@ -236,7 +236,8 @@ func wrongSecret(dir string, p Place) error {
 		return keyringFailed(dir, errors.New("datakey: the keyring has another secret"))
 	}
 	return chat.Errorf(chat.CodeDisk, "%s is damaged.", filepath.Join(dir, FileName)).
-		WithHint("Restore a backup into another directory, and copy the file from there. The data cannot be read without it.")
+		WithHint("The data cannot be read without this file. " +
+			"Restore a backup into a temporary directory, copy the file from there, and delete that directory.")
 }
 
 // Foreign returns the error for a key file that does not match the data in dir.

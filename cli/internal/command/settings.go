@@ -79,7 +79,7 @@ func syntaxHint(err error) string {
 	if !ok {
 		return ""
 	}
-	hint := fmt.Sprintf("Line %d: %s.", at.Position.Line, at.Message)
+	hint := fmt.Sprintf("Line %d: %s.", at.Position.Line, strings.TrimSuffix(at.Message, "."))
 	switch {
 	case strings.HasPrefix(at.Message, "expected value"):
 		return hint + ` Write true, false, a number, or a text in straight quotes ("like this").`
