@@ -209,6 +209,7 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		}
 		n, err = node.Open(cfg) // by now a window that was closing has ended
 	}
+	err = namePassphraseFile(err, f.phrase)
 	s := &server{
 		env:     env,
 		desktop: desktop,
@@ -231,6 +232,16 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		err = errors.Join(err, desktop.ShowError(cfg.Dir, err))
 	}
 	return err
+}
+
+// namePassphraseFile adds the name of the passphrase file to an error about a wrong passphrase. err may be nil.
+func namePassphraseFile(err error, file string) error {
+	refusal, ok := errors.AsType[*chat.Error](err)
+	isWrongPassphrase := ok && refusal.Code == chat.CodeForbidden
+	if !isWrongPassphrase || refusal.Hint != "" || file == "" {
+		return err
+	}
+	return refusal.WithHint("The passphrase was read from %s. If you have changed it, update that file.", file)
 }
 
 func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {

@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
+	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/node"
 	"tertulia/node/archive"
@@ -93,6 +95,11 @@ func openSaved(ctx context.Context, env command.Env, path, phrase string) ([]*no
 		}
 	}
 	rooms, done, err := node.OpenSaved(ctx, path, access)
+	if busy, ok := errors.AsType[*chat.Error](err); ok && busy.Code == chat.CodeBusy {
+		// The suggested command must reach that node, and verify has no --data for Env.Adapt to copy.
+		export := "tertulia export --data " + client.ShellWord(path)
+		err = busy.WithHint("%s", strings.Replace(busy.Hint, "tertulia export", export, 1))
+	}
 	if err != nil && !isDir {
 		err = command.InFile(err)
 	}

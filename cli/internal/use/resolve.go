@@ -91,8 +91,9 @@ func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) 
 	case len(meant) > 1 && command.IsTerminal(env.In) && command.IsTerminal(env.Err):
 		return askRoom(ctx, env.In, env.Err, meant)
 	case len(meant) > 1 && ref == "":
-		return "", chat.Errorf(chat.CodeAmbiguous, "This node is in %d rooms: %s.", len(meant), idsOf(meant)).
-			WithHint("Choose a room with --room.")
+		return "", chat.Errorf(chat.CodeAmbiguous,
+			"The command could mean any of %d rooms: %s.", len(meant), idsOf(meant)).
+			WithHint("Choose a room with --room. If two have the same name, use the id.")
 	}
 	room, err := c.Room(ctx, ref) // let the node report what is wrong with ref
 	return room.ID, err
