@@ -17,6 +17,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // voiceNode is a node whose files are all the same recording.
@@ -193,4 +194,24 @@ func TestTheMicrophoneIsChosenInTheSettings(t *testing.T) {
 	if name := <-used; name != "Headset" {
 		t.Errorf("the window records from %q", name)
 	}
+}
+
+func TestPlayPressedRightAfterStopPlaysTheRecording(t *testing.T) {
+	s := withVoice(t)
+	shows := func(text string) bool {
+		return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == text })
+	}
+	s.switchTo("b")
+	s.key(fyne.KeyR, kit.Ctrl|kit.Shift)
+	s.holds(1)
+	recorder := s.win.room.Downloads.Voice
+
+	recorder.Finish() // the clip cannot arrive before the next call of Until
+	if !shows(phrase.VoicePlay) {
+		t.Fatal("there is no button for playing")
+	}
+	buttons := sheetstest.Find[*kit.Button](recorder.Bar.Root)
+	test.Tap(buttons[0])
+
+	s.Until("playing", func() bool { return shows(phrase.VoicePause) })
 }

@@ -36,6 +36,7 @@ type take struct {
 	clip     *audio.Clip // nil until the recording is finished
 	stop     func()      // nil unless the microphone is open
 	sending  bool        // the take is being sent, or is sent as soon as it is finished
+	playSoon bool        // Play was pressed before the recording was finished
 	clientID string      // keeps a second attempt to send from making a second message
 	draft    chat.Draft
 	sent     func()
@@ -178,6 +179,10 @@ func (r *Recorder) Start() {
 			if t.sending {
 				r.send(t)
 			}
+			isInSight := room == r.shown.Room && !r.Hidden()
+			if t.playSoon && isInSight {
+				r.toggle()
+			}
 		}
 		r.show()
 	})
@@ -249,8 +254,12 @@ func (r *Recorder) stopListening(room string) {
 	}
 }
 
-// toggle plays or pauses the open room's finished recording.
+// toggle plays or pauses the open room's recording. One that is still being encoded plays as soon as it is finished.
 func (r *Recorder) toggle() {
+	if t := r.takes[r.shown.Room]; t != nil && t.clip == nil {
+		t.playSoon = true
+		return
+	}
 	r.seek(0, func(t Track, _ time.Duration) { r.Player.Toggle(t) })
 }
 
