@@ -25,7 +25,8 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitAlone:
 		return fmt.Sprintf("Nobody else is here. Invite somebody: tertulia invite --room %.12s", room)
 	case chat.WaitNobody:
-		return "Nobody else can be reached. Your messages are saved, and will be sent when somebody is reachable."
+		// Scripts get this sentence in the JSON field "waiting", so its wording must not change.
+		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
 	case chat.WaitReturn:
 		return waitingForReturn(room, w)
 	case chat.WaitAnswer:
