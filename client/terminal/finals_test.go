@@ -206,18 +206,12 @@ func TestFailoverToLaggingNodeRepeatsNoFinalMessages(t *testing.T) {
 
 func TestGapInFinalIndexesDetachesTheClient(t *testing.T) {
 	n := apitest.New()
-	var broken atomic.Bool
-	n.OnFinals = func() {
-		if broken.Load() {
-			n.Skip("lobby", 1)
-		}
-	}
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
 	v.expect("attached:0")
 	n.Put("lobby", bob("n2/1", "a"))
 	n.Put("lobby", bob("n2/2", "b"))
 	v.expect("n2/1:tentative", "n2/2:tentative")
-	broken.Store(true)
+	n.Skip("lobby", 1)
 	n.Finalise("lobby", "n2/1", "n2/2")
 	if e := v.next(); e["event"] != "detached" {
 		t.Errorf("after a gap came %v", e)
