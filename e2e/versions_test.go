@@ -136,6 +136,36 @@ func TestDataInFormatOneOpensWithHistoryIntact(t *testing.T) {
 	}
 }
 
+func TestDataInFormatOneIsVerifiedAndBackedUpWithoutAChange(t *testing.T) {
+	const original = "testdata/format1/ana"
+	ana, restored := newMember(t, "ana"), newMember(t, "ana")
+	ana.restore(original)
+	secret := filepath.Join(t.TempDir(), "passphrase")
+	must(t, os.WriteFile(secret, []byte("seven blue kettles"), 0o600))
+
+	sound, words := verify(t, ana.dir)
+	if !sound {
+		t.Fatal(words)
+	}
+	ana.command("backup", secret+".age", "--passphrase-file", secret)
+
+	for _, name := range []string{"tertulia.db", "identity.key"} {
+		before, err := os.ReadFile(filepath.Join(original, name))
+		must(t, err)
+		after, err := os.ReadFile(filepath.Join(ana.dir, name))
+		must(t, err)
+		if !slices.Equal(before, after) {
+			t.Errorf("%s has changed", name)
+		}
+	}
+	restored.command("restore", secret+".age", "--passphrase-file", secret)
+	if _, got := verify(t, restored.dir); got != words {
+		t.Errorf("the restored data has\n%swant\n%s", got, words)
+	}
+	restored.up(quick...)
+	restored.types("Ana", "lobby", "and on we go")
+}
+
 func TestRecordThisVersion(t *testing.T) {
 	if !*recordVersion {
 		t.Skip("only with -record")

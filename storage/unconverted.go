@@ -2,6 +2,7 @@ package storage
 
 import (
 	"context"
+	"crypto/rand"
 	"database/sql"
 	"errors"
 	"os"
@@ -16,10 +17,48 @@ import (
 // scratchName is the folder of a data directory in which [OpenUnconverted] converts a copy of the database.
 const scratchName = "tertulia.converting"
 
-// OpenUnconverted is like [Open] for callers that only read. If the encrypted database has an earlier format, the store
-// reads a temporary converted copy, so that the earlier version can still open dir.
+// OpenUnconverted is like [Open] for callers that only read. If the database has an earlier format, the store reads a
+// temporary converted copy, so that the earlier version can still open dir. A passphrase in access only unlocks the data,
+// and does not lock data that has no passphrase.
 func OpenUnconverted(dir string, access datakey.Access) (*Store, error) {
+	access.ReadOnly = true
 	return openStore(dir, access, true)
+}
+
+// unlockUnconverted is like unlock, but returns a copy of a database that has an earlier format.
+func (s *Store) unlockUnconverted(ctx context.Context, access datakey.Access) (dbfile.File, error) {
+	db := dbfile.File{Path: filepath.Join(s.dir, DatabaseFile)}
+	head, err := dbfile.ReadHead(db.Path)
+	if err != nil {
+		return db, err
+	}
+	if string(head) == dbfile.PlainMagic {
+		return s.useEncryptedCopy(ctx, db, access)
+	}
+	db, err = s.unlock(ctx, access)
+	if err != nil {
+		return db, err
+	}
+	return s.useScratchCopy(ctx, db)
+}
+
+// useEncryptedCopy makes the store work on an encrypted copy of a plaintext database, and returns that copy. The key is
+// temporary, unless an interrupted upgrade has already saved a key.
+func (s *Store) useEncryptedCopy(ctx context.Context, plain dbfile.File, access datakey.Access) (dbfile.File, error) {
+	if err := plain.Check(ctx); err != nil {
+		return plain, err
+	}
+	if datadir.Exists(filepath.Join(s.dir, datakey.FileName)) {
+		saved, err := access.Open(s.dir, false)
+		if err != nil {
+			return plain, err
+		}
+		s.Key = saved
+	} else {
+		rand.Read(s.Key[:])
+	}
+	s.backUpScratch = true
+	return s.copyToScratch(ctx, plain)
 }
 
 // useScratchCopy makes the store work on a copy of the database and the journal if db has an earlier format. It returns
@@ -33,18 +72,24 @@ func (s *Store) useScratchCopy(ctx context.Context, db dbfile.File) (dbfile.File
 		return db, err
 	}
 
+	copied, err := s.copyToScratch(ctx, db)
+	if err != nil {
+		return db, err
+	}
+	return copied, s.copyJournal(ctx, db)
+}
+
+// copyToScratch creates the scratch folder with a copy of db that is encrypted with the store's key.
+func (s *Store) copyToScratch(ctx context.Context, db dbfile.File) (dbfile.File, error) {
 	s.scratch = filepath.Join(s.dir, scratchName)
-	copied := dbfile.File{Path: filepath.Join(s.scratch, DatabaseFile), Key: db.Key}
+	copied := dbfile.File{Path: filepath.Join(s.scratch, DatabaseFile), Key: s.Key.Database()}
 	if err := os.Mkdir(s.scratch, 0o700); err != nil {
 		return db, err
 	}
 	if err := datadir.CreatePrivate(copied.Path); err != nil {
 		return db, err
 	}
-	if err := db.CopyTo(ctx, copied); err != nil {
-		return db, err
-	}
-	return copied, s.copyJournal(ctx, db)
+	return copied, db.CopyTo(ctx, copied)
 }
 
 // copyJournal copies the journal to the scratch folder, if a crash has left records in it that db lacks.
@@ -64,7 +109,7 @@ func (s *Store) copyJournal(ctx context.Context, db dbfile.File) error {
 		return err
 	}
 
-	s.scratchIsAhead = true
+	s.backUpScratch = true
 	from, err := os.Open(j.Path)
 	if err != nil {
 		return err
@@ -78,10 +123,10 @@ func (s *Store) copyJournal(ctx context.Context, db dbfile.File) error {
 	return errors.Join(err, to.Close())
 }
 
-// completeDatabase returns the database that has all data, preferring the unconverted one.
+// completeDatabase returns an encrypted database that has all data, preferring the unconverted one.
 func (s *Store) completeDatabase() dbfile.File {
 	dir := s.dir
-	if s.scratchIsAhead {
+	if s.backUpScratch {
 		dir = s.scratch
 	}
 	return dbfile.File{Path: filepath.Join(dir, DatabaseFile), Key: s.Key.Database()}

@@ -57,3 +57,43 @@ func TestOpenUnconvertedLeavesOlderDataInItsFormat(t *testing.T) {
 		}
 	}
 }
+
+func TestOpenUnconvertedDoesNotLockDataThatHasNoPassphrase(t *testing.T) {
+	dir := t.TempDir()
+	check(t, must(Open(dir, datakey.Access{}))(t).Close())
+
+	s := must(OpenUnconverted(dir, datakey.Access{Passphrase: "seven blue kettles"}))(t)
+	check(t, s.Close())
+
+	if must(datakey.Where(dir))(t) == datakey.Passphrase {
+		t.Error("the data now needs a passphrase")
+	}
+}
+
+func TestOpenUnconvertedDoesNotEncryptAPlainDatabase(t *testing.T) {
+	const last = "goodbye all"
+	dir := plainDir(t, []byte(last))
+
+	s := must(OpenUnconverted(dir, datakey.Access{}))(t)
+	restored := t.TempDir()
+	check(t, os.WriteFile(filepath.Join(restored, datakey.FileName), s.Key.Portable(), 0o600))
+	check(t, s.WithCopy(t.Context(), nil, func(path string) error {
+		return os.Rename(path, filepath.Join(restored, DatabaseFile))
+	}))
+	check(t, s.Close())
+
+	if must(Encrypted(dir))(t) {
+		t.Error("the database was encrypted")
+	}
+	for _, name := range []string{datakey.FileName, scratchName} {
+		if datadir.Exists(filepath.Join(dir, name)) {
+			t.Errorf("%s was left behind", name)
+		}
+	}
+	for name, path := range map[string]string{"original": dir, "copy": restored} {
+		got := must(open(t, path).Get(t.Context(), "last"))(t)
+		if string(got) != last {
+			t.Errorf("the last commit of the %s is %q", name, got)
+		}
+	}
+}

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -148,9 +150,12 @@ func copyOf(ctx context.Context, env command.Env, dir string) (func(io.Writer) e
 	if chat.CodeOf(err) != chat.CodeUnreachable {
 		return nil, err
 	}
-	if encrypted, err := storage.Encrypted(dir); err != nil {
+	database, err := os.Stat(filepath.Join(dir, storage.DatabaseFile))
+	isMissing := errors.Is(err, fs.ErrNotExist)
+	if err != nil && !isMissing {
 		return nil, err
-	} else if !encrypted {
+	}
+	if isMissing || database.Size() == 0 {
 		noData := chat.Errorf(chat.CodeNotFound, "There is no data in %s.", dir).
 			WithHint("Specify the data directory with --data DIR.")
 		return nil, command.WithServiceHint(ctx, noData, dir)

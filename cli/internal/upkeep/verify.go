@@ -29,7 +29,8 @@ func verifyCommand(env command.Env) *cobra.Command {
 		Long: `Checks that nothing was changed or lost in a data directory that is not in use, or in a file from
 tertulia export. With OTHER, it compares the two and shows the first message that differs. The exit
 status is 0 if everything is intact and nothing differs, otherwise 1. After a crash, it first
-recovers the database from the files next to it, as a node does at startup.
+recovers the database from the files next to it, as a node does at startup. The number of messages
+includes joins, edits, reactions and votes, so it can exceed what tertulia history shows.
 
 For a file of minutes, it recounts the votes, lists the signers, and finds the line that was
 changed, if any. This needs no node and no data directory.`,
