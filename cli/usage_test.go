@@ -27,6 +27,8 @@ func TestUsageErrorsPrintMessageAndHint(t *testing.T) {
 		{"join", `There is no command "join".`, "Did you mean: tertulia devices join, or tertulia rooms join"},
 		{"headless", `There is no command "headless".`, "Did you mean: tertulia --headless"},
 		{"rooms lst", `There is no command "rooms lst".`, "Did you mean: tertulia rooms list"},
+		{"send --help", `There is no command "send".`, "See: tertulia --help"},
+		{"rooms lst -h", `There is no command "rooms lst".`, "Did you mean: tertulia rooms list"},
 		{"help nonsense", `There is no command "nonsense".`, "See: tertulia --help"},
 		{"--no-such-flag", "`tertulia` has no flag --no-such-flag.", "See: tertulia --help"},
 		{"chat --usrname Ana", "`tertulia chat` has no flag --usrname.", "Did you mean: --username"},
@@ -175,6 +177,15 @@ func TestLegacyChatProgramFlagsGetEquivalentCommandsAsHints(t *testing.T) {
 			if code != command.ExitUsage || out != "" || !strings.Contains(told, line) {
 				t.Errorf("%s exits %d, and tells\n%swithout %q", args, code, told, line)
 			}
+		}
+	}
+}
+
+func TestHelpFlagWorksBesideCommandsAndArguments(t *testing.T) {
+	for _, args := range []string{"--help rooms", "rooms --help list", "members lobby --help", "rooms create a b --help", "help rooms"} {
+		code, out, told := commands.Run(t, strings.Fields(args)...)
+		if code != command.ExitDone || !strings.Contains(out, "Usage:") {
+			t.Errorf("tertulia %s exits %d, tells %s", args, code, out+told)
 		}
 	}
 }

@@ -80,7 +80,7 @@ func (env Env) Run(ctx context.Context) int {
 	root.SetIn(env.In)
 	root.SetOut(env.Out)
 	root.SetErr(env.Err)
-	err := root.ExecuteContext(ctx)
+	err := execute(ctx, root)
 	if err := systemd.HandBack(systemd.StateDirectory); err != nil {
 		hint := "Run: sudo chown -R --reference=" + systemd.StateDirectory + " " + systemd.StateDirectory + "/"
 		env.Tell(fmt.Sprintf("The service may not be able to read all of its data: %v.", err), hint)

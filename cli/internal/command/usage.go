@@ -1,6 +1,7 @@
 package command
 
 import (
+	"context"
 	"errors"
 	"strings"
 
@@ -200,4 +201,33 @@ func helpCommand() *cobra.Command {
 			return about.Help()
 		},
 	}
+}
+
+// execute runs root, and refuses --help for a command that does not exist. Cobra would print the parent command's help
+// and report success.
+func execute(ctx context.Context, root *cobra.Command) error {
+	var unknown error
+	printHelp := root.HelpFunc()
+	root.SetHelpFunc(func(cmd *cobra.Command, commandLine []string) {
+		args := cmd.Flags().Args()
+		if cmd.HasSubCommands() && len(args) > 0 {
+			unknown = checkSubcommand(cmd, args[0])
+		}
+		if unknown == nil {
+			printHelp(cmd, commandLine)
+		}
+	})
+	if err := root.ExecuteContext(ctx); err != nil {
+		return err
+	}
+	return unknown
+}
+
+// checkSubcommand returns an error if word is neither a subcommand of cmd nor a possible argument.
+func checkSubcommand(cmd *cobra.Command, word string) error {
+	found, _, _ := cmd.Find([]string{word})
+	if found != cmd {
+		return nil // as in `tertulia --help rooms`
+	}
+	return cmd.ValidateArgs([]string{word})
 }
