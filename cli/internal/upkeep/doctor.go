@@ -236,7 +236,7 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 			x.failed("node", failure)
 			return
 		}
-		x.pass("node", "not running, so ports, members and clock were not checked")
+		x.skipped("node", "not running, so ports, members and clock were not checked", "")
 		return
 	}
 	if err != nil {

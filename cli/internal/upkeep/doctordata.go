@@ -66,11 +66,12 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 	err := node.Examine(ctx, dir, access)
 	switch ofKey := errors.Is(err, storage.ErrKey); {
 	case ofKey && x.key == datakey.Passphrase && access.Passphrase == "":
-		x.skipped("The data was not checked for damage, because the check needs the passphrase.",
+		x.skipped("data", "The data was not checked for damage, because the check needs the passphrase.",
 			"Specify a file that contains the passphrase with --passphrase-file FILE.")
 	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir):
 		// The running node could open the keyring.
-		x.skipped("The data was not checked for damage, because the keyring that holds its key cannot be opened here.",
+		x.skipped("data",
+			"The data was not checked for damage, because the keyring that holds its key cannot be opened here.",
 			"Run this command with the desktop build of Tertulia, in the desktop session where the node runs.")
 	case ofKey:
 		x.problem("data", "A node cannot start with this data, because of a problem with an encryption key.", "")
@@ -98,7 +99,7 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 	}
 }
 
-// skipped records that the data check could not run.
-func (x *examination) skipped(message, hint string) {
-	x.findings = append(x.findings, finding{Check: "data", OK: true, Skipped: true, Message: message, Hint: hint})
+// skipped records that a check could not run.
+func (x *examination) skipped(check, message, hint string) {
+	x.findings = append(x.findings, finding{Check: check, OK: true, Skipped: true, Message: message, Hint: hint})
 }

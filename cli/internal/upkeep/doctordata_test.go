@@ -160,6 +160,9 @@ func TestTheDoctorSaysWhenItLacksThePassphrase(t *testing.T) {
 	if _, out, _ := commands.Run(t, "doctor", "--data", dir); !strings.Contains(out, "?      data      The data was not checked") {
 		t.Errorf("without it:\n%s", out)
 	}
+	if _, out, _ := commands.Run(t, "doctor", "--data", dir); !strings.Contains(out, "?      node      not running") {
+		t.Errorf("without a node:\n%s", out)
+	}
 	if out := examine(dir, "seven blue kettles"); !strings.Contains(out, "and not damaged") {
 		t.Errorf("with it:\n%s", out)
 	}
