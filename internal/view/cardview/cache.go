@@ -139,7 +139,7 @@ func (s *Cache) Read(
 		add(withoutHeldRunOff(v, c, newer))
 	}
 	for i := range messages {
-		m := &messages[i]
+		m := s.withCurrentCount(&messages[i])
 		anew := func() *View { return resultOf(m, r) }
 		switch {
 		case m.Result == nil:
@@ -153,6 +153,22 @@ func (s *Cache) Read(
 	}
 	s.shown, s.drawn = next, drawn
 	return next, late, nil
+}
+
+// withCurrentCount returns m, or a copy with the cached card's count if m posts a provisional result of a vote. A message
+// keeps the count from when it was loaded, which could contradict the card above it.
+func (s *Cache) withCurrentCount(m *chat.Message) *chat.Message {
+	isProvisional := m.Result != nil && m.Result.State != chat.Final
+	if !isProvisional || !m.Result.Type.IsVote() {
+		return m
+	}
+	i := slices.IndexFunc(s.cards, func(c chat.Card) bool { return c.ID == m.ReplyTo })
+	if i < 0 || !s.cards[i].Closed {
+		return m
+	}
+	current := *m
+	current.Result = &s.cards[i]
+	return &current
 }
 
 // intern replaces the view of d with the equal one that the other readers of s.Shared use, and returns it.

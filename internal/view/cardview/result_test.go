@@ -80,3 +80,30 @@ func TestAClosedPollWithoutAWinnerIsCalledATie(t *testing.T) {
 		t.Errorf("with a winner, the verdict is %q", got)
 	}
 }
+
+func TestAProvisionalPostedResultFollowsItsCard(t *testing.T) {
+	provisional := chat.Card{
+		CardSpec: chat.CardSpec{Type: chat.CardPoll, Majority: chat.MajoritySimple},
+		ID:       "vote",
+		Closed:   true,
+		Verdict:  chat.Carried,
+	}
+	final := provisional
+	final.State = chat.Final
+	final.Verdict = chat.NotCarried
+	messages := []chat.Message{
+		{ID: "vote", Card: chat.CardPoll},
+		{ID: "result", ReplyTo: "vote", Result: &provisional},
+	}
+
+	var cache Cache
+	shown, _, err := cache.Read(t.Context(), &oneCard{Card: final}, "room", messages, member)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	vote, result := shown.ByID["vote"], shown.ByID["result"]
+	if result.Verdict != vote.Verdict || !result.Final {
+		t.Errorf("the card says %q, and its result says %q (final: %v)", vote.Verdict, result.Verdict, result.Final)
+	}
+}
