@@ -165,6 +165,8 @@ func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	lost.do("evaluate", `{ window.fetch = () => new Promise(() => {}); }`) // the next message stays in the outbox
 	lost.writes("Never sent")
 	lost.do("stores", "Never sent", true)
+	lost.do("fill", composer, "Only typed")
+	lost.do("stores", "Only typed", true)
 	lost.do("close")
 
 	phone := a.chromium.opens(second.addressAtMailbox().Anywhere, device{})
@@ -188,6 +190,7 @@ func TestALostPhoneIsSignedOutAndItsPersonContinuesOnANewOne(t *testing.T) {
 	lost.sees(wording("had not sent yet are discarded"))
 	lost.erases("From the lost phone")
 	lost.erases("Never sent")
+	lost.erases("Only typed")
 	phone.do("open", second.addressAtMailbox().Anywhere)
 	phone.writes("From the new phone")
 	bruno.hearsFrom("Bia Costa", "From the new phone")

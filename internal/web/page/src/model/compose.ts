@@ -11,6 +11,12 @@ export function saveText(room: string | undefined, text: string): void {
   for (const shelf of [savedInTab, saved]) shelf.set(`text/${room}`, text || undefined);
 }
 
+/** Erases the drafts of all rooms. */
+export function eraseTexts(): void {
+  for (const shelf of [savedInTab, saved]) shelf.clear("text/");
+  update({ text: "" });
+}
+
 /** Sets the composer's text. It is not saved during an edit, so that the earlier draft can be restored afterwards. */
 export function setText(text: string): void {
   if (!state.about?.edit) saveText(state.head.room, text);

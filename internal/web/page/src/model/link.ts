@@ -9,6 +9,7 @@ import { addWords, lang, t } from "../words";
 import { addressAt, carriedDoor, choosePerson, formerServers } from "./carry";
 import { endChoice } from "./choice";
 import { keepCode, switchCode } from "./codes";
+import { eraseTexts } from "./compose";
 import { expireOffline } from "./expiry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
@@ -470,10 +471,11 @@ async function answers(server: Route): Promise<boolean> {
   }
 }
 
-/** Erases the outbox of a browser that is signed out. The outbox also holds texts that were sent recently. */
-function discardOutbox() {
+/** Erases the drafts and the outbox of a browser that is signed out. The outbox also holds texts that were sent recently. */
+function discardUnsent() {
   if (!allTaken()) update({ discardedUnsent: true });
   dropAll();
+  eraseTexts();
 }
 
 /** Acts on a refusal. Returns true if this server is not to be tried again. */
@@ -484,7 +486,7 @@ function refused(refusal: Refusal, server: Server): boolean {
     saved.set("entered");
     saved.set("claim");
     const { signedOut } = refusal;
-    if (signedOut) discardOutbox();
+    if (signedOut) discardUnsent();
     last = server; // the next sign-in names this server, and tries it first
     update({ host: server.host });
     update({ stage: "ended", notice: reason(refusal), declined: refusal.code === "forbidden", signedOut, sheet: undefined });

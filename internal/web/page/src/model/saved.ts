@@ -28,9 +28,9 @@ export class Shelf {
     }
   }
 
-  /** Removes all values. */
-  clear(): void {
-    const mine = (key: string) => key.startsWith(this.prefix);
+  /** Removes the values whose names start with `beginning`, by default all values. */
+  clear(beginning = ""): void {
+    const mine = (key: string) => key.startsWith(this.prefix + beginning);
     for (const key of [...unstored.keys()].filter(mine)) unstored.delete(key);
     try {
       for (const key of Object.keys(window[this.area]).filter(mine)) window[this.area].removeItem(key);
