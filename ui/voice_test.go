@@ -197,6 +197,22 @@ func TestTheMicrophoneIsChosenInTheSettings(t *testing.T) {
 }
 
 func TestPlayPressedRightAfterStopPlaysTheRecording(t *testing.T) {
+	playsRightAfterStop(t, func(bar *fyne.Container) {
+		buttons := sheetstest.Find[*kit.Button](bar)
+		test.Tap(buttons[0])
+	})
+}
+
+func TestAClickOnTheWaveformRightAfterStopPlaysTheRecording(t *testing.T) {
+	playsRightAfterStop(t, func(bar *fyne.Container) {
+		waveform := bar.Objects[0].(fyne.Tappable)
+		test.Tap(waveform)
+	})
+}
+
+// playsRightAfterStop calls click while a recording is being encoded, and waits until the recording plays.
+func playsRightAfterStop(t *testing.T, click func(bar *fyne.Container)) {
+	t.Helper()
 	s := withVoice(t)
 	shows := func(text string) bool {
 		return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == text })
@@ -210,8 +226,7 @@ func TestPlayPressedRightAfterStopPlaysTheRecording(t *testing.T) {
 	if !shows(phrase.VoicePlay) {
 		t.Fatal("there is no button for playing")
 	}
-	buttons := sheetstest.Find[*kit.Button](recorder.Bar.Root)
-	test.Tap(buttons[0])
+	click(recorder.Bar.Root)
 
 	s.Until("playing", func() bool { return shows(phrase.VoicePause) })
 }

@@ -128,7 +128,7 @@ func (w *wave) shareAt(at fyne.Position) float32 {
 
 // Tapped implements fyne.Tappable.
 func (w *wave) Tapped(e *fyne.PointEvent) {
-	w.recorder.seek(w.shareAt(e.Position), w.recorder.Player.PlayFrom)
+	w.recorder.play(w.shareAt(e.Position), w.recorder.Player.PlayFrom)
 }
 
 // Dragged implements fyne.Draggable.

@@ -36,7 +36,7 @@ type take struct {
 	clip     *audio.Clip // nil until the recording is finished
 	stop     func()      // nil unless the microphone is open
 	sending  bool        // the take is being sent, or is sent as soon as it is finished
-	playSoon bool        // Play was pressed before the recording was finished
+	playSoon func()      // starts the playback that was requested before the recording was finished
 	clientID string      // keeps a second attempt to send from making a second message
 	draft    chat.Draft
 	sent     func()
@@ -180,8 +180,8 @@ func (r *Recorder) Start() {
 				r.send(t)
 			}
 			isInSight := room == r.shown.Room && !r.Hidden()
-			if t.playSoon && isInSight {
-				r.toggle()
+			if t.playSoon != nil && isInSight {
+				t.playSoon()
 			}
 		}
 		r.show()
@@ -254,13 +254,22 @@ func (r *Recorder) stopListening(room string) {
 	}
 }
 
-// toggle plays or pauses the open room's recording. One that is still being encoded plays as soon as it is finished.
+// toggle plays or pauses the open room's recording.
 func (r *Recorder) toggle() {
-	if t := r.takes[r.shown.Room]; t != nil && t.clip == nil {
-		t.playSoon = true
+	r.play(0, func(t Track, _ time.Duration) { r.Player.Toggle(t) })
+}
+
+// play is like seek, but waits for a recording that has been stopped and is still being encoded.
+func (r *Recorder) play(share float32, start func(Track, time.Duration)) {
+	t := r.takes[r.shown.Room]
+	if t == nil || t.stop != nil {
 		return
 	}
-	r.seek(0, func(t Track, _ time.Duration) { r.Player.Toggle(t) })
+	if t.clip == nil {
+		t.playSoon = func() { r.seek(share, start) }
+		return
+	}
+	r.seek(share, start)
 }
 
 // seek calls to with the open room's finished recording, if there is one, and the position at a share of its length.
