@@ -209,3 +209,27 @@ func TestBrowserConfirmedByAnotherNodeAfterSignOutCanSignIn(t *testing.T) {
 		wantCode(t, err, chat.CodeBusy)
 	})
 }
+
+func TestDataVerifiesAfterDecisionsAboutPhones(t *testing.T) {
+	t.Parallel()
+	for name, decide := range map[string]func(context.Context, *rig) error{
+		"sign-out": func(ctx context.Context, a *rig) error { return a.SignOut(ctx, lobby, "Kim", "") },
+		"merge":    func(ctx context.Context, a *rig) error { return a.MergePeople(ctx, lobby, "Kim 2", "Kim") },
+		"sharing":  func(ctx context.Context, a *rig) error { return a.SetRule(ctx, lobby, chat.RulePhones, true) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			inVirtualTime(t, func(t *testing.T) {
+				a := hosts(t, "Ana")[0]
+				address := a.openPhones()
+				a.visit(passOf(address, 1, "Kim"))
+				a.visit(passOf(address, 2, "Kim 2"))
+				noError(t, decide(t.Context(), a))
+				must(a.Send(t.Context(), chat.Draft{Room: lobby, Username: "Ana", Text: "Done.", UntilFinal: true}))(t)
+				a.stop()
+
+				checked := savedAt(t, a.cfg.Dir)[0].Check(t.Context(), func(uint64) {})
+				noError(t, checked.Err)
+			})
+		})
+	}
+}

@@ -127,8 +127,9 @@ func NewExporter(s *storage.Store, room storage.Room, ring *roomkey.Ring, name f
 // Line pairs a stored history line with its export record.
 type Line struct {
 	archive.Record
-	row  storage.Row
-	said *storage.Line // the line as derived from the signed entry
+	row   storage.Row
+	entry *ordering.Entry
+	said  *storage.Line // the line as derived from the signed entry
 }
 
 // lines yields the final lines up to an index.
@@ -217,7 +218,7 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 		return Line{}, err
 	}
 	e := c.take(row.Hash)
-	line := Line{row: row, Record: archive.Record{
+	line := Line{row: row, entry: e, Record: archive.Record{
 		Type:      typeOf(e),
 		Timestamp: archive.Seconds(e.WallMS),
 		ID:        e.ID().String(),

@@ -121,11 +121,9 @@ func StoredLines(
 			if err == nil {
 				l.Entry, l.payload, err = ev.check(&line.Record)
 			}
-			if stored := line.row.Line; err == nil && stored.Readable {
-				if stored.Text != line.said.Text || stored.Sender != line.said.Sender {
-					err = changed(&line.Record,
-						"the text shown on this computer is “"+entrytext.Beginning(stored.Text)+"”")
-				}
+			if err == nil && !showsSignedText(&line) {
+				err = changed(&line.Record,
+					"the text shown on this computer is “"+entrytext.Beginning(line.row.Line.Text)+"”")
 			}
 			if !yield(l, err) || err != nil {
 				return
@@ -160,4 +158,24 @@ func ListOf(ctx context.Context, s *storage.Store, room ordering.RoomID) (*linea
 		return nil, err
 	}
 	return linear.Resume(linear.Config{Room: room}, saved.Mark, saved.Emitted, recent, saved.Kept)
+}
+
+// showsSignedText reports whether the stored sender and text of a line are those that a node derives from the signed entry.
+func showsSignedText(l *Line) bool {
+	stored := &l.row.Line
+	matches := func(derived *storage.Line) bool {
+		return derived != nil && stored.Sender == derived.Sender && stored.Text == derived.Text
+	}
+	if !stored.Readable || matches(l.said) {
+		return true
+	}
+	if l.entry.Kind == ordering.LineRenamed {
+		// The text is the former name, which a node replaces if it resembles another person's name.
+		return stored.Sender == l.said.Sender
+	}
+	// Decisions about phones have lines of their own if the node has understood and authorized them.
+	if merge, ok := l.entry.Merge(); ok {
+		return matches(entrytext.MergeLine(l.entry, merge))
+	}
+	return matches(entrytext.PhoneDecisionLine(l.entry))
 }

@@ -66,6 +66,9 @@ func (w *world) play(s story) {
 	}
 	w.checkMinutes()
 	w.checkDatabases()
+	for _, d := range w.devices {
+		w.verifyData(d)
+	}
 }
 
 // reunite brings all devices together with the right date, and waits until they agree.
