@@ -212,3 +212,21 @@ func TestAnUnofficialRollSaysThatVotesDoNotUseIt(t *testing.T) {
 		t.Errorf("the hint is %q", hint)
 	}
 }
+
+func TestAVoteWarnsIfItsNumberIsTheTextOfAnotherOption(t *testing.T) {
+	s := shelf{cardOf("n", chat.CardPoll, chat.CardItem{Text: "2"}, chat.CardItem{Text: "3"}, chat.CardItem{Text: "4"})}
+	for line, want := range map[string]struct{ choice, warnings int }{
+		`/vote 1`:   {1, 0},
+		`/vote 3`:   {3, 1},
+		`/vote "3"`: {2, 0},
+		`/vote 4`:   {3, 0},
+	} {
+		a, err := s.run(t, watch(), line)
+		if err != nil {
+			t.Fatalf("%s: %v", line, err)
+		}
+		if a.Draft.Move.Choices[0] != want.choice || len(a.Words) != want.warnings {
+			t.Errorf("%s chooses %v and says %q", line, a.Draft.Move.Choices, a.Words)
+		}
+	}
+}

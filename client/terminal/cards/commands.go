@@ -363,7 +363,10 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 			return Answer{}, err
 		}
 	}
-	return Answer{Draft: &chat.Draft{Kind: chat.KindMove, ReplyTo: c.ID, Move: m}}, nil
+	return Answer{
+		Draft: &chat.Draft{Kind: chat.KindMove, ReplyTo: c.ID, Move: m},
+		Words: warnOfNumericOptions(m, c, a.argument),
+	}, nil
 }
 
 func titled(s *chat.CardSpec, parts []string) { s.Title = strings.Join(parts, "|") }
@@ -412,9 +415,35 @@ func listOptions(c *chat.Card) string {
 	return strings.Join(all, ", ")
 }
 
-// optionCalled returns the number of the option with a text, or 0.
+// optionCalled returns the number of the option with a text, or 0. The text may be in quotes, as listOptions shows it.
 func optionCalled(c *chat.Card, text string) int {
-	return 1 + slices.IndexFunc(c.Items, func(o chat.CardItem) bool { return fold.String(o.Text) == fold.String(text) })
+	i := slices.IndexFunc(c.Items, func(o chat.CardItem) bool { return fold.String(o.Text) == fold.String(text) })
+	if i >= 0 {
+		return i + 1
+	}
+	if unquoted, err := strconv.Unquote(text); err == nil {
+		return optionCalled(c, unquoted)
+	}
+	return 0
+}
+
+// warnOfNumericOptions returns a warning for each option number in a vote that is also the text of another option.
+func warnOfNumericOptions(m *chat.Move, c *chat.Card, argument string) (warnings []string) {
+	typed, err := numbersIn(argument)
+	if m.Do != chat.DoVote || err != nil || !hasAll(c, typed) {
+		return nil
+	}
+	for _, number := range typed {
+		text := strconv.Itoa(number)
+		other := optionCalled(c, text)
+		if other == 0 || other == number {
+			continue
+		}
+		warnings = append(warnings, fmt.Sprintf(
+			"note: option number %d is %q. If you meant the option %q, vote again with the quotes.",
+			number, c.Items[number-1].Text, text))
+	}
+	return warnings
 }
 
 func hasAll(c *chat.Card, choices []int) bool {
