@@ -47,7 +47,7 @@ func takesArguments(cmd *cobra.Command, args []string) error {
 		if len(wanted) == 0 {
 			return err.WithHint("Usage: %s", cmd.CommandPath())
 		}
-		return err.WithHint("Usage: %s (put quotes around a name that contains spaces).", usageOf(cmd))
+		return err.WithHint("Usage: %s (put quotes around an argument that contains spaces).", usageOf(cmd))
 	}
 	for i, name := range wanted {
 		if i < len(args) && args[i] == "" {

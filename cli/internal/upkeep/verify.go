@@ -189,7 +189,7 @@ func reportBoth(env command.Env, paths []string, names [2]string, found [2]node.
 	sound := true
 	for i, f := range found {
 		if f.Err != nil {
-			sound = report(env, names[i], f, true) && sound
+			sound = report(env, locate(names[i], paths[i]), f, true) && sound
 		}
 	}
 	both := min(found[0].Messages, found[1].Messages)
@@ -212,6 +212,15 @@ func reportBoth(env command.Env, paths []string, names [2]string, found [2]node.
 		fmt.Fprintf(env.Out, "%s: the same %d messages in both.\n", names[0], both)
 	}
 	return sound
+}
+
+// locate adds the path to a name from nameOf, unless the name is already that path.
+func locate(name, path string) string {
+	path = terminal.Escape(path)
+	if name == path {
+		return name
+	}
+	return name + " in " + path
 }
 
 // recordWords formats a message's author, time and text.
