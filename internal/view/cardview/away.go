@@ -11,7 +11,7 @@ import (
 )
 
 // NameAwayVoters returns the views of the last Read, extending each poll's close confirmation with the names
-// of the people who could still vote but whose phones are unreachable. A view that equals its counterpart in
+// of the people who could still vote but whose devices are unreachable. A view that equals its counterpart in
 // previous keeps that pointer, so it is not redrawn.
 func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View, r Reader) map[string]*View {
 	views := s.shown.ByID
@@ -40,30 +40,31 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	return views
 }
 
-// awayWarning names the people who could still vote on c, but whose phones are unreachable. It ends with a space, or is empty.
+// awayWarning names the people who could still vote on c, but whose devices are unreachable. It ends with a space, or is empty.
 func awayWarning(c *chat.Card, members []chat.Member, r Reader) string {
-	away := slices.DeleteFunc(awayPhones(members), func(p chat.Person) bool { return !mayStillVote(c, p) })
+	away := slices.DeleteFunc(awayPeople(members), func(p chat.Person) bool { return !mayStillVote(c, p) })
 	if len(away) == 0 {
 		return ""
 	}
 	return r.tr(phrase.MeetAway, locale.Args{"Names": r.names(away, len(away))}) + " "
 }
 
-// awayPhones returns the phone users who are known to be unreachable. A connected member that runs an older
+// awayPeople returns the people who are known to be unreachable. A connected member that runs an older
 // version does not report the presence of its phone users, so those are omitted.
-func awayPhones(members []chat.Member) (away []chat.Person) {
+func awayPeople(members []chat.Member) (away []chat.Person) {
 	skip := map[string]bool{}
 	for i := range members {
 		for _, p := range members[i].People {
 			unreported := !p.Away && !members[i].Self && members[i].State == chat.PeerConnected
-			if p.Here || p.Elsewhere || unreported {
+			isHere := p.Here || members[i].Self && !p.Phone
+			if isHere || p.Elsewhere || unreported {
 				skip[p.ID] = true
 			}
 		}
 	}
 	for i := range members {
 		for _, p := range members[i].People {
-			if p.Phone && !skip[p.ID] {
+			if !p.Bot && !skip[p.ID] {
 				away, skip[p.ID] = append(away, p), true
 			}
 		}

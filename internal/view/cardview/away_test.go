@@ -42,10 +42,22 @@ func TestCloseConfirmationNamesAwayPhoneVoters(t *testing.T) {
 	}
 }
 
-func TestAwayPhonesUsesPresenceReportedByOtherMembers(t *testing.T) {
-	away := awayPhones([]chat.Member{
+func TestAwayPeopleUsesPresenceReportedByOtherMembers(t *testing.T) {
+	away := awayPeople([]chat.Member{
 		{Self: true, State: chat.PeerConnected, People: []chat.Person{{ID: "moved", Phone: true, Elsewhere: true}}},
 		{State: chat.PeerConnected, People: []chat.Person{{ID: "silent", Phone: true, Away: true}}},
+	})
+	if len(away) != 1 || away[0].ID != "silent" {
+		t.Errorf("away are %+v", away)
+	}
+}
+
+func TestAComputerUserIsAwayOnlyIfAllTheirDevicesAre(t *testing.T) {
+	away := awayPeople([]chat.Member{
+		{Self: true, People: []chat.Person{{ID: "chair"}}},
+		{State: chat.PeerLeft, People: []chat.Person{{ID: "chair"}, {ID: "linked"}}},
+		{State: chat.PeerConnected, People: []chat.Person{{ID: "linked"}}},
+		{State: chat.PeerSuspected, People: []chat.Person{{ID: "silent"}, {ID: "bot", Bot: true}}},
 	})
 	if len(away) != 1 || away[0].ID != "silent" {
 		t.Errorf("away are %+v", away)

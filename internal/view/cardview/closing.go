@@ -6,7 +6,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// CloseQuestion is like closeQuestion, and first names the voters among members whose phones are unreachable.
+// CloseQuestion is like closeQuestion, and first names the voters among members whose devices are unreachable.
 func CloseQuestion(c *chat.Card, members []chat.Member, lang locale.Language) string {
 	r := Reader{Lang: lang}
 	return awayWarning(c, members, r) + closeQuestion(c, r)

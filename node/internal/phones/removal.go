@@ -121,7 +121,7 @@ func (ds *decisions) administered(ctx context.Context, room, who string) (*repli
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := r.View().RequireAdmin("confirm that two entries or browsers are the same person"); err != nil {
+	if err := r.View().RequireAdmin("sign out, confirm or merge the browsers of a phone user"); err != nil {
 		return nil, nil, err
 	}
 	p, err := phoneCalled(r.View(), who, nil)
