@@ -28,9 +28,10 @@ func verifyCommand(env command.Env) *cobra.Command {
 		Short: "Verify a data directory, an export or minutes, or compare two histories",
 		Long: `Checks that nothing was changed or lost in a data directory that is not in use, or in a file from
 tertulia export. With OTHER, it compares the two and shows the first message that differs. The exit
-status is 0 if everything is intact and nothing differs, otherwise 1. After a crash, it first
-recovers the database from the files next to it, as a node does at startup. The number of messages
-includes joins, edits, reactions and votes, so it can exceed what tertulia history shows.
+status is 0 if everything is intact and no message differs, even if one history is shorter, and
+otherwise 1. The number of messages includes joins, edits, reactions and votes, so it can exceed
+what tertulia history shows. After a crash, verify first recovers the database from the files next
+to it, as a node does at startup.
 
 For a file of minutes, it recounts the votes, lists the signers, and finds the line that was
 changed, if any. This needs no node and no data directory.`,
@@ -78,7 +79,7 @@ changed, if any. This needs no node and no data directory.`,
 func errEncrypted(path string) error {
 	err := chat.Errorf(chat.CodeInvalid, "%s is a backup or another encrypted file, and was not checked.", path).
 		WithHint("To check a backup, restore it into an empty directory with `tertulia restore --data DIR FILE`, " +
-			"and verify that directory.")
+			"and verify that directory. Then delete that copy without starting a node in it, and keep using your data.")
 	return command.InFile(err)
 }
 
