@@ -78,7 +78,7 @@ func (q Reader) Current(ctx context.Context) Reader {
 func (q Reader) Snapshot(ctx context.Context) (now Reader, end func(), err error) {
 	now = q.Current(ctx)
 	now.missed = new([]string)
-	now.tx, err = q.db.BeginTx(ctx, nil)
+	now.tx, err = q.db.BeginTx(polled{ctx}, nil)
 	if err != nil {
 		return now, nil, fmt.Errorf("storage: begin to read: %w", cause(ctx, err))
 	}
@@ -124,7 +124,7 @@ func collect[T any](
 	columns func(*T) []any,
 ) (all []T, err error) {
 	err = q.with(ctx, text, func(st *sql.Stmt) error {
-		rows, err := st.QueryContext(ctx, values...)
+		rows, err := st.QueryContext(polled{ctx}, values...)
 		if err != nil {
 			return err
 		}
@@ -142,6 +142,15 @@ func collect[T any](
 	})
 	return all, err
 }
+
+// polled is a context whose end can only be polled with Err, which SQLite does during a query. With a Done channel,
+// database/sql would start a goroutine for each query and transaction, which waits for their mutex when the context
+// ends. That stops the clock of testing/synctest, and deadlocks if SQLite is sleeping for a lock.
+//
+// The wait for a free connection cannot be cancelled either. It lasts until another query ends.
+type polled struct{ context.Context }
+
+func (polled) Done() <-chan struct{} { return nil }
 
 // cause returns ctx.Err() if the end of ctx interrupted SQLite, and otherwise err.
 func cause(ctx context.Context, err error) error {
