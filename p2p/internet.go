@@ -84,8 +84,12 @@ type internet struct {
 // newInternet prepares the search. The host must be made with the option of its sockets.
 func newInternet(b *base) *internet {
 	in := &internet{allowed: wake.New(), stop: func() {}}
-	in.paths = internetPaths{Mux: &in.sockets, base: b}
-	dht := mainline.Config{Send: in.sockets.Send, Seeds: b.cfg.InternetSeeds, LookupIP: b.cfg.LookupIP}
+	in.paths = internetPaths{packetSender: &in.sockets, base: b}
+	simulated, isSimulated := b.cfg.Sockets.(simulatedUDP)
+	if isSimulated {
+		in.paths.packetSender = simulated
+	}
+	dht := mainline.Config{Send: in.paths.Send, Seeds: b.cfg.InternetSeeds, LookupIP: b.cfg.LookupIP}
 	if len(dht.Seeds) == 0 {
 		dht.Seeds = builtinSeeds
 	}
@@ -106,6 +110,9 @@ func newInternet(b *base) *internet {
 	})
 	in.sockets.Intercept = func(packet []byte, from netip.AddrPort) bool {
 		return in.dht.Receive(packet, from) || in.finder.Receive(packet, from)
+	}
+	if isSimulated {
+		simulated.OnPacket(in.sockets.Intercept)
 	}
 	return in
 }

@@ -10,12 +10,10 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
 	ma "github.com/multiformats/go-multiaddr"
-	"github.com/quic-go/quic-go"
 
 	"tertulia/ordering"
 	"tertulia/p2p/internal/mainline"
 	"tertulia/p2p/internal/netaddr"
-	"tertulia/p2p/internal/udpmux"
 )
 
 // punchedAddrTTL is how long a punched address is dialled. Routers close an unused path after about this time.
@@ -23,7 +21,7 @@ const punchedAddrTTL = 20 * time.Second
 
 // internetPaths gives a rendezvous.Finder access to the host. It implements rendezvous.Network.
 type internetPaths struct {
-	*udpmux.Mux
+	packetSender
 	base  *base
 	peers *peers // set before the finder runs
 }
@@ -87,7 +85,7 @@ func sourceIP(ipv4 bool) netip.Addr {
 
 // Dial connects through a punched path, and wakes everything that waits for the device.
 func (p *internetPaths) Dial(ctx context.Context, d ordering.DeviceKey, at netip.AddrPort) error {
-	addr, err := quicreuse.ToQuicMultiaddr(net.UDPAddrFromAddrPort(at), quic.Version1)
+	addr, err := p.base.punchedAddr(at)
 	if err != nil {
 		return err
 	}

@@ -73,6 +73,7 @@ func (c *conn) Write(p []byte) (int, error) {
 		return 0, net.ErrClosed
 	}
 	if len(p) > 0 && !c.host.muted {
+		c.host.sent += headerBytes + len(p)
 		c.send(bytes.Clone(p))
 	}
 	return len(p), nil

@@ -13,6 +13,23 @@ import (
 type Host struct {
 	network *Network
 	muted   bool
+	sent    int
+	public  netip.Addr // valid only for a Home
+}
+
+// Sent returns how many bytes the host has sent. Each write, dial and packet includes an estimate for its headers.
+func (h *Host) Sent() int {
+	h.network.mu.Lock()
+	defer h.network.mu.Unlock()
+	return h.sent
+}
+
+// resolve returns the address by which the network knows the place that the host calls addr.
+func (h *Host) resolve(addr netip.AddrPort) netip.AddrPort {
+	if h.public.IsValid() && addr.Addr().IsLoopback() {
+		return netip.AddrPortFrom(h.public, addr.Port())
+	}
+	return addr
 }
 
 // Mute discards all that the host writes from now on, as if its program had been killed. Peers still notice when a
@@ -38,11 +55,11 @@ func (h *Host) Listen(address string) (net.Listener, error) {
 	if addr.Port() == 0 {
 		addr = n.ephemeralAddr(addr.Addr())
 	}
-	if n.listeners[addr] != nil {
+	if n.listeners[h.resolve(addr)] != nil {
 		return nil, syscall.EADDRINUSE
 	}
 	l := &listener{host: h, addr: addr}
-	n.listeners[addr] = l
+	n.listeners[h.resolve(addr)] = l
 	return l, nil
 }
 
@@ -55,9 +72,10 @@ func (h *Host) DialContext(ctx context.Context, _, address string) (net.Conn, er
 	n := h.network
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	h.sent += headerBytes
 	replyArrives := n.arrivalTime().Add(n.quality.RoundTrip / 2)
 	for ctx.Err() == nil {
-		l := n.listeners[addr]
+		l := n.listeners[h.resolve(addr)]
 		switch {
 		case time.Now().Before(replyArrives):
 			n.wait(ctx.Done(), replyArrives)
@@ -83,8 +101,8 @@ type listener struct {
 
 // connect queues one end of a new connection, and returns the other. The caller must hold Network.mu.
 func (l *listener) connect(from *Host) *conn {
-	client := &conn{host: from, addr: from.network.ephemeralAddr(l.addr.Addr())}
-	client.peer = &conn{host: l.host, addr: l.addr, peer: client}
+	client := &conn{host: from, addr: from.resolve(from.network.ephemeralAddr(l.addr.Addr()))}
+	client.peer = &conn{host: l.host, addr: l.host.resolve(l.addr), peer: client}
 	l.backlog = append(l.backlog, client.peer)
 	l.changed.fire()
 	return client
@@ -115,7 +133,7 @@ func (l *listener) Close() error {
 		return nil
 	}
 	l.closed = true
-	delete(n.listeners, l.addr)
+	delete(n.listeners, l.host.resolve(l.addr))
 	for _, c := range l.backlog {
 		c.shutDown()
 	}

@@ -1,5 +1,6 @@
 // Package memnet is an in-memory TCP network with delay, loss and partitions. It waits only on channels and timers, so
-// it works in the virtual time of testing/synctest. It has no UDP and no bandwidth limit, and a write never blocks.
+// it works in the virtual time of testing/synctest. It has no bandwidth limit, and a write never blocks. Only a [Home]
+// has UDP.
 package memnet
 
 import (
@@ -11,6 +12,8 @@ import (
 
 const (
 	firstEphemeralPort = 32768
+	// headerBytes is the size of the IP and TCP headers of a packet.
+	headerBytes = 52
 	// retransmitDelay is added to the round trip for each loss of a write. It is Linux's minimum timeout.
 	retransmitDelay = 200 * time.Millisecond
 )
@@ -21,12 +24,13 @@ type Quality struct {
 	Loss      float64 // the probability, below 1, that a write must be retransmitted
 }
 
-// Network connects hosts. They share one address space, so all of them can listen on loopback addresses.
+// Network connects hosts. Except for homes, they share one address space, so all of them can listen on loopback addresses.
 type Network struct {
 	mu               sync.Mutex // also guards the hosts, listeners and connections
 	quality          Quality
 	random           *rand.Rand
 	listeners        map[netip.AddrPort]*listener
+	homes            []*Home
 	ports            uint16         // how many ephemeral ports were assigned
 	isolated         map[*Host]bool // one side of the partition
 	partitionChanged signal         // fires when the partition changes

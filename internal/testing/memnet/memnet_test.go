@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"net/netip"
 	"os"
 	"syscall"
 	"testing"
@@ -83,4 +84,30 @@ func TestAPortHasOneListenerUntilThatIsClosed(t *testing.T) {
 	if _, err := h.DialContext(t.Context(), "tcp", address); !errors.Is(err, syscall.ECONNREFUSED) {
 		t.Errorf("dial: %v", err)
 	}
+}
+
+func TestAHomeIsReachedOnlyAtTheAddressThatServersSee(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := New(Quality{RoundTrip: time.Second}, 1)
+		mirror := func(_ []byte, from, _ netip.AddrPort) []byte { return []byte(from.String()) }
+		home, other := n.NewHome(80, mirror), n.NewHome(80, mirror)
+		packets := make(chan string)
+		home.OnPacket(func(packet []byte, _ netip.AddrPort) bool {
+			packets <- string(packet)
+			return true
+		})
+		home.Send([]byte("who am I?"), netip.MustParseAddrPort("198.18.0.1:9"))
+		public := <-packets
+		other.Send([]byte("hello"), netip.MustParseAddrPort(public))
+		if got := <-packets; got != "hello" || other.Sent() != headerBytes+len(got) {
+			t.Errorf("%q arrived, and %d bytes were counted", got, other.Sent())
+		}
+		home.Listen(address)
+		if _, err := other.DialContext(t.Context(), "tcp", address); !errors.Is(err, syscall.ECONNREFUSED) {
+			t.Errorf("the dial of a loopback address: %v", err)
+		}
+		if _, err := other.DialContext(t.Context(), "tcp", public); err != nil {
+			t.Errorf("the dial of the public address: %v", err)
+		}
+	})
 }

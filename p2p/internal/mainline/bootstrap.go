@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"tertulia/p2p/internal/mainline/bencode"
+	"tertulia/internal/bencode"
 )
 
 const (

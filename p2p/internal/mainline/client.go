@@ -21,7 +21,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 	"golang.org/x/time/rate"
 
-	"tertulia/p2p/internal/mainline/bencode"
+	"tertulia/internal/bencode"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"tertulia/p2p/internal/mainline/bencode"
-	"tertulia/p2p/internal/mainline/dhttest"
+	"tertulia/internal/bencode"
+	"tertulia/internal/testing/dhttest"
 )
 
 var home = netip.MustParseAddrPort("192.0.2.1:4001")

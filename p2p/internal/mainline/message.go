@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"net/netip"
 
-	"tertulia/p2p/internal/mainline/bencode"
+	"tertulia/internal/bencode"
 )
 
 // MaxValue is the maximum size of a stored value, in bytes. BEP 44 allows 1,000, but a reply with the value and a

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"tertulia/p2p/internal/mainline/bencode"
+	"tertulia/internal/bencode"
 )
 
 var errNotStorable = errors.New("mainline: the value is too large, or the item has used up its sequence numbers")

@@ -12,10 +12,10 @@ import (
 	"testing/synctest"
 	"time"
 
+	"tertulia/internal/bencode"
+	"tertulia/internal/testing/dhttest"
 	"tertulia/ordering"
 	"tertulia/p2p/internal/mainline"
-	"tertulia/p2p/internal/mainline/bencode"
-	"tertulia/p2p/internal/mainline/dhttest"
 )
 
 // router is the behaviour of a simulated home's NAT.

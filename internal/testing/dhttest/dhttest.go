@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"tertulia/p2p/internal/mainline/bencode"
+	"tertulia/internal/bencode"
 )
 
 // Seed is the address of a node that always answers.
