@@ -52,6 +52,9 @@ func (x *Eraser) RunExpiry(ctx context.Context, ready <-chan struct{}) error {
 	case <-ctx.Done():
 	}
 	s := scheduler{x: x}
+	if x.host.TimerClock.Read().WentBack { // after a crash, the next run would otherwise have to doubt its date again
+		s.saveClock(ctx, 0)
+	}
 	changes := x.host.Changes(ctx)
 	for open := true; open && ctx.Err() == nil; {
 		due, worked := s.step(ctx)

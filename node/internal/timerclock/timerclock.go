@@ -30,6 +30,10 @@ const (
 type State struct {
 	Time   int64 // timer time at the last reading
 	Uptime int64 // total running time at the last reading
+	// Floor is the last date that peers confirmed, or else the date of the first run. An earlier date is certainly wrong.
+	Floor int64
+	// Unchecked means that a timer has started on a date that no peer has confirmed since.
+	Unchecked bool
 	Offsets
 }
 
@@ -69,8 +73,20 @@ func (c *Clock) advance() {
 	expected := s.Time + uptime - s.Uptime
 	step := date + s.Offset - expected
 	if max(step, -step) > tolerance.Milliseconds() {
+		// If the date was slow, its correction restores true time. That can cut short only a timer that started meanwhile.
+		if !s.Unchecked && !s.WentBack && s.Corrected < s.Offset && s.Previous == s.Offset {
+			s.Corrected = s.Offset
+		}
 		s.Offsets = s.afterJump(date, expected)
 		c.confirmedAt = time.Time{}
+		// A plausible date that has kept time while the computer was off shows that the date before it was the wrong one.
+		keptTime := s.WentBack && step > 0 && date >= s.Floor
+		if keptTime {
+			s.Offsets = certain(s.Offset)
+		}
+	}
+	if s.Floor == 0 || !c.confirmedAt.IsZero() {
+		s.Floor = date
 	}
 	s.Time = date + s.Offset
 	s.Uptime = uptime
@@ -122,13 +138,14 @@ func (c *Clock) Compare(peers []time.Duration) {
 	}
 	s := &c.state
 	differing := slices.DeleteFunc(slices.Clone(peers), func(d time.Duration) bool { return d.Abs() <= tolerance })
-	if 2*len(differing) <= len(peers) {
+	rivals := largestAgreement(differing)
+	if len(rivals) <= len(peers)-len(differing) {
 		c.confirmedAt = time.Now()
 		s.Offsets = certain(s.Offset)
+		s.Unchecked = false
 		return
 	}
-	slices.Sort(differing)
-	ahead := differing[len(differing)/2].Milliseconds()
+	ahead := rivals[len(rivals)/2].Milliseconds()
 	lost := s.Corrected + ahead - s.Offset
 	switch {
 	case max(lost, -lost) <= tolerance.Milliseconds(): // the peers say nothing new
@@ -141,12 +158,27 @@ func (c *Clock) Compare(peers []time.Duration) {
 	s.WentBack, s.Pinned = false, false
 }
 
+// largestAgreement returns the largest group of clocks that agree with each other, sorted. Of equally large groups, it
+// returns the one that is least far ahead or behind.
+func largestAgreement(ahead []time.Duration) (largest []time.Duration) {
+	sorted := slices.Sorted(slices.Values(ahead))
+	for i, first := range sorted {
+		end, _ := slices.BinarySearch(sorted, first+tolerance+1)
+		group := sorted[i:end]
+		if len(group) > len(largest) || len(group) == len(largest) && first.Abs() < largest[0].Abs() {
+			largest = group
+		}
+	}
+	return largest
+}
+
 // StartTime returns the timer time for a timer that starts now.
 func (c *Clock) StartTime() int64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.advance()
 	c.state.Pinned = c.state.WentBack
+	c.state.Unchecked = c.confirmedAt.IsZero()
 	return c.state.Time
 }
 

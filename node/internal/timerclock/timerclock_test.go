@@ -20,17 +20,20 @@ type run struct {
 func TestElapsedTimeAcrossRestartsToleratesWrongSystemDate(t *testing.T) {
 	right := []time.Duration{0}
 	for name, runs := range map[string][]run{
-		"right":               {{0, nil, day}, {0, right, day}},
-		"behind, alone":       {{-year, nil, 0}, {0, nil, 2 * day}, {0, nil, day}},
-		"behind twice":        {{-year, nil, 0}, {-2 * year, nil, 0}, {0, nil, 3 * day}},
-		"behind, with a peer": {{-year, right, day}, {0, nil, day}},
-		"slightly behind":     {{-time.Hour, right, day - time.Hour}, {0, nil, day}},
-		"ahead, alone":        {{year, nil, year + day}, {0, nil, 0}, {0, nil, day}},
-		"ahead, with a peer":  {{year, right, year + day}, {0, nil, day}},
-		"ahead, then behind":  {{year, nil, year + day}, {0, nil, 0}, {-year, nil, 0}, {0, nil, 2 * day}},
-		"the peer is ahead":   {{0, []time.Duration{year}, day}, {0, nil, day}},
-		"the peer is behind":  {{0, []time.Duration{-year}, day}, {0, nil, day}},
+		"right":                      {{0, nil, day}, {0, right, day}},
+		"behind, alone":              {{-year, nil, 0}, {0, nil, 2 * day}, {0, nil, day}},
+		"behind twice":               {{-year, nil, 0}, {-2 * year, nil, 0}, {0, nil, 3 * day}},
+		"behind, with a peer":        {{-year, right, day}, {0, nil, day}},
+		"slightly behind":            {{-time.Hour, right, day - time.Hour}, {0, nil, day + time.Hour}},
+		"ahead, alone":               {{year, nil, year + day}, {0, nil, 0}, {0, nil, day}},
+		"ahead, with a peer":         {{year, right, year + day}, {0, nil, day}},
+		"ahead, then behind":         {{year, nil, year + day}, {0, nil, 0}, {-year, nil, 0}, {0, nil, 2 * day}},
+		"the peer is ahead":          {{0, []time.Duration{year}, day}, {0, nil, day}},
+		"the peer is slightly ahead": {{0, []time.Duration{time.Hour}, day}, {0, nil, day}},
+		"the peer is behind":         {{0, []time.Duration{-year}, day}, {0, nil, day}},
 		"behind, with a peer that is two days ahead": {{-year, []time.Duration{2 * day}, 3 * day}, {0, nil, 0}},
+		"two of three are wrong in different ways":   {{0, []time.Duration{-year, time.Hour, 0}, day}, {0, nil, day}},
+		"two of three agree on another date":         {{-time.Hour, []time.Duration{0, -time.Hour, 0}, day - time.Hour}, {0, nil, day + time.Hour}},
 		"one of two is wrong":                        {{0, []time.Duration{time.Hour, 0}, day}, {0, nil, day}},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -85,6 +88,44 @@ func TestCorrectingSystemDateDoesNotShortenNewTimer(t *testing.T) {
 			t.Errorf("%d ms have passed", passed)
 		}
 	})
+}
+
+func TestTimerStartedOnSlowDateSurvivesItsCorrection(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		slow := New(wallclock.Clock{Offset: -time.Hour}.Now, State{})
+		slow.Compare([]time.Duration{time.Hour})
+		start := slow.StartTime()
+		if passed := New(time.Now, slow.Read().State).Read().Time - start; passed != 0 {
+			t.Errorf("%d ms have passed", passed)
+		}
+	})
+}
+
+func TestDateThatWentBackIsTrustedOnceItHasKeptTime(t *testing.T) {
+	for name, test := range map[string]struct {
+		wrongBy []time.Duration // in the runs before the timer starts, which are a day apart
+		want    time.Duration
+	}{
+		"it was ahead":                  {[]time.Duration{10 * day, 0, 0}, 40 * day},
+		"it is before the first run":    {[]time.Duration{-year, -year}, 0},
+		"it has not survived a restart": {[]time.Duration{0, 0, 0, -2 * day}, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			c := New(time.Now, State{})
+			for _, wrongBy := range test.wrongBy {
+				saved := c.Read().State
+				time.Sleep(day)
+				c = New(wallclock.Clock{Offset: wrongBy}.Now, saved)
+			}
+			start := c.StartTime()
+			saved := c.Read().State
+			time.Sleep(40 * day)
+			passed := time.Duration(New(time.Now, saved).Read().Time-start) * time.Millisecond
+			if passed != test.want {
+				t.Errorf("%s: %s have passed, want %s", name, passed, test.want)
+			}
+		})
+	}
 }
 
 func TestRestartsWithDifferentPastDatesDoNotInflateElapsedTime(t *testing.T) {
