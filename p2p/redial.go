@@ -39,10 +39,19 @@ const (
 // search is the state of a series of attempts to reach a peer.
 type search struct {
 	*redial.Search
-	fails    int // failed attempts, including those that the budget did not allow
-	dials    int // full dials
-	knocks   int // knocks beyond the local network
-	lookedUp int // value of fails after the last attempt with a DHT lookup
+	fails       int // failed attempts, including those that the budget did not allow
+	dials       int // full dials
+	knocks      int // knocks beyond the local network
+	localKnocks int // knocks on the local network
+	lookedUp    int // value of fails after the last attempt with a DHT lookup
+}
+
+// mayDial reports whether the budget allows a full dial with the given timeout now, and if so pays for it.
+func (s *search) mayDial(r routes, wait time.Duration) bool {
+	if len(r.cheap)+len(r.costly) == 0 {
+		return s.DialLocally(time.Now(), r.dialCost(wait))
+	}
+	return s.Dial(time.Now(), r.dialCost(wait))
 }
 
 // search redials a peer. It returns when the peer has a session, l.retry is signalled or Run ends.
@@ -123,7 +132,7 @@ func (k *connManager) attempt(l *link, s *search) bool {
 	rtt := k.peers.expectedRTT(l)
 	wait := dialTimeout(s.dials, relayed, rtt)
 	switch {
-	case relayed || k.seemsPresent(l.id) || s.Dial(time.Now(), k.routesTo(l.id).dialCost(wait)):
+	case relayed || k.seemsPresent(l.id) || s.mayDial(k.routesTo(l.id), wait):
 		k.lookupIfDue(ctx, l.id, s)
 	case k.knock(ctx, l.id, rtt, s):
 		wait = attemptLong + dialRoundTrips*election.Lag(election.MaxRTT)
@@ -172,10 +181,10 @@ func (k *connManager) lookupIfDue(ctx context.Context, id peer.ID, s *search) {
 }
 
 // learnAddrs adds a peer's addresses to the peerstore, and reports whether that is a reason to end its backoff.
-// Known addresses are no reason, unless dialling them is free.
+// Known addresses are no reason, unless the peer seems present or dialling it is free.
 func (k *connManager) learnAddrs(info peer.AddrInfo) (retry bool) {
 	known := len(k.host.Peerstore().Addrs(info.ID))
 	discovery.Remember(k.host, info)
 	added := len(k.host.Peerstore().Addrs(info.ID)) > known
-	return added || k.seemsPresent(info.ID) || len(k.routesTo(info.ID).remote) == 0
+	return added || k.seemsPresent(info.ID) || k.routesTo(info.ID).dialCost(attemptShort) == 0
 }

@@ -9,7 +9,6 @@ package linklocal
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net"
 	"net/netip"
 
@@ -43,6 +42,14 @@ func Is(a ma.Multiaddr) bool {
 	return isZonedTCP && [2]byte(a[1].RawValue()) == [2]byte{}
 }
 
+// Decode returns the link-local address that a stands for. [Is] must be true for a.
+func Decode(a ma.Multiaddr) ma.Multiaddr {
+	ip := [16]byte(a[1].RawValue())
+	copy(ip[:], prefix[:])
+	whole := ma.StringCast("/ip6/" + netip.AddrFrom16(ip).String())
+	return ma.Multiaddr{a[0], whole[0], a[2]}
+}
+
 // Transport dials the addresses that Addr returns. It implements transport.Transport.
 type Transport struct {
 	TCP transport.Transport // the underlying transport, which also does the listening
@@ -50,13 +57,7 @@ type Transport struct {
 
 // Dial connects with the link-local address that a stands for.
 func (t Transport) Dial(ctx context.Context, a ma.Multiaddr, id peer.ID) (transport.CapableConn, error) {
-	ip := [16]byte(a[1].RawValue())
-	copy(ip[:], prefix[:])
-	whole, err := ma.NewComponent("ip6", netip.AddrFrom16(ip).String())
-	if err != nil {
-		return nil, fmt.Errorf("linklocal: dial %s: %w", a, err)
-	}
-	return t.TCP.Dial(ctx, ma.Multiaddr{a[0], *whole, a[2]}, id)
+	return t.TCP.Dial(ctx, Decode(a), id)
 }
 
 // CanDial reports whether a is an encoded link-local address.

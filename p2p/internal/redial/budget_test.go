@@ -82,10 +82,30 @@ func TestLongAbsentPeersLeaveBudgetForANewlyLostPeer(t *testing.T) {
 	}
 }
 
-func TestLocalDialsNeedNoBudget(t *testing.T) {
-	b := Budget{spent: bucketSize, spentAt: start}
-	s := b.Begin(start)
+func TestFreeDialsNeedNoBudget(t *testing.T) {
+	s := new(Budget).Begin(start)
+	s.Dial(start, 2*bucketSize)
 	if s.Dial(start, dialCost) || !s.Dial(start, 0) {
 		t.Error("an empty budget must refuse exactly the dials that have a cost")
+	}
+}
+
+func TestLocalDialsLeaveTheBudgetOfRemotePeersAlone(t *testing.T) {
+	var b Budget
+	b.Begin(start).DialLocally(start, 2*bucketSize)
+	if b.Begin(start).DialLocally(start, dialCost) {
+		t.Error("local dials are unlimited")
+	}
+	if !b.Begin(start).Dial(start, dialCost) {
+		t.Error("a remote dial is refused")
+	}
+}
+
+func TestFullDialsPauseFromTheFourthMinuteToTheTenth(t *testing.T) {
+	s := new(Budget).Begin(start)
+	for absent := time.Duration(0); absent < 10*time.Minute; absent += 5 * time.Second {
+		if s.Dial(start.Add(absent), 1) && absent > 3*time.Minute {
+			t.Errorf("a full dial after %v", absent)
+		}
 	}
 }
