@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
@@ -57,5 +58,34 @@ func TestALargeRoomNeedsFewConnections(t *testing.T) {
 				t.Errorf("%s is shown as %s", m.Name, m.State)
 			}
 		}
+	})
+}
+
+func TestAnyTwoMembersOfALargeRoomMeetWithoutTheHubs(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	inVirtualTime(t, func(t *testing.T) {
+		creator := start(t, loopback(t, "n1"))
+		creator.create(lobby)
+		creator.switchTo(chat.Leader)
+		link := creator.invite(chat.InviteOptions{})
+		nodes := []*rig{creator}
+		for i := range roomview.SmallRoom + 1 {
+			r := start(t, loopback(t, fmt.Sprint("n", i+2)))
+			r.join(link)
+			nodes = append(nodes, r)
+		}
+		time.Sleep(time.Minute) // the seats settle, and connections between distant members close
+		hubs := creator.inner().View().Hubs()
+		a := nodes[slices.IndexFunc(nodes, func(r *rig) bool { return !hubs[r.device()] })]
+		isDistant := func(r *rig) bool { return r != a && !slices.Contains(a.inner().View().Near, r.device()) }
+		b := nodes[slices.IndexFunc(nodes, isDistant)]
+		for _, r := range nodes {
+			r.stop()
+		}
+
+		a, b = a.again(), b.again()
+		b.untilShown(a.say("is anybody here?").ID)
+		a.untilShown(b.say("only me").ID)
 	})
 }

@@ -43,6 +43,7 @@ func (n *Node) membersChanged() {
 	sharers := map[ordering.DeviceKey]bool{}
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
 	ties, sought := map[ordering.DeviceKey]p2p.LinkPriority{}, 0
+	var largeRooms []p2p.LargeRoom
 	for _, r := range slices.Backward(n.rooms.All()) {
 		v := r.View()
 		if v.Meta.Reason == roomview.ReasonUntold { // see farewell.go
@@ -77,6 +78,8 @@ func (n *Node) membersChanged() {
 		if v.Kept {
 			near, quick = v.Unmet(maxMailboxDials-sought), v.OtherVoters()
 			sought += len(near)
+		} else if v.Meta.State == string(chat.Joined) && len(near) < len(present)-1 {
+			largeRooms = append(largeRooms, p2p.LargeRoom{Hubs: slices.Collect(maps.Keys(v.Hubs())), Members: present})
 		}
 		for tie, devices := range [...][]ordering.DeviceKey{p2p.Distant: present, p2p.Calm: near, p2p.Quick: quick} {
 			for _, d := range devices {
@@ -92,6 +95,7 @@ func (n *Node) membersChanged() {
 		n.host.Net.Remember(b.Device, host.FullAddrs(b))
 	}
 	n.host.Net.Members(ties)
+	n.host.Net.LargeRooms(largeRooms)
 	n.host.Net.Topics(topics)
 	n.directs.Wake()
 

@@ -64,7 +64,7 @@ func (k *connManager) Members(ties map[ordering.DeviceKey]LinkPriority) {
 	k.peers.mu.Lock()
 	for d, l := range k.peers.links {
 		if _, is := ties[d]; l.member && !is {
-			l.member, l.near = false, false
+			l.member, l.near, l.fallback = false, false, false
 			l.setQuick(l.bootstrap)
 			k.host.ConnManager().Unprotect(l.id, memberTag)
 			l.retry.Wake()

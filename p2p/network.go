@@ -179,6 +179,7 @@ func (n *Network) Run(ctx context.Context) error {
 		}
 	}
 	n.spawn(n.closeUnused)
+	n.spawn(n.watchHubs)
 	n.spawn(n.searchInternet)
 	for again := recordsAgain; ctx.Err() == nil; {
 		select {

@@ -23,6 +23,7 @@ type link struct {
 	idText    string // id.String(), which is slow
 	member    bool
 	near      bool        // a member that this node keeps connected to
+	fallback  bool        // a Distant member that is dialled because no hub of its room is reachable
 	quick     atomic.Bool // use fast failure detection
 	bootstrap bool
 	nearby    bool        // a non-member on the local network that this node dialled
@@ -45,7 +46,7 @@ type link struct {
 	told    *session // the session reported by PeerUp; nil after PeerDown
 }
 
-func (l *link) wanted() bool { return l.near || l.bootstrap }
+func (l *link) wanted() bool { return l.near || l.fallback || l.bootstrap }
 
 // calm reports whether infrequent heartbeats are enough for this peer.
 func (l *link) calm() bool { return !l.quick.Load() }
@@ -65,21 +66,24 @@ type peers struct {
 	// changes.
 	reachable atomic.Pointer[[]ordering.DeviceKey]
 	redials   redial.Budget // limits the traffic of redialling absent peers
+	checkHubs wake.Signal   // wakes [connManager.watchHubs]
 
-	mu       sync.Mutex
-	links    map[ordering.DeviceKey]*link
-	shares   map[ordering.DeviceKey][]ordering.RoomID // rooms shared with each device, connected or not
-	welcomed map[ordering.DeviceKey]bool              // admitted by the Handler, not in Members yet
-	found    map[ordering.DeviceKey]time.Time         // when each node was last seen on mDNS
+	mu         sync.Mutex
+	links      map[ordering.DeviceKey]*link
+	shares     map[ordering.DeviceKey][]ordering.RoomID // rooms shared with each device, connected or not
+	welcomed   map[ordering.DeviceKey]bool              // admitted by the Handler, not in Members yet
+	found      map[ordering.DeviceKey]time.Time         // when each node was last seen on mDNS
+	largeRooms []LargeRoom
 }
 
 func newPeers(b *base) *peers {
 	p := &peers{
-		base:     b,
-		links:    map[ordering.DeviceKey]*link{},
-		shares:   map[ordering.DeviceKey][]ordering.RoomID{},
-		welcomed: map[ordering.DeviceKey]bool{},
-		found:    map[ordering.DeviceKey]time.Time{},
+		base:      b,
+		checkHubs: wake.New(),
+		links:     map[ordering.DeviceKey]*link{},
+		shares:    map[ordering.DeviceKey][]ordering.RoomID{},
+		welcomed:  map[ordering.DeviceKey]bool{},
+		found:     map[ordering.DeviceKey]time.Time{},
 	}
 	p.updateReachable()
 	return p
@@ -251,6 +255,9 @@ func (p *peers) updateReachable() {
 	}
 	slices.SortFunc(hears, ordering.DeviceKey.Compare)
 	p.reachable.Store(&hears)
+	if len(p.largeRooms) > 0 {
+		p.checkHubs.Wake()
+	}
 	for _, l := range p.links {
 		if l.cur != nil {
 			l.cur.out.Ready.Wake()
