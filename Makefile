@@ -265,9 +265,9 @@ compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a netwo
 	bin/compare-jami
 
 rest: N = 200
-rest: bin/tertulia-headless ## what three idle members cost with one room and with N (200); BESIDE=program for another build in the same run; as root, 9 minutes
+rest: bin/tertulia-headless ## what three idle members cost with one room and with N (200), and what absent members cost; BESIDE=program for another build in the same run; as root, 20 minutes
 	@.ci/packages test
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 30m ./e2e -run '^TestMeasureRest$$' -idle-rooms $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasure(Rest|Absence)$$' -idle-rooms $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
 
 classroom: N = 60
 classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; BESIDE=program for another build; as root, 25 minutes

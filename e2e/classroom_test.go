@@ -30,12 +30,14 @@ type classroom struct {
 	t       *testing.T
 	members []*member
 	clients []*client.Client // of the members that have entered
+	centre  string           // the namespace of the switch
+	ports   []string         // the switch's port for each member
 }
 
 func newClassroom(t *testing.T, size int) *classroom {
 	t.Helper()
 	s, c := newStreet(t), &classroom{t: t}
-	centre := s.newCentre()
+	c.centre = s.newCentre()
 	// All namespaces share one table of 1,024 learnt neighbours, so these are set by hand.
 	var neighbours strings.Builder
 	for i := 1; i <= size; i++ {
@@ -44,7 +46,7 @@ func newClassroom(t *testing.T, size int) *classroom {
 	}
 	for i := 1; i <= size; i++ {
 		name := s.namespace()
-		s.join(centre, name, "air", fmt.Sprintf("10.78.0.%d/24", i))
+		c.ports = append(c.ports, s.join(c.centre, name, "air", fmt.Sprintf("10.78.0.%d/24", i)))
 		setUp := exec.Command("ip", "-n", name, "-batch", "-")
 		setUp.Stdin = strings.NewReader(fmt.Sprintf("link set air down addrgenmode none address 02:00:00:00:00:%02[1]x\nlink set air up\n"+
 			"address add fe80::%[1]d/64 dev air nodad\nroute add default dev air\n%s", i, &neighbours))

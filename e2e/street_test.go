@@ -143,13 +143,15 @@ func (s *street) newCentre() string {
 	return name
 }
 
-// join connects a namespace with the switch of a centre, and gives its end of the cable an address.
-func (s *street) join(centre, name, plug, address string) {
+// join connects a namespace with the switch of a centre, and gives its end of the cable an address. It returns the
+// switch's port.
+func (s *street) join(centre, name, plug, address string) (port string) {
 	s.t.Helper()
-	port := fmt.Sprintf("port%d", s.houses)
+	port = fmt.Sprintf("port%d", s.houses)
 	s.cable(name, plug, centre, port)
 	s.ip("-n", centre, "link", "set", port, "master", "switch")
 	s.ip("-n", name, "address", "add", address, "dev", plug)
+	return port
 }
 
 // member is a new node in the house.
