@@ -8,9 +8,9 @@ import (
 // MaxAttestedSnapshot is the largest Attestation.Snapshot, in bytes. It leaves room in a signal for the other fields.
 const MaxAttestedSnapshot = MaxRaft - maxSeat
 
-// Attestation is a signed statement of what is final at one replica. The replica leaves it at the room's mailboxes,
-// which forward it to members that cannot reach the replica (M14). The signature lets such a member rely on the
-// contents without trusting the mailbox.
+// Attestation is a signed statement of what is final at one replica. Members (P15) and mailboxes (M14) store it,
+// and forward it to members that cannot reach the replica. The signature lets such a member rely on the contents without
+// trusting the sender.
 type Attestation struct {
 	From       Origin
 	FinalIndex uint64 // the length of the signer's final list

@@ -97,6 +97,11 @@ type ReplicaStatus struct {
 	Pledge *SignedHardState // the sender's signed hard state
 
 	Bundles bool // the sender reads Ack.Others, and fills it in when it leads a large room (L12)
+
+	// Carries is set if the sender takes attestations from members (P15). Attested is then the highest final index that
+	// it can prove to others.
+	Carries  bool
+	Attested uint64
 }
 
 // Seen is a replica's last known progress, as persisted by one of its peers.
@@ -246,6 +251,9 @@ func EncodeSignal(s Signal) []byte {
 		e.signedHardState(s.Seen.Pledge)
 		e.signedHardState(s.Pledge)
 		e.Flag(s.Bundles)
+		if s.Carries {
+			e.U64(s.Attested)
+		}
 	case *Ack:
 		e.Raw(s.Instance[:])
 		e.U64(s.Epoch)
@@ -424,6 +432,10 @@ func (d *Decoder) replicaStatus() *ReplicaStatus {
 	m.Seen.Pledge = d.signedHardState()
 	m.Pledge = d.signedHardState()
 	m.Bundles = len(d.B) > 0 && d.Flag()
+	m.Carries = len(d.B) >= 8
+	if m.Carries {
+		m.Attested = d.U64()
+	}
 	return m
 }
 

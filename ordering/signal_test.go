@@ -92,6 +92,19 @@ func TestForwardedAcksAreEncodedAfterOlderFields(t *testing.T) {
 	}
 }
 
+func TestAttestedIndexIsEncodedAfterOlderFields(t *testing.T) {
+	status := *signals()["standing"].(*ReplicaStatus)
+	older := EncodeSignal(&status)
+	status.Carries, status.Attested = true, 41
+	b := EncodeSignal(&status)
+	if !bytes.HasPrefix(b, older) {
+		t.Error("the earlier fields have changed")
+	}
+	if got, err := DecodeSignal(b); err != nil || !reflect.DeepEqual(got, &status) {
+		t.Errorf("read %+v, %v; wrote %+v", got, err, status)
+	}
+}
+
 func TestDecodeSignalChecksLimits(t *testing.T) {
 	full := EncodeSignal(&Raft{Data: make([]byte, MaxRaft)})
 	if _, err := DecodeSignal(full); err != nil {

@@ -3,8 +3,6 @@ package control
 import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
-
-	"tertulia/ordering"
 )
 
 const (
@@ -57,36 +55,6 @@ func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 	m.Entries = entries
 	m.Commit = new(peerCommit + uint64(len(entries)))
 	return encodeMessage(l.cfg.Self, m, true), m.GetCommit()
-}
-
-// Attest returns a snapshot of the committed state for an attestation (M14). It returns nil if this replica has no
-// seat, or cannot make a snapshot now.
-func (l *Log) Attest() []byte {
-	s, ok := l.snapshot()
-	if !ok || !l.conf.Seats(l.cfg.Self) || l.Outdated() {
-		return nil
-	}
-	return encodeSnapshot(s)
-}
-
-// HoldAttested keeps a snapshot from an attestation until the caller can install it, like one that a seat holder feeds.
-// The caller has verified the signer. A mailbox may replay an attestation of any age, so a snapshot that is not ahead
-// of this log is ignored and raises no alarm. That includes those from before a recovery, whose terms are lower.
-func (l *Log) HoldAttested(signer ordering.DeviceKey, data []byte) {
-	s, err := decodeSnapshot(data)
-	if err != nil || l.ended || !l.MayHaveSeat(signer) {
-		return
-	}
-	st := l.node.BasicStatus()
-	lastTerm, _ := l.tail.termOf(l.store, l.tail.last())
-	isAhead := s.Index > st.GetCommit() && s.Term >= lastTerm
-	if !isAhead || s.Term > st.GetTerm()+maxTermStep {
-		return
-	}
-	if l.Held() != nil && l.held.Index >= s.Index {
-		return
-	}
-	l.held, l.heldFrom = &s, fromMailbox
 }
 
 // Ack returns a message that acknowledges the committed records to the leader, or false if no leader is

@@ -97,7 +97,7 @@ type Log struct {
 type source uint8
 
 const (
-	fromMailbox source = iota
+	fromAttestation source = iota
 	fromFeed
 	fromLeader
 )

@@ -18,10 +18,8 @@ import (
 )
 
 const (
-	adoptAfter        = 200 * time.Millisecond // delay before linking to entries from outside the view (L8)
-	adoptStep         = 50 * time.Millisecond  // extra delay per preceding member of the view
-	lateAfter         = 5 * time.Second        // how long a member may block an entry before eviction (L10)
-	majorityLateAfter = 15 * time.Second       // replaces lateAfter if more than half of the view is blocking
+	lateAfter         = 5 * time.Second  // how long a member may block an entry before eviction (L10)
+	majorityLateAfter = 15 * time.Second // replaces lateAfter if more than half of the view is blocking
 )
 
 // Chains looks up the hashes of locally stored entries. On a forked chain, HashOf uses the branch that was
@@ -50,6 +48,7 @@ type Queue struct {
 	held        map[ordering.Hash]*entry
 	viewEntries []*entry // entries by view members, sorted by key (L5)
 	others      []*entry // all other entries, in order of acceptance
+	orphans     int      // number of entries whose orphan flag is set
 
 	have    ordering.Vector // persisted end of each chain
 	clock   uint64          // the highest ts on disk
@@ -71,9 +70,9 @@ type Queue struct {
 type entry struct {
 	*ordering.Entry
 	addedAt     time.Time
-	linked      bool // another entry depends on it
 	removed     bool
 	otherBranch bool // on a fork of the branch that was stored first
+	orphan      bool // needs adoption; see markOrphan
 }
 
 // pending is an accepted entry that is not on disk yet.
@@ -125,14 +124,7 @@ func (q *Queue) isBackdated(e *ordering.Entry) bool {
 func (q *Queue) Restore(e *ordering.Entry, otherBranch bool, now time.Time) {
 	x := &entry{Entry: e.Bare(), addedAt: now, otherBranch: otherBranch}
 	q.held[e.Hash()] = x
-	for _, d := range e.Deps {
-		if on := q.held[d.Hash]; on != nil {
-			on.linked = true
-		}
-	}
-	if on := q.held[e.Prev]; on != nil {
-		on.linked = true
-	}
+	q.markOrphan(x)
 	if !q.isViewEntry(x) {
 		q.others = append(q.others, x)
 		return
@@ -188,6 +180,7 @@ func (q *Queue) Open(epoch uint64, view []ordering.Origin, seal *Seal, now time.
 	slices.SortFunc(all, compareEntries)
 	q.viewEntries, q.others = nil, nil
 	for _, x := range all {
+		q.markOrphan(x)
 		if q.isViewEntry(x) {
 			q.viewEntries = append(q.viewEntries, x)
 		} else {
@@ -218,6 +211,7 @@ func (q *Queue) Passed(o ordering.Origin, seq uint64) {
 
 func (q *Queue) remove(h ordering.Hash, x *entry) {
 	x.removed = true
+	q.setOrphan(x, false)
 	delete(q.held, h)
 }
 
@@ -230,6 +224,16 @@ func (q *Queue) compact() {
 // Len returns the number of entries in the queue.
 func (q *Queue) Len() int { return len(q.held) }
 
+// Outstanding is like Len, but returns 0 if the queue has only empty entries from outside a Lamport view. Those need no
+// place of their own, and stay queued until another entry links to them (L8).
+func (q *Queue) Outstanding() int {
+	isLamport := q.view != nil
+	if isLamport && len(q.viewEntries) == 0 && q.orphans == 0 {
+		return 0
+	}
+	return len(q.held)
+}
+
 // Since returns when the first queued entry by a view member was accepted, or zero if there is none.
 func (q *Queue) Since() time.Time {
 	if len(q.viewEntries) == 0 {
@@ -237,25 +241,3 @@ func (q *Queue) Since() time.Time {
 	}
 	return q.viewEntries[0].addedAt
 }
-
-// AdoptDue returns when this member should adopt entries from outside the view, or zero if there is no need.
-// To adopt is to write an empty entry that links to them, so that they become final with it (L8).
-func (q *Queue) AdoptDue() time.Time {
-	rank := slices.Index(q.view, q.cfg.Self)
-	if rank < 0 || q.cfg.mutantNoAdoption() {
-		return time.Time{}
-	}
-	for _, x := range q.others {
-		if !x.linked {
-			since := later(later(x.addedAt, q.openedAt), q.adoptedAt)
-			return since.Add(adoptAfter + time.Duration(rank)*adoptStep)
-		}
-	}
-	return time.Time{}
-}
-
-// Adopted records that this member wrote the entry that AdoptDue called for.
-func (q *Queue) Adopted(now time.Time) { q.adoptedAt = now }
-
-// AdoptedAt returns the time of the last Adopted call or the start of the epoch, whichever is later.
-func (q *Queue) AdoptedAt() time.Time { return later(q.adoptedAt, q.openedAt) }

@@ -7,17 +7,24 @@ import (
 	"tertulia/ordering"
 )
 
-// attestations carries finality through mailboxes that have no seat (M14). Such a mailbox is not trusted with the
-// order, so it only stores and forwards what seat holders and members of the view have signed. To its receiver, an
-// attestation is a snapshot and an Ack that arrive late, and safety does not depend on when messages arrive.
+// attestations carries finality through replicas that have no seat: mailboxes (M14) in this file, and members (P15) in
+// carry.go. Such a replica is not trusted with the order, so it only stores and forwards what others have signed. To its
+// receiver, an attestation is a snapshot and an Ack that arrive late, and safety does not depend on when messages arrive.
 type attestations struct {
 	*ledger
 	kept    []*ordering.Attestation     // on a mailbox: the newest attestation from each signer
 	unsaved map[ordering.DeviceKey]bool // signers whose attestation is not yet on disk
 	due     time.Time                   // when this replica has to attest again; zero means never
+
+	// On a member:
+	proven  *proof    // the furthest attestation that the final list has reached, or nil
+	awaited *proof    // the last attestation that was ahead of the final list, or nil
+	changed bool      // proven or awaited is not yet on disk
+	index   uint64    // the final index at the last Ready
+	grownAt time.Time // when that index last changed
 }
 
-// attested is the last attestation that this replica sent to a mailbox.
+// attested is the last attestation that this replica sent to a peer.
 type attested struct {
 	at         time.Time
 	finalIndex uint64
@@ -36,10 +43,16 @@ func loadAttestations(l *ledger, saved []byte) *attestations {
 	as := &attestations{ledger: l, unsaved: make(map[ordering.DeviceKey]bool)}
 	for d := (ordering.Decoder{B: saved}); len(d.B) > 0 && d.Err == nil; {
 		s, _ := ordering.DecodeSignal(d.Bytes(ordering.MaxSignal))
-		if a, ok := s.(*ordering.Attestation); ok {
+		a, ok := s.(*ordering.Attestation)
+		switch {
+		case !ok:
+		case l.graph.IsMailbox(l.cfg.Self.Device):
 			as.kept = append(as.kept, a)
+		default:
+			as.carry(a)
 		}
 	}
+	as.changed = false
 	return as
 }
 
@@ -50,6 +63,7 @@ func (as *attestations) makeReady() {
 		return
 	}
 	as.attest()
+	as.passOn()
 	as.save()
 	as.forward()
 }
@@ -100,23 +114,35 @@ func (as *attestations) sign() *ordering.Attestation {
 }
 
 // handle takes an attestation that a connected device sent. A mailbox keeps those that come from their signers, and
-// a member applies those that a mailbox forwards.
+// a member applies all.
 func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestation) error {
 	signer := a.From.Device
 	switch {
-	case signer == as.cfg.Self.Device || !as.peers.mayOrder(signer):
+	case signer == as.cfg.Self.Device || as.peers.former(signer) && !as.peers.hasSeat(signer):
 	case !a.Verify(as.cfg.Room):
 		return ordering.Refuse(ordering.BadSignature, ordering.EntryID{})
-	case sender == signer && as.graph.IsMailbox(as.cfg.Self.Device):
+	case !as.graph.IsMailbox(as.cfg.Self.Device):
+		as.apply(a, as.graph.IsMailbox(sender) && sender != signer)
+	case sender == signer && as.peers.mayOrder(signer):
 		as.keep(a)
-	case as.graph.IsMailbox(sender):
-		as.log.Learn(a.From, a.Seat)
-		as.log.HoldAttested(signer, a.Snapshot)
-		if a.Ack != nil {
-			as.holdback.Hear(a.From, *a.Ack)
-		}
 	}
 	return nil
+}
+
+// apply takes a verified attestation on a member. A mailbox that forwards one has no records to send, so the member
+// does not wait for them.
+func (as *attestations) apply(a *ordering.Attestation, fromMailbox bool) {
+	if a.Ack != nil {
+		as.holdback.Hear(a.From, *a.Ack)
+	}
+	as.log.Learn(a.From, a.Seat)
+	if !as.log.MayHaveSeat(a.From.Device) {
+		return
+	}
+	as.carry(a)
+	if fromMailbox {
+		as.log.HoldAttested(a.From.Device, a.Snapshot)
+	}
 }
 
 // keep replaces the attestation of a signer. It also drops those of devices that have left the room.
@@ -132,10 +158,10 @@ func (as *attestations) keep(a *ordering.Attestation) {
 	as.unsaved[a.From.Device] = true
 }
 
-// save persists the attestations when one of them could not be obtained again, because its signer has
-// disconnected or this Core is about to end. Saving each on arrival would cost a database write every second.
+// save persists the attestations. A member does so at once. A mailbox gets one every second, so it waits until one of
+// them could not be obtained again, because its signer has disconnected or this Core is about to end.
 func (as *attestations) save() {
-	due := len(as.unsaved) > 0 && (as.peers.own.Draining || as.ready.Install != nil)
+	due := as.changed || len(as.unsaved) > 0 && (as.peers.own.Draining || as.ready.Install != nil)
 	for signer := range as.unsaved {
 		due = due || as.peers.connected[signer] == nil
 	}
@@ -146,6 +172,12 @@ func (as *attestations) save() {
 	for _, a := range as.kept {
 		e.Bytes(ordering.EncodeSignal(a))
 	}
+	for _, p := range []*proof{as.proven, as.awaited} {
+		if p != nil {
+			e.Bytes(ordering.EncodeSignal(p.Attestation))
+		}
+	}
+	as.changed = false
 	as.ready.Attestations = e.B
 	clear(as.unsaved)
 }

@@ -19,7 +19,7 @@
 //     detect that its disk was rolled back (status.go, hardstate.go).
 //   - [finality] puts entries in their final order (finality.go), with a leader (election.go, leader.go,
 //     planning.go) or without one (lamport.go, viewchange.go). It also updates replicas that lack the control
-//     log, directly (catchup.go) or through mailboxes (attestations.go).
+//     log, directly (catchup.go), through mailboxes (attestations.go) or through other members (carry.go).
 //
 // Say or Receive adds a message to the graph, where it has a tentative position at once, and exchange pushes
 // it to peers. In an epoch with a leader, the message becomes final when the leader's proposal commits in the
@@ -144,6 +144,9 @@ func earliest(moments ...time.Time) (first time.Time) {
 	}
 	return first
 }
+
+// latest returns the latest of the given times.
+func latest(moments ...time.Time) time.Time { return slices.MaxFunc(moments, time.Time.Compare) }
 
 // Saved is a room's persisted state, apart from the entries.
 type Saved struct {

@@ -237,7 +237,7 @@ func TestRefusedAdoptionOfOutsideEntriesIsRescheduled(t *testing.T) {
 	for n, above := 0, 0; above < ordering.MaxDeps; n++ { // entries above all others that know only the genesis
 		o := founder.self
 		o.Instance = ordering.Instance{1, byte(n)}
-		e := ordering.Seal(ordering.Entry{Room: x.core.cfg.Room, Origin: o, Seq: 1, TS: ts + 1, Deps: []ordering.Ref{link}, Kind: ordering.KindNull})
+		e := ordering.Seal(ordering.Entry{Room: x.core.cfg.Room, Origin: o, Seq: 1, TS: ts + 1, Deps: []ordering.Ref{link}, Kind: ordering.LineJoined})
 		if err := x.core.Receive(w.now, founder.self.Device, ordering.SignRun(founder.key, e)); err != nil {
 			t.Fatal(err)
 		}

@@ -204,9 +204,11 @@ func (f *finality) makeReady() {
 		f.elect()
 	}
 	f.lead()
+	f.attestations.offerAwaited()
 	f.stepLog()
 	f.applyCommitted()
 	f.finalizeStable()
+	f.finalizeAttested()
 	f.adopt()
 	f.acknowledge()
 	f.refresh()
@@ -553,7 +555,7 @@ func (f *finality) deadline() time.Time {
 		f.queueDeadline(),
 		f.recoverDeadline(),
 		f.inheritDeadline(),
-		f.attestations.due,
+		f.attestations.deadline(),
 		f.feedAt,
 		f.spreadDue(),
 	)

@@ -183,7 +183,7 @@ func (l *leader) quiesceIfIdle() {
 
 // hasWork reports whether an entry is not final or a record is not committed.
 func (l *leader) hasWork() bool {
-	return l.holdback.Len() > 0 || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
+	return l.holdback.Outstanding() > 0 || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
 }
 
 // deadline returns when the leader's next timer expires, or zero.

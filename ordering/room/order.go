@@ -24,7 +24,7 @@ type Order struct {
 	FinalIndex   uint64
 	OrderHash    ordering.Hash
 	Applied      uint64
-	Tentative    int               // number of entries that are not final
+	Tentative    int               // number of entries that are not final; 0 if none of them needs a place (L8)
 	WaitingFor   []ordering.Origin // replicas that are blocking finality
 	Replicas     []Replica
 	Diverged     uint64 // index at which the local list diverged and froze, or 0
@@ -88,7 +88,7 @@ func (c *Core) Order() Order {
 	v.FinalIndex = list.Index()
 	v.OrderHash = list.OrderHash()
 	v.Applied = list.Applied()
-	v.Tentative = c.finality.holdback.Len()
+	v.Tentative = c.finality.holdback.Outstanding()
 	v.Diverged, _ = list.Diverged()
 	v.Differs = c.finality.differs
 	v.Lost = c.finality.lostVoters()
@@ -140,7 +140,7 @@ func (l *ledger) missingMembers() []ordering.Origin {
 		return slices.DeleteFunc(late, func(v ordering.Origin) bool { return v == l.cfg.Self })
 	}
 	view := l.list.Epoch().View
-	if l.holdback.Len() == 0 || l.holdback.Member() || slices.ContainsFunc(view, l.peers.reachable) {
+	if l.holdback.Outstanding() == 0 || l.holdback.Member() || slices.ContainsFunc(view, l.peers.reachable) {
 		return nil
 	}
 	return slices.Clone(view)

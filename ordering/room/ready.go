@@ -20,7 +20,7 @@ type Ready struct {
 	Seal    []byte           // encoded lamport.Seal; nil if unchanged
 	Seen    []ordering.Seen  // updated records of other replicas' progress
 	Install *control.Install // a snapshot; the caller must then rebuild the Core from disk
-	// Attestations replaces the attestations that a mailbox stores. It is nil if they are unchanged.
+	// Attestations replaces the attestations that this replica stores. It is nil if they are unchanged.
 	Attestations []byte
 	// Follows is set if the commit needs no sync, because it can be rederived from data that is already
 	// durable here and at peers. It must survive a process crash but may be lost in a power cut.

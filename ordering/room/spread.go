@@ -81,7 +81,7 @@ func (f *finality) spreadDue() time.Time {
 // spread sends the observers what was held back, once every entry is final or the wait is over.
 func (f *finality) spread() {
 	held := f.exchange.unspread
-	mayWait := f.holdback.Len() > 0 && f.now.Before(held.deadline())
+	mayWait := f.holdback.Outstanding() > 0 && f.now.Before(held.deadline())
 	isEmpty := len(held.runs) == 0 && !held.acks
 	if isEmpty || mayWait || f.leader.isSettling() {
 		return

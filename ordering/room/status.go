@@ -9,10 +9,11 @@ import (
 
 // Intervals and timeouts of the status exchange.
 const (
-	StandingInterval = time.Second     // minimum interval between unrequested statuses to a peer
-	distantInterval  = 5 * time.Second // status interval for voters reachable only by relay
-	searchTime       = time.Minute     // how long after a change we relay statuses to voters that no peer reaches
-	proofWait        = 5 * time.Second // timeout for a peer to produce an entry that it claims we wrote
+	StandingInterval = time.Second      // minimum interval between unrequested statuses to a peer
+	distantInterval  = 5 * time.Second  // status interval for voters reachable only by relay
+	searchTime       = time.Minute      // how long after a change we relay statuses to voters that no peer reaches
+	proofWait        = 5 * time.Second  // timeout for a peer to produce an entry that it claims we wrote
+	reminderPatience = 10 * time.Second // how long an observer asks for records at the full rate
 )
 
 // statusExchange exchanges status messages with peers. Each reports the sender's progress in the control log and
@@ -58,6 +59,7 @@ func (st *statusExchange) own() ordering.ReplicaStatus {
 		LastTerm:  st.status.LastTerm,
 		LastIndex: st.status.LastIndex,
 		Bundles:   true,
+		Carries:   true,
 	}
 	if st.finality != nil {
 		list := st.finality.list
@@ -67,6 +69,7 @@ func (st *statusExchange) own() ordering.ReplicaStatus {
 		s.CheckHash, _ = list.HashAt(s.CheckIndex)
 		s.Diverged = st.finality.frozen() || st.finality.log.Blocked()
 		s.Seat = st.finality.log.Proof()
+		s.Attested = st.finality.attestations.provableIndex()
 	}
 	return s
 }
@@ -134,12 +137,16 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 	if !direct && st.peers.reachable(st.peers.live[d]) && !st.cfg.mutantStaleStanding() {
 		return nil // a relayed status may be older than the last direct one (B12)
 	}
+	previous := st.peers.statusOf(s.Origin)
 	first, ok := st.peers.learn(s, direct)
 	if !ok {
 		return ordering.Refuse(ordering.TooMany, ordering.EntryID{})
 	}
 	st.changedAt = st.now
 	p := st.peers.connected[d]
+	if p != nil && (first || previous.Commit != s.Commit) {
+		p.commitAt = st.now
+	}
 	met := p != nil && p.handshakeDone
 	caughtUp := p != nil && p.catchUpClock > 0 && s.Clock >= p.catchUpClock
 	if caughtUp {
@@ -288,6 +295,7 @@ func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 		return time.Time{}
 	}
 	now.Seen = st.seen(last.Seen.Origin, st.peers.knownOf(last.Seen.Origin))
+	now.Attested = last.Attested // not worth a status, since the sender of an attestation remembers it
 	isWithDigest := p.digest.Equal(st.now)
 	stillFollows := namesOtherLeader(&last) && now.Leader != st.cfg.Self
 	if p.calm && stillFollows && !isWithDigest {
@@ -306,6 +314,7 @@ func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 }
 
 // reminderDue returns when an observer repeats its status because it lacks records that p has committed, or zero.
+// The interval grows while neither side commits, because p may be unable to send the records.
 func (st *statusExchange) reminderDue(p *peer) time.Time {
 	s := st.peers.statusOf(st.peers.live[p.device])
 	isBehind := s != nil && s.Commit > st.status.Commit
@@ -313,7 +322,8 @@ func (st *statusExchange) reminderDue(p *peer) time.Time {
 	if !isObserver || !isBehind || p.calm {
 		return time.Time{}
 	}
-	return p.lastSent.at.Add(feedRetry + p.replyLag())
+	unchangedFor := p.lastSent.at.Sub(latest(st.commitAt, p.commitAt, p.since))
+	return p.lastSent.at.Add(max(feedRetry+p.replyLag(), unchangedFor-reminderPatience))
 }
 
 // relayToVoters relays our status to unconnected voters, so that they send us committed records (P5). It
@@ -388,8 +398,11 @@ func (f *finality) handleStatus(s *ordering.ReplicaStatus, news bool) {
 		f.refresh()
 	}
 	f.feedDue = true
-	if news || f.bully.Suspects() {
+	if news {
 		f.wake()
+	}
+	if f.bully.Suspects() {
+		f.electDue = true
 	}
 }
 

@@ -23,10 +23,11 @@ func (w *World) play() {
 		w.writeUnderFaults,
 		w.healMajority,
 		w.healAll,
-		// The remaining phases do nothing in most worlds.
+		// The next three phases do nothing in most worlds.
 		w.takeTurns,
 		w.loseSettlers,
 		w.loseMajority,
+		w.meetInPairs,
 	}
 	for _, phase := range phases {
 		phase()

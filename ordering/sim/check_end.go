@@ -41,7 +41,7 @@ func (w *World) disagreement(nodes []*node) string {
 }
 
 // expectedFinals returns, for each chain of a remaining member, the seq up to which nodes must make it final.
-// That is the highest seq that any of them stores. All nodes must have a core.
+// That covers all content that any of them stores. All nodes must have a core.
 func (w *World) expectedFinals(nodes []*node) ordering.Vector {
 	want := make(ordering.Vector)
 	for _, n := range nodes {
@@ -53,11 +53,24 @@ func (w *World) expectedFinals(nodes []*node) ordering.Vector {
 				seq = n.disk.emitted[o].Seq // the longer branch may be the discarded one
 			}
 			if author := w.nodeByDevice(o.Device); author != nil && !author.leaving {
-				want[o] = max(want[o], seq)
+				want[o] = max(want[o], n.disk.lastWithContent(o, seq), n.disk.emitted[o].Seq)
 			}
 		}
 	}
 	return want
+}
+
+// lastWithContent returns the seq of o's last entry up to seq that is not empty, or 0. The empty entries after it need
+// no place (L8).
+func (d *disk) lastWithContent(o ordering.Origin, seq uint64) uint64 {
+	for _, run := range slices.Backward(d.runs) {
+		for _, e := range slices.Backward(run.Entries()) {
+			if e.Origin == o && e.Seq <= seq && e.Kind != ordering.KindNull {
+				return e.Seq
+			}
+		}
+	}
+	return 0
 }
 
 // describeNodes describes the state of all nodes, for the text of a failure.

@@ -171,3 +171,17 @@ func changeWithoutAMember(l *Lab, m mutant.Mutant) *Failure {
 	}
 	return s.w.fail
 }
+
+// changeWithOneSeal has a view change to which only the leader answers.
+func changeWithOneSeal(l *Lab, m mutant.Mutant) *Failure {
+	s := newStage(l, m)
+	now := time.Unix(0, 0)
+	voters := []ordering.Origin{l.origin(0, 0), l.origin(1, 0), l.origin(2, 0)}
+	change := lamport.Change{Epoch: 1, Term: stageTerm, View: voters, Mode: ordering.Lamport, Next: voters}
+	c := lamport.NewChange(change, voters[0], voters, m)
+	c.SealedBy(voters[0], make([]ordering.Tip, len(voters)), now)
+	if _, enough := c.Union(now.Add(time.Minute)); enough {
+		s.w.failf(0, "L9", "there is a cut although only one of three voters has sealed")
+	}
+	return s.w.fail
+}

@@ -202,6 +202,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"amnesia":       forgottenSeal,
 	"orphan":        nobodyAdopts,
 	"unasked":       nobodyIsAsked,
+	"one-seal":      changeWithOneSeal,
 	"viewless":      changeWithoutAMember,
 	"slow-history":  scripted("l11_slow_history", "U8"),
 	"history":       scripted("l11_join_with_history", "U8"),

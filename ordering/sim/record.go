@@ -227,16 +227,25 @@ func (r *recorder) commit(n *node, ready *room.Ready) {
 		}
 	}
 	for _, f := range ready.Final {
-		if f.Fate != linear.Shown {
-			continue
+		if f.Fate == linear.Shown {
+			r.noteFinal(n, f.Hash, f.Index, f.Late)
 		}
-		x := r.entries[f.Hash]
-		r.emit(n, timeline.Event{Kind: timeline.Final, Entry: &x, Position: f.Index, Late: f.Late})
-		rn := &r.nodes[n.i]
-		rn.divergence = cmp.Or(rn.divergence, r.divergence(n, x, int(f.Index)))
-		kept := min(len(rn.final), int(f.Index)-1) // a mutant may use a position again
-		rn.final = append(rn.final[:kept], x)
 	}
+	if in := ready.Install; in != nil {
+		for i, listed := range in.Order {
+			r.noteFinal(n, in.Entries[i], in.First+uint64(i), listed.Source.Late)
+		}
+	}
+}
+
+// noteFinal records that an entry has become final at n.
+func (r *recorder) noteFinal(n *node, entry ordering.Hash, index uint64, late bool) {
+	x := r.entries[entry]
+	r.emit(n, timeline.Event{Kind: timeline.Final, Entry: &x, Position: index, Late: late})
+	rn := &r.nodes[n.i]
+	rn.divergence = cmp.Or(rn.divergence, r.divergence(n, x, int(index)))
+	kept := min(len(rn.final), int(index)-1) // a mutant may use a position again
+	rn.final = append(rn.final[:kept], x)
 }
 
 // divergence finds another node whose final list has a different entry than x at the given position.

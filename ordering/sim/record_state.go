@@ -174,7 +174,7 @@ func unsaved(before, now *timeline.State) (list []timeline.Queued) {
 	return list
 }
 
-// finalList returns n's final list. A snapshot or a replaced disk changes the list without Final events.
+// finalList returns n's final list. A replaced disk changes the list without Final events.
 func (r *recorder) finalList(n *node) []timeline.Entry {
 	rn := &r.nodes[n.i]
 	if n.w.fail == nil && uint64(len(rn.final)) != n.disk.finalCount {

@@ -2,12 +2,13 @@
 // to 9 replicas. The replicas run real room.Cores. Disks, clocks, the network and users are modeled in
 // virtual time, on one goroutine, and a seed determines everything.
 //
-// [Lab.Play] runs a world in four phases:
+// [Lab.Play] runs a world in five phases:
 //   - The creator creates the room and the others join.
 //   - Users post messages while random faults are injected (see [Fault]).
 //   - A majority of the voters is repaired, while the others stay faulty and removed members may keep
 //     running. The repaired replicas must make all their entries final (U8).
 //   - All replicas are repaired. They must agree, and the highest-ranking voter must lead (P-7).
+//   - The replicas go offline, and then meet in pairs. Each pair must come to rest (U16) with one final list (U17).
 //
 // A world with mailboxes has two more phases: members come online one at a time, and then the designated
 // voters are lost. [Lab.RunScript] runs scripted scenarios instead of random ones, and [Record] turns such a
@@ -146,6 +147,7 @@ const (
 	streamNode // node i uses streamNode+i
 
 	streamSlowLinks = 5000
+	streamRota      = 6000
 )
 
 // Play runs one simulation to completion.

@@ -33,7 +33,7 @@ const (
 	SettingHeld     = "held/"     // + room id: which of our entries other members have, as an ordering.Vector
 	SettingMailed   = "mailed/"   // + room id: like SettingHeld, for mailboxes
 
-	SettingAttestations = "attestations/" // + room id: the attestations that this mailbox forwards
+	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
 	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated
 	SettingHoldersSince = "holders_since" // when recording of file holders began, in Unix milliseconds
 

@@ -1,0 +1,200 @@
+package room
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/ordering"
+	"tertulia/ordering/control"
+	"tertulia/ordering/linear"
+)
+
+// This file passes finality on from member to member while no leader connects them (P15). A seat holder signs the state
+// of its final list. A member without a seat stores that attestation, and forwards it to members that have less.
+
+const (
+	attestQuiet    = time.Second // how long the final list must be unchanged before members get an attestation
+	attestInterval = time.Minute // in a large room, the minimum interval between attestations to one member
+
+	// snapshotDelay is how long a member waits for records before it uses an attested snapshot. Installing a snapshot
+	// costs more, and a seat holder may be sending the records (P5).
+	snapshotDelay = feedRetry + 500*time.Millisecond
+)
+
+// proof is an attestation by a seat holder, with its snapshot decoded.
+type proof struct {
+	*ordering.Attestation
+	snapshot control.Snapshot
+	state    linear.State
+	offerAt  time.Time // when to offer the snapshot to the control log; zero once that is done
+}
+
+// carry stores a seat holder's attestation, unless it has no snapshot or proves nothing new.
+func (as *attestations) carry(a *ordering.Attestation) {
+	snapshot, err := control.AttestedSnapshot(a.Snapshot)
+	if err != nil {
+		return
+	}
+	state, err := linear.ParseState(snapshot.State)
+	if err != nil || state.Index != a.FinalIndex || a.FinalIndex <= as.provenIndex() {
+		return
+	}
+	offerAt := as.now.Add(snapshotDelay + as.replyLag)
+	if as.awaited != nil {
+		offerAt = earliest(offerAt, as.awaited.offerAt) // a repeated attestation must not prolong the wait
+	}
+	as.awaited = &proof{Attestation: a, snapshot: snapshot, state: state, offerAt: offerAt}
+	as.changed = true
+	as.confirmAwaited()
+}
+
+// confirmAwaited makes the awaited attestation the proven one, once the final list has reached it. It drops an attestation
+// of another order, such as one that a recovery has replaced.
+func (as *attestations) confirmAwaited() {
+	p := as.awaited
+	if p == nil || p.FinalIndex > as.list.Index() {
+		return
+	}
+	as.awaited = nil
+	if hash, kept := as.list.HashAt(p.FinalIndex); kept && hash == p.state.OrderHash {
+		as.proven = p
+	}
+}
+
+// provenIndex returns the final index of the stored attestation, or 0.
+func (as *attestations) provenIndex() uint64 {
+	if as.proven == nil {
+		return 0
+	}
+	return as.proven.FinalIndex
+}
+
+// provableIndex returns the highest final index that this replica can prove to others.
+func (as *attestations) provableIndex() uint64 {
+	if as.status.Conf.Seats(as.cfg.Self) {
+		return as.list.Index()
+	}
+	return as.provenIndex()
+}
+
+// offerAwaited passes the awaited snapshot to the control log when that is due, and a peer can supply its final list.
+func (as *attestations) offerAwaited() {
+	p := as.awaited
+	if p == nil || p.offerAt.IsZero() || as.now.Before(p.offerAt) {
+		return
+	}
+	hasList := func(v ordering.Origin) bool {
+		s := as.peers.statusOf(v)
+		return s != nil && s.FinalIndex >= p.FinalIndex
+	}
+	if slices.ContainsFunc(as.peers.instances(), hasList) {
+		p.offerAt = time.Time{}
+		as.log.Learn(p.From, p.Seat)
+		as.log.HoldAttested(p.From.Device, p.Snapshot)
+	}
+}
+
+// deadline returns when an attestation is next due to be sent or offered, or zero.
+func (as *attestations) deadline() time.Time {
+	if p := as.awaited; p != nil && p.offerAt.After(as.now) {
+		return earliest(as.due, p.offerAt)
+	}
+	return as.due
+}
+
+// finalizeAttested makes the entries final that the awaited attestation covers, if they became final in the open Lamport
+// epoch. No record names such entries, so the control log cannot supply them.
+func (f *finality) finalizeAttested() {
+	as := f.attestations
+	if p := as.awaited; p != nil && f.isInOpenEpoch(p) {
+		f.acceptNamed(p.state.Emitted)
+		isMissing := func(r ordering.Ref) bool { return !f.graph.HoldsRef(r) }
+		if !slices.ContainsFunc(p.state.Emitted, isMissing) {
+			f.emitted(f.list.Finalize(f.holdback.Cut(p.state.Emitted)))
+		}
+	}
+	as.confirmAwaited()
+}
+
+// isInOpenEpoch reports whether p attests more final entries of the open Lamport epoch.
+func (l *ledger) isInOpenEpoch(p *proof) bool {
+	hasMore := p.state.Epoch.N == l.list.Epoch().N && p.FinalIndex > l.list.Index()
+	return hasMore && l.isLamport() && l.log.Includes(p.snapshot)
+}
+
+// passOn sends an attestation to each member that needs one, as soon as the final list has stopped growing or either side
+// is about to stop.
+func (as *attestations) passOn() {
+	if as.index != as.list.Index() {
+		as.index, as.grownAt = as.list.Index(), as.now
+	}
+	if as.frozen() || as.peers.awaitsSuccessor() {
+		return
+	}
+	var best *ordering.Attestation // signed at most once, and only if it is needed
+	for _, p := range as.peers.all() {
+		if !as.needsAttestation(p) {
+			continue
+		}
+		if due := as.attestationDue(p); as.now.Before(due) {
+			as.due = earliest(as.due, due)
+			continue
+		}
+		if best == nil {
+			best = as.best()
+		}
+		if len(best.Snapshot) == 0 {
+			break // the list has yet to apply a change of seats (P13)
+		}
+		p.attested = attested{as.now, best.FinalIndex}
+		as.send(p.device, best)
+	}
+	// A voter that stops may hand over its seat, and then cannot sign any more.
+	if as.peers.own.Draining && as.provableIndex() > as.provenIndex() && !as.graph.IsMailbox(as.cfg.Self.Device) {
+		as.carry(as.sign())
+	}
+}
+
+// best returns the attestation of provableIndex, which must not be 0.
+func (as *attestations) best() *ordering.Attestation {
+	if as.status.Conf.Seats(as.cfg.Self) {
+		return as.sign()
+	}
+	return as.proven.Attestation
+}
+
+// needsAttestation reports whether this replica can prove more than p, and should do so. The leader serves the members
+// without a seat. Every other replica serves those that do not hear a leader.
+func (as *attestations) needsAttestation(p *peer) bool {
+	k := as.peers.known[as.peers.live[p.device]]
+	if k == nil || k.status == nil || !k.status.Carries {
+		return false
+	}
+	has := k.status.Attested
+	// A status that arrives well after the last attestation, and does not confirm it, shows that it was lost.
+	if k.at.Before(p.attested.at.Add(feedRetry + p.replyLag())) {
+		has = max(has, p.attested.finalIndex)
+	}
+	hasEntries := p.handshakeDone && p.catchUpClock == 0
+	if has >= as.provableIndex() || !hasEntries || !as.graph.IsMember(p.device) {
+		return false
+	}
+	leader := as.peers.leader()
+	if leader == as.cfg.Self {
+		return !as.peers.hasSeat(p.device)
+	}
+	return leader.Device != p.device && !p.reaches[leader.Device]
+}
+
+// attestationDue returns the earliest time at which p gets its next attestation.
+func (as *attestations) attestationDue(p *peer) time.Time {
+	if as.peers.own.Draining || p.health.Draining {
+		return as.now
+	}
+	// On a new connection, the peer first reports whether it hears a leader.
+	due := latest(as.grownAt, p.since).Add(attestQuiet)
+	if as.isLarge() {
+		return latest(due, p.attested.at.Add(attestInterval))
+	}
+	return due
+}

@@ -1,0 +1,88 @@
+package sim
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"tertulia/internal/testing/testenv"
+)
+
+// patches are deliberate bugs that replace a piece of the source. The named scene must fail with each.
+var patches = []struct {
+	bug          string
+	file         string // relative to the directory ordering
+	right, wrong string
+	scene        string
+}{
+	{
+		bug:   "L8: empty entries are adopted",
+		file:  "lamport/adopt.go",
+		right: "needsPlace := x.Kind != ordering.KindNull",
+		wrong: "needsPlace := true",
+		scene: "55_different_epochs",
+	},
+	{
+		bug:   "P5: an observer asks for records at the full rate for ever",
+		file:  "room/status.go",
+		right: "unchangedFor-reminderPatience",
+		wrong: "0*unchangedFor",
+		scene: "55_different_epochs",
+	},
+	{
+		bug:   "P15: a member does not store its attestation",
+		file:  "room/carry.go",
+		right: "as.changed = true",
+		wrong: "",
+		scene: "56_finals_through_members",
+	},
+	{
+		bug:   "P15: an attestation has no effect within an epoch",
+		file:  "room/carry.go",
+		right: "return hasMore && l.isLamport()",
+		wrong: "return hasMore && !l.isLamport()",
+		scene: "56_finals_of_an_open_epoch",
+	},
+	{
+		bug:   "P15: an attestation commits no stored record",
+		file:  "control/attest.go",
+		right: "l.commitUpTo(s, st)",
+		wrong: "",
+		scene: "56_lost_commit",
+	},
+}
+
+func TestScenesDetectEachPatch(t *testing.T) {
+	for _, p := range patches {
+		t.Run(p.bug, func(t *testing.T) {
+			file, err := filepath.Abs(filepath.Join("..", p.file))
+			if err != nil {
+				t.Fatal(err)
+			}
+			source, err := os.ReadFile(file)
+			if err != nil || strings.Count(string(source), p.right) != 1 {
+				t.Fatalf("%s does not have %q exactly once: %v", p.file, p.right, err)
+			}
+			if !testenv.Long() {
+				return // the rest compiles the simulator again
+			}
+			dir := t.TempDir()
+			patched, overlay := filepath.Join(dir, "patched.go"), filepath.Join(dir, "overlay.json")
+			replace, _ := json.Marshal(map[string]any{"Replace": map[string]string{file: patched}})
+			contents := map[string]string{patched: strings.Replace(string(source), p.right, p.wrong, 1), overlay: string(replace)}
+			for name, content := range contents {
+				if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+					t.Fatal(err)
+				}
+			}
+			test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-run", "TestTraces/"+p.scene, ".")
+			out, _ := test.CombinedOutput()
+			if !strings.Contains(string(out), errConditionFailed.Error()) {
+				t.Errorf("not detected:\n%s", out)
+			}
+		})
+	}
+}
