@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"crypto/ed25519"
+	"errors"
 
 	"tertulia/chat"
 	"tertulia/node/internal/naming"
@@ -21,13 +22,20 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
 	if req.Declined {
-		if err == nil && r.View().IsAdmin(d) {
-			r.RecordRefusal(ctx, replica.JoinerOf(req, name), d)
+		if r.View().IsAdmin(d) {
 			n.desk.Decline(ctx, req)
+			if err := r.RecordRefusal(ctx, req.Origin.Device, d); err != nil {
+				r.Log.Warn("could not record the refusal of a newcomer", "err", err)
+			}
 		}
 		return wire.JoinReply{Refused: wire.RefusedDeclined}
 	}
 	if req.Look && !r.View().Member[req.Origin.Device] {
+		if req.Withdrawn && d == req.Origin.Device {
+			if err := errors.Join(r.RecordWithdrawal(ctx, d), n.desk.Withdraw(ctx, req)); err != nil {
+				return wire.JoinReply{Refused: wire.RefusedNotMember} // the newcomer tries again
+			}
+		}
 		return wire.JoinReply{Refused: wire.RefusedDeclined}
 	}
 	asked := n.host.Device
@@ -49,7 +57,9 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 			return wire.JoinReply{Refused: wire.RefusedNotMember}
 		}
 	}
-	reply := r.AskToAdmit(ctx, replica.JoinerOf(req, name))
+	joiner := replica.JoinerOf(req, name, asked)
+	joiner.Offer = shown
+	reply := r.AskToAdmit(ctx, joiner)
 	switch {
 	// The forwarding member answers the newcomer itself once it has the Admit entry.
 	case passedOn && reply.Refused == "":
@@ -59,10 +69,10 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	case n.host.Mailbox && !passedOn:
 		return n.desk.Keep(ctx, r, req, reply)
 	case reply.Refused == wire.RefusedNeedsCreator && !passedOn:
-		reply.Refused = r.ForwardJoin(ctx, req)
-		if reply.Refused == wire.RefusedNeedsCreator {
-			reply.Admins, reply.Away = r.View().Approvers()
+		if refused := r.ForwardJoin(ctx, req); refused != wire.RefusedNeedsCreator {
+			return wire.JoinReply{Refused: refused}
 		}
+		reply.Admins, reply.Away = r.View().Approvers()
 	}
 	return reply
 }

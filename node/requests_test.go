@@ -50,6 +50,13 @@ func knocks(t *testing.T, name, link string) (r *rig, room string) {
 	return r, room
 }
 
+// receivesRequest completes and signs req, and returns the reply of r.
+func (r *rig) receivesRequest(link invite.Link, req wire.JoinRequest) wire.JoinReply {
+	req.Room, req.Invite, req.Name = link.Room, link.PublicKey(), "n7"
+	copy(req.Proof[:], ed25519.Sign(link.Key(), replica.JoinProof(req, r.device())))
+	return handler{r.Node}.AdmitJoin(r.t.Context(), req.Origin.Device, req)
+}
+
 func TestAnAdministratorLetsANewcomerIn(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -324,34 +331,21 @@ func TestJoinRequestOfRemovedMemberNamesTheRemover(t *testing.T) {
 	})
 }
 
-func TestPendingJoinRequestsAreLimitedAndExpire(t *testing.T) {
+func TestPendingJoinRequestsAreLimitedAndEndWithARevokedInvite(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
 		a, b := strict(t)
-		key := b.linkTo(chat.InviteOptions{}).PublicKey()
+		link := b.linkTo(chat.InviteOptions{})
 		a.until("it knows the invite", func() bool { return len(must(a.Invites(t.Context(), lobby))(t)) == 2 })
-		asks := func(i byte, at time.Time) string {
-			return inRoom(a, func(r *replica.Room) string {
-				return r.Probe().Requests.Note(replica.Joiner{Device: ordering.DeviceKey{i}, Invite: key, Node: "n"}, at)
-			})
-		}
-		began := time.Now()
 		for i := range byte(replica.MaxRequests + 2) {
-			if got := asks(i, began); got != wire.RefusedNeedsCreator {
-				t.Fatalf("newcomer %d is told %q", i, got)
+			got := a.receivesRequest(link, wire.JoinRequest{Origin: ordering.Origin{Device: ordering.DeviceKey{1, i}}})
+			if got.Refused != wire.RefusedNeedsCreator || got.Kept != (i < replica.MaxRequests) {
+				t.Fatalf("newcomer %d is told %+v", i, got)
 			}
 		}
-		if got := inRoom(a, func(r *replica.Room) int { return len(r.Probe().Requests.List) }); got != replica.MaxRequests {
-			t.Errorf("%d newcomers are kept, want %d", got, replica.MaxRequests)
-		}
-		asks(1, began.Add(replica.RequestTTL+time.Second))
-		if got := inRoom(a, func(r *replica.Room) int { return len(r.Probe().Requests.List) }); got != 1 {
-			t.Errorf("%d newcomers are left after a day, want 1", got)
-		}
-		if err := a.RevokeInvite(t.Context(), lobby, invites.ID(key)); err != nil {
-			t.Fatal(err)
-		}
-		a.until("their invite has ended", func() bool { return len(a.state(lobby).Newcomers) == 0 })
+		a.untilNewcomers(replica.MaxRequests)
+		a.succeeds(a.RevokeInvite(t.Context(), lobby, invites.ID(link.PublicKey())))
+		a.untilNewcomers(0)
 	})
 }
 

@@ -49,6 +49,7 @@ const (
 	Portrait     Purpose = ordering.ClientPortrait    // a profile picture
 	RoomProfile  Purpose = ordering.ClientRoomProfile // the room's picture or description
 	Newcomer     Purpose = Portrait + "newcomer/"     // the name of a newcomer who is offline
+	JoinRequest  Purpose = Newcomer + "request/"      // a request to join, its withdrawal or its refusal
 	AbsentDevice Purpose = Portrait + "device/"       // a linked device of the author that has not named its owner yet
 	Mailboxes    Purpose = Portrait + "mailbox/"      // the mailboxes that hold requests for a person
 	Release      Purpose = Portrait + "release/"      // the advance release of a disappearing message or its edit
@@ -90,6 +91,7 @@ var rules = []rule{
 	{MailboxAsked, ordering.LineDecision, isAny},
 	{MailboxMoved, ordering.LineDecision, isAny},
 	{RoomProfile, ordering.LinePortrait, isAny},
+	{JoinRequest, ordering.LinePortrait, isAny},
 	{Newcomer, ordering.LinePortrait, isAny},
 	{AbsentDevice, ordering.LinePortrait, isAny},
 	{Mailboxes, ordering.LinePortrait, isAny},

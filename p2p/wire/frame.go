@@ -209,6 +209,10 @@ type JoinRequest struct {
 	Declined bool
 	// Look is set by a previously refused joiner that only checks whether it has been admitted since.
 	Look bool
+	// Waits says that the joiner keeps asking after its invite has expired, once a reply has had the flag Kept.
+	Waits bool
+	// Withdrawn is set together with Look by a joiner whose user has cancelled the request.
+	Withdrawn bool
 }
 
 func (f *JoinRequest) fields(c *coder) {
@@ -226,6 +230,10 @@ func (f *JoinRequest) fields(c *coder) {
 	}
 	if c.out != nil || len(c.in.B) > 0 { // likewise
 		c.flag(&f.Look)
+	}
+	if c.out != nil || len(c.in.B) > 0 { // likewise
+		c.flag(&f.Waits)
+		c.flag(&f.Withdrawn)
 	}
 }
 
@@ -247,7 +255,7 @@ type JoinReply struct {
 	Refused string   // one of the Refused constants, or "": admitted
 	Admins  []string // with RefusedNeedsCreator: the administrators' display names
 	Away    bool     // the replying member cannot reach any administrator
-	Kept    bool     // with RefusedNotMember: a mailbox stored the request to forward it
+	Kept    bool     // the request is stored: with RefusedNotMember by a mailbox, with RefusedNeedsCreator by a member
 	Genesis ordering.Run
 	Heads   ordering.Vector
 	Keys    []ordering.RoomKey

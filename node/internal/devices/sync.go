@@ -185,7 +185,7 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 		return inside, nil // [Devices.syncWith] requests the invite
 	case kind == people.ChoiceRoom && r != nil && mustJoinToLeave(r.View()):
 		return false, nil // only a device that has the history can write its Leave entry
-	case kind == people.ChoiceRoom && r != nil && r.View().Meta.State != roomview.StateLeft:
+	case kind == people.ChoiceRoom && r != nil && !r.View().IsLeft():
 		return true, ds.node.LeaveRoom(ctx, about)
 	}
 	return kind == people.ChoiceRoom, nil

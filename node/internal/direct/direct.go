@@ -92,7 +92,7 @@ func (ds *Conversations) Prepare(ctx context.Context, username string, other reg
 func (ds *Conversations) Between(own, other ordering.PersonKey) (best *replica.Room) {
 	for _, r := range slices.Backward(ds.rooms.All()) {
 		v := r.View()
-		open := v.Room.State == chat.Joining || v.Inside()
+		open := (v.Room.State == chat.Joining || v.Inside()) && !v.Leaving
 		samePair := v.Pair.Own == own && v.Pair.Other == other
 		if !samePair || !open || v.Over() {
 			continue

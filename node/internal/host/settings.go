@@ -71,6 +71,12 @@ const (
 	SettingPush = "phones/push/" // + its id: a Web Push subscription, in the format of the web server
 )
 
+// Settings of requests to join.
+const (
+	SettingRecordedRequest = "requests/line/" // + room id + "/" + device in hex + "/" + invite key in hex: a newcomer's request
+	SettingRequestKept     = "requests/kept/" // + room id: set once a member or a mailbox has stored this device's request
+)
+
 // Settings of disappearing messages.
 const (
 	SettingTimerClock     = "timer-clock"      // timerclock.State, as JSON

@@ -116,7 +116,7 @@ func (p *Planner) Plan(ctx context.Context) []p2p.Channel {
 			group.Paused = group.Paused || !p.Host.Mailbox
 			rest = append(rest, group)
 		}
-		ofRoom := slices.Concat(hosted.Own, memberChannels(v), hosted.Foreign)
+		ofRoom := slices.Concat(hosted.Own, memberChannels(v), requesterChannels(v), hosted.Foreign)
 		split := min(len(ofRoom), firstPerRoom)
 		first = append(first, ofRoom[:split]...)
 		rest = append(rest, ofRoom[split:]...)
@@ -181,16 +181,35 @@ func (p *Planner) groupChannel(v *roomview.View, secret replica.GroupSecret) (p2
 }
 
 // joinChannels returns the channels of the invite with which this node is joining a room.
-func (p *Planner) joinChannels(v *roomview.View) []p2p.Channel {
+func (p *Planner) joinChannels(v *roomview.View) (channels []p2p.Channel) {
 	if v.Meta.State != string(chat.Joining) {
 		return nil
 	}
-	link, err := invite.Parse(v.Meta.Invite, time.Now())
+	link, err := invite.Parse(v.Meta.Invite, time.Time{})
 	if err != nil {
 		return nil
 	}
 	p.Host.Net.AddDHTNodes(link.DHTNodes)
-	return invites.GuestChannels(link)
+	if link.Expires.IsZero() || time.Now().Before(link.Expires) {
+		channels = invites.GuestChannels(link)
+	}
+	if v.RequestKept { // the members no longer announce an invite that has expired, or is revoked or used up
+		for _, peer := range link.Peers {
+			channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: peer.Device})
+		}
+	}
+	return channels
+}
+
+// requesterChannels returns the channels for the newcomers that have asked to join a room.
+func requesterChannels(v *roomview.View) (channels []p2p.Channel) {
+	if !v.Inside() {
+		return nil
+	}
+	for _, d := range v.Requesters {
+		channels = append(channels, p2p.Channel{Role: p2p.AsMember, Device: d})
+	}
+	return channels
 }
 
 // memberChannels returns the channels for a room's mailboxes and members, without a blocked person's devices.

@@ -23,7 +23,8 @@ import (
 // Otherwise two members could both admit it.
 const forwardDelay = 2 * time.Second
 
-// newcomer is a stored join request. It is kept until the device is admitted or the invite becomes invalid.
+// newcomer is a stored join request. It is kept until the device is admitted or withdraws, the invite is revoked or
+// used up, or the request lapses.
 type newcomer struct {
 	Request  wire.JoinRequest
 	Came     time.Time
@@ -70,6 +71,8 @@ func (k *RequestQueue) Keep(
 	switch v := r.View(); {
 	case reply.Refused == wire.RefusedUnknownInvite || !v.IsMailbox(k.host.Device): // the inviter may have newer entries
 		return elsewhere
+	case reply.Refused == wire.RefusedExpired:
+		return k.answerLate(ctx, r, req, reply)
 	case reply.Refused != wire.RefusedNeedsCreator:
 		return reply
 	case v.Member[req.Origin.Device]: // already admitted, but still waiting for the room keys
@@ -99,6 +102,40 @@ func (k *RequestQueue) Keep(
 	}
 	k.host.Notify(chat.Changes{})
 	return kept
+}
+
+// answerLate returns the reply to a request whose invite has expired. That is the refusal expired, unless the same
+// request was stored in time.
+func (k *RequestQueue) answerLate(
+	ctx context.Context,
+	r *replica.Room,
+	req wire.JoinRequest,
+	expired wire.JoinReply,
+) wire.JoinReply {
+	all, _ := newcomers(ctx, k.host.Store, req.Room.String()) // after an error, the newcomer asks again
+	c, stored := all[keyOf(req)]
+	if !stored || c.Request.Invite != req.Invite {
+		return expired
+	}
+	if c.Declined {
+		return wire.JoinReply{Refused: wire.RefusedDeclined}
+	}
+	if open, _, _ := c.checkPending(ctx, r, nil); !open {
+		return expired
+	}
+	return wire.JoinReply{Refused: wire.RefusedNotMember, Kept: true}
+}
+
+// Withdraw deletes the stored request of a newcomer that no longer wants to join. A refusal is kept.
+func (k *RequestQueue) Withdraw(ctx context.Context, req wire.JoinRequest) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	all, err := newcomers(ctx, k.host.Store, req.Room.String())
+	if c, stored := all[keyOf(req)]; !stored || c.Declined {
+		return err
+	}
+	defer k.Wake()
+	return k.host.Store.Put(ctx, keyOf(req), nil)
 }
 
 // Decline marks a stored join request as refused by an administrator.
@@ -133,14 +170,14 @@ func (k *RequestQueue) Count(ctx context.Context, rooms []chat.KeptRoom) error {
 }
 
 // checkPending reports whether a request is still pending, and picks its recipients from among: one member that may
-// admit the newcomer, or all such members if the room requires manual approval.
+// admit the newcomer, or all administrators if the request needs their approval.
 func (c newcomer) checkPending(
 	ctx context.Context,
 	r *replica.Room,
 	among []ordering.DeviceKey,
 ) (open bool, to []ordering.DeviceKey, err error) {
 	d := c.Request.Origin.Device
-	now := r.Host.Now().UnixMilli()
+	now := r.Host.Now()
 	if v := r.View(); v.Member[d] || v.Former(d) && !c.Former {
 		return false, nil, nil
 	}
@@ -150,11 +187,18 @@ func (c newcomer) checkPending(
 	}
 	found, err := replica.Inspect(ctx, r, func(room *core.Core) (x verdict) {
 		g := room.Graph()
-		problem := g.CheckInvite(c.Request.Invite, r.Host.Device, d, now)
-		x.open = problem == "" || problem == dag.NeedsCreator
+		problemAt := func(by ordering.DeviceKey, t time.Time) dag.InviteProblem {
+			return g.CheckInvite(c.Request.Invite, by, d, t.UnixMilli())
+		}
+		graceAgo := now.Add(-replica.GraceOf(c.Request.Waits))
+		problem := problemAt(r.Host.Device, graceAgo)
+		isLate := problemAt(r.Host.Device, now) == dag.Expired
+		hasAdmin := len(r.View().Admins()) > 0
+		x.open = (problem == "" || problem == dag.NeedsCreator) && (!isLate || hasAdmin)
+		needsApproval := isLate || g.HasRule(ordering.Ask)
 		for _, m := range among {
-			needsRecipient := len(x.to) == 0 || g.HasRule(ordering.Ask)
-			if needsRecipient && g.IsMember(m) && g.CheckInvite(c.Request.Invite, m, d, now) == "" {
+			isRecipient := needsApproval && g.IsAdmin(m) || !needsApproval && len(x.to) == 0 && g.IsMember(m)
+			if isRecipient && problemAt(m, graceAgo) == "" {
 				x.to = append(x.to, m)
 			}
 		}

@@ -26,8 +26,8 @@ import (
 const (
 	// requestLingers is how long a request outlives its last page, for example while the screen is locked.
 	requestLingers = 2 * time.Minute
-	answerTTL      = replica.RequestTTL // lifetime of an answer and of a refused request
-	maxNewcomers   = 2048               // requests shown to an administrator, across all members
+	answerTTL      = replica.RefusalListed // lifetime of an answer and of a refused request
+	maxNewcomers   = 2048                  // requests shown to an administrator, across all members
 )
 
 // request is a phone user's pending join request at this node.

@@ -3,6 +3,7 @@ package replica
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"slices"
 	"time"
 
@@ -14,8 +15,8 @@ import (
 )
 
 // This file admits newcomers. A newcomer with an invite asks a member, which writes an Admit entry. If only
-// administrators may admit, the member forwards the request to the connected administrators. The newcomer
-// retries until the entry exists.
+// administrators may admit, the member records the request, and forwards it to the connected administrators. The
+// newcomer retries until the entry exists.
 
 const forwardJoinTimeout = 5 * time.Second // timeout for a request forwarded to administrators
 
@@ -67,14 +68,44 @@ func (q *requests) sendToAdmins(ctx context.Context, req wire.JoinRequest) (wire
 type Joiner struct {
 	Device ordering.DeviceKey
 	Invite ordering.InviteKey
-	Node   string // the device's node id
-	person string // name of the device's user, or ""
+	Offer  ordering.InviteKey // the key that the device holds; it differs from Invite if a nearby offer was redeemed
+	Asked  ordering.DeviceKey // the member or mailbox to which the device has sent the request
+	Node   string             // the device's node id
+	person string             // name of the device's user, or ""
+	waits  bool               // see wire.JoinRequest.Waits
+
+	// The signed parts of the request, which let any member verify it.
+	instance   ordering.Instance
+	signedName string
+	signedMS   int64
+	proof      [ed25519.SignatureSize]byte
 }
 
-// JoinerOf returns the Joiner for a join request. node is the requester's node id, which the caller has
-// validated.
-func JoinerOf(req wire.JoinRequest, node string) Joiner {
-	return Joiner{Device: req.Origin.Device, Invite: req.Invite, Node: node, person: naming.Shown(req.Person, "")}
+// JoinerOf returns the Joiner for a join request that was first sent to asked. node is the requester's node id, which
+// the caller has validated.
+func JoinerOf(req wire.JoinRequest, node string, asked ordering.DeviceKey) Joiner {
+	return Joiner{
+		Device:     req.Origin.Device,
+		Invite:     req.Invite,
+		Offer:      req.Invite,
+		Asked:      asked,
+		Node:       node,
+		person:     naming.Shown(req.Person, ""),
+		waits:      req.Waits,
+		instance:   req.Origin.Instance,
+		signedName: req.Name,
+		signedMS:   req.TimeMS,
+		proof:      req.Proof,
+	}
+}
+
+// GraceOf returns how long a request outlives its invite, given its flag wire.JoinRequest.Waits. A newcomer that runs an
+// earlier version stops asking when the invite expires, so admitting it later would add a member that never arrives.
+func GraceOf(waits bool) time.Duration {
+	if waits {
+		return RequestGrace
+	}
+	return 0
 }
 
 func (c Joiner) name() string { return cmp.Or(c.person, c.Node) }
@@ -93,8 +124,7 @@ func (r *Room) AskToAdmit(ctx context.Context, c Joiner) wire.JoinReply {
 // admit decides on a join request and sends the reply to answer. It writes an Admit entry if the invite is
 // valid, the device is not yet a member, and the room needs no administrator's approval.
 func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
-	g, now := r.core.Graph(), r.Host.Now()
-	problem := g.CheckInvite(c.Invite, r.self.Device, c.Device, now.UnixMilli())
+	g := r.core.Graph()
 	grantsToJoiner := func(grant KeyGrant) bool { return slices.Contains(grant.To, c.Device) }
 	switch {
 	case r.broken:
@@ -104,15 +134,51 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	case g.IsMember(c.Device):
 		answer <- r.welcome()
-	case problem == dag.UnknownInvite && r.Directs.Expects(r, c.Device):
+	case r.Directs.Expects(r, c.Device) && g.CheckInvite(c.Invite, r.self.Device, c.Device, 0) == dag.UnknownInvite:
 		r.outbox.Enqueue(PlainEntry(ordering.KindInvite, ordering.Invite{Key: c.Invite, Uses: 1}.Encode(), nil))
 		r.writeAdmit(c, answer)
-	case problem != "":
+	default:
+		r.admitByInvite(c, answer)
+	}
+}
+
+// admitByInvite is the part of admit for a device that needs an invite (docs/protocol/members.md#requests).
+func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
+	g, now := r.core.Graph(), r.Host.Now()
+	recorded := r.requests.find(c)
+	if recorded != nil {
+		c.Invite = recorded.Invite // the nearby offer that led to this invite may have ended
+	}
+	problemAt := func(t time.Time) dag.InviteProblem {
+		return g.CheckInvite(c.Invite, r.self.Device, c.Device, t.UnixMilli())
+	}
+	problem := problemAt(now.Add(-GraceOf(c.waits)))
+	isLate := problemAt(now) == dag.Expired
+	cameInTime := recorded.isOpen() || c.Asked != r.self.Device // a device forwards only requests that came in time
+
+	// Only the word of another device shows that a late request came in time. That suffices if the other device could
+	// have admitted the newcomer itself.
+	_, isRemoved := g.Removal(c.Device)
+	isTrusted := recorded != nil && !recorded.late && !isRemoved && !g.HasRule(ordering.Class)
+	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted
+	onlyAdminsAdmit := needsApproval || g.HasRule(ordering.Class)
+	_, adminsAreAway := r.View().Approvers()
+	switch {
+	case problem != "" && problem != dag.NeedsCreator:
 		answer <- wire.JoinReply{Refused: string(problem)}
+	case recorded != nil && recorded.isRefused() && (onlyAdminsAdmit || isLate):
+		if recorded.refusedBy == r.self.Device {
+			r.requests.sendRefusal(c) // another administrator may have come online since
+		}
+		answer <- wire.JoinReply{Refused: wire.RefusedDeclined}
+	case isLate && !cameInTime:
+		answer <- wire.JoinReply{Refused: wire.RefusedExpired}
 	case r.Host.Mailbox: // a mailbox cannot write entries (M1)
 		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
-	case g.HasRule(ordering.Ask):
-		answer <- wire.JoinReply{Refused: r.requests.Note(c, now)}
+	case needsApproval, problem == dag.NeedsCreator && adminsAreAway:
+		r.requests.record(c, recorded, isLate, answer)
+	case problem == dag.NeedsCreator:
+		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	default:
 		r.writeAdmit(c, answer)
 	}

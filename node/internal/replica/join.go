@@ -74,6 +74,7 @@ type joining struct {
 	sharing        *sharing
 	strangers      *strangers
 	views          *views
+	leaving        *pendingLeave
 
 	StallAt time.Time     // when the join counts as stalled
 	spare   invite.Link   // latest invite received while apparently still a member
@@ -91,6 +92,9 @@ func (j *joining) joinWith(l invite.Link) error {
 	asking := j.state.asking()
 	if !asking && j.state.meta.State == string(chat.Joining) {
 		return nil
+	}
+	if !asking {
+		j.setKept(false)
 	}
 	j.state.meta = Unjoined(l, j.state.meta.Mode)
 	err := j.saveMeta()
@@ -132,17 +136,24 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		}
 		// An expired invite gets one more try, because this device may already be admitted.
 		l, expired := invite.Parse(m.Invite, j.Host.Now())
+		isPending := isKnown(j.View()) && (expired == nil || j.Host.Since(l.Expires) < RequestGrace)
 		news := j.Host.Net.News()
 		reply, via, err := j.askOnce(current, l, false)
 		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
 			news = nil // a member is reachable, so network changes must not skip the backoff
 		}
+		if reply.Kept && !j.View().RequestKept {
+			j.calls.post(ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
+		}
+		isUnaware := reply.Refused == wire.RefusedExpired || reply.Refused == wire.RefusedUnknownInvite
 		switch {
 		case current.Err() != nil:
 			return true
-		case expired != nil && (err != nil || reply.Refused != ""):
+		case expired != nil && !isPending && !reply.Kept && (err != nil || reply.Refused != ""):
 			j.GiveUp(ctx, chat.WaitExpired, expired)
 			return false
+		case isPending && isUnaware && expired != nil: // this member has not received the request
+			j.wait(ctx, chat.WaitInviters)
 		case errors.Is(err, p2p.ErrNewer):
 			j.wait(ctx, chat.WaitNewer)
 		case errors.Is(err, p2p.ErrOlder):
@@ -234,7 +245,10 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 			Name:   j.Host.NodeID,
 			TimeMS: j.Host.Now().UnixMilli(),
 			Person: j.askerName(),
-			Look:   look,
+			Look:   look || v.Leaving,
+			Waits:  true,
+
+			Withdrawn: v.Leaving,
 		}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req
@@ -284,7 +298,7 @@ func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 		}
 		j.state.meta.State, j.state.meta.Reason = string(chat.Failed), string(why)
 		save := j.saveMeta
-		if j.state.declined() {
+		if j.state.mayBeAdmittedLater() {
 			save = func() error { return j.saveRefusal(j.Host.Now()) }
 		}
 		if err := save(); err != nil {
@@ -296,6 +310,9 @@ func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 
 // emitState emits an event with the room's join state.
 func (j *joining) emitState() {
+	if j.leaving.isHidden() {
+		return
+	}
 	m := &j.state.meta
 	j.Host.Emit(chat.Event{
 		Type:    chat.EventRoom,
@@ -321,7 +338,7 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 		return chat.WaitWrong, errors.New("node: the invite is to a room that poses as a private one")
 	}
 	err = j.calls.do(ctx, func() error {
-		if !j.state.asking() && !j.state.declined() {
+		if !j.state.asking() && !j.state.mayBeAdmittedLater() {
 			return nil
 		}
 		if j.state.core.Graph().Holds(genesis.Run().First().ID()) { // this device is admitted again
@@ -423,6 +440,7 @@ func (j *joining) isDropped() bool {
 // complete completes the join: it marks the room as joined, drops the preview and announces the local people.
 func (j *joining) complete() {
 	j.wasDropped = false
+	j.setKept(false)
 	j.state.meta.State = string(chat.Joined)
 	j.state.meta.Target = nil
 	j.state.meta.Reason = ""

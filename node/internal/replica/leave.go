@@ -18,6 +18,9 @@ func (r *Room) Resign(ctx context.Context) error {
 	if r.isRefetching(ctx) && !r.leaving.exists() {
 		return r.leaveAfterRefetch(ctx)
 	}
+	if r.mustWithdraw() {
+		return r.withdraw(ctx)
+	}
 	inside := r.View().Inside()
 	self := r.View().Origin
 	reason := ""

@@ -42,6 +42,7 @@ type lines struct {
 	MergedPeople         roomview.MergedPeople
 	phoneDecisions       phoneDecisions
 	joiners              joinerNames
+	requests             requestBook
 	claims               deviceClaims
 	description, picture profileField
 	changedFrom          string // earliest position changed since readers were last notified
@@ -84,6 +85,9 @@ func (ls *lines) load(ctx context.Context) error {
 	if err := ls.joiners.load(ctx, ls.Host.Store, ls.ID); err != nil {
 		return err
 	}
+	if err := ls.requests.load(ctx, ls.Host.Store, ls.ID); err != nil {
+		return err
+	}
 	if err := ls.claims.load(ctx, ls.Host.Store, ls.ID); err != nil {
 		return err
 	}
@@ -112,6 +116,7 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	w.Authors = slices.Concat(others, news, gone)
 	merges := ls.merged(w)
 	ls.addTimers(w)
+	ls.requests.save(w)
 	hasNewNames, hasNewClaims := ls.joiners.save(w), ls.claims.save(w)
 	if hasNewNames || hasNewClaims {
 		ls.shownMembersVersion = -1
@@ -223,6 +228,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.Report = ls.reportIn(e, p)
 		ls.joiners.take(e, p)
 		ls.claims.take(e, p)
+		ls.requests.take(e, p, ls.state.core.Graph())
 	}
 	if e.Kind.Said() && l.Readable {
 		l.LinkWords = entrytext.LinkPreviewIn(p).Words()

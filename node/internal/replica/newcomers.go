@@ -3,29 +3,32 @@ package replica
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
+	"encoding/base64"
 	"log/slog"
-	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/p2p"
 	"tertulia/p2p/wire"
 )
 
 // Limits on join requests that await approval.
 const (
-	MaxRequests = 64             // per room
-	RequestTTL  = 24 * time.Hour // lifetime after the last request or refusal
+	MaxRequests = 64 // open requests per room
+	maxRevision = 8  // changes that a newcomer can make to its request, each of which costs a line
+	// RefusalListed is how long administrators see a refused newcomer, and can still accept it.
+	RefusalListed = 24 * time.Hour
 )
 
-// requests holds the join requests that await approval in a room with the rule Ask. They are not persisted,
-// because a newcomer retries every few seconds.
+// requests records the join requests that await approval, shows them to an administrator, and records the answers.
 type requests struct {
 	ID     ordering.RoomID
 	Host   *host.Host
@@ -33,85 +36,130 @@ type requests struct {
 	Log    *slog.Logger
 	state  *shared
 	View   func() *roomview.View
+	book   *requestBook
+	outbox *outbox
 
-	List map[ordering.DeviceKey]request
+	announced map[ordering.DeviceKey]string // the name in the last event about each newcomer that is still waiting
 }
 
-type request struct {
-	Joiner                       // from the latest request
-	since   time.Time            // time of the first request
-	asked   time.Time            // time of the latest request or refusal
-	refused []ordering.InviteKey // invites with which the newcomer was refused
-	by      ordering.DeviceKey   // administrator who last refused the newcomer
-}
+func (q *requests) current() []*request { return q.book.current(q.state.core.Graph(), q.Host.Now()) }
 
-// isRefused reports whether the newcomer was refused with its current invite. It may ask again with another
-// invite.
-func (x *request) isRefused() bool { return slices.Contains(x.refused, x.Invite) }
-
-// Note records a join request and returns the reason why the newcomer is not admitted yet.
-func (q *requests) Note(c Joiner, now time.Time) (refused string) {
-	q.prune(now)
-	x, known := q.List[c.Device]
-	named := x.person == "" && c.person != ""
-	c.person = cmp.Or(c.person, x.person)
-	switch {
-	case slices.Contains(x.refused, c.Invite):
-		if x.by == q.state.self.Device {
-			q.sendRefusal(c) // another administrator may have come online since
+// find returns the recorded request of c, or nil.
+func (q *requests) find(c Joiner) *request {
+	for _, x := range q.current() {
+		if x.Device == c.Device && (x.Invite == c.Invite || x.Offer == c.Invite) {
+			return x
 		}
-		return wire.RefusedDeclined
-	case !known && len(q.List) >= MaxRequests:
-		return wire.RefusedNeedsCreator // the list is full until other requests are answered
-	case !known || x.isRefused():
-		x.since = now
-		q.emitRequest(c)
-	case named: // the earlier event had only the computer's name
-		q.emitRequest(c)
 	}
-	x.Joiner, x.asked = c, now
-	q.List[c.Device] = x
-	return wire.RefusedNeedsCreator
+	return nil
 }
 
-// emitRequest emits an event about the join request for local users.
-func (q *requests) emitRequest(c Joiner) {
-	q.Host.Emit(chat.Event{
-		Type:      chat.EventNewcomer,
-		Room:      q.state.meta.Name,
-		RoomID:    q.ID.String(),
-		NodeID:    c.Node,
-		Title:     c.name(),
-		RemovedBy: q.removerOf(q.View(), c.Device),
+// isAdmissible reports whether an administrator could accept x: its invite is neither revoked nor used up.
+func (q *requests) isAdmissible(x *request) bool {
+	g := q.state.core.Graph()
+	if x.checkedAt != g.MembersVersion() {
+		x.problem = g.CheckInvite(x.Invite, q.state.self.Device, x.Device, 0)
+		x.checkedAt = g.MembersVersion()
+	}
+	return x.problem == "" || x.problem == dag.NeedsCreator
+}
+
+// countOpen returns the number of requests that await an answer.
+func (q *requests) countOpen() (count int) {
+	for _, x := range q.current() {
+		if x.isOpen() && q.isAdmissible(x) {
+			count++
+		}
+	}
+	return count
+}
+
+// record writes the request of c, unless old, which may be nil, already has the same content. It sends the reply to
+// answer once the request is durable. late says that the invite has expired.
+func (q *requests) record(c Joiner, old *request, late bool, answer chan<- wire.JoinReply) {
+	reply := func(kept bool) { answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator, Kept: kept} }
+	x := request{Joiner: c, departure: departureOf(q.state.core.Graph(), c.Device), late: late}
+	if old != nil {
+		isRenamed := c.person != "" && c.person != old.person
+		isForwarded := c.Asked != q.state.self.Device // a forwarded request may be older than the recorded one
+		if isForwarded && old.withdrawn || old.revision >= maxRevision || !old.withdrawn && !isRenamed {
+			reply(!old.withdrawn)
+			return
+		}
+		x = *old
+		x.person = cmp.Or(c.person, old.person)
+		x.withdrawn = false
+		x.revision++
+	}
+	if !old.isOpen() && q.countOpen() >= MaxRequests {
+		reply(false) // the newcomer asks again, and gets a place once other requests are answered
+		return
+	}
+	q.write(&x, func(err error) { reply(err == nil) })
+}
+
+// write queues the line for x, and calls done with the result of the commit.
+func (q *requests) write(x *request, done func(error)) {
+	var fields ordering.Encoder
+	x.encode(&fields)
+	p := ordering.Payload{Name: q.Host.NodeID, Text: base64.StdEncoding.EncodeToString(fields.B)}
+	line := q.outbox.StampedEntry(q.Host.Key, ordering.LinePortrait, clientid.JoinRequest.ID(rand.Text()), p)
+	line.Reply = func(_ ordering.Ref, _ bool, err error) { done(err) }
+	q.outbox.Enqueue(line)
+}
+
+// endOpen applies change to every open request of the device d, and waits until the results are durable and shown. A
+// device has several requests if it has tried several invites.
+func (r *Room) endOpen(ctx context.Context, d ordering.DeviceKey, change func(*request)) error {
+	results, err := ask(ctx, r.calls, func() (results []chan error) {
+		for _, x := range r.requests.current() {
+			if x.Device == d && x.isOpen() {
+				ended := *x
+				change(&ended)
+				result := make(chan error, 1)
+				results = append(results, result)
+				r.requests.write(&ended, func(err error) { result <- err })
+			}
+		}
+		return results
+	})
+	for _, result := range results {
+		failed, stopped := await(ctx, r.calls, result)
+		err = cmp.Or(err, stopped, failed)
+	}
+	r.awaitView(ctx)
+	return err
+}
+
+// RecordWithdrawal records that the newcomer d no longer wants to join.
+func (r *Room) RecordWithdrawal(ctx context.Context, d ordering.DeviceKey) error {
+	return r.endOpen(ctx, d, func(x *request) {
+		x.withdrawn = true
+		x.revision++
 	})
 }
 
-// refuse records that the administrator by has refused c with c's current invite.
-func (q *requests) refuse(c Joiner, by ordering.DeviceKey, now time.Time) {
-	x, known := q.List[c.Device]
-	switch {
-	case !known && len(q.List) >= MaxRequests:
-		return
-	case !known:
-		x.Joiner, x.since = c, now
+// RecordRefusal records that the administrator by has refused the newcomer d. It does nothing unless this device is
+// an administrator too, because the refusal of an ordinary member has no effect.
+func (r *Room) RecordRefusal(ctx context.Context, d, by ordering.DeviceKey) error {
+	if !r.View().IsAdmin(r.Host.Device) {
+		return nil
 	}
-	if !slices.Contains(x.refused, c.Invite) {
-		x.refused = append(slices.Clone(x.refused), c.Invite)
-	}
-	x.asked, x.by = now, by
-	q.List[c.Device] = x
+	return r.endOpen(ctx, d, func(x *request) { x.refusedBy = by })
 }
 
 // refusedBy returns the invites used by refused newcomers. A newcomer can ask again with a new invite.
 func (q *requests) refusedBy() (keys []ordering.InviteKey) {
-	for _, x := range q.List {
-		keys = append(keys, x.refused...)
+	for _, x := range q.current() {
+		if x.isRefused() {
+			keys = append(keys, x.Invite)
+		}
 	}
 	return keys
 }
 
-// sendRefusal notifies the other administrators that this device refused c, so that none admits c unaware of
-// the refusal.
+// sendRefusal notifies the devices that cannot read the line of a refusal: mailboxes, and administrators that run an
+// earlier version.
 func (q *requests) sendRefusal(c Joiner) {
 	req := wire.JoinRequest{
 		Room:     q.ID,
@@ -128,41 +176,44 @@ func (q *requests) sendRefusal(c Joiner) {
 	})
 }
 
-// RecordRefusal records that another administrator has refused a newcomer.
-func (r *Room) RecordRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey) {
-	_ = r.calls.post(ctx, func() {
-		r.requests.refuse(c, by, r.Host.Now())
-		r.views.publish()
-	})
-}
-
-// prune drops requests that have expired, whose invite is no longer valid, or whose device is now a member.
-func (q *requests) prune(now time.Time) {
-	g := q.state.core.Graph()
-	maps.DeleteFunc(q.List, func(d ordering.DeviceKey, x request) bool {
-		expired := now.Sub(x.asked) > RequestTTL
-		if expired || g.IsMember(d) || !g.HasRule(ordering.Ask) {
-			return true
+// listed returns the requests that an administrator can accept, one for each device, oldest first. An open request
+// takes precedence over a refused one.
+func (q *requests) listed() (list []*request) {
+	for _, x := range q.current() {
+		isRecentlyRefused := x.isRefused() && q.Host.Since(x.written) < RefusalListed
+		if !x.isOpen() && !isRecentlyRefused || !q.isAdmissible(x) {
+			continue
 		}
-		problem := g.CheckInvite(x.Invite, q.state.self.Device, d, 0)
-		return problem != ""
-	})
+		at := slices.IndexFunc(list, func(other *request) bool { return other.Device == x.Device })
+		switch {
+		case at < 0:
+			list = append(list, x)
+		case x.isOpen() || !list[at].isOpen():
+			list[at] = x
+		}
+	}
+	return list
 }
 
-// show adds the pending and the refused newcomers to v, oldest first.
+// show adds the devices that have asked to join to v. For an administrator, it also adds the pending and the refused
+// newcomers, and emits an event for each new request.
 func (q *requests) show(v *roomview.View) {
-	if len(q.List) == 0 {
+	for _, x := range q.current() {
+		if !x.withdrawn {
+			v.Requesters = append(v.Requesters, x.Device)
+		}
+	}
+	announced := q.announced
+	q.announced = nil
+	if len(v.Requesters) == 0 || !v.Room.Admin {
 		return
 	}
-	q.prune(q.Host.Now())
-	list := slices.SortedFunc(maps.Values(q.List), func(a, b request) int {
-		return cmp.Or(a.since.Compare(b.since), strings.Compare(string(a.Device[:]), string(b.Device[:])))
-	})
+	q.announced = make(map[ordering.DeviceKey]string)
 	by := make(map[ordering.InviteKey]ordering.DeviceKey)
 	for _, i := range q.state.core.Graph().Invites() {
 		by[i.Key] = i.By
 	}
-	for _, x := range list {
+	for _, x := range q.listed() {
 		c := chat.Newcomer{
 			Name:      x.name(),
 			NodeID:    x.Node,
@@ -172,12 +223,28 @@ func (q *requests) show(v *roomview.View) {
 			RemovedBy: q.removerOf(v, x.Device),
 		}
 		if x.isRefused() {
-			c.RefusedBy = v.TitleOf(x.by)
+			c.RefusedBy = v.TitleOf(x.refusedBy)
 			v.Room.Refused = append(v.Room.Refused, c)
-		} else {
-			v.Room.Newcomers = append(v.Room.Newcomers, c)
+			continue
+		}
+		v.Room.Newcomers = append(v.Room.Newcomers, c)
+		q.announced[x.Device] = c.Name
+		if announced[x.Device] != c.Name {
+			q.emitRequest(c)
 		}
 	}
+}
+
+// emitRequest emits an event about a join request for local users.
+func (q *requests) emitRequest(c chat.Newcomer) {
+	q.Host.Emit(chat.Event{
+		Type:      chat.EventNewcomer,
+		Room:      q.state.meta.Name,
+		RoomID:    q.ID.String(),
+		NodeID:    c.NodeID,
+		Title:     c.Name,
+		RemovedBy: c.RemovedBy,
+	})
 }
 
 // removerOf names the administrator that removed a device, "" if it was not removed.
@@ -213,11 +280,11 @@ func (r *Room) Refuse(ctx context.Context, who string) error {
 	if err != nil {
 		return err
 	}
-	return r.calls.post(ctx, func() {
-		r.requests.refuse(x.Joiner, r.self.Device, r.Host.Now())
-		r.requests.sendRefusal(x.Joiner)
-		r.views.publish()
-	})
+	if err := r.RecordRefusal(ctx, x.Device, r.Host.Device); err != nil {
+		return err
+	}
+	r.requests.sendRefusal(x.Joiner)
+	return nil
 }
 
 // requestOf returns the request whose name, node id or peer id is who. It fails unless exactly one matches.
@@ -227,10 +294,9 @@ func (r *Room) requestOf(ctx context.Context, who string) (x request, err error)
 		return x, err
 	}
 	found, err := ask(ctx, r.calls, func() (found []request) {
-		r.requests.prune(r.Host.Now())
-		for d, x := range r.requests.List {
-			if p2p.PeerIDOf(d) == who || x.name() == who || x.Node == who {
-				found = append(found, x)
+		for _, x := range r.requests.listed() {
+			if p2p.PeerIDOf(x.Device) == who || x.name() == who || x.Node == who {
+				found = append(found, *x)
 			}
 		}
 		return found

@@ -13,10 +13,10 @@ import (
 	"tertulia/storage"
 )
 
-// A restored device cannot always write its Leave entry when the user leaves:
+// A device cannot always write its Leave entry when the user leaves:
 //
-//   - The room is being fetched again, so the device cannot write.
-//   - The device has yet to inherit the only vote. A former member gets no entries, so it could not do that later (P14).
+//   - The room is being joined, or fetched again after a restore, so the device cannot write.
+//   - A restored device has yet to inherit the only vote. A former member gets no entries, so it could not do that later (P14).
 //   - The device wrote the entry on the outdated disk, and the rollback has undone it.
 //
 // The leave is then pending. The device stays a member until it has caught up, and the node leaves the room again.
@@ -42,6 +42,8 @@ type pendingLeave struct {
 func (p *pendingLeave) setting() string { return host.SettingLeaving + p.ID.String() }
 
 func (p *pendingLeave) exists() bool { return p.kind.Load() != leaveNone }
+
+func (p *pendingLeave) isHidden() bool { return p.kind.Load() == leaveHidden }
 
 func (p *pendingLeave) load(ctx context.Context) error {
 	stored, err := p.store.Get(ctx, p.setting())

@@ -30,7 +30,6 @@ type Probe struct {
 	Orphans    *orphans
 	Views      *views
 	Joining    *joining
-	Requests   *requests
 	Served     *fetchlimit.Limiter
 
 	Core     func() *core.Core
@@ -62,7 +61,6 @@ func (r *Room) Probe() Probe {
 		Orphans:    r.orphans,
 		Views:      r.views,
 		Joining:    r.joining,
-		Requests:   r.requests,
 		Served:     r.served,
 		Core:       func() *core.Core { return r.core },
 		Meta:       &r.meta,

@@ -3,6 +3,7 @@ package replica
 import (
 	"context"
 	"encoding/binary"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -11,8 +12,8 @@ import (
 	"tertulia/storage"
 )
 
-// A device whose join request was declined polls occasionally, in case an administrator admits it later.
-// Members answer these polls without prompting any user.
+// A device whose join request was refused polls occasionally. An administrator may admit it later, or may have admitted
+// it without the knowledge of the member that refused. Members answer these polls without prompting any user.
 
 // Polling intervals after a declined join request.
 const (
@@ -26,17 +27,19 @@ type RetrySchedule struct {
 	Since time.Time // time of the refusal, or of a later node start
 	Next  time.Time // next poll; zero for none
 	Until time.Time
+	last  time.Time // the latest poll
 }
 
-// declined reports whether an administrator declined this device's join request. Only the room's goroutine
-// may call it.
-func (r *shared) declined() bool {
-	return r.meta.State == string(chat.Failed) && r.meta.Reason == string(chat.WaitDeclined)
+// mayBeAdmittedLater reports whether this device's join has failed for a reason that an admission can overtake. Only the
+// room's goroutine may call it.
+func (r *shared) mayBeAdmittedLater() bool {
+	reasons := []chat.WaitReason{chat.WaitDeclined, chat.WaitExpired, chat.WaitRevoked, chat.WaitUsedUp}
+	return r.meta.State == string(chat.Failed) && slices.Contains(reasons, chat.WaitReason(r.meta.Reason))
 }
 
 // saveRefusal starts the polling schedule and persists the refusal with the time when polling ends.
 func (j *joining) saveRefusal(now time.Time) error {
-	j.Looks = RetrySchedule{Since: now, Next: now.Add(minRefusalPoll), Until: now.Add(RefusalPollDuration)}
+	j.Looks = RetrySchedule{Since: now, Next: now.Add(minRefusalPoll), Until: now.Add(RefusalPollDuration), last: now}
 	m := j.state.meta
 	until := binary.BigEndian.AppendUint64(nil, uint64(j.Looks.Until.UnixMilli()))
 	return j.Host.Store.Commit(context.WithoutCancel(j.state.ctx), &storage.Write{
@@ -48,7 +51,7 @@ func (j *joining) saveRefusal(now time.Time) error {
 
 // loadRefusal restores the polling schedule of a refused device at startup. The first poll is due at once.
 func (j *joining) loadRefusal(ctx context.Context, now time.Time) error {
-	if !j.state.declined() {
+	if !j.state.mayBeAdmittedLater() {
 		return nil
 	}
 	until, err := j.Host.Store.Get(ctx, host.SettingLooks+j.ID.String())
@@ -58,15 +61,23 @@ func (j *joining) loadRefusal(ctx context.Context, now time.Time) error {
 	return err
 }
 
-// PollAdmission polls the members, if a poll is due, to see whether this refused device has been admitted.
+// PollAdmission polls the members, if a poll is due, to see whether this refused device has been admitted. A poll is
+// also due, even after the schedule has ended, when a peer treats this device as a member.
 func (j *joining) PollAdmission(now time.Time) {
 	l := &j.Looks
-	if !j.state.declined() || now.After(l.Until) {
+	if !j.state.mayBeAdmittedLater() {
 		l.Next = time.Time{}
-	}
-	if l.Next.IsZero() || now.Before(l.Next) {
 		return
 	}
+	if now.After(l.Until) {
+		l.Next = time.Time{}
+	}
+	isScheduled := !l.Next.IsZero() && !now.Before(l.Next)
+	isExpected := now.Sub(l.last) >= minRefusalPoll && len(j.Host.Connections.Sharing(j.ID)) > 0
+	if !isScheduled && !isExpected {
+		return
+	}
+	l.last = now
 	l.Next = now.Add(min(max(now.Sub(l.Since)/4, minRefusalPoll), maxRefusalPoll))
 	link := j.state.meta.Invite
 	j.Host.Go(func(ctx context.Context) {

@@ -101,6 +101,8 @@ type shared struct {
 	device  ordering.DeviceKey // this device; unlike self, it is set before the room is loaded
 	self    ordering.Origin    // this device's origin in the room
 	removal ordering.Ref       // this device's removal, as pushed by a member (see learnRemoval)
+
+	requestKept bool // a member or a mailbox has stored this device's request to join (keptrequest.go)
 }
 
 // peerSessions maps each peer that shares the room to its connection session. Several components hold the same
@@ -155,15 +157,6 @@ func (r *Room) buildComponents() {
 		peers:   r.peers,
 		Tracker: partition.NewTracker(),
 	}
-	r.requests = &requests{
-		ID:     r.ID,
-		Host:   r.Host,
-		People: r.People,
-		Log:    r.Log,
-		state:  r.shared,
-		View:   r.View,
-		List:   make(map[ordering.DeviceKey]request),
-	}
 	r.lines = &lines{
 		ID:                  r.ID,
 		Host:                r.Host,
@@ -203,6 +196,16 @@ func (r *Room) buildComponents() {
 		View:    r.View,
 		keys:    r.keys,
 		lines:   r.lines,
+	}
+	r.requests = &requests{
+		ID:     r.ID,
+		Host:   r.Host,
+		People: r.People,
+		Log:    r.Log,
+		state:  r.shared,
+		View:   r.View,
+		book:   &r.lines.requests,
+		outbox: r.outbox,
 	}
 	r.transfers = &transfers{
 		ID:       r.ID,
@@ -275,6 +278,7 @@ func (r *Room) buildComponents() {
 		sharing:        r.sharing,
 		views:          r.views,
 		strangers:      r.strangers,
+		leaving:        r.leaving,
 	}
 }
 

@@ -74,7 +74,8 @@ func (vs *views) publish() {
 	if v.Entries == 0 {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
 	}
-	v.Leaving = vs.leaving.kind.Load() == leaveHidden
+	v.RequestKept = vs.state.requestKept
+	v.Leaving = vs.leaving.isHidden()
 	v.Remover = vs.state.removedBy()
 	v.RemoverName = vs.strangers.removerName
 	v.RemovedAdmitter = vs.strangers.removedAdmitter()

@@ -74,6 +74,11 @@ type View struct {
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // read position from each known receipt
 
+	// Requesters are the devices that have asked to join, and may be waiting for the answer.
+	Requesters []ordering.DeviceKey
+	// RequestKept says that a member or a mailbox has stored this device's request to join.
+	RequestKept bool
+
 	RemoverName string // the name in a removal that is not in the graph, for a Remover without a title
 
 	// RemovedAdmitter is the removed device through which this one came in, while a member rejects it for that reason.
@@ -350,7 +355,7 @@ func (v *View) ShouldProgress() bool {
 // StillNeeded reports whether the members of a room that this device has left may still need its entries or
 // its vote. They keep sharing the room with it while it is a voter.
 func (v *View) StillNeeded() bool {
-	isUntold := v.Leaving || v.Meta.Reason == ReasonUntold
+	isUntold := v.Leaving && v.Meta.State != string(chat.Failed) || v.Meta.Reason == ReasonUntold
 	return isUntold || len(v.Connected) > 0 && slices.Contains(v.Order.Voters, v.Origin)
 }
 

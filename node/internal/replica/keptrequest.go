@@ -1,0 +1,69 @@
+package replica
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/devicebook"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
+	"tertulia/storage"
+)
+
+// Once the members know of a newcomer, they can admit it while it is off. The newcomer must then keep asking after
+// its invite has expired, and must tell them if its user cancels. Otherwise the room gains a member that never arrives.
+
+func (j *joining) keptSetting() string { return host.SettingRequestKept + j.ID.String() }
+
+func (j *joining) loadKept(ctx context.Context) error {
+	stored, err := j.Host.Store.Get(ctx, j.keptSetting())
+	j.state.requestKept = stored != nil
+	return err
+}
+
+// setKept persists whether a member or a mailbox has stored this device's join request.
+func (j *joining) setKept(kept bool) {
+	if j.state.requestKept == kept {
+		return
+	}
+	j.state.requestKept = kept
+	j.Host.Notify(chat.Changes{Node: true}) // the search through the internet depends on the flag
+	var value []byte
+	if kept {
+		value = []byte{1}
+	}
+	if err := j.Host.Store.Put(context.WithoutCancel(j.state.ctx), j.keptSetting(), value); err != nil {
+		j.Log.Warn("could not store whether the members have the request to join", "err", err)
+	}
+}
+
+// isKnown reports whether the members have stored this device's request, or have admitted the device.
+func isKnown(v *roomview.View) bool { return v.RequestKept || len(v.Meta.Target) > 0 }
+
+// mustWithdraw reports whether the user cancels a join that the members know of. A device that only follows a linked
+// device into the room is exempt, because its Leave entry would take that device out too.
+func (r *Room) mustWithdraw() bool {
+	v := r.View()
+	book := r.People.Linked.Book()
+	hasLinked := slices.ContainsFunc(book.Linked(), func(d devicebook.Device) bool { return d.Key != r.Host.Device })
+	follows := hasLinked && book[people.ChoiceOf(people.ChoiceRoom, r.ID)].Value == people.Chosen
+	return v.Meta.State == string(chat.Joining) && isKnown(v) && !r.leaving.exists() && !follows
+}
+
+// withdraw hides the room and makes a leave pending. The device's next requests tell the members to drop the stored
+// request. If the device is admitted already, it completes the join and then leaves.
+func (r *Room) withdraw(ctx context.Context) error {
+	return r.calls.do(ctx, func() error {
+		if err := r.leaving.commit(ctx, leaveHidden, &storage.Write{Room: r.ID}, r.Host.Store.Commit); err != nil {
+			return err
+		}
+		r.views.publish()
+		r.orphans.salvage() // the join may have been completed just now
+		if interrupt := r.joining.interrupt.Load(); interrupt != nil && r.asking() {
+			(*interrupt)()
+		}
+		return nil
+	})
+}

@@ -1,0 +1,283 @@
+package node
+
+import (
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+// askedAtBob returns three stopped nodes. Carla has asked Bob to let her in while Ana, the administrator, was off.
+func askedAtBob(t *testing.T, o chat.InviteOptions) (ana, bob, carla *rig, link invite.Link) {
+	t.Helper()
+	ana, bob = strict(t)
+	link = bob.linkTo(o)
+	time.Sleep(time.Second)
+	ana.stop()
+	carla, _ = knocks(t, "n3", link.String())
+	switchOff(bob, carla)
+	return ana, bob, carla, link
+}
+
+func (r *rig) wantState(state chat.RoomState, reason chat.WaitReason) {
+	r.t.Helper()
+	if got := r.state(lobby); got.State != state || got.Waiting.Reason != reason {
+		r.t.Fatalf("%s is %s and waits for %q, want %s and %q", r.NodeID(), got.State, got.Waiting.Reason, state, reason)
+	}
+}
+
+func (r *rig) wantNewcomers(count int) {
+	r.t.Helper()
+	if got := r.state(lobby).Newcomers; len(got) != count {
+		r.t.Fatalf("%s is asked about %+v, want %d newcomers", r.NodeID(), got, count)
+	}
+}
+
+func (r *rig) acceptsCarla() {
+	r.t.Helper()
+	r.succeeds(r.AcceptNewcomer(r.t.Context(), lobby, "Carla"))
+}
+
+// wantToGetIn checks that a stopped newcomer joins when it meets a stopped member.
+func (r *rig) wantToGetIn(member *rig) {
+	r.t.Helper()
+	switchOn(r, member)
+	r.untilState(lobby, chat.Joined)
+}
+
+func TestJoinRequestOutlivesItsInviteAlongAChainOfMeetings(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, link := askedAtBob(t, chat.InviteOptions{Expires: time.Hour})
+		time.Sleep(aWeek)
+		carla.workAlone(func() {
+			time.Sleep(time.Minute)
+			carla.wantState(chat.Joining, chat.WaitInviters)
+		})
+		switchOn(bob, carla)
+		time.Sleep(meetingTime)
+		carla.wantState(chat.Joining, chat.WaitApproval)
+		stranger := wire.JoinRequest{Origin: ordering.Origin{Device: ordering.DeviceKey{7}}, Waits: true}
+		if got := bob.receivesRequest(link, stranger); got.Refused != wire.RefusedExpired {
+			t.Errorf("a new request with the expired invite is answered with %+v", got)
+		}
+		switchOff(bob, carla)
+
+		meetBriefly(bob, ana)
+		time.Sleep(aWeek)
+		ana.workAlone(func() {
+			ana.wantNewcomers(1)
+			ana.acceptsCarla()
+		})
+		meetBriefly(ana, bob)
+		time.Sleep(aWeek)
+		carla.wantToGetIn(bob)
+		bob.untilShown(carla.say("thank you").ID)
+
+		// The request does not come back when Carla leaves.
+		carla.succeeds(carla.LeaveRoom(t.Context(), lobby))
+		switchOff(bob, carla)
+		meetBriefly(ana, bob)
+		ana.workAlone(func() { ana.wantNewcomers(0) })
+	})
+}
+
+func TestRefusalReachesAnAbsentNewcomerThroughAnotherMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{Expires: time.Hour})
+		meetBriefly(bob, ana)
+		ana.workAlone(func() { ana.succeeds(ana.RefuseNewcomer(t.Context(), lobby, "Carla")) })
+		time.Sleep(2 * aWeek)
+		meetBriefly(ana, bob)
+		meetBriefly(bob, carla)
+		carla.workAlone(func() { carla.wantState(chat.Failed, chat.WaitDeclined) })
+		ana.workAlone(func() { ana.wantNewcomers(0) })
+	})
+}
+
+func TestWaitingNewcomerLearnsWhyItsExpiredInviteEnded(t *testing.T) {
+	t.Parallel()
+	ends := map[chat.WaitReason]func(ana *rig, link invite.Link){
+		chat.WaitRevoked: func(ana *rig, link invite.Link) {
+			ana.succeeds(ana.RevokeInvite(ana.t.Context(), lobby, invites.ID(link.PublicKey())))
+		},
+		chat.WaitUsedUp: func(ana *rig, link invite.Link) {
+			ana.receivesRequest(link, wire.JoinRequest{Origin: ordering.Origin{Device: ordering.DeviceKey{7}}})
+			ana.succeeds(ana.AcceptNewcomer(ana.t.Context(), lobby, "n7"))
+		},
+	}
+	for reason, end := range ends {
+		t.Run(string(reason), func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana, bob, carla, link := askedAtBob(t, chat.InviteOptions{Expires: time.Hour, Uses: 1})
+				meetBriefly(bob, ana)
+				ana.workAlone(func() {
+					ana.wantNewcomers(1)
+					end(ana, link)
+					ana.wantNewcomers(0)
+				})
+				time.Sleep(aWeek)
+				meetBriefly(ana, bob)
+				meetBriefly(bob, carla)
+				carla.workAlone(func() { carla.wantState(chat.Failed, reason) })
+			})
+		})
+	}
+}
+
+func TestNewcomerGetsInIfAcceptedBeforeTheAdminKnewOfTheRevocation(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, link := askedAtBob(t, chat.InviteOptions{})
+		meetBriefly(bob, ana)
+		ana.workAlone(ana.acceptsCarla)
+		bob.workAlone(func() { bob.succeeds(bob.RevokeInvite(t.Context(), lobby, invites.ID(link.PublicKey()))) })
+		meetBriefly(bob, carla)
+		carla.workAlone(func() { carla.wantState(chat.Failed, chat.WaitRevoked) })
+		time.Sleep(replica.RefusalPollDuration + host.Day)
+		carla.wantToGetIn(ana)
+	})
+}
+
+func TestUnansweredJoinRequestLapsesOnBothSides(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{Expires: time.Hour})
+		meetBriefly(bob, ana)
+		time.Sleep(replica.RequestGrace)
+		ana.workAlone(func() { ana.wantNewcomers(1) })
+		time.Sleep(time.Hour)
+		ana.workAlone(func() { ana.wantNewcomers(0) })
+		carla.workAlone(func() {
+			time.Sleep(time.Minute)
+			carla.wantState(chat.Failed, chat.WaitExpired)
+		})
+	})
+}
+
+// A newcomer that runs an earlier version gives up when its invite expires.
+func TestJoinRequestOfAnEarlierVersionEndsWithItsInvite(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, _ := strict(t)
+		link := ana.linkTo(chat.InviteOptions{Expires: time.Minute})
+		ana.receivesRequest(link, wire.JoinRequest{Origin: ordering.Origin{Device: ordering.DeviceKey{7}}})
+		ana.untilNewcomers(1)
+		time.Sleep(time.Minute)
+		wantCode(t, ana.AcceptNewcomer(t.Context(), lobby, "n7"), chat.CodeNotFound)
+		ana.wantNewcomers(0)
+	})
+}
+
+func TestWaitingNewcomerGetsInAfterItsInviteExpiredIfApprovalIsSwitchedOff(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{Expires: time.Hour})
+		time.Sleep(aWeek)
+		ana.workAlone(func() { ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, false)) })
+		meetBriefly(ana, bob)
+		carla.wantToGetIn(bob)
+	})
+}
+
+func TestJoinRequestAtAPupilWaitsForTheAbsentTeacher(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleClass, true))
+		link := ana.invite(chat.InviteOptions{Expires: time.Hour})
+		time.Sleep(time.Second)
+		ana.stop()
+		carla, _ := knocks(t, "n3", link)
+		switchOff(bob, carla)
+		time.Sleep(aWeek)
+		meetBriefly(bob, ana)
+		ana.workAlone(ana.acceptsCarla)
+		carla.wantToGetIn(ana)
+	})
+}
+
+func TestCancelledJoinRequestIsWithdrawnAtTheNextMeeting(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, link := askedAtBob(t, chat.InviteOptions{})
+		carla.workAlone(func() {
+			carla.succeeds(carla.LeaveRoom(t.Context(), lobby))
+			carla.wantNoRooms()
+		})
+		meetBriefly(carla, bob)
+		meetBriefly(bob, ana)
+		carla.workAlone(carla.wantNoRooms)
+		ana.workAlone(func() { ana.wantNewcomers(0) })
+
+		switchOn(ana, carla)
+		must(carla.JoinRoom(t.Context(), link.String()))(t)
+		ana.untilNewcomers(1)
+		ana.acceptsCarla()
+		carla.untilState(lobby, chat.Joined)
+	})
+}
+
+func TestNewcomerThatCancelledAfterItsAdmissionLeavesTheRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{})
+		meetBriefly(bob, ana)
+		ana.workAlone(ana.acceptsCarla)
+		carla.workAlone(func() { carla.succeeds(carla.LeaveRoom(t.Context(), lobby)) })
+		meetBriefly(carla, ana)
+		carla.workAlone(carla.wantNoRooms)
+		ana.workAlone(func() { ana.wantMembers(2) })
+	})
+}
+
+func (r *rig) wantNoRooms() {
+	r.t.Helper()
+	if rooms := must(r.Rooms(r.t.Context()))(r.t); len(rooms) > 0 {
+		r.t.Fatalf("%s lists %+v", r.NodeID(), rooms)
+	}
+}
+
+func (r *rig) wantMembers(count int) {
+	r.t.Helper()
+	if got := r.state(lobby).Members; got != count {
+		r.t.Fatalf("%s counts %d members, want %d", r.NodeID(), got, count)
+	}
+}
+
+// The mailbox cannot admit anybody, so its word that the request came in time is not enough.
+func TestJoinRequestAtAMailboxNeedsApprovalOnceItsInviteHasExpired(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana := party(t, "n1")[0]
+		box, link := postOffice(t, "box")
+		ana.uses(link, false)
+		invite := ana.invite(chat.InviteOptions{Expires: time.Hour})
+		ana.untilKept(box, lobby)
+		ana.stop()
+		carla := leavesRequest(t, invite)
+		box.stop()
+		time.Sleep(aWeek)
+
+		box = box.atSameAddress()
+		carla.workAlone(func() {
+			time.Sleep(time.Minute)
+			carla.wantState(chat.Joining, chat.WaitMailbox)
+		})
+		ana.workAlone(func() {
+			ana.untilNewcomers(1)
+			ana.wantMembers(1)
+			ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "n3"))
+			box.until("the newcomer's key waits", func() bool { return box.grantsTo(box.kept(), carla) })
+		})
+		carla.again().untilInside(lobby)
+	})
+}
