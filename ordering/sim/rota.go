@@ -39,7 +39,8 @@ func (w *World) meetInPairs() {
 		shuffle()
 		w.meet(r, nodes[0], nodes[1])
 	}
-	if w.fail == nil {
+	hasMajority := w.isVoterMajority(func(n *node) bool { return slices.Contains(nodes, n) })
+	if w.fail == nil && hasMajority { // an earlier phase may have lost the voters for good
 		w.healAll()
 	}
 }
