@@ -6,12 +6,15 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	p2pnet "github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
 	ma "github.com/multiformats/go-multiaddr"
 
 	"tertulia/internal/testing/memnet"
@@ -165,6 +168,28 @@ func TestNeighbourIsFoundSoonAfterAnOutageThatNobodyNoticed(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestKnocksDoNotGoThroughAMemberWhoWouldReportTheReturn(t *testing.T) {
+	onLAN(t, func(t *testing.T, network lan) {
+		between, _ := network.start(2, 1)
+		a, _ := network.start(1, 2, 3)
+		var requests atomic.Int32
+		between.host.SetStreamHandler(proto.ProtoIDv2Hop, func(s p2pnet.Stream) {
+			requests.Add(1)
+			_ = s.Reset()
+		})
+		circuit := ma.StringCast("/p2p/" + between.host.ID().String()).Encapsulate(viaRelay)
+		a.host.Peerstore().AddAddr(idOf(deviceOfSeed(3)), circuit, time.Hour)
+		time.Sleep(4 * time.Minute)
+		if requests.Swap(0) == 0 {
+			t.Fatal("the full dials do not try the relay")
+		}
+		time.Sleep(5 * time.Minute)
+		if n := requests.Load(); n > 0 {
+			t.Errorf("the relay was asked %d times", n)
+		}
+	})
 }
 
 func TestMostLocalKnocksTryOnlyTCPOverIPv4(t *testing.T) {

@@ -36,6 +36,7 @@ func (b *base) routesTo(id peer.ID) (r routes) {
 	subnets, _ := net.InterfaceAddrs() // without them, more addresses count as remote
 	for _, a := range b.host.Peerstore().Addrs(id) {
 		switch {
+		case isThroughMember(a): // the member reports the peer's return, so knocks there would be wasted
 		case manet.IsIPLoopback(a):
 			r.loopback = append(r.loopback, a)
 		case isOnLink(a, subnets):
@@ -48,6 +49,9 @@ func (b *base) routesTo(id peer.ID) (r routes) {
 	}
 	return r
 }
+
+// isThroughMember reports whether a was added by [connManager.prepareRelays]. Only such an address has no host.
+func isThroughMember(a ma.Multiaddr) bool { return len(a) > 0 && a[0].Code() == ma.P_P2P }
 
 // isOnLink reports whether packets to a pass no router. Those to the private address of another home do.
 func isOnLink(a ma.Multiaddr, subnets []net.Addr) bool {
