@@ -14,7 +14,7 @@ import (
 func CauseWords(room chat.Room, warnings []chat.Warning) string {
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
 		isAboutPast := w.Kind == chat.WarnUndelivered || w.Kind == chat.WarnEditUndelivered
-		if isAboutPast || w.Kind == chat.WarnGuestOutOfReach { // these delay no message
+		if isAboutPast || w.Kind == chat.WarnGuestOutOfReach || w.Kind == chat.WarnNeedsMailbox { // these delay no message
 			return false
 		}
 		coversJoinedRoom := w.RoomID == "" && room.State == chat.Joined
@@ -76,7 +76,7 @@ func (k *deliveryMonitor) explainLater() {
 func (k *deliveryMonitor) unstuck() {
 	delivered := k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead)
 	if k.lastCause != "" && delivered {
-		k.print.status("Your messages are being delivered again.")
+		k.print.status("Your messages have been delivered.")
 	}
 	k.lastCause = ""
 }

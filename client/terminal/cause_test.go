@@ -11,7 +11,8 @@ func TestAPersonIsToldWhyAMessageWaits(t *testing.T) {
 	for want, warnings := range map[string][]chat.Warning{
 		"14002 here, or port 14001 there":             {{Kind: chat.WarnFirewall, Members: []string{"Bob"}, Port: 14001, OwnPort: 14002}},
 		"This computer is not connected to a network": {{Kind: chat.WarnNoNetwork}},
-		"Nobody else can be reached":                  {{Kind: chat.WarnStalled, RoomID: "another"}},
+		"delivered when somebody is":                  {{Kind: chat.WarnNeedsMailbox}},
+		"Nobody else is online":                       {{Kind: chat.WarnStalled, RoomID: "another"}},
 	} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
@@ -33,11 +34,11 @@ func TestChatPrintsNoticeWhenDeliveryResumes(t *testing.T) {
 	p.until("/help lists the commands")
 	n.SetWaiting("lobby", chat.WaitNobody)
 	p.press("hello" + enter)
-	p.until("Nobody else can be reached")
+	p.until("Nobody else is online")
 	page, err := n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
 	n.SetReceived("lobby", page.Messages[0].ID, 2)
-	p.until("Your messages are being delivered again.")
+	p.until("Your messages have been delivered.")
 }

@@ -164,7 +164,7 @@ func (c *console) showRecent(r recent) {
 // join. It does not mention members that are merely away.
 func (c *console) warn() {
 	grave := []chat.WaitReason{
-		chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved, chat.WaitUnaccepted, chat.WaitSplit,
+		chat.WaitAlone, chat.WaitDiffers, chat.WaitRemoved, chat.WaitUnaccepted, chat.WaitSplit,
 		chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked,
 	}
 	if slices.Contains(grave, c.room.Waiting.Reason) && !hasPhones(&c.room) {

@@ -51,7 +51,7 @@ func (s *session) tellUndelivered() {
 		if hasReaders && alone && !slices.ContainsFunc(r.Mailboxes, takes) {
 			s.print.status(
 				"Nobody else has received your last message in " + r.Name + " yet. " +
-					"Leave the node running: it sends the message when somebody can be reached.")
+					"Leave the node running: it sends the message when somebody is online.")
 		}
 	}
 }

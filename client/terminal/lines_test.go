@@ -48,6 +48,10 @@ func TestEmptyRoomHintIncludesYetOnlyInJSON(t *testing.T) {
 	if got := RoomWords(r); !strings.Contains(got, "Nobody else is here. Invite") {
 		t.Errorf("people read %q", got)
 	}
+	away := chat.Room{State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitNobody}}
+	if got := RoomLines([]chat.Room{away})[0].Waiting; got != "Nobody else can be reached. Your messages are saved, and sent when somebody can." {
+		t.Errorf("the released JSON wording has become %q", got)
+	}
 	if got := RoomLines([]chat.Room{r})[0].Waiting; got != "Nobody else is here yet. Invite somebody: tertulia invite --room 0f" {
 		t.Errorf("programs read %q", got)
 	}

@@ -53,7 +53,7 @@ func orderWarning(w chat.Warning) (message, hint string) {
 			"and compare the exports: tertulia verify FILE OTHER"
 		return message, hint
 	case chat.WarnMajority:
-		return "Messages cannot become final until " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
+		return "Messages become final when " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
 	case chat.WarnSplit:
 		return splitWarning(w)
 	case chat.WarnOldVoter:

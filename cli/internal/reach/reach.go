@@ -33,6 +33,11 @@ func NamesCause(warnings []chat.Warning) bool {
 	})
 }
 
+// IsAbsence reports whether a warning only describes what waits for offline members, which is not a fault.
+func IsAbsence(w chat.Warning) bool {
+	return w.Kind == chat.WarnMajority || w.Kind == chat.WarnNeedsMailbox || w.Kind == chat.WarnUpload
+}
+
 // JoinCauses returns a line for each room that is being joined and is held up by a known cause.
 func JoinCauses(rooms []chat.Room, warnings []chat.Warning) (lines []string) {
 	for _, r := range rooms {
@@ -54,7 +59,7 @@ func Causes(v *chat.View) []string {
 	}
 	lacksMembers := func(r chat.Room) bool { return r.State == chat.Joined && r.CutOff() }
 	if v.SuggestInternet && slices.ContainsFunc(v.Rooms, lacksMembers) {
-		lines = append(lines, "Some members cannot be reached. "+words.Elsewhere(v.Internet))
+		lines = append(lines, "Some members are offline, or in another network. "+words.Elsewhere(v.Internet))
 	}
 	return lines
 }

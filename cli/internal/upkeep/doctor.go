@@ -129,6 +129,11 @@ func (x *examination) problem(check, message, hint string) {
 	x.findings = append(x.findings, finding{Check: check, Message: message, Hint: hint})
 }
 
+// note records a finding that is not a fault.
+func (x *examination) note(check, message, hint string) {
+	x.findings = append(x.findings, finding{Check: check, Message: message, Hint: hint, advice: true})
+}
+
 // failed records a failed check with the message and hint of err.
 func (x *examination) failed(check string, err error) {
 	message, hint := terminal.Words(err)
@@ -274,7 +279,7 @@ func (x *examination) examineInternet(state chat.InternetState) {
 	message, hint := words.InternetState(state)
 	switch {
 	case hint != "":
-		x.findings = append(x.findings, finding{Check: "internet", Message: message, Hint: hint, advice: true})
+		x.note("internet", message, hint)
 	case message != "":
 		x.pass("internet", "%s", message)
 	}
@@ -286,7 +291,6 @@ var adviceKinds = []chat.WarningKind{
 	chat.WarnNewcomer,
 	chat.WarnOlder,
 	chat.WarnNewer,
-	chat.WarnUpload,
 	chat.WarnUndelivered,
 	chat.WarnEditUndelivered,
 }
@@ -305,13 +309,13 @@ func (x *examination) examineWarnings(s *chat.Status) {
 		// Do not suggest recovery while there is no sign that the voters are lost for good.
 		early := w.Kind == chat.WarnMajority && w.Barrier == "" && s.Uptime < lostAfter
 		if early || waits && reach.NamesCause(s.Warnings) {
-			hint = "People can keep sending messages, which become final when enough voters can be reached again."
+			hint = "People can keep sending messages, which become final when enough voters are online together."
 		}
 		x.findings = append(x.findings, finding{
 			Check:   "warning",
 			Message: strings.TrimSpace(message + " " + inRoom(w)),
 			Hint:    hint,
-			advice:  slices.Contains(adviceKinds, w.Kind),
+			advice:  reach.IsAbsence(w) || slices.Contains(adviceKinds, w.Kind),
 		})
 	}
 }
@@ -388,8 +392,8 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 		x.pass("members", "this node's rooms have no other members yet")
 	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
-		x.problem("members", fmt.Sprintf("No other node can be reached. Offline: %d.", away),
-			"Check that the other nodes are running, and that this computer is online. "+
+		x.note("members", fmt.Sprintf("Nobody else is online. Offline: %d.", away),
+			"That is normal while the other computers are off. If they are on, check this computer's connection. "+
 				words.Elsewhere(s.Internet)+" "+firewall)
 	default:
 		x.pass("members", "reached: %s. Offline: %d", strings.Join(reached, "; "), away)

@@ -139,6 +139,20 @@ func TestDoctorListsOnlyMembersAndSeparatesNotesFromFaults(t *testing.T) {
 	}
 }
 
+func TestDoctorDoesNotCallAbsenceWrong(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Members = []chat.Member{{PeerID: "eva"}}
+	n.Answers.Status = chat.Status{
+		Rooms:    []chat.RoomStatus{{ID: chat.DefaultRoom}},
+		Peers:    []chat.Peer{{Title: "Eva", PeerID: "eva", State: chat.PeerLeft}},
+		Warnings: []chat.Warning{{Kind: chat.WarnMajority, Members: []string{"Eva"}}, {Kind: chat.WarnNeedsMailbox}},
+	}
+	status, out, _ := commands.Ask(t, n, "doctor")
+	if status != command.ExitFailed || !strings.Contains(out, "note   members") || strings.Count(out, "note   warning") != 2 {
+		t.Errorf("%d: %s", status, out)
+	}
+}
+
 func TestDoctorDoesNotSuggestLostMailboxWhileOffline(t *testing.T) {
 	n := apitest.New()
 	away := chat.Warning{Kind: chat.WarnMailboxAway, Members: []string{"attic"}, Time: lostAfter}

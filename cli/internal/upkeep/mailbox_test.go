@@ -15,7 +15,7 @@ func TestDoctorAcceptsMailboxWithNoConnectedPeers(t *testing.T) {
 		t.Error(out)
 	}
 	n.Answers.Status.Peers, n.Answers.Status.Mailbox = n.Answers.Status.Peers[:1], &chat.MailboxStatus{}
-	if _, out, _ := commands.Ask(t, n, "doctor"); strings.Contains(out, "No other node") || !strings.Contains(out, "stores 0 rooms") {
+	if _, out, _ := commands.Ask(t, n, "doctor"); strings.Contains(out, "Nobody else") || !strings.Contains(out, "stores 0 rooms") {
 		t.Error(out)
 	}
 }

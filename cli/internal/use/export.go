@@ -82,7 +82,7 @@ the export. Disappearing messages stay in the export, unless you pass --no-disap
 				"For a readable export, use a file name that ends in .txt or .html, or choose a format with --format.")
 		}
 		if !tentative {
-			tellTentative(ctx, env, c, id)
+			x.tellOmitted(ctx, env, f)
 		}
 		x.tellDisappearing(env)
 		if x.folder == "" {
@@ -103,6 +103,23 @@ type export struct {
 
 	noDisappearing bool
 	disappearing   int // number of disappearing messages read so far
+}
+
+// tellOmitted says what an export without tentative messages lacks. A signed export also has a record for each edit,
+// reaction and vote, so it can be incomplete although every visible message is final.
+func (x *export) tellOmitted(ctx context.Context, env command.Env, f transcript.Format) {
+	told := tellTentative(ctx, env, x.node, x.room.ID)
+	if told || f.ForPeople() || f == transcript.History {
+		return
+	}
+	status, _ := x.node.Status(ctx) // the export has succeeded even without the count
+	for _, r := range status.Rooms {
+		if r.ID == x.room.ID && r.Tentative > 0 {
+			env.Tell(fmt.Sprintf(
+				"Edits, reactions and other changes left out because they are not final yet: %d. "+
+					"Add --tentative to include them.", r.Tentative), "")
+		}
+	}
 }
 
 // tellDisappearing says what the export did with disappearing messages, if there are any.

@@ -70,7 +70,7 @@ func historyCommand(env command.Env) *cobra.Command {
 		if flushErr := out.Flush(); err == nil {
 			err = flushErr
 		}
-		if err == nil && !q.Tentative && q.Limit == 0 {
+		if err == nil && !q.Tentative && reachesLastFinal(ctx, c, q) {
 			tellTentative(ctx, env, c, q.Room)
 		}
 		return err
@@ -78,15 +78,29 @@ func historyCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// tellTentative prints how many visible messages were omitted because they are not final yet, if any.
-func tellTentative(ctx context.Context, env command.Env, c *client.Client, room string) {
-	switch tail, err := transcript.Tentative(ctx, c, room); {
+// reachesLastFinal reports whether the range that q selects extends to the room's newest final message, so that
+// tentative messages would come next. If the node does not answer, it reports true.
+func reachesLastFinal(ctx context.Context, c *client.Client, q client.HistoryQuery) bool {
+	if q.Limit == 0 {
+		return true
+	}
+	room, err := c.Room(ctx, q.Room)
+	skipped := max(q.From, 1) - 1
+	return err != nil || room.FinalIndex <= skipped || room.FinalIndex-skipped <= q.Limit
+}
+
+// tellTentative prints how many visible messages were omitted because they are not final yet, if any. It reports
+// whether it printed anything.
+func tellTentative(ctx context.Context, env command.Env, c *client.Client, room string) bool {
+	tail, err := transcript.Tentative(ctx, c, room)
+	switch {
 	case err != nil: // the command has succeeded even without the count
 		env.Tell("Any messages that are not final yet were left out. Add --tentative to include them.", "")
 	case len(tail) > 0:
 		env.Tell(fmt.Sprintf(
 			"Messages left out because they are not final yet: %d. Add --tentative to include them.", len(tail)), "")
 	}
+	return err != nil || len(tail) > 0
 }
 
 const defaultFound = 50 // messages that `search` prints

@@ -94,3 +94,37 @@ func TestExportWarnsOfUnknownExtensionAndRejectsFolderAsOutput(t *testing.T) {
 		t.Errorf("a folder: exits %d, tells %q", code, told)
 	}
 }
+
+func TestHistoryWithALimitReportsTentativeMessagesOnItsLastPage(t *testing.T) {
+	n := apitest.New()
+	for _, state := range []chat.State{chat.Final, chat.Final, chat.Final, chat.Tentative} {
+		n.Put("lobby", chat.Message{Sender: "Bob", Text: "oi", State: state})
+	}
+	for args, want := range map[string]bool{"--limit 2": false, "--limit 3": true, "--from 3 --limit 2": true, "--from 9 --limit 2": true} {
+		code, _, told := commands.Ask(t, n, strings.Fields("history "+args)...)
+		if code != command.ExitDone || strings.Contains(told, ": 1. Add --tentative") != want {
+			t.Errorf("%s: exits %d, tells %q", args, code, told)
+		}
+	}
+}
+
+func TestASignedExportReportsOmittedTentativeChanges(t *testing.T) {
+	n := apitest.New()
+	room := n.Put("lobby", chat.Message{Sender: "Bob", Text: "oi", State: chat.Final}).RoomID
+	n.Answers.Status.Rooms = []chat.RoomStatus{{ID: room, Tentative: 2}}
+	for args, want := range map[string]bool{"export": true, "export --tentative": false, "export --format txt": false} {
+		code, _, told := commands.Ask(t, n, strings.Fields(args)...)
+		if code != command.ExitDone || strings.Contains(told, ": 2. Add --tentative") != want {
+			t.Errorf("%s: exits %d, tells %q", args, code, told)
+		}
+	}
+}
+
+func TestNewMinutesReportOmittedTentativeMessages(t *testing.T) {
+	n := apitest.New()
+	n.Put("lobby", chat.Message{Sender: "Bob", Text: "oi"})
+	code, _, told := commands.Ask(t, n, "minutes", "new", "lobby", "Assembly", "--username", "Ana")
+	if code != command.ExitDone || !strings.Contains(told, "not final yet: 1.") {
+		t.Errorf("exits %d, tells %q", code, told)
+	}
+}

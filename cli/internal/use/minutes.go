@@ -121,9 +121,14 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 		spec.Title = args[0]
 		spec.First = strings.TrimPrefix(spec.First, "#")
 		spec.Last = strings.TrimPrefix(spec.Last, "#")
+		tentative, _ := transcript.Tentative(ctx, c, room) // an error only costs the notice
 		sent, err := c.Send(ctx, chat.Draft{Room: room, Username: name, Card: &spec})
 		if err != nil {
 			return err
+		}
+		if spec.Last == "" && len(tentative) > 0 {
+			env.Tell(fmt.Sprintf("Messages left out because they are not final yet: %d.", len(tentative)),
+				"Minutes cover only final messages. If these belong to the meeting, draw up the minutes again later.")
 		}
 		if flags.json {
 			return jsonline.Write(env.Out, minutesLine{ID: sent.ID})

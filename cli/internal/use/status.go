@@ -302,7 +302,11 @@ func sayWarnings(say func(format string, args ...any), indent string, warnings [
 	for _, w := range warnings {
 		if w.RoomID == room {
 			message, hint := terminal.WarningWords(w)
-			say("%swarning: %s", indent, message)
+			label := "warning"
+			if reach.IsAbsence(w) {
+				label = "note"
+			}
+			say("%s%s: %s", indent, label, message)
 			say("%shint: %s", indent, hint)
 		}
 	}
@@ -420,5 +424,5 @@ func aloneWords(rooms []chat.Room, search chat.InternetState) string {
 					"To add the mailbox's new link: tertulia mailbox add LINK --room %.12s", r.Mailboxes[0].Name, r.ID)
 		}
 	}
-	return "No other node is responding. The others may be offline or unreachable. " + words.Elsewhere(search)
+	return "Nobody else is online, or the others are out of reach. " + words.Elsewhere(search)
 }

@@ -75,7 +75,7 @@ func TestStatusSaysHowEachPeerIsReachedOrWhyNot(t *testing.T) {
 		}
 	}
 	s.Peers = []chat.Peer{{Name: "n1", Title: "n1", State: chat.PeerLeft}}
-	if text := statusWords(s, nil); !strings.Contains(text, "No other node is responding") {
+	if text := statusWords(s, nil); !strings.Contains(text, "Nobody else is online") {
 		t.Errorf("alone, it says %s", text)
 	}
 }
@@ -83,7 +83,7 @@ func TestStatusSaysHowEachPeerIsReachedOrWhyNot(t *testing.T) {
 func TestStatusNamesAMailboxThatMayHaveMovedInsteadOfBlamingTheNetwork(t *testing.T) {
 	s := chat.Status{Peers: []chat.Peer{{Name: "attic", Title: "attic", State: chat.PeerLeft}}}
 	text := statusWords(s, []chat.Room{{ID: "a", State: chat.Joined, Mailboxes: []chat.Mailbox{{Name: "attic"}}}})
-	if strings.Contains(text, "No other node is responding") || !strings.Contains(text, "The mailbox attic may be offline, or may have a new address") {
+	if strings.Contains(text, "Nobody else is online") || !strings.Contains(text, "The mailbox attic may be offline, or may have a new address") {
 		t.Errorf("it says %s", text)
 	}
 }
@@ -103,7 +103,8 @@ func TestEveryWarningKindHasTextHintAndReferenceEntry(t *testing.T) {
 	}
 	for _, kind := range chat.WarningKinds {
 		text := statusWords(chat.Status{Warnings: []chat.Warning{{Kind: kind, Members: []string{"Ana"}, Time: -time.Hour}}}, nil)
-		if !strings.Contains(text, "  warning: ") || !strings.Contains(text, "  hint: ") || strings.Contains(text, "does not recognize") {
+		hasLabel := strings.Contains(text, "  warning: ") || strings.Contains(text, "  note: ")
+		if !hasLabel || !strings.Contains(text, "  hint: ") || strings.Contains(text, "does not recognize") {
 			t.Errorf("%s: %s", kind, text)
 		}
 		if !strings.Contains(string(reference), "\n| `"+string(kind)+"` | ") {
@@ -118,10 +119,10 @@ func TestStatusNamesMembersNeededToRestoreQuorum(t *testing.T) {
 		creator bool
 		want    string
 	}{
-		{1, false, "until Maria, Clara or Ben is back."},
-		{2, true, "until 2 of Maria, Clara and Ben are back."},
-		{3, true, "until Maria, Clara and Ben are back."},
-		{0, false, "until Maria, Clara and Ben are back."},
+		{1, false, "when Maria, Clara or Ben is back."},
+		{2, true, "when 2 of Maria, Clara and Ben are back."},
+		{3, true, "when Maria, Clara and Ben are back."},
+		{0, false, "when Maria, Clara and Ben are back."},
 	} {
 		text := statusWords(chat.Status{Warnings: []chat.Warning{{Kind: chat.WarnMajority, Members: []string{"Maria", "Clara", "Ben"}, Enough: c.enough, Creator: c.creator}}}, nil)
 		if !strings.Contains(text, c.want) || strings.Contains(text, "rooms recover") != c.creator {
@@ -171,5 +172,16 @@ func TestStatusDoesNotCallAMailboxBothAwayAndOnline(t *testing.T) {
 		if strings.Contains(text, "mailbox box, online") != wantOnline {
 			t.Errorf("the peer is %s, and the status is:\n%s", state, text)
 		}
+	}
+}
+
+func TestStatusCallsAbsenceANoteAndAFaultAWarning(t *testing.T) {
+	s := chat.Status{Warnings: []chat.Warning{{Kind: chat.WarnMajority, Members: []string{"Ben"}}, {Kind: chat.WarnNeedsMailbox}}}
+	if text := statusWords(s, nil); strings.Contains(text, "warning") || !strings.Contains(text, "note: Messages become final when Ben") {
+		t.Errorf("with absent members:\n%s", text)
+	}
+	s.Warnings = []chat.Warning{{Kind: chat.WarnDisk}}
+	if text := statusWords(s, nil); !strings.Contains(text, "warning: The disk") {
+		t.Errorf("with a full disk:\n%s", text)
 	}
 }

@@ -107,7 +107,7 @@ func mailboxDropped(w chat.Warning, mailbox string) (message, hint string) {
 
 // needsMailbox describes chat.WarnNeedsMailbox.
 func needsMailbox(w chat.Warning) (message, hint string) {
-	message = "No message has become final for a day, because a majority of members is never online at the same time."
+	message = "The order of new messages has been tentative for a day, because too few members are online together."
 	hint = fmt.Sprintf("A mailbox can settle the message order instead. "+
 		"Start a mailbox on a computer that is always on: tertulia --headless --mailbox. "+
 		"Then an administrator must add it: tertulia mailbox add LINK --room %.12s --settle", w.RoomID)

@@ -14,6 +14,7 @@ import (
 const (
 	askForInvite     = " Ask an administrator for a new invite." // in some rooms, only administrators can invite
 	joiningContinues = " Joining continues when "
+	nobodyOnline     = "Nobody else is online. Your messages are saved, and delivered when somebody is."
 )
 
 // Waiting explains what a room is waiting for and what the user can do, or returns "" if it is not waiting.
@@ -25,8 +26,7 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitAlone:
 		return fmt.Sprintf("Nobody else is here. Invite somebody: tertulia invite --room %.12s", room)
 	case chat.WaitNobody:
-		// Scripts get this sentence in the JSON field "waiting", so its wording must not change.
-		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
+		return nobodyOnline
 	case chat.WaitReturn:
 		return waitingForReturn(room, w)
 	case chat.WaitAnswer:
@@ -154,6 +154,9 @@ func unknownReason(w chat.Waiting) string {
 func ForPrograms(waiting string) string {
 	if rest, alone := strings.CutPrefix(waiting, "Nobody else is here."); alone {
 		return "Nobody else is here yet." + rest
+	}
+	if waiting == nobodyOnline {
+		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
 	}
 	return waiting
 }
