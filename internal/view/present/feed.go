@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/view/rowview"
@@ -34,6 +35,8 @@ type Feed struct {
 	pins      []chat.Message
 	pinsOf    int // value of revisions when pins was loaded
 
+	tailStart time.Time // when the first tentative message was written, as of the last [Feed.seek]; may be zero
+
 	// crowded means that more join notices precede the newest messages than the feed can hold; see [Feed.fillScreen].
 	crowded bool
 
@@ -54,6 +57,7 @@ func (f *Feed) Open(ctx context.Context, room, around string) (string, error) {
 	f.quoted = nil
 	f.members = nil
 	f.crowded = false
+	f.tailStart = time.Time{}
 	f.revisions++
 	if room == "" {
 		return "", nil
@@ -320,20 +324,6 @@ func (f *Feed) loadPage(ctx context.Context, q chat.PageQuery) (string, error) {
 	}
 	f.setPage(p)
 	return p.Messages[0].ID, nil
-}
-
-// before returns the number of messages that precede the loaded range. It is an estimate if the range starts
-// among the tentative messages.
-func (f *Feed) before(room *chat.Room) uint64 {
-	switch {
-	case len(f.Messages) == 0 || !f.Older:
-		return 0
-	case f.Messages[0].Index > 0: // capped, because edits and reactions also use up indexes
-		return min(f.Messages[0].Index-1, max(room.Total, uint64(len(f.Messages)))-uint64(len(f.Messages)))
-	case f.Newer:
-		return room.FinalIndex
-	}
-	return max(room.Total, uint64(len(f.Messages))) - uint64(len(f.Messages))
 }
 
 // find fetches the message id, or the original if that message is a duplicate.

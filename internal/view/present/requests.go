@@ -64,6 +64,9 @@ func (s *Session) GoToMessage(room, id string) { s.ask(request{kind: reqMessage,
 // GoToPage goes to the first message of a page of the open room.
 func (s *Session) GoToPage(q chat.PageQuery) { s.ask(request{kind: reqPage, page: q}) }
 
+// Seek goes to about the nth message of the open room, counting from 0.
+func (s *Session) Seek(n uint64) { s.ask(request{kind: reqSeek, nth: n}) }
+
 // SetSeen records whether the reader is watching the open room. Messages are marked as read only while this
 // is true.
 func (s *Session) SetSeen(seen bool) {

@@ -54,6 +54,7 @@ type request struct {
 	id   string // message ID, for reqMessage
 	at   Place  // saved scroll position, for reqRoom
 	page chat.PageQuery
+	nth  uint64 // for reqSeek
 
 	choice int // for reqChoice; see Session.Choose
 }
@@ -69,6 +70,7 @@ const (
 	reqRead    // the set of visible messages changed
 	reqMessage // go to a message
 	reqAnswer  // the user sent a message, so earlier ones count as read
+	reqSeek    // go to a place on the scroll bar
 	reqPage    // go to the first message of a page
 	reqUnread  // go to the first unread message
 	reqAllRead // mark a whole room as read
@@ -557,9 +559,13 @@ func (s *Session) serve(ctx context.Context, w request) error {
 		err = s.enter(ctx, s.feed.room, Place{})
 	case reqAnswer:
 		s.read.answer(s.feed.Messages)
-	case reqPage:
+	case reqPage, reqSeek:
 		var id string
-		id, err = s.feed.loadPage(ctx, w.page)
+		if w.kind == reqSeek {
+			id, err = s.feed.seek(ctx, roomtext.RoomIn(s.view.Rooms, s.feed.room), w.nth)
+		} else {
+			id, err = s.feed.loadPage(ctx, w.page)
+		}
 		s.goToEnd()
 		if id != "" {
 			s.goTo(ScrollTarget{Kind: ScrollToTop, Key: id})

@@ -109,7 +109,7 @@ func New(
 		Closed:    rooms.NewReadOnlyBar(d.Actions()),
 		Playing:   voice.NewPlayerBar(),
 	}
-	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
+	c.List.ReadPicturesFrom(l.Calls, thumbnails, c.IsWatched)
 	c.hint.Wrapping = fyne.TextWrapOff
 	c.Invite = kit.NewButton(kit.Tr(phrase.Invite), nil, func() { c.Header.OnInvite() })
 	c.Invite.Importance = widget.HighImportance
@@ -181,12 +181,7 @@ func (c *View) connect() {
 	c.List.OnNewer = c.session.LoadNewer
 	c.List.OnEnd = c.toEnd
 	c.List.OnHome = func() { c.session.GoToPage(chat.PageQuery{After: chat.BeforeAll}) }
-	c.List.OnSeek = func(n uint64) {
-		if room, ok := c.shown.OpenedRoom(); ok && room.Total > 0 && room.FinalIndex > room.Total { // scale n, because edits and reactions also take up indexes
-			n = uint64(float64(n) * float64(room.FinalIndex) / float64(room.Total))
-		}
-		c.session.GoToPage(chat.PageQuery{After: present.FinalPosition(n)})
-	}
+	c.List.OnSeek = c.session.Seek
 	c.List.OnStuck = c.SetAtEnd
 	c.List.OnView = c.viewed
 	c.List.OnMenu = c.MessageMenu
@@ -228,6 +223,9 @@ func (c *View) ShowPlayback() {
 	}
 	c.List.ShowPlayback()
 }
+
+// IsWatched reports whether the window is in front, and nothing covers the messages.
+func (c *View) IsWatched() bool { return !c.away && c.InSight() }
 
 // SetFront records whether the window is visible and focused. GIFs play only while it is.
 func (c *View) SetFront(front bool) {
