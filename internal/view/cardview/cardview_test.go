@@ -69,7 +69,7 @@ func TestCardOffersOnlyActionsPermittedToViewer(t *testing.T) {
 
 func TestAResultSaysWhetherItIsFinal(t *testing.T) {
 	c := poll()
-	c.Closed = true
+	c.Closed, c.ClosedAt = true, member.Now
 	if v := Of(&c, member); v.Status != "Provisional result · 3 votes" || !v.Docked || v.Items[0].Percent != 33 || v.Items[1].Percent != 67 || !v.Items[1].Strong {
 		t.Errorf("closed, it is %+v", v)
 	}
@@ -145,5 +145,33 @@ func TestTheButtonThatClosesADecisionWarnsOfItsQuorum(t *testing.T) {
 	c.Majority, c.Chair, c.Listed, c.Quorum = chat.MajoritySimple, true, 9, 5
 	if sure := Of(&c, member).Actions[0].Sure; sure == phrase.CardEndSure || sure != closeQuestion(&c, member) {
 		t.Errorf("it asks %q", sure)
+	}
+}
+
+func TestOnlyAFormalResultStaysDockedUntilItIsFinal(t *testing.T) {
+	closed := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+	for _, c := range []struct {
+		name  string
+		spec  chat.CardSpec
+		after time.Duration
+		want  bool
+	}{
+		{"a poll", chat.CardSpec{Type: chat.CardPoll}, time.Hour, true},
+		{"last week's poll", chat.CardSpec{Type: chat.CardPoll}, 7 * 24 * time.Hour, false},
+		{"last week's decision", chat.CardSpec{Type: chat.CardPoll, Majority: chat.MajoritySimple}, 7 * 24 * time.Hour, true},
+		{"a list", chat.CardSpec{Type: chat.CardQuestions}, time.Second, false},
+	} {
+		card := chat.Card{CardSpec: c.spec, Closed: true, ClosedAt: closed, State: chat.Tentative}
+		if v := Of(&card, Reader{Lang: locale.English, Now: closed.Add(c.after)}); v.Docked != c.want {
+			t.Errorf("%s: docked = %t", c.name, v.Docked)
+		}
+	}
+}
+
+func TestAClosingTimeWeeksAwayHasItsDate(t *testing.T) {
+	now := time.Date(2026, 3, 1, 12, 0, 0, 0, time.Local)
+	c := chat.Card{CardSpec: chat.CardSpec{Type: chat.CardPoll, Until: now.AddDate(0, 0, 30)}}
+	if v := Of(&c, Reader{Lang: locale.English, Now: now}); !strings.Contains(v.Status, "31 March") {
+		t.Errorf("the status is %q", v.Status)
 	}
 }

@@ -56,6 +56,15 @@ type View struct {
 // Countdown is how long before a card's closing time a countdown appears. The web page uses the same value.
 const Countdown = 10 * time.Minute
 
+const day = 24 * time.Hour
+
+// ClosingTimes are the choices of how long a vote stays open. 0 means until it is closed by hand. The web page offers the
+// same choices.
+var ClosingTimes = []time.Duration{
+	0, 30 * time.Second, time.Minute, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute, 30 * time.Minute, time.Hour,
+	day, 3 * day, 7 * day, 14 * day, 30 * day,
+}
+
 // Mark is the kind of control that is drawn in front of an item.
 type Mark string
 
@@ -158,7 +167,7 @@ func Of(c *chat.Card, r Reader) *View {
 		Title:  markup.VisibleLine(c.Title),
 		Closed: c.Closed,
 		Final:  c.State == chat.Final,
-		Docked: c.State != chat.Final,
+		Docked: !c.Closed || awaitsResult(c, r.Now),
 	}
 	// The topic is the agenda item under which a card was opened. It is not shown for cards that cover the whole
 	// meeting, or for an open list that nobody has used yet.
@@ -194,6 +203,19 @@ func Of(c *chat.Card, r Reader) *View {
 		v.More = append(v.More, Action{Label: r.tr(phrase.CardEnd), Do: chat.DoClose, Sure: r.tr(phrase.CardEndSure)})
 	}
 	return v
+}
+
+// provisionalTime is how long a closed informal poll stays docked while its result is provisional.
+const provisionalTime = day
+
+// awaitsResult reports whether people are waiting for the final result of the closed card c. A room may lack a majority
+// for weeks, and only a formal vote is worth a bar for that long.
+func awaitsResult(c *chat.Card, now time.Time) bool {
+	if !c.Type.IsVote() || c.State == chat.Final {
+		return false
+	}
+	isFormal := c.Type != chat.CardPoll || c.Majority != ""
+	return isFormal || now.Sub(c.ClosedAt) < provisionalTime
 }
 
 // WithAllNames returns a view of c that lists all names and has no actions. The card must have been queried with

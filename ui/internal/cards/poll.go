@@ -11,14 +11,9 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/kit"
 )
-
-// closingTimes are the choices of how long a vote stays open.
-var closingTimes = []time.Duration{
-	0, 30 * time.Second, time.Minute, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute,
-	time.Hour, 24 * time.Hour, 7 * 24 * time.Hour,
-}
 
 // voting adds the controls shared by polls and decisions. It returns the "hide counts" checkbox, and a
 // function that sets the spec's closing time relative to now.
@@ -27,7 +22,7 @@ func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
 	f.toggle(kit.Tr(phrase.MeetHideNames), phrase.PollNotSecret, &f.spec.HideNames)
 	var life time.Duration
 	closes := kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.MeetCloses)}
-	f.add(kit.NewChoiceRow(closes, closingTimes, 0, timeName, func(t time.Duration) { life = t }))
+	f.add(kit.NewChoiceRow(closes, cardview.ClosingTimes, 0, timeName, func(t time.Duration) { life = t }))
 	return hide, func() {
 		f.spec.Until = (time.Time{})
 		if life > 0 {
