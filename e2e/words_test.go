@@ -64,7 +64,7 @@ func TestWindowFollowsDesktopThemeInvitesAndWarnsOnQuitWithUndeliveredMessage(t 
 	w.keys("ctrl+a")
 	w.write("for later")
 	w.clickOn(phrase.Send)
-	w.read("Keep Tertulia open")
+	w.read(phrase.AwaitsDelivery)
 	w.keys("ctrl+q")
 	w.read("“lobby”")
 	w.picture("question")

@@ -225,6 +225,8 @@ type State struct {
 	Played []string `toml:"played,omitempty"` // IDs of the voice messages that were played last, oldest first
 
 	Folders []Folder `toml:"folders,omitempty"` // in the order of their tabs
+
+	TentativeExplained bool `toml:"tentative_explained,omitempty"` // the mark of tentative messages has been explained
 }
 
 // Folder is a named set of conversations, which the window lists under a tab.
@@ -248,7 +250,7 @@ type RoomState struct {
 
 	AdvisedClass bool `toml:"advised_class"` // the advice to restrict inviting was dismissed
 
-	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // the advice to add a mailbox was dismissed
+	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // unused; earlier versions saved it
 
 	Reacted string `toml:"reacted,omitempty"` // space-separated IDs of the user's messages with unseen reactions
 	Scanned uint64 `toml:"scanned,omitempty"` // the arrival number up to which Reacted is complete

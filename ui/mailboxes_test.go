@@ -182,31 +182,27 @@ func TestPersonalMailboxIsAlwaysOnByDefault(t *testing.T) {
 	s.pictureIfWanted("mailbox-mine")
 }
 
-func TestAMailboxIsSuggestedOnceInAConversation(t *testing.T) {
+func TestAbsentMembersRaiseNoBarAndTheDetailsAreInTheConversationInfo(t *testing.T) {
 	s, n := withMailboxes(t)
 	changeNode(n, func() {
-		n.State.Rooms[1].Admin, n.State.Warnings = true, []chat.Warning{{Kind: chat.WarnNeedsMailbox, RoomID: "b"}}
+		r := &n.State.Rooms[1]
+		r.Admin, r.Members, r.Online = true, 4, 1
+		r.Waiting = chat.Waiting{Reason: chat.WaitNobody, Away: true, Members: []string{"Bob"}}
+		last := &n.Messages["b"][len(n.Messages["b"])-1]
+		last.Mine, last.Received = true, 1
+		n.State.Warnings = []chat.Warning{{Kind: chat.WarnNeedsMailbox, RoomID: "b"}}
 	})
 	s.Until("the warning", func() bool { return len(s.win.shown.View.Warnings) > 0 })
-	visit := func(room string) {
-		s.win.openRoom(room)
-		s.Until(room, func() bool { return s.loadedRoom() == room })
+	s.win.viewState.markExplained = true
+	s.win.openRoom("b")
+	s.Until("the room", func() bool { return s.loadedRoom() == "b" })
+	if room := s.win.room; room.Waiting.Root.Visible() || room.Advice.Root.Visible() {
+		t.Errorf("the banner is %q, and the advice %q", room.Waiting.Text.String(), room.Advice.Text.String())
 	}
-	bar := s.win.notice.Advice
-	if visit("b"); bar.Text.String() != phrase.MailboxNeeded {
-		t.Fatalf("the advice is %q", bar.Text.String())
-	}
-	s.pictureIfWanted("mailbox-advice")
-	if test.Tap(bar.Action); !sheetstest.OnTop[*kit.Toggle](s)[0].Checked {
-		t.Error("the mailbox would not settle the order")
-	}
-	s.closeSheets()
-	test.Tap(bar.Close)
-	kept := s.stateNow()
-	visit("a")
-	if visit("b"); bar.Root.Visible() || !restoreViewState(&kept).dismissed["b"].mailbox {
-		t.Error("the advice comes again")
-	}
+	s.pictureIfWanted("absent")
+	s.win.room.Header.OnAbout()
+	s.Until("the details", func() bool { return s.Reads(phrase.WaitNobody) })
+	s.pictureIfWanted("absent-info")
 }
 
 func TestQuitDoesNotAskOnceMailboxStoresMessage(t *testing.T) {

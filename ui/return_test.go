@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/view/present"
 	"tertulia/internal/view/rowview"
@@ -110,13 +111,11 @@ func TestAdviceAppearsOnlyOnRoomOpenAndIsHiddenByWarning(t *testing.T) {
 	if s.reopen(); !advice.Visible() {
 		t.Fatal("it does not come on opening")
 	}
-	s.change(n, func(r *chat.Room) {
-		r.Waiting.Reason, r.Last = chat.WaitNobody, &chat.Message{Mine: true, Received: 1}
-	})
+	s.change(n, func(r *chat.Room) { r.Waiting.Reason = chat.WaitDiffers })
 	if s.Until("the trouble", trouble.Visible); advice.Visible() {
 		t.Error("it stays below the trouble")
 	}
-	s.change(n, func(r *chat.Room) { r.Waiting, r.Last = chat.Room{}.Waiting, nil })
+	s.change(n, func(r *chat.Room) { r.Waiting = chat.Waiting{} })
 	if s.Until("its end", func() bool { return !trouble.Visible() }); advice.Visible() {
 		t.Error("it comes back by itself")
 	}
@@ -144,5 +143,47 @@ func TestTooltipsAreHiddenWhileSheetIsOpen(t *testing.T) {
 				t.Errorf("tip %d, below a sheet: %t, drawn: %[2]t", i, covered)
 			}
 		}
+	}
+}
+
+func TestTheTentativeMarkIsExplainedOnce(t *testing.T) {
+	n, s := inRooms(t)
+	bar := s.win.room.Advice
+	changeNode(n, func() {
+		messages := n.Messages["a"]
+		for i := len(messages) - 2; i < len(messages); i++ {
+			messages[i].State, messages[i].Index = chat.Tentative, 0
+		}
+	})
+	s.Until("the mark", func() bool { return s.win.shown.Rows[len(s.win.shown.Rows)-1].Tentative })
+	if bar.Root.Visible() {
+		t.Error("a mark that is about to disappear is explained")
+	}
+	s.change(n, func(r *chat.Room) { r.Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Bob"}} })
+	s.Until("the explanation", bar.Root.Visible)
+	if bar.Text.String() != phrase.TentativeAbout || s.win.room.Waiting.Root.Visible() {
+		t.Fatalf("the advice is %q, and the banner %q", bar.Text.String(), s.win.room.Waiting.Text.String())
+	}
+	s.pictureIfWanted("tentative")
+	if s.change(n, func(r *chat.Room) { r.Members++ }); !bar.Root.Visible() {
+		t.Error("the explanation disappears while it is being read")
+	}
+	if s.reopen(); bar.Root.Visible() {
+		t.Error("the explanation comes again")
+	}
+	if kept := s.stateNow(); restoreViewState(&kept).explainMark(bar, "a", true, true) {
+		t.Error("the explanation comes again after a restart")
+	}
+}
+
+func TestAnExplanationThatNobodySawComesAgain(t *testing.T) {
+	_, s := inRooms(t)
+	state, bar := s.win.viewState, s.win.room.Advice
+	state.explainMark(bar, "a", true, false)
+	if !state.explainMark(bar, "b", true, false) {
+		t.Fatal("the explanation is used up by a window in the background")
+	}
+	if bar.Close.OnTapped(); state.explainMark(bar, "b", true, false) {
+		t.Error("the explanation comes again after it was closed")
 	}
 }

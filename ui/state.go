@@ -9,7 +9,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/rowview"
@@ -29,8 +28,10 @@ type viewState struct {
 	folders   []rooms.Folder
 	reactions map[string]conversation.UnseenReactions // by room ID
 
+	markExplained bool   // see [State.TentativeExplained]
+	explainingIn  string // the room that shows the explanation now, or ""
+
 	OnMembers, OnAbout func() // open the dialogs that the advice bar links to
-	OnMailbox          func() // opens the add-mailbox dialog; nil without mailbox support
 }
 
 // restoreViewState restores a [viewState] from the saved state s.
@@ -41,6 +42,7 @@ func restoreViewState(s *State) *viewState {
 		places:    map[string]present.Place{},
 		dismissed: map[string]dismissedAdvice{},
 	}
+	m.markExplained = s.TentativeExplained
 	for _, folder := range s.Folders {
 		m.folders = append(m.folders, rooms.Folder(folder))
 	}
@@ -55,7 +57,7 @@ func restoreViewState(s *State) *viewState {
 		if r.Top != "" {
 			m.places[id] = present.Place{ID: r.Top, Bottom: r.Bottom}
 		}
-		if a := (dismissedAdvice{r.Advised, r.AdvisedClass, r.AdvisedMailbox}); a != (dismissedAdvice{}) {
+		if a := (dismissedAdvice{r.Advised, r.AdvisedClass}); a != (dismissedAdvice{}) {
 			m.dismissed[id] = a
 		}
 	}
@@ -83,7 +85,7 @@ func isSameState(a, b *State) bool {
 	sameSizes := a.Width == b.Width && a.Height == b.Height && a.ListWidth == b.ListWidth
 	sameRooms := a.Room == b.Room && maps.Equal(a.Rooms, b.Rooms) && slices.EqualFunc(a.Folders, b.Folders, sameFolder)
 	sameLists := slices.Equal(a.Emoji, b.Emoji) && slices.Equal(a.Words, b.Words) && slices.Equal(a.Played, b.Played)
-	return sameSizes && sameRooms && sameLists
+	return sameSizes && sameRooms && sameLists && a.TentativeExplained == b.TentativeExplained
 }
 
 // stateNow returns the State to save for the given snapshot, window size and current draft.
@@ -96,6 +98,8 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		Words:  m.work.AddedWords,
 		Played: m.played,
 		Rooms:  map[string]RoomState{},
+
+		TentativeExplained: m.markExplained,
 	}
 	for id, at := range m.places {
 		if at != (present.Place{}) {
@@ -106,7 +110,6 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		r := s.Rooms[id]
 		r.Advised = a.admin
 		r.AdvisedClass = a.class
-		r.AdvisedMailbox = a.mailbox
 		s.Rooms[id] = r
 	}
 	for _, folder := range m.folders {
@@ -175,37 +178,25 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 }
 
 // dismissedAdvice records which advice bars the user has dismissed in a room.
-type dismissedAdvice struct{ admin, class, mailbox bool }
+type dismissedAdvice struct{ admin, class bool }
 
 // adviceAfter is how many messages a small room has before its admin is asked to name a second one.
 const adviceAfter = 50
 
 // advise shows the first applicable advice that the user has not dismissed:
-//   - add a mailbox, if the room needs one;
 //   - name a second admin, if the user is the only admin of a room with many messages or members;
 //   - restrict who may invite, if the user is an admin of a large room.
 //
 // New advice appears only when the room has just been opened. No advice is shown while the room shows a
 // warning bar (trouble).
-func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.Warning, opened, trouble bool) {
+func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, opened, trouble bool) {
 	id, heard := room.ID, m.dismissed[room.ID]
 	note := func() { m.dismissed[id] = heard }
 	var a kit.Advice
-	needy := slices.ContainsFunc(warnings, func(w chat.Warning) bool {
-		return w.Kind == chat.WarnNeedsMailbox && w.RoomID == id
-	})
 	isLarge := room.Members >= chat.ManyMembers
 	needsSecondAdmin := room.LoneAdmin && (room.Total >= adviceAfter || isLarge)
 	needsClassRule := room.Admin && isLarge && !slices.Contains(room.Rules, chat.RuleClass)
 	switch {
-	case needy && !heard.mailbox && m.OnMailbox != nil:
-		heard.mailbox = true
-		a = kit.Advice{Do: m.OnMailbox, Heard: note}
-		a.Text, a.Action = action.MailboxAdvice(kit.Lang(), room)
-		if a.Action == "" {
-			a.Action = kit.Tr(phrase.Members)
-			a.Do = m.OnMembers
-		}
 	case needsSecondAdmin && !heard.admin:
 		heard.admin = true
 		a = kit.Advice{Text: kit.Tr(phrase.LoneAdmin), Action: kit.Tr(phrase.Members), Do: m.OnMembers, Heard: note}
@@ -218,4 +209,21 @@ func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.
 	}
 	m.advice = a.Text
 	bar.Set(a)
+}
+
+// explainMark shows the explanation of the tentative mark in bar, and reports whether it does. The explanation appears
+// when it is due for the first time, and stays until the user closes it or leaves the room. It does not come again once
+// it has been in sight.
+func (m *viewState) explainMark(bar *kit.AdviceBar, room string, due, inSight bool) bool {
+	if due && !m.markExplained {
+		m.explainingIn = room
+	}
+	if room == "" || m.explainingIn != room {
+		m.explainingIn = ""
+		return false
+	}
+	m.markExplained = m.markExplained || inSight
+	m.advice = kit.Tr(phrase.TentativeAbout)
+	bar.Set(kit.Advice{Text: m.advice, Heard: func() { m.markExplained, m.explainingIn = true, "" }})
+	return true
 }

@@ -51,9 +51,6 @@ func TestTextContrastMeetsWCAGInEveryThemeAndAccent(t *testing.T) {
 			if c := contrast(kit.AuthorColor(id), theme.Color(kit.ColorBubble)); c < enough {
 				t.Errorf("%s: the name of %s, %v, has a contrast of %.1f", name, id, kit.AuthorColor(id), c)
 			}
-			if c := contrast(kit.AuthorColor(id), theme.Color(kit.ColorBubbleTail)); c < enough {
-				t.Errorf("%s: in the tail the name of %s, %v, has a contrast of %.1f", name, id, kit.AuthorColor(id), c)
-			}
 		}
 		for text, ground := range map[fyne.ThemeColorName]fyne.ThemeColorName{
 			theme.ColorNameForegroundOnPrimary: theme.ColorNamePrimary, kit.ColorText: theme.ColorNameSelection,
@@ -75,8 +72,8 @@ func TestTextContrastMeetsWCAGInEveryThemeAndAccent(t *testing.T) {
 				t.Errorf("%s: what is typed into or ticked ends on %s with a contrast of %.1f", name, ground, c)
 			}
 		}
-		for _, text := range []fyne.ThemeColorName{kit.ColorText, kit.ColorTentative, kit.ColorClock, theme.ColorNameHyperlink} {
-			for _, ground := range []fyne.ThemeColorName{kit.ColorBubble, kit.ColorBubbleMine, kit.ColorBubbleTail, kit.ColorBubbleMineTail} {
+		for _, text := range []fyne.ThemeColorName{kit.ColorText, kit.ColorSecondary, kit.ColorClock, theme.ColorNameHyperlink} {
+			for _, ground := range []fyne.ThemeColorName{kit.ColorBubble, kit.ColorBubbleMine} {
 				if c := contrast(theme.Color(text), theme.Color(ground)); c < enough {
 					t.Errorf("%s: %s on %s has a contrast of %.1f", name, text, ground, c)
 				}
@@ -130,7 +127,7 @@ func TestNetworkPageColoursMeetWCAGContrastInEveryTheme(t *testing.T) {
 		}{
 			{kit.ColorAlarmText, kit.ColorAlarm, text},
 			{theme.ColorNameForeground, theme.ColorNameBackground, text},
-			{kit.ColorTentative, theme.ColorNameBackground, text},
+			{kit.ColorSecondary, theme.ColorNameBackground, text},
 			{theme.ColorNameForeground, kit.ColorBubble, text},
 			{kit.ColorMuted, kit.ColorBubble, text},
 			{theme.ColorNameError, kit.ColorBubble, text},

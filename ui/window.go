@@ -23,6 +23,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
 	"tertulia/internal/view/roomtext"
+	"tertulia/internal/view/rowview"
 	"tertulia/ui/internal/chair"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
@@ -304,7 +305,7 @@ func (w *Window) show(s *present.Snapshot) {
 		return
 	}
 	// Update everything that affects the list's height before scrolling the list.
-	w.viewState.advise(w.notice.Advice, &room, s.View.Warnings, entered, trouble != "")
+	w.updateAdvice(s, &room, entered, trouble != "")
 	writesAgain := w.room.AllowWriting(&room, whyClosed)
 	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
 	if s.Room != before.Room || hasJumped && s.Aim.Kind == present.ScrollToMessage {
@@ -352,6 +353,15 @@ func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string
 	pinsChanged := w.room.Pins.Set(s.Pins, roomtext.MayPin(room))
 	if cardsChanged || pinsChanged {
 		kit.Relayout(w.room.Root)
+	}
+}
+
+// updateAdvice updates the advice bar. entered means that the room has just been opened, and trouble that it shows a
+// warning bar.
+func (w *Window) updateAdvice(s *present.Snapshot, room *chat.Room, entered, trouble bool) {
+	hasMark := !trouble && rowview.HasLastingMark(s.Rows, room, w.session.Now())
+	if !w.viewState.explainMark(w.notice.Advice, room.ID, hasMark, w.room.IsWatched()) {
+		w.viewState.advise(w.notice.Advice, room, entered, trouble)
 	}
 }
 

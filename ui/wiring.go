@@ -190,9 +190,6 @@ func (w *Window) buildChat() {
 	c.Header.OnAbout = w.forOpen(d.rooms.ShowRoom)
 	w.viewState.OnMembers = w.forOpen(d.members.ShowMembers)
 	w.viewState.OnAbout = c.Header.OnAbout
-	if d.mailboxes != nil {
-		w.viewState.OnMailbox = w.forOpen(func(room chat.Room) { d.mailboxes.AskAdd(room.ID) })
-	}
 	c.Closed.OnInvite = func() { d.invites.AskJoin("") }
 	c.Closed.OnRemove = w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)

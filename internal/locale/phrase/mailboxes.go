@@ -90,5 +90,5 @@ const (
 	Repair           = "Repair delivery"
 	RepairAbout      = "{{.Name}} then confirms messages again. The order of some messages may change."
 	Repairing        = "Repairing delivery…"
-	MailboxNeeded    = "Too few people are online together to confirm messages. A mailbox that is always on solves this."
+	MailboxNeeded    = "Too few people are online together to make the order final. A mailbox that is always on can do that."
 )

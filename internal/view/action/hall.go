@@ -8,6 +8,7 @@ import (
 	"tertulia/internal/capability"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/roomtext"
 )
 
 // This file has the part of the chair's panel that deals with a hall without internet.
@@ -24,7 +25,7 @@ func (m *meeting) awaited() Action {
 		}
 	}
 	label, about := phrase.HallAwaitsMailbox, phrase.HallMailboxAbout
-	if len(names) == 0 && lacksQuorum(&m.room.Waiting) {
+	if len(names) == 0 && roomtext.LacksMajority(&m.room) {
 		names = m.room.Waiting.Members
 		label, about = phrase.HallAwaitsMembers, phrase.HallMembersAbout
 	}
@@ -40,10 +41,6 @@ func (m *meeting) awaited() Action {
 		Icon:   IconClock,
 		Dialog: &Dialog{Title: title, Text: m.Lang.Tr(about, who), Notes: []string{m.tr(phrase.HallProvisional)}},
 	}
-}
-
-func lacksQuorum(w *chat.Waiting) bool {
-	return w.Reason == chat.WaitReturn || w.Reason == chat.WaitNobody && w.Away
 }
 
 // hall offers to let the chair's computer make results final in place of a mailbox, or to undo that. Both need the

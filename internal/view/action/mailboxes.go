@@ -73,16 +73,6 @@ func (s Set) OwnMailboxes() MailboxList {
 	return list
 }
 
-// MailboxAdvice returns the advice for a room that needs a mailbox, and the label of the button that adds one. If the reader
-// may not add one, the label is "" and the advice says whom to ask.
-func MailboxAdvice(lang locale.Language, r *chat.Room) (advice, add string) {
-	advice = lang.Tr(phrase.MailboxNeeded)
-	if !MayChangeMailboxes(r) {
-		return advice + " " + lang.Tr(phrase.MailboxAskAdmin), ""
-	}
-	return advice, lang.Tr(phrase.MailboxAdd)
-}
-
 func (s Set) showRoomMailboxes(r *chat.Room) Action {
 	if !roomtext.MayWrite(r) {
 		return Action{}

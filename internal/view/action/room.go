@@ -30,6 +30,9 @@ func (s Set) RoomMenu(room string) Action {
 			s.Timer(&r),
 			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.showRoomMailboxes(&r),
 		)}
+		if waiting := roomtext.DeliveryText(s.Lang, &r); waiting != "" {
+			d.Notes = []string{waiting}
+		}
 		if r.Kind == chat.Notes {
 			d.Title = s.Lang.Tr(phrase.Notes)
 		}

@@ -33,6 +33,8 @@ type State struct {
 	Members []Member
 	Links   []chat.Link
 	wrong   []string // members that sent corrupt pieces of a file
+
+	needsMailbox bool // the room has lacked a majority for a day
 }
 
 // Member is a device of the room as the network view shows it.
@@ -70,6 +72,9 @@ func New(lang locale.Language, room *chat.Room, status *chat.Status, members []c
 	for _, w := range status.Warnings {
 		if w.Kind == chat.WarnWrongPiece && w.RoomID == room.ID {
 			n.wrong = w.Members
+		}
+		if w.Kind == chat.WarnNeedsMailbox && w.RoomID == room.ID {
+			n.needsMailbox = true
 		}
 	}
 	for i := range status.Rooms {
@@ -304,7 +309,7 @@ func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 	case online <= 1:
 		how = n.lang.Tr(phrase.Nobody)
 		means = n.lang.Tr(phrase.ReachNobody)
-		tone = roomtext.ToneWaiting
+		tone = roomtext.TonePlain
 		means += roomtext.ElsewhereAdvice(n.lang, n.internet)
 	default:
 		how, means = n.lang.Tr(phrase.SomeConnected, numbers), n.lang.Tr(phrase.ReachSome)
@@ -322,7 +327,7 @@ func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 		how, means = n.lang.Tr(roomtext.CauseHeadlines[n.kind]), n.cause
 	case n.cause != "":
 		means, tone = n.cause, roomtext.ToneWaiting
-	case n.leaderless():
+	case n.leaderless() && !roomtext.LacksMajority(r):
 		means, tone = means+" "+n.lang.Tr(phrase.Electing), roomtext.ToneWaiting
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && awaitsMembers:
 		names, count := n.lang.AwaitedNames(&r.Waiting)
@@ -331,6 +336,9 @@ func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 			until = phrase.PluralReturns
 		}
 		means += " " + n.lang.Plural(until, count, locale.Args{"Names": names})
+	}
+	if n.needsMailbox {
+		means += " " + n.lang.Tr(phrase.MailboxNeeded)
 	}
 	return how, means, tone
 }

@@ -70,6 +70,8 @@ func TestSummaryDescribesEachNetworkStateInPlainWords(t *testing.T) {
 	joining := New(locale.English, &loading, &chat.Status{}, nil, false)
 	apart := small(2, chat.PeerConnected)
 	apart.Status.Diverged = 12
+	minority := small(5, chat.PeerConnected, chat.PeerLeft, chat.PeerLeft, chat.PeerLeft)
+	minority.Status.Order, minority.room.Waiting.Reason, minority.needsMailbox = chat.Leader, chat.WaitReturn, true
 	phones := small(1)
 	phones.room.PhonesHere = 12
 	for _, c := range []struct {
@@ -83,12 +85,13 @@ func TestSummaryDescribesEachNetworkStateInPlainWords(t *testing.T) {
 		{"two", small(2, chat.PeerConnected), phrase.BothConnected, phrase.ReachAll, roomtext.ToneGood},
 		{"three", small(3, chat.PeerConnected, chat.PeerConnected), "All 3 of you are online.", phrase.ReachAll, roomtext.ToneGood},
 		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are connected.", phrase.ReachSome, roomtext.ToneGood},
-		{"all away", away, phrase.Nobody, phrase.ReachNobody, roomtext.ToneWaiting},
+		{"all away", away, phrase.Nobody, phrase.ReachNobody, roomtext.TonePlain},
 		{
 			"held back", held, "2 of 3 are connected.",
 			phrase.ReachSome + " Until n2’s computer is on, the order of the newest messages may change.", roomtext.ToneGood,
 		},
 		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, roomtext.ToneWaiting},
+		{"no majority to elect a leader", minority, "2 of 5 are connected.", phrase.ReachSome + " " + phrase.MailboxNeeded, roomtext.ToneGood},
 		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, roomtext.ToneWaiting},
 		{"other orders", apart, phrase.BothConnected, phrase.WaitDiffers, roomtext.ToneError},
 	} {

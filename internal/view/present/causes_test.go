@@ -6,7 +6,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/roomtext"
 )
 
@@ -23,9 +22,9 @@ func TestConnectionAndRoomTextsNameCauseFromWarning(t *testing.T) {
 			"This computer has no network.", "once it is connected", ""},
 		{joining, chat.Warning{Kind: chat.WarnNoNetwork},
 			"This computer has no network.", "", "This computer is not connected to a network."},
-		{alone, chat.Warning{Kind: chat.WarnFirewall, Members: []string{"Ana"}, Port: 14001, OwnPort: 14002}, "14002 here, or 14001 there", phrase.WaitNobody, ""},
+		{alone, chat.Warning{Kind: chat.WarnFirewall, Members: []string{"Ana"}, Port: 14001, OwnPort: 14002}, "14002 here, or 14001 there", "", ""},
 		{joining, chat.Warning{Kind: chat.WarnFirewall, RoomID: "a", Port: 14001, OwnPort: 14002}, "", "", "14002 here, or 14001 there"},
-		{alone, chat.Warning{Kind: chat.WarnTooOld, Members: []string{"Ana"}}, "Ana", phrase.WaitNobody, ""},
+		{alone, chat.Warning{Kind: chat.WarnTooOld, Members: []string{"Ana"}}, "Ana", "", ""},
 		{together, chat.Warning{Kind: chat.WarnStalled, RoomID: "a", Members: []string{"Ana"}}, "", "Ask Ana to restart", ""},
 		{together, chat.Warning{Kind: chat.WarnStalled, RoomID: "b"}, "", "", ""},
 	} {

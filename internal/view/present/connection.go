@@ -157,8 +157,6 @@ func troubleText(lang locale.Language, v *chat.View) (string, roomtext.Tone) {
 		return roomtext.WhoIsOutOfReach(lang, cause), roomtext.ToneWaiting
 	case cause.Kind != "":
 		return roomtext.CauseText(lang, v.Warnings, ""), roomtext.ToneWaiting
-	case roomtext.NobodyOnline(v.Rooms):
-		return lang.Tr(phrase.Nobody), roomtext.ToneWaiting
 	}
 	return "", roomtext.ToneGood
 }

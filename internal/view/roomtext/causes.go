@@ -114,37 +114,44 @@ func uploadText(lang locale.Language, w chat.Warning, r *chat.Room) string {
 	return lang.Tr(text, locale.Args{"File": markup.VisibleLine(w.File), "Name": markup.VisibleLine(r.With.Name)})
 }
 
-// RoomTexts returns the banner shown above a room and the text that replaces the composer. If the cause of a
-// problem is known, it replaces the generic text about other members being unreachable.
+// RoomTexts returns the banner shown above a room and the text that replaces the composer. Only a fault causes a
+// banner. If the cause of a delayed join is known, it replaces the generic text about the inviter.
 func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
 	banner, closed = WaitingText(lang, r), ClosedText(lang, r)
-	cause := CauseText(lang, v.Warnings, r.ID)
-	w := CauseOf(v.Warnings, r.ID)
+	warnings := v.Warnings
+	if uploadWaits(r) { // the subtitle says so
+		isUpload := func(w chat.Warning) bool { return w.Kind == chat.WarnUpload }
+		warnings = slices.DeleteFunc(slices.Clone(warnings), isUpload)
+	}
+	cause := CauseText(lang, warnings, r.ID)
+	w := CauseOf(warnings, r.ID)
 	switch {
 	case w.Kind == chat.WarnUpload:
 		cause = uploadText(lang, w, r)
 	case searchIsOff(w) && AsksInternet(v, r):
 		cause = searchOffText(lang, w, phrase.RemedyAbove)
 	}
-	offline := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
+	offline := slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
 	asking := r.Waiting.SeeksInviter()
-	undelivered := banner == undeliveredText(lang, r)
+	undelivered := awaitsDelivery(r)
+	mailboxFails := undelivered && len(r.Mailboxes) > 0 && r.Waiting.Reason != chat.WaitConsent
 	apart := outOfReachBanner(lang, v, r)
 	switch {
 	case asking && offline:
 		closed = lang.Tr(phrase.NoNetworkJoin)
 	case asking && cause != "":
 		closed = cause
-	case offline && undelivered:
+	case banner != "":
+	case undelivered && offline:
 		banner = lang.Tr(phrase.NoNetworkWait)
-	case banner == "" && cause == "":
-		banner = apart
-	case banner == "", undelivered && w.Kind == chat.WarnMailboxDropped:
+	case mailboxFails && w.Kind != chat.WarnMailboxDropped:
+		banner = strings.TrimSpace(apart + "\n" + mailboxFailureText(lang, r))
+	case cause != "":
 		banner = cause
-	case undelivered && apart != "":
-		banner = apart + "\n" + banner
-	case undelivered && r.CutOff() && len(r.Mailboxes) == 0:
-		banner += ElsewhereAdvice(lang, v.Internet)
+	case apart != "":
+		banner = apart
+	case undelivered && v.Internet == chat.InternetBlocked:
+		banner = sentences(lang, phrase.BarrierBlocked, phrase.RemedyMoveHere)
 	}
 	return withLostMessages(lang, banner, v.Warnings, r.ID), closed
 }
@@ -155,7 +162,7 @@ var lossPhrases = map[chat.WarningKind]string{
 }
 
 // withLostMessages adds a line to a room's banner if disappearing messages were erased before their delivery. The
-// line is added to any other text, because a room whose members are away usually has a banner already.
+// line is added to any other text, so that no other fault hides the loss.
 func withLostMessages(lang locale.Language, banner string, warnings []chat.Warning, room string) string {
 	for _, w := range warnings {
 		text, isLoss := lossPhrases[w.Kind]

@@ -53,25 +53,43 @@ func waitsForOthers(r *chat.Room) bool {
 	return lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
 }
 
-// undeliveredText returns the banner for undelivered messages. It says who must come online, and that the
-// program has to stay open.
-func undeliveredText(lang locale.Language, r *chat.Room) string {
+// uploadWaits reports whether a file that was sent here has no complete copy elsewhere, and no computer is online that
+// could fetch it.
+func uploadWaits(r *chat.Room) bool {
+	isOnline := func(b chat.Mailbox) bool { return b.Online }
+	return r.UndeliveredFiles > 0 && r.Online <= 1 && !slices.ContainsFunc(r.Mailboxes, isOnline)
+}
+
+// awaitsDelivery reports whether the person's messages or files wait for another computer to come online.
+func awaitsDelivery(r *chat.Room) bool {
+	return MayWrite(r) && (waitsForOthers(r) || uploadWaits(r))
+}
+
+// DeliveryText says who must come online for the person's messages to be delivered, and that the program has to stay
+// open. It is "" if nothing waits. Absence is normal, so the text is shown on request and not in a banner.
+func DeliveryText(lang locale.Language, r *chat.Room) string {
 	text := phrase.WaitNobody
 	switch {
+	case !awaitsDelivery(r):
+		return ""
 	case r.Waiting.Reason == chat.WaitConsent:
 		text = phrase.WaitConsent
-	case len(r.Mailboxes) > 0: // every mailbox is full or offline
-		if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
-			return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
-		}
-		away := lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)})
-		return away + " " + lang.Tr(phrase.MailboxMayHaveMoved)
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
-	case r.Last != nil && !r.Last.Kind.Said(): // such as a removal, which has no clock to explain the banner
+	case waitsForOthers(r) && !r.Last.Kind.Said(): // such as a removal, which has no clock beside it
 		text = phrase.WaitChange
 	}
 	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(r.Name)})
+}
+
+// mailboxFailureText returns the banner for messages that wait because every mailbox of r is full or offline. r must
+// have a mailbox.
+func mailboxFailureText(lang locale.Language, r *chat.Room) string {
+	if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
+		return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
+	}
+	away := lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)})
+	return away + " " + lang.Tr(phrase.MailboxMayHaveMoved)
 }
 
 // Undelivered returns the rooms with messages or files that only the node of v has.
@@ -88,19 +106,4 @@ func Undelivered(v *chat.View) []chat.Room {
 		uploads := r.UndeliveredFiles > 0
 		return !lastUndelivered(&r) && !holdsForOther && !uploads
 	})
-}
-
-// ReceiptsText explains why the newest messages of r are not marked as read, or returns "". A receipt names a final
-// index, so there is none for a message that waits for a voter to return.
-func ReceiptsText(lang locale.Language, r *chat.Room) string {
-	w := &r.Waiting
-	awaitsVoter := w.Reason == chat.WaitReturn || (w.Reason == chat.WaitNobody && w.Away)
-	if !r.HasTentative() || w.Restored || !awaitsVoter {
-		return ""
-	}
-	if w.Reason == chat.WaitNobody && len(w.Members) > 1 { // Members lists everybody else, although a few may be enough
-		return lang.Tr(phrase.ReceiptsWaitOthers)
-	}
-	names, _ := lang.AwaitedNames(w)
-	return lang.Tr(phrase.ReceiptsWait, locale.Args{"Names": names})
 }

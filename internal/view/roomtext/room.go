@@ -54,7 +54,7 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 	return text
 }
 
-// WaitingText returns the banner about a problem in the room, such as undelivered messages, or "". Offline
+// WaitingText returns the banner about a problem in the room, such as a differing order, or "". Offline
 // members alone do not cause a banner, because they catch up when they return.
 func WaitingText(lang locale.Language, r *chat.Room) string {
 	switch {
@@ -72,8 +72,6 @@ func WaitingText(lang locale.Language, r *chat.Room) string {
 		return lang.Tr(phrase.Unaccepted, locale.Args{"Names": lang.Names(r.Waiting.Members)})
 	case len(r.Forked) > 0:
 		return lang.Tr(phrase.Forked, locale.Args{"Names": lang.Names(r.Forked)})
-	case waitsForOthers(r):
-		return undeliveredText(lang, r)
 	}
 	return ""
 }
@@ -135,18 +133,13 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitDisk:      phrase.WaitDisk,
 }
 
-// NobodyOnline reports whether the user shares a group room with others, but no room has another member or a
-// mailbox online.
-func NobodyOnline(rooms []chat.Room) bool {
-	others := slices.ContainsFunc(rooms, func(r chat.Room) bool {
-		return MayWrite(&r) && !r.Private() && r.Members > 1
-	})
-	anyOnline := func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) }
-	return others && !slices.ContainsFunc(rooms, anyOnline)
-}
-
 // OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.
 func OthersOnline(r *chat.Room) bool { return r.Online > 1 || r.PhonesHere > 0 }
+
+// LacksMajority reports whether no message in r can become final until more voters are online.
+func LacksMajority(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitNobody && r.Waiting.Away
+}
 
 // directStates maps each reason why a direct conversation is read-only to its label.
 var directStates = map[chat.WaitReason]string{

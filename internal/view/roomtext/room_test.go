@@ -33,8 +33,8 @@ func TestWaitingBannerAppearsOnlyForProblemsAffectingReader(t *testing.T) {
 		{"removed", waits(chat.WaitRemoved), ""}, // is told in place of the composer
 		{"alone", waits(chat.WaitAlone), ""},
 		{"others see another order", waits(chat.WaitDiffers), phrase.WaitDiffers},
-		{"nobody there, and nobody got the last words", last(true, 1), phrase.WaitNobody},
-		{"nobody there, and nobody knows of a removal", removed, phrase.WaitChange},
+		{"nobody there, and nobody got the last words", last(true, 1), ""},
+		{"nobody there, and nobody knows of a removal", removed, ""},
 		{"nobody there, who has them", last(true, 2), ""},
 		{"nobody there, and others spoke last", last(false, 0), ""},
 		{"an answer is missing", waits(chat.WaitAnswer, "Bob"), ""},

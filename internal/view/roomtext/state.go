@@ -50,6 +50,15 @@ func privateState(lang locale.Language, r *chat.Room) string {
 // online only those that this node serves.
 func RoomState(lang locale.Language, r *chat.Room) string { return RemotePhones{}.RoomState(lang, r) }
 
+// Subtitle returns the line below a room's name: its state, and whether messages wait for somebody to come online.
+// [DeliveryText] has the details.
+func (p RemotePhones) Subtitle(lang locale.Language, r *chat.Room) string {
+	if awaitsDelivery(r) {
+		return p.RoomState(lang, r) + " · " + lang.Tr(phrase.AwaitsDelivery)
+	}
+	return p.RoomState(lang, r)
+}
+
 // RoomState is like the function [RoomState], but also counts the phones that other computers serve.
 func (p RemotePhones) RoomState(lang locale.Language, r *chat.Room) string {
 	switch {

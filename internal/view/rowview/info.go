@@ -30,7 +30,7 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	case info.Message.Late:
 		words += " " + lang.Tr(phrase.InfoLate)
 	case info.Message.State != chat.Final:
-		words += " " + lang.Tr(phrase.InfoMoves)
+		words += " " + lang.Tr(phrase.TentativeAbout)
 	}
 	return words
 }

@@ -24,7 +24,7 @@ func factNamed(facts []markup.Fact, label string) string {
 
 func TestInfoTextSummarizesDeliveryAndFinality(t *testing.T) {
 	info := chat.Info{Message: fakenode.Message(7, "Bob"), Signed: true}
-	if got := InfoText(locale.English, &info); got != phrase.InfoDelivered+" "+phrase.InfoMoves {
+	if got := InfoText(locale.English, &info); got != phrase.InfoDelivered+" "+phrase.TentativeAbout {
 		t.Errorf("in the tail: %q", got)
 	}
 	fakenode.Finalize(&info.Message, 1234)

@@ -73,7 +73,7 @@ type Row struct {
 	Private   bool     // direct conversation or notes: alignment shows the author
 	First     bool     // first of consecutive messages by one author
 	Last      bool     // last of consecutive messages by one author
-	Tentative bool     // not final yet, so drawn slightly lighter
+	Tentative bool     // not final yet, so the time has a dotted line under it
 	Alarm     bool     // RowNamesake only: the name belongs to a verified person
 	Blocked   bool     // blocked author: Note replaces Body until the row is expanded
 	Delivery  Delivery // selects the ticks on the user's own message
@@ -285,7 +285,7 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 // deserted reports whether m has no pending recipient: the user is alone in a group, or the last other member has left
 // since m was written.
 func (l MessageRange) deserted(m *chat.Message) bool {
-	if l.Room.Members != 1 || m.State != chat.Final {
+	if l.Room.Members != 1 || m.Position == "" { // a message without a position is not stored yet
 		return false
 	}
 	if l.Room.Phones == 0 && l.Room.Kind != chat.Direct {
@@ -392,7 +392,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 	return r
 }
 
-// TipOf returns a row's tooltip: the full date and time, and who has read the message.
+// TipOf returns a row's tooltip: the full date and time, who has read the message, and whether it is tentative.
 func TipOf(lang locale.Language, r *Row) string {
 	tip := lang.FullTime(r.at)
 	if r.expiry != (expiry{}) {
@@ -402,6 +402,9 @@ func TipOf(lang locale.Language, r *Row) string {
 		tip += " · " + lang.Tr(phrase.TipRead, locale.Args{"Names": r.Readers})
 	} else if r.mailed {
 		tip += " · " + lang.Tr(phrase.MailboxHas)
+	}
+	if r.Tentative {
+		tip += " · " + lang.Tr(phrase.NotFinal)
 	}
 	return tip
 }

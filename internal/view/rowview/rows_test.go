@@ -87,8 +87,8 @@ func TestAnOwnMessageSaysWhoHasItAndWhoReadIt(t *testing.T) {
 	want := map[string]string{
 		"m/0": day + ` · read by Bob, Carla\u202e, Dan, Eve, Fay, +1`,
 		"m/1": "Friday, 20 November 2026, 09:03:00 · read by Gil",
-		"m/2": "Friday, 20 November 2026, 09:06:00",
-		"m/3": "Friday, 20 November 2026, 09:09:00",
+		"m/2": "Friday, 20 November 2026, 09:06:00 · may still move",
+		"m/3": "Friday, 20 November 2026, 09:09:00 · may still move",
 	}
 	stands := map[string]Delivery{"m/0": DeliveryRead, "m/1": DeliveryRead, "m/2": DeliveryLocal, "m/3": DeliveryReceived}
 	for _, r := range (MessageRange{Messages: ms, Room: room, Now: fakenode.Start}).Rows() {
@@ -201,7 +201,7 @@ func TestLocalPhonesCountAsOnlineMembers(t *testing.T) {
 		t.Errorf("the state is %q", got)
 	}
 	r.Last = &chat.Message{Mine: true, Received: 1}
-	if got := roomtext.WaitingText(locale.English, &r); got != "" || roomtext.NobodyOnline([]chat.Room{r}) {
-		t.Errorf("the banner says %q; nobody is online: %t", got, roomtext.NobodyOnline([]chat.Room{r}))
+	if got := roomtext.DeliveryText(locale.English, &r); got != "" {
+		t.Errorf("the message waits: %q", got)
 	}
 }

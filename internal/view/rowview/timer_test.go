@@ -11,7 +11,7 @@ import (
 )
 
 func TestDisappearingMessageShowsItsLifetimeBeforeDelivery(t *testing.T) {
-	r := RowOf(locale.English, &chat.Message{Kind: chat.KindText, Text: "hi", Timer: time.Hour})
+	r := RowOf(locale.English, &chat.Message{Kind: chat.KindText, Text: "hi", State: chat.Final, Timer: time.Hour})
 	tip := TipOf(locale.English, &r)
 	if !strings.HasPrefix(r.Footer, timerMark) || !strings.HasSuffix(tip, "Disappears: 1 hour after delivery") {
 		t.Errorf("the footer is %q, and the tip %q", r.Footer, tip)

@@ -12,10 +12,12 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"tertulia/internal/locale"
+	"tertulia/internal/view/cardview"
 )
 
 func get(path, encoding string) *httptest.ResponseRecorder {
@@ -170,5 +172,15 @@ func TestFocusVisibleSelectorsNeverShareCSSRuleWithOtherSelectors(t *testing.T) 
 				t.Errorf("an older Safari loses %q with the rule %q", selector, rule)
 			}
 		}
+	}
+}
+
+func TestThePageOffersTheWindowsClosingTimes(t *testing.T) {
+	var seconds []string
+	for _, d := range cardview.ClosingTimes[1:] {
+		seconds = append(seconds, strconv.Itoa(int(d.Seconds())))
+	}
+	if want := "const closingSeconds = [" + strings.Join(seconds, ", ") + "];"; !strings.Contains(source(t), want) {
+		t.Errorf("the script lacks: %s", want)
 	}
 }

@@ -98,6 +98,8 @@ type Head struct {
 	State  string `json:"state,omitempty"`
 	Typing bool   `json:"typing,omitempty"`
 	Banner string `json:"banner,omitempty"`
+	// A message stays tentative until somebody returns, so its mark is worth explaining.
+	LastingMark bool `json:"lastingMark,omitempty"`
 	// The search in other networks might help, and the owner has not decided about it.
 	AskInternet bool `json:"askInternet,omitempty"`
 	// A notice that is shown instead of the composer.
@@ -281,7 +283,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	}
 	h.Typing = h.State != ""
 	if !h.Typing {
-		h.State = s.Phones.RoomState(sc.Lang, r)
+		h.State = s.Phones.Subtitle(sc.Lang, r)
 	}
 	if len(r.Mentions) > 0 {
 		h.Mention = r.Mentions[0]
@@ -290,9 +292,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		h.Timer = sc.Lang.Tr(phrase.Timer) + ": " + sc.Lang.Timer(r.Timer)
 	}
 	h.Banner, h.Closed = roomtext.RoomTexts(sc.Lang, &s.View, r)
-	if h.Banner == "" && !sc.Mine { // a guest has no network view, which explains the wait to the owner
-		h.Banner = roomtext.ReceiptsText(sc.Lang, r)
-	}
+	h.LastingMark = rowview.HasLastingMark(s.Rows, r, sc.Now())
 	h.Pins = sc.pinsOf(s)
 	var host chat.Member
 	if i := slices.IndexFunc(s.Members, func(m chat.Member) bool { return m.Self }); i >= 0 {

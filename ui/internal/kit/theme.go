@@ -13,34 +13,31 @@ import (
 
 // Colour names in addition to Fyne's.
 const (
-	ColorSidebar    fyne.ThemeColorName = "tertuliaSidebar"
-	ColorBubble     fyne.ThemeColorName = "tertuliaBubble"
-	ColorBubbleMine fyne.ThemeColorName = "tertuliaBubbleMine"
-	// Bubbles of tentative messages, shaded between a normal bubble and the background.
-	ColorBubbleTail     fyne.ThemeColorName = "tertuliaBubbleTail"
-	ColorBubbleMineTail fyne.ThemeColorName = "tertuliaBubbleMineTail"
-	ColorText           fyne.ThemeColorName = "tertuliaText"
-	ColorTentative      fyne.ThemeColorName = "tertuliaTentative"
-	ColorMuted          fyne.ThemeColorName = "tertuliaMuted"
-	ColorClock          fyne.ThemeColorName = "tertuliaClock" // the time on a bubble
-	ColorDay            fyne.ThemeColorName = "tertuliaDay"
-	ColorDayText        fyne.ThemeColorName = "tertuliaDayText"
-	ColorNotice         fyne.ThemeColorName = "tertuliaNotice"
-	ColorNoticeText     fyne.ThemeColorName = "tertuliaNoticeText"
-	ColorToast          fyne.ThemeColorName = "tertuliaToast"
-	ColorToastText      fyne.ThemeColorName = "tertuliaToastText"
-	ColorBadge          fyne.ThemeColorName = "tertuliaBadge"
-	ColorOnline         fyne.ThemeColorName = "tertuliaOnline"
-	ColorOffline        fyne.ThemeColorName = "tertuliaOffline"
-	ColorShade          fyne.ThemeColorName = "tertuliaShade"
-	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // marks the leader
-	ColorAlarm          fyne.ThemeColorName = "tertuliaAlarm" // for faults that should never happen
-	ColorAlarmText      fyne.ThemeColorName = "tertuliaAlarmText"
-	ColorViewer         fyne.ThemeColorName = "tertuliaViewer" // behind a viewed picture; dark in both themes
-	ColorViewerMuted    fyne.ThemeColorName = "tertuliaViewerMuted"
-	ColorCodeKeyword    fyne.ThemeColorName = "tertuliaCodeKeyword"
-	ColorCodeString     fyne.ThemeColorName = "tertuliaCodeString"
-	ColorCodeNumber     fyne.ThemeColorName = "tertuliaCodeNumber"
+	ColorSidebar     fyne.ThemeColorName = "tertuliaSidebar"
+	ColorBubble      fyne.ThemeColorName = "tertuliaBubble"
+	ColorBubbleMine  fyne.ThemeColorName = "tertuliaBubbleMine"
+	ColorText        fyne.ThemeColorName = "tertuliaText"
+	ColorSecondary   fyne.ThemeColorName = "tertuliaSecondary" // placeholders in a bubble, and explanations
+	ColorMuted       fyne.ThemeColorName = "tertuliaMuted"
+	ColorClock       fyne.ThemeColorName = "tertuliaClock" // the time on a bubble
+	ColorDay         fyne.ThemeColorName = "tertuliaDay"
+	ColorDayText     fyne.ThemeColorName = "tertuliaDayText"
+	ColorNotice      fyne.ThemeColorName = "tertuliaNotice"
+	ColorNoticeText  fyne.ThemeColorName = "tertuliaNoticeText"
+	ColorToast       fyne.ThemeColorName = "tertuliaToast"
+	ColorToastText   fyne.ThemeColorName = "tertuliaToastText"
+	ColorBadge       fyne.ThemeColorName = "tertuliaBadge"
+	ColorOnline      fyne.ThemeColorName = "tertuliaOnline"
+	ColorOffline     fyne.ThemeColorName = "tertuliaOffline"
+	ColorShade       fyne.ThemeColorName = "tertuliaShade"
+	ColorCrown       fyne.ThemeColorName = "tertuliaCrown" // marks the leader
+	ColorAlarm       fyne.ThemeColorName = "tertuliaAlarm" // for faults that should never happen
+	ColorAlarmText   fyne.ThemeColorName = "tertuliaAlarmText"
+	ColorViewer      fyne.ThemeColorName = "tertuliaViewer" // behind a viewed picture; dark in both themes
+	ColorViewerMuted fyne.ThemeColorName = "tertuliaViewerMuted"
+	ColorCodeKeyword fyne.ThemeColorName = "tertuliaCodeKeyword"
+	ColorCodeString  fyne.ThemeColorName = "tertuliaCodeString"
+	ColorCodeNumber  fyne.ThemeColorName = "tertuliaCodeNumber"
 )
 
 // Text sizes in device-independent pixels. Only SetTextSize changes them, on the toolkit's goroutine, before
@@ -123,33 +120,31 @@ var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
 	theme.ColorNameError:               {rgb(0xb3372b), rgb(0xef7d70)},
 	theme.ColorNameHeaderBackground:    {rgb(0xffffff), rgb(0x181e20)},
 
-	ColorSidebar:        {rgb(0xffffff), rgb(0x181e20)},
-	ColorBubble:         {rgb(0xffffff), rgb(0x20282a)},
-	ColorBubbleMine:     {rgb(0xc6efdf), rgb(0x1d4a44)},
-	ColorBubbleTail:     {rgb(0xfbfaf8), rgb(0x171d1f)},
-	ColorBubbleMineTail: {rgb(0xe3f0ec), rgb(0x173430)},
-	ColorText:           {rgb(0x1d2523), rgb(0xe6ebe9)},
-	ColorTentative:      {rgb(0x55615e), rgb(0xb4bebb)},
-	ColorMuted:          {rgb(0x6b7673), rgb(0x8d9995)},
-	ColorClock:          {rgb(0x55615e), rgb(0xa7b2af)},
-	ColorDay:            {rgb(0xe2e3dd), rgb(0x232b2d)},
-	ColorDayText:        {rgb(0x515c59), rgb(0xa9b4b1)},
-	ColorNotice:         {rgb(0xfbe9d6), rgb(0x46331c)},
-	ColorNoticeText:     {rgb(0x6b3a0c), rgb(0xf5d7ab)},
-	ColorToast:          {rgb(0x2f3a38), rgb(0x394446)},
-	ColorToastText:      {rgb(0xffffff), rgb(0xf2f5f4)},
-	ColorBadge:          {rgb(0x0f766e), rgb(0x3aa597)},
-	ColorOnline:         {rgb(0x2f9e5b), rgb(0x4cc37c)},
-	ColorOffline:        {rgb(0xc27a1a), rgb(0xe0a24a)},
-	ColorShade:          {rgba(0x1d2523, 0x1c), rgba(0x000000, 0x50)},
-	ColorCrown:          {rgb(0xb07d05), rgb(0xf0c04a)},
-	ColorAlarm:          {rgb(0xfbdfdb), rgb(0x4f211d)},
-	ColorAlarmText:      {rgb(0x7d150b), rgb(0xffd0c8)},
-	ColorViewer:         {rgb(0x0b0e0f), rgb(0x0b0e0f)},
-	ColorViewerMuted:    {rgb(0xa7b2af), rgb(0xa7b2af)},
-	ColorCodeKeyword:    {rgb(0x7a2fb0), rgb(0xdcb8ff)},
-	ColorCodeString:     {rgb(0x17622a), rgb(0xa5e0a0)},
-	ColorCodeNumber:     {rgb(0x9a3f00), rgb(0xffc48a)},
+	ColorSidebar:     {rgb(0xffffff), rgb(0x181e20)},
+	ColorBubble:      {rgb(0xffffff), rgb(0x20282a)},
+	ColorBubbleMine:  {rgb(0xc6efdf), rgb(0x1d4a44)},
+	ColorText:        {rgb(0x1d2523), rgb(0xe6ebe9)},
+	ColorSecondary:   {rgb(0x55615e), rgb(0xb4bebb)},
+	ColorMuted:       {rgb(0x6b7673), rgb(0x8d9995)},
+	ColorClock:       {rgb(0x55615e), rgb(0xa7b2af)},
+	ColorDay:         {rgb(0xe2e3dd), rgb(0x232b2d)},
+	ColorDayText:     {rgb(0x515c59), rgb(0xa9b4b1)},
+	ColorNotice:      {rgb(0xfbe9d6), rgb(0x46331c)},
+	ColorNoticeText:  {rgb(0x6b3a0c), rgb(0xf5d7ab)},
+	ColorToast:       {rgb(0x2f3a38), rgb(0x394446)},
+	ColorToastText:   {rgb(0xffffff), rgb(0xf2f5f4)},
+	ColorBadge:       {rgb(0x0f766e), rgb(0x3aa597)},
+	ColorOnline:      {rgb(0x2f9e5b), rgb(0x4cc37c)},
+	ColorOffline:     {rgb(0xc27a1a), rgb(0xe0a24a)},
+	ColorShade:       {rgba(0x1d2523, 0x1c), rgba(0x000000, 0x50)},
+	ColorCrown:       {rgb(0xb07d05), rgb(0xf0c04a)},
+	ColorAlarm:       {rgb(0xfbdfdb), rgb(0x4f211d)},
+	ColorAlarmText:   {rgb(0x7d150b), rgb(0xffd0c8)},
+	ColorViewer:      {rgb(0x0b0e0f), rgb(0x0b0e0f)},
+	ColorViewerMuted: {rgb(0xa7b2af), rgb(0xa7b2af)},
+	ColorCodeKeyword: {rgb(0x7a2fb0), rgb(0xdcb8ff)},
+	ColorCodeString:  {rgb(0x17622a), rgb(0xa5e0a0)},
+	ColorCodeNumber:  {rgb(0x9a3f00), rgb(0xffc48a)},
 })
 
 func palettes(shades map[fyne.ThemeColorName]shade) (light, dark palette) {
@@ -195,7 +190,6 @@ func tinted(p palette, accent, ink color.NRGBA, strong, faint float64) palette {
 	out[theme.ColorNameFocus] = focus
 	out[theme.ColorNameSelection] = mix(accent, p[ColorSidebar], faint)
 	out[ColorBubbleMine] = mix(accent, p[ColorBubble], strong)
-	out[ColorBubbleMineTail] = mix(accent, p[theme.ColorNameBackground], faint)
 	return out
 }
 

@@ -2,6 +2,7 @@ package messages
 
 import (
 	"image/color"
+	"math"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -17,11 +18,8 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	v.fill(v.ground, theme.Color(bubbleColor(r)), 2*kit.RadiusBubble)
 	ink := kit.ColorText
 	v.ground.Shadow = canvas.Shadow{Color: theme.Color(kit.ColorShade), BlurRadius: 2, Offset: fyne.NewPos(0, 1)}
-	if r.Tentative {
-		ink, v.ground.Shadow = kit.ColorTentative, canvas.Shadow{}
-	}
 	if r.Note != "" {
-		ink = kit.ColorTentative
+		ink = kit.ColorSecondary
 	}
 	if !s.bare {
 		v.show(v.ground, s.Top.X, s.Top.Y, s.Bubble.Width, s.Bubble.Height)
@@ -112,13 +110,8 @@ func (v *rowView) bindName(s Shape, x, y float32, m Metrics) {
 }
 
 func bubbleColor(r *rowview.Row) fyne.ThemeColorName {
-	switch {
-	case r.Mine && r.Tentative:
-		return kit.ColorBubbleMineTail
-	case r.Mine:
+	if r.Mine {
 		return kit.ColorBubbleMine
-	case r.Tentative:
-		return kit.ColorBubbleTail
 	}
 	return kit.ColorBubble
 }
@@ -169,6 +162,9 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 	right -= ticks
 	v.clock.Text, v.clock.Color = s.row.Footer, muted
 	v.show(v.clock, right-w, y, w, m.tiny)
+	if s.row.Tentative {
+		v.markTentative(right, y+m.tiny, muted)
+	}
 	y += m.tiny / 2
 	switch s.row.Delivery {
 	case rowview.DeliveryLocal:
@@ -179,6 +175,19 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 		v.tick(0, right+4, y, read)
 		v.tick(1, right+9, y, read)
 	case rowview.DeliveryNone:
+	}
+}
+
+// markTentative draws a dotted line under the time, whose lower right corner is at (right, bottom). The mark takes no
+// space, so that no bubble changes its size when a message becomes final.
+func (v *rowView) markTentative(right, bottom float32, ink color.Color) {
+	const size = 1
+	width := typeset.TextWidth("00:00", kit.TextSizeTiny, fyne.TextStyle{})
+	step := float32(math.Round(float64(width) / float64(len(v.dots)-1))) // whole, so that the dots are evenly spaced
+	for i := range v.dots {
+		dot := &v.dots[i]
+		dot.FillColor = ink
+		v.show(dot, right-size-float32(i)*step, bottom-2*size, size, size)
 	}
 }
 

@@ -25,10 +25,11 @@ type rowView struct {
 	name     *canvas.Text
 	tag      *canvas.Text
 	clock    *canvas.Text
-	ticks    [2][2]*canvas.Line // each tick is a short and a long stroke
-	dial     *canvas.Circle     // outline of the clock icon shown instead of ticks
-	lit      *canvas.Rectangle  // background of a highlighted row
-	rule     *canvas.Rectangle  // the unread divider
+	ticks    [2][2]*canvas.Line   // each tick is a short and a long stroke
+	dial     *canvas.Circle       // outline of the clock icon shown instead of ticks
+	dots     [10]canvas.Rectangle // the dotted line under the time of a tentative message
+	lit      *canvas.Rectangle    // background of a highlighted row
+	rule     *canvas.Rectangle    // the unread divider
 	quote    [2]*canvas.Rectangle
 	quoted   [2]*canvas.Text
 	avatar   *fyne.Container

@@ -22,7 +22,7 @@ func TestConnectionTextIsEmptyWhenHealthy(t *testing.T) {
 		{"disk", chat.View{NodeID: "n1", Online: 2, Rooms: three}, phrase.DiskTrouble, "error"},
 		{"two", chat.View{NodeID: "n1", Healthy: true, Online: 2, Rooms: three}, "", string(kit.ColorOnline)},
 		{"no company", chat.View{NodeID: "n1", Healthy: true, Rooms: []chat.Room{{State: chat.Joined, Members: 1, Online: 1}}}, "", string(kit.ColorOnline)},
-		{"nobody", chat.View{NodeID: "n1", Healthy: true, Online: 2, Rooms: []chat.Room{{State: chat.Joined, Members: 3, Online: 1}}}, phrase.Nobody, string(kit.ColorOffline)},
+		{"nobody", chat.View{NodeID: "n1", Healthy: true, Online: 2, Rooms: []chat.Room{{State: chat.Joined, Members: 3, Online: 1}}}, "", string(kit.ColorOnline)},
 		{"joining", chat.View{NodeID: "n1", Healthy: true, Rooms: []chat.Room{{State: chat.Joining}}}, "", string(kit.ColorOnline)},
 	} {
 		if got, tone := present.ConnectionText(locale.English, &c.view, &present.Link{}); got != c.want || string(ColorOf(tone)) != c.dot {

@@ -184,7 +184,7 @@ func (p *Page) draw(s *kit.Sketch, now time.Time) {
 	if p.delivery != "" {
 		s.Prose(p.delivery, kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground}, x+mark+12, width-mark-12)
 	}
-	s.Prose(means, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorTentative}, x+mark+12, width-mark-12)
+	s.Prose(means, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorSecondary}, x+mark+12, width-mark-12)
 	s.Y += 16
 	if alarm := n.Alarm(); alarm != "" {
 		s.Card(kit.ColorAlarm, x, width, func(x, width float32) {
@@ -253,7 +253,7 @@ func drawDetails(s *kit.Sketch, n *netview.State, now time.Time, x, width float3
 		drawMemberTable(s, n, x, width)
 		if apart := n.Apart(); apart != "" {
 			s.Y += 12
-			s.Prose(apart, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorTentative}, x, width)
+			s.Prose(apart, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorSecondary}, x, width)
 		}
 	})
 	s.Y += 12

@@ -32,7 +32,8 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 		heading := kit.Heading("")
 		list := kit.NewCardList()
 		description, described := kit.Paragraph("", theme.SizeNameText, kit.ColorText, false), ""
-		body, title := kit.Column(0, kit.Padded(0, 6, 8, 0, card), description, controls), phrase.About
+		delivery := kit.Small("")
+		body, title := kit.Column(0, kit.Padded(0, 6, 8, 0, card), delivery, description, controls), phrase.About
 		if room.Kind == chat.Direct {
 			title = phrase.SectionProfile
 		} else {
@@ -51,6 +52,11 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 				Title: markup.VisibleLine(room.Name),
 				Below: state,
 			})
+			waiting := roomtext.DeliveryText(kit.Lang(), &room)
+			kit.SetVisible(delivery, waiting != "")
+			if kit.SetParagraph(delivery, waiting) {
+				s.Fit()
+			}
 			kit.SetVisible(description, room.Description != "")
 			if room.Description != described {
 				described = room.Description

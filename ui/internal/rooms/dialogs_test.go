@@ -175,7 +175,7 @@ func TestRoomSheetOffersRecoveryWithoutLostComputers(t *testing.T) {
 	s.dialogs.ShowRoom(room)
 	s.Until("the room's sheet", s.SheetOpen)
 	s.Press(phrase.Advanced)
-	if !strings.Contains(s.Words(), "until Carla can be reached") {
+	if !strings.Contains(s.Words(), "final with Carla online") {
 		t.Errorf("the sheet does not say for whom the room waits: %q", s.Words())
 	}
 	s.Press(phrase.Recover)

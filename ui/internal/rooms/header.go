@@ -207,12 +207,12 @@ func (h *Header) state() string {
 		return ""
 	}
 	if h.toPhones() {
-		return h.remote.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
+		return h.remote.Subtitle(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
 	}
 	if roomtext.WaitsAtMailbox(&h.Room) {
-		return h.remote.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.MailboxKeeps)
+		return h.remote.Subtitle(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.MailboxKeeps)
 	}
-	return h.remote.RoomState(kit.Lang(), &h.Room)
+	return h.remote.Subtitle(kit.Lang(), &h.Room)
 }
 
 func (h *Header) toPhones() bool { return slices.Contains(h.phones, h.Room.ID) }

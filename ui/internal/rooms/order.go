@@ -38,7 +38,10 @@ func (d *Dialogs) recoverRow(s *kit.Sheet, room chat.Room, names string, may boo
 	if !may {
 		return kit.Small(why)
 	}
-	words := kit.RowWords{Icon: theme.WarningIcon(), Title: kit.Tr(title), Below: why, Danger: true}
+	words := kit.RowWords{Icon: theme.ComputerIcon(), Title: kit.Tr(title), Below: why}
+	if room.Waiting.Reason == chat.WaitSplit || room.Waiting.Restored { // unlike absence, these are faults
+		words.Icon, words.Danger = theme.WarningIcon(), true
+	}
 	return kit.NewRow(words, instead(s, room, d.askRecover))
 }
 

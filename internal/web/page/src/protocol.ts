@@ -634,6 +634,8 @@ export interface Head {
   state?: string;
   typing?: boolean;
   banner?: string;
+  /** A message stays tentative until somebody returns, so its mark is worth explaining. */
+  lastingMark?: boolean;
   /** The search in other networks might help, and the owner has not decided about it. */
   askInternet?: boolean;
   /** A notice that is shown instead of the composer. */

@@ -84,6 +84,7 @@ export function MessageMenu({ room, row: opened, item: draft, at }: { room: stri
       {item && !item.taken && <Choice icon="close" label={t("PageUnsend")} danger run={() => unsend(item)} />}
       <div class="facts">
         <p>{item ? t("PageWaits") : row.tip}</p>
+        {row.tail && <p>{t("TentativeAbout")}</p>}
         {row.reactions?.map(({ emoji, names }) => (
           <p key={emoji}>{`${emoji} ${names}`}</p>
         ))}

@@ -1,15 +1,15 @@
 // The bars between the header and the messages: questions, open cards, notices and pins.
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { anywhere } from "../model/link";
 import { missedIn } from "../model/missed";
 import { saved } from "../model/saved";
-import { openVotes, state, toastIsInChat, update } from "../model/state";
+import { chatShown, openVotes, state, toastIsInChat, update } from "../model/state";
 import { act, go } from "../model/view";
 import type { Head } from "../protocol";
 import { t } from "../words";
 import { Dock, Missed } from "./cardacts";
 import { ClaimBar } from "./claim";
-import { Icon } from "./icons";
+import { Icon, IconButton } from "./icons";
 import { InternetQuestion } from "./internet";
 import { offerMailbox } from "./notify";
 
@@ -25,6 +25,12 @@ export function Bars({ room }: { room: string }) {
   const votes = openVotes().map(({ id }) => id);
   const canMove = state.online && !state.mailboxAway && !!anywhere();
   const offersMailbox = canMove && !state.door?.mine && !saved.get("answeredAnywhere");
+  // The explanation of the tentative mark stays until it is closed or the room is left. It never comes again once it was in sight.
+  const [explains, setExplains] = useState(false);
+  const mustExplain = !!head.lastingMark && !saved.get("markExplained");
+  useEffect(() => {
+    if (mustExplain) setExplains(true);
+  }, [mustExplain]);
   const urgentFirst = [
     !state.online && notice && "notice", // it explains why the other bars do not respond
     missedIn(room).length > 0 && "missed",
@@ -37,6 +43,7 @@ export function Bars({ room }: { room: string }) {
     notice && "notice",
     docked.length > 0 && "dock",
     offersMailbox && "anywhere",
+    explains && "mark",
     pins.length > 0 && "pins",
   ];
   const open = [...new Set(urgentFirst.filter(Boolean))];
@@ -62,6 +69,7 @@ export function Bars({ room }: { room: string }) {
           <div class={slot("notice")} role="status">
             <Banner text={notice} />
           </div>
+          <div class={slot("mark")}>{explains && <MarkExplanation close={() => setExplains(false)} />}</div>
           <div class={slot("anywhere")}>{offersMailbox && <MailboxOffer />}</div>
           <div class={slot("internet")}>{head.askInternet && <InternetQuestion />}</div>
           <div class={slot("request")}>{head.request && <Question room={room} yes={t("Accept")} />}</div>
@@ -92,6 +100,24 @@ export function Bars({ room }: { room: string }) {
 }
 
 export const Banner = ({ text }: { text?: string }) => (text ? <p class="banner">{text}</p> : null);
+
+function MarkExplanation({ close }: { close: () => void }) {
+  const box = useRef<HTMLDivElement>(null);
+  const remember = () => saved.set("markExplained", true);
+  useEffect(() => {
+    if (box.current?.offsetHeight && chatShown() && !document.hidden) remember();
+  });
+  const dismiss = () => {
+    remember();
+    close();
+  };
+  return (
+    <div ref={box} class="explanation">
+      <small>{t("TentativeAbout")}</small>
+      <IconButton icon="close" label={t("Close")} onClick={dismiss} />
+    </div>
+  );
+}
 
 /** Offers once to continue at the room's mailbox. The menu keeps the offer. */
 function MailboxOffer() {

@@ -329,6 +329,7 @@ export function Closing({ at }: { at: number }) {
   const earlyMs = at - countdownMs - Date.now() - state.skew;
   useEffect(() => {
     if (earlyMs <= 0) return;
+    // A long delay would overflow after 25 days, and would not count the time in which the phone sleeps.
     const timer = setTimeout(() => setWakes(wakes + 1), Math.min(earlyMs, countdownMs));
     return () => clearTimeout(timer);
   });

@@ -83,7 +83,8 @@ function Question({ id, action }: { id: string; action: Action }) {
 }
 
 export function duration(seconds: number): string {
-  const [unit, size] = seconds < 60 ? ["second", 1] : seconds < 3600 ? ["minute", 60] : ["hour", 3600];
+  const [unit, size] =
+    seconds < 60 ? ["second", 1] : seconds < 3600 ? ["minute", 60] : seconds < 86400 ? ["hour", 3600] : ["day", 86400];
   return (seconds / size).toLocaleString(document.documentElement.lang, { style: "unit", unit, unitDisplay: "long" });
 }
 

@@ -22,7 +22,8 @@ interface List {
 }
 
 const maxOptions = 20;
-const closingSeconds = [60, 120, 300, 600, 1800, 3600, 24 * 3600];
+/** The choices of `cardview.ClosingTimes`, without the first. */
+const closingSeconds = [30, 60, 120, 300, 900, 1800, 3600, 86400, 259200, 604800, 1209600, 2592000];
 const lists: List[] = JSON.parse(document.getElementById("lists")?.textContent ?? "{}")[lang] ?? [];
 
 /** The menu that leads to the forms, and to the chair's panel. */

@@ -2,6 +2,7 @@
 import { Component } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { Item } from "../model/outbox";
+import { state } from "../model/state";
 import { act, go } from "../model/view";
 import type { Row } from "../protocol";
 import { t } from "../words";
@@ -182,13 +183,15 @@ function Replies({ room, row }: { room: string; row: Row }) {
 function Meta({ row }: { row: Row }) {
   const stand = Math.min(row.stand ?? 0, 3);
   const label = [t("PageWaits"), t("InfoSent"), t("PageDelivered"), t("PageRead")][stand];
+  // For the node's owner, a message that only the node has is still waiting, as it is in the window.
+  const waits = stand === 0 || (stand === 1 && state.door?.mine);
   return (
     // An explicit dir keeps the timestamp from determining the text direction of its line.
     <span class="meta" dir="ltr" title={row.tip}>
       {row.clock}
       {row.mine && (stand > 0 || !row.key) && (
         <span role="img" aria-label={label} class={stand === 3 ? "accent" : ""}>
-          <Icon name={stand === 0 ? "clock" : stand === 3 ? "ticks" : "tick"} />
+          <Icon name={waits ? "clock" : stand === 3 ? "ticks" : "tick"} />
         </span>
       )}
     </span>
