@@ -48,13 +48,11 @@ BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 # The end-to-end tests of `make test`, by the beginnings of their names. They need only the headless program.
 SHORT_E2E := ThreeHundredMessages|NothingSentIsLost|KilledClientResends|LockedDataNeedsPassphrase
 # Those of `make check`.
-MAIN_E2E := $(SHORT_E2E)|$(shell echo FirstRunJoins WindowSupportsEverydayUse LeaderFailureUnderLoad \
-	LamportAllWriteAtOnce ChangesMadeWhileDisconnected AFileArrivesByteForByte AllNodesReconnectAfter AnAdministratorLetsNewcomersIn \
-	PeersBehindNAT DataAndPeersOfEvery InstallPutsAll \
-	APhoneScansTheCode InputMethod TextTypedAfterClick LabShowsInvariantViolation TwoHomesMeetByALink TheFirstInviteOfAHome AHomeWithOnlyWebPorts | tr ' ' '|')
+MAIN_E2E := $(shell echo FirstRunJoins WindowSupportsEverydayUse APhoneScansTheCode LeaderFailureUnderLoad LamportAllWriteAtOnce \
+	ChangesMadeWhileDisconnected AFileArrivesByteForByte AnAdministratorLetsNewcomersIn DataAndPeersOfEvery TwoHomesMeetByALink | tr ' ' '|')
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim weeks weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
-	install uninstall short-tests short-e2e unit-tests pure-tests long-tests long-weeks main-e2e other-e2e race-build long-race cross-vet \
+	install uninstall short-tests short-e2e unit-tests pure-tests sim-tests newest-compat long-tests long-weeks main-e2e other-e2e race-build long-race cross-vet \
 	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom rest phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
 ##@ Every day
@@ -115,11 +113,11 @@ help: ## list these commands
 
 ##@ Checks
 
-check: ## what CI runs: the tests at full size, browsers, X11, sound, lint, other systems, the promises, the race detector
+check: ## what CI runs after make test: lint, the simulator, the newest release, and the main path in a window and a browser
 	@.ci/need-go
 	@.ci/packages test
 	@$(MAKE) page-tools & $(LESS_GC) $(MAKE) build; wait $$!
-	@.ci/make-parallel 'unit-tests main-e2e compat race' 'race-build lint generated pure-tests cross'
+	@.ci/make-parallel 'main-e2e newest-compat' 'lint generated sim-tests'
 
 # Storage comes first: what its tests do to the disk looks like a fault to a node that runs in real time.
 unit-tests:
@@ -129,23 +127,25 @@ unit-tests:
 # The time-outs of these two targets are long because they yield the processor to all else.
 pure-tests:
 	$(UNIT) -timeout 1h $$(.ci/list pure)
-	@echo 'simulator: pinned worlds and mutants, then 300 fresh worlds from seed $(SEED)'
-	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -worlds 300 -from $(SEED) | $(BRIEF)
+
+sim-tests:
+	@echo 'simulator: pinned worlds and mutants, then 100 fresh worlds from seed $(SEED)'
+	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -run 'Test(Sim|Corpus|Mutants)$$' -worlds 100 -from $(SEED) | $(BRIEF)
 
 main-e2e: page-tools
 	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
 
 nightly: export TEST_NO_FLAKES := 1
-nightly: build ## all end-to-end tests, the long tests, 4,700 more worlds, 500 weeks, vet for other systems; a flaky test fails it
+nightly: build ## all tests at full size and end to end, every release, the race detector, 5,000 worlds, 500 weeks, other systems; a flaky test fails it
 	@.ci/packages check
-	@.ci/make-parallel 'main-e2e other-e2e compat long-race' 'race-build cross-vet long-tests long-weeks'
+	@.ci/make-parallel 'unit-tests main-e2e other-e2e compat long-race' 'race-build cross cross-vet pure-tests long-tests long-weeks'
 
 long-weeks:
 	@$(MAKE) weeks N=500
 
 long-tests:
 	TEST_LONG=1 $(UNIT) -timeout 1h $$(.ci/list long)
-	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -run 'TestSim$$' -worlds 4700 -from $$(($(SEED) + 300)) | $(BRIEF)
+	TEST_LONG=1 $(UNIT) -timeout 2h -v -count=1 ./ordering/sim -worlds 5000 -from $$(($(SEED) + 100)) | $(BRIEF)
 
 # The last line is for the end-to-end tests of p2p.
 long-race:
@@ -186,6 +186,9 @@ e2e: build bin/empty-window ## the end-to-end tests, the window under Xvfb and t
 
 compat: bin/tertulia-headless ## build each release from the git history, and check the two promises of docs/compatibility.md
 	@.ci/compat
+
+newest-compat: bin/tertulia-headless
+	@NEWEST=1 .ci/compat
 
 cross: ## compile the code for Windows and macOS
 	@$(LESS_GC) .ci/cross
