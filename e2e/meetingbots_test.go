@@ -5,6 +5,7 @@ package e2e
 import (
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -158,7 +159,7 @@ func TestTheNodeOfAReleaseHasItsBallotEnteredUnlessItCanVote(t *testing.T) {
 		ana.settles("lobby", "before 0")
 		ana.pipes("Ana", "/enrol Ana | Bob | Eva\n/proxy Eva | Bob\n/present Ana\n/present Bob\n/motion Sell the van")
 		const ballots = "/vote against as Bob\n/vote against as Eva"
-		if !hasFormalMeetings(release) {
+		if filepath.Base(release) != "after-timers" { // only that build votes, and yet rejects ballots that the chair enters
 			ana.pipes("Ana", ballots+"\n/close")
 			old.listsText("Against: 2")
 			return
