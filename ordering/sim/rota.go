@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"tertulia/ordering"
 )
 
 // This file simulates a group in which most computers are off, and checks that two members who meet come to rest
@@ -94,13 +96,30 @@ func (w *World) checkRest(a, b *node) {
 	}
 }
 
-// checkSameFinals checks that two members at rest have final lists of the same length (U17).
+// checkSameFinals checks that two members at rest can prove the same part of the final list (U17). Beyond that part, a list has
+// only entries that became final just before the last seat holder vanished.
 func (w *World) checkSameFinals(a, b *node) {
 	if a.mailbox || b.mailbox || w.fail != nil {
 		return
 	}
-	if a.disk.finalCount != b.disk.finalCount {
-		w.failf(a.i, "U17", "at rest, has %d finals, and n%d has %d%s",
-			a.disk.finalCount, b.i, b.disk.finalCount, w.describeNodes())
+	if a.provableFinals() != b.provableFinals() {
+		w.failf(a.i, "U17", "at rest, can prove %d finals, and n%d can prove %d%s",
+			a.provableFinals(), b.i, b.provableFinals(), w.describeNodes())
 	}
+}
+
+// provableFinals returns the length of n's final list if n has a seat. Otherwise it returns how much of that list an
+// attestation on n's disk covers.
+func (n *node) provableFinals() (count uint64) {
+	o := n.core.Order()
+	if slices.Contains(slices.Concat(o.Voters, o.Outgoing, o.Learners), n.self) {
+		return n.disk.finalCount
+	}
+	for d := (ordering.Decoder{B: n.disk.attestations}); len(d.B) > 0; {
+		signal, _ := ordering.DecodeSignal(d.Bytes(ordering.MaxSignal))
+		if a, ok := signal.(*ordering.Attestation); ok && a.FinalIndex <= n.disk.finalCount {
+			count = max(count, a.FinalIndex)
+		}
+	}
+	return count
 }
