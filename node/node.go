@@ -340,7 +340,7 @@ func (n *Node) load(ctx context.Context) error {
 		BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
 		Log:            n.cfg.Log.With("pkg", "p2p"),
 		Handler:        handler{n},
-		Mail:           n.mailbox.Serve,
+		Mail:           n.serveCall,
 		CausesChanged:  func() { n.host.Notify(chat.Changes{Node: true}) },
 		InternetSeeds:  n.cfg.InternetSeeds,
 		Sockets:        n.cfg.sockets,

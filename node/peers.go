@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
+	"tertulia/node/internal/recognition"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
@@ -145,6 +146,7 @@ func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.share(d)
 	n.emitPeerEvent(d, n.rooms.NameOf(d), chat.PeerConnected)
 	n.host.Notify(chat.Changes{Node: true})
+	n.recognizer().PeerUp(d)
 	n.cache.PeerUp(d)
 	n.cache.ScheduleLimitCheck()
 }
@@ -312,10 +314,32 @@ func (n handler) ServeFetch(
 	req wire.FetchRequest,
 	send func(ordering.Run) error,
 ) (more bool, err error) {
+	if r := n.rooms.Room(req.Room); r != nil && n.isUnlistedMember(d, r) {
+		return r.ServeFetch(ctx, d, req, send)
+	}
 	if r := n.roomFor(d, req.Room); r != nil {
 		return r.ServeFetch(ctx, d, req, send)
 	}
 	return false, nil
+}
+
+// isUnlistedMember reports whether d has both proved to know a room's group secret, and shown a credible admission that
+// the room does not have yet.
+func (n *Node) isUnlistedMember(d ordering.DeviceKey, r *replica.Room) bool {
+	v := r.View()
+	return v.Guests[d] && !v.Former(d) && n.host.Connections.IsRecognized(d, r.ID)
+}
+
+func (n *Node) recognizer() recognition.Recognizer {
+	return recognition.Recognizer{Host: n.host, Rooms: n.rooms}
+}
+
+// serveCall answers a remote procedure call, which any peer may send.
+func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
+	if req.Call == recognition.Call {
+		return n.recognizer().Serve(ctx, d, req)
+	}
+	return n.mailbox.Serve(ctx, d, req)
 }
 
 func (n handler) ServeFinals(

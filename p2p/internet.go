@@ -120,7 +120,7 @@ func newInternet(b *base) *internet {
 // searchInternet runs the finder whenever that is allowed, until Run ends.
 func (n *Network) searchInternet() {
 	in := n.internet
-	in.paths.peers = n.peers
+	in.paths.peers, in.paths.conns = n.peers, n.connManager
 	changed := func(network.Network, network.Conn) { in.finder.ConnectionsChanged() }
 	n.host.Network().Notify(&network.NotifyBundle{ConnectedF: changed, DisconnectedF: changed})
 	for {

@@ -19,11 +19,16 @@ import (
 // punchedAddrTTL is how long a punched address is dialled. Routers close an unused path after about this time.
 const punchedAddrTTL = 20 * time.Second
 
+// greetPunchedAfter leaves time for a member or a guest to open its session through a punched path.
+const greetPunchedAfter = 3 * time.Second
+
 // internetPaths gives a rendezvous.Finder access to the host. It implements rendezvous.Network.
 type internetPaths struct {
 	packetSender
-	base  *base
-	peers *peers // set before the finder runs
+	base *base
+	// These are set before the finder runs.
+	peers *peers
+	conns *connManager
 }
 
 // Wants reports whether to look for a member. A mailbox dials few members, but all of them must be able to find it.
@@ -98,5 +103,26 @@ func (p *internetPaths) Dial(ctx context.Context, d ordering.DeviceKey, at netip
 	b.dialling.interrupt(id)
 	p.peers.retry(d)
 	b.news.broadcast()
+	b.spawn(func() { p.conns.greetPunched(d) })
 	return nil
+}
+
+// greetPunched opens a session with a device that was reached through the DHT, if neither side has done so. The two then
+// do not know of each other, and have met in a group's channel.
+func (k *connManager) greetPunched(d ordering.DeviceKey) {
+	select {
+	case <-time.After(greetPunchedAfter):
+	case <-k.ctx.Done():
+		return
+	}
+	k.peers.mu.Lock()
+	l := k.peers.links[d]
+	isUnknown := l == nil || l.cur == nil && !l.member && !l.wanted()
+	k.peers.mu.Unlock()
+	if !isUnknown || !hasConn(k.host, idOf(d)) {
+		return
+	}
+	if err := k.open(context.WithValue(k.ctx, noDialBack{}, true), d, attemptLong); err != nil {
+		k.log.Debug("no session through a punched path", "peer", idOf(d), "err", err)
+	}
 }

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -17,6 +18,8 @@ type Peer struct {
 	Rooms   map[ordering.RoomID]bool // rooms that the peer claims to share with us
 	Vital   core.PeerHealth
 	shown   int // number of Admit entries presented as proof of membership
+
+	recognized []ordering.RoomID // rooms whose group secret the peer has proved to know
 
 	Grace *time.Timer // set during the first chat.BriefSilence of being suspected
 }
@@ -150,4 +153,20 @@ func (c *Connections) CountShown(d ordering.DeviceKey) int {
 	p.shown++
 	c.Peers[d] = p
 	return p.shown
+}
+
+// Recognize records that a connected peer has proved to know a room's group secret. That holds for its current session.
+func (c *Connections) Recognize(d ordering.DeviceKey, room ordering.RoomID) {
+	c.Change(d, func(p *Peer) {
+		if !slices.Contains(p.recognized, room) {
+			p.recognized = append(slices.Clip(p.recognized), room)
+		}
+	})
+}
+
+// IsRecognized reports whether [Connections.Recognize] was called for the current session of a peer.
+func (c *Connections) IsRecognized(d ordering.DeviceKey, room ordering.RoomID) bool {
+	c.Mu.Lock()
+	defer c.Mu.Unlock()
+	return slices.Contains(c.Peers[d].recognized, room)
 }

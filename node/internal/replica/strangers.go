@@ -16,6 +16,8 @@ import (
 // pushing the chain of Admit entries that led to its admission. If A lacks such an entry and considers its
 // author a member, A provisionally accepts messages from the admitted device. A reports its own progress but
 // serves no entries. It then fetches the missing entries, which the graph validates as usual.
+//
+// If B lacks A's Admit too, package recognition starts the introductions, and lets each serve entries to the other.
 
 // Limits of introductions.
 const (
@@ -57,12 +59,22 @@ func (s *strangers) introduce() {
 			to = append(to, d)
 		}
 	}
-	if len(to) == 0 {
-		return
+	if len(to) > 0 {
+		s.pushAdmissions(to...)
 	}
-	for _, at := range g.Admissions(s.state.self.Device, maxIntroduction) {
+}
+
+// pushAdmissions sends the chain of Admit entries that led to this device's admission.
+func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
+	for _, at := range s.state.core.Graph().Admissions(s.state.self.Device, maxIntroduction) {
 		s.pushEntry(at, to...)
 	}
+}
+
+// IntroduceTo sends this device's introduction to a device that the room does not list, but that has proved to know the
+// group secret.
+func (r *Room) IntroduceTo(ctx context.Context, d ordering.DeviceKey) error {
+	return r.calls.post(ctx, func() { r.strangers.pushAdmissions(d) })
 }
 
 // Reintroduce resends this device's introduction to a mailbox. A mailbox that has just started storing the
