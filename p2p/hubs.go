@@ -19,7 +19,7 @@ type LargeRoom struct {
 	Members []ordering.DeviceKey
 }
 
-// LargeRooms replaces the rooms whose Distant members are dialled while none of their hubs is reachable. It ignores
+// LargeRooms replaces the rooms whose Distant members are dialled while none of their hubs is connected. It ignores
 // devices that Members has not listed. The caller must not change rooms afterwards.
 func (k *connManager) LargeRooms(rooms []LargeRoom) {
 	k.peers.mu.Lock()
@@ -75,12 +75,13 @@ func (k *connManager) updateFallbacks(isDue bool) (isWaiting bool) {
 	return isWaiting
 }
 
-// membersWithoutHub returns the members of the large rooms in which no hub is reachable. The caller must hold p.mu.
+// membersWithoutHub returns the members of the large rooms in which no hub is connected. The caller must hold p.mu.
 func (p *peers) membersWithoutHub() map[ordering.DeviceKey]bool {
-	isReachable := func(d ordering.DeviceKey) bool { return slices.Contains(*p.reachable.Load(), d) }
+	// A suspected hub still counts. It may be overloaded, and then more dials would add to the load.
+	isConnected := func(d ordering.DeviceKey) bool { return p.links[d].session() != nil }
 	members := map[ordering.DeviceKey]bool{}
 	for _, room := range p.largeRooms {
-		if slices.ContainsFunc(room.Hubs, isReachable) {
+		if slices.ContainsFunc(room.Hubs, isConnected) {
 			continue
 		}
 		for _, d := range room.Members {

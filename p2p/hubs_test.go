@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-func TestDistantMembersAreDialledOnlyWhileNoHubIsReachable(t *testing.T) {
+func TestDistantMembersAreDialledOnlyWhileNoHubIsConnected(t *testing.T) {
 	onLAN(t, func(t *testing.T, network lan) {
 		hub, _ := network.start(3, 1)
 		network.start(2)

@@ -23,7 +23,7 @@ type link struct {
 	idText    string // id.String(), which is slow
 	member    bool
 	near      bool        // a member that this node keeps connected to
-	fallback  bool        // a Distant member that is dialled because no hub of its room is reachable
+	fallback  bool        // a Distant member that is dialled because no hub of its room is connected
 	quick     atomic.Bool // use fast failure detection
 	bootstrap bool
 	nearby    bool        // a non-member on the local network that this node dialled
