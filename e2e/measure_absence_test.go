@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -99,7 +100,6 @@ func (c *classroom) plug(i int) {
 
 // thinGroup is a room from which most members go away.
 type thinGroup struct {
-	name    string
 	members []*member
 	present []int // indexes of members
 	leave   func(i int)
@@ -107,17 +107,12 @@ type thinGroup struct {
 	traffic func(i int) float64 // the bytes that a member has sent and received so far
 }
 
-// newThinClassroom returns a room on a local network. Its first member is the creator, and its last is the leader.
-func newThinClassroom(t *testing.T, program string, order chat.Order, size int, present []int, a absence) *thinGroup {
-	c := newClassroom(t, size)
-	c.use(program)
-	c.arrive(string(order))
-	c.say(0)
+// thin returns the group of a classroom from which all but the present members go away.
+func (c *classroom) thin(present []int, a absence) *thinGroup {
 	for _, i := range present {
 		c.runAt(i, "ip", "neighbour", "flush", "dev", "air", "nud", "permanent") // so that ARP counts
 	}
 	return &thinGroup{
-		name:    fmt.Sprintf("%s, %s, %d of %d away, %s", filepath.Base(program), order, size-len(present), size, a.name),
 		members: c.members,
 		present: present,
 		leave:   func(i int) { a.leave(c, i) },
@@ -129,9 +124,50 @@ func newThinClassroom(t *testing.T, program string, order chat.Order, size int, 
 	}
 }
 
+// situation is a group to measure.
+type situation struct {
+	name  string
+	build func(t *testing.T, program string) *thinGroup
+}
+
+// fiveOnALAN is a room on a local network. Its first member is the creator, and its last has the highest rank.
+func fiveOnALAN(order chat.Order, present []int, a absence) situation {
+	const size = 5
+	build := func(t *testing.T, program string) *thinGroup {
+		c := newClassroom(t, size)
+		c.use(program)
+		c.arrive(string(order))
+		c.say(0)
+		return c.thin(present, a)
+	}
+	return situation{fmt.Sprintf("%s, %d of %d away, %s", order, size-len(present), size, a.name), build}
+}
+
+// newThinClass returns a room of 30 in which two members have just started. The others closed their programs earlier.
+func newThinClass(t *testing.T, program string) *thinGroup {
+	c, present := newClassroom(t, 30), []int{1, 2}
+	c.use(program)
+	c.enter(c.members[0], "--bootstrap")
+	invite := c.members[0].expect("ready", 1, event("ready")).Invite
+	for i := 1; i < len(c.members); i++ {
+		c.enter(c.members[i], "--join", invite)
+		c.members[i].expect("the room", 1, isJoined)
+		if !slices.Contains(present, i) {
+			c.members[i].stop()
+		}
+	}
+	c.members[0].stop()
+	for _, i := range present {
+		c.members[i].stop()
+		c.enter(c.members[i])
+		c.members[i].expect("ready", 1, event("ready"))
+	}
+	return c.thin(present, absence{leave: func(*classroom, int) {}, back: closedProgram.back})
+}
+
 // newThinFamily returns a room of five homes that find each other through the internet search. Two of them stay.
 func newThinFamily(w *internet, program string) *thinGroup {
-	g := &thinGroup{name: filepath.Base(program) + ", 3 of 5 homes away", present: []int{1, 2}}
+	g := &thinGroup{present: []int{1, 2}}
 	var homes []*home
 	for i := range 5 {
 		h := w.home(fmt.Sprint("n", i+1), []homeKind{plainHome, upnpHome}[i%2])
@@ -182,7 +218,7 @@ func (g *thinGroup) timeReturns() (took []int64) {
 		}
 		before, began := witness.count(isBack), time.Now()
 		g.back(i)
-		took = append(took, witness.expect(g.name+": the return", before+1, isBack).at.Sub(began).Milliseconds())
+		took = append(took, witness.expect("the return", before+1, isBack).at.Sub(began).Milliseconds())
 	}
 	return took
 }
@@ -195,48 +231,56 @@ func greatestRise(before, after []float64) (most float64) {
 	return most
 }
 
+// measure lets the absent members leave, logs the traffic of those who stay, and then times some returns.
+func (g *thinGroup) measure(t *testing.T) {
+	avoidHourlyDigests(absenceSettles + absenceCounted)
+	atStart := g.read()
+	for _, i := range g.absent() {
+		g.leave(i)
+	}
+	time.Sleep(absenceSettles)
+	settled := g.read()
+	time.Sleep(absenceCounted)
+	perDay := greatestRise(settled, g.read()) / absenceCounted.Hours() * 24
+	t.Logf("a member sends and receives %.1f MB in the first four minutes, and then %.1f MB a day",
+		greatestRise(atStart, settled)/1e6, perDay/1e6)
+	t.Logf("connected %v ms after each return", g.timeReturns())
+}
+
 // TestMeasureAbsence prints what absent members cost those who stay, and how soon a member who returns is connected.
-// All groups are measured at the same time, each in a network of its own.
+// The groups are measured side by side, each in a network of its own.
 func TestMeasureAbsence(t *testing.T) {
 	if *idleRooms == 0 {
 		t.Skip("make rest runs it")
 	}
 	programs, two := measuredPrograms(t), []int{1, 2}
 	world := newInternet(t).withDHT(smallDHT)
-	var groups []*thinGroup
-	for i, program := range programs {
-		other := programs[len(programs)-1-i]
-		groups = append(groups,
-			newThinClassroom(t, program, chat.Leader, 5, two, closedProgram),
-			newThinClassroom(t, program, chat.Lamport, 5, two, behindFirewall),
-			newThinClassroom(t, program, chat.Leader, 5, []int{0, 4}, switchedOff),
-			newThinClassroom(t, program, chat.Lamport, 5, two, asleep),
-			newThinClassroom(t, program, chat.Leader, 5, two, cutOff),
-			newThinClassroom(t, program, chat.Leader, 5, []int{0, 1, 2, 3}, closedProgram),
-			newThinClassroom(t, program, chat.Leader, 5, []int{1}, closedProgram.backAs(other)),
-			newThinClassroom(t, program, chat.Leader, 30, []int{10, 20}, closedProgram),
-			newThinFamily(world, program),
-		)
+	situations := []situation{
+		{"28 of 30 away", newThinClass},
+		{"3 of 5 homes away", func(t *testing.T, program string) *thinGroup { return newThinFamily(world.during(t), program) }},
+		fiveOnALAN(chat.Leader, two, closedProgram),
+		fiveOnALAN(chat.Lamport, two, behindFirewall),
+		fiveOnALAN(chat.Leader, []int{0, 4}, switchedOff),
+		fiveOnALAN(chat.Lamport, two, asleep),
+		fiveOnALAN(chat.Leader, two, cutOff),
+		fiveOnALAN(chat.Leader, []int{0, 1, 2, 3}, closedProgram),
+		fiveOnALAN(chat.Leader, []int{1}, closedProgram.backAs(programs[len(programs)-1])),
 	}
-	var atStart, settled [][]float64
-	avoidHourlyDigests(absenceSettles + absenceCounted)
-	for _, g := range groups {
-		atStart = append(atStart, g.read())
-		for _, i := range g.absent() {
-			g.leave(i)
+	var groups sync.WaitGroup
+	for _, s := range situations {
+		for _, program := range programs {
+			isBuilt := make(chan struct{})
+			built := sync.OnceFunc(func() { close(isBuilt) })
+			groups.Go(func() {
+				defer built()
+				t.Run(s.name+"/"+filepath.Base(program), func(t *testing.T) {
+					g := s.build(t, program)
+					built()
+					g.measure(t)
+				})
+			})
+			<-isBuilt // joining is the costly part, so the groups take turns
 		}
 	}
-	time.Sleep(absenceSettles)
-	for _, g := range groups {
-		settled = append(settled, g.read())
-	}
-	time.Sleep(absenceCounted)
-	for i, g := range groups {
-		perDay := greatestRise(settled[i], g.read()) / absenceCounted.Hours() * 24
-		t.Logf("%s: a member sends and receives %.1f MB in the first four minutes, and then %.1f MB a day",
-			g.name, greatestRise(atStart[i], settled[i])/1e6, perDay/1e6)
-	}
-	for _, g := range groups {
-		t.Logf("%s: connected %v ms after each return", g.name, g.timeReturns())
-	}
+	groups.Wait()
 }
