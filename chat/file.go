@@ -41,7 +41,8 @@ type TempWriter struct{ io.Writer }
 // FileState is the download state of a file.
 type FileState string
 
-// The download states. Small files are downloaded automatically, others on request.
+// The download states. Small files are downloaded automatically, others on request. A file that the node carries for
+// other members is FileElsewhere until it is complete.
 const (
 	FileHere      FileState = "here"
 	FileComing    FileState = "loading"

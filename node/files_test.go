@@ -86,6 +86,7 @@ func TestFileIsAssembledFromPiecesHeldBySeveralMembers(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T) {
 		nodes := party(t, "n1", "n2", "n3", "n4", "n5", "n6", "n7")
 		a, d, holders := nodes[0], nodes[1], nodes[2:]
+		fetchesOnRequest(nodes...)
 		data := randomBytes(chat.DefaultFetchBelow + 1)
 		id := a.sends("film.mkv", data, "").ID
 		for _, r := range nodes[1:] {

@@ -152,6 +152,7 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	if err := r.SetSettings(ctx, s); err != nil {
 		return err
 	}
+	n.cache.ScheduleCarrying() // the threshold for automatic downloads may allow it now
 	// Under RuleAsk the offers are kept, because newcomers who await approval still need them.
 	if !s.Nearby && !slices.Contains(r.View().Room.Rules, chat.RuleAsk) {
 		n.offers.Withdraw(r.ID)

@@ -224,6 +224,10 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.rooms = rooms
 	n.cache = filecache.New(h, p, rooms, sealed)
 	n.history = history.New(h, p, rooms, n.cache)
+	n.cache.IsDeleted = func(ctx context.Context, r *replica.Room, row *storage.Row) bool {
+		m := n.history.MessageOf(ctx, r, *row)
+		return m.Deleted()
+	}
 	n.eraser = erasure.New(h, rooms, n.history, n.cache)
 	n.directs = direct.New(h, p, rooms, n.history, backend{n, rooms})
 	n.devices = devices.New(h, p, rooms, backend{n, rooms})
@@ -247,13 +251,14 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
 	n.env = &replica.Env{
-		Host:       h,
-		People:     p,
-		Siblings:   backend{n, rooms},
-		Directs:    n.directs,
-		Metrics:    replica.NewMetrics(),
-		OnDeletion: n.eraser.Wake,
-		OnAgreed:   n.cache.FetchWaiting,
+		Host:           h,
+		People:         p,
+		Siblings:       backend{n, rooms},
+		Directs:        n.directs,
+		Metrics:        replica.NewMetrics(),
+		OnDeletion:     n.eraser.Wake,
+		OnAgreed:       n.cache.FetchWaiting,
+		OnPeersChanged: n.cache.OnPeersChanged,
 		OnCommit: func(r *replica.Room, w *storage.Write) {
 			n.cache.OnCommit(r, w)
 			n.cards.OnCommit(r, w)
@@ -414,6 +419,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.eraser.RunExpiry(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.cache.EnforceLimits(roomsCtx) })
+	rooms.Go(func() error { return n.cache.Carry(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.mailbox.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.courier.Run(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })

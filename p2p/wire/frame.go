@@ -350,8 +350,11 @@ type FileRequest struct {
 }
 
 // IfWhole is a value of FileRequest.First. With Count 0, it requests the hashes only if
-// the member has the complete file.
+// the member has the complete file. A member that only carries the file sends its id instead (F1).
 const IfWhole = 1
+
+// NowWhole is a value of FileRequest.First. With Count 0, it announces that the sender now has the complete file (F2).
+const NowWhole = 2
 
 func (f *FileRequest) fields(c *coder) {
 	c.fixed(f.Room[:])

@@ -88,17 +88,20 @@ func (a archive) addFile(ctx context.Context, as, path string) error {
 	return a.add(as, info.Size(), reader{ctx, f})
 }
 
-// addAttachments adds the message attachments, skipping any that are deleted concurrently.
+// addAttachments adds the message attachments, skipping those that are only carried for other members, and any that are
+// deleted concurrently.
 func (a archive) addAttachments(ctx context.Context, dir string) error {
 	all, err := os.ReadDir(filepath.Join(dir, files.Dir))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("backup: list the files: %w", err)
 	}
 	for _, f := range all {
-		if name := files.Dir + "/" + f.Name(); isAttachment(name) {
-			if err := a.addFile(ctx, name, filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return err
-			}
+		name := files.Dir + "/" + f.Name()
+		if !isAttachment(name) || files.IsCarried(filepath.Join(dir, files.Dir), f.Name()) {
+			continue
+		}
+		if err := a.addFile(ctx, name, filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
 		}
 	}
 	return nil

@@ -57,15 +57,16 @@ type Key [chacha20poly1305.KeySize]byte
 
 // Store keeps files in a directory.
 type Store struct {
-	Found []ID // files that were complete, partial or declined at Open
+	Found []ID // files that were complete, partial, declined or carried at Open
 
 	dir string
 }
 
 const (
-	newSuffix      = ".new"  // suffix of a local file that is being added
-	partialSuffix  = ".part" // suffix of an incomplete download
-	declinedSuffix = ".no"   // suffix of the empty marker left by Decline
+	newSuffix      = ".new"     // suffix of a local file that is being added
+	partialSuffix  = ".part"    // suffix of an incomplete download
+	declinedSuffix = ".no"      // suffix of the empty marker left by Decline
+	carriedSuffix  = ".carried" // suffix of the empty marker left by Carry
 )
 
 // Open returns the store in dir, which need not exist. It deletes the temporary files of interrupted calls to
@@ -125,17 +126,54 @@ func Lasting(name string) bool {
 	return err == nil && len(id) == len(ID{})
 }
 
+// IsCarried reports whether name, an entry of the store's directory dir, is a complete file that Carry has marked.
+func IsCarried(dir, name string) bool {
+	_, err := os.Stat(filepath.Join(dir, name+carriedSuffix))
+	return err == nil
+}
+
 // Begun reports whether a partial download of the file exists.
 func (s *Store) Begun(id ID) bool {
 	_, err := os.Stat(s.path(id) + partialSuffix)
 	return err == nil
 }
 
-// Remove deletes a file, whether complete, partial or declined.
+// Begin creates an empty partial file unless one exists, so that Begun reports the download before it has started.
+func (s *Store) Begin(id ID) error { return s.touch(id, partialSuffix) }
+
+// Carry marks a file as stored only for other members, until Keep or Remove.
+func (s *Store) Carry(id ID) error { return s.touch(id, carriedSuffix) }
+
+// Carried reports whether Carry has marked the file.
+func (s *Store) Carried(id ID) bool {
+	_, err := os.Stat(s.path(id) + carriedSuffix)
+	return err == nil
+}
+
+// Keep removes the mark of Carry, if the file has one.
+func (s *Store) Keep(id ID) error { return s.remove(id, carriedSuffix) }
+
+// touch creates an empty file unless it exists.
+func (s *Store) touch(id ID, suffix string) error {
+	if err := os.MkdirAll(s.dir, 0o700); err != nil {
+		return err
+	}
+	f, err := s.open(id, suffix, os.O_WRONLY|os.O_CREATE)
+	if err != nil {
+		return err
+	}
+	return f.Close()
+}
+
+// Remove deletes a file, whether complete or partial, and its marks.
 func (s *Store) Remove(id ID) error {
+	return s.remove(id, "", partialSuffix, declinedSuffix, carriedSuffix)
+}
+
+func (s *Store) remove(id ID, suffixes ...string) error {
 	var failed error
-	for _, path := range []string{s.path(id), s.path(id) + partialSuffix, s.path(id) + declinedSuffix} {
-		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+	for _, suffix := range suffixes {
+		if err := os.Remove(s.path(id) + suffix); err != nil && !errors.Is(err, os.ErrNotExist) {
 			failed = err
 		}
 	}

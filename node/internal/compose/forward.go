@@ -8,6 +8,7 @@ import (
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/filecache"
 	"tertulia/ordering"
+	"tertulia/storage/files"
 )
 
 // forward copies the current content of a message into p. The copy refers to the same file, so the file is
@@ -40,6 +41,7 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 		return chat.Errorf(chat.CodeNotFound, "%s is not on this computer yet.", m.File.Name).
 			WithHint("The file is being downloaded. Forward it when the download is complete.")
 	case m.File != nil:
+		s.cache.Retain(files.ID(row.Line.File.ID))
 		p.File = new(*s.history.FileOf(ctx, r, &row))
 		// Forwarded pictures form a new album, separate from the original.
 		filecache.SetAlbum(p.File, m.Album)

@@ -29,6 +29,7 @@ func (c *Cache) AddFile(ctx context.Context, name string, r io.Reader, o chat.Fi
 // Restore stores the content of r as the attachment f. It returns files.ErrWrong if the content does not
 // match f.
 func (c *Cache) Restore(ctx context.Context, f *ordering.File, r io.Reader) error {
+	c.Retain(files.ID(f.ID))
 	err := c.Store.Restore(wholeReader{ctx, r}, files.ID(f.ID), f.Key)
 	if errors.Is(err, files.ErrWrong) || errors.Is(err, files.ErrTooLarge) {
 		return files.ErrWrong

@@ -4,7 +4,8 @@
 // A message carries only the ID and the key of its file. The content is downloaded from any member that has
 // it: automatically for small files, and on request for others. fetch.go schedules the downloads, each on its
 // own goroutine, pull.go transfers the pieces, and read.go decrypts them for a reader. deliveries.go tracks who
-// has received the files sent from this node.
+// has received the files sent from this node. carry.go downloads large files for other members, and quota.go evicts them.
+// The rules are in docs/protocol/files.md.
 package filecache
 
 import (
@@ -22,6 +23,7 @@ import (
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/files"
@@ -39,21 +41,25 @@ type Cache struct {
 	rooms  *registry.Registry
 	Store  *files.Store
 	slots  chan struct{} // semaphore that limits concurrent downloads
-	flow   flow          // activity of all downloads together
+	flow   flow          // activity of all downloads together, except that of a carried file
 
 	// OnWhole, if set, is called when a download completes, for each room that requested the file.
 	OnWhole func(*replica.Room)
 	// Named reports whether a room refers to a file. The zero room ID matches any room. It is set only on a
 	// mailbox, which cannot read messages.
 	Named func(ordering.RoomID, files.ID) bool
+	// IsDeleted reports whether a message is shown as deleted. It must be set before Carry is called.
+	IsDeleted func(context.Context, *replica.Room, *storage.Row) bool
 
 	Deliveries  *Deliveries
 	WrongPieces wrongPieces
 
 	slowDownloads, served recentFiles // see transfers.go
+	askers                askers
 
-	changed  wake.Signal // signals that the limits may be exceeded
-	Clearing sync.Map    // set of IDs of files being evicted
+	changed    wake.Signal // signals that the limits may be exceeded
+	carryAgain wake.Signal // signals that there may be a file to carry
+	Clearing   sync.Map    // set of IDs of files being evicted
 
 	mu          sync.Mutex
 	fetches     map[files.ID]*Fetch
@@ -61,6 +67,8 @@ type Cache struct {
 	authorSlots map[ordering.DeviceKey]chan struct{} // semaphores that limit concurrent downloads per author
 	autoFetched map[ordering.DeviceKey]uint64        // bytes downloaded automatically today, per author
 	today       time.Time
+	carried     map[files.ID]attachment // complete or partial; none of them is in fetches
+	carrying    *Fetch                  // the download of a carried file, or nil
 }
 
 // New returns the cache of the files in a store.
@@ -72,6 +80,8 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 		Store:       s,
 		slots:       make(chan struct{}, maxActiveFetches),
 		changed:     wake.New(),
+		carryAgain:  wake.New(),
+		carried:     make(map[files.ID]attachment),
 		fetches:     make(map[files.ID]*Fetch),
 		failed:      make(map[files.ID]*Fetch),
 		authorSlots: make(map[ordering.DeviceKey]chan struct{}),
@@ -103,13 +113,16 @@ func (c *Cache) FileOf(f *ordering.File) *chat.File {
 	return file
 }
 
-// OnCommit is called after a commit. It starts downloading the small files of the new lines, and tracks the
-// delivery of our own files.
+// OnCommit is called after a commit. It starts downloading the small files of the new lines, schedules the carrying
+// of large ones, and tracks the delivery of our own files.
 func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 	for i := range w.Entries {
 		if e := &w.Entries[i]; e.Line != nil {
 			c.fetchSmall(r, e.Entry.Origin.Device, e.Line.File)
 			c.Deliveries.came(r, e.Entry, e.Line.File)
+			if isLarge(e.Line.File) || e.Entry.Kind == ordering.LineDeleted {
+				c.ScheduleCarrying()
+			}
 		}
 	}
 	for i := range w.Opened {
@@ -117,6 +130,9 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 		c.fetchSmall(r, o.ID.Origin.Device, o.Line.File)
 		if o.Line.File == nil {
 			continue
+		}
+		if isLarge(o.Line.File) {
+			c.ScheduleCarrying()
 		}
 		if e, _, err := c.host.Store.Entry(context.Background(), r.ID, o.ID); err == nil { // on error, tracking begins at the next startup
 			c.Deliveries.came(r, e, o.Line.File)
@@ -128,11 +144,7 @@ func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 // such downloads from filling the disk.
 func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *ordering.File) {
 	v := r.View()
-	awaitsConsent := v.Pair.Kind == chat.Direct && !v.Pair.Agreed
-	if f == nil || awaitsConsent {
-		return
-	}
-	if owner, _ := v.Authors.Owner(author); c.people.Blocks.Has(owner.Person) {
+	if f == nil || !c.acceptsFrom(v, author) {
 		return
 	}
 	below := cmp.Or(v.Room.Settings.FetchBelow, chat.DefaultFetchBelow)
@@ -143,16 +155,25 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 		return
 	}
 	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.Store.Carried(files.ID(f.ID)) {
+		return // otherwise a message that states a small size could take a large file out of the quota
+	}
 	if time.Since(c.today) > host.Day {
 		c.today = time.Now()
 		c.autoFetched = make(map[ordering.DeviceKey]uint64)
 	}
 	c.autoFetched[author] += f.Size
-	overQuota := c.autoFetched[author] > autoFetchQuota
-	c.mu.Unlock()
-	if !overQuota {
-		c.Fetch(r, author, f)
+	if c.autoFetched[author] <= autoFetchQuota {
+		c.fetchLocked(r, author, f)
 	}
+}
+
+// acceptsFrom reports whether an author's files may be downloaded without a request.
+func (c *Cache) acceptsFrom(v *roomview.View, author ordering.DeviceKey) bool {
+	awaitsConsent := v.Pair.Kind == chat.Direct && !v.Pair.Agreed
+	owner, _ := v.Authors.Owner(author)
+	return !awaitsConsent && !c.people.Blocks.Has(owner.Person)
 }
 
 // FetchWaiting starts, in the background, the automatic downloads of a room's recent files. It is called when a
@@ -160,6 +181,7 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 func (c *Cache) FetchWaiting(r *replica.Room) {
 	c.host.Go(func(ctx context.Context) {
 		r.AwaitFirstTurn(ctx)
+		c.ScheduleCarrying()
 		rows, err := c.host.Store.Files(ctx, r.ID, lastFiles)
 		if err != nil && ctx.Err() == nil {
 			r.Log.Warn("could not look for files", "err", err)
@@ -170,24 +192,27 @@ func (c *Cache) FetchWaiting(r *replica.Room) {
 	})
 }
 
-// Resume restarts the downloads of recent files that were unfinished at shutdown, and deletes files that no
-// message refers to.
+// Resume restarts the downloads that were unfinished at shutdown, and deletes files that no message refers to.
 func (c *Cache) Resume(ctx context.Context) {
 	c.Deliveries.since() // persists the time of the first startup
 	if err := c.Drop(ctx, c.Store.Found); err != nil && ctx.Err() == nil {
 		c.host.Log.Warn("could not delete files that no message names", "err", err)
 	}
+	isUnfinished := func(id files.ID) bool { return c.Store.Begun(id) && !c.Store.Carried(id) }
+	unfinished := c.foundAtStart(isUnfinished)
 	for _, r := range c.rooms.All() {
+		pending, unlisted := c.attachmentsIn(ctx, r, unfinished)
 		rows, err := c.host.Store.Files(ctx, r.ID, lastFiles)
-		if err = cmp.Or(err, c.Deliveries.resume(ctx, r, rows)); err != nil {
+		if err = cmp.Or(unlisted, err, c.Deliveries.resume(ctx, r, rows)); err != nil {
 			r.Log.Warn("could not look for files", "err", err)
 		}
-		for i := range rows {
-			if f := rows[i].Line.File; c.Store.Begun(files.ID(f.ID)) {
-				c.Fetch(r, rows[i].ID.Origin.Device, f)
-			} else {
-				c.fetchSmall(r, rows[i].ID.Origin.Device, f)
+		for _, f := range pending {
+			if isUnfinished(f.id) { // the user may have cancelled the download meanwhile
+				c.Fetch(r, f.message.Origin.Device, &ordering.File{ID: ordering.Hash(f.id), Size: uint64(f.size)})
 			}
+		}
+		for i := range rows {
+			c.fetchSmall(r, rows[i].ID.Origin.Device, rows[i].Line.File)
 		}
 	}
 }
@@ -209,6 +234,7 @@ func (c *Cache) Drop(ctx context.Context, list []files.ID) error {
 			continue
 		}
 		unnamed = append(unnamed, id)
+		c.stopCarrying(id)
 		if x := c.fetches[id]; x != nil {
 			x.cancel()
 		}
@@ -231,6 +257,7 @@ func (c *Cache) decline(r *replica.Room, id files.ID) error {
 	defer c.notifyRoom(r)
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.stopCarrying(id)
 	if c.fetches[id] != nil {
 		return nil // somebody has asked for it again
 	}
@@ -252,6 +279,7 @@ func (c *Cache) FileFrom(d *chat.Draft) (*ordering.File, error) {
 		var f *ordering.File
 		f, err = ordering.DecodeFile(b)
 		if err == nil && c.Store.Has(files.ID(f.ID)) {
+			c.Retain(files.ID(f.ID))
 			SetAlbum(f, d.Album)
 			return f, nil
 		}

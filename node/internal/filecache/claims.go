@@ -19,6 +19,8 @@ type claim struct {
 
 func (cl claim) open() bool { return !cl.failed }
 
+func (cl claim) hasPeers() bool { return len(cl.room.View().Connected) > 0 }
+
 // add records a claim, replacing any earlier one by the same author in the same room. The caller must hold
 // Cache.mu.
 func (x *Fetch) add(cl claim) {

@@ -1,6 +1,7 @@
 package filecache
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -14,7 +15,7 @@ import (
 )
 
 // Files are evicted ("cleared") on request or when they exceed the limits. There is no server copy, so a file
-// is evicted only after another member confirms that it has the complete file.
+// is evicted only after another member confirms that it keeps the complete file. For carried files, see quota.go.
 
 const (
 	copyWait = 5 * time.Second // timeout for asking a member whether it has a file
@@ -42,12 +43,17 @@ func (c *Cache) ClearRoom(ctx context.Context, r *replica.Room, only *ordering.F
 	return s.Cleared, err
 }
 
-// SetFileLimits saves the age and size limits for stored files, and evicts the files that exceed them.
+// SetFileLimits saves the limits for stored files, and evicts the files that exceed them.
 func (c *Cache) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error) {
 	if l.Days < 0 || l.Bytes < 0 {
 		return chat.Cleared{}, chat.Errorf(chat.CodeInvalid,
 			"A limit must be a positive number of days or bytes, or 0 for no limit.")
 	}
+	old, err := c.limits(ctx)
+	if err != nil {
+		return chat.Cleared{}, err
+	}
+	l.Carry = cmp.Or(l.Carry, old.Carry)
 	b, err := json.Marshal(l)
 	if err == nil {
 		err = c.host.Store.Put(ctx, host.SettingLimits, b)
@@ -55,6 +61,7 @@ func (c *Cache) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Clea
 	if err != nil {
 		return chat.Cleared{}, err
 	}
+	defer c.ScheduleCarrying()
 	return c.applyLimits(ctx, 0)
 }
 
@@ -92,42 +99,61 @@ func (c *Cache) ScheduleLimitCheck() { c.changed.Wake() }
 // applyLimits evicts the files that exceed the limits, unless they were used within grace. Files sent by this
 // device are kept. Otherwise a member who falsely claims to have a file could make everybody delete it.
 func (c *Cache) applyLimits(ctx context.Context, grace time.Duration) (chat.Cleared, error) {
-	l, err := c.limits(ctx)
-	if err != nil || l == (chat.FileLimits{}) {
-		return chat.Cleared{}, err
+	s := sweep{Cache: c}
+	var err error
+	s.Cleared, err = c.applyQuota(ctx)
+	if err != nil {
+		return s.Cleared, err
 	}
-	var all []keptFile
-	var total int64
+	l, err := c.limits(ctx)
+	if err != nil || l.Days == 0 && l.Bytes == 0 {
+		return s.Cleared, err
+	}
+	others, total, err := c.stored(ctx)
+	if err != nil {
+		return s.Cleared, err
+	}
+	slices.SortFunc(others, func(a, b keptFile) int { return a.used.Compare(b.used) })
+	for _, f := range others {
+		unused := time.Since(f.used)
+		tooOld := l.Days > 0 && int(unused/host.Day) >= l.Days
+		overLimit := l.Bytes > 0 && total > l.Bytes
+		if unused < grace || !tooOld && !overLimit {
+			continue
+		}
+		isCarried, before := c.Store.Carried(f.id), s.Bytes
+		if err := s.clear(ctx, f); err != nil {
+			return s.Cleared, err
+		}
+		if !isCarried {
+			total -= s.Bytes - before
+		}
+	}
+	return s.Cleared, nil
+}
+
+// stored returns the complete files of all rooms that this device has not sent, and the total size of all complete
+// files that are not carried.
+func (c *Cache) stored(ctx context.Context) (others []keptFile, total int64, err error) {
 	own := make(map[files.ID]bool)
 	for _, r := range c.rooms.All() {
 		kept, err := c.kept(ctx, r)
 		if err != nil {
-			return chat.Cleared{}, err
+			return nil, 0, err
 		}
 		for _, f := range kept {
-			if _, seen := own[f.id]; !seen {
-				all = append(all, f)
+			_, seen := own[f.id]
+			own[f.id] = own[f.id] || f.message.Origin.Device == c.host.Device
+			if seen {
+				continue
+			}
+			others = append(others, f)
+			if !c.Store.Carried(f.id) {
 				total += f.size
 			}
-			own[f.id] = own[f.id] || f.message.Origin.Device == c.host.Device
 		}
 	}
-	slices.SortFunc(all, func(a, b keptFile) int { return a.used.Compare(b.used) })
-	s := sweep{Cache: c}
-	for _, f := range all {
-		unused := time.Since(f.used)
-		if unused < grace || own[f.id] {
-			continue
-		}
-		tooOld := l.Days > 0 && int(unused/host.Day) >= l.Days
-		overQuota := l.Bytes > 0 && total-s.Bytes > l.Bytes
-		if tooOld || overQuota {
-			if err := s.clear(ctx, f); err != nil {
-				return s.Cleared, err
-			}
-		}
-	}
-	return s.Cleared, nil
+	return slices.DeleteFunc(others, func(f keptFile) bool { return own[f.id] }), total, nil
 }
 
 // sweep holds the state of one eviction pass.
@@ -153,7 +179,7 @@ func (s *sweep) clear(ctx context.Context, f keptFile) error {
 	lacks := func(r *replica.Room) bool {
 		// Mailboxes do not count, because their copies expire.
 		return !slices.ContainsFunc(r.View().Connected, func(d ordering.DeviceKey) bool {
-			return r.View().Member[d] && s.hasWhole(ctx, r, d, f.id)
+			return r.View().Member[d] && s.isKeptBy(ctx, r, d, f.id)
 		})
 	}
 	otherLacks := func(r *replica.Room) bool { return r != f.room && lacks(r) }
@@ -189,16 +215,16 @@ func (s *sweep) findSent(ctx context.Context) error {
 	return nil
 }
 
-// hasWhole asks a member whether it has all of a file.
-func (s *sweep) hasWhole(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID) bool {
+// isKeptBy asks a member whether it has all of a file, and does not merely carry it.
+func (s *sweep) isKeptBy(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID) bool {
 	if slices.Contains(s.silent, d) {
 		return false
 	}
-	has, err := hasWhole(ctx, s.host, r.ID, d, id)
+	held, err := askCopy(ctx, s.host, r.ID, d, id)
 	if err != nil {
 		s.silent = append(s.silent, d)
 	}
-	return has
+	return held == keptCopy
 }
 
 // keeps reports whether this node has the complete file and is not evicting it.

@@ -19,12 +19,12 @@ import (
 
 // Limits and delays for downloads.
 const (
-	maxFetches         = 256             // queued or active downloads per author
-	maxActivePerAuthor = 2               // concurrent downloads per author
-	maxActiveFetches   = 4               // concurrent downloads in total
-	fetchTurn          = 3 * time.Minute // a download then yields its slot after the current piece
-	leastPause         = time.Second     // initial retry delay; doubles on each retry
-	longestPause       = time.Minute
+	maxFetches         = 256              // queued or active downloads per author
+	maxActivePerAuthor = 2                // concurrent downloads per author
+	maxActiveFetches   = 4                // concurrent downloads in total
+	fetchTurn          = 3 * time.Minute  // a download then yields its slot after the current piece
+	leastPause         = time.Second      // initial retry delay; doubles on each retry
+	longestPause       = 15 * time.Minute // only a fallback, because events end the pause (F2)
 	progressInterval   = 500 * time.Millisecond
 	spareDisk          = 32 << 20 // bytes of disk space reserved for messages
 )
@@ -51,11 +51,24 @@ type Fetch struct {
 	failure chat.FileFailure
 }
 
-// Fetch starts downloading a file, or joins the download in progress. It returns nil if the file is already
-// stored or its author has too many pending downloads.
+// Fetch requests a file: it starts a download, or joins the one in progress. The request survives a restart, and a
+// carried file becomes an ordinary one. Fetch returns nil if the file is already stored or its author has too many
+// pending downloads.
 func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.File) *Fetch {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	id := files.ID(f.ID)
+	c.retainLocked(id)
+	if x := c.fetches[id]; x != nil {
+		x.again.Wake()
+	} else if !c.Store.Has(id) {
+		_ = c.Store.Begin(id) // the download meets the same error, and reports it
+	}
+	return c.fetchLocked(r, author, f)
+}
+
+// fetchLocked starts or joins the download of a file that is not carried. The caller must hold Cache.mu.
+func (c *Cache) fetchLocked(r *replica.Room, author ordering.DeviceKey, f *ordering.File) *Fetch {
 	id := files.ID(f.ID)
 	x := c.fetches[id]
 	waiting := 0
@@ -126,13 +139,25 @@ func (c *Cache) end(x *Fetch) {
 	}
 	c.mu.Unlock()
 	close(x.ended)
+	var rooms []*replica.Room
+	for _, cl := range c.claimsOf(x) {
+		rooms = append(rooms, cl.room)
+	}
+	c.ended(id, x.err == nil, rooms...)
+}
+
+// ended tells the rest of the node that a download for some rooms has ended, and announces a complete file.
+func (c *Cache) ended(id files.ID, whole bool, rooms ...*replica.Room) {
 	c.Deliveries.arrivals.Add(1)
 	c.ScheduleLimitCheck()
-	c.notifyRooms(x)
-	for _, cl := range c.claimsOf(x) {
-		if x.err == nil && c.OnWhole != nil {
-			c.OnWhole(cl.room)
+	for _, r := range rooms {
+		c.notifyRoom(r)
+		if whole && c.OnWhole != nil {
+			c.OnWhole(r)
 		}
+	}
+	if whole {
+		c.announce(id)
 	}
 }
 
@@ -151,6 +176,7 @@ func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
 }
 
 // download downloads a file, retrying with backoff until it is complete, all claims have failed or ctx is done.
+// While no peer is connected, it only waits for one.
 func (c *Cache) download(ctx context.Context, x *Fetch) error {
 	for pause := leastPause; ; pause = backoff.Double(pause, longestPause) {
 		before := x.received.Load()
@@ -165,8 +191,12 @@ func (c *Cache) download(ctx context.Context, x *Fetch) error {
 		if x.received.Load() > before {
 			pause = leastPause
 		}
+		var retry <-chan time.Time
+		if slices.ContainsFunc(c.claimsOf(x), claim.hasPeers) {
+			retry = time.After(pause)
+		}
 		select {
-		case <-time.After(pause):
+		case <-retry:
 		case <-x.again:
 			pause = leastPause
 		case <-ctx.Done():
@@ -175,18 +205,13 @@ func (c *Cache) download(ctx context.Context, x *Fetch) error {
 	}
 }
 
-// PeerUp retries all fetches at once, and asks a peer that has connected which of this node's files it has.
+// PeerUp asks a peer that has connected which of this node's files it has.
 func (c *Cache) PeerUp(d ordering.DeviceKey) {
 	c.host.Go(func(ctx context.Context) {
 		for _, r := range c.rooms.All() {
 			c.Deliveries.connected(ctx, r, d)
 		}
 	})
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for _, x := range c.fetches {
-		x.again.Wake()
-	}
 }
 
 // acquireSlot acquires one of an author's download slots. If the file has other claims to try, it gives up after
@@ -226,46 +251,18 @@ func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err e
 		return false, ctx.Err()
 	}
 	x.queued.Store(false)
-	first, size := x.part == nil, int64(min(cl.size, files.MaxSize+1))
-	if first || x.part.Hashes() == nil {
-		x.part, err = c.Store.Fill(x.id, size)
-	} else {
-		err = x.part.Reopen()
-	}
-	if err != nil {
-		return false, err
-	}
-	f := x.part
-	defer f.Close()
-	if err := f.Resize(size); err != nil {
-		return false, err
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
+	until := time.Now().Add(fetchTurn)
 	p := &pull{
-		Cache:   c,
-		x:       x,
-		room:    cl.room,
-		f:       f,
-		done:    cancel,
-		until:   time.Now().Add(fetchTurn),
-		asked:   make(map[int]int),
-		partial: make(map[int]int64),
+		Cache:  c,
+		x:      x,
+		room:   cl.room,
+		shared: &c.flow,
+		yields: func() bool { return time.Now().After(until) },
 	}
-	if !storage.Fits(c.host.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
-		return false, errNoSpace
-	}
-	stopTelling := p.reportProgress(ctx)
-	defer stopTelling()
-	p.fromAll(ctx, sourcesIn(cl.room.View(), cl.author, !first))
-	if p.failed != nil {
-		return false, p.failed
-	}
-	if f.Hashes() == nil || p.count() > 0 {
-		return false, nil
-	}
-	if time.Since(x.began) >= slowDownload {
+	isRetry := x.part != nil
+	whole, err = p.run(ctx, int64(min(cl.size, files.MaxSize+1)), sourcesIn(cl.room.View(), cl.author, isRetry))
+	if whole && time.Since(x.began) >= slowDownload {
 		c.slowDownloads.note(x.id)
 	}
-	return true, f.Finish()
+	return whole, err
 }

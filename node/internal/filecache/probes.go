@@ -1,6 +1,7 @@
 package filecache
 
 import (
+	"bytes"
 	"context"
 	"sync"
 	"time"
@@ -20,22 +21,35 @@ const (
 	lastProbePause  = fetchTurn
 )
 
-// hasWhole asks a peer whether it has all of a file.
-func hasWhole(
+// peerCopy says whether a peer has all of a file.
+type peerCopy int
+
+const (
+	noCopy      peerCopy = iota
+	carriedCopy          // the peer may evict its copy at any time
+	keptCopy
+)
+
+// askCopy asks a peer whether it has all of a file (F1).
+func askCopy(
 	ctx context.Context,
 	h *host.Host,
 	room ordering.RoomID,
 	d ordering.DeviceKey,
 	id files.ID,
-) (has bool, err error) {
+) (held peerCopy, err error) {
 	ctx, cancel := context.WithTimeout(ctx, copyWait+election.ReplyLag(h.Net.TimeoutRTT(d)))
 	defer cancel()
 	req := wire.FileRequest{Room: room, File: ordering.Hash(id), First: wire.IfWhole}
 	err = h.Net.File(ctx, d, req, func(_ int, hashes []byte) error {
-		has = files.IDOf(hashes) == id
+		if files.IDOf(hashes) == id {
+			held = keptCopy
+		} else if bytes.Equal(hashes, id[:]) {
+			held = carriedCopy
+		}
 		return nil
 	})
-	return has, err
+	return held, err
 }
 
 // prober polls peers until they confirm a file, because the protocol has no message for a finished download. Each
@@ -95,7 +109,8 @@ func (p *prober) run(ctx context.Context, d ordering.DeviceKey, q *probeQueue) {
 			continue
 		case <-time.After(time.Until(next.due)):
 		}
-		has, err := hasWhole(ctx, p.host, f.room, d, f.file)
+		held, err := askCopy(ctx, p.host, f.room, d, f.file)
+		has := held != noCopy
 		if has {
 			p.confirmed(ctx, f.file, d)
 		}

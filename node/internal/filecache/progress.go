@@ -42,7 +42,7 @@ func (c *Cache) arriving(x *Fetch) bool {
 // count is kept.
 func (p *pull) note(piece int, bytes int64) {
 	p.x.flow.touch()
-	p.flow.touch()
+	p.shared.touch()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.partial[piece] = max(p.partial[piece], bytes)

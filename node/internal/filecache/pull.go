@@ -26,16 +26,53 @@ const (
 // pull is one attempt to download a file, from several members in parallel.
 type pull struct {
 	*Cache
-	x     *Fetch
-	room  *replica.Room
-	f     *files.File
-	done  func()    // ends the attempt
-	until time.Time // when the attempt must yield its download slot
+	x      *Fetch
+	room   *replica.Room
+	shared *flow       // also records the attempt's activity
+	yields func() bool // reports whether the attempt must end after the current piece
+
+	f    *files.File
+	done func() // ends the attempt
 
 	mu      sync.Mutex
 	asked   map[int]int   // requests in flight per piece
 	partial map[int]int64 // bytes received of each piece that is not written yet
 	failed  error
+}
+
+// run opens the partial file with the given size, and requests its missing pieces from the sources.
+func (p *pull) run(ctx context.Context, size int64, sources []ordering.DeviceKey) (whole bool, err error) {
+	x := p.x
+	if x.part == nil || x.part.Hashes() == nil {
+		x.part, err = p.Store.Fill(x.id, size)
+	} else {
+		err = x.part.Reopen()
+	}
+	if err != nil {
+		return false, err
+	}
+	p.f = x.part
+	defer p.f.Close()
+	if err := p.f.Resize(size); err != nil {
+		return false, err
+	}
+	ctx, p.done = context.WithCancel(ctx)
+	defer p.done()
+	p.asked = make(map[int]int)
+	p.partial = make(map[int]int64)
+	if err := p.makeSpace(int64(p.count()) * files.SealedPiece); err != nil {
+		return false, err
+	}
+	stopTelling := p.reportProgress(ctx)
+	defer stopTelling()
+	p.fromAll(ctx, sources)
+	if p.failed != nil {
+		return false, p.failed
+	}
+	if p.f.Hashes() == nil || p.count() > 0 {
+		return false, nil
+	}
+	return true, p.f.Finish()
 }
 
 // fromAll downloads from the sources, [fileSources] at a time, until the file is complete or all have been
@@ -60,18 +97,18 @@ func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
 }
 
 // sourcesIn returns the members to request a file from: its author, then all connected members in random
-// order. If far is set, it appends a few members of a large room that are online but not connected to this
-// node.
-func sourcesIn(v *roomview.View, author ordering.DeviceKey, far bool) []ordering.DeviceKey {
+// order. For a retry, it omits an author who is offline, and appends a few members of a large room that are
+// online but not connected to this node.
+func sourcesIn(v *roomview.View, author ordering.DeviceKey, isRetry bool) []ordering.DeviceKey {
 	list := slices.Clone(v.Connected)
 	rand.Shuffle(len(list), func(i, k int) { list[i], list[k] = list[k], list[i] })
 	for d := range v.Heard { // map order varies the selection
-		if far && len(list) < len(v.Connected)+fileSources && !slices.Contains(list, d) {
+		if isRetry && len(list) < len(v.Connected)+fileSources && !slices.Contains(list, d) {
 			list = append(list, d)
 		}
 	}
 	list = slices.DeleteFunc(list, func(d ordering.DeviceKey) bool { return d == author || d == v.Origin.Device })
-	if author == v.Origin.Device {
+	if author == v.Origin.Device || isRetry && !v.IsOnline(author) {
 		return list
 	}
 	return slices.Insert(list, 0, author)
@@ -158,7 +195,7 @@ func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 // arrives in the stream's receive window.
 func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count int) error {
 	defer p.x.flow.open()()
-	defer p.flow.open()()
+	defer p.shared.open()()
 	next, arrived := first, int64(0) // the piece being received, and its bytes so far
 	defer func() {
 		if arrived > 0 {
@@ -180,7 +217,7 @@ func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count in
 		next, arrived = i+1, 0
 		err := p.check(p.f.Put(i, data))
 		p.settle(i)
-		if time.Now().After(p.until) {
+		if p.yields() {
 			p.done()
 		}
 		return err
@@ -216,18 +253,27 @@ func (w *wrongPieces) Senders(v *roomview.View) (names []string) {
 	return names
 }
 
-// Serve answers a member's file request with the locally available hashes or pieces. Knowing the file's ID
+// Serve answers a member's file request with the locally available hashes or pieces (F1). Knowing the file's ID
 // shows that the member could read the message.
 func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
-	if c.Named != nil && !c.Named(r.ID, files.ID(req.File)) {
+	id := files.ID(req.File)
+	if req.Count == 0 && req.First == wire.NowWhole {
+		c.announced(id)
 		return nil
 	}
-	if req.Count > 0 || req.First != wire.IfWhole {
-		defer c.Deliveries.requested(r, d, files.ID(req.File))
-	} else if !c.keeps(files.ID(req.File)) {
+	c.noteAsker(id, asker{r.ID, d})
+	if c.Named != nil && !c.Named(r.ID, id) {
 		return nil
 	}
-	f, err := c.Store.Read(files.ID(req.File))
+	switch {
+	case req.Count > 0 || req.First != wire.IfWhole:
+		defer c.Deliveries.requested(r, d, id)
+	case !c.keeps(id):
+		return nil
+	case c.Store.Carried(id):
+		return send(&wire.FileHashes{Hashes: id[:]})
+	}
+	f, err := c.Store.Read(id)
 	if err != nil {
 		return nil // the file is missing or too incomplete to serve
 	}
@@ -238,7 +284,7 @@ func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileReques
 	for i := req.First; i < req.First+min(req.Count, piecesAsked); i++ {
 		piece, err := f.Piece(i)
 		if err == nil && piece != nil {
-			c.served.note(files.ID(req.File))
+			c.served.note(id)
 			err = send(&wire.FilePiece{Index: i, Data: piece})
 		}
 		if err != nil {

@@ -90,5 +90,9 @@ func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space,
 		})
 	}
 	s.Limits, err = c.limits(ctx)
+	if !c.host.Mailbox {
+		s.Carried = totalSize(c.carriedFiles())
+		s.CarryQuota = s.Limits.CarryQuota()
+	}
 	return s, err
 }

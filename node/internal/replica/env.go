@@ -22,6 +22,9 @@ type Env struct {
 	OnCommit   func(*Room, *storage.Write) // called after lines are persisted
 	OnAgreed   func(*Room)                 // if set, called when a direct conversation has been accepted, here or on a linked device
 	OnDeletion func()                      // called when texts may need erasing
+
+	// OnPeersChanged, if set, is called after a view is published in which other peers are reachable than before.
+	OnPeersChanged func(*Room)
 }
 
 // siblings has the operations that span all rooms of a node.

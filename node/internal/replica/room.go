@@ -241,6 +241,7 @@ func (r *Room) buildComponents() {
 	}
 	r.views = &views{
 		onAgreed:   r.agreed,
+		onPeers:    r.peersChanged,
 		ID:         r.ID,
 		Host:       r.Host,
 		People:     r.People,

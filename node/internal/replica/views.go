@@ -42,6 +42,7 @@ type views struct {
 	requests   *requests
 	leaving    *pendingLeave
 	onAgreed   func() // called when a direct conversation has been accepted
+	onPeers    func() // called when other peers are reachable
 
 	shownHeld     uint64                                // HeldVersion in the last snapshot
 	shownReceipts uint64                                // receipts version in the last snapshot
@@ -103,6 +104,9 @@ func (vs *views) publish() {
 	if needsOtherPeers(old, v, sameMembers) {
 		vs.Siblings.MembersChanged()
 	}
+	if old != nil && reachesOtherPeers(old, v) {
+		vs.onPeers()
+	}
 	vs.emitRemoved(old)
 	vs.notifyPairChange(old, v, !sameMembers)
 	vs.notifyChanges(old, v, !sameMembers)
@@ -142,6 +146,18 @@ func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool {
 		return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d)
 	})
+}
+
+// reachesOtherPeers reports whether the peers that can be asked for the room's files differ between old and v.
+func reachesOtherPeers(old, v *roomview.View) bool {
+	return !slices.Equal(v.Connected, old.Connected) || len(v.Heard) > len(old.Heard) || v.Inside() != old.Inside()
+}
+
+// peersChanged notifies the rest of the node that other peers are reachable.
+func (r *Room) peersChanged() {
+	if r.OnPeersChanged != nil {
+		r.OnPeersChanged(r)
+	}
 }
 
 // notifyChanges notifies readers of the differences between old and v.

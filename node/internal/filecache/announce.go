@@ -1,0 +1,93 @@
+package filecache
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+// A node that completes a file announces it to the peers that asked for it in vain, so that they need not poll (F2).
+
+// askers remembers which peers have asked for files that are not complete here. It is safe for concurrent use.
+type askers struct {
+	mu sync.Mutex
+	of map[files.ID][]asker // at most maxRemembered files
+}
+
+type asker struct {
+	room   ordering.RoomID
+	device ordering.DeviceKey
+}
+
+// noteAsker remembers a peer that asks for a file, unless the file is complete.
+func (c *Cache) noteAsker(id files.ID, by asker) {
+	a := &c.askers
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if c.Store.Has(id) { // checked under the lock, so that the announcement cannot miss the peer
+		return
+	}
+	if a.of == nil {
+		a.of = make(map[files.ID][]asker)
+	}
+	if slices.Contains(a.of[id], by) {
+		return
+	}
+	for other := range a.of { // map order varies the selection
+		if len(a.of) < maxRemembered {
+			break
+		}
+		delete(a.of, other)
+	}
+	a.of[id] = append(a.of[id], by)
+}
+
+// take returns and forgets the askers of a file.
+func (a *askers) take(id files.ID) []asker {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	list := a.of[id]
+	delete(a.of, id)
+	return list
+}
+
+// announce tells the connected askers that a file is complete. The others ask again when they reconnect.
+func (c *Cache) announce(id files.ID) {
+	for _, to := range c.askers.take(id) {
+		r := c.rooms.Room(to.room)
+		if r == nil || !r.View().Keeps(to.device) || c.host.Connections.SessionOf(to.device) == 0 {
+			continue
+		}
+		c.host.Go(func(ctx context.Context) {
+			req := wire.FileRequest{Room: to.room, File: ordering.Hash(id), First: wire.NowWhole}
+			_ = c.host.Net.File(ctx, to.device, req, func(int, []byte) error { return nil }) // an error means that the connection broke
+		})
+	}
+}
+
+// announced handles a peer's announcement of a complete file.
+func (c *Cache) announced(id files.ID) {
+	if x := c.pendingFetch(id); x != nil {
+		x.again.Wake()
+	} else if !c.Store.Has(id) {
+		c.ScheduleCarrying()
+	}
+}
+
+// OnPeersChanged is called when other peers are reachable in a room. It retries the room's pending downloads, and looks
+// for files to carry.
+func (c *Cache) OnPeersChanged(r *replica.Room) {
+	c.ScheduleCarrying()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, x := range c.fetches {
+		if slices.ContainsFunc(x.claims, func(cl claim) bool { return cl.room.ID == r.ID }) {
+			x.again.Wake()
+		}
+	}
+}
