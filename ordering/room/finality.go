@@ -165,6 +165,7 @@ func (f *finality) wake() {
 	f.electDue = true
 	f.updateReplyLag()
 	f.holdback.Changed(f.now)
+	f.queue.OfferAgain(f.now)
 	f.leader.wake()
 }
 

@@ -10,11 +10,13 @@ const (
 	offerAfter = time.Second            // delay before a run is resent to the leader, and between resends (P3)
 	offerPace  = 100 * time.Millisecond // minimum interval between rounds of resending
 	maxOffer   = 64 << 10               // bytes resent per round; a larger run is sent alone
+	maxOffers  = 30                     // resends of one run, after which it waits for [Queue.OfferAgain]
 )
 
 // offers is a follower's schedule for resending runs to the leader.
 type offers struct {
 	pending   []*queued     // sorted by offerAt; may include removed runs
+	givenUp   []*queued     // runs that were resent maxOffers times; may include removed runs
 	nextOffer time.Time     // earliest time of the next resend
 	replyLag  time.Duration // postpones every offerAt
 }
@@ -42,8 +44,7 @@ func (q *Queue) Overdue(now time.Time) []ordering.Run {
 				break
 			}
 			runs = append(runs, r.run)
-			r.offerAt = now.Add(offerAfter)
-			q.pending = append(q.pending, r)
+			q.scheduleOffer(r, now)
 		}
 		q.pending = q.pending[1:]
 	}
@@ -51,6 +52,27 @@ func (q *Queue) Overdue(now time.Time) []ordering.Run {
 		q.nextOffer = now.Add(offerPace)
 	}
 	return runs
+}
+
+// scheduleOffer schedules the next resend of a run that has just been resent.
+func (q *Queue) scheduleOffer(r *queued, now time.Time) {
+	r.offers++
+	if r.offers >= maxOffers {
+		q.givenUp = append(q.givenUp, r)
+		return
+	}
+	r.offerAt = now.Add(offerAfter)
+	q.pending = append(q.pending, r)
+}
+
+// OfferAgain resumes the resending of runs that the leader did not take. Call it when the leader, the members or the
+// connections have changed.
+func (q *Queue) OfferAgain(now time.Time) {
+	for _, r := range q.givenUp {
+		r.offers = 0
+		q.scheduleOffer(r, now)
+	}
+	q.givenUp = nil
 }
 
 func (q *Queue) offerDue() time.Time {

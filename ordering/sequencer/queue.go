@@ -51,6 +51,7 @@ type queued struct {
 	size        int           // size of run in bytes
 	addedAt     time.Time
 	offerAt     time.Time
+	offers      int // resends since the run was added, or since OfferAgain
 	proposed    bool
 	removed     bool
 }

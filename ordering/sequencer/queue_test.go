@@ -291,6 +291,22 @@ func TestNonFinalRunIsResentEverySecond(t *testing.T) {
 	}
 }
 
+func TestRunThatTheLeaderNeverTakesIsResentOnlyAfterAChange(t *testing.T) {
+	q := New(Config{Self: origin(1)})
+	q.Add(run(origin(2), 1, 1, 10), start)
+	resent := 0
+	for second := range time.Duration(600) {
+		resent += len(q.Overdue(at(second * time.Second)))
+	}
+	if due := q.Deadline(false); resent != maxOffers || !due.IsZero() {
+		t.Errorf("resent %d times, and next at %s", resent, due)
+	}
+	q.OfferAgain(at(time.Hour))
+	if len(q.Overdue(at(time.Hour+offerAfter))) != 1 {
+		t.Error("not resent after a change")
+	}
+}
+
 func TestRestoredRunsAreLoadedFromDiskBeforeBeingResent(t *testing.T) {
 	q := New(Config{Self: self})
 	a := run(origin(2), 1, 1, 9)
