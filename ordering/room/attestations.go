@@ -135,10 +135,6 @@ func (as *attestations) apply(a *ordering.Attestation, fromMailbox bool) {
 	if a.Ack != nil {
 		as.holdback.Hear(a.From, *a.Ack)
 	}
-	as.log.Learn(a.From, a.Seat)
-	if !as.log.MayHaveSeat(a.From.Device) {
-		return
-	}
 	as.carry(a)
 	if fromMailbox {
 		as.log.HoldAttested(a.From.Device, a.Snapshot)

@@ -21,7 +21,7 @@ const (
 	snapshotDelay = feedRetry + 500*time.Millisecond
 )
 
-// proof is an attestation by a seat holder, with its snapshot decoded.
+// proof is an attestation with its snapshot decoded.
 type proof struct {
 	*ordering.Attestation
 	snapshot control.Snapshot
@@ -29,7 +29,8 @@ type proof struct {
 	offerAt  time.Time // when to offer the snapshot to the control log; zero once that is done
 }
 
-// carry stores a seat holder's attestation, unless it has no snapshot or proves nothing new.
+// carry stores an attestation, unless it has no snapshot or proves nothing new. The signer's seat is checked only before
+// the attestation makes entries final. A member with an older log may still trust a signer that has given up its seat.
 func (as *attestations) carry(a *ordering.Attestation) {
 	snapshot, err := control.AttestedSnapshot(a.Snapshot)
 	if err != nil {
@@ -39,6 +40,7 @@ func (as *attestations) carry(a *ordering.Attestation) {
 	if err != nil || state.Index != a.FinalIndex || a.FinalIndex <= as.provenIndex() {
 		return
 	}
+	as.log.Learn(a.From, a.Seat)
 	offerAt := as.now.Add(snapshotDelay + as.replyLag)
 	if as.awaited != nil {
 		offerAt = earliest(offerAt, as.awaited.offerAt) // a repeated attestation must not prolong the wait
@@ -89,7 +91,6 @@ func (as *attestations) offerAwaited() {
 	}
 	if slices.ContainsFunc(as.peers.instances(), hasList) {
 		p.offerAt = time.Time{}
-		as.log.Learn(p.From, p.Seat)
 		as.log.HoldAttested(p.From.Device, p.Snapshot)
 	}
 }
@@ -116,10 +117,11 @@ func (f *finality) finalizeAttested() {
 	as.confirmAwaited()
 }
 
-// isInOpenEpoch reports whether p attests more final entries of the open Lamport epoch.
+// isInOpenEpoch reports whether p is by a seat holder, and attests more final entries of the open Lamport epoch.
 func (l *ledger) isInOpenEpoch(p *proof) bool {
 	hasMore := p.state.Epoch.N == l.list.Epoch().N && p.FinalIndex > l.list.Index()
-	return hasMore && l.isLamport() && l.log.Includes(p.snapshot)
+	isTrusted := l.log.MayHaveSeat(p.From.Device) && l.log.Includes(p.snapshot)
+	return hasMore && l.isLamport() && isTrusted
 }
 
 // passOn sends an attestation to each member that needs one, as soon as the final list has stopped growing or either side
