@@ -78,7 +78,7 @@ func TestValuesSurviveTheAPIRoundTrip(t *testing.T) {
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true, Unlinked: true, Restored: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true, UndeliveredFiles: 2,
 			Claims: []chat.Claim{{Name: "Kim", PersonID: "0a", Through: "Ana"}}, Timer: time.Hour, Description: "For all",
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Phone: true, Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Phone: true, Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
-			Readers: []chat.Reader{{Person: ana, UpTo: 3, Joined: 2}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9, Pinned: true, Archived: true, MarkedUnread: true, MutedUntil: 5},
+			Readers: []chat.Reader{{Person: ana, UpTo: 3, Joined: 2, Beyond: "a/7 b/9"}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9, Pinned: true, Archived: true, MarkedUnread: true, MutedUntil: 5},
 			Mailboxes: []chat.Mailbox{mailbox}, Settlers: []string{"pi"},
 			Phones: 3, PhonesHere: 2, Seen: at, Mentioned: true, Mentions: []string{"n2/4"}, Kind: chat.Direct, With: ana, Outsiders: []string{"Eve"}, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
 	}
@@ -103,7 +103,7 @@ func TestValuesSurviveTheAPIRoundTrip(t *testing.T) {
 	n.Answers.Nearby = []chat.Nearby{{Room: "x", RoomID: "ab", By: "Bob", Invite: "tertulia:x", Node: "n2"}}
 	n.Answers.Invites = []chat.Invite{{ID: "ab12", By: "n2", Expires: at, Uses: 5, Used: 2, Link: "tertulia:x", Revocable: true}}
 	n.Answers.Confirmations = []chat.Confirmation{{Message: last, Readers: []chat.Person{ana}}}
-	n.SetReaders(chat.Reader{Person: ana, UpTo: 3, Joined: 2})
+	n.SetReaders(chat.Reader{Person: ana, UpTo: 3, Joined: 2, Beyond: "a/7 b/9"})
 	c, _ := start(t, n)
 	ctx := t.Context()
 	same := func(what string, got, want any) {
@@ -161,7 +161,7 @@ func TestValuesSurviveTheAPIRoundTrip(t *testing.T) {
 		t.Error(err)
 	}
 	same("nearby", must(c.Nearby(ctx))(t), n.Answers.Nearby)
-	same("readers", must(c.Readers(ctx, "lobby"))(t), []chat.Reader{{Person: ana, UpTo: 3, Joined: 2}})
+	same("readers", must(c.Readers(ctx, "lobby"))(t), []chat.Reader{{Person: ana, UpTo: 3, Joined: 2, Beyond: "a/7 b/9"}})
 	var exported []string
 	if err := c.Export(ctx, "lobby", false, func(object []byte) error { exported = append(exported, string(object)); return nil }); err != nil {
 		t.Error(err)

@@ -78,7 +78,7 @@ type messageStream struct {
 	position    string // position reached in the tentative backlog
 	backlogSent bool   // the whole backlog has been sent
 
-	readers map[string]uint64 // read index last sent for each person; nil if not requested
+	readers map[string]chat.Reader // what was sent as read for each person; nil if not requested
 }
 
 // deliver serves one Messages stream until out fails or ctx ends.
@@ -136,7 +136,7 @@ func (d *messageStream) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	}
 	d.room = room.ID
 	if req.GetReaders() {
-		d.readers = make(map[string]uint64)
+		d.readers = make(map[string]chat.Reader)
 	}
 	resume := req.GetResume()
 	switch {
@@ -281,10 +281,11 @@ func (d *messageStream) sendReaders() error {
 		return err
 	}
 	for _, r := range readers {
-		if d.readers[r.ID] >= r.UpTo {
+		sent := d.readers[r.ID]
+		if !sent.Merge(&r) {
 			continue
 		}
-		d.readers[r.ID] = r.UpTo
+		d.readers[r.ID] = sent
 		event := &pb.MessagesResponse_Reader{Reader: schema.Reader(r)}
 		if err := d.out.event(&pb.MessagesResponse{Event: event}); err != nil {
 			return err

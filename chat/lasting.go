@@ -23,7 +23,7 @@ func (m *Message) AwaitsReader() bool { return m.Timer > 0 && m.Disappears.IsZer
 // not count, because the newcomer may never have been shown the message. While the message awaits its reader, a receipt
 // from another computer can only be a newcomer's.
 func (m *Message) WasReadBy(r *Reader) bool {
-	covers := m.Index > 0 && r.UpTo >= m.Index && r.ID != m.SenderID
+	covers := r.HasRead(m.ID, m.Index) && r.ID != m.SenderID
 	isNewcomer := m.Timer > 0 && r.Joined > m.Lamport
 	if !covers || isNewcomer {
 		return false

@@ -83,6 +83,20 @@ type Reader struct {
 	UpTo uint64 // index of the last final message that the person has read
 	// Joined is the Lamport time at which the person was admitted to a group. It is 0 if that is unknown.
 	Joined uint64
+	// Beyond has the messages that the person has read and that UpTo may not cover, such as tentative ones.
+	Beyond MessageSet
+}
+
+// HasRead reports whether r covers the message with the given ID and final index. The index of a tentative message is 0.
+func (r *Reader) HasRead(id string, index uint64) bool {
+	return index > 0 && r.UpTo >= index || r.Beyond.Has(id)
+}
+
+// Merge adds what other has read to r, and reports whether r has changed.
+func (r *Reader) Merge(other *Reader) bool {
+	upTo, beyond := r.UpTo, r.Beyond
+	r.UpTo, r.Beyond = max(upTo, other.UpTo), beyond.Union(other.Beyond)
+	return r.UpTo != upTo || r.Beyond != beyond
 }
 
 // RoomSettings are this node's own settings of a room.

@@ -308,7 +308,7 @@ func (c *Client) MarkRead(ctx context.Context, room, position string) error {
 	return err
 }
 
-// ConfirmRead sends the room a read receipt for all messages up to the final message id.
+// ConfirmRead sends the room a read receipt for all messages up to the message id.
 func (c *Client) ConfirmRead(ctx context.Context, room, username, id string) error {
 	_, err := call(ctx, c.service.ConfirmRead, &pb.ConfirmReadRequest{Room: room, Username: username, Id: id})
 	return err

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 
@@ -42,7 +43,20 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 	return r.NoteRead(ctx, key, name)
 }
 
-// ConfirmRead sends a receipt that a local user has read up to the final message id. The position never moves
+// MarkSetRead implements chat.PhoneReading.
+func (n *Node) MarkSetRead(ctx context.Context, ref string, read chat.MessageSet) error {
+	r, err := n.rooms.Find(ctx, ref)
+	if err != nil {
+		return err
+	}
+	g := host.PhoneOf(ctx)
+	if g == nil || n.history.ShowsMissed(ctx, r.ID, g) { // as in MarkRead
+		return nil
+	}
+	return phones.MarkSetRead(ctx, r, g, read)
+}
+
+// ConfirmRead sends a receipt that a local user has read up to the message id. The position never moves
 // backwards.
 func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
@@ -56,10 +70,6 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 	row, err := n.history.Row(ctx, r, id)
 	if err != nil {
 		return err
-	}
-	if row.Final.Index == 0 {
-		return chat.Errorf(chat.CodeBusy, "The message is not final yet.").
-			WithHint("Mark the message as read once it is final. Until then, its position can change.")
 	}
 	key, err := n.people.ClientKey(ctx, name)
 	if err != nil {
@@ -78,7 +88,11 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 	if !r.View().Self {
 		return r.WhyClosed(ctx)
 	}
-	return r.ConfirmRead(ctx, key, name, row.Final.Index)
+	index := cmp.Or(row.Final.Index, r.View().Order.FinalIndex) // the whole final list precedes a tentative message
+	if err := r.ConfirmRead(ctx, key, name, index); err != nil {
+		return err
+	}
+	return r.ConfirmTentative(ctx, key, name, row.Place())
 }
 
 // Typing reports that the caller is typing in a room. Connected members get a rate-limited typing indicator.

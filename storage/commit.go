@@ -35,6 +35,8 @@ type Write struct {
 	Authors []Author           // inserts or updates which person writes from which device
 	Put     map[string][]byte  // settings; a nil value deletes
 
+	ReadEntries ordering.Vector // marks the stored lines that the vector covers as read
+
 	changes bool // set by Commit if any of the lines modifies another line
 }
 

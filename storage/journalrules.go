@@ -64,7 +64,7 @@ func newTailCache(db query.Reader, s *stampFilter, clock *wallclock.Clock) *tail
 // if w is not routine.
 func (f *tailCache) take(w *Write) (*record, *lineDelta) {
 	changesRoom := w.Meta != nil || w.Install != nil
-	marksRead := w.ReadTo != nil || len(w.Read) > 0
+	marksRead := w.ReadTo != nil || len(w.Read) > 0 || len(w.ReadEntries) > 0
 	hasOtherData := len(w.Opened) > 0 || len(w.Keys) > 0 || len(w.Put) > 0
 	if changesRoom || marksRead || hasOtherData {
 		return nil, nil

@@ -23,7 +23,7 @@ type readFlag int
 const (
 	flagNone     readFlag = iota
 	flagIgnored           // the line does not count, for example because it is our own, blocked or erased
-	flagSeen              // the user has seen this tentative line
+	flagSeen              // the user has seen this line, or read past it, before an index could cover it
 	flagWithheld          // the line is hidden for now, and may become unread (Store.Reveal)
 )
 
@@ -50,6 +50,61 @@ func (s *Store) SeenUpTo(ctx context.Context, room ordering.RoomID) (uint64, err
 		return 0, err
 	}
 	return indexAt(place), err
+}
+
+// EarliestUnread returns the lowest Row.Arrival among the first limit unread lines, or 0 if no line is unread.
+func (s *Store) EarliestUnread(ctx context.Context, room ordering.RoomID, limit int) (uint64, error) {
+	text := `SELECT coalesce(min(num), 0) FROM (` + unread(`num`, `?2`) + `)`
+	return query.First(ctx, s.stmts, "earliest unread line", text, args{room[:], limit}, query.OneColumn[uint64])
+}
+
+// IsRead reports whether the line with the given Row.Arrival is left out of the unread count.
+func (s *Store) IsRead(ctx context.Context, room ordering.RoomID, arrival uint64) (bool, error) {
+	const text = `SELECT e.was_read <> 0 OR e.place <= iif(e.place < x'01', r.read_final, r.read_tail)
+		FROM entries e JOIN rooms r ON r.num = e.room WHERE r.id = ?1 AND e.num = ?2`
+	values := args{room[:], query.Number(arrival)}
+	return query.First(ctx, s.stmts, "read state of a line", text, values, query.OneColumn[bool])
+}
+
+// SeenTentative returns the last tentative line of each chain that the user has seen.
+func (s *Store) SeenTentative(ctx context.Context, room ordering.RoomID) (ordering.Vector, error) {
+	const seen = `(was_read = ?2 OR was_read = 0 AND place <= (SELECT read_tail FROM rooms WHERE id = ?1))`
+	return s.lastTentative(ctx, room, seen, int(flagSeen))
+}
+
+// TentativeUpTo returns the last tentative line of each chain that is at or before place.
+func (s *Store) TentativeUpTo(ctx context.Context, room ordering.RoomID, place []byte) (ordering.Vector, error) {
+	if isFinal(place) {
+		return nil, nil
+	}
+	return s.lastTentative(ctx, room, `place <= ?2`, place)
+}
+
+// lastTentative returns the last tentative line of each chain that meets a condition, whose parameter ?2 is value.
+func (s *Store) lastTentative(
+	ctx context.Context,
+	room ordering.RoomID,
+	condition string,
+	value any,
+) (ordering.Vector, error) {
+	const originOfPlace = `substr(place, 10, 40)` // follows the first byte and the ts; the index has no other copy
+	text := `SELECT max(place)` + fromRead + ` AND place > x'01' AND ` + condition + ` GROUP BY ` + originOfPlace
+	places, err := query.All(ctx, s.stmts, "last tentative lines", text, args{room[:], value}, query.OneColumn[[]byte])
+	last := make(ordering.Vector, len(places))
+	for _, place := range places {
+		id := idAt(place)
+		last[id.Origin] = id.Seq
+	}
+	return last, err
+}
+
+// markEntriesRead marks the unread lines that read covers as seen. The other lines stay unread, wherever they are.
+func (t *writer) markEntriesRead(room ordering.RoomID, read ordering.Vector) {
+	for origin, seq := range read {
+		t.Exec(`UPDATE entries SET was_read = ?2 WHERE num IN (SELECT num FROM (`+unread(`num, origin, seq`, `-1`)+`)
+			WHERE origin = (SELECT num FROM origins WHERE origin = ?3) AND seq <= ?4)`,
+			room[:], int(flagSeen), origin.Bytes(), query.Number(seq))
+	}
 }
 
 // carryReadState updates the read positions for a line that moves from the tentative place was to the given index. It
@@ -123,6 +178,10 @@ func (t *writer) markRead(room int64, to []byte) {
 		index = x.indexOf(idAt(to))
 		if bytes.Compare(to, tail) > 0 {
 			tail = to
+			// Lines that never counted as unread, such as a newcomer's history, belong in the receipt from now on.
+			t.Exec(`UPDATE entries INDEXED BY lines_shown SET was_read = ?
+				WHERE room = ? AND hidden = 0 AND place > ? AND place <= ? AND was_read = ? AND about IS NULL`,
+				flagSeen, room, x.readTail, to, flagIgnored)
 		}
 	}
 	if index > 0 {

@@ -32,6 +32,10 @@ func (s *Store) Get(ctx context.Context, key string) ([]byte, error) {
 
 // Settings returns the settings whose key begins with prefix, at most MaxSettings of them.
 func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte, error) {
+	return s.settings(ctx, prefix, MaxSettings)
+}
+
+func (s *Store) settings(ctx context.Context, prefix string, limit int) (map[string][]byte, error) {
 	found := make(map[string][]byte)
 	if s.currentPreload().lacksPrefix(prefix) {
 		return found, nil
@@ -39,7 +43,7 @@ func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte,
 	end := prefix + "\xff" // sorts after every key with the prefix, because UTF-8 has no such byte
 	const text = `SELECT key, value FROM settings WHERE key >= ?1 AND key < ?2 ORDER BY key LIMIT ?3`
 	columns := func(x *setting) []any { return []any{&x.key, &x.value} }
-	list, err := query.All(ctx, s.noFlush, "settings", text, args{prefix, end, MaxSettings}, columns)
+	list, err := query.All(ctx, s.noFlush, "settings", text, args{prefix, end, limit}, columns)
 	for _, x := range list {
 		found[x.key] = x.value
 	}

@@ -188,6 +188,7 @@ func (t *writer) apply(w *Write) {
 	if w.ReadTo != nil {
 		t.markRead(room, w.ReadTo)
 	}
+	t.markEntriesRead(w.Room, w.ReadEntries)
 }
 
 func (t *writer) storeAuthors(room int64, authors []Author) {

@@ -9,12 +9,17 @@ import (
 
 // Reader converts r to its protobuf form.
 func Reader(r chat.Reader) *pb.Reader {
-	return &pb.Reader{Person: person(r.Person), UpTo: r.UpTo, Joined: r.Joined}
+	return &pb.Reader{Person: person(r.Person), UpTo: r.UpTo, Joined: r.Joined, Beyond: r.Beyond.IDs()}
 }
 
 // ChatReader is the inverse of Reader.
 func ChatReader(r *pb.Reader) chat.Reader {
-	return chat.Reader{Person: chatPerson(r.GetPerson()), UpTo: r.GetUpTo(), Joined: r.GetJoined()}
+	return chat.Reader{
+		Person: chatPerson(r.GetPerson()),
+		UpTo:   r.GetUpTo(),
+		Joined: r.GetJoined(),
+		Beyond: chat.MessageSetOf(r.GetBeyond()...),
+	}
 }
 
 // Readers converts rs to protobuf form.

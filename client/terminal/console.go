@@ -47,8 +47,8 @@ type console struct {
 	room     chat.Room
 	shown    bool // the room's recent messages are on the screen
 	delivery deliveryMonitor
-	readTo   uint64   // index of the last read receipt sent
-	rooms    []string // room names, for tab completion
+	read     chat.Reader // what the read receipts sent so far cover
+	rooms    []string    // room names, for tab completion
 
 	refreshing bool // a tick refresh is in progress
 	stale      bool // something changed after that refresh began
@@ -63,7 +63,7 @@ func (c *console) enter(room chat.Room) {
 	c.pane.clear()
 	c.room = room
 	c.shown = false
-	c.readTo = 0
+	c.read = chat.Reader{}
 	c.delivery.room = room.ID
 	c.delivery.newest = nil
 	c.delivery.lastCause = ""
@@ -92,15 +92,35 @@ func (c *console) sent(clientID string, o chat.Outcome) {
 // confirmRead sends a read receipt for the messages on the screen, on the assumption that a user who is
 // typing has seen them.
 func (c *console) confirmRead() {
-	read := c.pane.last(func(i *item) bool { return i.State == chat.Final && i.progress == notOwn })
-	if read == nil || read.Index <= c.readTo || c.room.Settings.HideRead {
+	if c.room.Settings.HideRead {
 		return
 	}
-	c.readTo = read.Index
-	room, id := c.room.ID, read.ID
-	c.spawn(func() {
-		c.node.ConfirmRead(c.ctx, room, c.username, id) //nolint:errcheck // the next message that is read says it again
-	})
+	// The last final message is confirmed separately, because older nodes refuse a tentative one.
+	var ids []string
+	final := c.pane.last(func(i *item) bool { return i.State == chat.Final && i.progress == notOwn })
+	if final != nil && final.Index > c.read.UpTo {
+		c.read.UpTo = final.Index
+		ids = append(ids, final.ID)
+	}
+	var tentative *item // the last in the room's order, which differs from the order on the screen
+	for _, i := range c.pane.items {
+		if i.State != chat.Tentative || i.progress != notOwn || c.read.Beyond.Has(i.ID) {
+			continue
+		}
+		c.read.Beyond = c.read.Beyond.Union(chat.MessageSetOf(i.ID))
+		if tentative == nil || i.Position > tentative.Position {
+			tentative = i
+		}
+	}
+	if tentative != nil {
+		ids = append(ids, tentative.ID)
+	}
+	room := c.room.ID
+	for _, id := range ids {
+		c.spawn(func() {
+			c.node.ConfirmRead(c.ctx, room, c.username, id) //nolint:errcheck // the next message that is read says it again
+		})
+	}
 }
 
 // recent holds the data shown on entering a room.

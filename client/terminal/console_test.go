@@ -238,6 +238,20 @@ func TestDeliveryTicksUpdateInPlace(t *testing.T) {
 	p.until("Ana: again ✗\n-- You were removed.\n")
 }
 
+func TestTentativeMessagesAreConfirmedAndGetReadTicks(t *testing.T) {
+	n := apitest.New()
+	n.Put("lobby", bob("n2/1", "lunch?"))
+	p := sit(t, apitest.Serve(t, n), 60, 12)
+	p.until("Bob: lunch?")
+	p.press("yes" + enter)
+	awaitSaid(t, n, "Ana: yes")
+	n.SetReaders(chat.Reader{Person: chat.Person{Name: "Bob", ID: "00ff"}, Beyond: chat.MessageSetOf("n1/2")})
+	p.until("Ana: yes ✓✓\n")
+	if calls := strings.Join(n.Calls(), ", "); strings.Count(calls, "confirm "+lobbyID+" Ana n2/1") != 1 {
+		t.Errorf("calls: %s", calls)
+	}
+}
+
 func TestSearchResultsShowDeliveryTicksAndReportTruncation(t *testing.T) {
 	n := apitest.New()
 	n.Put("lobby", chat.Message{ID: "n1/1", Origin: "n1", Sender: "Ana", SenderID: "11ff", Text: "old words", Mine: true, Received: 2, ClientID: "a"})

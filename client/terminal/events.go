@@ -69,13 +69,14 @@ func (p *Printer) replaced(id, by, clientID string) {
 func (p *Printer) read(room chat.Room, r chat.Reader) {
 	if p.JSON {
 		p.json(struct {
-			Event    string `json:"event"`
-			Room     string `json:"room"`
-			RoomID   string `json:"room_id"`
-			Reader   string `json:"reader"`
-			ReaderID string `json:"reader_id"`
-			UpTo     uint64 `json:"up_to"`
-		}{"read", room.Name, room.ID, r.Name, r.ID, r.UpTo})
+			Event    string   `json:"event"`
+			Room     string   `json:"room"`
+			RoomID   string   `json:"room_id"`
+			Reader   string   `json:"reader"`
+			ReaderID string   `json:"reader_id"`
+			UpTo     uint64   `json:"up_to"`
+			Beyond   []string `json:"beyond,omitempty"`
+		}{"read", room.Name, room.ID, r.Name, r.ID, r.UpTo, r.Beyond.IDs()})
 	}
 }
 

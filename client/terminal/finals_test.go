@@ -401,6 +401,10 @@ func TestEachReadReceiptChangeIsEmittedOnce(t *testing.T) {
 	if e := v.until("read"); e["reader"] != "Bea" || e["up_to"] != 1.0 {
 		t.Errorf("%v", e)
 	}
+	n.SetReaders(chat.Reader{Person: ana, UpTo: 2, Beyond: chat.MessageSetOf("n2/5")})
+	if e := v.until("read"); e["up_to"] != 2.0 || fmt.Sprint(e["beyond"]) != "[n2/5]" {
+		t.Errorf("%v", e)
+	}
 }
 
 func TestConfirmationsCommandListsReadersInTextOutput(t *testing.T) {

@@ -30,7 +30,7 @@ type listener struct {
 	attached  bool                      // the stream is connected
 	caughtUp  bool                      // the backlog has been printed
 	cursors   map[string]*client.Cursor // by room id
-	readers   map[readerKey]uint64      // last read index printed for each person
+	readers   map[readerKey]chat.Reader // what was printed as read by each person
 }
 
 type readerKey struct{ roomID, person string }
@@ -220,11 +220,12 @@ func (l *listener) handleMessage(m chat.Message, about *chat.Message, known bool
 }
 
 // handleReader prints how far a person has read. The node repeats that after each
-// reconnection, so only higher indexes are printed.
+// reconnection, so only progress is printed.
 func (l *listener) handleReader(r chat.Reader) {
 	key := readerKey{l.room.ID, r.ID}
-	if before := l.readers[key]; r.UpTo > before && (before > 0 || len(l.readers) < maxReaders) {
-		l.readers[key] = r.UpTo
+	printed, known := l.readers[key]
+	if printed.Merge(&r) && (known || len(l.readers) < maxReaders) {
+		l.readers[key] = printed
 		l.print.read(l.room, r)
 	}
 }

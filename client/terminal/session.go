@@ -72,7 +72,7 @@ func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printe
 		onMessage:  s.handleMessage,
 		onCaughtUp: func() { s.cards.Attached() },
 		cursors:    make(map[string]*client.Cursor),
-		readers:    make(map[readerKey]uint64),
+		readers:    make(map[readerKey]chat.Reader),
 	}
 	if cfg.Console != nil {
 		return s, s.openConsole(cfg.Console)

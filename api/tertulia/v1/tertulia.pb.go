@@ -2997,7 +2997,11 @@ type Reader struct {
 	// Index of the last final message that was read.
 	UpTo uint64 `protobuf:"varint,2,opt,name=up_to,json=upTo,proto3" json:"up_to,omitempty"`
 	// Lamport time at which the person was admitted to a group, or 0 if that is unknown.
-	Joined        uint64 `protobuf:"varint,3,opt,name=joined,proto3" json:"joined,omitempty"`
+	Joined uint64 `protobuf:"varint,3,opt,name=joined,proto3" json:"joined,omitempty"`
+	// Messages that were read and that `up_to` may not cover, such as tentative ones. Each is the id of the last
+	// such message from one computer. It also stands for the ids that have the same text before the "/" and a
+	// lower number after it.
+	Beyond        []string `protobuf:"bytes,4,rep,name=beyond,proto3" json:"beyond,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3051,6 +3055,13 @@ func (x *Reader) GetJoined() uint64 {
 		return x.Joined
 	}
 	return 0
+}
+
+func (x *Reader) GetBeyond() []string {
+	if x != nil {
+		return x.Beyond
+	}
+	return nil
 }
 
 type RoomSettings struct {
@@ -16430,11 +16441,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04here\x18\n" +
 	" \x01(\bR\x04here\x12\x1c\n" +
 	"\telsewhere\x18\v \x01(\bR\telsewhere\x12\x12\n" +
-	"\x04away\x18\f \x01(\bR\x04away\"b\n" +
+	"\x04away\x18\f \x01(\bR\x04away\"z\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
 	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\x12\x16\n" +
-	"\x06joined\x18\x03 \x01(\x04R\x06joined\"\xf7\x02\n" +
+	"\x06joined\x18\x03 \x01(\x04R\x06joined\x12\x16\n" +
+	"\x06beyond\x18\x04 \x03(\tR\x06beyond\"\xf7\x02\n" +
 	"\fRoomSettings\x12\x16\n" +
 	"\x06notify\x18\x01 \x01(\tR\x06notify\x12\x1b\n" +
 	"\thide_read\x18\x02 \x01(\bR\bhideRead\x12\x16\n" +

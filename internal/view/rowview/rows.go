@@ -259,7 +259,7 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	} else if l.deserted(m) {
 		r.Delivery = DeliveryNone
 	}
-	if m.State != chat.Final || m.File != nil && m.File.Unfetched {
+	if m.File != nil && m.File.Unfetched {
 		return
 	}
 	var names []string

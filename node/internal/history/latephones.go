@@ -59,8 +59,9 @@ func (h *History) ShowsMissed(ctx context.Context, room ordering.RoomID, guest *
 func (h *History) PhonesBehind(ctx context.Context, r *replica.Room, message *storage.Row) ([]*roomview.Phone, error) {
 	v := r.View()
 	hasRead := make(map[ordering.PersonKey]bool)
+	id := message.ID.String()
 	for _, reader := range v.Readers {
-		hasRead[reader.Key] = message.Index > 0 && reader.UpTo >= message.Index
+		hasRead[reader.Key] = reader.HasRead(id, message.Index)
 	}
 	var behind []*roomview.Phone
 	for _, phone := range v.Phones.List {

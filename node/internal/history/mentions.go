@@ -18,9 +18,6 @@ import (
 // Limits of the scan for unread mentions.
 const (
 	mentionsKept = 32 // mentions cached per reader and room
-	// mentionsAhead is how many entries that arrived before the first unread message are scanned too, because
-	// they may be ordered after it.
-	mentionsAhead = 100
 	// mentionsAmong limits the scan to the newest entries once the unread count has reached chat.MaxUnread.
 	mentionsAmong = 10_000
 )
@@ -48,13 +45,13 @@ func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *
 	if name == "" || c.FirstUnread == "" || c.Last == nil {
 		return nil
 	}
-	first, err := h.Row(ctx, r, c.FirstUnread)
-	if err != nil {
+	earliest, err := h.host.Store.EarliestUnread(ctx, r.ID, chat.MaxUnread)
+	if err != nil || earliest == 0 {
 		return nil
 	}
 	kept, _ := ms.byName.Load(mentionKey{r, name})
 	list, _ := kept.(mentionList)
-	start := first.Arrival - min(first.Arrival, mentionsAhead)
+	start := earliest - 1
 	if c.Unread >= chat.MaxUnread {
 		start = max(start, c.Last.Arrival-min(c.Last.Arrival, mentionsAmong))
 	}
@@ -67,7 +64,11 @@ func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *
 	arrivals := make(map[string]uint64, len(list.ids))
 	list.ids = slices.DeleteFunc(list.ids, func(id string) bool {
 		row, err := h.Row(ctx, r, id)
-		if err != nil || row.Hidden || slices.Compare(row.Place(), first.Place()) < 0 {
+		if err != nil || row.Hidden {
+			return true
+		}
+		// Read and unread messages may alternate, because an older message can arrive after newer ones were read.
+		if isRead, _ := h.host.Store.IsRead(ctx, r.ID, row.Arrival); isRead { // false after an error
 			return true
 		}
 		m := h.MessageOf(ctx, r, row)

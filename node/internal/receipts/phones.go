@@ -32,9 +32,7 @@ func (p *Book) Messages(
 	hidden func(*ordering.Receipt) bool,
 ) (all []*ordering.Ephemeral, more bool) {
 	list, more := p.Unsent(d, hears, self, hidden)
-	if len(list) > 0 {
-		all = append(all, &ordering.Ephemeral{Receipts: list})
-	}
+	all = ordering.Ephemerals(list, false)
 	most := ordering.MaxReceipts
 	if peers <= roomview.SmallRoom {
 		most *= phoneBatches
@@ -50,15 +48,13 @@ func (p *Book) Messages(
 			list = append(list, r.Receipt)
 		}
 	}
-	for batch := range slices.Chunk(list, ordering.MaxReceipts) {
-		all = append(all, &ordering.Ephemeral{Receipts: batch, Phones: true})
-	}
-	return all, more
+	return append(all, ordering.Ephemerals(list, true)...), more
 }
 
 // phonesAfter returns the phone users' receipts recorded after version, oldest first.
 func (p *Book) phonesAfter(version uint64) []receipt {
-	if p.byVersion == nil && p.phones > 0 {
+	phones := p.recorded[quota{phone: true}] + p.recorded[quota{phone: true, entries: true}]
+	if p.byVersion == nil && phones > 0 {
 		for _, r := range p.Receipts {
 			if r.phone {
 				p.byVersion = append(p.byVersion, r)

@@ -17,7 +17,7 @@ import (
 // Receipts and typing indicators are sent best effort, outside the log. A receipt is signed by the person and
 // the device, so members can relay it. Typing indicators are never relayed.
 
-// Limits and intervals for receipts and typing indicators.
+// Limits and intervals for receipts and typing indicators. Index marks and entry marks are counted separately.
 const (
 	maxReaders       = 1024            // receipts per room
 	maxReadersDevice = 16              // receipts per device
@@ -35,6 +35,11 @@ type receipt struct {
 	phone   bool
 }
 
+// quota identifies the receipts that share a limit.
+type quota struct{ phone, entries bool }
+
+func (r *receipt) quota() quota { return quota{r.phone, r.IsEntryMark()} }
+
 // Book holds one room's receipts and typing indicators. Only the room's goroutine may use it.
 type Book struct {
 	Receipts map[roomview.ReaderKey]receipt
@@ -49,12 +54,12 @@ type Book struct {
 	Typing map[roomview.ReaderKey]typist // one per device, keyed by the zero person, plus one per phone user
 	Typed  time.Time                     // when a local typing indicator was last sent
 
-	IsPhone     func(roomview.ReaderKey) bool // identifies phone users; nil means there are none
-	phones      int                           // number of phone receipts in Receipts
-	earlyPhones int                           // number of phone receipts in Early
-	byVersion   []receipt                     // sorted cache of phone receipts; nil if stale
-	toldPhones  map[ordering.DeviceKey]uint64 // like Told, for phone receipts
-	shown       shown
+	IsPhone    func(roomview.ReaderKey) bool // identifies phone users; nil means there are none
+	recorded   map[quota]int                 // number of receipts in Receipts
+	held       map[quota]int                 // number of receipts in Early
+	byVersion  []receipt                     // sorted cache of phone receipts; nil if stale
+	toldPhones map[ordering.DeviceKey]uint64 // like Told, for phone receipts
+	shown      shown
 }
 
 // typist is a typing indicator with its expiry time.
@@ -72,23 +77,25 @@ func NewBook() Book {
 		Owner:      make(map[ordering.PersonKey]ordering.DeviceKey),
 		Told:       make(map[ordering.DeviceKey]uint64),
 		Typing:     make(map[roomview.ReaderKey]typist),
+		recorded:   make(map[quota]int),
+		held:       make(map[quota]int),
 		toldPhones: make(map[ordering.DeviceKey]uint64),
 	}
 }
 
 // Take records a verified receipt if it advances the read position and is within the quotas.
 func (p *Book) Take(now time.Time, from ordering.DeviceKey, r ordering.Receipt) {
-	key := roomview.ReaderKey{Device: r.Device, Person: r.Person}
+	key := roomview.KeyOfReceipt(&r)
 	old, known := p.Receipts[key]
 	phone := old.phone || !known && p.isPhone(key)
-	if r.UpTo <= old.UpTo || !known && !p.hasPlace(r.Device, phone) {
+	if r.Progress() <= old.Progress() || !known && !p.hasPlace(key, phone) {
 		return
+	}
+	if !known {
+		p.recorded[quota{phone, key.Entries}]++
 	}
 	if phone {
 		p.byVersion = nil
-		if !known {
-			p.phones++
-		}
 	}
 	p.Version++
 	p.Receipts[key] = receipt{r, p.Version, from, phone}
@@ -108,17 +115,14 @@ func (p *Book) Receive(now time.Time, from ordering.DeviceKey, r ordering.Receip
 
 // hold keeps a receipt that is not valid yet, because the sender will not repeat it.
 func (p *Book) hold(from ordering.DeviceKey, r ordering.Receipt) {
-	key := roomview.ReaderKey{Device: r.Device, Person: r.Person}
+	key := roomview.KeyOfReceipt(&r)
 	old, known := p.Early[key]
 	phone := old.phone || !known && p.isPhone(key)
-	switch {
-	case r.UpTo <= old.UpTo:
+	if r.Progress() <= old.Progress() || !known && !p.hasEarlyPlace(key, phone) {
 		return
-	case known:
-	case phone && p.earlyPhones < maxPhoneReaders:
-		p.earlyPhones++
-	case phone, len(p.Early)-p.earlyPhones >= maxEarly, countOf(p.Early, r.Device) >= maxReadersDevice:
-		return
+	}
+	if !known {
+		p.held[quota{phone, key.Entries}]++
 	}
 	p.Early[key] = receipt{Receipt: r, from: from, phone: phone}
 }
@@ -128,42 +132,59 @@ func (p *Book) Admit(now time.Time, counts func(ordering.Receipt) bool) {
 	for key, r := range p.Early {
 		if counts(r.Receipt) {
 			delete(p.Early, key)
-			if r.phone {
-				p.earlyPhones--
-			}
+			p.held[r.quota()]--
 			p.Take(now, r.from, r.Receipt)
 		}
 	}
 }
 
-// HoldBackTagged holds back the recorded receipts that name a final order, so that Admit checks them again. Call it
-// when the local order may have been replaced.
+// HoldBackTagged holds back the recorded receipts that name a final order or entries, so that Admit checks them again.
+// Call it when the local order may have been replaced.
 func (p *Book) HoldBackTagged() {
 	for key, r := range p.Receipts {
-		if r.Order == 0 {
-			continue
+		if r.Order != 0 || r.IsEntryMark() {
+			p.Discard(key)
+			p.hold(r.from, r.Receipt)
 		}
-		delete(p.Receipts, key)
-		if r.phone {
-			p.phones--
-			p.byVersion = nil
-		}
-		p.Version++
-		p.hold(r.from, r.Receipt)
 	}
 }
 
-func (p *Book) hasPlace(d ordering.DeviceKey, phone bool) bool {
+// Discard removes a recorded receipt.
+func (p *Book) Discard(key roomview.ReaderKey) {
+	r, known := p.Receipts[key]
+	if !known {
+		return
+	}
+	delete(p.Receipts, key)
+	p.recorded[r.quota()]--
+	if r.phone {
+		p.byVersion = nil
+	}
+	p.Version++
+}
+
+// hasPlace reports whether the quotas allow one more recorded receipt.
+func (p *Book) hasPlace(key roomview.ReaderKey, phone bool) bool {
+	n := p.recorded[quota{phone, key.Entries}]
 	if phone {
-		return p.phones < maxPhoneReaders
+		return n < maxPhoneReaders
 	}
-	return countOf(p.Receipts, d) < maxReadersDevice && len(p.Receipts)-p.phones < maxReaders
+	return n < maxReaders && countOf(p.Receipts, key) < maxReadersDevice
 }
 
-// countOf returns the number of receipts of the device d, excluding its phone users.
-func countOf(receipts map[roomview.ReaderKey]receipt, d ordering.DeviceKey) (n int) {
+// hasEarlyPlace reports whether the quotas allow one more held-back receipt.
+func (p *Book) hasEarlyPlace(key roomview.ReaderKey, phone bool) bool {
+	n := p.held[quota{phone, key.Entries}]
+	if phone {
+		return n < maxPhoneReaders
+	}
+	return n < maxEarly && countOf(p.Early, key) < maxReadersDevice
+}
+
+// countOf returns the number of receipts that have the device and the kind of key, excluding those of phone users.
+func countOf(receipts map[roomview.ReaderKey]receipt, key roomview.ReaderKey) (n int) {
 	for k, r := range receipts {
-		if k.Device == d && !r.phone {
+		if k.Device == key.Device && k.Entries == key.Entries && !r.phone {
 			n++
 		}
 	}
@@ -266,15 +287,19 @@ func (r *receipt) isNewsTo(d ordering.DeviceKey, hears []ordering.DeviceKey, sel
 	return r.Device == self || !slices.Contains(hears, r.Device)
 }
 
-// Readers returns each person's read position, sorted by name. It prefers the name in as to the name in the
-// receipt. admittedAt returns the Lamport time of a device's admission.
-func (p *Book) Readers(as roomview.Authors, admittedAt func(ordering.DeviceKey) uint64) []roomview.Reader {
+// Readers returns each person's read position, sorted by name. A person's name comes from authors if
+// it is known there, and otherwise from the receipt. admittedAt returns the Lamport time of a device's admission.
+func (p *Book) Readers(authors roomview.Authors, admittedAt func(ordering.DeviceKey) uint64) []roomview.Reader {
 	var list []roomview.Reader
-	joined := make(map[ordering.PersonKey]uint64) // by the person's earliest device
+	joined := make(map[ordering.PersonKey]uint64)             // by the person's earliest device
+	sets := map[ordering.PackedVector]chat.MessageSet{"": ""} // most readers have read the same messages
 	for k, r := range p.Receipts {
+		if _, known := sets[r.Entries]; !known {
+			sets[r.Entries] = messageSetOf(r.Entries.Vector())
+		}
 		name := r.Name
 		if !r.phone { // the view supplies phone users' names
-			if written, known := as.NameOf(k.Device, k.Person); known {
+			if written, known := authors.NameOf(k.Device, k.Person); known {
 				name = written
 			}
 			at := admittedAt(k.Device)
@@ -284,13 +309,21 @@ func (p *Book) Readers(as roomview.Authors, admittedAt func(ordering.DeviceKey) 
 		}
 		list = append(list, roomview.Reader{
 			Key:    k.Person,
-			Reader: chat.Reader{Person: people.PersonOf(k.Person, name), UpTo: r.UpTo},
+			Reader: chat.Reader{Person: people.PersonOf(k.Person, name), UpTo: r.UpTo, Beyond: sets[r.Entries]},
 		})
 	}
 	for i := range list {
 		list[i].Joined = joined[list[i].Key]
 	}
 	return roomview.OnePerPerson(list)
+}
+
+func messageSetOf(v ordering.Vector) chat.MessageSet {
+	ids := make([]string, 0, len(v))
+	for origin, seq := range v {
+		ids = append(ids, ordering.EntryID{Origin: origin, Seq: seq}.String())
+	}
+	return chat.MessageSetOf(ids...)
 }
 
 // Typists returns the people who are typing, converted by show and sorted by name.

@@ -31,6 +31,7 @@ type presence struct {
 	lines    *lines
 
 	receipts.Book
+	entryMarks
 	durable   []roomview.Reader  // read positions as last persisted
 	spreader  ordering.DeviceKey // relays receipts in a large room; zero if none
 	orderTags map[uint64]uint32  // cache of orderTag, by final index
@@ -42,22 +43,24 @@ const maxOrderTags = 1024
 // load reads the receipts on disk.
 func (p *presence) load(ctx context.Context) error {
 	kept, err := p.Host.Store.Receipts(ctx, p.ID)
+	marks, marksErr := p.Host.Store.EntryMarks(ctx, p.ID)
 	counts := p.receiptFilter(p.state.core.Order().FinalIndex)
 	p.IsPhone = func(k roomview.ReaderKey) bool {
 		return p.lines.Phones.Find(k.Person) != nil && p.lines.Authors.Find(k.Device, k.Person) < 0
 	}
-	for _, k := range kept {
+	for _, k := range slices.Concat(kept, marks) {
 		p.Receive(time.Time{}, p.Host.Device, k, counts)
 	}
 	p.Unkept = nil
 	p.Due = time.Time{}
 	p.durable = p.Readers(p.lines.Authors, p.admittedAt)
-	return err
+	return errors.Join(err, marksErr)
 }
 
 // forgetOrder holds back the receipts until the room, which starts over, has an order to check them against.
 func (p *presence) forgetOrder() {
 	p.orderTags = nil
+	p.entryMarks = entryMarks{}
 	p.HoldBackTagged()
 	p.durable = p.Readers(p.lines.Authors, p.admittedAt)
 }
@@ -72,11 +75,14 @@ func (p *presence) admittedAt(d ordering.DeviceKey) uint64 {
 }
 
 // receiptFilter returns a filter for valid receipts. A remote receipt must come from a member, name a known
-// author, and not exceed the index final. Otherwise a member could claim that messages not yet written have
-// been read. A receipt from the other side of a recovery (P11) is not valid, because its index means another message.
+// author, and exceed neither the index final nor the graph. Otherwise a member could claim that messages not yet written
+// have been read. A receipt from the other side of a recovery (P11) is not valid, because its index means another message.
 func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
 	return func(r ordering.Receipt) bool {
 		if r.Order != 0 && (r.UpTo > final || r.Order != p.orderTag(r.UpTo)) {
+			return false
+		}
+		if r.IsEntryMark() && !p.state.core.Graph().Have().Covers(r.Entries.Vector()) {
 			return false
 		}
 		if r.Device == p.Host.Device {
@@ -127,7 +133,7 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 	var good []ordering.Receipt
 	for _, x := range m.Receipts {
 		switch {
-		case x.UpTo <= v.Read[roomview.ReaderKey{Device: x.Device, Person: x.Person}] || x.Device == p.Host.Device:
+		case x.Progress() <= v.Read[roomview.KeyOfReceipt(&x)] || x.Device == p.Host.Device:
 		case v.Former(x.Device):
 			p.Host.Count(ordering.NotMember)
 		case !x.Verify(p.ID):
@@ -184,11 +190,13 @@ func (p *presence) SendDue(now time.Time) {
 	}
 	p.Due = time.Time{}
 	p.Last = now
+	p.finalIndexes = nil
 	p.applyRemoteReads()
 	p.noteOwn(now)
+	retryRemote := p.applyRemoteEntries()
+	retryOwn := p.noteOwnEntries(now)
 	if len(p.Unkept) > 0 {
-		w := &storage.Write{Room: p.ID, Read: p.Unkept}
-		if err := p.Host.Store.Commit(context.WithoutCancel(p.state.ctx), w); err != nil {
+		if err := p.Host.Store.Commit(context.WithoutCancel(p.state.ctx), p.unkeptWrite()); err != nil {
 			p.Log.Warn("could not keep how far was read", "err", err)
 			p.Schedule(now)
 			return
@@ -202,6 +210,9 @@ func (p *presence) SendDue(now time.Time) {
 	}
 	sharing := p.Host.Connections.Sharing(p.ID)
 	p.Due = time.Time{} // the receipt that noteOwn scheduled is sent below
+	if retryRemote || retryOwn {
+		p.Schedule(now)
+	}
 	for d := range p.listeners {
 		hears := sharing[d].Vital.Hears
 		switch {
@@ -220,17 +231,24 @@ func (p *presence) SendDue(now time.Time) {
 	}
 }
 
-// applyRemoteReads marks messages as read that a local person has read on another node. A message that is still
-// tentative locally is marked once it is final.
-func (p *presence) applyRemoteReads() {
-	reader, upTo := p.People.Chosen(), uint64(0)
+// remoteReads yields the receipts that a local person has signed on other nodes.
+func (p *presence) remoteReads(yield func(ordering.Receipt) bool) {
+	reader := p.People.Chosen()
 	for key, r := range p.Receipts {
 		if key.Device == p.Host.Device || reader != "" && reader != r.Name {
 			continue
 		}
-		if _, own := p.People.KeyOf(key.Person); own {
-			upTo = max(upTo, r.UpTo)
+		if _, own := p.People.KeyOf(key.Person); own && !yield(r.Receipt) {
+			return
 		}
+	}
+}
+
+// applyRemoteReads marks the messages as read that a local person's index marks from other nodes cover.
+func (p *presence) applyRemoteReads() {
+	var upTo uint64
+	for r := range p.remoteReads {
+		upTo = max(upTo, r.UpTo)
 	}
 	upTo = min(upTo, p.state.core.Order().FinalIndex)
 	if upTo == 0 {
@@ -245,7 +263,7 @@ func (p *presence) applyRemoteReads() {
 	}
 }
 
-// noteOwn updates the receipt of the node's own person. The receipt also advances when a message that was
+// noteOwn updates the index mark of the node's own person. The mark also advances when a message that was
 // read while tentative becomes final.
 func (p *presence) noteOwn(now time.Time) {
 	if own, ok := p.People.Profile(); ok {
@@ -253,9 +271,12 @@ func (p *presence) noteOwn(now time.Time) {
 	}
 }
 
-// noteRead creates a person's receipt from this node's stored read position.
+// sharesReading reports whether this node's read position may be sent to the members.
+func (p *presence) sharesReading() bool { return !p.settings.HideRead && p.state.isMember() }
+
+// noteRead creates a person's index mark from this node's stored read position.
 func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) {
-	if p.settings.HideRead || !p.state.isMember() {
+	if !p.sharesReading() {
 		return
 	}
 	upTo, err := p.Host.Store.SeenUpTo(p.state.ctx, p.ID)
@@ -268,9 +289,15 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 	p.confirm(now, key, name, upTo)
 }
 
-// confirm signs and records a local person's receipt if upTo advances it.
+// mayConfirm reports whether receipts may be signed. They may not until a conversation request is accepted.
+func (p *presence) mayConfirm() bool {
+	v := p.View()
+	return !v.Private() || v.Pair.Agreed
+}
+
+// confirm signs and records a local person's index mark if upTo advances it.
 func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, upTo uint64) {
-	if v := p.View(); v.Private() && !v.Pair.Agreed { // no receipts until the conversation request is accepted
+	if !p.mayConfirm() {
 		return
 	}
 	device := p.Host.Device
@@ -282,11 +309,16 @@ func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, u
 // NoteRead sends the members a local person's receipt for the position that KeepRead stored.
 func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string) error {
 	err := r.calls.post(ctx, func() {
-		if name == r.People.Chosen() {
-			r.presence.Schedule(r.Host.Now())
-		} else {
-			r.presence.noteRead(r.Host.Now(), key, name)
+		p, now := r.presence, r.Host.Now()
+		if name != r.People.Chosen() {
+			p.noteRead(now, key, name)
+			p.noteSeenEntries(now, key, name)
+			return
 		}
+		if p.ownIsCurrent {
+			p.ownIsCurrent, p.readAt = false, now
+		}
+		p.Schedule(now)
 	})
 	if errors.Is(err, host.ErrStopping) {
 		return nil // the read position is already persisted
@@ -324,8 +356,13 @@ func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name str
 
 // TakeReceipt records a receipt that this device has signed and sends it to the members.
 func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
+	return r.postReceipt(ctx, func(now time.Time) { r.presence.takeOwn(now, x) })
+}
+
+// postReceipt runs record on the room's goroutine, without a flush.
+func (r *Room) postReceipt(ctx context.Context, record func(now time.Time)) error {
 	select {
-	case r.ownReceipts <- x:
+	case r.ownReceipts <- record:
 		return nil
 	case <-r.calls.done:
 		return host.ErrStopping
@@ -341,7 +378,7 @@ func (r *Room) Typing(t ordering.Typing) {
 
 // SyncReadPosition signals the room to apply the read positions that local people reached on other nodes. It never
 // blocks.
-func (r *Room) SyncReadPosition() { r.calls.tryPost(r.presence.applyRemoteReads) }
+func (r *Room) SyncReadPosition() { r.calls.tryPost(func() { r.presence.Schedule(r.Host.Now()) }) }
 
 func (p *presence) SendTyping(now time.Time, t ordering.Typing) {
 	if m := p.LocalTyping(now, p.Host.Device, t, len(p.lines.Phones.List) > 0); m != nil && p.state.isMember() {

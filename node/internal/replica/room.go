@@ -53,7 +53,7 @@ type Room struct {
 
 	// ownReceipts queues the receipts of phone users. They bypass the inbox because they need no flush: a receipt is
 	// stored, sent and shown only when presence is next due, and a hall of phones sends hundreds for each message.
-	ownReceipts chan ordering.Receipt
+	ownReceipts chan func(now time.Time)
 
 	Deletes atomic.Uint64 // number of commits that deleted or edited messages (release.go)
 	Erased  atomic.Uint64 // number of those commits whose old text is erased from disk
@@ -123,7 +123,7 @@ func New(e *Env, meta storage.Room) *Room {
 			return e.Host.Store.Size(ctx, meta.ID)
 		}},
 	}
-	r.ownReceipts = make(chan ordering.Receipt, receiptQueueSize)
+	r.ownReceipts = make(chan func(time.Time), receiptQueueSize)
 	r.Deletes.Store(1)
 	r.buildComponents()
 	return r
@@ -355,8 +355,8 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 		}
 		time.Sleep(r.outbox.gatherTime())
 		r.drain()
-	case receipt := <-r.ownReceipts:
-		r.presence.takeOwn(r.Host.Now(), receipt)
+	case record := <-r.ownReceipts:
+		record(r.Host.Now())
 		return true
 	case <-r.news.added:
 		wait := min(r.turn(), r.Host.Until(latest))

@@ -304,7 +304,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	vs.shownReceipts = vs.presence.Version
 	v.Read = make(map[roomview.ReaderKey]uint64, len(vs.presence.Receipts))
 	for k, x := range vs.presence.Receipts {
-		v.Read[k] = x.UpTo
+		v.Read[k] = x.Progress()
 	}
 }
 

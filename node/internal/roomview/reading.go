@@ -9,12 +9,17 @@ import (
 	"tertulia/ordering"
 )
 
-// OnePerPerson returns each person's highest read position, sorted by name. A person has a receipt for each device
+// OnePerPerson combines the receipts of each person, and sorts the people by name. A person has receipts from each device
 // that they have used, and these may have different names. It modifies list.
 func OnePerPerson(list []Reader) []Reader {
 	slices.SortFunc(list, func(a, b Reader) int {
 		return cmp.Or(bytes.Compare(a.Key[:], b.Key[:]), cmp.Compare(b.UpTo, a.UpTo), cmp.Compare(a.Name, b.Name))
 	})
+	for i := len(list) - 1; i > 0; i-- { // only the first receipt of a person remains
+		if list[i-1].Key == list[i].Key {
+			list[i-1].Merge(&list[i].Reader)
+		}
+	}
 	list = slices.CompactFunc(list, func(a, b Reader) bool { return a.Key == b.Key })
 	slices.SortFunc(list, func(a, b Reader) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), bytes.Compare(a.Key[:], b.Key[:]))

@@ -72,7 +72,7 @@ type View struct {
 	Held       []core.Held                 // how much of our own and linked devices' chains others hold
 	HeldBefore ordering.Vector             // how much of those chains others held when a member last left or was removed
 	Readers    []Reader
-	Read       map[ReaderKey]uint64 // read position from each known receipt
+	Read       map[ReaderKey]uint64 // the Progress of each known receipt
 
 	// Requesters are the devices that have asked to join, and may be waiting for the answer.
 	Requesters []ordering.DeviceKey
@@ -321,10 +321,16 @@ const (
 // StateLeft is the state of a room that this device has left. The room stays on disk but is not listed.
 const StateLeft = "left"
 
-// ReaderKey identifies a person on a particular device.
+// ReaderKey identifies a person on a particular device, or one of that person's two receipts.
 type ReaderKey struct {
-	Device ordering.DeviceKey
-	Person ordering.PersonKey
+	Device  ordering.DeviceKey
+	Person  ordering.PersonKey
+	Entries bool // selects the entry mark instead of the index mark
+}
+
+// KeyOfReceipt returns the key under which a receipt is recorded.
+func KeyOfReceipt(r *ordering.Receipt) ReaderKey {
+	return ReaderKey{Device: r.Device, Person: r.Person, Entries: r.IsEntryMark()}
 }
 
 // Reader is a person's receipt as it is shown.

@@ -316,8 +316,8 @@ type ChatServiceClient interface {
 	// A message that becomes final before it was streamed is sent only once. A duplicate of a final
 	// message is never sent as final. The stream ends only on an error or when the caller cancels it.
 	Messages(context.Context, *connect.Request[v1.MessagesRequest]) (*connect.ServerStreamForClient[v1.MessagesResponse], error)
-	// ConfirmRead sends the room's members a read receipt, which covers everything up to the given final
-	// message.
+	// ConfirmRead sends the room's members a read receipt, which covers everything up to the given
+	// message. Nodes up to 0.4.0 refuse a tentative message as busy.
 	ConfirmRead(context.Context, *connect.Request[v1.ConfirmReadRequest]) (*connect.Response[v1.ConfirmReadResponse], error)
 	// LeaveUser announces that a person has left a room.
 	LeaveUser(context.Context, *connect.Request[v1.LeaveUserRequest]) (*connect.Response[v1.LeaveUserResponse], error)
@@ -1311,8 +1311,8 @@ type ChatServiceHandler interface {
 	// A message that becomes final before it was streamed is sent only once. A duplicate of a final
 	// message is never sent as final. The stream ends only on an error or when the caller cancels it.
 	Messages(context.Context, *connect.Request[v1.MessagesRequest], *connect.ServerStream[v1.MessagesResponse]) error
-	// ConfirmRead sends the room's members a read receipt, which covers everything up to the given final
-	// message.
+	// ConfirmRead sends the room's members a read receipt, which covers everything up to the given
+	// message. Nodes up to 0.4.0 refuse a tentative message as busy.
 	ConfirmRead(context.Context, *connect.Request[v1.ConfirmReadRequest]) (*connect.Response[v1.ConfirmReadResponse], error)
 	// LeaveUser announces that a person has left a room.
 	LeaveUser(context.Context, *connect.Request[v1.LeaveUserRequest]) (*connect.Response[v1.LeaveUserResponse], error)
