@@ -214,6 +214,12 @@ func (s *Session) checkNewMessages(ctx context.Context, r *chat.Room, n *notifyS
 		}
 		newest = page.Messages
 	}
+	isNew := func(m chat.Message) bool { return m.Arrival > n.arrival }
+	if !quiet && r.FirstUnread != "" && !slices.ContainsFunc(newest, isNew) {
+		// Older messages from a computer that was away may be ordered before all of the newest ones.
+		page, _ := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Around: r.FirstUnread, Limit: notifyPageSize})
+		newest = page.Messages // empty after an error
+	}
 	alert := alertOf(r.Settings.Notify, s.Alert())
 	people := func(yield func(string) bool) {
 		// On error, a mention of someone whose name starts with the user's name counts as a mention of the

@@ -3,6 +3,7 @@ package present
 import (
 	"context"
 	"log/slog"
+	"slices"
 
 	"tertulia/chat"
 	"tertulia/internal/view/rowview"
@@ -14,8 +15,9 @@ type readState struct {
 	upTo     uint64 // arrival number of the newest read message
 	reported mark   // last mark sent to the node
 
-	skipped  bool // see Snapshot.Skipped
-	answered bool // the user has sent a message, and the node has not been told of the reading yet
+	skipped  bool   // see Snapshot.Skipped
+	late     string // ID of the last unread message that set skipped because it was inserted above the visible ones
+	answered bool   // the user has sent a message, and the node has not been told of the reading yet
 
 	line   bool   // whether the unread divider is shown
 	lineID string // the divider is above this message, if it is loaded
@@ -127,6 +129,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.skipped = true
 		return false
 	}
+	if room.FirstUnread != s.read.late && s.isInsertedAbove(ctx, room.FirstUnread) {
+		s.read.skipped, s.read.late = true, room.FirstUnread
+	}
 	if s.read.skipped {
 		top := f.index(s.top())
 		s.read.skipped = room.FirstUnread != "" && (top < 0 || top > f.index(room.FirstUnread))
@@ -176,6 +181,22 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.upTo = max(s.read.upTo, now.arrival)
 	}
 	return true
+}
+
+// isInsertedAbove reports whether the message id is above the visible messages, and arrived after one of them. An older
+// message from a computer that was away does that. A read position at the end of the room would cover the message unseen.
+func (s *Session) isInsertedAbove(ctx context.Context, id string) bool {
+	f := &s.feed
+	top := f.index(s.top())
+	if id == "" || top < 0 || f.index(id) >= top {
+		return false
+	}
+	m, err := f.find(ctx, id)
+	if err != nil || m.Position >= f.Messages[top].Position {
+		return false
+	}
+	arrivedEarlier := func(visible chat.Message) bool { return visible.Arrival < m.Arrival }
+	return slices.ContainsFunc(f.Messages[top:s.lowest()+1], arrivedEarlier)
 }
 
 // readAll marks a whole room as read on the node.

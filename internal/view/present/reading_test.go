@@ -1,9 +1,11 @@
 package present
 
 import (
+	"slices"
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/fakenode"
 )
 
 func TestASystemLineGetsNoUnreadDivider(t *testing.T) {
@@ -14,5 +16,73 @@ func TestASystemLineGetsNoUnreadDivider(t *testing.T) {
 		if r.miss(all[:i+1]); r.firstUnread(all[:i+1]) != want {
 			t.Errorf("the divider is above %q, want %q", r.firstUnread(all[:i+1]), want)
 		}
+	}
+}
+
+// insertOlder adds an unread message of a computer that was away to a room, before the message at index i.
+func insertOlder(n *fakenode.Node, room string, i int) chat.Message {
+	all := n.Messages[room]
+	m := fakenode.Message(len(all), "Dan")
+	m.Position = all[i-1].Position + "00"
+	n.Messages[room] = slices.Insert(slices.Clone(all), i, m)
+	n.ChangeRoom(room, func(r *chat.Room) { r.Unread, r.FirstUnread = 1, m.ID })
+	return m
+}
+
+func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
+	const visible = 5
+	for name, c := range map[string]struct {
+		fromEnd int
+		isSeen  bool
+	}{"on the screen": {2, true}, "above the screen": {20, false}, "above the loaded messages": {300, false}} {
+		t.Run(name, func(t *testing.T) {
+			n := fakenode.New()
+			fakenode.TwoRooms(n)
+			s, _, _ := earLoop(n)
+			s.feed.room = ""
+			s.OpenFirst("a", Place{})
+			s.SetSeen(true)
+			s.Load(t.Context())
+			s.Follow("a")
+			look := func(messages []chat.Message) {
+				var ids []string
+				for _, m := range messages {
+					ids = append(ids, m.ID)
+				}
+				s.SetInView("a", ids)
+				s.publish(t.Context())
+			}
+			end := len(n.Messages["a"])
+			look(n.Messages["a"][end-visible:])
+
+			older := insertOlder(n, "a", end-c.fromEnd)
+			s.Load(t.Context())
+			isMarked := func() bool { return s.read.reported.arrival >= older.Arrival }
+			if isMarked() != c.isSeen || s.latest.Load().Skipped == c.isSeen {
+				t.Fatalf("marked as read: %t; skipped: %t", isMarked(), s.latest.Load().Skipped)
+			}
+			if err := s.serve(t.Context(), request{kind: reqUnread}); err != nil {
+				t.Fatal(err)
+			}
+			look([]chat.Message{older})
+			if !isMarked() {
+				t.Error("the message is not marked as read after it was visible")
+			}
+		})
+	}
+}
+
+func TestOlderMessageFarAboveTheNewestCausesANotification(t *testing.T) {
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
+	s, notes, _ := earLoop(n)
+	s.feed.room = "b"
+	s.view, _ = n.View(t.Context())
+	s.sendNotifications(t.Context())
+	insertOlder(n, "a", 100)
+	s.view, _ = n.View(t.Context())
+	s.sendNotifications(t.Context())
+	if len(*notes) != 1 || (*notes)[0].Room != "a" {
+		t.Errorf("the notifications are %v", *notes)
 	}
 }

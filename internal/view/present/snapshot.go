@@ -63,8 +63,8 @@ type Snapshot struct {
 	Revisions    int // incremented when any message may have changed
 	RoomChanges  int // incremented when the open room has new or changed messages or moves
 	Older, Newer bool
-	// Skipped is true after a jump past unread messages. Nothing is marked as read until the first unread
-	// message has been visible.
+	// Skipped is true after a jump past unread messages, or after one was inserted above the visible messages.
+	// Nothing is marked as read until the first unread message has been visible.
 	Skipped bool
 	// Passed lists, by room, the mentions that the node counts as read although the reader never saw them.
 	Passed map[string][]string

@@ -17,6 +17,9 @@ import (
 // maxSharedDocked is the largest number of docked cards with which a session can share a step.
 const maxSharedDocked = 4
 
+// minVisible is the number of messages that every screen is assumed to show.
+const minVisible = 3
+
 // A step is the result of loading one change, in a form that other sessions can copy.
 //
 // In a large room, most viewers are in the same state: they show the same rows, follow the end of the room, and have
@@ -80,6 +83,8 @@ func newStep(ctx context.Context, was, now *Snapshot, from string, f *Feed, view
 			return nil
 		case i == 0: // more new messages may precede the loaded range
 			return nil
+		case len(was.Messages) > minVisible && precedes(now, m, was.Messages[len(was.Messages)-minVisible].ID):
+			return nil // a smaller screen may not show the new message
 		default:
 			next.texts, next.people[m.SenderID] = append(next.texts, foldCase(m.Text)), true
 			if m.ReplyTo != "" {
@@ -89,6 +94,12 @@ func newStep(ctx context.Context, was, now *Snapshot, from string, f *Feed, view
 		}
 	}
 	return next
+}
+
+// precedes reports whether a snapshot has the message id after m.
+func precedes(snap *Snapshot, m *chat.Message, id string) bool {
+	other := snap.Message(id)
+	return other != nil && m.Position < other.Position
 }
 
 // sameCardsForAll reports whether the cards are unchanged between two snapshots for every reader. A move on a card,
