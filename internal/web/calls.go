@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"time"
 
 	"tertulia/chat"
@@ -111,11 +112,18 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 
 // confirmRead records that the page has displayed the messages up to mark.
 func (v *pageSession) confirmRead(mark reader.Mark) error {
-	err := v.node.MarkRead(v.ctx, mark.Room, mark.Position)
-	if phone, isGuest := v.reader.(*reader.Phone); isGuest && err == nil {
-		phone.ShareMark(mark)
+	phone, isGuest := v.reader.(*reader.Phone)
+	if !isGuest {
+		return v.node.MarkRead(v.ctx, mark.Room, mark.Position)
 	}
-	return err
+	if err := v.node.MarkRead(v.ctx, mark.Room, cmp.Or(mark.UpTo, mark.Position)); err != nil {
+		return err
+	}
+	phone.ShareMark(mark)
+	if mark.Beyond == "" {
+		return nil
+	}
+	return v.node.MarkSetRead(v.ctx, mark.Room, mark.Beyond)
 }
 
 // draftSender passes a page's messages to the node.

@@ -7,6 +7,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/web/reader"
 	"tertulia/internal/web/sealed"
 )
 
@@ -80,5 +81,5 @@ func (v *pageSession) confirmClaim(typed, read string) error {
 	if err := v.spend(0); err != nil {
 		return err
 	}
-	return v.node.ConfirmBrowser(v.ctx, typed, read)
+	return v.node.ConfirmBrowser(v.ctx, typed, reader.ShortMark(read))
 }

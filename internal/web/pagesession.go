@@ -106,9 +106,8 @@ func markSeen(ctx context.Context, n present.Node, e *enter) {
 	if e.Seen == "" {
 		return
 	}
-	found, err := n.Page(ctx, chat.PageQuery{Room: e.Room, Around: e.Seen, Limit: 1})
-	if err == nil && len(found.Messages) > 0 {
-		_ = n.MarkRead(ctx, e.Room, found.Messages[0].Position) // at worst, the messages stay unread
+	if position := reader.DisplayedUpTo(ctx, n, e.Room, e.Seen); position != "" {
+		_ = n.MarkRead(ctx, e.Room, position) // at worst, the messages stay unread
 	}
 }
 

@@ -35,6 +35,7 @@ type Node interface {
 	claimNode
 	pushNode
 	chat.Cards
+	chat.PhoneReading
 
 	PageListener() net.Listener
 	PageKey() *ecdh.PrivateKey

@@ -17,6 +17,9 @@ import (
 // phone that is further behind makes its own queries.
 const newestMessages = 100
 
+// maxTentative is the largest number of tentative messages by which that page is extended.
+const maxTentative = chat.MaxPage
+
 // Phone implements present.Node for a guest on a phone.
 type Phone struct {
 	*Own
@@ -48,39 +51,13 @@ func (as *RoomCaches) NewPhone(
 	}
 	if mark, ok := p.locate(ctx, read); ok {
 		p.setMark(mark)
-	} else if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
-		p.markAt(&newest.Messages[len(newest.Messages)-1])
+	} else if recent, _ := a.recent(ctx); len(recent.Messages) > 0 {
+		last := Mark{Room: room, Position: recent.Messages[len(recent.Messages)-1].Position}
+		mark, _ = p.advance(ctx, Mark{}, last) // after an error, the messages are unread
+		p.setMark(mark)
 	}
 	a.addTab(ctx, p)
 	return p
-}
-
-// locate returns a read mark with the current position of its message, and reports whether the mark is valid for this room.
-func (p *Phone) locate(ctx context.Context, read Mark) (_ Mark, ok bool) {
-	if read.Room != p.cache.room || read.Position == "" {
-		return read, false
-	}
-	q := chat.PageQuery{Room: read.Room, Around: read.ID, Limit: 1}
-	if read.ID == "" {
-		q.Before = read.Position
-	}
-	found, err := p.cache.Page(ctx, q)
-	switch {
-	case read.ID == "":
-	case err != nil: // the message may exist only on another node, so fall back to its position
-		return p.locate(ctx, Mark{Room: read.Room, Position: read.Position})
-	case len(found.Messages) > 0:
-		read.Position = found.Messages[0].Position
-	}
-	return read, err == nil
-}
-
-func (p *Phone) markAt(m *chat.Message) {
-	p.setMark(Mark{Room: p.cache.room, Position: m.Position, ID: m.ID})
-}
-
-func (p *Phone) newest(ctx context.Context) (chat.Page, error) {
-	return p.cache.Page(ctx, chat.PageQuery{Room: p.cache.room, Limit: newestMessages})
 }
 
 // Changes implements present.Node.
@@ -162,45 +139,6 @@ func contributionsTo(messages []chat.Message) map[string]contribution {
 	return all
 }
 
-// errMoved means that the message to be marked as read has changed its position. The session retries after the next change.
-var errMoved = chat.Errorf(chat.CodeBusy, "The message is not final yet.")
-
-// MarkRead implements present.Node. The mark never moves backwards.
-func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
-	newest, err := p.newest(ctx)
-	for i := len(newest.Messages) - 1; i >= 0; i-- {
-		if newest.Messages[i].Position == position {
-			if mark, _ := p.Mark(); i >= readIn(newest.Messages, mark)-1 {
-				p.markAt(&newest.Messages[i])
-			}
-			return nil
-		}
-	}
-	if len(newest.Messages) > 0 && position > newest.Messages[0].Position {
-		return errMoved // the message became final after the session had read it
-	}
-	if mark, _ := p.Mark(); readIn(newest.Messages, mark) == 0 && position > mark.Position {
-		p.setMark(Mark{Room: room, Position: position})
-	}
-	return err
-}
-
-// readIn returns how many messages of newest are read according to mark.
-func readIn(newest []chat.Message, mark Mark) int {
-	for i := len(newest) - 1; i >= 0; i-- {
-		if mark.ID == newest[i].ID {
-			return i + 1
-		}
-	}
-	covered, _ := slices.BinarySearchFunc(newest, mark.Position, func(m chat.Message, position string) int {
-		if m.Position <= position {
-			return -1
-		}
-		return 1
-	})
-	return covered
-}
-
 // View implements present.Node.
 func (p *Phone) View(ctx context.Context) (chat.View, error) {
 	v, err := p.cache.View(ctx)
@@ -240,7 +178,7 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 	r.Settings = chat.RoomSettings{} // the stored settings belong to the host
 	p.adoptOffer(ctx)
 	revision := p.cache.revision.Load() // read first, so that the queries below are at least as new
-	newest, _ := p.newest(ctx)          // the session's own query reports any error
+	newest, _ := p.cache.recent(ctx)    // the session's own query reports any error
 	p.unread.revise(revision, &newest, p.cache.revisedIn)
 	mark, _ := p.Mark()
 	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {

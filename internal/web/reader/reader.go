@@ -7,8 +7,6 @@ package reader
 import (
 	"context"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -27,23 +25,6 @@ type Own struct {
 	mu    sync.Mutex // guards the fields below
 	mark  Mark
 	marks int // number of times mark was set
-}
-
-// Mark says how far a person has read.
-type Mark struct {
-	Room, Position string
-	ID             string // message ID, if known; a tentative message's Position can change
-}
-
-// Text returns the string form of m. count makes it different after every update; see [Own.Mark].
-func (m Mark) Text(count int) string {
-	return m.Room + " " + m.Position + " " + m.ID + " " + strconv.Itoa(count)
-}
-
-// ParseMark parses the string form from [Mark.Text]. The page stores that string, so it is untrusted.
-func ParseMark(text string) Mark {
-	f := append(strings.SplitN(text, " ", 4), "", "")
-	return Mark{Room: f[0], Position: f[1], ID: f[2]}
 }
 
 // NewOwn wraps n for a page in the given time zone.

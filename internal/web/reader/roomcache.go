@@ -2,6 +2,7 @@ package reader
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -219,6 +220,31 @@ func (a *roomCache) Room(_ context.Context, id string) (chat.Room, error) {
 // Page implements present.Node.
 func (a *roomCache) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
 	return cached(&a.ofRoom, q, func() (chat.Page, error) { return a.Node.Page(a.ctx, q) })
+}
+
+// recent returns the room's newest messages, back to a final one at least. If there are more than maxTentative
+// tentative messages, the page omits the oldest of them.
+func (a *roomCache) recent(ctx context.Context) (chat.Page, error) {
+	newest, err := a.Page(ctx, chat.PageQuery{Room: a.room, Limit: newestMessages})
+	if err != nil || !newest.Older || len(newest.Messages) == 0 || isFinal(newest.Messages[0].Position) {
+		return newest, err
+	}
+	return cached(&a.ofRoom, query{call: "recent"}, func() (chat.Page, error) {
+		page, err := a.Node.Page(a.ctx, chat.PageQuery{Room: a.room, Before: chat.BeforeTentative, Limit: 1})
+		if err != nil {
+			return newest, err
+		}
+		q := chat.PageQuery{Room: a.room, After: chat.BeforeAll, Limit: maxTentative}
+		if len(page.Messages) > 0 {
+			q.After = page.Messages[0].Position
+		}
+		rest, err := a.Node.Page(a.ctx, q)
+		if rest.Newer {
+			rest, err = a.Node.Page(a.ctx, chat.PageQuery{Room: a.room, Limit: maxTentative})
+		}
+		page.Messages, page.Newer = slices.Concat(page.Messages, rest.Messages), false
+		return page, err
+	})
 }
 
 // Pins implements present.Node.

@@ -49,7 +49,7 @@ func (p *Phone) ShareMark(confirmed Mark) {
 	}
 }
 
-// adoptOffer moves p's mark forward to the mark that another page has offered, if any. It ignores an equal mark, because
+// adoptOffer extends p's mark by the mark that another page has offered, if any. It ignores a mark that adds nothing, because
 // two pages would otherwise confirm that mark to each other forever.
 func (p *Phone) adoptOffer(ctx context.Context) {
 	if p.offered.Load() == nil {
@@ -60,8 +60,9 @@ func (p *Phone) adoptOffer(ctx context.Context) {
 		return
 	}
 	own, _ := p.Mark()
-	own, _ = p.locate(ctx, own)
-	if mark, ok := p.locate(ctx, *offer); ok && mark.Position > own.Position {
+	mark, ok := p.locate(ctx, *offer)
+	mark.UpTo, mark.Beyond = max(mark.UpTo, own.UpTo), mark.Beyond.Union(own.Beyond)
+	if ok && !mark.coversSameAs(own) {
 		p.setMark(mark)
 	}
 }

@@ -3,6 +3,7 @@ package reader
 import (
 	"iter"
 	"slices"
+	"sort"
 
 	"tertulia/chat"
 	"tertulia/internal/text/markup"
@@ -32,7 +33,7 @@ type unreadMessage struct {
 	replies      bool   // replies to the person
 }
 
-// count returns the number of unread messages after mark, the ID of the first, and the IDs of those that
+// count returns the number of messages that mark does not cover, the ID of the first, and the IDs of those that
 // mention or reply to the person. It calls read to load messages older than the page newest.
 func (u *unread) count(
 	mark Mark,
@@ -54,36 +55,25 @@ func (u *unread) update(
 	newest *chat.Page,
 	read func(chat.PageQuery) []chat.Message,
 ) (n int, first string, mentions []string) {
-	// The marked message was tentative and may have become final, so look up its current position.
-	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 {
-		if found := read(chat.PageQuery{Around: mark.ID, Limit: 1}); len(found) > 0 {
-			mark.Position = found[0].Position
-		}
-	}
-	covered := readIn(newest.Messages, mark)
-	if covered > 0 {
-		mark.Position = newest.Messages[covered-1].Position
-	}
-	u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool { return x.position <= mark.Position })
+	covered := sort.Search(len(newest.Messages), func(i int) bool { return newest.Messages[i].Position > mark.UpTo })
+	u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool { return mark.covers(x.id, x.position) })
 	for i := covered; i < len(newest.Messages); i++ {
 		if m := &newest.Messages[i]; m.Deleted() {
 			u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool { return x.id == m.ID })
 		}
 	}
-	if mark.Position < chat.BeforeTentative {
-		u.scanned = max(u.scanned, mark.Position, chat.BeforeAll)
-	}
+	u.scanned = max(u.scanned, mark.UpTo, chat.BeforeAll)
 	behind := func() bool {
 		mayHaveOlderUnread := covered == 0 && newest.Older
-		return mayHaveOlderUnread && u.scanned != "" && u.scanned < newest.Messages[0].Position
+		return mayHaveOlderUnread && u.scanned < newest.Messages[0].Position
 	}
 	for was := ""; was != u.scanned && len(u.finals) < chat.MaxUnread && behind(); {
 		was = u.scanned
-		u.scan(read(chat.PageQuery{After: was, Limit: chat.MaxPage}), 0)
+		u.scan(read(chat.PageQuery{After: was, Limit: chat.MaxPage}), 0, mark)
 	}
 	all := u.finals
 	if len(all) < chat.MaxUnread {
-		tentative := u.scan(newest.Messages, covered)
+		tentative := u.scan(newest.Messages, covered, mark)
 		all = append(slices.Clip(u.finals), tentative...)
 	}
 	if len(all) > 0 {
@@ -141,7 +131,7 @@ func (u *unread) revise(
 
 // scan finds the unread messages in messages[from:]. It adds the final ones to u.finals and returns the
 // tentative ones.
-func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMessage) {
+func (u *unread) scan(messages []chat.Message, from int, mark Mark) (tentative []unreadMessage) {
 	for i := from; i < len(messages); i++ {
 		m := &messages[i]
 		if m.Position <= u.scanned {
@@ -157,7 +147,7 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMess
 			}
 			u.stale = u.stale || m.SenderID == u.of.ID || foundMentions()
 		}
-		if !rowview.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
+		if !rowview.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() || mark.Beyond.Has(m.ID) {
 			continue
 		}
 		x := unreadMessage{m.ID, m.Position, blockOf(m.Index), u.renames.Mentioned(m, &u.of, u.people), false}

@@ -20,7 +20,7 @@ func TestUnreadCountMatchesMessagesAfterReadMark(t *testing.T) {
 		for step := range 60 {
 			for range []int{0, 1, 2, 150, 700}[min(dice.IntN(4)+dice.IntN(12)/11, 4)] {
 				all = append(all, chat.Message{
-					ID: fmt.Sprint(len(all)), Kind: chat.KindText, SenderID: []string{"me", "other", "other"}[dice.IntN(3)],
+					ID: fmt.Sprint("a/", len(all)+1), Kind: chat.KindText, SenderID: []string{"me", "other", "other"}[dice.IntN(3)],
 					Text: []string{"for Kim", "for Kim Lee"}[min(dice.IntN(100), 1)], Position: fmt.Sprintf("%s%016x", chat.BeforeTentative, len(all)),
 				})
 			}
@@ -29,13 +29,10 @@ func TestUnreadCountMatchesMessagesAfterReadMark(t *testing.T) {
 			}
 			if read < len(all) && dice.IntN(5) == 0 {
 				read = min(len(all), read+1+dice.IntN(900))
-				mark = Mark{Position: all[read-1].Position, ID: all[read-1].ID}
+				mark = mark.after(&chat.Page{Messages: all}, read-1)
 			}
 			from := max(0, len(all)-newestMessages)
 			count, first, mention := u.count(mark, &chat.Page{Messages: all[from:], Older: from > 0}, func(q chat.PageQuery) []chat.Message {
-				if q.Around != "" {
-					return all[present.IndexOf(all, q.Around):][:1]
-				}
 				after := slices.DeleteFunc(slices.Clone(all), func(m chat.Message) bool { return m.Position <= q.After })
 				return after[:min(len(after), q.Limit)]
 			})

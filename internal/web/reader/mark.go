@@ -1,0 +1,194 @@
+package reader
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/async/memo"
+	"tertulia/internal/view/present"
+)
+
+// Fields of a mark's text.
+const (
+	shortMarkFields = 4   // room, position, ID and count; all that versions up to 0.4.0 read
+	maxMarkedIDs    = 256 // IDs of Mark.Beyond
+)
+
+// Mark says how far a person has read.
+type Mark struct {
+	Room, Position string // Position is that of the message that was marked last
+	ID             string // that message's ID, if known; a tentative message's Position can change
+
+	// UpTo and Beyond say which messages a guest has read. A tentative position cannot, because older messages may still
+	// be inserted before it.
+	UpTo   string          // every message up to this final position is read; "" if only Position is known
+	Beyond chat.MessageSet // the other messages that are read
+}
+
+// Text returns the string form of m. count makes it different after every update; see [Own.Mark].
+func (m Mark) Text(count int) string {
+	text := m.Room + " " + m.Position + " " + m.ID + " " + strconv.Itoa(count)
+	if m.UpTo == "" || m.isPlain() {
+		return text
+	}
+	return text + " " + m.UpTo + " " + string(m.Beyond)
+}
+
+// isPlain reports whether m covers exactly the messages up to its Position.
+func (m Mark) isPlain() bool { return m.UpTo == m.Position && m.Beyond == "" }
+
+// ParseMark parses the string form from [Mark.Text]. The page stores that string, so it is untrusted.
+func ParseMark(text string) Mark {
+	f := strings.SplitN(text, " ", shortMarkFields+1+maxMarkedIDs)
+	f = append(f, "", "", "", "")
+	m := Mark{Room: f[0], Position: f[1], ID: f[2]}
+	switch upTo := f[shortMarkFields]; {
+	case isFinal(upTo):
+		m.UpTo, m.Beyond = upTo, chat.MessageSetOf(f[shortMarkFields+1:]...)
+	case isFinal(m.Position):
+		m.UpTo = m.Position
+	}
+	return m
+}
+
+// ShortMark reduces the string form of a mark to the message that was marked last, which bounds its length.
+func ShortMark(text string) string {
+	f := strings.SplitN(text, " ", shortMarkFields+1)
+	return strings.Join(f[:min(len(f), shortMarkFields)], " ")
+}
+
+func isFinal(position string) bool { return position != "" && position < chat.BeforeTentative }
+
+// covers reports whether the message with the given ID and position is read.
+func (m Mark) covers(id, position string) bool { return position <= m.UpTo || m.Beyond.Has(id) }
+
+// coversSameAs reports whether m and other count the same messages as read.
+func (m Mark) coversSameAs(other Mark) bool { return m.UpTo == other.UpTo && m.Beyond == other.Beyond }
+
+// after returns the mark of a guest who has also read the messages of recent up to the one at index last.
+func (m Mark) after(recent *chat.Page, last int) Mark {
+	next := m
+	next.Position, next.ID = recent.Messages[last].Position, recent.Messages[last].ID
+	next.UpTo = max(m.UpTo, present.FinalPosition(0))
+	var beyond []string
+	for i := range recent.Messages {
+		switch x := &recent.Messages[i]; {
+		case i <= last && isFinal(x.Position):
+			next.UpTo = max(next.UpTo, x.Position)
+		case x.Position > next.UpTo && (i <= last || m.Beyond.Has(x.ID)):
+			beyond = append(beyond, x.ID)
+		}
+	}
+	if len(recent.Messages) > maxTentative { // the old set may cover messages that the page omits
+		beyond = append(beyond, m.Beyond.IDs()...)
+	}
+	next.Beyond = chat.MessageSetOf(beyond...)
+	return next
+}
+
+// errMoved means that the message to be marked as read has changed its position. The session retries after the next change.
+var errMoved = chat.Errorf(chat.CodeBusy, "The message is not final yet.")
+
+// MarkRead implements present.Node. A message that is read never becomes unread.
+func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
+	old, _ := p.Mark()
+	next, err := p.advance(ctx, old, Mark{Room: room, Position: position})
+	if err != nil {
+		return err
+	}
+	if next.Position == position && next.ID == old.ID || !next.coversSameAs(old) {
+		p.setMark(next)
+	}
+	return nil
+}
+
+// advance returns the mark of a guest who has read what old covers, and the messages up to the position of to.
+func (p *Phone) advance(ctx context.Context, old, to Mark) (Mark, error) {
+	type key struct {
+		messages memo.SliceID[chat.Message]
+		last     int
+		old      Mark
+	}
+	old.Room = to.Room
+	recent, err := p.cache.recent(ctx)
+	for i := len(recent.Messages) - 1; i >= 0; i-- {
+		if recent.Messages[i].Position == to.Position {
+			return memo.Get(&p.cache.ofRoom, key{memo.IDOf(recent.Messages), i, old}, func() Mark {
+				return old.after(&recent, i)
+			}), nil
+		}
+	}
+	if len(recent.Messages) > 0 && to.Position > recent.Messages[0].Position {
+		return old, errMoved // the message became final after the session had read it
+	}
+	if isFinal(to.Position) && to.Position > old.UpTo {
+		to.UpTo, to.Beyond = to.Position, old.Beyond
+		return to, err
+	}
+	return old, err
+}
+
+// locate adapts a mark that a page has stored to this node, and reports whether the mark is valid for this room.
+func (p *Phone) locate(ctx context.Context, read Mark) (_ Mark, ok bool) {
+	if read.Room != p.cache.room || read.Position == "" {
+		return read, false
+	}
+	q := chat.PageQuery{Room: read.Room, Around: read.ID, Limit: 1}
+	if read.ID == "" {
+		q.Before = read.Position
+	}
+	found, err := p.cache.Page(ctx, q)
+	switch {
+	case err != nil && read.ID != "": // the message may exist only on another node, so fall back to its position
+		read.ID = ""
+		return p.locate(ctx, read)
+	case err != nil:
+		return read, false
+	}
+	namesSet := read.UpTo != "" && !read.isPlain()
+	if len(found.Messages) > 0 && (read.ID != "" || !isFinal(read.Position)) {
+		read.Position, read.ID = found.Messages[0].Position, found.Messages[0].ID
+	}
+	switch {
+	case namesSet:
+		return read, true
+	case isFinal(read.Position):
+		read.UpTo = read.Position
+		return read, true
+	}
+	read, err = p.advance(ctx, Mark{}, read)
+	return read, err == nil
+}
+
+// DisplayedUpTo returns the position up to which a page can have displayed all unread messages, if it has displayed the
+// message seen. That is the position of seen, unless an unread message was inserted before seen afterwards. The result
+// is "" if there is no such position, or n lacks the message.
+func DisplayedUpTo(ctx context.Context, n present.Node, room, seen string) (position string) {
+	found, err := n.Page(ctx, chat.PageQuery{Room: room, Around: seen, Limit: 1})
+	if err != nil || len(found.Messages) == 0 {
+		return ""
+	}
+	last := &found.Messages[0]
+	r, err := n.Room(ctx, room)
+	if err != nil || r.FirstUnread == "" {
+		return last.Position
+	}
+	first, _ := n.Page(ctx, chat.PageQuery{Room: room, Around: r.FirstUnread, Limit: 1}) // empty after an error
+	if len(first.Messages) == 0 || first.Messages[0].Position >= last.Position {
+		return last.Position
+	}
+	rest, _ := n.Page(ctx, chat.PageQuery{Room: room, After: first.Messages[0].Position, Limit: CopyMessages})
+	for _, m := range slices.Concat(first.Messages, rest.Messages) {
+		if m.Position >= last.Position {
+			break
+		}
+		if m.Arrival > last.Arrival {
+			return position
+		}
+		position = m.Position
+	}
+	return last.Position
+}
