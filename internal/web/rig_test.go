@@ -23,6 +23,7 @@ type host struct {
 	ctx     context.Context // ends when the test has waited too long
 	room    chat.Room
 	address chat.PhoneAddress
+	stop    func() // stops the node; may be called twice
 }
 
 // startNode runs a node on loopback, and the server of its page, until the test ends. Each adapt may change how the
@@ -46,12 +47,13 @@ func startNode(t *testing.T, cfg node.Config, adapt ...func(Node, *Config) Node)
 		served = f(served, &how)
 	}
 	serving.Go(func() { h.ok(Serve(h.ctx, served, how)) })
-	t.Cleanup(func() {
+	h.stop = func() {
 		cancel()
 		serving.Wait()
 		stop()
 		running.Wait()
-	})
+	}
+	t.Cleanup(h.stop)
 	return h
 }
 

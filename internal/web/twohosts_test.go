@@ -46,3 +46,24 @@ func TestTicksShowThatAGuestOfAnotherComputerHasRead(t *testing.T) {
 		return row.Stand == int(rowview.DeliveryRead) && strings.Contains(row.Tip, "Lee")
 	})
 }
+
+func TestGuestReadsATentativeMessageWithoutAMajority(t *testing.T) {
+	h := newHost(t)
+	h.ok(h.Settle(h.ctx, chat.SettleOptions{Room: h.room.ID, Who: "desk", On: true})) // so that it keeps its vote when it stops
+	b := h.secondHost()
+	h.stop()
+	kim, lee := b.phone("Kim"), b.phone("Lee")
+	kim.send("Hello")
+	lee.until("it is unread", func() bool { return lee.Row("Hello") != nil && lee.Head.Unread == "1" })
+	unread := lee.Mark
+	lee.call(lee.Look())
+	lee.until("it is read", func() bool { return lee.Mark != unread && lee.Head.Unread == "" })
+	lee.call(object{"call": "read", "text": lee.Mark})
+	kim.until("Lee has read it", func() bool {
+		row := kim.Row("Hello")
+		return row != nil && row.Stand == int(rowview.DeliveryRead) && strings.Contains(row.Tip, "Lee")
+	})
+	if !kim.Row("Hello").Tail {
+		t.Error("the message is final")
+	}
+}
