@@ -67,7 +67,7 @@ const fromChanges = `FROM entries e INDEXED BY lines_changing
 
 // Changes returns the lines that modify line id (edits, reactions and so on), in room order. If there are
 // more than maxChanges, it prefers administrators' decisions, then changes by author, then the newest of the
-// rest.
+// rest. The room order does not decide between two changes to the same value; see [Store.Latest].
 func (s *Store) Changes(
 	ctx context.Context,
 	room ordering.RoomID,
@@ -80,6 +80,14 @@ func (s *Store) Changes(
 	rows, err := query.All(ctx, s.stmts, "changes", text, values, (*Row).columns)
 	slices.SortFunc(rows, func(a, b Row) int { return bytes.Compare(a.Place(), b.Place()) })
 	return rows, err
+}
+
+// ChangesBy returns the newest lines by one person that modify line id, up to the same limit as [Store.Changes].
+func (s *Store) ChangesBy(ctx context.Context, room ordering.RoomID, id ordering.EntryID, by [32]byte) ([]Row, error) {
+	const text = `SELECT ` + rowColumns + ` ` + fromChanges + ` AND ` + packed.SenderKey + ` = ?4
+		ORDER BY place DESC LIMIT ?5`
+	values := args{room[:], id.Origin.Bytes(), query.Number(id.Seq), by[:], maxChanges}
+	return query.All(ctx, s.stmts, "changes", text, values, (*Row).columns)
 }
 
 // FilesNamed returns the IDs of all files attached to stored lines or join previews, and those of KeptFiles.

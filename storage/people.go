@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/storage/internal/query"
 )
@@ -85,6 +86,17 @@ func (s *Store) Authors(ctx context.Context, room ordering.RoomID) ([]Author, er
 		}
 	}
 	return query.All(ctx, s.stmts, "authors", text, args{room[:], MaxAuthors}, columns)
+}
+
+// Renames returns up to chat.MaxPage readable lines by which people changed their names, including hidden ones. It
+// returns those whose Row.Arrival is greater than after, in arrival order. No index has these lines, so it examines all
+// of the room's entries in that range.
+func (s *Store) Renames(ctx context.Context, room ordering.RoomID, after uint64) ([]Row, error) {
+	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY entries_room
+		WHERE room = ` + roomNum + ` AND num > ?2 AND readable = 1 AND about IS NULL AND kind_of(e.bytes) = ?3
+		ORDER BY num LIMIT ?4`
+	values := args{room[:], query.Number(after), int(ordering.LineRenamed), chat.MaxPage}
+	return query.All(ctx, s.stmts, "renames", text, values, (*Row).columns)
 }
 
 // Receipts returns the room's stored read receipts.

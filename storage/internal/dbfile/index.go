@@ -24,6 +24,7 @@ const (
 func registerIndexFunctions(c *sqlite3.Conn) error {
 	return errors.Join(
 		c.CreateFunction("portrait_id", 1, sqlite3.DETERMINISTIC, sqlPortraitID),
+		c.CreateFunction("kind_of", 1, sqlite3.DETERMINISTIC, sqlKindOf),
 		c.CreateFunction("file_name", 1, sqlite3.DETERMINISTIC, sqlFileName),
 		c.CreateFunction("tokens", 2, sqlite3.DETERMINISTIC, sqlTokens),
 		c.CreateFunction("folding", 0, sqlite3.DETERMINISTIC, func(ctx sqlite3.Context, _ ...sqlite3.Value) {
@@ -56,6 +57,13 @@ func sqlTokens(ctx sqlite3.Context, arg ...sqlite3.Value) {
 func sqlWrittenMS(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	if e, err := packed.HeaderOf(arg[0].RawBlob()); err == nil && (e.Kind.Said() || e.Kind == ordering.LineEdited) {
 		ctx.ResultInt64(e.WallMS)
+	}
+}
+
+// sqlKindOf implements kind_of(entry): the ordering.Kind of a packed or unpacked entry.
+func sqlKindOf(ctx sqlite3.Context, arg ...sqlite3.Value) {
+	if e, err := packed.HeaderOf(arg[0].RawBlob()); err == nil {
+		ctx.ResultInt(int(e.Kind))
 	}
 }
 
