@@ -17,6 +17,9 @@ func (m *Minutes) digest() string {
 		if x.Role == Place {
 			fmt.Fprintf(h, "%t %t %t %d\n", x.Admin, x.Gone, x.Unread, x.About)
 		}
+		if x.Role == Place && m.skips(&x) {
+			fmt.Fprintln(h, "outdated")
+		}
 	}
 	for _, c := range m.Cards {
 		fmt.Fprintf(h, "%s %s %d %d %s\n", c.ID, c.Type, c.Index, c.Voted, c.Verdict)

@@ -28,6 +28,9 @@ type Exhibit struct {
 	Unread bool   `json:"unread,omitempty"` // unreadable, or a move on a card deleted while open
 	About  uint64 `json:"about,omitempty"`  // for an edit, index of the edited message if it is in the range
 
+	// Outdated marks an edit that follows the message's latest edit in the final order. It counts from version 6 on.
+	Outdated bool `json:"outdated,omitempty"`
+
 	Hash    []byte `json:"entry"`
 	Payload []byte `json:"payload,omitempty"` // decrypted payload, or the body of an unencrypted entry
 	Release []byte `json:"release,omitempty"`

@@ -26,7 +26,9 @@ import (
 // attended a vote, and words each rule as it was applied.
 //
 // Version 5 names a late ballot after its owner, counts the missing ballots, and says when a percentage is rounded.
-const Version = 5
+//
+// Version 6 skips an edit that has lost to a later one, although it follows that one in the final order.
+const Version = 6
 
 // Minutes is the record of a range of a room's final order.
 type Minutes struct {

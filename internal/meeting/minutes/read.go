@@ -127,7 +127,7 @@ func (r *reading) takePlace(x *Exhibit) error {
 	case isMessage:
 		r.addMessage(&recordedMessage{Exhibit: x, payload: p, deleted: r.deleted[x.Index]})
 	case isEdit && shown:
-		return applyEdit(target, x, p.Text)
+		return r.applyEdit(target, x, p.Text)
 	case x.IsMove() && target != nil:
 		r.play(target, x, by, p.Text)
 	case x.IsMove() && card.Decode(p.Text).Do == chat.DoVote:
@@ -137,17 +137,20 @@ func (r *reading) takePlace(x *Exhibit) error {
 }
 
 // applyEdit replaces the text of target, which must be the author's own message that the exhibit names.
-func applyEdit(target *recordedMessage, edit *Exhibit, text string) error {
+func (r *reading) applyEdit(target *recordedMessage, edit *Exhibit, text string) error {
 	isNamed := target != nil && target.Index == edit.About
 	if !isNamed || target.Entry.Client.Key != edit.Entry.Client.Key {
 		return edit.fault("The edit belongs to a different message.")
 	}
-	if text != "" {
+	if text != "" && !r.skips(edit) {
 		target.payload.Text = text
 		target.edited = true
 	}
 	return nil
 }
+
+// skips reports whether the minutes ignore x as an outdated edit.
+func (m *Minutes) skips(x *Exhibit) bool { return x.Outdated && m.version() >= 6 }
 
 func (r *reading) addMessage(s *recordedMessage) {
 	r.messages = append(r.messages, s)

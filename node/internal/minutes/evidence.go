@@ -72,6 +72,9 @@ func (c *Builder) gather(ctx context.Context, s *card.MinutesRange) (*evidenceCo
 			}
 		}
 	}
+	if s.Version >= 6 {
+		return f, f.markOutdatedEdits(ctx)
+	}
 	return f, nil
 }
 

@@ -46,7 +46,11 @@ func (c *Builder) settleTerms(ctx context.Context, o *card.Opening) error {
 	for i := range t.Roll {
 		t.Roll[i].Key = card.Key{} // attendance needs no keys
 	}
-	o.Stretch.Version = c.versionFor(t, rows)
+	hasOutdatedEdit, err := c.hasOutdatedEdit(ctx, rows)
+	if err != nil {
+		return err
+	}
+	o.Stretch.Version = c.versionFor(t, rows, hasOutdatedEdit)
 	if o.Stretch.Version == 2 {
 		o.Terms = card.Terms{}
 	}
@@ -55,7 +59,7 @@ func (c *Builder) settleTerms(ctx context.Context, o *card.Opening) error {
 
 // versionFor returns the format version of minutes with the terms t. It chooses an older version if that loses nothing, or
 // lets a member with an earlier release sign.
-func (c *Builder) versionFor(t *card.Terms, rows []storage.Row) int {
+func (c *Builder) versionFor(t *card.Terms, rows []storage.Row, hasOutdatedEdit bool) int {
 	knowsAllCards := func(version int) bool {
 		return !slices.ContainsFunc(rows, func(row storage.Row) bool {
 			move := moveOf(&row)
@@ -69,14 +73,16 @@ func (c *Builder) versionFor(t *card.Terms, rows []storage.Row) int {
 		return clientid.Outcome.Marks(row.Kind, row.ClientID)
 	})
 	switch {
-	case hasOutcome:
+	case hasOutdatedEdit && t.Conversation:
 		return minutes.Version
+	case hasOutcome:
+		return 5
 	case !hasTerms && knowsAllCards(2):
 		return 2
 	case c.HasOlderMember && knowsAllCards(3):
 		return 3
 	}
-	return minutes.Version
+	return 5
 }
 
 // attendanceIndex returns the final index at which the roll has the attendance of the meeting in rows, so that later changes
