@@ -181,7 +181,8 @@ type Change struct {
 	New string // new name or Order, the Rule turned on, or the new timer in seconds
 	At  string // KindJoined: whose computer the person uses; "" for their own
 	// Overruled reports that the change has no effect, because a conflicting decision by another
-	// administrator won, or because only administrators may pin.
+	// administrator won, because only administrators may pin, or because a later edit, pin or reaction that was made
+	// without knowledge of it counts instead.
 	Overruled bool
 	// OwnDevice reports that Who linked, promoted or removed one of their own devices.
 	OwnDevice bool

@@ -2,7 +2,8 @@ package chat
 
 import "tertulia/chat/emoji"
 
-// Take applies the change c (an edit, deletion, pin or reaction) to m. Changes must be applied in room order.
+// Take applies the change c (an edit, deletion, pin or reaction) to m. Changes must be applied in room order
+// or in the order of their arrival.
 // Take assumes one local user. A caller with several must recompute Reaction.Mine from Reaction.By.
 func (m *Message) Take(c *Message) {
 	by := Person{Name: c.Sender, ID: c.SenderID, Tag: c.Tag}

@@ -214,7 +214,7 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 }
 
 // RenameRoom renames a room. Only an administrator may call it. It returns once the entry is persisted
-// locally; members see the new name when the entry is final.
+// locally. Each member sees the new name as soon as it has the entry.
 func (n *Node) RenameRoom(ctx context.Context, ref, name string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {

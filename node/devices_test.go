@@ -344,7 +344,9 @@ func TestANewNameThatTwoLinkedDevicesAnnounceIsShownOnce(t *testing.T) {
 			last := laptop.say("renamed")
 			laptop.stop()
 			desk = desk.again()
-			desk.succeeds(desk.SetUsername(t.Context(), name)) // as if the book had arrived before the room's entries
+			// As if the book had arrived before the room's entries.
+			desk.succeeds(desk.people.FollowName(t.Context(), name, laptop.people.NameVersion()))
+			desk.succeeds(desk.inner().AnnounceSelf(t.Context()))
 			desk.say("renamed too")
 			laptop = laptop.again()
 			laptop.host.Net.Meet(desk.Addrs())

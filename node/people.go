@@ -71,7 +71,7 @@ func (n *Node) SetUsername(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	if err := n.people.Rename(ctx, name); err != nil {
+	if err := n.people.ChooseName(ctx, name, n.host.Now()); err != nil {
 		return err
 	}
 	for _, r := range n.rooms.All() {

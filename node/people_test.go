@@ -379,7 +379,7 @@ func TestCreatorCanRenameRoomAndOrdinaryMemberCannot(t *testing.T) {
 		}
 		page := must(b.Page(t.Context(), chat.PageQuery{Room: "foyer"}))(t)
 		i := slices.IndexFunc(page.Messages, func(m chat.Message) bool { return m.Kind == chat.KindTitle })
-		if i < 0 || page.Messages[i].Change.New != "foyer" || page.Messages[i].Index == 0 {
+		if i < 0 || page.Messages[i].Change.New != "foyer" {
 			t.Errorf("lines: %+v", page.Messages)
 		}
 		b.stop()

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"flag"
 	"fmt"
@@ -80,7 +81,8 @@ func (q *quarrel) Commit(node int, ready *core.Ready) {
 
 // want says how a message must read after the entries of an order. It shares no code with the node.
 func (q *quarrel) want(id ordering.EntryID, order []ordering.EntryID) string {
-	text, pinned, reactions := "", false, map[string]bool{}
+	text, reactions := "", map[string]bool{}
+	var pins []*ordering.Entry
 	for _, at := range order {
 		p := must(ordering.DecodePayload(q.entries[at].Body))(q.t)
 		switch kind, own := q.entries[at].Kind, at.Origin == id.Origin; {
@@ -94,10 +96,33 @@ func (q *quarrel) want(id ordering.EntryID, order []ordering.EntryID) string {
 		case kind == ordering.LineUnreacted:
 			delete(reactions, p.Text+p.Name)
 		case kind.Pins():
-			pinned = kind == ordering.LinePinned
+			pins = append(pins, q.entries[at])
 		}
 	}
+	pinned := len(pins) > 0 && q.latest(pins).Kind == ordering.LinePinned
 	return fmt.Sprint(text, pinned, slices.Sorted(maps.Keys(reactions)))
+}
+
+// latest returns the change with the latest wall clock among those that are in the causal past of no other.
+func (q *quarrel) latest(changes []*ordering.Entry) *ordering.Entry {
+	past := map[ordering.EntryID]bool{}
+	var addPast func(*ordering.Entry)
+	addPast = func(e *ordering.Entry) {
+		previous := ordering.Ref{EntryID: ordering.EntryID{Origin: e.Origin, Seq: e.Seq - 1}}
+		for _, parent := range append(slices.Clone(e.Deps), previous) {
+			if parent.Seq > 0 && !past[parent.EntryID] {
+				past[parent.EntryID] = true
+				addPast(q.entries[parent.EntryID])
+			}
+		}
+	}
+	for _, e := range changes {
+		addPast(e)
+	}
+	unseen := slices.DeleteFunc(changes, func(e *ordering.Entry) bool { return past[e.ID()] })
+	return slices.MaxFunc(unseen, func(a, b *ordering.Entry) int {
+		return cmp.Or(cmp.Compare(a.WallMS, b.WallMS), a.Key().Compare(b.Key()))
+	})
 }
 
 func (q *quarrel) check(n *rig, order []ordering.EntryID) {
@@ -132,7 +157,7 @@ func (q *quarrel) check(n *rig, order []ordering.EntryID) {
 	}
 }
 
-func TestEditsAndDeletionsResolveByFinalOrderInSimulation(t *testing.T) {
+func TestChangesResolveAlikeAtAllNodesInSimulation(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	lab := sim.NewLab()

@@ -77,8 +77,8 @@ type Remove struct {
 // Switch changes the room's mode once the entry is final. Only the creator may write it.
 type Switch struct{ Mode Mode }
 
-// Title gives the room a new name. Only the creator may write it. The last one in the
-// final order counts.
+// Title gives the room a new name. Only the creator may write it. The latest one counts
+// (docs/protocol/changes.md#latest).
 type Title struct{ Name string }
 
 // Removed is the visible history line that reports a device's removal. Only the creator may write it.

@@ -126,7 +126,7 @@ type Entry struct {
 	Prev   Hash  // hash of the author's previous entry; zero at seq 1
 	Deps   []Ref // links to entries of other origins, at most one for each, sorted by origin
 	TS     uint64
-	WallMS int64 // the author's wall clock, only for display
+	WallMS int64 // the author's wall clock; it affects neither acceptance nor the order
 	Kind   Kind
 	Client *Stamp // nil unless a client submitted the entry
 	Body   []byte

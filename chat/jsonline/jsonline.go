@@ -94,7 +94,7 @@ type Message struct {
 	By       string `json:"by,omitempty"`
 	Emoji    string `json:"emoji,omitempty"`
 	On       *bool  `json:"on,omitempty"`
-	Ignored  bool   `json:"ignored,omitempty"` // the sender was not allowed to pin
+	Ignored  bool   `json:"ignored,omitempty"` // a later change counts instead, or the sender was not allowed to pin
 
 	Bot        bool    `json:"bot,omitempty"`      // written by a program
 	Verified   bool    `json:"verified,omitempty"` // see chat.Message
@@ -228,6 +228,7 @@ func (l *Message) change(m *chat.Message) {
 	l.ReplyTo = ""
 	l.By = m.Sender
 	l.Event = string(m.Kind)
+	l.Ignored = m.Change.Overruled
 	if m.Kind == chat.KindReacted || m.Kind == chat.KindUnreacted {
 		on := m.Kind == chat.KindReacted
 		l.Event = "reaction"
@@ -238,7 +239,6 @@ func (l *Message) change(m *chat.Message) {
 	if m.Kind.Pins() {
 		l.Event = "pin"
 		l.On = new(m.Kind == chat.KindPinned)
-		l.Ignored = m.Change.Overruled
 	}
 }
 
@@ -344,6 +344,12 @@ func changed(m *chat.Message) string {
 
 // ChangeWordsOf describes the change m in English, referring to the modified message with the phrase message.
 func ChangeWordsOf(m *chat.Message, message string) string {
+	switch {
+	case m.Change.Overruled && m.Kind.Pins():
+		message += " (without effect: a later change counts, or only administrators may pin)"
+	case m.Change.Overruled:
+		message += " (without effect: a later change counts)"
+	}
 	//exhaustive:ignore
 	switch m.Kind {
 	case chat.KindEdited:
@@ -353,9 +359,6 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 	case chat.KindMove:
 		return m.Author() + " took part in " + message
 	case chat.KindPinned, chat.KindUnpinned:
-		if m.Change.Overruled {
-			message += " (without effect: in a class, only administrators pin)"
-		}
 		return m.Author() + " " + string(m.Kind) + " " + message
 	case chat.KindReacted:
 		return m.Author() + " put " + m.Text + " under " + message

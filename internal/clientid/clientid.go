@@ -33,7 +33,7 @@ const (
 	Phone   Purpose = "tertulia/phone"          // a person joined through the page for phones
 	Browser Purpose = "tertulia/phone/browser/" // a phone user confirmed another browser
 	Left    Purpose = "tertulia/left"           // a person left, and their device stays
-	Renamed Purpose = "tertulia/renamed/"       // a person with linked devices changed their name
+	Renamed Purpose = "tertulia/renamed/"       // a person changed their name; the argument is its version
 )
 
 // Purposes of decisions.

@@ -183,7 +183,7 @@ once the message that announces it is final and enough members can be reached.`,
 		if err := c.SwitchOrder(ctx, room, order); err != nil {
 			return err
 		}
-		tellIfLater(ctx, env, c, room, "The new ordering takes effect")
+		tellIfSwitchWaits(ctx, env, c, room)
 		return nil
 	})
 	return cmd
@@ -264,17 +264,13 @@ func roomRenameCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "rename NAME NEW", Short: "Rename a room (administrators only)"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
-		if err := c.RenameRoom(ctx, room, args[0]); err != nil {
-			return err
-		}
-		tellIfLater(ctx, env, c, room, "The new name takes effect")
-		return nil
+		return c.RenameRoom(ctx, room, args[0])
 	})
 	return cmd
 }
 
-// tellIfLater prints that a change to a room is delayed, if the room is waiting for members.
-func tellIfLater(ctx context.Context, env command.Env, c *client.Client, room, what string) {
+// tellIfSwitchWaits prints that a change of the ordering mode is delayed, if the room is waiting for members.
+func tellIfSwitchWaits(ctx context.Context, env command.Env, c *client.Client, room string) {
 	rooms, err := c.Rooms(ctx)
 	if err != nil {
 		return
@@ -284,7 +280,7 @@ func tellIfLater(ctx context.Context, env command.Env, c *client.Client, room, w
 		return
 	}
 	awaited := strings.Join(rooms[i].Waiting.Members, ", ")
-	env.Tell(what+" when enough members can be reached, such as "+awaited+".", "")
+	env.Tell("The new ordering takes effect when enough members can be reached, such as "+awaited+".", "")
 }
 
 func roomDeleteCommand(env command.Env) *cobra.Command {

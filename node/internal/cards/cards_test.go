@@ -88,7 +88,7 @@ func TestAnOpenPollShowsAVotersCurrentNameAndAClosedOneDoesNotChange(t *testing.
 	}
 	Check(t, ana.move(closed, chat.Move{Do: chat.DoClose}))
 	minutes := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Lunch", First: closed})
-	Check(t, ana.room.People.Rename(ctx, "Anabela"))
+	Check(t, ana.room.People.ChooseName(ctx, "Anabela", ana.room.Host.Now()))
 	ana.says(chat.Draft{Text: "That is my whole name"})
 
 	for id, want := range map[string]string{open: "Anabela", closed: "Ana"} {

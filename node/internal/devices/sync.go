@@ -72,7 +72,7 @@ func (ds *Devices) Run(ctx context.Context) {
 // observe records the person's current local settings in b. Leaving a room is recorded by [Devices.Left]
 // instead, because a device can be out of a room for other reasons.
 func (ds *Devices) observe(b devicebook.Book, now time.Time) {
-	b.Observe(people.ChoiceName, ds.people.Chosen(), now)
+	ds.people.ObserveName(b, now)
 	for _, r := range ds.rooms.All() {
 		if v := r.View(); isStaying(v) {
 			b.Observe(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, now)
@@ -148,7 +148,7 @@ func (ds *Devices) applyPending(ctx context.Context) (errs error) {
 		if !e.Pending {
 			continue
 		}
-		done, err := ds.apply(ctx, key, e.Value)
+		done, err := ds.apply(ctx, key, e)
 		if done && (err == nil || chat.CodeOf(err) == chat.CodeInvalid) { // otherwise retry later
 			err = ds.settle(ctx, key, e)
 		}
@@ -163,14 +163,15 @@ func (ds *Devices) settle(ctx context.Context, key string, e devicebook.Entry) e
 
 // apply applies one setting locally. It returns false if the setting must stay pending, for example until a
 // room is joined or a newer version understands it.
-func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err error) {
+func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (done bool, err error) {
+	value := e.Value
 	kind, about, _ := strings.Cut(key, "/")
 	id, _ := devicebook.ID(about)
 	r := ds.rooms.Room(id)
 	inside := r != nil && r.View().Inside()
 	switch {
 	case kind == people.ChoiceName:
-		return true, ds.node.SetUsername(ctx, value)
+		return true, ds.followName(ctx, e)
 	case kind == people.ChoiceVerified:
 		return true, ds.node.MarkVerified(ctx, id, value == people.Chosen)
 	case kind == people.ChoiceBlocked:
@@ -189,6 +190,19 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 		return true, ds.node.LeaveRoom(ctx, about)
 	}
 	return kind == people.ChoiceRoom, nil
+}
+
+// followName applies the name that the person chose on another device.
+func (ds *Devices) followName(ctx context.Context, e devicebook.Entry) error {
+	name, err := naming.Clean("Your name", e.Value)
+	if err != nil {
+		return err
+	}
+	if err := ds.people.FollowName(ctx, name, e.At); err != nil {
+		return err
+	}
+	ds.rooms.NameChanged()
+	return nil
 }
 
 // WantedRooms returns the person's rooms to which this device has no invite yet.

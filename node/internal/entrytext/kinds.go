@@ -14,8 +14,7 @@ import (
 	"tertulia/storage"
 )
 
-// Edits, deletions, reactions and pins are separate entries that refer to a message. Each has its own
-// position in the order, so all members agree which came last.
+// Edits, deletions, reactions and pins are separate entries that refer to a message.
 
 // ChangeKinds maps each kind of change to a message to its entry kind.
 var ChangeKinds = map[chat.Kind]ordering.Kind{

@@ -30,7 +30,10 @@ func (t *roomTimers) noteUnread(ctx context.Context, messages []*message) error 
 				unread[phone.Person] = append(unread[phone.Person], m.ID)
 			}
 		}
-		edit := m.lastEdit()
+		edit, err := t.store.Latest(ctx, t.room.ID, m.edits())
+		if err != nil {
+			return err
+		}
 		if edit == nil {
 			continue
 		}
@@ -58,14 +61,11 @@ func (t *roomTimers) noteUnread(ctx context.Context, messages []*message) error 
 	return nil
 }
 
-// lastEdit returns the latest valid edit of m, or nil.
-func (m *message) lastEdit() *storage.Row {
-	for i := len(m.changes) - 1; i >= 0; i-- {
-		if c := &m.changes[i]; c.Kind == ordering.LineEdited && entrytext.Changes(c, &m.row) {
-			return c
-		}
-	}
-	return nil
+// edits returns the valid edits of m.
+func (m *message) edits() []storage.Row {
+	return slices.DeleteFunc(slices.Clone(m.changes), func(c storage.Row) bool {
+		return c.Kind != ordering.LineEdited || !entrytext.Changes(&c, &m.row)
+	})
 }
 
 // withUnread adds a phone user to the report that has the same messages, or else to a new one.

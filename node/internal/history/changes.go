@@ -32,7 +32,7 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 	case c.Kind == ordering.LineEdited && entrytext.Changes(c, &of) && h.isDeleted(ctx, r, &of):
 		m.Hide() // the text is erased only once the deletion is final
 	case entrytext.Changes(c, &of):
-		m.Change.Overruled = r.View().OverrulesPin(c)
+		m.Change.Overruled = r.View().OverrulesPin(c) || h.isOutdated(ctx, r, c, &of)
 	case arrivedErased, erasedWithTarget:
 		m.Hide()
 	default: // for example, an edit of another person's message
@@ -41,16 +41,21 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 	}
 }
 
-// changesOf returns the valid edits, deletions, reactions and other changes to a message, in room order.
+// changesOf returns the valid edits, deletions, reactions and other changes to a message, in the order in which they
+// apply.
 func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Row) []storage.Row {
 	all, err := h.storedChanges(ctx, r, of)
+	v := r.View()
+	valid := slices.DeleteFunc(all, func(c storage.Row) bool {
+		return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) || h.IsExpiry(ctx, r, &c, of)
+	})
+	if err == nil {
+		err = h.sortByValue(ctx, r.ID, valid)
+	}
 	if err != nil && ctx.Err() == nil {
 		r.Log.Warn("could not read how a message was changed", "entry", of.ID.String(), "err", err)
 	}
-	v := r.View()
-	return slices.DeleteFunc(all, func(c storage.Row) bool {
-		return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) || h.IsExpiry(ctx, r, &c, of)
-	})
+	return valid
 }
 
 // isDeleted reports whether a message has a valid deletion, which may be tentative.

@@ -16,6 +16,7 @@ const (
 	SettingChecked  = "checked" // time of the last test write by Check
 	SettingDevices  = "devices" // the devicebook.Book as JSON
 	SettingUsername = "username"
+	SettingRenamed  = "renamed"   // the version of the username, in decimal
 	SettingClient   = "client/"   // + username: seed of the client key
 	SettingVerified = "verified/" // + person key in hex: set once the person is verified
 	SettingBlocked  = "blocked/"  // + person key in hex: the name of somebody who is blocked

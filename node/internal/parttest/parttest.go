@@ -59,7 +59,7 @@ func New(t testing.TB) *Fixture {
 		Check(t, store.Close())
 	})
 	p := Must(people.Load(ctx, h))(t)
-	Check(t, p.Rename(ctx, "Ana"))
+	Check(t, p.ChooseName(ctx, "Ana", h.Now()))
 	cache := filecache.New(h, p, rooms, Must(files.Open(filepath.Join(dir, files.Dir)))(t))
 	env := &replica.Env{
 		Host:       h,

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -26,6 +27,7 @@ type Persons struct {
 	Clients  map[string]ed25519.PrivateKey             // by username
 	own      map[ordering.PersonKey]ed25519.PrivateKey // by public key
 	username string                                    // name of the node's own person; "" if none was chosen
+	version  int64                                     // of username; 0 if an earlier release has set the name
 }
 
 // Profile is the name and key pair of a local person.
@@ -59,6 +61,11 @@ func (p *Persons) loadPersons(ctx context.Context) error {
 		return err
 	}
 	p.username = string(name)
+	version, err := p.store.Get(ctx, host.SettingRenamed)
+	if err != nil {
+		return err
+	}
+	p.version, _ = strconv.ParseInt(string(version), 10, 64) // an earlier release stored none
 	seeds, err := p.store.Settings(ctx, host.SettingClient)
 	for key, seed := range seeds {
 		if len(seed) == ed25519.SeedSize {
@@ -135,17 +142,18 @@ func NewClientKey() ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(seed)
 }
 
-// Rename renames the node's own person, who keeps the same key. If another local user already has the new
-// name, that user becomes the node's own person instead.
-func (p *Persons) Rename(ctx context.Context, name string) error {
-	p.naming.Lock()
-	defer p.naming.Unlock()
+// rename renames the node's own person, who keeps the same key. If another local user already has the new
+// name, that user becomes the node's own person instead. The caller must hold p.naming.
+func (p *Persons) rename(ctx context.Context, name string, version int64) error {
 	p.Mu.Lock()
 	old := p.username
 	key, had := p.Clients[old]
 	_, taken := p.Clients[name]
 	p.Mu.Unlock()
-	put := map[string][]byte{host.SettingUsername: []byte(name)}
+	put := map[string][]byte{
+		host.SettingUsername: []byte(name),
+		host.SettingRenamed:  strconv.AppendInt(nil, version, 10),
+	}
 	if !taken {
 		had = had && old != ""
 		if !had {
@@ -161,6 +169,7 @@ func (p *Persons) Rename(ctx context.Context, name string) error {
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
 	p.username = name
+	p.version = version
 	if !taken {
 		if had {
 			delete(p.Clients, old)
@@ -174,13 +183,18 @@ func (p *Persons) Rename(ctx context.Context, name string) error {
 func (p *Persons) Adopt(ctx context.Context, name string, key ed25519.PrivateKey) error {
 	p.naming.Lock()
 	defer p.naming.Unlock()
-	put := map[string][]byte{host.SettingUsername: []byte(name), host.SettingClient + name: key.Seed()}
+	put := map[string][]byte{
+		host.SettingUsername:      []byte(name),
+		host.SettingRenamed:       nil,
+		host.SettingClient + name: key.Seed(),
+	}
 	if err := p.store.Commit(ctx, &storage.Write{Put: put}); err != nil {
 		return err
 	}
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
 	p.username = name
+	p.version = 0
 	p.add(name, key)
 	return nil
 }

@@ -46,7 +46,7 @@ func newDraft(s *storage.Store, room ordering.RoomID) *draft {
 }
 
 // add appends a line from the imported file. A signed line is stored as a substitute entry with the
-// original's id, times and author, but no links to other entries.
+// original's id, times, author and links. The links decide between changes to the same value.
 func (d *draft) add(ctx context.Context, l *SavedLine, file *ordering.File) error {
 	s := l.Entry
 	if s == nil {
@@ -57,7 +57,15 @@ func (d *draft) add(ctx context.Context, l *SavedLine, file *ordering.File) erro
 	if l.Unreadable && l.Sender != "" { // its text was erased
 		line.Sender, line.Readable = naming.Shown(l.Sender, s.Origin.Tag()), true
 	}
-	e := ordering.Entry{Origin: s.Origin, Seq: s.Seq, TS: s.TS, WallMS: s.WallMS, Kind: s.Kind, Client: s.Client}
+	e := ordering.Entry{
+		Origin: s.Origin,
+		Seq:    s.Seq,
+		Deps:   s.Deps,
+		TS:     s.TS,
+		WallMS: s.WallMS,
+		Kind:   s.Kind,
+		Client: s.Client,
+	}
 	if s.Kind == ordering.LineDecision { // the body determines the type of the line
 		e.Body = s.Body
 	}

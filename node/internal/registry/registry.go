@@ -52,6 +52,16 @@ func (g *Registry) All() []*replica.Room {
 	return nil
 }
 
+// NameChanged announces the name of the node's own person in all rooms, in the background, and notifies the front ends.
+func (g *Registry) NameChanged() {
+	for _, r := range g.All() {
+		if r.Running() {
+			g.Host.Go(func(ctx context.Context) { r.AnnounceSelf(ctx) }) //nolint:errcheck // a room that has stopped announces at its start
+		}
+	}
+	g.Host.Notify(chat.Changes{Node: true})
+}
+
 // RoomCount returns the number of rooms, including those that were left.
 func (g *Registry) RoomCount() int { return len(g.All()) }
 

@@ -50,13 +50,10 @@ func (r *Room) load(ctx context.Context) error {
 	r.keys.named = [3]int{}
 	r.keys.straysConfirmed = 0
 	r.pending.at, r.pending.mode = ordering.Key{}, 0
-	clear(r.pending.titles)
+	clear(r.pending.choices)
 	r.pending.first = ""
 	r.lines.phoneDecisions = phoneDecisions{}
 	if err := r.restore(ctx, c); err != nil {
-		return err
-	}
-	if err := r.pending.loadIndexes(ctx); err != nil {
 		return err
 	}
 	if err := r.lines.load(ctx); err != nil {
@@ -79,6 +76,7 @@ func (r *Room) load(ctx context.Context) error {
 	c.ShowRemoval(now, r.removal)
 	first := r.core == nil
 	r.core, r.self = c, self
+	r.settleName(ctx)
 	if first {
 		if err := r.delivered.load(ctx, r.Host.Store, r.ID); err != nil {
 			return err
@@ -198,16 +196,14 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	if err := r.eraseOverlaps(w, ready.Persist); err != nil {
 		return nil, err
 	}
-	meta := r.meta
-	meta.Name = cmp.Or(r.pending.nameAfter(ready), meta.Name)
-	if meta.Name != r.meta.Name {
-		w.Meta, w.Follows = &meta, false
-	}
 	// Ignore cancellation: we must know whether the commit succeeded, even during shutdown.
-	if err := r.lines.commit(context.WithoutCancel(r.ctx), w); err != nil {
+	ctx := context.WithoutCancel(r.ctx)
+	if err := r.lines.commit(ctx, w); err != nil {
 		return nil, err
 	}
-	r.meta = meta
+	if r.pending.mayRename(ready.Final) {
+		r.settleName(ctx)
+	}
 	gctarget.Stored(len(w.Entries))
 	if len(ready.Final) > manyFinals || ready.Install != nil && len(ready.Install.Order) > manyFinals {
 		r.Host.Go(freeMemory)
@@ -280,7 +276,8 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 			}
 			arrivedDeleted := s.Line != nil && e.Kind.Said() && s.Line.Empty()
 			s.Quiet = s.Quiet || arrivedDeleted || r.lines.writtenHere(e, s.Line, w.Authors)
-			r.pending.take(e, r.core.Graph()) // a rename may become final in this same commit
+			r.pending.take(e, r.core.Graph())
+			r.noteContested(e)
 			if author, ok := entrytext.AuthorOf(e, s.Line); ok {
 				w.Authors = append(w.Authors, author)
 			}
@@ -334,6 +331,7 @@ func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 		r.keys.scheduleRekey(r.Host.Now())
 		r.lines.wantCurrent()
 	}
+	r.restateContested()
 }
 
 // committed notifies the rest of the node that the lines in w are persisted.

@@ -31,6 +31,8 @@ type Env struct {
 type siblings interface {
 	// MembersChanged signals that a room's membership or state changed.
 	MembersChanged()
+	// NameChanged announces the name of the node's own person in all rooms. It does not wait.
+	NameChanged()
 	// SetDisk records the disk's write error, or nil if the disk is writable again.
 	SetDisk(error)
 	// KeepAlone adds settings to put that pin the current instance id for each room that must not switch to a

@@ -346,9 +346,13 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 				return err
 			}
 		}
+		name, err := j.pending.name(ctx)
+		if err != nil {
+			return err
+		}
 		m := j.state.meta
 		m.State = string(chat.Joining)
-		m.Name = cmp.Or(j.pending.name(j.state.core.Graph()), naming.OfRoom(g.Name, j.ID))
+		m.Name = cmp.Or(name, naming.OfRoom(g.Name, j.ID))
 		m.Mode = g.Mode
 		m.Via = via
 		m.Target = reply.Heads

@@ -29,6 +29,7 @@ type lines struct {
 	Host      *host.Host
 	People    *people.People
 	Log       *slog.Logger
+	Siblings  siblings
 	state     *shared
 	calls     *callQueue
 	peers     peerSessions
@@ -44,6 +45,7 @@ type lines struct {
 	joiners              joinerNames
 	requests             requestBook
 	claims               deviceClaims
+	renames              renames
 	description, picture profileField
 	changedFrom          string // earliest position changed since readers were last notified
 	Wanted               map[ordering.KeyID]*KeyRetry
@@ -98,6 +100,7 @@ func (ls *lines) load(ctx context.Context) error {
 		return err
 	}
 	known, err := ls.Host.Store.Authors(ctx, ls.ID)
+	ls.renames = renames{}
 	ls.Authors = make(roomview.Authors)
 	phones, _, others := roomview.Phones{}.With(known, nil, nil)
 	ls.Phones = phones
@@ -107,9 +110,21 @@ func (ls *lines) load(ctx context.Context) error {
 	return err
 }
 
-// commit persists w, updates the authors, and records from which position readers must reload. While the room
-// is being joined they must reload everything, because commits remove preview lines.
+// commit persists w, and updates the authors and their names.
 func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
+	renamed := ls.renamedIn(w)
+	if err := ls.store(ctx, w); err != nil {
+		return err
+	}
+	if err := ls.settleNames(ctx, w, renamed); err != nil {
+		ls.Log.Warn("could not update a person's name", "err", err)
+	}
+	return nil
+}
+
+// store persists w, updates the authors, and records from which position readers must reload. While the room
+// is being joined they must reload everything, because commits remove preview lines.
+func (ls *lines) store(ctx context.Context, w *storage.Write) error {
 	phones, news, others := ls.Phones.With(w.Authors, ls.Authors, ls.namesake)
 	others = ls.Authors.OnAllDevices(ls.Authors.Changed(others, ls.namesake))
 	phones, gone, _ := phones.With(ls.dismissed(w, &phones), nil, ls.namesake)
@@ -234,6 +249,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.LinkWords = entrytext.LinkPreviewIn(p).Words()
 	}
 	if e.Kind == ordering.LineRenamed && l.Readable {
+		ls.renames.take(e, l)
 		l.Text = ls.Phones.FormerName(ls.Authors, e.Origin.Device, l.SenderKey, naming.Shown(l.Text, e.Origin.Tag()))
 	}
 	return l

@@ -42,8 +42,6 @@ type outbox struct {
 	Timed   []inFlightMessage // own messages that are not final yet, oldest first, at most maxTimed
 	finalAt time.Time         // when a message in Timed last became final
 	paced   chan struct{}     // closed to release senders paused by backpressure
-
-	renames int // the last number that renameID took; its line may not be stored yet
 }
 
 // PendingEntry is an entry waiting to be written. For an encrypted kind, Payload holds the plaintext, because

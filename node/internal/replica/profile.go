@@ -15,11 +15,11 @@ import (
 )
 
 // A group's profile is its picture and its description (docs/protocol/entries.md#profile). Each change is an encrypted line that
-// earlier versions skip. Of the lines that administrators wrote, the one with the greatest Lamport key counts.
+// earlier versions skip. Of the lines that administrators wrote, the latest counts.
 
 // profileField tracks the lines that set one field of the profile.
 type profileField struct {
-	lines  []storage.Row // each origin's last line, greatest Lamport key first
+	lines  []storage.Row // each origin's last line
 	winner ordering.Hash // zero if no line counts
 	text   string        // the winner's text
 }
@@ -47,7 +47,6 @@ func (ls *lines) loadProfile(ctx context.Context) (err error) {
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(f.lines, func(a, b storage.Row) int { return b.Key().Compare(a.Key()) })
 		if len(f.lines) > 0 {
 			ls.shownMembersVersion = -1
 		}
@@ -70,13 +69,16 @@ func (ls *lines) profile() (p roomview.Profile) {
 
 // current returns the text of the line that counts for f.
 func (ls *lines) current(f *profileField) string {
-	i := slices.IndexFunc(f.lines, func(row storage.Row) bool {
-		return ls.state.core.Graph().ByAdministrator(ordering.Ref{EntryID: row.ID, Hash: row.Hash})
+	byAdmins := slices.DeleteFunc(slices.Clone(f.lines), func(row storage.Row) bool {
+		return !ls.state.core.Graph().ByAdministrator(ordering.Ref{EntryID: row.ID, Hash: row.Hash})
 	})
-	if i < 0 {
+	row, err := ls.Host.Store.Latest(ls.state.ctx, ls.ID, byAdmins)
+	switch {
+	case err != nil:
+		ls.Log.Warn("could not read the room's profile", "err", err)
+	case row == nil:
 		return ""
-	}
-	if row := &f.lines[i]; row.Hash != f.winner {
+	case row.Hash != f.winner:
 		e, _, err := ls.Host.Store.Entry(ls.state.ctx, ls.ID, row.ID)
 		if err != nil {
 			ls.Log.Warn("could not read the room's profile", "err", err)

@@ -279,6 +279,13 @@ func (l *orphans) Repost(ctx context.Context, aside ordering.RoomID, run orderin
 		if s == nil {
 			continue
 		}
+		outdated, err := l.isOutdated(ctx, aside, e)
+		if err != nil {
+			return 0, err
+		}
+		if outdated {
+			continue
+		}
 		if isNew && e.Kind.Said() {
 			reposted = append(reposted, e)
 		}
@@ -393,7 +400,7 @@ func (l *orphans) stillNeeded(s *PendingEntry) bool {
 		return err == nil && !l.pending.hasOrder(v.Mode)
 	case ordering.LineTitle:
 		v, err := ordering.DecodeTitle(s.Body)
-		return err == nil && !l.pending.asksName(naming.OfRoom(v.Name, l.ID))
+		return err == nil && !l.pending.hasRename(naming.OfRoom(v.Name, l.ID), s.WallMS)
 	case ordering.KindGenesis, ordering.KindAdmit, ordering.KindKey, ordering.KindLeave, ordering.KindNull:
 	}
 	return false

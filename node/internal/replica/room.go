@@ -64,7 +64,7 @@ type Room struct {
 
 	keys       *keys               // chooses the encryption key (roomkeys.go)
 	lines      *lines              // decrypted lines and their authors (lines.go)
-	pending    *pendingChanges     // requested mode changes and renames (pending.go)
+	pending    *pendingChanges     // requested changes of settings (pending.go)
 	outbox     *outbox             // entries waiting to be written (outbox.go)
 	transfers  *transfers          // fetches from peers (sharing.go)
 	strangers  *strangers          // proofs of admission and removal (strangers.go, removal.go)
@@ -133,10 +133,11 @@ func New(e *Env, meta storage.Room) *Room {
 func (r *Room) buildComponents() {
 	r.keys = &keys{state: r.shared}
 	r.pending = &pendingChanges{
-		ID:     r.ID,
-		store:  r.Host.Store,
-		state:  r.shared,
-		titles: make(map[ordering.EntryID]*title),
+		ID:        r.ID,
+		store:     r.Host.Store,
+		state:     r.shared,
+		choices:   make(map[ordering.Ref]choice),
+		contested: make(map[setting]bool),
 	}
 	r.strangers = &strangers{
 		ID:         r.ID,
@@ -162,6 +163,7 @@ func (r *Room) buildComponents() {
 		Host:                r.Host,
 		People:              r.People,
 		Log:                 r.Log,
+		Siblings:            r.Siblings,
 		state:               r.shared,
 		calls:               r.calls,
 		peers:               r.peers,

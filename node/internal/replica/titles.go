@@ -1,12 +1,14 @@
 package replica
 
 import (
+	"context"
 	"strconv"
 
 	"github.com/google/uuid"
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
+	"tertulia/node/internal/people"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -35,28 +37,48 @@ func (o *outbox) AnnounceSelf() {
 		}
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 	case known[i].Name != own.Name:
-		rename := ordering.Payload{Name: own.Name, Text: known[i].Name}
-		o.Enqueue(o.StampedEntry(own.Key, ordering.LineRenamed, o.renameID(own.Person), rename))
+		if err := o.announceName(own, known[i].Name); err != nil {
+			o.Log.Warn("could not announce a new name", "err", err)
+		}
 	case known[i].IsBot() && own.Name == o.People.Chosen(): // so far, only a program has used the name
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, clientid.Named.ID(""), ordering.Payload{Name: own.Name}))
 	}
 }
 
-// maxNumberedRenames limits the search for an unused client id in renameID.
-const maxNumberedRenames = 1000
-
-// renameID returns the client id for a person's next change of name. A linked device may learn the new name before it
-// has the other device's line, and then writes the line too. Both take the first unused number, so that the room
-// hides the second line as a repeat (L7).
-func (o *outbox) renameID(p ordering.PersonKey) string {
-	for len(o.People.Linked.Book()) > 0 && o.renames < maxNumberedRenames {
-		o.renames++
-		id := clientid.Renamed.ID(strconv.Itoa(o.renames))
-		if _, used, err := o.Host.Store.Client(o.state.ctx, o.ID, p, id); err == nil && !used {
-			return id
+// announceName queues the line that renames the node's own person, unless the room has a later rename by another device.
+//
+// A linked device may learn a new name before it has the other device's line, and then writes the line too. Both lines
+// have the name's version in their client ids, so that the room hides the second as a repeat (L7).
+func (o *outbox) announceName(own people.Profile, former string) error {
+	ctx := context.WithoutCancel(o.state.ctx)
+	version := o.People.NameVersion()
+	isLinked := len(o.People.Linked.Book()) > 0
+	if isLinked {
+		latest, err := o.lines.latestRename(ctx, own.Person)
+		if err != nil || latest != nil && latest.ID.Origin.Device != o.Host.Device && isNewer(latest, version) {
+			return err
 		}
 	}
-	return uuid.NewString()
+	id := clientid.Renamed.ID(strconv.FormatInt(version, 10))
+	_, used, err := o.Host.Store.Client(ctx, o.ID, own.Person, id)
+	if err != nil {
+		return err
+	}
+	if used { // an older line has brought the former name back
+		id += "/" + uuid.NewString()[:8]
+	}
+	s := o.StampedEntry(own.Key, ordering.LineRenamed, id, ordering.Payload{Name: own.Name, Text: former})
+	if isLinked { // the line must not beat a rename that the person made after this one
+		s.WallMS = min(version, o.Host.Now().UnixMilli())
+	}
+	o.Enqueue(s)
+	return nil
+}
+
+// isNewer reports whether a rename by an earlier release, which has no version, was written after the given version was
+// chosen. This device has already followed any rename with a higher version.
+func isNewer(rename *storage.Row, version int64) bool {
+	return versionIn(rename.ClientID) == 0 && rename.WallMS > version
 }
 
 // leftLines returns a "left" line for each person who writes from this device.

@@ -429,7 +429,7 @@ type ChatServiceClient interface {
 	// Hide deletes messages on this node only, for all of its users.
 	Hide(context.Context, *connect.Request[v1.HideRequest]) (*connect.Response[v1.HideResponse], error)
 	// RenameRoom renames a room. It requires an administrator. It returns once the change is persisted;
-	// all members use the new name once the change is final.
+	// each member uses the new name as soon as it has the change.
 	RenameRoom(context.Context, *connect.Request[v1.RenameRoomRequest]) (*connect.Response[v1.RenameRoomResponse], error)
 	// SetRoomSettings replaces this node's local settings for a room.
 	SetRoomSettings(context.Context, *connect.Request[v1.SetRoomSettingsRequest]) (*connect.Response[v1.SetRoomSettingsResponse], error)
@@ -1424,7 +1424,7 @@ type ChatServiceHandler interface {
 	// Hide deletes messages on this node only, for all of its users.
 	Hide(context.Context, *connect.Request[v1.HideRequest]) (*connect.Response[v1.HideResponse], error)
 	// RenameRoom renames a room. It requires an administrator. It returns once the change is persisted;
-	// all members use the new name once the change is final.
+	// each member uses the new name as soon as it has the change.
 	RenameRoom(context.Context, *connect.Request[v1.RenameRoomRequest]) (*connect.Response[v1.RenameRoomResponse], error)
 	// SetRoomSettings replaces this node's local settings for a room.
 	SetRoomSettings(context.Context, *connect.Request[v1.SetRoomSettingsRequest]) (*connect.Response[v1.SetRoomSettingsResponse], error)
