@@ -24,14 +24,15 @@ import (
 // lan is a local network in virtual time. Its addresses are link-local, so they count as local on every machine.
 type lan struct {
 	*memnet.Network
-	t *testing.T
+	t      *testing.T
+	hasDHT bool // for the nodes that start from now on
 }
 
 // onLAN runs a test in virtual time.
 func onLAN(t *testing.T, test func(t *testing.T, network lan)) {
 	synctest.Test(t, func(t *testing.T) {
 		t.Cleanup(func() { time.Sleep(time.Minute) }) // lets the timers of closed connections expire
-		test(t, lan{memnet.New(memnet.Quality{RoundTrip: time.Millisecond}, 1), t})
+		test(t, lan{Network: memnet.New(memnet.Quality{RoundTrip: time.Millisecond}, 1), t: t})
 	})
 }
 
@@ -83,6 +84,7 @@ func (l lan) start(seed byte, members ...byte) (*node, *computer) {
 	c := &computer{Host: l.NewHost()}
 	x := start(l.t, seed, func(cfg *Config) {
 		cfg.Listen = []string{"/ip4/127.0.0.1/tcp/0"} // a node on loopback does not watch the real network
+		cfg.NoDHT = !l.hasDHT
 		cfg.Sockets = listeningAt{c, fmt.Sprintf("169.254.0.%d:4001", seed)}
 	})
 	var devices []ordering.DeviceKey
@@ -188,6 +190,38 @@ func TestKnocksDoNotGoThroughAMemberWhoWouldReportTheReturn(t *testing.T) {
 		time.Sleep(5 * time.Minute)
 		if n := requests.Load(); n > 0 {
 			t.Errorf("the relay was asked %d times", n)
+		}
+	})
+}
+
+func TestDHTDoesNotDialAbsentMembers(t *testing.T) {
+	onLAN(t, func(t *testing.T, network lan) {
+		network.hasDHT = true
+		absent, _ := network.start(3)
+		between, _ := network.start(2)
+		a, c := network.start(1, 2, 3)
+		public := []string{"/ip4/11.0.0.3/tcp/4001/p2p/" + PeerIDOf(absent.Self())}
+		between.Remember(absent.Self(), public)
+		absent.remember(2)
+		absent.keeps([]ordering.DeviceKey{between.Self()})
+		time.Sleep(time.Second)
+		if size := a.dht.RoutingTable().Size(); size != 2 {
+			t.Fatalf("the routing table has %d nodes", size)
+		}
+		if err := absent.stop(); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		a.Members(map[ordering.DeviceKey]LinkPriority{between.Self(): Calm, absent.Self(): Distant}) // ends the search
+		a.Remember(absent.Self(), public)
+		time.Sleep(time.Minute)
+		dials := c.dialsDuring(func() {
+			if err := a.Provide(t.Context(), testRoom); err != nil {
+				t.Error(err)
+			}
+		})
+		if dials > 0 {
+			t.Errorf("an announcement made %d dials", dials)
 		}
 	})
 }

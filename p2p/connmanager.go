@@ -31,9 +31,6 @@ const (
 	maxGuests    = 256 // sessions with non-members at a bootstrap node
 )
 
-// memberTag protects members' connections from libp2p's connection trimming.
-const memberTag = "member"
-
 // connManager maintains one session with each peer that this node wants to stay connected to, redialling as
 // needed.
 type connManager struct {
@@ -66,7 +63,7 @@ func (k *connManager) Members(ties map[ordering.DeviceKey]LinkPriority) {
 		if _, is := ties[d]; l.member && !is {
 			l.member, l.near, l.fallback = false, false, false
 			l.setQuick(l.bootstrap)
-			k.host.ConnManager().Unprotect(l.id, memberTag)
+			k.host.ConnManager().Unprotect(l.id, discovery.MemberTag)
 			l.retry.Wake()
 			k.peers.forget(l)
 		}
@@ -82,7 +79,7 @@ func (k *connManager) Members(ties map[ordering.DeviceKey]LinkPriority) {
 			continue
 		}
 		if !l.member {
-			k.host.ConnManager().Protect(l.id, memberTag)
+			k.host.ConnManager().Protect(l.id, discovery.MemberTag)
 			joined = append(joined, d)
 		}
 		l.member, l.near = true, tie != Distant

@@ -66,6 +66,9 @@ func (k *connManager) search(l *link) {
 			}
 			s.fails++
 		}
+		if !k.cfg.NoDHT && !hasConn(k.host, l.id) {
+			k.dht.RoutingTable().RemovePeer(l.id) // otherwise the DHT dials the peer outside the budget
+		}
 		select {
 		case <-time.After(redialPause(s.fails, time.Since(since))):
 		case <-l.retry:

@@ -21,6 +21,9 @@ import (
 // dhtPrefix keeps our DHT apart from the public one.
 const dhtPrefix = "/tertulia"
 
+// MemberTag marks members in the host's connection manager, which protects their connections from trimming.
+const MemberTag = "member"
+
 // maxFound is the number of devices that Find returns at most.
 const maxFound = 32
 
@@ -37,9 +40,12 @@ func NewRendezvous(h host.Host, server bool, bootstraps []peer.AddrInfo) (Rendez
 	}
 	// Queries do not dial nodes with only private addresses, because that would connect all nodes of a LAN to
 	// each other. An address at a public relay counts as public, so that nodes that met there can continue if
-	// the relay fails.
+	// the relay fails. Queries do not dial members either, because absent members are redialled within a budget.
 	mayAsk := func(_ any, p peer.AddrInfo) bool {
-		return h.Network().Connectedness(p.ID) == network.Connected || slices.ContainsFunc(p.Addrs, manet.IsPublicAddr)
+		if h.Network().Connectedness(p.ID) == network.Connected {
+			return true
+		}
+		return !h.ConnManager().IsProtected(p.ID, MemberTag) && slices.ContainsFunc(p.Addrs, manet.IsPublicAddr)
 	}
 	d, err := dht.New(h,
 		dht.QueryFilter(mayAsk),
