@@ -302,6 +302,9 @@ func (n *Node) ClearFiles(_ context.Context, what chat.Clearing) (chat.Cleared, 
 }
 
 func (n *Node) SetFileLimits(_ context.Context, l chat.FileLimits) (chat.Cleared, error) {
+	if l.Carry == 0 {
+		return n.Answers.Cleared, n.note("limits {%d %d}", l.Days, l.Bytes)
+	}
 	return n.Answers.Cleared, n.note("limits %v", l)
 }
 

@@ -12,6 +12,8 @@ func Space(s chat.Space) *pb.SpaceResponse {
 		Free:        s.Free,
 		Limits:      FileLimits(s.Limits),
 		Unconverted: int64(s.Unconverted),
+		Carried:     s.Carried,
+		CarryQuota:  s.CarryQuota,
 		Rooms: each(s.Rooms, func(r chat.RoomSpace) *pb.RoomSpace {
 			return &pb.RoomSpace{Id: r.ID, Name: r.Name, Left: r.Left, Messages: r.Messages, Files: r.Files}
 		}),
@@ -28,6 +30,8 @@ func ChatSpace(s *pb.SpaceResponse) chat.Space {
 		Free:        s.GetFree(),
 		Limits:      ChatFileLimits(s.GetLimits()),
 		Unconverted: int(s.GetUnconverted()),
+		Carried:     s.GetCarried(),
+		CarryQuota:  s.GetCarryQuota(),
 		Rooms: each(s.GetRooms(), func(r *pb.RoomSpace) chat.RoomSpace {
 			return chat.RoomSpace{
 				ID:       r.GetId(),
@@ -51,12 +55,12 @@ func ChatSpace(s *pb.SpaceResponse) chat.Space {
 
 // FileLimits converts l to its protobuf form.
 func FileLimits(l chat.FileLimits) *pb.FileLimits {
-	return &pb.FileLimits{Days: int64(l.Days), Bytes: l.Bytes}
+	return &pb.FileLimits{Days: int64(l.Days), Bytes: l.Bytes, Carry: l.Carry}
 }
 
 // ChatFileLimits is the inverse of FileLimits.
 func ChatFileLimits(l *pb.FileLimits) chat.FileLimits {
-	return chat.FileLimits{Days: int(l.GetDays()), Bytes: l.GetBytes()}
+	return chat.FileLimits{Days: int(l.GetDays()), Bytes: l.GetBytes(), Carry: l.GetCarry()}
 }
 
 // Cleared converts c to its protobuf form.

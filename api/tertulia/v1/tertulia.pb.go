@@ -1314,7 +1314,11 @@ type SpaceResponse struct {
 	Largest []*KeptFile            `protobuf:"bytes,4,rep,name=largest,proto3" json:"largest,omitempty"`
 	Limits  *FileLimits            `protobuf:"bytes,5,opt,name=limits,proto3" json:"limits,omitempty"`
 	// Percentage remaining of the migration of messages from an earlier version; 0 if none is running.
-	Unconverted   int64 `protobuf:"varint,6,opt,name=unconverted,proto3" json:"unconverted,omitempty"`
+	Unconverted int64 `protobuf:"varint,6,opt,name=unconverted,proto3" json:"unconverted,omitempty"`
+	// Size of the files that the node carries for other members; a partial file counts in full.
+	Carried int64 `protobuf:"varint,7,opt,name=carried,proto3" json:"carried,omitempty"`
+	// The limit of that size; 0 = the node carries no files.
+	CarryQuota    int64 `protobuf:"varint,8,opt,name=carry_quota,json=carryQuota,proto3" json:"carry_quota,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1387,6 +1391,20 @@ func (x *SpaceResponse) GetLimits() *FileLimits {
 func (x *SpaceResponse) GetUnconverted() int64 {
 	if x != nil {
 		return x.Unconverted
+	}
+	return 0
+}
+
+func (x *SpaceResponse) GetCarried() int64 {
+	if x != nil {
+		return x.Carried
+	}
+	return 0
+}
+
+func (x *SpaceResponse) GetCarryQuota() int64 {
+	if x != nil {
+		return x.CarryQuota
 	}
 	return 0
 }
@@ -1554,7 +1572,10 @@ type FileLimits struct {
 	// Maximum days since a file arrived or was last read.
 	Days int64 `protobuf:"varint,1,opt,name=days,proto3" json:"days,omitempty"`
 	// Maximum total size of all files.
-	Bytes         int64 `protobuf:"varint,2,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	Bytes int64 `protobuf:"varint,2,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	// Quota for the files that the node carries for other members, in bytes; -1 = carry none.
+	// 0 = none was chosen; in SetFileLimits, 0 keeps the current quota.
+	Carry         int64 `protobuf:"varint,3,opt,name=carry,proto3" json:"carry,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1599,6 +1620,13 @@ func (x *FileLimits) GetDays() int64 {
 func (x *FileLimits) GetBytes() int64 {
 	if x != nil {
 		return x.Bytes
+	}
+	return 0
+}
+
+func (x *FileLimits) GetCarry() int64 {
+	if x != nil {
+		return x.Carry
 	}
 	return 0
 }
@@ -16297,14 +16325,17 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x14\n" +
 	"\x05force\x18\x02 \x01(\bR\x05force\"\x14\n" +
 	"\x12DeleteRoomResponse\"\x0e\n" +
-	"\fSpaceRequest\"\xe9\x01\n" +
+	"\fSpaceRequest\"\xa4\x02\n" +
 	"\rSpaceResponse\x12\x12\n" +
 	"\x04used\x18\x01 \x01(\x03R\x04used\x12\x12\n" +
 	"\x04free\x18\x02 \x01(\x03R\x04free\x12,\n" +
 	"\x05rooms\x18\x03 \x03(\v2\x16.tertulia.v1.RoomSpaceR\x05rooms\x12/\n" +
 	"\alargest\x18\x04 \x03(\v2\x15.tertulia.v1.KeptFileR\alargest\x12/\n" +
 	"\x06limits\x18\x05 \x01(\v2\x17.tertulia.v1.FileLimitsR\x06limits\x12 \n" +
-	"\vunconverted\x18\x06 \x01(\x03R\vunconverted\"u\n" +
+	"\vunconverted\x18\x06 \x01(\x03R\vunconverted\x12\x18\n" +
+	"\acarried\x18\a \x01(\x03R\acarried\x12\x1f\n" +
+	"\vcarry_quota\x18\b \x01(\x03R\n" +
+	"carryQuota\"u\n" +
 	"\tRoomSpace\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -16316,11 +16347,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12\x0e\n" +
 	"\x02id\x18\x03 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x04 \x01(\tR\x04name\x12\x12\n" +
-	"\x04size\x18\x05 \x01(\x03R\x04size\"6\n" +
+	"\x04size\x18\x05 \x01(\x03R\x04size\"L\n" +
 	"\n" +
 	"FileLimits\x12\x12\n" +
 	"\x04days\x18\x01 \x01(\x03R\x04days\x12\x14\n" +
-	"\x05bytes\x18\x02 \x01(\x03R\x05bytes\"I\n" +
+	"\x05bytes\x18\x02 \x01(\x03R\x05bytes\x12\x14\n" +
+	"\x05carry\x18\x03 \x01(\x03R\x05carry\"I\n" +
 	"\aCleared\x12\x14\n" +
 	"\x05files\x18\x01 \x01(\x03R\x05files\x12\x14\n" +
 	"\x05bytes\x18\x02 \x01(\x03R\x05bytes\x12\x12\n" +

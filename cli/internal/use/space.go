@@ -29,14 +29,14 @@ func spaceCommand(env command.Env) *cobra.Command {
 		if flags.json {
 			return jsonline.Write(env.Out, spaceLine(s))
 		}
-		limits := limitWords(s.Limits)
+		limits := limitWords(s.Limits) + "\n" + carryWords(s)
 		if box, err := mailboxContents(ctx, c); err == nil {
 			hint := env.Adapt("See: tertulia mailbox limits")
 			limits = "Each room without limits of its own can use " + mailboxLimitWords(box.Limits) + ". " + hint
 		}
 		return printSpace(env, s, limits)
 	})
-	cmd.AddCommand(spaceClearCommand(env), spaceLimitCommand(env))
+	cmd.AddCommand(spaceClearCommand(env), spaceLimitCommand(env), spaceCarryCommand(env))
 	return cmd
 }
 
@@ -62,12 +62,14 @@ func spaceLine(s chat.Space) any {
 		})
 	}
 	line := object{
-		"used_bytes":  s.Used,
-		"free_bytes":  s.Free,
-		"limit_days":  s.Limits.Days,
-		"limit_bytes": s.Limits.Bytes,
-		"rooms":       rooms,
-		"largest":     largest,
+		"used_bytes":    s.Used,
+		"free_bytes":    s.Free,
+		"limit_days":    s.Limits.Days,
+		"limit_bytes":   s.Limits.Bytes,
+		"carried_bytes": s.Carried,
+		"carry_bytes":   s.CarryQuota,
+		"rooms":         rooms,
+		"largest":       largest,
 	}
 	if s.Unconverted > 0 {
 		line["unconverted_percent"] = s.Unconverted
@@ -238,8 +240,9 @@ func roomFetchCommand(env command.Env) *cobra.Command {
 		Use:   "fetch NAME [SIZE]",
 		Short: "Download a room's files automatically below a size, such as 50MB; none = only on request",
 		Long: `Makes this node download new files automatically if they are smaller than SIZE: 500kB, 50MB,
-2GB, or none. Other files are downloaded on request. The default is 8MiB. Without SIZE, the
-command shows the current setting.`,
+2GB, or none. Other files are downloaded on request, or to pass them on to other members (see
+"tertulia space carry"). The default is 8MiB. With a smaller SIZE, the node carries none of
+the room's files. Without SIZE, the command shows the current setting.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
