@@ -52,15 +52,17 @@ func (d *Dialogs) ShowSpace() {
 }
 
 func (p *spacePage) limitsForm() fyne.CanvasObject {
-	var days, bytes *kit.Row
+	var days, bytes, carry *kit.Row
 	save := func() {
 		days.Button.Disable() // allow one change at a time, so that the last one wins
 		bytes.Button.Disable()
+		carry.Button.Disable()
 		l := p.limits
 		request := func(ctx context.Context) (chat.Cleared, error) { return p.Node.SetFileLimits(ctx, l) }
 		present.Fetch(p.Calls, request, func(_ chat.Cleared, err error) {
 			days.Button.Enable()
 			bytes.Button.Enable()
+			carry.Button.Enable()
 			p.reload(err)
 		})
 	}
@@ -74,7 +76,22 @@ func (p *spacePage) limitsForm() fyne.CanvasObject {
 			p.limits.Bytes = n
 			save()
 		})
-	return kit.Column(0, days, bytes, kit.Small(kit.Tr(phrase.SpaceAbout)))
+	quota := cmp.Or(p.limits.Carry, chat.DefaultCarry)
+	quotas := sheets.Including(quota, 20e9, 5e9, chat.DefaultCarry, 500e6, chat.CarryNothing)
+	carryWords := kit.RowWords{Icon: theme.MailForwardIcon(), Title: kit.Tr(phrase.CarryQuota)}
+	carry = kit.NewChoiceRow(carryWords, quotas, quota, carryName, func(n int64) {
+		p.limits.Carry = n
+		save()
+	})
+	return kit.Column(0, days, bytes, kit.Small(kit.Tr(phrase.SpaceAbout)), carry, kit.Small(kit.Tr(phrase.CarryAbout)))
+}
+
+// carryName names a value of chat.FileLimits.Carry.
+func carryName(bytes int64) string {
+	if bytes < 0 {
+		return kit.Tr(phrase.CarryNothing)
+	}
+	return kit.Lang().FileSize(bytes)
 }
 
 func limitName(bytes int64) string {
@@ -89,6 +106,9 @@ func (p *spacePage) showTotal(s chat.Space) {
 		"Used": kit.Lang().FileSize(s.Used),
 		"Free": kit.Lang().FileSize(s.Free),
 	})
+	if s.Carried > 0 {
+		total += "\n" + kit.Tr(phrase.CarryUsed, locale.Args{"Size": kit.Lang().FileSize(s.Carried)})
+	}
 	if s.Unconverted > 0 {
 		total += "\n" + kit.Tr(phrase.SpaceConverts, locale.Args{"Percent": 100 - s.Unconverted})
 	}

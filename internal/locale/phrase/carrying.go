@@ -1,0 +1,9 @@
+package phrase
+
+// Texts about the files that a node carries for other members.
+const (
+	CarryQuota   = "Carry files for others"
+	CarryNothing = "Carry no files"
+	CarryUsed    = "Files carried for others use {{.Size}}."
+	CarryAbout   = "This computer downloads large files in your groups, and passes them on to members who were away. When this space is full, the oldest ones that you have not opened are deleted."
+)
