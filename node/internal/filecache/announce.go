@@ -65,7 +65,8 @@ func (c *Cache) announce(id files.ID) {
 		}
 		c.host.Go(func(ctx context.Context) {
 			req := wire.FileRequest{Room: to.room, File: ordering.Hash(id), First: wire.NowWhole}
-			_ = c.host.Net.File(ctx, to.device, req, func(int, []byte) error { return nil }) // an error means that the connection broke
+			// An error means that the connection broke.
+			_ = c.host.Net.File(ctx, to.device, req, func(int, []byte) error { return nil })
 		})
 	}
 }

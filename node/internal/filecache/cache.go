@@ -4,8 +4,8 @@
 // A message carries only the ID and the key of its file. The content is downloaded from any member that has
 // it: automatically for small files, and on request for others. fetch.go schedules the downloads, each on its
 // own goroutine, pull.go transfers the pieces, and read.go decrypts them for a reader. deliveries.go tracks who
-// has received the files sent from this node. carry.go downloads large files for other members, and quota.go evicts them.
-// The rules are in docs/protocol/files.md.
+// has received the files sent from this node. carry.go downloads large files for other members, and
+// quota.go evicts them. The rules are in docs/protocol/files.md.
 package filecache
 
 import (

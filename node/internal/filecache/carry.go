@@ -139,7 +139,8 @@ func (k *carrier) missing(ctx context.Context) ([]attachment, error) {
 	return list, nil
 }
 
-// recentLarge returns the large files of the recent messages that are shown, in those rooms whose files this node carries.
+// recentLarge returns the large files of the recent messages that are shown, in those rooms whose files this
+// node carries.
 func (c *Cache) recentLarge(ctx context.Context, rooms []*replica.Room) (list []attachment, err error) {
 	since := c.host.Now().Add(-DeliveryPeriod)
 	for _, r := range rooms {
