@@ -14,8 +14,12 @@ import (
 	"tertulia/storage"
 )
 
-// DeleteRoom deletes a room that this device has left, including its files. Unless force is set, it fails
-// with chat.CodeConflict if the members may still need this copy.
+// maxPostponement is how long the deletion of a room waits for the members.
+const maxPostponement = 90 * host.Day
+
+// DeleteRoom deletes a room that this device has left, including its files. If the members may still need this copy
+// and force is not set, it fails with chat.CodeConflict. The node then deletes the room by itself, as soon as they no
+// longer need it.
 func (n *Node) DeleteRoom(ctx context.Context, ref string, force bool) error {
 	r, err := n.retire(ctx, ref, force)
 	if err != nil {
@@ -39,13 +43,54 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 		return nil, err
 	}
 	if v := r.View(); v.StillNeeded() && !force {
+		if err := r.PostponeDeletion(ctx, n.host.Now().Add(maxPostponement)); err != nil {
+			return nil, err
+		}
 		return nil, chat.Errorf(chat.CodeConflict,
-			"This node left %s before other members had taken over from it. "+
-				"They may still need its last messages, or its vote on the message order.",
+			"%s will be deleted once the other members have learnt that you left. "+
+				"They may still need your last messages, or this node's vote on the message order.",
 			v.Meta.Name).
 			WithHint("To delete the room anyway: tertulia rooms delete %.12s --force", r.ID.String())
 	}
 	return r, n.endRoom(ctx, r)
+}
+
+// isDeletionDue reports whether a postponed deletion of r can be carried out.
+func (n *Node) isDeletionDue(r *replica.Room) bool {
+	deadline, isPostponed := r.DeleteBy()
+	if !isPostponed || !r.View().IsLeft() {
+		return false
+	}
+	return !r.View().StillNeeded() || n.host.Now().After(deadline)
+}
+
+// startDueDeletions carries out the postponed deletions that are due, in the background.
+func (n *Node) startDueDeletions() {
+	for _, r := range n.rooms.All() {
+		if !n.isDeletionDue(r) {
+			continue
+		}
+		n.host.Go(func(ctx context.Context) {
+			if err := n.deleteIfDue(ctx, r); err != nil && ctx.Err() == nil {
+				r.Log.Warn("could not delete the room", "err", err)
+			}
+		})
+	}
+}
+
+// deleteIfDue deletes r, unless the user has joined it again or another call has deleted it.
+func (n *Node) deleteIfDue(ctx context.Context, r *replica.Room) (err error) {
+	n.rooms.Entering.Lock()
+	isDue := n.rooms.Room(r.ID) == r && n.isDeletionDue(r)
+	if isDue {
+		err = n.endRoom(ctx, r)
+	}
+	n.rooms.Entering.Unlock()
+	if !isDue || err != nil {
+		return err
+	}
+	defer n.host.Notify(chat.Changes{All: true})
+	return n.eraser.Erase(ctx, r.ID)
 }
 
 // endRoom stops a room and marks it as dropped on disk. The caller must hold n.rooms.Entering.
@@ -61,8 +106,9 @@ func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 		Room: r.ID,
 		Meta: &storage.Room{ID: r.ID, State: storage.StateDropped},
 		Put: map[string][]byte{
-			host.SettingDeleted + r.ID.String(): {1},
-			host.SettingLeaving + r.ID.String(): nil,
+			host.SettingDeleted + r.ID.String():  {1},
+			host.SettingLeaving + r.ID.String():  nil,
+			host.SettingDeleteBy + r.ID.String(): nil,
 		},
 	})
 }

@@ -73,7 +73,11 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 		joined := r.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name})
 		return r.WriteAndWait(ctx, joined)
 	}
-	if err := n.directs.Refuse(ctx, v.Pair.Other); err != nil {
+	until, err := n.directs.Refuse(ctx, v.Pair.Other)
+	if err != nil {
+		return err
+	}
+	if err := n.devices.Refused(ctx, v.Pair.Other, until); err != nil {
 		return err
 	}
 	return n.LeaveRoom(ctx, r.ID.String())

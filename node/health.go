@@ -24,7 +24,6 @@ const sleepJump = 2 * time.Second
 // slept, and when the disk is stable again after a failure. It also detects stalled rooms.
 func (n *Node) watchClocks(ctx context.Context) error {
 	last := n.host.Now()
-	leaving := farewells{}
 	changes := n.host.Changes(ctx)
 	isIdle := false
 	for {
@@ -48,8 +47,8 @@ func (n *Node) watchClocks(ctx context.Context) error {
 		}
 		now := n.host.Now()
 		n.checkSleep(last, now, interval)
-		n.checkRooms(now, leaving)
-		isIdle = !changed && !n.awaitsTimeout(leaving)
+		n.checkRooms(now)
+		isIdle = !changed && !n.awaitsTimeout()
 		last = now
 	}
 }
@@ -73,7 +72,7 @@ func (n *Node) checkSleep(last, now time.Time, interval time.Duration) {
 }
 
 // checkRooms acts on the conditions that have lasted long enough.
-func (n *Node) checkRooms(now time.Time, leaving farewells) {
+func (n *Node) checkRooms(now time.Time) {
 	if n.host.Steady(time.Now()) {
 		n.rooms.BroadcastHealth()
 	}
@@ -85,12 +84,12 @@ func (n *Node) checkRooms(now time.Time, leaving farewells) {
 		n.host.Notify(chat.Changes{Node: true})
 	}
 	n.repeatUndoneLeaves()
-	n.checkFarewells(leaving)
+	n.startDueDeletions()
 }
 
 // awaitsTimeout reports whether checkRooms is timing a condition on which it has not acted yet.
-func (n *Node) awaitsTimeout(leaving farewells) bool {
-	return len(leaving) > 0 || n.host.DiskIsRecovering() || n.reporter.AwaitsTimeout()
+func (n *Node) awaitsTimeout() bool {
+	return n.host.DiskIsRecovering() || n.reporter.AwaitsTimeout()
 }
 
 // Check is a health check: it returns nil if every room responds and a test write succeeds. The error has

@@ -202,7 +202,7 @@ func isComplete(v *roomview.View) bool {
 }
 
 // LeaveRoom leaves a room and removes it from the list. The history stays on disk until DeleteRoom. The
-// members are notified if one is reachable. Leaving an imported archive deletes it.
+// members learn of it as soon as one of them is reachable. Leaving an imported archive deletes it.
 func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	r, err := n.rooms.Find(ctx, ref)
 	if err != nil {

@@ -47,9 +47,15 @@ func (n *Node) membersChanged() {
 	var largeRooms []p2p.LargeRoom
 	for _, r := range slices.Backward(n.rooms.All()) {
 		v := r.View()
-		if v.Meta.Reason == roomview.ReasonUntold { // see farewell.go
+		if v.Meta.Reason == roomview.ReasonUntold { // the members may not know this device's address
 			for _, d := range v.Near {
 				ties[d] = max(ties[d], p2p.Calm)
+			}
+			for _, b := range v.Mailboxes {
+				if !b.Former {
+					ties[b.Device] = max(ties[b.Device], p2p.Calm)
+					n.host.Net.Remember(b.Device, host.FullAddrs(invite.Peer{Device: b.Device, Addrs: b.Addrs}))
+				}
 			}
 		}
 		if v.Meta.State != string(chat.Joined) && v.Meta.State != string(chat.Joining) {

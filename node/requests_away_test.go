@@ -184,6 +184,7 @@ func TestWaitingNewcomerGetsInAfterItsInviteExpiredIfApprovalIsSwitchedOff(t *te
 		time.Sleep(aWeek)
 		ana.workAlone(func() { ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, false)) })
 		meetBriefly(ana, bob)
+		ana.workAlone(func() { ana.wantNewcomers(0) })
 		carla.wantToGetIn(bob)
 	})
 }
@@ -279,5 +280,29 @@ func TestJoinRequestAtAMailboxNeedsApprovalOnceItsInviteHasExpired(t *testing.T)
 			box.until("the newcomer's key waits", func() bool { return box.grantsTo(box.kept(), carla) })
 		})
 		carla.again().untilInside(lobby)
+	})
+}
+
+func TestPhoneIsAcceptedAlthoughItsPageAndTheAdminAreNeverOnTogether(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bea")
+		ana, bea := nodes[0], nodes[1]
+		rule(chat.RuleAsk, true, ana, bea)
+		ana.stop()
+		address := bea.openPhones()
+		page := bea.ask(passOf(address, 1, "Kim"))
+		page.waits(chat.WaitApproval, true)
+		page.close()
+		time.Sleep(time.Second)
+		bea.stop()
+
+		time.Sleep(host.Day)
+		meetBriefly(bea, ana)
+		ana.workAlone(func() { ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "Kim")) })
+		time.Sleep(2 * host.Day)
+		meetBriefly(ana, bea)
+		switchOn(bea)
+		bea.ask(passOf(address, 1, "Kim")).comesIn()
 	})
 }

@@ -54,9 +54,22 @@ func (g *Graph) MembersVersion() int { return len(g.members.list) }
 // so on. The chain is empty for the creator. For a mailbox it ends with the decision that added the mailbox.
 func (g *Graph) Admissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 	if f := g.members.newest(g.members.all, ordering.Mailbox, d); f != nil && g.IsMailbox(d) {
-		return append(g.members.admissions(f.author, limit-1), f.ref())
+		return append(g.members.admissions(g.members.all, f.author, limit-1), f.ref())
 	}
-	return g.members.admissions(d, limit)
+	return g.members.admissions(g.members.all, d, limit)
+}
+
+// LastAdmissions is like [Graph.Admissions]. For a device that has left, it returns the chain that proved its membership
+// until then.
+func (g *Graph) LastAdmissions(d ordering.DeviceKey, limit int) []ordering.Ref {
+	if !g.Keeps(d) {
+		for _, i := range slices.Backward(g.members.about[d]) {
+			if f := &g.members.list[i]; f.kind == ordering.KindLeave {
+				return g.members.admissions(f.past, d, limit)
+			}
+		}
+	}
+	return g.Admissions(d, limit)
 }
 
 // EverWent reports whether a device has left or was removed at some time.

@@ -346,8 +346,8 @@ func (m *membership) admits(set *facts, d ordering.DeviceKey) (admits []int, kno
 
 // admissions returns the chain of Admit entries that leads from the creator to d (see [Graph.Admissions]).
 // Each step moves into the causal past, so the loop terminates.
-func (m *membership) admissions(d ordering.DeviceKey, limit int) (path []ordering.Ref) {
-	for set := m.all; len(path) < limit; {
+func (m *membership) admissions(set *facts, d ordering.DeviceKey, limit int) (path []ordering.Ref) {
+	for len(path) < limit {
 		admits, _ := m.admits(set, d)
 		if len(admits) == 0 {
 			break

@@ -64,7 +64,12 @@ administrator, or if phones are connected through this node. In a script, it nev
 		if !erase || was.State == chat.Archived {
 			return nil
 		}
-		return c.DeleteRoom(ctx, room, false)
+		err = c.DeleteRoom(ctx, room, false)
+		if postponed, ok := errors.AsType[*chat.Error](err); ok && postponed.Code == chat.CodeConflict {
+			env.Tell(postponed.Message, postponed.Hint)
+			return nil
+		}
+		return err
 	})
 	return cmd
 }
@@ -76,10 +81,10 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 	switch {
 	case ok && room.UndeliveredFiles > 0:
 		env.Tell(fmt.Sprintf("Nobody has received a file that you sent in %s yet.", room.Name),
-			"Keep this node running, and do not delete the room, until somebody has downloaded the file.")
+			"The members cannot download the file from this node once they have learnt that you left.")
 	case ok:
 		env.Tell(fmt.Sprintf("Nobody has received your last message in %s yet.", room.Name),
-			"Keep this node running, and do not delete the room, until a member has been online.")
+			"This node passes the message on the next time that it is online together with a member.")
 	}
 }
 

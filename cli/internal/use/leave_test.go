@@ -85,3 +85,17 @@ func TestLeavingWarnsOfAnUndeliveredMessage(t *testing.T) {
 		}
 	}
 }
+
+// isolated is a node that cannot tell any member that it has left.
+type isolated struct{ *apitest.Node }
+
+func (isolated) DeleteRoom(context.Context, string, bool) error {
+	return chat.Errorf(chat.CodeConflict, "The room will be deleted later.")
+}
+
+func TestRoomsLeaveSucceedsAndSaysSoIfTheDeletionIsPostponed(t *testing.T) {
+	code, _, told := commands.Ask(t, isolated{apitest.New()}, "rooms", "leave", "lobby", "--delete")
+	if code != command.ExitDone || !strings.Contains(told, "will be deleted later") {
+		t.Errorf("exits %d, tells %q", code, told)
+	}
+}

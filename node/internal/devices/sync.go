@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -132,6 +133,13 @@ func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
 	})
 }
 
+// Refused records that the person ignores the requests of p for a direct conversation until a time.
+func (ds *Devices) Refused(ctx context.Context, p ordering.PersonKey, until time.Time) error {
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		b.Set(people.ChoiceOf(people.ChoiceRefused, p), strconv.FormatInt(until.UnixMilli(), 10), now)
+	})
+}
+
 // Rejoined records that the person asks to join a room that they have left. Otherwise a linked device that still
 // reports the leaving would take this device out again.
 func (ds *Devices) Rejoined(ctx context.Context, room ordering.RoomID) error {
@@ -176,6 +184,8 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		return true, ds.node.MarkVerified(ctx, id, value == people.Chosen)
 	case kind == people.ChoiceBlocked:
 		return true, ds.node.Block(ctx, id, naming.Shown(value, ""))
+	case kind == people.ChoiceRefused:
+		return true, nil // package direct reads the book
 	case kind == people.ChoiceMailbox:
 		return true, ds.node.FollowMailbox(ctx, id, value)
 	case kind == people.ChoiceNotify && inside:

@@ -191,7 +191,8 @@ func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g order
 	if crossed && bytes.Compare(own.ID[:], l.Room[:]) < 0 {                     // the room with the lower ID wins
 		return false
 	}
-	if !crossed && ds.refuses(ctx, g.Pair.From) {
+	// A device takes a request that a linked device has refused, because it may have to write a Leave entry.
+	if !crossed && !ds.people.Linked.HasLeft(l.Room) && ds.refuses(ctx, g.Pair.From) {
 		return false
 	}
 	if r := ds.rooms.Room(l.Room); r != nil {
@@ -216,11 +217,15 @@ func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g order
 // hold ds.rooms.Entering.
 func (ds *Conversations) join(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
 	meta := replica.Unjoined(l, g.Mode)
-	_, err := ds.node.Open(ctx, &storage.Write{
+	w := &storage.Write{
 		Room:    l.Room,
 		Meta:    &meta,
 		Entries: []storage.Entry{{Entry: genesis.First(), Run: 1, Sig: genesis.Sig}},
-	})
+	}
+	if ds.people.Linked.HasLeft(l.Room) {
+		replica.LeaveOnArrival(w)
+	}
+	_, err := ds.node.Open(ctx, w)
 	return err == nil
 }
 
@@ -236,7 +241,7 @@ func (ds *Conversations) withinLimits(d ordering.DeviceKey, trusted bool) bool {
 		if hasDevice {
 			begun++
 		}
-		if v.Pair.Agreed || v.Meta.State == roomview.StateLeft {
+		if v.Pair.Agreed || v.IsLeft() {
 			continue
 		}
 		unanswered++

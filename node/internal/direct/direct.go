@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"slices"
 	"strconv"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/wake"
@@ -136,15 +137,18 @@ func (ds *Conversations) Trusts(own, other ordering.PersonKey) bool {
 	})
 }
 
-// Refuse makes the node ignore requests from p for a week.
-func (ds *Conversations) Refuse(ctx context.Context, p ordering.PersonKey) error {
-	until := ds.host.Now().Add(refusalLasts).UnixMilli()
-	return ds.host.Store.Put(ctx, host.SettingRefused+hex.EncodeToString(p[:]), strconv.AppendInt(nil, until, 10))
+// Refuse makes the node ignore requests from p for a week, and returns the end of that time.
+func (ds *Conversations) Refuse(ctx context.Context, p ordering.PersonKey) (time.Time, error) {
+	until := ds.host.Now().Add(refusalLasts)
+	value := strconv.AppendInt(nil, until.UnixMilli(), 10)
+	return until, ds.host.Store.Put(ctx, host.SettingRefused+hex.EncodeToString(p[:]), value)
 }
 
-// refuses reports whether requests from p are currently ignored. See [Conversations.Refuse].
+// refuses reports whether requests from p are currently ignored, after a refusal on this device or on a linked one.
+// See [Conversations.Refuse].
 func (ds *Conversations) refuses(ctx context.Context, p ordering.PersonKey) bool {
 	b, err := ds.host.Store.Get(ctx, host.SettingRefused+hex.EncodeToString(p[:]))
 	until, _ := strconv.ParseInt(string(b), 10, 64) // 0 if p was never refused
-	return err != nil || ds.host.Now().UnixMilli() < until
+	elsewhere, _ := strconv.ParseInt(ds.people.Linked.Book()[people.ChoiceOf(people.ChoiceRefused, p)].Value, 10, 64)
+	return err != nil || ds.host.Now().UnixMilli() < max(until, elsewhere)
 }

@@ -67,7 +67,7 @@ const (
 	SettingPageOrigin = "phones/origin/"    // + device in hex: the web address of that mailbox
 	SettingPhoneKey   = "phones/key/"       // + room id + "/" + person key in hex: the seed of a phone user who has signed in here
 	SettingMerge      = "phones/merge/"     // + room id + "/" + person key in hex: the key of the person that it was merged into
-	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: the addresses of another member, as an ordering.Notice
+	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: a member's addresses, requests and answers, as an ordering.Notice
 
 	SettingPush = "phones/push/" // + its id: a Web Push subscription, in the format of the web server
 )
@@ -77,6 +77,9 @@ const (
 	SettingRecordedRequest = "requests/line/" // + room id + "/" + device in hex + "/" + invite key in hex: a newcomer's request
 	SettingRequestKept     = "requests/kept/" // + room id: set once a member or a mailbox has stored this device's request
 )
+
+// SettingDeleteBy, followed by a room id, is the deadline of the room's postponed deletion, in Unix milliseconds.
+const SettingDeleteBy = "delete-by/"
 
 // Settings of disappearing messages.
 const (

@@ -216,7 +216,8 @@ func requesterChannels(v *roomview.View) (channels []p2p.Channel) {
 func memberChannels(v *roomview.View) (channels []p2p.Channel) {
 	joining := v.Meta.State == string(chat.Joining)
 	joined := v.Meta.State == string(chat.Joined) && !v.Removed
-	if !joining && !joined {
+	mustTell := v.Meta.Reason == roomview.ReasonUntold // the members must learn that this device has left
+	if !joining && !joined && !mustTell {
 		return nil
 	}
 	var devices []ordering.DeviceKey

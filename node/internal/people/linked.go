@@ -59,6 +59,12 @@ func (l *Linked) LeftElsewhere(room ordering.RoomID) bool {
 	return e.Pending && e.Value == ""
 }
 
+// HasLeft reports whether the person has left a room on any of their devices, and has not returned.
+func (l *Linked) HasLeft(room ordering.RoomID) bool {
+	e, known := l.Book()[ChoiceOf(ChoiceRoom, room)]
+	return known && e.Value == ""
+}
+
 // A person's devices synchronize settings through the book. Each device records local choices in it, sends it
 // to the others, and applies the choices made elsewhere.
 
@@ -69,6 +75,7 @@ const (
 	ChoiceNotify   = "notify"   // a room's chat.Notify
 	ChoiceVerified = "verified" // has the value [Chosen] while a person is verified
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
+	ChoiceRefused  = "refused"  // until when a person's requests are ignored, in Unix milliseconds
 	ChoiceMailbox  = "mailbox"  // a mailbox's mode of use and its link
 
 	Chosen = "yes" // the value for true; false is ""

@@ -411,6 +411,13 @@ func (b *addressBook) addressFor(secret string, now time.Time) *address {
 	return found
 }
 
+// hasAddressOf reports whether people can enter a room through this node. The caller must hold b.table.mu.
+func (b *addressBook) hasAddressOf(room ordering.RoomID, now time.Time) bool {
+	return slices.ContainsFunc(b.addresses, func(a *address) bool {
+		return a.Room == room && !a.Projector && !b.hasEnded(a, now)
+	})
+}
+
 // whyClosed returns the error for a secret that addressFor rejects. The secret has not expired if it is still valid
 // at another member. The caller must hold b.table.mu.
 func (b *addressBook) whyClosed(secret string, now time.Time) error {

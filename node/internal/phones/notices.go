@@ -139,13 +139,29 @@ func (e *noticeExchange) HandleNotice(from ordering.DeviceKey, id ordering.RoomI
 		e.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{id.String(): ""}})
 	}
 	if m.Device != e.host.Device && n.mustReplaceStored(old) {
-		frame, _ := wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: m arrived in such a frame
-		e.unsaved.put(noticeKey(id, m.Device), frame)
+		e.store(id, m)
 	}
+}
+
+// store queues a notice for the disk.
+func (e *noticeExchange) store(id ordering.RoomID, m *ordering.Notice) {
+	frame, _ := wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: the limits of a notice fit a frame
+	e.unsaved.put(noticeKey(id, m.Device), frame)
+}
+
+// hasOtherRequests reports whether n differs from old, which may be nil, in its join requests or its answers.
+func (n *notice) hasOtherRequests(old *notice) bool {
+	if old == nil {
+		return len(n.Askers) > 0 || len(n.Answers) > 0
+	}
+	return !slices.Equal(old.Askers, n.Askers) || !slices.Equal(old.Answers, n.Answers)
 }
 
 // mustReplaceStored reports whether n differs from old, which may be nil, in what this node needs after a restart.
 func (n *notice) mustReplaceStored(old *notice) bool {
+	if n.hasOtherRequests(old) {
+		return true
+	}
 	if old == nil {
 		return len(n.Addresses) > 0
 	}
@@ -183,12 +199,20 @@ func (e *noticeExchange) loadNotices(ctx context.Context) error {
 		if f, ok := frame.(*wire.Room); ok {
 			if m, ok := f.Msg.(*ordering.Notice); ok {
 				if n, _ := read(f.Room, m); n != nil {
-					e.table.roomOf(f.Room).notices[m.Device] = n
+					e.restore(e.table.roomOf(f.Room), n)
 				}
 			}
 		}
 	}
 	return err
+}
+
+// restore adds a stored notice to rm.
+func (e *noticeExchange) restore(rm *room, n *notice) {
+	rm.notices[n.Device] = n
+	if n.Device == e.host.Device {
+		rm.restoreRequests(n)
+	}
 }
 
 // dropNotices deletes the notices of the matching devices. The caller must hold e.table.mu.
@@ -229,7 +253,11 @@ func (e *noticeExchange) sign(rm *room, v *roomview.View, now time.Time) {
 	if old != nil {
 		version = max(version, old.Version+1)
 	}
-	rm.notices[e.host.Device] = &notice{ordering.SignNotice(e.host.Key, rm.id, version, data), says}
+	own := &notice{ordering.SignNotice(e.host.Key, rm.id, version, data), says}
+	rm.notices[e.host.Device] = own
+	if own.hasOtherRequests(old) {
+		e.store(rm.id, own.Notice)
+	}
 }
 
 // sendNotices sends each connected member the notices it lacks. If rate limited, it returns when to retry, and

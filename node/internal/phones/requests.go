@@ -19,14 +19,14 @@ import (
 )
 
 // In a room with the rule Ask, a new phone user waits at the member that serves the page until an
-// administrator's notice contains an answer. Requests and answers are not persisted, because the page repeats
-// its request.
+// administrator's notice contains an answer. Members store the notices with requests or answers, so the page,
+// its member and the administrator need not be online together.
 
 // Limits of requests.
 const (
-	// requestLingers is how long a request outlives its last page, for example while the screen is locked.
-	requestLingers = 2 * time.Minute
-	answerTTL      = replica.RefusalListed // lifetime of an answer and of a refused request
+	requestLingers = chat.InviteLife       // how long an open request outlives its last page
+	refusalLingers = replica.RefusalListed // the same for a refused request
+	answerTTL      = replica.RequestGrace  // lifetime of an answer; longer than that of a request
 	maxNewcomers   = 2048                  // requests shown to an administrator, across all members
 )
 
@@ -127,7 +127,7 @@ func (rs *joinRequests) ask(id ordering.RoomID, person ordering.PersonKey, name 
 	rm := rs.table.roomOf(id)
 	if rm.requests[person] == nil {
 		if len(rm.requests) >= ordering.MaxAskers {
-			maps.DeleteFunc(rm.requests, func(_ ordering.PersonKey, q *request) bool { return q.pages == 0 })
+			rm.dropClosedRequests()
 		}
 		if len(rm.requests) >= ordering.MaxAskers {
 			return nil, nil, chat.Errorf(chat.CodeBusy,
@@ -142,6 +142,28 @@ func (rs *joinRequests) ask(id ordering.RoomID, person ordering.PersonKey, name 
 	q.pages++
 	rs.wake.Wake()
 	return rm, q, nil
+}
+
+// restoreRequests restores the requests and the answers in the notice that this device signed before its restart.
+func (rm *room) restoreRequests(own *notice) {
+	signed := time.UnixMilli(int64(min(own.Version, 1<<48)))
+	for i, a := range own.Askers {
+		rm.requests[a.Person] = &request{
+			name:    a.Name,
+			outline: naming.Outline(a.Name),
+			since:   signed.Add(time.Duration(i)), // keeps the order
+			left:    signed,
+			changed: make(chan struct{}),
+		}
+	}
+	for _, a := range own.Answers {
+		rm.answers = append(rm.answers, answer{Answer: a, at: signed})
+	}
+}
+
+// dropClosedRequests forgets the requests that have no open page.
+func (rm *room) dropClosedRequests() {
+	maps.DeleteFunc(rm.requests, func(_ ordering.PersonKey, q *request) bool { return q.pages == 0 })
 }
 
 // waitsAs reports whether somebody other than person is waiting at this node under a name whose lookalike key
@@ -216,7 +238,7 @@ func (rm *room) decide(
 		lifetime := requestLingers
 		if answered && !isAdmitted {
 			state = chat.Waiting{Reason: chat.WaitDeclined}
-			lifetime = answerTTL
+			lifetime = refusalLingers
 		}
 		sameState := state.Reason == q.waiting.Reason &&
 			state.Away == q.waiting.Away &&
@@ -256,7 +278,7 @@ func (rs *joinRequests) newcomersOf(
 		var askers []ordering.Asker
 		if m.Device == rs.host.Device {
 			askers = rm.askers()
-		} else if n := rm.notices[m.Device]; n != nil && n.serves(v, now) && v.IsOnline(m.Device) {
+		} else if n := rm.notices[m.Device]; n != nil && n.serves(v, now) {
 			askers = n.Askers
 		}
 		for _, a := range askers {

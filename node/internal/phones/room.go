@@ -106,6 +106,9 @@ func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.
 		s.endRemoved(v)
 	}
 	s.dropNotices(rm, func(d ordering.DeviceKey) bool { return !v.Member[d] })
+	if len(rm.requests) > 0 && !s.hasAddressOf(rm.id, now) {
+		rm.dropClosedRequests() // their pages cannot come back
+	}
 	verdicts := rm.verdicts(v)
 	lapses, decided := rm.decide(v, verdicts, now)
 	newcomers := s.newcomersOf(rm, v, verdicts, now)

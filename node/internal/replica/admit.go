@@ -158,15 +158,13 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 
 	// Only the word of another device shows that a late request came in time. That suffices if the other device could
 	// have admitted the newcomer itself.
-	_, isRemoved := g.Removal(c.Device)
-	isTrusted := recorded != nil && !recorded.late && !isRemoved && !g.HasRule(ordering.Class)
+	isTrusted := recorded != nil && !r.requests.needsAdmin(recorded)
 	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted
-	onlyAdminsAdmit := needsApproval || g.HasRule(ordering.Class)
 	_, adminsAreAway := r.View().Approvers()
 	switch {
 	case problem != "" && problem != dag.NeedsCreator:
 		answer <- wire.JoinReply{Refused: string(problem)}
-	case recorded != nil && recorded.isRefused() && (onlyAdminsAdmit || isLate):
+	case recorded != nil && recorded.isRefused() && (isLate || !isTrusted):
 		if recorded.refusedBy == r.self.Device {
 			r.requests.sendRefusal(c) // another administrator may have come online since
 		}

@@ -525,5 +525,8 @@ func (r *Room) KeepInvite(l invite.Link) { r.calls.tryPost(func() { r.joining.sp
 
 // JoinWith requests admission with the invite l, unless this device was admitted in the meantime.
 func (r *Room) JoinWith(ctx context.Context, l invite.Link) error {
+	if err := r.cancelDeletion(ctx); err != nil {
+		return err
+	}
 	return r.calls.do(ctx, func() error { return r.joining.joinWith(l) })
 }

@@ -28,11 +28,7 @@ func (r *Room) Resign(ctx context.Context) error {
 		defer r.endHandOver(ctx)
 		v := r.View()
 		alone := len(v.Connected) == 0 && len(v.Member) == 1 // no other member can take over voting
-		// Linked devices leave too, so they may not pass on the news.
-		isWitness := func(d ordering.DeviceKey) bool { return !r.IsOwnDevice(d) || !v.HasAudience() }
-		if !slices.ContainsFunc(v.Connected, isWitness) && len(v.Member) > 1 {
-			reason = roomview.ReasonUntold
-		}
+		reason = roomview.ReasonUntold
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
@@ -41,7 +37,11 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.WriteAndWait(ctx, entries...); err != nil {
 			return err
 		}
-		if err := r.handOver(ctx, func() bool { return alone || !r.core.HasSeat(r.Host.Device) }); err != nil {
+		isDone := func() bool {
+			awaitsConfirmation := slices.ContainsFunc(v.Connected, r.isWitness) && !r.isLeaveConfirmed()
+			return alone || !r.core.HasSeat(r.Host.Device) && !awaitsConfirmation
+		}
+		if err := r.handOver(ctx, isDone); err != nil {
 			return err
 		}
 	}
@@ -51,6 +51,9 @@ func (r *Room) Resign(ctx context.Context) error {
 		}
 		if err := r.leaving.finish(ctx); err != nil {
 			return err
+		}
+		if r.isFarewellOver() {
+			reason = ""
 		}
 		r.markLeft(reason)
 		err := r.saveMeta()
@@ -84,18 +87,6 @@ func (r *Room) learnDeparture(e *ordering.Entry) bool {
 	r.views.publish()
 	r.Siblings.MembersChanged()
 	return true
-}
-
-// MarkTold records that a member has learnt that this device has left.
-func (r *Room) MarkTold(ctx context.Context) error {
-	return r.calls.do(ctx, func() error {
-		if r.meta.Reason != roomview.ReasonUntold {
-			return nil
-		}
-		r.meta.Reason = ""
-		defer r.views.publish()
-		return r.saveMeta()
-	})
 }
 
 // finishResign marks the room as left if the node stopped during Resign, after it had written the Leave entry.

@@ -64,6 +64,14 @@ func (q *requests) isAdmissible(x *request) bool {
 	return x.problem == "" || x.problem == dag.NeedsCreator
 }
 
+// needsAdmin reports whether only an administrator may admit the newcomer of x. Otherwise the next member that the
+// newcomer meets admits it, even after the invite has expired.
+func (q *requests) needsAdmin(x *request) bool {
+	g := q.state.core.Graph()
+	_, isRemoved := g.Removal(x.Device)
+	return x.late || isRemoved || g.HasRule(ordering.Ask) || g.HasRule(ordering.Class)
+}
+
 // countOpen returns the number of requests that await an answer.
 func (q *requests) countOpen() (count int) {
 	for _, x := range q.current() {
@@ -181,7 +189,7 @@ func (q *requests) sendRefusal(c Joiner) {
 func (q *requests) listed() (list []*request) {
 	for _, x := range q.current() {
 		isRecentlyRefused := x.isRefused() && q.Host.Since(x.written) < RefusalListed
-		if !x.isOpen() && !isRecentlyRefused || !q.isAdmissible(x) {
+		if !x.isOpen() && !isRecentlyRefused || !q.needsAdmin(x) || !q.isAdmissible(x) {
 			continue
 		}
 		at := slices.IndexFunc(list, func(other *request) bool { return other.Device == x.Device })

@@ -24,7 +24,7 @@ func (vs *views) notifyPairChange(old, v *roomview.View, membersChanged bool) {
 		return
 	}
 	vs.Directs.Wake()
-	if reasonChanged && reason == chat.WaitRequest {
+	if reasonChanged && reason == chat.WaitRequest && !v.IsLeft() {
 		vs.Host.Emit(chat.Event{
 			Type:     chat.EventRequest,
 			Room:     v.Room.Name,

@@ -8,7 +8,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
-	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -30,13 +29,17 @@ const (
 	leaveListed           // the user was told that the room will be left
 )
 
-// pendingLeave remembers, across restarts, that a Leave entry must still be written. It is safe for concurrent use.
+// pendingLeave remembers, across restarts, that a Leave entry must still be written. It also has the state of
+// the steps that follow that entry. Except for confirmed, it is safe for concurrent use.
 type pendingLeave struct {
 	ID    ordering.RoomID
 	store *storage.Store
 
 	kind  atomic.Uint32
 	isDue atomic.Bool // the device has caught up; see [Room.TakeDueLeave]
+
+	confirmed  confirmation // see farewell.go; only the room's goroutine may access it
+	deleteByMS atomic.Int64 // the deadline of a postponed deletion, or 0; see deletion.go
 }
 
 func (p *pendingLeave) setting() string { return host.SettingLeaving + p.ID.String() }
@@ -50,7 +53,7 @@ func (p *pendingLeave) load(ctx context.Context) error {
 	if len(stored) > 0 {
 		p.kind.Store(leaveKind(stored[0]))
 	}
-	return err
+	return errors.Join(err, p.loadDeletion(ctx))
 }
 
 // commit makes a leave pending, in one transaction with the changes in w. write is the method of the store that applies w.
@@ -92,16 +95,23 @@ func (p *pendingLeave) finish(ctx context.Context) error {
 	return errors.Join(err, p.cancel(ctx))
 }
 
+// LeaveOnArrival adds a pending leave to w, the first write of a room that the person has left on another device. The
+// room stays hidden. If this device was admitted in advance, it joins only to write its Leave entry.
+func LeaveOnArrival(w *storage.Write) {
+	w.Put = map[string][]byte{host.SettingLeaving + w.Room.String(): {byte(leaveHidden)}}
+}
+
 // TakeDueLeave returns true once, when the device has caught up and a pending leave can be carried out.
 func (r *Room) TakeDueLeave() bool { return r.leaving.isDue.Swap(false) }
 
 // HasPendingLeave reports whether the user has left the room, and the Leave entry has yet to be written.
 func (r *Room) HasPendingLeave() bool { return r.leaving.exists() }
 
-// CancelPendingLeave keeps this device in a room that the user has left, if the Leave entry has yet to be written.
+// CancelPendingLeave keeps this device in a room that the user has left, if the Leave entry has yet to be written. It
+// also cancels a postponed deletion.
 func (r *Room) CancelPendingLeave(ctx context.Context) error {
-	if !r.leaving.exists() {
-		return nil
+	if err := r.cancelDeletion(ctx); err != nil || !r.leaving.exists() {
+		return err
 	}
 	return r.calls.do(ctx, func() error {
 		defer r.views.publish()
@@ -137,7 +147,7 @@ func (r *Room) mustDelayLeave() bool {
 
 // resumeDelayedLeave turns a delayed leave into a pending one, once a peer is connected.
 func (r *Room) resumeDelayedLeave() {
-	if r.meta.Reason != roomview.ReasonUntold || len(r.peers) == 0 || !r.isMember() {
+	if !r.isUntold() || len(r.peers) == 0 || !r.isMember() {
 		return
 	}
 	meta := r.meta
@@ -157,6 +167,6 @@ func (r *Room) leftOnCopy() bool {
 		return false
 	}
 	hasLeft := r.core.Graph().EverWent(r.Host.Device) && !r.isMember() && !r.isRemoved()
-	isUntold := r.meta.State == string(chat.Joined) || r.meta.Reason == roomview.ReasonUntold
+	isUntold := r.meta.State == string(chat.Joined) || r.isUntold()
 	return hasLeft && isUntold && r.IsHeir(r.ctx)
 }

@@ -52,14 +52,18 @@ func (o *outbox) queueRemovalLine(d ordering.DeviceKey) {
 // in the meantime, so the appointments that led to its right are pushed first.
 
 // pushRemovals sends each removed device that still tries to share the room its removal entry, once per
-// connection. A device that has left gets its Leave entry, which a restored backup may lack.
+// connection. A device that has left gets its Leave entry, as a confirmation, and because a restored backup may lack it.
 func (s *strangers) pushRemovals() {
 	if s.state.meta.State != string(chat.Joined) {
 		return
 	}
 	g := s.state.core.Graph()
 	for d, p := range s.Host.Connections.Sharing(s.ID) {
-		if g.Keeps(d) || s.expelled[d] == p.Session {
+		if g.Keeps(d) {
+			delete(s.expelled, d) // the device may leave again during this connection
+			continue
+		}
+		if s.expelled[d] == p.Session {
 			continue
 		}
 		if at, removed := g.Removal(d); removed {

@@ -466,6 +466,7 @@ func (r *Room) flush() {
 	r.joining.PollAdmission(r.Host.Now())
 	r.joining.rejoinWithSpare()
 	r.resumeDelayedLeave()
+	r.checkFarewell()
 	r.views.publish()
 	if v := r.View(); r.delivered.saveDue(now, v.Held) {
 		r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, v)

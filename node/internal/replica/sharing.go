@@ -127,6 +127,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			return
 		}
 		r.strangers.noteAppointment(v)
+		r.noteConfirmation(from, v)
 		r.strangers.noteRejection(from, v)
 		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {
 			if r.strangers.learnRemoval(v) {

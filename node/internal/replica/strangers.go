@@ -49,7 +49,8 @@ type strangers struct {
 // once per connection.
 func (s *strangers) introduce() {
 	g := s.state.core.Graph()
-	if s.state.meta.State != string(chat.Joined) || !s.state.keepsRoom() {
+	isInside := s.state.meta.State == string(chat.Joined) && s.state.keepsRoom()
+	if !isInside && !s.state.isUntold() {
 		return
 	}
 	var to []ordering.DeviceKey
@@ -66,7 +67,7 @@ func (s *strangers) introduce() {
 
 // pushAdmissions sends the chain of Admit entries that led to this device's admission.
 func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
-	for _, at := range s.state.core.Graph().Admissions(s.state.self.Device, maxIntroduction) {
+	for _, at := range s.state.core.Graph().LastAdmissions(s.state.self.Device, maxIntroduction) {
 		s.pushEntry(at, to...)
 	}
 }
@@ -119,7 +120,7 @@ type voucher struct {
 
 // vouch provisionally accepts device on the evidence of v, and reports whether it did.
 func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
-	if s.state.broken || s.state.meta.State != string(chat.Joined) {
+	if s.state.broken || !s.state.takesPart() {
 		return false
 	}
 	if len(s.Vouched) >= maxVouched || !s.isNewAdmission(device, v) {

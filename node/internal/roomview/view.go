@@ -305,7 +305,7 @@ func sorted(origins []ordering.Origin, name func(ordering.Origin) string) []stri
 	return names
 }
 
-// ReasonUntold is the storage.Room.Reason of a room that was left while no other member could be reached.
+// ReasonUntold is the storage.Room.Reason of a room that was left, until the members no longer need this device.
 const ReasonUntold = "untold"
 
 // If two people start a direct conversation with each other at the same time, there are two rooms. The
@@ -359,8 +359,11 @@ func (v *View) ShouldProgress() bool {
 }
 
 // StillNeeded reports whether the members of a room that this device has left may still need its entries or
-// its vote. They keep sharing the room with it while it is a voter.
+// its vote. They keep sharing the room with it while it is a voter. A blocked person is told nothing.
 func (v *View) StillNeeded() bool {
+	if v.Pair.Blocked {
+		return false
+	}
 	isUntold := v.Leaving && v.Meta.State != string(chat.Failed) || v.Meta.Reason == ReasonUntold
 	return isUntold || len(v.Connected) > 0 && slices.Contains(v.Order.Voters, v.Origin)
 }

@@ -56,10 +56,21 @@ func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
 		d.Leave(room.ID, func(err error) {
 			d.Notice.Fail(err)
 			if err == nil && erase.Checked {
-				d.DeleteRoom(room.ID, false, d.Notice.Fail)
+				d.deleteLeft(room.ID)
 			}
 		})
 	}, erase)
+}
+
+// deleteLeft deletes the data of a room that was left just now. If the node postpones that, a notice says so.
+func (d *Dialogs) deleteLeft(room string) {
+	d.Calls.Do(func(ctx context.Context) error { return d.Node.DeleteRoom(ctx, room, false) }, func(err error) {
+		if chat.CodeOf(err) == chat.CodeConflict {
+			d.Notice.Info(kit.Tr(phrase.DeleteLater), "")
+			return
+		}
+		d.Notice.Fail(err)
+	})
 }
 
 func (d *Dialogs) leave(room string) {
