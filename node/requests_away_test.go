@@ -177,6 +177,20 @@ func TestJoinRequestOfAnEarlierVersionEndsWithItsInvite(t *testing.T) {
 	})
 }
 
+// A member that runs an earlier version drops the flag Waits when it forwards a request.
+func TestJoinRequestOutlivesItsInviteAlthoughItFirstCameThroughAnEarlierVersion(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, _ := strict(t)
+		link := ana.linkTo(chat.InviteOptions{Expires: time.Minute})
+		for _, waits := range []bool{false, true} {
+			ana.receivesRequest(link, wire.JoinRequest{Origin: ordering.Origin{Device: ordering.DeviceKey{7}}, Waits: waits})
+		}
+		time.Sleep(time.Minute)
+		ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "n7"))
+	})
+}
+
 func TestWaitingNewcomerGetsInAfterItsInviteExpiredIfApprovalIsSwitchedOff(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

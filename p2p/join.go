@@ -101,10 +101,13 @@ var refusals = []string{
 }
 
 // moreInformative reports whether refusal a is more informative than b. For equal reasons, it prefers the member
-// that can reach an administrator.
+// that has stored the request, and then the member that can reach an administrator.
 func moreInformative(a, b *wire.JoinReply) bool {
 	// A stored request outlives its invite, so the member that calls it expired only lacks the request.
 	if a.Kept && b.Refused == wire.RefusedExpired || b.Kept && a.Refused == wire.RefusedExpired {
+		return a.Kept
+	}
+	if a.Refused == b.Refused && a.Kept != b.Kept {
 		return a.Kept
 	}
 	if a.Refused == b.Refused {

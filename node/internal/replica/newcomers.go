@@ -89,13 +89,16 @@ func (q *requests) record(c Joiner, old *request, late bool, answer chan<- wire.
 	x := request{Joiner: c, departure: departureOf(q.state.core.Graph(), c.Device), late: late}
 	if old != nil {
 		isRenamed := c.person != "" && c.person != old.person
+		waitsLonger := c.waits && !old.waits // a member that runs an earlier version forwards a request without the flag
+		isChanged := old.withdrawn || isRenamed || waitsLonger
 		isForwarded := c.Asked != q.state.self.Device // a forwarded request may be older than the recorded one
-		if isForwarded && old.withdrawn || old.revision >= maxRevision || !old.withdrawn && !isRenamed {
+		if isForwarded && old.withdrawn || old.revision >= maxRevision || !isChanged {
 			reply(!old.withdrawn)
 			return
 		}
 		x = *old
 		x.person = cmp.Or(c.person, old.person)
+		x.waits = old.waits || c.waits
 		x.withdrawn = false
 		x.revision++
 	}
