@@ -51,7 +51,7 @@ SHORT_E2E := ThreeHundredMessages|NothingSentIsLost|KilledClientResends|LockedDa
 MAIN_E2E := $(shell echo FirstRunJoins WindowSupportsEverydayUse APhoneScansTheCode LeaderFailureUnderLoad LamportAllWriteAtOnce \
 	ChangesMadeWhileDisconnected AFileArrivesByteForByte AnAdministratorLetsNewcomersIn DataAndPeersOfEvery TwoHomesMeetByALink | tr ' ' '|')
 
-.PHONY: help run three quick check nightly compat cross test race e2e sim weeks weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
+.PHONY: help run three quick check nightly compat cross test race e2e sim weeks rotas weeks-mutants storm homes absent mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests short-e2e unit-tests pure-tests sim-tests newest-compat long-tests long-weeks main-e2e other-e2e race-build long-race cross-vet \
 	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom rest phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
@@ -136,12 +136,13 @@ main-e2e: page-tools
 	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
 
 nightly: export TEST_NO_FLAKES := 1
-nightly: build ## all tests at full size and end to end, every release, the race detector, 5,000 worlds, 500 weeks, other systems; a flaky test fails it
+nightly: build ## all tests at full size and end to end, every release, the race detector, 5,000 worlds, 500 weeks, rotas, other systems; a flaky test fails it
 	@.ci/packages check
 	@.ci/make-parallel 'unit-tests main-e2e other-e2e compat long-race' 'race-build cross cross-vet pure-tests long-tests long-weeks'
 
 long-weeks:
 	@$(MAKE) weeks N=500
+	@$(MAKE) rotas
 
 long-tests:
 	TEST_LONG=1 $(UNIT) -timeout 1h $$(.ci/list long)
@@ -212,6 +213,12 @@ weeks: N = 100
 weeks: ## N (100) stories of simulated weeks from SEED, or the one in the file STORY, with LOG=debug if you like
 	@mkdir -p bin
 	$(WEEKS) $(if $(STORY),-v -run 'TestStory$$' -story $(abspath $(STORY)) -log '$(LOG)',-run 'TestWeeks$$' -seeds $(N) -from $(SEED))
+
+rotas: N = 100
+rotas: SHIFTS = 4
+rotas: ## stories with at most two computers on: all small ones of up to SHIFTS (4) shifts, and N (100) long ones from SEED
+	@mkdir -p bin
+	$(WEEKS) -run 'Test(Small|Long)Rotas$$' -shifts $(SHIFTS) -seeds $(N) -from $(SEED)
 
 weeks-mutants: ## check that the simulated weeks notice deliberate bugs in the node
 	@mkdir -p bin

@@ -3,7 +3,7 @@ package weeks
 // action is something that people or their computers do.
 type action struct {
 	args   string // the names of the arguments
-	weight int    // how often the planner chooses the action; 0 if it comes only with other steps
+	weight int    // how often the planner chooses the action; 0 if it comes only with other steps, or only in rotas
 
 	// plan adds a step for the given running device to the story, if one is possible.
 	plan func(p *planner, device, verb string)
@@ -12,18 +12,23 @@ type action struct {
 }
 
 var actions = map[string]action{
-	"network": {"ROUND-TRIP LOSS", 0, nil, (*world).setNetwork},
-	"wait":    {"DURATION", 0, nil, (*world).wait},
-	"sleep":   {"DURATION", 0, nil, (*world).sleep},
-	"settle":  {"", 3, (*planner).forAll, (*world).settle},
-	"start":   {"CLOCK-ERROR", 4, (*planner).startAnother, (*world).start},
-	"quit":    {"", 2, (*planner).stop, (*world).quit},
-	"crash":   {"", 3, (*planner).stop, (*world).crash},
-	"cut":     {"", 2, (*planner).forDevice, (*world).cut},
-	"heal":    {"", 2, (*planner).forAll, (*world).heal},
-	"backup":  {"", 2, (*planner).backup, (*world).backup},
-	"restore": {"", 3, (*planner).restore, (*world).restore},
-	"link":    {"", 2, (*planner).link, (*world).link},
+	"network":  {"ROUND-TRIP LOSS", 0, nil, (*world).setNetwork},
+	"internet": {"", 0, nil, (*world).useInternet},
+	"branch":   {"", 0, nil, (*world).branch},
+	"back":     {"", 0, nil, (*world).back},
+	"compare":  {"", 0, nil, (*world).compare},
+	"rest":     {"DURATION", 2, (*planner).rest, (*world).rest},
+	"wait":     {"DURATION", 0, nil, (*world).wait},
+	"sleep":    {"DURATION", 0, nil, (*world).sleep},
+	"settle":   {"", 3, (*planner).forAll, (*world).settle},
+	"start":    {"CLOCK-ERROR", 4, (*planner).startAnother, (*world).start},
+	"quit":     {"", 2, (*planner).stop, (*world).quit},
+	"crash":    {"", 3, (*planner).stop, (*world).crash},
+	"cut":      {"", 2, (*planner).forDevice, (*world).cut},
+	"heal":     {"", 2, (*planner).forAll, (*world).heal},
+	"backup":   {"", 2, (*planner).backup, (*world).backup},
+	"restore":  {"", 3, (*planner).restore, (*world).restore},
+	"link":     {"", 2, (*planner).link, (*world).link},
 
 	"create":  {"ROOM ORDER", 1, (*planner).create, (*world).create},
 	"invite":  {"ROOM DEVICE", 5, (*planner).invite, (*world).invite},
@@ -38,6 +43,7 @@ var actions = map[string]action{
 
 	"say":     {"ROOM NEW", 14, (*planner).post, (*world).say},
 	"file":    {"ROOM NEW", 4, (*planner).post, (*world).sendFile},
+	"video":   {"ROOM NEW", 0, (*planner).video, (*world).sendFile},
 	"poll":    {"ROOM NEW", 2, (*planner).post, (*world).openPoll},
 	"reply":   {"MESSAGE NEW", 4, (*planner).reply, (*world).reply},
 	"forward": {"MESSAGE ROOM NEW", 2, (*planner).forward, (*world).forward},
@@ -45,6 +51,14 @@ var actions = map[string]action{
 	"delete":  {"MESSAGE", 4, (*planner).change, (*world).deleteMessage},
 	"vote":    {"MESSAGE", 5, (*planner).vote, (*world).vote},
 	"read":    {"ROOM", 5, (*planner).inRoom, (*world).read},
+
+	"name":     {"", 0, (*planner).forDevice, (*world).changeName},
+	"title":    {"ROOM", 0, (*planner).inOwnGroup, (*world).changeTitle},
+	"describe": {"ROOM", 0, (*planner).inOwnGroup, (*world).changeDescription},
+	"pin":      {"MESSAGE", 0, (*planner).pin, (*world).togglePin},
+	"ask":      {"ROOM", 0, nil, (*world).requireApproval},
+	"request":  {"ROOM DEVICE", 0, nil, (*world).request},
+	"approve":  {"ROOM", 0, (*planner).inOwnGroup, (*world).approve},
 
 	"convene":     {"ROOM", 4, (*planner).meeting, (*world).convene},
 	"ballot":      {"ROOM", 0, nil, (*world).castBallot},

@@ -3,7 +3,6 @@ package weeks
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -36,7 +35,7 @@ func (m *message) matches(line *chat.Message) error {
 		return errors.New("nobody deleted this message")
 	case line.Deleted():
 		return nil
-	case line.Sender != m.author:
+	case personNamed(line.Sender) != m.author:
 		return errors.New("the author is wrong")
 	case m.texts.withValue(secretIn(line.Text)) == nil:
 		return errors.New("the text is wrong")
@@ -106,7 +105,7 @@ func (s *screen) hasChangesOf(m *message, d *device) error {
 		}
 	}
 	for voter, option := range votes {
-		if m.votes[voter].withValue(option) == nil {
+		if m.votesOf(voter).withValue(option) == nil {
 			return fmt.Errorf("%s never voted for %q", voter, option)
 		}
 	}
@@ -162,7 +161,10 @@ func (s *screen) getsFile(m *message) error {
 	if m.file == "" || !s.showsText(m) || !s.canWrite() {
 		return nil
 	}
-	if s.hasFile(m) {
+	if c := m.at(s.device); s.hasFile(m) {
+		if c.hasPlayedVideo {
+			return nil
+		}
 		var content strings.Builder
 		if err := s.device.node.ReadFile(s.world.ctx, s.ID, m.id, &content); err != nil {
 			return err
@@ -170,6 +172,7 @@ func (s *screen) getsFile(m *message) error {
 		if content.String() != contentOf(m.file) {
 			return errors.New("the content differs")
 		}
+		c.hasPlayedVideo = isVideo(m.file)
 		return nil
 	}
 	holder := find(s.peers(), func(peer *screen) bool { return peer.hasFile(m) })
@@ -275,7 +278,6 @@ func (s *screen) hasRightMembers() error {
 			return fmt.Errorf("%s should be in the room: %t", d.name, isMember)
 		case isMember && !s.showsOnline(d):
 			return fmt.Errorf("%s is not online", d.name)
-		case s.cannotLearnOfLeaving(d):
 		case !isMember && s.lists(d):
 			return fmt.Errorf("%s is still listed", d.name)
 		}
@@ -283,20 +285,11 @@ func (s *screen) hasRightMembers() error {
 	return nil
 }
 
-// cannotLearnOfLeaving reports whether s lists a device that has left, and has no way to reach it. The stories have no
-// mDNS or DHT, and the only device that knew both addresses may have left too.
-func (s *screen) cannotLearnOfLeaving(d *device) bool {
-	hasLeft := !s.model.members[d.person] && s.model.everDeparted(d.person)
-	return hasLeft && s.lists(d) && len(s.peers()) == 0 && !s.world.ranTogether[[2]*device{s.device, d}]
-}
-
 func (s *screen) isFinal() error {
 	if !s.isMember() || s.isStrandedRequest() {
 		return nil
 	}
-	reason := s.Waiting.Reason
-	isAlone := reason == chat.WaitAlone || reason == chat.WaitNobody && slices.ContainsFunc(s.world.devices, s.cannotLearnOfLeaving)
-	if reason != "" && !isAlone {
+	if reason := s.Waiting.Reason; reason != "" && reason != chat.WaitAlone {
 		return fmt.Errorf("the room waits: %+v", s.Waiting)
 	}
 	for _, line := range s.lines {
@@ -305,32 +298,6 @@ func (s *screen) isFinal() error {
 		}
 	}
 	return nil
-}
-
-func (s *screen) agreesWithPeers() error {
-	own := s.lastingLines()
-	for _, peer := range s.peers() {
-		if theirs := peer.lastingLines(); !slices.Equal(own, theirs) {
-			return fmt.Errorf("%s shows %q instead of %q", peer.device.name, without(theirs, own...), without(own, theirs...))
-		}
-		if s.Timer != peer.Timer || s.FinalIndex != peer.FinalIndex || s.Members != peer.Members {
-			return fmt.Errorf("%s has another timer, final index or number of members", peer.device.name)
-		}
-		for _, m := range s.model.messages {
-			if !maps.Equal(s.votesIn(m), peer.votesIn(m)) {
-				return fmt.Errorf("%s counts other votes in %s", peer.device.name, m.name)
-			}
-		}
-	}
-	return nil
-}
-
-// lastingLines describes the lines that have no timer. The others disappear at a different time on each device.
-func (s *screen) lastingLines() []string {
-	return describeLines(filter(s.lines, func(line chat.Message) bool {
-		mayExpire := slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.hasID(line.ID) && m.mayExpire() })
-		return !mayExpire && !s.model.mayBeBlank(&line)
-	}))
 }
 
 func describeLines(lines []chat.Message) []string {

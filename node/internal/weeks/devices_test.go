@@ -14,9 +14,11 @@ import (
 	"filippo.io/age"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/dhttest"
 	"tertulia/internal/testing/memnet"
 	"tertulia/internal/wallclock"
 	"tertulia/node"
+	"tertulia/p2p"
 	"tertulia/storage/backup"
 	"tertulia/storage/datakey"
 )
@@ -36,10 +38,11 @@ type device struct {
 	// These times are zero if the event has never happened.
 	ranUntil       time.Time
 	wrongDateUntil time.Time
-	// doubtUntil is the end of the run that followed a wrong date. Until then, the device may not know which date was right.
+	// doubtUntil is the end of the run that followed a wrong date, with its restarts. Until then, the device may not know which date was right.
 	doubtUntil       time.Time
 	followsWrongDate bool
 	aheadUntil       time.Time // like wrongDateUntil, but only for dates in the future
+	misledUntil      time.Time // the end of the last run in which only peers with dates in the future were met
 	restoredAt       time.Time
 	refetchedAt      map[*room]time.Time
 
@@ -53,10 +56,15 @@ type session struct {
 	stop       func() error
 	host       *memnet.Host
 	clockError time.Duration
-	changes    <-chan chat.Changes
-	events     <-chan chat.Event
-	phones     map[*room]chat.Visit
-	screens    map[*room]*screen // nil if they must be read again
+
+	metFutureDate   bool
+	rightPeersSince time.Time // when members with the right date were first online
+	knowsDate       bool      // those members have stayed long enough to confirm the date
+
+	changes <-chan chat.Changes
+	events  <-chan chat.Event
+	phones  map[*room]chat.Visit
+	screens map[*room]*screen // nil if they must be read again
 }
 
 type savedBackup struct {
@@ -125,8 +133,7 @@ func (w *world) start(s step) bool {
 }
 
 func (w *world) boot(d *device, clockError time.Duration) {
-	d.host = w.network.NewHost()
-	w.rewire()
+	sockets := w.plugIn(d)
 	cfg := node.Config{
 		Dir:     d.dir,
 		NodeID:  d.name,
@@ -136,8 +143,10 @@ func (w *world) boot(d *device, clockError time.Duration) {
 		NoMDNS:  true,
 		NoDHT:   true,
 		Log:     w.logger(d),
+
+		InternetSeeds: []string{dhttest.Seed},
 	}
-	n, err := node.Open(cfg.Simulated(d.host, wallclock.Clock{Offset: clockError}))
+	n, err := node.Open(cfg.Simulated(sockets, wallclock.Clock{Offset: clockError}))
 	w.must(err)
 	ctx, cancel := context.WithCancel(w.ctx)
 	done := make(chan error, 1)
@@ -147,12 +156,16 @@ func (w *world) boot(d *device, clockError time.Duration) {
 	case err := <-done:
 		w.must(fmt.Errorf("%s does not start: %w", d.name, err))
 	}
+	if w.dht != nil {
+		w.must(n.SetInternet(ctx, true))
+	}
 	d.node = n
 	d.ctx = ctx
 	d.phones = map[*room]chat.Visit{}
 	d.peerID = n.PeerID()
 	d.dataKey = n.Key
-	d.followsWrongDate = !d.ranUntil.IsZero() && d.wrongDateUntil.Equal(d.ranUntil)
+	isRestart := time.Since(d.ranUntil) <= time.Minute
+	d.followsWrongDate = !d.ranUntil.IsZero() && d.wrongDateUntil.Equal(d.ranUntil) || d.followsWrongDate && isRestart
 	d.clockError = clockError
 	d.changes = n.Changes(ctx)
 	d.events = n.Events(ctx)
@@ -167,6 +180,18 @@ func (w *world) boot(d *device, clockError time.Duration) {
 	}
 	d.runsUntil(farFuture)
 	w.observe()
+}
+
+// plugIn connects a starting device to the network. With the internet search, the device gets a new address each time.
+func (w *world) plugIn(d *device) p2p.Sockets {
+	defer w.rewire()
+	if w.dht == nil {
+		d.host = w.network.NewHost()
+		return d.host
+	}
+	home := w.network.NewHome(uint16(d.port), w.answerDHT)
+	d.host = home.Host
+	return home
 }
 
 func (w *world) logger(d *device) *slog.Logger {
@@ -200,6 +225,9 @@ func (w *world) quit(s step) bool {
 	d.node = nil
 	w.must(w.during(d.stop))
 	d.runsUntil(time.Now())
+	if d.metFutureDate && !d.knowsDate {
+		d.misledUntil = time.Now()
+	}
 	d.session = session{}
 	return true
 }
@@ -340,7 +368,7 @@ func (w *world) link(s step) bool {
 		r.strays[second] = r.removed[first.person] && !r.members[first.person]
 	}
 	w.boot(second, 0)
-	code, err := first.node.LinkCode(w.ctx, first.person)
+	code, err := first.node.LinkCode(w.ctx, w.username(first))
 	w.must(err)
 	w.must(w.during(func() error { return second.node.LinkDevice(w.ctx, code) }))
 	w.renewBackup(first)

@@ -59,32 +59,22 @@ func (m *message) isOverdue(started time.Time) bool {
 	return !started.IsZero() && time.Since(started) > m.longest+rounding+timerSlack
 }
 
-// hasOnlyFuturePeers reports whether other members' devices are running, and all have dates in the future.
-func (s *screen) hasOnlyFuturePeers() bool {
-	found := false
-	for _, d := range s.world.devices {
-		_, isMember := s.model.members[d.person]
-		if !isMember || d == s.device || d.node == nil {
-			continue
-		}
-		if d.clockError <= 0 {
-			return false
-		}
-		found = true
+// recordDatesOfPeers notes whether the device could tell that its date is right, or only heard of dates in the future.
+func (s *screen) recordDatesOfPeers() {
+	d := s.device
+	others := filter(without(s.world.devices, d), d.reaches)
+	ahead := filter(others, func(other *device) bool { return other.clockError > 0 })
+	right := filter(others, func(other *device) bool { return other.clockError == 0 && s.showsOnline(other) })
+	d.metFutureDate = d.metFutureDate || len(ahead) > 0
+	if len(right) >= max(1, len(ahead)) {
+		setOnce(&d.rightPeersSince)
+		d.knowsDate = d.knowsDate || time.Since(d.rightPeersSince) >= connectTime
 	}
-	return found
 }
 
 func (s *screen) expiresInTime(m *message) error {
 	c := m.at(s.device)
-	if s.showsText(m) && s.hasOnlyFuturePeers() {
-		c.wasMisled = true
-	}
 	doubtsDate := func(d *device) bool { return !d.doubtUntil.Before(m.written) }
-	isWrongPeer := func(d *device) bool {
-		_, wasMember := s.model.members[d.person]
-		return wasMember && d.aheadUntil.After(m.written)
-	}
 	switch {
 	case !s.showsText(m):
 		return nil
@@ -94,10 +84,8 @@ func (s *screen) expiresInTime(m *message) error {
 		return nil
 	case !s.listsOtherPeople() && slices.ContainsFunc(s.world.devices, doubtsDate): // no member says which date is right
 		return nil
-	case len(s.model.members) == 2 && slices.ContainsFunc(s.world.devices, isWrongPeer):
-		return nil // time off looks like a correction towards the date of the only other person
-	case c.wasMisled:
-		return nil // the same, if the other members were away
+	case s.device.misledUntil.After(m.written):
+		return nil // time off looks like a correction towards the date of the peers
 	case s.device.refetchedAt[s.model].After(c.startedAt) && !m.isOverdue(s.device.refetchedAt[s.model]):
 		return nil // a timer that was not reported yet starts again when the room is fetched again
 	case m.isOverdue(c.startedAt):

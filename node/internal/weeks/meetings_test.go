@@ -219,11 +219,10 @@ func resultOf(motion *chat.Card) string {
 // keepsResults checks that a final result has only ballots that were cast, and is the same everywhere and for good.
 func (s *screen) keepsResults() error {
 	for _, m := range s.model.meetings {
-		i := slices.IndexFunc(s.cards, func(c chat.Card) bool { return c.ID == m.motion })
-		if i < 0 || s.cards[i].State != chat.Final || s.world.mayHaveLostOrder() {
+		motion := s.cardWithID(m.motion)
+		if motion == nil || motion.State != chat.Final || s.world.mayHaveLostOrder() {
 			continue
 		}
-		motion := &s.cards[i]
 		for n, option := range motion.Items {
 			for _, voter := range option.People {
 				if m.ballots[voter.Name] != n+1 {

@@ -22,9 +22,23 @@ var secretPattern = regexp.MustCompile(`m\d+v\d+secret`)
 func secretOf(message string, revision int) string {
 	return fmt.Sprintf("%sv%dsecret", message, revision)
 }
-func secretIn(text string) string  { return secretPattern.FindString(text) }
-func textOf(secret string) string  { return commonWord + " " + secret }
-func contentOf(file string) string { return strings.Repeat(file, 500) }
+func secretIn(text string) string { return secretPattern.FindString(text) }
+func textOf(secret string) string { return commonWord + " " + secret }
+
+// A video is a file that members do not download for themselves unless they click on it.
+const (
+	videoSuffix = ".mp4"
+	videoBytes  = 8 << 20
+)
+
+func isVideo(file string) bool { return strings.HasSuffix(file, videoSuffix) }
+
+func contentOf(file string) string {
+	if isVideo(file) {
+		return strings.Repeat(file, videoBytes/len(file)+1)
+	}
+	return strings.Repeat(file, 500)
+}
 
 // A person's first vote is for the first option, and so on, which makes each vote recognizable.
 var pollOptions = []string{"one", "two", "three", "four", "five"}
@@ -45,7 +59,7 @@ func (w *world) writerIn(s step, room string) *writer {
 	if !strings.HasSuffix(s.actor, phoneSuffix) {
 		return &writer{screen: in, name: in.device.person, ctx: w.ctx}
 	}
-	if !in.isMember() {
+	if !in.isMember() || in.model.needsApproval {
 		return nil
 	}
 	guest, err := w.scanCode(in)
@@ -97,6 +111,9 @@ func (w *world) writerAbout(s step) (*writer, *message) {
 func (by *writer) send(d chat.Draft) chat.Sent {
 	d.Room = by.ID
 	d.Username = by.name
+	if by.name == by.device.person {
+		d.Username = by.world.username(by.device)
+	}
 	sent, err := by.device.node.Send(by.ctx, d)
 	by.world.must(err)
 	by.model.lastRead[by.name] = time.Now()
@@ -119,7 +136,7 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 		from:    by.device,
 		written: time.Now(),
 		isPoll:  d.Card != nil,
-		votes:   map[string]revisions{},
+		votes:   map[string]*revisions{},
 		copies:  map[*device]*localCopy{},
 	}
 	d.ClientID = name
@@ -141,6 +158,7 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 	}
 	m.at(by.device).shownAt = time.Now()
 	by.model.messages = append(by.model.messages, m)
+	m.recordPost()
 	return m
 }
 
@@ -161,7 +179,7 @@ func (s *screen) knowsDepartureOf(person string) bool {
 		return false
 	}
 	departures := filter(s.lines, func(line chat.Message) bool {
-		return line.Kind == chat.KindRemoved && line.Change.Who == person
+		return line.Kind == chat.KindRemoved && personNamed(line.Change.Who) == person
 	})
 	return len(departures) > 0
 }
@@ -183,6 +201,9 @@ func (w *world) sendFile(s step) bool {
 	}
 	secret := secretOf(s.args[1], 0)
 	name := secret + ".txt"
+	if s.verb == "video" {
+		name = secret + videoSuffix
+	}
 	file, err := by.device.node.AddFile(by.ctx, name, strings.NewReader(contentOf(name)), chat.FileOptions{})
 	w.must(err)
 	m := by.post(s.args[1], secret, chat.Draft{Text: textOf(secret), File: file})
@@ -236,6 +257,12 @@ func (w *world) edit(s step) bool {
 	secret := secretOf(m.name, len(m.texts))
 	by.send(chat.Draft{Kind: chat.KindEdited, ReplyTo: m.id, Text: textOf(secret)})
 	m.texts = by.revise(m.texts, secret)
+	m.room.recordRevision("editing "+m.name, &m.texts, func(s *screen) (string, bool) {
+		if !s.showsText(m) {
+			return "", false
+		}
+		return secretIn(s.lineOf(m).Text), true
+	})
 	return true
 }
 
@@ -251,6 +278,7 @@ func (w *world) deleteMessage(s step) bool {
 	by.send(chat.Draft{Kind: chat.KindDeleted, ReplyTo: m.id})
 	m.deletions = by.revise(m.deletions, by.name)
 	m.at(by.device).deletedAt = time.Now()
+	m.room.recordRevision("deleting "+m.name, &m.deletions, func(s *screen) (string, bool) { return "the text", s.showsText(m) })
 	return true
 }
 
@@ -259,12 +287,16 @@ func (w *world) vote(s step) bool {
 	if by == nil || by.votesIn(m) == nil {
 		return false
 	}
-	option := len(m.votes[by.name])
+	votes := m.votesOf(by.name)
+	option := len(*votes)
 	if option == len(pollOptions) {
 		return false
 	}
 	by.send(chat.Draft{ReplyTo: m.id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{option + 1}}})
-	m.votes[by.name] = by.revise(m.votes[by.name], pollOptions[option])
+	*votes = by.revise(*votes, pollOptions[option])
+	m.room.recordRevision("voting in "+m.name, votes, func(s *screen) (string, bool) {
+		return s.votesIn(m)[by.name], s.showsText(m) && !m.room.everDeparted(by.device.person)
+	})
 	return true
 }
 

@@ -12,21 +12,38 @@ import (
 // forever is the period of a message without a timer.
 const forever = 50 * 365 * day
 
+type model struct {
+	devices []*device
+	rooms   []*room
+	blocks  []*block
+	names   map[string]*revisions // the new names of each person
+
+	reunitedAt time.Time
+	recovered  bool // somebody has recovered a room that had lost its voters
+}
+
 type room struct {
 	name, id string
 	creator  string
-	members  set[string]       // has a key for each person who was ever a member
-	removed  set[string]       // the people who were ever removed
-	hasLeft  set[string]       // the people who have ever left
-	leftOn   set[*device]      // the devices on which a person has left, until the next invite
-	inviters map[string]string // the person whose invite each person used last
-	strays   set[*device]      // linked devices that the creator had not listed when removing their owner
+	members  set[string]  // has a key for each person who was ever a member
+	removed  set[string]  // the people who were ever removed
+	hasLeft  set[string]  // the people who have ever left
+	leftOn   set[*device] // the devices on which a person has left, until the next invite
+	strays   set[*device] // linked devices that the creator had not listed when removing their owner
 	messages []*message
 	meetings []*meeting
 	timers   []timerChange
 	final    map[uint64]string     // the id of the line that was shown at each final position
 	joinedAt map[*device]time.Time // when each device first showed the room as joined
 	lastRead map[string]time.Time  // when each person last read or wrote in the room
+
+	titles, descriptions revisions
+	needsApproval        bool
+	requests             map[*device]*joinRequest
+
+	deeds             []*deed
+	membershipChanges map[string]int           // how often each person was approved or removed, was invited, or has left
+	knownToLeaver     map[*device]set[*device] // the members that a device listed when its owner left there
 
 	phoneJoinedAt map[*device]time.Time // when each device's phone user joined, or joined again after a restore
 	forgottenBy   set[*device]          // the devices that were restored from a backup without the room
@@ -60,8 +77,9 @@ type message struct {
 	formerIDs []string // a restored device posts a message again under a new id
 
 	texts     revisions
-	deletions []*revision
-	votes     map[string]revisions // by voter
+	deletions revisions
+	pins      revisions
+	votes     map[string]*revisions // by voter
 
 	// The message's timer lies in this range. The ends differ if the timer was changed concurrently.
 	shortest, longest time.Duration
@@ -73,11 +91,12 @@ type message struct {
 
 // localCopy is the history of a message on one device. Its times are zero until the event happens.
 type localCopy struct {
-	isRecipient bool // the author's device listed this device as a member
-	isOnlyAsked bool // the device is a recipient as the target of a request, but was not in the room yet
-	isNewcomer  bool // the device was admitted by one that had the message already
-	isBarred    bool // the author's device knew that this device was out of the room
-	mayHold     bool // the device has shown the message, or may have stored it without showing it
+	isRecipient    bool // the author's device listed this device as a member
+	isOnlyAsked    bool // the device is a recipient as the target of a request, but was not in the room yet
+	isNewcomer     bool // the device was admitted by one that had the message already
+	isBarred       bool // the author's device knew that this device was out of the room
+	hasPlayedVideo bool // the content was checked, which is too slow to repeat
+	mayHold        bool // the device has shown the message, or may have stored it without showing it
 
 	absentAt  time.Time // the last time at which the device certainly did not have the message
 	shownAt   time.Time
@@ -85,8 +104,6 @@ type localCopy struct {
 	readAt    time.Time
 	deletedAt time.Time
 	expiredAt time.Time
-
-	wasMisled bool // while the message was shown, all running peers had dates in the future
 }
 
 // revision is one value of something that people can change: the text of a message, or one person's vote.
@@ -137,10 +154,12 @@ func (m *message) at(d *device) *localCopy {
 	return m.copies[d]
 }
 
+func (m *message) votesOf(voter string) *revisions { return entryOf(m.votes, voter) }
+
 func (m *message) allRevisions() revisions {
-	all := slices.Concat(m.texts, m.deletions)
+	all := slices.Concat(m.texts, m.deletions, m.pins)
 	for _, votes := range m.votes {
-		all = append(all, votes...)
+		all = append(all, *votes...)
 	}
 	return all
 }

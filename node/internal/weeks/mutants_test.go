@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,10 +16,11 @@ import (
 // mutant is a deliberate bug in a component of the node. It is a patch of the source, so the program has no hooks for it.
 type mutant struct {
 	bug     string
-	file    string // below node/internal
+	file    string // relative to node/internal
 	right   string
 	wrong   string // replaces right; BUG stands for a condition that is true if this mutant is selected
 	promise string // the promise that the bug must break
+	story   string // the story in testdata that shows the bug; if empty, random stories must find it
 }
 
 var mutants = []mutant{
@@ -99,11 +101,60 @@ var mutants = []mutant{
 		wrong:   "c.RollAt(ctx, map[bool]uint64{false: attendanceIndex(rows, m, cards), true: 1 << 40}[BUG])",
 		promise: "minutes have the attendance and the results of the meeting",
 	},
+	{
+		bug:     "members adopt each other's empty entries",
+		file:    "../../ordering/lamport/adopt.go",
+		right:   "x.Kind != ordering.KindNull\n",
+		wrong:   "x.Kind != ordering.KindNull || BUG\n",
+		promise: promiseOfNoEntry,
+		story:   "rota-two-who-never-met-rest",
+	},
+	{
+		bug:     "a run that the leader refuses is offered for ever",
+		file:    "../../ordering/sequencer/offer.go",
+		right:   "r.offers >= maxOffers {",
+		wrong:   "r.offers >= maxOffers && !BUG {",
+		promise: promiseOfLowTraffic,
+		story:   "unaccepted-device-keeps-text",
+	},
+	{
+		bug:     "the address of an absent member is not passed on",
+		file:    "../addresses.go",
+		right:   "n.share(d)",
+		wrong:   "if !BUG { n.share(d) }",
+		promise: "members who are on together connect",
+		story:   "rota-two-who-never-met-rest",
+	},
+	{
+		bug:     "a read receipt waits for a majority",
+		file:    "receipts/receipts.go",
+		right:   "Beyond: sets[r.Entries]",
+		wrong:   "Beyond: map[bool]chat.MessageSet{false: sets[r.Entries]}[BUG]",
+		promise: "connected members see what the other has read",
+		story:   "rota-receipt-without-majority",
+	},
+	{
+		bug:     "the older of two concurrent edits wins",
+		file:    "../../storage/latest.go",
+		right:   "return cmp.Or(cmp.Compare(b.last().WallMS, a.last().WallMS),",
+		wrong:   "if BUG { a, b = b, a }\nreturn cmp.Or(cmp.Compare(b.last().WallMS, a.last().WallMS),",
+		promise: promiseOfChains,
+		story:   "rota-later-edit-wins",
+	},
+	{
+		bug:     "members carry no files",
+		file:    "filecache/carry.go",
+		right:   "return others > 0 &&",
+		wrong:   "return !BUG && others > 0 &&",
+		promise: promiseOfChains,
+		story:   "rota-video-is-carried",
+	},
 }
 
 const (
-	mutantVariable = "WEEKS_MUTANT"
-	maxMutantSeeds = 100
+	mutantVariable   = "WEEKS_MUTANT"
+	maxMutantSeeds   = 100
+	maxMutantReplays = 5 // of a saved story, whose keys and scheduling differ each time
 )
 
 func TestEachMutantPatchAppliesToCurrentSource(t *testing.T) { patchSources(t) }
@@ -116,16 +167,29 @@ func TestWeeksCatchMutants(t *testing.T) {
 	for _, m := range mutants {
 		t.Run(m.bug, func(t *testing.T) {
 			t.Parallel()
-			for seed := range uint64(maxMutantSeeds) {
-				failed := playWith(t, plan(seed), program, mutantVariable+"="+m.bug)
-				if failed != nil && failed.promise == m.promise && playInProcess(t, plan(seed)) == nil {
-					t.Logf("%s: seed %d: %s", m.bug, seed, failed.summary)
+			for i, s := range m.stories(t) {
+				failed := playWith(t, s, program, mutantVariable+"="+m.bug)
+				if failed != nil && failed.promise == m.promise && playInProcess(t, s) == nil {
+					t.Logf("%s: story %d: %s", m.bug, i, failed.summary)
 					return
 				}
 			}
-			t.Errorf("none of %d seeds catches this bug", maxMutantSeeds)
+			t.Error("no story catches this bug")
 		})
 	}
+}
+
+// stories returns the stories of which one must catch the mutant.
+func (m mutant) stories(t *testing.T) (stories []story) {
+	t.Helper()
+	if m.story != "" {
+		saved := parseStory(t, readFile(t, filepath.Join("testdata", m.story+".story")))
+		return slices.Repeat([]story{saved}, maxMutantReplays)
+	}
+	for seed := range uint64(maxMutantSeeds) {
+		stories = append(stories, plan(seed))
+	}
+	return stories
 }
 
 // patchSources returns the content of each file that the mutants change or add.
@@ -133,7 +197,10 @@ func patchSources(t *testing.T) map[string]string {
 	t.Helper()
 	sources := map[string]string{}
 	for _, m := range mutants {
-		file := filepath.Join("..", m.file)
+		file, err := filepath.Abs(filepath.Join("..", m.file))
+		if err != nil {
+			t.Fatal(err)
+		}
 		if sources[file] == "" {
 			sources[file] = readFile(t, file)
 		}

@@ -26,13 +26,13 @@ type planner struct {
 	posts    []plannedPost
 
 	inSession set[string] // the rooms whose meeting has not ended
+	asks      bool        // the newcomers of a rota need approval
 }
 
 type plannedPost struct{ name, verb, actor, room string }
 
-// plan returns the story of a seed.
-func plan(seed uint64) story {
-	p := &planner{
+func newPlanner(seed uint64) *planner {
+	return &planner{
 		random:   rand.New(rand.NewPCG(seed, 0)),
 		running:  set[string]{},
 		backedUp: set[string]{},
@@ -40,6 +40,11 @@ func plan(seed uint64) story {
 
 		inSession: set[string]{},
 	}
+}
+
+// plan returns the story of a seed.
+func plan(seed uint64) story {
+	p := newPlanner(seed)
 	// Each story omits some actions, so that the remaining ones meet more often.
 	for _, verb := range sortedKeys(actions) {
 		if verb == "say" || !p.oneIn(5) {
@@ -81,15 +86,21 @@ func (p *planner) sitting() {
 
 // pause switches everything off for a while, and then starts some of the devices.
 func (p *planner) pause() {
-	p.add(everybody, "sleep", p.pick("20m", "3h", "30h", "72h", "120h", "200h"))
+	p.switchOff(p.pick("20m", "3h", "30h", "72h", "120h", "200h"))
 	for _, d := range sortedKeys(p.running) {
-		p.running[d] = false
 		if p.oneIn(2) || d == mailboxName && p.oneIn(2) {
 			p.boot(d)
 		}
 	}
 	if p.oneIn(2) {
 		p.add(everybody, "settle")
+	}
+}
+
+func (p *planner) switchOff(pause string) {
+	p.add(everybody, "sleep", pause)
+	for d := range p.running {
+		p.running[d] = false
 	}
 }
 
@@ -127,6 +138,8 @@ func (p *planner) otherMember(room, device string) string {
 
 func (p *planner) forAll(_, verb string)         { p.add(everybody, verb) }
 func (p *planner) forDevice(device, verb string) { p.add(device, verb) }
+
+func (p *planner) rest(_, verb string) { p.add(everybody, verb, restPeriod.String()) }
 
 func (p *planner) inRoom(device, verb string) {
 	if room := p.pick(p.roomsOf(device)...); room != "" {
@@ -285,6 +298,13 @@ func (p *planner) post(device, verb string) {
 	if room := p.pick(p.roomsOf(device)...); room != "" {
 		actor := p.actorAt(device, room)
 		p.add(actor, verb, room, p.newPost(verb, actor, room))
+	}
+}
+
+// video plans the only video of a story. Each transfer takes much processor time.
+func (p *planner) video(device, verb string) {
+	if !slices.ContainsFunc(p.posts, func(m plannedPost) bool { return m.verb == verb }) {
+		p.post(device, verb)
 	}
 }
 

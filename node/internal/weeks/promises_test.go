@@ -42,12 +42,34 @@ var promisesAtRest = []promise{
 	{"a phone shows its room and no other", (*screen).servesPhone},
 }
 
+// These promises must come true soon after the step "compare".
+var promisesOfCompany = []promise{
+	{"members who are on together connect", (*screen).connects},
+	{"connected members show the same", (*screen).agreesWithPeers},
+	{"connected members see what the other has read", eachMessage((*screen).sharesReading)},
+	{"a person's connected devices have the same unread count", (*screen).sharesUnreadCount},
+}
+
+const promiseOfChains = "what a person did reaches everybody to whom a chain of shifts leads"
+
+// These promises must come true after those above.
+var promisesOfDeeds = []promise{
+	{promiseOfChains, (*screen).showsDeeds},
+}
+
 // These promises must come true at the end of a story, when all devices are connected.
 var promisesAtReunion = []promise{
 	{"all devices of the members are in the room, and no others", (*screen).hasRightMembers},
 	{"all messages become final", (*screen).isFinal},
 	{"all devices show the same", (*screen).agreesWithPeers},
 	{"a delivered message gets its tick", eachMessage((*screen).hasAllTicks)},
+}
+
+// awaitAll lets time pass until each promise has come true.
+func (w *world) awaitAll(promises []promise) {
+	for _, p := range promises {
+		w.await(p.text, func() error { return w.checkScreens(p) })
+	}
 }
 
 func (w *world) checkScreens(p promise) error {

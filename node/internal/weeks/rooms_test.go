@@ -35,13 +35,16 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		creator:  creator.person,
 		members:  set[string]{creator.person: true},
 		removed:  set[string]{},
-		inviters: map[string]string{},
 		strays:   set[*device]{},
 		hasLeft:  set[string]{},
 		leftOn:   set[*device]{},
 		joinedAt: map[*device]time.Time{},
 		lastRead: map[string]time.Time{},
 		final:    map[uint64]string{},
+
+		requests:          map[*device]*joinRequest{},
+		membershipChanges: map[string]int{},
+		knownToLeaver:     map[*device]set[*device]{},
 
 		phoneJoinedAt: map[*device]time.Time{},
 		forgottenBy:   set[*device]{},
@@ -71,7 +74,7 @@ func (w *world) invite(s step) bool {
 	link, err := host.device.node.Invite(w.ctx, chat.InviteOptions{Room: r.id, Expires: chat.NeverExpires})
 	w.must(err)
 	r.members[guest.person] = true
-	r.inviters[guest.person] = host.device.person
+	r.membershipChanges[guest.person]++
 	for _, d := range w.devicesOf(guest.person) {
 		delete(r.leftOn, d)
 		r.recordNewcomer(d, host.device)
@@ -97,7 +100,7 @@ func (w *world) invite(s step) bool {
 // must know of all removals.
 func (s *screen) mayInvite(guest *device) bool {
 	r := s.model
-	if r.members[guest.person] || guest.screens[r].isActive() || r.removed[guest.person] && !s.Admin {
+	if r.needsApproval || r.members[guest.person] || guest.screens[r].isActive() || r.removed[guest.person] && !s.Admin {
 		return false
 	}
 	return !slices.ContainsFunc(s.world.devices, func(d *device) bool {
@@ -116,6 +119,11 @@ func (w *world) leave(s step) bool {
 	in.model.hasLeft[d.person] = true
 	w.must(w.during(func() error { return d.node.LeaveRoom(w.ctx, in.ID) }))
 	in.model.leftOn[d] = true
+	in.model.knownToLeaver[d] = set[*device]{}
+	for _, member := range filter(w.devices, in.lists) {
+		in.model.knownToLeaver[d][member] = true
+	}
+	in.model.recordMembership("leaving", d, d.person, []*device{d})
 	w.renewBackup(d)
 	return true
 }
@@ -142,6 +150,7 @@ func (w *world) remove(s step) bool {
 		}
 	}
 	w.must(in.device.node.RemoveMember(w.ctx, in.ID, in.members[first].PeerID))
+	in.model.recordMembership("removing "+person, in.device, person, filter(w.devicesOf(person), in.lists))
 	w.renewBackup(in.device)
 	return true
 }
@@ -157,7 +166,7 @@ func (w *world) direct(s step) bool {
 	if w.everBlocked(d.person, person) || w.everBlocked(person, d.person) {
 		return false
 	}
-	opened, err := d.node.OpenDirect(w.ctx, in.ID, d.person, in.personID(person))
+	opened, err := d.node.OpenDirect(w.ctx, in.ID, w.username(d), in.personID(person))
 	w.must(err)
 	w.newRoom(name, opened.ID, d).members[person] = true
 	w.renewBackup(d)
@@ -216,7 +225,6 @@ func (w *world) addMailbox(s step) bool {
 		}
 		options.Room = in.ID
 	}
-	w.pass(glance) // a dial from before the mailbox started may still be failing
 	err = w.during(func() error {
 		_, err := d.node.AddMailbox(w.ctx, options)
 		return err
@@ -259,6 +267,9 @@ func (w *world) answerPrompts() {
 	for _, d := range w.computers() {
 		w.accept(step{actor: d.name})
 		w.unblock(step{actor: d.name})
+		for _, r := range w.rooms {
+			w.approve(step{actor: d.name, args: []string{r.name}})
+		}
 	}
 	for _, r := range w.rooms {
 		for person := range r.removed {
@@ -270,11 +281,9 @@ func (w *world) answerPrompts() {
 		}
 	}
 	for _, s := range w.screens() {
-		// The stories have no mDNS or DHT, so the inviter may have been the only one who knew a newcomer's address.
-		isCutOff := s.model.everDeparted(s.model.inviters[s.device.person]) && s.Waiting.Reason == chat.WaitNobody
 		// Each removed computer of a person needs an invite to come back.
 		isLeftOut := s.model.members[s.device.person] && s.Waiting.Reason == chat.WaitRemoved
-		needsInvite := isLeftOut || s.isMember() && (s.isUnaccepted() || isCutOff)
+		needsInvite := isLeftOut || s.isMember() && s.isUnaccepted()
 		if needsInvite && time.Since(w.reunitedAt) > promptDelay {
 			w.inviteAgain(s)
 		}

@@ -132,7 +132,7 @@ func (s *screen) recordSightings() {
 		m.mailed = m.mailed || line.Mailed
 		m.texts.recordShown(secretIn(line.Text), s.device)
 		for voter, option := range s.votesIn(m) {
-			m.votes[voter].recordShown(option, s.device)
+			m.votesOf(voter).recordShown(option, s.device)
 		}
 	}
 }
@@ -177,16 +177,32 @@ func (s *screen) hasLine(id string) bool {
 	return slices.ContainsFunc(s.lines, func(line chat.Message) bool { return line.ID == id })
 }
 
+// cardWithID returns a card, or nil if the screen does not show it.
+func (s *screen) cardWithID(id string) *chat.Card {
+	if i := slices.IndexFunc(s.cards, func(c chat.Card) bool { return c.ID == id }); i >= 0 {
+		return &s.cards[i]
+	}
+	return nil
+}
+
+// showsRead reports whether a message is marked as read by a person.
+func (s *screen) showsRead(m *message, person string) bool {
+	line := s.lineOf(m)
+	return slices.ContainsFunc(s.Readers, func(r chat.Reader) bool {
+		return personNamed(r.Name) == person && r.HasRead(line.ID, line.Index)
+	})
+}
+
 // votesIn returns the option that each voter has chosen in a poll.
 func (s *screen) votesIn(m *message) map[string]string {
-	i := slices.IndexFunc(s.cards, func(poll chat.Card) bool { return poll.ID == m.id })
-	if i < 0 {
+	poll := s.cardWithID(m.id)
+	if poll == nil {
 		return nil
 	}
 	votes := map[string]string{}
-	for _, option := range s.cards[i].Items {
+	for _, option := range poll.Items {
 		for _, voter := range option.People {
-			votes[voter.Name] += option.Text // a double vote gives a value that nobody chose
+			votes[personNamed(voter.Name)] += option.Text // a double vote gives a value that nobody chose
 		}
 	}
 	return votes
@@ -246,15 +262,18 @@ func (s *screen) peers() []*screen {
 func (s *screen) exchanges() bool { return s.isMember() && s.Waiting.Reason != chat.WaitBlocked }
 
 // personID returns the id of a member, or "" if the device does not know that person.
-func (s *screen) personID(name string) string {
+func (s *screen) personID(person string) string { return s.personOf(person).ID }
+
+// personOf returns a person as the list of members shows them, or the zero value.
+func (s *screen) personOf(person string) chat.Person {
 	for _, m := range s.members {
 		for _, p := range m.People {
-			if p.Name == name {
-				return p.ID
+			if personNamed(p.Name) == person {
+				return p
 			}
 		}
 	}
-	return ""
+	return chat.Person{}
 }
 
 func (s *screen) describe() string {
@@ -280,6 +299,9 @@ func describeLine(line *chat.Message) string {
 	text := fmt.Sprintf("%d %s %s by %s: %q", line.Index, line.ID, line.Kind, line.Sender, line.Text)
 	if line.Deleted() {
 		text += " deleted"
+	}
+	if line.Pinned {
+		text += " pinned"
 	}
 	if line.Unreadable {
 		text += " unreadable"

@@ -23,8 +23,8 @@ func (s *screen) hasTrueTicks(m *message) error {
 		return errors.New("the mailbox is said to have the message, but has been off")
 	}
 	for _, reader := range s.Readers {
-		isRead := line.Index > 0 && reader.UpTo >= line.Index
-		if isRead && s.showsText(m) && s.model.lastRead[reader.Name].Before(m.written) && !s.isReadPast(m, reader.Name) {
+		person := personNamed(reader.Name)
+		if s.showsText(m) && s.showsRead(m, person) && s.model.lastRead[person].Before(m.written) && !s.isReadPast(m, person) {
 			return fmt.Errorf("%s is said to have read the message", reader.Name)
 		}
 	}
@@ -129,7 +129,7 @@ func (s *screen) waitsForTrueReason() error {
 		chat.WaitAlone:   hasCompany,
 		chat.WaitNobody:  hasCompany,
 		chat.WaitRemoved: !s.model.removed[person],
-		chat.WaitBlocked: !s.world.everBlocked(person, s.With.Name),
+		chat.WaitBlocked: !s.world.everBlocked(person, personNamed(s.With.Name)),
 		chat.WaitRequest: person == s.model.creator,
 		chat.WaitConsent: person != s.model.creator,
 		chat.WaitOver:    len(s.model.hasLeft) == 0,

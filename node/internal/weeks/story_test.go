@@ -113,7 +113,7 @@ func TestASeedDeterminesItsStory(t *testing.T) {
 func TestStoriesUseEveryAction(t *testing.T) {
 	used := set[string]{}
 	for seed := range uint64(50) {
-		for _, step := range plan(seed) {
+		for _, step := range slices.Concat(plan(seed), planRota(seed), smallRotas(0)[0].story(1)) {
 			used[step.verb] = true
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"runtime/debug"
@@ -15,15 +16,17 @@ import (
 	"testing/synctest"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
 )
 
 var (
-	firstSeed = flag.Uint64("from", 1, "the first seed of TestWeeks")
-	seedCount = flag.Uint64("seeds", 4, "the number of seeds that TestWeeks plays")
-	replays   = flag.Int("shorten", 100, "the number of replays to spend on shortening a story that fails")
-	storyFile = flag.String("story", "", "the file that TestStory plays")
-	logLevel  = flag.String("log", "", "the level of the nodes' logs in TestStory, such as debug")
+	firstSeed  = flag.Uint64("from", 1, "the first seed of TestWeeks and TestLongRotas")
+	seedCount  = flag.Uint64("seeds", 2, "the number of seeds that each of those tests plays")
+	shiftCount = flag.Int("shifts", 0, "the number of shifts up to which TestSmallRotas plays all rotas; 0 plays a sample")
+	replays    = flag.Int("shorten", 100, "the number of replays to spend on shortening a story that fails")
+	storyFile  = flag.String("story", "", "the file that TestStory plays")
+	logLevel   = flag.String("log", "", "the level of the nodes' logs in TestStory, such as debug")
 )
 
 func TestWeeks(t *testing.T) {
@@ -31,23 +34,59 @@ func TestWeeks(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+testenv.Rounds(*seedCount); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			s := plan(seed)
-			if failed := playInProcess(t, s); failed != nil {
-				s, failed = shortenFailure(t, s, failed)
-				saved := filepath.Join(t.ArtifactDir(), fmt.Sprint(seed))
-				writeFile(t, saved+".story", s.String())
-				writeFile(t, saved+".trace", failed.trace)
-				t.Errorf("seed %d: %s\nTo play this story again: make weeks STORY=%s.story\n%s", seed, failed.summary, saved, s)
-			}
+			checkStory(t, plan(seed))
 		})
 	}
 }
 
-// Each story in testdata reproduces a fault that is fixed.
+func TestLongRotas(t *testing.T) {
+	t.Parallel()
+	for seed := *firstSeed; seed < *firstSeed+testenv.Rounds(*seedCount); seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			checkStory(t, planRota(seed))
+		})
+	}
+}
+
+func TestSmallRotas(t *testing.T) {
+	t.Parallel()
+	const shiftsInCommon = 2 // longer rotas are branches of these, because a story with branches runs on one processor
+	rotas := smallRotas(min(*shiftCount, shiftsInCommon))
+	if *shiftCount == 0 {
+		rotas = []smallRota{{order: chat.Lamport, shifts: []pair{{"cai", "bob"}, {"cai", "dee"}}}}
+	}
+	for _, rota := range rotas {
+		t.Run(rota.String(), func(t *testing.T) {
+			t.Parallel()
+			checkStory(t, rota.story(*shiftCount))
+		})
+	}
+}
+
+// checkStory plays a story. If the story fails, checkStory shortens it, and saves it with its trace.
+func checkStory(t *testing.T, s story) {
+	t.Helper()
+	failed := playInProcess(t, s)
+	if failed == nil {
+		return
+	}
+	s, failed = shortenFailure(t, s, failed)
+	saved := filepath.Join(t.ArtifactDir(), path.Base(t.Name()))
+	writeFile(t, saved+".story", s.String())
+	writeFile(t, saved+".trace", failed.trace)
+	t.Errorf("%s\nTo play this story again: make weeks STORY=%s.story\n%s", failed.summary, saved, s)
+}
+
+// Each story in testdata reproduces a fault that is fixed. The stories of rotas are short, and the others are long tests.
 func TestSavedRegressionStoriesPass(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	files, err := filepath.Glob("testdata/*.story")
+	pattern := "testdata/rota-*.story"
+	if testenv.Long() {
+		pattern = "testdata/*.story"
+	}
+	files, err := filepath.Glob(pattern)
 	if err != nil || len(files) == 0 {
 		t.Fatal("no stories:", err)
 	}
@@ -153,7 +192,7 @@ func shortenFailure(t *testing.T, s story, failed *failure) (story, *failure) {
 	if failed.promise == "" { // each replay of a hang would take a minute
 		return s, failed
 	}
-	s = s[:failed.steps].shorten(*replays, func(shorter story) bool {
+	s = s[:failed.steps].straightened().shorten(*replays, func(shorter story) bool {
 		again := playInProcess(t, shorter)
 		if again == nil || again.promise != failed.promise {
 			return false

@@ -3,12 +3,15 @@ package weeks
 import (
 	"context"
 	"fmt"
+	"net/netip"
 	"strconv"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/bencode"
+	"tertulia/internal/testing/dhttest"
 	"tertulia/internal/testing/memnet"
 )
 
@@ -18,22 +21,22 @@ const (
 	patience = 5 * time.Minute
 	// glance is the longest time for which a running device is not observed.
 	glance = time.Second
+	// connectTime is how long devices usually take to connect, and to pass on the addresses of other members.
+	connectTime = 3 * time.Second
+	// dhtNodes is the size of the DHT. A lookup in it takes a few steps.
+	dhtNodes = 500
 )
 
-// world holds the devices of a story, and the model of their rooms.
+// world plays a story on a simulated network.
 type world struct {
 	t       *testing.T
 	ctx     context.Context
 	network *memnet.Network
-	devices []*device
-	rooms   []*room
-	blocks  []*block
-	played  int // the number of steps that were started
+	dht     *dhttest.DHT // nil unless the devices use the internet search
+	played  int          // the number of steps that were started
 
-	reunitedAt time.Time
-	recovered  bool // somebody has recovered a room that had lost its voters
-
-	ranTogether set[[2]*device] // the pairs of computers that have been on at the same time
+	model
+	branchPoints []*branchPoint
 }
 
 func newWorld(t *testing.T) *world {
@@ -41,8 +44,7 @@ func newWorld(t *testing.T) *world {
 		t:       t,
 		ctx:     t.Context(),
 		network: memnet.New(memnet.Quality{RoundTrip: 2 * time.Millisecond}, 1),
-
-		ranTogether: set[[2]*device]{},
+		model:   model{names: map[string]*revisions{}},
 	}
 }
 
@@ -95,10 +97,8 @@ func (w *world) reunite() {
 
 // settle waits until the devices that can reach each other have exchanged everything.
 func (w *world) settle(step) bool {
-	w.pass(3 * time.Second) // to connect
-	for _, p := range promisesAtRest {
-		w.await(p.text, func() error { return w.checkScreens(p) })
-	}
+	w.pass(connectTime)
+	w.awaitAll(promisesAtRest)
 	return true
 }
 
@@ -115,6 +115,23 @@ func (w *world) setNetwork(s step) bool {
 	w.must(err)
 	w.network = memnet.New(memnet.Quality{RoundTrip: w.duration(s.args[0]), Loss: loss}, 1)
 	return true
+}
+
+// useInternet puts each computer into a home of its own, and switches the internet search on.
+func (w *world) useInternet(step) bool {
+	if len(w.devices) > 0 {
+		return false
+	}
+	w.dht = dhttest.New(dhtNodes)
+	return true
+}
+
+// answerDHT implements memnet.Servers.
+func (w *world) answerDHT(packet []byte, from, to netip.AddrPort) []byte {
+	if reply := w.dht.Answer(packet, from, to); reply != nil {
+		return bencode.Encode(nil, reply)
+	}
+	return nil
 }
 
 // pass lets time pass, and observes the devices meanwhile.
@@ -147,11 +164,6 @@ func (w *world) observe() {
 	observations.Add(1)
 	for _, d := range w.computers() {
 		w.refresh(d)
-		for _, other := range w.computers() {
-			if w.reunitedAt.IsZero() {
-				w.ranTogether[[2]*device{d, other}] = true
-			}
-		}
 	}
 	for _, p := range promisesAtAllTimes {
 		if err := w.checkScreens(p); err != nil {
@@ -160,6 +172,7 @@ func (w *world) observe() {
 	}
 	for _, s := range w.screens() {
 		s.recordAbsences()
+		s.recordDatesOfPeers()
 	}
 }
 

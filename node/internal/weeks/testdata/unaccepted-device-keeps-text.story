@@ -1,4 +1,5 @@
 # A device that a removed person has linked is not accepted, so a deletion never becomes final there.
+# The mailbox, which has accepted the device, stops offering its entries to the leader.
 all network 200ms 0
 ana start 0s
 ana create g1 leader
@@ -113,3 +114,7 @@ all wait 3ms
 ana/phone delete m13
 all wait 3ms
 all settle
+box start 0s
+all heal
+all settle
+all rest 1m

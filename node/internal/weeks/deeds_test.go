@@ -1,0 +1,129 @@
+package weeks
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+)
+
+// This file checks that whatever a person did reaches everybody to whom a chain of shifts leads. The model passes each
+// deed on by itself, whenever devices are compared, and then demands that the devices show it.
+
+// deed is something that a person did in a room.
+type deed struct {
+	what    string
+	from    *device
+	reached set[*device]
+	check   func(*screen) error // fails unless the screen shows the deed, or something that has replaced it
+
+	// concerns is the person whom the deed admits or removes, or who leaves by it. Their devices exchange no messages
+	// with the members, but must still learn or tell the news.
+	concerns string
+}
+
+func (r *room) addDeed(from *device, what string, check func(*screen) error) *deed {
+	d := &deed{what: what, from: from, reached: set[*device]{from: true}, check: check}
+	r.deeds = append(r.deeds, d)
+	return d
+}
+
+// spreadDeeds passes the deeds on between the devices that are on together.
+func (w *world) spreadDeeds() {
+	for _, s := range w.screens() {
+		for _, d := range s.model.deeds {
+			if slices.ContainsFunc(w.computers(), func(from *device) bool { return d.reached[from] && s.learns(d, from) }) {
+				d.reached[s.device] = true
+			}
+		}
+	}
+}
+
+// learns reports whether a running device that knows of a deed must pass it on to this one.
+func (s *screen) learns(d *deed, from *device) bool {
+	r := s.model
+	switch {
+	case slices.ContainsFunc(s.peers(), func(peer *screen) bool { return peer.device == from }):
+		return true
+	case r.leftOn[from]:
+		return d.from == from && s.exchanges() && r.knownToLeaver[from][s.device]
+	case d.concerns == s.device.person:
+		return from.screens[r].exchanges() && (s.lists(from) || r.requests[s.device].names(from))
+	}
+	return false
+}
+
+func (s *screen) showsDeeds() error {
+	for _, d := range s.model.deeds {
+		isOutsider := !s.isMember() && d.concerns != s.device.person
+		if !d.reached[s.device] || isOutsider {
+			continue
+		}
+		if err := d.check(s); err != nil {
+			return fmt.Errorf("%s on %s: %w", d.what, d.from.name, err)
+		}
+	}
+	return nil
+}
+
+// recordPost adds the deed of writing a message. The file of a message must arrive with it.
+func (m *message) recordPost() {
+	m.room.addDeed(m.from, "writing "+m.name, func(s *screen) error {
+		switch {
+		case m.mayBeCut() || m.mayExpire() || len(m.deletions) > 0:
+		case !s.showsText(m):
+			return errors.New("the message is missing")
+		case s.mustFetchFileOf(m) && !s.hasFile(m):
+			return fmt.Errorf("the file is %s", s.lineOf(m).File.State)
+		}
+		return nil
+	})
+}
+
+// mustFetchFileOf reports whether a device downloads a message's file without a click. It carries a video for a month,
+// if there is a third device that may lack it.
+func (s *screen) mustFetchFileOf(m *message) bool {
+	if m.file == "" || !s.canWrite() || m.room.everDeparted(m.from.person) {
+		return false
+	}
+	return !isVideo(m.file) || len(s.members) > 2 && time.Since(m.written) < chat.DeliveryLimit
+}
+
+// recordRevision adds the deed of the last revision in a list. A device must show that revision or a later one. shown
+// returns the value on a screen, and false if the screen need not show any.
+func (r *room) recordRevision(what string, list *revisions, shown func(*screen) (string, bool)) {
+	position := len(*list) - 1
+	made := (*list)[position]
+	r.addDeed(made.from, what, func(s *screen) error {
+		value, isShown := shown(s)
+		if isShown && !made.mayBeCut && (*list)[position:].withValue(value) == nil {
+			return fmt.Errorf("%q is shown, which is older than %q", value, made.value)
+		}
+		return nil
+	})
+}
+
+// recordMembership adds the deed that has just admitted or removed a person, or by which the person has left.
+func (r *room) recordMembership(what string, from *device, person string, devices []*device) {
+	isIn := r.members[person]
+	r.membershipChanges[person]++
+	number := r.membershipChanges[person]
+	d := r.addDeed(from, what, func(s *screen) error {
+		if r.membershipChanges[person] != number {
+			return nil
+		}
+		for _, d := range devices {
+			shown := s.lists(d)
+			if d == s.device {
+				shown = s.isActive()
+			}
+			if shown != isIn && (d == s.device || s.isActive()) {
+				return fmt.Errorf("%s is shown as a member: %t", d.name, shown)
+			}
+		}
+		return nil
+	})
+	d.concerns = person
+}

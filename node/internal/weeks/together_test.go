@@ -1,0 +1,118 @@
+package weeks
+
+import (
+	"fmt"
+	"slices"
+
+	"tertulia/chat"
+)
+
+// This file checks that members who are on together connect, and then show the same.
+
+// compare waits until the running devices have connected and exchanged all that they know. Unlike settle, it does not
+// allow for restores, wrong dates or partitions.
+func (w *world) compare(step) bool {
+	w.pass(connectTime)
+	w.awaitAll(promisesOfCompany)
+	w.spreadDeeds()
+	w.awaitAll(promisesOfDeeds)
+	w.awaitAll(promisesAtRest)
+	return true
+}
+
+// canFind reports whether a device must connect to another one in its room. The stories have no mDNS, so a device
+// without the internet search finds only the members that it lists.
+func (s *screen) canFind(d *device) bool {
+	return s.device.reaches(d) && (s.world.dht != nil || s.lists(d))
+}
+
+func (s *screen) connects() error {
+	if !s.exchanges() {
+		return nil
+	}
+	for _, d := range without(s.world.computers(), s.device) {
+		other := d.screens[s.model]
+		isSibling := d.person == s.device.person
+		if isSibling && !other.isActive() && !s.model.everDeparted(d.person) && !s.Private() {
+			return fmt.Errorf("the linked device %s is not in the room", d.name)
+		}
+		if other.exchanges() && s.canFind(d) && !(s.showsOnline(d) && other.showsOnline(s.device)) {
+			return fmt.Errorf("there is no connection with %s", d.name)
+		}
+	}
+	return nil
+}
+
+func (s *screen) agreesWithPeers() error {
+	own := s.sharedState()
+	for _, peer := range s.peers() {
+		if theirs := peer.sharedState(); !slices.Equal(own, theirs) {
+			return fmt.Errorf("%s shows %q instead of %q", peer.device.name, without(theirs, own...), without(own, theirs...))
+		}
+	}
+	return nil
+}
+
+// sharedState describes all that must be the same on connected devices. It leaves out the lines that have a timer,
+// which disappear at a different time on each device.
+func (s *screen) sharedState() []string {
+	state := describeLines(filter(s.lines, func(line chat.Message) bool {
+		mayExpire := slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.hasID(line.ID) && m.mayExpire() })
+		return !mayExpire && !s.model.mayBeBlank(&line)
+	}))
+	state = append(state,
+		fmt.Sprint("timer ", s.Timer),
+		fmt.Sprint("final index ", s.FinalIndex),
+		fmt.Sprint("members ", s.Members),
+	)
+	if !s.Private() {
+		state = append(state, "title "+s.Name, "description "+s.Description)
+	}
+	for _, m := range s.model.messages {
+		if votes := s.votesIn(m); len(votes) > 0 {
+			state = append(state, fmt.Sprint("votes in ", m.name, " ", votes))
+		}
+	}
+	for _, m := range s.model.meetings {
+		if motion := s.cardWithID(m.motion); motion != nil && motion.Roll != nil {
+			state = append(state, fmt.Sprint("result ", resultOf(motion), " ", motion.State))
+		}
+	}
+	return state
+}
+
+// sharesReading checks that a device shows what the owners of its peers have read there.
+func (s *screen) sharesReading(m *message) error {
+	if !s.showsText(m) {
+		return nil
+	}
+	for _, peer := range s.peers() {
+		reader := peer.device.person
+		if m.author == s.device.person && reader != m.author && !m.at(peer.device).readAt.IsZero() && !s.showsRead(m, reader) {
+			return fmt.Errorf("%s has read the message, but is not shown as a reader", peer.device.name)
+		}
+	}
+	return nil
+}
+
+// sharesUnreadCount checks that a person's devices have the same number of unread messages.
+func (s *screen) sharesUnreadCount() error {
+	for _, peer := range s.peers() {
+		isSibling := peer.device.person == s.device.person
+		if isSibling && s.hasReadHistory() && peer.hasReadHistory() && s.Unread != peer.Unread {
+			return fmt.Errorf("%d messages are unread, but %d on %s", s.Unread, peer.Unread, peer.device.name)
+		}
+	}
+	return nil
+}
+
+// hasReadHistory reports whether the person has read every message from before the device's admission. The device
+// may count such messages as read in any case.
+func (s *screen) hasReadHistory() bool {
+	d := s.device
+	return len(s.model.meetings) == 0 && !slices.ContainsFunc(s.model.messages, func(m *message) bool {
+		isRead := func(own *device) bool { return !m.at(own).readAt.IsZero() }
+		isHistory := !m.at(d).isRecipient && m.author != d.person
+		return isHistory && !slices.ContainsFunc(s.world.devicesOf(d.person), isRead)
+	})
+}
