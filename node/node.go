@@ -466,19 +466,8 @@ func (n *Node) superviseRooms(ctx context.Context, g *errgroup.Group) error {
 // startUp performs the startup tasks: it restores known peer addresses, starts the rooms, joins with the
 // configured invites and sets up the lobby.
 func (n *Node) startUp(ctx context.Context) error {
-	peers, err := n.host.Store.Peers(ctx)
-	if err != nil {
+	if err := n.restoreAddrs(ctx); err != nil {
 		return err
-	}
-	for _, p := range peers {
-		n.host.Net.Remember(p.Device, p.Addrs)
-	}
-	signed, err := n.host.Store.Settings(ctx, host.SettingSignedAddrs)
-	if err != nil {
-		return err
-	}
-	for _, envelope := range signed {
-		n.host.Net.RestoreSignedAddrs(envelope)
 	}
 	for _, r := range n.rooms.All() {
 		n.startRoom(r)

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 
@@ -164,24 +163,6 @@ func (n *Node) emitPeerEvent(d ordering.DeviceKey, name string, state chat.PeerS
 		e.Title = n.rooms.TitleOf(d)
 	}
 	n.host.Emit(e)
-}
-
-// PeerAddrs persists a member's addresses for the next start. A mailbox's addresses are also stored with
-// their signature, without which other members would not accept them.
-func (n handler) PeerAddrs(d ordering.DeviceKey) {
-	n.host.Go(func(ctx context.Context) {
-		name, addrs := n.rooms.NameOf(d), n.host.Net.AddrsOf(d)
-		if len(addrs) == 0 {
-			return
-		}
-		var err error
-		if n.personal.Uses(d) {
-			err = n.host.Store.Put(ctx, host.SettingSignedAddrs+p2p.PeerIDOf(d), n.host.Net.SignedAddrs(d))
-		}
-		if err = errors.Join(err, n.host.Store.SavePeer(ctx, d, name, addrs, n.host.Now().UnixMilli())); err != nil {
-			n.host.Log.Warn("could not keep a peer's addresses", "peer", name, "err", err)
-		}
-	})
 }
 
 func (n handler) PeerDown(d ordering.DeviceKey, reason p2p.DownReason) {

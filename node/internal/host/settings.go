@@ -52,7 +52,7 @@ const (
 	SettingMailboxes = "mailboxes"      // the user's mailboxes, as JSON
 	SettingMailedBy  = "mailboxes/"     // + room id + "/" + peer id: the version of that mailbox's setting applied to the room
 
-	SettingSignedAddrs = "signed_addrs/" // + peer id: the newest addresses that a mailbox has signed, as a libp2p envelope
+	SettingSignedAddrs = "signed_addrs/" // + peer id: the newest addresses that a member or mailbox has signed, as a libp2p envelope
 
 	SettingInternet = "internet"  // "true" or "false" once the user has decided whether to use the public DHT
 	SettingDHTNodes = "dht_nodes" // space-separated addresses of DHT nodes that answered recently
