@@ -114,11 +114,11 @@ func (as *attestations) sign() *ordering.Attestation {
 }
 
 // handle takes an attestation that a connected device sent. A mailbox keeps those that come from their signers, and
-// a member applies all.
+// a member applies all. That includes its own, because a power cut can undo finality (P7).
 func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestation) error {
 	signer := a.From.Device
 	switch {
-	case signer == as.cfg.Self.Device || as.peers.former(signer) && !as.peers.hasSeat(signer):
+	case as.peers.former(signer) && !as.peers.hasSeat(signer):
 	case !a.Verify(as.cfg.Room):
 		return ordering.Refuse(ordering.BadSignature, ordering.EntryID{})
 	case !as.graph.IsMailbox(as.cfg.Self.Device):

@@ -88,6 +88,9 @@ func (f *finality) feeds(v ordering.Origin, k *replicaInfo, lacksMajority bool) 
 		if f.graph.IsFounder(v.Device) || f.mayInherit(v) {
 			return true // v needs every record to recover the room (P11), or to inherit its vote (P14)
 		}
+		if f.now.Before(k.electsAt.Add(feedRetry)) {
+			return true // v counts this replica as a voter, and may campaign without end among outdated seats
+		}
 	}
 	isCreator := f.cfg.Self.Device == f.graph.Creator().Device // also as a new instance
 	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && !isCreator {

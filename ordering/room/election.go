@@ -63,6 +63,8 @@ func (f *finality) handleBully(d ordering.DeviceKey, m *ordering.Bully) {
 	}
 	if m.Kind == ordering.Election || m.Kind == ordering.Probe {
 		f.leader.keepTicking(quiesceAfterWork) // the sender has forgotten its leader, and only a Raft message restores that
+		f.peers.knownOf(from).electsAt = f.now
+		f.feedDue = true
 	}
 	f.bully.Hear(f.electionInput(), from, m)
 	f.act()

@@ -101,6 +101,7 @@ type replicaInfo struct {
 	lastCommit    uint64    // the replica's commit index when we last sent records
 	lastCommitAt  time.Time // when we began sending the records after that index
 	installs      bool      // a snapshot was sent; no records follow until it is installed
+	electsAt      time.Time // when its last ELECTION or PROBE arrived
 	votesSentTerm uint64    // last term in which we sent the votes that elected us
 }
 

@@ -33,6 +33,13 @@ var patches = []struct {
 		scene: "55_different_epochs",
 	},
 	{
+		bug:   "P10: a candidate with outdated seats gets no records",
+		file:  "room/election.go",
+		right: "f.peers.knownOf(from).electsAt = f.now",
+		wrong: "",
+		scene: "57_outdated_seats",
+	},
+	{
 		bug:   "P15: a member does not store its attestation",
 		file:  "room/carry.go",
 		right: "as.changed = true",
