@@ -41,6 +41,13 @@ func (l *Log) HoldAttested(signer ordering.DeviceKey, data []byte) {
 	l.held, l.heldFrom = &s, fromAttestation
 }
 
+// DropAttested discards the snapshot that [Log.HoldAttested] keeps, if any.
+func (l *Log) DropAttested() {
+	if l.heldFrom == fromAttestation {
+		l.held = nil
+	}
+}
+
 // AttestedSnapshot decodes what [Log.Attest] returned.
 func AttestedSnapshot(data []byte) (Snapshot, error) { return decodeSnapshot(data) }
 

@@ -135,8 +135,9 @@ func (as *attestations) apply(a *ordering.Attestation, fromMailbox bool) {
 	if a.Ack != nil {
 		as.holdback.Hear(a.From, *a.Ack)
 	}
+	as.log.Learn(a.From, a.Seat)
 	as.carry(a)
-	if fromMailbox {
+	if fromMailbox && as.trusts(a) {
 		as.log.HoldAttested(a.From.Device, a.Snapshot)
 	}
 }

@@ -80,9 +80,15 @@ func (as *attestations) provableIndex() uint64 {
 }
 
 // offerAwaited passes the awaited snapshot to the control log when that is due, and a peer can supply its final list.
+// After a split, the snapshot may be of the other side. It could not be installed, and would block the recovery (P11).
 func (as *attestations) offerAwaited() {
+	isPending := as.awaited != nil || as.log.Held() != nil
+	if isPending && as.isSplit() {
+		as.awaited = nil
+		as.log.DropAttested()
+	}
 	p := as.awaited
-	if p == nil || p.offerAt.IsZero() || as.now.Before(p.offerAt) {
+	if p == nil || p.offerAt.IsZero() || as.now.Before(p.offerAt) || !as.trusts(p.Attestation) {
 		return
 	}
 	hasList := func(v ordering.Origin) bool {
@@ -120,8 +126,15 @@ func (f *finality) finalizeAttested() {
 // isInOpenEpoch reports whether p is by a seat holder, and attests more final entries of the open Lamport epoch.
 func (l *ledger) isInOpenEpoch(p *proof) bool {
 	hasMore := p.state.Epoch.N == l.list.Epoch().N && p.FinalIndex > l.list.Index()
-	isTrusted := l.log.MayHaveSeat(p.From.Device) && l.log.Includes(p.snapshot)
+	isTrusted := l.trusts(p.Attestation) && l.log.Includes(p.snapshot)
 	return hasMore && l.isLamport() && isTrusted
+}
+
+// trusts reports whether an attestation may make entries final here. One by an earlier instance of this device may not,
+// because a device starts over when the members have rejected its order (P14).
+func (l *ledger) trusts(a *ordering.Attestation) bool {
+	isOfEarlierInstance := a.From.Device == l.cfg.Self.Device && a.From != l.cfg.Self
+	return l.log.MayHaveSeat(a.From.Device) && !isOfEarlierInstance
 }
 
 // passOn sends an attestation to each member that needs one, as soon as the final list has stopped growing or either side

@@ -52,6 +52,7 @@ func (r *Room) handleRollback() {
 		r.Siblings.KeepAlone(put)
 	}
 	put[host.SettingKept+r.ID.String()] = nil
+	put[host.SettingAttestations+r.ID.String()] = nil // they may be of the order that is being given up
 	m := r.meta
 	m.State = string(chat.Joining)
 	m.Reason = string(chat.WaitRestored)
