@@ -255,6 +255,9 @@ func (x *replica) send(m Envelope) {
 	if !x.peers[to.n] || x.cut[[2]int{x.n, to.n}] || x.r.Float64() < x.loss || x.lose != nil && x.lose(x.n, to.n, m.Msg) {
 		return
 	}
+	if _, ok := m.Msg.(*ordering.Attestation); ok {
+		return // it may lead to a snapshot, which only the simulator's disks can install
+	}
 	copies := 1
 	if x.r.Float64() < x.double {
 		copies++

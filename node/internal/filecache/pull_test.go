@@ -9,7 +9,7 @@ import (
 
 func TestProgressCountsTheBytesOfPiecesThatAreNotWhole(t *testing.T) {
 	t.Parallel()
-	p := &pull{Cache: &Cache{}, x: &Fetch{}, partial: make(map[int]int64)}
+	p := &pull{Cache: &Cache{}, x: &Fetch{}, shared: &flow{}, partial: make(map[int]int64)}
 	p.f = must(must(files.Open(t.TempDir()))(t).Fill(files.ID{1}, 3*pieceBytes+500))(t)
 	defer p.f.Close()
 	want := func(what string, bytes int64) {

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -15,7 +16,8 @@ import (
 
 func loadService(t *testing.T, g *parttest.Fixture, cfg Config) *Service {
 	t.Helper()
-	return parttest.Must(Load(t.Context(), g.Host, g.People, g.Rooms, cfg, g.People.Rename))(t)
+	rename := func(ctx context.Context, name string) error { return g.People.ChooseName(ctx, name, time.Now()) }
+	return parttest.Must(Load(t.Context(), g.Host, g.People, g.Rooms, cfg, rename))(t)
 }
 
 func TestOnlyTertuliaInstallersInFolderAreOffered(t *testing.T) {
