@@ -399,7 +399,7 @@ func TestMissingVideoIsNotPolledForAndIsAnnouncedWhenAPeerGetsIt(t *testing.T) {
 		}
 
 		// Only Ben can get the file from Ana, and Cai's connections do not change when he does.
-		ana = ana.again(func(c *Config) {
+		ana.again(func(c *Config) {
 			c.answers = func(h handler) p2p.Handler { return servingOnly{h, ben.device()} }
 		})
 		time.Sleep(5 * time.Minute)

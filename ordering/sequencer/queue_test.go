@@ -295,8 +295,8 @@ func TestRunThatTheLeaderNeverTakesIsResentOnlyAfterAChange(t *testing.T) {
 	q := New(Config{Self: origin(1)})
 	q.Add(run(origin(2), 1, 1, 10), start)
 	resent := 0
-	for second := range time.Duration(600) {
-		resent += len(q.Overdue(at(second * time.Second)))
+	for second := range 600 {
+		resent += len(q.Overdue(at(time.Duration(second) * time.Second)))
 	}
 	if due := q.Deadline(false); resent != maxOffers || !due.IsZero() {
 		t.Errorf("resent %d times, and next at %s", resent, due)

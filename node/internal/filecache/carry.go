@@ -39,8 +39,9 @@ func (c *Cache) Carry(ctx context.Context, ready <-chan struct{}) error {
 	select {
 	case <-ready:
 	case <-ctx.Done():
+		return nil
 	}
-	if c.host.Mailbox || ctx.Err() != nil {
+	if c.host.Mailbox {
 		return nil
 	}
 	if err := c.loadCarried(ctx); err != nil && ctx.Err() == nil {

@@ -78,7 +78,7 @@ const (
 	SettingRequestKept     = "requests/kept/" // + room id: set once a member or a mailbox has stored this device's request
 )
 
-// SettingDeleteBy, followed by a room id, is the deadline of the room's postponed deletion, in Unix milliseconds.
+// SettingDeleteBy is followed by a room id, and holds the deadline of that room's postponed deletion, in Unix milliseconds.
 const SettingDeleteBy = "delete-by/"
 
 // Settings of disappearing messages.
