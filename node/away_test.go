@@ -247,6 +247,27 @@ func TestRefusalOfADirectRequestReachesTheAbsentRequester(t *testing.T) {
 	})
 }
 
+func TestDirectConversationReachesTheRecipientsOtherDeviceWithoutTheFirst(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, desk := nodes[0], nodes[1]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(time.Minute)
+		desk.stop()
+		id, _ := ana.writeTo("Bob", "oi")
+		laptop.untilDirect(id, chat.WaitRequest, "oi")
+		laptop.succeeds(laptop.AnswerRequest(t.Context(), id, true))
+		time.Sleep(time.Minute)
+		laptop.stop()
+
+		desk = desk.again()
+		ana.writeTo("Bob", "are you there?")
+		time.Sleep(time.Minute)
+		desk.untilDirect(id, "", "oi", "are you there?")
+	})
+}
+
 func TestBlockingAndUnblockingAnAbsentPerson(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

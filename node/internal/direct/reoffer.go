@@ -12,12 +12,13 @@ import (
 )
 
 // A device that is restored from a backup lacks the conversations that began later, and nobody can invite it to them.
-// So the other person's node sends it the genesis entry again.
+// So the other person's node sends it the genesis entry again. The requester does the same for a device of the recipient
+// that was off when another one took the request, because the two may not meet for weeks.
 
 // reofferDelay is how long a connected device must lack a room. Its list of rooms may just be late.
 const reofferDelay = 10 * time.Second
 
-// reoffers returns the deliveries to connected devices of the other person that have had the room r, and lack it now.
+// reoffers returns the deliveries to connected devices of the other person that lack the room r.
 func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	v := r.View()
 	if v.Pair.Kind != chat.Direct || !v.Inside() || v.Pair.Blocked {
@@ -25,7 +26,9 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	}
 	lacksRoom := func(p host.Peer) bool { return p.Rooms != nil && !p.Rooms[r.ID] }
 	for d, p := range ds.host.Connections.Where(lacksRoom) {
-		if v.Member[d] && v.Authors.IsOwnDevice(d, v.Pair.Other) {
+		hasLostRoom := v.Member[d] && v.Authors.IsOwnDevice(d, v.Pair.Other)
+		hasMissedRequest := !v.Member[d] && v.Authors.Joined(v.Pair.Other) && ds.Expects(r, d)
+		if hasLostRoom || hasMissedRequest {
 			due = append(due, delivery{room: r, device: d, session: p.Session, delay: reofferDelay})
 		}
 	}
