@@ -1,21 +1,26 @@
 package dag
 
 import (
+	"cmp"
 	"slices"
 
 	"tertulia/ordering"
 )
 
 // Strays returns the members whose admission raced with a change that would have prevented it: a removal that
-// invalidated the invite, or a rule that restricts admission to administrators. Such a member could be a
-// removed person using a new device.
+// invalidated the invite, a rule that restricts admission to administrators, or the invite's last use. Such a member
+// could be a removed person using a new device, or a stranger to whom the invite was passed on.
 func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	m := &g.members
 	limitsAdmission := func(f fact) bool { return f.endsInvites || f.action == ordering.Restrict }
-	if !slices.ContainsFunc(m.list, limitsAdmission) {
+	isLimited := slices.ContainsFunc(m.list, limitsAdmission)
+	surplus := m.surplusAdmits()
+	if !isLimited && len(surplus) == 0 {
 		return nil
 	}
-	uncontested := func(admit int) bool { return !m.racedWithRemoval(admit) && !m.racedWithRule(admit) }
+	uncontested := func(admit int) bool {
+		return !surplus[admit] && !m.racedWithRemoval(admit) && !m.racedWithRule(admit)
+	}
 	for _, d := range m.known() {
 		admits, _ := m.admits(m.all, d.Device)
 		if len(admits) > 0 && !slices.ContainsFunc(admits, uncontested) {
@@ -23,6 +28,39 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 		}
 	}
 	return list
+}
+
+// surplusAdmits returns the Admits of the devices that came after their invite was used up, according to the clocks of the
+// admitting members.
+func (m *membership) surplusAdmits() map[int]bool {
+	uses := make(map[ordering.InviteKey]uint32)
+	admits := make(map[ordering.InviteKey][]int)
+	for i := range m.list {
+		f := &m.list[i]
+		if f.kind == ordering.KindInvite && f.invite.Uses > 0 {
+			uses[f.invite.Key] = f.invite.Uses
+		}
+		if f.kind == ordering.KindAdmit && uses[f.invite.Key] > 0 { // an invite is listed before its Admits
+			admits[f.invite.Key] = append(admits[f.invite.Key], i)
+		}
+	}
+	surplus := make(map[int]bool)
+	for key, list := range admits {
+		slices.SortFunc(list, func(a, b int) int {
+			return cmp.Or(cmp.Compare(m.list[a].wallMS, m.list[b].wallMS), m.list[a].at.Compare(m.list[b].at))
+		})
+		admitted := make(map[ordering.DeviceKey]bool) // two members may have admitted the same device
+		for _, i := range list {
+			switch device := m.list[i].device; {
+			case admitted[device]:
+			case len(admitted) < int(uses[key]):
+				admitted[device] = true
+			default:
+				surplus[i] = true
+			}
+		}
+	}
+	return surplus
 }
 
 // racedWithRule reports whether a non-administrator wrote the Admit concurrently with a decision that restricts

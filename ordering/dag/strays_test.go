@@ -61,3 +61,24 @@ func strayBeside(t *testing.T, rule ordering.Rule) {
 		}
 	}
 }
+
+func TestStraysListsDevicesBeyondTheUsesOfAnInvite(t *testing.T) {
+	s, ana, bob, eva := trio(t)
+	joe, zoe := s.author(4), s.author(5)
+	once := ordering.InviteKey{7}
+	ana.act(ordering.KindInvite, ordering.Invite{Key: once, Uses: 1}.Encode())
+	meet(ana, bob, eva)
+	ana.hear(ana.admitBy(once, joe))
+	bob.hear(bob.admitBy(once, joe))
+	meet(ana, bob)
+	if got := ana.g.Strays(); len(got) > 0 {
+		t.Errorf("one device that two members have admitted: %v", got)
+	}
+	eva.hear(eva.admitBy(once, zoe))
+	meet(ana, bob, eva)
+	for _, a := range []*author{ana, bob, eva} {
+		if got := a.g.Strays(); len(got) != 1 || !slices.Equal(got, ana.g.Strays()) {
+			t.Errorf("got %v, want the same one of the two newcomers everywhere", got)
+		}
+	}
+}

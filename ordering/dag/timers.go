@@ -19,13 +19,13 @@ func (f *fact) setsTimer() bool { return f.action == ordering.SetTimer }
 
 func (f *fact) timer() Timer { return Timer{f.at.EntryID, f.seconds} }
 
-// newestTimers returns the timer decisions in past that are in effect according to judge, and that no other such
-// decision has replaced. There are several if they are concurrent, and seconds is then the longest of them.
-func (m *membership) newestTimers(past, judge *facts) (newest []Timer, seconds uint32) {
+// newestTimers returns the timer decisions that are in effect in past, and that no other such decision has replaced.
+// There are several if they are concurrent, and seconds is then the longest of them.
+func (m *membership) newestTimers(past *facts) (newest []Timer, seconds uint32) {
 	var found []*fact
 	for i := range slices.Backward(m.list) { // a fact is listed after its causal past
 		f := &m.list[i]
-		if !f.setsTimer() || !past.has(i) || !m.inEffect(judge, i) {
+		if !f.setsTimer() || !past.has(i) || !m.inEffect(past, i) {
 			continue
 		}
 		replaced := slices.ContainsFunc(found, func(g *fact) bool { return g.past.has(i) })
@@ -48,7 +48,7 @@ func (g *Graph) Timers() (seconds uint32, all []Timer) {
 	for _, f := range m.where(m.all, (*fact).setsTimer) {
 		all = append(all, f.timer())
 	}
-	_, seconds = m.newestTimers(m.all, m.all)
+	_, seconds = m.newestTimers(m.all)
 	return seconds, all
 }
 
@@ -59,17 +59,15 @@ type EntryTimer struct {
 	Unseen  []Timer // the decisions in effect that are not in the entry's causal past
 }
 
-// TimerOf returns the timer in the causal past of an accepted entry. If a decision there was overruled later, the
-// longer of the timers with and without that decision counts, because the author may have relied on it.
+// TimerOf returns the timer that the author of an accepted entry saw: the one in the entry's causal past. No decision
+// outside that past changes the result.
 func (g *Graph) TimerOf(r ordering.Ref) (t EntryTimer) {
 	m := &g.members
 	v, held := g.find(r)
 	if !held || v.past == nil {
 		return t
 	}
-	_, seen := m.newestTimers(v.past, v.past)
-	t.SetBy, t.Seconds = m.newestTimers(v.past, m.all)
-	t.Seconds = ordering.LongerTimer(t.Seconds, seen)
+	t.SetBy, t.Seconds = m.newestTimers(v.past)
 	for i, f := range m.where(m.all, (*fact).setsTimer) {
 		if !v.past.has(i) && m.inEffect(m.all, i) {
 			t.Unseen = append(t.Unseen, f.timer())

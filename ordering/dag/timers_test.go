@@ -62,7 +62,7 @@ func TestLongestOfConcurrentDisappearingTimersWinsUntilNextChange(t *testing.T) 
 	}
 }
 
-func TestTimerChangeByDemotedAdminNeverMakesMessageDisappear(t *testing.T) {
+func TestMessageKeepsTheTimerThatItsAuthorSawAlthoughThatIsOverruled(t *testing.T) {
 	for _, c := range [][2]uint32{{0, 60}, {60, 0}} {
 		_, ana, bob, eva := trio(t)
 		ana.decide(ordering.Appoint, bob)
@@ -70,7 +70,7 @@ func TestTimerChangeByDemotedAdminNeverMakesMessageDisappear(t *testing.T) {
 		meet(ana, bob, eva)
 		ana.decide(ordering.Withdraw, bob)
 		bob.setTimer(c[1])
-		wantTimers(t, c[0], map[*ordering.Entry]uint32{last(bob.say(1)): 0}, ana, bob, eva)
+		wantTimers(t, c[0], map[*ordering.Entry]uint32{last(bob.say(1)): c[1]}, ana, bob, eva)
 	}
 }
 

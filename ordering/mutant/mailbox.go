@@ -26,8 +26,8 @@ const (
 	// KeepsSplitOrder (P11): a replica keeps an order that differs from that of the device that has recovered the room.
 	// It breaks P11.
 	KeepsSplitOrder Mutant = "keeps-split-order"
-	// OffersRemoved (P3): a member only goes on offering the entry of a removed device that the leader refuses. It
-	// breaks U8.
+	// OffersRemoved (H6): a member does not link to the entry of a removed device, which the others therefore refuse.
+	// It breaks U8.
 	OffersRemoved Mutant = "offers-removed"
 	// RecoverBlind (P11): a recovery ends a Lamport epoch without the entries that peers have already made
 	// final. It breaks L-4.

@@ -79,6 +79,14 @@ func (as *attestations) provableIndex() uint64 {
 	return as.provenIndex()
 }
 
+// isOwed reports whether this member cannot prove all of its final list, and a connected leader is about to attest it.
+func (as *attestations) isOwed() bool {
+	leader := as.peers.leader()
+	status := as.peers.statusOf(leader)
+	leaderAttests := status != nil && status.Carries && as.peers.reachable(leader)
+	return leaderAttests && as.provableIndex() < as.list.Index() && as.graph.IsMember(as.cfg.Self.Device)
+}
+
 // offerAwaited passes the awaited snapshot to the control log when that is due, and a peer can supply its final list.
 // After a split, the snapshot may be of the other side. It could not be installed, and would block the recovery (P11).
 func (as *attestations) offerAwaited() {

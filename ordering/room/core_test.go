@@ -407,6 +407,7 @@ func TestRunConcurrentWithAuthorsRemovalIsParkedUntilNeededWithoutRefetchLoop(t 
 		removed.disconnect(other)
 		creator.say(Draft{Kind: ordering.KindRemove, Body: ordering.Remove{Device: removed.self.Device}.Encode()})
 		creator.drive()
+		other.core.cfg.Mutant = mutant.OffersRemoved // like a released version, it does not link to the run by itself
 		creator.connect(other)
 		fetches := len(creator.fetches)
 		w.run(3*time.Second, nil) // before the view grows and adopts it

@@ -25,6 +25,8 @@ type finality struct {
 
 	attestations *attestations
 
+	removedAdopted bool // the graph has no entry of a removed device that nothing links to
+
 	electDue    bool            // the election's input has changed
 	feedDue     bool            // an observer may lack committed records
 	inReady     bool            // the current Ready includes a Ready of the control log
@@ -186,9 +188,13 @@ func (f *finality) add(accepted []dag.Accepted) {
 		if provesFork(a) {
 			f.wake()
 		}
+		if !f.graph.IsMember(run.Origin().Device) {
+			f.removedAdopted = false
+		}
 	}
 	if v := f.graph.MembersVersion(); v != f.members {
 		f.members = v
+		f.removedAdopted = false
 		f.wake() // a member that left or was removed loses its seat
 		f.learnFounders()
 	}
@@ -211,6 +217,7 @@ func (f *finality) makeReady() {
 	f.finalizeStable()
 	f.finalizeAttested()
 	f.adopt()
+	f.adoptRemoved()
 	f.acknowledge()
 	f.refresh()
 	if f.listChanged {
@@ -525,21 +532,7 @@ func (f *finality) offerOverdue() {
 	for _, run := range f.queue.Overdue(f.now) {
 		if p != nil && p.handshakeDone && !f.install.covers(run) {
 			f.send(p.device, &ordering.Push{Run: run})
-			f.adoptIfRemoved(run.Origin())
 		}
-	}
-}
-
-// adoptIfRemoved links an empty entry to the chain of a removed device, unless an entry already does. The leader refuses
-// that chain otherwise (H6), so its last entries would stay tentative here, and be offered for good.
-func (f *finality) adoptIfRemoved(author ordering.Origin) {
-	_, removed := f.graph.Removal(author.Device)
-	if !removed || !f.graph.IsMember(f.cfg.Self.Device) || f.cfg.mutantOffersRemoved() {
-		return
-	}
-	isOfAuthor := func(head ordering.Ref) bool { return head.Origin == author }
-	if slices.ContainsFunc(f.graph.Next(f.cfg.Self).Deps, isOfAuthor) {
-		f.writeEmpty()
 	}
 }
 

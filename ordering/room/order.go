@@ -206,8 +206,11 @@ func (c *Core) Erase(released ordering.Released) {
 }
 
 // MayLeave reports whether this replica can shut down now. It is false while leadership, or one of only two
-// votes, can still be handed to a peer.
+// votes, can still be handed to a peer, and while the leader has yet to attest the last final positions (P15).
 func (c *Core) MayLeave() bool {
+	if c.finality != nil && c.finality.attestations.isOwed() {
+		return false
+	}
 	conf := c.status.Conf
 	// With two voters, each is needed for a quorum until it is removed.
 	oneOfTwoVoters := len(conf.Voters) == 2 && conf.Votes(c.cfg.Self)

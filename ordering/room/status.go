@@ -9,11 +9,12 @@ import (
 
 // Intervals and timeouts of the status exchange.
 const (
-	StandingInterval = time.Second      // minimum interval between unrequested statuses to a peer
-	distantInterval  = 5 * time.Second  // status interval for voters reachable only by relay
-	searchTime       = time.Minute      // how long after a change we relay statuses to voters that no peer reaches
-	proofWait        = 5 * time.Second  // timeout for a peer to produce an entry that it claims we wrote
-	reminderPatience = 10 * time.Second // how long an observer asks for records at the full rate
+	StandingInterval  = time.Second      // minimum interval between unrequested statuses to a peer
+	distantInterval   = 5 * time.Second  // status interval for voters reachable only by relay
+	searchTime        = time.Minute      // how long after a change we relay statuses to voters that no peer reaches
+	proofWait         = 5 * time.Second  // timeout for a peer to produce an entry that it claims we wrote
+	handshakePatience = 30 * time.Second // how long an unanswered status is repeated at the full rate
+	reminderPatience  = 10 * time.Second // how long an observer asks for records at the full rate
 )
 
 // statusExchange exchanges status messages with peers. Each reports the sender's progress in the control log and
@@ -27,7 +28,7 @@ type statusExchange struct {
 	due      time.Time // when the next status is due, as of the last Ready
 	distant  time.Time // when to next relay our status to unconnected voters
 
-	changedAt time.Time // when a status was last sent or received, or a connection changed
+	changedAt time.Time // when a status with news was last sent or received, or a connection changed
 
 	commit   uint64    // our commit index at the last tick
 	commitAt time.Time // when that index last changed
@@ -103,9 +104,18 @@ func (st *statusExchange) send(p *peer, ask bool) {
 	}
 	s := st.of(to)
 	s.Ask = ask || !p.handshakeDone
-	p.lastSent, st.changedAt = sentStatus{status: s, at: st.now}, st.now
+	if !isRepetition(p.lastSent.status, s) {
+		st.changedAt = st.now
+	}
+	p.lastSent = sentStatus{status: s, at: st.now}
 	p.awaitsReceipt = false
 	st.shared.send(p.device, st.withHardState(s, p.handshakeDone))
+}
+
+// isRepetition reports whether a status says nothing that the previous one did not.
+func isRepetition(previous, s ordering.ReplicaStatus) bool {
+	previous.Ask, previous.Pledge, previous.Seen = s.Ask, s.Pledge, s.Seen
+	return previous == s
 }
 
 // withHardState attaches our signed hard state to s, but only after a handshake. Before that our disk may have been
@@ -142,8 +152,10 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 	if !ok {
 		return ordering.Refuse(ordering.TooMany, ordering.EntryID{})
 	}
-	st.changedAt = st.now
 	p := st.peers.connected[d]
+	if first || p != nil && !p.handshakeDone || !isRepetition(*previous, *s) {
+		st.changedAt = st.now
+	}
 	if p != nil && (first || previous.Commit != s.Commit) {
 		p.commitAt = st.now
 	}
@@ -288,7 +300,11 @@ func (st *statusExchange) tick() {
 func (st *statusExchange) dueAt(p *peer, now ordering.ReplicaStatus) time.Time {
 	last := p.lastSent.status
 	last.Ask = false
-	if p.lastSent.resend || !p.handshakeDone {
+	if !p.handshakeDone { // a former member may never answer, and a peer that begins to take part asks by itself
+		unansweredFor := p.lastSent.at.Sub(p.since)
+		return p.lastSent.at.Add(max(StandingInterval, unansweredFor-handshakePatience))
+	}
+	if p.lastSent.resend {
 		return p.lastSent.at.Add(StandingInterval)
 	}
 	if p.calm && st.finality != nil && st.finality.leader.isSettling() {

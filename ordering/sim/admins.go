@@ -26,6 +26,9 @@ func (w *World) chooseOldVersions() {
 
 // injectedBug returns the deliberate bug injected into n's core, if any.
 func (n *node) injectedBug() mutant.Mutant {
+	if n.linksNoRemoved {
+		return mutant.OffersRemoved
+	}
 	if n.oldVersion {
 		return mutant.IgnoreDecisions
 	}

@@ -89,6 +89,7 @@ type node struct {
 	predecessor    ordering.Origin    // the instance whose only vote it inherits, or zero
 	copied         bool               // on its next start, it treats its disk as a restored copy
 	ignoresRemoval bool               // ignores its own removal
+	linksNoRemoved bool               // like 0.4.0, does not link to a removed device's entries by itself
 	forkPending    bool               // will fork with its next run
 	isLiar         bool               // sends forged messages; see liar.go
 	oldVersion     bool               // simulates a version that ignores admin decisions

@@ -243,6 +243,7 @@ func commands() map[string]command {
 		"backdate": (*script).backdate,
 		"crowd":    (*script).crowd,
 		"claim":    (*script).claim,
+		"released": each(func(n *node) { n.linksNoRemoved = true }),
 		"stubborn": each(func(n *node) { n.ignoresRemoval = true }),
 
 		// Output.
