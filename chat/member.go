@@ -23,6 +23,9 @@ type Member struct {
 	LetInBy     string    // administrator who approved the join; "" if no approval was needed
 	Seen        time.Time // when last connected; zero if connected now or never
 	Settles     bool      // designated as a voter; see SettleOptions
+	// Leaving reports that the person has left the room on another device. This device is a member until it learns of
+	// that.
+	Leaving bool
 }
 
 // Outranks reports whether m may remove o, or withdraw its right as an administrator.

@@ -145,6 +145,10 @@ type Message struct {
 	Mailed bool
 }
 
+// SetsValue reports whether k is a system message that sets a name, a description or a picture. Of such changes, the
+// latest counts.
+func (k Kind) SetsValue() bool { return k == KindTitle || k == KindRenamed || k == KindPortrait }
+
 // Author returns the sender's display name.
 func (m *Message) Author() string { return Called(m.Sender, m.Tag) }
 
@@ -181,8 +185,8 @@ type Change struct {
 	New string // new name or Order, the Rule turned on, or the new timer in seconds
 	At  string // KindJoined: whose computer the person uses; "" for their own
 	// Overruled reports that the change has no effect, because a conflicting decision by another
-	// administrator won, because only administrators may pin, or because a later edit, pin or reaction that was made
-	// without knowledge of it counts instead.
+	// administrator won, because only administrators may pin, or because a later change of the same value, which was
+	// made without knowledge of it, counts instead.
 	Overruled bool
 	// OwnDevice reports that Who linked, promoted or removed one of their own devices.
 	OwnDevice bool

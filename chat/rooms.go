@@ -60,6 +60,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Waiting.Away == o.Waiting.Away &&
 		r.Waiting.Unlinked == o.Waiting.Unlinked &&
 		r.Waiting.Restored == o.Waiting.Restored &&
+		r.Waiting.Removed == o.Waiting.Removed &&
 		slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
 		r.Description == o.Description &&
 		r.Timer == o.Timer &&

@@ -12,6 +12,7 @@ type Waiting struct {
 	// of this node if Members is empty.
 	Restored bool
 	Index    uint64 // WaitDiffers: the first position at which the orders differ
+	Removed  bool   // WaitReturn: Members were removed from the room, but still have their votes
 }
 
 // WaitReason says what is wrong.

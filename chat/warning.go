@@ -18,6 +18,7 @@ type Warning struct {
 	File    string        // WarnUpload: the file's name
 	Count   int           // WarnUndelivered and WarnEditUndelivered: the number of messages or edits
 
+	Removed   bool // WarnMajority: Members were removed from the room, but still have their votes
 	OnlyFiles bool // WarnMailboxFull: messages are still accepted
 	// Admin reports that this node is an administrator and can fix the problem. It is set for
 	// WarnMailboxAway, WarnMailboxRestored and WarnNeedsMailbox.

@@ -409,6 +409,9 @@ func TestRefusalOnOneDeviceAlsoSilencesNewRequestsOnTheOthers(t *testing.T) {
 		desk.stop()
 		meetBriefly(desk, laptop)
 		laptop.workAlone(func() {
+			if rooms := must(laptop.Rooms(t.Context()))(t); len(rooms) != 1 {
+				t.Errorf("the laptop still shows the request: %+v", rooms)
+			}
 			if laptop.takes(ana, ana, 1) {
 				t.Error("the laptop takes a new request")
 			}

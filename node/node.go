@@ -231,6 +231,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.eraser = erasure.New(h, rooms, n.history, n.cache)
 	n.directs = direct.New(h, p, rooms, n.history, backend{n, rooms})
 	n.devices = devices.New(h, p, rooms, backend{n, rooms})
+	n.devices.Files = n.cache.Deliveries
 	n.mailbox = mailbox.New(h, rooms, n.cache, backend{n, rooms})
 	if n.cfg.diskFits != nil {
 		n.mailbox.DiskFits = n.cfg.diskFits
@@ -259,6 +260,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		OnDeletion:     n.eraser.Wake,
 		OnAgreed:       n.cache.FetchWaiting,
 		OnPeersChanged: n.cache.OnPeersChanged,
+		OwesFiles:      n.cache.Deliveries.Owes,
 		OnCommit: func(r *replica.Room, w *storage.Write) {
 			n.cache.OnCommit(r, w)
 			n.cards.OnCommit(r, w)

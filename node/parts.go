@@ -71,7 +71,7 @@ func (n *Node) Rooms(ctx context.Context) ([]chat.Room, error) {
 }
 
 // Confirmations reports who has read the message id. If id is "", it does so for each of the local user's
-// latest final messages, oldest first.
+// latest messages, oldest first.
 func (n *Node) Confirmations(ctx context.Context, ref, username, id string) ([]chat.Confirmation, error) {
 	return n.history.Confirmations(ctx, ref, username, id)
 }

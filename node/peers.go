@@ -4,8 +4,11 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/devices"
+	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/recognition"
@@ -21,6 +24,10 @@ import (
 // maxMailboxDials limits the members that a mailbox dials, newest rooms first. The other members must dial the
 // mailbox.
 const maxMailboxDials = 32
+
+// removalGrace is how long a removed device lists the room on a new connection, if the removal is not in its graph. A member
+// that still needs its vote shows it the removal in that time.
+const removalGrace = 30 * time.Second
 
 // membersChanged recomputes which peers the network should stay connected to, and sends each peer the list of
 // rooms shared with it.
@@ -134,12 +141,30 @@ func (n *Node) share(d ordering.DeviceKey) {
 // shareLocked is like share, but the caller must hold [Node.peerConfigMu].
 func (n *Node) shareLocked(d ordering.DeviceKey) {
 	var rooms []ordering.RoomID
+	var reviewIn time.Duration
 	for _, r := range n.rooms.All() {
-		if r.View().Eligible(d) {
-			rooms = append(rooms, r.ID)
+		v := r.View()
+		if !v.Eligible(d) || v.Isolated && v.Former(d) {
+			continue
 		}
+		if isOnlyShownRemoval := v.Isolated && v.Member[n.host.Device]; isOnlyShownRemoval {
+			reviewIn = removalGrace - n.host.Connections.Age(d)
+			if reviewIn <= 0 {
+				continue
+			}
+		}
+		rooms = append(rooms, r.ID)
 	}
 	n.host.Net.Share(d, rooms)
+	if reviewIn > 0 && n.host.Connections.SessionOf(d) != 0 {
+		n.host.Go(func(ctx context.Context) {
+			select {
+			case <-time.After(reviewIn):
+				n.share(d)
+			case <-ctx.Done():
+			}
+		})
+	}
 }
 
 // handler implements p2p.Handler, the network's callbacks. They run on the network's goroutines, in order for
@@ -323,8 +348,13 @@ func (n *Node) recognizer() recognition.Recognizer {
 
 // serveCall answers a remote procedure call, which any peer may send.
 func (n *Node) serveCall(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
-	if req.Call == recognition.Call {
+	switch req.Call {
+	case recognition.Call:
 		return n.recognizer().Serve(ctx, d, req)
+	case devices.DeliveryCall:
+		return n.devices.ServeDelivery(ctx, d, req)
+	case filecache.ArrivedCall:
+		return n.cache.ServeArrived(d, req)
 	}
 	return n.mailbox.Serve(ctx, d, req)
 }

@@ -133,7 +133,7 @@ func TestAMessageDisappearsAcrossARestartWhileItsAuthorIsAway(t *testing.T) {
 	})
 }
 
-func TestAMessageWrittenInAPartitionStaysIfTheTimerChangedMeanwhile(t *testing.T) {
+func TestMessageKeepsTheTimerThatItsAuthorSaw(t *testing.T) {
 	t.Parallel()
 	for name, timers := range map[string][2]time.Duration{"set": {0, chat.MinTimer}, "turned off": {chat.MinTimer, 0}} {
 		t.Run(name, func(t *testing.T) {
@@ -147,13 +147,16 @@ func TestAMessageWrittenInAPartitionStaysIfTheTimerChangedMeanwhile(t *testing.T
 				bob = bob.again()
 				unaware := bob.say("unaware").ID
 				ana = ana.again()
-				ana.untilRead("unaware", isFinal)
-				bob.untilRead("unaware", isFinal)
+				ana.untilShown(unaware)
 				ana.setsTimer(chat.MinTimer, bob)
 				bob.say("later")
 				ana.untilRead("later", isFinal)
-				ana.untilOnly(unaware)
-				bob.untilOnly(unaware)
+				var remaining []string
+				if timers[0] == 0 {
+					remaining = []string{unaware}
+				}
+				ana.untilOnly(remaining...)
+				bob.untilOnly(remaining...)
 			})
 		})
 	}

@@ -325,6 +325,7 @@ func member(m chat.Member) *pb.Member {
 		LinkedTo:    m.LinkedTo,
 		SeenMs:      UnixMS(m.Seen),
 		Settles:     m.Settles,
+		Leaving:     m.Leaving,
 	}
 }
 
@@ -348,6 +349,7 @@ func chatMember(m *pb.Member) chat.Member {
 		LinkedTo:    m.GetLinkedTo(),
 		Seen:        ChatTime(m.GetSeenMs()),
 		Settles:     m.GetSettles(),
+		Leaving:     m.GetLeaving(),
 	}
 }
 
@@ -469,6 +471,7 @@ func warning(w chat.Warning) *pb.Warning {
 		OwnPort:   int64(w.OwnPort),
 		File:      w.File,
 		OnlyFiles: w.OnlyFiles,
+		Removed:   w.Removed,
 		Admin:     w.Admin,
 		Member:    w.Member,
 		PeerId:    w.PeerID,
@@ -498,6 +501,7 @@ func chatWarning(w *pb.Warning) chat.Warning {
 		OwnPort:   int(w.GetOwnPort()),
 		File:      w.GetFile(),
 		OnlyFiles: w.GetOnlyFiles(),
+		Removed:   w.GetRemoved(),
 		Admin:     w.GetAdmin(),
 		Member:    w.GetMember(),
 		PeerID:    w.GetPeerId(),
@@ -680,6 +684,7 @@ func waiting(w chat.Waiting) *pb.Waiting {
 		Away:     w.Away,
 		Unlinked: w.Unlinked,
 		Restored: w.Restored,
+		Removed:  w.Removed,
 	}
 }
 
@@ -692,6 +697,7 @@ func chatWaiting(w *pb.Waiting) chat.Waiting {
 		Away:     w.GetAway(),
 		Unlinked: w.GetUnlinked(),
 		Restored: w.GetRestored(),
+		Removed:  w.GetRemoved(),
 	}
 }
 

@@ -248,7 +248,10 @@ func ChangeWords(m *chat.Message) string {
 	if m.Kind.Changes() {
 		return ChangeWordsOf(m, "a message")
 	}
-	if m.Change.Overruled {
+	switch {
+	case m.Change.Overruled && m.Kind.SetsValue():
+		return changed(m) + " (without effect: a change that was made elsewhere counts)"
+	case m.Change.Overruled:
 		return changed(m) + " (without effect: another administrator decided otherwise)"
 	}
 	return changed(m)

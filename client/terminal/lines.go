@@ -25,6 +25,7 @@ type MemberLine struct {
 	LetInBy     string       `json:"let_in_by,omitempty"`
 	LinkedTo    string       `json:"linked_to,omitempty"` // as in chat.Member
 	Settles     bool         `json:"settles,omitempty"`
+	Leaving     bool         `json:"leaving,omitempty"` // as in chat.Member
 }
 
 // PersonLine is a person as JSON.
@@ -61,6 +62,7 @@ func MemberLines(ms []chat.Member) []MemberLine {
 			LetInBy:     m.LetInBy,
 			LinkedTo:    m.LinkedTo,
 			Settles:     m.Settles,
+			Leaving:     m.Leaving,
 		}
 	}
 	return lines
@@ -96,6 +98,9 @@ func MemberWords(m chat.Member) string {
 	}
 	if m.LinkedTo != "" {
 		text += ", a linked device"
+	}
+	if m.Leaving {
+		text += ", has left, but this device does not know yet"
 	}
 	if m.LetInBy != "" {
 		text += ", let in by " + Escape(m.LetInBy)

@@ -206,6 +206,10 @@ func (p *Printer) replyHelp() {
 	for _, c := range builtinHelp {
 		p.status(fmt.Sprintf("%-24s %s", c.usage, c.what))
 	}
-	p.status("Marks on your messages: … not delivered yet, ✓ delivered, ✓✓ read, ✗ not sent.")
+	if p.pane != nil {
+		p.status("Marks on your messages: … not delivered yet, ✓ delivered, ✓✓ read, ✗ not sent.")
+	} else {
+		p.status("A message that ends in … has no final position yet. /confirmations says who has read it.")
+	}
 	p.status("Any other line is sent as a message. To start a message with a slash, type //.")
 }

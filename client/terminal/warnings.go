@@ -53,6 +53,9 @@ func orderWarning(w chat.Warning) (message, hint string) {
 			"and compare the exports: tertulia verify FILE OTHER"
 		return message, hint
 	case chat.WarnMajority:
+		if w.Removed {
+			return words.RemovedVoters(w.Members), removedVotersHint(w)
+		}
 		return "Messages become final when " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
 	case chat.WarnSplit:
 		return splitWarning(w)
@@ -123,8 +126,8 @@ func trustWarning(w chat.Warning) (message, hint string) {
 		return message, hint
 	case chat.WarnStray:
 		message = fmt.Sprintf(
-			"%s joined through a member who had not yet received the administrators' latest decisions. "+
-				"This may be a removed person using another computer.", people)
+			"%s joined through a member who did not know that the invite was no longer valid, or needed approval. "+
+				"This may be a stranger, or a removed person using another computer.", people)
 		hint = "Find out who this person is. " +
 			"Then remove the member (tertulia members remove), or compare codes (tertulia members verify)."
 		return message, hint
@@ -269,6 +272,15 @@ func majorityHint(w chat.Warning) string {
 		return lost + "this node can continue without them: tertulia rooms recover ROOM"
 	}
 	return lost + "the node that created the room can continue without them."
+}
+
+func removedVotersHint(w chat.Warning) string {
+	who := "The node that created the room"
+	if w.Creator {
+		who = "This node"
+	}
+	return fmt.Sprintf("People can keep sending messages. %s can continue without that vote: tertulia rooms recover %.12s",
+		who, w.RoomID)
 }
 
 func undeliveredWarning(w chat.Warning) (message, hint string) {

@@ -281,9 +281,17 @@ func (f *JoinReply) fields(c *coder) {
 }
 
 // DirectRequest asks a device to join the direct conversation that begins with Genesis.
-type DirectRequest struct{ Genesis ordering.Run }
+type DirectRequest struct {
+	Genesis     ordering.Run
+	Established bool // a device of each person has the conversation already
+}
 
-func (f *DirectRequest) fields(c *coder) { c.run(&f.Genesis) }
+func (f *DirectRequest) fields(c *coder) {
+	c.run(&f.Genesis)
+	if c.out != nil || len(c.in.B) > 0 { // older versions omit this field
+		c.flag(&f.Established)
+	}
+}
 
 // DirectReply reports whether the device has stored the request. A refusal gives no reason.
 type DirectReply struct{ Taken bool }

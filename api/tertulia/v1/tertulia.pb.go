@@ -2251,7 +2251,9 @@ type Waiting struct {
 	Unlinked bool `protobuf:"varint,6,opt,name=unlinked,proto3" json:"unlinked,omitempty"`
 	// For reason `return`: the missing voters are earlier instances of `members`, which have since been
 	// restored or moved. If `members` is empty, the missing voter is an earlier instance of this node.
-	Restored      bool `protobuf:"varint,7,opt,name=restored,proto3" json:"restored,omitempty"`
+	Restored bool `protobuf:"varint,7,opt,name=restored,proto3" json:"restored,omitempty"`
+	// For reason `return`: `members` were removed from the room, but still have their votes.
+	Removed       bool `protobuf:"varint,8,opt,name=removed,proto3" json:"removed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2331,6 +2333,13 @@ func (x *Waiting) GetUnlinked() bool {
 func (x *Waiting) GetRestored() bool {
 	if x != nil {
 		return x.Restored
+	}
+	return false
+}
+
+func (x *Waiting) GetRemoved() bool {
+	if x != nil {
+		return x.Removed
 	}
 	return false
 }
@@ -3473,7 +3482,9 @@ type Member struct {
 	// never was.
 	SeenMs int64 `protobuf:"varint,12,opt,name=seen_ms,json=seenMs,proto3" json:"seen_ms,omitempty"`
 	// The member is a designated voter; see MailboxService.Settle.
-	Settles       bool `protobuf:"varint,13,opt,name=settles,proto3" json:"settles,omitempty"`
+	Settles bool `protobuf:"varint,13,opt,name=settles,proto3" json:"settles,omitempty"`
+	// The person has left the room on another device. This device is a member until it learns of that.
+	Leaving       bool `protobuf:"varint,14,opt,name=leaving,proto3" json:"leaving,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3595,6 +3606,13 @@ func (x *Member) GetSeenMs() int64 {
 func (x *Member) GetSettles() bool {
 	if x != nil {
 		return x.Settles
+	}
+	return false
+}
+
+func (x *Member) GetLeaving() bool {
+	if x != nil {
+		return x.Leaving
 	}
 	return false
 }
@@ -10354,7 +10372,9 @@ type Warning struct {
 	// For kinds `out-of-reach` and `guest-out-of-reach` without a room: the ids of the rooms that the warning is about.
 	Affects []string `protobuf:"bytes,36,rep,name=affects,proto3" json:"affects,omitempty"`
 	// For the kinds `undelivered` and `edit-undelivered`: the number of messages or edits.
-	Count         int64 `protobuf:"varint,37,opt,name=count,proto3" json:"count,omitempty"`
+	Count int64 `protobuf:"varint,37,opt,name=count,proto3" json:"count,omitempty"`
+	// For kind `majority`: `members` were removed from the room, but still have their votes.
+	Removed       bool `protobuf:"varint,38,opt,name=removed,proto3" json:"removed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10555,6 +10575,13 @@ func (x *Warning) GetCount() int64 {
 		return x.Count
 	}
 	return 0
+}
+
+func (x *Warning) GetRemoved() bool {
+	if x != nil {
+		return x.Removed
+	}
+	return false
 }
 
 type ViewRequest struct {
@@ -16391,7 +16418,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"own_device\x18\a \x01(\bR\townDevice\x12\x14\n" +
 	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
-	"\x05moved\x18\t \x01(\bR\x05moved\"\xb5\x01\n" +
+	"\x05moved\x18\t \x01(\bR\x05moved\"\xcf\x01\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
@@ -16399,7 +16426,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06enough\x18\x04 \x01(\x03R\x06enough\x12\x12\n" +
 	"\x04away\x18\x05 \x01(\bR\x04away\x12\x1a\n" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\x12\x1a\n" +
-	"\brestored\x18\a \x01(\bR\brestored\"2\n" +
+	"\brestored\x18\a \x01(\bR\brestored\x12\x18\n" +
+	"\aremoved\x18\b \x01(\bR\aremoved\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
 	"\x04want\x18\x02 \x01(\x04R\x04want\"\xad\n" +
@@ -16515,7 +16543,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05epoch\x18\x05 \x01(\x04R\x05epoch\x12\x1a\n" +
 	"\bordering\x18\x06 \x01(\tR\bordering\x12\x12\n" +
 	"\x04view\x18\a \x03(\tR\x04view\x12\x16\n" +
-	"\x06reason\x18\b \x01(\tR\x06reason\"\xe0\x02\n" +
+	"\x06reason\x18\b \x01(\tR\x06reason\"\xfa\x02\n" +
 	"\x06Member\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12 \n" +
@@ -16530,7 +16558,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\tR\aletInBy\x12\x1b\n" +
 	"\tlinked_to\x18\v \x01(\tR\blinkedTo\x12\x17\n" +
 	"\aseen_ms\x18\f \x01(\x03R\x06seenMs\x12\x18\n" +
-	"\asettles\x18\r \x01(\bR\asettles\"\xe5\x01\n" +
+	"\asettles\x18\r \x01(\bR\asettles\x12\x18\n" +
+	"\aleaving\x18\x0e \x01(\bR\aleaving\"\xe5\x01\n" +
 	"\x04Peer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x14\n" +
@@ -16953,7 +16982,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\binternet\x18! \x01(\tR\binternet\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xc7\x04\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xe1\x04\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -16980,7 +17009,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04hint\x18\" \x01(\tR\x04hint\x12\x18\n" +
 	"\abarrier\x18# \x01(\tR\abarrier\x12\x18\n" +
 	"\aaffects\x18$ \x03(\tR\aaffects\x12\x14\n" +
-	"\x05count\x18% \x01(\x03R\x05count\"\r\n" +
+	"\x05count\x18% \x01(\x03R\x05count\x12\x18\n" +
+	"\aremoved\x18& \x01(\bR\aremoved\"\r\n" +
 	"\vViewRequest\"\xdf\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +

@@ -29,7 +29,7 @@ func historyCommand(env command.Env) *cobra.Command {
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &q.Room)
 	cmd.Flags().Uint64Var(&q.From, "from", 1, "start at the message with this `INDEX`")
-	cmd.Flags().Uint64Var(&q.Limit, "limit", 0, "print at most this many messages; 0 = all")
+	cmd.Flags().Uint64Var(&q.Limit, "limit", 0, "print at most this many final messages; 0 = all")
 	cmd.Flags().Uint64Var(&last, "last", 0, "print only this many of the latest messages")
 	cmd.Flags().BoolVar(&q.Tentative, "tentative", false,
 		"also print messages that are not final yet, in their current order")

@@ -81,7 +81,7 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 	switch {
 	case ok && room.UndeliveredFiles > 0:
 		env.Tell(fmt.Sprintf("Nobody has received a file that you sent in %s yet.", room.Name),
-			"The members cannot download the file from this node once they have learnt that you left.")
+			"This node passes the file on the next time that it is online together with a member.")
 	case ok:
 		env.Tell(fmt.Sprintf("Nobody has received your last message in %s yet.", room.Name),
 			"This node passes the message on the next time that it is online together with a member.")

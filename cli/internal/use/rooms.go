@@ -389,6 +389,10 @@ func ruleCommand(env command.Env, rule chat.Rule, words ruleWords) *cobra.Comman
 		fmt.Fprintf(env.Out, text+"\n", terminal.Escape(room.Name))
 		if rule == chat.RuleAsk && !has {
 			for _, n := range waiting {
+				if slices.ContainsFunc(room.Newcomers, func(still chat.Newcomer) bool { return still.PeerID == n.PeerID }) {
+					fmt.Fprintf(env.Out, "%q still needs your approval; see: tertulia members requests\n", n.Name)
+					continue
+				}
 				fmt.Fprintf(env.Out, "%q was waiting for approval, and can now join.\n", n.Name)
 			}
 		}

@@ -65,7 +65,15 @@ func waitingForReturn(room string, w chat.Waiting) string {
 	if w.Restored {
 		return OldVoter(w.Members) + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
 	}
+	if w.Removed {
+		return RemovedVoters(w.Members) + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room)
+	}
 	return "Messages become final when " + Returned(w.Members, w.Enough) + "."
+}
+
+// RemovedVoters explains that nothing becomes final without the votes of the given members, who were removed.
+func RemovedVoters(members []string) string {
+	return "Nothing becomes final, because the order still needs the vote of somebody who was removed: " + List(members) + "."
 }
 
 // waitingForAnswer names the members who must answer before messages become final.

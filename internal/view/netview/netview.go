@@ -329,6 +329,8 @@ func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 		means, tone = n.cause, roomtext.ToneWaiting
 	case n.leaderless() && !roomtext.LacksMajority(r):
 		means, tone = means+" "+n.lang.Tr(phrase.Electing), roomtext.ToneWaiting
+	case r.Waiting.Removed:
+		means += " " + n.lang.Tr(phrase.RemovedVoters, locale.Args{"Names": n.lang.Names(r.Waiting.Members)})
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && awaitsMembers:
 		names, count := n.lang.AwaitedNames(&r.Waiting)
 		until := phrase.PluralSettles

@@ -85,6 +85,9 @@ func MemberCard(lang locale.Language, m *chat.Member) Card {
 	if m.Self || m.State == chat.PeerConnected {
 		c.Below, c.Online = lang.Tr(phrase.Present), true
 	}
+	if m.Leaving {
+		c.Below = lang.Tr(phrase.MemberLeft)
+	}
 	if p := PersonOf(m); p != nil && !m.Self {
 		c.Verified = p.Verified
 		if p.Blocked {

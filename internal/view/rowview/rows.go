@@ -382,7 +382,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		chat.KindSignedOut, chat.KindTimer:
 		r.Kind, r.Text = RowSystem, changeText(lang, m)
 		if m.Change.Overruled {
-			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
+			r.Text = overruledText(lang, m.Kind, r.Text)
 		}
 		// Of these kinds, only KindUnknown occurs in a page. The others modify existing messages.
 	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted,
@@ -390,6 +390,14 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		r.Note = lang.Tr(phrase.Unknown)
 	}
 	return r
+}
+
+// overruledText adds to the text of a system line that the change has no effect.
+func overruledText(lang locale.Language, kind chat.Kind, line string) string {
+	if kind.SetsValue() {
+		return lang.Tr(phrase.Outdated, locale.Args{"Line": line})
+	}
+	return lang.Tr(phrase.Overruled, locale.Args{"Line": line})
 }
 
 // TipOf returns a row's tooltip: the full date and time, who has read the message, and whether it is tentative.

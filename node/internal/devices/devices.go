@@ -39,6 +39,8 @@ import (
 // Devices manages the linked devices of this node's user.
 type Devices struct {
 	*people.Linked
+	Files fileDeliveries // must be set before Run is called
+
 	host   *host.Host
 	people *people.People
 	rooms  *registry.Registry

@@ -16,10 +16,6 @@ import (
 	"tertulia/storage"
 )
 
-// maxLeaveScan is how many entries at the end of a chain are searched for the person's line that says "left". A device
-// writes one such line for each of its authors, and then its Leave.
-const maxLeaveScan = 40
-
 // recordLeftRooms records in the device book which rooms the person has left, according to the rooms'
 // histories. This device then leaves too, even if it never connects to the device on which the person left.
 //
@@ -40,7 +36,7 @@ func (ds *Devices) recordLeftRooms(ctx context.Context) (errs error) {
 
 // findLeaveLine returns the newest line by which the person left a room on another device. It returns nil if there is
 // none, or if a device of the person was admitted after it.
-func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (newest *storage.Row, err error) {
+func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (*storage.Row, error) {
 	v := r.View()
 	own, ok := ds.people.Profile()
 	isOwn := func(d ordering.DeviceKey) bool {
@@ -50,57 +46,25 @@ func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (newest *
 	if !ok || !v.Inside() || !slices.ContainsFunc(v.Members, hasLeft) {
 		return nil, nil
 	}
-	state, err := replica.Inspect(ctx, r, func(c *core.Core) ownChains {
-		return ownChainsOf(c, v.Origin.Device, isOwn)
+	incomplete, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
+		return lacksOwnEntries(c, func(d ordering.DeviceKey) bool { return d != v.Origin.Device && isOwn(d) })
 	})
-	if err != nil || state.incomplete {
+	if err != nil || incomplete {
 		return nil, err
 	}
-	for _, end := range state.ended {
-		for seq := end.Seq; seq > 0 && end.Seq-seq < maxLeaveScan; seq-- {
-			row, err := ds.host.Store.Find(ctx, r.ID, ordering.OriginTag(end.Origin), seq)
-			if err != nil && !errors.Is(err, storage.ErrNotFound) {
-				return nil, err
-			}
-			isOwnLeave := row.Kind == ordering.LineLeft && row.ClientKey == own.Person
-			if isOwnLeave && (newest == nil || row.TS > newest.TS) {
-				newest = &row
-			}
-		}
-	}
-	for _, admission := range state.admissions {
-		e, _, err := ds.host.Store.Entry(ctx, r.ID, admission.EntryID)
-		if err != nil || newest == nil || e.TS > newest.TS {
-			return nil, err
-		}
-	}
-	return newest, nil
+	return r.LeaveLineOf(ctx, own.Person, isOwn)
 }
 
-// ownChains summarizes the entries of the person's devices in a room's graph.
-type ownChains struct {
-	ended      []ordering.EntryID // last entries of the devices that are no longer members
-	admissions []ordering.Ref     // entries that admitted the devices that are still members
-	// incomplete is set if a connected peer has more entries by the person's other devices. They may show
-	// that the person rejoined.
-	incomplete bool
-}
-
-func ownChainsOf(c *core.Core, self ordering.DeviceKey, isOwn func(ordering.DeviceKey) bool) (state ownChains) {
+// lacksOwnEntries reports whether a connected peer has more entries by the person's other devices. They may show that
+// the person rejoined.
+func lacksOwnEntries(c *core.Core, isOtherOwn func(ordering.DeviceKey) bool) bool {
 	g := c.Graph()
-	for o, seq := range g.Have() {
-		if !isOwn(o.Device) {
-			continue
+	for o := range g.Have() {
+		next := ordering.EntryID{Origin: o, Seq: g.Sync()[o] + 1} // peers report the longest branch of a fork
+		hasMore := func(d ordering.DeviceKey) bool { return d != o.Device && c.Holds(d, next) }
+		if isOtherOwn(o.Device) && slices.ContainsFunc(c.Connected(), hasMore) {
+			return true
 		}
-		if g.IsMember(o.Device) {
-			state.admissions = append(state.admissions, g.Admissions(o.Device, 1)...)
-		} else {
-			state.ended = append(state.ended, ordering.EntryID{Origin: o, Seq: seq})
-		}
-		hasMore := func(d ordering.DeviceKey) bool {
-			return d != o.Device && c.Holds(d, ordering.EntryID{Origin: o, Seq: g.Sync()[o] + 1}) // peers report the longest branch of a fork
-		}
-		state.incomplete = state.incomplete || o.Device != self && slices.ContainsFunc(c.Connected(), hasMore)
 	}
-	return state
+	return false
 }

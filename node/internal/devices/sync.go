@@ -41,6 +41,7 @@ func (ds *Devices) Run(ctx context.Context) {
 	changes := ds.host.Changes(ctx)
 	talks := make(map[ordering.DeviceKey]syncState)
 	routes := make(map[route]routeState)
+	asked := make(map[askedRoom]uint64)
 	for ctx.Err() == nil {
 		err := errors.Join(
 			ds.Edit(ctx, ds.observe),
@@ -53,6 +54,7 @@ func (ds *Devices) Run(ctx context.Context) {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
 		}
 		ds.recoverStranded()
+		ds.askDeliveries(asked)
 		waits := ds.syncConnected(ctx, talks)
 		waits = append(waits, ds.syncViaMailboxes(ctx, routes)...)
 		var again <-chan time.Time
@@ -185,7 +187,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceBlocked:
 		return true, ds.node.Block(ctx, id, naming.Shown(value, ""))
 	case kind == people.ChoiceRefused:
-		return true, nil // package direct reads the book
+		return true, ds.followRefusal(ctx, id, value)
 	case kind == people.ChoiceMailbox:
 		return true, ds.node.FollowMailbox(ctx, id, value)
 	case kind == people.ChoiceNotify && inside:
@@ -200,6 +202,23 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		return true, ds.node.LeaveRoom(ctx, about)
 	}
 	return kind == people.ChoiceRoom, nil
+}
+
+// followRefusal leaves the unanswered requests of a person whom the user has refused on another device, until the time
+// untilMS. This device may have taken such a request since. For later requests, package direct reads the book.
+func (ds *Devices) followRefusal(ctx context.Context, refused ordering.PersonKey, untilMS string) (errs error) {
+	until, _ := strconv.ParseInt(untilMS, 10, 64) // 0 if the value is malformed
+	if ds.host.Now().UnixMilli() >= until {
+		return nil
+	}
+	for _, r := range ds.rooms.All() {
+		v := r.View()
+		isUnanswered := v.Room.Waiting.Reason == chat.WaitRequest && !v.IsLeft()
+		if isUnanswered && v.Pair.Other == refused {
+			errs = errors.Join(errs, ds.node.LeaveRoom(ctx, r.ID.String()))
+		}
+	}
+	return errs
 }
 
 // followName applies the name that the person chose on another device.

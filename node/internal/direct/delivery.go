@@ -105,22 +105,28 @@ func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]stri
 // deliver sends a request, retrying with backoff until the device takes it or ctx is done.
 func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 	r := e.room
-	genesis, err := r.GenesisRun(ctx)
-	if err != nil || len(genesis.Entries) == 0 {
-		return
-	}
 	for pause := e.delay; ; pause = max(minRetryDelay, backoff.Double(pause, maxRetryDelay)) {
 		select {
 		case <-ctx.Done():
 			return
 		case <-time.After(pause):
 		}
-		reply, err := ds.host.Net.Direct(ctx, e.device, wire.DirectRequest{Genesis: genesis})
-		if reply.Taken {
+		taken, err := ds.offer(ctx, r, e.device)
+		if taken {
 			return
 		}
 		r.Log.Debug("a request was not taken", "peer", ds.rooms.NameOf(e.device), "err", err)
 	}
+}
+
+// offer shows a device the genesis entry of r, and reports whether the device has taken the conversation.
+func (ds *Conversations) offer(ctx context.Context, r *replica.Room, to ordering.DeviceKey) (bool, error) {
+	genesis, err := r.GenesisRun(ctx)
+	if err != nil || len(genesis.Entries) == 0 {
+		return false, err
+	}
+	reply, err := ds.host.Net.Direct(ctx, to, wire.DirectRequest{Genesis: genesis, Established: ds.delivered(r.View())})
+	return reply.Taken, err
 }
 
 // Serve handles an incoming request for a direct conversation. A refusal gives no reason.
@@ -143,7 +149,8 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	self, maker := ds.host.Device, first.Origin.Device
 	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
 	rand.Read(l.Secret[:])
-	if ds.UsesMailbox(d) { // the mailbox acts on behalf of the room's creator
+	viaMailbox := ds.UsesMailbox(d)
+	if viaMailbox { // the mailbox acts on behalf of the room's creator
 		if _, own := ds.people.KeyOf(g.Pair.From); own && ds.people.Linked.Has(maker) {
 			return wire.DirectReply{Taken: ds.takeOwn(ctx, run, g, l)}
 		}
@@ -167,8 +174,11 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	if !forThisDevice || ds.people.Blocks.Has(g.Pair.From) {
 		return wire.DirectReply{}
 	}
+	if !viaMailbox && !req.Established && ds.offerInstead(ctx, d, g.Pair, l.Room) {
+		return wire.DirectReply{}
+	}
 	l.Name = homes[d]
-	return wire.DirectReply{Taken: ds.take(ctx, run, g, l)}
+	return wire.DirectReply{Taken: ds.take(ctx, run, g, l, req.Established)}
 }
 
 // takeOwn starts joining a room that a linked device created, unless the person has left or deleted the room.
@@ -182,13 +192,19 @@ func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g or
 }
 
 // take starts joining the room of a verified request. It returns false if the request is refused or exceeds a
-// limit.
-func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
+// limit. established is the request's field of that name.
+func (ds *Conversations) take(
+	ctx context.Context,
+	genesis ordering.Run,
+	g ordering.Genesis,
+	l invite.Link,
+	established bool,
+) bool {
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
 	own := ds.Between(g.Pair.To, g.Pair.From)
 	crossed := own != nil && own.View().Room.Waiting.Reason == chat.WaitConsent // each person sent the other a request
-	if crossed && bytes.Compare(own.ID[:], l.Room[:]) < 0 {                     // the room with the lower ID wins
+	if crossed && !established && bytes.Compare(own.ID[:], l.Room[:]) < 0 {     // the room with the lower ID wins
 		return false
 	}
 	// A device takes a request that a linked device has refused, because it may have to write a Leave entry.
@@ -256,12 +272,12 @@ func (ds *Conversations) withinLimits(d ordering.DeviceKey, trusted bool) bool {
 	return trusted || fewUnanswered
 }
 
-// Expects reports whether d may join r without an invite, because it belongs to the person to whom the
-// request was sent.
+// Expects reports whether d may join r without an invite, because it belongs to the other person. The recipient of a
+// request admits nobody before accepting it.
 func (ds *Conversations) Expects(r *replica.Room, d ordering.DeviceKey) bool {
 	v := r.View()
-	isOwnRequest := v.Pair.Kind == chat.Direct && v.Pair.Began
-	if !isOwnRequest || v.Pair.Blocked || v.Former(d) {
+	takesPart := v.Pair.Kind == chat.Direct && (v.Pair.Began || v.Authors.Joined(v.Pair.Own))
+	if !takesPart || v.Pair.Blocked || v.Former(d) {
 		return false
 	}
 	return ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.DevicesOf(v.Pair.Other)[d] != ""

@@ -12,8 +12,8 @@ import (
 )
 
 // A device that is restored from a backup lacks the conversations that began later, and nobody can invite it to them.
-// So the other person's node sends it the genesis entry again. The requester does the same for a device of the recipient
-// that was off when another one took the request, because the two may not meet for weeks.
+// So the other person's node sends it the genesis entry again. It does the same for a device that was off when the
+// conversation began, because a person's devices may not meet for weeks.
 
 // reofferDelay is how long a connected device must lack a room. Its list of rooms may just be late.
 const reofferDelay = 10 * time.Second
@@ -35,7 +35,28 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	return due
 }
 
-// takeBack starts joining a room that this device created, if it comes from the person who was asked.
+// offerInstead answers the request for a new room by offering the conversation that the two people have already. It
+// reports whether the requesting device has taken that conversation, to which it will then move its messages.
+func (ds *Conversations) offerInstead(
+	ctx context.Context,
+	requester ordering.DeviceKey,
+	pair ordering.Pair,
+	requested ordering.RoomID,
+) bool {
+	current := ds.Between(pair.To, pair.From)
+	if current == nil || ds.rooms.Room(requested) != nil {
+		return false
+	}
+	v := current.View()
+	mayJoin := v.Member[requester] || ds.Expects(current, requester)
+	if !v.Inside() || !ds.delivered(v) || !mayJoin {
+		return false
+	}
+	taken, err := ds.offer(ctx, current, requester)
+	return taken || err != nil // after an error, the requester asks again
+}
+
+// takeBack starts joining a room that this device or a linked one created, if it comes from the person who was asked.
 func (ds *Conversations) takeBack(
 	ctx context.Context,
 	from ordering.DeviceKey,

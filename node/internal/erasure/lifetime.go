@@ -2,36 +2,24 @@ package erasure
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
-	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/timerclock"
 	"tertulia/ordering"
-	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
 
-// This file keeps the period of each disappearing message in line with the room's history. Only the causal order gives
-// a message a timer. A concurrent decision can extend that timer or take it away. No clock is involved.
+// This file keeps the record of each disappearing message in line with the changes to that message. Only the causal
+// order gives a message a timer. No clock is involved.
 
-// review reconsiders the messages that are new, changed or newly final, or all messages after a new decision.
+// review reconsiders the messages that are new, changed or newly final.
 func (t *roomTimers) review(ctx context.Context) error {
-	key := host.SettingTimersReviewed + t.room.ID.String()
-	reviewed, err := t.store.Get(ctx, key)
-	if err != nil {
-		return err
-	}
-	decisions := fmt.Sprint(len(t.view.Timers), len(t.view.Overruled))
 	scope := storage.ReviewNow
-	switch {
-	case decisions != string(reviewed):
-		scope = storage.Reviewed
-	case t.view.Order.FinalIndex != t.reviewedFinal:
+	if t.view.Order.FinalIndex != t.reviewedFinal {
 		scope = storage.ReviewWhenFinal
 	}
 	records, err := t.store.ExpiriesToReview(ctx, t.room.ID, scope)
@@ -42,10 +30,7 @@ func (t *roomTimers) review(ctx context.Context) error {
 		return err
 	}
 	t.reviewedFinal = t.view.Order.FinalIndex
-	if scope != storage.Reviewed {
-		return nil
-	}
-	return t.store.Put(ctx, key, []byte(decisions))
+	return nil
 }
 
 func (t *roomTimers) reviewPage(ctx context.Context, messages []*message) error {
@@ -61,7 +46,7 @@ func (t *roomTimers) reviewPage(ctx context.Context, messages []*message) error 
 			continue
 		}
 		before := m.Expiry
-		m.setPeriod(periods[i])
+		m.setPeriod(m.reviewedPeriod(periods[i]))
 		if err := t.applyDeletions(ctx, m); err != nil {
 			return err
 		}
@@ -77,6 +62,15 @@ func (t *roomTimers) reviewPage(ctx context.Context, messages []*message) error 
 	}
 	t.notify(changedFrom)
 	return t.dropCiphertext(ctx, released)
+}
+
+// reviewedPeriod returns the period of m, given the one that follows from the room's history. Versions up to 0.4.0 could
+// extend or lift a timer later, and an upgrade must not erase such a message early.
+func (m *message) reviewedPeriod(seconds uint32) uint32 {
+	if m.Seconds == 0 { // the record is older than that field
+		return seconds
+	}
+	return ordering.LongerTimer(seconds, m.Seconds)
 }
 
 // setPeriod sets how long m lives, in seconds; 0 means for ever. A running timer keeps its start, and gets a new deadline.
@@ -129,46 +123,13 @@ func (m *message) mayStillGetFile() bool {
 
 // periodsOf returns the timer of each message in seconds, or 0 if the message stays.
 func (t *roomTimers) periodsOf(ctx context.Context, messages []*message) ([]uint32, error) {
-	timers, err := replica.Inspect(ctx, t.room, func(c *core.Core) []dag.EntryTimer {
-		timers := make([]dag.EntryTimer, len(messages))
+	return replica.Inspect(ctx, t.room, func(c *core.Core) []uint32 {
+		periods := make([]uint32, len(messages))
 		for i, m := range messages {
 			if m.row.Kind.Said() && !m.isCard() {
-				timers[i] = c.Graph().TimerOf(ordering.Ref{EntryID: m.ID, Hash: m.row.Hash})
+				periods[i] = c.Graph().TimerOf(ordering.Ref{EntryID: m.ID, Hash: m.row.Hash}).Seconds
 			}
 		}
-		return timers
+		return periods
 	})
-	if err != nil {
-		return nil, err
-	}
-	periods := make([]uint32, len(messages))
-	decisions := make(map[ordering.EntryID]storage.Row)
-	for i, timer := range timers {
-		for _, d := range timer.Unseen {
-			if _, loaded := decisions[d.ID]; loaded {
-				continue
-			}
-			// A decision on a side branch of a fork may have no line. It then counts for every message.
-			decisions[d.ID], err = t.find(ctx, d.ID)
-			if err != nil {
-				return nil, err
-			}
-		}
-		periods[i] = timerOf(&messages[i].row, timer, decisions)
-	}
-	return periods, nil
-}
-
-// timerOf returns the timer of the message m in seconds, or 0. decisions has the lines of t.Unseen.
-func timerOf(m *storage.Row, t dag.EntryTimer, decisions map[ordering.EntryID]storage.Row) uint32 {
-	for _, d := range t.Unseen {
-		// The author had not received this decision. It counts too, unless both orders put it after the message.
-		line := decisions[d.ID]
-		isTentative := m.Index == 0 // it can only become final behind the lines that are final already
-		finalBefore := line.Index > 0 && (isTentative || line.Index < m.Index)
-		if finalBefore || line.TS <= m.TS {
-			t.Seconds = ordering.LongerTimer(t.Seconds, d.Seconds)
-		}
-	}
-	return t.Seconds
 }

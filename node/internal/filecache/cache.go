@@ -85,7 +85,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 		fetches:     make(map[files.ID]*Fetch),
 		failed:      make(map[files.ID]*Fetch),
 		authorSlots: make(map[ordering.DeviceKey]chan struct{}),
-		Deliveries:  newDeliveries(h, &p.Linked, s),
+		Deliveries:  newDeliveries(h, &p.Linked, rooms, s),
 	}
 }
 
@@ -214,6 +214,10 @@ func (c *Cache) Resume(ctx context.Context) {
 		for i := range rows {
 			c.fetchSmall(r, rows[i].ID.Origin.Device, rows[i].Line.File)
 		}
+	}
+	c.Deliveries.resumed.Store(true)
+	for _, r := range c.rooms.All() {
+		c.Deliveries.recheckFarewell(r.ID)
 	}
 }
 

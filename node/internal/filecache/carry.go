@@ -122,7 +122,7 @@ func (k *carrier) pass(ctx context.Context) (unfinished bool, err error) {
 // missing returns the files to carry that are not complete here, the newest first. A partial file is listed even if
 // its message is no longer recent, or has disappeared here.
 func (k *carrier) missing(ctx context.Context) ([]attachment, error) {
-	isAlone := func(r *replica.Room) bool { return len(r.View().Connected) == 0 }
+	isAlone := func(r *replica.Room) bool { return len(r.View().FileSources()) == 0 }
 	list, err := k.recentLarge(ctx, slices.DeleteFunc(slices.Clone(k.rooms.All()), isAlone))
 	if err != nil {
 		return nil, err
@@ -180,14 +180,16 @@ func carriesIn(v *roomview.View) bool {
 	return v.Inside() && !savesTraffic && isNeeded
 }
 
-// mayCarry reports whether the user's choices allow downloading f, and somebody else may lack it.
+// mayCarry reports whether the user's choices allow downloading f, and somebody else may lack it or its author is
+// about to go for good.
 func (c *Cache) mayCarry(f attachment) bool {
 	v, author := f.room.View(), f.message.Origin.Device
 	others := len(v.Member) - 1 + len(v.Phones.List) - v.Phones.Removed
 	if v.Member[author] {
 		others--
 	}
-	return others > 0 && author != c.host.Device && carriesIn(v) && c.acceptsFrom(v, author)
+	isNeeded := others > 0 || v.HasLeft(author)
+	return isNeeded && author != c.host.Device && carriesIn(v) && c.acceptsFrom(v, author)
 }
 
 // findHolder asks the connected peers for a complete copy of f. It skips the peers in silent, and adds those that do
@@ -197,7 +199,7 @@ func (c *Cache) findHolder(
 	f attachment,
 	silent map[ordering.DeviceKey]bool,
 ) (_ ordering.DeviceKey, found bool) {
-	for _, d := range f.room.View().Connected {
+	for _, d := range f.room.View().FileSources() {
 		if silent[d] {
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -37,6 +38,7 @@ const (
 type Deliveries struct {
 	host    *host.Host
 	linked  *people.Linked
+	rooms   *registry.Registry
 	store   *files.Store
 	holders holders
 	prober  prober
@@ -44,6 +46,7 @@ type Deliveries struct {
 	mailed  sync.Map         // by room and mailbox: the set of files that the mailbox has reported as complete
 
 	arrivals atomic.Uint64 // see [Cache.Arrivals]
+	resumed  atomic.Bool   // sent has the files from before the last start
 
 	mu   sync.Mutex
 	sent map[ordering.RoomID][]sentFile // the files for which peers are probed; elements are never modified
@@ -58,15 +61,16 @@ type sentFile struct {
 	warnAt  time.Time
 }
 
-func newDeliveries(h *host.Host, linked *people.Linked, store *files.Store) *Deliveries {
+func newDeliveries(h *host.Host, linked *people.Linked, rooms *registry.Registry, store *files.Store) *Deliveries {
 	ds := &Deliveries{
 		host:    h,
 		linked:  linked,
+		rooms:   rooms,
 		store:   store,
 		holders: holders{store: h.Store},
 		sent:    make(map[ordering.RoomID][]sentFile),
 	}
-	ds.prober = prober{host: h, confirmed: ds.confirm, queues: make(map[ordering.DeviceKey]*probeQueue)}
+	ds.prober = prober{host: h, has: ds.askPeer, confirmed: ds.Confirm, queues: make(map[ordering.DeviceKey]*probeQueue)}
 	started := h.Now().UnixMilli()
 	ds.since = sync.OnceValue(func() time.Time {
 		ctx := context.Background()
@@ -176,6 +180,26 @@ func (ds *Deliveries) isOnOffer(ctx context.Context, room ordering.RoomID, f sen
 	return err == nil && row.Line.File != nil && ds.store.Has(f.id)
 }
 
+// Recipients returns, for each of a room's tracked files that another person has, one device of such a person.
+func (ds *Deliveries) Recipients(ctx context.Context, r *replica.Room) map[files.ID]ordering.DeviceKey {
+	recipients := make(map[files.ID]ordering.DeviceKey)
+	for _, f := range ds.sentIn(r.ID) {
+		holders := ds.holders.of(ctx, f.id)
+		if i := slices.IndexFunc(holders, ds.isOfOtherPerson(r.View())); i >= 0 {
+			recipients[f.id] = holders[i]
+		}
+	}
+	return recipients
+}
+
+// isOfOtherPerson returns a test for the present and former members of a room that are not the local person's devices.
+func (ds *Deliveries) isOfOtherPerson(v *roomview.View) func(ordering.DeviceKey) bool {
+	return func(d ordering.DeviceKey) bool {
+		isOwn := d == ds.host.Device || ds.linked.Has(d)
+		return !isOwn && (v.Member[d] || v.Former(d))
+	}
+}
+
 // Undelivered counts the recent files that the members of a room can get only while this node is online.
 func (ds *Deliveries) Undelivered(ctx context.Context, v *roomview.View) int {
 	return len(ds.undelivered(ctx, v))
@@ -210,7 +234,7 @@ func (ds *Deliveries) NoteMailed(
 ) {
 	for _, f := range ds.sentIn(room) {
 		if whole[f.id] {
-			ds.confirm(ctx, f.id, mailbox)
+			ds.Confirm(ctx, f.id, mailbox)
 		}
 	}
 	old, answered := ds.mailed.Swap([2][32]byte{room, mailbox}, whole)
@@ -228,12 +252,12 @@ func (ds *Deliveries) noteRead(ctx context.Context, r *replica.Room, row *storag
 		other = g.Key != nil && people.PersonKey(g.Key) != row.ClientKey
 	}
 	if tracked && other {
-		ds.confirm(ctx, f.id, localReader)
+		ds.Confirm(ctx, f.id, localReader)
 	}
 }
 
-// confirm records that a device has all of a file.
-func (ds *Deliveries) confirm(ctx context.Context, id files.ID, d ordering.DeviceKey) {
+// Confirm records that a device has all of a file.
+func (ds *Deliveries) Confirm(ctx context.Context, id files.ID, d ordering.DeviceKey) {
 	added, err := ds.holders.add(ctx, id, d)
 	if err != nil {
 		ds.host.Log.Warn("could not store who has a file", "file", id.String(), "err", err)
@@ -246,6 +270,7 @@ func (ds *Deliveries) confirm(ctx context.Context, id files.ID, d ordering.Devic
 	for room, list := range ds.allSent() {
 		if slices.ContainsFunc(list, func(f sentFile) bool { return f.id == id }) {
 			ds.notify(room)
+			ds.recheckFarewell(room)
 		}
 	}
 }

@@ -56,6 +56,7 @@ func askCopy(
 // peer with pending probes has its own goroutine, so that a slow peer delays no other.
 type prober struct {
 	host      *host.Host
+	has       func(context.Context, ordering.DeviceKey, roomFile) (bool, error)
 	confirmed func(context.Context, files.ID, ordering.DeviceKey)
 
 	mu     sync.Mutex
@@ -109,8 +110,7 @@ func (p *prober) run(ctx context.Context, d ordering.DeviceKey, q *probeQueue) {
 			continue
 		case <-time.After(time.Until(next.due)):
 		}
-		held, err := askCopy(ctx, p.host, f.room, d, f.file)
-		has := held != noCopy
+		has, err := p.has(ctx, d, f)
 		if has {
 			p.confirmed(ctx, f.file, d)
 		}

@@ -100,15 +100,17 @@ func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
 // order. For a retry, it omits an author who is offline, and appends a few members of a large room that are
 // online but not connected to this node.
 func sourcesIn(v *roomview.View, author ordering.DeviceKey, isRetry bool) []ordering.DeviceKey {
-	list := slices.Clone(v.Connected)
+	list := v.FileSources()
+	connected := len(list)
 	rand.Shuffle(len(list), func(i, k int) { list[i], list[k] = list[k], list[i] })
 	for d := range v.Heard { // map order varies the selection
-		if isRetry && len(list) < len(v.Connected)+fileSources && !slices.Contains(list, d) {
+		if isRetry && len(list) < connected+fileSources && !slices.Contains(list, d) {
 			list = append(list, d)
 		}
 	}
 	list = slices.DeleteFunc(list, func(d ordering.DeviceKey) bool { return d == author || d == v.Origin.Device })
-	if author == v.Origin.Device || isRetry && !v.IsOnline(author) {
+	isReachable := v.IsOnline(author) || slices.Contains(v.Leavers, author)
+	if author == v.Origin.Device || isRetry && !isReachable {
 		return list
 	}
 	return slices.Insert(list, 0, author)

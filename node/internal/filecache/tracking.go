@@ -95,7 +95,9 @@ func (ds *Deliveries) requested(r *replica.Room, d ordering.DeviceKey, id files.
 }
 
 func (ds *Deliveries) probe(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID, retry bool) {
-	if v := r.View(); v.Keeps(d) && v.Meta.State != roomview.StateLeft && !slices.Contains(ds.holders.of(ctx, id), d) {
+	v := r.View()
+	isOver := v.Meta.State == roomview.StateLeft && v.Meta.Reason != roomview.ReasonUntold
+	if v.Keeps(d) && !isOver && !slices.Contains(ds.holders.of(ctx, id), d) {
 		ds.prober.schedule(d, roomFile{r.ID, id}, retry)
 	}
 }

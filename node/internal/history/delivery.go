@@ -26,14 +26,13 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 		m.Mailed = hasSavedReceipt || v.IsMailbox(row.Final.Leader.Device)
 	}
 	// At least one other member has the message if the user wrote it as a guest on that member's device, or
-	// if it was delivered before the last startup or before a member went. A linked device counts as another
-	// member only in a room without other people.
+	// if View.Delivered covers it. A linked device counts as another member only in a room without other people.
 	writer := row.ID.Origin.Device
 	linked := v.FirstOf(writer) == v.FirstOf(v.Origin.Device) || h.people.Linked.Has(writer)
 	isOutside := !v.Self && len(v.Member) > 0 // this device has gone, so even one member may be another person
 	mayHaveAudience := v.HasAudience() || isOutside || v.Room.State == chat.Joining
 	own := writer == v.Origin.Device || mayHaveAudience && linked
-	elsewhere := !own || r.WasDelivered(row.ID) || row.ID.Seq <= v.HeldBefore[row.ID.Origin]
+	elsewhere := !own || row.ID.Seq <= v.Delivered[row.ID.Origin]
 	if elsewhere {
 		m.Received = max(m.Received, 2)
 	}

@@ -39,6 +39,9 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Change.At = v.TitleOf(row.ID.Origin.Device)
 	}
 	addAdminAction(v, &m, &row)
+	if m.Kind.SetsValue() && !m.Change.Overruled {
+		m.Change.Overruled = h.standsBehindWinner(ctx, r, &m, &row)
+	}
 	m.Mine = isOwnAdminAction(ctx, r, v, &m, &row) || h.isMine(ctx, row.ClientKey)
 	if m.Mine || onPhone && host.PhoneOf(ctx) != nil {
 		h.addDelivery(ctx, r, &m, &row)

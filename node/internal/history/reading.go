@@ -5,16 +5,17 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/roomview"
+	"tertulia/storage"
 )
 
-// Confirmations scans the newest [confirmedAmong] final messages and returns at most [confirmedMost].
+// Confirmations scans the newest [confirmedAmong] messages and returns at most [confirmedMost].
 const (
 	confirmedAmong = 200
 	confirmedMost  = 20
 )
 
 // Confirmations returns the read receipts of a message. If id is empty, it returns those of the user's newest
-// final messages, oldest first.
+// messages, oldest first.
 func (h *History) Confirmations(ctx context.Context, ref, username, id string) ([]chat.Confirmation, error) {
 	r, err := h.rooms.Find(ctx, ref)
 	if err != nil {
@@ -32,9 +33,7 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 	if err != nil {
 		return nil, err
 	}
-	newest := r.View().Order.FinalIndex
-	after := newest - min(newest, confirmedAmong)
-	rows, err := h.host.Store.Finals(ctx, r.ID, after, confirmedAmong)
+	rows, _, _, err := h.host.Store.Page(ctx, r.ID, storage.Query{Limit: confirmedAmong})
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,8 @@ import (
 
 // Peer is a connected node.
 type Peer struct {
-	Session uint64 // unique for each connection
+	Session uint64    // unique for each connection
+	Since   time.Time // when the connection began
 	Name    string
 	Rooms   map[ordering.RoomID]bool // rooms that the peer claims to share with us
 	Vital   core.PeerHealth
@@ -56,6 +57,17 @@ func (c *Connections) SessionOf(d ordering.DeviceKey) uint64 {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
 	return c.Peers[d].Session
+}
+
+// Age returns for how long a peer has been connected, or 0 if it is not.
+func (c *Connections) Age(d ordering.DeviceKey) time.Duration {
+	c.Mu.Lock()
+	defer c.Mu.Unlock()
+	p, ok := c.Peers[d]
+	if !ok {
+		return 0
+	}
+	return time.Since(p.Since)
 }
 
 // Unaware returns the connected peers that have sent a list of shared rooms without this room.
@@ -123,7 +135,7 @@ func (c *Connections) Add(d ordering.DeviceKey, name string) {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
 	c.sessions++
-	c.Peers[d] = Peer{Session: c.sessions, Name: name, Vital: core.PeerHealth{DiskOK: true}}
+	c.Peers[d] = Peer{Session: c.sessions, Since: time.Now(), Name: name, Vital: core.PeerHealth{DiskOK: true}}
 	c.Version.Add(1)
 }
 

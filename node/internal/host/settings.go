@@ -81,8 +81,5 @@ const (
 // SettingDeleteBy is followed by a room id, and holds the deadline of that room's postponed deletion, in Unix milliseconds.
 const SettingDeleteBy = "delete-by/"
 
-// Settings of disappearing messages.
-const (
-	SettingTimerClock     = "timer-clock"      // timerclock.State, as JSON
-	SettingTimersReviewed = "timers-reviewed/" // + room id: the numbers of decisions at the last review of all timers
-)
+// SettingTimerClock holds the timerclock.State of disappearing messages, as JSON.
+const SettingTimerClock = "timer-clock"

@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
@@ -79,7 +80,7 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 		return err
 	}
 	c.host.Net.Remember(d, host.FullAddrs(l.Node))
-	if err := ask(genesis.Bytes()); err != nil {
+	if err := retryOnce(func() error { return ask(genesis.Bytes()) }); err != nil {
 		return explain(err, l.Username)
 	}
 	if err := r.Reintroduce(ctx, d); err != nil {
@@ -103,6 +104,25 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 		Addrs:  addrs,
 		On:     true,
 	})
+}
+
+const (
+	// quickFailure is the time within which a call fails if it has used a connection from before the mailbox's restart.
+	quickFailure = 2 * time.Second
+	// redialPause lets a failed dial end. A new call would otherwise share its result.
+	redialPause = 250 * time.Millisecond
+)
+
+// retryOnce makes a call for which a user waits, and repeats the call if it has failed quickly and without an answer.
+func retryOnce(call func() error) error {
+	began := time.Now()
+	err := call()
+	_, isAnswer := errors.AsType[mailbox.Refusal](err)
+	if err == nil || isAnswer || time.Since(began) > quickFailure {
+		return err
+	}
+	time.Sleep(redialPause)
+	return call()
 }
 
 // explain converts the error of a mailbox call to a user-facing error.

@@ -94,7 +94,11 @@ func (c *Client) MaySettle(r *replica.Room, d ordering.DeviceKey, force bool) er
 func (c *Client) meet(ctx context.Context, r *replica.Room, l invite.Mailbox) (bool, error) {
 	at := l.Node
 	c.host.Net.Remember(at.Device, host.FullAddrs(at))
-	keeps, err := mailbox.Keeps.Ask(ctx, c.host.Net, at.Device, r.ID, struct{}{})
+	var keeps bool
+	err := retryOnce(func() (err error) {
+		keeps, err = mailbox.Keeps.Ask(ctx, c.host.Net, at.Device, r.ID, struct{}{})
+		return err
+	})
 	switch known := r.View().IsMailbox(at.Device); {
 	case known && err != nil:
 		return true, explain(err, l.Username)

@@ -136,7 +136,11 @@ func (p *Personal) Add(ctx context.Context, l invite.Mailbox, settle, force bool
 		}
 	}
 	h.Net.Remember(l.Node.Device, host.FullAddrs(l.Node))
-	if _, err := mailbox.CheckLink.Ask(ctx, h.Net, l.Node.Device, ordering.RoomID{}, l.Secret); err != nil {
+	checkLink := func() error {
+		_, err := mailbox.CheckLink.Ask(ctx, h.Net, l.Node.Device, ordering.RoomID{}, l.Secret)
+		return err
+	}
+	if err := retryOnce(checkLink); err != nil {
 		return chat.Mailbox{}, explain(err, l.Username)
 	}
 	c := choice{at: l, Settle: settle, Force: force}

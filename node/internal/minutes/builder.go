@@ -125,10 +125,12 @@ func (c *Builder) notFinal() error {
 	v := c.Room.View()
 	w := v.Waiting()
 	if away, enough := v.VotersAway(v.Online); w.Reason == chat.WaitNobody && len(away) > 0 {
-		w.Members, w.Enough = v.TitlesOfAwaited(away), enough
+		w = v.WaitingForVoters(away, enough)
 	}
 	switch names := strings.Join(w.Members, ", "); {
-	case w.Restored, !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):
+	case w.Restored, w.Removed:
+		return errNotFinal
+	case !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):
 		return errNotFinal
 	case w.Enough > 0 && w.Enough < len(w.Members):
 		return errNotFinal.WithHint(

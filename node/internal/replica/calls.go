@@ -184,9 +184,6 @@ func (r *Room) GenesisRun(ctx context.Context) (ordering.Run, error) {
 // Keyring returns the room's keys.
 func (r *Room) Keyring() *roomkey.Ring { return &r.keys.Ring }
 
-// WasDelivered reports whether another member already held our entry id when the node last stopped.
-func (r *Room) WasDelivered(id ordering.EntryID) bool { return id.Seq <= r.delivered.upTo[id.Origin] }
-
 // SetSettings replaces and persists the room's local settings, which members do not share.
 func (r *Room) SetSettings(ctx context.Context, s chat.RoomSettings) error {
 	b, err := json.Marshal(s)

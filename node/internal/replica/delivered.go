@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -20,12 +21,11 @@ import (
 // the extra commits out of bursts of messages.
 const saveDeliveredAfter = 2 * time.Second
 
-// delivered records how much of the local person's chains other members and mailboxes held when the node last
-// stopped. Without it, old messages would appear undelivered after a restart until the members reconnect.
+// delivered records how much of the local person's chains is delivered, although View.Held may not show that: what
+// others held when the node last stopped, what former members held, and what linked devices have reported.
 type delivered struct {
-	// Neither vector changes while the room runs.
-	upTo   ordering.Vector // held by another member
-	mailed ordering.Vector // held by a mailbox
+	upTo   ordering.Vector // held by another member; published in views, so it is replaced and never modified
+	mailed ordering.Vector // held by a mailbox; does not change while the room runs
 
 	stored map[string]ordering.Vector // the vectors on disk, by setting
 	sum    uint64                     // sum of the highest held and mailed seqs, to detect changes cheaply
@@ -53,17 +53,36 @@ func highestHeld(h core.Held) uint64 {
 	return slices.Max(h.Seqs)
 }
 
-// heldBefore returns v.HeldBefore, given the previous view. View.Held covers only current members, but a message
+// update returns v.Delivered, given the previous view. View.Held covers only current members, but a message
 // stays delivered when the only member that has it goes. What that member receives afterwards, such as its own
 // removal, does not count.
-func heldBefore(old, v *roomview.View) ordering.Vector {
-	if old == nil {
-		return nil
+func (d *delivered) update(old, v *roomview.View) ordering.Vector {
+	hasJustGone := func(m dag.Member) bool { return m.Former && old.Member[m.Device] }
+	if old != nil && slices.ContainsFunc(v.Members, hasJustGone) {
+		d.upTo = raised(d.upTo, old.Held, highestHeld)
 	}
-	if !slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Former && old.Member[m.Device] }) {
-		return old.HeldBefore
-	}
-	return raised(old.HeldBefore, old.Held, highestHeld)
+	return d.upTo
+}
+
+// DeliveredUpTo returns how much of the local person's chains another person is known to have.
+func (r *Room) DeliveredUpTo() ordering.Vector {
+	v := r.View()
+	return raised(v.Delivered, v.Held, highestHeld)
+}
+
+// NoteDelivered records a linked device's result of [Room.DeliveredUpTo].
+func (r *Room) NoteDelivered(ctx context.Context, upTo ordering.Vector) error {
+	return r.calls.post(ctx, func() {
+		if r.DeliveredUpTo().Covers(upTo) {
+			return
+		}
+		merged := ordering.Vector{}
+		merged.Merge(r.delivered.upTo)
+		merged.Merge(upTo)
+		r.delivered.upTo = merged
+		r.delivered.saveAt = r.Host.Now().Add(saveDeliveredAfter)
+		r.lines.changedFrom = chat.BeforeAll
+	})
 }
 
 // raised returns a copy of v in which the seq of each chain in held is at least what highest returns for it.
@@ -111,9 +130,7 @@ func (d *delivered) save(
 		}
 		d.stored[setting] = now
 	}
-	write(host.SettingHeld, raised(d.upTo, v.Held, func(h core.Held) uint64 {
-		return max(highestHeld(h), v.HeldBefore[h.Origin])
-	}))
+	write(host.SettingHeld, raised(d.upTo, v.Held, highestHeld))
 	write(host.SettingMailed, raised(d.mailed, v.Held, func(h core.Held) uint64 { return h.Mailed }))
 }
 

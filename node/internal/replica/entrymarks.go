@@ -76,7 +76,7 @@ func (p *presence) confirmEntries(now time.Time, key ed25519.PrivateKey, name st
 	device, person := p.Host.Device, people.PersonKey(key)
 	old := p.Receipts[roomview.ReaderKey{Device: device, Person: person, Entries: true}]
 	marked := old.Entries.Vector()
-	if !p.mayConfirm() || marked.Covers(p.beyondIndexMark(device, person, read)) {
+	if marked.Covers(p.beyondIndexMark(device, person, read)) {
 		return
 	}
 	marked.Merge(read)
@@ -91,7 +91,7 @@ func (p *presence) confirmEntries(now time.Time, key ed25519.PrivateKey, name st
 
 // noteSeenEntries updates a person's entry mark from this node's stored read state, and reports whether it succeeded.
 func (p *presence) noteSeenEntries(now time.Time, key ed25519.PrivateKey, name string) bool {
-	if !p.sharesReading() || !p.mayConfirm() {
+	if !p.sharesReading() {
 		return false
 	}
 	seen, err := p.Host.Store.SeenTentative(p.state.ctx, p.ID)

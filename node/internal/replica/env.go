@@ -25,6 +25,8 @@ type Env struct {
 
 	// OnPeersChanged, if set, is called after a view is published in which other peers are reachable than before.
 	OnPeersChanged func(*Room)
+	// OwesFiles, if set, reports whether this device has sent a file that no other person has yet.
+	OwesFiles func(*Room) bool
 }
 
 // siblings has the operations that span all rooms of a node.

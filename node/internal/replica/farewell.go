@@ -9,8 +9,8 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// A device that has left a room goes on looking for the members until one of them has its last messages and its Leave
-// entry (docs/protocol/members.md#leaving). Until then, the room's reason is roomview.ReasonUntold. A member confirms
+// A device that has left a room goes on looking for the members until one of them has its last messages, their files and
+// its Leave entry (docs/protocol/members.md#leaving). Until then, the room's reason is roomview.ReasonUntold. A member confirms
 // the Leave entry by pushing it back.
 
 // confirmation says that a member knows that this device has gone from the room.
@@ -76,6 +76,9 @@ func (r *Room) isFarewellOver() bool {
 		return true
 	}
 	if !r.isLeaveConfirmed() && !r.isRemoved() {
+		return false
+	}
+	if !r.isRemoved() && r.OwesFiles != nil && r.OwesFiles(r) {
 		return false
 	}
 	// A member shares the room with a former member only as long as that one has a seat.

@@ -23,12 +23,10 @@ func (r *Room) Resign(ctx context.Context) error {
 	}
 	inside := r.View().Inside()
 	self := r.View().Origin
-	reason := ""
 	if inside {
 		defer r.endHandOver(ctx)
 		v := r.View()
 		alone := len(v.Connected) == 0 && len(v.Member) == 1 // no other member can take over voting
-		reason = roomview.ReasonUntold
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
@@ -52,8 +50,10 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.leaving.finish(ctx); err != nil {
 			return err
 		}
-		if r.isFarewellOver() {
-			reason = ""
+		// A device that is not inside has a Leave entry too if its user cancels an attempt to join again.
+		reason := ""
+		if _, hasLeft := r.core.Graph().Departure(r.device); hasLeft && !r.isFarewellOver() {
+			reason = roomview.ReasonUntold
 		}
 		r.markLeft(reason)
 		err := r.saveMeta()

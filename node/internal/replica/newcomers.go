@@ -230,7 +230,7 @@ func (q *requests) show(v *roomview.View) {
 			NodeID:    x.Node,
 			PeerID:    p2p.PeerIDOf(x.Device),
 			InvitedBy: v.Titles[by[x.Invite]],
-			Namesake:  q.People.Namesake(x.name()),
+			Namesake:  q.namesakeOf(v, x),
 			RemovedBy: q.removerOf(v, x.Device),
 		}
 		if x.isRefused() {
@@ -244,6 +244,15 @@ func (q *requests) show(v *roomview.View) {
 			q.emitRequest(c)
 		}
 	}
+}
+
+// namesakeOf returns the warning about a newcomer's name. A former member that returns with its device and its name is
+// known to be the same person.
+func (q *requests) namesakeOf(v *roomview.View, x *request) chat.Namesake {
+	if owner, known := v.Authors.Owner(x.Device); known && owner.Name == x.name() {
+		return q.People.WarningOf(q.state.ctx, owner)
+	}
+	return q.People.Namesake(x.name())
 }
 
 // emitRequest emits an event about a join request for local users.

@@ -47,6 +47,7 @@ func (vs *views) isOnline(person ordering.PersonKey) bool {
 
 // agreed notifies the rest of the node that the direct conversation has been accepted.
 func (r *Room) agreed() {
+	r.presence.Schedule(r.Host.Now()) // the other person may now get the receipts
 	if r.OnAgreed != nil {
 		r.OnAgreed(r)
 	}

@@ -88,7 +88,8 @@ func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
 		if r.Device == p.Host.Device {
 			return true
 		}
-		known := p.lines.Phones.Find(r.Person) != nil
+		isOwnInRequest := r.Person == p.state.pair.To && p.People.Linked.Has(r.Device) // the person has not joined yet
+		known := isOwnInRequest || p.lines.Phones.Find(r.Person) != nil
 		if !known {
 			_, known = p.lines.Authors.NameOf(r.Device, r.Person)
 		}
@@ -289,17 +290,8 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 	p.confirm(now, key, name, upTo)
 }
 
-// mayConfirm reports whether receipts may be signed. They may not until a conversation request is accepted.
-func (p *presence) mayConfirm() bool {
-	v := p.View()
-	return !v.Private() || v.Pair.Agreed
-}
-
 // confirm signs and records a local person's index mark if upTo advances it.
 func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, upTo uint64) {
-	if !p.mayConfirm() {
-		return
-	}
 	device := p.Host.Device
 	if upTo > p.Receipts[roomview.ReaderKey{Device: device, Person: people.PersonKey(key)}].UpTo {
 		p.takeOwn(now, ordering.SignReceipt(p.Host.Key, key, p.ID, name, upTo))
@@ -389,10 +381,13 @@ func (p *presence) SendTyping(now time.Time, t ordering.Typing) {
 }
 
 // listeners yields the connected peers that are members. A removed device that still votes is a peer too, but
-// must get no receipts or typing indicators.
+// must get no receipts or typing indicators. Neither does a person whose request for a conversation is not accepted.
 func (p *presence) listeners(yield func(ordering.DeviceKey) bool) {
+	v := p.View()
+	isUnanswered := v.Private() && !v.Pair.Agreed
 	for d := range p.peers {
-		if p.state.core.Graph().IsMember(d) && !yield(d) {
+		listens := p.state.core.Graph().IsMember(d) && (!isUnanswered || p.People.Linked.Has(d))
+		if listens && !yield(d) {
 			return
 		}
 	}

@@ -1,11 +1,11 @@
 package replica
 
 import (
-	"cmp"
 	"context"
 	"maps"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
@@ -16,33 +16,17 @@ import (
 	"tertulia/storage"
 )
 
-// Expel removes a device from the room and waits until the removal is durable and View shows it.
+// Expel removes a device from the room and waits until the removal is durable and View shows it. Even the creator
+// writes a Decision, because a Remove entry would void messages that other members have already shown (H6).
 func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title string) error {
 	decision := ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}
-	removal, err := r.AdminEntry(ctx, decision, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
+	removal, err := r.AdminEntryFor(ctx, clientid.None, decision)
 	if err != nil {
 		return err
 	}
-	answer := make(chan error, 1)
-	removal.Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
-	err = r.calls.post(ctx, func() {
-		r.outbox.Enqueue(removal)
-		if removal.Kind == ordering.KindRemove { // unlike a Decision, this kind has no history line of its own
-			r.outbox.queueRemovalLine(device)
-		}
-	})
-	if err != nil {
-		return err
-	}
-	failed, err := await(ctx, r.calls, answer)
+	err = r.WriteAndWait(ctx, removal)
 	r.awaitView(ctx)
-	return cmp.Or(err, failed)
-}
-
-// queueRemovalLine queues the history line about the removal of d, for the same commit as the removal itself.
-func (o *outbox) queueRemovalLine(d ordering.DeviceKey) {
-	line := ordering.Removed{Device: d, Name: o.View().TitleOf(d)}
-	o.Enqueue(PlainEntry(ordering.LineRemoved, line.Encode(), nil))
+	return err
 }
 
 // A connected member receives its own removal like any other entry. A member that was offline can no longer

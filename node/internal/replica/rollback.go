@@ -359,9 +359,10 @@ func (l *orphans) write(ctx context.Context, says []*PendingEntry) (int, error) 
 	said, err := ask(ctx, l.calls, func() int {
 		says = slices.DeleteFunc(says, func(s *PendingEntry) bool { return s.Client == nil && !l.stillNeeded(s) })
 		l.outbox.Enqueue(says...)
-		if len(says) == 1 && says[0].Kind == ordering.KindRemove {
+		if len(says) == 1 && says[0].Kind == ordering.KindRemove { // versions up to 0.4.0 wrote that kind, which has no line
 			if m, err := ordering.DecodeRemove(says[0].Body); err == nil {
-				l.outbox.queueRemovalLine(m.Device)
+				line := ordering.Removed{Device: m.Device, Name: l.outbox.View().TitleOf(m.Device)}
+				l.outbox.Enqueue(PlainEntry(ordering.LineRemoved, line.Encode(), nil))
 			}
 		}
 		return len(says)

@@ -149,6 +149,8 @@ func (r *Room) buildComponents() {
 		Vouched:    make(map[ordering.DeviceKey]voucher),
 		appointed:  make(map[ordering.DeviceKey]voucher),
 		rejections: make(map[ordering.DeviceKey]rejection),
+
+		shownRemoval: make(map[ordering.DeviceKey]uint64),
 	}
 	r.separation = &separation{
 		ID:      r.ID,
@@ -242,6 +244,7 @@ func (r *Room) buildComponents() {
 		separation: r.separation,
 	}
 	r.views = &views{
+		isIsolated: r.sharing.isIsolated,
 		onAgreed:   r.agreed,
 		onPeers:    r.peersChanged,
 		ID:         r.ID,
@@ -258,6 +261,8 @@ func (r *Room) buildComponents() {
 		separation: r.separation,
 		requests:   r.requests,
 		leaving:    r.leaving,
+		pending:    r.pending,
+		delivered:  &r.delivered,
 		fullAt:     make(map[ordering.DeviceKey]roomview.Space),
 	}
 	r.joining = &joining{

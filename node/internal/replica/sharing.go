@@ -71,7 +71,7 @@ func (sh *sharing) reconcile() {
 }
 
 func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
-	if sh.View().Bars(d) {
+	if sh.View().Bars(d) || sh.isIsolated() {
 		return false
 	}
 	if sh.state.core.Graph().Keeps(d) || sh.state.core.HasSeat(d) || sh.strangers.HasVoucher(d) {
@@ -79,6 +79,27 @@ func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 	}
 	// During a join, the graph may not list the admitting member yet.
 	return sh.state.meta.State == string(chat.Joining) && sh.state.meta.Via == d
+}
+
+// isIsolated reports whether this device has gone from the room, and no connected device may still need it. Former members
+// would otherwise hold elections among outdated seats, and fetch from each other in vain, without end.
+//
+// A device can tell members of a departure that is in its graph. If it was only shown its removal, it takes part for the
+// sake of the members that know of the removal, which may need its vote (B13).
+func (sh *sharing) isIsolated() bool {
+	state := sh.state
+	if sh.Host.Mailbox || state.keepsRoom() || state.meta.State == string(chat.Joining) {
+		return false
+	}
+	g := state.core.Graph()
+	isInGraph := !g.Keeps(state.device)
+	for d, p := range sh.Host.Connections.Sharing(sh.ID) {
+		isMember := g.Keeps(d) || sh.strangers.HasVoucher(d)
+		if isMember && (isInGraph || sh.strangers.shownRemoval[d] == p.Session) {
+			return false
+		}
+	}
+	return true
 }
 
 // transfers performs the core's sends, its fetches from peers and its reads from the local disk.
@@ -130,7 +151,9 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		r.noteConfirmation(from, v)
 		r.strangers.noteRejection(from, v)
 		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {
+			r.strangers.shownRemoval[from] = r.Host.Connections.SessionOf(from)
 			if r.strangers.learnRemoval(v) {
+				r.sharing.reconcile()
 				r.views.publish()
 			}
 			return

@@ -41,6 +41,9 @@ type views struct {
 	separation *separation
 	requests   *requests
 	leaving    *pendingLeave
+	pending    *pendingChanges
+	delivered  *delivered
+	isIsolated func() bool
 	onAgreed   func() // called when a direct conversation has been accepted
 	onPeers    func() // called when other peers are reachable
 
@@ -71,10 +74,12 @@ func (vs *views) publish() {
 		Origin:   vs.state.self,
 		Order:    vs.state.core.Order(),
 		Readers:  vs.presence.durable,
+		NamedBy:  vs.pending.namedBy,
 	}
 	if v.Entries == 0 {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
 	}
+	v.Isolated = vs.isIsolated()
 	v.RequestKept = vs.state.requestKept
 	v.Leaving = vs.leaving.isHidden()
 	v.Remover = vs.state.removedBy()
@@ -119,7 +124,7 @@ func (vs *views) hasStaleMembers() bool {
 
 // needsOtherPeers reports whether the node must review its connections after the view changed from old to v.
 func needsOtherPeers(old, v *roomview.View, sameMembers bool) bool {
-	if old == nil || v.Meta.State != old.Meta.State {
+	if old == nil || v.Meta.State != old.Meta.State || v.Isolated != old.Isolated {
 		return true
 	}
 	if !sameMembers && !v.SamePeerConfig(old) {
@@ -137,20 +142,40 @@ func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 		v.Online = old.Online
 		v.Heard = old.Heard
 		v.Seen = old.Seen
+		v.Leavers = old.Leavers
 		return
 	}
 	vs.shownLinks, vs.shownPeers = version, peers
 	v.Connected = slices.DeleteFunc(slices.Clone(peers), vs.Host.Connections.Silent)
 	v.Heard = v.OnlineViaPeers(&vs.Host.Connections)
 	v.Seen = vs.separation.Seen()
+	v.Leavers = vs.connectedLeavers(v)
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool {
 		return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d)
 	})
 }
 
+// connectedLeavers returns the devices that have left the room, and still share it with this node.
+func (vs *views) connectedLeavers(v *roomview.View) (leavers []ordering.DeviceKey) {
+	var sharing map[ordering.DeviceKey]host.Peer
+	for _, m := range v.Members {
+		if !m.Former || m.Removed || v.Bars(m.Device) {
+			continue
+		}
+		if sharing == nil {
+			sharing = vs.Host.Connections.Sharing(vs.ID)
+		}
+		if peer, shares := sharing[m.Device]; shares && !peer.Vital.Suspected {
+			leavers = append(leavers, m.Device)
+		}
+	}
+	return leavers
+}
+
 // reachesOtherPeers reports whether the peers that can be asked for the room's files differ between old and v.
 func reachesOtherPeers(old, v *roomview.View) bool {
-	return !slices.Equal(v.Connected, old.Connected) || len(v.Heard) > len(old.Heard) || v.Inside() != old.Inside()
+	sameSources := slices.Equal(v.Connected, old.Connected) && slices.Equal(v.Leavers, old.Leavers)
+	return !sameSources || len(v.Heard) > len(old.Heard) || v.Inside() != old.Inside()
 }
 
 // peersChanged notifies the rest of the node that other peers are reachable.
@@ -164,7 +189,7 @@ func (r *Room) peersChanged() {
 func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
-	if old == nil || (membersChanged && affectsAllLines(old, v)) {
+	if old == nil || v.NamedBy != old.NamedBy || membersChanged && affectsAllLines(old, v) {
 		from = chat.BeforeAll
 	} else {
 		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))
@@ -183,6 +208,8 @@ func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 func affectsAllLines(old, v *roomview.View) bool {
 	return !maps.Equal(v.Names, old.Names) ||
 		!slices.Equal(v.Overruled, old.Overruled) ||
+		v.Profile.DescribedBy != old.Profile.DescribedBy ||
+		v.Profile.PicturedBy != old.Profile.PicturedBy ||
 		!slices.Equal(v.Pinners(), old.Pinners())
 }
 
@@ -228,6 +255,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 		}
 	}
 	v.Firsts = v.FirstDevices(vs.People.Linked.Has)
+	v.Departed = vs.departed(v)
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
@@ -260,6 +288,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Settlers = old.Settlers
 	v.Member = old.Member
 	v.Firsts = old.Firsts
+	v.Departed = old.Departed
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays
@@ -295,7 +324,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 		vs.state.core.SetLinked(nil)
 		v.Held = vs.state.core.Held()
 	}
-	v.HeldBefore = heldBefore(old, v)
+	v.Delivered = vs.delivered.update(old, v)
 	// Rebuild v.Read at most once per batch of persisted receipts.
 	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) {
 		v.Read = old.Read

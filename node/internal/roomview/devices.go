@@ -66,7 +66,25 @@ func (v *View) FirstDevices(isLinked func(ordering.DeviceKey) bool) map[ordering
 			firsts[m.Device] = ownFirst
 		}
 	}
+	v.groupRecipientDevices(firsts)
 	return firsts
+}
+
+// groupRecipientDevices adds to firsts the devices that have taken an unanswered request for a direct conversation. They
+// name their owner only when the request is accepted.
+func (v *View) groupRecipientDevices(firsts map[ordering.DeviceKey]ordering.DeviceKey) {
+	if v.Pair.Kind != chat.Direct || v.Authors.Joined(v.Pair.Other) {
+		return
+	}
+	var theirs []ordering.DeviceKey
+	for _, m := range v.Members {
+		if !m.Former && !v.Ours(m.Device) {
+			theirs = append(theirs, m.Device)
+		}
+	}
+	for i := 1; i < len(theirs); i++ {
+		firsts[theirs[i]] = theirs[0]
+	}
 }
 
 // ownerOfAbsent returns the owner of a device that has not named its owner, if a linked device has claimed it.
@@ -76,6 +94,20 @@ func (v *View) ownerOfAbsent(d ordering.DeviceKey) (owner storage.Author, known 
 		return owner, false
 	}
 	return v.Authors.Owner(claimant)
+}
+
+// MembersOf returns the members whose owner is p, including those that have yet to say so.
+func (v *View) MembersOf(p ordering.PersonKey) (list []ordering.DeviceKey) {
+	for d := range v.Member {
+		owner, known := v.Authors.Owner(d)
+		if !known {
+			owner, known = v.ownerOfAbsent(d)
+		}
+		if known && owner.Person == p {
+			list = append(list, d)
+		}
+	}
+	return list
 }
 
 // FirstOf returns the first device of d's owner, which represents all of that person's devices.

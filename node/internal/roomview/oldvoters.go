@@ -1,6 +1,7 @@
 package roomview
 
 import (
+	"cmp"
 	"slices"
 
 	"tertulia/chat"
@@ -119,5 +120,22 @@ func (v *View) waitingForLost() chat.Waiting {
 	if len(old) > 0 {
 		return v.waitingForOld(old)
 	}
-	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(v.Order.Lost)}
+	return v.WaitingForVoters(v.Order.Lost, 0)
+}
+
+// WaitingForVoters returns the status of a room that needs enough of the voters in away, or all of them if enough is 0.
+// Nobody should wait for a removed member, so those are named only if the others cannot form a majority.
+func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting {
+	var remaining, removed []ordering.Origin
+	for _, voter := range away {
+		if v.Expelled(voter.Device) {
+			removed = append(removed, voter)
+		} else {
+			remaining = append(remaining, voter)
+		}
+	}
+	if len(remaining) < cmp.Or(enough, len(away)) {
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(removed), Removed: true}
+	}
+	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(remaining), Enough: enough}
 }

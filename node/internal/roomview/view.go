@@ -55,6 +55,7 @@ type View struct {
 	Settlers   []ordering.DeviceKey             // devices designated to be the voters
 	Connected  []ordering.DeviceKey             // connected and responsive peers
 	Online     []ordering.DeviceKey             // shown as online: Connected, plus briefly silent peers not in Heard
+	Leavers    []ordering.DeviceKey             // connected devices that have left, and may still have files to hand over
 	Seen       map[ordering.DeviceKey]time.Time // last-seen times of offline members
 	Entries    uint64
 	Parked     int
@@ -70,9 +71,16 @@ type View struct {
 	Order      core.Order
 	Guests     map[ordering.DeviceKey]bool // allowed even if not members: voters, learners, vouched devices
 	Held       []core.Held                 // how much of our own and linked devices' chains others hold
-	HeldBefore ordering.Vector             // how much of those chains others held when a member last left or was removed
+	Delivered  ordering.Vector             // how much of those chains is known to be delivered, apart from Held
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // the Progress of each known receipt
+
+	// Isolated is set if this device has gone from the room, and no connected member needs it.
+	Isolated bool
+	// Departed has the members whose person has left the room on another device.
+	Departed map[ordering.DeviceKey]bool
+	// NamedBy is the rename that gave the room its name, or zero.
+	NamedBy ordering.EntryID
 
 	// Requesters are the devices that have asked to join, and may be waiting for the answer.
 	Requesters []ordering.DeviceKey
@@ -114,6 +122,12 @@ func (v *View) Eligible(d ordering.DeviceKey) bool {
 func (v *View) Former(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Former && m.Device == d })
 }
+
+// HasLeft reports whether d is a former member that was not removed.
+func (v *View) HasLeft(d ordering.DeviceKey) bool { return v.Former(d) && !v.Expelled(d) }
+
+// FileSources returns the connected devices that can be asked for the room's files.
+func (v *View) FileSources() []ordering.DeviceKey { return slices.Concat(v.Connected, v.Leavers) }
 
 // Expelled reports whether d was removed, so that only an administrator can readmit it.
 func (v *View) Expelled(d ordering.DeviceKey) bool {
@@ -182,7 +196,7 @@ func (v *View) Waiting() chat.Waiting {
 		return chat.Waiting{}
 	}
 	if away, enough := v.VotersAway(v.Online); len(away) > 0 {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(away), Enough: enough}
+		return v.WaitingForVoters(away, enough)
 	}
 	if v.NeedsFormerVoters() {
 		return v.waitingForLost()
@@ -221,7 +235,7 @@ func (v *View) waitingAlone() chat.Waiting {
 	away, enough := v.VotersAway(v.Online)
 	isFormer := func(voter ordering.Origin) bool { return v.Former(voter.Device) }
 	if v.Order.Tentative > 0 && slices.ContainsFunc(away, isFormer) {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(away), Enough: enough}
+		return v.WaitingForVoters(away, enough)
 	}
 	if v.NeedsFormerVoters() {
 		return v.waitingForLost()
@@ -393,4 +407,6 @@ type Profile struct {
 	Description    string
 	Picture        []byte // a JPEG, or nil
 	PictureVersion int64  // changes with the picture
+
+	DescribedBy, PicturedBy ordering.EntryID // the lines that count, or zero
 }

@@ -126,10 +126,12 @@ func (rp *Reporter) majorityWarnings(ctx context.Context, v *roomview.View) []ch
 		away = voters
 		enough = needed
 	}
+	w := v.WaitingForVoters(away, enough)
 	return []chat.Warning{{
 		Kind:    chat.WarnMajority,
-		Members: v.TitlesOfAwaited(away),
-		Enough:  enough,
+		Members: w.Members,
+		Enough:  w.Enough,
+		Removed: w.Removed,
 		Creator: v.RequireCreator("") == nil,
 		Barrier: rp.voterBarrier(ctx, away),
 	}}

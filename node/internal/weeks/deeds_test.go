@@ -22,6 +22,8 @@ type deed struct {
 	// concerns is the person whom the deed admits or removes, or who leaves by it. Their devices exchange no messages
 	// with the members, but must still learn or tell the news.
 	concerns string
+
+	isTakenBy func(*screen) bool // if set, only these devices take the deed and pass it on
 }
 
 func (r *room) addDeed(from *device, what string, check func(*screen) error) *deed {
@@ -45,6 +47,8 @@ func (w *world) spreadDeeds() {
 func (s *screen) learns(d *deed, from *device) bool {
 	r := s.model
 	switch {
+	case d.isTakenBy != nil && !d.isTakenBy(s):
+		return false
 	case slices.ContainsFunc(s.peers(), func(peer *screen) bool { return peer.device == from }):
 		return true
 	case r.leftOn[from]:
@@ -68,24 +72,36 @@ func (s *screen) showsDeeds() error {
 	return nil
 }
 
-// recordPost adds the deed of writing a message. The file of a message must arrive with it.
+// recordPost adds the deed of writing a message.
 func (m *message) recordPost() {
 	m.room.addDeed(m.from, "writing "+m.name, func(s *screen) error {
-		switch {
-		case m.mayBeCut() || m.mayExpire() || len(m.deletions) > 0:
-		case !s.showsText(m):
+		if m.mustStay() && !s.showsText(m) {
 			return errors.New("the message is missing")
-		case s.mustFetchFileOf(m) && !s.hasFile(m):
-			return fmt.Errorf("the file is %s", s.lineOf(m).File.State)
 		}
 		return nil
 	})
 }
 
+// recordFile adds the deed of sending a message's file, if it has one. The file travels as the message does.
+func (m *message) recordFile() {
+	if m.file == "" {
+		return
+	}
+	d := m.room.addDeed(m.from, "sending the file of "+m.name, func(s *screen) error {
+		if m.mustStay() && s.showsText(m) && s.mustFetchFileOf(m) && !s.hasFile(m) {
+			return fmt.Errorf("the file is %s", s.lineOf(m).File.State)
+		}
+		return nil
+	})
+	d.isTakenBy = func(s *screen) bool { return s.mustFetchFileOf(m) }
+}
+
+func (m *message) mustStay() bool { return !m.mayExpire() && len(m.deletions) == 0 }
+
 // mustFetchFileOf reports whether a device downloads a message's file without a click. It carries a video for a month,
 // if there is a third device that may lack it.
 func (s *screen) mustFetchFileOf(m *message) bool {
-	if m.file == "" || !s.canWrite() || m.room.everDeparted(m.from.person) {
+	if !s.canWrite() || m.room.removed[m.from.person] {
 		return false
 	}
 	return !isVideo(m.file) || len(s.members) > 2 && time.Since(m.written) < chat.DeliveryLimit
@@ -98,7 +114,7 @@ func (r *room) recordRevision(what string, list *revisions, shown func(*screen) 
 	made := (*list)[position]
 	r.addDeed(made.from, what, func(s *screen) error {
 		value, isShown := shown(s)
-		if isShown && !made.mayBeCut && (*list)[position:].withValue(value) == nil {
+		if isShown && (*list)[position:].withValue(value) == nil {
 			return fmt.Errorf("%q is shown, which is older than %q", value, made.value)
 		}
 		return nil

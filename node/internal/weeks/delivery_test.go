@@ -115,7 +115,7 @@ func (s *screen) hasChangesOf(m *message, d *device) error {
 // lacks reports whether a message is still to be delivered to the device.
 func (s *screen) lacks(m *message) bool {
 	c := m.at(s.device)
-	if c.wasShown() || m.mayBeCut() || m.mayBeDropped() || m.hasDoubtfulDeletion() {
+	if c.wasShown() || m.mayBeDropped() {
 		return false
 	}
 	if !m.mayExpire() {
@@ -293,7 +293,7 @@ func (s *screen) isFinal() error {
 		return fmt.Errorf("the room waits: %+v", s.Waiting)
 	}
 	for _, line := range s.lines {
-		if line.State != chat.Final || !isLegible(&line) && !s.model.mayBeBlank(&line) {
+		if line.State != chat.Final || !isLegible(&line) {
 			return fmt.Errorf("this line waits: %s", describeLine(&line))
 		}
 	}

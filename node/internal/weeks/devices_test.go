@@ -242,7 +242,9 @@ func (w *world) crash(s step) bool {
 	image := d.dir + ".crashed"
 	w.must(os.CopyFS(image, os.DirFS(d.dir)))
 	d.host.Mute()
+	began := time.Now()
 	w.quit(s)
+	w.crashes = append(w.crashes, interval{from: began, to: time.Now()})
 	w.must(os.RemoveAll(d.dir))
 	w.must(os.Rename(image, d.dir))
 	return true

@@ -47,7 +47,7 @@ func (s *screen) keepsMessage(m *message) error {
 	if s.refetches() || !c.wasShown() || s.lineOf(m) != nil {
 		return nil
 	}
-	if m.mayBeCut() || m.mayBeDropped() || deletedEarly || m.hasDoubtfulDeletion() || s.mayHaveExpired(m) {
+	if m.mayBeDropped() || deletedEarly || s.mayHaveExpired(m) {
 		return nil
 	}
 	return fmt.Errorf("the message is gone after %v", time.Since(c.shownAt))
@@ -186,7 +186,7 @@ func (w *world) permittedSecrets(d *device) set[string] {
 		_, wasMember := m.room.members[d.person]
 		// Only a final deletion erases a text, and nothing becomes final on a device that the members do not accept.
 		isOutside := !s.isActive() || s.isUnaccepted() && !m.room.members[d.person]
-		if wasMember && (isOutside || s.showsText(m) || m.mayBeCut()) {
+		if wasMember && (isOutside || s.showsText(m)) {
 			m.addSecrets(permitted)
 		}
 	}

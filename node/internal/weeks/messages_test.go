@@ -120,13 +120,6 @@ func (by *writer) send(d chat.Draft) chat.Sent {
 	return sent
 }
 
-// revise records what the writer has just sent.
-func (by *writer) revise(list revisions, value string) revisions {
-	list = list.add(value, by.device)
-	list[len(list)-1].mayBeCut = by.model.removed[by.device.person]
-	return list
-}
-
 // post sends a new message, and adds it to the model.
 func (by *writer) post(name, secret string, d chat.Draft) *message {
 	m := &message{
@@ -141,10 +134,12 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 	}
 	d.ClientID = name
 	m.id = by.send(d).ID
-	m.texts = by.revise(nil, secret)
-	m.shortest, m.longest = by.periods()
+	m.texts = revisions{}.add(secret, by.device)
+	m.shortest = cmp.Or(by.Timer, forever)
+	m.longest = m.shortest
 	if now, err := by.device.node.Room(by.world.ctx, by.ID); err == nil { // a new timer may have arrived during the call
 		m.shortest = min(m.shortest, cmp.Or(now.Timer, forever))
+		m.longest = max(m.longest, cmp.Or(now.Timer, forever))
 	}
 	if m.isPoll {
 		m.shortest, m.longest = forever, forever
@@ -160,18 +155,6 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 	by.model.messages = append(by.model.messages, m)
 	m.recordPost()
 	return m
-}
-
-// periods returns the range of the timer of a message that is written now.
-func (s *screen) periods() (shortest, longest time.Duration) {
-	shortest = cmp.Or(s.Timer, forever)
-	longest = shortest
-	for _, change := range s.model.timers {
-		if !s.hasLine(change.line) {
-			longest = max(longest, change.period)
-		}
-	}
-	return shortest, longest
 }
 
 func (s *screen) knowsDepartureOf(person string) bool {
@@ -208,6 +191,7 @@ func (w *world) sendFile(s step) bool {
 	w.must(err)
 	m := by.post(s.args[1], secret, chat.Draft{Text: textOf(secret), File: file})
 	m.file = name
+	m.recordFile()
 	return true
 }
 
@@ -246,6 +230,7 @@ func (w *world) forward(s step) bool {
 	m := by.post(s.args[2], secretIn(line.Text), chat.Draft{Forward: chat.Source{Room: reader.ID, ID: line.ID}})
 	m.file = original.file
 	m.isCopy = true
+	m.recordFile()
 	return true
 }
 
@@ -256,7 +241,7 @@ func (w *world) edit(s step) bool {
 	}
 	secret := secretOf(m.name, len(m.texts))
 	by.send(chat.Draft{Kind: chat.KindEdited, ReplyTo: m.id, Text: textOf(secret)})
-	m.texts = by.revise(m.texts, secret)
+	m.texts = m.texts.add(secret, by.device)
 	m.room.recordRevision("editing "+m.name, &m.texts, func(s *screen) (string, bool) {
 		if !s.showsText(m) {
 			return "", false
@@ -276,7 +261,7 @@ func (w *world) deleteMessage(s step) bool {
 		return false
 	}
 	by.send(chat.Draft{Kind: chat.KindDeleted, ReplyTo: m.id})
-	m.deletions = by.revise(m.deletions, by.name)
+	m.deletions = m.deletions.add(by.name, by.device)
 	m.at(by.device).deletedAt = time.Now()
 	m.room.recordRevision("deleting "+m.name, &m.deletions, func(s *screen) (string, bool) { return "the text", s.showsText(m) })
 	return true
@@ -293,7 +278,7 @@ func (w *world) vote(s step) bool {
 		return false
 	}
 	by.send(chat.Draft{ReplyTo: m.id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{option + 1}}})
-	*votes = by.revise(*votes, pollOptions[option])
+	*votes = votes.add(pollOptions[option], by.device)
 	m.room.recordRevision("voting in "+m.name, votes, func(s *screen) (string, bool) {
 		return s.votesIn(m)[by.name], s.showsText(m) && !m.room.everDeparted(by.device.person)
 	})

@@ -3,8 +3,6 @@ package weeks
 import (
 	"slices"
 	"time"
-
-	"tertulia/chat"
 )
 
 // This file is the model: what people did, and what each device has shown. Its times are true times.
@@ -18,9 +16,12 @@ type model struct {
 	blocks  []*block
 	names   map[string]*revisions // the new names of each person
 
+	crashes    []interval
 	reunitedAt time.Time
 	recovered  bool // somebody has recovered a room that had lost its voters
 }
+
+type interval struct{ from, to time.Time }
 
 type room struct {
 	name, id string
@@ -32,8 +33,9 @@ type room struct {
 	strays   set[*device] // linked devices that the creator had not listed when removing their owner
 	messages []*message
 	meetings []*meeting
-	timers   []timerChange
+	timers   []time.Duration       // the periods that were ever set
 	final    map[uint64]string     // the id of the line that was shown at each final position
+	finalAt  map[uint64]time.Time  // when each position was first shown as final
 	joinedAt map[*device]time.Time // when each device first showed the room as joined
 	lastRead map[string]time.Time  // when each person last read or wrote in the room
 
@@ -47,11 +49,6 @@ type room struct {
 
 	phoneJoinedAt map[*device]time.Time // when each device's phone user joined, or joined again after a restore
 	forgottenBy   set[*device]          // the devices that were restored from a backup without the room
-}
-
-type timerChange struct {
-	line   string // the id of the line that announces the change
-	period time.Duration
 }
 
 // block records that the owner of a device has blocked a person there.
@@ -81,7 +78,8 @@ type message struct {
 	pins      revisions
 	votes     map[string]*revisions // by voter
 
-	// The message's timer lies in this range. The ends differ if the timer was changed concurrently.
+	// The message's timer lies in this range. The ends differ if the timer changed during the call, or if a restored
+	// device has posted the message again.
 	shortest, longest time.Duration
 
 	hadNoAudience bool // a device of the author has shown the message in a room without other people
@@ -112,7 +110,6 @@ type revision struct {
 	from     *device
 	replaces revisions // those that the author's device had shown
 	shownAt  map[*device]time.Time
-	mayBeCut bool // the author was removed by somebody who did not have this revision
 }
 
 type revisions []*revision
@@ -131,9 +128,9 @@ func (list revisions) withValue(value string) *revision {
 	return find(list, func(r *revision) bool { return r.value == value })
 }
 
-// shownOn returns the revisions that a device has shown, except those that a removal may have undone.
+// shownOn returns the revisions that a device has shown.
 func (list revisions) shownOn(d *device) revisions {
-	return filter(list, func(r *revision) bool { return !r.shownAt[d].IsZero() && !r.mayBeCut })
+	return filter(list, func(r *revision) bool { return !r.shownAt[d].IsZero() })
 }
 
 // newerThan returns a revision that replaces the given value, or nil. Every revision replaces the empty value.
@@ -169,27 +166,12 @@ func (m *message) allRevisions() revisions {
 func (m *message) hasID(id string) bool { return id == m.id || slices.Contains(m.formerIDs, id) }
 
 func (m *message) mayExpire() bool { return m.shortest < forever }
-func (m *message) mayBeCut() bool  { return m.texts[0].mayBeCut }
 
 // mayBeDropped reports whether a message may vanish without a placeholder. A device does not post a message again after
 // a restore if it has erased the text in the meantime.
 func (m *message) mayBeDropped() bool { return m.from.wasRestored() && len(m.deletions) > 0 }
 
-// isDeletedOn reports whether a device has shown a deletion that no removal can undo.
-func (m *message) isDeletedOn(d *device) bool {
-	return !m.at(d).deletedAt.IsZero() && !m.hasDoubtfulDeletion()
-}
-
-// hasDoubtfulDeletion reports whether a removal may undo a deletion of the message. The text then stays erased on the
-// devices that got it only after the deletion.
-func (m *message) hasDoubtfulDeletion() bool {
-	return slices.ContainsFunc(m.deletions, func(r *revision) bool { return r.mayBeCut })
-}
-
-// mayBeBlank reports whether a line is that of a message with a doubtful deletion.
-func (r *room) mayBeBlank(line *chat.Message) bool {
-	return slices.ContainsFunc(r.messages, func(m *message) bool { return m.hasID(line.ID) && m.hasDoubtfulDeletion() })
-}
+func (m *message) isDeletedOn(d *device) bool { return !m.at(d).deletedAt.IsZero() }
 
 func (c *localCopy) wasShown() bool { return !c.shownAt.IsZero() }
 

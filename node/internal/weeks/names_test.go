@@ -91,7 +91,7 @@ func (w *world) togglePin(s step) bool {
 		kind = chat.KindPinned
 	}
 	by.send(chat.Draft{Kind: kind, ReplyTo: m.id})
-	m.pins = by.revise(m.pins, fmt.Sprint(pins))
+	m.pins = m.pins.add(fmt.Sprint(pins), by.device)
 	m.room.recordRevision("pinning "+m.name, &m.pins, func(s *screen) (string, bool) {
 		return fmt.Sprint(s.showsText(m) && s.lineOf(m).Pinned), s.showsText(m)
 	})

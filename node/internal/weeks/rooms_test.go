@@ -41,6 +41,7 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		joinedAt: map[*device]time.Time{},
 		lastRead: map[string]time.Time{},
 		final:    map[uint64]string{},
+		finalAt:  map[uint64]time.Time{},
 
 		requests:          map[*device]*joinRequest{},
 		membershipChanges: map[string]int{},
@@ -142,13 +143,6 @@ func (w *world) remove(s step) bool {
 	for _, d := range w.devicesOf(person) {
 		in.model.strays[d] = in.model.strays[d] || !in.lists(d)
 	}
-	for _, m := range in.model.messages {
-		for _, r := range m.allRevisions() {
-			if r.from.person == person && r.shownAt[in.device].IsZero() {
-				r.mayBeCut = true
-			}
-		}
-	}
 	w.must(in.device.node.RemoveMember(w.ctx, in.ID, in.members[first].PeerID))
 	in.model.recordMembership("removing "+person, in.device, person, filter(w.devicesOf(person), in.lists))
 	w.renewBackup(in.device)
@@ -242,20 +236,8 @@ func (w *world) setTimer(s step) bool {
 	if !in.canWrite() || !in.Admin && !in.Private() || in.Timer == timer {
 		return false
 	}
-	change := timerChange{period: cmp.Or(timer, forever)}
-	for _, m := range in.model.messages {
-		if !m.at(in.device).wasShown() {
-			m.longest = max(m.longest, change.period)
-		}
-	}
 	w.must(in.device.node.SetTimer(w.ctx, in.ID, timer))
-	w.observe()
-	for _, line := range in.device.screens[in.model].lines {
-		if line.Kind == chat.KindTimer && line.Change.Timer() == timer && !in.hasLine(line.ID) {
-			change.line = line.ID
-		}
-	}
-	in.model.timers = append(in.model.timers, change)
+	in.model.timers = append(in.model.timers, cmp.Or(timer, forever))
 	return true
 }
 

@@ -99,6 +99,9 @@ func (s *screen) readLines() {
 }
 
 func (s *screen) recordSightings() {
+	for index := s.FinalIndex; index > 0 && s.model.finalAt[index].IsZero(); index-- {
+		s.model.finalAt[index] = time.Now()
+	}
 	if s.isActive() && s.model.joinedAt[s.device].IsZero() {
 		s.model.joinedAt[s.device] = time.Now()
 	}
@@ -113,9 +116,9 @@ func (s *screen) recordSightings() {
 		if line.ID != m.id && m.from.wasRestored() && !slices.Contains(m.formerIDs, line.ID) {
 			m.formerIDs = append(m.formerIDs, m.id)
 			m.id = line.ID
-			for _, change := range s.model.timers { // the message gets the timer that is set when it is posted again
-				m.shortest = min(m.shortest, change.period)
-				m.longest = max(m.longest, change.period)
+			for _, period := range s.model.timers { // the message gets the timer that is set when it is posted again
+				m.shortest = min(m.shortest, period)
+				m.longest = max(m.longest, period)
 			}
 		}
 		c.mayHold = true
@@ -148,7 +151,7 @@ func (s *screen) recordAbsences() {
 		case s.lineOf(m) != nil: // the line from before the message was posted again
 		case !c.mayHold && s.isActive():
 			c.absentAt = time.Now()
-		case c.wasShown() && m.mayExpire() && !m.mayBeCut():
+		case c.wasShown() && m.mayExpire():
 			setOnce(&c.expiredAt)
 		}
 	}
@@ -296,7 +299,11 @@ func (s *screen) describe() string {
 
 // describeLine returns the properties of a line on which all devices must agree.
 func describeLine(line *chat.Message) string {
-	text := fmt.Sprintf("%d %s %s by %s: %q", line.Index, line.ID, line.Kind, line.Sender, line.Text)
+	sender := line.Sender
+	if line.Deleted() { // the name of that time is erased with the text
+		sender = line.SenderID
+	}
+	text := fmt.Sprintf("%d %s %s by %s: %q", line.Index, line.ID, line.Kind, sender, line.Text)
 	if line.Deleted() {
 		text += " deleted"
 	}

@@ -49,7 +49,7 @@ func (w *world) possibleHolders(m *message) int {
 			continue
 		}
 		c := m.at(d)
-		mayBeHidden := m.mayBeCut() || m.room.everDeparted(d.person) ||
+		mayBeHidden := m.room.everDeparted(d.person) ||
 			m.mayExpire() && (!c.isRecipient || len(m.deletions) > 0 || d.wasRestored())
 		// In a room with timers, a device stores a message from before its admission for some seconds before it shows it.
 		isWithheld := len(m.room.timers) > 0 && d.screens[m.room] != nil && !m.room.joinedBefore(d, m.written)

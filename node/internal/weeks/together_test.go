@@ -3,6 +3,8 @@ package weeks
 import (
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"tertulia/chat"
 )
@@ -44,21 +46,50 @@ func (s *screen) connects() error {
 }
 
 func (s *screen) agreesWithPeers() error {
-	own := s.sharedState()
 	for _, peer := range s.peers() {
-		if theirs := peer.sharedState(); !slices.Equal(own, theirs) {
+		own, theirs := s.sharedState(), peer.sharedState()
+		if s.model.mayLackProof(s.world, min(s.FinalIndex, peer.FinalIndex), max(s.FinalIndex, peer.FinalIndex)) {
+			own, theirs = withoutOrder(own), withoutOrder(theirs)
+		}
+		if !slices.Equal(own, theirs) {
 			return fmt.Errorf("%s shows %q instead of %q", peer.device.name, without(theirs, own...), without(own, theirs...))
 		}
 	}
 	return nil
 }
 
+// attestationDelay is how long a voter may take to sign a final position (P15).
+const attestationDelay = 2 * time.Second
+
+// mayLackProof reports whether there are final positions above low up to high, and all of them became final in the last
+// moments before a crash. If the voter crashed, only it can prove those positions to other members.
+func (r *room) mayLackProof(w *world, low, high uint64) bool {
+	for index := low + 1; index <= high; index++ {
+		at := r.finalAt[index]
+		follows := func(crash interval) bool { return at.After(crash.from.Add(-attestationDelay)) && !at.After(crash.to) }
+		if !slices.ContainsFunc(w.crashes, follows) {
+			return false
+		}
+	}
+	return low < high
+}
+
+// withoutOrder removes the positions, and what depends on them, from a result of sharedState.
+func withoutOrder(state []string) (rest []string) {
+	for _, fact := range state {
+		if !strings.HasPrefix(fact, "final index ") && !strings.HasPrefix(fact, "result ") {
+			rest = append(rest, strings.TrimLeft(fact, "0123456789"))
+		}
+	}
+	slices.Sort(rest)
+	return rest
+}
+
 // sharedState describes all that must be the same on connected devices. It leaves out the lines that have a timer,
 // which disappear at a different time on each device.
 func (s *screen) sharedState() []string {
 	state := describeLines(filter(s.lines, func(line chat.Message) bool {
-		mayExpire := slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.hasID(line.ID) && m.mayExpire() })
-		return !mayExpire && !s.model.mayBeBlank(&line)
+		return !slices.ContainsFunc(s.model.messages, func(m *message) bool { return m.hasID(line.ID) && m.mayExpire() })
 	}))
 	state = append(state,
 		fmt.Sprint("timer ", s.Timer),
@@ -88,7 +119,9 @@ func (s *screen) sharesReading(m *message) error {
 	}
 	for _, peer := range s.peers() {
 		reader := peer.device.person
-		if m.author == s.device.person && reader != m.author && !m.at(peer.device).readAt.IsZero() && !s.showsRead(m, reader) {
+		sendsReceipts := peer.Waiting.Reason != chat.WaitRequest
+		hasRead := reader != m.author && !m.at(peer.device).readAt.IsZero()
+		if m.author == s.device.person && sendsReceipts && hasRead && !s.showsRead(m, reader) {
 			return fmt.Errorf("%s has read the message, but is not shown as a reader", peer.device.name)
 		}
 	}

@@ -96,6 +96,8 @@ func recoveryPhrases(w *chat.Waiting) (title, why, about string) {
 		return phrase.RepairOrder, phrase.RepairOrderNeeds, phrase.RepairOrderAbout
 	case w.Restored:
 		return phrase.Recover, phrase.RecoverOldNeeds, phrase.RecoverOldAbout
+	case w.Removed:
+		return phrase.RepairOrder, phrase.RemovedVoters, phrase.RecoverRemovedAbout
 	}
 	return phrase.Recover, phrase.RecoverNeeds, phrase.RecoverAbout
 }

@@ -1,0 +1,284 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+)
+
+// These tests are about things that people do at the same time on computers that are apart.
+
+func TestMessageOfARemovedMemberStaysOnceAnotherMemberHasShownIt(t *testing.T) {
+	t.Parallel()
+	for _, people := range [][]string{{"Ana", "Bob", "Cid", "Dan"}, {"Ana", "Bob", "Cid", "Dan", "Eva"}} {
+		t.Run(people[len(people)-1], func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := allOff(t, people...)
+				ana, bob, cid, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+				ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan")) })
+				meetBriefly(ana, bob)
+				var id string
+				dan.workAlone(func() { id = dan.say("under the mat").ID })
+				meetBriefly(dan, cid)
+				meetBriefly(cid, bob)
+				for _, r := range []*rig{bob, cid} {
+					r.workAlone(func() { r.wantText("under the mat") })
+				}
+				switchOn(nodes...)
+				for _, r := range []*rig{ana, bob, cid} {
+					r.untilFinal(id)
+				}
+			})
+		})
+	}
+}
+
+func TestRoomNamesARemovedVoterOnlyIfItCannotDoWithout(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan", "Eva")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(ana, bob)
+		wantWait := func(removed bool, members ...string) {
+			t.Helper()
+			time.Sleep(time.Minute)
+			if got := bob.state(lobby).Waiting; got.Removed != removed || !slices.Equal(got.Members, members) {
+				t.Errorf("the room waits for %+v, want %v", got, members)
+			}
+		}
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		wantWait(false, "Dan", "Eva")
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan"))
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Eva"))
+		wantWait(true, "Cid", "Dan", "Eva")
+	})
+}
+
+// A creator with a released version writes this kind of entry.
+func TestRemoveEntryStillEndsAMembership(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		removal := replica.PlainEntry(ordering.KindRemove, ordering.Remove{Device: bob.device()}.Encode(), nil)
+		ana.succeeds(ana.inner().WriteAndWait(t.Context(), removal))
+		time.Sleep(meetingTime)
+		bob.wantState(chat.Joined, chat.WaitRemoved)
+	})
+}
+
+func TestFileThatIsSentBeforeLeavingReachesAMember(t *testing.T) {
+	t.Parallel()
+	files := map[string][]byte{"a note": []byte("bye"), "a video": video}
+	for name, content := range files {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := allOff(t, "Ana", "Bob")
+				ana, bob := nodes[0], nodes[1]
+				room := bob.inner().ID.String()
+				var id string
+				bob.workAlone(func() {
+					id = bob.sends("bye.bin", content, "").ID
+					bob.leaveAndDelete(lobby)
+				})
+				meetBriefly(bob, ana)
+				bob.workAlone(func() { bob.wantRoomOnDisk(room, false) })
+				ana.workAlone(func() { ana.receives(id, content) })
+			})
+		})
+	}
+}
+
+func TestLeaverKeepsItsFileUntilAMemberRequestsIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		room := bob.inner().ID.String()
+		fetchesOnRequest(ana)
+		id := bob.sends("bye.bin", video, "").ID
+		bob.leaveAndDelete(lobby)
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		ana.workAlone(func() { ana.succeeds(ana.FetchFile(t.Context(), lobby, id)) })
+		bob.workAlone(func() { bob.wantRoomOnDisk(room, true) })
+		meetBriefly(bob, ana)
+		ana.workAlone(func() { ana.receives(id, video) })
+		bob.workAlone(func() { bob.wantRoomOnDisk(room, false) })
+	})
+}
+
+func TestDepartureIsToldAlthoughTheUserCancelsAnAttemptToReturn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		var link string
+		ana.workAlone(func() { link = ana.invite(chat.InviteOptions{}) })
+		bob.workAlone(func() {
+			bob.say("goodbye")
+			bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+			must(bob.JoinRoom(t.Context(), link))(t)
+			bob.leaveAndDelete(lobby)
+		})
+		meetBriefly(bob, ana)
+		ana.workAlone(func() { ana.wantText("goodbye") })
+	})
+}
+
+func TestMemberThatReturnsFromTheSameComputerIsNoNamesake(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+		must(bob.JoinRoom(t.Context(), ana.invite(chat.InviteOptions{})))(t)
+		time.Sleep(meetingTime)
+		ana.wantNewcomers(1)
+		if got := ana.state(lobby).Newcomers[0]; got.Name != "Bob" || got.Namesake != "" {
+			t.Errorf("Ana is asked about %+v", got)
+		}
+	})
+}
+
+func TestDeviceOfAPersonWhoHasLeftIsMarkedUntilThePersonReturns(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(time.Minute)
+		laptop.stop()
+		wantLeaving := func(want bool) {
+			t.Helper()
+			time.Sleep(meetingTime)
+			for _, m := range must(ana.Members(t.Context(), lobby))(t) {
+				if m.Leaving != (want && !m.Self) {
+					t.Errorf("%s is leaving: %t", m.Name, m.Leaving)
+				}
+			}
+		}
+		wantLeaving(false)
+		desk.succeeds(desk.LeaveRoom(t.Context(), lobby))
+		wantLeaving(true)
+		desk.join(ana.invite(chat.InviteOptions{}))
+		wantLeaving(false)
+	})
+}
+
+func TestLinkedDeviceLearnsWhatIsDeliveredWithoutMeetingTheRecipient(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(time.Minute)
+		desk.stop()
+		delivered := []string{laptop.say("text").ID, laptop.sends("note.bin", []byte("note"), "").ID}
+		time.Sleep(meetingTime)
+		ana.stop()
+		waiting := laptop.say("later").ID
+		laptop.stop()
+		meetBriefly(desk, laptop)
+		desk.workAlone(func() {
+			for _, id := range append(delivered, waiting) {
+				if m := desk.shown(id); (m.Received > 1) != (id != waiting) {
+					t.Errorf("%d members are said to have %q", m.Received, m.Text)
+				}
+			}
+		})
+	})
+}
+
+func TestRequestThatIsReadOnOneDeviceIsReadOnTheOtherButNotForTheRequester(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("laptop")
+		room, _ := ana.writeTo("Bob", "oi")
+		laptop.untilDirect(room, chat.WaitRequest, "oi")
+		last := desk.untilDirect(room, chat.WaitRequest, "oi").Last
+		desk.succeeds(desk.MarkRead(t.Context(), room, last.Position))
+		time.Sleep(meetingTime)
+		if unread, readers := laptop.state(room).Unread, ana.state(room).Readers; unread > 0 || len(readers) > 0 {
+			t.Errorf("the laptop has %d unread messages, and Ana sees the readers %v", unread, readers)
+		}
+		desk.succeeds(desk.AnswerRequest(t.Context(), room, true))
+		ana.until("she sees that Bob has read it", func() bool { return len(ana.state(room).Readers) > 0 })
+	})
+}
+
+func TestDeviceThatLacksADirectConversationDoesNotSplitIt(t *testing.T) {
+	t.Parallel()
+	for _, requester := range []string{"Ana", "the laptop"} {
+		for range 3 { // the order of the rooms' ids is random
+			t.Run(requester, func(t *testing.T) {
+				t.Parallel()
+				inVirtualTime(t, func(t *testing.T) {
+					ana, desk := anaWithBob(t)
+					laptop := desk.linkNew("laptop")
+					time.Sleep(time.Minute)
+					desk.stop()
+					from, to, person := ana, laptop, "Bob"
+					if requester != "Ana" {
+						from, to, person = laptop, ana, "Ana"
+					}
+					room, _ := from.writeTo(person, "first")
+					to.untilDirect(room, chat.WaitRequest, "first")
+					to.succeeds(to.AnswerRequest(t.Context(), room, true))
+					time.Sleep(meetingTime)
+					switchOff(ana, laptop)
+
+					desk.workAlone(func() { desk.writeTo("Ana", "second") })
+					switchOn(ana, desk)
+					time.Sleep(time.Minute)
+					for _, r := range []*rig{ana, desk} {
+						r.untilDirect(room, "", "first", "second")
+						if rooms := must(r.Rooms(t.Context()))(t); len(rooms) != 2 {
+							t.Errorf("%s lists %d rooms", r.NodeID(), len(rooms))
+						}
+					}
+				})
+			})
+		}
+	}
+}
+
+func TestOutdatedNamesAndDescriptionsAreMarkedInTheHistory(t *testing.T) {
+	laterTest(t, func(t *testing.T, h *twoDevices) {
+		h.offline(func(laptop *rig) { h.set(laptop, 6) })
+		h.set(h.desk, 7)
+		h.laptopReturns()
+		marked := 0
+		for _, m := range must(h.bob.Page(t.Context(), chat.PageQuery{Room: h.room}))(t).Messages {
+			isOutdated := m.Kind.SetsValue() && m.Origin == h.laptop.NodeID() && m.Change.New != "Ana 7"
+			if m.Change.Overruled != isOutdated {
+				t.Errorf("%s by %s has the change %+v", m.Kind, m.Origin, m.Change)
+			}
+			if isOutdated {
+				marked++
+			}
+		}
+		if marked != 4 {
+			t.Errorf("%d lines are marked, want the two names, the description and the picture", marked)
+		}
+	})
+}
+
+func TestConfirmationsIncludeTentativeMessages(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, ben, _, _, _ := absentRoom(t)
+		switchOn(ana, ben)
+		id := ana.tell("tentative")
+		ben.untilShown(id)
+		ben.readAll()
+		ana.untilReadBy(id, "Ben")
+		list := must(ana.Confirmations(t.Context(), lobby, "", ""))(t)
+		if len(list) == 0 || list[len(list)-1].Message.ID != id || len(list[len(list)-1].Readers) != 1 {
+			t.Errorf("the confirmations are %+v", list)
+		}
+	})
+}

@@ -1,0 +1,73 @@
+package filecache
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"slices"
+
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+// A device that has left a room keeps looking for the members until one of them has its last files
+// (docs/protocol/members.md#leaving).
+
+// ArrivedCall is the name of the request by which a device that has left asks whether a member has all of a file. A
+// former member cannot send file requests.
+const ArrivedCall = "file-arrived"
+
+// askPeer reports whether a peer has all of a file.
+func (ds *Deliveries) askPeer(ctx context.Context, d ordering.DeviceKey, f roomFile) (bool, error) {
+	if r := ds.rooms.Room(f.room); r != nil && r.View().Former(ds.host.Device) {
+		reply, err := ds.host.Net.Mail(ctx, d, wire.MailRequest{Call: ArrivedCall, Room: f.room, Data: f.file[:]})
+		return bytes.Equal(reply.Data, f.file[:]), err
+	}
+	held, err := askCopy(ctx, ds.host, f.room, d, f.file)
+	return held != noCopy, err
+}
+
+// ServeArrived answers an ArrivedCall. The reply repeats the file's id if the file is here.
+func (c *Cache) ServeArrived(d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
+	r := c.rooms.Room(req.Room)
+	if r == nil || len(req.Data) != len(files.ID{}) || c.host.Mailbox {
+		return wire.MailReply{}
+	}
+	mayAsk := r.View().HasLeft(d) || r.View().Member[d] // the Leave entry may not have arrived yet
+	if !mayAsk || !c.keeps(files.ID(req.Data)) {
+		return wire.MailReply{}
+	}
+	return wire.MailReply{Data: req.Data}
+}
+
+// Owes reports whether this device has sent a recent file to a room that only this device has, and that another person
+// could still get. It reports true until [Cache.Resume] has listed the files.
+func (ds *Deliveries) Owes(r *replica.Room) bool {
+	if !ds.resumed.Load() {
+		return true
+	}
+	ctx, v := context.Background(), r.View()
+	isOfOtherPerson := ds.isOfOtherPerson(v)
+	hasAudience := slices.ContainsFunc(slices.Collect(maps.Keys(v.Member)), isOfOtherPerson)
+	if !hasAudience || v.Pair.Blocked {
+		return false
+	}
+	return slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool {
+		if f.entry.Origin.Device != ds.host.Device || ds.host.Since(f.written) >= DeliveryPeriod {
+			return false
+		}
+		to := ds.deliveryOf(ctx, v, f)
+		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isOfOtherPerson)
+		return !isDelivered && ds.isOnOffer(ctx, r.ID, f)
+	})
+}
+
+// recheckFarewell makes a room that this device has left call Owes again.
+func (ds *Deliveries) recheckFarewell(room ordering.RoomID) {
+	if r := ds.rooms.Room(room); r != nil && r.View().Meta.Reason == roomview.ReasonUntold {
+		r.Reconcile()
+	}
+}

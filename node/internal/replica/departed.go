@@ -1,0 +1,91 @@
+package replica
+
+import (
+	"context"
+	"errors"
+
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// A person who leaves on one device leaves on all, but each device must write its own Leave entry. This file finds out
+// whether a person has left, while other devices of that person are still members (docs/protocol/members.md#devices).
+
+// maxLeaveScan is how many entries at the end of a chain are searched for the person's line that says "left". A device
+// writes one such line for each of its authors, and then its Leave.
+const maxLeaveScan = 40
+
+// LeaveLineOf returns the newest line by which a person left the room, on one of the devices that isOwn accepts. It returns
+// nil if there is none, or if such a device was admitted after it.
+func (r *Room) LeaveLineOf(
+	ctx context.Context,
+	person ordering.PersonKey,
+	isOwn func(ordering.DeviceKey) bool,
+) (line *storage.Row, err error) {
+	type result struct {
+		line *storage.Row
+		err  error
+	}
+	got, err := ask(ctx, r.calls, func() (found result) {
+		found.line, found.err = r.lines.leaveLineOf(person, isOwn)
+		return found
+	})
+	return got.line, errors.Join(err, got.err)
+}
+
+func (ls *lines) leaveLineOf(person ordering.PersonKey, isOwn func(ordering.DeviceKey) bool) (*storage.Row, error) {
+	g := ls.state.core.Graph()
+	var newest *storage.Row
+	var lastAdmission uint64
+	for o, end := range g.Have() {
+		if !isOwn(o.Device) {
+			continue
+		}
+		if g.IsMember(o.Device) {
+			lastAdmission = max(lastAdmission, g.AdmittedAt(o.Device))
+			continue
+		}
+		for seq := end; seq > 0 && end-seq < maxLeaveScan; seq-- {
+			row, err := ls.Host.Store.Find(ls.state.ctx, ls.ID, ordering.OriginTag(o), seq)
+			if err != nil && !errors.Is(err, storage.ErrNotFound) {
+				return nil, err
+			}
+			isOwnLeave := row.Kind == ordering.LineLeft && row.ClientKey == person
+			if isOwnLeave && (newest == nil || row.TS > newest.TS) {
+				newest = &row
+			}
+		}
+	}
+	if newest == nil || lastAdmission > newest.TS {
+		return nil, nil
+	}
+	return newest, nil
+}
+
+// departed returns the value of v.Departed. It needs the members and the authors of v.
+func (vs *views) departed(v *roomview.View) map[ordering.DeviceKey]bool {
+	departed := make(map[ordering.DeviceKey]bool)
+	for _, m := range v.Members {
+		if !m.Former || m.Removed {
+			continue
+		}
+		owner, known := v.Authors.Owner(m.Device)
+		if !known {
+			continue
+		}
+		remaining := v.MembersOf(owner.Person)
+		if len(remaining) == 0 {
+			continue
+		}
+		isOwn := func(d ordering.DeviceKey) bool { return v.Authors.IsOwnDevice(d, owner.Person) && !v.Expelled(d) }
+		line, err := vs.lines.leaveLineOf(owner.Person, isOwn)
+		if err != nil {
+			vs.lines.Log.Warn("could not look for the line by which a person left", "err", err)
+		}
+		for _, d := range remaining {
+			departed[d] = line != nil && vs.state.core.Graph().AdmittedAt(d) < line.TS
+		}
+	}
+	return departed
+}
