@@ -144,7 +144,7 @@ func (n *Node) shareLocked(d ordering.DeviceKey) {
 	var reviewIn time.Duration
 	for _, r := range n.rooms.All() {
 		v := r.View()
-		if !v.Eligible(d) || v.Isolated && v.Former(d) {
+		if !v.Eligible(d) {
 			continue
 		}
 		if isOnlyShownRemoval := v.Isolated && v.Member[n.host.Device]; isOnlyShownRemoval {

@@ -111,7 +111,7 @@ func (v *View) KnownOrder() chat.Order {
 
 // Eligible reports whether d may exchange this room's protocol messages with this node.
 func (v *View) Eligible(d ordering.DeviceKey) bool {
-	if v == nil || v.Bars(d) {
+	if v == nil || v.Bars(d) || v.Isolated && v.Former(d) {
 		return false
 	}
 	isAdmitter := v.Meta.State == string(chat.Joining) && v.Meta.Via == d
