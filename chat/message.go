@@ -140,6 +140,9 @@ type Message struct {
 	// Received is how many of Room.Members are known to have the message and its complete file, including
 	// this node. It stays at 2 if the only other holder is a former member. It is set only for Mine messages.
 	Received int
+	// EditUndelivered reports that no other member and no mailbox has the newest edit. Received, Mailed and read receipts
+	// refer to the message as it was first sent. It is set for the same messages as Received.
+	EditUndelivered bool
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.
 	Mailed bool
@@ -281,7 +284,7 @@ type Info struct {
 	Author  Member    // the device that wrote it
 	Parents []Parent  // the newest messages the author had when writing, at most 20
 	Arrived time.Time // when this node stored it; zero if that is not known
-	Holders []string  // members known to have it, by Member.Title
+	Holders []string  // members known to have it, by Member.Title; a recipient with several devices is listed once
 	Missing []string  // the other members; for a disappearing message, also the phone users who have not read it
 	Readers []Person  // people who are known to have read it
 	Earlier []Version // versions before edits, oldest first

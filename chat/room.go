@@ -49,6 +49,9 @@ type Room struct {
 	// UndeliveredFiles counts the files of the last 30 days that were sent from this node, also by
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int
+	// UndeliveredChange reports that no other member and no mailbox has an edit, deletion, reaction, pin or vote that
+	// was sent from this node. Last does not show such changes.
+	UndeliveredChange bool
 
 	Description string // see [RoomProfiles]
 

@@ -45,6 +45,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Mentioned == o.Mentioned &&
 		r.Total == o.Total &&
 		r.UndeliveredFiles == o.UndeliveredFiles &&
+		r.UndeliveredChange == o.UndeliveredChange &&
 		r.FinalIndex == o.FinalIndex &&
 		r.FirstUnread == o.FirstUnread &&
 		r.Settings == o.Settings &&

@@ -305,7 +305,7 @@ func TestTheOwnerLinksAndRemovesADeviceFromThePage(t *testing.T) {
 	s := newStudy(t)
 	s.taps(button("Settings"))
 	s.looks("settings")
-	s.picks("Your devices", "Link a new device", "Leave off")
+	s.picks("Devices", "Link a new device", "Leave off")
 	code := ask[string](s.webPage, "value", named("textbox", "Link a new device"))
 	s.looks("link")
 	second := s.village.laptop(3)
@@ -391,7 +391,7 @@ func TestTheLocalPageShowsAndStopsTheCodeForTheOwnersPhone(t *testing.T) {
 	phone := s.webPage
 	s.webPage = s.host.browser("chromium").opens(s.host.localAddress(), device{Desktop: true})
 	s.taps(button("Settings"))
-	s.picks("Your devices")
+	s.picks("Devices")
 	s.sees(wording("A code for your phone is active. Browsers that have used it: 1."))
 	s.closes()
 	s.taps(button("Settings"))

@@ -282,3 +282,42 @@ func TestConfirmationsIncludeTentativeMessages(t *testing.T) {
 		}
 	})
 }
+
+func TestEditIsUndeliveredUntilAnotherMemberHasIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		id := bob.say("Friday").ID
+		bob.say("a later message")
+		time.Sleep(meetingTime)
+		ana.stop()
+		wantUndelivered := func(want bool) {
+			t.Helper()
+			time.Sleep(meetingTime)
+			if inMessage, inRoom := bob.shown(id).EditUndelivered, bob.state(lobby).UndeliveredChange; inMessage != want || inRoom != want {
+				t.Errorf("undelivered: %t by the message and %t by the room, want %t", inMessage, inRoom, want)
+			}
+		}
+		wantUndelivered(false)
+		bob.does(chat.KindEdited, id, "Saturday")
+		wantUndelivered(true)
+		ana.again()
+		wantUndelivered(false)
+	})
+}
+
+func TestInfoListsAPersonWithTwoDevicesOnce(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		desk.linkNew("laptop")
+		time.Sleep(time.Minute)
+		desk.stop()
+		id := ana.say("hello").ID
+		time.Sleep(meetingTime)
+		info := must(ana.Info(t.Context(), lobby, id))(t)
+		if !slices.Equal(info.Holders, []string{"Ana", "Bob"}) || len(info.Missing) > 0 {
+			t.Errorf("%q have the message, and %q lack it", info.Holders, info.Missing)
+		}
+	})
+}

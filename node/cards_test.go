@@ -139,8 +139,8 @@ func TestOfflineVoteAfterCloseIsNotCountedAndMarkedLateForVoter(t *testing.T) {
 		last := cid.say("back").ID
 		for _, r := range []*rig{ana, bob} {
 			r.untilShown(last)
-			if r.untilResult(id, 1, 0).Late {
-				t.Errorf("%s is told of a late vote", r.NodeID())
+			if c := r.untilResult(id, 1, 0); c.Late || c.LateVoters != 1 {
+				t.Errorf("%s is told of a late vote of its own (%t), and of %d in all", r.NodeID(), c.Late, c.LateVoters)
 			}
 		}
 		told := slices.DeleteFunc(ana.history(), func(m chat.Message) bool { return m.ReplyTo != id })

@@ -97,12 +97,9 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 		default:
 			has = slices.Contains(file.Holders, d)
 		}
-		if has {
-			info.Holders = append(info.Holders, v.Titles[d])
-		} else {
-			info.Missing = append(info.Missing, v.Titles[d])
-		}
+		holds[d] = has
 	}
+	info.Holders, info.Missing = holdersByPerson(v, row.ID.Origin.Device, holds)
 	if info.Message.Timer > 0 { // a phone user who stays away misses such a message for good
 		phones, err := n.history.PhonesBehind(ctx, r, &row)
 		if err != nil {
@@ -116,6 +113,30 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	slices.Sort(info.Holders)
 	slices.Sort(info.Missing)
 	return info, nil
+}
+
+// holdersByPerson returns the titles of the people who have a message on any device, and of those who have it on none.
+// The devices of the writer's owner are listed one by one.
+func holdersByPerson(
+	v *roomview.View,
+	writer ordering.DeviceKey,
+	holds map[ordering.DeviceKey]bool,
+) (holders, missing []string) {
+	byPerson := make(map[ordering.DeviceKey]bool)
+	for d, has := range holds {
+		if v.FirstOf(d) != v.FirstOf(writer) {
+			d = v.FirstOf(d)
+		}
+		byPerson[d] = byPerson[d] || has
+	}
+	for d, has := range byPerson {
+		if has {
+			holders = append(holders, v.TitleOf(d))
+		} else {
+			missing = append(missing, v.TitleOf(d))
+		}
+	}
+	return holders, missing
 }
 
 // SetRoomSettings replaces a room's local settings. An imported archive supports only Pinned, Archived and

@@ -25,10 +25,6 @@ import (
 // mailbox.
 const maxMailboxDials = 32
 
-// removalGrace is how long a removed device lists the room on a new connection, if the removal is not in its graph. A member
-// that still needs its vote shows it the removal in that time.
-const removalGrace = 30 * time.Second
-
 // membersChanged recomputes which peers the network should stay connected to, and sends each peer the list of
 // rooms shared with it.
 func (n *Node) membersChanged() {
@@ -44,6 +40,7 @@ func (n *Node) membersChanged() {
 		return
 	}
 	n.peerConfigApplied = n.peerConfigVersion.Load()
+	n.host.Unlinked.Set(n.rooms.UnlinkedDevices())
 	addrs := map[ordering.DeviceKey][]string{} // mailbox addresses last passed to Remember
 	// sharers has the connected peers and all mailboxes, whose addresses are relayed even while they are
 	// offline.
@@ -147,9 +144,9 @@ func (n *Node) shareLocked(d ordering.DeviceKey) {
 		if !v.Eligible(d) {
 			continue
 		}
-		if isOnlyShownRemoval := v.Isolated && v.Member[n.host.Device]; isOnlyShownRemoval {
-			reviewIn = removalGrace - n.host.Connections.Age(d)
-			if reviewIn <= 0 {
+		if isOnlyShownRemoval := v.Removed && v.Member[n.host.Device]; isOnlyShownRemoval {
+			reviewIn = replica.RemovalGrace - n.host.Connections.Age(d)
+			if reviewIn <= 0 && v.Isolated {
 				continue
 			}
 		}
@@ -160,6 +157,7 @@ func (n *Node) shareLocked(d ordering.DeviceKey) {
 		n.host.Go(func(ctx context.Context) {
 			select {
 			case <-time.After(reviewIn):
+				n.rooms.ReconcileAll()
 				n.share(d)
 			case <-ctx.Done():
 			}

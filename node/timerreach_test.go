@@ -47,6 +47,24 @@ func TestDisappearingMessageIsKeptUntilItsFileIsAvailable(t *testing.T) {
 	}
 }
 
+func TestAuthorKeepsDisappearingFileForAReaderThatItHasNotMet(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := timedParty(t, "n1", "n2", "n3")
+		ana, bob, eva := nodes[0], nodes[1], nodes[2]
+		data := randomBytes(1000)
+		id, eva := sendsWithoutFile(ana, bob, eva, data)
+		bob.untilShown(eva.say("this line shows that I have the message").ID)
+		time.Sleep(timerSlack)
+		eva.stop()
+		ana.again()
+		time.Sleep(4 * timerPeriod)
+
+		eva = eva.again()
+		time.Sleep(timerSlack)
+		eva.receives(id, data)
+	})
+}
+
 func TestDisappearingMessageIsKeptWhileOnlyOfflineAuthorDeviceHasFile(t *testing.T) {
 	testenv.Slow(t)
 	timerTest(t, func(t *testing.T) {

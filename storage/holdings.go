@@ -25,6 +25,8 @@ type DeliveryReport struct {
 	UpTo    ordering.Vector // the device has each chain up to here
 	SinceMS int64           // the timers had started by then; comparable with Expiry.SinceMS
 	Missed  []Undelivered   // the local person's messages that reached the device already erased
+
+	Awaited []ordering.EntryID // the messages whose files the device waits for; the store ignores them
 }
 
 // Holding says that a device has a chain up to an entry.

@@ -81,6 +81,8 @@ func undeliveredPhrase(r *chat.Room) string {
 		return phrase.QuitMessage
 	case r.UndeliveredFiles > 0:
 		return phrase.QuitFile
+	case r.UndeliveredChange:
+		return phrase.QuitChange
 	case said: // written by a phone user or a bot of this node
 		return phrase.QuitPhoneMessage
 	}

@@ -43,7 +43,7 @@ func (s *session) tellUndelivered() {
 			continue
 		}
 		delivered := r.Last.Received > 1 || r.Last.Mailed
-		if !r.Last.Mine || delivered {
+		if (!r.Last.Mine || delivered) && !r.UndeliveredChange {
 			continue
 		}
 		hasReaders := r.Members > 1 && r.Kind != chat.Notes || r.Kind == chat.Direct

@@ -275,7 +275,7 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 	switch {
 	case !m.Mine || m.Sender != p.name || !m.Kind.Said():
 		return notOwn
-	case m.File != nil && m.File.Unfetched:
+	case m.File != nil && m.File.Unfetched, m.EditUndelivered:
 		return ownStored
 	case slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.WasReadBy(&r) }):
 		return ownRead

@@ -19,10 +19,17 @@ const ackRepeat = time.Second // interval for resending an unchanged Ack while e
 const (
 	stalledAfter  = time.Minute
 	stalledRepeat = 10 * time.Minute
+	nudgedRepeats = 2 * time.Second // see [Queue.Nudge]
 )
 
 // Changed records a change after which a repeated Ack may get further than the last one, such as a new connection.
 func (q *Queue) Changed(now time.Time) { q.changedAt = now }
+
+// Nudge is like Changed for a change that rarely matters, such as a peer that is briefly suspected. The Ack is repeated
+// only for nudgedRepeats. On a lossy link, a minute of repeats would cause the next such change.
+func (q *Queue) Nudge(now time.Time) {
+	q.changedAt = later(q.changedAt, now.Add(nudgedRepeats-stalledAfter))
+}
 
 // repeatAfter returns when to repeat an Ack that was sent at the given time.
 func (q *Queue) repeatAfter(sent time.Time) time.Time {

@@ -578,6 +578,26 @@ func TestAcksRepeatEverySecondWhileAnEntryIsPending(t *testing.T) {
 	}
 }
 
+func TestNudgeRepeatsAStalledAckOnlyBriefly(t *testing.T) {
+	b := books{}
+	b.write(ann)
+	k := newKeeper(b, ann, mutant.None)
+	k.hold("a1")
+	acksBetween := func(fromSecond, toSecond int) (acks int) {
+		for second := fromSecond; second < toSecond; second++ {
+			if _, isDue := k.Ack(at(1000 * second)); isDue {
+				acks++
+			}
+		}
+		return acks
+	}
+	acksBetween(0, 120)
+	k.Nudge(at(120_000))
+	if acks := acksBetween(120, 300); acks < 1 || acks > 4 {
+		t.Errorf("%d Acks after a nudge", acks)
+	}
+}
+
 func TestASealedMemberRepeatsItsAckUntilTheEpochEnds(t *testing.T) {
 	k := newKeeper(books{}, bob, mutant.None)
 	k.Ack(at(0))

@@ -381,7 +381,9 @@ func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v PeerHealth) {
 		return
 	}
 	c.statuses.changedAt = now
-	c.wake()
+	if c.finality != nil {
+		c.finality.reevaluate()
+	}
 }
 
 // Health records whether the local disk is writable and whether this replica is shutting down (B2, B9).

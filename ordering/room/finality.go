@@ -162,11 +162,17 @@ func openList(s *shared, disk *stored) (*linear.List, error) {
 	return linear.Resume(cfg, disk.Mark, disk.Emitted, disk.Recent, disk.Kept)
 }
 
-// wake schedules a re-evaluation of the election, the seats and the view.
+// wake schedules a re-evaluation of the election, the seats and the view, and makes waiting Acks repeat.
 func (f *finality) wake() {
+	f.holdback.Changed(f.now)
+	f.reevaluate()
+}
+
+// reevaluate is like wake, but repeats waiting Acks only briefly.
+func (f *finality) reevaluate() {
 	f.electDue = true
 	f.updateReplyLag()
-	f.holdback.Changed(f.now)
+	f.holdback.Nudge(f.now)
 	f.queue.OfferAgain(f.now)
 	f.leader.wake()
 }

@@ -232,6 +232,8 @@ type Message struct {
 	Tag string `protobuf:"bytes,28,opt,name=tag,proto3" json:"tag,omitempty"`
 	// The author has edited the message. Info returns the earlier versions.
 	Edited bool `protobuf:"varint,29,opt,name=edited,proto3" json:"edited,omitempty"`
+	// No other member or mailbox has the newest edit. Set only for the caller's own messages.
+	EditUndelivered bool `protobuf:"varint,51,opt,name=edit_undelivered,json=editUndelivered,proto3" json:"edit_undelivered,omitempty"`
 	// Who deleted the message for everybody; absent unless it was deleted.
 	DeletedBy *Person     `protobuf:"bytes,30,opt,name=deleted_by,json=deletedBy,proto3" json:"deleted_by,omitempty"`
 	Reactions []*Reaction `protobuf:"bytes,31,rep,name=reactions,proto3" json:"reactions,omitempty"`
@@ -505,6 +507,13 @@ func (x *Message) GetTag() string {
 func (x *Message) GetEdited() bool {
 	if x != nil {
 		return x.Edited
+	}
+	return false
+}
+
+func (x *Message) GetEditUndelivered() bool {
+	if x != nil {
+		return x.EditUndelivered
 	}
 	return false
 }
@@ -2253,6 +2262,7 @@ type Waiting struct {
 	// restored or moved. If `members` is empty, the missing voter is an earlier instance of this node.
 	Restored bool `protobuf:"varint,7,opt,name=restored,proto3" json:"restored,omitempty"`
 	// For reason `return`: `members` were removed from the room, but still have their votes.
+	// For reason `consent`: the two people no longer share a room, so the other person does not take the request.
 	Removed       bool `protobuf:"varint,8,opt,name=removed,proto3" json:"removed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2432,6 +2442,8 @@ type RoomInfo struct {
 	LoneAdmin bool `protobuf:"varint,21,opt,name=lone_admin,json=loneAdmin,proto3" json:"lone_admin,omitempty"`
 	// Number of files sent from this node in the last 30 days that no other member or mailbox has.
 	UndeliveredFiles int64 `protobuf:"varint,36,opt,name=undelivered_files,json=undeliveredFiles,proto3" json:"undelivered_files,omitempty"`
+	// No other member or mailbox has an edit, deletion, reaction, pin or vote that was sent from this node.
+	UndeliveredChange bool `protobuf:"varint,40,opt,name=undelivered_change,json=undeliveredChange,proto3" json:"undelivered_change,omitempty"`
 	// The enabled rules. `phones`: every member's computer serves phones.
 	// `ask`: joining requires an administrator's approval. `class`: only
 	// administrators can invite people, and only their devices decide the message order.
@@ -2654,6 +2666,13 @@ func (x *RoomInfo) GetUndeliveredFiles() int64 {
 		return x.UndeliveredFiles
 	}
 	return 0
+}
+
+func (x *RoomInfo) GetUndeliveredChange() bool {
+	if x != nil {
+		return x.UndeliveredChange
+	}
+	return false
 }
 
 func (x *RoomInfo) GetRules() []string {
@@ -14240,6 +14259,8 @@ type Card struct {
 	Barred bool `protobuf:"varint,14,opt,name=barred,proto3" json:"barred,omitempty"`
 	// The reader's last move was ordered after the card closed, and does not count.
 	Late bool `protobuf:"varint,15,opt,name=late,proto3" json:"late,omitempty"`
+	// The number of people whose votes were ordered after the close, and do not count.
+	LateVoters int64 `protobuf:"varint,32,opt,name=late_voters,json=lateVoters,proto3" json:"late_voters,omitempty"`
 	// The number of eligible voters in a decision (listed), and those who have not voted (missing).
 	Listed  int64     `protobuf:"varint,16,opt,name=listed,proto3" json:"listed,omitempty"`
 	Missing []*Person `protobuf:"bytes,17,rep,name=missing,proto3" json:"missing,omitempty"`
@@ -14424,6 +14445,13 @@ func (x *Card) GetLate() bool {
 		return x.Late
 	}
 	return false
+}
+
+func (x *Card) GetLateVoters() int64 {
+	if x != nil {
+		return x.LateVoters
+	}
+	return 0
 }
 
 func (x *Card) GetListed() int64 {
@@ -16253,7 +16281,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xa6\v\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xd1\v\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -16289,7 +16317,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bverified\x18\x1a \x01(\bR\bverified\x12\x1a\n" +
 	"\bnamesake\x18\x1b \x01(\tR\bnamesake\x12\x10\n" +
 	"\x03tag\x18\x1c \x01(\tR\x03tag\x12\x16\n" +
-	"\x06edited\x18\x1d \x01(\bR\x06edited\x122\n" +
+	"\x06edited\x18\x1d \x01(\bR\x06edited\x12)\n" +
+	"\x10edit_undelivered\x183 \x01(\bR\x0feditUndelivered\x122\n" +
 	"\n" +
 	"deleted_by\x18\x1e \x01(\v2\x13.tertulia.v1.PersonR\tdeletedBy\x123\n" +
 	"\treactions\x18\x1f \x03(\v2\x15.tertulia.v1.ReactionR\treactions\x12%\n" +
@@ -16430,7 +16459,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aremoved\x18\b \x01(\bR\aremoved\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xad\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xdc\n" +
 	"\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
@@ -16457,7 +16486,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06forked\x18\x14 \x03(\tR\x06forked\x12\x1d\n" +
 	"\n" +
 	"lone_admin\x18\x15 \x01(\bR\tloneAdmin\x12+\n" +
-	"\x11undelivered_files\x18$ \x01(\x03R\x10undeliveredFiles\x12\x14\n" +
+	"\x11undelivered_files\x18$ \x01(\x03R\x10undeliveredFiles\x12-\n" +
+	"\x12undelivered_change\x18( \x01(\bR\x11undeliveredChange\x12\x14\n" +
 	"\x05rules\x18\x16 \x03(\tR\x05rules\x123\n" +
 	"\tnewcomers\x18\x17 \x03(\v2\x15.tertulia.v1.NewcomerR\tnewcomers\x12\x14\n" +
 	"\x05admin\x18\x18 \x01(\bR\x05admin\x12/\n" +
@@ -17283,7 +17313,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bseconder\x18\f \x01(\tR\bseconder\x12\x14\n" +
 	"\x05seats\x18\r \x01(\x03R\x05seats\x12\x1a\n" +
 	"\bmajority\x18\x0e \x01(\tR\bmajority\x12\x18\n" +
-	"\areplace\x18\x0f \x01(\bR\areplace\"\x81\a\n" +
+	"\areplace\x18\x0f \x01(\bR\areplace\"\xa2\a\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -17307,7 +17337,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tabandoned\x18\x1f \x01(\bR\tabandoned\x12\x14\n" +
 	"\x05chair\x18\r \x01(\bR\x05chair\x12\x16\n" +
 	"\x06barred\x18\x0e \x01(\bR\x06barred\x12\x12\n" +
-	"\x04late\x18\x0f \x01(\bR\x04late\x12\x16\n" +
+	"\x04late\x18\x0f \x01(\bR\x04late\x12\x1f\n" +
+	"\vlate_voters\x18  \x01(\x03R\n" +
+	"lateVoters\x12\x16\n" +
 	"\x06listed\x18\x10 \x01(\x03R\x06listed\x12-\n" +
 	"\amissing\x18\x11 \x03(\v2\x13.tertulia.v1.PersonR\amissing\x12\x18\n" +
 	"\averdict\x18\x12 \x01(\tR\averdict\x12\x18\n" +

@@ -46,6 +46,7 @@ const (
 	CardProvisional    = "Provisional result"
 	CardProvisionalWhy = "The result becomes final when enough members' computers have confirmed it."
 	CardLate           = "Your last vote arrived after voting closed, so it does not count."
+	CardLateVoters     = "Votes that arrived after voting closed, and do not count: {{.Count}}"
 	CardLateBallots    = "At least one of the ballots that you sent arrived after voting closed, and does not count. Those that arrived in time still count."
 	CardEnd            = "Close it"
 	CardEndSure        = "Close this poll or list for everybody? It cannot be opened again."

@@ -37,7 +37,7 @@ const (
 	Reveal         = "Show"
 
 	Devices          = "Devices"
-	DevicesShow      = "Your devices…"
+	DevicesShow      = "Devices…"
 	DevicesAbout     = "On each linked device, you see your conversations and write under your own name."
 	DeviceThis       = "This device"
 	DeviceSince      = "linked: {{.When}}"
@@ -47,7 +47,7 @@ const (
 	DeviceCopy       = "Copy link code"
 	DeviceHave       = "I already use Tertulia"
 	DeviceJoinAbout  = "Get your conversations from Tertulia on your other computer."
-	DeviceWhere      = "On your other device, open Settings, then “Your devices…” and “Link a new device”. Leave it running until your conversations are here."
+	DeviceWhere      = "On your other device, open Settings, then “Devices” and “Link a new device”. Leave it running until your conversations are here."
 	DeviceCode       = "Link code"
 	DeviceCodeHint   = "tertulia-device:…"
 	DeviceCodeGood   = "This computer becomes a linked device of {{.Name}}. Use only a code that you made yourself."
@@ -339,6 +339,7 @@ const (
 	InfoRead       = "Read by"
 	InfoHolders    = "Delivered to"
 	InfoMissing    = "Not delivered to"
+	InfoEditWaits  = "Nobody has your edit yet. The rest refers to the earlier text."
 	InfoAuthor     = "From"
 	InfoSent       = "Sent"
 	InfoArrived    = "Received here"
@@ -357,6 +358,7 @@ const (
 
 	WaitNobody    = "Nobody else is online. Keep Tertulia open, and your messages are delivered as soon as somebody is."
 	WaitOther     = "{{.Name}} is not online. Keep Tertulia open, and your messages are delivered as soon as {{.Name}} is back."
+	WaitStranger  = "Not delivered. You no longer share a conversation with {{.Name}}, so your request may never arrive."
 	WaitConsent   = "Not delivered yet. Keep Tertulia open: {{.Name}} gets your request and your messages once you are connected, unless they refused you in the past week."
 	WaitDiffers   = "Something is wrong: this conversation is not the same for everybody. The command “tertulia verify” shows the difference."
 	WouldJoin     = "{{.Name}} would like to join."

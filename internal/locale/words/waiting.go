@@ -198,6 +198,8 @@ func RoomWaiting(r *chat.Room) string {
 	switch {
 	case hasMessage && r.Last.Received > 1:
 		return text + "Your last message has been delivered."
+	case r.Waiting.Removed:
+		return text + "You no longer share a room, so your request may never arrive."
 	case len(names) == 0:
 		return text + "Your messages are saved, and sent when you are both online, " +
 			"or through a mailbox if one of you has one. " + refusalRule

@@ -309,6 +309,8 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 		State:  chat.Tentative,
 		Chair:  to.Admin || to.Key == b.author,
 		Late:   b.late[to.Key],
+
+		LateVoters: len(b.late),
 	}
 	if end := b.closed; end != nil {
 		c.Closed = true

@@ -279,6 +279,7 @@ func TestCardStateDependsOnlyOnFinalMovesAndIsImmutableOnceFinal(t *testing.T) {
 			m.Index = index + 2
 			_, _ = calm.Play(m), shaken.Play(m)
 			c := calm.shownTo(99)
+			c.LateVoters = 0 // counts what comes after the result
 			if reader := r.IntN(6); !reflect.DeepEqual(calm.shownTo(reader), shaken.shownTo(reader)) {
 				t.Fatalf("seed %d: %+v is not %+v", seed, calm.shownTo(reader), shaken.shownTo(reader))
 			}

@@ -40,13 +40,25 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	return views
 }
 
-// awayWarning names the people who could still vote on c, but whose devices are unreachable. It ends with a space, or is empty.
+// awayWarning names the people who could still vote on c, but whose devices are unreachable. If nobody is connected, the
+// reader may also lack newcomers and changed votes. The warning ends with a space, or is empty.
 func awayWarning(c *chat.Card, members []chat.Member, r Reader) string {
-	away := slices.DeleteFunc(awayPeople(members), func(p chat.Person) bool { return !mayStillVote(c, p) })
-	if len(away) == 0 {
-		return ""
+	away := awayPeople(members)
+	isAlone := len(away) > 0 && !slices.ContainsFunc(members, hasCompany)
+	away = slices.DeleteFunc(away, func(p chat.Person) bool { return !mayStillVote(c, p) })
+	switch {
+	case len(away) > 0:
+		return r.tr(phrase.MeetAway, locale.Args{"Names": r.names(away, len(away))}) + " "
+	case isAlone:
+		return r.tr(phrase.MeetAlone) + " "
 	}
-	return r.tr(phrase.MeetAway, locale.Args{"Names": r.names(away, len(away))}) + " "
+	return ""
+}
+
+// hasCompany reports whether a member is another connected computer, or serves a phone that is present.
+func hasCompany(m chat.Member) bool {
+	isPresentPhone := func(p chat.Person) bool { return p.Phone && p.Here }
+	return !m.Self && m.State == chat.PeerConnected || slices.ContainsFunc(m.People, isPresentPhone)
 }
 
 // awayPeople returns the people who are known to be unreachable. A connected member that runs an older

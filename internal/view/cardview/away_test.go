@@ -42,6 +42,15 @@ func TestCloseConfirmationNamesAwayPhoneVoters(t *testing.T) {
 	}
 }
 
+func TestCloseQuestionWarnsAChairWhoIsAloneAlthoughAllHaveVoted(t *testing.T) {
+	bob := chat.Person{ID: "Bob", Name: "Bob"}
+	members := []chat.Member{{Self: true}, {State: chat.PeerLeft, People: []chat.Person{bob}}}
+	poll := chat.Card{Voted: 1, Items: []chat.CardItem{{Count: 1, People: []chat.Person{bob}}}}
+	if got := CloseQuestion(&poll, members, locale.English); !strings.HasPrefix(got, "Nobody else is online.") {
+		t.Errorf("the question is %q", got)
+	}
+}
+
 func TestAwayPeopleUsesPresenceReportedByOtherMembers(t *testing.T) {
 	away := awayPeople([]chat.Member{
 		{Self: true, State: chat.PeerConnected, People: []chat.Person{{ID: "moved", Phone: true, Elsewhere: true}}},

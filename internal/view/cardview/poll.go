@@ -101,6 +101,8 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 			v.Warning = r.tr(phrase.CardLateBallots)
 		}
 		v.Late = v.Final
+	} else if c.LateVoters > 0 {
+		v.Notes = append(v.Notes, r.tr(phrase.CardLateVoters, locale.Args{"Count": r.number(c.LateVoters)}))
 	}
 	if votes && c.Several {
 		v.Actions = append(v.Actions, Action{

@@ -51,8 +51,9 @@ func TestCardWarnsOfUnsentVoteUntilAnotherMemberReceivesIt(t *testing.T) {
 	n, s, room := cardSession(cardOf(chat.CardPoll, "Shed"))
 	says := func(when, want string) {
 		t.Helper()
-		if got := s.readCards(t.Context(), room); got.ByID["Shed"].Warning != want || got.Docked[0] != got.ByID["Shed"] {
-			t.Errorf("%s the card says %q", when, got.ByID["Shed"].Warning)
+		got := s.readCards(t.Context(), room)
+		if card := got.ByID["Shed"]; strings.Join(card.Notes, "") != want || card.Warning != "" || got.Docked[0] != card {
+			t.Errorf("%s the card says %q and warns %q", when, card.Notes, card.Warning)
 		}
 	}
 	room.Waiting.Reason = chat.WaitNobody

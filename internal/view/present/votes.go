@@ -75,9 +75,7 @@ func (vs *votes) mark(
 			vs.byCard.CompareAndDelete(key, v)
 		case err == nil && card.Warning == "" && remoteAudience:
 			if v.plain != card {
-				marked := *card
-				marked.Warning = warning
-				v.plain, v.marked = card, &marked
+				v.plain, v.marked = card, withUnsentVote(*card, warning)
 			}
 			cards = maps.Clone(cards)
 			cards[card.ID] = v.marked
@@ -85,6 +83,20 @@ func (vs *votes) mark(
 		return true
 	})
 	return cards
+}
+
+// withUnsentVote returns a card that says that the reader's vote is undelivered. That is normal in a poll, which may stay
+// open for weeks, but urgent in a meeting.
+func withUnsentVote(card cardview.View, text string) *cardview.View {
+	if card.Type != chat.CardPoll {
+		card.Warning = text
+		return &card
+	}
+	card.Notes = append([]string{text}, card.Notes...)
+	if card.MainNotes > 0 {
+		card.MainNotes++
+	}
+	return &card
 }
 
 // lateVote is the error of a vote that came after a card's close or closing time. The card may still be open.

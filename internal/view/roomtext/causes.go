@@ -142,6 +142,8 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	case asking && cause != "":
 		closed = cause
 	case banner != "":
+	case undelivered && isRequestToStranger(r):
+		banner = DeliveryText(lang, r)
 	case undelivered && offline:
 		banner = lang.Tr(phrase.NoNetworkWait)
 	case mailboxFails && w.Kind != chat.WarnMailboxDropped:

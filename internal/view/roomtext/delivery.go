@@ -27,9 +27,11 @@ func WaitsAtMailbox(r *chat.Room) bool {
 }
 
 // lastUndelivered reports whether the room's newest message is the user's and has reached no other member or
-// mailbox. A device's messages arrive in order, so checking the newest is enough.
-func lastUndelivered(r *chat.Room) bool {
-	m := r.Last
+// mailbox, or a change has not. A device's messages arrive in order, so checking the newest is enough.
+func lastUndelivered(r *chat.Room) bool { return r.UndeliveredChange || isUndelivered(r.Last) }
+
+// isUndelivered reports whether m, which may be nil, is the user's and has reached no other member or mailbox.
+func isUndelivered(m *chat.Message) bool {
 	if m == nil {
 		return false
 	}
@@ -65,6 +67,11 @@ func awaitsDelivery(r *chat.Room) bool {
 	return MayWrite(r) && (waitsForOthers(r) || uploadWaits(r))
 }
 
+// isRequestToStranger reports whether r is a request to a person with whom the user no longer shares a room.
+func isRequestToStranger(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed
+}
+
 // DeliveryText says who must come online for the person's messages to be delivered, and that the program has to stay
 // open. It is "" if nothing waits. Absence is normal, so the text is shown on request and not in a banner.
 func DeliveryText(lang locale.Language, r *chat.Room) string {
@@ -72,11 +79,13 @@ func DeliveryText(lang locale.Language, r *chat.Room) string {
 	switch {
 	case !awaitsDelivery(r):
 		return ""
+	case isRequestToStranger(r):
+		text = phrase.WaitStranger
 	case r.Waiting.Reason == chat.WaitConsent:
 		text = phrase.WaitConsent
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
-	case waitsForOthers(r) && !r.Last.Kind.Said(): // such as a removal, which has no clock beside it
+	case waitsForOthers(r) && !(isUndelivered(r.Last) && r.Last.Kind.Said()): // such as a removal or a reaction
 		text = phrase.WaitChange
 	}
 	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(r.Name)})

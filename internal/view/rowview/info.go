@@ -26,6 +26,9 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	if info.Message.Mailed && len(info.Missing) > 0 {
 		words = lang.Tr(phrase.MailboxHasInfo) + " " + words
 	}
+	if info.Message.EditUndelivered {
+		words = lang.Tr(phrase.InfoEditWaits) + " " + words
+	}
 	switch {
 	case info.Message.Late:
 		words += " " + lang.Tr(phrase.InfoLate)

@@ -253,7 +253,11 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	if !Own(m) || l.Room.State == chat.Archived || l.Room.Kind == chat.Notes {
 		return
 	}
-	r.Delivery, r.mailed = DeliveryLocal, m.Mailed
+	r.Delivery = DeliveryLocal
+	if m.EditUndelivered {
+		return
+	}
+	r.mailed = m.Mailed
 	if roomtext.Delivered(m) {
 		r.Delivery = DeliveryReceived
 	} else if l.deserted(m) {

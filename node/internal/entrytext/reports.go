@@ -23,6 +23,8 @@ type Report struct {
 
 	Unread []ordering.EntryID   // messages that disappeared from the device before Phones had read them
 	Phones []ordering.PersonKey // phone users of the device
+
+	Awaited []ordering.EntryID // all messages that the device has, but whose timers wait for their files
 }
 
 // Encode returns the text of the report's line.
@@ -34,7 +36,7 @@ func (r Report) Encode() string {
 	for _, id := range r.Missed {
 		e.ID(id)
 	}
-	if len(r.Phones) > 0 {
+	if len(r.Phones) > 0 || len(r.Awaited) > 0 {
 		e.U16(uint16(min(len(r.Unread), MaxReported)))
 		for _, id := range r.Unread {
 			e.ID(id)
@@ -42,6 +44,12 @@ func (r Report) Encode() string {
 		e.U16(uint16(min(len(r.Phones), MaxReported)))
 		for _, phone := range r.Phones {
 			e.Raw(phone[:])
+		}
+	}
+	if len(r.Awaited) > 0 {
+		e.U16(uint16(min(len(r.Awaited), MaxReported)))
+		for _, id := range r.Awaited {
+			e.ID(id)
 		}
 	}
 	return base64.StdEncoding.EncodeToString(e.B)
@@ -63,6 +71,11 @@ func DecodeReport(text string) (r Report, ok bool) {
 		r.Phones = make([]ordering.PersonKey, d.Count(0, MaxReported))
 		for i := range r.Phones {
 			d.Fill(r.Phones[i][:])
+		}
+	}
+	if len(d.B) > 0 {
+		for range d.Count(0, MaxReported) {
+			r.Awaited = append(r.Awaited, d.ID())
 		}
 	}
 	return r, err == nil && d.Err == nil && len(r.UpTo) <= MaxReported

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/timerclock"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -68,6 +69,55 @@ func (t *roomTimers) recordAwaitsFile(ctx context.Context, record *storage.Expir
 		return false, err
 	}
 	return t.awaitsFile(ctx, &row)
+}
+
+// awaitedHere returns other people's messages whose timers wait for their files on this device.
+func (t *roomTimers) awaitedHere(ctx context.Context) (ids []ordering.EntryID, err error) {
+	records, err := t.store.ExpiriesAt(ctx, t.room.ID, storage.StageWaiting)
+	if err != nil {
+		return nil, err
+	}
+	for _, record := range records {
+		if !t.isOtherPerson(record.ID.Origin.Device) || len(ids) == entrytext.MaxReported {
+			continue
+		}
+		lacksFile, err := t.recordAwaitsFile(ctx, &record)
+		if err != nil {
+			return nil, err
+		}
+		if lacksFile {
+			ids = append(ids, record.ID)
+		}
+	}
+	return ids, nil
+}
+
+// reportAwaited tells the members of a file that this device waits for while its author is away. The author would
+// otherwise learn that the message has arrived, and erase the file.
+func (t *roomTimers) reportAwaited(ctx context.Context) error {
+	ids, err := t.awaitedHere(ctx)
+	if len(ids) == 0 || t.view.Room.Waiting.Reason == chat.WaitRequest {
+		return err
+	}
+	reported, err := t.room.AwaitedFiles(ctx)
+	isNews := func(id ordering.EntryID) bool {
+		return !slices.Contains(reported[t.x.host.Device], id) && !slices.Contains(t.view.Connected, id.Origin.Device)
+	}
+	if err != nil || !slices.ContainsFunc(ids, isNews) {
+		return err
+	}
+	return t.writeReport(ctx, entrytext.Report{})
+}
+
+// awaitedElsewhere returns the messages whose files another member waits for.
+func (t *roomTimers) awaitedElsewhere(ctx context.Context) (ids []ordering.EntryID, err error) {
+	reported, err := t.room.AwaitedFiles(ctx)
+	for d, list := range reported {
+		if d != t.x.host.Device {
+			ids = append(ids, list...)
+		}
+	}
+	return ids, err
 }
 
 // giveUpFile makes sure that the author is warned about a file that was never delivered.

@@ -105,6 +105,10 @@ func (t *roomTimers) heldByAll(ctx context.Context, tip ordering.EntryID) (order
 // reader can fetch the file and the edits.
 func (t *roomTimers) markDelivered(ctx context.Context) error {
 	tips, err := t.store.UndeliveredTips(ctx, t.room.ID)
+	if len(tips) == 0 {
+		return err
+	}
+	awaited, err := t.awaitedElsewhere(ctx)
 	if err != nil {
 		return err
 	}
@@ -123,7 +127,7 @@ func (t *roomTimers) markDelivered(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			if lacksFile {
+			if lacksFile || slices.Contains(awaited, record.ID) {
 				continue
 			}
 			record.Delivered = true

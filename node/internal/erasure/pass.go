@@ -88,7 +88,7 @@ func (t *roomTimers) passIfNeeded(ctx context.Context) bool {
 
 	steps := []func(context.Context) error{
 		t.adoptOld, t.review, t.judgeWithheld, t.markDelivered, t.startWaiting, t.dateDeadlines,
-		t.expire, t.reportUnread, t.reportIfDue, t.dropOverdue, t.scheduleDrops,
+		t.expire, t.reportUnread, t.reportAwaited, t.reportIfDue, t.dropOverdue, t.scheduleDrops,
 	}
 	if t.view.Meta.State == string(chat.Joining) { // the other steps need the whole history
 		steps = []func(context.Context) error{t.expire}

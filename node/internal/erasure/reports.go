@@ -88,6 +88,9 @@ func (t *roomTimers) reportMissed(ctx context.Context, ids []ordering.EntryID) e
 	return nil
 }
 
-func (t *roomTimers) writeReport(ctx context.Context, report entrytext.Report) error {
+func (t *roomTimers) writeReport(ctx context.Context, report entrytext.Report) (err error) {
+	if report.Awaited, err = t.awaitedHere(ctx); err != nil {
+		return err
+	}
 	return t.room.WriteAndWait(ctx, t.room.ReportEntry(report))
 }

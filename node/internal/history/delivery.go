@@ -2,11 +2,52 @@ package history
 
 import (
 	"context"
+	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
+	"tertulia/ordering"
 	"tertulia/storage"
 )
+
+// maxChangeScan is how many of the newest undelivered entries are searched for a change.
+const maxChangeScan = 32
+
+// hasUndeliveredChange returns the value of [chat.Room.UndeliveredChange].
+func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room) bool {
+	v := r.View()
+	if !v.HasAudience() {
+		return false
+	}
+	delivered := r.DeliveredUpTo()[v.Origin]
+	for seq := v.OwnSeq; seq > delivered && v.OwnSeq-seq < maxChangeScan; seq-- {
+		row, err := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(v.Origin), seq)
+		if err != nil || row.Kind.Said() { // an entry without a line is not found
+			continue
+		}
+		if m := h.MessageOf(ctx, r, row); m.Kind.Changes() && !m.Hidden {
+			return !h.isDelivered(ctx, r, &row)
+		}
+	}
+	return false
+}
+
+// isEditUndelivered reports whether the newest edit of the user's message has reached nobody.
+func (h *History) isEditUndelivered(ctx context.Context, r *replica.Room, of *storage.Row) bool {
+	for _, change := range slices.Backward(h.changesOf(ctx, r, of)) {
+		if change.Kind == ordering.LineEdited {
+			return r.View().HasAudience() && !h.isDelivered(ctx, r, &change)
+		}
+	}
+	return false
+}
+
+// isDelivered reports whether another member or a mailbox has a change that the user has sent.
+func (h *History) isDelivered(ctx context.Context, r *replica.Room, change *storage.Row) bool {
+	var m chat.Message
+	h.addDelivery(ctx, r, &m, change)
+	return m.Received > 1 || m.Mailed
+}
 
 // addDelivery fills in the delivery status of a message that the user sent. A message with a file counts as
 // received only where the file is complete too.

@@ -24,6 +24,9 @@ func (h *History) completePair(ctx context.Context, v *roomview.View, c *chat.Ro
 		c.With.Verified = h.people.IsVerified(ctx, v.Pair.Other)
 		c.With.Namesake = h.people.CurrentWarningOf(ctx, v.Pair.Other)
 	}
+	if c.Waiting.Reason == chat.WaitConsent {
+		c.Waiting.Removed = !h.rooms.SharesRoomWith(v.Pair.Other)
+	}
 	c.Outsiders = h.rooms.Outsiders(v)
 }
 
@@ -69,6 +72,7 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 		return h.forPhones(ctx, r, v, c)
 	}
 	c.UndeliveredFiles = h.cache.Deliveries.Undelivered(ctx, v)
+	c.UndeliveredChange = h.hasUndeliveredChange(ctx, r)
 	total, unread, err := h.host.Store.Counts(ctx, r.ID)
 	if unread == storage.MaxUnread && c.State != chat.Joining {
 		unread, err = h.host.Store.Unread(ctx, r.ID, chat.MaxUnread)

@@ -33,6 +33,7 @@ type Host struct {
 	Log         *slog.Logger
 	Ctx         context.Context // canceled to stop the rooms and background tasks
 	Connections Connections
+	Unlinked    Unlinked
 	Signatures  signature.Verifier
 	TimerClock  *timerclock.Clock
 

@@ -35,6 +35,7 @@ const (
 	SettingMailed   = "mailed/"   // + room id: like SettingHeld, for mailboxes
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
+	SettingAwaited      = "awaited/"      // + room id + "/" + device in hex: the disappearing messages whose files it waits for
 	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated
 	SettingHoldersSince = "holders_since" // when recording of file holders began, in Unix milliseconds
 

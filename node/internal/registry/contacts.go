@@ -114,14 +114,36 @@ func (g *Registry) DevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]string
 			}
 		}
 	}
+	for d := range g.UnlinkedDevices() { // it may be stolen, and still be a member of other rooms
+		delete(homes, d)
+	}
+	return homes
+}
+
+// UnlinkedDevices returns the devices that their owners have removed from any room.
+func (g *Registry) UnlinkedDevices() map[ordering.DeviceKey]bool {
+	unlinked := make(map[ordering.DeviceKey]bool)
 	for _, r := range g.All() {
 		for _, m := range r.View().Members {
-			if m.Unlinked { // it may be stolen, and still be a member of other rooms
-				delete(homes, m.Device)
+			if m.Unlinked {
+				unlinked[m.Device] = true
 			}
 		}
 	}
-	return homes
+	return unlinked
+}
+
+// SharesRoomWith reports whether this device and a device of p are both members of a room.
+func (g *Registry) SharesRoomWith(p ordering.PersonKey) bool {
+	for _, r := range g.All() {
+		v := r.View()
+		for d := range v.Member {
+			if v.Inside() && v.Authors.IsOwnDevice(d, p) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Outsiders returns the names of devices ever admitted to a private room that neither participant has claimed

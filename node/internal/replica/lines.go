@@ -131,6 +131,7 @@ func (ls *lines) store(ctx context.Context, w *storage.Write) error {
 	w.Authors = slices.Concat(others, news, gone)
 	merges := ls.merged(w)
 	ls.addTimers(w)
+	ls.saveAwaited(w)
 	ls.requests.save(w)
 	hasNewNames, hasNewClaims := ls.joiners.save(w), ls.claims.save(w)
 	if hasNewNames || hasNewClaims {

@@ -234,9 +234,9 @@ func (p *presence) SendDue(now time.Time) {
 
 // remoteReads yields the receipts that a local person has signed on other nodes.
 func (p *presence) remoteReads(yield func(ordering.Receipt) bool) {
-	reader := p.People.Chosen()
+	reader, isChosen := p.People.Profile()
 	for key, r := range p.Receipts {
-		if key.Device == p.Host.Device || reader != "" && reader != r.Name {
+		if key.Device == p.Host.Device || isChosen && key.Person != reader.Person {
 			continue
 		}
 		if _, own := p.People.KeyOf(key.Person); own && !yield(r.Receipt) {

@@ -97,17 +97,20 @@ func (s *strangers) noteAppointment(v ordering.Verified) {
 }
 
 // isAdmin reports whether d is an administrator in the graph, or a chain of noted appointments leads from one to d.
-// Once the graph holds an appointment, only the graph judges it.
+// Once the graph holds an appointment, only the graph judges it. A creator that has left may have returned.
 func (s *strangers) isAdmin(d ordering.DeviceKey) bool {
 	g := s.state.core.Graph()
+	creator := g.Creator().Device
+	_, wasRemoved := g.Removal(creator)
+	isKnownAdmin := func(d ordering.DeviceKey) bool { return g.IsAdmin(d) || d == creator && !wasRemoved }
 	for range maxIntroduction {
 		appointment, noted := s.appointed[d]
-		if g.IsAdmin(d) || !noted || g.HoldsRef(appointment.at) {
+		if isKnownAdmin(d) || !noted || g.HoldsRef(appointment.at) {
 			break
 		}
 		d = appointment.by
 	}
-	return g.IsAdmin(d)
+	return isKnownAdmin(d)
 }
 
 // removes reports whether the verified run v removes this device from the room, and was written by a known

@@ -81,11 +81,16 @@ func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 	return sh.state.meta.State == string(chat.Joining) && sh.state.meta.Via == d
 }
 
+// RemovalGrace is how long a removed device shares the room on a new connection, if the removal is not in its graph. A
+// member that still needs its vote shows it the removal in that time.
+const RemovalGrace = 30 * time.Second
+
 // isIsolated reports whether this device has gone from the room, and no connected device may still need it. Former members
 // would otherwise hold elections among outdated seats, and fetch from each other in vain, without end.
 //
 // A device can tell members of a departure that is in its graph. If it was only shown its removal, it takes part for the
-// sake of the members that know of the removal, which may need its vote (B13).
+// sake of the members that know of the removal, which may need its vote (B13). It also takes part at the start of each
+// connection, because another administrator may have overruled the removal.
 func (sh *sharing) isIsolated() bool {
 	state := sh.state
 	if sh.Host.Mailbox || state.keepsRoom() || state.meta.State == string(chat.Joining) {
@@ -95,7 +100,8 @@ func (sh *sharing) isIsolated() bool {
 	isInGraph := !g.Keeps(state.device)
 	for d, p := range sh.Host.Connections.Sharing(sh.ID) {
 		isMember := g.Keeps(d) || sh.strangers.HasVoucher(d)
-		if isMember && (isInGraph || sh.strangers.shownRemoval[d] == p.Session) {
+		isNew := time.Since(p.Since) < RemovalGrace
+		if isMember && (isInGraph || isNew || sh.strangers.shownRemoval[d] == p.Session) {
 			return false
 		}
 	}

@@ -133,7 +133,7 @@ func (ls *lines) reportIn(e *ordering.Entry, p *ordering.Payload) *storage.Deliv
 	maps.DeleteFunc(said.UpTo, func(o ordering.Origin, seq uint64) bool {
 		return !g.Holds(ordering.EntryID{Origin: o, Seq: seq})
 	})
-	report := &storage.DeliveryReport{UpTo: said.UpTo, SinceMS: now.TimeOf(said.Since)}
+	report := &storage.DeliveryReport{UpTo: said.UpTo, SinceMS: now.TimeOf(said.Since), Awaited: said.Awaited}
 	switch {
 	case e.Origin == ls.state.self:
 		report.By = storage.ThisInstance

@@ -67,6 +67,7 @@ func (vs *views) publish() {
 		Meta:     vs.state.meta,
 		Approval: vs.approval,
 		Entries:  g.Have().Count(),
+		OwnSeq:   g.Have()[vs.state.self],
 		Parked:   g.Parked(),
 		Refused:  maps.Clone(g.Refused()),
 		Self:     vs.state.isMember(),
@@ -80,6 +81,7 @@ func (vs *views) publish() {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
 	}
 	v.Isolated = vs.isIsolated()
+	v.Unlinked = &vs.Host.Unlinked
 	v.RequestKept = vs.state.requestKept
 	v.Leaving = vs.leaving.isHidden()
 	v.Remover = vs.state.removedBy()
@@ -402,8 +404,23 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 				return chat.BeforeAll
 			}
 			from = chat.FirstOf(from, hex.EncodeToString(row.Place()))
-			break
+			if row.Kind == ordering.LineEdited {
+				from = chat.FirstOf(from, vs.placeOfTarget(&row))
+			}
 		}
 	}
 	return from
+}
+
+// placeOfTarget returns the position of the message that an edit changes. That message shows whether the edit is delivered.
+func (vs *views) placeOfTarget(edit *storage.Row) string {
+	id := edit.Line.ReplyTo
+	if id == nil {
+		return ""
+	}
+	target, err := vs.Host.Store.Find(vs.state.ctx, vs.ID, ordering.OriginTag(id.Origin), id.Seq)
+	if err != nil {
+		return chat.BeforeAll
+	}
+	return hex.EncodeToString(target.Place())
 }

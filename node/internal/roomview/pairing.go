@@ -52,8 +52,17 @@ func (v *View) Ours(d ordering.DeviceKey) bool {
 	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.IsOwnDevice(d, v.Pair.Own)
 }
 
-// Bars reports whether d is denied access to this private room because the other person is blocked.
-func (v *View) Bars(d ordering.DeviceKey) bool { return v != nil && v.Pair.Blocked && !v.Ours(d) }
+// Bars reports whether d is denied access, because the other person of this private room is blocked, or because another
+// room shows that d's owner has removed d.
+func (v *View) Bars(d ordering.DeviceKey) bool {
+	return v != nil && (v.Pair.Blocked && !v.Ours(d) || v.isUnlinkedElsewhere(d))
+}
+
+// isUnlinkedElsewhere reports whether the removal of the member d by its owner has yet to reach this room. A device that
+// is in a group without its owner's other devices may have joined afterwards, and is not affected.
+func (v *View) isUnlinkedElsewhere(d ordering.DeviceKey) bool {
+	return v.Unlinked.Has(d) && v.Member[d] && (v.Private() || len(v.DevicesWith(d)) > 1)
+}
 
 // Over reports whether the other person has left a direct conversation, or refused it.
 func (v *View) Over() bool {

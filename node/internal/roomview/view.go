@@ -58,6 +58,7 @@ type View struct {
 	Leavers    []ordering.DeviceKey             // connected devices that have left, and may still have files to hand over
 	Seen       map[ordering.DeviceKey]time.Time // last-seen times of offline members
 	Entries    uint64
+	OwnSeq     uint64 // the length of this replica's chain
 	Parked     int
 	Refused    map[ordering.Reason]uint64 // rejections by the graph since the room was loaded
 	Self       bool                       // this device may write
@@ -77,6 +78,8 @@ type View struct {
 
 	// Isolated is set if this device has gone from the room, and no connected member needs it.
 	Isolated bool
+	// Unlinked is the node's current set. Unlike the other fields, it is not a snapshot.
+	Unlinked *host.Unlinked
 	// Departed has the members whose person has left the room on another device.
 	Departed map[ordering.DeviceKey]bool
 	// NamedBy is the rename that gave the room its name, or zero.
@@ -361,6 +364,11 @@ func (v *View) ShouldProgress() bool {
 		return false
 	}
 	if v.Order.Diverged > 0 || v.Room.Waiting.Restored || v.lacksWitnesses() {
+		return false
+	}
+	// Only a leader tells the other replicas who votes now. The seats may have moved to members who are away.
+	isVoter := slices.Contains(v.Order.Voters, v.Origin) || slices.Contains(v.Order.Outgoing, v.Origin)
+	if !isVoter && v.Order.Leader == (ordering.Origin{}) {
 		return false
 	}
 	full := func(d ordering.DeviceKey) bool {

@@ -17,7 +17,8 @@ const requestInviteLife = time.Hour
 
 // joinRequest is a device's use of an invite that awaits approval.
 type joinRequest struct {
-	host *device
+	host      *device
+	isRevoked bool // a removal has revoked the invite
 }
 
 // names reports whether the request's invite has the address of a device.
@@ -48,7 +49,8 @@ func (w *world) request(s step) bool {
 	w.must(err)
 	_, err = guest.node.JoinRoom(w.ctx, link)
 	w.must(err)
-	r.requests[guest] = &joinRequest{host: host.device}
+	request := &joinRequest{host: host.device}
+	r.requests[guest] = request
 	w.await("a newcomer is told to wait for approval", func() error {
 		if in := guest.screens[r]; in == nil || in.Waiting.Reason != chat.WaitApproval {
 			return fmt.Errorf("%s does not wait in %s", guest.name, r.name)
@@ -57,7 +59,8 @@ func (w *world) request(s step) bool {
 	})
 	r.addDeed(host.device, "the request of "+guest.name, func(s *screen) error {
 		_, isAnswered := r.members[guest.person]
-		if s.Admin && !isAnswered && !s.showsRequestOf(guest) && !r.everDeparted(host.device.person) {
+		isOpen := !isAnswered && !request.isRevoked && !r.everDeparted(host.device.person)
+		if s.Admin && isOpen && !s.showsRequestOf(guest) {
 			return errors.New("the administrator is not asked")
 		}
 		return nil

@@ -144,8 +144,8 @@ var mutants = []mutant{
 	{
 		bug:     "members carry no files",
 		file:    "filecache/carry.go",
-		right:   "return others > 0 &&",
-		wrong:   "return !BUG && others > 0 &&",
+		right:   "isNeeded := others > 0 ||",
+		wrong:   "isNeeded := !BUG && others > 0 ||",
 		promise: promiseOfChains,
 		story:   "rota-video-is-carried",
 	},

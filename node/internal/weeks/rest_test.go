@@ -2,7 +2,10 @@ package weeks
 
 import (
 	"fmt"
+	"slices"
 	"time"
+
+	"tertulia/chat"
 )
 
 // This file checks that a room comes to rest.
@@ -10,6 +13,7 @@ import (
 const (
 	promiseOfNoEntry    = "a room at rest writes no entry"
 	promiseOfLowTraffic = "a device at rest sends little"
+	promiseOfNoStall    = "a room at rest is not reported as stalled"
 
 	// restPeriod is how long devices must usually be quiet.
 	restPeriod = time.Minute
@@ -65,8 +69,22 @@ func (w *world) watchRest(period time.Duration) (promise string, err error) {
 		if perMinute > limit {
 			return promiseOfLowTraffic, fmt.Errorf("%s sends %d bytes a minute, and the limit is %d", d.name, perMinute, limit)
 		}
+		if stall := w.stallOf(d); stall != nil {
+			return promiseOfNoStall, fmt.Errorf("%s warns that nothing becomes final in %s", d.name, stall.Room)
+		}
 	}
 	return "", nil
+}
+
+// stallOf returns a device's warning that a room makes no progress although enough members are online, or nil.
+func (w *world) stallOf(d *device) *chat.Warning {
+	status, err := d.node.Status(w.ctx)
+	w.must(err)
+	i := slices.IndexFunc(status.Warnings, func(warning chat.Warning) bool { return warning.Kind == chat.WarnStalled })
+	if i < 0 {
+		return nil
+	}
+	return &status.Warnings[i]
 }
 
 // entryHashes returns a hash of the entries of each of a device's rooms, by the name of the room.

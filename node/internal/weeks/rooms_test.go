@@ -140,6 +140,9 @@ func (w *world) remove(s step) bool {
 	}
 	in.model.members[person] = false
 	in.model.removed[person] = true
+	for _, request := range in.model.requests {
+		request.isRevoked = true
+	}
 	for _, d := range w.devicesOf(person) {
 		in.model.strays[d] = in.model.strays[d] || !in.lists(d)
 	}

@@ -1,0 +1,106 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+// These tests are about removals that reach the members at different times.
+
+func TestDeviceThatWasUnlinkedInAGroupGetsNoDirectMessage(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, desk, cid := nodes[0], nodes[1], nodes[2]
+		laptop := desk.linkNew("laptop")
+		room, _ := ana.writeTo("Bob", "before")
+		desk.untilDirect(room, chat.WaitRequest, "before")
+		desk.succeeds(desk.AnswerRequest(t.Context(), room, true))
+		time.Sleep(time.Minute)
+		switchOff(ana, desk, cid, laptop)
+		desk.workAlone(func() { desk.succeeds(desk.RemoveDevice(t.Context(), "laptop")) })
+		meetBriefly(desk, cid)
+		meetBriefly(cid, ana)
+		ana.workAlone(func() { ana.writeTo("Bob", "after") })
+
+		meetBriefly(ana, laptop)
+		laptop.workAlone(func() {
+			if last := laptop.state(room).Last; last.Text == "after" {
+				t.Error("the removed laptop got a direct message")
+			}
+		})
+		switchOn(ana, desk)
+		desk.until("the desk has the message", func() bool { return desk.state(room).Last.Text == "after" })
+	})
+}
+
+func TestMemberReturnsWhenTheRemovalThatItWasShownIsOverruled(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+		ana, bob, cid, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+		ana.promote(bob)
+		time.Sleep(time.Minute)
+		switchOff(nodes...)
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob")) })
+		bob.workAlone(func() {
+			bob.say("Dan cannot fetch this")
+			bob.succeeds(bob.RemoveMember(t.Context(), lobby, "Dan"))
+		})
+		meetBriefly(bob, cid)
+		meetBriefly(cid, dan)
+		dan.workAlone(func() { dan.wantState(chat.Joined, chat.WaitRemoved) })
+		meetBriefly(ana, cid)
+
+		switchOn(cid, dan)
+		time.Sleep(time.Minute)
+		cid.untilShown(dan.say("I am back").ID)
+	})
+}
+
+func TestRemovalByACreatorThatHasReturnedIsShown(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		ana.promote(bob)
+		ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+		time.Sleep(time.Minute)
+		switchOff(bob)
+		ana.join(cid.invite(chat.InviteOptions{}))
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		time.Sleep(meetingTime)
+		switchOff(ana)
+
+		switchOn(bob)
+		time.Sleep(time.Minute)
+		if got := bob.state(lobby).Waiting; got.Reason != chat.WaitRemoved || !slices.Equal(got.Members, []string{"Ana"}) {
+			t.Errorf("Bob's room shows %+v", got)
+		}
+	})
+}
+
+func TestRequesterLearnsThatItSharesNoRoomWithTheRecipientAnyMore(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		var room string
+		bob.workAlone(func() {
+			room, _ = bob.writeTo("Ana", "hello")
+			if got := bob.state(room).Waiting; got.Removed {
+				t.Errorf("before the removal, the request shows %+v", got)
+			}
+		})
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob")) })
+		meetBriefly(ana, bob)
+		bob.workAlone(func() {
+			if got := bob.state(room).Waiting; got.Reason != chat.WaitConsent || !got.Removed {
+				t.Errorf("the request shows %+v", got)
+			}
+		})
+	})
+}
