@@ -149,7 +149,7 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 		return x
 	}
 	x.Heard = p.handshakeDone && !p.health.Suspected && p.health.DiskOK // a replica with a failed disk cannot take part
-	peerReaches := func(w ordering.Origin) bool { return w == v || p.reaches[w.Device] }
+	peerReaches := func(w ordering.Origin) bool { return w == v || p.reaches[w.Device] && !f.peers.isReplaced(w) }
 	x.Eligible = p.health.healthy() && f.peers.doubleVoters[v] == nil && majority(voters, peerReaches)
 	x.RTT = p.health.RTT
 	if g := f.progress(v); g.Origin == v {
@@ -160,6 +160,15 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 		x.LastTerm, x.LastIndex = f.status.LastTerm, max(x.LastIndex, g.Match)
 	}
 	return x
+}
+
+// isReplaced reports whether a voter's device is here as another instance, which cannot cast that voter's vote.
+func (ps *peers) isReplaced(voter ordering.Origin) bool {
+	if voter.Device == ps.cfg.Self.Device {
+		return voter != ps.cfg.Self
+	}
+	live, isKnown := ps.live[voter.Device]
+	return isKnown && live != voter && ps.connected[voter.Device] != nil
 }
 
 // voters returns the replicas that vote, on either side of a joint configuration.

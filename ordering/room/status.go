@@ -363,11 +363,13 @@ func (st *statusExchange) relayToVoters() time.Time {
 	return st.distant
 }
 
-// isAbsent reports whether an unconnected device is not worth another relayed status. No peer reaches it, and it has not
-// answered those that were sent since the room last changed.
+// isAbsent reports whether an unconnected device is not worth another relayed status, because it has not answered those
+// that were sent since the room last changed. A peer may reach a device that takes no part in the room.
 func (st *statusExchange) isAbsent(d ordering.DeviceKey) bool {
 	reaches := func(p *peer) bool { return p.reaches[d] }
-	return st.now.Sub(st.changedAt) > searchTime && !slices.ContainsFunc(st.peers.all(), reaches)
+	k := st.peers.known[st.peers.live[d]]
+	answers := k != nil && st.now.Sub(k.at) <= searchTime && slices.ContainsFunc(st.peers.all(), reaches)
+	return st.now.Sub(st.changedAt) > searchTime && !answers
 }
 
 // learn stores a replica's status. first reports whether it is the replica's first since startup. ok is false
