@@ -321,3 +321,41 @@ func TestInfoListsAPersonWithTwoDevicesOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestLaterAcceptanceOfARequestWinsOverARefusalOnAnotherDevice(t *testing.T) {
+	t.Parallel()
+	for _, first := range []string{"the laptop", "the requester"} {
+		t.Run("the desk first meets "+first, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana, desk := anaWithBob(t)
+				laptop := desk.linkNew("laptop")
+				room, _ := ana.writeTo("Bob", "oi")
+				laptop.untilDirect(room, chat.WaitRequest, "oi")
+				desk.untilDirect(room, chat.WaitRequest, "oi")
+				switchOff(ana, desk, laptop)
+				desk.workAlone(func() { desk.succeeds(desk.AnswerRequest(t.Context(), room, false)) })
+				laptop.workAlone(func() {
+					laptop.succeeds(laptop.AnswerRequest(t.Context(), room, true))
+					laptop.writeTo("Ana", "hello")
+				})
+				meetBriefly(laptop, ana)
+				if first == "the requester" {
+					meetBriefly(desk, ana)
+					meetBriefly(laptop, ana)
+				}
+				meetBriefly(desk, laptop)
+
+				switchOn(ana, desk, laptop)
+				time.Sleep(time.Minute)
+				ana.writeTo("Bob", "dinner?")
+				time.Sleep(meetingTime)
+				for _, r := range []*rig{desk, laptop} {
+					if got, err := r.Room(t.Context(), room); err != nil || got.Last.Text != "dinner?" {
+						t.Errorf("%s shows %+v, %v", r.NodeID(), got.Last, err)
+					}
+				}
+			})
+		})
+	}
+}

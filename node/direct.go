@@ -69,6 +69,9 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 	case v.Pair.Agreed:
 		return nil
 	case accept:
+		if err := n.devices.Accepted(ctx, r.ID, v.Pair.Other); err != nil {
+			return err
+		}
 		id := r.JoinedID(ctx, own.Name)
 		joined := r.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name})
 		return r.WriteAndWait(ctx, joined)

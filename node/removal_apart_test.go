@@ -104,3 +104,28 @@ func TestRequesterLearnsThatItSharesNoRoomWithTheRecipientAnyMore(t *testing.T) 
 		})
 	})
 }
+
+func TestRemovalIncludesADeviceThatWasLinkedAtTheSameTime(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, desk := nodes[0], nodes[1], nodes[2]
+		switchOn(desk)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid")) })
+		meetBriefly(bob, laptop)
+		meetBriefly(ana, bob)
+		ana.workAlone(func() { ana.say("secret") })
+		meetBriefly(ana, bob)
+
+		meetBriefly(bob, laptop)
+		laptop.workAlone(func() {
+			laptop.wantState(chat.Joined, chat.WaitRemoved)
+			if slices.ContainsFunc(laptop.lines(), func(m chat.Message) bool { return m.Text == "secret" }) {
+				t.Error("the laptop got a message after the removal")
+			}
+		})
+	})
+}

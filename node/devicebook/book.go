@@ -49,8 +49,15 @@ func (b Book) Clone() Book {
 
 // Set records a local change, with a timestamp later than that of the old value.
 func (b Book) Set(key, value string, now time.Time) {
-	if old := b[key]; old.Value != value && b.hasPlace(key) {
-		b[key] = Entry{Value: value, At: max(now.UnixMilli(), old.At+1)}
+	if b[key].Value != value {
+		b.Restate(key, value, now)
+	}
+}
+
+// Restate is like Set, but also records an unchanged value. It then wins over an earlier change that has yet to arrive.
+func (b Book) Restate(key, value string, now time.Time) {
+	if b.hasPlace(key) {
+		b[key] = Entry{Value: value, At: max(now.UnixMilli(), b[key].At+1)}
 	}
 }
 

@@ -142,6 +142,18 @@ func (ds *Devices) Refused(ctx context.Context, p ordering.PersonKey, until time
 	})
 }
 
+// Accepted records that the person has accepted p's request for a direct conversation. That overrides an earlier refusal
+// on a linked device.
+func (ds *Devices) Accepted(ctx context.Context, room ordering.RoomID, p ordering.PersonKey) error {
+	if len(ds.Book()) == 0 {
+		return nil
+	}
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		b.Restate(people.ChoiceOf(people.ChoiceRoom, room), people.Chosen, now)
+		b.Restate(people.ChoiceOf(people.ChoiceRefused, p), "", now)
+	})
+}
+
 // Rejoined records that the person asks to join a room that they have left. Otherwise a linked device that still
 // reports the leaving would take this device out again.
 func (ds *Devices) Rejoined(ctx context.Context, room ordering.RoomID) error {

@@ -15,6 +15,7 @@ package replica
 import (
 	"context"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -79,6 +80,7 @@ type Room struct {
 	served     *fetchlimit.Limiter // rate limit for members' fetches (serve.go)
 	delivered  delivered           // delivery status that survives a restart (delivered.go)
 
+	expelling     sync.Mutex // held by expelMissed
 	started       atomic.Bool
 	news          peerNews
 	firstTurn     chan struct{} // closed when a resumed room begins its work; nil for other rooms (stagger.go)
@@ -247,6 +249,7 @@ func (r *Room) buildComponents() {
 		isIsolated: r.sharing.isIsolated,
 		onAgreed:   r.agreed,
 		onPeers:    r.peersChanged,
+		onMissed:   r.expelMissed,
 		ID:         r.ID,
 		Host:       r.Host,
 		People:     r.People,

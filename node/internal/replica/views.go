@@ -44,8 +44,9 @@ type views struct {
 	pending    *pendingChanges
 	delivered  *delivered
 	isIsolated func() bool
-	onAgreed   func() // called when a direct conversation has been accepted
-	onPeers    func() // called when other peers are reachable
+	onAgreed   func()                     // called when a direct conversation has been accepted
+	onPeers    func()                     // called when other peers are reachable
+	onMissed   func([]ordering.DeviceKey) // called with the result of missedDevices
 
 	shownHeld     uint64                                // HeldVersion in the last snapshot
 	shownReceipts uint64                                // receipts version in the last snapshot
@@ -113,6 +114,11 @@ func (vs *views) publish() {
 	}
 	if old != nil && reachesOtherPeers(old, v) {
 		vs.onPeers()
+	}
+	if !sameMembers || old.Meta.State != v.Meta.State {
+		if missed := vs.missedDevices(v); len(missed) > 0 {
+			vs.onMissed(missed)
+		}
 	}
 	vs.emitRemoved(old)
 	vs.notifyPairChange(old, v, !sameMembers)

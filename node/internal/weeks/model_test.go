@@ -210,12 +210,6 @@ func (w *world) everBlocked(by, person string) bool {
 // everDeparted reports whether a person has left the room or was removed, even if they are back.
 func (r *room) everDeparted(person string) bool { return r.hasLeft[person] || r.removed[person] }
 
-// mayBeStray reports whether a removed person's device was unknown to the administrator, or was linked later.
-func (r *room) mayBeStray(d *device) bool {
-	wasUnknown, existed := r.strays[d]
-	return wasUnknown || !existed
-}
-
 func (r *room) joinedBefore(d *device, t time.Time) bool {
 	joined := r.joinedAt[d]
 	return !joined.IsZero() && joined.Before(t)

@@ -256,15 +256,6 @@ func (w *world) answerPrompts() {
 			w.approve(step{actor: d.name, args: []string{r.name}})
 		}
 	}
-	for _, r := range w.rooms {
-		for person := range r.removed {
-			// A device that was linked during the removal gets in, and an administrator must remove it too.
-			mayHaveStray := !r.members[person] && slices.ContainsFunc(w.devicesOf(person), r.mayBeStray)
-			if mayHaveStray && time.Since(w.reunitedAt) > promptDelay && w.remove(step{actor: r.creator, args: []string{r.name, person}}) {
-				w.trace("%s removes %s again", r.creator, person)
-			}
-		}
-	}
 	for _, s := range w.screens() {
 		// Each removed computer of a person needs an invite to come back.
 		isLeftOut := s.model.members[s.device.person] && s.Waiting.Reason == chat.WaitRemoved
