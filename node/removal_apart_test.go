@@ -129,3 +129,44 @@ func TestRemovalIncludesADeviceThatWasLinkedAtTheSameTime(t *testing.T) {
 		})
 	})
 }
+
+func TestReadmittedMemberConnectsWithOneThatMissedTheAppointmentOfTheAdmitter(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+		ana, bob, cid, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan"))
+		time.Sleep(time.Minute)
+		switchOff(cid)
+		ana.promote(bob)
+		switchOff(ana)
+		dan.join(bob.invite(chat.InviteOptions{}))
+		switchOff(bob)
+		id := dan.say("I am back").ID
+
+		switchOn(cid)
+		cid.untilShown(id)
+	})
+}
+
+func TestReadmittedMemberLearnsThatItsFileHasArrivedInTheMeantime(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		bob.workAlone(func() { bob.sends("note.bin", []byte("note"), "") })
+		meetBriefly(bob, cid)
+		switchOn(ana, cid)
+		time.Sleep(meetingTime)
+		cid.succeeds(cid.LeaveRoom(t.Context(), lobby))
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		switchOn(bob)
+		time.Sleep(time.Minute)
+
+		bob.join(ana.invite(chat.InviteOptions{}))
+		time.Sleep(meetingTime)
+		if files := bob.state(lobby).UndeliveredFiles; files > 0 {
+			t.Errorf("%d files are said to be undelivered", files)
+		}
+	})
+}

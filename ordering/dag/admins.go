@@ -222,16 +222,24 @@ func (g *Graph) Decided(r ordering.Ref) bool {
 	})
 }
 
-// Appointments returns a chain of up to limit entries that proves the right to an accepted decision
-// (docs/protocol/members.md#introductions). The last entry appoints the decision's author, the one before appoints that
-// entry's author, and so on. The chain is empty if the decision needed no appointment.
+// Appointments returns a chain of up to limit entries that proves the right to an accepted decision or Admit entry
+// (docs/protocol/members.md#introductions). The last entry appoints the entry's author, the one before appoints that
+// entry's author, and so on. The chain is empty if the author had or needed no appointment.
 func (g *Graph) Appointments(decision ordering.Ref, limit int) (chain []ordering.Ref) {
 	list := g.members.list
 	at := slices.IndexFunc(list, func(f fact) bool { return f.hash == decision.Hash })
 	if at < 0 {
 		return nil
 	}
-	for i := list[at].appointment; i != genesisFact && len(chain) < limit; i = list[i].appointment {
+	first := list[at].appointment
+	if f := &list[at]; f.kind == ordering.KindAdmit {
+		office, isAdmin := g.members.appointmentOf(f.past, f.author)
+		if !isAdmin {
+			return nil
+		}
+		first = office
+	}
+	for i := first; i != genesisFact && len(chain) < limit; i = list[i].appointment {
 		chain = append(chain, list[i].ref())
 	}
 	slices.Reverse(chain)

@@ -81,9 +81,13 @@ func (c *Cache) announced(id files.ID) {
 }
 
 // OnPeersChanged is called when other peers are reachable in a room. It retries the room's pending downloads, and looks
-// for files to carry.
+// for files to carry. It also asks again who has an undelivered file, because a peer answers only once it knows this
+// device as a member.
 func (c *Cache) OnPeersChanged(r *replica.Room) {
 	c.ScheduleCarrying()
+	if len(c.Deliveries.sentIn(r.ID)) > 0 {
+		c.host.Go(func(ctx context.Context) { c.Deliveries.probeUndelivered(ctx, r) })
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, x := range c.fetches {

@@ -87,6 +87,16 @@ func (ds *Deliveries) connected(ctx context.Context, r *replica.Room, d ordering
 	}
 }
 
+// probeUndelivered asks the room's connected peers for the files that count as undelivered.
+func (ds *Deliveries) probeUndelivered(ctx context.Context, r *replica.Room) {
+	v := r.View()
+	for _, f := range ds.undelivered(ctx, v) {
+		for _, d := range v.Connected {
+			ds.probe(ctx, r, d, f.id, false)
+		}
+	}
+}
+
 // requested probes a peer that is downloading a file.
 func (ds *Deliveries) requested(r *replica.Room, d ordering.DeviceKey, id files.ID) {
 	if slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool { return f.id == id }) {

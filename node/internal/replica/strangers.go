@@ -5,6 +5,7 @@ import (
 	"log/slog"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 )
@@ -67,9 +68,15 @@ func (s *strangers) introduce() {
 	}
 }
 
-// pushAdmissions sends the chain of Admit entries that led to this device's admission.
+// pushAdmissions sends the chain of Admit entries that led to this device's admission. If the device has returned, the
+// appointments that allowed its last admission come first.
 func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
-	for _, at := range s.state.core.Graph().LastAdmissions(s.state.self.Device, maxIntroduction) {
+	g, self := s.state.core.Graph(), s.state.self.Device
+	chain := g.LastAdmissions(self, maxIntroduction)
+	if len(chain) > 0 && g.EverWent(self) {
+		chain = append(g.Appointments(chain[len(chain)-1], maxIntroduction), chain...)
+	}
+	for _, at := range chain {
 		s.pushEntry(at, to...)
 	}
 }
@@ -93,7 +100,9 @@ func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) erro
 // whether the entry was examined, whether or not it was valid.
 func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
 	device, includes := run.First().Includes()
-	if len(run.Entries) != 1 || !includes || run.First().Room != r.ID {
+	decision, _ := entrytext.DecisionIn(run.First())
+	appoints := decision.Deed == ordering.Appoint
+	if len(run.Entries) != 1 || !includes && !appoints || run.First().Room != r.ID {
 		return false
 	}
 	if r.Host.Connections.CountShown(d) > MaxShown {
@@ -105,6 +114,10 @@ func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
 		return true
 	}
 	return r.calls.post(r.Host.Ctx, func() {
+		if appoints {
+			r.strangers.noteAppointment(v)
+			return
+		}
 		admission := voucher{by: v.Run().Origin().Device, at: v.Run().First().Ref()}
 		if r.strangers.vouch(device, admission) {
 			r.views.publish()
@@ -150,7 +163,7 @@ func (s *strangers) endVouching() {
 // administrator can readmit a removed device.
 func (s *strangers) isNewAdmission(d ordering.DeviceKey, v voucher) bool {
 	g := s.state.core.Graph()
-	if _, removed := g.Removal(d); removed && !g.IsAdmin(v.by) {
+	if _, removed := g.Removal(d); removed && !s.isAdmin(v.by) {
 		return false
 	}
 	if g.Keeps(d) || g.HoldsRef(v.at) {
