@@ -374,13 +374,15 @@ func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v PeerHealth) {
 	if p == nil {
 		return
 	}
-	onlyLag := v.differsOnlyInLag(p.health)
+	onlyLag, opensPath := v.differsOnlyInLag(p.health), c.peers.opensPath(p, v)
 	c.peers.observe(p, v)
 	if onlyLag && c.finality != nil {
 		c.finality.updateReplyLag() // a varying round trip must not keep an idle room awake
 		return
 	}
-	c.statuses.changedAt = now
+	if opensPath {
+		c.statuses.changedAt = now
+	}
 	if c.finality != nil {
 		c.finality.reevaluate()
 	}

@@ -1,6 +1,7 @@
 package room
 
 import (
+	"slices"
 	"time"
 
 	"tertulia/ordering"
@@ -123,6 +124,15 @@ func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.
 		return nil, false
 	}
 	return routes, true
+}
+
+// opensPath reports whether a new report on p gives a route to a device that is not connected.
+func (ps *peers) opensPath(p *peer, report PeerHealth) bool {
+	isNewlyReached := func(d ordering.DeviceKey) bool {
+		isDistant := d != ps.cfg.Self.Device && ps.connected[d] == nil
+		return isDistant && (p.health.Suspected || !p.reaches[d])
+	}
+	return !report.Suspected && slices.ContainsFunc(report.Hears, isNewlyReached)
 }
 
 // hasJustGone reports whether our connection with a member ended so recently that calm peers may still list it as
