@@ -148,9 +148,11 @@ type Message struct {
 	Mailed bool
 }
 
-// SetsValue reports whether k is a system message that sets a name, a description or a picture. Of such changes, the
-// latest counts.
-func (k Kind) SetsValue() bool { return k == KindTitle || k == KindRenamed || k == KindPortrait }
+// SetsValue reports whether k is a system message that sets a name, a description, a picture or the timer. Of
+// concurrent changes to one of them, only one counts.
+func (k Kind) SetsValue() bool {
+	return k == KindTitle || k == KindRenamed || k == KindPortrait || k == KindTimer
+}
 
 // Author returns the sender's display name.
 func (m *Message) Author() string { return Called(m.Sender, m.Tag) }

@@ -359,3 +359,31 @@ func TestLaterAcceptanceOfARequestWinsOverARefusalOnAnotherDevice(t *testing.T) 
 		})
 	}
 }
+
+func TestLastTimerLineThatIsNotMarkedNamesThePeriodInForce(t *testing.T) {
+	t.Parallel()
+	for _, periods := range [][2]time.Duration{{time.Hour, 24 * time.Hour}, {24 * time.Hour, time.Hour}} {
+		t.Run(periods[0].String(), func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana, bob := anaWithBob(t)
+				ana.promote(bob)
+				switchOff(ana, bob)
+				for i, r := range []*rig{ana, bob} {
+					r.workAlone(func() { r.succeeds(r.SetTimer(t.Context(), lobby, periods[i])) })
+				}
+				switchOn(ana, bob)
+				time.Sleep(meetingTime)
+				var last chat.Change
+				for _, m := range ana.lines() {
+					if m.Kind == chat.KindTimer && !m.Change.Overruled {
+						last = m.Change
+					}
+				}
+				if timer := ana.state(lobby).Timer; timer != 24*time.Hour || last.New != "86400" {
+					t.Errorf("the timer is %s, and the last line says %+v", timer, last)
+				}
+			})
+		})
+	}
+}

@@ -51,6 +51,19 @@ func TestATimedCloseWaitsForTheVotesAtAMailbox(t *testing.T) {
 	})
 }
 
+func TestATimedCloseWaitsWhileTheChairIsAlone(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := party(t, "n1", "n2")
+		id, bob := voteWhileTheChairIsAway(t, all[0], all[1])
+		bob.stop()
+		ana := all[0].again()
+		time.Sleep(time.Hour)
+		bob.again()
+		ana.untilResult(id, 0, 1)
+	})
+}
+
 func TestATimedCloseCollectsTheVotesOfMembersAfterAStart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -21,6 +21,7 @@ const (
 	// time.
 	missedBy  = 2 * time.Second
 	fetchPoll = 100 * time.Millisecond // poll interval while a connected peer's reply is expected
+	alonePoll = 5 * time.Second        // poll interval while nobody else is online, which may be for days
 	awayPoll  = time.Second            // poll interval at all other times
 )
 
@@ -75,8 +76,22 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool)
 		return now.Add(fetchPoll), err
 	case len(caughtUp) < len(pending), len(c.awaitedMailboxes(v)) > 0, absent > 0 && now.Before(c.graceUntil):
 		return now.Add(awayPoll), err
+	case c.isAlone(r):
+		return now.Add(alonePoll), err
 	}
 	return time.Time{}, err
+}
+
+// isAlone reports whether other people may have moves, but this node has met none of their computers and no mailbox since
+// the closing time. In a room with phone users, those may be waiting for the result.
+func (c *collection) isAlone(r *replica.Room) bool {
+	v := r.View()
+	for d := range c.asked {
+		if !r.IsOwnDevice(d) {
+			return false
+		}
+	}
+	return v.HasAudience() && v.Room.Phones == 0
 }
 
 // awaitedMailboxes returns the names of the mailboxes that are out of reach and may hold moves.

@@ -3,6 +3,7 @@ package history
 import (
 	"bytes"
 	"context"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
@@ -14,13 +15,15 @@ import (
 // A change from a computer that was offline can stand behind the later change that counts. A reader would take it for the
 // newest fact, so it is marked (docs/protocol/changes.md#latest).
 
-// standsBehindWinner reports whether m changes a name, a description or a picture, and comes after the change that counts.
+// standsBehindWinner reports whether m changes a value, and comes after the change that counts.
 func (h *History) standsBehindWinner(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) bool {
 	v := r.View()
 	var winner ordering.EntryID
 	switch {
 	case m.Kind == chat.KindRenamed:
 		return h.isOutdatedName(ctx, r, v, row)
+	case m.Kind == chat.KindTimer:
+		return h.isOutdatedTimer(ctx, r, v, row)
 	case m.Kind == chat.KindTitle:
 		winner = v.NamedBy
 	case m.Change.New == chat.RoomDescription:
@@ -33,6 +36,22 @@ func (h *History) standsBehindWinner(ctx context.Context, r *replica.Room, m *ch
 	}
 	line, err := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(winner.Origin), winner.Seq)
 	return err == nil && follows(row, &line)
+}
+
+// isOutdatedTimer reports whether a change of the timer comes after all changes to the period that is in force.
+func (h *History) isOutdatedTimer(ctx context.Context, r *replica.Room, v *roomview.View, row *storage.Row) bool {
+	isBehind := false
+	for _, timer := range v.Timers {
+		if time.Duration(timer.Seconds)*time.Second != v.Timer {
+			continue
+		}
+		line, err := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(timer.ID.Origin), timer.ID.Seq)
+		if err != nil || !follows(row, &line) {
+			return false
+		}
+		isBehind = true
+	}
+	return isBehind
 }
 
 // isOutdatedName reports whether a person's rename comes after the last rename to the name that the person has.

@@ -216,6 +216,7 @@ func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 func affectsAllLines(old, v *roomview.View) bool {
 	return !maps.Equal(v.Names, old.Names) ||
 		!slices.Equal(v.Overruled, old.Overruled) ||
+		!slices.Equal(v.Timers, old.Timers) ||
 		v.Profile.DescribedBy != old.Profile.DescribedBy ||
 		v.Profile.PicturedBy != old.Profile.PicturedBy ||
 		!slices.Equal(v.Pinners(), old.Pinners())
