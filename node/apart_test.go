@@ -387,3 +387,26 @@ func TestLastTimerLineThatIsNotMarkedNamesThePeriodInForce(t *testing.T) {
 		})
 	}
 }
+
+func TestPromotionReachesADeviceThatWasLinkedAtTheSameTime(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob")
+		ana, desk := nodes[0], nodes[1]
+		switchOn(desk)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		ana.workAlone(func() { ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob")) })
+		meetBriefly(ana, desk)
+
+		switchOn(ana, laptop)
+		laptop.until("it is an administrator", func() bool { return laptop.state(lobby).Admin })
+		ana.succeeds(ana.DemoteMember(t.Context(), lobby, "Bob"))
+		switchOn(desk)
+		time.Sleep(time.Minute)
+		if desk.state(lobby).Admin || laptop.state(lobby).Admin {
+			t.Error("a device of Bob is still an administrator")
+		}
+	})
+}

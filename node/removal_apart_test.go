@@ -170,3 +170,24 @@ func TestReadmittedMemberLearnsThatItsFileHasArrivedInTheMeantime(t *testing.T) 
 		}
 	})
 }
+
+func TestRemovedMemberWaitsForTheAdministratorWhoHasItsRequest(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		switchOff(cid)
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		ana.promote(bob)
+		switchOff(ana)
+		switchOn(cid)
+		time.Sleep(meetingTime)
+
+		must(cid.JoinRoom(t.Context(), bob.invite(chat.InviteOptions{})))(t)
+		time.Sleep(meetingTime)
+		if got := cid.state(lobby).Waiting; got.Reason != chat.WaitApproval || !slices.Contains(got.Members, "Bob") {
+			t.Errorf("Cid's room shows %+v", got)
+		}
+	})
+}

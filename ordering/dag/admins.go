@@ -246,6 +246,13 @@ func (g *Graph) Appointments(decision ordering.Ref, limit int) (chain []ordering
 	return chain
 }
 
+// WasEverAppointed reports whether d is the creator, or a decision has ever made d an administrator.
+func (g *Graph) WasEverAppointed(d ordering.DeviceKey) bool {
+	m := &g.members
+	appoints := func(i int) bool { return m.list[i].action == ordering.Appoint }
+	return d == m.creator.Device || slices.ContainsFunc(m.about[d], appoints)
+}
+
 // HadOffice reports whether the author of an accepted entry was an administrator in its causal past. Nothing that
 // comes later changes the answer.
 func (g *Graph) HadOffice(r ordering.Ref) bool {

@@ -102,10 +102,11 @@ func memberCommand(
 			return err
 		}
 		called := chat.MembersCalled(members, args[0])
-		if len(called) != 1 {
-			return decide(c, ctx, room, args[0]) // let the node resolve the name or report the error
+		member := args[0] // the node resolves a name with several devices, or reports the error
+		if len(called) == 1 {
+			member = called[0].PeerID
 		}
-		if err := decide(c, ctx, room, called[0].PeerID); err != nil || flags.json {
+		if err := decide(c, ctx, room, member); err != nil || flags.json || len(called) == 0 {
 			return err
 		}
 		message := fmt.Sprintf(done, terminal.Escape(called[0].Title), terminal.Escape(called[0].Name))

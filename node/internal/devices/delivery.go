@@ -28,22 +28,22 @@ type fileDeliveries interface {
 	Confirm(context.Context, files.ID, ordering.DeviceKey)
 }
 
-// askedRoom identifies a room about which a linked device was asked.
-type askedRoom struct {
+// deviceInRoom identifies a linked device in one room.
+type deviceInRoom struct {
 	device ordering.DeviceKey
 	room   ordering.RoomID
 }
 
 // askDeliveries asks the connected linked devices, in the background, about the rooms that they have not been asked about
 // in their current session. asked has the session of each earlier request.
-func (ds *Devices) askDeliveries(asked map[askedRoom]uint64) {
+func (ds *Devices) askDeliveries(asked map[deviceInRoom]uint64) {
 	for d, peer := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
 		if !ds.Has(d) {
 			continue
 		}
 		var rooms []*replica.Room
 		for _, r := range ds.rooms.All() {
-			v, key := r.View(), askedRoom{d, r.ID}
+			v, key := r.View(), deviceInRoom{d, r.ID}
 			isShared := v.Inside() && slices.Contains(v.Connected, d)
 			if isShared && v.HasAudience() && asked[key] != peer.Session {
 				asked[key] = peer.Session

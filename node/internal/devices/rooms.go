@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 )
 
 // expelRemoved expels the devices that the person has unlinked from all rooms, even if they have rejoined.
@@ -40,6 +42,30 @@ func (ds *Devices) claimAbsent(ctx context.Context) (errs error) {
 			if claim := r.ClaimEntries(linked.Key); len(claim) > 0 {
 				errs = errors.Join(errs, r.WriteAndWait(ctx, claim...), r.Refresh(ctx))
 			}
+		}
+	}
+	return errs
+}
+
+// appointLinked shares this device's administrator rights with the linked devices that the appointment has missed, because
+// its author did not know them. It leaves out a device whose rights were withdrawn. tried has the earlier attempts.
+func (ds *Devices) appointLinked(ctx context.Context, tried map[deviceInRoom]bool) (errs error) {
+	for _, r := range ds.groups() {
+		v := r.View()
+		if !v.IsAdmin(ds.host.Device) {
+			continue
+		}
+		for _, linked := range ds.Book().Linked() {
+			d, attempt := linked.Key, deviceInRoom{linked.Key, r.ID}
+			if !v.Member[d] || v.IsAdmin(d) || tried[attempt] {
+				continue
+			}
+			tried[attempt] = true
+			wasAppointed, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().WasEverAppointed(d) })
+			if err == nil && !wasAppointed {
+				err = r.WriteAndWait(ctx, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
+			}
+			errs = errors.Join(errs, err)
 		}
 	}
 	return errs

@@ -41,7 +41,8 @@ func (ds *Devices) Run(ctx context.Context) {
 	changes := ds.host.Changes(ctx)
 	talks := make(map[ordering.DeviceKey]syncState)
 	routes := make(map[route]routeState)
-	asked := make(map[askedRoom]uint64)
+	asked := make(map[deviceInRoom]uint64)
+	appointed := make(map[deviceInRoom]bool)
 	for ctx.Err() == nil {
 		err := errors.Join(
 			ds.Edit(ctx, ds.observe),
@@ -49,6 +50,7 @@ func (ds *Devices) Run(ctx context.Context) {
 			ds.applyPending(ctx),
 			ds.expelRemoved(ctx),
 			ds.claimAbsent(ctx),
+			ds.appointLinked(ctx, appointed),
 		)
 		if err != nil && ctx.Err() == nil {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)

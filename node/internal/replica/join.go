@@ -165,7 +165,7 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 			} else {
 				j.wait(ctx, chat.WaitInviters)
 			}
-		case reply.Refused == wire.RefusedNeedsCreator && j.View().Removed:
+		case reply.Refused == wire.RefusedNeedsCreator && j.View().Removed && (reply.Away || len(reply.Admins) == 0):
 			j.wait(ctx, chat.WaitCreator)
 		case reply.Refused == wire.RefusedNeedsCreator:
 			j.waitForApproval(ctx, reply)
