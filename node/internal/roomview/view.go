@@ -114,7 +114,11 @@ func (v *View) KnownOrder() chat.Order {
 
 // Eligible reports whether d may exchange this room's protocol messages with this node.
 func (v *View) Eligible(d ordering.DeviceKey) bool {
-	if v == nil || v.Bars(d) || v.Isolated && v.Former(d) {
+	if v == nil || v.Bars(d) {
+		return false
+	}
+	// If no member remains, only former members can tell each other that the room has ended.
+	if v.Isolated && v.Former(d) && len(v.Member) > 0 {
 		return false
 	}
 	isAdmitter := v.Meta.State == string(chat.Joining) && v.Meta.Via == d
