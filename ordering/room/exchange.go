@@ -435,7 +435,10 @@ func (x *exchange) tick() {
 // digestDue returns when to send p the next digest. Low-frequency digests are aligned to one per-device
 // instant across all peers and rooms, so that they share packets and an idle node rarely wakes.
 func (x *exchange) digestDue(p *peer) time.Time {
-	if p.differs || !p.calm && p.digest.Before(x.lastAcceptedAt.Add(calmInterval)) {
+	// A former member is served no entries, so its digest may differ for good.
+	areMembers := !x.peers.former(p.device) && !x.peers.former(x.cfg.Self.Device)
+	isActive := !p.calm && p.digest.Before(x.lastAcceptedAt.Add(calmInterval))
+	if p.differs && areMembers || isActive {
 		return p.digest.Add(DigestInterval)
 	}
 	interval := calmInterval

@@ -165,6 +165,7 @@ func openList(s *shared, disk *stored) (*linear.List, error) {
 // wake schedules a re-evaluation of the election, the seats and the view, and makes waiting Acks repeat.
 func (f *finality) wake() {
 	f.holdback.Changed(f.now)
+	f.leader.askingSince = f.now
 	f.reevaluate()
 }
 

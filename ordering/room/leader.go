@@ -38,6 +38,7 @@ type leader struct {
 	endedAt      time.Time
 
 	settlesUntil      time.Time // when a new leader must attend to the observers, or zero (succession.go)
+	askingSince       time.Time // when the view change began, or a connection or a member last changed
 	formerVotersSince time.Time // since when needsFormerVoters is true; zero if it is not
 }
 
@@ -181,9 +182,10 @@ func (l *leader) quiesceIfIdle() {
 	l.quiesced = !l.now.Before(l.quiesceAt) || !pending && l.cfg.mutantRestAtOnce()
 }
 
-// hasWork reports whether an entry is not final or a record is not committed.
+// hasWork reports whether a record is not committed, or an entry is not final and can become final.
 func (l *leader) hasWork() bool {
-	return l.holdback.Outstanding() > 0 || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
+	canFinalize := l.holdback.Outstanding() > 0 && !l.isChangeBlocked()
+	return canFinalize || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
 }
 
 // deadline returns when the leader's next timer expires, or zero.

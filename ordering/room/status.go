@@ -366,9 +366,9 @@ func (st *statusExchange) relayToVoters() time.Time {
 // isAbsent reports whether an unconnected device is not worth another relayed status, because it has not answered those
 // that were sent since the room last changed. A peer may reach a device that takes no part in the room.
 func (st *statusExchange) isAbsent(d ordering.DeviceKey) bool {
-	reaches := func(p *peer) bool { return p.reaches[d] }
-	k := st.peers.known[st.peers.live[d]]
-	answers := k != nil && st.now.Sub(k.at) <= searchTime && slices.ContainsFunc(st.peers.all(), reaches)
+	isReached := slices.ContainsFunc(st.peers.all(), func(p *peer) bool { return p.reaches[d] })
+	known := st.peers.known[st.peers.live[d]]
+	answers := isReached && known != nil && st.now.Sub(known.at) <= searchTime
 	return st.now.Sub(st.changedAt) > searchTime && !answers
 }
 

@@ -22,6 +22,7 @@ func (l *leader) startChange(mode ordering.Mode, view []ordering.Origin) {
 	}
 	ch := lamport.Change{Epoch: e.N, Term: l.status.Term, View: e.View, Mode: mode, Next: view}
 	l.change = lamport.NewChange(ch, l.cfg.Self, l.status.Conf.Voters, l.cfg.Mutant)
+	l.askingSince = l.now
 }
 
 // changeView takes the next step of a view change, and reports whether it proposed the next epoch.
@@ -30,7 +31,7 @@ func (l *leader) changeView() (proposed bool) {
 	if ch != nil && (ch.Term != l.status.Term || ch.Epoch != l.list.Epoch().N) {
 		l.change, ch = nil, nil
 	}
-	if ch == nil || ch.Proposed {
+	if ch == nil || ch.Proposed || l.isChangeBlocked() {
 		return false
 	}
 	if l.cfg.mutantNoSeal() {
@@ -159,7 +160,7 @@ func (l *leader) commonTip(o ordering.Origin, tips []ordering.Tip) ordering.Tip 
 // changeDeadline returns when the view change's next timer expires, or zero.
 func (l *leader) changeDeadline() time.Time {
 	ch := l.change
-	if ch == nil || ch.Proposed {
+	if ch == nil || ch.Proposed || l.isChangeBlocked() {
 		return time.Time{}
 	}
 	due := ch.AskAt()

@@ -370,7 +370,8 @@ func (v *View) ShouldProgress() bool {
 	if v.Order.Diverged > 0 || v.Room.Waiting.Restored || v.lacksWitnesses() {
 		return false
 	}
-	// Only a leader tells the other replicas who votes now. The seats may have moved to members who are away.
+	// A replica that is no voter learns the current voters from the leader. Without a leader its list of voters may be
+	// outdated, and the real voters may be offline.
 	isVoter := slices.Contains(v.Order.Voters, v.Origin) || slices.Contains(v.Order.Outgoing, v.Origin)
 	if !isVoter && v.Order.Leader == (ordering.Origin{}) {
 		return false
@@ -380,7 +381,9 @@ func (v *View) ShouldProgress() bool {
 			return b.Full == chat.FullForAll && b.PeerID == p2p.PeerIDOf(d)
 		})
 	}
-	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Connected), full))
+	// A former member gets no entries, so it cannot close a Lamport epoch (B13).
+	cannotHelp := func(d ordering.DeviceKey) bool { return full(d) || v.Former(d) && v.Mode() == ordering.Lamport }
+	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Connected), cannotHelp))
 	return len(away) == 0
 }
 

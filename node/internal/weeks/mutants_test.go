@@ -149,6 +149,30 @@ var mutants = []mutant{
 		promise: promiseOfChains,
 		story:   "rota-video-is-carried",
 	},
+	{
+		bug:     "a leader asks a removed voter for the cut without end",
+		file:    "../../ordering/room/formervoters.go",
+		right:   "return !majority(l.status.Conf.Voters, isAvailableMember)",
+		wrong:   "return !BUG && !majority(l.status.Conf.Voters, isAvailableMember)",
+		promise: promiseOfLowTraffic,
+		story:   "removed-voter-lacks-the-cut",
+	},
+	{
+		bug:     "statuses are relayed without end to a voter that never answers",
+		file:    "../../ordering/room/status.go",
+		right:   "return st.now.Sub(st.changedAt) > searchTime && !answers",
+		wrong:   "return st.now.Sub(st.changedAt) > searchTime && !answers && !(BUG && isReached)",
+		promise: promiseOfLowTraffic,
+		story:   "blocked-person-comes-to-rest",
+	},
+	{
+		bug:     "a voter's new instance counts towards a majority",
+		file:    "../../ordering/room/election.go",
+		right:   "!f.peers.isReplaced(w)",
+		wrong:   "(BUG || !f.peers.isReplaced(w))",
+		promise: promiseOfLowTraffic,
+		story:   "restored-voter-ends-election",
+	},
 }
 
 const (
