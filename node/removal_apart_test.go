@@ -191,3 +191,30 @@ func TestRemovedMemberWaitsForTheAdministratorWhoHasItsRequest(t *testing.T) {
 		}
 	})
 }
+
+func TestPersonWhoWasInvitedAgainIsNotRemovedForARaceWithAnotherRemoval(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+		ana, bob, desk, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+		laptop := desk.linkNew("laptop")
+		ana.promote(bob)
+		time.Sleep(time.Minute)
+		switchOff(laptop, dan)
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(meetingTime)
+		link := bob.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		switchOff(ana, bob, desk)
+		ana.workAlone(func() { ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Dan")) })
+		switchOn(bob, desk)
+		desk.join(link)
+		time.Sleep(meetingTime)
+
+		switchOn(ana)
+		time.Sleep(time.Minute)
+		if !ana.inner().View().Member[desk.device()] {
+			t.Error("Ana's node has removed Cid, whom Bob had let in again")
+		}
+	})
+}

@@ -30,6 +30,14 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	return list
 }
 
+// AdmittedAfter reports whether an Admit entry that makes d a member has the given removal in its causal past.
+func (g *Graph) AdmittedAfter(d ordering.DeviceKey, removal ordering.Ref) bool {
+	m := &g.members
+	at := slices.IndexFunc(m.list, func(f fact) bool { return f.hash == removal.Hash })
+	admits, _ := m.admits(m.all, d)
+	return at >= 0 && slices.ContainsFunc(admits, func(i int) bool { return m.list[i].past.has(at) })
+}
+
 // surplusAdmits returns the Admits of the devices that came after their invite was used up, according to the clocks of the
 // admitting members.
 func (m *membership) surplusAdmits() map[int]bool {

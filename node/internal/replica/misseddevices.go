@@ -11,19 +11,24 @@ import (
 // An administrator removes a person by removing each of that person's devices. A device that was linked at the same time
 // elsewhere is missed, and the administrator's node removes it as soon as it learns of it.
 
-// missedDevices returns the strays whose owner this node's user has removed, and nobody has admitted again.
+// missedDevices returns the members that belong to a person whom this node's user has removed. It leaves out a person
+// who was admitted again afterwards.
 func (vs *views) missedDevices(v *roomview.View) (missed []ordering.DeviceKey) {
 	if len(v.Strays) == 0 || !v.Inside() || !v.IsAdmin(v.Origin.Device) {
 		return nil
 	}
-	isOrdinary := func(d ordering.DeviceKey) bool { return !slices.Contains(v.Strays, d) }
+	g := vs.state.core.Graph()
 	for _, m := range v.Members {
-		removal, isRemoved := vs.state.core.Graph().Removal(m.Device)
+		removal, isRemoved := g.Removal(m.Device)
+		isRemovedByUser := isRemoved && !m.Unlinked && vs.lines.isOwnDevice(removal.Origin.Device)
 		owner, hasOwner := v.Authors.Owner(m.Device)
-		if !isRemoved || m.Unlinked || !hasOwner || !vs.lines.isOwnDevice(removal.Origin.Device) {
+		if !isRemovedByUser || !hasOwner {
 			continue
 		}
-		if remaining := v.MembersOf(owner.Person); !slices.ContainsFunc(remaining, isOrdinary) {
+		mayStay := func(d ordering.DeviceKey) bool {
+			return !slices.Contains(v.Strays, d) || g.AdmittedAfter(d, removal)
+		}
+		if remaining := v.MembersOf(owner.Person); !slices.ContainsFunc(remaining, mayStay) {
 			missed = append(missed, remaining...)
 		}
 	}
