@@ -141,7 +141,8 @@ type Message struct {
 	// this node. It stays at 2 if the only other holder is a former member. It is set only for Mine messages.
 	Received int
 	// EditUndelivered reports that no other member and no mailbox has the newest edit. Received, Mailed and read receipts
-	// refer to the message as it was first sent. It is set for the same messages as Received.
+	// refer to the message as it was first sent. It is set for the same messages as Received, unless this node
+	// serves phones in the room.
 	EditUndelivered bool
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.

@@ -50,7 +50,7 @@ type Room struct {
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int
 	// UndeliveredChange reports that no other member and no mailbox has an edit, deletion, reaction, pin or vote that
-	// was sent from this node. Last does not show such changes.
+	// the user has sent from this node. Last does not show such changes.
 	UndeliveredChange bool
 
 	Description string // see [RoomProfiles]

@@ -410,3 +410,25 @@ func TestPromotionReachesADeviceThatWasLinkedAtTheSameTime(t *testing.T) {
 		}
 	})
 }
+
+func TestEditIsNotCalledUndeliveredWhereAPhoneMayShowIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := hosts(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		kim := ana.visit(passOf(ana.openPhones(), 1, "Kim"))
+		id := ana.say("Friday").ID
+		time.Sleep(meetingTime)
+		bob.stop()
+
+		must(ana.Send(kim.ctx, chat.Draft{Room: kim.RoomID, Kind: chat.KindReacted, ReplyTo: id, Text: "👍"}))(t)
+		time.Sleep(meetingTime)
+		if ana.state(lobby).UndeliveredChange {
+			t.Error("Kim's reaction counts as an undelivered change of Ana")
+		}
+		ana.does(chat.KindEdited, id, "Saturday")
+		if ana.shown(id).EditUndelivered {
+			t.Error("nobody is said to have the edit, although Kim's phone shows it")
+		}
+	})
+}

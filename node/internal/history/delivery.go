@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -25,18 +26,24 @@ func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room) boo
 		if err != nil || row.Kind.Said() { // an entry without a line is not found
 			continue
 		}
-		if m := h.MessageOf(ctx, r, row); m.Kind.Changes() && !m.Hidden {
+		if m := h.MessageOf(ctx, r, row); m.Mine && m.Kind.Changes() && !m.Hidden {
 			return !h.isDelivered(ctx, r, &row)
 		}
 	}
 	return false
 }
 
-// isEditUndelivered reports whether the newest edit of the user's message has reached nobody.
+// isEditUndelivered reports whether the newest edit of the user's message is known to have reached nobody. That is not
+// known if this node serves phones, because a phone shows an edit without confirming it.
 func (h *History) isEditUndelivered(ctx context.Context, r *replica.Room, of *storage.Row) bool {
+	v := r.View()
+	isServedHere := func(p *roomview.Phone) bool { return p.At(v.Origin.Device) }
+	if !v.HasAudience() || slices.ContainsFunc(v.Phones.List, isServedHere) {
+		return false
+	}
 	for _, change := range slices.Backward(h.changesOf(ctx, r, of)) {
 		if change.Kind == ordering.LineEdited {
-			return r.View().HasAudience() && !h.isDelivered(ctx, r, &change)
+			return !h.isDelivered(ctx, r, &change)
 		}
 	}
 	return false
