@@ -374,7 +374,8 @@ func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v PeerHealth) {
 	if p == nil {
 		return
 	}
-	onlyLag, opensPath := v.differsOnlyInLag(p.health), c.peers.opensPath(p, v)
+	onlyLag := v.differsOnlyInLag(p.health)
+	opensPath := c.peers.opensPath(p, v)
 	c.peers.observe(p, v)
 	if onlyLag && c.finality != nil {
 		c.finality.updateReplyLag() // a varying round trip must not keep an idle room awake

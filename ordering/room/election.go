@@ -162,7 +162,8 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 	return x
 }
 
-// isReplaced reports whether a voter's device is here as another instance, which cannot cast that voter's vote.
+// isReplaced reports whether a voter's device now runs as another instance, for example after a restore. The new
+// instance cannot cast the old instance's vote.
 func (ps *peers) isReplaced(voter ordering.Origin) bool {
 	if voter.Device == ps.cfg.Self.Device {
 		return voter != ps.cfg.Self

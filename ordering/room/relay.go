@@ -126,7 +126,8 @@ func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.
 	return routes, true
 }
 
-// opensPath reports whether a new report on p gives a route to a device that is not connected.
+// opensPath reports whether the failure detector's new report shows that the peer p can now relay to a device with which
+// this replica has no connection.
 func (ps *peers) opensPath(p *peer, report PeerHealth) bool {
 	isNewlyReached := func(d ordering.DeviceKey) bool {
 		isDistant := d != ps.cfg.Self.Device && ps.connected[d] == nil

@@ -153,7 +153,8 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 		return ordering.Refuse(ordering.TooMany, ordering.EntryID{})
 	}
 	p := st.peers.connected[d]
-	if first || p != nil && !p.handshakeDone || !isRepetition(*previous, *s) {
+	isInHandshake := p != nil && !p.handshakeDone
+	if first || isInHandshake || !isRepetition(*previous, *s) {
 		st.changedAt = st.now
 	}
 	if p != nil && (first || previous.Commit != s.Commit) {

@@ -26,8 +26,8 @@ func WaitsAtMailbox(r *chat.Room) bool {
 	return HasAudience(r) && !OthersOnline(r) && slices.ContainsFunc(r.Mailboxes, accepts)
 }
 
-// lastUndelivered reports whether the room's newest message is the user's and has reached no other member or
-// mailbox, or a change has not. A device's messages arrive in order, so checking the newest is enough.
+// lastUndelivered reports whether the user has sent a message or a change, such as an edit, that no other member or
+// mailbox has. A device's messages arrive in order, so checking the room's newest message is enough.
 func lastUndelivered(r *chat.Room) bool { return r.UndeliveredChange || isUndelivered(r.Last) }
 
 // isUndelivered reports whether m, which may be nil, is the user's and has reached no other member or mailbox.
@@ -76,6 +76,7 @@ func isRequestToStranger(r *chat.Room) bool {
 // open. It is "" if nothing waits. Absence is normal, so the text is shown on request and not in a banner.
 func DeliveryText(lang locale.Language, r *chat.Room) string {
 	text := phrase.WaitNobody
+	hasClock := isUndelivered(r.Last) && r.Last.Kind.Said()
 	switch {
 	case !awaitsDelivery(r):
 		return ""
@@ -85,7 +86,7 @@ func DeliveryText(lang locale.Language, r *chat.Room) string {
 		text = phrase.WaitConsent
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
-	case waitsForOthers(r) && !(isUndelivered(r.Last) && r.Last.Kind.Said()): // such as a removal or a reaction
+	case waitsForOthers(r) && !hasClock: // a removal or a reaction has no clock beside it
 		text = phrase.WaitChange
 	}
 	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(r.Name)})

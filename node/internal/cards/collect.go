@@ -82,8 +82,8 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool)
 	return time.Time{}, err
 }
 
-// isAlone reports whether other people may have moves, but this node has met none of their computers and no mailbox since
-// the closing time. In a room with phone users, those may be waiting for the result.
+// isAlone reports whether the room has other people, and neither their computers nor a mailbox has connected since the
+// closing time. It is false in a room with phone users, who may be present and waiting for the result.
 func (c *collection) isAlone(r *replica.Room) bool {
 	v := r.View()
 	for d := range c.asked {

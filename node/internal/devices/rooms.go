@@ -47,8 +47,9 @@ func (ds *Devices) claimAbsent(ctx context.Context) (errs error) {
 	return errs
 }
 
-// appointLinked shares this device's administrator rights with the linked devices that the appointment has missed, because
-// its author did not know them. It leaves out a device whose rights were withdrawn. tried has the earlier attempts.
+// appointLinked makes the linked devices administrators of each room in which this device is one. The member who promoted
+// this device may not have known of them. A device whose rights were withdrawn is not appointed again. tried records the
+// attempts, so that a decision without effect is not repeated.
 func (ds *Devices) appointLinked(ctx context.Context, tried map[deviceInRoom]bool) (errs error) {
 	for _, r := range ds.groups() {
 		v := r.View()

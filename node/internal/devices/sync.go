@@ -218,8 +218,8 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	return kind == people.ChoiceRoom, nil
 }
 
-// followRefusal leaves the unanswered requests of a person whom the user has refused on another device, until the time
-// untilMS. This device may have taken such a request since. For later requests, package direct reads the book.
+// followRefusal applies a refusal that the user made on another device: it leaves the rooms of that person's unanswered
+// requests. untilMS is when the refusal ends. Package direct checks later requests against the device book.
 func (ds *Devices) followRefusal(ctx context.Context, refused ordering.PersonKey, untilMS string) (errs error) {
 	until, _ := strconv.ParseInt(untilMS, 10, 64) // 0 if the value is malformed
 	if ds.host.Now().UnixMilli() >= until {

@@ -192,7 +192,7 @@ func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g or
 }
 
 // take starts joining the room of a verified request. It returns false if the request is refused or exceeds a
-// limit. established is the request's field of that name.
+// limit. established means that a device of each person has the room already, so it wins over a crossing request.
 func (ds *Conversations) take(
 	ctx context.Context,
 	genesis ordering.Run,

@@ -35,8 +35,9 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	return due
 }
 
-// offerInstead answers the request for a new room by offering the conversation that the two people have already. It
-// reports whether the requesting device has taken that conversation, to which it will then move its messages.
+// offerInstead handles a request for a new direct room between two people who have one already. It sends the requester
+// the genesis entry of the existing room, to which the requester then moves its messages. It reports whether the request
+// must be refused, because the requester has taken the existing room or has not answered.
 func (ds *Conversations) offerInstead(
 	ctx context.Context,
 	requester ordering.DeviceKey,

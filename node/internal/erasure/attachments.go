@@ -92,8 +92,8 @@ func (t *roomTimers) awaitedHere(ctx context.Context) (ids []ordering.EntryID, e
 	return ids, nil
 }
 
-// reportAwaited tells the members of a file that this device waits for while its author is away. The author would
-// otherwise learn that the message has arrived, and erase the file.
+// reportAwaited writes a delivery report if this device has begun to wait for a file whose author is offline. The author
+// would otherwise learn only that the message has arrived, and would erase the file.
 func (t *roomTimers) reportAwaited(ctx context.Context) error {
 	ids, err := t.awaitedHere(ctx)
 	if len(ids) == 0 || t.view.Room.Waiting.Reason == chat.WaitRequest {

@@ -180,8 +180,8 @@ func carriesIn(v *roomview.View) bool {
 	return v.Inside() && !savesTraffic && isNeeded
 }
 
-// mayCarry reports whether the user's choices allow downloading f, and somebody else may lack it or its author is
-// about to go for good.
+// mayCarry reports whether the user's settings allow downloading f, and a copy is needed: another member may lack the
+// file, or its author has left the room.
 func (c *Cache) mayCarry(f attachment) bool {
 	v, author := f.room.View(), f.message.Origin.Device
 	others := len(v.Member) - 1 + len(v.Phones.List) - v.Phones.Removed
@@ -189,7 +189,10 @@ func (c *Cache) mayCarry(f attachment) bool {
 		others--
 	}
 	isNeeded := others > 0 || v.HasLeft(author)
-	return isNeeded && author != c.host.Device && carriesIn(v) && c.acceptsFrom(v, author)
+	if !isNeeded || author == c.host.Device {
+		return false
+	}
+	return carriesIn(v) && c.acceptsFrom(v, author)
 }
 
 // findHolder asks the connected peers for a complete copy of f. It skips the peers in silent, and adds those that do

@@ -12,8 +12,8 @@ import (
 	"tertulia/storage"
 )
 
-// A change from a computer that was offline can stand behind the later change that counts. A reader would take it for the
-// newest fact, so it is marked (docs/protocol/changes.md#latest).
+// An older change from a computer that was offline can appear in the history below the newer change that counts. A reader
+// would take the older change for the current value, so the history marks it (docs/protocol/changes.md#latest).
 
 // standsBehindWinner reports whether m changes a value, and comes after the change that counts.
 func (h *History) standsBehindWinner(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) bool {

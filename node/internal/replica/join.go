@@ -146,6 +146,7 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 			j.calls.post(ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
 		}
 		isUnaware := reply.Refused == wire.RefusedExpired || reply.Refused == wire.RefusedUnknownInvite
+		isAdminOnline := !reply.Away && len(reply.Admins) > 0
 		switch {
 		case current.Err() != nil:
 			return true
@@ -165,7 +166,7 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 			} else {
 				j.wait(ctx, chat.WaitInviters)
 			}
-		case reply.Refused == wire.RefusedNeedsCreator && j.View().Removed && (reply.Away || len(reply.Admins) == 0):
+		case reply.Refused == wire.RefusedNeedsCreator && j.View().Removed && !isAdminOnline:
 			j.wait(ctx, chat.WaitCreator)
 		case reply.Refused == wire.RefusedNeedsCreator:
 			j.waitForApproval(ctx, reply)

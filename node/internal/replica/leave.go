@@ -50,7 +50,8 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.leaving.finish(ctx); err != nil {
 			return err
 		}
-		// A device that is not inside has a Leave entry too if its user cancels an attempt to join again.
+		// The graph decides whether the members must still be told. The user may have left earlier, asked to join again,
+		// and now cancelled that request, so this call need not have written the Leave entry.
 		reason := ""
 		if _, hasLeft := r.core.Graph().Departure(r.device); hasLeft && !r.isFarewellOver() {
 			reason = roomview.ReasonUntold

@@ -8,8 +8,8 @@ import (
 	"tertulia/ordering"
 )
 
-// An administrator removes a person by removing each of that person's devices. A device that was linked at the same time
-// elsewhere is missed, and the administrator's node removes it as soon as it learns of it.
+// An administrator removes a person by removing each known device of that person. The person may have linked another
+// device concurrently. The administrator's node removes that device as soon as its Admit entry and its owner are known.
 
 // missedDevices returns the members that belong to a person whom this node's user has removed. It leaves out a person
 // who was admitted again afterwards.

@@ -97,7 +97,8 @@ func (s *strangers) noteAppointment(v ordering.Verified) {
 }
 
 // isAdmin reports whether d is an administrator in the graph, or a chain of noted appointments leads from one to d.
-// Once the graph holds an appointment, only the graph judges it. A creator that has left may have returned.
+// Once the graph holds an appointment, only the graph judges it. A creator that has left counts too: it
+// may have rejoined in entries that this device lacks, and is then an administrator again.
 func (s *strangers) isAdmin(d ordering.DeviceKey) bool {
 	g := s.state.core.Graph()
 	creator := g.Creator().Device

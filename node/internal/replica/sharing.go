@@ -85,23 +85,26 @@ func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 // member that still needs its vote shows it the removal in that time.
 const RemovalGrace = 30 * time.Second
 
-// isIsolated reports whether this device has gone from the room, and no connected device may still need it. Former members
-// would otherwise hold elections among outdated seats, and fetch from each other in vain, without end.
+// isIsolated reports whether this device is a former member that must stop exchanging the room's messages. Two former
+// members would otherwise hold elections among outdated voters, and retry refused fetches, without end.
 //
-// A device can tell members of a departure that is in its graph. If it was only shown its removal, it takes part for the
-// sake of the members that know of the removal, which may need its vote (B13). It also takes part at the start of each
-// connection, because another administrator may have overruled the removal.
+// A former member keeps taking part while a member shares the room with it, and one of these holds:
+//   - Its graph has its Leave entry or its removal, which the member may still need to fetch.
+//   - The member has pushed the removal on this connection, and may need this device's vote (B13).
+//   - The connection is new. The member may have an entry that overrules the removal.
 func (sh *sharing) isIsolated() bool {
 	state := sh.state
 	if sh.Host.Mailbox || state.keepsRoom() || state.meta.State == string(chat.Joining) {
 		return false
 	}
 	g := state.core.Graph()
-	isInGraph := !g.Keeps(state.device)
+	graphHasDeparture := !g.Keeps(state.device)
 	for d, p := range sh.Host.Connections.Sharing(sh.ID) {
 		isMember := g.Keeps(d) || sh.strangers.HasVoucher(d)
-		isNew := time.Since(p.Since) < RemovalGrace
-		if isMember && (isInGraph || isNew || sh.strangers.shownRemoval[d] == p.Session) {
+		hasPushedRemoval := sh.strangers.shownRemoval[d] == p.Session
+		isNewConnection := time.Since(p.Since) < RemovalGrace
+		hasReasonToTalk := graphHasDeparture || hasPushedRemoval || isNewConnection
+		if isMember && hasReasonToTalk {
 			return false
 		}
 	}

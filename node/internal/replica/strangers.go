@@ -68,8 +68,8 @@ func (s *strangers) introduce() {
 	}
 }
 
-// pushAdmissions sends the chain of Admit entries that led to this device's admission. If the device has returned, the
-// appointments that allowed its last admission come first.
+// pushAdmissions sends the chain of Admit entries that led to this device's admission. Only an administrator can readmit
+// a removed device, so a device that has returned first sends the entries that made its admitter an administrator.
 func (s *strangers) pushAdmissions(to ...ordering.DeviceKey) {
 	g, self := s.state.core.Graph(), s.state.self.Device
 	chain := g.LastAdmissions(self, maxIntroduction)

@@ -197,7 +197,8 @@ func (r *Room) peersChanged() {
 func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
-	if old == nil || v.NamedBy != old.NamedBy || membersChanged && affectsAllLines(old, v) {
+	isRenamed := old != nil && v.NamedBy != old.NamedBy // the history marks the renames that do not count
+	if old == nil || isRenamed || membersChanged && affectsAllLines(old, v) {
 		from = chat.BeforeAll
 	} else {
 		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))

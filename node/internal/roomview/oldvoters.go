@@ -123,8 +123,8 @@ func (v *View) waitingForLost() chat.Waiting {
 	return v.WaitingForVoters(v.Order.Lost, 0)
 }
 
-// WaitingForVoters returns the status of a room that needs enough of the voters in away, or all of them if enough is 0.
-// Nobody should wait for a removed member, so those are named only if the others cannot form a majority.
+// WaitingForVoters returns the status of a room that lacks a quorum. away lists the absent voters, and enough is how many of
+// them must return; 0 means all. The status names removed voters only if the other voters cannot form a quorum.
 func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting {
 	var remaining, removed []ordering.Origin
 	for _, voter := range away {

@@ -76,11 +76,12 @@ type View struct {
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // the Progress of each known receipt
 
-	// Isolated is set if this device has gone from the room, and no connected member needs it.
+	// Isolated is set if this device is a former member, and no connected member needs its entries or its vote.
 	Isolated bool
-	// Unlinked is the node's current set. Unlike the other fields, it is not a snapshot.
+	// Unlinked has the devices that their owners have removed from any of the node's rooms. Unlike the other fields, it
+	// is not a snapshot, because another room may change it.
 	Unlinked *host.Unlinked
-	// Departed has the members whose person has left the room on another device.
+	// Departed has the devices that are still members, although their owner has left the room on another device.
 	Departed map[ordering.DeviceKey]bool
 	// NamedBy is the rename that gave the room its name, or zero.
 	NamedBy ordering.EntryID
