@@ -62,6 +62,15 @@ func ShortMark(text string) string {
 
 func isFinal(position string) bool { return position != "" && position < chat.BeforeTentative }
 
+// names reports whether x is the message that was marked last. The ID decides if it is known, because a tentative
+// message can move between two queries.
+func (m Mark) names(x *chat.Message) bool {
+	if m.ID != "" {
+		return x.ID == m.ID
+	}
+	return x.Position == m.Position
+}
+
 // covers reports whether the message with the given ID and position is read.
 func (m Mark) covers(id, position string) bool { return position <= m.UpTo || m.Beyond.Has(id) }
 
@@ -105,7 +114,7 @@ func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
 	return nil
 }
 
-// advance returns the mark of a guest who has read what old covers, and the messages up to the position of to.
+// advance returns the mark of a guest who has read what old covers, and the messages up to the one that to names.
 func (p *Phone) advance(ctx context.Context, old, to Mark) (Mark, error) {
 	type key struct {
 		messages memo.SliceID[chat.Message]
@@ -115,7 +124,7 @@ func (p *Phone) advance(ctx context.Context, old, to Mark) (Mark, error) {
 	old.Room = to.Room
 	recent, err := p.cache.recent(ctx)
 	for i := len(recent.Messages) - 1; i >= 0; i-- {
-		if recent.Messages[i].Position == to.Position {
+		if to.names(&recent.Messages[i]) {
 			return memo.Get(&p.cache.ofRoom, key{memo.IDOf(recent.Messages), i, old}, func() Mark {
 				return old.after(&recent, i)
 			}), nil

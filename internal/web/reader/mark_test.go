@@ -19,6 +19,7 @@ type roomNode struct {
 	finals   int
 	seq      map[string]int // last number in each chain
 	caches   *RoomCaches
+	onPage   func() // runs once, after the next page has been read
 }
 
 func newRoomNode() *roomNode {
@@ -81,6 +82,10 @@ func (n *roomNode) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) 
 	}
 	to := min(from+q.Limit, len(n.messages))
 	from = max(from, 0)
+	if change := n.onPage; change != nil {
+		n.onPage = nil
+		defer change()
+	}
 	return chat.Page{Messages: slices.Clone(n.messages[from:to]), Older: from > 0, Newer: to < len(n.messages)}, nil
 }
 
@@ -161,6 +166,27 @@ func TestMarkOfAnOlderVersionKeepsItsTentativeMessagesRead(t *testing.T) {
 	}
 	if r := n.room(t, n.phone(t, ShortMark(markText(p)))); r.Unread != 1 {
 		t.Errorf("with the short mark, %d messages are unread, want 1", r.Unread)
+	}
+}
+
+func TestPageOpensWhileItsLastReadMessageBecomesFinal(t *testing.T) {
+	for _, isNewGuest := range []bool{true, false} {
+		n := newRoomNode()
+		other := n.phone(t, "")
+		id := n.write("ben", 1)
+		mark, want := "", 0
+		if !isNewGuest {
+			mark, want = Mark{Room: "room", Position: n.messages[1].Position, ID: id}.Text(1), 1
+			n.write("ben", 2)
+		}
+		other.cache.broadcast(chat.Changes{}, false)
+		n.onPage = func() {
+			n.finalize(1)
+			other.cache.broadcast(chat.Changes{}, false)
+		}
+		if r := n.room(t, n.phone(t, mark)); r.Unread != want {
+			t.Errorf("with the mark %q, %d messages are unread, want %d", mark, r.Unread, want)
+		}
 	}
 }
 

@@ -52,8 +52,9 @@ func (as *RoomCaches) NewPhone(
 	if mark, ok := p.locate(ctx, read); ok {
 		p.setMark(mark)
 	} else if recent, _ := a.recent(ctx); len(recent.Messages) > 0 {
-		last := Mark{Room: room, Position: recent.Messages[len(recent.Messages)-1].Position}
-		mark, _ = p.advance(ctx, Mark{}, last) // after an error, the messages are unread
+		last := &recent.Messages[len(recent.Messages)-1]
+		upTo := Mark{Room: room, Position: last.Position, ID: last.ID}
+		mark, _ = p.advance(ctx, Mark{}, upTo) // after an error, the messages are unread
 		p.setMark(mark)
 	}
 	a.addTab(ctx, p)
