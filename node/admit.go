@@ -32,7 +32,7 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	}
 	if req.Look && !r.View().Member[req.Origin.Device] {
 		if req.Withdrawn && d == req.Origin.Device {
-			if err := errors.Join(r.RecordWithdrawal(ctx, d), n.desk.Withdraw(ctx, req)); err != nil {
+			if err := errors.Join(r.RecordWithdrawal(ctx, req), n.desk.Withdraw(ctx, req)); err != nil {
 				return wire.JoinReply{Refused: wire.RefusedNotMember} // the newcomer tries again
 			}
 		}

@@ -241,6 +241,36 @@ func TestCancelledJoinRequestIsWithdrawnAtTheNextMeeting(t *testing.T) {
 	})
 }
 
+func TestWithdrawalThatANewRequestHasOvertakenIsIgnored(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, _ := strict(t)
+		link := ana.linkTo(chat.InviteOptions{})
+		newcomer := ordering.Origin{Device: ordering.DeviceKey{7}}
+		start := time.Now()
+		for _, step := range []struct {
+			sent      time.Duration
+			withdrawn bool
+			listed    int
+		}{
+			{0, false, 1},
+			{time.Second, true, 0},
+			{3 * time.Second, false, 1},
+			{2 * time.Second, true, 1},
+			{5 * time.Second, false, 1},
+			{4 * time.Second, true, 1},
+			{-time.Hour, true, 0}, // the newcomer's clock was set back
+		} {
+			sent := start.Add(step.sent).UnixMilli()
+			ana.receivesRequest(link, wire.JoinRequest{
+				Origin: newcomer, TimeMS: sent, Waits: true, Look: step.withdrawn, Withdrawn: step.withdrawn,
+			})
+			time.Sleep(time.Second)
+			ana.wantNewcomers(step.listed)
+		}
+	})
+}
+
 func TestNewcomerThatCancelledAfterItsAdmissionLeavesTheRoom(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -131,7 +131,8 @@ func (k *RequestQueue) Withdraw(ctx context.Context, req wire.JoinRequest) error
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	all, err := newcomers(ctx, k.host.Store, req.Room.String())
-	if c, stored := all[keyOf(req)]; !stored || c.Declined {
+	c, stored := all[keyOf(req)]
+	if !stored || c.Declined || replica.IsOvertaken(req.TimeMS, c.Request.TimeMS) {
 		return err
 	}
 	defer k.Wake()

@@ -92,6 +92,9 @@ func (q *requests) record(c Joiner, old *request, late bool, answer chan<- wire.
 		waitsLonger := c.waits && !old.waits // a member that runs an earlier version forwards a request without the flag
 		isChanged := old.withdrawn || isRenamed || waitsLonger
 		isForwarded := c.Asked != q.state.self.Device // a forwarded request may be older than the recorded one
+		if !isForwarded {
+			old.askedMS = c.signedMS
+		}
 		if isForwarded && old.withdrawn || old.revision >= maxRevision || !isChanged {
 			reply(!old.withdrawn)
 			return
@@ -120,13 +123,12 @@ func (q *requests) write(x *request, done func(error)) {
 }
 
 // endOpen applies change to every open request of the device d, and waits until the results are durable and shown. A
-// device has several requests if it has tried several invites.
-func (r *Room) endOpen(ctx context.Context, d ordering.DeviceKey, change func(*request)) error {
+// device has several requests if it has tried several invites. change returns false to leave a request open.
+func (r *Room) endOpen(ctx context.Context, d ordering.DeviceKey, change func(*request) bool) error {
 	results, err := ask(ctx, r.calls, func() (results []chan error) {
 		for _, x := range r.requests.current() {
-			if x.Device == d && x.isOpen() {
-				ended := *x
-				change(&ended)
+			ended := *x
+			if x.Device == d && x.isOpen() && change(&ended) {
 				result := make(chan error, 1)
 				results = append(results, result)
 				r.requests.write(&ended, func(err error) { result <- err })
@@ -142,11 +144,12 @@ func (r *Room) endOpen(ctx context.Context, d ordering.DeviceKey, change func(*r
 	return err
 }
 
-// RecordWithdrawal records that the newcomer d no longer wants to join.
-func (r *Room) RecordWithdrawal(ctx context.Context, d ordering.DeviceKey) error {
-	return r.endOpen(ctx, d, func(x *request) {
+// RecordWithdrawal records that the newcomer that sent req no longer wants to join.
+func (r *Room) RecordWithdrawal(ctx context.Context, req wire.JoinRequest) error {
+	return r.endOpen(ctx, req.Origin.Device, func(x *request) bool {
 		x.withdrawn = true
 		x.revision++
+		return !IsOvertaken(req.TimeMS, max(x.signedMS, x.askedMS))
 	})
 }
 
@@ -156,7 +159,10 @@ func (r *Room) RecordRefusal(ctx context.Context, d, by ordering.DeviceKey) erro
 	if !r.View().IsAdmin(r.Host.Device) {
 		return nil
 	}
-	return r.endOpen(ctx, d, func(x *request) { x.refusedBy = by })
+	return r.endOpen(ctx, d, func(x *request) bool {
+		x.refusedBy = by
+		return true
+	})
 }
 
 // refusedBy returns the invites used by refused newcomers. A newcomer can ask again with a new invite.

@@ -41,6 +41,7 @@ type request struct {
 	// The remaining fields are not in the line. A reader derives them.
 	written time.Time // the date of the line
 	ends    time.Time // when the request lapses
+	askedMS int64     // the newcomer's clock when it last repeated the request to this device; kept in memory only
 
 	problem   dag.InviteProblem // why this device may not admit the newcomer, apart from the invite's expiry
 	checkedAt int               // the graph's MembersVersion when problem was set
@@ -50,6 +51,12 @@ func (x *request) isRefused() bool { return x.refusedBy != ordering.DeviceKey{} 
 
 // isOpen reports whether x, which may be nil, awaits an answer.
 func (x *request) isOpen() bool { return x != nil && !x.withdrawn && !x.isRefused() }
+
+// IsOvertaken reports whether a newcomer sent its withdrawal just before a request that has arrived first. Both times are
+// from the newcomer's clock. A larger gap means that the clock was set back.
+func IsOvertaken(withdrawnMS, askedMS int64) bool {
+	return withdrawnMS < askedMS && askedMS-withdrawnMS <= JoinTimeout.Milliseconds()
+}
 
 // supersedes reports whether x replaces old, an earlier or concurrent state of the same request.
 func (x *request) supersedes(old *request) bool {
@@ -193,6 +200,9 @@ func (b *requestBook) put(x *request, g *dag.Graph) {
 		b.drop(slices.MinFunc(slices.Collect(maps.Keys(b.byKey)), func(a, c string) int {
 			return b.byKey[a].written.Compare(b.byKey[c].written)
 		}))
+	}
+	if old != nil {
+		x.askedMS = old.askedMS
 	}
 	b.byKey[key] = x
 	b.unsaved = append(b.unsaved, key)
