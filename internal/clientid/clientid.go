@@ -51,6 +51,7 @@ const (
 	Newcomer     Purpose = Portrait + "newcomer/"     // the name of a newcomer who is offline
 	JoinRequest  Purpose = Newcomer + "request/"      // a request to join, its withdrawal or its refusal
 	AbsentDevice Purpose = Portrait + "device/"       // a linked device of the author that has not named its owner yet
+	Letter       Purpose = Portrait + "letter/"       // a sealed letter to a linked device of the author
 	Mailboxes    Purpose = Portrait + "mailbox/"      // the mailboxes that hold requests for a person
 	Release      Purpose = Portrait + "release/"      // the advance release of a disappearing message or its edit
 	Received     Purpose = Portrait + "received/"     // a device's delivery report for disappearing messages
@@ -94,6 +95,7 @@ var rules = []rule{
 	{JoinRequest, ordering.LinePortrait, isAny},
 	{Newcomer, ordering.LinePortrait, isAny},
 	{AbsentDevice, ordering.LinePortrait, isAny},
+	{Letter, ordering.LinePortrait, isAny},
 	{Mailboxes, ordering.LinePortrait, isAny},
 	{Release, ordering.LinePortrait, isDigest},
 	{Received, ordering.LinePortrait, isAny},

@@ -31,7 +31,7 @@ const (
 	Unblock        = "Unblock"
 	Blocked        = "blocked"
 	BlockTitle     = "Block {{.Name}}?"
-	BlockAbout     = "Blocked people cannot message you, and what they write in groups is hidden. They are not told. Your other devices block them too, once they have connected to this one."
+	BlockAbout     = "Blocked people cannot message you, and what they write in groups is hidden. They are not told. Your other devices block them too."
 	BlockedPeople  = "Blocked people"
 	BlockedMessage = "Message of a blocked person"
 	Reveal         = "Show"

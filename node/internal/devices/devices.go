@@ -32,9 +32,9 @@ import (
 )
 
 // All of a person's devices hold the person's key, and each is a separate member of the person's rooms. This
-// file links and removes devices. sync.go synchronizes them directly and letters.go through a mailbox.
-// rooms.go expels removed devices from rooms, and leaving.go leaves rooms that the person left on another
-// device.
+// file links and removes devices. sync.go synchronizes them directly, mailed.go through a mailbox, and carried.go
+// through other members. rooms.go expels removed devices from rooms, and leaving.go leaves rooms that the person
+// left on another device.
 
 // Devices manages the linked devices of this node's user.
 type Devices struct {
@@ -49,6 +49,7 @@ type Devices struct {
 	wakeup wake.Signal // wakes Run once the device book is not empty
 
 	expelling longlock.Mutex // held while removals are written, so that each is written once
+	noting    longlock.Mutex // held while the facts that a linked device knows are updated
 
 	Mu   sync.Mutex // guards Code and edits of the book; held across the commit
 	Code linkCode

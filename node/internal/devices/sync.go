@@ -43,14 +43,17 @@ func (ds *Devices) Run(ctx context.Context) {
 	routes := make(map[route]routeState)
 	asked := make(map[deviceInRoom]uint64)
 	appointed := make(map[deviceInRoom]bool)
+	carried := make(map[ordering.DeviceKey]devicebook.Book)
 	for ctx.Err() == nil {
 		err := errors.Join(
 			ds.Edit(ctx, ds.observe),
+			ds.readCarried(ctx),
 			ds.recordLeftRooms(ctx),
 			ds.applyPending(ctx),
 			ds.expelRemoved(ctx),
 			ds.claimAbsent(ctx),
 			ds.appointLinked(ctx, appointed),
+			ds.sendViaMembers(ctx, carried),
 		)
 		if err != nil && ctx.Err() == nil {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
@@ -344,11 +347,15 @@ func (ds *Devices) join(ctx context.Context, told devicebook.Book, links []strin
 
 // merge adds the facts received from a device to the book, unless that device has been unlinked meanwhile.
 func (ds *Devices) merge(ctx context.Context, from ordering.DeviceKey, facts []wire.Fact) error {
-	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 		if b.NameOf(from) != "" {
 			b.Merge(facts, now)
 		}
 	})
+	if err != nil || !ds.Has(from) {
+		return err
+	}
+	return ds.noteKnown(ctx, from, facts)
 }
 
 // Serve handles a sync request from a linked device, or a link request from a new device.

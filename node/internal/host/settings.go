@@ -79,6 +79,12 @@ const (
 	SettingRequestKept     = "requests/kept/" // + room id: set once a member or a mailbox has stored this device's request
 )
 
+// Settings of the letters that members carry between linked devices.
+const (
+	SettingCarriedLetter = "carried-letter/" // + the sender's key in hex + "/" + the line's hash in hex: a sealed letter, until it is read
+	SettingKnownFacts    = "known-facts/"    // + device in hex: the facts about which that device needs no letter, as a JSON devicebook.Book
+)
+
 // SettingDeleteBy is followed by a room id, and holds the deadline of that room's postponed deletion, in Unix milliseconds.
 const SettingDeleteBy = "delete-by/"
 

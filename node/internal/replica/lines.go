@@ -45,6 +45,7 @@ type lines struct {
 	joiners              joinerNames
 	requests             requestBook
 	claims               deviceClaims
+	letters              letterInbox
 	renames              renames
 	description, picture profileField
 	changedFrom          string // earliest position changed since readers were last notified
@@ -133,6 +134,7 @@ func (ls *lines) store(ctx context.Context, w *storage.Write) error {
 	ls.addTimers(w)
 	ls.saveAwaited(w)
 	ls.requests.save(w)
+	ls.letters.save(w)
 	hasNewNames, hasNewClaims := ls.joiners.save(w), ls.claims.save(w)
 	if hasNewNames || hasNewClaims {
 		ls.shownMembersVersion = -1
@@ -244,6 +246,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.Report = ls.reportIn(e, p)
 		ls.joiners.take(e, p)
 		ls.claims.take(e, p)
+		ls.letters.take(e, p, &ls.People.Linked)
 		ls.requests.take(e, p, ls.state.core.Graph())
 	}
 	if e.Kind.Said() && l.Readable {

@@ -1,0 +1,105 @@
+package node
+
+import (
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/clientid"
+	"tertulia/node/internal/host"
+	"tertulia/ordering"
+)
+
+// anaWithTwoComputers returns three stopped nodes that share the lobby.
+func anaWithTwoComputers(t *testing.T) (desk, laptop, bob *rig) {
+	desk, bob = anaWithBob(t)
+	laptop = desk.linkNew("laptop")
+	time.Sleep(meetingTime)
+	switchOff(desk, laptop, bob)
+	return desk, laptop, bob
+}
+
+func TestSettingsReachALinkedDeviceThroughAMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		for _, blocked := range []bool{true, false} {
+			desk.workAlone(func() {
+				desk.succeeds(desk.SetBlocked(t.Context(), lobby, "Bob", blocked))
+				desk.succeeds(desk.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{Notify: chat.NotifyNone}))
+			})
+			meetBriefly(desk, bob)
+			meetBriefly(bob, laptop)
+			laptop.workAlone(func() {
+				if got := len(laptop.people.Blocks.All()) == 1; got != blocked {
+					t.Errorf("Bob is blocked on the laptop: %t, want %t", got, blocked)
+				}
+				if got := laptop.state(lobby).Settings.Notify; got != chat.NotifyNone {
+					t.Errorf("the laptop notifies of %q", got)
+				}
+				if left := must(laptop.host.Store.Settings(t.Context(), host.SettingCarriedLetter))(t); len(left) > 0 {
+					t.Errorf("the laptop keeps %d letters that it has read", len(left))
+				}
+			})
+		}
+	})
+}
+
+func TestANewGroupReachesALinkedDeviceThroughAMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, bob)
+		must(bob.CreateRoom(t.Context(), "choir", chat.Leader))(t)
+		must(bob.Send(t.Context(), chat.Draft{Room: "choir", Text: "at eight"}))(t)
+		must(desk.JoinRoom(t.Context(), must(bob.Invite(t.Context(), chat.InviteOptions{Room: "choir"}))(t)))(t)
+		time.Sleep(meetingTime)
+		switchOff(desk, bob)
+		time.Sleep(2 * aWeek)
+
+		switchOn(bob, laptop)
+		laptop.untilInside("choir")
+		sent := must(laptop.Send(t.Context(), chat.Draft{Room: "choir", Text: "I will come"}))(t)
+		bob.until("he has the answer of one of two people", func() bool {
+			r := bob.state("choir")
+			return r.Last.ID == sent.ID && r.Last.Author() == "Ana" && r.Members == 2
+		})
+	})
+}
+
+// countLetters counts the letters of some devices in the only room.
+func (r *rig) countLetters(senders ...*rig) (count int) {
+	for _, sender := range senders {
+		for run, err := range r.host.Store.Runs(r.t.Context(), r.inner().ID, []ordering.Want{{Origin: sender.host.Opened}}, 0) {
+			r.succeeds(err)
+			for _, e := range run.Entries {
+				if e.Client != nil && clientid.Letter.Marks(e.Kind, e.Client.ID) {
+					count++
+				}
+			}
+		}
+	}
+	return count
+}
+
+func TestLinkedDevicesWriteEachChangeOnlyOnce(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		lines := func() (count int) {
+			meetBriefly(desk, bob)
+			meetBriefly(bob, laptop)
+			bob.workAlone(func() { count = bob.countLetters(desk, laptop) })
+			return count
+		}
+		if got := lines(); got != 0 {
+			t.Errorf("%d letters were written without a change", got)
+		}
+		desk.workAlone(func() { desk.succeeds(desk.SetVerified(t.Context(), lobby, "Bob", true)) })
+		for range 2 {
+			if got := lines(); got != 1 {
+				t.Errorf("%d letters were written for one change", got)
+			}
+		}
+	})
+}
