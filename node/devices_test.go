@@ -160,6 +160,24 @@ func TestLinkedDeviceNeedsAdminApprovalInRoomThatRequiresIt(t *testing.T) {
 	})
 }
 
+func TestRequestOfAnAdministratorsOwnDeviceIsNotCalledANamesake(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		bob.until("he knows the rule", func() bool { return len(bob.state(lobby).Rules) == 1 })
+		laptop := start(t, loopback(t, "laptop"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		ana.untilNewcomers(1)
+		laptop.stop()
+		ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
+		bob.untilNewcomers(1)
+		if asked := bob.state(lobby).Newcomers; asked[0].Namesake != "" {
+			t.Errorf("Bob is asked about %+v", asked)
+		}
+	})
+}
+
 func TestLinkCodeIsSingleUseExpiresAndLinksOnlyEmptyDevice(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

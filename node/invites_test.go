@@ -104,6 +104,10 @@ func TestJoinByInviteOlderThanRemovalRaisesStrayWarning(t *testing.T) {
 			}
 			r.until("it warns", warned)
 		}
+		again.until("it knows of the removal", func() bool { return len(again.inner().View().Strays) == 1 })
+		if _, warns := again.warned(chat.WarnStray); warns {
+			t.Error("the newcomer is warned of itself")
+		}
 		if err := a.RemoveMember(t.Context(), lobby, "Xavier"); err != nil {
 			t.Fatal(err)
 		}

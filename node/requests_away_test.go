@@ -91,9 +91,12 @@ func TestJoinRequestOutlivesItsInviteAlongAChainOfMeetings(t *testing.T) {
 func TestRefusalReachesAnAbsentNewcomerThroughAnotherMember(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
-		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{Expires: time.Hour})
+		ana, bob, carla, link := askedAtBob(t, chat.InviteOptions{Expires: time.Hour})
 		meetBriefly(bob, ana)
-		ana.workAlone(func() { ana.succeeds(ana.RefuseNewcomer(t.Context(), lobby, "Carla")) })
+		ana.workAlone(func() {
+			ana.succeeds(ana.RefuseNewcomer(t.Context(), lobby, "Carla"))
+			ana.succeeds(ana.RevokeInvite(t.Context(), lobby, invites.ID(link.PublicKey()))) // the refusal stays the reason
+		})
 		time.Sleep(2 * aWeek)
 		meetBriefly(ana, bob)
 		meetBriefly(bob, carla)

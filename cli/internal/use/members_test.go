@@ -3,6 +3,7 @@ package use
 import (
 	"context"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"tertulia/api/apitest"
@@ -158,5 +159,30 @@ func TestAPhoneUserIsListedOnceAlthoughSeveralMembersHaveServedThem(t *testing.T
 	got := withPhoneUsersOnce([]chat.Member{{People: []chat.Person{owner, before}}, {Self: true, People: []chat.Person{owner, now}}})
 	if len(got[0].People) != 1 || len(got[1].People) != 2 || got[1].People[1] != now {
 		t.Errorf("the members are %+v", got)
+	}
+}
+
+// approving is a node whose room waits for approval until it has been looked at once.
+type approving struct {
+	*apitest.Node
+	looks atomic.Int32
+}
+
+func (n *approving) JoinRoom(ctx context.Context, _ string) (chat.Room, error) {
+	return n.Node.Room(ctx, chat.DefaultRoom)
+}
+
+func (n *approving) Room(ctx context.Context, ref string) (chat.Room, error) {
+	r, err := n.Node.Room(ctx, ref)
+	if n.looks.Add(1) == 1 {
+		r.State, r.Waiting = chat.Joining, chat.Waiting{Reason: chat.WaitApproval}
+	}
+	return r, err
+}
+
+func TestRoomsJoinSaysWhenTheWaitForApprovalIsOver(t *testing.T) {
+	code, _, told := commands.Ask(t, &approving{Node: apitest.New()}, "rooms", "join", "tertulia:invite")
+	if code != command.ExitDone || !strings.Contains(told, "must let you in") || !strings.HasSuffix(told, "You have been let in.\n") {
+		t.Errorf("status %d, told %q", code, told)
 	}
 }

@@ -135,15 +135,20 @@ func roomJoinCommand(env command.Env) *cobra.Command {
 		if err == nil && username != "" {
 			err = c.JoinUser(ctx, room.ID, username)
 		}
+		neededApproval := false
 		if err == nil && wait > 0 {
 			room, err = terminal.AwaitRoom(ctx, c, room.ID, wait, func(room chat.Room) {
 				if room.Waiting.Reason == chat.WaitApproval {
+					neededApproval = true
 					env.Tell(terminal.WaitingWords(room.ID, room.Waiting), "")
 				}
 			})
 		}
 		if err != nil {
 			return err
+		}
+		if neededApproval && room.State == chat.Joined {
+			env.Tell("You have been let in.", "")
 		}
 		if room.State == chat.Joining {
 			env.Tell("The node is still joining the room, and keeps trying while it runs; see: tertulia rooms", "")

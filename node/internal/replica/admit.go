@@ -162,13 +162,13 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted
 	_, adminsAreAway := r.View().Approvers()
 	switch {
-	case problem != "" && problem != dag.NeedsCreator:
-		answer <- wire.JoinReply{Refused: string(problem)}
 	case recorded != nil && recorded.isRefused() && (isLate || !isTrusted):
 		if recorded.refusedBy == r.self.Device {
 			r.requests.sendRefusal(c) // another administrator may have come online since
 		}
 		answer <- wire.JoinReply{Refused: wire.RefusedDeclined}
+	case problem != "" && problem != dag.NeedsCreator:
+		answer <- wire.JoinReply{Refused: string(problem)}
 	case isLate && !cameInTime:
 		answer <- wire.JoinReply{Refused: wire.RefusedExpired}
 	case r.Host.Mailbox: // a mailbox cannot write entries (M1)

@@ -253,8 +253,11 @@ func (q *requests) show(v *roomview.View) {
 }
 
 // namesakeOf returns the warning about a newcomer's name. A former member that returns with its device and its name is
-// known to be the same person.
+// known to be the same person, and so is a linked device.
 func (q *requests) namesakeOf(v *roomview.View, x *request) chat.Namesake {
+	if q.People.Linked.Has(x.Device) {
+		return ""
+	}
 	if owner, known := v.Authors.Owner(x.Device); known && owner.Name == x.name() {
 		return q.People.WarningOf(q.state.ctx, owner)
 	}

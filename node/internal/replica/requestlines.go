@@ -177,21 +177,29 @@ func (b *requestBook) take(e *ordering.Entry, p *ordering.Payload, g *dag.Graph)
 	}
 	invites := g.Invites()
 	at := slices.IndexFunc(invites, func(i dag.Invite) bool { return i.Key == x.Invite })
-	if at < 0 {
-		return
-	}
+	old := b.byKey[b.keyOf(x)]
 	x.written = time.UnixMilli(e.WallMS)
-	x.ends = x.written.Add(RequestGrace)
-	if expires := invites[at].ExpiresMS; expires > 0 {
-		x.ends = time.UnixMilli(expires).Add(GraceOf(x.waits))
+	switch {
+	case at < 0 && old == nil:
+		return
+	case at < 0: // the invite was revoked, but the newcomer must still learn of a refusal
+		x.ends = old.ends
+	case invites[at].ExpiresMS > 0:
+		x.ends = time.UnixMilli(invites[at].ExpiresMS).Add(GraceOf(x.waits))
+	default:
+		x.ends = x.written.Add(RequestGrace)
 	}
 	b.put(x, g)
+}
+
+func (b *requestBook) keyOf(x *request) string {
+	return b.prefix + hex.EncodeToString(x.Device[:]) + "/" + hex.EncodeToString(x.Invite[:])
 }
 
 // put adds x unless the book has a newer state of the same request.
 func (b *requestBook) put(x *request, g *dag.Graph) {
 	b.dropSettled(g)
-	key := b.prefix + hex.EncodeToString(x.Device[:]) + "/" + hex.EncodeToString(x.Invite[:])
+	key := b.keyOf(x)
 	old := b.byKey[key]
 	if old != nil && !x.supersedes(old) {
 		return
