@@ -94,6 +94,23 @@ func TestFileThatIsSentBeforeLeavingReachesAMember(t *testing.T) {
 	}
 }
 
+func TestLeaverHandsOverAFileWhoseOnlyCarrierHasLeft(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		var id string
+		bob.workAlone(func() { id = bob.sends("bye.bin", video, "").ID })
+		meetBriefly(bob, cid)
+		cid.workAlone(func() { cid.leaveAndDelete(lobby) })
+		meetBriefly(bob, cid)
+		bob.workAlone(func() { bob.leaveAndDelete(lobby) })
+		switchOn(ana, bob)
+		time.Sleep(meetingTime)
+		ana.receives(id, video)
+	})
+}
+
 func TestLeaverKeepsItsFileUntilAMemberRequestsIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
@@ -324,7 +341,7 @@ func TestInfoListsAPersonWithTwoDevicesOnce(t *testing.T) {
 
 func TestLaterAcceptanceOfARequestWinsOverARefusalOnAnotherDevice(t *testing.T) {
 	t.Parallel()
-	for _, first := range []string{"the laptop", "the requester"} {
+	for _, first := range []string{"the laptop", "the requester", "both"} {
 		t.Run("the desk first meets "+first, func(t *testing.T) {
 			t.Parallel()
 			inVirtualTime(t, func(t *testing.T) {
@@ -344,10 +361,12 @@ func TestLaterAcceptanceOfARequestWinsOverARefusalOnAnotherDevice(t *testing.T) 
 					meetBriefly(desk, ana)
 					meetBriefly(laptop, ana)
 				}
-				meetBriefly(desk, laptop)
+				if first != "both" {
+					meetBriefly(desk, laptop)
+				}
 
 				switchOn(ana, desk, laptop)
-				time.Sleep(time.Minute)
+				time.Sleep(meetingTime)
 				ana.writeTo("Bob", "dinner?")
 				time.Sleep(meetingTime)
 				for _, r := range []*rig{desk, laptop} {

@@ -26,7 +26,7 @@ func TestSettingsReachALinkedDeviceThroughAMember(t *testing.T) {
 		for _, blocked := range []bool{true, false} {
 			desk.workAlone(func() {
 				desk.succeeds(desk.SetBlocked(t.Context(), lobby, "Bob", blocked))
-				desk.succeeds(desk.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{Notify: chat.NotifyNone}))
+				desk.succeeds(desk.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{Notify: chat.NotifyNone, HideRead: blocked}))
 			})
 			meetBriefly(desk, bob)
 			meetBriefly(bob, laptop)
@@ -34,8 +34,8 @@ func TestSettingsReachALinkedDeviceThroughAMember(t *testing.T) {
 				if got := len(laptop.people.Blocks.All()) == 1; got != blocked {
 					t.Errorf("Bob is blocked on the laptop: %t, want %t", got, blocked)
 				}
-				if got := laptop.state(lobby).Settings.Notify; got != chat.NotifyNone {
-					t.Errorf("the laptop notifies of %q", got)
+				if got := laptop.state(lobby).Settings; got.Notify != chat.NotifyNone || got.HideRead != blocked {
+					t.Errorf("the laptop has the settings %+v", got)
 				}
 				if left := must(laptop.host.Store.Settings(t.Context(), host.SettingCarriedLetter))(t); len(left) > 0 {
 					t.Errorf("the laptop keeps %d letters that it has read", len(left))
@@ -54,11 +54,21 @@ func TestANewGroupReachesALinkedDeviceThroughAMember(t *testing.T) {
 		must(bob.Send(t.Context(), chat.Draft{Room: "choir", Text: "at eight"}))(t)
 		must(desk.JoinRoom(t.Context(), must(bob.Invite(t.Context(), chat.InviteOptions{Room: "choir"}))(t)))(t)
 		time.Sleep(meetingTime)
-		switchOff(desk, bob)
+		must(bob.Send(t.Context(), chat.Draft{Room: "choir", Text: "read at the desk"}))(t)
+		time.Sleep(meetingTime)
+		desk.succeeds(desk.MarkRead(t.Context(), "choir", desk.state("choir").Last.Position))
+		time.Sleep(meetingTime)
+		desk.stop()
+		must(bob.Send(t.Context(), chat.Draft{Room: "choir", Text: "bring the notes"}))(t)
+		bob.stop()
 		time.Sleep(2 * aWeek)
 
 		switchOn(bob, laptop)
 		laptop.untilInside("choir")
+		time.Sleep(meetingTime)
+		if got := laptop.state("choir").Unread; got != 1 {
+			t.Errorf("%d messages are unread on the laptop, want the one that Ana has read nowhere", got)
+		}
 		sent := must(laptop.Send(t.Context(), chat.Draft{Room: "choir", Text: "I will come"}))(t)
 		bob.until("he has the answer of one of two people", func() bool {
 			r := bob.state("choir")

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -216,5 +217,76 @@ func TestPersonWhoWasInvitedAgainIsNotRemovedForARaceWithAnotherRemoval(t *testi
 		if !ana.inner().View().Member[desk.device()] {
 			t.Error("Ana's node has removed Cid, whom Bob had let in again")
 		}
+	})
+}
+
+func TestMemberStopsServingADeviceOfARemovedPersonBeforeTheAdministratorKnowsIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan")
+		ana, bob, desk, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+		switchOn(desk)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop)
+		meetBriefly(dan, laptop)
+		ana.workAlone(func() {
+			ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+			ana.say("secret")
+		})
+		meetBriefly(ana, bob)
+		meetBriefly(bob, dan)
+
+		for _, member := range []*rig{bob, dan} {
+			meetBriefly(member, laptop)
+		}
+		laptop.workAlone(func() {
+			if slices.ContainsFunc(laptop.lines(), func(m chat.Message) bool { return m.Text == "secret" }) {
+				t.Error("the laptop got a message after the removal")
+			}
+		})
+
+		meetBriefly(ana, dan)
+		meetBriefly(dan, laptop)
+		laptop.workAlone(func() { laptop.wantState(chat.Joined, chat.WaitRemoved) })
+	})
+}
+
+func TestLinkedDeviceFollowsItsReadmittedOwner(t *testing.T) {
+	t.Parallel()
+	for _, knowsOfRemoval := range []bool{true, false} {
+		t.Run(fmt.Sprint("the laptop knows of the removal: ", knowsOfRemoval), func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana, desk := anaWithBob(t)
+				laptop := desk.linkNew("laptop")
+				if !knowsOfRemoval {
+					laptop.stop()
+				}
+				ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+				time.Sleep(time.Minute)
+				laptop.stop()
+				desk.join(ana.invite(chat.InviteOptions{}))
+				id := ana.say("welcome back").ID
+
+				switchOn(laptop)
+				laptop.untilShown(id)
+			})
+		})
+	}
+}
+
+func TestAdministratorDoesNotBringBackItsOwnRemovedDevice(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("laptop")
+		ana.promote(desk)
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "laptop"))
+		time.Sleep(time.Minute)
+		switchOff(laptop)
+		switchOn(laptop)
+		time.Sleep(time.Minute)
+		laptop.wantState(chat.Joined, chat.WaitRemoved)
 	})
 }

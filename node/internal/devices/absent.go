@@ -11,6 +11,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 	"tertulia/p2p/wire"
 )
 
@@ -18,23 +19,43 @@ import (
 // members would list it, and keep messages for it, for good. Only the device itself can write its Leave entry, so it
 // joins the room and then leaves.
 
-// askedRooms returns the rooms for which this device asks a linked one for invites: the wanted ones, and those that the
-// person has left and this device has not joined yet.
+// askedRooms returns the rooms for which this device asks a linked one for invites. Besides the wanted ones, those are
+// the rooms from which it was removed, and those that the person has left and this device has not joined yet.
 func (ds *Devices) askedRooms(ctx context.Context, b devicebook.Book) []ordering.RoomID {
 	rooms := WantedRooms(b)
 	for key, e := range b {
 		about, isRoom := strings.CutPrefix(key, people.ChoiceRoom+"/")
-		if !isRoom || e.Value != "" || len(rooms) == wire.MaxWanted {
+		if !isRoom || len(rooms) == wire.MaxWanted {
 			continue
 		}
 		id, _ := devicebook.ID(about)
 		r := ds.rooms.Room(id)
+		if e.Value != "" {
+			if !e.Pending && r != nil && isRemovedByAdmin(r.View()) {
+				rooms = append(rooms, id)
+			}
+			continue
+		}
 		isUnseen := r == nil && !ds.host.HasDeleted(ctx, id)
 		if isUnseen || r != nil && mustJoinToLeave(r.View()) { // the first invite may name only the device that has left
 			rooms = append(rooms, id)
 		}
 	}
 	return rooms
+}
+
+// isRemovedByAdmin reports whether another person has removed this device, and it has not asked to return.
+func isRemovedByAdmin(v *roomview.View) bool {
+	return v.Removed && !v.Room.Waiting.Unlinked && v.Meta.State == string(chat.Joined)
+}
+
+// staysRemoved reports whether the linked device d was removed from r, and the person has not been admitted since.
+func staysRemoved(ctx context.Context, r *replica.Room, d ordering.DeviceKey) bool {
+	stays, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
+		removal, isRemoved := c.Graph().Removal(d)
+		return isRemoved && !c.Graph().IsMember(d) && !c.Graph().AdmittedAfter(r.Host.Device, removal)
+	})
+	return stays || err != nil
 }
 
 // linkToLeave returns a link to a group that this device has left while the linked device d was still a member, or "".

@@ -25,6 +25,7 @@ import (
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p"
@@ -95,14 +96,13 @@ func (ds *Devices) Removed() bool {
 			return r.View().RemovedByConsent() && ds.Has(r.View().Remover)
 		})
 	}
-	isInside := func(r *replica.Room) bool { return r.View().Inside() }
-	return ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.rooms.All(), isInside)
+	isUnlinked := func(v *roomview.View) bool { return v.Room.Waiting.Unlinked }
+	return ds.countRooms(isUnlinked) > 0 && ds.countRooms((*roomview.View).Inside) == 0
 }
 
-// unlinkedFrom counts the rooms from which the person has removed this device.
-func (ds *Devices) unlinkedFrom() (rooms int) {
+func (ds *Devices) countRooms(counts func(*roomview.View) bool) (rooms int) {
 	for _, r := range ds.rooms.All() {
-		if r.View().Room.Waiting.Unlinked {
+		if counts(r.View()) {
 			rooms++
 		}
 	}

@@ -88,6 +88,7 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 			if s := v.Room.Settings; s.MutedUntil == 0 {
 				b.Observe(people.ChoiceOf(people.ChoiceNotify, r.ID), string(s.Notify), now)
 			}
+			b.Observe(people.ChoiceOf(people.ChoiceHideRead, r.ID), chosenIf(v.Room.Settings.HideRead), now)
 		}
 	}
 	ds.reopenLostInvites(b)
@@ -100,18 +101,27 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	observeAll(b, people.ChoiceMailbox, ds.node.MailboxFacts(), now)
 }
 
+func chosenIf(isChosen bool) string {
+	if isChosen {
+		return people.Chosen
+	}
+	return ""
+}
+
 // isStaying reports whether this device is in a room that the person has not left. A restored device remains a member
 // of a left room until it has caught up and can write its Leave entry.
 func isStaying(v *roomview.View) bool { return v.Inside() && !v.Leaving }
 
 // reopenLostInvites makes this device ask again for the person's rooms whose invites no member knows. The device that
-// wrote such an invite was restored from a backup before it had passed the invite on.
+// wrote such an invite was restored from a backup before it had passed the invite on. Or it wrote no invite, because it
+// did not know yet that this device had left.
 func (ds *Devices) reopenLostInvites(b devicebook.Book) {
 	for _, r := range ds.rooms.All() {
-		meta := r.View().Meta
+		v := r.View()
 		key := people.ChoiceOf(people.ChoiceRoom, r.ID)
-		isLost := meta.State == string(chat.Failed) && meta.Reason == string(chat.WaitUnknown)
-		if isLost && b[key].Value == people.Chosen {
+		isLost := v.Meta.State == string(chat.Failed) && v.Meta.Reason == string(chat.WaitUnknown)
+		isOvertaken := v.Meta.Reason == string(chat.WaitInvite) && v.HasLeft(ds.host.Device)
+		if (isLost || isOvertaken) && b[key].Value == people.Chosen {
 			b.Reopen(key)
 		}
 	}
@@ -159,14 +169,17 @@ func (ds *Devices) Accepted(ctx context.Context, room ordering.RoomID, p orderin
 	})
 }
 
-// Rejoined records that the person asks to join a room that they have left. Otherwise a linked device that still
-// reports the leaving would take this device out again.
+// Rejoined records that the person asks to join a room that they have left, or from which they were removed. The linked
+// devices then follow. Otherwise one that still reports the leaving would take this device out again.
 func (ds *Devices) Rejoined(ctx context.Context, room ordering.RoomID) error {
 	key := people.ChoiceOf(people.ChoiceRoom, room)
-	if e, known := ds.Book()[key]; !known || e.Value != "" {
+	e, known := ds.Book()[key]
+	r := ds.rooms.Room(room)
+	wasOut := e.Value == "" || r != nil && r.View().Removed
+	if !known || !wasOut {
 		return nil
 	}
-	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Set(key, people.Chosen, now) })
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Restate(key, people.Chosen, now) })
 }
 
 // applyPending applies the pending setting changes made on other devices.
@@ -210,6 +223,10 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceNotify && inside:
 		s := r.View().Room.Settings
 		s.Notify, s.MutedUntil = chat.Notify(value), 0
+		return true, ds.node.SetRoomSettings(ctx, about, s)
+	case kind == people.ChoiceHideRead && inside:
+		s := r.View().Room.Settings
+		s.HideRead = value == people.Chosen
 		return true, ds.node.SetRoomSettings(ctx, about, s)
 	case kind == people.ChoiceRoom && value == people.Chosen:
 		return inside, nil // [Devices.syncWith] requests the invite
@@ -269,7 +286,7 @@ type syncState struct {
 	session uint64
 	told    devicebook.Book
 	// out counts the rooms that had removed this device. A change triggers a sync, so that the peer can
-	// confirm the removal.
+	// confirm the removal, or bring this device back.
 	out   int
 	pause time.Duration // current retry backoff; 0 if no retry is pending
 	again time.Time
@@ -284,7 +301,7 @@ func (ds *Devices) syncConnected(ctx context.Context, talks map[ordering.DeviceK
 		}
 		t := talks[d]
 		b := ds.Book()
-		out := ds.unlinkedFrom()
+		out := ds.countRooms(func(v *roomview.View) bool { return v.Removed })
 		changed := t.session != p.Session || !maps.Equal(t.told, b) || t.out != out
 		if changed {
 			t = syncState{session: p.Session, told: b, out: out}
@@ -378,7 +395,7 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 			reply.Invites = append(reply.Invites, link)
 		}
 		stays := r != nil && isStaying(r.View())
-		if !stays || !removable || len(reply.Invites) == wire.MaxInvites {
+		if !stays || !removable || len(reply.Invites) == wire.MaxInvites || staysRemoved(ctx, r, d) {
 			continue
 		}
 		if link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {

@@ -43,7 +43,7 @@ func (c *Cache) ServeArrived(d ordering.DeviceKey, req wire.MailRequest) wire.Ma
 	return wire.MailReply{Data: req.Data}
 }
 
-// Owes reports whether this device has sent a recent file to a room that only this device has, and that another person
+// Owes reports whether this device has sent a recent file to a room that no other member has, and that another person
 // could still get. It reports true until [Cache.Resume] has listed the files.
 func (ds *Deliveries) Owes(r *replica.Room) bool {
 	if !ds.resumed.Load() {
@@ -55,12 +55,13 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 	if !hasAudience || v.Pair.Blocked {
 		return false
 	}
+	isOtherMember := func(d ordering.DeviceKey) bool { return v.Member[d] && isOfOtherPerson(d) }
 	return slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool {
 		if f.entry.Origin.Device != ds.host.Device || ds.host.Since(f.written) >= DeliveryPeriod {
 			return false
 		}
 		to := ds.deliveryOf(ctx, v, f)
-		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isOfOtherPerson)
+		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isOtherMember)
 		return !isDelivered && ds.isOnOffer(ctx, r.ID, f)
 	})
 }

@@ -91,7 +91,9 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 		return
 	}
 	file, tracked := h.cache.Deliveries.Of(ctx, r, row)
-	m.Mailed = file.Mailed && (m.Mailed || elsewhere)
+	// A mailbox gets a file only after its message, but it can have a forwarded file from the original.
+	cameWithMessage := elsewhere && m.Forwarded == ""
+	m.Mailed = file.Mailed && (m.Mailed || cameWithMessage)
 	if file.Former { // as for a text, former members count only if no member has the file
 		file.People = max(file.People, 1)
 	}

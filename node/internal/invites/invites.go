@@ -45,7 +45,8 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 	admin := v.IsAdmin(v.Origin.Device)
 	var secret Secret
 	rand.Read(secret[:])
-	if !admin && slices.Contains(v.Rules, chat.RuleClass) { // reuse the invite we joined with; it may still be valid
+	needsAdminInvite := slices.Contains(v.Rules, chat.RuleClass) || v.Expelled(d)
+	if !admin && needsAdminInvite { // reuse the invite we joined with; it may still be valid
 		came, _ := invite.Parse(v.Meta.Invite, time.Time{}) // members reject the invite if it is invalid
 		return r.Link(ordering.Invite{}, came.Secret), nil
 	}

@@ -65,6 +65,13 @@ func (l *Linked) HasLeft(room ordering.RoomID) bool {
 	return known && e.Value == ""
 }
 
+// WasIn reports whether the person was in a room, and this device was linked already, at a time in Unix milliseconds.
+func (l *Linked) WasIn(room ordering.RoomID, atMS int64) bool {
+	book := l.Book()
+	joined := book[ChoiceOf(ChoiceRoom, room)]
+	return joined.Value == Chosen && max(joined.At, book.LinkedAt(l.self)) < atMS
+}
+
 // A person's devices synchronize settings through the book. Each device records local choices in it, sends it
 // to the others, and applies the choices made elsewhere.
 
@@ -73,6 +80,7 @@ const (
 	ChoiceName     = "name"     // the person's name
 	ChoiceRoom     = "room"     // has the value [Chosen] while the person is in the room
 	ChoiceNotify   = "notify"   // a room's chat.Notify
+	ChoiceHideRead = "hideread" // has the value [Chosen] while a room gets no read receipts
 	ChoiceVerified = "verified" // has the value [Chosen] while a person is verified
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
 	ChoiceRefused  = "refused"  // until when a person's requests are ignored, in Unix milliseconds

@@ -297,9 +297,12 @@ func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []stora
 }
 
 // isHistory reports whether e already existed when this node was admitted to a group. It is false in a direct
-// conversation, where earlier messages are addressed to the local person.
+// conversation, where earlier messages are addressed to the local person. It is also false if the person was in the
+// group on a linked device when e was written.
 func (ls *lines) isHistory(e *ordering.Entry) bool {
-	return e.Seq <= ls.state.meta.Target[e.Origin] && !ls.restored && ls.state.pair == ordering.Pair{}
+	isGroup := ls.state.pair == ordering.Pair{}
+	predatesAdmission := e.Seq <= ls.state.meta.Target[e.Origin] && !ls.restored
+	return isGroup && predatesAdmission && !ls.People.Linked.WasIn(ls.ID, e.WallMS)
 }
 
 // AddKey adds an already persisted room key to the key ring and decrypts the stored entries that need it.

@@ -9,31 +9,45 @@ import (
 )
 
 // An administrator removes a person by removing each known device of that person. The person may have linked another
-// device concurrently. The administrator's node removes that device as soon as its Admit entry and its owner are known.
+// device concurrently. Every member that knows whose device that is stops serving it, and the administrator's node
+// removes it.
 
-// missedDevices returns the members that belong to a person whom this node's user has removed. It leaves out a person
-// who was admitted again afterwards.
-func (vs *views) missedDevices(v *roomview.View) (missed []ordering.DeviceKey) {
-	if len(v.Strays) == 0 || !v.Inside() || !v.IsAdmin(v.Origin.Device) {
+// missedDevices returns the value of v.Missed. It leaves out the local person, and a person who was admitted again.
+func (vs *views) missedDevices(v *roomview.View) map[ordering.DeviceKey]ordering.DeviceKey {
+	if len(v.Strays) == 0 {
 		return nil
 	}
 	g := vs.state.core.Graph()
+	missed := make(map[ordering.DeviceKey]ordering.DeviceKey)
 	for _, m := range v.Members {
 		removal, isRemoved := g.Removal(m.Device)
-		isRemovedByUser := isRemoved && !m.Unlinked && vs.lines.isOwnDevice(removal.Origin.Device)
 		owner, hasOwner := v.Authors.Owner(m.Device)
-		if !isRemovedByUser || !hasOwner {
+		if !isRemoved || m.Unlinked || !hasOwner {
 			continue
 		}
 		mayStay := func(d ordering.DeviceKey) bool {
-			return !slices.Contains(v.Strays, d) || g.AdmittedAfter(d, removal)
+			return !slices.Contains(v.Strays, d) || g.AdmittedAfter(d, removal) || vs.lines.isOwnDevice(d)
 		}
-		if remaining := v.MembersOf(owner.Person); !slices.ContainsFunc(remaining, mayStay) {
-			missed = append(missed, remaining...)
+		remaining := v.MembersOf(owner.Person)
+		if slices.ContainsFunc(remaining, mayStay) {
+			continue
+		}
+		for _, d := range remaining {
+			missed[d] = removal.Origin.Device
 		}
 	}
-	slices.SortFunc(missed, ordering.DeviceKey.Compare)
-	return slices.DeleteFunc(slices.Compact(missed), vs.lines.isOwnDevice)
+	return missed
+}
+
+// missedByUser returns the missed devices that this node must remove, because its user has removed their owner.
+func (vs *views) missedByUser(v *roomview.View) (devices []ordering.DeviceKey) {
+	for d, remover := range v.Missed {
+		if v.Inside() && v.IsAdmin(v.Origin.Device) && vs.lines.isOwnDevice(remover) {
+			devices = append(devices, d)
+		}
+	}
+	slices.SortFunc(devices, ordering.DeviceKey.Compare)
+	return devices
 }
 
 // expelMissed removes the devices in the background, unless they have gone in the meantime.

@@ -46,7 +46,7 @@ type views struct {
 	isIsolated func() bool
 	onAgreed   func()                     // called when a direct conversation has been accepted
 	onPeers    func()                     // called when other peers are reachable
-	onMissed   func([]ordering.DeviceKey) // called with the result of missedDevices
+	onMissed   func([]ordering.DeviceKey) // called with the result of missedByUser
 
 	shownHeld     uint64                                // HeldVersion in the last snapshot
 	shownReceipts uint64                                // receipts version in the last snapshot
@@ -116,7 +116,7 @@ func (vs *views) publish() {
 		vs.onPeers()
 	}
 	if !sameMembers || old.Meta.State != v.Meta.State {
-		if missed := vs.missedDevices(v); len(missed) > 0 {
+		if missed := vs.missedByUser(v); len(missed) > 0 {
 			vs.onMissed(missed)
 		}
 	}
@@ -269,6 +269,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
+	v.Missed = vs.missedDevices(v)
 	v.Overruled = g.Overruled()
 	v.Rules = entrytext.RulesOf(g)
 	if vs.lines.phoneDecisions.isShared {
@@ -302,6 +303,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays
+	v.Missed = old.Missed
 	v.Overruled = old.Overruled
 	v.Rules = old.Rules
 	v.SignOuts = old.SignOuts

@@ -52,10 +52,15 @@ func (v *View) Ours(d ordering.DeviceKey) bool {
 	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.IsOwnDevice(d, v.Pair.Own)
 }
 
-// Bars reports whether d is denied access, because the other person of this private room is blocked, or because another
-// room shows that d's owner has removed d.
+// Bars reports whether d is denied access. That is so if the other person of this private room is blocked, if d's owner
+// was removed from this room, or if another room shows that d's owner has removed d.
 func (v *View) Bars(d ordering.DeviceKey) bool {
-	return v != nil && (v.Pair.Blocked && !v.Ours(d) || v.isUnlinkedElsewhere(d))
+	if v == nil {
+		return false
+	}
+	isBlocked := v.Pair.Blocked && !v.Ours(d)
+	_, isMissed := v.Missed[d]
+	return isBlocked || isMissed || v.isUnlinkedElsewhere(d)
 }
 
 // isUnlinkedElsewhere reports whether the removal of the member d by its owner has yet to reach this room. A device that

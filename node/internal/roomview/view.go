@@ -83,6 +83,9 @@ type View struct {
 	Unlinked *host.Unlinked
 	// Departed has the devices that are still members, although their owner has left the room on another device.
 	Departed map[ordering.DeviceKey]bool
+	// Missed has the devices that are still members, although an administrator who did not know them has removed their
+	// owner. The value is that administrator's device.
+	Missed map[ordering.DeviceKey]ordering.DeviceKey
 	// NamedBy is the rename that gave the room its name, or zero.
 	NamedBy ordering.EntryID
 
