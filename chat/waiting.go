@@ -12,7 +12,7 @@ type Waiting struct {
 	// of this node if Members is empty.
 	Restored bool
 	Index    uint64 // WaitDiffers: the first position at which the orders differ
-	// Removed, with WaitReturn, means that Members were removed from the room, but still have their votes. With
+	// Removed, with WaitReturn, means that Members have left or were removed, but still have their votes. With
 	// WaitConsent, it means that the two people no longer share a room, so the other person does not take the request.
 	Removed bool
 }

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -373,6 +374,46 @@ func TestLaterAcceptanceOfARequestWinsOverARefusalOnAnotherDevice(t *testing.T) 
 					if got, err := r.Room(t.Context(), room); err != nil || got.Last.Text != "dinner?" {
 						t.Errorf("%s shows %+v, %v", r.NodeID(), got.Last, err)
 					}
+				}
+			})
+		})
+	}
+}
+
+func TestRequestThatWasAnsweredOnOneDeviceIsReadOnTheOther(t *testing.T) {
+	t.Parallel()
+	for _, anaQuitsFirst := range [][2]bool{{false, false}, {false, true}, {true, false}, {true, true}} {
+		t.Run(fmt.Sprint("Ana quits first: ", anaQuitsFirst), func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				ana, desk := anaWithBob(t)
+				laptop := desk.linkNew("laptop")
+				part := func(other *rig, meeting int) { // who quits first hands over the vote
+					time.Sleep(meetingTime)
+					if anaQuitsFirst[meeting] {
+						switchOff(ana, other)
+					} else {
+						switchOff(other, ana)
+					}
+				}
+				desk.stop()
+				room, _ := ana.writeTo("Bob", "oi")
+				laptop.untilDirect(room, chat.WaitRequest, "oi")
+				part(laptop, 0)
+
+				switchOn(ana, desk)
+				desk.untilDirect(room, chat.WaitRequest, "oi")
+				desk.succeeds(desk.MarkRead(t.Context(), room, desk.state(room).Last.Position))
+				desk.succeeds(desk.AnswerRequest(t.Context(), room, true))
+				desk.writeTo("Ana", "hello")
+				time.Sleep(meetingTime)
+				ana.succeeds(ana.MarkRead(t.Context(), room, ana.state(room).Last.Position))
+				part(desk, 1)
+
+				switchOn(ana, laptop)
+				time.Sleep(meetingTime)
+				if got := laptop.state(room); got.Unread != 0 || got.Last.Text != "hello" || len(got.Readers) == 0 {
+					t.Errorf("the laptop has %d unread, the last text %q, and the readers %+v", got.Unread, got.Last.Text, got.Readers)
 				}
 			})
 		})

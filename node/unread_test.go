@@ -3,6 +3,7 @@ package node
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/storage"
@@ -60,6 +61,26 @@ func TestUnreadCountAndMentionsAreExactBeyondMaxUnread(t *testing.T) {
 		if r := a.state(lobby); r.Unread != len(drafts) || !slices.Equal(r.Mentions, []string{ids[3], ids[900]}) {
 			t.Errorf("%d are unread, with the mentions %v", r.Unread, r.Mentions)
 		}
+	})
+}
+
+func TestFormerNameMentionsItsPersonForAMonth(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Tom")
+		ana, tom := nodes[0], nodes[1]
+		tom.workAlone(func() { tom.succeeds(tom.SetUsername(t.Context(), "Papa")) })
+		var unaware string
+		ana.workAlone(func() { unaware = ana.say("@Tom, call me").ID })
+		meetBriefly(ana, tom)
+		time.Sleep(5 * aWeek)
+		ana.workAlone(func() { ana.say("@Tom is an old name") })
+		meetBriefly(ana, tom)
+		tom.workAlone(func() {
+			if got := tom.state(lobby).Mentions; !slices.Equal(got, []string{unaware}) {
+				t.Errorf("the mentions are %v, want %s", got, unaware)
+			}
+		})
 	})
 }
 

@@ -2261,7 +2261,7 @@ type Waiting struct {
 	// For reason `return`: the missing voters are earlier instances of `members`, which have since been
 	// restored or moved. If `members` is empty, the missing voter is an earlier instance of this node.
 	Restored bool `protobuf:"varint,7,opt,name=restored,proto3" json:"restored,omitempty"`
-	// For reason `return`: `members` were removed from the room, but still have their votes.
+	// For reason `return`: `members` have left or were removed, but still have their votes.
 	// For reason `consent`: the two people no longer share a room, so the other person does not take the request.
 	Removed       bool `protobuf:"varint,8,opt,name=removed,proto3" json:"removed,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -10392,7 +10392,7 @@ type Warning struct {
 	Affects []string `protobuf:"bytes,36,rep,name=affects,proto3" json:"affects,omitempty"`
 	// For the kinds `undelivered` and `edit-undelivered`: the number of messages or edits.
 	Count int64 `protobuf:"varint,37,opt,name=count,proto3" json:"count,omitempty"`
-	// For kind `majority`: `members` were removed from the room, but still have their votes.
+	// For kind `majority`: `members` have left or were removed, but still have their votes.
 	Removed       bool `protobuf:"varint,38,opt,name=removed,proto3" json:"removed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -157,6 +157,10 @@ func toRemove(members []chat.Member, name string) (id, done string, err error) {
 		return m.PeerID, fmt.Sprintf(
 			"Removed %s (node id %s). All open invites were revoked; to create a new invite: "+
 				"tertulia invite", m.Title, m.Name), nil
+	case len(phones) == 0 && len(chat.ByPerson(devices)) == 1:
+		return name, fmt.Sprintf(
+			"Removed %s, with %d devices. All open invites were revoked; to create a new invite: tertulia invite",
+			devices[0].Title, len(devices)), nil
 	case len(phones) == 0:
 		return name, "", nil
 	case len(phones) == 1 && (len(devices) == 0 || phones[0].ID == name):

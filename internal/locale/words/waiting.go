@@ -71,9 +71,9 @@ func waitingForReturn(room string, w chat.Waiting) string {
 	return "Messages become final when " + Returned(w.Members, w.Enough) + "."
 }
 
-// RemovedVoters explains that nothing becomes final without the votes of the given members, who were removed.
+// RemovedVoters explains that nothing becomes final without the votes of the given former members.
 func RemovedVoters(members []string) string {
-	return "Nothing becomes final, because the order still needs the vote of somebody who was removed: " + List(members) + "."
+	return "Nothing becomes final, because the order still needs the vote of a former member: " + List(members) + "."
 }
 
 // waitingForAnswer names the members who must answer before messages become final.

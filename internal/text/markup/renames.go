@@ -3,6 +3,7 @@ package markup
 import (
 	"iter"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 )
@@ -10,11 +11,16 @@ import (
 // maxRenames limits the renames that are remembered. The oldest are dropped first.
 const maxRenames = 256
 
+// oldNameGrace is how long a former name still mentions its person, unless somebody else has taken it. The author of a
+// message may not have heard of the rename yet.
+const oldNameGrace = 30 * 24 * time.Hour
+
 // Rename records that a person had the name Old until the line with the given [chat.Message.Arrival].
 type Rename struct {
 	Person  string // person id
 	Old     string // "" if the person was not in the room yet
 	Arrival uint64
+	TimeMS  int64 // when the line was written, in Unix milliseconds; 0 if unknown
 }
 
 // Renames lists changes of names. A mention is plain text, so it must be matched against the names that people had
@@ -30,7 +36,7 @@ func (rs *Renames) Note(m *chat.Message) bool {
 	if m.Kind != chat.KindRenamed && !rs.joinsUnderOldName(m) {
 		return false
 	}
-	r := Rename{Person: m.SenderID, Old: m.Change.Old, Arrival: m.Arrival}
+	r := Rename{Person: m.SenderID, Old: m.Change.Old, Arrival: m.Arrival, TimeMS: m.Time.UnixMilli()}
 	if slices.Contains(*rs, r) {
 		return false
 	}
@@ -58,6 +64,28 @@ func (rs Renames) After(m *chat.Message) iter.Seq[Rename] {
 			}
 		}
 	}
+}
+
+// Unheard yields the earlier renames of which the author of m may not have heard, and whose old names none of people has.
+func (rs Renames) Unheard(m *chat.Message, people iter.Seq[string]) iter.Seq[Rename] {
+	return func(yield func(Rename) bool) {
+		for _, r := range rs {
+			isRecent := m.Time.Sub(time.UnixMilli(r.TimeMS)) < oldNameGrace
+			isCandidate := r.Old != "" && r.Arrival < m.Arrival && isRecent
+			if isCandidate && !includes(people, r.Old) && !yield(r) {
+				return
+			}
+		}
+	}
+}
+
+func includes(names iter.Seq[string], wanted string) bool {
+	for name := range names {
+		if name == wanted {
+			return true
+		}
+	}
+	return false
 }
 
 // NamesIn returns the names by which m can mention the person who, whose Name must be the current one.
@@ -95,6 +123,11 @@ func (rs Renames) Mentioned(m *chat.Message, who *chat.Person, people iter.Seq[s
 			}
 		}
 		people(yield)
+	}
+	for r := range rs.Unheard(m, oldAndCurrentNames) {
+		if r.Person == who.ID && Mentioned(m.Text, r.Old, oldAndCurrentNames) {
+			return true
+		}
 	}
 	original, current := rs.NamesIn(m, who)
 	if Mentioned(m.Text, original, oldAndCurrentNames) {

@@ -37,16 +37,18 @@ func TestAMentionBelongsToWhoHadTheNameWhenItWasWritten(t *testing.T) {
 		{Kind: chat.KindRenamed, SenderID: "maria", Sender: "Ana", Change: chat.Change{Old: "Ana Maria"}},
 		{Kind: chat.KindText, Text: "@Ana again"},
 		{Kind: chat.KindJoined, SenderID: "new", Sender: "Ana Maria"},
+		{Kind: chat.KindRenamed, SenderID: "tom", Sender: "Papa", Change: chat.Change{Old: "Tom"}},
+		{Kind: chat.KindText, Text: "@Tom, from somebody who has not heard of the new name"},
 	}
 	for i := range lines {
 		lines[i].ID, lines[i].Arrival = fmt.Sprint(i), uint64(i+1)
 	}
-	names := rowview.NameBook{"ana": {Name: "Aninha"}, "maria": {Name: "Ana"}, "new": {Name: "Ana Maria"}}
+	names := rowview.NameBook{"ana": {Name: "Aninha"}, "maria": {Name: "Ana"}, "new": {Name: "Ana Maria"}, "tom": {Name: "Papa"}}
 	for _, c := range []struct {
 		reader string
 		loaded int
 		want   string
-	}{{"ana", 8, "13"}, {"maria", 8, "26"}, {"new", 8, ""}, {"ana", 2, "1"}} {
+	}{{"ana", 10, "13"}, {"maria", 10, "26"}, {"new", 10, ""}, {"tom", 10, "9"}, {"ana", 2, "1"}} {
 		who := identity{c.reader, names[c.reader].Name}
 		b := layoutBuilder{feed: &Feed{Messages: lines[:c.loaded], Newer: c.loaded < len(lines)}, room: &chat.Room{}, names: names, reader: who}
 		got := ""

@@ -4,8 +4,10 @@ import (
 	"context"
 	"log/slog"
 	"slices"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/rowview"
 )
 
@@ -181,6 +183,24 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.upTo = max(s.read.upTo, now.arrival)
 	}
 	return true
+}
+
+// A backlog is what a computer that was away delivers at once: at least minBacklog messages, of which the first is older
+// than backlogAge.
+const (
+	minBacklog = 3
+	backlogAge = 10 * time.Second
+)
+
+// hasReceivedBacklog reports whether the list follows the end of the open room, and a backlog has arrived since the view
+// was. The list must then stop at the first unread message, or those above the screen would count as read.
+func (s *Session) hasReceivedBacklog(ctx context.Context, was *chat.View) bool {
+	room := roomtext.RoomIn(s.view.Rooms, s.feed.room)
+	if room.Unread < minBacklog || !s.follows() || roomtext.RoomIn(was.Rooms, s.feed.room).Unread > 0 {
+		return false
+	}
+	first, err := s.feed.find(ctx, room.FirstUnread)
+	return err == nil && s.Now().Sub(first.Time) > backlogAge
 }
 
 // isInsertedAbove reports whether the message id is above the visible messages, and arrived after one of them. An older

@@ -3,6 +3,7 @@ package present
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/testing/fakenode"
@@ -69,6 +70,33 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 				t.Error("the message is not marked as read after it was visible")
 			}
 		})
+	}
+}
+
+func TestListStopsAtTheFirstMessageOfABacklog(t *testing.T) {
+	for age, stops := range map[time.Duration]bool{time.Second: false, time.Hour: true} {
+		n := fakenode.New()
+		fakenode.TwoRooms(n)
+		s, _, _ := earLoop(n)
+		s.feed.room = ""
+		s.OpenFirst("a", Place{})
+		s.SetSeen(true)
+		s.Load(t.Context())
+		s.Follow("a")
+
+		end := len(n.Messages["a"])
+		for i := range 17 {
+			m := fakenode.Message(end+i, "Dan")
+			m.Time = s.Now().Add(-age)
+			n.Messages["a"] = append(n.Messages["a"], m)
+		}
+		first := n.Messages["a"][end]
+		n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 17, first.ID })
+		s.Load(t.Context())
+		isAtFirst := s.scrollTarget == ScrollTarget{Kind: ScrollToUnread, Key: first.ID}
+		if isMarked := s.read.reported.arrival >= first.Arrival; isAtFirst != stops || isMarked == stops {
+			t.Errorf("messages that are %v old: the list stops: %t; they are marked as read: %t", age, isAtFirst, isMarked)
+		}
 	}
 }
 

@@ -395,7 +395,11 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	if from != "" {
 		s.roomChanges++
 	}
-	if err == nil && from != "" && s.feed.room == open {
+	switch {
+	case err != nil || from == "" || s.feed.room != open:
+	case !moved && s.hasReceivedBacklog(ctx, &was):
+		err = s.enter(ctx, open, Place{})
+	default:
 		err = s.feed.Reload(ctx, from, s.follows(), s.viewed())
 		s.goToEnd()
 	}

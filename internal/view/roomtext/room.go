@@ -75,6 +75,9 @@ func WaitingText(lang locale.Language, r *chat.Room) string {
 		return lang.Tr(phrase.Unaccepted, locale.Args{"Names": lang.Names(r.Waiting.Members)})
 	case len(r.Forked) > 0:
 		return lang.Tr(phrase.Forked, locale.Args{"Names": lang.Names(r.Forked)})
+	case r.Waiting.Reason == chat.WaitReturn && r.Waiting.Removed && !r.Private(): // a former member may never return
+		cause := lang.Tr(phrase.RemovedVoters, locale.Args{"Names": lang.Names(r.Waiting.Members)})
+		return cause + " " + lang.Tr(phrase.RemovedVotersRepair)
 	}
 	return ""
 }

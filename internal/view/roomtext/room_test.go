@@ -21,6 +21,8 @@ func TestWaitingBannerAppearsOnlyForProblemsAffectingReader(t *testing.T) {
 	}
 	removed := last(true, 1)
 	removed.Last.Kind = chat.KindRemoved
+	formerVoter := waits(chat.WaitReturn, "Tom")
+	formerVoter.Waiting.Removed = true
 	forked := waits("")
 	forked.Forked = []string{"B\u202eob"}
 	for _, c := range []struct {
@@ -39,6 +41,8 @@ func TestWaitingBannerAppearsOnlyForProblemsAffectingReader(t *testing.T) {
 		{"nobody there, and others spoke last", last(false, 0), ""},
 		{"an answer is missing", waits(chat.WaitAnswer, "Bob"), ""},
 		{"somebody is away", waits(chat.WaitReturn, "Carol", "Émile"), ""},
+		{"a former member has the vote", formerVoter,
+			"New messages get no final position, because the order still needs the vote of a former member: Tom. " + phrase.RemovedVotersRepair},
 		{"two write as one", forked, `Somebody may be pretending to be B\u202eob. Check with them in person.`},
 	} {
 		if got := WaitingText(locale.English, &c.room); got != c.want {

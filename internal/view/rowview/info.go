@@ -21,7 +21,11 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	}
 	words := lang.Tr(phrase.InfoDelivered)
 	if n := len(info.Missing); n > 0 {
-		words = lang.Plural(phrase.PluralInfoMissing, n, locale.Args{"Names": lang.Names(info.Missing)})
+		missing := phrase.PluralInfoMissing
+		if info.Message.File != nil { // such a member may have read the message itself
+			missing = phrase.PluralInfoLacksFile
+		}
+		words = lang.Plural(missing, n, locale.Args{"Names": lang.Names(info.Missing)})
 	}
 	if info.Message.Mailed && len(info.Missing) > 0 {
 		words = lang.Tr(phrase.MailboxHasInfo) + " " + words

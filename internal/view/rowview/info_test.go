@@ -35,6 +35,10 @@ func TestInfoTextSummarizesDeliveryAndFinality(t *testing.T) {
 	if got, want := InfoText(locale.English, &info), "n4 and n5 have not received this message yet. "+phrase.InfoLate; got != want {
 		t.Errorf("late: %q, want %q", got, want)
 	}
+	info.Message.Late, info.Message.File = false, &chat.File{Name: "garden.avi"}
+	if got, want := InfoText(locale.English, &info), "n4 and n5 have not received the whole file yet."; got != want {
+		t.Errorf("with a file: %q, want %q", got, want)
+	}
 }
 
 func TestInfoFactsListMessageMetadata(t *testing.T) {

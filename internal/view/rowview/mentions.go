@@ -42,15 +42,25 @@ func HasAtSign(text string) bool { return strings.Contains(text, "@") || strings
 func (l MessageRange) mentionsIn(m *chat.Message) (named markup.Mentions, renamed string) {
 	then, since := l.Renames.NamesIn(m, &chat.Person{ID: l.ReaderID, Name: l.ReaderName})
 	names := slices.AppendSeq([]string{l.ReaderName}, l.Names.All)
-	for r := range l.Renames.After(m) {
+	later := slices.Collect(l.Renames.After(m))
+	for _, r := range later {
+		names = append(names, r.Old)
+	}
+	unheard := slices.Collect(l.Renames.Unheard(m, slices.Values(names)))
+	for _, r := range unheard {
 		names = append(names, r.Old)
 	}
 	for from, to := range markup.Addressed(m.Text, names) {
 		named.Names += markup.NameIn(m.Text[from:to]) + "\n"
 	}
-	for r := range l.Renames.After(m) {
+	for _, r := range slices.Concat(later, unheard) {
 		if named.Has(r.Old) {
 			renamed += r.Person + "\n"
+		}
+	}
+	for _, r := range unheard {
+		if r.Person == l.ReaderID && named.Has(r.Old) {
+			named.Me = r.Old
 		}
 	}
 	if named.Has(then) { // leaving Me empty otherwise lets all readers share the row

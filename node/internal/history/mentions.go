@@ -6,9 +6,12 @@ import (
 	"encoding/hex"
 	"maps"
 	"slices"
+	"strconv"
 	"sync"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/clientid"
 	"tertulia/internal/text/markup"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -57,7 +60,8 @@ func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *
 	}
 	list.upTo = max(list.upTo, start)
 	to := addressee{h, r, name, &list}
-	if renamed := list.catchUp(ctx, to); renamed { // earlier lines may mention the reader's former name
+	renamedBefore := list.noteLatestRename(ctx, to)
+	if renamed := list.catchUp(ctx, to); renamed || renamedBefore { // earlier lines may mention the reader's former name
 		list.upTo, list.ids = start, nil
 		list.catchUp(ctx, to)
 	}
@@ -90,16 +94,10 @@ func (l *mentionList) catchUp(ctx context.Context, to addressee) (renamed bool) 
 		for i := range rows {
 			row := &rows[i]
 			l.upTo = row.Arrival
-			text := chat.Message{Text: row.Line.Text, Arrival: row.Arrival}
+			text := chat.Message{Text: row.Line.Text, Arrival: row.Arrival, Time: time.UnixMilli(row.WallMS)}
 			switch {
 			case row.Kind == ordering.LineRenamed:
-				m := to.history.MessageOf(ctx, to.room, *row)
-				_, isLocal := to.history.people.KeyOf(row.ClientKey)
-				noted := l.renames.Note(&m)
-				if noted && isLocal && m.Sender == to.name {
-					l.person = m.SenderID
-					renamed = true
-				}
+				renamed = l.noteRename(ctx, to, row) || renamed
 			case row.Kind == ordering.LineEdited && row.Line.ReplyTo != nil && to.isMentionedIn(&text):
 				l.add(row.Line.ReplyTo.String())
 			case row.Kind.Said() && to.isAddressedBy(ctx, row, &text):
@@ -109,6 +107,30 @@ func (l *mentionList) catchUp(ctx context.Context, to addressee) (renamed bool) 
 		more = len(rows) == chat.MaxPage
 	}
 	return renamed
+}
+
+// noteRename records the rename in row, and reports whether it is a new rename of the reader.
+func (l *mentionList) noteRename(ctx context.Context, to addressee, row *storage.Row) bool {
+	m := to.history.MessageOf(ctx, to.room, *row)
+	_, isLocal := to.history.people.KeyOf(row.ClientKey)
+	if !l.renames.Note(&m) || !isLocal || m.Sender != to.name {
+		return false
+	}
+	l.person = m.SenderID
+	return true
+}
+
+// noteLatestRename is like noteRename for the latest rename of the node's person, which may precede the unread lines.
+func (l *mentionList) noteLatestRename(ctx context.Context, to addressee) bool {
+	own, _ := to.history.people.Profile()
+	version := to.history.people.NameVersion()
+	if version == 0 || own.Name != to.name {
+		return false
+	}
+	id := clientid.Renamed.ID(strconv.FormatInt(version, 10))
+	row, found, _ := to.history.host.Store.Client(ctx, to.room.ID, own.Person, id) // after an error, the next call tries again
+	isNoted := func(r markup.Rename) bool { return r.Arrival == row.Arrival }
+	return found && !slices.ContainsFunc(l.renames, isNoted) && l.noteRename(ctx, to, &row)
 }
 
 func (l *mentionList) add(id string) {

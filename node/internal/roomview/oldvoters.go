@@ -124,18 +124,18 @@ func (v *View) waitingForLost() chat.Waiting {
 }
 
 // WaitingForVoters returns the status of a room that lacks a quorum. away lists the absent voters, and enough is how many of
-// them must return; 0 means all. The status names removed voters only if the other voters cannot form a quorum.
+// them must return; 0 means all. The status names former members only if the other voters cannot form a quorum.
 func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting {
-	var remaining, removed []ordering.Origin
+	var remaining, former []ordering.Origin
 	for _, voter := range away {
-		if v.Expelled(voter.Device) {
-			removed = append(removed, voter)
+		if v.Former(voter.Device) {
+			former = append(former, voter)
 		} else {
 			remaining = append(remaining, voter)
 		}
 	}
 	if len(remaining) < cmp.Or(enough, len(away)) {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(removed), Removed: true}
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(former), Removed: true}
 	}
 	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(remaining), Enough: enough}
 }
