@@ -85,7 +85,7 @@ func (f *finality) feeds(v ordering.Origin, k *replicaInfo, lacksMajority bool) 
 		return false
 	}
 	if lacksMajority && f.peers.reachable(v) {
-		if f.graph.IsFounder(v.Device) || f.mayInherit(v) {
+		if f.feedsFounder(v, k) || f.mayInherit(v) {
 			return true // v needs every record to recover the room (P11), or to inherit its vote (P14)
 		}
 		if f.now.Before(k.electsAt.Add(feedRetry)) {
@@ -107,6 +107,13 @@ func (f *finality) feeds(v ordering.Origin, k *replicaInfo, lacksMajority bool) 
 	}
 	reachesLeader := f.status.Leader != (ordering.Origin{}) && p.reaches[f.status.Leader.Device]
 	return leads || needsCreator || !reachesLeader
+}
+
+// feedsFounder reports whether v may recover the room, and could use the records of this replica. A founder takes records
+// from a replica without a seat only during a recovery, in which it repeats its status every second.
+func (f *finality) feedsFounder(v ordering.Origin, k *replicaInfo) bool {
+	mayBeRecovering := f.now.Before(k.urgedAt.Add(feedRetry))
+	return f.graph.IsFounder(v.Device) && (f.status.Conf.Seats(f.cfg.Self) || mayBeRecovering)
 }
 
 // install installs a snapshot that the control log has received (P8). It waits until the graph has all the

@@ -102,6 +102,8 @@ type replicaInfo struct {
 	lastCommitAt  time.Time // when we began sending the records after that index
 	installs      bool      // a snapshot was sent; no records follow until it is installed
 	electsAt      time.Time // when its last ELECTION or PROBE arrived
+	statusAt      time.Time // when its latest status arrived
+	urgedAt       time.Time // when a status last followed the previous one closely, as during a recovery
 	votesSentTerm uint64    // last term in which we sent the votes that elected us
 }
 

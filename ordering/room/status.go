@@ -383,6 +383,10 @@ func (ps *peers) learn(s *ordering.ReplicaStatus, direct bool) (first, ok bool) 
 	first = k.status == nil
 	k.status = s
 	k.at = ps.now
+	if ps.now.Before(k.statusAt.Add(feedRetry)) {
+		k.urgedAt = ps.now
+	}
+	k.statusAt = ps.now
 	k.direct = direct
 	old := ps.live[s.Origin.Device]
 	ps.live[s.Origin.Device] = s.Origin

@@ -40,6 +40,20 @@ var patches = []struct {
 		scene: "57_outdated_seats",
 	},
 	{
+		bug:   "P11: a member without a seat sends the creator records that it cannot use",
+		file:  "room/catchup.go",
+		right: "|| mayBeRecovering)",
+		wrong: "|| mayBeRecovering || true)",
+		scene: "p11_records_without_a_seat",
+	},
+	{
+		bug:   "P11: a member without a seat sends no records during a recovery",
+		file:  "room/catchup.go",
+		right: "|| mayBeRecovering)",
+		wrong: "|| mayBeRecovering && false)",
+		scene: "p11_records_without_a_seat",
+	},
+	{
 		bug:   "P15: a member does not store its attestation",
 		file:  "room/carry.go",
 		right: "as.changed = true",
