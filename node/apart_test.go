@@ -380,6 +380,30 @@ func TestLaterAcceptanceOfARequestWinsOverARefusalOnAnotherDevice(t *testing.T) 
 	}
 }
 
+func TestRequestsFromTwoDevicesOfOnePersonBecomeOneConversation(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		desk.stop()
+		room, _ := laptop.writeTo("Ana", "from the laptop")
+		ana.untilDirect(room, chat.WaitRequest, "from the laptop")
+		laptop.stop()
+		switchOn(desk)
+		desk.writeTo("Ana", "from the desk")
+		time.Sleep(meetingTime)
+
+		ana.succeeds(ana.AnswerRequest(t.Context(), room, true))
+		time.Sleep(time.Minute)
+		for _, r := range []*rig{ana, desk} {
+			if rooms := must(r.Rooms(t.Context()))(t); len(rooms) != 2 || r.state(room).Last.Text != "from the desk" {
+				t.Errorf("%s has %d rooms, and the last text %q", r.NodeID(), len(rooms), r.state(room).Last.Text)
+			}
+		}
+	})
+}
+
 func TestRequestThatWasAnsweredOnOneDeviceIsReadOnTheOther(t *testing.T) {
 	t.Parallel()
 	for _, anaQuitsFirst := range [][2]bool{{false, false}, {false, true}, {true, false}, {true, true}} {

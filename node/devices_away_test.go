@@ -77,6 +77,26 @@ func TestANewGroupReachesALinkedDeviceThroughAMember(t *testing.T) {
 	})
 }
 
+func TestDeviceThatKnowsOfItsUnlinkingWritesInNoRoom(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, bob := anaWithBob(t)
+		desk.create("garden")
+		laptop := desk.linkNew("laptop")
+		laptop.untilInside("garden")
+		laptop.stop()
+		desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(meetingTime)
+		desk.stop()
+
+		switchOn(laptop)
+		laptop.host.Net.Meet(bob.Addrs())
+		laptop.until("it knows of the removal", func() bool { return laptop.state(lobby).Waiting.Unlinked })
+		_, err := laptop.Send(t.Context(), chat.Draft{Room: "garden", Text: "anybody?"})
+		wantCode(t, err, chat.CodeForbidden)
+	})
+}
+
 // countLetters counts the letters of some devices in the only room.
 func (r *rig) countLetters(senders ...*rig) (count int) {
 	for _, sender := range senders {

@@ -3,8 +3,10 @@ package node
 import (
 	"context"
 	"io"
+	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
 )
 
@@ -13,6 +15,9 @@ import (
 // SendAll sends drafts to one room in order and returns the outcome of each. A temporary failure of one draft
 // also fails all later ones.
 func (n *Node) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
+	if n.devices.Removed() { // the removal may not have reached every room, but their members no longer listen
+		return slices.Repeat([]chat.Outcome{{Err: replica.ErrUnlinked}}, len(drafts))
+	}
 	return n.sender.SendAll(ctx, drafts)
 }
 

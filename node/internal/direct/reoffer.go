@@ -37,7 +37,8 @@ func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 
 // offerInstead handles a request for a new direct room between two people who have one already. It sends the requester
 // the genesis entry of the existing room, to which the requester then moves its messages. It reports whether the request
-// must be refused, because the requester has taken the existing room or has not answered.
+// must be refused: the requester has taken the existing room or has not answered, or the existing room is itself a
+// request that awaits the user's answer.
 func (ds *Conversations) offerInstead(
 	ctx context.Context,
 	requester ordering.DeviceKey,
@@ -50,6 +51,10 @@ func (ds *Conversations) offerInstead(
 	}
 	v := current.View()
 	mayJoin := v.Member[requester] || ds.Expects(current, requester)
+	isUnanswered := v.Inside() && !v.Pair.Began && !v.Authors.Joined(v.Pair.Own)
+	if isUnanswered && !mayJoin { // the requester is offered the room once the user has accepted
+		return true
+	}
 	if !v.Inside() || !ds.delivered(v) || !mayJoin {
 		return false
 	}
