@@ -22,6 +22,8 @@ type attestations struct {
 	changed bool      // proven or awaited is not yet on disk
 	index   uint64    // the final index at the last Ready
 	grownAt time.Time // when that index last changed
+
+	signedToStop bool // this replica is about to stop, and has stored an attestation of its own
 }
 
 // attested is the last attestation that this replica sent to a peer.

@@ -37,7 +37,11 @@ func (as *attestations) carry(a *ordering.Attestation) {
 		return
 	}
 	state, err := linear.ParseState(snapshot.State)
-	if err != nil || state.Index != a.FinalIndex || a.FinalIndex <= as.provenIndex() {
+	if err != nil || state.Index != a.FinalIndex {
+		return
+	}
+	renews := a.FinalIndex == as.provenIndex() && as.hasUnseatedSigner() && as.trusts(a)
+	if a.FinalIndex <= as.provenIndex() && !renews {
 		return
 	}
 	as.log.Learn(a.From, a.Seat)
@@ -79,12 +83,20 @@ func (as *attestations) provableIndex() uint64 {
 	return as.provenIndex()
 }
 
+// hasUnseatedSigner reports whether the signer of the stored attestation has lost its seat. A member that has the record
+// of that change does not trust the attestation.
+func (as *attestations) hasUnseatedSigner() bool {
+	return as.proven != nil && !as.log.MayHaveSeat(as.proven.From.Device)
+}
+
 // isOwed reports whether this member cannot prove all of its final list, and a connected leader is about to attest it.
 func (as *attestations) isOwed() bool {
 	leader := as.peers.leader()
 	status := as.peers.statusOf(leader)
 	leaderAttests := status != nil && status.Carries && as.peers.reachable(leader)
-	return leaderAttests && as.provableIndex() < as.list.Index() && as.graph.IsMember(as.cfg.Self.Device)
+	needsRenewal := as.signedToStop && as.hasUnseatedSigner()
+	lacksProof := as.provableIndex() < as.list.Index() || needsRenewal
+	return leaderAttests && lacksProof && as.graph.IsMember(as.cfg.Self.Device)
 }
 
 // offerAwaited passes the awaited snapshot to the control log when that is due, and a peer can supply its final list.
@@ -156,6 +168,7 @@ func (as *attestations) passOn() {
 	}
 	var best *ordering.Attestation // signed at most once, and only if it is needed
 	for _, p := range as.peers.all() {
+		p.hadSeat = p.hadSeat || as.peers.hasSeat(p.device)
 		if !as.needsAttestation(p) {
 			continue
 		}
@@ -170,11 +183,13 @@ func (as *attestations) passOn() {
 			break // the list has yet to apply a change of seats (P13)
 		}
 		p.attested = attested{as.now, best.FinalIndex}
+		p.hadSeat = false
 		as.send(p.device, best)
 	}
 	// A voter that stops may hand over its seat, and then cannot sign any more.
 	if as.peers.own.Draining && as.provableIndex() > as.provenIndex() && !as.graph.IsMailbox(as.cfg.Self.Device) {
 		as.carry(as.sign())
+		as.signedToStop = true
 	}
 }
 
@@ -193,16 +208,19 @@ func (as *attestations) needsAttestation(p *peer) bool {
 	if k == nil || k.status == nil || !k.status.Carries {
 		return false
 	}
+	leader := as.peers.leader()
 	has := k.status.Attested
 	// A status that arrives well after the last attestation, and does not confirm it, shows that it was lost.
 	if k.at.Before(p.attested.at.Add(feedRetry + p.replyLag())) {
 		has = max(has, p.attested.finalIndex)
 	}
+	if p.hadSeat && leader == as.cfg.Self { // its status counted on its own signature
+		has = 0
+	}
 	hasEntries := p.handshakeDone && p.catchUpClock == 0
 	if has >= as.provableIndex() || !hasEntries || !as.graph.IsMember(p.device) {
 		return false
 	}
-	leader := as.peers.leader()
 	if leader == as.cfg.Self {
 		return !as.peers.hasSeat(p.device)
 	}
@@ -211,7 +229,8 @@ func (as *attestations) needsAttestation(p *peer) bool {
 
 // attestationDue returns the earliest time at which p gets its next attestation.
 func (as *attestations) attestationDue(p *peer) time.Time {
-	if as.peers.own.Draining || p.health.Draining {
+	givesUpSeat := p.hadSeat && !as.peers.hasSeat(p.device) // usually because it is about to stop
+	if as.peers.own.Draining || p.health.Draining || givesUpSeat {
 		return as.now
 	}
 	// On a new connection, the peer first reports whether it hears a leader.

@@ -83,6 +83,7 @@ type peer struct {
 
 	// For attestations.
 	attested  attested
+	hadSeat   bool // the device has had a seat since that attestation
 	forwarded forwarded
 }
 

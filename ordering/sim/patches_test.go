@@ -61,6 +61,13 @@ var patches = []struct {
 		scene: "56_finals_through_members",
 	},
 	{
+		bug:   "P15: an attestation is not renewed after its signer has lost its seat",
+		file:  "room/carry.go",
+		right: "&& !renews {",
+		wrong: "&& (!renews || true) {",
+		scene: "56_finals_after_a_handover",
+	},
+	{
 		bug:   "P15: an attestation has no effect within an epoch",
 		file:  "room/carry.go",
 		right: "return hasMore && l.isLamport()",
