@@ -187,6 +187,27 @@ func TestDeviceOfAPersonWhoHasLeftIsMarkedUntilThePersonReturns(t *testing.T) {
 	})
 }
 
+func TestDeviceOfAPersonWhoHasLeftGivesNoTick(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, desk, cid := nodes[0], nodes[1], nodes[2]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(laptop, cid)
+		desk.succeeds(desk.LeaveRoom(t.Context(), lobby))
+		time.Sleep(meetingTime)
+		desk.stop()
+		id := ana.say("only for Cid").ID
+
+		switchOn(laptop)
+		time.Sleep(meetingTime)
+		if got := ana.shown(id).Received; got != 1 {
+			t.Errorf("%d members are said to have the message", got)
+		}
+	})
+}
+
 func TestLinkedDeviceLearnsWhatIsDeliveredWithoutMeetingTheRecipient(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -276,6 +276,28 @@ func TestLinkedDeviceFollowsItsReadmittedOwner(t *testing.T) {
 	}
 }
 
+func TestRemovedMemberAsksToReturnThroughAnotherMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Cid"))
+		time.Sleep(time.Minute)
+		link := ana.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		ana.stop()
+		must(cid.JoinRoom(t.Context(), link))(t)
+		time.Sleep(time.Minute)
+		switchOff(bob, cid)
+
+		meetBriefly(bob, ana)
+		ana.workAlone(func() { ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "Cid")) })
+		meetBriefly(ana, bob)
+		switchOn(bob, cid)
+		cid.untilShown(bob.say("welcome back").ID)
+	})
+}
+
 func TestAdministratorDoesNotBringBackItsOwnRemovedDevice(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -23,7 +23,7 @@ func TestMessageInfoCanBeCopiedAndLinksToParentMessage(t *testing.T) {
 	s.win.dialogs.messages.ShowInfo(s.win.shown.Room, s.win.shown.Message("m/1990"))
 	s.Until("the sheet", func() bool { return overlays.Top() != nil })
 	s.Press(phrase.Copy)
-	if got := s.win.app.Clipboard().Content(); !strings.Contains(got, "Delivered to: 3 of 4: n1, n2, n3\n") || !strings.HasPrefix(got, "n4 has not received this message yet. "+phrase.TentativeAbout) {
+	if got := s.win.app.Clipboard().Content(); !strings.Contains(got, "Delivered to: 3 of 4: n1, n2, n3\n") || !strings.HasPrefix(got, "n4 may not have this message yet. "+phrase.TentativeAbout) {
 		t.Errorf("copied %q", got)
 	}
 	if len(sheetstest.OnTop[*kit.Tappable](s)) > 0 {

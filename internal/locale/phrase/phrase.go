@@ -339,7 +339,7 @@ const (
 	InfoDelivered  = "Everybody has this message."
 	InfoRead       = "Read by"
 	InfoHolders    = "Delivered to"
-	InfoMissing    = "Not delivered to"
+	InfoMissing    = "Not known to have it"
 	InfoEditWaits  = "Nobody has your edit yet. The rest refers to the earlier text."
 	InfoAuthor     = "From"
 	InfoSent       = "Sent"

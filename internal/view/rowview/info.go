@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/view/roomtext"
 )
 
-// InfoText describes which members have not received a message, and whether it is late or not final yet.
+// InfoText describes which members are not known to have a message, and whether it is late or not final yet.
 // Unsigned messages are always imported ones.
 func InfoText(lang locale.Language, info *chat.Info) string {
 	if !info.Signed {

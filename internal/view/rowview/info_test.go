@@ -32,11 +32,11 @@ func TestInfoTextSummarizesDeliveryAndFinality(t *testing.T) {
 		t.Errorf("final: %q", got)
 	}
 	info.Message.Late, info.Missing = true, []string{"n4", "n5"}
-	if got, want := InfoText(locale.English, &info), "n4 and n5 have not received this message yet. "+phrase.InfoLate; got != want {
+	if got, want := InfoText(locale.English, &info), "n4 and n5 may not have this message yet. "+phrase.InfoLate; got != want {
 		t.Errorf("late: %q, want %q", got, want)
 	}
 	info.Message.Late, info.Message.File = false, &chat.File{Name: "garden.avi"}
-	if got, want := InfoText(locale.English, &info), "n4 and n5 have not received the whole file yet."; got != want {
+	if got, want := InfoText(locale.English, &info), "n4 and n5 may not have the whole file yet."; got != want {
 		t.Errorf("with a file: %q, want %q", got, want)
 	}
 }
@@ -52,7 +52,7 @@ func TestInfoFactsListMessageMetadata(t *testing.T) {
 		"From": "Bob", "Person’s key": m.SenderID, "Computer": "n2", "Computer’s code": info.Author.Fingerprint,
 		"Signature checked": "yes", "Position": "1,234", "Logical clock": "99", "Sequence number": "17", "Epoch": "4", "Term": "3", "Leader": "n3",
 		"Received here": locale.English.Time(info.Arrived, fakenode.Start), "Sender had seen": "n3: Morning! Did anybody bring the second volume?",
-		"Delivered to": "3 of 4: n1, n2, n3", "Not delivered to": "n4", "Read by": "Bob, Émile",
+		"Delivered to": "3 of 4: n1, n2, n3", "Not known to have it": "n4", "Read by": "Bob, Émile",
 		"Hash of the order": m.Hash, "Message": "m/7",
 	} {
 		if got := factNamed(facts, label); got != want {

@@ -215,19 +215,15 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 	var addrs []string
 	var known []ordering.DeviceKey // devices whose addresses are known from other rooms
 	v := j.View()
-	for i, p := range l.Peers {
+	for _, p := range l.Peers {
 		if len(p.Addrs) == 0 {
 			known = append(known, p.Device)
 		}
-		// The first peer made the invite, and may have become an administrator after this device's removal.
-		mayAdmit := !v.Removed || v.IsAdmin(p.Device) || i == 0
 		for _, a := range p.Addrs {
-			if mayAdmit {
-				addrs = append(addrs, a+"/p2p/"+p2p.PeerIDOf(p.Device))
-			}
+			addrs = append(addrs, a+"/p2p/"+p2p.PeerIDOf(p.Device))
 		}
 	}
-	if v.Removed { // only an administrator can readmit a removed device
+	if v.Removed { // the other members may not know of the removal, and would welcome this device in vain
 		for _, m := range v.Members {
 			if m.Admin > 0 {
 				addrs = append(addrs, j.Host.Net.AddrsOf(m.Device)...)

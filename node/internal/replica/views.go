@@ -317,7 +317,8 @@ func copyMembers(v, old *roomview.View) {
 func (vs *views) fillReceipts(v, old *roomview.View) {
 	vs.presence.Admit(vs.Host.Now(), vs.presence.receiptFilter(v.Order.FinalIndex))
 	version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion())
-	sameGroups := old != nil && maps.Equal(v.Firsts, old.Firsts) && v.Meta.State == old.Meta.State
+	sameGroups := old != nil && maps.Equal(v.Firsts, old.Firsts) && maps.Equal(v.Departed, old.Departed)
+	sameGroups = sameGroups && v.Meta.State == old.Meta.State
 	sameHeld := vs.shownHeld == version && sameGroups
 	vs.shownHeld = version
 	switch {
@@ -327,7 +328,8 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 		vs.state.core.SetLinked(v.LinkedDevices(vs.People.Linked.Has))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.
-			if vs.People.Linked.Has(d) {
+			// Nor does a device that is about to follow its owner out of the room.
+			if vs.People.Linked.Has(d) || v.Departed[d] {
 				d = v.Origin.Device
 			}
 			return v.FirstOf(d)
