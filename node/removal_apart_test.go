@@ -298,6 +298,25 @@ func TestRemovedMemberAsksToReturnThroughAnotherMember(t *testing.T) {
 	})
 }
 
+func TestDevicesThatUnlinkedEachOtherAreToldAndCanBeInvitedBack(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, desk := anaWithBob(t)
+		laptop := desk.linkNew("laptop")
+		time.Sleep(meetingTime)
+		switchOff(ana, desk, laptop)
+		desk.workAlone(func() { desk.succeeds(desk.RemoveDevice(t.Context(), "laptop")) })
+		laptop.workAlone(func() { laptop.succeeds(laptop.RemoveDevice(t.Context(), desk.NodeID())) })
+		meetBriefly(ana, laptop)
+
+		switchOn(ana, desk)
+		time.Sleep(meetingTime)
+		desk.wantState(chat.Joined, chat.WaitRemoved)
+		desk.join(ana.invite(chat.InviteOptions{}))
+		ana.untilShown(desk.say("I am back").ID)
+	})
+}
+
 func TestAdministratorDoesNotBringBackItsOwnRemovedDevice(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -34,7 +34,7 @@ func (r *Room) isWitness(d ordering.DeviceKey) bool {
 // Leave entry, or a removal that has made that entry pointless.
 func (r *Room) noteConfirmation(from ordering.DeviceKey, v ordering.Verified) {
 	e := v.Run().First()
-	isRemoval := r.strangers.removes(v)
+	isRemoval := r.strangers.removes(from, v)
 	if e.Kind != ordering.KindLeave && !isRemoval {
 		return
 	}

@@ -115,11 +115,16 @@ func (s *strangers) isAdmin(d ordering.DeviceKey) bool {
 }
 
 // removes reports whether the verified run v removes this device from the room, and was written by a known
-// administrator or by another device of the same person.
-func (s *strangers) removes(v ordering.Verified) bool {
+// administrator or by another device of the same person. If this device has removed that one too, the removal counts
+// only from a member, which has accepted it.
+func (s *strangers) removes(sender ordering.DeviceKey, v ordering.Verified) bool {
 	e := v.Run().First()
 	gone, removes := e.Excludes()
-	return removes && gone == s.Host.Device && s.mayRemove(e)
+	if !removes || gone != s.Host.Device {
+		return false
+	}
+	isAcceptedByMember := e.Room == s.ID && e.Consented() && s.state.core.Graph().IsMember(sender)
+	return isAcceptedByMember || s.mayRemove(e)
 }
 
 // mayRemove reports whether the author of the removal e has the right to it, as far as this device can tell without

@@ -159,7 +159,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		r.strangers.noteAppointment(v)
 		r.noteConfirmation(from, v)
 		r.strangers.noteRejection(from, v)
-		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {
+		if r.strangers.removes(from, v) && !r.mayAccept(v.Run()) {
 			r.strangers.shownRemoval[from] = r.Host.Connections.SessionOf(from)
 			if r.strangers.learnRemoval(v) {
 				r.sharing.reconcile()
@@ -179,6 +179,13 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		isFollower := o.Mode == ordering.Leader && o.Leader != r.self
 		r.awaitsRecord = err == nil && isFollower && slices.Contains(o.Voters, r.self)
 	})
+}
+
+// mayAccept reports whether the graph could take a run now.
+func (r *Room) mayAccept(run ordering.Run) bool {
+	g := r.core.Graph()
+	_, isByRemoved := g.Removal(run.Origin().Device)
+	return !r.transfers.full && holdsDeps(g, run) && !isByRemoved
 }
 
 // refused logs why a run was rejected, unless it was a duplicate.

@@ -451,6 +451,16 @@ func TestShortConversationSitsAtTheBottom(t *testing.T) {
 	}
 }
 
+func TestMessageWhoseEdgeAloneIsVisibleIsNotInView(t *testing.T) {
+	l, _ := newListWindow(t)
+	w := newWorld(t, l, 100)
+	last := w.view[len(w.view)-1]
+	l.ScrollBy(l.Height(len(l.Rows)-1) + kit.PadList - 3)
+	if _, isDrawn := edges(l)[last]; !isDrawn || slices.Contains(w.view, last) {
+		t.Errorf("the last message is drawn: %t; in view are %v", isDrawn, w.view)
+	}
+}
+
 // synthetic is a room of any length that exists only as far as it is looked at.
 type synthetic struct {
 	fakenode.Node

@@ -222,7 +222,7 @@ func (l *List) relayout() {
 		l.Stuck = true
 	}
 	l.draw(top, end, y)
-	l.tellView()
+	l.tellView(bottom - view)
 	l.askForMore()
 }
 
@@ -244,12 +244,24 @@ func (l *List) down(i int, y, view float32) (int, float32) {
 	return i, y
 }
 
-func (l *List) tellView() {
+// legibleHeight is how much of a tall row must be visible before any of its content is.
+const legibleHeight = 60
+
+// tellView reports the messages in view. overhang is how far the last row extends below the view. That row is left out
+// while only its edge is visible.
+func (l *List) tellView(overhang float32) {
 	if l.OnView == nil {
 		return
 	}
-	keys := make([]string, 0, l.Last-l.Anchor)
-	for i := l.Anchor; i < l.Last; i++ {
+	end := l.Last
+	if end > l.Anchor+1 {
+		height := l.Height(end - 1)
+		if height-overhang < min(height/2, legibleHeight) {
+			end--
+		}
+	}
+	keys := make([]string, 0, end-l.Anchor)
+	for i := l.Anchor; i < end; i++ {
 		keys = slices.AppendSeq(keys, l.Rows[i].IDs())
 	}
 	if len(keys) > 0 {
