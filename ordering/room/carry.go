@@ -214,7 +214,8 @@ func (as *attestations) needsAttestation(p *peer) bool {
 	if k.at.Before(p.attested.at.Add(feedRetry + p.replyLag())) {
 		has = max(has, p.attested.finalIndex)
 	}
-	if p.hadSeat && leader == as.cfg.Self { // its status counted on its own signature
+	// What a seat holder can prove rests on its own signature, which others stop trusting once it has lost the seat.
+	if p.hadSeat && leader == as.cfg.Self {
 		has = 0
 	}
 	hasEntries := p.handshakeDone && p.catchUpClock == 0

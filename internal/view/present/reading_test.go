@@ -30,6 +30,19 @@ func insertOlder(n *fakenode.Node, room string, i int) chat.Message {
 	return m
 }
 
+// watchEnd returns a session whose user is looking at the end of the room "a".
+func watchEnd(t *testing.T) (*fakenode.Node, *Session) {
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
+	s, _, _ := earLoop(n)
+	s.feed.room = ""
+	s.OpenFirst("a", Place{})
+	s.SetSeen(true)
+	s.Load(t.Context())
+	s.Follow("a")
+	return n, s
+}
+
 func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 	const visible = 5
 	for name, c := range map[string]struct {
@@ -37,14 +50,7 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 		isSeen  bool
 	}{"on the screen": {2, true}, "above the screen": {20, false}, "above the loaded messages": {300, false}} {
 		t.Run(name, func(t *testing.T) {
-			n := fakenode.New()
-			fakenode.TwoRooms(n)
-			s, _, _ := earLoop(n)
-			s.feed.room = ""
-			s.OpenFirst("a", Place{})
-			s.SetSeen(true)
-			s.Load(t.Context())
-			s.Follow("a")
+			n, s := watchEnd(t)
 			look := func(messages []chat.Message) {
 				var ids []string
 				for _, m := range messages {
@@ -75,15 +81,7 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 
 func TestListStopsAtTheFirstMessageOfABacklog(t *testing.T) {
 	for age, stops := range map[time.Duration]bool{time.Second: false, time.Hour: true} {
-		n := fakenode.New()
-		fakenode.TwoRooms(n)
-		s, _, _ := earLoop(n)
-		s.feed.room = ""
-		s.OpenFirst("a", Place{})
-		s.SetSeen(true)
-		s.Load(t.Context())
-		s.Follow("a")
-
+		n, s := watchEnd(t)
 		end := len(n.Messages["a"])
 		for i := range 17 {
 			m := fakenode.Message(end+i, "Dan")

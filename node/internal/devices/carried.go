@@ -44,7 +44,8 @@ func (ds *Devices) sendViaMembers(ctx context.Context, tried map[ordering.Device
 	return errs
 }
 
-// carriersTo chooses the groups that carry letters to d. It prefers large ones, and skips those without a further member.
+// carriersTo chooses the groups that carry letters to d. It takes the largest first, and skips a group whose
+// members are all in those that it has taken.
 func (ds *Devices) carriersTo(d ordering.DeviceKey) (carriers []*replica.Room) {
 	groups := ds.groups()
 	slices.SortStableFunc(groups, func(a, b *replica.Room) int {
@@ -54,7 +55,8 @@ func (ds *Devices) carriersTo(d ordering.DeviceKey) (carriers []*replica.Room) {
 	for _, r := range groups {
 		v := r.View()
 		_, hasJoined := v.Authors.Owner(d) // a device that was only admitted does not know the room
-		if !v.Member[d] || !hasJoined || !isStaying(v) || len(carriers) == maxCarrierRooms {
+		isShared := isStaying(v) && v.Member[d] && hasJoined
+		if !isShared {
 			continue
 		}
 		before := len(covered)
@@ -63,7 +65,7 @@ func (ds *Devices) carriersTo(d ordering.DeviceKey) (carriers []*replica.Room) {
 			carriers = append(carriers, r)
 		}
 	}
-	return carriers
+	return carriers[:min(len(carriers), maxCarrierRooms)]
 }
 
 // sendChanges writes the facts of b that d lacks into each of the carriers.

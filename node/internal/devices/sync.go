@@ -395,7 +395,9 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 			reply.Invites = append(reply.Invites, link)
 		}
 		stays := r != nil && isStaying(r.View())
-		if !stays || !removable || len(reply.Invites) == wire.MaxInvites || staysRemoved(ctx, r, d) {
+		hasSpace := len(reply.Invites) < wire.MaxInvites
+		mayInvite := stays && removable && hasSpace
+		if !mayInvite || staysRemoved(ctx, r, d) {
 			continue
 		}
 		if link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {

@@ -91,7 +91,8 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 		return
 	}
 	file, tracked := h.cache.Deliveries.Of(ctx, r, row)
-	// A mailbox gets a file only after its message, but it can have a forwarded file from the original.
+	// A mailbox that has a file normally has its message too. A forwarded file is the exception, because the mailbox may
+	// have got it with the original message.
 	cameWithMessage := elsewhere && m.Forwarded == ""
 	m.Mailed = file.Mailed && (m.Mailed || cameWithMessage)
 	if file.Former { // as for a text, former members count only if no member has the file

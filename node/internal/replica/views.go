@@ -198,7 +198,8 @@ func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
 	isRenamed := old != nil && v.NamedBy != old.NamedBy // the history marks the renames that do not count
-	if old == nil || isRenamed || membersChanged && affectsAllLines(old, v) {
+	membersAffectLines := old != nil && membersChanged && affectsAllLines(old, v)
+	if old == nil || isRenamed || membersAffectLines {
 		from = chat.BeforeAll
 	} else {
 		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))

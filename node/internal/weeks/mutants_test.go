@@ -83,8 +83,8 @@ var mutants = []mutant{
 	{
 		bug:     "a linked device gets no direct conversations",
 		file:    "devices/sync.go",
-		right:   "|| !removable ||",
-		wrong:   "|| !removable || BUG && r.View().Private() ||",
+		right:   "stays && removable &&",
+		wrong:   "stays && removable && !(BUG && r.View().Private()) &&",
 		promise: "all devices of the members are in the room, and no others",
 	},
 	{
