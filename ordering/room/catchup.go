@@ -17,6 +17,8 @@ import (
 const (
 	feedAhead = 1024            // records sent beyond an observer's reported commit index
 	feedRetry = 2 * time.Second // timeout after which unconfirmed records are resent
+
+	maxRefusals = 10 // how often feedRetry doubles for an observer on the other side of a split
 )
 
 // feed sends committed records to observers (P5).
@@ -38,13 +40,17 @@ func (f *finality) feed() {
 		if has != k.lastCommit {
 			k.lastCommit, k.lastCommitAt = has, f.now
 		}
-		retry := feedRetry + f.peers.replyLagOf(v.Device)
+		if !f.isOnOtherSide(v) || k.refusedTerm != f.status.Term {
+			k.refusals, k.refusedTerm = 0, f.status.Term
+		}
+		retry := (feedRetry + f.peers.replyLagOf(v.Device)) << min(k.refusals, maxRefusals)
 		// An observer is stuck if it makes no progress, even though newer records were sent.
 		stuck := !k.at.Before(k.lastCommitAt.Add(retry)) && !f.cfg.mutantFeedsOnward()
 		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(retry)) {
 			k.fed = has
 			k.installs = false
 			k.lastCommitAt = f.now
+			k.refusals++
 		}
 		for k.fed < f.status.Commit && k.fed < has+feedAhead && !k.installs {
 			snapshot := f.log.FeedsSnapshot(k.fed)

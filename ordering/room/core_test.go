@@ -109,6 +109,13 @@ func TestFetchBacksOffFromPeerThatServesNothing(t *testing.T) {
 	if n, most := len(x.fetches)-fetches, int(30*time.Second/(FetchRetry<<2))+3; n == 0 || n > most {
 		t.Errorf("%d fetches in 30 s", n)
 	}
+	w.run(10*time.Minute, nil)
+	fetches = len(x.fetches)
+	x.core.Hear(w.now, liar.self.Device, &ordering.Have{Vector: claim})
+	w.run(10*time.Minute, nil)
+	if n := len(x.fetches) - fetches; n > 4 {
+		t.Errorf("%d fetches in 10 minutes at rest", n)
+	}
 }
 
 func TestEndlessFetchesDoNotStarveFetchFromHonestPeer(t *testing.T) {

@@ -137,7 +137,7 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 		x.Heard = true
 		x.CaughtUp = true
 		x.LastTerm, x.LastIndex = f.status.LastTerm, f.status.LastIndex
-		weReach := func(w ordering.Origin) bool { return w == v || f.peers.reachable(w) }
+		weReach := func(w ordering.Origin) bool { return w == v || f.peers.reachable(w) && !f.followsRefusedLog(w) }
 		x.Eligible = f.peers.own.healthy() && majority(voters, weReach)
 		return x
 	}
@@ -145,7 +145,7 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 		x.LastTerm, x.LastIndex = s.LastTerm, s.LastIndex
 	}
 	p := f.peers.connected[v.Device]
-	if p == nil || f.peers.live[v.Device] != v {
+	if p == nil || f.peers.live[v.Device] != v || f.followsRefusedLog(v) {
 		return x
 	}
 	x.Heard = p.handshakeDone && !p.health.Suspected && p.health.DiskOK // a replica with a failed disk cannot take part

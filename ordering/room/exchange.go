@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -18,6 +19,7 @@ const (
 	agreedInterval    = time.Hour             // digest interval once both sides know that they hold the same entries
 	FetchDelay        = 20 * time.Millisecond // delay before a fetch, in case pushes in flight fill the gap
 	FetchRetry        = 2 * time.Second       // retry delay after a failed or empty fetch
+	fetchPatience     = 8                     // failed fetches from a peer after which the retries become rare
 	maxFetch          = 10_000                // cap on a peer's entry count when choosing where to fetch
 	slowFetch         = 2 * time.Second       // age at which a fetch stops blocking other fetches
 	racePause         = time.Minute           // how long to avoid parallel fetches after two returned the same run
@@ -348,13 +350,25 @@ func (x *exchange) handleDigest(p *peer, m *ordering.Digest) {
 		return
 	}
 	p.agreedAt = time.Time{}
-	if x.opens(p) {
+	digests := [2]ordering.Hash{m.Hash, x.graph.Sync().Hash()}
+	isKnown := digests == p.differing && !x.areMembers(p)
+	p.differing = digests
+	if x.opens(p) && !isKnown {
 		x.sendVector(p, true)
 	}
 }
 
+// areMembers reports whether neither p nor this device is a former member. A former member is served no entries, so its
+// digest may differ for good.
+func (x *exchange) areMembers(p *peer) bool {
+	return !x.peers.former(p.device) && !x.peers.former(x.cfg.Self.Device)
+}
+
 func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 	p.vectorAt = x.now
+	if soon := x.now.Add(fetchPause(fetchPatience)); p.failed.After(soon) && !maps.Equal(p.holds, m.Vector) {
+		p.failed = soon // the new entries may admit this device again
+	}
 	clear(p.holds)
 	p.holds.Merge(m.Vector)
 	x.holders.replace(p.device, m.Vector)
@@ -435,10 +449,8 @@ func (x *exchange) tick() {
 // digestDue returns when to send p the next digest. Low-frequency digests are aligned to one per-device
 // instant across all peers and rooms, so that they share packets and an idle node rarely wakes.
 func (x *exchange) digestDue(p *peer) time.Time {
-	// A former member is served no entries, so its digest may differ for good.
-	areMembers := !x.peers.former(p.device) && !x.peers.former(x.cfg.Self.Device)
 	isActive := !p.calm && p.digest.Before(x.lastAcceptedAt.Add(calmInterval))
-	if p.differs && areMembers || isActive {
+	if p.differs && x.areMembers(p) || isActive {
 		return p.digest.Add(DigestInterval)
 	}
 	interval := calmInterval
@@ -572,7 +584,7 @@ func (x *exchange) fetched(from ordering.DeviceKey, err error) {
 	f.wants, f.due = true, x.now
 	if p := x.peers.connected[from]; p != nil && !a.branches {
 		if err != nil || !a.got {
-			p.failed = x.now.Add(FetchRetry << min(p.failures, 2))
+			p.failed = x.now.Add(fetchPause(p.failures))
 			p.failures++
 		} else {
 			p.failures = 0
@@ -590,6 +602,13 @@ func (x *exchange) fetched(from ordering.DeviceKey, err error) {
 			x.compare(p, false)
 		}
 	}
+}
+
+// fetchPause returns how long to leave a peer alone after a failed fetch, given the failures before that one. The pause
+// is 8 s at most for a minute, and then grows to about half an hour, because a former member is served nothing.
+func fetchPause(failures int) time.Duration {
+	doublings := min(failures, 2) + 2*max(failures-fetchPatience, 0)
+	return FetchRetry << min(doublings, 10)
 }
 
 // disconnected ends a fetch from a peer that is gone, and schedules another.

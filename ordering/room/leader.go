@@ -163,13 +163,17 @@ func (l *leader) tick() bool {
 }
 
 // quiesceIfIdle stops ticking once nothing has been pending for a while. A lagging seat holder counts as pending
-// only while it is reachable, directly or by relay.
+// only while it is reachable, directly or by relay. Nothing is pending on account of the other side of a split.
 func (l *leader) quiesceIfIdle() {
 	if l.pause.on {
 		return
 	}
-	pending := l.hasWork()
+	canCommit := majority(l.voters(), func(v ordering.Origin) bool { return !l.isOnOtherSide(v) })
+	pending := canCommit && l.hasWork()
 	for _, p := range l.status.Progress {
+		if l.isOnOtherSide(p.Origin) {
+			continue
+		}
 		if l.peers.reachable(p.Origin) {
 			pending = pending || p.Match < l.status.LastIndex
 		} else if k := l.peers.known[p.Origin]; k != nil && !l.peers.isCutOff(p.Origin.Device) {

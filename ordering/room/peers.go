@@ -67,13 +67,14 @@ type peer struct {
 	claimSought bool // the entry has been requested
 
 	// State of the entry exchange.
-	holds          ordering.Vector // entries that the peer has or that we sent it
-	digest         time.Time       // when we last sent a digest, or the connect time
-	differs        bool            // the peer has sent a mismatching digest since our last digest
-	agreedAt       time.Time       // when the peer's last digest matched ours; zero if it did not
-	missedDigest   bool            // the peer repeats a matching digest, so it has not received ours
-	vectorDeferred bool            // our vector is deferred until the status handshake completes
-	failed         time.Time       // end of the backoff after a failed fetch
+	holds          ordering.Vector  // entries that the peer has or that we sent it
+	digest         time.Time        // when we last sent a digest, or the connect time
+	differs        bool             // the peer has sent a mismatching digest since our last digest
+	differing      [2]ordering.Hash // the digests of the peer and of this replica when they last differed
+	agreedAt       time.Time        // when the peer's last digest matched ours; zero if it did not
+	missedDigest   bool             // the peer repeats a matching digest, so it has not received ours
+	vectorDeferred bool             // our vector is deferred until the status handshake completes
+	failed         time.Time        // end of the backoff after a failed fetch
 
 	vectorRequested bool // an heir has asked for its vector (P14)
 
@@ -101,6 +102,8 @@ type replicaInfo struct {
 	fedAt         time.Time
 	lastCommit    uint64    // the replica's commit index when we last sent records
 	lastCommitAt  time.Time // when we began sending the records after that index
+	refusals      int       // how often we have begun to send records since the replica is on the other side of a split
+	refusedTerm   uint64    // our term at that time; a recovery begins a new one
 	installs      bool      // a snapshot was sent; no records follow until it is installed
 	electsAt      time.Time // when its last ELECTION or PROBE arrived
 	statusAt      time.Time // when its latest status arrived

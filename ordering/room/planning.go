@@ -106,7 +106,8 @@ func (l *leader) viewHasQuorumAfter(ch seats.Change) bool {
 // candidates returns the replicas that have a seat or might get one.
 func (l *leader) candidates() []seats.Candidate {
 	spares := slices.DeleteFunc(l.peers.instances(), func(v ordering.Origin) bool {
-		return !l.peers.trusted(v) || l.peers.rank(v).Priority == NoSeat || l.waitsForLeader(v)
+		canFollow := l.peers.trusted(v) && !l.isOnOtherSide(v)
+		return !canFollow || l.peers.rank(v).Priority == NoSeat || l.waitsForLeader(v)
 	})
 	all := slices.Concat([]ordering.Origin{l.cfg.Self}, l.status.Conf.Voters, l.status.Conf.Learners, spares)
 	var list []seats.Candidate
@@ -159,7 +160,7 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 		}
 		l.planBy(l.now.Add(pause))
 	}
-	if l.failsToLearn(v, learner, x.CaughtUp) {
+	if l.failsToLearn(v, learner, x.CaughtUp) || learner && l.isOnOtherSide(v) {
 		x.Draining = true // drop it: it may be stalling to keep others from voting
 	}
 	return x
@@ -314,7 +315,7 @@ func (l *leader) joins(v ordering.Origin) bool {
 	if v == l.cfg.Self {
 		return !l.peers.departs()
 	}
-	if !l.peers.available(v) || !l.peers.eligibleForView(v) {
+	if !l.peers.available(v) || !l.peers.eligibleForView(v) || l.isOnOtherSide(v) {
 		return false
 	}
 	lacksHistory := func() bool {

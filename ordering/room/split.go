@@ -1,6 +1,10 @@
 package room
 
-import "tertulia/ordering"
+import (
+	"slices"
+
+	"tertulia/ordering"
+)
 
 // The control log splits if the only voter is restored from a backup, and goes on before it meets a member that
 // remembers more. Each side then has committed records that the other side refuses. Only a recovery ends that (P11).
@@ -20,20 +24,35 @@ func (l *ledger) differsFrom(s *ordering.ReplicaStatus) (index uint64, differs b
 	return 0, false
 }
 
-// otherSide returns the connected members and seat holders that have another order, or cannot follow the control log.
-// Nobody reads the order of a mailbox without a seat.
+// isOnOtherSide reports whether the latest status of a replica shows another order, or that the replica cannot follow
+// the control log.
+func (l *ledger) isOnOtherSide(v ordering.Origin) bool {
+	s := l.peers.statusOf(v)
+	if s == nil {
+		return false
+	}
+	_, differs := l.differsFrom(s)
+	return differs || s.Diverged
+}
+
+// otherSide returns the connected replicas on the other side of a split. A mailbox counts only if it has a seat or is a
+// designated voter, because nobody else depends on its order.
 func (l *ledger) otherSide() (others []ordering.Origin) {
 	for _, o := range l.peers.instances() {
-		s := l.peers.statusOf(o)
-		hasSeat := l.graph.Keeps(o.Device) && l.status.Conf.Seats(o)
-		if s == nil || !l.graph.IsMember(o.Device) && !hasSeat {
-			continue
-		}
-		if _, differs := l.differsFrom(s); differs || s.Diverged {
+		settles := l.status.Conf.Seats(o) || slices.Contains(l.graph.Settlers(), o.Device)
+		orderMatters := l.graph.IsMember(o.Device) || l.graph.Keeps(o.Device) && settles
+		if orderMatters && l.isOnOtherSide(o) {
 			others = append(others, o)
 		}
 	}
 	return others
+}
+
+// followsRefusedLog reports whether a replica has a leader while this replica is blocked. An election cannot help then,
+// because that replica would not vote, and this one cannot follow its leader.
+func (l *ledger) followsRefusedLog(v ordering.Origin) bool {
+	s := l.peers.statusOf(v)
+	return l.log.Blocked() && s != nil && s.Leader != (ordering.Origin{}) && s.Leader != l.status.Leader
 }
 
 // isSplit reports whether the log has split, as far as this replica can tell.

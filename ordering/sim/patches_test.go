@@ -81,6 +81,20 @@ var patches = []struct {
 		wrong: "",
 		scene: "56_lost_commit",
 	},
+	{
+		bug:   "P11: a designated voter without a seat is no reason to recover",
+		file:  "room/split.go",
+		right: "l.status.Conf.Seats(o) || slices.Contains(l.graph.Settlers(), o.Device)",
+		wrong: "l.status.Conf.Seats(o) && slices.Contains(l.graph.Settlers(), o.Device)",
+		scene: "p14_mailbox_is_ahead",
+	},
+	{
+		bug:   "P11: a leader keeps a learner on the other side of a split",
+		file:  "room/split.go",
+		right: "return differs || s.Diverged",
+		wrong: "return differs && false",
+		scene: "p11_split_at_rest",
+	},
 }
 
 func TestScenesDetectEachPatch(t *testing.T) {
