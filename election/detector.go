@@ -52,6 +52,10 @@ const (
 	maxStall = 200 * time.Millisecond
 
 	jitterWeight = 8 // a new sample has a weight of 1/8 in the average
+
+	// A hiccup is a silence that caused a suspicion, and ended within maxHiccup. See noteAlive.
+	maxHiccup    = time.Second
+	hiccupMemory = 10 * time.Minute
 )
 
 // Detector is a heartbeat-based failure detector for one peer.
@@ -70,6 +74,9 @@ type Detector struct {
 	pace    pace
 	calm    bool
 
+	hiccupAt time.Time     // when the last hiccup ended
+	patience time.Duration // the least timeout until hiccupMemory after that
+
 	onDemand bool // see OnDemand
 
 	// offered and peerOffered are set if that side's last heartbeat offered the idle rate and there has been
@@ -85,13 +92,29 @@ func NewDetector(now time.Time) *Detector {
 // Beat records a heartbeat.
 func (d *Detector) Beat(now time.Time) {
 	d.updateRate(now)
+	timeout := d.Timeout()
+	d.noteAlive(now)
 	if !d.beat.IsZero() && !d.usesRequests() { // a requested heartbeat is off schedule
 		// A gap longer than the timeout is an outage rather than jitter. Cap the sample, so that one outage
 		// does not delay detection of the next. Repeated gaps still raise the average to what the link needs.
-		off := min((now.Sub(d.beat) - d.Interval()).Abs(), d.Timeout())
+		off := min((now.Sub(d.beat) - d.Interval()).Abs(), timeout)
 		d.jitter += (off - d.jitter) / jitterWeight
 	}
-	d.beat, d.alive = now, now
+	d.beat = now
+}
+
+// noteAlive records a sign of life. From the second hiccup on, the timeout outlasts such a silence. On a link that loses
+// packets, each false suspicion would otherwise cause the traffic that leads to the next one.
+func (d *Detector) noteAlive(now time.Time) {
+	silence := d.Silence(now)
+	if d.pace == busyPace && silence > d.Timeout() && silence <= maxHiccup {
+		d.patience = 0
+		if now.Sub(d.hiccupAt) < hiccupMemory {
+			d.patience = silence + Interval
+		}
+		d.hiccupAt = now
+	}
+	d.alive = now
 }
 
 // BeatAfter is like Beat, given the pause that the sender measured since its previous heartbeat. A heartbeat
@@ -106,7 +129,7 @@ func (d *Detector) BeatAfter(now time.Time, pause time.Duration) {
 // Heard records a frame from the peer that is not a heartbeat.
 func (d *Detector) Heard(now time.Time) {
 	d.Said(now)
-	d.alive = now
+	d.noteAlive(now)
 }
 
 // Said records a frame sent to the peer. This restores the fast heartbeat rate but is not a sign of life.
@@ -179,7 +202,7 @@ func (d *Detector) usesRequests() bool { return d.calm || d.onDemand && d.pace >
 func (d *Detector) awaitsReply() bool { return d.usesRequests() && d.asked.After(d.alive) }
 
 // Alive records a sign of life that does not change the rate.
-func (d *Detector) Alive(now time.Time) { d.alive = now }
+func (d *Detector) Alive(now time.Time) { d.noteAlive(now) }
 
 // Interval returns the time between two heartbeats at the present rate.
 func (d *Detector) Interval() time.Duration { return paces[d.pace].interval }
@@ -199,7 +222,11 @@ func (d *Detector) fastTimeout() time.Duration {
 	if t := paces[d.pace].timeout; t > 0 {
 		return t
 	}
-	return min(minTimeout+4*d.jitter, maxTimeout)
+	timeout := min(minTimeout+4*d.jitter, maxTimeout)
+	if d.alive.Sub(d.hiccupAt) < hiccupMemory {
+		return max(timeout, d.patience)
+	}
+	return timeout
 }
 
 // Suspects reports whether the peer has been silent for too long. Call it at least once per Interval; a

@@ -90,6 +90,32 @@ func TestOutageDoesNotInflateAdaptiveTimeout(t *testing.T) {
 	}
 }
 
+func TestRepeatedFalseSuspicionsLengthenTheTimeoutForTenMinutes(t *testing.T) {
+	const retransmission = 430 * time.Millisecond
+	l := newLink()
+	hiccup := func() {
+		l.now = l.now.Add(retransmission)
+		l.Heard(l.now)
+	}
+	staysBusy := func(length time.Duration) {
+		for end := l.now.Add(length); l.now.Before(end); {
+			l.Said(l.now)
+			l.beats(t, Interval, time.Second)
+		}
+	}
+	for hiccups, outlasts := range []bool{false, true} {
+		hiccup()
+		staysBusy(5 * time.Second)
+		if got := l.Timeout(); got > retransmission != outlasts {
+			t.Errorf("time-out after %d hiccups = %v", hiccups+1, got)
+		}
+	}
+	staysBusy(hiccupMemory)
+	if got := l.Timeout(); got > minTimeout+Interval/10 {
+		t.Errorf("time-out long after the hiccups = %v", got)
+	}
+}
+
 func TestIdleLinkSlowsHeartbeatsAndTimesOutAfter3s(t *testing.T) {
 	l := newLink()
 	l.beats(t, Interval, idleAfter-Interval)
