@@ -11,7 +11,9 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailbox"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
 
@@ -110,6 +112,9 @@ func (t *route) release(ctx context.Context, deletion *storage.Row) (early bool,
 	if forGood || !isDue {
 		return false, nil
 	}
+	if !final && t.awaitsOwn(ctx, deletion) {
+		return true, nil
+	}
 	erased, err := t.eraser.Released(ctx, t.room, deletion)
 	if err != nil {
 		return false, err
@@ -119,6 +124,17 @@ func (t *route) release(ctx context.Context, deletion *storage.Row) (early bool,
 		t.released[deletion.Arrival] = final || !t.room.View().Guests[t.mailbox]
 	}
 	return early, err
+}
+
+// awaitsOwn reports whether this device wrote a deletion that the mailbox lacks and has space for. The deletion must
+// arrive before its releases. Otherwise members could get the erased message, and never learn why it has no text.
+func (t *route) awaitsOwn(ctx context.Context, deletion *storage.Row) bool {
+	isFull := t.room.View().Space[t.mailbox].Full == chat.FullForAll
+	if deletion.ID.Origin.Device != t.host.Device || isFull {
+		return false
+	}
+	holds, _ := replica.Inspect(ctx, t.room, func(c *core.Core) bool { return c.Holds(t.mailbox, deletion.ID) })
+	return !holds
 }
 
 // erase sends the releases of erased entries, and reports whether the mailbox lacked any of the entries.

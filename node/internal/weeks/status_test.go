@@ -38,7 +38,11 @@ func (s *screen) isReadPast(m *message, person string) bool {
 		line := s.lineOf(other)
 		return line != nil && line.Index > s.lineOf(m).Index && !other.written.After(s.model.lastRead[person])
 	}
-	return s.world.everBlocked(person, m.author) && slices.ContainsFunc(s.model.messages, follows)
+	isLaterNotice := func(line chat.Message) bool {
+		return !line.Kind.Said() && line.Index > s.lineOf(m).Index && !line.Time.After(s.model.lastRead[person])
+	}
+	hasReadPast := slices.ContainsFunc(s.model.messages, follows) || slices.ContainsFunc(s.lines, isLaterNotice)
+	return s.world.everBlocked(person, m.author) && hasReadPast
 }
 
 // possibleHolders counts the people who may have stored a message.
