@@ -133,3 +133,72 @@ func TestLinkedDevicesWriteEachChangeOnlyOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestReadingReachesOnlyTheLinkedDeviceWhileReceiptsAreOff(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		desk.succeeds(desk.SetRoomSettings(t.Context(), lobby, chat.RoomSettings{Notify: chat.NotifyAll, HideRead: true}))
+		for _, isLaptopOn := range []bool{true, false} {
+			id := bob.tell("lunch?")
+			laptop.untilShown(id)
+			laptop.wantUnread(1)
+			if !isLaptopOn {
+				switchOff(laptop)
+			}
+			desk.markRead(desk.untilShown(id))
+			time.Sleep(meetingTime)
+			if !isLaptopOn {
+				switchOn(laptop)
+				time.Sleep(meetingTime)
+			}
+			laptop.wantUnread(0)
+			bob.untilReadBy(id)
+		}
+	})
+}
+
+func TestLaterShorterTimerWinsWhileItsComputerStaysOff(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		laptop.workAlone(func() { laptop.succeeds(laptop.SetTimer(t.Context(), lobby, aWeek)) })
+		time.Sleep(time.Minute)
+		desk.workAlone(func() { desk.succeeds(desk.SetTimer(t.Context(), lobby, time.Hour)) })
+		meetBriefly(desk, bob)
+		meetBriefly(bob, laptop)
+		bob.workAlone(func() {
+			if got := bob.state(lobby).Timer; got != time.Hour {
+				t.Errorf("the timer is %v", got)
+			}
+		})
+	})
+}
+
+func TestAdminIsWarnedIfARefusalComesAfterAnAcceptanceElsewhere(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		desk.succeeds(desk.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+		time.Sleep(meetingTime)
+		carla, _ := knocks(t, "n3", bob.onlyBy())
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop, bob, carla)
+		desk.workAlone(desk.acceptsCarla)
+		time.Sleep(time.Minute)
+		laptop.workAlone(func() { laptop.succeeds(laptop.RefuseNewcomer(t.Context(), lobby, "Carla")) })
+		meetBriefly(desk, bob)
+		meetBriefly(bob, laptop)
+		meetBriefly(bob, desk)
+		for _, r := range []*rig{desk, laptop} {
+			r.workAlone(func() {
+				if _, isWarned := r.warned(chat.WarnStray); !isWarned {
+					t.Errorf("%s has no warning", r.NodeID())
+				}
+				r.wantNewcomers(0)
+			})
+		}
+	})
+}

@@ -30,6 +30,9 @@ type Ephemeral struct {
 	// Phones is set if the receipts and Typing belong to phone users. Older versions decode such a message as
 	// empty.
 	Phones bool
+	// Private is set if the receiver, a linked device, must neither store nor forward the receipts. Older versions decode
+	// such a message as empty.
+	Private bool
 }
 
 // Receipt records how far a person has read. It is either an index mark, whose UpTo never decreases, or an entry mark,
@@ -106,13 +109,14 @@ const (
 	emptyEphemeral = "\x00\x00"
 	flagPhones     = 1 // Ephemeral.Phones
 	flagEntryMarks = 2 // the receipts are entry marks
+	flagPrivate    = 4 // Ephemeral.Private
 )
 
 // cutFlags splits an encoded Ephemeral into its flags and its content. Unknown flags leave the message as it is, so that
 // it decodes as empty.
 func cutFlags(b []byte) (flags uint8, content []byte) {
 	rest, isEmpty := bytes.CutPrefix(b, []byte(emptyEphemeral))
-	if !isEmpty || len(rest) == 0 || rest[0] == 0 || rest[0] > flagPhones|flagEntryMarks {
+	if !isEmpty || len(rest) == 0 || rest[0] == 0 || rest[0] > flagPhones|flagEntryMarks|flagPrivate {
 		return 0, b
 	}
 	return rest[0], rest[1:]
@@ -124,6 +128,9 @@ func EncodeEphemeral(m *Ephemeral) []byte {
 	var flags uint8
 	if m.Phones {
 		flags |= flagPhones
+	}
+	if m.Private {
+		flags |= flagPrivate
 	}
 	if len(m.Receipts) > 0 && m.Receipts[0].IsEntryMark() {
 		flags |= flagEntryMarks
@@ -168,7 +175,7 @@ func DecodeEphemeral(b []byte) (*Ephemeral, error) {
 	if n > MaxReceipts || entryMarks && n == 0 {
 		return nil, ErrMalformed
 	}
-	m := &Ephemeral{Phones: flags&flagPhones != 0}
+	m := &Ephemeral{Phones: flags&flagPhones != 0, Private: flags&flagPrivate != 0}
 	if n > 0 {
 		m.Receipts = make([]Receipt, n)
 	}

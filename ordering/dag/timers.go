@@ -103,6 +103,13 @@ func (g *Graph) SeemsOlder(id ordering.EntryID, wallMS int64, d ordering.DeviceK
 	return !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].wallMS <= wallMS })
 }
 
+// AdmittedBefore reports whether d is a member, and was admitted before wallMS by the clocks of the admitting members.
+func (g *Graph) AdmittedBefore(d ordering.DeviceKey, wallMS int64) bool {
+	m := &g.members
+	admits, _ := m.admits(m.all, d)
+	return len(admits) > 0 && !slices.ContainsFunc(admits, func(i int) bool { return m.list[i].wallMS >= wallMS })
+}
+
 // AdmittedAt returns the Lamport timestamp at which the current membership of d began, or 0 if d is no member.
 func (g *Graph) AdmittedAt(d ordering.DeviceKey) (ts uint64) {
 	m := &g.members

@@ -728,6 +728,7 @@ const (
 	OldVoter        = "The computer of {{.Names}} was restored or moved, so new messages stay unconfirmed. Whoever began the conversation can repair that in the conversation info."
 	OldVoterHere    = "This computer was restored or moved, so new messages stay unconfirmed. Whoever began the conversation can repair that in the conversation info."
 	NoApproval      = "This group has no admin any more, so new members need no approval. Whoever has an invite can join."
+	StrayJoined     = "{{.Names}} joined although the invite was no longer valid, or approval was missing or was refused later. Under Conversation info, remove this member, or compare codes if you know who it is."
 )
 
 // Texts about phone users and the addresses through which they join.

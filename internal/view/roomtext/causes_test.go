@@ -90,3 +90,13 @@ func TestTheBannerNamesTheMailboxThatAMessageWaitsFor(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnAdministratorsBannerNamesAStray(t *testing.T) {
+	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnStray, RoomID: "a", Members: []string{"Eve"}}}}
+	for _, isAdmin := range []bool{true, false} {
+		room := chat.Room{ID: "a", State: chat.Joined, Members: 3, Admin: isAdmin}
+		if banner, _ := RoomTexts(locale.English, &v, &room); strings.HasPrefix(banner, "Eve joined") != isAdmin {
+			t.Errorf("with Admin %t, the banner is %q", isAdmin, banner)
+		}
+	}
+}

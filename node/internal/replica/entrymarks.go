@@ -84,9 +84,14 @@ func (p *presence) confirmEntries(now time.Time, key ed25519.PrivateKey, name st
 	if len(marked) == 0 {
 		return
 	}
-	// The time keeps the version growing after the previous mark was discarded, or lost in a restore.
-	version := max(uint64(max(now.UnixMilli(), 0)), old.Version+1)
+	version := nextMarkVersion(now, old.Version)
 	p.Take(now, device, ordering.SignEntryMark(p.Host.Key, key, p.ID, name, version, marked))
+}
+
+// nextMarkVersion returns the version of the entry mark that follows one with the version previous. The time keeps the
+// version growing after the previous mark was discarded, or lost in a restore.
+func nextMarkVersion(now time.Time, previous uint64) uint64 {
+	return max(uint64(max(now.UnixMilli(), 0)), previous+1)
 }
 
 // noteSeenEntries updates a person's entry mark from this node's stored read state, and reports whether it succeeded.

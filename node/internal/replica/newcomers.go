@@ -212,9 +212,10 @@ func (q *requests) listed() (list []*request) {
 	return list
 }
 
-// show adds the devices that have asked to join to v. For an administrator, it also adds the pending and the refused
-// newcomers, and emits an event for each new request.
+// show adds the devices that have asked to join, or were refused too late, to v.
+// For an administrator, it also adds the pending and the refused newcomers, and emits an event for each new request.
 func (q *requests) show(v *roomview.View) {
+	v.Unwanted = q.book.refusedTooLate(q.state.core.Graph(), q.Host.Now())
 	for _, x := range q.current() {
 		if !x.withdrawn {
 			v.Requesters = append(v.Requesters, x.Device)

@@ -32,6 +32,7 @@ type presence struct {
 
 	receipts.Book
 	entryMarks
+	private   receipts.Book      // the marks that only linked devices exchange (privatemarks.go)
 	durable   []roomview.Reader  // read positions as last persisted
 	spreader  ordering.DeviceKey // relays receipts in a large room; zero if none
 	orderTags map[uint64]uint32  // cache of orderTag, by final index
@@ -42,6 +43,7 @@ const maxOrderTags = 1024
 
 // load reads the receipts on disk.
 func (p *presence) load(ctx context.Context) error {
+	p.private = receipts.NewBook()
 	kept, err := p.Host.Store.Receipts(ctx, p.ID)
 	marks, marksErr := p.Host.Store.EntryMarks(ctx, p.ID)
 	counts := p.receiptFilter(p.state.core.Order().FinalIndex)
@@ -62,6 +64,7 @@ func (p *presence) forgetOrder() {
 	p.orderTags = nil
 	p.entryMarks = entryMarks{}
 	p.HoldBackTagged()
+	p.private.HoldBackTagged()
 	p.durable = p.Readers(p.lines.Authors, p.admittedAt)
 }
 
@@ -148,6 +151,10 @@ func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) 
 	}
 	p.calls.tryPost(func() {
 		now := p.Host.Now()
+		if m.Private {
+			p.receivePrivate(now, d, good)
+			return
+		}
 		counts := p.receiptFilter(p.state.core.Order().FinalIndex)
 		for _, x := range good {
 			// An unknown phone user's receipt would take up a waiting slot meant for a member's.
@@ -205,6 +212,7 @@ func (p *presence) SendDue(now time.Time) {
 		p.Unkept = nil
 		p.durable = p.Readers(p.lines.Authors, p.admittedAt)
 	}
+	p.sendPrivate(now)
 	hidden := func(*ordering.Receipt) bool { return false }
 	if own, ok := p.People.Profile(); ok && p.settings.HideRead {
 		hidden = func(x *ordering.Receipt) bool { return x.Person == own.Person && x.Device == p.Host.Device }
@@ -235,11 +243,11 @@ func (p *presence) SendDue(now time.Time) {
 // remoteReads yields the receipts that a local person has signed on other nodes.
 func (p *presence) remoteReads(yield func(ordering.Receipt) bool) {
 	reader, isChosen := p.People.Profile()
-	for key, r := range p.Receipts {
-		if key.Device == p.Host.Device || isChosen && key.Person != reader.Person {
+	for r := range p.allMarks {
+		if r.Device == p.Host.Device || isChosen && r.Person != reader.Person {
 			continue
 		}
-		if _, own := p.People.KeyOf(key.Person); own && !yield(r.Receipt) {
+		if _, own := p.People.KeyOf(r.Person); own && !yield(r) {
 			return
 		}
 	}

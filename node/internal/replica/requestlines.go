@@ -137,6 +137,14 @@ func (x *request) isSettled(g *dag.Graph) bool {
 	return g.IsMember(x.Device) || departureOf(g, x.Device) != x.departure
 }
 
+// cameTooLate reports whether x is a refusal of a device that had been admitted earlier, on another computer.
+func (x *request) cameTooLate(g *dag.Graph) bool {
+	return x.isRefused() && departureOf(g, x.Device) == x.departure && g.AdmittedBefore(x.Device, x.written.UnixMilli())
+}
+
+// isObsolete reports whether nothing follows from x any more.
+func (x *request) isObsolete(g *dag.Graph) bool { return x.isSettled(g) && !x.cameTooLate(g) }
+
 // requestBook holds the join requests in a room's lines. It stores them as settings, so that loading a room need not
 // decrypt its history.
 type requestBook struct {
@@ -169,7 +177,8 @@ func (b *requestBook) take(e *ordering.Entry, p *ordering.Payload, g *dag.Graph)
 	fields, err := base64.StdEncoding.DecodeString(p.Text)
 	d := ordering.Decoder{B: fields}
 	x := decodeRequest(&d)
-	if err != nil || d.Err != nil || x.isSettled(g) {
+	x.written = time.UnixMilli(e.WallMS)
+	if err != nil || d.Err != nil || x.isObsolete(g) {
 		return
 	}
 	if x.isRefused() && !g.ByAdministrator(e.Ref()) || !x.isRefused() && !x.isSigned(e.Room) {
@@ -178,8 +187,9 @@ func (b *requestBook) take(e *ordering.Entry, p *ordering.Payload, g *dag.Graph)
 	invites := g.Invites()
 	at := slices.IndexFunc(invites, func(i dag.Invite) bool { return i.Key == x.Invite })
 	old := b.byKey[b.keyOf(x)]
-	x.written = time.UnixMilli(e.WallMS)
 	switch {
+	case x.cameTooLate(g):
+		x.ends = x.written.Add(RequestGrace)
 	case at < 0 && old == nil:
 		return
 	case at < 0: // the invite was revoked, but the newcomer must still learn of a refusal
@@ -228,7 +238,7 @@ func (b *requestBook) dropSettled(g *dag.Graph) {
 	}
 	b.swept = g.MembersVersion()
 	for key, x := range b.byKey {
-		if x.isSettled(g) {
+		if x.isObsolete(g) {
 			b.drop(key)
 		}
 	}
@@ -251,11 +261,22 @@ func (b *requestBook) save(w *storage.Write) {
 	b.unsaved = nil
 }
 
+// refusedTooLate returns the members that an administrator has refused without knowing of their admission, sorted.
+func (b *requestBook) refusedTooLate(g *dag.Graph, now time.Time) (members []ordering.DeviceKey) {
+	for _, x := range b.byKey {
+		if now.Before(x.written.Add(RequestGrace)) && x.cameTooLate(g) {
+			members = append(members, x.Device)
+		}
+	}
+	slices.SortFunc(members, ordering.DeviceKey.Compare)
+	return slices.Compact(members)
+}
+
 // current returns the requests that have neither lapsed nor led to an admission, oldest first.
 func (b *requestBook) current(g *dag.Graph, now time.Time) (list []*request) {
 	b.dropSettled(g)
 	for _, x := range b.byKey {
-		if now.Before(x.ends) {
+		if now.Before(x.ends) && !x.isSettled(g) {
 			list = append(list, x)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 )
 
 // The rules, the timer and the mode of a room affect which entries count, so all releases must resolve concurrent
-// changes to them in the same way, without a clock. If one person made all those changes, the device with the latest
-// change writes it again. It then follows the others causally (docs/protocol/changes.md#restating).
+// changes to them in the same way, without a clock. If one person made all those changes, each of that person's
+// devices writes the latest change again. The copy follows the others causally (docs/protocol/changes.md#restating).
 
 // noteContested records that the accepted entry e changes a setting, if another device of the person wrote it.
 func (r *Room) noteContested(e *ordering.Entry) {
@@ -25,7 +25,7 @@ func (r *Room) noteContested(e *ordering.Entry) {
 	}
 }
 
-// restateContested writes this device's changes again that an older change of the person may have replaced.
+// restateContested writes the person's changes again that an older change of theirs may have replaced.
 func (r *Room) restateContested() {
 	for s := range r.pending.contested {
 		if err := r.restate(context.WithoutCancel(r.ctx), s); err != nil {
@@ -45,7 +45,7 @@ func (r *Room) restate(ctx context.Context, s setting) error {
 		return err
 	}
 	latest, err := r.Host.Store.Latest(ctx, r.ID, lines)
-	if latest == nil || latest.ID.Origin.Device != r.Host.Device || !r.needsRestating(s, r.pending.valueOf(latest)) {
+	if latest == nil || !r.isByOwnPerson(latest) || !r.needsRestating(s, r.pending.valueOf(latest)) {
 		return err
 	}
 	differs := false
@@ -55,8 +55,7 @@ func (r *Room) restate(ctx context.Context, s setting) error {
 			continue
 		}
 		seen, err := r.Host.Store.HappenedBefore(ctx, r.ID, line, latest)
-		byOtherPerson := line.ID.Origin.Device != r.Host.Device && !r.People.Linked.Has(line.ID.Origin.Device)
-		if err != nil || !seen && byOtherPerson {
+		if err != nil || !seen && !r.isByOwnPerson(line) {
 			return err
 		}
 		differs = differs || !seen && r.pending.valueOf(line) != r.pending.valueOf(latest)
@@ -65,6 +64,11 @@ func (r *Room) restate(ctx context.Context, s setting) error {
 		return nil
 	}
 	return r.writeAgain(ctx, latest)
+}
+
+func (r *Room) isByOwnPerson(line *storage.Row) bool {
+	author := line.ID.Origin.Device
+	return author == r.Host.Device || r.People.Linked.Has(author)
 }
 
 // needsRestating reports whether writing a setting's value again is allowed, and may have an effect.
@@ -84,12 +88,15 @@ func (r *Room) needsRestating(s setting, value string) bool {
 	return value == string(entrytext.OrderOf(ordering.Leader)) || !slices.ContainsFunc(g.Settlers(), g.IsMailbox)
 }
 
-// writeAgain queues a copy of a line of this device in plain text. The copy keeps the wall clock, so that it does not
+// writeAgain queues a copy of a line of the person in plain text. The copy keeps the wall clock, so that it does not
 // beat a later change that has yet to arrive.
 func (r *Room) writeAgain(ctx context.Context, line *storage.Row) error {
 	e, _, err := r.Host.Store.Entry(ctx, r.ID, line.ID)
 	if err != nil {
 		return err
+	}
+	if e.Kind != ordering.LineDecision && !r.createdHere() {
+		return nil // only the creator's device may write such a line, and restates it by itself
 	}
 	again := PlainEntry(e.Kind, e.Body, nil)
 	again.WallMS = e.WallMS

@@ -49,7 +49,7 @@ func (sh *sharing) reconcile() {
 		if p, ok := sharing[d]; !ok || p.Session != sh.peers[d] || !sh.mayShare(d) {
 			sh.state.core.Disconnect(now, d)
 			delete(sh.peers, d)
-			sh.presence.Forget(d)
+			sh.presence.disconnected(d)
 			sh.separation.Disconnected(now, d)
 			left = true
 		}

@@ -316,7 +316,7 @@ func copyMembers(v, old *roomview.View) {
 
 // fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.
 func (vs *views) fillReceipts(v, old *roomview.View) {
-	vs.presence.Admit(vs.Host.Now(), vs.presence.receiptFilter(v.Order.FinalIndex))
+	vs.presence.admitEarly(vs.Host.Now(), v.Order.FinalIndex)
 	version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion())
 	sameGroups := old != nil && maps.Equal(v.Firsts, old.Firsts) && maps.Equal(v.Departed, old.Departed)
 	sameGroups = sameGroups && v.Meta.State == old.Meta.State

@@ -63,9 +63,10 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 	}
 	var strays []ordering.Origin
 	isVerified := func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }
-	for _, d := range v.Strays {
+	for _, d := range slices.Concat(v.Strays, v.Unwanted) {
 		isOwn := d == v.Origin.Device || rp.people.Linked.Has(d)
-		if !isOwn && !slices.ContainsFunc(v.Authors[d], isVerified) {
+		isListed := slices.Contains(strays, ordering.Origin{Device: d})
+		if !isOwn && !isListed && !slices.ContainsFunc(v.Authors[d], isVerified) {
 			strays = append(strays, ordering.Origin{Device: d})
 		}
 	}
