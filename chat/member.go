@@ -40,7 +40,8 @@ func (m *Member) Namesake() Namesake {
 	if i := slices.IndexFunc(m.People, func(p Person) bool { return p.Owner }); i >= 0 {
 		return m.People[i].Namesake
 	}
-	if m.Title != m.Name && strings.HasSuffix(m.Title, ")") { // the suffix means that the name is taken
+	isNameTaken := m.Title != m.Name && strings.HasSuffix(m.Title, ")")
+	if isNameTaken && m.LinkedTo == "" { // a linked device has its owner's name by right
 		return NamesakeKnown
 	}
 	return ""

@@ -28,3 +28,24 @@ func TestOfflineMembersLastSeenTimeSurvivesRestart(t *testing.T) {
 		a.until("he is there", func() bool { return seen().IsZero() })
 	})
 }
+
+func TestMessageThatComesThroughAnotherMemberUpdatesLastSeen(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := party(t, "n1", "n2", "n3")
+		a, b, c := nodes[0], nodes[1], nodes[2]
+		allConnected(a, b, c)
+		switchOff(a, b, c)
+		time.Sleep(aWeek)
+		written := time.Now()
+		b.workAlone(func() { b.say("still here") })
+		meetBriefly(b, c)
+		switchOn(c, a)
+		time.Sleep(meetingTime)
+		members := must(a.Members(t.Context(), lobby))(t)
+		seen := members[slices.IndexFunc(members, func(m chat.Member) bool { return m.Name == "n2" })].Seen
+		if seen.Before(written) {
+			t.Errorf("the member was last seen at %v, but wrote after %v", seen, written)
+		}
+	})
+}

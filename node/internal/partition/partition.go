@@ -42,6 +42,9 @@ type Tracker struct {
 	back   map[ordering.DeviceKey]time.Time // when each connected member reconnected
 	silent map[ordering.DeviceKey]time.Time // when each unresponsive member fell silent
 	Merges []chat.Merge
+
+	wrote      map[ordering.DeviceKey]time.Time // the latest date on each device's entries, within a minute
+	wroteShown map[ordering.DeviceKey]time.Time // the result of Wrote; nil if that is outdated
 }
 
 type sample struct {
@@ -66,14 +69,29 @@ func NewTracker() Tracker {
 		Away:   make(map[ordering.DeviceKey]time.Time),
 		back:   make(map[ordering.DeviceKey]time.Time),
 		silent: make(map[ordering.DeviceKey]time.Time),
+		wrote:  make(map[ordering.DeviceKey]time.Time),
 	}
 }
 
-// Record records the timestamp of a stored line without checking for a merge.
+// Record records the timestamp and the date of a stored entry without checking for a merge.
 func (s *Tracker) Record(e *ordering.Entry) {
 	if e.Kind.IsLine() {
 		s.top = max(s.top, e.TS)
 	}
+	if at := time.UnixMilli(e.WallMS); e.WallMS > 0 && at.Sub(s.wrote[e.Origin.Device]) >= time.Minute {
+		s.wrote[e.Origin.Device] = at
+		s.wroteShown = nil
+	}
+}
+
+// Wrote returns when each device last wrote an entry, by its own clock. It leaves out dates in the future. The caller
+// must not change the result.
+func (s *Tracker) Wrote(now time.Time) map[ordering.DeviceKey]time.Time {
+	if s.wroteShown == nil {
+		s.wroteShown = maps.Clone(s.wrote)
+		maps.DeleteFunc(s.wroteShown, func(_ ordering.DeviceKey, at time.Time) bool { return at.After(now) })
+	}
+	return s.wroteShown
 }
 
 // Restored marks all lines passed to Record as old. Call it after loading the room from disk.

@@ -145,6 +145,7 @@ func needsOtherPeers(old, v *roomview.View, sameMembers bool) bool {
 func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 	version := vs.Host.Connections.Version.Load()
 	peers := vs.state.core.Connected()
+	v.Wrote = vs.separation.Wrote(vs.Host.Now())
 	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
 		v.Connected = old.Connected
 		v.Online = old.Online

@@ -109,8 +109,8 @@ func (v *View) ShowPair(onlineElsewhere bool) {
 	if partnerOnline {
 		c.Online++
 	}
-	for d, seen := range v.Seen {
-		if !partnerOnline && isPartnerDevice(d) && seen.After(c.Seen) {
+	for d := range v.Member {
+		if seen := v.LastSeen(d); !partnerOnline && seen.After(c.Seen) && isPartnerDevice(d) {
 			c.Seen = seen
 		}
 	}

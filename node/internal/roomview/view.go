@@ -57,7 +57,8 @@ type View struct {
 	Connected  []ordering.DeviceKey             // connected and responsive peers
 	Online     []ordering.DeviceKey             // shown as online: Connected, plus briefly silent peers not in Heard
 	Leavers    []ordering.DeviceKey             // connected devices that have left, and may still have files to hand over
-	Seen       map[ordering.DeviceKey]time.Time // last-seen times of offline members
+	Seen       map[ordering.DeviceKey]time.Time // when each offline member was last connected
+	Wrote      map[ordering.DeviceKey]time.Time // when each device last wrote an entry
 	Entries    uint64
 	OwnSeq     uint64 // the length of this replica's chain
 	Parked     int
@@ -140,6 +141,15 @@ func (v *View) HasLeft(d ordering.DeviceKey) bool { return v.Former(d) && !v.Exp
 
 // FileSources returns the connected devices that can be asked for the room's files.
 func (v *View) FileSources() []ordering.DeviceKey { return slices.Concat(v.Connected, v.Leavers) }
+
+// LastSeen returns when an offline member is last known to have been on, or zero. An entry that came through other
+// members may be newer than the last connection.
+func (v *View) LastSeen(d ordering.DeviceKey) time.Time {
+	if v.Wrote[d].After(v.Seen[d]) {
+		return v.Wrote[d]
+	}
+	return v.Seen[d]
+}
 
 // Expelled reports whether d was removed, so that only an administrator can readmit it.
 func (v *View) Expelled(d ordering.DeviceKey) bool {

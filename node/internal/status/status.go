@@ -309,7 +309,7 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 			c.State = chat.PeerConnected
 		}
 		if c.State != chat.PeerConnected {
-			c.Seen = v.Seen[m.Device]
+			c.Seen = v.LastSeen(m.Device)
 		}
 		list = append(list, c)
 	}
