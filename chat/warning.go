@@ -132,6 +132,10 @@ const (
 	// WarnEditUndelivered means that Count edits of such messages reached Members only after the messages had
 	// disappeared there. It is reported for a week.
 	WarnEditUndelivered WarningKind = "edit-undelivered"
+
+	// WarnReinstated means that Members are in the room again, because their removal was overruled. It is reported for
+	// 30 days.
+	WarnReinstated WarningKind = "reinstated"
 )
 
 // WarningKinds lists all kinds.
@@ -176,4 +180,5 @@ var WarningKinds = []WarningKind{
 	WarnGuestOutOfReach,
 	WarnUndelivered,
 	WarnEditUndelivered,
+	WarnReinstated,
 }

@@ -112,6 +112,24 @@ func TestLeaverHandsOverAFileWhoseOnlyCarrierHasLeft(t *testing.T) {
 	})
 }
 
+func TestLeaverHandsOverAFileWhoseSenderHasLeft(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		var id string
+		bob.workAlone(func() {
+			id = bob.sends("bye.bin", video, "").ID
+			bob.leaveAndDelete(lobby)
+		})
+		meetBriefly(bob, cid)
+		cid.workAlone(func() { cid.leaveAndDelete(lobby) })
+		switchOn(ana, cid)
+		time.Sleep(meetingTime)
+		ana.receives(id, video)
+	})
+}
+
 func TestLeaverKeepsItsFileUntilAMemberRequestsIt(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -202,3 +202,49 @@ func TestAdminIsWarnedIfARefusalComesAfterAnAcceptanceElsewhere(t *testing.T) {
 		}
 	})
 }
+
+func TestUnlinkingADeviceLeavesItsUndeliveredMessageWithoutATick(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop)
+		id := laptop.say("only we have this").ID
+		desk.untilShown(id)
+		laptop.stop()
+		desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+		time.Sleep(meetingTime)
+		if m := desk.untilShown(id); m.Received != 1 {
+			t.Errorf("%d computers are said to have the message", m.Received)
+		}
+		desk.stop()
+		switchOn(desk, bob)
+		time.Sleep(meetingTime)
+		if m := desk.untilShown(id); m.Received != 2 {
+			t.Errorf("after the meeting, %d computers are said to have the message", m.Received)
+		}
+	})
+}
+
+func TestAdminIsWarnedIfUnlinkingADeviceUndoesItsRemovalOfAMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		switchOn(desk, laptop, bob)
+		carla := start(t, loopback(t, "n3"))
+		called(map[*rig]string{carla: "Carla"})
+		must(carla.JoinRoom(t.Context(), bob.onlyBy()))(t)
+		time.Sleep(meetingTime)
+		switchOff(desk, laptop, bob, carla)
+		laptop.workAlone(func() { laptop.succeeds(laptop.RemoveMember(t.Context(), lobby, "Carla")) })
+		meetBriefly(laptop, bob)
+		desk.workAlone(func() { desk.succeeds(desk.RemoveDevice(t.Context(), "laptop")) })
+		switchOn(desk, bob)
+		if w := desk.untilWarned(chat.WarnReinstated); len(w.Members) != 1 || w.Members[0] != "Carla" {
+			t.Errorf("the warning names %v", w.Members)
+		}
+		desk.succeeds(desk.RemoveMember(t.Context(), lobby, "Carla"))
+		if _, isWarned := desk.warned(chat.WarnReinstated); isWarned {
+			t.Error("the warning outlasts the second removal")
+		}
+	})
+}

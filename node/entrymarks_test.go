@@ -313,3 +313,39 @@ func TestMentionStaysUnreadBehindAnOlderMessageThatArrivesMuchLater(t *testing.T
 		ben.again().wantUnread(126, mention)
 	})
 }
+
+func TestReadMarkCountsAlthoughTheReadersFinalListIsAhead(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid", "Dan")
+		isVoter := func(r *rig) (votes bool) {
+			r.workAlone(func() { votes = slices.Contains(r.inner().View().Order.Voters, r.inner().View().Origin) })
+			return votes
+		}
+		observer := slices.IndexFunc(nodes, func(r *rig) bool { return !isVoter(r) })
+		reader := nodes[observer]
+		voters := slices.Delete(slices.Clone(nodes), observer, observer+1)
+		author, second, third := voters[0], voters[1], voters[2]
+		third.workAlone(func() { third.tell("from afar") })
+		meetBriefly(third, reader)
+		switchOn(author, second)
+		time.Sleep(meetingTime)
+		id := author.tell("did you read this?")
+		time.Sleep(meetingTime)
+		author.stop()
+
+		// The reader hears one Ack from each member of the view, and so makes a line final that neither of them can.
+		switchOn(reader)
+		reader.host.Net.Meet(second.Addrs())
+		time.Sleep(meetingTime)
+		second.stop()
+		switchOn(author)
+		author.host.Net.Meet(reader.Addrs())
+		time.Sleep(meetingTime)
+		reader.readAll()
+		time.Sleep(meetingTime)
+		if got := author.readersOfMessage(id); len(got) != 1 {
+			t.Errorf("the message is read by %v", got)
+		}
+	})
+}

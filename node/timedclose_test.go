@@ -72,3 +72,35 @@ func TestATimedCloseCollectsTheVotesOfMembersAfterAStart(t *testing.T) {
 		all[0].again().untilResult(id, 0, 1)
 	})
 }
+
+func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
+	t.Parallel()
+	for _, returns := range []bool{true, false} {
+		inVirtualTime(t, func(t *testing.T) {
+			all := party(t, "n1", "n2", "n3", "n4")
+			ana, bob, di := all[0], all[1], all[3]
+			time.Sleep(meetingTime)
+			switchOff(all...)
+			time.Sleep(time.Hour)
+			switchOn(ana, di)
+			spec := lunch()
+			spec.Until = time.Now().Add(time.Hour)
+			id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+			time.Sleep(meetingTime)
+			switchOff(ana, di)
+			di.workAlone(func() { di.succeeds(di.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
+			time.Sleep(2 * time.Hour)
+			meetBriefly(ana, bob)
+			votes := 0
+			if returns {
+				meetBriefly(ana, di)
+				votes = 1
+			} else {
+				time.Sleep(aWeek)
+			}
+			switchOn(ana, bob, all[2])
+			time.Sleep(meetingTime)
+			ana.untilResult(id, 0, votes)
+		})
+	}
+}

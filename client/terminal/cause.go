@@ -13,7 +13,8 @@ import (
 // chat.View. It returns "" if no warning applies.
 func CauseWords(room chat.Room, warnings []chat.Warning) string {
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
-		isAboutPast := w.Kind == chat.WarnUndelivered || w.Kind == chat.WarnEditUndelivered
+		isAboutPast := w.Kind == chat.WarnUndelivered || w.Kind == chat.WarnEditUndelivered ||
+			w.Kind == chat.WarnReinstated
 		if isAboutPast || w.Kind == chat.WarnGuestOutOfReach || w.Kind == chat.WarnNeedsMailbox { // these delay no message
 			return false
 		}

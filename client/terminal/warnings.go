@@ -20,7 +20,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnOutOfReach, chat.WarnGuestOutOfReach, chat.WarnUnreachable, chat.WarnCertificate,
 		chat.WarnNoNetwork, chat.WarnFirewall:
 		return networkWarning(w)
-	case chat.WarnFork, chat.WarnStray, chat.WarnWrongPiece, chat.WarnOutsider, chat.WarnName, chat.WarnOwnName:
+	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
+		chat.WarnName, chat.WarnOwnName:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -131,6 +132,12 @@ func trustWarning(w chat.Warning) (message, hint string) {
 				"This may be a stranger, or a removed person using another computer.", people)
 		hint = "Find out who this person is. " +
 			"Then remove the member (tertulia members remove), or compare codes (tertulia members verify)."
+		return message, hint
+	case chat.WarnReinstated:
+		message = fmt.Sprintf("The removal of %s no longer counts, so they get the room's messages again. "+
+			"The computer that made the removal lost its rights in the meantime, or another administrator disagreed.",
+			people)
+		hint = "If the removal should stand, an administrator must repeat it (tertulia members remove)."
 		return message, hint
 	case chat.WarnWrongPiece:
 		message = fmt.Sprintf("%s sent corrupt pieces of a file. "+

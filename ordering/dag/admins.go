@@ -210,6 +210,24 @@ func (g *Graph) Overruled() (list []ordering.EntryID) {
 	return list
 }
 
+// Reinstated returns the members whose removal was overruled. For each, it has the latest wall clock of that removal
+// and of the changes to its author's rights.
+func (g *Graph) Reinstated() map[ordering.DeviceKey]int64 {
+	m := &g.members
+	reinstated := make(map[ordering.DeviceKey]int64)
+	for i, removal := range m.where(m.all, (*fact).removes) {
+		if m.inEffect(m.all, i) || !m.isMember(m.all, removal.device) {
+			continue
+		}
+		at := max(reinstated[removal.device], removal.wallMS)
+		for _, change := range m.of(m.all, removal.author) {
+			at = max(at, change.wallMS)
+		}
+		reinstated[removal.device] = at
+	}
+	return reinstated
+}
+
 // Decided reports whether an accepted entry is an authorized administrator decision, including an Admit that
 // readmits a removed device.
 func (g *Graph) Decided(r ordering.Ref) bool {

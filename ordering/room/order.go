@@ -51,6 +51,18 @@ type Replica struct {
 	CatchingUp bool // still fetching the entries that we had when it connected
 }
 
+// ProvableIndex returns the final index up to which this replica can bring other members, or soon can. That is less than
+// its own final index only if it has no seat, and no leader is there to attest its list (P15).
+func (c *Core) ProvableIndex() uint64 {
+	if c.finality == nil {
+		return 0
+	}
+	if c.peers.reachable(c.peers.leader()) {
+		return c.finality.list.Index()
+	}
+	return c.finality.attestations.provableIndex()
+}
+
 // Order returns the current ordering state.
 func (c *Core) Order() Order {
 	v := Order{SetBack: c.rolledBack, Forks: slices.Concat(c.graph.Forks(), c.peers.sortedDoubleVoters())}

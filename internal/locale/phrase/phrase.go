@@ -54,7 +54,7 @@ const (
 	DeviceSeeking    = "Looking for your other device…"
 	DeviceJoin       = "Link this device"
 	DeviceRemove     = "Remove the device “{{.Name}}”?"
-	DeviceRemoveSure = "The device can no longer write in your conversations or read new messages, but keeps what it already has. First download any files that only that device has. Invites that it may know will stop working."
+	DeviceRemoveSure = "The device can no longer write in your conversations or read new messages, but keeps what it already has. First download any files that only that device has. Invites that it may know will stop working. What it did as an admin is undone, unless this computer has already heard of it."
 	DeviceGone       = "You removed this device using another of your devices, so it gets no new messages. To use this computer again, link it with an empty data directory."
 	DeviceLinked     = "{{.Name}} linked another device"
 	DeviceRemoved    = "{{.Name}} removed one of their devices"
@@ -537,8 +537,8 @@ const (
 	ClassOff    = "{{.By}} decided that all members may invite people"
 	RevokedLine = "{{.By}} revoked an invite"
 	AnAdmin     = "An admin"
-	Overruled   = "{{.Line}}. This had no effect, because another admin decided otherwise."
-	Outdated    = "{{.Line}}. This had no effect, because a change made on another computer counts."
+	Overruled   = "{{.Line}}. This had no effect, because another admin decided otherwise or that computer had lost its rights."
+	Outdated    = "{{.Line}}. This had no effect, because it conflicts with what was done on another computer."
 	RenamedLine = "{{.Old}} is now called {{.New}}"
 	OrderLed    = "{{.By}} decided that one computer sorts the messages"
 	OrderShared = "{{.By}} decided that all computers sort the messages together"
@@ -728,6 +728,7 @@ const (
 	OldVoter        = "The computer of {{.Names}} was restored or moved, so new messages stay unconfirmed. Whoever began the conversation can repair that in the conversation info."
 	OldVoterHere    = "This computer was restored or moved, so new messages stay unconfirmed. Whoever began the conversation can repair that in the conversation info."
 	NoApproval      = "This group has no admin any more, so new members need no approval. Whoever has an invite can join."
+	Reinstated      = "The removal of {{.Names}} no longer counts, so they get all messages again. The computer that made the removal lost its rights in the meantime, or another admin disagreed. You can repeat the removal under Conversation info."
 	StrayJoined     = "{{.Names}} joined although the invite was no longer valid, or approval was missing or was refused later. Under Conversation info, remove this member, or compare codes if you know who it is."
 )
 

@@ -158,11 +158,16 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	return withLostMessages(lang, withStrays(lang, banner, v.Warnings, r), v.Warnings, r.ID), closed
 }
 
-// withStrays adds a line to an administrator's banner if somebody has joined who should perhaps not be a member.
+var strayPhrases = map[chat.WarningKind]string{
+	chat.WarnStray:      phrase.StrayJoined,
+	chat.WarnReinstated: phrase.Reinstated,
+}
+
+// withStrays adds a line to an administrator's banner if the room has somebody who should perhaps not be a member.
 func withStrays(lang locale.Language, banner string, warnings []chat.Warning, r *chat.Room) string {
 	for _, w := range warnings {
-		if w.Kind == chat.WarnStray && w.RoomID == r.ID && r.Admin {
-			banner += "\n" + lang.Tr(phrase.StrayJoined, locale.Args{"Names": markup.VisibleLine(lang.Names(w.Members))})
+		if text := strayPhrases[w.Kind]; text != "" && w.RoomID == r.ID && r.Admin {
+			banner += "\n" + lang.Tr(text, locale.Args{"Names": markup.VisibleLine(lang.Names(w.Members))})
 		}
 	}
 	return banner

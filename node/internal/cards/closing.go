@@ -220,7 +220,7 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 		if before != nil && before.collection != nil {
 			now.collection = before.collection
 		} else {
-			now.collection = newCollection(v, due, k.started, k.host.Now())
+			now.collection = newCollection(v, b, due, k.started, k.host.Now())
 		}
 		again, err := now.collection.advance(ctx, t.room, k.host.Net.Offline())
 		if err != nil {

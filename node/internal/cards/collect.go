@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -17,6 +19,8 @@ const (
 	connectGrace = 10 * time.Second
 	// memberTimeout limits the wait for a connected member's entries. Mailboxes have no timeout.
 	memberTimeout = 30 * time.Second
+	// absenceLimit is how long after its closing time a poll waits for absent members who may have voted.
+	absenceLimit = 7 * 24 * time.Hour
 	// A node that is more than missedBy late for a closing time is assumed not to have been running at that
 	// time.
 	missedBy  = 2 * time.Second
@@ -29,15 +33,21 @@ const (
 // then has those moves in its causal past, so they come before it in the order and count.
 type collection struct {
 	began      time.Time
+	opened     time.Time // when the card was posted
+	due        time.Time // the card's closing time
+	isPoll     bool
 	graceUntil time.Time                        // deadline for disconnected members to connect
 	asked      map[ordering.DeviceKey]time.Time // when each peer was first asked
 	collected  map[ordering.DeviceKey]bool      // peers whose entries have all been fetched
 }
 
-// newCollection starts collecting moves for a card with closing time due. started is the node's start time.
-func newCollection(v *roomview.View, due, started, now time.Time) *collection {
+// newCollection starts collecting moves for a card that this node was to close at due. started is the node's start time.
+func newCollection(v *roomview.View, b *board, due, started, now time.Time) *collection {
 	c := &collection{
 		began:      now,
+		opened:     entrytext.WrittenAt(b.message.WallMS),
+		due:        b.Until(),
+		isPoll:     b.Opening().Type == chat.CardPoll,
 		graceUntil: started.Add(connectGrace),
 		asked:      map[ordering.DeviceKey]time.Time{},
 		collected:  map[ordering.DeviceKey]bool{},
@@ -76,7 +86,7 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool)
 		return now.Add(fetchPoll), err
 	case len(caughtUp) < len(pending), len(c.awaitedMailboxes(v)) > 0, absent > 0 && now.Before(c.graceUntil):
 		return now.Add(awayPoll), err
-	case c.isAlone(r):
+	case c.isAlone(r), c.awaitsAbsentVoters(v, now):
 		return now.Add(alonePoll), err
 	}
 	return time.Time{}, err
@@ -92,6 +102,25 @@ func (c *collection) isAlone(r *replica.Room) bool {
 		}
 	}
 	return v.HasAudience() && v.Room.Phones == 0
+}
+
+// awaitsAbsentVoters reports whether at most half of the members are connected, and an absent one may have votes. That
+// is a member who was last known to be on while the poll was open. It is false if there are phone users, who may be
+// waiting for the result, or a mailbox, which has collected the votes.
+func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
+	areMostHere := 2*(1+v.MembersAmong(v.Connected)) > len(v.Member)
+	closesAtOnce := !c.isPoll || v.Room.Phones > 0 || len(v.Room.Mailboxes) > 0
+	if closesAtOnce || areMostHere || now.Sub(c.due) >= absenceLimit {
+		return false
+	}
+	for d := range v.Member {
+		seen := v.LastSeen(d)
+		wasOnWhileOpen := seen.After(c.opened) && seen.Before(c.due)
+		if d != v.Origin.Device && !c.collected[d] && wasOnWhileOpen {
+			return true
+		}
+	}
+	return false
 }
 
 // awaitedMailboxes returns the names of the mailboxes that are out of reach and may hold moves.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -43,8 +44,9 @@ func (c *Cache) ServeArrived(d ordering.DeviceKey, req wire.MailRequest) wire.Ma
 	return wire.MailReply{Data: req.Data}
 }
 
-// Owes reports whether this device has sent a recent file to a room that no other member has, and that another person
-// could still get. It reports true until [Cache.Resume] has listed the files.
+// Owes reports whether this device has a recent file that no other member has, and that another person could still get.
+// Only the files count that this device, or another that has left, has sent to the room. It reports true until
+// [Cache.Resume] has listed the files.
 func (ds *Deliveries) Owes(r *replica.Room) bool {
 	if !ds.resumed.Load() {
 		return true
@@ -55,15 +57,37 @@ func (ds *Deliveries) Owes(r *replica.Room) bool {
 	if !hasAudience || v.Pair.Blocked {
 		return false
 	}
+	ds.trackOrphans(ctx, r)
 	isOtherMember := func(d ordering.DeviceKey) bool { return v.Member[d] && isOfOtherPerson(d) }
 	return slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool {
-		if f.entry.Origin.Device != ds.host.Device || ds.host.Since(f.written) >= DeliveryPeriod {
+		sender := f.entry.Origin.Device
+		if sender != ds.host.Device && !v.HasLeft(sender) || ds.host.Since(f.written) >= DeliveryPeriod {
 			return false
 		}
 		to := ds.deliveryOf(ctx, v, f)
 		isDelivered := to.Mailed || slices.ContainsFunc(to.Holders, isOtherMember)
 		return !isDelivered && ds.isOnOffer(ctx, r.ID, f)
 	})
+}
+
+// trackOrphans tracks the recent files that this device has, and whose senders have left the room. This device may have
+// the last copy.
+func (ds *Deliveries) trackOrphans(ctx context.Context, r *replica.Room) {
+	var orphans []sentFile
+	for row, err := range ds.host.Store.FilesSince(ctx, r.ID, ds.host.Now().Add(-DeliveryPeriod)) {
+		if err != nil {
+			r.Log.Warn("could not look for the files of former members", "err", err)
+			break
+		}
+		f := sentFile{entry: row.ID, id: files.ID(row.Line.File.ID), written: entrytext.WrittenAt(row.WallMS)}
+		isTracked := slices.ContainsFunc(ds.sentIn(r.ID), func(o sentFile) bool { return o.entry == f.entry })
+		if r.View().HasLeft(row.ID.Origin.Device) && !isTracked && ds.store.Has(f.id) {
+			orphans = append(orphans, f)
+		}
+	}
+	for _, f := range orphans {
+		ds.track(ctx, r, f, true)
+	}
 }
 
 // recheckFarewell makes a room that this device has left call Owes again.

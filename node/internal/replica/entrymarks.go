@@ -71,6 +71,28 @@ func (p *presence) finalIndexOf(id ordering.EntryID) uint64 {
 	return row.Final.Index
 }
 
+// maxUnprovable is the number of final lines beyond which an entry mark no longer stands in for an index mark.
+const maxUnprovable = 256
+
+// splitAtProvable splits the final list up to upTo into an index that other members can reach, and the chains of the
+// lines after it. A member ignores an index mark beyond its own final list.
+func (p *presence) splitAtProvable(upTo uint64) (index uint64, beyond ordering.Vector) {
+	provable := p.state.core.ProvableIndex()
+	if provable == 0 || provable >= upTo || upTo-provable > maxUnprovable {
+		return upTo, nil
+	}
+	rows, err := p.Host.Store.Finals(p.state.ctx, p.ID, provable, int(upTo-provable))
+	if err != nil {
+		return upTo, nil
+	}
+	beyond = make(ordering.Vector)
+	for i := range rows {
+		id := rows[i].ID
+		beyond[id.Origin] = max(beyond[id.Origin], id.Seq)
+	}
+	return provable, beyond
+}
+
 // confirmEntries signs and records a local person's entry mark, if read has lines that the person's marks lack.
 func (p *presence) confirmEntries(now time.Time, key ed25519.PrivateKey, name string, read ordering.Vector) {
 	device, person := p.Host.Device, people.PersonKey(key)

@@ -298,11 +298,19 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 	p.confirm(now, key, name, upTo)
 }
 
-// confirm signs and records a local person's index mark if upTo advances it.
+// confirm signs and records a local person's index mark if upTo advances it. Final lines that other members may be
+// unable to make final go into the entry mark instead.
 func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, upTo uint64) {
-	device := p.Host.Device
-	if upTo > p.Receipts[roomview.ReaderKey{Device: device, Person: people.PersonKey(key)}].UpTo {
-		p.takeOwn(now, ordering.SignReceipt(p.Host.Key, key, p.ID, name, upTo))
+	marked := p.Receipts[roomview.ReaderKey{Device: p.Host.Device, Person: people.PersonKey(key)}].UpTo
+	if upTo <= marked {
+		return
+	}
+	index, beyond := p.splitAtProvable(upTo)
+	if index > marked {
+		p.takeOwn(now, ordering.SignReceipt(p.Host.Key, key, p.ID, name, index))
+	}
+	if len(beyond) > 0 {
+		p.confirmEntries(now, key, name, beyond)
 	}
 }
 

@@ -271,6 +271,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Founder = g.Founder()
 	v.Room.Phones = v.CountPhones()
 	v.Strays = g.Strays()
+	v.Reinstated = g.Reinstated()
 	v.Missed = vs.missedDevices(v)
 	v.Overruled = g.Overruled()
 	v.Rules = entrytext.RulesOf(g)
@@ -305,6 +306,7 @@ func copyMembers(v, old *roomview.View) {
 	v.Founder = old.Founder
 	v.Room.Phones = old.Room.Phones
 	v.Strays = old.Strays
+	v.Reinstated = old.Reinstated
 	v.Missed = old.Missed
 	v.Overruled = old.Overruled
 	v.Rules = old.Rules
@@ -327,7 +329,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 	case sameHeld:
 		v.Held = old.Held
 	case v.HasAudience() || v.Meta.State == string(chat.Joining):
-		vs.state.core.SetLinked(v.LinkedDevices(vs.People.Linked.Has))
+		vs.state.core.SetLinked(append(v.LinkedDevices(vs.People.Linked.Has), v.FormerOwnDevices()...))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.
 			// Nor does a device that is about to follow its owner out of the room.

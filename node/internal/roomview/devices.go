@@ -145,6 +145,22 @@ func (v *View) LinkedDevices(isLinked func(ordering.DeviceKey) bool) (list []ord
 	return list
 }
 
+// IsFormerOwnDevice reports whether d is another device of this device's person that is no longer a member.
+func (v *View) IsFormerOwnDevice(d ordering.DeviceKey) bool {
+	own, known := v.Authors.Owner(v.Origin.Device)
+	return known && d != v.Origin.Device && !v.Member[d] && v.Authors.IsOwnDevice(d, own.Person)
+}
+
+// FormerOwnDevices returns the devices for which [View.IsFormerOwnDevice] is true.
+func (v *View) FormerOwnDevices() (list []ordering.DeviceKey) {
+	for _, m := range v.Members {
+		if m.Former && v.IsFormerOwnDevice(m.Device) {
+			list = append(list, m.Device)
+		}
+	}
+	return list
+}
+
 // HasAudience reports whether the room's messages are meant for another person. In a direct conversation
 // they are, even before that person has joined.
 func (v *View) HasAudience() bool {

@@ -45,6 +45,7 @@ type View struct {
 	Quick      []ordering.DeviceKey                      // subset of Near that needs fast failure detection
 	Heard      map[ordering.DeviceKey]bool               // members of a large room that are online only via peers
 	Strays     []ordering.DeviceKey                      // members admitted with an invite that was no longer valid
+	Reinstated map[ordering.DeviceKey]int64              // see dag.Graph.Reinstated
 	Unwanted   []ordering.DeviceKey                      // members that an administrator refused after their admission
 	Founder    ordering.DeviceKey                        // the device that may recover the room
 	Rules      []chat.Rule

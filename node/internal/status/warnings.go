@@ -19,10 +19,11 @@ import (
 
 // Thresholds for warnings.
 const (
-	maxClockSkew   = 10 * time.Second   // clock skew between this node and a member
-	longLag        = 5 * time.Minute    // time for which a connected member lacks a final message
-	maxLagged      = 16                 // lagging members examined per room
-	nameWarningTTL = 7 * 24 * time.Hour // how long a warning about a copied name is shown
+	maxClockSkew   = 10 * time.Second    // clock skew between this node and a member
+	longLag        = 5 * time.Minute     // time for which a connected member lacks a final message
+	maxLagged      = 16                  // lagging members examined per room
+	nameWarningTTL = 7 * 24 * time.Hour  // how long a warning about a copied name is shown
+	reinstatedTTL  = 30 * 24 * time.Hour // how long a warning about an overruled removal is shown
 )
 
 // warnings returns the warnings about the node itself.
@@ -73,6 +74,9 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 	if len(strays) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnStray, Members: v.TitlesOf(strays)})
 	}
+	if names := rp.reinstated(v); len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnReinstated, Members: names})
+	}
 	if senders := rp.cache.WrongPieces.Senders(v); len(senders) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnWrongPiece, Members: senders})
 	}
@@ -103,6 +107,18 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		all[i].Room, all[i].RoomID = v.Meta.Name, r.ID.String()
 	}
 	return all, nil
+}
+
+// reinstated returns the other people whose removal was overruled recently, sorted.
+func (rp *Reporter) reinstated(v *roomview.View) (names []string) {
+	for d, wallMS := range v.Reinstated {
+		isOwn := v.FirstOf(d) == v.FirstOf(v.Origin.Device)
+		if v.Self && !isOwn && rp.host.Since(time.UnixMilli(wallMS)) < reinstatedTTL {
+			names = append(names, v.TitleOf(v.FirstOf(d)))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // majorityWarnings returns one warning if a room lacks a quorum because members are offline, and otherwise none.
@@ -218,6 +234,9 @@ func (rp *Reporter) behind(
 	seated := func(o ordering.Origin) bool { return o.Device == v.Origin.Device || v.IsOnline(o.Device) }
 	if len(v.Order.Voters) > 0 && !slices.ContainsFunc(v.Order.Voters, seated) {
 		return nil, 0, nil // with no voter online, members cannot learn what is final
+	}
+	if v.Order.Split || v.Room.Waiting.Restored {
+		return nil, 0, nil // these causes have warnings of their own
 	}
 	looked := 0
 	for _, p := range v.Order.Replicas {
