@@ -17,19 +17,28 @@ import (
 // SetBlocked blocks or unblocks a person, who is looked up in room, or in all rooms if room is "".
 func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool) error {
 	if keys := n.people.Blocks.Lookup(person); !blocked && len(keys) == 1 {
-		return n.block(ctx, keys[0], "")
+		return n.chooseBlock(ctx, keys[0], "")
 	}
 	c, err := n.rooms.ContactCalled(ctx, room, person)
 	if err != nil {
 		return err
 	}
-	if _, own := n.people.KeyOf(c.Key); !blocked {
-		c.Name = ""
-	} else if own {
+	if !blocked {
+		return n.chooseBlock(ctx, c.Key, "")
+	}
+	if _, own := n.people.KeyOf(c.Key); own {
 		return chat.Errorf(chat.CodeInvalid, "%s is a user of this node.", c.Name).WithHint(
 			"Specify a different person.")
 	}
-	return n.block(ctx, c.Key, c.Name)
+	return n.chooseBlock(ctx, c.Key, c.Name)
+}
+
+// chooseBlock is like block, for a choice that the user has made on this device.
+func (n *Node) chooseBlock(ctx context.Context, p ordering.PersonKey, name string) error {
+	if err := n.devices.Blocked(ctx, p, name); err != nil {
+		return err
+	}
+	return n.block(ctx, p, name)
 }
 
 // block blocks p and lists them under name. An empty name unblocks p.

@@ -47,7 +47,8 @@ func (h *holders) ownUpTo(d ordering.DeviceKey, v ordering.Vector) {
 // because its hash cannot be checked, and it may come from the other side of a split.
 func (c *Core) noteFinalHolders() {
 	h := &c.exchange.holders
-	if len(h.linked) == 0 || c.finality == nil {
+	hasOtherChains := len(h.linked) > 0 || c.cfg.Predecessor != (ordering.Origin{})
+	if !hasOtherChains || c.finality == nil {
 		return
 	}
 	list := c.finality.list

@@ -114,13 +114,14 @@ func isStaying(v *roomview.View) bool { return v.Inside() && !v.Leaving }
 
 // reopenLostInvites makes this device ask again for the person's rooms whose invites no member knows. The device that
 // wrote such an invite was restored from a backup before it had passed the invite on. Or it wrote no invite, because it
-// did not know yet that this device had left.
+// did not know yet that this device had left. The same applies to an invite that this device had used before it left.
 func (ds *Devices) reopenLostInvites(b devicebook.Book) {
 	for _, r := range ds.rooms.All() {
 		v := r.View()
 		key := people.ChoiceOf(people.ChoiceRoom, r.ID)
-		isLost := v.Meta.State == string(chat.Failed) && v.Meta.Reason == string(chat.WaitUnknown)
-		isOvertaken := v.Meta.Reason == string(chat.WaitInvite) && v.HasLeft(ds.host.Device)
+		reason := chat.WaitReason(v.Meta.Reason)
+		isLost := v.Meta.State == string(chat.Failed) && (reason == chat.WaitUnknown || reason == chat.WaitUsedUp)
+		isOvertaken := reason == chat.WaitInvite && v.HasLeft(ds.host.Device)
 		if (isLost || isOvertaken) && b[key].Value == people.Chosen {
 			b.Reopen(key)
 		}
@@ -147,6 +148,14 @@ func observeAll[ID ~[32]byte](b devicebook.Book, kind string, chosen map[ID]stri
 func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
 	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 		b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now)
+	})
+}
+
+// Blocked records that the person has blocked p under a name, or has unblocked p if name is empty. That wins over an
+// earlier change from a linked device, even if it changes nothing on this one.
+func (ds *Devices) Blocked(ctx context.Context, p ordering.PersonKey, name string) error {
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		b.Restate(people.ChoiceOf(people.ChoiceBlocked, p), name, now)
 	})
 }
 

@@ -39,6 +39,7 @@ const (
 	joinStall = 30 * time.Second
 	// rejoinStall replaces joinStall when the member that replied had not yet seen this device leave.
 	rejoinStall = 3 * time.Second
+	maxStalls   = 8 // how often rejoinStall doubles while the same peers stay connected
 )
 
 // Unjoined returns the metadata of a room that this device is about to join with the invite l.
@@ -79,6 +80,10 @@ type joining struct {
 	StallAt time.Time     // when the join counts as stalled
 	spare   invite.Link   // latest invite received while apparently still a member
 	Looks   RetrySchedule // retry schedule after a refusal (refused.go)
+	// stalls counts the admissions that came to nothing since the connections had the version stalledAmong. A member that
+	// does not accept this device's removal answers every request with an admission.
+	stalls       int
+	stalledAmong uint64
 	// wasDropped is the result of isDropped when StallAt was last checked.
 	wasDropped bool
 	// asker is the local person who requested to join, if known. The room's goroutine sets it.
@@ -401,10 +406,13 @@ func (j *joining) CheckProgress(now time.Time) {
 		j.StallAt = time.Time{}
 	}
 	j.wasDropped = dropped
+	if version := j.Host.Connections.Version.Load(); version != j.stalledAmong {
+		j.stalls, j.stalledAmong = 0, version
+	}
 	stall := joinStall
 	switch {
 	case fetched: // only the Admit entry is missing
-		stall = rejoinStall + j.state.core.ReplyLag()
+		stall = rejoinStall<<min(j.stalls, maxStalls) + j.state.core.ReplyLag()
 	case dropped:
 		stall = rejoinStall + election.ReplyLag(j.Host.Net.TimeoutRTT(j.state.meta.Via))
 	}
@@ -422,6 +430,7 @@ func (j *joining) CheckProgress(now time.Time) {
 		j.complete()
 		return
 	}
+	j.stalls++
 	j.state.meta.Via = ordering.DeviceKey{}
 	j.views.publish() // AskToJoin reads the published view
 	j.Siblings.MembersChanged()
