@@ -349,3 +349,24 @@ func TestReadMarkCountsAlthoughTheReadersFinalListIsAhead(t *testing.T) {
 		}
 	})
 }
+
+func TestInfoDoesNotCountAMemberWhoHasOnlyTheTextBeforeAnEdit(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(ana, bob)
+		id := ana.tell("train at 8")
+		bob.markRead(bob.untilShown(id))
+		ana.untilReadBy(id, "Bob")
+		bob.stop()
+		must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: id, Text: "train at 6"}))(t)
+		switchOn(cid)
+		cid.host.Net.Meet(ana.Addrs())
+		time.Sleep(meetingTime)
+		info := must(ana.Info(t.Context(), lobby, id))(t)
+		if len(info.Readers) > 0 || !slices.Equal(info.Missing, []string{"Bob"}) {
+			t.Errorf("read by %v, and missing at %v", chat.NamesOf(info.Readers), info.Missing)
+		}
+	})
+}

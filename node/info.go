@@ -74,6 +74,12 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	if r.IsArchive() {
 		return info, nil
 	}
+	// Once an edit has reached somebody, only those who have the edit count as having the message.
+	var edit *storage.Row
+	if info.Message.Edited && !info.Message.EditUndelivered {
+		edit = n.history.NewestEdit(ctx, r, &row)
+	}
+	lacksEdit := make(map[ordering.DeviceKey]bool)
 	holds, err := replica.Inspect(ctx, r, func(c *core.Core) map[ordering.DeviceKey]bool {
 		holds := make(map[ordering.DeviceKey]bool)
 		for d := range v.Member {
@@ -81,6 +87,7 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 			isLater := info.Message.Timer > 0 && !v.Private() && c.Graph().Predates(row.ID, d)
 			if !isLater || d == n.host.Device {
 				holds[d] = c.Holds(d, row.ID)
+				lacksEdit[d] = edit != nil && !c.Holds(d, edit.ID)
 			}
 		}
 		return holds
@@ -97,9 +104,13 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 		default:
 			has = slices.Contains(file.Holders, d)
 		}
-		holds[d] = has
+		holds[d] = has && !lacksEdit[d]
 	}
 	info.Holders, info.Missing = holdersByPerson(v, row.ID.Origin.Device, holds)
+	if edit != nil {
+		hasOldText := func(p chat.Person) bool { return slices.Contains(info.Missing, p.Called()) }
+		info.Readers = slices.DeleteFunc(info.Readers, hasOldText)
+	}
 	if info.Message.Timer > 0 { // a phone user who stays away misses such a message for good
 		phones, err := n.history.PhonesBehind(ctx, r, &row)
 		if err != nil {

@@ -353,3 +353,18 @@ func TestPhoneIsAcceptedAlthoughItsPageAndTheAdminAreNeverOnTogether(t *testing.
 		bea.ask(passOf(address, 1, "Kim")).comesIn()
 	})
 }
+
+func TestRefusalHoldsAlthoughApprovalIsSwitchedOffBeforeTheNewcomerHearsOfIt(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{})
+		meetBriefly(bob, ana)
+		ana.workAlone(func() {
+			ana.succeeds(ana.RefuseNewcomer(t.Context(), lobby, "Carla"))
+			ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, false))
+		})
+		meetBriefly(ana, bob)
+		meetBriefly(bob, carla)
+		carla.workAlone(func() { carla.wantState(chat.Failed, chat.WaitDeclined) })
+	})
+}

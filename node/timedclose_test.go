@@ -78,16 +78,17 @@ func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
 	for _, returns := range []bool{true, false} {
 		inVirtualTime(t, func(t *testing.T) {
 			all := party(t, "n1", "n2", "n3", "n4")
-			ana, bob, di := all[0], all[1], all[3]
+			ana, bob, cy, di := all[0], all[1], all[2], all[3]
 			time.Sleep(meetingTime)
 			switchOff(all...)
 			time.Sleep(time.Hour)
-			switchOn(ana, di)
+			switchOn(ana, bob)
 			spec := lunch()
 			spec.Until = time.Now().Add(time.Hour)
 			id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
 			time.Sleep(meetingTime)
-			switchOff(ana, di)
+			switchOff(ana, bob)
+			meetBriefly(bob, di)
 			di.workAlone(func() { di.succeeds(di.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
 			time.Sleep(2 * time.Hour)
 			meetBriefly(ana, bob)
@@ -98,7 +99,7 @@ func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
 			} else {
 				time.Sleep(aWeek)
 			}
-			switchOn(ana, bob, all[2])
+			switchOn(ana, bob, cy)
 			time.Sleep(meetingTime)
 			ana.untilResult(id, 0, votes)
 		})

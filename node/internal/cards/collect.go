@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -33,7 +32,6 @@ const (
 // then has those moves in its causal past, so they come before it in the order and count.
 type collection struct {
 	began      time.Time
-	opened     time.Time // when the card was posted
 	due        time.Time // the card's closing time
 	isPoll     bool
 	graceUntil time.Time                        // deadline for disconnected members to connect
@@ -45,7 +43,6 @@ type collection struct {
 func newCollection(v *roomview.View, b *board, due, started, now time.Time) *collection {
 	c := &collection{
 		began:      now,
-		opened:     entrytext.WrittenAt(b.message.WallMS),
 		due:        b.Until(),
 		isPoll:     b.Opening().Type == chat.CardPoll,
 		graceUntil: started.Add(connectGrace),
@@ -105,7 +102,7 @@ func (c *collection) isAlone(r *replica.Room) bool {
 }
 
 // awaitsAbsentVoters reports whether at most half of the members are connected, and an absent one may have votes. That
-// is a member who was last known to be on while the poll was open. It is false if there are phone users, who may be
+// is a member who has neither connected nor written since the closing time. It is false if there are phone users, who may be
 // waiting for the result, or a mailbox, which has collected the votes.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 	areMostHere := 2*(1+v.MembersAmong(v.Connected)) > len(v.Member)
@@ -114,9 +111,7 @@ func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 		return false
 	}
 	for d := range v.Member {
-		seen := v.LastSeen(d)
-		wasOnWhileOpen := seen.After(c.opened) && seen.Before(c.due)
-		if d != v.Origin.Device && !c.collected[d] && wasOnWhileOpen {
+		if d != v.Origin.Device && !c.collected[d] && v.LastSeen(d).Before(c.due) {
 			return true
 		}
 	}

@@ -41,12 +41,18 @@ func (h *History) isEditUndelivered(ctx context.Context, r *replica.Room, of *st
 	if !v.HasAudience() || slices.ContainsFunc(v.Phones.List, isServedHere) {
 		return false
 	}
+	edit := h.NewestEdit(ctx, r, of)
+	return edit != nil && !h.isDelivered(ctx, r, edit)
+}
+
+// NewestEdit returns the last edit of a message, or nil.
+func (h *History) NewestEdit(ctx context.Context, r *replica.Room, of *storage.Row) *storage.Row {
 	for _, change := range slices.Backward(h.changesOf(ctx, r, of)) {
 		if change.Kind == ordering.LineEdited {
-			return !h.isDelivered(ctx, r, &change)
+			return &change
 		}
 	}
-	return false
+	return nil
 }
 
 // isDelivered reports whether another member or a mailbox has a change that the user has sent.

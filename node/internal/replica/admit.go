@@ -162,7 +162,7 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted
 	_, adminsAreAway := r.View().Approvers()
 	switch {
-	case recorded != nil && recorded.isRefused() && (isLate || !isTrusted):
+	case recorded != nil && recorded.isRefused():
 		if recorded.refusedBy == r.self.Device {
 			r.requests.sendRefusal(c) // another administrator may have come online since
 		}

@@ -155,6 +155,9 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		switch {
 		case current.Err() != nil:
 			return true
+		case reply.Refused == wire.RefusedDeclined:
+			j.GiveUp(ctx, chat.WaitDeclined, nil)
+			return false
 		case expired != nil && !isPending && !reply.Kept && (err != nil || reply.Refused != ""):
 			j.GiveUp(ctx, chat.WaitExpired, expired)
 			return false
