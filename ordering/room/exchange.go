@@ -47,7 +47,9 @@ type fetch struct {
 	due            time.Time      // earliest time of the next fetch
 	turn           int            // index of the next peer to ask for fork branches
 	branchRetryAt  time.Time      // earliest time of the next fetch of fork branches
-	exclusiveUntil time.Time      // until then, only a stalled fetch allows a parallel one
+	branchRounds   int            // how often all peers were asked for branchesSought in vain
+	branchesSought []ordering.Want
+	exclusiveUntil time.Time // until then, only a stalled fetch allows a parallel one
 }
 
 // activeFetch is a fetch in progress.
@@ -366,8 +368,11 @@ func (x *exchange) areMembers(p *peer) bool {
 
 func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 	p.vectorAt = x.now
-	if soon := x.now.Add(fetchPause(fetchPatience)); p.failed.After(soon) && !maps.Equal(p.holds, m.Vector) {
-		p.failed = soon // the new entries may admit this device again
+	if !maps.Equal(p.holds, m.Vector) { // the new entries may be the missing ones, or admit this device again
+		x.fetch.hurryBranches(x.now)
+		if soon := x.now.Add(fetchPause(fetchPatience)); p.failed.After(soon) {
+			p.failed = soon
+		}
 	}
 	clear(p.holds)
 	p.holds.Merge(m.Vector)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -72,7 +73,9 @@ func (x *exchange) seekTip(o ordering.Origin, t ordering.Tip) {
 	if len(x.tips) < dag.MaxWants {
 		x.tips[tipOf{o, t}] = true
 	}
-	if !x.now.Before(x.fetch.branchRetryAt) && len(x.branchWants()) > 0 {
+	isBackingOff := x.fetch.branchRounds > branchPatience
+	mayAsk := isBackingOff || !x.now.Before(x.fetch.branchRetryAt)
+	if mayAsk && len(x.branchWants()) > 0 {
 		x.scheduleFetch()
 	}
 }
@@ -110,10 +113,14 @@ func (x *exchange) branchWants() []ordering.Want {
 // fetchBranches asks the next peer for missing branches, and reports whether it asked.
 func (x *exchange) fetchBranches() bool {
 	f := &x.fetch
+	wants := x.branchWants()
+	if !slices.Equal(wants, f.branchesSought) {
+		f.branchesSought = wants
+		f.hurryBranches(x.now)
+	}
 	if x.now.Before(f.branchRetryAt) {
 		return false
 	}
-	wants := x.branchWants()
 	if len(wants) == 0 {
 		f.turn = 0
 		return false
@@ -126,6 +133,22 @@ func (x *exchange) fetchBranches() bool {
 			return true
 		}
 	}
-	f.turn, f.branchRetryAt = 0, x.now.Add(FetchRetry) // all peers were tried; retry later
+	// All peers were tried, so retry later. Nobody may ever serve the entries, for example those of a removed device.
+	pause := FetchRetry
+	if f.branchRounds++; f.branchRounds > branchPatience {
+		pause = fetchPause(fetchPatience + f.branchRounds - branchPatience)
+	}
+	f.turn, f.branchRetryAt = 0, x.now.Add(pause)
 	return false
+}
+
+// branchPatience is the number of fruitless rounds through the peers after which branches are sought rarely.
+const branchPatience = 30
+
+// hurryBranches ends the backoff of fetchBranches, because other entries are missing or a peer has new ones.
+func (f *fetch) hurryBranches(now time.Time) {
+	f.branchRounds = 0
+	if soon := now.Add(FetchRetry); f.branchRetryAt.After(soon) {
+		f.branchRetryAt = soon
+	}
 }
