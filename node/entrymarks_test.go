@@ -370,3 +370,20 @@ func TestInfoDoesNotCountAMemberWhoHasOnlyTheTextBeforeAnEdit(t *testing.T) {
 		}
 	})
 }
+
+func TestInfoCountsAReaderAsAHolderAfterARestart(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		_, ben, cai, _, _ := absentRoom(t)
+		ben, cai = ben.again(), cai.again()
+		id := cai.tell("lunch?")
+		ben.markRead(ben.untilShown(id))
+		cai.untilReadBy(id, "Ben")
+		switchOff(ben, cai)
+		cai.workAlone(func() {
+			if info := must(cai.Info(t.Context(), lobby, id))(t); slices.Contains(info.Missing, "Ben") {
+				t.Errorf("the message is read by %v, and missing at %v", chat.NamesOf(info.Readers), info.Missing)
+			}
+		})
+	})
+}

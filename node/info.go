@@ -97,6 +97,7 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	}
 	file, tracked := n.cache.Deliveries.Of(ctx, r, &row)
 	for d, has := range holds {
+		has = has || hasRead(v, d, info.Readers) // a receipt is stored, whereas a restart forgets who holds an entry
 		switch {
 		case !tracked || d == row.ID.Origin.Device:
 		case d == n.host.Device:
@@ -124,6 +125,16 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	slices.Sort(info.Holders)
 	slices.Sort(info.Missing)
 	return info, nil
+}
+
+// hasRead reports whether d is the first device of another person who is one of a message's readers.
+func hasRead(v *roomview.View, d ordering.DeviceKey, readers []chat.Person) bool {
+	owner, known := v.Authors.Owner(d)
+	if !known || v.FirstOf(d) != d || v.FirstOf(d) == v.FirstOf(v.Origin.Device) {
+		return false
+	}
+	id := v.PersonOf(owner.Person, owner.Name).ID
+	return slices.ContainsFunc(readers, func(p chat.Person) bool { return p.ID == id })
 }
 
 // holdersByPerson returns the titles of the people who have a message on any device, and of those who have it on none.

@@ -24,6 +24,11 @@ func (h *History) completePair(ctx context.Context, v *roomview.View, c *chat.Ro
 		c.With.Verified = h.people.IsVerified(ctx, v.Pair.Other)
 		c.With.Namesake = h.people.CurrentWarningOf(ctx, v.Pair.Other)
 	}
+	if c.Kind == chat.Direct && c.Online <= 1 && host.IsOwner(ctx) {
+		if seen := h.rooms.LastSeen(v.MembersOf(v.Pair.Other)...); seen.After(c.Seen) {
+			c.Seen = seen
+		}
+	}
 	if c.Waiting.Reason == chat.WaitConsent {
 		c.Waiting.Removed = !h.rooms.SharesRoomWith(v.Pair.Other)
 	}

@@ -43,7 +43,7 @@ type Tracker struct {
 	silent map[ordering.DeviceKey]time.Time // when each unresponsive member fell silent
 	Merges []chat.Merge
 
-	wrote      map[ordering.DeviceKey]time.Time // the latest date on each device's entries, within a minute
+	wrote      map[ordering.DeviceKey]time.Time // the latest date on each device's entries, to the minute
 	wroteShown map[ordering.DeviceKey]time.Time // the result of Wrote; nil if that is outdated
 }
 
@@ -78,7 +78,7 @@ func (s *Tracker) Record(e *ordering.Entry) {
 	if e.Kind.IsLine() {
 		s.top = max(s.top, e.TS)
 	}
-	if at := time.UnixMilli(e.WallMS); e.WallMS > 0 && at.Sub(s.wrote[e.Origin.Device]) >= time.Minute {
+	if at := time.UnixMilli(e.WallMS); e.WallMS > 0 && at.Truncate(time.Minute).After(s.wrote[e.Origin.Device]) {
 		s.wrote[e.Origin.Device] = at
 		s.wroteShown = nil
 	}

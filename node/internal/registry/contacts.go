@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/hex"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/naming"
@@ -19,6 +20,19 @@ type Contact struct {
 	Key  ordering.PersonKey
 	Name string
 	Room *replica.Room
+}
+
+// LastSeen returns the latest time at which any room knows that one of the devices was on, or zero.
+func (g *Registry) LastSeen(devices ...ordering.DeviceKey) (last time.Time) {
+	for _, r := range g.All() {
+		v := r.View()
+		for _, d := range devices {
+			if seen := v.LastSeen(d); seen.After(last) {
+				last = seen
+			}
+		}
+	}
+	return last
 }
 
 // TitleOf returns a device's display name, from the first room where the device has an author or else the

@@ -160,7 +160,9 @@ func (p *presence) applyRemoteEntries() (retry bool) {
 		return true
 	}
 	if err := p.commitRead(p.state.ctx, &storage.Write{Room: p.ID, ReadEntries: read}); err != nil {
-		p.Log.Warn("could not note what was read at another node", "err", err)
+		if p.state.ctx.Err() == nil {
+			p.Log.Warn("could not note what was read at another node", "err", err)
+		}
 		return false
 	}
 	p.applied = read

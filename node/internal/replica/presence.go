@@ -267,7 +267,7 @@ func (p *presence) applyRemoteReads() {
 	if err == nil && read < upTo {
 		err = p.commitRead(p.state.ctx, &storage.Write{Room: p.ID, ReadTo: storage.FinalPlace(upTo)})
 	}
-	if err != nil {
+	if err != nil && p.state.ctx.Err() == nil {
 		p.Log.Warn("could not note what was read at another node", "err", err)
 	}
 }

@@ -310,6 +310,9 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		}
 		if c.State != chat.PeerConnected {
 			c.Seen = v.LastSeen(m.Device)
+			if host.IsOwner(ctx) { // a guest must learn nothing from the owner's other rooms
+				c.Seen = rp.rooms.LastSeen(m.Device)
+			}
 		}
 		list = append(list, c)
 	}
