@@ -163,7 +163,8 @@ func (l *leader) tick() bool {
 }
 
 // quiesceIfIdle stops ticking once nothing has been pending for a while. A lagging seat holder counts as pending
-// only while it is reachable, directly or by relay. Nothing is pending on account of the other side of a split.
+// only while it is reachable, directly or by relay. A replica on the other side of a split never catches up,
+// so the leader does not wait for it.
 func (l *leader) quiesceIfIdle() {
 	if l.pause.on {
 		return

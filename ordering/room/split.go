@@ -52,7 +52,11 @@ func (l *ledger) otherSide() (others []ordering.Origin) {
 // because that replica would not vote, and this one cannot follow its leader.
 func (l *ledger) followsRefusedLog(v ordering.Origin) bool {
 	s := l.peers.statusOf(v)
-	return l.log.Blocked() && s != nil && s.Leader != (ordering.Origin{}) && s.Leader != l.status.Leader
+	if s == nil || !l.log.Blocked() {
+		return false
+	}
+	hasLeader := s.Leader != ordering.Origin{}
+	return hasLeader && s.Leader != l.status.Leader
 }
 
 // isSplit reports whether the log has split, as far as this replica can tell.

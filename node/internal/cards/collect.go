@@ -102,8 +102,8 @@ func (c *collection) isAlone(r *replica.Room) bool {
 }
 
 // awaitsAbsentVoters reports whether at most half of the members are connected, and an absent one may have votes. That
-// is a member who has neither connected nor written since the closing time. It is false if there are phone users, who may be
-// waiting for the result, or a mailbox, which has collected the votes.
+// is a member who has neither connected nor written since the closing time. It is false in a room with phone users,
+// who may be present and waiting for the result. It is also false in a room with a mailbox, which collects the votes.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 	areMostHere := 2*(1+v.MembersAmong(v.Connected)) > len(v.Member)
 	closesAtOnce := !c.isPoll || v.Room.Phones > 0 || len(v.Room.Mailboxes) > 0

@@ -148,7 +148,8 @@ func (v *View) LinkedDevices(isLinked func(ordering.DeviceKey) bool) (list []ord
 // IsFormerOwnDevice reports whether d is another device of this device's person that is no longer a member.
 func (v *View) IsFormerOwnDevice(d ordering.DeviceKey) bool {
 	own, known := v.Authors.Owner(v.Origin.Device)
-	return known && d != v.Origin.Device && !v.Member[d] && v.Authors.IsOwnDevice(d, own.Person)
+	isOtherNonMember := d != v.Origin.Device && !v.Member[d]
+	return known && isOtherNonMember && v.Authors.IsOwnDevice(d, own.Person)
 }
 
 // FormerOwnDevices returns the devices for which [View.IsFormerOwnDevice] is true.
