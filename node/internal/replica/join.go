@@ -92,11 +92,13 @@ type joining struct {
 	interrupt atomic.Pointer[context.CancelFunc]
 }
 
-// joinWith restarts joining an existing room with the invite l, unless this device was admitted in the meantime.
+// joinWith restarts joining an existing room with the invite l. A device that was admitted in the meantime only
+// stores l, and asks with it if that admission comes to nothing.
 func (j *joining) joinWith(l invite.Link) error {
 	asking := j.state.asking()
 	if !asking && j.state.meta.State == string(chat.Joining) {
-		return nil
+		j.state.meta.Invite = l.String()
+		return j.saveMeta()
 	}
 	if !asking {
 		j.setKept(false)
@@ -532,7 +534,7 @@ func (j *joining) showEarly(runs ...ordering.Verified) {
 // KeepInvite saves an invite for use if this device turns out to have been removed. It never blocks.
 func (r *Room) KeepInvite(l invite.Link) { r.calls.tryPost(func() { r.joining.spare = l }) }
 
-// JoinWith requests admission with the invite l, unless this device was admitted in the meantime.
+// JoinWith requests admission with the invite l. If an admission is under way, l is used only after that one fails.
 func (r *Room) JoinWith(ctx context.Context, l invite.Link) error {
 	if err := r.cancelDeletion(ctx); err != nil {
 		return err
