@@ -202,10 +202,12 @@ func (as *attestations) best() *ordering.Attestation {
 }
 
 // needsAttestation reports whether this replica can prove more than p, and should do so. The leader serves the members
-// without a seat. Every other replica serves those that do not hear a leader.
+// without a seat. Every other replica serves those that do not hear a leader. A member on the other side of a split
+// would discard the attestation.
 func (as *attestations) needsAttestation(p *peer) bool {
-	k := as.peers.known[as.peers.live[p.device]]
-	if k == nil || k.status == nil || !k.status.Carries {
+	instance := as.peers.live[p.device]
+	k := as.peers.known[instance]
+	if k == nil || k.status == nil || !k.status.Carries || as.isOnOtherSide(instance) {
 		return false
 	}
 	leader := as.peers.leader()

@@ -528,11 +528,11 @@ func (f *finality) tick() {
 
 // offerOverdue resends to the leader the runs that should have become final by now (P3).
 func (f *finality) offerOverdue() {
-	if f.status.Leading || f.isLamport() || f.queue.Len() == 0 {
+	if f.isLamport() || f.queue.Len() == 0 {
 		return
 	}
-	leader := f.peers.leader()
-	if leader == (ordering.Origin{}) {
+	leader, found := f.offerTarget()
+	if !found {
 		return
 	}
 	p := f.peers.connected[leader.Device]
@@ -541,6 +541,16 @@ func (f *finality) offerOverdue() {
 			f.send(p.device, &ordering.Push{Run: run})
 		}
 	}
+}
+
+// offerTarget returns the leader to which overdue runs are resent. A blocked replica has none, because its runs stay
+// overdue whether the leader orders them or not.
+func (f *finality) offerTarget() (leader ordering.Origin, found bool) {
+	if f.status.Leading || f.log.Blocked() {
+		return leader, false
+	}
+	leader = f.peers.leader()
+	return leader, leader != ordering.Origin{}
 }
 
 // deadline returns when tick or makeReady next has work to do, or zero if no timer is pending.
@@ -564,11 +574,13 @@ func (f *finality) deadline() time.Time {
 
 // queueDeadline returns when a run is next to be proposed, or offered to the leader.
 func (f *finality) queueDeadline() time.Time {
-	switch {
-	case f.queue.Len() == 0 || f.isLamport():
-	case f.leader.mayPropose() && f.leader.epochAt == 0:
+	if f.queue.Len() == 0 || f.isLamport() {
+		return time.Time{}
+	}
+	if f.leader.mayPropose() && f.leader.epochAt == 0 {
 		return f.queue.Deadline(true)
-	case !f.status.Leading && f.peers.leader() != (ordering.Origin{}):
+	}
+	if _, found := f.offerTarget(); found {
 		return f.queue.Deadline(false)
 	}
 	return time.Time{}

@@ -146,8 +146,8 @@ func (ps *peers) hasJustGone(d ordering.DeviceKey) bool {
 	return k.gone && k.direct && ps.now.Sub(k.at) < calmNewsDelay
 }
 
-// isCutOff reports whether no path leads to a member: we do not hear it, and our peers hear only devices that we hear
-// too. It is false for other devices, because heartbeats may not list them.
+// isCutOff reports whether no path leads to a member: we do not hear it, and our peers hear only replicas of this room
+// that we hear too. It is false for other devices, because heartbeats may not list them.
 func (ps *peers) isCutOff(d ordering.DeviceKey) bool {
 	if ps.hears(d) || !ps.graph.IsMember(d) {
 		return false
@@ -156,8 +156,8 @@ func (ps *peers) isCutOff(d ordering.DeviceKey) bool {
 		if p.health.Suspected {
 			continue
 		}
-		for other := range p.reaches {
-			if !ps.hears(other) && !ps.cfg.mutantNeverFloods() {
+		for other := range p.reaches { // includes the peer's connections for other rooms
+			if ps.mayOrder(other) && !ps.hears(other) && !ps.cfg.mutantNeverFloods() {
 				return false
 			}
 		}

@@ -95,6 +95,27 @@ var patches = []struct {
 		wrong: "return differs && false",
 		scene: "p11_split_at_rest",
 	},
+	{
+		bug:   "P3: a blocked member offers its runs to the leader",
+		file:  "room/finality.go",
+		right: "f.status.Leading || f.log.Blocked()",
+		wrong: "f.status.Leading",
+		scene: "p03_blocked_member",
+	},
+	{
+		bug:   "P11: a member on the other side of a split gets attestations",
+		file:  "room/carry.go",
+		right: "|| as.isOnOtherSide(instance)",
+		wrong: "",
+		scene: "p03_blocked_member",
+	},
+	{
+		bug:   "B12: a device outside the room counts as a path to an absent member",
+		file:  "room/relay.go",
+		right: "ps.mayOrder(other) && !ps.hears(other)",
+		wrong: "!ps.hears(other)",
+		scene: "b12_no_path",
+	},
 }
 
 func TestScenesDetectEachPatch(t *testing.T) {

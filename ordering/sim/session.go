@@ -5,6 +5,7 @@ import (
 
 	"tertulia/election"
 	"tertulia/internal/lab/timeline"
+	"tertulia/ordering"
 	"tertulia/ordering/room"
 )
 
@@ -284,6 +285,9 @@ func (n *node) scheduleHeartbeat() {
 	})
 }
 
+// outsider stands for the peers that a real node hears because of its other rooms.
+var outsider = ordering.DeviceKey{0: 0xff}
+
 // sendHeartbeats sends a heartbeat with n's health to each connected peer.
 func (n *node) sendHeartbeats() {
 	w := n.w
@@ -293,6 +297,7 @@ func (n *node) sendHeartbeats() {
 			common.Hears = append(common.Hears, peer.self.Device)
 		}
 	}
+	common.Hears = append(common.Hears, outsider)
 	for j, peer := range w.nodes {
 		session := n.peerStates[j].session
 		l := w.links[n.i][j]

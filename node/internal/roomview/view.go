@@ -383,7 +383,7 @@ func (v *View) ShouldProgress() bool {
 	if v.Order.Tentative == 0 || !takesPart {
 		return false
 	}
-	if v.Order.Diverged > 0 || v.Room.Waiting.Restored || v.lacksWitnesses() {
+	if v.Order.Diverged > 0 || v.Order.Split || v.Room.Waiting.Restored || v.lacksWitnesses() {
 		return false
 	}
 	// A replica that is no voter learns the current voters from the leader. Without a leader its list of voters may be
