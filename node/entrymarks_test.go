@@ -371,6 +371,30 @@ func TestInfoDoesNotCountAMemberWhoHasOnlyTheTextBeforeAnEdit(t *testing.T) {
 	})
 }
 
+func TestInfoRemembersWhoHasAMessageAndItsEditAfterARestart(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		switchOn(ana, bob)
+		edited := ana.tell("train at 8")
+		bob.markRead(bob.untilShown(edited))
+		ana.untilReadBy(edited, "Bob")
+		must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: edited, Text: "train at 6"}))(t)
+		unread := ana.tell("platform 2")
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		ana.workAlone(func() {
+			for id, readers := range map[string]int{edited: 1, unread: 0} {
+				info := must(ana.Info(t.Context(), lobby, id))(t)
+				if len(info.Readers) != readers || !slices.Equal(info.Missing, []string{"Cid"}) {
+					t.Errorf("%q is read by %v, and missing at %v", info.Message.Text, chat.NamesOf(info.Readers), info.Missing)
+				}
+			}
+		})
+	})
+}
+
 func TestInfoCountsAReaderAsAHolderAfterARestart(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

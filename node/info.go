@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"tertulia/chat"
@@ -74,43 +75,8 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	if r.IsArchive() {
 		return info, nil
 	}
-	// Once an edit has reached somebody, only those who have the edit count as having the message.
-	var edit *storage.Row
-	if info.Message.Edited && !info.Message.EditUndelivered {
-		edit = n.history.NewestEdit(ctx, r, &row)
-	}
-	lacksEdit := make(map[ordering.DeviceKey]bool)
-	holds, err := replica.Inspect(ctx, r, func(c *core.Core) map[ordering.DeviceKey]bool {
-		holds := make(map[ordering.DeviceKey]bool)
-		for d := range v.Member {
-			// A later member may store a disappearing message without ever showing it.
-			isLater := info.Message.Timer > 0 && !v.Private() && c.Graph().Predates(row.ID, d)
-			if !isLater || d == n.host.Device {
-				holds[d] = c.Holds(d, row.ID)
-				lacksEdit[d] = edit != nil && !c.Holds(d, edit.ID)
-			}
-		}
-		return holds
-	})
-	if err != nil {
+	if err := n.addHolders(ctx, r, &row, &info); err != nil {
 		return info, err
-	}
-	file, tracked := n.cache.Deliveries.Of(ctx, r, &row)
-	for d, has := range holds {
-		has = has || hasRead(v, d, info.Readers) // a receipt is stored, whereas a restart forgets who holds an entry
-		switch {
-		case !tracked || d == row.ID.Origin.Device:
-		case d == n.host.Device:
-			has = has && n.cache.Store.Has(files.ID(row.Line.File.ID))
-		default:
-			has = slices.Contains(file.Holders, d)
-		}
-		holds[d] = has && !lacksEdit[d]
-	}
-	info.Holders, info.Missing = holdersByPerson(v, row.ID.Origin.Device, holds)
-	if edit != nil {
-		hasOldText := func(p chat.Person) bool { return slices.Contains(info.Missing, p.Called()) }
-		info.Readers = slices.DeleteFunc(info.Readers, hasOldText)
 	}
 	if info.Message.Timer > 0 { // a phone user who stays away misses such a message for good
 		phones, err := n.history.PhonesBehind(ctx, r, &row)
@@ -125,6 +91,70 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	slices.Sort(info.Holders)
 	slices.Sort(info.Missing)
 	return info, nil
+}
+
+// addHolders fills in who has the message in row. Once an edit of the user's message has reached somebody, only those who
+// have the edit count as holders and readers.
+func (n *Node) addHolders(ctx context.Context, r *replica.Room, row *storage.Row, info *chat.Info) error {
+	v := r.View()
+	holds, err := r.HoldersOf(ctx, row.ID)
+	if err != nil {
+		return err
+	}
+	if info.Message.Timer > 0 && !v.Private() {
+		if err := n.dropLaterMembers(ctx, r, row.ID, holds); err != nil {
+			return err
+		}
+	}
+	file, tracked := n.cache.Deliveries.Of(ctx, r, row)
+	for d := range holds {
+		holds[d] = holds[d] || hasRead(v, d, info.Readers)
+		switch {
+		case !tracked || d == row.ID.Origin.Device:
+		case d == n.host.Device:
+			holds[d] = holds[d] && n.cache.Store.Has(files.ID(row.Line.File.ID))
+		default:
+			holds[d] = slices.Contains(file.Holders, d)
+		}
+	}
+	var edit *storage.Row
+	if m := &info.Message; m.Mine && m.Edited && !m.EditUndelivered {
+		edit = n.history.NewestEdit(ctx, r, row)
+	}
+	if edit == nil {
+		info.Holders, info.Missing = holdersByPerson(v, row.ID.Origin.Device, holds)
+		return nil
+	}
+	holdsEdit, err := r.HoldersOf(ctx, edit.ID)
+	if err != nil {
+		return err
+	}
+	for d := range holds {
+		holds[d] = holds[d] && holdsEdit[d]
+	}
+	info.Holders, info.Missing = holdersByPerson(v, row.ID.Origin.Device, holds)
+	hasOldText := func(p chat.Person) bool { return slices.Contains(info.Missing, p.Called()) }
+	info.Readers = slices.DeleteFunc(info.Readers, hasOldText)
+	return nil
+}
+
+// dropLaterMembers deletes from holds the other devices that joined after a disappearing message was written. They may
+// store the message, but never show it.
+func (n *Node) dropLaterMembers(
+	ctx context.Context,
+	r *replica.Room,
+	message ordering.EntryID,
+	holds map[ordering.DeviceKey]bool,
+) error {
+	members := slices.Collect(maps.Keys(holds))
+	later, err := replica.Inspect(ctx, r, func(c *core.Core) []ordering.DeviceKey {
+		wasThere := func(d ordering.DeviceKey) bool { return d == n.host.Device || !c.Graph().Predates(message, d) }
+		return slices.DeleteFunc(members, wasThere)
+	})
+	for _, d := range later {
+		delete(holds, d)
+	}
+	return err
 }
 
 // hasRead reports whether d is the first device of another person who is one of a message's readers.

@@ -33,6 +33,7 @@ const (
 	SettingInvite   = "invite/"   // + room id + "/" + invite id: secret of a local invite; the genesis invite has no id
 	SettingHeld     = "held/"     // + room id: which of our entries other members have, as an ordering.Vector
 	SettingMailed   = "mailed/"   // + room id: like SettingHeld, for mailboxes
+	SettingHeldBy   = "held-by/"  // + room id: like SettingHeld, for each device: pairs of a device key and a vector
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this node forwards
 	SettingAwaited      = "awaited/"      // + room id + "/" + device in hex: the disappearing messages whose files it waits for

@@ -28,7 +28,7 @@ type delivered struct {
 	mailed ordering.Vector // held by a mailbox; does not change while the room runs
 
 	stored map[string]ordering.Vector // the vectors on disk, by setting
-	sum    uint64                     // sum of the highest held and mailed seqs, to detect changes cheaply
+	sum    uint64                     // sum of the held and mailed seqs, to detect changes cheaply
 	saveAt time.Time                  // when to save the changes; zero if there are none
 }
 
@@ -37,7 +37,10 @@ type delivered struct {
 func (d *delivered) saveDue(now time.Time, held []core.Held) bool {
 	var sum uint64
 	for _, h := range held {
-		sum += highestHeld(h) + h.Mailed
+		sum += h.Mailed
+		for _, seq := range h.Seqs {
+			sum += seq
+		}
 	}
 	if sum != d.sum {
 		d.sum, d.saveAt = sum, now.Add(saveDeliveredAfter)
@@ -124,7 +127,7 @@ func (d *delivered) save(
 		}
 		var e ordering.Encoder
 		e.Vector(now)
-		if err := store.Put(context.WithoutCancel(ctx), setting+room.String(), e.B); err != nil {
+		if err := store.Put(ctx, setting+room.String(), e.B); err != nil {
 			log.Warn("could not keep which messages others have", "err", err)
 			return
 		}

@@ -81,6 +81,9 @@ func (r *Room) load(ctx context.Context) error {
 		if err := r.delivered.load(ctx, r.Host.Store, r.ID); err != nil {
 			return err
 		}
+		if err := r.holders.load(ctx, r.Host.Store, r.ID); err != nil {
+			return err
+		}
 		if err := r.presence.load(ctx); err != nil {
 			return err
 		}

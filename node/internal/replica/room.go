@@ -79,6 +79,7 @@ type Room struct {
 	requests   *requests           // join requests that await approval (newcomers.go)
 	served     *fetchlimit.Limiter // rate limit for members' fetches (serve.go)
 	delivered  delivered           // delivery status that survives a restart (delivered.go)
+	holders    savedHolders        // the same for each member (holders.go)
 
 	expelling     sync.Mutex // held by expelMissed
 	started       atomic.Bool
@@ -308,7 +309,7 @@ func (r *Room) Run(ctx context.Context) error {
 	r.flush()
 	r.leave(timer)
 	r.separation.shutdown()
-	r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, r.View())
+	r.saveDelivery()
 	return nil
 }
 
@@ -476,8 +477,8 @@ func (r *Room) flush() {
 	r.resumeDelayedLeave()
 	r.checkFarewell()
 	r.views.publish()
-	if v := r.View(); r.delivered.saveDue(now, v.Held) {
-		r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, v)
+	if r.delivered.saveDue(now, r.View().Held) {
+		r.saveDelivery()
 	}
 }
 
