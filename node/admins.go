@@ -202,7 +202,7 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 			WithHint("First stop the mailbox from settling the order.")
 	}
 	has, err := r.HasOrder(ctx, mode)
-	if err != nil || has {
+	if err != nil || has && !n.mayLackOwnChanges(r) {
 		return err
 	}
 	decision := ordering.Decision{Deed: ordering.Reorder, Mode: mode}
@@ -225,7 +225,7 @@ func (n *Node) RenameRoom(ctx context.Context, ref, name string) error {
 		return err
 	}
 	v := r.View()
-	if err := v.RequireAdmin("rename it"); err != nil || v.Meta.Name == name {
+	if err := v.RequireAdmin("rename it"); err != nil || v.Meta.Name == name && !n.mayLackOwnChanges(r) {
 		return err
 	}
 	decision := ordering.Decision{Deed: ordering.Rename, Name: name}

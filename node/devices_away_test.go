@@ -176,6 +176,35 @@ func TestLaterShorterTimerWinsWhileItsComputerStaysOff(t *testing.T) {
 	})
 }
 
+func TestLaterChoiceOfTheShownValueWinsOverAnUnseenChange(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, laptop, bob := anaWithTwoComputers(t)
+		var room string
+		laptop.workAlone(func() {
+			room = laptop.state(lobby).ID
+			laptop.succeeds(laptop.SetTimer(t.Context(), room, aWeek))
+			laptop.succeeds(laptop.SetRule(t.Context(), room, chat.RuleAsk, true))
+			laptop.succeeds(laptop.SetRoomDescription(t.Context(), room, "a mistake"))
+			laptop.succeeds(laptop.RenameRoom(t.Context(), room, "a mistake"))
+		})
+		time.Sleep(time.Minute)
+		desk.workAlone(func() {
+			desk.succeeds(desk.SetTimer(t.Context(), room, 0))
+			desk.succeeds(desk.SetRule(t.Context(), room, chat.RuleAsk, false))
+			desk.succeeds(desk.SetRoomDescription(t.Context(), room, ""))
+			desk.succeeds(desk.RenameRoom(t.Context(), room, lobby))
+		})
+		meetBriefly(desk, bob)
+		meetBriefly(bob, laptop)
+		bob.workAlone(func() {
+			if got := bob.state(room); got.Timer != 0 || len(got.Rules) > 0 || got.Description != "" || got.Name != lobby {
+				t.Errorf("%q has the timer %v, the rules %v and the description %q", got.Name, got.Timer, got.Rules, got.Description)
+			}
+		})
+	})
+}
+
 func TestAdminIsWarnedIfARefusalComesAfterAnAcceptanceElsewhere(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

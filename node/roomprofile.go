@@ -56,7 +56,8 @@ func (n *Node) setRoomProfile(
 		return err
 	}
 	v := r.View()
-	if err := v.RequireAdmin("change its picture or description"); err != nil || unchanged(&v.Profile) {
+	err = v.RequireAdmin("change its picture or description")
+	if err != nil || unchanged(&v.Profile) && !n.mayLackOwnChanges(r) {
 		return err
 	}
 	name, err := n.people.Person(ctx, "")

@@ -30,7 +30,7 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 			return err
 		}
 		has, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().HasRule(known) })
-		if err != nil || has == on {
+		if err != nil || has == on && !n.mayLackOwnChanges(r) {
 			return err
 		}
 		s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Restrict, Rule: known, On: on}, 0, nil)
@@ -40,6 +40,14 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 		return r.WriteAndWait(ctx, s)
 	}
 	return chat.Errorf(chat.CodeInvalid, "%q is not a valid room rule.", rule)
+}
+
+// mayLackOwnChanges reports whether the user has another device in the room that is not connected. A setting must then be
+// written even if it already has the wanted value here, or an earlier change on that device would win.
+func (n *Node) mayLackOwnChanges(r *replica.Room) bool {
+	v := r.View()
+	isAbsent := func(d ordering.DeviceKey) bool { return !slices.Contains(v.Connected, d) }
+	return slices.ContainsFunc(v.LinkedDevices(n.people.Linked.Has), isAbsent)
 }
 
 // endRules turns off a room's rules if all its administrators are in losing, the devices about to lose that

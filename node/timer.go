@@ -30,7 +30,7 @@ func (n *Node) SetTimer(ctx context.Context, ref string, d time.Duration) error 
 	} else {
 		err = v.RequireAdmin("change its rules")
 	}
-	if err != nil || v.Timer == d {
+	if err != nil || v.Timer == d && !n.mayLackOwnChanges(r) {
 		return err
 	}
 	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.SetTimer, Seconds: uint32(d / time.Second)}, 0, nil)
