@@ -25,7 +25,7 @@ func withPerson(in input, room chat.Room, f func(where string) error) error {
 }
 
 func (c *commands) block(in input, room chat.Room) (show func(), err error) {
-	blocked, words := in.command == "/block", " is not blocked"
+	blocked, words := in.command == "/block", " is unblocked"
 	if blocked {
 		words = " is blocked; use /unblock to undo this"
 	}

@@ -21,7 +21,7 @@ func TestDirectAcceptRefuseAndBlockCommands(t *testing.T) {
 		{"/room two", `matches 2 rooms. Your messages still go to "lobby".`},
 		{"/direct", "/direct needs the name of a person."},
 		{"/blo" + tab + "Zed", "Zed is blocked"},
-		{"/unblock Zed", "Zed is not blocked"},
+		{"/unblock Zed", "Zed is unblocked"},
 		{"/accept bob", "Bob is accepted"},
 		{"/direct Bob" + enter + "psst", "\nBob> ▮"},
 		{"/notes", "\nNotes> ▮"},

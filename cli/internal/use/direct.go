@@ -87,7 +87,7 @@ func blockCommands(env command.Env) []*cobra.Command {
 		list,
 		blockCommand(env, "block PERSON", "Block a person's direct messages, and hide their messages in groups",
 			"%s is blocked.\n", true),
-		blockCommand(env, "unblock PERSON", "Unblock a person", "%s is not blocked.\n", false),
+		blockCommand(env, "unblock PERSON", "Unblock a person", "%s is unblocked.\n", false),
 	}
 }
 

@@ -28,7 +28,7 @@ const AnotherInvite = "Use another invite"
 const (
 	ApartMembers = "Recently online, but out of reach: {{.Names}}."
 	ApartGuest   = "Somebody has tried to join, but cannot be reached."
-	ApartInviter = "The computer that invited you cannot be reached."
+	ApartInviter = "The computer that can let you in cannot be reached."
 )
 
 // Why they are out of reach.

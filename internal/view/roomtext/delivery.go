@@ -45,9 +45,9 @@ func isUndelivered(m *chat.Message) bool {
 // waitsForOthers reports whether the person's messages cannot be delivered now.
 func waitsForOthers(r *chat.Room) bool {
 	isOnline := func(b chat.Mailbox) bool { return b.Online }
-	// The node reports no waiting reason when the other person of a direct conversation is offline.
-	otherIsOffline := r.Kind == chat.Direct && r.Waiting.Reason == "" && !OthersOnline(r)
-	unreachable := otherIsOffline && !slices.ContainsFunc(r.Mailboxes, isOnline)
+	// The reason is not WaitNobody in a direct conversation, or while the user's own computers are connected.
+	othersAreOffline := HasAudience(r) && !OthersOnline(r)
+	unreachable := othersAreOffline && !slices.ContainsFunc(r.Mailboxes, isOnline)
 	waits := unreachable || r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent
 	if !waits {
 		return false

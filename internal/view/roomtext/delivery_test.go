@@ -25,7 +25,7 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		{"no network", func(v *chat.View, r *chat.Room) {
 			r.Kind, r.Waiting.Reason, v.Warnings = chat.Direct, "", []chat.Warning{{Kind: chat.WarnNoNetwork}}
 		}, true, "Bob is not online", "not connected to a network. Keep Tertulia open"},
-		{"on its way", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = "" }, true, "", ""},
+		{"on its way", func(_ *chat.View, r *chat.Room) { r.Online, r.Waiting.Reason = 2, "" }, true, "", ""},
 		{"a file on its way", func(v *chat.View, r *chat.Room) {
 			r.Last.Received, r.UndeliveredFiles, v.Warnings = 2, 1, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}
 			r.Online, r.Waiting.Reason = 2, ""
@@ -39,6 +39,7 @@ func TestUndeliveredStateAndBannerForEachRoomSituation(t *testing.T) {
 		{"a file at a linked device", func(_ *chat.View, r *chat.Room) { r.Last.File = &chat.File{State: chat.FileElsewhere} }, false, "", ""},
 		{"a phone wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "here", State: chat.Tentative} }, true, "", ""},
 		{"another member wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "there", State: chat.Tentative} }, false, "", ""},
+		{"only own computers are on", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = chat.WaitReturn }, true, "Nobody else", ""},
 		{"one member has it", func(_ *chat.View, r *chat.Room) { r.Last.Received = 2 }, false, "", ""},
 		{"notes", func(_ *chat.View, r *chat.Room) { r.Kind, r.Members, r.Waiting.Reason = chat.Notes, 1, "" }, false, "", ""},
 		{"alone", func(_ *chat.View, r *chat.Room) { r.Members, r.Waiting.Reason = 1, chat.WaitAlone }, false, "", ""},
