@@ -85,7 +85,7 @@ func (l MessageRange) captioned(m *chat.Message) *chat.Message {
 // album returns the pictures of the album that starts at message i, and the index after the last picture. It
 // skips deleted messages in between. A picture whose caption or quote the album could not show starts a new
 // album. The result is nil if there are fewer than two pictures.
-func (l MessageRange) album(i int, merges map[string][]chat.Merge) (pictures []*chat.Message, end int) {
+func (l MessageRange) album(i int, merges map[string]*chat.Merge) (pictures []*chat.Message, end int) {
 	first := &l.Messages[i]
 	if !inAlbum(first) {
 		return nil, 0
@@ -160,7 +160,7 @@ func IsJoin(m *chat.Message) bool { return m.Kind == chat.KindJoined }
 
 // joins returns the consecutive join notices of the same kind that start at message i, or nil if there are
 // fewer than minJoins.
-func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*chat.Message) {
+func (l MessageRange) joins(i int, merges map[string]*chat.Merge) (lines []*chat.Message) {
 	first := &l.Messages[i]
 	for j := i; j < len(l.Messages); j++ {
 		m := &l.Messages[j]
@@ -183,7 +183,7 @@ func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*cha
 }
 
 // continuesJoins reports whether the join notice m is of the same kind as first, and has no separator above it.
-func (l MessageRange) continuesJoins(first, m *chat.Message, merges map[string][]chat.Merge) bool {
+func (l MessageRange) continuesJoins(first, m *chat.Message, merges map[string]*chat.Merge) bool {
 	if m.ID == l.Unread || merges[m.ID] != nil {
 		return false
 	}

@@ -2,7 +2,6 @@ package rowview
 
 import (
 	"cmp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -141,10 +140,9 @@ func (l MessageRange) Rows() []Row {
 				Day:  day,
 			})
 		}
-		for j := range merges[m.ID] {
-			merge := &merges[m.ID][j]
+		if merge := merges[m.ID]; merge != nil {
 			rows = append(rows, Row{
-				Key:  "merge/" + m.ID + "/" + strconv.Itoa(j),
+				Key:  "merge/" + m.ID,
 				Kind: RowMerge,
 				Text: l.Lang.Merge(merge, day, l.Now),
 			})
@@ -238,11 +236,17 @@ func namesakeRow(lang locale.Language, m *chat.Message, onPhone bool) Row {
 // UnreadKey is the key of the row above the first unread message.
 const UnreadKey = "unread"
 
-// merges returns the room's merges, by the message above which each is shown.
-func (l MessageRange) merges() map[string][]chat.Merge {
-	out := make(map[string][]chat.Merge, len(l.Room.Merges))
+// merges returns the room's merges, by the message above which each is shown. Those above one message are combined.
+func (l MessageRange) merges() map[string]*chat.Merge {
+	out := make(map[string]*chat.Merge, len(l.Room.Merges))
 	for _, m := range l.Room.Merges {
-		out[m.Before] = append(out[m.Before], m)
+		if earlier := out[m.Before]; earlier != nil {
+			m.Count += earlier.Count
+			if earlier.From.Before(m.From) {
+				m.From = earlier.From
+			}
+		}
+		out[m.Before] = &m
 	}
 	return out
 }
@@ -304,7 +308,7 @@ func (l MessageRange) deserted(m *chat.Message) bool {
 }
 
 // sameRun reports whether messages i and i+1 are displayed as one group by the same author.
-func (l MessageRange) sameRun(i int, merges map[string][]chat.Merge) bool {
+func (l MessageRange) sameRun(i int, merges map[string]*chat.Merge) bool {
 	next := &l.Messages[i+1]
 	separated := l.Messages[i].Namesake != "" || next.ID == l.Unread || merges[next.ID] != nil
 	return !separated && sameRun(&l.Messages[i], next)

@@ -109,7 +109,8 @@ func TestMergeRowPrecedesMergedMessages(t *testing.T) {
 	ms[1].SenderID, ms[1].Sender = ms[0].SenderID, ms[0].Sender
 	at := ms[1].Time
 	room := chat.Room{Merges: []chat.Merge{
-		{From: at.Add(-19 * time.Minute), To: at.Add(-2 * time.Minute), Before: "m/1", Count: 23},
+		{From: at.Add(-19 * time.Minute), To: at.Add(-2 * time.Minute), Before: "m/1", Count: 20},
+		{From: at.Add(-5 * time.Minute), To: at.Add(-2 * time.Minute), Before: "m/1", Count: 3},
 		{From: at.AddDate(0, 0, -1), To: at, Before: "m/3", Count: 1},
 		{Before: "not held", Count: 9},
 	}}
