@@ -355,6 +355,7 @@ func (k *connManager) claim(s *session, hello *wire.Hello) bool {
 	}
 	l.cur = s
 	l.began = time.Now()
+	l.announced = time.Time{}
 	if !s.opened {
 		l.retry.Wake()
 		if l.abort != nil {

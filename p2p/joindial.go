@@ -85,7 +85,7 @@ func (c *client) connectToInviter(ctx context.Context, d ordering.DeviceKey) err
 	switch s := j.search; {
 	case s == nil:
 		j.search = &search{Search: c.peers.redials.Begin(time.Now())}
-	case c.seemsPresent(id) || s.mayDial(c.routesTo(id), joinDialWait):
+	case c.peers.seemsPresent(id) || s.mayDial(c.routesTo(id), joinDialWait):
 	case c.knock(ctx, id, 0, s):
 		j.end() // if the knock left too little time for the dial, the next attempt dials at once
 	default:

@@ -21,12 +21,13 @@ import (
 
 // Limits of neighbours, the nodes on the local network.
 const (
-	foundLasts   = 10 * time.Minute       // how long an mDNS discovery stays valid
-	maxFound     = 64                     // discovered nodes remembered
-	maxNearby    = 16                     // non-members to dial
-	greetAfter   = 200 * time.Millisecond // delay before dialling, to count the neighbours first
-	greetLate    = time.Second            // longer delay that lets the other side dial first
-	maxAskNearby = 16                     // concurrent requests in Nearby
+	foundLasts        = 10 * time.Minute       // how long an mDNS discovery stays valid
+	announcedPatience = 2 * time.Minute        // how long a peer that mDNS shows is dialled outside the budget
+	maxFound          = 64                     // discovered nodes remembered
+	maxNearby         = 16                     // non-members to dial
+	greetAfter        = 200 * time.Millisecond // delay before dialling, to count the neighbours first
+	greetLate         = time.Second            // longer delay that lets the other side dial first
+	maxAskNearby      = 16                     // concurrent requests in Nearby
 )
 
 // heardNearby is called for each node discovered over mDNS.
@@ -58,7 +59,8 @@ func (k *connManager) foundNearby(found discovery.Neighbour) {
 	defer p.mu.Unlock()
 	now := time.Now()
 	maps.DeleteFunc(p.found, func(_ ordering.DeviceKey, at time.Time) bool { return now.Sub(at) > foundLasts })
-	if _, known := p.found[d]; known || len(p.found) < maxFound {
+	_, known := p.found[d]
+	if known || len(p.found) < maxFound {
 		p.found[d] = now
 	}
 	most := maxNearby
@@ -67,9 +69,13 @@ func (k *connManager) foundNearby(found discovery.Neighbour) {
 	}
 	switch l := p.links[d]; {
 	case l != nil && l.wanted():
+		isFirst := found.Arrived || !known || l.announced.IsZero()
+		if isFirst && l.cur == nil {
+			l.announced = now
+		}
 		// Keep the backoff on dial-back requests. Otherwise two nodes that cannot reach each other would
 		// retry in a tight loop.
-		if !found.Calls || found.Arrived {
+		if (!found.Calls || found.Arrived) && !l.isAnnouncedInVain() {
 			l.retry.Wake()
 		}
 	case l != nil && l.member && !found.Calls: // an unwanted member is dialled only on request
@@ -79,6 +85,12 @@ func (k *connManager) foundNearby(found discovery.Neighbour) {
 		l.nearby, l.greeting = true, true
 		k.spawn(func() { k.greetNearby(l, found.Calls) })
 	}
+}
+
+// isAnnouncedInVain reports whether mDNS has long shown a peer that cannot be reached, as when both ends have a firewall.
+// The caller must hold peers.mu.
+func (l *link) isAnnouncedInVain() bool {
+	return !l.announced.IsZero() && time.Since(l.announced) > announcedPatience
 }
 
 // usesNearbySlot reports whether l counts against the limit of neighbours: the peer is being greeted, or is

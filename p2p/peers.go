@@ -32,6 +32,7 @@ type link struct {
 	cur       *session    // current session; its handshake may be incomplete
 	began     time.Time   // when cur was set
 	ended     time.Time   // when cur was last cleared
+	announced time.Time   // since when mDNS has shown the peer without a session resulting; zero if it has not
 	last      wire.Hello  // the peer's latest hello
 	replaced  uint64      // boot ID of the process whose session a newer process replaced
 	returns   int         // how often the replaced process has reconnected

@@ -135,7 +135,7 @@ func (k *connManager) attempt(l *link, s *search) bool {
 	rtt := k.peers.expectedRTT(l)
 	wait := dialTimeout(s.dials, relayed, rtt)
 	switch {
-	case relayed || k.seemsPresent(l.id) || s.mayDial(k.routesTo(l.id), wait):
+	case relayed || k.peers.seemsPresent(l.id) || s.mayDial(k.routesTo(l.id), wait):
 		k.lookupIfDue(ctx, l.id, s)
 	case k.knock(ctx, l.id, rtt, s):
 		wait = attemptLong + dialRoundTrips*election.Lag(election.MaxRTT)
@@ -150,10 +150,21 @@ func (k *connManager) attempt(l *link, s *search) bool {
 	return err == nil
 }
 
-// seemsPresent reports whether a peer is connected or visible over mDNS. Dials to it are not charged to the budget.
-func (b *base) seemsPresent(id peer.ID) bool {
-	heard, _ := b.mdns.Heard(id)
-	return hasConn(b.host, id) || time.Since(heard) < foundLasts
+// seemsPresent reports whether a peer is connected, or visible over mDNS and not known to be unreachable. Dials to it are
+// not charged to the budget.
+func (p *peers) seemsPresent(id peer.ID) bool {
+	if hasConn(p.host, id) {
+		return true
+	}
+	heard, _ := p.mdns.Heard(id)
+	d, err := deviceOf(id)
+	if err != nil || time.Since(heard) >= foundLasts {
+		return false
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	l := p.links[d]
+	return l == nil || !l.isAnnouncedInVain()
 }
 
 // dialTimeout returns the timeout of a dial that follows the given number of failed dials.
@@ -189,5 +200,5 @@ func (k *connManager) learnAddrs(info peer.AddrInfo) (retry bool) {
 	known := len(k.host.Peerstore().Addrs(info.ID))
 	discovery.Remember(k.host, info)
 	added := len(k.host.Peerstore().Addrs(info.ID)) > known
-	return added || k.seemsPresent(info.ID) || k.routesTo(info.ID).dialCost(attemptShort) == 0
+	return added || k.peers.seemsPresent(info.ID) || k.routesTo(info.ID).dialCost(attemptShort) == 0
 }

@@ -138,3 +138,34 @@ func TestRepeatedJoinAttemptsRespectRedialBudget(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatedAnnouncementsOfAnUnreachablePeerStopResettingTheBackoff(t *testing.T) {
+	a, b := start(t, 1), start(t, 2)
+	a.peers.mu.Lock()
+	l := a.link(b.Self())
+	l.near = true // no search runs, so the peer stays unconnected
+	a.peers.mu.Unlock()
+	retries := func(hasArrived bool) bool {
+		found := b.asNeighbour()
+		found.Arrived = hasArrived
+		a.foundNearby(found)
+		select {
+		case <-l.retry:
+			return true
+		default:
+			return false
+		}
+	}
+	if !retries(true) || !retries(false) {
+		t.Error("a peer that has just appeared is not dialled")
+	}
+	a.peers.mu.Lock()
+	l.announced = l.announced.Add(-2 * announcedPatience)
+	a.peers.mu.Unlock()
+	if retries(false) {
+		t.Error("the backoff of an unreachable peer starts over")
+	}
+	if !retries(true) {
+		t.Error("the peer is not dialled after its restart")
+	}
+}
