@@ -465,3 +465,27 @@ func TestLinkedDeviceConfirmsTheDepartureFromARequestThatNobodyReceived(t *testi
 		desk.workAlone(func() { desk.wantRoomOnDisk(id, false) })
 	})
 }
+
+func TestDirectConversationShowsWhenAGroupLastSawThePerson(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(ana, bob)
+		direct, _ := ana.writeTo("Bob", "hello")
+		time.Sleep(meetingTime)
+		bob.succeeds(bob.AnswerRequest(t.Context(), direct, true))
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		time.Sleep(24 * time.Hour)
+		wroteAt := time.Now()
+		bob.workAlone(func() { bob.tell("still here") })
+		meetBriefly(bob, cid)
+		meetBriefly(cid, ana)
+		ana.workAlone(func() {
+			if seen := ana.state(direct).Seen; seen.Before(wroteAt.Add(-time.Minute)) {
+				t.Errorf("Bob was last seen at %v, but wrote at %v", seen, wroteAt)
+			}
+		})
+	})
+}
