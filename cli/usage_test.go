@@ -112,6 +112,7 @@ func TestSuggestedCommandsKeepDataAndConnectFlags(t *testing.T) {
 		{"status --data /x", "Compare: tertulia verify FILE OTHER", "Compare: tertulia verify FILE OTHER"},
 		{"status --data /x", "See: tertulia --help", "See: tertulia --help"},
 		{"status --config c", "See: tertulia status", "See: tertulia status --config c"},
+		{"status --data x", "The node that created the room can: tertulia rooms recover a", "The node that created the room can: tertulia rooms recover a"},
 		{"status --connect @link", "See: tertulia status", "See: tertulia status --connect @link"},
 		{"status --connect tertulia-attach:secret", "See: tertulia status", "See: tertulia status --connect @FILE"},
 	} {

@@ -17,6 +17,9 @@ import (
 // ownCommand matches the start of a `tertulia …` command in a message.
 var ownCommand = regexp.MustCompile("(^|[\\s`(])tertulia ")
 
+// elsewhere matches the words by which a message says that its command is for another computer.
+var elsewhere = regexp.MustCompile("the other computer|node that created the room|room's creator can")
+
 // Adapt rewrites the commands suggested in text for this invocation. It uses the name or path that the
 // program was started with, and adds the flag that selects the same node.
 func (env Env) Adapt(text string) string {
@@ -26,7 +29,7 @@ func (env Env) Adapt(text string) string {
 		begin := at[1] - len("tertulia ")
 		b.WriteString(text[done:begin] + env.Name + " ")
 		done = at[1]
-		if node == "" || strings.Contains(text, "the other computer") { // local flags do not apply on another computer
+		if node == "" || elsewhere.MatchString(text) { // local flags do not apply on another computer
 			continue
 		}
 		if strings.HasPrefix(text[done:], "--headless --data ") { // the node needs its other settings too
