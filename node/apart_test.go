@@ -196,6 +196,9 @@ func TestDeviceOfAPersonWhoHasLeftIsMarkedUntilThePersonReturns(t *testing.T) {
 					t.Errorf("%s is leaving: %t", m.Name, m.Leaving)
 				}
 			}
+			if count := ana.state(lobby).Members; (count == 1) != want {
+				t.Errorf("the room has %d members", count)
+			}
 		}
 		wantLeaving(false)
 		desk.succeeds(desk.LeaveRoom(t.Context(), lobby))

@@ -366,7 +366,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 		State:       chat.RoomState(v.Meta.State),
 		Waiting:     v.Waiting(),
 		Phones:      v.Room.Phones,
-		Members:     len(v.Member) - len(v.Firsts),
+		Members:     v.PeopleCount(),
 		Online:      v.Present() - v.OnlineTwice(),
 		FinalIndex:  v.Order.FinalIndex,
 		Settings:    *vs.settings,

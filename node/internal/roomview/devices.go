@@ -145,6 +145,18 @@ func (v *View) LinkedDevices(isLinked func(ordering.DeviceKey) bool) (list []ord
 	return list
 }
 
+// PeopleCount returns the value of [chat.Room.Members]. A person who has left does not count, even if one of the person's
+// devices has yet to learn of that.
+func (v *View) PeopleCount() int {
+	count := len(v.Member) - len(v.Firsts)
+	for d, hasLeft := range v.Departed {
+		if hasLeft && v.Member[d] && v.FirstOf(d) == d {
+			count--
+		}
+	}
+	return count
+}
+
 // IsFormerOwnDevice reports whether d is another device of this device's person that is no longer a member.
 func (v *View) IsFormerOwnDevice(d ordering.DeviceKey) bool {
 	own, known := v.Authors.Owner(v.Origin.Device)
