@@ -452,3 +452,19 @@ func TestRequestForAnOldFileSurvivesARestartAndCompletesAtTheNextMeeting(t *test
 		ben.wantFile(id, chat.FileHere)
 	})
 }
+
+func TestCarriedFileOfASenderWhoHasLeftIsNotEvictedForANewerOne(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes, _ := tappedParty(t, "ana", "ben", "cai", "dan")
+		ana, ben, cai := nodes[0], nodes[1], nodes[2]
+		nodes[3].stop()
+		ana.limitsFiles(chat.FileLimits{Carry: chat.CarryNothing})
+		ben.limitsFiles(chat.FileLimits{Carry: videoSize})
+		ids := []string{cai.sendsVideo()}
+		cai.succeeds(cai.LeaveRoom(t.Context(), lobby))
+		time.Sleep(handOverTime)
+		cai.stop()
+		ids = append(ids, ana.sendsVideo())
+		ben.wantStored(ids, true, false)
+	})
+}

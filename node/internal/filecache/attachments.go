@@ -36,6 +36,24 @@ func attachmentOf(r *replica.Room, row *storage.Row) attachment {
 
 func byArrival(a, b attachment) int { return cmp.Compare(a.arrival, b.arrival) }
 
+// isOrphan reports whether the file's sender has left the room, so that a carried copy may be the only one.
+func (f attachment) isOrphan() bool {
+	v, sender := f.room.View(), f.message.Origin.Device
+	return v.Former(sender) && !v.Expelled(sender) || v.Departed[sender]
+}
+
+// byEviction orders carried files by when they are evicted: the oldest first, but orphans after all others.
+func byEviction(a, b attachment) int {
+	isFirstOrphan, isSecondOrphan := a.isOrphan(), b.isOrphan()
+	switch {
+	case isFirstOrphan == isSecondOrphan:
+		return byArrival(a, b)
+	case isFirstOrphan:
+		return 1
+	}
+	return -1
+}
+
 func (c *Cache) findRow(ctx context.Context, r *replica.Room, id ordering.EntryID) (storage.Row, error) {
 	return c.host.Store.Find(ctx, r.ID, ordering.OriginTag(id.Origin), id.Seq)
 }

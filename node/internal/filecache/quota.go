@@ -87,7 +87,8 @@ func (c *Cache) budget(ctx context.Context) (int64, error) {
 	return max(0, min(l.CarryQuota(), l.Bytes-total)), err
 }
 
-// admits reports whether f can be carried without evicting a newer file, and is neither declined nor being downloaded.
+// admits reports whether f can be carried without evicting a file that takes precedence, and is neither declined nor being
+// downloaded.
 func (c *Cache) admits(f attachment, budget int64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -101,17 +102,17 @@ func (c *Cache) admitsLocked(f attachment, budget int64) bool {
 	if begun, isCarried := c.carried[f.id]; isCarried {
 		return begun.size == f.size
 	}
-	var older, newer int64
+	var evictable, kept int64
 	for _, o := range c.carried {
-		if o.arrival < f.arrival {
-			older += o.size
+		if byEviction(o, f) < 0 && !o.isOrphan() {
+			evictable += o.size
 		} else {
-			newer += o.size
+			kept += o.size
 		}
 	}
 	isRequested := c.Store.Begun(f.id) // Resume may not have restarted the download yet
-	fitsDisk := storage.Fits(c.host.Dir, uint64(max(0, f.size+carrySpareDisk-older)))
-	return !isRequested && newer+f.size <= budget && fitsDisk
+	fitsDisk := storage.Fits(c.host.Dir, uint64(max(0, f.size+carrySpareDisk-evictable)))
+	return !isRequested && kept+f.size <= budget && fitsDisk
 }
 
 // reserve makes space for f, marks f as carried, and records x as its download. If reserve reports true, the caller must
@@ -158,10 +159,10 @@ func (c *Cache) applyQuota(ctx context.Context) (chat.Cleared, error) {
 	return c.trim(budget, carrySpareDisk)
 }
 
-// trim evicts the oldest carried files until the rest use at most budget bytes, and the disk has the given bytes free.
+// trim evicts carried files until the rest use at most budget bytes, and the disk has the given bytes free.
 // The caller must hold Cache.mu.
 func (c *Cache) trim(budget, free int64) (evicted chat.Cleared, err error) {
-	list := slices.SortedFunc(maps.Values(c.carried), byArrival)
+	list := slices.SortedFunc(maps.Values(c.carried), byEviction)
 	for len(list) > 0 && (totalSize(list) > budget || !storage.Fits(c.host.Dir, uint64(free))) {
 		if err := c.evictLocked(list[0].id); err != nil {
 			return evicted, err
