@@ -105,3 +105,22 @@ func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
 		})
 	}
 }
+
+func TestATimedCloseWaitsForTheThirdOfThreeMembers(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := party(t, "n1", "n2", "n3")
+		ana, bob, cy := all[0], all[1], all[2]
+		spec := lunch()
+		spec.Until = time.Now().Add(time.Hour)
+		id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+		time.Sleep(meetingTime)
+		switchOff(all...)
+		cy.workAlone(func() { cy.succeeds(cy.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
+		time.Sleep(2 * time.Hour)
+		meetBriefly(ana, bob)
+		switchOn(all...)
+		time.Sleep(meetingTime)
+		ana.untilResult(id, 0, 1)
+	})
+}

@@ -101,11 +101,12 @@ func (c *collection) isAlone(r *replica.Room) bool {
 	return v.HasAudience() && v.Room.Phones == 0
 }
 
-// awaitsAbsentVoters reports whether at most half of the members are connected, and an absent one may have votes. That
-// is a member who has neither connected nor written since the closing time. It is false in a room with phone users,
+// awaitsAbsentVoters reports whether at most two members, or half of them, are connected, and an absent one may have votes.
+// That is a member who has neither connected nor written since the closing time. It is false in a room with phone users,
 // who may be present and waiting for the result. It is also false in a room with a mailbox, which collects the votes.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
-	areMostHere := 2*(1+v.MembersAmong(v.Connected)) > len(v.Member)
+	present := 1 + v.MembersAmong(v.Connected)
+	areMostHere := present > 2 && 2*present > len(v.Member)
 	closesAtOnce := !c.isPoll || v.Room.Phones > 0 || len(v.Room.Mailboxes) > 0
 	if closesAtOnce || areMostHere || now.Sub(c.due) >= absenceLimit {
 		return false
