@@ -489,3 +489,28 @@ func TestDirectConversationShowsWhenAGroupLastSawThePerson(t *testing.T) {
 		})
 	})
 }
+
+func TestDirectConversationIsOverWhenOneOfTheOtherPersonsDevicesLeavesOrRefuses(t *testing.T) {
+	t.Parallel()
+	for _, isAccepted := range []bool{true, false} {
+		inVirtualTime(t, func(t *testing.T) {
+			desk, laptop, bob := anaWithTwoComputers(t)
+			switchOn(desk, laptop, bob)
+			time.Sleep(meetingTime)
+			id, _ := bob.writeTo("Ana", "oi")
+			time.Sleep(meetingTime)
+			if isAccepted {
+				desk.succeeds(desk.AnswerRequest(t.Context(), id, true))
+				time.Sleep(meetingTime)
+			}
+			laptop.stop()
+			if isAccepted {
+				desk.succeeds(desk.LeaveRoom(t.Context(), id))
+			} else {
+				desk.succeeds(desk.AnswerRequest(t.Context(), id, false))
+			}
+			time.Sleep(meetingTime)
+			bob.wantDirect(id, chat.WaitOver, "oi")
+		})
+	}
+}

@@ -69,14 +69,23 @@ func (v *View) isUnlinkedElsewhere(d ordering.DeviceKey) bool {
 	return v.Unlinked.Has(d) && v.Member[d] && (v.Private() || len(v.DevicesWith(d)) > 1)
 }
 
-// Over reports whether the other person has left a direct conversation, or refused it.
+// Over reports whether the other person has left a direct conversation, or refused it. One of that person's devices
+// speaks for all, because the others follow when they are next online.
 func (v *View) Over() bool {
-	theirs := func(former bool) bool {
-		return slices.ContainsFunc(v.Members, func(m dag.Member) bool {
-			return m.Former == former && !v.Ours(m.Device)
-		})
+	if v.Pair.Kind != chat.Direct {
+		return false
 	}
-	return v.Pair.Kind == chat.Direct && theirs(true) && !theirs(false)
+	var hasGone, hasLeft, stays bool
+	for _, m := range v.Members {
+		if v.Ours(m.Device) {
+			continue
+		}
+		hasGone = hasGone || m.Former
+		hasLeft = hasLeft || m.Former && !m.Removed
+		stays = stays || !m.Former && !v.Departed[m.Device]
+	}
+	isRefused := hasLeft && v.Pair.Began && !v.Authors.Joined(v.Pair.Other)
+	return hasGone && !stays || isRefused
 }
 
 // LacksOtherPerson reports whether the room is a direct conversation without any device of the other person.
