@@ -35,6 +35,8 @@ const (
 	// approvalPollInterval is the retry delay while approval is pending. Members do not serve requests much more
 	// often.
 	approvalPollInterval = 4 * time.Second
+	// approvalPatience is how long after reaching a member the retries keep that pace. An answer may take days.
+	approvalPatience = 3 * time.Minute
 	// joinStall is the time without progress after which the join counts as stalled.
 	joinStall = 30 * time.Second
 	// rejoinStall replaces joinStall when the member that replied had not yet seen this device leave.
@@ -136,6 +138,7 @@ func (j *joining) AskToJoin(ctx context.Context) {
 // derived from ctx.
 func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool) {
 	pause, unknown := joinMinDelay, time.Time{}
+	unreachableAt := j.Host.Now() // when an attempt last reached no member
 	for {
 		m := j.View().Meta
 		if m.State != string(chat.Joining) || m.Via != (ordering.DeviceKey{}) {
@@ -148,6 +151,9 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		reply, via, err := j.askOnce(current, l, false)
 		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
 			news = nil // a member is reachable, so network changes must not skip the backoff
+		}
+		if err != nil {
+			unreachableAt = j.Host.Now()
 		}
 		if reply.Kept && !j.View().RequestKept {
 			j.calls.post(ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
@@ -180,7 +186,9 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 			j.wait(ctx, chat.WaitCreator)
 		case reply.Refused == wire.RefusedNeedsCreator:
 			j.waitForApproval(ctx, reply)
-			pause = min(pause, approvalPollInterval)
+			if j.Host.Since(unreachableAt) < approvalPatience {
+				pause = min(pause, approvalPollInterval)
+			}
 		case reply.Kept:
 			if m.Reason != string(chat.WaitMailbox) { // a member that is online gets the request within seconds
 				pause = min(pause, approvalPollInterval)
