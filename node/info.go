@@ -168,7 +168,7 @@ func hasRead(v *roomview.View, d ordering.DeviceKey, readers []chat.Person) bool
 }
 
 // holdersByPerson returns the titles of the people who have a message on any device, and of those who have it on none.
-// The devices of the writer's owner are listed one by one.
+// If the user wrote the message, the user's devices are listed one by one.
 func holdersByPerson(
 	v *roomview.View,
 	writer ordering.DeviceKey,
@@ -176,8 +176,12 @@ func holdersByPerson(
 ) (holders, missing []string) {
 	byPerson := make(map[ordering.DeviceKey]bool)
 	for d, has := range holds {
-		if v.FirstOf(d) != v.FirstOf(writer) {
+		isWriters := v.FirstOf(d) == v.FirstOf(writer)
+		switch {
+		case !isWriters:
 			d = v.FirstOf(d)
+		case v.FirstOf(d) != v.FirstOf(v.Origin.Device):
+			d, has = writer, true
 		}
 		byPerson[d] = byPerson[d] || has
 	}

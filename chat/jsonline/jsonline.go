@@ -252,7 +252,7 @@ func ChangeWords(m *chat.Message) string {
 	case m.Change.Overruled && m.Kind.SetsValue():
 		return changed(m) + " (without effect: a change that was made elsewhere counts)"
 	case m.Change.Overruled:
-		return changed(m) + " (without effect: another administrator decided otherwise)"
+		return changed(m) + " (without effect: an administrator decided otherwise on another computer)"
 	}
 	return changed(m)
 }

@@ -13,8 +13,9 @@ import (
 type holders struct {
 	self    ordering.DeviceKey
 	by      map[ordering.DeviceKey]ordering.Vector
-	linked  []ordering.DeviceKey // the other devices of this device's person
-	version uint64               // incremented when the delivery status of our or linked entries changes
+	earlier map[ordering.DeviceKey]ordering.Vector // see [Core.SetEarlierHolders]
+	linked  []ordering.DeviceKey                   // the other devices of this device's person
+	version uint64                                 // incremented when the delivery status of our or linked entries changes
 }
 
 // isOwn reports whether a chain is one of this device or of a linked device.
@@ -66,6 +67,12 @@ func (c *Core) noteFinalHolders() {
 // SetLinked names the other devices of this device's person. Held and HeldByGroup then report their chains, too.
 // The order does not depend on this.
 func (c *Core) SetLinked(devices []ordering.DeviceKey) { c.exchange.holders.linked = devices }
+
+// SetEarlierHolders tells the core what each device was known to hold before a restart. Only Held and HeldByGroup use
+// that. The core keeps the map, and never modifies it.
+func (c *Core) SetEarlierHolders(held map[ordering.DeviceKey]ordering.Vector) {
+	c.exchange.holders.earlier = held
+}
 
 // upTo records that d stores o's chain up to seq.
 func (h *holders) upTo(d ordering.DeviceKey, o ordering.Origin, seq uint64) {
@@ -134,6 +141,11 @@ func (c *Core) HeldByGroup(group func(ordering.DeviceKey) ordering.DeviceKey) []
 				most[g] = max(most[g], v[o])
 			} else if c.graph.IsMailbox(d) {
 				h.Mailed = max(h.Mailed, v[o])
+			}
+		}
+		for d, v := range c.exchange.holders.earlier {
+			if g := group(d); g != own && c.graph.IsMember(d) {
+				most[g] = max(most[g], v[o])
 			}
 		}
 		h.Seqs = slices.Sorted(maps.Values(most))

@@ -88,6 +88,7 @@ func (r *Room) load(ctx context.Context) error {
 			return err
 		}
 	}
+	c.SetEarlierHolders(r.holders.by)
 	clear(r.peers)
 	r.outbox.Timed = nil
 	r.keys.scheduleRekey(r.Host.Now())

@@ -54,6 +54,8 @@ type views struct {
 	shownPeers    []ordering.DeviceKey                  // connected peers in the last snapshot
 	approval      chat.Waiting                          // who can approve the join, from the latest reply
 	fullAt        map[ordering.DeviceKey]roomview.Space // storage status last reported by each mailbox
+
+	departureDates map[ordering.Ref]time.Time // cache of goneAt
 }
 
 // publish publishes a new snapshot and notifies readers of the changes. It runs after every input, so it reuses
@@ -105,6 +107,7 @@ func (vs *views) publish() {
 	}
 	vs.fillConnections(v, old, sameMembers)
 	vs.fillReceipts(v, old)
+	v.VoterGoneAt = vs.voterGoneAt(v)
 	vs.fillSummary(v)
 	own, _ := vs.People.Profile()
 	vs.presence.Show(v, old, sameMembers, own.Person, vs.People.Blocks.Has)

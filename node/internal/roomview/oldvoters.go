@@ -124,7 +124,8 @@ func (v *View) waitingForLost() chat.Waiting {
 }
 
 // WaitingForVoters returns the status of a room that lacks a quorum. away lists the absent voters, and enough is how many of
-// them must return; 0 means all. The status names former members only if the other voters cannot form a quorum.
+// them must return; 0 means all. The status names former members only if the other voters cannot form a quorum, and no
+// absent member may have taken over their votes.
 func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting {
 	var remaining, former []ordering.Origin
 	for _, voter := range away {
@@ -134,8 +135,23 @@ func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting
 			remaining = append(remaining, voter)
 		}
 	}
-	if len(remaining) < cmp.Or(enough, len(away)) {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(former), Removed: true}
+	if len(remaining) >= cmp.Or(enough, len(away)) {
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(remaining), Enough: enough}
 	}
-	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(remaining), Enough: enough}
+	if silent := v.possibleSuccessors(); len(silent) > 0 {
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(silent)}
+	}
+	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(former), Removed: true}
+}
+
+// possibleSuccessors returns the members that have given no sign of life since a voter left or was removed. That voter may
+// have handed its vote to one of them. A recovery would then replace positions and results that are already final.
+func (v *View) possibleSuccessors() (silent []ordering.Origin) {
+	for d := range v.Member {
+		isPresent := d == v.Origin.Device || v.IsOnline(d)
+		if !isPresent && v.LastSeen(d).Before(v.VoterGoneAt) {
+			silent = append(silent, ordering.Origin{Device: d})
+		}
+	}
+	return silent
 }

@@ -84,6 +84,8 @@ type View struct {
 	// Unlinked has the devices that their owners have removed from any of the node's rooms. Unlike the other fields, it
 	// is not a snapshot, because another room may change it.
 	Unlinked *host.Unlinked
+	// VoterGoneAt is when the last of the voters that are former members left or was removed, or zero.
+	VoterGoneAt time.Time
 	// Departed has the devices that are still members, although their owner has left the room on another device.
 	Departed map[ordering.DeviceKey]bool
 	// Missed has the devices that are still members, although an administrator who did not know them has removed their
