@@ -37,6 +37,7 @@ type device struct {
 
 	// These times are zero if the event has never happened.
 	ranUntil       time.Time
+	wrongDateSince time.Time // the last start with a wrong date
 	wrongDateUntil time.Time
 	// doubtUntil is the end of the run that followed a wrong date, with its restarts. Until then, the device may not know which date was right.
 	doubtUntil       time.Time
@@ -167,6 +168,9 @@ func (w *world) boot(d *device, clockError time.Duration) {
 	isRestart := time.Since(d.ranUntil) <= time.Minute
 	d.followsWrongDate = !d.ranUntil.IsZero() && d.wrongDateUntil.Equal(d.ranUntil) || d.followsWrongDate && isRestart
 	d.clockError = clockError
+	if clockError != 0 {
+		d.wrongDateSince = time.Now()
+	}
 	d.changes = n.Changes(ctx)
 	d.events = n.Events(ctx)
 	d.stop = func() error {

@@ -32,8 +32,9 @@ func (s *screen) mayHaveExpired(m *message) bool {
 		return true
 	}
 	hadWrongDate := func(d *device) bool { return d.wrongDateUntil.After(m.written) }
-	if hadWrongDate(s.device) && slices.ContainsFunc(without(s.world.devices, s.device), hadWrongDate) {
-		return true // a device whose date went back relies on its peers
+	mayHaveConfirmed := func(d *device) bool { return hadWrongDate(d) || d.wrongDateUntil.After(s.device.wrongDateSince) }
+	if hadWrongDate(s.device) && slices.ContainsFunc(without(s.world.devices, s.device), mayHaveConfirmed) {
+		return true // once a peer has confirmed a wrong date, its correction looks like time for which the device was off
 	}
 	if hadWrongDate(s.device) && s.device.wasRestored() {
 		return true // its earlier report seems to be from the future, so it cannot tell how long the timer has run
