@@ -227,7 +227,20 @@ func (as *attestations) needsAttestation(p *peer) bool {
 	if leader == as.cfg.Self {
 		return !as.peers.hasSeat(p.device)
 	}
+	if as.carriesOnlyDistrusted(instance) {
+		return false
+	}
 	return leader.Device != p.device && !p.reaches[leader.Device]
+}
+
+// carriesOnlyDistrusted reports whether this replica's proof is signed by an earlier instance of v's device. v would ignore
+// that proof; see [ledger.trusts].
+func (as *attestations) carriesOnlyDistrusted(v ordering.Origin) bool {
+	if as.status.Conf.Seats(as.cfg.Self) || as.proven == nil {
+		return false
+	}
+	signer := as.proven.From
+	return signer.Device == v.Device && signer != v
 }
 
 // attestationDue returns the earliest time at which p gets its next attestation.

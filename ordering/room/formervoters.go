@@ -58,10 +58,11 @@ func (l *leader) dropFormerVoters() bool {
 // formerVotersPatience is how long a view change asks former members for a cut, if the members alone are no majority.
 const formerVotersPatience = time.Minute
 
-// isChangeBlocked reports whether the view change must wait for an absent voter. The available members are no majority,
-// and nobody serves a former member the entries of the cut (B13). The leader then stops asking, and rests.
+// isChangeBlocked reports whether a view change, begun or not, must wait for an absent voter. The available members are
+// no majority, and nobody serves a former member the entries of the cut (B13). The leader then stops asking, and rests.
 func (l *leader) isChangeBlocked() bool {
-	if l.change == nil || l.change.Proposed || l.now.Sub(l.askingSince) < formerVotersPatience {
+	isProposed := l.change != nil && l.change.Proposed
+	if isProposed || l.now.Sub(l.askingSince) < formerVotersPatience {
 		return false
 	}
 	isAvailableMember := func(v ordering.Origin) bool {

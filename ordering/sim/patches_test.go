@@ -96,6 +96,20 @@ var patches = []struct {
 		scene: "p11_split_at_rest",
 	},
 	{
+		bug:   "B13: a leader keeps ticking for a view change that it cannot begin",
+		file:  "room/formervoters.go",
+		right: "l.change != nil && l.change.Proposed",
+		wrong: "l.change == nil || l.change.Proposed",
+		scene: "b13_no_view_without_the_absent",
+	},
+	{
+		bug:   "P15: a restored voter gets the attestation of its earlier instance",
+		file:  "room/carry.go",
+		right: "signer.Device == v.Device && signer != v",
+		wrong: "signer.Device == v.Device && false",
+		scene: "p15_own_earlier_attestation",
+	},
+	{
 		bug:   "P3: a blocked member offers its runs to the leader",
 		file:  "room/finality.go",
 		right: "f.status.Leading || f.log.Blocked()",
