@@ -35,6 +35,18 @@ func (c *client) Join(
 	others []ordering.DeviceKey,
 	req func(admitter ordering.DeviceKey) wire.JoinRequest,
 ) (reply wire.JoinReply, from ordering.DeviceKey, err error) {
+	return c.JoinObserved(ctx, addrs, others, req, func(wire.JoinReply) {})
+}
+
+// JoinObserved is like Join, but also passes each answer to observe as soon as it arrives. Join itself may return much
+// later, because it waits for the members that are offline.
+func (c *client) JoinObserved(
+	ctx context.Context,
+	addrs []string,
+	others []ordering.DeviceKey,
+	req func(admitter ordering.DeviceKey) wire.JoinRequest,
+	observe func(wire.JoinReply),
+) (reply wire.JoinReply, from ordering.DeviceKey, err error) {
 	members := c.admitters(addrs, others)
 	if len(members) == 0 {
 		return reply, from, errors.New("p2p: there is nobody to join at")
@@ -59,10 +71,12 @@ func (c *client) Join(
 			if err = errors.Join(err, ctx.Err()); err == nil {
 				answer, err = exchange[wire.JoinReply](ctx, c, d, protocolJoin, &request, admitWait)
 			}
-			switch {
-			case err != nil:
+			if err != nil {
 				errs = append(errs, err)
 				return nil
+			}
+			observe(answer)
+			switch {
 			case answer.Refused == "":
 				cancel() // the others are not asked
 			case refused > 0 && !moreInformative(&answer, &reply):

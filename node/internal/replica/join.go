@@ -155,9 +155,6 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		if err != nil {
 			unreachableAt = j.Host.Now()
 		}
-		if reply.Kept && !j.View().RequestKept {
-			j.calls.post(ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
-		}
 		isUnaware := reply.Refused == wire.RefusedExpired || reply.Refused == wire.RefusedUnknownInvite
 		isAdminOnline := !reply.Away && len(reply.Admins) > 0
 		switch {
@@ -252,7 +249,12 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 			addrs = append(addrs, j.Host.Net.AddrsOf(d)...)
 		}
 	}
-	return j.Host.Net.Join(ctx, addrs, known, func(admitter ordering.DeviceKey) wire.JoinRequest {
+	noteKept := func(reply wire.JoinReply) {
+		if reply.Kept && !j.View().RequestKept {
+			j.calls.post(j.state.ctx, func() { j.setKept(j.state.asking()) }) //nolint:errcheck // stopping
+		}
+	}
+	requestFor := func(admitter ordering.DeviceKey) wire.JoinRequest {
 		req := wire.JoinRequest{
 			Room:   l.Room,
 			Invite: l.PublicKey(),
@@ -267,7 +269,8 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 		}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), JoinProof(req, admitter)))
 		return req
-	})
+	}
+	return j.Host.Net.JoinObserved(ctx, addrs, known, requestFor, noteKept)
 }
 
 // wait records why the join is still pending.
