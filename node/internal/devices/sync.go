@@ -188,8 +188,17 @@ func (ds *Devices) Rejoined(ctx context.Context, room ordering.RoomID) error {
 	if !known || !wasOut {
 		return nil
 	}
-	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Restate(key, people.Chosen, now) })
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		if left := time.UnixMilli(e.At); now.Before(left) { // one of the clocks is wrong
+			now = left.Add(maxLeaveDuration)
+		}
+		b.Restate(key, people.Chosen, now)
+	})
 }
+
+// maxLeaveDuration bounds the time between a device's "left" line and the end of its leaving. This device may know only
+// the date of the line, whereas the device that left has recorded the later date.
+const maxLeaveDuration = time.Minute
 
 // applyPending applies the pending setting changes made on other devices.
 func (ds *Devices) applyPending(ctx context.Context) (errs error) {
