@@ -124,3 +124,27 @@ func TestATimedCloseWaitsForTheThirdOfThreeMembers(t *testing.T) {
 		ana.untilResult(id, 0, 1)
 	})
 }
+
+func TestATimedCloseEndsOnceTheChairHasMetEveryDevice(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		all := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+		ana := all[0]
+		all = append(all, ana.linkNew("laptop"))
+		time.Sleep(meetingTime)
+		switchOff(all[1:]...)
+		spec := lunch()
+		spec.Until = time.Now().Add(time.Hour)
+		id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+		ana.stop()
+		time.Sleep(2 * time.Hour)
+		for _, other := range slices.Backward(all[1:]) {
+			meetBriefly(ana, other)
+		}
+		ana.workAlone(func() {
+			if !ana.card(id).Closed {
+				t.Error("the poll is still open")
+			}
+		})
+	})
+}

@@ -89,8 +89,8 @@ func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool)
 	return time.Time{}, err
 }
 
-// isAlone reports whether the room has other people, and neither their computers nor a mailbox has connected since the
-// closing time. It is false in a room with phone users, who may be present and waiting for the result.
+// isAlone reports whether the room has other people, of whom some may have moves, and neither their computers nor a mailbox
+// has connected during this collection. It is false in a room with phone users, who may be present and waiting for the result.
 func (c *collection) isAlone(r *replica.Room) bool {
 	v := r.View()
 	for d := range c.asked {
@@ -98,11 +98,21 @@ func (c *collection) isAlone(r *replica.Room) bool {
 			return false
 		}
 	}
-	return v.HasAudience() && v.Room.Phones == 0
+	return v.HasAudience() && v.Room.Phones == 0 && c.hasUnheardMember(v)
+}
+
+// hasUnheardMember reports whether a member has neither connected nor written since the closing time.
+func (c *collection) hasUnheardMember(v *roomview.View) bool {
+	for d := range v.Member {
+		if d != v.Origin.Device && !c.collected[d] && v.LastSeen(d).Before(c.due) {
+			return true
+		}
+	}
+	return false
 }
 
 // awaitsAbsentVoters reports whether at most two members, or half of them, are connected, and an absent one may have votes.
-// That is a member who has neither connected nor written since the closing time. It is false in a room with phone users,
+// It is false in a room with phone users,
 // who may be present and waiting for the result. It is also false in a room with a mailbox, which collects the votes.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 	present := 1 + v.MembersAmong(v.Connected)
@@ -111,12 +121,7 @@ func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 	if closesAtOnce || areMostHere || now.Sub(c.due) >= absenceLimit {
 		return false
 	}
-	for d := range v.Member {
-		if d != v.Origin.Device && !c.collected[d] && v.LastSeen(d).Before(c.due) {
-			return true
-		}
-	}
-	return false
+	return c.hasUnheardMember(v)
 }
 
 // awaitedMailboxes returns the names of the mailboxes that are out of reach and may hold moves.

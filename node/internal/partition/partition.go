@@ -282,6 +282,9 @@ func (s *Tracker) Encode() []byte {
 	for d, t := range s.Away {
 		kept.Away[hex.EncodeToString(d[:])] = t.UnixMilli()
 	}
+	for d, t := range s.back { // a crash must not make a member look absent since before this connection
+		kept.Away[hex.EncodeToString(d[:])] = t.UnixMilli()
+	}
 	b, err := json.Marshal(kept)
 	if err != nil {
 		panic("node: encode seams: " + err.Error())

@@ -178,3 +178,14 @@ func TestLongSilenceCountsAsPartitionEvenIfConnectionStaysOpen(t *testing.T) {
 		}
 	}
 }
+
+func TestSavedStateHasTheConnectionOfAMemberThatIsStillConnected(t *testing.T) {
+	member, connectedAt := ordering.DeviceKey{1}, time.UnixMilli(5_000_000)
+	before, after := NewTracker(), NewTracker()
+	before.Disconnected(connectedAt.Add(-time.Hour), member)
+	before.Connected(connectedAt, member)
+	after.Decode(before.Encode())
+	if seen := after.Seen()[member]; !seen.Equal(connectedAt) {
+		t.Errorf("after a crash, the member was last seen at %v", seen)
+	}
+}

@@ -27,15 +27,22 @@ type separation struct {
 	saveAt time.Time // when to persist the tracker's state; zero if no save is scheduled
 }
 
-// saveAwayAfter is the delay before the loss of a peer is persisted in a large room. It keeps that commit out of
-// the election that may follow.
+// saveAwayAfter is the delay before a new connection is persisted, or the loss of a peer in a large room. It keeps that
+// commit out of the election that may follow.
 const saveAwayAfter = 2 * time.Second
 
 // saveSoon saves now in a small room, and schedules a save in a large one.
 func (s *separation) saveSoon(now time.Time) {
 	if s.state.core.Graph().MemberCount() <= core.SmallRoom {
 		s.save()
-	} else if s.saveAt.IsZero() {
+	} else {
+		s.saveLater(now)
+	}
+}
+
+// saveLater schedules a save, unless one is scheduled.
+func (s *separation) saveLater(now time.Time) {
+	if s.saveAt.IsZero() {
 		s.saveAt = now.Add(saveAwayAfter)
 	}
 }

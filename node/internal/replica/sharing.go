@@ -60,6 +60,7 @@ func (sh *sharing) reconcile() {
 			sh.state.core.Observe(now, d, p.Vital)
 			sh.peers[d] = p.Session
 			sh.separation.Connected(now, d)
+			sh.separation.saveLater(now)
 			sh.presence.Schedule(now)
 		}
 	}
