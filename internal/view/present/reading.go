@@ -68,6 +68,15 @@ func (r *readState) miss(messages []chat.Message) {
 	}
 }
 
+// catchUp is called when the room has no unread messages, and messages ends with the newest one. If the user has not read
+// those below the divider here, they were read on another device, and the divider goes.
+func (r *readState) catchUp(messages []chat.Message) {
+	if r.reported.arrival <= r.lineAt {
+		r.line = false
+	}
+	r.upTo = max(r.upTo, newestArrival(messages))
+}
+
 // answer marks all loaded messages as read, because the user has sent a message. It does nothing if the user
 // jumped past unread messages.
 func (r *readState) answer(messages []chat.Message) {
@@ -145,6 +154,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 		looks, atEnd = true, true
 		s.read.answered = false
 	}
+	if isAllRead(&room, f) {
+		s.read.catchUp(f.Messages)
+	}
 	if !looks || !atEnd {
 		s.read.miss(f.Messages)
 	}
@@ -183,6 +195,14 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.upTo = max(s.read.upTo, now.arrival)
 	}
 	return true
+}
+
+// isAllRead reports whether the node has no unread message in a room whose newest message is the last one of f.
+func isAllRead(room *chat.Room, f *Feed) bool {
+	if room.Unread > 0 || room.Last == nil || f.Newer || len(f.Messages) == 0 {
+		return false
+	}
+	return room.Last.ID == f.Messages[len(f.Messages)-1].ID
 }
 
 // A backlog is what a computer that was away delivers at once: at least minBacklog messages, of which the first is older

@@ -112,3 +112,17 @@ func TestOlderMessageFarAboveTheNewestCausesANotification(t *testing.T) {
 		t.Errorf("the notifications are %v", *notes)
 	}
 }
+
+func TestDividerGoesOnlyIfItsMessagesWereReadOnAnotherDevice(t *testing.T) {
+	all := []chat.Message{{ID: "read", Kind: chat.KindText, Arrival: 1}, {ID: "new", Kind: chat.KindText, Arrival: 2}}
+	for readHere, want := range map[uint64]string{1: "", 2: "new"} {
+		var r readState
+		r.open(all[:1], "")
+		r.miss(all)
+		r.reported.arrival = readHere
+		r.catchUp(all)
+		if r.miss(all); r.firstUnread(all) != want {
+			t.Errorf("read here up to %d: the divider is above %q, want %q", readHere, r.firstUnread(all), want)
+		}
+	}
+}

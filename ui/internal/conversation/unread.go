@@ -190,10 +190,11 @@ func (c *View) toNew() {
 }
 
 // ShowMissed scrolls back to the first unread message if the list auto-scrolled past it while the user was
-// away.
+// away. A skipped message has a button of its own, and does not move the list.
 func (c *View) ShowMissed() {
 	room, _ := c.shown.OpenedRoom()
-	if room.FirstUnread != "" && c.List.Stuck && !slices.Contains(c.session.IdsInView(), room.FirstUnread) {
+	isMissed := room.FirstUnread != "" && !c.shown.Skipped
+	if isMissed && c.List.Stuck && !slices.Contains(c.session.IdsInView(), room.FirstUnread) {
 		c.toUnread(room.FirstUnread)
 	}
 }

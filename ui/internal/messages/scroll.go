@@ -244,11 +244,13 @@ func (l *List) down(i int, y, view float32) (int, float32) {
 	return i, y
 }
 
-// legibleHeight is how much of a tall row must be visible before any of its content is.
-const legibleHeight = 60
+const (
+	legibleShare  = 0.8 // how much of a short row must be visible before its text can be read
+	legibleHeight = 60  // how much of a tall row must be visible before any of its content is
+)
 
 // tellView reports the messages in view. overhang is how far the last row extends below the view. That row is left out
-// while only its edge is visible.
+// until its text is visible.
 func (l *List) tellView(overhang float32) {
 	if l.OnView == nil {
 		return
@@ -256,7 +258,7 @@ func (l *List) tellView(overhang float32) {
 	end := l.Last
 	if end > l.Anchor+1 {
 		height := l.Height(end - 1)
-		if height-overhang < min(height/2, legibleHeight) {
+		if height-overhang < min(height*legibleShare, legibleHeight) {
 			end--
 		}
 	}
