@@ -124,3 +124,22 @@ func TestMessagesBehindTheNetworkPageAreNotSeen(t *testing.T) {
 	s.win.pages.closeNetwork()
 	s.Until("the messages are seen again", s.win.session.Seen)
 }
+
+func TestReturningToTheWindowDoesNotScrollToAMessageInsertedAbove(t *testing.T) {
+	all := fakenode.Messages(61)
+	n, s := among(t, all[:60:60]...)
+	s.Until("it is read", func() bool { return len(n.CallsWithPrefix("read")) > 0 })
+	older := all[60]
+	older.Position = all[19].Position + "00"
+	n.Mu.Lock()
+	n.Messages["lobby"] = slices.Insert(slices.Clone(all[:60]), 20, older)
+	n.ChangeRoom("lobby", func(r *chat.Room) { r.Unread, r.FirstUnread = 1, older.ID })
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("a button leads to it", func() bool { return s.win.shown.Skipped })
+	s.win.setFront(false)
+	s.win.setFront(true)
+	if !s.win.room.List.Stuck || s.win.room.Seeking {
+		t.Error("the list has left its end")
+	}
+}
