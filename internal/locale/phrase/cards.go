@@ -23,7 +23,7 @@ const (
 
 // What the removal of a person means for open cards.
 const (
-	RemovalBallot = "A vote is open. A ballot that this person has already cast still counts."
+	RemovalBallot = "A vote is open. A ballot that this person has already cast still counts. So may one that reaches a member who does not know of the removal yet."
 	RemovalHand   = "A removed person is taken off the list of speakers."
 )
 

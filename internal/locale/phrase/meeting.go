@@ -22,7 +22,7 @@ const (
 	MeetUnsent    = "Your vote waits to be sent. Nobody else has it yet."
 	MeetNoQuorum  = "The quorum is not reached: {{.Some}} of the {{.All}} votes needed."
 	MeetAlone     = "Nobody else is online. Votes that have not reached you yet may not count."
-	MeetAway      = "Away: {{.Names}}. Votes that their devices have not sent yet may not count."
+	MeetAway      = "Away: {{.Names}}. Votes that have not reached this computer may not count."
 	MeetNotVoted  = "Not voted yet: {{.Some}} of {{.All}}."
 	MeetSignFinal = "A signature cannot be taken back."
 	MeetAtLeast   = "at least {{.Count}} online"
