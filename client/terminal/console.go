@@ -44,11 +44,14 @@ type console struct {
 	pane     *pane
 	username string
 
-	room     chat.Room
-	shown    bool // the room's recent messages are on the screen
-	delivery deliveryMonitor
-	read     chat.Reader // what the read receipts sent so far cover
-	rooms    []string    // room names, for tab completion
+	room  chat.Room
+	shown bool // the room's recent messages are on the screen
+	// recentUpTo is the highest Arrival among the messages shown on entering the room. It is 0 after a reconnect,
+	// because another node may number them differently.
+	recentUpTo uint64
+	delivery   deliveryMonitor
+	read       chat.Reader // what the read receipts sent so far cover
+	rooms      []string    // room names, for tab completion
 
 	refreshing bool // a tick refresh is in progress
 	stale      bool // something changed after that refresh began
@@ -164,6 +167,7 @@ func (c *console) readRecent(ctx context.Context, room chat.Room) (r recent, err
 
 func (c *console) showRecent(r recent) {
 	c.pane.people, c.rooms = r.people, r.rooms
+	c.recentUpTo = 0
 	if c.shown {
 		return // after a reconnect, the stream delivers what is new
 	}
@@ -173,11 +177,18 @@ func (c *console) showRecent(r recent) {
 	early := slices.Clone(c.pane.items) // typed before the recent messages were loaded
 	for _, m := range r.messages {
 		c.pane.update(m, false)
+		c.recentUpTo = max(c.recentUpTo, m.Arrival)
 	}
 	for _, i := range early {
 		c.pane.lower(i)
 	}
 	c.pane.refresh(r.messages, r.readers)
+}
+
+// isBacklog reports whether the final message m was in the room on entering. The stream does not know such a message if it
+// became final while the stream was catching up.
+func (c *console) isBacklog(m *chat.Message) bool {
+	return m.State == chat.Final && m.Arrival > 0 && m.Arrival <= c.recentUpTo
 }
 
 // warn prints, on entering a room, why messages cannot be delivered or become final, and who is asking to

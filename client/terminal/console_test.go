@@ -631,3 +631,30 @@ func TestAnAdministratorAnswersNewcomersInTheChat(t *testing.T) {
 		t.Errorf("calls: %s", calls)
 	}
 }
+
+// finalising is a node on which a message becomes final just before a stream reads the tentative ones.
+type finalising struct {
+	*apitest.Node
+	id string
+}
+
+func (f finalising) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
+	if q.After != "" {
+		f.Finalise("lobby", f.id)
+	}
+	return f.Node.Page(ctx, q)
+}
+
+func TestOldMessageThatBecomesFinalDuringTheCatchUpIsNotShownAsNew(t *testing.T) {
+	n := finalising{apitest.New(), "n2/1"}
+	for i := range 30 {
+		n.Put("lobby", bob(fmt.Sprintf("n2/%d", i+1), fmt.Sprintf("word %d.", i+1)))
+	}
+	p := sit(t, apitest.Serve(t, n), 60, 60)
+	p.until(" 20 Bob: word 30.")
+	n.Put("lobby", bob("n2/31", "new."))
+	p.until("Bob: new.")
+	if got := p.sight(); strings.Contains(got, "word 1.") {
+		t.Errorf("it shows\n%s", got)
+	}
+}

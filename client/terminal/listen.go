@@ -202,6 +202,7 @@ func (l *listener) handleMessage(m chat.Message, about *chat.Message, known bool
 		if !l.caughtUp && !l.cfg.Replay {
 			break // showRecent displays the backlog
 		}
+		known = known || l.console.isBacklog(&m)
 		l.console.pane.update(m, known)
 		justArrived := l.caughtUp && !known
 		if justArrived && l.room.Settings.Notify != chat.NotifyNone && l.console.pane.toMe(m) {
