@@ -207,7 +207,8 @@ func (as *attestations) best() *ordering.Attestation {
 func (as *attestations) needsAttestation(p *peer) bool {
 	instance := as.peers.live[p.device]
 	k := as.peers.known[instance]
-	if k == nil || k.status == nil || !k.status.Carries || as.isOnOtherSide(instance) {
+	acceptsAttestations := k != nil && k.status != nil && k.status.Carries
+	if !acceptsAttestations || as.isOnOtherSide(instance) {
 		return false
 	}
 	leader := as.peers.leader()

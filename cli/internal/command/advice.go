@@ -17,7 +17,7 @@ import (
 // ownCommand matches the start of a `tertulia …` command in a message.
 var ownCommand = regexp.MustCompile("(^|[\\s`(])tertulia ")
 
-// elsewhere matches the words by which a message says that its command is for another computer.
+// elsewhere matches the phrases that tell the user to run a suggested command on another computer.
 var elsewhere = regexp.MustCompile("the other computer|node that created the room|room's creator can")
 
 // Adapt rewrites the commands suggested in text for this invocation. It uses the name or path that the

@@ -199,7 +199,8 @@ func (s *Session) markRead(ctx context.Context) bool {
 
 // isAllRead reports whether the node has no unread message in a room whose newest message is the last one of f.
 func isAllRead(room *chat.Room, f *Feed) bool {
-	if room.Unread > 0 || room.Last == nil || f.Newer || len(f.Messages) == 0 {
+	hasEnd := !f.Newer && len(f.Messages) > 0
+	if !hasEnd || room.Last == nil || room.Unread > 0 {
 		return false
 	}
 	return room.Last.ID == f.Messages[len(f.Messages)-1].ID

@@ -111,9 +111,9 @@ func (c *collection) hasUnheardMember(v *roomview.View) bool {
 	return false
 }
 
-// awaitsAbsentVoters reports whether at most two members, or half of them, are connected, and an absent one may have votes.
-// It is false in a room with phone users,
-// who may be present and waiting for the result. It is also false in a room with a mailbox, which collects the votes.
+// awaitsAbsentVoters reports whether an overdue poll must stay open for an absent member who may have voted. A poll does
+// not wait once at least three devices, and more than half of all, are online. It does not wait in a room with phone
+// users, who may be waiting for the result, or in a room with a mailbox, which collects the votes.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 	present := 1 + v.MembersAmong(v.Connected)
 	areMostHere := present > 2 && 2*present > len(v.Member)

@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"bytes"
 	"context"
 	"maps"
 	"slices"
@@ -52,8 +51,7 @@ func (s *savedHolders) save(ctx context.Context, store *storage.Store, room orde
 		return nil
 	}
 	var e ordering.Encoder
-	byKey := func(a, b ordering.DeviceKey) int { return bytes.Compare(a[:], b[:]) }
-	for _, d := range slices.SortedFunc(maps.Keys(s.by), byKey) {
+	for _, d := range slices.SortedFunc(maps.Keys(s.by), ordering.DeviceKey.Compare) {
 		e.Raw(d[:])
 		e.Vector(s.by[d])
 	}

@@ -35,7 +35,8 @@ const (
 	// approvalPollInterval is the retry delay while approval is pending. Members do not serve requests much more
 	// often.
 	approvalPollInterval = 4 * time.Second
-	// approvalPatience is how long after reaching a member the retries keep that pace. An answer may take days.
+	// approvalPatience is how long a newcomer retries at approvalPollInterval once it reaches a member. After that it
+	// backs off, because an approval may take days.
 	approvalPatience = 3 * time.Minute
 	// joinStall is the time without progress after which the join counts as stalled.
 	joinStall = 30 * time.Second

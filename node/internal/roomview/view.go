@@ -84,7 +84,8 @@ type View struct {
 	// Unlinked has the devices that their owners have removed from any of the node's rooms. Unlike the other fields, it
 	// is not a snapshot, because another room may change it.
 	Unlinked *host.Unlinked
-	// VoterGoneAt is when the last of the voters that are former members left or was removed, or zero.
+	// VoterGoneAt is the date on which a member that still holds a vote left or was removed. If there are several, it
+	// is the latest date. It is zero if all voters are members.
 	VoterGoneAt time.Time
 	// Departed has the devices that are still members, although their owner has left the room on another device.
 	Departed map[ordering.DeviceKey]bool
@@ -385,7 +386,8 @@ func (v *View) ShouldProgress() bool {
 	if v.Order.Tentative == 0 || !takesPart {
 		return false
 	}
-	if v.Order.Diverged > 0 || v.Order.Split || v.Room.Waiting.Restored || v.lacksWitnesses() {
+	ordersDiffer := v.Order.Diverged > 0 || v.Order.Split
+	if ordersDiffer || v.Room.Waiting.Restored || v.lacksWitnesses() {
 		return false
 	}
 	// A replica that is no voter learns the current voters from the leader. Without a leader its list of voters may be
