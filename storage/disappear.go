@@ -55,13 +55,12 @@ func (t *writer) applyTimers(room int64, e *ordering.Entry, l *Line) {
 }
 
 // Reveal shows withheld messages. lines has their content and that of their changes. The messages in unread count as
-// unread, unless the user has read them on another device or before a restore.
+// unread even if the user has read later ones meanwhile, unless they were read before a restore.
 func (s *Store) Reveal(ctx context.Context, room ordering.RoomID, lines []Opened, unread []ordering.EntryID) error {
 	return s.do(ctx, "reveal messages", func(t *writer) {
 		num := t.room(room)
 		for _, id := range unread {
-			t.Exec(`UPDATE entries SET was_read = ?4`+ofLine+`AND was_read = ?5`,
-				t.lineKey(num, id, flagNone, flagWithheld)...)
+			t.markRevealedUnread(num, id)
 		}
 		for i := range lines {
 			t.Exec(`DELETE FROM dismissed`+ofLine+`AND cause = ?4`, t.lineKey(num, lines[i].ID, causeWithheld)...)

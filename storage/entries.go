@@ -334,9 +334,11 @@ func (t *writer) deduplicate(room, num int64, place []byte, st stamp) (shown int
 		return 0
 	}
 	if bytes.Compare(twinPlace, place) < 0 {
-		twin = num
+		t.hide(num, true)
+		return -1
 	}
 	t.hide(twin, true)
+	t.inheritReadState(room, num, twin)
 	return -1
 }
 

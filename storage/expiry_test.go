@@ -67,3 +67,28 @@ func TestWithheldMessageCountsAsUnreadOnlyOnceRevealed(t *testing.T) {
 	must(0, s.Reveal(ctx, w.Room, []Opened{content}, []ordering.EntryID{id}))(t)
 	wantUnread(t, s, w.Room, "revealed", 1)
 }
+
+func TestWithheldMessageIsUnreadEvenIfLaterOnesWereRead(t *testing.T) {
+	for _, becomesFinal := range []string{"before reading", "after reading", "never"} {
+		s, room := open(t, t.TempDir()), testRoom(1)
+		a := newAuthor(1, room)
+		lines := []Entry{a.say(1, "earlier"), a.say(2, "withheld"), a.say(3, "later")}
+		id := lines[1].Entry.ID()
+		content := Opened{ID: id, Line: *lines[1].Line}
+		lines[1].Expiry = &Expiry{ID: id, Seconds: 60, Stage: StageWithheld}
+		finalize := &Write{Room: room, Finals: finals(0, ordering.Hash(room), lines...)}
+		commit(t, s, room, lines...)
+		if becomesFinal == "before reading" {
+			keep(t, s, finalize)
+		}
+		keep(t, s, &Write{Room: room, ReadTo: tailPlace(lines[2].Entry.Key())})
+		if becomesFinal == "after reading" {
+			keep(t, s, finalize)
+		}
+		check(t, s.Reveal(t.Context(), room, []Opened{content}, []ordering.EntryID{id}))
+		wantUnread(t, s, room, "final "+becomesFinal, 1)
+		if first := must(s.FirstUnread(t.Context(), room))(t); first != id {
+			t.Errorf("final %s: the first unread line is %s, want %s", becomesFinal, first, id)
+		}
+	}
+}

@@ -1,7 +1,6 @@
 package storage
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 
@@ -86,19 +85,20 @@ func (x *emission) emit(f *linear.Final) {
 
 // show moves a tentative line to its index in the final list.
 func (x *emission) show(f *linear.Final, e *stored) {
-	was := e.place
+	was, flag := e.place, e.read
 	if e.hidden { // only a hidden line can have a shown duplicate
 		x.shown += e.lines
 		if twin, twinPlace := x.shownDuplicate(x.room, e.num, e.stamp); twin != 0 && !isFinal(twinPlace) {
 			x.hide(twin, true)
 			x.shown -= e.lines
-			if bytes.Compare(twinPlace, was) < 0 {
-				was = twinPlace // inherit the duplicate's read state
+			was = twinPlace // the user knows the message as the duplicate, so its read state counts
+			if flag == flagNone {
+				flag = x.inheritedFlag(twin)
 			}
 		}
 	}
 	x.head = f.Index
-	read := x.carryReadState(was, e.read, f.Index)
+	read := x.carryReadState(was, flag, f.Index)
 	x.put(f, e, FinalPlace(f.Index), false, read)
 	x.delta.finals = append(x.delta.finals, finalLine{uint64(e.num), f})
 }
@@ -106,7 +106,7 @@ func (x *emission) show(f *linear.Final, e *stored) {
 // consume emits an entry without an index and hides its line, if any. If that leaves no copy of the message
 // shown, a tentative duplicate is unhidden.
 func (x *emission) consume(f *linear.Final, e *stored) {
-	x.put(f, e, e.place, e.place != nil, flagNone)
+	x.put(f, e, e.place, e.place != nil, e.read)
 	x.delta.invalidates = x.delta.invalidates || e.place != nil
 	if e.place == nil || e.hidden {
 		return
@@ -117,6 +117,7 @@ func (x *emission) consume(f *linear.Final, e *stored) {
 			WHERE room = ? AND stamp = ? AND payload = ? AND hidden = 1 AND final IS NULL ORDER BY place LIMIT 1`,
 		args{x.room, e.stamp.client, e.stamp.payload}, &twin) {
 		x.hide(twin, false)
+		x.inheritReadState(x.room, twin, e.num)
 		x.shown += e.lines
 	}
 }

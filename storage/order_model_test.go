@@ -99,18 +99,44 @@ func (m *model) unread() (n uint64) {
 }
 
 func (m *model) emit(e *modelEntry, f linear.Final) {
+	wasShown := m.shown(e)
 	if f.Index > 0 {
-		was := e.tail
-		for _, o := range m.twins(e) {
-			if m.shown(o) && !o.emitted && bytes.Compare(o.tail, was) < 0 {
-				was = o.tail
-			}
-		}
-		e.read = e.quiet || bytes.Compare(was, m.readTail) <= 0
+		e.read = e.quiet || m.isRead(cmp.Or(m.tentativeTwin(e), e))
 		m.head, m.hash = f.Index, f.OrderHash
 	}
 	e.emitted, e.final = true, f
+	if twin := m.tentativeTwin(e); wasShown && twin != nil {
+		m.inherit(twin, e)
+	}
 	m.emitted[e.id.Origin] = ordering.Ref{EntryID: ordering.EntryID{Origin: e.id.Origin, Seq: e.id.Seq}, Hash: e.hash}
+}
+
+// isRead reports whether a line is read, or was when it was last tentative.
+func (m *model) isRead(e *modelEntry) bool { return e.quiet || bytes.Compare(e.tail, m.readTail) <= 0 }
+
+// tentativeTwin returns the shown tentative copy of e's message, or nil.
+func (m *model) tentativeTwin(e *modelEntry) *modelEntry {
+	for _, o := range m.twins(e) {
+		if m.shown(o) && !o.emitted {
+			return o
+		}
+	}
+	return nil
+}
+
+// inherit gives e the read state of the copy that it replaces.
+func (m *model) inherit(e, replaced *modelEntry) {
+	e.quiet = e.quiet || m.isRead(replaced)
+	if !e.quiet {
+		m.keepUnread(e)
+	}
+}
+
+// deduplicate lets the new or newly readable line e replace twin, which was the shown copy, if e sorts first.
+func (m *model) deduplicate(e, twin *modelEntry) {
+	if twin != nil && !e.emitted && bytes.Compare(e.tail, twin.tail) < 0 {
+		m.inherit(e, twin)
+	}
 }
 
 // keepUnread prepares for a new line, which is unread wherever it stands.
@@ -119,7 +145,7 @@ func (m *model) keepUnread(e *modelEntry) {
 		return
 	}
 	for _, o := range m.visible() {
-		o.quiet = o.quiet || !o.emitted && bytes.Compare(o.tail, m.readTail) <= 0
+		o.quiet = o.quiet || o != e && !o.emitted && bytes.Compare(o.tail, m.readTail) <= 0
 	}
 	m.readTail = tailBegins
 }
@@ -222,7 +248,9 @@ func (p *play) add() Entry {
 	if e.line && !e.quiet && !slices.ContainsFunc(p.m.twins(e), p.m.shown) {
 		p.m.keepUnread(e)
 	}
+	twin := p.m.tentativeTwin(e)
 	p.m.entries = append(p.m.entries, e)
+	p.m.deduplicate(e, twin)
 	if e.line {
 		p.places = append(p.places, e.tail)
 	}
@@ -260,7 +288,11 @@ func (p *play) emit() (linear.Final, bool) {
 func (p *play) open() (Opened, bool) {
 	for _, e := range p.m.entries {
 		if e.line && !e.readable && chance(p.r, 30) {
+			readable := *e
+			readable.readable = true
+			twin := p.m.tentativeTwin(&readable)
 			e.readable = true
+			p.m.deduplicate(e, twin)
 			return Opened{ID: e.id, Line: Line{Sender: "Ana", Text: e.text, Readable: true, ReplyTo: e.changes, Changes: e.changes != nil}}, true
 		}
 	}

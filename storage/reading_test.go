@@ -228,3 +228,24 @@ func TestALateIgnoredLineDoesNotAdvanceTheReceipt(t *testing.T) {
 		t.Errorf("seen up to %d, want 1", got)
 	}
 }
+
+func TestAnEarlierCopyOfAnUnreadMessageIsUnread(t *testing.T) {
+	s, room := open(t, t.TempDir()), testRoom(1)
+	read := newAuthor(1, room).say(5, "read")
+	commit(t, s, room, read)
+	keep(t, s, &Write{Room: room, ReadTo: tailPlace(read.Entry.Key())})
+	commit(t, s, room, newAuthor(2, room).handed(9, seed(50), "id", "words"))
+	commit(t, s, room, newAuthor(3, room).handed(1, seed(50), "id", "words"))
+	wantUnread(t, s, room, "after the earlier copy", 1)
+}
+
+func TestAReadMessageStaysReadWhenAnotherCopyBecomesFinal(t *testing.T) {
+	s, room := open(t, t.TempDir()), testRoom(1)
+	read := newAuthor(1, room).handed(5, seed(50), "id", "words")
+	repeated := newAuthor(2, room).handed(9, seed(50), "id", "words")
+	commit(t, s, room, read, repeated)
+	keep(t, s, &Write{Room: room, ReadTo: tailPlace(read.Entry.Key())})
+	commit(t, s, room, newAuthor(3, room).say(1, "late"))
+	keep(t, s, &Write{Room: room, Finals: finals(0, ordering.Hash(room), repeated)})
+	wantUnread(t, s, room, "only the late message", 1)
+}

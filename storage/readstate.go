@@ -119,11 +119,17 @@ func (x *emission) carryReadState(was []byte, flag readFlag, index uint64) readF
 	if !isSeen && flag.mayBeUnread() {
 		return flag
 	}
-	if index > 1 && !bytes.Equal(x.readFinal, FinalPlace(index-1)) { // an earlier line may be unread
-		return flagIgnored
+	followsReadLines := index == 1 || bytes.Equal(x.readFinal, FinalPlace(index-1))
+	if followsReadLines {
+		x.advance(&x.readFinal, place)
 	}
-	x.advance(&x.readFinal, place)
-	return flagNone
+	switch {
+	case flag == flagWithheld:
+		return flag
+	case followsReadLines:
+		return flagNone
+	}
+	return flagIgnored
 }
 
 // advance moves one of the emission's positions in the final list forward to place.
@@ -160,6 +166,65 @@ func (t *writer) keepUnread(room, num int64, place []byte) {
 		WHERE room = ? AND hidden = 0 AND place > x'01' AND place <= ? AND was_read = 0 AND num <> ?`,
 		flagSeen, room, tail, num)
 	t.Exec(`UPDATE rooms SET read_tail = ? WHERE num = ?`, tailBegins, room)
+}
+
+// keepFinalUnread is like keepUnread, for a line in the final list. It moves the read position back to just before it.
+func (t *writer) keepFinalUnread(room int64, place []byte) {
+	var readFinal []byte
+	if !t.Find(`SELECT read_final FROM rooms WHERE num = ? AND read_final >= ?`, args{room, place}, &readFinal) {
+		return
+	}
+	t.Exec(`UPDATE entries INDEXED BY lines_shown SET was_read = ?
+		WHERE room = ? AND hidden = 0 AND place > ? AND place <= ? AND was_read = 0`, flagSeen, room, place, readFinal)
+	t.Exec(`UPDATE rooms SET read_final = ? WHERE num = ?`, FinalPlace(indexAt(place)-1), room)
+}
+
+// markRevealedUnread makes a withheld line unread, wherever the read position is.
+func (t *writer) markRevealedUnread(room int64, id ordering.EntryID) {
+	var num int64
+	var place []byte
+	const find = `SELECT num, place FROM entries` + ofLine + `AND branch = 0 AND was_read = ?4`
+	if !t.Find(find, t.lineKey(room, id, flagWithheld), &num, &place) {
+		return
+	}
+	t.setReadFlag(num, flagNone)
+	if isFinal(place) {
+		t.keepFinalUnread(room, place)
+	} else {
+		t.keepUnread(room, num, place)
+	}
+}
+
+// inheritReadState is called when the tentative line num is shown instead of its duplicate twin. The message stays
+// read if it was read, and otherwise stays unread, although its place changes.
+func (t *writer) inheritReadState(room, num, twin int64) {
+	var place []byte
+	const findUnflagged = `SELECT place FROM entries WHERE num = ? AND was_read = 0 AND place > x'01'`
+	if !t.Find(findUnflagged, args{num}, &place) {
+		return
+	}
+	var isPassed bool
+	t.Find(`SELECT place <= (SELECT read_tail FROM rooms WHERE num = ?) FROM entries WHERE num = ?`,
+		args{room, twin}, &isPassed)
+	switch flag := t.inheritedFlag(twin); {
+	case flag != flagNone:
+		t.setReadFlag(num, flag)
+	case isPassed:
+		t.setReadFlag(num, flagSeen)
+	default:
+		t.keepUnread(room, num, place)
+	}
+}
+
+// inheritedFlag returns the flag that the line twin passes on to a duplicate. Each copy is withheld on its own.
+func (t *writer) inheritedFlag(twin int64) readFlag {
+	flag := flagNone
+	t.Find(`SELECT was_read FROM entries WHERE num = ? AND was_read <> ?`, args{twin, int(flagWithheld)}, (*int)(&flag))
+	return flag
+}
+
+func (t *writer) setReadFlag(num int64, flag readFlag) {
+	t.Exec(`UPDATE entries SET was_read = ? WHERE num = ?`, int(flag), num)
 }
 
 // markRead advances the read position to the place to. The line that was at this place may have become final

@@ -32,10 +32,17 @@ type readState struct {
 type mark struct {
 	position       string
 	arrival, final uint64 // highest arrival number and highest final index read
+
+	// unread is the room's first unread message, if it is on the screen. A message that the node withheld for a while
+	// becomes unread without changing the other fields.
+	unread string
 }
 
 // beyond reports whether m is ahead of other in any field.
 func (m mark) beyond(other mark) bool {
+	if m.unread != "" && m.unread != other.unread {
+		return true
+	}
 	return m.position > other.position || m.arrival > other.arrival || m.final > other.final
 }
 
@@ -169,6 +176,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 	}
 	last := &read[len(read)-1]
 	now := mark{position: last.Position, arrival: newestArrival(read), final: finals(read)}
+	if i := f.index(room.FirstUnread); i >= max(0, f.index(s.top())) && i < len(read) {
+		now.unread = room.FirstUnread
+	}
 	if !now.beyond(s.read.reported) {
 		return false
 	}

@@ -126,3 +126,16 @@ func TestDividerGoesOnlyIfItsMessagesWereReadOnAnotherDevice(t *testing.T) {
 		}
 	}
 }
+
+func TestVisibleMessageThatBecomesUnreadIsMarkedAsRead(t *testing.T) {
+	n, s := watchEnd(t)
+	visible := n.Messages["a"][len(n.Messages["a"])-2:]
+	s.SetInView("a", []string{visible[0].ID, visible[1].ID})
+	s.publish(t.Context())
+
+	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 1, visible[0].ID })
+	s.Load(t.Context())
+	if s.read.reported.unread != visible[0].ID {
+		t.Error("the read position was not sent again")
+	}
+}

@@ -253,6 +253,17 @@ func (p *presence) remoteReads(yield func(ordering.Receipt) bool) {
 	}
 }
 
+// wasReadRemotely reports whether a local person's mark from another node covers a line.
+func (p *presence) wasReadRemotely(row *storage.Row) bool {
+	for r := range p.remoteReads {
+		coversIndex := row.Index > 0 && row.Index <= r.UpTo
+		if coversIndex || r.Entries.Vector()[row.ID.Origin] >= row.ID.Seq {
+			return true
+		}
+	}
+	return false
+}
+
 // applyRemoteReads marks the messages as read that a local person's index marks from other nodes cover.
 func (p *presence) applyRemoteReads() {
 	var upTo uint64

@@ -225,7 +225,7 @@ func (o *outbox) willDisappear(s *PendingEntry) bool {
 }
 
 // Reveal shows withheld messages. ids lists them and their changes. A message in fresh counts as unread, unless it is
-// from the local person or a blocked one.
+// from the local person or a blocked one, or was read on another device.
 func (r *Room) Reveal(ctx context.Context, ids []ordering.EntryID, fresh map[ordering.EntryID]bool) error {
 	if len(ids) == 0 {
 		return nil
@@ -239,7 +239,14 @@ func (r *Room) Reveal(ctx context.Context, ids []ordering.EntryID, fresh map[ord
 				return err
 			}
 			w.Opened = append(w.Opened, storage.Opened{ID: id, Line: *r.lines.Line(e, nil)})
-			if fresh[id] && !r.lines.quiet(e) {
+			if !fresh[id] || r.lines.quiet(e) {
+				continue
+			}
+			row, err := r.Host.Store.Find(ctx, r.ID, id.Origin.Tag(), id.Seq)
+			if err != nil {
+				return err
+			}
+			if !r.presence.wasReadRemotely(&row) {
 				unread = append(unread, id)
 			}
 		}
