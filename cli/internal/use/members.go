@@ -54,10 +54,8 @@ func membersCommand(env command.Env) *cobra.Command {
 	cmd.AddCommand(
 		list,
 		removeCommand(env),
-		memberCommand(env, "promote ROOM NODE", "Make a member an administrator, with the same rights as you",
-			"%s (node id %s) is now an administrator.\n", (*client.Client).PromoteMember),
-		memberCommand(env, "demote ROOM NODE", "Remove a member's administrator rights",
-			"%s (node id %s) is no longer an administrator.\n", (*client.Client).DemoteMember),
+		roleCommand(env, "promote ROOM NODE", "Make a member an administrator, with the same rights as you", true),
+		roleCommand(env, "demote ROOM NODE", "Remove a member's administrator rights", false),
 		memberVerifyCommand(env), requestsCommand(env),
 		answerCommand(env, "accept ROOM NAME", "Accept a request to join a room", "%s can now join.\n",
 			(*client.Client).AcceptNewcomer),
@@ -87,13 +85,12 @@ func withPhoneUsersOnce(members []chat.Member) []chat.Member {
 	return list
 }
 
-// memberCommand returns a command that applies the admin action decide to a member. done is the format of the
-// success message, and takes the member's name and node id.
-func memberCommand(
-	env command.Env,
-	use, short, done string,
-	decide func(c *client.Client, ctx context.Context, room, member string) error,
-) *cobra.Command {
+// roleCommand returns a command that grants a member the rights of an administrator, or takes them away.
+func roleCommand(env command.Env, use, short string, grants bool) *cobra.Command {
+	decide, done, unchanged := (*client.Client).DemoteMember, "is no longer an administrator", "is not an administrator"
+	if grants {
+		decide, done, unchanged = (*client.Client).PromoteMember, "is now an administrator", "is already an administrator"
+	}
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
@@ -109,7 +106,12 @@ func memberCommand(
 		if err := decide(c, ctx, room, member); err != nil || flags.json || len(called) == 0 {
 			return err
 		}
-		message := fmt.Sprintf(done, terminal.Escape(called[0].Title), terminal.Escape(called[0].Name))
+		outcome := done
+		if isAdmin := called[0].Admin > 0; isAdmin == grants {
+			outcome = unchanged + ", as far as this computer knows. Nothing was changed"
+		}
+		message := fmt.Sprintf("%s (node id %s) %s.\n",
+			terminal.Escape(called[0].Title), terminal.Escape(called[0].Name), outcome)
 		fmt.Fprint(env.Out, env.Adapt(message))
 		return nil
 	})

@@ -186,3 +186,14 @@ func TestRoomsJoinSaysWhenTheWaitForApprovalIsOver(t *testing.T) {
 		t.Errorf("status %d, told %q", code, told)
 	}
 }
+
+func TestRoleCommandsSayIfNothingWasChanged(t *testing.T) {
+	for verb, want := range map[string]string{
+		"promote": "Ana (node id n1) is now an administrator.\n",
+		"demote":  "Ana (node id n1) is not an administrator, as far as this computer knows. Nothing was changed.\n",
+	} {
+		if _, out, told := commands.Ask(t, serving(), "members", verb, "lobby", "P1"); out != want {
+			t.Errorf("%s prints %q and %q, want %q", verb, out, told, want)
+		}
+	}
+}
