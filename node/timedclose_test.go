@@ -106,11 +106,14 @@ func TestATimedCloseWaitsForAnAbsentMemberWhoMayHaveVoted(t *testing.T) {
 	}
 }
 
-func TestATimedCloseWaitsForTheThirdOfThreeMembers(t *testing.T) {
+func TestATimedCloseWaitsForTheThirdOfThreePeople(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {
-		all := party(t, "n1", "n2", "n3")
+		all := acquainted(t, "Ana", "Bob", "Cy")
 		ana, bob, cy := all[0], all[1], all[2]
+		laptop := ana.linkNew("laptop")
+		all = append(all, laptop)
+		time.Sleep(meetingTime)
 		spec := lunch()
 		spec.Until = time.Now().Add(time.Hour)
 		id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
@@ -118,8 +121,9 @@ func TestATimedCloseWaitsForTheThirdOfThreeMembers(t *testing.T) {
 		switchOff(all...)
 		cy.workAlone(func() { cy.succeeds(cy.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
 		time.Sleep(2 * time.Hour)
-		meetBriefly(ana, bob)
-		switchOn(all...)
+		switchOn(ana, laptop, bob)
+		time.Sleep(meetingTime)
+		switchOn(cy)
 		time.Sleep(meetingTime)
 		ana.untilResult(id, 0, 1)
 	})

@@ -112,11 +112,16 @@ func (c *collection) hasUnheardMember(v *roomview.View) bool {
 }
 
 // awaitsAbsentVoters reports whether an overdue poll must stay open for an absent member who may have voted. A poll does
-// not wait once at least three devices, and more than half of all, are online. It does not wait in a room with phone
+// not wait once at least three people, and more than half of all, are online. It does not wait in a room with phone
 // users, who may be waiting for the result, or in a room with a mailbox, which collects the votes.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
-	present := 1 + v.MembersAmong(v.Connected)
-	areMostHere := present > 2 && 2*present > len(v.Member)
+	present := map[ordering.DeviceKey]bool{v.FirstOf(v.Origin.Device): true}
+	for _, d := range v.Connected {
+		if v.Member[d] {
+			present[v.FirstOf(d)] = true
+		}
+	}
+	areMostHere := len(present) > 2 && 2*len(present) > v.PeopleCount()
 	closesAtOnce := !c.isPoll || v.Room.Phones > 0 || len(v.Room.Mailboxes) > 0
 	if closesAtOnce || areMostHere || now.Sub(c.due) >= absenceLimit {
 		return false
