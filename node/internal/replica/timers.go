@@ -242,7 +242,7 @@ func (r *Room) Reveal(ctx context.Context, ids []ordering.EntryID, fresh map[ord
 			if !fresh[id] || r.lines.quiet(e) {
 				continue
 			}
-			row, err := r.Host.Store.Find(ctx, r.ID, id.Origin.Tag(), id.Seq)
+			row, err := r.Host.Store.Find(ctx, r.ID, ordering.OriginTag(id.Origin), id.Seq)
 			if err != nil {
 				return err
 			}
