@@ -95,6 +95,7 @@ type localCopy struct {
 	isBarred       bool // the author's device knew that this device was out of the room
 	hasPlayedVideo bool // the content was checked, which is too slow to repeat
 	mayHold        bool // the device has shown the message, or may have stored it without showing it
+	isPreview      bool // the device has shown the message only in the preview of an unfinished join
 
 	absentAt  time.Time // the last time at which the device certainly did not have the message
 	shownAt   time.Time
@@ -237,9 +238,15 @@ func (w *world) recordUnobservedArrivals(d *device) {
 	}
 }
 
-// rollBack forgets what a device has shown since its backup.
+// rollBack forgets what a device has shown since its backup. It also forgets the previews of the device's newer
+// messages: a preview is no copy, and the restore may have destroyed the entries that precede it.
 func (r *room) rollBack(d *device, backupAt time.Time) {
 	for _, m := range r.messages {
+		for _, other := range m.copies {
+			if other.isPreview && m.from == d && m.written.After(backupAt) {
+				other.shownAt = time.Time{}
+			}
+		}
 		c := m.at(d)
 		for _, t := range []*time.Time{&c.shownAt, &c.startedAt, &c.readAt, &c.deletedAt, &c.expiredAt} {
 			if t.After(backupAt) {

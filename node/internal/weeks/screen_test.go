@@ -122,6 +122,7 @@ func (s *screen) recordSightings() {
 			}
 		}
 		c.mayHold = true
+		c.isPreview = s.showsPreview() && (c.isPreview || !c.wasShown())
 		setOnce(&c.shownAt)
 		if s.device.person != m.from.person && line.File == nil || !line.Disappears.IsZero() {
 			setOnce(&c.startedAt)
