@@ -94,6 +94,9 @@ func TestDeviceThatKnowsOfItsUnlinkingWritesInNoRoom(t *testing.T) {
 		laptop.until("it knows of the removal", func() bool { return laptop.state(lobby).Waiting.Unlinked })
 		_, err := laptop.Send(t.Context(), chat.Draft{Room: "garden", Text: "anybody?"})
 		wantCode(t, err, chat.CodeForbidden)
+		if waiting := laptop.state("garden").Waiting; !waiting.Unlinked {
+			t.Errorf("the room that lacks the removal shows %+v", waiting)
+		}
 	})
 }
 

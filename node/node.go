@@ -292,7 +292,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if err != nil {
 		return err
 	}
-	n.history.Complete = n.phones.Complete
+	n.history.Complete = n.completeRoom
 	n.eraser.HasServed = n.phones.HasServed
 	n.phones.LinkOf = n.mailbox.LinkOf
 	if n.cfg.sockets != nil {

@@ -5,6 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
+	"tertulia/ordering"
 )
 
 // Room returns a room by name, id or unique prefix of 6 or more characters.
@@ -70,4 +71,14 @@ func (n *Node) Overview(ctx context.Context) (chat.View, error) {
 		Internet:        n.reporter.Internet(ctx),
 		SuggestInternet: n.reporter.SuggestsInternet(ctx),
 	}, nil
+}
+
+// completeRoom fills in the fields of a room's summary that depend on the whole node. A device that knows of its unlinking
+// may write in no room, so a room that lacks the removal is shown as closed too.
+func (n *Node) completeRoom(ctx context.Context, id ordering.RoomID, room *chat.Room) {
+	n.phones.Complete(ctx, id, room)
+	seemsOpen := room.State == chat.Joined && room.Waiting.Reason != chat.WaitRemoved
+	if seemsOpen && n.devices.Removed() {
+		room.Waiting = chat.Waiting{Reason: chat.WaitRemoved, Unlinked: true}
+	}
 }
