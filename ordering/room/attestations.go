@@ -117,10 +117,14 @@ func (as *attestations) sign() *ordering.Attestation {
 
 // handle takes an attestation that a connected device sent. A mailbox keeps those that come from their signers, and
 // a member applies all. That includes its own, because a power cut can undo finality (P7).
+//
+// A former member may have got its seat after the end of the local log. Its attestation then counts only if a member
+// passes it on (P15).
 func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestation) error {
 	signer := a.From.Device
+	isFromMember := as.graph.IsMember(sender)
 	switch {
-	case as.peers.former(signer) && !as.peers.hasSeat(signer):
+	case as.peers.former(signer) && !as.peers.hasSeat(signer) && !isFromMember:
 	case !a.Verify(as.cfg.Room):
 		return ordering.Refuse(ordering.BadSignature, ordering.EntryID{})
 	case !as.graph.IsMailbox(as.cfg.Self.Device):

@@ -86,6 +86,7 @@ func (ts *tellers) Commit(node int, r *room.Ready) {
 	}
 	for poll, b := range t.boards {
 		c, _ := b.Show(card.Reader{})
+		c.LateVoters = 0 // votes can arrive after the close, and are no part of the result
 		first, known := ts.results[poll]
 		switch {
 		case c.State == chat.Final && !known:

@@ -110,6 +110,13 @@ var patches = []struct {
 		scene: "p15_own_earlier_attestation",
 	},
 	{
+		bug:   "P15: a member ignores the attestation of a removed voter that its log lacks",
+		file:  "room/attestations.go",
+		right: "&& !isFromMember:",
+		wrong: "&& (!isFromMember || true):",
+		scene: "p15_attestation_of_the_removed",
+	},
+	{
 		bug:   "P3: a blocked member offers its runs to the leader",
 		file:  "room/finality.go",
 		right: "f.status.Leading || f.log.Blocked()",
