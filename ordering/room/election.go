@@ -110,9 +110,8 @@ func (f *finality) electionInput() election.Input {
 		Busy:        changingSeats || changingEpoch || transferring,
 		Draining:    !f.peers.own.DiskOK || f.peers.departs() || f.frozen(),
 	}
-	voters := f.voters()
-	for _, v := range voters {
-		s.Voters = append(s.Voters, f.voter(v, voters))
+	for _, v := range f.voters() {
+		s.Voters = append(s.Voters, f.voter(v))
 	}
 	return s
 }
@@ -131,14 +130,14 @@ func role(r control.Role) election.Role {
 }
 
 // voter builds the election's description of voter v.
-func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.Voter {
+func (f *finality) voter(v ordering.Origin) election.Voter {
 	x := election.Voter{Origin: v, Rank: f.peers.rank(v), Former: f.peers.former(v.Device)}
 	if v == f.cfg.Self {
 		x.Heard = true
 		x.CaughtUp = true
 		x.LastTerm, x.LastIndex = f.status.LastTerm, f.status.LastIndex
 		weReach := func(w ordering.Origin) bool { return w == v || f.peers.reachable(w) && !f.followsRefusedLog(w) }
-		x.Eligible = f.peers.own.healthy() && majority(voters, weReach)
+		x.Eligible = f.peers.own.healthy() && f.isQuorum(weReach)
 		return x
 	}
 	if s := f.peers.statusOf(v); s != nil {
@@ -150,7 +149,7 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 	}
 	x.Heard = p.handshakeDone && !p.health.Suspected && p.health.DiskOK // a replica with a failed disk cannot take part
 	peerReaches := func(w ordering.Origin) bool { return w == v || p.reaches[w.Device] && !f.peers.isReplaced(w) }
-	x.Eligible = p.health.healthy() && f.peers.doubleVoters[v] == nil && majority(voters, peerReaches)
+	x.Eligible = p.health.healthy() && f.peers.doubleVoters[v] == nil && f.isQuorum(peerReaches)
 	x.RTT = p.health.RTT
 	if g := f.progress(v); g.Origin == v {
 		// Raft replicates the remainder before a transfer.
@@ -177,6 +176,14 @@ func (l *ledger) voters() []ordering.Origin {
 	all := slices.Concat(l.status.Conf.Voters, l.status.Conf.Outgoing)
 	slices.SortFunc(all, ordering.Origin.Compare)
 	return slices.Compact(all)
+}
+
+// isQuorum reports whether the voters for which the predicate holds can elect a leader. In a joint configuration, they must
+// be a majority of the old voters too (P13).
+func (l *ledger) isQuorum(holds func(ordering.Origin) bool) bool {
+	conf := &l.status.Conf
+	hasOldMajority := !conf.Joint() || majority(conf.Outgoing, holds)
+	return hasOldMajority && majority(conf.Voters, holds)
 }
 
 // progress returns the leader's replication progress for v, or the zero value if there is none.

@@ -191,6 +191,9 @@ func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus
 			st.completeHandshake(p)
 		}
 	}
+	if direct && met && s.Ask {
+		p.attested = attested{} // the peer may have installed a snapshot, and dropped what arrived until its new handshake
+	}
 	if direct && (s.Ask || p.lastSent.status.Seen.Origin != s.Origin) {
 		// The peer missed our status, or we addressed the wrong instance. During the handshake, reply at once
 		// so that the status precedes all other messages. Afterwards, reply with the next Ready.

@@ -117,6 +117,13 @@ var patches = []struct {
 		scene: "p15_attestation_of_the_removed",
 	},
 	{
+		bug:   "P13: a majority of the new voters campaigns without the old ones",
+		file:  "room/election.go",
+		right: "return hasOldMajority &&",
+		wrong: "return (hasOldMajority || true) &&",
+		scene: "p13_joint_at_rest",
+	},
+	{
 		bug:   "P3: a blocked member offers its runs to the leader",
 		file:  "room/finality.go",
 		right: "f.status.Leading || f.log.Blocked()",
