@@ -39,7 +39,7 @@ const (
 )
 
 // WaitUnaccepted is the reason in a Joined room whose members do not accept this device, because Members, who let it
-// in, were removed before the others had learnt of it. Writing is allowed; a new invite gets the messages delivered.
+// in, were removed or demoted before the others had learnt of it. A new invite gets this device's messages delivered.
 const WaitUnaccepted WaitReason = "unaccepted"
 
 // WaitSplit is the reason in a Joined room whose members have made messages final in two different orders, because a

@@ -122,7 +122,7 @@ func (n *Node) useInvite(ctx context.Context, link string) (chat.Room, error) {
 			err = r.CancelPendingLeave(ctx)
 		}
 		v := r.View()
-		isMember := v.Meta.State == string(chat.Joined) && !v.Removed && !v.Unaccepted()
+		isMember := v.Inside() && !v.Unaccepted()
 		hasNewInvite := err == nil && v.Meta.Invite != l.String()
 		isJoining := v.Meta.State == string(chat.Joining) && !hasNewInvite
 		if (isMember || isJoining) && !v.Leaving {

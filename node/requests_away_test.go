@@ -244,6 +244,24 @@ func TestCancelledJoinRequestIsWithdrawnAtTheNextMeeting(t *testing.T) {
 	})
 }
 
+func TestNewcomerThatAsksAgainDuringItsWithdrawalIsNotRefused(t *testing.T) {
+	t.Parallel()
+	for _, delay := range []time.Duration{0, time.Millisecond, 100 * time.Millisecond, time.Second, 3 * time.Second} {
+		inVirtualTime(t, func(t *testing.T) {
+			ana, bob := strict(t)
+			link := bob.linkTo(chat.InviteOptions{})
+			time.Sleep(time.Second)
+			carla, _ := knocks(t, "n3", link.String())
+			carla.succeeds(carla.LeaveRoom(t.Context(), lobby))
+			time.Sleep(delay)
+			must(carla.JoinRoom(t.Context(), link.String()))(t)
+			time.Sleep(time.Minute)
+			carla.wantState(chat.Joining, chat.WaitApproval)
+			ana.wantNewcomers(1)
+		})
+	}
+}
+
 func TestWithdrawalThatANewRequestHasOvertakenIsIgnored(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

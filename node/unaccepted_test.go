@@ -2,6 +2,7 @@ package node
 
 import (
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
@@ -34,6 +35,48 @@ func TestGuestOfARemovedMemberIsToldToAskForANewInvite(t *testing.T) {
 			t.Errorf("after the new invite, the room waits: %+v", waiting)
 		}
 	})
+}
+
+func TestNewcomerApprovedByADemotedAdminIsToldAndCanReturn(t *testing.T) {
+	t.Parallel()
+	for _, variant := range []struct{ anaWritesFirst, newInvite bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
+		inVirtualTime(t, func(t *testing.T) {
+			ana, bob := strict(t)
+			ana.succeeds(ana.PromoteMember(t.Context(), lobby, "Bob"))
+			link := ana.linkTo(chat.InviteOptions{})
+			time.Sleep(meetingTime)
+			ana.stop()
+			carla, _ := knocks(t, "n3", link.String())
+			bob.untilNewcomers(1)
+			bob.acceptsCarla()
+			carla.untilState(lobby, chat.Joined)
+			sent := carla.say("hello")
+			switchOff(carla, bob)
+			ana.workAlone(func() {
+				if variant.anaWritesFirst { // Carla then lacks the causal past of the demotion
+					ana.say("before the demotion")
+				}
+				ana.succeeds(ana.DemoteMember(t.Context(), lobby, "Bob"))
+			})
+			meetBriefly(ana, bob)
+
+			switchOn(carla, bob)
+			time.Sleep(meetingTime)
+			carla.wantState(chat.Joined, chat.WaitUnaccepted)
+
+			switchOn(ana)
+			if variant.newInvite {
+				must(carla.JoinRoom(t.Context(), ana.invite(chat.InviteOptions{})))(t)
+				time.Sleep(meetingTime)
+			}
+			ana.untilNewcomers(1)
+			ana.acceptsCarla()
+			time.Sleep(time.Minute)
+			carla.wantState(chat.Joined, "")
+			ana.untilFinal(sent.ID)
+			ana.untilFinal(carla.say("again").ID)
+		})
+	}
 }
 
 func TestLastMemberIsToldThatTheRemovedVoterIsMissing(t *testing.T) {

@@ -228,6 +228,23 @@ func (g *Graph) Reinstated() map[ordering.DeviceKey]int64 {
 	return reinstated
 }
 
+// Revocation returns the entry that ended the rights of an administrator concurrently with its Admit, and so left that Admit
+// without effect. It returns false if the Admit is in effect, or is not in the graph.
+func (g *Graph) Revocation(admit ordering.Ref) (at ordering.Ref, revoked bool) {
+	m := &g.members
+	i := slices.IndexFunc(m.list, func(f fact) bool { return f.hash == admit.Hash })
+	if i < 0 || m.inEffect(m.all, i) {
+		return at, false
+	}
+	admission := &m.list[i]
+	for j, f := range m.of(m.all, admission.author) {
+		if f.revokesRightsOf(admission.author) && !admission.past.has(j) && m.inEffect(m.all, j) {
+			return f.ref(), true
+		}
+	}
+	return at, false
+}
+
 // Decided reports whether an accepted entry is an authorized administrator decision, including an Admit that
 // readmits a removed device.
 func (g *Graph) Decided(r ordering.Ref) bool {

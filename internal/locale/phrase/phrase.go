@@ -381,7 +381,7 @@ const (
 	Forked        = "Somebody may be pretending to be {{.Names}}. Check with them in person."
 	WaitRemoved   = "You were removed from this conversation. To come back, ask an admin for a new invite."
 	WaitRemovedBy = "{{.Names}} removed you from this conversation. To come back, ask {{.Names}} for a new invite."
-	Unaccepted    = "The other members do not get your messages: {{.Names}} let you in, but was removed before they learned that you had joined. Ask another member for a new invite."
+	Unaccepted    = "The other members do not get your messages: {{.Names}} let you in, but lost the right to do so before they learned that you had joined. Ask another member for a new invite."
 	WaitCreator   = "An admin has to let you in again: {{.Names}}. You can write here as soon as an admin is online."
 	WaitApproval  = "An admin has to let you in. You can write here as soon as somebody does."
 	WaitAdmins    = "An admin has to let you in: {{.Names}}. You can write here as soon as somebody does."

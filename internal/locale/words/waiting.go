@@ -45,7 +45,7 @@ func Waiting(room string, w chat.Waiting) string {
 		return removed(w)
 	case chat.WaitUnaccepted:
 		return "The others do not get your messages, because " + List(w.Members) +
-			" let you in and was removed before they learned of you. Ask one of them for a new invite."
+			" let you in and lost the right to do so before they learned of you. Ask one of them for a new invite."
 	case chat.WaitHistory:
 		return "Fetching the history."
 	case chat.WaitRestored:

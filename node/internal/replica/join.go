@@ -149,6 +149,7 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		l, expired := invite.Parse(m.Invite, j.Host.Now())
 		isPending := isKnown(j.View()) && (expired == nil || j.Host.Since(l.Expires) < RequestGrace)
 		news := j.Host.Net.News()
+		withdraws := j.View().Leaving
 		reply, via, err := j.askOnce(current, l, false)
 		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
 			news = nil // a member is reachable, so network changes must not skip the backoff
@@ -161,6 +162,8 @@ func (j *joining) askWithInvite(ctx, current context.Context) (interrupted bool)
 		switch {
 		case current.Err() != nil:
 			return true
+		case reply.Refused == wire.RefusedDeclined && withdraws:
+			return !j.endWithdrawal(ctx)
 		case reply.Refused == wire.RefusedDeclined:
 			j.GiveUp(ctx, chat.WaitDeclined, nil)
 			return false
@@ -311,20 +314,23 @@ func (j *joining) waitForApproval(ctx context.Context, reply wire.JoinReply) {
 // GiveUp marks the join as failed for the reason why. err is only logged and may be nil.
 func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 	j.Log.Info("could not join", "reason", string(why), "err", err)
-	j.calls.post(ctx, func() { //nolint:errcheck // stopping
-		if !j.state.asking() {
-			return
-		}
-		j.state.meta.State, j.state.meta.Reason = string(chat.Failed), string(why)
-		save := j.saveMeta
-		if j.state.mayBeAdmittedLater() {
-			save = func() error { return j.saveRefusal(j.Host.Now()) }
-		}
-		if err := save(); err != nil {
-			j.Log.Warn("could not store that joining failed", "err", err)
-		}
-		j.emitState()
-	})
+	j.calls.post(ctx, func() { j.fail(why) }) //nolint:errcheck // stopping
+}
+
+// fail is the part of GiveUp that runs on the room's goroutine.
+func (j *joining) fail(why chat.WaitReason) {
+	if !j.state.asking() {
+		return
+	}
+	j.state.meta.State, j.state.meta.Reason = string(chat.Failed), string(why)
+	save := j.saveMeta
+	if j.state.mayBeAdmittedLater() {
+		save = func() error { return j.saveRefusal(j.Host.Now()) }
+	}
+	if err := save(); err != nil {
+		j.Log.Warn("could not store that joining failed", "err", err)
+	}
+	j.emitState()
 }
 
 // emitState emits an event with the room's join state.

@@ -67,3 +67,16 @@ func (r *Room) withdraw(ctx context.Context) error {
 		return nil
 	})
 }
+
+// endWithdrawal handles a member's confirmation of a withdrawal, which has the form of a refusal. It reports whether the
+// join has ended. If the user has entered the invite again meanwhile, the device must send a new request instead.
+func (j *joining) endWithdrawal(ctx context.Context) bool {
+	ended, err := ask(ctx, j.calls, func() bool {
+		isWanted := j.leaving.isHidden()
+		if isWanted {
+			j.fail(chat.WaitDeclined)
+		}
+		return isWanted
+	})
+	return ended || err != nil
+}

@@ -159,7 +159,10 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		}
 		r.strangers.noteAppointment(v)
 		r.noteConfirmation(from, v)
-		r.strangers.noteRejection(from, v)
+		if r.strangers.noteRejection(from, v) {
+			r.views.publish()
+			return
+		}
 		if r.strangers.removes(from, v) && !r.mayAccept(v.Run()) {
 			r.strangers.shownRemoval[from] = r.Host.Connections.SessionOf(from)
 			if r.strangers.learnRemoval(v) {

@@ -269,7 +269,7 @@ func (v *View) waitingAlone() chat.Waiting {
 	return chat.Waiting{Reason: chat.WaitAlone}
 }
 
-// Unaccepted reports whether a member rejects this device because its admitter was removed.
+// Unaccepted reports whether a member rejects this device because its admitter was removed or demoted.
 func (v *View) Unaccepted() bool { return v.RemovedAdmitter != ordering.DeviceKey{} }
 
 // VotersAway returns the unreachable voters if there is no quorum without them, and how many of them must
