@@ -160,8 +160,6 @@ func (l MessageRange) Rows() []Row {
 			}
 		} else if lines := l.joins(i, merges); lines != nil {
 			rows, end = append(rows, l.joinsRow(lines)), i+len(lines)
-		} else if lines := l.repeats(i, merges); lines != nil {
-			rows, end = append(rows, l.repeatsRow(lines)), i+len(lines)
 		} else {
 			rows = append(rows, l.row(m))
 		}
