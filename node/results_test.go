@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/minutes"
@@ -230,5 +231,36 @@ func TestARemovedPersonsBallotCountsAndTheirHandIsLowered(t *testing.T) {
 		}
 		must(0, ana.move(poll, chat.Move{Do: chat.DoClose}))(t)
 		bob.untilResult(poll, 0, 1)
+	})
+}
+
+func TestResultIsPostedWhenAMemberWithoutASeatBringsTheFinalClose(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		voter := acquainted(t, "Ana")[0]
+		chair, carrier := start(t, loopback(t, "Bob")), start(t, loopback(t, "Cy"))
+		for _, r := range []*rig{chair, carrier} { // one at a time, so that neither gets a seat
+			r.join(voter.invite(chat.InviteOptions{}))
+			time.Sleep(meetingTime)
+			r.stop()
+		}
+		voter.stop()
+		chair.workAlone(func() {
+			spec := lunch()
+			id := must(chair.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+			chair.succeeds(chair.move(id, chat.Move{Do: chat.DoClose}))
+		})
+		meetBriefly(chair, carrier)
+		meetBriefly(carrier, voter)
+
+		switchOn(chair)
+		time.Sleep(time.Minute)
+		switchOn(carrier)
+		carrier.host.Net.Meet(chair.Addrs())
+		time.Sleep(meetingTime)
+		page := must(chair.Page(t.Context(), chat.PageQuery{Room: lobby}))(t)
+		if !slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.Result != nil }) {
+			t.Error("no result is posted")
+		}
 	})
 }

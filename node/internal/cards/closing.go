@@ -30,9 +30,10 @@ const (
 func (k *Manager) OnCommit(r *replica.Room, w *storage.Write) {
 	isFramingMove := func(e storage.Entry) bool { return e.Line != nil && e.Line.Move == storage.FramingMove }
 	mayOpenOrClose := len(w.Opened) > 0 || w.Meta != nil || slices.ContainsFunc(w.Entries, isFramingMove)
+	finalizes := len(w.Finals) > 0 || w.Install != nil
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	mayFinalizeClose := k.awaitingFinal[r.ID] && len(w.Finals) > 0
+	mayFinalizeClose := k.awaitingFinal[r.ID] && finalizes
 	if mayOpenOrClose || mayFinalizeClose {
 		// Assume that a closing move is pending until Run has checked.
 		k.due[r.ID], k.awaitingFinal[r.ID] = true, true
