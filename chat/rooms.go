@@ -63,6 +63,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Waiting.Restored == o.Waiting.Restored &&
 		r.Waiting.Removed == o.Waiting.Removed &&
 		slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
+		slices.Equal(r.Waiting.Former, o.Waiting.Former) &&
 		r.Description == o.Description &&
 		r.Timer == o.Timer &&
 		r.Admin == o.Admin &&

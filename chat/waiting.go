@@ -15,6 +15,9 @@ type Waiting struct {
 	// Removed, with WaitReturn, means that Members have left or were removed, but still have their votes. With
 	// WaitConsent, it means that the two people no longer share a room, so the other person does not take the request.
 	Removed bool
+	// Former, with WaitReturn, lists former members whose votes are missing. Members may have taken over these votes. If
+	// they have not, their return makes nothing final.
+	Former []string
 }
 
 // WaitReason says what is wrong.

@@ -17,6 +17,7 @@ type Warning struct {
 	OwnPort int           // WarnFirewall: this node's port
 	File    string        // WarnUpload: the file's name
 	Count   int           // WarnUndelivered and WarnEditUndelivered: the number of messages or edits
+	Former  []string      // WarnMajority: see Waiting.Former
 
 	Removed   bool // WarnMajority: Members were removed from the room, but still have their votes
 	OnlyFiles bool // WarnMailboxFull: messages are still accepted

@@ -53,7 +53,8 @@ func TestRoomAdvisesNoRecoveryWhileAnAbsentMemberMayHaveTheRemovedVote(t *testin
 		time.Sleep(time.Minute)
 		v := ana.inner().View()
 		away, enough := v.VotersAway([]ordering.DeviceKey{bob.host.Device}) // as if Bob had no vote to give
-		if got := v.WaitingForVoters(away, enough); got.Removed || !slices.Equal(got.Members, []string{"Bob"}) {
+		got := v.WaitingForVoters(away, enough)
+		if got.Removed || !slices.Equal(got.Members, []string{"Bob"}) || len(got.Former) == 0 {
 			t.Errorf("before Bob is back, the room waits for %+v", got)
 		}
 		switchOn(bob)

@@ -476,6 +476,7 @@ func warning(w chat.Warning) *pb.Warning {
 		File:      w.File,
 		OnlyFiles: w.OnlyFiles,
 		Removed:   w.Removed,
+		Former:    w.Former,
 		Admin:     w.Admin,
 		Member:    w.Member,
 		PeerId:    w.PeerID,
@@ -506,6 +507,7 @@ func chatWarning(w *pb.Warning) chat.Warning {
 		File:      w.GetFile(),
 		OnlyFiles: w.GetOnlyFiles(),
 		Removed:   w.GetRemoved(),
+		Former:    w.GetFormer(),
 		Admin:     w.GetAdmin(),
 		Member:    w.GetMember(),
 		PeerID:    w.GetPeerId(),
@@ -689,6 +691,7 @@ func waiting(w chat.Waiting) *pb.Waiting {
 		Unlinked: w.Unlinked,
 		Restored: w.Restored,
 		Removed:  w.Removed,
+		Former:   w.Former,
 	}
 }
 
@@ -702,6 +705,7 @@ func chatWaiting(w *pb.Waiting) chat.Waiting {
 		Unlinked: w.GetUnlinked(),
 		Restored: w.GetRestored(),
 		Removed:  w.GetRemoved(),
+		Former:   w.GetFormer(),
 	}
 }
 

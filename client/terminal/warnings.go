@@ -57,6 +57,9 @@ func orderWarning(w chat.Warning) (message, hint string) {
 		if w.Removed {
 			return words.RemovedVoters(w.Members), removedVotersHint(w)
 		}
+		if len(w.Former) > 0 {
+			return words.PassedVotes(w.Former, w.Members), "People can keep sending messages."
+		}
 		return "Messages become final when " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
 	case chat.WarnSplit:
 		return splitWarning(w)

@@ -2263,7 +2263,10 @@ type Waiting struct {
 	Restored bool `protobuf:"varint,7,opt,name=restored,proto3" json:"restored,omitempty"`
 	// For reason `return`: `members` have left or were removed, but still have their votes.
 	// For reason `consent`: the two people no longer share a room, so the other person does not take the request.
-	Removed       bool `protobuf:"varint,8,opt,name=removed,proto3" json:"removed,omitempty"`
+	Removed bool `protobuf:"varint,8,opt,name=removed,proto3" json:"removed,omitempty"`
+	// For reason `return`: former members whose votes are missing. `members` may have taken over these votes.
+	// If they have not, their return makes nothing final.
+	Former        []string `protobuf:"bytes,9,rep,name=former,proto3" json:"former,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2352,6 +2355,13 @@ func (x *Waiting) GetRemoved() bool {
 		return x.Removed
 	}
 	return false
+}
+
+func (x *Waiting) GetFormer() []string {
+	if x != nil {
+		return x.Former
+	}
+	return nil
 }
 
 type Progress struct {
@@ -10393,7 +10403,10 @@ type Warning struct {
 	// For the kinds `undelivered` and `edit-undelivered`: the number of messages or edits.
 	Count int64 `protobuf:"varint,37,opt,name=count,proto3" json:"count,omitempty"`
 	// For kind `majority`: `members` have left or were removed, but still have their votes.
-	Removed       bool `protobuf:"varint,38,opt,name=removed,proto3" json:"removed,omitempty"`
+	Removed bool `protobuf:"varint,38,opt,name=removed,proto3" json:"removed,omitempty"`
+	// For kind `majority`: former members whose votes are missing. `members` may have taken over these votes.
+	// If they have not, their return makes nothing final.
+	Former        []string `protobuf:"bytes,39,rep,name=former,proto3" json:"former,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10601,6 +10614,13 @@ func (x *Warning) GetRemoved() bool {
 		return x.Removed
 	}
 	return false
+}
+
+func (x *Warning) GetFormer() []string {
+	if x != nil {
+		return x.Former
+	}
+	return nil
 }
 
 type ViewRequest struct {
@@ -16447,7 +16467,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"own_device\x18\a \x01(\bR\townDevice\x12\x14\n" +
 	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
-	"\x05moved\x18\t \x01(\bR\x05moved\"\xcf\x01\n" +
+	"\x05moved\x18\t \x01(\bR\x05moved\"\xe7\x01\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
@@ -16456,7 +16476,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04away\x18\x05 \x01(\bR\x04away\x12\x1a\n" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\x12\x1a\n" +
 	"\brestored\x18\a \x01(\bR\brestored\x12\x18\n" +
-	"\aremoved\x18\b \x01(\bR\aremoved\"2\n" +
+	"\aremoved\x18\b \x01(\bR\aremoved\x12\x16\n" +
+	"\x06former\x18\t \x03(\tR\x06former\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
 	"\x04want\x18\x02 \x01(\x04R\x04want\"\xdc\n" +
@@ -17012,7 +17033,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\binternet\x18! \x01(\tR\binternet\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xe1\x04\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xf9\x04\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -17040,7 +17061,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\abarrier\x18# \x01(\tR\abarrier\x12\x18\n" +
 	"\aaffects\x18$ \x03(\tR\aaffects\x12\x14\n" +
 	"\x05count\x18% \x01(\x03R\x05count\x12\x18\n" +
-	"\aremoved\x18& \x01(\bR\aremoved\"\r\n" +
+	"\aremoved\x18& \x01(\bR\aremoved\x12\x16\n" +
+	"\x06former\x18' \x03(\tR\x06former\"\r\n" +
 	"\vViewRequest\"\xdf\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +

@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client"
+	"tertulia/internal/locale/words"
 	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/roster"
 )
@@ -23,7 +24,8 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 		Use:   "leave NAME",
 		Short: "Leave a room permanently",
 		Long: `Leaves a room permanently. In a terminal, the command asks first if you are the only
-administrator, or if phones are connected through this node. In a script, it never asks.`,
+administrator, if phones are connected through this node, or if a member has yet to
+receive your request for a direct conversation. In a script, it never asks.`,
 	}
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete the room's messages and files from this node")
 	cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation in a terminal")
@@ -49,8 +51,16 @@ administrator, or if phones are connected through this node. In a script, it nev
 		if lastAdmin {
 			warnLastAdmin(env, &was, asks)
 		}
-		warnUndelivered(ctx, env, c, room)
-		if asks && (lastAdmin || servesPhones) {
+		view, _ := c.View(ctx) // a missing warning must not prevent leaving
+		warnUndelivered(env, &view, room)
+		requested := roomtext.UndeliveredRequests(view.Rooms, members)
+		strandsRequest := len(requested) > 0 && !was.Private()
+		if strandsRequest {
+			env.Tell(fmt.Sprintf("Your request for a direct conversation has not reached %s yet.", words.List(requested)),
+				"It can arrive only while you share a room.")
+		}
+		hasConsequences := lastAdmin || servesPhones || strandsRequest
+		if asks && hasConsequences {
 			if err := confirmLeaving(ctx, env); err != nil {
 				return err
 			}
@@ -58,7 +68,7 @@ administrator, or if phones are connected through this node. In a script, it nev
 		if err := c.LeaveRoom(ctx, room); err != nil {
 			return err
 		}
-		if lastAdmin || servesPhones { // the warning alone could be taken for a refusal
+		if hasConsequences { // the warning alone could be taken for a refusal
 			env.Tell(fmt.Sprintf("You have left %s.", was.Name), "")
 		}
 		if !erase || was.State == chat.Archived {
@@ -75,9 +85,8 @@ administrator, or if phones are connected through this node. In a script, it nev
 }
 
 // warnUndelivered warns if the room has a message or file that has reached no other node.
-func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id string) {
-	view, _ := c.View(ctx) // a missing warning must not prevent leaving
-	room, ok := roomtext.FindRoom(roomtext.Undelivered(&view), id)
+func warnUndelivered(env command.Env, view *chat.View, id string) {
+	room, ok := roomtext.FindRoom(roomtext.Undelivered(view), id)
 	switch {
 	case ok && room.UndeliveredFiles > 0:
 		env.Tell(fmt.Sprintf("Nobody has received a file that you sent in %s yet.", room.Name),

@@ -392,6 +392,9 @@ func ruleCommand(env command.Env, rule chat.Rule, words ruleWords) *cobra.Comman
 			text = words.on
 		}
 		fmt.Fprintf(env.Out, text+"\n", terminal.Escape(room.Name))
+		if isChange := len(args) > 0; isChange && room.Online < room.Members {
+			env.Tell("The computers of absent members apply the change only once they have received it.", "")
+		}
 		if rule == chat.RuleAsk && !has {
 			for _, n := range waiting {
 				if slices.ContainsFunc(room.Newcomers, func(still chat.Newcomer) bool { return still.PeerID == n.PeerID }) {

@@ -68,7 +68,16 @@ func waitingForReturn(room string, w chat.Waiting) string {
 	if w.Removed {
 		return RemovedVoters(w.Members) + fmt.Sprintf(" The room's creator can repair that: tertulia rooms recover %.12s", room)
 	}
+	if len(w.Former) > 0 {
+		return PassedVotes(w.Former, w.Members)
+	}
 	return "Messages become final when " + Returned(w.Members, w.Enough) + "."
+}
+
+// PassedVotes explains that the order needs the votes of former members, which absent members may have taken over.
+func PassedVotes(former, absent []string) string {
+	return "The order needs the vote of a former member: " + List(former) + ". That vote may have passed to another member, " +
+		"which will be known when " + Returned(absent, 0) + "."
 }
 
 // RemovedVoters explains that nothing becomes final without the votes of the given former members.

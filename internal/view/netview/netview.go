@@ -331,6 +331,9 @@ func (n *State) Summary() (how, means string, tone roomtext.Tone) {
 		means, tone = means+" "+n.lang.Tr(phrase.Electing), roomtext.ToneWaiting
 	case r.Waiting.Removed:
 		means += " " + n.lang.Tr(phrase.RemovedVoters, locale.Args{"Names": n.lang.Names(r.Waiting.Members)})
+	case len(r.Waiting.Former) > 0:
+		names := locale.Args{"Former": n.lang.Names(r.Waiting.Former), "Names": n.lang.Names(r.Waiting.Members)}
+		means += " " + n.lang.Tr(phrase.PassedVotes, names)
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && awaitsMembers:
 		names, count := n.lang.AwaitedNames(&r.Waiting)
 		until := phrase.PluralSettles

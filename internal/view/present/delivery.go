@@ -26,6 +26,13 @@ func DeliveryText(lang locale.Language, s *Snapshot) string {
 	if roomtext.Delivered(last) && r.UndeliveredFiles > 0 {
 		text += " " + lang.Tr(phrase.OlderFileNone)
 	}
+	switch {
+	case !roomtext.Delivered(last):
+	case r.UndeliveredChange, last.EditUndelivered:
+		text += " " + lang.Tr(phrase.LastChangeNone)
+	case last.Edited && r.Members > 2: // the count is of those who have any version
+		text += " " + lang.Tr(phrase.InfoOlderText)
+	}
 	return text
 }
 

@@ -30,6 +30,16 @@ func TestADeliveredTextDoesNotHideAnUndeliveredFile(t *testing.T) {
 	}
 }
 
+func TestDeliveryTextDoesNotPassOffAMessageForItsEdit(t *testing.T) {
+	for undelivered, want := range map[bool]string{true: phrase.LastChangeNone, false: phrase.InfoOlderText} {
+		last := &chat.Message{Kind: chat.KindText, Mine: true, Received: 4, Edited: true, EditUndelivered: undelivered}
+		s := Snapshot{Room: "a", View: chat.View{Rooms: []chat.Room{{ID: "a", State: chat.Joined, Members: 4, Last: last}}}}
+		if got := DeliveryText(locale.English, &s); got != phrase.LastToAll+" "+want {
+			t.Errorf("got %q, want the ending %q", got, want)
+		}
+	}
+}
+
 func TestAFileThatNobodyFetchedIsNeitherDeliveredNorRead(t *testing.T) {
 	picture := func(id string, received int) chat.Message {
 		return chat.Message{

@@ -20,12 +20,18 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 		return lang.Tr(phrase.InfoImported)
 	}
 	words := lang.Tr(phrase.InfoDelivered)
+	followsEdit := info.Message.Mine && info.Message.Edited && !info.Message.EditUndelivered
 	if n := len(info.Missing); n > 0 {
 		missing := phrase.PluralInfoMissing
 		if info.Message.File != nil { // such a member may have read the message itself
 			missing = phrase.PluralInfoLacksFile
+		} else if followsEdit {
+			missing = phrase.PluralInfoLacksEdit
 		}
 		words = lang.Plural(missing, n, locale.Args{"Names": lang.Names(info.Missing)})
+	}
+	if info.Message.Edited && !info.Message.Mine {
+		words += " " + lang.Tr(phrase.InfoOlderText)
 	}
 	if info.Message.Mailed && len(info.Missing) > 0 {
 		words = lang.Tr(phrase.MailboxHasInfo) + " " + words

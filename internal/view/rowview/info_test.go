@@ -41,6 +41,17 @@ func TestInfoTextSummarizesDeliveryAndFinality(t *testing.T) {
 	}
 }
 
+func TestInfoTextSaysWhetherItIsAboutTheEdit(t *testing.T) {
+	info := chat.Info{Message: chat.Message{State: chat.Final, Edited: true}, Signed: true}
+	if got, want := InfoText(locale.English, &info), phrase.InfoDelivered+" "+phrase.InfoOlderText; got != want {
+		t.Errorf("another person's message: %q, want %q", got, want)
+	}
+	info.Message.Mine, info.Missing = true, []string{"n4"}
+	if got, want := InfoText(locale.English, &info), "n4 may not have the edited message yet."; got != want {
+		t.Errorf("an own message: %q, want %q", got, want)
+	}
+}
+
 func TestInfoFactsListMessageMetadata(t *testing.T) {
 	info := fakenode.SampleInfo()
 	info.Message = fakenode.Message(7, "Bob")

@@ -128,7 +128,7 @@ func (c *Builder) notFinal() error {
 		w = v.WaitingForVoters(away, enough)
 	}
 	switch names := strings.Join(w.Members, ", "); {
-	case w.Restored, w.Removed:
+	case w.Restored, w.Removed, len(w.Former) > 0:
 		return errNotFinal
 	case !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):
 		return errNotFinal

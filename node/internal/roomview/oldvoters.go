@@ -124,7 +124,7 @@ func (v *View) waitingForLost() chat.Waiting {
 }
 
 // WaitingForVoters returns the status of a room that lacks a quorum. away lists the absent voters, and enough is how many of
-// them must return; 0 means all. The status names former members only if the other voters cannot form a quorum, and no
+// them must return; 0 means all. The status waits for former members only if the other voters cannot form a quorum, and no
 // absent member may have taken over their votes.
 func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting {
 	var remaining, former []ordering.Origin
@@ -139,7 +139,7 @@ func (v *View) WaitingForVoters(away []ordering.Origin, enough int) chat.Waiting
 		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(remaining), Enough: enough}
 	}
 	if silent := v.possibleSuccessors(); len(silent) > 0 {
-		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(silent)}
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(silent), Former: v.TitlesOfAwaited(former)}
 	}
 	return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(former), Removed: true}
 }

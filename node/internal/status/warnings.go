@@ -150,6 +150,7 @@ func (rp *Reporter) majorityWarnings(ctx context.Context, v *roomview.View) []ch
 		Members: w.Members,
 		Enough:  w.Enough,
 		Removed: w.Removed,
+		Former:  w.Former,
 		Creator: v.RequireCreator("") == nil,
 		Barrier: rp.voterBarrier(ctx, away),
 	}}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/roomtext"
 	"tertulia/ui/internal/kit"
@@ -28,7 +29,11 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 		if room.Kind == chat.Direct {
 			act = phrase.Remove
 		}
-		d.confirmLeave(room, LeaveLabel(&room), roomtext.LeaveText(kit.Lang(), &room, members), kit.Tr(act))
+		text := roomtext.LeaveText(kit.Lang(), &room, members)
+		if names := roomtext.UndeliveredRequests(d.Rooms(), members); len(names) > 0 && !room.Private() {
+			text += " " + kit.Tr(phrase.LeaveRequest, locale.Args{"Names": kit.Lang().Names(names)})
+		}
+		d.confirmLeave(room, LeaveLabel(&room), text, kit.Tr(act))
 	})
 }
 

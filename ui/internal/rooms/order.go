@@ -34,7 +34,7 @@ func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.
 // recoverRow says that room waits for the named members. If may is set, it offers to go on without them.
 func (d *Dialogs) recoverRow(s *kit.Sheet, room chat.Room, names string, may bool) fyne.CanvasObject {
 	title, why, _ := recoveryPhrases(&room.Waiting)
-	why = kit.Tr(why, locale.Args{"Names": names})
+	why = kit.Tr(why, locale.Args{"Names": names, "Former": kit.Lang().Names(room.Waiting.Former)})
 	if !may {
 		return kit.Small(why)
 	}
@@ -98,6 +98,8 @@ func recoveryPhrases(w *chat.Waiting) (title, why, about string) {
 		return phrase.Recover, phrase.RecoverOldNeeds, phrase.RecoverOldAbout
 	case w.Removed:
 		return phrase.RepairOrder, phrase.RemovedVoters, phrase.RecoverRemovedAbout
+	case len(w.Former) > 0:
+		return phrase.Recover, phrase.PassedVotes, phrase.RecoverAbout
 	}
 	return phrase.Recover, phrase.RecoverNeeds, phrase.RecoverAbout
 }
