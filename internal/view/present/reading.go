@@ -33,8 +33,8 @@ type mark struct {
 	position       string
 	arrival, final uint64 // highest arrival number and highest final index read
 
-	// unread is the room's first unread message, if it is on the screen. A message that the node withheld for a while
-	// becomes unread without changing the other fields.
+	// unread is the room's first unread message when one was last on the screen. A message that the node withheld for a
+	// while becomes unread without changing the other fields.
 	unread string
 }
 
@@ -176,6 +176,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	}
 	last := &read[len(read)-1]
 	now := mark{position: last.Position, arrival: newestArrival(read), final: finals(read)}
+	now.unread = s.read.reported.unread // scrolling back to that message is no reason for another mark
 	if i := f.index(room.FirstUnread); i >= max(0, f.index(s.top())) && i < len(read) {
 		now.unread = room.FirstUnread
 	}
