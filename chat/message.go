@@ -84,7 +84,7 @@ type Message struct {
 	ReplyTo  string // ID of the message that this one answers or changes, or ""
 	Bot      bool   // written by a program
 	Verified bool   // the local user has verified the sender
-	Blocked  bool   // in a group, the sender is blocked; shown only on request
+	Blocked  bool   // the sender is blocked, in a direct conversation since before the message; shown only on request
 	// Implied marks a redundant system message that is not displayed: in a direct conversation, one of the
 	// two people joined, or adopted the other's mailbox.
 	Implied  bool

@@ -311,9 +311,11 @@ func TestOutdatedNamesAndDescriptionsAreMarkedInTheHistory(t *testing.T) {
 		h.offline(func(laptop *rig) { h.set(laptop, 6) })
 		h.set(h.desk, 7)
 		h.laptopReturns()
+		h.set(h.desk, 8) // a later change removes no mark
 		marked := 0
 		for _, m := range must(h.bob.Page(t.Context(), chat.PageQuery{Room: h.room}))(t).Messages {
-			isOutdated := m.Kind.SetsValue() && m.Origin == h.laptop.NodeID() && m.Change.New != "Ana 7"
+			followsDesk := m.Change.New == "Ana 7" || m.Change.New == "Ana 8"
+			isOutdated := m.Kind.SetsValue() && m.Origin == h.laptop.NodeID() && !followsDesk
 			if m.Change.Overruled != isOutdated {
 				t.Errorf("%s by %s has the change %+v", m.Kind, m.Origin, m.Change)
 			}

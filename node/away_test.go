@@ -1,6 +1,7 @@
 package node
 
 import (
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -289,6 +290,35 @@ func TestBlockingAndUnblockingAnAbsentPerson(t *testing.T) {
 		})
 		meetBriefly(ana, bob)
 		bob.workAlone(func() { bob.wantDirect(id, chat.WaitOver, "goodbye") })
+	})
+}
+
+func TestLinkedDeviceCollapsesADirectMessageThatItTookBeforeItLearnedOfTheBlock(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, desk := nodes[0], nodes[1]
+		desk.succeeds(desk.SetVerified(t.Context(), lobby, "Ana", true))
+		laptop := desk.linkNew("laptop")
+		id, _ := ana.writeTo("Bob", "before")
+		laptop.untilDirect(id, "", "before")
+		time.Sleep(time.Minute)
+		switchOff(ana, desk, laptop)
+		desk.workAlone(func() { desk.succeeds(desk.SetBlocked(t.Context(), "", "Ana", true)) })
+		ana.workAlone(func() { ana.writeTo("Bob", "after") })
+		meetBriefly(ana, laptop)
+		meetBriefly(desk, laptop)
+		laptop.workAlone(func() {
+			collapsed := map[string]bool{}
+			for _, m := range must(laptop.Page(t.Context(), chat.PageQuery{Room: id}))(t).Messages {
+				if m.Kind == chat.KindText {
+					collapsed[m.Text] = m.Blocked
+				}
+			}
+			if want := map[string]bool{"before": false, "after": true}; !maps.Equal(collapsed, want) {
+				t.Errorf("these messages are collapsed: %v", collapsed)
+			}
+		})
 	})
 }
 

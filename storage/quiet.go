@@ -28,13 +28,20 @@ func (s *Store) QuietLines(
 // ordering.MaxMembers origins. The client id of such a line is ordering.ClientRoomProfile, the field and a slash, followed
 // by a random id. The index only narrows the search, because a name or the client id of a message can contain the same text.
 func (s *Store) RoomProfileLines(ctx context.Context, room ordering.RoomID, field string) ([]Row, error) {
+	return s.RoomProfileLinesBefore(ctx, room, field, nil)
+}
+
+// RoomProfileLinesBefore is like RoomProfileLines. Unless place is nil, it considers only the lines that the history shows
+// before that place.
+func (s *Store) RoomProfileLinesBefore(ctx context.Context, room ordering.RoomID, field string, place []byte) ([]Row, error) {
 	const text = `SELECT ` + rowColumns + ` FROM entries e
 		WHERE num IN (SELECT max(num) FROM entries e INDEXED BY lines_describing
 			WHERE room = ` + roomNum + ` AND text = ''
 				AND instr(bytes, CAST('` + ordering.ClientRoomProfile + `' AS BLOB)) > 0
 				AND instr(portrait_id(` + packed.Bytes + `), ?2) = 1 AND readable = 1 AND hidden = 0
+				AND (?4 OR about IS NULL AND place < ?5)
 			GROUP BY origin)
 		ORDER BY num DESC LIMIT ?3`
-	values := args{room[:], ordering.ClientRoomProfile + field + "/", ordering.MaxMembers}
+	values := args{room[:], ordering.ClientRoomProfile + field + "/", ordering.MaxMembers, place == nil, place}
 	return query.All(ctx, s.stmts, "the room's profile", text, values, (*Row).columns)
 }

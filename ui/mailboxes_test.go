@@ -234,6 +234,18 @@ func TestRecoveryIsOfferedAfterMailboxWasRemoved(t *testing.T) {
 	s.WaitForCalls(n, "recover", "recover a")
 }
 
+func TestBannerButtonRepairsAnOrderThatWaitsForARemovedMember(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() {
+		n.State.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Tom"}, Removed: true}
+	})
+	button := s.win.room.Waiting.Action
+	s.Until("the button", func() bool { return button.Visible() && button.Text == phrase.RepairOrder })
+	button.OnTapped()
+	s.Press(phrase.RepairOrder)
+	s.WaitForCalls(n, "recover", "recover a")
+}
+
 func TestBannerButtonRecoversRoomsBlockedByPersonalMailbox(t *testing.T) {
 	lost := []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true, Votes: true}}
 	s, n := withMailboxes(t, lost...)

@@ -338,10 +338,20 @@ func (w *Window) show(s *present.Snapshot) {
 	w.saveState()
 }
 
+// bannerAction returns the label and the action of the button on the warning bar. The action is nil if there is none.
+func (w *Window) bannerAction(room *chat.Room, members []chat.Member) (string, func()) {
+	if w.dialogs.mailboxes != nil {
+		if label, action := w.dialogs.mailboxes.Offer(room); action != nil {
+			return label, action
+		}
+	}
+	return w.dialogs.rooms.RepairOffer(room, members)
+}
+
 // updateBars updates the bars above the messages, and lays out the room again if one of them changed.
 // trouble is the text of the warning bar.
 func (w *Window) updateBars(s *present.Snapshot, room *chat.Room, trouble string) {
-	changed := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(room))
+	changed := w.room.Waiting.SetAction(w.bannerAction(room, s.Members))
 	changed = w.room.Internet.Set(roomtext.AsksInternet(&s.View, room)) || changed
 	changed = w.room.Claims.Set(room) || changed
 	changed = w.room.Waiting.Set(trouble) || changed

@@ -133,8 +133,17 @@ func removeCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if err := c.RemoveMember(ctx, room, id); err != nil || flags.json || done == "" {
+		stopsOrder := roster.RemovalStopsOrder(ctx, c, room, members, id)
+		if err := c.RemoveMember(ctx, room, id); err != nil {
 			return err
+		}
+		if stopsOrder {
+			env.Tell("The order of messages depends on that member's computer, which is offline. "+
+				"New messages still arrive, but become final only when that computer is online once more.",
+				fmt.Sprintf("If it will not return, the room's creator can go on without it: tertulia rooms recover %.12s", room))
+		}
+		if flags.json || done == "" {
+			return nil
 		}
 		fmt.Fprintln(env.Out, terminal.Escape(env.Adapt(done)))
 		for _, note := range cardview.RemovalNotes(ctx, c, room, locale.English) {

@@ -88,7 +88,7 @@ func printSpace(env command.Env, s chat.Space, limits string) error {
 	for _, r := range s.Rooms {
 		name := terminal.Escape(r.Name)
 		if r.Left {
-			name += env.Adapt(fmt.Sprintf(", which you left; to delete it: tertulia rooms delete %.12s", r.ID))
+			name += env.Adapt(fmt.Sprintf(", which is no longer in your list; to delete it: tertulia rooms delete %.12s", r.ID))
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\n", size(r.Messages), size(r.Files), name)
 	}
@@ -121,7 +121,8 @@ func spaceClearCommand(env command.Env) *cobra.Command {
 		Use:   "clear ROOM [MESSAGE]",
 		Short: "Delete the files of a room, or of one message, from this disk",
 		Long: `Deletes files from this disk. Their messages are kept, and /get downloads a file again.
-A file is only deleted if a member who is online also has a copy.`,
+A file is only deleted if a member who is online keeps a lasting copy. A copy that a
+member only carries for others does not count.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&force, "force", false, "also delete files that may have no other copy")
@@ -141,7 +142,7 @@ func spaceLimitCommand(env command.Env) *cobra.Command {
 		Short: "Automatically clear files that are unused for a time or exceed a total size, such as 90d 5GB",
 		Long: `Makes this node clear files that have not been used for TIME (90d, 6w, 1y or forever), and
 the oldest files while the total exceeds SIZE (500MB, 5GB or none). The node keeps files
-that it sent, and files of which no online member has a copy.`,
+that it sent, and files of which no online member keeps a lasting copy.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) (err error) {
@@ -172,7 +173,7 @@ func printCleared(env command.Env, c chat.Cleared, json bool) error {
 	}
 	fmt.Fprintf(env.Out, "Cleared %s (%s).\n", command.Count(c.Files, "file"), chat.SizeText(c.Bytes))
 	if c.Kept > 0 {
-		env.Tell(fmt.Sprintf("Kept %s: no member that is online has a copy.", command.Count(c.Kept, "file")),
+		env.Tell(fmt.Sprintf("Kept %s: no member that is online keeps a lasting copy.", command.Count(c.Kept, "file")),
 			"To clear files even if they may be lost permanently: tertulia space clear ROOM --force")
 	}
 	return nil

@@ -192,6 +192,27 @@ func TestRemoveDialogPreselectsRevokingPhoneCodeUnlessApprovalIsOn(t *testing.T)
 	}
 }
 
+func TestRemoveDialogWarnsIfTheOrderDependsOnTheAbsentMember(t *testing.T) {
+	r := newRig(t)
+	m := &r.node.People[1]
+	for _, c := range []struct {
+		voters []string
+		state  chat.PeerState
+		warns  bool
+	}{
+		{[]string{m.Name}, chat.PeerLeft, true},
+		{[]string{m.Name}, chat.PeerConnected, false},
+		{[]string{m.Name, "second", "third"}, chat.PeerLeft, false},
+		{[]string{"second"}, chat.PeerLeft, false},
+	} {
+		m.State = c.state
+		r.node.Health.Rooms = []chat.RoomStatus{{ID: "a", Voters: c.voters}}
+		if notes := r.follow(r.Remove(r.room(), m), nil).Dialog.Notes; (len(notes) > 0) != c.warns {
+			t.Errorf("%+v: the notes are %q", c, notes)
+		}
+	}
+}
+
 func TestAShortPassphraseOfABackupGetsAWarning(t *testing.T) {
 	r := newRig(t)
 	for passphrase, warns := range map[string]bool{"a": true, "what nobody guesses": false} {

@@ -32,6 +32,13 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 			Text:  s.Lang.Tr(phrase.RemoveSure, about),
 			Notes: s.removalNotes(ctx, room),
 		}
+		members, err := s.Node.Members(ctx, room)
+		if err != nil {
+			return nil, err
+		}
+		if roster.RemovalStopsOrder(ctx, s.Node, room, members, peer) {
+			d.Notes = append(d.Notes, s.Lang.Tr(phrase.RemoveStopsOrder, about))
+		}
 		if now.Settings.Nearby {
 			d.Fields = append(d.Fields, Field{
 				ID:    "hide",

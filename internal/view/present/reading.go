@@ -4,10 +4,8 @@ import (
 	"context"
 	"log/slog"
 	"slices"
-	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/view/roomtext"
 	"tertulia/internal/view/rowview"
 )
 
@@ -75,9 +73,9 @@ func (r *readState) miss(messages []chat.Message) {
 	}
 }
 
-// catchUp is called when the room has no unread messages, and messages ends with the newest one. If the user has not read
+// readElsewhere is called when the room has no unread messages, and messages ends with the newest one. If the user has not read
 // those below the divider here, they were read on another device, and the divider goes.
-func (r *readState) catchUp(messages []chat.Message) {
+func (r *readState) readElsewhere(messages []chat.Message) {
 	if r.reported.arrival <= r.lineAt {
 		r.line = false
 	}
@@ -162,7 +160,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.answered = false
 	}
 	if isAllRead(&room, f) {
-		s.read.catchUp(f.Messages)
+		s.read.readElsewhere(f.Messages)
 	}
 	if !looks || !atEnd {
 		s.read.miss(f.Messages)
@@ -215,24 +213,6 @@ func isAllRead(room *chat.Room, f *Feed) bool {
 		return false
 	}
 	return room.Last.ID == f.Messages[len(f.Messages)-1].ID
-}
-
-// A backlog is what a computer that was away delivers at once: at least minBacklog messages, of which the first is older
-// than backlogAge.
-const (
-	minBacklog = 3
-	backlogAge = 10 * time.Second
-)
-
-// hasReceivedBacklog reports whether the list follows the end of the open room, and a backlog has arrived since the view
-// was. The list must then stop at the first unread message, or those above the screen would count as read.
-func (s *Session) hasReceivedBacklog(ctx context.Context, was *chat.View) bool {
-	room := roomtext.RoomIn(s.view.Rooms, s.feed.room)
-	if room.Unread < minBacklog || !s.follows() || roomtext.RoomIn(was.Rooms, s.feed.room).Unread > 0 {
-		return false
-	}
-	first, err := s.feed.find(ctx, room.FirstUnread)
-	return err == nil && s.Now().Sub(first.Time) > backlogAge
 }
 
 // isInsertedAbove reports whether the message id is above the visible messages, and arrived after one of them. An older

@@ -98,6 +98,45 @@ func TestListStopsAtTheFirstMessageOfABacklog(t *testing.T) {
 	}
 }
 
+func TestListStopsAtTheFirstMessageOfABacklogThatArrivesInBatches(t *testing.T) {
+	for name, c := range map[string]struct {
+		pause   time.Duration
+		visible int
+		stops   bool
+	}{
+		"one batch follows another": {time.Second, 5, true},
+		"after a long pause":        {time.Minute, 5, false},
+		"the user has scrolled on":  {time.Second, 1, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n, s := watchEnd(t)
+			now := s.Now()
+			s.Now = func() time.Time { return now }
+			end := len(n.Messages["a"])
+			for range 2 {
+				now = now.Add(c.pause)
+				all := n.Messages["a"]
+				var visible []string
+				for _, m := range all[len(all)-c.visible:] {
+					visible = append(visible, m.ID)
+				}
+				s.SetInView("a", visible)
+				for i := range 2 {
+					m := fakenode.Message(len(all)+i, "Dan")
+					m.Time = now.Add(-time.Hour)
+					n.Messages["a"] = append(n.Messages["a"], m)
+				}
+				n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 2, n.Messages["a"][len(all)].ID })
+				s.Load(t.Context())
+			}
+			first := n.Messages["a"][end].ID
+			if stops := s.scrollTarget == (ScrollTarget{Kind: ScrollToUnread, Key: first}); stops != c.stops {
+				t.Errorf("the list goes to %+v; the backlog begins with %s", s.scrollTarget, first)
+			}
+		})
+	}
+}
+
 func TestOlderMessageFarAboveTheNewestCausesANotification(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
@@ -120,7 +159,7 @@ func TestDividerGoesOnlyIfItsMessagesWereReadOnAnotherDevice(t *testing.T) {
 		r.open(all[:1], "")
 		r.miss(all)
 		r.reported.arrival = readHere
-		r.catchUp(all)
+		r.readElsewhere(all)
 		if r.miss(all); r.firstUnread(all) != want {
 			t.Errorf("read here up to %d: the divider is above %q, want %q", readHere, r.firstUnread(all), want)
 		}

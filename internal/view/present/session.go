@@ -94,6 +94,7 @@ type Session struct {
 	roomChanges int          // see Snapshot.RoomChanges
 	viewReloads int          // number of full reloads of view
 	read        readState
+	catchUp     catchUp
 	mentions    mentionTracker
 	cards       cardview.Cache
 
@@ -395,13 +396,8 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	if from != "" {
 		s.roomChanges++
 	}
-	switch {
-	case err != nil || from == "" || s.feed.room != open:
-	case !moved && s.hasReceivedBacklog(ctx, &was):
-		err = s.enter(ctx, open, Place{})
-	default:
-		err = s.feed.Reload(ctx, from, s.follows(), s.viewed())
-		s.goToEnd()
+	if err == nil && from != "" && s.feed.room == open {
+		err = s.reloadFeed(ctx, from, moved)
 	}
 	if err == nil {
 		s.due = chat.Changes{}
@@ -415,6 +411,16 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	}
 	s.publish(ctx)
 	s.sendNotifications(ctx)
+	return err
+}
+
+// reloadFeed loads the changes of the open room from the given position on. moved is set after a failover.
+func (s *Session) reloadFeed(ctx context.Context, from string, moved bool) error {
+	if first := s.trackBacklog(ctx); first != "" && !moved {
+		return s.enterWithUnread(ctx, s.feed.room, Place{}, first)
+	}
+	err := s.feed.Reload(ctx, from, s.follows(), s.viewed())
+	s.goToEnd()
 	return err
 }
 
@@ -447,7 +453,11 @@ func (s *Session) room(id string) chat.Room {
 // enter opens a room at its saved scroll position. If left is zero or its message no longer exists, the room
 // opens at its first unread message.
 func (s *Session) enter(ctx context.Context, room string, left Place) error {
-	unread := s.room(room).FirstUnread
+	return s.enterWithUnread(ctx, room, left, s.room(room).FirstUnread)
+}
+
+// enterWithUnread is like enter, and puts the unread divider above the message unread, unless that is "".
+func (s *Session) enterWithUnread(ctx context.Context, room string, left Place, unread string) error {
 	to := ScrollTarget{Kind: ScrollToPlace, Key: left.ID, Bottom: left.Bottom}
 	if unread != "" && left.ID == "" {
 		to = ScrollTarget{Kind: ScrollToUnread, Key: unread}
@@ -563,6 +573,7 @@ func (s *Session) serve(ctx context.Context, w request) error {
 		err = s.enter(ctx, s.feed.room, Place{})
 	case reqAnswer:
 		s.read.answer(s.feed.Messages)
+		s.catchUp = catchUp{}
 	case reqPage, reqSeek:
 		var id string
 		if w.kind == reqSeek {

@@ -23,12 +23,15 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	followsEdit := info.Message.Mine && info.Message.Edited && !info.Message.EditUndelivered
 	if n := len(info.Missing); n > 0 {
 		missing := phrase.PluralInfoMissing
-		if info.Message.File != nil { // such a member may have read the message itself
+		if info.Message.File != nil && info.Message.Mine { // such a member may have read the message itself
 			missing = phrase.PluralInfoLacksFile
 		} else if followsEdit {
 			missing = phrase.PluralInfoLacksEdit
 		}
 		words = lang.Plural(missing, n, locale.Args{"Names": lang.Names(info.Missing)})
+	}
+	if info.Message.File != nil && !info.Message.Mine { // only the sender learns who has the file
+		words += " " + lang.Tr(phrase.InfoFileUnknown)
 	}
 	if info.Message.Edited && !info.Message.Mine {
 		words += " " + lang.Tr(phrase.InfoOlderText)

@@ -36,8 +36,13 @@ func TestInfoTextSummarizesDeliveryAndFinality(t *testing.T) {
 		t.Errorf("late: %q, want %q", got, want)
 	}
 	info.Message.Late, info.Message.File = false, &chat.File{Name: "garden.avi"}
+	info.Message.Mine = true
 	if got, want := InfoText(locale.English, &info), "n4 and n5 may not have the whole file yet."; got != want {
-		t.Errorf("with a file: %q, want %q", got, want)
+		t.Errorf("with the user's file: %q, want %q", got, want)
+	}
+	info.Message.Mine, info.Missing = false, nil
+	if got, want := InfoText(locale.English, &info), phrase.InfoDelivered+" "+phrase.InfoFileUnknown; got != want {
+		t.Errorf("with another person's file: %q, want %q", got, want)
 	}
 }
 

@@ -122,7 +122,9 @@ func (h *History) addAuthor(ctx context.Context, v *roomview.View, m *chat.Messa
 		m.Sender = cmp.Or(m.Sender, author.Name)
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
-	m.Blocked = !v.Private() && h.people.Blocks.Hides(ctx, row.ClientKey)
+	if h.people.Blocks.Hides(ctx, row.ClientKey) {
+		m.Blocked = !v.Private() || h.people.Linked.BlockedBefore(row.ClientKey, row.WallMS)
+	}
 	return author.Marks&storage.AuthorPhone != 0
 }
 

@@ -112,6 +112,7 @@ func (r *Room) finishResign() {
 // GiveUp marks the room as left for the given reason, without notifying any member.
 func (r *Room) GiveUp(ctx context.Context, reason string) error {
 	return r.calls.do(ctx, func() error {
+		defer r.views.publish()
 		r.meta.State, r.meta.Reason = roomview.StateLeft, reason
 		return r.saveMeta()
 	})

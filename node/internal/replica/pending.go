@@ -67,7 +67,7 @@ type pendingChanges struct {
 	at      ordering.Key
 	mode    ordering.Mode           // latest requested mode, or zero if there was no request
 	first   string                  // the name that the room began with
-	namedBy ordering.EntryID        // the rename that counts, or zero
+	renames []ordering.EntryID      // see roomview.View.Renames; views share the slice
 	choices map[ordering.Ref]choice // the authorized changes
 	judged  int                     // dag.Graph.MembersVersion when the name was last decided, or 0 after a rename
 
@@ -145,12 +145,14 @@ func (w *pendingChanges) name(ctx context.Context) (string, error) {
 	}
 	overruled := w.state.core.Graph().Overruled()
 	renames = slices.DeleteFunc(renames, func(row storage.Row) bool { return slices.Contains(overruled, row.ID) })
+	w.renames = make([]ordering.EntryID, len(renames))
+	for i := range renames {
+		w.renames[i] = renames[i].ID
+	}
 	latest, err := w.store.Latest(ctx, w.ID, renames)
 	if latest == nil {
-		w.namedBy = ordering.EntryID{}
 		return w.first, err
 	}
-	w.namedBy = latest.ID
 	return w.valueOf(latest), nil
 }
 

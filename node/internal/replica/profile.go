@@ -21,8 +21,7 @@ import (
 type profileField struct {
 	lines  []storage.Row // each origin's last line
 	winner ordering.Hash // zero if no line counts
-	id     ordering.EntryID
-	text   string // the winner's text
+	text   string        // the winner's text
 }
 
 // changesProfile reports whether w may change the room's profile.
@@ -65,7 +64,6 @@ func (ls *lines) profile() (p roomview.Profile) {
 	if jpeg, err := base64.StdEncoding.DecodeString(ls.current(&ls.picture)); err == nil && picture.IsPortrait(jpeg) {
 		p.Picture, p.PictureVersion = jpeg, int64(binary.BigEndian.Uint32(ls.picture.winner[:]))
 	}
-	p.DescribedBy, p.PicturedBy = ls.description.id, ls.picture.id
 	return p
 }
 
@@ -85,7 +83,7 @@ func (ls *lines) current(f *profileField) string {
 		if err != nil {
 			ls.Log.Warn("could not read the room's profile", "err", err)
 		} else if p, err := ls.keys.Ring.Read(e); err == nil {
-			f.winner, f.id, f.text = row.Hash, row.ID, p.Text
+			f.winner, f.text = row.Hash, p.Text
 		}
 	}
 	return f.text

@@ -78,7 +78,7 @@ func (vs *views) publish() {
 		Origin:   vs.state.self,
 		Order:    vs.state.core.Order(),
 		Readers:  vs.presence.durable,
-		NamedBy:  vs.pending.namedBy,
+		Renames:  vs.pending.renames,
 	}
 	if v.Entries == 0 {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
@@ -201,9 +201,8 @@ func (r *Room) peersChanged() {
 func (vs *views) notifyChanges(old, v *roomview.View, membersChanged bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
-	isRenamed := old != nil && v.NamedBy != old.NamedBy // the history marks the renames that do not count
 	membersAffectLines := old != nil && membersChanged && affectsAllLines(old, v)
-	if old == nil || isRenamed || membersAffectLines {
+	if old == nil || membersAffectLines {
 		from = chat.BeforeAll
 	} else {
 		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))
@@ -223,8 +222,6 @@ func affectsAllLines(old, v *roomview.View) bool {
 	return !maps.Equal(v.Names, old.Names) ||
 		!slices.Equal(v.Overruled, old.Overruled) ||
 		!slices.Equal(v.Timers, old.Timers) ||
-		v.Profile.DescribedBy != old.Profile.DescribedBy ||
-		v.Profile.PicturedBy != old.Profile.PicturedBy ||
 		!slices.Equal(v.Pinners(), old.Pinners())
 }
 

@@ -92,8 +92,8 @@ type View struct {
 	// Missed has the devices that are still members, although an administrator who did not know them has removed their
 	// owner. The value is that administrator's device.
 	Missed map[ordering.DeviceKey]ordering.DeviceKey
-	// NamedBy is the rename that gave the room its name, or zero.
-	NamedBy ordering.EntryID
+	// Renames lists the changes of the room's name that compete, in no particular order.
+	Renames []ordering.EntryID
 
 	// Requesters are the devices that have asked to join, and may be waiting for the answer.
 	Requesters []ordering.DeviceKey
@@ -442,6 +442,4 @@ type Profile struct {
 	Description    string
 	Picture        []byte // a JPEG, or nil
 	PictureVersion int64  // changes with the picture
-
-	DescribedBy, PicturedBy ordering.EntryID // the lines that count, or zero
 }

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -161,10 +162,13 @@ func (s *screen) knowsDepartureOf(person string) bool {
 	if find(s.world.devicesOf(person), s.lists) != nil {
 		return false
 	}
-	departures := filter(s.lines, func(line chat.Message) bool {
+	return slices.ContainsFunc(s.removalsOf(person), func(line chat.Message) bool { return !s.model.pastRemovals[line.ID] })
+}
+
+func (s *screen) removalsOf(person string) []chat.Message {
+	return filter(s.lines, func(line chat.Message) bool {
 		return line.Kind == chat.KindRemoved && personNamed(line.Change.Who) == person
 	})
-	return len(departures) > 0
 }
 
 func (w *world) say(s step) bool {

@@ -47,6 +47,8 @@ func (w *world) newRoom(name, id string, creator *device) *room {
 		membershipChanges: map[string]int{},
 		knownToLeaver:     map[*device]set[*device]{},
 
+		pastRemovals: set[string]{},
+
 		phoneJoinedAt: map[*device]time.Time{},
 		forgottenBy:   set[*device]{},
 	}
@@ -76,6 +78,9 @@ func (w *world) invite(s step) bool {
 	w.must(err)
 	r.members[guest.person] = true
 	r.membershipChanges[guest.person]++
+	for _, removal := range host.removalsOf(guest.person) {
+		r.pastRemovals[removal.ID] = true
+	}
 	for _, d := range w.devicesOf(guest.person) {
 		delete(r.leftOn, d)
 		r.recordNewcomer(d, host.device)
@@ -106,7 +111,8 @@ func (s *screen) mayInvite(guest *device) bool {
 	}
 	return !slices.ContainsFunc(s.world.devices, func(d *device) bool {
 		isOut := d.person == guest.person || r.removed[d.person] && !r.members[d.person]
-		return isOut && s.lists(d)
+		missesRemoval := r.removed[d.person] && len(s.removalsOf(d.person)) == 0
+		return isOut && s.lists(d) || missesRemoval
 	})
 }
 

@@ -78,7 +78,10 @@ func deleteWords(room *chat.Room, messages []chat.Message, forAll bool) string {
 	if slices.ContainsFunc(messages, func(m chat.Message) bool { return m.Card != "" && m.Card != chat.CardMinutes }) {
 		about += " " + kit.Tr(phrase.CardStaysInMinutes)
 	}
+	isOwn := func(m chat.Message) bool { return rowview.Own(&m) && !m.Deleted() }
 	switch {
+	case !forAll && roomtext.HasAudience(room) && slices.ContainsFunc(messages, isOwn):
+		return kit.Tr(phrase.DeleteForMe) + " " + kit.Tr(phrase.DeleteSends)
 	case !forAll:
 		return kit.Tr(phrase.DeleteForMe)
 	case slices.ContainsFunc(messages, func(m chat.Message) bool { return m.File != nil }):

@@ -154,7 +154,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 		}
 		fold(d.Actions().RoomMailboxes(&room).Title, parts...)
 	}
-	creator := slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self })
+	creator := isCreatorHere(members)
 	if !room.Private() {
 		rare = kit.Column(0, rare, d.orderSection(s, room, creator))
 	} else if creator && (room.Waiting.Restored || room.Waiting.Reason == chat.WaitSplit) {

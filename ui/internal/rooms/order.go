@@ -45,6 +45,22 @@ func (d *Dialogs) recoverRow(s *kit.Sheet, room chat.Room, names string, may boo
 	return kit.NewRow(words, instead(s, room, d.askRecover))
 }
 
+// RepairOffer returns the label and the action of a banner's button that repairs an order which waits for a former member.
+// The action is nil if the order needs no such repair, or the user may not make it.
+func (d *Dialogs) RepairOffer(room *chat.Room, members []chat.Member) (string, func()) {
+	waitsForRemoved := room.Waiting.Reason == chat.WaitReturn && room.Waiting.Removed && !room.Private()
+	mayRepair := room.Admin && roomtext.MayWrite(room) && isCreatorHere(members)
+	if !waitsForRemoved || !mayRepair {
+		return "", nil
+	}
+	shown := *room
+	return kit.Tr(phrase.RepairOrder), func() { d.askRecover(shown) }
+}
+
+func isCreatorHere(members []chat.Member) bool {
+	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self })
+}
+
 // AskSwitch explains the other ordering mode and asks whether to switch to it.
 func (d *Dialogs) AskSwitch(room chat.Room) {
 	to := chat.Leader

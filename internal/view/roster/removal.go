@@ -1,0 +1,32 @@
+package roster
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+)
+
+// StatusSource is the part of a node that RemovalStopsOrder needs.
+type StatusSource interface {
+	Status(ctx context.Context) (chat.Status, error)
+}
+
+// RemovalStopsOrder reports whether the voters of a room have no majority without the absent devices of the member with the
+// given peer ID. Such a device can hand over its vote only when it is online again. After an error, it reports false.
+func RemovalStopsOrder(ctx context.Context, node StatusSource, room string, members []chat.Member, peer string) bool {
+	status, _ := node.Status(ctx)
+	i := slices.IndexFunc(status.Rooms, func(r chat.RoomStatus) bool { return r.ID == room })
+	if i < 0 {
+		return false
+	}
+	voters := status.Rooms[i].Voters
+	lost := 0
+	for _, m := range members {
+		isRemoved := m.PeerID == peer || m.LinkedTo == peer
+		if isRemoved && m.State != chat.PeerConnected && slices.Contains(voters, m.Name) {
+			lost++
+		}
+	}
+	return lost > 0 && 2*lost >= len(voters)
+}
