@@ -76,8 +76,9 @@ func (f *quitDialog) atStake() stakes {
 func undeliveredPhrase(r *chat.Room) string {
 	said := r.Last != nil && rowview.IsChatMessage(r.Last)
 	saidByUser := said && rowview.Own(r.Last)
+	lastFileWaits := said && r.Last.File != nil && r.UndeliveredFiles > 0 // the message itself may have arrived
 	switch {
-	case saidByUser && r.Last.Received <= 1 && !r.Last.Mailed:
+	case saidByUser && !roomtext.Delivered(r.Last) && !lastFileWaits:
 		return phrase.QuitMessage
 	case r.UndeliveredFiles > 0:
 		return phrase.QuitFile

@@ -99,4 +99,8 @@ func TestUndeliveredPhraseNamesKindOfPendingItem(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
+	video := chat.Message{Kind: chat.KindText, Mine: true, Received: 1, File: &chat.File{State: chat.FileHere}}
+	if got := undeliveredPhrase(&chat.Room{UndeliveredFiles: 1, Last: &video}); got != phrase.QuitFile {
+		t.Errorf("for a file that is incomplete elsewhere: %q", got)
+	}
 }
