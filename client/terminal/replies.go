@@ -182,7 +182,11 @@ func (p *Printer) replyConfirmations(room chat.Room, list []chat.Confirmation) {
 		if text == "" && c.Message.File != nil {
 			text = c.Message.File.Name
 		}
-		p.status(fmt.Sprintf("“%s”: %s", excerpt(text), readers))
+		what := "“" + excerpt(text) + "”"
+		if c.Message.Deleted() {
+			what = "a deleted message"
+		}
+		p.status(what + ": " + readers)
 	}
 	if len(list) == 0 {
 		p.status("nobody has read your messages here yet")

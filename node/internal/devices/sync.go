@@ -121,7 +121,7 @@ func (ds *Devices) reopenLostInvites(b devicebook.Book) {
 		key := people.ChoiceOf(people.ChoiceRoom, r.ID)
 		reason := chat.WaitReason(v.Meta.Reason)
 		isLost := v.Meta.State == string(chat.Failed) && (reason == chat.WaitUnknown || reason == chat.WaitUsedUp)
-		isOvertaken := reason == chat.WaitInvite && v.HasLeft(ds.host.Device)
+		isOvertaken := reason == chat.WaitInvite && (v.HasLeft(ds.host.Device) || v.Meta.State == roomview.StateLeft)
 		if (isLost || isOvertaken) && b[key].Value == people.Chosen {
 			b.Reopen(key)
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
@@ -80,14 +81,40 @@ func (r *Room) learnDeparture(e *ordering.Entry) bool {
 	if len(r.peers) > 0 || r.core.Graph().HoldsRef(e.Ref()) {
 		return false
 	}
-	r.markLeft("")
-	if err := r.saveMeta(); err != nil { // a member sends the entry again after the next start
+	r.followOldLeave(e)
+	return true
+}
+
+// checkFetchedLeave marks the room as left if a restored device has fetched a Leave entry of its old instance. While a
+// member shares the room, a later admission may still arrive.
+func (r *Room) checkFetchedLeave() {
+	leave, hasLeft := r.core.Graph().Departure(r.device)
+	if !hasLeft || leave.Origin == r.self || len(r.peers) > 0 {
+		return
+	}
+	if r.meta.State != string(chat.Joined) || r.keepsRoom() || r.isRemoved() {
+		return
+	}
+	if e, _, err := r.Host.Store.Entry(r.ctx, r.ID, leave.EntryID); err == nil { // the next flush tries again
+		r.followOldLeave(e)
+	}
+}
+
+// followOldLeave marks the room as left by an entry that this device wrote after its backup. If the person has joined
+// again since then, the reason makes this device ask a linked one for an invite.
+func (r *Room) followOldLeave(leave *ordering.Entry) {
+	reason := ""
+	choice := r.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)]
+	if choice.Value == people.Chosen && choice.At > leave.WallMS {
+		reason = string(chat.WaitInvite)
+	}
+	r.markLeft(reason)
+	if err := r.saveMeta(); err != nil { // the device finds the entry again after the next start
 		r.Log.Warn("could not store that this device has left", "err", err)
 	}
 	r.Log.Info("this device left the room after its backup was made")
 	r.views.publish()
 	r.Siblings.MembersChanged()
-	return true
 }
 
 // finishResign marks the room as left if the node stopped during Resign, after it had written the Leave entry.

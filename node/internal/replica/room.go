@@ -475,6 +475,7 @@ func (r *Room) flush() {
 	r.joining.PollAdmission(r.Host.Now())
 	r.joining.rejoinWithSpare()
 	r.resumeDelayedLeave()
+	r.checkFetchedLeave()
 	r.checkFarewell()
 	r.views.publish()
 	if r.delivered.saveDue(now, r.View().Held) {

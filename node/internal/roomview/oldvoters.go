@@ -105,7 +105,9 @@ func (v *View) NeedsFormerVoters() bool {
 	isMember := func(o ordering.Origin) bool { return v.Member[o.Device] }
 	// Former members get no entries, so nobody adopts a message while the view has only them (L8).
 	isStranded := v.Order.Tentative > 0 && v.Mode() == ordering.Lamport && !slices.ContainsFunc(v.Order.View, isMember)
-	waits := len(v.Order.WaitingFor) > 0 || isStranded
+	// The former voters may have passed their votes on among themselves, and then elect nobody whom this replica hears.
+	isLeaderless := v.Order.Leader == ordering.Origin{} && !slices.ContainsFunc(v.Order.Voters, isMember)
+	waits := len(v.Order.WaitingFor) > 0 || isStranded || v.Order.Tentative > 0 && isLeaderless
 	return waits && slices.ContainsFunc(v.Order.Lost, isFormer)
 }
 

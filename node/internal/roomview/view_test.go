@@ -246,3 +246,19 @@ func TestAnObserversReportDoesNotKeepALostVoterOnline(t *testing.T) {
 		t.Error("the report does not count although no voter is connected")
 	}
 }
+
+func TestOrderWithoutALeaderNeedsItsFormerVotersAlthoughTheyAreConnected(t *testing.T) {
+	v := oneOf(1, 0)
+	former := ordering.Origin{Device: ordering.DeviceKey{9}}
+	v.Members = []dag.Member{{Device: v.Origin.Device}, {Device: former.Device, Former: true}}
+	v.Order.Tentative = 1
+	v.Order.Voters = []ordering.Origin{former}
+	v.Order.Lost = v.Order.Voters
+	if !v.NeedsFormerVoters() {
+		t.Error("the room waits for nobody")
+	}
+	v.Order.Leader = former
+	if v.NeedsFormerVoters() {
+		t.Error("the room waits for a leader that can still hand over")
+	}
+}
