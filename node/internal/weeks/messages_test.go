@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -116,12 +117,21 @@ func (by *writer) send(d chat.Draft) chat.Sent {
 		d.Username = by.world.username(by.device)
 	}
 	sent, err := by.device.node.Send(by.ctx, d)
+	if by.isOvertakenByDeletion(d, err) {
+		return chat.Sent{}
+	}
 	by.world.must(err)
 	by.model.lastRead[by.name] = time.Now()
 	return sent
 }
 
-// post sends a new message, and adds it to the model.
+// isOvertakenByDeletion reports whether the node has refused to forward a message whose deletion arrived during the call.
+func (by *writer) isOvertakenByDeletion(d chat.Draft, err error) bool {
+	wasDeleted := func(m *message) bool { return m.hasID(d.Forward.ID) && len(m.deletions) > 0 }
+	return errors.Is(err, chat.ErrDeleted) && slices.ContainsFunc(by.world.messages(), wasDeleted)
+}
+
+// post sends a new message, and adds it to the model. It returns nil if the original of a forwarded message is gone.
 func (by *writer) post(name, secret string, d chat.Draft) *message {
 	m := &message{
 		name:    name,
@@ -135,6 +145,9 @@ func (by *writer) post(name, secret string, d chat.Draft) *message {
 	}
 	d.ClientID = name
 	m.id = by.send(d).ID
+	if m.id == "" {
+		return nil
+	}
 	m.texts = revisions{}.add(secret, by.device)
 	m.shortest = cmp.Or(by.Timer, forever)
 	m.longest = m.shortest
@@ -232,6 +245,9 @@ func (w *world) forward(s step) bool {
 		return false
 	}
 	m := by.post(s.args[2], secretIn(line.Text), chat.Draft{Forward: chat.Source{Room: reader.ID, ID: line.ID}})
+	if m == nil {
+		return false
+	}
 	m.file = original.file
 	m.isCopy = true
 	m.recordFile()
