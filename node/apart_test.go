@@ -536,6 +536,11 @@ func TestPromotionReachesADeviceThatWasLinkedAtTheSameTime(t *testing.T) {
 		if desk.state(lobby).Admin || laptop.state(lobby).Admin {
 			t.Error("a device of Bob is still an administrator")
 		}
+		for _, m := range ana.lines() {
+			if (m.Kind == chat.KindPromoted || m.Kind == chat.KindDemoted) && m.Change.Who != "Bob" {
+				t.Errorf("a line says that %q was %s", m.Change.Who, m.Kind)
+			}
+		}
 	})
 }
 

@@ -188,6 +188,8 @@ func holdersByPerson(
 	for d, has := range byPerson {
 		if has {
 			holders = append(holders, v.TitleOf(d))
+		} else if v.FirstOf(d) == v.FirstOf(writer) { // the plain title would seem to name the author
+			missing = append(missing, v.TitlesOfAwaited([]ordering.Origin{{Device: d}})...)
 		} else {
 			missing = append(missing, v.TitleOf(d))
 		}

@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
@@ -50,13 +51,32 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) err
 	var errs []error
 	for _, r := range n.rooms.All() {
 		if name != "" {
-			errs = append(errs, r.SkipSender(ctx, p))
+			errs = append(errs, n.skipCollapsed(ctx, r, p))
 		} else if _, writes := r.View().Authors.NameOf(n.host.Device, p); writes {
 			n.cache.FetchWaiting(r)
 		}
 	}
 	errs = append(errs, n.rooms.RefreshPeople(ctx))
 	return errors.Join(errs...)
+}
+
+// skipCollapsed takes the messages that a block of p collapses out of a room's unread count. In a direct conversation,
+// those are only the newest ones, which this device took before it learned of the block.
+func (n *Node) skipCollapsed(ctx context.Context, r *replica.Room, p ordering.PersonKey) error {
+	v := r.View()
+	if !v.Private() {
+		return r.SkipSender(ctx, p)
+	}
+	if v.Pair.Other != p {
+		return nil
+	}
+	rows, _, _, err := n.host.Store.Page(ctx, r.ID, storage.Query{Limit: chat.MaxPage})
+	for _, row := range rows {
+		if row.ClientKey == p && n.people.Linked.BlockedBefore(p, row.WallMS) {
+			err = errors.Join(err, n.host.Store.Skip(ctx, row.Arrival))
+		}
+	}
+	return err
 }
 
 // Examine checks dir for damage that would make Open fail. It runs storage.Examine and also checks the device

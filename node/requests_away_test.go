@@ -386,3 +386,29 @@ func TestRefusalHoldsAlthoughApprovalIsSwitchedOffBeforeTheNewcomerHearsOfIt(t *
 		carla.workAlone(func() { carla.wantState(chat.Failed, chat.WaitDeclined) })
 	})
 }
+
+func TestRecordedRequestOfARemovedMemberWaitsForTheAnswerOfAnotherAdministrator(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dee")
+		ana, bob, cid, dee := nodes[0], nodes[1], nodes[2], nodes[3]
+		ana.promote(bob)
+		ana.remove(dee)
+		time.Sleep(meetingTime)
+		link := ana.invite(chat.InviteOptions{})
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		time.Sleep(meetingTime)
+		must(dee.JoinRoom(t.Context(), link))(t)
+		time.Sleep(meetingTime)
+		switchOff(dee, cid)
+		meetBriefly(bob, cid)
+
+		switchOn(bob, dee)
+		time.Sleep(meetingTime)
+		bob.wantMembers(3)
+		bob.untilNewcomers(1)
+		bob.succeeds(bob.AcceptNewcomer(t.Context(), lobby, "Dee"))
+		dee.until("it is a member again", func() bool { return dee.state(lobby).State == chat.Joined })
+	})
+}

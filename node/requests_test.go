@@ -349,6 +349,20 @@ func TestPendingJoinRequestsAreLimitedAndEndWithARevokedInvite(t *testing.T) {
 	})
 }
 
+func TestANewcomerWhoIsKnownFromAnotherRoomIsNotMarked(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		a, b := strict(t)
+		club := must(a.CreateRoom(t.Context(), "club", chat.Leader))(t).ID
+		a.succeeds(a.SetRule(t.Context(), club, chat.RuleAsk, true))
+		must(b.JoinRoom(t.Context(), must(a.Invite(t.Context(), chat.InviteOptions{Room: club}))(t)))(t)
+		a.until("it is asked", func() bool { return len(a.state(club).Newcomers) == 1 })
+		if got := a.state(club).Newcomers[0]; got.Name != "Bob" || got.Namesake != "" {
+			t.Errorf("asked about %+v", got)
+		}
+	})
+}
+
 func TestANewcomerWithTheNameOfAMemberIsMarked(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

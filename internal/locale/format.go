@@ -85,21 +85,15 @@ func (l Language) BytesLeft(bytes int) string {
 	return l.Plural(phrase.PluralLeft, bytes, Args{"Count": l.Number(uint64(bytes))})
 }
 
-// Merge describes the messages merged in after a network partition, and its time span. The date is omitted if
-// it equals day.
+// Merge says when the messages from the other side of a network partition arrived. The date is omitted if it equals day.
+// Each member was away for another time, so the text names no time span.
 func (l Language) Merge(m *chat.Merge, day string, now time.Time) string {
-	from, to := zone.Local(m.From), zone.Local(m.To)
-	begin, end := Clock(from), Clock(to)
-	if DayOf(from) != day {
-		begin = l.Day(from, now) + ", " + begin
+	arrived := zone.Local(m.To)
+	when := Clock(arrived)
+	if DayOf(arrived) != day {
+		when = l.Day(arrived, now) + ", " + when
 	}
-	if DayOf(to) != DayOf(from) {
-		end = l.Day(to, now) + ", " + end
-	}
-	if DayOf(to) != DayOf(from) || Clock(to) != Clock(from) {
-		begin += "–" + end
-	}
-	return l.Plural(phrase.PluralMerge, m.Count, Args{"When": begin, "Count": l.Number(uint64(max(m.Count, 0)))})
+	return l.Tr(phrase.Merged, Args{"When": when})
 }
 
 // Number formats n with thousands separators.

@@ -23,9 +23,9 @@ func TestNamesAreJoinedWithCommasAndLongListsAreAbbreviated(t *testing.T) {
 	}
 }
 
-func TestMergeTextShowsOneTimeForPartitionWithinAMinute(t *testing.T) {
+func TestMergeTextShowsWhenTheMessagesArrived(t *testing.T) {
 	from := time.Date(2026, 3, 2, 16, 30, 5, 0, time.Local)
-	for apart, want := range map[time.Duration]string{10 * time.Second: "(16:30)", time.Minute: "(16:30–16:31)"} {
+	for apart, want := range map[time.Duration]string{10 * time.Second: "(16:30)", time.Minute: "(16:31)"} {
 		if got := English.Merge(&chat.Merge{From: from, To: from.Add(apart), Count: 1}, DayOf(from), from); !strings.Contains(got, want) {
 			t.Errorf("after %s: %q, want %s in it", apart, got, want)
 		}

@@ -563,6 +563,7 @@ func (c *Core) Ready() Ready {
 	c.peers.markCalm()
 	c.statuses.tick()
 	c.noteFinalHolders()
+	c.thawHolders()
 	if c.finality != nil {
 		c.finality.attestations.makeReady()
 	}

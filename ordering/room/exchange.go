@@ -100,10 +100,14 @@ func (f *fetch) freeAt() time.Time {
 
 func newExchange(ps *peers) *exchange {
 	return &exchange{
-		shared:  ps.shared,
-		peers:   ps,
-		tips:    make(map[tipOf]bool),
-		holders: holders{self: ps.cfg.Self.Device, by: make(map[ordering.DeviceKey]ordering.Vector)},
+		shared: ps.shared,
+		peers:  ps,
+		tips:   make(map[tipOf]bool),
+		holders: holders{
+			self:   ps.cfg.Self.Device,
+			by:     make(map[ordering.DeviceKey]ordering.Vector),
+			frozen: make(map[ordering.DeviceKey]ordering.Vector),
+		},
 	}
 }
 
@@ -377,6 +381,7 @@ func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 	clear(p.holds)
 	p.holds.Merge(m.Vector)
 	x.holders.replace(p.device, m.Vector)
+	x.holders.freezeIfAhead(p.device, m.Vector, x.graph.Sync())
 	if p.catchUpClock > 0 && x.lacksOnlyFormer(m.Vector) && !x.cfg.mutantApartForEver() {
 		p.catchUpClock = 0
 	}

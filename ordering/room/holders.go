@@ -16,6 +16,10 @@ type holders struct {
 	earlier map[ordering.DeviceKey]ordering.Vector // see [Core.SetEarlierHolders]
 	linked  []ordering.DeviceKey                   // the other devices of this device's person
 	version uint64                                 // incremented when the delivery status of our or linked entries changes
+
+	// frozen has the vectors of connected peers that have written entries which this replica lacks. One of those may be a
+	// Leave, so what such a peer fetches in the meantime does not count as delivered yet.
+	frozen map[ordering.DeviceKey]ordering.Vector
 }
 
 // isOwn reports whether a chain is one of this device or of a linked device.
@@ -101,6 +105,34 @@ func (h *holders) replace(d ordering.DeviceKey, v ordering.Vector) {
 	}
 }
 
+// freezeIfAhead freezes the record for d at its reported vector, if have lacks some of the entries by d in that vector.
+func (h *holders) freezeIfAhead(d ordering.DeviceKey, reported, have ordering.Vector) {
+	if h.frozen[d] == nil && hasMoreBy(d, reported, have) {
+		h.frozen[d] = reported.Clone()
+	}
+}
+
+// thawHolders ends the freezing for the peers whose entries have arrived, or that are gone.
+func (c *Core) thawHolders() {
+	h := &c.exchange.holders
+	for d, reported := range h.frozen {
+		if c.peers.connected[d] == nil || !hasMoreBy(d, reported, c.graph.Sync()) {
+			delete(h.frozen, d)
+			h.version++
+		}
+	}
+}
+
+// hasMoreBy reports whether v has entries by the device d that other lacks.
+func hasMoreBy(d ordering.DeviceKey, v, other ordering.Vector) bool {
+	for o, seq := range v {
+		if o.Device == d && seq > other[o] {
+			return true
+		}
+	}
+	return false
+}
+
 // Held describes how much of one chain, written by this device or a linked one, the other members are known
 // to store.
 type Held struct {
@@ -137,6 +169,9 @@ func (c *Core) HeldByGroup(group func(ordering.DeviceKey) ordering.DeviceKey) []
 		}
 		h, most := Held{Origin: o}, make(map[ordering.DeviceKey]uint64, len(c.exchange.holders.by))
 		for d, v := range c.exchange.holders.by {
+			if reported, isFrozen := c.exchange.holders.frozen[d]; isFrozen {
+				v = reported
+			}
 			if g := group(d); g != own && c.graph.IsMember(d) {
 				most[g] = max(most[g], v[o])
 			} else if c.graph.IsMailbox(d) {

@@ -36,6 +36,10 @@ type Order struct {
 	Awaited    []ordering.DeviceKey // members that AwaitMember or an inheritance is still waiting for
 	Inheriting bool                 // this replica expects to inherit the only vote (P14)
 
+	// Behind means that no leader is known, and that a connected member has committed more of the control log. Voters may
+	// then be outdated, and that member may have no seat from which to send the records.
+	Behind bool
+
 	Lost      []ordering.Origin // the voters that a recovery would go on without, or nil if the others are a majority
 	Split     bool              // the control log has split, which only a recovery repairs
 	OtherSide []ordering.Origin // the connected replicas on the other side of that split
@@ -77,6 +81,8 @@ func (c *Core) Order() Order {
 				Diverged:   s.Diverged,
 				CatchingUp: c.peers.catchingUp(o.Device),
 			})
+			isAhead := s.Commit > c.status.Commit && c.graph.IsMember(o.Device)
+			v.Behind = v.Behind || isAhead && c.peers.leader() == ordering.Origin{}
 		}
 	}
 	if c.finality == nil {

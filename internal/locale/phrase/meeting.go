@@ -21,8 +21,8 @@ const (
 const (
 	MeetUnsent    = "Your vote waits to be sent. Nobody else has it yet."
 	MeetNoQuorum  = "The quorum is not reached: {{.Some}} of the {{.All}} votes needed."
-	MeetAlone     = "Nobody else is online. Votes that have not reached you yet may not count."
-	MeetAway      = "Away: {{.Names}}. Votes that have not reached this computer may not count."
+	MeetAlone     = "Nobody else is online. Votes that have not reached you yet may not count. Until the close is final, a vote by somebody who has not heard of it may still count."
+	MeetAway      = "Away: {{.Names}}. Votes that have not reached this computer may not count. Until the close is final, a vote by somebody who has not heard of it may still count."
 	MeetNotVoted  = "Not voted yet: {{.Some}} of {{.All}}."
 	MeetSignFinal = "A signature cannot be taken back."
 	MeetAtLeast   = "at least {{.Count}} online"

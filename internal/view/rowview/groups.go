@@ -3,6 +3,7 @@ package rowview
 import (
 	"iter"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -10,7 +11,8 @@ import (
 	"tertulia/internal/view/roomtext"
 )
 
-// This file groups several messages into one row: the pictures of an album, or consecutive join notices.
+// This file groups several messages into one row: the pictures of an album, consecutive join notices, or the notices of
+// one decision about each device of a person.
 // Each picture of an album is a message of its own, so it can be answered or deleted, and version 0.2.0 can show it.
 
 // IDs yields the IDs of the messages in the row, oldest first. Key is one of them.
@@ -204,5 +206,39 @@ func (l MessageRange) joinsRow(lines []*chat.Message) Row {
 	}
 	r := RowOf(l.Lang, lines[0])
 	r.Text, r.ids = l.Lang.Tr(text, locale.Args{"Names": l.Lang.Names(names)}), idsOf(lines)
+	return r
+}
+
+// maxDecisionSpan is the longest time between the notices of one decision about each device of a person.
+const maxDecisionSpan = 2 * time.Second
+
+// repeats returns the notice at message i and the equal notices that follow it, or nil if none follows. A node writes one
+// notice for each device of a person whom it promotes, demotes or removes.
+func (l MessageRange) repeats(i int, merges map[string]*chat.Merge) []*chat.Message {
+	first := &l.Messages[i]
+	isAboutMember := first.Kind == chat.KindPromoted || first.Kind == chat.KindDemoted || first.Kind == chat.KindRemoved
+	if !isAboutMember || first.Unreadable || first.Change.OwnDevice {
+		return nil
+	}
+	lines := []*chat.Message{first}
+	for j := i + 1; j < len(l.Messages); j++ {
+		m := &l.Messages[j]
+		isEqual := m.Kind == first.Kind && m.SenderID == first.SenderID && m.Change == first.Change
+		isSeparated := m.ID == l.Unread || merges[m.ID] != nil
+		if !isEqual || isSeparated || m.Time.Sub(first.Time).Abs() > maxDecisionSpan {
+			break
+		}
+		lines = append(lines, m)
+	}
+	if len(lines) == 1 {
+		return nil
+	}
+	return lines
+}
+
+// repeatsRow shows equal notices as one row.
+func (l MessageRange) repeatsRow(lines []*chat.Message) Row {
+	r := l.row(lines[0])
+	r.ids = idsOf(lines)
 	return r
 }

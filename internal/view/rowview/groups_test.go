@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -86,6 +87,18 @@ func TestConsecutiveJoinsCollapseIntoOneRow(t *testing.T) {
 	}
 	if got := rowsOf(ms)[1].Text; !strings.HasPrefix(got, "P0, P1, P2 and 2 ") || !strings.HasSuffix(got, " joined") {
 		t.Errorf("the line reads %q", got)
+	}
+}
+
+func TestPromotionOfEachDeviceOfAPersonIsOneRow(t *testing.T) {
+	ms := sentTogether(5)
+	for i, who := range []string{"Bia", "Bia", "Caio", "Caio", "Caio"} {
+		ms[i].Kind, ms[i].File, ms[i].Time = chat.KindPromoted, nil, ms[0].Time
+		ms[i].Change = chat.Change{Who: who, By: "Ana"}
+	}
+	ms[4].Time = ms[0].Time.Add(time.Minute)
+	if got := grouped(ms); got != "0+1 2+3 4" {
+		t.Errorf("rows %q", got)
 	}
 }
 

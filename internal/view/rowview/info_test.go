@@ -96,7 +96,7 @@ func TestInfoFactsListMessageMetadata(t *testing.T) {
 
 func TestDeliveredToExcludesAuthor(t *testing.T) {
 	info := chat.Info{Signed: true, Author: chat.Member{Title: "Ana", Self: true}, Holders: []string{"Ana"}, Missing: []string{"Bob", "Cid"}, Arrived: fakenode.Start}
-	for _, want := range []string{"nobody yet", "1 of 2: Bob"} {
+	for _, want := range []string{phrase.InfoNobody, "1 of 2: Bob"} {
 		facts := allFacts(locale.English, &info, fakenode.Start)
 		if got := factNamed(facts, "Delivered to"); got != want || factNamed(facts, "Received here") != "" {
 			t.Errorf("delivered to %q, want %q, in %v", got, want, facts)

@@ -160,6 +160,8 @@ func (l MessageRange) Rows() []Row {
 			}
 		} else if lines := l.joins(i, merges); lines != nil {
 			rows, end = append(rows, l.joinsRow(lines)), i+len(lines)
+		} else if lines := l.repeats(i, merges); lines != nil {
+			rows, end = append(rows, l.repeatsRow(lines)), i+len(lines)
 		} else {
 			rows = append(rows, l.row(m))
 		}
@@ -236,16 +238,10 @@ func namesakeRow(lang locale.Language, m *chat.Message, onPhone bool) Row {
 // UnreadKey is the key of the row above the first unread message.
 const UnreadKey = "unread"
 
-// merges returns the room's merges, by the message above which each is shown. Those above one message are combined.
+// merges returns the room's merges, by the message above which each is shown. Of several above one message, the last counts.
 func (l MessageRange) merges() map[string]*chat.Merge {
 	out := make(map[string]*chat.Merge, len(l.Room.Merges))
 	for _, m := range l.Room.Merges {
-		if earlier := out[m.Before]; earlier != nil {
-			m.Count += earlier.Count
-			if earlier.From.Before(m.From) {
-				m.From = earlier.From
-			}
-		}
 		out[m.Before] = &m
 	}
 	return out

@@ -123,8 +123,8 @@ func TestMergeRowPrecedesMergedMessages(t *testing.T) {
 		got = append(got, r.Key)
 	}
 	want := []string{
-		"day/m/0", "m/0", "Members were apart (08:44–09:01); 23 messages were added", UnreadKey, "m/1", "m/2",
-		"Members were apart (Yesterday, 09:03–Today, 09:03); 1 message was added", "m/3",
+		"day/m/0", "m/0", "Members were apart; messages were added below (09:01)", UnreadKey, "m/1", "m/2",
+		"Members were apart; messages were added below (09:03)", "m/3",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("rows:\n got %q\nwant %q", got, want)

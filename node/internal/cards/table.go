@@ -64,8 +64,12 @@ func (t *roomCards) edition() uint64 {
 }
 
 // isWhole reports whether the local history has no gaps before its last final line. It may have gaps while
-// the room is being joined.
-func (t *roomCards) isWhole() bool { return t.room.View().Meta.State != string(chat.Joining) }
+// the room is being joined, but not while a former member still asks to be admitted again.
+func (t *roomCards) isWhole() bool {
+	v := t.room.View()
+	isFormer := v.Removed || v.Former(v.Origin.Device)
+	return v.Meta.State != string(chat.Joining) || isFormer && len(v.Meta.Target) == 0
+}
 
 // board returns a card with all its moves applied. It loads only the moves after the last cached final move.
 func (t *roomCards) board(ctx context.Context, id string) (*board, error) {

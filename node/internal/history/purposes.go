@@ -2,12 +2,14 @@ package history
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/clientid"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -29,6 +31,31 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 		m.Hidden = true
 	case clientid.RoomProfile:
 		m.Change.New, _, _ = strings.Cut(argument, "/")
+	default:
+		if m.Kind == chat.KindPromoted || m.Kind == chat.KindDemoted || m.Kind == chat.KindRemoved {
+			h.namePerson(ctx, r, m, row)
+		}
+	}
+}
+
+// namePerson names the owner instead of the device, in a decision about another person's linked device. An administrator
+// decides about people, and the node writes one such line for each of their devices.
+func (h *History) namePerson(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) {
+	e, _, err := h.host.Store.Entry(ctx, r.ID, row.ID)
+	if err != nil {
+		return // the line names the device
+	}
+	decision, _ := entrytext.DecisionIn(e)
+	v := r.View()
+	owner, known := v.Authors.Owner(decision.Device)
+	namesDevice := strings.HasPrefix(m.Change.Who, owner.Name+" (")
+	isOwners := func(member dag.Member) bool { return v.Authors.IsOwnDevice(member.Device, owner.Person) }
+	first := slices.IndexFunc(v.Members, isOwners)
+	if !known || !namesDevice || first < 0 || v.Authors.IsOwnDevice(row.ID.Origin.Device, owner.Person) {
+		return
+	}
+	if v.TitleOf(v.Members[first].Device) == owner.Name { // otherwise the suffix tells namesakes apart
+		m.Change.Who = owner.Name
 	}
 }
 

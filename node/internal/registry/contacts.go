@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // Contact is somebody who writes in a room.
@@ -114,6 +115,19 @@ func (g *Registry) OwnsDevice(p ordering.PersonKey) bool {
 		}
 	}
 	return false
+}
+
+// OwnerOf returns the owner of a device, if some room lists that person there under the given name.
+func (g *Registry) OwnerOf(d ordering.DeviceKey, name string) (storage.Author, bool) {
+	if g.UnlinkedDevices()[d] { // it may be stolen
+		return storage.Author{}, false
+	}
+	for _, r := range g.All() {
+		if owner, known := r.View().Authors.Owner(d); known && owner.Name == name {
+			return owner, true
+		}
+	}
+	return storage.Author{}, false
 }
 
 // DevicesOf returns the member devices, across all rooms, that hold p's key, with the name used on each. p's

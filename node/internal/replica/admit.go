@@ -159,7 +159,7 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	// Only the word of another device shows that a late request came in time. That suffices if the other device could
 	// have admitted the newcomer itself.
 	isTrusted := recorded != nil && !r.requests.needsAdmin(recorded)
-	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted
+	needsApproval := g.HasRule(ordering.Ask) || isLate && !isTrusted || r.isReturnInQuestion(recorded)
 	_, adminsAreAway := r.View().Approvers()
 	switch {
 	case recorded != nil && recorded.isRefused():
@@ -180,6 +180,18 @@ func (r *Room) admitByInvite(c Joiner, answer chan<- wire.JoinReply) {
 	default:
 		r.writeAdmit(c, answer)
 	}
+}
+
+// isReturnInQuestion reports whether x, which may be nil, is the open request of a removed device, by an invite that was
+// made on another device. The administrators were asked about that request, so it waits for their answer.
+func (r *Room) isReturnInQuestion(x *request) bool {
+	if !x.isOpen() {
+		return false
+	}
+	g := r.core.Graph()
+	_, isRemoved := g.Removal(x.Device)
+	isMadeHere := func(i dag.Invite) bool { return i.Key == x.Invite && i.By == r.self.Device }
+	return isRemoved && !slices.ContainsFunc(g.Invites(), isMadeHere)
 }
 
 // writeAdmit writes the Admit entry and sends the reply once the entry is durable.

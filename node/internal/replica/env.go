@@ -48,6 +48,8 @@ type siblings interface {
 	NameOf(ordering.DeviceKey) string
 	// DevicesOf returns a person's devices in all rooms, with the name used on each.
 	DevicesOf(ordering.PersonKey) map[ordering.DeviceKey]string
+	// OwnerOf returns the owner of a device, if some room lists that person there under the given name.
+	OwnerOf(d ordering.DeviceKey, name string) (storage.Author, bool)
 	// OwnsDevice reports whether some room lists a person as the owner of this device.
 	OwnsDevice(ordering.PersonKey) bool
 }

@@ -30,14 +30,15 @@ const (
 
 // requests records the join requests that await approval, shows them to an administrator, and records the answers.
 type requests struct {
-	ID     ordering.RoomID
-	Host   *host.Host
-	People *people.People
-	Log    *slog.Logger
-	state  *shared
-	View   func() *roomview.View
-	book   *requestBook
-	outbox *outbox
+	ID       ordering.RoomID
+	Host     *host.Host
+	People   *people.People
+	Siblings siblings
+	Log      *slog.Logger
+	state    *shared
+	View     func() *roomview.View
+	book     *requestBook
+	outbox   *outbox
 
 	announced map[ordering.DeviceKey]string // the name in the last event about each newcomer that is still waiting
 }
@@ -253,13 +254,16 @@ func (q *requests) show(v *roomview.View) {
 	}
 }
 
-// namesakeOf returns the warning about a newcomer's name. A former member that returns with its device and its name is
-// known to be the same person, and so is a linked device.
+// namesakeOf returns the warning about a newcomer's name. A device that has this name in any room belongs to the same
+// person as there, and a linked device belongs to the user.
 func (q *requests) namesakeOf(v *roomview.View, x *request) chat.Namesake {
 	if q.People.Linked.Has(x.Device) {
 		return ""
 	}
 	if owner, known := v.Authors.Owner(x.Device); known && owner.Name == x.name() {
+		return q.People.WarningOf(q.state.ctx, owner)
+	}
+	if owner, known := q.Siblings.OwnerOf(x.Device, x.name()); known {
 		return q.People.WarningOf(q.state.ctx, owner)
 	}
 	return q.People.Namesake(x.name())

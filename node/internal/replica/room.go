@@ -205,14 +205,15 @@ func (r *Room) buildComponents() {
 		lines:   r.lines,
 	}
 	r.requests = &requests{
-		ID:     r.ID,
-		Host:   r.Host,
-		People: r.People,
-		Log:    r.Log,
-		state:  r.shared,
-		View:   r.View,
-		book:   &r.lines.requests,
-		outbox: r.outbox,
+		ID:       r.ID,
+		Host:     r.Host,
+		People:   r.People,
+		Siblings: r.Siblings,
+		Log:      r.Log,
+		state:    r.shared,
+		View:     r.View,
+		book:     &r.lines.requests,
+		outbox:   r.outbox,
 	}
 	r.transfers = &transfers{
 		ID:       r.ID,

@@ -98,6 +98,20 @@ func (v *View) lacksWitnesses() bool {
 	return v.Order.Inheriting && v.waitingForWitnesses().Reason == chat.WaitReturn
 }
 
+// PossibleVoters returns the absent members if messages wait, and this replica does not know the current voters. Any of
+// those members may have the vote by now.
+func (v *View) PossibleVoters() (absent []ordering.Origin) {
+	if !v.Order.Behind || v.Order.Tentative == 0 || len(v.Settlers) > 0 || v.NeedsFormerVoters() {
+		return nil
+	}
+	for d := range v.Member {
+		if d != v.Origin.Device && !slices.Contains(v.Online, d) && !v.Heard[d] {
+			absent = append(absent, ordering.Origin{Device: d})
+		}
+	}
+	return absent
+}
+
 // NeedsFormerVoters reports whether messages wait, and the voters have no quorum without former members. These may be
 // connected and still be unable to help (B13).
 func (v *View) NeedsFormerVoters() bool {

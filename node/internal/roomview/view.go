@@ -218,6 +218,8 @@ func (v *View) Waiting() chat.Waiting {
 		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}
 	case v.Order.Inheriting:
 		return v.waitingForWitnesses()
+	case len(v.PossibleVoters()) > 0:
+		return chat.Waiting{Reason: chat.WaitReturn, Members: v.TitlesOfAwaited(v.PossibleVoters())}
 	case len(v.Order.WaitingFor) == 0 && !v.NeedsFormerVoters():
 		return chat.Waiting{}
 	}

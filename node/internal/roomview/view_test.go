@@ -262,3 +262,16 @@ func TestOrderWithoutALeaderNeedsItsFormerVotersAlthoughTheyAreConnected(t *test
 		t.Error("the room waits for a leader that can still hand over")
 	}
 }
+
+func TestReplicaWithOutdatedVotersWaitsForAllAbsentMembers(t *testing.T) {
+	v := oneOf(4, 0)
+	v.Online = []ordering.DeviceKey{{1}}
+	v.Order.Tentative = 1
+	if absent := v.PossibleVoters(); absent != nil {
+		t.Errorf("with current voters: %v", absent)
+	}
+	v.Order.Behind = true
+	if absent := v.PossibleVoters(); len(absent) != 2 {
+		t.Errorf("with outdated voters: %v", absent)
+	}
+}

@@ -129,6 +129,10 @@ func (rp *Reporter) majorityWarnings(ctx context.Context, v *roomview.View) []ch
 	if len(away) == 0 && v.NeedsFormerVoters() {
 		away = v.Order.Lost
 	}
+	possibleVoters := v.PossibleVoters()
+	if len(possibleVoters) > 0 {
+		away = possibleVoters
+	}
 	switch {
 	case len(away) == 0:
 		return nil
@@ -140,7 +144,7 @@ func (rp *Reporter) majorityWarnings(ctx context.Context, v *roomview.View) []ch
 		return nil
 	}
 	enough := 0
-	if voters, needed := v.VotersAway(v.Online); needed > 0 {
+	if voters, needed := v.VotersAway(v.Online); needed > 0 && len(possibleVoters) == 0 {
 		away = voters
 		enough = needed
 	}
