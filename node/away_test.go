@@ -325,6 +325,27 @@ func TestLinkedDeviceCollapsesADirectMessageThatItTookBeforeItLearnedOfTheBlock(
 	})
 }
 
+func TestUnblockingCountsTheUnseenMessagesAsUnreadAgain(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, bob := nodes[0], nodes[1]
+		seen := bob.untilShown(ana.say("seen").ID)
+		bob.succeeds(bob.MarkRead(t.Context(), lobby, seen.Position))
+		bob.untilShown(ana.say("before the block").ID)
+		bob.succeeds(bob.SetBlocked(t.Context(), "", "Ana", true))
+		bob.untilShown(ana.say("during the block").ID)
+		time.Sleep(time.Minute)
+		if unread := bob.state(lobby).Unread; unread != 0 {
+			t.Errorf("%d messages of a blocked person are unread", unread)
+		}
+		bob.succeeds(bob.SetBlocked(t.Context(), "", "Ana", false))
+		if unread := bob.state(lobby).Unread; unread != 2 {
+			t.Errorf("%d messages are unread after unblocking, want 2", unread)
+		}
+	})
+}
+
 func TestConversationWithABlockedPersonIsDeletedAtOnce(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

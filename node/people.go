@@ -44,6 +44,7 @@ func (n *Node) chooseBlock(ctx context.Context, p ordering.PersonKey, name strin
 
 // block blocks p and lists them under name. An empty name unblocks p.
 func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) error {
+	wasBlocked := n.people.Blocks.Has(p)
 	if err := n.people.Blocks.Set(ctx, p, name); err != nil {
 		return err
 	}
@@ -54,6 +55,9 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) err
 			errs = append(errs, n.skipCollapsed(ctx, r, p))
 		} else if _, writes := r.View().Authors.NameOf(n.host.Device, p); writes {
 			n.cache.FetchWaiting(r)
+			if wasBlocked && r.View().Inside() {
+				errs = append(errs, r.UnskipSender(ctx, p))
+			}
 		}
 	}
 	errs = append(errs, n.rooms.RefreshPeople(ctx))

@@ -83,3 +83,28 @@ func (s *Store) SkipSender(ctx context.Context, room ordering.RoomID, sender ord
 			AND `+packed.SenderKey+` = ?2`, room[:], sender[:])
 	})
 }
+
+// UnskipSender makes the messages of one person unread again that were left out of the count, and that the user has not
+// read past. It affects the newest MaxUnread of them, and none whose Lamport timestamp is afterTS or lower.
+func (s *Store) UnskipSender(ctx context.Context, room ordering.RoomID, sender ordering.PersonKey, afterTS uint64) error {
+	const text = `SELECT ` + rowColumns + ` FROM entries e INDEXED BY lines_shown
+		WHERE room = ` + roomNum + ` AND hidden = 0 AND about IS NULL AND was_read <> ?4
+			AND place > (SELECT seen_final FROM rooms WHERE id = ?1)
+			AND (place < x'01' OR place > (SELECT read_tail FROM rooms WHERE id = ?1))
+			AND ` + packed.SenderKey + ` = ?2
+		ORDER BY place DESC LIMIT ?3`
+	values := args{room[:], sender[:], MaxUnread, int(flagSeen)}
+	rows, err := query.All(ctx, s.stmts, "skipped lines", text, values, (*Row).columns)
+	if err != nil {
+		return err
+	}
+	return s.do(ctx, "count the lines of a person again", func(t *writer) {
+		num := t.room(room)
+		for _, row := range rows {
+			isMessage := row.Kind.Said() && !row.Dismissed && !row.Line.Empty()
+			if isMessage && row.TS > afterTS {
+				t.markUnread(num, int64(row.Arrival))
+			}
+		}
+	})
+}

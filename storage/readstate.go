@@ -182,9 +182,16 @@ func (t *writer) keepFinalUnread(room int64, place []byte) {
 // markRevealedUnread makes a withheld line unread, wherever the read position is.
 func (t *writer) markRevealedUnread(room int64, id ordering.EntryID) {
 	var num int64
+	const find = `SELECT num FROM entries` + ofLine + `AND branch = 0 AND was_read = ?4`
+	if t.Find(find, t.lineKey(room, id, flagWithheld), &num) {
+		t.markUnread(room, num)
+	}
+}
+
+// markUnread makes the line in row num unread, and leaves the other lines as they are.
+func (t *writer) markUnread(room, num int64) {
 	var place []byte
-	const find = `SELECT num, place FROM entries` + ofLine + `AND branch = 0 AND was_read = ?4`
-	if !t.Find(find, t.lineKey(room, id, flagWithheld), &num, &place) {
+	if !t.Find(`SELECT place FROM entries WHERE num = ?`, args{num}, &place) {
 		return
 	}
 	t.setReadFlag(num, flagNone)

@@ -359,6 +359,15 @@ func (r *Room) SkipSender(ctx context.Context, sender ordering.PersonKey) error 
 	return nil
 }
 
+// UnskipSender counts the unseen messages of a person as unread again, except for those from before this device joined.
+func (r *Room) UnskipSender(ctx context.Context, sender ordering.PersonKey) error {
+	joinedAt, err := ask(ctx, r.calls, func() uint64 { return r.core.Graph().AdmittedAt(r.device) })
+	if err != nil {
+		return err
+	}
+	return r.Host.Store.UnskipSender(ctx, r.ID, sender, joinedAt)
+}
+
 // commitRead stores a new read position, and notifies the front ends. Any goroutine may call it.
 func (p *presence) commitRead(ctx context.Context, w *storage.Write) error {
 	err := p.Host.Store.Commit(ctx, w)
