@@ -568,3 +568,30 @@ func TestDirectConversationIsOverWhenOneOfTheOtherPersonsDevicesLeavesOrRefuses(
 		})
 	}
 }
+
+func TestRefusalOfAStaleRequestKeepsTheConversationThatAnotherDeviceAccepted(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, desk := nodes[0], nodes[1]
+		laptop := desk.linkNew("laptop")
+		id, _ := ana.writeTo("Bob", "oi")
+		desk.untilDirect(id, chat.WaitRequest, "oi")
+		laptop.untilDirect(id, chat.WaitRequest, "oi")
+		time.Sleep(time.Minute)
+		switchOff(desk)
+		laptop.succeeds(laptop.AnswerRequest(t.Context(), id, true))
+		laptop.writeTo("Ana", "the code is 7731")
+		time.Sleep(meetingTime)
+		switchOff(ana, laptop)
+		desk.workAlone(func() { desk.succeeds(desk.AnswerRequest(t.Context(), id, false)) })
+
+		meetBriefly(desk, ana)
+		meetBriefly(desk, laptop)
+		switchOn(ana, desk, laptop)
+		ana.writeTo("Bob", "thanks")
+		for _, r := range []*rig{ana, desk, laptop} {
+			r.untilDirect(id, "", "oi", "the code is 7731", "thanks")
+		}
+	})
+}

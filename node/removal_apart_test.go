@@ -62,6 +62,30 @@ func TestMemberReturnsWhenTheRemovalThatItWasShownIsOverruled(t *testing.T) {
 	})
 }
 
+func TestDeviceThatWasShownItsRemovalTakesNothingFromAnUnawareMember(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		ana.workAlone(func() {
+			ana.say("Bob cannot fetch this")
+			ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		})
+		meetBriefly(ana, bob)
+		cid.workAlone(func() { cid.say("fetched") })
+
+		switchOn(bob, cid)
+		time.Sleep(5 * time.Second)
+		cid.say("pushed")
+		time.Sleep(time.Minute)
+		for _, m := range bob.lines() {
+			if m.Text == "fetched" || m.Text == "pushed" {
+				t.Errorf("the removed member has got %q", m.Text)
+			}
+		}
+	})
+}
+
 func TestRemovalByACreatorThatHasReturnedIsShown(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

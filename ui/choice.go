@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"context"
 	"crypto/rand"
 	"slices"
 	"strings"
@@ -194,10 +195,10 @@ func (w *Window) rescueDraft(s *present.Snapshot) *kit.Sheet {
 	return sheet
 }
 
-// leave leaves a room at the user's request.
-func (c *connection) leave(room string, done func(error)) {
+// leave leaves a room at the user's request, by the given call.
+func (c *connection) leave(room string, call func(context.Context) error, done func(error)) {
 	c.left = append(c.left, room)
-	c.Leave(room, done)
+	c.Leave(room, call, done)
 }
 
 func (w *Window) showsStandIn() bool { return w.session.standIns[w.shown.Room] != nil }

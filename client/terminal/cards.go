@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strconv"
@@ -13,9 +14,11 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/remote/sendretry"
+	"tertulia/internal/view/cardview"
 )
 
 const (
@@ -39,6 +42,22 @@ type cardReader struct {
 	votes   map[string]input // last vote sent, by card id
 	reading bool
 	readAt  time.Time
+
+	warnedOfClosing string // the id of the last card whose /close was answered with a warning
+}
+
+// closeWarnings returns the warning before closing each open vote of a room, by the card's id. A warning ends with a
+// space, and is empty if nobody is away. After an error there are none.
+func closeWarnings(ctx context.Context, node *client.Client, room, username string) map[string]string {
+	members, _ := node.Members(ctx, room)
+	open, _ := node.Cards(ctx, chat.CardQuery{Room: room, Username: username, Open: true})
+	warnings := make(map[string]string)
+	for i := range open {
+		if c := &open[i]; c.Type.IsVote() && !c.IsEntered() {
+			warnings[c.ID] = cardview.AwayWarning(c, members, cardview.Reader{Lang: locale.English})
+		}
+	}
+	return warnings
 }
 
 func (r *cardReader) enter(room chat.Room) {
@@ -184,10 +203,17 @@ func (in *input) resolveCard(c *cards.Command, p *pane) *chat.Error {
 // queue.
 func (s *session) cardCommand(c *cards.Command, in input, room chat.Room) (show func(), err error) {
 	asked, err := c.Ask(s.ctx, s.node, chat.CardQuery{Room: room.ID, Username: s.cfg.Username}, in.argument)
+	var warnings map[string]string
+	if in.command == "/close" && s.console != nil { // a script cannot answer a warning
+		warnings = closeWarnings(s.ctx, s.node, room.ID, s.cfg.Username)
+	}
 	return func() {
 		switch a, err := s.cards.Answer(asked); {
 		case err != nil:
 			s.refuse(in, err)
+		case a.Draft != nil && warnings[a.Draft.ReplyTo] != "" && s.cards.warnedOfClosing != a.Draft.ReplyTo:
+			s.cards.warnedOfClosing = a.Draft.ReplyTo
+			s.print.status(Escape(warnings[a.Draft.ReplyTo]) + "To close all the same, repeat the command.")
 		case a.Draft != nil:
 			if !s.cfg.JSON {
 				s.print.statusLines(a.Words)

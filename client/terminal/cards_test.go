@@ -38,6 +38,30 @@ func TestVoteCommandRequiresPollNumberWhenSeveralAreOpen(t *testing.T) {
 	}
 }
 
+// deserted is a node whose only other member is offline.
+type deserted struct{ polling }
+
+func (deserted) Members(context.Context, string) ([]chat.Member, error) {
+	bo := chat.Member{Name: "n2", Title: "Bo", State: chat.PeerLeft, People: []chat.Person{{ID: "bo", Name: "Bo", Owner: true}}}
+	return []chat.Member{{Name: "n1", Self: true}, bo}, nil
+}
+
+func TestClosingAPollWhileVotersAreAwayWarnsFirst(t *testing.T) {
+	n, sent := deserted{polling{apitest.New()}}, make(chan chat.Draft, 2)
+	n.OnSend = func(d chat.Draft) error { sent <- d; return nil }
+	p := sit(t, apitest.Serve(t, n), 300, 30)
+	p.until("#2 “Dinner?” · Poll")
+	p.press("/close #2" + enter)
+	p.until("Away: Bo.")
+	if len(sent) > 0 {
+		t.Fatal("the first command has closed the poll")
+	}
+	p.press("/close #2" + enter)
+	if d := <-sent; d.Move == nil || d.Move.Do != chat.DoClose {
+		t.Errorf("the node gets %+v", d)
+	}
+}
+
 func TestDeletingAPollSaysThatMinutesKeepIt(t *testing.T) {
 	n := apitest.New()
 	n.Finalise("lobby", n.Put("lobby", chat.Message{Sender: "Ana", Text: "Lunch?", Card: chat.CardPoll}).ID)

@@ -174,8 +174,9 @@ func (v *pageSession) updateViewport(shown *present.Snapshot, c *call) {
 		if c.Following && !shown.Newer {
 			followed = c.Room
 		}
+		wasFollowed := v.session.Follow(followed) // first, or the session would take everything up to the end as read
 		v.session.SetInView(c.Room, view.InView(shown, c.Keys[:min(len(c.Keys), maxKeys)]))
-		if v.session.Follow(followed) != followed {
+		if wasFollowed != followed {
 			v.session.LookAgain()
 		}
 	}

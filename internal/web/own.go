@@ -178,8 +178,13 @@ func (o *ownerCalls) stopPhones(room string) error {
 }
 
 func (o *ownerCalls) leave(room string) error {
+	return o.leaveBy(room, func(ctx context.Context) error { return o.node.LeaveRoom(ctx, room) })
+}
+
+// leaveBy hides a room while call leaves it, and returns the result of call.
+func (o *ownerCalls) leaveBy(room string, call func(context.Context) error) error {
 	left := make(chan error, 1)
-	o.session.Leave(room, func(err error) { left <- err })
+	o.session.Leave(room, call, func(err error) { left <- err })
 	select {
 	case err := <-left:
 		return err
@@ -190,8 +195,10 @@ func (o *ownerCalls) leave(room string) error {
 
 func (o *ownerCalls) admit(c *call) error {
 	switch {
+	case c.Key == "" && c.Yes:
+		return o.node.AnswerRequest(o.ctx, c.Room, true)
 	case c.Key == "":
-		return o.node.AnswerRequest(o.ctx, c.Room, c.Yes)
+		return o.leaveBy(c.Room, func(ctx context.Context) error { return o.node.AnswerRequest(ctx, c.Room, false) })
 	case c.Yes:
 		return o.node.AcceptNewcomer(o.ctx, c.Room, c.Key)
 	}

@@ -59,7 +59,7 @@ receive your request for a direct conversation. In a script, it never asks.`,
 			env.Tell(fmt.Sprintf("Your request for a direct conversation has not reached %s yet.", words.List(requested)),
 				"It can arrive only while you share a room.")
 		}
-		hasConsequences := lastAdmin || servesPhones || strandsRequest
+		hasConsequences := lastAdmin || servesPhones || strandsRequest || roomtext.IsUndeliveredRequest(&was)
 		if asks && hasConsequences {
 			if err := confirmLeaving(ctx, env); err != nil {
 				return err
@@ -88,6 +88,9 @@ receive your request for a direct conversation. In a script, it never asks.`,
 func warnUndelivered(env command.Env, view *chat.View, id string) {
 	room, ok := roomtext.FindRoom(roomtext.Undelivered(view), id)
 	switch {
+	case ok && roomtext.IsUndeliveredRequest(&room):
+		env.Tell(fmt.Sprintf("Your request has not reached %s yet.", room.Name),
+			"Leaving withdraws it, and your messages in it will not arrive.")
 	case ok && room.UndeliveredFiles > 0:
 		env.Tell(fmt.Sprintf("Nobody has received a file that you sent in %s yet.", room.Name),
 			"This node passes the file on the next time that it is online together with a member.")

@@ -32,11 +32,12 @@ type Watch struct {
 
 // cardState is the state of a card when it was last shown.
 type cardState struct {
-	line    jsonline.Card
-	gist    gist
-	numbers numbers
-	details []string // see [details]
-	late    bool     // the user was told that their vote was too late
+	line       jsonline.Card
+	gist       gist
+	numbers    numbers
+	details    []string // see [details]
+	late       bool     // the user was told that their vote was too late
+	lateVoters int      // see chat.Card.LateVoters
 	// read is set once the user has seen these minutes. Later signatures do not change the signed text.
 	read bool
 }
@@ -128,7 +129,7 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 	for i := range cards {
 		c := &cards[i]
 		k, line := w.of(c), jsonline.CardOf(c, w.room.Name)
-		if reflect.DeepEqual(k.line, line) {
+		if reflect.DeepEqual(k.line, line) && c.LateVoters <= k.lateVoters {
 			continue
 		}
 		n := News{
@@ -148,6 +149,7 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 			w.staleAgendas()
 		}
 		k.line, k.late = line, k.late || n.Late
+		k.lateVoters = c.LateVoters
 		all = append(all, n)
 	}
 	return all
@@ -192,7 +194,8 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 	if was.items != nil {
 		newlyAbandoned := c.Abandoned && !k.line.Abandoned && c.Type != chat.CardMinutes
 		overdueChanged := c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes))
-		if newlyAbandoned || overdueChanged {
+		hasNewLateVotes := c.LateVoters > k.lateVoters && !c.Late && k.line.Closed
+		if newlyAbandoned || overdueChanged || hasNewLateVotes {
 			return append([]string{head(c, v, w.name(c.ID))}, notes(v)...)
 		}
 		changed, worth := k.gist.news(was, v)

@@ -24,7 +24,7 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 		if closing < 0 {
 			continue
 		}
-		warning := awayWarning(c, members, r)
+		warning := AwayWarning(c, members, r)
 		if warning == "" {
 			continue
 		}
@@ -40,9 +40,9 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	return views
 }
 
-// awayWarning names the people who could still vote on c, but whose devices are unreachable. If nobody is connected, the
+// AwayWarning names the people who could still vote on c, but whose devices are unreachable. If nobody is connected, the
 // reader may also lack newcomers and changed votes. The warning ends with a space, or is empty.
-func awayWarning(c *chat.Card, members []chat.Member, r Reader) string {
+func AwayWarning(c *chat.Card, members []chat.Member, r Reader) string {
 	away := awayPeople(members)
 	isAlone := len(away) > 0 && !slices.ContainsFunc(members, hasCompany)
 	away = slices.DeleteFunc(away, func(p chat.Person) bool { return !mayStillVote(c, p) })

@@ -9,7 +9,7 @@ import (
 // CloseQuestion is like closeQuestion, and first names the voters among members whose devices are unreachable.
 func CloseQuestion(c *chat.Card, members []chat.Member, lang locale.Language) string {
 	r := Reader{Lang: lang}
-	return awayWarning(c, members, r) + closeQuestion(c, r)
+	return AwayWarning(c, members, r) + closeQuestion(c, r)
 }
 
 // closeQuestion returns the confirmation that the chair sees before closing a vote. For a decision, it starts

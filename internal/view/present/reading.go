@@ -16,7 +16,7 @@ type readState struct {
 	reported mark   // last mark sent to the node
 
 	skipped  bool   // see Snapshot.Skipped
-	late     string // ID of the last unread message that set skipped because it was inserted above the visible ones
+	late     string // ID of the last unread message that set skipped because it was inserted above a visible one
 	answered bool   // the user has sent a message, and the node has not been told of the reading yet
 
 	line   bool   // whether the unread divider is shown
@@ -145,12 +145,11 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.skipped = true
 		return false
 	}
-	if room.FirstUnread != s.read.late && s.isInsertedAbove(ctx, room.FirstUnread) {
+	if room.FirstUnread != s.read.late && s.isInsertedUnseen(ctx, room.FirstUnread) {
 		s.read.skipped, s.read.late = true, room.FirstUnread
 	}
 	if s.read.skipped {
-		top := f.index(s.top())
-		s.read.skipped = room.FirstUnread != "" && (top < 0 || top > f.index(room.FirstUnread))
+		s.read.skipped = s.hasPassed(room.FirstUnread)
 	}
 	read := f.Messages
 	looks := s.Seen() && !s.read.skipped
@@ -215,20 +214,32 @@ func isAllRead(room *chat.Room, f *Feed) bool {
 	return room.Last.ID == f.Messages[len(f.Messages)-1].ID
 }
 
-// isInsertedAbove reports whether the message id is above the visible messages, and arrived after one of them. An older
+// isInsertedUnseen reports whether the message id is not visible, and was inserted above a visible message. An older
 // message from a computer that was away does that. A read position at the end of the room would cover the message unseen.
-func (s *Session) isInsertedAbove(ctx context.Context, id string) bool {
-	f := &s.feed
-	top := f.index(s.top())
-	if id == "" || top < 0 || f.index(id) >= top {
+// The message may turn out to be on the screen once the front end has drawn it.
+func (s *Session) isInsertedUnseen(ctx context.Context, id string) bool {
+	f, visible := &s.feed, s.viewed()
+	if id == "" || len(visible) == 0 || slices.Contains(visible, id) {
 		return false
 	}
 	m, err := f.find(ctx, id)
-	if err != nil || m.Position >= f.Messages[top].Position {
+	if err != nil {
 		return false
 	}
-	arrivedEarlier := func(visible chat.Message) bool { return visible.Arrival < m.Arrival }
-	return slices.ContainsFunc(f.Messages[top:s.lowest()+1], arrivedEarlier)
+	return slices.ContainsFunc(visible, func(other string) bool {
+		i := f.index(other)
+		return i >= 0 && f.Messages[i].Position > m.Position && f.Messages[i].Arrival < m.Arrival
+	})
+}
+
+// hasPassed reports whether the message id is not visible, and is above a visible message. It also reports true while the
+// visible messages are unknown.
+func (s *Session) hasPassed(id string) bool {
+	if id == "" || slices.Contains(s.viewed(), id) {
+		return false
+	}
+	lowest := s.lowest()
+	return lowest < 0 || lowest > s.feed.index(id)
 }
 
 // readAll marks a whole room as read on the node.

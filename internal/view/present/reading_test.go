@@ -48,7 +48,7 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 	for name, c := range map[string]struct {
 		fromEnd int
 		isSeen  bool
-	}{"on the screen": {2, true}, "above the screen": {20, false}, "above the loaded messages": {300, false}} {
+	}{"on the screen": {2, true}, "pushed off the screen": {visible, false}, "above the screen": {20, false}, "above the loaded messages": {300, false}} {
 		t.Run(name, func(t *testing.T) {
 			n, s := watchEnd(t)
 			look := func(messages []chat.Message) {
@@ -65,6 +65,10 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 			older := insertOlder(n, "a", end-c.fromEnd)
 			s.Load(t.Context())
 			isMarked := func() bool { return s.read.reported.arrival >= older.Arrival }
+			if isMarked() {
+				t.Fatal("the message is marked as read before the front end has drawn it")
+			}
+			look(n.Messages["a"][end+1-visible:])
 			if isMarked() != c.isSeen || s.latest.Load().Skipped == c.isSeen {
 				t.Fatalf("marked as read: %t; skipped: %t", isMarked(), s.latest.Load().Skipped)
 			}
@@ -76,6 +80,18 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 				t.Error("the message is not marked as read after it was visible")
 			}
 		})
+	}
+}
+
+func TestVisibleMessagesMayChangeTheirOrder(t *testing.T) {
+	n, s := watchEnd(t)
+	all := n.Messages["a"]
+	end := len(all)
+	s.SetInView("a", []string{all[end-1].ID, all[end-5].ID}) // as they were shown before they became final
+	insertOlder(n, "a", end-20)
+	s.Load(t.Context())
+	if !s.latest.Load().Skipped {
+		t.Error("the message above the screen is not skipped")
 	}
 }
 

@@ -535,7 +535,8 @@ func (s *Session) top() string {
 	return ""
 }
 
-// lowest returns the feed index of the bottommost visible message, or -1 if no loaded message is visible.
+// lowest returns the feed index of the bottommost visible message, or -1 if no loaded message is visible. The order may
+// have changed since the front end reported what is visible, so the result may be less than the index of top.
 func (s *Session) lowest() int {
 	for _, id := range slices.Backward(s.viewed()) {
 		if i := IndexOf(s.feed.Messages, id); i >= 0 {
@@ -732,11 +733,12 @@ func (s *Session) ask(w request) {
 	}
 }
 
-// Leave leaves a room. The room disappears from snapshots immediately, and reappears if the call fails.
-func (s *Session) Leave(room string, done func(error)) {
+// Leave makes a call that leaves a room, such as the refusal of a request. The room disappears from snapshots
+// immediately, and reappears if the call fails.
+func (s *Session) Leave(room string, call func(context.Context) error, done func(error)) {
 	s.leaving.Store(room, true)
 	s.ask(request{kind: reqRoom})
-	s.Do(func(ctx context.Context) error { return s.node.LeaveRoom(ctx, room) }, func(err error) {
+	s.Do(call, func(err error) {
 		s.leaving.Delete(room)
 		s.ask(request{kind: reqRoom})
 		done(err)

@@ -72,6 +72,12 @@ func isRequestToStranger(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitConsent && r.Waiting.Removed
 }
 
+// IsUndeliveredRequest reports whether r is the user's request for a direct conversation, and its last message has reached
+// neither the other person nor a mailbox.
+func IsUndeliveredRequest(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitConsent && isUndelivered(r.Last)
+}
+
 // UndeliveredRequests returns the names of the given members who have not received the user's request for a direct
 // conversation. A node takes such a request only from a person with whom it shares a room.
 func UndeliveredRequests(rooms []chat.Room, members []chat.Member) (names []string) {
@@ -79,7 +85,7 @@ func UndeliveredRequests(rooms []chat.Room, members []chat.Member) (names []stri
 		r := &rooms[i]
 		isRecipient := func(p chat.Person) bool { return p.ID == r.With.ID }
 		hasRecipient := func(m chat.Member) bool { return slices.ContainsFunc(m.People, isRecipient) }
-		if r.Waiting.Reason == chat.WaitConsent && isUndelivered(r.Last) && slices.ContainsFunc(members, hasRecipient) {
+		if IsUndeliveredRequest(r) && slices.ContainsFunc(members, hasRecipient) {
 			names = append(names, markup.VisibleLine(r.Name))
 		}
 	}

@@ -39,7 +39,9 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		return lang.Tr(phrase.LeaveLast, room)
 	}
 	text := lang.Tr(phrase.LeaveSure, room)
-	if HasAudience(r) && (lastUndelivered(r) || r.UndeliveredFiles > 0) {
+	if IsUndeliveredRequest(r) {
+		text += " " + lang.Tr(phrase.LeaveWithdraws, locale.Args{"Name": markup.VisibleLine(r.Name)})
+	} else if HasAudience(r) && (lastUndelivered(r) || r.UndeliveredFiles > 0) {
 		text += " " + lang.Tr(phrase.LeaveUnsent)
 	}
 	if roster.ServesPhones(r, members) {

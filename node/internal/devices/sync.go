@@ -250,10 +250,23 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 		return inside, nil // [Devices.syncWith] requests the invite
 	case kind == people.ChoiceRoom && r != nil && mustJoinToLeave(r.View()):
 		return false, nil // only a device that has the history can write its Leave entry
+	case kind == people.ChoiceRoom && inside && ds.isStaleRefusal(r.View()):
+		return true, ds.Accepted(ctx, r.ID, r.View().Pair.Other)
 	case kind == people.ChoiceRoom && r != nil && !r.View().IsLeft():
 		return true, ds.node.LeaveRoom(ctx, about)
 	}
 	return kind == people.ChoiceRoom, nil
+}
+
+// isStaleRefusal reports whether a linked device has refused the request for a direct conversation that the person has
+// accepted. That device cannot have known of the acceptance, and following it would lose the conversation.
+func (ds *Devices) isStaleRefusal(v *roomview.View) bool {
+	book := ds.Book()
+	refusal := book[people.ChoiceOf(people.ChoiceRefused, v.Pair.Other)]
+	departure := book[people.ChoiceOf(people.ChoiceRoom, v.Meta.ID)]
+	sinceRefusal := time.Duration(departure.At-refusal.At) * time.Millisecond
+	isAccepted := v.Pair.Kind == chat.Direct && !v.Pair.Began && v.Authors.Joined(v.Pair.Own)
+	return isAccepted && refusal.Value != "" && sinceRefusal.Abs() <= maxLeaveDuration
 }
 
 // followRefusal applies a refusal that the user made on another device: it leaves the rooms of that person's unanswered

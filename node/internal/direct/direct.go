@@ -79,6 +79,12 @@ func (ds *Conversations) Asker(ctx context.Context, username string) (string, er
 func (ds *Conversations) Prepare(ctx context.Context, username string, other registry.Contact) error {
 	homes := ds.rooms.DevicesOf(other.Key)
 	delete(homes, ds.host.Device)
+	v := other.Room.View()
+	wasHome := func(m dag.Member) bool { return m.Former && v.Authors.IsOwnDevice(m.Device, other.Key) }
+	if len(homes) == 0 && (v.Private() || slices.ContainsFunc(v.Members, wasHome)) {
+		return chat.Errorf(chat.CodeForbidden, "You no longer share a room with %s.", other.Name).
+			WithHint("A request for a direct conversation can arrive only while you share a room.")
+	}
 	if len(homes) == 0 {
 		return chat.Errorf(chat.CodeForbidden,
 			"%s uses somebody else's computer, whose owner could read your direct messages.",

@@ -41,6 +41,9 @@ func (h *History) addPurpose(ctx context.Context, r *replica.Room, m *chat.Messa
 // namePerson names the owner instead of the device, in a decision about another person's linked device. An administrator
 // decides about people, and the node writes one such line for each of their devices.
 func (h *History) namePerson(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) {
+	if !strings.HasSuffix(m.Change.Who, ")") { // the title of a linked device ends with its node id
+		return
+	}
 	e, _, err := h.host.Store.Entry(ctx, r.ID, row.ID)
 	if err != nil {
 		return // the line names the device
@@ -48,13 +51,14 @@ func (h *History) namePerson(ctx context.Context, r *replica.Room, m *chat.Messa
 	decision, _ := entrytext.DecisionIn(e)
 	v := r.View()
 	owner, known := v.Authors.Owner(decision.Device)
-	namesDevice := strings.HasPrefix(m.Change.Who, owner.Name+" (")
-	isOwners := func(member dag.Member) bool { return v.Authors.IsOwnDevice(member.Device, owner.Person) }
-	first := slices.IndexFunc(v.Members, isOwners)
-	if !known || !namesDevice || first < 0 || v.Authors.IsOwnDevice(row.ID.Origin.Device, owner.Person) {
+	isByOwner := v.Authors.IsOwnDevice(row.ID.Origin.Device, owner.Person)
+	if !known || isByOwner || !strings.HasPrefix(m.Change.Who, owner.Name+" (") {
 		return
 	}
-	if v.TitleOf(v.Members[first].Device) == owner.Name { // otherwise the suffix tells namesakes apart
+	hasPlainTitle := func(member dag.Member) bool {
+		return v.Authors.IsOwnDevice(member.Device, owner.Person) && v.TitleOf(member.Device) == owner.Name
+	}
+	if slices.ContainsFunc(v.Members, hasPlainTitle) { // otherwise the suffix tells namesakes apart
 		m.Change.Who = owner.Name
 	}
 }

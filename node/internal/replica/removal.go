@@ -50,7 +50,11 @@ func (s *strangers) pushRemovals() {
 		if s.expelled[d] == p.Session {
 			continue
 		}
-		if at, removed := g.Removal(d); removed {
+		at, removed := g.Removal(d)
+		if removed && at.Origin.Device == s.state.device && s.state.isRemoved() {
+			continue // this device's own removal may have overruled that one
+		}
+		if removed {
 			s.expelled[d] = p.Session
 			s.pushRemoval(at, d)
 		} else if at, left := g.Departure(d); left {
@@ -226,6 +230,13 @@ func (r *shared) isMember() bool { return r.keepsRoom() && r.core.Graph().IsMemb
 func (r *shared) keepsRoom() bool {
 	g := r.core.Graph()
 	return g.Keeps(r.device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
+}
+
+// isUnawareOfRemoval reports whether this device was shown its removal, and the member d lacks that entry. This device then
+// takes no entries from d. A member that has the entry serves this device only if the removal does not count.
+func (r *shared) isUnawareOfRemoval(d ordering.DeviceKey) bool {
+	wasShown := r.removal != ordering.Ref{} && !r.core.Graph().HoldsRef(r.removal)
+	return wasShown && r.meta.State == string(chat.Joined) && !r.core.Holds(d, r.removal.EntryID)
 }
 
 // isRemoved reports whether this device was removed, in which case only an administrator can readmit it.

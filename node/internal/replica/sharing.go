@@ -171,7 +171,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			}
 			return
 		}
-		if r.transfers.full {
+		if r.transfers.full || r.isUnawareOfRemoval(from) {
 			return
 		}
 		err := r.core.Receive(r.Host.Now(), from, v)
@@ -203,9 +203,16 @@ func (t *transfers) refused(err error) {
 // that another peer can be tried.
 const maxUseless = 64
 
+var errUnaware = errors.New("node: the member does not know that this device was removed")
+
 // fetch downloads entries from a peer in the background and passes them to the core.
 func (t *transfers) fetch(f core.Fetch) {
+	isUnaware := t.state.isUnawareOfRemoval(f.From)
 	t.Host.Go(func(whole context.Context) {
+		if isUnaware {
+			t.calls.post(whole, func() { t.state.core.Fetched(t.Host.Now(), f.From, errUnaware) }) //nolint:errcheck // stopping
+			return
+		}
 		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
 		useless := 0 // belongs to the room's goroutine
 		checks := t.CheckRuns(cancel, func(v ordering.Verified) error {

@@ -119,6 +119,9 @@ func (c *View) ToMention() {
 // viewed is the list's callback with the visible messages, topmost first.
 func (c *View) viewed(keys []string) {
 	if c.isSteady() {
+		if !c.List.Stuck { // the session must know that first, or it would take everything up to the end as read
+			c.session.Follow("")
+		}
 		c.session.SetInView(c.Listed, keys)
 	}
 	c.showReactions()

@@ -21,8 +21,8 @@ type Dialogs struct {
 	Node    Node
 	Members *members.Dialogs
 
-	// Leave leaves a room and calls done with the result.
-	Leave func(room string, done func(error))
+	// Leave hides a room, makes the call that leaves it, and calls done with the result.
+	Leave func(room string, call func(context.Context) error, done func(error))
 	// OnLeave is called just before a room is removed from the list.
 	OnLeave func()
 	// OnJoin is called with an invite that was pasted in place of a name.
@@ -42,6 +42,7 @@ type Node interface {
 	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
 	SwitchOrder(ctx context.Context, room string, order chat.Order) error
 	RecoverRoom(ctx context.Context, room string) error
+	LeaveRoom(ctx context.Context, room string) error
 	DeleteRoom(ctx context.Context, room string, force bool) error
 	AnswerRequest(ctx context.Context, room string, accept bool) error
 }

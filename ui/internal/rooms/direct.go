@@ -61,11 +61,16 @@ func (b *DirectBar) Connect(d *Dialogs, forOpen func(func(chat.Room)) func()) {
 			b.Accept.Disable()
 			b.refuse.Disable()
 			request := func(ctx context.Context) error { return d.Node.AnswerRequest(ctx, r.ID, yes) }
-			d.Calls.Do(request, func(err error) {
+			done := func(err error) {
 				b.Accept.Enable()
 				b.refuse.Enable()
 				d.Notice.Fail(err)
-			})
+			}
+			if yes {
+				d.Calls.Do(request, done)
+			} else {
+				d.Leave(r.ID, request, done)
+			}
 		})
 	}
 	b.Accept.OnTapped, b.refuse.OnTapped = answer(true), answer(false)

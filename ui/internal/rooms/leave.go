@@ -58,7 +58,7 @@ func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
 	d.Confirm(title, words, act, func(s *kit.Sheet) {
 		s.Hide()
 		d.OnLeave()
-		d.Leave(room.ID, func(err error) {
+		d.Leave(room.ID, d.leaveCall(room.ID), func(err error) {
 			d.Notice.Fail(err)
 			if err == nil && erase.Checked {
 				d.deleteLeft(room.ID)
@@ -80,7 +80,7 @@ func (d *Dialogs) deleteLeft(room string) {
 
 func (d *Dialogs) leave(room string) {
 	d.OnLeave()
-	d.Leave(room, d.Notice.Fail)
+	d.Leave(room, d.leaveCall(room), d.Notice.Fail)
 }
 
 // DeleteRoom deletes the data of a room that was left. It asks again if this may be the only copy of some
@@ -93,4 +93,8 @@ func (d *Dialogs) DeleteRoom(room string, force bool, done func(error)) {
 		}
 		done(err)
 	})
+}
+
+func (d *Dialogs) leaveCall(room string) func(context.Context) error {
+	return func(ctx context.Context) error { return d.Node.LeaveRoom(ctx, room) }
 }
