@@ -343,7 +343,8 @@ func (st *statusExchange) reminderDue(p *peer) time.Time {
 		return time.Time{}
 	}
 	unchangedFor := p.lastSent.at.Sub(latest(st.commitAt, p.commitAt, p.since))
-	return p.lastSent.at.Add(max(feedRetry+p.replyLag(), unchangedFor-reminderPatience))
+	const growth = 3 // each interval is four times the last, because each reminder restores the fast heartbeats for a while
+	return p.lastSent.at.Add(max(feedRetry+p.replyLag(), growth*(unchangedFor-reminderPatience)))
 }
 
 // relayToVoters relays our status to unconnected voters, so that they send us committed records (P5). It
