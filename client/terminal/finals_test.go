@@ -372,6 +372,17 @@ func TestTextOutputReportsLaggingNodeAfterFailover(t *testing.T) {
 	}
 }
 
+func TestDecisionAboutEachDeviceOfAPersonIsPrintedOnce(t *testing.T) {
+	var b strings.Builder
+	p := terminal.Printer{Out: &b}
+	for _, id := range []string{"n1/1", "n1/2"} {
+		p.Message(chat.Message{ID: id, Kind: chat.KindPromoted, State: chat.Final, Change: chat.Change{Who: "Bo", By: "Ana"}})
+	}
+	if strings.Count(b.String(), "Bo") != 1 {
+		t.Errorf("the output is %q", b.String())
+	}
+}
+
 func TestMessageFirstSeenAsFinalIsPrintedWithoutStatusMark(t *testing.T) {
 	var b bytes.Buffer
 	p := terminal.Printer{Out: &b}

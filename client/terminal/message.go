@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/rowview"
 )
 
 // Message writes one line of a room's history.
@@ -25,6 +26,10 @@ func (p *Printer) Message(m chat.Message) {
 		p.pane.add(m)
 		return
 	}
+	if p.last != nil && rowview.RepeatsDecision(p.last, &m) {
+		return
+	}
+	p.last = &m
 	if day := zone.Local(m.Time).Format(dayLayout); p.Days && day != p.day && !m.Time.IsZero() {
 		p.day = day
 		p.status(day)

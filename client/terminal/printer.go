@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"tertulia/chat"
 	"tertulia/chat/jsonline"
 )
 
@@ -23,6 +24,7 @@ type Printer struct {
 	Query  string              // search query whose matches are underlined, if Colour is set
 	Days   bool                // Message writes a line before the first message of each day
 	day    string              // of the last such line
+	last   *chat.Message       // the last line that Message has written, or nil
 	pane   *pane               // if set, text goes to this pane instead of straight to Out
 }
 

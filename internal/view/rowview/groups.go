@@ -212,26 +212,33 @@ func (l MessageRange) joinsRow(lines []*chat.Message) Row {
 // maxDecisionSpan is the longest time between the notices of one decision about each device of a person.
 const maxDecisionSpan = 2 * time.Second
 
-// repeats returns the notice at message i and the equal notices that follow it, or nil if none follows. A node writes one
-// notice for each device of a person whom it promotes, demotes or removes.
-func (l MessageRange) repeats(i int, merges map[string]*chat.Merge) []*chat.Message {
-	first := &l.Messages[i]
+// RepeatsDecision reports whether m says the same as the earlier notice first. A node writes one notice for each device of
+// a person whom it promotes, demotes or removes.
+func RepeatsDecision(first, m *chat.Message) bool {
 	isAboutMember := first.Kind == chat.KindPromoted || first.Kind == chat.KindDemoted || first.Kind == chat.KindRemoved
-	if !isAboutMember || first.Unreadable || first.Change.OwnDevice {
-		return nil
+	if !isAboutMember || first.Unreadable || first.Change.OwnDevice || m.ID == first.ID {
+		return false
 	}
-	lines := []*chat.Message{first}
-	for j := i + 1; j < len(l.Messages); j++ {
-		m := &l.Messages[j]
-		isEqual := m.Kind == first.Kind && m.SenderID == first.SenderID && m.Change == first.Change
+	isEqual := m.Kind == first.Kind && m.RoomID == first.RoomID && m.SenderID == first.SenderID && m.Change == first.Change
+	return isEqual && m.Time.Sub(first.Time).Abs() <= maxDecisionSpan
+}
+
+// repeats returns the notice at message i and the notices that repeat it, or nil if none follows.
+func (l MessageRange) repeats(i int, merges map[string]*chat.Merge) []*chat.Message {
+	end := i + 1
+	for ; end < len(l.Messages); end++ {
+		m := &l.Messages[end]
 		isSeparated := m.ID == l.Unread || merges[m.ID] != nil
-		if !isEqual || isSeparated || m.Time.Sub(first.Time).Abs() > maxDecisionSpan {
+		if isSeparated || !RepeatsDecision(&l.Messages[i], m) {
 			break
 		}
-		lines = append(lines, m)
 	}
-	if len(lines) == 1 {
+	if end == i+1 {
 		return nil
+	}
+	lines := make([]*chat.Message, end-i)
+	for j := range lines {
+		lines[j] = &l.Messages[i+j]
 	}
 	return lines
 }
