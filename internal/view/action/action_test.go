@@ -213,6 +213,18 @@ func TestRemoveDialogWarnsIfTheOrderDependsOnTheAbsentMember(t *testing.T) {
 	}
 }
 
+func TestRemoveDialogCountsTheVotesOfAllDevicesOfThePerson(t *testing.T) {
+	r := newRig(t)
+	desk := &r.node.People[1]
+	desk.State = chat.PeerLeft
+	r.node.Health.Rooms = []chat.RoomStatus{{ID: "a", Voters: []string{desk.Name}}}
+	laptop := chat.Member{Name: "laptop", PeerID: "laptop", LinkedTo: desk.PeerID}
+	r.node.People = append(r.node.People, laptop)
+	if notes := r.follow(r.Remove(r.room(), &laptop), nil).Dialog.Notes; len(notes) != 1 {
+		t.Errorf("the notes are %q", notes)
+	}
+}
+
 func TestAShortPassphraseOfABackupGetsAWarning(t *testing.T) {
 	r := newRig(t)
 	for passphrase, warns := range map[string]bool{"a": true, "what nobody guesses": false} {

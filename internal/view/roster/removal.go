@@ -12,8 +12,9 @@ type StatusSource interface {
 	Status(ctx context.Context) (chat.Status, error)
 }
 
-// RemovalStopsOrder reports whether the voters of a room have no majority without the absent devices of the member with the
-// given peer ID. Such a device can hand over its vote only when it is online again. After an error, it reports false.
+// RemovalStopsOrder reports whether the voters of a room have no majority without the absent devices of a person. peer is
+// the ID of any of that person's devices. An absent device can hand over its vote only when it is online again. After an
+// error, RemovalStopsOrder reports false.
 func RemovalStopsOrder(ctx context.Context, node StatusSource, room string, members []chat.Member, peer string) bool {
 	status, _ := node.Status(ctx)
 	i := slices.IndexFunc(status.Rooms, func(r chat.RoomStatus) bool { return r.ID == room })
@@ -21,9 +22,15 @@ func RemovalStopsOrder(ctx context.Context, node StatusSource, room string, memb
 		return false
 	}
 	voters := status.Rooms[i].Voters
+	firstDevice := peer
+	for _, m := range members {
+		if m.PeerID == peer && m.LinkedTo != "" {
+			firstDevice = m.LinkedTo
+		}
+	}
 	lost := 0
 	for _, m := range members {
-		isRemoved := m.PeerID == peer || m.LinkedTo == peer
+		isRemoved := m.PeerID == firstDevice || m.LinkedTo == firstDevice
 		if isRemoved && m.State != chat.PeerConnected && slices.Contains(voters, m.Name) {
 			lost++
 		}
