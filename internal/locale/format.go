@@ -86,7 +86,7 @@ func (l Language) BytesLeft(bytes int) string {
 }
 
 // Merge says when the messages from the other side of a network partition arrived. The date is omitted if it equals day.
-// Each member was away for another time, so the text names no time span.
+// The text names no period of absence, because that period differs from member to member.
 func (l Language) Merge(m *chat.Merge, day string, now time.Time) string {
 	arrived := zone.Local(m.To)
 	when := Clock(arrived)

@@ -63,8 +63,9 @@ func (t *roomCards) edition() uint64 {
 	return e
 }
 
-// isWhole reports whether the local history has no gaps before its last final line. It may have gaps while
-// the room is being joined, but not while a former member still asks to be admitted again.
+// isWhole reports whether the local history has no gaps before its last final line. The history may have gaps
+// while the room is being joined. A former member that asks to return fetches nothing until it is admitted, so its history
+// stays whole until then.
 func (t *roomCards) isWhole() bool {
 	v := t.room.View()
 	isFormer := v.Removed || v.Former(v.Origin.Device)

@@ -101,7 +101,9 @@ func (v *View) lacksWitnesses() bool {
 // PossibleVoters returns the absent members if messages wait, and this replica does not know the current voters. Any of
 // those members may have the vote by now.
 func (v *View) PossibleVoters() (absent []ordering.Origin) {
-	if !v.Order.Behind || v.Order.Tentative == 0 || len(v.Settlers) > 0 || v.NeedsFormerVoters() {
+	waitsForUnknownVoters := v.Order.Behind && v.Order.Tentative > 0
+	hasOtherExplanation := len(v.Settlers) > 0 || v.NeedsFormerVoters()
+	if !waitsForUnknownVoters || hasOtherExplanation {
 		return nil
 	}
 	for d := range v.Member {
@@ -121,7 +123,8 @@ func (v *View) NeedsFormerVoters() bool {
 	isStranded := v.Order.Tentative > 0 && v.Mode() == ordering.Lamport && !slices.ContainsFunc(v.Order.View, isMember)
 	// The former voters may have passed their votes on among themselves, and then elect nobody whom this replica hears.
 	isLeaderless := v.Order.Leader == ordering.Origin{} && !slices.ContainsFunc(v.Order.Voters, isMember)
-	waits := len(v.Order.WaitingFor) > 0 || isStranded || v.Order.Tentative > 0 && isLeaderless
+	waitsForLeader := v.Order.Tentative > 0 && isLeaderless
+	waits := len(v.Order.WaitingFor) > 0 || isStranded || waitsForLeader
 	return waits && slices.ContainsFunc(v.Order.Lost, isFormer)
 }
 
