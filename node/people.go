@@ -34,12 +34,13 @@ func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool
 	return n.chooseBlock(ctx, c.Key, c.Name)
 }
 
-// chooseBlock is like block, for a choice that the user has made on this device.
+// chooseBlock is like block, for a choice that the user has made on this device. The list of blocks changes before the
+// device book does. The book follows that list, so it would otherwise undo the choice and record it at a later time.
 func (n *Node) chooseBlock(ctx context.Context, p ordering.PersonKey, name string) error {
-	if err := n.devices.Blocked(ctx, p, name); err != nil {
+	if err := n.block(ctx, p, name); err != nil {
 		return err
 	}
-	return n.block(ctx, p, name)
+	return n.devices.Blocked(ctx, p, name)
 }
 
 // block blocks p and lists them under name. An empty name unblocks p.
