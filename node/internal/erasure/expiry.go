@@ -131,11 +131,13 @@ func (s *scheduler) compareClocks() {
 	}
 }
 
-// saveClock saves the timer clock if it has a new offset, or was last saved at least interval ago.
+// saveClock saves the timer clock if it was last saved at least interval ago. It saves at once whatever decides how the
+// next run reads a changed date.
 func (s *scheduler) saveClock(ctx context.Context, interval time.Duration) {
 	h := s.x.host
 	now := h.TimerClock.Read().State
-	if now.Offsets == s.saved.Offsets && now.Time-s.saved.Time < interval.Milliseconds() {
+	hasOnlyAdvanced := now.Offsets == s.saved.Offsets && now.Unchecked == s.saved.Unchecked
+	if hasOnlyAdvanced && now.Time-s.saved.Time < interval.Milliseconds() {
 		return
 	}
 	s.saved = now
