@@ -49,8 +49,8 @@ type Room struct {
 	// UndeliveredFiles counts the files of the last 30 days that were sent from this node, also by
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int
-	// UndeliveredChange reports that no other member and no mailbox has an edit, deletion, reaction, pin or vote that
-	// the user has sent from this node. Last does not show such changes.
+	// UndeliveredChange reports that no other member and no mailbox has something that the user has sent from this node,
+	// and that Last does not show: an edit, deletion, reaction, pin or vote, or a message above another computer's.
 	UndeliveredChange bool
 
 	Description string // see [RoomProfiles]

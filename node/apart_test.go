@@ -368,6 +368,31 @@ func TestEditIsUndeliveredUntilAnotherMemberHasIt(t *testing.T) {
 	})
 }
 
+func TestUndeliveredMessageIsReportedAlthoughALinkedDeviceBringsALaterOne(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan", "Eva") // two of them are no majority
+		ana, desk := nodes[0], nodes[1]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(time.Minute)
+		switchOff(append(nodes, laptop)...)
+		laptop.workAlone(func() {
+			laptop.say("on the train")
+			if laptop.state(lobby).UndeliveredChange {
+				t.Error("the last message counts as a change")
+			}
+		})
+		ana.workAlone(func() { ana.sayMany("news", 9) })
+		meetBriefly(ana, desk)
+		meetBriefly(desk, laptop)
+		laptop.workAlone(func() {
+			if room := laptop.state(lobby); room.Last.Mine || !room.UndeliveredChange {
+				t.Errorf("the last message is %q, and an undelivered one is reported: %t", room.Last.Text, room.UndeliveredChange)
+			}
+		})
+	})
+}
+
 func TestInfoListsAPersonWithTwoDevicesOnce(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

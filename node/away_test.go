@@ -595,3 +595,35 @@ func TestRefusalOfAStaleRequestKeepsTheConversationThatAnotherDeviceAccepted(t *
 		}
 	})
 }
+
+func TestRefusalReachesALinkedDeviceThroughAMember(t *testing.T) {
+	t.Parallel()
+	for name, laptopHasRequest := range map[string]bool{"with the request": false, "after the request": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := acquainted(t, "Ana", "Bob")
+				ana, desk := nodes[0], nodes[1]
+				laptop := desk.linkNew("laptop")
+				time.Sleep(time.Minute)
+				switchOff(ana, desk, laptop)
+				var id string
+				ana.workAlone(func() { id, _ = ana.writeTo("Bob", "oi") })
+				if laptopHasRequest {
+					meetBriefly(ana, laptop)
+				}
+				meetBriefly(ana, desk)
+				desk.workAlone(func() { desk.succeeds(desk.AnswerRequest(t.Context(), id, false)) })
+				meetBriefly(desk, ana)
+				meetBriefly(ana, laptop)
+				laptop.workAlone(func() {
+					for _, room := range must(laptop.Rooms(t.Context()))(t) {
+						if room.Waiting.Reason == chat.WaitRequest {
+							t.Errorf("the laptop still shows the request: %+v", room)
+						}
+					}
+				})
+			})
+		})
+	}
+}

@@ -21,7 +21,7 @@ func TestNetworkPageReplacesMessageListAndUpdatesLive(t *testing.T) {
 		t.Fatal("Ctrl+Shift+N does not open the network in the place of the messages")
 	}
 	s.Until("the network", func() bool { return page.Net != nil })
-	if got := drawtest.WordsIn(page); !strings.Contains(got, "3 of 5 are connected.") || !strings.Contains(got, "last message") || strings.Contains(got, "Epoch") {
+	if got := drawtest.WordsIn(page); !strings.Contains(got, "3 of 5 computers are connected.") || !strings.Contains(got, "last message") || strings.Contains(got, "Epoch") {
 		t.Errorf("the page begins with %q", got)
 	}
 	press(page, fyne.KeyReturn)

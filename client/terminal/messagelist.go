@@ -41,8 +41,7 @@ func (c *commands) hide(argument string, room chat.Room) (show func(), err error
 		if c.print.JSON {
 			c.print.reply("hide", room, reply{ID: strings.Join(ids, ",")})
 		} else {
-			c.print.status(count(uint64(len(ids)), "message") + " deleted on this node only; " +
-				"the others keep or still get what you wrote")
+			c.print.status(count(uint64(len(ids)), "message") + " deleted on this node only; nothing changes for the others")
 		}
 	}, c.node.Hide(c.ctx, room.ID, ids)
 }

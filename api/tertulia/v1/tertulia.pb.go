@@ -2452,7 +2452,7 @@ type RoomInfo struct {
 	LoneAdmin bool `protobuf:"varint,21,opt,name=lone_admin,json=loneAdmin,proto3" json:"lone_admin,omitempty"`
 	// Number of files sent from this node in the last 30 days that no other member or mailbox has.
 	UndeliveredFiles int64 `protobuf:"varint,36,opt,name=undelivered_files,json=undeliveredFiles,proto3" json:"undelivered_files,omitempty"`
-	// No other member or mailbox has an edit, deletion, reaction, pin or vote that the caller has sent from this node.
+	// No other member or mailbox has a change or a message that the caller has sent from this node, and that last does not show.
 	UndeliveredChange bool `protobuf:"varint,40,opt,name=undelivered_change,json=undeliveredChange,proto3" json:"undelivered_change,omitempty"`
 	// The enabled rules. `phones`: every member's computer serves phones.
 	// `ask`: joining requires an administrator's approval. `class`: only

@@ -17,7 +17,7 @@ func drawAbandoned(v *View, c *chat.Card, r Reader) {
 	}
 	author := locale.Args{"Name": nameOf(&c.Author)}
 	v.Notes = slices.DeleteFunc(v.Notes, func(note string) bool {
-		return note == r.tr(phrase.PollHidden) || note == r.tr(phrase.CardCollecting, author)
+		return note == r.tr(phrase.PollHidden) || note == collectingNote(c, r)
 	})
 	v.Notes = append(v.Notes, r.tr(phrase.CardAbandoned, author))
 	v.Docked, v.Due = false, false

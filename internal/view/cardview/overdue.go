@@ -23,7 +23,7 @@ func drawOverdue(v *View, c *chat.Card, r Reader) {
 		v.Items[i].Tap, v.Items[i].More = nil, nil
 	}
 	if len(c.AwaitedMailboxes) == 0 {
-		v.Notes = append(v.Notes, r.tr(phrase.CardCollecting, locale.Args{"Name": nameOf(&c.Author)}))
+		v.Notes = append(v.Notes, collectingNote(c, r))
 		return
 	}
 	names := markup.VisibleLine(strings.Join(c.AwaitedMailboxes, ", "))
@@ -33,4 +33,12 @@ func drawOverdue(v *View, c *chat.Card, r Reader) {
 			a.Sure = r.tr(phrase.CardCloseUncollected) + " " + a.Sure
 		}
 	}
+}
+
+// collectingNote says what an overdue card waits for. A reader who cannot close the card also learns who can.
+func collectingNote(c *chat.Card, r Reader) string {
+	if c.Chair {
+		return r.tr(phrase.CardCollecting)
+	}
+	return r.tr(phrase.CardCollecting) + " " + r.tr(phrase.CardCloseEarlier, locale.Args{"Name": nameOf(&c.Author)})
 }

@@ -82,6 +82,16 @@ func (r *readState) readElsewhere(messages []chat.Message) {
 	r.upTo = max(r.upTo, newestArrival(messages))
 }
 
+// readPartlyElsewhere moves the divider down to the room's first unread message, if the messages in between were read on
+// another device and not here.
+func (r *readState) readPartlyElsewhere(messages []chat.Message, firstUnread string) {
+	divider, unread := IndexOf(messages, r.firstUnread(messages)), IndexOf(messages, firstUnread)
+	hasReadHere := r.reported.arrival > r.lineAt
+	if divider >= 0 && unread > divider && !hasReadHere {
+		r.lineID = firstUnread
+	}
+}
+
 // answer marks all loaded messages as read, because the user has sent a message. It does nothing if the user
 // jumped past unread messages.
 func (r *readState) answer(messages []chat.Message) {
@@ -164,6 +174,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	if !looks || !atEnd {
 		s.read.miss(f.Messages)
 	}
+	s.read.readPartlyElsewhere(f.Messages, room.FirstUnread)
 	if !atEnd {
 		read = read[:s.lowest()+1]
 	}

@@ -182,6 +182,23 @@ func TestDividerGoesOnlyIfItsMessagesWereReadOnAnotherDevice(t *testing.T) {
 	}
 }
 
+func TestDividerMovesPastTheMessagesThatWereReadOnAnotherDevice(t *testing.T) {
+	var all []chat.Message
+	for i, id := range []string{"old", "first", "second"} {
+		all = append(all, chat.Message{ID: id, Kind: chat.KindText, Arrival: uint64(i + 1)})
+	}
+	for readHere, want := range map[uint64]string{1: "second", 2: "first"} {
+		var r readState
+		r.open(all[:1], "")
+		r.miss(all)
+		r.reported.arrival = readHere
+		r.readPartlyElsewhere(all, "second")
+		if r.miss(all); r.firstUnread(all) != want {
+			t.Errorf("read here up to %d: the divider is above %q, want %q", readHere, r.firstUnread(all), want)
+		}
+	}
+}
+
 func TestVisibleMessageThatBecomesUnreadIsMarkedAsRead(t *testing.T) {
 	n, s := watchEnd(t)
 	visible := n.Messages["a"][len(n.Messages["a"])-2:]

@@ -14,19 +14,28 @@ import (
 // maxChangeScan is how many of the newest undelivered entries are searched for a change.
 const maxChangeScan = 32
 
-// hasUndeliveredChange returns the value of [chat.Room.UndeliveredChange].
-func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room) bool {
+// hasUndeliveredChange returns the value of [chat.Room.UndeliveredChange] for a room whose last message is last, or nil.
+func (h *History) hasUndeliveredChange(ctx context.Context, r *replica.Room, last *chat.Message) bool {
 	v := r.View()
 	if !v.HasAudience() {
 		return false
 	}
 	delivered := r.DeliveredUpTo()[v.Origin]
+	lastCoversMessages := false // whoever has last also has this device's earlier messages
 	for seq := v.OwnSeq; seq > delivered && v.OwnSeq-seq < maxChangeScan; seq-- {
 		row, err := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(v.Origin), seq)
-		if err != nil || row.Kind.Said() { // an entry without a line is not found
+		if err != nil { // an entry without a line is not found
 			continue
 		}
-		if m := h.MessageOf(ctx, r, row); m.Mine && m.Kind.Changes() && !m.Hidden {
+		if last != nil && last.Mine && last.ID == row.ID.String() {
+			lastCoversMessages = true
+		}
+		if row.Kind.Said() && lastCoversMessages {
+			continue
+		}
+		m := h.MessageOf(ctx, r, row)
+		isMessageOrChange := m.Kind.Said() || m.Kind.Changes()
+		if m.Mine && isMessageOrChange && !m.Hidden {
 			return !h.isDelivered(ctx, r, &row)
 		}
 	}

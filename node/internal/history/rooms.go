@@ -77,7 +77,6 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 		return h.forPhones(ctx, r, v, c)
 	}
 	c.UndeliveredFiles = h.cache.Deliveries.Undelivered(ctx, v)
-	c.UndeliveredChange = h.hasUndeliveredChange(ctx, r)
 	total, unread, err := h.host.Store.Counts(ctx, r.ID)
 	if unread == storage.MaxUnread && c.State != chat.Joining {
 		unread, err = h.host.Store.Unread(ctx, r.ID, chat.MaxUnread)
@@ -99,6 +98,7 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 		}
 	}
 	c.Last, err = h.lastOf(ctx, r)
+	c.UndeliveredChange = h.hasUndeliveredChange(ctx, r, c.Last)
 	c.Mentions = h.mentions.unread(ctx, h, r, &c, h.people.Reader(ctx))
 	c.Mentioned = len(c.Mentions) > 0
 	return c, err
