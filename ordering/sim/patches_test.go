@@ -33,6 +33,13 @@ var patches = []struct {
 		scene: "55_different_epochs",
 	},
 	{
+		bug:   "P5: the interval between an observer's requests for records only doubles",
+		file:  "room/status.go",
+		right: "growth = 3",
+		wrong: "growth = 1",
+		scene: "55_different_epochs",
+	},
+	{
 		bug:   "P10: a candidate with outdated seats gets no records",
 		file:  "room/election.go",
 		right: "f.peers.knownOf(from).electsAt = f.now",
