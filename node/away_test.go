@@ -325,6 +325,27 @@ func TestLinkedDeviceCollapsesADirectMessageThatItTookBeforeItLearnedOfTheBlock(
 	})
 }
 
+func TestBlockLeavesTheEarlierDirectMessagesOfAPersonWhoseClockIsAhead(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, desk := nodes[0], nodes[1]
+		desk.succeeds(desk.SetVerified(t.Context(), lobby, "Ana", true))
+		desk.linkNew("laptop")
+		ana.stop()
+		ana = ana.again(dateOffBy(time.Hour))
+		id, _ := ana.writeTo("Bob", "before")
+		desk.untilDirect(id, "", "before")
+		time.Sleep(time.Minute)
+		desk.succeeds(desk.SetBlocked(t.Context(), "", "Ana", true))
+		for _, m := range must(desk.Page(t.Context(), chat.PageQuery{Room: id}))(t).Messages {
+			if m.Blocked {
+				t.Errorf("%s %q is collapsed", m.Kind, m.Text)
+			}
+		}
+	})
+}
+
 func TestUnblockingCountsTheUnseenMessagesAsUnreadAgain(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

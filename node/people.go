@@ -77,7 +77,7 @@ func (n *Node) skipCollapsed(ctx context.Context, r *replica.Room, p ordering.Pe
 	}
 	rows, _, _, err := n.host.Store.Page(ctx, r.ID, storage.Query{Limit: chat.MaxPage})
 	for _, row := range rows {
-		if row.ClientKey == p && n.people.Linked.BlockedBefore(p, row.WallMS) {
+		if row.ClientKey == p && n.history.FollowsBlock(ctx, r.ID, &row) {
 			err = errors.Join(err, n.host.Store.Skip(ctx, row.Arrival))
 		}
 	}

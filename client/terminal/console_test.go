@@ -509,6 +509,21 @@ func TestAPersonIsToldOfARemovalAtOnce(t *testing.T) {
 	}
 }
 
+func TestDecisionAboutEachDeviceOfAPersonIsShownOnce(t *testing.T) {
+	n := apitest.New()
+	for _, id := range []string{"n2/1", "n2/2"} {
+		m := bob(id, "")
+		m.Kind, m.Change = chat.KindPromoted, chat.Change{Who: "Diego", By: "Bob"}
+		n.Put("lobby", m)
+	}
+	n.Put("lobby", bob("n2/3", "hello"))
+	p := sit(t, apitest.Serve(t, n), 100, 10)
+	p.until("hello")
+	if strings.Count(p.sight(), "Diego") != 1 {
+		t.Errorf("the screen shows:\n%s", p.sight())
+	}
+}
+
 func TestTabCompletesCommandsRoomsAndNames(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("garden", chat.Joined)

@@ -12,6 +12,7 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/rowview"
 )
 
 // lastNumber is the highest on-screen message number. Numbering then wraps to 1.
@@ -59,6 +60,9 @@ type item struct {
 
 // add shows a message below all others. If it was shown before, it keeps its number.
 func (p *pane) add(m chat.Message) {
+	if n := len(p.items); n > 0 && rowview.RepeatsDecision(&p.items[n-1].Message, &m) {
+		return
+	}
 	p.newDay(m.Time)
 	i := p.withID(m.ID)
 	if i == nil {

@@ -123,9 +123,19 @@ func (h *History) addAuthor(ctx context.Context, v *roomview.View, m *chat.Messa
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
 	if h.people.Blocks.Hides(ctx, row.ClientKey) {
-		m.Blocked = !v.Private() || h.people.Linked.BlockedBefore(row.ClientKey, row.WallMS)
+		m.Blocked = !v.Private() || h.FollowsBlock(ctx, v.Meta.ID, row)
 	}
 	return author.Marks&storage.AuthorPhone != 0
+}
+
+// FollowsBlock reports whether a message was written and has arrived after one of the person's devices blocked its author.
+// The time of arrival is checked because the author's clock may be ahead.
+func (h *History) FollowsBlock(ctx context.Context, room ordering.RoomID, row *storage.Row) bool {
+	if !h.people.Linked.BlockedBefore(row.ClientKey, row.WallMS) {
+		return false
+	}
+	_, arrived, err := h.host.Store.Entry(ctx, room, row.ID)
+	return err != nil || h.people.Linked.BlockedBefore(row.ClientKey, arrived.UnixMilli())
 }
 
 // addContent fills in the file of m and the fields that depend on its kind, and applies later changes such as edits.
