@@ -157,8 +157,13 @@ func TestADeletedRoomFreesItsDiskAndCanBeJoinedAgain(t *testing.T) {
 				before := b.inner().View().Origin
 				wantCode(t, b.DeleteRoom(ctx, lobby, true), chat.CodeNotFound)
 				wantCode(t, b.LeaveRoom(ctx, lobby), "")
-				b.until("it can be deleted", func() bool { return b.DeleteRoom(ctx, lobby, false) == nil })
-				b.until("the disk is free", func() bool { return must(b.Space(ctx))(t).Used < 600<<10 })
+				if err := b.DeleteRoom(ctx, lobby, false); err != nil {
+					wantCode(t, err, chat.CodeConflict) // the node deletes the room once the other member can do without it
+				}
+				b.until("the disk is free", func() bool {
+					space := must(b.Space(ctx))(t)
+					return len(space.Rooms) == 0 && space.Used < 600<<10
+				})
 				alone := a.say("alone").ID
 				a.until("the other goes on", func() bool { return a.shown(alone).State == chat.Final })
 
