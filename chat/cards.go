@@ -216,7 +216,8 @@ type Card struct {
 	Barred bool // the viewer is not eligible to vote in the decision
 	Late   bool // the viewer's last move was ordered after the close and is ignored
 
-	LateVoters int // the people who voted after the close, or whose votes arrived after it
+	OwnVote    string // the message ID of the viewer's last vote that had an effect, or ""
+	LateVoters int    // the people who voted after the close, or whose votes arrived after it
 
 	Listed  int      // number of eligible voters in a decision
 	Missing []Person // eligible voters who have not voted, at most MaxNamed

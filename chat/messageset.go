@@ -82,3 +82,10 @@ type PhoneReading interface {
 	// message that arrived after the phone had displayed them therefore stays unread.
 	MarkSetRead(ctx context.Context, room string, read MessageSet) error
 }
+
+// CarefulReading protects messages that arrive while a front end marks a room as read. A [Node] may implement it.
+type CarefulReading interface {
+	// MarkKnownRead is like MarkRead. firstUnread is the Room.FirstUnread that the caller knows. The call has no effect if
+	// position covers another first unread message, such as an older one that has just arrived above the screen.
+	MarkKnownRead(ctx context.Context, room, position, firstUnread string) error
+}

@@ -9,6 +9,7 @@ import (
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/p2p"
@@ -52,15 +53,7 @@ func (n *Node) memberCalled(
 	m = found[0]
 	self := members[slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })]
 	if !m.Self && !self.Outranks(&m) {
-		err := chat.Errorf(chat.CodeForbidden,
-			"%s has been an administrator for longer than you, so you cannot remove them or their rights.",
-			m.Title)
-		admins := v.Admins()
-		seniority := max(0, slices.Index(admins, m.Title))
-		if elders := admins[:seniority]; len(elders) > 0 {
-			return m, d, err.WithHint("Ask %s.", strings.Join(elders, " or "))
-		}
-		return m, d, err.WithHint("The creator of a room cannot lose administrator rights.")
+		return m, d, errOutranked(v, &m)
 	}
 	at := slices.IndexFunc(v.Members, func(x dag.Member) bool { return p2p.PeerIDOf(x.Device) == m.PeerID })
 	device := v.Members[at].Device
@@ -68,6 +61,28 @@ func (n *Node) memberCalled(
 		return m, v.DevicesWith(device), nil
 	}
 	return m, []ordering.DeviceKey{device}, nil
+}
+
+// errOutranked explains that this device cannot act against the senior administrator m, and says who can.
+func errOutranked(v *roomview.View, m *chat.Member) error {
+	own := v.DevicesWith(v.Origin.Device)
+	for _, other := range v.Members {
+		outranks := other.Admin > 0 && other.Admin < m.Admin
+		if outranks && slices.Contains(own, other.Device) {
+			return chat.Errorf(chat.CodeForbidden,
+				"%s became an administrator before this device did. Do this on your device %s.",
+				m.Title, v.Names[other.Device])
+		}
+	}
+	err := chat.Errorf(chat.CodeForbidden,
+		"%s has been an administrator for longer than you, so you cannot remove them or their rights.",
+		m.Title)
+	admins := v.Admins()
+	seniority := max(0, slices.Index(admins, m.Title))
+	if elders := admins[:seniority]; len(elders) > 0 {
+		return err.WithHint("Ask %s.", strings.Join(elders, " or "))
+	}
+	return err.WithHint("The creator of a room cannot lose administrator rights.")
 }
 
 // namesPerson reports whether name, which matches m, stands for all devices of m's person and not for m alone.

@@ -76,6 +76,20 @@ func TestJuniorAdminCannotDemoteOrRemoveSeniorAdmin(t *testing.T) {
 	})
 }
 
+func TestJuniorDeviceOfASeniorAdminNamesTheDeviceThatMayDemote(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		desk, bob := anaWithBob(t)
+		desk.promote(bob)
+		laptop := desk.linkNew("laptop")
+		laptop.until("it is an administrator", func() bool { return laptop.state(lobby).Admin })
+		err := laptop.DemoteMember(t.Context(), lobby, "Bob")
+		if want := "Bob became an administrator before this device did. Do this on your device desk."; status.InWords(err) != want {
+			t.Errorf("told %q", status.InWords(err))
+		}
+	})
+}
+
 func TestRenameConcurrentWithAdminsDemotionIsOverruled(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -393,6 +393,41 @@ func TestUndeliveredMessageIsReportedAlthoughALinkedDeviceBringsALaterOne(t *tes
 	})
 }
 
+func TestMessageStaysReadAfterItsReaderWasRemovedAndTheNodeRestarted(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		id := ana.say("who invited Bob?").ID
+		bob.untilShown(id)
+		bob.readAll()
+		ana.untilReadBy(id, "Bob")
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		time.Sleep(time.Minute)
+		switchOff(nodes...)
+		ana.workAlone(func() { ana.untilReadBy(id, "Bob") })
+	})
+}
+
+func TestReadMarkLeavesAnOlderMessageUnreadThatTheReaderDoesNotKnowOf(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.readAll()
+		older := bob.say("above the screen").ID
+		last := ana.untilShown(bob.say("on the screen").ID)
+		for _, step := range []struct {
+			known  string
+			unread int
+		}{{"", 2}, {last.ID, 2}, {older, 0}} {
+			ana.succeeds(ana.MarkKnownRead(t.Context(), lobby, last.Position, step.known))
+			if got := ana.state(lobby).Unread; got != step.unread {
+				t.Errorf("knowing of %q, the reader leaves %d messages unread, want %d", step.known, got, step.unread)
+			}
+		}
+	})
+}
+
 func TestInfoListsAPersonWithTwoDevicesOnce(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

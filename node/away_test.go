@@ -648,3 +648,61 @@ func TestRefusalReachesALinkedDeviceThroughAMember(t *testing.T) {
 		})
 	}
 }
+
+func TestPersonWhoWasBlockedDuringADepartureLearnsOfItAfterTheUnblocking(t *testing.T) {
+	t.Parallel()
+	for name, deletes := range map[string]bool{"left": false, "deleted": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			inVirtualTime(t, func(t *testing.T) {
+				nodes := acquainted(t, "Ana", "Bob")
+				ana, bob := nodes[0], nodes[1]
+				ana.succeeds(ana.SetVerified(t.Context(), lobby, "Bob", true))
+				id, _ := bob.writeTo("Ana", "oi")
+				ana.untilDirect(id, "", "oi")
+				time.Sleep(time.Minute)
+				switchOff(ana, bob)
+				ana.workAlone(func() {
+					ana.succeeds(ana.SetBlocked(t.Context(), "", "Bob", true))
+					ana.succeeds(ana.LeaveRoom(t.Context(), id))
+					if deletes {
+						ana.succeeds(ana.DeleteRoom(t.Context(), id, false))
+					}
+				})
+				meetBriefly(ana, bob)
+				bob.workAlone(func() { bob.wantDirect(id, "", "oi") })
+				ana.workAlone(func() { ana.succeeds(ana.SetBlocked(t.Context(), "", "Bob", false)) })
+				meetBriefly(ana, bob)
+				bob.workAlone(func() { bob.wantDirect(id, chat.WaitOver, "oi") })
+				switchOn(ana, bob)
+				next, _ := bob.writeTo("Ana", "friends again?")
+				ana.untilDirect(next, "", "friends again?")
+			})
+		})
+	}
+}
+
+func TestMessageFromALinkedDeviceArrivesAfterARefusalThatTheOtherPersonHasMissed(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		desk, bob := nodes[0], nodes[1]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(time.Minute)
+		switchOff(laptop)
+		refused, _ := bob.writeTo("Ana", "hello?")
+		desk.untilDirect(refused, chat.WaitRequest, "hello?")
+		switchOff(bob, desk)
+		desk.workAlone(func() { desk.succeeds(desk.AnswerRequest(t.Context(), refused, false)) })
+		meetBriefly(desk, laptop)
+		var id string
+		laptop.workAlone(func() { id, _ = laptop.writeTo("Bob", "sorry") })
+		meetBriefly(laptop, bob)
+		bob.workAlone(func() {
+			page := must(bob.Page(t.Context(), chat.PageQuery{Room: id}))(t)
+			if !slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.Text == "sorry" }) {
+				t.Error("Bob lacks the message")
+			}
+		})
+	})
+}

@@ -30,6 +30,6 @@ func (b backend) MarkVerified(ctx context.Context, p ordering.PersonKey, verifie
 	return b.markVerified(ctx, p, verified)
 }
 
-func (b backend) Block(ctx context.Context, p ordering.PersonKey, name string) error {
-	return b.block(ctx, p, name)
+func (b backend) Block(ctx context.Context, p ordering.PersonKey, name string, atMS int64) error {
+	return b.block(ctx, p, name, atMS)
 }

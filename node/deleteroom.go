@@ -47,7 +47,7 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 			return nil, err
 		}
 		return nil, chat.Errorf(chat.CodeConflict,
-			"%s will be deleted once the other members have learnt that you left. "+
+			"The room “%s” will be deleted once the other members have learnt that you left. "+
 				"They may still need your last messages, or this node's vote on the message order.",
 			v.Meta.Name).
 			WithHint("To delete the room anyway: tertulia rooms delete %.12s --force", r.ID.String())
@@ -109,6 +109,7 @@ func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 			host.SettingDeleted + r.ID.String():  {1},
 			host.SettingLeaving + r.ID.String():  nil,
 			host.SettingDeleteBy + r.ID.String(): nil,
+			host.SettingSaidLeft + r.ID.String(): nil,
 		},
 	})
 }

@@ -468,3 +468,24 @@ func TestCarriedFileOfASenderWhoHasLeftIsNotEvictedForANewerOne(t *testing.T) {
 		ben.wantStored(ids, true, false)
 	})
 }
+
+func TestSenderLearnsThatANewcomerHasTheVideoAtTheirFirstMeeting(t *testing.T) {
+	timerTest(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob")
+		ana, desk := nodes[0], nodes[1]
+		laptop := desk.linkNew("laptop")
+		time.Sleep(time.Minute)
+		switchOff(ana)
+		id := desk.sendsVideo()
+		switchOff(desk)
+		cid := start(t, loopback(t, "Cid"))
+		cid.join(laptop.invite(chat.InviteOptions{}))
+		cid.receives(id, video)
+		switchOff(laptop, cid)
+		switchOn(cid, desk)
+		time.Sleep(meetingTime)
+		if n := desk.state(lobby).UndeliveredFiles; n != 0 {
+			t.Errorf("%d files count as undelivered", n)
+		}
+	})
+}

@@ -190,11 +190,11 @@ func TestMailboxLimitsDirectRequestsAndAcceptsThemOnlyForItsUsers(t *testing.T) 
 		shown := func(salt byte) bool {
 			return handler{bob.Node}.ServeDirect(t.Context(), box.device(), wire.DirectRequest{Genesis: genesis(salt, to.Person)}).Taken
 		}
-		bob.succeeds(bob.block(t.Context(), from.Person, "Ana"))
+		bob.succeeds(bob.block(t.Context(), from.Person, "Ana", 0))
 		if shown(10) {
 			t.Error("a mailbox brings the request of somebody who is blocked")
 		}
-		bob.succeeds(bob.block(t.Context(), from.Person, ""))
+		bob.succeeds(bob.block(t.Context(), from.Person, "", 0))
 		if (handler{bob.Node}).ServeDirect(t.Context(), ordering.DeviceKey{1}, wire.DirectRequest{Genesis: genesis(11, to.Person)}).Taken || !shown(12) {
 			t.Error("requests are not taken from the person's mailbox alone")
 		}

@@ -37,16 +37,17 @@ func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool
 // chooseBlock is like block, for a choice that the user has made on this device. The list of blocks changes before the
 // device book does. The book follows that list, so it would otherwise undo the choice and record it at a later time.
 func (n *Node) chooseBlock(ctx context.Context, p ordering.PersonKey, name string) error {
-	if err := n.block(ctx, p, name); err != nil {
+	if err := n.block(ctx, p, name, 0); err != nil {
 		return err
 	}
 	return n.devices.Blocked(ctx, p, name)
 }
 
-// block blocks p and lists them under name. An empty name unblocks p.
-func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) error {
+// block blocks p and lists them under name. An empty name unblocks p. elsewhereAtMS is when a linked device made the
+// block, or 0.
+func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string, elsewhereAtMS int64) error {
 	wasBlocked := n.people.Blocks.Has(p)
-	if err := n.people.Blocks.Set(ctx, p, name); err != nil {
+	if err := n.people.Blocks.Set(ctx, p, name, elsewhereAtMS); err != nil {
 		return err
 	}
 	defer n.membersChanged()

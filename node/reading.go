@@ -15,6 +15,15 @@ import (
 
 // MarkRead advances this node's read position in a room. The position never moves backwards.
 func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
+	return n.markRead(ctx, ref, position, nil)
+}
+
+// MarkKnownRead implements chat.CarefulReading.
+func (n *Node) MarkKnownRead(ctx context.Context, ref, position, firstUnread string) error {
+	return n.markRead(ctx, ref, position, &firstUnread)
+}
+
+func (n *Node) markRead(ctx context.Context, ref, position string, knownUnread *string) error {
 	r, err := n.rooms.Find(ctx, ref)
 	if err != nil {
 		return err
@@ -29,7 +38,7 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 		}
 		return phones.MarkRead(ctx, r, g, to)
 	}
-	if err := r.KeepRead(ctx, to); err != nil {
+	if err := r.KeepRead(ctx, to, knownUnread); err != nil {
 		return err
 	}
 	name := n.people.Reader(ctx)
@@ -81,7 +90,7 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 	}
 	// The node has no person of its own, so all local users share its read position.
 	if !ok {
-		if err := r.KeepRead(ctx, row.Place()); err != nil {
+		if err := r.KeepRead(ctx, row.Place(), nil); err != nil {
 			return err
 		}
 	}

@@ -20,16 +20,20 @@ const (
 // Write is a set of changes that Commit persists atomically. The store takes ownership of it.
 type Write struct {
 	Room    ordering.RoomID
-	Follows bool               // no sync needed: the write may be lost in a power cut
-	Meta    *Room              // if set, inserts or replaces the room's row
-	Entries []Entry            // complete runs, in acceptance order
-	Opened  []Opened           // stored lines that have now been decrypted
-	Finals  []linear.Final     // in final order; each entry must be stored or in Entries
-	Control *control.Save      // changes to the control log
-	Mark    []byte             // replaces the saved linearizer state, unless nil
-	Seen    []ordering.Seen    // replaces the last known progress of these origins
-	Install *control.Install   // snapshot to install after all of the above
-	ReadTo  []byte             // advances the read position to this place; never rewinds
+	Follows bool             // no sync needed: the write may be lost in a power cut
+	Meta    *Room            // if set, inserts or replaces the room's row
+	Entries []Entry          // complete runs, in acceptance order
+	Opened  []Opened         // stored lines that have now been decrypted
+	Finals  []linear.Final   // in final order; each entry must be stored or in Entries
+	Control *control.Save    // changes to the control log
+	Mark    []byte           // replaces the saved linearizer state, unless nil
+	Seen    []ordering.Seen  // replaces the last known progress of these origins
+	Install *control.Install // snapshot to install after all of the above
+	ReadTo  []byte           // advances the read position to this place; never rewinds
+	// KnownUnread, if set, is the ID of the first unread line as the reader knows it, or "" for none. ReadTo then has no
+	// effect if another line is the first unread one and would become read.
+	KnownUnread *string
+
 	Keys    []ordering.RoomKey // room keys to store
 	Read    []ordering.Receipt // each replaces that person's and device's receipt; without an Order, only a lower one
 	Authors []Author           // inserts or updates which person writes from which device

@@ -234,6 +234,17 @@ func (t *writer) setReadFlag(num int64, flag readFlag) {
 	t.Exec(`UPDATE entries SET was_read = ? WHERE num = ?`, int(flag), num)
 }
 
+// coversUnknownUnread reports whether w.ReadTo covers the first unread line, although the reader does not know of that line.
+func (t *writer) coversUnknownUnread(w *Write) bool {
+	if w.KnownUnread == nil {
+		return false
+	}
+	var first ordering.EntryID
+	text := `SELECT ` + originBytes + `, seq FROM (` + unread(`origin, seq, place`, `1`) + `) e WHERE place <= ?2`
+	isCovered := t.Find(text, args{w.Room[:], w.ReadTo}, query.IDColumns(&first)...)
+	return isCovered && first.String() != *w.KnownUnread
+}
+
 // markRead advances the read position to the place to. The line that was at this place may have become final
 // since.
 func (t *writer) markRead(room int64, to []byte) {

@@ -185,7 +185,7 @@ func (t *writer) apply(w *Write) {
 	if w.Install != nil {
 		t.install(room, w.Install)
 	}
-	if w.ReadTo != nil {
+	if w.ReadTo != nil && !t.coversUnknownUnread(w) {
 		t.markRead(room, w.ReadTo)
 	}
 	t.markEntriesRead(w.Room, w.ReadEntries)

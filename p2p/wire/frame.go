@@ -293,10 +293,18 @@ func (f *DirectRequest) fields(c *coder) {
 	}
 }
 
-// DirectReply reports whether the device has stored the request. A refusal gives no reason.
-type DirectReply struct{ Taken bool }
+// DirectReply reports whether the device has stored the request. A refusal of a new request gives no reason.
+type DirectReply struct {
+	Taken bool
+	Left  bool // the device's person has left the conversation, or has refused this very request
+}
 
-func (f *DirectReply) fields(c *coder) { c.flag(&f.Taken) }
+func (f *DirectReply) fields(c *coder) {
+	c.flag(&f.Taken)
+	if c.out != nil || len(c.in.B) > 0 { // older versions omit this field
+		c.flag(&f.Left)
+	}
+}
 
 // FetchRequest asks for a room's runs after each position in Wants, limited to the Newest entries unless that
 // is 0. The reply is a sequence of FetchRun frames and a FetchEnd.

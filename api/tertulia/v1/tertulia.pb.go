@@ -14281,6 +14281,8 @@ type Card struct {
 	Late bool `protobuf:"varint,15,opt,name=late,proto3" json:"late,omitempty"`
 	// The number of people whose votes were ordered after the close, and do not count.
 	LateVoters int64 `protobuf:"varint,32,opt,name=late_voters,json=lateVoters,proto3" json:"late_voters,omitempty"`
+	// The message id of the reader's last vote that had an effect.
+	OwnVote string `protobuf:"bytes,33,opt,name=own_vote,json=ownVote,proto3" json:"own_vote,omitempty"`
 	// The number of eligible voters in a decision (listed), and those who have not voted (missing).
 	Listed  int64     `protobuf:"varint,16,opt,name=listed,proto3" json:"listed,omitempty"`
 	Missing []*Person `protobuf:"bytes,17,rep,name=missing,proto3" json:"missing,omitempty"`
@@ -14472,6 +14474,13 @@ func (x *Card) GetLateVoters() int64 {
 		return x.LateVoters
 	}
 	return 0
+}
+
+func (x *Card) GetOwnVote() string {
+	if x != nil {
+		return x.OwnVote
+	}
+	return ""
 }
 
 func (x *Card) GetListed() int64 {
@@ -17335,7 +17344,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bseconder\x18\f \x01(\tR\bseconder\x12\x14\n" +
 	"\x05seats\x18\r \x01(\x03R\x05seats\x12\x1a\n" +
 	"\bmajority\x18\x0e \x01(\tR\bmajority\x12\x18\n" +
-	"\areplace\x18\x0f \x01(\bR\areplace\"\xa2\a\n" +
+	"\areplace\x18\x0f \x01(\bR\areplace\"\xbd\a\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -17361,7 +17370,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06barred\x18\x0e \x01(\bR\x06barred\x12\x12\n" +
 	"\x04late\x18\x0f \x01(\bR\x04late\x12\x1f\n" +
 	"\vlate_voters\x18  \x01(\x03R\n" +
-	"lateVoters\x12\x16\n" +
+	"lateVoters\x12\x19\n" +
+	"\bown_vote\x18! \x01(\tR\aownVote\x12\x16\n" +
 	"\x06listed\x18\x10 \x01(\x03R\x06listed\x12-\n" +
 	"\amissing\x18\x11 \x03(\v2\x13.tertulia.v1.PersonR\amissing\x12\x18\n" +
 	"\averdict\x18\x12 \x01(\tR\averdict\x12\x18\n" +

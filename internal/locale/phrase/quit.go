@@ -4,7 +4,7 @@ package phrase
 const (
 	QuitMessage        = "Nobody has received your last message in {{.Rooms}} yet."
 	QuitPhoneMessage   = "No other computer has received the last message in {{.Rooms}} yet."
-	QuitFile           = "A file in {{.Rooms}} has not been delivered to any other computer yet."
+	QuitFile           = "A file in {{.Rooms}} has not reached any other member yet."
 	QuitChange         = "Nobody has received your last change in {{.Rooms}} yet."
 	QuitUndelivered    = "Tertulia can deliver messages and files only while it is open."
 	QuitRecordingTitle = "Quit without sending your recording?"

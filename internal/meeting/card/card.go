@@ -69,6 +69,7 @@ var Types = map[chat.CardType]Type{}
 // Played is a move together with its author, time and position in the room.
 type Played struct {
 	Move
+	ID   string // of the move's message; may be empty
 	By   Voter
 	Time time.Time
 	// Admin is true if the sending device was an administrator in the move's causal past. It must be set if
@@ -94,12 +95,13 @@ type Board struct {
 	author  ordering.PersonKey
 	journal undoLog
 
-	opened   *Played                     // the move that opened the card, or nil
-	closed   *Played                     // the move that closed the card, or nil
-	voided   *Played                     // the move that voided a motion or an election, or nil
-	rules    rules                       // nil until the card is opened
-	counters map[counterKey]int64        // the highest Move.Counter accepted for each key
-	late     map[ordering.PersonKey]bool // the people who voted after the card had closed
+	opened   *Played                       // the move that opened the card, or nil
+	closed   *Played                       // the move that closed the card, or nil
+	voided   *Played                       // the move that voided a motion or an election, or nil
+	rules    rules                         // nil until the card is opened
+	counters map[counterKey]int64          // the highest Move.Counter accepted for each key
+	late     map[ordering.PersonKey]bool   // the people who voted after the card had closed
+	lastVote map[ordering.PersonKey]string // the ID of each person's last vote that had an effect
 }
 
 // counterKey is the key under which a person's later move replaces their earlier one.
@@ -115,6 +117,7 @@ func New(id string, author ordering.PersonKey) *Board {
 		author:   author,
 		counters: map[counterKey]int64{},
 		late:     map[ordering.PersonKey]bool{},
+		lastVote: map[ordering.PersonKey]string{},
 	}
 }
 
@@ -174,6 +177,9 @@ func (b *Board) play(m *Played) error {
 	}
 	if hasCounter {
 		put(&b.journal, b.counters, key, m.Counter)
+	}
+	if m.Do == chat.DoVote {
+		put(&b.journal, b.lastVote, m.By.Key, m.ID)
 	}
 	return nil
 }
@@ -311,6 +317,7 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 		Late:   b.late[to.Key],
 
 		LateVoters: len(b.late),
+		OwnVote:    b.lastVote[to.Key],
 	}
 	if end := b.closed; end != nil {
 		c.Closed = true

@@ -155,6 +155,15 @@ func (s *Cache) Read(
 	return next, late, nil
 }
 
+// OwnVotes yields the ID of each open card of the last Read on which the reader has voted, with the ID of that vote.
+func (s *Cache) OwnVotes(yield func(card, vote string) bool) {
+	for i := range s.cards {
+		if c := &s.cards[i]; c.OwnVote != "" && !c.Closed && !yield(c.ID, c.OwnVote) {
+			return
+		}
+	}
+}
+
 // withCurrentCount returns m, or a copy with the cached card's count if m posts a provisional result of a vote. A message
 // keeps the count from when it was loaded, which could contradict the card above it.
 func (s *Cache) withCurrentCount(m *chat.Message) *chat.Message {

@@ -37,6 +37,9 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 		previous = snap.Cards
 	}
 	shown.ByID = s.cards.NameAwayVoters(s.feed.members, previous.ByID, reader)
+	if room.UndeliveredChange {
+		s.votes.resume(room.ID, s.cards.OwnVotes)
+	}
 	if node, ok := s.node.(informer); ok {
 		shown.ByID = s.votes.mark(ctx, node, room, shown.ByID, s.language().Tr(phrase.MeetUnsent))
 	}

@@ -70,6 +70,16 @@ func TestCardWarnsOfUnsentVoteUntilAnotherMemberReceivesIt(t *testing.T) {
 	says("after the delivery", "")
 }
 
+func TestCardWarnsOfAnUnsentVoteFromBeforeARestart(t *testing.T) {
+	poll := cardOf(chat.CardPoll, "Shed")
+	poll.OwnVote = "move"
+	_, s, room := cardSession(poll)
+	room.UndeliveredChange = true
+	if notes := s.readCards(t.Context(), room).ByID["Shed"].Notes; strings.Join(notes, "") != phrase.MeetUnsent {
+		t.Errorf("the card says %q", notes)
+	}
+}
+
 func TestLateVoteErrorNamesThePoll(t *testing.T) {
 	n, s, room := cardSession(cardOf(chat.CardPoll, "Shed"))
 	var said []string

@@ -191,12 +191,13 @@ func (s *Session) markRead(ctx context.Context) bool {
 	if !now.beyond(s.read.reported) {
 		return false
 	}
+	knownUnread := room.FirstUnread
 	if atEnd && (room.Last == nil || room.Last.ID != last.ID) { // the cached room is older than the loaded messages
 		if fresh, err := s.node.Room(ctx, f.room); err == nil {
 			room = fresh
 		}
 	}
-	if err := s.node.MarkRead(ctx, f.room, now.position); err != nil {
+	if err := s.sendMark(ctx, now.position, knownUnread); err != nil {
 		if ctx.Err() == nil && chat.CodeOf(err) != chat.CodeBusy {
 			slog.Warn("room not marked as read", "room", f.room, "err", err)
 		}
@@ -214,6 +215,15 @@ func (s *Session) markRead(ctx context.Context) bool {
 		s.read.upTo = max(s.read.upTo, now.arrival)
 	}
 	return true
+}
+
+// sendMark marks the open room as read up to position. If the node ignores the mark because its first unread message is not
+// knownUnread, the session learns of that message with the next change, and decides again.
+func (s *Session) sendMark(ctx context.Context, position, knownUnread string) error {
+	if node, ok := s.node.(chat.CarefulReading); ok {
+		return node.MarkKnownRead(ctx, s.feed.room, position, knownUnread)
+	}
+	return s.node.MarkRead(ctx, s.feed.room, position)
 }
 
 // isAllRead reports whether the node has no unread message in a room whose newest message is the last one of f.

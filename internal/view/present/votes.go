@@ -2,6 +2,7 @@ package present
 
 import (
 	"context"
+	"iter"
 	"maps"
 	"sync"
 	"sync/atomic"
@@ -48,6 +49,15 @@ func (vs *votes) add(d *chat.Draft, id string, wake func()) {
 		v.overdue.Store(true)
 		wake()
 	})
+}
+
+// resume tracks the votes of an earlier session. ownVotes yields the IDs of a card and of the reader's vote on it.
+func (vs *votes) resume(room string, ownVotes iter.Seq2[string, string]) {
+	for card, id := range ownVotes {
+		v := &vote{room: room, id: id}
+		v.overdue.Store(true)
+		vs.byCard.LoadOrStore(card, v)
+	}
 }
 
 // mark returns cards with warning added to each card on which the reader's vote is still undelivered.

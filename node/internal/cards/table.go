@@ -145,6 +145,7 @@ func (t *roomCards) read(ctx context.Context, b *board) error {
 func (t *roomCards) play(ctx context.Context, b *board, row *storage.Row, final bool) (err error) {
 	m := card.Played{
 		Move: card.Decode(row.Line.Text),
+		ID:   row.ID.String(),
 		By:   card.Voter{Key: row.ClientKey, Name: row.Line.Sender},
 		Time: entrytext.WrittenAt(row.WallMS),
 		Home: row.ID.Origin.Device == b.message.ID.Origin.Device,

@@ -65,7 +65,8 @@ type node interface {
 	LeaveRoom(ctx context.Context, ref string) error
 	SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error
 	MarkVerified(ctx context.Context, key ordering.PersonKey, verified bool) error
-	Block(ctx context.Context, p ordering.PersonKey, name string) error
+	// Block applies a block that a linked device made at atMS. An empty name unblocks p.
+	Block(ctx context.Context, p ordering.PersonKey, name string, atMS int64) error
 	// MailboxFacts returns the person's mailboxes, encoded as values for the device book.
 	MailboxFacts() map[ordering.DeviceKey]string
 	// MailboxSecret reports whether this node uses device d as a mailbox. For the person's own mailboxes it

@@ -233,7 +233,7 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceVerified:
 		return true, ds.node.MarkVerified(ctx, id, value == people.Chosen)
 	case kind == people.ChoiceBlocked:
-		return true, ds.node.Block(ctx, id, naming.Shown(value, ""))
+		return true, ds.node.Block(ctx, id, naming.Shown(value, ""), e.At)
 	case kind == people.ChoiceRefused:
 		return true, ds.followRefusal(ctx, id, value)
 	case kind == people.ChoiceMailbox:

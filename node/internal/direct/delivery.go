@@ -112,7 +112,7 @@ func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 		case <-time.After(pause):
 		}
 		taken, err := ds.offer(ctx, r, e.device)
-		if taken {
+		if taken || r.View().Over() {
 			return
 		}
 		r.Log.Debug("a request was not taken", "peer", ds.rooms.NameOf(e.device), "err", err)
@@ -126,10 +126,13 @@ func (ds *Conversations) offer(ctx context.Context, r *replica.Room, to ordering
 		return false, err
 	}
 	reply, err := ds.host.Net.Direct(ctx, to, wire.DirectRequest{Genesis: genesis, Established: ds.delivered(r.View())})
+	if err == nil && reply.Left {
+		return false, r.NoteSaidLeft(ctx, to)
+	}
 	return reply.Taken, err
 }
 
-// Serve handles an incoming request for a direct conversation. A refusal gives no reason.
+// Serve handles an incoming request for a direct conversation. A refusal of a new request gives no reason.
 func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wire.DirectRequest) wire.DirectReply {
 	verified, err := ordering.VerifyRun(req.Genesis)
 	if err != nil {
@@ -145,6 +148,39 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	if first.Kind != ordering.KindGenesis || !startsHistory {
 		return wire.DirectReply{}
 	}
+	left := ds.reportsLeft(ctx, d, g.Pair, entrytext.RoomOf(first))
+	return wire.DirectReply{Taken: ds.consider(ctx, d, run, g, req.Established), Left: left}
+}
+
+// reportsLeft reports whether to tell d that the local person has left the room of a pair. Only a device of the other person is
+// told, unless that person is blocked.
+func (ds *Conversations) reportsLeft(ctx context.Context, d ordering.DeviceKey, pair ordering.Pair, room ordering.RoomID) bool {
+	other := pair.From
+	if _, began := ds.people.KeyOf(pair.From); began {
+		other = pair.To
+	}
+	if ds.rooms.DevicesOf(other)[d] == "" || ds.people.Linked.Has(d) || ds.people.Blocks.Has(other) {
+		return false
+	}
+	leftOnAnyDevice := ds.people.Linked.HasLeft(room)
+	r := ds.rooms.Room(room)
+	if r == nil {
+		return leftOnAnyDevice || ds.host.HasDeleted(ctx, room)
+	}
+	v := r.View()
+	return v.IsLeft() && !v.Merged() && (leftOnAnyDevice || v.Former(ds.host.Device))
+}
+
+// consider handles the verified genesis of a direct conversation that d has shown, and reports whether this device has
+// taken the room. See [wire.DirectRequest] for established.
+func (ds *Conversations) consider(
+	ctx context.Context,
+	d ordering.DeviceKey,
+	run ordering.Run,
+	g ordering.Genesis,
+	established bool,
+) bool {
+	first := run.First()
 	homes := ds.rooms.DevicesOf(g.Pair.From)
 	self, maker := ds.host.Device, first.Origin.Device
 	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
@@ -152,33 +188,33 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	viaMailbox := ds.UsesMailbox(d)
 	if viaMailbox { // the mailbox acts on behalf of the room's creator
 		if _, own := ds.people.KeyOf(g.Pair.From); own && ds.people.Linked.Has(maker) {
-			return wire.DirectReply{Taken: ds.takeOwn(ctx, run, g, l)}
+			return ds.takeOwn(ctx, run, g, l)
 		}
 		current := ds.Between(g.Pair.To, g.Pair.From)
 		replaced := current != nil && current.ID != l.Room && ds.delivered(current.View())
 		if replaced || ds.people.Linked.LeftElsewhere(l.Room) {
-			return wire.DirectReply{} // the mailbox may still offer an abandoned room
+			return false // the mailbox may still offer an abandoned room
 		}
 		d = maker
 	}
 	if _, own := ds.people.KeyOf(g.Pair.From); own && (maker == self || ds.people.Linked.Has(maker)) {
-		return wire.DirectReply{Taken: ds.takeBack(ctx, d, run, g, l)}
+		return ds.takeBack(ctx, d, run, g, l)
 	}
 	// The creating device may have been removed since.
 	wasHome := func(r *replica.Room) bool { return r.View().Authors.IsOwnDevice(maker, g.Pair.From) }
 	fromRequester := homes[d] != "" && slices.ContainsFunc(ds.rooms.All(), wasHome)
 	if !fromRequester {
-		return wire.DirectReply{}
+		return false
 	}
 	forThisDevice := homes[self] == "" && ds.rooms.DevicesOf(g.Pair.To)[self] != ""
 	if !forThisDevice || ds.people.Blocks.Has(g.Pair.From) {
-		return wire.DirectReply{}
+		return false
 	}
-	if !viaMailbox && !req.Established && ds.offerInstead(ctx, d, g.Pair, l.Room) {
-		return wire.DirectReply{}
+	if !viaMailbox && !established && ds.offerInstead(ctx, d, g.Pair, l.Room) {
+		return false
 	}
 	l.Name = homes[d]
-	return wire.DirectReply{Taken: ds.take(ctx, run, g, l, req.Established)}
+	return ds.take(ctx, run, g, l, established)
 }
 
 // takeOwn starts joining a room that a linked device created, unless the person has left or deleted the room.

@@ -7,6 +7,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 )
@@ -21,7 +22,7 @@ const reofferDelay = 10 * time.Second
 // reoffers returns the deliveries to connected devices of the other person that lack the room r.
 func (ds *Conversations) reoffers(r *replica.Room) (due []delivery) {
 	v := r.View()
-	if v.Pair.Kind != chat.Direct || !v.Inside() || v.Pair.Blocked {
+	if v.Pair.Kind != chat.Direct || !v.Inside() || v.Pair.Blocked || v.Pair.SaidLeft == roomview.DepartureLeft {
 		return nil
 	}
 	lacksRoom := func(p host.Peer) bool { return p.Rooms != nil && !p.Rooms[r.ID] }

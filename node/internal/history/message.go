@@ -128,14 +128,14 @@ func (h *History) addAuthor(ctx context.Context, v *roomview.View, m *chat.Messa
 	return author.Marks&storage.AuthorPhone != 0
 }
 
-// FollowsBlock reports whether a message was written and has arrived after one of the person's devices blocked its author.
+// FollowsBlock reports whether a message was written and has arrived after a linked device blocked its author.
 // The time of arrival is checked because the author's clock may be ahead.
 func (h *History) FollowsBlock(ctx context.Context, room ordering.RoomID, row *storage.Row) bool {
-	if !h.people.Linked.BlockedBefore(row.ClientKey, row.WallMS) {
+	if !h.people.Blocks.MadeElsewhereBefore(row.ClientKey, row.WallMS) {
 		return false
 	}
 	_, arrived, err := h.host.Store.Entry(ctx, room, row.ID)
-	return err != nil || h.people.Linked.BlockedBefore(row.ClientKey, arrived.UnixMilli())
+	return err != nil || h.people.Blocks.MadeElsewhereBefore(row.ClientKey, arrived.UnixMilli())
 }
 
 // addContent fills in the file of m and the fields that depend on its kind, and applies later changes such as edits.

@@ -89,5 +89,12 @@ const (
 // SettingDeleteBy is followed by a room id, and holds the deadline of that room's postponed deletion, in Unix milliseconds.
 const SettingDeleteBy = "delete-by/"
 
+// SettingBlockedAt is followed by a person's key in hex. It holds the time at which a linked device blocked that person, in
+// Unix milliseconds.
+const SettingBlockedAt = "blocked-at/"
+
+// SettingSaidLeft is followed by the id of a direct conversation, and holds a roomview.Departure.
+const SettingSaidLeft = "said-left/"
+
 // SettingTimerClock holds the timerclock.State of disappearing messages, as JSON.
 const SettingTimerClock = "timer-clock"

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"errors"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -21,24 +23,38 @@ type blocks struct {
 
 	mu    sync.RWMutex
 	names map[ordering.PersonKey]string
+	// elsewhereAt has the time, in Unix milliseconds, of each block that this device has taken over from a linked one.
+	elsewhereAt map[ordering.PersonKey]int64
 }
 
 func (b *blocks) load(ctx context.Context) error {
 	b.names = make(map[ordering.PersonKey]string)
+	b.elsewhereAt = make(map[ordering.PersonKey]int64)
 	kept, err := b.store.Settings(ctx, host.SettingBlocked)
+	times, timesErr := b.store.Settings(ctx, host.SettingBlockedAt)
 	for setting, name := range kept {
 		personHex := strings.TrimPrefix(setting, host.SettingBlocked)
 		if key, _ := hex.DecodeString(personHex); len(key) == len(ordering.PersonKey{}) {
-			b.names[ordering.PersonKey(key)] = string(name)
+			p := ordering.PersonKey(key)
+			b.names[p] = string(name)
+			b.elsewhereAt[p], _ = strconv.ParseInt(string(times[host.SettingBlockedAt+personHex]), 10, 64) // 0 if absent
 		}
 	}
-	return err
+	return errors.Join(err, timesErr)
 }
 
 func (b *blocks) Has(p ordering.PersonKey) bool {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
 	return b.names[p] != ""
+}
+
+// MadeElsewhereBefore reports whether a linked device had blocked p by the time atMS. This device may have taken p's direct
+// messages until it learned of that.
+func (b *blocks) MadeElsewhereBefore(p ordering.PersonKey, atMS int64) bool {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	return b.elsewhereAt[p] != 0 && b.elsewhereAt[p] < atMS
 }
 
 func (b *blocks) All() map[ordering.PersonKey]string {
@@ -86,20 +102,30 @@ func (b *blocks) Lookup(ref string) (keys []ordering.PersonKey) {
 	return keys
 }
 
-// Set blocks p and lists them under name. An empty name unblocks p.
-func (b *blocks) Set(ctx context.Context, p ordering.PersonKey, name string) error {
-	var kept []byte
-	if name != "" {
-		kept = []byte(name)
+// Set blocks p and lists them under name. An empty name unblocks p. elsewhereAtMS is when a linked device made the block,
+// or 0 for this device. It is ignored if p is blocked already.
+func (b *blocks) Set(ctx context.Context, p ordering.PersonKey, name string, elsewhereAtMS int64) error {
+	b.mu.RLock()
+	if b.names[p] != "" {
+		elsewhereAtMS = b.elsewhereAt[p]
 	}
-	if err := b.store.Put(ctx, host.SettingBlocked+hex.EncodeToString(p[:]), kept); err != nil {
+	b.mu.RUnlock()
+	personHex := hex.EncodeToString(p[:])
+	nameSetting, timeSetting := host.SettingBlocked+personHex, host.SettingBlockedAt+personHex
+	put := map[string][]byte{nameSetting: nil, timeSetting: nil}
+	if name != "" {
+		put[nameSetting] = []byte(name)
+		put[timeSetting] = strconv.AppendInt(nil, elsewhereAtMS, 10)
+	}
+	if err := b.store.Commit(ctx, &storage.Write{Put: put}); err != nil {
 		return err
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.names[p] = name
+	b.names[p], b.elsewhereAt[p] = name, elsewhereAtMS
 	if name == "" {
 		delete(b.names, p)
+		delete(b.elsewhereAt, p)
 	}
 	return nil
 }

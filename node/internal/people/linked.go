@@ -72,13 +72,6 @@ func (l *Linked) WasIn(room ordering.RoomID, atMS int64) bool {
 	return joined.Value == Chosen && max(joined.At, book.LinkedAt(l.self)) < atMS
 }
 
-// BlockedBefore reports whether one of the person's devices had blocked p by the time atMS. This device may have taken
-// p's direct messages until it learned of that.
-func (l *Linked) BlockedBefore(p ordering.PersonKey, atMS int64) bool {
-	block := l.Book()[ChoiceOf(ChoiceBlocked, p)]
-	return block.Value != "" && block.At < atMS
-}
-
 // A person's devices synchronize settings through the book. Each device records local choices in it, sends it
 // to the others, and applies the choices made elsewhere.
 

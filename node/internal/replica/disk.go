@@ -164,6 +164,9 @@ func (r *Room) loadLocalState(ctx context.Context) error {
 	if err := r.leaving.load(ctx); err != nil {
 		return err
 	}
+	if err := r.views.loadSaidLeft(ctx); err != nil {
+		return err
+	}
 	if err := r.joining.loadKept(ctx); err != nil {
 		return err
 	}

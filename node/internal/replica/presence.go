@@ -46,7 +46,9 @@ func (p *presence) load(ctx context.Context) error {
 	p.private = receipts.NewBook()
 	kept, err := p.Host.Store.Receipts(ctx, p.ID)
 	marks, marksErr := p.Host.Store.EntryMarks(ctx, p.ID)
-	counts := p.receiptFilter(p.state.core.Order().FinalIndex)
+	g := p.state.core.Graph()
+	wasMember := func(d ordering.DeviceKey) bool { return g.IsMember(d) || g.EverWent(d) } // a message stays read
+	counts := p.receiptFilterFor(p.state.core.Order().FinalIndex, wasMember)
 	p.IsPhone = func(k roomview.ReaderKey) bool {
 		return p.lines.Phones.Find(k.Person) != nil && p.lines.Authors.Find(k.Device, k.Person) < 0
 	}
@@ -81,6 +83,11 @@ func (p *presence) admittedAt(d ordering.DeviceKey) uint64 {
 // author, and exceed neither the index final nor the graph. Otherwise a member could claim that messages not yet written
 // have been read. A receipt from the other side of a recovery (P11) is not valid, because its index means another message.
 func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
+	return p.receiptFilterFor(final, p.state.core.Graph().IsMember)
+}
+
+// receiptFilterFor is like receiptFilter, with the given test for membership.
+func (p *presence) receiptFilterFor(final uint64, isMember func(ordering.DeviceKey) bool) func(ordering.Receipt) bool {
 	return func(r ordering.Receipt) bool {
 		if r.Order != 0 && (r.UpTo > final || r.Order != p.orderTag(r.UpTo)) {
 			return false
@@ -96,7 +103,7 @@ func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
 		if !known {
 			_, known = p.lines.Authors.NameOf(r.Device, r.Person)
 		}
-		return known && r.UpTo <= final && p.state.core.Graph().IsMember(r.Device)
+		return known && r.UpTo <= final && isMember(r.Device)
 	}
 }
 
@@ -345,9 +352,9 @@ func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string
 	return err
 }
 
-// KeepRead persists to as this node's read position in the room.
-func (r *Room) KeepRead(ctx context.Context, to []byte) error {
-	return r.presence.commitRead(ctx, &storage.Write{Room: r.ID, ReadTo: to})
+// KeepRead persists to as this node's read position in the room. See [storage.Write] for knownUnread, which may be nil.
+func (r *Room) KeepRead(ctx context.Context, to []byte, knownUnread *string) error {
+	return r.presence.commitRead(ctx, &storage.Write{Room: r.ID, ReadTo: to, KnownUnread: knownUnread})
 }
 
 // SkipSender takes a person's messages out of the unread count.

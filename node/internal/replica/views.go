@@ -54,6 +54,7 @@ type views struct {
 	shownPeers    []ordering.DeviceKey                  // connected peers in the last snapshot
 	approval      chat.Waiting                          // who can approve the join, from the latest reply
 	fullAt        map[ordering.DeviceKey]roomview.Space // storage status last reported by each mailbox
+	saidLeft      roomview.Departure                    // see saidleft.go
 
 	departureDates map[ordering.Ref]time.Time // cache of goneAt
 }
@@ -99,6 +100,7 @@ func (vs *views) publish() {
 	} else {
 		vs.fillMembers(v)
 	}
+	v.Pair.SaidLeft = vs.saidLeft
 	if sameMembers && v.SameTopology(old) {
 		v.Near, v.Quick = old.Near, old.Quick
 	} else {
@@ -187,6 +189,10 @@ func (vs *views) connectedLeavers(v *roomview.View) (leavers []ordering.DeviceKe
 // reachesOtherPeers reports whether the peers that can be asked for the room's files differ between old and v.
 func reachesOtherPeers(old, v *roomview.View) bool {
 	sameSources := slices.Equal(v.Connected, old.Connected) && slices.Equal(v.Leavers, old.Leavers)
+	isNewMember := func(d ordering.DeviceKey) bool { return v.Member[d] && !old.Member[d] } // it was introduced first
+	if slices.ContainsFunc(v.Connected, isNewMember) {
+		return true
+	}
 	return !sameSources || len(v.Heard) > len(old.Heard) || v.Inside() != old.Inside()
 }
 

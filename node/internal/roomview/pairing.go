@@ -21,7 +21,17 @@ type Pairing struct {
 	Agreed     bool                          // the local person has accepted, or need not be asked
 	Blocked    bool                          // the local person has blocked the other
 	Linked     func(ordering.DeviceKey) bool // reports whether a device is linked to this one
+	SaidLeft   Departure                     // what a device of the other person has answered when it was shown the room
 }
+
+// Departure says how the other person has ended a direct conversation. Its values are stored.
+type Departure byte
+
+// The kinds of departure, from the weakest. The zero value means none.
+const (
+	DepartureRefused Departure = iota + 1 // on a device that had not joined; void if another device has accepted
+	DepartureLeft                         // on a device that had joined
+)
 
 // Merged reports whether a direct conversation was given up for another one of the same people.
 func (v *View) Merged() bool {
@@ -75,7 +85,11 @@ func (v *View) Over() bool {
 	if v.Pair.Kind != chat.Direct {
 		return false
 	}
-	var hasGone, hasLeft, stays bool
+	if v.Pair.SaidLeft == DepartureLeft {
+		return true
+	}
+	hasLeft := v.Pair.SaidLeft == DepartureRefused
+	var hasGone, stays bool
 	for _, m := range v.Members {
 		if v.Ours(m.Device) {
 			continue
