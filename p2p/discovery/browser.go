@@ -120,6 +120,16 @@ func (b *browser) question(now time.Time) (due, unicast bool) {
 	return due, unicast
 }
 
+// noteQuestion postpones this node's next query after another node's query for multicast replies, because this node
+// receives those replies too (RFC 6762, section 7.3).
+func (b *browser) noteQuestion(now time.Time) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !b.asked.IsZero() {
+		b.asked = now
+	}
+}
+
 // read handles packets until the socket is closed.
 func (b *browser) read(s socket) {
 	packet := make([]byte, maxPacket)
@@ -137,6 +147,9 @@ func (b *browser) handle(now time.Time, from netip.Addr, packet []byte) {
 	var m dns.Msg
 	if m.Unpack(packet) != nil {
 		return
+	}
+	if !m.Response && slices.Contains(m.Question, nodesQuestion) {
+		b.noteQuestion(now)
 	}
 	for _, record := range slices.Concat(m.Answer, m.Ns, m.Extra) {
 		texts, ok := record.(*dns.TXT)

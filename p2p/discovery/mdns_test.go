@@ -116,3 +116,23 @@ func TestMDNSQueriesSlowDownOnceOtherNodesAreFound(t *testing.T) {
 		}
 	}
 }
+
+func TestQuestionOfAnotherNodeReplacesOnesOwn(t *testing.T) {
+	question, err := (&dns.Msg{Question: []dns.Question{nodesQuestion}}).Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, now := newBrowser(self, func(Neighbour) {}), time.Now()
+	b.question(now)
+	for range 5 {
+		now = now.Add(askCrowded - askMost)
+		b.handle(now, sender, question)
+		b.handle(now, sender, answer(t, 1, "a."+mdnsName, 1))
+		if due, _ := b.question(now.Add(askMost)); due {
+			t.Fatal("the node repeats a question that it has just heard")
+		}
+	}
+	if due, _ := b.question(now.Add(askCrowded)); !due {
+		t.Error("the node does not ask although nobody else does")
+	}
+}

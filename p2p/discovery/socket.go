@@ -42,6 +42,9 @@ func openSockets() (sockets []socket) {
 	return sockets
 }
 
+// nodesQuestion asks all nodes for multicast replies.
+var nodesQuestion = dns.Question{Name: mdnsName, Qtype: dns.TypePTR, Qclass: dns.ClassINET}
+
 // ask sends a query for all nodes if s.unicast equals unicast. An interface may not be ready at first, so
 // errors are ignored and the multicast group is rejoined each time.
 func (s socket) ask(unicast bool) {
@@ -50,7 +53,7 @@ func (s socket) ask(unicast bool) {
 			_ = s.JoinGroup(&on, s.group)
 		}
 	}
-	q := dns.Question{Name: mdnsName, Qtype: dns.TypePTR, Qclass: dns.ClassINET}
+	q := nodesQuestion
 	if unicast {
 		q.Qclass |= unicastBit
 	}
