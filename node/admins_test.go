@@ -3,9 +3,11 @@ package node
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/status"
+	"tertulia/ordering"
 )
 
 // promote makes a member an administrator and waits until it knows.
@@ -86,6 +88,23 @@ func TestJuniorDeviceOfASeniorAdminNamesTheDeviceThatMayDemote(t *testing.T) {
 		err := laptop.DemoteMember(t.Context(), lobby, "Bob")
 		if want := "Bob became an administrator before this device did. Do this on your device desk."; status.InWords(err) != want {
 			t.Errorf("told %q", status.InWords(err))
+		}
+	})
+}
+
+func TestDecisionWithoutEffectIsNeitherInAPageNorTheLastMessage(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := anaWithBob(t)
+		ana.promote(bob)
+		r := ana.inner()
+		ana.succeeds(r.WriteAndWait(t.Context(), r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: bob.device()})))
+		time.Sleep(time.Minute)
+		page := must(bob.Page(t.Context(), chat.PageQuery{Room: lobby}))(t)
+		for _, m := range append(page.Messages, *bob.state(lobby).Last) {
+			if m.Kind == chat.KindUnknown {
+				t.Errorf("Bob is shown %+v", m)
+			}
 		}
 	})
 }

@@ -428,6 +428,17 @@ func TestReadMarkLeavesAnOlderMessageUnreadThatTheReaderDoesNotKnowOf(t *testing
 	})
 }
 
+func TestConfirmationsIncludeMessagesUnderAnEarlierName(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, _ := anaWithBob(t)
+		ana.succeeds(ana.SetUsername(t.Context(), "Anita"))
+		if list := must(ana.Confirmations(t.Context(), lobby, "", ""))(t); len(list) != 1 {
+			t.Errorf("the confirmations are %+v", list)
+		}
+	})
+}
+
 func TestInfoListsAPersonWithTwoDevicesOnce(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

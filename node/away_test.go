@@ -706,3 +706,39 @@ func TestMessageFromALinkedDeviceArrivesAfterARefusalThatTheOtherPersonHasMissed
 		})
 	})
 }
+
+func TestOnlyVoterThatHasLeftDoesNotHandOverToAnotherLeaver(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := acquainted(t, "Ana", "Bob", "Cid", "Dan")
+		ana, bob, cid, dan := nodes[0], nodes[1], nodes[2], nodes[3]
+		switchOff(bob, cid, dan) // before the seats are assigned, so Ana votes alone
+		ana.leaveAndDelete(lobby)
+		switchOff(ana)
+		bob.workAlone(func() { bob.leaveAndDelete(lobby) })
+		meetBriefly(ana, bob)
+		meetBriefly(bob, cid)
+		meetBriefly(ana, cid)
+		switchOn(cid, dan)
+		id := cid.say("still here").ID
+		cid.until("the message is final", func() bool { return cid.shown(id).State == chat.Final })
+	})
+}
+
+func TestMessageIsNotDeliveredByMeetingAMemberWhoHasLeft(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, cid := nodes[0], nodes[2]
+		cid.workAlone(func() { cid.leaveAndDelete(lobby) })
+		var id string
+		ana.workAlone(func() { id = ana.say("for Bob").ID })
+		meetBriefly(ana, cid)
+		ana.workAlone(func() {
+			ana.wantMembers(2)
+			if received := ana.shown(id).Received; received != 1 {
+				t.Errorf("%d members are said to have the message", received)
+			}
+		})
+	})
+}

@@ -86,6 +86,27 @@ func TestDeviceThatWasShownItsRemovalTakesNothingFromAnUnawareMember(t *testing.
 	})
 }
 
+func TestDeviceThatHoldsItsRemovalPassesItOnAndTakesNothing(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob, cid := nodes[0], nodes[1], nodes[2]
+		switchOn(ana, bob)
+		time.Sleep(meetingTime)
+		ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+		time.Sleep(meetingTime)
+		switchOff(ana, bob)
+		cid.workAlone(func() { cid.say("private") })
+
+		switchOn(bob, cid)
+		time.Sleep(meetingTime)
+		cid.wantMembers(2)
+		if slices.ContainsFunc(bob.lines(), func(m chat.Message) bool { return m.Text == "private" }) {
+			t.Error("the removed member has got the message")
+		}
+	})
+}
+
 func TestRemovalByACreatorThatHasReturnedIsShown(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

@@ -258,7 +258,7 @@ func ChangeWords(m *chat.Message) string {
 }
 
 var ownDeviceWords = map[chat.Kind]string{
-	chat.KindJoined:   "linked another device",
+	chat.KindJoined:   "joined with another device",
 	chat.KindPromoted: "is an administrator on a new device, too",
 	chat.KindRemoved:  "removed one of their devices",
 }

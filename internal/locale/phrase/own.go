@@ -5,7 +5,7 @@ const (
 	YouLeft             = "You left"
 	YouRenamed          = "You are now called {{.New}}"
 	YouChangedPortrait  = "You changed your profile picture"
-	YouLinkedDevice     = "You linked another device"
+	YouLinkedDevice     = "You joined with another device"
 	YouRemovedDevice    = "You removed one of your devices"
 	YouRemoved          = "You removed {{.Name}}"
 	YouPromoted         = "You made {{.Name}} an admin"

@@ -56,7 +56,7 @@ const (
 	DeviceRemove     = "Remove the device “{{.Name}}”?"
 	DeviceRemoveSure = "The device can no longer write in your conversations or read new messages, but keeps what it already has. First download any files that only that device has. Invites that it may know will stop working. What it did as an admin is undone, unless this computer has already heard of it."
 	DeviceGone       = "You removed this device using another of your devices, so it gets no new messages. To use this computer again, link it with an empty data directory."
-	DeviceLinked     = "{{.Name}} linked another device"
+	DeviceLinked     = "{{.Name}} joined with another device"
 	DeviceRemoved    = "{{.Name}} removed one of their devices"
 
 	NewRoom        = "New conversation"

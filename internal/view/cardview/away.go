@@ -40,12 +40,15 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	return views
 }
 
-// AwayWarning names the people who could still vote on c, but whose devices are unreachable. If nobody is connected, the
+// AwayWarning names the people who could still vote on c or change their vote, but whose devices are unreachable. If nobody is connected, the
 // reader may also lack newcomers and changed votes. The warning ends with a space, or is empty.
 func AwayWarning(c *chat.Card, members []chat.Member, r Reader) string {
 	away := awayPeople(members)
 	isAlone := len(away) > 0 && !slices.ContainsFunc(members, hasCompany)
-	away = slices.DeleteFunc(away, func(p chat.Person) bool { return !mayStillVote(c, p) })
+	away = slices.DeleteFunc(away, func(p chat.Person) bool {
+		mayChangeVote := c.Type == chat.CardPoll && c.Listed == 0 && !p.Phone // a computer takes votes while it is alone
+		return !mayChangeVote && !mayStillVote(c, p)
+	})
 	switch {
 	case len(away) > 0:
 		return r.tr(phrase.MeetAway, locale.Args{"Names": r.names(away, len(away))}) + " "

@@ -8,6 +8,20 @@ import (
 	"tertulia/internal/locale"
 )
 
+func TestCloseWarningNamesAnAbsentMemberWhoMayHaveChangedTheirVote(t *testing.T) {
+	rosa := chat.Person{ID: "Rosa", Name: "Rosa"}
+	members := []chat.Member{
+		{Self: true, State: chat.PeerConnected},
+		{State: chat.PeerConnected},
+		{State: chat.PeerLeft, People: []chat.Person{rosa}},
+	}
+	poll := chat.Card{Voted: 1, Items: []chat.CardItem{{Count: 1, People: []chat.Person{rosa}}}}
+	poll.Type = chat.CardPoll
+	if got := AwayWarning(&poll, members, Reader{Lang: locale.English}); !strings.HasPrefix(got, "Away: Rosa.") {
+		t.Errorf("the warning is %q", got)
+	}
+}
+
 func TestCloseConfirmationNamesAwayPhoneVoters(t *testing.T) {
 	phone := func(name string, here bool) chat.Person {
 		return chat.Person{ID: name, Name: name, Phone: true, Here: here}

@@ -4,10 +4,15 @@ import (
 	"context"
 	"log/slog"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/view/rowview"
 )
+
+// minLateShown is how long after its insertion an older message can first count as read. The next batch of a backlog may
+// push the message off the screen.
+const minLateShown = time.Second
 
 // readState tracks how far the user has read in the open room. Messages count as read up to an arrival number,
 // regardless of their place in the order.
@@ -15,9 +20,10 @@ type readState struct {
 	upTo     uint64 // arrival number of the newest read message
 	reported mark   // last mark sent to the node
 
-	skipped  bool   // see Snapshot.Skipped
-	late     string // ID of the last unread message that set skipped because it was inserted above a visible one
-	answered bool   // the user has sent a message, and the node has not been told of the reading yet
+	skipped  bool      // see Snapshot.Skipped
+	late     string    // ID of the last unread message that set skipped because it was inserted above a visible one
+	lateAt   time.Time // when late was set
+	answered bool      // the user has sent a message, and the node has not been told of the reading yet
 
 	line   bool   // whether the unread divider is shown
 	lineID string // the divider is above this message, if it is loaded
@@ -156,13 +162,15 @@ func (s *Session) markRead(ctx context.Context) bool {
 		return false
 	}
 	if room.FirstUnread != s.read.late && s.isInsertedUnseen(ctx, room.FirstUnread) {
-		s.read.skipped, s.read.late = true, room.FirstUnread
+		s.read.skipped, s.read.late, s.read.lateAt = true, room.FirstUnread, s.Now()
+		time.AfterFunc(minLateShown, func() { s.ask(request{kind: reqRead}) })
 	}
-	if s.read.skipped {
+	isJustInserted := room.FirstUnread != "" && room.FirstUnread == s.read.late && s.Now().Sub(s.read.lateAt) < minLateShown
+	if s.read.skipped || isJustInserted {
 		s.read.skipped = s.hasPassed(room.FirstUnread)
 	}
 	read := f.Messages
-	looks := s.Seen() && !s.read.skipped
+	looks := s.Seen() && !s.read.skipped && !isJustInserted
 	atEnd := !f.Newer && s.follows()
 	if s.read.answered && !f.Newer { // the reader may have turned to another room already
 		looks, atEnd = true, true

@@ -68,6 +68,11 @@ func TestOlderMessageIsMarkedAsReadOnlyOnceItWasVisible(t *testing.T) {
 			if isMarked() {
 				t.Fatal("the message is marked as read before the front end has drawn it")
 			}
+			if look(n.Messages["a"][end+1-visible:]); isMarked() {
+				t.Fatal("the message is marked as read while the next batch may push it off the screen")
+			}
+			later := s.Now().Add(minLateShown)
+			s.Now = func() time.Time { return later }
 			look(n.Messages["a"][end+1-visible:])
 			if isMarked() != c.isSeen || s.latest.Load().Skipped == c.isSeen {
 				t.Fatalf("marked as read: %t; skipped: %t", isMarked(), s.latest.Load().Skipped)

@@ -595,8 +595,9 @@ func (s *Session) serve(ctx context.Context, w request) error {
 	case reqRead:
 		s.moved.Store(false)
 		sawMention := s.Seen() && s.mentions.see(s.room(s.feed.room), s.viewed())
+		wasSkipped := s.read.skipped
 		marked := s.markRead(ctx)
-		if !marked && !sawMention && !s.feed.crowded {
+		if !marked && !sawMention && !s.feed.crowded && s.read.skipped == wasSkipped {
 			return nil
 		}
 		err = s.reloadRooms(ctx, slices.Values([]string{s.feed.room}))

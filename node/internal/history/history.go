@@ -102,7 +102,7 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	if err := h.countReplies(ctx, r, rows, messages); err != nil {
 		return chat.Page{}, err
 	}
-	messages = slices.DeleteFunc(messages, func(m chat.Message) bool { return m.Disappeared })
+	messages = slices.DeleteFunc(messages, func(m chat.Message) bool { return m.Disappeared || m.Hidden })
 	return chat.Page{Messages: messages, Older: older, Newer: newer, Total: total}, nil
 }
 

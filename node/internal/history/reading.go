@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
 	"tertulia/storage"
 )
@@ -37,9 +38,13 @@ func (h *History) Confirmations(ctx context.Context, ref, username, id string) (
 	if err != nil {
 		return nil, err
 	}
+	ownID := "" // the node's own person may have written under an earlier name
+	if own, ok := h.people.Profile(); ok && own.Name == name {
+		ownID = people.PersonOf(own.Person, name).ID
+	}
 	var list []chat.Confirmation
 	for _, m := range h.messagesOf(ctx, r, rows) {
-		byUser := m.Mine && m.Sender == name
+		byUser := m.Mine && (m.Sender == name || ownID != "" && m.SenderID == ownID)
 		if byUser && m.Kind.Said() && !m.Disappeared {
 			list = append(list, chat.Confirmation{Message: m, Readers: roomview.ReadersOf(r.View(), m)})
 		}

@@ -114,6 +114,9 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 		}
 		for _, row := range slices.Backward(rows) {
 			m := h.MessageOf(ctx, r, row)
+			if m.Hidden {
+				continue
+			}
 			changesNameOrDevice := m.Kind == chat.KindRenamed || m.Change.OwnDevice
 			isGone := m.Deleted() || m.Disappeared
 			if !changesNameOrDevice && !isGone {

@@ -232,24 +232,30 @@ func (r *shared) keepsRoom() bool {
 	return g.Keeps(r.device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
 }
 
-// isUnawareOfRemoval reports whether this device was shown its removal, and the member d lacks that entry. This device then
+// isUnawareOfRemoval reports whether this device knows of its removal, and the member d lacks that entry. This device then
 // takes no entries from d. A member that has the entry serves this device only if the removal does not count.
 func (r *shared) isUnawareOfRemoval(d ordering.DeviceKey) bool {
-	wasShown := r.removal != ordering.Ref{} && !r.core.Graph().HoldsRef(r.removal)
-	return wasShown && r.meta.State == string(chat.Joined) && !r.core.Holds(d, r.removal.EntryID)
+	removal, isRemoved := r.knownRemoval()
+	return isRemoved && r.meta.State == string(chat.Joined) && !r.core.Holds(d, removal.EntryID)
 }
 
 // isRemoved reports whether this device was removed, in which case only an administrator can readmit it.
 func (r *shared) isRemoved() bool { return r.removedBy() != ordering.DeviceKey{} }
 
 // removedBy returns the administrator that removed this device; zero if it was not removed.
-func (r *shared) removedBy() (by ordering.DeviceKey) {
+func (r *shared) removedBy() ordering.DeviceKey {
+	removal, _ := r.knownRemoval()
+	return removal.Origin.Device
+}
+
+// knownRemoval returns the entry that removed this device, which is in the graph or was only shown to the device.
+func (r *shared) knownRemoval() (_ ordering.Ref, isRemoved bool) {
 	g := r.core.Graph()
 	if at, removed := g.Removal(r.device); removed {
-		return at.Origin.Device
+		return at, true
 	}
 	if r.removal != (ordering.Ref{}) && !g.HoldsRef(r.removal) {
-		return r.removal.Origin.Device
+		return r.removal, true
 	}
-	return by
+	return ordering.Ref{}, false
 }
