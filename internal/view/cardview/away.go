@@ -40,8 +40,8 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	return views
 }
 
-// AwayWarning names the people who could still vote on c or change their vote, but whose devices are unreachable. If nobody is connected, the
-// reader may also lack newcomers and changed votes. The warning ends with a space, or is empty.
+// AwayWarning names the people who could still vote on c or change their vote, but whose devices are unreachable. If
+// nobody is connected, the reader may also lack newcomers and changed votes. The warning ends with a space, or is empty.
 func AwayWarning(c *chat.Card, members []chat.Member, r Reader) string {
 	away := awayPeople(members)
 	isAlone := len(away) > 0 && !slices.ContainsFunc(members, hasCompany)
