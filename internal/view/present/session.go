@@ -597,7 +597,8 @@ func (s *Session) serve(ctx context.Context, w request) error {
 		sawMention := s.Seen() && s.mentions.see(s.room(s.feed.room), s.viewed())
 		wasSkipped := s.read.skipped
 		marked := s.markRead(ctx)
-		if !marked && !sawMention && !s.feed.crowded && s.read.skipped == wasSkipped {
+		readingChanged := marked || sawMention || s.read.skipped != wasSkipped
+		if !readingChanged && !s.feed.crowded {
 			return nil
 		}
 		err = s.reloadRooms(ctx, slices.Values([]string{s.feed.room}))

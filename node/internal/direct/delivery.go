@@ -168,7 +168,8 @@ func (ds *Conversations) reportsLeft(ctx context.Context, d ordering.DeviceKey, 
 		return leftOnAnyDevice || ds.host.HasDeleted(ctx, room)
 	}
 	v := r.View()
-	return v.IsLeft() && !v.Merged() && (leftOnAnyDevice || v.Former(ds.host.Device))
+	hasDeparted := leftOnAnyDevice || v.Former(ds.host.Device) // a room can also be dropped before it was joined
+	return v.IsLeft() && !v.Merged() && hasDeparted
 }
 
 // consider handles the verified genesis of a direct conversation that d has shown, and reports whether this device has

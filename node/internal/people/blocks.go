@@ -103,7 +103,7 @@ func (b *blocks) Lookup(ref string) (keys []ordering.PersonKey) {
 }
 
 // Set blocks p and lists them under name. An empty name unblocks p. elsewhereAtMS is when a linked device made the block,
-// or 0 for this device. It is ignored if p is blocked already.
+// or 0 if this device made it. A person who is blocked already keeps the earlier time.
 func (b *blocks) Set(ctx context.Context, p ordering.PersonKey, name string, elsewhereAtMS int64) error {
 	b.mu.RLock()
 	if b.names[p] != "" {

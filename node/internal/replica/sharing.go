@@ -393,7 +393,8 @@ func (r *Room) HandleMessage(d ordering.DeviceKey, m ordering.Message) {
 				return
 			}
 			_, isRaft := m.(*ordering.Raft)
-			if isRaft && !r.core.HasSeat(r.Host.Device) && (r.transfers.full || r.avoidsSeatFrom(d)) {
+			mayOfferSeat := isRaft && !r.core.HasSeat(r.Host.Device)
+			if mayOfferSeat && (r.transfers.full || r.avoidsSeatFrom(d)) {
 				return
 			}
 			r.sharing.reconcileFor(d)
