@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -71,22 +70,8 @@ func (r *Room) isVoteIndispensable() bool {
 	return false
 }
 
-// At the start of a connection, a device that has left gives the peer time to learn of that.
-const (
-	entriesDelay = 3 * time.Second // before it takes entries, whose authors would count them as delivered
-	seatDelay    = 8 * time.Second // before it takes a seat
-)
-
-// refusesEntriesFrom reports whether this device takes no entries from d, because d does not know yet that the device
-// has gone from the room.
-func (r *shared) refusesEntriesFrom(h *host.Host, d ordering.DeviceKey) bool {
-	if !r.isUntold() {
-		return r.isUnawareOfRemoval(d)
-	}
-	leave, hasLeft := r.core.Graph().Departure(r.device)
-	isUnaware := hasLeft && !r.core.Holds(d, leave.EntryID)
-	return isUnaware && time.Since(h.Connections.Sharing(r.meta.ID)[d].Since) < entriesDelay
-}
+// seatDelay is how long after connecting a device that has left ignores the offer of a seat.
+const seatDelay = 8 * time.Second
 
 // avoidsSeatFrom reports whether this device has left, and must not take a seat from d yet. d may be the only voter, and
 // have left too. Neither could then hand over without the other. Within seatDelay, one of them gets the other's Leave entry.

@@ -171,7 +171,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			}
 			return
 		}
-		if r.transfers.full || r.refusesEntriesFrom(r.Host, from) {
+		if r.transfers.full || r.isUnawareOfRemoval(from) {
 			return
 		}
 		err := r.core.Receive(r.Host.Now(), from, v)
@@ -203,11 +203,11 @@ func (t *transfers) refused(err error) {
 // that another peer can be tried.
 const maxUseless = 64
 
-var errUnaware = errors.New("node: the member does not know that this device has gone from the room")
+var errUnaware = errors.New("node: the member does not know that this device was removed")
 
 // fetch downloads entries from a peer in the background and passes them to the core.
 func (t *transfers) fetch(f core.Fetch) {
-	isUnaware := t.state.refusesEntriesFrom(t.Host, f.From)
+	isUnaware := t.state.isUnawareOfRemoval(f.From)
 	t.Host.Go(func(whole context.Context) {
 		if isUnaware {
 			t.calls.post(whole, func() { t.state.core.Fetched(t.Host.Now(), f.From, errUnaware) }) //nolint:errcheck // stopping
