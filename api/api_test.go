@@ -613,3 +613,28 @@ func TestMultiPageHistoryIsOrderedAndStopsOnCallbackError(t *testing.T) {
 		}
 	}
 }
+
+// carefulNode passes the argument firstUnread of MarkKnownRead to a channel.
+type carefulNode struct {
+	*apitest.Node
+	known chan string
+}
+
+func (n carefulNode) MarkKnownRead(_ context.Context, _, _, firstUnread string) error {
+	n.known <- firstUnread
+	return nil
+}
+
+func TestReadMarkPassesItsConditionToTheNode(t *testing.T) {
+	n := carefulNode{apitest.New(), make(chan string, 1)}
+	c := client.New(apitest.Serve(t, n).Dial)
+	t.Cleanup(c.Close)
+	for _, id := range []string{"", "n2/1"} {
+		if err := c.MarkKnownRead(t.Context(), "lobby", "00", id); err != nil || len(n.known) == 0 || <-n.known != id {
+			t.Errorf("the condition %q is lost; error %v", id, err)
+		}
+	}
+	if err := c.MarkRead(t.Context(), "lobby", "00"); err != nil || len(n.known) > 0 {
+		t.Errorf("a plain mark has a condition; error %v", err)
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
+	"tertulia/internal/remote/guest"
 )
 
 func (s *service) SendMessage(
@@ -152,7 +153,14 @@ func (s *service) MarkRead(
 	ctx context.Context,
 	req *connect.Request[pb.MarkReadRequest],
 ) (*connect.Response[pb.MarkReadResponse], error) {
-	err := s.node(ctx).MarkRead(ctx, roomRef(req.Msg.GetRoom()), string(req.Msg.GetPosition()))
+	room, position := roomRef(req.Msg.GetRoom()), string(req.Msg.GetPosition())
+	isConditional := req.Msg.FirstUnread != nil && s.reading != nil
+	var err error
+	if isConditional && guest.May(chat.GuestOf(ctx), "MarkRead") {
+		err = s.reading.MarkKnownRead(ctx, room, position, req.Msg.GetFirstUnread())
+	} else {
+		err = s.node(ctx).MarkRead(ctx, room, position)
+	}
 	return connect.NewResponse(&pb.MarkReadResponse{}), err
 }
 

@@ -37,8 +37,8 @@ type Node interface {
 	chat.Node
 }
 
-// NewHandler returns the API handler for n. It also serves [chat.Cards], [chat.Claims], [chat.Internet],
-// [chat.LastingExporter], [chat.LastingPhones], [chat.MailboxAdmin], [chat.Mailboxes], [chat.Phones],
+// NewHandler returns the API handler for n. It also serves [chat.Cards], [chat.CarefulReading], [chat.Claims],
+// [chat.Internet], [chat.LastingExporter], [chat.LastingPhones], [chat.MailboxAdmin], [chat.Mailboxes], [chat.Phones],
 // [chat.RoomProfiles], [chat.SignOuts] and [chat.Timers] if n implements them.
 // Internal errors are written to log.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
@@ -47,6 +47,7 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	s := &service{
 		node:    limited,
 		lasting: optional.LastingExporter,
+		reading: optional.CarefulReading,
 		log:     log,
 		streams: make(chan struct{}, maxStreams),
 	}
@@ -88,6 +89,7 @@ func (s *service) handleOptional(mux *http.ServeMux, optional capability.Set, op
 // service implements the calls; its errors go through errorFilter.
 type service struct {
 	node    func(context.Context) Node // returns the node, restricted to the caller's rights
+	reading chat.CarefulReading        // nil if the node lacks that call
 	lasting chat.LastingExporter       // nil if the node lacks that call
 	log     *slog.Logger
 	streams chan struct{} // one token for each open stream

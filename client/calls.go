@@ -308,6 +308,13 @@ func (c *Client) MarkRead(ctx context.Context, room, position string) error {
 	return err
 }
 
+// MarkKnownRead implements [chat.CarefulReading]. Nodes up to 0.4.0 treat it as MarkRead.
+func (c *Client) MarkKnownRead(ctx context.Context, room, position, firstUnread string) error {
+	req := &pb.MarkReadRequest{Room: room, Position: []byte(position), FirstUnread: &firstUnread}
+	_, err := call(ctx, c.service.MarkRead, req)
+	return err
+}
+
 // ConfirmRead sends the room a read receipt for all messages up to the message id.
 func (c *Client) ConfirmRead(ctx context.Context, room, username, id string) error {
 	_, err := call(ctx, c.service.ConfirmRead, &pb.ConfirmReadRequest{Room: room, Username: username, Id: id})

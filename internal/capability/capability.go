@@ -9,6 +9,7 @@ import "tertulia/chat"
 // Set holds a node as each of the optional interfaces. A field is nil if the node does not implement that interface.
 type Set struct {
 	Cards           chat.Cards
+	CarefulReading  chat.CarefulReading
 	Claims          chat.Claims
 	Internet        chat.Internet
 	LastingExporter chat.LastingExporter
@@ -34,6 +35,7 @@ func Of(node any) Set {
 	}
 	var s Set
 	s.Cards, _ = node.(chat.Cards)
+	s.CarefulReading, _ = node.(chat.CarefulReading)
 	s.Claims, _ = node.(chat.Claims)
 	s.Internet, _ = node.(chat.Internet)
 	s.LastingExporter, _ = node.(chat.LastingExporter)

@@ -17,6 +17,7 @@ func TestOfLeavesUnimplementedInterfacesNil(t *testing.T) {
 func TestOfFillsEveryFieldForACompleteNode(t *testing.T) {
 	type complete interface {
 		chat.Cards
+		chat.CarefulReading
 		chat.Claims
 		chat.Internet
 		chat.LastingExporter

@@ -114,7 +114,7 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 func (v *pageSession) confirmRead(mark reader.Mark) error {
 	phone, isGuest := v.reader.(*reader.Phone)
 	if !isGuest {
-		return v.node.MarkRead(v.ctx, mark.Room, mark.Position)
+		return v.display.marks.Confirm(v.ctx, mark)
 	}
 	if err := v.node.MarkRead(v.ctx, mark.Room, cmp.Or(mark.UpTo, mark.Position)); err != nil {
 		return err

@@ -11594,9 +11594,12 @@ func (x *PortraitInfo) GetMine() bool {
 }
 
 type MarkReadRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
-	Position      []byte                 `protobuf:"bytes,2,opt,name=position,proto3" json:"position,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Room     string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	Position []byte                 `protobuf:"bytes,2,opt,name=position,proto3" json:"position,omitempty"`
+	// The room's first unread message as the caller knows it, or "" for none. If this is set, the call has no effect
+	// when `position` covers another first unread message, such as an older one that has just arrived.
+	FirstUnread   *string `protobuf:"bytes,3,opt,name=first_unread,json=firstUnread,proto3,oneof" json:"first_unread,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11643,6 +11646,13 @@ func (x *MarkReadRequest) GetPosition() []byte {
 		return x.Position
 	}
 	return nil
+}
+
+func (x *MarkReadRequest) GetFirstUnread() string {
+	if x != nil && x.FirstUnread != nil {
+		return *x.FirstUnread
+	}
+	return ""
 }
 
 type MarkReadResponse struct {
@@ -17136,10 +17146,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\fPortraitInfo\x12\x16\n" +
 	"\x06person\x18\x01 \x01(\tR\x06person\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x03R\aversion\x12\x12\n" +
-	"\x04mine\x18\x03 \x01(\bR\x04mine\"A\n" +
+	"\x04mine\x18\x03 \x01(\bR\x04mine\"z\n" +
 	"\x0fMarkReadRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
-	"\bposition\x18\x02 \x01(\fR\bposition\"\x12\n" +
+	"\bposition\x18\x02 \x01(\fR\bposition\x12&\n" +
+	"\ffirst_unread\x18\x03 \x01(\tH\x00R\vfirstUnread\x88\x01\x01B\x0f\n" +
+	"\r_first_unread\"\x12\n" +
 	"\x10MarkReadResponse\"j\n" +
 	"\rExportRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1c\n" +
@@ -18216,6 +18228,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 		(*MessagesResponse_CaughtUp)(nil),
 		(*MessagesResponse_Reader)(nil),
 	}
+	file_tertulia_v1_tertulia_proto_msgTypes[179].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

@@ -224,3 +224,41 @@ func TestOfflineReadingDoesNotCoverAMessageInsertedAfterwards(t *testing.T) {
 		t.Errorf("the position is %q, want the one before the inserted message", got)
 	}
 }
+
+// ownerNode is a roomNode with a read position.
+type ownerNode struct {
+	*roomNode
+	firstUnread string
+}
+
+func (n *ownerNode) Room(_ context.Context, id string) (chat.Room, error) {
+	return chat.Room{ID: id, Last: &n.messages[len(n.messages)-1], FirstUnread: n.firstUnread}, nil
+}
+
+func (n *ownerNode) MarkRead(context.Context, string, string) error {
+	n.firstUnread = ""
+	return nil
+}
+
+func TestOwnersMarkLeavesAnOlderMessageUnreadThatArrivesLater(t *testing.T) {
+	n := &ownerNode{roomNode: newRoomNode()}
+	n.write("bob", 9)
+	own := NewOwn(n, time.UTC)
+	readAll := func() {
+		page, _ := own.Page(t.Context(), chat.PageQuery{Room: "room", Limit: 10})
+		own.MarkRead(t.Context(), "room", page.Messages[len(page.Messages)-1].Position)
+	}
+	wantUnread := func(id string) {
+		t.Helper()
+		shown, _ := own.Room(t.Context(), "room")
+		mark, _ := own.Mark()
+		if err := own.Confirm(t.Context(), mark); err != nil || shown.FirstUnread != id || n.firstUnread != id {
+			t.Errorf("the page has %q unread, the node %q, want %q; error %v", shown.FirstUnread, n.firstUnread, id, err)
+		}
+	}
+	readAll()
+	n.firstUnread = n.write("cid", 5)
+	wantUnread("cid/1")
+	readAll()
+	wantUnread("")
+}

@@ -25,16 +25,50 @@ type Own struct {
 	mu    sync.Mutex // guards the fields below
 	mark  Mark
 	marks int // number of times mark was set
+
+	loaded map[string]uint64 // for each room, the highest arrival number that Page has returned
+	marked map[string]uint64 // for each room, the value of loaded when the room was last marked as read
 }
 
 // NewOwn wraps n for a page in the given time zone.
-func NewOwn(n Node, zone *time.Location) *Own { return &Own{Node: n, cards: n, zone: zone} }
+func NewOwn(n Node, zone *time.Location) *Own {
+	return &Own{Node: n, cards: n, zone: zone, loaded: map[string]uint64{}, marked: map[string]uint64{}}
+}
 
 // MarkRead implements present.Node. It only records the mark locally, because a session outlives a lost
 // connection for a while and must not mark messages that the phone never displayed.
 func (o *Own) MarkRead(_ context.Context, room, position string) error {
 	o.setMark(Mark{Room: room, Position: position})
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.marked[room] = o.loaded[room]
 	return nil
+}
+
+// Confirm passes a mark that the page has displayed to the node, unless the mark would cover a message that has arrived since.
+func (o *Own) Confirm(ctx context.Context, m Mark) error {
+	r, err := o.Node.Room(ctx, m.Room)
+	if err != nil || o.coversLaterArrival(ctx, &r, m.Position) {
+		return err
+	}
+	return o.Node.MarkRead(ctx, m.Room, m.Position)
+}
+
+// coversLaterArrival reports whether the first unread message of r is above position, but arrived after the room was last
+// marked. That happens to an older message from a computer that was away.
+func (o *Own) coversLaterArrival(ctx context.Context, r *chat.Room, position string) bool {
+	o.mu.Lock()
+	marked, isMarked := o.marked[r.ID]
+	o.mu.Unlock()
+	if !isMarked || r.FirstUnread == "" {
+		return false
+	}
+	found, err := o.Node.Page(ctx, chat.PageQuery{Room: r.ID, Around: r.FirstUnread, Limit: 1})
+	if err != nil || len(found.Messages) == 0 {
+		return false
+	}
+	first := &found.Messages[0]
+	return first.Arrival > marked && first.Position < position
 }
 
 func (o *Own) setMark(m Mark) {
@@ -61,7 +95,7 @@ func (o *Own) View(ctx context.Context) (chat.View, error) {
 	v, err := o.Node.View(ctx)
 	v.Rooms = slices.Clone(v.Rooms)
 	for i := range v.Rooms {
-		o.personalizeRoom(&v.Rooms[i])
+		o.personalizeRoom(ctx, &v.Rooms[i])
 	}
 	return v, err
 }
@@ -69,7 +103,7 @@ func (o *Own) View(ctx context.Context) (chat.View, error) {
 // Room implements present.Node.
 func (o *Own) Room(ctx context.Context, id string) (chat.Room, error) {
 	r, err := o.Node.Room(ctx, id)
-	o.personalizeRoom(&r)
+	o.personalizeRoom(ctx, &r)
 	return r, err
 }
 
@@ -77,6 +111,11 @@ func (o *Own) Room(ctx context.Context, id string) (chat.Room, error) {
 func (o *Own) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	p, err := o.Node.Page(ctx, q)
 	p.Messages = o.personalize(p.Messages)
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for i := range p.Messages {
+		o.loaded[q.Room] = max(o.loaded[q.Room], p.Messages[i].Arrival)
+	}
 	return p, err
 }
 
@@ -95,15 +134,15 @@ func (o *Own) inZone(merges []chat.Merge) []chat.Merge {
 	return merges
 }
 
-func (o *Own) personalizeRoom(r *chat.Room) {
+func (o *Own) personalizeRoom(ctx context.Context, r *chat.Room) {
 	r.Merges = o.inZone(r.Merges)
 	if r.Last == nil {
 		return
 	}
 	r.Last = &o.personalize([]chat.Message{*r.Last})[0]
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.mark.Room == r.ID && o.mark.Position == r.Last.Position { // read here, though the node's mark is not updated yet
+	mark, _ := o.Mark()
+	isReadHere := mark.Room == r.ID && mark.Position == r.Last.Position // the node's mark may not be updated yet
+	if isReadHere && !o.coversLaterArrival(ctx, r, mark.Position) {
 		r.Unread, r.FirstUnread = 0, ""
 		r.Mentioned, r.Mentions = false, nil
 	}
