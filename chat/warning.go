@@ -137,6 +137,9 @@ const (
 	// WarnReinstated means that Members are in the room again, because their removal was overruled. It is reported for
 	// 30 days.
 	WarnReinstated WarningKind = "reinstated"
+	// WarnLateRefusal means that the direct conversation with Members goes on although the user has refused its request,
+	// because the user had accepted it on another device. It is reported for a week.
+	WarnLateRefusal WarningKind = "late-refusal"
 )
 
 // WarningKinds lists all kinds.
@@ -182,4 +185,5 @@ var WarningKinds = []WarningKind{
 	WarnUndelivered,
 	WarnEditUndelivered,
 	WarnReinstated,
+	WarnLateRefusal,
 }

@@ -614,6 +614,8 @@ func TestRefusalOfAStaleRequestKeepsTheConversationThatAnotherDeviceAccepted(t *
 		for _, r := range []*rig{ana, desk, laptop} {
 			r.untilDirect(id, "", "oi", "the code is 7731", "thanks")
 		}
+		desk.wantWarningInView(chat.WarnLateRefusal)
+		laptop.wantWarningInView(chat.WarnLateRefusal)
 	})
 }
 

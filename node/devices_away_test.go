@@ -229,8 +229,41 @@ func TestAdminIsWarnedIfARefusalComesAfterAnAcceptanceElsewhere(t *testing.T) {
 				if _, isWarned := r.warned(chat.WarnStray); !isWarned {
 					t.Errorf("%s has no warning", r.NodeID())
 				}
+				r.wantWarningInView(chat.WarnStray)
 				r.wantNewcomers(0)
 			})
+		}
+	})
+}
+
+func TestLinkedDeviceThatAwaitsApprovalIsNoNamesake(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob := strict(t)
+		laptop := start(t, loopback(t, "laptop"))
+		laptop.succeeds(laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+		time.Sleep(meetingTime)
+		if got := ana.state(lobby).Newcomers; len(got) != 1 || got[0].Name != "Bob" || got[0].Namesake != "" {
+			t.Errorf("the newcomers are %+v", got)
+		}
+	})
+}
+
+func TestDeviceThatAMemberLinksUnawareOfApprovalCausesNoWarning(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		nodes := allOff(t, "Ana", "Bob", "Cid")
+		ana, bob := nodes[0], nodes[1]
+		ana.workAlone(func() { ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true)) })
+		switchOn(bob)
+		bob.linkNew("laptop")
+		switchOn(ana)
+		time.Sleep(meetingTime)
+		if len(ana.inner().View().Strays) != 1 {
+			t.Fatal("the admission has not raced with the rule")
+		}
+		if name, isWarned := ana.warned(chat.WarnStray); isWarned {
+			t.Errorf("Ana is warned of %s", name)
 		}
 	})
 }
@@ -274,6 +307,7 @@ func TestAdminIsWarnedIfUnlinkingADeviceUndoesItsRemovalOfAMember(t *testing.T) 
 		if w := desk.untilWarned(chat.WarnReinstated); len(w.Members) != 1 || w.Members[0] != "Carla" {
 			t.Errorf("the warning names %v", w.Members)
 		}
+		desk.wantWarningInView(chat.WarnReinstated)
 		desk.succeeds(desk.RemoveMember(t.Context(), lobby, "Carla"))
 		if _, isWarned := desk.warned(chat.WarnReinstated); isWarned {
 			t.Error("the warning outlasts the second removal")

@@ -18,6 +18,17 @@ func (r *rig) warned(kind chat.WarningKind) (of string, ok bool) {
 	return "", false
 }
 
+// wantWarningInView checks the warnings from which the window and the page make their banners.
+func (r *rig) wantWarningInView(kind chat.WarningKind) {
+	r.t.Helper()
+	for _, w := range must(r.View(r.t.Context()))(r.t).Warnings {
+		if w.Kind == kind && w.RoomID != "" {
+			return
+		}
+	}
+	r.t.Errorf("the view of %s lacks the warning %q", r.NodeID(), kind)
+}
+
 func TestStatusWarnsOfOtherVersionsAndOfAMissingMajority(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

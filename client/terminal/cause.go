@@ -9,13 +9,22 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
+// warningsWithoutDelay lists the warnings of a chat.View whose causes delay no message.
+var warningsWithoutDelay = []chat.WarningKind{
+	chat.WarnUndelivered,
+	chat.WarnEditUndelivered,
+	chat.WarnStray,
+	chat.WarnReinstated,
+	chat.WarnLateRefusal,
+	chat.WarnGuestOutOfReach,
+	chat.WarnNeedsMailbox,
+}
+
 // CauseWords returns one line that explains why a room is stalled and what to do, based on the warnings of a
 // chat.View. It returns "" if no warning applies.
 func CauseWords(room chat.Room, warnings []chat.Warning) string {
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
-		isAboutPast := w.Kind == chat.WarnUndelivered || w.Kind == chat.WarnEditUndelivered ||
-			w.Kind == chat.WarnReinstated
-		if isAboutPast || w.Kind == chat.WarnGuestOutOfReach || w.Kind == chat.WarnNeedsMailbox { // these delay no message
+		if slices.Contains(warningsWithoutDelay, w.Kind) {
 			return false
 		}
 		coversJoinedRoom := w.RoomID == "" && room.State == chat.Joined

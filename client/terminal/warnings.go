@@ -21,7 +21,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		chat.WarnNoNetwork, chat.WarnFirewall:
 		return networkWarning(w)
 	case chat.WarnFork, chat.WarnStray, chat.WarnReinstated, chat.WarnWrongPiece, chat.WarnOutsider,
-		chat.WarnName, chat.WarnOwnName:
+		chat.WarnName, chat.WarnOwnName, chat.WarnLateRefusal:
 		return trustWarning(w)
 	case chat.WarnNoApproval, chat.WarnLoneAdmin, chat.WarnNewcomer:
 		return adminWarning(w)
@@ -60,7 +60,7 @@ func orderWarning(w chat.Warning) (message, hint string) {
 		if len(w.Former) > 0 {
 			return words.PassedVotes(w.Former, w.Members), "People can keep sending messages."
 		}
-		return "Messages become final when " + words.Returned(w.Members, w.Enough) + ".", majorityHint(w)
+		return words.AwaitedVoters(w.Members, w.Enough), majorityHint(w)
 	case chat.WarnSplit:
 		return splitWarning(w)
 	case chat.WarnOldVoter:
@@ -142,6 +142,10 @@ func trustWarning(w chat.Warning) (message, hint string) {
 			people)
 		hint = "If the removal should stand, an administrator must repeat it (tertulia members remove)."
 		return message, hint
+	case chat.WarnLateRefusal:
+		message = fmt.Sprintf("You refused the request of %s, but had already accepted it on another computer, "+
+			"so the conversation goes on.", people)
+		return message, fmt.Sprintf("To end it: tertulia rooms leave %.12s", w.RoomID)
 	case chat.WarnWrongPiece:
 		message = fmt.Sprintf("%s sent corrupt pieces of a file. "+
 			"The pieces were rejected, and are being requested from other members.", people)

@@ -182,7 +182,7 @@ func newStatusLine(s chat.Status) statusLine {
 			Room:    w.Room,
 			RoomID:  w.RoomID,
 			Members: w.Members,
-			Message: message,
+			Message: words.ForPrograms(message),
 			Hint:    hint,
 			Barrier: string(w.Barrier),
 			Count:   w.Count,

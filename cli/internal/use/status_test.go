@@ -119,10 +119,10 @@ func TestStatusNamesMembersNeededToRestoreQuorum(t *testing.T) {
 		creator bool
 		want    string
 	}{
-		{1, false, "when Maria, Clara or Ben is back."},
-		{2, true, "when 2 of Maria, Clara and Ben are back."},
-		{3, true, "when Maria, Clara and Ben are back."},
-		{0, false, "when Maria, Clara and Ben are back."},
+		{1, false, "when Maria, Clara or Ben is back, unless the vote has passed"},
+		{2, true, "when 2 of Maria, Clara and Ben are back, unless the vote has passed"},
+		{3, true, "when Maria, Clara and Ben are back, unless the vote has passed"},
+		{0, false, "when Maria, Clara and Ben are back, unless the vote has passed"},
 	} {
 		text := statusWords(chat.Status{Warnings: []chat.Warning{{Kind: chat.WarnMajority, Members: []string{"Maria", "Clara", "Ben"}, Enough: c.enough, Creator: c.creator}}}, nil)
 		if !strings.Contains(text, c.want) || strings.Contains(text, "rooms recover") != c.creator {

@@ -3,6 +3,7 @@ package phrase
 // Texts about input whose conversation is not open any more.
 const (
 	RoomGone      = "The conversation {{.Name}} is no longer on this computer"
+	RoomGoneWhy   = "You left it outside this window, for example on another of your computers."
 	RoomGoneDraft = "This text was not sent."
 )
 

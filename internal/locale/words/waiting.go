@@ -13,6 +13,7 @@ import (
 // Parts of sentences that several texts share.
 const (
 	askForInvite     = " Ask an administrator for a new invite." // in some rooms, only administrators can invite
+	unlessVotesMoved = ", unless the vote has passed to another absent member"
 	joiningContinues = " Joining continues when "
 	nobodyOnline     = "Nobody else is online. Your messages are saved, and delivered when somebody is."
 )
@@ -71,7 +72,13 @@ func waitingForReturn(room string, w chat.Waiting) string {
 	if len(w.Former) > 0 {
 		return PassedVotes(w.Former, w.Members)
 	}
-	return "Messages become final when " + Returned(w.Members, w.Enough) + "."
+	return AwaitedVoters(w.Members, w.Enough)
+}
+
+// AwaitedVoters names the absent voters, of whom enough must return. This node cannot know whether they have passed their
+// votes on while they were away from it.
+func AwaitedVoters(members []string, enough int) string {
+	return "Messages become final when " + Returned(members, enough) + unlessVotesMoved + "."
 }
 
 // PassedVotes explains that the order needs the votes of former members, which absent members may have taken over.
@@ -175,7 +182,7 @@ func ForPrograms(waiting string) string {
 	if waiting == nobodyOnline {
 		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
 	}
-	return waiting
+	return strings.Replace(waiting, unlessVotesMoved, "", 1)
 }
 
 // OldVoter explains that nothing becomes final because the voting rights still belong to earlier instances of

@@ -251,11 +251,11 @@ func (ds *Devices) apply(ctx context.Context, key string, e devicebook.Entry) (d
 	case kind == people.ChoiceRoom && r != nil && mustJoinToLeave(r.View()):
 		return false, nil // only a device that has the history can write its Leave entry
 	case kind == people.ChoiceRoom && inside && ds.isStaleRefusal(r.View()):
-		return true, ds.Accepted(ctx, r.ID, r.View().Pair.Other)
+		return true, ds.overruleRefusal(ctx, r.View())
 	case kind == people.ChoiceRoom && r != nil && !r.View().IsLeft():
 		return true, ds.node.LeaveRoom(ctx, about)
 	}
-	return kind == people.ChoiceRoom, nil
+	return kind == people.ChoiceRoom || kind == people.ChoiceLateRefusal, nil
 }
 
 // isStaleRefusal reports whether a linked device has refused the request for a direct conversation that the person has
@@ -267,6 +267,17 @@ func (ds *Devices) isStaleRefusal(v *roomview.View) bool {
 	sinceRefusal := time.Duration(departure.At-refusal.At) * time.Millisecond
 	isAccepted := v.Pair.Kind == chat.Direct && !v.Pair.Began && v.Authors.Joined(v.Pair.Own)
 	return isAccepted && refusal.Value != "" && sinceRefusal.Abs() <= maxLeaveDuration
+}
+
+// overruleRefusal keeps a conversation despite a stale refusal, and makes each of the person's devices warn of that.
+func (ds *Devices) overruleRefusal(ctx context.Context, v *roomview.View) error {
+	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		b.Restate(people.ChoiceOf(people.ChoiceLateRefusal, v.Meta.ID), people.Chosen, now)
+	})
+	if err != nil {
+		return err
+	}
+	return ds.Accepted(ctx, v.Meta.ID, v.Pair.Other)
 }
 
 // followRefusal applies a refusal that the user made on another device: it leaves the rooms of that person's unanswered

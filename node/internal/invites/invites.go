@@ -41,6 +41,11 @@ type Secret [32]byte
 // InviteLinkedDevice returns an invite for a linked device, and admits the device immediately if this node is allowed
 // to. Otherwise the device must ask an administrator, like any newcomer.
 func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, name string) (invite.Link, error) {
+	if claim := r.ClaimEntries(d); len(claim) > 0 { // also shows an administrator whose device asks for approval
+		if err := r.WriteAndWait(ctx, claim...); err != nil {
+			return invite.Link{}, err
+		}
+	}
 	v := r.View()
 	admin := v.IsAdmin(v.Origin.Device)
 	var secret Secret
@@ -65,7 +70,7 @@ func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, n
 		return link, err
 	}
 	admit := ordering.Admit{Device: d, Invite: i.Key, Name: name}
-	says := append(r.ClaimEntries(d), replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil))
+	says := []*replica.PendingEntry{replica.PlainEntry(ordering.KindAdmit, admit.Encode(), nil)}
 	if admin {
 		says = append(says, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
 	}

@@ -85,6 +85,8 @@ const (
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
 	ChoiceRefused  = "refused"  // until when a person's requests are ignored, in Unix milliseconds
 	ChoiceMailbox  = "mailbox"  // a mailbox's mode of use and its link
+	// ChoiceLateRefusal has the value [Chosen] if the person refused a room's request after accepting it on another device.
+	ChoiceLateRefusal = "laterefusal"
 
 	Chosen = "yes" // the value for true; false is ""
 )

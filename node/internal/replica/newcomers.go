@@ -260,7 +260,7 @@ func (q *requests) namesakeOf(v *roomview.View, x *request) chat.Namesake {
 	if q.People.Linked.Has(x.Device) {
 		return ""
 	}
-	if owner, known := v.Authors.Owner(x.Device); known && owner.Name == x.name() {
+	if owner, known := v.OwnerOf(x.Device); known && owner.Name == x.name() {
 		return q.People.WarningOf(q.state.ctx, owner)
 	}
 	if owner, known := q.Siblings.OwnerOf(x.Device, x.name()); known {

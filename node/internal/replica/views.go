@@ -127,7 +127,7 @@ func (vs *views) publish() {
 	}
 	vs.emitRemoved(old)
 	vs.notifyPairChange(old, v, !sameMembers)
-	vs.notifyChanges(old, v, !sameMembers)
+	vs.notifyChanges(old, v, !sameMembers || len(v.Unwanted) != len(old.Unwanted))
 }
 
 // hasStaleMembers reports whether the fields that fillMembers sets have changed since the last snapshot.

@@ -96,14 +96,18 @@ func (v *View) ownerOfAbsent(d ordering.DeviceKey) (owner storage.Author, known 
 	return v.Authors.Owner(claimant)
 }
 
+// OwnerOf returns the owner that d has named, or else the owner of the linked device that has claimed d.
+func (v *View) OwnerOf(d ordering.DeviceKey) (storage.Author, bool) {
+	if owner, known := v.Authors.Owner(d); known {
+		return owner, true
+	}
+	return v.ownerOfAbsent(d)
+}
+
 // MembersOf returns the members whose owner is p, including those that have yet to say so.
 func (v *View) MembersOf(p ordering.PersonKey) (list []ordering.DeviceKey) {
 	for d := range v.Member {
-		owner, known := v.Authors.Owner(d)
-		if !known {
-			owner, known = v.ownerOfAbsent(d)
-		}
-		if known && owner.Person == p {
+		if owner, known := v.OwnerOf(d); known && owner.Person == p {
 			list = append(list, d)
 		}
 	}

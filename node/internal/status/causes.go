@@ -20,7 +20,8 @@ import (
 // StallAfter is how long a room with a quorum may finalize nothing before it counts as stalled.
 const StallAfter = 30 * time.Second
 
-// Causes returns the warnings that say why messages do not arrive or do not become final.
+// Causes returns the warnings of [chat.View]. They say why messages do not arrive, do not become final, or reach somebody
+// unexpected.
 func (rp *Reporter) Causes(ctx context.Context) []chat.Warning {
 	return rp.CausesAt(ctx, rp.host.Now())
 }
@@ -46,6 +47,7 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	all = append(all, rp.reachWarnings(ctx, views, all)...)
 	for _, v := range views {
 		all = append(all, rp.undeliveredWarnings(ctx, v)...)
+		all = append(all, rp.conflictWarnings(ctx, v)...)
 	}
 	stalls := rp.Stalls.Warnings(views)
 	deliveries := rp.cache.Deliveries.Warnings(ctx, views)

@@ -19,11 +19,10 @@ import (
 
 // Thresholds for warnings.
 const (
-	maxClockSkew   = 10 * time.Second    // clock skew between this node and a member
-	longLag        = 5 * time.Minute     // time for which a connected member lacks a final message
-	maxLagged      = 16                  // lagging members examined per room
-	nameWarningTTL = 7 * 24 * time.Hour  // how long a warning about a copied name is shown
-	reinstatedTTL  = 30 * 24 * time.Hour // how long a warning about an overruled removal is shown
+	maxClockSkew   = 10 * time.Second   // clock skew between this node and a member
+	longLag        = 5 * time.Minute    // time for which a connected member lacks a final message
+	maxLagged      = 16                 // lagging members examined per room
+	nameWarningTTL = 7 * 24 * time.Hour // how long a warning about a copied name is shown
 )
 
 // warnings returns the warnings about the node itself.
@@ -62,21 +61,6 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 	if len(ours) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnOwnName, Members: ours})
 	}
-	var strays []ordering.Origin
-	isVerified := func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }
-	for _, d := range slices.Concat(v.Strays, v.Unwanted) {
-		isOwn := d == v.Origin.Device || rp.people.Linked.Has(d)
-		isListed := slices.Contains(strays, ordering.Origin{Device: d})
-		if !isOwn && !isListed && !slices.ContainsFunc(v.Authors[d], isVerified) {
-			strays = append(strays, ordering.Origin{Device: d})
-		}
-	}
-	if len(strays) > 0 {
-		all = append(all, chat.Warning{Kind: chat.WarnStray, Members: v.TitlesOf(strays)})
-	}
-	if names := rp.reinstated(v); len(names) > 0 {
-		all = append(all, chat.Warning{Kind: chat.WarnReinstated, Members: names})
-	}
 	if senders := rp.cache.WrongPieces.Senders(v); len(senders) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnWrongPiece, Members: senders})
 	}
@@ -107,18 +91,6 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		all[i].Room, all[i].RoomID = v.Meta.Name, r.ID.String()
 	}
 	return all, nil
-}
-
-// reinstated returns the other people whose removal was overruled recently, sorted.
-func (rp *Reporter) reinstated(v *roomview.View) (names []string) {
-	for d, wallMS := range v.Reinstated {
-		isOwn := v.FirstOf(d) == v.FirstOf(v.Origin.Device)
-		if v.Self && !isOwn && rp.host.Since(time.UnixMilli(wallMS)) < reinstatedTTL {
-			names = append(names, v.TitleOf(v.FirstOf(d)))
-		}
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
 }
 
 // majorityWarnings returns one warning if a room lacks a quorum because members are offline, and otherwise none.

@@ -1,0 +1,74 @@
+package status
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// How long the warnings about overruled decisions are shown.
+const (
+	reinstatedTTL  = 30 * 24 * time.Hour
+	lateRefusalTTL = 7 * 24 * time.Hour
+)
+
+// conflictWarnings returns the warnings about people who are in a room because decisions on different computers have
+// contradicted each other.
+func (rp *Reporter) conflictWarnings(ctx context.Context, v *roomview.View) (all []chat.Warning) {
+	add := func(kind chat.WarningKind, names ...string) {
+		if len(names) > 0 {
+			all = append(all, chat.Warning{Kind: kind, Members: names, Room: v.Meta.Name, RoomID: v.Room.ID})
+		}
+	}
+	add(chat.WarnStray, v.TitlesOf(rp.strays(ctx, v))...)
+	add(chat.WarnReinstated, rp.reinstated(v)...)
+	if rp.hasLateRefusal(v) {
+		add(chat.WarnLateRefusal, v.Room.With.Called())
+	}
+	return all
+}
+
+// strays returns the members whose admission is in doubt. It leaves out the devices of the user, of verified people, and
+// of people who also have a device that is not in doubt.
+func (rp *Reporter) strays(ctx context.Context, v *roomview.View) (strays []ordering.Origin) {
+	doubtful := slices.Concat(v.Strays, v.Unwanted)
+	isVerified := func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }
+	isUndoubted := func(d ordering.DeviceKey) bool { return !slices.Contains(doubtful, d) }
+	for _, d := range doubtful {
+		isOwn := d == v.Origin.Device || rp.people.Linked.Has(d)
+		isOfMember := !slices.Contains(v.Unwanted, d) && slices.ContainsFunc(v.DevicesWith(d), isUndoubted)
+		isTrusted := isOwn || isOfMember || slices.ContainsFunc(v.Authors[d], isVerified)
+		if !isTrusted && !slices.Contains(strays, ordering.Origin{Device: d}) {
+			strays = append(strays, ordering.Origin{Device: d})
+		}
+	}
+	return strays
+}
+
+// hasLateRefusal reports whether the user has recently refused a direct conversation that goes on, because a linked device
+// had accepted it.
+func (rp *Reporter) hasLateRefusal(v *roomview.View) bool {
+	if v.Pair.Kind != chat.Direct || v.MayTalk() != nil {
+		return false
+	}
+	fact := rp.people.Linked.Book()[people.ChoiceOf(people.ChoiceLateRefusal, v.Meta.ID)]
+	return fact.Value != "" && rp.host.Since(time.UnixMilli(fact.At)) < lateRefusalTTL
+}
+
+// reinstated returns the other people whose removal was overruled recently, sorted.
+func (rp *Reporter) reinstated(v *roomview.View) (names []string) {
+	for d, wallMS := range v.Reinstated {
+		isOwn := v.FirstOf(d) == v.FirstOf(v.Origin.Device)
+		if v.Self && !isOwn && rp.host.Since(time.UnixMilli(wallMS)) < reinstatedTTL {
+			names = append(names, v.TitleOf(v.FirstOf(d)))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
