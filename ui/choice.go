@@ -39,10 +39,10 @@ func (w *Window) receive(s *present.Snapshot) {
 		return
 	}
 	w.session.chosen = nil
-	rescue := w.rescueDraft(s)
+	gone := w.goneRoomSheet(s)
 	w.show(s)
-	if rescue != nil {
-		rescue.Show()
+	if gone != nil {
+		gone.Show()
 	}
 }
 
@@ -169,22 +169,28 @@ func (c *connection) send(d chat.Draft) bool {
 	return true
 }
 
-// rescueDraft returns a dialog with the text that is being typed, if its room is missing from s, and otherwise nil. The
-// window then opens another room by itself, and the rest of the text must not go there.
-func (w *Window) rescueDraft(s *present.Snapshot) *kit.Sheet {
+// goneRoomSheet returns a dialog if the open room is missing from s, and otherwise nil. The window then opens another room by
+// itself, and what the user types must not go there. The dialog keeps the text that is being typed.
+func (w *Window) goneRoomSheet(s *present.Snapshot) *kit.Sheet {
 	was, wasOpen := w.shown.OpenedRoom()
 	text := w.room.Editor.Field.Text
 	isKept := roomtext.HasRoom(s.View.Rooms, was.ID) ||
 		roomtext.SuccessorOf(was.ID, w.shown.View.Rooms, s.View.Rooms) != ""
 	isLeftByUser := slices.Contains(w.session.left, was.ID)
 	isGone := wasOpen && !isKept && !isLeftByUser
-	if !isGone || strings.TrimSpace(text) == "" {
+	if !isGone {
 		return nil
+	}
+	title := kit.Tr(phrase.RoomGone, locale.Args{"Name": roomtext.QuotedName(was.Name)})
+	if strings.TrimSpace(text) == "" {
+		if s.View.PeerID != w.shown.View.PeerID { // the window has moved to another node, and says so
+			return nil
+		}
+		return kit.NewSheet(w.win, title, kit.Tr(phrase.Close), "", kit.Small(kit.Tr(phrase.RoomGoneWhy)), nil)
 	}
 	var area kit.Area
 	area.Init(&area, 3, 7, composer.MaxComposerBytes)
 	area.SetText(text)
-	title := kit.Tr(phrase.RoomGone, locale.Args{"Name": roomtext.QuotedName(was.Name)})
 	body := kit.Column(0, kit.Small(kit.Tr(phrase.RoomGoneDraft)), &area)
 	var sheet *kit.Sheet
 	sheet = kit.NewSheet(w.win, title, kit.Tr(phrase.Close), kit.Tr(phrase.Copy), body, func() {

@@ -269,6 +269,19 @@ func TestTypingStaysOutOfNextRoomWhenOpenRoomIsRemoved(t *testing.T) {
 	}
 }
 
+func TestWindowSaysThatTheOpenRoomWasLeftElsewhere(t *testing.T) {
+	s, n := newLateStage(t)
+	first := s.win.shown.Room
+	n.Mu.Lock()
+	n.State.Rooms = slices.DeleteFunc(slices.Clone(n.State.Rooms), func(r chat.Room) bool { return r.ID == first })
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("another room", func() bool { return s.win.shown.Room != first })
+	if !s.Reads(phrase.RoomGoneWhy) || s.win.session.Seen() {
+		t.Errorf("the window says %q, and the next room counts as seen: %t", s.Words(), s.win.session.Seen())
+	}
+}
+
 func TestRoomListIsNotReorderedWhileHovered(t *testing.T) {
 	s, n := newLateStage(t)
 	last := s.win.rooms.Rooms[len(typingRooms)-1].ID
