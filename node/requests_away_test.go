@@ -320,6 +320,24 @@ func (r *rig) wantMembers(count int) {
 }
 
 // The mailbox cannot admit anybody, so its word that the request came in time is not enough.
+func TestNewcomerThatCancelledAfterItsAdmissionGivesNoTick(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T) {
+		ana, bob, carla, _ := askedAtBob(t, chat.InviteOptions{})
+		meetBriefly(bob, ana)
+		ana.workAlone(ana.acceptsCarla)
+		carla.workAlone(func() { carla.succeeds(carla.LeaveRoom(t.Context(), lobby)) })
+		switchOn(ana)
+		id := ana.say("dinner is at eight").ID
+		switchOn(carla)
+		time.Sleep(meetingTime)
+		ana.wantMembers(2)
+		if m := ana.untilShown(id); m.Received != 1 {
+			t.Errorf("%d computers are said to have the message", m.Received)
+		}
+	})
+}
+
 func TestJoinRequestAtAMailboxNeedsApprovalOnceItsInviteHasExpired(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T) {

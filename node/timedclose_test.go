@@ -152,3 +152,26 @@ func TestATimedCloseEndsOnceTheChairHasMetEveryDevice(t *testing.T) {
 		})
 	})
 }
+
+func TestOnlyALongPollWaitsForAbsentVotersInARoomWithPhones(t *testing.T) {
+	t.Parallel()
+	for life, votes := range map[time.Duration]int{time.Hour: 0, 48 * time.Hour: 1} {
+		inVirtualTime(t, func(t *testing.T) {
+			all := hosts(t, "Ana", "Bob")
+			ana, bob := all[0], all[1]
+			ana.visit(passOf(ana.openPhones(), 1, "Kim"))
+			spec := lunch()
+			spec.Until = time.Now().Add(life)
+			id := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec}))(t).ID
+			time.Sleep(meetingTime)
+			switchOff(bob, ana)
+			bob.workAlone(func() { bob.succeeds(bob.move(id, chat.Move{Do: chat.DoVote, Choices: []int{2}})) })
+			time.Sleep(life)
+			switchOn(ana)
+			time.Sleep(time.Minute)
+			switchOn(bob)
+			time.Sleep(meetingTime)
+			ana.untilResult(id, 0, votes)
+		})
+	}
+}

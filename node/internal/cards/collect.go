@@ -20,6 +20,8 @@ const (
 	memberTimeout = 30 * time.Second
 	// absenceLimit is how long after its closing time a poll waits for absent members who may have voted.
 	absenceLimit = 7 * 24 * time.Hour
+	// longestLivePoll is the longest duration of a poll whose result people may be waiting for in a meeting.
+	longestLivePoll = 12 * time.Hour
 	// A node that is more than missedBy late for a closing time is assumed not to have been running at that
 	// time.
 	missedBy  = 2 * time.Second
@@ -34,6 +36,7 @@ type collection struct {
 	began      time.Time
 	due        time.Time // the card's closing time
 	isPoll     bool
+	isLive     bool                             // the card was open for at most longestLivePoll
 	graceUntil time.Time                        // deadline for disconnected members to connect
 	asked      map[ordering.DeviceKey]time.Time // when each peer was first asked
 	collected  map[ordering.DeviceKey]bool      // peers whose entries have all been fetched
@@ -45,6 +48,7 @@ func newCollection(v *roomview.View, b *board, due, started, now time.Time) *col
 		began:      now,
 		due:        b.Until(),
 		isPoll:     b.Opening().Type == chat.CardPoll,
+		isLive:     b.Until().Sub(time.UnixMilli(b.message.WallMS)) <= longestLivePoll,
 		graceUntil: started.Add(connectGrace),
 		asked:      map[ordering.DeviceKey]time.Time{},
 		collected:  map[ordering.DeviceKey]bool{},
@@ -112,8 +116,8 @@ func (c *collection) hasUnheardMember(v *roomview.View) bool {
 }
 
 // awaitsAbsentVoters reports whether an overdue poll must stay open for an absent member who may have voted. A poll does
-// not wait once at least three people, and more than half of all, are online. It does not wait in a room with phone
-// users, who may be waiting for the result, or in a room with a mailbox, which collects the votes.
+// not wait once at least three people, and more than half of all, are online. It does not wait in a room with a mailbox,
+// which collects the votes, or if phone users may be waiting for the result of a short poll.
 func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 	present := map[ordering.DeviceKey]bool{v.FirstOf(v.Origin.Device): true}
 	for _, d := range v.Connected {
@@ -122,7 +126,8 @@ func (c *collection) awaitsAbsentVoters(v *roomview.View, now time.Time) bool {
 		}
 	}
 	areMostHere := len(present) > 2 && 2*len(present) > v.PeopleCount()
-	closesAtOnce := !c.isPoll || v.Room.Phones > 0 || len(v.Room.Mailboxes) > 0
+	phonesMayWait := c.isLive && v.Room.Phones > 0
+	closesAtOnce := !c.isPoll || phonesMayWait || len(v.Room.Mailboxes) > 0
 	if closesAtOnce || areMostHere || now.Sub(c.due) >= absenceLimit {
 		return false
 	}

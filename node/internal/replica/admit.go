@@ -74,6 +74,8 @@ type Joiner struct {
 	person string             // name of the device's user, or ""
 	waits  bool               // see wire.JoinRequest.Waits
 
+	withdraws bool // see wire.JoinRequest.Withdrawn
+
 	// The signed parts of the request, which let any member verify it.
 	instance   ordering.Instance
 	signedName string
@@ -92,6 +94,7 @@ func JoinerOf(req wire.JoinRequest, node string, asked ordering.DeviceKey) Joine
 		Node:       node,
 		person:     naming.Shown(req.Person, ""),
 		waits:      req.Waits,
+		withdraws:  req.Withdrawn,
 		instance:   req.Origin.Instance,
 		signedName: req.Name,
 		signedMS:   req.TimeMS,
@@ -124,6 +127,7 @@ func (r *Room) AskToAdmit(ctx context.Context, c Joiner) wire.JoinReply {
 // admit decides on a join request and sends the reply to answer. It writes an Admit entry if the invite is
 // valid, the device is not yet a member, and the room needs no administrator's approval.
 func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
+	r.views.withdrawals.note(c)
 	g := r.core.Graph()
 	grantsToJoiner := func(grant KeyGrant) bool { return slices.Contains(grant.To, c.Device) }
 	switch {

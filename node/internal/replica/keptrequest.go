@@ -3,12 +3,14 @@ package replica
 import (
 	"context"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
 	"tertulia/storage"
 )
 
@@ -79,4 +81,28 @@ func (j *joining) endWithdrawal(ctx context.Context) bool {
 		return isWanted
 	})
 	return ended || err != nil
+}
+
+// withdrawalLasts is how long a newcomer may take to fetch the history and leave, after it has withdrawn too late.
+const withdrawalLasts = 10 * time.Minute
+
+// lateWithdrawals holds the time at which each admitted newcomer withdrew its request. Such a device fetches the messages only
+// in order to leave, so it does not count as their recipient.
+type lateWithdrawals map[ordering.DeviceKey]time.Time
+
+// note records whether the request of c is a withdrawal.
+func (w *lateWithdrawals) note(c Joiner) {
+	if !c.withdraws {
+		delete(*w, c.Device)
+		return
+	}
+	if *w == nil {
+		*w = lateWithdrawals{}
+	}
+	(*w)[c.Device] = time.Now()
+}
+
+func (w *lateWithdrawals) has(d ordering.DeviceKey) bool {
+	at, found := (*w)[d]
+	return found && time.Since(at) < withdrawalLasts
 }

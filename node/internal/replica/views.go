@@ -55,6 +55,7 @@ type views struct {
 	approval      chat.Waiting                          // who can approve the join, from the latest reply
 	fullAt        map[ordering.DeviceKey]roomview.Space // storage status last reported by each mailbox
 	saidLeft      roomview.Departure                    // see saidleft.go
+	withdrawals   lateWithdrawals
 
 	departureDates map[ordering.Ref]time.Time // cache of goneAt
 }
@@ -338,8 +339,8 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 		vs.state.core.SetLinked(append(v.LinkedDevices(vs.People.Linked.Has), v.FormerOwnDevices()...))
 		v.Held = vs.state.core.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey {
 			// The author's own devices do not count as recipients, even before they have named their owner in the room.
-			// Nor does a device that is about to follow its owner out of the room.
-			if vs.People.Linked.Has(d) || v.Departed[d] {
+			// Nor does a device that is about to leave.
+			if vs.People.Linked.Has(d) || v.Departed[d] || vs.withdrawals.has(d) {
 				d = v.Origin.Device
 			}
 			return v.FirstOf(d)
